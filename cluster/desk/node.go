@@ -10,11 +10,11 @@ type Node struct {
 	Incarnation string // identifies its process, new at each start; "" before the first start
 	Down        bool
 	Since       Time
-	Address     string // host:port, as the other nodes reach it; "" = their configuration has it
-	URL         string // as patrons' pages reach it; may be ""
-	Level       uint64 // the newest feature level that its program knows
-	Key         string // SHA-256 of the public key it joined with, lower-case hex; "" = part of the desk from the beginning
-	Gone        bool   // removed, for ever
+	Address     string // host:port for other nodes; "" = taken from their configuration
+	URL         string // URL for patrons' browsers; may be ""
+	Level       uint64 // highest feature level that its binary supports
+	Key         string // hex SHA-256 of the public key it joined with; "" for a founding node
+	Gone        bool   // permanently removed
 }
 
 func (n *Node) table() Table { return "node" }
@@ -35,50 +35,60 @@ func nodeIDs(src Source) (ids []string) {
 // maxAddress is the length limit of a node's address and URL, in bytes.
 const maxAddress = 300
 
-// NodeUp announces that a node is up, after its start and whenever it has seen a NodeDown for itself. It lists the sessions and the
-// patrons' chats that are connected to the node. Other sessions that were on the node are closed.
+// NodeUp announces that a node is up, after its start and whenever it has seen a NodeDown for
+// itself. It lists the sessions and the patrons' chats that are connected to the node. Other
+// sessions that were on the node are closed.
 type NodeUp struct {
 	Node        string
 	Incarnation string
 	Sessions    []string
 	Chats       []uint64 // chats whose patrons are connected there
-	Address     string   // host:port, as the other nodes reach it; "" on a single node without a port
-	URL         string   // as patrons' pages reach it; may be ""
-	Level       uint64   // the newest feature level that its program knows
+	Address     string   // host:port for other nodes; "" on a single node without a port
+	URL         string   // URL for patrons' browsers; may be ""
+	Level       uint64   // highest feature level that its binary supports
 }
 
 func (x *NodeUp) apply(s *state) (Reply, error) {
 	if !plain(x.Node, 64) || !plain(x.Incarnation, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
-	if x.Address != "" && !plain(x.Address, maxAddress) || x.URL != "" && !plain(x.URL, maxAddress) {
+	if (x.Address != "" && !plain(x.Address, maxAddress)) || (x.URL != "" && !plain(x.URL, maxAddress)) {
 		return Reply{}, refuseField(Invalid, "address")
 	}
+
 	n := loadOr(s.tx, &Node{ID: x.Node})
 	if n.Gone {
 		return Reply{}, refuseField(Over, "node")
 	}
-	n.Incarnation, n.Down, n.Since = x.Incarnation, false, s.now
-	n.Address, n.URL, n.Level = x.Address, x.URL, x.Level
+
+	n.Incarnation = x.Incarnation
+	n.Down = false
+	n.Since = s.now
+	n.Address = x.Address
+	n.URL = x.URL
+	n.Level = x.Level
 	put(s, n)
 	reply := s.emit(Event{Kind: NodeIsUp, Node: x.Node})
-	for _, o := range s.sessionsOn(x.Node) {
-		switch live := slices.Contains(x.Sessions, o.ID); {
+
+	for _, session := range s.sessionsOn(x.Node) {
+		switch live := slices.Contains(x.Sessions, session.ID); {
 		case !live:
-			reply = reply.and(s.endSession(o, "lost"))
-		case o.Lost:
-			o.Lost = false
-			put(s, o)
-			reply = reply.and(s.emitSession(SessionOpened, o, ""))
-			s.updateDuty(o.Account)
-			reply = reply.and(s.operatorOnline(o.Account))
+			reply = reply.and(s.endSession(session, "lost"))
+		case session.Lost:
+			session.Lost = false
+			put(s, session)
+			reply = reply.and(s.emitSession(SessionOpened, session, ""))
+			s.updateDuty(session.Account)
+			reply = reply.and(s.operatorOnline(session.Account))
 		}
 	}
+
 	for _, chat := range s.attachedOn(x.Node) {
 		if !slices.Contains(x.Chats, chat.Number) {
 			reply = reply.and(s.detach(chat, x.Node))
 		}
 	}
+
 	for _, number := range x.Chats {
 		if chat := get[Chat](s, chatKey(number)); chat != nil {
 			reply = reply.and(s.attach(chat, x.Node))
@@ -87,7 +97,8 @@ func (x *NodeUp) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// NodeDown declares a node down because the leader hasn't heard from it for too long. Its sessions are lost, its patrons detached.
+// NodeDown declares a node down because the leader hasn't heard from it for too long. Its sessions
+// are lost, its patrons detached.
 type NodeDown struct {
 	Node        string
 	Incarnation string // of the process that went silent; ignored if another one is already up
@@ -98,18 +109,20 @@ func (x *NodeDown) apply(s *state) (Reply, error) {
 	if n == nil || n.Down || n.Incarnation != x.Incarnation {
 		return Reply{}, nil
 	}
-	n.Down, n.Since = true, s.now
+	n.Down = true
+	n.Since = s.now
 	put(s, n)
 	return s.emit(Event{Kind: NodeIsDown, Node: x.Node}).and(s.disconnectNode(x.Node)), nil
 }
 
-// disconnectNode disconnects everybody who was connected to a node that is down.
+// disconnectNode marks a node's staff sessions as lost and detaches its patrons.
 func (s *state) disconnectNode(id string) (reply Reply) {
-	for _, o := range s.sessionsOn(id) {
-		if !o.Lost {
-			reply = reply.and(s.loseSession(o, s.operatorCutOff))
+	for _, session := range s.sessionsOn(id) {
+		if !session.Lost {
+			reply = reply.and(s.loseSession(session, s.operatorCutOff))
 		}
 	}
+
 	for _, chat := range s.attachedOn(id) {
 		reply = reply.and(s.detach(chat, id))
 	}

@@ -4,7 +4,7 @@ package desk
 
 import "time"
 
-// joinToken lets one machine join the desk, once. The desk only stores the token's hash.
+// joinToken is a single-use token that lets a node join the cluster. Only its hash is stored.
 type joinToken struct {
 	Hash    string // SHA-256, lower-case hex
 	Expires Time
@@ -15,7 +15,7 @@ func (j *joinToken) table() Table     { return "join" }
 func (j *joinToken) key() key         { return key("").word(j.Hash) }
 func (j *joinToken) entries() []Entry { return expiry(j.Expires) }
 
-// maxJoin is how long a token can be valid.
+// maxJoin is the maximum lifetime of a join token.
 const maxJoin = 24 * time.Hour
 
 // MakeJoinToken creates a token with which a machine can join the desk until it expires.
@@ -33,20 +33,21 @@ func (x *MakeJoinToken) apply(s *state) (Reply, error) {
 	case get[joinToken](s, key("").word(x.Hash)) != nil:
 		return Reply{}, refuseField(Exists, "hash")
 	}
+
 	put(s, &joinToken{Hash: x.Hash, Expires: x.Expires})
 	s.auditNew("token for a new node")
 	return Reply{}, nil
 }
 
-// AdmitNode makes a machine with a token a node of the desk. The same machine can repeat it after a crash, with the same token, id
-// and key.
+// AdmitNode redeems a join token and adds the node to the desk. After a crash, the node can retry
+// with the same token, ID and key.
 type AdmitNode struct {
 	Token   string // SHA-256 of the token, lower-case hex
 	Node    string
-	Address string // host:port, as the other nodes reach it
-	URL     string // as patrons' pages reach it; may be ""
+	Address string // host:port for other nodes
+	URL     string // URL for patrons' browsers; may be ""
 	Key     string // SHA-256 of its public key, lower-case hex
-	Level   uint64 // the newest feature level that its program knows
+	Level   uint64 // highest feature level that its binary supports
 }
 
 func (x *AdmitNode) apply(s *state) (Reply, error) {
@@ -64,36 +65,41 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 	case x.Level < s.meta.Level:
 		return Reply{}, refuseField(Invalid, "level")
 	}
-	j := get[joinToken](s, key("").word(x.Token))
+
+	token := get[joinToken](s, key("").word(x.Token))
 	n := get[Node](s, nodeKey(x.Node))
-	again := n != nil && !n.Gone && n.Key == x.Key
+	isRetry := n != nil && !n.Gone && n.Key == x.Key
 	switch {
-	case j == nil:
+	case token == nil:
 		return Reply{}, refuseField(NotFound, "token")
-	case s.now >= j.Expires:
-		return Reply{}, &Error{Code: Over, Field: "token", At: j.Expires}
-	case j.Node != "" && (j.Node != x.Node || !again):
+	case s.now >= token.Expires:
+		return Reply{}, &Error{Code: Over, Field: "token", At: token.Expires}
+	case token.Node != "" && (token.Node != x.Node || !isRetry):
 		return Reply{}, refuseField(Conflict, "token")
 	case n != nil && n.Gone:
 		return Reply{}, refuseField(Over, "node")
-	case n != nil && !again:
+	case n != nil && !isRetry:
 		return Reply{}, refuseField(Exists, "node")
-	case keyChange(s.tx) != nil: // it would get the old key
+	case keyChange(s.tx) != nil: // during key rotation, the node would receive the old key
 		return Reply{}, refuseField(Conflict, "key")
 	}
-	j.Node = x.Node
-	put(s, j)
+
+	token.Node = x.Node
+	put(s, token)
 	if n == nil {
 		n = &Node{ID: x.Node, Key: x.Key, Down: true, Since: s.now}
 	}
-	n.Address, n.URL, n.Level = x.Address, x.URL, x.Level
+
+	n.Address = x.Address
+	n.URL = x.URL
+	n.Level = x.Level
 	put(s, n)
 	s.auditNew("node " + x.Node)
 	return s.emit(Event{Kind: NodeAdmitted, Node: x.Node}), nil
 }
 
-// RemoveNode removes a node from the desk for ever. Its id can't be used again, because its old data might come back. The leader
-// then takes away its vote.
+// RemoveNode permanently removes a node. Its ID cannot be reused, because the node might come back
+// with stale data. The leader then removes it from the Raft configuration.
 type RemoveNode struct{ Node string }
 
 func (x *RemoveNode) apply(s *state) (Reply, error) {
@@ -107,19 +113,22 @@ func (x *RemoveNode) apply(s *state) (Reply, error) {
 	return s.dropNode(x.Node), nil
 }
 
-// dropNode marks a node as removed and disconnects everybody who was connected to it. A node that never came up has no record yet
-// and gets one.
+// dropNode marks a node as removed and disconnects its clients. It creates the record if the node
+// never came up.
 func (s *state) dropNode(id string) Reply {
 	n := loadOr(s.tx, &Node{ID: id})
 	if n.Gone {
 		return Reply{}
 	}
-	n.Gone, n.Down, n.Since = true, true, s.now
+
+	n.Gone = true
+	n.Down = true
+	n.Since = s.now
 	put(s, n)
 	return s.emit(Event{Kind: NodeRemoved, Node: id}).and(s.disconnectNode(id)).and(s.endKeyChange())
 }
 
-// authority is the desk's own certificate authority, by which its nodes recognise each other.
+// authority is the cluster's CA, which nodes use to authenticate each other.
 type authority struct {
 	Cert []byte // PEM
 	Key  []byte // sealed with the desk's key
@@ -138,31 +147,36 @@ func (x *SetAuthority) apply(s *state) (Reply, error) {
 	if len(x.Cert) == 0 || len(x.Cert) > 8<<10 || len(x.Key) == 0 || len(x.Key) > 8<<10 {
 		return Reply{}, refuseField(Invalid, "authority")
 	}
+
 	if a := get[authority](s, "desk"); a != nil {
 		if string(a.Cert) == string(x.Cert) {
 			return Reply{}, nil
 		}
 		return Reply{}, refuseField(Exists, "authority")
 	}
+
 	put(s, &authority{Cert: x.Cert, Key: x.Key})
 	return Reply{}, nil
 }
 
-// recoverSkip is how many seqs a recovery skips, because events of the lost majority may have used them.
+// recoverSkip is how many event sequence numbers a recovery skips, because the lost majority may
+// have used them.
 const recoverSkip = 1_000_000
 
-// RecoverDesk completes a forced recovery, which made one node the whole desk. The other nodes are removed for ever. Whatever only
-// they had is lost, so followers start over in a new epoch.
+// RecoverDesk completes a forced recovery to a single node, and permanently removes the others.
+// Data that only they had is lost, so event subscribers start over in a new epoch.
 type RecoverDesk struct{ Keep string }
 
 func (x *RecoverDesk) apply(s *state) (Reply, error) {
 	if !plain(x.Keep, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
+
 	var reply Reply
 	s.meta.Epoch++
 	s.meta.Seq += recoverSkip
 	s.auditNew("node " + x.Keep)
+
 	for _, n := range find[Node](s, Range{}) {
 		if n.ID != x.Keep {
 			reply = reply.and(s.dropNode(n.ID))

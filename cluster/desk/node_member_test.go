@@ -13,10 +13,10 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// refused checks a refusal, "" = none.
+// refused asserts that err has the given code, or is nil if the code is empty.
 func refused(t *testing.T, rule string, err error, want desk.Code) {
 	t.Helper()
-	if want == "" && err != nil || want != "" && !errors.Is(err, &desk.Error{Code: want}) {
+	if (want == "" && err != nil) || (want != "" && !errors.Is(err, &desk.Error{Code: want})) {
 		t.Errorf("%s: got %v, want %q", rule, err, want)
 	}
 }
@@ -31,21 +31,32 @@ func TestRemovingNodes(t *testing.T) {
 	must(t, s.Admin(up("n0", 1)))
 	refused(t, "the last node stays", s.Admin(&desk.RemoveNode{Node: "n0"}), desk.Conflict)
 	must(t, s.Admin(up("n1", 1)))
-	_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n1"), Command: &desk.OpenSession{ID: "aaaaaaaaaaaaaaaa", Account: "ana", FrontEnd: "xmpp", Node: "n1", Resource: "r"}})
+
+	_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n1"), Command: &desk.OpenSession{
+		ID:       "aaaaaaaaaaaaaaaa",
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     "n1",
+		Resource: "r",
+	}})
+
 	must(t, err)
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
 	refused(t, "a removed node doesn't come up", s.Admin(up("n1", 1)), desk.Over)
 	must(t, s.Admin(&desk.RemoveNode{Node: "n2"})) // one that never came up
+
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		nodes := r.Nodes()
 		if len(nodes) != 1 || nodes[0].ID != "n0" || nodes[0].Address != "n0.example:7400" {
 			t.Errorf("nodes: %+v", nodes)
 		}
+
 		gone := r.RemovedNodes()
 		if len(gone) != 2 {
 			t.Errorf("removed: %+v", gone)
 		}
+
 		for _, x := range r.Sessions("ana") {
 			if x.Node == "n1" && !x.Lost {
 				t.Error("a session of the removed node is not lost")
@@ -53,6 +64,7 @@ func TestRemovingNodes(t *testing.T) {
 		}
 		return nil
 	}))
+
 	_, err = do(t, s, desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.RemoveNode{Node: "n0"}})
 	refused(t, "operators take no node out", err, desk.NotAllowed)
 }
@@ -67,6 +79,7 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
 	must(t, s.Admin(&desk.RaiseLevel{Level: 2}))
 	must(t, s.Admin(&desk.RaiseLevel{Level: 1})) // late: nothing
+
 	must(t, s.Read(func(src desk.Source) error {
 		level := desk.FeatureLevel(src)
 		if level != 2 {
@@ -74,26 +87,29 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 		}
 		return nil
 	}))
+
 	token := strings.Repeat("a", 64)
 	must(t, s.Admin(&desk.MakeJoinToken{Hash: token, Expires: s.Now() + 60_000}))
 	admit := &desk.AdmitNode{Token: token, Node: "n2", Address: "n2:1", Key: token, Level: 1}
 	refused(t, "an older program joins", s.Admin(admit), desk.Invalid)
 }
 
-func TestTheAuthorityIsGivenOnce(t *testing.T) {
+func TestClusterCAIsSetOnce(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k")}))
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k2")}))
 	refused(t, "another one", s.Admin(&desk.SetAuthority{Cert: []byte("d"), Key: []byte("k")}), desk.Exists)
 	refused(t, "none", s.Admin(&desk.SetAuthority{}), desk.Invalid)
+
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		cert, key, err := r.Authority()
 		if !bytes.Equal(cert, []byte("c")) || !bytes.Equal(key, []byte("k")) {
-			t.Errorf("%q %q", cert, key)
+			t.Errorf("Authority() = %q, %q, want c, k", cert, key)
 		}
 		return err
 	}))
+
 	must(t, s.View(context.Background(), desk.StaffActor("ana", ""), func(r desk.Reader) error {
 		_, _, err := r.Authority()
 		refused(t, "staff read it", err, desk.NotAllowed)
@@ -107,6 +123,7 @@ func TestRecoveringRaisesTheEpoch(t *testing.T) {
 	for _, n := range []string{"n0", "n1", "n2"} {
 		must(t, s.Admin(up(n, 1)))
 	}
+
 	var before, after desk.Cursor
 	read := func(to *desk.Cursor) {
 		must(t, s.Read(func(src desk.Source) error {
@@ -114,12 +131,14 @@ func TestRecoveringRaisesTheEpoch(t *testing.T) {
 			return nil
 		}))
 	}
+
 	read(&before)
 	must(t, s.Admin(&desk.RecoverDesk{Keep: "n1"}))
 	read(&after)
 	if after.Epoch != before.Epoch+1 || after.Seq != before.Seq+1_000_000+2 {
 		t.Errorf("before %+v, after %+v", before, after)
 	}
+
 	must(t, s.View(context.Background(), desk.NodeActor("n1"), func(r desk.Reader) error {
 		nodes := r.Nodes()
 		if len(nodes) != 1 || nodes[0].ID != "n1" {

@@ -82,6 +82,7 @@ func (d *patronDesk) mail(from, text string, ticket uint64, cc ...string) desk.R
 		Group: "reference", Department: "reference", DedupeKey: fmt.Sprint(d.serial), BodyHash: fmt.Sprint(d.serial),
 		From: from, Cc: cc, Subject: "Question", Text: text, Kind: desk.MailHuman, Auth: desk.AuthPass,
 	}
+
 	d.serial++
 	if ticket != 0 {
 		x.Candidates = []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}}
@@ -97,7 +98,14 @@ type abandonedChat struct {
 
 func (d *patronDesk) abandonChat(email, question string) (c abandonedChat) {
 	c.token = desk.PatronActor(d.uniqueText())
-	c.chat = d.do(c.token, &desk.OpenChat{ID: "1", Department: "reference", Question: question, Email: email, Node: "n0"}).Chat
+	c.chat = d.do(c.token, &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   question,
+		Email:      email,
+		Node:       "n0",
+	}).Chat
+
 	d.do(c.token, &desk.LeaveChat{Chat: c.chat})
 	c.ticket = d.do(ana, &desk.OpenTicket{Chat: c.chat}).Ticket
 	return c
@@ -106,11 +114,13 @@ func (d *patronDesk) abandonChat(email, question string) (c abandonedChat) {
 func (d *patronDesk) ticket(n uint64) (t *desk.Ticket, entries []*desk.TicketEntry) {
 	d.t.Helper()
 	d.view(func(r desk.Reader) (err error) {
-		if t, err = r.TicketItself(n); err == nil {
+		t, err = r.TicketItself(n)
+		if err == nil {
 			entries, err = r.Entries(n, 0, 0)
 		}
 		return err
 	})
+
 	return t, entries
 }
 
@@ -126,6 +136,7 @@ func (d *patronDesk) export(email string) (all []*desk.TicketEntry) {
 			}
 			all = append(all, entries...)
 		}
+
 		return err
 	})
 	return all
@@ -181,6 +192,7 @@ func (h *patronHistory) open(person string, byChat bool) {
 		h.questions[text] = h.mail(person, text, 0).Ticket
 		h.authors[text] = person
 	}
+
 	h.tickets = append(h.tickets, h.questions[text])
 }
 
@@ -231,6 +243,7 @@ func (h *patronHistory) assertExport(person string) {
 			h.t.Errorf("export of %s lacks their message %s", person, text)
 		}
 	}
+
 	for text, n := range h.questions {
 		t, _ := h.ticket(n)
 		want := t.Email == person || h.authors[text] == person
@@ -238,6 +251,7 @@ func (h *patronHistory) assertExport(person string) {
 			h.t.Errorf("export of %s has the question of ticket %d: got %t, want %t", person, n, got, want)
 		}
 	}
+
 	for text, n := range h.followUps {
 		t, _ := h.ticket(n)
 		if t.Email != person && h.authors[text] != person && hasEntryText(entries, text) {
@@ -390,7 +404,12 @@ func TestRequesterChangesAppearInThread(t *testing.T) {
 func TestErasureRemovesTranscriptMail(t *testing.T) {
 	d := newPatronDesk(t, desk.Level)
 	c := d.abandonChat(alicePatron, "Hello?")
-	d.do(node, &desk.QueueNotice{Chat: c.chat, To: "second@home.test", MessageID: "<1@desk.test>", Body: []byte("A link")})
+	d.do(node, &desk.QueueNotice{
+		Chat:      c.chat,
+		To:        "second@home.test",
+		MessageID: "<1@desk.test>",
+		Body:      []byte("A link"),
+	})
 
 	d.erase(desk.Erase{Person: desk.Person{Email: alicePatron}})
 	d.assertGone("second@home.test")

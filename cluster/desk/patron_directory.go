@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// Patron is an entry of the patron directory, from the library's own records. All fields except the name may be empty, and none has
-// been verified.
+// Patron is an entry of the patron directory, from the library's own records. All fields except the
+// name may be empty, and none has been verified.
 type Patron struct {
 	Last, First string // a name that isn't split is all in Last
 	Email       string
@@ -28,8 +28,8 @@ func (p Patron) FullName() string {
 // MaxPatrons is how many people the patron directory can contain.
 const MaxPatrons = 500_000
 
-// PatronList names the file with a patron directory. The people are not in any record: each node searches its own copy of the
-// file, and deleting the file removes them.
+// PatronList names the file with a patron directory. The people are not in any record: each node
+// searches its own copy of the file, and deleting the file removes them.
 type PatronList struct {
 	Hash  string // hex SHA-256
 	Count uint64 // number of people
@@ -37,7 +37,7 @@ type PatronList struct {
 	At    Time   // when it was imported
 	By    string // account, or the administrator's name
 
-	Library string `since:"5"` // whose patrons they are; "" = the whole desk's
+	Library string `since:"5"` // owning library; "" = the whole desk
 }
 
 const patronListTable Table = "patron-list"
@@ -47,25 +47,26 @@ func (l *PatronList) key() key         { return patronListKey(l.Library) }
 func patronListKey(library string) key { return key("patrons" + sharedBy(library)) }
 func (l *PatronList) entries() []Entry { return []Entry{hashEntry(l.Hash)} }
 
-// SetPatrons replaces the patron directory by another file, which a majority of the nodes must have. Without a hash it removes the
-// directory. The previous file is deleted.
+// SetPatrons replaces the patron directory by another file, which a majority of the nodes must
+// have. Without a hash it removes the directory. The previous file is deleted.
 type SetPatrons struct {
 	Hash  string
 	Count uint64
 	Size  uint64
-	Was   string // the file that this one is based on: the refusal is Conflict if another one is the directory now; "" = any
+	Was   string // expected current hash (Conflict if it differs); "" = unconditional
 
-	Library string `since:"5"` // whose directory it is; "" = see patronsKeeper
+	Library string `since:"5"` // owning library; "" = see patronsKeeper
 }
 
 func (x *SetPatrons) refers() []string { return []string{x.Hash} }
 
 func (x *SetPatrons) apply(s *state) (Reply, error) {
-	library, was, o := patronsKeeper(s.tx, s.staffActor(), x.Library)
+	library, previous, o := patronsKeeper(s.tx, s.staffActor(), x.Library)
 	if err := s.authorize(WritePatrons, o); err != nil {
 		return Reply{}, err
 	}
-	now := &PatronList{Hash: x.Hash, Count: x.Count, Size: x.Size, At: s.now, By: s.env.Actor.ID, Library: library}
+
+	list := &PatronList{Hash: x.Hash, Count: x.Count, Size: x.Size, At: s.now, By: s.env.Actor.ID, Library: library}
 	switch {
 	case x.Hash != "" && !hexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
@@ -73,19 +74,20 @@ func (x *SetPatrons) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "count")
 	case library != "" && get[Library](s, libraryKey(library)) == nil:
 		return Reply{}, refuseField(NotFound, "library")
-	case x.Was != "" && (was == nil || was.Hash != x.Was):
+	case x.Was != "" && (previous == nil || previous.Hash != x.Was):
 		return Reply{}, refuseField(Conflict, "directory")
 	case x.Hash != "":
-		put(s, now)
-	case was == nil:
+		put(s, list)
+	case previous == nil:
 		return Reply{}, nil
 	default:
-		remove(s, was)
+		remove(s, previous)
 	}
-	s.auditChange(now.auditName())
+
+	s.auditChange(list.auditName())
 	reply := s.emit(Event{Kind: PatronsChanged, Staff: s.staffActor(), N: x.Count})
-	if was != nil {
-		s.releaseFiles(was.Hash)
+	if previous != nil {
+		s.releaseFiles(previous.Hash)
 	}
 	return reply, nil
 }
@@ -101,7 +103,8 @@ func (s *state) dropPatrons(l *PatronList) {
 	}
 }
 
-// movePatrons gives a directory, which may be nil, to a library. If that has one, it keeps its own and the other one is deleted.
+// movePatrons assigns a directory, which may be nil, to a library. If the library already has one,
+// l is deleted instead.
 func (s *state) movePatrons(l *PatronList, to string) {
 	if l == nil || get[PatronList](s, patronListKey(to)) != nil {
 		s.dropPatrons(l)
@@ -112,47 +115,69 @@ func (s *state) movePatrons(l *PatronList, to string) {
 	put(s, l)
 }
 
-// settlePatrons gives a directory from before level 5 to the first library for which its importer works, if a border runs through the desk.
+// settlePatrons assigns a directory from before level 5 to the first library that employs its
+// importer, unless one library covers the whole desk.
 func (s *state) settlePatrons() {
-	l, all := get[PatronList](s, patronListKey("")), find[Library](s, Range{})
-	if free := outside(s.tx, all); l == nil || len(all) == 1 && len(free) == 0 { // bordered would read the level before
+	l := get[PatronList](s, patronListKey(""))
+	all := find[Library](s, Range{})
+
+	// The stored feature level is still the old one here, so test for a single tenant directly.
+	unowned := outside(s.tx, all)
+	singleTenant := len(all) == 1 && len(unowned) == 0
+	if l == nil || singleTenant {
 		return
 	}
+
 	p := get[Staff](s, staffKey(l.By))
 	if i := slices.IndexFunc(all, func(library *Library) bool { return p != nil && library.Employs(p) }); i >= 0 {
 		s.movePatrons(l, all[i].ID)
 	}
 }
 
-// patronsKeeper returns whose directory somebody replaces, that directory if there is one, and how Can sees it. Unless they name a library it is
-// their own one's; that of administrators, and of everybody on a desk without a border, is the whole desk's.
+// patronsKeeper returns the library whose directory an account would replace, that directory (or
+// nil), and its Object for Can. If named is empty, the default is the account's own library. For
+// admins, and on a desk without tenant isolation, it is the desk-wide directory.
 func patronsKeeper(src Source, account, named string) (library string, l *PatronList, o Object) {
 	home := homeOf(src, account)
 	own := load[PatronList](src, patronListKey(home))
-	border := bordered(src)
-	if library = named; named == "" && (border || own != nil) {
+	isolated := bordered(src)
+	library = named
+	if named == "" && (isolated || own != nil) {
 		library = home
 	}
+
 	l = load[PatronList](src, patronListKey(library))
-	if o = patronsObject(src, library, l); library == "" && border {
+	o = patronsObject(src, library, l)
+	if library == "" && isolated {
 		o = sharedObject(src)
 	}
 	return library, l, o
 }
 
-// patronsObject describes the directory l of a library to Can. The whole desk's is everybody's until there is a second library; then, like the
-// shared FAQs, it is that of the departments outside all. Below level 5 it belongs to the libraries for which its importer works.
-func patronsObject(src Source, library string, l *PatronList) (o Object) {
+// patronsObject returns the Object for a library's directory l. The desk-wide directory is shared
+// by all staff until there is a second library. Then, like the shared FAQs, it belongs to the
+// departments that are in no library.
+func patronsObject(src Source, library string, l *PatronList) Object {
 	level := FeatureLevel(src)
 	all := librariesWithBorders(src)
 	switch {
 	case len(all) == 0:
-		return o
-	case level >= level5 && (library != "" || len(all) > 1):
+		return Object{}
+	case !featureLibraryScope.enabledAt(level):
+		return legacyPatronsObject(src, all, l)
+	case library != "" || len(all) > 1:
 		return faqObject(src, library)
-	case level >= level5 || l == nil:
+	}
+	return Object{}
+}
+
+// legacyPatronsObject is the rule before featureLibraryScope: the directory belongs to the
+// libraries that employ its importer.
+func legacyPatronsObject(src Source, all []*Library, l *PatronList) (o Object) {
+	if l == nil {
 		return o
 	}
+
 	p := load[Staff](src, staffKey(l.By))
 	o.Departments = []string{}
 	for _, library := range all {
@@ -163,11 +188,13 @@ func patronsObject(src Source, library string, l *PatronList) (o Object) {
 	return o
 }
 
-// PatronLists returns the patron directories in which the actor may look people up; NotFound if there is none.
+// PatronLists returns the patron directories in which the actor may look people up; NotFound if
+// there is none.
 func (r Reader) PatronLists() ([]*PatronList, error) {
 	if err := r.can(LookUpPatrons, Object{}); err != nil {
 		return nil, err
 	}
+
 	all := slices.DeleteFunc(scan[PatronList](r.src, Range{}), func(l *PatronList) bool {
 		return !Can(*r.who, LookUpPatrons, patronsObject(r.src, l.Library, l))
 	})
@@ -177,12 +204,14 @@ func (r Reader) PatronLists() ([]*PatronList, error) {
 	return all, nil
 }
 
-// PatronList returns the directory that the actor would replace with SetPatrons: NotAllowed if they may not, NotFound if there is none yet.
+// PatronList returns the directory that the actor would replace with SetPatrons: NotAllowed if they
+// may not, NotFound if there is none yet.
 func (r Reader) PatronList(library string) (*PatronList, error) {
 	account := ""
 	if r.who.Kind == StaffKind {
 		account = r.who.ID
 	}
+
 	_, l, o := patronsKeeper(r.src, account, library)
 	if err := r.can(WritePatrons, o); err != nil || l == nil {
 		return nil, firstError(err, refuseField(NotFound, "directory"))

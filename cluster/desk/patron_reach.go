@@ -8,11 +8,11 @@ import (
 	"strings"
 )
 
-// reachedPerDay is how many mails by ReachPatron one address can get in a day.
+// reachedPerDay limits the ReachPatron emails to one address per day.
 const reachedPerDay = 3
 
-// ReachText returns the text that a desk below level 4 mails to somebody who was found only by name. It stays as released: what Apply writes
-// must be the same on every node.
+// ReachText returns the default text of a ReachPatron email, which is the only one below level 4.
+// It must not change, because Apply has to write the same bytes on every node.
 func ReachText(locale string) string {
 	language, _, _ := strings.Cut(strings.ToLower(locale), "-")
 	switch language {
@@ -24,27 +24,35 @@ func ReachText(locale string) string {
 	return "Did you try to reach us today?"
 }
 
-// ReachPatron mails somebody whom the directory lists under the name in a missed chat, to ask whether the chat was theirs. It
-// creates a ticket that contains Text and nothing from the chat: neither the chat's page nor the mail mentions the other. The
-// chat leaves the list of missed chats. The refusals are NotAllowed "missed"; Exists "email" if the chat's patron gave an address,
-// which OpenTicket can answer; and Busy "email" if the address was asked three times that day.
+// ReachPatron emails a person whom the directory lists under the name in a missed chat, to ask
+// whether the chat was theirs. It creates a ticket that contains Text and nothing from the chat:
+// neither the patron's chat page nor the email mentions the other. The chat leaves the missed list.
+//
+// It fails with NotAllowed "missed" if the chat was not missed, Exists "email" if the patron gave
+// an address (use OpenTicket), and Busy "email" after three such emails to the address in a day.
 type ReachPatron struct {
 	Chat  uint64
 	Name  string
 	Email string
-	Text  string `since:"4"` // the whole mail; "" = ReachText
+	Text  string `since:"4"` // email body; "" = ReachText
 }
 
 func (x *ReachPatron) apply(s *state) (Reply, error) {
 	if err := firstError(
-		s.authorize(OpenTickets, Object{}), s.authorize(LookUpPatrons, Object{}), checkShort(x.Name, "name", 200), checkShort(x.Text, "text", 200), checkEmail(x.Email),
+		s.authorize(OpenTickets, Object{}),
+		s.authorize(LookUpPatrons, Object{}),
+		checkShort(x.Name, "name", 200),
+		checkShort(x.Text, "text", 200),
+		checkEmail(x.Email),
 	); err != nil {
 		return Reply{}, err
 	}
+
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case x.Email == "":
 		return Reply{}, refuse(NeedsEmail)
@@ -55,31 +63,46 @@ func (x *ReachPatron) apply(s *state) (Reply, error) {
 	case !s.allowAutomaticMail(x.Email, reachedPerDay, reachedPerDay):
 		return Reply{}, refuseField(Busy, "email")
 	}
+
 	return x.write(s, chat)
 }
 
 // Unreached reports whether a chat was missed and its patron hasn't been back since.
 func (c *Chat) Unreached() bool {
-	return c.List() == Missed || c.State == Claimed && c.MissedAt != 0 && len(c.Attached) == 0
+	return c.List() == Missed || (c.State == Claimed && c.MissedAt != 0 && len(c.Attached) == 0)
 }
 
-// write creates the ticket and its mail.
+// write creates the ticket and queues its email.
 func (x *ReachPatron) write(s *state, chat *Chat) (Reply, error) {
-	me, text := s.staffActor(), cmp.Or(x.Text, ReachText(chat.Locale))
+	me := s.staffActor()
+	text := cmp.Or(x.Text, ReachText(chat.Locale))
 	t := s.newTicket(Ticket{
-		Department: chat.Department, Subject: text, Name: x.Name, Email: x.Email, Locale: chat.Locale, By: me, Assignee: me, Acked: true,
+		Department: chat.Department,
+		Subject:    text,
+		Name:       x.Name,
+		Email:      x.Email,
+		Locale:     chat.Locale,
+		By:         me,
+		Assignee:   me,
+		Acked:      true,
 	})
+
 	s.addSystemEntry(t, "reached", "", chat.Number)
 	s.leaveAs(t, TicketPending)
-	mail, err := s.sendAnswer(t, TicketEntry{By: me, Text: text, HoldUntil: s.now.Add(s.clock(ClockMailHold))}, []string{x.Email})
+	mail, err := s.sendAnswer(t, TicketEntry{
+		By:        me,
+		Text:      text,
+		HoldUntil: s.now.Add(s.clock(ClockMailHold)),
+	}, []string{x.Email})
 	if err != nil {
 		return Reply{}, err
 	}
+
 	s.endMissed(chat, me)
 	s.settleWait(chat)
 	note := fmt.Sprintf("%s was found by name and asked by mail whether this was them: ticket %d.", x.Name, t.Number)
 	reply := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
-	reply.Line = 0 // the note is not what was asked for
+	reply.Line = 0 // the note is only a side effect
 	put(s, chat)
 	return reply, nil
 }

@@ -23,6 +23,7 @@ func library(t *rapid.T) *desktest.Memory {
 			t.Fatalf("library command %d: %v", i, err)
 		}
 	}
+
 	level := desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "test"}, Command: &desk.RaiseLevel{Level: desk.Level}}
 	if _, _, err := desk.Apply(m, desk.Envelope{Request: level, Stamp: desktest.Start}); err != nil {
 		t.Fatal(err)
@@ -30,7 +31,8 @@ func library(t *rapid.T) *desktest.Memory {
 	return m
 }
 
-// envelopes draws a log of up to 60 commands of a small cast, some with keys, with a clock that never goes back.
+// envelopes generates a log of up to 60 commands by a few actors, with monotonic timestamps. Some
+// have idempotency keys.
 func envelopes(t *rapid.T) []desk.Envelope {
 	now := desktest.Start
 	var log []desk.Envelope
@@ -40,6 +42,7 @@ func envelopes(t *rapid.T) []desk.Envelope {
 		if rapid.Bool().Draw(t, "keyed") {
 			r.Key = desk.Key{Kind: desk.KeyStanza, Principal: r.Actor.ID, ID: fmt.Sprint(i)}
 		}
+
 		log = append(log, desk.Envelope{Request: r, Stamp: now})
 		if len(log) > 1 && rapid.IntRange(0, 9).Draw(t, "repeat") == 0 {
 			again := log[rapid.IntRange(0, len(log)-1).Draw(t, "which")]
@@ -47,10 +50,12 @@ func envelopes(t *rapid.T) []desk.Envelope {
 			log = append(log, again)
 		}
 	}
+
 	return log
 }
 
-// apply runs a log, with the timers that fall due before each command, and fails on anything but a refusal.
+// apply runs a log, with the timers that fall due before each command, and fails on anything but a
+// refusal.
 func apply(t *rapid.T, m *desktest.Memory, log []desk.Envelope) {
 	for _, env := range log {
 		for {
@@ -67,13 +72,14 @@ func apply(t *rapid.T, m *desktest.Memory, log []desk.Envelope) {
 	}
 }
 
-// step applies a command as a node does: decoded from the log, afresh each time.
+// step applies a command as a node does, decoding it from its log encoding each time.
 func step(t *rapid.T, m *desktest.Memory, env desk.Envelope) (desk.Reply, error) {
 	data := desk.EncodeEnvelope(nil, env)
 	entry, err := desk.DecodeEnvelope(data)
 	if err != nil {
 		t.Fatalf("%s: %v", desk.CommandName(env.Command), err)
 	}
+
 	reply, _, err := desk.Apply(m, entry)
 	var refusal *desk.Error
 	if err != nil && !errors.As(err, &refusal) {
@@ -82,6 +88,7 @@ func step(t *rapid.T, m *desktest.Memory, env desk.Envelope) (desk.Reply, error)
 	if !bytes.Equal(data, desk.EncodeEnvelope(nil, entry)) {
 		t.Fatalf("%s changes itself when it is applied", desk.CommandName(env.Command))
 	}
+
 	return reply, err
 }
 
@@ -96,7 +103,8 @@ func digest(t *rapid.T, m *desktest.Memory) []byte {
 func TestSameLogSameDigest(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		log := envelopes(t)
-		one, two := library(t), library(t)
+		one := library(t)
+		two := library(t)
 		apply(t, one, log)
 		cut := rapid.IntRange(0, len(log)).Draw(t, "snapshot")
 		apply(t, two, log[:cut])
@@ -121,6 +129,7 @@ func TestRepeatsChangeNothing(t *testing.T) {
 			if !bytes.Equal(before, digest(t, m)) {
 				t.Fatalf("a repeated %s changed the records", desk.CommandName(env.Command))
 			}
+
 			reply.Again = true
 			if reply != again || fmt.Sprint(err) != fmt.Sprint(errAgain) {
 				t.Fatalf("a repeated %s answers %+v %v, at first %+v %v", desk.CommandName(env.Command), again, errAgain, reply, err)
@@ -154,7 +163,9 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		lines, owner := map[uint64]uint64{}, map[uint64]string{}
+
+		lines := map[uint64]uint64{}
+		owner := map[uint64]string{}
 		for i, e := range b.Events {
 			if i > 0 && e.Seq != b.Events[i-1].Seq+1 {
 				t.Fatalf("event %d follows %d", e.Seq, b.Events[i-1].Seq)
@@ -188,10 +199,12 @@ func TestKeptEventsAreThoseOfTheTopic(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		from := rapid.IntRange(0, len(all.Events)-1).Draw(t, "from")
 		after := desk.Cursor{Epoch: all.Cursor.Epoch, Seq: all.Events[from].Seq}
 		topics := []desk.Topic{desk.TopicAll(), desk.TopicAccount("ana"), desk.TopicDepartment("info"), {Kind: desk.ChatTopic, ID: "none"}}
 		actors := []desk.Actor{desk.NodeActor("n0"), desk.StaffActor("ana", ""), desk.StaffActor("ben", "")}
+
 		for _, e := range all.Events {
 			if e.Kind == desk.ChatOpened {
 				chat, err := m.Reader(desk.NodeActor("n0")).Chat(e.Chat)
@@ -201,6 +214,7 @@ func TestKeptEventsAreThoseOfTheTopic(t *testing.T) {
 				topics, actors = append(topics, desk.TopicChat(e.Chat)), append(actors, desk.Actor{Kind: desk.PatronKind, ID: chat.Token})
 			}
 		}
+
 		for _, topic := range topics {
 			for _, who := range actors {
 				want, refusal := desk.EventsAfter(m, who, topic, after, 0)
@@ -213,7 +227,8 @@ func TestKeptEventsAreThoseOfTheTopic(t *testing.T) {
 	})
 }
 
-// A timer stands only for a chat of which it still has something to say, and what hangs on a chat's state hangs on nothing else.
+// A timer stands only for a chat of which it still has something to say, and what hangs on a chat's
+// state hangs on nothing else.
 func TestTimersAndFlagsFitTheirChats(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
@@ -223,10 +238,12 @@ func TestTimersAndFlagsFitTheirChats(t *testing.T) {
 			if d.Chat == 0 || d.Kind == desk.DueAddress {
 				continue
 			}
+
 			chat, err := r.Chat(d.Chat)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			fits := map[desk.DueKind]bool{
 				desk.DueRing:     chat.State == desk.Waiting,
 				desk.DueRingAck:  chat.State == desk.Waiting,
@@ -243,11 +260,13 @@ func TestTimersAndFlagsFitTheirChats(t *testing.T) {
 				t.Fatalf("chat %d is %s and has a timer %s", chat.Number, chat.State, d.Kind)
 			}
 		}
+
 		for n := uint64(1); n <= 4; n++ {
 			chat, err := r.Chat(n)
 			if err != nil {
 				continue
 			}
+
 			switch {
 			case chat.State == desk.Claimed && chat.Owner == "", chat.State == desk.Waiting && chat.Owner != "":
 				t.Fatalf("chat %d is %s and its owner is %q", n, chat.State, chat.Owner)
@@ -271,6 +290,7 @@ func TestCommandsSurviveTheirEncoding(t *testing.T) {
 		if !bytes.Equal(data, desk.EncodeEnvelope(nil, back)) {
 			t.Fatalf("%s encodes differently after decoding", desk.CommandName(env.Command))
 		}
+
 		for n := range data {
 			if _, err := desk.DecodeEnvelope(data[:n]); err == nil {
 				t.Fatalf("%d of %d bytes of %s decode", n, len(data), desk.CommandName(env.Command))
@@ -288,6 +308,7 @@ func FuzzDecodeEnvelope(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		again, err := desk.DecodeEnvelope(desk.EncodeEnvelope(nil, env))
 		if err != nil {
 			t.Fatalf("what was decoded doesn't decode again: %v", err)

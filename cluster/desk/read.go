@@ -14,13 +14,13 @@ type DepartmentView struct {
 	ID       string
 	Name     string
 	State    DepartmentState
-	NextOpen Time // 0 = it is open, or that isn't known
+	NextOpen Time // 0 if open or unknown
 	Waiting  int
 	Default  bool
-	Notice   string // for patrons, in this state
+	Notice   string // notice shown to patrons in this state
 
 	PatronName string // see Department.PatronName
-	Unattended bool   // it is away, and nobody is on duty who could take a chat
+	Unattended bool   // State is away, and no one on duty could claim a chat
 }
 
 // ChatFilter selects chats. Zero fields match everything.
@@ -28,34 +28,35 @@ type ChatFilter struct {
 	State      ChatState // required unless Owner or Party is set
 	Department string
 	Owner      string // owned or joined; only claimed chats
-	Party      string // only for Chats: like Owner, and those that this account watches or is offered
+	Party      string // Chats only: like Owner, plus chats that the account watches or is offered
 	Excluding  string // only for ChatPage: skip chats that this account owns, has joined or is offered
 	ToTag      string // only for ChatPage: ended chats that this account has to tag
 }
 
-// Reader reads one consistent state on behalf of an actor. Whatever the actor may not read is NotFound or missing from lists. Its
-// methods are in the files of the records that they return, or in read_*.go. It is small: pass it by value.
+// Reader queries a consistent snapshot on behalf of an actor. Records that the actor may not read
+// are NotFound or omitted from lists. Its methods are in read_*.go or next to the records that they
+// return. It is small: pass it by value.
 //
-// Their errors are refusals that a caller may want to answer. What can only end the whole View isn't returned by each method: a read
-// that fails (see Source), and one that isn't for this kind of actor at all.
+// Methods return only errors that a caller may want to handle. Storage errors (see Source), and
+// queries that this kind of actor may never make, fail the whole View instead.
 type Reader struct {
 	src     Source
 	who     *Subject
-	refused *error // see may
+	refused *error // first permission error, which View returns
 }
 
-// View calls f with a Reader of a source for an actor. If a read has failed, or wasn't for this actor, that is the error, whatever f
-// has made of finding nothing.
+// View calls f with a Reader for actor. A storage error or a recorded permission error takes
+// precedence over f's result, since f saw only empty results.
 func View(src Source, actor Actor, f func(Reader) error) error {
 	r := Reader{src: src, who: new(subjectOf(src, actor)), refused: new(error)}
 	err := f(r)
 	return cmp.Or(src.Err(), *r.refused, err)
 }
 
-// may reports whether the actor may do an action. If not, the View is refused.
+// may reports whether the actor may perform an action, and fails the View if not.
 func (r Reader) may(a Action) bool { return r.insist(r.can(a, Object{})) }
 
-// mayFor is may for what belongs to an account.
+// mayFor reports whether the actor may read an account's own data, and fails the View if not.
 func (r Reader) mayFor(account string) bool {
 	return r.insist(r.can(OwnAccount, Object{Owner: account}))
 }
@@ -81,7 +82,7 @@ func one[T any, P pointer[T]](r Reader, k key, field string) (P, error) {
 	return x, nil
 }
 
-// oneFor is one for those who may do an action.
+// oneFor loads a record if the actor may perform the action. It returns NotAllowed or NotFound.
 func oneFor[T any, P pointer[T]](r Reader, a Action, k key, field string) (P, error) {
 	if err := r.can(a, Object{}); err != nil {
 		return nil, err
@@ -89,7 +90,7 @@ func oneFor[T any, P pointer[T]](r Reader, a Action, k key, field string) (P, er
 	return one[T, P](r, k, field)
 }
 
-// scanFor reads a range for those who may do an action. For others the View is refused.
+// scanFor reads a range if the actor may perform the action, and fails the View if not.
 func scanFor[T any, P pointer[T]](r Reader, a Action, in Range) []P {
 	if !r.may(a) {
 		return nil
@@ -100,12 +101,13 @@ func scanFor[T any, P pointer[T]](r Reader, a Action, in Range) []P {
 // Cursor returns the desk's epoch and the seq of the last event in this state.
 func (r Reader) Cursor() Cursor { return CurrentCursor(r.src) }
 
-// Applied reports whether a command with a key has been applied. Keys are remembered for a limited time. Nodes only.
+// Applied reports whether a command with this idempotency key has been applied. Keys expire. Nodes
+// only.
 func (r Reader) Applied(k Key) bool {
 	return r.may(RunNode) && load[keyRecord](r.src, keyOf(k)) != nil
 }
 
-// Clock returns the value of a clock.
+// Clock returns the configured value of a timeout.
 func (r Reader) Clock(c Clock) time.Duration {
 	return loadClocks(r.src)[c]
 }
@@ -141,26 +143,31 @@ func (r Reader) DepartmentView(d *Department, now Time) DepartmentView {
 
 func (r Reader) departmentView(d *Department, clocks *clockTable, now Time) DepartmentView {
 	v := DepartmentView{ID: d.ID, Name: d.Name, PatronName: d.PatronName(), Default: d.Default}
-	w := departmentStaffAt(r.src, d, clocks, now)
-	v.State, v.Waiting, v.Notice = w.state(), len(r.queue(Waiting, d.ID)), d.Notice
-	if v.State == StateAway && len(w.onShift) == 0 {
+	staff := departmentStaffAt(r.src, d, clocks, now)
+	v.State = staff.state()
+	v.Waiting = len(r.queue(Waiting, d.ID))
+	v.Notice = d.Notice
+
+	if v.State == StateAway && len(staff.onShift) == 0 {
 		s := &state{tx: &trial{Source: r.src}, now: now, clocks: clocks}
 		v.Unattended = !s.staffed(&Chat{Department: d.ID}, d)
 	}
 	if v.State == StateClosed || v.Unattended {
 		v.Notice = d.ClosedNotice
 	}
-	if v.State == StateClosed && !w.open {
+
+	if v.State == StateClosed && !staff.open {
 		if calendar := load[Calendar](r.src, departmentKey(d.ID)); calendar != nil {
 			v.NextOpen = calendar.NextOpen(now)
 		}
 		for _, other := range partnersOf(r.src, d) {
 			theirs := load[Calendar](r.src, departmentKey(other.ID))
-			if theirs != nil && !theirs.OpenAt(now) { // nobody is there if it is
+			if theirs != nil && !theirs.OpenAt(now) { // a partner that is open now must be unstaffed
 				v.NextOpen = earliestAfter(v.NextOpen, theirs.NextOpen(now), now)
 			}
 		}
 	}
+
 	return v
 }
 
@@ -176,23 +183,27 @@ func (r Reader) Department(id string) (*Department, error) {
 	return one[Department](r, departmentKey(id), "department")
 }
 
-// readable reports whether the actor may read a chat. If they are OnlyRung, it takes out of the chat what isn't for them.
+// readable reports whether the actor may read a chat. If OnlyRung applies to the actor, it also
+// removes the patron's details from *chat.
 func (r Reader) readable(chat *Chat) bool {
 	ok, _ := r.access(chat)
 	return ok
 }
 
-// access is readable, and reports whether the actor may read the chat's lines, too.
+// access is like readable, but also reports whether the actor may read the chat's lines.
 func (r Reader) access(chat *Chat) (ok, lines bool) {
-	if r.who.Kind != StaffKind { // nobody else is asked for departments
+	if r.who.Kind != StaffKind { // departments matter only for staff
 		ok = CanRead(*r.who, chat.State, objectOf(chat, nil))
 		return ok, ok
 	}
+
 	o := r.ObjectOf(chat, load[Department](r.src, departmentKey(chat.Department)))
 	if !CanRead(*r.who, chat.State, o) {
 		return false, false
 	}
-	if lines = !OnlyRung(*r.who, o); !lines {
+
+	lines = !OnlyRung(*r.who, o)
+	if !lines {
 		*chat = *chat.Unnamed()
 	}
 	return true, lines
@@ -204,11 +215,13 @@ func (r Reader) Chat(number uint64) (*Chat, error) {
 	return chat, err
 }
 
-// chat is Chat, and reports whether the actor may read its lines and files.
+// chat is like Chat, but also reports whether the actor may read its lines and files.
 func (r Reader) chat(number uint64) (chat *Chat, lines bool, err error) {
-	if chat, err = one[Chat](r, chatKey(number), "chat"); err != nil {
+	chat, err = one[Chat](r, chatKey(number), "chat")
+	if err != nil {
 		return nil, false, err
 	}
+
 	ok, lines := r.access(chat)
 	if !ok {
 		return nil, false, refuseField(NotFound, "chat")
@@ -216,19 +229,21 @@ func (r Reader) chat(number uint64) (chat *Chat, lines bool, err error) {
 	return chat, lines, nil
 }
 
-// QueuePosition returns the chat's place in its department's queue, 1 = next; 0 if it isn't waiting.
+// QueuePosition returns the chat's 1-based position in its department's queue, or 0 if it isn't
+// waiting.
 func (r Reader) QueuePosition(number uint64) (int, error) {
 	chat, err := r.Chat(number)
 	if err != nil || chat.State != Waiting {
 		return 0, err
 	}
-	place := 1
+
+	rank := 1
 	for _, other := range r.queue(Waiting, chat.Department) {
-		if other.Queued < chat.Queued || other.Queued == chat.Queued && other.Number < chat.Number {
-			place++
+		if other.Queued < chat.Queued || (other.Queued == chat.Queued && other.Number < chat.Number) {
+			rank++
 		}
 	}
-	return place, nil
+	return rank, nil
 }
 
 // Chats lists chats, longest waiting first.
@@ -236,34 +251,42 @@ func (r Reader) Chats(f ChatFilter) []*Chat {
 	var found []*Chat
 	switch {
 	case f.Party != "":
-		found = append(chatsOf(r.src, f.Party), scan[Chat](r.src, Range{Index: byGuest, Prefix: string(staffKey(f.Party))})...)
+		asGuest := Range{Index: byGuest, Prefix: string(staffKey(f.Party))}
+		found = append(chatsOf(r.src, f.Party), scan[Chat](r.src, asGuest)...)
 	case f.Owner != "":
 		found = chatsOf(r.src, f.Owner)
 	default:
 		found = r.queue(f.State, f.Department)
 	}
+
 	var out []*Chat
 	for _, chat := range found {
 		if r.readable(chat) && (f.Department == "" || chat.Department == f.Department) {
 			out = append(out, chat)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b *Chat) int { return cmp.Compare(a.Queued, b.Queued) })
 	return out
 }
 
-// ChatPage returns a page of the chats in a state, longest waiting first, or of those that an account has to tag, by number.
+// ChatPage returns a page of the chats in a state, longest waiting first, or of those that an
+// account has to tag, by number.
 func (r Reader) ChatPage(f ChatFilter, p PageRequest) Page[*Chat] {
 	if f.ToTag != "" {
 		l := &listing[Chat, *Chat]{
-			runs: []Range{{Index: byToTag, Prefix: string(key("").word(f.ToTag))}}, size: 8, keep: r.readable,
+			runs:  []Range{{Index: byToTag, Prefix: string(key("").word(f.ToTag))}},
+			size:  8,
+			keep:  r.readable,
 			place: func(chat *Chat) string { return string(key("").num(chat.Number)) },
 		}
 		return l.part(r.src, p)
 	}
+
 	l := r.waited(f.State, f.Department)
 	l.keep = func(chat *Chat) bool {
-		if f.Excluding != "" && (chat.Owner == f.Excluding || chat.Offer.To == f.Excluding || slices.Contains(chat.Joined, f.Excluding)) {
+		involved := chat.Owner == f.Excluding || chat.Offer.To == f.Excluding || slices.Contains(chat.Joined, f.Excluding)
+		if f.Excluding != "" && involved {
 			return false
 		}
 		return r.readable(chat)
@@ -277,12 +300,13 @@ func (r Reader) Line(chat, line uint64) (*Line, error) {
 	return l, err
 }
 
-// ChatAndLine returns a line with its chat, which has to be read for the rights anyway.
+// ChatAndLine returns a line and its chat, which the permission check loads anyway.
 func (r Reader) ChatAndLine(chat, line uint64) (*Chat, *Line, error) {
 	c, lines, err := r.chat(chat)
 	if !lines {
 		return nil, nil, firstError(err, refuseField(NotFound, "line"))
 	}
+
 	l, err := one[Line](r, lineKey(chat, line), "line")
 	if err == nil && l.Kind == NoteLine && r.who.Kind == PatronKind {
 		return nil, nil, refuseField(NotFound, "line")
@@ -315,12 +339,13 @@ func (r Reader) HeldText(chat uint64) (*HeldText, error) {
 	return one[HeldText](r, heldKey(r.who.ID, chat), "held")
 }
 
-// PublicName returns an account's name as patrons see it, "" if there is no such account. The patron of a library that NamesPartners reads the
-// partner's library behind it.
+// PublicName returns an account's name as patrons see it, or "" if there is no such account. If the
+// patron's library has NamesPartners set, a partner's staff get their library's name appended.
 func (r Reader) PublicName(account string) string {
 	if account == "" {
 		return ""
 	}
+
 	p := load[Staff](r.src, staffKey(account))
 	if p == nil {
 		return ""
@@ -328,10 +353,12 @@ func (r Reader) PublicName(account string) string {
 	if r.who.Kind != PatronKind {
 		return p.PublicName
 	}
+
 	chat := lastChatOf(r.src, r.who.ID)
 	if chat == nil {
 		return p.PublicName
 	}
+
 	if home := libraryOf(r.src, chat.Department); home != nil && home.NamesPartners {
 		if other := helpingLibrary(r.src, chat.Department, p); other != nil {
 			return p.PublicName + " (" + other.Name + ")"
@@ -356,9 +383,9 @@ type StaffFilter struct {
 }
 
 func (f *StaffFilter) fits(p *Staff) bool {
-	has := strings.Fields(lower(p.Account + " " + p.Name + " " + p.PublicName))
+	words := strings.Fields(lower(p.Account + " " + p.Name + " " + p.PublicName))
 	return !slices.ContainsFunc(strings.Fields(lower(f.Words)), func(w string) bool {
-		return !slices.ContainsFunc(has, func(h string) bool { return strings.HasPrefix(h, w) })
+		return !slices.ContainsFunc(words, func(h string) bool { return strings.HasPrefix(h, w) })
 	})
 }
 
@@ -370,28 +397,34 @@ func (r Reader) StaffPage(f StaffFilter, p PageRequest) Page[*Staff] {
 	return table(false, f.fits).part(r.src, p)
 }
 
-// StaffNames returns a function that looks up the names of accounts, each only once; "" if the actor may not know it. Imported
-// chats can name people without an account; the function returns these names unchanged.
+// StaffNames returns a caching lookup from account to name, which yields "" if the actor may not
+// read the name. Imported chats can name people without an account; these names are returned
+// unchanged.
 func (r Reader) StaffNames() func(account string) string {
 	known := map[string]string{}
 	return func(account string) string {
-		called, ok := known[account]
+		displayName, ok := known[account]
 		if !ok && !name(account) {
 			return account
 		}
+
 		if !ok {
 			if p, err := r.StaffMember(account); err == nil {
-				called = p.Name
+				displayName = p.Name
 			}
-			known[account] = called
+			known[account] = displayName
 		}
-		return called
+		return displayName
 	}
 }
 
 // StaffOf lists the staff of a department, sorted by account, at most limit.
 func (r Reader) StaffOf(department string, limit int) []*Staff {
-	return scanFor[Staff](r, ReadDirectory, Range{Index: byDepartment, Prefix: string(key("").word(department)), Limit: limit})
+	return scanFor[Staff](r, ReadDirectory, Range{
+		Index:  byDepartment,
+		Prefix: string(key("").word(department)),
+		Limit:  limit,
+	})
 }
 
 // Availability returns whether a member of staff can be rung at now.
@@ -407,12 +440,14 @@ func (r Reader) AvailableStaff(department string, now Time) (available, connecte
 	if err := r.can(ReadDirectory, Object{}); err != nil {
 		return nil, nil, err
 	}
+
 	d, err := r.Department(department)
 	if err != nil {
 		return nil, nil, err
 	}
-	w := departmentStaffAt(r.src, d, loadClocks(r.src), now)
-	return w.available, w.connected, nil
+
+	staff := departmentStaffAt(r.src, d, loadClocks(r.src), now)
+	return staff.available, staff.connected, nil
 }
 
 // Sessions lists an account's open sessions, including lost ones.
@@ -423,7 +458,7 @@ func (r Reader) Sessions(account string) []*Session {
 	return sessionsOf(r.src, account)
 }
 
-// Session returns a session, which is known until a day after its end.
+// Session returns a session. Ended sessions are kept for a day.
 func (r Reader) Session(id string) (*Session, error) {
 	return oneFor[Session](r, ReadDirectory, key("").word(id), "session")
 }
@@ -468,24 +503,28 @@ func (r Reader) Position(account string) uint64 {
 	return loadOr(r.src, &position{Account: account}).Seq
 }
 
-// Handled returns the highest stanza number of a stream that is in the log, and the account that sent it.
+// Handled returns the highest stanza count that the log has for a stream management ID (XEP-0198),
+// and the stream's account.
 func (r Reader) Handled(smID string) (uint32, string, error) {
 	if err := r.can(RunNode, Object{}); err != nil || smID == "" || strings.ContainsRune(smID, 0) {
 		return 0, "", err
 	}
-	o := load[Session](r.src, key("").word(smID))
-	if o == nil {
+
+	session := load[Session](r.src, key("").word(smID))
+	if session == nil {
 		return 0, "", nil
 	}
+
 	last := scanFirst[keyRecord](r.src, Range{Prefix: string(key("").word(KeyStanza).word(smID)), Desc: true})
 	if last == nil {
-		return 0, o.Account, nil
+		return 0, session.Account, nil
 	}
+
 	var n uint32
 	for _, c := range last.Key.ID {
 		n = n*10 + uint32(c-'0')
 	}
-	return n, o.Account, nil
+	return n, session.Account, nil
 }
 
 // Nodes lists the desk's nodes, except removed ones.
@@ -498,7 +537,7 @@ func (r Reader) RemovedNodes() []*Node {
 	return slices.DeleteFunc(scanFor[Node](r, RunNode, Range{}), func(n *Node) bool { return !n.Gone })
 }
 
-// Authority returns the certificate of the desk's authority, PEM, and its sealed key, or NotFound. Nodes only.
+// Authority returns the cluster CA's PEM certificate and sealed key, or NotFound. Nodes only.
 func (r Reader) Authority() (cert, sealed []byte, err error) {
 	a, err := oneFor[authority](r, RunNode, "desk", "authority")
 	if err != nil {

@@ -7,14 +7,14 @@ import (
 	"slices"
 )
 
-// ArchiveFilter selects a part of somebody's message archive. Zero fields match everything.
+// ArchiveFilter selects messages from a staff member's archive (MAM). Zero fields match everything.
 type ArchiveFilter struct {
 	Chat          uint64 // only the lines of this chat
-	Line          uint64 // only what was at this fixed line of the actor
+	Line          uint64 // only messages in this chat slot of the actor
 	Colleague     string // only messages exchanged with this account
 	After, Before uint64 // seqs, exclusive
 	Start, End    Time   // inclusive
-	Back          bool   // the newest that match, instead of the oldest
+	Back          bool   // return the newest matches instead of the oldest
 	Limit         int    // at least 1
 }
 
@@ -28,15 +28,16 @@ func (f *ArchiveFilter) past(seq uint64, at Time) bool {
 	if f.Back {
 		return seq <= f.After || at < f.Start
 	}
-	return f.Before != 0 && seq >= f.Before || f.End != 0 && at > f.End
+	return (f.Before != 0 && seq >= f.Before) || (f.End != 0 && at > f.End)
 }
 
-// Archive lists what the actor, a member of staff, has exchanged with patrons and colleagues, in chronological order. more reports
-// whether the filter matches more than the limit. The archive is a view of the records: what has been deleted, or what the actor
-// may no longer read, isn't in it.
+// Archive lists the messages that the actor, a staff member, exchanged with patrons and colleagues,
+// in chronological order. more reports whether there are matches beyond the limit. The archive is a
+// view of the records, so it omits messages that were deleted or that the actor may no longer read.
 //
-// The events are those that delivered it: LinePosted, MessageSent, and ChatClaimed or StaffJoined where a chat was introduced.
-// Chats go back as far as events are stored. If the filter names a chat, all of its lines are listed, without the introduction.
+// Messages are returned as the events that delivered them: LinePosted, MessageSent, and ChatClaimed
+// or StaffJoined for a chat's introduction. Chats go back as far as events are stored. If the
+// filter names a chat, all of its lines are listed, without the introduction.
 func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 	if r.who.Kind != StaffKind {
 		return nil, false, refuse(NotAllowed)
@@ -44,6 +45,7 @@ func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 	if err := r.can(OwnAccount, Object{Owner: r.who.ID}); err != nil {
 		return nil, false, err
 	}
+
 	switch {
 	case f.Chat != 0:
 		found, err = r.archivedLines(&f)
@@ -55,19 +57,22 @@ func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 		found = r.archivedMessages(&f, byAccount, key("").word(r.who.ID))
 		found = append(found, r.archivedChats(&f)...)
 	}
+
 	slices.SortFunc(found, func(a, b Event) int {
 		if f.Back {
 			a, b = b, a
 		}
 		return cmp.Compare(a.Seq, b.Seq)
 	})
+
 	found, more = f.cut(found)
 	return found, more, err
 }
 
-// cut takes events in the order of the filter's scan, and returns those within its limit in chronological order.
+// cut applies the limit to events in scan order, and returns them in chronological order.
 func (f *ArchiveFilter) cut(found []Event) (_ []Event, more bool) {
-	if more = len(found) > f.Limit; more {
+	more = len(found) > f.Limit
+	if more {
 		found = found[:f.Limit]
 	}
 	if f.Back {
@@ -76,12 +81,15 @@ func (f *ArchiveFilter) cut(found []Event) (_ []Event, more bool) {
 	return found, more
 }
 
-// archived reads a range from one end until it has one event more than the limit. take returns the event of a record.
-func archived[T any, P pointer[T]](r Reader, f *ArchiveFilter, in Range, take func(P) (e Event, ok bool)) []Event {
+// archived scans a range in the filter's direction until it has Limit+1 matches. eventOf converts a
+// record to its event.
+func archived[T any, P pointer[T]](r Reader, f *ArchiveFilter, in Range, eventOf func(P) (e Event, ok bool)) []Event {
 	var out []Event
-	in.Desc, in.Limit = f.Back, max(f.Limit+1, 50) // many may not fit
+	in.Desc = f.Back
+	in.Limit = max(f.Limit+1, 50) // many records may not match
+
 	for x := range each[T, P](r.src, in) {
-		e, ok := take(x)
+		e, ok := eventOf(x)
 		if f.past(e.Seq, e.At) {
 			break
 		}
@@ -92,10 +100,11 @@ func archived[T any, P pointer[T]](r Reader, f *ArchiveFilter, in Range, take fu
 			break
 		}
 	}
+
 	return out
 }
 
-// from returns where a scan by seq starts within an index.
+// from returns Range.After for scanning an index by sequence number.
 func (f *ArchiveFilter) from(prefix key) string {
 	switch {
 	case f.Back && f.Before != 0:
@@ -115,16 +124,18 @@ func (r Reader) archivedMessages(f *ArchiveFilter, index Index, prefix key) []Ev
 
 // archivedChats lists the events of the actor's chats.
 func (r Reader) archivedChats(f *ArchiveFilter) []Event {
-	near := *f
-	r.narrow(&near)
+	bounded := *f
+	r.narrow(&bounded)
 	lines := r.FixedLines()
 	me := r.who.ID
 	prefix := key("").word(me)
-	in := Range{Index: byAccount, Prefix: string(prefix), After: near.from(prefix)}
-	return archived(r, &near, in, func(e *Event) (Event, bool) {
+	in := Range{Index: byAccount, Prefix: string(prefix), After: bounded.from(prefix)}
+
+	return archived(r, &bounded, in, func(e *Event) (Event, bool) {
 		if f.Line != 0 && lines.LineOf(e.Chat, e.Seq) != f.Line {
 			return *e, false
 		}
+
 		switch e.Kind {
 		case LinePosted:
 			return *e, e.Staff != me || e.Value != string(NoteLine)
@@ -135,7 +146,7 @@ func (r Reader) archivedChats(f *ArchiveFilter) []Event {
 	})
 }
 
-// narrow adds the seqs that belong to the filter's times, so that a scan of events can start there.
+// narrow converts the filter's time bounds to sequence numbers, so that a scan can seek to them.
 func (r Reader) narrow(f *ArchiveFilter) {
 	if !f.Back && f.Start > 0 {
 		first := scanFirst[Event](r.src, Range{Index: byTime, After: string(key("").num(uint64(f.Start) - 1))})
@@ -157,22 +168,37 @@ func (r Reader) archivedLines(f *ArchiveFilter) ([]Event, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	me := r.who.ID
 	in := Range{Prefix: string(chatKey(chat.Number))}
-	if !slices.Contains(chat.parties(), me) && !slices.ContainsFunc(scan[Line](r.src, in), func(l *Line) bool { return l.By == me }) {
+	isMine := func(l *Line) bool { return l.By == me }
+	tookPart := slices.Contains(chat.parties(), me) || slices.ContainsFunc(scan[Line](r.src, in), isMine)
+	if !tookPart {
 		return nil, refuseField(NotFound, "chat")
 	}
+
 	found := archived(r, f, in, func(l *Line) (Event, bool) {
-		e := Event{Kind: LinePosted, Seq: l.Seq, At: l.At, Chat: l.Chat, Line: l.Line, Department: chat.Department, Staff: l.By, Value: string(l.Kind)}
+		e := Event{
+			Kind:       LinePosted,
+			Seq:        l.Seq,
+			At:         l.At,
+			Chat:       l.Chat,
+			Line:       l.Line,
+			Department: chat.Department,
+			Staff:      l.By,
+			Value:      string(l.Kind),
+		}
 		return e, l.Kind != NoteLine || l.By != me
 	})
+
 	for i := range found {
 		if found[i].Staff != me {
 			continue
 		}
-		if posted := load[Event](r.src, found[i].key()); posted != nil { // events go sooner than lines
+		if posted := load[Event](r.src, found[i].key()); posted != nil { // events expire before lines
 			found[i].Session = posted.Session
 		}
 	}
+
 	return found, nil
 }

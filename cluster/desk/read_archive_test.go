@@ -11,16 +11,20 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Who has handed a chat over still reads it; others don't, and what staff wrote to each other outlives the events.
-func TestTheArchiveIsForThoseWhoHadAPart(t *testing.T) {
+// Who has handed a chat over still reads it; others don't, and what staff wrote to each other
+// outlives the events.
+func TestArchiveIsLimitedToParticipants(t *testing.T) {
 	s := claimed(t)
 	must(t, s.Connect("ben"))
-	ana, ben := desk.StaffActor("ana", desktest.SessionID("ana")), desk.StaffActor("ben", desktest.SessionID("ben"))
+	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
+	ben := desk.StaffActor("ben", desktest.SessionID("ben"))
+
 	as := func(who desk.Actor, c desk.Command) {
 		t.Helper()
 		_, err := do(t, s, desk.Request{Actor: who, Command: c})
 		must(t, err)
 	}
+
 	read := func(who desk.Actor, f desk.ArchiveFilter) (n int) {
 		t.Helper()
 		f.Limit = 50
@@ -32,19 +36,24 @@ func TestTheArchiveIsForThoseWhoHadAPart(t *testing.T) {
 			}
 			return err
 		}))
+
 		return n
 	}
+
 	as(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Hello, I am looking."})
 	as(ana, &desk.SendMessage{To: "ben", Body: "Can you take 1?"})
-	chat, pair := desk.ArchiveFilter{Chat: 1}, desk.ArchiveFilter{Colleague: "ana"}
+	chat := desk.ArchiveFilter{Chat: 1}
+	pair := desk.ArchiveFilter{Colleague: "ana"}
 	if n := read(ben, chat); n != 0 {
 		t.Errorf("ben reads %d lines of a chat that he has no part in", n)
 	}
+
 	as(ana, &desk.TransferChat{Chat: 1, To: "ben"})
 	as(ben, &desk.AcceptTransfer{Chat: 1})
 	if a, b := read(ana, chat), read(ben, chat); a == 0 || a != b {
 		t.Errorf("ana reads %d lines and ben %d", a, b)
 	}
+
 	all := read(ben, desk.ArchiveFilter{})
 	must(t, s.Advance(8*24*time.Hour))
 	as(desk.NodeActor("n0"), &desk.Expire{})

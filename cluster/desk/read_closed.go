@@ -4,8 +4,8 @@ package desk
 
 import "slices"
 
-// ClosedChats lists the chats that an account owned, joined or watched and that were closed after a time. It considers at most the
-// newest limit chats of each department.
+// ClosedChats lists the chats that an account owned, joined or watched and that were closed after a
+// time. It considers at most the newest limit chats of each department.
 func (r Reader) ClosedChats(account string, after Time, limit int) (out []*Chat) {
 	for _, d := range scan[Department](r.src, Range{}) {
 		found := scan[Chat](r.src, Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: limit, Desc: true})
@@ -24,7 +24,8 @@ func (r Reader) ClosedChats(account string, after Time, limit int) (out []*Chat)
 // newestEnded is how many of a department's newest chats HasAnswered considers.
 const newestEnded = 20
 
-// HasAnswered reports whether anybody is answering a patron or has done so recently. Only for those who manage the desk.
+// HasAnswered reports whether a current or recent chat, other than a practice chat, has an owner.
+// It requires ManageDesk.
 func (r Reader) HasAnswered() bool {
 	for _, d := range scanFor[Department](r, ManageDesk, Range{}) {
 		for _, in := range []Range{

@@ -7,7 +7,7 @@ func (r Reader) Erasures(limit int) []*Erasure {
 	return scanFor[Erasure](r, EraseRecords, Range{Limit: limit, Desc: true})
 }
 
-// ErasurePage returns a page of what Erasures lists.
+// ErasurePage returns a page of the erasures, newest first.
 func (r Reader) ErasurePage(p PageRequest) Page[*Erasure] {
 	if !r.may(EraseRecords) {
 		return Page[*Erasure]{}
@@ -28,10 +28,12 @@ func (r Reader) CountErasure(x *Erase) (ErasureTally, error) {
 	if _, err := x.kind(); err != nil {
 		return ErasureTally{}, err
 	}
+
 	number, err := x.first(r.src)
 	if err != nil {
 		return ErasureTally{}, err
 	}
+
 	c := &counter{src: r.src, person: x.Person, seen: map[uint64]bool{}}
 	if number != 0 {
 		c.add(number)
@@ -49,11 +51,12 @@ type counter struct {
 	tally  ErasureTally
 }
 
-// add counts a chat or ticket and what is erased with it.
+// add counts a chat or ticket and the records erased with it.
 func (c *counter) add(number uint64) {
 	if c.seen[number] {
 		return
 	}
+
 	c.seen[number] = true
 	if chat := load[Chat](c.src, chatKey(number)); chat != nil {
 		c.chat(chat)
@@ -66,18 +69,22 @@ func (c *counter) chat(chat *Chat) {
 	if chatIsEmpty(c.src, chat) {
 		return
 	}
+
 	c.tally.Chats++
 	for _, m := range lettersOf(c.src, chat.Number) {
 		c.tally.mail(m)
 	}
+
 	for range each[Line](c.src, Range{Prefix: string(chatKey(chat.Number))}) {
 		c.tally.Lines++
 	}
+
 	for _, f := range filesOf(c.src, chat.Number) {
 		if !f.Gone() {
 			c.tally.Files++
 		}
 	}
+
 	for _, t := range scan[Ticket](c.src, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
 		c.add(t.Number)
 	}
@@ -104,13 +111,14 @@ func (c *counter) ticket(t *Ticket) {
 	}
 }
 
-// people counts a person's own chats and tickets, then where others mention them.
+// people counts the person's own chats and tickets, then mentions in other records.
 func (c *counter) people() {
 	for chat := range each[Chat](c.src, Range{}) {
 		if c.person.owns(chat.Name, chat.Email) {
 			c.add(chat.Number)
 		}
 	}
+
 	for t := range each[Ticket](c.src, Range{}) {
 		if c.person.owns(t.Name, t.Email) {
 			c.add(t.Number)
@@ -130,14 +138,16 @@ func (c *counter) mentions() {
 	countMentions(c, func(d *Draft) (uint64, record) { return d.Ticket, d })
 	countMentions(c, func(m *Message) (uint64, record) { return 0, m })
 	countMentions(c, func(d *AccountData) (uint64, record) { return 0, d })
-	if level >= level3 {
+
+	if featureEraseWordingsAndStanzas.enabledAt(level) {
 		countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
 		countMentions(c, func(x *Stanza) (uint64, record) { return 0, x })
 		countMentions(c, func(x *Presence) (uint64, record) { return 0, x })
 		countMentions(c, func(m *RoomMessage) (uint64, record) { return 0, m })
 		countMentions(c, func(x *Room) (uint64, record) { return 0, x })
 	}
-	if level >= level4 {
+
+	if featureEraseMetadata.enabledAt(level) {
 		countMentions(c, func(u *UrgentChat) (uint64, record) { return u.Chat, u })
 		countMentions(c, func(p *PendingTicket) (uint64, record) { return p.Chat, p })
 		countMentions(c, func(b *faqBefore) (uint64, record) { return 0, &FAQ{Also: b.Was.Also} })
@@ -145,8 +155,9 @@ func (c *counter) mentions() {
 	}
 }
 
-// countMentions counts the records of a table that mention the person. part returns the chat or ticket to which a record belongs,
-// whose records are skipped if it was counted as a whole, and what part of the record to search.
+// countMentions counts the records of a table that mention the person. part returns the number of a
+// record's chat or ticket, and the data to search. Records of chats and tickets that were already
+// counted are skipped.
 func countMentions[T any, P pointer[T]](c *counter, part func(P) (of uint64, x record)) {
 	words := c.person.lowerWords()
 	for r := range each[T, P](c.src, Range{}) {

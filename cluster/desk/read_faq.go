@@ -40,7 +40,7 @@ func (r Reader) FAQsAfter(slug string, limit int) []*FAQ {
 	return slices.DeleteFunc(found, func(faq *FAQ) bool { return !r.readsFAQ(faq) })
 }
 
-// FAQPage returns a page of the FAQs for which fits returns true, sorted by slug; nil = all.
+// FAQPage returns a page of the FAQs that fits accepts, sorted by slug. A nil fits accepts all.
 func (r Reader) FAQPage(fits func(*FAQ) bool, p PageRequest) Page[*FAQ] {
 	return table(false, func(faq *FAQ) bool { return r.readsFAQ(faq) && (fits == nil || fits(faq)) }).part(r.src, p)
 }
@@ -54,24 +54,27 @@ func (r Reader) FAQ(slug string) (*FAQ, error) {
 	return faq, err
 }
 
-// FAQMisses lists searches that found no good FAQ, most frequent first, without those on the pages of libraries for which the actor doesn't work.
-// Staff only.
+// FAQMisses lists searches that found no good FAQ, most frequent first. It omits searches on other
+// libraries' pages. Staff only.
 func (r Reader) FAQMisses(limit int) []*FAQMiss {
 	libraries := r.FAQLibraries(0)
 	found := slices.DeleteFunc(scanFor[FAQMiss](r, ReadDirectory, Range{}), func(m *FAQMiss) bool {
 		return len(m.Libraries) > 0 && !overlap(m.Libraries, libraries)
 	})
+
 	slices.SortFunc(found, func(a, b *FAQMiss) int {
 		return -cmp.Or(cmp.Compare(a.Count, b.Count), cmp.Compare(a.Last, b.Last))
 	})
+
 	if limit > 0 {
 		found = firstN(found, limit)
 	}
 	return found
 }
 
-// Canned lists the canned replies that an account can use, sorted by name: its own, and the shared ones unless an own one has the
-// same name. Those of its library come before everybody's. For "" it lists everybody's. Each owner has at most MaxCanned.
+// Canned lists the saved replies that an account can use, sorted by name. If names collide, the
+// account's own reply wins over its library's, which wins over the desk-wide one. An empty account
+// lists only desk-wide replies. Each owner has at most MaxCanned.
 func (r Reader) Canned(account string) ([]*Canned, error) {
 	action := OwnAccount
 	if account == "" {
@@ -83,10 +86,12 @@ func (r Reader) Canned(account string) ([]*Canned, error) {
 	if account == "" {
 		return scan[Canned](r.src, Range{Prefix: string(key("").word(""))}), nil
 	}
+
 	all, err := r.LibrariesOf(account)
 	if err != nil && !errors.Is(err, &Error{Code: NotFound}) {
 		return nil, err
 	}
+
 	var libraries []string
 	for _, l := range all {
 		libraries = append(libraries, l.ID)
@@ -94,7 +99,8 @@ func (r Reader) Canned(account string) ([]*Canned, error) {
 	return r.canned(account, libraries), nil
 }
 
-// CannedFor is the actor's Canned for the patron of a chat or a ticket: with the replies of the patron's library instead of their own one's.
+// CannedFor is like Canned for the actor, but uses the library of a chat or ticket instead of the
+// actor's own.
 func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
 	if department := r.departmentOf(number); department == "" || department == PracticeDepartment {
 		return r.Canned(r.who.ID)
@@ -105,7 +111,7 @@ func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
 	return r.canned(r.who.ID, r.FAQLibraries(number)), nil
 }
 
-// LibraryCanned lists the replies of a library, for its leads.
+// LibraryCanned lists a library's saved replies, for its leads.
 func (r Reader) LibraryCanned(library string) ([]*Canned, error) {
 	if err := r.can(WriteCanned, cannedObject(r.src, sharedBy(library))); err != nil {
 		return nil, err
@@ -113,17 +119,19 @@ func (r Reader) LibraryCanned(library string) ([]*Canned, error) {
 	return scan[Canned](r.src, Range{Prefix: string(key("").word(sharedBy(library)))}), nil
 }
 
-// canned lists the replies of an account, of some libraries and of everybody; of those with one name the first.
+// canned merges the saved replies of an account, the libraries and the desk, in that order of
+// precedence.
 func (r Reader) canned(account string, libraries []string) []*Canned {
 	own := scan[Canned](r.src, Range{Prefix: string(key("").word(account))})
 	for _, library := range append(libraries, "") {
 		for _, canned := range scan[Canned](r.src, Range{Prefix: string(key("").word(sharedBy(library)))}) {
 			if !slices.ContainsFunc(own, func(o *Canned) bool { return o.Name == canned.Name }) {
-				canned.Owner = "" // it is shared with them
+				canned.Owner = "" // mark it as shared
 				own = append(own, canned)
 			}
 		}
 	}
+
 	slices.SortFunc(own, func(a, b *Canned) int { return cmp.Compare(a.Name, b.Name) })
 	return own
 }

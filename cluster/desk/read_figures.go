@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// FiguresFilter selects what the figures cover: chats and tickets opened from From until just before To.
+// FiguresFilter selects the chats and tickets for statistics: those opened in [From, To).
 type FiguresFilter struct {
 	From, To   Time
 	Now        Time   // the time at which the age of open tickets is measured
 	Department string // "" = all
-	Tag        string // "" = with and without tags
+	Tag        string // "" = any
 	Monthly    bool   // group by month instead of by day
 	Daily      bool   // also count each department's days, see Figures.Days
 	Zone       *time.Location
@@ -22,7 +22,7 @@ type FiguresFilter struct {
 	without map[string]bool // departments of libraries for which the reader doesn't work
 }
 
-// Tally holds the figures of a group of chats and tickets.
+// Tally holds the statistics of a group of chats and tickets.
 type Tally struct {
 	Chats   int
 	Missed  int // chats in which nobody answered while the patron was there
@@ -31,17 +31,17 @@ type Tally struct {
 	Ratings int
 	Stars   uint64 // sum of all ratings
 
-	waits []time.Duration // waiting times of the chats that somebody claimed
+	waits []time.Duration // wait times of claimed chats
 	ages  []time.Duration // how long tickets were open, or have been open so far
 }
 
-// Wait returns a percentile of the time that chats waited until somebody claimed them.
+// Wait returns a percentile of the time that chats waited to be claimed.
 func (t *Tally) Wait(percent int) (time.Duration, bool) { return percentile(t.waits, percent) }
 
 // Age returns a percentile of the time that tickets were open.
 func (t *Tally) Age(percent int) (time.Duration, bool) { return percentile(t.ages, percent) }
 
-// percentile sorts the times in place, which takes long only the first time.
+// percentile sorts all in place, so repeated calls are cheap.
 func percentile(all []time.Duration, percent int) (time.Duration, bool) {
 	if len(all) == 0 {
 		return 0, false
@@ -50,7 +50,7 @@ func percentile(all []time.Duration, percent int) (time.Duration, bool) {
 	return all[(len(all)*percent+99)/100-1], true
 }
 
-// Figures holds the statistics of a period, in total and by several groups. It names nobody.
+// Figures holds the statistics of a period, in total and grouped. It contains no personal data.
 type Figures struct {
 	All         Tally
 	Periods     map[string]*Tally // by date, "2026-09-07", or month, "2026-09"
@@ -59,31 +59,41 @@ type Figures struct {
 	Departments map[string]*Tally
 	Days        map[DepartmentDay]*Tally
 	Tags        map[string]*Tally
-	Choices     map[Field]int // how often each value was chosen in closing fields with a list of choices, such as READ scores
+	Choices     map[Field]int // count per value of multiple-choice closing fields, such as READ scores
 }
 
-// DepartmentDay is a day of a department.
+// DepartmentDay is the key of Figures.Days.
 type DepartmentDay struct{ Date, Department string }
 
-// Figures counts chats and tickets. All staff may read the figures, whichever chats they may read, but not those of other libraries. It reads
-// only the records of the period, page by page.
+// Figures computes statistics of chats and tickets. All staff may read them, even for chats that
+// they cannot open, but other libraries are excluded. It reads only the period's records, page by
+// page.
 func (r Reader) Figures(f FiguresFilter) *Figures {
 	if !r.may(ReadDirectory) {
 		return &Figures{}
 	}
+
 	f.Zone = cmp.Or(f.Zone, time.UTC)
-	x := &Figures{Periods: map[string]*Tally{}, Departments: map[string]*Tally{}, Days: map[DepartmentDay]*Tally{}, Tags: map[string]*Tally{}, Choices: map[Field]int{}}
+	x := &Figures{
+		Periods:     map[string]*Tally{},
+		Departments: map[string]*Tally{},
+		Days:        map[DepartmentDay]*Tally{},
+		Tags:        map[string]*Tally{},
+		Choices:     map[Field]int{},
+	}
+
 	choices := r.choices()
 	for chat, figure := range r.chatFigures(f) {
 		x.chat(f, chat, figure, choices)
 	}
+
 	for t, figure := range r.ticketFigures(f) {
 		x.ticket(f, t, figure)
 	}
 	return x
 }
 
-// choices returns the closing fields, by department, that have a list of choices.
+// choices returns the set of multiple-choice closing fields, keyed by department and field name.
 func (r Reader) choices() map[[2]string]bool {
 	all := scan[Department](r.src, Range{})
 	out := map[[2]string]bool{}
@@ -95,12 +105,14 @@ func (r Reader) choices() map[[2]string]bool {
 	return out
 }
 
-// add counts something in all groups to which it belongs.
+// add calls count on every tally that a chat or ticket belongs to.
 func (x *Figures) add(f FiguresFilter, at Time, department string, tags []string, count func(*Tally)) {
-	when, layout := at.Std().In(f.Zone), time.DateOnly
+	when := at.Std().In(f.Zone)
+	layout := time.DateOnly
 	if f.Monthly {
 		layout = "2006-01"
 	}
+
 	count(&x.All)
 	count(&x.Hours[when.Hour()])
 	count(&x.Weekdays[when.Weekday()])
@@ -109,6 +121,7 @@ func (x *Figures) add(f FiguresFilter, at Time, department string, tags []string
 	if f.Daily {
 		count(group(x.Days, DepartmentDay{when.Format(time.DateOnly), department}))
 	}
+
 	for _, t := range tags {
 		count(group(x.Tags, t))
 	}
@@ -124,7 +137,9 @@ func group[K comparable](all map[K]*Tally, name K) *Tally {
 }
 
 func (f FiguresFilter) fits(department string, tags []string) bool {
-	return !f.without[department] && (f.Department == "" || f.Department == department) && (f.Tag == "" || slices.Contains(tags, f.Tag))
+	return !f.without[department] &&
+		(f.Department == "" || f.Department == department) &&
+		(f.Tag == "" || slices.Contains(tags, f.Tag))
 }
 
 func (x *Figures) chat(f FiguresFilter, chat *Chat, figure ChatFigure, choices map[[2]string]bool) {
@@ -135,11 +150,13 @@ func (x *Figures) chat(f FiguresFilter, chat *Chat, figure ChatFigure, choices m
 		} else if figure.Claimed {
 			t.waits = append(t.waits, figure.Wait)
 		}
+
 		if chat.Score != 0 {
 			t.Ratings++
 			t.Stars += chat.Score
 		}
 	})
+
 	for _, c := range chat.Fields {
 		if choices[[2]string{chat.Department, c.Name}] && c.Value != "" {
 			x.Choices[c]++
@@ -147,29 +164,29 @@ func (x *Figures) chat(f FiguresFilter, chat *Chat, figure ChatFigure, choices m
 	}
 }
 
-func (x *Figures) ticket(f FiguresFilter, k *Ticket, figure TicketFigure) {
+func (x *Figures) ticket(f FiguresFilter, ticket *Ticket, figure TicketFigure) {
 	end := cmp.Or(figure.ClosedAt, f.Now)
-	x.add(f, k.Opened, k.Department, k.Tags, func(t *Tally) {
+	x.add(f, ticket.Opened, ticket.Department, ticket.Tags, func(t *Tally) {
 		t.Tickets++
-		if k.State != TicketClosed {
+		if ticket.State != TicketClosed {
 			t.Open++
 		}
-		t.ages = append(t.ages, max(0, end.Sub(k.Opened)))
+		t.ages = append(t.ages, max(0, end.Sub(ticket.Opened)))
 	})
 }
 
-// ChatFigure is what can be counted of one chat. It says nothing about the patron.
+// ChatFigure holds the statistics of one chat. It contains no patron data.
 type ChatFigure struct {
 	Chat       uint64
 	Department string
 	Opened     Time
 	Missed     bool
 	Claimed    bool
-	Wait       time.Duration // until somebody claimed it
+	Wait       time.Duration // time until it was claimed
 	Score      uint64        // the rating; 0 = none
 }
 
-// TicketFigure is what can be counted of one ticket.
+// TicketFigure holds the statistics of one ticket.
 type TicketFigure struct {
 	Ticket     uint64
 	Department string
@@ -177,15 +194,23 @@ type TicketFigure struct {
 	ClosedAt   Time // 0 = it is open
 }
 
-// chatFigures yields the chats that count for a filter, each with its figures.
+// chatFigures yields the chats that match a filter, each with its statistics.
 func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
 	f.without = r.elsewhere()
 	return func(yield func(*Chat, ChatFigure) bool) {
 		for page := range opened(r.src, f, chatOpened) {
 			waits := firstWaits(r.src, page)
 			for _, chat := range page {
-				x := ChatFigure{Chat: chat.Number, Department: chat.Department, Opened: chat.Opened, Missed: chat.MissedAt != 0, Score: chat.Score}
-				if x.Claimed = !x.Missed && chat.ClaimedAt != 0; x.Claimed {
+				x := ChatFigure{
+					Chat:       chat.Number,
+					Department: chat.Department,
+					Opened:     chat.Opened,
+					Missed:     chat.MissedAt != 0,
+					Score:      chat.Score,
+				}
+
+				x.Claimed = !x.Missed && chat.ClaimedAt != 0
+				if x.Claimed {
 					x.Wait = waits(chat)
 				}
 				if !chat.Practice() && f.fits(chat.Department, chat.Tags) && !yield(chat, x) {
@@ -196,7 +221,7 @@ func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
 	}
 }
 
-// ticketFigures does the same for tickets.
+// ticketFigures yields the tickets that match a filter, each with its statistics.
 func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] {
 	f.without = r.elsewhere()
 	return func(yield func(*Ticket, TicketFigure) bool) {
@@ -204,7 +229,7 @@ func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] 
 			for _, t := range page {
 				x := TicketFigure{Ticket: t.Number, Department: t.Department, Opened: t.Opened}
 				if t.State == TicketClosed {
-					x.ClosedAt = cmp.Or(t.ClosedAt, t.Updated) // once its term is over: the last that happened to it
+					x.ClosedAt = cmp.Or(t.ClosedAt, t.Updated) // masking clears ClosedAt
 				}
 				if t.Merged == 0 && f.fits(t.Department, t.Tags) && !yield(t, x) {
 					return
@@ -214,13 +239,13 @@ func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] 
 	}
 }
 
-// EachChatFigure calls a function with the figures of each chat of a period, in the order of their numbers. Whoever may read Figures may read
-// these.
+// EachChatFigure calls do with the statistics of each matching chat, in order of chat number. It
+// requires the same permission as Figures.
 func (r Reader) EachChatFigure(f FiguresFilter, do func(ChatFigure) error) error {
 	return eachFigure(r, r.chatFigures(f), do)
 }
 
-// EachTicketFigure does the same for tickets.
+// EachTicketFigure is like EachChatFigure for tickets.
 func (r Reader) EachTicketFigure(f FiguresFilter, do func(TicketFigure) error) error {
 	return eachFigure(r, r.ticketFigures(f), do)
 }
@@ -229,6 +254,7 @@ func eachFigure[R, F any](r Reader, figures iter.Seq2[R, F], do func(F) error) e
 	if err := r.can(ReadDirectory, Object{}); err != nil {
 		return err
 	}
+
 	for _, x := range figures {
 		if err := do(x); err != nil {
 			return err

@@ -4,34 +4,36 @@ package desk
 
 import "slices"
 
-// PageRequest requests a page of a list. From is the Before or After of another page; "" means the beginning of the list.
+// PageRequest requests a page of a list. From is the Before or After of another page; "" means the
+// beginning of the list.
 type PageRequest struct {
 	From  string
 	Back  bool // the page before From, instead of the one after it
 	Limit int  // 0 = 50
 }
 
-// Page is a page of a list. Before and After are where the neighbouring pages start, "" at either end of the list. A page can be
-// shorter than its limit although the list goes on, because only a limited number of records is read for it.
+// Page is a page of a list. Before and After are where the neighbouring pages start, "" at either
+// end of the list. A page can be shorter than its limit although the list goes on, because only a
+// limited number of records is read for it.
 type Page[T any] struct {
 	Rows          []T
 	Before, After string
 }
 
-// maxSkipped is how many records can be skipped for one page of a list.
+// maxSkipped limits how many non-matching records are read for one page.
 const maxSkipped = 500
 
-// listing is a list made of ranges of a table, each of which is in the order of the list.
+// listing is a paginated list that merges sorted ranges of a table.
 type listing[T any, P pointer[T]] struct {
 	runs  []Range
-	place func(P) string // returns the sort key of a record; sorted bytewise, descending if the runs are Desc
-	size  int            // length of a valid place, in bytes; 0 = any
-	// after returns Range.After for continuing a run after a place. It may start too early: records before the place are skipped.
-	// nil = the run's prefix followed by the place.
-	after func(run Range, place string) string
+	place func(P) string // compared bytewise; descending if the ranges are Desc
+	size  int            // length of a valid sort key in bytes; 0 = any
+	// after returns Range.After for resuming a range after a sort key. It may seek too early, since
+	// earlier records are skipped. If nil, the range's prefix plus the sort key is used.
+	after func(run Range, sortKey string) string
 	keep  func(P) bool // reports whether a record belongs to the list
-	more  []P          // further records that belong to the list
-	whole bool         // read as many records as the limit needs, without maxSkipped
+	more  []P          // additional records, from outside the ranges
+	whole bool         // ignore maxSkipped
 }
 
 // table returns the list of all records of a table, sorted by key.
@@ -39,15 +41,17 @@ func table[T any, P pointer[T]](desc bool, keep func(P) bool) *listing[T, P] {
 	return &listing[T, P]{runs: []Range{{Desc: desc}}, place: func(x P) string { return string(x.key()) }, keep: keep}
 }
 
-// part reads a page of the list. A page that would start after the end of the list is the last page; one before the beginning is
-// the first.
+// part reads a page of the list. A page that would start after the end of the list is the last
+// page; one before the beginning is the first.
 func (l *listing[T, P]) part(src Source, p PageRequest) Page[P] {
 	if p.Limit <= 0 {
 		p.Limit = 50
 	}
 	if l.size != 0 && len(p.From) != l.size {
-		p.From, p.Back = "", false
+		p.From = ""
+		p.Back = false
 	}
+
 	rows, next := l.read(src, p.From, p.Back, p.Limit)
 	switch {
 	case p.From == "" && !p.Back:
@@ -59,6 +63,7 @@ func (l *listing[T, P]) part(src Source, p PageRequest) Page[P] {
 		slices.Reverse(rows)
 		return Page[P]{Rows: rows, Before: next}
 	}
+
 	first := p.From
 	if len(rows) > 0 && first != "" {
 		first = l.place(rows[0])
@@ -67,31 +72,37 @@ func (l *listing[T, P]) part(src Source, p PageRequest) Page[P] {
 		slices.Reverse(rows)
 		return Page[P]{Rows: rows, Before: next, After: first}
 	}
+
 	return Page[P]{Rows: rows, Before: first, After: next}
 }
 
-// read returns the records after a place, or before it with back, nearest first. next is where to continue; "" at the end.
+// read returns the records after the sort key from (before it, if back is set), nearest first. next
+// is the key to resume from, or "" at the end.
 func (l *listing[T, P]) read(src Source, from string, back bool, limit int) (out []P, next string) {
-	var runs []*stretch[T, P]
+	var cursors []*stretch[T, P]
 	for _, run := range l.runs {
 		run.Desc = run.Desc != back
-		runs = append(runs, &stretch[T, P]{list: l, run: run, last: from, size: (limit+1)/len(l.runs) + 2})
+		cursors = append(cursors, &stretch[T, P]{list: l, run: run, last: from, size: (limit+1)/len(l.runs) + 2})
 	}
-	if len(l.more) > 0 && len(runs) > 0 {
-		runs = append(runs, l.others(from, runs[0].run.Desc))
+
+	if len(l.more) > 0 && len(cursors) > 0 {
+		cursors = append(cursors, l.others(from, cursors[0].run.Desc))
 	}
-	passed, seen := 0, from
+
+	skipped, seen := 0, from
 	for {
 		var first *stretch[T, P]
-		for _, x := range runs {
+		for _, x := range cursors {
 			x.fill(src)
 			if len(x.rows) > 0 && (first == nil || x.before(l.place(x.rows[0]), l.place(first.rows[0]))) {
 				first = x
 			}
 		}
+
 		if first == nil {
 			return out, ""
 		}
+
 		row := first.rows[0]
 		first.rows = first.rows[1:]
 		ok := l.keep == nil || l.keep(row)
@@ -101,15 +112,17 @@ func (l *listing[T, P]) read(src Source, from string, back bool, limit int) (out
 		case ok:
 			out = append(out, row)
 		default:
-			passed++
+			skipped++
 		}
-		if seen = l.place(row); passed == maxSkipped && !l.whole {
+
+		seen = l.place(row)
+		if skipped == maxSkipped && !l.whole {
 			return out, seen
 		}
 	}
 }
 
-// others returns the further records as a stretch.
+// others returns a cursor over the listing's additional records.
 func (l *listing[T, P]) others(from string, desc bool) *stretch[T, P] {
 	x := &stretch[T, P]{list: l, run: Range{Desc: desc}, last: from, done: true}
 	x.rows = slices.DeleteFunc(slices.Clone(l.more), func(r P) bool { return !x.beyond(r) })
@@ -119,21 +132,24 @@ func (l *listing[T, P]) others(from string, desc bool) *stretch[T, P] {
 		}
 		return 1
 	})
+
 	return x
 }
 
-// stretch is the part of a run that has been read.
+// stretch is a buffered cursor over one range of a listing.
 type stretch[T any, P pointer[T]] struct {
 	list *listing[T, P]
 	run  Range
 	rows []P
-	last string // the place of the last record read
+	last string // sort key of the last record read
 	size int    // how many records to read next
 	done bool
 }
 
-// before reports whether a place comes before another.
-func (x *stretch[T, P]) before(a, b string) bool { return x.run.Desc && a > b || !x.run.Desc && a < b }
+// before reports whether sort key a precedes b in the cursor's direction.
+func (x *stretch[T, P]) before(a, b string) bool {
+	return (x.run.Desc && a > b) || (!x.run.Desc && a < b)
+}
 
 // beyond reports whether a record comes after the last one that was read.
 func (x *stretch[T, P]) beyond(r P) bool { return x.last == "" || x.before(x.last, x.list.place(r)) }
@@ -147,11 +163,13 @@ func (x *stretch[T, P]) fill(src Source) {
 				x.run.After = x.list.after(x.run, x.last)
 			}
 		}
+
 		x.run.Limit = x.size
 		found := scan[T, P](src, x.run)
 		x.done = len(found) < x.size
 		x.size *= 2
-		if x.rows = slices.DeleteFunc(found, func(r P) bool { return !x.beyond(r) }); len(x.rows) > 0 {
+		x.rows = slices.DeleteFunc(found, func(r P) bool { return !x.beyond(r) })
+		if len(x.rows) > 0 {
 			x.last = x.list.place(x.rows[len(x.rows)-1])
 		}
 	}

@@ -4,12 +4,12 @@ package desk
 
 import "slices"
 
-// MailsWanted lists entries whose mail is to be composed, the oldest first. Nodes only.
+// MailsWanted lists the entries whose email has yet to be composed, oldest first. Nodes only.
 func (r Reader) MailsWanted(limit int) []*TicketEntry {
 	return withText(r.src, scanFor[TicketEntry](r, RunNode, Range{Index: byTime, Limit: limit}))
 }
 
-// MailsDue lists mails that may be claimed at now, the one that is due longest first. Nodes only.
+// MailsDue lists the emails that can be claimed for sending at now, most overdue first. Nodes only.
 func (r Reader) MailsDue(now Time, limit int) []*MailOut {
 	found := scanFor[MailOut](r, RunNode, Range{Index: byTime, Limit: limit})
 	later := slices.IndexFunc(found, func(m *MailOut) bool { return max(m.HoldUntil, m.NotBefore) > now })
@@ -19,12 +19,13 @@ func (r Reader) MailsDue(now Time, limit int) []*MailOut {
 	return found
 }
 
-// MailsClaimed lists mails that a leader has claimed and not settled: a new one takes them over. Nodes only.
+// MailsClaimed lists the emails that a leader claimed without reporting a result, so that a new
+// leader can take them over. Nodes only.
 func (r Reader) MailsClaimed() []*MailOut {
 	return scanFor[MailOut](r, RunNode, Range{Index: byState})
 }
 
-// MailOut returns one outgoing mail, with its bytes.
+// MailOut returns an outgoing email, including its content.
 func (r Reader) MailOut(id uint64) (*MailOut, error) {
 	m, err := one[MailOut](r, key("").num(id), "mail")
 	if err == nil && !r.readsMail(m) {
@@ -33,11 +34,12 @@ func (r Reader) MailOut(id uint64) (*MailOut, error) {
 	return m, err
 }
 
-// Notice returns the mail without a ticket that was queued under a Message-ID, NotFound if there is none. Nodes only.
+// Notice returns the notification email queued under a Message-ID, or NotFound. Nodes only.
 func (r Reader) Notice(messageID string) (*MailOut, error) {
 	if err := r.can(RunNode, Object{}); err != nil {
 		return nil, err
 	}
+
 	found := scan[MailOut](r.src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
 	i := slices.IndexFunc(found, func(m *MailOut) bool { return m.Purpose == MailNotice })
 	if i < 0 {
@@ -46,7 +48,7 @@ func (r Reader) Notice(messageID string) (*MailOut, error) {
 	return found[i], nil
 }
 
-// TicketMails lists the mails of a ticket's thread, in the order of their ids.
+// TicketMails lists a ticket's outgoing emails by ID, except notifications to staff.
 func (r Reader) TicketMails(ticket uint64) ([]*MailOut, error) {
 	if _, err := r.TicketItself(ticket); err != nil {
 		return nil, err
@@ -55,7 +57,8 @@ func (r Reader) TicketMails(ticket uint64) ([]*MailOut, error) {
 	return slices.DeleteFunc(found, func(m *MailOut) bool { return m.Purpose == MailStaff }), nil
 }
 
-// TicketOfMail returns the ticket that a mail by somebody else is in, by its Message-ID; 0 = none. Nodes only.
+// TicketOfMail returns the ticket that contains the received email with a Message-ID, or 0. Nodes
+// only.
 func (r Reader) TicketOfMail(messageID, group string) uint64 {
 	if r.can(RunNode, Object{}) != nil {
 		return 0
@@ -63,12 +66,12 @@ func (r Reader) TicketOfMail(messageID, group string) uint64 {
 	return loadOr(r.src, &mailID{MessageID: messageID, Group: group}).Ticket
 }
 
-// Outbox lists a part of the outgoing mails, the newest first.
+// Outbox returns a page of outgoing emails, newest first.
 func (r Reader) Outbox(p PageRequest) Page[*MailOut] {
 	return table(true, r.readsMail).part(r.src, p)
 }
 
-// MailIn returns what became of a mail that was received, NotFound if it wasn't. Nodes only.
+// MailIn returns the outcome recorded for a received email, or NotFound. Nodes only.
 func (r Reader) MailIn(group, dedupe string) (*MailIn, error) {
 	return oneFor[MailIn](r, RunNode, (&MailIn{Group: group, Dedupe: dedupe}).key(), "mail")
 }

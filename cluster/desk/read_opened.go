@@ -8,8 +8,9 @@ import (
 	"sort"
 )
 
-// OpenedChats lists the numbers of the chats that match a filter and that the actor may read, except practice chats. Start with
-// after = 0 and continue with next, which is 0 at the end. Those of other libraries are theirs to export.
+// OpenedChats lists the numbers of the chats that match a filter and that the actor may read. It
+// omits practice chats, and other libraries' chats, which only those libraries may export. Start
+// with after = 0 and continue with next, which is 0 at the end.
 func (r Reader) OpenedChats(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
 	f.without = r.elsewhere()
 	return openedNumbers(r.src, f, after, chatOpened, func(chat *Chat) bool {
@@ -17,7 +18,7 @@ func (r Reader) OpenedChats(f FiguresFilter, after uint64) (numbers []uint64, ne
 	})
 }
 
-// OpenedTickets does the same for tickets. Tickets that were merged into another one are left out.
+// OpenedTickets is like OpenedChats for tickets. It omits tickets that were merged into others.
 func (r Reader) OpenedTickets(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
 	f.without = r.elsewhere()
 	return openedNumbers(r.src, f, after, ticketOpened, func(t *Ticket) bool {
@@ -26,13 +27,13 @@ func (r Reader) OpenedTickets(f FiguresFilter, after uint64) (numbers []uint64, 
 }
 
 // openedNumbers reads a page like openedAfter and returns the numbers of those records that keep accepts.
-func openedNumbers[T any, P pointer[T]](src Source, f FiguresFilter, after uint64, of func(P) (Time, uint64), keep func(P) bool) (
-	numbers []uint64, next uint64,
-) {
-	found, next := openedAfter(src, f, after, of)
+func openedNumbers[T any, P pointer[T]](
+	src Source, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64), keep func(P) bool,
+) (numbers []uint64, next uint64) {
+	found, next := openedAfter(src, f, after, timeAndNumber)
 	for _, x := range found {
 		if keep(x) {
-			_, n := of(x)
+			_, n := timeAndNumber(x)
 			numbers = append(numbers, n)
 		}
 	}
@@ -42,8 +43,8 @@ func openedNumbers[T any, P pointer[T]](src Source, f FiguresFilter, after uint6
 func chatOpened(chat *Chat) (Time, uint64)  { return chat.Opened, chat.Number }
 func ticketOpened(t *Ticket) (Time, uint64) { return t.Opened, t.Number }
 
-// run is a range of numbers in which chats and tickets are sorted by the time they were opened: the numbers of an import, or the
-// desk's own between two imports.
+// run is a range of chat and ticket numbers within which opening times ascend: either one import,
+// or the numbers assigned between two imports.
 type run struct{ first, last uint64 }
 
 // runOf returns the run that contains a number; ok is false after the last one.
@@ -52,6 +53,7 @@ func runOf(src Source, number uint64) (r run, ok bool) {
 	if number > m.Number {
 		return run{}, false
 	}
+
 	r = run{1, m.Number}
 	for _, i := range scan[Import](src, Range{}) {
 		switch {
@@ -64,53 +66,60 @@ func runOf(src Source, number uint64) (r run, ok bool) {
 			r.first = max(r.first, i.First+i.Count)
 		}
 	}
+
 	return r, true
 }
 
 // opened yields the records that were opened in a filter's period, page by page.
-func opened[T any, P pointer[T]](src Source, f FiguresFilter, of func(P) (Time, uint64)) iter.Seq[[]P] {
+func opened[T any, P pointer[T]](src Source, f FiguresFilter, timeAndNumber func(P) (Time, uint64)) iter.Seq[[]P] {
 	return func(yield func([]P) bool) {
-		page, next := openedAfter(src, f, 0, of)
+		page, next := openedAfter(src, f, 0, timeAndNumber)
 		for yield(page) && next != 0 {
-			page, next = openedAfter(src, f, next, of)
+			page, next = openedAfter(src, f, next, timeAndNumber)
 		}
 	}
 }
 
-// openedAfter reads a page of the records that were opened in a filter's period: those after a number, or from the beginning of the
-// period if it is 0. next is the number to continue after, 0 at the end. A page may be empty although there is a next one.
-func openedAfter[T any, P pointer[T]](src Source, f FiguresFilter, after uint64, of func(P) (Time, uint64)) (found []P, next uint64) {
+// openedAfter reads a page of the records that were opened in a filter's period: those after a
+// number, or from the beginning of the period if it is 0. next is the number to continue after, 0
+// at the end. A page may be empty although there is a next one.
+func openedAfter[T any, P pointer[T]](
+	src Source, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64),
+) (found []P, next uint64) {
 	r, ok := runOf(src, after+1)
 	if !ok {
 		return nil, 0
 	}
 	if after+1 == r.first {
-		after = beforeOpened(src, r, f.From, of)
+		after = beforeOpened(src, r, f.From, timeAndNumber)
 	}
+
 	found = scan[T, P](src, Range{After: string(key("").num(after)), Limit: pageSize})
-	whole := len(found)
+	scanned := len(found)
 	found = slices.DeleteFunc(found, func(p P) bool {
-		at, number := of(p)
+		at, number := timeAndNumber(p)
 		return number > r.last || at >= f.To
 	})
-	if len(found) == whole && whole == pageSize {
-		_, next = of(found[whole-1])
+	if len(found) == scanned && scanned == pageSize {
+		_, next = timeAndNumber(found[scanned-1])
 		return found, next
 	}
+
 	if _, more := runOf(src, r.last+1); !more {
 		return found, 0
 	}
 	return found, r.last
 }
 
-// beforeOpened returns the number after which everything in a run was opened at or after a time.
-func beforeOpened[T any, P pointer[T]](src Source, r run, from Time, of func(P) (Time, uint64)) (after uint64) {
+// beforeOpened binary-searches a run for the number just before its first record opened at or after
+// from.
+func beforeOpened[T any, P pointer[T]](src Source, r run, from Time, timeAndNumber func(P) (Time, uint64)) (after uint64) {
 	first := sort.Search(int(r.last-r.first)+1, func(n int) bool {
 		found := scanFirst[T, P](src, Range{After: string(key("").num(r.first - 1 + uint64(n)))})
 		if found == nil {
 			return true
 		}
-		at, number := of(found)
+		at, number := timeAndNumber(found)
 		return number > r.last || at >= from
 	})
 	return r.first - 1 + uint64(first)

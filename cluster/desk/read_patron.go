@@ -8,24 +8,28 @@ import (
 	"strings"
 )
 
-// ChatsByEmail lists the chats without a ticket in which an address was given and that the actor may read, newest first, at most
-// limit. Whoever typed the address wasn't necessarily its owner.
+// ChatsByEmail lists up to limit readable chats that have this email address and no ticket, newest
+// first. The address is as typed in the chat, and may not be the patron's own.
 func (r Reader) ChatsByEmail(email string, limit int) []*Chat {
 	var out []*Chat
-	for chat := range each[Chat](r.src, Range{Index: byEmail, Prefix: string(key("").word(lower(email))), Desc: true, Limit: 20}) {
+	withAddress := Range{Index: byEmail, Prefix: string(key("").word(lower(email))), Desc: true, Limit: 20}
+	for chat := range each[Chat](r.src, withAddress) {
 		if !r.readable(chat) || chat.State == Ticketed || ticketOf(r.src, chat.Number) != nil {
 			continue
 		}
-		if out = append(out, chat); len(out) == limit {
+		out = append(out, chat)
+		if len(out) == limit {
 			break
 		}
 	}
-	// An imported chat is older than its number.
+
+	// Sort by time, because imported chats are older than their numbers suggest.
 	slices.SortStableFunc(out, func(a, b *Chat) int { return cmp.Compare(b.Opened, a.Opened) })
 	return out
 }
 
-// SameAddress reports whether two e-mail addresses are the same.
+// SameAddress reports whether two non-empty email addresses are equal, ignoring case and
+// surrounding space.
 func SameAddress(a, b string) bool {
 	return a != "" && strings.EqualFold(strings.TrimSpace(a), strings.TrimSpace(b))
 }

@@ -66,6 +66,7 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 		if !private && !person.is(e.Email) {
 			e.Blob = "" // a staff member's original email may quote the other patron
 		}
+
 		entries = append(entries, e)
 	}
 

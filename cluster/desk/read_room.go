@@ -4,9 +4,10 @@ package desk
 
 import "slices"
 
-// Rooms lists the departments whose rooms the actor may enter, sorted by id. Below feature level 3 there are none.
+// Rooms lists the departments whose rooms the actor may enter, sorted by id. Below feature level 3
+// there are none.
 func (r Reader) Rooms() []DepartmentView {
-	if FeatureLevel(r.src) < level3 {
+	if !featureRooms.enabledAt(FeatureLevel(r.src)) {
 		return nil
 	}
 	all := r.DepartmentNames()
@@ -15,7 +16,7 @@ func (r Reader) Rooms() []DepartmentView {
 
 // Room returns the room of a department. If it has no Secret, nobody has entered it yet.
 func (r Reader) Room(department string) (*Room, error) {
-	if FeatureLevel(r.src) < level3 {
+	if !featureRooms.enabledAt(FeatureLevel(r.src)) {
 		return nil, refuseField(NotFound, "room")
 	}
 	if _, err := one[Department](r, departmentKey(department), "department"); err != nil {
@@ -24,6 +25,7 @@ func (r Reader) Room(department string) (*Room, error) {
 	if err := r.can(UseRoom, roomObject(department)); err != nil {
 		return nil, err
 	}
+
 	return loadOr(r.src, &Room{Department: department}), nil
 }
 
@@ -48,21 +50,34 @@ func (r Reader) RoomMessages(department string, before uint64, limit int) ([]*Ro
 	if _, err := r.Room(department); err != nil {
 		return nil, err
 	}
+
 	room := key("").word(department)
-	return scan[RoomMessage](r.src, Range{Prefix: string(room), After: string(room.num(before)), Limit: limit, Desc: true}), nil
+	return scan[RoomMessage](r.src, Range{
+		Prefix: string(room),
+		After:  string(room.num(before)),
+		Limit:  limit,
+		Desc:   true,
+	}), nil
 }
 
-// RoomArchive lists the events of the messages in a room, in chronological order, like Archive. The filter's Colleague
-// is whoever wrote them.
+// RoomArchive is like Archive for the messages in a room. The filter's Colleague selects by author.
 func (r Reader) RoomArchive(department string, f ArchiveFilter) (found []Event, more bool, err error) {
 	if _, err := r.Room(department); err != nil {
 		return nil, false, err
 	}
+
 	prefix := key("").word(department)
 	in := Range{Prefix: string(prefix), After: f.from(prefix)}
 	found = archived(r, &f, in, func(m *RoomMessage) (Event, bool) {
-		return Event{Kind: RoomMessagePosted, Seq: m.Seq, At: m.At, Department: m.Department, Staff: m.From}, f.Colleague == "" || m.From == f.Colleague
+		return Event{
+			Kind:       RoomMessagePosted,
+			Seq:        m.Seq,
+			At:         m.At,
+			Department: m.Department,
+			Staff:      m.From,
+		}, f.Colleague == "" || m.From == f.Colleague
 	})
+
 	found, more = f.cut(found)
 	return found, more, nil
 }

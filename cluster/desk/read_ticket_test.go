@@ -11,8 +11,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestWhoWaitsLongestComesFirst: neither tags, nor colleagues who look or take it on, nor further mails move a ticket.
-func TestWhoWaitsLongestComesFirst(t *testing.T) {
+// TestTicketsSortByLongestWait: neither tags, nor colleagues who look or take it on, nor further
+// mails move a ticket.
+func TestTicketsSortByLongestWait(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	later := func() { must(t, s.Advance(time.Hour)) }
@@ -48,7 +49,7 @@ func TestWhoWaitsLongestComesFirst(t *testing.T) {
 	s.view(ana, func(r desk.Reader) {
 		first := r.TicketPage(desk.TicketFilter{State: desk.TicketPending}, desk.PageRequest{Limit: 1})
 		if len(first.Rows) != 1 || first.After == "" {
-			t.Fatalf("%+v", first)
+			t.Fatalf("first page = %+v, want one row and a next page", first)
 		}
 		next := r.TicketPage(desk.TicketFilter{State: desk.TicketPending}, desk.PageRequest{Limit: 1, From: first.After})
 		if diff := cmp.Diff([]uint64{one}, numbers(next.Rows)); diff != "" {

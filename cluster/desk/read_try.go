@@ -2,16 +2,20 @@
 
 package desk
 
-// Try returns the refusal that a command of the reader's actor would get at a time; nil if it would be applied. It changes nothing. What one
-// trial would write, the next one doesn't see.
+// Try dry-runs a command as the reader's actor at now, and returns the error that Apply would. It
+// changes nothing, so one call does not see the writes of another.
 func (r Reader) Try(c Command, now Time) error {
-	s := &state{tx: &trial{Source: r.src, written: map[Table]map[string][]byte{}}, env: Envelope{Request: Request{Actor: r.who.Actor, Command: c}, Stamp: now}, now: now}
+	s := &state{
+		tx:  &trial{Source: r.src, written: map[Table]map[string][]byte{}},
+		env: Envelope{Request: Request{Actor: r.who.Actor, Command: c}, Stamp: now},
+		now: now,
+	}
 	s.meta = loadMeta(s.tx)
 	_, err := s.run()
 	return err
 }
 
-// trial is a transaction that forgets what is written. Until then, Get returns it.
+// trial is a transaction that is never committed. Its writes are visible only to its own Get.
 type trial struct {
 	Source
 	written map[Table]map[string][]byte // nil data = deleted

@@ -13,10 +13,12 @@ import (
 func TestTry(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
-	lena, ana := desk.StaffActor("lena", ""), desk.StaffActor("ana", "")
+	lena := desk.StaffActor("lena", "")
+	ana := desk.StaffActor("ana", "")
 	faq := func(slug string) desk.FAQ {
 		return desk.FAQ{Slug: slug, Question: "Q?", Answer: "A", State: desk.FAQPublished}
 	}
+
 	for _, tc := range []struct {
 		who  desk.Actor
 		x    desk.Command
@@ -38,6 +40,7 @@ func TestTry(t *testing.T) {
 			return nil
 		}))
 	}
+
 	_, err := do(t, s, desk.Request{Actor: lena, Command: &desk.SetFAQ{FAQ: faq("new"), New: true}})
 	must(t, err)
 }

@@ -11,7 +11,8 @@ func (r Reader) WebPassword(account string) (*WebPassword, error) {
 	return w, err
 }
 
-// WebSession returns the session that belongs to a cookie's hash and is valid at now, or NotFound. Nodes only.
+// WebSession returns the session that belongs to a cookie's hash and is valid at now, or NotFound.
+// Nodes only.
 func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
 	w, err := oneFor[WebSession](r, RunNode, webKey(hash), "session")
 	if err == nil && (now >= w.Expires || !load[Staff](r.src, staffKey(w.Account)).enabled()) {
@@ -20,7 +21,8 @@ func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
 	return w, err
 }
 
-// WebSessions lists an account's web sessions, including expired ones. Only for nodes and the account itself.
+// WebSessions lists an account's web sessions, including expired ones. Only for nodes and the
+// account itself.
 func (r Reader) WebSessions(account string) []*WebSession {
 	if !r.mayFor(account) {
 		return nil
@@ -33,7 +35,7 @@ func (r Reader) Link(hash string) (*Link, error) {
 	return oneFor[Link](r, RunNode, linkKey(hash), "link")
 }
 
-// Links lists an account's one-time links. Only for those who manage staff.
+// Links lists an account's one-time links. It requires ManageStaff.
 func (r Reader) Links(account string) []*Link {
 	if !r.may(ManageStaff) {
 		return nil

@@ -8,16 +8,17 @@ import (
 	"unicode/utf8"
 )
 
-// ProposedWording is a question that staff answered with an FAQ, with a proposed text for adding it as another wording.
+// ProposedWording is a question that staff answered with an FAQ, proposed as an alternative
+// phrasing of that FAQ.
 type ProposedWording struct {
 	Wording
-	Question string // without personal data, as far as RemovePersonalData finds it
-	Ticket   bool   // Number is a ticket's
+	Question string // filtered by RemovePersonalData
+	Ticket   bool   // Number refers to a ticket, not a chat
 }
 
 // WordingFilter selects proposed wordings.
 type WordingFilter struct {
-	Slug   string   // "" = those of all FAQs
+	Slug   string   // "" = all FAQs
 	Before *Wording // start after this wording, the last of the previous page
 	Limit  int      // 0 = 20
 }
@@ -25,8 +26,8 @@ type WordingFilter struct {
 // wordingPage is how many wordings are read at once.
 const wordingPage = 50
 
-// ProposedWordings lists questions that may be further wordings of FAQs, newest first. It is for those who may write FAQs, and
-// includes only chats and tickets that they may read.
+// ProposedWordings lists proposed alternative phrasings, newest first. It requires WriteFAQ, and
+// includes only chats and tickets that the actor may read.
 func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
 	if !r.may(WriteFAQ) {
 		return nil
@@ -34,14 +35,19 @@ func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
 	if f.Limit <= 0 {
 		f.Limit = 20
 	}
-	k, x := key("").word(string(WordingProposed)), Range{Index: byTime, Limit: wordingPage, Desc: true}
+
+	k := key("").word(string(WordingProposed))
+	x := Range{Index: byTime, Limit: wordingPage, Desc: true}
 	if f.Slug != "" {
-		k, x.Index = k.word(f.Slug), byState
+		k = k.word(f.Slug)
+		x.Index = byState
 	}
+
 	x.Prefix = string(k)
 	if f.Before != nil {
 		x.After = string(k.num(uint64(f.Before.At)).num(f.Before.Number))
 	}
+
 	for w := range each[Wording](r.src, x) {
 		if p := r.questionOf(w); p.Question != "" && r.writesFAQ(w.Slug) {
 			out = append(out, p)
@@ -50,18 +56,26 @@ func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
 			break
 		}
 	}
+
 	return out
 }
 
 // LastWording returns the wording that the actor added or dismissed last, or NotFound.
 func (r Reader) LastWording() (last *Wording, err error) {
 	for _, state := range []WordingState{WordingAdded, WordingDismissed} {
-		found := scan[Wording](r.src, Range{Index: byTime, Prefix: string(key("").word(string(state))), Limit: wordingPage, Desc: true})
+		found := scan[Wording](r.src, Range{
+			Index:  byTime,
+			Prefix: string(key("").word(string(state))),
+			Limit:  wordingPage,
+			Desc:   true,
+		})
+
 		i := slices.IndexFunc(found, func(w *Wording) bool { return w.By == r.who.ID })
 		if i >= 0 && (last == nil || found[i].Settled > last.Settled) {
 			last = found[i]
 		}
 	}
+
 	if last == nil || r.who.Kind != StaffKind {
 		return nil, refuseField(NotFound, "undo")
 	}
@@ -74,8 +88,8 @@ func (r Reader) DismissedFor(slug, query string) bool {
 	return w != nil && w.State == WordingDismissed
 }
 
-// questionOf reads the text of a question from its chat or ticket. It is empty if the text was deleted or the actor may not read
-// it.
+// questionOf reads the text of a question from its chat or ticket. It is empty if the text was
+// deleted or the actor may not read it.
 func (r Reader) questionOf(w *Wording) ProposedWording {
 	chat, err := r.Chat(w.Number)
 	if err != nil {
@@ -92,6 +106,7 @@ func (r Reader) askedInChat(w *Wording, chat *Chat) string {
 	if err != nil || chat.Masked || chat.NoStore {
 		return ""
 	}
+
 	text := ""
 	for _, l := range slices.Backward(lines) {
 		if l.Line > w.Entry || l.Kind == NoteLine {
@@ -102,6 +117,7 @@ func (r Reader) askedInChat(w *Wording, chat *Chat) string {
 		}
 		text = l.Text + "\n" + text
 	}
+
 	return RemovePersonalData(questionIn(text), chat.Name, r.PublicName(chat.Owner))
 }
 
@@ -110,6 +126,7 @@ func (r Reader) askedInTicket(w *Wording) string {
 	if err != nil {
 		return ""
 	}
+
 	t, err := r.Ticket(w.Number)
 	if err != nil || t.Masked() {
 		return ""
@@ -120,11 +137,13 @@ func (r Reader) askedInTicket(w *Wording) string {
 // maxQuestion is the length of the longest proposed wording, in code points.
 const maxQuestion = 200
 
-// questionIn returns the sentences of a text that end with a question mark, or the whole text if there are none.
+// questionIn returns the sentences of a text that end with a question mark, or the whole text if
+// there are none.
 func questionIn(text string) string {
 	var asked []string
 	for line := range strings.Lines(text) {
-		begin, words := 0, strings.Fields(line)
+		begin := 0
+		words := strings.Fields(line)
 		for i, w := range words {
 			if strings.HasSuffix(w, "?") {
 				asked = append(asked, words[begin:i+1]...)
@@ -134,19 +153,23 @@ func questionIn(text string) string {
 			}
 		}
 	}
+
 	if len(asked) == 0 {
 		asked = strings.Fields(text)
 	}
+
 	n := 0
 	for i, w := range asked {
-		if n += utf8.RuneCountInString(w) + 1; n > maxQuestion+1 {
+		n += utf8.RuneCountInString(w) + 1
+		if n > maxQuestion+1 {
 			return strings.Join(asked[:i], " ")
 		}
 	}
 	return strings.Join(asked, " ")
 }
 
-// endsSentence reports whether a word ends a sentence. The dots of abbreviations don't: "9 a.m.", "no. 5".
+// endsSentence reports whether a word ends a sentence. The dots of abbreviations don't: "9 a.m.",
+// "no. 5".
 func endsSentence(w string) bool {
 	if rest, stop := strings.CutSuffix(w, "."); stop {
 		return len(rest) > 3 && !strings.Contains(rest, ".")

@@ -2,11 +2,11 @@
 
 package desk
 
-// Workload counts what is waiting at the desk.
+// Workload summarises the backlog of chats and outgoing email.
 type Workload struct {
-	Queues []Queue // of all departments, by id
-	Mails  int     // mails still to be sent, at most MaxCountedMails
-	Oldest Time    // when the oldest of these mails was queued; 0 = there are none
+	Queues []Queue // one per department, sorted by ID
+	Mails  int     // unsent emails, at most MaxCountedMails
+	Oldest Time    // when the oldest unsent email was queued; 0 = none
 
 	TicketMails int // how many of Mails are replies and acknowledgements to patrons
 }
@@ -15,27 +15,30 @@ type Workload struct {
 type Queue struct {
 	Department string
 	Chats      int
-	Since      Time // when the longest waiting one began to wait; 0 = there are none
+	Since      Time // start of the longest wait; 0 = no chats
 }
 
-// MaxCountedMails is how many waiting mails a Workload counts.
+// MaxCountedMails caps Workload.Mails.
 const MaxCountedMails = 1000
 
-// Workload counts waiting chats and mails. Nodes only.
+// Workload counts waiting chats and unsent emails. Nodes only.
 func (r Reader) Workload() Workload {
 	var w Workload
 	if !r.may(RunNode) {
 		return w
 	}
+
 	for _, d := range scan[Department](r.src, Range{}) {
 		q := Queue{Department: d.ID}
 		for _, chat := range r.queue(Waiting, d.ID) {
-			if q.Chats++; q.Since == 0 || chat.Since < q.Since {
+			q.Chats++
+			if q.Since == 0 || chat.Since < q.Since {
 				q.Since = chat.Since
 			}
 		}
 		w.Queues = append(w.Queues, q)
 	}
+
 	for _, index := range []Index{byTime, byState} {
 		mails := scan[MailOut](r.src, Range{Index: index, Limit: MaxCountedMails - w.Mails})
 		for _, m := range mails {
@@ -46,10 +49,12 @@ func (r Reader) Workload() Workload {
 				w.Oldest = m.QueuedAt
 			}
 		}
+
 		w.Mails += len(mails)
 		if w.Mails == MaxCountedMails {
 			break
 		}
 	}
+
 	return w
 }

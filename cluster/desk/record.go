@@ -12,13 +12,14 @@ import (
 	"slices"
 )
 
-// record is a record of any type.
+// record is implemented by every stored type.
 type record interface {
 	table() Table
 	key() key
 }
 
-// indexEntries returns the rows that a record has in the indexes of its table. Only records of tables with indexes have the method entries.
+// indexEntries returns a record's index rows. Only records of indexed tables have an entries
+// method.
 func indexEntries(r any) []Entry {
 	if indexed, ok := r.(interface{ entries() []Entry }); ok {
 		return indexed.entries()
@@ -26,7 +27,7 @@ func indexEntries(r any) []Entry {
 	return nil
 }
 
-// pointer connects a record's struct type with its methods, so that get[Chat] can create one.
+// pointer constrains *T to be a record, so that generic code such as get[Chat] can allocate one.
 type pointer[T any] interface {
 	*T
 	record
@@ -58,21 +59,21 @@ const (
 	byNode       Index = "node"       // node
 	byToken      Index = "token"      // token hash
 	byState      Index = "state"      // state, department, time queued
-	byOwner      Index = "owner"      // account of owner or joined
+	byOwner      Index = "owner"      // account that owns or has joined a chat
 	byGuest      Index = "guest"      // account that watches a claimed chat or is offered it, and hasn't joined it
 	byEmail      Index = "email"      // address in lower case, number
 	byMessage    Index = "message"    // Message-ID
 	byToTag      Index = "totag"      // owner of a closed chat without a tag, chat number
 	byHash       Index = "hash"       // hash of a file that the record refers to
-	byTurn       Index = "turn"       // state, department, since when it is a ticket's, number
-	byAssignee   Index = "assignee"   // assignee, state, since when it is a ticket's, number
-	byUnread     Index = "unread"     // assignee, department, number of a ticket that has something unread
-	byEnd        Index = "ended"      // department, when it ended; not yet masked
-	byTexts      Index = "texts"      // when it ended; masked, and what was said is there
-	byReference  Index = "reference"  // Message-ID that a mail refers to
+	byTurn       Index = "turn"       // ticket state, department, time of entering the state, number
+	byAssignee   Index = "assignee"   // assignee, ticket state, time of entering the state, number
+	byUnread     Index = "unread"     // assignee, department, number; only unread tickets
+	byEnd        Index = "ended"      // department, end time; only records not yet masked
+	byTexts      Index = "texts"      // end time; only masked records that still have text
+	byReference  Index = "reference"  // Message-ID that an email references
 )
 
-// decoded decodes a stored record, and reports whether it could. If not, the record is damaged, and the transaction fails.
+// decoded decodes a stored record and reports success. A corrupt record fails the transaction.
 func decoded(src Source, data []byte, r record) bool {
 	err := decode(data, r)
 	if err != nil {
@@ -104,7 +105,7 @@ func scanFirst[T any, P pointer[T]](src Source, r Range) P {
 	return nil
 }
 
-// scan reads the records of a range. It returns when all are decoded, so that the caller can write.
+// scan reads all records of a range into a slice, so the caller can write while iterating.
 func scan[T any, P pointer[T]](src Source, r Range) []P {
 	var found []P
 	for _, data := range src.Scan(P(new(T)).table(), r) {
@@ -114,14 +115,15 @@ func scan[T any, P pointer[T]](src Source, r Range) []P {
 		}
 		found = append(found, rec)
 	}
+
 	return found
 }
 
 // pageSize is how many records are read at once when a whole table is read.
 const pageSize = 500
 
-// eachRow yields what Source.Scan does, but reads it page by page; the range's Limit is the size of a page, 0 = pageSize. In an index, it may
-// skip records whose value is that of an earlier one.
+// eachRow is like Source.Scan, but reads in pages of r.Limit rows (0 = pageSize). In an index, it
+// may skip records with duplicate index values.
 func eachRow(src Source, t Table, r Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
 		r.Limit = cmp.Or(r.Limit, pageSize)
@@ -131,13 +133,14 @@ func eachRow(src Source, t Table, r Range) iter.Seq2[string, []byte] {
 				if !yield(k, data) {
 					return
 				}
-				r.After, n = k, n+1
+				r.After = k
+				n++
 			}
 		}
 	}
 }
 
-// each yields the records of the rows that eachRow does.
+// each is like eachRow, but yields decoded records.
 func each[T any, P pointer[T]](src Source, r Range) iter.Seq[P] {
 	return func(yield func(P) bool) {
 		for _, data := range eachRow(src, P(new(T)).table(), r) {
@@ -149,19 +152,22 @@ func each[T any, P pointer[T]](src Source, r Range) iter.Seq[P] {
 	}
 }
 
-// sum is an additive set hash of records: the sum modulo 2^256 of sha-256(table, key, data), little-endian words.
+// sum is an additive set hash of records: the sum modulo 2^256 of sha-256(table, key, data),
+// little-endian words.
 type sum [4]uint64
 
 func rowHash(t Table, k string, data []byte) sum {
-	buf := make([]byte, 0, 1024) // most records fit, and cost no memory then
+	buf := make([]byte, 0, 1024) // most records fit, which avoids a heap allocation
 	buf = append(binary.BigEndian.AppendUint64(buf, uint64(len(t))), t...)
 	buf = append(binary.BigEndian.AppendUint64(buf, uint64(len(k))), k...)
 	buf = append(binary.BigEndian.AppendUint64(buf, uint64(len(data))), data...)
+
 	out := sha256.Sum256(buf)
 	var s sum
 	for i := range s {
 		s[i] = binary.LittleEndian.Uint64(out[8*i:])
 	}
+
 	return s
 }
 

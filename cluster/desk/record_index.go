@@ -23,6 +23,7 @@ func Decode(t Table, data []byte) (any, error) {
 	if kind == nil {
 		return nil, fmt.Errorf("desk: there is no table %s", t)
 	}
+
 	r := reflect.New(kind).Interface()
 	if err := decode(data, r); err != nil {
 		return nil, fmt.Errorf("a record of the table %s: %w", t, err)
@@ -30,8 +31,8 @@ func Decode(t Table, data []byte) (any, error) {
 	return r, nil
 }
 
-// Entries returns the index rows of an encoded record. Stores need it only to fill an index that is newer than the record;
-// otherwise Apply tells them which rows change.
+// Entries returns the index rows of an encoded record. Stores need it only to fill an index that is
+// newer than the record; otherwise Apply tells them which rows change.
 func Entries(t Table, data []byte) ([]Entry, error) {
 	r, err := Decode(t, data)
 	if err != nil {

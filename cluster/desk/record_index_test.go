@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// A store makes the indexes that a type declares: a record has rows in no others, and a store can ask for them.
+// A store makes the indexes that a type declares: a record has rows in no others, and a store can
+// ask for them.
 func TestRecordsHaveRowsInDeclaredIndexesOnly(t *testing.T) {
 	for _, kind := range recordTypes {
 
@@ -15,6 +16,7 @@ func TestRecordsHaveRowsInDeclaredIndexesOnly(t *testing.T) {
 		if err != nil {
 			t.Errorf("%s: %v", kind.zero.table(), err)
 		}
+
 		for _, e := range rows {
 			if !slices.Contains(kind.indexes, e.Index) {
 				t.Errorf("%s has a row in %q, which it doesn't declare", kind.zero.table(), e.Index)

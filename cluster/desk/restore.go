@@ -2,12 +2,12 @@
 
 package desk
 
-// RestoreGap is how many seqs a restore skips: more than the lost desk can have used since its last backup, so that no seq is used
-// for two events.
+// RestoreGap is how many event sequence numbers a restore skips. It exceeds what the old desk can
+// have used since its last backup, so that no number is reused.
 const RestoreGap = 1_000_000
 
-// restoreNumberGap is how many numbers of chats and tickets a restore skips. Patrons have e-mails about those that were lost, and a reply to
-// one must not arrive in a stranger's ticket.
+// restoreNumberGap is how many chat and ticket numbers a restore skips. Patrons still have emails
+// about lost tickets, and their replies must not end up in another patron's ticket.
 const restoreNumberGap = 10_000
 
 // ID returns the desk's id; "" if it has none yet. A restored desk gets another id.
@@ -18,39 +18,45 @@ func SetDeskID(id string) *SetSetting {
 	return &SetSetting{Setting: Setting{Name: idSetting, Value: id}}
 }
 
-// ResetAfterRestore turns the state behind tx, which comes from a backup, into that of a new desk. It sets another id, starts the
-// next epoch, and moves Seq and the numbers beyond anything that the old desk can have reached. It ends all sessions, sign-ins and nodes as if the
-// nodes had gone down at the time of the last command. Everything else stays valid: accounts, tokens of patrons and of mails,
-// Message-IDs, keys.
+// ResetAfterRestore turns a state restored from a backup into a new desk. It sets a new ID, starts
+// the next epoch, and advances Seq and the chat and ticket numbers past any that the old desk can
+// have used. It ends all sessions and removes all nodes, as if they had gone down at the time of
+// the last command. Accounts, patron and email tokens, Message-IDs and keys stay valid.
 func ResetAfterRestore(tx Tx, id string) error {
 	s := &state{tx: tx, meta: loadMeta(tx)}
 	s.now = s.meta.Last
 	s.env = Envelope{Request: Request{Actor: Actor{Kind: AdminKind, ID: "restore"}}, Stamp: s.now}
+
 	s.meta.Epoch++
 	s.meta.Seq += RestoreGap
 	s.meta.Number += restoreNumberGap
 	put(s, &Setting{Name: idSetting, Value: id})
+
 	for _, o := range find[Session](s, Range{Index: byNode}) {
 		s.endSession(o, "lost")
 	}
+
 	for _, chat := range find[Chat](s, Range{Index: byNode}) {
 		for _, node := range chat.Attached {
-			if now := get[Chat](s, chatKey(chat.Number)); now != nil { // found once for each node
-				s.detach(now, node)
+			if current := get[Chat](s, chatKey(chat.Number)); current != nil { // the index lists a chat once per node
+				s.detach(current, node)
 			}
 		}
 	}
+
 	for _, w := range find[WebSession](s, Range{}) {
 		s.endWebSessions(w.Account)
 	}
+
 	removeAll[Node](s, Range{})
-	removeAll[joinToken](s, Range{})  // they were for another desk
-	removeAll[authority](s, Range{})  // the old desk's nodes have its certificates, and ids come back here
-	remove(s, &BackupStatus{})        // the old desk's
+	removeAll[joinToken](s, Range{})  // issued by the old desk
+	removeAll[authority](s, Range{})  // old nodes hold its certificates, and node IDs may be reused
+	remove(s, &BackupStatus{})        // describes the old desk
 	if k := keyChange(tx); k != nil { // there are no nodes to wait for
 		k.Done = s.now
 		put(s, k)
 	}
+
 	s.emit(Event{Kind: SettingChanged, Value: idSetting})
 	s.finish()
 	return tx.Err()

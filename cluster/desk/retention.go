@@ -11,8 +11,8 @@ import (
 // keepEvents is how long events are stored; older cursors are TooOld.
 const keepEvents = 7 * 24 * time.Hour
 
-// Long work is split into several commands, so that others don't have to wait for it. Below level 3, each does four or five times
-// as much.
+// Batch sizes. Long work is split into several commands so that it does not block others. Before
+// featureSmallBatches, batches are four or five times as large.
 const (
 	pieceRecords = 100 // records that one command changes, approximately
 	pieceChats   = 10  // chats and tickets of a department that one command reads
@@ -20,7 +20,7 @@ const (
 
 // expireAtOnce returns how many records of a table one Expire can remove.
 func (s *state) expireAtOnce() int {
-	if s.meta.Level < level3 {
+	if !s.has(featureSmallBatches) {
 		return 500
 	}
 	return pieceRecords
@@ -28,14 +28,15 @@ func (s *state) expireAtOnce() int {
 
 // maskAtOnce returns how many chats of a department one Expire can mask.
 func (s *state) maskAtOnce() int {
-	if s.meta.Level < level3 {
+	if !s.has(featureSmallBatches) {
 		return 50
 	}
 	return pieceChats
 }
 
-// Expire removes expired records, and masks whatever identifies patrons in chats and tickets whose retention period is over. The
-// leader proposes it hourly, and again at once while the reply's Value is "more".
+// Expire removes expired records, and masks personal data in chats and tickets whose retention
+// period is over. The leader proposes it hourly, and repeats it immediately while the reply's Value
+// is "more".
 type Expire struct{}
 
 func (x *Expire) apply(s *state) (Reply, error) {
@@ -45,24 +46,26 @@ func (x *Expire) apply(s *state) (Reply, error) {
 			n += t.expire(s)
 		}
 	}
+
 	if n >= s.expireAtOnce() {
 		return Reply{Value: "more"}, nil
 	}
 	return Reply{}, nil
 }
 
-// expireBy returns a function that removes expired records, oldest first. The index has to sort them by time; end returns when a
-// record expires.
+// expireBy returns a function that removes expired records, oldest first. The index has to sort
+// them by time; end returns when a record expires.
 func expireBy[T any, P pointer[T]](index Index, end func(*state, P) Time) func(*state) int {
 	return expireWith(index, end, remove[T, P])
 }
 
-// expireWith does the same, with another way to remove a record.
+// expireWith is like expireBy with a custom remove function.
 func expireWith[T any, P pointer[T]](index Index, end func(*state, P) Time, remove func(*state, P)) func(*state) int {
 	return func(s *state) (n int) {
 		if oldest := scanFirst[T, P](s.tx, Range{Index: index}); oldest == nil || end(s, oldest) > s.now {
-			return 0 // as mostly
+			return 0 // fast path: nothing has expired
 		}
+
 		for _, r := range find[T, P](s, Range{Index: index, Limit: s.expireAtOnce()}) {
 			if end(s, r) > s.now {
 				break
@@ -74,29 +77,29 @@ func expireWith[T any, P pointer[T]](index Index, end func(*state, P) Time, remo
 	}
 }
 
-// fromLevel returns a function that calls expire, or does nothing below a feature level.
-func fromLevel(level uint64, expire func(*state) int) func(*state) int {
+// fromLevel wraps expire so that it does nothing until f is enabled.
+func fromLevel(f feature, expire func(*state) int) func(*state) int {
 	return func(s *state) int {
-		if s.meta.Level < level {
+		if !s.has(f) {
 			return 0
 		}
 		return expire(s)
 	}
 }
 
-// DefaultRetentionDays is how many days a department keeps what identifies a patron, unless it is set to something else.
+// DefaultRetentionDays is a department's default retention period for personal data.
 const DefaultRetentionDays = 90
 
 // MaxRetentionDays is the longest retention period, in days: a hundred years.
 const MaxRetentionDays = 36525
 
-// RetentionPeriod returns how long a department keeps what identifies a patron.
+// RetentionPeriod returns how long the department keeps patrons' personal data.
 func (d *Department) RetentionPeriod() time.Duration {
 	return time.Duration(cmp.Or(d.Retention, DefaultRetentionDays)) * 24 * time.Hour
 }
 
-// expireConversations masks the chats and tickets whose retention period is over, and removes the texts of those that ended years
-// ago.
+// expireConversations masks the chats and tickets whose retention period is over, and removes the
+// texts of those that ended years ago.
 func (s *state) expireConversations() int {
 	return s.maskExpired() + s.expireTexts() + s.sweepOld()
 }
@@ -104,17 +107,26 @@ func (s *state) expireConversations() int {
 // maskExpired masks a limited number of chats and tickets. It returns how many records it changed.
 func (s *state) maskExpired() (n int) {
 	for _, d := range find[Department](s, Range{}) {
-		if maskEnded(s, d, &n, (*Chat).EndTime, func(chat *Chat) bool { return s.keepsChat(chat, d) }, s.maskChat) ||
-			maskEnded(s, d, &n, func(t *Ticket) Time { return t.ClosedAt }, func(t *Ticket) bool { return s.keepsTicket(t, d) }, s.maskTicket) {
+		keepChat := func(chat *Chat) bool { return s.keepsChat(chat, d) }
+		if maskEnded(s, d, &n, (*Chat).EndTime, keepChat, s.maskChat) {
+			return s.expireAtOnce()
+		}
+
+		closedAt := func(t *Ticket) Time { return t.ClosedAt }
+		keepTicket := func(t *Ticket) bool { return s.keepsTicket(t, d) }
+		if maskEnded(s, d, &n, closedAt, keepTicket, s.maskTicket) {
 			return s.expireAtOnce()
 		}
 	}
 	return n
 }
 
-// maskEnded masks the next chats or tickets of a department whose retention period is over, except those that are still needed. It adds
-// the number of records that it has changed to n, and reports whether there may be more to mask.
-func maskEnded[T any, P pointer[T]](s *state, d *Department, n *int, end func(P) Time, needed func(P) bool, mask func(P) int) bool {
+// maskEnded masks the next chats or tickets of a department whose retention period is over, except
+// those that are still needed. It adds the number of records that it has changed to n, and reports
+// whether there may be more to mask.
+func maskEnded[T any, P pointer[T]](
+	s *state, d *Department, n *int, end func(P) Time, needed func(P) bool, mask func(P) int,
+) bool {
 	expired := nextExpired(s, d, end, needed)
 	for _, r := range expired {
 		if *n >= s.expireAtOnce() {
@@ -125,36 +137,39 @@ func maskEnded[T any, P pointer[T]](s *state, d *Department, n *int, end func(P)
 	return len(expired) == s.maskAtOnce()
 }
 
-// nextExpired returns those chats or tickets, at most as many as one command can mask.
+// nextExpired returns the next batch of chats or tickets for maskEnded.
 func nextExpired[T any, P pointer[T]](s *state, d *Department, end func(P) Time, needed func(P) bool) (out []P) {
-	most := s.maskAtOnce()
-	for x := range each[T, P](s.tx, Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: most}) {
-		if s.now.Sub(end(x)) < d.RetentionPeriod() || len(out) == most {
+	limit := s.maskAtOnce()
+	for x := range each[T, P](s.tx, Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: limit}) {
+		if s.now.Sub(end(x)) < d.RetentionPeriod() || len(out) == limit {
 			break
 		}
 		if !needed(x) {
 			out = append(out, x)
 		}
 	}
+
 	return out
 }
 
-// keepsTicket reports whether a ticket is kept longer than its own term: it belongs to an urgent chat, or continues in another ticket.
+// keepsTicket reports whether a ticket is kept beyond its retention period, because it belongs to
+// an urgent chat or was merged into a ticket that is still retained.
 func (s *state) keepsTicket(t *Ticket, d *Department) bool {
-	return t.Chat != 0 && s.urgent(t.Chat) != nil || t.Merged != 0 && s.meta.Level >= level4 && s.withinTerm(t, d)
+	return (t.Chat != 0 && s.urgent(t.Chat) != nil) || (t.Merged != 0 && s.has(featureTicketParts) && s.withinTerm(t, d))
 }
 
-// withinTerm reports whether a ticket, or the one that it was merged into, is open or was closed less than a department's term ago.
+// withinTerm reports whether a ticket, or its merge target, is open or was closed within d's
+// retention period.
 func (s *state) withinTerm(t *Ticket, d *Department) bool {
-	on := s.resolveTicket(t.Number)
-	return on != nil && (on.State != TicketClosed || on.ClosedAt != 0 && s.now.Sub(on.ClosedAt) < d.RetentionPeriod())
+	root := s.resolveTicket(t.Number)
+	return root != nil && (root.State != TicketClosed || (root.ClosedAt != 0 && s.now.Sub(root.ClosedAt) < d.RetentionPeriod()))
 }
 
-// Masked reports whether a ticket's retention period is over, so that everything that identified its patron was removed.
+// Masked reports whether retention has removed the ticket's personal data.
 func (t *Ticket) Masked() bool { return t.State == TicketClosed && t.ClosedAt == 0 }
 
-// maskTicket removes everything that identifies the patron of a ticket: names, addresses, the original mails. It returns how many
-// records it changed.
+// maskTicket removes a ticket's personal data: names, addresses and original emails. It returns the
+// number of records changed.
 func (s *state) maskTicket(t *Ticket) int {
 	n := 1
 	var files []string
@@ -162,52 +177,65 @@ func (s *state) maskTicket(t *Ticket) int {
 	s.releaseAllMail(t)
 	s.forgetDrafts(t)
 	mask := masking{level: s.meta.Level, birth: birthWords.MatchString(t.Subject)}
+
 	for _, e := range entries {
 		n += 1 + s.forgetThread(e)
 		s.removeAttached(e)
 		files = append(files, e.files()...)
-		e.Blob, e.BlobSize, e.Variants, e.Files = "", 0, nil, nil
+		e.Blob = ""
+		e.BlobSize = 0
+		e.Variants = nil
+		e.Files = nil
 		if e.requesterAddresses() != nil {
 			e.Text = ""
 		}
+
 		mask.record(e)
 		put(s, e)
 	}
+
 	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(key("").num(t.Number))}) {
 		n++
 		files = append(files, m.Blob)
 		s.forgetDoubt(m.ID)
 		remove(s, m)
 	}
+
 	s.releaseFiles(files...)
 	mask.record(t)
-	t.Verified, t.ClosedAt, t.Waiting = false, 0, nil
+	t.Verified = false
+	t.ClosedAt = 0
+	t.Waiting = nil
 	put(s, t)
 	s.emitTicket(t, Event{Kind: TicketChanged, Value: "masked"})
 	return n
 }
 
-// maskChat removes everything that identifies the patron of a chat. It returns how many records it changed.
+// maskChat removes a chat's personal data. It returns the number of records changed.
 func (s *state) maskChat(chat *Chat) int {
-	n, mask := 1, masking{level: s.meta.Level}
+	n := 1
+	mask := masking{level: s.meta.Level}
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
 		n++
 		mask.record(l)
 		if l.Kind == FileLine {
-			l.Text = personalMask // a name says whose file it is in any words
+			l.Text = personalMask // any part of a file name may identify the patron
 		}
 		put(s, l)
 	}
+
 	n += s.removeFiles(chat.Number) + s.forgetKeys(chat)
 	s.anonymise(chat, "masked")
 	return n
 }
 
-// purge deletes the lines of a chat that mustn't be stored.
+// purge deletes the content of an ended chat that has NoStore set.
 func (s *state) purge(chat *Chat) Reply {
-	if !chat.NoStore || chat.Masked || s.urgent(chat.Number) != nil || !slices.Contains([]ChatState{Closed, Dismissed, Ticketed}, chat.List()) {
+	ended := slices.Contains([]ChatState{Closed, Dismissed, Ticketed}, chat.List())
+	if !chat.NoStore || chat.Masked || s.urgent(chat.Number) != nil || !ended {
 		return Reply{}
 	}
+
 	removeAll[Line](s, Range{Prefix: string(chatKey(chat.Number))})
 	s.removeFiles(chat.Number)
 	s.forgetKeys(chat)
@@ -222,13 +250,17 @@ func (s *state) anonymise(chat *Chat, how string) Reply {
 
 	fields := slices.Clone(chat.Fields)
 	(&masking{level: s.meta.Level}).record(chat)
-	chat.Verified, chat.Code = false, AddressCode{}
-	if chat.Offer, chat.Masked = (Offer{}), true; how == "purged" {
+	chat.Verified = false
+	chat.Code = AddressCode{}
+	chat.Offer = Offer{}
+	chat.Masked = true
+	if how == "purged" {
 		chat.Comment = ""
 	}
-	if s.meta.Level < level3 {
+	if !s.has(featureTextRetention) {
 		chat.Fields = fields
 	}
+
 	put(s, chat)
 	return s.emitChat(chat, false, Event{Kind: ChatMasked, Value: how})
 }

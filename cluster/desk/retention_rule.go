@@ -4,18 +4,19 @@ package desk
 
 import "time"
 
-// RetentionRule says how long the desk keeps the records of a table. docs/privacy.md and the privacy page for patrons are generated from
-// these, so they are everything the desk promises.
+// RetentionRule describes how long a table's records are kept. docs/privacy.md and the privacy page
+// for patrons are generated from these rules.
 type RetentionRule struct {
 	Table Table
 	Holds string // what they contain
 	Until string // when they are deleted
 	Why   string
-	// Patrons identifies the sentence that tells patrons about it; "" = it contains nothing about them.
+	// Patrons selects the sentence on the privacy page. It is empty if the table has no patron
+	// data.
 	Patrons string
 }
 
-// Values of RetentionRule.Patrons. Each has a sentence in the texts of the pages.
+// Values of RetentionRule.Patrons. Each has a localised sentence.
 const (
 	KeptChats    = "chats"
 	KeptFiles    = "files"
@@ -41,7 +42,7 @@ func RetentionRules() (all []RetentionRule) {
 	return all
 }
 
-// DepartmentRetention says how long a department keeps what identifies patrons.
+// DepartmentRetention describes how long a department keeps patrons' personal data.
 type DepartmentRetention struct {
 	ID, Name string
 	Days     int
@@ -49,11 +50,12 @@ type DepartmentRetention struct {
 	Default  bool
 }
 
-// DepartmentRetentions returns how long each department keeps what identifies patrons. Everybody may read this.
+// DepartmentRetentions returns every department's retention period. It is public information.
 func (r Reader) DepartmentRetentions() (out []DepartmentRetention) {
 	for _, d := range scanFor[Department](r, ReadPublic, Range{}) {
 		if d.ID != PracticeDepartment {
-			out = append(out, DepartmentRetention{d.ID, d.PatronName(), int(d.RetentionPeriod() / (24 * time.Hour)), d.NoStore, d.Default})
+			days := int(d.RetentionPeriod() / (24 * time.Hour))
+			out = append(out, DepartmentRetention{d.ID, d.PatronName(), days, d.NoStore, d.Default})
 		}
 	}
 	return out

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestEveryRecordHasATerm: whoever adds a table says how long its records stay, and why.
-func TestEveryRecordHasATerm(t *testing.T) {
+// TestEveryRecordHasRetentionRule: whoever adds a table says how long its records stay, and why.
+func TestEveryRecordHasRetentionRule(t *testing.T) {
 	terms := RetentionRules()
 	for i, x := range Tables() {
 		if i >= len(terms) || terms[i].Table != x.Table {
@@ -16,10 +16,11 @@ func TestEveryRecordHasATerm(t *testing.T) {
 		}
 		for _, said := range []string{terms[i].Holds, terms[i].Until, terms[i].Why} {
 			if said == "" || strings.HasSuffix(said, ".") {
-				t.Errorf("%s: %q", x.Table, said)
+				t.Errorf("%s: got %q, want a non-empty clause without a full stop", x.Table, said)
 			}
 		}
 	}
+
 	if len(terms) != len(Tables()) {
 		t.Errorf("%d terms for %d tables", len(terms), len(Tables()))
 	}

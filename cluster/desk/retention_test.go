@@ -14,17 +14,24 @@ import (
 )
 
 // Each Expire masks a bounded number; the leader goes on while there are more, and nothing is forgotten.
-func TestManyChatsAreMaskedInTurns(t *testing.T) {
+func TestChatsAreMaskedInBatches(t *testing.T) {
 	const many = 120
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
+
 	for i := range many {
 		token := fmt.Sprintf("token-%d", i)
 		patron := desk.PatronActor(token)
 		reply, err := do(t, s, desk.Request{Actor: patron, Command: &desk.OpenChat{
-			ID: token, Department: "reference", Question: "Write to ada@example.org", Name: "Ada", Email: "ada@example.org", Node: "n0",
+			ID:         token,
+			Department: "reference",
+			Question:   "Write to ada@example.org",
+			Name:       "Ada",
+			Email:      "ada@example.org",
+			Node:       "n0",
 		}})
+
 		must(t, err)
 		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: reply.Chat}})
 		must(t, err)
@@ -33,15 +40,18 @@ func TestManyChatsAreMaskedInTurns(t *testing.T) {
 		})
 		must(t, err)
 	}
+
 	expire := func() (turns int) {
 		for {
 			reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.Expire{}})
 			must(t, err)
-			if turns++; reply.Value != "more" {
+			turns++
+			if reply.Value != "more" {
 				return turns
 			}
 		}
 	}
+
 	left := func() (n int) {
 		must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 			for i := range many {
@@ -49,6 +59,7 @@ func TestManyChatsAreMaskedInTurns(t *testing.T) {
 				if err != nil {
 					return err
 				}
+
 				l, err := r.Line(chat.Number, 1)
 				if err != nil {
 					return err
@@ -61,11 +72,13 @@ func TestManyChatsAreMaskedInTurns(t *testing.T) {
 		}))
 		return n
 	}
+
 	must(t, s.Advance(89*24*time.Hour))
 	expire()
 	if n := left(); n != many {
 		t.Fatalf("after 89 days %d are whole, want %d", n, many)
 	}
+
 	must(t, s.Advance(24*time.Hour))
 	if turns := expire(); turns < 3 {
 		t.Errorf("masked in %d turns, want at least 3", turns)
@@ -73,6 +86,7 @@ func TestManyChatsAreMaskedInTurns(t *testing.T) {
 	if n := left(); n != 0 {
 		t.Errorf("%d chats are still whole", n)
 	}
+
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Advance(11*366*24*time.Hour))
 	expire()
@@ -97,7 +111,8 @@ func TestADateOfBirthThatWasAskedForIsMasked(t *testing.T) {
 	}
 }
 
-// maskedAt returns what is left of a chat with a date of birth, once its period is over.
+// maskedAt returns the text of a chat that contains a date of birth, after retention has masked it
+// at a feature level.
 func maskedAt(t *testing.T, level uint64) (said string) {
 	t.Helper()
 	s := claimed(t)
@@ -107,10 +122,12 @@ func maskedAt(t *testing.T, level uint64) (said string) {
 		_, err := do(t, s, desk.Request{Actor: ana, Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: text}})
 		must(t, err)
 	}
+
 	_, err := do(t, s, desk.Request{Actor: ana, Command: &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}}})
 	must(t, err)
 	must(t, s.Advance(91*24*time.Hour))
 	must(t, s.Admin(&desk.Expire{}))
+
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for n := uint64(1); ; n++ {
 			l, err := r.Line(1, n)
@@ -121,15 +138,23 @@ func maskedAt(t *testing.T, level uint64) (said string) {
 		}
 		return nil
 	}))
+
 	return said
 }
 
-func TestADepartmentSaysHowLongItKeeps(t *testing.T) {
+func TestDepartmentRetentionPeriod(t *testing.T) {
 	s := claimed(t)
-	must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Retention: 3, Default: true}}))
+	must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{
+		ID:        "reference",
+		Name:      "Reference",
+		Retention: 3,
+		Default:   true,
+	}}))
+
 	if err := s.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Retention: 1 << 20}}); !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "retention"}) {
 		t.Errorf("a term without end: %v", err)
 	}
+
 	ana := desk.StaffActor("ana", "x")
 	for _, c := range []desk.Command{
 		&desk.SetContact{Chat: 1, Name: "Ada"}, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Yes."}, &desk.CloseChat{Chat: 1, Tags: []string{"x"}},
@@ -137,6 +162,7 @@ func TestADepartmentSaysHowLongItKeeps(t *testing.T) {
 		_, err := do(t, s, desk.Request{Actor: ana, Command: c})
 		must(t, err)
 	}
+
 	for _, c := range []struct {
 		after time.Duration
 		name  string

@@ -13,14 +13,18 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestNothingOfAPatronOutlivesItsTerm: once the terms of a chat and of a ticket are over, no record has the patron's address or name, whatever
-// they did. Years later nothing of what was said is left, and the figures are as before.
-func TestNothingOfAPatronOutlivesItsTerm(t *testing.T) {
+// TestRetentionRemovesAllPatronData: once the terms of a chat and of a ticket are over, no record
+// has the patron's address or name, whatever they did. Years later nothing of what was said is
+// left, and the figures are as before.
+func TestRetentionRemovesAllPatronData(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ana"))
-	ada, ana, node := desk.PatronActor("token-of-ada"), desk.StaffActor("ana", desktest.SessionID("ana")), desk.NodeActor("n0")
+	ada := desk.PatronActor("token-of-ada")
+	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
+	node := desk.NodeActor("n0")
+
 	as := func(who desk.Actor, c desk.Command) desk.Reply {
 		t.Helper()
 		r := desk.Request{Actor: who, Command: c}
@@ -31,31 +35,53 @@ func TestNothingOfAPatronOutlivesItsTerm(t *testing.T) {
 		must(t, err)
 		return reply
 	}
+
 	const address, name = "ada.quill@patron.test", "Quillington"
-	chat := as(ada, &desk.OpenChat{ID: "1", Department: "reference", Question: "Write to " + address, Name: name, Email: address, Node: "n0"}).Chat
+	chat := as(ada, &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "Write to " + address,
+		Name:       name,
+		Email:      address,
+		Node:       "n0",
+	}).Chat
+
 	as(ana, &desk.ClaimChat{Chat: chat})
 	as(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Yes."})
 	as(ada, &desk.PostLine{Chat: chat, ID: "2", Kind: desk.TextLine, Text: "Thanks"})
 	as(ana, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}, Force: true})
+
 	mail := as(node, &desk.IngestMail{
-		Group: "help", DedupeKey: strings.Repeat("d1", 32), Kind: desk.MailHuman, Department: "reference", From: address, FromName: name, Subject: "Atlas", Text: "Have you an atlas?",
-		MessageID: "<ada.quill@her.own.host>", Auth: desk.AuthPass,
+		Group:      "help",
+		DedupeKey:  strings.Repeat("d1", 32),
+		Kind:       desk.MailHuman,
+		Department: "reference",
+		From:       address,
+		FromName:   name,
+		Subject:    "Atlas",
+		Text:       "Have you an atlas?",
+		MessageID:  "<ada.quill@her.own.host>",
+		Auth:       desk.AuthPass,
 	})
+
 	as(ana, &desk.SetTicketState{Ticket: mail.Ticket, State: desk.TicketClosed, NoAnswer: true})
 	as(node, &desk.CountFAQMiss{Query: "quillington's books"})
 	figures := func() (chats, tickets int) {
 		must(t, s.View(t.Context(), ana, func(r desk.Reader) error {
 			x := r.Figures(desk.FiguresFilter{From: 1, To: s.Now() + 1, Now: s.Now()})
-			chats, tickets = x.All.Chats, x.All.Tickets
+			chats = x.All.Chats
+			tickets = x.All.Tickets
 			return nil
 		}))
 		return chats, tickets
 	}
+
 	expire := func() {
 		t.Helper()
 		for as(node, &desk.Expire{}).Value == "more" {
 		}
 	}
+
 	holds := func(word string) (in []desk.Table) {
 		must(t, s.Read(func(src desk.Source) error {
 			desk.RecordsContaining(src, word, func(table desk.Table) { in = append(in, table) })
@@ -64,9 +90,11 @@ func TestNothingOfAPatronOutlivesItsTerm(t *testing.T) {
 		slices.Sort(in)
 		return slices.Compact(in)
 	}
+
 	if in := holds(address); len(in) < 4 {
 		t.Fatalf("the address is in %v only: nothing is tried", in)
 	}
+
 	chats, tickets := figures()
 	must(t, s.Advance(91*24*time.Hour))
 	expire()
@@ -75,9 +103,11 @@ func TestNothingOfAPatronOutlivesItsTerm(t *testing.T) {
 			t.Errorf("%q is still in %v", word, in)
 		}
 	}
+
 	if in := holds(name); !slices.Equal(in, []desk.Table{"faq-miss"}) {
 		t.Errorf("the name is still in %v", in)
 	}
+
 	must(t, s.Advance(300*24*time.Hour))
 	expire()
 	if in := holds(name); len(in) > 0 {
@@ -86,6 +116,7 @@ func TestNothingOfAPatronOutlivesItsTerm(t *testing.T) {
 	if in := holds("atlas?"); len(in) != 1 {
 		t.Errorf("what was asked is in %v", in)
 	}
+
 	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.TextYearsSetting, Value: "2"}}))
 	must(t, s.Advance(400*24*time.Hour))
 	expire()
@@ -95,10 +126,11 @@ func TestNothingOfAPatronOutlivesItsTerm(t *testing.T) {
 	if c, k := figures(); c != chats || k != tickets || c == 0 || k == 0 {
 		t.Errorf("figures: %d chats and %d tickets, before %d and %d", c, k, chats, tickets)
 	}
+
 	must(t, s.Read(func(src desk.Source) error {
 		report, err := desk.Verify(src)
 		if err == nil && len(report.Problems) > 0 {
-			t.Errorf("%q", report.Problems)
+			t.Errorf("Verify found %q, want no problems", report.Problems)
 		}
 		return err
 	}))

@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// Action is something that an actor may or may not do.
+// Action is an operation that requires permission.
 type Action uint8
 
 // The actions.
@@ -19,52 +19,52 @@ const (
 	AnnotateChat                      // note, tag, join
 	AnswerOffer                       // accept or decline a transfer
 	ReadMissed                        // the list of missed chats
-	ReadTicket                        // entries, notes and mails
+	ReadTicket                        // read entries, notes and emails
 	HandleTicket                      // answer, assign, tag, merge
-	OpenTickets                       // for a patron, from a chat or by hand
-	WriteFAQ                          // create, change, publish; Departments: whose leads may, nil = every lead
+	OpenTickets                       // create a ticket for a patron, from a chat or manually
+	WriteFAQ                          // create, edit, publish; for leads of Object.Departments (nil = all)
 	WriteRota                         // change the shifts of a department
 	RunDepartment                     // change its hours, tags and texts, and how it answers tickets
-	WriteSites                        // say which websites may show the chat button; see sharedObject
-	WriteCanned                       // a canned reply; Owner "" = shared, by the library with these Departments if there are any
+	WriteSites                        // set the websites that may embed the widget; see sharedObject
+	WriteCanned                       // edit a saved reply; without Owner it is shared, within Departments if set
 	MessageStaff                      // write to a colleague
 	UseRoom                           // enter a department's room, read and write there
 	ReadDirectory                     // colleagues and their presence
 	OwnAccount                        // the actor's own sessions, devices and data
-	ManageStaff                       // people
-	ManageColleague                   // add, change or disable somebody who works for the actor's own library, with these Departments
+	ManageStaff                       // manage any staff account
+	ManageColleague                   // add, edit or disable staff of the actor's own library
 	ManageDesk                        // departments, settings
 	EraseRecords                      // permanently erase chats, tickets, people
-	LookUpPatrons                     // search the patron directory; Departments: of the libraries that it belongs to, if the desk has any
-	WritePatrons                      // replace it; Departments as for LookUpPatrons
+	LookUpPatrons                     // search a patron directory, which belongs to Departments if set
+	WritePatrons                      // replace a patron directory; Departments as for LookUpPatrons
 	ImportRecords                     // chats and tickets from another system
-	ReadCard                          // a library's card, which is for whoever may answer its chats
+	ReadCard                          // read a library's profile; for staff who may answer its chats
 	ImportInto                        // import chats and tickets into a department
-	RunNode                           // what only nodes do
+	RunNode                           // internal operations of nodes
 	ReadAll                           // everything: nodes and the administrator
 	AnswerHelp                        // answer the call for help in an urgent chat
 	BanPatrons                        // ban the patron of a chat, or lift that ban
 )
 
-// Object describes what an action is done to. Only the fields that matter for the action need to be set.
+// Object describes the target of an action. Only the fields relevant to the action need to be set.
 type Object struct {
 	Token       string   // a chat's token hash
 	Departments []string // the departments whose staff answer the chat
 	Owner       string   // account that owns the chat, session or data
 	Joined      []string // accounts that joined the chat
 	To          string   // account that a transfer is offered to
-	Rung        []string // accounts that a chat rang for, backups among them
-	Home        []string // of a library's chat that rings: the departments whose staff are at home there, see OnlyRung
+	Rung        []string // accounts that the chat rang for, including backups
+	Home        []string // departments of a ringing chat's own library; see OnlyRung
 	Urgent      bool     // an UrgentChat, which its departments can't read
 	Contacts    []string // contacts, if the chat is urgent
 	Answered    []string // accounts that have answered the call for help
-	Involved    []string // accounts that have called, or have had a part in the urgent chat
-	Called      bool     // the call for help is to everybody
-	Role        Role     // of a member of staff
-	Elsewhere   bool     // they work for other departments too, or only an administrator may change them for another reason
+	Involved    []string // accounts that called for help or took part in the urgent chat
+	Called      bool     // the call for help went to all staff
+	Role        Role     // role of the staff member being managed
+	Elsewhere   bool     // only admins may manage them, e.g. because they also work in other departments
 }
 
-// Subject is an actor with what the records say about them.
+// Subject is an actor together with their stored role and departments.
 type Subject struct {
 	Actor
 	Role        Role
@@ -72,14 +72,15 @@ type Subject struct {
 	Disabled    bool
 }
 
-// Can reports whether a subject may do an action to an object. Every right is decided here, for commands and queries alike.
+// Can reports whether a subject may perform an action on an object. All permissions are decided
+// here, for commands and queries alike.
 func Can(who Subject, action Action, object Object) bool {
 	switch who.Kind {
 	case NodeKind, AdminKind:
 		return true
 	case PatronKind:
 		return action == ReadPublic ||
-			(action == ReadOwnChat || action == WriteOwnChat) && who.ID != "" && who.ID == object.Token
+			((action == ReadOwnChat || action == WriteOwnChat) && who.ID != "" && who.ID == object.Token)
 	case StaffKind:
 		return !who.Disabled && who.Role != 0 && staffCan(who, action, object)
 	}
@@ -88,8 +89,9 @@ func Can(who Subject, action Action, object Object) bool {
 
 func staffCan(who Subject, action Action, o Object) bool {
 	owns := o.Owner == who.ID
-	serves := who.Role >= RoleAdmin || !o.Urgent && overlap(o.Departments, who.Departments)
-	part := owns || slices.Contains(o.Joined, who.ID) || o.To == who.ID && o.To != ""
+	serves := who.Role >= RoleAdmin || (!o.Urgent && overlap(o.Departments, who.Departments))
+	participates := owns || slices.Contains(o.Joined, who.ID) || (o.To == who.ID && o.To != "")
+
 	switch action {
 	case ReadPublic, ReadDirectory, MessageStaff:
 		return true
@@ -98,7 +100,7 @@ func staffCan(who Subject, action Action, o Object) bool {
 	case OwnAccount:
 		return owns || who.Role >= RoleAdmin
 	case ManageColleague:
-		return who.Role >= RoleAdmin || who.Role >= RoleLead && serves && !o.Elsewhere && o.Role <= who.Role
+		return who.Role >= RoleAdmin || (who.Role >= RoleLead && serves && !o.Elsewhere && o.Role <= who.Role)
 	case ManageStaff, ManageDesk, EraseRecords:
 		return who.Role >= RoleAdmin
 	case ClaimWaiting:
@@ -106,11 +108,14 @@ func staffCan(who Subject, action Action, o Object) bool {
 	case ReadCard:
 		return who.Role >= RoleTrainee && (serves || slices.Contains(o.Rung, who.ID))
 	case ReadChat, AnnotateChat:
-		return part || slices.Contains(slices.Concat(o.Contacts, o.Answered, o.Involved), who.ID) || who.Role >= RoleOperator && serves
+		return participates ||
+			slices.Contains(slices.Concat(o.Contacts, o.Answered, o.Involved), who.ID) ||
+			(who.Role >= RoleOperator && serves)
 	case BanPatrons:
 		return who.Role >= RoleOperator && staffCan(who, AnnotateChat, o)
 	case AnswerHelp:
-		return who.Role >= RoleAdmin || slices.Contains(o.Contacts, who.ID) || who.Role >= RoleTrainee && (o.Called || slices.Contains(o.Answered, who.ID))
+		called := o.Called || slices.Contains(o.Answered, who.ID)
+		return who.Role >= RoleAdmin || slices.Contains(o.Contacts, who.ID) || (who.Role >= RoleTrainee && called)
 	case HandleChat:
 		return owns && who.Role >= RoleTrainee
 	case WriteInChat:
@@ -128,16 +133,18 @@ func staffCan(who Subject, action Action, o Object) bool {
 	case WritePatrons, WriteFAQ:
 		return who.Role >= RoleLead && (o.Departments == nil || serves)
 	case WriteSites:
-		return who.Role >= RoleAdmin || who.Role >= RoleLead && o.Departments == nil
+		return who.Role >= RoleAdmin || (who.Role >= RoleLead && o.Departments == nil)
 	case ImportRecords:
 		return who.Role >= RoleLead
 	case WriteCanned:
-		return who.Role >= RoleAdmin || who.Role >= RoleLead && o.Owner == "" && (o.Departments == nil || serves) || who.Role >= RoleTrainee && owns
+		shared := o.Owner == "" && (o.Departments == nil || serves)
+		return who.Role >= RoleAdmin || (who.Role >= RoleLead && shared) || (who.Role >= RoleTrainee && owns)
 	}
+
 	return false
 }
 
-// objectOf describes a chat to Can, without considering whether it is urgent.
+// objectOf returns the Object for a chat, ignoring whether it is urgent.
 func objectOf(chat *Chat, d *Department) Object {
 	o := Object{Token: chat.Token, Owner: chat.Owner, Joined: chat.Helpers(), To: chat.Offer.To, Rung: chat.Rung}
 	if d != nil {
@@ -146,27 +153,31 @@ func objectOf(chat *Chat, d *Department) Object {
 	return o
 }
 
-// CanRead reports whether a subject may read a chat in this state. Trainees can read waiting chats, to claim them.
+// CanRead reports whether a subject may read a chat in this state. Trainees can read waiting chats,
+// to claim them.
 func CanRead(who Subject, state ChatState, o Object) bool {
 	if who.Kind == PatronKind {
 		return Can(who, ReadOwnChat, o)
 	}
-	return Can(who, ReadChat, o) || state == Waiting && Can(who, ClaimWaiting, o)
+	return Can(who, ReadChat, o) || (state == Waiting && Can(who, ClaimWaiting, o))
 }
 
-// subjectOf returns an actor with what the records say about them.
+// subjectOf loads an actor's role and departments.
 func subjectOf(src Source, a Actor) Subject {
 	who := Subject{Actor: a}
 	if a.Kind != StaffKind {
 		return who
 	}
+
 	if p := load[Staff](src, staffKey(a.ID)); p != nil {
-		who.Role, who.Departments, who.Disabled = p.Role, p.Departments, p.Disabled
+		who.Role = p.Role
+		who.Departments = p.Departments
+		who.Disabled = p.Disabled
 	}
 	return who
 }
 
-// authorize returns a refusal if the command's actor may not do an action.
+// authorize returns NotAllowed unless the command's actor may perform the action.
 func (s *state) authorize(action Action, object Object) error {
 	if !Can(subjectOf(s.tx, s.env.Actor), action, object) {
 		return refuse(NotAllowed)
@@ -174,7 +185,8 @@ func (s *state) authorize(action Action, object Object) error {
 	return nil
 }
 
-// ownAccount returns the account of the command's actor, or a refusal if they aren't a member of staff who may use it.
+// ownAccount returns the actor's account, or NotAllowed unless the actor is an enabled staff
+// member.
 func (s *state) ownAccount() (string, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return "", refuse(NotAllowed)

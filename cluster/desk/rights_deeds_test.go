@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// deed is something that docs/rights.md lists.
+// deed is an operation listed in docs/rights.md.
 type deed struct {
 	words     string
 	do        desk.Command
@@ -38,7 +38,7 @@ type deedGroup struct {
 	deeds      []deed
 }
 
-// deeds lists what members of staff can try, as the account me does it on the stage of newStage.
+// deeds lists the operations that the account me attempts on the desk from newStage.
 func deeds(me, library string) []deedGroup {
 	return []deedGroup{
 		{title: "Chats", department: true, deeds: chatDeeds(me)},
@@ -47,27 +47,38 @@ func deeds(me, library string) []deedGroup {
 		{title: "The library", deeds: libraryDeeds(me, library)},
 		{title: "Colleagues' accounts", deeds: accountDeeds("a colleague's", "olga", staffOf("olga"))},
 		{title: "The whole desk", deeds: deskDeeds()},
-		{title: "Their own affairs", open: true, deeds: append(ownDeeds(me), accountDeeds("their own", me, staffOf(me))...)},
+		{
+			title: "Their own affairs",
+			open:  true,
+			deeds: append(ownDeeds(me), accountDeeds("their own", me, staffOf(me))...),
+		},
 		{title: "Across all borders", open: true, deeds: openDeeds()},
 	}
 }
 
 func chatDeeds(account string) []deed {
-	me, olga := staffOf(account), staffOf("olga")
+	me := staffOf(account)
+	olga := staffOf("olga")
 	const mine = waitingChat
-	take, closed := prior{me, &desk.ClaimChat{Chat: mine}}, prior{olga, &desk.CloseChat{Chat: olgasChat}}
+	take := prior{me, &desk.ClaimChat{Chat: mine}}
+	closed := prior{olga, &desk.CloseChat{Chat: olgasChat}}
 	urgent := prior{olga, &desk.MarkUrgent{Chat: olgasChat}}
 	tagged := prior{olga, &desk.TagChat{Chat: olgasChat, Tags: []string{"fees"}}}
 	north := northLibrary()
 	north.Contacts = []string{"nina"}
 	chosen := prior{byAdmin, &desk.SetLibrary{Library: north}}
 	say := &desk.PostLine{Chat: mine, Kind: desk.TextLine, Text: "Hello"}
+
 	return []deed{
 		can("take a waiting chat", take.do),
 		can("decline a waiting chat", &desk.DeclineRing{Chat: waitingChat}),
 		can("tell a waiting patron how long it will be", &desk.PromiseWait{Chat: waitingChat, Minutes: 3}),
 		can("answer in a chat that they have taken", say, take),
-		can("send a file there", &desk.PostFile{Chat: mine, File: desktest.FileID(account, "sent"), Upload: desktest.FileID(account, "map")}, take, prior{me, upload(account)}),
+		can("send a file there", &desk.PostFile{
+			Chat:   mine,
+			File:   desktest.FileID(account, "sent"),
+			Upload: desktest.FileID(account, "map"),
+		}, take, prior{me, upload(account)}),
 		can("correct their own message there", &desk.CorrectLine{Chat: mine, Line: 2, Text: "Hi"}, take, prior{me, say}),
 		can("send a message that the desk held back", &desk.SendHeld{Chat: mine}, take, prior{me, &desk.HoldText{Chat: mine, Text: "Hello", Why: "slip"}}),
 		can("ask whether the patron is still there", &desk.AskStillThere{Chat: mine}, take),
@@ -78,45 +89,91 @@ func chatDeeds(account string) []deed {
 		can("end their chat and ban its patron", &desk.BanPatron{Chat: mine}, take),
 		can("join or watch a colleague's chat", &desk.JoinChat{Chat: olgasChat}),
 		can("leave it again", &desk.PartChat{Chat: olgasChat}, prior{me, &desk.JoinChat{Chat: olgasChat}}),
-		can("write to a colleague's patron without joining", &desk.PostLine{Chat: olgasChat, Kind: desk.TextLine, Text: "Hello"}),
+		can("write to a colleague's patron without joining", &desk.PostLine{
+			Chat: olgasChat,
+			Kind: desk.TextLine,
+			Text: "Hello",
+		}),
 		can("close a colleague's chat", closed.do),
-		can("add a note to a colleague's chat", &desk.PostLine{Chat: olgasChat, Kind: desk.NoteLine, Text: "See the card."}),
+		can("add a note to a colleague's chat", &desk.PostLine{
+			Chat: olgasChat,
+			Kind: desk.NoteLine,
+			Text: "See the card.",
+		}),
 		can("tag it", tagged.do),
 		can("remove a tag from it", &desk.UntagChat{Chat: olgasChat, Tag: "fees"}, tagged),
 		can("change its patron's name and address", &desk.SetContact{Chat: olgasChat, Name: "Ida"}),
 		can("ask its patron for an address", &desk.RequestContact{Chat: olgasChat}),
-		can("have its patron prove the address", &desk.SendAddressCode{Chat: olgasChat, Email: "ida@patron.example", Hash: desktest.FileHash("1"), Text: "See your mail."},
+		can("have its patron prove the address", &desk.SendAddressCode{
+			Chat:  olgasChat,
+			Email: "ida@patron.example",
+			Hash:  desktest.FileHash("1"),
+			Text:  "See your mail.",
+		},
 			prior{olga, &desk.SetContact{Chat: olgasChat, Email: "ida@patron.example"}}),
 		can("remove text from it for good", &desk.RedactLine{Chat: olgasChat, Line: 1}),
 		can("make a ticket of it", &desk.OpenTicket{Chat: olgasChat}),
-		can("reopen it", &desk.ReopenChat{Chat: olgasChat}, prior{olga, &desk.PostLine{Chat: olgasChat, Kind: desk.TextLine, Text: "Bye"}}, closed),
+		can("reopen it", &desk.ReopenChat{Chat: olgasChat}, prior{olga, &desk.PostLine{
+			Chat: olgasChat,
+			Kind: desk.TextLine,
+			Text: "Bye",
+		}}, closed),
 		can("call for help in a colleague's chat", urgent.do),
 		can("answer a call for help before everybody is called", &desk.AnswerUrgent{Chat: olgasChat}, chosen, urgent),
 		can("settle an urgent chat, without being a safeguarding contact", &desk.SettleUrgent{Chat: olgasChat}, chosen, urgent),
-		can("write to the patron of a missed chat", &desk.ReachPatron{Chat: missedChat, Name: "Ida", Email: "ida@patron.example"}),
+		can("write to the patron of a missed chat", &desk.ReachPatron{
+			Chat:  missedChat,
+			Name:  "Ida",
+			Email: "ida@patron.example",
+		}),
 		can("dismiss a missed chat", &desk.DismissChat{Chat: missedChat, Why: "A test."}),
 	}
 }
 
 func upload(account string) *desk.AddFile {
-	return &desk.AddFile{File: desktest.FileID(account, "map"), Hash: desktest.FileHash("map"), Name: "map.png", Type: "image/png", Size: 3}
+	return &desk.AddFile{
+		File: desktest.FileID(account, "map"),
+		Hash: desktest.FileHash("map"),
+		Name: "map.png",
+		Type: "image/png",
+		Size: 3,
+	}
 }
 
 func ticketDeeds(account string) []deed {
-	me, olga := staffOf(account), staffOf("olga")
+	me := staffOf(account)
+	olga := staffOf("olga")
 	answer := &desk.ReplyTicket{Ticket: aTicket, Text: "Yes."}
-	answered, drafted := prior{olga, answer}, prior{me, &desk.AddDraftLine{Ticket: aTicket, Text: "Yes.", ID: "1"}}
+	answered := prior{olga, answer}
+	drafted := prior{me, &desk.AddDraftLine{Ticket: aTicket, Text: "Yes.", ID: "1"}}
+
 	mail := func(from string) prior {
 		return prior{node, &desk.IngestMail{
-			Group: "north", Department: "north", DedupeKey: "again", From: from, Text: "And?", BodyHash: "again", Kind: desk.MailHuman, Auth: desk.AuthPass,
+			Group:      "north",
+			Department: "north",
+			DedupeKey:  "again",
+			From:       from,
+			Text:       "And?",
+			BodyHash:   "again",
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
 			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: aTicket}},
 		}}
 	}
+
 	held := mail("who@elsewhere.example")
-	doubtful := []prior{answered, {node, &desk.ComposeMail{Ticket: aTicket, Entry: 3, MessageID: "<1@x>", From: "desk@library.example", Body: []byte("Yes.")}}, later}
+	doubtful := []prior{answered, {node, &desk.ComposeMail{
+		Ticket:    aTicket,
+		Entry:     3,
+		MessageID: "<1@x>",
+		From:      "desk@library.example",
+		Body:      []byte("Yes."),
+	}}, later}
+
 	for try := range 3 {
 		doubtful = append(doubtful, prior{node, &desk.ClaimMail{ID: 1, Again: try > 0}}, prior{node, &desk.MailDot{ID: 1}}, prior{node, &desk.MailUnsure{ID: 1}})
 	}
+
 	doubtful = append(doubtful, prior{node, &desk.ClaimMail{ID: 1, Again: true}})
 	merge := &desk.MergeTickets{Ticket: otherTicket, Into: aTicket}
 	return []deed{
@@ -134,7 +191,11 @@ func ticketDeeds(account string) []deed {
 		can("show colleagues that they are writing", &desk.SetWriting{Ticket: aTicket, On: true}),
 		can("add a note to a ticket", &desk.NoteTicket{Ticket: aTicket, Text: "See the card."}),
 		can("give it to a colleague or a department", &desk.AssignTicket{Ticket: aTicket, To: "olga"}),
-		can("move it to a partner library for good", &desk.AssignTicket{Ticket: aTicket, Department: "south", Move: true}).withLibraries(),
+		can("move it to a partner library for good", &desk.AssignTicket{
+			Ticket:     aTicket,
+			Department: "south",
+			Move:       true,
+		}).withLibraries(),
 		can("close or reopen it", &desk.SetTicketState{Ticket: aTicket, State: desk.TicketClosed, NoAnswer: true}),
 		can("put it off", &desk.PostponeTicket{Ticket: aTicket, Until: desktest.Start.Add(24 * time.Hour)}),
 		can("change its tags", &desk.TagTicket{Ticket: aTicket, Tags: []string{"fees"}}),
@@ -152,15 +213,41 @@ func ticketDeeds(account string) []deed {
 
 func departmentDeeds(account string) []deed {
 	me := staffOf(account)
-	north := desk.Department{ID: "north", Name: "North desk", Untagged: true, Default: true, Backups: []string{"#south"}}
-	renamed, kept := north, north
-	renamed.Name, kept.Retention = "Help desk", 30
+	north := desk.Department{
+		ID:       "north",
+		Name:     "North desk",
+		Untagged: true,
+		Default:  true,
+		Backups:  []string{"#south"},
+	}
+	renamed := north
+	kept := north
+	renamed.Name = "Help desk"
+	kept.Retention = 30
 	enter := &desk.JoinRoom{Department: "north", Secret: make([]byte, 32)}
-	into := &desk.SetImport{ID: "1", Kind: desk.ImportedChats, Name: "chats.csv", File: desktest.FileHash("chats"), Departments: []desk.Field{{Value: "north"}}}
+	into := &desk.SetImport{
+		ID:          "1",
+		Kind:        desk.ImportedChats,
+		Name:        "chats.csv",
+		File:        desktest.FileHash("chats"),
+		Departments: []desk.Field{{Value: "north"}},
+	}
 
 	tomorrow := desktest.Start.Add(24 * time.Hour)
-	shift := desk.DatedShift{Staff: "olga", Day: desk.DayOf(tomorrow.Std()), From: 600, Interval: desk.Interval{From: tomorrow, To: tomorrow.Add(time.Hour)}}
-	rota := &desk.SetRota{Department: "north", Shifts: []desk.Shift{{Staff: "olga", Every: 1, First: shift.Day, Last: shift.Day, From: 600, To: 660}}}
+	shift := desk.DatedShift{
+		Staff:    "olga",
+		Day:      desk.DayOf(tomorrow.Std()),
+		From:     600,
+		Interval: desk.Interval{From: tomorrow, To: tomorrow.Add(time.Hour)},
+	}
+	rota := &desk.SetRota{Department: "north", Shifts: []desk.Shift{{
+		Staff: "olga",
+		Every: 1,
+		First: shift.Day,
+		Last:  shift.Day,
+		From:  600,
+		To:    660,
+	}}}
 	planned := []prior{
 		{byAdmin, rota},
 		{node, &desk.SetCalendar{Calendar: desk.Calendar{Department: "north", Shifts: []desk.ShiftInterval{{Staff: "olga", Interval: shift.Interval}}}}},
@@ -175,10 +262,18 @@ func departmentDeeds(account string) []deed {
 		can("say how soon its tickets should be answered", &desk.SetTicketPolicy{Department: "north", AnswerWithin: 4}),
 		can("change its rota", rota),
 		can("give a colleague's shift away", offer("nina"), planned...),
-		can("take a shift that a colleague offers them", &desk.AnswerShift{Department: "north", Give: shift, Take: true},
+		can("take a shift that a colleague offers them", &desk.AnswerShift{
+			Department: "north",
+			Give:       shift,
+			Take:       true,
+		},
 			append(slices.Clone(planned), prior{staffOf("olga"), offer(account)})...),
 		can("enter its room in a chat program", enter),
-		can("write in that room", &desk.SayInRoom{Department: "north", Body: "Hello", XML: "<message/>"}, prior{me, enter}),
+		can("write in that room", &desk.SayInRoom{
+			Department: "north",
+			Body:       "Hello",
+			XML:        "<message/>",
+		}, prior{me, enter}),
 		can("change the room's subject", &desk.SetRoomSubject{Department: "north", Subject: "Today"}, prior{me, enter}),
 		can("upload earlier chats and tickets for it", into),
 		can("import them", &desk.BeginImport{ID: "1"}, prior{me, into}),
@@ -189,24 +284,34 @@ func departmentDeeds(account string) []deed {
 }
 
 func libraryDeeds(account, library string) []deed {
-	me, nora := staffOf(account), staffOf("nora")
-	card, renamed := northLibrary(), northLibrary()
-	card.Card, renamed.Name = "Fees: 20 cents a day.", "Far North"
+	me := staffOf(account)
+	nora := staffOf("nora")
+	card := northLibrary()
+	renamed := northLibrary()
+	card.Card = "Fees: 20 cents a day."
+	renamed.Name = "Far North"
 	search := desk.WordingSource{Slug: "fees", Query: "fines"}
-	word, faqs := &desk.AddWording{Source: search, Text: "Are there fines?"}, &desk.ImportFAQ{Import: "1", FAQ: feesFAQ(library)}
+	word := &desk.AddWording{Source: search, Text: "Are there fines?"}
+	faqs := &desk.ImportFAQ{Import: "1", FAQ: feesFAQ(library)}
 	dismiss := &desk.DismissWording{Source: desk.WordingSource{Query: "fines"}}
 	reply := desk.Canned{Name: "fees", Text: "None."}
 	if library != "" {
 		reply.Owner = "#" + library
 	}
-	replies, patrons := &desk.ImportCanned{Import: "1", Canned: reply}, &desk.SetPatrons{Hash: desktest.FileHash("patrons"), Count: 1, Size: 1}
+
+	replies := &desk.ImportCanned{Import: "1", Canned: reply}
+	patrons := &desk.SetPatrons{Hash: desktest.FileHash("patrons"), Count: 1, Size: 1}
 	return []deed{
 		can("change the library's card, colour and helpline", &desk.SetLibrary{Library: card}).withLibraries(),
 		can("confirm that its card is right", &desk.ConfirmCard{Library: "north"}).withLibraries(),
 		can("change its name and its departments", &desk.SetLibrary{Library: renamed}).withLibraries(),
 		can("add a colleague to it", &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}),
 		can("add a colleague from a file", &desk.ImportStaff{Import: "1", Staff: employee("gil", desk.RoleOperator, "north")}),
-		can("invite a colleague who has never signed in", &desk.MakeLink{Hash: desktest.FileHash("link"), Kind: desk.LinkInvite, Account: "gil"},
+		can("invite a colleague who has never signed in", &desk.MakeLink{
+			Hash:    desktest.FileHash("link"),
+			Kind:    desk.LinkInvite,
+			Account: "gil",
+		},
 			prior{byAdmin, &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}}),
 		can("change a colleague's role, up to lead", &desk.SetStaff{Staff: employee("olga", desk.RoleLead, "north")}),
 		can("lift a ban of one of the department's patrons", &desk.LiftBan{Chat: olgasChat}, prior{staffOf("olga"), &desk.BanPatron{Chat: olgasChat}}),
@@ -222,19 +327,31 @@ func libraryDeeds(account, library string) []deed {
 		can("remove such a reply", &desk.DeleteCanned{Owner: reply.Owner, Name: "fees"}, prior{nora, &desk.SetCanned{Canned: reply}}),
 		can("import such replies", replies),
 		can("undo their own import of replies", &desk.UndoImportItems{Import: "1"}, prior{me, replies}),
-		can("replace its patron directory", &desk.SetPatrons{Hash: desktest.FileHash("others"), Count: 1, Size: 1, Library: library}, prior{nora, patrons}),
+		can("replace its patron directory", &desk.SetPatrons{
+			Hash:    desktest.FileHash("others"),
+			Count:   1,
+			Size:    1,
+			Library: library,
+		}, prior{nora, patrons}),
 		can("settle its urgent chats, while it has chosen no contacts", &desk.SettleUrgent{Chat: olgasChat}, prior{staffOf("olga"), &desk.MarkUrgent{Chat: olgasChat}}),
 		can("disable a colleague", &desk.DisableStaff{Account: "olga"}),
 	}
 }
 
-// accountDeeds are done to the account of owner.
+// accountDeeds lists the operations on owner's account.
 func accountDeeds(whose, owner string, by desk.Actor) []deed {
 	const phc = "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA"
 	device := &desk.AddDevice{Device: desk.Device{
-		Account: owner, Name: "pc", Salt: make([]byte, 16), Iterations: 4096, Stored1: make([]byte, 20), Server1: make([]byte, 20),
-		Stored256: make([]byte, 32), Server256: make([]byte, 32),
+		Account:    owner,
+		Name:       "pc",
+		Salt:       make([]byte, 16),
+		Iterations: 4096,
+		Stored1:    make([]byte, 20),
+		Server1:    make([]byte, 20),
+		Stored256:  make([]byte, 32),
+		Server256:  make([]byte, 32),
 	}}
+
 	factor := &desk.SetSecondFactor{Account: owner, Secret: []byte("sealed")}
 	session := desktest.SessionID(owner)
 	return []deed{
@@ -255,11 +372,26 @@ func accountDeeds(whose, owner string, by desk.Actor) []deed {
 func deskDeeds() []deed {
 	const issuer = "https://login.example"
 	mail := &desk.SetMailAccount{Secret: []byte("sealed"), Account: desk.MailAccount{
-		ID: "help", Address: "help@library.example", Provider: desk.ProviderMicrosoft, Server: "smtp.office365.com:587", IMAP: "outlook.office365.com:993",
-		User: "ana@library.example", SignIn: desk.MailOAuth, Client: "1",
+		ID:       "help",
+		Address:  "help@library.example",
+		Provider: desk.ProviderMicrosoft,
+		Server:   "smtp.office365.com:587",
+		IMAP:     "outlook.office365.com:993",
+		User:     "ana@library.example",
+		SignIn:   desk.MailOAuth,
+		Client:   "1",
 	}}
-	hook := &desk.AddWebhook{Webhook: desk.Webhook{ID: "counter", Kind: desk.WebhookProgram, Host: "library.example", Sealed: []byte("sealed"), Types: desk.WebhookTypes()}}
-	site, shared := []string{"https://north.example"}, feesFAQ("")
+
+	hook := &desk.AddWebhook{Webhook: desk.Webhook{
+		ID:     "counter",
+		Kind:   desk.WebhookProgram,
+		Host:   "library.example",
+		Sealed: []byte("sealed"),
+		Types:  desk.WebhookTypes(),
+	}}
+
+	site := []string{"https://north.example"}
+	shared := feesFAQ("")
 	shared.Slug = "shared"
 	return []deed{
 		can("write an FAQ for all libraries", &desk.SetFAQ{FAQ: shared}),
@@ -271,11 +403,25 @@ func deskDeeds() []deed {
 		can("add a department", &desk.SetDepartment{Department: desk.Department{ID: "law", Name: "Law"}}),
 		can("remove a library", &desk.RemoveLibrary{ID: "north"}).withLibraries(),
 		can("make somebody an admin", &desk.SetStaff{Staff: employee("olga", desk.RoleAdmin, "north")}),
-		can("make a link for a colleague's new password", &desk.MakeLink{Hash: desktest.FileHash("link"), Kind: desk.LinkReset, Account: "olga"}),
+		can("make a link for a colleague's new password", &desk.MakeLink{
+			Hash:    desktest.FileHash("link"),
+			Kind:    desk.LinkReset,
+			Account: "olga",
+		}),
 		can("set a colleague's address on the library's XMPP server", &desk.SetStaffAddress{Account: "olga"}),
 		can("separate an account from a university account", &desk.RemoveIdentity{Issuer: issuer, Subject: "1"},
-			prior{node, &desk.AdmitIdentity{Issuer: issuer, Subject: "1", Account: "noa", Role: desk.RoleOperator, Managed: true}}),
-		can("say whether somebody in the university's directory is the colleague of the same name", &desk.DecideNamesake{Account: "olga", Subject: "1", Same: true},
+			prior{node, &desk.AdmitIdentity{
+				Issuer:  issuer,
+				Subject: "1",
+				Account: "noa",
+				Role:    desk.RoleOperator,
+				Managed: true,
+			}}),
+		can("say whether somebody in the university's directory is the colleague of the same name", &desk.DecideNamesake{
+			Account: "olga",
+			Subject: "1",
+			Same:    true,
+		},
 			prior{node, &desk.NoteNamesake{Namesake: desk.Namesake{Account: "olga", Subject: "1", Issuer: "ldaps://directory.example", Login: "olga"}}}),
 		can("add or change a mail account", mail),
 		can("change a mail account's password", &desk.SetMailSecret{Account: "help", Secret: []byte("other")}, prior{byAdmin, mail}),
@@ -311,7 +457,11 @@ func ownDeeds(account string) []deed {
 		can("have a saved reply counted as used", &desk.UseCanned{Name: "hi"}, prior{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
 		can("clear the notice about overlooked tickets that they can read", &desk.DismissOverlooked{}),
 		can("choose how chats appear in their chat program", &desk.SetLineMode{Fixed: true}),
-		can("store their chat program's settings", &desk.SetAccountData{Namespace: "urn:example", Item: "1", Data: []byte("<x/>")}),
+		can("store their chat program's settings", &desk.SetAccountData{
+			Namespace: "urn:example",
+			Item:      "1",
+			Data:      []byte("<x/>"),
+		}),
 		can("leave a room", &desk.LeaveRoom{Department: "north"}),
 		can("have what they read or export noted in the audit log", &desk.NoteAccess{What: desk.AuditExported, Of: "figures"}),
 	}
@@ -321,13 +471,22 @@ func openDeeds() []deed {
 	return []deed{
 		can("write to a colleague", &desk.SendMessage{To: "olga", Body: "Hello"}),
 		can("write to a colleague from a chat program", &desk.SendStanza{To: "olga", Body: "Hello", XML: "<message/>"}),
-		can("refer a question to the department, as a new ticket", &desk.OpenTicket{Department: "north", Email: "ida@patron.example", Text: "How?"}),
-		can("ask a question, as any patron can", &desk.AskQuestion{ID: "1", Department: "north", Email: "ida@patron.example", Question: "How?"}),
+		can("refer a question to the department, as a new ticket", &desk.OpenTicket{
+			Department: "north",
+			Email:      "ida@patron.example",
+			Text:       "How?",
+		}),
+		can("ask a question, as any patron can", &desk.AskQuestion{
+			ID:         "1",
+			Department: "north",
+			Email:      "ida@patron.example",
+			Question:   "How?",
+		}),
 		can("say whether an FAQ has helped, as any patron can", &desk.VoteFAQ{Slug: "fees", Up: true}),
 	}
 }
 
-// reserved are commands that are refused to all staff, administrators too.
+// reserved is a group of commands that no staff may send, not even admins.
 type reserved struct {
 	words    string
 	commands []desk.Command
@@ -340,7 +499,11 @@ func notForStaff() []reserved {
 			&desk.MarkSeen{Chat: olgasChat}, &desk.PatronIsHere{Chat: olgasChat}, &desk.RateChat{Chat: olgasChat},
 		}},
 		{"Only the desk itself signs people in and out, and keeps track of their browsers and chat programs.", []desk.Command{
-			&desk.OpenSession{ID: desktest.SessionID("other"), Account: "olga", Resource: "desk"}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.OpenWebSession{},
+			&desk.OpenSession{
+				ID:       desktest.SessionID("other"),
+				Account:  "olga",
+				Resource: "desk",
+			}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.OpenWebSession{},
 			&desk.TouchWebSession{}, &desk.NameBrowser{}, &desk.UseLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
 			&desk.DisableIdle{}, &desk.ReportSignIn{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetPushKey{}, &desk.SetPushBrowser{},
 			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.BeginLines{}, &desk.NoteLineRequest{}, &desk.OpenLibraryLink{},

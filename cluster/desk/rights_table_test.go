@@ -22,7 +22,8 @@ import (
 
 const rightsPage = "../../docs/rights.md"
 
-// askers are the kinds of colleague on that page. Everything that they try belongs to the department north, of the library north.
+// askers are the kinds of colleague on that page. Everything that they try belongs to the
+// department north, of the library north.
 var askers = []struct{ account, heading string }{
 	{"tom", "trainees"}, {"nils", "operators"}, {"nora", "leads"}, {"mia", "other departments' leads"}, {"sue", "other libraries' leads"}, {"ada", "admins"},
 }
@@ -33,7 +34,7 @@ const otherDepartment, otherLibrary = 3, 4
 // What the stage has. Olga is an operator of the department north.
 const waitingChat, olgasChat, missedChat, aTicket, otherTicket = 1, 2, 3, 4, 5
 
-// stage is a desk on which somebody tries a deed.
+// stage is the desk on which operations are attempted.
 type stage struct {
 	t     *testing.T
 	state *desktest.Memory
@@ -48,7 +49,7 @@ func (s *stage) try(by desk.Actor, c desk.Command) error {
 	return err
 }
 
-// prior is a command that prepares a deed.
+// prior is a command that sets up an operation.
 type prior struct {
 	by desk.Actor
 	do desk.Command
@@ -61,27 +62,32 @@ func newStage(t *testing.T, library string) *stage {
 	must(t, s.ConsortiumAt(4)) // where a removal leaves nothing behind
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
 	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
+
 	for _, p := range []desk.Staff{
 		employee("olga", desk.RoleOperator, "north"), employee("nina", desk.RoleOperator, "north"), employee("tom", desk.RoleTrainee, "north"),
 		employee("mia", desk.RoleLead, "maps"), employee("ada", desk.RoleAdmin),
 	} {
 		s.do(byAdmin, &desk.SetStaff{Staff: p, New: true})
 	}
+
 	if library == "" {
 		for _, id := range []string{"north", "south", "east"} {
 			s.do(byAdmin, &desk.RemoveLibrary{ID: id})
 		}
 	}
+
 	s.do(node, &desk.RaiseLevel{Level: desk.Level})
 	connect(t, s, "olga", "nina")
 	for _, patron := range []string{"p1", "p2", "p3"} {
 		s.asks(patron)
 	}
+
 	s.do(staffOf("olga"), &desk.ClaimChat{Chat: olgasChat})
 	s.do(desk.PatronActor("p3"), &desk.LeaveChat{Chat: missedChat})
 	for _, a := range askers { // later, so that no chat has rung for them
 		connect(t, s, a.account)
 	}
+
 	s.ingest("ida@patron.example", "north")
 	s.ingest("joe@patron.example", "north")
 	s.do(byAdmin, &desk.SetFAQ{FAQ: feesFAQ(library)})
@@ -92,7 +98,14 @@ func newStage(t *testing.T, library string) *stage {
 }
 
 func employee(account string, role desk.Role, departments ...string) desk.Staff {
-	return desk.Staff{Account: account, Name: account, PublicName: account, Role: role, Departments: departments, Email: account + "@library.example"}
+	return desk.Staff{
+		Account:     account,
+		Name:        account,
+		PublicName:  account,
+		Role:        role,
+		Departments: departments,
+		Email:       account + "@library.example",
+	}
 }
 
 func northLibrary() desk.Library {
@@ -100,10 +113,16 @@ func northLibrary() desk.Library {
 }
 
 func feesFAQ(library string) desk.FAQ {
-	return desk.FAQ{Slug: "fees", Question: "What does it cost?", Answer: "Nothing.", State: desk.FAQPublished, Library: library}
+	return desk.FAQ{
+		Slug:     "fees",
+		Question: "What does it cost?",
+		Answer:   "Nothing.",
+		State:    desk.FAQPublished,
+		Library:  library,
+	}
 }
 
-// answer tries a deed on a copy of the stage. It is sent even if a preparation is refused.
+// answer attempts an operation on a copy of the desk, even if a setup command fails.
 func (s stage) answer(me desk.Actor, d deed) error {
 	s.state = s.state.Clone()
 	var refused error
@@ -114,6 +133,7 @@ func (s stage) answer(me desk.Actor, d deed) error {
 			refused = fmt.Errorf("%s, which prepares it: %w", desk.CommandName(x.do), err)
 		}
 	}
+
 	err := s.try(me, d.do)
 	if err != nil && refused != nil {
 		return refused
@@ -121,20 +141,24 @@ func (s stage) answer(me desk.Actor, d deed) error {
 	return err
 }
 
-// tryAll returns who may do each deed, by its words. A deed that nobody may do, or that is refused for another reason than rights, proves nothing.
+// tryAll returns who may perform each operation, keyed by its description. An operation that no one
+// may perform, or that fails for a reason other than permissions, proves nothing.
 func tryAll(t *testing.T, library string) map[string][]bool {
 	t.Helper()
-	s, may := newStage(t, library), map[string][]bool{}
+	s := newStage(t, library)
+	may := map[string][]bool{}
 	for _, a := range askers {
 		for _, group := range deeds(a.account, library) {
 			for _, d := range group.deeds {
 				if library == "" && d.libraries {
 					continue
 				}
+
 				err := s.answer(staffOf(a.account), d)
 				if err != nil && !slices.ContainsFunc([]desk.Code{desk.NotAllowed, desk.NotFound, desk.Conflict}, func(c desk.Code) bool { return errors.Is(err, &desk.Error{Code: c}) }) {
 					t.Errorf("%q as %s: %v. Give it values that the desk accepts.", d.words, a.heading, err)
 				}
+
 				may[d.words] = append(may[d.words], err == nil)
 				if len(may[d.words]) == len(askers) && !slices.Contains(may[d.words], true) && s.answer(staffOf("olga"), d) != nil {
 					t.Errorf("%q: nobody can do it, not even Olga (%v). Give it values that the desk accepts.", d.words, s.answer(staffOf("olga"), d))
@@ -142,10 +166,11 @@ func tryAll(t *testing.T, library string) map[string][]bool {
 			}
 		}
 	}
+
 	return may
 }
 
-// whoMay names the askers for whom the answer is yes.
+// whoMay describes the actors that were allowed.
 func whoMay(answers []bool) string {
 	var who []string
 	for i, may := range answers {
@@ -153,6 +178,7 @@ func whoMay(answers []bool) string {
 			who = append(who, askers[i].heading)
 		}
 	}
+
 	switch len(who) {
 	case 0:
 		return "nobody"
@@ -162,9 +188,11 @@ func whoMay(answers []bool) string {
 	return strings.Join(who, ", ")
 }
 
-// TestRightsTable sends every deed as each kind of colleague, and compares the answers with docs/rights.md.
+// TestRightsTable sends every deed as each kind of colleague, and compares the answers with
+// docs/rights.md.
 func TestRightsTable(t *testing.T) {
-	shared, single := tryAll(t, "north"), tryAll(t, "")
+	shared := tryAll(t, "north")
+	single := tryAll(t, "")
 	var out strings.Builder
 	for _, group := range deeds("", "") {
 		var rows []string // who may, in the order in which they first come
@@ -173,6 +201,7 @@ func TestRightsTable(t *testing.T) {
 			if len(shared[d.words]) != len(askers) {
 				t.Fatalf("two deeds are called %q", d.words)
 			}
+
 			who := whoMay(shared[d.words])
 			if alone := single[d.words]; alone != nil {
 				alone[otherLibrary] = shared[d.words][otherLibrary]
@@ -180,9 +209,11 @@ func TestRightsTable(t *testing.T) {
 					who += " (without libraries: " + whoMay(alone) + ")"
 				}
 			}
+
 			if may[who] == nil {
 				rows = append(rows, who)
 			}
+
 			may[who] = append(may[who], d.words)
 			if shared[d.words][otherLibrary] && !group.open {
 				t.Errorf("a lead of another library can %s. Have the command name its department or library to authorize.", d.words)
@@ -191,6 +222,7 @@ func TestRightsTable(t *testing.T) {
 				t.Errorf("a lead of another department can %s. Have the command name its department to authorize.", d.words)
 			}
 		}
+
 		fmt.Fprintf(&out, "\n## %s\n\n| who | may |\n| --- | --- |\n", group.title)
 		for _, who := range rows {
 			fmt.Fprintf(&out, "| %s | %s |\n", who, strings.Join(may[who], "; "))
@@ -218,12 +250,14 @@ func TestRightsTable(t *testing.T) {
 
 // TestRightsTableHasEveryCommand also sends what only patrons and nodes do, as each kind of colleague.
 func TestRightsTableHasEveryCommand(t *testing.T) {
-	s, known := newStage(t, "north"), map[string]bool{}
+	s := newStage(t, "north")
+	known := map[string]bool{}
 	for _, group := range deeds("", "") {
 		for _, d := range group.deeds {
 			known[desk.CommandName(d.do)] = true
 		}
 	}
+
 	for _, group := range notForStaff() {
 		for _, c := range group.commands {
 			known[desk.CommandName(c)] = true
@@ -235,6 +269,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 			}
 		}
 	}
+
 	for _, c := range desk.Commands() {
 		if name := desk.CommandName(c); !known[name] {
 			t.Errorf("%s has no row in rights_deeds_test.go. If only nodes or patrons send it, add &desk.%[1]s{} to notForStaff. Otherwise add "+
@@ -243,7 +278,8 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 	}
 }
 
-// objectless lists the functions that ask for a right of leads or their staff without saying to what, by the reason.
+// objectless lists the functions that ask for a right of leads or their staff without saying to
+// what, by the reason.
 var objectless = map[string][]string{
 	"all colleagues can write to each other and upload files": {"SendMessage.apply", "SendStanza.apply", "AddFile.apply", "state.upload"},
 	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseCanned.apply", "StartPractice.apply", "NoteAccess.apply", "SetAbsence.apply"},
@@ -254,7 +290,8 @@ var objectless = map[string][]string{
 	},
 }
 
-// TestCommandsNameWhatTheyTouch: an empty object is for the rights of nodes and administrators, which know no borders.
+// TestCommandsNameWhatTheyTouch: an empty object is for the rights of nodes and administrators,
+// which know no borders.
 func TestCommandsNameWhatTheyTouch(t *testing.T) {
 	borderless := []string{"RunNode", "ManageDesk", "ManageStaff", "EraseRecords", "cmp.Or(row.May, ManageDesk)"} // settings are the whole desk's
 	for _, c := range desk.Commands() {
@@ -262,12 +299,14 @@ func TestCommandsNameWhatTheyTouch(t *testing.T) {
 			t.Errorf("command.go: %s is listed with a right that has borders. Its apply has to authorize, and name what it touches.", desk.CommandName(c))
 		}
 	}
+
 	listed := map[string]bool{}
 	for _, names := range objectless {
 		for _, name := range names {
 			listed[name] = false
 		}
 	}
+
 	for _, path := range must1(filepath.Glob("*.go")) {
 		if strings.HasSuffix(path, "_test.go") {
 			continue
@@ -277,10 +316,12 @@ func TestCommandsNameWhatTheyTouch(t *testing.T) {
 			if !ok {
 				continue
 			}
+
 			name := f.Name.Name
 			if f.Recv != nil {
 				name = strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*") + "." + name
 			}
+
 			for n := range ast.Preorder(f) {
 				call, ok := n.(*ast.CallExpr)
 				if !ok || !strings.HasSuffix(types.ExprString(call.Fun), ".authorize") || slices.Contains(borderless, types.ExprString(call.Args[0])) {
@@ -292,10 +333,12 @@ func TestCommandsNameWhatTheyTouch(t *testing.T) {
 				if _, ok := listed[name]; !ok {
 					t.Errorf("%s: %s authorizes with an empty object. Name the department, library or account that it touches, or list it in objectless.", path, name)
 				}
+
 				listed[name] = true
 			}
 		}
 	}
+
 	for name, found := range listed {
 		if !found {
 			t.Errorf("%s can leave the list objectless", name)

@@ -4,12 +4,14 @@ package desk
 
 import "testing"
 
-// TestRights holds Can to a table: action × role × whether the chat is of the own department, of a foreign one, or one's own.
+// TestRights holds Can to a table: action × role × whether the chat is of the own department, of a
+// foreign one, or one's own.
 func TestRights(t *testing.T) {
 	type place struct {
 		name   string
 		object Object
 	}
+
 	places := []place{
 		{"own department", Object{Departments: []string{"reference"}, Owner: "ben"}},
 		{"foreign department", Object{Departments: []string{"digital"}, Owner: "ben"}},
@@ -17,6 +19,7 @@ func TestRights(t *testing.T) {
 		{"joined", Object{Departments: []string{"digital"}, Owner: "ben", Joined: []string{"ana"}}},
 		{"offered", Object{Departments: []string{"digital"}, Owner: "ben", To: "ana"}},
 	}
+
 	// One letter a role: v t o l a. A capital may, a small letter may not.
 	want := map[Action][]string{
 		ReadPublic:      {"VTOLA", "VTOLA", "VTOLA", "VTOLA", "VTOLA"},
@@ -53,11 +56,13 @@ func TestRights(t *testing.T) {
 		RunNode:         {"vtola", "vtola", "vtola", "vtola", "vtola"},
 		ReadAll:         {"vtola", "vtola", "vtola", "vtola", "vtola"},
 	}
+
 	for action := ReadPublic; action <= ReadAll; action++ {
 		rows, ok := want[action]
 		if !ok {
 			t.Fatalf("action %d is not in the table", action)
 		}
+
 		for i, p := range places {
 			for j, letter := range rows[i] {
 				who := Subject{Actor: StaffActor("ana", ""), Role: Role(j + 1), Departments: []string{"reference"}}
@@ -70,6 +75,7 @@ func TestRights(t *testing.T) {
 				}
 			}
 		}
+
 		patron := Subject{Actor: PatronActor("p1")}
 		own := action == ReadOwnChat || action == WriteOwnChat
 		if got := Can(patron, action, Object{Token: "p1"}); got != (own || action == ReadPublic) {

@@ -10,13 +10,13 @@ const (
 	roomSecret   = 32   // bytes
 )
 
-// Room is the room of a department, in which its staff talk to each other. The record exists once somebody has entered.
+// Room is a department's group chat (MUC) for staff. The record is created on the first join.
 type Room struct {
 	Department string
-	Secret     []byte // from which the occupants' ids are derived
+	Secret     []byte // key for deriving occupant IDs
 	Subject    string `text:"words"`
-	By         string // account that set the subject; "" = nobody has yet
-	At         Time   // when
+	By         string // account that set the subject; "" = never set
+	At         Time   // when the subject was set
 }
 
 func (x *Room) table() Table { return "room" }
@@ -45,7 +45,7 @@ func (s *state) authorizeRoom(department string) error {
 
 func roomObject(department string) Object { return Object{Departments: []string{department}} }
 
-// JoinRoom lets the actor's session enter the room of a department. If it is there already, RoomEntered is emitted again.
+// JoinRoom adds the actor's session to a department's room. Joining again emits RoomEntered again.
 type JoinRoom struct {
 	Department string
 	Secret     []byte // random; becomes Room.Secret if the room has none yet
@@ -58,27 +58,30 @@ func (x *JoinRoom) apply(s *state) (Reply, error) {
 	if len(x.Secret) != roomSecret {
 		return Reply{}, refuseField(Invalid, "secret")
 	}
-	o := get[Session](s, key("").word(s.env.Actor.Session))
-	if o == nil || o.Ended != 0 || o.Account != s.env.Actor.ID {
+
+	session := get[Session](s, key("").word(s.env.Actor.Session))
+	if session == nil || session.Ended != 0 || session.Account != s.env.Actor.ID {
 		return Reply{}, refuseField(NotFound, "session")
 	}
-	in := &Occupant{Department: x.Department, Session: o.ID, Account: o.Account}
-	if isOneTooMany(s, in, departmentKey(x.Department), MaxOccupants) {
+
+	occupant := &Occupant{Department: x.Department, Session: session.ID, Account: session.Account}
+	if isOneTooMany(s, occupant, departmentKey(x.Department), MaxOccupants) {
 		return Reply{}, refuseField(Busy, "room")
 	}
-	put(s, in)
+
+	put(s, occupant)
 	if get[Room](s, departmentKey(x.Department)) == nil {
 		put(s, &Room{Department: x.Department, Secret: x.Secret})
 	}
 	return s.emitRoom(RoomEntered, x.Department), nil
 }
 
-// emitRoom emits an event about a room. It has no audience: each node tells those who are connected to it and are in the room.
+// emitRoom emits a room event. It has no audience: each node delivers it to its own occupants.
 func (s *state) emitRoom(kind EventKind, department string) Reply {
 	return s.emit(Event{Kind: kind, Department: department, Staff: s.env.Actor.ID, Session: s.env.Actor.Session})
 }
 
-// LeaveRoom lets the actor's session leave a room. It does nothing if the session isn't there.
+// LeaveRoom removes the actor's session from a room, if it is an occupant.
 type LeaveRoom struct{ Department string }
 
 func (x *LeaveRoom) apply(s *state) (Reply, error) {
@@ -95,7 +98,7 @@ func (s *state) leaveRooms(o *Session) {
 	removeAll[Occupant](s, Range{Index: byAccount, Prefix: string(staffKey(o.Account).word(o.ID))})
 }
 
-// leaveForeignRooms removes somebody from rooms that they may no longer enter.
+// leaveForeignRooms removes a staff member from rooms that they may no longer enter.
 func (s *state) leaveForeignRooms(p *Staff) {
 	for _, o := range find[Occupant](s, Range{Index: byAccount, Prefix: string(staffKey(p.Account))}) {
 		if !Can(p.subject(), UseRoom, roomObject(o.Department)) {
@@ -107,13 +110,14 @@ func (s *state) leaveForeignRooms(p *Staff) {
 // SetRoomSubject sets the subject of a room.
 type SetRoomSubject struct {
 	Department string
-	Subject    string // "" = nothing
+	Subject    string // "" clears it
 }
 
 func (x *SetRoomSubject) apply(s *state) (Reply, error) {
 	if err := s.authorizeRoom(x.Department); err != nil {
 		return Reply{}, err
 	}
+
 	r := get[Room](s, departmentKey(x.Department))
 	if r == nil {
 		return Reply{}, refuseField(NotFound, "room")
@@ -121,7 +125,10 @@ func (x *SetRoomSubject) apply(s *state) (Reply, error) {
 	if !utf8.ValidString(x.Subject) || utf8.RuneCountInString(x.Subject) > MaxSubject {
 		return Reply{}, refuseField(Invalid, "subject")
 	}
-	r.Subject, r.By, r.At = x.Subject, s.env.Actor.ID, s.now
+
+	r.Subject = x.Subject
+	r.By = s.env.Actor.ID
+	r.At = s.now
 	put(s, r)
 	return s.emitRoom(RoomSubjectSet, x.Department), nil
 }

@@ -5,10 +5,10 @@ package desk
 // RoomMessage is a message by a member of staff in the room of a department.
 type RoomMessage struct {
 	Department string
-	Seq        uint64 // of its event
+	Seq        uint64 // sequence number of its event
 	At         Time
 	From       string // account
-	ID         string // the sender's own id
+	ID         string // message ID chosen by the client
 	Body       string `text:"words"`
 	XML        string `text:"words"` // the message without its body, as the sender's XMPP client wrote it
 }
@@ -38,10 +38,12 @@ func (x *SayInRoom) apply(s *state) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
+
 	reply := s.emitRoom(RoomMessagePosted, x.Department)
 	put(s, &RoomMessage{
 		Department: x.Department, Seq: reply.Seq, At: s.now, From: s.env.Actor.ID, ID: x.ID, Body: x.Body, XML: x.XML,
 	})
+
 	s.recordResend(x.Resend, reply)
 	return reply, nil
 }

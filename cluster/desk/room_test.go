@@ -13,7 +13,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// roomOf is what somebody reads of the room of reference: who is in it, and what was said, the newest first.
+// roomOf returns the occupants and messages (newest first) of the reference room, as an account
+// sees them.
 func roomOf(t *testing.T, s *desktest.Store, account string) (in, said []string, err error) {
 	t.Helper()
 	err = s.View(t.Context(), desk.StaffActor(account, ""), func(r desk.Reader) error {
@@ -21,19 +22,23 @@ func roomOf(t *testing.T, s *desktest.Store, account string) (in, said []string,
 		for _, o := range occupants {
 			in = append(in, o.Account)
 		}
+
 		if err != nil {
 			return err
 		}
+
 		messages, err := r.RoomMessages("reference", 1<<62, 10)
 		for _, m := range messages {
 			said = append(said, m.From+": "+m.Body)
 		}
 		return err
 	})
+
 	return in, said, err
 }
 
-// The room of a department is for those who serve it and for admins, and what is said there goes after a month.
+// The room of a department is for those who serve it and for admins, and what is said there goes
+// after a month.
 func TestTheRoomOfADepartment(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
@@ -43,27 +48,33 @@ func TestTheRoomOfADepartment(t *testing.T) {
 		_, err := do(t, s, desk.Request{Actor: desk.StaffActor(account, desktest.SessionID(account)), Command: c})
 		return err
 	}
+
 	enter := &desk.JoinRoom{Department: "reference", Secret: make([]byte, 32)}
 	say := &desk.SayInRoom{Department: "reference", Body: "Who has the key?", XML: "<message/>"}
 	for _, account := range []string{"ana", "ben", "dora"} {
 		must(t, s.Connect(account))
 	}
+
 	must(t, as("ana", enter))
 	must(t, as("ben", enter))
 	must(t, as("ana", say))
 	must(t, as("ben", &desk.SetRoomSubject{Department: "reference", Subject: "The key"}))
+
 	for _, c := range []desk.Command{enter, say, &desk.SetRoomSubject{Department: "reference"}} {
 		if err := as("dora", c); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 			t.Errorf("%s of somebody else: %v", desk.CommandName(c), err)
 		}
 	}
+
 	if _, _, err := roomOf(t, s, "dora"); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("somebody else reads it: %v", err)
 	}
+
 	long := &desk.SayInRoom{Department: "reference", Body: strings.Repeat("x", desk.MaxStanza+1)}
 	if err := as("ana", long); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
 		t.Errorf("too long: %v", err)
 	}
+
 	check := func(wantIn, wantSaid string) {
 		t.Helper()
 		in, said, err := roomOf(t, s, "lena")
@@ -72,8 +83,16 @@ func TestTheRoomOfADepartment(t *testing.T) {
 			t.Errorf("in %s, want %s; said %s, want %s", in, wantIn, said, wantSaid)
 		}
 	}
+
 	check("[ana ben]", "[ana: Who has the key?]")
-	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ben", Name: "Ben Okoro", PublicName: "Ben", Role: desk.RoleOperator, Departments: []string{"digital"}}}))
+	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:     "ben",
+		Name:        "Ben Okoro",
+		PublicName:  "Ben",
+		Role:        desk.RoleOperator,
+		Departments: []string{"digital"},
+	}}))
+
 	check("[ana]", "[ana: Who has the key?]")
 	must(t, s.Admin(&desk.CloseSession{ID: desktest.SessionID("ana")}))
 	must(t, s.Advance(29*24*time.Hour))

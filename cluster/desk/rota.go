@@ -22,13 +22,13 @@ func (d Day) Weekday() uint8 { return uint8((d + 4) % 7) }
 // week returns the number of the day's week. Weeks begin on Monday.
 func (d Day) week() Day { return (d + 3) / 7 }
 
-// Shift is a line of a department's rota: who works, on which days, and when, in the department's time zone.
+// Shift is a recurring or single entry of a department's rota, in the department's time zone.
 type Shift struct {
 	Staff  string
 	Place  string // where, such as "Booking desk"; may be ""
 	Days   uint8  // weekdays, bit 0 = Sunday; 0 = repeat by days, counted from First
 	Every  uint16 // interval in weeks, or in days if Days is 0; at least 1
-	First  Day    // 0 = since ever; then Every is 1 and Days is set
+	First  Day    // 0 = no start date, which requires Every == 1 and Days != 0
 	Last   Day    // 0 = no end; First for a single day
 	From   uint16 // minutes after midnight
 	To     uint16 // minutes after the same midnight; above 1,440 on the next day
@@ -46,7 +46,7 @@ const (
 
 // On reports whether the shift begins on a day.
 func (s *Shift) On(d Day) bool {
-	if d < s.First || s.Last != 0 && d > s.Last || slices.Contains(s.Except, d) {
+	if d < s.First || (s.Last != 0 && d > s.Last) || slices.Contains(s.Except, d) {
 		return false
 	}
 	every := Day(max(s.Every, 1))
@@ -69,9 +69,9 @@ func (s *Shift) check() error {
 	return nil
 }
 
-// Rota holds all shifts of a department. It is one record, so that an import replaces them at once. It applies from the day of its
-// first shift to that of its last. Before and after that, and without any shifts, everybody in the department is on shift while it
-// is open.
+// Rota holds all shifts of a department, in one record so that an import replaces them atomically.
+// It applies from the day of its first shift to that of its last. Outside that range, or if it has
+// no shifts, all of the department's staff are on shift during opening hours.
 type Rota struct {
 	Department string
 	Version    uint64 // number of changes
@@ -83,9 +83,9 @@ type Rota struct {
 func (r *Rota) table() Table { return "rota" }
 func (r *Rota) key() key     { return departmentKey(r.Department) }
 
-// SetRota replaces the shifts of a department. Leads can do this for their own departments, the administrator for all. Version is
-// that of the rota on which the new one is based; if somebody else has changed it since, the refusal is Conflict (Field "edition").
-// The calendar has to be replaced afterwards (SetCalendar); package rota does both.
+// SetRota replaces a department's shifts. Leads can do this for their own departments, admins for
+// all. Version must match the stored rota's, or it fails with Conflict (Field "edition"). The
+// caller must then replace the calendar with SetCalendar; package rota does both.
 type SetRota struct {
 	Department string
 	Version    uint64
@@ -96,29 +96,39 @@ func (x *SetRota) apply(s *state) (Reply, error) {
 	if err := s.authorize(WriteRota, Object{Departments: []string{x.Department}}); err != nil {
 		return Reply{}, err
 	}
+
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
 		return Reply{}, refuseField(NotFound, "department")
 	}
-	was := loadOr(s.tx, &Rota{Department: d.ID})
-	if was.Version != x.Version {
-		return Reply{}, &Error{Code: Conflict, Field: "edition", Staff: was.By, At: was.At}
+
+	old := loadOr(s.tx, &Rota{Department: d.ID})
+	if old.Version != x.Version {
+		return Reply{}, &Error{Code: Conflict, Field: "edition", Staff: old.By, At: old.At}
 	}
 	if err := s.checkShifts(x.Shifts); err != nil {
 		return Reply{}, err
 	}
-	r := &Rota{Department: d.ID, Version: was.Version + 1, By: s.staffActor(), At: s.now, Shifts: x.Shifts}
+
+	r := &Rota{Department: d.ID, Version: old.Version + 1, By: s.staffActor(), At: s.now, Shifts: x.Shifts}
 	if len(encode(nil, r)) > maxRota {
 		return Reply{}, refuseField(Busy, "shifts")
 	}
+
 	put(s, r)
-	return s.emit(Event{Kind: RotaChanged, Department: d.ID, Staff: r.By, Audience: Audience{Departments: d.AnsweringDepartments()}}), nil
+	return s.emit(Event{
+		Kind:       RotaChanged,
+		Department: d.ID,
+		Staff:      r.By,
+		Audience:   Audience{Departments: d.AnsweringDepartments()},
+	}), nil
 }
 
 func (s *state) checkShifts(shifts []Shift) error {
 	if len(shifts) > MaxShifts {
 		return refuseField(Busy, "shifts")
 	}
+
 	known := map[string]bool{}
 	for i := range shifts {
 		shift := &shifts[i]
@@ -130,19 +140,25 @@ func (s *state) checkShifts(shifts []Shift) error {
 		}
 		known[shift.Staff] = true
 	}
+
 	return nil
 }
 
-// shiftBegins reports whether somebody comes on shift in a department at this time. It is false while their !on or !off applies.
+// shiftBegins reports whether one of the account's shifts starts exactly at at, without continuing
+// another. It is false while an !on or !off override applies.
 func (s *state) shiftBegins(account string, at Time) bool {
 	p := get[Staff](s, staffKey(account))
 	duty := loadDuty(s.tx, account)
 	if p == nil || duty.override(s.now) != "" {
 		return false
 	}
+
 	return slices.ContainsFunc(p.Departments, func(id string) bool {
 		calendar := get[Calendar](s, departmentKey(id))
-		return calendar != nil && !calendar.On(account, at-1) && slices.ContainsFunc(calendar.Shifts, func(shift ShiftInterval) bool {
+		if calendar == nil || calendar.On(account, at-1) {
+			return false
+		}
+		return slices.ContainsFunc(calendar.Shifts, func(shift ShiftInterval) bool {
 			return shift.Staff == account && shift.From == at
 		})
 	})
@@ -153,13 +169,13 @@ func (r Reader) Rota(department string) (*Rota, error) {
 	return ofDepartment(r, department, &Rota{Department: department})
 }
 
-// ofDepartment reads a record of which each department has one; it returns none if there is no record.
-func ofDepartment[T any, P pointer[T]](r Reader, department string, none P) (P, error) {
+// ofDepartment reads a per-department record, or returns fallback if there is none.
+func ofDepartment[T any, P pointer[T]](r Reader, department string, fallback P) (P, error) {
 	if err := r.can(ReadDirectory, Object{}); err != nil {
 		return nil, err
 	}
 	if _, err := r.Department(department); err != nil {
 		return nil, err
 	}
-	return loadOr(r.src, none), nil
+	return loadOr(r.src, fallback), nil
 }

@@ -8,17 +8,20 @@ import (
 	"time"
 )
 
-// In a department without a rota, everybody is on shift while it is open. When it gets its first rota, this remains so until the
-// first shift begins. Those who are on duty then stay on until they go off duty or disconnect, or the department closes, so that
-// the rota takes nobody away from their chats. All of this is written into the calendar, so no other code has to know about it.
+// In a department without a rota, all staff are on shift during opening hours. When it gets its
+// first rota, that continues until the first shift begins. Staff who are on duty then get a grace
+// period, so that the rota does not interrupt their chats: they stay on until they go off duty or
+// disconnect, or the department closes. All of this is written into the calendar, so no other code
+// has to know about it.
 
 // justBefore is how long before the first shift the desk checks who is on duty.
 const justBefore = time.Millisecond
 
-// maxGrace is how long people can stay on in a department that never closes.
+// maxGrace caps the grace period, for departments that never close.
 const maxGrace = 24 * time.Hour
 
-// RotaGrace says who may stay on duty without a shift after a department's first rota has begun, and for how long.
+// RotaGrace lists the staff who stay on duty without a shift after a department's first rota has
+// begun, and for how long.
 type RotaGrace struct {
 	Department string
 	Staff      []string
@@ -28,117 +31,136 @@ type RotaGrace struct {
 func (g *RotaGrace) table() Table { return "rotastay" }
 func (g *RotaGrace) key() key     { return departmentKey(g.Department) }
 
-// CalendarTransition says how a department changes to a new calendar.
+// CalendarTransition describes a department's switch to a new calendar.
 type CalendarTransition struct {
 	Calendar Calendar
-	Grace    *RotaGrace // nil = nobody stays on without a shift
-	First    Time       // when the rota's first shift begins; everybody is on until then; 0 = it has begun, or there is none
-	On       []string   // accounts that are on shift immediately after the change; only set by PreviewCalendar
+	Grace    *RotaGrace // nil = no grace period
+	First    Time       // start of the first shift, if in the future; all staff are on until then
+	On       []string   // accounts on shift right after the switch; set only by PreviewCalendar
 }
 
-// planTransition returns how a department changes to a calendar at now.
+// planTransition computes the transition to a calendar at now.
 func planTransition(src Source, calendar Calendar, clocks *clockTable, now Time) CalendarTransition {
 	out := CalendarTransition{Calendar: calendar}
-	was := load[Calendar](src, departmentKey(calendar.Department))
-	stay := load[RotaGrace](src, departmentKey(calendar.Department))
+	old := load[Calendar](src, departmentKey(calendar.Department))
+	grace := load[RotaGrace](src, departmentKey(calendar.Department))
 	first := calendar.firstShift()
+
 	switch {
 	case first == 0:
 		return out
-	case stay != nil && stay.Contains(now):
-		out.Grace = stay
-	case was == nil || !was.needsNoShift(now):
+	case grace != nil && grace.Contains(now):
+		out.Grace = grace
+	case old == nil || !old.needsNoShift(now):
 		return out
 	case first > now:
 		out.First = first
 		out.Calendar.openUntil(first, now)
 		return out
 	default:
-		out.Grace = onDutyAt(src, was, clocks, now, now)
+		out.Grace = onDutyAt(src, old, clocks, now, now)
 	}
+
 	out.Calendar.addGrace(out.Grace)
 	return out
 }
 
-// onDutyAt returns who is on duty at now, when the first shift of a rota begins or has just begun.
-func onDutyAt(src Source, was *Calendar, clocks *clockTable, begins, now Time) *RotaGrace {
-	end := was.closes(begins)
+// onDutyAt returns a grace period, starting at begins, for the staff on duty at now. It returns nil
+// if there are none or the department is closed.
+func onDutyAt(src Source, old *Calendar, clocks *clockTable, begins, now Time) *RotaGrace {
+	end := old.closes(begins)
 	if end == 0 {
 		return nil
 	}
-	out := &RotaGrace{Department: was.Department, Interval: Interval{begins, min(end, begins.Add(maxGrace))}}
-	for _, p := range membersOf(src, was.Department) {
+
+	out := &RotaGrace{Department: old.Department, Interval: Interval{begins, min(end, begins.Add(maxGrace))}}
+	for _, p := range membersOf(src, old.Department) {
 		if !p.worksAs(RoleTrainee) {
 			continue
 		}
+
 		duty := loadDuty(src, p.Account)
 		reach := availabilityOf(src, p.Account, clocks, now)
-		briefly := duty.State == DutyGone && !duty.absent(clocks, now) && onDuty(duty.Told)
-		if (reach != Unavailable || briefly) && duty.override(now) != DutyOff {
+		reconnecting := duty.State == DutyGone && !duty.absent(clocks, now) && onDuty(duty.Told)
+		if (reach != Unavailable || reconnecting) && duty.override(now) != DutyOff {
 			out.Staff = append(out.Staff, p.Account)
 		}
 	}
+
 	if len(out.Staff) == 0 {
 		return nil
 	}
 	return out
 }
 
-// absent reports whether somebody has been disconnected for longer than a dropped connection takes to come back.
+// absent reports whether the staff member has been disconnected for at least ClockOperatorGrace.
 func (d *Duty) absent(clocks *clockTable, now Time) bool {
 	return d.State == DutyGone && now.Sub(d.Since) >= clocks[ClockOperatorGrace]
 }
 
-// changeCalendar changes to a new calendar: it stores the calendar and who stays on, and sets the timer for the rota's first shift.
+// changeCalendar stores a new calendar and its grace period, and sets the timer for the rota's
+// first shift.
 func (s *state) changeCalendar(calendar Calendar) {
-	start := CalendarTransition{Calendar: calendar}
-	if s.meta.Level >= level3 {
-		start = planTransition(s.tx, calendar, s.clockTable(), s.now)
-		putOrRemove(s, cmp.Or(start.Grace, &RotaGrace{Department: calendar.Department}), start.Grace != nil)
-		putOrRemove(s, &Due{Kind: DueRota, Name: calendar.Department, At: start.First.Add(-justBefore)}, start.First != 0)
+	transition := CalendarTransition{Calendar: calendar}
+	if s.has(featureRotaTransition) {
+		transition = planTransition(s.tx, calendar, s.clockTable(), s.now)
+		putOrRemove(s, cmp.Or(transition.Grace, &RotaGrace{Department: calendar.Department}), transition.Grace != nil)
+		putOrRemove(s, &Due{
+			Kind: DueRota,
+			Name: calendar.Department,
+			At:   transition.First.Add(-justBefore),
+		}, transition.First != 0)
 	}
-	put(s, &start.Calendar)
+
+	put(s, &transition.Calendar)
 }
 
-// rotaDue starts a department's first rota and lets those who are on duty stay on. It runs just before everybody without a shift
-// would go off.
+// rotaDue starts the grace period of a department's first rota. It fires just before staff without
+// a shift would go off duty.
 func (s *state) rotaDue(department string, at Time) Reply {
 	calendar := get[Calendar](s, departmentKey(department))
 	if calendar == nil || !calendar.OpenAt(at) {
 		return Reply{}
 	}
-	stay := onDutyAt(s.tx, calendar, s.clockTable(), at.Add(justBefore), s.now)
-	if stay == nil {
+
+	grace := onDutyAt(s.tx, calendar, s.clockTable(), at.Add(justBefore), s.now)
+	if grace == nil {
 		return Reply{}
 	}
-	put(s, stay)
-	calendar.addGrace(stay)
+
+	put(s, grace)
+	calendar.addGrace(grace)
 	reply := s.putCalendar(calendar)
 	s.updateDutyOf(department)
 	return reply
 }
 
-// endGrace takes p off duty where they have no shift.
+// endGrace ends p's grace period in all their departments.
 func (s *state) endGrace(p *Staff) {
 	for _, id := range p.Departments {
-		stay := get[RotaGrace](s, departmentKey(id))
-		if stay == nil || !slices.Contains(stay.Staff, p.Account) {
+		grace := get[RotaGrace](s, departmentKey(id))
+		if grace == nil || !slices.Contains(grace.Staff, p.Account) {
 			continue
 		}
-		over := ShiftInterval{Staff: p.Account, Interval: stay.Interval}
-		stay.Staff = withoutString(stay.Staff, p.Account)
-		putOrRemove(s, stay, len(stay.Staff) > 0)
+
+		ended := ShiftInterval{Staff: p.Account, Interval: grace.Interval}
+		grace.Staff = withoutString(grace.Staff, p.Account)
+		putOrRemove(s, grace, len(grace.Staff) > 0)
 		if calendar := get[Calendar](s, departmentKey(id)); calendar != nil {
-			calendar.Shifts = slices.DeleteFunc(calendar.Shifts, func(shift ShiftInterval) bool { return shift == over })
+			calendar.Shifts = slices.DeleteFunc(calendar.Shifts, func(shift ShiftInterval) bool { return shift == ended })
 			s.putCalendar(calendar)
 		}
 	}
 }
 
-// putCalendar stores a calendar after a change by the desk itself.
+// putCalendar stores a calendar that Apply itself has changed, and emits CalendarSet.
 func (s *state) putCalendar(calendar *Calendar) Reply {
 	put(s, calendar)
-	return s.emit(Event{Kind: CalendarSet, Department: calendar.Department, Audience: Audience{Departments: s.answering(calendar.Department)}})
+	return s.emit(Event{
+		Kind:       CalendarSet,
+		Department: calendar.Department,
+		Audience:   Audience{Departments: s.answering(calendar.Department)},
+	})
 }
 
 // firstShift returns when the first shift begins or began; 0 if there are none.
@@ -152,31 +174,36 @@ func (c *Calendar) firstShift() Time {
 	return first
 }
 
-// needsNoShift reports whether everybody is on without a shift when the department is next open, from t on.
+// needsNoShift reports whether all staff count as on shift at the first open time from t on.
 func (c *Calendar) needsNoShift(t Time) bool {
 	at := max(t, c.NextOpen(t))
-	return len(c.Shifts) == 0 || slices.ContainsFunc(c.Shifts, func(shift ShiftInterval) bool { return shift.Staff == "" && shift.Contains(at) })
+	allStaff := func(shift ShiftInterval) bool { return shift.Staff == "" && shift.Contains(at) }
+	return len(c.Shifts) == 0 || slices.ContainsFunc(c.Shifts, allStaff)
 }
 
-// openUntil puts everybody on shift while the department is open, from now until first.
+// openUntil puts all staff on shift during opening hours, from now until first.
 func (c *Calendar) openUntil(first, now Time) {
-	shifts := slices.DeleteFunc(slices.Clone(c.Shifts), func(shift ShiftInterval) bool { return shift.Staff == "" && shift.From < first })
+	shifts := slices.DeleteFunc(slices.Clone(c.Shifts), func(shift ShiftInterval) bool {
+		return shift.Staff == "" && shift.From < first
+	})
+
 	for _, i := range c.Open {
-		if i.To = min(i.To, first); i.From < i.To && i.To > now {
+		i.To = min(i.To, first)
+		if i.From < i.To && i.To > now {
 			shifts = append(shifts, ShiftInterval{Interval: i})
 		}
 	}
 	c.setShifts(shifts)
 }
 
-// addGrace adds the time of those who stay on to the calendar.
-func (c *Calendar) addGrace(stay *RotaGrace) {
-	if stay == nil {
+// addGrace adds a shift for each staff member in a grace period, which may be nil.
+func (c *Calendar) addGrace(grace *RotaGrace) {
+	if grace == nil {
 		return
 	}
 	shifts := slices.Clone(c.Shifts)
-	for _, account := range stay.Staff {
-		shifts = append(shifts, ShiftInterval{Staff: account, Interval: stay.Interval})
+	for _, account := range grace.Staff {
+		shifts = append(shifts, ShiftInterval{Staff: account, Interval: grace.Interval})
 	}
 	c.setShifts(shifts)
 }
@@ -196,31 +223,33 @@ func (c *Calendar) closes(t Time) Time {
 	return 0
 }
 
-// RotaGrace returns who stays on in a department without a shift at now, and until when.
+// RotaGrace returns the department's grace period at now, or an empty one.
 func (r Reader) RotaGrace(department string, now Time) (*RotaGrace, error) {
-	stay, err := ofDepartment(r, department, &RotaGrace{Department: department})
-	if err == nil && !stay.Contains(now) {
-		stay = &RotaGrace{Department: department}
+	grace, err := ofDepartment(r, department, &RotaGrace{Department: department})
+	if err == nil && !grace.Contains(now) {
+		grace = &RotaGrace{Department: department}
 	}
-	return stay, err
+	return grace, err
 }
 
-// PreviewCalendar returns how a department would change to a calendar at now. It changes nothing.
+// PreviewCalendar returns the transition to a calendar at now, without applying it.
 func (r Reader) PreviewCalendar(calendar Calendar, now Time) (CalendarTransition, error) {
-	start := CalendarTransition{Calendar: calendar}
+	transition := CalendarTransition{Calendar: calendar}
 	d, err := r.Department(calendar.Department)
 	if err = firstError(r.can(ReadDirectory, Object{}), err); err != nil {
-		return start, err
+		return transition, err
 	}
+
 	clocks := loadClocks(r.src)
-	if loadMeta(r.src).Level >= level3 {
-		start = planTransition(r.src, calendar, clocks, now)
+	if featureRotaTransition.enabledAt(loadMeta(r.src).Level) {
+		transition = planTransition(r.src, calendar, clocks, now)
 	}
-	start.On = departmentStaffAt(withCalendar{r.src, &start.Calendar}, d, clocks, now).onShift
-	return start, nil
+
+	transition.On = departmentStaffAt(withCalendar{r.src, &transition.Calendar}, d, clocks, now).onShift
+	return transition, nil
 }
 
-// withCalendar is a Source in which a department has another calendar.
+// withCalendar is a Source that overrides one department's calendar.
 type withCalendar struct {
 	Source
 	calendar *Calendar

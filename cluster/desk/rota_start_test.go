@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// onIn are those who are on for the reference desk.
+// onIn returns the staff on shift in the reference department.
 func onIn(t *testing.T, s *desktest.Store) string {
 	t.Helper()
 	var out []string
@@ -22,11 +22,13 @@ func onIn(t *testing.T, s *desktest.Store) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return strings.Join(out, " ")
 }
 
-// TestAnAbsenceEndsAStay loses a connection while somebody stays on without a shift: for a moment, then for longer.
-func TestAnAbsenceEndsAStay(t *testing.T) {
+// TestDisconnectEndsRotaGrace loses a connection while somebody stays on without a shift: for a moment,
+// then for longer.
+func TestDisconnectEndsRotaGrace(t *testing.T) {
 	s := desktest.NewStore()
 	admin := func(commands ...desk.Command) {
 		t.Helper()
@@ -36,19 +38,24 @@ func TestAnAbsenceEndsAStay(t *testing.T) {
 			}
 		}
 	}
+
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
+
 	admin(&desk.RaiseLevel{Level: desk.Level})
 	for _, who := range []string{"ana", "ben"} {
 		if err := s.Connect(who); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	calendar := desk.Calendar{
-		Department: "reference", Open: []desk.Interval{{From: desktest.Start.Add(-time.Hour), To: desktest.Start.Add(8 * time.Hour)}},
-		Shifts: []desk.ShiftInterval{{Staff: "ana", Interval: desk.Interval{From: desktest.Start, To: desktest.Start.Add(time.Hour)}}},
+		Department: "reference",
+		Open:       []desk.Interval{{From: desktest.Start.Add(-time.Hour), To: desktest.Start.Add(8 * time.Hour)}},
+		Shifts:     []desk.ShiftInterval{{Staff: "ana", Interval: desk.Interval{From: desktest.Start, To: desktest.Start.Add(time.Hour)}}},
 	}
+
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		tried, err := r.PreviewCalendar(calendar, s.Now())
 		if got := strings.Join(tried.On, " "); got != "ana ben" || len(tried.Calendar.Shifts) != 3 {
@@ -59,6 +66,7 @@ func TestAnAbsenceEndsAStay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	admin(&desk.SetCalendar{Calendar: calendar})
 	id := desktest.SessionID("ben")
 	for i, step := range []struct {
@@ -69,8 +77,16 @@ func TestAnAbsenceEndsAStay(t *testing.T) {
 		if err := s.Advance(step.away); err != nil {
 			t.Fatal(err)
 		}
+
 		id += string(rune('a' + i))
-		admin(&desk.OpenSession{ID: id, Account: "ben", FrontEnd: "xmpp", Node: "n0", Resource: "desk"}, &desk.SetShow{ID: id, Show: desk.ShowOnline})
+		admin(&desk.OpenSession{
+			ID:       id,
+			Account:  "ben",
+			FrontEnd: "xmpp",
+			Node:     "n0",
+			Resource: "desk",
+		}, &desk.SetShow{ID: id, Show: desk.ShowOnline})
+
 		if got := onIn(t, s); got != step.want {
 			t.Errorf("after %s on are %q, want %q", step.away, got, step.want)
 		}

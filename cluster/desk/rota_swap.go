@@ -4,8 +4,8 @@ package desk
 
 import "slices"
 
-// DatedShift is a shift on a single day: who has it, the day and the minutes after midnight at which it begins, and its time. Package
-// rota computes them.
+// DatedShift is one occurrence of a shift. From is in minutes after midnight, and Interval is the
+// absolute time. Package rota computes them.
 type DatedShift struct {
 	Staff string
 	Day   Day
@@ -36,8 +36,9 @@ func (o *ShiftOffer) entries() []Entry {
 	}
 }
 
-// OfferShift asks a colleague in the same department to take a shift of the actor's, or to swap it for one of theirs. It remains
-// the actor's shift until they agree. Offering it to somebody else replaces the earlier offer.
+// OfferShift asks a colleague in the same department to take one of the actor's shifts, or to swap
+// it for one of theirs. The shift stays the actor's until they accept. A new offer of the same
+// shift replaces the earlier one.
 type OfferShift struct{ Offer ShiftOffer }
 
 func (x *OfferShift) apply(s *state) (Reply, error) {
@@ -45,6 +46,7 @@ func (x *OfferShift) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind != StaffKind || o.Give.Staff != s.env.Actor.ID {
 		return Reply{}, refuse(NotAllowed)
 	}
+
 	p := get[Staff](s, staffKey(o.To))
 	if !p.worksAs(RoleTrainee) || o.To == o.Give.Staff || !slices.Contains(p.Departments, o.Department) {
 		return Reply{}, refuseField(NotFound, "to")
@@ -55,9 +57,11 @@ func (x *OfferShift) apply(s *state) (Reply, error) {
 	if _, err := s.afterSwap(&o); err != nil {
 		return Reply{}, err
 	}
+
 	if was := get[ShiftOffer](s, o.key()); was != nil && was.To != o.To {
 		s.emitShift(was, ShiftAnswered, "withdrawn")
 	}
+
 	put(s, &o)
 	return s.emitShift(&o, ShiftOffered, ""), nil
 }
@@ -75,7 +79,7 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 	switch {
 	case s.env.Actor.Kind != StaffKind:
 		return Reply{}, refuse(NotAllowed)
-	case o == nil || me != o.To && (me != o.Give.Staff || x.Take):
+	case o == nil || (me != o.To && (me != o.Give.Staff || x.Take)):
 		return Reply{}, refuseField(NotFound, "offer")
 	case !x.Take:
 		remove(s, o)
@@ -84,19 +88,31 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 		}
 		return s.emitShift(o, ShiftAnswered, "withdrawn"), nil
 	}
+
 	r, err := s.afterSwap(o)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	remove(s, o)
-	r.Version, r.By, r.At = r.Version+1, me, s.now
+	r.Version++
+	r.By = me
+	r.At = s.now
 	put(s, r)
+
 	if calendar := get[Calendar](s, departmentKey(o.Department)); calendar != nil {
 		calendar.move(o.Give, o.To)
 		calendar.move(o.Want, o.Give.Staff)
 		s.putCalendar(calendar)
 	}
-	s.emit(Event{Kind: RotaChanged, Department: o.Department, Staff: me, Audience: Audience{Departments: s.answering(o.Department)}})
+
+	s.emit(Event{
+		Kind:       RotaChanged,
+		Department: o.Department,
+		Staff:      me,
+		Audience:   Audience{Departments: s.answering(o.Department)},
+	})
+
 	reply := s.emitShift(o, ShiftAnswered, "taken")
 	s.updateDutyOf(o.Department)
 	return reply, nil
@@ -105,38 +121,47 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 // emitShift emits an event for both sides of an offer.
 func (s *state) emitShift(o *ShiftOffer, kind EventKind, value string) Reply {
 	return s.emit(Event{
-		Kind: kind, Department: o.Department, Staff: o.Give.Staff, To: o.To, Value: value, Ref: uint64(o.Give.Interval.From),
-		Audience: Audience{Staff: unique([]string{o.Give.Staff, o.To})},
+		Kind:       kind,
+		Department: o.Department,
+		Staff:      o.Give.Staff,
+		To:         o.To,
+		Value:      value,
+		Ref:        uint64(o.Give.Interval.From),
+		Audience:   Audience{Staff: unique([]string{o.Give.Staff, o.To})},
 	})
 }
 
-// afterSwap returns the rota as it is after an offer was accepted. It refuses if one of the shifts isn't on the rota any more or has
-// begun, or if somebody would have two shifts at the same time.
+// afterSwap returns the rota that results from accepting an offer. It fails if either shift is no
+// longer on the rota or has begun, or if a staff member would have overlapping shifts.
 func (s *state) afterSwap(o *ShiftOffer) (*Rota, error) {
-	r, calendar := get[Rota](s, departmentKey(o.Department)), get[Calendar](s, departmentKey(o.Department))
+	r := get[Rota](s, departmentKey(o.Department))
+	calendar := get[Calendar](s, departmentKey(o.Department))
 	if r == nil || calendar == nil {
 		return nil, refuseField(NotFound, "shift")
 	}
+
 	moved := *calendar
 	moved.Shifts = slices.Clone(calendar.Shifts)
-	if stay := get[RotaGrace](s, departmentKey(o.Department)); stay != nil { // who stays on has no shift
+	if grace := get[RotaGrace](s, departmentKey(o.Department)); grace != nil { // a grace period is not a real shift
 		moved.Shifts = slices.DeleteFunc(moved.Shifts, func(shift ShiftInterval) bool {
-			return shift.Interval == stay.Interval && slices.Contains(stay.Staff, shift.Staff)
+			return shift.Interval == grace.Interval && slices.Contains(grace.Staff, shift.Staff)
 		})
 	}
+
 	for _, m := range []struct {
-		turn DatedShift
-		to   string
+		shift DatedShift
+		to    string
 	}{{o.Give, o.To}, {o.Want, o.Give.Staff}} {
 		switch {
-		case m.turn == DatedShift{}:
+		case m.shift == DatedShift{}:
 			continue
-		case !r.move(m.turn, m.to) || !moved.move(m.turn, m.to):
+		case !r.move(m.shift, m.to) || !moved.move(m.shift, m.to):
 			return nil, refuseField(NotFound, "shift")
-		case m.turn.Interval.From <= s.now:
+		case m.shift.Interval.From <= s.now:
 			return nil, refuseField(Over, "shift")
 		}
 	}
+
 	for _, t := range []DatedShift{o.Give, o.Want} {
 		for _, account := range []string{o.To, o.Give.Staff} {
 			if t != (DatedShift{}) && moved.overlaps(account, t.Interval) {
@@ -144,32 +169,38 @@ func (s *state) afterSwap(o *ShiftOffer) (*Rota, error) {
 			}
 		}
 	}
+
 	if len(r.Shifts) > MaxShifts || len(encode(nil, r)) > maxRota {
 		return nil, refuseField(Busy, "shifts")
 	}
 	return r, nil
 }
 
-// move gives a shift on one day to somebody else; ok is false if it isn't on the rota.
+// move gives one occurrence of a shift to another account. It returns false if the shift isn't on
+// the rota or has too many exceptions.
 func (r *Rota) move(t DatedShift, to string) (ok bool) {
-	i := slices.IndexFunc(r.Shifts, func(shift Shift) bool { return shift.Staff == t.Staff && shift.From == t.From && shift.On(t.Day) })
+	i := slices.IndexFunc(r.Shifts, func(shift Shift) bool {
+		return shift.Staff == t.Staff && shift.From == t.From && shift.On(t.Day)
+	})
 	if i < 0 || len(r.Shifts[i].Except) >= MaxExcept {
 		return false
 	}
+
 	r.Shifts = slices.Clone(r.Shifts)
 	shift := &r.Shifts[i]
 	if shift.First == shift.Last && shift.First != 0 {
 		shift.Staff = to
 		return true
 	}
-	one := Shift{Staff: to, Place: shift.Place, Every: 1, First: t.Day, Last: t.Day, From: shift.From, To: shift.To}
+
+	single := Shift{Staff: to, Place: shift.Place, Every: 1, First: t.Day, Last: t.Day, From: shift.From, To: shift.To}
 	shift.Except = append(slices.Clone(shift.Except), t.Day)
 	slices.Sort(shift.Except)
-	r.Shifts = append(r.Shifts, one)
+	r.Shifts = append(r.Shifts, single)
 	return true
 }
 
-// move is Rota.move for the calendar.
+// move gives a shift in the calendar to another account, and reports whether it was found.
 func (c *Calendar) move(t DatedShift, to string) (ok bool) {
 	for i, shift := range c.Shifts {
 		if shift.Staff == t.Staff && shift.Interval == t.Interval {
@@ -180,7 +211,7 @@ func (c *Calendar) move(t DatedShift, to string) (ok bool) {
 	return false
 }
 
-// overlaps reports whether somebody has two shifts at the same time within a span.
+// overlaps reports whether more than one of the account's shifts intersects span.
 func (c *Calendar) overlaps(account string, span Interval) bool {
 	n := 0
 	for _, shift := range c.Shifts {
@@ -196,6 +227,11 @@ func (r Reader) ShiftOffers(now Time) []*ShiftOffer {
 	if r.who.Kind != StaffKind {
 		return nil
 	}
+
 	prefix := key("").word(r.who.ID)
-	return scan[ShiftOffer](r.src, Range{Index: byAccount, Prefix: string(prefix), After: string(prefix.num(uint64(now)))})
+	return scan[ShiftOffer](r.src, Range{
+		Index:  byAccount,
+		Prefix: string(prefix),
+		After:  string(prefix.num(uint64(now))),
+	})
 }

@@ -20,6 +20,7 @@ func TestSetRota(t *testing.T) {
 		change(&shift)
 		return []desk.Shift{shift}
 	}
+
 	lena := desk.StaffActor("lena", "s")
 	for _, tc := range []struct {
 		name string
@@ -38,13 +39,18 @@ func TestSetRota(t *testing.T) {
 		{"too many", lena, desk.SetRota{Department: "reference", Shifts: slices.Repeat([]desk.Shift{good}, desk.MaxShifts+1)}, &desk.Error{Code: desk.Busy, Field: "shifts"}},
 		{"a lead of the department", lena, desk.SetRota{Department: "reference", Shifts: []desk.Shift{good}}, nil},
 		{"made from an older one", lena, desk.SetRota{Department: "reference"}, &desk.Error{Code: desk.Conflict, Field: "edition"}},
-		{"made from the newest", lena, desk.SetRota{Department: "reference", Version: 1, Shifts: []desk.Shift{good, good}}, nil},
+		{"made from the newest", lena, desk.SetRota{
+			Department: "reference",
+			Version:    1,
+			Shifts:     []desk.Shift{good, good},
+		}, nil},
 	} {
 		_, err := s.Do(t.Context(), desk.Request{Actor: tc.by, Command: &tc.x})
-		if tc.want == nil && err != nil || tc.want != nil && !errors.Is(err, tc.want) {
+		if (tc.want == nil && err != nil) || (tc.want != nil && !errors.Is(err, tc.want)) {
 			t.Errorf("%s: got %v, want %v", tc.name, err, tc.want)
 		}
 	}
+
 	must(t, s.View(t.Context(), desk.StaffActor("ana", "s"), func(r desk.Reader) error {
 		got, err := r.Rota("reference")
 		if err == nil && (got.Version != 2 || got.By != "lena" || len(got.Shifts) != 2 || got.Shifts[0].Place != "Booking desk") {
@@ -52,6 +58,7 @@ func TestSetRota(t *testing.T) {
 		}
 		return err
 	}))
+
 	if desk.RequiredLevel(&desk.SetRota{}) != 2 {
 		t.Error("an older node would have to stop at the command")
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Setting is a setting of the whole desk. Their names are in setting_table.go.
+// Setting is a desk-wide setting. The names are in setting_table.go.
 type Setting struct{ Name, Value string }
 
 func (x *Setting) table() Table { return "setting" }
@@ -35,26 +35,32 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 	if !plain(v.Name, 64) || checkShort(v.Value, "value", maxSetting) != nil {
 		return Reply{}, refuseField(Invalid, "setting")
 	}
+
 	if clock, ok := strings.CutPrefix(v.Name, ClockPrefix); ok && v.Value != "" {
 		known := slices.ContainsFunc(Clocks(), func(i ClockInfo) bool { return i.Name == clock })
 		if d, err := time.ParseDuration(v.Value); err != nil || d <= 0 || !known {
 			return Reply{}, refuseField(Invalid, v.Name)
 		}
 	}
-	if v.Name == AddressSetting && v.Value != "" && s.meta.Level >= level3 && !ValidAddress(v.Value) {
+
+	if v.Name == AddressSetting && v.Value != "" && s.has(featureDeskURL) && !ValidAddress(v.Value) {
 		return Reply{}, refuseField(Invalid, v.Name)
 	}
+
 	s.putSetting(v.Name, v.Value)
-	if s.meta.Level < level5 || !strings.HasPrefix(v.Name, MailboxSetting) || s.env.Actor.Kind != NodeKind { // nodes note how far they have read
+
+	isMailboxCursor := strings.HasPrefix(v.Name, MailboxSetting) && s.env.Actor.Kind == NodeKind
+	if !s.has(featureAuditDetails) || !isMailboxCursor {
 		s.auditChange("setting " + v.Name)
 	}
 	return s.emit(Event{Kind: SettingChanged, Value: v.Name}), nil
 }
 
-// MaxSynonyms is the length of the longest text of synonyms, in bytes.
+// MaxSynonyms is the maximum size of the synonym list, in bytes.
 const MaxSynonyms = 32 << 10
 
-// SetSynonyms replaces the synonyms that searches use, one set per line. Package search defines the format of a line.
+// SetSynonyms replaces the synonyms that searches use, one set per line. Package search defines the
+// format of a line.
 type SetSynonyms struct{ Text string }
 
 func (x *SetSynonyms) apply(s *state) (Reply, error) {

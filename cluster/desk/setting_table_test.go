@@ -45,7 +45,7 @@ func TestParseSetting(t *testing.T) {
 
 func TestTableOfSettings(t *testing.T) {
 	for _, s := range desk.Settings() {
-		if s.Does == "" || s.Kind == "" || s.Kind == desk.TextKind && s.Example == "" || s.Page != "" && (s.Set == "" || s.Unset == "") {
+		if s.Does == "" || s.Kind == "" || (s.Kind == desk.TextKind && s.Example == "") || (s.Page != "" && (s.Set == "" || s.Unset == "")) {
 			t.Errorf("%s lacks its sentence, its kind, an example, or what its page says afterwards", s.Name)
 		}
 		if s.Kind == desk.SwitchKind && s.Usual != "" {
@@ -55,11 +55,13 @@ func TestTableOfSettings(t *testing.T) {
 			t.Errorf("%s refuses its own example", s.Name)
 		}
 	}
+
 	for _, name := range []string{"desk.id", desk.FiguresSetting} {
 		if _, listed := desk.SettingNamed(name); listed {
 			t.Errorf("%s is listed", name)
 		}
 	}
+
 	deadline, _ := desk.SettingNamed(desk.DeadlineSetting)
 	if usual := desk.Clocks(); deadline.Usual != strconv.Itoa(int(clockDefault(usual, desk.ClockClaimDeadline)/time.Second)) {
 		t.Errorf("the usual deadline is %s, its clock's is another", deadline.Usual)
@@ -83,7 +85,7 @@ func clockDefault(all []desk.ClockInfo, c desk.Clock) time.Duration {
 	return 0
 }
 
-// settingHolds checks that whatever a setting takes can be typed again as it is shown, and means the same.
+// settingHolds asserts that an accepted value survives a round trip through Format and Parse.
 func settingHolds(t interface{ Fatalf(string, ...any) }, s desk.SettingInfo, typed string) {
 	value, ok := s.Parse(typed)
 	if !ok || value == "" {
@@ -94,7 +96,7 @@ func settingHolds(t interface{ Fatalf(string, ...any) }, s desk.SettingInfo, typ
 	}
 }
 
-func TestSettingsCanBeTypedAgain(t *testing.T) {
+func TestSettingsRoundTrip(t *testing.T) {
 	piece := rapid.SampledFrom([]string{"on", "Off", "1", "90", "m", "s", ".", "/", " ", "\n", "\x00", "https://", "#7A1f3d", "é", "İ", "=", "&", "“", "'", "admins", "a"})
 	rapid.Check(t, func(t *rapid.T) {
 		settingHolds(t, rapid.SampledFrom(desk.Settings()).Draw(t, "setting"), strings.Join(rapid.SliceOfN(piece, 0, 5).Draw(t, "typed"), ""))

@@ -8,20 +8,20 @@ import (
 	"strings"
 )
 
-// The most websites that a desk can have, and the length of the longest.
+// Limits on the number of websites and the length of their host names.
 const (
 	MaxSites = 200
 	maxSite  = 300
 )
 
-// ChangeSites changes which websites may show the chat button. Each is an origin as CleanSite returns it. Adding one that is there and removing
-// one that isn't changes nothing.
+// ChangeSites changes which websites may embed the widget. Each is an origin as returned by
+// CleanSite. Adding an existing site or removing an unknown one has no effect.
 type ChangeSites struct{ Add, Remove []string }
 
 func (x *ChangeSites) apply(s *state) (Reply, error) {
 	action := WriteSites
-	if s.meta.Level < level5 && len(x.Remove) > 0 && len(find[Library](s, Range{Limit: 1})) > 0 { // it may be a neighbour's
-		action = ManageDesk
+	if !s.has(featureLibraryScope) && len(x.Remove) > 0 && len(find[Library](s, Range{Limit: 1})) > 0 {
+		action = ManageDesk // the site may be another library's
 	}
 	if err := s.authorizeShared(action); err != nil {
 		return Reply{}, err
@@ -29,11 +29,14 @@ func (x *ChangeSites) apply(s *state) (Reply, error) {
 	if slices.ContainsFunc(x.Add, func(site string) bool { return site == "" || CleanSite(site) != site }) {
 		return Reply{}, refuseField(Invalid, "sites")
 	}
-	now := slices.DeleteFunc(unique(append(sites(s.tx), x.Add...)), func(site string) bool { return slices.Contains(x.Remove, site) })
-	if len(now) > MaxSites {
+
+	updated := unique(append(sites(s.tx), x.Add...))
+	updated = slices.DeleteFunc(updated, func(site string) bool { return slices.Contains(x.Remove, site) })
+	if len(updated) > MaxSites {
 		return Reply{}, refuseField(Busy, "sites")
 	}
-	s.putSetting(sitesSetting, strings.Join(now, "\n"))
+
+	s.putSetting(sitesSetting, strings.Join(updated, "\n"))
 	s.auditChange("setting " + sitesSetting)
 	return s.emit(Event{Kind: SettingChanged, Value: sitesSetting}), nil
 }
@@ -46,23 +49,26 @@ func sites(src Source) []string {
 	return strings.Split(x.Value, "\n")
 }
 
-// Sites returns the websites that may show the chat button, sorted.
+// Sites returns the websites that may embed the widget, sorted.
 func (r Reader) Sites() []string { return sites(r.src) }
 
-// CleanSite returns the origin of a website that somebody has typed or copied: "WWW.Library.example/catalogue" becomes
-// "https://www.library.example". It returns "" if that is no website. "https://*.library.example" stands for all names below library.example.
-func CleanSite(typed string) string {
-	typed = strings.TrimSpace(typed)
-	if !strings.Contains(typed, "://") {
-		typed = "https://" + typed
+// CleanSite normalises user input to an origin: "WWW.Library.example/catalogue" becomes
+// "https://www.library.example". It returns "" for invalid input. "https://*.library.example"
+// matches all subdomains of library.example.
+func CleanSite(input string) string {
+	input = strings.TrimSpace(input)
+	if !strings.Contains(input, "://") {
+		input = "https://" + input
 	}
-	u, err := url.Parse(typed)
-	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.User != nil || len(u.Host) > maxSite {
+
+	u, err := url.Parse(input)
+	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.User != nil || len(u.Host) > maxSite {
 		return ""
 	}
+
 	host := strings.ToLower(strings.TrimSuffix(u.Hostname(), "."))
-	host, below := strings.CutPrefix(host, "*.")
-	if below && !strings.Contains(host, ".") { // all of .example
+	host, wildcard := strings.CutPrefix(host, "*.")
+	if wildcard && !strings.Contains(host, ".") { // would match a whole top-level domain
 		return ""
 	}
 	if !onlyOf(host, lowerLetters+digitsOnly+".-_:") || onlyOf(host, ".:-") || strings.Contains(host, "..") {
@@ -71,14 +77,16 @@ func CleanSite(typed string) string {
 	if strings.Contains(host, ":") {
 		host = "[" + host + "]"
 	}
-	usualPort := map[string]string{"https": "443", "http": "80"}[u.Scheme]
-	if port := u.Port(); port != "" && port != usualPort {
+
+	defaultPort := map[string]string{"https": "443", "http": "80"}[u.Scheme]
+	if port := u.Port(); port != "" && port != defaultPort {
 		if !portNumber(port) {
 			return ""
 		}
 		host += ":" + port
 	}
-	if below {
+
+	if wildcard {
 		host = "*." + host
 	}
 	return u.Scheme + "://" + host

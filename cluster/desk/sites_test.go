@@ -66,6 +66,7 @@ func TestChangeSites(t *testing.T) {
 			}
 		})
 	}
+
 	is()
 	s.do(lena, &desk.ChangeSites{Add: []string{"https://b.example", "https://a.example", "https://b.example"}})
 	s.do(lena, &desk.ChangeSites{Add: []string{"https://c.example"}, Remove: []string{"https://a.example", "https://never.example"}})

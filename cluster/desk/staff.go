@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// Role says what a member of staff may do. Each role includes the rights of those below it.
+// Role determines a staff member's permissions. Each role includes those of the roles below it.
 type Role uint8
 
-// The roles, from least to most.
+// The roles, from least to most privileged.
 const (
 	RoleViewer Role = iota + 1
 	RoleTrainee
@@ -36,14 +36,14 @@ func ParseRole(word string) Role {
 
 // Staff is a member of staff.
 type Staff struct {
-	Account     string // localpart of the address
+	Account     string // username; the localpart of their JID
 	Name        string // shown to colleagues
-	PublicName  string // as patrons read it
+	PublicName  string // shown to patrons
 	Role        Role
 	Departments []string
 	Disabled    bool
 	Email       string
-	Limit       uint64 // chats at the same time, without those of silent patrons; 0 = no limit
+	Limit       uint64 // maximum concurrent chats, excluding those of silent patrons; 0 = no limit
 }
 
 func (p *Staff) table() Table { return "staff" }
@@ -58,13 +58,13 @@ func (p *Staff) entries() []Entry {
 	return out
 }
 
-// enabled reports whether somebody exists and isn't disabled.
+// enabled reports whether p is non-nil and not disabled.
 func (p *Staff) enabled() bool { return p != nil && !p.Disabled }
 
-// worksAs reports whether somebody is enabled, and has at least a role.
-func (p *Staff) worksAs(least Role) bool { return p.enabled() && p.Role >= least }
+// worksAs reports whether p is enabled and has at least minRole.
+func (p *Staff) worksAs(minRole Role) bool { return p.enabled() && p.Role >= minRole }
 
-// subject describes a member of staff to Can.
+// subject returns p as a Subject for Can.
 func (p *Staff) subject() Subject {
 	return Subject{Actor: StaffActor(p.Account, ""), Role: p.Role, Departments: p.Departments, Disabled: p.Disabled}
 }
@@ -76,10 +76,14 @@ func membersOf(src Source, department string) []*Staff {
 
 // emitStaff emits an event about a member of staff to them and their departments.
 func (s *state) emitStaff(kind EventKind, p *Staff) Reply {
-	return s.emit(Event{Kind: kind, Staff: p.Account, Audience: Audience{Staff: []string{p.Account}, Departments: p.Departments}})
+	return s.emit(Event{
+		Kind:     kind,
+		Staff:    p.Account,
+		Audience: Audience{Staff: []string{p.Account}, Departments: p.Departments},
+	})
 }
 
-// SetStaff adds or changes a member of staff. With New, an account that exists is refused.
+// SetStaff creates or updates a staff member. If New is set, it fails for an existing account.
 type SetStaff struct {
 	Staff Staff
 	New   bool
@@ -91,6 +95,7 @@ func (x *SetStaff) apply(s *state) (Reply, error) {
 	if err := s.authorizeStaff(&p, old); err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case !name(p.Account):
 		return Reply{}, refuseField(Invalid, "account")
@@ -103,9 +108,11 @@ func (x *SetStaff) apply(s *state) (Reply, error) {
 	case x.New && old != nil:
 		return Reply{}, refuseField(Exists, "account")
 	}
+
 	if err := checkShort(p.Email, "email", 254); err != nil {
 		return Reply{}, err
 	}
+
 	for _, d := range p.Departments {
 		if get[Department](s, departmentKey(d)) == nil {
 			return Reply{}, refuseField(NotFound, "department")
@@ -114,40 +121,46 @@ func (x *SetStaff) apply(s *state) (Reply, error) {
 	return s.saveStaff(p, old), nil
 }
 
-// saveStaff stores a member of staff and does what follows from the change. old is the previous record; nil for somebody new.
+// saveStaff stores a staff member and applies the side effects of the change. old is the previous
+// record, or nil for a new account.
 func (s *state) saveStaff(p Staff, old *Staff) Reply {
 	put(s, &p)
 	s.leaveForeignRooms(&p)
 	s.auditChange("staff " + p.Account)
 	reply := s.emitStaff(StaffChanged, &p)
+
 	if old != nil && old.Email != p.Email {
 		if !strings.EqualFold(old.Email, p.Email) {
 			s.tellOwner(old, EmailSet, p.Email)
 		}
 		s.accountChanged(p.Account, EmailSet, p.Email, "")
 	}
+
 	newRole := old != nil && old.Role != p.Role
 	if newRole {
 		reply = reply.and(s.accountChanged(p.Account, RoleSet, p.Role.String(), ""))
 	} else if p.Disabled {
 		reply = reply.and(s.endSessions(p.Account, "disabled"))
 	}
-	if s.meta.Level >= level3 && old != nil && p.Disabled {
+
+	if s.has(featureSingleAccountLink) && old != nil && p.Disabled {
 		s.dropLinks(p.Account, "")
 	}
+
 	switch {
-	case s.meta.Level < level4:
-	case p.Disabled || newRole && p.Role < RoleTrainee:
+	case !s.has(featureRequeueOnAccessLoss):
+	case p.Disabled || (newRole && p.Role < RoleTrainee):
 		reply = reply.and(s.returnChats(p.Account))
-	case newRole: // they sign in again
+	case newRole: // they have to sign in again
 		s.operatorLeaves(p.Account)
 	}
+
 	s.updateDuty(p.Account)
 	return reply
 }
 
-// DisableStaff disables an account: it ends the person's sessions and refuses new ones. Their chats return to the queue. The account
-// stays disabled whatever a provider or a directory says later.
+// DisableStaff disables an account: it ends the person's sessions and refuses new ones. Their chats
+// return to the queue. The account stays disabled whatever a provider or a directory says later.
 type DisableStaff struct{ Account string }
 
 func (x *DisableStaff) apply(s *state) (Reply, error) {
@@ -158,13 +171,14 @@ func (x *DisableStaff) apply(s *state) (Reply, error) {
 	if p == nil {
 		return Reply{}, refuseField(NotFound, "account")
 	}
-	if s.meta.Level >= level4 {
+	if s.has(featureStickyDisable) {
 		s.keepDisabled(p.Account)
 	}
+
 	return s.disableStaff(p), nil
 }
 
-// keepDisabled makes sure that an account isn't enabled again when an issuer vouches for its owner once more.
+// keepDisabled prevents an issuer from re-enabling the account when it lists its owner again.
 func (s *state) keepDisabled(account string) {
 	for _, id := range identitiesOf(s.tx, account) {
 		if id.Missing {
@@ -208,6 +222,7 @@ func (x *AddDevice) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: d.Account}); err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case get[Staff](s, staffKey(d.Account)) == nil:
 		return Reply{}, refuseField(NotFound, "account")
@@ -218,9 +233,11 @@ func (x *AddDevice) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "keys")
 	case get[Device](s, d.key()) != nil:
 		return Reply{}, refuseField(Exists, "name")
-	case s.meta.Level >= level3 && len(find[Device](s, Range{Prefix: string(staffKey(d.Account)), Limit: MaxDevices})) == MaxDevices:
+	case s.has(featureRecordLimits) &&
+		len(find[Device](s, Range{Prefix: string(staffKey(d.Account)), Limit: MaxDevices})) == MaxDevices:
 		return Reply{}, refuseField(Busy, "device")
 	}
+
 	s.accountChanged(d.Account, DeviceAdded, d.Name, "")
 	d.Created = s.now
 	put(s, &d)
@@ -234,10 +251,12 @@ func (x *RevokeDevice) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
 		return Reply{}, err
 	}
+
 	d := get[Device](s, staffKey(x.Account).word(x.Device))
 	if d == nil {
 		return Reply{}, refuseField(NotFound, "device")
 	}
+
 	s.accountChanged(d.Account, DeviceRevoked, d.Name, "")
 	remove(s, d)
 	return s.deviceChanged(d), nil

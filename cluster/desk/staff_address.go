@@ -7,10 +7,11 @@ import (
 	"strings"
 )
 
-// Subscription says whether the desk can see that somebody is online on the library's own XMPP server.
+// Subscription is the state of the desk's presence subscription to a staff member on the library's
+// own XMPP server.
 type Subscription string
 
-// The subscriptions.
+// The subscription states.
 const (
 	NotAsked   Subscription = ""
 	Asked      Subscription = "asked"
@@ -18,41 +19,42 @@ const (
 	Declined   Subscription = "declined"
 )
 
-// AddressState says whether an account on the library's own XMPP server certainly belongs to a member of staff. Only then does the desk
-// serve it: somebody else may have the same name there.
+// AddressState records whether a JID on the library's own XMPP server is confirmed to be a staff
+// member's. The desk serves only confirmed JIDs, since another person may have the same username
+// there.
 type AddressState string
 
-// The states. Records without a state are of people whom an admin has connected, or whom the desk had connected by their names before
-// feature level 4.
+// The address states. AddressConnected is the zero value: an admin linked the JID, or the desk
+// linked it by username before feature level 4.
 const (
 	AddressConnected AddressState = ""
-	AddressWaiting   AddressState = "waiting" // they have written to the desk, and wait for an admin to connect them
-	AddressRefused   AddressState = "refused" // an admin has said that it is somebody else's
-	AddressNew       AddressState = "new"     // nobody has said anything; there is no record
+	AddressWaiting   AddressState = "waiting" // the JID has messaged the desk and awaits an admin's approval
+	AddressRefused   AddressState = "refused" // an admin decided that it belongs to another person
+	AddressNew       AddressState = "new"     // no record exists yet
 )
 
-// StaffAddress is somebody's account on the library's own XMPP server.
+// StaffAddress is a staff member's JID on the library's own XMPP server.
 type StaffAddress struct {
 	Account      string
-	Address      string // bare; "" = the account's name at the configured domain
+	Address      string // bare JID; "" = the username at the configured domain
 	Subscription Subscription
 
 	State AddressState `since:"4"`
-	Since Time         `since:"4"` // when they wrote to the desk, if they wait
+	Since Time         `since:"4"` // when AddressWaiting began
 }
 
 func (x *StaffAddress) table() Table { return "staffaddress" }
 func (x *StaffAddress) key() key     { return staffKey(x.Account) }
 
-// maxStaffAddress is the longest bare address (RFC 7622 §3.1).
+// maxStaffAddress is the maximum length of a bare JID (RFC 7622 §3.1).
 const maxStaffAddress = 2047
 
-// SetStaffAddress connects somebody with their address on the library's own XMPP server; "" = the account's name at the configured
-// domain. The caller has to normalise the address.
+// SetStaffAddress links a staff member to a JID on the library's own XMPP server. An empty Address
+// means their username at the configured domain. The caller must normalise the JID.
 type SetStaffAddress struct {
 	Account, Address string
 
-	Refuse bool `since:"4"` // the account of that name is somebody else's; Address is ""
+	Refuse bool `since:"4"` // the JID with this username is another person's; Address must be ""
 }
 
 func (x *SetStaffAddress) apply(s *state) (Reply, error) {
@@ -60,16 +62,21 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 	if p == nil {
 		return Reply{}, refuseField(NotFound, "account")
 	}
+
 	local, domain, ok := strings.Cut(x.Address, "@")
-	if x.Address != "" && (!ok || local == "" || domain == "" || strings.ContainsAny(domain, "@/ ") || !plain(x.Address, maxStaffAddress)) {
+	isBareJID := ok && local != "" && domain != "" && !strings.ContainsAny(domain, "@/ ")
+	if x.Address != "" && (!isBareJID || !plain(x.Address, maxStaffAddress)) {
 		return Reply{}, refuseField(Invalid, "address")
 	}
+
 	state := AddressConnected
 	if x.Refuse {
-		if state = AddressRefused; x.Address != "" {
+		state = AddressRefused
+		if x.Address != "" {
 			return Reply{}, refuseField(Invalid, "address")
 		}
 	}
+
 	for _, other := range find[StaffAddress](s, Range{}) {
 		if other.Account == x.Account {
 			if other.Address == x.Address && other.State == state {
@@ -79,16 +86,18 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 			return Reply{}, refuseField(Exists, "address")
 		}
 	}
+
 	if was := loadOr(s.tx, &StaffAddress{Account: x.Account}); was.Address != x.Address {
 		s.accountChanged(x.Account, XMPPAddressSet, x.Address, "")
 	}
+
 	put(s, &StaffAddress{Account: x.Account, Address: x.Address, State: state})
 	s.auditNew("XMPP address of " + x.Account)
 	return s.emitStaff(StaffChanged, p), nil
 }
 
-// AwaitAddress records that somebody has written to the desk from the account of their name on the library's own XMPP server, and waits for
-// an admin to connect them. It does nothing if an admin has decided already.
+// AwaitAddress records that the JID with a staff member's username has messaged the desk, and is
+// waiting for an admin to link it. It does nothing if an admin has already decided.
 type AwaitAddress struct{ Account string }
 
 func (x *AwaitAddress) apply(s *state) (Reply, error) {
@@ -101,11 +110,11 @@ func (x *AwaitAddress) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// NoteSubscription records the answer to the desk's request to see whether somebody is online. It does nothing if their address has
-// changed since.
+// NoteSubscription records the response to a presence subscription request. It does nothing if the
+// staff member's JID has changed since.
 type NoteSubscription struct {
 	Account      string
-	Address      string // as the record has it
+	Address      string // must match StaffAddress.Address
 	Subscription Subscription
 }
 
@@ -116,16 +125,19 @@ func (x *NoteSubscription) apply(s *state) (Reply, error) {
 	if get[Staff](s, staffKey(x.Account)) == nil {
 		return Reply{}, refuseField(NotFound, "account")
 	}
-	was := loadOr(s.tx, &StaffAddress{Account: x.Account})
-	if was.State != AddressRefused && was.Address == x.Address && was.Subscription != x.Subscription {
-		was.Subscription, was.State, was.Since = x.Subscription, AddressConnected, 0
-		put(s, was)
+
+	stored := loadOr(s.tx, &StaffAddress{Account: x.Account})
+	if stored.State != AddressRefused && stored.Address == x.Address && stored.Subscription != x.Subscription {
+		stored.Subscription = x.Subscription
+		stored.State = AddressConnected
+		stored.Since = 0
+		put(s, stored)
 	}
 	return Reply{}, nil
 }
 
-// StaffAddresses lists the accounts of staff on the library's own XMPP server, whose domain it takes, sorted by account. Staff who are
-// disabled are left out.
+// StaffAddresses lists the JIDs of enabled staff on the library's XMPP server at domain, sorted by
+// account.
 func (r Reader) StaffAddresses(domain string) []*StaffAddress {
 	staff := r.StaffList()
 	out := make([]*StaffAddress, 0, len(staff))
@@ -137,16 +149,17 @@ func (r Reader) StaffAddresses(domain string) []*StaffAddress {
 	return out
 }
 
-// StaffAddress returns somebody's account on the library's own XMPP server, whose domain it takes. Its State says whether the desk may
-// serve it.
+// StaffAddress returns a staff member's JID on the library's XMPP server at domain. The desk may
+// serve it only if its State is AddressConnected.
 func (r Reader) StaffAddress(account, domain string) StaffAddress {
 	if !r.may(ReadDirectory) {
 		return StaffAddress{}
 	}
+
 	x := loadOr(r.src, &StaffAddress{Account: account, State: AddressNew})
 	if x.State == AddressNew || x.State == AddressWaiting {
-		same := r.Setting(StaffDomainSetting)
-		if FeatureLevel(r.src) < level4 || same != "" && strings.EqualFold(same, domain) {
+		trustedDomain := r.Setting(StaffDomainSetting)
+		if !featureStaffJIDLinking.enabledAt(FeatureLevel(r.src)) || (trustedDomain != "" && strings.EqualFold(trustedDomain, domain)) {
 			x.State = AddressConnected
 		}
 	}

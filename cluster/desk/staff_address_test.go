@@ -13,7 +13,9 @@ import (
 func TestStaffAddresses(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
-	admin, node := desk.Actor{Kind: desk.AdminKind, ID: "local"}, desk.NodeActor("n0")
+	admin := desk.Actor{Kind: desk.AdminKind, ID: "local"}
+	node := desk.NodeActor("n0")
+
 	for _, tc := range []struct {
 		name string
 		by   desk.Actor
@@ -31,7 +33,11 @@ func TestStaffAddresses(t *testing.T) {
 			desk.StaffAddress{Account: "ana", Address: "a.ruiz@library.example"},
 		},
 		{
-			"subscribed", node, &desk.NoteSubscription{Account: "ana", Address: "a.ruiz@library.example", Subscription: desk.Subscribed}, nil,
+			"subscribed", node, &desk.NoteSubscription{
+				Account:      "ana",
+				Address:      "a.ruiz@library.example",
+				Subscription: desk.Subscribed,
+			}, nil,
 			desk.StaffAddress{Account: "ana", Address: "a.ruiz@library.example", Subscription: desk.Subscribed},
 		},
 		{
@@ -53,6 +59,7 @@ func TestStaffAddresses(t *testing.T) {
 			}
 			continue
 		}
+
 		must(t, err)
 		must(t, s.View(t.Context(), node, func(r desk.Reader) error {
 			got := r.StaffAddress("ana", "library.example")
@@ -61,19 +68,21 @@ func TestStaffAddresses(t *testing.T) {
 			}
 			return nil
 		}))
+
 		if desk.RequiredLevel(tc.do) != 3 {
 			t.Errorf("%s: an older node would have to stop at the command", tc.name)
 		}
 	}
 }
 
-// TestNamesAreConnectedByAdmins: who had their chats on the library's server before goes on to get them; a new name is somebody's only once an
-// admin says so.
-func TestNamesAreConnectedByAdmins(t *testing.T) {
+// TestAdminsLinkStaffJIDs: who had their chats on the library's server before goes on to get
+// them; a new name is somebody's only once an admin says so.
+func TestAdminsLinkStaffJIDs(t *testing.T) {
 	const domain = "library.example"
 	s := desktest.NewStore()
 	must(t, s.Library())
-	admin, node := desk.Actor{Kind: desk.AdminKind, ID: "local"}, desk.NodeActor("n0")
+	admin := desk.Actor{Kind: desk.AdminKind, ID: "local"}
+	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) {
 		t.Helper()
 		_, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})

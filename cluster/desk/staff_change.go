@@ -2,21 +2,21 @@
 
 package desk
 
-// ChangeKind says what has changed about the ways into an account, or about its role.
+// ChangeKind identifies a change to an account's credentials, addresses or role.
 type ChangeKind string
 
 // The kinds of change, with what AccountChange.Value holds.
 const (
-	PasswordSet       ChangeKind = "password"        // the first one, or a new one by somebody who knew the old one
-	PasswordReset     ChangeKind = "password-reset"  // a new one by a link
-	DeviceAdded       ChangeKind = "device-added"    // its name
-	DeviceRevoked     ChangeKind = "device-revoked"  // its name
-	SecondStepOn      ChangeKind = "second-step-on"  // there was none
-	SecondStepNew     ChangeKind = "second-step-new" // another app, and other recovery codes
+	PasswordSet       ChangeKind = "password"        // first password, or changed by a user who knew the old one
+	PasswordReset     ChangeKind = "password-reset"  // reset through a link
+	DeviceAdded       ChangeKind = "device-added"    // device name
+	DeviceRevoked     ChangeKind = "device-revoked"  // device name
+	SecondStepOn      ChangeKind = "second-step-on"  // two-factor authentication was enabled
+	SecondStepNew     ChangeKind = "second-step-new" // its secret and recovery codes were replaced
 	SecondStepOff     ChangeKind = "second-step-off"
 	RecoveryUsed      ChangeKind = "recovery-used"
 	EmailSet          ChangeKind = "email"     // the new address; "" = none
-	XMPPAddressSet    ChangeKind = "xmpp"      // the new address; "" = the usual one
+	XMPPAddressSet    ChangeKind = "xmpp"      // the new JID; "" = the default
 	RoleSet           ChangeKind = "role"      // the new role
 	IdentityJoined    ChangeKind = "joined"    // the issuer
 	IdentitySeparated ChangeKind = "separated" // the issuer
@@ -30,15 +30,17 @@ const CalendarNamespace = "urn:refdesk:calendar"
 type AccountChange struct {
 	Kind  ChangeKind
 	Value string
-	By    string // account of who made it; "" = the administrator, a link, a provider or a directory
+	By    string // account that made it; "" = the CLI, a link, a provider or a directory
 	At    Time
 }
 
-// accountChanged does what follows from a change of an account, whichever command makes it: whatever somebody may have got by the old
-// state of things ends, and the owner is told. The web session with the hash keep stays open. Call it before storing a first password,
-// device or identity, of which nobody is told.
+// accountChanged applies the side effects of an account change, for every command that makes one:
+// it revokes access obtained under the old credentials and notifies the owner. The web session with
+// the hash keep stays open. Call it before storing a first password, device or identity, so that
+// those cause no notification.
 func (s *state) accountChanged(account string, kind ChangeKind, value, keep string) (reply Reply) {
 	s.tellOwner(get[Staff](s, staffKey(account)), kind, value)
+
 	switch kind {
 	case PasswordSet:
 		s.dropLinks(account, LinkReset)
@@ -49,17 +51,18 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 			remove(s, d)
 			reply = s.deviceChanged(d)
 		}
+
 		reply = reply.and(s.endSessions(account, "disabled"))
 		s.operatorLeaves(account)
 		if kind == AccountDisowned && s.has(featureDisownLaterAddresses) {
 			removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
 		}
 	case SecondStepOn, SecondStepNew, SecondStepOff:
-		if s.meta.Level >= level5 {
+		if s.has(featureRevokeOnCredentialChange) {
 			reply = s.endOtherWebSessions(account, keep)
 		}
-	case EmailSet: // the old address has the mail with the link
-		if s.meta.Level >= level3 {
+	case EmailSet: // links were sent to the old address
+		if s.has(featureSingleAccountLink) {
 			s.dropLinks(account, "")
 		}
 	case RoleSet:
@@ -67,6 +70,7 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 	case IdentitySeparated:
 		reply = s.endWebSessions(account)
 	}
+
 	return reply
 }
 

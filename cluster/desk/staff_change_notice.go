@@ -9,30 +9,31 @@ import (
 	"time"
 )
 
-// ChangeNotice tells the owner of an account what has changed about it. It waits until the leader's bridge has written its mail, and then
-// stands for the link "That wasn't me" in that mail.
+// ChangeNotice notifies an account's owner of changes to it. It is pending until the leader's mail
+// bridge composes the email, and then backs that email's "That wasn't me" link.
 type ChangeNotice struct {
 	Account string
-	To      string // e-mail address
-	Hash    string // hex SHA-256 of the link's token; "" = the mail is still to be written
+	To      string // email address
+	Hash    string // hex SHA-256 of the link's token; "" while pending
 	Changes []AccountChange
-	Due     Time // when the mail is to be written, or was
+	Due     Time // when the email is due, or was composed
 }
 
 // DisownLife is how long the link in a ChangeNotice works.
 const DisownLife = 7 * 24 * time.Hour
 
-// Nobody is flooded: changes wait and share a mail while an account is being set up, and once an address has had several mails.
+// Rate limits for notices. Changes are delayed and combined into one email while an account is
+// being set up, and once an address has reached its hourly limit.
 const (
 	settingUp        = 15 * time.Minute // after an invitation was accepted
 	noticesAnHour    = 5
-	maxNoticeChanges = 20 // beyond these a mail names only the first change of each kind
+	maxNoticeChanges = 20 // beyond this, an email lists only the first change of each kind
 )
 
 func (n *ChangeNotice) table() Table { return "change-notice" }
 func (n *ChangeNotice) key() key     { return staffKey(n.Account).word(n.To).word(n.Hash) }
 
-// Expires returns when the notice ends.
+// Expires returns when the notice and its link expire.
 func (n *ChangeNotice) Expires() Time { return n.Due.Add(DisownLife) }
 
 func (n *ChangeNotice) entries() []Entry {
@@ -42,29 +43,39 @@ func (n *ChangeNotice) entries() []Entry {
 	return append(expiry(n.Expires()), Entry{byToken, string(key("").word(n.Hash))})
 }
 
-// tellOwner requests a mail about a change of an account that is in use. So people who are added, imported or invited hear nothing.
+// tellOwner schedules an email about an account change. Accounts that were never used are skipped,
+// so adding, importing or inviting staff sends nothing.
 func (s *state) tellOwner(p *Staff, kind ChangeKind, value string) {
-	if s.meta.Level < level5 || !p.enabled() || p.Email == "" || kind == AccountDisowned || !s.hasUsedAccount(p.Account) {
+	if !s.has(featureAccountChangeNotices) || kind == AccountDisowned {
 		return
 	}
+	if !p.enabled() || p.Email == "" || !s.hasUsedAccount(p.Account) {
+		return
+	}
+
 	n := &ChangeNotice{Account: p.Account, To: p.Email, Due: s.noticeDue(p, kind)}
 	if waiting := get[ChangeNotice](s, n.key()); waiting != nil {
-		n.Changes, n.Due = waiting.Changes, min(n.Due, waiting.Due)
+		n.Changes = waiting.Changes
+		n.Due = min(n.Due, waiting.Due)
 	}
-	if len(n.Changes) < maxNoticeChanges || !slices.ContainsFunc(n.Changes, func(c AccountChange) bool { return c.Kind == kind }) {
+
+	firstOfKind := !slices.ContainsFunc(n.Changes, func(c AccountChange) bool { return c.Kind == kind })
+	if len(n.Changes) < maxNoticeChanges || firstOfKind {
 		n.Changes = append(n.Changes, AccountChange{Kind: kind, Value: value, By: s.staffActor(), At: s.now})
 	}
 	put(s, n)
 }
 
-// noticeDue returns when somebody is to be told of a change.
+// noticeDue returns when to notify p of a change, given the rate limits.
 func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
 	due := s.now
 	all := find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
-	lately := slices.DeleteFunc(all, func(n *ChangeNotice) bool { return n.Hash == "" || s.now.Sub(n.Due) >= time.Hour })
-	if len(lately) >= noticesAnHour && kind != EmailSet { // an intruder could cause the others
-		due = slices.MinFunc(lately, func(a, b *ChangeNotice) int { return int(a.Due - b.Due) }).Due.Add(time.Hour)
+	recent := slices.DeleteFunc(all, func(n *ChangeNotice) bool { return n.Hash == "" || s.now.Sub(n.Due) >= time.Hour })
+	// An address change is never delayed: an intruder could exhaust the limit first.
+	if len(recent) >= noticesAnHour && kind != EmailSet {
+		due = slices.MinFunc(recent, func(a, b *ChangeNotice) int { return int(a.Due - b.Due) }).Due.Add(time.Hour)
 	}
+
 	if kind == DeviceAdded || kind == SecondStepOn {
 		for _, l := range linksOf(s.tx, p.Account) {
 			if l.Kind == LinkInvite && l.Used != 0 {
@@ -75,13 +86,13 @@ func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
 	return due
 }
 
-// QueueChangeNotice puts the mail of a ChangeNotice into the outbox. If the notice has been written already, or has grown since it was
-// read, the refusal is Over.
+// QueueChangeNotice puts a ChangeNotice's email into the outbox. It fails with Over if the email
+// was already queued, or if changes were added since the notice was read.
 type QueueChangeNotice struct {
 	Account string
-	Changes uint64 // how many the mail names
+	Changes uint64 // number of changes that the email lists
 	Hash    string
-	Mail    QueueNotice // without a Body the notice is forgotten: no mail can carry it
+	Mail    QueueNotice // an empty Body drops a notice that cannot be emailed
 }
 
 func (x *QueueChangeNotice) apply(s *state) (Reply, error) {
@@ -92,22 +103,26 @@ func (x *QueueChangeNotice) apply(s *state) (Reply, error) {
 	case !hexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
 	}
+
 	remove(s, n)
 	if len(x.Mail.Body) == 0 {
 		return Reply{}, nil
 	}
-	n.Hash, n.Due = x.Hash, s.now
+
+	n.Hash = x.Hash
+	n.Due = s.now
 	put(s, n)
 	return x.Mail.apply(s)
 }
 
-// lockedPassword takes the place of a password that must no longer open its account. Nothing matches it, and the account still counts as
-// somebody's.
+// lockedPassword replaces the hash of a revoked password. No password matches it, but the account
+// still counts as used.
 const lockedPassword = "locked"
 
-// DisownChanges is "That wasn't me": it ends every sign-in of the account that a ChangeNotice is about, and its password, devices and
-// links. It only ever takes away, since the mail may have reached the wrong person. Identities that were joined within DisownLife are
-// separated. If the account has another e-mail address by now, it loses that, so that no link to a new password goes there.
+// DisownChanges implements the "That wasn't me" link of a ChangeNotice. It revokes the account's
+// sessions, password, devices and links, and unlinks identities that were linked within DisownLife.
+// It never grants access, since the email may have reached the wrong person. If the account's email
+// address has changed since, it is cleared, so that no reset link goes there.
 type DisownChanges struct{ Hash string }
 
 func (x *DisownChanges) apply(s *state) (Reply, error) {
@@ -115,26 +130,36 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 	if n == nil {
 		return Reply{}, refuseField(NotFound, "link")
 	}
-	var lately []AccountChange
+
+	var recent []AccountChange
 	for _, n := range find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account))}) {
-		lately = append(lately, n.Changes...)
+		recent = append(recent, n.Changes...)
 	}
+
 	for _, id := range identitiesOf(s.tx, p.Account) {
-		if slices.ContainsFunc(lately, func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }) {
+		linksIssuer := func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }
+		if slices.ContainsFunc(recent, linksIssuer) {
 			remove(s, id)
 			s.auditIdentity(id, true)
 		}
 	}
+
 	s.revokeNotices(p, n)
 	if !strings.EqualFold(p.Email, n.To) {
 		p.Email = ""
 		put(s, p)
 		s.audit(AuditEntry{By: p.Account, What: AuditChanged, Of: "staff " + p.Account})
 	}
+
 	if get[WebPassword](s, staffKey(p.Account)) != nil || len(identitiesOf(s.tx, p.Account)) == 0 {
 		put(s, &WebPassword{Account: p.Account, PHC: lockedPassword, Changed: s.now})
 	}
-	s.audit(AuditEntry{By: p.Account, What: AuditChanged, Of: "sign-ins of " + p.Account + ": all ended by “That wasn’t me”"})
+
+	s.audit(AuditEntry{
+		By:   p.Account,
+		What: AuditChanged,
+		Of:   "sign-ins of " + p.Account + ": all ended by “That wasn’t me”",
+	})
 	return s.accountChanged(p.Account, AccountDisowned, "", ""), nil
 }
 
@@ -175,10 +200,12 @@ func addressSince(notices []*ChangeNotice, address string) Time {
 			since = min(since, first.At-1) // it had the address before this change
 		}
 	}
+
 	return since
 }
 
-// changeNotice returns the notice whose link has a hash, and its account; nil if the link doesn't work at now.
+// changeNotice looks up a notice and its account by link hash. It returns nil if the link is
+// unknown or has expired.
 func changeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff) {
 	n := scanFirst[ChangeNotice](src, Range{Index: byToken, Prefix: string(key("").word(hash))})
 	if n == nil || now >= n.Expires() {
@@ -190,7 +217,8 @@ func changeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff) {
 	return nil, nil
 }
 
-// ChangeNotice returns the notice whose link has a hash, and its account, or NotFound if the link doesn't work at now. Nodes only.
+// ChangeNotice looks up a notice and its account by link hash. It returns NotFound if the link is
+// unknown or has expired. Nodes only.
 func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, error) {
 	if err := r.can(RunNode, Object{}); err != nil {
 		return nil, nil, err
@@ -202,7 +230,7 @@ func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, erro
 	return n, p, nil
 }
 
-// ChangeNoticesDue lists the notices whose mails are to be written at now. Nodes only.
+// ChangeNoticesDue lists the pending notices that are due at now. Nodes only.
 func (r Reader) ChangeNoticesDue(now Time, limit int) []*ChangeNotice {
 	found := scanFor[ChangeNotice](r, RunNode, Range{Index: byTime, Limit: limit})
 	return slices.DeleteFunc(found, func(n *ChangeNotice) bool { return n.Due > now })

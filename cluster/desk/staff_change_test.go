@@ -33,7 +33,13 @@ func newOwner(t rapid.TB, level uint64) *owner {
 	o := &owner{t: t, s: desktest.NewStore()}
 	o.must(o.s.Library())
 	o.must(o.s.Admin(&desk.RaiseLevel{Level: level}))
-	o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}))
+	o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleAdmin,
+	}}))
+
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = anaMail })))
 	return o
 }
@@ -76,8 +82,18 @@ func (o *owner) edit(f func(*desk.Staff)) *desk.SetStaff {
 }
 
 func (o *owner) device(name string) *desk.AddDevice {
-	short, long := make([]byte, 20), make([]byte, 32)
-	return &desk.AddDevice{Device: desk.Device{Account: "ana", Name: name, Salt: short, Iterations: 4096, Stored1: short, Server1: short, Stored256: long, Server256: long}}
+	short := make([]byte, 20)
+	long := make([]byte, 32)
+	return &desk.AddDevice{Device: desk.Device{
+		Account:    "ana",
+		Name:       name,
+		Salt:       short,
+		Iterations: 4096,
+		Stored1:    short,
+		Server1:    short,
+		Stored256:  long,
+		Server256:  long,
+	}}
 }
 
 func (o *owner) byLink(kind desk.LinkKind) error {
@@ -86,41 +102,57 @@ func (o *owner) byLink(kind desk.LinkKind) error {
 	return o.node(&desk.UseLink{Hash: hash, Kind: kind, Password: o.phc()})
 }
 
-// mails writes the mails that are due, as the leader's bridge does.
+// mails composes the emails that are due, like the leader's mail bridge.
 func (o *owner) mails() (due []*desk.ChangeNotice) {
 	o.read(func(r desk.Reader) error {
 		due = r.ChangeNoticesDue(o.s.Now(), 100)
 		return nil
 	})
+
 	for _, n := range due {
 		n.Hash = o.hash()
-		x := &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: n.Hash, Mail: desk.QueueNotice{To: n.To, MessageID: "<" + n.Hash + "@x>", Body: []byte("x")}}
+		x := &desk.QueueChangeNotice{
+			Account: n.Account,
+			Changes: uint64(len(n.Changes)),
+			Hash:    n.Hash,
+			Mail:    desk.QueueNotice{To: n.To, MessageID: "<" + n.Hash + "@x>", Body: []byte("x")},
+		}
+
 		o.must(o.node(x))
 		if err := o.node(x); !errors.Is(err, &desk.Error{Code: desk.Over}) {
 			o.t.Fatalf("another leader writes the same mail: %v", err)
 		}
 	}
+
 	return due
 }
 
-// settle gives ana a password, a device, a second step, two browsers, a chat program and a link that is under way.
+// settle gives ana a password, a device, a second factor, two web sessions, an XMPP session and an
+// unused link.
 func (o *owner) settle() {
 	o.must(o.s.Admin(&desk.SetWebPassword{Account: "ana", PHC: o.phc()}))
 	o.must(o.s.Admin(o.device("phone")))
-	o.must(o.s.Admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("a"), Recovery: []string{strings.Repeat("a", 64)}}))
+	o.must(o.s.Admin(&desk.SetSecondFactor{
+		Account:  "ana",
+		Secret:   []byte("a"),
+		Recovery: []string{strings.Repeat("a", 64)},
+	}))
+
 	for _, issuer := range []string{"ldap://d", "https://u"} {
 		o.must(o.node(&desk.AdmitIdentity{Issuer: issuer, Subject: "1", Account: "ana", Join: true}))
 	}
+
 	for range 2 {
 		o.here = o.hash()
 		o.must(o.node(&desk.OpenWebSession{Hash: o.here, Account: "ana"}))
 	}
+
 	o.must(o.s.Connect("ana"))
 	o.must(o.s.Admin(&desk.MakeLink{Hash: o.hash(), Kind: desk.LinkReset, Account: "ana"}))
 	o.mails()
 }
 
-// left lists what is left of that.
+// left lists which of ana's credentials and sessions remain.
 func (o *owner) left() string {
 	var out []string
 	o.read(func(r desk.Reader) error {
@@ -128,6 +160,7 @@ func (o *owner) left() string {
 		devices := r.Devices("ana")
 		links := r.Links("ana")
 		status, e4 := r.StaffStatus("ana", o.s.Now())
+
 		for what, is := range map[string]bool{
 			"here":   slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash == o.here }),
 			"other":  slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash != o.here }),
@@ -139,29 +172,35 @@ func (o *owner) left() string {
 				out = append(out, what)
 			}
 		}
+
 		return e4
 	})
+
 	slices.Sort(out)
 	return strings.Join(out, " ")
 }
 
-// ways returns everything that opens ana's account, and her role.
+// ways returns a description of ana's credentials and role, and her address.
 func (o *owner) ways() (text, address string) {
 	o.read(func(r desk.Reader) error {
 		p, e1 := r.StaffMember("ana")
 		devices := r.Devices("ana")
 		identities := r.IdentitiesOf("ana")
-		text, address = fmt.Sprint(p.Role, p.Email, r.StaffAddress("ana", "").Address), p.Email
+		text = fmt.Sprint(p.Role, p.Email, r.StaffAddress("ana", "").Address)
+		address = p.Email
 		if w, err := r.WebPassword("ana"); err == nil {
 			text += w.PHC
 		}
+
 		f := r.SecondFactor("ana")
 		if f != nil {
 			text += fmt.Sprint(f.Secret, f.Recovery)
 		}
+
 		for _, d := range devices {
 			text += d.Name
 		}
+
 		for _, id := range identities {
 			if id.Issuer != "ldaps://d" { // the same directory
 				text += id.Issuer
@@ -172,7 +211,7 @@ func (o *owner) ways() (text, address string) {
 	return text, address
 }
 
-// accountChange is a change of an account, made in one of the ways in which it can come.
+// accountChange is a test case: one command that changes an account.
 type accountChange struct {
 	do   func(o *owner) error
 	kind desk.ChangeKind
@@ -194,6 +233,7 @@ func accountChanges() map[string]accountChange {
 			return o.node(&desk.AdmitIdentity{Issuer: "https://p", Subject: "1", Account: "ana", Join: true, SignIn: true})
 		}, desk.IdentityJoined, all},
 	}
+
 	for way, signIn := range map[string]bool{"comparison": false, "sign-in": true} {
 		changes["address at a "+way] = accountChange{func(o *owner) error {
 			return o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Email: o.hash() + "@x.example", SignIn: signIn})
@@ -202,6 +242,7 @@ func accountChanges() map[string]accountChange {
 			return o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Managed: true, Role: desk.RoleLead, OwnDepartments: true, SignIn: signIn})
 		}, desk.RoleSet, "device link"}
 	}
+
 	for _, way := range []string{"her page", "an admin's page", "the command line"} {
 		add := func(name string, kind desk.ChangeKind, left string, c func(o *owner) desk.Command) {
 			changes[name+" on "+way] = accountChange{func(o *owner) error {
@@ -210,11 +251,20 @@ func accountChanges() map[string]accountChange {
 				}[way], c(o))
 			}, kind, left}
 		}
+
 		step := "device link stream"
 		if way == "her page" {
 			step = "device here link stream"
 		}
-		add("password", desk.PasswordSet, "device here stream", func(o *owner) desk.Command { return &desk.SetWebPassword{Account: "ana", PHC: o.phc(), Keep: o.here} })
+
+		add("password", desk.PasswordSet, "device here stream", func(o *owner) desk.Command {
+			return &desk.SetWebPassword{
+				Account: "ana",
+				PHC:     o.phc(),
+				Keep:    o.here,
+			}
+		})
+
 		add("device", desk.DeviceAdded, all, func(o *owner) desk.Command { return o.device(o.hash()) })
 		add("device revoked", desk.DeviceRevoked, "here link other stream", func(*owner) desk.Command { return &desk.RevokeDevice{Account: "ana", Device: "phone"} })
 		add("second step", desk.SecondStepNew, step, func(o *owner) desk.Command { return &desk.SetSecondFactor{Account: "ana", Secret: []byte(o.hash())} })
@@ -222,19 +272,23 @@ func accountChanges() map[string]accountChange {
 		if way == "her page" {
 			continue
 		}
+
 		add("address", desk.EmailSet, "device here other stream", func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Email = o.hash() + "@x.example" }) })
 		add("role", desk.RoleSet, "device link", func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Role = p.Role%4 + 1 }) })
 		add("XMPP address", desk.XMPPAddressSet, all, func(o *owner) desk.Command {
 			return &desk.SetStaffAddress{Account: "ana", Address: o.hash() + "@x.example"}
 		})
+
 		add("separated", desk.IdentitySeparated, "device link stream", func(*owner) desk.Command { return &desk.RemoveIdentity{Issuer: "https://u", Subject: "1"} })
 		add("name", "", all, func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Name = o.hash() }) })
 	}
+
 	return changes
 }
 
-// TestWhatFollowsFromAChange: what ends and who is told depends on the change, not on the way in which it came.
-func TestWhatFollowsFromAChange(t *testing.T) {
+// TestAccountChangeSideEffects: what ends and who is told depends on the change, not on the way in
+// which it came.
+func TestAccountChangeSideEffects(t *testing.T) {
 	for name, c := range accountChanges() {
 		t.Run(name, func(t *testing.T) {
 			o := newOwner(t, desk.Level)
@@ -243,10 +297,12 @@ func TestWhatFollowsFromAChange(t *testing.T) {
 			if left := o.left(); left != c.left {
 				t.Errorf("left: %q, want %q", left, c.left)
 			}
+
 			var got, want []string
 			for _, n := range o.mails() {
 				got = append(got, fmt.Sprint(n.To, len(n.Changes), n.Changes[0].Kind))
 			}
+
 			if _, now := o.ways(); c.kind != "" {
 				want = slices.Compact([]string{fmt.Sprint(anaMail, 1, c.kind), fmt.Sprint(now, 1, c.kind)})
 			}
@@ -257,15 +313,19 @@ func TestWhatFollowsFromAChange(t *testing.T) {
 	}
 }
 
-// TestOwnersAreTold: after any changes, each address that the account had before or after one hears of it within an hour, nobody hears of
-// what changed nothing, and no address gets many mails in an hour.
-func TestOwnersAreTold(t *testing.T) {
+// TestAccountOwnerIsNotified: after any changes, each address that the account had before or after one hears
+// of it within an hour, nobody hears of what changed nothing, and no address gets many mails in an
+// hour.
+func TestAccountOwnerIsNotified(t *testing.T) {
 	changes := accountChanges()
 	names := slices.Sorted(maps.Keys(changes))
 	rapid.Check(t, func(t *rapid.T) {
 		o := newOwner(t, desk.Level)
 		o.settle()
-		want, got, sent := map[string]int{}, map[string]int{}, map[string][]desk.Time{}
+		want := map[string]int{}
+		got := map[string]int{}
+		sent := map[string][]desk.Time{}
+
 		read := func() {
 			for _, n := range o.mails() {
 				got[n.To] += len(n.Changes)
@@ -278,6 +338,7 @@ func TestOwnersAreTold(t *testing.T) {
 				}
 			}
 		}
+
 		for _, name := range rapid.SliceOfN(rapid.SampledFrom(names), 1, 15).Draw(t, "changes") {
 			before, old := o.ways()
 			_ = changes[name].do(o) // not each is possible after each
@@ -286,9 +347,11 @@ func TestOwnersAreTold(t *testing.T) {
 					want[to]++
 				}
 			}
+
 			o.must(o.s.Advance(time.Duration(rapid.IntRange(0, 10).Draw(t, "minutes")) * time.Minute))
 			read()
 		}
+
 		o.must(o.s.Advance(time.Hour))
 		read()
 		if !maps.Equal(got, want) {
@@ -297,18 +360,21 @@ func TestOwnersAreTold(t *testing.T) {
 	})
 }
 
-// TestSettingUpIsQuiet: people who are added and invited hear nothing, and get one mail about what they set up then.
-func TestSettingUpIsQuiet(t *testing.T) {
+// TestAccountSetupLimitsNotices: people who are added and invited hear nothing, and get one mail about what
+// they set up then.
+func TestAccountSetupLimitsNotices(t *testing.T) {
 	o := newOwner(t, desk.Level)
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Role = desk.RoleLead })))
 	o.must(o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "2", Account: "nia", Email: "nia@library.example", Role: desk.RoleOperator}))
 	o.must(o.byLink(desk.LinkInvite))
+
 	for _, c := range []desk.Command{o.device("phone"), o.device("laptop"), &desk.SetSecondFactor{Account: "ana", Secret: []byte("a")}} {
 		o.must(o.do(desk.StaffActor("ana", "s"), c))
 		if early := o.mails(); len(early) > 0 {
 			t.Fatalf("told of %+v", early[0])
 		}
 	}
+
 	o.must(o.s.Advance(15 * time.Minute))
 	if mails := o.mails(); len(mails) != 1 || len(mails[0].Changes) != 3 {
 		t.Errorf("afterwards: %+v", mails)
@@ -325,7 +391,8 @@ func TestChangesBelowLevel5(t *testing.T) {
 	}
 }
 
-// TestDisown: whatever somebody did to keep an account, the link in the owner's mail leaves them nothing, even if they used theirs first.
+// TestDisown: whatever somebody did to keep an account, the link in the owner's mail leaves them
+// nothing, even if they used theirs first.
 func TestDisown(t *testing.T) {
 	o := newOwner(t, desk.Level)
 	o.settle()
@@ -343,11 +410,13 @@ func TestDisown(t *testing.T) {
 	if left := o.left(); first[0].To != anaMail || left != "" || address != "" || strings.Contains(ways, "argon2id") || strings.Contains(ways, "https://p") {
 		t.Errorf("left %q of %q", left, ways)
 	}
+
 	for name, hash := range map[string]string{"a used link": first[0].Hash, "the thief's link": later[0].Hash, "no link": ""} {
 		if err := disown(hash); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: got %v, want NotFound", name, err)
 		}
 	}
+
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = anaMail })))
 	old := o.mails()
 	o.must(o.s.Advance(desk.DisownLife))
@@ -356,15 +425,23 @@ func TestDisown(t *testing.T) {
 	}
 }
 
-// TestANewAddressIsToldAtOnce, however many mails somebody has caused before.
-func TestANewAddressIsToldAtOnce(t *testing.T) {
+// TestEmailChangeNoticeIsImmediate, however many mails somebody has caused before.
+func TestEmailChangeNoticeIsImmediate(t *testing.T) {
 	o := newOwner(t, desk.Level)
 	o.settle()
 	for i := range 6 {
 		o.must(o.s.Admin(o.device(fmt.Sprint("laptop ", i))))
 		o.mails()
 	}
-	o.must(o.s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleOperator, Email: "other@x.example"}}))
+
+	o.must(o.s.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "ana",
+		Name:       "Ana",
+		PublicName: "Ana",
+		Role:       desk.RoleOperator,
+		Email:      "other@x.example",
+	}}))
+
 	if !slices.ContainsFunc(o.mails(), func(n *desk.ChangeNotice) bool { return n.To == anaMail }) {
 		t.Error("the old address hears nothing")
 	}
@@ -378,7 +455,11 @@ func TestDisownRevokesIntrudersLinks(t *testing.T) {
 	} {
 		o := newOwner(t, desk.Level)
 		o.settle()
-		o.must(o.do(ana, &desk.SetAccountData{Namespace: desk.CalendarNamespace, Item: "address", Data: []byte("hash")}))
+		o.must(o.do(ana, &desk.SetAccountData{
+			Namespace: desk.CalendarNamespace,
+			Item:      "address",
+			Data:      []byte("hash"),
+		}))
 		var notices []*desk.ChangeNotice
 		for _, address := range addresses {
 			o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = address })))

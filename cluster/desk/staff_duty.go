@@ -4,26 +4,27 @@ package desk
 
 import "time"
 
-// DutyState says whether a member of staff is on duty. It depends on their presence, the calendar, and !on and !off.
+// DutyState is a staff member's duty status. It depends on their presence, the calendar, and any
+// !on or !off override.
 type DutyState string
 
-// The states of duty. Only staff who are on are rung at once.
+// The duty states. New chats ring immediately only for staff in DutyOn.
 const (
 	DutyOn       DutyState = "on"
-	DutyAway     DutyState = "away"      // on shift, but their client says away or busy: only rung at the deadline
-	DutyOff      DutyState = "off"       // they said !off
+	DutyAway     DutyState = "away"      // on shift, but presence is away or busy: rung only at the deadline
+	DutyOff      DutyState = "off"       // after !off
 	DutyOffShift DutyState = "off-shift" // connected, but not on shift
 	DutyGone     DutyState = "gone"      // no live session has sent presence
 )
 
-// Duty holds what a member of staff said about their own duty, and their current state.
+// Duty holds a staff member's manual override and current duty state.
 type Duty struct {
 	Account string
-	Word    DutyState // DutyOn, DutyOff, or "" to follow the calendar
-	Until   Time      // until when Word applies; 0 = until their next !on or !off
+	Word    DutyState // override: DutyOn, DutyOff, or "" to follow the calendar
+	Until   Time      // when the override expires; 0 = at their next !on or !off
 	State   DutyState // "" = never connected
-	Since   Time      // of State
-	Told    DutyState // the state that they were told last
+	Since   Time      // when State last changed
+	Told    DutyState // the state that they were last notified of
 
 	Absence Absence `since:"5"`
 }
@@ -31,7 +32,7 @@ type Duty struct {
 func (d *Duty) table() Table { return "duty" }
 func (d *Duty) key() key     { return staffKey(d.Account) }
 
-// onDuty reports whether somebody in this state is at work, though perhaps away from their desk.
+// onDuty reports whether state counts as working, even if temporarily away.
 func onDuty(state DutyState) bool { return state == DutyOn || state == DutyAway }
 
 // override returns the !on or !off that applies at now.
@@ -53,19 +54,20 @@ func (d *Duty) on(calendar *Calendar, now Time) bool {
 	return calendar == nil || calendar.On(d.Account, now)
 }
 
-// loadDuty reads somebody's duty. Without a record, they follow the calendar.
+// loadDuty reads an account's Duty. The default follows the calendar.
 func loadDuty(src Source, account string) *Duty {
 	return loadOr(src, &Duty{Account: account})
 }
 
-// maxDuty is the longest time for !on and !off, and openDuty that of an !on without a time while the person isn't on shift.
+// The maximum duration of !on and !off, and the default duration of !on outside a shift.
 const (
 	maxDuty  = 24 * time.Hour
 	openDuty = 12 * time.Hour
 )
 
-// SetDuty puts the actor on or off duty (!on, !off). After For, the calendar decides again. Without a time, !off applies until !on;
-// !on returns to the calendar or, if the actor isn't on shift, applies for twelve hours. The reply's Value is the DutyState.
+// SetDuty puts the actor on or off duty (!on, !off). After For, the calendar decides again. Without
+// a time, !off applies until !on; !on returns to the calendar or, if the actor isn't on shift,
+// applies for twelve hours. The reply's Value is the DutyState.
 type SetDuty struct {
 	On  bool
 	For time.Duration
@@ -77,11 +79,13 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 	switch {
 	case s.env.Actor.Kind != StaffKind || !p.worksAs(RoleTrainee):
 		return Reply{}, refuse(NotAllowed)
-	case x.For < 0 || x.For > maxDuty || x.For > 0 && x.For < time.Millisecond:
+	case x.For < 0 || x.For > maxDuty || (x.For > 0 && x.For < time.Millisecond):
 		return Reply{}, refuseField(Invalid, "for")
 	}
+
 	duty := loadDuty(s.tx, me)
-	duty.Word, duty.Until = DutyOff, 0
+	duty.Word = DutyOff
+	duty.Until = 0
 	if x.On {
 		duty.Word = ""
 		on, _ := onShift(s.tx, p, duty, s.now)
@@ -92,16 +96,19 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 			duty.Until = s.now.Add(openDuty)
 		}
 	}
+
 	if x.For > 0 {
 		duty.Until = s.now.Add(x.For)
 	} else if !x.On {
 		s.endGrace(p)
 	}
+
 	put(s, duty)
 	return Reply{Staff: me, Value: string(s.updateDuty(me))}, nil
 }
 
-// onShift reports whether somebody works for any of their departments at now, and when the calendars next change that.
+// onShift reports whether p works for any of their departments at now, and when the calendars next
+// change that.
 func onShift(src Source, p *Staff, duty *Duty, now Time) (on bool, next Time) {
 	for _, id := range p.Departments {
 		calendar := load[Calendar](src, departmentKey(id))
@@ -113,7 +120,7 @@ func onShift(src Source, p *Staff, duty *Duty, now Time) (on bool, next Time) {
 	return on, next
 }
 
-// shiftDepartments returns those of somebody's departments for which they work at now.
+// shiftDepartments returns the departments in which p is on shift at now.
 func shiftDepartments(src Source, p *Staff, now Time) (on []string) {
 	duty := loadDuty(src, p.Account)
 	for _, id := range p.Departments {
@@ -124,38 +131,41 @@ func shiftDepartments(src Source, p *Staff, now Time) (on []string) {
 	return on
 }
 
-// dutyAt returns the duty state of a member of staff at now, and when it may change just because time passes.
+// dutyAt returns the duty state of a member of staff at now, and when it may change just because
+// time passes.
 func dutyAt(src Source, p *Staff, duty *Duty, clocks *clockTable, now Time) (DutyState, Time) {
 	sessions := sessionsOf(src, p.Account)
-	best, next := Unavailable, earliestAfter(0, duty.Until, now)
+	best := Unavailable
+	next := earliestAfter(0, duty.Until, now)
 	for _, o := range sessions {
-		reach := o.reach(clocks[ClockAutoAway], now)
-		best = max(best, reach)
-		if reach == Available && o.Show == ShowAway {
+		availability := o.reach(clocks[ClockAutoAway], now)
+		best = max(best, availability)
+		if availability == Available && o.Show == ShowAway {
 			next = earliestAfter(next, o.Changed.Add(clocks[ClockAutoAway]), now)
 		}
 	}
+
 	on, change := onShift(src, p, duty, now)
 	return dutyOf(best, duty.override(now), on), earliestAfter(next, change, now)
 }
 
-func dutyOf(reach Availability, said DutyState, on bool) DutyState {
+func dutyOf(availability Availability, override DutyState, on bool) DutyState {
 	switch {
-	case reach == Unavailable:
+	case availability == Unavailable:
 		return DutyGone
-	case said == DutyOff:
+	case override == DutyOff:
 		return DutyOff
 	case !on:
 		return DutyOffShift
-	case reach == Away:
+	case availability == Away:
 		return DutyAway
 	}
 	return DutyOn
 }
 
-// updateDuty computes somebody's duty state, tells them if it has changed, and sets the timer for the next change. When they come
-// on duty, the waiting chats ring for them and they are reminded of missed chats, but not again after a short loss of the
-// connection.
+// updateDuty recomputes an account's duty state, notifies them of a change, and sets the timer for
+// the next one. When they come on duty, waiting chats ring for them and they are reminded of missed
+// chats. A brief reconnect does not repeat the reminder.
 func (s *state) updateDuty(account string) DutyState {
 	p := get[Staff](s, staffKey(account))
 	duty := loadDuty(s.tx, account)
@@ -163,44 +173,52 @@ func (s *state) updateDuty(account string) DutyState {
 		return DutyGone
 	}
 	if duty.Word != duty.override(s.now) {
-		duty.Word, duty.Until = "", 0
+		duty.Word = ""
+		duty.Until = 0
 	}
 	if duty.absent(s.clockTable(), s.now) {
 		s.endGrace(p)
 	}
-	now, next := dutyAt(s.tx, p, duty, s.clockTable(), s.now)
-	putOrRemove(s, &Due{Kind: DueDuty, Name: account, At: next}, now != DutyGone && next != 0)
-	was := duty.State
-	if was == now || was == "" && now == DutyGone {
-		if was != "" {
+
+	current, next := dutyAt(s.tx, p, duty, s.clockTable(), s.now)
+	putOrRemove(s, &Due{Kind: DueDuty, Name: account, At: next}, current != DutyGone && next != 0)
+
+	previous := duty.State
+	if previous == current || (previous == "" && current == DutyGone) {
+		if previous != "" {
 			put(s, duty)
 		}
-		return now
+		return current
 	}
-	defer s.dutyChanged(account, was, now)
-	back := was == DutyGone && !duty.absent(s.clockTable(), s.now) // a broken connection is no absence
-	told := duty.Told
-	duty.State, duty.Since = now, s.now
-	if now == DutyGone {
+	defer s.dutyChanged(account, previous, current)
+
+	reconnected := previous == DutyGone && !duty.absent(s.clockTable(), s.now) // a brief disconnect is not an absence
+	notified := duty.Told
+	duty.State = current
+	duty.Since = s.now
+	if current == DutyGone {
 		put(s, duty)
-		return now
+		return current
 	}
-	duty.Told = now
+
+	duty.Told = current
 	put(s, duty)
-	if now != told || !back {
-		s.emitTo(account, Event{Kind: DutyChanged, Staff: account, Value: string(now), Ref: uint64(duty.Until)})
+	if current != notified || !reconnected {
+		s.emitTo(account, Event{Kind: DutyChanged, Staff: account, Value: string(current), Ref: uint64(duty.Until)})
 	}
-	if onDuty(now) && !onDuty(was) {
+	if onDuty(current) && !onDuty(previous) {
 		s.callToHelp(account)
 	}
-	if now == DutyOn {
-		again := get[Due](s, (&Due{Kind: DueMissedList, Name: account}).key())
-		if was != DutyAway && !(back && told == DutyOn && again != nil) {
+
+	if current == DutyOn {
+		reminder := get[Due](s, (&Due{Kind: DueMissedList, Name: account}).key())
+		alreadyReminded := reconnected && notified == DutyOn && reminder != nil
+		if previous != DutyAway && !alreadyReminded {
 			s.remindOfMissedChats(p)
 		}
 		s.ringWaitingChats(account, false)
 	}
-	return now
+	return current
 }
 
 // updateDutyOf updates the duty of everyone in a department who is connected.
@@ -212,8 +230,8 @@ func (s *state) updateDutyOf(department string) {
 	}
 }
 
-// dutyDue updates somebody's duty when time may have changed it. Because another of their shifts may have begun, waiting chats that
-// haven't rung for them do.
+// dutyDue handles the DueDuty timer. Another of the account's shifts may have begun, so it also
+// rings the waiting chats that have not rung for them yet.
 func (s *state) dutyDue(account string, at Time) (reply Reply) {
 	before := s.meta.Seq
 	if s.updateDuty(account) != DutyOn {
@@ -225,24 +243,27 @@ func (s *state) dutyDue(account string, at Time) (reply Reply) {
 	return reply.and(s.ringWaitingChats(account, true))
 }
 
-// ringIfFreed rings the waiting chats for somebody with a limit who has one chat less.
+// ringIfFreed rings waiting chats for an account with a chat limit, after it has given up a chat.
 func (s *state) ringIfFreed(account string) {
 	if p := get[Staff](s, staffKey(account)); p != nil && p.Limit > 0 {
 		s.ringWaitingChats(account, true)
 	}
 }
 
-// Duty returns somebody's duty state at now, and until when their !on or !off applies (0 = no end, or neither).
+// Duty returns an account's duty state at now, and when its !on or !off override expires (0 if
+// there is none or it is indefinite).
 func (r Reader) Duty(account string, now Time) (DutyState, Time, error) {
 	p, err := r.StaffMember(account)
 	if err != nil {
 		return DutyGone, 0, err
 	}
+
 	duty := loadDuty(r.src, account)
 	var until Time
 	if duty.override(now) != "" {
 		until = duty.Until
 	}
+
 	state, _ := dutyAt(r.src, p, duty, loadClocks(r.src), now)
 	return state, until, nil
 }
@@ -251,7 +272,7 @@ func (r Reader) Duty(account string, now Time) (DutyState, Time, error) {
 type StaffStatus struct {
 	Duty  DutyState
 	Reach Availability
-	Busy  bool     // with a patron who may be in danger; Reach is Away then
+	Busy  bool     // handling an urgent chat; Reach is then Away
 	On    []string // departments for which they are on shift; none while they aren't connected
 }
 
@@ -262,12 +283,16 @@ func (r Reader) StaffStatus(account string, now Time) (StaffStatus, error) {
 	if err != nil {
 		return x, err
 	}
-	if x.Reach = availabilityOf(r.src, account, loadClocks(r.src), now); x.Reach == Unavailable {
+
+	x.Reach = availabilityOf(r.src, account, loadClocks(r.src), now)
+	if x.Reach == Unavailable {
 		return x, nil
 	}
+
 	x.On = shiftDepartments(r.src, p, now)
 	x.Duty = dutyOf(x.Reach, loadDuty(r.src, account).override(now), len(x.On) > 0)
-	if x.Busy = isBusy(r.src, account); x.Busy {
+	x.Busy = isBusy(r.src, account)
+	if x.Busy {
 		x.Reach = Away
 	}
 	return x, nil

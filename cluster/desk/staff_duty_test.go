@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// toldOf are the events of some kinds that an account was told, as "kind value n".
+// toldOf returns an account's events of the given kinds, formatted as "kind value n".
 func toldOf(t *testing.T, s *desktest.Store, account string, kinds ...desk.EventKind) []string {
 	t.Helper()
 	var out []string
@@ -27,11 +27,13 @@ func toldOf(t *testing.T, s *desktest.Store, account string, kinds ...desk.Event
 		}
 		break
 	}
+
 	return out
 }
 
-// A broken connection is no absence: who is back within the operator's grace is told nothing twice, but what waits rings again.
-func TestABrokenConnectionChangesNobodysDuty(t *testing.T) {
+// A broken connection is no absence: who is back within the operator's grace is told nothing twice,
+// but what waits rings again.
+func TestReconnectKeepsDutyState(t *testing.T) {
 	for _, c := range []struct {
 		rule string
 		away time.Duration
@@ -50,17 +52,32 @@ func TestABrokenConnectionChangesNobodysDuty(t *testing.T) {
 			asked(t, s, 1, 0, true)
 			must(t, s.Admin(&desk.CloseSession{ID: desktest.SessionID("ana")}))
 			must(t, s.Connect("ben"))
+
 			_, err := do(t, s, desk.Request{
-				Actor: desk.PatronActor("p2"), Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?", Node: "n0"},
+				Actor: desk.PatronActor("p2"), Command: &desk.OpenChat{
+					ID:         "id",
+					Department: "reference",
+					Question:   "Hello?",
+					Node:       "n0",
+				},
 			})
+
 			must(t, err)
 			must(t, s.Advance(c.away))
-			must(t, s.Admin(&desk.OpenSession{ID: "another-session-01234", Account: "ana", FrontEnd: "xmpp", Node: "n1", Resource: "desk"}))
+			must(t, s.Admin(&desk.OpenSession{
+				ID:       "another-session-01234",
+				Account:  "ana",
+				FrontEnd: "xmpp",
+				Node:     "n1",
+				Resource: "desk",
+			}))
+
 			must(t, s.Admin(&desk.SetShow{ID: "another-session-01234", Show: desk.ShowOnline}))
 			got := toldOf(t, s, "ana", desk.DutyChanged, desk.MissedListSent, desk.ChatRang)
 			for i := range got {
 				got[i] = trimRing(got[i])
 			}
+
 			if !slices.Equal(got, c.want) {
 				t.Errorf("told %q, want %q", got, c.want)
 			}
@@ -76,12 +93,13 @@ func trimRing(told string) string {
 	return told
 }
 
-func TestDutyHasItsBounds(t *testing.T) {
+func TestSetDutyValidation(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account: "vera", Name: "Vera", PublicName: "Vera", Role: desk.RoleViewer, Departments: []string{"reference"},
 	}}))
+
 	for _, c := range []struct {
 		rule  string
 		actor desk.Actor
@@ -95,13 +113,15 @@ func TestDutyHasItsBounds(t *testing.T) {
 		{"not for strangers", desk.StaffActor("zoe", ""), desk.SetDuty{On: true}, desk.NotAllowed},
 	} {
 		if _, err := do(t, s, desk.Request{Actor: c.actor, Command: &c.x}); !errors.Is(err, &desk.Error{Code: c.code}) {
-			t.Errorf("%s: %v", c.rule, err)
+			t.Errorf("%s: got %v, want %s", c.rule, err, c.code)
 		}
 	}
+
 	// Who is not connected may say it too; it holds when they come.
 	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.SetDuty{}})
 	must(t, err)
 	must(t, s.Connect("ana"))
+
 	must(t, s.View(context.Background(), desk.StaffActor("ben", ""), func(r desk.Reader) error {
 		state, until, err := r.Duty("ana", s.Now())
 		if state != desk.DutyOff || until != 0 {
@@ -109,6 +129,7 @@ func TestDutyHasItsBounds(t *testing.T) {
 		}
 		return err
 	}))
+
 	if err := s.View(context.Background(), desk.PatronActor("p1"), func(r desk.Reader) error {
 		_, _, err := r.Duty("ana", s.Now())
 		return err

@@ -8,17 +8,18 @@ import (
 	"strings"
 )
 
-// Identity links an account to its owner's identity at an issuer: an OpenID Connect provider or a directory.
+// Identity links an account to its owner's identity at an issuer: an OpenID Connect provider or a
+// directory.
 type Identity struct {
-	Issuer  string // address of the provider or directory
+	Issuer  string // URL of the provider or directory
 	Subject string // the issuer's id for the person, which never changes and is never reused
 	Account string
-	Missing bool // the account was disabled because the issuer no longer vouches for them
+	Missing bool // the account was disabled because the issuer no longer lists or admits its owner
 
 	ByHand bool         `since:"4"` // an admin created the account, and no group has given it a role
-	Came   Time         `since:"4"` // when they last signed in there, successfully or not; 0 = unknown
-	Ended  SignInResult `since:"4"` // the result of that
-	Login  string       `since:"4"` // what its owner is called there
+	Came   Time         `since:"4"` // time of the last sign-in at the issuer, admitted or not; 0 = unknown
+	Ended  SignInResult `since:"4"` // result of that sign-in
+	Login  string       `since:"4"` // username at the issuer
 }
 
 func identityKey(issuer, subject string) key { return key("").word(issuer).word(subject) }
@@ -34,35 +35,35 @@ func identitiesOf(src Source, account string) []*Identity {
 	return scan[Identity](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
 }
 
-// identitiesAt lists the identities of one issuer that open an account.
+// identitiesAt lists an account's identities at one issuer.
 func identitiesAt(src Source, account, issuer string) []*Identity {
 	return scan[Identity](src, Range{Index: byAccount, Prefix: string(staffKey(account).word(issuer))})
 }
 
-// maxIdentity is the length of the longest issuer or subject, in characters.
+// maxIdentity is the maximum length of an issuer or subject, in bytes.
 const maxIdentity = 500
 
-// AdmitIdentity updates an account with what an issuer says about its owner, and creates the account if there is none. An account
-// that exists already is joined with the identity only as mayJoin says, and only if no other identity of the issuer has it; afterwards
-// only the subject matters. The reply's Staff is the account.
+// AdmitIdentity creates or updates an account from an issuer's claims about its owner. An existing
+// account is linked to the identity only if mayJoin allows it and it has no other identity at that
+// issuer. Once linked, the subject alone identifies the account. The reply's Staff is the account.
 type AdmitIdentity struct {
 	Issuer, Subject string
 	Account         string // the preferred name for a new account
 	Name, Email     string // "" = don't change
-	Role            Role   // 0 = don't change; for a new account, the refusal is NotAllowed
+	Role            Role   // 0 = don't change; a new account then fails with NotAllowed
 	Departments     []string
-	Owner           bool // below level 5, in place of mayJoin: they may have an existing account of that name
-	Managed         bool // the issuer decides about role and departments: without a role nobody is let in
+	Owner           bool // allows linking to an existing account; replaced by mayJoin from level 5
+	Managed         bool // the issuer determines role and departments; no role means no access
 
 	SignIn bool        `since:"4"` // they are signing in now; see signIn
-	Groups GroupsClaim `since:"4"` // what the issuer said about their groups then
-	// OwnDepartments says that the issuer doesn't assign departments: an account keeps its own, and a new one gets the default
-	// department.
+	Groups GroupsClaim `since:"4"` // status of the groups claim in that sign-in
+	// OwnDepartments means that the issuer doesn't assign departments: an account keeps its own,
+	// and a new one gets the default department.
 	OwnDepartments bool `since:"4"`
 
-	Login string `since:"4"` // what the person is called at the issuer
-	// Join links the identity to Account, whose owner has asked for it. If it belongs to another account, the refusal is Exists with the
-	// field "identity".
+	Login string `since:"4"` // username at the issuer
+	// Join links the identity to Account at its owner's request. It fails with Exists (Field
+	// "identity") if the identity belongs to another account.
 	Join bool `since:"4"`
 }
 
@@ -76,51 +77,60 @@ func (x *AdmitIdentity) apply(s *state) (Reply, error) {
 	return x.admit(s)
 }
 
-// admit stores what the issuer says, or refuses it and writes nothing.
+// admit stores the issuer's claims. It writes nothing if it returns an error.
 func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 	id, old, err := x.find(s)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	p := Staff{Account: id.Account}
 	if old != nil {
 		p = *old
 	}
+
 	x.fill(s, &p, old == nil)
 	switch {
-	case p.Role == 0 || x.outside() && !s.mustGetIn(old):
+	case p.Role == 0 || (x.outside() && !s.mustGetIn(old)):
 		return Reply{}, refuseField(NotAllowed, "role")
-	case p.Disabled && !id.Missing: // an admin did that
+	case p.Disabled && !id.Missing: // disabled by an admin
 		return Reply{}, refuse(NotAllowed)
 	}
-	p.Disabled, id.Missing = false, false
-	if s.meta.Level >= level5 && old != nil && !s.hasUsedAccount(id.Account) { // its address may have been somebody else's
+
+	p.Disabled = false
+	id.Missing = false
+	if s.has(featureUsernameConflicts) && old != nil && !s.hasUsedAccount(id.Account) {
+		// The account's previous email address may have been another person's.
 		s.dropLinks(id.Account, "")
 		defer removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(id.Account))})
 	}
+
 	id.ByHand = id.ByHand && (!x.Managed || x.Role == 0)
 	id.Login = cmp.Or(x.Login, id.Login)
-	if old != nil && s.meta.Level >= level4 && get[Identity](s, id.key()) == nil {
+	if old != nil && s.has(featureAuditAccess) && get[Identity](s, id.key()) == nil {
 		s.auditIdentity(id, x.Join)
 		moved := directoryIdentities(s.tx, id.Account, id.Subject)
-		if len(moved) == 0 || !IsDirectory(id.Issuer) { // a directory's new address is no news for its people
+		if len(moved) == 0 || !IsDirectory(id.Issuer) { // don't notify if only the directory's URL changed
 			s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
 		}
 	}
+
 	put(s, id)
 	if n := get[Namesake](s, namesakeKey(id.Account, id.Subject)); n != nil && IsDirectory(id.Issuer) &&
-		(n.Joined == 0 || x.Join && old.Role >= RoleAdmin) { // an admin's word on their own account
+		(n.Joined == 0 || (x.Join && old.Role >= RoleAdmin)) { // an admin has confirmed their own account
 		remove(s, n)
 	}
+
 	reply := Reply{Seq: s.meta.Seq}
 	if old == nil || !sameStaff(&p, old) {
 		reply = s.saveStaff(p, old)
 	}
+
 	reply.Staff = p.Account
 	return reply, nil
 }
 
-// outside reports whether the issuer decides who is let in, and doesn't let this person in.
+// outside reports whether the issuer controls access and grants this person no role.
 func (x *AdmitIdentity) outside() bool { return x.Managed && x.Role == 0 }
 
 func (x *AdmitIdentity) check() error {
@@ -139,7 +149,8 @@ func (x *AdmitIdentity) check() error {
 	return cmp.Or(checkShort(x.Email, "email", 254), checkShort(x.Login, "login", MaxReportedText))
 }
 
-// find returns the identity, a new one if needed, and its current account; nil if that has to be created.
+// find returns the existing or a new identity, and its account, which is nil if it has yet to be
+// created.
 func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 	if id := get[Identity](s, identityKey(x.Issuer, x.Subject)); id != nil {
 		if x.Join && id.Account != x.Account {
@@ -147,41 +158,47 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 		}
 		return id, get[Staff](s, staffKey(id.Account)), nil
 	}
+
 	p := get[Staff](s, staffKey(x.Account))
 	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: x.Account, ByHand: p != nil}
-	may := p == nil || x.Owner || x.Join
-	if p != nil && s.meta.Level >= level5 {
-		may = x.mayJoin(s.tx, p)
+	allowed := p == nil || x.Owner || x.Join
+	if p != nil && s.has(featureUsernameConflicts) {
+		allowed = x.mayJoin(s.tx, p)
 		before := directoryIdentities(s.tx, p.Account, x.Subject)
-		if len(before) > 0 && IsDirectory(x.Issuer) { // the directory has another address
-			id.ByHand, id.Missing = before[0].ByHand, slices.ContainsFunc(before, func(i *Identity) bool { return i.Missing })
+		if len(before) > 0 && IsDirectory(x.Issuer) { // the directory's URL has changed
+			id.ByHand = before[0].ByHand
+			id.Missing = slices.ContainsFunc(before, func(i *Identity) bool { return i.Missing })
 		}
 	}
-	if !may || len(identitiesAt(s.tx, x.Account, x.Issuer)) > 0 {
+
+	if !allowed || len(identitiesAt(s.tx, x.Account, x.Issuer)) > 0 {
 		return nil, nil, refuseField(Exists, "account")
 	}
 	return id, p, nil
 }
 
-// fill applies what the issuer says to an account.
+// fill copies the issuer's claims to an account.
 func (x *AdmitIdentity) fill(s *state, p *Staff, isNew bool) {
 	p.Name = cmp.Or(x.Name, p.Name, p.Account)
 	p.Email = cmp.Or(x.Email, p.Email)
 	if p.PublicName == "" {
 		p.PublicName, _, _ = strings.Cut(p.Name, " ")
 	}
-	if !x.Managed && !isNew || s.meta.Level >= level4 && x.outside() {
+
+	if (!x.Managed && !isNew) || (s.has(featureProviderGroups) && x.outside()) {
 		return
 	}
 	if x.Role != 0 && (x.Role >= RoleAdmin || !lastAdmin(s.tx, p)) {
 		p.Role = x.Role
 	}
+
 	if x.OwnDepartments {
 		if isNew {
 			p.Departments = s.defaultDepartment()
 		}
 		return
 	}
+
 	p.Departments = nil
 	for _, d := range x.Departments {
 		if get[Department](s, departmentKey(d)) != nil && !slices.Contains(p.Departments, d) {
@@ -190,31 +207,32 @@ func (x *AdmitIdentity) fill(s *state, p *Staff, isNew bool) {
 	}
 }
 
-// mustGetIn reports whether the desk would have no admin without this person. They can sign in whatever their groups are, so that
-// somebody can put things right.
+// mustGetIn reports whether p is the last admin, who can sign in regardless of groups so that a
+// misconfiguration can be fixed.
 func (s *state) mustGetIn(p *Staff) bool {
-	return s.meta.Level >= level4 && p.enabled() && lastAdmin(s.tx, p)
+	return s.has(featureProviderGroups) && p.enabled() && lastAdmin(s.tx, p)
 }
 
-// lastAdmin reports whether somebody is the only admin who can sign in to the staff pages. Admins who were only invited, or have
-// nothing but a device password, can't.
+// lastAdmin reports whether p is the only admin who can sign in to the staff pages. Admins who were
+// only invited, or have only a device password, don't count.
 func lastAdmin(src Source, p *Staff) bool {
 	if p.Role < RoleAdmin {
 		return false
 	}
 	return !slices.ContainsFunc(administrators(src), func(account string) bool {
 		signsIn := load[WebPassword](src, staffKey(account)) != nil || len(identitiesOf(src, account)) > 0
-		return account != p.Account && (signsIn || FeatureLevel(src) < level5)
+		return account != p.Account && (signsIn || !featureLastAdminSignsIn.enabledAt(FeatureLevel(src)))
 	})
 }
 
 func sameStaff(a, b *Staff) bool {
-	return a.Name == b.Name && a.PublicName == b.PublicName && a.Role == b.Role && slices.Equal(a.Departments, b.Departments) &&
+	return a.Name == b.Name && a.PublicName == b.PublicName && a.Role == b.Role &&
+		slices.Equal(a.Departments, b.Departments) &&
 		a.Disabled == b.Disabled && a.Email == b.Email && a.Limit == b.Limit
 }
 
-// DisableIdentity disables the account of somebody who is missing from a directory, or in none of the groups that may work here. For
-// the only admin, the refusal is Conflict.
+// DisableIdentity disables the account of a user who is missing from a directory, or in none of the
+// allowed groups. It fails with Conflict for the last admin.
 type DisableIdentity struct{ Issuer, Subject string }
 
 func (*DisableIdentity) loggedAs() string { return "IdentityGone" }
@@ -224,6 +242,7 @@ func (x *DisableIdentity) apply(s *state) (Reply, error) {
 	if id == nil {
 		return Reply{}, refuseField(NotFound, "subject")
 	}
+
 	p := get[Staff](s, staffKey(id.Account))
 	if !p.enabled() {
 		return Reply{}, nil
@@ -234,14 +253,15 @@ func (x *DisableIdentity) apply(s *state) (Reply, error) {
 	return s.identityMissing(id, p), nil
 }
 
-// identityMissing disables an account for which its issuer no longer vouches.
+// identityMissing disables an account whose issuer no longer lists or admits its owner.
 func (s *state) identityMissing(id *Identity, p *Staff) Reply {
 	id.Missing = true
 	put(s, id)
 	return s.disableStaff(p)
 }
 
-// auditIdentity records that an identity opens an account from now on, or no longer does. own says that the account's owner has done it.
+// auditIdentity logs that an identity was linked or unlinked. own attributes the change to the
+// account's owner.
 func (s *state) auditIdentity(id *Identity, own bool) {
 	by := s.staffActor()
 	if own {
@@ -250,8 +270,7 @@ func (s *state) auditIdentity(id *Identity, own bool) {
 	s.audit(AuditEntry{By: by, What: AuditChanged, Of: "sign-in of " + id.Account})
 }
 
-// RemoveIdentity separates an account from its owner's identity at an issuer, which then no longer opens it. For a directory, see
-// separate.
+// RemoveIdentity unlinks an identity from its account. For a directory, see unlinkNamesake.
 type RemoveIdentity struct{ Issuer, Subject string }
 
 func (x *RemoveIdentity) apply(s *state) (Reply, error) {
@@ -259,16 +278,18 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 	if id == nil {
 		return Reply{}, refuseField(NotFound, "identity")
 	}
+
 	s.auditIdentity(id, false)
-	if p := get[Staff](s, staffKey(id.Account)); s.meta.Level >= level5 && p != nil && IsDirectory(id.Issuer) {
+	if p := get[Staff](s, staffKey(id.Account)); s.has(featureUsernameConflicts) && p != nil && IsDirectory(id.Issuer) {
 		return s.separate(s.namesakeOf(id, p), p), nil
 	}
+
 	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
 	remove(s, id)
 	return reply, nil
 }
 
-// Identities lists the identities of an issuer. Only for those who manage staff.
+// Identities lists the identities of an issuer. It requires ManageStaff.
 func (r Reader) Identities(issuer string) []*Identity {
 	if !r.may(ManageStaff) {
 		return nil
@@ -276,7 +297,7 @@ func (r Reader) Identities(issuer string) []*Identity {
 	return scan[Identity](r.src, Range{Prefix: string(key("").word(issuer))})
 }
 
-// IdentitiesOf lists the identities of an account. Only for the account itself and those who manage staff.
+// IdentitiesOf lists the identities of an account. Only for nodes, admins and the account itself.
 func (r Reader) IdentitiesOf(account string) []*Identity {
 	if !r.mayFor(account) {
 		return nil
@@ -289,17 +310,22 @@ func (r Reader) Admitted(x *AdmitIdentity) bool {
 	if !r.may(RunNode) {
 		return false
 	}
+
 	id := load[Identity](r.src, identityKey(x.Issuer, x.Subject))
 	if id == nil || id.Missing {
 		return false
 	}
+
 	p := load[Staff](r.src, staffKey(id.Account))
 	if !p.enabled() {
-		return p != nil // by an admin: it stays so
+		return p != nil // disabled by an admin, which an issuer cannot undo
 	}
 	if (x.Name != "" && x.Name != p.Name) || (x.Email != "" && x.Email != p.Email) {
 		return false
 	}
-	departments := slices.DeleteFunc(slices.Clone(x.Departments), func(d string) bool { return load[Department](r.src, departmentKey(d)) == nil })
-	return !x.Managed || x.Role == p.Role && (x.OwnDepartments || slices.Equal(departments, p.Departments))
+
+	departments := slices.DeleteFunc(slices.Clone(x.Departments), func(d string) bool {
+		return load[Department](r.src, departmentKey(d)) == nil
+	})
+	return !x.Managed || (x.Role == p.Role && (x.OwnDepartments || slices.Equal(departments, p.Departments)))
 }

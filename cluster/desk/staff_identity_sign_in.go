@@ -9,71 +9,77 @@ import (
 	"time"
 )
 
-// GroupsClaim says what an issuer told about somebody's groups when they signed in.
+// GroupsClaim is the status of the groups claim in a sign-in.
 type GroupsClaim uint8
 
-// The answers.
+// The values of GroupsClaim.
 const (
-	GroupsListed   GroupsClaim = iota // all of them
-	GroupsAbsent                      // nothing: they are in none, or the issuer is misconfigured
+	GroupsListed   GroupsClaim = iota // the issuer sent all groups
+	GroupsAbsent                      // no claim: the user has no groups, or the issuer is misconfigured
 	GroupsWithheld                    // the issuer has them but didn't send them
 )
 
-// SignInResult is the result of somebody's last sign-in at an issuer.
+// SignInResult classifies a user's last sign-in at an issuer.
 type SignInResult uint8
 
 // The results.
 const (
-	SignInUnclear      SignInResult = iota // it proves nothing about the issuer
-	SignInListed                           // the issuer named their groups
-	SignInOutside                          // it named only groups that may not work here
-	SignInGroupsAbsent                     // it named no groups, and they lost their rights
-	SignInDoubted                          // it named no groups; they kept their rights, because it had named none for others either
+	SignInUnclear      SignInResult = iota // no evidence about the issuer's configuration
+	SignInListed                           // the issuer sent the user's groups
+	SignInOutside                          // none of the groups is allowed
+	SignInGroupsAbsent                     // no groups were sent, and the user lost their permissions
+	SignInDoubted                          // no groups were sent for others either, so permissions were kept
 )
 
-// unsaid reports whether somebody signed in without the groups that they had before.
+// unsaid reports whether the user signed in without the groups that they had before.
 func (e SignInResult) unsaid() bool { return e == SignInGroupsAbsent || e == SignInDoubted }
 
-// NotVouched is the Value of the reply if an AdmitIdentity with SignIn doesn't let the person in. It isn't a refusal, because that
-// would undo what the command has written.
+// NotVouched is the reply's Value if an AdmitIdentity with SignIn denies access. It is not an
+// error, because an error would roll back the command's writes.
 const NotVouched = "not-vouched"
 
 const (
 	recentSignIn = 30 * 24 * time.Hour
-	// maxOutside is how many people in a row can be disabled for being in none of the groups. If nobody was let in between them,
-	// the groups have probably been renamed.
+	// maxOutside limits how many users in a row are disabled for being in no allowed group. A
+	// longer streak suggests that the groups were renamed.
 	maxOutside = 3
 )
 
-// signIn decides whether somebody who has signed in at an issuer is let in. Somebody who has left the groups that may work here is
-// disabled. An issuer that doesn't tell groups disables nobody.
+// signIn decides whether to admit a user who has authenticated at an issuer. A user who has left
+// the allowed groups is disabled, unless the issuer does not send groups at all.
 func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
 	others := recentSignIns(s.tx, x.Issuer, s.now)
 	others = slices.DeleteFunc(others, func(i *Identity) bool { return i.Subject == x.Subject })
 	var reply Reply
-	var ended SignInResult
+	var result SignInResult
 	var err error
+
 	if id := get[Identity](s, identityKey(x.Issuer, x.Subject)); id == nil {
-		reply, err = x.admit(s) // somebody new can't have left
+		reply, err = x.admit(s) // a new user cannot have left a group
 		if x.Managed && x.Groups == GroupsListed {
-			ended = SignInListed
+			result = SignInListed
 		}
 	} else {
-		ended = x.ended(s, id, others)
-		reply, err = x.signInAgain(s, id, ended, others)
+		result = x.ended(s, id, others)
+		reply, err = x.signInAgain(s, id, result, others)
 	}
+
 	if err != nil {
 		return Reply{}, err
 	}
+
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
-	id.Came, id.Ended = s.now, ended
+	id.Came = s.now
+	id.Ended = result
 	put(s, id)
 	return reply, nil
 }
 
-// ended returns what the issuer's answer means for somebody whom the desk knows.
+// ended classifies the sign-in of a known user.
 func (x *AdmitIdentity) ended(s *state, id *Identity, others []*Identity) SignInResult {
 	p := get[Staff](s, staffKey(id.Account))
+	notGranted := func(d string) bool { return !slices.Contains(x.Departments, d) }
+
 	switch {
 	case x.Groups == GroupsWithheld || !x.Managed || p == nil:
 		return SignInUnclear
@@ -81,52 +87,59 @@ func (x *AdmitIdentity) ended(s *state, id *Identity, others []*Identity) SignIn
 		return SignInOutside
 	case x.Groups == GroupsListed:
 		return SignInListed
-	case !x.outside() && p.Role <= x.Role && !slices.ContainsFunc(p.Departments, func(d string) bool { return !slices.Contains(x.Departments, d) }):
-		return SignInUnclear // they have never had any
+	case !x.outside() && p.Role <= x.Role && !slices.ContainsFunc(p.Departments, notGranted):
+		return SignInUnclear // none of their permissions came from a group
 	case saysGroups(id, others, s.now):
 		return SignInGroupsAbsent
 	}
+
 	return SignInDoubted
 }
 
-func (x *AdmitIdentity) signInAgain(s *state, id *Identity, ended SignInResult, others []*Identity) (Reply, error) {
+func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult, others []*Identity) (Reply, error) {
 	p := get[Staff](s, staffKey(id.Account))
-	if p != nil && (x.Groups == GroupsWithheld || ended == SignInDoubted) {
+	if p != nil && (x.Groups == GroupsWithheld || result == SignInDoubted) {
 		switch {
-		case p.Disabled && id.Missing: // nothing says that they are back
+		case p.Disabled && id.Missing: // no evidence that they have rejoined a group
 			return Reply{}, refuseField(NotAllowed, "role")
 		case p.Disabled:
 			return Reply{}, refuse(NotAllowed)
 		}
 		return Reply{Seq: s.meta.Seq, Staff: id.Account}, nil
 	}
+
 	reply, err := x.admit(s)
 	if errors.Is(err, refuseField(NotAllowed, "role")) {
-		reply, err = s.leftGroups(id, p, ended, others), nil
+		reply = s.leftGroups(id, p, result, others)
+		err = nil
 		reply.Value = NotVouched
 	}
 	return reply, err
 }
 
-// leftGroups disables somebody who was let in because of their groups and has left them all. It doesn't affect people whom an admin
-// added.
-func (s *state) leftGroups(id *Identity, p *Staff, ended SignInResult, others []*Identity) Reply {
-	if !p.enabled() || id.ByHand || id.Missing || ended == SignInOutside && alike(others, SignInOutside) >= maxOutside {
+// leftGroups disables a user who was admitted through groups and has left them all. It doesn't
+// affect accounts that an admin added.
+func (s *state) leftGroups(id *Identity, p *Staff, result SignInResult, others []*Identity) Reply {
+	likelyRenamed := result == SignInOutside && alike(others, SignInOutside) >= maxOutside
+	if !p.enabled() || id.ByHand || id.Missing || likelyRenamed {
 		return Reply{}
 	}
 	return s.identityMissing(id, p)
 }
 
-// recentSignIns lists the recent sign-ins at an issuer that say something about its groups, newest first.
+// recentSignIns lists an issuer's recent sign-ins, except SignInUnclear ones, newest first.
 func recentSignIns(src Source, issuer string, now Time) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(issuer))})
-	found = slices.DeleteFunc(found, func(i *Identity) bool { return i.Ended == SignInUnclear || now.Sub(i.Came) > recentSignIn })
+	found = slices.DeleteFunc(found, func(i *Identity) bool {
+		return i.Ended == SignInUnclear || now.Sub(i.Came) > recentSignIn
+	})
 	slices.SortStableFunc(found, func(a, b *Identity) int { return cmp.Compare(b.Came, a.Came) })
 	return found
 }
 
-// saysGroups reports whether an issuer normally names groups, so that somebody who signs in without any has left them. It does if
-// it named some for the previous person or, if there is none, for this one before.
+// saysGroups reports whether an issuer normally sends groups, so that a user without any must have
+// left them. It looks at the latest sign-in of another user or, failing that, this user's previous
+// one.
 func saysGroups(id *Identity, others []*Identity, now Time) bool {
 	last := id
 	if len(others) > 0 {
@@ -135,44 +148,50 @@ func saysGroups(id *Identity, others []*Identity, now Time) bool {
 	return last.Ended != SignInUnclear && !last.Ended.unsaid() && now.Sub(last.Came) <= recentSignIn
 }
 
-// alike counts how many of the last sign-ins in a row had one of some results.
-func alike(last []*Identity, ways ...SignInResult) int {
-	n := slices.IndexFunc(last, func(i *Identity) bool { return !slices.Contains(ways, i.Ended) })
+// alike counts the consecutive sign-ins at the start of last that have one of the results.
+func alike(last []*Identity, results ...SignInResult) int {
+	n := slices.IndexFunc(last, func(i *Identity) bool { return !slices.Contains(results, i.Ended) })
 	if n < 0 {
 		return len(last)
 	}
 	return n
 }
 
-// GroupsProblem is a problem with an issuer's groups that the last sign-ins suggest.
+// GroupsProblem is a misconfiguration of an issuer's groups, inferred from recent sign-ins.
 type GroupsProblem uint8
 
 // The problems.
 const (
 	GroupsOK      GroupsProblem = iota
 	GroupsMissing               // people sign in without the groups that they had
-	GroupsRenamed               // the last people who signed in are all in none of the groups that may work here
+	GroupsRenamed               // several users in a row were in no allowed group
 )
 
-// GroupsProblem returns whether an issuer seems to be misconfigured, and whose accounts were disabled before that was clear. Only
-// for those who manage staff.
+// GroupsProblem reports whether an issuer seems misconfigured, and which accounts were disabled
+// before that was detected. It requires ManageStaff.
 func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disabled []string) {
 	if !r.may(ManageStaff) {
 		return GroupsOK, nil
 	}
+
 	last := recentSignIns(r.src, issuer, now)
 	if len(last) == 0 {
 		return GroupsOK, nil
 	}
+
 	n := 0
 	if last[0].Ended.unsaid() {
 		n = alike(last, SignInGroupsAbsent, SignInDoubted)
 		if slices.ContainsFunc(last[:n], func(i *Identity) bool { return i.Ended == SignInDoubted }) {
 			t = GroupsMissing
 		}
-	} else if n = alike(last, SignInOutside); n > maxOutside {
-		t = GroupsRenamed
+	} else {
+		n = alike(last, SignInOutside)
+		if n > maxOutside {
+			t = GroupsRenamed
+		}
 	}
+
 	for _, i := range last[:n] {
 		if i.Missing && t != GroupsOK {
 			disabled = append(disabled, i.Account)

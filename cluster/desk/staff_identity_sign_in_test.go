@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// provider is a university whose people sign in to a desk.
+// provider is a fake identity provider whose users sign in to a desk.
 type provider struct {
 	t *testing.T
 	s *desktest.Store
@@ -28,24 +28,35 @@ func newProvider(t *testing.T, admins ...string) *provider {
 		must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: a, Name: a, PublicName: a, Role: desk.RoleAdmin}}))
 		must(t, s.Admin(&desk.SetWebPassword{Account: a, PHC: anyPassword}))
 	}
+
 	return &provider{t: t, s: s}
 }
 
-// comes has somebody sign in, a minute after whoever came before. Role is what their groups give, 0 for none that may work here.
+// comes signs a user in, a minute after the previous one. role is the role that their groups grant,
+// or 0 for none.
 func (p *provider) comes(who string, role desk.Role, said desk.GroupsClaim, edit ...func(*desk.AdmitIdentity)) (in bool, err error) {
 	p.t.Helper()
 	must(p.t, p.s.Advance(time.Minute))
 	x := &desk.AdmitIdentity{
-		Issuer: university, Subject: who, Account: who, Name: who, Role: role, Managed: said != desk.GroupsWithheld, SignIn: true, Groups: said,
+		Issuer:  university,
+		Subject: who,
+		Account: who,
+		Name:    who,
+		Role:    role,
+		Managed: said != desk.GroupsWithheld,
+		SignIn:  true,
+		Groups:  said,
 	}
+
 	for _, f := range edit {
 		f(x)
 	}
+
 	reply, err := do(p.t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
 	return reply.Staff != "" && reply.Value != desk.NotVouched, err
 }
 
-// stands says how the people are: "ana operator, ben disabled".
+// stands describes accounts, as in "ana operator, ben disabled".
 func (p *provider) stands(accounts ...string) (out string) {
 	p.t.Helper()
 	for _, a := range accounts {
@@ -56,6 +67,7 @@ func (p *provider) stands(accounts ...string) (out string) {
 		}
 		out += a + " " + word + ", "
 	}
+
 	return out
 }
 
@@ -79,14 +91,15 @@ func (p *provider) trouble(want desk.GroupsProblem, disabled ...string) {
 
 const operator = desk.RoleOperator
 
-// TestLeavingTheGroups: who is refused for having left is out everywhere, and back with the groups. The only admin isn't.
+// TestLeavingTheGroups: who is refused for having left is out everywhere, and back with the groups.
+// The only admin isn't.
 func TestLeavingTheGroups(t *testing.T) {
 	for name, left := range map[string]desk.GroupsClaim{"other groups": desk.GroupsListed, "not a word": desk.GroupsAbsent} {
 		t.Run(name, func(t *testing.T) {
 			p := newProvider(t, "rosa")
 			for who, role := range map[string]desk.Role{"maya": operator, "otto": operator} {
 				if in, err := p.comes(who, role, desk.GroupsListed); !in || err != nil {
-					t.Fatalf("%s: %v, %v", who, in, err)
+					t.Fatalf("sign-in of %s = %v, %v, want true, nil", who, in, err)
 				}
 			}
 			token := "0123456789012345678901234567890123456789012345678901234567890123"
@@ -118,7 +131,7 @@ func TestLeavingTheGroups(t *testing.T) {
 
 			owner := func(x *desk.AdmitIdentity) { x.Join = true }
 			if in, err := p.comes("rosa", desk.RoleAdmin, desk.GroupsListed, owner); !in || err != nil {
-				t.Fatal(in, err)
+				t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 			}
 			if in, err := p.comes("rosa", 0, left); !in || err != nil {
 				t.Errorf("the only admin: %v, %v", in, err)
@@ -128,21 +141,24 @@ func TestLeavingTheGroups(t *testing.T) {
 	}
 }
 
-// TestGroupsThatNobodyKnows: too many to be listed, or a question that failed, change nobody's rights.
-func TestGroupsThatNobodyKnows(t *testing.T) {
+// TestSignInWithUnknownGroups: too many to be listed, or a question that failed, change nobody's rights.
+func TestSignInWithUnknownGroups(t *testing.T) {
 	p := newProvider(t, "rosa")
 	for _, who := range []string{"maya", "nia"} {
 		if _, err := p.comes(who, desk.RoleAdmin, desk.GroupsListed); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if in, err := p.comes("maya", desk.RoleViewer, desk.GroupsWithheld); !in || err != nil { // what others get
 		t.Errorf("maya: %v, %v", in, err)
 	}
+
 	p.wants("without an answer", "maya admin, nia admin, ", "maya", "nia")
 	if in, err := p.comes("zoe", 0, desk.GroupsWithheld); in || !errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: "role"}) {
 		t.Errorf("somebody new: %v, %v", in, err)
 	}
+
 	must(t, p.s.Admin(&desk.DisableStaff{Account: "nia"}))
 	if in, err := p.comes("nia", 0, desk.GroupsWithheld); in || !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("whom an admin has disabled: %v, %v", in, err)
@@ -157,19 +173,24 @@ func TestProviderThatStopsNamingGroups(t *testing.T) {
 			p := newProvider(t, "rosa")
 			for _, who := range people {
 				if in, err := p.comes(who, desk.RoleLead, desk.GroupsListed); !in || err != nil {
-					t.Fatal(in, err)
+					t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 				}
 			}
+
 			if others != 0 { // people who were never in a group say nothing about the provider
 				_, err := p.comes("vera", others, desk.GroupsAbsent)
 				must(t, err)
 				_, err = p.comes("vera", others, desk.GroupsAbsent)
 				must(t, err)
 			}
-			first, disabled := "maya disabled, ", []string{"maya"}
+
+			first := "maya disabled, "
+			disabled := []string{"maya"}
 			if others != 0 {
-				first, disabled = "maya viewer, ", nil
+				first = "maya viewer, "
+				disabled = nil
 			}
+
 			for range 2 {
 				for i, who := range people {
 					in, err := p.comes(who, others, desk.GroupsAbsent)
@@ -178,6 +199,7 @@ func TestProviderThatStopsNamingGroups(t *testing.T) {
 					}
 				}
 			}
+
 			p.wants("without groups", first+"nia lead, otto lead, zoe lead, ", people...)
 			p.trouble(desk.GroupsMissing, disabled...)
 			for _, who := range people {
@@ -185,14 +207,15 @@ func TestProviderThatStopsNamingGroups(t *testing.T) {
 					t.Errorf("%s, as before: %v, %v", who, in, err)
 				}
 			}
+
 			p.wants("as before", "maya lead, nia lead, otto lead, zoe lead, ", people...)
 			p.trouble(desk.GroupsOK)
 		})
 	}
 }
 
-// TestGroupsWithOtherNames: a group that was renamed at the provider doesn't empty the desk.
-func TestGroupsWithOtherNames(t *testing.T) {
+// TestRenamedGroups: a group that was renamed at the provider doesn't empty the desk.
+func TestRenamedGroups(t *testing.T) {
 	p := newProvider(t)
 	var people []string
 	for i := range 6 {
@@ -201,39 +224,51 @@ func TestGroupsWithOtherNames(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for _, who := range people {
 		if in, err := p.comes(who, 0, desk.GroupsListed); in || err != nil {
 			t.Errorf("%s: in %v, %v", who, in, err)
 		}
 	}
+
 	p.wants("renamed", "staff0 disabled, staff1 disabled, staff2 disabled, staff3 admin, staff4 admin, staff5 admin, ", people...)
 	p.trouble(desk.GroupsRenamed, "staff2", "staff1", "staff0")
 }
 
-// TestAdmittedByHand: whom an admin let in, and no group ever did, stays although no group does. So does whom an admin lets in again.
+// TestAdmittedByHand: whom an admin let in, and no group ever did, stays although no group does. So
+// does whom an admin lets in again.
 func TestAdmittedByHand(t *testing.T) {
 	p := newProvider(t, "rosa", "nia")
 	joins := func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false }
 	if in, err := p.comes("ana", 0, desk.GroupsListed, joins); !in || err != nil {
-		t.Fatal(in, err)
+		t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 	}
 	if in, err := p.comes("maya", operator, desk.GroupsListed); !in || err != nil {
-		t.Fatal(in, err)
+		t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 	}
+
 	for _, who := range []string{"ana", "maya"} { // from then on groups say who may work here
 		if in, err := p.comes(who, 0, desk.GroupsListed); in || err != nil {
 			t.Errorf("%s: in %v, %v", who, in, err)
 		}
 	}
+
 	p.wants("outside", "ana operator, maya disabled, ", "ana", "maya")
-	must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "maya", Name: "Maya", PublicName: "Maya", Role: operator}}))
+	must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "maya",
+		Name:       "Maya",
+		PublicName: "Maya",
+		Role:       operator,
+	}}))
+
 	if in, _ := p.comes("maya", 0, desk.GroupsListed); in {
 		t.Error("maya is in none of the groups and was let in by them")
 	}
 	p.wants("an admin has let her in again", "maya operator, ", "maya")
 }
 
-// TestIdleAccounts: who doesn't sign in at the provider any more is out after a while, on desks that want it.
+// TestIdleAccounts: who doesn't sign in at the provider any more is out after a while, on desks
+// that want it.
 func TestIdleAccounts(t *testing.T) {
 	p := newProvider(t, "rosa")
 	x := &desk.DisableIdle{Issuer: university, Directory: "ldaps://ldap.u.example"}
@@ -244,18 +279,22 @@ func TestIdleAccounts(t *testing.T) {
 			if got != idle {
 				t.Errorf("somebody is idle: %v", got)
 			}
+
 			next := r.IdleSoon(x, p.s.Now())
 			var names []string
 			for _, n := range next {
 				names = append(names, n.Account)
 			}
+
 			if !slices.Equal(names, soon) {
 				t.Errorf("soon: %q, want %q", names, soon)
 			}
 			return nil
 		}))
+
 		must(t, p.s.Admin(x))
 	}
+
 	days := func(n int) { must(t, p.s.Advance(time.Duration(n)*24*time.Hour)) }
 	owner := func(x *desk.AdmitIdentity) { x.Join = true }
 	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: university, Subject: "old", Account: "old", Name: "Old", Role: operator})) // nobody knows since when
@@ -267,16 +306,18 @@ func TestIdleAccounts(t *testing.T) {
 			role = desk.RoleAdmin
 		}
 		if in, err := p.comes(who, role, desk.GroupsListed, edit); !in || err != nil {
-			t.Fatal(who, in, err)
+			t.Fatalf("sign-in of %s = %v, %v, want true, nil", who, in, err)
 		}
 	}
+
 	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: x.Directory, Subject: "dora", Account: "dora", Join: true})) // the directory has her
 	days(400)
 	look(false)
 	p.wants("off", "maya operator, ", "maya")
 	if in, err := p.comes("nia", operator, desk.GroupsListed); !in || err != nil {
-		t.Fatal(in, err)
+		t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 	}
+
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "90"}}))
 	look(true)
 	p.wants("on", "maya disabled, nia operator, old operator, rosa admin, ana operator, dora operator, ", "maya", "nia", "old", "rosa", "ana", "dora")
@@ -289,5 +330,6 @@ func TestIdleAccounts(t *testing.T) {
 	if in, err := p.comes("nia", operator, desk.GroupsListed); !in || err != nil {
 		t.Errorf("nia is back: %v, %v", in, err)
 	}
+
 	p.wants("nia is back", "nia operator, ", "nia")
 }

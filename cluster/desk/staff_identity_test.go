@@ -42,7 +42,14 @@ func TestIdentities(t *testing.T) {
 
 	got, err := admit(desk.AdmitIdentity{Subject: "1", Account: "nia", Name: "Nia Berg"})
 	wants("nobody has given her a role", got, err, &desk.Error{Code: desk.NotAllowed, Field: "role"})
-	got, err = admit(desk.AdmitIdentity{Subject: "1", Account: "nia", Name: "Nia Berg", Email: "nia@u.example", Role: desk.RoleOperator, Departments: []string{"reference", "nowhere"}})
+	got, err = admit(desk.AdmitIdentity{
+		Subject:     "1",
+		Account:     "nia",
+		Name:        "Nia Berg",
+		Email:       "nia@u.example",
+		Role:        desk.RoleOperator,
+		Departments: []string{"reference", "nowhere"},
+	})
 	if p := member(t, s, "nia"); err != nil || got != "nia" || p.PublicName != "Nia" || len(p.Departments) != 1 {
 		t.Errorf("a new account: %q, %v, %+v", got, err, p)
 	}
@@ -68,7 +75,8 @@ func TestIdentities(t *testing.T) {
 	if !member(t, s, "nia").Disabled {
 		t.Error("she is not in the directory and may sign in")
 	}
-	if _, err = admit(desk.AdmitIdentity{Subject: "1", Account: "nia"}); err != nil || member(t, s, "nia").Disabled {
+	_, err = admit(desk.AdmitIdentity{Subject: "1", Account: "nia"})
+	if err != nil || member(t, s, "nia").Disabled {
 		t.Errorf("she is back: %v", err)
 	}
 	must(t, s.Admin(&desk.DisableStaff{Account: "nia"}))
@@ -76,8 +84,14 @@ func TestIdentities(t *testing.T) {
 	wants("an admin has disabled her", got, err, &desk.Error{Code: desk.NotAllowed})
 
 	// One admin always gets in.
-	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}))
-	if _, err = admit(desk.AdmitIdentity{Subject: "4", Account: "rosa", Role: desk.RoleViewer, Owner: true, Managed: true}); err != nil || member(t, s, "rosa").Role != desk.RoleAdmin {
+	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:    "rosa",
+		Name:       "Rosa",
+		PublicName: "Rosa",
+		Role:       desk.RoleAdmin,
+	}}))
+	_, err = admit(desk.AdmitIdentity{Subject: "4", Account: "rosa", Role: desk.RoleViewer, Owner: true, Managed: true})
+	if err != nil || member(t, s, "rosa").Role != desk.RoleAdmin {
 		t.Errorf("the only admin has lost her role: %v", err)
 	}
 	if err := s.Admin(&desk.DisableIdentity{Issuer: university, Subject: "4"}); !errors.Is(err, &desk.Error{Code: desk.Conflict}) {
@@ -85,42 +99,74 @@ func TestIdentities(t *testing.T) {
 	}
 }
 
-// TestDisabledByAnAdmin: whom an admin disables stays out although the directory had dropped them before, and lists them again.
+// TestDisabledByAnAdmin: whom an admin disables stays out although the directory had dropped them
+// before, and lists them again.
 func TestDisabledByAnAdmin(t *testing.T) {
 	for name, letIn := range map[string]bool{"while they were missing": false, "after letting them in again": true} {
 		t.Run(name, func(t *testing.T) {
 			p := newProvider(t, "rosa")
-			listed := &desk.AdmitIdentity{Issuer: university, Subject: "1", Account: "maya", Name: "Maya", Role: operator, Managed: true, Owner: true}
+			listed := &desk.AdmitIdentity{
+				Issuer:  university,
+				Subject: "1",
+				Account: "maya",
+				Name:    "Maya",
+				Role:    operator,
+				Managed: true,
+				Owner:   true,
+			}
+
 			must(t, p.s.Admin(listed))
 			must(t, p.s.Admin(&desk.DisableIdentity{Issuer: university, Subject: "1"}))
 			if letIn {
-				must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "maya", Name: "Maya", PublicName: "Maya", Role: operator}}))
+				must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{
+					Account:    "maya",
+					Name:       "Maya",
+					PublicName: "Maya",
+					Role:       operator,
+				}}))
 			}
+
 			must(t, p.s.Admin(&desk.DisableStaff{Account: "maya"}))
 			if err := p.s.Admin(listed); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 				t.Errorf("the directory lists her again: %v", err)
 			}
+
 			p.wants("an admin has disabled her", "maya disabled, ", "maya")
-			must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "maya", Name: "Maya", PublicName: "Maya", Role: operator}}))
+			must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{
+				Account:    "maya",
+				Name:       "Maya",
+				PublicName: "Maya",
+				Role:       operator,
+			}}))
+
 			must(t, p.s.Admin(listed))
 			p.wants("an admin lets her in again", "maya operator, ", "maya")
 		})
 	}
 }
 
-// TestJoiningIdentities: an account is linked to the identity that its owner names, to one at each issuer, and an admin separates them.
-func TestJoiningIdentities(t *testing.T) {
+// TestLinkingIdentities: an account is linked to the identity that its owner names, to one at each
+// issuer, and an admin separates them.
+func TestLinkingIdentities(t *testing.T) {
 	p := newProvider(t, "rosa")
 	join := func(account, subject string) error {
 		t.Helper()
 		reply, err := do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.AdmitIdentity{
-			Issuer: university, Subject: subject, Account: account, Login: subject + "@u.example", Join: true, SignIn: true, OwnDepartments: true,
+			Issuer:         university,
+			Subject:        subject,
+			Account:        account,
+			Login:          subject + "@u.example",
+			Join:           true,
+			SignIn:         true,
+			OwnDepartments: true,
 		}})
 		if err == nil && reply.Staff != account {
 			t.Errorf("joined to %q", reply.Staff)
 		}
+
 		return err
 	}
+
 	must(t, join("ana", "1"))
 	if err := join("rosa", "1"); !errors.Is(err, &desk.Error{Code: desk.Exists, Field: "identity"}) {
 		t.Errorf("somebody else's: %v", err)
@@ -128,24 +174,29 @@ func TestJoiningIdentities(t *testing.T) {
 	if err := join("ana", "2"); !errors.Is(err, &desk.Error{Code: desk.Exists, Field: "account"}) {
 		t.Errorf("a second one: %v", err)
 	}
+
 	must(t, join("ana", "1"))
 	remove := desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.RemoveIdentity{Issuer: university, Subject: "1"}}
 	if _, err := do(t, p.s, remove); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("an operator separates them: %v", err)
 	}
+
 	remove.Actor = desk.StaffActor("rosa", "")
 	_, err := do(t, p.s, remove)
 	must(t, err)
 	must(t, join("rosa", "1"))
+
 	must(t, p.s.View(t.Context(), desk.StaffActor("rosa", ""), func(r desk.Reader) error {
 		log := r.AuditLog(desk.AuditFilter{}, desk.PageRequest{Limit: 3})
 		var got []string
 		for _, a := range log.Rows {
 			got = append(got, a.By+" "+a.Of)
 		}
+
 		if want := []string{"rosa sign-in of rosa", "rosa sign-in of ana", "ana sign-in of ana"}; !slices.Equal(got, want) {
 			t.Errorf("the log says %q, want %q", got, want)
 		}
+
 		known := r.IdentitiesOf("rosa")
 		if len(known) != 1 || known[0].Login != "1@u.example" {
 			t.Errorf("rosa is joined to %+v", known)

@@ -8,17 +8,18 @@ import (
 	"time"
 )
 
-// The value of IdleDaysSetting on a new desk, and the highest one.
+// The value of IdleDaysSetting on a new desk, and its maximum.
 const (
 	DefaultIdleDays = 90
 	MaxIdleDays     = 3650
 )
 
-// DisableIdle disables the accounts of people who haven't signed in at a provider for as long as IdleDaysSetting says. If it isn't
-// known when somebody last did, their time starts now. The reply's Value is "more" while there are others.
+// DisableIdle disables accounts that haven't signed in at a provider for IdleDaysSetting days. If
+// an account's last sign-in is unknown, its idle period starts now. The reply's Value is "more" if
+// accounts remain.
 type DisableIdle struct {
 	Issuer    string // the provider
-	Directory string // skip people whom this directory vouches for; "" = none
+	Directory string // skip users who are listed in this directory; "" = none
 }
 
 // maxIdleAtOnce is how many accounts one DisableIdle can change, because each may have chats and tickets.
@@ -31,37 +32,42 @@ func (x *DisableIdle) apply(s *state) (Reply, error) {
 		if id.Came == 0 {
 			id.Came = s.now
 			put(s, id)
-		} else if p := get[Staff](s, staffKey(id.Account)); !lastAdmin(s.tx, p) { // of several admins one stays
+		} else if p := get[Staff](s, staffKey(id.Account)); !lastAdmin(s.tx, p) { // always keep one admin
 			reply = reply.and(s.identityMissing(id, p))
 		}
 	}
+
 	if len(idle) > maxIdleAtOnce {
 		reply.Value = "more"
 	}
 	return reply, nil
 }
 
-// find returns the identities that have been idle for some tenths of the time in IdleDaysSetting, and that time.
-func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []*Identity, most time.Duration) {
+// find returns the identities that have been idle for at least tenths/10 of the maximum idle
+// period, and that period.
+func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
 	days, err := strconv.Atoi(settingOf(src, IdleDaysSetting))
 	if err != nil || days < 1 || days > MaxIdleDays {
-		return nil, 0 // it isn't on
+		return nil, 0 // the setting is off
 	}
-	most = time.Duration(days) * 24 * time.Hour
+
+	maxIdle = time.Duration(days) * 24 * time.Hour
 	for id := range each[Identity](src, Range{Prefix: string(key("").word(x.Issuer))}) {
-		if id.Missing || id.ByHand || id.Came != 0 && now.Sub(id.Came) < most/10*tenths {
+		if id.Missing || id.ByHand || (id.Came != 0 && now.Sub(id.Came) < maxIdle/10*tenths) {
 			continue
 		}
 		if p := load[Staff](src, staffKey(id.Account)); p.enabled() && !x.vouched(src, id.Account) && !lastAdmin(src, p) {
 			found = append(found, id)
 		}
 	}
-	return found, most
+
+	return found, maxIdle
 }
 
-// vouched reports whether the directory vouches for an account.
+// vouched reports whether the directory still lists an account.
 func (x *DisableIdle) vouched(src Source, account string) bool {
-	return x.Directory != "" && slices.ContainsFunc(identitiesAt(src, account, x.Directory), func(i *Identity) bool { return !i.Missing })
+	present := func(i *Identity) bool { return !i.Missing }
+	return x.Directory != "" && slices.ContainsFunc(identitiesAt(src, account, x.Directory), present)
 }
 
 // Idle reports whether a DisableIdle would change any account now. Nodes only.
@@ -73,22 +79,23 @@ func (r Reader) Idle(x *DisableIdle, now Time) bool {
 	return len(found) > 0
 }
 
-// IdleSoon is somebody whom DisableIdle will disable soon, and when.
+// IdleSoon is a staff member whom DisableIdle will disable at At.
 type IdleSoon struct {
 	*Staff
 	At Time
 }
 
-// IdleSoon lists those who have less than a tenth of the time left. Nodes only.
+// IdleSoon lists the staff who have less than a tenth of the idle period left. Nodes only.
 func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
 	if !r.may(RunNode) {
 		return nil
 	}
-	found, most := x.find(r.src, now, 9)
+
+	found, maxIdle := x.find(r.src, now, 9)
 	for _, id := range found {
 		p := load[Staff](r.src, staffKey(id.Account))
-		if id.Came != 0 && now.Sub(id.Came) < most {
-			out = append(out, IdleSoon{p, id.Came.Add(most)})
+		if id.Came != 0 && now.Sub(id.Came) < maxIdle {
+			out = append(out, IdleSoon{p, id.Came.Add(maxIdle)})
 		}
 	}
 	return out

@@ -8,15 +8,15 @@ import (
 	"time"
 )
 
-// LinkKind says what a one-time link is for.
+// LinkKind is the purpose of a one-time link.
 type LinkKind string
 
 // The kinds of link.
 const (
 	LinkInvite LinkKind = "invite" // the first sign-in
-	LinkReset  LinkKind = "reset"  // a new password
-	LinkBoard  LinkKind = "board"  // a single page, for somebody who is signed in elsewhere
-	LinkEnrol  LinkKind = "enrol"  // a second factor
+	LinkReset  LinkKind = "reset"  // password reset
+	LinkBoard  LinkKind = "board"  // a single page, for staff who are signed in elsewhere
+	LinkEnrol  LinkKind = "enrol"  // two-factor enrolment
 )
 
 // Link is a one-time link. The desk only stores the hash of its token.
@@ -45,8 +45,8 @@ func linksOf(src Source, account string) []*Link {
 	return scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
 }
 
-// MakeLink creates a one-time link for an account. Earlier ones become invalid: only the link in the newest mail works. A library's leads invite
-// its people, until these have signed in for the first time.
+// MakeLink creates a one-time link for an account and invalidates earlier ones. Leads can create
+// invitations for staff of their own library who have never signed in.
 type MakeLink struct {
 	Hash    string
 	Kind    LinkKind
@@ -56,9 +56,13 @@ type MakeLink struct {
 
 func (x *MakeLink) apply(s *state) (Reply, error) {
 	p := get[Staff](s, staffKey(x.Account))
-	if err := s.authorize(ManageStaff, Object{}); err != nil && (p == nil || x.Kind != LinkInvite || s.hasUsedAccount(p.Account) || s.authorizeStaff(p, p) != nil) {
-		return Reply{}, err
+	if err := s.authorize(ManageStaff, Object{}); err != nil {
+		leadInvites := p != nil && x.Kind == LinkInvite && !s.hasUsedAccount(p.Account) && s.authorizeStaff(p, p) == nil
+		if !leadInvites {
+			return Reply{}, err
+		}
 	}
+
 	switch {
 	case !p.enabled():
 		return Reply{}, refuseField(NotFound, "account")
@@ -69,6 +73,7 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 	case get[Link](s, linkKey(x.Hash)) != nil:
 		return Reply{}, refuseField(Exists, "hash")
 	}
+
 	l := &Link{Hash: x.Hash, Kind: x.Kind, Account: x.Account, By: s.staffActor(), Made: s.now, Expires: x.Expires}
 	if l.Expires == 0 {
 		l.Expires = s.now.Add(s.clock(ClockInvite))
@@ -76,23 +81,26 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 	if l.Expires <= s.now || l.Expires.Sub(s.now) > maxLink {
 		return Reply{}, refuseField(Invalid, "expires")
 	}
+
 	s.dropLinks(x.Account, x.Kind)
 	put(s, l)
 	s.auditNew("link to sign in of " + x.Account)
 	return Reply{}, nil
 }
 
-// dropLinks removes an account's unused links; below level 3 only those of a kind. Used links stay, to show that they were used.
+// dropLinks removes an account's unused links (before featureSingleAccountLink, only those of one
+// kind). Used links are kept so that they can be reported as used.
 func (s *state) dropLinks(account string, kind LinkKind) {
 	for _, l := range linksOf(s.tx, account) {
-		if l.Used == 0 && (s.meta.Level >= level3 || l.Kind == kind) {
+		if l.Used == 0 && (s.has(featureSingleAccountLink) || l.Kind == kind) {
 			remove(s, l)
 		}
 	}
 }
 
-// UseLink uses up a link and, if Password is set, sets the account's web password in the same step. The reply's Staff is the
-// account. If the link was used or has expired, the refusal is Over and says when.
+// UseLink redeems a link and, if Password is set, sets the account's web password atomically. The
+// reply's Staff is the account. If the link was used or has expired, it fails with Over, and
+// Error.At is the time.
 type UseLink struct {
 	Hash     string
 	Kind     LinkKind
@@ -103,10 +111,12 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	if !hexHash(x.Hash) {
 		return Reply{}, refuseField(Invalid, "hash")
 	}
+
 	l := get[Link](s, linkKey(x.Hash))
 	if l == nil || l.Kind != x.Kind {
 		return Reply{}, refuseField(NotFound, "link")
 	}
+
 	switch p := get[Staff](s, staffKey(l.Account)); {
 	case !p.enabled():
 		return Reply{}, refuseField(NotFound, "link")
@@ -115,29 +125,38 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	case s.now >= l.Expires:
 		return Reply{}, &Error{Code: Over, Field: "link", At: l.Expires}
 	}
+
 	if x.Password != "" {
-		if reply, err = s.setPassword(l.Account, x.Password, l.change(s.tx), ""); err != nil {
+		reply, err = s.setPassword(l.Account, x.Password, l.change(s.tx), "")
+		if err != nil {
 			return Reply{}, err
 		}
 	}
+
 	l.Used = s.now
 	put(s, l)
-	if s.meta.Level >= level3 {
+	if s.has(featureSingleAccountLink) {
 		s.dropLinks(l.Account, l.Kind)
 	}
-	reply.Staff, reply.Value = l.Account, string(l.Kind)
+
+	reply.Staff = l.Account
+	reply.Value = string(l.Kind)
 	return reply, nil
 }
 
-// change returns what it means to choose a password with the link: a reset, unless it is the first password of an invitation.
+// change classifies setting a password through the link: it is a reset, unless it is an invited
+// user's first password.
 func (l *Link) change(src Source) ChangeKind {
-	if FeatureLevel(src) >= level5 && (load[WebPassword](src, staffKey(l.Account)) != nil || l.Kind == LinkReset) {
+	if !featureRevokeOnCredentialChange.enabledAt(FeatureLevel(src)) {
+		return PasswordSet
+	}
+	if load[WebPassword](src, staffKey(l.Account)) != nil || l.Kind == LinkReset {
 		return PasswordReset
 	}
 	return PasswordSet
 }
 
-// DevicesEndedBy lists the devices that end when a password is chosen with a link.
+// DevicesEndedBy lists the devices that setting a password through l would revoke.
 func (r Reader) DevicesEndedBy(l *Link) []*Device {
 	if l.change(r.src) != PasswordReset {
 		return nil

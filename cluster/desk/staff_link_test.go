@@ -11,16 +11,24 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestOldLinksEnd: an invitation that somebody else may have found opens nothing after anything newer happened to the account.
-func TestOldLinksEnd(t *testing.T) {
+// TestOldLinksAreRevoked: an invitation that somebody else may have found opens nothing after anything
+// newer happened to the account.
+func TestOldLinksAreRevoked(t *testing.T) {
 	const phc = "$argon2id$v=19$m=19456,t=2,p=1$AAAA$AAAA"
-	old, newer := strings.Repeat("a", 64), strings.Repeat("b", 64)
+	old := strings.Repeat("a", 64)
+	newer := strings.Repeat("b", 64)
 	for name, then := range map[string]func(s *desktest.Store) error{
 		"a newer link of another kind": func(s *desktest.Store) error {
 			return s.Admin(&desk.MakeLink{Hash: newer, Kind: desk.LinkReset, Account: "ana"})
 		},
 		"another address": func(s *desktest.Store) error {
-			return s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleOperator, Email: "new@library.example"}})
+			return s.Admin(&desk.SetStaff{Staff: desk.Staff{
+				Account:    "ana",
+				Name:       "Ana",
+				PublicName: "Ana",
+				Role:       desk.RoleOperator,
+				Email:      "new@library.example",
+			}})
 		},
 		"a new password": func(s *desktest.Store) error {
 			return s.Admin(&desk.SetWebPassword{Account: "ana", PHC: phc})
@@ -32,7 +40,12 @@ func TestOldLinksEnd(t *testing.T) {
 			must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 			must(t, s.Admin(&desk.MakeLink{Hash: old, Kind: desk.LinkInvite, Account: "ana"}))
 			must(t, then(s))
-			_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.UseLink{Hash: old, Kind: desk.LinkInvite, Password: phc}})
+
+			_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.UseLink{
+				Hash:     old,
+				Kind:     desk.LinkInvite,
+				Password: phc,
+			}})
 			if !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "link"}) {
 				t.Errorf("the invitation from before: %v", err)
 			}

@@ -9,7 +9,7 @@ type Message struct {
 	At     Time
 	From   string // account
 	To     string // account
-	ID     string // the sender's own id
+	ID     string // message ID chosen by the client
 	Body   string `text:"words"`
 }
 
@@ -21,6 +21,7 @@ func (m *Message) entries() []Entry {
 		{byAccount, string(key("").word(m.From).num(m.Seq))},
 		{byPair, string(key("").word(m.From).word(m.To).num(m.Seq))},
 	}
+
 	if m.To != m.From {
 		out = append(out,
 			Entry{byAccount, string(key("").word(m.To).num(m.Seq))},
@@ -47,7 +48,8 @@ func (x *SendMessage) apply(s *state) (Reply, error) {
 	return x.send(s, nil)
 }
 
-// send stores the message, and its stanza unless that is nil, and emits an event for both sides. The caller checks the body.
+// send stores the message, and its stanza unless that is nil, and emits an event for both sides.
+// The caller checks the body.
 func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
 	if err := checkIDs(x.ID, x.Resend); err != nil {
 		return Reply{}, err
@@ -58,24 +60,28 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
+
 	s.meta.Message++
 	m := &Message{Number: s.meta.Message, At: s.now, From: s.env.Actor.ID, To: x.To, ID: x.ID, Body: x.Body}
 	reply := s.emit(Event{
 		Kind: MessageSent, Staff: m.From, To: m.To, Ref: m.Number, Session: s.env.Actor.Session,
 		Audience: Audience{Staff: unique([]string{m.From, m.To})},
 	})
+
 	m.Seq = reply.Seq
 	put(s, m)
 	if stanza != nil {
 		stanza.Number = m.Number
 		put(s, stanza)
 	}
+
 	s.recordResend(x.Resend, reply)
 	s.noteAnswer(m)
 	return reply, nil
 }
 
-// AccountData is something that an XMPP client stores on its server: roster, private XML, vCard, PEP item, blocklist.
+// AccountData is something that an XMPP client stores on its server: roster, private XML, vCard,
+// PEP item, blocklist.
 type AccountData struct {
 	Account   string
 	Namespace string
@@ -85,7 +91,7 @@ type AccountData struct {
 
 // Limits on what an account can store.
 const (
-	MaxAccountData  = 48 << 10 // bytes an item
+	MaxAccountData  = 48 << 10 // bytes per item
 	MaxAccountItems = 1000     // items
 )
 
@@ -112,15 +118,23 @@ func (x *SetAccountData) apply(s *state) (Reply, error) {
 	if len(x.Data) > MaxAccountData {
 		return Reply{}, refuseField(Invalid, "data")
 	}
+
 	d := &AccountData{Account: me, Namespace: x.Namespace, Item: x.Item, Data: x.Data}
 	if len(x.Data) > 0 && isOneTooMany(s, d, staffKey(me), MaxAccountItems) {
 		return Reply{}, refuseField(Busy, "item")
 	}
+
 	putOrRemove(s, d, len(x.Data) > 0)
-	return s.emitTo(me, Event{Kind: AccountDataChanged, Staff: me, Value: x.Namespace, Session: s.env.Actor.Session}), nil
+	return s.emitTo(me, Event{
+		Kind:    AccountDataChanged,
+		Staff:   me,
+		Value:   x.Namespace,
+		Session: s.env.Actor.Session,
+	}), nil
 }
 
-// position is how far an account's clients have read its events: the highest seq that any of them has acknowledged.
+// position is an account's read cursor: the highest event sequence number that any of its clients
+// has acknowledged.
 type position struct {
 	Account string
 	Seq     uint64
@@ -142,7 +156,8 @@ func (x *MovePosition) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// movePosition moves the position of an account forward. It reports false if there is no such account or event.
+// movePosition moves the position of an account forward. It reports false if there is no such
+// account or event.
 func (s *state) movePosition(account string, seq uint64) bool {
 	if seq > s.meta.Seq || get[Staff](s, staffKey(account)) == nil {
 		return false
@@ -153,7 +168,7 @@ func (s *state) movePosition(account string, seq uint64) bool {
 	return true
 }
 
-// MovePositions does the same as a MovePosition for each of many accounts. It skips positions that MovePosition would refuse.
+// MovePositions is a batch of MovePosition commands. It skips invalid ones.
 type MovePositions struct{ Positions []MovePosition }
 
 func (x *MovePositions) apply(s *state) (Reply, error) {

@@ -8,27 +8,31 @@ import (
 	"strings"
 )
 
-// mayJoin is the rule for who may sign in as whom: an identity gets an account that exists already only by its owner's password
-// (AdmitIdentity.Join), by an admin's word (DecideNamesake), or if a directory lists it under the name of an account that nobody has
-// used and that isn't an admin's.
+// mayJoin reports whether the identity may be linked to the existing account p. Linking requires
+// the owner's password (AdmitIdentity.Join), an admin's decision (DecideNamesake), or a directory
+// entry with the username of an unused, non-admin account.
 //
-// An account that is meant for somebody at another e-mail address isn't joined by name while they are invited, nor to become an admin's.
-// Whom an admin has separated from an account doesn't get it by name. Whoever is joined stays so when the directory gets another address.
+// A matching username is not enough if the email addresses differ and the account has an invitation
+// or would become an admin, or if an admin has unlinked this entry. Existing links survive a change
+// of the directory's URL.
 func (x *AdmitIdentity) mayJoin(src Source, p *Staff) bool {
 	if x.Join || !IsDirectory(x.Issuer) {
 		return x.Join
 	}
+
 	joined := directoryIdentities(src, p.Account, x.Subject)
 	namesake := load[Namesake](src, namesakeKey(p.Account, x.Subject))
 	used := hasUsedAccount(src, p.Account)
 	links := scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(p.Account)), Limit: 1})
+
 	sameAddress := p.Email != "" && strings.EqualFold(p.Email, x.Email)
-	forAnother := !sameAddress && (len(links) > 0 || p.Email != "" && x.Role >= RoleAdmin)
+	forAnother := !sameAddress && (len(links) > 0 || (p.Email != "" && x.Role >= RoleAdmin))
 	byName := !used && !forAnother && p.Role < RoleAdmin && (namesake == nil || !namesake.Separated)
 	return len(joined) > 0 || byName
 }
 
-// MayJoin reports whether the identity of an AdmitIdentity has an account, or may have the one that it names. Nodes only.
+// MayJoin reports whether x's identity already has an account, or may create or link to x.Account.
+// Nodes only.
 func (r Reader) MayJoin(x *AdmitIdentity) bool {
 	if !r.may(RunNode) {
 		return false
@@ -38,21 +42,26 @@ func (r Reader) MayJoin(x *AdmitIdentity) bool {
 	return id != nil || p == nil || x.mayJoin(r.src, p)
 }
 
-// IsDirectory reports whether an issuer is a directory. Its names are handed out by an office, while at many providers people choose theirs.
+// IsDirectory reports whether an issuer is an LDAP directory. Directory usernames are assigned
+// centrally, whereas many providers let users choose theirs.
 func IsDirectory(issuer string) bool { return strings.HasPrefix(strings.ToLower(issuer), "ldap") }
 
-// directoryIdentities returns what joins an account with an entry of the directory: an identity for each address that the directory has had.
+// directoryIdentities returns the identities that link an account to a directory entry: one for
+// each URL that the directory has had.
 func directoryIdentities(src Source, account, subject string) []*Identity {
-	return slices.DeleteFunc(identitiesOf(src, account), func(i *Identity) bool { return i.Subject != subject || !IsDirectory(i.Issuer) })
+	return slices.DeleteFunc(identitiesOf(src, account), func(i *Identity) bool {
+		return i.Subject != subject || !IsDirectory(i.Issuer)
+	})
 }
 
-// Namesake is an entry of the directory that has the name of an account, and may or may not belong to the same person.
+// Namesake is a username conflict: a directory entry with the same username as an account, which
+// may or may not belong to the same person.
 type Namesake struct {
 	Account, Subject   string
 	Issuer             string
-	Login, Name, Email string // as the directory has them
-	Joined             Time   // since when it opens the account although nobody was asked; 0 = it doesn't open it
-	Separated          bool   // an admin has said that it is somebody else's
+	Login, Name, Email string // from the directory
+	Joined             Time   // when it was linked without confirmation; 0 = not linked
+	Separated          bool   // an admin decided that it is a different person
 }
 
 func namesakeKey(account, subject string) key { return staffKey(account).word(subject) }
@@ -60,11 +69,11 @@ func namesakeKey(account, subject string) key { return staffKey(account).word(su
 func (n *Namesake) table() Table { return "namesake" }
 func (n *Namesake) key() key     { return namesakeKey(n.Account, n.Subject) }
 
-// Waits reports whether the namesake is kept out until the account's owner or an admin joins the two.
+// Waits reports whether the entry cannot sign in until the account's owner or an admin links it.
 func (n *Namesake) Waits() bool { return n.Joined == 0 && !n.Separated }
 
-// NoteNamesake lists somebody of the directory who may not have the account of their name, or takes them off the list. It leaves alone
-// those who are joined or separated.
+// NoteNamesake records a username conflict, or removes it if Gone is set. It does not change
+// entries that are Joined or Separated.
 type NoteNamesake struct {
 	Namesake Namesake
 	Gone     bool
@@ -72,10 +81,19 @@ type NoteNamesake struct {
 
 func (x *NoteNamesake) apply(s *state) (Reply, error) {
 	n := x.Namesake
-	said := AdmitIdentity{Issuer: n.Issuer, Subject: n.Subject, Account: n.Account, Name: n.Name, Email: n.Email, Login: n.Login}
-	if err := said.check(); err != nil {
+	admit := AdmitIdentity{
+		Issuer:  n.Issuer,
+		Subject: n.Subject,
+		Account: n.Account,
+		Name:    n.Name,
+		Email:   n.Email,
+		Login:   n.Login,
+	}
+
+	if err := admit.check(); err != nil {
 		return Reply{}, err
 	}
+
 	switch old := get[Namesake](s, n.key()); {
 	case !n.Waits() || !IsDirectory(n.Issuer):
 		return Reply{}, refuseField(Invalid, "namesake")
@@ -85,21 +103,25 @@ func (x *NoteNamesake) apply(s *state) (Reply, error) {
 	case get[Identity](s, identityKey(n.Issuer, n.Subject)) == nil:
 		put(s, &n)
 	}
+
 	return Reply{}, nil
 }
 
-// DecideNamesake is an admin's word on a namesake: with Same it opens the account from now on, and otherwise it doesn't. If it has another
-// account by now, the refusal is Exists with the field "identity"; if another entry opens this account, with the field "account".
+// DecideNamesake is an admin's resolution of a username conflict: it links the entry to the account
+// if Same is set, and otherwise unlinks it. It fails with Exists if the entry now has another
+// account (Field "identity") or the account has another entry (Field "account").
 type DecideNamesake struct {
 	Account, Subject string
 	Same             bool
 }
 
 func (x *DecideNamesake) apply(s *state) (Reply, error) {
-	n, p := get[Namesake](s, namesakeKey(x.Account, x.Subject)), get[Staff](s, staffKey(x.Account))
+	n := get[Namesake](s, namesakeKey(x.Account, x.Subject))
+	p := get[Staff](s, staffKey(x.Account))
 	if n == nil || p == nil {
 		return Reply{}, refuseField(NotFound, "namesake")
 	}
+
 	id := &Identity{Issuer: n.Issuer, Subject: n.Subject, Account: n.Account, ByHand: true, Login: n.Login}
 	s.auditIdentity(id, false)
 	switch {
@@ -114,67 +136,90 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 		s.accountChanged(n.Account, IdentityJoined, n.Issuer, "")
 		put(s, id)
 	}
+
 	remove(s, n)
 	return Reply{}, nil
 }
 
-// separate keeps an entry of the directory out of an account. If it has opened the account, every way back in ends as well: sessions, links,
-// device passwords, and the e-mail address, which came from the directory. So do a password and a second factor that were set since it was
-// joined unasked, except for admins who separate their own account: nobody might be left to send them a link.
+// separate bars a directory entry from an account. If the two were linked, it also revokes
+// sessions, links and device passwords, and clears the email address, which came from the
+// directory. A password or second factor set since an unconfirmed link is removed too, except for
+// admins who unlink their own account: there may be no one left to send them a reset link.
 func (s *state) separate(n *Namesake, p *Staff) Reply {
 	joined := directoryIdentities(s.tx, n.Account, n.Subject)
-	since, own := n.Joined, staffKey(n.Account)
-	n.Joined, n.Separated = 0, true
+	since := n.Joined
+	accountKey := staffKey(n.Account)
+	n.Joined = 0
+	n.Separated = true
 	put(s, n)
 	if len(joined) == 0 {
 		return Reply{}
 	}
+
 	for _, id := range joined {
 		remove(s, id)
 	}
+
 	if since != 0 && s.staffActor() != n.Account {
-		if w := get[WebPassword](s, own); w != nil && w.Changed > since {
+		if w := get[WebPassword](s, accountKey); w != nil && w.Changed > since {
 			remove(s, w)
 		}
-		if f := get[SecondFactor](s, own); f != nil && f.Since > since {
+		if f := get[SecondFactor](s, accountKey); f != nil && f.Since > since {
 			remove(s, f)
 		}
 	}
+
 	s.dropLinks(n.Account, "")
-	removeAll[ChangeNotice](s, Range{Prefix: string(own.word(p.Email))})
+	removeAll[ChangeNotice](s, Range{Prefix: string(accountKey.word(p.Email))})
 	p.Email = "" // before anything can be mailed there
 	return s.saveStaff(*p, p).and(s.accountChanged(n.Account, AccountDisowned, "", ""))
 }
 
-// namesakeOf returns the namesake that an identity of the directory is, or would be.
+// namesakeOf returns the stored Namesake for a directory identity, or a new one.
 func (s *state) namesakeOf(id *Identity, p *Staff) *Namesake {
 	return cmp.Or(get[Namesake](s, namesakeKey(id.Account, id.Subject)),
-		&Namesake{Account: id.Account, Subject: id.Subject, Issuer: id.Issuer, Login: cmp.Or(id.Login, id.Account), Name: p.Name, Email: p.Email})
+		&Namesake{
+			Account: id.Account,
+			Subject: id.Subject,
+			Issuer:  id.Issuer,
+			Login:   cmp.Or(id.Login, id.Account),
+			Name:    p.Name,
+			Email:   p.Email,
+		})
 }
 
-// listJoinedNamesakes finds the accounts that a directory got by their names below level 5, although they seem to have had an owner. They
-// stay joined until an admin decides.
+// listJoinedNamesakes records a conflict for each account that was linked by username below level 5
+// although it seems to have had an owner. The accounts stay linked until an admin decides.
 func (s *state) listJoinedNamesakes() {
 	all := slices.DeleteFunc(find[Identity](s, Range{}), func(i *Identity) bool { return !IsDirectory(i.Issuer) })
 	if len(all) == 0 {
 		return
 	}
-	joins := map[string][]Time{} // level 4 records each time that a node joins an account which exists already
+
+	// At level 4, the audit log records each time that a node links an existing account.
+	joins := map[string][]Time{}
 	for a := range each[AuditEntry](s.tx, Range{Index: byAccount, Prefix: string(key("").word(""))}) {
 		if account, ok := strings.CutPrefix(a.Of, "sign-in of "); ok {
 			joins[account] = append(joins[account], a.At)
 		}
 	}
+
 	for _, id := range all {
-		own := staffKey(id.Account)
-		p, since, owned := get[Staff](s, own), s.now, get[WebPassword](s, own) != nil
+		accountKey := staffKey(id.Account)
+		p := get[Staff](s, accountKey)
+		since := s.now
+		owned := get[WebPassword](s, accountKey) != nil
 		addresses := directoryIdentities(s.tx, id.Account, id.Subject)
-		if at := joins[id.Account]; p != nil && len(at) >= len(addresses) { // with fewer, the directory has made the account and moved later
+
+		// Fewer audited links than URLs mean that the directory created the account itself.
+		if at := joins[id.Account]; p != nil && len(at) >= len(addresses) {
 			since = at[0]
-			owned = owned || p.Role >= RoleAdmin || get[StaffAddress](s, own) != nil ||
+			predatesLink := func(d *Device) bool { return d.Created <= since }
+			owned = owned || p.Role >= RoleAdmin || get[StaffAddress](s, accountKey) != nil ||
 				len(identitiesOf(s.tx, id.Account)) > len(addresses) ||
-				slices.ContainsFunc(find[Device](s, Range{Prefix: string(own)}), func(d *Device) bool { return d.Created <= since })
+				slices.ContainsFunc(find[Device](s, Range{Prefix: string(accountKey)}), predatesLink)
 		}
+
 		if p != nil && owned {
 			n := s.namesakeOf(id, p)
 			n.Joined = since
@@ -183,7 +228,8 @@ func (s *state) listJoinedNamesakes() {
 	}
 }
 
-// Namesakes lists the namesakes of an account, or with "" those of all. Only for those who manage staff.
+// Namesakes lists an account's username conflicts, or all of them if account is empty. It requires
+// ManageStaff.
 func (r Reader) Namesakes(account string) []*Namesake {
 	if !r.may(ManageStaff) {
 		return nil
@@ -194,11 +240,15 @@ func (r Reader) Namesakes(account string) []*Namesake {
 	return scan[Namesake](r.src, Range{Prefix: string(staffKey(account))})
 }
 
-// JoinedForCertain reports whether an entry of a directory opens an account and is known to be its owner's. Below level 5 none is. Nodes only.
+// JoinedForCertain reports whether an account is linked to a directory entry that is known to be
+// its owner's. It is always false below level 5. Nodes only.
 func (r Reader) JoinedForCertain(directory, account string) bool {
 	if !r.may(RunNode) {
 		return false
 	}
+
 	joined := identitiesAt(r.src, account, directory)
-	return FeatureLevel(r.src) >= level5 && len(joined) > 0 && load[Namesake](r.src, namesakeKey(account, joined[0].Subject)) == nil
+	return featureUsernameConflicts.enabledAt(FeatureLevel(r.src)) &&
+		len(joined) > 0 &&
+		load[Namesake](r.src, namesakeKey(account, joined[0].Subject)) == nil
 }

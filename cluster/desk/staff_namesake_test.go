@@ -18,11 +18,18 @@ const (
 	anyPassword     = "$argon2id$v=19$x"
 )
 
-// listedAs is what the directory says about somebody, as programs of level 4 pass it on.
+// listedAs returns the command that a level 4 node sends for a directory entry.
 func listedAs(account string) *desk.AdmitIdentity {
 	return &desk.AdmitIdentity{
-		Issuer: campusDirectory, Subject: "id of " + account, Account: account, Name: "Other " + account, Email: account + "@u.example", Role: operator,
-		Managed: true, Owner: true, OwnDepartments: true,
+		Issuer:         campusDirectory,
+		Subject:        "id of " + account,
+		Account:        account,
+		Name:           "Other " + account,
+		Email:          account + "@u.example",
+		Role:           operator,
+		Managed:        true,
+		Owner:          true,
+		OwnDepartments: true,
 	}
 }
 
@@ -41,6 +48,7 @@ func wantsNamesakes(t *testing.T, s *desktest.Store, want string) {
 		for _, n := range all {
 			got = append(got, n.Account+map[[2]bool]string{{true, false}: " joined", {false, true}: " separated", {}: " waits"}[[2]bool{n.Joined != 0, n.Separated}])
 		}
+
 		if strings.Join(got, ", ") != want {
 			t.Errorf("namesakes: %q, want %s", got, want)
 		}
@@ -48,7 +56,8 @@ func wantsNamesakes(t *testing.T, s *desktest.Store, want string) {
 	}))
 }
 
-// TestAccountsThatADirectoryTookOver are found when the level rises, go on working, and are confirmed or separated.
+// TestAccountsThatADirectoryTookOver are found when the level rises, go on working, and are
+// confirmed or separated.
 func TestAccountsThatADirectoryTookOver(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
@@ -68,7 +77,11 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 		listedAs("maya"), deviceFor("maya"), moved, // made by the directory
 		&desk.RaiseLevel{Level: desk.Level})
 	wantsNamesakes(t, s, "ana joined, ben joined, nia joined")
-	run(listedAs("ana"), &desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Subject: "id of ana", Issuer: campusDirectory}, Gone: true})
+	run(listedAs("ana"), &desk.NoteNamesake{Namesake: desk.Namesake{
+		Account: "ana",
+		Subject: "id of ana",
+		Issuer:  campusDirectory,
+	}, Gone: true})
 	wantsNamesakes(t, s, "ana joined, ben joined, nia joined")
 
 	if _, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.DecideNamesake{Account: "ana", Subject: "id of ana", Same: true}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
@@ -100,8 +113,8 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 	wantsNamesakes(t, s, "ana separated, maya separated")
 }
 
-// TestADirectoryWithAnotherAddress: its people keep their accounts, and those who were missing come back.
-func TestADirectoryWithAnotherAddress(t *testing.T) {
+// TestDirectoryURLChange: its people keep their accounts, and those who were missing come back.
+func TestDirectoryURLChange(t *testing.T) {
 	p := newProvider(t)
 	x := listedAs("maya")
 	must(t, errors.Join(p.s.Admin(x), p.s.Admin(&desk.DisableIdentity{Issuer: x.Issuer, Subject: x.Subject})))
@@ -111,11 +124,13 @@ func TestADirectoryWithAnotherAddress(t *testing.T) {
 	if err := p.s.Admin(&successor); !errors.Is(err, &desk.Error{Code: desk.Exists}) {
 		t.Errorf("somebody else of her name: %v", err)
 	}
+
 	must(t, p.s.Admin(x))
 	p.wants("she is back", "maya operator, ", "maya")
 }
 
-// TestAnAccountThatIsMeantForAnother: whoever was invited never gets the role of a namesake in the directory, nor mail about their account.
+// TestAnAccountThatIsMeantForAnother: whoever was invited never gets the role of a namesake in the
+// directory, nor mail about their account.
 func TestAnAccountThatIsMeantForAnother(t *testing.T) {
 	for name, c := range map[string]struct {
 		listed          string
@@ -129,17 +144,28 @@ func TestAnAccountThatIsMeantForAnother(t *testing.T) {
 		"imported with another address":                  {"sue@it.example", desk.RoleLead, false, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, link := desktest.NewStore(), desktest.FileHash("link")
-			sue := desk.Staff{Account: "sue", Name: "Sue", PublicName: "Sue", Role: operator, Email: "sue@student.example"}
+			s := desktest.NewStore()
+			link := desktest.FileHash("link")
+			sue := desk.Staff{
+				Account:    "sue",
+				Name:       "Sue",
+				PublicName: "Sue",
+				Role:       operator,
+				Email:      "sue@student.example",
+			}
+
 			must(t, errors.Join(s.Library(), s.Admin(&desk.RaiseLevel{Level: desk.Level}), s.Admin(&desk.SetStaff{Staff: sue})))
 			if c.invited {
 				must(t, s.Admin(&desk.MakeLink{Account: "sue", Kind: desk.LinkInvite, Hash: link}))
 			}
+
 			x := listedAs("sue")
-			x.Email, x.Role = c.listed, c.role
+			x.Email = c.listed
+			x.Role = c.role
 			if err := s.Admin(x); (err == nil) != c.joined {
 				t.Fatalf("the directory's sue: %v", err)
 			}
+
 			must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 				due := r.ChangeNoticesDue(s.Now().Add(time.Hour), 10)
 				links := r.Links("sue")

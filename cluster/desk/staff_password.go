@@ -4,7 +4,8 @@ package desk
 
 import "strings"
 
-// WebPassword is an account's password for the staff pages, as an argon2id hash in PHC format. XMPP uses device passwords instead.
+// WebPassword is an account's password for the staff pages, as an argon2id hash in PHC format. XMPP
+// uses device passwords instead.
 type WebPassword struct {
 	Account string
 	PHC     string
@@ -31,19 +32,21 @@ func (x *SetWebPassword) apply(s *state) (Reply, error) {
 	return s.setPassword(x.Account, x.PHC, PasswordSet, x.Keep)
 }
 
-// setPassword stores a password. kind and keep are those of accountChanged.
+// setPassword stores a password hash. kind and keep are passed to accountChanged.
 func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (Reply, error) {
 	if !plain(phc, 255) || !strings.HasPrefix(phc, "$argon2id$v=") {
 		return Reply{}, refuseField(Invalid, "password")
 	}
+
 	reply := s.accountChanged(account, kind, "", keep)
 	put(s, &WebPassword{Account: account, PHC: phc, Changed: s.now})
-	if s.meta.Level >= level4 {
+	if s.has(featureAuditAccess) {
 		by := s.staffActor()
 		if s.env.Actor.Kind == NodeKind { // its owner has used a link
 			by = account
 		}
 		s.audit(AuditEntry{By: by, What: AuditChanged, Of: "password of " + account})
 	}
+
 	return reply, nil
 }

@@ -13,7 +13,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// pushing is a desk that lets chats ring in closed browsers. Ana is connected; Ben isn't, and his browser is to ring.
+// pushing is a desk with push notifications enabled. Ana is connected. Ben isn't, but has a
+// subscription.
 type pushing struct {
 	t *testing.T
 	s *desktest.Store
@@ -51,12 +52,18 @@ func (p *pushing) signIn(account, session string) {
 
 func (p *pushing) asks() uint64 {
 	p.t.Helper()
-	reply, err := do(p.t, p.s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "1", Department: "reference", Question: "Hello?", Node: "n0"}})
+	reply, err := do(p.t, p.s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+		ID:         "1",
+		Department: "reference",
+		Question:   "Hello?",
+		Node:       "n0",
+	}})
+
 	must(p.t, err)
 	return reply.Chat
 }
 
-// rings checks in whose closed browsers a chat is to ring.
+// rings asserts which accounts get a push notification for a chat.
 func (p *pushing) rings(when string, chat uint64, want ...string) {
 	p.t.Helper()
 	must(p.t, p.s.View(p.t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -65,6 +72,7 @@ func (p *pushing) rings(when string, chat uint64, want ...string) {
 		for _, b := range found {
 			got = append(got, b.Account)
 		}
+
 		if !slices.Equal(got, want) {
 			p.t.Errorf("%s it rings for %v, want %v", when, got, want)
 		}
@@ -72,7 +80,7 @@ func (p *pushing) rings(when string, chat uint64, want ...string) {
 	}))
 }
 
-func TestAClosedBrowserRings(t *testing.T) {
+func TestPushForWaitingChat(t *testing.T) {
 	p := newPushing(t)
 	chat := p.asks()
 	p.rings("while it waits,", chat, "ben")
@@ -82,6 +90,7 @@ func TestAClosedBrowserRings(t *testing.T) {
 		}
 		return nil
 	}))
+
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting}}))
 	p.rings("not allowed any more,", chat)
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting, Value: "on"}}))
@@ -92,14 +101,14 @@ func TestAClosedBrowserRings(t *testing.T) {
 	p.rings("when he is off,", chat)
 }
 
-func TestAClaimedChatRingsInNoBrowser(t *testing.T) {
+func TestNoPushForClaimedChat(t *testing.T) {
 	p := newPushing(t)
 	chat := p.asks()
 	p.as("ana", &desk.ClaimChat{Chat: chat})
 	p.rings("when ana has it,", chat)
 }
 
-func TestABrowserStopsRinging(t *testing.T) {
+func TestPushSubscriptionRemoval(t *testing.T) {
 	for how, end := range map[string]func(*pushing){
 		"signed out there":         func(p *pushing) { p.as("ben", &desk.CloseWebSession{Hash: hash("b")}) },
 		"signed out everywhere":    func(p *pushing) { p.node(&desk.SetWebPassword{Account: "ben", PHC: "$argon2id$v=19$x"}) },
@@ -119,8 +128,8 @@ func TestABrowserStopsRinging(t *testing.T) {
 			end(p)
 			must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 				b, err := r.PushBrowser(hash("1"))
-				if err == nil && b.Account == "ben" || err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-					t.Errorf("%+v, %v", b, err)
+				if (err == nil && b.Account == "ben") || (err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound})) {
+					t.Errorf("got %+v, %v, want no subscription for ben", b, err)
 				}
 				return nil
 			}))
@@ -135,7 +144,7 @@ func TestTheFirstPushKeyStays(t *testing.T) {
 	p.node(&desk.SetPushKey{Public: "two", Sealed: []byte("2")})
 	must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		if k, err := r.PushKey(); err != nil || k.Public != "one" {
-			t.Errorf("%+v, %v", k, err)
+			t.Errorf("PushKey() = %+v, %v, want the first key", k, err)
 		}
 		return nil
 	}))

@@ -7,16 +7,16 @@ import (
 	"time"
 )
 
-// SecondFactor is an account's second factor for the staff pages: time-based codes (RFC 6238).
+// SecondFactor holds an account's TOTP (RFC 6238) credentials for the staff pages.
 type SecondFactor struct {
 	Account  string
 	Secret   []byte   // sealed; the front ends decrypt it
 	Recovery []string // hashes of the unused recovery codes
-	Step     uint64   // the newest period whose code was used; codes of it and earlier ones are no longer accepted
+	Step     uint64   // last TOTP time step used; codes up to and including it are rejected
 	Since    Time
 
-	Wrong      []Time `since:"4"` // when wrong codes were typed, within the last day
-	WrongKnown []Time `since:"4"` // the same for browsers in which a correct code had been typed before
+	Wrong      []Time `since:"4"` // times of failed attempts within the last day
+	WrongKnown []Time `since:"4"` // like Wrong, for browsers that have submitted a correct code before
 }
 
 func (f *SecondFactor) table() Table { return "second-factor" }
@@ -40,6 +40,7 @@ func (x *SetSecondFactor) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case get[Staff](s, staffKey(x.Account)) == nil:
 		return Reply{}, refuseField(NotFound, "account")
@@ -48,11 +49,13 @@ func (x *SetSecondFactor) apply(s *state) (Reply, error) {
 	case len(x.Recovery) > maxRecovery || slices.ContainsFunc(x.Recovery, func(h string) bool { return !hexHash(h) }):
 		return Reply{}, refuseField(Invalid, "recovery")
 	}
+
 	s.auditChange("second step of " + x.Account)
 	kind := SecondStepOn
 	if get[SecondFactor](s, staffKey(x.Account)) != nil {
 		kind = SecondStepNew
 	}
+
 	put(s, &SecondFactor{Account: x.Account, Secret: x.Secret, Recovery: x.Recovery, Step: x.Step, Since: s.now})
 	return s.accountChanged(x.Account, kind, "", s.env.Actor.Session), nil
 }
@@ -64,6 +67,7 @@ func (x *RemoveSecondFactor) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
 		return Reply{}, err
 	}
+
 	if f := get[SecondFactor](s, staffKey(x.Account)); f != nil {
 		remove(s, f)
 		s.auditChange("second step of " + x.Account)
@@ -75,11 +79,11 @@ func (x *RemoveSecondFactor) apply(s *state) (Reply, error) {
 // RequiredCodes is how many codes an account's next sign-in requires.
 type RequiredCodes uint8
 
-// Somebody who guesses codes has a few tries a day. After that, signing in takes two codes at once, which can't be guessed, but
-// which the account's owner always has. So nobody is locked out, no matter how long an attack lasts.
+// After a few failed attempts in a day, signing in requires two codes at once. Guessing both is
+// infeasible, but the owner always has them, so a brute-force attack cannot lock the owner out.
 const (
 	OneCode      RequiredCodes = iota
-	TwoCodes                   // two consecutive ones of the app, or two recovery codes
+	TwoCodes                   // two consecutive TOTP codes, or two recovery codes
 	OneUncounted               // some nodes don't count wrong codes yet
 )
 
@@ -88,7 +92,8 @@ const (
 	wrongMemory = 24 * time.Hour
 )
 
-// wrong returns the list of wrong codes that counts for a browser. A browser is known if a correct code was typed there before.
+// wrong returns the list of failed attempts that applies to a browser. A browser is known if it has
+// submitted a correct code before.
 func (f *SecondFactor) wrong(known bool) *[]Time {
 	if known {
 		return &f.WrongKnown
@@ -98,20 +103,21 @@ func (f *SecondFactor) wrong(known bool) *[]Time {
 
 // wants returns how many codes are required to sign in with a browser.
 func (f *SecondFactor) wants(known bool, now Time) RequiredCodes {
-	lately := 0
+	recent := 0
 	for _, at := range *f.wrong(known) {
 		if now.Sub(at) < wrongMemory {
-			lately++
+			recent++
 		}
 	}
-	if lately >= wrongCodes {
+
+	if recent >= wrongCodes {
 		return TwoCodes
 	}
 	return OneCode
 }
 
-// UseSecondFactor uses up a code that a front end has checked: the code of a period, or a recovery code by its hash. If it was used
-// before, or there is no such recovery code, the refusal is Over.
+// UseSecondFactor consumes a code that a front end has checked: a TOTP time step, or the hash of a
+// recovery code. It fails with Over if the code was already used or the recovery code is unknown.
 type UseSecondFactor struct {
 	Account  string
 	Step     uint64
@@ -119,11 +125,12 @@ type UseSecondFactor struct {
 
 	Count  bool   `since:"4"` // count a wrong code instead of refusing it; the reply's Value is WrongCode
 	Known  bool   `since:"4"` // the browser is known: a correct code was typed there before
-	InARow bool   `since:"4"` // the code of the period before Step was correct, too
+	InARow bool   `since:"4"` // the code for Step-1 was also correct
 	Second string `since:"4"` // the hash of another recovery code
 }
 
-// WrongCode is the Value of the reply to a wrong code that was counted. It is LastWrongCode if two codes are required from now on.
+// WrongCode is the Value of the reply to a wrong code that was counted. It is LastWrongCode if two
+// codes are required from now on.
 const (
 	WrongCode     = "wrong"
 	LastWrongCode = "last"
@@ -134,24 +141,28 @@ func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 	if f == nil {
 		return Reply{}, refuseField(NotFound, "account")
 	}
+
 	wanted := OneCode
 	if x.Count {
 		wanted = f.wants(x.Known, s.now)
 	}
-	right := x.use(f, wanted)
+
+	accepted := x.use(f, wanted)
 	switch {
-	case !right && !x.Count:
+	case !accepted && !x.Count:
 		return Reply{}, refuseField(Over, "code")
-	case !right && wanted == TwoCodes: // nobody finds two by trying
+	case !accepted && wanted == TwoCodes: // not counted: guessing two codes is infeasible
 		return Reply{Value: WrongCode}, nil
-	case !right:
+	case !accepted:
 		return x.countWrong(s, f), nil
 	case x.Known:
 		f.WrongKnown = nil
 	}
+
 	if x.Step == 0 {
 		s.accountChanged(x.Account, RecoveryUsed, "", "")
 	}
+
 	put(s, f)
 	return Reply{}, nil
 }
@@ -166,40 +177,44 @@ func (x *UseSecondFactor) countWrong(s *state, f *SecondFactor) Reply {
 	return Reply{Value: WrongCode}
 }
 
-// use uses up the codes and reports whether they are accepted.
+// use reports whether the codes are accepted, and if so marks them as used in f.
 func (x *UseSecondFactor) use(f *SecondFactor, wanted RequiredCodes) bool {
 	if x.Step != 0 {
-		if x.Step <= f.Step || wanted == TwoCodes && !x.InARow {
+		if x.Step <= f.Step || (wanted == TwoCodes && !x.InARow) {
 			return false
 		}
 		f.Step = x.Step
 		return true
 	}
+
 	used := []string{x.Recovery}
 	if wanted == TwoCodes {
 		used = append(used, x.Second)
 	}
+
 	left := slices.DeleteFunc(slices.Clone(f.Recovery), func(h string) bool { return slices.Contains(used, h) })
 	if len(f.Recovery)-len(left) < len(used) {
 		return false
 	}
+
 	f.Recovery = left
 	return true
 }
 
-// RequiredCodes returns how many codes are required to sign in with a browser. A browser is known if a correct code was typed there
-// before. Nodes only.
+// RequiredCodes returns how many codes are required to sign in with a browser. A browser is known
+// if a correct code was typed there before. Nodes only.
 func (r Reader) RequiredCodes(f *SecondFactor, known bool, now Time) RequiredCodes {
 	if !r.may(RunNode) {
 		return OneCode
 	}
-	if FeatureLevel(r.src) < level4 {
+	if !featureCountFailedCodes.enabledAt(FeatureLevel(r.src)) {
 		return OneUncounted
 	}
 	return f.wants(known, now)
 }
 
-// SecondFactor returns an account's second factor; nil if it has none. Only for nodes, admins and the account itself.
+// SecondFactor returns an account's second factor; nil if it has none. Only for nodes, admins and
+// the account itself.
 func (r Reader) SecondFactor(account string) *SecondFactor {
 	if !r.mayFor(account) {
 		return nil
@@ -216,5 +231,5 @@ const (
 // NeedsSecondFactor reports whether people with a role need a second factor.
 func (r Reader) NeedsSecondFactor(role Role) bool {
 	who := r.Setting(SecondFactorSetting)
-	return who == FactorOfEveryone || who == FactorOfAdmins && role >= RoleAdmin
+	return who == FactorOfEveryone || (who == FactorOfAdmins && role >= RoleAdmin)
 }

@@ -12,20 +12,30 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestWrongCodes: they count by the account. After a few, one right code opens nothing any more, and two always do.
+// TestWrongCodes: they count by the account. After a few, one right code opens nothing any more,
+// and two always do.
 func TestWrongCodes(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	recovery := func(c string) string { return strings.Repeat(c, 64) }
-	must(t, s.Admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x"), Recovery: []string{recovery("a"), recovery("b"), recovery("c"), recovery("d")}, Step: 10}))
+
+	must(t, s.Admin(&desk.SetSecondFactor{
+		Account:  "ana",
+		Secret:   []byte("x"),
+		Recovery: []string{recovery("a"), recovery("b"), recovery("c"), recovery("d")},
+		Step:     10,
+	}))
+
 	use := func(x desk.UseSecondFactor) string {
 		t.Helper()
-		x.Account, x.Count = "ana", true
+		x.Account = "ana"
+		x.Count = true
 		reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &x})
 		must(t, err)
 		return reply.Value
 	}
+
 	wants := func(known bool, want desk.RequiredCodes) {
 		t.Helper()
 		must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -36,6 +46,7 @@ func TestWrongCodes(t *testing.T) {
 			return nil
 		}))
 	}
+
 	wrong := desk.UseSecondFactor{Recovery: recovery("0")}
 	for i, known := range []bool{false, true} {
 		wants(known, desk.OneCode)
@@ -49,6 +60,7 @@ func TestWrongCodes(t *testing.T) {
 				t.Errorf("wrong code %d: %q", n+1, got)
 			}
 		}
+
 		wants(known, desk.TwoCodes)
 		step := uint64(20 + 10*i)
 		for name, x := range map[string]desk.UseSecondFactor{
@@ -57,19 +69,22 @@ func TestWrongCodes(t *testing.T) {
 		} {
 			x.Known = known
 			if got := use(x); got != desk.WrongCode {
-				t.Errorf("%s: %q", name, got)
+				t.Errorf("%s: got %q, want %q", name, got, desk.WrongCode)
 			}
 		}
+
 		two := desk.UseSecondFactor{Known: known, Step: step, InARow: true}
 		if got := use(two); got != "" {
 			t.Errorf("two codes in a row: %q", got)
 		}
 	}
+
 	wants(true, desk.OneCode) // the owner has shown that it is them; whoever guesses elsewhere gains nothing by that
 	wants(false, desk.TwoCodes)
 	if got := use(desk.UseSecondFactor{Recovery: recovery("a"), Second: recovery("c")}); got != "" {
 		t.Errorf("two recovery codes: %q", got)
 	}
+
 	must(t, s.Advance(25*time.Hour))
 	wants(false, desk.OneCode)
 	if got := use(desk.UseSecondFactor{Recovery: recovery("c")}); got != desk.WrongCode {
@@ -80,12 +95,13 @@ func TestWrongCodes(t *testing.T) {
 	}
 }
 
-// TestCodesBeforeTheyCounted: nodes of the earlier release refuse a wrong one.
-func TestCodesBeforeTheyCounted(t *testing.T) {
+// TestWrongCodesBelowLevel4: nodes of the earlier release refuse a wrong one.
+func TestWrongCodesBelowLevel4(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x"), Step: 10}))
+
 	for range 7 {
 		if err := s.Admin(&desk.UseSecondFactor{Account: "ana", Step: 10, Count: true}); !errors.Is(err, &desk.Error{Code: desk.Over, Field: "code"}) {
 			t.Errorf("a code that was used: %v", err)

@@ -37,7 +37,7 @@ type Session struct {
 	Changed  Time // when Show changed last
 	Ended    Time // 0 = open
 	Lost     bool // its node is down or its connection lost; it may come back
-	Library  bool `since:"5"` // it goes by the link to the library's own XMPP server
+	Library  bool `since:"5"` // connected through the component link to the library's own XMPP server
 }
 
 // Live reports whether the session is open and its node is up.
@@ -53,7 +53,7 @@ func (x *Session) entries() []Entry {
 	return []Entry{{byAccount, string(key("").word(x.Account))}, {byNode, string(key("").word(x.Node))}}
 }
 
-// Availability says whether a member of staff can be rung.
+// Availability is a staff member's readiness for chats, derived from presence.
 type Availability uint8
 
 // The availabilities, from least to most.
@@ -63,8 +63,8 @@ const (
 	Available                       // may be rung
 )
 
-// reach returns how available the session makes its owner at now. Away without a status text counts as available for a while,
-// because desk PCs are idle most of the day.
+// reach returns how available the session makes its owner at now. Away without a status text counts
+// as available for a while, because desk PCs are idle most of the day.
 func (x *Session) reach(autoAway time.Duration, now Time) Availability {
 	switch {
 	case !x.Live() || x.Show == NoShow || x.Priority < 0:
@@ -81,7 +81,7 @@ func sessionsOf(src Source, account string) []*Session {
 	return scan[Session](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
 }
 
-// availabilityOf returns the best reach of an account's sessions.
+// availabilityOf returns the highest availability among an account's sessions.
 func availabilityOf(src Source, account string, clocks *clockTable, now Time) Availability {
 	sessions := sessionsOf(src, account)
 	best := Unavailable
@@ -91,8 +91,9 @@ func availabilityOf(src Source, account string, clocks *clockTable, now Time) Av
 	return best
 }
 
-// OpenSession opens a session for a member of staff. The reply's Value is its resource: if a live session has the requested one, it
-// keeps that and the new one gets a suffix; a lost session is replaced.
+// OpenSession opens a session for a member of staff. The reply's Value is its resource: if a live
+// session has the requested one, it keeps that and the new one gets a suffix; a lost session is
+// replaced.
 type OpenSession struct {
 	ID       string
 	Account  string
@@ -112,12 +113,14 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 	case !plain(x.Resource, 200):
 		return Reply{}, refuseField(Invalid, "resource")
 	}
+
 	if err := s.authorize(RunNode, Object{}); err != nil {
 		return Reply{}, err
 	}
 	if get[Session](s, key("").word(x.ID)) != nil {
 		return Reply{}, refuseField(Exists, "id")
 	}
+
 	resource := x.Resource
 	for _, other := range sessionsOf(s.tx, x.Account) {
 		switch {
@@ -128,17 +131,27 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 			s.endSession(other, "replaced")
 		}
 	}
-	o := &Session{
-		ID: x.ID, Account: x.Account, FrontEnd: x.FrontEnd, Node: x.Node, Resource: resource, Opened: s.now, Changed: s.now, Library: x.Library,
+
+	session := &Session{
+		ID:       x.ID,
+		Account:  x.Account,
+		FrontEnd: x.FrontEnd,
+		Node:     x.Node,
+		Resource: resource,
+		Opened:   s.now,
+		Changed:  s.now,
+		Library:  x.Library,
 	}
-	put(s, o)
+
+	put(s, session)
 	switch {
 	case x.Library:
 		s.auditSignIn(x.Account, ByLibrary)
-	case x.FrontEnd != WebFrontEnd: // a page is opened by somebody who has signed in
+	case x.FrontEnd != WebFrontEnd: // web sign-ins are audited by OpenWebSession
 		s.auditSignIn(x.Account, ByProgram)
 	}
-	reply := s.emitSession(SessionOpened, o, "")
+
+	reply := s.emitSession(SessionOpened, session, "")
 	reply.Value = resource
 	return reply, nil
 }
@@ -146,23 +159,24 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 // CloseSession ends a session, unless it has already ended.
 type CloseSession struct {
 	ID string
-	// SignedOff says that the person went offline on purpose or may no longer be connected, rather than lost the connection. If
-	// they aren't connected anywhere else, their patrons don't wait as long for them.
+	// SignedOff means that the user went offline deliberately or lost access, as opposed to losing
+	// the connection. If this was their last session, their patrons wait less long for them.
 	SignedOff bool `since:"4"`
 }
 
 func (x *CloseSession) apply(s *state) (Reply, error) {
-	o := get[Session](s, key("").word(x.ID))
-	if o == nil {
+	session := get[Session](s, key("").word(x.ID))
+	if session == nil {
 		return Reply{}, refuseField(NotFound, "id")
 	}
-	if o.Ended != 0 {
+	if session.Ended != 0 {
 		return Reply{}, nil
 	}
-	reply := s.endSession(o, "closed")
+
+	reply := s.endSession(session, "closed")
 	if x.SignedOff {
-		reply = reply.and(s.operatorLeaves(o.Account))
-		s.signedOff(o.Account)
+		reply = reply.and(s.operatorLeaves(session.Account))
+		s.signedOff(session.Account)
 	}
 	return reply, nil
 }
@@ -176,70 +190,78 @@ type SetShow struct {
 }
 
 func (x *SetShow) apply(s *state) (Reply, error) {
-	o := get[Session](s, key("").word(x.ID))
+	session := get[Session](s, key("").word(x.ID))
 	switch {
-	case o == nil || o.Ended != 0:
+	case session == nil || session.Ended != 0:
 		return Reply{}, refuseField(NotFound, "id")
 	case !slices.Contains([]Show{NoShow, ShowOnline, ShowChat, ShowAway, ShowXA, ShowDND}, x.Show):
 		return Reply{}, refuseField(Invalid, "show")
 	}
-	if err := s.authorize(OwnAccount, Object{Owner: o.Account}); err != nil {
+
+	if err := s.authorize(OwnAccount, Object{Owner: session.Account}); err != nil {
 		return Reply{}, err
 	}
-	if o.Show != x.Show {
-		o.Changed = s.now
+
+	if session.Show != x.Show {
+		session.Changed = s.now
 		if x.Show == NoShow {
-			defer s.signedOff(o.Account)
+			defer s.signedOff(session.Account)
 		}
 	}
-	o.Show, o.Status, o.Priority, o.Lost = x.Show, x.Status, x.Priority, false
-	put(s, o)
-	if x.Show == NoShow { // who isn't there is in no room (RFC 6121 §4.6.3)
-		s.leaveRooms(o)
+
+	session.Show = x.Show
+	session.Status = x.Status
+	session.Priority = x.Priority
+	session.Lost = false
+	put(s, session)
+	if x.Show == NoShow { // unavailable presence leaves all rooms (RFC 6121 §4.6.3)
+		s.leaveRooms(session)
 	}
-	reply := s.emitSession(ShowChanged, o, string(x.Show))
-	s.updateDuty(o.Account)
-	s.operatorOnline(o.Account)
+
+	reply := s.emitSession(ShowChanged, session, string(x.Show))
+	s.updateDuty(session.Account)
+	s.operatorOnline(session.Account)
 	return reply, nil
 }
 
 // endSession ends a session permanently.
-func (s *state) endSession(o *Session, why string) Reply {
-	o.Ended, o.Lost = s.now, false
-	put(s, o)
-	remove(s, &Presence{Session: o.ID})
-	s.leaveRooms(o)
-	reply := s.emitSession(SessionClosed, o, why)
-	s.operatorOffline(o.Account)
-	s.updateDuty(o.Account)
+func (s *state) endSession(session *Session, why string) Reply {
+	session.Ended = s.now
+	session.Lost = false
+	put(s, session)
+	remove(s, &Presence{Session: session.ID})
+	s.leaveRooms(session)
+	reply := s.emitSession(SessionClosed, session, why)
+	s.operatorOffline(session.Account)
+	s.updateDuty(session.Account)
 	return reply
 }
 
-// loseSession marks a session as lost because its connection or node is gone. If it was the person's last one, offline handles
-// their chats.
-func (s *state) loseSession(o *Session, offline func(account string)) Reply {
-	o.Lost = true
-	put(s, o)
-	reply := s.emitSession(SessionClosed, o, "lost")
-	offline(o.Account)
-	s.updateDuty(o.Account)
+// loseSession marks a session as lost because its connection or node is gone. If it was the
+// person's last one, offline handles their chats.
+func (s *state) loseSession(session *Session, offline func(account string)) Reply {
+	session.Lost = true
+	put(s, session)
+	reply := s.emitSession(SessionClosed, session, "lost")
+	offline(session.Account)
+	s.updateDuty(session.Account)
 	return reply
 }
 
 func (s *state) endSessions(account, why string) (reply Reply) {
-	for _, o := range sessionsOf(s.tx, account) {
-		reply = s.endSession(o, why)
+	for _, session := range sessionsOf(s.tx, account) {
+		reply = s.endSession(session, why)
 	}
 	return reply.and(s.endWebSessions(account))
 }
 
 // emitSession emits an event about a session to the person and their departments.
-func (s *state) emitSession(kind EventKind, o *Session, value string) Reply {
-	a := Audience{Staff: []string{o.Account}}
-	if p := get[Staff](s, staffKey(o.Account)); p != nil {
+func (s *state) emitSession(kind EventKind, session *Session, value string) Reply {
+	a := Audience{Staff: []string{session.Account}}
+	if p := get[Staff](s, staffKey(session.Account)); p != nil {
 		a.Departments = p.Departments
 	}
-	return s.emit(Event{Kind: kind, Staff: o.Account, Session: o.ID, Node: o.Node, Value: value, Audience: a})
+	return s.emit(Event{Kind: kind, Staff: session.Account, Session: session.ID, Node: session.Node, Value: value, Audience: a})
 }
 
 // connected reports whether an account has a live session.

@@ -39,13 +39,14 @@ func claimed(t *testing.T) *desktest.Store {
 		Actor:   desk.PatronActor("p1"),
 		Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?", Node: "n0"},
 	})
+
 	must(t, err)
 	_, err = do(t, s, desk.Request{Actor: desk.StaffActor("ana", "x"), Command: &desk.ClaimChat{Chat: 1}})
 	must(t, err)
 	return s
 }
 
-func TestAnOpeningRepeatedOnAnotherNodeIsTheSame(t *testing.T) {
+func TestOpenIsIdempotentAcrossNodes(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
@@ -58,7 +59,9 @@ func TestAnOpeningRepeatedOnAnotherNodeIsTheSame(t *testing.T) {
 		must(t, err)
 		return reply
 	}
-	one, two := open("n0"), open("n1")
+
+	one := open("n0")
+	two := open("n1")
 	if two.Seq != one.Seq || !two.Again || !two.Opened {
 		t.Errorf("opened %+v, repeated elsewhere %+v", one, two)
 	}
@@ -74,14 +77,23 @@ func TestALineResentInANewSessionIsNotDoubled(t *testing.T) {
 		must(t, err)
 		return reply
 	}
+
 	first := desktest.SessionID("ana")
 	one := say(first)
 	if again := say(first); again.Line == one.Line {
 		t.Error("the same words twice in one session were taken for a repeat")
 	}
+
 	two := say(first)
 	must(t, s.Admin(&desk.CloseSession{ID: first}))
-	must(t, s.Admin(&desk.OpenSession{ID: "another-session-01234", Account: "ana", FrontEnd: "xmpp", Node: "n1", Resource: "desk"}))
+	must(t, s.Admin(&desk.OpenSession{
+		ID:       "another-session-01234",
+		Account:  "ana",
+		FrontEnd: "xmpp",
+		Node:     "n1",
+		Resource: "desk",
+	}))
+
 	if again := say("another-session-01234"); again.Line != two.Line || again.Seq != two.Seq {
 		t.Errorf("resent line got %+v, was %+v", again, two)
 	}
@@ -98,6 +110,7 @@ func TestResourceOfALivingSessionIsKept(t *testing.T) {
 		must(t, err)
 		return reply.Value
 	}
+
 	must(t, s.Admin(&desk.NodeUp{Node: "n1", Incarnation: "one"}))
 	if got := open("aaaaaaaaaaaaaaaa", "n1"); got != "desk" {
 		t.Errorf("first: %q", got)
@@ -105,10 +118,12 @@ func TestResourceOfALivingSessionIsKept(t *testing.T) {
 	if got := open("bbbbbbbbbbbbbbbb", "n0"); got != "desk-bbbbbb" {
 		t.Errorf("second, while the first lives: %q", got)
 	}
+
 	must(t, s.Admin(&desk.NodeDown{Node: "n1", Incarnation: "one"}))
 	if got := open("cccccccccccccccc", "n0"); got != "desk" {
 		t.Errorf("third, after the first was lost: %q", got)
 	}
+
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		open := r.Sessions("ana")
 		if len(open) != 2 {
@@ -118,20 +133,23 @@ func TestResourceOfALivingSessionIsKept(t *testing.T) {
 	}))
 }
 
-func TestSettingAClock(t *testing.T) {
+func TestSetTimeoutSetting(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.patron_gone", Value: "10s"}}))
+
 	for _, bad := range []desk.Setting{{Name: "clock.nonesuch", Value: "1s"}, {Name: "clock.transfer", Value: "soon"}, {Name: "clock.transfer", Value: "-1s"}} {
 		if err := s.Admin(&desk.SetSetting{Setting: bad}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
-			t.Errorf("%v: %v", bad, err)
+			t.Errorf("%v: got %v, want Invalid", bad, err)
 		}
 	}
+
 	_, err := do(t, s, desk.Request{
 		Actor:   desk.PatronActor("p1"),
 		Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?"},
 	})
+
 	must(t, err)
 	must(t, s.Advance(11e9))
 	must(t, s.View(context.Background(), desk.PatronActor("p1"), func(r desk.Reader) error {
@@ -143,21 +161,36 @@ func TestSettingAClock(t *testing.T) {
 	}))
 }
 
-// TestChatsOfADeadNodesPeopleRingElsewhere takes ana's node away. Her chat rings for others a minute after it fell silent, unless she is back.
-func TestChatsOfADeadNodesPeopleRingElsewhere(t *testing.T) {
+// TestNodeDownRequeuesChats takes ana's node away. Her chat rings for others a
+// minute after it fell silent, unless she is back.
+func TestNodeDownRequeuesChats(t *testing.T) {
 	for name, back := range map[string]bool{"she stays away": false, "she is back elsewhere": true} {
 		s := claimed(t)
 		must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 		must(t, s.Connect("ben"))
-		must(t, s.Admin(&desk.NodeUp{Node: "n0", Incarnation: "one", Sessions: []string{desktest.SessionID("ana")}, Chats: []uint64{1}}))
+		must(t, s.Admin(&desk.NodeUp{
+			Node:        "n0",
+			Incarnation: "one",
+			Sessions:    []string{desktest.SessionID("ana")},
+			Chats:       []uint64{1},
+		}))
+
 		must(t, s.Admin(&desk.NodeDown{Node: "n0", Incarnation: "one"}))
 		_, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.AttachPatron{Chat: 1, Node: "n1"}})
 		must(t, err)
 		if back {
-			must(t, s.Admin(&desk.OpenSession{ID: "another-session-01234", Account: "ana", FrontEnd: "web", Node: "n1", Resource: "board"}))
+			must(t, s.Admin(&desk.OpenSession{
+				ID:       "another-session-01234",
+				Account:  "ana",
+				FrontEnd: "web",
+				Node:     "n1",
+				Resource: "board",
+			}))
+
 			_, err := do(t, s, desk.Request{Actor: desk.StaffActor("ana", "another-session-01234"), Command: &desk.SetShow{ID: "another-session-01234", Show: desk.ShowOnline}})
 			must(t, err)
 		}
+
 		state := func() (now desk.ChatState) {
 			must(t, s.View(context.Background(), desk.NodeActor("n1"), func(r desk.Reader) error {
 				chat, err := r.Chat(1)
@@ -166,10 +199,12 @@ func TestChatsOfADeadNodesPeopleRingElsewhere(t *testing.T) {
 			}))
 			return now
 		}
+
 		must(t, s.Advance(56*time.Second)) // it was silent for 3 s before
 		if got := state(); got != desk.Claimed {
 			t.Errorf("%s: %s after 59 s", name, got)
 		}
+
 		must(t, s.Advance(time.Second))
 		if got := state(); (got == desk.Claimed) != back {
 			t.Errorf("%s: %s after a minute", name, got)
@@ -177,9 +212,9 @@ func TestChatsOfADeadNodesPeopleRingElsewhere(t *testing.T) {
 	}
 }
 
-// Whoever resumes a stream is told how many of its stanzas were handled and sends the rest again. A stanza of the old
-// stream that arrives after that must not count.
-func TestAStanzaOfASessionThatIsOverIsRefused(t *testing.T) {
+// Whoever resumes a stream is told how many of its stanzas were handled and sends the rest again. A
+// stanza of the old stream that arrives after that must not count.
+func TestStanzaOfEndedSessionIsRefused(t *testing.T) {
 	s := claimed(t)
 	line := func(n uint32) error {
 		_, err := do(t, s, desk.Request{
@@ -189,6 +224,7 @@ func TestAStanzaOfASessionThatIsOverIsRefused(t *testing.T) {
 		})
 		return err
 	}
+
 	must(t, line(1))
 	must(t, s.Admin(&desk.CloseSession{ID: desktest.SessionID("ana")}))
 	if err := line(1); err != nil {
@@ -197,6 +233,7 @@ func TestAStanzaOfASessionThatIsOverIsRefused(t *testing.T) {
 	if err := line(2); !errors.Is(err, &desk.Error{Code: desk.Over, Field: "session"}) {
 		t.Errorf("a stanza that came too late: %v", err)
 	}
+
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		n, account, err := r.Handled(desktest.SessionID("ana"))
 		if n != 1 || account != "ana" {
@@ -206,7 +243,7 @@ func TestAStanzaOfASessionThatIsOverIsRefused(t *testing.T) {
 	}))
 }
 
-// must1 returns a value that there has to be.
+// must1 returns x, which must have come without an error.
 func must1[T any](x T, err error) T {
 	if err != nil {
 		panic(err)

@@ -7,17 +7,17 @@ import (
 	"time"
 )
 
-// SignInReport is what an issuer said about somebody at their last sign-in, whether or not they were let in. From these reports admins
-// choose which groups may work at the desk. A report doesn't name people who weren't let in: they may be patrons.
+// SignInReport records an issuer's claims at a user's last sign-in, admitted or not. Admins use the
+// reports to choose the allowed groups. Rejected users are not named, because they may be patrons.
 type SignInReport struct {
 	Issuer, Subject string
 	At              Time
-	Account         string   // of the desk; "" = they weren't let in
-	Claims          []string // the names of the claims that came
+	Account         string   // "" = not admitted
+	Claims          []string // names of the claims received
 	Groups          []string
-	More            uint64      // how many groups are missing in Groups because there are too many to keep
+	More            uint64      // number of groups omitted from Groups because of the limit
 	Answer          GroupsClaim // whether the issuer sent all groups
-	TooMany         bool        // it sent none because they are in too many
+	TooMany         bool        // the issuer sent no groups because the user has too many
 }
 
 func (a *SignInReport) table() Table { return "sign-in-report" }
@@ -26,7 +26,8 @@ func (a *SignInReport) entries() []Entry {
 	return []Entry{{byTime, string(key("").num(uint64(a.At)))}}
 }
 
-// The limits of sign-in reports. Anybody with an account at the issuer can sign in there, students too.
+// Limits on sign-in reports. Anyone with an account at the issuer can cause one, including
+// students.
 const (
 	maxSignInReports = 50
 	signInReportLife = 30 * 24 * time.Hour
@@ -36,12 +37,12 @@ const (
 	MaxReportedText   = 1000 // bytes of a group or a claim
 )
 
-// ReportSignIn records what an issuer said about somebody who has signed in there. It replaces their previous report.
+// ReportSignIn stores a SignInReport, replacing the user's previous one.
 type ReportSignIn struct{ Report SignInReport }
 
 func (x *ReportSignIn) apply(s *state) (Reply, error) {
 	a := x.Report
-	unfit := func(text string) bool { return !plain(text, MaxReportedText) }
+	invalid := func(text string) bool { return !plain(text, MaxReportedText) }
 	switch {
 	case !plain(a.Issuer, maxIdentity):
 		return Reply{}, refuseField(Invalid, "issuer")
@@ -49,20 +50,23 @@ func (x *ReportSignIn) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "subject")
 	case a.Account != "" && get[Staff](s, staffKey(a.Account)) == nil:
 		return Reply{}, refuseField(NotFound, "account")
-	case len(a.Claims) > MaxReportedClaims || slices.ContainsFunc(a.Claims, unfit):
+	case len(a.Claims) > MaxReportedClaims || slices.ContainsFunc(a.Claims, invalid):
 		return Reply{}, refuseField(Invalid, "claims")
-	case len(a.Groups) > MaxReportedGroups || slices.ContainsFunc(a.Groups, unfit):
+	case len(a.Groups) > MaxReportedGroups || slices.ContainsFunc(a.Groups, invalid):
 		return Reply{}, refuseField(Invalid, "groups")
 	}
+
 	a.At = s.now
 	put(s, &a)
-	if newest := find[SignInReport](s, Range{Index: byTime, Desc: true, Limit: maxSignInReports + 1}); len(newest) > maxSignInReports {
+
+	newest := find[SignInReport](s, Range{Index: byTime, Desc: true, Limit: maxSignInReports + 1})
+	if len(newest) > maxSignInReports {
 		remove(s, newest[maxSignInReports])
 	}
 	return Reply{}, nil
 }
 
-// SignInReports lists what issuers said at the last sign-ins, newest first. Only for those who manage staff.
+// SignInReports lists the sign-in reports, newest first. It requires ManageStaff.
 func (r Reader) SignInReports() []*SignInReport {
 	if !r.may(ManageStaff) {
 		return nil

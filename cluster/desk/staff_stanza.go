@@ -14,7 +14,8 @@ const (
 	messageLife = 30 * 24 * time.Hour // how long a message between staff is kept
 )
 
-// Stanza is a message between staff without its body, as the sender's XMPP client wrote it. It has the number of its Message.
+// Stanza is the original XML of a message between staff, without the body. It has the same Number
+// as its Message.
 type Stanza struct {
 	Number  uint64
 	Session string // the only session that gets it; "" = all clients of the recipient
@@ -24,10 +25,10 @@ type Stanza struct {
 func (x *Stanza) table() Table { return "stanza" }
 func (x *Stanza) key() key     { return key("").num(x.Number) }
 
-// SendStanza sends a message to a colleague like SendMessage, and also stores it as the XMPP client wrote it.
+// SendStanza is like SendMessage, but also stores the client's original XML.
 type SendStanza struct {
 	To       string
-	Resource string // of the client that it is for; "" = all of the colleague's clients. If there is no such client, all get it
+	Resource string // recipient's resource; if empty or not connected, all their clients get it
 	ID       string
 	Body     string // may be empty
 	Resend   string // as PostLine.Resend
@@ -41,14 +42,15 @@ func (x *SendStanza) apply(s *state) (Reply, error) {
 	if err := checkStanza(x.Body, x.XML); err != nil {
 		return Reply{}, err
 	}
-	kept := &Stanza{XML: x.XML}
+
+	stanza := &Stanza{XML: x.XML}
 	if x.Resource != "" {
 		all := sessionsOf(s.tx, x.To)
-		if i := slices.IndexFunc(all, func(o *Session) bool { return o.Live() && o.Resource == x.Resource }); i >= 0 {
-			kept.Session = all[i].ID
+		if i := slices.IndexFunc(all, func(session *Session) bool { return session.Live() && session.Resource == x.Resource }); i >= 0 {
+			stanza.Session = all[i].ID
 		}
 	}
-	return (&SendMessage{To: x.To, ID: x.ID, Body: x.Body, Resend: x.Resend}).send(s, kept)
+	return (&SendMessage{To: x.To, ID: x.ID, Body: x.Body, Resend: x.Resend}).send(s, stanza)
 }
 
 // checkStanza refuses a message of an XMPP client that is too long, or not UTF-8.
@@ -65,8 +67,8 @@ func (s *state) removeMessage(m *Message) {
 	remove(s, &Stanza{Number: m.Number})
 }
 
-// Stanza returns the Stanza of a message between staff; nil if it didn't come from an XMPP client, or is older than feature level
-// 3.
+// Stanza returns the Stanza of a message between staff; nil if it didn't come from an XMPP client,
+// or is older than feature level 3.
 func (r Reader) Stanza(number uint64) (*Stanza, error) {
 	if _, err := r.Message(number); err != nil {
 		return nil, err
@@ -76,10 +78,11 @@ func (r Reader) Stanza(number uint64) (*Stanza, error) {
 
 // KeepsStanzas reports whether the desk's feature level includes SendStanza and SetPresence.
 func (r Reader) KeepsStanzas() bool {
-	return FeatureLevel(r.src) >= level3
+	return featureStoredStanzas.enabledAt(FeatureLevel(r.src))
 }
 
-// Presence is what a session's XMPP client tells colleagues' clients about itself and its user. It is removed with the session.
+// Presence is the payload of a session's XMPP presence, which is relayed to colleagues. It is
+// removed with the session.
 type Presence struct {
 	Session string
 	XML     string `text:"words"` // the content of the stanza
@@ -88,7 +91,8 @@ type Presence struct {
 func (p *Presence) table() Table { return "presence" }
 func (p *Presence) key() key     { return key("").word(p.Session) }
 
-// SetPresence sets the presence of a session like SetShow, and stores everything else that the client sent with it.
+// SetPresence sets the presence of a session like SetShow, and stores everything else that the
+// client sent with it.
 type SetPresence struct {
 	ID       string
 	Show     Show
@@ -101,26 +105,29 @@ func (x *SetPresence) apply(s *state) (Reply, error) {
 	if !utf8.ValidString(x.XML) || len(x.XML) > MaxPresence {
 		return Reply{}, refuseField(Invalid, "xml")
 	}
+
 	reply, err := (&SetShow{ID: x.ID, Show: x.Show, Status: x.Status, Priority: x.Priority}).apply(s)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	putOrRemove(s, &Presence{Session: x.ID, XML: x.XML}, x.XML != "")
 	return reply, nil
 }
 
-// LoseSession records that a session's client is gone but may come back. SetShow and SetPresence undo this.
+// LoseSession records that a session's client is gone but may come back. SetShow and SetPresence
+// undo this.
 type LoseSession struct{ ID string }
 
 func (x *LoseSession) apply(s *state) (Reply, error) {
-	o := get[Session](s, key("").word(x.ID))
-	if o == nil || o.Ended != 0 {
+	session := get[Session](s, key("").word(x.ID))
+	if session == nil || session.Ended != 0 {
 		return Reply{}, refuseField(NotFound, "id")
 	}
-	if o.Lost {
+	if session.Lost {
 		return Reply{}, nil
 	}
-	return s.loseSession(o, s.operatorOffline), nil
+	return s.loseSession(session, s.operatorOffline), nil
 }
 
 // Presence returns the XML of a session's presence; "" if there is none.

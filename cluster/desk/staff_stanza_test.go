@@ -11,23 +11,32 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// What staff write to each other is kept for a month, and what their clients say of themselves as long as they are connected.
-func TestWhatStaffTellEachOtherHasATerm(t *testing.T) {
+// What staff write to each other is kept for a month, and what their clients say of themselves as
+// long as they are connected.
+func TestStaffMessagesExpire(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ana"))
 	ana := desktest.SessionID("ana")
 	must(t, s.Admin(&desk.SetPresence{ID: ana, Show: desk.ShowOnline, XML: "<status>Upstairs</status>"}))
-	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("ben", "x"), Command: &desk.SendStanza{To: "ana", Resource: "desk", Body: "Tea?", XML: "<message/>"}})
+
+	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("ben", "x"), Command: &desk.SendStanza{
+		To:       "ana",
+		Resource: "desk",
+		Body:     "Tea?",
+		XML:      "<message/>",
+	}})
+
 	must(t, err)
 	check := func(kept bool, presence string) {
 		t.Helper()
 		must(t, s.View(t.Context(), desk.StaffActor("ana", ana), func(r desk.Reader) error {
 			x, err := r.Stanza(1)
-			if kept && (err != nil || x.Session != ana) || !kept && !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+			if (kept && (err != nil || x.Session != ana)) || (!kept && !errors.Is(err, &desk.Error{Code: desk.NotFound})) {
 				t.Errorf("the message: %+v, %v", x, err)
 			}
+
 			p := r.Presence(ana)
 			if p != presence {
 				t.Errorf("the presence: %q", p)
@@ -35,11 +44,13 @@ func TestWhatStaffTellEachOtherHasATerm(t *testing.T) {
 			return nil
 		}))
 	}
+
 	expire := func() {
 		t.Helper()
 		_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.Expire{}})
 		must(t, err)
 	}
+
 	must(t, s.Advance(29*24*time.Hour))
 	expire()
 	check(true, "<status>Upstairs</status>")

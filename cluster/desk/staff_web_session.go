@@ -15,7 +15,7 @@ type WebSession struct {
 	Opened  Time
 	Expires Time // extended by use
 
-	Provider bool `since:"4"` // they signed in at the provider, which asks for a second step if it wants one
+	Provider bool `since:"4"` // authenticated by the identity provider, which handles two-factor itself
 }
 
 // How long a web session lasts without use, and in total.
@@ -36,11 +36,11 @@ func webSessionsOf(src Source, account string) []*WebSession {
 	return scan[WebSession](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
 }
 
-// OpenWebSession signs in somebody whom a front end has authenticated.
+// OpenWebSession creates a session for a user whom a front end has authenticated.
 type OpenWebSession struct {
 	Hash, Account string
 	Provider      bool   `since:"4"` // as WebSession.Provider
-	Way           string `since:"5"` // without Provider: ByPassword, ByLink or ByDirectory
+	Way           string `since:"5"` // sign-in method unless Provider is set: ByPassword, ByLink or ByDirectory
 }
 
 func (x *OpenWebSession) apply(s *state) (Reply, error) {
@@ -53,13 +53,22 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 	case get[WebSession](s, webKey(x.Hash)) != nil:
 		return Reply{}, refuseField(Exists, "hash")
 	}
-	put(s, &WebSession{Hash: x.Hash, Account: x.Account, Opened: s.now, Expires: s.now.Add(webIdle), Provider: x.Provider})
+
+	put(s, &WebSession{
+		Hash:     x.Hash,
+		Account:  x.Account,
+		Opened:   s.now,
+		Expires:  s.now.Add(webIdle),
+		Provider: x.Provider,
+	})
+
 	if x.Provider {
 		s.auditSignIn(x.Account, ByProvider)
 	} else {
 		s.auditSignIn(x.Account, x.Way)
 	}
-	if s.meta.Level >= level3 {
+
+	if s.has(featureRecordLimits) {
 		return s.endOldSessions(x.Account), nil
 	}
 	return Reply{}, nil
@@ -71,6 +80,7 @@ func (s *state) endOldSessions(account string) Reply {
 	if len(found) <= maxBrowsers {
 		return Reply{}
 	}
+
 	slices.SortStableFunc(found, func(a, b *WebSession) int { return cmp.Compare(a.Expires, b.Expires) })
 	for _, w := range found[:len(found)-maxBrowsers] {
 		s.dropWebSession(w)
@@ -78,7 +88,8 @@ func (s *state) endOldSessions(account string) Reply {
 	return s.webSessionsEnded(account)
 }
 
-// TouchWebSession extends a session that is in use. Front ends propose it when half of its time has passed, not with every page.
+// TouchWebSession extends a session that is in use. Front ends propose it when half of its time has
+// passed, not with every page.
 type TouchWebSession struct{ Hash string }
 
 func (x *TouchWebSession) apply(s *state) (Reply, error) {
@@ -91,14 +102,14 @@ func (x *TouchWebSession) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// CloseWebSession signs somebody out. It does nothing if the session has ended.
+// CloseWebSession signs a user out. It does nothing if the session has ended.
 type CloseWebSession struct {
 	Hash string
-	// Chats and Tickets say what to do with the actor's open chats and with tickets assigned to them. If this fails for one of them, nothing
-	// changes and the actor stays signed in.
+	// Chats and Tickets specify how to hand over the actor's open chats and assigned tickets. If
+	// any handover fails, nothing changes and the actor stays signed in.
 	Chats   []Handover       `since:"4"`
 	Tickets []TicketHandover `since:"4"`
-	Leaves  bool             `since:"5"` // the actor's pages are off duty at once, even without chats to hand over
+	Leaves  bool             `since:"5"` // take the actor's pages off duty immediately, even if Chats is empty
 }
 
 func (x *CloseWebSession) apply(s *state) (Reply, error) {
@@ -109,15 +120,19 @@ func (x *CloseWebSession) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: w.Account}); err != nil {
 		return Reply{}, refuseField(NotFound, "session")
 	}
+
 	s.dropWebSession(w)
 	reply := s.webSessionsEnded(w.Account)
 	if s.staffActor() != w.Account {
 		return reply, nil
 	}
+
 	more, err := s.handOverTickets(x.Tickets)
-	if reply = reply.and(more); err != nil || len(x.Chats) == 0 && !x.Leaves {
+	reply = reply.and(more)
+	if err != nil || (len(x.Chats) == 0 && !x.Leaves) {
 		return reply, err
 	}
+
 	more, err = s.handOver(x.Chats)
 	return reply.and(more), err
 }
@@ -128,9 +143,11 @@ func (s *state) endWebSessions(account string) Reply {
 	for _, w := range found {
 		s.dropWebSession(w)
 	}
-	for _, b := range s.pushBrowsersOf(account) { // in which they had signed in earlier
+
+	for _, b := range s.pushBrowsersOf(account) { // subscriptions from earlier sessions
 		remove(s, b)
 	}
+
 	if len(found) == 0 {
 		return Reply{}
 	}
@@ -142,10 +159,10 @@ func (s *state) webSessionsEnded(account string) Reply {
 	return s.emitTo(account, Event{Kind: WebSessionEnded, Staff: account})
 }
 
-// webBrowser is the name of the browser of a web session, so that people can tell their sessions apart. It is removed with the
-// session.
+// webBrowser is the name of the browser of a web session, so that people can tell their sessions
+// apart. It is removed with the session.
 type webBrowser struct {
-	Hash    string // of the session
+	Hash    string // the session's hash
 	Name    string // "Firefox on Windows"
 	Expires Time
 }
@@ -154,7 +171,7 @@ func (b *webBrowser) table() Table     { return "web-browser" }
 func (b *webBrowser) key() key         { return webKey(b.Hash) }
 func (b *webBrowser) entries() []Entry { return expiry(b.Expires) }
 
-// NameBrowser records in which browser somebody has signed in.
+// NameBrowser records the name of a web session's browser.
 type NameBrowser struct{ Hash, Name string }
 
 func (x *NameBrowser) apply(s *state) (Reply, error) {
@@ -165,11 +182,12 @@ func (x *NameBrowser) apply(s *state) (Reply, error) {
 	case !plain(x.Name, 100):
 		return Reply{}, refuseField(Invalid, "name")
 	}
+
 	put(s, &webBrowser{Hash: w.Hash, Name: x.Name, Expires: w.Opened.Add(webMost)})
 	return Reply{}, nil
 }
 
-// dropWebSession removes a web session and the name of its browser, which doesn't ring any more when it is closed.
+// dropWebSession removes a web session with its browser name and push subscriptions.
 func (s *state) dropWebSession(w *WebSession) {
 	remove(s, w)
 	for _, b := range s.pushBrowsersOf(w.Account) {
@@ -180,7 +198,8 @@ func (s *state) dropWebSession(w *WebSession) {
 	remove(s, &webBrowser{Hash: w.Hash})
 }
 
-// Browser returns the name of a web session's browser; "" if it is unknown. Only for nodes and the session's owner.
+// Browser returns the name of a web session's browser; "" if it is unknown. Only for nodes and the
+// session's owner.
 func (r Reader) Browser(w *WebSession) string {
 	if !r.mayFor(w.Account) {
 		return ""

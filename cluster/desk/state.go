@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// state is the state of the desk during one Apply: the transaction, the counters, and how to undo the writes if the command is
-// refused.
+// state is the context of one Apply: the transaction, the counters, and an undo log in case the
+// command is rejected.
 type state struct {
 	tx     Tx
 	env    Envelope
@@ -18,14 +18,15 @@ type state struct {
 	clocks *clockTable
 
 	tickets map[uint64]*Ticket       // see loadTicket
-	moved   []uint64                 // chats; see moves
+	moved   []uint64                 // chats whose wait needs updating; see waiting_move.go
 	changed []AuditEntry             // see auditChanges
 	changes map[string][]AuditChange // by AuditEntry.Of; see noteFacts
 	events  []Event
 	rewinds []func()
 }
 
-// meta holds the desk's counters. It is the only record that isn't part of the set hash, which it contains.
+// meta holds the desk's counters. It is the only record that isn't part of the set hash, which it
+// contains.
 type meta struct {
 	Seq     uint64 // last event
 	Number  uint64 // last chat or ticket
@@ -38,7 +39,7 @@ type meta struct {
 	Mail    uint64 // last MailOut
 	Level   uint64 // feature level
 
-	AuditGone uint64 `since:"4"` // entries of the audit log that were removed because their term was over
+	AuditGone uint64 `since:"4"` // number of audit entries removed by retention
 }
 
 const metaTable Table = "meta"
@@ -82,28 +83,37 @@ func put[T any, P pointer[T]](s *state, r P) {
 	if t, ok := any(r).(*Ticket); ok {
 		s.shareTicket(t)
 	}
-	t, k := r.table(), string(r.key())
-	old, had := s.tx.Get(t, k)
-	if !had {
+
+	t := r.table()
+	k := string(r.key())
+	old, exists := s.tx.Get(t, k)
+	if !exists {
 		add(s, r)
 		return
 	}
+
 	data := encode(nil, r)
 	if string(old) == string(data) {
 		return
 	}
-	was := P(new(T))
-	if !decoded(s.tx, old, was) {
+
+	previous := P(new(T))
+	if !decoded(s.tx, old, previous) {
 		return
 	}
-	s.noteFacts(was, false)
+
+	s.noteFacts(previous, false)
 	s.noteFacts(r, true)
-	before, now := indexEntries(was), indexEntries(r)
-	drop, fresh := without(before, now), without(now, before)
+	before := indexEntries(previous)
+	after := indexEntries(r)
+	drop := without(before, after)
+	fresh := without(after, before)
+
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, drop, fresh)
+
 	s.rewinds = append(s.rewinds, func() {
 		s.meta.Sum.subtract(rowHash(t, k, data))
 		s.meta.Sum.add(rowHash(t, k, old))
@@ -111,12 +121,15 @@ func put[T any, P pointer[T]](s *state, r P) {
 	})
 }
 
-// add stores a record whose key is certainly new, because it contains a new number. It saves a lookup.
+// add is like put for a key that is known to be new, and skips the lookup.
 func add[T any, P pointer[T]](s *state, r P) {
 	dropLater(r, s.meta.Level)
-	t, k := r.table(), string(r.key())
+	t := r.table()
+	k := string(r.key())
 	s.noteFacts(r, true)
-	data, entries := encode(nil, r), indexEntries(r)
+	data := encode(nil, r)
+	entries := indexEntries(r)
+
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, nil, entries)
 	s.rewinds = append(s.rewinds, func() {
@@ -127,31 +140,34 @@ func add[T any, P pointer[T]](s *state, r P) {
 
 // remove deletes a record if it exists.
 func remove[T any, P pointer[T]](s *state, r P) {
-	t, k := r.table(), string(r.key())
-	old, had := s.tx.Get(t, k)
-	if !had {
+	t := r.table()
+	k := string(r.key())
+	old, exists := s.tx.Get(t, k)
+	if !exists {
 		return
 	}
-	was := P(new(T))
-	if !decoded(s.tx, old, was) {
+
+	previous := P(new(T))
+	if !decoded(s.tx, old, previous) {
 		return
 	}
-	s.noteFacts(was, false)
+
+	s.noteFacts(previous, false)
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
-	s.tx.Delete(t, k, indexEntries(was))
+	s.tx.Delete(t, k, indexEntries(previous))
 	s.rewinds = append(s.rewinds, func() {
 		s.meta.Sum.add(rowHash(t, k, old))
-		s.tx.Put(t, k, old, nil, indexEntries(was))
+		s.tx.Put(t, k, old, nil, indexEntries(previous))
 	})
 }
 
-// isOneTooMany reports whether a record is new although the most that are allowed exist already under a prefix.
-func isOneTooMany[T any, P pointer[T]](s *state, r P, prefix key, most int) bool {
-	return get[T, P](s, r.key()) == nil && len(find[T, P](s, Range{Prefix: string(prefix), Limit: most})) == most
+// isOneTooMany reports whether r is new and prefix already has limit records.
+func isOneTooMany[T any, P pointer[T]](s *state, r P, prefix key, limit int) bool {
+	return get[T, P](s, r.key()) == nil && len(find[T, P](s, Range{Prefix: string(prefix), Limit: limit})) == limit
 }
 
-// putOrRemove stores a record if it is wanted, and otherwise deletes it.
+// putOrRemove stores r if wanted is true, and otherwise deletes it.
 func putOrRemove[T any, P pointer[T]](s *state, r P, wanted bool) {
 	if wanted {
 		put(s, r)
@@ -174,17 +190,20 @@ func (s *state) undo() {
 	for _, rewind := range slices.Backward(s.rewinds) {
 		rewind()
 	}
-	s.rewinds, s.events = nil, nil
+	s.rewinds = nil
+	s.events = nil
 	m := loadMeta(s.tx)
 	m.Sum = s.meta.Sum
 	s.meta = m
 }
 
-// emit appends an event to the history and returns a reply with its seq. Commands return the reply for what was asked, and drop
-// those of consequences, such as the ring of the next chat.
+// emit appends an event to the history and returns a reply with its sequence number. Commands
+// return the reply of their main effect, and discard those of side effects such as ringing the next
+// chat.
 func (s *state) emit(e Event) Reply {
 	s.meta.Seq++
-	e.Seq, e.At = s.meta.Seq, s.now
+	e.Seq = s.meta.Seq
+	e.At = s.now
 	add(s, &e)
 	s.events = append(s.events, e)
 	s.tellWebhooks(&e)
@@ -200,18 +219,18 @@ func (s *state) emitTo(account string, e Event) Reply {
 // toStaff returns an audience of some accounts.
 func toStaff(accounts ...string) Audience { return Audience{Staff: accounts} }
 
-// keyRecord is the answer that was given to a command with a key.
+// keyRecord stores a command's result under its idempotency key.
 type keyRecord struct {
 	Key     Key
 	Payload []byte // sha-256 of the command
 	Reply   Reply
 	Refusal Error // Code "" = accepted
-	Expires Time  // 0 = with its chat
+	Expires Time  // 0 = removed with its chat
 }
 
 const keyTable Table = "key"
 
-// keyLife is how long keys are remembered, except those of patrons.
+// keyLife is how long idempotency keys are kept, except those of patrons.
 const keyLife = 24 * time.Hour
 
 func keyOf(k Key) key                 { return key("").word(k.Kind).word(k.Principal).word(k.ID) }
@@ -226,7 +245,7 @@ func expiry(t Time) []Entry {
 	return []Entry{{byExpiry, string(key("").num(uint64(t)))}}
 }
 
-// recordedReply returns the recorded answer if the key was used before.
+// recordedReply returns the stored result if the command's idempotency key was used before.
 func (s *state) recordedReply() (Reply, error, bool) {
 	k := s.env.Key
 	if k == (Key{}) {
@@ -235,6 +254,7 @@ func (s *state) recordedReply() (Reply, error, bool) {
 	if !validKey(k) {
 		return Reply{}, refuseField(Invalid, "key"), true
 	}
+
 	r := get[keyRecord](s, keyOf(k))
 	if r == nil {
 		return Reply{}, nil, false
@@ -242,6 +262,7 @@ func (s *state) recordedReply() (Reply, error, bool) {
 	if string(r.Payload) != string(payload(s.env)) {
 		return Reply{}, refuseField(Conflict, "key"), true
 	}
+
 	reply := r.Reply
 	reply.Again = true
 	if r.Refusal.Code != "" {
@@ -250,11 +271,12 @@ func (s *state) recordedReply() (Reply, error, bool) {
 	return reply, nil, true
 }
 
-// recordReply stores the answer to the command under its key.
+// recordReply stores the command's result under its idempotency key.
 func (s *state) recordReply(reply Reply, err error) {
 	if s.env.Key == (Key{}) {
 		return
 	}
+
 	r := &keyRecord{Key: s.env.Key, Payload: payload(s.env), Reply: reply}
 	if refusal, ok := err.(*Error); ok {
 		r.Refusal = *refusal
@@ -262,28 +284,30 @@ func (s *state) recordReply(reply Reply, err error) {
 		s.tx.Fail(err)
 		return
 	}
-	if s.env.Key.Kind != KeyPatron || s.meta.Level >= level3 && r.Reply.Chat == 0 { // a patron's goes with the chat
+
+	// A patron's key is removed with its chat instead of expiring.
+	if s.env.Key.Kind != KeyPatron || (s.has(featureKeyRetention) && r.Reply.Chat == 0) {
 		r.Expires = s.now.Add(keyLife)
 	}
 	put(s, r)
 }
 
-// The kinds of key.
+// The kinds of idempotency key.
 const (
 	KeyPatron  = "patron"  // principal: the chat's token hash; kept as long as the chat
-	KeyStanza  = "stanza"  // principal: the stream's stream-management id, which is its session's; id: StanzaID
+	KeyStanza  = "stanza"  // principal: the stream management ID, which is the session ID; id: StanzaID
 	KeySession = "session" // principal: the session; id: a number from its node, also for opening the session
 	KeyWeb     = "web"     // principal: the staff web session
-	KeyAdmin   = "admin"   // principal: one run of the administrator's program
+	KeyAdmin   = "admin"   // principal: one invocation of the CLI
 )
 
 func validKey(k Key) bool {
 	return plain(k.Kind, 16) && plain(k.Principal, 128) && plain(k.ID, 64)
 }
 
-// sessionOver reports whether the command is a stanza of a session that has ended. A client that resumed the session was told how
-// many of its stanzas were handled (XEP-0198 §5) and sends the others again. If one were accepted after that, it would be there
-// twice.
+// sessionOver reports whether the command is a stanza of a session that has ended. A client that
+// resumed the session was told how many stanzas were handled (XEP-0198 §5) and resends the rest, so
+// accepting a late one would duplicate it.
 func (s *state) sessionOver() bool {
 	if s.env.Key.Kind != KeyStanza {
 		return false
@@ -292,15 +316,18 @@ func (s *state) sessionOver() bool {
 	return o != nil && o.Ended != 0
 }
 
-// rerouted is a command with fields that the proposing node fills in. asSent returns it without them, as its sender sent it.
+// rerouted is a command with fields that the proposing node fills in. asSent returns it without
+// them, as its sender sent it.
 type rerouted interface{ asSent() Command }
 
-// payload returns the hash of what the sender asked for, which doesn't depend on the node that proposed it.
+// payload returns the hash of what the sender asked for, which doesn't depend on the node that
+// proposed it.
 func payload(env Envelope) []byte {
 	sent := env.Command
 	if r, ok := sent.(rerouted); ok {
 		sent = r.asSent()
 	}
+
 	h := sha256.New()
 	h.Write([]byte{byte(env.Actor.Kind)})
 	h.Write([]byte(env.Actor.ID))

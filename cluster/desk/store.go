@@ -14,18 +14,18 @@ type ActorKind uint8
 
 // The kinds of actor.
 const (
-	NoActor    ActorKind = iota // anybody; can read what is public
+	NoActor    ActorKind = iota // anonymous; can read only public data
 	PatronKind                  // a patron; ID is the hex SHA-256 of the chat's token
 	StaffKind                   // a member of staff; ID is the account (localpart)
 	NodeKind                    // a desk node itself: sessions, timers, digests; ID is the node's id
 	AdminKind                   // an administrator at a node's local socket; ID is the system user
 )
 
-// Actor is whoever sends a command or reads.
+// Actor identifies the sender of a command or query.
 type Actor struct {
 	Kind    ActorKind
 	ID      string
-	Session string // of staff: the session in which they act
+	Session string // staff only: the session in which they act
 }
 
 // PatronActor returns the patron with a token.
@@ -39,8 +39,9 @@ func StaffActor(account, session string) Actor {
 // NodeActor returns a node as an actor.
 func NodeActor(id string) Actor { return Actor{Kind: NodeKind, ID: id} }
 
-// Key makes a command idempotent: repeating the same key and command gives the same answer on any node, even after a failover. The
-// same key with another command is a Conflict (Field "key"). Commands with the zero Key aren't recorded.
+// Key makes a command idempotent: repeating the same key and command gives the same answer on any
+// node, even after a failover. The same key with another command is a Conflict (Field "key").
+// Commands with the zero Key aren't recorded.
 type Key struct {
 	Kind      string // "patron", "stanza", "web", "mail", "admin"
 	Principal string // token hash; stream-management id; web session; mailbox group; admin run
@@ -56,8 +57,8 @@ type Request struct {
 
 // Blobs stores files on the desk's nodes, under the SHA-256 of their content in hexadecimal.
 type Blobs interface {
-	// Put stores a file and returns when a majority of the nodes has it. If it has more than limit bytes, the refusal is Invalid
-	// (Field "size").
+	// Put stores a file and returns when a majority of the nodes has it. If it has more than limit
+	// bytes, the refusal is Invalid (Field "size").
 	Put(ctx context.Context, r io.Reader, limit int64) (hash string, size int64, err error)
 	// Open opens a file, whichever node has it, and returns its size.
 	Open(ctx context.Context, hash string) (io.ReadSeekCloser, int64, error)
@@ -70,22 +71,23 @@ type Envelope struct {
 	Term  uint64 // the raft term of the log entry, filled in at Apply
 }
 
-// Reply is the answer to an accepted command. It has at most 1 KiB encoded, and never contains a secret.
+// Reply is the result of an accepted command. It encodes to at most 1 KiB and never contains a
+// secret.
 type Reply struct {
 	Seq    uint64 // seq of the event that the command caused, such as a line's; 0 if nothing changed
 	Chat   uint64 // the chat concerned
 	Line   uint64 // number of the line within its chat
 	At     Time   // when the command was first applied
-	Value  string // depends on the command: a session's resource; what was undone; "masked" if a card number was removed from a line
+	Value  string // command-specific, e.g. a session's resource, or "masked" for a removed card number
 	Staff  string // the colleague concerned, such as the one a transfer was offered to
-	Again  bool   `desk:"-"` // this is the answer to a repeated command; nothing was done this time
-	Opened bool   // of OpenChat: a new chat was opened; false = an existing one continues
+	Again  bool   `desk:"-"` // replayed for a repeated idempotency key; nothing was applied
+	Opened bool   // OpenChat only: a new chat was opened instead of continuing one
 	Ticket uint64 // the ticket concerned
 	Entry  uint64 // number of the entry within its ticket
 	Mail   uint64 // the outgoing mail concerned
 }
 
-// and returns the reply with the fields that a later one sets replaced.
+// and merges two replies. Non-zero fields of later take precedence.
 func (r Reply) and(later Reply) Reply {
 	return Reply{
 		Seq:    cmp.Or(later.Seq, r.Seq),
@@ -106,7 +108,7 @@ type Cursor struct {
 	Seq   uint64
 }
 
-// Batch is a list of events, sorted by seq. Cursor is the follower's position after them.
+// Batch is a list of events, sorted by seq. Cursor is the subscriber's position after them.
 type Batch struct {
 	Events []Event
 	Cursor Cursor
@@ -114,38 +116,43 @@ type Batch struct {
 
 // Store is the cluster as a front end sees it.
 type Store interface {
-	// Do proposes a command and returns after a majority has committed it and the leader has applied it. A refusal is a *Error.
-	// With NoQuorum the outcome may be unknown: repeat the command with the same key, on any node.
+	// Do proposes a command and returns after a majority has committed it and the leader has
+	// applied it. A refusal is a *Error. With NoQuorum the outcome may be unknown: repeat the
+	// command with the same key, on any node.
 	Do(ctx context.Context, r Request) (Reply, error)
 	Viewer
-	// Follow yields the events of a topic after the cursor as they are applied on this node, until ctx ends (its error is the last
-	// element) or the cursor is TooOld. It reads from the store, so a slow follower doesn't hold up anything. The first batch comes
-	// at once, even if it is empty, so that the follower knows its cursor.
+	// Follow yields the events of a topic after the cursor as they are applied on this node, until
+	// ctx ends (its error is the last element) or the cursor is TooOld. It reads from the store, so
+	// a slow subscriber blocks nothing. The first batch comes immediately, even if empty, so that
+	// the subscriber learns its cursor.
 	Follow(ctx context.Context, actor Actor, topic Topic, after Cursor) iter.Seq2[Batch, error]
 	// WaitApplied returns when this node has applied the event with the given seq, or ctx has ended.
 	WaitApplied(ctx context.Context, seq uint64) error
 }
 
-// Leader runs what only one node may do.
+// Leader runs tasks on the Raft leader only.
 type Leader interface {
-	// Lead runs f whenever this node leads, until ctx ends or the node stops; then it returns nil. The context of f ends with the term.
+	// Lead runs f whenever this node leads, until ctx ends or the node stops; then it returns nil.
+	// The context of f ends with the term.
 	Lead(ctx context.Context, f func(ctx context.Context, term Term) error) error
 }
 
-// Term is the time for which one node leads.
+// Term is a Raft term in which this node is the leader.
 type Term struct {
 	Number uint64
-	Start  Cursor // before its first event: overdue timers fire at once, often before a front end has begun to follow
+	// Start is the cursor before the term's first event. Overdue timers fire immediately, often
+	// before a front end has subscribed.
+	Start Cursor
 }
 
-// Viewer is the part of a Store that reads.
+// Viewer is the read-only part of a Store.
 type Viewer interface {
-	// View calls f with one consistent state of this node, limited to what the actor may read. The Reader must not be used after f
-	// returns.
+	// View calls f with one consistent state of this node, limited to what the actor may read. The
+	// Reader must not be used after f returns.
 	View(ctx context.Context, actor Actor, f func(Reader) error) error
 }
 
-// Read returns what read finds in one View. With an error, the value is zero.
+// Read calls read in one View and returns its result, or the zero value and an error.
 func Read[T any](ctx context.Context, v Viewer, actor Actor, read func(Reader) (T, error)) (T, error) {
 	var found, none T
 	err := v.View(ctx, actor, func(r Reader) (err error) {
@@ -155,10 +162,11 @@ func Read[T any](ctx context.Context, v Viewer, actor Actor, read func(Reader) (
 	if err != nil {
 		return none, err
 	}
+
 	return found, nil
 }
 
-// Get is Read for what has no error of its own.
+// Get is like Read for a function that returns no error.
 func Get[T any](ctx context.Context, v Viewer, actor Actor, get func(Reader) T) (T, error) {
 	return Read(ctx, v, actor, func(r Reader) (T, error) { return get(r), nil })
 }

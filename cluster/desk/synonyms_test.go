@@ -16,6 +16,7 @@ func TestSetSynonyms(t *testing.T) {
 	must(t, s.Library())
 	lena := desk.StaffActor("lena", "s")
 	most := strings.Repeat("é", desk.MaxSynonyms/2)
+
 	for _, tc := range []struct {
 		name, text string
 		by         desk.Actor
@@ -31,9 +32,10 @@ func TestSetSynonyms(t *testing.T) {
 		{"back once more", "", lena, nil, ""},
 	} {
 		_, err := s.Do(t.Context(), desk.Request{Actor: tc.by, Command: &desk.SetSynonyms{Text: tc.text}})
-		if tc.want == nil && err != nil || tc.want != nil && !errors.Is(err, tc.want) {
+		if (tc.want == nil && err != nil) || (tc.want != nil && !errors.Is(err, tc.want)) {
 			t.Errorf("%s: got %v, want %v", tc.name, err, tc.want)
 		}
+
 		must(t, s.View(t.Context(), lena, func(r desk.Reader) error {
 			got := r.Setting(desk.SynonymsSetting)
 			if got != tc.keeps {
@@ -42,6 +44,7 @@ func TestSetSynonyms(t *testing.T) {
 			return nil
 		}))
 	}
+
 	if desk.RequiredLevel(&desk.SetSynonyms{}) != 3 {
 		t.Error("an older node would have to stop at the command")
 	}

@@ -8,23 +8,25 @@ import (
 	"unicode/utf8"
 )
 
-// plain reports whether s can be part of a key: 1 to most bytes of UTF-8 without control characters.
-func plain(s string, most int) bool {
-	return s != "" && len(s) <= most && utf8.ValidString(s) && !strings.ContainsFunc(s, isControl)
+// plain reports whether s is 1 to maxLen bytes of UTF-8 without control characters, and so can be
+// part of a key.
+func plain(s string, maxLen int) bool {
+	return s != "" && len(s) <= maxLen && utf8.ValidString(s) && !strings.ContainsFunc(s, isControl)
 }
 
-// isControl reports whether r is a control character of ASCII.
+// isControl reports whether r is an ASCII control character.
 func isControl(r rune) bool { return r < ' ' || r == 0x7f }
 
-// notInText reports whether r is one that texts mustn't contain: a control character other than tab and newline.
+// notInText reports whether r is a control character other than tab and newline.
 func notInText(r rune) bool { return isControl(r) && r != '\n' && r != '\t' }
 
-// name reports whether s is a valid id for people to type: lower-case letters, digits, dot, dash, underscore.
+// name reports whether s is a valid account or department ID: 1 to 64 lower-case letters, digits,
+// dots, dashes or underscores.
 func name(s string) bool {
 	return s != "" && len(s) <= 64 && onlyOf(s, lowerLetters+digitsOnly+".-_")
 }
 
-// MakeName makes such an id of any text. Characters that it can't have become dashes.
+// MakeName derives an account or department ID from s, replacing invalid characters with dashes.
 func MakeName(s string) string {
 	s = strings.Map(func(r rune) rune {
 		if strings.ContainsRune(lowerLetters+digitsOnly+"._", r) {
@@ -45,7 +47,8 @@ const (
 // onlyOf reports whether all characters of s are in a set.
 func onlyOf(s, set string) bool { return strings.TrimLeft(s, set) == "" }
 
-// checkText refuses a text that is empty, too long, not UTF-8, or contains control characters other than tab and newline.
+// checkText refuses a text that is empty, too long, not UTF-8, or contains control characters other
+// than tab and newline.
 func checkText(s, field string) error {
 	if s == "" || !utf8.ValidString(s) || utf8.RuneCountInString(s) > MaxText || strings.ContainsFunc(s, notInText) {
 		return refuseField(Invalid, field)
@@ -53,17 +56,18 @@ func checkText(s, field string) error {
 	return nil
 }
 
-// checkShort refuses a text that has more than one line or more than most bytes. It may be empty.
-func checkShort(s, field string, most int) error {
-	if s != "" && !plain(s, most) {
+// checkShort validates an optional single-line text of at most maxLen bytes.
+func checkShort(s, field string, maxLen int) error {
+	if s != "" && !plain(s, maxLen) {
 		return refuseField(Invalid, field)
 	}
 	return nil
 }
 
-// checkBody refuses a text that is longer than MaxBody bytes, not UTF-8, or contains control characters other than tab and newline.
-func checkBody(s, field string, empty bool) error {
-	if s == "" && !empty || len(s) > MaxBody || cleanText(s) != s {
+// checkBody refuses a text that is longer than MaxBody bytes, not UTF-8, or contains control
+// characters other than tab and newline.
+func checkBody(s, field string, allowEmpty bool) error {
+	if (s == "" && !allowEmpty) || len(s) > MaxBody || cleanText(s) != s {
 		return refuseField(Invalid, field)
 	}
 	return nil

@@ -19,16 +19,19 @@ var (
 	loose = regexp.MustCompile(`\s+([,.;:!?])`)
 )
 
-// RemovePersonalData removes personal data from a question: addresses, numbers with four or more digits, the given names, and names
-// with which people introduce themselves. It misses some, so a person has to read the result.
+// RemovePersonalData removes personal data from a question: addresses, numbers with four or more
+// digits, the given names, and names with which people introduce themselves. It misses some, so a
+// person has to read the result.
 func RemovePersonalData(text string, names ...string) string {
 	for _, mask := range []string{cardMask, personalMask, redactedMask} {
 		text = strings.ReplaceAll(text, mask, " ")
 	}
-	text = personal.ReplaceAllString(text, "0000") // so that letters beside it go as well: P0123456
+
+	text = personal.ReplaceAllString(text, "0000") // so that longNumber also removes adjacent letters, as in P0123456
 	text = longNumber.ReplaceAllString(text, " ")
 	text = introduction.ReplaceAllString(text, " ")
 	known := strings.FieldsFunc(strings.ToLower(strings.Join(names, " ")), func(r rune) bool { return !unicode.IsLetter(r) })
+
 	text = letterRun.ReplaceAllStringFunc(text, func(w string) string {
 		if slices.Contains(known, strings.ToLower(w)) {
 			return " "

@@ -8,7 +8,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestWithoutPersonal(t *testing.T) {
+func TestRemovePersonalData(t *testing.T) {
 	for _, tc := range []struct{ name, text, of, want string }{
 		{"nothing to hide", "Can I borrow 30 books at once?", "Ada Quill", "Can I borrow 30 books at once?"},
 		{"the name that was given", "Hi, Ada here. Can I renew?", "Ada Quill", "Hi, here. Can I renew?"},

@@ -10,18 +10,19 @@ import (
 	"unicode/utf8"
 )
 
-// Fields of records that contain text by people are tagged with how to remove personal data from them:
+// textField is a parsed `text` struct tag. Record fields with user-written text have one, which
+// determines how personal data is removed from them:
 //
-//	Comment string   `text:"words"`    // may speak of anybody
-//	Name    string   `text:"name"`     // says who the patron is
-//	Email   string   `text:"address"`  // the patron's own, or a list of others' too
-//	Tags    []string `text:"item,4"`   // whole entries speak of somebody; looked at from feature level 4 on
-//	MsgID   string   `text:"id"`       // may have been made of a name
+//	Comment string   `text:"words"`    // free text that may mention anyone
+//	Name    string   `text:"name"`     // identifies the patron
+//	Email   string   `text:"address"`  // the patron's address, or a list that includes others
+//	Tags    []string `text:"item,4"`   // items are removed whole; searched from feature level 4
+//	MsgID   string   `text:"id"`       // may be derived from a name
 //
-// Erasing a person removes every mention of them from all of these, except from single addresses, which say whose record it is.
-// When a retention period is over, names and addresses are removed, and whatever identifies somebody is masked in words.
+// Erasure removes mentions of a person from all of these except single addresses, which identify
+// the record's owner. Retention clears names and addresses, and masks personal data in free text.
 type textField struct {
-	kind  textKind // "" = the field contains no text by people
+	kind  textKind // "" = no user-written text
 	since uint64   // the feature level from which erasures search it
 }
 
@@ -38,11 +39,13 @@ const (
 // parseTextField parses a field's tag. It panics if the tag is invalid.
 func parseTextField(tag string) (f textField) {
 	kind, since, _ := strings.Cut(tag, ",")
-	switch f.kind = textKind(kind); f.kind {
+	f.kind = textKind(kind)
+	switch f.kind {
 	case "", textWords, textName, textAddress, textItem, textID:
 	default:
 		panic("desk: no kind of text: " + kind)
 	}
+
 	if since != "" {
 		if _, err := fmt.Sscan(since, &f.since); err != nil {
 			panic("desk: no feature level: " + tag)
@@ -51,7 +54,7 @@ func parseTextField(tag string) (f textField) {
 	return f
 }
 
-// eachText calls f with every field in a value that contains text by people and is searched at a feature level.
+// eachText calls f for every field in v whose text tag applies at a feature level.
 func (s *shape) eachText(v reflect.Value, level uint64, f func(textKind, reflect.Value)) {
 	switch s.kind {
 	case reflect.Slice:
@@ -70,7 +73,8 @@ func (s *shape) eachText(v reflect.Value, level uint64, f func(textKind, reflect
 	}
 }
 
-// redact removes the person from all texts in a record, or only from some kinds, and reports whether they were mentioned.
+// redact removes the person from all texts in a record, or only from some kinds, and reports
+// whether they were mentioned.
 func (p Person) redact(r record, level uint64, only ...textKind) (found bool) {
 	v := reflect.ValueOf(r).Elem()
 	shapeOf(v.Type()).eachText(v, level, func(kind textKind, v reflect.Value) {
@@ -79,7 +83,7 @@ func (p Person) redact(r record, level uint64, only ...textKind) (found bool) {
 		}
 		switch x := v.Addr().Interface().(type) {
 		case *string:
-			found = kind != textAddress && p.redactFrom(x) || found
+			found = (kind != textAddress && p.redactFrom(x)) || found
 		case *[]string:
 			n := len(*x)
 			switch kind {
@@ -92,19 +96,22 @@ func (p Person) redact(r record, level uint64, only ...textKind) (found bool) {
 					found = p.redactFrom(&(*x)[i]) || found
 				}
 			}
+
 			found = found || len(*x) < n
 		case *[]byte:
 			text := string(*x)
 			if utf8.Valid(*x) && p.redactFrom(&text) {
-				*x, found = []byte(text), true
+				*x = []byte(text)
+				found = true
 			}
 		}
 	})
+
 	return found
 }
 
-// clearTexts empties all texts in a record that is erased as a whole, except for lists of items such as tags: they count in the figures,
-// and only those that speak of the person are removed.
+// clearTexts empties the text fields of a record that is erased as a whole. It keeps item lists
+// such as tags for statistics; redact removes the items that mention the person.
 func (s *state) clearTexts(r record) {
 	v := reflect.ValueOf(r).Elem()
 	shapeOf(v.Type()).eachText(v, s.meta.Level, func(kind textKind, v reflect.Value) {

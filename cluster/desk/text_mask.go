@@ -19,10 +19,11 @@ const (
 // digits is a group of ASCII digits in a text.
 type digits struct{ from, to int }
 
-// maskCards masks the numbers of payment cards in a text, and reports whether there were any. They are 13 to 19 digits with a Luhn
-// check digit (ISO/IEC 7812), in groups separated by a space or dash; the first group has at least four digits, the others at least
-// three, except the last. It leaves telephone numbers alone, and a library's own numbers: ISBNs, and the barcodes of patrons and
-// items, which have fourteen digits and the same check digit.
+// maskCards masks the numbers of payment cards in a text, and reports whether there were any. They
+// are 13 to 19 digits with a Luhn check digit (ISO/IEC 7812), in groups separated by a space or
+// dash; the first group has at least four digits, the others at least three, except the last. It
+// leaves telephone numbers alone, and a library's own numbers: ISBNs, and the barcodes of patrons
+// and items, which have fourteen digits and the same check digit.
 func maskCards(text string) (string, bool) {
 	groups := digitGroups(text)
 	var out strings.Builder
@@ -37,9 +38,11 @@ func maskCards(text string) (string, bool) {
 		done = groups[last].to
 		i = last
 	}
+
 	if done == 0 {
 		return text, false
 	}
+
 	out.WriteString(text[done:])
 	return out.String(), true
 }
@@ -56,39 +59,45 @@ func digitGroups(text string) []digits {
 		}
 		out = append(out, digits{from, i})
 	}
+
 	return out
 }
 
-// cardFrom returns the last group of the longest card number that starts with group i; -1 if there is none.
+// cardFrom returns the last group of the longest card number that starts with group i; -1 if there
+// is none.
 func cardFrom(text string, groups []digits, i int) int {
 	number, found := "", -1
-	if first := groups[i]; first.to-first.from < 4 || first.from > 0 && text[first.from-1] == '+' {
+	if first := groups[i]; first.to-first.from < 4 || (first.from > 0 && text[first.from-1] == '+') {
 		return -1
 	}
+
 	for j := i; j < len(groups); j++ {
 		if j > i {
 			before := groups[j-1]
-			if gap := text[before.to:groups[j].from]; gap != " " && gap != "-" || before.to-before.from < 3 {
+			if gap := text[before.to:groups[j].from]; (gap != " " && gap != "-") || before.to-before.from < 3 {
 				break
 			}
 		}
-		if number += text[groups[j].from:groups[j].to]; len(number) > 19 {
+
+		number += text[groups[j].from:groups[j].to]
+		if len(number) > 19 {
 			break
 		}
 		if issued(number) && luhn(number) {
 			found = j
 		}
 	}
+
 	return found
 }
 
-// issued reports whether payment cards have numbers with this length and these first digits.
+// issued reports whether n has the length and issuer prefix of a payment card number.
 func issued(n string) bool {
 	switch {
 	case len(n) < 13:
 		return false
 	case len(n) == 14: // Diners Club; all others are barcodes
-		return n[0] == '3' && (n[1] == '6' || n[1] == '8' || n[1] == '9' || n[:3] >= "300" && n[:3] <= "305")
+		return n[0] == '3' && (n[1] == '6' || n[1] == '8' || n[1] == '9' || (n[:3] >= "300" && n[:3] <= "305"))
 	case n[0] == '2':
 		return len(n) == 16 && n[:4] >= "2221" && n[:4] <= "2720"
 	}
@@ -100,30 +109,35 @@ func luhn(n string) bool {
 	for i := range n {
 		d := int(n[len(n)-1-i] - '0')
 		if i%2 == 1 {
-			if d *= 2; d > 9 {
+			d *= 2
+			if d > 9 {
 				d -= 9
 			}
 		}
 		sum += d
 	}
+
 	return sum%10 == 0
 }
 
-// personal matches e-mail addresses and possible telephone or card numbers: digits with the usual separators.
+// personal matches e-mail addresses and possible telephone or card numbers: digits with the usual
+// separators.
 var personal = regexp.MustCompile(`[^\s@<>"(),;:]+@[^\s@<>"(),;:]+\.[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}`)
 
 // masking masks the texts of one chat or ticket, in the order in which they were written.
 type masking struct {
 	level uint64
-	birth bool // somebody has spoken of it, so any date may be the answer
+	birth bool // birth was mentioned, so any later date may be a date of birth
 }
 
-// text masks addresses and long numbers in a text; from level 5 on, only numbers that may identify somebody.
+// text masks email addresses and long numbers. With featureMaskSparesNumbers, it keeps numbers that
+// are not personal data.
 func (m *masking) text(text string) string {
 	m.birth = m.birth || birthWords.MatchString(text)
-	if m.level < level5 || !personal.MatchString(text) {
+	if !featureMaskSparesNumbers.enabledAt(m.level) || !personal.MatchString(text) {
 		return personal.ReplaceAllString(text, personalMask)
 	}
+
 	var out strings.Builder
 	done := 0
 	for _, at := range personal.FindAllStringIndex(hideHarmless(text, !m.birth), -1) {
@@ -133,31 +147,38 @@ func (m *masking) text(text string) string {
 	return out.String() + text[done:]
 }
 
-// redactWord replaces every occurrence of a word in a text, in any case.
+// redactWord replaces every occurrence of w in text, ignoring case.
 func redactWord(text, w string) (string, bool) {
 	return redactApart(text, w, func(rune) bool { return false })
 }
 
-// redactWhole is redactWord for whole words: Ana isn't in Canada.
+// redactWhole is like redactWord but matches whole words only: "Ana" does not match "Canada".
 func redactWhole(text, w string) (string, bool) {
 	return redactApart(text, w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 }
 
-// redactApart replaces the occurrences of a word, except those beside a character that joins them to a longer one.
+// redactApart replaces the occurrences of a word, except those beside a character that joins them
+// to a longer one.
 func redactApart(text, w string, joins func(rune) bool) (string, bool) {
-	hay, needle := []rune(text), []rune(w)
+	hay := []rune(text)
+	needle := []rune(w)
 	same := func(a, b rune) bool { return unicode.ToLower(a) == unicode.ToLower(b) }
 	var out []rune
 	found := false
+
 	for i := 0; i < len(hay); {
 		end := min(i+len(needle), len(hay))
-		if !slices.EqualFunc(hay[i:end], needle, same) || i > 0 && joins(hay[i-1]) || end < len(hay) && joins(hay[end]) {
+		insideWord := (i > 0 && joins(hay[i-1])) || (end < len(hay) && joins(hay[end]))
+		if insideWord || !slices.EqualFunc(hay[i:end], needle, same) {
 			out = append(out, hay[i])
 			i++
 			continue
 		}
+
 		out = append(out, []rune(redactedMask)...)
-		i, found = end, true
+		i = end
+		found = true
 	}
+
 	return string(out), found
 }

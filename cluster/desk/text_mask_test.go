@@ -41,10 +41,10 @@ func TestCardNumbersAreMasked(t *testing.T) {
 	}
 }
 
-// maskPersonal masks a text that has none before it.
+// maskPersonal masks a single text, without earlier context.
 func maskPersonal(text string, level uint64) string { return (&masking{level: level}).text(text) }
 
-func TestWhatTellsWhoAPatronWasIsMasked(t *testing.T) {
+func TestPersonalDataIsMasked(t *testing.T) {
 	for _, c := range []struct{ rule, text, want string }{
 		{"an address", "write to ada.quill+x@mail.example.org, please", "write to [masked], please"},
 		{"an address in brackets", "<a@b.example>", "<[masked]>"},
@@ -123,7 +123,7 @@ func TestPhoneAndCardNumbersAreAlwaysMasked(t *testing.T) {
 	})
 }
 
-func TestAWordIsRedactedWhereverItStands(t *testing.T) {
+func TestRedactWordReplacesAllOccurrences(t *testing.T) {
 	for _, c := range []struct{ text, word, want string }{
 		{"Bath, BATH and bathing", "bath", "[redacted], [redacted] and [redacted]ing"},
 		{"Ältere ÄLTERE", "ältere", "[redacted] [redacted]"},
@@ -152,12 +152,14 @@ func FuzzMasks(f *testing.F) {
 		if !masked && once != text {
 			t.Fatal("changed without saying so")
 		}
+
 		if utf8.ValidString(text) && !utf8.ValidString(once) {
 			t.Fatalf("%q is no longer UTF-8", once)
 		}
 		if got := maskPersonal(text, level4); strings.Contains(text, personalMask) == false && maskPersonal(got, level4) != got {
 			t.Fatalf("%q is masked again to %q", got, maskPersonal(got, level4))
 		}
+
 		if w != "" && utf8.ValidString(text) && utf8.ValidString(w) {
 			if got, found := redactWord(text, w); !found && got != text {
 				t.Fatalf("%q became %q", text, got)

@@ -14,9 +14,9 @@ type TicketState string
 
 // The states of a ticket. A patron's mail reopens a ticket that is Pending or was Closed recently.
 const (
-	TicketNew     TicketState = "new"     // nobody has answered yet
-	TicketOpen    TicketState = "open"    // staff's turn
-	TicketPending TicketState = "pending" // the patron's turn
+	TicketNew     TicketState = "new"     // not answered yet
+	TicketOpen    TicketState = "open"    // waiting for staff
+	TicketPending TicketState = "pending" // waiting for the patron
 	TicketClosed  TicketState = "closed"
 )
 
@@ -25,55 +25,55 @@ func ticketStates() []TicketState {
 	return []TicketState{TicketNew, TicketOpen, TicketPending, TicketClosed}
 }
 
-// Ticket is a question that is answered by mail. It shares its counter of numbers with the chats.
+// Ticket is a question that is answered by email. Tickets and chats share one number sequence.
 type Ticket struct {
 	Number     uint64
 	Department string
 	State      TicketState
 	Subject    string         `text:"words"`
-	Name       string         `text:"name"`    // of who asked, as given
-	Email      string         `text:"address"` // of who asked; "" = nobody can be answered yet
-	Verified   bool           // mail from that address was authenticated, or answered one of ours
-	Cc         []string       `text:"address"`           // further addresses that answers go to, and that may write
-	Listed     []string       `text:"address" since:"4"` // addresses that may write, and get answers only if staff tick them
-	Others     []OtherAddress `since:"5"`                // that the requester's mail names; staff can tick them
+	Name       string         `text:"name"`    // requester's name, as given
+	Email      string         `text:"address"` // requester's address; "" = cannot be answered yet
+	Verified   bool           // mail from Email was authenticated, or replied to ours
+	Cc         []string       `text:"address"`           // participants who get replies by default
+	Listed     []string       `text:"address" since:"4"` // participants who get replies only if selected
+	Others     []OtherAddress `since:"5"`                // other addresses in the requester's emails; staff can select them
 	Locale     string
 	Assignee   string   // account
 	Chat       uint64   // the chat it came from
 	Tags       []string `text:"item,4"`
-	Merged     uint64   // the ticket that continues this one
+	Merged     uint64   // the ticket that this one was merged into
 	Links      []uint64 // related tickets
 	Failed     []string `text:"address"` // addresses that mail could not be delivered to
-	By         string   // account of who opened it for the patron
+	By         string   // account that opened it for the patron
 	Opened     Time
 	Updated    Time   // last entry or change
-	ClosedAt   Time   // 0 again once its term is over and it is masked
+	ClosedAt   Time   // reset to 0 when retention masks the ticket
 	Entries    uint64 // number of the last entry
-	Unread     uint64 // what came in since staff answered; see UnreadFor
-	Acked      bool   // an acknowledgement went out
+	Unread     uint64 // messages since the last staff reply; see UnreadFor
+	Acked      bool   // an acknowledgement was sent
 
-	// Whose turn it is, see updateState.
-	Waiting      []Wait      `since:"4"` // who waits for an answer
-	WaitingSince Time        `since:"4"` // since when it is the library's turn, here or in a ticket that was merged into this one; 0 = it isn't
-	AnsweredAt   Time        `since:"4"` // when staff last answered; 0 = nobody has
-	LeftAs       TicketState `since:"4"` // what staff left it as: its state while nobody waits; "" = it is from before level 4
+	// State is derived from these fields; see updateState.
+	Waiting      []Wait      `since:"4"` // participants who are waiting for a reply
+	WaitingSince Time        `since:"4"` // when it, or a merged ticket, began to wait for staff; 0 = not waiting
+	AnsweredAt   Time        `since:"4"` // last staff reply; 0 = none
+	LeftAs       TicketState `since:"4"` // resting state, used while no one waits; "" for tickets from before level 4
 	LeftAt       Time        `since:"4"`
-	NoAnswer     uint64      `since:"4"` // the entry that said last that no answer is needed
+	NoAnswer     uint64      `since:"4"` // number of the latest "no answer needed" entry
 
-	PostponedUntil Time   `since:"4"` // 0 = staff haven't put it off
+	PostponedUntil Time   `since:"4"` // end of the snooze; 0 = not snoozed
 	PostponedBy    string `since:"4"` // account
-	Back           bool   `since:"4"` // it was put off and is back, and nobody has dealt with it since
+	Back           bool   `since:"4"` // returned from a snooze and not handled since
 	Spam           bool   `since:"4"`
 
-	KeptFor  string `since:"5"` // account whose ticket it is while Assignee or the department covers for them
-	StandsIn bool   `since:"5"` // the desk made it for a patron who may still come back to their chat; see promised
+	KeptFor  string `since:"5"` // out-of-office owner for whom Assignee or the department is covering
+	StandsIn bool   `since:"5"` // created automatically, while the patron may still return to the chat; see promised
 
-	With string `since:"5"` // the partner's department that was asked to answer it, and reads it as its own department does
+	With string `since:"5"` // partner department asked to answer it, with the same access as Department
 
-	SplitFrom uint64 `since:"5"` // the ticket in which its first message came, see SplitTicket
+	SplitFrom uint64 `since:"5"` // the ticket that it was split from; see SplitTicket
 
 	Parts     []uint64   `since:"4"` // the tickets that were merged into this one, or into one of those
-	ReadMarks []ReadMark `since:"4"` // how much of what is unread somebody has seen
+	ReadMarks []ReadMark `since:"4"` // per-account read positions
 }
 
 // Limits of a ticket.
@@ -84,7 +84,8 @@ const (
 	maxRedirects = 8
 )
 
-// How long mail from the patron reopens a closed ticket, and how long a number in a subject counts.
+// How long a patron's email can reopen a closed ticket, and how long a ticket number in a subject
+// is matched.
 const (
 	reopenTicket = 30 * 24 * time.Hour
 	subjectLife  = 180 * 24 * time.Hour
@@ -108,6 +109,7 @@ func (t *Ticket) entries() []Entry {
 	if t.Merged == 0 && t.KeptFor != "" {
 		out = append(out, Entry{byAssignee, at(keptKey(t.KeptFor))})
 	}
+
 	if t.Merged == 0 && t.Unread > 0 && t.List() == t.State {
 		out = append(out, Entry{byUnread, string(t.unreadEntry())})
 	}
@@ -120,14 +122,16 @@ func (t *Ticket) entries() []Entry {
 	if t.State == TicketClosed && t.ClosedAt != 0 {
 		out = append(out, Entry{byEnd, string(key("").word(t.Department).num(uint64(t.ClosedAt)).num(t.Number))})
 	}
+
 	if t.Masked() && t.Entries > 0 && !t.Erased() {
 		out = append(out, Entry{byTexts, string(key("").num(uint64(t.Updated)).num(t.Number))})
 	}
 	return out
 }
 
-// Since returns when the current state of a ticket began: when somebody began to wait for the library, or when staff left it to the patron
-// or closed it. Who reads, tags or assigns a ticket doesn't change that. Of tickets from before level 4 it is the last change.
+// Since returns when the ticket entered its current state: when it began to wait for staff, or when
+// staff set it to pending or closed. Reading, tagging and assigning don't affect it. For tickets
+// from before level 4 it is the time of the last change.
 func (t *Ticket) Since() Time {
 	if t.State == TicketNew || t.State == TicketOpen {
 		return cmp.Or(t.WaitingSince, t.Updated)
@@ -138,13 +142,13 @@ func (t *Ticket) Since() Time {
 // place returns the sort key of a ticket in lists.
 func (t *Ticket) place() string { return string(key("").num(uint64(t.Since())).num(t.Number)) }
 
-// Lists of tickets besides those of the states. A TicketFilter takes them for its State.
+// Ticket lists that are not states. They are valid values of TicketFilter.State.
 const (
 	ListPostponed TicketState = "postponed"
 	ListSpam      TicketState = "spam"
 )
 
-// List returns the list that a ticket is on: that of its state, unless staff have put it off or marked it as spam.
+// List returns the list that a ticket is on: that of its state, unless it is snoozed or spam.
 func (t *Ticket) List() TicketState {
 	switch {
 	case t.Spam:
@@ -155,10 +159,10 @@ func (t *Ticket) List() TicketState {
 	return t.State
 }
 
-// Queue returns the department that is to answer a ticket: the partner's that it is With, or else its own.
+// Queue returns the department that should answer the ticket: With if set, otherwise Department.
 func (t *Ticket) Queue() string { return cmp.Or(t.With, t.Department) }
 
-// Recipients returns the addresses that an answer goes to: who asked first, then the Cc.
+// Recipients returns the requester's address followed by the Cc addresses.
 func (t *Ticket) Recipients() []string {
 	if t.Email == "" {
 		return nil
@@ -169,7 +173,8 @@ func (t *Ticket) Recipients() []string {
 // HasParticipant reports whether an address takes part in the ticket.
 func (t *Ticket) HasParticipant(addr string) bool { return contains(t.people(), addr) }
 
-// sameAddress reports whether a and b are one address, whatever their letter case: too many mail programs change it. "" is no address.
+// sameAddress reports whether a and b are the same non-empty address. It ignores case, even in the
+// local part, because many mail clients change it.
 func sameAddress(a, b string) bool { return a != "" && strings.EqualFold(a, b) }
 
 // contains reports whether an address is in a list.
@@ -177,7 +182,7 @@ func contains(list []string, addr string) bool {
 	return slices.ContainsFunc(list, func(a string) bool { return sameAddress(a, addr) })
 }
 
-// checkCc refuses a list of further recipients in which one isn't an address.
+// checkCc returns Invalid if the list contains a malformed address.
 func checkCc(list []string) error {
 	if slices.ContainsFunc(list, func(a string) bool { return !ValidEmail(a) }) {
 		return refuseField(Invalid, "cc")
@@ -185,7 +190,7 @@ func checkCc(list []string) error {
 	return nil
 }
 
-// lower returns an address as indexes have it.
+// lower normalises an address for use in an index.
 func lower(addr string) string { return strings.ToLower(addr) }
 
 // addCc adds addresses to the Cc, as long as there is room.
@@ -207,14 +212,15 @@ func (t *Ticket) link(n uint64) {
 
 // setState changes the state and the fields that depend on it. From level 4 on only updateState calls it.
 func (t *Ticket) setState(to TicketState, now Time) {
-	t.State, t.ClosedAt = to, 0
+	t.State = to
+	t.ClosedAt = 0
 	if to == TicketClosed {
 		t.ClosedAt = now
 		t.markAnswered()
 	}
 }
 
-// ticketObject returns a ticket as Can needs it.
+// ticketObject returns the Object that Can needs for a ticket.
 func ticketObject(src Source, t *Ticket) Object {
 	o := Object{Owner: t.Assignee}
 	if d := load[Department](src, departmentKey(t.Department)); d != nil {
@@ -224,8 +230,11 @@ func ticketObject(src Source, t *Ticket) Object {
 		o.Departments = append(o.Departments, t.With)
 	}
 	if t.Chat != 0 && load[UrgentChat](src, chatKey(t.Chat)) != nil {
-		o.Urgent, o.Owner, o.Contacts = true, "", contactsFor(src, t.Department)
+		o.Urgent = true
+		o.Owner = ""
+		o.Contacts = contactsFor(src, t.Department)
 	}
+
 	return o
 }
 
@@ -239,7 +248,8 @@ func followMerges(src Source, number uint64) *Ticket {
 	return walkMerges(number, FeatureLevel(src), func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) })
 }
 
-// resolveTicket does the same as followMerges, for a command that may change the ticket.
+// resolveTicket is like followMerges, but uses the command's ticket cache, so the caller may modify
+// the result.
 func (s *state) resolveTicket(number uint64) *Ticket {
 	return walkMerges(number, s.meta.Level, s.loadTicket)
 }
@@ -256,29 +266,35 @@ func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
 		if len(visited) == maxRedirects && !featureOwnership.enabledAt(level) {
 			break
 		}
+
 		visited = append(visited, number)
 		number = t.Merged
 	}
+
 	return nil
 }
 
-// loadTicket loads a ticket by its own number. From level 4 on, the steps of a command share one value of it.
+// loadTicket loads a ticket without following merges. With featureTicketWaits, tickets are cached
+// per command, so that all its steps modify the same value.
 func (s *state) loadTicket(number uint64) *Ticket {
-	if s.meta.Level < level4 {
+	if !s.has(featureTicketWaits) {
 		return get[Ticket](s, ticketKey(number))
 	}
+
 	t := s.tickets[number]
 	if t == nil {
-		if t = get[Ticket](s, ticketKey(number)); t == nil {
+		t = get[Ticket](s, ticketKey(number))
+		if t == nil {
 			return nil
 		}
 		s.shareTicket(t)
 	}
+
 	s.inferWaits(t)
 	return t
 }
 
-// shareTicket makes loadTicket return this value from now on. put calls it.
+// shareTicket puts t into loadTicket's cache. put calls it.
 func (s *state) shareTicket(t *Ticket) {
 	if s.tickets == nil {
 		s.tickets = map[uint64]*Ticket{}
@@ -316,24 +332,27 @@ func (s *state) ticketOrErased(number uint64) (*Ticket, error) {
 
 // emitTicket emits an event about a ticket to its assignee and to the departments that answer it.
 func (s *state) emitTicket(t *Ticket, e Event) Reply {
-	e.Ticket, e.Department = t.Number, t.Department
+	e.Ticket = t.Number
+	e.Department = t.Department
 	concerned := []*Ticket{t}
-	if t.Merged != 0 && s.meta.Level >= level4 {
-		if on := s.resolveTicket(t.Number); on != nil {
-			concerned = append(concerned, on)
+	if t.Merged != 0 && s.has(featureTicketParts) {
+		if root := s.resolveTicket(t.Number); root != nil {
+			concerned = append(concerned, root)
 		}
 	}
-	for _, of := range concerned {
-		if of.Assignee != "" {
-			e.Audience.Staff = append(e.Audience.Staff, of.Assignee)
+
+	for _, ticket := range concerned {
+		if ticket.Assignee != "" {
+			e.Audience.Staff = append(e.Audience.Staff, ticket.Assignee)
 		}
-		if of.With != "" {
-			e.Audience.Departments = append(e.Audience.Departments, of.With)
+		if ticket.With != "" {
+			e.Audience.Departments = append(e.Audience.Departments, ticket.With)
 		}
-		if d := get[Department](s, departmentKey(of.Department)); d != nil {
+		if d := get[Department](s, departmentKey(ticket.Department)); d != nil {
 			e.Audience.Departments = append(e.Audience.Departments, d.AnsweringDepartments()...)
 		}
 	}
+
 	e.Audience.Staff = unique(e.Audience.Staff)
 	e.Audience.Departments = unique(e.Audience.Departments)
 	reply := s.emit(e)
@@ -341,14 +360,14 @@ func (s *state) emitTicket(t *Ticket, e Event) Reply {
 	return reply
 }
 
-// saveTicket stores a ticket and emits what has changed.
+// saveTicket stores a ticket and emits TicketChanged with the given Value and To.
 func (s *state) saveTicket(t *Ticket, what, to string) Reply {
 	t.Updated = s.now
 	put(s, t)
 	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: what, To: to})
 }
 
-// staffActor returns the account of the member of staff who acts, or "" for other actors.
+// staffActor returns the actor's account, or "" if the actor is not staff.
 func (s *state) staffActor() string {
 	if s.env.Actor.Kind == StaffKind {
 		return s.env.Actor.ID
@@ -356,23 +375,32 @@ func (s *state) staffActor() string {
 	return ""
 }
 
-// TicketAtOnce is the Value of the TicketOpened event if the person who wanted the ticket has just been answered that it is there. Otherwise
-// it waited for the patron's address, or nobody of the staff wanted it.
+// TicketAtOnce is the Value of a TicketOpened event if a staff member's own command created the
+// ticket, so they already know from the reply. It is not set for a ticket that waited for the
+// patron's address or that staff did not request.
 const TicketAtOnce = "at-once"
 
 // newTicket makes a ticket and emits TicketOpened. The caller adds its entries.
 func (s *state) newTicket(t Ticket) *Ticket {
 	s.meta.Number++
-	t.Number, t.State, t.Opened, t.Updated = s.meta.Number, TicketNew, s.now, s.now
-	if t.Subject, _ = maskCards(t.Subject); t.Subject == "" {
+	t.Number = s.meta.Number
+	t.State = TicketNew
+	t.Opened = s.now
+	t.Updated = s.now
+	t.Subject, _ = maskCards(t.Subject)
+	if t.Subject == "" {
 		t.Subject = "?"
 	}
-	t.LeftAs, t.LeftAt, t.WaitingSince = TicketOpen, s.now, s.now
+
+	t.LeftAs = TicketOpen
+	t.LeftAt = s.now
+	t.WaitingSince = s.now
 	put(s, &t)
 	e := Event{Kind: TicketOpened, Chat: t.Chat, Staff: t.By}
-	if s.meta.Level >= level4 && t.By != "" && t.By == s.staffActor() {
+	if s.has(featureEventActors) && t.By != "" && t.By == s.staffActor() {
 		e.Value = TicketAtOnce
 	}
+
 	e.Audience.Patron = t.Chat != 0 && !t.StandsIn
 	s.emitTicket(&t, e)
 	return &t

@@ -4,26 +4,28 @@ package desk
 
 import "slices"
 
-// ReplyTicket answers a ticket's patron by mail. The mail is held for a while, during which UndoReply can withdraw it. An
-// unassigned ticket becomes the writer's. If something has come in that the writer hasn't seen, it is refused as NewerLine.
+// ReplyTicket emails a reply to a ticket's patron. The email is held briefly, so that UndoReply can
+// withdraw it. An unassigned ticket is assigned to the author. It fails with NewerLine if the
+// ticket has entries that the author hasn't seen.
 type ReplyTicket struct {
 	Ticket uint64
 	Text   string
-	Cc     []string    // addresses that get it too, and are added to the ticket
-	State  TicketState // of the ticket while nobody waits; front ends always set it, see withState
+	Cc     []string    // additional recipients, who are added to the ticket
+	State  TicketState // the ticket's resting state; front ends always set it, see withState
 	Resend string      // as PostLine.Resend
-	To     []string    `since:"4"` // who gets it, of Reader.Correspondents and Cc; none = those who are ticked, and Cc. See recipients
+	To     []string    `since:"4"` // chosen from Reader.Correspondents and Cc; empty = the defaults plus Cc
 	Seen   uint64      `since:"4"` // as SetTicketState.Seen
-	Draft  uint64      `since:"4"` // Draft.Version of the draft that it was; 0 = none
+	Draft  uint64      `since:"4"` // Draft.Version of the draft being sent; 0 = none
 }
 
 func (x *ReplyTicket) apply(s *state) (Reply, error) { return x.send(s, nil) }
 
-// send applies the command. Given addresses, the answer goes to them, whoever is ticked.
+// send applies the command. A non-nil to overrides the selected recipients.
 func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	if err := firstError(checkBody(x.Text, "text", false), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Reply{}, err
 	}
+
 	x = x.withState(s)
 	if !slices.Contains(ticketStates(), x.State) || x.State == TicketNew {
 		return Reply{}, refuseField(Invalid, "state")
@@ -31,6 +33,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	if err := checkCc(x.Cc); err != nil {
 		return Reply{}, err
 	}
+
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Reply{}, err
@@ -41,35 +44,44 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
+
 	if err := s.refuseNews(t, x.Seen, true); err != nil {
 		return Reply{}, err
 	}
+
 	if to == nil {
-		if to, err = x.recipients(s, t); err != nil {
+		to, err = x.recipients(s, t)
+		if err != nil {
 			return Reply{}, err
 		}
 	}
-	me, before := s.staffActor(), t.State
+
+	me := s.staffActor()
+	before := t.State
 	if t.Assignee == "" && me != "" {
 		t.Assignee = me
 		s.emitTicket(t, Event{Kind: TicketAssigned, Staff: me, To: me})
 	}
+
 	t.markAnswered()
-	// Asking somebody else doesn't make it the patron's turn.
+
+	// A message to a third party doesn't make the ticket pending.
 	forPatron := slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return contains(to, part.Email) })
-	if forPatron || x.State != TicketPending || s.meta.Level < level5 {
+	if forPatron || x.State != TicketPending || !s.has(featureSideConversations) {
 		s.leaveAs(t, x.State)
 	}
-	if x.State == TicketClosed && s.meta.Level < level4 {
+	if x.State == TicketClosed && !s.has(featureTicketWaits) {
 		s.releaseAllMail(t)
 	}
+
 	reply, err := s.sendAnswer(t, TicketEntry{By: me, Text: x.Text, HoldUntil: s.now.Add(s.clock(ClockMailHold))}, to)
 	if err != nil {
 		return Reply{}, err
 	}
-	if before != t.State && s.meta.Level < level4 {
+	if before != t.State && !s.has(featureTicketWaits) {
 		reply = reply.and(s.saveTicket(t, "state", string(t.State)))
 	}
+
 	s.dropSent(t, x.Draft, func(d *Draft) { d.Lines = nil })
 	s.recordResend(x.Resend, reply)
 	return reply, nil
@@ -80,6 +92,7 @@ func (s *state) sameAnswer(e *TicketEntry) []*TicketEntry {
 	if first := get[TicketEntry](s, entryKey(e.CopyOf.Ticket, e.CopyOf.Entry)); first != nil {
 		e = first
 	}
+
 	all := []*TicketEntry{e}
 	for _, ref := range e.Copies {
 		if c := get[TicketEntry](s, entryKey(ref.Ticket, ref.Entry)); c != nil {
@@ -89,15 +102,17 @@ func (s *state) sameAnswer(e *TicketEntry) []*TicketEntry {
 	return all
 }
 
-// withState returns the command with a state: pending if it has none.
+// withState returns the command with State defaulted to TicketPending.
 //
-// Programs up to level 2 filled the state in before they hashed the command for its key, so that the recorded hash is that of
-// the command with a state, and a repeat without one is refused as another command (Conflict "key"). All nodes have to record
-// the same hash and give the same answer, so that this holds for such commands for ever.
+// Releases up to level 2 filled in the state before hashing the command for its idempotency key.
+// The stored hash therefore includes the state, and a retry without one fails with Conflict (Field
+// "key"). All nodes must store the same hash and return the same result, so this quirk is
+// permanent.
 func (x *ReplyTicket) withState(s *state) *ReplyTicket {
 	if x.State != "" {
 		return x
 	}
+
 	filled := *x
 	filled.State = TicketPending
 	if s.env.Command == Command(x) { // not when SendDraft made the answer
@@ -114,16 +129,18 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if e.Purpose != MailAnswer || e.Mail != OutWanted && e.Mail != OutQueued {
+	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued) {
 		return Reply{}, refuseField(Over, "entry")
 	}
+
 	m := s.mailOut(e.MailID)
-	if s.now >= e.HoldUntil || m != nil && m.State != OutQueued {
+	if s.now >= e.HoldUntil || (m != nil && m.State != OutQueued) {
 		return Reply{}, &Error{Code: Over, Field: "entry", At: e.HoldUntil}
 	}
+
 	var reply Reply
 	var to []string
-	if s.meta.Level >= level4 {
+	if s.has(featureTicketParts) {
 		for _, c := range s.sameAnswer(e) {
 			to = append(to, c.Recipients...)
 			s.withdraw(c)
@@ -132,20 +149,28 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		}
 		s.updateState(t)
 	} else {
-		s.withdraw(e)
-		if t.State == TicketPending {
-			t.setState(TicketOpen, s.now)
-			s.saveTicket(t, "state", string(t.State))
-		}
-		reply = s.emitMailState(t, e)
+		reply = s.legacyUndoReply(t, e)
 	}
+
 	if me := s.staffActor(); me != "" {
 		if d := s.draft(t, me); d.addFor(e.Text, to) {
 			reply = s.saveDraft(t, d)
 		}
 	}
-	reply.Ticket, reply.Entry = t.Number, e.N
+
+	reply.Ticket = t.Number
+	reply.Entry = e.N
 	return reply, nil
+}
+
+// legacyUndoReply withdraws a reply before featureTicketParts, when replies had no copies.
+func (s *state) legacyUndoReply(t *Ticket, e *TicketEntry) Reply {
+	s.withdraw(e)
+	if t.State == TicketPending {
+		t.setState(TicketOpen, s.now)
+		s.saveTicket(t, "state", string(t.State))
+	}
+	return s.emitMailState(t, e)
 }
 
 // withdraw cancels the mail of an answer that hasn't been sent.
@@ -153,16 +178,19 @@ func (s *state) withdraw(e *TicketEntry) {
 	if m := s.mailOut(e.MailID); m != nil {
 		s.removeMail(m)
 	}
-	e.Mail, e.MailID = OutUndone, 0
+	e.Mail = OutUndone
+	e.MailID = 0
 	put(s, e)
 }
 
-// entry loads an entry of a ticket that the actor may handle. Entries stay with the ticket they were made in.
+// entry loads a ticket that the actor may handle, following merges, and entry n of the original
+// ticket. Merging does not move entries.
 func (s *state) entry(ticket, n uint64) (*Ticket, *TicketEntry, error) {
 	t, err := s.ticket(ticket)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	e := get[TicketEntry](s, entryKey(ticket, n))
 	if e == nil {
 		return nil, nil, refuseField(NotFound, "entry")
@@ -182,6 +210,7 @@ func (x *NoteTicket) apply(s *state) (Reply, error) {
 	if err := firstError(checkBody(x.Text, "text", false), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Reply{}, err
 	}
+
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Reply{}, err
@@ -189,13 +218,15 @@ func (x *NoteTicket) apply(s *state) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
+
 	reply := s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Text})
 	s.dropSent(t, x.Draft, func(d *Draft) { d.Note = "" })
 	s.recordResend(x.Resend, reply)
 	return reply, nil
 }
 
-// AdmitEntry accepts a held mail: its sender becomes a participant, and the ticket waits for staff.
+// AdmitEntry accepts a held email: its sender becomes a participant, and the ticket waits for
+// staff.
 type AdmitEntry struct{ Ticket, Entry uint64 }
 
 func (x *AdmitEntry) apply(s *state) (Reply, error) {
@@ -206,29 +237,37 @@ func (x *AdmitEntry) apply(s *state) (Reply, error) {
 	if e.Held == NotHeld {
 		return Reply{Ticket: t.Number, Entry: e.N}, nil
 	}
-	if s.meta.Level >= level4 {
-		return s.admit(t, e)
+	if !s.has(featureTicketWaits) {
+		return s.legacyAdmitHeldEntry(t, e)
 	}
+	return s.admit(t, e)
+}
+
+// legacyAdmitHeldEntry applies AdmitEntry before featureTicketWaits.
+func (s *state) legacyAdmitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	if !t.HasParticipant(e.Email) && len(t.Cc) >= MaxCc {
 		return Reply{}, refuseField(Busy, "cc")
 	}
+
 	e.Held = NotHeld
 	put(s, e)
 	s.releaseMail(e)
 	if t.Email == "" {
 		t.Email = e.Email
 	}
+
 	t.addCc([]string{e.Email})
 	if t.State == TicketPending || t.State == TicketClosed {
 		t.setState(TicketOpen, s.now)
 	}
+
 	reply := s.saveTicket(t, "admitted", "")
 	s.noticeStaff(t, StaffReplied, e.N)
 	reply.Entry = e.N
 	return reply, nil
 }
 
-// admit applies AdmitEntry from level 4 on: the mail counts as if it had never been held.
+// admit processes a held email as if it had never been held.
 func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 	own := s.loadTicket(e.Ticket)
 	switch {
@@ -237,7 +276,8 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 		own.Email = e.Email
 		s.recordRequester(own, own.Name, "")
 	case e.JoinsUnticked():
-		if own.list([]string{e.Email}); !own.HasParticipant(e.Email) {
+		own.list([]string{e.Email})
+		if !own.HasParticipant(e.Email) {
 			return Reply{}, refuseField(Busy, "cc")
 		}
 		if isGroup(e.Email, e.Others) && !isGroup(e.Email, own.Others) {
@@ -248,21 +288,24 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 	default:
 		own.addCc([]string{e.Email})
 	}
+
 	e.Held = NotHeld
 	s.releaseMail(e)
 	s.noteWaits(own, e)
 	put(s, e)
 	put(s, own)
+
 	reply := s.updateState(t).and(s.saveTicket(t, "admitted", ""))
 	s.noticeStaff(own, StaffReplied, e.N)
 	reply.Entry = e.N
 	return reply, nil
 }
 
-// ResendEntry sends a mail again that has failed or may not have arrived. It goes to those it was for; see resendTo.
+// ResendEntry resends an email that failed or may not have arrived, to its original recipients (see
+// resendTo).
 type ResendEntry struct {
 	Ticket, Entry uint64
-	To            []string `since:"5"` // whom the actor has seen named, see checkNamed; none = whoever it goes to
+	To            []string `since:"5"` // recipients shown to the actor, see checkNamed; empty = no check
 }
 
 func (x *ResendEntry) apply(s *state) (Reply, error) {
@@ -270,32 +313,38 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	switch {
 	case !canResend(s.tx, e, s.meta.Level):
 		return Reply{}, refuseField(Conflict, "entry")
 	case len(s.resendTo(t, e)) == 0:
 		return Reply{}, refuse(NeedsEmail)
 	}
+
 	if err := s.checkNamed(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
 		return Reply{}, err
 	}
+
 	reply := s.sendAgain(t, e)
 	reply.Entry = e.N
 	return reply, nil
 }
 
-// sendAgain requests a new mail for an entry.
+// sendAgain requests a new email for an entry.
 func (s *state) sendAgain(t *Ticket, e *TicketEntry) Reply {
 	e.Recipients = s.resendTo(t, e)
-	e.Mail, e.MailID, e.HoldUntil = OutWanted, 0, 0
+	e.Mail = OutWanted
+	e.MailID = 0
+	e.HoldUntil = 0
 	put(s, e)
-	if s.meta.Level >= level4 && e.Purpose == MailAnswer {
+	if s.has(featureTicketWaits) && e.Purpose == MailAnswer {
 		s.restoreAnswer(e)
 	}
+
 	return s.emitMailState(t, e)
 }
 
-// rewriteMail does the same for a mail that staff may still withdraw: it stays held as long as it was.
+// rewriteMail is like sendAgain, but keeps HoldUntil so that staff can still withdraw the email.
 func (s *state) rewriteMail(t *Ticket, e *TicketEntry) {
 	hold := e.HoldUntil
 	s.sendAgain(t, e)

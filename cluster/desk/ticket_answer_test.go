@@ -10,8 +10,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// The key of an answer holds the hash of the command with its state, whether it came with one or not: released programs record
-// it so, and refuse a repeat that comes without one.
+// The key of an answer holds the hash of the command with its state, whether it came with one or
+// not: released programs record it so, and refuse a repeat that comes without one.
 func TestAnAnswerIsRecordedWithItsState(t *testing.T) {
 	key := desk.Key{Kind: desk.KeyWeb, Principal: "w", ID: "1"}
 	var digests [2][]byte
@@ -19,12 +19,18 @@ func TestAnAnswerIsRecordedWithItsState(t *testing.T) {
 		s := newShop(t)
 		n := s.ingest("p@patron.test", "reference")
 		answer := func(state desk.TicketState) (desk.Reply, error) {
-			return s.Do(t.Context(), desk.Request{Actor: ana, Key: key, Command: &desk.ReplyTicket{Ticket: n, Text: "Yes", State: state}})
+			return s.Do(t.Context(), desk.Request{
+				Actor:   ana,
+				Key:     key,
+				Command: &desk.ReplyTicket{Ticket: n, Text: "Yes", State: state},
+			})
 		}
+
 		first, err := answer(state)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		first.Again = true
 		if again, err := answer(desk.TicketPending); err != nil || again != first {
 			t.Errorf("state %q, repeated with its state: %+v, %v; want %+v", state, again, err, first)
@@ -34,6 +40,7 @@ func TestAnAnswerIsRecordedWithItsState(t *testing.T) {
 		}
 		digests[i] = s.Digest()
 	}
+
 	if !bytes.Equal(digests[0], digests[1]) {
 		t.Error("the records differ by whether the command named its state")
 	}

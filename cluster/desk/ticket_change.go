@@ -7,40 +7,46 @@ import (
 	"slices"
 )
 
-// AssignTicket assigns a ticket to a person, to a department or, with both, to a person there. To "" with no department takes it from its
-// assignee. A library's ticket goes to its partners only, and stays its own unless a lead says Move.
+// AssignTicket assigns a ticket to a staff member, a department, or both. If both are empty, it
+// unassigns the ticket. A ticket can leave its library only for a partner, and still belongs to its
+// library unless a lead sets Move.
 type AssignTicket struct {
 	Ticket     uint64
 	To         string // account
 	Department string
-	Why        string // for the one who gets it: a note
-	Move       bool   `since:"5"` // it becomes the ticket of Department's library, and its former one loses sight of it
+	Why        string // added as a note for the new assignee
+	Move       bool   `since:"5"` // give it to Department's library; the former library loses access
 }
 
 func (x *AssignTicket) apply(s *state) (Reply, error) {
 	if err := checkBody(x.Why, "why", true); err != nil {
 		return Reply{}, err
 	}
+
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	if x.To != "" {
 		if p := get[Staff](s, staffKey(x.To)); p == nil || p.Disabled || p.Role < RoleOperator {
 			return Reply{}, refuseField(NotFound, "to")
 		}
 	}
+
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
 		return Reply{}, refuseField(NotFound, "department")
 	}
 	if err := s.checkHelper(t.Department, x.To, x.Department); err != nil {
 		return Reply{}, err
 	}
+
 	if x.Move {
 		if err := s.moveTicket(t, x.Department); err != nil {
 			return Reply{}, err
 		}
 	}
+
 	var reply Reply
 	if x.Why != "" {
 		reply = s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Why})
@@ -48,75 +54,89 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 	return reply.and(s.handOn(t, x.To, x.Department)), nil
 }
 
-// moveTicket makes a ticket another library's, with those that were merged into it. The caller assigns it there, which tells both libraries.
+// moveTicket gives a ticket, and those merged into it, to another library. The caller must then
+// assign it there, which notifies both libraries.
 func (s *state) moveTicket(t *Ticket, to string) error {
+	isLead := s.authorize(RunDepartment, Object{Departments: []string{t.Department}}) == nil
 	switch {
-	case s.authorize(RunDepartment, Object{Departments: []string{t.Department}}) != nil || t.Chat != 0 && s.urgent(t.Chat) != nil:
+	case !isLead || (t.Chat != 0 && s.urgent(t.Chat) != nil):
 		return refuseField(NotAllowed, "move")
 	case to == "" || !s.leaves(t.Department, to):
 		return refuseField(Invalid, "move")
 	}
+
 	s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: "library of ticket", Ref: t.Number})
 	from := t.Department
 	for _, part := range s.withMerged(t) {
-		part.Department, part.With = to, ""
+		part.Department = to
+		part.With = ""
 		put(s, part)
 	}
-	t.Department, t.With = to, from
+
+	t.Department = to
+	t.With = from
 	return nil
 }
 
-// assign assigns a ticket. The event goes to those who had it as well as to those who have it then.
+// assign assigns a ticket, and notifies both the previous and the new assignee and department.
 func (s *state) assign(t *Ticket, to, department string) Reply {
 	return s.reassign(t, to, department, 0)
 }
 
-// reassign is assign with the N of its event.
-func (s *state) reassign(t *Ticket, to, department string, why uint64) Reply {
-	e := Event{Kind: TicketAssigned, Staff: s.staffActor(), To: to, N: why}
+// reassign is like assign, with a reason (TicketCovered or TicketReturned) for Event.N.
+func (s *state) reassign(t *Ticket, to, department string, reason uint64) Reply {
+	e := Event{Kind: TicketAssigned, Staff: s.staffActor(), To: to, N: reason}
 	if t.Assignee != "" {
 		e.Audience.Staff = append(e.Audience.Staff, t.Assignee)
 	}
-	if at := t.Queue(); department != "" && department != at {
-		if d := get[Department](s, departmentKey(at)); d != nil {
+
+	if queue := t.Queue(); department != "" && department != queue {
+		if d := get[Department](s, departmentKey(queue)); d != nil {
 			e.Audience.Departments = d.AnsweringDepartments()
 		}
-		if e.Value = at; s.leaves(t.Department, department) {
+
+		e.Value = queue
+		if s.leaves(t.Department, department) {
 			t.With = department
 		} else {
-			t.Department, t.With = department, ""
+			t.Department = department
+			t.With = ""
 		}
 	} else if p := get[Staff](s, staffKey(to)); p != nil && !slices.Contains(p.Departments, t.With) {
 		t.With = ""
 	}
-	was := t.Assignee
-	t.Assignee, t.Updated = to, s.now
+
+	previous := t.Assignee
+	t.Assignee = to
+	t.Updated = s.now
 	put(s, t)
-	if to != was && why != TicketReturned {
+	if to != previous && reason != TicketReturned {
 		s.noticeStaff(t, StaffAssigned, 0)
 	}
 	return s.emitTicket(t, e)
 }
 
-// unassign takes all tickets that aren't closed from somebody who was disabled.
+// unassign unassigns a disabled account's tickets, except those on the closed list.
 func (s *state) unassign(account string) (reply Reply) {
 	for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed, ListSpam} {
-		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(key("").word(account).word(string(list)))}) {
+		assigned := Range{Index: byAssignee, Prefix: string(key("").word(account).word(string(list)))}
+		for _, t := range find[Ticket](s, assigned) {
 			reply = s.assign(t, "", "")
 		}
 	}
 	return reply
 }
 
-// SetTicketState sets whose turn a ticket is. TicketNew and TicketOpen keep it for the library although nobody may wait.
+// SetTicketState sets a ticket's state. TicketNew and TicketOpen keep it with staff even if no one
+// is waiting.
 //
-// From level 4 on, TicketPending and TicketClosed are refused as a Conflict while an e-mail is on hold (Field "held") or somebody waits for
-// an answer (Field "unanswered"), unless NoAnswer says that they need none; and as NewerLine if something has come in that the actor hasn't
-// seen.
+// From level 4, TicketPending and TicketClosed fail with Conflict while an email is held (Field
+// "held") or, unless NoAnswer is set, a participant is waiting for a reply (Field "unanswered").
+// Any change fails with NewerLine if the ticket has entries that the actor hasn't seen.
 type SetTicketState struct {
 	Ticket   uint64
 	State    TicketState
-	NoAnswer bool   `since:"4"` // counts as an answer to everybody who waits
+	NoAnswer bool   `since:"4"` // no reply is needed: end all waits
 	Seen     uint64 `since:"4"` // seq up to which the actor has seen the ticket; 0 = unknown
 }
 
@@ -124,24 +144,32 @@ func (x *SetTicketState) apply(s *state) (Reply, error) {
 	if !slices.Contains(ticketStates(), x.State) {
 		return Reply{}, refuseField(Invalid, "state")
 	}
+
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Reply{}, err
 	}
-	if s.meta.Level >= level4 {
-		return x.applyWithWaits(s, t)
+	if !s.has(featureTicketWaits) {
+		return x.legacyApply(s, t)
 	}
+	return x.applyWithWaits(s, t)
+}
+
+// legacyApply sets the state directly, as before featureTicketWaits.
+func (x *SetTicketState) legacyApply(s *state, t *Ticket) (Reply, error) {
 	if x.State == TicketClosed {
 		s.releaseAllMail(t)
 	}
+
 	if t.State == x.State {
 		return Reply{Ticket: t.Number}, nil
 	}
+
 	t.setState(x.State, s.now)
 	return s.saveTicket(t, "state", string(x.State)), nil
 }
 
-// applyWithWaits applies the command from level 4 on, where the state follows from who waits.
+// applyWithWaits updates the ticket's waits and resting state, from which its state is derived.
 func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	if t.State == x.State {
 		return Reply{Ticket: t.Number}, nil
@@ -149,6 +177,7 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	if err := s.checkSeen(t, x.Seen); err != nil {
 		return Reply{}, err
 	}
+
 	var reply Reply
 	if x.State == TicketNew || x.State == TicketOpen {
 		if e := get[TicketEntry](s, entryKey(t.Number, t.NoAnswer)); e != nil && t.NoAnswer != 0 {
@@ -168,8 +197,10 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 		case waits:
 			reply = s.addSystemEntry(t, noAnswer, "", 0)
 		}
+
 		t.markAnswered()
 	}
+
 	s.leaveAs(t, x.State)
 	s.endPostponement(t)
 	s.notSpam(t)
@@ -178,7 +209,7 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	return reply, nil
 }
 
-// setAnswered sets whether a ticket is TicketOpen or TicketNew while it is the library's turn.
+// setAnswered sets whether a ticket that waits for staff is TicketOpen (true) or TicketNew.
 func (s *state) setAnswered(t *Ticket, answered bool) {
 	if answered {
 		t.AnsweredAt = cmp.Or(t.AnsweredAt, s.now)
@@ -190,7 +221,7 @@ func (s *state) setAnswered(t *Ticket, answered bool) {
 	}
 }
 
-// TagTicket adds tags to a ticket, and removes others. Where a department lists its tags, only those.
+// TagTicket adds and removes tags. If the department has a tag list, only those tags can be added.
 type TagTicket struct {
 	Ticket uint64
 	Tags   []string
@@ -202,6 +233,7 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	d := get[Department](s, departmentKey(t.Department))
 	for _, tag := range x.Untag {
 		if !slices.Contains(t.Tags, tag) {
@@ -209,14 +241,16 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 		}
 		t.Tags = withoutString(t.Tags, tag)
 	}
+
 	for _, tag := range x.Tags {
-		if !plain(tag, 64) || d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, tag) {
+		if !plain(tag, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, tag)) {
 			return Reply{}, refuseField(Invalid, "tag")
 		}
 		if !slices.Contains(t.Tags, tag) {
 			t.Tags = append(t.Tags, tag)
 		}
 	}
+
 	if len(t.Tags) > MaxTags {
 		return Reply{}, refuseField(Busy, "tag")
 	}
@@ -233,42 +267,47 @@ func (x *SetTicketSubject) apply(s *state) (Reply, error) {
 	if !plain(x.Subject, maxSubject) {
 		return Reply{}, refuseField(Invalid, "subject")
 	}
+
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	t.Subject = x.Subject
 	return s.saveTicket(t, "subject", ""), nil
 }
 
-// SetTicketRequester corrects who asked; an empty name or address stays as it is. Mail that had failed goes out with ResendEntry.
+// SetTicketRequester corrects a ticket's requester and Cc list. An empty Name or Email is left
+// unchanged. Use ResendEntry to resend emails that failed.
 type SetTicketRequester struct {
 	Ticket      uint64
 	Name, Email string
-	AddCc       []string // added
-	RemoveCc    []string // removed
+	AddCc       []string
+	RemoveCc    []string
 }
 
 func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 	if err := firstError(checkShort(x.Name, "name", 200), checkEmail(x.Email), checkCc(x.AddCc)); err != nil {
 		return Reply{}, err
 	}
+
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), func(a string) bool { return contains(x.RemoveCc, a) })
 	t.addCc(x.AddCc)
 	return s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email)), nil
 }
 
-// setRequester changes the name and the address of who asked. A new address has proved nothing yet.
+// setRequester changes the requester's name and address. A new address is unverified.
 func (s *state) setRequester(t *Ticket, name, email string) Reply {
 	if !sameAddress(t.Email, email) {
 		t.Verified = false
 		t.Cc = withoutAddress(t.Cc, email)
 	}
-	if s.meta.Level >= level3 {
+	if s.has(featureAddressCorrection) {
 		s.correctMerged(t, t.Email, email)
 	}
 
@@ -279,11 +318,11 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 	return s.saveTicket(t, "requester", "")
 }
 
-// MarkTicketRead marks what came in as read by the actor. For colleagues it stays unread.
+// MarkTicketRead marks a ticket as read for the actor only.
 type MarkTicketRead struct {
 	Ticket uint64
 	Seen   uint64   `since:"4"` // as SetTicketState.Seen; 0 = all of it
-	Named  []string `since:"5"` // whom the actor has seen named as the recipients of their draft; none = no news of that
+	Named  []string `since:"5"` // recipients shown to the actor for their draft; empty = unchanged
 }
 
 func (*MarkTicketRead) loggedAs() string { return "SeeTicket" }
@@ -293,19 +332,27 @@ func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if s.meta.Level >= level4 {
-		s.nameRecipients(t, x.Named)
-		return s.markRead(t, cmp.Or(x.Seen, s.meta.Seq)), nil
+	if !s.has(featurePerStaffUnread) {
+		return s.legacyMarkRead(t), nil
 	}
-	if t.Unread == 0 || t.Assignee != "" && t.Assignee != s.env.Actor.ID {
-		return Reply{Ticket: t.Number}, nil
-	}
-	t.Unread = 0
-	put(s, t)
-	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "seen"}), nil
+
+	s.nameRecipients(t, x.Named)
+	return s.markRead(t, cmp.Or(x.Seen, s.meta.Seq)), nil
 }
 
-// markRead records how much of a ticket the actor has seen, and tells their other pages.
+// legacyMarkRead is the rule before featurePerStaffUnread: it marks the ticket as read for all
+// staff, unless it is assigned to a colleague.
+func (s *state) legacyMarkRead(t *Ticket) Reply {
+	if t.Unread == 0 || (t.Assignee != "" && t.Assignee != s.env.Actor.ID) {
+		return Reply{Ticket: t.Number}
+	}
+
+	t.Unread = 0
+	put(s, t)
+	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "seen"})
+}
+
+// markRead records how much of a ticket the actor has seen, and notifies their other sessions.
 func (s *state) markRead(t *Ticket, seen uint64) Reply {
 	me := s.staffActor()
 	if d := get[Draft](s, draftKey(me, t.Number)); d != nil && d.Seen < seen {
@@ -315,26 +362,35 @@ func (s *state) markRead(t *Ticket, seen uint64) Reply {
 	if me == "" || t.UnreadFor(me) == 0 {
 		return Reply{Ticket: t.Number}
 	}
+
 	t.markRead(me)
 	put(s, t)
-	reply := s.emitTo(me, Event{Kind: TicketChanged, Ticket: t.Number, Department: t.Department, Staff: me, Value: "seen"})
+	reply := s.emitTo(me, Event{
+		Kind:       TicketChanged,
+		Ticket:     t.Number,
+		Department: t.Department,
+		Staff:      me,
+		Value:      "seen",
+	})
+
 	reply.Ticket = t.Number
 	return reply
 }
 
-// TicketHandover says who gets a ticket when the person who has it signs out.
+// TicketHandover names a ticket's new assignee when its current one signs out.
 type TicketHandover struct {
 	Ticket uint64
-	To     string // account; "" = nobody, so that the whole department sees it
+	To     string // account; "" = unassigned
 }
 
-// handOverTickets hands over the actor's tickets as they asked. Tickets that somebody else has by now stay as they are.
+// handOverTickets reassigns the actor's tickets. It skips those that are no longer theirs.
 func (s *state) handOverTickets(tickets []TicketHandover) (reply Reply, err error) {
 	for _, x := range tickets {
 		t := get[Ticket](s, ticketKey(x.Ticket))
 		if t == nil || t.Assignee != s.staffActor() {
 			continue
 		}
+
 		more, err := (&AssignTicket{Ticket: t.Number, To: x.To}).apply(s)
 		if err != nil {
 			return Reply{}, &Error{Code: NotFound, Field: "ticket", Staff: x.To, Chat: t.Number}

@@ -4,8 +4,8 @@ package desk
 
 import "slices"
 
-// entryLines are the lines of a chat that one entry of its ticket stands for, without a text of its own: what was mailed to a patron who
-// had left, or what the patron had no answer to when the chat ended.
+// entryLines lists the chat lines that a ticket entry shows in place of its own text: either
+// replies emailed to a patron who had left, or the patron's unanswered lines when the chat ended.
 type entryLines struct {
 	Chat   uint64
 	Ticket uint64
@@ -28,12 +28,13 @@ func (all linesInTicket) has(l *Line) bool {
 	return slices.ContainsFunc(all, func(m *entryLines) bool { return slices.Contains(m.Lines, l.Line) })
 }
 
-// linesOfEntry lists the lines of a chat that an entry of the chat's ticket stands for: the question, or its entryLines. An entry
-// with a text of its own stands for none.
+// linesOfEntry returns the chat lines that a ticket entry refers to: the opening question or its
+// entryLines. It returns nil for an entry with its own text.
 func linesOfEntry(src Source, e *TicketEntry) []*Line {
 	if e.Kind != EntryPublic || e.Ref == 0 || e.Text != "" {
 		return nil
 	}
+
 	numbers := []uint64{1}
 	if !e.IsQuestionOf(e.Ref) {
 		m := load[entryLines](src, entryLinesKey(e.Ref, e.Ticket, e.N))
@@ -42,6 +43,7 @@ func linesOfEntry(src Source, e *TicketEntry) []*Line {
 		}
 		numbers = m.Lines
 	}
+
 	var out []*Line
 	for _, n := range numbers {
 		if l := load[Line](src, lineKey(e.Ref, n)); l != nil {
@@ -51,12 +53,13 @@ func linesOfEntry(src Source, e *TicketEntry) []*Line {
 	return out
 }
 
-// IsQuestionOf reports whether an entry is the question that was asked in a chat. Where the chat's lines are shown, they stand for it.
+// IsQuestionOf reports whether an entry is a chat's opening question. Views that show the
+// transcript omit that entry.
 func (e *TicketEntry) IsQuestionOf(chat uint64) bool {
 	return chat != 0 && e.Ref == chat && e.N == 1 && e.Kind == EntryPublic && e.From == FromPatron
 }
 
-// withText fills in the text of entries that stand for lines of a chat.
+// withText fills in the Text of entries that refer to chat lines.
 func withText(src Source, entries []*TicketEntry) []*TicketEntry {
 	for _, e := range entries {
 		if lines := linesOfEntry(src, e); len(lines) > 0 {
@@ -69,40 +72,49 @@ func withText(src Source, entries []*TicketEntry) []*TicketEntry {
 // ChatLine is a line of a chat as the chat's ticket shows it.
 type ChatLine struct {
 	Line *Line
-	File *File // of a line of the kind FileLine; nil if it is gone
+	File *File // for a FileLine; nil if the file was deleted
 }
 
-// TicketChatLines lists the lines of the chat that a ticket came from, notes included, at most limit of the newest (0 = all). Those that later
-// entries stand for are missing here, and what staff took back. Whoever may read the ticket may read them. There are none if the chat's lines
-// aren't kept as long as the ticket; then its first entry has the question.
+// TicketChatLines returns the newest limit lines (0 = all) of the chat that a ticket came from,
+// including notes. It omits unsent replies and lines that later entries show. Access to the ticket
+// is sufficient. If the chat is not stored as long as the ticket, there are no lines, and the first
+// entry has the question.
 func (r Reader) TicketChatLines(ticket uint64, limit int) ([]ChatLine, error) {
 	t, err := r.TicketItself(ticket)
 	if err != nil || t.Chat == 0 || t.Masked() {
 		return nil, err
 	}
+
 	chat := load[Chat](r.src, chatKey(t.Chat))
 	if chat == nil || chat.NoStore || chat.Masked {
 		return nil, nil
 	}
+
 	mailed := entryLinesOf(r.src, chat.Number)
+	newest := scan[Line](r.src, Range{Prefix: string(chatKey(chat.Number)), Limit: limit, Desc: true})
+
 	var out []ChatLine
-	for _, l := range slices.Backward(scan[Line](r.src, Range{Prefix: string(chatKey(chat.Number)), Limit: limit, Desc: true})) {
-		if undone := l.From == FromStaff && l.Text == redactedMask; !undone && !mailed.has(l) {
+	for _, l := range slices.Backward(newest) {
+		undone := l.From == FromStaff && l.Text == redactedMask
+		if !undone && !mailed.has(l) {
 			out = append(out, ChatLine{l, r.lineFile(l)})
 		}
 	}
 	return out, nil
 }
 
-// MailedLines lists the lines of a chat that an entry of its ticket stands for; none for the question, or if the entry has a text of its own.
+// MailedLines returns the chat lines that a ticket entry refers to. There are none for the opening
+// question or an entry with its own text.
 func (r Reader) MailedLines(ticket, entry uint64) ([]ChatLine, error) {
 	if _, err := r.TicketItself(ticket); err != nil {
 		return nil, err
 	}
+
 	e, err := one[TicketEntry](r, entryKey(ticket, entry), "entry")
 	if err != nil || e.IsQuestionOf(e.Ref) {
 		return nil, err
 	}
+
 	lines := linesOfEntry(r.src, e)
 	out := make([]ChatLine, len(lines))
 	for i, l := range lines {
@@ -123,28 +135,29 @@ func (r Reader) lineFile(l *Line) *File {
 	return f
 }
 
-// keepsChat reports whether a chat is kept longer than its own term: it is urgent, or its ticket is open or was closed less than a term
-// ago.
+// keepsChat reports whether a chat is kept beyond its retention period, because it is urgent or its
+// ticket is still retained.
 func (s *state) keepsChat(chat *Chat, d *Department) bool {
 	if s.urgent(chat.Number) != nil {
 		return true
 	}
-	if s.meta.Level < level3 {
+	if !s.has(featureTicketTranscripts) {
 		return false
 	}
 	t := ticketOf(s.tx, chat.Number)
 	return t != nil && s.withinTerm(t, d)
 }
 
-// redactTicket removes from a chat's ticket what is being removed from the chat: a word, or the whole text of a line. It covers the
-// subject, which begins as the question's first words, the copy of the question that tickets of earlier levels have, and mails that
-// have gone out.
+// redactTicket applies a chat's redaction (a word, or a whole line) to its ticket. It covers the
+// subject, which defaults to the question's first words, the copy of the question in tickets from
+// earlier levels, and stored copies of sent emails.
 func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 	own := ticketOf(s.tx, chat.Number)
-	if s.meta.Level < level3 || own == nil {
+	if !s.has(featureTicketTranscripts) || own == nil {
 		return
 	}
-	without := func(text string) (string, bool) {
+
+	redact := func(text string) (string, bool) {
 		switch {
 		case line == nil:
 			return redactWord(text, word)
@@ -153,6 +166,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 		}
 		return text, false
 	}
+
 	mailed := entryLinesOf(s.tx, chat.Number)
 	tickets := []uint64{own.Number}
 	for _, m := range mailed {
@@ -161,18 +175,20 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 		}
 		tickets = append(tickets, m.Ticket)
 	}
+
 	slices.Sort(tickets)
 	for _, n := range slices.Compact(tickets) {
 		t := get[Ticket](s, ticketKey(n))
 		if t == nil {
 			continue
 		}
-		if subject, ok := without(t.Subject); ok {
+		if subject, ok := redact(t.Subject); ok {
 			t.Subject = subject
 			put(s, t)
 		}
+
 		for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(n))}) {
-			if text, ok := without(e.Text); ok && e.Ref == chat.Number && e.Kind == EntryPublic {
+			if text, ok := redact(e.Text); ok && e.Ref == chat.Number && e.Kind == EntryPublic {
 				e.Text = text
 				put(s, e)
 			}
@@ -181,7 +197,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 	}
 }
 
-// forgetMail removes the mail that brought lines of a chat, if it is over.
+// forgetMail removes the email that carried these lines, unless it is still being delivered.
 func (s *state) forgetMail(m *entryLines) {
 	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 	if e == nil {

@@ -8,54 +8,60 @@ import (
 	"time"
 )
 
-// A ticket stays its owner's while they are away. If it becomes the library's turn meanwhile, their deputy or their department covers for
-// them: the ticket is assigned there until nobody waits in it any more, and Ticket.KeptFor says whose it is.
+// A ticket keeps its owner while they are out of office. If it needs a reply meanwhile, their
+// deputy or department covers for them: the ticket is reassigned until no one is waiting, and
+// Ticket.KeptFor records the owner.
 
-// The N of TicketAssigned events that the desk causes by itself.
+// Values of Event.N for automatic TicketAssigned events.
 const (
-	TicketCovered  = 1 // its owner is away
-	TicketReturned = 2 // it is its owner's again
+	TicketCovered  = 1 // its owner is out of office
+	TicketReturned = 2 // returned to its owner
 )
 
-// keptKey is where the index by assignee lists the tickets in which somebody covers for an account.
+// keptKey is the byAssignee prefix of the tickets that others are covering for an account.
 func keptKey(account string) key { return key("").word(account).word("kept") }
 
-// MaxAbsence is how long somebody can say that they are away.
+// MaxAbsence is the longest out-of-office period.
 const MaxAbsence = 366 * 24 * time.Hour
 
-// Absence is what a member of staff has said about being away.
+// Absence holds a staff member's out-of-office settings.
 type Absence struct {
-	Until  Time   // when they are back; 0 = they haven't set a date
-	Deputy string // account that covers for them, also on their days off by the rota; "" = their department
+	Until  Time   // return date; 0 = not set
+	Deputy string // account that covers for them, also on rota days off; "" = their department
 }
 
-// SetAbsence says until when the actor is away, and who covers for them. Tickets in which somebody waits move at once,
-// and return at once if the actor says that they are back.
+// SetAbsence sets the actor's return date and deputy. Tickets that need a reply are reassigned
+// immediately, and are returned if the actor ends the absence early.
 type SetAbsence struct{ Absence Absence }
 
 func (x *SetAbsence) apply(s *state) (Reply, error) {
-	me, a := s.staffActor(), x.Absence
+	me := s.staffActor()
+	a := x.Absence
 	if me == "" || s.authorize(OpenTickets, Object{}) != nil {
 		return Reply{}, refuse(NotAllowed)
 	}
 	if a.Until != 0 && (a.Until <= s.now || a.Until.Sub(s.now) > MaxAbsence) {
 		return Reply{}, refuseField(Invalid, "until")
 	}
-	if p := get[Staff](s, staffKey(a.Deputy)); a.Deputy != "" && (p == nil || p.Disabled || p.Role < RoleOperator || a.Deputy == me) {
+	if p := get[Staff](s, staffKey(a.Deputy)); a.Deputy != "" && (!p.worksAs(RoleOperator) || a.Deputy == me) {
 		return Reply{}, refuseField(NotFound, "deputy")
 	}
+
 	duty := loadDuty(s.tx, me)
 	back := duty.Absence.Until > s.now && a.Until == 0
 	duty.Absence = a
 	put(s, duty)
+
 	if back {
 		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(keptKey(me))}) {
 			s.endCover(s.loadTicket(t.Number))
 		}
 	}
+
 	if a.Until == 0 {
 		return Reply{Seq: s.meta.Seq, Staff: me}, nil
 	}
+
 	for _, list := range []TicketState{TicketNew, TicketOpen} {
 		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(key("").word(me).word(string(list)))}) {
 			s.cover(s.loadTicket(t.Number))
@@ -64,7 +70,7 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 	return Reply{Seq: s.meta.Seq, Staff: me}, nil
 }
 
-// Absence returns what a member of staff has said about being away. A date that is over at now is left out.
+// Absence returns an account's out-of-office settings. Until is 0 if it has passed.
 func (r Reader) Absence(account string, now Time) Absence {
 	if !r.may(ReadDirectory) {
 		return Absence{}
@@ -78,15 +84,16 @@ func (r Reader) Absence(account string, now Time) Absence {
 
 // KnowsAbsences reports whether the desk's feature level includes SetAbsence.
 func (r Reader) KnowsAbsences() bool {
-	return FeatureLevel(r.src) >= level5
+	return featureAbsences.enabledAt(FeatureLevel(r.src))
 }
 
-// away reports whether somebody is away: until a date that they have set, or because a rota gives them the day off, none gives them a
-// shift, and they haven't come on duty all the same.
+// away reports whether p is out of office: either until a date that they set, or because a rota
+// gives them the day off, no other rota gives them a shift, and they are not on duty anyway.
 func (s *state) away(p *Staff, duty *Duty) bool {
 	if duty.Absence.Until > s.now {
 		return true
 	}
+
 	var day *RotaDay
 	var calendars []*Calendar
 	for _, id := range p.Departments {
@@ -97,11 +104,12 @@ func (s *state) away(p *Staff, duty *Duty) bool {
 			}
 		}
 	}
+
 	return day != nil && !onDuty(duty.State) &&
 		!slices.ContainsFunc(calendars, func(c *Calendar) bool { return c.hasShift(p.Account, day.Interval) })
 }
 
-// absentee returns what an account has said about being away, and whether they are.
+// absentee returns an account's out-of-office settings, and whether they are out of office now.
 func (s *state) absentee(account string) (Absence, bool) {
 	p := get[Staff](s, staffKey(account))
 	if p == nil {
@@ -111,12 +119,14 @@ func (s *state) absentee(account string) (Absence, bool) {
 	return duty.Absence, s.away(p, duty)
 }
 
-// cover moves a ticket whose assignee is away to their deputy or, if that person can't answer it or is away too, to its department. If the
-// assignee only covered for somebody who is back, it returns.
+// cover reassigns a ticket whose assignee is out of office to their deputy or, if the deputy is
+// also away or lacks access, to its department. If the assignee was covering for an owner who is
+// back, the ticket returns to that owner.
 func (s *state) cover(t *Ticket) {
-	if s.meta.Level < level5 || t.Assignee == "" || t.Spam {
+	if !s.has(featureAbsences) || t.Assignee == "" || t.Spam {
 		return
 	}
+
 	absence, away := s.absentee(t.Assignee)
 	if !away {
 		return
@@ -125,31 +135,38 @@ func (s *state) cover(t *Ticket) {
 		s.endCover(t)
 		return
 	}
+
 	to := absence.Deputy
 	if _, away := s.absentee(to); away || !s.mayKeep(to, t) || !s.mayAnswer(get[Staff](s, staffKey(to)), t) {
 		to = ""
 	}
+
 	t.KeptFor = cmp.Or(t.KeptFor, t.Assignee)
 	s.reassign(t, to, "", TicketCovered)
 }
 
-// endCover returns a ticket to the person for whom somebody has covered.
+// endCover returns a covered ticket to its owner.
 func (s *state) endCover(t *Ticket) {
 	owner := t.KeptFor
-	if t.KeptFor = ""; owner != "" && owner != t.Assignee && s.mayKeep(owner, t) {
+	t.KeptFor = ""
+	if owner != "" && owner != t.Assignee && s.mayKeep(owner, t) {
 		s.reassign(t, owner, "", TicketReturned)
 	} else if owner != "" {
 		put(s, t)
 	}
 }
 
-// handOn assigns a ticket as staff have asked. Whoever takes one from the department's list, or puts it back there, leaves it its absent
-// owner's. If the new owner has said that they are away and somebody waits, the ticket moves on.
+// handOn applies a manual assignment. Claiming an unassigned ticket, or unassigning one, keeps its
+// out-of-office owner. If the new assignee has set an absence and the ticket needs a reply, it is
+// covered immediately.
 func (s *state) handOn(t *Ticket, to, department string) Reply {
 	me := s.staffActor()
-	if covers := to == "" || to == me && t.Assignee == ""; !covers || department != "" && department != t.Department {
+	covers := to == "" || (to == me && t.Assignee == "")
+	changesDepartment := department != "" && department != t.Department
+	if !covers || changesDepartment {
 		t.KeptFor = ""
 	}
+
 	reply := s.assign(t, to, department)
 	if absence, _ := s.absentee(to); absence.Until > s.now && t.WaitingSince != 0 && to != me {
 		s.cover(t)

@@ -12,16 +12,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// cursor is how much of the desk a page shows that is opened now.
+// cursor returns the sequence number that a page loaded now would have seen.
 func (s *shop) cursor() (seq uint64) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) { seq = r.Cursor().Seq })
 	return seq
 }
 
-// TestAnAnswerWaitsForWhatCameIn: "do NOT renew" arrives while somebody writes that the books are renewed, on a page and in an XMPP client. What
-// they have read since doesn't stop them.
-func TestAnAnswerWaitsForWhatCameIn(t *testing.T) {
+// TestUnseenEntriesBlockReply: "do NOT renew" arrives while somebody writes that the books are
+// renewed, on a page and in an XMPP client. What they have read since doesn't stop them.
+func TestUnseenEntriesBlockReply(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, tc := range map[string]struct {
 		news func(s *shop, n uint64)
@@ -49,11 +49,13 @@ func TestAnAnswerWaitsForWhatCameIn(t *testing.T) {
 					s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "Renewed."})
 					answer = func(uint64) desk.Command { return &desk.SendDraft{Ticket: n} }
 				}
+
 				seen := s.cursor()
 				tc.news(s, n)
 				_, err := s.Do(t.Context(), desk.Request{Actor: ana, Command: answer(seen)})
 				var refused *desk.Error
-				if errors.As(err, &refused); tc.want != "" && (refused == nil || refused.Code != tc.want || refused.Chat != n || refused.Line == 0) || tc.want == "" && err != nil {
+				errors.As(err, &refused)
+				if (tc.want != "" && (refused == nil || refused.Code != tc.want || refused.Chat != n || refused.Line == 0)) || (tc.want == "" && err != nil) {
 					t.Fatalf("line by line %v: %v, want %q", line, err, tc.want)
 				}
 				if tc.want != "" {
@@ -65,9 +67,10 @@ func TestAnAnswerWaitsForWhatCameIn(t *testing.T) {
 	}
 }
 
-// TestTheSecondAnswerWaits: two colleagues send at the same time. The second one reads the first answer before theirs goes out. One's own
-// answer counts for a page that is older, on another device, but not where one knows what one has sent.
-func TestTheSecondAnswerWaits(t *testing.T) {
+// TestConcurrentReplyIsRefused: two colleagues send at the same time. The second one reads the first
+// answer before theirs goes out. One's own answer counts for a page that is older, on another
+// device, but not where one knows what one has sent.
+func TestConcurrentReplyIsRefused(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
@@ -91,9 +94,10 @@ func TestTheSecondAnswerWaits(t *testing.T) {
 	s.do(lena, &desk.SendDraft{Ticket: n})
 }
 
-// TestStaffMailWaitsForWhatCameIn: an answer by e-mail that was written before something came in is a draft and a note, and its writer is told.
-// Their answer to that e-mail is sent, and the draft is gone.
-func TestStaffMailWaitsForWhatCameIn(t *testing.T) {
+// TestUnseenEntriesBlockReplyByEmail: an answer by e-mail that was written before something came in is
+// a draft and a note, and its writer is told. Their answer to that e-mail is sent, and the draft is
+// gone.
+func TestUnseenEntriesBlockReplyByEmail(t *testing.T) {
 	for name, news := range map[string]func(s *staffShop, n uint64){
 		"the patron writes": func(s *staffShop, n uint64) {
 			s.write("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
@@ -111,6 +115,7 @@ func TestStaffMailWaitsForWhatCameIn(t *testing.T) {
 				}
 				return []string{fmt.Sprintf("<%d@library.example>", s.Now())}
 			}
+
 			first := told()
 			must(t, s.Advance(time.Minute))
 			news(s, n)
@@ -119,13 +124,16 @@ func TestStaffMailWaitsForWhatCameIn(t *testing.T) {
 			if reply := s.do(node, x); reply.Value != "note" || s.last(n).What != string(desk.NotSentNewer) {
 				t.Errorf("became %q: %+v", reply.Value, s.last(n))
 			}
+
 			draft := func() (d *desk.Draft) {
 				s.view(ana, func(r desk.Reader) { d, _ = r.Draft(n) })
 				return d
 			}
+
 			if d := draft(); d == nil || d.Text() != x.Mail.Text {
 				t.Errorf("the draft: %+v", d)
 			}
+
 			s.notices()
 			x = s.answerTo(n)
 			x.Answers = []string{fmt.Sprintf("<%d@library.example>", s.Now())}
@@ -139,15 +147,16 @@ func TestStaffMailWaitsForWhatCameIn(t *testing.T) {
 	}
 }
 
-// TestOneMailTellsOfAllMessages: a patron writes twice before the e-mail to staff is written. It begins with the first, so that who answers it
-// has seen both.
-func TestOneMailTellsOfAllMessages(t *testing.T) {
+// TestStaffNoticesAreCombined: a patron writes twice before the e-mail to staff is written. It
+// begins with the first, so that who answers it has seen both.
+func TestStaffNoticesAreCombined(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")
 	s.do(lena, &desk.AssignTicket{Ticket: n, To: "ana"})
 	s.notices()
 	first := s.write("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	s.write("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+
 	s.view(node, func(r desk.Reader) {
 		if all := r.StaffNotices(10); len(all) != 1 || all[0].Entry != first.Entry {
 			t.Errorf("told: %+v, want one from entry %d on", all, first.Entry)
@@ -155,7 +164,7 @@ func TestOneMailTellsOfAllMessages(t *testing.T) {
 	})
 }
 
-// writing lists whom somebody sees writing in a ticket.
+// writing lists the staff whom an actor sees typing in a ticket.
 func (s *shop) writing(a desk.Actor, ticket uint64) (out []string) {
 	s.t.Helper()
 	s.view(a, func(r desk.Reader) {
@@ -166,8 +175,9 @@ func (s *shop) writing(a desk.Actor, ticket uint64) (out []string) {
 	return out
 }
 
-// TestWhoIsWriting: colleagues see it from the first letter to the last, on pages and in XMPP clients, and aren't told more often than they have to be.
-func TestWhoIsWriting(t *testing.T) {
+// TestTicketTypingIndicator: colleagues see it from the first letter to the last, on pages and in XMPP
+// clients, and aren't told more often than they have to be.
+func TestTicketTypingIndicator(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
@@ -177,17 +187,21 @@ func TestWhoIsWriting(t *testing.T) {
 			t.Errorf("%s %v write, want %v", when, got, want)
 		}
 	}
+
 	s.do(lena, &desk.AssignTicket{Ticket: n, To: "lena"})
-	version, text := uint64(0), "D"
+	version := uint64(0)
+	text := "D"
 	for range 60 {
 		text += "e"
 		version = s.do(ana, &desk.KeepDraft{Ticket: n, Text: text, Version: version}).Seq
 		must(t, s.Advance(2*time.Second))
 		expect("while she types", "ana")
 	}
+
 	if told := toldOf(t, s.Store, "lena", desk.WritingChanged); len(told) < 5 || len(told) > 9 {
 		t.Errorf("two minutes of typing were told %d times", len(told))
 	}
+
 	must(t, s.Advance(time.Minute))
 	expect("a minute later")
 	s.do(ana, &desk.SetWriting{Ticket: n, On: true})
@@ -201,6 +215,7 @@ func TestWhoIsWriting(t *testing.T) {
 	expect("after the client says so")
 	ben := desk.StaffActor("ben", "")
 	s.do(ben, &desk.SetWriting{Ticket: n, On: true})
+
 	s.view(ben, func(r desk.Reader) {
 		if d, err := r.Draft(n); err == nil {
 			t.Errorf("a draft without a text: %+v", d)
@@ -209,6 +224,7 @@ func TestWhoIsWriting(t *testing.T) {
 			t.Errorf("on the list: %+v", all)
 		}
 	})
+
 	s.do(ben, &desk.SetWriting{Ticket: n})
 	into := s.ingest("cem@patron.test", "reference")
 	s.do(lena, &desk.MergeTickets{Ticket: n, Into: into})
@@ -217,35 +233,41 @@ func TestWhoIsWriting(t *testing.T) {
 	}
 }
 
-// TestWhatIsTypedIsKept: a draft is there on every page until it is sent. What was typed elsewhere meanwhile is neither overwritten nor
-// thrown away.
-func TestWhatIsTypedIsKept(t *testing.T) {
+// TestWebDraftIsSaved: a draft is there on every page until it is sent. What was typed elsewhere
+// meanwhile is neither overwritten nor thrown away.
+func TestWebDraftIsSaved(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
 	first := s.do(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea,\n\nyou", Note: "Ask Ben."}).Seq
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "(from the phone)"})
 	s.refused(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea, you can", Version: first}, desk.Conflict)
+
 	draft := func() *desk.Draft {
 		var d *desk.Draft
 		s.view(ana, func(r desk.Reader) { d, _ = r.Draft(n) })
 		return d
 	}
+
 	if d := draft(); d.Text() != "Dear Bea,\n\nyou\n(from the phone)" || d.Note != "Ask Ben." {
 		t.Errorf("kept: %+v", d)
 	}
+
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Dear Bea", Draft: first})
 	if d := draft(); d == nil {
 		t.Error("what was typed elsewhere went with the answer")
 	}
+
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Dear Bea", Draft: draft().Version})
 	if d := draft(); d == nil || d.Text() != "" || d.Note == "" {
 		t.Errorf("after the answer: %+v", d)
 	}
+
 	s.do(ana, &desk.NoteTicket{Ticket: n, Text: "Ask Ben.", Draft: draft().Version})
 	if d := draft(); d != nil {
 		t.Errorf("after the note: %+v", d)
 	}
+
 	s.do(ana, &desk.KeepDraft{Ticket: n, Text: "P.S."})
 	into := s.ingest("bea@patron.test", "reference")
 	s.do(lena, &desk.MergeTickets{Ticket: n, Into: into})
@@ -254,11 +276,13 @@ func TestWhatIsTypedIsKept(t *testing.T) {
 			t.Errorf("after a merge: %+v, %v", d, err)
 		}
 	})
+
 	s.do(lena, &desk.SetTicketState{Ticket: into, State: desk.TicketClosed, NoAnswer: true})
 	must(t, s.Advance(400*24*time.Hour))
 	for range 3 {
 		s.do(node, &desk.Expire{})
 	}
+
 	if d := draft(); d != nil {
 		t.Errorf("when the patron's name is gone: %+v", d)
 	}

@@ -7,113 +7,117 @@ import (
 	"slices"
 )
 
-// EntryKind says what an entry of a ticket is.
+// EntryKind is the type of a ticket entry.
 type EntryKind string
 
 // The kinds of entry.
 const (
-	EntryPublic  EntryKind = "public"   // From patron: the question, as typed. From staff: an answer, which goes out by mail
+	EntryPublic  EntryKind = "public"   // a patron's question as typed, or a staff reply sent by email
 	EntryNote    EntryKind = "note"     // staff only
-	EntryMailIn  EntryKind = "mail-in"  // a mail that came
-	EntryMailOut EntryKind = "mail-out" // a mail that the desk writes by itself; the front end makes its text
-	EntrySystem  EntryKind = "system"   // something happened; What says what
+	EntryMailIn  EntryKind = "mail-in"  // a received email
+	EntryMailOut EntryKind = "mail-out" // an automatic email; the front end generates its text
+	EntrySystem  EntryKind = "system"   // an event, identified by What
 )
 
-// HeldReason says why staff have to accept or dismiss an entry first. A held entry changes nothing and nobody gets mail for it.
+// HeldReason is the reason why an entry awaits moderation by staff. A held entry has no effect and
+// triggers no email.
 type HeldReason string
 
 // The reasons.
 const (
 	NotHeld           HeldReason = ""
 	HeldUnverified    HeldReason = "unverified"  // the sender's address may be forged
-	HeldUnknownSender HeldReason = "someone-new" // a right token, but from an address that has no part in the ticket
-	HeldDismissed     HeldReason = "dismissed"   // staff have looked at it and left it out
+	HeldUnknownSender HeldReason = "someone-new" // valid token, but the sender is not a participant
+	HeldDismissed     HeldReason = "dismissed"   // rejected by staff
 )
 
-// MailState is the state of an outgoing mail.
+// MailState is the delivery state of an outgoing email.
 type MailState string
 
-// The states. An entry shows all but claimed and dot; those are the sender's own.
+// The delivery states. OutClaimed and OutDot are internal to the sender and never appear on an
+// entry.
 const (
 	OutNone     MailState = ""
-	OutWanted   MailState = "wanted"   // the leader's bridge is to compose it
-	OutQueued   MailState = "queued"   // its bytes are fixed
+	OutWanted   MailState = "wanted"   // waiting for the leader's mail bridge to compose it
+	OutQueued   MailState = "queued"   // composed and waiting to be sent
 	OutClaimed  MailState = "claimed"  // a leader is sending it
-	OutDot      MailState = "dot"      // the final dot is on its way: it may or may not have been accepted
-	OutSent     MailState = "sent"     // a server took it
+	OutDot      MailState = "dot"      // the final dot of SMTP DATA is being sent; the outcome is unknown
+	OutSent     MailState = "sent"     // accepted by a server
 	OutDeferred MailState = "deferred" // it will be tried again
-	OutFailed   MailState = "failed"   // refused for good, or it bounced
-	OutUnsure   MailState = "unsure"   // the connection ended at the dot; the Sent folder may tell
-	OutUndone   MailState = "undone"   // withdrawn before it went
+	OutFailed   MailState = "failed"   // permanently rejected or bounced
+	OutUnsure   MailState = "unsure"   // connection lost at the final dot; the Sent folder may show the outcome
+	OutUndone   MailState = "undone"   // withdrawn before sending
 )
 
-// MailPurpose says what kind of mail an entry requests.
+// MailPurpose is the kind of email that an entry requests.
 type MailPurpose string
 
 // The purposes.
 const (
-	MailAnswer MailPurpose = "answer" // a member of staff wrote it
-	MailAck    MailPurpose = "ack"    // "we have your question, its number is …"
+	MailAnswer MailPurpose = "answer" // a reply by staff
+	MailAck    MailPurpose = "ack"    // automatic acknowledgement with the ticket number
 )
 
 // TicketEntry is one entry of a ticket. Entries are numbered 1..n within their ticket.
 type TicketEntry struct {
 	Ticket     uint64
 	N          uint64
-	Seq        uint64 // of its EntryAdded
+	Seq        uint64 // sequence number of its EntryAdded event
 	At         Time
 	Kind       EntryKind
 	From       From
 	By         string // account, when staff wrote or typed it
-	Name       string `text:"name"`    // of a mail: as its sender says, not to be believed
-	Email      string `text:"address"` // of a mail: its sender's address
+	Name       string `text:"name"`    // sender's display name; untrusted
+	Email      string `text:"address"` // sender's address
 	Text       string `text:"words"`
 	Truncated  bool   // the rest of the text is in Blob
-	Blob       string // hash of the mail as it came
+	Blob       string // hash of the raw email
 	BlobSize   uint64
 	Files      []MailFile
-	Variants   []string // hashes of further copies of the same mail
-	Auto       bool     // a program wrote the mail
+	Variants   []string // hashes of other copies of the same email
+	Auto       bool     // automatically generated email
 	Auth       AuthState
 	Held       HeldReason
-	Problems   []string // what of the mail could not be read
-	MessageID  string   `text:"id"`      // of the mail, in or out, with its angle brackets
-	Cc         []string `text:"address"` // of a mail: who else got it, for staff to add
-	Recipients []string `text:"address"` // of a mail out: fixed when the entry was made
+	Problems   []string // problems found while parsing the email
+	MessageID  string   `text:"id"`      // incoming or outgoing, with angle brackets
+	Cc         []string `text:"address"` // other recipients of an incoming email, which staff can add
+	Recipients []string `text:"address"` // recipients of an outgoing email, fixed at creation
 	Mail       MailState
 	Purpose    MailPurpose
 	MailID     uint64         // the MailOut, once composed
-	HoldUntil  Time           // until then the mail can be withdrawn
-	What       string         // of a system entry: "bounced", "delayed", "mail-failed", "merged", …
-	Ref        uint64         // of a system entry: the MailOut or the other ticket. Of what was said in a chat: the chat, see Reader.TicketChatLines
-	References []string       `text:"id" since:"4"`    // of a mail: the Message-IDs of others' mails before it in its thread
-	Ended      []Wait         `since:"4"`              // of an answer: who waited for it. They wait again if it is taken back or doesn't arrive
-	Copies     []EntryRef     `since:"4"`              // of an answer: the same one to patrons of tickets that were merged with this one
+	HoldUntil  Time           // deadline for withdrawing the email
+	What       string         // type of a system entry: "bounced", "delayed", "mail-failed", "merged", …
+	Ref        uint64         // system entry: a MailOut or ticket; chat text: the chat (see Reader.TicketChatLines)
+	References []string       `text:"id" since:"4"`    // Message-IDs of others' earlier emails in the thread
+	Ended      []Wait         `since:"4"`              // waits that this reply ended; they resume if it is withdrawn or fails
+	Copies     []EntryRef     `since:"4"`              // copies of this reply for the patrons of merged tickets
 	PassedOn   bool           `since:"4"`              // IngestMail.PassedOn
-	CopyOf     EntryRef       `since:"4"`              // of such a copy: the answer that has it among its Copies
-	Aside      bool           `since:"5"`              // of an answer: it isn't for the ticket's requester. Of a held mail: it replies to such a one
-	Others     []OtherAddress `since:"5"`              // of a mail
-	Subject    string         `text:"words" since:"5"` // of a mail
+	CopyOf     EntryRef       `since:"4"`              // for such a copy, the original reply
+	Aside      bool           `since:"5"`              // a reply that isn't to the requester, or a held response to one
+	Others     []OtherAddress `since:"5"`              // other addresses in the email
+	Subject    string         `text:"words" since:"5"` // the email's subject
 	NewSubject bool           `since:"5"`              // IngestMail.NewSubject
 	Inline     bool           `since:"5"`              // IngestMail.Inline
 
-	interim bool // while it is added: it is an answer that ends no wait
+	interim bool // not stored: this reply ends no wait
 }
 
 // EntryRef names an entry of a ticket.
 type EntryRef struct{ Ticket, Entry uint64 }
 
-// Repeats reports whether an entry is the copy of an answer that is among those shown with it. After tickets are parted it isn't.
+// Repeats reports whether e is a copy of a reply in shown. After an unmerge the original is no
+// longer shown, so it returns false.
 func (e *TicketEntry) Repeats(shown []*TicketEntry) bool {
-	return e.CopyOf.Ticket != 0 && slices.ContainsFunc(shown, func(o *TicketEntry) bool { return e.CopyOf == EntryRef{o.Ticket, o.N} })
+	isOriginal := func(o *TicketEntry) bool { return e.CopyOf == EntryRef{o.Ticket, o.N} }
+	return e.CopyOf.Ticket != 0 && slices.ContainsFunc(shown, isOriginal)
 }
 
-// MailFile is an attachment of a mail that is kept as a blob.
+// MailFile describes an attachment of an email that is stored as a blob.
 type MailFile struct {
 	Name    string `text:"words"`
 	Type    string
 	Size    uint64
-	Flagged bool // of a kind that runs: one more click
+	Flagged bool // executable type; downloading needs confirmation
 }
 
 const entryTable Table = "entry"
@@ -127,16 +131,18 @@ func (e *TicketEntry) entries() []Entry {
 	if e.Mail == OutWanted {
 		out = append(out, Entry{byTime, string(key("").num(uint64(e.At)))})
 	}
+
 	for _, h := range e.files() {
 		out = append(out, hashEntry(h))
 	}
+
 	for _, id := range e.References {
 		out = append(out, Entry{byReference, string(key("").word(id))})
 	}
 	return out
 }
 
-// files returns the hashes of an entry's mails as they arrived.
+// files returns the blob hashes of an entry's raw emails.
 func (e *TicketEntry) files() []string {
 	if e.Blob == "" {
 		return e.Variants
@@ -144,23 +150,30 @@ func (e *TicketEntry) files() []string {
 	return append([]string{e.Blob}, e.Variants...)
 }
 
-// addEntry appends an entry to a ticket, emits it, and stores both. One that comes from another ticket keeps its time. Card
-// numbers are taken out; the mail as it came, in its blob, still has them.
+// addEntry appends an entry to a ticket, emits EntryAdded and stores both. An entry moved from
+// another ticket keeps its time. Card numbers are masked in the text, but remain in the raw email's
+// blob.
 func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 	t.Entries++
-	e.Ticket, e.N, e.At = t.Number, t.Entries, cmp.Or(e.At, s.now)
+	e.Ticket = t.Number
+	e.N = t.Entries
+	e.At = cmp.Or(e.At, s.now)
 	e.Text, _ = maskCards(e.Text)
 	e.Subject, _ = maskCards(e.Subject)
 	t.Updated = s.now
-	told := Event{Kind: EntryAdded, Entry: e.N, Staff: e.By, Value: string(e.Kind), To: string(e.Held)}
+
+	event := Event{Kind: EntryAdded, Entry: e.N, Staff: e.By, Value: string(e.Kind), To: string(e.Held)}
 	if e.Auto || t.Spam || e.CopyOf != (EntryRef{}) {
-		told.N = 1
+		event.N = 1
 	}
-	reply := s.emitTicket(t, told)
-	e.Seq, reply.Entry = reply.Seq, e.N
-	if s.meta.Level >= level4 {
+
+	reply := s.emitTicket(t, event)
+	e.Seq = reply.Seq
+	reply.Entry = e.N
+	if s.has(featureTicketWaits) {
 		s.noteWaits(t, &e)
 	}
+
 	put(s, &e)
 	put(s, t)
 	s.holdMail(&e)
@@ -173,17 +186,30 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 
 // addSystemEntry appends a system entry.
 func (s *state) addSystemEntry(t *Ticket, what, text string, ref uint64) Reply {
-	return s.addEntry(t, TicketEntry{Kind: EntrySystem, From: FromSystem, By: s.staffActor(), What: what, Text: text, Ref: ref})
+	return s.addEntry(t, TicketEntry{
+		Kind: EntrySystem,
+		From: FromSystem,
+		By:   s.staffActor(),
+		What: what,
+		Text: text,
+		Ref:  ref,
+	})
 }
 
-// emitMailState emits the state of the mail of an entry.
+// emitMailState emits MailStateChanged for an entry.
 func (s *state) emitMailState(t *Ticket, e *TicketEntry) Reply {
 	of := *t
 	of.Number = e.Ticket // the entry of a merged ticket keeps its number
-	return s.emitTicket(&of, Event{Kind: MailStateChanged, Entry: e.N, Staff: e.By, Value: string(e.Mail), Ref: e.MailID})
+	return s.emitTicket(&of, Event{
+		Kind:  MailStateChanged,
+		Entry: e.N,
+		Staff: e.By,
+		Value: string(e.Mail),
+		Ref:   e.MailID,
+	})
 }
 
-// acknowledge requests the mail that says a question has arrived, unless the limits on automatic mail forbid it.
+// acknowledge requests an automatic acknowledgement, subject to the rate limits on automatic email.
 func (s *state) acknowledge(t *Ticket, to string, hourly, daily int) {
 	if t.Acked || to == "" || !s.allowAutomaticMail(to, hourly, daily) {
 		return

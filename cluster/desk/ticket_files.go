@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// Limits on the files of one answer by mail. Many mail servers refuse what is larger.
+// Limits on the attachments of one reply. Many mail servers reject larger emails.
 const (
 	MaxAttachedBytes = 10 << 20 // bytes, all files together
 	MaxAttachedFiles = 20
@@ -19,8 +19,8 @@ type attachments struct {
 func (a *attachments) table() Table { return "attachment" }
 func (a *attachments) key() key     { return entryKey(a.Ticket, a.Entry) }
 
-// AnswerWithFiles answers a ticket's patron by mail, as ReplyTicket does, with files that the actor has uploaded (AddFile). What is too
-// much for one mail is Busy (Field "attached").
+// AnswerWithFiles is like ReplyTicket, but attaches files that the actor uploaded with AddFile. It
+// fails with Busy (Field "attached") if they exceed the limits.
 type AnswerWithFiles struct {
 	Answer ReplyTicket
 	Files  []string // ids
@@ -31,19 +31,23 @@ func (x *AnswerWithFiles) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	files, err := s.toAttach(t, x.Files)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	answer := x.Answer
 	reply, err := answer.apply(s)
 	if err != nil || len(files) == 0 {
 		return reply, err
 	}
+
 	for _, f := range files {
 		f.Expires = 0
 		put(s, f)
 	}
+
 	s.attachFiles(reply.Ticket, reply.Entry, files)
 	return reply, nil
 }
@@ -59,18 +63,20 @@ func (s *state) attachFiles(ticket, entry uint64, files []*File) {
 	}
 }
 
-// toAttach loads the files that are to be sent with an answer: uploads of the actor that weren't sent yet, and files of earlier answers in
-// the ticket.
+// toAttach loads the files that are to be sent with an answer: uploads of the actor that weren't
+// sent yet, and files of earlier answers in the ticket.
 func (s *state) toAttach(t *Ticket, ids []string) ([]*File, error) {
 	if len(ids) > MaxAttachedFiles {
 		return nil, refuseField(Busy, "attached")
 	}
+
 	var out []*File
 	var size uint64
 	for i, id := range ids {
 		if slices.Contains(ids[:i], id) {
 			continue
 		}
+
 		f, err := s.upload(id)
 		if err != nil {
 			return nil, err
@@ -78,36 +84,42 @@ func (s *state) toAttach(t *Ticket, ids []string) ([]*File, error) {
 		if !f.unsent() && !s.attached(t, id) {
 			return nil, refuseField(NotFound, "file")
 		}
-		if size += f.Size; size > MaxAttachedBytes {
+
+		size += f.Size
+		if size > MaxAttachedBytes {
 			return nil, refuseField(Busy, "attached")
 		}
 		out = append(out, f)
 	}
+
 	return out, nil
 }
 
 // attached reports whether a file was sent with an answer in a ticket.
 func (s *state) attached(t *Ticket, file string) bool {
 	return slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool {
-		return slices.ContainsFunc(find[attachments](s, Range{Prefix: string(ticketKey(part.Number))}), func(a *attachments) bool {
+		all := find[attachments](s, Range{Prefix: string(ticketKey(part.Number))})
+		return slices.ContainsFunc(all, func(a *attachments) bool {
 			return slices.Contains(a.Files, file)
 		})
 	})
 }
 
-// removeAttached deletes the files of an entry for good, and returns how many there were. Those that went to other patrons too stay until the
-// last of these entries goes.
+// removeAttached permanently deletes an entry's attachments and returns their number. Files shared
+// with copies of the reply are kept until the last copy is removed.
 func (s *state) removeAttached(e *TicketEntry) uint64 {
 	a := get[attachments](s, e.key())
 	if a == nil {
 		return 0
 	}
+
 	for _, c := range s.sameAnswer(e) {
 		if c.key() != e.key() && get[attachments](s, c.key()) != nil {
 			remove(s, a)
 			return 0
 		}
 	}
+
 	var n uint64
 	for _, id := range a.Files {
 		if f := get[File](s, fileKey(id)); f != nil && !f.Gone() {
@@ -115,15 +127,18 @@ func (s *state) removeAttached(e *TicketEntry) uint64 {
 			n++
 		}
 	}
+
 	remove(s, a)
 	return n
 }
 
-// Attached lists the files that were sent with an entry of a ticket, in the order in which they were chosen.
+// Attached lists the files that were sent with an entry of a ticket, in the order in which they
+// were chosen.
 func (r Reader) Attached(ticket, entry uint64) ([]*File, error) {
 	if _, err := r.TicketItself(ticket); err != nil {
 		return nil, err
 	}
+
 	var out []*File
 	for _, id := range loadOr(r.src, &attachments{Ticket: ticket, Entry: entry}).Files {
 		if f := load[File](r.src, fileKey(id)); f != nil && !f.Gone() {

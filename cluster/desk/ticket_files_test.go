@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// upload has a member of staff upload a file of a size, and returns its id.
+// upload uploads a file of the given size and returns its ID.
 func (s *shop) upload(a desk.Actor, name string, size uint64) string {
 	s.t.Helper()
 	id := desktest.FileID(a.ID, name)
@@ -19,7 +19,7 @@ func (s *shop) upload(a desk.Actor, name string, size uint64) string {
 	return id
 }
 
-// attached are the names of the files that went with an entry.
+// attached returns the names of an entry's attachments.
 func (s *shop) attached(ticket, entry uint64) (names []string) {
 	s.t.Helper()
 	s.view(node, func(r desk.Reader) {
@@ -29,18 +29,25 @@ func (s *shop) attached(ticket, entry uint64) (names []string) {
 			names = append(names, f.Name)
 		}
 	})
+
 	return names
 }
 
-// TestAnswersTakeFilesAlong: files go with an answer, are kept with it beyond the day of an upload, can be used again after an undo, and
-// are gone with the ticket.
-func TestAnswersTakeFilesAlong(t *testing.T) {
+// TestReplyAttachments: files go with an answer, are kept with it beyond the day of an upload,
+// can be used again after an undo, and are gone with the ticket.
+func TestReplyAttachments(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	n, other := s.ingest("p@patron.test", "reference"), s.ingest("q@patron.test", "reference")
-	plan, form := s.upload(ana, "plan.pdf", 6<<20), s.upload(ana, "form.pdf", 4<<20)
+	n := s.ingest("p@patron.test", "reference")
+	other := s.ingest("q@patron.test", "reference")
+	plan := s.upload(ana, "plan.pdf", 6<<20)
+	form := s.upload(ana, "form.pdf", 4<<20)
 	answer := func(ticket uint64, files ...string) *desk.AnswerWithFiles {
-		return &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Here they are.", State: desk.TicketPending}, Files: files}
+		return &desk.AnswerWithFiles{Answer: desk.ReplyTicket{
+			Ticket: ticket,
+			Text:   "Here they are.",
+			State:  desk.TicketPending,
+		}, Files: files}
 	}
 	reply := s.do(ana, answer(n, plan, form, plan))
 	if got := s.attached(n, reply.Entry); len(got) != 2 || got[0] != "plan.pdf" || got[1] != "form.pdf" {

@@ -15,6 +15,7 @@ func (x *LinkTickets) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Reply{}, err
@@ -22,6 +23,7 @@ func (x *LinkTickets) apply(s *state) (Reply, error) {
 	if t.Number == other.Number {
 		return Reply{}, refuseField(Invalid, "other")
 	}
+
 	s.linkBoth(t, other)
 	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "linked", Ref: other.Number}), nil
 }
@@ -43,11 +45,12 @@ const (
 // maxParts limits how many tickets can be merged into one.
 const maxParts = 50
 
-// MergeTickets merges a ticket into another: it closes, and its number and its mail lead to the other. UnmergeTicket undoes it.
+// MergeTickets merges a ticket into another. The merged ticket is closed, and its number and emails
+// resolve to the target. UnmergeTicket undoes it.
 //
-// Each patron keeps a ticket of their own: their mails arrive there, and they are answered from there (Reader.Correspondents), so that
-// nobody learns of the other. Below level 4 who asked in the merged ticket gets answers only if both tickets are of the same address, and
-// else their next mail is held for staff to admit.
+// Each patron's emails and replies stay in their own ticket (see Reader.Correspondents), so that
+// neither learns of the other. Below level 4, the merged ticket's requester gets replies only if
+// both tickets have the same address. Otherwise their next email is held for staff to admit.
 type MergeTickets struct{ Ticket, Into uint64 }
 
 func (x *MergeTickets) apply(s *state) (Reply, error) {
@@ -55,6 +58,7 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
+
 	into, err := s.ticket(x.Into)
 	if err != nil {
 		return Reply{}, err
@@ -65,42 +69,50 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	if s.apart(t.Department, into.Department) {
 		return Reply{}, refuseField(Invalid, "merge")
 	}
-	if s.meta.Level >= level4 && len(into.Parts)+1+len(t.Parts) > maxParts {
+
+	if s.has(featureTicketParts) && len(into.Parts)+1+len(t.Parts) > maxParts {
 		return Reply{}, refuseField(Busy, "parts")
 	}
-	if sameAddress(t.Email, into.Email) && s.meta.Level < level4 {
+	if sameAddress(t.Email, into.Email) && !s.has(featureTicketParts) {
 		into.addCc(t.Cc)
 	}
+
 	into.Unread += t.Unread
 	into.Parts = append(append(into.Parts, t.Number), t.Parts...)
-	if t.LeftAs == TicketOpen { // staff owe something in it
+	if t.LeftAs == TicketOpen { // staff kept it open
 		s.leaveAs(into, TicketOpen)
 	}
 	if !t.Spam { // then the other isn't spam either
 		s.notSpam(into)
 	}
+
 	t.Spam = false
 	s.endPostponement(t)
 	s.endPostponement(into)
 	t.setState(TicketClosed, s.now)
-	t.Merged, t.Parts = into.Number, nil
+	t.Merged = into.Number
+	t.Parts = nil
+
 	s.addSystemEntry(t, merged, "", into.Number)
 	s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "merged", Ref: into.Number})
 	s.linkBoth(t, into)
-	if s.meta.Level >= level4 {
+	if s.has(featureTicketParts) {
 		s.moveDrafts(t, into)
 	}
+
 	return s.addSystemEntry(into, mergedFrom, "", t.Number), nil
 }
 
-// moveDrafts moves what staff have begun to write in a ticket to the one that it was merged into.
+// moveDrafts moves a ticket's drafts to its merge target.
 func (s *state) moveDrafts(t, into *Ticket) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(ticketKey(t.Number))}) {
 		to := s.draft(into, d.Account)
 		if d.Text() != "" && !to.addFor(d.Text(), d.To) {
 			continue
 		}
-		to.Note, to.Seen = strings.TrimSpace(to.Note+"\n"+d.Note), min(to.Seen, d.Seen)
+
+		to.Note = strings.TrimSpace(to.Note + "\n" + d.Note)
+		to.Seen = min(to.Seen, d.Seen)
 		remove(s, d)
 		if !to.empty() {
 			s.storeDraft(into, to)
@@ -108,14 +120,16 @@ func (s *state) moveDrafts(t, into *Ticket) {
 	}
 }
 
-// UnmergeTicket separates a ticket from the one that it was merged into. Both have the messages and answers of their own people.
+// UnmergeTicket separates a ticket from its merge target. Each keeps the messages of, and replies
+// to, its own participants.
 type UnmergeTicket struct{ Ticket uint64 }
 
 func (x *UnmergeTicket) apply(s *state) (Reply, error) {
-	on, err := s.ticketOrErased(x.Ticket)
+	root, err := s.ticketOrErased(x.Ticket)
 	if err != nil {
 		return Reply{}, err
 	}
+
 	t := s.loadTicket(x.Ticket)
 	if t.Merged == 0 {
 		return Reply{}, refuseField(Conflict, "ticket")
@@ -123,30 +137,35 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 	if t.Erased() && s.has(featureOwnership) {
 		return Reply{}, refuseErased()
 	}
-	return s.unmerge(t, on), nil
+	return s.unmerge(t, root), nil
 }
 
-// unmerge separates t from the ticket on, in which it continues.
-func (s *state) unmerge(t, on *Ticket) Reply {
+// unmerge separates t from root, the end of its chain of merges.
+func (s *state) unmerge(t, root *Ticket) Reply {
 	if t.AnsweredAt > t.ClosedAt {
-		t.LeftAs, t.LeftAt = on.LeftAs, on.LeftAt
+		t.LeftAs = root.LeftAs
+		t.LeftAt = root.LeftAt
 	}
+
 	from := t.Merged
-	t.Merged, t.Unread = 0, uint64(len(t.Waiting))
+	t.Merged = 0
+	t.Unread = uint64(len(t.Waiting))
+
 	var parts []uint64
-	for _, n := range on.Parts {
-		switch now := s.resolveTicket(n); {
+	for _, n := range root.Parts {
+		switch partRoot := s.resolveTicket(n); {
 		case n == t.Number:
-		case now != nil && now.Number == t.Number: // it was merged into this one before
+		case partRoot != nil && partRoot.Number == t.Number: // it was merged into this one before
 			t.Parts = append(t.Parts, n)
 		default:
 			parts = append(parts, n)
 		}
 	}
-	on.Parts = parts
+
+	root.Parts = parts
 	put(s, t)
-	put(s, on)
-	s.addSystemEntry(on, "unmerged-from", "", t.Number)
+	put(s, root)
+	s.addSystemEntry(root, "unmerged-from", "", t.Number)
 	reply := s.addSystemEntry(t, "unmerged", "", from)
 	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "unmerged", Ref: from}))
 }
@@ -171,7 +190,8 @@ func threadParts(src Source, t *Ticket) []uint64 {
 	return numbers
 }
 
-// correctMerged corrects the address of who asked in the tickets of theirs that were merged into this one, too.
+// correctMerged propagates a corrected address to the same requester's tickets that were merged
+// into t.
 func (s *state) correctMerged(t *Ticket, from, to string) {
 	for _, n := range t.Links {
 		if m := s.loadTicket(n); m != nil && m.Merged == t.Number && sameAddress(from, m.Email) {

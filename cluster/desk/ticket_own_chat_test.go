@@ -8,8 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestATicketFromOnesOwnChatIsOnesOwn: unless it goes to another department, or somebody else makes it.
-func TestATicketFromOnesOwnChatIsOnesOwn(t *testing.T) {
+// TestChatTicketIsAssignedToChatOwner: unless it goes to another department, or somebody else makes it.
+func TestChatTicketIsAssignedToChatOwner(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ana"))
@@ -22,6 +22,7 @@ func TestATicketFromOnesOwnChatIsOnesOwn(t *testing.T) {
 		chat := s.do(desk.PatronActor(token), &desk.OpenChat{
 			ID: token, Department: "reference", Question: "How?", Email: token + "@patron.test", Node: "n0",
 		}).Chat
+
 		s.do(ana, &desk.ClaimChat{Chat: chat})
 		n := s.do(tc.by, &desk.OpenTicket{Chat: chat, Department: tc.department}).Ticket
 		s.view(node, func(r desk.Reader) {

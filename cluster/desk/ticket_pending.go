@@ -22,6 +22,7 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 	if was := get[PendingTicket](s, p.key()); was != nil && p.Subject == "" {
 		p.Subject = was.Subject
 	}
+
 	put(s, p)
 	s.startTimer(DueAddress, chat.Number, s.clock(ClockAddress))
 	s.askContact(chat)
@@ -29,20 +30,23 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 	s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: p.By})
 }
 
-// addressGiven opens the ticket that waited for an address, or the one of a missed chat whose patron leaves one, and corrects the address
-// of an existing ticket. SetContact calls it when it was given an address; previous is the one it replaced.
+// addressGiven is called by SetContact when a chat gets an email address; previous is the one it
+// replaced. It corrects the address of an existing ticket, or creates the pending ticket or a
+// ticket for a missed chat.
 func (s *state) addressGiven(chat *Chat, previous string) Reply {
 	p := get[PendingTicket](s, key("").num(chat.Number))
 	t := ticketOf(s.tx, chat.Number)
+	byPatron := s.env.Actor.Kind == PatronKind
+
 	switch {
-	case t != nil && s.meta.Level >= level3:
+	case t != nil && s.has(featureAddressCorrection):
 		target := s.correctAddress(t, chat, previous)
-		if s.meta.Level >= level4 && chat.EndedWaiting() && s.env.Actor.Kind == PatronKind { // they want an answer
+		if s.has(featureTicketWaits) && chat.EndedWaiting() && byPatron { // they want an answer
 			s.promiseMail(chat, false)
 			if target != nil && target.HasParticipant(chat.Email) {
 				s.acknowledge(target, chat.Email, acksByForm, acksByForm)
 			}
-			if s.meta.Level >= level5 {
+			if s.has(featureSingleWait) {
 				s.endMissed(chat, "")
 			}
 		}
@@ -51,18 +55,22 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 	case p != nil:
 		t = s.ticketFrom(chat, p.Department, p.Subject, p.By)
 		s.keepTicket(t, chat, p.By)
-	case (chat.EndedWaiting() || chat.State == Ticketed && s.meta.Level >= level2) && s.env.Actor.Kind == PatronKind:
-		// they still wait for an answer, or may have been found by name (ReachPatron)
+	case byPatron && (chat.EndedWaiting() || (chat.State == Ticketed && s.has(featureLateAddressTicket))):
+		// The patron is still waiting for a reply, or may have been contacted through ReachPatron.
 		t = s.ticketFrom(chat, "", "", "")
 	}
+
 	return Reply{Seq: s.meta.Seq, Ticket: t.number()}
 }
 
-// replaceFailedAddress replaces an address that mail couldn't reach, and sends again what did not arrive.
+// replaceFailedAddress is the rule before featureAddressCorrection: it replaces only an
+// undeliverable address, and resends the failed emails.
 func (s *state) replaceFailedAddress(t *Ticket, email string) {
-	if t = s.resolveTicket(t.Number); t == nil || !contains(t.Failed, t.Email) || sameAddress(t.Email, email) {
+	t = s.resolveTicket(t.Number)
+	if t == nil || !contains(t.Failed, t.Email) || sameAddress(t.Email, email) {
 		return
 	}
+
 	s.setRequester(t, t.Name, email)
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
 		if e.Mail == OutFailed {
@@ -71,7 +79,8 @@ func (s *state) replaceFailedAddress(t *Ticket, email string) {
 	}
 }
 
-// correctionsPerDay limits how often mails to a wrong address are sent again for one chat. Anybody can type any address.
+// correctionsPerDay limits how often address corrections in one chat cause emails to be resent,
+// since anyone can type any address.
 const correctionsPerDay = 3
 
 // correctAddress passes a chat's new address on to its ticket, if that is allowed. It returns the
@@ -105,10 +114,15 @@ func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 	if !s.allowAutomaticMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay, correctionsPerDay) {
 		return
 	}
+
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
-		if e.Mail == OutNone || e.Mail == OutUndone || e.Aside || e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, acksByForm, acksByForm) {
+		if e.Mail == OutNone || e.Mail == OutUndone || e.Aside {
 			continue
 		}
+		if e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, acksByForm, acksByForm) {
+			continue
+		}
+
 		if m := s.mailOut(e.MailID); m != nil && (m.State == OutQueued || m.State == OutDeferred) {
 			s.removeMail(m)
 		}
@@ -122,16 +136,23 @@ func (s *state) addressOverdue(chat *Chat) Reply {
 	if p == nil {
 		return Reply{}
 	}
+
 	remove(s, p)
 	e := Event{Kind: TicketLapsed, Staff: p.By}
 	if p.By != "" {
 		e.Audience.Staff = []string{p.By}
 	}
+
 	reply := s.emitChat(chat, true, e)
-	if chat.State == Closed && chat.Settled == 0 { // else somebody has said since that no follow-up is needed
-		chat.State, chat.Owner, chat.MissedAt, chat.ClosedAt, chat.ClosedBy = Missed, "", s.now, 0, ""
+	if chat.State == Closed && chat.Settled == 0 { // a settled chat needs no follow-up
+		chat.State = Missed
+		chat.Owner = ""
+		chat.MissedAt = s.now
+		chat.ClosedAt = 0
+		chat.ClosedBy = ""
 		put(s, chat)
 		reply = s.emitChat(chat, true, Event{Kind: ChatMissed})
 	}
+
 	return reply
 }

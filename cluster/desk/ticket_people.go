@@ -7,18 +7,18 @@ import (
 	"slices"
 )
 
-// Correspondent is somebody who takes part in a ticket, or in one that was merged into it: who asked, people whom an e-mail named, and the
-// ticket's other addresses.
+// Correspondent is a possible recipient of a reply in a ticket or one merged into it: a requester,
+// a participant, or one of Ticket.Others.
 type Correspondent struct {
-	Ticket uint64 // in which they write and are answered
+	Ticket uint64 // the ticket that holds their messages and replies
 	Email  string
-	Name   string      // of a requester, and of an other address
-	Kind   AddressKind // what a mail says of the address; "" = nothing
-	Ticked bool        // they get the next answer unless its writer decides otherwise
-	Since  Time        // since when they wait for an answer; 0 = they don't
+	Name   string      // known only for requesters and Ticket.Others
+	Kind   AddressKind // from Ticket.Others; otherwise ""
+	Ticked bool        // selected by default for the next reply
+	Since  Time        // when they began to wait for a reply; 0 = not waiting
 }
 
-// people lists the addresses of everybody who takes part in a ticket. Those who get answers come first.
+// people returns the addresses of a ticket's participants: the requester, Cc, then Listed.
 func (t *Ticket) people() []string {
 	if t.Email == "" {
 		return t.Listed
@@ -26,8 +26,8 @@ func (t *Ticket) people() []string {
 	return append(t.Recipients(), t.Listed...)
 }
 
-// Ticked lists those of a ticket's own people who get an answer unless its writer decides otherwise. A group never does: the writer has to
-// choose it each time. If the patron is known only by a group's address, nobody does.
+// Ticked returns the ticket's default recipients. A group address is never a default: the author
+// has to select it each time. If the requester's address is a group's, there are no defaults.
 func (t *Ticket) Ticked() []string {
 	if isGroup(t.Email, t.Others) {
 		return nil
@@ -35,7 +35,8 @@ func (t *Ticket) Ticked() []string {
 	return slices.DeleteFunc(t.Recipients(), func(a string) bool { return isGroup(a, t.Others) })
 }
 
-// offered lists the addresses that staff can tick: a ticket's people, then its other addresses. Nobody reads what goes to a form.
+// offered returns the addresses that staff can select as recipients: the participants, then Others.
+// It omits web forms' sender addresses, which no one reads.
 func (t *Ticket) offered() []string {
 	all := slices.Clone(t.people())
 	for _, o := range t.Others {
@@ -46,43 +47,55 @@ func (t *Ticket) offered() []string {
 	return all
 }
 
-// correspondents lists who takes part in a ticket and in those that were merged into it.
+// correspondents returns the correspondents of a set of merged tickets, one per address.
 func correspondents(parts []*Ticket) (out []Correspondent) {
 	next := answeredNext(parts)
 	for _, t := range parts {
 		for i, addr := range t.offered() {
-			c := Correspondent{Ticket: t.Number, Email: addr, Ticked: contains(t.Ticked(), addr) && slices.Contains(next, t)}
+			c := Correspondent{
+				Ticket: t.Number,
+				Email:  addr,
+				Ticked: contains(t.Ticked(), addr) && slices.Contains(next, t),
+			}
+
 			if i == 0 {
 				c.Name = t.Name
 			}
+
 			for _, o := range t.Others {
 				if sameAddress(addr, o.Email) {
-					c.Kind, c.Name = o.Kind, cmp.Or(c.Name, o.Name)
+					c.Kind = o.Kind
+					c.Name = cmp.Or(c.Name, o.Name)
 				}
 			}
+
 			for _, w := range t.Waiting {
 				if sameAddress(addr, cmp.Or(w.Email, t.Email)) {
 					c.Since = w.Since
 				}
 			}
+
 			same := slices.IndexFunc(out, func(o Correspondent) bool { return sameAddress(addr, o.Email) })
 			if same < 0 {
 				out = append(out, c)
 				continue
 			}
-			o := &out[same] // they get one e-mail
-			o.Ticked, o.Name = o.Ticked || c.Ticked, cmp.Or(o.Name, c.Name)
+
+			o := &out[same] // combine duplicates, so that they get one email
+			o.Ticked = o.Ticked || c.Ticked
+			o.Name = cmp.Or(o.Name, c.Name)
 			if c.Since != 0 && (o.Since == 0 || c.Since < o.Since) {
 				o.Since = c.Since
 			}
 		}
 	}
+
 	return out
 }
 
-// answeredNext returns the tickets, of those that were merged, whose people get the next answer unless its writer decides otherwise: those
-// in which somebody waits or, if nobody does, those that the last answer went to. So what one patron asks after a merge isn't answered to
-// the other.
+// answeredNext returns which of the merged tickets get the next reply by default: those with a
+// waiting recipient or, failing that, those answered last. This keeps a reply to one patron from
+// going to the other.
 func answeredNext(parts []*Ticket) []*Ticket {
 	var waiting, last []*Ticket
 	for _, t := range parts {
@@ -96,13 +109,14 @@ func answeredNext(parts []*Ticket) []*Ticket {
 			last = append(last, t)
 		}
 	}
+
 	if len(waiting) > 0 {
 		return waiting
 	}
 	return last
 }
 
-// ticked returns the addresses that get the next answer unless its writer decides otherwise.
+// ticked returns the addresses of the correspondents that are selected by default.
 func ticked(all []Correspondent) (out []string) {
 	for _, c := range all {
 		if c.Ticked {
@@ -112,8 +126,9 @@ func ticked(all []Correspondent) (out []string) {
 	return out
 }
 
-// nameOthers records the people whom a patron's e-mail names in To and Cc. They get answers if its sender does and was checked. Colleagues
-// aren't listed: what they write is no patron's message.
+// nameOthers adds an email's To and Cc addresses as participants. They become default recipients
+// only if the sender is one and was authenticated. Staff are skipped, so that their emails don't
+// count as patron messages.
 func (s *state) nameOthers(t *Ticket, x *IngestMail) {
 	named := s.withoutStaff(x.Cc)
 	if x.Auth == AuthPass && contains(t.Recipients(), x.From) {
@@ -123,12 +138,12 @@ func (s *state) nameOthers(t *Ticket, x *IngestMail) {
 	t.list(named)
 }
 
-// withoutStaff returns a copy of a list that lacks the addresses of staff.
+// withoutStaff returns a copy of addrs without staff addresses.
 func (s *state) withoutStaff(addrs []string) []string {
 	return slices.DeleteFunc(slices.Clone(addrs), func(a string) bool { return s.staffWithAddress(a) != "" })
 }
 
-// list adds people to a ticket who get answers only if staff tick them.
+// list adds participants who get replies only if staff select them.
 func (t *Ticket) list(addrs []string) {
 	for _, a := range addrs {
 		if len(t.Listed) < MaxCc && a != "" && !t.HasParticipant(a) {
@@ -137,7 +152,8 @@ func (t *Ticket) list(addrs []string) {
 	}
 }
 
-// tick ticks the people of a ticket who are in a list, and nobody else: they get the answers. It doesn't concern the requester.
+// tick moves the participants that are in to into Cc, and the rest into Listed. It doesn't affect
+// the requester.
 func (t *Ticket) tick(to []string) {
 	var cc, listed []string
 	for _, a := range slices.Concat(t.Cc, t.Listed) {
@@ -147,15 +163,17 @@ func (t *Ticket) tick(to []string) {
 			listed = append(listed, a)
 		}
 	}
-	t.Cc, t.Listed = cc, listed
+
+	t.Cc = cc
+	t.Listed = listed
 }
 
-// Correspondents lists who takes part in a ticket and in those that were merged into it, with the ticks for the next answer.
+// Correspondents lists the possible recipients of a reply, including those of merged tickets.
 func (r Reader) Correspondents(t *Ticket) []Correspondent {
 	return correspondents(withMerged(r.src, t))
 }
 
-// AnswerGoesTo lists the addresses that the next answer goes to unless its writer decides otherwise.
+// AnswerGoesTo returns the default recipients of the next reply.
 func (r Reader) AnswerGoesTo(t *Ticket) []string {
 	return ticked(r.Correspondents(t))
 }

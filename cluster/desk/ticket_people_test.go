@@ -12,17 +12,28 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// write takes in a patron's mail.
+// write ingests a patron's email.
 func (s *shop) write(from string, auth desk.AuthState, cc []string, about ...desk.MailCandidate) desk.Reply {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{
-		Group: "help", Department: "reference", DedupeKey: fmt.Sprint(s.mail), MessageID: fmt.Sprintf("<%d@patron.test>", s.mail), From: from, Cc: cc,
-		Subject: "Renewals", Text: fmt.Sprint("Question ", s.mail), BodyHash: fmt.Sprint(s.mail), Kind: desk.MailHuman, Auth: auth, Candidates: about,
+		Group:      "help",
+		Department: "reference",
+		DedupeKey:  fmt.Sprint(s.mail),
+		MessageID:  fmt.Sprintf("<%d@patron.test>", s.mail),
+		From:       from,
+		Cc:         cc,
+		Subject:    "Renewals",
+		Text:       fmt.Sprint("Question ", s.mail),
+		BodyHash:   fmt.Sprint(s.mail),
+		Kind:       desk.MailHuman,
+		Auth:       auth,
+		Candidates: about,
 	})
 }
 
-// people lists who has a part in a ticket: "+" gets the next answer, "?" waits for one.
+// people lists a ticket's correspondents. "+" marks default recipients, and "?" those waiting for a
+// reply.
 func (s *shop) people(ticket uint64) (out []string) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) {
@@ -37,6 +48,7 @@ func (s *shop) people(ticket uint64) (out []string) {
 			out = append(out, word)
 		}
 	})
+
 	return out
 }
 
@@ -47,12 +59,15 @@ func (s *shop) expectPeople(ticket uint64, want ...string) {
 	}
 }
 
-// TestPeopleInCopy: whom a mail names is on the ticket, with a tick if its sender was checked. What they write joins it, also before the
-// library has answered. Whoever has written and isn't answered keeps waiting.
-func TestPeopleInCopy(t *testing.T) {
+// TestCcParticipants: whom a mail names is on the ticket, with a tick if its sender was checked. What
+// they write joins it, also before the library has answered. Whoever has written and isn't answered
+// keeps waiting.
+func TestCcParticipants(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	bea, col, eve := "bea@patron.test", "col@patron.test", "eve@patron.test"
+	bea := "bea@patron.test"
+	col := "col@patron.test"
+	eve := "eve@patron.test"
 	first := desk.MailCandidate{Kind: desk.ByForeignID, MessageID: "<1@patron.test>"}
 	n := s.write(bea, desk.AuthPass, []string{col}).Ticket
 	s.expectPeople(n, "+"+bea+"?", "+"+col)
@@ -85,12 +100,15 @@ func TestPeopleInCopy(t *testing.T) {
 	s.expectPeople(forged.Ticket, "+"+bea, eve+"?")
 }
 
-// TestMergedPatronsAreAnsweredApart follows two patrons who ask the same from the merge of their tickets to the day on which they are parted.
+// TestMergedPatronsAreAnsweredApart follows two patrons who ask the same from the merge of their
+// tickets to the day on which they are parted.
 func TestMergedPatronsAreAnsweredApart(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	bea, col := "bea@patron.test", "col@patron.test"
-	one, two := s.write(bea, desk.AuthPass, nil).Ticket, s.write(col, desk.AuthPass, nil).Ticket
+	bea := "bea@patron.test"
+	col := "col@patron.test"
+	one := s.write(bea, desk.AuthPass, nil).Ticket
+	two := s.write(col, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.MergeTickets{Ticket: one, Into: two})
 	s.expectPeople(two, "+"+col+"?", "+"+bea+"?")
 
@@ -105,6 +123,7 @@ func TestMergedPatronsAreAnsweredApart(t *testing.T) {
 				}
 			}
 		})
+
 		return got
 	}
 	answer := s.do(ana, &desk.ReplyTicket{Ticket: two, Text: "From anywhere."})

@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// maxPostponed is how far a ticket can be put off.
+// maxPostponed is the longest time for which a ticket can be snoozed.
 const maxPostponed = 366 * 24 * time.Hour
 
-// PostponeTicket takes a ticket off the list until a moment, or until its patron writes. Without Until it is back at once. It is refused as
-// NewerLine if something has come in that the actor hasn't seen.
+// PostponeTicket snoozes a ticket until a given time, or until its patron writes. A zero Until ends
+// the snooze. It fails with NewerLine if the ticket has entries that the actor hasn't seen.
 type PostponeTicket struct {
 	Ticket uint64
 	Until  Time
@@ -29,29 +29,34 @@ func (x *PostponeTicket) apply(s *state) (Reply, error) {
 	if err := s.checkSeen(t, x.Seen); err != nil {
 		return Reply{}, err
 	}
+
 	s.endPostponement(t)
 	if x.Until != 0 {
 		s.notSpam(t)
-		t.PostponedUntil, t.PostponedBy = x.Until, s.staffActor()
+		t.PostponedUntil = x.Until
+		t.PostponedBy = s.staffActor()
 		put(s, postponedTimer(t))
 	}
 	return s.updateState(t).and(s.saveTicket(t, "postponed", "")), nil
 }
 
-// postponedTimer is the timer that brings a ticket back.
+// postponedTimer returns the timer that ends a ticket's snooze.
 func postponedTimer(t *Ticket) *Due {
 	return &Due{Kind: DuePostponed, At: t.PostponedUntil, Name: strconv.FormatUint(t.Number, 10)}
 }
 
-// endPostponement has a ticket be on the list of its state, without a mark that it is back. The caller stores it.
+// endPostponement clears a ticket's snooze and its Back flag. The caller stores it.
 func (s *state) endPostponement(t *Ticket) {
 	if t.PostponedUntil != 0 {
 		remove(s, postponedTimer(t))
 	}
-	t.PostponedUntil, t.PostponedBy, t.Back = 0, "", false
+	t.PostponedUntil = 0
+	t.PostponedBy = ""
+	t.Back = false
 }
 
-// bringBack puts a ticket back on the list, marked as such. If it is nobody's, whoever put it off gets it. The caller stores it.
+// bringBack ends a ticket's snooze and sets Back. An unassigned ticket goes to the account that
+// snoozed it. The caller stores it.
 func (s *state) bringBack(t *Ticket) {
 	if p := get[Staff](s, staffKey(t.PostponedBy)); t.Assignee == "" && p != nil && !p.Disabled && s.mayAnswer(p, t) {
 		t.Assignee = p.Account
@@ -60,13 +65,14 @@ func (s *state) bringBack(t *Ticket) {
 	t.Back = true
 }
 
-// postponedDue brings a ticket back whose day has come. It is the library's turn then, whoever wrote last.
+// postponedDue handles the end of a snooze. The ticket reopens regardless of who wrote last.
 func (s *state) postponedDue(name string) Reply {
 	number, _ := strconv.ParseUint(name, 10, 64)
 	t := s.loadTicket(number)
 	if t == nil || t.PostponedUntil == 0 || t.PostponedUntil > s.now {
 		return Reply{}
 	}
+
 	by := t.PostponedBy
 	s.bringBack(t)
 	s.cover(t)

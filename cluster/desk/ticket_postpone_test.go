@@ -22,8 +22,9 @@ func (s *shop) expectOn(list desk.TicketState, want ...uint64) {
 	})
 }
 
-// TestAgainOnThursday: a ticket that was put off is on a list of its own until its day comes, or its patron writes, whichever is first.
-func TestAgainOnThursday(t *testing.T) {
+// TestSnoozeTicket: a ticket that was put off is on a list of its own until its day comes, or
+// its patron writes, whichever is first.
+func TestSnoozeTicket(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.write("bea@patron.test", desk.AuthPass, nil).Ticket
@@ -73,11 +74,13 @@ func TestAgainOnThursday(t *testing.T) {
 	s.expectOn(desk.ListPostponed)
 }
 
-// TestPostponedThenMerged: whoever waits in a ticket that was put off is on the list after a merge, and after that is undone.
+// TestPostponedThenMerged: whoever waits in a ticket that was put off is on the list after a merge,
+// and after that is undone.
 func TestPostponedThenMerged(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	a, b := s.write("bea@patron.test", desk.AuthPass, nil).Ticket, s.write("col@patron.test", desk.AuthPass, nil).Ticket
+	a := s.write("bea@patron.test", desk.AuthPass, nil).Ticket
+	b := s.write("col@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.PostponeTicket{Ticket: a, Until: s.Now().Add(day)})
 	s.do(ana, &desk.PostponeTicket{Ticket: b, Until: s.Now().Add(3 * day)})
 	s.do(ana, &desk.MergeTickets{Ticket: a, Into: b})

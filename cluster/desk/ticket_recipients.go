@@ -4,47 +4,62 @@ package desk
 
 import "slices"
 
-// An answer reaches those whom its writer has seen named, and nobody else. Every answer leaves through sendAnswer, which is given these
-// addresses and adds none:
+// A reply goes only to the recipients that were shown to its author. Every reply passes through
+// sendAnswer, which never adds an address:
 //
-//   - A page names them by its ticks (ReplyTicket.To), the form of a new ticket by its field (OpenTicket.Email), a chat whose patron has left
-//     by that patron's address (answersTo).
-//   - A chat program and an e-mail to staff name the default recipients, and the desk keeps what they named (Draft.To, MailOut.Named). If
-//     the default is another one when the answer comes, checkNamed holds it back until its writer has seen that.
-//   - A mail that is sent again goes to those it was for (resendTo), whom its button names.
+//   - The ticket page shows them as checkboxes (ReplyTicket.To), and the new-ticket form as a field
+//     (OpenTicket.Email). A chat whose patron has left uses that patron's address (answersTo).
+//   - XMPP clients and notification emails show the default recipients, which are stored (Draft.To,
+//     MailOut.Named). If the defaults have changed when the reply arrives, checkNamed rejects it
+//     until the author has seen them.
+//   - A resent email goes to its original recipients (resendTo), which its button shows.
 
-// sendAnswer mails an answer to people of a ticket; it is refused as Invalid (Field "recipients") if one of them isn't on it. It adds an entry
-// to the ticket of each patron who gets it, because patrons whose tickets were merged don't learn of each other. The reply is about the first.
+// sendAnswer emails a reply. It fails with Invalid (Field "recipients") unless all recipients are
+// participants. It adds a separate entry to each recipient's ticket, so that the patrons of merged
+// tickets don't learn of each other, and returns the Reply for the first entry.
 func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, error) {
-	answer.Kind, answer.From, answer.Mail, answer.Purpose = EntryPublic, FromStaff, OutWanted, MailAnswer
-	if s.meta.Level < level4 || s.meta.Level < level5 && answer.Ref != 0 {
+	answer.Kind = EntryPublic
+	answer.From = FromStaff
+	answer.Mail = OutWanted
+	answer.Purpose = MailAnswer
+
+	legacySingleEntry := !s.has(featureTicketParts) || (!s.has(featureExplicitRecipients) && answer.Ref != 0)
+	if legacySingleEntry {
 		answer.Recipients = to
 		return s.addEntry(t, answer), nil
 	}
+
 	parts := s.withMerged(t)
-	if s.meta.Level >= level5 && (len(to) == 0 || !takePart(parts, to)) {
+	if s.has(featureExplicitRecipients) && (len(to) == 0 || !takePart(parts, to)) {
 		return Reply{}, refuseField(Invalid, "recipients")
 	}
+
 	var first Reply
 	var copies []EntryRef
 	for _, part := range parts {
 		e := answer
 		for _, a := range part.people() {
 			if contains(to, a) {
-				e.Recipients, to = append(e.Recipients, a), withoutAddress(to, a)
+				e.Recipients = append(e.Recipients, a)
+				to = withoutAddress(to, a)
 			}
 		}
+
 		if len(e.Recipients) == 0 {
 			continue
 		}
-		e.CopyOf, e.Aside = EntryRef{first.Ticket, first.Entry}, !contains(e.Recipients, part.Email)
+
+		e.CopyOf = EntryRef{first.Ticket, first.Entry}
+		e.Aside = !contains(e.Recipients, part.Email)
 		reply := s.addEntry(part, e)
-		if reply.Ticket = part.Number; first.Entry == 0 {
+		reply.Ticket = part.Number
+		if first.Entry == 0 {
 			first = reply
 		} else {
 			copies = append(copies, EntryRef{part.Number, reply.Entry})
 		}
 	}
+
 	if e := get[TicketEntry](s, entryKey(first.Ticket, first.Entry)); e != nil && len(copies) > 0 {
 		e.Copies = copies
 		put(s, e)
@@ -52,9 +67,10 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 	return first, nil
 }
 
-// checkNamed refuses as a Conflict (Field "recipients") what would go to others than its writer has seen named.
+// checkNamed returns Conflict (Field "recipients") if the actual recipients differ from those shown
+// to the author.
 func (s *state) checkNamed(named, to []string) error {
-	if s.meta.Level >= level5 && !SameAddresses(named, to) {
+	if s.has(featureExplicitRecipients) && !SameAddresses(named, to) {
 		return refuseField(Conflict, "recipients")
 	}
 	return nil
@@ -68,31 +84,34 @@ func SameAddresses(a, b []string) bool {
 	return within(a, b) && within(b, a)
 }
 
-// withoutAddress returns a copy of a list that lacks an address.
+// withoutAddress returns a copy of list without addr.
 func withoutAddress(list []string, addr string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(o string) bool { return sameAddress(addr, o) })
 }
 
-// takePart reports whether each of the addresses takes part in one of the tickets.
+// takePart reports whether every address is a participant of one of the tickets.
 func takePart(parts []*Ticket, addrs []string) bool {
 	return !slices.ContainsFunc(addrs, func(a string) bool {
 		return !slices.ContainsFunc(parts, func(part *Ticket) bool { return part.HasParticipant(a) })
 	})
 }
 
-// defaultRecipients returns who gets the next answer unless its writer decides otherwise.
+// defaultRecipients returns the addresses that are preselected for the next reply.
 func (s *state) defaultRecipients(t *Ticket) []string { return ticked(correspondents(s.withMerged(t))) }
 
-// recipients returns who gets an answer, and stores which people its writer ticked. What isn't written to the requester changes no ticks: a
-// colleague who is asked for advice doesn't get the answers to the patron from then on.
+// recipients returns a reply's recipients, and stores the selection as the new default. A reply
+// that doesn't go to the requester leaves the defaults unchanged, so that a third party who is
+// asked for advice doesn't get later replies to the patron.
 func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
-	if s.meta.Level < level5 {
+	if !s.has(featureExplicitRecipients) {
 		return x.recipientsBefore(s, t)
 	}
+
 	to := x.To
 	if len(to) == 0 {
 		to = s.defaultRecipients(t)
 	}
+
 	parts := s.withMerged(t)
 	ticks := slices.DeleteFunc(slices.Clone(x.To), func(a string) bool { return contains(x.Cc, a) })
 	for _, part := range parts {
@@ -102,15 +121,18 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 			s.saveTicket(part, "requester", "")
 		}
 	}
+
 	home := parts[max(0, slices.IndexFunc(parts, func(part *Ticket) bool { return contains(to, part.Email) }))]
 	for _, a := range x.Cc {
 		if !takePart(parts, []string{a}) {
 			home.list([]string{a})
 		}
 	}
+
 	if !takePart(parts, x.Cc) {
 		return nil, refuseField(Busy, "cc")
 	}
+
 	to = slices.Concat(to, x.Cc)
 	for _, part := range parts {
 		if contains(to, part.Email) {
@@ -121,19 +143,21 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 	return to, nil
 }
 
-// recipientsBefore does the same as recipients below level 5.
+// recipientsBefore determines the recipients before featureExplicitRecipients.
 func (x *ReplyTicket) recipientsBefore(s *state, t *Ticket) ([]string, error) {
 	t.addCc(x.Cc)
-	if s.meta.Level < level4 {
+	if !s.has(featureTicketParticipants) {
 		return t.Recipients(), nil
 	}
 	if len(x.To) == 0 {
 		return append(s.defaultRecipients(t), x.Cc...), nil
 	}
+
 	parts := s.withMerged(t)
 	if !takePart(parts, x.To) {
 		return nil, refuseField(Invalid, "recipients")
 	}
+
 	to := slices.Concat(x.To, x.Cc)
 	for _, part := range parts {
 		if slices.ContainsFunc(part.people(), func(a string) bool { return contains(to, a) }) {
@@ -144,32 +168,42 @@ func (x *ReplyTicket) recipientsBefore(s *state, t *Ticket) ([]string, error) {
 	return to, nil
 }
 
-// resendTo returns the addresses that an entry's mail is sent to again. The ticket is the one that goes on.
+// resendTo returns the recipients for resending an entry's email. t is the merge root.
 func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
-	if s.meta.Level < level3 {
-		switch {
-		case t.Email == "":
-			return nil
-		case e.Purpose == MailAck:
-			return []string{t.Email}
-		}
-		return t.Recipients()
+	if !s.has(featureResendKeepsRecipients) {
+		return t.legacyResendTo(e)
 	}
-	if e.Ticket != t.Number { // the one that goes on may be somebody else's
-		if t = get[Ticket](s, ticketKey(e.Ticket)); t == nil {
+
+	if e.Ticket != t.Number { // the merge root may be another patron's
+		t = get[Ticket](s, ticketKey(e.Ticket))
+		if t == nil {
 			t = &Ticket{}
 		}
 	}
 	return t.resendTo(e, s.meta.Level)
 }
 
-// resendTo returns those whom one of the ticket's own entries was for. If it went to who asked, and their address was corrected since, the new
-// one takes its place.
+// legacyResendTo is the rule before featureResendKeepsRecipients: it uses the ticket's current
+// recipients.
+func (t *Ticket) legacyResendTo(e *TicketEntry) []string {
+	switch {
+	case t.Email == "":
+		return nil
+	case e.Purpose == MailAck:
+		return []string{t.Email}
+	}
+	return t.Recipients()
+}
+
+// resendTo returns the original recipients of one of t's own entries, with the requester's address
+// replaced if it has since been corrected.
 func (t *Ticket) resendTo(e *TicketEntry, level uint64) (out []string) {
 	to := e.Recipients
-	if t.Email != "" && (level < level5 || !e.Aside && (len(to) == 0 || !t.HasParticipant(to[0]))) {
+	corrected := !e.Aside && (len(to) == 0 || !t.HasParticipant(to[0]))
+	if t.Email != "" && (corrected || !featureExplicitRecipients.enabledAt(level)) {
 		to = append([]string{t.Email}, to[min(1, len(to)):]...)
 	}
+
 	for _, a := range to {
 		if !contains(out, a) {
 			out = append(out, a)

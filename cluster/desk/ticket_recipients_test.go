@@ -13,13 +13,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestAnswerToAColleagueAlone: the patron gets nothing of it, not when it is sent again either, and still waits.
+// TestAnswerToAColleagueAlone: the patron gets nothing of it, not when it is sent again either, and
+// still waits.
 func TestAnswerToAColleagueAlone(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	bea, law := "bea@patron.test", []string{"law@elsewhere.test"}
+	bea := "bea@patron.test"
+	law := []string{"law@elsewhere.test"}
 	n := s.write(bea, desk.AuthPass, nil).Ticket
 	answer := s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "May we copy this for her?", To: law, Cc: law})
+
 	goesTo := func(when string) {
 		t.Helper()
 		s.view(ana, func(r desk.Reader) {
@@ -30,8 +33,10 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 				t.Errorf("%s the ticket is %s", when, k.State)
 			}
 		})
+
 		s.expectPeople(n, "+"+bea+"?", law[0])
 	}
+
 	goesTo("at first")
 	s.do(ana, &desk.UndoReply{Ticket: n, Entry: answer.Entry})
 	s.refused(ana, &desk.SendDraft{Ticket: n}, desk.Conflict) // its text is the draft, and wasn't for the patron
@@ -39,7 +44,8 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	goesTo("sent again,")
 }
 
-// office is a desk on which staff see recipients named, and answer some time later through every door, while the people of the tickets change.
+// office simulates staff who are shown recipients and reply later, through every entry point, while
+// the participants change.
 type office struct {
 	*staffShop
 	week    *week
@@ -55,7 +61,7 @@ func pick[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
 
 func (o *office) person() string { return fmt.Sprintf("p%d@patron.test", o.r.IntN(6)) }
 
-// text makes the text of an answer whose writer sees some people named.
+// text generates the text of a reply whose author was shown the named recipients.
 func (o *office) text(door string, named []string) string {
 	text := fmt.Sprint(door, " ", len(o.named))
 	o.named[text] = named
@@ -67,7 +73,7 @@ func (o *office) defaults(n uint64) (to []string) {
 	return to
 }
 
-// change has the people of a ticket change.
+// change randomly changes a ticket's participants.
 func (o *office) change(n uint64) {
 	switch o.r.IntN(7) {
 	case 6:
@@ -78,7 +84,11 @@ func (o *office) change(n uint64) {
 	case 1:
 		o.write(o.week.on(n).Email, desk.AuthPass, []string{o.person()}, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	case 2:
-		o.week.try(lena, &desk.SetTicketRequester{Ticket: n, AddCc: []string{o.person()}, RemoveCc: []string{o.person()}})
+		o.week.try(lena, &desk.SetTicketRequester{
+			Ticket:   n,
+			AddCc:    []string{o.person()},
+			RemoveCc: []string{o.person()},
+		})
 	case 3:
 		o.week.try(lena, &desk.SetTicketRequester{Ticket: n, Email: o.person()})
 	case 4:
@@ -88,7 +98,7 @@ func (o *office) change(n uint64) {
 	}
 }
 
-// page ticks some people and types an address.
+// page replies from the ticket page, selecting some recipients and typing another.
 func (o *office) page(n uint64) func() {
 	x := desk.ReplyTicket{Ticket: n, State: desk.TicketPending, Cc: []string{o.person()}[:o.r.IntN(2)]}
 	o.view(ana, func(r desk.Reader) {
@@ -98,18 +108,22 @@ func (o *office) page(n uint64) func() {
 			}
 		}
 	})
-	if x.To = append(x.To, x.Cc...); len(x.To) == 0 {
+
+	x.To = append(x.To, x.Cc...)
+	if len(x.To) == 0 {
 		x.To = o.defaults(n)
 	}
 	if o.r.IntN(2) == 0 {
 		x.Text = o.text("files", x.To)
 		return func() { o.week.try(ana, &desk.AnswerWithFiles{Answer: x}) }
 	}
+
 	x.Text = o.text("page", x.To)
 	return func() { o.week.try(ana, &x) }
 }
 
-// chatProgram drafts an answer. If it is held back, its writer reads whom it goes to, and sends it again.
+// chatProgram drafts a reply in an XMPP client. If it is rejected, the author reviews the
+// recipients and sends it again.
 func (o *office) chatProgram(n uint64) func() {
 	text := o.text("draft", o.defaults(n))
 	o.week.try(lena, &desk.DiscardDraft{Ticket: n})
@@ -121,6 +135,7 @@ func (o *office) chatProgram(n uint64) func() {
 		if d == nil || d.Text() != text {
 			return
 		}
+
 		if _, ok := o.week.try(lena, &desk.SendDraft{Ticket: n}); !ok && len(o.defaults(n)) > 0 { // a group is chosen on the page
 			o.named[text] = o.defaults(n)
 			o.week.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text]})
@@ -129,7 +144,7 @@ func (o *office) chatProgram(n uint64) func() {
 	}
 }
 
-// mailProgram answers the e-mail that tells ana of a ticket.
+// mailProgram replies to ana's notification email for a ticket.
 func (o *office) mailProgram(n uint64) func() {
 	o.notices()
 	o.do(lena, &desk.AssignTicket{Ticket: n})
@@ -138,21 +153,31 @@ func (o *office) mailProgram(n uint64) func() {
 	x := o.answerTo(t.Number)
 	x.Mail.Text = o.text("mail", t.Ticked())
 	x.Answers = []string{fmt.Sprintf("<told.%d@library.example>", o.mail)}
-	told := &desk.QueueStaffNotice{To: anasAddress, MessageID: x.Answers[0], Body: []byte("x"), Seen: o.cursor(), Named: t.Ticked()}
+
+	told := &desk.QueueStaffNotice{
+		To:        anasAddress,
+		MessageID: x.Answers[0],
+		Body:      []byte("x"),
+		Seen:      o.cursor(),
+		Named:     t.Ticked(),
+	}
+
 	o.view(node, func(r desk.Reader) { told.Notice = *r.StaffNotices(1)[0] })
 	o.do(node, told)
 	return func() { o.week.try(node, x) }
 }
 
-// resend takes an answer back, and presses the button that sends it again.
+// resend withdraws a reply and then resends it.
 func (o *office) resend(n uint64) func() {
 	if len(o.defaults(n)) == 0 { // it came through a group
 		return func() {}
 	}
+
 	answer := o.do(ana, &desk.ReplyTicket{Ticket: n, Text: "stopped", State: desk.TicketPending})
 	o.do(ana, &desk.UndoReply{Ticket: answer.Ticket, Entry: answer.Entry})
 	x := &desk.ResendEntry{Ticket: answer.Ticket, Entry: answer.Entry}
 	o.view(ana, func(r desk.Reader) { x.To = must1(r.ResendGoesTo(must1(r.Entry(x.Ticket, x.Entry)))) })
+
 	return func() {
 		if _, ok := o.week.try(ana, x); ok {
 			o.compare("resend", x.To, o.week.entry(x.Ticket, x.Entry).Recipients)
@@ -160,22 +185,34 @@ func (o *office) resend(n uint64) func() {
 	}
 }
 
-// chat has a chat get a ticket. Its owner answers later on the form for a ticket, or in the chat once the patron has left.
+// chat creates a ticket from a chat. The owner replies later, on the ticket form or in the chat
+// after the patron has left.
 func (o *office) chat(uint64) func() {
 	o.mail++
-	id, address := fmt.Sprint("p", o.mail), o.person()
+	id := fmt.Sprint("p", o.mail)
+	address := o.person()
 	patron := desk.PatronActor(id)
-	opened, ok := o.week.try(patron, &desk.OpenChat{ID: id, Department: "reference", Question: "Scans?", Email: address, Node: "n0"})
+
+	opened, ok := o.week.try(patron, &desk.OpenChat{
+		ID:         id,
+		Department: "reference",
+		Question:   "Scans?",
+		Email:      address,
+		Node:       "n0",
+	})
 	if ok {
 		_, ok = o.week.try(ana, &desk.ClaimChat{Chat: opened.Chat})
 	}
+
 	if !ok { // everybody is busy
 		return func() {}
 	}
+
 	number := opened.Chat
 	n := o.do(ana, &desk.OpenTicket{Chat: number}).Ticket
 	o.tickets = append(o.tickets, n)
 	o.change(n)
+
 	if o.r.IntN(2) == 0 {
 		x := &desk.OpenTicket{Chat: number, Email: address, Answer: o.text("form", []string{address})}
 		return func() {
@@ -183,6 +220,7 @@ func (o *office) chat(uint64) func() {
 			o.week.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
 		}
 	}
+
 	return func() {
 		o.week.try(patron, &desk.LeaveChat{Chat: number})
 		to := ""
@@ -201,20 +239,23 @@ func (o *office) compare(door string, named, got []string) {
 	}
 }
 
-// check compares the recipients of each new answer, and of its copies, with those who were named for it.
+// check compares the recipients of each new reply and its copies with those shown to the author.
 func (o *office) check() {
 	o.t.Helper()
 	o.view(node, func(r desk.Reader) {
 		for _, wanted := range r.MailsWanted(1000) {
-			e, ref := must1(r.Entry(wanted.Ticket, wanted.N)), desk.EntryRef{Ticket: wanted.Ticket, Entry: wanted.N}
+			e := must1(r.Entry(wanted.Ticket, wanted.N))
+			ref := desk.EntryRef{Ticket: wanted.Ticket, Entry: wanted.N}
 			if o.checked[ref] || e.Purpose != desk.MailAnswer || e.CopyOf.Ticket != 0 || e.Text == "stopped" {
 				continue
 			}
+
 			o.checked[ref] = true
 			got := e.Recipients
 			for _, c := range e.Copies {
 				got = append(got, must1(r.Entry(c.Ticket, c.Entry)).Recipients...)
 			}
+
 			door, _, _ := strings.Cut(e.Text, " ")
 			o.compare(door, o.named[e.Text], got)
 		}
@@ -226,8 +267,13 @@ func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
 	doors := map[string]int{}
 	for seed := range uint64(60) {
 		o := &office{
-			staffShop: newStaffShop(t), r: rand.New(rand.NewPCG(seed, 46)), named: map[string][]string{}, checked: map[desk.EntryRef]bool{}, doors: doors,
+			staffShop: newStaffShop(t),
+			r:         rand.New(rand.NewPCG(seed, 46)),
+			named:     map[string][]string{},
+			checked:   map[desk.EntryRef]bool{},
+			doors:     doors,
 		}
+
 		must(t, o.Connect("ana"))
 		o.week = &week{shop: o.shop}
 		o.tickets = []uint64{o.write(o.person(), desk.AuthPass, nil).Ticket}
@@ -243,10 +289,12 @@ func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
 				o.later[i]()
 				o.later = slices.Delete(o.later, i, i+1)
 			}
+
 			o.check()
 			must(t, o.Advance(time.Second))
 		}
 	}
+
 	for _, door := range []string{"page", "files", "draft", "mail", "resend", "form", "chat"} {
 		if doors[door] == 0 {
 			t.Errorf("no answer has left by %s", door)

@@ -10,10 +10,12 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSentAgain: a mail that is sent again goes to those it was for, whatever its ticket was merged into. An address that was
-// corrected since takes the old one's place.
-func TestSentAgain(t *testing.T) {
-	bea, col, dee := "bea@patron.test", "col@patron.test", "dee@patron.test"
+// TestResendEntry: a mail that is sent again goes to those it was for, whatever its ticket was merged
+// into. An address that was corrected since takes the old one's place.
+func TestResendEntry(t *testing.T) {
+	bea := "bea@patron.test"
+	col := "col@patron.test"
+	dee := "dee@patron.test"
 	for name, tc := range map[string]struct {
 		into   string         // whose ticket it is merged into; "" = it isn't
 		change []desk.Command // to the ticket that goes on
@@ -34,7 +36,15 @@ func TestSentAgain(t *testing.T) {
 			n := s.ingest(bea, "reference")
 			e := s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes", Cc: []string{dee}}).Entry
 			node := desk.NodeActor("n0")
-			mail := s.do(node, &desk.ComposeMail{Ticket: n, Entry: e, MessageID: "<1@x>", From: "help@x.test", Body: []byte("x")}).Mail
+
+			mail := s.do(node, &desk.ComposeMail{
+				Ticket:    n,
+				Entry:     e,
+				MessageID: "<1@x>",
+				From:      "help@x.test",
+				Body:      []byte("x"),
+			}).Mail
+
 			must(t, s.Advance(time.Hour))
 			s.do(node, &desk.ClaimMail{ID: mail, Term: 7})
 			s.do(node, &desk.MailFailed{ID: mail, Term: 7, Why: "no"})
@@ -43,11 +53,13 @@ func TestSentAgain(t *testing.T) {
 				on = s.ingest(tc.into, "reference")
 				s.do(ana, &desk.MergeTickets{Ticket: n, Into: on})
 			}
+
 			for _, c := range tc.change {
 				x := *c.(*desk.SetTicketRequester)
 				x.Ticket = on
 				s.do(ana, &x)
 			}
+
 			s.do(ana, &desk.ResendEntry{Ticket: n, Entry: e})
 			s.view(ana, func(r desk.Reader) {
 				all, err := r.Entries(n, e-1, 1)

@@ -7,20 +7,21 @@ import "time"
 // spamLife is how long a sender of spam is remembered after their last e-mail.
 const spamLife = 365 * 24 * time.Hour
 
-// spammer is an address whose new mails go to a ticket that staff have marked as spam. Mails in other threads with the library don't.
+// spammer is an address whose new emails are filed in a ticket marked as spam. Its replies in other
+// threads are not affected.
 type spammer struct {
 	Email   string // lower case
-	Checked bool   // the spam came from there for certain; else mails whose sender was checked aren't meant
+	Checked bool   // the spam was authenticated; if not, authenticated mail is exempt
 	Ticket  uint64
-	Last    Time // when it last sent something
+	Last    Time // time of its last email
 }
 
 func (m *spammer) table() Table     { return "spammer" }
 func (m *spammer) key() key         { return key("").word(m.Email) }
 func (m *spammer) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(m.Last)))}} }
 
-// MarkSpam takes a ticket off the list as spam, and with it what its sender mails from then on. Not undoes both: the ticket is back with all
-// that has come in.
+// MarkSpam marks a ticket as spam, and files its sender's future emails there. If Not is set, it
+// undoes both, and the ticket returns with everything received meanwhile.
 type MarkSpam struct {
 	Ticket uint64
 	Not    bool
@@ -38,6 +39,7 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 	if err := s.checkSeen(t, x.Seen); err != nil && !x.Not {
 		return Reply{}, err
 	}
+
 	if x.Not {
 		s.notSpam(t)
 	} else {
@@ -47,10 +49,11 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 			put(s, m)
 		}
 	}
+
 	return s.updateState(t).and(s.saveTicket(t, "spam", "")), nil
 }
 
-// notSpam takes back that a ticket is spam. The caller calls updateState.
+// notSpam clears a ticket's spam flag and unblocks its sender. The caller calls updateState.
 func (s *state) notSpam(t *Ticket) {
 	if !t.Spam {
 		return
@@ -61,13 +64,14 @@ func (s *state) notSpam(t *Ticket) {
 	}
 }
 
-// spamSender returns whom to remember if a ticket is spam: the writer of the mail that opened it, unless they passed on somebody else's, or are
-// one of the library's staff.
+// spamSender returns the sender to block if t is spam: the author of its first email. It returns
+// nil if that email was forwarded or came from staff.
 func (s *state) spamSender(t *Ticket) *spammer {
 	e := get[TicketEntry](s, entryKey(t.Number, 1))
 	if e == nil || e.Kind != EntryMailIn || e.From != FromPatron || e.PassedOn {
 		return nil
 	}
+
 	id := identity(e.Email, e.Others)
 	if id == "" || s.staffWithAddress(e.Email) != "" {
 		return nil
@@ -75,33 +79,50 @@ func (s *state) spamSender(t *Ticket) *spammer {
 	return &spammer{Email: id, Checked: e.Auth == AuthPass && id == lower(e.Email), Ticket: t.Number, Last: s.now}
 }
 
-// spamTicket returns the ticket that a mail goes to because its writer's were marked as spam; nil if it is no spam.
+// spamTicket returns the spam ticket for an email from a blocked sender, or nil if the email is not
+// spam.
 func (s *state) spamTicket(x *IngestMail) *Ticket {
 	id := identity(x.From, x.Others)
 	m := get[spammer](s, key("").word(id))
-	if m == nil || s.meta.Level < level4 || x.PassedOn || !m.Checked && x.Auth == AuthPass && id == lower(x.From) || s.staffWithAddress(x.From) != "" {
+	if m == nil || !s.has(featureSpamSenders) || x.PassedOn {
 		return nil
 	}
+
+	// Forged spam must not block the address's real owner.
+	fromRealOwner := !m.Checked && x.Auth == AuthPass && id == lower(x.From)
+	if fromRealOwner || s.staffWithAddress(x.From) != "" {
+		return nil
+	}
+
 	t := s.resolveTicket(m.Ticket)
 	switch {
 	case t == nil || t.Masked():
-		t = s.newTicket(Ticket{Department: x.Department, Subject: x.Subject, Name: x.FromName, Email: x.From, Others: x.Others, Spam: true})
+		t = s.newTicket(Ticket{
+			Department: x.Department,
+			Subject:    x.Subject,
+			Name:       x.FromName,
+			Email:      x.From,
+			Others:     x.Others,
+			Spam:       true,
+		})
 		m.Ticket = t.Number
-	case !t.Spam: // it was merged into one that isn't
+	case !t.Spam: // merged into a ticket that isn't spam
 		return nil
 	}
-	t.ClosedAt = s.now // it is kept as long as its newest mail has to be
+
+	t.ClosedAt = s.now // restart the retention period
 	m.Last = s.now
 	put(s, m)
 	return t
 }
 
-// SpamSender returns the address whose new mails go to a ticket that is marked as spam; "" if no sender is remembered for it.
+// SpamSender returns the blocked address whose emails are filed in a spam ticket, or "".
 func (r Reader) SpamSender(t *Ticket) string {
 	e := load[TicketEntry](r.src, entryKey(t.Number, 1))
 	if e == nil || !t.Spam {
 		return ""
 	}
+
 	m := load[spammer](r.src, key("").word(identity(e.Email, e.Others)))
 	if m == nil || m.Ticket != t.Number {
 		return ""

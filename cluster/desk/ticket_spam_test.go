@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSpam: one command takes a ticket off the list and remembers its sender; one brings everything back that came since. A checked sender
-// isn't taken for one that was forged.
+// TestSpam: one command takes a ticket off the list and remembers its sender; one brings everything
+// back that came since. A checked sender isn't taken for one that was forged.
 func TestSpam(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
@@ -51,18 +51,21 @@ func TestSpam(t *testing.T) {
 	}
 }
 
-// TestWhoIsNoSpammer: the ticket is spam, but its sender isn't remembered if they are one of the staff or only passed the mail on.
-func TestWhoIsNoSpammer(t *testing.T) {
+// TestSpamExemptions: the ticket is spam, but its sender isn't remembered if they are one of the
+// staff or only passed the mail on.
+func TestSpamExemptions(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	staff := ""
 	s.view(node, func(r desk.Reader) { staff = must1(r.StaffMember("ana")).Email })
+
 	for i, x := range []desk.IngestMail{{From: staff}, {From: "director@university.test", PassedOn: true}} {
 		send := func() uint64 {
 			s.mail++
 			x.Group, x.Department, x.DedupeKey, x.Text, x.Kind, x.Auth = "help", "reference", fmt.Sprint(s.mail), fmt.Sprint("Win ", s.mail), desk.MailHuman, desk.AuthPass
 			return s.do(node, &x).Ticket
 		}
+
 		n := send()
 		s.do(ana, &desk.MarkSpam{Ticket: n})
 		s.view(ana, func(r desk.Reader) {
@@ -70,6 +73,7 @@ func TestWhoIsNoSpammer(t *testing.T) {
 				t.Errorf("%d: spam: %v, remembered: %s", i, k.Spam, r.SpamSender(k))
 			}
 		})
+
 		if next := send(); next == n {
 			t.Errorf("%d: what they write next is taken for spam", i)
 		}

@@ -9,7 +9,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSplit: the writer of a message that becomes a ticket waits there since they wrote it, and in the old one only for what else they asked.
+// TestSplit: the writer of a message that becomes a ticket waits there since they wrote it, and in
+// the old one only for what else they asked.
 func TestSplit(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, answered := range map[string]bool{"the old question was answered": true, "it wasn't": false} {
@@ -22,27 +23,41 @@ func TestSplit(t *testing.T) {
 			if answered {
 				s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Here it is.", State: desk.TicketClosed})
 			}
+
 			must(t, s.Advance(time.Hour))
 			wrote := s.Now()
 			e := s.do(node, &desk.IngestMail{
-				Group: "help", Department: "reference", DedupeKey: "card", MessageID: "<card@patron.test>", From: bea, Subject: "Lost card", NewSubject: true,
-				Text: "Please block it!", Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
+				Group:      "help",
+				Department: "reference",
+				DedupeKey:  "card",
+				MessageID:  "<card@patron.test>",
+				From:       bea,
+				Subject:    "Lost card",
+				NewSubject: true,
+				Text:       "Please block it!",
+				Kind:       desk.MailHuman,
+				Auth:       desk.AuthPass,
+				Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 			}).Entry
+
 			must(t, s.Advance(time.Hour))
 			s.refused(dora, &desk.SplitTicket{Ticket: n, Entry: e}, desk.NotFound)
 			own := s.do(ana, &desk.SplitTicket{Ticket: n, Entry: e}).Ticket
 			if again := s.do(ana, &desk.SplitTicket{Ticket: n, Entry: e}).Ticket; again != own {
 				t.Errorf("a second press leads to ticket %d", again)
 			}
+
 			s.view(ana, func(r desk.Reader) {
-				k, old := must1(r.Ticket(own)), must1(r.Ticket(n))
+				k := must1(r.Ticket(own))
+				old := must1(r.Ticket(n))
 				if k.Subject != "Lost card" || k.State != desk.TicketNew || k.WaitingSince != wrote || must1(r.Entry(own, 1)).Text != "Please block it!" {
 					t.Errorf("the new ticket is %+v", k)
 				}
-				if answered && old.State != desk.TicketClosed || !answered && old.WaitingSince != first || must1(r.Entry(n, e)).Text != "" {
+				if (answered && old.State != desk.TicketClosed) || (!answered && old.WaitingSince != first) || must1(r.Entry(n, e)).Text != "" {
 					t.Errorf("the old ticket is %+v", old)
 				}
 			})
+
 			s.expectPeople(own, "+"+bea+"?")
 			more := s.write(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: "<card@patron.test>"})
 			if more.Ticket != own {
@@ -52,7 +67,8 @@ func TestSplit(t *testing.T) {
 	}
 }
 
-// TestSplitOfAStranger: somebody who was held in another's ticket gets their own, and learns nothing of the other.
+// TestSplitOfAStranger: somebody who was held in another's ticket gets their own, and learns
+// nothing of the other.
 func TestSplitOfAStranger(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))

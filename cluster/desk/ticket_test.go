@@ -17,7 +17,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// shop is a store of the library with what the tests of tickets need to say.
+// shop wraps a test store with helpers for ticket tests.
 type shop struct {
 	*desktest.Store
 	t    *testing.T
@@ -33,7 +33,7 @@ func newShop(t *testing.T) *shop {
 	return s
 }
 
-// do does a command that must be accepted.
+// do applies a command that must succeed.
 func (s *shop) do(a desk.Actor, c desk.Command) desk.Reply {
 	s.t.Helper()
 	reply, err := s.Do(context.Background(), desk.Request{Actor: a, Command: c})
@@ -43,7 +43,7 @@ func (s *shop) do(a desk.Actor, c desk.Command) desk.Reply {
 	return reply
 }
 
-// refused does a command that must be refused with a code.
+// refused asserts that a command fails with the given code.
 func (s *shop) refused(a desk.Actor, c desk.Command, want desk.Code) {
 	s.t.Helper()
 	_, err := s.Do(context.Background(), desk.Request{Actor: a, Command: c})
@@ -59,13 +59,20 @@ func (s *shop) view(a desk.Actor, f func(desk.Reader)) {
 	}
 }
 
-// ingest takes in a mail of a sender and returns its ticket.
+// ingest receives an email and returns its ticket.
 func (s *shop) ingest(from, department string) uint64 {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{
-		Group: department, Department: department, DedupeKey: fmt.Sprint(s.mail), From: from, Subject: "A question", Text: "How?",
-		BodyHash: fmt.Sprint(s.mail), Kind: desk.MailHuman, Auth: desk.AuthPass,
+		Group:      department,
+		Department: department,
+		DedupeKey:  fmt.Sprint(s.mail),
+		From:       from,
+		Subject:    "A question",
+		Text:       "How?",
+		BodyHash:   fmt.Sprint(s.mail),
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
 	}).Ticket
 }
 
@@ -94,12 +101,14 @@ func TestTicketLists(t *testing.T) {
 		s.ingest(fmt.Sprintf("p%d@example.org", i), department)
 		_ = s.Advance(time.Minute)
 	}
+
 	s.do(ana, &desk.AssignTicket{Ticket: 2, To: "ana"})
 	s.do(ana, &desk.SetTicketState{Ticket: 4, State: desk.TicketClosed})
 	s.do(dora, &desk.AssignTicket{Ticket: 3, To: "ben"})
 	_ = s.Advance(time.Minute)
 	s.do(ana, &desk.NoteTicket{Ticket: 1, Text: "hm"})
 	s.do(ana, &desk.MergeTickets{Ticket: 6, Into: 5})
+
 	for _, tc := range []struct {
 		rule   string
 		actor  desk.Actor
@@ -127,6 +136,7 @@ func TestTicketLists(t *testing.T) {
 			}
 		})
 	}
+
 	s.view(ana, func(r desk.Reader) {
 		var all []uint64
 		f := desk.TicketFilter{Limit: 1}
@@ -138,6 +148,7 @@ func TestTicketLists(t *testing.T) {
 			f.Before = page[0]
 			all = append(all, page[0].Number)
 		}
+
 		if diff := cmp.Diff([]uint64{5, 1, 4, 2}, all); diff != "" {
 			t.Errorf("page by page:\n%s", diff)
 		}
@@ -151,6 +162,7 @@ func TestTicketsAreHidden(t *testing.T) {
 	s.do(ana, &desk.AddDraftLine{Ticket: number, Text: "Dear Bea"})
 	s.do(node, &desk.ComposeMail{Ticket: number, Entry: 2, MessageID: "<t1.2.x@library.example>", Body: []byte("x")})
 	admin := desk.Actor{Kind: desk.AdminKind, ID: "root"}
+
 	reads := map[string]func(desk.Reader) error{
 		"ticket":  func(r desk.Reader) error { _, err := r.Ticket(number); return err },
 		"entry":   func(r desk.Reader) error { _, err := r.Entry(number, 1); return err },
@@ -158,6 +170,7 @@ func TestTicketsAreHidden(t *testing.T) {
 		"mail":    func(r desk.Reader) error { _, err := r.MailOut(1); return err },
 		"mails":   func(r desk.Reader) error { _, err := r.TicketMails(number); return err },
 	}
+
 	for name, read := range reads {
 		for _, tc := range []struct {
 			actor desk.Actor
@@ -170,6 +183,7 @@ func TestTicketsAreHidden(t *testing.T) {
 			})
 		}
 	}
+
 	for _, a := range []desk.Actor{dora, desk.PatronActor("p1"), {}} {
 		s.view(a, func(r desk.Reader) {
 			if box := r.Outbox(desk.PageRequest{}); len(box.Rows) != 0 {
@@ -177,17 +191,20 @@ func TestTicketsAreHidden(t *testing.T) {
 			}
 		})
 	}
+
 	s.view(lena, func(r desk.Reader) {
 		if _, err := r.Draft(number); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			t.Errorf("somebody else's draft: %v", err)
 		}
 	})
+
 	nodesOnly := map[string]func(desk.Reader) error{
 		"wanted":  func(r desk.Reader) error { r.MailsWanted(1); return nil },
 		"due":     func(r desk.Reader) error { r.MailsDue(s.Now(), 1); return nil },
 		"claimed": func(r desk.Reader) error { r.MailsClaimed(); return nil },
 		"mail in": func(r desk.Reader) error { _, err := r.MailIn("reference", "1"); return err },
 	}
+
 	for name, read := range nodesOnly {
 		if err := s.View(t.Context(), lena, read); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 			t.Errorf("%s by a lead: %v", name, err)
@@ -210,28 +227,39 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 		})
 		return ids
 	}
+
 	s.view(node, func(r desk.Reader) {
 		wanted := r.MailsWanted(10)
 		if len(wanted) != 2 || wanted[1].N != entry || wanted[1].Purpose != desk.MailAnswer || wanted[0].Purpose != desk.MailAck {
 			t.Fatalf("wanted: %v", wanted)
 		}
 	})
+
 	for _, n := range []uint64{entry, 2} {
-		s.do(node, &desk.ComposeMail{Ticket: number, Entry: n, MessageID: fmt.Sprintf("<t1.%d.x@l.example>", n), Body: []byte("x")})
+		s.do(node, &desk.ComposeMail{
+			Ticket:    number,
+			Entry:     n,
+			MessageID: fmt.Sprintf("<t1.%d.x@l.example>", n),
+			Body:      []byte("x"),
+		})
 	}
+
 	if diff := cmp.Diff([]uint64{2}, due()); diff != "" {
 		t.Errorf("while the answer is held:\n%s", diff)
 	}
+
 	_ = s.Advance(time.Minute)
 	if diff := cmp.Diff([]uint64{2, 1}, due()); diff != "" {
 		t.Errorf("after the hold:\n%s", diff)
 	}
+
 	s.do(node, &desk.ClaimMail{ID: 1})
 	s.do(node, &desk.MailDeferred{ID: 1, At: s.Now().Add(time.Hour), Why: "greylisted"})
 	s.do(node, &desk.ClaimMail{ID: 2})
 	if diff := cmp.Diff([]uint64(nil), due()); diff != "" {
 		t.Errorf("claimed and deferred:\n%s", diff)
 	}
+
 	s.view(node, func(r desk.Reader) {
 		claimed := r.MailsClaimed()
 		if len(claimed) != 1 || claimed[0].ID != 2 {
@@ -241,25 +269,41 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 			t.Errorf("still wanted: %d", len(wanted))
 		}
 	})
+
 	s.view(ana, func(r desk.Reader) {
 		box := r.Outbox(desk.PageRequest{Limit: 1})
 		if len(box.Rows) != 1 || box.Rows[0].ID != 2 || box.Before != "" {
 			t.Fatalf("outbox: %v", box)
 		}
-		if box = r.Outbox(desk.PageRequest{From: box.After}); len(box.Rows) != 1 || box.Rows[0].ID != 1 || box.Rows[0].Tries != 1 || box.After != "" {
+		box = r.Outbox(desk.PageRequest{From: box.After})
+		if len(box.Rows) != 1 || box.Rows[0].ID != 1 || box.Rows[0].Tries != 1 || box.After != "" {
 			t.Errorf("the outbox goes on with %v", box)
 		}
 	})
 }
 
-// A mail that the front end has tidied is accepted, whatever a stranger put in it, and fits into a command.
+// A mail that the front end has tidied is accepted, whatever a stranger put in it, and fits into a
+// command.
 func TestTidyMailsAreAccepted(t *testing.T) {
 	s := newShop(t)
 	long := strings.Repeat("\x00é\r\n\xff", 40_000)
 	x := &desk.IngestMail{
-		Group: "help", Department: "reference", DedupeKey: "k", Mailbox: "INBOX", Kind: desk.MailBounce, Auth: desk.AuthNone,
-		From: long, FromName: long, ReturnPath: "not an address", Subject: long, MessageID: long, Text: long, BodyHash: long, Locale: long,
+		Group:      "help",
+		Department: "reference",
+		DedupeKey:  "k",
+		Mailbox:    "INBOX",
+		Kind:       desk.MailBounce,
+		Auth:       desk.AuthNone,
+		From:       long,
+		FromName:   long,
+		ReturnPath: "not an address",
+		Subject:    long,
+		MessageID:  long,
+		Text:       long,
+		BodyHash:   long,
+		Locale:     long,
 	}
+
 	for range 100 {
 		x.Cc = append(x.Cc, "c@example.org", long)
 		x.Files = append(x.Files, desk.MailFile{Name: long, Type: long})
@@ -267,6 +311,7 @@ func TestTidyMailsAreAccepted(t *testing.T) {
 		x.Reports = append(x.Reports, desk.MailReport{Address: long, Status: long})
 		x.Problems = append(x.Problems, long)
 	}
+
 	x.Tidy()
 	if n := len(desk.EncodeEnvelope(nil, desk.Envelope{Request: desk.Request{Actor: node, Command: x}})); n > desk.MaxCommand {
 		t.Errorf("%d bytes, at most %d fit", n, desk.MaxCommand)
@@ -274,6 +319,7 @@ func TestTidyMailsAreAccepted(t *testing.T) {
 	if !x.Truncated || !utf8.ValidString(x.Text) || len(x.Text) > desk.MaxBody {
 		t.Errorf("truncated %v, %d bytes", x.Truncated, len(x.Text))
 	}
+
 	s.do(node, x)
 	s.view(node, func(r desk.Reader) {
 		if e, err := r.Entry(1, 1); err != nil || e.Text != x.Text || len(e.Files) == 0 {
@@ -288,17 +334,30 @@ func FuzzTidy(f *testing.F) {
 	f.Fuzz(func(t *testing.T, from, name, subject, id, text string) {
 		s := newShop(t)
 		x := &desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: "k", Kind: desk.MailHuman, Auth: desk.AuthPass,
-			From: from, FromName: name, Subject: subject, MessageID: id, Text: text, Cc: []string{from},
-			Candidates: []desk.MailCandidate{{Kind: desk.ByForeignID, MessageID: id}}, Files: []desk.MailFile{{Name: name, Type: subject}},
-			Reports: []desk.MailReport{{Address: from, Status: subject}}, Problems: []string{text},
+			Group:      "help",
+			Department: "reference",
+			DedupeKey:  "k",
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			From:       from,
+			FromName:   name,
+			Subject:    subject,
+			MessageID:  id,
+			Text:       text,
+			Cc:         []string{from},
+			Candidates: []desk.MailCandidate{{Kind: desk.ByForeignID, MessageID: id}},
+			Files:      []desk.MailFile{{Name: name, Type: subject}},
+			Reports:    []desk.MailReport{{Address: from, Status: subject}},
+			Problems:   []string{text},
 		}
+
 		x.Tidy()
 		s.do(node, x)
 	})
 }
 
-// Twenty mails of one sender within ten minutes make twenty tickets; the rest goes into one, and nothing goes out.
+// Twenty mails of one sender within ten minutes make twenty tickets; the rest goes into one, and
+// nothing goes out.
 func TestFlood(t *testing.T) {
 	s := newShop(t)
 	tickets := map[uint64]int{}
@@ -306,37 +365,50 @@ func TestFlood(t *testing.T) {
 		tickets[s.ingest("robot@example.org", "reference")]++
 		_ = s.Advance(time.Second)
 	}
+
 	if len(tickets) != 21 || tickets[21] != 10 {
 		t.Errorf("30 mails made %d tickets, the last with %d mails", len(tickets), tickets[21])
 	}
+
 	s.view(node, func(r desk.Reader) {
 		if wanted := r.MailsWanted(100); len(wanted) != 3 {
 			t.Errorf("%d acknowledgements, want 3", len(wanted))
 		}
 	})
+
 	_ = s.Advance(time.Hour)
 	if n := s.ingest("robot@example.org", "reference"); n != 22 {
 		t.Errorf("an hour later the mail went into ticket %d", n)
 	}
 }
 
-// A chain of merges is followed for eight steps; beyond, mail opens a ticket of its own rather than getting lost.
+// A chain of merges is followed for eight steps; beyond, mail opens a ticket of its own rather than
+// getting lost.
 func TestRedirectsAreBounded(t *testing.T) {
 	s := newShop(t)
 	for range 11 {
 		s.ingest("bea@example.org", "reference")
 		_ = s.Advance(time.Hour)
 	}
+
 	for n := uint64(1); n <= 10; n++ {
 		s.do(ana, &desk.MergeTickets{Ticket: n, Into: n + 1})
 	}
+
 	reply := func(ticket uint64) desk.Reply {
 		s.mail++
 		return s.do(node, &desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: fmt.Sprint(s.mail), From: "bea@example.org", Text: "?",
-			Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}},
+			Group:      "help",
+			Department: "reference",
+			DedupeKey:  fmt.Sprint(s.mail),
+			From:       "bea@example.org",
+			Text:       "?",
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}},
 		})
 	}
+
 	if got := reply(3); got.Ticket != 11 {
 		t.Errorf("eight steps lead to ticket %d, want 11", got.Ticket)
 	}
@@ -348,15 +420,29 @@ func TestRedirectsAreBounded(t *testing.T) {
 func TestFAQsAreRead(t *testing.T) {
 	s := newShop(t)
 	for slug, state := range map[string]desk.FAQState{"a": desk.FAQPublished, "b": desk.FAQDraft} {
-		s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: slug, Question: "How?", Answer: "So.", State: state, Up: 99}, New: true})
+		s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     slug,
+			Question: "How?",
+			Answer:   "So.",
+			State:    state,
+			Up:       99,
+		}, New: true})
 	}
-	s.refused(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "a", Question: "How?", Answer: "So.", State: desk.FAQDraft}, New: true}, desk.Exists)
+
+	s.refused(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "a",
+		Question: "How?",
+		Answer:   "So.",
+		State:    desk.FAQDraft,
+	}, New: true}, desk.Exists)
+
 	s.do(desk.Actor{}, &desk.VoteFAQ{Slug: "a", Up: true})
 	s.do(node, &desk.CountFAQViews{Slug: "a", Views: 7})
 	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "a", Question: "How else?", Answer: "So.", State: desk.FAQPublished}})
 	for range 3 {
 		s.do(node, &desk.CountFAQMiss{Query: "E-Books"})
 	}
+
 	s.do(node, &desk.CountFAQMiss{Query: "parking"})
 	s.refused(ana, &desk.CountFAQMiss{Query: "parking"}, desk.NotAllowed)
 	for _, tc := range []struct {
@@ -376,6 +462,7 @@ func TestFAQsAreRead(t *testing.T) {
 			}
 		})
 	}
+
 	s.view(ana, func(r desk.Reader) {
 		misses := r.FAQMisses(1)
 		if len(misses) != 1 || misses[0].Query != "e-books" || misses[0].Count != 3 {
@@ -391,6 +478,7 @@ func TestCanned(t *testing.T) {
 	s.do(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "hello", Text: "Hi!"}})
 	s.refused(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ben", Name: "hello", Text: "Hi!"}}, desk.NotAllowed)
 	s.refused(ana, &desk.DeleteCanned{Name: "bye"}, desk.NotAllowed)
+
 	texts := func(a desk.Actor, account string) (out []string, err error) {
 		s.view(a, func(r desk.Reader) {
 			var list []*desk.Canned
@@ -401,6 +489,7 @@ func TestCanned(t *testing.T) {
 		})
 		return out, err
 	}
+
 	got, err := texts(ana, "ana")
 	if diff := cmp.Diff([]string{"Good night.", "Hi!"}, got); diff != "" || err != nil {
 		t.Errorf("ana's, %v:\n%s", err, diff)
@@ -408,8 +497,10 @@ func TestCanned(t *testing.T) {
 	if _, err := texts(dora, "ana"); err == nil {
 		t.Error("dora reads ana's canned replies")
 	}
+
 	s.do(ana, &desk.DeleteCanned{Owner: "ana", Name: "hello"})
-	if got, _ = texts(ana, "ana"); len(got) != 2 || got[1] != "Good day." {
+	got, _ = texts(ana, "ana")
+	if len(got) != 2 || got[1] != "Good day." {
 		t.Errorf("without her own: %v", got)
 	}
 }
@@ -426,17 +517,20 @@ func TestWebSessions(t *testing.T) {
 		})
 		return ok
 	}
+
 	s.refused(ana, &desk.OpenWebSession{Hash: hash("a"), Account: "ana"}, desk.NotAllowed)
 	s.refused(node, &desk.OpenWebSession{Hash: "short", Account: "ana"}, desk.Invalid)
 	for _, c := range []string{"a", "b", "c"} {
 		s.do(node, &desk.OpenWebSession{Hash: hash(c), Account: "ana"})
 	}
+
 	s.do(ana, &desk.CloseWebSession{Hash: hash("c")})
 	s.refused(dora, &desk.CloseWebSession{Hash: hash("b")}, desk.NotFound)
 	s.do(ana, &desk.SetWebPassword{Account: "ana", PHC: phc, Keep: hash("a")})
 	if !open(hash("a")) || open(hash("b")) || open(hash("c")) {
 		t.Error("a new password ends all sessions but the one it was set in")
 	}
+
 	s.refused(dora, &desk.SetWebPassword{Account: "ana", PHC: phc}, desk.NotAllowed)
 	s.refused(ana, &desk.SetWebPassword{Account: "ana", PHC: "secret"}, desk.Invalid)
 	s.view(node, func(r desk.Reader) {
@@ -444,21 +538,25 @@ func TestWebSessions(t *testing.T) {
 			t.Errorf("the password: %v, %v", p, err)
 		}
 	})
+
 	s.view(ana, func(r desk.Reader) {
 		if _, err := r.WebPassword("ana"); err == nil {
 			t.Error("staff read a password hash")
 		}
 	})
+
 	_ = s.Advance(11 * time.Hour)
 	s.do(node, &desk.TouchWebSession{Hash: hash("a")})
 	_ = s.Advance(11 * time.Hour)
 	if !open(hash("a")) {
 		t.Error("a session in use ended")
 	}
+
 	_ = s.Advance(time.Hour)
 	if open(hash("a")) {
 		t.Error("a session that was idle for 12 hours is open")
 	}
+
 	s.refused(node, &desk.TouchWebSession{Hash: hash("a")}, desk.NotFound)
 	s.do(node, &desk.OpenWebSession{Hash: hash("d"), Account: "ana"})
 	if err := s.Admin(&desk.DisableStaff{Account: "ana"}); err != nil {
@@ -467,16 +565,18 @@ func TestWebSessions(t *testing.T) {
 	if open(hash("d")) {
 		t.Error("a disabled person is still signed in")
 	}
+
 	s.refused(node, &desk.OpenWebSession{Hash: hash("e"), Account: "ana"}, desk.NotAllowed)
 }
 
 // What tells who asked goes when the ticket's term is over, and not before; what was asked stays.
-func TestATicketIsMaskedWhenItsTermIsOver(t *testing.T) {
+func TestRetentionMasksTicket(t *testing.T) {
 	s := newShop(t)
 	n := s.ingest("mia@example.org", "reference")
 	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Ring 030 1234567 or write to me@library.example."})
 	s.do(lena, &desk.SetTicketSubject{Ticket: n, Subject: "Map for mia@example.org"})
 	s.do(lena, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed})
+
 	look := func(when string, masked bool) {
 		t.Helper()
 		s.do(node, &desk.Expire{})
@@ -485,25 +585,30 @@ func TestATicketIsMaskedWhenItsTermIsOver(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			es, err := r.Entries(n, 0, 0)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var all strings.Builder
 			for _, e := range es {
 				fmt.Fprintf(&all, "%s|%s|%s|%v|%v|%s\n", e.Name, e.Email, e.Text, e.Cc, e.Recipients, e.Blob)
 			}
+
 			fmt.Fprintf(&all, "%s|%s|%v", ticket.Subject, ticket.Email, ticket.Cc)
 			for _, word := range []string{"mia@example.org", "1234567", "me@library.example"} {
 				if strings.Contains(all.String(), word) == masked {
 					t.Errorf("%s: %q in the ticket: %v\n%s", when, word, !masked, all.String())
 				}
 			}
+
 			if ticket.Masked() != masked || ticket.State != desk.TicketClosed || !strings.Contains(all.String(), "How?") {
 				t.Errorf("%s: masked %v, %s\n%s", when, ticket.Masked(), ticket.State, all.String())
 			}
 		})
 	}
+
 	look("at once", false)
 	must(t, s.Advance(89*24*time.Hour))
 	look("after 89 days", false)

@@ -7,29 +7,31 @@ import (
 	"slices"
 )
 
-// A ticket's state says whose turn it is. It follows from what is recorded, and updateState alone sets it:
+// A ticket's state is derived from its other fields, and only updateState sets it:
 //
-//   - TicketNew, TicketOpen: the library's. Somebody waits for an answer (Ticket.Waiting), or an e-mail is on hold, or staff keep the
-//     ticket though nobody waits (Ticket.LeftAs is TicketOpen).
-//   - TicketPending, TicketClosed: the patron's, and nobody's. Staff left it so (Ticket.LeftAs), and nobody waits.
+//   - TicketNew, TicketOpen: staff have to act. A participant is waiting for a reply
+//     (Ticket.Waiting), an email is held, or staff keep the ticket open (Ticket.LeftAs is
+//     TicketOpen).
+//   - TicketPending, TicketClosed: no one is waiting, so the ticket is in the resting state that
+//     staff chose (Ticket.LeftAs).
 //
-// Who asks begins to wait, and an answer to them ends that. If the answer is taken back or doesn't arrive, they wait as before. "No answer
-// needed" counts as an answer.
+// A participant's message starts a wait, and a reply to them ends it. If the reply is withdrawn or
+// not delivered, the wait resumes. "No answer needed" counts as a reply.
 //
-// Below level 4 each command sets the state itself.
+// Before featureTicketWaits, each command sets the state itself.
 
-// Wait says that somebody waits for an answer.
+// Wait records that a participant is waiting for a reply.
 type Wait struct {
-	Ticket uint64 // of a wait that has ended: the ticket in which they waited, if it isn't the entry's own
+	Ticket uint64 // in TicketEntry.Ended: the wait's ticket, if different from the entry's
 	Email  string `text:"name"` // in lower case; "" = the requester, whatever their address is
-	Entry  uint64 // the first of their messages without an answer
-	Last   uint64 // seq of the newest
+	Entry  uint64 // their first unanswered entry
+	Last   uint64 // sequence number of their newest message
 	Since  Time
 
-	InChat bool `since:"5"` // all of it was asked in the ticket's chat, and waits there again if that goes on
+	InChat bool `since:"5"` // it covers only chat lines, and moves back to the chat if that resumes
 }
 
-// waiter returns the name under which a Wait lists an address.
+// waiter returns the value of Wait.Email for an address.
 func (t *Ticket) waiter(addr string) string {
 	if sameAddress(t.Email, addr) {
 		return ""
@@ -37,19 +39,22 @@ func (t *Ticket) waiter(addr string) string {
 	return lower(addr)
 }
 
-// wait adds a wait. Somebody who waits already has waited since the first of their messages.
+// wait adds a wait, or merges it into the participant's existing one.
 func (t *Ticket) wait(w Wait) {
 	i := slices.IndexFunc(t.Waiting, func(o Wait) bool { return o.Email == w.Email })
 	if i < 0 {
 		t.Waiting = append(t.Waiting, w)
 		return
 	}
+
 	o := &t.Waiting[i]
-	o.Entry, o.Since, o.Last = min(o.Entry, w.Entry), min(o.Since, w.Since), max(o.Last, w.Last)
+	o.Entry = min(o.Entry, w.Entry)
+	o.Since = min(o.Since, w.Since)
+	o.Last = max(o.Last, w.Last)
 	o.InChat = false
 }
 
-// requesterWait returns the wait of the person who asked; nil if they don't wait.
+// requesterWait returns the requester's wait, or nil.
 func (t *Ticket) requesterWait() *Wait {
 	if i := slices.IndexFunc(t.Waiting, func(w Wait) bool { return w.Email == "" }); i >= 0 {
 		return &t.Waiting[i]
@@ -57,11 +62,11 @@ func (t *Ticket) requesterWait() *Wait {
 	return nil
 }
 
-// libraryTurn brings a ticket in which a patron has written to somebody who is there: it isn't put off any more, and if its assignee is away,
-// somebody covers for them. The ticket is the one that goes on.
+// libraryTurn makes sure that available staff see a ticket that needs a reply: it ends any snooze,
+// and arranges cover if the assignee is out of office. t must be the merge root.
 func (s *state) libraryTurn(t *Ticket) {
 	switch {
-	case s.meta.Level < level5:
+	case !s.has(featureSnoozeReturn):
 		s.endPostponement(t)
 	case t.PostponedUntil != 0:
 		s.bringBack(t)
@@ -70,57 +75,60 @@ func (s *state) libraryTurn(t *Ticket) {
 	s.cover(t)
 }
 
-// leaveAs sets the state that a ticket has while nobody waits for an answer. The caller calls updateState, or adds an entry. Below level 4
-// it is the ticket's state.
-func (s *state) leaveAs(t *Ticket, as TicketState) {
-	if s.meta.Level < level4 {
-		t.setState(as, s.now)
+// leaveAs sets the state that a ticket has while no one is waiting. The caller must then call
+// updateState or add an entry. Before featureTicketWaits it sets the state directly.
+func (s *state) leaveAs(t *Ticket, resting TicketState) {
+	if !s.has(featureTicketWaits) {
+		t.setState(resting, s.now)
 		return
 	}
-	t.LeftAs, t.LeftAt = as, s.now
+	t.LeftAs = resting
+	t.LeftAt = s.now
 }
 
-// asks reports whether an entry is a message that wants an answer.
+// asks reports whether an entry is a patron's message that needs a reply.
 func (e *TicketEntry) asks() bool {
 	return e.From == FromPatron && !e.Auto && e.Held == NotHeld && (e.Kind == EntryPublic || e.Kind == EntryMailIn)
 }
 
-// answered returns the addresses that an entry answers; none if it isn't an answer.
+// answered returns the recipients of a staff reply, or nil for other entries.
 func (e *TicketEntry) answered() []string {
 	switch {
 	case e.From != FromStaff || e.Held != NotHeld:
 	case e.Kind == EntryPublic:
 		return e.Recipients
-	case e.Kind == EntryMailIn: // a colleague wrote it in a mail program
+	case e.Kind == EntryMailIn: // sent from a colleague's mail client
 		return e.Cc
 	}
 	return nil
 }
 
-// noAnswer is the What of the system entry with which staff decide that nobody who waits needs an answer.
+// noAnswer is the What of the system entry that records "no answer needed".
 const noAnswer = "no-answer"
 
-// noAnswerUndone is what it says once they have opened the ticket again.
+// noAnswerUndone replaces noAnswer when staff reopen the ticket.
 const noAnswerUndone = "no-answer-undone"
 
-// noteWaits updates who waits for an answer when an entry is added. The caller stores the entry and its ticket.
+// noteWaits starts or ends waits for a new entry. The caller stores the entry and its ticket.
 func (s *state) noteWaits(t *Ticket, e *TicketEntry) {
 	to := e.answered()
-	on := s.resolveTicket(t.Number)
-	if on == nil {
+	root := s.resolveTicket(t.Number)
+	if root == nil {
 		return
 	}
-	if on.Number != t.Number && !slices.Contains(on.Parts, t.Number) { // it was merged below level 4
-		on.Parts = append(on.Parts, t.Number)
-		put(s, on)
+	if root.Number != t.Number && !slices.Contains(root.Parts, t.Number) { // it was merged below level 4
+		root.Parts = append(root.Parts, t.Number)
+		put(s, root)
 	}
-	if e.asks() || e.Held != NotHeld && !e.Auto {
-		s.libraryTurn(on)
+	if e.asks() || (e.Held != NotHeld && !e.Auto) {
+		s.libraryTurn(root)
 	}
+
 	if len(to) > 0 && !e.interim {
-		s.endPostponement(on)
-		s.notSpam(on) // whoever gets an answer is no spammer
+		s.endPostponement(root)
+		s.notSpam(root) // a ticket that staff answer is not spam
 	}
+
 	switch {
 	case e.asks():
 		t.wait(Wait{Email: t.waiter(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
@@ -133,14 +141,15 @@ func (s *state) noteWaits(t *Ticket, e *TicketEntry) {
 	}
 }
 
-// endWaits ends the waits of those for whom an entry is an answer. What they wrote after it has none yet.
+// endWaits ends the waits of the addresses that e answers, unless they have written again since e.
 func (s *state) endWaits(t *Ticket, e *TicketEntry, answers func(addr string) bool) {
-	on := s.resolveTicket(t.Number)
-	if on == nil {
+	root := s.resolveTicket(t.Number)
+	if root == nil {
 		return
 	}
-	on.NoAnswer = 0
-	for _, part := range s.withMerged(on) {
+
+	root.NoAnswer = 0
+	for _, part := range s.withMerged(root) {
 		var left []Wait
 		for _, w := range part.Waiting {
 			if w.Last > e.Seq || !answers(cmp.Or(w.Email, part.Email)) {
@@ -150,25 +159,30 @@ func (s *state) endWaits(t *Ticket, e *TicketEntry, answers func(addr string) bo
 			if part.Number != e.Ticket {
 				w.Ticket = part.Number
 			}
+
 			w.InChat = false // the chat counts it as dealt with
 			e.Ended = append(e.Ended, w)
 		}
+
 		if len(left) < len(part.Waiting) && e.What != noAnswer {
 			part.AnsweredAt = e.At
 		}
+
 		part.Waiting = left
 		put(s, part)
 	}
 }
 
-// restoreAnswer records that an answer is on its way again, or has arrived after all. It ends the waits that it ended before.
+// restoreAnswer ends a reply's waits again, after it was resent or turned out to be delivered.
 func (s *state) restoreAnswer(e *TicketEntry) {
 	for _, w := range e.Ended {
 		if t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket)); t != nil {
-			t.Waiting = slices.DeleteFunc(slices.Clone(t.Waiting), func(o Wait) bool { return o.Email == w.Email && o.Last < e.Seq })
+			answered := func(o Wait) bool { return o.Email == w.Email && o.Last < e.Seq }
+			t.Waiting = slices.DeleteFunc(slices.Clone(t.Waiting), answered)
 			put(s, t)
 		}
 	}
+
 	t := s.resolveTicket(e.Ticket)
 	if t != nil && t.LeftAs == TicketOpen && !s.undelivered(t) {
 		s.leaveAs(t, TicketPending)
@@ -186,12 +200,14 @@ func (s *state) undelivered(t *Ticket) bool {
 	})
 }
 
-// revokeAnswer records that an answer was withdrawn, or did not reach some of its recipients; nil = any. Staff have to do something then,
-// also if nobody had waited for it. The caller calls updateState. The ticket is the one that goes on.
+// revokeAnswer reopens a ticket after a reply was withdrawn or did not reach the addresses in
+// missed (nil = all), even if no one was waiting for it. t must be the merge root. The caller calls
+// updateState.
 func (s *state) revokeAnswer(t *Ticket, e *TicketEntry, missed []string) {
 	if e != nil {
 		s.resumeWaits(e, missed)
 	}
+
 	s.leaveAs(t, TicketOpen)
 	if t.Assignee == s.staffActor() && t.Assignee != "" { // they are at work, whatever the rota says
 		s.endPostponement(t)
@@ -200,8 +216,8 @@ func (s *state) revokeAnswer(t *Ticket, e *TicketEntry, missed []string) {
 	}
 }
 
-// resumeWaits makes those wait again whom an entry did not reach; all of its recipients if none of the addresses is one of theirs: it was
-// corrected since, or the report names another.
+// resumeWaits restores the waits that e ended for the addresses in missed. If none matches, because
+// an address was corrected or the DSN names another, it restores them all.
 func (s *state) resumeWaits(e *TicketEntry, missed []string) {
 	address := func(w Wait) string {
 		if t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket)); t != nil {
@@ -209,6 +225,7 @@ func (s *state) resumeWaits(e *TicketEntry, missed []string) {
 		}
 		return ""
 	}
+
 	all := !slices.ContainsFunc(e.Ended, func(w Wait) bool { return contains(missed, address(w)) })
 	for _, w := range e.Ended {
 		t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket))
@@ -216,12 +233,13 @@ func (s *state) resumeWaits(e *TicketEntry, missed []string) {
 			w.Ticket = 0
 			t.wait(w)
 			put(s, t)
-			s.updateState(t) // it may have been parted from the entry's since
+			s.updateState(t) // it may have been unmerged from the entry's ticket
 		}
 	}
 }
 
-// withMerged does the same as the function withMerged, for a command that may change the tickets.
+// withMerged returns t and the tickets merged into it, from the command's ticket cache, so the
+// caller may modify them.
 func (s *state) withMerged(t *Ticket) []*Ticket {
 	all := []*Ticket{t}
 	for _, n := range t.Parts {
@@ -232,25 +250,27 @@ func (s *state) withMerged(t *Ticket) []*Ticket {
 	return all
 }
 
-// somebodyWaits reports whether somebody waits for an answer in a ticket, or in one that was merged into it.
+// somebodyWaits reports whether t, or a ticket merged into it, has a waiting participant.
 func (s *state) somebodyWaits(t *Ticket) bool {
 	return slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return len(part.Waiting) > 0 })
 }
 
-// hasHeldMail reports whether a ticket, or one that was merged into it, has a mail that staff have to accept or dismiss.
+// hasHeldMail reports whether t, or a ticket merged into it, has an email that awaits moderation.
 func (s *state) hasHeldMail(t *Ticket) bool {
 	return slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool {
 		return scanFirst[heldMail](s.tx, Range{Prefix: string(ticketKey(part.Number))}) != nil
 	})
 }
 
-// waitingSince returns when it became the library's turn in a ticket or in one that was merged into it; 0 = it isn't.
+// waitingSince returns when t, or a ticket merged into it, began to wait for staff, or 0 if none is
+// waiting.
 func (s *state) waitingSince(t *Ticket) (since Time) {
 	earlier := func(at Time) {
 		if since == 0 || at < since {
 			since = at
 		}
 	}
+
 	for _, part := range s.withMerged(t) {
 		for _, w := range part.Waiting {
 			earlier(w.Since)
@@ -259,55 +279,64 @@ func (s *state) waitingSince(t *Ticket) (since Time) {
 			earlier(m.At)
 		}
 	}
+
 	if since == 0 && t.LeftAs == TicketOpen {
 		return t.LeftAt
 	}
 	return since
 }
 
-// updateState sets the state of a ticket, or of the one that it goes on in, and stores it. Whoever changes what the state depends on calls it
-// afterwards.
+// updateState derives and stores the state of t's merge root. Call it after changing any field that
+// the state depends on.
 func (s *state) updateState(t *Ticket) Reply {
-	if s.meta.Level < level4 {
+	if !s.has(featureTicketWaits) {
 		return Reply{}
 	}
-	if t = s.resolveTicket(t.Number); t == nil {
+
+	t = s.resolveTicket(t.Number)
+	if t == nil {
 		return Reply{}
 	}
-	if t.WaitingSince = s.waitingSince(t); t.WaitingSince == 0 {
+
+	t.WaitingSince = s.waitingSince(t)
+	if t.WaitingSince == 0 {
 		s.endCover(t)
 	}
+
+	wasAnswered := func(part *Ticket) bool { return part.AnsweredAt != 0 }
 	to := t.LeftAs
 	switch {
 	case t.Spam:
 		to = TicketClosed
-	case t.WaitingSince != 0 && slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return part.AnsweredAt != 0 }):
+	case t.WaitingSince != 0 && slices.ContainsFunc(s.withMerged(t), wasAnswered):
 		to = TicketOpen
 	case t.WaitingSince != 0:
 		to = TicketNew
 	}
+
 	if to == t.State {
 		put(s, t)
 		return Reply{}
 	}
+
 	t.setState(to, s.now)
 	put(s, t)
 	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "state", To: string(to)})
 }
 
-// Waits lists who waits for an answer in a ticket and in those that were merged into it, with their addresses and the tickets in which they
-// wrote.
+// Waits lists the waits of a ticket and those merged into it, with Ticket and Email filled in.
 func (r Reader) Waits(t *Ticket) (out []Wait) {
 	for _, part := range withMerged(r.src, t) {
 		for _, w := range part.Waiting {
-			w.Ticket, w.Email = part.Number, cmp.Or(w.Email, part.Email)
+			w.Ticket = part.Number
+			w.Email = cmp.Or(w.Email, part.Email)
 			out = append(out, w)
 		}
 	}
 	return out
 }
 
-// NeedsNoAnswer reports whether a ticket is closed because staff have said that its patron's last message needs no answer.
+// NeedsNoAnswer reports whether staff closed the ticket as "no answer needed".
 func (t *Ticket) NeedsNoAnswer() bool {
 	return t.NoAnswer != 0 && t.State == TicketClosed && !t.Spam && !t.Masked()
 }

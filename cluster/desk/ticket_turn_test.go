@@ -30,8 +30,8 @@ type reply struct {
 	same          *[]*reply       // with its copies to other patrons
 }
 
-// week is a desk on which mails come, are answered, bounce and are merged at random, and a record of who got an answer that shares nothing
-// with the desk's own.
+// week simulates random emails, replies, bounces and merges, with an independent model of who has
+// been answered.
 type week struct {
 	*shop
 	r        *rand.Rand
@@ -43,7 +43,7 @@ type week struct {
 
 func (w *week) patron() string { return []string{"bea", "col", "dee"}[w.r.IntN(3)] + "@patron.test" }
 
-// try does a command that may be refused.
+// try applies a command that may fail.
 func (w *week) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
 	w.t.Helper()
 	got, err := w.Do(w.t.Context(), desk.Request{Actor: a, Command: c})
@@ -55,7 +55,7 @@ func (w *week) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
 	return got, err == nil
 }
 
-// number is a ticket that there is.
+// number picks an existing ticket.
 func (w *week) number() uint64 {
 	if len(w.messages) == 0 {
 		return 1
@@ -63,11 +63,12 @@ func (w *week) number() uint64 {
 	return w.messages[w.r.IntN(len(w.messages))].ticket
 }
 
-// on returns the ticket that a number leads to.
+// on returns a ticket's merge root.
 func (w *week) on(number uint64) (t *desk.Ticket) {
 	w.view(node, func(r desk.Reader) {
 		var err error
-		if t, err = r.Ticket(number); err != nil {
+		t, err = r.Ticket(number)
+		if err != nil {
 			w.t.Fatal(err)
 		}
 	})
@@ -77,9 +78,18 @@ func (w *week) on(number uint64) (t *desk.Ticket) {
 func (w *week) mail() {
 	w.shop.mail++
 	x := &desk.IngestMail{
-		Group: "help", Department: "reference", DedupeKey: fmt.Sprint(w.shop.mail), From: w.patron(), Subject: "Q", Text: fmt.Sprint("Question ", w.shop.mail),
-		MessageID: fmt.Sprintf("<%d@patron.test>", w.shop.mail), BodyHash: fmt.Sprint(w.shop.mail), Kind: desk.MailHuman, Auth: desk.AuthPass,
+		Group:      "help",
+		Department: "reference",
+		DedupeKey:  fmt.Sprint(w.shop.mail),
+		From:       w.patron(),
+		Subject:    "Q",
+		Text:       fmt.Sprint("Question ", w.shop.mail),
+		MessageID:  fmt.Sprintf("<%d@patron.test>", w.shop.mail),
+		BodyHash:   fmt.Sprint(w.shop.mail),
+		Kind:       desk.MailHuman,
+		Auth:       desk.AuthPass,
 	}
+
 	switch w.r.IntN(8) {
 	case 0:
 		x.Auth = desk.AuthFail
@@ -90,6 +100,7 @@ func (w *week) mail() {
 	case 3:
 		x.Cc = []string{w.patron()}
 	}
+
 	if w.r.IntN(2) == 0 {
 		x.Candidates = []desk.MailCandidate{{Kind: desk.ByToken, Ticket: w.number()}}
 	}
@@ -102,20 +113,30 @@ func (w *week) mail() {
 func (w *week) entry(ticket, n uint64) (e *desk.TicketEntry) {
 	w.view(node, func(r desk.Reader) {
 		var err error
-		if e, err = r.Entry(ticket, n); err != nil {
+		e, err = r.Entry(ticket, n)
+		if err != nil {
 			w.t.Fatalf("%d.%d: %v\n%s", ticket, n, err, strings.Join(w.said, "\n"))
 		}
 	})
 	return e
 }
 
-// answered records whose messages a reply answers: those of its recipients in the tickets that go on together.
+// answered records the messages that a reply answers: those of its recipients in all merged
+// tickets.
 func (w *week) answered(got desk.Reply, excuse bool) {
-	first, on := w.entry(got.Ticket, got.Entry), w.on(got.Ticket).Number
+	first := w.entry(got.Ticket, got.Entry)
+	on := w.on(got.Ticket).Number
 	same := new([]*reply)
 	for _, ref := range append([]desk.EntryRef{{Ticket: got.Ticket, Entry: got.Entry}}, first.Copies...) {
 		e := w.entry(ref.Ticket, ref.Entry)
-		x := &reply{ticket: ref.Ticket, entry: ref.Entry, answers: map[string][]*message{}, lost: map[string]bool{}, same: same}
+		x := &reply{
+			ticket:  ref.Ticket,
+			entry:   ref.Entry,
+			answers: map[string][]*message{},
+			lost:    map[string]bool{},
+			same:    same,
+		}
+
 		for _, m := range w.messages {
 			if w.on(m.ticket).Number == on && (excuse || slices.Contains(e.Recipients, m.from)) {
 				x.answers[m.from] = append(x.answers[m.from], m)
@@ -123,10 +144,11 @@ func (w *week) answered(got desk.Reply, excuse bool) {
 		}
 		*same = append(*same, x)
 	}
+
 	w.replies = append(w.replies, *same...)
 }
 
-// step has something happen.
+// step performs a random action.
 func (w *week) step() {
 	states := []desk.TicketState{desk.TicketPending, desk.TicketPending, desk.TicketClosed, desk.TicketOpen}
 	switch w.r.IntN(16) {
@@ -170,14 +192,16 @@ func (w *week) step() {
 		}
 		w.try(lena, &desk.MarkSpam{Ticket: w.number(), Not: true})
 	}
+
 	_ = w.Advance(time.Second)
 }
 
-// split makes a message a ticket of its own. What was answered in the old one is no answer there.
+// split moves a message to a new ticket, where replies in the old one don't count.
 func (w *week) split() {
 	if len(w.messages) == 0 {
 		return
 	}
+
 	m := w.messages[w.r.IntN(len(w.messages))]
 	if got, ok := w.try(lena, &desk.SplitTicket{Ticket: m.ticket, Entry: m.entry}); ok {
 		w.messages = slices.DeleteFunc(slices.Clone(w.messages), func(o *message) bool { return o.ticket == m.ticket && o.entry == m.entry })
@@ -188,11 +212,12 @@ func (w *week) split() {
 	}
 }
 
-// changeReply takes a reply back or sends it again.
+// changeReply withdraws or resends a reply.
 func (w *week) changeReply() {
 	if len(w.replies) == 0 {
 		return
 	}
+
 	x := w.replies[len(w.replies)-1-w.r.IntN(min(3, len(w.replies)))]
 	if w.r.IntN(2) == 0 {
 		if _, ok := w.try(ana, &desk.UndoReply{Ticket: x.ticket, Entry: x.entry}); ok {
@@ -204,33 +229,44 @@ func (w *week) changeReply() {
 		}
 		return
 	}
+
 	if _, ok := w.try(ana, &desk.ResendEntry{Ticket: x.ticket, Entry: x.entry}); ok {
 		clear(x.lost)
 	}
 }
 
-// deliver sends a reply. Its mail may fail, or bounce for one of those it was for.
+// deliver sends a reply, which may fail or bounce for one recipient.
 func (w *week) deliver() {
 	if len(w.replies) == 0 {
 		return
 	}
+
 	x := w.replies[w.r.IntN(len(w.replies))]
 	e := w.entry(x.ticket, x.entry)
 	if e.Mail != desk.OutWanted {
 		return
 	}
+
 	w.shop.mail++
 	_ = w.Advance(2 * time.Minute)
-	got, ok := w.try(node, &desk.ComposeMail{Ticket: x.ticket, Entry: x.entry, MessageID: fmt.Sprintf("<%d@desk.test>", w.shop.mail), From: "help@desk.test", Body: []byte("x")})
+	got, ok := w.try(node, &desk.ComposeMail{
+		Ticket:    x.ticket,
+		Entry:     x.entry,
+		MessageID: fmt.Sprintf("<%d@desk.test>", w.shop.mail),
+		From:      "help@desk.test",
+		Body:      []byte("x"),
+	})
 	if !ok {
 		return
 	}
+
 	w.try(node, &desk.ClaimMail{ID: got.Mail})
 	lose := func(to ...string) {
 		for _, a := range to {
 			x.lost[a] = true
 		}
 	}
+
 	switch w.r.IntN(4) {
 	case 0:
 		w.try(node, &desk.MailFailed{ID: got.Mail, Why: "no"})
@@ -242,21 +278,28 @@ func (w *week) deliver() {
 		w.try(node, &desk.MailSent{ID: got.Mail})
 		missed := e.Recipients[w.r.IntN(len(e.Recipients))]
 		w.try(node, &desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: fmt.Sprint("b", w.shop.mail), Kind: desk.MailBounce, Auth: desk.AuthNone,
-			Candidates: []desk.MailCandidate{{Kind: desk.ByReport, Mail: got.Mail}}, Reports: []desk.MailReport{{Address: missed, Hard: w.r.IntN(2) == 0}},
+			Group:      "help",
+			Department: "reference",
+			DedupeKey:  fmt.Sprint("b", w.shop.mail),
+			Kind:       desk.MailBounce,
+			Auth:       desk.AuthNone,
+			Candidates: []desk.MailCandidate{{Kind: desk.ByReport, Mail: got.Mail}},
+			Reports:    []desk.MailReport{{Address: missed, Hard: w.r.IntN(2) == 0}},
 		})
+
 		lose(missed)
 	default:
 		w.try(node, &desk.MailSent{ID: got.Mail})
 	}
 }
 
-// judge takes a mail in that is on hold, or leaves it out.
+// judge admits or dismisses a held email.
 func (w *week) judge() {
 	for _, m := range w.messages {
 		if !m.held {
 			continue
 		}
+
 		if w.r.IntN(2) == 0 {
 			w.try(ana, &desk.AdmitEntry{Ticket: m.ticket, Entry: m.entry})
 			m.held = false
@@ -268,14 +311,14 @@ func (w *week) judge() {
 	}
 }
 
-// waits reports whether nobody has answered a message.
+// waits reports whether a message is unanswered.
 func (w *week) waits(m *message) bool {
 	return m.held || !slices.ContainsFunc(w.replies, func(x *reply) bool {
 		return !x.lost[m.from] && slices.Contains(x.answers[m.from], m)
 	})
 }
 
-// check fails if somebody who waits isn't on the list.
+// check fails the test if a waiting patron's ticket isn't listed.
 func (w *week) check() {
 	w.t.Helper()
 	list := map[uint64]bool{}
@@ -287,17 +330,19 @@ func (w *week) check() {
 			}
 		}
 	})
+
 	for i, m := range w.messages {
 		on := w.on(m.ticket)
-		aside := on.Spam || on.PostponedUntil > w.Now() && i < w.putOff[on.Number]
+		aside := on.Spam || (on.PostponedUntil > w.Now() && i < w.putOff[on.Number])
 		if w.waits(m) && !list[on.Number] && !aside {
 			w.t.Fatalf("%s wrote %d.%d and waits, but ticket %d is %s:\n%s", m.from, m.ticket, m.entry, on.Number, on.State, strings.Join(w.said, "\n"))
 		}
 	}
 }
 
-// TestNobodyWhoWaitsIsOffTheList has random mails, answers, undos, bounces, merges and closes happen. Only what staff have put off, for as long
-// as nobody writes there, and spam are on lists of their own.
+// TestNobodyWhoWaitsIsOffTheList has random mails, answers, undos, bounces, merges and closes
+// happen. Only what staff have put off, for as long as nobody writes there, and spam are on lists
+// of their own.
 func TestNobodyWhoWaitsIsOffTheList(t *testing.T) {
 	for seed := range uint64(150) {
 		w := &week{shop: newShop(t), putOff: map[uint64]int{}, r: rand.New(rand.NewPCG(seed, 32))}
@@ -309,25 +354,35 @@ func TestNobodyWhoWaitsIsOffTheList(t *testing.T) {
 	}
 }
 
-// TestTurns tells a ticket's state after each step.
-func TestTurns(t *testing.T) {
-	bea, col := "bea@patron.test", "col@patron.test"
+// TestTicketStateTransitions tells a ticket's state after each step.
+func TestTicketStateTransitions(t *testing.T) {
+	bea := "bea@patron.test"
+	col := "col@patron.test"
 	answer := func(state desk.TicketState) desk.Command {
 		return &desk.ReplyTicket{Ticket: 1, Text: "So.", State: state}
 	}
+
 	set := func(state desk.TicketState) desk.Command { return &desk.SetTicketState{Ticket: 1, State: state} }
 	excuse := &desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true}
 	mail := func(from string, auth desk.AuthState) desk.Command {
 		return &desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: fmt.Sprint(from, auth, rand.Uint64()), From: from, Text: "?", Kind: desk.MailHuman, Auth: auth,
+			Group:      "help",
+			Department: "reference",
+			DedupeKey:  fmt.Sprint(from, auth, rand.Uint64()),
+			From:       from,
+			Text:       "?",
+			Kind:       desk.MailHuman,
+			Auth:       auth,
 			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: 1}},
 		}
 	}
+
 	type step struct {
 		do    desk.Command
 		state desk.TicketState
 		code  desk.Code // of the refusal
 	}
+
 	for name, steps := range map[string][]step{
 		"an answer that closed it is taken back": {{answer("closed"), "closed", ""}, {&desk.UndoReply{Ticket: 1, Entry: 3}, "open", ""}},
 		"they only said thank you": {
@@ -357,7 +412,13 @@ func TestTurns(t *testing.T) {
 			{answer("closed"), "closed", ""},
 		},
 		"a program writes": {{answer("pending"), "pending", ""}, {&desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: "auto", From: bea, Text: "Away", Kind: desk.MailAuto, Auth: desk.AuthPass,
+			Group:      "help",
+			Department: "reference",
+			DedupeKey:  "auto",
+			From:       bea,
+			Text:       "Away",
+			Kind:       desk.MailAuto,
+			Auth:       desk.AuthPass,
 			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: 1}},
 		}, "pending", ""}},
 	} {
@@ -371,12 +432,14 @@ func TestTurns(t *testing.T) {
 				if _, ok := x.do.(*desk.IngestMail); ok {
 					actor = node
 				}
+
 				_, err := s.Do(t.Context(), desk.Request{Actor: actor, Command: x.do})
 				var refused *desk.Error
 				errors.As(err, &refused)
 				if got := cmp.Or(refused, &desk.Error{}).Code; got != x.code {
 					t.Errorf("step %d, %s: %v", i+1, desk.CommandName(x.do), err)
 				}
+
 				s.view(ana, func(r desk.Reader) {
 					if k, err := r.Ticket(1); err != nil || k.State != x.state {
 						t.Errorf("after step %d, %s, it is %s, %v; want %s", i+1, desk.CommandName(x.do), k.State, err, x.state)

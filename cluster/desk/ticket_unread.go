@@ -4,40 +4,46 @@ package desk
 
 import "slices"
 
-// unreadEntry returns the key of a ticket in the index of those that have something unread: by assignee, then by department.
+// unreadEntry returns the ticket's value in the byUnread index.
 func (t *Ticket) unreadEntry() key {
 	return key("").word(t.Assignee).word(t.Queue()).num(t.Number)
 }
 
-// ReadMark records how many of a ticket's unread entries somebody has seen.
+// ReadMark records how many of a ticket's unread entries an account has seen.
 type ReadMark struct {
 	Account string
-	Unread  uint64 // what Ticket.Unread was then
+	Unread  uint64 // Ticket.Unread at the time of reading
 }
 
-// UnreadFor counts what came in since staff answered and since this account read the ticket.
+// UnreadFor returns the number of messages since the last staff reply that the account has not
+// read.
 func (t *Ticket) UnreadFor(account string) uint64 {
-	for _, l := range t.ReadMarks {
-		if l.Account == account {
-			return t.Unread - min(l.Unread, t.Unread)
+	for _, mark := range t.ReadMarks {
+		if mark.Account == account {
+			return t.Unread - min(mark.Unread, t.Unread)
 		}
 	}
 	return t.Unread
 }
 
-// markRead records that somebody has seen what came in.
+// markRead marks the ticket as read for one account.
 func (t *Ticket) markRead(account string) {
-	t.ReadMarks = slices.DeleteFunc(slices.Clone(t.ReadMarks), func(l ReadMark) bool { return l.Account == account })
+	t.ReadMarks = slices.DeleteFunc(slices.Clone(t.ReadMarks), func(mark ReadMark) bool { return mark.Account == account })
 	t.ReadMarks = append(t.ReadMarks, ReadMark{account, t.Unread})
 }
 
-// markAnswered marks a ticket as read for everybody, because staff have answered.
-func (t *Ticket) markAnswered() { t.Unread, t.ReadMarks = 0, nil }
+// markAnswered marks the ticket as read for all staff.
+func (t *Ticket) markAnswered() {
+	t.Unread = 0
+	t.ReadMarks = nil
+}
 
-// AwaitsStaff reports whether a ticket has something unread for a member of staff: it is theirs, or nobody's in a department that they
-// answer for. Departments are those whose staff answer the ticket's.
+// AwaitsStaff reports whether a ticket is unread for a staff member, and either assigned to them or
+// unassigned in a department that they answer for. departments lists the departments that answer
+// the ticket.
 func (t *Ticket) AwaitsStaff(who Subject, departments []string) bool {
-	if t.UnreadFor(who.ID) == 0 || t.Merged != 0 || !Can(who, ReadTicket, Object{Owner: t.Assignee, Departments: departments}) {
+	object := Object{Owner: t.Assignee, Departments: departments}
+	if t.UnreadFor(who.ID) == 0 || t.Merged != 0 || !Can(who, ReadTicket, object) {
 		return false
 	}
 	if t.Assignee != "" {
@@ -46,16 +52,18 @@ func (t *Ticket) AwaitsStaff(who Subject, departments []string) bool {
 	return overlap(departments, who.Departments)
 }
 
-// UnreadTickets lists the tickets with something unread for the actor (see AwaitsStaff), at most limit; for a node, those of the whole
-// desk.
+// UnreadTickets lists up to limit tickets that await the actor (see AwaitsStaff). A node gets the
+// unread tickets of the whole desk.
 func (r Reader) UnreadTickets(limit int) []*Ticket {
 	if r.who.Kind != StaffKind {
 		return scanFor[Ticket](r, ReadAll, Range{Index: byUnread, Limit: limit})
 	}
+
 	out := r.awaiting(key("").word(r.who.ID), limit)
 	if len(r.who.Departments) == 0 {
 		return out
 	}
+
 	for _, d := range scan[Department](r.src, Range{}) {
 		if len(out) < limit && overlap(d.AnsweringDepartments(), r.who.Departments) {
 			out = append(out, r.awaiting(key("").word("").word(d.ID), limit-len(out))...)

@@ -7,26 +7,30 @@ import (
 	"time"
 )
 
-// Tickets from before level 4 don't say who waits. inferWaits works it out from their entries when a command first needs them, and a timer
-// visits all of them once, so that lists are complete. None of them changes its state. Closed ones whose patrons have written last, not
-// long ago, are named in a list of their own.
+// Tickets from before level 4 have no recorded waits. inferWaits derives them from the entries when
+// a command first loads the ticket, and a timer migrates the rest in batches so that lists are
+// complete. No ticket changes state. Recently closed tickets whose patron wrote last are listed as
+// overlooked.
 
-// maxPastEntries limits how far back a ticket is searched for who waits.
+// maxPastEntries limits how many entries are searched to infer waits.
 const maxPastEntries = 200
 
-// inferWaits fills in who waits in a ticket from before level 4.
+// inferWaits fills in the waits of a ticket from before level 4.
 func (s *state) inferWaits(t *Ticket) {
-	if t.LeftAs != "" || s.meta.Level < level4 {
+	if t.LeftAs != "" || !s.has(featureTicketWaits) {
 		return
 	}
-	t.LeftAs, t.LeftAt = t.State, t.Updated
+
+	t.LeftAs = t.State
+	t.LeftAt = t.Updated
 	if t.State != TicketNew {
 		t.AnsweredAt = t.Updated
 	}
-	if t.State != TicketNew && t.State != TicketOpen || t.Merged != 0 {
+	if (t.State != TicketNew && t.State != TicketOpen) || t.Merged != 0 {
 		return
 	}
-	t.LeftAs = TicketOpen // whatever is found, the state stays
+
+	t.LeftAs = TicketOpen // stay open even if no wait is found
 	t.Waiting, _ = s.unanswered(t)
 	t.WaitingSince = t.Updated
 	for _, w := range t.Waiting {
@@ -34,7 +38,8 @@ func (s *state) inferWaits(t *Ticket) {
 	}
 }
 
-// unanswered returns who has written in a ticket since staff last answered, and when that was last; 0 = nobody has.
+// unanswered returns the waits for messages since the last staff reply, and the time of the newest
+// such message, or 0.
 func (s *state) unanswered(t *Ticket) (waits []Wait, last Time) {
 	found := &Ticket{Email: t.Email}
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number)), Limit: maxPastEntries, Desc: true}) {
@@ -46,6 +51,7 @@ func (s *state) unanswered(t *Ticket) (waits []Wait, last Time) {
 			found.wait(Wait{Email: found.waiter(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
 		}
 	}
+
 	return found.Waiting, last
 }
 
@@ -55,7 +61,7 @@ func (e *TicketEntry) isAnswer() bool {
 		!slices.Contains([]MailState{OutUndone, OutFailed, OutDoubtful}, e.Mail)
 }
 
-// recentlyClosed is the greatest age of the last message in a closed ticket that is listed after an upgrade.
+// recentlyClosed is the maximum age of the last message of a ticket that is listed as overlooked.
 const recentlyClosed = 30 * 24 * time.Hour
 
 // overlooked is a ticket that was closed before level 4 although its patron had written last.
@@ -64,14 +70,14 @@ type overlooked struct{ Ticket uint64 }
 func (o *overlooked) table() Table { return "overlooked" }
 func (o *overlooked) key() key     { return ticketKey(o.Ticket) }
 
-// visitTickets starts to go through all tickets, if there are any.
+// visitTickets schedules the migration of all tickets, if there are any.
 func (s *state) visitTickets() {
 	if scanFirst[Ticket](s.tx, Range{}) != nil {
 		s.startTimer(DueTickets, 0, 0)
 	}
 }
 
-// visitNext goes through the next tickets.
+// visitNext migrates the next batch of tickets.
 func (s *state) visitNext() {
 	w := loadOr(s.tx, &sweep{Of: ticketTable})
 	found := find[Ticket](s, Range{After: w.After, Limit: pieceRecords})
@@ -85,10 +91,12 @@ func (s *state) visitNext() {
 		s.inferWaits(t)
 		put(s, t)
 	}
+
 	if len(found) == pieceRecords {
 		s.startTimer(DueTickets, 0, 0)
 	} else {
-		w.After, w.Done = "", true
+		w.After = ""
+		w.Done = true
 	}
 	put(s, w)
 }
@@ -100,6 +108,7 @@ func (x *DismissOverlooked) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuse(NotAllowed)
 	}
+
 	for _, o := range find[overlooked](s, Range{}) {
 		if _, err := s.ticketOrErased(o.Ticket); err == nil {
 			remove(s, o)
@@ -108,11 +117,12 @@ func (x *DismissOverlooked) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// Overlooked lists the tickets that were closed before an upgrade although their patrons had written last, less than 30 days earlier.
-// Those that were opened again since are left out.
+// Overlooked lists the tickets that were closed before an upgrade although their patrons had
+// written last, less than 30 days earlier. Those that were opened again since are left out.
 func (r Reader) Overlooked() (out []*Ticket) {
 	for _, o := range scan[overlooked](r.src, Range{}) {
-		if t := load[Ticket](r.src, ticketKey(o.Ticket)); t != nil && t.State == TicketClosed && !t.Masked() && r.handles(t) {
+		t := load[Ticket](r.src, ticketKey(o.Ticket))
+		if t != nil && t.State == TicketClosed && !t.Masked() && r.handles(t) {
 			out = append(out, t)
 		}
 	}

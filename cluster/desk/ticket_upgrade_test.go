@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTicketsKeepTheirStatesInAnUpgrade raises the level of a desk with tickets in all states. Closed ones whose patrons wrote last are named
-// once.
+// TestTicketsKeepTheirStatesInAnUpgrade raises the level of a desk with tickets in all states.
+// Closed ones whose patrons wrote last are named once.
 func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
@@ -21,7 +21,11 @@ func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
 	long := s.ingest(bea, "reference")
 	closeIt(long)
 	must(t, s.Advance(31*24*time.Hour))
-	thanks, answered, pending, open, fresh := s.ingest(bea, "reference"), s.ingest(bea, "reference"), s.ingest(bea, "reference"), s.ingest(bea, "reference"), s.ingest(bea, "reference")
+	thanks := s.ingest(bea, "reference")
+	answered := s.ingest(bea, "reference")
+	pending := s.ingest(bea, "reference")
+	open := s.ingest(bea, "reference")
+	fresh := s.ingest(bea, "reference")
 	elsewhere := s.ingest(bea, "digital")
 	s.do(dora, &desk.SetTicketState{Ticket: elsewhere, State: desk.TicketClosed})
 	for _, n := range []uint64{answered, pending} {
@@ -31,7 +35,13 @@ func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
 	closeIt(answered)
 	closeIt(thanks)
 	want := map[uint64]desk.TicketState{
-		long: "closed", thanks: "closed", answered: "closed", pending: "pending", open: "open", fresh: "new", elsewhere: "closed",
+		long:      "closed",
+		thanks:    "closed",
+		answered:  "closed",
+		pending:   "pending",
+		open:      "open",
+		fresh:     "new",
+		elsewhere: "closed",
 	}
 
 	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))

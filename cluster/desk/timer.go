@@ -4,7 +4,7 @@ package desk
 
 import "time"
 
-// DueKind says what a timer is for.
+// DueKind is the type of a timer.
 type DueKind string
 
 // The kinds of timer.
@@ -15,33 +15,34 @@ const (
 	DueGrace    DueKind = "grace"    // tell the patron that the operator has lost their connection
 	DueRering   DueKind = "rering"   // put the chat back into the queue
 	DueAddress  DueKind = "address"  // give up waiting for an address for the chat's ticket
-	DueAnswer   DueKind = "answer"   // mail a patron who has left what they haven't read
+	DueAnswer   DueKind = "answer"   // email unread replies to a patron who has left
 
 	DueRingAck    DueKind = "ring-ack"    // check whether a ring was received
 	DueSilent     DueKind = "silent"      // next stage of the patron's silence
 	DuePromise    DueKind = "promise"     // a promised wait is over
 	DuePurge      DueKind = "purge"       // delete the lines of a chat that mustn't be stored
-	DueDuty       DueKind = "duty"        // somebody's duty may change; Name = account
-	DueAbsent     DueKind = "absent"      // somebody who lost their connection on duty hasn't come back; Name = account
-	DueMissedList DueKind = "missed-list" // remind somebody of missed chats again; Name = account
+	DueDuty       DueKind = "duty"        // a duty state may change; Name = account
+	DueAbsent     DueKind = "absent"      // on-duty staff did not reconnect in time; Name = account
+	DueMissedList DueKind = "missed-list" // repeat the reminder of missed chats; Name = account
 	DueRota       DueKind = "rota"        // the first shift of a department's rota begins; Name = department
 
-	DuePostponed DueKind = "postponed" // a ticket that was put off comes back; Name = its number
-	DueTickets   DueKind = "tickets"   // look through more tickets from before level 4
+	DuePostponed DueKind = "postponed" // a snooze ends; Name = ticket number
+	DueTickets   DueKind = "tickets"   // migrate the next batch of tickets from before level 4
 
-	DueCard DueKind = "card" // nobody has confirmed a library's card for long; Name = its id
+	DueCard DueKind = "card" // a library profile is due for review; Name = library ID
 
 	DueHelp     DueKind = "help"      // no contact has answered the call for help in an urgent chat
-	DueHelpAll  DueKind = "help-all"  // nobody else has answered either: everybody is called again
+	DueHelpAll  DueKind = "help-all"  // still unanswered: call all staff again
 	DueHelpTold DueKind = "help-told" // tell the caller whom the call has reached
 )
 
-// Due is a timer. The leader proposes Fire when it is due. If the timer was stopped in the meantime, Fire does nothing.
+// Due is a timer. The leader proposes FireTimer when it is due, which does nothing if the timer was
+// stopped in the meantime.
 type Due struct {
 	Kind DueKind
 	Chat uint64
 	At   Time
-	Name string // what the timer is for if it isn't a chat
+	Name string // subject of a timer that is not for a chat
 }
 
 func dueKey(kind DueKind, chat uint64) key { return key("").word(string(kind)).num(chat) }
@@ -85,6 +86,7 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 	if d == nil || d.At != x.Due.At || d.At > s.now {
 		return Reply{}, nil
 	}
+
 	remove(s, d)
 	switch d.Kind {
 	case DueDuty:
@@ -105,10 +107,12 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 		s.visitNext()
 		return Reply{}, nil
 	}
+
 	chat := get[Chat](s, chatKey(d.Chat))
 	if chat == nil {
 		return Reply{}, nil
 	}
+
 	switch d.Kind {
 	case DueRing:
 		return s.escalate(chat), nil
@@ -135,5 +139,6 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 	case DueHelp, DueHelpAll, DueHelpTold:
 		return s.helpDue(d.Kind, chat), nil
 	}
+
 	return Reply{}, nil
 }

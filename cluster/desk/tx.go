@@ -19,8 +19,8 @@ type Entry struct {
 	Value string
 }
 
-// Range selects what Scan returns: the records whose index value (or key, with ByKey) starts with Prefix and comes after After in
-// the direction of the scan. Limit 0 means all.
+// Range selects what Scan returns: the records whose index value (or key, with ByKey) starts with
+// Prefix and comes after After in the direction of the scan. Limit 0 means all.
 type Range struct {
 	Index  Index
 	Prefix string
@@ -29,15 +29,16 @@ type Range struct {
 	Desc   bool
 }
 
-// Source is the reading half of a transaction. Keys and index values are byte strings, sorted bytewise.
+// Source is the read-only half of a transaction. Keys and index values are byte strings, sorted
+// bytewise.
 //
-// Reads return no errors. The first one that fails, because of the disk or a damaged record, fails the transaction: from then on
-// nothing is found, and whoever started it gets the error in place of a result.
+// Errors are sticky. The first failed read (I/O error or corrupt record) fails the transaction:
+// later reads find nothing, and the transaction's owner gets the error from Err.
 type Source interface {
 	// Get returns the encoding of a record, which the caller must not change.
 	Get(t Table, key string) (data []byte, ok bool)
-	// Scan yields (index value, data) pairs, or (key, data) with ByKey, sorted bytewise. Records with the same index value are
-	// sorted by key. The table must not be written during a scan.
+	// Scan yields (index value, data) pairs, or (key, data) with ByKey, sorted bytewise. Records
+	// with the same index value are sorted by key. The table must not be written during a scan.
 	Scan(t Table, r Range) iter.Seq2[string, []byte]
 	// Fail fails the transaction, unless err is nil or it has failed already.
 	Fail(err error)
@@ -45,8 +46,8 @@ type Source interface {
 	Err() error
 }
 
-// Tx is the transaction in which Apply works. If a write fails, so does the whole transaction, and the node stops: Apply never sees
-// a half-written state.
+// Tx is the transaction in which Apply works. If a write fails, so does the whole transaction, and
+// the node stops: Apply never sees a half-written state.
 type Tx interface {
 	Source
 	// Put stores a record, removes the drop rows from its indexes and adds the add rows.

@@ -14,14 +14,15 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// rotting is a state in which one record turns out to be damaged, after some have been read.
+// rotting is a store that returns a corrupt record after a number of reads.
 type rotting struct {
 	*desktest.Memory
 	sound int // how many are read before it
 }
 
 func (x *rotting) read(data []byte) []byte {
-	if x.sound--; x.sound == -1 {
+	x.sound--
+	if x.sound == -1 {
 		return []byte{0xff}
 	}
 	return data
@@ -45,8 +46,9 @@ func (x *rotting) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	}
 }
 
-// check fails the test if the state has failed, and the error doesn't say so. It reports whether the damaged record was read. That needn't
-// fail the state: an erasure doesn't decode what has none of its words.
+// check asserts that err reflects a failed transaction, and reports whether the corrupt record was
+// read. Reading it need not fail the transaction, because erasure decodes only records that match
+// its search terms.
 func (x *rotting) check(t *rapid.T, what string, err error) bool {
 	if x.Err() != nil && !errors.Is(err, x.Err()) {
 		t.Fatalf("%s has met a damaged record, and the error is %v", what, err)
@@ -54,12 +56,15 @@ func (x *rotting) check(t *rapid.T, what string, err error) bool {
 	return x.sound < 0
 }
 
-// Wherever a command meets a damaged record, Apply says so. It neither refuses, nor accepts, nor panics over what it finds no longer.
+// Wherever a command meets a damaged record, Apply says so. It neither refuses, nor accepts, nor
+// panics over what it finds no longer.
 func TestDamageFailsTheCommand(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		m, log := library(t), envelopes(t)
+		m := library(t)
+		log := envelopes(t)
 		last := log[len(log)-1]
 		apply(t, m, log[:len(log)-1])
+
 		for sound := 0; ; sound++ {
 			x := &rotting{m.Clone(), sound}
 			_, _, err := desk.Apply(x, last)
@@ -80,6 +85,7 @@ func TestDamageFailsTheView(t *testing.T) {
 		apply(t, m, envelopes(t))
 		actor := rapid.SampledFrom([]desk.Actor{node, lena}).Draw(t, "actor")
 		given := []any{uint64(rapid.IntRange(1, 3).Draw(t, "number")), rapid.SampledFrom([]string{"reference", "ana"}).Draw(t, "name"), desktest.Start}
+
 		for method := range reflect.TypeFor[desk.Reader]().Methods() {
 			args, ok := argumentsFor(method.Type, given)
 			for sound := 0; ok; sound++ {
@@ -94,13 +100,15 @@ func TestDamageFailsTheView(t *testing.T) {
 	})
 }
 
-// argumentsFor returns arguments for a method: given ones of the right type, or zero values. There are none if it needs a record.
+// argumentsFor returns arguments for a method: given ones of the right type, or zero values. There
+// are none if it needs a record.
 func argumentsFor(method reflect.Type, given []any) (args []reflect.Value, ok bool) {
 	for i := 1; i < method.NumIn(); i++ {
 		arg := reflect.Zero(method.In(i))
 		if k := arg.Kind(); k == reflect.Pointer || k == reflect.Interface || k == reflect.Func || method.IsVariadic() {
 			return nil, false
 		}
+
 		for _, v := range given {
 			if reflect.TypeOf(v) == arg.Type() {
 				arg = reflect.ValueOf(v)
@@ -112,7 +120,7 @@ func argumentsFor(method reflect.Type, given []any) (args []reflect.Value, ok bo
 }
 
 // A patron who asks for the staff gets none, and the View is refused although the function saw no error.
-func TestReadForOthersRefusesTheView(t *testing.T) {
+func TestUnauthorizedReadFailsView(t *testing.T) {
 	s := newShop(t)
 	err := s.View(t.Context(), desk.PatronActor("a token"), func(r desk.Reader) error {
 		if staff := r.StaffList(); staff != nil {

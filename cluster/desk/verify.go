@@ -8,13 +8,13 @@ import (
 	"strings"
 )
 
-// VerifyReport is what Verify found.
+// VerifyReport is the result of Verify.
 type VerifyReport struct {
 	Records, Chats, Lines, Events, Keys uint64
 	Digest                              []byte // computed from the records
 	Seq, Epoch                          uint64
-	Problems                            []string // sentences that quote nobody; the first hundred
-	More                                uint64   // how many more there are
+	Problems                            []string // the first maxProblems descriptions; they contain no user text
+	More                                uint64   // number of further problems
 }
 
 // maxProblems is how many problems a report describes.
@@ -28,16 +28,19 @@ func (p *VerifyReport) problem(format string, args ...any) {
 	p.More++
 }
 
-// Verify checks all records of one state for problems that no sequence of commands can cause: a digest that doesn't match the
-// records, missing lines, a file without its record, events out of order, two owners at once, a key whose line is missing or
-// belongs to another key too. It returns an error if damage prevented it from finishing.
+// Verify checks all records of one state for problems that no sequence of commands can cause: a
+// digest that doesn't match the records, missing lines, a file without its record, events out of
+// order, two owners at once, a key whose line is missing or belongs to another key too. It returns
+// an error if damage prevented it from finishing.
 func Verify(src Source) (*VerifyReport, error) {
 	p := &VerifyReport{}
 	m := loadMeta(src)
-	p.Seq, p.Epoch = m.Seq, m.Epoch
-	for _, look := range []func(Source, *meta){p.digest, p.lines, p.events, p.keys, p.audits} {
-		look(src, m)
+	p.Seq = m.Seq
+	p.Epoch = m.Epoch
+	for _, check := range []func(Source, *meta){p.digest, p.lines, p.events, p.keys, p.audits} {
+		check(src, m)
 	}
+
 	if err := src.Err(); err != nil {
 		return nil, err
 	}
@@ -56,6 +59,7 @@ func (p *VerifyReport) digest(src Source, m *meta) {
 			p.Records++
 		}
 	}
+
 	p.Digest = total.bytes()
 	if total != m.Sum {
 		p.problem("the records don't add up to the digest that is kept of them")
@@ -69,29 +73,34 @@ func (p *VerifyReport) lines(src Source, m *meta) {
 		p.Chats++
 		var n, seq uint64
 		for l := range each[Line](src, Range{Prefix: string(chatKey(chat.Number))}) {
-			if n++; l.Line != n {
+			n++
+			if l.Line != n {
 				p.problem("chat %d: line %d stands where %d should", chat.Number, l.Line, n)
 				n = l.Line
 			}
 			if l.Seq <= seq || l.Seq > m.Seq {
 				p.problem("chat %d: line %d has seq %d, after %d", chat.Number, l.Line, l.Seq, seq)
 			}
+
 			seq = l.Seq
 			known++
 			if l.Kind == FileLine && fileOf(src, l.Chat, l.Line) == nil {
 				p.problem("chat %d: line %d tells of a file that has no record", l.Chat, l.Line)
 			}
 		}
-		if n != chat.Lines && (n > 0 || !chat.NoStore || !chat.Masked) { // a chat that isn't to be kept loses its lines
+
+		if n != chat.Lines && (n > 0 || !chat.NoStore || !chat.Masked) { // NoStore chats lose their lines
 			p.problem("chat %d: it ends with line %d, not with %d", chat.Number, n, chat.Lines)
 		}
 		if (chat.State == Claimed) != (chat.Owner != "") && (chat.State == Claimed || chat.State == Waiting) {
 			p.problem("chat %d is %s and its owner is %q", chat.Number, chat.State, chat.Owner)
 		}
 	}
+
 	for range each[Line](src, Range{}) {
 		p.Lines++
 	}
+
 	if p.Lines != known {
 		p.problem("%d lines belong to no chat", p.Lines-known)
 	}
@@ -112,6 +121,7 @@ func (p *VerifyReport) events(src Source, m *meta) {
 		default:
 			p.problem("event %d follows %d", e.Seq, last)
 		}
+
 		last = e.Seq
 		if e.Kind == LinePosted {
 			p.posted(src, e)
@@ -119,13 +129,16 @@ func (p *VerifyReport) events(src Source, m *meta) {
 		}
 		p.owner(owner, e)
 	}
+
 	if last != m.Seq {
 		p.problem("the events end with %d, not with %d", last, m.Seq)
 	}
+
 	for number, who := range owner {
 		chat := load[Chat](src, chatKey(number))
 		if chat != nil && who != "" && (chat.State != Claimed || chat.Owner != who) {
-			p.problem("chat %d: by its events %s owns it, by its record it is %s and %q does", number, who, chat.State, chat.Owner)
+			p.problem("chat %d: by its events %s owns it, by its record it is %s and %q does",
+				number, who, chat.State, chat.Owner)
 		}
 	}
 }
@@ -138,7 +151,8 @@ func (p *VerifyReport) posted(src Source, e *Event) {
 	}
 }
 
-// owner checks who owns a chat. The owner before the oldest stored event isn't known.
+// owner tracks chat owners through the events and reports double claims. Owners from before the
+// oldest stored event are unknown.
 func (p *VerifyReport) owner(owner map[uint64]string, e *Event) {
 	switch e.Kind {
 	case ChatClaimed:
@@ -153,7 +167,7 @@ func (p *VerifyReport) owner(owner map[uint64]string, e *Event) {
 	}
 }
 
-// keys compares recorded answers with the records.
+// keys compares the replies stored under idempotency keys with the records.
 func (p *VerifyReport) keys(src Source, m *meta) {
 	lines := map[[2]uint64]bool{}
 	for k := range each[keyRecord](src, Range{}) {
@@ -168,10 +182,12 @@ func (p *VerifyReport) keys(src Source, m *meta) {
 		if k.Key.Kind != KeyPatron || r.Line == 0 {
 			continue
 		}
+
 		at := [2]uint64{r.Chat, r.Line}
 		if lines[at] {
 			p.problem("chat %d: line %d answers two keys of its patron", r.Chat, r.Line)
 		}
+
 		lines[at] = true
 		p.acknowledged(src, r)
 	}
@@ -183,6 +199,7 @@ func (p *VerifyReport) acknowledged(src Source, r Reply) {
 	if l != nil && l.Seq == r.Seq {
 		return
 	}
+
 	chat := load[Chat](src, chatKey(r.Chat))
 	switch {
 	case l != nil:
@@ -192,7 +209,8 @@ func (p *VerifyReport) acknowledged(src Source, r Reply) {
 	}
 }
 
-// RecordsContaining calls f with the table of every record that contains word, ignoring the case of Latin letters.
+// RecordsContaining calls f with the table of every record that contains word, ignoring the case of
+// Latin letters.
 func RecordsContaining(src Source, word string, f func(Table)) {
 	want := []byte(strings.ToLower(word))
 	for _, t := range Tables() {

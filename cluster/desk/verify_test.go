@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func TestProveObjectsToNothingThatCommandsDid(t *testing.T) {
+func TestVerifyAcceptsReachableStates(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
 		apply(t, m, envelopes(t))
@@ -28,10 +28,12 @@ func TestProveObjectsToNothingThatCommandsDid(t *testing.T) {
 			if !bytes.Equal(p.Digest, digest(t, m)) {
 				t.Fatal("another digest is counted than kept")
 			}
+
 			was := desk.CurrentCursor(m)
 			if err := desk.ResetAfterRestore(m, "new"); err != nil {
 				t.Fatal(err)
 			}
+
 			now := desk.CurrentCursor(m)
 			if now.Epoch != was.Epoch+1 || now.Seq < was.Seq+desk.RestoreGap {
 				t.Fatalf("renewed from %v to %v", was, now)
@@ -45,20 +47,23 @@ func TestProveObjectsToNothingThatCommandsDid(t *testing.T) {
 }
 
 // A renewed desk knows of no connection, and of everything else.
-func TestRenewEndsConnections(t *testing.T) {
+func TestRestoreEndsConnections(t *testing.T) {
 	m := desktest.NewMemory()
 	for _, env := range desktest.LibraryLog() {
 		if _, _, err := desk.Apply(m, env); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	do := func(actor desk.Actor, c desk.Command) {
 		t.Helper()
 		if _, _, err := desk.Apply(m, desk.Envelope{Request: desk.Request{Actor: actor, Command: c}, Stamp: desktest.Start.Add(1)}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	node, patron := desk.NodeActor("n0"), desk.PatronActor(strings.Repeat("ab", 32))
+
+	node := desk.NodeActor("n0")
+	patron := desk.PatronActor(strings.Repeat("ab", 32))
 	do(node, &desk.NodeUp{Node: "n0", Incarnation: "x"})
 	do(node, &desk.OpenSession{ID: "session-0123456789", Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "r"})
 	do(desk.StaffActor("ana", "session-0123456789"), &desk.SetShow{ID: "session-0123456789", Show: desk.ShowOnline})
@@ -67,6 +72,7 @@ func TestRenewEndsConnections(t *testing.T) {
 	if err := desk.ResetAfterRestore(m, "new"); err != nil {
 		t.Fatal(err)
 	}
+
 	r := m.Reader(node)
 	if nodes := r.Nodes(); len(nodes) > 0 {
 		t.Errorf("nodes: %v", nodes)
@@ -77,9 +83,11 @@ func TestRenewEndsConnections(t *testing.T) {
 	if _, err := r.WebSession(strings.Repeat("cd", 32), desktest.Start); err == nil {
 		t.Error("the sign-in holds")
 	}
+
 	if chat, err := r.Chat(1); err != nil || len(chat.Attached) > 0 || chat.State != desk.Waiting {
 		t.Errorf("the chat: %+v, %v", chat, err)
 	}
+
 	// A patron may have an e-mail about ticket 2, which came after the backup.
 	ask := desk.Request{Actor: desk.Actor{Kind: desk.AdminKind}, Command: &desk.OpenTicket{Department: "reference", Subject: "Maps"}}
 	if reply, _, err := desk.Apply(m, desk.Envelope{Request: ask, Stamp: desktest.Start.Add(2)}); err != nil || reply.Ticket != 10_002 {
@@ -91,7 +99,7 @@ func TestRenewEndsConnections(t *testing.T) {
 }
 
 // What no command does is objected to.
-func TestProveObjects(t *testing.T) {
+func TestVerifyFindsProblems(t *testing.T) {
 	for rule, harm := range map[string]struct {
 		do   func(m *desktest.Memory)
 		want string
@@ -110,7 +118,8 @@ func TestProveObjects(t *testing.T) {
 		"an event that is gone": {func(m *desktest.Memory) {
 			n := 0
 			for k := range m.Scan("event", desk.Range{Limit: 5}) {
-				if n++; n == 5 {
+				n++
+				if n == 5 {
 					m.Delete("event", k, nil)
 				}
 			}
@@ -128,6 +137,7 @@ func TestProveObjects(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			patron := desk.PatronActor(strings.Repeat("ab", 32))
 			do := func(id string, c desk.Command, actor desk.Actor) {
 				t.Helper()
@@ -138,14 +148,23 @@ func TestProveObjects(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			node := desk.NodeActor("n0")
-			do("s", &desk.OpenSession{ID: "session-0123456789", Account: "ana", FrontEnd: "xmpp", Node: "n0", Resource: "r"}, node)
+			do("s", &desk.OpenSession{
+				ID:       "session-0123456789",
+				Account:  "ana",
+				FrontEnd: "xmpp",
+				Node:     "n0",
+				Resource: "r",
+			}, node)
+
 			do("p", &desk.SetShow{ID: "session-0123456789", Show: desk.ShowOnline}, desk.StaffActor("ana", "session-0123456789"))
 			do("1", &desk.OpenChat{ID: "1", Department: "reference", Question: "Hello?", Node: "n0"}, patron)
 			do("2", &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "Anybody?"}, patron)
 			if p, err := desk.Verify(m); err != nil || len(p.Problems) > 0 || p.Lines != 2 {
 				t.Fatalf("before: %+v, %v", p, err)
 			}
+
 			harm.do(m)
 			p, err := desk.Verify(m)
 			if err != nil {

@@ -8,17 +8,19 @@ import (
 	"time"
 )
 
-// A patron who has the last word waits in exactly one place that people on duty see, since that word, until an answer reaches them or
-// somebody says that none is needed. This file says who waits, where, since when and for whom; waiting_move.go takes a wait from one place
-// to the next, and ticket_turn.go keeps track of the people in a ticket.
+// Invariant: a patron whose last message is unanswered waits in exactly one place that on-duty
+// staff can see. The wait runs from that message until a reply reaches them or is declared
+// unnecessary. This file computes a chat's wait, waiting_move.go moves it between places, and
+// ticket_turn.go tracks waits in tickets.
 //
 //   - While a chat is open, its patron waits in the queue or with its owner.
-//   - When it ends, they wait in its ticket if their address is known, and otherwise on the list of missed chats. A chat that isn't to
-//     be kept gets no ticket unless somebody asks for one.
-//   - Closing a chat that staff have written in says that no answer is needed, unless an e-mail was promised.
-//   - A ticket that staff make from a chat takes over what the patron has asked so far.
+//   - When it ends, they wait in its ticket if their address is known, and otherwise on the missed
+//     list. A NoStore chat gets a ticket only on request.
+//   - Closing a chat that staff have written in means that no reply is needed, unless an email was
+//     promised.
+//   - A ticket that staff create from a chat takes over the patron's questions so far.
 
-// Place is where somebody waits for an answer.
+// Place is where a patron waits for a reply.
 type Place string
 
 // The places.
@@ -30,15 +32,16 @@ const (
 	Nowhere   Place = "nowhere" // only as Chat.FollowUp: the patron has said that they need no answer
 )
 
-// Waiter says where the patron of a chat waits for an answer. It is zero if they don't, or if the chat's ticket has taken over.
+// Waiter describes where a chat's patron waits for a reply. It is zero if they aren't waiting, or
+// if the chat's ticket has taken over.
 type Waiter struct {
 	Place Place
 	Since Time
-	For   string // account; "" = anybody who answers for the department
+	For   string // account; "" = any staff of the department
 }
 
-// waiterOf returns where the patron of a chat waits. After a chat has changed hands they wait for its new owner, even if the old one wrote
-// last: that may only say that somebody else will answer.
+// waiterOf returns where a chat's patron waits. After a transfer they wait for the new owner even
+// if the old one wrote last, since that message may only have announced the transfer.
 func waiterOf(src Source, chat *Chat) Waiter {
 	switch chat.List() {
 	case Waiting:
@@ -47,7 +50,7 @@ func waiterOf(src Source, chat *Chat) Waiter {
 		return Waiter{Place: InMissed, Since: chat.Since}
 	case Claimed:
 		x := lastExchange(src, chat)
-		if x.unanswered(chat) || x.answer != nil && x.answer.By != chat.Owner && x.answer.At <= chat.ClaimedAt {
+		if x.unanswered(chat) || (x.answer != nil && x.answer.By != chat.Owner && x.answer.At <= chat.ClaimedAt) {
 			return Waiter{Place: WithOwner, Since: x.since, For: chat.Owner}
 		}
 	}
@@ -57,10 +60,10 @@ func waiterOf(src Source, chat *Chat) Waiter {
 // Waiter returns where the patron of a chat waits for an answer.
 func (r Reader) Waiter(chat *Chat) Waiter { return waiterOf(r.src, chat) }
 
-// waitAnew has the patron of a chat that changes hands wait from now on, unless they have no answer yet. The patron of an urgent chat
-// keeps their wait, and with it their place in the queue. The caller puts the chat.
+// waitAnew restarts the wait when a chat changes owner. Unanswered and urgent chats keep their
+// wait, and so their queue position. The caller stores the chat.
 func (s *state) waitAnew(chat *Chat) {
-	if s.meta.Level >= level5 && !lastExchange(s.tx, chat).unanswered(chat) && s.urgent(chat.Number) == nil {
+	if s.has(featureSingleWait) && !lastExchange(s.tx, chat).unanswered(chat) && s.urgent(chat.Number) == nil {
 		chat.Since = s.now
 	}
 }
@@ -74,7 +77,8 @@ func (s *state) waited(chat *Chat) time.Duration {
 	return max(0, s.now.Sub(w.Since))
 }
 
-// LongestWait compares two values of Waiter.Since, to sort chats: the longest waiting first, and last those whose patrons don't wait.
+// LongestWait compares two values of Waiter.Since, to sort chats: the longest waiting first, and
+// last those whose patrons don't wait.
 func LongestWait(a, b Time) int {
 	if (a == 0) != (b == 0) {
 		return cmp.Compare(b, a)
@@ -82,7 +86,8 @@ func LongestWait(a, b Time) int {
 	return cmp.Compare(a, b)
 }
 
-// List returns the list that a chat is on: that of its state, unless it has ended and its patron waits somewhere else than that says.
+// List returns the list that a chat is on: that of its State, unless FollowUp overrides it for an
+// ended chat.
 func (c *Chat) List() ChatState {
 	switch {
 	case c.FollowUp == InMissed:
@@ -105,11 +110,14 @@ func (s *state) leftWaiting(chat *Chat, x exchange) bool {
 	case !x.waits || chat.Masked:
 		return false
 	}
-	return chat.ClosedBy == "" || !chat.Answered || s.promisedMail(chat) || get[PendingTicket](s, chatKey(chat.Number)) != nil
+
+	return chat.ClosedBy == "" || !chat.Answered || s.promisedMail(chat) ||
+		get[PendingTicket](s, chatKey(chat.Number)) != nil
 }
 
-// promised reports whether the patron of a chat expects an answer from its ticket: staff have made it or have answered in it, or the patron
-// has asked for it. Otherwise it only keeps their place while they are away.
+// promised reports whether a chat's patron expects a reply from this ticket, because staff created
+// or answered it or the patron requested it. Otherwise it is only a placeholder while they are
+// away.
 func (t *Ticket) promised() bool { return !t.StandsIn || t.AnsweredAt != 0 }
 
 // PromisedTicket returns the ticket from which the patron of a chat expects an answer, or NotFound.
@@ -120,31 +128,33 @@ func (r Reader) PromisedTicket(chat uint64) (*Ticket, error) {
 	return r.TicketOf(chat)
 }
 
-// promisedMail reports whether staff answer a chat's patron by e-mail.
+// promisedMail reports whether a chat's patron expects a reply by email.
 func (s *state) promisedMail(chat *Chat) bool {
 	t := ticketOf(s.tx, chat.Number)
 	return t != nil && t.promised()
 }
 
-// answered reports whether staff have written to a chat's patron, or answer the question by mail. Such a chat doesn't count as missed.
+// answered reports whether staff have written to a chat's patron, or answer the question by mail.
+// Such a chat doesn't count as missed.
 func (s *state) answered(chat *Chat) bool {
-	return chat.Answered || s.meta.Level >= level4 && s.promisedMail(chat)
+	return chat.Answered || (s.has(featureTicketWaits) && s.promisedMail(chat))
 }
 
-// exchange sums up what a patron and staff last said to each other. Only text is an answer: a file, a note, a promise or a line of the
-// desk leaves the patron waiting.
+// exchange summarises the latest messages between a patron and staff. Only text counts as a reply:
+// a file, note, promise or system line leaves the patron waiting.
 type exchange struct {
-	waits  bool    // the patron has the last word
-	since  Time    // when they began to wait for an answer to their last turn
-	words  []*Line // what they have written since the last answer, the newest first
-	answer *Line   // the last answer; nil = there is none
-	writer string  // the member of staff who wrote last, files included; "" = nobody
-	open   bool    // the patron wrote after them
+	waits  bool    // the patron's last message is unanswered
+	since  Time    // start of the patron's latest run of messages
+	words  []*Line // patron's lines since the last reply, newest first
+	answer *Line   // the last reply, or nil
+	writer string  // account that last sent text or a file; "" = none
+	open   bool    // the patron wrote after writer did
 }
 
-// unanswered reports whether the patron's last turn lacks an answer. What staff wrote before a promise that has run out was none.
+// unanswered reports whether the patron is still owed a reply. Text from before a lapsed promise
+// does not count as one.
 func (x exchange) unanswered(chat *Chat) bool {
-	return x.waits || x.answer != nil && x.answer.At < chat.Lapsed
+	return x.waits || (x.answer != nil && x.answer.At < chat.Lapsed)
 }
 
 // linesAtOnce is how many lines linesBack reads at once. Most exchanges are shorter.
@@ -158,21 +168,25 @@ func linesBack(src Source, chat uint64) iter.Seq[*Line] {
 	return each[Line](src, Range{Prefix: string(chatKey(chat)), Limit: linesAtOnce, Desc: true})
 }
 
-// lastExchange reads a chat backwards to where the patron's last turn began.
+// lastExchange reads a chat backwards to the start of the patron's latest run of messages.
 func lastExchange(src Source, chat *Chat) (x exchange) {
 	n := 0
 	for l := range linesBack(src, chat.Number) {
-		if n++; x.add(l, chat.Settled) || n == maxExchange {
+		n++
+		if x.add(l, chat.Settled) || n == maxExchange {
 			break
 		}
 	}
-	if x.since = max(x.since, chat.Since); !chat.Answered && chat.Settled == 0 {
+
+	x.since = max(x.since, chat.Since)
+	if !chat.Answered && chat.Settled == 0 {
 		x.since = chat.Since
 	}
 	return x
 }
 
-// add adds the line before those that were added, and reports whether the patron's last turn began after it. settled is Chat.Settled.
+// add processes the next older line, and reports whether the exchange is complete. settled is
+// Chat.Settled.
 func (x *exchange) add(l *Line, settled uint64) (done bool) {
 	switch {
 	case l.Kind == NoteLine || l.From == FromSystem:
@@ -182,7 +196,8 @@ func (x *exchange) add(l *Line, settled uint64) (done bool) {
 		x.since = l.At
 		x.open = x.open || x.writer == ""
 		if x.answer == nil && l.Seq > settled {
-			x.waits, x.words = true, append(x.words, l)
+			x.waits = true
+			x.words = append(x.words, l)
 		}
 	default:
 		x.writer = cmp.Or(x.writer, l.By)

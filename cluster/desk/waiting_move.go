@@ -4,24 +4,25 @@ package desk
 
 import "slices"
 
-// TicketTookOver is the Value of the TicketChanged event when the patron of a chat begins to wait in a ticket that the chat had already.
-// The patron is among its audience if they have just been promised an e-mail.
+// TicketTookOver is the Value of a TicketChanged event when a chat's wait moves to its existing
+// ticket. The audience includes the patron if they were just promised an email.
 const TicketTookOver = "took-over"
 
-// What a system entry says about why the patron of a chat doesn't wait in its ticket any more. Ref is the chat.
+// Values of TicketEntry.What that record why a chat's wait left its ticket. Ref is the chat.
 const (
 	backInChat    = "back-in-chat"
 	chatDismissed = "chat-dismissed"
 )
 
-// moves notes that the command has changed where the patron of a chat may wait.
+// moves marks a chat for moveWaits, because the command may have changed where its patron waits.
 func (s *state) moves(chat *Chat) {
-	if s.meta.Level >= level5 && !slices.Contains(s.moved, chat.Number) {
+	if s.has(featureSingleWait) && !slices.Contains(s.moved, chat.Number) {
 		s.moved = append(s.moved, chat.Number)
 	}
 }
 
-// moveWaits puts those patrons into their places. It runs after the command, so that it sees the outcome and none of the steps between.
+// moveWaits updates the waits of the marked chats. It runs after the command, so that it sees only
+// the final state.
 func (s *state) moveWaits() {
 	for i := 0; i < len(s.moved); i++ {
 		if chat := get[Chat](s, chatKey(s.moved[i])); chat != nil {
@@ -39,6 +40,7 @@ func (s *state) moveWait(chat *Chat) {
 	if chat.FollowUp == InTicket {
 		s.takeFromTicket(chat)
 	}
+
 	chat.FollowUp = ""
 	if over {
 		s.followUp(chat)
@@ -46,36 +48,44 @@ func (s *state) moveWait(chat *Chat) {
 	put(s, chat)
 }
 
-// followUp has the patron of a chat that has ended wait in its ticket or, without an address, among the missed chats. The desk makes no
-// ticket from a chat that isn't to be kept: the ticket would keep it.
+// followUp moves an ended chat's wait to its ticket or, without an email address, to the missed
+// list. It creates no ticket for a NoStore chat, because the ticket would store its text.
 func (s *state) followUp(chat *Chat) {
 	x := lastExchange(s.tx, chat)
 	if !s.leftWaiting(chat, x) {
 		return
 	}
+
 	t := s.ownTicket(chat)
-	if chat.Masked || t == nil && (chat.Email == "" || chat.NoStore) {
+	if chat.Masked || (t == nil && (chat.Email == "" || chat.NoStore)) {
 		if chat.State == Closed {
-			chat.FollowUp, chat.Since, chat.Queued = InMissed, x.since, x.since
+			chat.FollowUp = InMissed
+			chat.Since = x.since
+			chat.Queued = x.since
 		}
 		return
 	}
+
 	chat.FollowUp = InTicket
 	put(s, chat)
 	if t != nil {
 		s.giveToTicket(chat, t, x, false)
 		return
 	}
+
 	t = s.newTicketFrom(chat, "", "", "")
 	t.Unread = 1
 	put(s, t)
-	// Somebody who was answered may only have said thank you, and somebody in danger needs a person, not a form letter.
+
+	// Don't acknowledge an answered chat, whose last line may be just a thank-you, or an urgent
+	// one, whose patron needs a personal reply.
 	if chat.State == Missed && s.urgent(chat.Number) == nil {
 		s.acknowledge(t, t.Email, acksByForm, acksByForm)
 	}
 }
 
-// ownTicket loads the ticket that was made from a chat, whatever it was merged into; nil if there is none, or nothing is left of it.
+// ownTicket loads the ticket created from a chat, without following merges. It returns nil if there
+// is none or it is masked.
 func (s *state) ownTicket(chat *Chat) *Ticket {
 	t := ticketOf(s.tx, chat.Number)
 	if t == nil || t.Masked() {
@@ -84,67 +94,82 @@ func (s *state) ownTicket(chat *Chat) *Ticket {
 	return s.loadTicket(t.Number)
 }
 
-// giveToTicket has the patron of a chat wait in the ticket that it has already. What they have written since becomes a message there.
-// Unless they are promised an e-mail, that is only because the chat has ended.
+// giveToTicket moves a chat's wait to its existing ticket, and adds the unanswered lines as an
+// entry. Unless promise is set, the wait can move back if the chat resumes.
 func (s *state) giveToTicket(chat *Chat, t *Ticket, x exchange, promise bool) {
-	on := s.resolveTicket(t.Number)
-	if on == nil {
+	root := s.resolveTicket(t.Number)
+	if root == nil {
 		return
 	}
+
 	w := t.requesterWait()
 	alone := w == nil || w.InChat
 	if w == nil {
-		on.Unread++
+		root.Unread++
 	}
+
 	s.addWords(chat, t, x)
 	s.waitInTicket(chat, t, x, alone && !promise)
-	s.emitTicket(t, Event{Kind: TicketChanged, Chat: chat.Number, Staff: s.staffActor(), Value: TicketTookOver, Audience: Audience{Patron: promise}})
+	s.emitTicket(t, Event{
+		Kind:     TicketChanged,
+		Chat:     chat.Number,
+		Staff:    s.staffActor(),
+		Value:    TicketTookOver,
+		Audience: Audience{Patron: promise},
+	})
 }
 
-// addWords adds what the patron of a chat has no answer to as an entry of its ticket, unless an entry stands for it already.
+// addWords adds a ticket entry for the patron's unanswered lines that no entry covers yet.
 func (s *state) addWords(chat *Chat, t *Ticket, x exchange) {
-	there := entryLinesOf(s.tx, chat.Number)
+	existing := entryLinesOf(s.tx, chat.Number)
 	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
-	var words []*Line
+	var lines []*Line
 	for _, l := range slices.Backward(x.words) {
-		if l.Line > 1 && !there.has(l) {
-			m.Lines, words = append(m.Lines, l.Line), append(words, l)
+		if l.Line > 1 && !existing.has(l) {
+			m.Lines = append(m.Lines, l.Line)
+			lines = append(lines, l)
 		}
 	}
-	if len(words) == 0 {
+
+	if len(lines) == 0 {
 		return
 	}
+
 	e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number}
-	if chat.NoStore { // its lines will be gone
-		e.Text = CutBytes(textOf(words), MaxBody)
+	if chat.NoStore { // its lines will be purged
+		e.Text = CutBytes(textOf(lines), MaxBody)
 	}
+
 	put(s, m)
 	s.noticeStaff(t, StaffReplied, s.addEntry(t, e).Entry)
 }
 
-// waitInTicket has the patron of a chat wait in its ticket: since their last word if they have it, and else from now on. With inChat
-// the wait returns to the chat if that goes on.
+// waitInTicket starts the requester's wait in a chat's ticket, from their unanswered message or
+// else from now. If inChat is set, the wait moves back if the chat resumes.
 func (s *state) waitInTicket(chat *Chat, t *Ticket, x exchange, inChat bool) {
 	since := s.now
 	if x.waits || chat.State == Missed {
 		since = x.since
 	}
+
 	t.wait(Wait{Entry: t.Entries, Last: s.meta.Seq, Since: since})
 	t.requesterWait().InChat = inChat
 	t.Updated = s.now
 	put(s, t)
-	if on := s.resolveTicket(t.Number); on != nil {
-		s.libraryTurn(on)
+	if root := s.resolveTicket(t.Number); root != nil {
+		s.libraryTurn(root)
 	}
 	s.updateState(t)
 }
 
-// beginTicket has a ticket that was just made from a chat take over from it. The desk's own closes if the patron comes back.
+// beginTicket moves a chat's wait to its new ticket. A placeholder ticket closes if the patron
+// returns.
 func (s *state) beginTicket(chat *Chat, t *Ticket) {
 	x := lastExchange(s.tx, chat)
 	if chat.NoStore { // otherwise the ticket shows the whole chat
 		s.addWords(chat, t, x)
 	}
+
 	if t.promised() {
 		s.settleWait(chat)
 	} else {
@@ -153,57 +178,68 @@ func (s *state) beginTicket(chat *Chat, t *Ticket) {
 	s.waitInTicket(chat, t, x, !t.promised())
 }
 
-// promiseMail promises the patron of a chat an answer in the ticket that it has already, if that only stood in so far. With answer, staff are
-// about to write one there, which also covers what the patron has asked since.
+// promiseMail turns a chat's placeholder ticket into a promised one. If answer is set, staff are
+// about to reply in the ticket, so the patron's newer lines move there too.
 func (s *state) promiseMail(chat *Chat, answer bool) {
-	if s.meta.Level < level5 {
+	if !s.has(featureSingleWait) {
 		return
 	}
-	t, x := s.ownTicket(chat), lastExchange(s.tx, chat)
-	if t == nil || t.promised() && !(answer && x.waits && chat.FollowUp != InTicket) {
+
+	t := s.ownTicket(chat)
+	x := lastExchange(s.tx, chat)
+	hasNewLines := answer && x.waits && chat.FollowUp != InTicket
+	if t == nil || (t.promised() && !hasNewLines) {
 		return
 	}
+
 	if !t.promised() {
-		t.StandsIn, t.By = false, s.staffActor()
+		t.StandsIn = false
+		t.By = s.staffActor()
 		s.leaveAs(t, TicketOpen)
 	}
+
 	s.giveToTicket(chat, t, x, true)
 	s.settleWait(chat)
 }
 
-// settleWait records that nothing which the patron has written so far waits in their chat any more.
+// settleWait records that the patron's lines so far no longer need a reply in the chat.
 func (s *state) settleWait(chat *Chat) {
-	if s.meta.Level < level5 {
+	if !s.has(featureSingleWait) {
 		return
 	}
+
 	chat.Settled = chat.PatronSeq
 	if chat.FollowUp == InMissed {
 		chat.FollowUp = ""
 	}
+
 	s.restartSilence(chat)
 	put(s, chat)
 }
 
-// takeFromTicket ends a wait in the ticket because the chat goes on, or needs no follow-up. If staff have promised an e-mail or have dealt
-// with the ticket, or the patron has written there, the ticket keeps what was asked so far.
+// takeFromTicket ends a wait in the ticket because the chat resumed or needs no follow-up. The
+// ticket keeps the questions so far if staff have promised an email or handled it, or if the patron
+// has written there.
 func (s *state) takeFromTicket(chat *Chat) {
 	t := s.ownTicket(chat)
 	if t == nil {
 		return
 	}
 	if w := t.requesterWait(); w == nil || !w.InChat {
-		chat.Settled = s.meta.Seq - uint64(len(s.events)) // not the line with which they are back
+		chat.Settled = s.meta.Seq - uint64(len(s.events)) // exclude the line that resumed the chat
 		return
 	}
+
 	t.Waiting = slices.DeleteFunc(slices.Clone(t.Waiting), func(w Wait) bool { return w.InChat })
 	put(s, t)
-	if on := s.resolveTicket(t.Number); on != nil && !s.somebodyWaits(on) {
-		on.markAnswered()
-		s.endPostponement(on)
-		if !on.promised() {
-			s.leaveAs(on, TicketClosed)
+	if root := s.resolveTicket(t.Number); root != nil && !s.somebodyWaits(root) {
+		root.markAnswered()
+		s.endPostponement(root)
+		if !root.promised() {
+			s.leaveAs(root, TicketClosed)
 		}
 	}
+
 	what := backInChat
 	if chat.State == Dismissed {
 		what = chatDismissed

@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// conversation is what a bystander knows of one patron's chat and its ticket. It shares nothing with the desk's own bookkeeping.
+// conversation is an independent model of one patron's chat and its ticket.
 type conversation struct {
 	chat   uint64
 	patron desk.Actor
@@ -30,7 +30,7 @@ type conversation struct {
 	putOff   bool      // staff have put the ticket off, and the patron hasn't written since
 }
 
-// evening is a desk on which patrons and staff do things at random.
+// evening simulates random actions by patrons and staff.
 type evening struct {
 	*shop
 	r    *rand.Rand
@@ -43,7 +43,14 @@ func newEvening(t *testing.T, level, seed uint64) *evening {
 	e := &evening{shop: newShop(t), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
 	must(t, e.Admin(&desk.RaiseLevel{Level: level}))
 	both := []string{"reference", "digital"}
-	must(t, e.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleLead, Departments: both}}))
+	must(t, e.Admin(&desk.SetStaff{Staff: desk.Staff{
+		Account:     "lena",
+		Name:        "Lena",
+		PublicName:  "Lena",
+		Role:        desk.RoleLead,
+		Departments: both,
+	}}))
+
 	must(t, e.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}))
 	for _, account := range []string{"ana", "ben", "lena"} {
 		must(t, e.Connect(account))
@@ -62,7 +69,7 @@ func (e *evening) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
 	return got, err == nil
 }
 
-// ok is try for those who only want to know whether it was done.
+// ok is like try, but reports only success.
 func (e *evening) ok(a desk.Actor, c desk.Command) bool {
 	_, ok := e.try(a, c)
 	return ok
@@ -81,17 +88,18 @@ func isOpen(chat *desk.Chat) bool { return chat.State == desk.Waiting || chat.St
 
 // earliest returns the earlier of two times, of which 0 is none.
 func earliest(a, b desk.Time) desk.Time {
-	if a == 0 || b != 0 && b < a {
+	if a == 0 || (b != 0 && b < a) {
 		return b
 	}
 	return a
 }
 
 func (e *evening) step() {
-	if len(e.all) == 0 || len(e.all) < 3 && e.r.IntN(10) == 0 {
+	if len(e.all) == 0 || (len(e.all) < 3 && e.r.IntN(10) == 0) {
 		e.open()
 		return
 	}
+
 	c := e.all[e.r.IntN(len(e.all))]
 	chat, t := e.records(c)
 	switch n := e.r.IntN(20); {
@@ -108,6 +116,7 @@ func (e *evening) step() {
 		e.log = append(e.log, "wait "+pause.String())
 		must(e.t, e.Advance(pause))
 	}
+
 	must(e.t, e.Advance(time.Second))
 }
 
@@ -160,10 +169,12 @@ func (e *evening) staffAct(c *conversation, chat *desk.Chat) {
 		e.ok(anybody, &desk.ClaimChat{Chat: c.chat})
 		return
 	}
+
 	switch e.r.IntN(14) {
 	case 0, 1, 2:
 		if e.ok(owner, &desk.PostLine{Chat: c.chat, Kind: desk.TextLine, Text: "So."}) {
-			c.said, c.answered = 0, true
+			c.said = 0
+			c.answered = true
 		}
 	case 3, 4:
 		if e.ok(owner, &desk.CloseChat{Chat: c.chat, Tags: []string{"renewals"}}) && c.answered && !c.promised {
@@ -191,28 +202,33 @@ func (e *evening) staffAct(c *conversation, chat *desk.Chat) {
 	}
 }
 
-// makeTicket has staff continue a chat by e-mail, with an answer or without, and close it or not.
+// makeTicket creates a ticket from a chat, optionally replying and closing the chat.
 func (e *evening) makeTicket(c *conversation, by desk.Actor) {
 	x := &desk.OpenTicket{Chat: c.chat, Close: e.r.IntN(3) == 0, Tags: []string{"renewals"}}
 	if e.r.IntN(2) == 0 {
 		x.Answer = "By e-mail."
 	}
+
 	got, ok := e.try(by, x)
 	if !ok {
 		return
 	}
+
 	if x.Answer != "" {
 		c.said, c.owed = 0, 0
-	} else if got.Value == "" || got.Value == "exists" && !c.promised {
+	} else if got.Value == "" || (got.Value == "exists" && !c.promised) {
 		c.said, c.owed = 0, earliest(earliest(c.said, c.owed), e.Now())
 	}
-	c.pending, c.promised = got.Value == "pending", c.promised || got.Value != "pending"
+
+	c.pending = got.Value == "pending"
+	c.promised = c.promised || got.Value != "pending"
 }
 
 func (e *evening) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) {
 	// Whoever deals with a ticket deals with all that waits in it, but not with a chat that goes on.
 	dealtWith := func() {
-		if c.owed = 0; !isOpen(chat) {
+		c.owed = 0
+		if !isOpen(chat) {
 			c.said = 0
 		}
 	}
@@ -220,26 +236,41 @@ func (e *evening) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) 
 	case 0, 1:
 		e.mail++
 		got, _ := e.try(node, &desk.IngestMail{
-			Group: "help", Department: "reference", DedupeKey: fmt.Sprint(e.mail), From: c.email, Text: fmt.Sprint("Mail ", e.mail), BodyHash: fmt.Sprint(e.mail),
-			Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: t.Number}},
+			Group:      "help",
+			Department: "reference",
+			DedupeKey:  fmt.Sprint(e.mail),
+			From:       c.email,
+			Text:       fmt.Sprint("Mail ", e.mail),
+			BodyHash:   fmt.Sprint(e.mail),
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
+			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: t.Number}},
 		})
 		if got.Ticket != t.Number {
 			return
 		}
-		c.owed, c.putOff = earliest(c.owed, e.Now()), false
+
+		c.owed = earliest(c.owed, e.Now())
+		c.putOff = false
 		if _, t := e.records(c); e.away[t.Assignee] > e.Now() {
 			e.log = append(e.log, fmt.Sprintf("BROKEN: ticket %d stays with %s, who is away", t.Number, t.Assignee))
 		}
 	case 2, 3:
 		before := *c
-		got, ok := e.try([]desk.Actor{ana, lena}[e.r.IntN(2)], &desk.ReplyTicket{Ticket: t.Number, Text: "So.", State: desk.TicketPending})
+		got, ok := e.try([]desk.Actor{ana, lena}[e.r.IntN(2)], &desk.ReplyTicket{
+			Ticket: t.Number,
+			Text:   "So.",
+			State:  desk.TicketPending,
+		})
 		if !ok {
 			return
 		}
+
 		dealtWith()
 		c.promised = true
 		if e.r.IntN(4) == 0 && e.ok(lena, &desk.UndoReply{Ticket: got.Ticket, Entry: got.Entry}) {
-			if c.owed = before.owed; !isOpen(chat) {
+			c.owed = before.owed
+			if !isOpen(chat) {
 				c.said, c.owed = 0, earliest(before.said, before.owed)
 			}
 		}
@@ -255,7 +286,7 @@ func (e *evening) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) 
 	}
 }
 
-// comeAndGo has somebody lose their connection, come back, or say that they are away.
+// comeAndGo disconnects or reconnects a staff member, or marks them as away.
 func (e *evening) comeAndGo() {
 	account := []string{"ana", "ben"}[e.r.IntN(2)]
 	switch e.r.IntN(3) {
@@ -304,25 +335,27 @@ func (e *evening) sightings() map[uint64][]sighting {
 			}
 		}
 	})
+
 	return seen
 }
 
-// catchUp notes what follows from a step without anybody's asking for it.
+// catchUp updates the model with the automatic consequences of a step.
 func (c *conversation) catchUp(chat *desk.Chat, t *desk.Ticket) {
 	if t == nil {
 		return
 	}
 	c.promised = c.promised || !t.StandsIn || t.AnsweredAt != 0 // the address came at last, or a line went by e-mail
-	if c.pending && !t.StandsIn || c.owed != 0 && !isOpen(chat) {
+	if (c.pending && !t.StandsIn) || (c.owed != 0 && !isOpen(chat)) {
 		c.said, c.owed, c.pending = 0, earliest(c.said, c.owed), false
 	}
 }
 
-// broken says how the rule is broken; "" if it holds.
+// broken describes a violation of the waiting invariant, or returns "".
 func (e *evening) broken() string {
 	if i := slices.IndexFunc(e.log, func(l string) bool { return strings.HasPrefix(l, "BROKEN") }); i >= 0 {
 		return e.log[i]
 	}
+
 	all := e.sightings()
 	for _, c := range e.all {
 		chat, t := e.records(c)
@@ -333,6 +366,7 @@ func (e *evening) broken() string {
 		for _, x := range seen {
 			since = earliest(since, x.since)
 		}
+
 		// While a chat goes on, its ticket has what is owed by e-mail, and the chat what was said since.
 		both := len(seen) == 2 && inTicket && isOpen(chat) && (c.promised || c.reminder || c.owed != 0)
 		switch word := earliest(c.said, c.owed); {
@@ -348,10 +382,11 @@ func (e *evening) broken() string {
 			return fmt.Sprintf("the patron of chat %d has written, and their ticket is still put off", c.chat)
 		}
 	}
+
 	return ""
 }
 
-// firstBreak plays a random evening until the rule is broken, and tells how.
+// firstBreak runs a random simulation and describes its first violation of the invariant.
 func firstBreak(t *testing.T, level, seed uint64) string {
 	e := newEvening(t, level, seed)
 	for range 80 {
@@ -363,9 +398,9 @@ func firstBreak(t *testing.T, level, seed uint64) string {
 	return ""
 }
 
-// After every step of random chats, transfers, tickets, mails, absences and closings, each patron who has the last word is on one list,
-// since that word, and on no second.
-func TestWhoeverHasTheLastWordWaitsInOnePlace(t *testing.T) {
+// After every step of random chats, transfers, tickets, mails, absences and closings, each patron
+// who has the last word is on one list, since that word, and on no second.
+func TestUnansweredPatronWaitsInOnePlace(t *testing.T) {
 	for seed := range uint64(200) {
 		if why := firstBreak(t, desk.Level, seed); why != "" {
 			t.Fatalf("seed %d: %s", seed, why)
@@ -373,7 +408,8 @@ func TestWhoeverHasTheLastWordWaitsInOnePlace(t *testing.T) {
 	}
 }
 
-// The same evenings lose patrons on a desk whose feature level doesn't have the rule, so the test above can fail.
+// The same evenings lose patrons on a desk whose feature level doesn't have the rule, so the test
+// above can fail.
 func TestPatronsGetLostBelowLevel5(t *testing.T) {
 	for seed := range uint64(200) {
 		if why := firstBreak(t, 4, seed); strings.Contains(why, "waits nowhere") {

@@ -17,7 +17,8 @@ var (
 
 const miaAddress = "mia@patron.test"
 
-// newShift is a desk of the newest level with Ana, Ben and Lena on duty. Lena is the contact for urgent chats.
+// newShift is a desk of the newest level with Ana, Ben and Lena on duty. Lena is the contact for
+// urgent chats.
 func newShift(t *testing.T) *shop {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
@@ -28,13 +29,19 @@ func newShift(t *testing.T) *shop {
 	return s
 }
 
-// opens has a patron open a chat, and returns its number.
+// opens opens a chat as a patron and returns its number.
 func (s *shop) opens(who desk.Actor, email string) uint64 {
 	s.t.Helper()
-	return s.do(who, &desk.OpenChat{ID: who.ID, Department: "reference", Question: "How do I renew?", Email: email, Node: "n0"}).Chat
+	return s.do(who, &desk.OpenChat{
+		ID:         who.ID,
+		Department: "reference",
+		Question:   "How do I renew?",
+		Email:      email,
+		Node:       "n0",
+	}).Chat
 }
 
-// says adds a line to a chat, a second after what happened last, and returns when that was.
+// says advances the clock by a second, posts a line and returns its time.
 func (s *shop) says(who desk.Actor, chat uint64, text string) desk.Time {
 	s.t.Helper()
 	s.pass(time.Second)
@@ -81,7 +88,7 @@ func (s *shop) expectMissed(want ...uint64) {
 	})
 }
 
-// told lists what a webhook that takes everything has been told.
+// told lists the message types queued for a webhook that subscribes to everything.
 func (s *shop) told() (types []desk.WebhookType) {
 	for {
 		var m *desk.WebhookMessage
@@ -89,18 +96,27 @@ func (s *shop) told() (types []desk.WebhookType) {
 			hook := must1(r.Webhook("all"))
 			m, _, _, _ = r.WebhookMessage(&hook.Webhook, s.Now())
 		})
+
 		if m == nil {
 			return types
 		}
+
 		types = append(types, m.Type)
 		s.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Taken: true})
 	}
 }
 
-func TestWordsAfterTheTicketWaitInIt(t *testing.T) {
+func TestLaterChatLinesWaitInTicket(t *testing.T) {
 	for _, noStore := range []bool{false, true} {
 		s := newShift(t)
-		chat := s.do(mia, &desk.OpenChat{ID: "1", Department: "reference", Question: "How?", Email: miaAddress, Node: "n0", NoStore: noStore}).Chat
+		chat := s.do(mia, &desk.OpenChat{
+			ID:         "1",
+			Department: "reference",
+			Question:   "How?",
+			Email:      miaAddress,
+			Node:       "n0",
+			NoStore:    noStore,
+		}).Chat
 		s.do(ana, &desk.ClaimChat{Chat: chat})
 		ticket := s.do(ana, &desk.OpenTicket{Chat: chat, Answer: "Like this."}).Ticket
 		s.expectWaiter(chat, desk.Waiter{})
@@ -114,7 +130,8 @@ func TestWordsAfterTheTicketWaitInIt(t *testing.T) {
 		s.expectOn("", ticket)
 		s.expectMissed()
 		s.view(ana, func(r desk.Reader) {
-			k, entries := must1(r.Ticket(ticket)), must1(r.Entries(ticket, 0, 0))
+			k := must1(r.Ticket(ticket))
+			entries := must1(r.Entries(ticket, 0, 0))
 			if last := entries[len(entries)-1]; k.Since() != since || last.Text != "That didn't work.\nIt says blocked." || k.UnreadFor("ana") == 0 {
 				t.Errorf("the ticket waits since %s with %d unread, and ends with %q", k.Since().Std(), k.UnreadFor("ana"), last.Text)
 			}
@@ -147,10 +164,11 @@ func TestMailedLineKeepsThePromise(t *testing.T) {
 	if s.ticketNumber(ticket).AnsweredAt == 0 {
 		t.Fatal("the line wasn't mailed")
 	}
+
 	s.expectOn("", ticket)
 }
 
-func TestSilenceStartsAnewWithANewOwner(t *testing.T) {
+func TestNewOwnerRestartsSilenceTimeout(t *testing.T) {
 	s := newShift(t)
 	chat := s.opens(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: chat})
@@ -165,6 +183,7 @@ func TestSilenceStartsAnewWithANewOwner(t *testing.T) {
 	if got := s.chatNumber(chat); got.State != desk.Claimed {
 		t.Fatalf("the chat is %s", got.State)
 	}
+
 	s.pass(time.Minute)
 	if got := s.chatNumber(chat); got.Ending != desk.EndedSilent {
 		t.Errorf("after 15 minutes the chat is %s", got.State)
@@ -184,7 +203,8 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s.pass(time.Hour)
 	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
 
-	// Once they have gone the chat ends, and they wait where everybody sees it, until somebody takes the chat or dismisses it.
+	// Once they have gone the chat ends, and they wait where everybody sees it, until somebody
+	// takes the chat or dismisses it.
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	s.pass(15 * time.Minute)
 	s.expectMissed(chat)
@@ -206,15 +226,23 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 
 func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	s := newShift(t)
-	must(t, s.Admin(&desk.AddWebhook{Webhook: desk.Webhook{ID: "all", Kind: desk.WebhookProgram, Host: "x.test", Sealed: []byte("x"), Types: desk.WebhookTypes()[:6]}}))
+	must(t, s.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
+		ID:     "all",
+		Kind:   desk.WebhookProgram,
+		Host:   "x.test",
+		Sealed: []byte("x"),
+		Types:  desk.WebhookTypes()[:6],
+	}}))
 	expectTold := func(want ...desk.WebhookType) {
 		t.Helper()
 		if got := s.told(); !slices.Equal(got, want) {
 			t.Errorf("the webhook was told %v, want %v", got, want)
 		}
 	}
-	since, noor := s.Now(), desk.PatronActor("noor")
-	chat, nameless := s.opens(mia, miaAddress), s.opens(noor, "")
+	since := s.Now()
+	noor := desk.PatronActor("noor")
+	chat := s.opens(mia, miaAddress)
+	nameless := s.opens(noor, "")
 	s.pass(time.Minute)
 	s.told()
 	s.do(mia, &desk.LeaveChat{Chat: chat})
@@ -248,7 +276,7 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	}
 }
 
-func TestWhatIsUnderWayGoesOnAtLevel5(t *testing.T) {
+func TestWaitsSurviveUpgradeToLevel5(t *testing.T) {
 	s := newShop(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))
 	must(t, s.Connect("ana"))
@@ -264,12 +292,21 @@ func TestWhatIsUnderWayGoesOnAtLevel5(t *testing.T) {
 	}
 }
 
-func TestUnkeptChatGetsNoTicketByItself(t *testing.T) {
+func TestNoStoreChatGetsNoAutomaticTicket(t *testing.T) {
 	s := newShift(t)
 	open := func(who desk.Actor) uint64 {
-		return s.do(who, &desk.OpenChat{ID: "id", Department: "reference", Question: "In private?", Email: miaAddress, Node: "n0", NoStore: true}).Chat
+		return s.do(who, &desk.OpenChat{
+			ID:         "id",
+			Department: "reference",
+			Question:   "In private?",
+			Email:      miaAddress,
+			Node:       "n0",
+			NoStore:    true,
+		}).Chat
 	}
-	missed, closed := open(mia), open(desk.PatronActor("noor"))
+
+	missed := open(mia)
+	closed := open(desk.PatronActor("noor"))
 	s.pass(time.Minute)
 	s.do(mia, &desk.LeaveChat{Chat: missed})
 	s.do(ana, &desk.ClaimChat{Chat: closed})
@@ -291,14 +328,17 @@ func TestStaffAreRemindedOfMissedChatsInTickets(t *testing.T) {
 			}
 			break
 		}
+
 		return tickets
 	}
+
 	chat := s.opens(mia, miaAddress)
 	s.pass(time.Minute)
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	if got := reminded(); !slices.Equal(got, []uint64{1}) {
 		t.Errorf("reminded of %v tickets, want once of one", got)
 	}
+
 	s.do(ana, &desk.AssignTicket{Ticket: chat + 1, To: "ana"})
 	if got := reminded(); len(got) != 1 {
 		t.Errorf("reminded of %v tickets, although Ana has taken it", got)
@@ -315,7 +355,7 @@ func TestPatronWhoFoundTheAnswerDoesNotWait(t *testing.T) {
 	s.expectWaiter(chat, desk.Waiter{Place: desk.InQueue, Since: s.Now()})
 }
 
-func TestEarlyMailBringsATicketBackToWhoPutItOff(t *testing.T) {
+func TestPatronMailEndsSnooze(t *testing.T) {
 	s := newShift(t)
 	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(4 * day)})
@@ -325,18 +365,22 @@ func TestEarlyMailBringsATicketBackToWhoPutItOff(t *testing.T) {
 			t.Errorf("it came back to %q, marked: %v", k.Assignee, k.Back)
 		}
 	}
+
 	s.expectOn("", n)
 }
 
-func TestSomebodyCoversForWhoIsAway(t *testing.T) {
+func TestOutOfOfficeCover(t *testing.T) {
 	dayOff := func(s *shop) {
 		s.do(ana, &desk.SetDuty{})
 		today := desk.Interval{From: s.Now(), To: s.Now().Add(8 * time.Hour)}
 		must(t, s.Admin(&desk.SetCalendar{Calendar: desk.Calendar{
-			Department: "reference", Open: []desk.Interval{today}, Shifts: []desk.ShiftInterval{{Staff: "ben", Interval: today}},
-			Days: []desk.RotaDay{{Interval: today, Off: []string{"ana"}}},
+			Department: "reference",
+			Open:       []desk.Interval{today},
+			Shifts:     []desk.ShiftInterval{{Staff: "ben", Interval: today}},
+			Days:       []desk.RotaDay{{Interval: today, Off: []string{"ana"}}},
 		}}))
 	}
+
 	away := func(who desk.Actor, d time.Duration, deputy string) func(*shop) {
 		return func(s *shop) {
 			x := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
@@ -346,6 +390,7 @@ func TestSomebodyCoversForWhoIsAway(t *testing.T) {
 			s.do(who, x)
 		}
 	}
+
 	for name, tc := range map[string]struct {
 		before []func(*shop)
 		with   string
@@ -369,9 +414,11 @@ func TestSomebodyCoversForWhoIsAway(t *testing.T) {
 					t.Errorf("%s the ticket is with %q, kept for %q; want %q", when, k.Assignee, k.KeptFor, want)
 				}
 			}
+
 			for _, do := range tc.before {
 				do(s)
 			}
+
 			expect("while nobody waits", "ana")
 			s.write(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 			expect("after the patron's mail", tc.with)
@@ -393,6 +440,7 @@ func TestWaitingTicketsMoveWhenTheirOwnerLeaves(t *testing.T) {
 	if k := s.ticketNumber(n); k.Assignee != "ben" {
 		t.Errorf("the ticket is with %q", k.Assignee)
 	}
+
 	s.do(ben, &desk.AssignTicket{Ticket: n, To: "lena"}) // for good
 	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "So.", State: desk.TicketPending})
 	if k := s.ticketNumber(n); k.Assignee != "lena" {
@@ -416,6 +464,7 @@ func TestUrgentChatOutlastsSilence(t *testing.T) {
 	if got := s.chatNumber(chat); got.State != desk.Claimed || !got.Unrated {
 		t.Errorf("the chat is %s, without a rating: %v", got.State, got.Unrated)
 	}
+
 	s.closes(ana, chat)
 	for who, want := range map[desk.Actor]bool{ana: true, lena: true, ben: false} {
 		s.view(who, func(r desk.Reader) {
@@ -426,7 +475,7 @@ func TestUrgentChatOutlastsSilence(t *testing.T) {
 	}
 }
 
-func TestWhoHasAnUrgentChatIsBusy(t *testing.T) {
+func TestUrgentChatMakesStaffBusy(t *testing.T) {
 	s := newShift(t)
 	urgent := s.opens(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: urgent})
@@ -442,7 +491,8 @@ func TestWhoHasAnUrgentChatIsBusy(t *testing.T) {
 	}
 	expectBusy(true)
 
-	angry, next := s.opens(desk.PatronActor("angry"), ""), s.opens(desk.PatronActor("next"), "")
+	angry := s.opens(desk.PatronActor("angry"), "")
+	next := s.opens(desk.PatronActor("next"), "")
 	s.do(ben, &desk.ClaimChat{Chat: angry})
 	s.refused(ben, &desk.TransferChat{Chat: angry, To: "ana"}, desk.Busy)
 	s.do(ben, &desk.PromiseWait{Chat: angry, Minutes: 1})
@@ -475,12 +525,20 @@ func TestTicketReturnsToAnOwnerWhoIsBackWhenTheDeputyLeaves(t *testing.T) {
 	}
 }
 
-func TestAskingOutsideLeavesATicketOurs(t *testing.T) {
+func TestThirdPartyMailKeepsTicketOpen(t *testing.T) {
 	s := newShift(t)
 	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "I'll ask Graz.", State: desk.TicketOpen})
 	const graz = "loans@graz.test"
-	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Have you got it?", To: []string{graz}, Cc: []string{graz}, State: desk.TicketPending})
+
+	s.do(ana, &desk.ReplyTicket{
+		Ticket: n,
+		Text:   "Have you got it?",
+		To:     []string{graz},
+		Cc:     []string{graz},
+		State:  desk.TicketPending,
+	})
+
 	s.expectOn("", n)
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "They have.", State: desk.TicketPending})
 	s.expectOn("")

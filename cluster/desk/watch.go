@@ -7,23 +7,29 @@ import (
 	"errors"
 )
 
-// Watch follows all events of the desk after a cursor, or from now on if that is nil, with the rights of the node actor. When ctx ends, it
-// returns nil. It calls begin with the cursor that it starts from. If events were missed, because the desk was restored or this node was
-// away for too long, it starts again from now on, and calls begin with missed set. next gets each batch that follows.
-func Watch(ctx context.Context, store Store, node Actor, after *Cursor, begin func(at Cursor, missed bool), next func(Batch)) error {
+// Watch subscribes to all events as the node actor, starting after a cursor, or from now if that is
+// nil. It calls begin with the starting cursor, then next for each batch. If events were missed,
+// because of a restore or because this node lagged too far, it restarts from now and calls begin
+// with missed set. It returns nil when ctx ends.
+func Watch(
+	ctx context.Context, store Store, node Actor, after *Cursor, begin func(at Cursor, missed bool), next func(Batch),
+) error {
 	for missed := false; ; missed = true {
 		from, err := Get(ctx, store, node, Reader.Cursor)
 		if after != nil && !missed {
 			from = *after
 		}
+
 		if err == nil {
 			begin(from, missed)
 			for b, ferr := range store.Follow(ctx, node, TopicAll(), from) {
-				if err = ferr; err == nil {
+				err = ferr
+				if err == nil {
 					next(b)
 				}
 			}
 		}
+
 		if ctx.Err() != nil {
 			return nil
 		}

@@ -8,19 +8,20 @@ import (
 	"time"
 )
 
-// WebhookKind says who reads what a webhook gets.
+// WebhookKind is the type of receiver, which determines the payload format.
 type WebhookKind string
 
 // The kinds of webhook.
 const (
-	WebhookProgram WebhookKind = "webhook" // a program, which gets signed JSON (Standard Webhooks)
+	WebhookProgram WebhookKind = "webhook" // signed JSON (Standard Webhooks)
 	WebhookTeams   WebhookKind = "teams"
 	WebhookSlack   WebhookKind = "slack"
 	WebhookNtfy    WebhookKind = "ntfy"
 	WebhookMatrix  WebhookKind = "matrix"
 )
 
-// WebhookType says what a message to a webhook is about. Programs read it, so the words stay.
+// WebhookType is the event type of a webhook message. The values are a public API and must not
+// change.
 type WebhookType string
 
 // The types of message. An alarm's type is WebhookAlarm, a dot and its kind.
@@ -44,36 +45,41 @@ const (
 // IsAlarm reports whether a message is an alarm.
 func (t WebhookType) IsAlarm() bool { return strings.HasPrefix(string(t), string(WebhookAlarm)+".") }
 
-// WebhookTypes lists what a webhook can be told of. WebhookAlarm stands for all alarms.
+// WebhookTypes lists the types that a webhook can subscribe to. WebhookAlarm covers all alarms.
 func WebhookTypes() []WebhookType {
-	return []WebhookType{ChatWaitingType, ChatMissedType, ChatClosedType, TicketOpenedType, TicketAnsweredType, TicketClosedType, WebhookAlarm}
+	return []WebhookType{
+		ChatWaitingType, ChatMissedType, ChatClosedType,
+		TicketOpenedType, TicketAnsweredType, TicketClosedType,
+		WebhookAlarm,
+	}
 }
 
-// Webhook is an address outside the desk that is told what happens here.
+// Webhook is an external URL that is notified of events.
 type Webhook struct {
 	ID         string
 	Kind       WebhookKind
-	Host       string        // of its address, which itself is a secret
-	Sealed     []byte        // the address and the secret that signs messages, sealed with a key made of the desk's
-	Types      []WebhookType // what it is told of
+	Host       string        // host of the URL; the full URL is secret
+	Sealed     []byte        // URL and signing secret, sealed with a key derived from the desk key
+	Types      []WebhookType // subscribed types
 	Department string        // "" = all
-	Text       bool          // messages quote patrons
-	Configured bool          // it comes from the configuration of the node that leads
-	Made       uint64        // seq of the event that made it: its messages don't go to a later one with the same ID
+	Text       bool          // messages include patrons' text
+	Configured bool          // defined in the leader's configuration file
+	Made       uint64        // seq of its creation; keeps its messages from a later webhook with the same ID
 }
 
 func (w *Webhook) table() Table { return "webhook" }
 func (w *Webhook) key() key     { return key("").word(w.ID) }
 
-// wants reports whether a webhook is told of something in a department; "" = of the whole desk.
-func (w *Webhook) wants(what WebhookType, department string) bool {
-	if what.IsAlarm() {
-		what = WebhookAlarm
+// wants reports whether the webhook subscribes to a type in a department ("" for desk-wide events).
+func (w *Webhook) wants(typ WebhookType, department string) bool {
+	if typ.IsAlarm() {
+		typ = WebhookAlarm
 	}
-	return slices.Contains(w.Types, what) && (w.Department == "" || w.Department == department)
+	return slices.Contains(w.Types, typ) && (w.Department == "" || w.Department == department)
 }
 
-// How long a message is tried again: people have no use for old news, programs keep count.
+// How long delivery is retried. Programs need every event, but stale notifications are useless to
+// people.
 const (
 	webhookProgramLife = 3 * 24 * time.Hour
 	webhookPeopleLife  = time.Hour
@@ -86,21 +92,25 @@ func (w *Webhook) messageLife() time.Duration {
 	return webhookPeopleLife
 }
 
-// webhookPause returns how long a message rests after it wasn't taken for the nth time.
+// webhookPause returns the delay after the nth failed delivery.
 func webhookPause(n uint64) time.Duration {
-	pauses := []time.Duration{5 * time.Second, 30 * time.Second, 2 * time.Minute, 10 * time.Minute, 30 * time.Minute, time.Hour, 3 * time.Hour, 6 * time.Hour}
+	pauses := []time.Duration{
+		5 * time.Second, 30 * time.Second,
+		2 * time.Minute, 10 * time.Minute, 30 * time.Minute,
+		time.Hour, 3 * time.Hour, 6 * time.Hour,
+	}
 	return pauses[min(max(n, 1), uint64(len(pauses)))-1]
 }
 
-// WebhookMessage is a message that a webhook hasn't taken yet. It contains nobody's words: they are read when it is sent.
+// WebhookMessage is a pending delivery. It contains no user text, which is loaded at send time.
 type WebhookMessage struct {
 	Webhook uint64 // Webhook.Made
-	Seq     uint64 // of the event that it tells of, and its own ID
+	Seq     uint64 // sequence number of its event, and its own ID
 	Type    WebhookType
-	Of      uint64 // the chat or ticket; its messages are taken in order
+	Of      uint64 // the chat or ticket, whose messages are delivered in order
 	Tries   uint64
-	Next    Time // not before
-	Until   Time // then the desk gives up
+	Next    Time // earliest time of the next attempt
+	Until   Time // when retries stop
 }
 
 const webhookMessageTable Table = "webhook-message"
@@ -109,14 +119,14 @@ func (m *WebhookMessage) table() Table     { return webhookMessageTable }
 func (m *WebhookMessage) key() key         { return key("").num(m.Webhook).num(m.Seq) }
 func (m *WebhookMessage) entries() []Entry { return expiry(m.Until) }
 
-// WebhookStatus is what a webhook last answered.
+// WebhookStatus is the result of a webhook's last delivery attempt.
 type WebhookStatus struct {
 	ID     string
 	At     Time
-	Answer string // in one line
+	Answer string // one-line summary of the response
 	Taken  bool
-	Since  Time   // since when it has taken nothing; 0 = the last message was taken
-	Lost   uint64 // messages that the desk has given up
+	Since  Time   // when deliveries began to fail; 0 = the last one succeeded
+	Lost   uint64 // number of messages dropped undelivered
 	LostAt Time
 	Tested uint64 // seq of the last test message that was sent
 }
@@ -124,7 +134,7 @@ type WebhookStatus struct {
 func (x *WebhookStatus) table() Table { return "webhook-status" }
 func (x *WebhookStatus) key() key     { return key("").word(x.ID) }
 
-// webhookType returns what webhooks are told of an event; "" = nothing.
+// webhookType returns the webhook type for an event, or "" if it has none.
 func webhookType(e *Event) WebhookType {
 	switch e.Kind {
 	case ChatOpened, ChatReleased, ChatTransferred:
@@ -146,7 +156,7 @@ func webhookType(e *Event) WebhookType {
 	case AlarmRaised:
 		return ChatUnclaimedType
 	case UrgencyChanged:
-		if e.Value == "marked" || e.Value == HelpCalled && e.Ref != 0 {
+		if e.Value == "marked" || (e.Value == HelpCalled && e.Ref != 0) {
 			return ChatUrgentType
 		}
 	case MailAccountProblem:
@@ -157,34 +167,44 @@ func webhookType(e *Event) WebhookType {
 	return ""
 }
 
-// TellsWebhooks reports whether webhooks may have something to be told because of an event.
+// TellsWebhooks reports whether an event may have queued a webhook message.
 func TellsWebhooks(e *Event) bool { return e.Kind == WebhookChanged || webhookType(e) != "" }
 
 // tellWebhooks queues messages about an event for the webhooks that want them.
 func (s *state) tellWebhooks(e *Event) {
-	what := webhookType(e)
-	if what == "" || s.meta.Level < level4 {
+	typ := webhookType(e)
+	if typ == "" || !s.has(featureWebhooks) {
 		return
 	}
+
 	for _, w := range find[Webhook](s, Range{}) {
-		if w.wants(what, e.Department) {
-			s.queueMessage(w, e, what)
+		if w.wants(typ, e.Department) {
+			s.queueMessage(w, e, typ)
 		}
 	}
 }
 
-func (s *state) queueMessage(w *Webhook, e *Event, what WebhookType) {
-	put(s, &WebhookMessage{Webhook: w.Made, Seq: e.Seq, Type: what, Of: max(e.Chat, e.Ticket), Next: s.now, Until: s.now.Add(w.messageLife())})
+func (s *state) queueMessage(w *Webhook, e *Event, typ WebhookType) {
+	put(s, &WebhookMessage{
+		Webhook: w.Made,
+		Seq:     e.Seq,
+		Type:    typ,
+		Of:      max(e.Chat, e.Ticket),
+		Next:    s.now,
+		Until:   s.now.Add(w.messageLife()),
+	})
 }
 
 // Limits of webhooks.
 const (
-	MaxWebhooks      = 50 // of those that admins add; as many can come from the configuration
+	MaxWebhooks      = 50 // applies separately to added and configured webhooks
 	maxWebhookSealed = 4 << 10
 )
 
 func (w *Webhook) check(s *state) error {
 	kinds := []WebhookKind{WebhookProgram, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix}
+	unknownType := func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }
+
 	switch {
 	case !name(w.ID):
 		return refuseField(Invalid, "id")
@@ -192,11 +212,12 @@ func (w *Webhook) check(s *state) error {
 		return refuseField(Invalid, "kind")
 	case !plain(w.Host, maxAddress), len(w.Sealed) == 0, len(w.Sealed) > maxWebhookSealed:
 		return refuseField(Invalid, "address")
-	case len(w.Types) == 0 || slices.ContainsFunc(w.Types, func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }):
+	case len(w.Types) == 0 || slices.ContainsFunc(w.Types, unknownType):
 		return refuseField(Invalid, "types")
 	case w.Department != "" && !w.Configured && get[Department](s, departmentKey(w.Department)) == nil:
 		return refuseField(NotFound, "department")
 	}
+
 	return nil
 }
 
@@ -205,10 +226,12 @@ type AddWebhook struct{ Webhook Webhook }
 
 func (x *AddWebhook) apply(s *state) (Reply, error) {
 	w := x.Webhook
-	w.Types, w.Configured = slices.Compact(slices.Sorted(slices.Values(w.Types))), false
+	w.Types = slices.Compact(slices.Sorted(slices.Values(w.Types)))
+	w.Configured = false
 	if err := w.check(s); err != nil {
 		return Reply{}, err
 	}
+
 	all := find[Webhook](s, Range{})
 	switch own := slices.DeleteFunc(all, func(o *Webhook) bool { return o.Configured }); {
 	case get[Webhook](s, w.key()) != nil:
@@ -227,7 +250,7 @@ func (s *state) addWebhook(w *Webhook) Reply {
 	return reply
 }
 
-// RemoveWebhook removes a webhook. What it hasn't taken yet isn't sent any more.
+// RemoveWebhook removes a webhook. Its pending messages are not sent.
 type RemoveWebhook struct{ ID string }
 
 func (x *RemoveWebhook) apply(s *state) (Reply, error) {
@@ -249,34 +272,39 @@ func (s *state) removeWebhook(w *Webhook) Reply {
 	return s.emit(Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID})
 }
 
-// ConfigureWebhooks replaces the webhooks that come from the configuration of the node that leads. Those with a known ID stay as they are.
+// ConfigureWebhooks replaces the webhooks defined in the leader's configuration file. Those with a
+// known ID are left unchanged.
 type ConfigureWebhooks struct{ Webhooks []Webhook }
 
 func (x *ConfigureWebhooks) apply(s *state) (Reply, error) {
 	if len(x.Webhooks) > MaxWebhooks {
 		return Reply{}, refuseField(Busy, "webhook")
 	}
+
 	for _, w := range x.Webhooks {
 		w.Configured = true
 		if err := w.check(s); err != nil {
 			return Reply{}, err
 		}
 	}
+
 	var reply Reply
 	for _, w := range find[Webhook](s, Range{}) {
 		if w.Configured && !slices.ContainsFunc(x.Webhooks, func(o Webhook) bool { return o.ID == w.ID }) {
 			reply = s.removeWebhook(w)
 		}
 	}
+
 	for _, w := range x.Webhooks {
-		if w.Configured = true; get[Webhook](s, w.key()) == nil {
+		w.Configured = true
+		if get[Webhook](s, w.key()) == nil {
 			reply = s.addWebhook(&w)
 		}
 	}
 	return reply, nil
 }
 
-// TryWebhook sends a test message to a webhook, once. WebhookStatus has the answer.
+// TryWebhook sends a test message to a webhook, without retries. The result is in WebhookStatus.
 type TryWebhook struct{ ID string }
 
 func (x *TryWebhook) apply(s *state) (Reply, error) {
@@ -284,6 +312,7 @@ func (x *TryWebhook) apply(s *state) (Reply, error) {
 	if w == nil {
 		return Reply{}, refuseField(NotFound, "webhook")
 	}
+
 	e := Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID}
 	reply := s.emit(e)
 	e.Seq = reply.Seq
@@ -291,8 +320,8 @@ func (x *TryWebhook) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// ReportWebhook records what a webhook answered to a message, as the leader of Term found. Skipped is a message that turned out to be about
-// nothing, such as a chat with a pretend patron: it was never sent.
+// ReportWebhook records the result of a delivery attempt by the leader of Raft term Term. Skipped
+// means that the message was irrelevant, such as one about a practice chat, and was not sent.
 type ReportWebhook struct {
 	Webhook uint64 // WebhookMessage.Webhook and Seq
 	Seq     uint64
@@ -309,6 +338,7 @@ func (x *ReportWebhook) apply(s *state) (Reply, error) {
 	if err := checkShort(x.Answer, "answer", maxWhy); err != nil {
 		return Reply{}, err
 	}
+
 	m := get[WebhookMessage](s, (&WebhookMessage{Webhook: x.Webhook, Seq: x.Seq}).key())
 	if m == nil {
 		return Reply{}, refuseField(NotFound, "message")
@@ -317,33 +347,41 @@ func (x *ReportWebhook) apply(s *state) (Reply, error) {
 		remove(s, m)
 		return Reply{}, nil
 	}
+
 	status := s.webhookStatus(m.Webhook)
 	if status != nil {
-		status.At, status.Answer, status.Taken = s.now, x.Answer, x.Taken
+		status.At = s.now
+		status.Answer = x.Answer
+		status.Taken = x.Taken
 		if x.Taken {
 			status.Since = 0
 		} else if status.Since == 0 {
 			status.Since = s.now
 		}
+
 		if m.Type == WebhookTest {
 			status.Tested = m.Seq
 		}
 		put(s, status)
 	}
+
 	if x.Taken || m.Type == WebhookTest {
 		remove(s, m)
 		return Reply{}, nil
 	}
+
 	m.Tries++
-	if m.Next = s.now.Add(webhookPause(m.Tries)); m.Next >= m.Until {
+	m.Next = s.now.Add(webhookPause(m.Tries))
+	if m.Next >= m.Until {
 		s.loseMessage(m)
 		return Reply{}, nil
 	}
+
 	put(s, m)
 	return Reply{}, nil
 }
 
-// webhookStatus returns the status of the webhook that was made at a seq; nil if it is gone.
+// webhookStatus returns the status of the webhook with this Webhook.Made, or nil if it was removed.
 func (s *state) webhookStatus(made uint64) *WebhookStatus {
 	for _, w := range find[Webhook](s, Range{}) {
 		if w.Made == made {
@@ -353,7 +391,7 @@ func (s *state) webhookStatus(made uint64) *WebhookStatus {
 	return nil
 }
 
-// loseMessage gives up a message, and counts it for those who manage the desk.
+// loseMessage drops an undelivered message and counts it in WebhookStatus.Lost.
 func (s *state) loseMessage(m *WebhookMessage) {
 	remove(s, m)
 	if x := s.webhookStatus(m.Webhook); x != nil && m.Type != WebhookTest {
@@ -363,18 +401,19 @@ func (s *state) loseMessage(m *WebhookMessage) {
 	}
 }
 
-// WebhookView is a webhook with what is known of it.
+// WebhookView is a webhook with its delivery status.
 type WebhookView struct {
 	Webhook
 	Status  WebhookStatus
-	Waiting int  // messages that it hasn't taken, at most webhookAhead
+	Waiting int  // pending messages, at most webhookAhead
 	Testing bool // one of them is a test, which goes first
 }
 
-// webhookAhead is how many of a webhook's messages are looked at. If so many are waiting, it isn't a single one that it refuses.
+// webhookAhead limits how many pending messages are examined. A longer backlog means that the
+// receiver is failing in general, not rejecting one message.
 const webhookAhead = 200
 
-// Webhooks lists the webhooks by ID. Those who manage the desk only.
+// Webhooks lists the webhooks by ID. It requires ManageDesk.
 func (r Reader) Webhooks() (out []WebhookView) {
 	for _, w := range scanFor[Webhook](r, ManageDesk, Range{}) {
 		out = append(out, r.viewWebhook(w))
@@ -382,7 +421,7 @@ func (r Reader) Webhooks() (out []WebhookView) {
 	return out
 }
 
-// Webhook returns one webhook. Those who manage the desk only.
+// Webhook returns one webhook. It requires ManageDesk.
 func (r Reader) Webhook(id string) (WebhookView, error) {
 	w, err := oneFor[Webhook](r, ManageDesk, key("").word(id), "webhook")
 	if err != nil {
@@ -400,7 +439,8 @@ func (r Reader) viewWebhook(w *Webhook) WebhookView {
 	return v
 }
 
-// webhookTest returns the test message that waits for a webhook; nil if there is none. Somebody waits for the answer, so it is among the newest.
+// webhookTest returns a webhook's pending test message, or nil. Tests are interactive, so it
+// searches only the newest messages.
 func (r Reader) webhookTest(w *Webhook) *WebhookMessage {
 	newest := scan[WebhookMessage](r.src, Range{Prefix: string(key("").num(w.Made)), Desc: true, Limit: 20})
 	if i := slices.IndexFunc(newest, func(m *WebhookMessage) bool { return m.Type == WebhookTest }); i >= 0 {
@@ -409,41 +449,46 @@ func (r Reader) webhookTest(w *Webhook) *WebhookMessage {
 	return nil
 }
 
-// WebhookMessage returns the message that a webhook should get next, with its event; nil if none is due. Then it returns when the next one
-// will be; 0 = none waits. A message that has to wait holds up the later ones about the same chat or ticket, and no others. Nodes only.
-func (r Reader) WebhookMessage(w *Webhook, now Time) (due *WebhookMessage, of *Event, next Time, err error) {
+// WebhookMessage returns a webhook's next due message and its event. If none is due, it returns the
+// time of the next attempt, or 0 if nothing is pending. A message in backoff blocks only later ones
+// about the same chat or ticket. Nodes only.
+func (r Reader) WebhookMessage(w *Webhook, now Time) (due *WebhookMessage, event *Event, next Time, err error) {
 	if err := r.can(RunNode, Object{}); err != nil {
 		return nil, nil, 0, err
 	}
 	if test := r.webhookTest(w); test != nil {
-		of, err = one[Event](r, (&Event{Seq: test.Seq}).key(), "event")
-		return test, of, 0, err
+		event, err = one[Event](r, (&Event{Seq: test.Seq}).key(), "event")
+		return test, event, 0, err
 	}
+
 	waiting := scan[WebhookMessage](r.src, Range{Prefix: string(key("").num(w.Made)), Limit: webhookAhead})
-	held := map[uint64]bool{}
+	blocked := map[uint64]bool{}
 	for _, m := range waiting {
-		if m.Of != 0 && held[m.Of] {
+		if m.Of != 0 && blocked[m.Of] {
 			continue
 		}
+
 		if m.Next > now {
-			held[m.Of] = true
+			blocked[m.Of] = true
 			if next == 0 || m.Next < next {
 				next = m.Next
 			}
 			continue
 		}
-		of, err = one[Event](r, (&Event{Seq: m.Seq}).key(), "event")
-		return m, of, 0, err
+
+		event, err = one[Event](r, (&Event{Seq: m.Seq}).key(), "event")
+		return m, event, 0, err
 	}
+
 	return nil, nil, next, nil
 }
 
-// NewWebhook is a webhook as somebody types it.
+// NewWebhook is the user input for creating a webhook.
 type NewWebhook struct {
-	ID          string // "" = made of its address
+	ID          string // "" = derived from the URL
 	Kind        WebhookKind
 	URL         string
-	Room, Token string // of Matrix
+	Room, Token string // Matrix only
 	Types       []WebhookType
 	Department  string
 	Text        bool

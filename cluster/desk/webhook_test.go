@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// hooked is a desk with a webhook, whose answers the test gives.
+// hooked is a desk with a webhook whose responses the test supplies.
 type hooked struct {
 	*shop
 	id string
@@ -36,6 +36,7 @@ func (h *hooked) webhook() (found desk.WebhookView) {
 			}
 		}
 	})
+
 	return found
 }
 
@@ -57,7 +58,7 @@ func (h *hooked) answer(m *desk.WebhookMessage, taken bool) {
 	h.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Answer: "500", Taken: taken})
 }
 
-// taken takes everything that is due.
+// taken delivers all due messages successfully and returns them.
 func (h *hooked) taken() (out []string) {
 	h.t.Helper()
 	for {
@@ -70,52 +71,88 @@ func (h *hooked) taken() (out []string) {
 	}
 }
 
-// TestWebhooksAreTold: each kind of event once, in order, and only what somebody has asked for.
-func TestWebhooksAreTold(t *testing.T) {
+// TestEventsQueueWebhookMessages: each kind of event once, in order, and only what somebody has asked for.
+func TestEventsQueueWebhookMessages(t *testing.T) {
 	h := newHooked(t, desk.Webhook{ID: "all", Kind: desk.WebhookProgram, Types: desk.WebhookTypes()})
 	must(t, h.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
-		ID: "digital", Kind: desk.WebhookTeams, Types: []desk.WebhookType{desk.ChatWaitingType}, Department: "digital", Host: "x", Sealed: []byte("x"),
+		ID:         "digital",
+		Kind:       desk.WebhookTeams,
+		Types:      []desk.WebhookType{desk.ChatWaitingType},
+		Department: "digital",
+		Host:       "x",
+		Sealed:     []byte("x"),
 	}}))
+
 	must(t, h.Connect("ana"))
 	patron := desk.PatronActor("p1")
 	chat := h.do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Node: "n0"}).Chat
 	h.do(ana, &desk.ClaimChat{Chat: chat})
 	h.do(ana, &desk.PostLine{Chat: chat, Text: "Yes."})
 	h.do(ana, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}, Force: true})
-	missed := h.do(desk.PatronActor("p2"), &desk.OpenChat{ID: "2", Department: "reference", Question: "?", Node: "n0"}).Chat
+
+	missed := h.do(desk.PatronActor("p2"), &desk.OpenChat{
+		ID:         "2",
+		Department: "reference",
+		Question:   "?",
+		Node:       "n0",
+	}).Chat
+
 	h.do(desk.PatronActor("p2"), &desk.LeaveChat{Chat: missed})
-	ticket := h.do(desk.Actor{}, &desk.AskQuestion{ID: "3", Department: "reference", Question: "?", Email: "p@patron.example"}).Ticket
+	ticket := h.do(desk.Actor{}, &desk.AskQuestion{
+		ID:         "3",
+		Department: "reference",
+		Question:   "?",
+		Email:      "p@patron.example",
+	}).Ticket
+
 	h.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Yes.", State: desk.TicketClosed})
 	want := []string{
 		fmt.Sprint("chat.waiting ", chat), fmt.Sprint("chat.closed ", chat), fmt.Sprint("chat.waiting ", missed), fmt.Sprint("chat.missed ", missed),
 		fmt.Sprint("ticket.opened ", ticket), fmt.Sprint("ticket.answered ", ticket), fmt.Sprint("ticket.closed ", ticket),
 	}
+
 	if diff := cmp.Diff(want, h.taken()); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
-	if h.id = "digital"; len(h.taken()) != 0 {
+
+	h.id = "digital"
+	if len(h.taken()) != 0 {
 		t.Error("a webhook is told of another department")
 	}
 }
 
-// TestWebhookMessagesAreRepeated: with growing pauses, in order for one chat, without holding up the others, until the desk gives up.
-func TestWebhookMessagesAreRepeated(t *testing.T) {
-	h := newHooked(t, desk.Webhook{ID: "counter", Kind: desk.WebhookProgram, Types: []desk.WebhookType{desk.ChatWaitingType, desk.ChatMissedType}})
+// TestWebhookRetries: with growing pauses, in order for one chat, without holding up
+// the others, until the desk gives up.
+func TestWebhookRetries(t *testing.T) {
+	h := newHooked(t, desk.Webhook{
+		ID:    "counter",
+		Kind:  desk.WebhookProgram,
+		Types: []desk.WebhookType{desk.ChatWaitingType, desk.ChatMissedType},
+	})
+
 	must(t, h.Connect("ana"))
 	for _, p := range []string{"p1", "p2"} {
-		chat := h.do(desk.PatronActor(p), &desk.OpenChat{ID: p, Department: "reference", Question: "?", Node: "n0"}).Chat
+		chat := h.do(desk.PatronActor(p), &desk.OpenChat{
+			ID:         p,
+			Department: "reference",
+			Question:   "?",
+			Node:       "n0",
+		}).Chat
 		h.do(desk.PatronActor(p), &desk.LeaveChat{Chat: chat})
 	}
+
 	first, e, _ := h.next()
 	h.answer(first, false)
 	if got := h.taken(); !slices.Equal(got, []string{fmt.Sprint("chat.waiting ", e.Chat+1), fmt.Sprint("chat.missed ", e.Chat+1)}) {
 		t.Errorf("while one waits, the webhook gets %q", got)
 	}
 	if w := h.webhook(); w.Waiting != 2 || w.Status.Since != 0 {
-		t.Errorf("%+v", w)
+		t.Errorf("webhook = %+v, want 2 pending messages and no failure", w)
 	}
+
 	var last time.Duration
-	began, tries := h.Now(), 1
+	began := h.Now()
+	tries := 1
 	for {
 		m, _, later := h.next()
 		if m != nil {
@@ -126,22 +163,27 @@ func TestWebhookMessagesAreRepeated(t *testing.T) {
 			tries++
 			continue
 		}
+
 		if later == 0 {
 			t.Fatal("nothing waits any more")
 		}
+
 		pause := later.Sub(h.Now())
 		if pause < last {
 			t.Errorf("after a pause of %v follows one of %v", last, pause)
 		}
+
 		last = pause
 		must(t, h.Advance(pause))
 	}
+
 	if took := h.Now().Sub(began); tries < 10 || took > 3*24*time.Hour {
 		t.Errorf("%d tries in %v", tries, took)
 	}
 	if w := h.webhook().Status; w.Lost != 1 || w.LostAt == 0 || w.Since == 0 || w.Taken || w.Answer != "500" {
 		t.Errorf("an admin sees %+v", w)
 	}
+
 	must(t, h.Advance(4*24*time.Hour)) // nobody sends: what is left ends, too
 	h.do(node, &desk.Expire{})
 	if w := h.webhook(); w.Waiting != 0 || w.Status.Lost != 2 {
@@ -155,44 +197,65 @@ func TestWebhookTest(t *testing.T) {
 	must(t, h.Admin(&desk.TryWebhook{ID: "try"}))
 	m, _, _ := h.next()
 	if m == nil || m.Type != desk.WebhookTest {
-		t.Fatalf("%+v", m)
+		t.Fatalf("next message = %+v, want a test message", m)
 	}
+
 	h.refused(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Term: 9}, desk.Conflict)
 	h.answer(m, false)
 	if w := h.webhook(); w.Waiting != 0 || w.Status.Lost != 0 || w.Status.At == 0 {
-		t.Errorf("%+v", w)
+		t.Errorf("webhook = %+v, want a recorded attempt and nothing pending or lost", w)
 	}
+
 	h.refused(lena, &desk.TryWebhook{ID: "try"}, desk.NotAllowed)
 	h.refused(lena, &desk.RemoveWebhook{ID: "try"}, desk.NotAllowed)
 	must(t, h.Admin(&desk.TryWebhook{ID: "try"}))
 	must(t, h.Admin(&desk.RemoveWebhook{ID: "try"}))
-	must(t, h.Admin(&desk.AddWebhook{Webhook: desk.Webhook{ID: "try", Kind: desk.WebhookSlack, Types: []desk.WebhookType{desk.WebhookAlarm}, Host: "x", Sealed: []byte("x")}}))
+
+	must(t, h.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
+		ID:     "try",
+		Kind:   desk.WebhookSlack,
+		Types:  []desk.WebhookType{desk.WebhookAlarm},
+		Host:   "x",
+		Sealed: []byte("x"),
+	}}))
+
 	if m, _, _ := h.next(); m != nil {
 		t.Errorf("a new webhook gets what was for one that is gone: %+v", m)
 	}
 }
 
-// TestConfiguredWebhooks: they are those of the configuration, keep what waits for them, and admins can't remove them.
+// TestConfiguredWebhooks: they are those of the configuration, keep what waits for them, and admins
+// can't remove them.
 func TestConfiguredWebhooks(t *testing.T) {
 	h := newHooked(t, desk.Webhook{ID: "own", Kind: desk.WebhookProgram, Types: []desk.WebhookType{desk.WebhookAlarm}})
 	configure := func(ids ...string) {
 		x := &desk.ConfigureWebhooks{}
 		for _, id := range ids {
-			x.Webhooks = append(x.Webhooks, desk.Webhook{ID: id, Kind: desk.WebhookNtfy, Types: []desk.WebhookType{desk.WebhookAlarm}, Host: "x", Sealed: []byte(id)})
+			x.Webhooks = append(x.Webhooks, desk.Webhook{
+				ID:     id,
+				Kind:   desk.WebhookNtfy,
+				Types:  []desk.WebhookType{desk.WebhookAlarm},
+				Host:   "x",
+				Sealed: []byte(id),
+			})
 		}
+
 		h.do(node, x)
 	}
+
 	configure("a", "b")
 	must(t, h.Admin(&desk.TryWebhook{ID: "a"}))
 	configure("a", "c")
 	var ids []string
+
 	h.view(node, func(r desk.Reader) {
 		for _, w := range r.Webhooks() {
 			ids = append(ids, fmt.Sprint(w.ID, " ", w.Configured, " ", w.Waiting))
 		}
 	})
+
 	if diff := cmp.Diff([]string{"a true 1", "c true 0", "own false 0"}, ids); diff != "" {
-		t.Error(diff)
+		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 	if _, err := h.Do(t.Context(), desk.Request{Actor: byAdmin, Command: &desk.RemoveWebhook{ID: "a"}}); err == nil {
 		t.Error("an admin has removed a webhook of the configuration")
