@@ -15,7 +15,7 @@ func claimMenuEntries(s *snapshot, cmd *command) []listEntry {
 	for _, ticket := range s.tickets[:min(1, len(s.tickets))] {
 		out = append(out, listEntry{
 			label:    "ticket " + s.ticketLine(ticket),
-			command:  "take",
+			command:  "claim",
 			target:   ticket.Number,
 			openOnly: true,
 		})

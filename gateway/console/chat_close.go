@@ -16,7 +16,7 @@ import (
 func dismissChat(cc *commandContext, inv invocation) Answer {
 	why := wording.OneLine(inv.args)
 	if why == "" {
-		return cc.answerf("Not dismissed: please say why.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "WHY"))
+		return cc.answerf("Not dismissed: please say why.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "REASON"))
 	}
 	return cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
 		withText("Chat %d is off the list. Your reason is kept as a note.", inv.chat)

@@ -46,7 +46,7 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 		return answer.withSteps(cc.step("Write to them too", "join", inv.chat))
 	case chat.State == desk.Waiting:
 		answer.Text += " Nobody has it at the moment."
-		return answer.withSteps(cc.step("Take it", "take", inv.chat))
+		return answer.withSteps(cc.step("Take it", "claim", inv.chat))
 	default:
 		answer.Text += " It is over; you can read it on the staff pages."
 	}

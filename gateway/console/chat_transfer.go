@@ -42,7 +42,7 @@ func declineChat(cc *commandContext, inv invocation) Answer {
 	if chat, _ := cc.chat(inv.chat); chat != nil && chat.State == desk.Waiting {
 		answer := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Nothing was done")
 		return answer.withText("Chat %d won't ring for you again.", inv.chat).
-			withSteps(cc.step("Take it after all", "take", inv.chat))
+			withSteps(cc.step("Take it after all", "claim", inv.chat))
 	}
 	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "").
 		withText("You have declined chat %d. It stays with your colleague.", inv.chat)

@@ -43,6 +43,9 @@ type command struct {
 	topic    topic  // help topic that lists the command
 	hidden   bool   // omitted from lists and forms
 
+	// legacyName is the name in earlier releases. It is still accepted, but help omits it.
+	legacyName string
+
 	minRole      desk.Role
 	scope        scope
 	number       numberArg

@@ -13,7 +13,7 @@ import (
 
 func parseSlotMode(args string) (fixed, ok bool) {
 	switch normalizeWord(args) {
-	case "lines", "line":
+	case "slots", "slot", "lines", "line":
 		return true, true
 	case "chats", "chat":
 		return false, true
@@ -27,7 +27,7 @@ func setSlotMode(cc *commandContext, inv invocation) Answer {
 	fixed, ok := parseSlotMode(inv.args)
 	if !ok {
 		current := "Each of your chats has its own address."
-		other := cc.step("Have them on a few fixed lines", "mode", 0).withArgs("lines")
+		other := cc.step("Have them on a few fixed lines", "mode", 0).withArgs("slots")
 		if l := cc.slots(); l != nil && l.On {
 			current = "Your chats come to " + cc.slotNames() + "."
 			other = cc.step("Give each its own address again", "mode", 0).withArgs("chats")
@@ -129,7 +129,7 @@ func (cc *commandContext) freeSlotAnswer(failure string) Answer {
 	s := cc.snapshot()
 	if found := s.filterChats(isWaiting); len(found) > 0 {
 		return cc.answerf("%s %s.", failure, waitingCountText(len(found))).
-			withSteps(cc.step("Take the first", "take", found[0].Number))
+			withSteps(cc.step("Take the first", "claim", found[0].Number))
 	}
 	return cc.answerf("%s Your next chat will come here.", failure)
 }

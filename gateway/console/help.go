@@ -30,7 +30,7 @@ const (
 var (
 	botBasics    = []string{"queue", "mine", "missed", "tickets", "find", "on", "off"}
 	chatBasics   = []string{"close", "transfer", "note", "c", "faq", "ticket", "undo"}
-	ticketBasics = []string{"send", "undo", "note", "close", "assign", "putoff", "tag"}
+	ticketBasics = []string{"send", "undo", "note", "close", "assign", "snooze", "tag"}
 )
 
 func showHelp(cc *commandContext, inv invocation) Answer {

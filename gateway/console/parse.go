@@ -66,6 +66,9 @@ func newGrammar(table []command) *grammar {
 		cmd := &g.table[i]
 		g.byName[cmd.name] = cmd
 		g.byName[cmd.id()] = cmd
+		if cmd.legacyName != "" {
+			g.byName[cmd.legacyName] = cmd
+		}
 		for _, a := range cmd.aliases {
 			g.byName[a] = cmd
 		}
@@ -171,7 +174,7 @@ func (g *grammar) parseAtBot(trimmed string) parsedInput {
 	cmd := g.byName[strings.TrimLeft(normalizeWord(next), "!")]
 	switch {
 	case rest == "":
-		return parsedInput{kind: kindCommand, cmd: g.byName["take"], chat: uint64(n), bareNumber: true}
+		return parsedInput{kind: kindCommand, cmd: g.byName["claim"], chat: uint64(n), bareNumber: true}
 	case cmd != nil:
 		return parsedInput{kind: kindCommand, cmd: cmd, args: more, chat: uint64(n)}
 	}
@@ -318,7 +321,7 @@ const bangTypos = "1¡.,;:?§$%&#@\\|~+=-^´`'*_/"
 
 // lookup returns the command with the given name or node, or nil. It ignores aliases.
 func (g *grammar) lookup(name string) *command {
-	if cmd := g.byName[name]; cmd != nil && (cmd.name == name || cmd.node == name) {
+	if cmd := g.byName[name]; cmd != nil && (cmd.name == name || cmd.node == name || cmd.legacyName == name) {
 		return cmd
 	}
 	return nil

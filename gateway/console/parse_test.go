@@ -45,7 +45,7 @@ func TestParse(t *testing.T) {
 		{rule: "a mark at the bot", body: "!queue", bot: true, kind: kindCommand, cmd: "queue"},
 		{rule: "a mark apart at the bot", body: "! queue", bot: true, kind: kindCommand, cmd: "queue"},
 		{rule: "two marks at the bot are no text", body: "!!queue", bot: true, kind: kindHeld},
-		{rule: "a number at the bot takes a chat", body: "42", bot: true, kind: kindCommand, cmd: "take", chat: 42},
+		{rule: "a number at the bot takes a chat", body: "42", bot: true, kind: kindCommand, cmd: "claim", chat: 42},
 		{
 			rule: "a number first at the bot",
 			body: "42 tag renewals",

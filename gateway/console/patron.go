@@ -29,7 +29,7 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 		patronInSentence(chat), wording.Count(int(n), "minute"))
 	if chat.State == desk.Waiting {
 		answer.Text += " Until then, the chat rings for nobody else."
-		return answer.withSteps(cc.step("Take it", "take", inv.chat))
+		return answer.withSteps(cc.step("Take it", "claim", inv.chat))
 	}
 	return answer
 }
@@ -48,7 +48,7 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 	address := cc.listedAddress(inv, strings.TrimPrefix(wording.OneLine(inv.args), "mailto:"))
 	if address == "" {
 		return cc.answerf("What is the patron's address?").
-			withSteps(cc.formStep("Add it", "email", inv.number(), "ADDRESS"))
+			withSteps(cc.formStep("Add it", "email", inv.number(), "EMAIL"))
 	}
 	return cc.setContact(inv, "", address)
 }

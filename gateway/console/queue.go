@@ -21,7 +21,7 @@ func listQueue(cc *commandContext, _ invocation) Answer {
 		return cc.emptyQueueAnswer(s)
 	}
 	return cc.answerf("%s:%s", waitingCountText(len(found)), cc.listWithQuestions(found, s.chatLine)).
-		withSteps(cc.step("Take the first", "take", found[0].Number))
+		withSteps(cc.step("Take the first", "claim", found[0].Number))
 }
 
 func waitingCountText(n int) string { return wording.Count(n, "chat") + " waiting" }
@@ -59,7 +59,7 @@ func listMissed(cc *commandContext, _ invocation) Answer {
 
 	n := found[0].Number
 	answer := cc.answerf("%s:%s", wording.Count(len(found), "missed chat"), text).withSteps(
-		cc.step("Follow up the first", "take", n), cc.formStep("Take it off the list", "dismiss", n, "WHY"))
+		cc.step("Follow up the first", "claim", n), cc.formStep("Take it off the list", "dismiss", n, "REASON"))
 	for _, chat := range found {
 		if chat.Email == "" && chat.Name != "" && cc.opts.Directory != nil {
 			return answer.withSteps(cc.step("Look up "+patronInSentence(chat), "lookup", chat.Number))
@@ -134,7 +134,7 @@ func listMine(cc *commandContext, _ invocation) Answer {
 			return cc.answerf("You have no chats.")
 		}
 		return cc.answerf("You have no chats. %s.", waitingCountText(len(found))).
-			withSteps(cc.step("Take the first", "take", found[0].Number))
+			withSteps(cc.step("Take the first", "claim", found[0].Number))
 	}
 
 	head := "You have no chats of your own."
@@ -183,7 +183,7 @@ func listTickets(cc *commandContext, inv invocation) Answer {
 	for _, ticket := range found {
 		l.entries = append(l.entries, listEntry{
 			label:    s.ticketLine(ticket),
-			command:  "take",
+			command:  "claim",
 			target:   ticket.Number,
 			openOnly: true,
 		})

@@ -87,7 +87,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 				until = " within " + wording.Duration(err.At.Sub(now))
 			}
 			return fmt.Sprintf("%s has promised to take chat %d%s", who, a.chat, until),
-				a.thenSend("Take it anyway", "take!")
+				a.thenSend("Take it anyway", "claim!")
 		}
 
 		if err.Field != "key" && a.ticket == 0 {
@@ -106,7 +106,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		if a.ticket == 0 {
 			return "there is no address", nil
 		}
-		next = a.formStep("Add one", "email", "ADDRESS")
+		next = a.formStep("Add one", "email", "EMAIL")
 	case desk.NewerLine:
 		return a.newerLineReason(r, err),
 			[]Step{{Label: "Close it anyway", Command: syntaxAt(a.place, "close!", a.chat) + a.retryArgs}}
@@ -114,7 +114,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		next = a.step("See the tags", "tags")
 	case desk.NotAllowed:
 		if err.Field == "claim" {
-			next = a.thenSend("Take it", "take")
+			next = a.thenSend("Take it", "claim")
 		}
 	case desk.Busy:
 		if err.Field == "draft" {
@@ -150,7 +150,7 @@ const claimRaceWindow = 30 * time.Second
 // chat.
 func (a attempt) ownedReason(r desk.Reader, who string, since time.Duration) string {
 	chat, err := r.Chat(a.chat)
-	if a.command == "take" && since < claimRaceWindow && err == nil && !chat.Answered {
+	if a.command == "claim" && since < claimRaceWindow && err == nil && !chat.Answered {
 		return fmt.Sprintf("%s got to chat %d first", who, a.chat)
 	}
 	if who == "you" {

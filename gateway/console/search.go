@@ -61,7 +61,7 @@ func hitEntry(h desk.FindHit, now desk.Time) listEntry {
 	subject := ""
 	if h.Ticket {
 		e.label = "ticket " + e.label
-		e.command = "take"
+		e.command = "claim"
 		e.openOnly = true
 		subject = h.Title.Text
 	}

@@ -11,13 +11,13 @@ import (
 
 // Step is a suggested follow-up command in an Answer.
 type Step struct {
-	Label   string // button label, such as "Take it back"
-	Command string // what to type, such as "!take" or "!email ADDRESS"
+	Label   string // button label, such as "Claim it"
+	Command string // what to type, such as "!claim" or "!email EMAIL"
 	Bot     bool   // Command must be sent to the desk's bot, not typed in this conversation
 	Form    string // the command whose form collects the upper-case placeholders, if any
 }
 
-// String returns the step as a sentence: "To take it back: !take."
+// String returns the step as a sentence: "To claim it: !claim."
 func (s Step) String() string {
 	first, n := utf8.DecodeRuneInString(s.Label)
 	text := fmt.Sprintf("To %c%s", unicode.ToLower(first), s.Label[n:])

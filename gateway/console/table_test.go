@@ -447,17 +447,21 @@ func TestHandleMayBeCalledConcurrently(t *testing.T) {
 	all.Wait()
 }
 
-// What people have learned to type, and what programs call, goes on working; the help teaches only
-// today's words.
+// Renamed commands keep their old names and XEP-0050 nodes, but help shows only the current name.
 func TestLegacyCommandNamesWork(t *testing.T) {
 	g := newGrammar(commands)
-	for former, name := range map[string]string{"claim": "take", "claim!": "take!", "delay": "putoff"} {
-		cmd := g.parse("!"+former, false, false).cmd
-		if cmd == nil || cmd.name != name || g.lookup(former) != cmd || cmd.id() != former {
-			t.Fatalf("!%s is %+v", former, cmd)
+	for _, tc := range []struct{ legacy, name, node string }{
+		{"take", "claim", "claim"},
+		{"take!", "claim!", "claim!"},
+		{"putoff", "snooze", "delay"},
+		{"delay", "snooze", "delay"},
+	} {
+		cmd := g.parse("!"+tc.legacy, false, false).cmd
+		if cmd == nil || cmd.name != tc.name || g.lookup(tc.legacy) != cmd || cmd.id() != tc.node {
+			t.Fatalf("!%s: got %+v, want %s with node %s", tc.legacy, cmd, tc.name, tc.node)
 		}
-		if said := cmd.detailedHelp(false); strings.Contains(said, former) {
-			t.Errorf("help %s: %s", name, said)
+		if help := cmd.detailedHelp(false); strings.Contains(help, tc.legacy) {
+			t.Errorf("help %s: got %q, want no mention of %s", tc.name, help, tc.legacy)
 		}
 	}
 }

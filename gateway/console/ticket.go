@@ -224,7 +224,7 @@ func (cc *commandContext) setTicketField(inv invocation, field, value string) An
 	case "subject":
 		return cc.do(inv, &desk.SetTicketSubject{Ticket: inv.ticket, Subject: value}, failure).
 			withText("Subject of ticket %d is now %s.", inv.ticket, value)
-	case "state":
+	case "status", "state":
 		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), failure, "State of ticket %d is now %s.",
 			inv.ticket, value)
 	}

@@ -91,7 +91,7 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 			return "the desk's commands start with !, not with /.", []Step{asText}
 		}
 	case holdChatNumber:
-		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "take", uint64(p.number)), asText}
+		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "claim", uint64(p.number)), asText}
 	case holdListNumber:
 		return "did you mean the list above?",
 			[]Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asText}

@@ -125,7 +125,7 @@ func TestBrowserClickOnMovedRow(t *testing.T) {
 func TestBrowserChatShortcuts(t *testing.T) {
 	s, _ := startShift(t, newLive(t), "Mia")
 	h := &hand{screen: s, keys: true}
-	for key, title := range map[string]string{"k": "Make a ticket", "g": "Tag a chat", "i": "Write a note", "c": "Close chat"} {
+	for key, title := range map[string]string{"k": "Create ticket", "g": "Add tags", "i": "Add note", "c": "Close chat"} {
 		h.access(key)
 		s.waitFor(`$("dialog[open] h2").textContent === "` + title + `"`)
 		s.checkLayout("dialog " + title)
