@@ -48,13 +48,13 @@ func TestInvitation(t *testing.T) {
 
 	v := l.visit()
 	for range 3 { // looking uses nothing up, as mail programs look too
-		v.get(link).assertContains(t, http.StatusOK, "Welcome, Nia Berg", "nia", "Set the password and begin")
+		v.get(link).assertContains(t, http.StatusOK, "Welcome, Nia Berg", "nia", "Set password and sign in")
 	}
 
 	for name, c := range map[string]struct{ first, second, says string }{
 		"too short":    {"short", "short", "at least 10 characters"},
-		"not the same": {"seven quiet reading rooms", "seven quiet reading room", "are not the same"},
-		"too common":   {"password123", "password123", "one of the first that anybody would try"},
+		"mismatch":     {"seven quiet reading rooms", "seven quiet reading room", "don’t match"},
+		"too common":   {"password123", "password123", "too common"},
 		"too long":     {strings.Repeat("ab", 150), strings.Repeat("ab", 150), "at most 200 characters"},
 		"with control": {"seven quiet\x01rooms", "seven quiet\x01rooms", "control characters"},
 	} {
@@ -64,7 +64,7 @@ func TestInvitation(t *testing.T) {
 	}
 
 	v.postAndFollow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms").
-		assertContains(t, http.StatusOK, "Welcome, Nia Berg", "Start in this browser now", "Gajim", "Conversations", "Pidgin")
+		assertContains(t, http.StatusOK, "Welcome, Nia Berg", "Open Chats", "Gajim", "Conversations", "Pidgin")
 	v.get("/devices").assertContains(t, http.StatusOK, "Nia Berg , operator", "nia@desk.example")
 	l.visit().get(link).assertContains(t, http.StatusNotFound, "This link was used")
 	l.visit().post(link, "password", "nine loud reading rooms", "again", "nine loud reading rooms").assertContains(t, http.StatusNotFound, "This link was used")
@@ -86,7 +86,7 @@ func TestInvalidOneTimeLinks(t *testing.T) {
 	}
 
 	path := func(link string) string { return strings.TrimPrefix(link, "https://staff.desk.example") }
-	l.visit().get(path(first)).assertContains(t, http.StatusNotFound, "a newer e-mail")
+	l.visit().get(path(first)).assertContains(t, http.StatusNotFound, "a newer email")
 	l.visit().get(path(second)).assertContains(t, http.StatusOK, "Welcome, Ana Lima")
 	l.visit().get(path(second)[:30]).assertContains(t, http.StatusNotFound, "This link is incomplete")
 	l.visit().get("/link/<script>alert(1)</script>").assertContains(t, http.StatusNotFound, "")
@@ -116,7 +116,7 @@ func TestBoardLink(t *testing.T) {
 	token, hash := account.NewToken()
 	l.do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkBoard, Account: "ana"})
 	v := l.visit()
-	v.get("/link/"+token).assertContains(t, http.StatusOK, "sign in as Ana Lima", "Open the board")
+	v.get("/link/"+token).assertContains(t, http.StatusOK, "sign in as Ana Lima", "Open Chats")
 	if p := v.post("/link/" + token); p.location() != "/" {
 		t.Errorf("got %d %s, want a redirect to /", p.status, p.text())
 	}
@@ -129,13 +129,13 @@ func TestInvitationWithoutMail(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Mailer = nil })
 	v := l.as("rosa")
 	p := v.post("/people/ben/invite", "kind", "invite")
-	p.assertContains(t, http.StatusOK, "since there is no e-mail address")
+	p.assertContains(t, http.StatusOK, "since there is no email address")
 	l.visit().get(linkIn(t, p.text())).assertContains(t, http.StatusOK, "Welcome, Ben Okoro")
 	if p := v.get("/people/ben"); strings.Contains(p.body, "/link/") {
 		t.Error("the link is shown again")
 	}
 
-	l.visit().get("/forgot").assertContains(t, http.StatusOK, "This desk doesn’t send e-mail")
+	l.visit().get("/forgot").assertContains(t, http.StatusOK, "This desk doesn’t send email")
 }
 
 // TestInvitationWhenMailIsStalled: whoever invites reads what becomes of the mail, and gets the link
@@ -147,38 +147,38 @@ func TestInvitationWhenMailIsStalled(t *testing.T) {
 		d.Admin.MailStatus = func(context.Context) (manage.MailStatus, error) { return post, nil }
 	})
 	v := l.as("rosa")
-	v.get("/people/rosa").assertContains(t, http.StatusOK, "A link goes to their e-mail address", "Show the link here instead")
+	v.get("/people/rosa").assertContains(t, http.StatusOK, "Links are sent to their email address", "Show the link here instead")
 	p := v.post("/people/rosa/invite", "kind", "reset", "show", "1")
-	p.assertContains(t, http.StatusOK, "Nothing was e-mailed", "shown once")
+	p.assertContains(t, http.StatusOK, "Nothing was emailed", "shown only once")
 	asked := linkIn(t, p.text())
-	l.visit().get(asked).assertContains(t, http.StatusOK, "A new password", "rosa")
+	l.visit().get(asked).assertContains(t, http.StatusOK, "Reset your password", "rosa")
 	if len(l.mails) > 0 {
 		t.Errorf("emails = %+v, want none", l.mails)
 	}
 
 	post.None = true
-	v.get("/people").assertContains(t, http.StatusOK, "Make a link for the first sign-in at once")
-	v.get("/people/rosa").assertContains(t, http.StatusOK, "This desk doesn’t send e-mail")
+	v.get("/people").assertContains(t, http.StatusOK, "Create an invitation link now")
+	v.get("/people/rosa").assertContains(t, http.StatusOK, "This desk doesn’t send email")
 	p = v.post("/people/rosa/invite", "kind", "reset")
-	p.assertContains(t, http.StatusOK, "since it can’t be sent by e-mail")
+	p.assertContains(t, http.StatusOK, "since it can’t be sent by email")
 	handed := linkIn(t, p.text())
 	for _, name := range []string{"rosa", "nobody"} {
-		l.visit().postAndFollow("/forgot", "username", name).assertContains(t, http.StatusOK, "This desk doesn’t send e-mail", "refdesk staff invite ACCOUNT --reset")
+		l.visit().postAndFollow("/forgot", "username", name).assertContains(t, http.StatusOK, "This desk doesn’t send email", "refdesk staff invite ACCOUNT --reset")
 	}
 	l.pages.admin.MailLinks(t.Context())
-	l.visit().get(handed).assertContains(t, http.StatusOK, "A new password") // nobody ends it by asking for another
+	l.visit().get(handed).assertContains(t, http.StatusOK, "Reset your password") // nobody ends it by asking for another
 	if len(l.mails) > 0 {
 		t.Errorf("emails = %+v, want none", l.mails)
 	}
 
 	post = manage.MailStatus{Problem: "the mail server refuses the password"}
 	p = v.post("/people/rosa/invite", "kind", "reset")
-	p.assertContains(t, http.StatusOK, "is waiting to be e-mailed to rosa@library.example", "the mail server refuses the password")
+	p.assertContains(t, http.StatusOK, "is waiting to be emailed to rosa@library.example", "the mail server refuses the password")
 	if len(l.mails) != 1 || linkIn(t, l.mails[0].Text) != linkIn(t, p.text()) {
 		t.Errorf("the mail that waits has another link: %+v", l.mails)
 	}
-	l.visit().get("/forgot").assertContains(t, http.StatusOK, "held up at the moment", "Send me a link")
-	l.visit().postAndFollow("/forgot", "username", "nobody").assertContains(t, http.StatusOK, "If there is such an account", "held up at the moment")
+	l.visit().get("/forgot").assertContains(t, http.StatusOK, "currently delayed", "Send me a link")
+	l.visit().postAndFollow("/forgot", "username", "nobody").assertContains(t, http.StatusOK, "If there is such an account", "currently delayed")
 }
 
 func TestPasswordReset(t *testing.T) {
@@ -200,7 +200,7 @@ func TestPasswordReset(t *testing.T) {
 	link := linkIn(t, l.mails[0].Text)
 	old := l.as("rosa")
 	v := l.visit()
-	v.get(link).assertContains(t, http.StatusOK, "A new password", "rosa")
+	v.get(link).assertContains(t, http.StatusOK, "Reset your password", "rosa")
 	v.postAndFollow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms")
 	v.get("/devices").assertContains(t, http.StatusOK, "Rosa Diaz")
 	if p := old.get("/devices"); p.status != http.StatusSeeOther {
@@ -230,10 +230,10 @@ func (l *library) canAuthenticate(name, password string) bool {
 func TestDevices(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("ana")
-	v.get("/devices").assertContains(t, http.StatusOK, "No chat program yet", "signed in here and nowhere else")
+	v.get("/devices").assertContains(t, http.StatusOK, "No XMPP clients yet", "your only active session")
 	form := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`)
 	p := v.post("/devices", "client", "gajim", "name", "Gajim at home")
-	p.assertContains(t, http.StatusOK, "shown once", "ana@desk.example", "xmpp.desk.example", "5222", "5223", "desk@chat.desk.example", "Advanced Settings")
+	p.assertContains(t, http.StatusOK, "shown only once", "ana@desk.example", "xmpp.desk.example", "5222", "5223", "desk@chat.desk.example", "Advanced Settings")
 	secret := form.FindString(p.text())
 	if !l.canAuthenticate("ana", secret) {
 		t.Fatalf("%q does not sign in", secret)
@@ -266,7 +266,7 @@ func TestPassword(t *testing.T) {
 	const next = "eight loud reading rooms"
 	v.post("/password", "old", "wrong", "password", next, "again", next).assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	v.post("/password", "old", password, "password", "short", "again", "short").assertContains(t, http.StatusUnprocessableEntity, "at least 10")
-	v.postAndFollow("/password", "old", password, "password", next, "again", next).assertContains(t, http.StatusOK, "Your new password is set", "nowhere else")
+	v.postAndFollow("/password", "old", password, "password", next, "again", next).assertContains(t, http.StatusOK, "Your new password is set", "your only active session")
 	if p := other.get("/devices"); p.status != http.StatusSeeOther {
 		t.Error("the other browser is still signed in")
 	}
@@ -285,7 +285,7 @@ func TestPassword(t *testing.T) {
 		t.Errorf("of %d other browsers %d are left", others(before), others(after))
 	}
 
-	v.postAndFollow("/sessions/end").assertContains(t, http.StatusOK, "nowhere else")
+	v.postAndFollow("/sessions/end").assertContains(t, http.StatusOK, "your only active session")
 	if a, b := third.get("/devices").status, fourth.get("/devices").status; a != http.StatusSeeOther || b != http.StatusSeeOther {
 		t.Error("another browser is still signed in")
 	}
@@ -296,18 +296,18 @@ func TestPassword(t *testing.T) {
 func TestOldSessionNeedsReauthentication(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("ana")
-	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown once") // just signed in
+	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown only once") // just signed in
 	if err := l.store.Advance(16 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
 
-	v.post("/devices", "client", "dino").assertContains(t, http.StatusForbidden, "Your password for these pages")
+	v.post("/devices", "client", "dino").assertContains(t, http.StatusForbidden, "Confirm that it’s you", "Your password")
 	v.post("/devices", "client", "dino", "confirm", "wrong").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	p := v.post("/devices", "client", "dino", "confirm", password)
-	p.assertContains(t, http.StatusOK, "shown once")
+	p.assertContains(t, http.StatusOK, "shown only once")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(p.text())
 	const next = "eight loud reading rooms"
-	v.postAndFollow("/password", "old", password, "password", next, "again", next, "devices", "all").assertContains(t, http.StatusOK, "all chat programs were signed out", "No chat program yet")
+	v.postAndFollow("/password", "old", password, "password", next, "again", next, "devices", "all").assertContains(t, http.StatusOK, "all XMPP clients were signed out", "No XMPP clients yet")
 	if l.canAuthenticate("ana", secret) {
 		t.Error("a chat program still signs in")
 	}
@@ -347,7 +347,7 @@ func TestGuessedPasswords(t *testing.T) {
 func TestChatSlotPreference(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/devices").assertContains(t, http.StatusOK, "Use four fixed contacts")
-	ana.postAndFollow("/devices/lines", "on", "1").assertContains(t, http.StatusOK, "The chats you take come to Line 1 to Line 4", "Give each chat its own contact")
-	ana.postAndFollow("/devices/lines").assertContains(t, http.StatusOK, "a contact of its own from now on", "Use four fixed contacts")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Use chat slots")
+	ana.postAndFollow("/devices/lines", "on", "1").assertContains(t, http.StatusOK, "Chats you claim will now appear as Line 1 to Line 4", "Give each chat its own contact")
+	ana.postAndFollow("/devices/lines").assertContains(t, http.StatusOK, "will now appear as its own contact", "Use chat slots")
 }

@@ -40,8 +40,8 @@ func TestAuditLog(t *testing.T) {
 		rosa.get("/audit?of="+of).assertContains(t, http.StatusOK, "ben read chat 1 of ana")
 	}
 
-	rosa.get("/audit?of=2").assertContains(t, http.StatusOK, "Nothing matches")
-	rosa.get("/audit?by=nobody").assertContains(t, http.StatusOK, "Nothing matches")
+	rosa.get("/audit?of=2").assertContains(t, http.StatusOK, "No entries match")
+	rosa.get("/audit?by=nobody").assertContains(t, http.StatusOK, "No entries match")
 	if p := rosa.get("/audit.csv?what=exported"); p.status != http.StatusOK || !strings.Contains(p.body, ",rosa,exported,audit log,0,0,") {
 		t.Errorf("the file: %d %s", p.status, p.body)
 	}

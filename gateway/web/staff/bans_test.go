@@ -23,18 +23,18 @@ func TestLeadsSeeAndLiftTheirLibrarysBans(t *testing.T) {
 	nora := l.as("nora")
 	sue := l.as("sue")
 	lift := fmt.Sprintf("/bans/%d/lift", chat)
-	nora.get("/bans").assertContains(t, http.StatusOK, "browser only", "North Library", "Nils", "Lift the ban")
+	nora.get("/bans").assertContains(t, http.StatusOK, "browser only", "North Library", "Nils", "Lift ban")
 	l.doAsAdmin(&desk.BanNetwork{Chat: chat, Mark: "home"})
-	sue.postAndFollow(lift).assertContains(t, http.StatusOK, "no such ban", "Nobody is banned.")
-	nora.get("/bans").assertContains(t, http.StatusOK, "browser and address")
-	nora.postAndFollow(lift).assertContains(t, http.StatusOK, "can chat again", "Nobody is banned.")
+	sue.postAndFollow(lift).assertContains(t, http.StatusOK, "no such ban", "No active bans.")
+	nora.get("/bans").assertContains(t, http.StatusOK, "browser and IP address")
+	nora.postAndFollow(lift).assertContains(t, http.StatusOK, "can chat again", "No active bans.")
 }
 
 func TestCampusNetworksPrompt(t *testing.T) {
 	l := newLibrary(t)
 	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{Account: "lena", Name: "Lena", PublicName: "Lena", Role: desk.RoleAdmin}})
 	lena := l.as("lena")
-	lena.get("/setup").assertContains(t, http.StatusOK, "Your campus’s networks")
+	lena.get("/setup").assertContains(t, http.StatusOK, "Campus networks")
 	lena.postAndFollow("/settings/campus.networks", "value", "192.0.2.9/24, 2001:DB8::1").assertContains(t, http.StatusOK, "alone: 192.0.2.0/24 2001:db8::1.")
 	lena.post("/settings/campus.networks", "value", "192.0.2.*").assertContains(t, http.StatusUnprocessableEntity, "addresses or networks")
 }

@@ -32,7 +32,7 @@ func TestConversationExport(t *testing.T) {
 	}
 	ticket := l.openTicket("Late fee", "nora@example.org")
 	v := l.as("lena")
-	v.get("/figures").assertContains(t, http.StatusOK, "Save the conversations themselves")
+	v.get("/figures").assertContains(t, http.StatusOK, "Export full chats and tickets")
 
 	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(v.get("/chats.csv").body, "\ufeff"))).ReadAll()
 	if err != nil {

@@ -23,7 +23,7 @@ func TestDefaultDepartment(t *testing.T) {
 		PublicName: "Otto",
 		Role:       desk.RoleOperator,
 	}, New: true})
-	rosa.get("/people").assertContains(t, http.StatusOK, "Not everybody is in a department.", "Add the others to Reference")
+	rosa.get("/people").assertContains(t, http.StatusOK, "Some staff are not in a department", "Add them to Reference")
 
 	rosa.get("/departments/reference").assertContains(t, http.StatusOK, "This is the default department")
 	rosa.postAndFollow("/departments/digital", "name", "Digital Learning", "zone", "UTC", "default", "1").assertContains(t, http.StatusOK, "This is the default department")
@@ -36,7 +36,7 @@ func TestDefaultDepartment(t *testing.T) {
 		}
 		return err
 	})
-	if p := rosa.get("/people"); strings.Contains(p.text(), "Not everybody") {
+	if p := rosa.get("/people"); strings.Contains(p.text(), "Some staff are not") {
 		t.Error("somebody is still in none")
 	}
 

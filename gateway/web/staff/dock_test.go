@@ -69,7 +69,7 @@ func TestBrowserTestRing(t *testing.T) {
 	s.run(`window.Notification = Object.assign(function () {}, {permission: "denied"})`)
 	s.click("#alert-test")
 	s.waitFor(`all("#alert-results li").length === 3 && document.title.startsWith("(1) Test ring") && Number(document.documentElement.dataset.rang) > 0`)
-	if got := s.text(`$("#alert-results").innerText`); !s.evalBool(`$("#alert-results").innerText.includes("Sound: played.") && $("#alert-results .bad").innerText.includes("this browser blocks it. Click the symbol")`) {
+	if got := s.text(`$("#alert-results").innerText`); !s.evalBool(`$("#alert-results").innerText.includes("Sound: played.") && $("#alert-results .bad").innerText.includes("this browser blocks it. Click the icon")`) {
 		t.Errorf("it says %q", got)
 	}
 

@@ -44,7 +44,7 @@ func TestErase(t *testing.T) {
 		"nothing":            {nil, "Please give an address"},
 		"both":               {[]string{"email", "ada@patron.example", "number", "1"}, "either a person or a number"},
 		"no number":          {[]string{"number", "one"}, "digits only"},
-		"no such number":     {[]string{"number", "77"}, "no chat and no ticket"},
+		"no such number":     {[]string{"number", "77"}, "no chat or ticket"},
 		"nobody":             {[]string{"email", "eve@patron.example"}, "has nothing about that"},
 		"no address":         {[]string{"email", "ada"}, "has an @"},
 		"too short a name":   {[]string{"name", "Ada"}, "too short"},
@@ -56,20 +56,20 @@ func TestErase(t *testing.T) {
 	}
 
 	p := v.post("/erase", "email", "ada@patron.example")
-	p.assertContains(t, http.StatusOK, "Nobody can bring this back")
+	p.assertContains(t, http.StatusOK, "This cannot be undone")
 	p.assertContains(t, http.StatusOK, "1 ticket")
 	records := strings.TrimSpace(strings.SplitAfter(strings.Split(p.body, "</label>")[0], "number of records: ")[1])
 	v.post("/erase/now", "email", "ada@patron.example", "records", "1000", "password", password).assertContains(t, http.StatusUnprocessableEntity, "Please type that number")
 	v.post("/erase/now", "email", "ada@patron.example", "records", records, "password", "another").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	p = v.postAndFollow("/erase/now", "email", "ada@patron.example", "records", records, "password", password)
-	p.assertContains(t, http.StatusOK, "being emptied")
+	p.assertContains(t, http.StatusOK, "being erased")
 	l.do("", &desk.ContinueErasure{})
 	l.do("", &desk.ConfirmErasure{Node: "n0", Erasure: 1})
 	p = v.get("/erase/1")
 	p.assertContains(t, http.StatusOK, "It waits for n1")
 	p.assertContains(t, http.StatusOK, "away since")
 	l.do("", &desk.ConfirmErasure{Node: "n1", Erasure: 1})
-	v.get("/erase/1").assertContains(t, http.StatusOK, "It is gone from every node")
+	v.get("/erase/1").assertContains(t, http.StatusOK, "has been erased from every node")
 	v.post("/erase", "email", "grace@patron.example").assertContains(t, http.StatusOK, "The desk's log still does")
 	v.postAndFollow("/erase/now", "email", "grace@patron.example", "records", "0", "password", password).assertContains(t, http.StatusOK, "Erasure 2")
 	p = v.get("/erase")

@@ -36,13 +36,13 @@ func TestStatisticsFeed(t *testing.T) {
 	l.openTicket("secret ticket", "nora@example.org")
 	l.as("lena").post("/figures/address", "do", "make").assertContains(t, http.StatusForbidden)
 	rosa := l.as("rosa")
-	rosa.get("/figures").assertContains(t, http.StatusOK, "Power BI", "Make an address")
+	rosa.get("/figures").assertContains(t, http.StatusOK, "Power BI", "Create feed link")
 	address := regexp.MustCompile(`https://staff\.desk\.example(/figures/[a-z0-9]+/)days\.csv`)
 
 	made := func() string {
 		t.Helper()
 		p := rosa.post("/figures/address", "do", "make")
-		p.assertContains(t, http.StatusOK, "It is shown once")
+		p.assertContains(t, http.StatusOK, "It is shown only once")
 		found := address.FindStringSubmatch(p.body)
 		if found == nil {
 			t.Fatalf("no address: %s", p.text())

@@ -19,7 +19,7 @@ import (
 // TestViewerSeesStatistics: how the desk stands, and nobody's name, address or words.
 func TestViewerSeesStatistics(t *testing.T) {
 	l := newLibrary(t)
-	l.as("vera").get("/figures").assertContains(t, http.StatusOK, "Reference", "closed", "too few chats to say", "No FAQ has been read yet")
+	l.as("vera").get("/figures").assertContains(t, http.StatusOK, "Reference", "closed", "not enough data", "No FAQs have been viewed yet")
 	l.openChat("p1", "Mia Lindqvist", "secret question")
 	l.openTicket("secret ticket", "nora@example.org")
 
@@ -60,7 +60,7 @@ func TestStatisticsOverTime(t *testing.T) {
 	v := l.as("vera")
 	v.get("/figures").assertContains(t, http.StatusOK, "By day", "By weekday", "By hour", "Mon 7 Sep", "Monday", "=1+1", "READ score")
 	v.get("/figures?from=2026-01-01&to=2026-12-31").assertContains(t, http.StatusOK, "By month", "September 2026")
-	v.get("/figures?from=2025-01-01&to=2025-01-31").assertContains(t, http.StatusOK, "No chat and no ticket began in this time")
+	v.get("/figures?from=2025-01-01&to=2025-01-31").assertContains(t, http.StatusOK, "No chats or tickets in this period")
 	v.get("/figures?from=1900-01-01&to=2026-12-31").assertContains(t, http.StatusOK, "10 years at most", "September 2026")
 	v.get("/figures?from=2026-12-31&to=1900-01-01").assertContains(t, http.StatusOK, "10 years at most", "September 2026")
 	v.get("/figures?from=9999-12-31&to=0001-01-01").assertContains(t, http.StatusOK, "10 years at most")

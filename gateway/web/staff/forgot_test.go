@@ -66,7 +66,7 @@ func TestThrottleBypassLink(t *testing.T) {
 			return p
 		}
 
-		holdUp("rosa").assertContains(t, http.StatusTooManyRequests, "E-mail me a link")
+		holdUp("rosa").assertContains(t, http.StatusTooManyRequests, "Email me a link")
 		v := l.visit()
 		v.postAndFollow("/forgot?wait", "username", "rosa").assertContains(t, http.StatusOK, "Sign in without waiting", "a link is on its way")
 		l.pages.admin.MailLinks(t.Context())

@@ -144,7 +144,7 @@ func TestImportUnknownColumns(t *testing.T) {
 func TestImportedPeople(t *testing.T) {
 	l := newLibrary(t)
 	rosa := l.as("rosa")
-	rosa.get("/people").assertContains(t, http.StatusOK, "Add several from a file")
+	rosa.get("/people").assertContains(t, http.StatusOK, "Import from a file")
 	rosa.upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").assertContains(t, http.StatusOK, "1 person new")
 	if len(l.mails) != 0 {
 		t.Errorf("emails = %+v, want none", l.mails)

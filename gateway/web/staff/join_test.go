@@ -57,26 +57,26 @@ func TestLinkAccounts(t *testing.T) {
 	u := newUniversity(t, signon.Rules{Default: desk.RoleViewer})
 	u.claims = map[string]any{"preferred_username": "maya.ito@university.example", "name": "Maya Ito"}
 	ana := u.as("ana")
-	ana.get("/devices").assertContains(t, http.StatusOK, "Join your university account")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Link your university account")
 	sent := ana.get(session.JoinPath)
 	if !strings.Contains(sent.location(), "prompt=select_account") {
 		t.Errorf("nobody is asked whose account it is: %s", sent.location())
 	}
 	form := u.authenticate(ana, sent)
 	form.assertContains(t, http.StatusOK, "Are both of these yours?", "At this desk Ana Lima (ana)", "The university account Maya Ito", "maya.ito@university.example")
-	ana.get("/devices").assertContains(t, http.StatusOK, "Join your university account") // nothing has happened yet
+	ana.get("/devices").assertContains(t, http.StatusOK, "Link your university account") // nothing has happened yet
 
 	offer := form.value("offer")
 	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", "wrong").assertContains(t, http.StatusUnprocessableEntity, "isn’t your password", "Maya Ito")
-	u.as("rosa").postAndFollow(session.JoinPath+"/now", "offer", offer, "confirm", password).assertContains(t, http.StatusOK, "Nothing was joined; please start again")
-	ana.postAndFollow(session.JoinPath+"/now", "offer", "x"+offer, "confirm", password).assertContains(t, http.StatusOK, "Nothing was joined")
+	u.as("rosa").postAndFollow(session.JoinPath+"/now", "offer", offer, "confirm", password).assertContains(t, http.StatusOK, "Nothing was linked; please start again")
+	ana.postAndFollow(session.JoinPath+"/now", "offer", "x"+offer, "confirm", password).assertContains(t, http.StatusOK, "Nothing was linked")
 	secret, _ := ana.enrol()
 	form = u.authenticate(ana, ana.get(session.JoinPath))
 	form.assertContains(t, http.StatusOK, "Code from your app")
 	offer = form.value("offer")
 	ana.post(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", "000000").assertContains(t, http.StatusUnprocessableEntity, "That code isn’t right")
 	ana.postAndFollow(session.JoinPath+"/now", "offer", offer, "confirm", password, "present", u.codeAt(secret, 30*time.Second)).
-		assertContains(t, http.StatusOK, "Joined.", "maya.ito@university.example signs you in here")
+		assertContains(t, http.StatusOK, "Accounts linked.", "maya.ito@university.example is linked to this account")
 
 	v := u.visit()
 	if p := u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices")); p.status != http.StatusSeeOther {
@@ -87,8 +87,8 @@ func TestLinkAccounts(t *testing.T) {
 	// Nobody else gets it, and an admin separates the two.
 	rosa := u.as("rosa")
 	rosa.postAndFollow(session.JoinPath+"/now", "offer", u.authenticate(rosa, rosa.get(session.JoinPath)).value("offer"), "confirm", password).
-		assertContains(t, http.StatusOK, "opens another account of this desk")
-	rosa.get("/people/ana").assertContains(t, http.StatusOK, "maya.ito@university.example signs them in here")
+		assertContains(t, http.StatusOK, "is linked to another account here")
+	rosa.get("/people/ana").assertContains(t, http.StatusOK, "maya.ito@university.example is linked to this account")
 	rosa.postAndFollow("/people/ana/separate").assertContains(t, http.StatusOK, "no longer signs Maya Ito in") // names come from the university
 	if p := v.get("/devices"); p.status != http.StatusSeeOther {
 		t.Errorf("the browser that the university account had opened: %d", p.status)
@@ -152,20 +152,20 @@ func TestTooManyGroups(t *testing.T) {
 	}
 	v := u.visit()
 	rosa := u.as("rosa")
-	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "Nobody has signed in there yet")
+	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "No sign-ins yet")
 	u.claims = many
 	u.authenticate(v, v.get("/sign-in/provider")).assertContains(t, http.StatusUnprocessableEntity, "the desk can’t see whether you work here", "Groups assigned to the application")
 	if sent := v.get("/sign-in/provider"); !strings.Contains(sent.location(), "prompt=select_account") {
 		t.Errorf("whoever isn't let in can't choose another account: %s", sent.location())
 	}
-	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "Somebody who wasn’t let in", "too many to be sent")
+	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "Unknown user (access denied)", "too many to be sent")
 
 	u.claims = map[string]any{"groups": []string{"1111", team}}
 	u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices"))
 	rosa.get("/sign-ins").assertContains(t, http.StatusOK, team+" Copy test-user2 lead", "1111 Copy test-user2 nothing", "2 groups", "email, email_verified")
 	u.claims = many
 	u.authenticate(v, v.get("/sign-in/provider?next=%2Fdevices"))
-	v.get("/devices").assertContains(t, http.StatusOK, "lead", "your rights here stay as they were", "Groups assigned to the application")
+	v.get("/devices").assertContains(t, http.StatusOK, "lead", "your permissions are unchanged", "Groups assigned to the application")
 	for _, path := range []string{"/sign-ins", "/people"} {
 		rosa.get(path).assertContains(t, http.StatusOK, "The university account sends no groups for test-user2, because there are too many")
 	}
@@ -177,7 +177,7 @@ func TestGoogleSendsNoGroups(t *testing.T) {
 		roles map[string]desk.Role
 		says  string
 	}{
-		"roles on the page People":   {nil, "Google sends no groups. Choose each person’s role on the page"},
+		"roles on the page People":   {nil, "Google sends no groups. Choose each person’s role on the Staff page"},
 		"roles in the configuration": {map[string]desk.Role{"desk": desk.RoleLead}, "Take groups.roles out of the configuration"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -216,9 +216,9 @@ func TestKeepingSomebodyOut(t *testing.T) {
 	u.do("", listed)
 	u.doAsAdmin(&desk.DisableIdentity{Issuer: listed.Issuer, Subject: "1"})
 	rosa := u.as("rosa")
-	rosa.get("/people/ana").assertContains(t, http.StatusOK, "If the university lists them again, they can sign in again")
-	rosa.postAndFollow("/people/ana/disable").assertContains(t, http.StatusOK, "Ana Lima stays out until an admin lets them in again")
-	if p := rosa.get("/people/ana"); strings.Contains(p.text(), "Keep them out") {
+	rosa.get("/people/ana").assertContains(t, http.StatusOK, "They can sign in again if your institution still lists them")
+	rosa.postAndFollow("/people/ana/disable").assertContains(t, http.StatusOK, "Ana Lima can’t sign in until an admin enables the account")
+	if p := rosa.get("/people/ana"); strings.Contains(p.text(), "Keep disabled") {
 		t.Error("it can be done twice")
 	}
 }

@@ -152,15 +152,15 @@ func TestLibraryStatistics(t *testing.T) {
 
 	chat := l.askNorth()
 	l.do("nils", &desk.ClaimChat{Chat: chat})
-	l.as("nora").get("/figures").assertContains(t, http.StatusOK, "Give and take", "North Library September 2026 1 1 0 0 0")
+	l.as("nora").get("/figures").assertContains(t, http.StatusOK, "Cooperative coverage", "North Library September 2026 1 1 0 0 0")
 	file := l.as("nora").get("/figures/libraries.csv")
 	if want := "\ufeffMonth,Library,Chats,Answered at home,Answered by partners,Not answered,Answered for partners,Who answered,For whom\n2026-09,North Library,1,1,0,0,0,,\n"; file.body != want {
 		t.Errorf("the file is %q, want %q", file.body, want)
 	}
 
-	l.as("rosa").get("/figures").assertContains(t, http.StatusOK, "Give and take")
+	l.as("rosa").get("/figures").assertContains(t, http.StatusOK, "Cooperative coverage")
 	for _, a := range []string{"sue", "nils"} {
-		if strings.Contains(l.as(a).get("/figures").body, "Give and take") {
+		if strings.Contains(l.as(a).get("/figures").body, "Cooperative coverage") {
 			t.Errorf("%s reads the figures of North", a)
 		}
 	}
@@ -253,7 +253,7 @@ func TestSingleLibraryHidesConsortiumFeatures(t *testing.T) {
 	rosa := l.as("rosa")
 	for _, path := range []string{"/figures", "/faqs", "/faqs/renew", "/faqs/new", "/chats/" + decimal(chat), "/import/faqs"} {
 		p := rosa.get(path)
-		for _, word := range []string{"Give and take", "For patrons of", "All libraries", "all libraries", `name="library"`, "/libraries/", `data-label="Library"`} {
+		for _, word := range []string{"Cooperative coverage", "For patrons of", "All libraries", "all libraries", `name="library"`, "/libraries/", `data-label="Library"`} {
 			if p.status != http.StatusOK || strings.Contains(p.body, word) {
 				t.Errorf("%s (%d) says %q", path, p.status, word)
 			}

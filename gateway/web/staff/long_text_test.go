@@ -29,7 +29,7 @@ func TestLongTexts(t *testing.T) {
 
 	for name, text := range map[string]string{"a little too long": strings.Repeat("Книга у нас. ", 1500), "far too long": strings.Repeat("Книга у нас.\n", 5000)} {
 		p := ana.post(ticketURL(n)+"/note", "key", "long-0003", "text", text)
-		p.assertContains(t, http.StatusRequestEntityTooLarge, "This text is too long.", "16,000 in Greek or Russian", "Nothing that you wrote is lost.", "Send again")
+		p.assertContains(t, http.StatusRequestEntityTooLarge, "This text is too long.", "16,000 in Greek or Russian", "Your text has been kept.", "Send again")
 		if !strings.Contains(p.body, strings.TrimSpace(text)) {
 			t.Errorf("%s: the text doesn't come back", name)
 		}

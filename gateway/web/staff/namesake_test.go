@@ -101,7 +101,7 @@ func TestUsernameConflicts(t *testing.T) {
 	l.opens("dora", "password of dora", "dora") // nobody had used it
 	l.opens("zoe", "password of zoe", "zoe")
 	rosa := l.as("rosa")
-	rosa.get("/people").assertContains(t, http.StatusOK, "Dr. rosa", "Rosa Diaz", "Dr. ana", "Dr. lena", "Dr. tia", "is kept out")
+	rosa.get("/people").assertContains(t, http.StatusOK, "Dr. rosa", "Rosa Diaz", "Dr. ana", "Dr. lena", "Dr. tia", "can’t sign in")
 
 	rosa.postAndFollow("/people/lena/namesake", "id", l.subjectOf("lena"), "same", "1").assertContains(t, http.StatusOK, "opens the account lena")
 	l.opens("lena", "password of lena", "lena")
@@ -110,24 +110,24 @@ func TestUsernameConflicts(t *testing.T) {
 	rosa.postAndFollow("/people/rosa/namesake", "id", l.subjectOf("rosa")).assertContains(t, http.StatusOK, "stays out of the account rosa")
 
 	ana := l.as("ana")
-	ana.get("/devices").assertContains(t, http.StatusOK, "Join your directory account")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Link your directory account")
 	join := func(theirs, own string) page {
 		return ana.post(session.JoinDirectoryPath, "login", "ana", "theirs", theirs, "confirm", own)
 	}
 	join("password of ana", "password of ana").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	join(password, password).assertContains(t, http.StatusUnprocessableEntity, "The directory doesn’t know that name and password")
-	ana.get(join("password of ana", password).location()).assertContains(t, http.StatusOK, "Joined.", "ana signs you in here")
+	join(password, password).assertContains(t, http.StatusUnprocessableEntity, "don’t match a staff account in the directory")
+	ana.get(join("password of ana", password).location()).assertContains(t, http.StatusOK, "Accounts linked.", "ana is linked to this account")
 	l.opens("ana", "password of ana", "ana")
 
 	if err := c.Conn.Del(ldap.NewDelRequest("uid=tia,"+signontest.Suffix, nil)); err != nil {
 		t.Fatal(err)
 	}
 	c.compare(t)
-	if p := rosa.get("/people"); strings.Contains(p.text(), "The directory’s") {
+	if p := rosa.get("/people"); strings.Contains(p.text(), "Directory user") {
 		t.Errorf("somebody is still listed: %s", p.text())
 	}
 	rosa.get("/people/zoe").assertContains(t, http.StatusOK, "Their directory account")
-	rosa.postAndFollow("/people/zoe/separate", "directory", "1").assertContains(t, http.StatusOK, "an admin has said that it is somebody else")
+	rosa.postAndFollow("/people/zoe/separate", "directory", "1").assertContains(t, http.StatusOK, "an admin marked them as a different person")
 	c.compare(t)
 	l.opens("zoe", "password of zoe", "")
 
@@ -170,12 +170,12 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	ida.get("/people").assertContains(t, http.StatusOK, "can sign in as ben just because", "can sign in as ida just because", "That’s me")
 	ida.postAndFollow("/people/ida/namesake", "id", l.subjectOf("ida"), "same", "1").assertContains(t, http.StatusOK, "with both passwords")
 	ida.post(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", "password of ida").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
-	ida.postAndFollow(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", password).assertContains(t, http.StatusOK, "Joined.")
+	ida.postAndFollow(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", password).assertContains(t, http.StatusOK, "Accounts linked.")
 	ida.postAndFollow("/people/ben/namesake", "id", l.subjectOf("ben")).assertContains(t, http.StatusOK, "no longer opens the account ben")
 	c.compare(t)
 	l.opens("ben@u.example", "password of ben", "")
 	l.opens("ben", password, "ben")
-	if p := ida.get("/people"); strings.Contains(p.text(), "The directory’s") {
+	if p := ida.get("/people"); strings.Contains(p.text(), "Directory user") {
 		t.Errorf("somebody is still listed: %s", p.text())
 	}
 }

@@ -82,9 +82,9 @@ func TestSetPerson(t *testing.T) {
 	v.post("/people/rosa", "name", "Rosa", "role", "operator").assertContains(t, http.StatusUnprocessableEntity, "can't remove your own admin role")
 	v.postAndFollow("/people/rosa/disable").assertContains(t, http.StatusOK, "can't disable your own account")
 
-	v.postAndFollow("/people/ana/disable").assertContains(t, http.StatusOK, "can't sign in", "disabled", "Let them in again")
+	v.postAndFollow("/people/ana/disable").assertContains(t, http.StatusOK, "can't sign in", "disabled", "Enable account")
 	v.postAndFollow("/people/ana/invite", "kind", "invite").assertContains(t, http.StatusOK, "Let them in again first")
-	v.postAndFollow("/people/ana", "name", "Ana Lima", "role", "operator").assertContains(t, http.StatusOK, "may sign in again")
+	v.postAndFollow("/people/ana", "name", "Ana Lima", "role", "operator").assertContains(t, http.StatusOK, "can sign in again")
 	l.read(func(rd desk.Reader) error {
 		p, err := rd.StaffMember("ana")
 		if p.Disabled || p.Role != desk.RoleOperator {
@@ -92,7 +92,7 @@ func TestSetPerson(t *testing.T) {
 		}
 		return err
 	})
-	v.postAndFollow("/people/rosa/invite", "kind", "reset").assertContains(t, http.StatusOK, "A link to a new password is on its way to rosa@library.example")
+	v.postAndFollow("/people/rosa/invite", "kind", "reset").assertContains(t, http.StatusOK, "A password reset link is on its way to rosa@library.example")
 }
 
 // TestMailThatCanNotBeQueued: the person is there, and the page says that nothing was sent.

@@ -125,7 +125,7 @@ func TestFormResumesAfterReauthentication(t *testing.T) {
 	p.assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	v.post("/devices", "waiting", p.value("waiting"), "confirm", password).assertContains(t, http.StatusOK, "Password for Laptop")
 	l.advanceClock(account.ProofLife - time.Minute)
-	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown once")
+	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown only once")
 	l.advanceClock(time.Minute)
 	ask()
 	if p := v.post("/devices", "waiting", waiting, "confirm", password); p.status != http.StatusSeeOther {
@@ -173,23 +173,23 @@ func TestOIDCReauthentication(t *testing.T) {
 		return p
 	}
 	u.authenticate(v, v.get("/sign-in/provider"))
-	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown once") // they have just typed their password there
+	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown only once") // they have just typed their password there
 	v.postAndFollow("/password", "old", "x", "password", password, "again", password).assertContains(t, http.StatusOK, "doesn’t store a password for you")
 	u.advanceClock(time.Hour)
 
 	p := anew(v.post("/devices", "client", "dino", "name", "Laptop"))
-	p.assertContains(t, http.StatusOK, "Your change is ready")
+	p.assertContains(t, http.StatusOK, "Continue to apply your change")
 	v.post("/devices", "waiting", p.value("waiting")).assertContains(t, http.StatusOK, "Password for Laptop")
 
-	anew(v.get("/second-step")).assertContains(t, http.StatusOK, "You can make your change now", "Turn it on")
-	v.post("/second-step", v.newKey()...).assertContains(t, http.StatusOK, "shown once")
+	anew(v.get("/second-step")).assertContains(t, http.StatusOK, "You can make your change now", "Turn on")
+	v.post("/second-step", v.newKey()...).assertContains(t, http.StatusOK, "shown only once")
 	v.post("/second-step/off").assertContains(t, http.StatusUnprocessableEntity, "confirm that it’s you")
 	anew(v.get("/second-step")).assertContains(t, http.StatusOK, "Code from your app")
 	v.post("/second-step/off").assertContains(t, http.StatusUnprocessableEntity, "a code from your app, too")
 
 	// Somebody's own account at the provider proves nothing in a colleague's browser.
 	v = u.as("ana")
-	v.get(u.authenticate(v, v.get(session.ProofPath+"?next=%2Fdevices")).location()).assertContains(t, http.StatusOK, "isn’t the one that opens your account")
+	v.get(u.authenticate(v, v.get(session.ProofPath+"?next=%2Fdevices")).location()).assertContains(t, http.StatusOK, "isn’t linked to your account")
 }
 
 // TestNewPasswordByLink: the page names the chat programs that end, before and after.
@@ -201,7 +201,7 @@ func TestNewPasswordByLink(t *testing.T) {
 	token, hash := account.NewToken()
 	l.do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkReset, Account: "ana"})
 	v := l.visit()
-	v.get("/link/"+token).assertContains(t, http.StatusOK, "removes the passwords of your chat programs: “Dino” and “Gajim”")
+	v.get("/link/"+token).assertContains(t, http.StatusOK, "removes the passwords of your XMPP clients: “Dino” and “Gajim”")
 	v.postAndFollow("/link/"+token, "password", password+"!", "again", password+"!").assertContains(t, http.StatusOK, "need new passwords: “Dino” and “Gajim”")
 	if l.canAuthenticate("ana", secret) {
 		t.Error("an old chat program still signs in")

@@ -42,8 +42,8 @@ func TestProvider(t *testing.T) {
 		return session.CallbackPath + "?" + signontest.SignIn(t, p.location(), callback, signontest.User, signontest.Password).Encode()
 	}
 	v := l.visit()
-	v.get("/sign-in?next=%2Fdevices").assertContains(t, http.StatusOK, "Sign in with your university account", "Or with an account and a password")
-	v.get(back(v)).assertContains(t, http.StatusUnprocessableEntity, "nobody has let it into this desk yet")
+	v.get("/sign-in?next=%2Fdevices").assertContains(t, http.StatusOK, "Sign in with your university account", "Or use your username and password")
+	v.get(back(v)).assertContains(t, http.StatusUnprocessableEntity, "hasn’t been given access to this desk yet")
 
 	l.pages.service.Rules = func() signon.Rules { return signon.Rules{Default: desk.RoleTrainee} }
 	way := back(v)
@@ -105,7 +105,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 	forgets := func(who string, mails int) {
 		t.Helper()
 		l.mails = nil
-		l.visit().postAndFollow("/forgot", "username", who).assertContains(t, http.StatusOK, "If there is such an account", "Its password is changed there")
+		l.visit().postAndFollow("/forgot", "username", who).assertContains(t, http.StatusOK, "If there is such an account", "reset your password there")
 		l.pages.admin.MailLinks(t.Context())
 		if len(l.mails) != mails {
 			t.Errorf("%s gets %d mails, want %d", who, len(l.mails), mails)
@@ -116,7 +116,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 		t.Fatalf("got %d %s, want 303", p.status, p.text())
 	}
 	p := v.post("/devices", "client", "gajim", "name", "Gajim")
-	p.assertContains(t, http.StatusOK, "shown once")
+	p.assertContains(t, http.StatusOK, "shown only once")
 	forgets("test-user2", 0)
 	forgets("rosa", 1)
 
@@ -128,7 +128,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 
 	said = map[string]any{"groups": []string{"students"}}
 	failed = nil
-	comes(l.visit()).assertContains(t, http.StatusUnprocessableEntity, "in no group that may work at this desk")
+	comes(l.visit()).assertContains(t, http.StatusUnprocessableEntity, "none of its groups has access to this desk")
 	if p := v.get("/devices"); p.status != http.StatusSeeOther {
 		t.Errorf("the browser in which they were signed in: %d", p.status)
 	}

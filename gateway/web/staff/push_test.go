@@ -61,14 +61,14 @@ func TestPushRequiresAdminOptIn(t *testing.T) {
 		t.Error("it is offered before an admin has allowed it")
 	}
 
-	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").assertContains(t, http.StatusForbidden, "An admin can allow it")
+	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").assertContains(t, http.StatusForbidden, "An admin can allow them")
 	rosa.postAndFollow("/settings/push", "value", "on").assertContains(t, http.StatusOK, "Staff can now have chats ring in closed browsers")
 	if page := ana.get("/devices"); !strings.Contains(page.body, `data-key="BKey"`) {
 		t.Error("it isn't offered")
 	}
 
 	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").assertContains(t, http.StatusNoContent)
-	ana.post("/devices/push", "on", "1", "endpoint", "http://127.0.0.1/1").assertContains(t, http.StatusUnprocessableEntity, "can’t reach this browser")
+	ana.post("/devices/push", "on", "1", "endpoint", "http://127.0.0.1/1").assertContains(t, http.StatusUnprocessableEntity, "can’t be delivered to this browser")
 	ana.post("/devices/push", "endpoint", "https://push.example/1").assertContains(t, http.StatusNoContent)
 	if got, want := strings.Join(p.got, ", "), "ana at https://push.example/1, no more at https://push.example/1"; got != want {
 		t.Errorf("%s, want %s", got, want)

@@ -40,10 +40,10 @@ func TestRotaOnThePage(t *testing.T) {
 	if got := l.free(); got != "ana ben" {
 		t.Fatalf("without a rota on are %q", got)
 	}
-	l.as("vera").get("/rota").assertContains(t, http.StatusOK, "7 to 13 September 2026", "everybody, while it is open")
+	l.as("vera").get("/rota").assertContains(t, http.StatusOK, "7 to 13 September 2026", "all staff during opening hours")
 	lead := l.as("lena")
 	add := []string{"edition", "0", "staff", "ana", "on", "1", "on", "3", "from", "9", "to", "12:00", "place", "Booking desk", "week", "2026-09-14"}
-	lead.postAndFollow("/rota/reference", add...).assertContains(t, http.StatusOK, "On the rota: Mon,Wed 9:00-12:00.", "14 to 20 September 2026", "Booking desk")
+	lead.postAndFollow("/rota/reference", add...).assertContains(t, http.StatusOK, "Shift saved: Mon,Wed 9:00-12:00.", "14 to 20 September 2026", "Booking desk")
 	if got := l.free(); got != "ana ben" {
 		t.Errorf("on are %q, want both: the first shift silences nobody", got)
 	}
@@ -51,13 +51,13 @@ func TestRotaOnThePage(t *testing.T) {
 	l.as("ben").get("/rota/reference").assertContains(t, http.StatusOK, "9:00–12:00", "Ana Lima", "now", "nobody")
 
 	for name, tc := range map[string]struct{ pairs, says string }{
-		"nobody":            {"on=2 from=9 to=10", "choose who is on"},
+		"nobody":            {"on=2 from=9 to=10", "choose a staff member"},
 		"no day":            {"staff=ben from=9 to=10", "tick the days"},
 		"days and a date":   {"staff=ben on=2 date=2026-09-08 from=9 to=10", "either weekdays or one date"},
-		"no hours":          {"staff=ben on=2 from=9 to=noon", "Hours are typed like"},
-		"an odd date":       {"staff=ben on=2 from=9 to=10 first=tomorrow", "Dates are typed like"},
+		"no hours":          {"staff=ben on=2 from=9 to=noon", "Enter times like"},
+		"an odd date":       {"staff=ben on=2 from=9 to=10 first=tomorrow", "Enter dates like"},
 		"which other weeks": {"staff=ben on=2 from=9 to=10 every=2", "A shift that repeats every few weeks needs a first day"},
-		"a stranger":        {"staff=nobody on=2 from=9 to=10", "choose who is on"},
+		"a stranger":        {"staff=nobody on=2 from=9 to=10", "choose a staff member"},
 	} {
 		pairs := []string{"edition", "1"}
 		for pair := range strings.FieldsSeq(tc.pairs) {
@@ -74,7 +74,7 @@ func TestRotaOnThePage(t *testing.T) {
 		t.Error("the form does not show the shift that is changed")
 	}
 	lead.postAndFollow("/rota/reference", "edition", "1", "index", "0", "staff", "ben", "date", "2026-09-07", "from", "9:00", "to", "17:00").
-		assertContains(t, http.StatusOK, "On the rota: Mon 2026-09-07 9:00-17:00.")
+		assertContains(t, http.StatusOK, "Shift saved: Mon 2026-09-07 9:00-17:00.")
 	l.do("ana", &desk.SetDuty{})
 	if got := l.free(); got != "ben" {
 		t.Errorf("on are %q, want ben alone", got)
@@ -83,7 +83,7 @@ func TestRotaOnThePage(t *testing.T) {
 	if err := l.store.Advance(time.Minute); err != nil {
 		t.Fatal(err)
 	}
-	lead.postAndFollow("/rota/reference", "edition", "2", "index", "0", "do", "remove").assertContains(t, http.StatusOK, "off the rota")
+	lead.postAndFollow("/rota/reference", "edition", "2", "index", "0", "do", "remove").assertContains(t, http.StatusOK, "Shift removed")
 	if got := l.free(); got != "ana ben" {
 		t.Errorf("on are %q, want everybody again", got)
 	}
@@ -110,16 +110,16 @@ func TestRotaPreview(t *testing.T) {
 	shift := []string{"edition", "0", "staff", "ana", "on", "2", "from", "9", "to", "12:00"}
 	lead.post("/rota/reference/preview", shift...).assertContains(t, http.StatusOK,
 		"If you save this", "On now: Ben Okoro. Until the first shift begins chats ring for everybody.", "Tue 8 Sep 0:00-9:00 everybody 9:00-12:00 Ana Lima",
-		"Nobody has these opening hours: Tue 8 Sep 12:00-24:00, Wed 9 Sep all day")
+		"Opening hours without cover: Tue 8 Sep 12:00-24:00, Wed 9 Sep all day")
 
 	lead.post("/rota/reference/preview", "edition", "0", "staff", "ana").assertContains(t, http.StatusUnprocessableEntity, "tick the days")
 	lead.post("/rota/reference/preview", "edition", "77", "staff", "ana").assertContains(t, http.StatusUnprocessableEntity, "The rota has changed since you looked at it")
 	lead.upload("/rota/reference/preview", "", "rota.csv", "who,days,from,to\nana,mon-sun,0,24\nnobody,mon,9,10\n").
-		assertContains(t, http.StatusOK, "1 new, 0 gone, 0 as they were. Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima")
-	lead.get("/rota").assertContains(t, http.StatusOK, "everybody, while it is open")
+		assertContains(t, http.StatusOK, "1 added, 0 removed, 0 unchanged. Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima")
+	lead.get("/rota").assertContains(t, http.StatusOK, "all staff during opening hours")
 	l.as("ana").post("/rota/reference/preview", shift...).assertContains(t, http.StatusForbidden)
 	lead.postAndFollow("/rota/reference", shift...).assertContains(t, http.StatusOK,
-		"Monday 7 today everybody, while it is open", "Nobody has these opening hours: Tue 8 Sep 12:00-24:00")
+		"Monday 7 today all staff during opening hours", "Opening hours without cover: Tue 8 Sep 12:00-24:00")
 }
 
 // The page says so by itself while the form is filled in.
@@ -139,7 +139,7 @@ func TestBrowserRotaPreview(t *testing.T) {
 	s.run(`Object.assign($("#staff"), { value: "ana" }) && $("[name=on][value='2']").click()`)
 	s.run(`Object.assign($("#from"), { value: "9:00" }) && Object.assign($("#to"), { value: "13:00" })`)
 	s.run(`$("#to").dispatchEvent(new Event("input", { bubbles: true }))`)
-	s.waitFor(`$("#outlook-shift").textContent.includes("Nobody has these opening hours: Tue 8 Sep 13:00-24:00")`)
+	s.waitFor(`$("#outlook-shift").textContent.includes("Opening hours without cover: Tue 8 Sep 13:00-24:00")`)
 	s.run(`$("#outlook-shift").scrollIntoView({ block: "end" })`)
 	s.checkLayout("rota-outlook")
 	s.run(`Object.assign($("#to"), { value: "" }).dispatchEvent(new Event("input", { bubbles: true }))`)
@@ -197,8 +197,8 @@ func TestRotaFromAFile(t *testing.T) {
 	l := newLibrary(t)
 	lead := l.as("lena")
 	lead.imports("who,days,from,to\nana,mon-fri,9,13\nnobody,mon,9,10\nben,mon-fri,13,17\n").
-		assertContains(t, http.StatusOK, "2 new, 0 gone, 0 as they were", "Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima", "Ben Okoro")
-	lead.imports("who,days,from,to\nana,mon-fri,9,13\n").assertContains(t, http.StatusOK, "0 new, 1 gone, 1 as they were")
+		assertContains(t, http.StatusOK, "2 added, 0 removed, 0 unchanged", "Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima", "Ben Okoro")
+	lead.imports("who,days,from,to\nana,mon-fri,9,13\n").assertContains(t, http.StatusOK, "0 added, 1 removed, 1 unchanged")
 	lead.imports("hello").assertContains(t, http.StatusUnprocessableEntity, "the headings have to name the columns")
 	lead.imports("who,days,from,to\n").assertContains(t, http.StatusUnprocessableEntity, "this file has no future shifts")
 	lead.post("/rota/reference/import").assertContains(t, http.StatusUnprocessableEntity, "Please choose a calendar")

@@ -353,5 +353,5 @@ func TestUnknownPathsAreNotFound(t *testing.T) {
 			t.Errorf("%s: status = %d, want 404 or a redirect", path, p.status)
 		}
 	}
-	l.visit().get("/nothing").assertContains(t, http.StatusNotFound, "There is no page at this address", "Sign in")
+	l.visit().get("/nothing").assertContains(t, http.StatusNotFound, "There is no page at this URL", "Sign in")
 }

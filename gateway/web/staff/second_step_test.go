@@ -39,7 +39,7 @@ func (v *visitor) enrol() (secret string, recovery []string) {
 	sealed := p.value("secret")
 	v.post("/second-step", "secret", sealed, "code", "000000").assertContains(v.l.t, http.StatusUnprocessableEntity, "That code isn’t right")
 	p = v.post("/second-step", "secret", sealed, "code", v.l.codeAt(secret, 0), "confirm", password)
-	p.assertContains(v.l.t, http.StatusOK, "shown once")
+	p.assertContains(v.l.t, http.StatusOK, "shown only once")
 	return secret, strings.Fields(regexp.MustCompile(`<code id="recovery"[^>]*>([a-z2-9 -]+)</code>`).FindStringSubmatch(p.body)[1])
 }
 
@@ -55,7 +55,7 @@ func TestTwoFactor(t *testing.T) {
 		t.Helper()
 		v := l.visit()
 		p := v.post("/sign-in", "username", "ana", "password", password, "next", "/devices")
-		p.assertContains(t, http.StatusOK, "One more step")
+		p.assertContains(t, http.StatusOK, "Enter the six-digit code")
 		if v.get("/devices").status != http.StatusSeeOther {
 			t.Error("the password alone signs in")
 		}
@@ -78,13 +78,13 @@ func TestTwoFactor(t *testing.T) {
 	}
 	const renewed = "eight loud reading rooms"
 	path := strings.TrimPrefix(link, l.pages.service.Config.URL)
-	l.visit().post(path, "password", renewed, "again", renewed).assertContains(t, http.StatusOK, "One more step")
+	l.visit().post(path, "password", renewed, "again", renewed).assertContains(t, http.StatusOK, "Enter the six-digit code")
 
 	// The form of another account, or an old one, opens nothing.
 	l.visit().post("/sign-in/code", "pass", "ana 99999999999 00", "code", recovery[0]).assertContains(t, http.StatusUnprocessableEntity, "sign in again")
 
 	// Whoever has lost everything asks an admin.
-	l.as("rosa").postAndFollow("/people/ana/second-step").assertContains(t, http.StatusOK, "password alone")
+	l.as("rosa").postAndFollow("/people/ana/second-step").assertContains(t, http.StatusOK, "only a password")
 	if p := l.visit().post("/sign-in", "username", "ana", "password", renewed); p.status != http.StatusSeeOther {
 		t.Errorf("afterwards: %d", p.status)
 	}
@@ -96,17 +96,17 @@ func TestTwoFactorRequiredForAdmins(t *testing.T) {
 	ana := l.as("ana")
 	rosa := l.as("rosa")
 	rosa.post("/settings/sign-in.second-factor", "value", desk.FactorOfAdmins)
-	rosa.get("/second-step").assertContains(t, http.StatusOK, "asks for a second step")
+	rosa.get("/second-step").assertContains(t, http.StatusOK, "requires two-factor authentication")
 	if p := rosa.get("/people"); p.location() != "/second-step" {
 		t.Errorf("an admin without one: %d %s", p.status, p.location())
 	}
 
-	ana.get("/devices").assertContains(t, http.StatusOK, "Set it up")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Set up two-factor authentication")
 	secret, _ := rosa.enrol()
-	rosa.get("/people").assertContains(t, http.StatusOK, "Second step at sign-in")
+	rosa.get("/people").assertContains(t, http.StatusOK, "Two-factor authentication")
 	code := l.codeAt(secret, 30*time.Second)
 	rosa.post("/second-step/off", "confirm", "wrong", "present", code).assertContains(t, http.StatusUnprocessableEntity, "isn’t your password")
-	rosa.postAndFollow("/second-step/off", "confirm", password, "present", code).assertContains(t, http.StatusOK, "is off", "Turn it on")
+	rosa.postAndFollow("/second-step/off", "confirm", password, "present", code).assertContains(t, http.StatusOK, "is off", "Turn on")
 }
 
 // TestGuessedCodes: whoever has the password and tries codes gets a few tries a day, whatever
@@ -127,7 +127,7 @@ func TestGuessedCodes(t *testing.T) {
 	step := func(v *visitor) page {
 		t.Helper()
 		p := v.post("/sign-in", "username", "ana", "password", password, "next", "/devices")
-		p.assertContains(t, http.StatusOK, "One more step")
+		p.assertContains(t, http.StatusOK, "Enter the six-digit code")
 		return p
 	}
 
@@ -172,7 +172,7 @@ func TestGuessedCodes(t *testing.T) {
 	}
 
 	away := l.visit()
-	step(away).assertContains(t, http.StatusOK, "type two codes this time")
+	step(away).assertContains(t, http.StatusOK, "Enter two codes this time")
 	later(time.Minute)
 	first := l.codeAt(secret, 0)
 	if in(away, "code", first, "code2", first) || in(away, "code", "000000", "code2", first) {

@@ -16,14 +16,14 @@ import (
 func TestSetupPage(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{}; d.Tickets.Replier = nil })
 	l.as("rosa").get("/setup").assertContains(t, http.StatusOK,
-		"4 of 7 points are open", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No e-mail has left the desk lately", "List the library’s site",
-		"You belong to no department", "See whether its machine is on")
+		"4 of 7 steps left", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No email has been sent recently", "Add the library’s website",
+		"You are not in a department", "See whether its machine is on")
 
 	mail, _ := l.queueReply("Is the café open?", "Yes.", letterBody)
 	l.deliverMail(mail)
-	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "but none has come in lately")
+	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "but none has arrived recently")
 	l.ingestForgedMail("1")
-	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "3 of 7 points are open", "E-mails leave the desk, and answers come in.")
+	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "3 of 7 steps left", "Email is being sent and received.")
 }
 
 // A desk that serves https already begins to order a certificate without a restart.
@@ -57,7 +57,7 @@ func TestBrowserSetup(t *testing.T) {
 	s.Inject(webtest.Axe(t))
 	s.signIn("rosa")
 	s.open("/setup")
-	s.waitFor(`$("#setup .state.bad") && $("#try-h + p").textContent.includes("You belong to no department")`)
+	s.waitFor(`$("#setup .state.bad") && $("#try-h + p").textContent.includes("You are not in a department")`)
 	s.checkLayout("setup")
 
 	v.do("", &desk.SetStaff{Staff: desk.Staff{
@@ -75,5 +75,5 @@ func TestBrowserSetup(t *testing.T) {
 	s.waitFor(`location.pathname === "/board" && sessionStorage.getItem("beside").endsWith("/chat/reference")`)
 	v.do("rosa", &desk.ClaimChat{Chat: v.openChat("p1", "Mia", "Where are the maps?")})
 	s.open("/setup")
-	s.waitFor(`$("#try-h + p").textContent === "The desk answers its patrons."`)
+	s.waitFor(`$("#try-h + p").textContent === "Your first chat has been answered."`)
 }

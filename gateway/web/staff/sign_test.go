@@ -164,7 +164,7 @@ func TestSessionEnds(t *testing.T) {
 func TestRoleChangeEndsSession(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	v.get("/people").assertContains(t, http.StatusOK, "People")
+	v.get("/people").assertContains(t, http.StatusOK, "Add staff member")
 	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "rosa",
 		Name:       "Rosa",

@@ -47,7 +47,7 @@ func TestFormsArePreservedWithoutQuorum(t *testing.T) {
 	fields := []string{"key", "form-key-0001", "department", "reference", "subject", "Scanner", "email", "mia@example.org", "text", text}
 	l.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	p := ana.post("/tickets/new", fields...)
-	p.assertContains(t, http.StatusServiceUnavailable, "Nothing that you wrote is lost")
+	p.assertContains(t, http.StatusServiceUnavailable, "Your text has been kept")
 
 	for _, want := range []string{`action="/tickets/new"`, `name="key" value="form-key-0001"`, `name="email" value="mia@example.org"`, "blinks &lt;b&gt;red&lt;/b&gt; &amp; &#34;beeps&#34;.</textarea>"} {
 		if !strings.Contains(p.body, want) {

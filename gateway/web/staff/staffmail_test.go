@@ -17,7 +17,7 @@ func TestAnswersByMail(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
 	rosa := l.as("rosa")
-	if p := ana.get("/devices"); strings.Contains(p.text(), "Tickets by e-mail") {
+	if p := ana.get("/devices"); strings.Contains(p.text(), "Tickets by email") {
 		t.Error("it is offered though the library doesn't allow it")
 	}
 	ana.postAndFollow("/devices/mail", "on", "1").assertContains(t, http.StatusOK, "Your library has switched this off.")
@@ -31,11 +31,11 @@ func TestAnswersByMail(t *testing.T) {
 	})
 	p.Email = ""
 	l.do("rosa", &desk.SetStaff{Staff: p})
-	ana.get("/devices").assertContains(t, http.StatusOK, "Your account has no e-mail address yet.")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Your account has no email address yet.")
 	p.Email = "ana@library.example"
 	l.do("rosa", &desk.SetStaff{Staff: p})
-	ana.get("/devices").assertContains(t, http.StatusOK, "Send me my tickets", "ana@library.example")
-	ana.postAndFollow("/devices/mail", "on", "1").assertContains(t, http.StatusOK, "You get your tickets by e-mail.", "Stop these e-mails")
+	ana.get("/devices").assertContains(t, http.StatusOK, "Email me my tickets", "ana@library.example")
+	ana.postAndFollow("/devices/mail", "on", "1").assertContains(t, http.StatusOK, "You get your tickets by email.", "Stop these emails")
 
 	n := l.openTicket("Is the library open?", "mara@patron.example")
 	var number uint64
@@ -72,7 +72,7 @@ func TestAnswersByMail(t *testing.T) {
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 	})
 	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Nobody has checked who sent the last e-mail.")
-	ana.postAndFollow("/devices/mail").assertContains(t, http.StatusOK, "You no longer get tickets by e-mail.")
+	ana.postAndFollow("/devices/mail").assertContains(t, http.StatusOK, "You no longer get tickets by email.")
 }
 
 // TestFormRetryAfterNotFound: a form about a ticket that isn't there yet works once it is, and still

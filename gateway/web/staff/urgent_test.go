@@ -23,9 +23,9 @@ func TestBrowserUrgentChat(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	v.as("rosa").get("/urgent").assertContains(t, http.StatusOK, "calls Rosa", "No chat is urgent.", "Who is called")
-	v.as("rosa").postAndFollow("/urgent/contacts", "key", "contacts-0123456789", "contact", "lena").assertContains(t, http.StatusOK, "calls Lena", "Saved.")
-	v.as("rosa").postAndFollow("/urgent/contacts", "key", "contacts-9876543210", "contact", "rosa").assertContains(t, http.StatusOK, "calls Rosa", "Saved.")
+	v.as("rosa").get("/urgent").assertContains(t, http.StatusOK, "alerts Rosa", "No urgent chats.", "Safeguarding contacts")
+	v.as("rosa").postAndFollow("/urgent/contacts", "key", "contacts-0123456789", "contact", "lena").assertContains(t, http.StatusOK, "alerts Lena", "Saved.")
+	v.as("rosa").postAndFollow("/urgent/contacts", "key", "contacts-9876543210", "contact", "rosa").assertContains(t, http.StatusOK, "alerts Rosa", "Saved.")
 
 	n := v.openChat("p1", "Gita", "I can't go on.")
 	v.do("ana", &desk.ClaimChat{Chat: n})
@@ -83,7 +83,7 @@ func TestBrowserUrgentChat(t *testing.T) {
 	v.as("rosa").get("/urgent").assertContains(t, http.StatusOK, "Gita", "talks of harming herself", "called by Ana", "answered by Lena")
 	v.as("rosa").get("/audit?what=answered").assertContains(t, http.StatusOK, "lena answered the call for help in chat 1")
 	settle := fmt.Sprintf("/urgent/%d/settle", n)
-	v.as("rosa").postAndFollow(settle, "key", "settle-0123456789").assertContains(t, http.StatusOK, "is settled", "No chat is urgent.")
+	v.as("rosa").postAndFollow(settle, "key", "settle-0123456789").assertContains(t, http.StatusOK, "is settled", "No urgent chats.")
 	v.as("rosa").postAndFollow(settle, "key", "settle-9876543210").assertContains(t, http.StatusOK, "is not marked as urgent")
 	v.as("ana").get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Lena will call you.")
 }

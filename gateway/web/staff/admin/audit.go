@@ -58,16 +58,16 @@ func (p *Pages) auditFilter(r *http.Request) (f desk.AuditFilter, data auditData
 	data.By = f.By
 	data.Filtered = f != desk.AuditFilter{}
 	data.What = form.Choices(f.What,
-		"", "Everything but sign-ins",
+		"", "All except sign-ins",
 		"all", "Everything",
-		desk.AuditChanged, "Changes of rights and settings",
+		desk.AuditChanged, "Permission and setting changes",
 		desk.AuditRead, "Chats and tickets read by others",
 		desk.AuditSearched, "Searches",
 		desk.AuditExported, "Exports",
 		desk.AuditAnswered, "Calls for help",
 		"erasure", "Erasures",
 		desk.AuditSignIn, "Sign-ins",
-		desk.AuditRefused, "Refused sign-ins",
+		desk.AuditRefused, "Failed sign-ins",
 	)
 
 	switch f.What {
@@ -111,7 +111,7 @@ func (p *Pages) auditRow(a *desk.AuditEntry) auditRow {
 	case strings.HasPrefix(a.What, "erasure"):
 		row.Link = "/erase/" + formatNonZero(a.Ref)
 	case a.What == desk.AuditFetched:
-		row.By = "A program"
+		row.By = "An integration"
 	case a.What != desk.AuditChanged:
 	case kind == "term":
 		row.Link = "/departments/" + account
@@ -145,7 +145,7 @@ func (p *Pages) auditText(a *desk.AuditEntry) string {
 	case desk.AuditSearched:
 		return "searched chats and tickets " + times + hour
 	case desk.AuditFetched:
-		return "fetched the figures from their address " + times + since.Format(" on 2 January")
+		return "fetched the statistics feed " + times + since.Format(" on 2 January")
 	case desk.AuditRead:
 		return "read " + describeRead(a)
 	case desk.AuditAnswered:
@@ -168,7 +168,7 @@ var signInMethods = map[string]string{
 	desk.ByLink:      "by a one-time link",
 	desk.ByDirectory: "with their password in the directory",
 	desk.ByProvider:  "at the provider",
-	desk.ByProgram:   "with a chat program",
+	desk.ByProgram:   "with an XMPP client",
 	desk.ByLibrary:   "from the library’s XMPP server",
 }
 
@@ -208,7 +208,7 @@ func describeChange(a *desk.AuditEntry) string {
 	case desk.AuditBan:
 		return verb + " the ban of the patron in chat " + formatNonZero(a.Ref)
 	case "device":
-		return verb + " a chat program " + name // "of ana"
+		return verb + " an XMPP client " + name // "of ana"
 	case "sign-ins":
 		return "signed out everywhere with “That wasn’t me”"
 	case "unpublished":
@@ -216,9 +216,9 @@ func describeChange(a *desk.AuditEntry) string {
 	case "earlier":
 		return "imported earlier " + name + ", or undid that"
 	case "link":
-		return "made a " + strings.Replace(a.Of, " of ", " for ", 1) // "link to sign in of ana"
+		return "created a " + strings.Replace(a.Of, " of ", " for ", 1) // "link to sign in of ana"
 	case "token":
-		return "made a " + a.Of
+		return "created a " + a.Of
 	case "node":
 		return cmp.Or(a.How, "added or removed") + " the " + a.Of
 	case "term":

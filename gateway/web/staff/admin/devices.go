@@ -183,7 +183,7 @@ func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *sess
 		if err := p.revokeAllDevices(r, who); err != nil {
 			return err
 		}
-		message = "Your new password is set. Other browsers and all chat programs were signed out."
+		message = "Your new password is set. Other browsers and all XMPP clients were signed out."
 	}
 	return p.Done(w, r, "/devices", message)
 }
@@ -229,7 +229,7 @@ func (p *Pages) EndSessions(w http.ResponseWriter, r *http.Request, who *session
 	if id != "" {
 		return p.Done(w, r, "/devices", "That browser is signed out.")
 	}
-	return p.Done(w, r, "/devices", "You are signed in here and nowhere else.")
+	return p.Done(w, r, "/devices", "All other sessions were signed out.")
 }
 
 // staffMailPreference is the user's setting for receiving tickets by email.
@@ -255,26 +255,26 @@ func (p *Pages) SetOwnMail(w http.ResponseWriter, r *http.Request, who *session.
 	_, err := p.Submit(r, who, cmd)
 	switch {
 	case session.Refusal(err, desk.NeedsEmail) != nil:
-		return p.NotDone(w, r, "/devices", "Your account has no e-mail address yet. An admin can add it.")
+		return p.NotDone(w, r, "/devices", "Your account has no email address yet. An admin can add it.")
 	case session.Refusal(err, desk.Conflict) != nil:
 		return p.NotDone(w, r, "/devices", "Your library has switched this off.")
 	case err != nil:
 		return err
 	case cmd.On:
-		message := "You get your tickets by e-mail. Reply to one, and the patron gets your answer."
+		message := "You get your tickets by email. Reply to one, and the patron gets your answer."
 		return p.Done(w, r, "/devices", message)
 	}
 
-	return p.Done(w, r, "/devices", "You no longer get tickets by e-mail. Earlier e-mails can’t be answered any more.")
+	return p.Done(w, r, "/devices", "You no longer get tickets by email. Earlier emails can’t be answered any more.")
 }
 
 // SetOwnLines handles POST /devices/lines, which switches the user's XMPP clients between fixed
 // chat slots and one contact per chat.
 func (p *Pages) SetOwnLines(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	cmd := &desk.SetLineMode{Fixed: r.PostFormValue("on") != ""}
-	message := "Each chat you take is a contact of its own from now on."
+	message := "Each chat you claim will now appear as its own contact."
 	if cmd.Fixed {
-		message = "The chats you take come to Line 1 to Line 4 in your chat program from now on."
+		message = "Chats you claim will now appear as Line 1 to Line 4 in your XMPP client."
 	}
 	return p.Perform(w, r, who, cmd, "/devices", message)
 }

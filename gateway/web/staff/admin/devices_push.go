@@ -40,13 +40,13 @@ func (p *Pages) SetPush(w http.ResponseWriter, r *http.Request, who *session.Ide
 	case r.PostFormValue("on") == "":
 		err = p.deps.Push.Forget(r.Context(), b.Endpoint)
 	case key == "":
-		return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Closed browsers don’t ring on this desk. An admin can allow it.")
+		return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Push notifications are turned off. An admin can allow them.")
 	default:
 		err = p.deps.Push.Allow(r.Context(), who.Account, who.Session, b)
 	}
 
 	if errors.Is(err, push.ErrBrowser) {
-		return web.NewProblem(http.StatusUnprocessableEntity, web.CodeBadRequest, "The desk can’t reach this browser while it is closed.")
+		return web.NewProblem(http.StatusUnprocessableEntity, web.CodeBadRequest, "Push notifications can’t be delivered to this browser.")
 	}
 	if err != nil {
 		return err

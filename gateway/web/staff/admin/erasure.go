@@ -73,7 +73,7 @@ func (p *Pages) showErase(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, f eraseForm, formErr error,
 ) error {
 	data := eraseData{Form: f}
-	page := session.Page{Title: "Erase", Section: "/erase", Data: &data, Err: formErr}
+	page := session.Page{Title: "Erase patron data", Section: "/erase", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "erase", page, func(rd desk.Reader) error {
 		all := rd.ErasurePage(session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/erase", all, "Newer", "Older")
@@ -96,7 +96,7 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 
 	n, ok := form.Number(e.Form.Number, math.MaxInt64)
 	if !ok || (n == 0 && e.Form.Number != "") {
-		return e, form.Wrong("The number of a chat or a ticket has digits only.", "number").Err()
+		return e, form.Wrong("Enter the chat or ticket number using digits only.", "number").Err()
 	}
 
 	m := p.formManager(r, who)
@@ -110,7 +110,7 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 
 	switch {
 	case session.Refusal(err, desk.NotFound) != nil:
-		err = form.Wrong("There is no chat and no ticket with that number.", "number").Err()
+		err = form.Wrong("There is no chat or ticket with that number.", "number").Err()
 	case err == nil && e.Tally.Records() == 0 && !inLog:
 		err = form.Wrong("The desk has nothing about that, or it has already been erased.", "email").Err()
 	}
@@ -149,7 +149,7 @@ func (p *Pages) showConfirmErase(
 	}
 
 	return p.Render(w, r, who, "erasesure", session.Page{
-		Title:   "Erase for good?",
+		Title:   "Erase permanently?",
 		Section: "/erase",
 		Confirm: "password",
 		Data:    &data,
@@ -253,7 +253,7 @@ func formatTally(t desk.ErasureTally) (out []string) {
 		{t.Lines, "message"},
 		{t.Tickets, "ticket"},
 		{t.Entries, "entry"},
-		{t.Mails, "e-mail"},
+		{t.Mails, "email"},
 		{t.Files, "file"},
 		{t.Mentions, "mention"},
 	} {

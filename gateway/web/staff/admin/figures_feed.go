@@ -30,7 +30,7 @@ func (p *Pages) SetFiguresFeed(w http.ResponseWriter, r *http.Request, who *sess
 	}
 
 	if secret == "" {
-		return p.Done(w, r, "/figures", "The address for the figures no longer works.")
+		return p.Done(w, r, "/figures", "The feed link was revoked.")
 	}
 	return p.showStats(w, r, who, feedData{On: true, Address: p.URL() + "/figures/" + secret + "/days.csv"})
 }
@@ -131,7 +131,7 @@ func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.I
 		return err
 	}
 	if !validFeedToken(r, []byte(hash)) {
-		return session.NotFound("This address no longer works. An admin can make a new one on the page Figures.")
+		return session.NotFound("This link no longer works. An admin can create a new one on the Statistics page.")
 	}
 
 	name, kind, _ := strings.Cut(r.PathValue("file"), ".")

@@ -54,7 +54,7 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}
 
 	q := r.URL.Query()
-	title := "A new password"
+	title := "Reset your password"
 	ttl := manage.ResetLife
 	if q.Has("wait") {
 		title = "Sign in without waiting"
@@ -74,7 +74,7 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 // account enumeration.
 func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	if ok, _ := p.forgotLimiter.Take(p.Frame.NetworkOf(r).Key); !ok {
-		return web.Throttled(time.Minute, "There were many requests from here just now. Please wait a minute, then ask again.")
+		return web.Throttled(time.Minute, "Too many requests from your network. Please wait a minute, then try again.")
 	}
 
 	name, _ := p.Accounts.Normalise(form.Line(r.PostFormValue("username")))
@@ -88,7 +88,7 @@ func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Id
 	case p.linkRequests <- req:
 		return session.Redirect(w, r, to)
 	default:
-		return web.Throttled(time.Minute, "There were many requests just now. Please wait a minute, then ask again.")
+		return web.Throttled(time.Minute, "Too many requests. Please wait a minute, then try again.")
 	}
 }
 

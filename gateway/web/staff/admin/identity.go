@@ -55,12 +55,12 @@ func (p *Pages) SeparateIdentity(
 		return err
 	}
 	if identity == nil {
-		return p.NotDone(w, r, "/people/"+member.Account, "These two were separate already.")
+		return p.NotDone(w, r, "/people/"+member.Account, "These accounts were already unlinked.")
 	}
 
 	cmd := &desk.RemoveIdentity{Issuer: identity.Issuer, Subject: identity.Subject}
 	return p.Perform(w, r, who, cmd, "/people/"+member.Account,
-		"That account no longer signs "+member.Name+" in. If they have no password for this desk, send them a link to a new one.")
+		"That account no longer signs "+member.Name+" in. If they have no password for this desk, send them a password reset link.")
 }
 
 // usernameConflictRow is an LDAP user whose username matches a local account.

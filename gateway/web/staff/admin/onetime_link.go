@@ -35,7 +35,7 @@ func (p *Pages) LinkPage(w http.ResponseWriter, r *http.Request, _ *session.Iden
 
 func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, data *linkData, formErr error) error {
 	title := map[desk.LinkKind]string{
-		desk.LinkInvite: "Welcome to the desk", desk.LinkReset: "A new password", desk.LinkBoard: "Open the board",
+		desk.LinkInvite: "Welcome to the desk", desk.LinkReset: "Reset your password", desk.LinkBoard: "Open Chats",
 	}[data.Kind]
 	data.Insecure = p.Insecure(r)
 	if data.Insecure != nil {
@@ -49,7 +49,7 @@ func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, data *linkData,
 func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 	hash := account.HashToken(r.PathValue("token"))
 	if hash == "" {
-		return nil, session.NotFound("This link is incomplete. Please copy it from the e-mail again, from https to the last letter.")
+		return nil, session.NotFound("This link is incomplete. Please copy it from the email again, from https to the last letter.")
 	}
 
 	var l *desk.Link
@@ -67,16 +67,16 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 
 	switch {
 	case session.Refusal(err, desk.NotFound) != nil:
-		return nil, session.NotFound("This link doesn't work. If you were sent a newer e-mail, use the link in that one.")
+		return nil, session.NotFound("This link doesn't work. If you were sent a newer email, use the link in that one.")
 	case err != nil:
 		return nil, err
 	case member.Disabled || (l.Kind != desk.LinkInvite && l.Kind != desk.LinkReset && l.Kind != desk.LinkBoard):
 		return nil, session.NotFound("This link doesn't work.")
 	case l.Used != 0:
-		return nil, session.NotFound("This link was used " + p.Moment(l.Used).Text + ". If that was you, sign in with the password that you chose; if not, ask an admin of the desk for a new link at once.")
+		return nil, session.NotFound("This link was used " + p.Moment(l.Used).Text + ". If that was you, sign in with the password that you chose; if not, ask an admin for a new link at once.")
 	case p.Now() >= l.Expires:
 		return nil, session.NotFound("This link was valid until " + p.Moment(l.Expires).Text +
-			". Ask an admin of the desk for a new one.")
+			". Ask an admin for a new one.")
 	}
 
 	var names []string
@@ -127,7 +127,7 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, _ *session.Ident
 	switch {
 	case data.Devices != "" && data.Kind != desk.LinkBoard:
 		to = "/devices"
-		p.Say(w, r, "Your new password is set. These chat programs were signed out, and need new passwords: "+data.Devices+".")
+		p.Say(w, r, "Your new password is set. These XMPP clients were signed out, and need new passwords: "+data.Devices+".")
 	case data.Kind == desk.LinkReset:
 		p.Say(w, r, "Your new password is set.")
 	case data.Kind == desk.LinkInvite:

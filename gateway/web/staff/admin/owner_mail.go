@@ -34,7 +34,7 @@ func (p *Pages) MailOwners(ctx context.Context) {
 			err = p.mailOwner(ctx, owner, desk.Letter{
 				Subject: "Somebody is trying to sign in as you",
 				Text: "Today, several wrong passwords were typed for {account}, in a browser that you haven't used before.\n\n" +
-					"If that was you, you can ignore this e-mail. If it wasn't, nobody got in, and each further try has to wait longer. " +
+					"If that was you, you can ignore this email. If it wasn't, nobody got in, and each further try has to wait longer. " +
 					"If you use this password anywhere else, please choose a new one here:\n\n{page}\n\n" +
 					"You can still sign in where you usually do. In another browser, this link spares you the wait. It works for {life}:\n\n{link}\n",
 			})
@@ -43,7 +43,7 @@ func (p *Pages) MailOwners(ctx context.Context) {
 			err = p.mailOwner(ctx, owner, desk.Letter{
 				Subject: "Somebody knows your password",
 				Text: "Today, somebody typed the right password for {account}, and then several wrong codes.\n\n" +
-					"If that was you, you can ignore this e-mail. If it wasn't, nobody got in, but somebody knows your password. Please choose a new one here. " +
+					"If that was you, you can ignore this email. If it wasn't, nobody got in, but somebody knows your password. Please choose a new one here. " +
 					"When you sign in, type two codes that your app shows one after the other:\n\n{page}\n",
 			})
 		}
@@ -62,7 +62,7 @@ func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
 		Subject: "Sign in without waiting", ID: fmt.Sprintf("%x", dedupKey[:16]),
 		Text: "Somebody, hopefully you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
 			"On this page you can sign in at once, with your usual password. The link works for {life}:\n\n{link}\n\n" +
-			"If it wasn't you, you can ignore this e-mail: the link is useless without your password.\n",
+			"If it wasn't you, you can ignore this email: the link is useless without your password.\n",
 	})
 	if session.Refusal(err, desk.Busy) != nil {
 		return nil
@@ -113,8 +113,8 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 		Subject: "Please sign in at the desk of " + library,
 		Text: "Hello " + who.Name + ",\n\n" +
 			"You haven't signed in at the desk of " + library + " with your " + provider.Name() + " for a long time. On " + day +
-			" your account will be disabled, in chat programs too.\n\n" +
+			" your account will be disabled, in XMPP clients too.\n\n" +
 			"To keep it, sign in once before then:\n\n" + p.URL() + "/sign-in\n\n" +
-			"If you don't work there any more, you can ignore this e-mail.\n",
+			"If you don't work there any more, you can ignore this email.\n",
 	})
 }

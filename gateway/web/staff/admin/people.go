@@ -43,11 +43,11 @@ type peopleData struct {
 // roleChoices returns the roles as form options, each with a short description.
 func roleChoices(chosen string) []form.Choice {
 	return form.Choices(chosen,
-		desk.RoleTrainee.String(), "Trainee: takes chats, with a colleague's help",
+		desk.RoleTrainee.String(), "Trainee: answers chats with a colleague's help",
 		desk.RoleOperator.String(), "Operator: chats and tickets",
 		desk.RoleLead.String(), "Lead: also FAQs, shared replies and their own departments",
-		desk.RoleAdmin.String(), "Admin: everything, including people",
-		desk.RoleViewer.String(), "Viewer: can only look",
+		desk.RoleAdmin.String(), "Admin: everything, including staff",
+		desk.RoleViewer.String(), "Viewer: read-only access",
 	)
 }
 
@@ -81,7 +81,7 @@ func (p *Pages) showPeople(
 	}
 
 	data.Invite = formErr == nil || r.PostFormValue("invite") != ""
-	page := session.Page{Title: "People", Section: "/people", Data: &data, Err: formErr}
+	page := session.Page{Title: "Staff", Section: "/people", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "people", page, func(rd desk.Reader) error {
 		people := rd.StaffPage(desk.StaffFilter{Words: data.Find}, session.RequestedPage(r))
 		views := rd.DepartmentNames()

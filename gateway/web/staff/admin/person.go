@@ -91,7 +91,7 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 
 	text := changed.Name + " was changed."
 	if member.Disabled {
-		text = changed.Name + " may sign in again, and their chat programs’ passwords work again."
+		text = changed.Name + " can sign in again, and their device passwords work again."
 	}
 	return p.Done(w, r, "/people/"+member.Account, text)
 }
@@ -107,9 +107,9 @@ func (p *Pages) disable(w http.ResponseWriter, r *http.Request, who *session.Ide
 	case err != nil:
 		return p.NothingChanged(w, r, page, err)
 	case previous.Disabled:
-		return p.Done(w, r, page, previous.Name+" stays out until an admin lets them in again.")
+		return p.Done(w, r, page, previous.Name+" can’t sign in until an admin enables the account.")
 	}
-	message := previous.Name + " is signed out everywhere and can't sign in. Their chats wait for somebody else."
+	message := previous.Name + " is signed out everywhere and can't sign in. Their chats are back in the queue."
 	return p.Done(w, r, page, message)
 }
 
@@ -124,13 +124,13 @@ func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *sess
 	what := "An invitation"
 	if r.PostFormValue("kind") == "reset" {
 		kind = desk.LinkReset
-		what = "A link to a new password"
+		what = "A password reset link"
 	}
 
 	mail := r.PostFormValue("show") == ""
 	page := "/people/" + url.PathEscape(account)
 	invitation, err := p.formManager(r, who).Invite(r.Context(), account, kind, mail)
-	why := "Here is the link, since there is no e-mail address to send it to."
+	why := "Here is the link, since there is no email address to send it to."
 
 	switch {
 	case err != nil && invitation.Link != "":
@@ -141,12 +141,12 @@ func (p *Pages) sendInvitation(w http.ResponseWriter, r *http.Request, who *sess
 	case invitation.OnItsWay():
 		return p.Done(w, r, page, what+" is on its way to "+invitation.Sent+".")
 	case invitation.Sent != "":
-		why = what + " is waiting to be e-mailed to " + invitation.Sent + ", but the desk’s mail is at a standstill: " +
+		why = what + " is waiting to be emailed to " + invitation.Sent + ", but outgoing email is stalled: " +
 			invitation.Problem + ". So here is the link, too."
 	case !mail:
-		why = "Here is the link. Nothing was e-mailed."
+		why = "Here is the link. Nothing was emailed."
 	case invitation.Unsent != "":
-		why = "Here is the link, since it can’t be sent by e-mail."
+		why = "Here is the link, since it can’t be sent by email."
 	}
 
 	return p.showPerson(w, r, who, account, personData{Link: invitation.Link, Why: why}, nil)

@@ -261,7 +261,7 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 	if wrong.Error != "" {
 		return p.showRota(w, r, who, rotaData{}, form.Wrong(wrong.Error, "file").Err())
 	}
-	message := "The file is the rota now: " + summarizeRotaImport(schedule.Shifts, imported)
+	message := "Rota imported: " + summarizeRotaImport(schedule.Shifts, imported)
 	return p.Done(w, r, rotaPath(r, schedule.Department), message)
 }
 

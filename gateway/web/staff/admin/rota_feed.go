@@ -37,7 +37,7 @@ func (p *Pages) SetFeed(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 	if secret == "" {
-		return p.Done(w, r, "/rota", "The address for your calendar no longer works.")
+		return p.Done(w, r, "/rota", "Your calendar link was revoked.")
 	}
 
 	address := p.URL() + "/calendar/" + who.Account + "/" + secret + "/shifts.ics"
@@ -67,7 +67,7 @@ func feedHash(secret string) []byte {
 // iCalendar.
 func (p *Pages) Feed(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	account := r.PathValue("account")
-	notFound := session.NotFound("This calendar's address no longer works. You can make a new one on the page Rota.")
+	notFound := session.NotFound("This calendar link no longer works. You can create a new one on the Rota page.")
 	text, err := desk.Read(r.Context(), p, desk.StaffActor(account, ""), func(rd desk.Reader) (string, error) {
 		if !validFeedToken(r, rd.AccountData(feedNamespace, feedItem)) {
 			return "", notFound

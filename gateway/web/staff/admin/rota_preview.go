@@ -90,7 +90,7 @@ func (f *shiftForm) apply(r *http.Request, schedule *desk.Rota) (shifts []desk.S
 		return nil, "", form.Conflict(manage.RotaChanged, "rota").Err()
 	}
 	if r.PostFormValue("do") == "remove" && f.Index != "" {
-		return slices.Delete(shifts, int(index), int(index)+1), "The shift is off the rota.", nil
+		return slices.Delete(shifts, int(index), int(index)+1), "Shift removed.", nil
 	}
 
 	shift, err := f.shift()
@@ -99,7 +99,7 @@ func (f *shiftForm) apply(r *http.Request, schedule *desk.Rota) (shifts []desk.S
 	} else {
 		shifts[index] = shift
 	}
-	return shifts, "On the rota: " + dayCapitaliser.Replace(rota.Describe(&shift)) + ".", err
+	return shifts, "Shift saved: " + dayCapitaliser.Replace(rota.Describe(&shift)) + ".", err
 }
 
 // readRotaFile parses an upload as a department's shifts. An unusable file yields a validation
@@ -109,7 +109,7 @@ func (p *Pages) readRotaFile(
 ) (imported rota.Imported, err error) {
 	data, err := readUpload(r, "file")
 	if err != nil {
-		return imported, form.Wrong("Please choose a calendar (.ics) or a table (.csv).", "file").Err()
+		return imported, form.Wrong("Please choose a calendar (.ics) or a spreadsheet (.csv).", "file").Err()
 	}
 
 	var parseErr error
@@ -144,7 +144,7 @@ func (p *Pages) readRotaFile(
 // summarizeRotaImport describes an imported file's changes and parse warnings.
 func summarizeRotaImport(before []desk.Shift, imported rota.Imported) string {
 	added, gone := rota.Changes(before, imported.Shifts)
-	return fmt.Sprintf("%d new, %d gone, %d as they were.%s",
+	return fmt.Sprintf("%d added, %d removed, %d unchanged.%s",
 		len(added), len(gone), len(imported.Shifts)-len(added), formatRotaWarnings(imported))
 }
 

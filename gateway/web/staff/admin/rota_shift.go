@@ -76,7 +76,7 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 
 	switch {
 	case f.Staff == "":
-		return shift, form.Wrong("Please choose who is on.", "staff").Err()
+		return shift, form.Wrong("Please choose a staff member.", "staff").Err()
 	case f.Date == "" && len(days) == 0:
 		return shift, form.Wrong("Please tick the days, or give one date.", "date").Err()
 	case f.Date != "" && len(days) > 0:
@@ -84,13 +84,13 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 	}
 
 	if _, _, err := rota.ParseTimes(f.From, f.To); err != nil {
-		return shift, form.Wrong("Hours are typed like 9:00 to 17:30. A shift that ends earlier than it begins goes on into the next day.", "from").Err()
+		return shift, form.Wrong("Enter times like 9:00 to 17:30. A shift that ends earlier than it begins goes on into the next day.", "from").Err()
 	}
 
 	shift, err = rota.ParseShift(f.Date+strings.Join(days, " "), f.From, f.To, f.First, f.Last, f.Except)
 	every, ok := form.Number(f.Every, 52)
 	if err != nil || !ok {
-		return shift, form.Wrong("Dates are typed like 2026-12-24, and the last day can't be before the first. A shift on one date has neither.", "first").Err()
+		return shift, form.Wrong("Enter dates like 2026-12-24. The last day can't be before the first. A shift on one date has neither.", "first").Err()
 	}
 
 	shift.Staff = f.Staff

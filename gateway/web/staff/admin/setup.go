@@ -89,23 +89,23 @@ func (p *Pages) requiredTasks(
 			Path: "/departments",
 			Page: "Departments",
 			Done: departments > 0,
-			Text: either(departments > 0, wording.CountPlain(departments, "department")+".", "Patrons ask a department. Make the first one, and say when it is open."),
+			Text: either(departments > 0, wording.CountPlain(departments, "department")+".", "Create your first department and set its opening hours."),
 		},
 		{
-			Name: "People who answer", Path: "/people", Page: "People", Done: people > 0,
+			Name: "Staff to answer chats", Path: "/people", Page: "Staff", Done: people > 0,
 			Text: either(people > 0, wording.CountPlain(people, "colleague")+" can answer.",
-				"Nobody can take a chat yet. Add people and put them into a department, yourself too if you answer. They get a link by e-mail, or you hand it over."),
+				"No staff can claim chats yet. Invite staff and add them to a department, including yourself if you answer chats."),
 		},
 		p.certificateTask(status),
 		mail,
 		p.widgetTask(),
 		{
-			Name:  "A backup every night",
+			Name:  "Nightly backups",
 			Topic: TopicBackup,
 			Path:  "/nodes",
 			Page:  "Nodes",
 			Done:  status.BackedUp,
-			Text:  cmp.Or(status.Backup, "Nothing is saved yet. Name a directory on another disk, where the service may write."),
+			Text:  cmp.Or(status.Backup, "Backups are off. Choose a directory on another disk that the service can write to."),
 			Lines: either(status.Backup == "", "[backup]\ndir = \"/var/backups/refdesk\"", ""),
 		},
 	}
@@ -134,9 +134,9 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Text:  cmp.Or(helpline, "Somebody may write in despair while the chat is closed. Tell them where to turn, for example: “"+proposedHelpline+"”"),
 		},
 		{
-			Name: "Your campus’s networks", Later: true, Path: "/bans#campus", Page: "Bans", Done: campus != "",
-			Text: either(campus != "", "Bans leave these alone: "+campus+".",
-				"Which addresses do your campus and your public computers share? List them, or banning one patron there will block the others too."),
+			Name: "Campus networks", Later: true, Path: "/bans#campus", Page: "Bans", Done: campus != "",
+			Text: either(campus != "", "Exempt from IP bans: "+campus+".",
+				"Which IP addresses do your campus and your public computers share? List them, or banning one patron there will block the others too."),
 		},
 		{
 			Name:  "FAQs",
@@ -147,7 +147,7 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Text:  either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
 		},
 		{
-			Name: "More than one node", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
+			Name: "Failover", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
 			Text: either(voters >= 3, wording.CountPlain(voters, "node")+" vote.",
 				"When the only node fails, chat is down. Three nodes carry on when one fails: refdesk token here, refdesk join there."),
 		},
@@ -164,15 +164,15 @@ func either(ok bool, yes, no string) string {
 
 // nameTask checks that the desk has a library name and a public URL.
 func (p *Pages) nameTask(name string) setupTask {
-	t := setupTask{Name: "The library’s name and address", Topic: TopicAddress}
+	t := setupTask{Name: "Library name and URL", Topic: TopicAddress}
 	address := p.Frame.PatronURL(p.deps.ChatURL)
 	u, err := url.Parse(address)
 	switch {
 	case name == "" || name == "Library":
-		t.Text = "Patrons read only “Library”. Write your library’s name."
+		t.Text = "Patrons only see “Library”. Set your library’s name."
 		t.Lines = "[desk]\nname = \"Willowmere Library\""
 	case err != nil || web.IsLocalhost(u.Host):
-		t.Text = "Patrons can’t reach " + address + " from other machines. Write the addresses that lead here."
+		t.Text = "Patrons can’t reach " + address + " from other machines. Set this server’s public URL and host names."
 		t.Lines = "[http]\npublic_url = \"https://desk.library.example\"\nstaff_host = \"staff.desk.library.example\"\nfiles_host = \"files.desk.library.example\""
 		t.Start = true
 	default:
@@ -185,15 +185,15 @@ func (p *Pages) nameTask(name string) setupTask {
 
 // certificateTask checks that the desk uses HTTPS with a trusted certificate.
 func (p *Pages) certificateTask(status ClusterStatus) setupTask {
-	t := setupTask{Name: "A certificate", Topic: TopicCertificate}
+	t := setupTask{Name: "TLS certificate", Topic: TopicCertificate}
 	const acmeConfig = "[tls.acme]\nemail = \"it@library.example\""
 	switch {
 	case !strings.HasPrefix(p.URL(), "https://"):
-		t.Text = "What people write isn’t encrypted on its way. The desk gets a certificate by itself if port 443 leads here. Write your own e-mail address, and https:// into public_url."
+		t.Text = "Traffic isn’t encrypted. The desk obtains a certificate automatically if it is reachable on port 443. Set your email address, and use https:// in public_url."
 		t.Lines = "[http]\ntls_listen = \":443\"\n\n" + acmeConfig
 		t.Start = true
 	case status.Untrusted:
-		t.Text = "Browsers show a warning because the certificate is self-signed. The desk gets one that they trust if port 443 leads here. Write your own e-mail address."
+		t.Text = "Browsers show a warning because the certificate is self-signed. The desk obtains a trusted one if it is reachable on port 443. Set your email address."
 		t.Lines = acmeConfig
 	default:
 		t.Done = true
@@ -205,16 +205,16 @@ func (p *Pages) certificateTask(status ClusterStatus) setupTask {
 
 // widgetTask checks that at least one site may embed the widget.
 func (p *Pages) widgetTask() setupTask {
-	t := setupTask{Name: "The chat button on your site", Path: "/widget", Page: "Chat button"}
+	t := setupTask{Name: "The widget on your website", Path: "/widget", Page: "Widget"}
 	if sites := p.Frame.Sites(); len(sites) > 0 {
 		t.Done = true
 		t.Text = "These sites may show it: " + strings.Join(sites, ", ") + "."
 		return t
 	}
 
-	t.Text = "List the library’s site, then copy the button’s code into its pages."
+	t.Text = "Add the library’s website, then copy the embed code into its pages."
 	if refused := p.Frame.RefusedSites(); len(refused) > 0 {
-		t.Text = refused[0].Origin + " has the button’s code and may not show it yet. Add it if it is yours."
+		t.Text = refused[0].Origin + " has the embed code but isn’t an allowed website yet. Add it if it is yours."
 	}
 	return t
 }
@@ -227,7 +227,7 @@ func (p *Pages) mailTask(r desk.Reader) setupTask {
 	t := setupTask{Name: "Mail", Topic: TopicMail, Path: "/mail-accounts", Page: "Mail accounts"}
 	accounts := slices.DeleteFunc(p.deps.Accounts.Accounts(r), func(a *desk.MailAccount) bool { return a.Off })
 	if p.deps.Mailer == nil || (p.deps.Captured() && len(accounts) == 0) {
-		t.Text = "Tickets are answered by e-mail, and the desk can't send any yet. Connect the library's mailbox."
+		t.Text = "Tickets are answered by email, and the desk can't send any yet. Connect the library's mailbox."
 		return t
 	}
 
@@ -237,11 +237,11 @@ func (p *Pages) mailTask(r desk.Reader) setupTask {
 	switch {
 	case sent && received:
 		t.Done = true
-		t.Text = "E-mails leave the desk, and answers come in."
+		t.Text = "Email is being sent and received."
 	case sent:
-		t.Text = "E-mails leave the desk, but none has come in lately. Answer one of its e-mails, and see whether your answer arrives."
+		t.Text = "Email is being sent, but none has arrived recently. Reply to an email from the desk to check."
 	default:
-		t.Text = "No e-mail has left the desk lately. Open a ticket with your own address, and answer the e-mail that you get."
+		t.Text = "No email has been sent recently. To test it, create a ticket with your own email address and reply to the message you receive."
 	}
 
 	return t

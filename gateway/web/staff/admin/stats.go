@@ -54,7 +54,7 @@ func (p *Pages) showStats(w http.ResponseWriter, r *http.Request, who *session.I
 	}
 
 	data.Feed = feed
-	page := session.Page{Title: "Figures", Section: "/figures", Data: data}
+	page := session.Page{Title: "Statistics", Section: "/figures", Data: data}
 	return p.Show(w, r, who, "figures", page, func(rd desk.Reader) error {
 		data.Feed.On = data.Feed.On || rd.Setting(desk.FiguresSetting) != ""
 		data.readFAQs(rd)

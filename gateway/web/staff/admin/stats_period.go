@@ -115,7 +115,7 @@ func (p *Pages) parseStatsQuery(r *http.Request, actor desk.Actor) (query statsQ
 	}
 	if from.Before(to.AddDate(-maxPeriodYears, 0, 0)) {
 		from = to.AddDate(-maxPeriodYears, 0, 1)
-		query.Wrong = fmt.Sprintf("Figures cover %d years at most, so these start later.", maxPeriodYears)
+		query.Wrong = fmt.Sprintf("Statistics cover %d years at most, so these start later.", maxPeriodYears)
 	}
 
 	query.From = from.Format(time.DateOnly)

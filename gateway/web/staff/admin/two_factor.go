@@ -37,7 +37,7 @@ func (p *Pages) SecondStepPage(w http.ResponseWriter, r *http.Request, who *sess
 func (p *Pages) showTwoFactor(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data twoFactorData, formErr error,
 ) error {
-	page := session.Page{Title: "Second step", Section: "/devices", Confirm: "confirm", Data: &data, Err: formErr}
+	page := session.Page{Title: "Two-factor authentication", Section: "/devices", Confirm: "confirm", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "second_step", page, func(rd desk.Reader) (err error) {
 		f := rd.SecondFactor(who.Account)
 		data.On = f
@@ -94,7 +94,7 @@ func (p *Pages) EndSecondStep(w http.ResponseWriter, r *http.Request, who *sessi
 	if err != nil {
 		return p.showTwoFactor(w, r, who, twoFactorData{}, err)
 	}
-	return p.Done(w, r, session.SecondStepPath, "The second step is off. A new one can be set up here.")
+	return p.Done(w, r, session.SecondStepPath, "Two-factor authentication is off. You can set it up again here.")
 }
 
 // EndSecondStepOf handles POST /people/{account}/second-step, with which an admin resets two-factor
@@ -103,8 +103,8 @@ func (p *Pages) EndSecondStepOf(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
 ) error {
 	if member.Account == who.Account {
-		return p.NotDone(w, r, session.SecondStepPath, "You turn your own second step off on this page.")
+		return p.NotDone(w, r, session.SecondStepPath, "Use this page to turn off your own two-factor authentication.")
 	}
-	message := member.Name + " signs in with the password alone until they set up a new second step."
+	message := member.Name + " signs in with only a password until they set up two-factor authentication again."
 	return p.Perform(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, message)
 }

@@ -102,5 +102,5 @@ func findColleague(rd desk.Reader, typed, errField string) (account string, err 
 	for _, member := range found[:min(3, len(found))] {
 		names = append(names, member.Name+" ("+member.Account+")")
 	}
-	return "", form.Wrong(fmt.Sprintf("More than one colleague is called “%s”: %s. Please type the account.", typed, strings.Join(names, ", ")), errField).Err()
+	return "", form.Wrong(fmt.Sprintf("More than one colleague is called “%s”: %s. Please enter a username.", typed, strings.Join(names, ", ")), errField).Err()
 }

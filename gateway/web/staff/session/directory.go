@@ -37,7 +37,7 @@ func (s *Service) showLinkDirectory(
 
 	data := linkDirectoryData{Login: login, Roles: len(s.Rules().Roles) > 0}
 	return s.Render(w, r, who, "join_directory", Page{
-		Title:   "Join your " + DirectoryAccount,
+		Title:   "Link your " + DirectoryAccount,
 		Section: "/devices",
 		Confirm: "confirm",
 		Data:    &data,
@@ -59,13 +59,13 @@ func (s *Service) JoinDirectory(w http.ResponseWriter, r *http.Request, who *Ide
 
 	err := s.Accounts.JoinDirectory(r.Context(), who.Account, attempt)
 	if err == nil {
-		return s.Done(w, r, "/devices", "Joined. From now on your "+DirectoryAccount+" signs you in here, too.")
+		return s.Done(w, r, "/devices", "Accounts linked. You can now sign in with your "+DirectoryAccount+" as well.")
 	}
 	if e := account.Refused(err); e != nil {
 		return s.NotDone(w, r, "/devices", linkRefusalText(e, DirectoryAccount))
 	}
 
-	wrong := form.Wrong("The directory doesn’t know that name and password among those who work at the desk. Nothing was joined.", "theirs")
+	wrong := form.Wrong("That username and password don’t match a staff account in the directory. Nothing was linked.", "theirs")
 	return s.showLinkDirectory(w, r, who, attempt.Username, s.authError(w, r, err, wrong))
 }
 

@@ -30,7 +30,7 @@ func AsProblem(err error) *web.Problem {
 			p.Detail = "Something went wrong on our side. Nothing that was already saved is lost; please try again."
 		}
 		if p.Code == web.CodeTooLarge {
-			p.Detail = "That is too much at once. Please send less."
+			p.Detail = "That is too large to send. Please try something smaller."
 		}
 		return p
 	}
@@ -73,7 +73,7 @@ func Refusal(err error, codes ...desk.Code) *desk.Error {
 func NotFound(text string) error { return web.NewProblem(http.StatusNotFound, web.CodeNotFound, text) }
 
 // PageNotFound returns the error for a page that doesn't exist.
-func PageNotFound() error { return NotFound("There is no page at this address.") }
+func PageNotFound() error { return NotFound("There is no page at this URL.") }
 
 // Explain uses describe to turn a desk.Error with one of the given codes into a form error. It
 // returns err unchanged if it does not match or describe returns an empty Mistake.

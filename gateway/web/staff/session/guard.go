@@ -86,7 +86,7 @@ func (s *Service) guard(minRole desk.Role, handle Handler) http.HandlerFunc {
 		case enrolFirst && r.Method == http.MethodGet && WantsPage(r):
 			err = Redirect(w, r, SecondStepPath)
 		case enrolFirst:
-			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Please set up the second step of signing in first.")
+			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Please set up two-factor authentication first.")
 		case r.Method == http.MethodPost && !s.Frame.Encrypted(r) && !s.plainLoopback(r):
 			advice, line := s.Frame.Proxy(r)
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, strings.TrimSpace(
@@ -100,7 +100,7 @@ func (s *Service) guard(minRole desk.Role, handle Handler) http.HandlerFunc {
 		case WantsPage(r):
 			err = Redirect(w, r, signInURL(r))
 		default:
-			err = web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "Nobody is signed in.")
+			err = web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "You are not signed in.")
 		}
 
 		if err != nil {

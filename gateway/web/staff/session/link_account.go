@@ -50,7 +50,7 @@ func (s *Service) offerToLink(
 	w http.ResponseWriter, r *http.Request, who *Identity, state oidcState, person signon.Person,
 ) error {
 	if who == nil || who.Account != state.Join {
-		message := "You were signed out of this desk in the meantime. Please sign in with its password, and join the two accounts then."
+		message := "You were signed out of this desk in the meantime. Please sign in with its password, then link the accounts."
 		return s.showOIDCError(w, r, oidcState{Next: state.Next}, message)
 	}
 	x := s.Rules().SignIn(s.Provider().Issuer(), person)
@@ -76,7 +76,7 @@ func (s *Service) showLinkAccount(
 	}
 
 	return s.Render(w, r, who, "join", Page{
-		Title:   "Join two accounts",
+		Title:   "Link accounts",
 		Section: "/devices",
 		Confirm: "confirm",
 		Data:    &data,
@@ -94,7 +94,7 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 
 	var offer linkOffer
 	if json.Unmarshal([]byte(s.Open(who, "join", r.PostFormValue("offer"))), &offer) != nil || offer.Command == nil {
-		return s.NotDone(w, r, "/devices", "That took too long. Nothing was joined; please start again.")
+		return s.NotDone(w, r, "/devices", "That took too long. Nothing was linked; please start again.")
 	}
 	if err := s.Prove(w, r, who, account.OwnSignIn, "confirm"); err != nil {
 		return s.showLinkAccount(w, r, who, offer, err)
@@ -110,7 +110,7 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 	if err != nil {
 		return OrNoQuorum(err)
 	}
-	message := "Joined. From now on your " + provider.Name() + " " + offer.Command.Login + " signs you in here, too."
+	message := "Accounts linked. You can now sign in with your " + provider.Name() + " " + offer.Command.Login + " as well."
 	return s.Done(w, r, "/devices", message)
 }
 
@@ -118,9 +118,9 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 func linkRefusalText(e *desk.Error, provider string) string {
 	switch {
 	case errors.Is(e, account.ErrTaken):
-		return "Nothing was joined: another " + provider + " opens your account already. An admin can separate them."
+		return "Nothing was linked: another " + provider + " is already linked to your account. An admin can unlink it."
 	case e.Code == desk.Exists:
-		return "Nothing was joined: this " + provider + " opens another account of this desk. If both are yours, ask an admin to separate that one first."
+		return "Nothing was linked: this " + provider + " is linked to another account here. If both are yours, ask an admin to unlink that one first."
 	}
-	return "Nothing was joined. " + accessDeniedText(e, provider, signon.Person{})
+	return "Nothing was linked. " + accessDeniedText(e, provider, signon.Person{})
 }

@@ -11,9 +11,16 @@ import (
 
 type navLink struct {
 	Path, Name string
+	Icon       string
 	Current    bool
-	CountID    string // ID of the badge element, which the board's script updates; "" for no badge
-	Count      int    // number shown in the badge
+	badge
+}
+
+// badge is the count beside a menu entry.
+type badge struct {
+	Count      int
+	CountID    string // element ID, for scripts that update it; "" for no badge
+	CountClass string
 }
 
 type navGroup struct {
@@ -23,26 +30,26 @@ type navGroup struct {
 
 // section is an entry of the navigation, with the lowest role that sees it.
 type section struct {
-	group, path, name string
-	minRole           desk.Role
+	group, path, name, icon string
+	minRole                 desk.Role
 }
 
 // sections returns the main navigation. Less frequently used pages are under Settings
 // (settings.go).
 func sections() []section {
-	const questions, answers, library = "Questions", "Answers", "The desk"
+	const questions, knowledge, team = "Questions", "Knowledge", "Team"
 	return []section{
-		{questions, "/board", "Board", desk.RoleTrainee},
-		{questions, "/missed", "Missed chats", desk.RoleOperator},
-		{questions, "/urgent", "Urgent", desk.RoleOperator},
-		{questions, "/tickets", "Tickets", desk.RoleOperator},
-		{questions, "/search", "Search", desk.RoleOperator},
-		{answers, "/faqs", "FAQs", desk.RoleViewer},
-		{answers, "/replies", "Replies", desk.RoleTrainee},
-		{answers, "/outbox", "Outbox", desk.RoleOperator},
-		{library, "/rota", "Rota", desk.RoleViewer},
-		{library, "/figures", "Figures", desk.RoleViewer},
-		{library, SettingsPath, "Settings", desk.RoleLead},
+		{questions, "/board", "Chats", "chat", desk.RoleTrainee},
+		{questions, "/missed", "Missed chats", "missed", desk.RoleOperator},
+		{questions, "/tickets", "Tickets", "ticket", desk.RoleOperator},
+		{questions, "/search", "Transcripts", "doc", desk.RoleOperator},
+		{questions, "/urgent", "Urgent", "alert", desk.RoleOperator},
+		{questions, "/outbox", "Outbox", "mail", desk.RoleOperator},
+		{knowledge, "/faqs", "FAQs", "faq", desk.RoleViewer},
+		{knowledge, "/replies", "Saved replies", "bolt", desk.RoleTrainee},
+		{team, "/rota", "Rota", "cal", desk.RoleViewer},
+		{team, "/figures", "Statistics", "stats", desk.RoleViewer},
+		{team, SettingsPath, "Settings", "settings", desk.RoleLead},
 	}
 }
 
@@ -66,14 +73,11 @@ func (s *Service) nav(ctx context.Context, who *Identity, current string) []navG
 			continue
 		}
 
-		link := navLink{Path: sec.path, Name: sec.name, Current: sec.path == current}
-		switch sec.path {
-		case "/tickets":
-			link.CountID = "unread-tickets"
-			link.Count = s.badgeCount(ctx, who, countUnreadTickets)
-		case "/missed":
-			link.CountID = "missed-chats"
-			link.Count = s.badgeCount(ctx, who, countMissedChats)
+		link := navLink{Path: sec.path, Name: sec.name, Icon: sec.icon, Current: sec.path == current}
+		link.badge = s.badgeFor(ctx, who, sec.path)
+		hideIfEmpty := sec.path == "/urgent" || sec.path == "/outbox"
+		if hideIfEmpty && link.Count == 0 && !link.Current {
+			continue
 		}
 
 		if n := len(groups); n == 0 || groups[n-1].Name != sec.group {
@@ -87,6 +91,23 @@ func (s *Service) nav(ctx context.Context, who *Identity, current string) []navG
 	return groups
 }
 
+// badgeFor returns the badge of the menu entry for path.
+func (s *Service) badgeFor(ctx context.Context, who *Identity, path string) badge {
+	switch path {
+	case "/board":
+		return badge{CountID: "waiting-chats", CountClass: "count"}
+	case "/missed":
+		return badge{CountID: "missed-chats", Count: s.badgeCount(ctx, who, countMissedChats)}
+	case "/tickets":
+		return badge{CountID: "unread-tickets", Count: s.badgeCount(ctx, who, countUnreadTickets)}
+	case "/urgent":
+		return badge{CountID: "urgent-chats", CountClass: "count bad", Count: s.badgeCount(ctx, who, countUrgentChats)}
+	case "/outbox":
+		return badge{Count: s.badgeCount(ctx, who, probeOutbox)}
+	}
+	return badge{}
+}
+
 // maxCounted limits how many unread tickets and missed chats the navigation counts.
 const maxCounted = 100
 
@@ -94,6 +115,17 @@ const maxCounted = 100
 func countUnreadTickets(rd desk.Reader) int { return len(rd.UnreadTickets(maxCounted)) }
 
 func countMissedChats(rd desk.Reader) int { return rd.CountMissed(maxCounted) }
+
+func countUrgentChats(rd desk.Reader) int { return len(rd.UrgentChats()) }
+
+// probeOutbox returns 1 if the user's Outbox may list an email, and 0 if it is empty.
+func probeOutbox(rd desk.Reader) int {
+	page := rd.Outbox(desk.PageRequest{Limit: 1})
+	if len(page.Rows) == 0 && page.After == "" {
+		return 0
+	}
+	return 1
+}
 
 // badgeCount computes a navigation badge. Errors are only logged, so that the page still renders.
 func (s *Service) badgeCount(ctx context.Context, who *Identity, count func(desk.Reader) int) int {

@@ -91,7 +91,7 @@ func (s *Service) FinishProviderSignIn(w http.ResponseWriter, r *http.Request, w
 		state.Choose = false
 		return s.redirectToProvider(w, r, state)
 	case q.Get("code") == "":
-		message := "You didn’t sign in with your " + provider.Name() + ". Please try again, or use an account of this desk."
+		message := "You didn’t sign in with your " + provider.Name() + ". Please try again, or use a local account."
 		return s.showOIDCError(w, r, state, message)
 	}
 
@@ -159,7 +159,7 @@ func (s *Service) admitPerson(
 		s.recordProof(w, r, &Identity{Session: x.Hash}, account.ShownSignIn)
 	}
 	if errors.Is(person.Withheld, signon.ErrTooManyGroups) && len(s.Rules().Roles) > 0 {
-		s.Say(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your rights here stay as they were. Please tell an admin of the desk: "+signon.ManyGroupsRemedy)
+		s.Say(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your permissions are unchanged. Please tell an admin: "+signon.ManyGroupsRemedy)
 	}
 
 	return Redirect(w, r, next)
@@ -182,17 +182,17 @@ func (s *Service) takeOIDCState(w http.ResponseWriter, r *http.Request) (state o
 func accessDeniedText(e *desk.Error, provider string, person signon.Person) string {
 	switch {
 	case errors.Is(e, account.ErrLeftGroups):
-		return "Your " + provider + " works, but it is in no group that may work at this desk. Please ask an admin of the desk."
+		return "Your " + provider + " works, but none of its groups has access to this desk. Please ask an admin."
 	case e.Code == desk.NotAllowed && e.Field == "role" && errors.Is(person.Withheld, signon.ErrTooManyGroups):
-		return "Your " + provider + " is in so many groups that it sends none, so the desk can’t see whether you work here. Please tell an admin of the desk: " + signon.ManyGroupsRemedy
+		return "Your " + provider + " is in so many groups that it sends none, so the desk can’t see whether you work here. Please tell an admin: " + signon.ManyGroupsRemedy
 	case e.Code == desk.NotAllowed && e.Field == "role":
-		return "Your " + provider + " works, but nobody has let it into this desk yet. Please ask an admin of the desk."
+		return "Your " + provider + " works, but it hasn’t been given access to this desk yet. Please ask an admin."
 	case e.Code == desk.NotAllowed:
-		return "Your account at this desk is disabled. Please ask an admin of the desk."
+		return "Your account at this desk is disabled. Please ask an admin."
 	case e.Code == desk.Exists:
-		return "There is an account with your name here already. If it is yours, sign in with its password, and join the two under Your account. If not, please ask an admin of the desk."
+		return "There is an account with your name here already. If it is yours, sign in with its password, and link the two under Your account. If not, please ask an admin."
 	}
-	return "The desk can’t make an account from what your " + provider + " says. Please ask an admin of the desk."
+	return "The desk can’t make an account from what your " + provider + " says. Please ask an admin."
 }
 
 // providerFailed logs a provider error and shows a generic message.
@@ -203,7 +203,7 @@ func (s *Service) providerFailed(
 		return err
 	}
 	s.Log.WarnContext(r.Context(), "sign-in at the provider failed", "err", err)
-	message := "Signing in with your " + provider.Name() + " doesn’t work at the moment. Please try again in a few minutes, or use an account of this desk."
+	message := "Signing in with your " + provider.Name() + " doesn’t work at the moment. Please try again in a few minutes, or use a local account."
 	return s.showOIDCError(w, r, state, message)
 }
 

@@ -236,7 +236,7 @@ func (s *Service) finishProof(
 	case err != nil:
 		return err
 	case identity == nil || identity.Subject != person.Subject:
-		message := "Nothing was changed: that " + name + " isn’t the one that opens your account here."
+		message := "Nothing was changed: that " + name + " isn’t linked to your account."
 		return s.NotDone(w, r, state.Next, message)
 	case person.Asked == signon.AskedEarlier:
 		message := "Nothing was changed: you weren’t asked to sign in. Please sign out of your " + name + ", and try again."
@@ -247,7 +247,7 @@ func (s *Service) finishProof(
 	if f := s.openPendingForm(who, state.Waiting); f.Action != "" {
 		return s.showConfirm(w, r, who, f, Page{})
 	}
-	return s.Done(w, r, state.Next, "Thank you, it’s you. You can make your change now.")
+	return s.Done(w, r, state.Next, "Identity confirmed. You can make your change now.")
 }
 
 // IdentityAtProvider returns the OIDC identity linked to an account, or nil.

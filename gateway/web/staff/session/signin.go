@@ -89,7 +89,7 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 
 	name, method, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
 	if err != nil {
-		wrong := form.Wrong("That name or password isn't right. Please try again, or ask for a new password below.", "password")
+		wrong := form.Wrong("That username or password isn't right. Try again, or reset your password below.", "password")
 		return s.showSignIn(w, r, data, s.authError(w, r, err, wrong))
 	}
 	if err := s.closePreviousSession(r, who); err != nil {
@@ -116,7 +116,7 @@ func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, w
 		return r.Context().Err()
 	case errors.Is(err, account.ErrNoAnswer):
 		s.Log.WarnContext(r.Context(), "sign-in with the directory failed", "err", err) // also shown in the status
-		return form.Unavailable("The directory that checks your password doesn’t answer at the moment. Please try again in a few minutes, and tell an admin of the desk if it goes on.").Err()
+		return form.Unavailable("The directory that checks your password doesn’t answer at the moment. Please try again in a few minutes, and tell an admin if it goes on.").Err()
 	}
 
 	s.Log.InfoContext(r.Context(), "web sign-in put off", "err", f)
@@ -126,7 +126,7 @@ func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, w
 	if wait > time.Minute {
 		minutes = wording.InWords(wait + time.Minute - 1)
 	}
-	return form.TooOften("There were many tries from here just now. Please wait " + minutes + ", then try again.").Err()
+	return form.TooOften("Too many attempts. Please wait " + minutes + ", then try again.").Err()
 }
 
 // checkPassword verifies a web password and returns the account and the sign-in method. Failures
@@ -165,7 +165,7 @@ func (p passwords) WebPassword(ctx context.Context, name string) (hash string, e
 func NewPassword(r *http.Request) (phc string, err error) {
 	first := r.PostFormValue("password")
 	if first != r.PostFormValue("again") {
-		return "", form.Wrong("The two passwords are not the same. Please type them again.", "again").Err()
+		return "", form.Wrong("The passwords don’t match. Please enter them again.", "again").Err()
 	}
 
 	phc, err = account.HashWebPassword(first)
@@ -174,11 +174,11 @@ func NewPassword(r *http.Request) (phc string, err error) {
 	case err == nil:
 		return phc, nil
 	case errors.Is(err, account.ErrTooShort):
-		why = "A password has at least 10 characters. A few words in a row are easy to remember."
+		why = "A password must have at least 10 characters. A few words in a row are easy to remember."
 	case errors.Is(err, account.ErrTooLong):
-		why = "A password has at most 200 characters."
+		why = "A password must have at most 200 characters."
 	case errors.Is(err, account.ErrCommon):
-		why = "That password is one of the first that anybody would try. Please choose another."
+		why = "That password is too common. Please choose another."
 	default:
 		why = "A password can't have control characters such as a line break."
 	}

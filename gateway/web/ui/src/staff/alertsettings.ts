@@ -13,7 +13,7 @@ const sound = new Sound();
 const ring = $<HTMLSelectElement>("alert-ring");
 const lines = $<HTMLInputElement>("alert-lines");
 const notes = $<HTMLInputElement>("alert-notes");
-const allow = "Click the symbol to the left of this page’s address, allow notifications there, and reload the page. In Safari: Settings, Websites, Notifications.";
+const allow = "Click the icon at the left of the address bar, allow notifications there, and reload the page. In Safari: Settings, Websites, Notifications.";
 
 ring.value = settings.ring;
 lines.checked = settings.lines;
@@ -35,7 +35,7 @@ function result(good: boolean, what: string, text: string): HTMLLIElement {
 async function testSound(): Promise<HTMLLIElement> {
   if (settings.ring === "off") return result(false, "Sound", "you have turned it off above.");
   if (!(await sound.unlock()) || !sound.ring()) {
-    return result(false, "Sound", "this browser blocks it. Click the symbol to the left of this page’s address, allow sound there, and reload the page.");
+    return result(false, "Sound", "this browser blocks it. Click the icon at the left of the address bar, allow sound there, and reload the page.");
   }
   return result(true, "Sound", "played. Nothing heard? Check the volume of the computer, and whether the tab is muted (right-click the tab).");
 }
@@ -48,7 +48,7 @@ async function testNote(): Promise<HTMLLIElement> {
   if (may === "denied") return result(false, what, `this browser blocks it. ${allow}`);
   if (may !== "granted") return result(false, what, "not allowed yet. Test again, and choose “Allow” when the browser asks.");
   const n = notification("Test ring", "This is how the desk tells you that a chat is waiting.", "refdesk-test");
-  if (!n) return result(false, what, "this browser shows none for an open page, as on phones and tablets. Keep the page in front, or use a chat program.");
+  if (!n) return result(false, what, "this browser shows none for an open page, as on phones and tablets. Keep the page in front, or use an XMPP client.");
   const shown = await new Promise<boolean>((done) => {
     n.onshow = () => done(true);
     n.onerror = () => done(false);
@@ -84,7 +84,7 @@ if (closed && canPush) {
     void done.catch(() => false).then((good) => {
       if (good) return;
       box.checked = false;
-      said.textContent = Notification.permission === "denied" ? `This browser blocks it. ${allow}` : "This browser can’t ring while it is closed. Try another one, or use a chat program.";
+      said.textContent = Notification.permission === "denied" ? `This browser blocks it. ${allow}` : "This browser can’t receive push notifications. Try another one, or use an XMPP client.";
     });
   });
 }
