@@ -9,11 +9,11 @@ import (
 	"time"
 )
 
-// Time limits of a request and its answer. Streams lift them (Hold).
+// Request and response timeouts. Hold lifts them for streams.
 const (
-	readTime  = 15 * time.Second // for an ordinary body, or between two reads of a large one
-	writeTime = 45 * time.Second
-	largeTime = 10 * time.Minute // for a large body
+	readTimeout   = 15 * time.Second // for an ordinary body, or between two reads of an upload
+	writeTimeout  = 45 * time.Second
+	uploadTimeout = 10 * time.Minute // for a whole upload
 )
 
 // BodyLimit limits the request bodies of a route.
@@ -48,10 +48,10 @@ func setDeadlines(w http.ResponseWriter, r *http.Request) {
 	rc := http.NewResponseController(w)
 	now := time.Now()
 
-	// Recorders in tests have no deadlines.
-	_ = rc.SetWriteDeadline(now.Add(writeTime))
+	// Ignore errors: httptest.ResponseRecorder does not support deadlines.
+	_ = rc.SetWriteDeadline(now.Add(writeTimeout))
 	if r.ContentLength != 0 {
-		_ = rc.SetReadDeadline(now.Add(readTime))
+		_ = rc.SetReadDeadline(now.Add(readTimeout))
 	}
 }
 
@@ -78,26 +78,27 @@ func (s *Server) limitBody(w http.ResponseWriter, r *http.Request, body BodyLimi
 
 	if body.Upload {
 		rc := http.NewResponseController(w)
-		deadline := time.Now().Add(largeTime)
-		_ = rc.SetWriteDeadline(deadline.Add(writeTime))
+		deadline := time.Now().Add(uploadTimeout)
+		_ = rc.SetWriteDeadline(deadline.Add(writeTimeout))
 		r.Body = &pacedBody{r.Body, rc, deadline}
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, body.Max)
 	return nil
 }
 
-// pacedBody is a large body. It may arrive slowly, but each read has to make progress within readTime.
+// pacedBody is the body of an upload. It may arrive slowly, but each read must make progress within
+// readTimeout.
 type pacedBody struct {
 	io.ReadCloser
-	rc  *http.ResponseController
-	end time.Time
+	rc       *http.ResponseController
+	deadline time.Time
 }
 
 // Read implements io.Reader.
 func (p *pacedBody) Read(b []byte) (int, error) {
-	next := time.Now().Add(readTime)
-	if next.After(p.end) {
-		next = p.end
+	next := time.Now().Add(readTimeout)
+	if next.After(p.deadline) {
+		next = p.deadline
 	}
 	_ = p.rc.SetReadDeadline(next)
 	return p.ReadCloser.Read(b)

@@ -14,12 +14,12 @@ func (s *Server) noRoute(w http.ResponseWriter, r *http.Request) {
 	s.WriteProblem(w, r, NewProblem(http.StatusNotFound, CodeNotFound, "There is nothing at this address."))
 }
 
-// Locale returns the language of the page that a request asks for: the one that its address names, or else the browser's.
+// Locale returns the request's locale, from the lang query parameter or else Accept-Language.
 func (s *Server) Locale(r *http.Request) string {
 	return s.pages.Locale(r.URL.Query().Get("lang"), r.Header.Get("Accept-Language"))
 }
 
-// writeErrorPage answers with a page that shows a problem.
+// writeErrorPage renders p as an HTML page.
 func (s *Server) writeErrorPage(w http.ResponseWriter, r *http.Request, p *Problem) {
 	var buf bytes.Buffer
 	page := ui.ErrorPage{Frame: s.pages.Frame(ui.Brand{}, s.Locale(r), nil), Code: p.Code, Detail: p.Detail}
@@ -28,12 +28,15 @@ func (s *Server) writeErrorPage(w http.ResponseWriter, r *http.Request, p *Probl
 		http.Error(w, p.Title, p.Status)
 		return
 	}
+
 	h := w.Header()
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	if s.kindOf(r.Host) == filesHost {
-		h.Set("Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src data:; frame-ancestors 'none'; sandbox")
+		h.Set("Content-Security-Policy",
+			"default-src 'none'; style-src 'self'; img-src data:; frame-ancestors 'none'; sandbox")
 	}
+
 	w.WriteHeader(p.Status)
-	// An error means that the browser has gone.
+	// A write error means that the client disconnected.
 	_, _ = w.Write(buf.Bytes())
 }

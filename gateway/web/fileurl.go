@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// filePath is the path of files on the files host. The file's id follows, then its name.
+// filePath is the URL prefix of downloads, which have the form /f/ID/NAME.
 const filePath = "/f/"
 
-// FileURL returns the URL of a file on the files host, whose base has no final slash: "https://files.desk.example". Only the
-// id identifies the file; the name is for readers and for saving it.
+// FileURL returns a file's download URL. base has no trailing slash, as in
+// "https://files.desk.example". Only id identifies the file; name is cosmetic.
 func FileURL(base, id, name string) string {
 	u := base + filePath + url.PathEscape(id)
 	if name == "" {
@@ -20,9 +20,9 @@ func FileURL(base, id, name string) string {
 	return u + "/" + url.PathEscape(name)
 }
 
-// FileID returns the id in a URL that FileURL made. The caller checks whether the host is the desk's own.
-func FileID(address string) (id string, ok bool) {
-	u, err := url.Parse(address)
+// FileID extracts the file ID from a URL built by FileURL. The caller must check the host.
+func FileID(rawURL string) (id string, ok bool) {
+	u, err := url.Parse(rawURL)
 	if err != nil {
 		return "", false
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestMetricsAreNotForAProxyThatNamesNobody(t *testing.T) {
+func TestMetricsRejectProxyWithoutForwardedFor(t *testing.T) {
 	f := newServer(t)
 	for _, header := range []string{"X-Forwarded-Proto", "X-Real-IP", "Forwarded", "Via"} {
 		r := httptest.NewRequestWithContext(t.Context(), "GET", "http://127.0.0.1/metrics", nil)
@@ -30,11 +30,15 @@ func TestMetricsOnTheirOwnListener(t *testing.T) {
 		}
 		return l
 	}
-	pages, metrics, f := listen(), listen(), newServer(t)
+
+	pages := listen()
+	metrics := listen()
+	f := newServer(t)
 	f.cfg.MetricsOn = metrics
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- f.Run(ctx, pages, metrics) }()
+
 	for url, want := range map[string]int{
 		metrics.Addr().String() + "/metrics": 200, metrics.Addr().String() + "/widget.js": 404,
 		pages.Addr().String() + "/metrics": 403, pages.Addr().String() + "/healthz": 200,
@@ -44,10 +48,13 @@ func TestMetricsOnTheirOwnListener(t *testing.T) {
 			t.Error(err)
 			continue
 		}
-		if _ = resp.Body.Close(); resp.StatusCode != want {
+
+		_ = resp.Body.Close()
+		if resp.StatusCode != want {
 			t.Errorf("%s: %d, want %d", url, resp.StatusCode, want)
 		}
 	}
+
 	stop()
 	if err := <-done; err != nil {
 		t.Error(err)

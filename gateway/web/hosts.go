@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/egress"
 )
 
-// hostKind says who a host name is for.
+// hostKind identifies one of the server's three virtual hosts.
 type hostKind string
 
 const (
@@ -23,12 +23,13 @@ const (
 	filesHost  hostKind = "files"
 )
 
-// hostTable maps each permitted host name to its kind. Requests for other names are refused, which defeats DNS rebinding: a
-// foreign page that points its own name at this address.
+// hostTable maps each allowed host name to its kind. Requests for other names are rejected, which
+// prevents DNS rebinding.
 func hostTable(cfg Config) (map[string]hostKind, error) {
 	if len(cfg.PatronHosts) == 0 {
 		return nil, errors.New("web: no patron host name configured")
 	}
+
 	table := make(map[string]hostKind)
 	for kind, names := range map[hostKind][]string{
 		patronHost: cfg.PatronHosts, staffHost: cfg.StaffHosts, filesHost: cfg.FilesHosts,
@@ -41,11 +42,12 @@ func hostTable(cfg Config) (map[string]hostKind, error) {
 			table[n] = kind
 		}
 	}
+
 	cfg.shared.addHosts(table)
 	return table, nil
 }
 
-// kindOf returns who a host name is for, or "" if it isn't one of the desk's.
+// kindOf returns the kind of host, or "" if it is not configured.
 func (s *Server) kindOf(host string) hostKind { return s.env.Load().hosts[hostName(host)] }
 
 // hostName normalises a Host header or a configured name: lower case, no port, no brackets, no final dot.
@@ -57,15 +59,16 @@ func hostName(s string) string {
 	return strings.ToLower(strings.TrimSuffix(s, "."))
 }
 
-// IsLocalhost reports whether browsers take a host for their own machine, as they do all names below localhost (RFC 6761).
+// IsLocalhost reports whether host is a loopback address, localhost or a subdomain of localhost
+// (RFC 6761).
 func IsLocalhost(host string) bool {
 	host = hostName(host)
 	return egress.IsLoopback(host) || strings.HasSuffix(host, ".localhost")
 }
 
-// originTable returns the origins whose pages may call the API and open its sockets: the listed sites, the desk's nodes, and
-// the nodes under each of the patrons' host names, since a page from localhost may call a node named 127.0.0.1 and the
-// other way round.
+// originTable returns the origins whose pages may call the API and open its sockets: the listed
+// sites, the desk's nodes, and the nodes under each of the patrons' host names, since a page from
+// localhost may call a node named 127.0.0.1 and the other way round.
 func originTable(cfg Config) (map[string]bool, error) {
 	table := make(map[string]bool)
 	for _, s := range slices.Concat(cfg.Sites, cfg.Nodes) {
@@ -75,14 +78,15 @@ func originTable(cfg Config) (map[string]bool, error) {
 		}
 		table[originOf(u)] = true
 	}
-	for _, u := range nodesUnder(cfg.Nodes, cfg.PatronHosts) {
+
+	for _, u := range nodeURLsWithHosts(cfg.Nodes, cfg.PatronHosts) {
 		table[u.Scheme+"://"+u.Host] = true
 	}
 	return table, nil
 }
 
-// nodesUnder returns the scheme and port of each node with each of some host names.
-func nodesUnder(nodes, names []string) (out []*url.URL) {
+// nodeURLsWithHosts combines each node's scheme and port with each of the host names.
+func nodeURLsWithHosts(nodes, names []string) (out []*url.URL) {
 	for _, s := range nodes {
 		u, _ := ParseURL(s) // originTable has checked them
 		for _, name := range names {
@@ -93,7 +97,7 @@ func nodesUnder(nodes, names []string) (out []*url.URL) {
 	return out
 }
 
-// ParseURL parses the address of a web page: one with a host, for HTTP or HTTPS.
+// ParseURL parses s and reports whether it is an absolute HTTP or HTTPS URL.
 func ParseURL(s string) (u *url.URL, ok bool) {
 	u, err := url.Parse(s)
 	return u, err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""
@@ -111,8 +115,8 @@ func originOf(u *url.URL) string {
 	return u.Scheme + "://" + host
 }
 
-// OriginAllowed reports whether a page of an origin may send the request. Requests without an Origin header don't come from
-// a page of another site and need no check.
+// OriginAllowed reports whether a page of an origin may send the request. Requests without an
+// Origin header don't come from a page of another site and need no check.
 func (s *Server) OriginAllowed(r *http.Request, origin string) bool {
 	u, err := url.Parse(origin)
 	if err != nil || u.Host == "" {
@@ -121,8 +125,8 @@ func (s *Server) OriginAllowed(r *http.Request, origin string) bool {
 	return strings.EqualFold(u.Host, r.Host) || s.env.Load().origins.has(u)
 }
 
-// origins are the origins of the desk's sites and nodes. "https://*.library.example" has all names below that domain, as in a
-// Content-Security-Policy.
+// origins is the set of allowed origins. As in a CSP, "https://*.library.example" matches all
+// subdomains.
 type origins map[string]bool
 
 func (o origins) has(u *url.URL) bool {
@@ -130,13 +134,15 @@ func (o origins) has(u *url.URL) bool {
 	if o[origin] {
 		return true
 	}
+
 	scheme, host, _ := strings.Cut(origin, "://")
 	for {
-		_, above, found := strings.Cut(host, ".")
+		_, parent, found := strings.Cut(host, ".")
 		if !found {
 			return false
 		}
-		if host = above; o[scheme+"://*."+host] {
+		host = parent
+		if o[scheme+"://*."+host] {
 			return true
 		}
 	}

@@ -18,21 +18,23 @@ import (
 func (s *Server) Handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := time.Now()
-		a := &responseWriter{ResponseWriter: w}
-		s.answer(a, r)
-		s.logRequest(a, r, time.Since(start))
+		rw := &responseWriter{ResponseWriter: w}
+		s.serve(rw, r)
+		s.logRequest(rw, r, time.Since(start))
 	})
 }
 
-// answer answers probes, which may use any host name, and dispatches all other requests.
-func (s *Server) answer(w *responseWriter, r *http.Request) {
+// serve handles health checks, metrics and ACME challenges, which may use any host name, and
+// dispatches all other requests.
+func (s *Server) serve(w *responseWriter, r *http.Request) {
 	defer s.recoverPanic(w, r)
 	s.setSecurityHeaders(w.Header(), r)
+
 	switch get := r.Method == http.MethodGet || r.Method == http.MethodHead; {
 	case get && r.URL.Path == "/metrics":
 		s.showMetrics(w, r)
 	case onMetricsListener(r):
-		probe(w, http.StatusNotFound, "only /metrics is here")
+		writeProbe(w, http.StatusNotFound, "only /metrics is here")
 	case get && r.URL.Path == "/healthz":
 		s.showHealth(w, r)
 	case get && r.URL.Path == "/readyz":
@@ -45,7 +47,8 @@ func (s *Server) answer(w *responseWriter, r *http.Request) {
 	}
 }
 
-// dispatch passes a request to the mux of its host name, or returns why it is refused.
+// dispatch passes a request to its host's mux. It returns an error if the request is rejected
+// first.
 func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) error {
 	if answered, err := s.cors(w, r); answered || err != nil {
 		return err
@@ -66,63 +69,69 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) error {
 // isOpen reports whether the node is ready for requests (Config.Open).
 func (s *Server) isOpen() bool { return s.cfg.Open == nil || lifetime.Closed(s.cfg.Open) }
 
-// responseWriter records status and size of an answer, for logRequest and recoverPanic.
+// responseWriter records the response's status and size for logRequest and recoverPanic.
 type responseWriter struct {
 	http.ResponseWriter
 	status int
 	bytes  int64
 }
 
-func (a *responseWriter) WriteHeader(status int) {
-	if a.status < 200 {
-		a.status = status
+func (rw *responseWriter) WriteHeader(status int) {
+	if rw.status < 200 {
+		rw.status = status
 	}
-	a.ResponseWriter.WriteHeader(status)
+	rw.ResponseWriter.WriteHeader(status)
 }
 
-func (a *responseWriter) Write(b []byte) (int, error) {
-	a.status = cmp.Or(a.status, http.StatusOK)
-	n, err := a.ResponseWriter.Write(b)
-	a.bytes += int64(n)
+func (rw *responseWriter) Write(b []byte) (int, error) {
+	rw.status = cmp.Or(rw.status, http.StatusOK)
+	n, err := rw.ResponseWriter.Write(b)
+	rw.bytes += int64(n)
 	return n, err
 }
 
 // Unwrap lets http.ResponseController reach the connection (deadlines, flush, hijack).
-func (a *responseWriter) Unwrap() http.ResponseWriter { return a.ResponseWriter }
+func (rw *responseWriter) Unwrap() http.ResponseWriter { return rw.ResponseWriter }
 
-// clientGone is the status logged for a request whose client left before the answer, as in nginx. It is never sent.
-const clientGone = 499
+// statusClientClosed is logged when the client disconnects before the response, as in nginx. It is
+// never sent.
+const statusClientClosed = 499
 
-// logRequest counts and logs a request. It logs the route, never path, query, client address or headers, which may contain
-// tokens, personal data or texts.
-func (s *Server) logRequest(a *responseWriter, r *http.Request, took time.Duration) {
-	if a.status >= 500 && errors.Is(r.Context().Err(), context.Canceled) {
-		a.status = clientGone
+// logRequest counts and logs a request. It logs the route, never path, query, client address or
+// headers, which may contain tokens, personal data or texts.
+func (s *Server) logRequest(rw *responseWriter, r *http.Request, took time.Duration) {
+	if rw.status >= 500 && errors.Is(r.Context().Err(), context.Canceled) {
+		rw.status = statusClientClosed
 	}
+
 	route := cmp.Or(r.Pattern, "none")
-	s.metrics.request(route, a.status, took)
+	s.metrics.observeRequest(route, rw.status, took)
+
 	level := slog.LevelDebug
 	switch {
-	case a.status >= 500 && a.status != http.StatusNotImplemented:
+	case rw.status >= 500 && rw.status != http.StatusNotImplemented:
 		level = slog.LevelWarn
-	case a.status >= 400:
+	case rw.status >= 400:
 		level = slog.LevelInfo
 	}
+
 	s.log.LogAttrs(r.Context(), level, "http request",
-		slog.String("method", methodName(r.Method)), slog.String("route", route), slog.Int("status", a.status),
-		slog.Int64("bytes", a.bytes), slog.Duration("took", took))
+		slog.String("method", methodName(r.Method)), slog.String("route", route), slog.Int("status", rw.status),
+		slog.Int64("bytes", rw.bytes), slog.Duration("took", took))
 }
 
 // methodName returns a known method or "other", so that clients can't put their own text into the log.
 func methodName(m string) string {
 	switch m {
-	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
+	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut,
+		http.MethodPatch, http.MethodDelete, http.MethodOptions:
 		return m
 	}
 	return "other"
 }
 
-// recoverPanic is deferred. It turns a panic into a 500, or closes the connection if the answer has begun.
+// recoverPanic must be deferred. It turns a panic into a 500, or aborts the connection if the
+// response has already started.
 func (s *Server) recoverPanic(w *responseWriter, r *http.Request) {
 	v := recover()
 	if v == nil {
@@ -131,6 +140,7 @@ func (s *Server) recoverPanic(w *responseWriter, r *http.Request) {
 	if v == http.ErrAbortHandler {
 		panic(v)
 	}
+
 	s.log.ErrorContext(r.Context(), "http handler panicked", "route", r.Pattern, "panic", v, "stack", string(debug.Stack()))
 	if w.status != 0 {
 		panic(http.ErrAbortHandler)

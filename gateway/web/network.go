@@ -13,16 +13,16 @@ import (
 	"refdesk/gateway/limit"
 )
 
-// Network is the part of a patron's address that limits apply to: the /24 of an IPv4, the /64 of an IPv6 address. Behind a
-// campus network's address are many people, so it may do Share times as much. It is kept in memory only, for minutes.
+// Network is the rate-limiting unit for patrons: an IPv4 /24 or an IPv6 /64. It is only kept in
+// memory, for a few minutes.
 type Network struct {
 	Key    string
-	Share  int
-	Campus bool // the library has listed it as its own
+	Share  int  // multiplier for limits; above 1 for campus networks, which many people share
+	Campus bool // listed in Config.CampusNetworks
 }
 
-// NetworkOf returns the network that a request comes from. X-Forwarded-For is used only if the peer is a trusted proxy, and
-// read from the right: the first address that is no trusted proxy is the patron's.
+// NetworkOf returns the client's network. X-Forwarded-For is used only if the peer is a trusted
+// proxy; the rightmost untrusted address in it is the client.
 func (s *Server) NetworkOf(r *http.Request) Network {
 	addr := s.Address(r)
 	p := limit.Network(addr)
@@ -32,19 +32,25 @@ func (s *Server) NetworkOf(r *http.Request) Network {
 	case contains(s.env.Load().cfg.CampusNetworks, addr):
 		return Network{p.String(), s.env.Load().cfg.CampusLimits, true}
 	}
+
 	return Network{p.String(), 1, false}
 }
 
-// CampusNetworks returns the networks that many people share.
+// CampusNetworks returns the current value of Config.CampusNetworks.
 func (s *Server) CampusNetworks() []netip.Prefix { return s.env.Load().cfg.CampusNetworks }
 
-// nat64 and teredo are networks of IPv6 in which the end of an address stands for an address of IPv4.
-var nat64, teredo = netip.MustParsePrefix("64:ff9b::/32"), netip.MustParsePrefix("2001::/32")
+// NAT64 and Teredo addresses embed an IPv4 address in their low bits.
+var (
+	nat64  = netip.MustParsePrefix("64:ff9b::/32")
+	teredo = netip.MustParsePrefix("2001::/32")
+)
 
-// OwnAddress returns what only the sender of a request and their household use: an IPv4 address, or the /64 within which a device of IPv6 changes
-// its address. ok is false if many people share it: on a campus, or behind a proxy that doesn't say for whom it asks, or isn't believed.
+// OwnAddress returns the IP prefix that only the client's household uses: an IPv4 address, or the
+// /64 within which an IPv6 device rotates its address. ok is false if many people share the
+// address: on a campus, or behind a proxy that is untrusted or omits X-Forwarded-For.
 func (s *Server) OwnAddress(r *http.Request) (own netip.Prefix, ok bool) {
-	addr, cfg := s.Address(r), &s.env.Load().cfg
+	addr := s.Address(r)
+	cfg := &s.env.Load().cfg
 	unknownProxy := addr == peerAddr(r) && (addr.IsLoopback() || addr.IsPrivate()) && r.Header.Get("X-Forwarded-For") != ""
 	if !addr.IsValid() || unknownProxy || contains(cfg.TrustedProxies, addr) || contains(cfg.CampusNetworks, addr) {
 		return own, false
@@ -52,45 +58,52 @@ func (s *Server) OwnAddress(r *http.Request) (own netip.Prefix, ok bool) {
 	if addr.Is4() || nat64.Contains(addr) || teredo.Contains(addr) {
 		return netip.PrefixFrom(addr, addr.BitLen()), true
 	}
+
 	return netip.PrefixFrom(addr, 64).Masked(), true
 }
 
-// Encrypted reports whether the browser's connection is encrypted: by this node, or by a trusted proxy that says so.
+// Encrypted reports whether the client uses TLS, either to this node or, according to
+// X-Forwarded-Proto, to a trusted proxy.
 func (s *Server) Encrypted(r *http.Request) bool {
 	if r.TLS != nil {
 		return true
 	}
-	return contains(s.env.Load().cfg.TrustedProxies, peerAddr(r)) && strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https")
+	trusted := contains(s.env.Load().cfg.TrustedProxies, peerAddr(r))
+	return trusted && strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https")
 }
 
-// Proxy describes what a proxy in front of the desk seems to lack so that Encrypted can trust it: words for whoever looks after
-// the desk, and the missing line of its configuration. Both are "" if nothing is missing.
-func (s *Server) Proxy(r *http.Request) (words, line string) {
+// Proxy diagnoses a reverse proxy misconfiguration that makes Encrypted return false. It returns
+// advice for the sysadmin and the missing configuration line, or empty strings if it finds none.
+func (s *Server) Proxy(r *http.Request) (advice, line string) {
 	trusted := s.env.Load().cfg.TrustedProxies
-	peer, said := peerAddr(r), r.Header.Get("X-Forwarded-Proto")
+	peer := peerAddr(r)
+	proto := r.Header.Get("X-Forwarded-Proto")
+
 	switch known := contains(trusted, peer); {
-	case s.Encrypted(r) || !peer.IsValid() || known && said != "":
+	case s.Encrypted(r) || !peer.IsValid() || (known && proto != ""):
 		return "", ""
 	case known:
 		return "Are you there already? Then the proxy in front of the desk has to say so, with the header X-Forwarded-Proto. In the file of nginx this line is missing:",
 			"proxy_set_header X-Forwarded-Proto $scheme;"
-	case said == "" && r.Header.Get("X-Forwarded-For") == "" && r.Header.Get("Via") == "" && !peer.IsLoopback():
-		return "", "" // the browser itself
+	case proto == "" && r.Header.Get("X-Forwarded-For") == "" && r.Header.Get("Via") == "" && !peer.IsLoopback():
+		return "", "" // a direct connection
 	case len(trusted) > 0:
 		return "Are you there already? Then the desk doesn’t know the proxy in front of it. Add this address to trusted_proxies in refdesk.toml, and run systemctl reload refdesk:",
 			strconv.Quote(peer.String())
 	}
+
 	return "Are you there already? Then the desk doesn’t know the proxy in front of it. Write this line under [http] in refdesk.toml, and run systemctl reload refdesk:",
 		fmt.Sprintf("trusted_proxies = [%q]", peer.String())
 }
 
-// Address returns the address of the client, without zone and unmapped if it is IPv4. It is meant for counting failures and
-// must not be stored.
+// Address returns the address of the client, without zone and unmapped if it is IPv4. It is meant
+// for counting failures and must not be stored.
 func (s *Server) Address(r *http.Request) netip.Addr {
 	addr := peerAddr(r)
 	if !addr.IsValid() || !contains(s.env.Load().cfg.TrustedProxies, addr) {
 		return addr
 	}
+
 	hops := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
 	for i := len(hops) - 1; i >= 0; i-- {
 		hop, err := netip.ParseAddr(strings.TrimSpace(hops[i]))
@@ -102,6 +115,7 @@ func (s *Server) Address(r *http.Request) netip.Addr {
 			return addr
 		}
 	}
+
 	return addr
 }
 

@@ -57,7 +57,7 @@ func TestForwardedInSeveralHeaders(t *testing.T) {
 	}
 }
 
-func TestSurroundingsChange(t *testing.T) {
+func TestConfigReload(t *testing.T) {
 	f := newServer(t)
 	r := httptest.NewRequestWithContext(t.Context(), "GET", "http://desk.example/", nil)
 	r.RemoteAddr = "10.1.1.1:1000"
@@ -66,18 +66,22 @@ func TestSurroundingsChange(t *testing.T) {
 	if got := f.NetworkOf(r); got != (Network{"10.1.1.0/24", 1, false}) || f.OriginAllowed(r, site) {
 		t.Fatalf("%+v, before anything has changed", got)
 	}
+
 	nodes := f.Nodes()
 	err := f.Change(Config{
 		Sites: []string{site}, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")},
 		CampusNetworks: []netip.Prefix{netip.MustParsePrefix("198.51.100.0/24")}, CampusLimits: 7,
 	})
+
 	if got := f.NetworkOf(r); err != nil || got != (Network{"198.51.100.0/24", 7, true}) || !f.OriginAllowed(r, site) {
 		t.Errorf("%+v, %v", got, err)
 	}
 	if err := f.Change(Config{MetricsFrom: []netip.Prefix{netip.MustParsePrefix("198.51.100.9/32")}, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}, Sites: []string{site}}); err != nil {
 		t.Fatal(err)
 	}
-	if r.URL.Path = "/metrics"; send(f, r).StatusCode != http.StatusOK {
+
+	r.URL.Path = "/metrics"
+	if send(f, r).StatusCode != http.StatusOK {
 		t.Error("who has been added may not read the metrics")
 	}
 	if err := f.SetNodes(nodes, Shared{}); err != nil || !f.OriginAllowed(r, site) {
@@ -101,6 +105,7 @@ func TestProxy(t *testing.T) {
 				cfg.TrustedProxies = []netip.Prefix{netip.MustParsePrefix(c.trusted)}
 			}
 		})
+
 		r := httptest.NewRequest(http.MethodGet, "http://staff.desk.example/sign-in", nil)
 		r.RemoteAddr = c.remote
 		r.Header.Set("X-Forwarded-For", c.forwarded)

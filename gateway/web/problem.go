@@ -15,16 +15,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Problem is an error and its HTTP answer (RFC 9457), sent as application/problem+json. Code is stable and meant for programs;
-// Title and Detail are English texts for developers of clients.
+// Problem is an error that is sent as application/problem+json (RFC 9457). Code is stable and
+// machine-readable; Title and Detail are in English, for client developers.
 type Problem struct {
 	Status     int           `json:"status"`
 	Code       string        `json:"code"`
 	Title      string        `json:"title"`
 	Detail     string        `json:"detail,omitempty"`
-	Field      string        `json:"field,omitempty"`          // the field of the request that is wrong
-	Unknown    []string      `json:"unknown_fields,omitempty"` // fields of the request that the API doesn't have: a hint, never the reason
-	NextOpen   *time.Time    `json:"next_open,omitempty"`      // of department-closed: when it opens again, if known
+	Field      string        `json:"field,omitempty"`          // the invalid request field
+	Unknown    []string      `json:"unknown_fields,omitempty"` // unrecognised request fields; informational only
+	NextOpen   *time.Time    `json:"next_open,omitempty"`      // for department-closed: next opening time, if known
 	Form       string        `json:"form,omitempty"`           // path of a page where a question can be left instead
 	RetryAfter time.Duration `json:"-"`                        // sent as Retry-After
 }
@@ -52,7 +52,7 @@ const (
 	CodeUnavailable      = "unavailable"
 )
 
-// Error gives the code and the detail; it is for logs.
+// Error returns the code and detail, for logs.
 func (p *Problem) Error() string {
 	if p.Detail == "" {
 		return "web: " + p.Code
@@ -68,39 +68,40 @@ func NewProblem(status int, code, detail string) *Problem {
 	return &Problem{Status: status, Code: code, Title: http.StatusText(status), Detail: detail}
 }
 
-// BadRequest returns the problem of a malformed request (400).
+// BadRequest returns a 400 problem for a malformed request.
 func BadRequest(detail string) *Problem {
 	return NewProblem(http.StatusBadRequest, CodeBadRequest, detail)
 }
 
-// Invalid returns the problem of a field with a wrong value (422).
+// Invalid returns a 422 problem for an invalid field.
 func Invalid(field, detail string) *Problem {
 	p := NewProblem(http.StatusUnprocessableEntity, CodeInvalid, detail)
 	p.Field = field
 	return p
 }
 
-// TooLarge returns the problem of a body or file above its size limit (413).
+// TooLarge returns a 413 problem for an oversized body or file.
 func TooLarge(detail string) *Problem {
 	return NewProblem(http.StatusRequestEntityTooLarge, CodeTooLarge, detail)
 }
 
-// Throttled returns the problem of a client that has to wait for d (429).
+// Throttled returns a 429 problem that asks the client to retry after d.
 func Throttled(d time.Duration, detail string) *Problem {
 	p := NewProblem(http.StatusTooManyRequests, CodeThrottled, detail)
 	p.RetryAfter = max(d, time.Second)
 	return p
 }
 
-// Unavailable returns the problem of a node that can't answer now (503). The client may retry after d, or on another node.
+// Unavailable returns a 503 problem. The client may retry after d, or on another node.
 func Unavailable(d time.Duration, detail string) *Problem {
 	p := NewProblem(http.StatusServiceUnavailable, CodeUnavailable, detail)
 	p.RetryAfter = max(d, time.Second)
 	return p
 }
 
-// AsProblem converts any error to a problem. A *Problem is returned as it is, a *desk.Error is mapped by its code, and a body
-// over the limit becomes 413. Other errors become a 500 without details.
+// AsProblem converts any error to a problem. A *Problem is returned as it is, a *desk.Error is
+// mapped by its code, and a body over the limit becomes 413. Other errors become a 500 without
+// details.
 func AsProblem(err error) *Problem {
 	if p, ok := errors.AsType[*Problem](err); ok {
 		return p
@@ -111,6 +112,7 @@ func AsProblem(err error) *Problem {
 	if tooLarge, ok := errors.AsType[*http.MaxBytesError](err); ok {
 		return TooLarge("The body is larger than " + strconv.FormatInt(tooLarge.Limit, 10) + " bytes.")
 	}
+
 	return NewProblem(http.StatusInternalServerError, CodeInternal, "Something went wrong on our side.")
 }
 
@@ -142,7 +144,7 @@ func problemOf(e *desk.Error) *Problem {
 	return NewProblem(http.StatusInternalServerError, CodeInternal, "Something went wrong on our side.")
 }
 
-// WriteProblem answers a request with the problem of an error: as JSON, or as a page if a browser asked for one. The client
+// WriteProblem writes err as problem JSON, or as an HTML page for browser navigations. The client
 // sees only what AsProblem returns.
 func (s *Server) WriteProblem(w http.ResponseWriter, r *http.Request, err error) {
 	p := AsProblem(err)
@@ -153,33 +155,36 @@ func (s *Server) WriteProblem(w http.ResponseWriter, r *http.Request, err error)
 	if p.Status == http.StatusUnauthorized {
 		h.Set("WWW-Authenticate", `Bearer realm="refdesk"`)
 	}
+
 	h.Set("Cache-Control", "no-store")
 	if wantsPage(r) {
 		s.writeErrorPage(w, r, p)
 		return
 	}
+
 	h.Set("Content-Type", "application/problem+json")
 	w.WriteHeader(p.Status)
-	// An error means that the client has gone.
+	// A write error means that the client disconnected.
 	_ = json.NewEncoder(w).Encode(p)
 }
 
-// Handle adapts a handler that returns an error, which is answered as a problem. The details of an internal error are logged with the message
-// failed, and not sent.
-func (s *Server) Handle(failed string, h func(http.ResponseWriter, *http.Request) error) http.HandlerFunc {
+// Handle adapts a handler that returns an error, and writes that error with WriteProblem. Internal
+// errors are logged under logMessage; the client does not see their details.
+func (s *Server) Handle(logMessage string, h func(http.ResponseWriter, *http.Request) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		err := h(w, r)
 		if err == nil {
 			return
 		}
 		if AsProblem(err).Code == CodeInternal && r.Context().Err() == nil && !errors.Is(err, context.Canceled) {
-			s.log.ErrorContext(r.Context(), failed, "route", r.Pattern, "err", err)
+			s.log.ErrorContext(r.Context(), logMessage, "route", r.Pattern, "err", err)
 		}
 		s.WriteProblem(w, r, err)
 	}
 }
 
-// wantsPage reports whether the client is a browser that loads a page: it accepts HTML and doesn't call the API.
+// wantsPage reports whether the client is a browser that loads a page: it accepts HTML and doesn't
+// call the API.
 func wantsPage(r *http.Request) bool {
 	return !strings.HasPrefix(r.URL.Path, "/api/") && strings.Contains(r.Header.Get("Accept"), "text/html")
 }

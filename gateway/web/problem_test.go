@@ -60,6 +60,7 @@ func TestProblems(t *testing.T) {
 			if got := resp.Header.Get("WWW-Authenticate"); (got != "") != (c.status == 401) {
 				t.Errorf("WWW-Authenticate %q", got)
 			}
+
 			p := problem(t, resp)
 			if p.Status != c.status || p.Code != c.code || p.Field != c.field {
 				t.Errorf("%+v, want %d %s %s", p, c.status, c.code, c.field)
@@ -78,6 +79,7 @@ func TestProblemAsPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	page := string(data)
 	if resp.StatusCode != 404 || !strings.HasPrefix(resp.Header.Get("Content-Type"), "text/html") {
 		t.Errorf("%d %v", resp.StatusCode, resp.Header)
@@ -101,6 +103,7 @@ func TestHealth(t *testing.T) {
 			return ready
 		}
 	})
+
 	get := func(path string, edit ...string) (int, string) {
 		resp := ask(t, f, "GET", "http://10.9.8.7"+path, "", edit...) // probes come by address
 		data, err := io.ReadAll(resp.Body)
@@ -109,6 +112,7 @@ func TestHealth(t *testing.T) {
 		}
 		return resp.StatusCode, string(data)
 	}
+
 	var got []string
 	note := func(status int, body string) { got = append(got, fmt.Sprint(status, " ", strings.TrimSpace(body))) }
 	note(get("/healthz"))
@@ -127,6 +131,7 @@ func TestHealth(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
+
 	if resp := ask(t, f, "POST", "http://desk.example/healthz", "x"); resp.StatusCode != 404 {
 		t.Errorf("POST /healthz: %d", resp.StatusCode)
 	}
@@ -149,6 +154,7 @@ func TestMetricsAreForListedNetworks(t *testing.T) {
 		if c.forwarded != "" {
 			r.Header.Set("X-Forwarded-For", c.forwarded)
 		}
+
 		resp := send(f, r)
 		data, err := io.ReadAll(resp.Body)
 		if err != nil {
@@ -157,6 +163,7 @@ func TestMetricsAreForListedNetworks(t *testing.T) {
 		if resp.StatusCode != c.status {
 			t.Errorf("%s: %d", c.name, resp.StatusCode)
 		}
+
 		const line = `refdesk_http_requests_total{route="GET /widget.js",status="200"} 1`
 		if c.status == 200 && !strings.Contains(string(data), line) {
 			t.Errorf("%s: no %s in\n%.2000s", c.name, line, data)

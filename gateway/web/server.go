@@ -12,29 +12,34 @@ import (
 	"time"
 )
 
-// Times of the server.
+// Server timeouts.
 const (
-	headerTime = 10 * time.Second
-	idleTime   = 2 * time.Minute
-	stopTime   = 5 * time.Second // for requests in progress when the node stops
+	headerTimeout   = 10 * time.Second
+	idleTimeout     = 2 * time.Minute
+	shutdownTimeout = 5 * time.Second // for requests in progress when the node stops
 )
 
-// Hold registers a long-lived answer, such as an event stream, a long poll or a socket, and lifts its deadlines. The context ends with its
-// parent, or when the server stops. The caller must call release: the server waits for it. If the server is stopping ok is false.
+// Hold registers a long-lived response, such as an event stream, long poll or WebSocket, and lifts
+// its deadlines. ctx is cancelled with its parent or when the server stops. The caller must call
+// release, since shutdown waits for it. ok is false if the server is already stopping.
 func (s *Server) Hold(parent context.Context, w http.ResponseWriter) (ctx context.Context, release func(), ok bool) {
 	s.holdMu.Lock()
 	defer s.holdMu.Unlock()
+
 	if s.stopping.Err() != nil {
 		return nil, nil, false
 	}
+
 	s.streams.Add(1)
 	s.metrics.streams.Inc()
 	rc := http.NewResponseController(w)
-	// Recorders in tests have no deadlines; real connections do.
+
+	// Ignore errors: httptest.ResponseRecorder does not support deadlines.
 	_ = rc.SetReadDeadline(time.Time{})
 	_ = rc.SetWriteDeadline(time.Time{})
 	ctx, cancel := context.WithCancel(parent)
 	disarm := context.AfterFunc(s.stopping, cancel)
+
 	return ctx, func() {
 		disarm()
 		cancel()
@@ -43,27 +48,31 @@ func (s *Server) Hold(parent context.Context, w http.ResponseWriter) (ctx contex
 	}, true
 }
 
-// maxHeader is the size limit of a request's first line and headers. An FAQ search has its question in the first line, where
-// 4,000 letters beyond ASCII take up to nine bytes each.
+// maxHeader limits the size of the request line and headers. An FAQ query can have 4,000 non-ASCII
+// characters, which take up to nine bytes each when percent-encoded.
 const maxHeader = 48 << 10
 
-// Run serves on the listeners until ctx ends or one of them fails. Then it shuts down: /readyz answers 503, streams end, so
-// that their clients go to another node, and requests in progress get five seconds.
+// Run serves on the listeners until ctx ends or one of them fails. Then it shuts down: /readyz
+// answers 503, streams end, so that their clients go to another node, and requests in progress get
+// five seconds.
 func (s *Server) Run(ctx context.Context, listeners ...net.Listener) error {
 	base, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
+
 	srv := &http.Server{
 		Handler:           s.Handler(),
-		ReadHeaderTimeout: headerTime,
-		IdleTimeout:       idleTime,
+		ReadHeaderTimeout: headerTimeout,
+		IdleTimeout:       idleTimeout,
 		MaxHeaderBytes:    maxHeader,
 		BaseContext: func(l net.Listener) context.Context {
 			return context.WithValue(base, metricsKey{}, l == s.cfg.MetricsOn)
 		},
 		ErrorLog: slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
 	}
+
 	serving, fail := context.WithCancel(ctx)
 	defer fail()
+
 	failures := make([]error, len(listeners))
 	var listening sync.WaitGroup
 	for i, l := range listeners {
@@ -74,14 +83,17 @@ func (s *Server) Run(ctx context.Context, listeners ...net.Listener) error {
 			}
 		})
 	}
+
 	<-serving.Done()
 	s.Stop()
-	grace, done := context.WithTimeout(base, stopTime)
+	grace, done := context.WithTimeout(base, shutdownTimeout)
 	defer done()
+
 	err := srv.Shutdown(grace)
 	if err != nil {
 		err = srv.Close()
 	}
+
 	cancel()
 	s.streams.Wait()
 	listening.Wait()

@@ -31,6 +31,7 @@ func serve(t *testing.T, f *Server) *running {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithCancel(t.Context())
 	s := &running{url: "http://" + l.Addr().String(), stop: cancel, done: make(chan error, 1)}
 	go func() { s.done <- f.Run(ctx, l) }()
@@ -74,16 +75,18 @@ func read(ctx context.Context, url string) (string, error) {
 	return string(data), err
 }
 
-// TestStop stops a server with a stream open and a request under way: the stream ends at once, the request is answered,
-// and nothing is left running (goleak).
+// TestStop stops a server with a stream open and a request under way: the stream ends at once, the
+// request is answered, and nothing is left running (goleak).
 func TestStop(t *testing.T) {
 	f := newServer(t)
-	begun, finish := make(chan struct{}), make(chan struct{})
+	begun := make(chan struct{})
+	finish := make(chan struct{})
 	mount(f.Patron(), "/api/v1/slow", func(w http.ResponseWriter, _ *http.Request) {
 		close(begun)
 		<-finish
 		_, _ = io.WriteString(w, "done")
 	})
+
 	mount(f.Patron(), "/api/v1/stream", func(w http.ResponseWriter, r *http.Request) {
 		ctx, release, ok := f.Hold(r.Context(), w)
 		if !ok {
@@ -91,26 +94,31 @@ func TestStop(t *testing.T) {
 			return
 		}
 		defer release()
+
 		_, _ = io.WriteString(w, "open\n")
 		_ = http.NewResponseController(w).Flush()
 		<-ctx.Done()
 		_, _ = io.WriteString(w, "bye\n")
 	})
+
 	s := serve(t, f)
 	resp, err := get(t.Context(), s.url+"/api/v1/stream")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer resp.Body.Close()
+
 	stream := bufio.NewReader(resp.Body)
 	if line, err := stream.ReadString('\n'); err != nil || line != "open\n" {
 		t.Fatalf("%q %v", line, err)
 	}
+
 	slow := make(chan string, 1)
 	go func() {
 		text, err := read(t.Context(), s.url+"/api/v1/slow")
 		slow <- fmt.Sprint(text, err)
 	}()
+
 	<-begun
 	s.stop()
 	if line, err := stream.ReadString('\n'); err != nil || line != "bye\n" {
@@ -119,6 +127,7 @@ func TestStop(t *testing.T) {
 	if _, _, ok := f.Hold(t.Context(), nil); ok {
 		t.Error("a new stream while the server stops")
 	}
+
 	close(finish)
 	if got := <-slow; got != "done<nil>" {
 		t.Errorf("the request under way: %s", got)
@@ -126,23 +135,26 @@ func TestStop(t *testing.T) {
 	s.ended(t)
 }
 
-// TestStopBreaksTheDeaf stops a server whose request hangs: after the grace it is broken off.
-func TestStopBreaksTheDeaf(t *testing.T) {
+// TestStopClosesStuckRequests stops a server whose request hangs: after the grace it is broken off.
+func TestStopClosesStuckRequests(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes the five seconds of grace")
 	}
+
 	f := newServer(t)
 	begun := make(chan struct{})
 	mount(f.Patron(), "/api/v1/deaf", func(_ http.ResponseWriter, r *http.Request) {
 		close(begun)
 		<-r.Context().Done()
 	})
+
 	s := serve(t, f)
 	broken := make(chan error, 1)
 	go func() {
 		_, err := read(t.Context(), s.url+"/api/v1/deaf")
 		broken <- err
 	}()
+
 	<-begun
 	s.stop()
 	if err := <-broken; err == nil {
@@ -170,32 +182,37 @@ func TestOversizedHeader(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r.Header.Set("X-Long", strings.Repeat("x", 64<<10))
 	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer resp.Body.Close()
+
 	if resp.StatusCode != http.StatusRequestHeaderFieldsTooLarge {
 		t.Errorf("status %d", resp.StatusCode)
 	}
+
 	s.stop()
 	s.ended(t)
 }
 
 // While a node waits for the desk it says so, and lets nobody in.
-func TestDoorsAreShutUntilTheyMayBeUsed(t *testing.T) {
+func TestUnavailableUntilOpen(t *testing.T) {
 	open := make(chan struct{})
 	frame, err := New(Config{PatronHosts: []string{"localhost"}, Open: open})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	mount(frame.Patron(), "GET /here", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
 	get := func(path string) *httptest.ResponseRecorder {
 		w := httptest.NewRecorder()
 		frame.Handler().ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://localhost"+path, nil))
 		return w
 	}
+
 	if w := get("/here"); w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") == "" {
 		t.Errorf("shut: %d", w.Code)
 	}
@@ -205,6 +222,7 @@ func TestDoorsAreShutUntilTheyMayBeUsed(t *testing.T) {
 	if w := get("/readyz"); w.Code != http.StatusServiceUnavailable || !strings.Contains(w.Body.String(), "starting") {
 		t.Errorf("readyz while shut: %d %s", w.Code, w.Body)
 	}
+
 	close(open)
 	if w := get("/readyz"); w.Code != http.StatusOK {
 		t.Errorf("readyz: %d %s", w.Code, w.Body)

@@ -7,21 +7,21 @@ import (
 	"net/url"
 )
 
-// Shared has the addresses that lead to any node of a desk, beside each node's own. They are base URLs without a final slash.
-// The zero value is a desk without them.
+// Shared holds the cluster-wide base URLs, which may reach any node. They have no trailing slash.
+// The zero value means that none are configured.
 type Shared struct{ Patrons, Staff, Files string }
 
-// Shared returns the shared addresses of the desk.
+// Shared returns the cluster-wide base URLs.
 func (s *Server) Shared() Shared { return s.env.Load().cfg.shared }
 
-// PatronURL returns the base URL of links for patrons: the shared address, or else the node's own.
-func (s *Server) PatronURL(own string) string { return cmp.Or(s.Shared().Patrons, own) }
+// PatronURL returns the base URL for patron links: the shared URL if there is one, or else nodeURL.
+func (s *Server) PatronURL(nodeURL string) string { return cmp.Or(s.Shared().Patrons, nodeURL) }
 
 // StaffURL is PatronURL for the staff pages.
-func (s *Server) StaffURL(own string) string { return cmp.Or(s.Shared().Staff, own) }
+func (s *Server) StaffURL(nodeURL string) string { return cmp.Or(s.Shared().Staff, nodeURL) }
 
 // FilesURL is PatronURL for files.
-func (s *Server) FilesURL(own string) string { return cmp.Or(s.Shared().Files, own) }
+func (s *Server) FilesURL(nodeURL string) string { return cmp.Or(s.Shared().Files, nodeURL) }
 
 // addHosts adds the host names to a table. Names that are already in it keep their kind.
 func (x Shared) addHosts(table map[string]hostKind) {

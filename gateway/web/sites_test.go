@@ -8,8 +8,9 @@ import (
 	"testing"
 )
 
-// TestSitesBelowADomain: https://*.library.example has all names below that domain, over https alone, and nobody else's.
-func TestSitesBelowADomain(t *testing.T) {
+// TestWildcardSites: https://*.library.example has all names below that domain, over https
+// alone, and nobody else's.
+func TestWildcardSites(t *testing.T) {
 	f := newServer(t, func(c *Config) { c.Sites = []string{"https://*.instructure.com"} })
 	r := httptest.NewRequestWithContext(t.Context(), "GET", "http://desk.example/", nil)
 	for origin, want := range map[string]bool{
@@ -21,6 +22,7 @@ func TestSitesBelowADomain(t *testing.T) {
 			t.Errorf("%s: %v", origin, got)
 		}
 	}
+
 	if policy := send(f, r).Header.Get("Content-Security-Policy"); !strings.Contains(policy, "frame-ancestors 'self' http") || !strings.Contains(policy, "https://*.instructure.com") {
 		t.Errorf("the policy is %s", policy)
 	}

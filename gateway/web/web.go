@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package web is the HTTP server of a node: its three host names, middleware, errors, limits, health checks, metrics and
-// graceful shutdown. The packages widget, staff, files and upload mount their handlers on it:
+// Package web is a node's HTTP server: three virtual hosts, middleware, errors, limits, health
+// checks, metrics and graceful shutdown. Packages widget, staff, files and upload mount their
+// handlers on it:
 //
 //	srv, err := web.New(cfg)
 //	srv.Patron().Mount(web.Public("GET /faq", web.SmallBody, web.PageRate(), h))
 //	err = srv.Run(ctx, listener)
 //
-// For each request the server, in this order, counts and logs it (route, status and duration; no address, token or query),
-// turns a panic into a 500, sets the security headers, answers health checks, answers CORS, sets the deadlines, finds the route
-// by host name and path, and enforces the route's rate limit and body limit. Unknown host names are refused.
+// From the outside in, the middleware logs and counts the request (route, status and duration, but
+// no IP address, token or query), recovers from panics, sets security headers, serves health
+// checks, handles CORS, sets deadlines, routes by host and path, and enforces the route's rate and
+// body limits. Unknown host names are rejected.
 package web
 
 import (
@@ -33,11 +35,12 @@ import (
 // MaxBody is the default limit of a request's body in bytes.
 const MaxBody = 64 << 10
 
-// MaxStaffBody is the limit of a staff page's form in bytes. Browsers encode a letter of one byte in up to three, and the end of a line in six.
-// The limit leaves room for texts that are too long, so that the page can say so and give them back.
+// MaxStaffBody is the size limit of a staff form in bytes. Percent-encoding turns one byte into up
+// to three, and a line break into six. The limit leaves room for overlong text, so that the form
+// can be redisplayed with a validation error.
 const MaxStaffBody = 16 * desk.MaxBody
 
-// CampusLimits is how many times the ordinary limits a campus network has by default.
+// CampusLimits is the default multiplier for the limits of a campus network.
 const CampusLimits = 50
 
 // Config configures a server. The zero values of the optional fields are usable.
@@ -47,25 +50,25 @@ type Config struct {
 	FilesHosts  []string
 
 	Sites []string // origins whose pages may embed the chat: "https://library.example"
-	Nodes []string // base URLs under which patrons reach the desk's nodes, this one included: "https://n1.desk.example"
-	ID    string   // this node's, which /healthz reports under the patrons' host name
+	Nodes []string // patron base URLs of all nodes, including this one: "https://n1.desk.example"
+	ID    string   // this node's ID, reported in NodeHeader
 
 	TrustedProxies []netip.Prefix // peers whose X-Forwarded-For is trusted
-	CampusNetworks []netip.Prefix // many people behind one address, who may do CampusLimits times as much
-	CampusLimits   int            // 0 means CampusLimits
+	CampusNetworks []netip.Prefix // networks shared by many people, which get higher limits
+	CampusLimits   int            // multiplier for those limits; 0 selects the default
 	MetricsFrom    []netip.Prefix // who may read /metrics; empty means loopback
-	MetricsOn      net.Listener   // if there is one, /metrics is served there and nowhere else; Run has to be given it, too
+	MetricsOn      net.Listener   // optional dedicated listener for /metrics; also pass it to Run
 
 	shared Shared // see SetNodes
 
 	MaxBody int64 // bytes; 0 means MaxBody
 
-	Open  <-chan struct{}             // closed when requests may be answered; nil means at once
-	Ready func(context.Context) error // returns nil if this node can commit, or NotReady; a nil func means always
-	// AnswerChallenge answers the HTTP challenge of a certificate authority. It returns false for any other request. nil means that there
-	// are no challenges.
+	Open  <-chan struct{}             // requests get 503 until it is closed; nil disables the wait
+	Ready func(context.Context) error // optional; returns NotReady if this node cannot commit
+	// AnswerChallenge serves ACME HTTP-01 challenges, and returns false for any other request. It
+	// may be nil.
 	AnswerChallenge func(http.ResponseWriter, *http.Request) bool
-	Registry        *prometheus.Registry // for the server's metrics, and shown by /metrics; nil makes one
+	Registry        *prometheus.Registry // served at /metrics; nil creates a new one
 	Log             *slog.Logger         // nil discards
 }
 
@@ -73,7 +76,7 @@ type Config struct {
 type Server struct {
 	cfg     Config
 	env     atomic.Pointer[environment]
-	envMu   sync.Mutex // serialises changes to it
+	envMu   sync.Mutex // serialises updates of env
 	pages   *ui.Pages
 	log     *slog.Logger
 	metrics *metrics
@@ -100,16 +103,19 @@ func New(cfg Config) (*Server, error) {
 	if len(cfg.MetricsFrom) == 0 {
 		cfg.MetricsFrom = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}
 	}
+
 	pages, err := ui.New()
 	if err != nil {
 		return nil, err
 	}
+
 	s := &Server{cfg: cfg, pages: pages, log: cfg.Log, metrics: newMetrics(cfg.Registry)}
 	s.muxes = map[hostKind]*Mux{patronHost: {server: s}, staffHost: {server: s}, filesHost: {server: s}}
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	if err := s.setEnvironment(cfg); err != nil {
 		return nil, err
 	}
+
 	s.routes()
 	return s, nil
 }
@@ -120,7 +126,7 @@ func (s *Server) Patron() *Mux { return s.muxes[patronHost] }
 // Staff returns the mux of the staff's host name. It has no handler for "/" of its own.
 func (s *Server) Staff() *Mux { return s.muxes[staffHost] }
 
-// Files returns the mux of the host name that serves uploaded files. Its answers may run no scripts and load nothing.
+// Files returns the mux of the host that serves uploaded files. Its responses are sandboxed by CSP.
 func (s *Server) Files() *Mux { return s.muxes[filesHost] }
 
 // Pages returns the templates and assets of the user interface.
@@ -129,47 +135,56 @@ func (s *Server) Pages() *ui.Pages { return s.pages }
 // Nodes returns the base URLs under which patrons reach the desk's nodes.
 func (s *Server) Nodes() []string { return s.env.Load().cfg.Nodes }
 
-// SetNodes replaces the list of the desk's nodes, and the address that they share. Pages that are already open keep the old ones.
+// SetNodes replaces the node URLs and the shared URLs. Pages that are already open keep the old
+// ones.
 func (s *Server) SetNodes(nodes []string, shared Shared) error {
 	s.envMu.Lock()
 	defer s.envMu.Unlock()
 	cfg := s.env.Load().cfg
-	cfg.Nodes, cfg.shared = nodes, shared
+	cfg.Nodes = nodes
+	cfg.shared = shared
 	return s.setEnvironment(cfg)
 }
 
-// Change applies Sites, TrustedProxies, CampusNetworks, CampusLimits and, unless it is empty, MetricsFrom of another
-// configuration.
+// Change applies the reloadable settings: Sites, TrustedProxies, CampusNetworks, CampusLimits and,
+// unless it is empty, MetricsFrom.
 func (s *Server) Change(to Config) error {
 	s.envMu.Lock()
 	defer s.envMu.Unlock()
+
 	cfg := s.env.Load().cfg
-	cfg.Sites, cfg.TrustedProxies, cfg.CampusNetworks, cfg.CampusLimits = to.Sites, to.TrustedProxies, to.CampusNetworks, cmp.Or(to.CampusLimits, CampusLimits)
+	cfg.Sites = to.Sites
+	cfg.TrustedProxies = to.TrustedProxies
+	cfg.CampusNetworks = to.CampusNetworks
+	cfg.CampusLimits = cmp.Or(to.CampusLimits, CampusLimits)
 	if len(to.MetricsFrom) > 0 {
 		cfg.MetricsFrom = to.MetricsFrom
 	}
 	return s.setEnvironment(cfg)
 }
 
-// setEnvironment applies the part of a configuration that may change while the server runs. The caller holds envMu, or has the
-// server to itself.
+// setEnvironment builds and installs the environment for cfg. Except in New, the caller must hold
+// envMu.
 func (s *Server) setEnvironment(cfg Config) error {
 	hosts, err := hostTable(cfg)
 	if err != nil {
 		return err
 	}
+
 	origins, err := originTable(cfg)
 	if err != nil {
 		return err
 	}
-	a := &environment{cfg: cfg, hosts: hosts, origins: origins}
-	a.frameAncestors, a.connectSources = policySources(origins)
-	a.imageSources = fileSources(cfg)
-	s.env.Store(a)
+
+	env := &environment{cfg: cfg, hosts: hosts, origins: origins}
+	env.frameAncestors, env.connectSources = policySources(origins)
+	env.imageSources = fileSources(cfg)
+	s.env.Store(env)
 	return nil
 }
 
-// environment are the desk's nodes, the library's sites and the known networks. They may change while the server runs.
+// environment is an immutable snapshot of the reloadable configuration (nodes, sites and networks)
+// and the values derived from it.
 type environment struct {
 	cfg            Config
 	hosts          map[string]hostKind
@@ -185,7 +200,7 @@ func (s *Server) Origins() []string { return slices.Sorted(maps.Keys(s.env.Load(
 // Sites returns the origins of the library's own pages, without the desk's nodes.
 func (s *Server) Sites() []string { return s.env.Load().cfg.Sites }
 
-// SiteOrigins returns Sites as browsers write them, sorted.
+// SiteOrigins returns Sites normalised as in an Origin header, sorted.
 func (s *Server) SiteOrigins() []string {
 	table, _ := originTable(Config{Sites: s.Sites()}) // setEnvironment has checked them
 	return slices.Sorted(maps.Keys(table))

@@ -27,13 +27,16 @@ func newServer(t *testing.T, edit ...func(*Config)) *Server {
 		PatronHosts: []string{"desk.example", "localhost", "::1"}, StaffHosts: []string{"staff.desk.example"}, FilesHosts: []string{"files.desk.example"},
 		Sites: []string{"https://library.example"}, Nodes: []string{"https://n1.desk.example", "http://127.0.0.1:8080"},
 	}
+
 	for _, f := range edit {
 		f(&cfg)
 	}
+
 	f, err := New(cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	mount(f.Patron(), "/api/v1/echo", func(w http.ResponseWriter, r *http.Request) {
 		data, err := io.ReadAll(r.Body)
 		if err != nil {
@@ -42,6 +45,7 @@ func newServer(t *testing.T, edit ...func(*Config)) *Server {
 		}
 		_, _ = w.Write(data)
 	})
+
 	return f
 }
 
@@ -52,6 +56,7 @@ func ask(t *testing.T, f *Server, method, url, body string, headers ...string) *
 	if body != "" {
 		rd = strings.NewReader(body)
 	}
+
 	r := httptest.NewRequestWithContext(t.Context(), method, url, rd)
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
@@ -78,6 +83,7 @@ func problem(t *testing.T, resp *http.Response) Problem {
 	if p.Status != resp.StatusCode || p.Title != http.StatusText(p.Status) {
 		t.Errorf("problem %+v with status %d", p, resp.StatusCode)
 	}
+
 	return p
 }
 
@@ -157,16 +163,19 @@ func TestSecurityHeaders(t *testing.T) {
 			r.Host = c.host
 			h := send(f, r).Header
 			csp := h.Get("Content-Security-Policy")
+
 			for _, want := range c.has {
 				if !strings.Contains(csp, want) {
 					t.Errorf("no %q in %q", want, csp)
 				}
 			}
+
 			for _, not := range c.hasNo {
 				if strings.Contains(csp, not) {
 					t.Errorf("%q in %q", not, csp)
 				}
 			}
+
 			for name, want := range map[string]string{
 				"X-Content-Type-Options": "nosniff", "Referrer-Policy": "strict-origin-when-cross-origin", "Strict-Transport-Security": "",
 			} {
@@ -174,11 +183,13 @@ func TestSecurityHeaders(t *testing.T) {
 					t.Errorf("%s: %q, want %q", name, got, want)
 				}
 			}
+
 			if !strings.Contains(h.Get("Permissions-Policy"), "camera=()") {
 				t.Error("no permissions policy")
 			}
 		})
 	}
+
 	if got := ask(t, f, "GET", "https://desk.example/", "").Header.Get("Strict-Transport-Security"); got == "" {
 		t.Error("no HSTS over TLS")
 	}
@@ -206,6 +217,7 @@ func TestCORS(t *testing.T) {
 			if got := resp.Header.Get("Vary"); got != "Origin" {
 				t.Errorf("Vary: %q", got)
 			}
+
 			allow := resp.Header.Get("Access-Control-Allow-Origin")
 			if c.allowed && (resp.StatusCode != 200 || allow != c.origin || resp.Header.Get("Access-Control-Allow-Credentials") != "") {
 				t.Errorf("status %d, allowed %q", resp.StatusCode, allow)
@@ -215,16 +227,19 @@ func TestCORS(t *testing.T) {
 			}
 		})
 	}
+
 	resp := ask(t, f, "OPTIONS", "http://desk.example/api/v1/echo", "",
 		"Origin", "https://library.example", "Access-Control-Request-Method", "POST")
 	if resp.StatusCode != 204 || !strings.Contains(resp.Header.Get("Access-Control-Allow-Headers"), "Authorization") {
 		t.Errorf("preflight: %d %v", resp.StatusCode, resp.Header)
 	}
+
 	resp = ask(t, f, "OPTIONS", "http://desk.example/api/v1/echo", "",
 		"Origin", "https://evil.example", "Access-Control-Request-Method", "POST")
 	if resp.StatusCode != 403 {
 		t.Errorf("preflight from elsewhere: %d", resp.StatusCode)
 	}
+
 	// Scripts and pages are for whoever asks; only the API is guarded.
 	if resp := ask(t, f, "GET", "http://desk.example/widget.js", "", "Origin", "https://evil.example"); resp.StatusCode != 200 {
 		t.Errorf("widget.js: %d", resp.StatusCode)
@@ -239,6 +254,7 @@ func TestBodyLimit(t *testing.T) {
 	if p := problem(t, ask(t, f, "POST", "http://desk.example/api/v1/echo", "01234567890")); p.Code != CodeTooLarge {
 		t.Errorf("over the limit: %+v", p)
 	}
+
 	r := httptest.NewRequestWithContext(t.Context(), "POST", "http://desk.example/api/v1/echo", strings.NewReader("01234567890"))
 	r.ContentLength = -1 // chunked: nobody says how long it is
 	if p := problem(t, send(f, r)); p.Status != 413 || p.Code != CodeTooLarge {
@@ -254,6 +270,7 @@ func TestPanics(t *testing.T) {
 		_, _ = io.WriteString(w, "half")
 		panic("too late")
 	})
+
 	resp := ask(t, f, "GET", "http://desk.example/api/v1/panic", "")
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
@@ -270,15 +287,17 @@ func TestPanics(t *testing.T) {
 			t.Errorf("a panic in the middle of an answer does not break the connection: %v", v)
 		}
 	}()
+
 	ask(t, f, "GET", "http://desk.example/api/v1/late", "")
 }
 
-func TestLogTellsNothingPrivate(t *testing.T) {
+func TestLogOmitsPrivateData(t *testing.T) {
 	var log bytes.Buffer
 	f := newServer(t, func(c *Config) {
 		c.Log = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))
 		c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}
 	})
+
 	ask(t, f, "POST", "http://desk.example/api/v1/echo?q=private", "private words",
 		"Authorization", "Bearer private", "X-Forwarded-For", "203.0.113.77", "Referer", "https://library.example/private")
 	ask(t, f, "PRIVATE", "http://desk.example/chat/private", "")
@@ -287,6 +306,7 @@ func TestLogTellsNothingPrivate(t *testing.T) {
 			t.Errorf("%q in %s", secret, log.String())
 		}
 	}
+
 	if !strings.Contains(log.String(), "route=/api/v1/echo status=200 bytes=13") {
 		t.Errorf("log: %s", log.String())
 	}
@@ -298,15 +318,18 @@ func TestClientLeaves(t *testing.T) {
 	f := newServer(t, func(c *Config) {
 		c.Log = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelInfo}))
 	})
+
 	leave := func() {}
 	mount(f.Patron(), "/api/v1/slow", func(w http.ResponseWriter, r *http.Request) {
 		leave()
 		f.WriteProblem(w, r, errors.New("the work has ended early"))
 	})
+
 	ask(t, f, "GET", "http://desk.example/api/v1/slow", "")
 	if !strings.Contains(log.String(), "level=WARN") || !strings.Contains(log.String(), "status=500") {
 		t.Errorf("the client is there: %s", log.String())
 	}
+
 	log.Reset()
 	ctx, cancel := context.WithCancel(t.Context())
 	leave = cancel
@@ -316,7 +339,8 @@ func TestClientLeaves(t *testing.T) {
 	}
 }
 
-// FuzzRequest hands hostile headers to the server: only listed hosts get anything, and no header breaks out of a policy.
+// FuzzRequest hands hostile headers to the server: only listed hosts get anything, and no header
+// breaks out of a policy.
 func FuzzRequest(f *testing.F) {
 	for _, s := range []string{"desk.example", "[::1]:8080", "evil.example", "desk.example:1;x", "[", "a:b:c", ".", "staff.desk.example:"} {
 		f.Add(s, "https://"+s, "203.0.113.1, "+s)
@@ -331,6 +355,7 @@ func FuzzRequest(f *testing.F) {
 		if fr.kindOf(host) == "" && resp.StatusCode != 421 && resp.StatusCode != 403 {
 			t.Errorf("host %q: %d", host, resp.StatusCode)
 		}
+
 		csp := resp.Header.Get("Content-Security-Policy")
 		if strings.Count(csp, "script-src") > 1 || strings.ContainsAny(csp, "*\r\n") || !strings.HasPrefix(csp, "default-src 'none'") {
 			t.Errorf("host %q: policy %q", host, csp)

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package files serves the files of chats on a host name of their own and receives the uploads of pages.
+// Package files serves chat attachments from a separate host name and receives browser uploads.
 //
-// Whoever knows a file's URL may read the file, on any node, as long as the desk keeps it. Browsers show raster pictures and
-// download everything else, so that no uploaded file can run scripts.
+// A file's URL is a capability: it grants read access on any node for as long as the file is
+// retained. Raster images are served inline and everything else as a download, so that no upload
+// can run scripts.
 package files
 
 import (
@@ -17,7 +18,7 @@ import (
 // Config configures a Service.
 type Config struct {
 	Node string // this node's id
-	URL  string // where browsers reach the files host on this node, without a final slash: "https://files.desk.example"
+	URL  string // this node's files host, without a trailing slash: "https://files.desk.example"
 	// Ready reports whether all nodes support files in chats; nil means that they do.
 	Ready func(context.Context) bool
 }
@@ -31,12 +32,12 @@ type Service struct {
 	uploads *limit.Slots // uploads in progress, by network or chat
 }
 
-// atOnce is how many uploads a network or chat may have in progress.
-const atOnce = 8
+// maxConcurrentUploads limits the uploads in progress per network or chat.
+const maxConcurrentUploads = 8
 
 // New returns a Service and mounts it on the files host.
 func New(cfg Config, server *web.Server, store desk.Store, blobs desk.Blobs) *Service {
-	s := &Service{cfg: cfg, server: server, store: store, blobs: blobs, uploads: limit.NewSlots(atOnce)}
+	s := &Service{cfg: cfg, server: server, store: store, blobs: blobs, uploads: limit.NewSlots(maxConcurrentUploads)}
 	serve := server.Handle("file not sent", s.writeFile)
 	server.Files().Mount(
 		web.Public("GET /f/{id}", web.SmallBody, web.PageRate(), serve),

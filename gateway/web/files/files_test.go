@@ -21,8 +21,8 @@ import (
 
 const png = "\x89PNG\r\n\x1a\n and so on"
 
-// shelf is a files host with one chat, in which ana answers.
-type shelf struct {
+// fixture is a files host with one chat, in which ana answers.
+type fixture struct {
 	t       *testing.T
 	store   *desktest.Store
 	blobs   *desktest.Blobs
@@ -30,9 +30,9 @@ type shelf struct {
 	frame   *web.Server
 }
 
-func newShelf(t *testing.T) *shelf {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
-	s := &shelf{t: t, store: desktest.NewStore(), blobs: new(desktest.Blobs)}
+	s := &fixture{t: t, store: desktest.NewStore(), blobs: new(desktest.Blobs)}
 	err := s.store.Library()
 	if err == nil {
 		err = s.store.Connect("ana")
@@ -40,16 +40,18 @@ func newShelf(t *testing.T) *shelf {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s.frame, err = web.New(web.Config{PatronHosts: []string{"desk.example"}, FilesHosts: []string{"files.desk.example"}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s.service = New(Config{Node: "n0", URL: "https://files.desk.example"}, s.frame, s.store, s.blobs)
 	s.do(desk.PatronActor("p"), &desk.OpenChat{ID: "q", Department: "reference", Question: "?"})
 	return s
 }
 
-func (s *shelf) do(a desk.Actor, c desk.Command) {
+func (s *fixture) do(a desk.Actor, c desk.Command) {
 	s.t.Helper()
 	if _, err := s.store.Do(s.t.Context(), desk.Request{Actor: a, Command: c}); err != nil {
 		s.t.Fatalf("%s: %v", desk.CommandName(c), err)
@@ -57,18 +59,18 @@ func (s *shelf) do(a desk.Actor, c desk.Command) {
 }
 
 // put sends a file in the chat and returns its address.
-func (s *shelf) put(name, kind, content string) string {
+func (s *fixture) put(name, mediaType, content string) string {
 	s.t.Helper()
 	hash, size, err := s.blobs.Put(s.t.Context(), strings.NewReader(content), desk.MaxFile)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	c := Upload{ID: name, Hash: hash, Name: desk.FileName(name), Type: kind, Size: uint64(size)}.Command(1)
+	c := Upload{ID: name, Hash: hash, Name: desk.FileName(name), Type: mediaType, Size: uint64(size)}.Command(1)
 	s.do(desk.PatronActor("p"), c)
 	return s.service.URL(&desk.File{ID: c.File, Name: c.Name})
 }
 
-func (s *shelf) get(method, url string, headers ...string) *http.Response {
+func (s *fixture) get(method, url string, headers ...string) *http.Response {
 	r := httptest.NewRequestWithContext(s.t.Context(), method, url, nil)
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
@@ -79,8 +81,8 @@ func (s *shelf) get(method, url string, headers ...string) *http.Response {
 }
 
 func TestRead(t *testing.T) {
-	s := newShelf(t)
-	for _, c := range []struct{ name, kind, content, saysKind, says string }{
+	s := newFixture(t)
+	for _, c := range []struct{ name, mediaType, content, saysKind, says string }{
 		{"map.png", "image/png", png, "image/png", "inline"},
 		{"really.png", "image/png", "<script>alert(1)</script>", "image/png", "attachment"},
 		{"page.html", "text/html", "<!doctype html><script>alert(1)</script>", "application/octet-stream", "attachment"},
@@ -92,17 +94,19 @@ func TestRead(t *testing.T) {
 		{"古地図 😀.jpg", "image/jpeg", "\xff\xd8\xff\xe0 …", "image/jpeg", "inline"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			url := s.put(c.name, c.kind, c.content)
+			url := s.put(c.name, c.mediaType, c.content)
 			for _, method := range []string{"GET", "HEAD"} {
 				r := s.get(method, url)
 				body, _ := io.ReadAll(r.Body)
-				if r.StatusCode != 200 || method == "GET" && string(body) != c.content || r.ContentLength != int64(len(c.content)) {
+				if r.StatusCode != 200 || (method == "GET" && string(body) != c.content) || r.ContentLength != int64(len(c.content)) {
 					t.Errorf("%s: %d, %d bytes: %q", method, r.StatusCode, r.ContentLength, body)
 				}
+
 				what, named, err := mime.ParseMediaType(r.Header.Get("Content-Disposition"))
 				if err != nil || what != c.says || named["filename"] != desk.FileName(c.name) {
 					t.Errorf("%s: %q (%v)", method, r.Header.Get("Content-Disposition"), err)
 				}
+
 				for name, want := range map[string]string{
 					"Content-Type": c.saysKind, "X-Content-Type-Options": "nosniff", "Cache-Control": "no-store", "Set-Cookie": "",
 					"Content-Security-Policy": "default-src 'none'; frame-ancestors 'none'; sandbox", "Accept-Ranges": "bytes",
@@ -117,7 +121,7 @@ func TestRead(t *testing.T) {
 }
 
 func TestRanges(t *testing.T) {
-	s := newShelf(t)
+	s := newFixture(t)
 	url := s.put("a.txt", "text/plain", "0123456789")
 	tag := s.get("GET", url).Header.Get("ETag")
 	for _, c := range []struct {
@@ -137,13 +141,14 @@ func TestRanges(t *testing.T) {
 			t.Errorf("%v: %d %q", c.headers, r.StatusCode, body)
 		}
 	}
+
 	if r := s.get("GET", url, "Range", "bytes=10-"); r.StatusCode != 416 {
 		t.Errorf("behind the end: %d", r.StatusCode)
 	}
 }
 
-func TestAddresses(t *testing.T) {
-	s := newShelf(t)
+func TestFileURLs(t *testing.T) {
+	s := newFixture(t)
 	url := s.put("a b/ä?.txt", "text/plain", "hello")
 	id, ok := web.FileID(url)
 	if !ok || len(id) < 22 || !strings.HasPrefix(url, "https://files.desk.example/f/"+id+"/") {
@@ -179,7 +184,7 @@ func TestAddresses(t *testing.T) {
 }
 
 // form writes a multipart body: pairs of a part's name and content, a file's name behind a colon.
-func form(t *testing.T, parts ...string) (body *bytes.Buffer, kind string) {
+func form(t *testing.T, parts ...string) (body *bytes.Buffer, mediaType string) {
 	t.Helper()
 	body = &bytes.Buffer{}
 	m := multipart.NewWriter(body)
@@ -189,6 +194,7 @@ func form(t *testing.T, parts ...string) (body *bytes.Buffer, kind string) {
 		if ok {
 			make = func() (io.Writer, error) { return m.CreateFormFile(name, file) }
 		}
+
 		w, err := make()
 		if err == nil {
 			_, err = io.WriteString(w, parts[i+1])
@@ -197,20 +203,21 @@ func form(t *testing.T, parts ...string) (body *bytes.Buffer, kind string) {
 			t.Fatal(err)
 		}
 	}
+
 	if err := m.Close(); err != nil {
 		t.Fatal(err)
 	}
 	return body, m.FormDataContentType()
 }
 
-func (s *shelf) take(body io.Reader, kind string) (Upload, error) {
+func (s *fixture) receive(body io.Reader, mediaType string) (Upload, error) {
 	r := httptest.NewRequestWithContext(s.t.Context(), http.MethodPost, "/", body)
-	r.Header.Set("Content-Type", kind)
+	r.Header.Set("Content-Type", mediaType)
 	return s.service.Receive(r, "somebody")
 }
 
-func TestTake(t *testing.T) {
-	s := newShelf(t)
+func TestReceive(t *testing.T) {
+	s := newFixture(t)
 	for _, c := range []struct {
 		name  string
 		parts []string
@@ -227,14 +234,16 @@ func TestTake(t *testing.T) {
 		{"no text", []string{"file:\xff\xfe.bin", "\x00\x01"}, Upload{Name: "_.bin", Type: "application/octet-stream"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got, err := s.take(form(t, c.parts...))
+			got, err := s.receive(form(t, c.parts...))
 			if err != nil {
 				t.Fatal(err)
 			}
 			if len(got.Hash) != 64 || got.Size == 0 {
 				t.Errorf("%+v", got)
 			}
-			got.Hash, got.Size = "", 0
+
+			got.Hash = ""
+			got.Size = 0
 			if got != c.want {
 				t.Errorf("got %+v, want %+v", got, c.want)
 			}
@@ -242,38 +251,42 @@ func TestTake(t *testing.T) {
 	}
 }
 
-// TestPhotosKeepNoPosition uploads a photo that tells where it was taken.
-func TestPhotosKeepNoPosition(t *testing.T) {
-	s := newShelf(t)
+// TestPhotoLocationIsStripped uploads a photo that tells where it was taken.
+func TestPhotoLocationIsStripped(t *testing.T) {
+	s := newFixture(t)
 	photo, err := os.ReadFile("../../../cluster/desk/photo/testdata/position.jpg")
 	if err != nil {
 		t.Fatal(err)
 	}
-	up, err := s.take(form(t, "file:IMG_1.jpg", string(photo)+strings.Repeat("a film that a phone appends", 9000), "id", "f1"))
+
+	up, err := s.receive(form(t, "file:IMG_1.jpg", string(photo)+strings.Repeat("a film that a phone appends", 9000), "id", "f1"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	stored, _, err := s.blobs.Open(t.Context(), up.Hash)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got, err := io.ReadAll(stored)
 	if err != nil || up.ID != "f1" || up.Type != "image/jpeg" || up.Size != uint64(len(got)) || bytes.Contains(got, []byte("GPS")) || bytes.Contains(got, []byte("Dublin")) {
 		t.Errorf("%+v, stored as %d bytes: %.300q (%v)", up, len(got), got, err)
 	}
-	if _, err := s.take(form(t, "file:IMG_1.jpg", string(photo[:300]))); web.AsProblem(err).Field != "file" {
+	if _, err := s.receive(form(t, "file:IMG_1.jpg", string(photo[:300]))); web.AsProblem(err).Field != "file" {
 		t.Errorf("a damaged one: %v", err)
 	}
 }
 
-func TestTakeRefuses(t *testing.T) {
-	s := newShelf(t)
+func TestReceiveErrors(t *testing.T) {
+	s := newFixture(t)
 	code := func(err error) string {
 		if err == nil {
 			return "taken"
 		}
 		return web.AsProblem(err).Code
 	}
+
 	large := strings.Repeat("x", desk.MaxFile)
 	for _, c := range []struct {
 		name  string
@@ -291,31 +304,34 @@ func TestTakeRefuses(t *testing.T) {
 		{"an empty one", []string{"file:a", ""}, web.CodeInvalid},
 		{"two", []string{"file:a", "x", "file:b", "y"}, web.CodeInvalid},
 	} {
-		if _, err := s.take(form(t, c.parts...)); code(err) != c.want {
+		if _, err := s.receive(form(t, c.parts...)); code(err) != c.want {
 			t.Errorf("%s: %s (%.200v), want %s", c.name, code(err), err, c.want)
 		}
 	}
-	body, kind := form(t, "file:a", "some text that is cut")
+
+	body, mediaType := form(t, "file:a", "some text that is cut")
 	body.Truncate(body.Len() / 2)
-	if _, err := s.take(body, kind); code(err) != web.CodeBadRequest {
+	if _, err := s.receive(body, mediaType); code(err) != web.CodeBadRequest {
 		t.Errorf("cut off: %v", err)
 	}
-	if _, err := s.take(strings.NewReader("{}"), "application/json"); code(err) != web.CodeMediaType {
+	if _, err := s.receive(strings.NewReader("{}"), "application/json"); code(err) != web.CodeMediaType {
 		t.Errorf("JSON: %v", err)
 	}
-	if _, err := s.take(strings.NewReader(""), "multipart/form-data"); code(err) != web.CodeBadRequest {
+	if _, err := s.receive(strings.NewReader(""), "multipart/form-data"); code(err) != web.CodeBadRequest {
 		t.Errorf("no boundary: %v", err)
 	}
+
 	for e, want := range map[*desk.Error]string{
 		{Code: desk.NoQuorum}: web.CodeUnavailable, {Code: desk.Busy, Field: "disk"}: web.CodeUnavailable,
 	} {
 		s.blobs.Refuse(e)
-		if _, err := s.take(form(t, "file:a", "x")); code(err) != want {
+		if _, err := s.receive(form(t, "file:a", "x")); code(err) != want {
 			t.Errorf("%v: %v", e, err)
 		}
 	}
+
 	s.service.cfg.Ready = func(context.Context) bool { return false }
-	if _, err := s.take(form(t, "file:a", "x")); code(err) != web.CodeUnavailable {
+	if _, err := s.receive(form(t, "file:a", "x")); code(err) != web.CodeUnavailable {
 		t.Errorf("on a desk of older programs: %v", err)
 	}
 }

@@ -13,10 +13,10 @@ import (
 	"refdesk/gateway/web"
 )
 
-// ErrTooLarge is the problem of a file above desk.MaxFile.
+// ErrTooLarge is returned for a file larger than desk.MaxFile.
 var ErrTooLarge error = web.TooLarge(Body.TooLarge)
 
-// ErrTextTooLarge is the problem of a form that exceeds web.MaxBody without its files.
+// ErrTextTooLarge is returned for a form that exceeds web.MaxBody, not counting its files.
 var ErrTextTooLarge error = web.TooLarge("The text of a form can be up to 64 KiB.")
 
 // Parts streams a multipart form (RFC 7578). Part headers and text fields are held in memory, so

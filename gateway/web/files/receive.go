@@ -25,7 +25,8 @@ var Body = web.UploadBody(desk.MaxFile, desk.MaxFile+web.MaxBody)
 // maxID is the maximum length of a client's ID for an upload.
 const maxID = 64
 
-// Upload is a file that was received. A majority of the nodes has stored its content, and no record refers to it yet.
+// Upload is a file that was received. A majority of the nodes has stored its content, and no record
+// refers to it yet.
 type Upload struct {
 	ID   string // the client's id, "" if it sent none
 	Hash string
@@ -36,11 +37,19 @@ type Upload struct {
 
 // Command returns the command that sends the file in a chat.
 func (u Upload) Command(chat uint64) *desk.PostFile {
-	return &desk.PostFile{Chat: chat, ID: u.ID, File: rand.Text(), Hash: u.Hash, Name: u.Name, Type: u.Type, Size: u.Size}
+	return &desk.PostFile{
+		Chat: chat,
+		ID:   u.ID,
+		File: rand.Text(),
+		Hash: u.Hash,
+		Name: u.Name,
+		Type: u.Type,
+		Size: u.Size,
+	}
 }
 
-// Keep returns the command that keeps the file until somebody sends it. An upload that is repeated in a session, since its answer was lost,
-// has the same id.
+// Keep returns the command that stores the file as a pending attachment. A retry with the same
+// upload ID in the same session yields the same file ID.
 func (u Upload) Keep(session string) *desk.AddFile {
 	id := rand.Text()
 	if u.ID != "" {
@@ -50,12 +59,14 @@ func (u Upload) Keep(session string) *desk.AddFile {
 	return &desk.AddFile{File: id, Hash: u.Hash, Name: u.Name, Type: u.Type, Size: u.Size}
 }
 
-// Receive reads a multipart body (RFC 7578) with the part "file" and optionally "id", before or after it. Other parts are
-// ignored. The uploads of one key are limited together. Errors that the client can correct are *web.Problem.
+// Receive reads a multipart body (RFC 7578) with a "file" part and an optional "id" part, in either
+// order. Other parts are ignored. Concurrent uploads are limited per key. Client errors are of type
+// *web.Problem.
 func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
 	if !s.Ready(r.Context()) {
 		return Upload{}, web.Unavailable(time.Minute, "The desk can't take files at the moment.")
 	}
+
 	release, ok := s.uploads.Take(key)
 	if !ok {
 		return Upload{}, web.Throttled(5*time.Second, "Too many files at once; send this one again with the same id.")
@@ -100,7 +111,8 @@ func (s *Service) readParts(ctx context.Context, parts *Parts) (u Upload, err er
 	}
 }
 
-// storePart stores the file of a part on a majority of the nodes. The file is streamed, never held in memory.
+// storePart stores the file of a part on a majority of the nodes. The file is streamed, never held
+// in memory.
 func (s *Service) storePart(ctx context.Context, p *multipart.Part, u *Upload) error {
 	in := &errorReader{r: p}
 	file := bufio.NewReaderSize(in, sniffLen)
@@ -111,6 +123,7 @@ func (s *Service) storePart(ctx context.Context, p *multipart.Part, u *Upload) e
 	if len(head) == 0 {
 		return web.Invalid("file", "The file is empty.")
 	}
+
 	u.Name = PartName(p)
 	u.Type = TypeOf(head, u.Name)
 	hash, size, err := PutPhoto(ctx, s.blobs, file)
@@ -122,45 +135,50 @@ func (s *Service) storePart(ctx context.Context, p *multipart.Part, u *Upload) e
 	case err != nil:
 		return UploadProblem(err)
 	}
-	u.Hash, u.Size = hash, uint64(size)
+
+	u.Hash = hash
+	u.Size = uint64(size)
 	return nil
 }
 
-// PutPhoto stores a file as desk.Blobs does, but takes out of a photo where it was taken. It reads the file to its end.
+// PutPhoto stores a file in blobs, stripping location metadata if it is a photo. It reads file to
+// EOF.
 func PutPhoto(ctx context.Context, blobs desk.Blobs, file io.Reader) (hash string, size int64, err error) {
 	stripped, err := photo.Strip(file)
 	if err != nil {
 		return "", 0, err
 	}
 	defer func() { _ = stripped.Close() }()
-	if hash, size, err = blobs.Put(ctx, stripped, desk.MaxFile); err == nil {
-		_, err = io.Copy(io.Discard, file) // what stands after a picture isn't stored
+
+	hash, size, err = blobs.Put(ctx, stripped, desk.MaxFile)
+	if err == nil {
+		_, err = io.Copy(io.Discard, file) // trailing data after an image is not stored
 	}
 	return hash, size, err
 }
 
-// DamagedPhoto is the problem of a photo that photo.Strip can't read.
+// DamagedPhoto returns the problem for a photo that photo.Strip cannot parse.
 func DamagedPhoto() error {
 	return web.Invalid("file", "This photo is damaged, so the place where it was taken can't be removed. Open it, save it as a new picture, and send that.")
 }
 
-// errorReader remembers the error of reading the body, to tell it apart from an error of the disk.
+// errorReader records read errors, to distinguish a broken upload from a disk failure.
 type errorReader struct {
 	r   io.Reader
 	err error
 }
 
 // Read implements io.Reader.
-func (w *errorReader) Read(b []byte) (int, error) {
-	n, err := w.r.Read(b)
+func (e *errorReader) Read(b []byte) (int, error) {
+	n, err := e.r.Read(b)
 	if err != nil && !errors.Is(err, io.EOF) {
-		w.err = err
+		e.err = err
 	}
 	return n, err
 }
 
-// UploadProblem converts the domain's errors about a file to problems that explain them. Other errors are returned as they
-// are.
+// UploadProblem converts the domain's errors about a file to problems that explain them. Other
+// errors are returned as they are.
 func UploadProblem(err error) error {
 	switch {
 	case errors.Is(err, photo.ErrDamaged):

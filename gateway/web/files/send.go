@@ -15,25 +15,30 @@ import (
 	"refdesk/gateway/web"
 )
 
-// sendTime is how long sending a file to a slow client may take.
-const sendTime = 10 * time.Minute
+// sendTimeout is how long sending a file to a slow client may take.
+const sendTimeout = 10 * time.Minute
 
-// writeFile answers GET and HEAD with the file that the URL names, ranges included. If it returns an error it has written nothing.
+// writeFile serves a file for GET and HEAD, including range requests. If it returns an error, it
+// has written nothing.
 func (s *Service) writeFile(w http.ResponseWriter, r *http.Request) error {
 	f, err := s.findFile(r.Context(), r.PathValue("id"))
 	switch {
 	case desk.IsNotFound(err):
-		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "There is no file at this address. Was all of the link copied?")
+		return web.NewProblem(http.StatusNotFound, web.CodeNotFound,
+			"There is no file at this address. Was all of the link copied?")
 	case err != nil:
 		return err
 	case f.Gone():
-		return web.NewProblem(http.StatusGone, web.CodeGone, "This file was removed. The library keeps files for a limited time.")
+		return web.NewProblem(http.StatusGone, web.CodeGone,
+			"This file was removed. The library keeps files for a limited time.")
 	}
+
 	body, _, err := s.blobs.Open(r.Context(), f.Hash)
 	if err != nil {
 		return fmt.Errorf("open the file of chat %d: %w", f.Chat, err)
 	}
 	defer func() { _ = body.Close() }()
+
 	head := make([]byte, sniffLen)
 	n, err := io.ReadFull(body, head)
 	if err == nil || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
@@ -42,18 +47,21 @@ func (s *Service) writeFile(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return fmt.Errorf("read the file of chat %d: %w", f.Chat, err)
 	}
-	// Recorders in tests have no deadlines.
-	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(sendTime))
+
+	// Ignore errors: httptest.ResponseRecorder does not support deadlines.
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(sendTimeout))
 	h := w.Header()
-	kind := http.DetectContentType(head[:n])
-	if IsPicture(kind) {
+	mediaType := http.DetectContentType(head[:n])
+	if IsPicture(mediaType) {
 		h.Set("Content-Disposition", disposition("inline", f.Name))
 	} else {
-		kind = inertType(f.Type)
+		mediaType = inertType(f.Type)
 		h.Set("Content-Disposition", disposition("attachment", f.Name))
 	}
-	h.Set("Content-Type", kind)
-	// Nothing is cached: the file may be erased later, and the browser may be shared. The ETag lets clients resume a download.
+
+	h.Set("Content-Type", mediaType)
+	// Nothing is cached: the file may be erased later, and the browser may be shared. The ETag lets
+	// clients resume a download.
 	h.Set("Cache-Control", "no-store")
 	h.Set("ETag", `"`+f.Hash[:32]+`"`)
 	h.Set("Cross-Origin-Resource-Policy", "cross-origin") // pages of the library may embed it
@@ -62,20 +70,22 @@ func (s *Service) writeFile(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// How long this node waits for the record of a file that it doesn't know, and how often it looks.
+// Timeout and poll interval when waiting for a file's record to be replicated to this node.
 const (
-	lagTime = 500 * time.Millisecond
-	lagPoll = 20 * time.Millisecond
+	replicationTimeout = 500 * time.Millisecond
+	replicationPoll    = 20 * time.Millisecond
 )
 
-// findFile reads the record of a file. The client may have its URL from a node that is slightly ahead of this one, since
-// programs fetch a picture as soon as they get its URL.
+// findFile reads a file's record, waiting briefly if it is missing. Clients fetch an image as soon
+// as they get its URL, possibly from a node that is slightly ahead of this one.
 func (s *Service) findFile(ctx context.Context, id string) (*desk.File, error) {
-	waiting, cancel := context.WithTimeout(ctx, lagTime)
+	waiting, cancel := context.WithTimeout(ctx, replicationTimeout)
 	defer cancel()
 	for {
-		f, err := desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (*desk.File, error) { return rd.File(id) })
-		if !desk.IsNotFound(err) || !lifetime.Sleep(waiting, lagPoll) {
+		f, err := desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (*desk.File, error) {
+			return rd.File(id)
+		})
+		if !desk.IsNotFound(err) || !lifetime.Sleep(waiting, replicationPoll) {
 			return f, err
 		}
 	}

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package socket is the WebSocket loop that the patrons' chat and the staff's board share: the handshake, limits on the size
-// and time of frames, reading one frame after another, and an orderly close.
+// Package socket is the WebSocket loop shared by the patron and staff chat pages: handshake, frame
+// size limits, timeouts, sequential reads and graceful close.
 //
-// The content of the frames is up to each page's Protocol. The deadline of Write limits pages that can't keep up: a frame that
-// isn't written in time breaks the connection, and the page reconnects with the cursor that it has reached.
+// A Protocol defines the frames. Slow clients are handled by the write timeout: the connection is
+// dropped, and the client reconnects from its last cursor.
 package socket
 
 import (
@@ -22,14 +22,14 @@ import (
 )
 
 const (
-	writeTime = 10 * time.Second // to write one frame
-	closeTime = time.Second      // for the other side to answer a close frame
+	writeTimeout = 10 * time.Second // to write one frame
+	closeTimeout = time.Second      // for the other side to answer a close frame
 )
 
 // Protocol describes the frames of a socket. F is a frame from the client.
 type Protocol[F any] struct {
 	Name     string // the subprotocol to negotiate
-	MaxFrame int64  // bytes of a frame from the client
+	MaxFrame int64  // maximum size of a client frame in bytes
 	// Decode parses a frame. Its error is a *web.Problem, which is sent before the socket is closed.
 	Decode func(kind websocket.MessageType, data []byte) (F, error)
 	// ID returns the client's id of a frame, "" if it has none.
@@ -38,7 +38,8 @@ type Protocol[F any] struct {
 
 // Conn is one client's connection. One goroutine at a time may read; any number may write.
 //
-// Drop is what ends a read or write. Given a context, the library would register with it for each frame, which takes a tenth of a ping's time.
+// Reads and writes are interrupted by Drop rather than by a context. The websocket package would
+// register with the context for every frame, which costs a tenth of the time to handle a ping.
 type Conn[F any] struct {
 	ws       *websocket.Conn
 	raw      net.Conn
@@ -53,8 +54,9 @@ func CheckHandshake(r *http.Request) error {
 	return nil
 }
 
-// Accept completes a handshake; the caller has checked its Origin. If that fails, or the client doesn't speak the protocol, it has its answer
-// already and ok is false. Otherwise the caller must finally call Drop.
+// Accept completes the handshake; the caller must have checked the Origin header. If the handshake
+// or subprotocol negotiation fails, Accept responds to the client and returns false. Otherwise the
+// caller must eventually call Drop.
 func Accept[F any](w http.ResponseWriter, r *http.Request, p Protocol[F]) (c *Conn[F], ok bool) {
 	h := &hijacker{ResponseWriter: w}
 	ws, err := websocket.Accept(h, r, &websocket.AcceptOptions{
@@ -63,6 +65,7 @@ func Accept[F any](w http.ResponseWriter, r *http.Request, p Protocol[F]) (c *Co
 	if err != nil {
 		return nil, false
 	}
+
 	ws.SetReadLimit(p.MaxFrame)
 	c = &Conn[F]{ws: ws, raw: h.conn, protocol: p}
 	if ws.Subprotocol() != p.Name {
@@ -72,14 +75,16 @@ func Accept[F any](w http.ResponseWriter, r *http.Request, p Protocol[F]) (c *Co
 	return c, true
 }
 
-// First reads the first frame. If none arrives in time it calls late, which has to end the connection, and then returns.
-func (c *Conn[F]) First(ctx context.Context, within time.Duration, late func()) (F, error) {
+// First reads the first frame. If none arrives within timeout, it calls onTimeout, which must close
+// the connection, and waits for it to return.
+func (c *Conn[F]) First(ctx context.Context, timeout time.Duration, onTimeout func()) (F, error) {
 	defer context.AfterFunc(ctx, c.Drop)()
 	done := make(chan struct{})
-	timer := time.AfterFunc(within, func() {
+	timer := time.AfterFunc(timeout, func() {
 		defer close(done)
-		late()
+		onTimeout()
 	})
+
 	f, err := c.read()
 	if !timer.Stop() {
 		<-done
@@ -87,22 +92,27 @@ func (c *Conn[F]) First(ctx context.Context, within time.Duration, late func()) 
 	return f, err
 }
 
-// Listen reads frames until the client leaves or ctx ends, and then drops the connection. It reads the next frame after take has returned,
-// which keeps the frames in order. If take returns an error, refuse tells the client, with the frame's id. A malformed frame is refused
-// without one, and closes the connection.
-func (c *Conn[F]) Listen(ctx context.Context, take func(context.Context, F) error, refuse func(ctx context.Context, id string, err error) error) {
+// Listen passes frames to handle, one at a time and in order, until the client disconnects or ctx
+// is cancelled. It then drops the connection. Errors from handle go to sendError with the frame's
+// ID. A malformed frame is reported without an ID and closes the connection.
+func (c *Conn[F]) Listen(
+	ctx context.Context,
+	handle func(context.Context, F) error,
+	sendError func(ctx context.Context, id string, err error) error,
+) {
 	defer c.Drop()
 	defer context.AfterFunc(ctx, c.Drop)()
+
 	for {
 		f, err := c.read()
 		if p, ok := errors.AsType[*web.Problem](err); ok {
-			_ = refuse(ctx, "", err)
+			_ = sendError(ctx, "", err)
 			c.Close(websocket.StatusInvalidFramePayloadData, p.Code)
 		}
 		if err != nil {
 			return
 		}
-		if err := take(ctx, f); err != nil && refuse(ctx, c.protocol.ID(f), err) != nil {
+		if err := handle(ctx, f); err != nil && sendError(ctx, c.protocol.ID(f), err) != nil {
 			return
 		}
 	}
@@ -124,18 +134,18 @@ func (c *Conn[F]) Write(ctx context.Context, frame any) error {
 	if err := errors.Join(err, ctx.Err()); err != nil {
 		return err
 	}
-	defer time.AfterFunc(writeTime, c.Drop).Stop()
+	defer time.AfterFunc(writeTimeout, c.Drop).Stop()
 	return c.ws.Write(context.Background(), websocket.MessageText, data)
 }
 
 // Close sends a close frame with a reason, and waits up to a second for the other side.
 func (c *Conn[F]) Close(code websocket.StatusCode, reason string) {
-	defer time.AfterFunc(closeTime, c.Drop).Stop()
+	defer time.AfterFunc(closeTimeout, c.Drop).Stop()
 	_ = c.ws.Close(code, reason)
 }
 
-// Drop ends the connection at once.
+// Drop closes the connection immediately, without a close handshake.
 func (c *Conn[F]) Drop() {
-	_ = c.raw.Close() // by itself, CloseNow waits for a Close that has begun
+	_ = c.raw.Close() // CloseNow alone would wait for a Close in progress
 	_ = c.ws.CloseNow()
 }

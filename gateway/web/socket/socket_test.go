@@ -36,7 +36,8 @@ func (o overPipe) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return o.conn, bufio.NewReadWriter(r, bufio.NewWriter(o.conn)), err
 }
 
-// accepted returns the socket of a client that has sent something behind its handshake, and the client's end of it.
+// accepted returns the socket of a client that has sent something behind its handshake, and the
+// client's end of it.
 func accepted(t *testing.T, ahead string) (*Conn[string], net.Conn) {
 	t.Helper()
 	server, client := net.Pipe()
@@ -45,10 +46,12 @@ func accepted(t *testing.T, ahead string) (*Conn[string], net.Conn) {
 		"Connection": {"Upgrade"}, "Upgrade": {"websocket"}, "Sec-Websocket-Version": {"13"},
 		"Sec-Websocket-Key": {"AAAAAAAAAAAAAAAAAAAAAA=="}, "Sec-Websocket-Protocol": {plain.Name},
 	}
+
 	c, ok := Accept(overPipe{httptest.NewRecorder(), server, ahead}, r, plain)
 	if !ok {
 		t.Fatal("the handshake is refused")
 	}
+
 	t.Cleanup(c.Drop)
 	return c, client
 }
@@ -67,6 +70,7 @@ func TestFramesBehindTheHandshakeAreRead(t *testing.T) {
 			defer client.Close()
 			_, _ = io.WriteString(client, frame("late"))
 		}()
+
 		var got []string
 		c.Listen(t.Context(), func(_ context.Context, f string) error { got = append(got, f); return nil }, nil)
 		if !slices.Equal(got, want) {
@@ -86,13 +90,14 @@ func TestSilentClient(t *testing.T) {
 		"first frame":            {func(ctx context.Context, c *Conn[string]) { _, _ = c.First(ctx, life/2, c.Drop) }, life / 2},
 		"first frame, cancelled": {func(ctx context.Context, c *Conn[string]) { _, _ = c.First(ctx, 2*life, c.Drop) }, life},
 		"listen":                 {func(ctx context.Context, c *Conn[string]) { c.Listen(ctx, nil, nil) }, life},
-		"write":                  {func(ctx context.Context, c *Conn[string]) { _ = c.Write(ctx, "hello") }, writeTime},
-		"close":                  {func(_ context.Context, c *Conn[string]) { c.Close(websocket.StatusGoingAway, "") }, closeTime},
+		"write":                  {func(ctx context.Context, c *Conn[string]) { _ = c.Write(ctx, "hello") }, writeTimeout},
+		"close":                  {func(_ context.Context, c *Conn[string]) { c.Close(websocket.StatusGoingAway, "") }, closeTimeout},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			c, client := accepted(t, "")
 			ctx, cancel := context.WithTimeout(t.Context(), life)
 			defer cancel()
+
 			began := time.Now()
 			tc.wait(ctx, c)
 			if got := time.Since(began); got != tc.want {

@@ -23,24 +23,24 @@ const octetStream = "application/octet-stream"
 
 // slot is the upload slot of one file (XEP-0363), as it was requested.
 type slot struct {
-	file    string // the file's future id
-	account string
-	name    string
-	kind    string // media type
-	size    uint64
+	file        string // the file's future id
+	account     string
+	name        string
+	contentType string // media type
+	size        uint64
 }
 
 func (s *Service) signSlot(sl slot, until time.Time) string {
-	return s.seal.Sign("slot", until, sl.file, sl.account, sl.name, sl.kind, strconv.FormatUint(sl.size, 10))
+	return s.key.Sign("slot", until, sl.file, sl.account, sl.name, sl.contentType, strconv.FormatUint(sl.size, 10))
 }
 
-func (s *Service) verifySlot(pass string) (sl slot, until time.Time, ok bool) {
-	until, f, ok := s.seal.Verify("slot", pass, 5)
+func (s *Service) verifySlot(token string) (sl slot, until time.Time, ok bool) {
+	until, f, ok := s.key.Verify("slot", token, 5)
 	if !ok {
 		return slot{}, until, false
 	}
 	size, err := strconv.ParseUint(f[4], 10, 64)
-	return slot{file: f[0], account: f[1], name: f[2], kind: f[3], size: size}, until, err == nil
+	return slot{file: f[0], account: f[1], name: f[2], contentType: f[3], size: size}, until, err == nil
 }
 
 // mediaType returns a Content-Type without its parameters.
@@ -52,10 +52,10 @@ func mediaType(s string) string {
 	return kind
 }
 
-// put handles PUT for the file of a slot (XEP-0363 §5) and answers 201 when a majority of the nodes has stored it. Clients
-// that got no answer may put the same file again.
+// put handles the PUT to an upload slot (XEP-0363 §5). It responds with 201 once a quorum has
+// stored the file. Clients may safely retry.
 func (s *Service) put(w http.ResponseWriter, r *http.Request) error {
-	allowPages(w.Header())
+	setCORSHeaders(w.Header())
 	sl, until, ok := s.verifySlot(r.PathValue("slot"))
 	switch {
 	case !ok:
@@ -65,15 +65,18 @@ func (s *Service) put(w http.ResponseWriter, r *http.Request) error {
 	case r.ContentLength >= 0 && uint64(r.ContentLength) != sl.size:
 		return web.BadRequest("The slot is for " + strconv.FormatUint(sl.size, 10) + " bytes.")
 	}
-	if kind := r.Header.Get("Content-Type"); kind != "" && sl.kind != octetStream && mediaType(kind) != sl.kind {
-		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "The slot is for the type "+sl.kind+".")
+
+	if kind := r.Header.Get("Content-Type"); kind != "" && sl.contentType != octetStream && mediaType(kind) != sl.contentType {
+		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "The slot is for the type "+sl.contentType+".")
 	}
+
 	release, ok := s.uploads.Take(sl.account)
 	if !ok {
 		return web.Throttled(5*time.Second, "Too many files at once; send this one again.")
 	}
 	defer release()
-	// One byte more than the slot has shows that the body is longer.
+
+	// Read one extra byte to detect a body that is longer than announced.
 	body := &io.LimitedReader{R: r.Body, N: int64(sl.size) + 1}
 	hash, size, err := files.PutPhoto(r.Context(), s.blobs, body)
 	switch {
@@ -84,9 +87,12 @@ func (s *Service) put(w http.ResponseWriter, r *http.Request) error {
 	case err != nil:
 		return err
 	}
+
 	_, err = s.store.Do(r.Context(), desk.Request{
-		Actor: desk.StaffActor(sl.account, ""), Key: desk.Key{Kind: desk.KeyWeb, Principal: "upload", ID: rand.Text()}, // the leader may change meanwhile
-		Command: &desk.AddFile{File: sl.file, Hash: hash, Name: sl.name, Type: sl.kind, Size: uint64(size)},
+		Actor: desk.StaffActor(sl.account, ""),
+		// The idempotency key makes it safe to retry after a leader change.
+		Key:     desk.Key{Kind: desk.KeyWeb, Principal: "upload", ID: rand.Text()},
+		Command: &desk.AddFile{File: sl.file, Hash: hash, Name: sl.name, Type: sl.contentType, Size: uint64(size)},
 	})
 	if errors.Is(err, &desk.Error{Code: desk.Busy, Field: "files"}) {
 		return web.Throttled(time.Hour, "Too many files were uploaded and never sent.")
@@ -94,20 +100,22 @@ func (s *Service) put(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+
 	w.WriteHeader(http.StatusCreated)
 	return nil
 }
 
-// allowPages lets web clients of any origin upload: the secret URL is the permission (XEP-0363 §7).
-func allowPages(h http.Header) {
+// setCORSHeaders allows uploads from any origin, since the secret URL is the credential (XEP-0363
+// §7).
+func setCORSHeaders(h http.Header) {
 	h.Set("Access-Control-Allow-Origin", "*")
 	h.Set("Access-Control-Allow-Methods", "PUT")
 	h.Set("Access-Control-Allow-Headers", "Content-Type")
 	h.Set("Access-Control-Max-Age", "600")
 }
 
-// preflight answers the CORS preflight request of such a client.
+// preflight handles CORS preflight requests from browser-based XMPP clients.
 func preflight(w http.ResponseWriter, _ *http.Request) {
-	allowPages(w.Header())
+	setCORSHeaders(w.Header())
 	w.WriteHeader(http.StatusNoContent)
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package upload receives the files of staff who answer from an XMPP client: by HTTP PUT (XEP-0363), and on a page for clients
-// that don't support it.
+// Package upload receives the files of staff who answer from an XMPP client: by HTTP PUT
+// (XEP-0363), and on a page for clients that don't support it.
 //
-// Slots and pages are not stored. Their URLs hold everything that a node has to know, signed with a MAC, so that they work on
-// every node. A file is acknowledged when a majority of the nodes has its content and its record.
+// Slots and pages are not stored. Their URLs hold everything that a node has to know, signed with a
+// MAC, so that they work on every node. A file is acknowledged when a majority of the nodes has its
+// content and its record.
 package upload
 
 import (
@@ -24,25 +25,26 @@ import (
 
 // Limits per account.
 const (
-	slotLife  = 5 * time.Minute
-	slotEvery = 3 * time.Second // time after which a used slot comes back
-	slotBurst = 20
-	atOnce    = 4 // uploads in progress on a node
+	slotTTL              = 5 * time.Minute
+	slotEvery            = 3 * time.Second // refill interval of the slot rate limit
+	slotBurst            = 20
+	maxConcurrentUploads = 4 // uploads in progress on a node
 )
 
 // Config configures a Service.
 type Config struct {
 	Key   []byte           // 32 secret bytes that all nodes share
-	URL   string           // of the files host, without a final slash: "https://files.desk.example"
-	Staff string           // of the staff's host
+	URL   string           // files host, without a trailing slash: "https://files.desk.example"
+	Staff string           // base URL of the staff host
 	Now   func() time.Time // nil = time.Now
 }
 
-// Service receives files on one node. It implements console.Files and gives the XMPP server its upload slots.
+// Service receives files on one node. It implements console.Files and gives the XMPP server its
+// upload slots.
 type Service struct {
 	cfg     Config
-	seal    web.SigningKey
-	host    string // of URL, without the port: that is each node's own
+	key     web.SigningKey
+	host    string // host of cfg.URL, without the port, which differs between nodes
 	server  *web.Server
 	files   *files.Service
 	store   desk.Store
@@ -60,9 +62,10 @@ func New(cfg Config, server *web.Server, fileService *files.Service, store desk.
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
+
 	s := &Service{
-		cfg: cfg, seal: cfg.Key, host: u.Hostname(), server: server, files: fileService, store: store, blobs: blobs,
-		slots: limit.NewBuckets(slotEvery, slotBurst), uploads: limit.NewSlots(atOnce),
+		cfg: cfg, key: cfg.Key, host: u.Hostname(), server: server, files: fileService, store: store, blobs: blobs,
+		slots: limit.NewBuckets(slotEvery, slotBurst), uploads: limit.NewSlots(maxConcurrentUploads),
 	}
 
 	const failed = "file not taken"
@@ -78,10 +81,11 @@ func New(cfg Config, server *web.Server, fileService *files.Service, store desk.
 	return s, nil
 }
 
-// Slot returns an upload slot for one file of an account (XEP-0363 §5). The file has to be sent to put within five minutes, on
-// any node, and can then be read at get. If the size is not allowed the error is Invalid, field "size"; if the account has
-// requested too many slots it is Busy, with the time of the next one.
-func (s *Service) Slot(ctx context.Context, account, name, kind string, size uint64) (put, get string, err error) {
+// Slot returns an upload slot for one file of an account (XEP-0363 §5). The file has to be sent to
+// put within five minutes, on any node, and can then be read at get. If the size is not allowed the
+// error is Invalid, field "size"; if the account has requested too many slots it is Busy, with the
+// time of the next one.
+func (s *Service) Slot(ctx context.Context, account, name, contentType string, size uint64) (put, get string, err error) {
 	now := s.cfg.Now()
 	if size == 0 || size > desk.MaxFile {
 		return "", "", &desk.Error{Code: desk.Invalid, Field: "size"}
@@ -92,13 +96,21 @@ func (s *Service) Slot(ctx context.Context, account, name, kind string, size uin
 	if ok, wait := s.slots.Take(account); !ok {
 		return "", "", &desk.Error{Code: desk.Busy, Field: "slots", At: desk.At(now.Add(wait))}
 	}
-	sl := slot{file: fileID(s.seal, account), account: account, name: desk.FileName(name), kind: mediaType(kind), size: size}
+
+	sl := slot{
+		file:        newFileID(s.key, account),
+		account:     account,
+		name:        desk.FileName(name),
+		contentType: mediaType(contentType),
+		size:        size,
+	}
+
 	base := s.base()
-	return base + "/u/" + s.signSlot(sl, now.Add(slotLife)), web.FileURL(base, sl.file, sl.name), nil
+	return base + "/u/" + s.signSlot(sl, now.Add(slotTTL)), web.FileURL(base, sl.file, sl.name), nil
 }
 
-// base returns the URL of the files host that clients are sent to: the desk's shared address, unless only the node's own is
-// encrypted. Some clients refuse unencrypted URLs.
+// base returns the files URL to give to clients: the shared URL, unless only this node's URL uses
+// HTTPS. Some clients reject plain HTTP.
 func (s *Service) base() string {
 	shared := s.server.FilesURL(s.cfg.URL)
 	if strings.HasPrefix(s.cfg.URL, "https://") && !strings.HasPrefix(shared, "https://") {
@@ -108,27 +120,34 @@ func (s *Service) base() string {
 }
 
 // Upload implements console.Files.
-func (s *Service) Upload(account, address string) (id string, ok bool) {
-	if !s.Known(address) {
+func (s *Service) Upload(account, rawURL string) (id string, ok bool) {
+	if !s.Known(rawURL) {
 		return "", false
 	}
-	id, _ = web.FileID(address)
-	return id, owns(s.seal, account, id)
+	id, _ = web.FileID(rawURL)
+	return id, ownsFile(s.key, account, id)
 }
 
-// Known reports whether an address is the URL of a file of this desk, on any node.
-func (s *Service) Known(address string) bool {
-	if !strings.HasPrefix(address, "http") || strings.ContainsAny(address, " \t\r\n") {
+// Known reports whether rawURL is a download URL on any of this desk's nodes.
+func (s *Service) Known(rawURL string) bool {
+	if !strings.HasPrefix(rawURL, "http") || strings.ContainsAny(rawURL, " \t\r\n") {
 		return false
 	}
-	u, err := url.Parse(address)
+
+	u, err := url.Parse(rawURL)
 	if err != nil {
 		return false
 	}
-	if shared, err := url.Parse(s.base()); err != nil || !strings.EqualFold(u.Hostname(), s.host) && !strings.EqualFold(u.Hostname(), shared.Hostname()) {
+
+	shared, err := url.Parse(s.base())
+	if err != nil {
 		return false
 	}
-	_, ok := web.FileID(address)
+	if !strings.EqualFold(u.Hostname(), s.host) && !strings.EqualFold(u.Hostname(), shared.Hostname()) {
+		return false
+	}
+
+	_, ok := web.FileID(rawURL)
 	return ok
 }
 
@@ -138,5 +157,6 @@ func (s *Service) Address(f *desk.File) string { return s.files.URL(f) }
 // Page implements console.Files.
 func (s *Service) Page(account string, chat uint64) string {
 	until := s.cfg.Now().Add(console.PageLife * time.Minute)
-	return s.server.StaffURL(s.cfg.Staff) + "/upload/" + s.seal.Sign("page", until, rand.Text(), account, strconv.FormatUint(chat, 10))
+	token := s.key.Sign("page", until, rand.Text(), account, strconv.FormatUint(chat, 10))
+	return s.server.StaffURL(s.cfg.Staff) + "/upload/" + token
 }

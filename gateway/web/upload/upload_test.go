@@ -37,6 +37,7 @@ func newTestDesk(t *testing.T) *testDesk {
 	if err := errors.Join(h.Library(), h.Connect("ana")); err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range h.services {
 		frame, err := web.New(web.Config{
 			PatronHosts: []string{"desk.example"}, StaffHosts: []string{"staff.desk.example"}, FilesHosts: []string{"files.desk.example"},
@@ -45,6 +46,7 @@ func newTestDesk(t *testing.T) *testDesk {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		served := files.New(files.Config{Node: "n0", URL: "https://files.desk.example"}, frame, h.Store, h.blobs)
 		h.services[i], err = New(Config{
 			Key: []byte("the key of all nodes"), URL: "https://files.desk.example", Staff: "https://staff.desk.example", Now: func() time.Time { return h.now },
@@ -54,7 +56,15 @@ func newTestDesk(t *testing.T) *testDesk {
 		}
 		h.nodes[i] = frame.Handler()
 	}
-	h.do(desk.PatronActor("p1"), &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?", Node: "n0", Name: "Ida <b>"})
+
+	h.do(desk.PatronActor("p1"), &desk.OpenChat{
+		ID:         "id",
+		Department: "reference",
+		Question:   "Hello?",
+		Node:       "n0",
+		Name:       "Ida <b>",
+	})
+
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 1})
 	return h
 }
@@ -89,17 +99,19 @@ func (h *testDesk) slot(name, kind, content string) (put, get string) {
 
 func typed(kind string) http.Header { return http.Header{"Content-Type": {kind}} }
 
-func TestAnyNodeTakesTheFileOfASlot(t *testing.T) {
+func TestSlotWorksOnAnyNode(t *testing.T) {
 	h := newTestDesk(t)
 	put, get := h.slot("été 1.txt", "text/plain; charset=utf-8", "hello")
 	if status, _, _ := h.send(0, "GET", get, nil, nil); status != http.StatusNotFound {
 		t.Errorf("before it is there: %d", status)
 	}
+
 	for range 2 { // a client that missed the answer puts it again
 		if status, body, header := h.send(1, "PUT", put, typed("text/plain"), strings.NewReader("hello")); status != http.StatusCreated || header.Get("Access-Control-Allow-Origin") != "*" {
 			t.Fatalf("%d %s %v", status, body, header)
 		}
 	}
+
 	if status, body, _ := h.send(0, "GET", get, nil, nil); status != http.StatusOK || body != "hello" {
 		t.Errorf("%s: %d %q", get, status, body)
 	}
@@ -109,19 +121,22 @@ func TestAnyNodeTakesTheFileOfASlot(t *testing.T) {
 	if status, _, _ := h.send(0, "PUT", put, nil, strings.NewReader("other")); status != http.StatusConflict {
 		t.Errorf("another file in the same slot: %d", status)
 	}
+
 	id, own := h.services[1].Upload("ana", get)
 	if _, bens := h.services[1].Upload("ben", get); !own || bens {
 		t.Errorf("%s is ana's: %t, ben's: %t", id, own, bens)
 	}
 }
 
-// TestPhotosOfStaffKeepNoPosition has an XMPP client put a photo: the slot is for all of it, and what is stored is shorter.
-func TestPhotosOfStaffKeepNoPosition(t *testing.T) {
+// TestStaffPhotoLocationIsStripped has an XMPP client put a photo: the slot is for all of it, and
+// what is stored is shorter.
+func TestStaffPhotoLocationIsStripped(t *testing.T) {
 	h := newTestDesk(t)
 	photo, err := os.ReadFile("../../../cluster/desk/photo/testdata/position.jpg")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	put, get := h.slot("IMG_1.jpg", "image/jpeg", string(photo))
 	if status, body, _ := h.send(0, "PUT", put, typed("image/jpeg"), bytes.NewReader(photo)); status != http.StatusCreated {
 		t.Fatalf("%d %s", status, body)
@@ -131,13 +146,14 @@ func TestPhotosOfStaffKeepNoPosition(t *testing.T) {
 	}
 }
 
-func TestASlotHoldsToWhatWasAskedFor(t *testing.T) {
+func TestPutMustMatchSlot(t *testing.T) {
 	h := newTestDesk(t)
 	put, _ := h.slot("a.txt", "text/plain", "hello")
 	h.blobs.Refuse(&desk.Error{Code: desk.NoQuorum})
 	if status, _, header := h.send(0, "PUT", put, nil, strings.NewReader("hello")); status != http.StatusServiceUnavailable || header.Get("Retry-After") == "" {
 		t.Errorf("without a majority: %d", status)
 	}
+
 	h.blobs.Refuse(nil)
 	unsized := func(s string) io.Reader { return struct{ io.Reader }{strings.NewReader(s)} }
 	for name, tc := range map[string]struct {
@@ -159,6 +175,7 @@ func TestASlotHoldsToWhatWasAskedFor(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h.now = h.now.Add(tc.after)
 			defer func() { h.now = h.now.Add(-tc.after) }()
+
 			header := http.Header{}
 			if tc.kind != "" {
 				header = typed(tc.kind)
@@ -179,9 +196,11 @@ func TestSlotsAreLimited(t *testing.T) {
 			t.Errorf("%d bytes: %v", size, err)
 		}
 	}
+
 	for range slotBurst {
 		h.slot("a", "", "x")
 	}
+
 	_, _, err := h.services[0].Slot(t.Context(), "ana", "a", "", 1)
 	var refused *desk.Error
 	if !errors.As(err, &refused) || refused.Code != desk.Busy || refused.At <= desk.At(h.now) {
@@ -192,7 +211,7 @@ func TestSlotsAreLimited(t *testing.T) {
 	}
 }
 
-func TestAddressesOfFiles(t *testing.T) {
+func TestFileURLs(t *testing.T) {
 	h := newTestDesk(t)
 	_, get := h.slot("a.txt", "", "x")
 	for address, want := range map[string]bool{
@@ -221,13 +240,14 @@ func form(name, content string) (http.Header, io.Reader) {
 	return typed(w.FormDataContentType()), &b
 }
 
-func TestAPageSendsOneFile(t *testing.T) {
+func TestUploadPageIsSingleUse(t *testing.T) {
 	h := newTestDesk(t)
 	page := h.services[0].Page("ana", 1)
 	status, body, header := h.send(1, "GET", page, nil, nil)
 	if status != http.StatusOK || !strings.Contains(body, "Ida &lt;b&gt;") || !strings.Contains(body, `type="file"`) || header.Get("Cache-Control") != "no-store" {
 		t.Fatalf("%d %s", status, body)
 	}
+
 	for _, c := range []struct {
 		rule, name, content string
 		want                int
@@ -243,6 +263,7 @@ func TestAPageSendsOneFile(t *testing.T) {
 			t.Errorf("%s: %d %s", c.rule, status, body)
 		}
 	}
+
 	err := h.View(t.Context(), desk.PatronActor("p1"), func(r desk.Reader) error {
 		found, err := r.ChatFiles(1)
 		if len(found) != 1 || found[0].Name != "a.txt" || found[0].Owner != "ana" {
@@ -255,13 +276,15 @@ func TestAPageSendsOneFile(t *testing.T) {
 	}
 }
 
-func TestAPageSaysWhyItDoesNotSend(t *testing.T) {
+func TestUploadPageErrors(t *testing.T) {
 	h := newTestDesk(t)
-	page, bens := h.services[0].Page("ana", 1), h.services[0].Page("ben", 1)
+	page := h.services[0].Page("ana", 1)
+	bens := h.services[0].Page("ben", 1)
 	header, in := form("a.txt", "hello")
 	if status, body, _ := h.send(0, "POST", bens, header, in); status != http.StatusConflict || !strings.Contains(body, "Ana ") {
 		t.Errorf("for a colleague's chat: %d %s", status, body)
 	}
+
 	h.do(desk.StaffActor("ana", ""), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Good morning."})
 	h.do(desk.StaffActor("ana", ""), &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}, Force: true})
 	header, in = form("a.txt", "hello")
@@ -271,6 +294,7 @@ func TestAPageSaysWhyItDoesNotSend(t *testing.T) {
 	if status, _, _ := h.send(0, "GET", page+"x", nil, nil); status != http.StatusNotFound {
 		t.Errorf("an address that is not whole: %d", status)
 	}
+
 	h.now = h.now.Add(11 * time.Minute)
 	if status, _, _ := h.send(0, "GET", page, nil, nil); status != http.StatusGone {
 		t.Errorf("after its time: %d", status)
@@ -280,7 +304,7 @@ func TestAPageSaysWhyItDoesNotSend(t *testing.T) {
 // An id tells whose upload it is, and nobody else can make it.
 func TestFileIDs(t *testing.T) {
 	s := web.SigningKey("key")
-	id := fileID(s, "ana")
+	id := newFileID(s, "ana")
 	for _, c := range []struct {
 		seal        web.SigningKey
 		account, id string
@@ -292,7 +316,7 @@ func TestFileIDs(t *testing.T) {
 		{s, "ana", "", false},
 		{web.SigningKey("another"), "ana", id, false},
 	} {
-		if got := owns(c.seal, c.account, c.id); got != c.own {
+		if got := ownsFile(c.seal, c.account, c.id); got != c.own {
 			t.Errorf("%s owns %q: %t", c.account, c.id, got)
 		}
 	}

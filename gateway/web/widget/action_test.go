@@ -10,7 +10,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Patrons read "/me waves" as chat programs show it (XEP-0245). What they write themselves stays as it is.
+// Patrons read "/me waves" as chat programs show it (XEP-0245). What they write themselves stays as
+// it is.
 func TestActions(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, _ := h.open("/me asks")
@@ -20,11 +21,13 @@ func TestActions(t *testing.T) {
 	line := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "/me wvaes"}).Line
 	h.as("ana", &desk.CorrectLine{Chat: n, Line: line, Text: "/me waves"})
 	var texts []string
+
 	for _, e := range h.history(chat, token).Events {
 		if e.Text != nil {
 			texts = append(texts, *e.Text)
 		}
 	}
+
 	if want := []string{"/me asks", "/menu is a page", "* Ana waves", "* Ana waves"}; !slices.Equal(texts, want) {
 		t.Errorf("the events say %q, want %q", texts, want)
 	}

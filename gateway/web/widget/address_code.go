@@ -12,7 +12,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// SendCode implements console.AddressCodes. The mail has the code and nothing of the chat, since somebody else may have typed the address.
+// SendCode implements console.AddressCodes. The email contains the verification code but no chat
+// content, since the address is not verified yet.
 func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Reply, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, actor, number)
 	if err == nil {
@@ -21,33 +22,50 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	n, err := rand.Int(rand.Reader, big.NewInt(1_000_000))
 	if err != nil {
 		return desk.Reply{}, fmt.Errorf("make a code: %w", err)
 	}
+
 	code := fmt.Sprintf("%0*d", desk.CodeDigits, n)
 	say := s.server.Pages().Language(s.server.Pages().Locale(chat.Locale))
 	err = s.cfg.Mailer.QueueOnce(ctx, desk.Letter{
-		ID: strings.ToLower(rand.Text()), To: chat.Email, Deadline: desk.At(s.cfg.Now().Add(desk.CodeLife)), Chat: number,
-		Subject: say.Mail.Fill("code.subject", "library", library), Text: say.Mail.Fill("code.text", "library", library, "code", code),
+		ID:       strings.ToLower(rand.Text()),
+		To:       chat.Email,
+		Deadline: desk.At(s.cfg.Now().Add(desk.CodeLife)),
+		Chat:     number,
+		Subject:  say.Mail.Fill("code.subject", "library", library),
+		Text:     say.Mail.Fill("code.text", "library", library, "code", code),
 	})
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	return s.store.Do(ctx, desk.Request{Actor: actor, Command: &desk.SendAddressCode{
-		Chat: number, Email: chat.Email, Hash: desk.CodeHash(chat, code), Text: say.Pages.Fill("code.sent", "email", chat.Email),
+		Chat:  number,
+		Email: chat.Email,
+		Hash:  desk.CodeHash(chat, code),
+		Text:  say.Pages.Fill("code.sent", "email", chat.Email),
 	}})
 }
 
-// readChatAndLibrary reads a chat, and what its patron knows the library by: its name, or else the department's.
-func (s *Service) readChatAndLibrary(ctx context.Context, actor desk.Actor, number uint64) (chat *desk.Chat, library string, err error) {
+// readChatAndLibrary returns a chat and its library's name, falling back to the department's public
+// name.
+func (s *Service) readChatAndLibrary(
+	ctx context.Context, actor desk.Actor, number uint64,
+) (chat *desk.Chat, library string, err error) {
 	library, err = desk.Read(ctx, s.store, actor, func(rd desk.Reader) (name string, err error) {
-		if chat, err = rd.Chat(number); err != nil {
+		chat, err = rd.Chat(number)
+		if err != nil {
 			return "", err
 		}
-		if name = rd.LibraryName(chat.Department); name != "" {
+
+		name = rd.LibraryName(chat.Department)
+		if name != "" {
 			return name, nil
 		}
+
 		department, err := rd.Department(chat.Department)
 		if err != nil {
 			return "", err

@@ -13,7 +13,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestAddressCode sends a code in the patron's language, which proves the address once it is written in the chat.
+// TestAddressCode sends a code in the patron's language, which proves the address once it is
+// written in the chat.
 func TestAddressCode(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("es", "¿Dónde?")
@@ -22,11 +23,13 @@ func TestAddressCode(t *testing.T) {
 	if _, err := h.services[0].SendCode(t.Context(), ana, n); !errors.Is(err, &desk.Error{Code: desk.NeedsEmail, Field: "email"}) {
 		t.Errorf("without an address: %v", err)
 	}
+
 	h.as("ana", &desk.SetContact{Chat: n, Email: "mia@example.org"})
 	h.post.refuse(&desk.Error{Code: desk.Busy, Field: "email"})
 	if _, err := h.services[0].SendCode(t.Context(), ana, n); !errors.Is(err, &desk.Error{Code: desk.Busy, Field: "email"}) {
 		t.Errorf("to an address that gets no more: %v", err)
 	}
+
 	h.post.refuse(nil)
 	if got := h.told(chat, token); slices.ContainsFunc(got, func(s string) bool { return strings.Contains(s, "código") }) {
 		t.Errorf("the patron is told of a code that wasn't sent: %q", got)
@@ -34,6 +37,7 @@ func TestAddressCode(t *testing.T) {
 	if _, err := h.services[0].SendCode(t.Context(), ana, n); err != nil {
 		t.Fatal(err)
 	}
+
 	mail := h.post.last(t)
 	code := regexp.MustCompile(`\b\d{6}\b`).FindString(mail.Text)
 	if mail.To != "mia@example.org" || code == "" || strings.Contains(mail.Text, "¿Dónde?") {
@@ -42,6 +46,7 @@ func TestAddressCode(t *testing.T) {
 	if got := h.told(chat, token); !strings.Contains(got[len(got)-1], "Hemos enviado un código a mia@example.org.") {
 		t.Errorf("the patron reads %q", got)
 	}
+
 	h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "code-1", "text": "Es " + code[:3] + " " + code[3:]})
 	h.until("verified", func(c *desk.Chat) bool { return c.Verified }, n)
 	if _, err := h.services[0].SendCode(t.Context(), ana, n); !errors.Is(err, &desk.Error{Code: desk.Exists, Field: "verified"}) {

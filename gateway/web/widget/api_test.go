@@ -28,6 +28,7 @@ func TestDepartments(t *testing.T) {
 	if a := h.call("GET", "/api/v1/departments/reference.txt", "", nil); string(a.body) != "online\n" {
 		t.Errorf("txt: %q", a.body)
 	}
+
 	a := h.call("GET", "/api/v1/departments/reference.svg", "", nil)
 	if a.header.Get("Content-Type") != "image/svg+xml" || !strings.Contains(string(a.body), "Reference: online") {
 		t.Errorf("svg: %s", a.body)
@@ -45,26 +46,31 @@ func TestOpenIsIdempotent(t *testing.T) {
 	if first.status != 201 {
 		t.Fatalf("open: %d %s", first.status, first.body)
 	}
+
 	var a, b openResponse
 	first.decode(t, &a)
 	if a.Chat == "" || a.Seq == 0 || a.Epoch == 0 || len(a.Nodes) != 1 {
 		t.Errorf("answer: %s", first.body)
 	}
+
 	again := h.call("POST", "/api/v1/chats", "", body)
 	again.decode(t, &b)
 	if again.status != 200 || !cmp.Equal(a, b) {
 		t.Errorf("same id, same body: %d %s", again.status, again.body)
 	}
+
 	body["question"] = "Something else"
 	if c := h.call("POST", "/api/v1/chats", "", body); c.status != 422 || c.code() != web.CodeReused {
 		t.Errorf("same id, other body: %d %s", c.status, c.body)
 	}
+
 	body["id"] = "q2"
 	more := h.call("POST", "/api/v1/chats", "", body)
 	more.decode(t, &b)
 	if more.status != 200 || b.Chat != a.Chat || b.Seq <= a.Seq {
 		t.Errorf("other id, same token: %d %s", more.status, more.body)
 	}
+
 	want := []string{"waiting", "message patron: Where are the maps?", "message patron: Something else"}
 	if diff := cmp.Diff(want, story(h.history(a.Chat, token).Events)); diff != "" {
 		t.Error(diff)
@@ -76,6 +82,7 @@ func TestOpenRefusals(t *testing.T) {
 	good := func() obj {
 		return obj{"id": "q1", "token": newToken(), "department": "reference", "question": "Hello"}
 	}
+
 	for name, c := range map[string]struct {
 		edit   func(obj)
 		status int
@@ -108,12 +115,14 @@ func TestOpenRefusals(t *testing.T) {
 			}
 		})
 	}
+
 	if a := h.call("POST", "/api/v1/chats", "", strings.Repeat("é", 4000)); a.status != 400 {
 		t.Errorf("not JSON: %d", a.status)
 	}
 	if a := h.call("POST", "/api/v1/chats", "", "{\"id\":\"\xff\"}"); a.status != 400 || a.code() != web.CodeBadRequest {
 		t.Errorf("invalid UTF-8: %d %s", a.status, a.body)
 	}
+
 	plain := func(r *http.Request) { r.Header.Set("Content-Type", "text/plain") }
 	if a := h.call("POST", "/api/v1/chats", "", good(), plain); a.status != 415 || a.code() != web.CodeMediaType {
 		t.Errorf("text/plain: %d %s", a.status, a.body)
@@ -146,6 +155,7 @@ func TestTokens(t *testing.T) {
 			t.Errorf("%s: %d %s, want %d", c.name, a.status, a.body, c.status)
 		}
 	}
+
 	if a := h.call("GET", "/api/v1/chats/"+chat+"/events?Access_Token="+token, token, nil); a.code() != web.CodeTokenInURL {
 		t.Errorf("token in URL: %s", a.body)
 	}
@@ -164,12 +174,14 @@ func TestMessages(t *testing.T) {
 	if a := h.call("POST", path, token, obj{"id": "m1", "text": "other"}); a.status != 422 || a.code() != web.CodeReused {
 		t.Errorf("same id, other text: %d %s", a.status, a.body)
 	}
+
 	if a := h.call("POST", path, token, obj{"id": "m2", "text": strings.Repeat("😀", 4000)}); a.status != 201 {
 		t.Errorf("4,000 characters: %d %s", a.status, a.body)
 	}
 	if a := h.call("POST", path, token, obj{"id": "m3", "text": strings.Repeat("😀", 4001)}); a.status != 422 {
 		t.Errorf("4,001 characters: %d", a.status)
 	}
+
 	h.call("POST", path, token, obj{"id": "m4", "text": "a\r\nb\x00\x07\u202ec\u2028d"})
 	events := h.history(chat, token).Events
 	if got := *events[2].Text; got != text || events[2].ID != "m1" {
@@ -192,24 +204,29 @@ func TestConversation(t *testing.T) {
 	if v.State != "claimed" || v.By != "Ana" || v.Department != "reference" {
 		t.Errorf("chat: %+v", v)
 	}
+
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	want := []string{"waiting", "message patron: Do you have maps?", "claimed Ana", "message staff Ana: We do", "closed Ana"}
 	events := h.history(chat, token).Events
 	if diff := cmp.Diff(want, story(events)); diff != "" {
 		t.Error(diff)
 	}
+
 	last := events[len(events)-1]
 	if last.Until == nil || last.Until.Sub(last.At) != 2*time.Minute {
 		t.Errorf("closed: %+v", last)
 	}
+
 	a := h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m1", "text": "One more thing"})
 	if a.status != 201 {
 		t.Fatalf("within the time: %d %s", a.status, a.body)
 	}
+
 	h.as("ana", &desk.CloseChat{Chat: n})
 	if err := h.store.Advance(3 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
+
 	a = h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m2", "text": "Too late"})
 	if a.status != 409 || a.code() != web.CodeChatClosed {
 		t.Errorf("after the time: %d %s", a.status, a.body)
@@ -221,6 +238,7 @@ func TestSmallCalls(t *testing.T) {
 	chat, token, seq := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	post := func(what string, body any) answer { return h.call("POST", "/api/v1/chats/"+chat+"/"+what, token, body) }
+
 	for what, body := range map[string]any{
 		"typing": obj{"on": true}, "seen": obj{"seq": seq, "visible": true}, "contact": obj{"email": "a@b.example", "name": "A\nB"},
 	} {
@@ -228,12 +246,14 @@ func TestSmallCalls(t *testing.T) {
 			t.Errorf("%s: %d %s", what, a.status, a.body)
 		}
 	}
+
 	if a := post("contact", obj{"email": "nobody"}); a.status != 422 {
 		t.Errorf("bad address: %d", a.status)
 	}
 	if a := post("seen", obj{"seq": seq + 1000}); a.status != 422 {
 		t.Errorf("seen of the future: %d", a.status)
 	}
+
 	h.until("seen is committed", func(c *desk.Chat) bool { return c.Shown == seq && c.Received == seq }, n)
 	h.until("contact is kept", func(c *desk.Chat) bool { return c.Email == "a@b.example" && c.Name == "A B" }, n)
 	if got := h.hints.said; len(got) != 1 || got[0] != (Typing{Chat: n, FromPatron: true, On: true}) {
@@ -242,6 +262,7 @@ func TestSmallCalls(t *testing.T) {
 	if a := post("leave", nil); a.status != 204 {
 		t.Errorf("leave: %d %s", a.status, a.body)
 	}
+
 	h.until("the chat is missed", func(c *desk.Chat) bool { return c.State == desk.Missed && len(c.Attached) == 0 }, n)
 	if a := post("transcript", obj{"email": "a@b.example"}); a.status != 204 {
 		t.Errorf("transcript: %d %s", a.status, a.body)
@@ -280,9 +301,11 @@ func TestFloods(t *testing.T) {
 			t.Errorf("line 21: %d %s %v", a.status, a.body, a.header)
 		}
 	}
+
 	if got := len(h.history(chat, token).Events); got != 22 {
 		t.Errorf("%d events", got)
 	}
+
 	h.open("two")
 	h.open("three")
 	a := h.call("POST", "/api/v1/chats", "", obj{"id": "q", "token": newToken(), "department": "reference", "question": "four"})
@@ -291,6 +314,7 @@ func TestFloods(t *testing.T) {
 	if a.status != 429 || p.Form != "/chat/reference" || a.header.Get("Retry-After") == "" {
 		t.Errorf("fourth chat: %d %s", a.status, a.body)
 	}
+
 	s := h.dial(0, chat, token, desk.Cursor{})
 	s.expect("ready")
 	if a := h.call("GET", "/api/v1/chats/"+chat+"/events?wait=1", token, nil); a.status != 429 {
@@ -307,6 +331,7 @@ func TestNoQuorum(t *testing.T) {
 	if a.status != 503 || a.code() != web.CodeUnavailable || a.header.Get("Retry-After") == "" {
 		t.Errorf("%d %s", a.status, a.body)
 	}
+
 	h.store.Refuse(errors.New("disk on fire"))
 	a = h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m1", "text": "x"})
 	if a.status != 500 || strings.Contains(string(a.body), "fire") {
@@ -332,10 +357,12 @@ func TestPages(t *testing.T) {
 			t.Errorf("%s: inline script or style", path)
 		}
 	}
+
 	es := h.call("GET", "/chat/reference?lang=es", "", nil)
 	if !strings.Contains(string(es.body), `lang="es" dir="ltr"`) || !strings.Contains(string(es.body), "Tu pregunta") {
 		t.Error("no Spanish page")
 	}
+
 	csp := h.call("GET", "/chat/reference", "", nil).header.Get("Content-Security-Policy")
 	for _, want := range []string{"script-src 'self'", "frame-ancestors 'self' http://127.0.0.1", "https://library.example", "connect-src 'self'"} {
 		if !strings.Contains(csp, want) {

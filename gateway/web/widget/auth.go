@@ -23,7 +23,7 @@ const tokenBytes = 32
 type patron struct {
 	chat  uint64
 	hash  string
-	since time.Time // when the call began
+	since time.Time // when the request began
 }
 
 func (p patron) actor() desk.Actor { return desk.PatronActor(p.hash) }
@@ -48,40 +48,44 @@ func tokenInURL(r *http.Request) error {
 	for name := range r.URL.Query() {
 		switch strings.ToLower(name) {
 		case "token", "access_token", "bearer", "authorization":
-			return web.NewProblem(http.StatusBadRequest, web.CodeTokenInURL, "A token belongs in the Authorization header, never in a URL.")
+			return web.NewProblem(http.StatusBadRequest, web.CodeTokenInURL,
+				"A token belongs in the Authorization header, never in a URL.")
 		}
 	}
 	return nil
 }
 
-// bearer returns the token of a call.
+// bearerToken returns the token from the Authorization header.
 func bearer(r *http.Request) (token string, ok bool) {
 	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
 }
 
-// chatHandler handles a call of a chat's patron.
+// chatHandler handles a request from an authenticated patron.
 type chatHandler func(w http.ResponseWriter, r *http.Request, p patron) error
 
-// ofChat is for the calls that need the token of the chat in their path. That alone doesn't make the patron present: one who leaves an
-// address or a rating is not back in the chat. A missing or malformed token is 401, a chat that doesn't exist 404, and the token of another
-// chat 403.
+// withChatAuth requires the bearer token of the chat in the path. It responds with 401 for a
+// missing or malformed token, 404 for an unknown chat and 403 for another chat's token. It does not
+// mark the patron as present: submitting an email address or a rating is not a return to the chat.
 func (s *Service) ofChat(h chatHandler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		token, ok := bearer(r)
 		if !ok {
-			return web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "The call needs the chat's token as Authorization: Bearer.")
+			return web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized,
+				"The call needs the chat's token as Authorization: Bearer.")
 		}
+
 		p, err := s.admit(r.Context(), r.PathValue("chat"), token)
 		if err != nil {
 			return err
 		}
+
 		s.remember(r, p.chat)
 		return h(w, r, p)
 	}
 }
 
-// deed is for the calls that take a JSON body and answer without content.
+// jsonAction adapts a handler that takes a JSON body and responds with 204 No Content.
 func deed[B any](do func(r *http.Request, p patron, body B) error) chatHandler {
 	return func(w http.ResponseWriter, r *http.Request, p patron) error {
 		var body B
@@ -95,22 +99,26 @@ func deed[B any](do func(r *http.Request, p patron, body B) error) chatHandler {
 	}
 }
 
-// admit checks a token for a chat.
+// authenticate verifies that token grants access to chat.
 func (s *Service) admit(ctx context.Context, chat, token string) (patron, error) {
 	hash, ok := hashToken(token)
 	if !ok {
 		return patron{}, web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "This is not a chat's token.")
 	}
+
 	number, err := strconv.ParseUint(chat, 10, 63)
 	if err != nil || strconv.FormatUint(number, 10) != chat {
 		return patron{}, &desk.Error{Code: desk.NotFound, Field: "chat"}
 	}
+
 	p := patron{chat: number, hash: hash, since: time.Now()}
 	_, err = s.readChat(ctx, p.actor(), number)
 	if !desk.IsNotFound(err) {
 		return p, err
 	}
-	// To a patron without access the chat doesn't exist. Whether it does decides between 403 and 404.
+
+	// The domain hides other patrons' chats as NotFound. Read as the node to choose between 403 and
+	// 404.
 	if _, unknown := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number); unknown == nil {
 		err = &desk.Error{Code: desk.NotAllowed}
 	}

@@ -11,21 +11,25 @@ import (
 	"refdesk/gateway/web"
 )
 
-// A ban knows a patron by two marks. Their page gets one when they are banned, and sends it with each new chat. The other is a keyed hash of
-// their address: this node remembers it for a while, only in memory, and adds it when staff ban the patron.
+// A ban identifies a patron in two ways, which the domain and the API call "marks". One is a token
+// that the banned browser stores and sends with each new chat. The other is a keyed hash of the IP
+// address, which this node keeps in memory only and adds to the ban afterwards.
 const (
 	bansWaiting = 64
-	maxMarks    = 20 // that a browser may send
+	maxMarks    = 20 // ban tokens per request
 )
 
-// remember records where a chat's patron is.
+// recordClientIP stores the hashed IP address of a chat's patron, in case they are banned later.
 func (s *Service) remember(r *http.Request, chat uint64) { s.origins.add(chat, s.originOf(r)) }
 
-// shutOut reports whether a ban keeps the sender of a request, whose browser has some marks, from opening a chat in a department.
+// isBanned reports whether the client's IP address or one of its ban tokens is banned from
+// department.
 func (s *Service) shutOut(r *http.Request, department string, marks []string) (bool, error) {
-	if len(marks) > maxMarks || slices.ContainsFunc(marks, func(m string) bool { return len(m) > 64 || cleanLine(m) != m }) {
+	malformed := func(m string) bool { return len(m) > 64 || cleanLine(m) != m }
+	if len(marks) > maxMarks || slices.ContainsFunc(marks, malformed) {
 		return false, web.Invalid("ban_marks", "Send at most 20 marks, as the events of earlier chats gave them.")
 	}
+
 	o := s.originOf(r)
 	return desk.Get(r.Context(), s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) bool {
 		return rd.Banned(append(marks, o.address.String(), o.network.String()), department, desk.At(s.cfg.Now()))
@@ -42,16 +46,17 @@ func (s *Service) unbannedChat(ctx context.Context, p patron) (*desk.Chat, error
 	return chat, err
 }
 
-// addBan gives the event that ends a chat the mark that its patron's browser is to keep, while their ban holds.
+// addBan adds the ban token and its expiry to a "closed" event, if the ban is still active.
 func (s *Service) addBan(rd desk.Reader, chat uint64, out *Event) error {
 	b, err := rd.BrowserBan(chat)
 	if b != nil && desk.At(s.cfg.Now()) < b.Until {
-		out.Mark, out.Ends = b.Mark, new(b.Until.Std())
+		out.Mark = b.Mark
+		out.Ends = new(b.Until.Std())
 	}
 	return err
 }
 
-// runBans extends bans to the addresses that this node has seen, until ctx ends.
+// runBans adds the patron's hashed IP address to each new ban, until ctx is cancelled.
 func (s *Service) runBans(ctx context.Context) {
 	for {
 		select {
@@ -68,17 +73,20 @@ func (s *Service) runBans(ctx context.Context) {
 func (s *Service) extendBan(ctx context.Context, chat uint64) error {
 	o, ok := s.origins.get(chat)
 	if !ok {
-		return nil // another node has seen them
+		return nil // the patron used another node
 	}
+
 	node := desk.NodeActor(s.cfg.Node)
 	b, err := desk.Read(ctx, s.store, node, func(rd desk.Reader) (*desk.Ban, error) { return rd.BrowserBan(chat) })
-	if err != nil || b == nil && o.network.String() == "" {
+	if err != nil || (b == nil && o.network.String() == "") {
 		return err
 	}
+
 	extend := &desk.BanNetwork{Chat: chat, Mark: o.address.String()}
 	if b == nil {
 		extend.Mark = o.network.String()
 	}
+
 	_, err = s.commit(ctx, node, desk.Key{}, extend)
 	return err
 }

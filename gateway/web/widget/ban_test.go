@@ -15,7 +15,8 @@ import (
 	"refdesk/gateway/web"
 )
 
-// A ban reaches the patron's browser wherever it is, and their address unless many people share it. Below level 5 it reaches their network.
+// A ban reaches the patron's browser wherever it is, and their address unless many people share it.
+// Below level 5 it reaches their network.
 func TestBan(t *testing.T) {
 	for name, c := range map[string]struct {
 		level      uint64
@@ -30,9 +31,14 @@ func TestBan(t *testing.T) {
 		"level 4":                           {4, "198.51.100.7", []string{"198.51.100.8"}, []string{"198.51.101.7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := newTestDesk(t, options{level: c.level, limits: Limits{Chats: 1000, ChatEvery: time.Millisecond}, frame: func(c *web.Config) {
-				c.TrustedProxies, c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}
-			}})
+			h := newTestDesk(t, options{
+				level:  c.level,
+				limits: Limits{Chats: 1000, ChatEvery: time.Millisecond},
+				frame: func(c *web.Config) {
+					c.TrustedProxies, c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}
+				},
+			})
+
 			open := func(from, token string, marks ...string) answer {
 				body := obj{"id": "q", "token": token, "department": "reference", "question": "x"}
 				if marks != nil {
@@ -40,6 +46,7 @@ func TestBan(t *testing.T) {
 				}
 				return h.call("POST", "/api/v1/chats", "", body, func(r *http.Request) { r.Header.Set("X-Forwarded-For", from) })
 			}
+
 			token := newToken()
 			open(c.from, token)
 			h.as("ana", &desk.ClaimChat{Chat: 1})
@@ -50,16 +57,19 @@ func TestBan(t *testing.T) {
 			if err := h.services[0].extendBan(t.Context(), 1); err != nil { // as the service does by itself, a little later
 				t.Fatal(err)
 			}
+
 			for _, from := range c.out {
 				if a := open(from, newToken()); a.status != 409 {
 					t.Errorf("from %s: %d %s", from, a.status, a.body)
 				}
 			}
+
 			for _, from := range c.spare {
 				if a := open(from, newToken()); a.status != 201 {
 					t.Errorf("from %s: %d %s", from, a.status, a.body)
 				}
 			}
+
 			mark, _ := hashToken(token)
 			events := string(h.call("GET", "/api/v1/chats/1/events", token, nil).body)
 			if strings.Contains(events, `"ban_mark":"`+mark) != (c.level == 5) || strings.Contains(events, "writable_until") {
@@ -68,6 +78,7 @@ func TestBan(t *testing.T) {
 			if a := open("203.0.113.1", newToken(), mark); a.status != 409 {
 				t.Errorf("their browser, elsewhere: %d %s", a.status, a.body)
 			}
+
 			h.as("ana", &desk.LiftBan{Chat: 1})
 			if a := open(c.from, newToken(), mark); a.status != 201 {
 				t.Errorf("after the ban was lifted: %d %s", a.status, a.body)
@@ -76,7 +87,8 @@ func TestBan(t *testing.T) {
 	}
 }
 
-// Of two browsers on a campus, only the banned one stores anything. It finds the chat closed, and can leave its question.
+// Of two browsers on a campus, only the banned one stores anything. It finds the chat closed, and
+// can leave its question.
 func TestBrowserBan(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{frame: func(c *web.Config) { c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} }})
@@ -91,7 +103,8 @@ func TestBrowserBan(t *testing.T) {
 	const stored = `frame.contentWindow.localStorage.length`
 	b := visit(newBrowser(t))
 	b.until(`$("#start") && !$("#start").hidden`)
-	// The ban overtakes the chat's status, from which the page learns that its clock differs from the desk's.
+	// The ban overtakes the chat's status, from which the page learns that its clock differs from
+	// the desk's.
 	b.run(`((w, fetch) => (w.fetch = (url, o) => (/\/chats\/\d+$/.test(url) ? new Promise(() => {}) : fetch(url, o)), true))(frame.contentWindow, frame.contentWindow.fetch)`)
 	b.ask("You are all useless")
 	n := h.lastChat(desk.Waiting)

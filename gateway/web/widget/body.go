@@ -22,10 +22,12 @@ func readBody(r *http.Request, v any) error {
 	if r.ContentLength == 0 {
 		return nil
 	}
+
 	kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if err != nil || kind != "application/json" {
 		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "The body has to be application/json.")
 	}
+
 	data, err := io.ReadAll(r.Body)
 	if err != nil {
 		if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
@@ -33,6 +35,7 @@ func readBody(r *http.Request, v any) error {
 		}
 		return web.BadRequest("The body did not arrive whole.")
 	}
+
 	noteBody(r, data, v)
 	return decode(data, v)
 }
@@ -42,6 +45,7 @@ func decode(data []byte, v any) error {
 	if !utf8.Valid(data) {
 		return web.BadRequest("The JSON is not valid UTF-8.")
 	}
+
 	err := json.Unmarshal(data, v)
 	if kind, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && kind.Field != "" {
 		return web.Invalid(kind.Field, "The field has the wrong type.")
@@ -52,7 +56,7 @@ func decode(data []byte, v any) error {
 	return nil
 }
 
-// writeJSON answers with a value.
+// writeJSON writes v as a JSON response.
 func writeJSON(w http.ResponseWriter, status int, v any) error {
 	var buf bytes.Buffer
 	enc := json.NewEncoder(&buf)
@@ -60,12 +64,13 @@ func writeJSON(w http.ResponseWriter, status int, v any) error {
 	if err := enc.Encode(v); err != nil {
 		return err
 	}
+
 	w.Header().Set("Cache-Control", "no-store")
 	send(w, status, "application/json", buf.Bytes())
 	return nil
 }
 
-// created returns the status of a call that creates something: 201, or 200 if it existed before.
+// createdStatus returns 201, or 200 for a retry of an earlier request.
 func created(again bool) int {
 	if again {
 		return http.StatusOK
@@ -79,7 +84,7 @@ func noContent(w http.ResponseWriter) error {
 	return nil
 }
 
-// clientID checks an id made by the client: 1 to 64 printable ASCII characters without spaces.
+// validateClientID checks a client-generated ID: 1 to 64 printable ASCII characters without spaces.
 func clientID(id string) error {
 	if id == "" || len(id) > 64 {
 		return web.Invalid("id", "The id has 1 to 64 characters.")
@@ -102,7 +107,7 @@ func longText(field, text string) (string, error) {
 	return text, nil
 }
 
-// shortText cleans a text of one line, which may be empty and have at most most code points.
+// shortText cleans an optional single-line field and rejects it if it exceeds maxRunes.
 func shortText(field, text string, most int) (string, error) {
 	text = cleanLine(text)
 	if tooLong(text, most) {

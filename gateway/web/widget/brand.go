@@ -14,24 +14,28 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// frame returns what the pages of a department have around them: the library's name, colour, website and helpline, which without a
-// department are the desk's, and the texts of a locale. With an address it has a menu of other languages.
+// frame returns the common page data: translations and the branding of the department's library, or
+// of the desk if it has none. The language menu is omitted if pageURL is nil.
 func (s *Service) frame(ctx context.Context, v departmentView, locale string, address *url.URL) (ui.Frame, error) {
 	var b ui.Brand
 	for _, site := range s.server.Sites() {
-		if !strings.Contains(site, "*") { // which stands for many
+		if !strings.Contains(site, "*") { // skip wildcard origins
 			b.Site = site
 			break
 		}
 	}
+
 	err := s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
 		b.Name = r.Setting(desk.NameSetting)
 		b.Helpline = r.Helpline(v.ID)
 		b.Color = r.Setting(desk.ColorSetting)
 		return nil
 	})
+
 	if l := v.Library; l != nil {
-		b.Name, b.Site, b.Color = l.Name, l.URL, cmp.Or(l.Color, b.Color)
+		b.Name = l.Name
+		b.Site = l.URL
+		b.Color = cmp.Or(l.Color, b.Color)
 	}
 	return s.server.Pages().Frame(b, locale, address), err
 }

@@ -18,12 +18,14 @@ func TestBrand(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for path, name := range map[string]bool{"/": true, "/faq": true, "/faq?q=renew": true, "/chat/reference": false} {
 		_, _, body := h.page(0, path)
 		if !strings.Contains(body, `href="/brand/7a1f3d.css"`) || strings.Contains(body, "Willow &lt;Library&gt;</") != name {
 			t.Errorf("%s: %s", path, body)
 		}
 	}
+
 	for path, want := range map[string]int{"/brand/7a1f3d.css": http.StatusOK, "/brand/7a1f3d": http.StatusNotFound, "/brand/red.css": http.StatusNotFound} {
 		if status, _, _ := h.page(0, path); status != want {
 			t.Errorf("%s: %d, want %d", path, status, want)

@@ -16,8 +16,9 @@ import (
 	"refdesk/gateway/web"
 )
 
-// campus is a desk of three nodes with a library's website, its catalogue under the same domain, a vendor's search, whose button names
-// another department and another node, and a site that isn't listed.
+// campus is a desk of three nodes with a library's website, its catalogue under the same domain, a
+// vendor's search, whose button names another department and another node, and a site that isn't
+// listed.
 type campus struct {
 	*testDesk
 	www, catalogue, vendor, unlisted string
@@ -27,20 +28,25 @@ func newCampus(t *testing.T) *campus {
 	t.Helper()
 	c := &campus{}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		node, department := c.urls[0], "reference"
+		node := c.urls[0]
+		department := "reference"
 		if "http://"+r.Host == c.vendor {
-			node, department = c.urls[2], "digital"
+			node = c.urls[2]
+			department = "digital"
 		}
+
 		w.Header().Set("Content-Type", "text/html")
 		if r.URL.Path == "/private" {
 			w.Header().Set("Referrer-Policy", "no-referrer")
 		}
+
 		_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark"><title>Library</title><h1>Library</h1>
 			<script>window.came = location.href; addEventListener("message", (m) => { window[m.data.type] = m.data })</script>
 			<a id="www" href="%s/">Home</a> <a id="vendor" href="%[2]s/">Search</a> <a id="record" href="%[2]s/?id=7#copies">Record</a> <a id="unlisted" href="%[3]s/">Elsewhere</a>
 			<form action="%[2]s/"><input name="q" value="maps" aria-label="Search"><button id="go">Go</button></form>
 			<script src="%[4]s/widget.js" data-department="%[5]s" async></script>`, c.www, c.vendor, c.unlisted, node, department)
 	}))
+
 	t.Cleanup(server.Close)
 	at := func(host string) string { return strings.Replace(server.URL, "127.0.0.1", host+".localhost", 1) }
 	c.www, c.catalogue, c.vendor, c.unlisted = at("www.library"), at("catalogue.library"), at("search.vendor"), at("www.elsewhere")
@@ -78,7 +84,8 @@ func (b *browser) follow(selector, site string) {
 
 const oneAnswer = `button.ariaLabel === "Back to your chat, 1 new message" && document.title === "(1) Library"`
 
-// TestBrowserChatGoesAlong takes a chat on a phone to the catalogue without a link, to a vendor's site by one, and back.
+// TestBrowserChatGoesAlong takes a chat on a phone to the catalogue without a link, to a vendor's
+// site by one, and back.
 func TestBrowserChatGoesAlong(t *testing.T) {
 	t.Parallel()
 	c := newCampus(t)
@@ -124,8 +131,8 @@ func TestBrowserChatGoesAlong(t *testing.T) {
 	}
 }
 
-// TestBrowserChatEndsEverywhere sends a search form with the chat open, and ends it on the other site: the first one has nothing left for the
-// next person at this computer.
+// TestBrowserChatEndsEverywhere sends a search form with the chat open, and ends it on the other
+// site: the first one has nothing left for the next person at this computer.
 func TestBrowserChatEndsEverywhere(t *testing.T) {
 	t.Parallel()
 	c := newCampus(t)
@@ -147,11 +154,13 @@ func TestBrowserChatEndsEverywhere(t *testing.T) {
 	b.until(`!document.cookie && !sessionStorage.length`)
 }
 
-// TestBrowserNobodyIsLured gives patrons links with the code of somebody else's chat, from the same network and browser.
+// TestBrowserNobodyIsLured gives patrons links with the code of somebody else's chat, from the same
+// network and browser.
 func TestBrowserNobodyIsLured(t *testing.T) {
 	t.Parallel()
 	c := newCampus(t)
-	other, b := newBrowser(t), newBrowser(t)
+	other := newBrowser(t)
+	b := newBrowser(t)
 	other.askOn(c.www, "Somebody else's question")
 	link := func() string {
 		other.run(`window.code = null, frame.contentWindow.postMessage({refdesk: 1, type: "spent"}, "*")`)
@@ -189,13 +198,14 @@ func TestBrowserNobodyIsLured(t *testing.T) {
 	b.inChat(own)
 }
 
-// TestBrowserChatArrivesOnASlowDevice has a chat page that answers just when the button has begun to load it again. The code, which works
-// once, has to go to the page that stays.
+// TestBrowserChatArrivesOnASlowDevice has a chat page that answers just when the button has begun
+// to load it again. The code, which works once, has to go to the page that stays.
 func TestBrowserChatArrivesOnASlowDevice(t *testing.T) {
 	t.Parallel()
 	c := newCampus(t)
 	b := newBrowser(t)
 	b.askOn(c.www, "Where are the maps?")
+
 	b.Inject(`if (parent === window) {
 		const later = setTimeout, waits = [];
 		window.setTimeout = (f, ms) => ms >= 4000 ? void waits.push(f) : later(f, ms);
@@ -205,6 +215,7 @@ func TestBrowserChatArrivesOnASlowDevice(t *testing.T) {
 			if (m.data.type === "arrived") window.first ??= {page: pages, ok: m.data.ok};
 		});
 	}`)
+
 	b.follow("#record", c.vendor)
 	b.until(`window.first`)
 	if !b.is(`first.page > 1`) {
@@ -213,5 +224,6 @@ func TestBrowserChatArrivesOnASlowDevice(t *testing.T) {
 	if !b.is(`first.ok`) {
 		t.Fatal("the code was used up when the page came that stays")
 	}
+
 	b.inChat(`$("#log").textContent.includes("Where are the maps?")`)
 }

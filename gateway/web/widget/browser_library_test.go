@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// newLibrary starts the site of a library, with the chat button on each of its pages, and returns its URL. Its pages have the desk's own
-// origin, so that tests can look into the frame.
+// newLibrary starts the site of a library, with the chat button on each of its pages, and returns
+// its URL. Its pages have the desk's own origin, so that tests can look into the frame.
 func newLibrary(t *testing.T, h *testDesk) string {
 	t.Helper()
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -21,6 +21,7 @@ func newLibrary(t *testing.T, h *testDesk) string {
 		w.Header().Set("Content-Type", "text/html")
 		_, _ = fmt.Fprint(w, `<!doctype html><html lang="en"><title>Catalogue</title><h1>Catalogue</h1><script src="/widget.js" data-department="reference"></script>`)
 	}))
+
 	t.Cleanup(func() {
 		site.CloseClientConnections()
 		site.Close()

@@ -19,8 +19,8 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// scriptless keeps the pages' own scripts from running, or lets them run again. What the test evaluates runs either way,
-// but its timers don't, and axe needs some.
+// scriptless keeps the pages' own scripts from running, or lets them run again. What the test
+// evaluates runs either way, but its timers don't, and axe needs some.
 func (b *browser) scriptless(on bool) {
 	b.t.Helper()
 	b.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
@@ -29,7 +29,8 @@ func (b *browser) scriptless(on bool) {
 	}))
 }
 
-// TestBrowserWithoutScripts asks, searches and votes with a browser that runs no scripts, and looks at each page with axe.
+// TestBrowserWithoutScripts asks, searches and votes with a browser that runs no scripts, and looks
+// at each page with axe.
 func TestBrowserWithoutScripts(t *testing.T) {
 	t.Parallel()
 	axe := webtest.Axe(t)
@@ -39,6 +40,7 @@ func TestBrowserWithoutScripts(t *testing.T) {
 	b := newBrowser(t)
 	b.scriptless(true)
 	b.Do(chromedp.EmulateViewport(320, 900))
+
 	at := func(state string) {
 		b.scriptless(false) // the page has been read without them
 		b.Do(chromedp.Evaluate[chromedp.Void](axe + ";1"))
@@ -47,6 +49,7 @@ func TestBrowserWithoutScripts(t *testing.T) {
 			if dir == "" {
 				return
 			}
+
 			png, err := chromedp.Run(b.Ctx, chromedp.CaptureScreenshot())
 			if err == nil {
 				err = os.WriteFile(filepath.Join(dir, "plain-"+state+"-360-"+scheme+".png"), png, 0o600)
@@ -55,8 +58,10 @@ func TestBrowserWithoutScripts(t *testing.T) {
 				t.Fatal(err)
 			}
 		})
+
 		b.scriptless(true)
 	}
+
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/digital"))
 	b.until(`$(".ask") && $(".ask").offsetHeight > 0 && $("#start").hidden`)
 	at("start")
@@ -72,6 +77,7 @@ func TestBrowserWithoutScripts(t *testing.T) {
 	if got := h.faq("maps").Up; got != 1 {
 		t.Errorf("%d votes", got)
 	}
+
 	b.run(`$(".faq-ask a").click()`)
 	b.until(`$("#ask-question")`)
 	h.advance(3 * time.Second)
@@ -86,8 +92,8 @@ func TestBrowserWithoutScripts(t *testing.T) {
 	}
 }
 
-// TestBrowserQuestionNotSent has the desk restart while a question is sent, and come back with nobody on duty: the form turns to e-mail,
-// and still says that the question hasn't gone out.
+// TestBrowserQuestionNotSent has the desk restart while a question is sent, and come back with
+// nobody on duty: the form turns to e-mail, and still says that the question hasn't gone out.
 func TestBrowserQuestionNotSent(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -152,7 +158,8 @@ func TestBrowserKeyboardMail(t *testing.T) {
 	b.until(`$("#rate") && !$("#rate").hidden && $("#rate-more").hidden && !$("#contact").hidden && d.querySelectorAll(".star.on").length === 5`)
 }
 
-// Whoever gave an address with their question reads where the answer goes, isn't asked again, and can still come back.
+// Whoever gave an address with their question reads where the answer goes, isn't asked again, and
+// can still come back.
 func TestBrowserKnowsTheAddressOfWhoLeaves(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -178,6 +185,7 @@ func TestBrowserClosesWhileWriting(t *testing.T) {
 	if err := h.store.Admin(&desk.CloseSession{ID: "session-of-ana-0123456789"}); err != nil {
 		t.Fatal(err)
 	}
+
 	b.until(`$("#availability").className === "availability closed" && $("#start-button").textContent === "Send question" && !$("#ask-title").hidden`)
 	b.run(`$("#email").value = "noor@example.org", $("#start").requestSubmit()`)
 	b.until(`$("#asked-address").textContent === "noor@example.org"`)

@@ -11,14 +11,15 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestBrowserPromise shows the patron what is left of the time that they were promised: after a file, on a page that was loaded again, and
-// when a colleague has taken over. An answer ends it.
+// TestBrowserPromise shows the patron what is left of the time that they were promised: after a
+// file, on a page that was loaded again, and when a colleague has taken over. An answer ends it.
 func TestBrowserPromise(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	if err := h.store.Connect("ben"); err != nil {
 		t.Fatal(err)
 	}
+
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.ask("Where are the maps?")

@@ -19,7 +19,8 @@ import (
 // kept is an expression: one link to "What we keep" can be seen.
 const kept = `[...d.querySelectorAll('a[href^="/privacy?department=reference"]')].filter((a) => a.checkVisibility({visibilityProperty: true})).length === 1`
 
-// TestBrowserOffDuty opens the form while all staff are off duty: it says so, takes a question by e-mail, and says what is kept.
+// TestBrowserOffDuty opens the form while all staff are off duty: it says so, takes a question by
+// e-mail, and says what is kept.
 func TestBrowserOffDuty(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -45,8 +46,8 @@ var whenZoomed = map[string]string{
 	"70 % are for the chat":    `($("#scroll").clientHeight + $("#compose").clientHeight) / innerHeight > 0.7`,
 }
 
-// TestBrowserZoomedWhileWaiting waits in line at 400 % zoom and on a phone held sideways: status and question can be read whole, and the
-// FAQs wait behind a button.
+// TestBrowserZoomedWhileWaiting waits in line at 400 % zoom and on a phone held sideways: status
+// and question can be read whole, and the FAQs wait behind a button.
 func TestBrowserZoomedWhileWaiting(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{demo: true})
@@ -60,6 +61,7 @@ func TestBrowserZoomedWhileWaiting(t *testing.T) {
 	b.run(`button.click()`)
 	b.ask("Have you old maps?")
 	b.until(`$("#status").textContent.includes("number 2") && $("#meanwhile li") && $('[data-tick="sent"]')`)
+
 	for _, size := range [][2]int64{{568, 320}, {320, 256}} {
 		b.Do(chromedp.EmulateViewport(size[0], size[1]))
 		b.until(`frame.clientHeight === innerHeight && frame.clientWidth === innerWidth`)
@@ -70,6 +72,7 @@ func TestBrowserZoomedWhileWaiting(t *testing.T) {
 			}
 		}
 	}
+
 	b.Accessible("zoomed")
 	b.run(`$("#meanwhile .faqs-fold").click()`)
 	b.until(`$("#meanwhile li").checkVisibility() && $("#meanwhile .faqs-fold").ariaExpanded === "true"`)
@@ -82,7 +85,8 @@ func (b *browser) saved(expr string) {
 	b.until(`window.text && ` + expr)
 }
 
-// TestBrowserUnanswered leaves a chat that nobody has answered: one field asks for an address, and the saved chat has its date.
+// TestBrowserUnanswered leaves a chat that nobody has answered: one field asks for an address, and
+// the saved chat has its date.
 func TestBrowserUnanswered(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -97,7 +101,8 @@ func TestBrowserUnanswered(t *testing.T) {
 	b.until(`$("#contact").hidden && $("#mail")`)
 }
 
-// TestBrowserPrintsDates prints a chat that goes on past midnight: each day begins with its date, on paper only.
+// TestBrowserPrintsDates prints a chat that goes on past midnight: each day begins with its date,
+// on paper only.
 func TestBrowserPrintsDates(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -105,11 +110,13 @@ func TestBrowserPrintsDates(t *testing.T) {
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.ask("Late")
 	b.until(`$('[data-tick="sent"]')`)
+
 	// For this browser, the first message is from yesterday.
 	b.Inject(`{
 		const parse = JSON.parse;
 		JSON.parse = (text) => parse(text, (_, v) => v?.text === "Late" && v.at ? {...v, at: new Date(Date.parse(v.at) - 864e5).toISOString()} : v);
 	}`)
+
 	b.Do(chromedp.Reload())
 	b.until(`$('[data-tick="sent"]')`)
 	b.say("Early")
@@ -131,7 +138,7 @@ func TestTranscriptHasEachDate(t *testing.T) {
 	h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m", "text": "Early"})
 	want := "Late\n\n" + midnight.Format("2 January 2006") + "\n[00:00] You: Early"
 	if got := string(h.call("GET", "/api/v1/chats/"+chat+"/transcript", token, nil).body); !strings.Contains(got, want) {
-		t.Errorf("%s", got)
+		t.Errorf("transcript = %q, want it to contain %q", got, want)
 	}
 }
 
@@ -149,7 +156,8 @@ func TestBrowserTraditionalCharacters(t *testing.T) {
 	b.until(`$('[data-tick="sent"]') && $("#end").textContent === "結束聊天" && d.documentElement.lang === "zh-Hant-TW"`)
 }
 
-// TestBrowserInTurkish goes by keyboard from the button to the saved answer. No step shows a text in English, or gives one to a screen reader.
+// TestBrowserInTurkish goes by keyboard from the button to the saved answer. No step shows a text
+// in English, or gives one to a screen reader.
 func TestBrowserInTurkish(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -157,18 +165,21 @@ func TestBrowserInTurkish(t *testing.T) {
 	site.pages["/"] = `<!doctype html><html lang="tr"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Kütüphane</title><script src="/widget.js" data-fields='{"Raf": "G 57"}'></script>`
 	b := newBrowser(t)
 	english := locale.Get(locale.Base)
+
 	step := func(name string) {
 		t.Helper()
 		tree := b.Tree()
 		for _, texts := range []locale.Texts{english.Button, english.Pages} {
 			for _, text := range texts {
-				if len(text) > 3 && strings.Contains(tree, `"`+text+`"`) || strings.Contains(tree, "Reference") {
+				if (len(text) > 3 && strings.Contains(tree, `"`+text+`"`)) || strings.Contains(tree, "Reference") {
 					t.Fatalf("%s has %q:\n%s", name, text, tree)
 				}
 			}
 		}
+
 		b.shoot("turkish " + name)
 	}
+
 	b.Do(chromedp.EmulateViewport(320, 568), chromedp.Navigate(site.url))
 	b.until(`button?.textContent === "Bize sorun"`)
 	b.press(kb.Tab + kb.Enter)
@@ -190,7 +201,8 @@ func TestBrowserInTurkish(t *testing.T) {
 	step("privacy")
 }
 
-// TestBrowserOwnLanguage opens an English library's chat in a Turkish browser: Turkish is offered without scrolling, and the question goes along.
+// TestBrowserOwnLanguage opens an English library's chat in a Turkish browser: Turkish is offered
+// without scrolling, and the question goes along.
 func TestBrowserOwnLanguage(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)

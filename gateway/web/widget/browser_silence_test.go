@@ -13,7 +13,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// TestBrowserNodeFallsSilent pulls the cable of the page's node: no connection is closed, and the page goes on with another node all the same.
+// TestBrowserNodeFallsSilent pulls the cable of the page's node: no connection is closed, and the
+// page goes on with another node all the same.
 func TestBrowserNodeFallsSilent(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{nodes: 2})
@@ -31,8 +32,8 @@ func TestBrowserNodeFallsSilent(t *testing.T) {
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
 }
 
-// TestBrowserAsksRarelyWhenCalm counts the questions whether the node is there: who only waits asks more rarely, and at once when they begin to
-// write. Time stands still but for what the test adds.
+// TestBrowserAsksRarelyWhenCalm counts the questions whether the node is there: who only waits asks
+// more rarely, and at once when they begin to write. Time stands still but for what the test adds.
 func TestBrowserAsksRarelyWhenCalm(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -42,6 +43,7 @@ func TestBrowserAsksRarelyWhenCalm(t *testing.T) {
 		Date.now = () => now() + later;
 		setTimeout = (f, ms, ...rest) => (waits.push(ms), ms < 4500 && wait(f, ms, ...rest));
 		WebSocket = class extends WebSocket { send(text) { pings += text === '{"type":"ping"}'; super.send(text); } }`)
+
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.ask("Hello")
 	n := h.lastChat(desk.Waiting)
@@ -58,7 +60,8 @@ func TestBrowserAsksRarelyWhenCalm(t *testing.T) {
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2 && pings === 3`)
 }
 
-// TestBrowserNoMajority writes while the desk can't confirm anything: the page says so, keeps the line, and sends it later.
+// TestBrowserNoMajority writes while the desk can't confirm anything: the page says so, keeps the
+// line, and sends it later.
 func TestBrowserNoMajority(t *testing.T) {
 	t.Parallel()
 	g, o := withHeldStore(options{limits: Limits{CommitWithin: 20 * time.Millisecond}})

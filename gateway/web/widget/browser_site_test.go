@@ -15,7 +15,8 @@ import (
 	"refdesk/gateway/web"
 )
 
-// TestBrowserUnlistedSite puts the button on a site that the desk doesn't list: it opens a link to the chat, not a broken frame.
+// TestBrowserUnlistedSite puts the button on a site that the desk doesn't list: it opens a link to
+// the chat, not a broken frame.
 func TestBrowserUnlistedSite(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -23,6 +24,7 @@ func TestBrowserUnlistedSite(t *testing.T) {
 		w.Header().Set("Content-Type", "text/html")
 		_, _ = fmt.Fprintf(w, `<!doctype html><title>A library</title><h1>A library</h1><script src="%s/widget.js" data-department="reference" data-color="#ffee00" data-side="left" async></script>`, h.urls[0])
 	}))
+
 	t.Cleanup(site.Close)
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(site.URL))
@@ -35,14 +37,16 @@ func TestBrowserUnlistedSite(t *testing.T) {
 	b.until(`host.shadowRoot.querySelector("dialog").open`)
 }
 
-// TestBrowserNodeBehindTheAddressDies opens the chat while the node to which the desk's address leads is dead, first for everything, then for
-// all but the panel. When the address leads to another one the chat appears by itself.
+// TestBrowserNodeBehindTheAddressDies opens the chat while the node to which the desk's address
+// leads is dead, first for everything, then for all but the panel. When the address leads to
+// another one the chat appears by itself.
 func TestBrowserNodeBehindTheAddressDies(t *testing.T) {
 	t.Parallel()
 	var h *testDesk
 	var answers atomic.Value // the paths that are answered
 	answers.Store([]string{"/widget.js"})
 	asked := make(chan string, 100)
+
 	address := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if only := answers.Load().([]string); only != nil && !slices.Contains(only, r.URL.Path) {
 			select {
@@ -53,12 +57,14 @@ func TestBrowserNodeBehindTheAddressDies(t *testing.T) {
 		}
 		h.servers[0].Config.Handler.ServeHTTP(w, r)
 	}))
+
 	t.Cleanup(address.Close)
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html")
 		_, _ = fmt.Fprintf(w, `<!doctype html><title>A library</title><h1>A library</h1><script src="%s/widget.js" data-department="reference" async></script>
 			<script>addEventListener("message", (m) => { if (m.data.type === "ready") document.documentElement.className = "ready" })</script>`, address.URL)
 	}))
+
 	t.Cleanup(site.Close)
 	h = newTestDesk(t, options{frame: func(c *web.Config) { c.Sites = []string{site.URL} }})
 	b := newBrowser(t)
@@ -75,6 +81,7 @@ func TestBrowserNodeBehindTheAddressDies(t *testing.T) {
 			}
 		}
 	}
+
 	b.Do(chromedp.Navigate(site.URL))
 	b.until(`button`)
 	b.run(`button.click()`)
@@ -98,7 +105,8 @@ func TestBrowserShortAddress(t *testing.T) {
 	b.until(`$("#app").dataset.phase === "waiting"`)
 }
 
-// TestBrowserOffline takes the desk away from the page before a chat: no green dot says that somebody is there.
+// TestBrowserOffline takes the desk away from the page before a chat: no green dot says that
+// somebody is there.
 func TestBrowserOffline(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})

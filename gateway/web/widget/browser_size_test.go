@@ -11,8 +11,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestBrowserSmallScreens chats on phones, also held sideways and with a keyboard on the screen, and on a page that is zoomed to 200 and
-// 400 %: most of the height is for the messages and the field, and nothing is cut off.
+// TestBrowserSmallScreens chats on phones, also held sideways and with a keyboard on the screen,
+// and on a page that is zoomed to 200 and 400 %: most of the height is for the messages and the
+// field, and nothing is cut off.
 func TestBrowserSmallScreens(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -20,6 +21,7 @@ func TestBrowserSmallScreens(t *testing.T) {
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.ask("Do you have maps?")
 	n := h.lastChat(desk.Waiting)
+
 	look := func(state string) {
 		t.Helper()
 		for _, size := range [][2]int64{{320, 568}, {568, 320}, {390, 450}, {640, 400}, {320, 200}} {
@@ -28,6 +30,7 @@ func TestBrowserSmallScreens(t *testing.T) {
 			if !b.is(`($("#scroll").clientHeight + $("#compose").clientHeight) / innerHeight > 0.7`) {
 				t.Errorf("%s: less than 70 %% of the height are for the messages and the field", at)
 			}
+
 			if b.is(`[...d.querySelectorAll(".chat-bar *, .compose *")].some((e) => {
 				const { top, left, right, bottom } = e.getBoundingClientRect();
 				return e.checkVisibility() && !e.closest(".unseen") && (top < 0 || left < 0 || right > innerWidth + 1 || bottom > innerHeight + 1);
@@ -36,6 +39,7 @@ func TestBrowserSmallScreens(t *testing.T) {
 			}
 		}
 	}
+
 	look("waiting")
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Three old ones."})

@@ -158,9 +158,13 @@ func walkMail(h *testDesk, b *browser, at func(state string)) {
 // walkPages goes through the pages about FAQs, and what a browser without scripts sees.
 func walkPages(h *testDesk, b *browser, at func(state string)) {
 	h.publish(desk.FAQ{
-		Slug: "hostile", Question: hostileText, Topics: []string{hostileText}, Also: []string{hostileText},
-		Answer: hostileText + "\n\n# Heading\n\n| A | B |\n|---|---|\n| one | " + strings.Repeat("wide ", 40) + "|\n\n- a\n- b\n\n> said\n\n```\ncode\n```\n",
+		Slug:     "hostile",
+		Question: hostileText,
+		Topics:   []string{hostileText},
+		Also:     []string{hostileText},
+		Answer:   hostileText + "\n\n# Heading\n\n| A | B |\n|---|---|\n| one | " + strings.Repeat("wide ", 40) + "|\n\n- a\n- b\n\n> said\n\n```\ncode\n```\n",
 	})
+
 	for _, p := range [][2]string{
 		{"faqs", "/faq"},
 		{"faqs-found", "/faq?q=books"},
@@ -179,11 +183,13 @@ func walkPages(h *testDesk, b *browser, at func(state string)) {
 		b.until(`d.readyState === "complete" && (!$("#availability") || $("#availability").textContent !== "")`)
 		at(p[0])
 	}
+
 	b.Do(chromedp.Navigate(h.urls[0] + "/"))
 	const box = `document.querySelector(".demo-find div").shadowRoot`
 	search := func(text string) {
 		b.run(`(` + box + `.querySelector("#q").value = "` + text + `", ` + box + `.querySelector("#q").dispatchEvent(new Event("input")))`)
 	}
+
 	b.until(`document.querySelector(".demo-find div")`)
 	search("books")
 	b.until(box + `.querySelectorAll("li").length === 2`)
@@ -260,7 +266,8 @@ func walkChat(h *testDesk, b *browser, at func(state string)) {
 	b.run(`$("#again").click()`)
 }
 
-// walkTrouble goes through what may go wrong, with texts and names as long as they may be. The server dies at its end.
+// walkTrouble goes through what may go wrong, with texts and names as long as they may be. The
+// server dies at its end.
 func walkTrouble(h *testDesk, b *browser, at func(state string)) {
 	b.ask("Is anybody there?")
 	h.missed()
@@ -278,12 +285,17 @@ func walkTrouble(h *testDesk, b *browser, at func(state string)) {
 	}})
 	if err == nil {
 		err = h.store.Admin(&desk.SetDepartment{Department: desk.Department{
-			ID: "reference", Name: "Reference, Interlibrary Loans and " + strings.Repeat("Sondersammlungs", 4), Tags: []string{"printing"}, Default: true,
+			ID:      "reference",
+			Name:    "Reference, Interlibrary Loans and " + strings.Repeat("Sondersammlungs", 4),
+			Tags:    []string{"printing"},
+			Default: true,
 		}})
 	}
+
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	h.services[0].departmentCache.list = nil
 	b.Do(chromedp.Reload())
 	b.ask("How long may a line be?")
@@ -299,12 +311,14 @@ func walkTrouble(h *testDesk, b *browser, at func(state string)) {
 	at("offline")
 }
 
-// TestShots writes pictures of the pages to the directory that REFDESK_SHOTS names, for people to look at.
+// TestShots writes pictures of the pages to the directory that REFDESK_SHOTS names, for people to
+// look at.
 func TestShots(t *testing.T) {
 	dir := os.Getenv("REFDESK_SHOTS")
 	if dir == "" {
 		t.Skip("REFDESK_SHOTS is not set")
 	}
+
 	for _, scheme := range []string{"light", "dark"} {
 		for width, height := range map[int64]int64{360: 740, 1280: 860} {
 			b := newBrowser(t)
@@ -324,8 +338,8 @@ func TestShots(t *testing.T) {
 	}
 }
 
-// TestBrowserAccessible looks at every state: axe finds nothing, nothing scrolls sideways, the list of lines lies within the
-// log, and its end stays in sight.
+// TestBrowserAccessible looks at every state: axe finds nothing, nothing scrolls sideways, the list
+// of lines lies within the log, and its end stays in sight.
 func TestBrowserAccessible(t *testing.T) {
 	t.Parallel()
 	axe := webtest.Axe(t)
@@ -342,6 +356,7 @@ func TestBrowserAccessible(t *testing.T) {
 			if width > 320 {
 				accessible = b.AccessibleWide
 			}
+
 			walk(t, b, func(state string) {
 				b.until(`!$("#log") || $("#log").scrollHeight - $("#log").scrollTop - $("#log").clientHeight < 60`)
 				accessible(state)
@@ -387,12 +402,14 @@ func TestBrowserKeyboard(t *testing.T) {
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/"))
 	b.until(`button`)
+
 	for range 20 {
 		if b.is(`host.shadowRoot.activeElement === button`) {
 			break
 		}
 		b.press(kb.Tab)
 	}
+
 	b.press(kb.Enter)
 	b.until(`frame && $("#question") && d.activeElement === $("#question")`)
 	b.press("Where are the maps?")
@@ -414,6 +431,7 @@ func TestBrowserKeyboard(t *testing.T) {
 	if got := strings.Join(b.lines(), ", "); got != "Where are the maps?|sent, Old ones!|sent" {
 		t.Errorf("lines: %s", got)
 	}
+
 	// Ending takes two steps, and a way back.
 	b.press(kb.Shift + kb.Tab)
 	b.run(`$("#end").focus()`)
@@ -424,7 +442,8 @@ func TestBrowserKeyboard(t *testing.T) {
 	b.until(`!$("#end").hidden && d.activeElement === $("#text")`)
 }
 
-// TestBrowserPatronGoesBack ends a chat and goes back to it by its button: it rings again then, and not before.
+// TestBrowserPatronGoesBack ends a chat and goes back to it by its button: it rings again then, and
+// not before.
 func TestBrowserPatronGoesBack(t *testing.T) {
 	h := newTestDesk(t, options{})
 	h.show("ana", desk.ShowOnline)
@@ -442,8 +461,8 @@ func TestBrowserPatronGoesBack(t *testing.T) {
 	b.until(`$("#app").dataset.phase === "waiting" && d.activeElement === $("#text") && $("#log").textContent.includes("Where are the maps?")`)
 }
 
-// TestBrowserLeavesWhileConnecting leaves the page before the desk has answered on its socket. Browsers keep such a page, and a socket
-// that stays open would keep the patron present.
+// TestBrowserLeavesWhileConnecting leaves the page before the desk has answered on its socket.
+// Browsers keep such a page, and a socket that stays open would keep the patron present.
 func TestBrowserLeavesWhileConnecting(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})

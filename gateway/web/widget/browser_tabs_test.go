@@ -11,7 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestBrowserTabs follows a link into a new tab during a chat: both tabs have the chat, with the same messages, until the last one is closed.
+// TestBrowserTabs follows a link into a new tab during a chat: both tabs have the chat, with the
+// same messages, until the last one is closed.
 func TestBrowserTabs(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -62,8 +63,9 @@ func TestBrowserTabs(t *testing.T) {
 	three.until(`!$("#start").hidden && $("#app").dataset.phase === "pre" && frame.contentWindow.sessionStorage.length === 0`)
 }
 
-// TestBrowserHiddenPanel hides the chat while an answer comes: the page's title counts it, and screen readers say so. A page in another tab
-// does the same, although nobody has opened the chat there, until the patron looks.
+// TestBrowserHiddenPanel hides the chat while an answer comes: the page's title counts it, and
+// screen readers say so. A page in another tab does the same, although nobody has opened the chat
+// there, until the patron looks.
 func TestBrowserHiddenPanel(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -84,13 +86,15 @@ func TestBrowserHiddenPanel(t *testing.T) {
 	for _, tab := range []*browser{one, two} {
 		tab.until(`document.title === "(1) Catalogue" && host.shadowRoot.querySelector("[role=status]").textContent === "Back to your chat, 1 new message"`)
 	}
+
 	two.run(`button.click()`)
 	for _, tab := range []*browser{one, two} {
 		tab.until(`document.title === "Catalogue" && host.shadowRoot.querySelector("[role=status]").textContent === ""`)
 	}
 }
 
-// TestBrowserDraft follows a link while writing: the next page has the text, and says which file has not arrived.
+// TestBrowserDraft follows a link while writing: the next page has the text, and says which file
+// has not arrived.
 func TestBrowserDraft(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -107,7 +111,8 @@ func TestBrowserDraft(t *testing.T) {
 	b.until(`$("#text") && $("#text").value === "One from before" && !$('[data-tick="refused"]')`)
 }
 
-// TestBrowserForgets opens a tab that was closed a while ago, as browsers do on demand and after a crash: the next person finds nothing.
+// TestBrowserForgets opens a tab that was closed a while ago, as browsers do on demand and after a
+// crash: the next person finds nothing.
 func TestBrowserForgets(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -119,6 +124,7 @@ func TestBrowserForgets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct{ minutes, phase string }{{"14", "waiting"}, {"16", "pre"}} {
 		tab := newBrowser(t)
 		tab.Do(chromedp.Navigate(h.urls[0] + "/health"))
@@ -131,7 +137,8 @@ func TestBrowserForgets(t *testing.T) {
 	}
 }
 
-// TestBrowserAsksBeforeLeaving has the browser ask when a question would get lost, which is stored nowhere.
+// TestBrowserAsksBeforeLeaving has the browser ask when a question would get lost, which is stored
+// nowhere.
 func TestBrowserAsksBeforeLeaving(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -142,17 +149,20 @@ func TestBrowserAsksBeforeLeaving(t *testing.T) {
 	if b.is(asks) {
 		t.Error("it asks although nothing was written")
 	}
+
 	b.write("#question", "Do you have")
 	if !b.is(asks) {
 		t.Error("it doesn't ask")
 	}
+
 	b.ask("Do you have maps?")
 	if b.is(asks) {
 		t.Error("it asks during a chat")
 	}
 }
 
-// TestBrowserTellsOfAnswers looks at another tab while an answer comes: the title counts it, and there is one sound, unless it is off.
+// TestBrowserTellsOfAnswers looks at another tab while an answer comes: the title counts it, and
+// there is one sound, unless it is off.
 func TestBrowserTellsOfAnswers(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -167,6 +177,7 @@ func TestBrowserTellsOfAnswers(t *testing.T) {
 	look := func(away string) {
 		b.run(`window.away = ` + away + `, document.dispatchEvent(new Event("visibilitychange"))`)
 	}
+
 	say := func(text string) { h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text}) }
 	say("Yes.")
 	b.until(`d.querySelectorAll(".line.staff").length === 1`)

@@ -102,6 +102,7 @@ func (h *testDesk) lastChat(state desk.ChatState) uint64 {
 	if err != nil || n == 0 {
 		h.t.Fatalf("no %s chat: %v", state, err)
 	}
+
 	return n
 }
 
@@ -169,6 +170,7 @@ func TestBrowserTicks(t *testing.T) {
 	if got := strings.Join(b.lines(), ", "); got != "Hello|sent, Held up|sending" && got != "Hello|sending, Held up|sending" {
 		t.Errorf("before the commit: %s", got)
 	}
+
 	open()
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
 	var texts []string
@@ -201,8 +203,8 @@ func TestBrowserLeaves(t *testing.T) {
 	}
 }
 
-// TestBrowserNodeDies takes the page's node away in the middle of a chat, while lines are being typed: the page goes on
-// with the other, and every line arrives once.
+// TestBrowserNodeDies takes the page's node away in the middle of a chat, while lines are being
+// typed: the page goes on with the other, and every line arrives once.
 func TestBrowserNodeDies(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{nodes: 2})
@@ -214,10 +216,12 @@ func TestBrowserNodeDies(t *testing.T) {
 	for i := range 4 {
 		b.say("line " + strconv.Itoa(i+1))
 	}
+
 	h.kill(0)
 	for i := range 4 {
 		b.say("line " + strconv.Itoa(i+5))
 	}
+
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "from the other node"})
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 9 && d.querySelectorAll(".line.staff").length === 1`)
 	var got []string

@@ -15,7 +15,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// listen notes in every document what a screen reader reads by itself (said), and whether the focus ever falls to the document (fell).
+// listen notes in every document what a screen reader reads by itself (said), and whether the focus
+// ever falls to the document (fell).
 const listen = `
 	window.said = [];
 	window.fell = [];
@@ -40,8 +41,9 @@ const listen = `
 	});
 `
 
-// TestBrowserTree goes through a whole chat by keyboard, from the button to the rating. What a screen reader gets is in testdata/tree.txt:
-// the accessibility tree at each step, and what is read by itself. Read that file aloud when it changes.
+// TestBrowserTree goes through a whole chat by keyboard, from the button to the rating. What a
+// screen reader gets is in testdata/tree.txt: the accessibility tree at each step, and what is read
+// by itself. Read that file aloud when it changes.
 func TestBrowserTree(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -61,6 +63,7 @@ func TestBrowserTree(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got.WriteString("== " + name + "\n")
 		for _, s := range said {
 			got.WriteString("says: " + s + "\n")

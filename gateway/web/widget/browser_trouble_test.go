@@ -55,7 +55,8 @@ func TestBrowserOldTablet(t *testing.T) {
 	}
 }
 
-// TestBrowserPlainLink has browsers in which the button can't work, and one in which the chat page can't either.
+// TestBrowserPlainLink has browsers in which the button can't work, and one in which the chat page
+// can't either.
 func TestBrowserPlainLink(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -77,7 +78,8 @@ func TestBrowserPlainLink(t *testing.T) {
 	b.until(`$("#ask-question")?.checkVisibility({visibilityProperty: true}) && $("#start").hidden && $("h1").textContent === "Reference"`)
 }
 
-// TestBrowserWithoutStorage blocks all cookies, and with them storage: the form says what that means, and offers a window.
+// TestBrowserWithoutStorage blocks all cookies, and with them storage: the form says what that
+// means, and offers a window.
 func TestBrowserWithoutStorage(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -114,8 +116,8 @@ func TestBrowserBlockedFrame(t *testing.T) {
 	}
 }
 
-// TestBrowserSlowPicture opens a chat page whose picture never comes. The page answers the button all the same, which therefore doesn't
-// load it again under the patron's hands.
+// TestBrowserSlowPicture opens a chat page whose picture never comes. The page answers the button
+// all the same, which therefore doesn't load it again under the patron's hands.
 func TestBrowserSlowPicture(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -143,7 +145,8 @@ func TestBrowserPanelHangs(t *testing.T) {
 	b.ask("Where are the maps?")
 }
 
-// TestBrowserLateChat has a chat page that answers when the patron, on a phone, has begun to type into the website's search.
+// TestBrowserLateChat has a chat page that answers when the patron, on a phone, has begun to type
+// into the website's search.
 func TestBrowserLateChat(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -158,11 +161,13 @@ func TestBrowserLateChat(t *testing.T) {
 	if !b.is(`document.activeElement === search && !frame.checkVisibility()`) {
 		t.Fatal("the chat has taken the screen or the keyboard")
 	}
+
 	b.run(`button.click()`)
 	b.until(`frame.checkVisibility() && d.activeElement === $("#question")`)
 }
 
-// TestBrowserDepartmentIsGone has a button for a department that doesn't exist: patrons reach the default one, and the console says only that.
+// TestBrowserDepartmentIsGone has a button for a department that doesn't exist: patrons reach the
+// default one, and the console says only that.
 func TestBrowserDepartmentIsGone(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, true)
@@ -176,6 +181,7 @@ func TestBrowserDepartmentIsGone(t *testing.T) {
 	if got := site.newest().Department; got != "reference" {
 		t.Errorf("the chat waits in %s", got)
 	}
+
 	shown := slices.DeleteFunc(slices.Clone(console()), func(s string) bool { return strings.Contains(s, "The line may be slow") })
 	shown = slices.Compact(shown) // a frame that is slow to answer is loaded again
 	if len(shown) != 1 || !strings.Contains(shown[0], `there is no department "gone"`) {

@@ -52,6 +52,7 @@ func TestWordsOfDangerAskForNoRating(t *testing.T) {
 	h.until("written", func(c *desk.Chat) bool { return c.Lines == 2 }, n)
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "I'm here."})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
+
 	if err := h.store.View(t.Context(), desk.NodeActor("n0"), func(rd desk.Reader) error {
 		v, err := readStatus(rd, n, time.Now())
 		if !v.NoRating || !v.Danger {

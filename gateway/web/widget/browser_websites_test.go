@@ -32,7 +32,8 @@ type website struct {
 // neverLoads is a path at which a website doesn't answer.
 const neverLoads = "/never.png"
 
-// newWebsite starts a website and its desk. If apart is false both have the same origin, so that tests can look into the chat.
+// newWebsite starts a website and its desk. If apart is false both have the same origin, so that
+// tests can look into the chat.
 func newWebsite(t *testing.T, apart bool) *website {
 	t.Helper()
 	site := &website{pages: map[string]string{}}
@@ -41,18 +42,22 @@ func newWebsite(t *testing.T, apart bool) *website {
 			<-r.Context().Done()
 			return
 		}
+
 		page, ok := site.pages[r.URL.Path]
 		if !ok {
 			data, err := os.ReadFile(filepath.Join("testdata/sites", filepath.Base(r.URL.Path)+".html"))
-			if page = string(data); err != nil {
+			page = string(data)
+			if err != nil {
 				site.servers[0].Config.Handler.ServeHTTP(w, r)
 				return
 			}
 		}
+
 		address := site.urls[0]
 		if !apart {
 			address = ""
 		}
+
 		w.Header().Set("Content-Type", "text/html")
 		w.Header().Set("Cross-Origin-Embedder-Policy", cmp.Or(site.embedder, "unsafe-none"))
 		if site.policy != "" {
@@ -60,6 +65,7 @@ func newWebsite(t *testing.T, apart bool) *website {
 		}
 		_, _ = fmt.Fprint(w, strings.ReplaceAll(page, "DESK", address))
 	}))
+
 	t.Cleanup(server.Close)
 	site.url = server.URL
 	site.testDesk = newTestDesk(t, options{titles: true, frame: func(c *web.Config) { c.Sites = []string{server.URL} }})
@@ -84,6 +90,7 @@ func (b *browser) shoot(name string) {
 	if dir == "" {
 		return
 	}
+
 	for _, scheme := range []string{"dark", "light"} {
 		b.Prefers("prefers-color-scheme", scheme)
 		picture, err := chromedp.Run(b.Ctx, chromedp.CaptureScreenshot())
@@ -145,10 +152,12 @@ func (s *website) newest() *desk.Chat {
 	}); err != nil {
 		s.t.Fatal(err)
 	}
+
 	return chat
 }
 
-// TestBrowserExchangedPages leaves the button and an open chat alone when a site exchanges its page, as Turbo does, or draws it anew.
+// TestBrowserExchangedPages leaves the button and an open chat alone when a site exchanges its
+// page, as Turbo does, or draws it anew.
 func TestBrowserExchangedPages(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -158,6 +167,7 @@ func TestBrowserExchangedPages(t *testing.T) {
 	b.run(`button.click()`)
 	b.until(`$("#question") && d.activeElement === $("#question")`)
 	b.press("Where are")
+
 	for _, change := range []string{
 		`document.documentElement.replaceChild(document.createElement("body"), document.body)`,
 		`document.body.innerHTML = "<main><h1>The next page</h1></main>"`,
@@ -174,6 +184,7 @@ func TestBrowserExchangedPages(t *testing.T) {
 			t.Errorf("the chat has lost what was written: %s", change)
 		}
 	}
+
 	// Scripts in the body are exchanged as well, here for those of other departments.
 	b.Do(chromedp.Navigate(site.url + "/wordpress"))
 	b.until(`button`)
@@ -189,7 +200,8 @@ func TestBrowserExchangedPages(t *testing.T) {
 	}
 }
 
-// TestBrowserSmallWindow opens the chat where there is no room beside the page: it fills the window, and the page behind it rests.
+// TestBrowserSmallWindow opens the chat where there is no room beside the page: it fills the
+// window, and the page behind it rests.
 func TestBrowserSmallWindow(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -198,6 +210,7 @@ func TestBrowserSmallWindow(t *testing.T) {
 		window.keyboard = Object.assign(new EventTarget(), {scale: 1, offsetTop: 0, height: innerHeight});
 		Object.defineProperty(window, "visualViewport", {value: keyboard});
 	}`)
+
 	for _, size := range [][2]int64{{568, 320}, {320, 568}, {1280, 400}, {640, 400}} {
 		b.Do(chromedp.EmulateViewport(size[0], size[1]))
 		b.Do(chromedp.Navigate(site.url + "/blacklight"))
@@ -208,6 +221,7 @@ func TestBrowserSmallWindow(t *testing.T) {
 		if !b.is(`document.activeElement === host && getComputedStyle(document.documentElement).overflow === "hidden"`) {
 			t.Errorf("%v: the page behind the chat takes the focus, or scrolls", size)
 		}
+
 		b.shoot(fmt.Sprintf("small %d", size[0]))
 		b.run(`keyboard.height = 200, keyboard.offsetTop = 10, keyboard.dispatchEvent(new Event("resize"))`)
 		b.until(`frame.getBoundingClientRect().height === 200 && frame.getBoundingClientRect().top === 10`)
@@ -216,8 +230,8 @@ func TestBrowserSmallWindow(t *testing.T) {
 	}
 }
 
-// TestBrowserNextPage follows a link with the chat open: it stands beside the next page, which keeps the focus. On a phone it doesn't
-// cover that page.
+// TestBrowserNextPage follows a link with the chat open: it stands beside the next page, which
+// keeps the focus. On a phone it doesn't cover that page.
 func TestBrowserNextPage(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
@@ -231,12 +245,14 @@ func TestBrowserNextPage(t *testing.T) {
 	if !b.is(`document.activeElement === document.body`) {
 		t.Error("the chat has taken the focus on the next page")
 	}
+
 	b.Do(chromedp.EmulateViewport(390, 844))
 	b.Do(chromedp.Navigate(site.url + "/blacklight"))
 	b.until(`d && d.querySelector(".line.patron") && ` + stands)
 	if b.is(`frame.checkVisibility()`) {
 		t.Error("the chat covers the next page on a phone")
 	}
+
 	b.run(`button.click()`)
 	b.until(`d.activeElement === $("#text")`)
 	b.Do(chromedp.Reload())
@@ -250,6 +266,7 @@ func TestBrowserSettings(t *testing.T) {
 	if err := site.store.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.ParametersSetting, Value: "docid"}}); err != nil {
 		t.Fatal(err)
 	}
+
 	site.pages["/record"] = `<!doctype html><html lang="ES"><title>A record</title><h1>A record</h1>
 		<script>refdesk = {offset: 90, fields: {record: "alma1", shelf: 7}}</script><script type="module" src="/widget.js" data-fields='{"record": "x", "format": "map"}'></script>`
 	b := newBrowser(t)
@@ -257,6 +274,7 @@ func TestBrowserSettings(t *testing.T) {
 	b.until(`button && innerHeight - button.getBoundingClientRect().bottom === 90 && button.textContent === "Chatea con nosotros"`)
 	b.run(`button.click()`)
 	b.until(`$("#question") && d.activeElement === $("#question")`)
+
 	// The page shows another record without being loaded.
 	b.run(`refdesk.fields = {shelf: 7, get record() { window.told = true; return "alma2" }}, history.pushState(null, "", "?docid=alma2&q=private"), document.title = "Another record"`)
 	b.run(`document.querySelector("h1").textContent = "Another record"`)
@@ -266,6 +284,7 @@ func TestBrowserSettings(t *testing.T) {
 	if chat.Department != "reference" || chat.PageURL != site.url+"/record?docid=alma2" || chat.PageTitle != "Another record" {
 		t.Errorf("%s asks on %s (%s)", chat.Department, chat.PageURL, chat.PageTitle)
 	}
+
 	b.until(`d.querySelector('[data-tick="sent"]')`)
 	b.until(`$(".line .text").textContent === "Is it in?" && $(".added").textContent === "Añadido por la página web:\nformat: map\nrecord: alma2\nshelf: 7"`)
 }
@@ -282,10 +301,12 @@ func TestBrowserSeveralButtons(t *testing.T) {
 		const at = [...document.querySelectorAll('[id^="refdesk:"]')].map((h) => h.shadowRoot.querySelector("button").getBoundingClientRect());
 		return at.length === 2 && at[1].bottom < at[0].top;
 	})()`)
+
 	names := func(want string) {
 		t.Helper()
 		b.until(`[...document.querySelectorAll('[id^="refdesk:"]')].map((h) => h.shadowRoot.querySelector("button")).map((b) => b.ariaLabel ?? b.textContent).join() === "` + want + `"`)
 	}
+
 	names("Chat with us: reference,Chat with us: E-books")
 	b.run(`button.click()`)
 	b.ask("Where are the maps?")
@@ -295,13 +316,15 @@ func TestBrowserSeveralButtons(t *testing.T) {
 	names("Back to your chat: reference,Chat with us: E-books")
 }
 
-// TestBrowserPolicies puts the button on sites with a Content-Security-Policy. Where it forbids the frame there is a link.
+// TestBrowserPolicies puts the button on sites with a Content-Security-Policy. Where it forbids the
+// frame there is a link.
 func TestBrowserPolicies(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, true)
 	site.pages["/"] = `<!doctype html><title>A library</title><h1>A library</h1>
 		<script nonce="n">addEventListener("message", (m) => { if (m.data.type === "ready") document.documentElement.className = "ready" })</script><script nonce="n" src="DESK/widget.js" async></script>`
 	b := newBrowser(t)
+
 	for policy, framed := range map[string]bool{
 		"default-src 'self'; script-src 'nonce-n' DESK; frame-src DESK; connect-src DESK":                               true,
 		"default-src 'none'; script-src 'nonce-n' 'strict-dynamic'; frame-src DESK; require-trusted-types-for 'script'": true,
@@ -311,12 +334,14 @@ func TestBrowserPolicies(t *testing.T) {
 		b.Do(chromedp.Navigate(site.url))
 		b.until(`button`)
 		b.run(`button.click()`)
+
 		if framed {
 			b.until(`document.documentElement.className === "ready"`)
 		} else {
 			b.until(`host.shadowRoot.activeElement?.href?.startsWith("` + site.urls[0] + `/chat?lang=")`)
 		}
 	}
+
 	// Only the script itself is allowed: the chat opens in a window of its own.
 	site.policy = "default-src 'none'; script-src DESK/widget.js"
 	b.Do(chromedp.Navigate(site.url))
@@ -347,7 +372,8 @@ func (c countingConn) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// TestBrowserButtonIsLight measures what the button adds to a page on which nobody opens it, with the headers of the answers.
+// TestBrowserButtonIsLight measures what the button adds to a page on which nobody opens it, with
+// the headers of the answers.
 func TestBrowserButtonIsLight(t *testing.T) {
 	t.Parallel()
 	const most = 5000
@@ -365,9 +391,11 @@ func TestBrowserButtonIsLight(t *testing.T) {
 	if n := sent.Load(); n == 0 || n > most {
 		t.Errorf("the button costs %d bytes, the limit is %d", n, most)
 	}
+
 	if !b.is(`performance.getEntriesByType("resource").filter((r) => r.name.startsWith("` + address.URL + `")).length === 1`) {
 		t.Error("the button makes more than one request")
 	}
+
 	b.run(`button.click()`)
 	b.until(`frame && frame.checkVisibility()`)
 	if sent.Load() < most {

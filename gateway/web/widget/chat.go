@@ -30,11 +30,11 @@ type openRequest struct {
 
 	Fields         map[string]string `json:"fields"`
 	PageFields     map[string]string `json:"page_fields"`
-	KeepTranscript *bool             `json:"keep_transcript"` // false: nothing is kept after the end
+	KeepTranscript *bool             `json:"keep_transcript"` // false deletes the transcript when the chat ends
 	BanMarks       []string          `json:"ban_marks"`
 }
 
-// openResponse is the answer of POST /chats.
+// openResponse is the response of POST /chats.
 type openResponse struct {
 	Chat  string   `json:"chat"`
 	Seq   uint64   `json:"seq"`
@@ -42,12 +42,13 @@ type openResponse struct {
 	Nodes []string `json:"nodes"`
 }
 
-// command checks the request and converts it to a command. That has no node, since the same request has to be the same command
-// on every node; the patron's presence is committed separately.
+// command validates the request and converts it to an OpenChat. The command omits the node ID, so
+// that a retry on another node is identical; presence is committed separately.
 func (o *openRequest) command(fields []chatField, parameters []string) (patron, *desk.OpenChat, error) {
 	if err := clientID(o.ID); err != nil {
 		return patron{}, nil, err
 	}
+
 	hash, ok := hashToken(o.Token)
 	if !ok {
 		return patron{}, nil, web.Invalid("token", "The token is 32 random bytes in base64url without padding.")
@@ -55,9 +56,11 @@ func (o *openRequest) command(fields []chatField, parameters []string) (patron, 
 	if o.Department == "" || len(o.Department) > 64 {
 		return patron{}, nil, web.Invalid("department", "Name a department.")
 	}
+
 	c := &desk.OpenChat{ID: o.ID, Department: o.Department, PageURL: barePage(o.PageURL, parameters)}
 	c.NoStore = o.KeepTranscript != nil && !*o.KeepTranscript
 	c.PageTitle = wording.CutAtBlank(cleanLine(o.PageTitle), maxTitle)
+
 	var errs [6]error
 	c.Question, errs[0] = longText("question", o.Question)
 	c.Name, errs[1] = shortText("name", o.Name, 100)
@@ -77,15 +80,18 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 	if err := readBody(r, &body); err != nil {
 		return err
 	}
+
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
+
 	v := all.named(body.Department)
 	parameters, err := s.parameters(r.Context())
 	if err != nil {
 		return err
 	}
+
 	p, command, err := body.command(v.Fields, parameters)
 	if err != nil {
 		return err
@@ -93,38 +99,50 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 	if !s.titles.Load() {
 		command.PageTitle = ""
 	}
+
 	if err := s.limitNetwork(r, s.chatRate, "", "Too many chats are being opened from this network."); err != nil {
 		p := web.AsProblem(err)
 		p.Form = chatPath(body.Department)
 		return p
 	}
+
 	out, err := s.shutOut(r, body.Department, body.BanMarks)
-	if err == nil && out { // they see a closed desk, where questions can be left
+	if err == nil && out { // to a banned patron, the department appears closed
 		err = explainRefusal(body.Department, v, &desk.Error{Code: desk.Offline, Field: "department"})
 	}
 	if err != nil {
 		return err
 	}
-	// With a token that has a chat this adds a message, so the rate limit of messages applies as well, also on campus.
+
+	// If the token already has a chat, OpenChat appends a message, so the message rate limit
+	// applies too, even on a campus network.
 	if ok, wait := s.messageRate.Take("open " + p.hash); !ok {
 		return web.Throttled(wait, "Too many questions at once; send this one again with the same id.")
 	}
+
 	reply, err := s.commitOpen(r, p, command)
 	if err != nil {
 		return explainRefusal(body.Department, v, err)
 	}
+
 	p.chat = reply.Chat
 	s.remember(r, p.chat)
 	s.presence.touch(p)
-	s.presence.messageSent(p) // with a token that has a chat
-	// The page will read its chat from this node next, so wait until it has it. If that takes too long, reading waits as well.
+	s.presence.messageSent(p) // in case the token already had a chat
+
+	// The client will read the chat from this node next, so wait until it is applied here. A
+	// timeout is harmless, since reads wait as well.
 	_ = s.waitFor(r.Context(), reply.Seq)
 	at, err := desk.Get(r.Context(), s.store, p.actor(), desk.Reader.Cursor)
 	if err != nil {
 		return err
 	}
+
 	return writeJSON(w, created(reply.Again || !reply.Opened), openResponse{
-		Chat: strconv.FormatUint(reply.Chat, 10), Seq: reply.Seq, Epoch: at.Epoch, Nodes: append([]string{}, s.server.Nodes()...),
+		Chat:  strconv.FormatUint(reply.Chat, 10),
+		Seq:   reply.Seq,
+		Epoch: at.Epoch,
+		Nodes: append([]string{}, s.server.Nodes()...),
 	})
 }
 
@@ -153,35 +171,37 @@ func (s *Service) commitOpen(r *http.Request, p patron, command *desk.OpenChat) 
 	return s.commit(r.Context(), p.actor(), p.key(command.ID), command)
 }
 
-// explainRefusal adds to the error of opening a chat when the department opens again and where a question can be left.
+// openChatProblem converts an OpenChat error. For a closed department it adds the next opening time
+// and the path of the question form.
 func explainRefusal(department string, v departmentView, err error) error {
 	switch {
 	case errors.Is(err, errNoDepartment):
 		return web.Invalid("department", "There is no such department.")
 	case errors.Is(err, &desk.Error{Code: desk.Offline}):
 		p := web.AsProblem(err)
-		p.Form, p.NextOpen = chatPath(department), v.NextOpen
+		p.Form = chatPath(department)
+		p.NextOpen = v.NextOpen
 		return p
 	}
 	return err
 }
 
-// chatStatus is the answer of GET /chats/{chat}.
+// chatStatus is the response of GET /chats/{chat}.
 type chatStatus struct {
 	Chat       string     `json:"chat"`
 	Department string     `json:"department"`
 	State      string     `json:"state"` // waiting, claimed, missed, closed
 	By         string     `json:"by,omitempty"`
 	Place      int        `json:"place,omitempty"`
-	Wait       int        `json:"wait_seconds,omitempty"`   // waiting: four of five patrons wait no longer
-	Danger     bool       `json:"danger,omitempty"`         // waiting: the patron has written that they are in danger
-	Ticket     uint64     `json:"ticket,omitempty"`         // the chat goes on by mail under this number
-	Contact    *time.Time `json:"contact_until,omitempty"`  // until then staff wait for an e-mail address
-	Promised   *time.Time `json:"promised_until,omitempty"` // by then staff have promised to be with the patron
+	Wait       int        `json:"wait_seconds,omitempty"`   // while waiting: 80th percentile of wait times
+	Danger     bool       `json:"danger,omitempty"`         // while waiting: the messages suggest a crisis
+	Ticket     uint64     `json:"ticket,omitempty"`         // ticket that continues the chat by email
+	Contact    *time.Time `json:"contact_until,omitempty"`  // deadline for leaving an email address
+	Promised   *time.Time `json:"promised_until,omitempty"` // when staff promised to respond
 	Opened     time.Time  `json:"opened"`
 	Now        time.Time  `json:"now"` // by this node's clock
 	Until      *time.Time `json:"writable_until,omitempty"`
-	NoRating   bool       `json:"no_rating,omitempty"` // it is over for the patron, who isn't asked how it was
+	NoRating   bool       `json:"no_rating,omitempty"` // the chat has ended, but don't ask for a rating
 	Seq        uint64     `json:"seq"`
 	Epoch      uint64     `json:"epoch"`
 }
@@ -190,10 +210,13 @@ type chatStatus struct {
 func (s *Service) chat(w http.ResponseWriter, r *http.Request, p patron) error {
 	s.presence.touch(p)
 	now := s.cfg.Now().UTC()
-	v, err := desk.Read(r.Context(), s.store, p.actor(), func(rd desk.Reader) (chatStatus, error) { return readStatus(rd, p.chat, now) })
+	v, err := desk.Read(r.Context(), s.store, p.actor(), func(rd desk.Reader) (chatStatus, error) {
+		return readStatus(rd, p.chat, now)
+	})
 	if err != nil {
 		return err
 	}
+
 	v.Ticket, err = s.ticketOf(r.Context(), p.chat)
 	if err != nil {
 		return err
@@ -207,20 +230,26 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	if err != nil {
 		return chatStatus{}, err
 	}
+
 	c := rd.Cursor()
 	v := chatStatus{
 		Chat: strconv.FormatUint(chat.Number, 10), Department: chat.Department, State: string(chat.State),
 		Opened: chat.Opened.Std(), Promised: chat.Promise.Until.OrNil(), Now: now, Seq: c.Seq, Epoch: c.Epoch,
 	}
+
 	if chat.ContactUntil > desk.At(now) {
 		v.Contact = chat.ContactUntil.OrNil()
 	}
-	if over := chat.Left() || chat.EndTime() != 0; over || chat.State == desk.Waiting {
-		if v.Danger, err = danger.InChat(rd, chat); err != nil {
+
+	over := chat.Left() || chat.EndTime() != 0
+	if over || chat.State == desk.Waiting {
+		v.Danger, err = danger.InChat(rd, chat)
+		if err != nil {
 			return v, err
 		}
 		v.NoRating = over && (chat.Unrated || v.Danger || chat.Ending == desk.EndedBanned)
 	}
+
 	switch chat.State {
 	case desk.Waiting:
 		v.Wait = 60 * rd.WaitMinutes(chat.Department, desk.At(now))
@@ -235,10 +264,12 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 		v.State = string(desk.Closed)
 		v.By, v.Until, err = closing(rd, chat)
 	}
+
 	return v, err
 }
 
-// closing returns who has closed a chat, and until when a message of the patron reopens it; nil if none does.
+// closeDetails returns who closed a chat and the deadline for reopening it with a message, which is
+// nil if it cannot be reopened.
 func closing(rd desk.Reader, chat *desk.Chat) (by string, writable *time.Time, err error) {
 	if chat.State == desk.Closed {
 		by = rd.PublicName(chat.ClosedBy)
@@ -247,8 +278,8 @@ func closing(rd desk.Reader, chat *desk.Chat) (by string, writable *time.Time, e
 	return by, until.OrNil(), err
 }
 
-// ticketOf returns the number under which a chat goes on by mail, 0 if it doesn't. It reads as the node, since patrons may not read tickets
-// but may know the number of their own.
+// ticketOf returns the number of the ticket that continues a chat, or 0. It reads as the node,
+// since patrons cannot read tickets but may know their own ticket's number.
 func (s *Service) ticketOf(ctx context.Context, chat uint64) (uint64, error) {
 	return desk.Get(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) uint64 {
 		if t, err := rd.PromisedTicket(chat); err == nil {

@@ -15,8 +15,9 @@ import (
 	"refdesk/gateway/web"
 )
 
-// chatField is a field that a department asks for before a chat. Its value is added below the question, on a line of its own:
-// so staff see it in any client, and transcript, ticket and search have it as well.
+// chatField is a custom field on a department's pre-chat form. Its value is appended to the
+// question as a separate line, so it appears in every staff client, the transcript, the ticket and
+// search.
 type chatField struct {
 	Name     string   `json:"name"`
 	Label    string   `json:"label"`
@@ -32,13 +33,14 @@ const (
 	maxLabel   = 100
 )
 
-// parseFields reads a department's setting. Invalid fields are left out, so that a wrong setting doesn't keep patrons from
-// asking.
+// parseFields reads a department's setting. Invalid fields are left out, so that a wrong setting
+// doesn't keep patrons from asking.
 func parseFields(setting string) []chatField {
 	var raw, out []chatField
 	if setting == "" || json.Unmarshal([]byte(setting), &raw) != nil {
 		return nil
 	}
+
 	for _, f := range raw {
 		f.Name = cleanLine(f.Name)
 		f.Label = cmp.Or(cleanLine(f.Label), f.Name)
@@ -46,23 +48,27 @@ func parseFields(setting string) []chatField {
 		if f.Name == "" || known || tooLong(f.Name, maxLabel) || tooLong(f.Label, maxLabel) || len(out) == maxFields {
 			continue
 		}
+
 		for i, c := range f.Choices {
 			f.Choices[i] = cleanLine(c)
 		}
+
 		f.Choices = slices.DeleteFunc(f.Choices, func(c string) bool { return c == "" || tooLong(c, maxAnswer) })
 		out = append(out, f)
 	}
+
 	return out
 }
 
 func tooLong(s string, most int) bool { return utf8.RuneCountInString(s) > most }
 
-// withFields adds the values of fields below a question: first the department's own in their order, then all others that the
-// page has sent, under their names.
+// withFields appends field values to question: first the department's fields in order, then any
+// others sorted by name.
 func withFields(question string, fields []chatField, answers map[string]string) (string, error) {
 	if len(answers) > maxAnswers {
 		return "", web.Invalid("fields", "There are too many fields.")
 	}
+
 	rest := maps.Clone(answers)
 	var under strings.Builder
 	add := func(label, name, value string) error {
@@ -72,6 +78,7 @@ func withFields(question string, fields []chatField, answers map[string]string) 
 		}
 		return err
 	}
+
 	for _, f := range fields {
 		value := cleanLine(rest[f.Name])
 		delete(rest, f.Name)
@@ -81,10 +88,12 @@ func withFields(question string, fields []chatField, answers map[string]string) 
 		case value != "" && len(f.Choices) > 0 && !slices.Contains(f.Choices, value):
 			return "", web.Invalid("fields."+f.Name, "This is none of the choices.")
 		}
+
 		if err := add(f.Label, f.Name, value); err != nil {
 			return "", err
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(rest)) {
 		label, err := shortText("fields", name, maxLabel)
 		if err != nil || label == "" {
@@ -94,9 +103,11 @@ func withFields(question string, fields []chatField, answers map[string]string) 
 			return "", err
 		}
 	}
+
 	if under.Len() == 0 {
 		return question, nil
 	}
+
 	whole := question + "\n" + under.String()
 	if tooLong(whole, desk.MaxText) {
 		return "", web.Invalid("fields", "Question and fields together are too long.")
@@ -104,16 +115,20 @@ func withFields(question string, fields []chatField, answers map[string]string) 
 	return whole, nil
 }
 
-// withPageFields adds below a question what the library's page says about itself. A heading in the patron's language tells it from their
-// own words; the chat page looks for that heading. Where there is no room for it, the question goes alone.
+// withPageFields appends metadata from the embedding page to question. A localised heading, which
+// the chat page recognises, separates it from the patron's words. The metadata is dropped if the
+// result would be too long.
 func withPageFields(question, wish string, values map[string]string) (string, error) {
 	heading := locale.Get(locale.Match(wish)).Pages["page.fields"]
 	added, err := withFields("", nil, values)
 	if err != nil {
 		return "", web.Invalid("page_fields", "Send at most ten fields, with names of 100 characters and values of 200.")
 	}
-	if whole := question + "\n\n" + heading + strings.TrimPrefix(added, "\n"); added != "" && !tooLong(whole, desk.MaxText) {
+
+	whole := question + "\n\n" + heading + strings.TrimPrefix(added, "\n")
+	if added != "" && !tooLong(whole, desk.MaxText) {
 		return whole, nil
 	}
+
 	return question, nil
 }

@@ -11,33 +11,51 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// chatPage handles GET /chat/{department} and GET /chat: the chat page, on its own or in the widget's frame (?embed=1). If
-// the department doesn't exist, the patron gets the default one: buttons and links outlive departments.
+// chatPage handles GET /chat/{department} and GET /chat: the chat page, on its own or in the
+// widget's frame (?embed=1). If the department doesn't exist, the patron gets the default one:
+// buttons and links outlive departments.
 func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
+
 	v, found := all.addressed(r.PathValue("department"))
 	if v.ID == "" {
 		return errNoDepartment
 	}
+
 	parameters, err := s.parameters(r.Context())
 	if err != nil {
 		return err
 	}
+
 	frame, err := s.frame(r.Context(), v, s.server.Locale(r), r.URL)
 	if err != nil {
 		return err
 	}
-	w.Header().Set("Cache-Control", "no-store") // the form in it is for one patron
+
+	w.Header().Set("Cache-Control", "no-store") // the form contains a single-use ID
 	p := ui.ChatPage{
-		Frame:      frame,
-		Department: v.ID, Name: v.title(), State: v.State, Unattended: v.Unattended, Substitute: !found,
-		Nodes: s.server.Nodes(), Sites: s.server.Origins(), Websites: s.server.SiteOrigins(),
-		Embedded: r.URL.Query().Get("embed") != "", Titles: s.titles.Load(), Parameters: parameters, Files: s.cfg.Files.Ready(r.Context()),
-		Lang: frame.Locale, WaitSeconds: v.WaitSeconds, Notice: v.Notice, Form: s.newForm(v, &questionRequest{}),
+		Frame:       frame,
+		Department:  v.ID,
+		Name:        v.title(),
+		State:       v.State,
+		Unattended:  v.Unattended,
+		Substitute:  !found,
+		Nodes:       s.server.Nodes(),
+		Sites:       s.server.Origins(),
+		Websites:    s.server.SiteOrigins(),
+		Embedded:    r.URL.Query().Get("embed") != "",
+		Titles:      s.titles.Load(),
+		Parameters:  parameters,
+		Files:       s.cfg.Files.Ready(r.Context()),
+		Lang:        frame.Locale,
+		WaitSeconds: v.WaitSeconds,
+		Notice:      v.Notice,
+		Form:        s.newForm(v, &questionRequest{}),
 	}
+
 	if v.NextOpen != nil {
 		p.NextOpen = v.NextOpen.Format(time.RFC3339)
 	}
@@ -50,25 +68,34 @@ func (s *Service) home(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+
 	var departments []ui.DepartmentLink
 	for _, v := range views {
 		departments = append(departments, ui.DepartmentLink{Department: v.ID, Name: v.title()})
 	}
+
 	if s.cfg.Demo {
 		return s.writePage(w, http.StatusOK, "demo", ui.DemoPage{Department: views.byDefault().ID, Departments: departments})
 	}
+
 	faqs, err := s.published(r.Context(), "")
 	if err != nil {
 		return err
 	}
+
 	frame, err := s.frame(r.Context(), departmentView{}, s.server.Locale(r), &url.URL{Path: "/"})
 	if err != nil {
 		return err
 	}
-	return s.writePage(w, http.StatusOK, "index", ui.IndexPage{Frame: frame, Departments: departments, FAQs: len(faqs) > 0})
+
+	return s.writePage(w, http.StatusOK, "index", ui.IndexPage{
+		Frame:       frame,
+		Departments: departments,
+		FAQs:        len(faqs) > 0,
+	})
 }
 
-// writePage renders a page and answers with it. If rendering fails nothing was written.
+// writePage renders and sends a page. If rendering fails, it writes nothing.
 func (s *Service) writePage(w http.ResponseWriter, status int, name string, data any) error {
 	var buf bytes.Buffer
 	if err := s.server.Pages().Render(&buf, name, data); err != nil {
@@ -77,6 +104,7 @@ func (s *Service) writePage(w http.ResponseWriter, status int, name string, data
 	if h := w.Header(); h.Get("Cache-Control") == "" {
 		h.Set("Cache-Control", "no-cache")
 	}
+
 	send(w, status, "text/html; charset=utf-8", buf.Bytes())
 	return nil
 }

@@ -9,16 +9,16 @@ import (
 	"sync"
 )
 
-// leastCompressed is the size in bytes from which compression is worth its while.
+// minCompressSize is the smallest response worth compressing, in bytes.
 const leastCompressed = 512
 
 var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
-// compressible marks an answer that may be compressed.
+// compressible marks a response that writeResponse may gzip.
 type compressible struct{ http.ResponseWriter }
 
-// public is for answers that anybody can get. Only these are compressed: where a secret stands beside a text that somebody else can choose,
-// the compressed size gives it away.
+// withGzip enables compression. Use it only for public responses: compressing a secret together
+// with attacker-controlled text leaks it through the size (BREACH).
 func public(h handler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		w.Header().Add("Vary", "Accept-Encoding")
@@ -29,7 +29,8 @@ func public(h handler) handler {
 	}
 }
 
-// send writes a whole answer of a media type. Errors of writing are ignored: the client has gone.
+// writeResponse writes a complete response. It ignores write errors, which mean that the client
+// disconnected.
 func send(w http.ResponseWriter, status int, kind string, body []byte) {
 	w.Header().Set("Content-Type", kind)
 	if _, ok := w.(compressible); !ok || len(body) < leastCompressed {
@@ -37,10 +38,12 @@ func send(w http.ResponseWriter, status int, kind string, body []byte) {
 		_, _ = w.Write(body)
 		return
 	}
+
 	w.Header().Set("Content-Encoding", "gzip")
 	w.WriteHeader(status)
 	z, _ := compressors.Get().(*gzip.Writer)
 	defer compressors.Put(z)
+
 	z.Reset(w)
 	_, _ = z.Write(body)
 	_ = z.Close()

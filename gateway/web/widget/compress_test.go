@@ -28,11 +28,13 @@ func TestOnlyPublicAnswersAreCompressed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		r.Header.Set("Authorization", "Bearer "+token)
 		got, err := http.DefaultClient.Do(r)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		_ = got.Body.Close()
 		if varies := strings.Contains(strings.Join(got.Header.Values("Vary"), ","), "Accept-Encoding"); got.StatusCode != http.StatusOK || got.Uncompressed != want || varies != want {
 			t.Errorf("%s: %d, compressed %t, %v", path, got.StatusCode, got.Uncompressed, got.Header["Vary"])
@@ -51,7 +53,8 @@ func TestBrowserPageIsLight(t *testing.T) {
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.until(`!$("#start").hidden`)
 	size, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[]int](`performance.getEntriesByType("navigation").flatMap((n) => [n.encodedBodySize, n.decodedBodySize])`))
-	if t.Logf("the page has %v bytes, sent and unpacked", size); err != nil || size[0] > 8000 {
+	t.Logf("the page has %v bytes, sent and unpacked", size)
+	if err != nil || size[0] > 8000 {
 		t.Errorf("%v bytes (%v)", size, err)
 	}
 }

@@ -24,11 +24,12 @@ type departmentView struct {
 	Unattended bool       `json:"unattended,omitempty"` // away: nobody is on duty
 	NextOpen   *time.Time `json:"next_open,omitempty"`
 	Waiting    int        `json:"waiting"`
-	// WaitSeconds is how long four of five patrons wait at most, in whole minutes; 0 if there is too little data.
+	// WaitSeconds is the 80th percentile of wait times, rounded to minutes, or 0 if there is too
+	// little data.
 	WaitSeconds int         `json:"wait_seconds,omitempty"`
 	Fields      []chatField `json:"fields,omitempty"`
-	Notice      string      `json:"notice,omitempty"`   // what patrons read before they ask
-	Helpline    string      `json:"helpline,omitempty"` // where patrons in danger can turn
+	Notice      string      `json:"notice,omitempty"`   // shown to patrons before they ask
+	Helpline    string      `json:"helpline,omitempty"` // crisis helpline
 	// Library is set if several libraries share the desk, and the department belongs to one of them.
 	Library *libraryView `json:"library,omitempty"`
 
@@ -44,21 +45,31 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 		now := desk.At(s.cfg.Now())
 		for _, f := range rd.Departments(now) {
 			v := departmentView{
-				ID: f.ID, Name: f.PatronName, State: string(f.State), Unattended: f.Unattended, Waiting: f.Waiting, Notice: f.Notice,
-				NextOpen: f.NextOpen.OrNil(), Helpline: rd.Helpline(f.ID), Fields: parseFields(rd.Setting(desk.FieldsSetting + f.ID)),
-				staffName: f.Name, isDefault: f.Default,
+				ID:         f.ID,
+				Name:       f.PatronName,
+				State:      string(f.State),
+				Unattended: f.Unattended,
+				Waiting:    f.Waiting,
+				Notice:     f.Notice,
+				NextOpen:   f.NextOpen.OrNil(),
+				Helpline:   rd.Helpline(f.ID),
+				Fields:     parseFields(rd.Setting(desk.FieldsSetting + f.ID)),
+				staffName:  f.Name,
+				isDefault:  f.Default,
 			}
+
 			if f.State != desk.StateClosed {
 				v.WaitSeconds = 60 * rd.WaitMinutes(f.ID, now)
 			}
 			views = append(views, v)
 		}
+
 		addLibraries(rd, views)
 		return views
 	})
 }
 
-// departmentViews are all departments. Where one of them is looked for and none is found, the result has no ID and belongs to no library.
+// departmentViews lists all departments. A failed lookup returns the zero departmentView.
 type departmentViews []departmentView
 
 func (all departmentViews) first(fits func(departmentView) bool) (v departmentView, ok bool) {
@@ -68,7 +79,7 @@ func (all departmentViews) first(fits func(departmentView) bool) (v departmentVi
 	return v, false
 }
 
-// named returns the department with an id.
+// byID returns the department with the given ID.
 func (all departmentViews) named(id string) departmentView {
 	v, _ := all.first(func(v departmentView) bool { return v.ID == id })
 	return v
@@ -83,13 +94,14 @@ func (all departmentViews) byDefault() departmentView {
 	return v
 }
 
-// addressed returns the department of a chat page's address. The address is written by hand into other websites, so it may also have
-// the department's name, in any letter case, or none. Then it is the default department, as it is if the name isn't found.
+// resolve looks up the department in a chat page's URL. Such URLs are typed by hand, so it matches
+// IDs and names case-insensitively. An empty or unknown name yields the default department.
 func (all departmentViews) addressed(written string) (v departmentView, found bool) {
 	written = cmp.Or(strings.TrimSpace(written), all.byDefault().ID)
 	if v, ok := all.first(func(v departmentView) bool { return strings.EqualFold(v.ID, written) }); ok {
 		return v, true
 	}
+
 	if v, ok := all.first(func(v departmentView) bool {
 		return strings.EqualFold(v.staffName, written) || strings.EqualFold(v.Name, written)
 	}); ok {
@@ -98,7 +110,8 @@ func (all departmentViews) addressed(written string) (v departmentView, found bo
 	return all.byDefault(), false
 }
 
-// askPath returns the path of the page to ask a question: that of a department, or of the default one if it doesn't exist.
+// askPath returns the path of the page to ask a question: that of a department, or of the default
+// one if it doesn't exist.
 func (all departmentViews) askPath(department string) string {
 	if id := cmp.Or(all.named(department).ID, all.byDefault().ID); id != "" {
 		return chatPath(id)
@@ -115,10 +128,10 @@ func (s *Service) departments(w http.ResponseWriter, r *http.Request) error {
 	return writeJSON(w, http.StatusOK, views)
 }
 
-// errNoDepartment is the refusal of a department that doesn't exist.
+// errNoDepartment means that the department does not exist.
 var errNoDepartment = &desk.Error{Code: desk.NotFound, Field: "department"}
 
-// department returns the department with an id, which has to exist.
+// department returns the department with the given ID, or errNoDepartment.
 func (s *Service) department(ctx context.Context, id string) (departmentView, error) {
 	all, err := s.departmentViews(ctx)
 	v := all.named(id)
@@ -128,22 +141,26 @@ func (s *Service) department(ctx context.Context, id string) (departmentView, er
 	return v, err
 }
 
-// departmentFile handles GET /departments/{id}.txt, the state as one word, and .svg, a badge for web pages.
+// departmentFile handles GET /departments/{id}.txt, the state as one word, and .svg, a badge for
+// web pages.
 func (s *Service) departmentFile(w http.ResponseWriter, r *http.Request) error {
 	file := r.PathValue("file")
 	ext := path.Ext(file)
 	if ext != ".txt" && ext != ".svg" {
 		return &desk.Error{Code: desk.NotFound}
 	}
+
 	v, err := s.department(r.Context(), strings.TrimSuffix(file, ext))
 	if err != nil {
 		return err
 	}
+
 	w.Header().Set("Cache-Control", "no-cache")
 	if ext == ".txt" {
 		send(w, http.StatusOK, "text/plain; charset=utf-8", []byte(v.State+"\n"))
 		return nil
 	}
+
 	w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
 	send(w, http.StatusOK, "image/svg+xml", []byte(badge(v)))
 	return nil
@@ -154,7 +171,9 @@ func badge(v departmentView) string {
 	colour := map[string]string{"online": "#2e7d4f", "away": "#96601a", "closed": "#56646b"}[v.State]
 	text := html.EscapeString(v.Name + ": " + v.State)
 	width := 34 + 8*len([]rune(v.Name+": "+v.State))
+
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="28" role="img" aria-label="%s">`+
 		`<rect width="100%%" height="28" rx="14" fill="%s"/><circle cx="16" cy="14" r="4" fill="#fff"/>`+
-		`<text x="28" y="18.5" font-family="system-ui,sans-serif" font-size="13" fill="#fff">%s</text></svg>`+"\n", width, text, colour, text)
+		`<text x="28" y="18.5" font-family="system-ui,sans-serif" font-size="13" fill="#fff">%s</text></svg>`+"\n",
+		width, text, colour, text)
 }

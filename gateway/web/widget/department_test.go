@@ -22,6 +22,7 @@ func (h *testDesk) changeReference(change func(*desk.Department)) {
 		change(d)
 		err = h.store.Admin(&desk.SetDepartment{Department: *d})
 	}
+
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -44,7 +45,7 @@ func TestPublicName(t *testing.T) {
 		h.changeReference(func(d *desk.Department) { d.PublicName, d.NoStore = "Ask the library", true })
 		chat, token, _ := h.open("Where are the comics?")
 		for _, path := range []string{"/", "/chat", "/chat/Reference", "/privacy", "/api/v1/departments", "/api/v1/chats/" + chat + "/transcript"} {
-			if got := string(h.call("GET", path, token, nil).body); !strings.Contains(got, want) || level == 5 && strings.Contains(strings.ReplaceAll(got, "/chat/Reference", ""), "Reference") {
+			if got := string(h.call("GET", path, token, nil).body); !strings.Contains(got, want) || (level == 5 && strings.Contains(strings.ReplaceAll(got, "/chat/Reference", ""), "Reference")) {
 				t.Errorf("level %d, %s: %.2000s", level, path, got)
 			}
 		}
@@ -62,9 +63,10 @@ func TestUnattendedDepartment(t *testing.T) {
 		h.call("GET", "/api/v1/departments", "", nil).decode(t, &all)
 		v := all[slices.IndexFunc(all, func(v departmentView) bool { return v.ID == "reference" })]
 		if v.State != "away" || v.Unattended != unattended || v.Notice != notice {
-			t.Errorf("%+v", v)
+			t.Errorf("got %+v, want state away, unattended %t, notice %q", v, unattended, notice)
 		}
 	}
+
 	h.show("ana", desk.ShowDND)
 	check(false, "open")
 	h.as("ana", &desk.SetDuty{})

@@ -11,27 +11,28 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Event is an event of a chat as API v1 shows it to the patron. Kind decides which of the other fields are set.
+// Event is an event of a chat as API v1 shows it to the patron. Kind decides which of the other
+// fields are set.
 type Event struct {
 	Seq        uint64     `json:"seq"`
 	At         time.Time  `json:"at"`
 	Kind       string     `json:"kind"`
 	From       string     `json:"from,omitempty"`       // message, file: patron, staff, system
-	By         string     `json:"by,omitempty"`         // public name of the member of staff; waiting: who has left the chat
+	By         string     `json:"by,omitempty"`         // staff member's public name; waiting: who released the chat
 	ID         string     `json:"id,omitempty"`         // message, file: the client's id of a patron's message
-	Text       *string    `json:"text,omitempty"`       // message, edited: the message; wait: a sentence in the chat's language
+	Text       *string    `json:"text,omitempty"`       // message, edited: the message; wait: a localised notice
 	Place      int        `json:"place,omitempty"`      // waiting: 1 = next
-	Minutes    uint64     `json:"minutes,omitempty"`    // wait: promised, counted from At
+	Minutes    uint64     `json:"minutes,omitempty"`    // wait: promised wait, counted from At
 	Late       bool       `json:"late,omitempty"`       // wait: it takes longer than promised
 	Unattended bool       `json:"unattended,omitempty"` // wait: nobody is on duty
 	Of         uint64     `json:"of,omitempty"`         // edited, retracted: seq of the message
 	Department string     `json:"department,omitempty"` // transferred: its name
 	Until      *time.Time `json:"writable_until,omitempty"`
-	Ends       *time.Time `json:"until,omitempty"`    // still: when the chat ends; closed: when the ban does
+	Ends       *time.Time `json:"until,omitempty"`    // still: when the chat ends; closed: when the ban expires
 	Mark       string     `json:"ban_mark,omitempty"` // closed: see ban.go
 	Number     uint64     `json:"number,omitempty"`   // ticket
 	Score      uint64     `json:"score,omitempty"`    // rated: 1–5
-	File       string     `json:"file,omitempty"`     // its URL on the files host
+	File       string     `json:"file,omitempty"`     // file: download URL
 	Name       string     `json:"name,omitempty"`     // file
 	Type       string     `json:"type,omitempty"`     // file: its media type
 	Size       uint64     `json:"size,omitempty"`     // file: in bytes
@@ -61,26 +62,32 @@ const (
 	kindReopened     = "reopened"
 )
 
-// translate converts a committed event to that of the API. It has no Kind if patrons don't get it.
+// translate converts a domain event to an API event. Kind is empty if patrons should not see it.
 func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error) {
 	out = Event{Seq: e.Seq, At: e.At.Std()}
 	switch e.Kind {
 	case desk.ChatOpened, desk.ChatAttended, desk.ChatReleased:
-		out.Kind, out.By = kindWaiting, rd.PublicName(e.Staff) // who has left it
-		// This is the current place in the queue, 0 if the chat has left it.
+		out.Kind = kindWaiting
+		out.By = rd.PublicName(e.Staff) // who released the chat, if anyone
+		// This is the current queue position, or 0 if the chat is no longer waiting.
 		out.Place, err = rd.QueuePosition(e.Chat)
 	case desk.ChatTransferred:
-		out.Kind, out.By = kindTransferred, rd.PublicName(e.Staff)
+		out.Kind = kindTransferred
+		out.By = rd.PublicName(e.Staff)
 		var to *desk.Department
-		if to, err = rd.Department(cmp.Or(e.Value, e.Department)); err == nil {
+		to, err = rd.Department(cmp.Or(e.Value, e.Department))
+		if err == nil {
 			out.Department = to.PatronName()
 		}
 	case desk.ChatClaimed, desk.OperatorBack:
-		out.Kind, out.By = kindClaimed, rd.PublicName(e.Staff)
+		out.Kind = kindClaimed
+		out.By = rd.PublicName(e.Staff)
 	case desk.StaffJoined:
-		out.Kind, out.By = kindJoined, rd.PublicName(e.Staff)
+		out.Kind = kindJoined
+		out.By = rd.PublicName(e.Staff)
 	case desk.StaffLeft:
-		out.Kind, out.By = kindLeft, rd.PublicName(e.Staff)
+		out.Kind = kindLeft
+		out.By = rd.PublicName(e.Staff)
 	case desk.LinePosted:
 		return s.translateLine(rd, e)
 	case desk.OperatorLost:
@@ -88,10 +95,12 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 	case desk.ChatMissed:
 		out.Kind = kindMissed
 	case desk.ChatClosed:
-		out.Kind, out.By = kindClosed, rd.PublicName(e.Staff)
+		out.Kind = kindClosed
+		out.By = rd.PublicName(e.Staff)
 		switch desk.Ending(e.Value) {
-		case desk.EndedAway, desk.EndedLeft: // for whoever waited it is the same whether there had been an answer before
-			out.Kind, out.By = kindMissed, ""
+		case desk.EndedAway, desk.EndedLeft: // shown as missed, even if the chat was answered earlier
+			out.Kind = kindMissed
+			out.By = ""
 		case desk.EndedBanned:
 			err = s.addBan(rd, e.Chat, &out)
 		case desk.EndedSilent:
@@ -100,59 +109,75 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 			out.Until = new(e.At.Add(rd.Clock(desk.ClockReopen)).Std())
 		}
 	case desk.ChatReopened:
-		out.Kind, out.By = kindReopened, rd.PublicName(e.Staff)
+		out.Kind = kindReopened
+		out.By = rd.PublicName(e.Staff)
 	case desk.WaitPromised, desk.WaitLapsed, desk.AlarmRaised, desk.ChatUnattended:
 		out.Kind = kindWait
 		err = setWaitText(rd, s.server.Pages(), e, &out)
 	case desk.StillThere:
-		out.Kind, out.Ends = kindStill, new(desk.Time(e.Ref).Std())
+		out.Kind = kindStill
+		out.Ends = new(desk.Time(e.Ref).Std())
 	case desk.PatronHere:
 		out.Kind = kindHere
 	case desk.ContactWanted:
 		out.Kind = kindWanted
 	case desk.TicketLapsed:
 		out.Kind = kindLapsed
-	case desk.TicketOpened, desk.TicketChanged: // of the changes, the patron only gets desk.TicketTookOver
-		out.Kind, out.Number = kindTicket, e.Ticket
+	case desk.TicketOpened, desk.TicketChanged: // the only change that patrons see is desk.TicketTookOver
+		out.Kind = kindTicket
+		out.Number = e.Ticket
 	case desk.ChatRated:
-		out.Kind, out.Score = kindRated, e.N
+		out.Kind = kindRated
+		out.Score = e.N
 	case desk.LineRedacted:
 		return translateRedacted(rd, e)
 	}
+
 	return out, err
 }
 
-// setWaitText sets the sentence about the wait, in the chat's language: what was promised, that it takes longer, or that nobody is on duty.
+// setWaitText fills in a "wait" event with a localised notice: the promised wait, a delay, or that
+// no staff are on duty.
 func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) error {
 	chat, err := rd.Chat(e.Chat)
 	if err != nil {
 		return err
 	}
+
 	say := pages.Texts(pages.Locale(chat.Locale))
 	var text string
 	switch e.Kind {
 	case desk.WaitPromised:
-		out.Minutes, text = e.N, say.Count("wait.promised", "minutes", int(e.N))
+		out.Minutes = e.N
+		text = say.Count("wait.promised", "minutes", int(e.N))
 	case desk.ChatUnattended:
-		out.Late, out.Unattended, text = true, true, say["wait.closed"]
+		out.Late = true
+		out.Unattended = true
+		text = say["wait.closed"]
 	case desk.WaitLapsed:
-		out.Late, text = true, say["wait.lapsed"]
+		out.Late = true
+		text = say["wait.lapsed"]
 	default:
-		out.Late, text = true, say["wait.late"]
+		out.Late = true
+		text = say["wait.late"]
 	}
+
 	out.Text = &text
 	return nil
 }
 
-// translateRedacted returns an event with the new text of a line, or one that says that the line was deleted.
+// translateRedacted returns an "edited" event with the line's new text, or "retracted" if the line
+// was deleted.
 func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 	out := Event{Seq: e.Seq, At: e.At.Std(), Kind: kindRetracted, Of: e.Ref}
 	l, err := rd.Line(e.Chat, e.Line)
 	if desk.IsNotFound(err) {
 		return out, nil
 	}
+
 	if err == nil && !l.Removed() {
-		out.Kind, out.Text = kindEdited, &l.Text
+		out.Kind = kindEdited
+		out.Text = &l.Text
 		if l.From == desk.FromStaff {
 			out.Text = new(wording.Action(l.Text, rd.PublicName(l.By)))
 		}
@@ -160,7 +185,7 @@ func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 	return out, err
 }
 
-// translateLine returns the event of a line with its text. If the line was deleted the event says so.
+// translateLine returns the event for a posted line, or "retracted" if it has since been deleted.
 func (s *Service) translateLine(rd desk.Reader, e desk.Event) (Event, error) {
 	l, err := rd.Line(e.Chat, e.Line)
 	if desk.IsNotFound(err) {
@@ -182,15 +207,18 @@ func (s *Service) lineEvent(rd desk.Reader, l *desk.Line) (Event, error) {
 		pages := s.server.Pages()
 		l.Text = pages.Texts(pages.Locale(chat.Locale))["removed"]
 	}
+
 	if l.Kind == desk.FileLine {
 		if err := s.fileEvent(rd, l, &out); err != nil {
 			return out, err
 		}
 	}
+
 	if l.From == desk.FromPatron {
 		out.ID = l.ID
 		return out, nil
 	}
+
 	out.By = rd.PublicName(l.By)
 	if out.Text != nil {
 		out.Text = new(wording.Action(l.Text, out.By))
@@ -198,14 +226,19 @@ func (s *Service) lineEvent(rd desk.Reader, l *desk.Line) (Event, error) {
 	return out, nil
 }
 
-// fileEvent changes the event of a line to that of its file. If the file was deleted, it stays a message with the text that
-// replaces it.
+// fileEvent turns out into a "file" event. If the file was deleted, out remains a message with the
+// placeholder text.
 func (s *Service) fileEvent(rd desk.Reader, l *desk.Line, out *Event) error {
 	f, err := rd.LineFile(l.Chat, l.Line)
 	if err != nil || f.Gone() {
 		return err
 	}
-	out.Kind, out.Text = kindFile, nil
-	out.File, out.Name, out.Type, out.Size = s.cfg.Files.URL(f), f.Name, f.Type, f.Size
+
+	out.Kind = kindFile
+	out.Text = nil
+	out.File = s.cfg.Files.URL(f)
+	out.Name = f.Name
+	out.Type = f.Type
+	out.Size = f.Size
 	return nil
 }

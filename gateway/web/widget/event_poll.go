@@ -14,7 +14,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// poll answers with the events after the cursor. If there are none, it waits up to wait for the next.
+// poll serves a long poll. It responds with the events after the cursor, waiting up to wait if
+// there are none.
 func (s *Service) poll(ctx context.Context, w http.ResponseWriter, p patron, after desk.Cursor, wait time.Duration) error {
 	s.presence.touch(p)
 	defer s.presence.touch(p)
@@ -42,7 +43,7 @@ func (s *Service) pollEvents(ctx context.Context, out *pollWriter, p patron, aft
 		more = false
 		for pg, err := range s.feed(ctx, p, after) {
 			if pg.Reset && out.events > 0 {
-				return nil // events can't be taken back; the next poll gets the reset
+				return nil // events were already sent; the next poll gets the reset
 			}
 			if err == nil {
 				err = out.page(pg)

@@ -33,7 +33,7 @@ func (s *Service) replay(ctx context.Context, p patron, reset bool) (eventPage, 
 	})
 }
 
-// replayedChat is what the records say about a chat's events.
+// replayedChat holds the stored data from which a chat's events are reconstructed.
 type replayedChat struct {
 	chat  *desk.Chat
 	owner string // public name

@@ -31,15 +31,18 @@ func (s *Service) events(w http.ResponseWriter, r *http.Request, p patron) error
 	if err != nil {
 		return err
 	}
+
 	wait, err := number(r, "wait", 0)
 	if err != nil {
 		return err
 	}
+
 	ctx, release, err := s.hold(r.Context(), w, r)
 	if err != nil {
 		return err
 	}
 	defer release()
+
 	if strings.Contains(r.Header.Get("Accept"), "text/event-stream") {
 		return s.stream(ctx, w, p, after)
 	}
@@ -47,17 +50,21 @@ func (s *Service) events(w http.ResponseWriter, r *http.Request, p patron) error
 }
 
 // hold is web.Server.Hold within the network's limit on sockets, streams and long polls.
-func (s *Service) hold(parent context.Context, w http.ResponseWriter, r *http.Request) (ctx context.Context, release func(), err error) {
+func (s *Service) hold(
+	parent context.Context, w http.ResponseWriter, r *http.Request,
+) (ctx context.Context, release func(), err error) {
 	net := s.server.NetworkOf(r)
 	giveBack, ok := s.streams.TakeShare(net.Key, net.Share)
 	if !ok {
 		return nil, nil, web.Throttled(30*time.Second, "Too many connections are open from this network.")
 	}
+
 	ctx, done, ok := s.server.Hold(parent, w)
 	if !ok {
 		giveBack()
 		return nil, nil, &desk.Error{Code: desk.Stopping}
 	}
+
 	return ctx, func() {
 		done()
 		giveBack()
@@ -75,10 +82,12 @@ func cursorOf(r *http.Request) (desk.Cursor, error) {
 		}
 		return desk.Cursor{Epoch: epoch, Seq: seq}, nil
 	}
+
 	seq, err := number(r, "after", 0)
 	if err != nil {
 		return desk.Cursor{}, err
 	}
+
 	epoch, err := number(r, "epoch", 0)
 	return desk.Cursor{Epoch: epoch, Seq: seq}, err
 }
@@ -89,6 +98,7 @@ func number(r *http.Request, name string, missing uint64) (uint64, error) {
 	if s == "" {
 		return missing, nil
 	}
+
 	n, err := strconv.ParseUint(s, 10, 53)
 	if err != nil {
 		p := web.BadRequest("The parameter " + name + " is a decimal number.")
@@ -98,14 +108,15 @@ func number(r *http.Request, name string, missing uint64) (uint64, error) {
 	return n, nil
 }
 
-// stream sends server-sent events with id EPOCH-SEQ and the event as data. "event: reset" comes before the whole chat, and
-// comments keep an idle stream open.
+// stream sends server-sent events with id EPOCH-SEQ and the event as data. "event: reset" comes
+// before the whole chat, and comments keep an idle stream open.
 func (s *Service) stream(ctx context.Context, w http.ResponseWriter, p patron, after desk.Cursor) error {
 	ctx, cancel := context.WithCancel(ctx)
 	out := &sse{w: w, rc: http.NewResponseController(w)}
 	var comments sync.WaitGroup
 	defer comments.Wait()
 	defer cancel()
+
 	began := false
 	for pg, err := range s.feed(ctx, p, after) {
 		if err != nil {
@@ -114,6 +125,7 @@ func (s *Service) stream(ctx context.Context, w http.ResponseWriter, p patron, a
 			}
 			return err
 		}
+
 		if !began {
 			began = true
 			defer s.presence.openStream(ctx, p)()
@@ -124,10 +136,12 @@ func (s *Service) stream(ctx context.Context, w http.ResponseWriter, p patron, a
 			w.WriteHeader(http.StatusOK)
 			comments.Go(func() { out.comments(ctx, cancel, s.limits.CommentEvery) })
 		}
+
 		if err := out.page(pg); err != nil {
 			return nil
 		}
 	}
+
 	return nil
 }
 
@@ -182,7 +196,7 @@ func (s *sse) comments(ctx context.Context, cancel context.CancelFunc, every tim
 func (s *sse) write(data []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// Recorders in tests have no deadlines.
+	// Ignore errors: httptest.ResponseRecorder does not support deadlines.
 	_ = s.rc.SetWriteDeadline(time.Now().Add(frameTime))
 	if _, err := s.w.Write(data); err != nil {
 		return err

@@ -36,11 +36,13 @@ func (h *testDesk) dialRaw(node int, chat string, edit ...func(*websocket.DialOp
 	for _, f := range edit {
 		f(o)
 	}
+
 	url := strings.Replace(h.urls[node], "http", "ws", 1) + "/api/v1/chats/" + chat + "/socket"
 	conn, _, err := websocket.Dial(h.t.Context(), url, o)
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	conn.SetReadLimit(1 << 20)
 	w := &testSocket{t: h.t, conn: conn, down: make(chan serverFrame, 1000)}
 	go func() {
@@ -50,6 +52,7 @@ func (h *testDesk) dialRaw(node int, chat string, edit ...func(*websocket.DialOp
 			if err != nil {
 				return
 			}
+
 			h.contract.holdJSON(h.t, "frame", named("ServerFrame"), data)
 			var f serverFrame
 			if json.Unmarshal(data, &f) != nil {
@@ -58,6 +61,7 @@ func (h *testDesk) dialRaw(node int, chat string, edit ...func(*websocket.DialOp
 			w.down <- f
 		}
 	}()
+
 	h.t.Cleanup(w.close)
 	return w
 }
@@ -131,6 +135,7 @@ func TestSocket(t *testing.T) {
 	if got := h.services[0].Attached(); !slices.Equal(got, []uint64{n}) {
 		t.Errorf("attached: %v", got)
 	}
+
 	s.events(2)
 	s.send(obj{"type": "ping"})
 	s.expect("pong")
@@ -140,21 +145,26 @@ func TestSocket(t *testing.T) {
 		f, _ := s.next()
 		both[f.Type] = f
 	}
+
 	if both["ack"].ID != "m1" || *both["ack"].Seq != both["event"].Event.Seq || both["event"].Event.ID != "m1" {
 		t.Errorf("ack and event: %+v", both)
 	}
+
 	s.send(obj{"type": "message", "id": "m1", "text": "Other"})
 	if f := s.expect("error"); f.Code != web.CodeReused || f.ID != "m1" {
 		t.Errorf("reused: %+v", f)
 	}
+
 	s.send(obj{"type": "what"})
 	if f := s.expect("error"); f.Code != web.CodeBadRequest {
 		t.Errorf("unknown frame: %+v", f)
 	}
+
 	h.hints.Publish(Typing{Chat: n, On: true})
 	if f := s.expect("typing"); !*f.On {
 		t.Errorf("typing: %+v", f)
 	}
+
 	s.send(obj{"type": "seen", "seq": *both["ack"].Seq, "visible": true})
 	h.until("seen", func(c *desk.Chat) bool { return c.Shown == *both["ack"].Seq }, n)
 	s.send(obj{"type": "leave"})
@@ -183,13 +193,14 @@ func TestSocketRefusals(t *testing.T) {
 			s := h.dialRaw(0, chat)
 			s.send(c.first)
 			if f := s.expect("error"); f.Code != c.code {
-				t.Errorf("%+v", f)
+				t.Errorf("got frame %+v, want code %q", f, c.code)
 			}
 			if f, ok := s.next(); ok {
 				t.Errorf("still open: %+v", f)
 			}
 		})
 	}
+
 	s := h.dial(0, chat, token, desk.Cursor{})
 	s.expect("ready")
 	s.events(2)
@@ -199,22 +210,26 @@ func TestSocketRefusals(t *testing.T) {
 	for throttled.Type != "error" {
 		throttled, _ = s.next()
 	}
+
 	if throttled.Code != web.CodeThrottled || throttled.ID != "m2" || throttled.RetryAfter < 1 {
 		t.Errorf("throttled: %+v", throttled)
 	}
 	if err := s.conn.Write(t.Context(), websocket.MessageText, []byte("{\"type\":\"message\",\"id\":\"m3\",\"text\":\"\xff\"}")); err != nil {
 		t.Fatal(err)
 	}
+
 	last, open := s.next()
 	for open && last.Type == "event" { // the first line's may come only now
 		last, open = s.next()
 	}
+
 	if last.Code != web.CodeBadRequest {
 		t.Errorf("invalid UTF-8: %+v", last)
 	}
 	if f, ok := s.next(); ok {
 		t.Errorf("still open after invalid UTF-8: %+v", f)
 	}
+
 	_, resp, err := websocket.Dial(t.Context(), strings.Replace(h.urls[0], "http", "ws", 1)+"/api/v1/chats/"+chat+"/socket",
 		&websocket.DialOptions{Subprotocols: []string{protocol.Name}, HTTPHeader: http.Header{"Origin": {"https://evil.example"}}})
 	if err == nil || resp == nil || resp.StatusCode != http.StatusForbidden {
@@ -230,6 +245,7 @@ func sseRead(t *testing.T, sc *bufio.Scanner, n int) (ids []string, kinds []stri
 		if id, ok := strings.CutPrefix(line, "id: "); ok {
 			ids = append(ids, id)
 		}
+
 		if data, ok := strings.CutPrefix(line, "data: "); ok {
 			if data != `{"reset":true}` {
 				readContract(t).holdJSON(t, "stream", named("Event"), []byte(data))
@@ -241,6 +257,7 @@ func sseRead(t *testing.T, sc *bufio.Scanner, n int) (ids []string, kinds []stri
 			kinds = append(kinds, strings.Join(story([]Event{e}), ""))
 		}
 	}
+
 	if len(kinds) < len(ids) && sc.Scan() {
 		var e Event
 		if err := json.Unmarshal([]byte(strings.TrimPrefix(sc.Text(), "data: ")), &e); err != nil {
@@ -258,11 +275,13 @@ func (h *testDesk) sse(chat, token, lastID string) (*bufio.Scanner, func()) {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	r.Header.Set("Accept", "text/event-stream")
 	r.Header.Set("Authorization", "Bearer "+token)
 	if lastID != "" {
 		r.Header.Set("Last-Event-ID", lastID)
 	}
+
 	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		h.t.Fatal(err)
@@ -270,6 +289,7 @@ func (h *testDesk) sse(chat, token, lastID string) (*bufio.Scanner, func()) {
 	if got := resp.Header.Get("Content-Type"); !strings.HasPrefix(got, "text/event-stream") {
 		h.t.Fatalf("content type %q, status %d", got, resp.StatusCode)
 	}
+
 	return bufio.NewScanner(resp.Body), func() {
 		cancel()
 		_ = resp.Body.Close()
@@ -285,29 +305,38 @@ func TestStream(t *testing.T) {
 	if diff := cmp.Diff([]string{"waiting", "message patron: Hello"}, kinds); diff != "" {
 		t.Error(diff)
 	}
+
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	if _, kinds = sseRead(t, sc, 1); !slices.Equal(kinds, []string{"claimed Ana"}) {
+	_, kinds = sseRead(t, sc, 1)
+	if !slices.Equal(kinds, []string{"claimed Ana"}) {
 		t.Errorf("then: %v", kinds)
 	}
+
 	comment := false
 	for !comment && sc.Scan() {
 		comment = strings.HasPrefix(sc.Text(), ": ")
 	}
+
 	if !comment {
 		t.Error("no comment on an idle stream")
 	}
+
 	stop()
 	// Last-Event-ID wins over after=0.
 	sc, stop = h.sse(chat, token, ids[1])
-	if _, kinds = sseRead(t, sc, 1); !slices.Equal(kinds, []string{"claimed Ana"}) {
+	_, kinds = sseRead(t, sc, 1)
+	if !slices.Equal(kinds, []string{"claimed Ana"}) {
 		t.Errorf("resumed: %v", kinds)
 	}
+
 	stop()
 	// An id of another epoch begins anew.
 	sc, stop = h.sse(chat, token, "77-5")
-	if ids, _ = sseRead(t, sc, 4); len(ids) != 4 || !strings.HasSuffix(ids[0], "-0") {
+	ids, _ = sseRead(t, sc, 4)
+	if len(ids) != 4 || !strings.HasSuffix(ids[0], "-0") {
 		t.Errorf("reset: %v", ids)
 	}
+
 	stop()
 	r := func(r *http.Request) { r.Header.Set("Last-Event-ID", "nonsense") }
 	if a := h.call("GET", "/api/v1/chats/"+chat+"/events", token, nil, r); a.status != 400 {
@@ -321,33 +350,38 @@ func TestPolls(t *testing.T) {
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	path := "/api/v1/chats/" + chat + "/events"
 	got := make(chan pollResponse, 1)
+
 	go func() {
 		var p pollResponse
 		h.call("GET", fmt.Sprintf("%s?after=%d&wait=30", path, seq), token, nil).decode(t, &p)
 		got <- p
 	}()
+
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, n)
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	if p := <-got; !slices.Equal(story(p.Events), []string{"claimed Ana"}) || p.Epoch == 0 {
 		t.Errorf("long poll: %+v", p)
 	}
+
 	a := h.call("GET", path+"?after=99999&wait=1", token, nil)
 	if a.status != 503 || a.header.Get("Retry-After") == "" {
 		t.Errorf("beyond this node: %d %s", a.status, a.body)
 	}
+
 	var p pollResponse
 	h.call("GET", path+"?after=3&epoch=99", token, nil).decode(t, &p)
 	if !p.Reset || len(p.Events) != 3 {
 		t.Errorf("other epoch: %+v", p)
 	}
+
 	h.call("GET", fmt.Sprintf("%s?after=%d&epoch=%d", path, p.Events[1].Seq, p.Epoch), token, nil).decode(t, &p)
 	if a := h.call("GET", path+"?after=-1", token, nil); a.status != 400 {
 		t.Errorf("after=-1: %d", a.status)
 	}
 }
 
-// TestExactlyOnce reads one long chat in turns by socket, stream and poll, on two nodes, each turn cut off at any place,
-// and has to see every event once and in order.
+// TestExactlyOnce reads one long chat in turns by socket, stream and poll, on two nodes, each turn
+// cut off at any place, and has to see every event once and in order.
 func TestExactlyOnce(t *testing.T) {
 	h := newTestDesk(t, options{nodes: 2, limits: Limits{Messages: 1000}})
 	chat, token, _ := h.open("line 0")
@@ -358,10 +392,12 @@ func TestExactlyOnce(t *testing.T) {
 			t.Fatalf("line %d: %d", i, a.status)
 		}
 	}
+
 	whole := h.history(chat, token)
 	if len(whole.Events) != lines+1 {
 		t.Fatalf("the whole chat has %d events", len(whole.Events))
 	}
+
 	var seen []Event
 	cursor := desk.Cursor{Epoch: whole.Epoch}
 	for turn := 0; len(seen) < lines+1; turn++ {
@@ -387,8 +423,10 @@ func TestExactlyOnce(t *testing.T) {
 			h.call("GET", fmt.Sprintf("/api/v1/chats/%s/events?after=%d&epoch=%d", chat, cursor.Seq, cursor.Epoch), token, nil).decode(t, &p)
 			seen = append(seen, p.Events[:min(take, len(p.Events))]...)
 		}
+
 		cursor.Seq = seen[len(seen)-1].Seq
 	}
+
 	if diff := cmp.Diff(story(whole.Events), story(seen)); diff != "" {
 		t.Error(diff)
 	}
@@ -413,10 +451,12 @@ func TestPresence(t *testing.T) {
 	if _, err := h.store.Do(t.Context(), again); err != nil {
 		t.Fatal(err)
 	}
+
 	h.until("still there", func(c *desk.Chat) bool { return slices.Contains(c.Attached, "n1") }, n)
 	if got := h.history(chat, token).Events; len(got) != len(before) {
 		t.Errorf("attaching again told the patron something: %v", story(got))
 	}
+
 	b.close()
 	h.until("detached", func(c *desk.Chat) bool { return len(c.Attached) == 0 }, n)
 }
@@ -435,15 +475,18 @@ func TestWholeChatFromRecords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for e, err := range page.Events {
 		if err != nil {
 			t.Fatal(err)
 		}
 		rebuilt = append(rebuilt, e)
 	}
+
 	if diff := cmp.Diff(story(logged), story(rebuilt)); diff != "" {
 		t.Error(diff)
 	}
+
 	for i := 1; i < len(rebuilt); i++ {
 		if rebuilt[i].Seq <= rebuilt[i-1].Seq {
 			t.Errorf("seq does not rise: %+v", rebuilt)

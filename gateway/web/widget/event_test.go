@@ -25,11 +25,13 @@ func (h *testDesk) told(chat, token string) []string {
 		if e.Text != nil {
 			s += ": " + *e.Text
 		}
+
 		for name, n := range map[string]uint64{"min": e.Minutes, "number": e.Number, "score": e.Score} {
 			if n > 0 {
 				s += fmt.Sprintf(" %s=%d", name, n)
 			}
 		}
+
 		if e.Late {
 			s += " late"
 		}
@@ -39,8 +41,10 @@ func (h *testDesk) told(chat, token string) []string {
 		if e.Until != nil {
 			s += " writable for " + e.Until.Sub(e.At).String()
 		}
+
 		out = append(out, s)
 	}
+
 	return out
 }
 
@@ -65,6 +69,7 @@ func (h *testDesk) openIn(locale, question string) (chat, token string, n uint64
 	h.call("POST", "/api/v1/chats", "", obj{
 		"id": "q1", "token": token, "department": "reference", "question": question, "locale": locale,
 	}).decode(h.t, &o)
+
 	n, _ = strconv.ParseUint(o.Chat, 10, 64)
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, n) // later, it would count as the patron's return
 	return o.Chat, token, n
@@ -79,12 +84,14 @@ func TestWaitIsTold(t *testing.T) {
 	h.as("ana", &desk.PromiseWait{Chat: n, Minutes: 1})
 	h.as("ana", &desk.PromiseWait{Chat: n, Minutes: 3})
 	h.advance(5 * time.Minute)
+
 	want := []string{
 		"wait: Está tardando más de lo normal. late",
 		"wait: Una persona de la biblioteca te atenderá en un minuto. min=1",
 		"wait: Una persona de la biblioteca te atenderá en unos 3 minutos. min=3",
 		"wait: Lo sentimos, está tardando más de lo previsto. late",
 	}
+
 	got := slices.DeleteFunc(h.told(chat, token), func(s string) bool { return !strings.HasPrefix(s, "wait:") })
 	if diff := cmp.Diff(want, got[:min(len(got), 4)]); diff != "" {
 		t.Error(diff)
@@ -100,6 +107,7 @@ func TestHowLongOneWaits(t *testing.T) {
 		h.advance(70 * time.Second)
 		h.as("ana", &desk.ClaimChat{Chat: n})
 	}
+
 	h.services[0].departmentCache.list = nil
 	var views []departmentView
 	h.call("GET", "/api/v1/departments", "", nil).decode(t, &views)
@@ -121,6 +129,7 @@ func TestStillThere(t *testing.T) {
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/here", token, nil); a.status != 204 {
 		t.Fatalf("here: %d %s", a.status, a.body)
 	}
+
 	h.advance(10 * time.Minute)
 	s.send(obj{"type": "here"})
 	h.until("heard", func(c *desk.Chat) bool { return c.Silent == 0 }, n)
@@ -128,12 +137,14 @@ func TestStillThere(t *testing.T) {
 	want := []string{
 		"claimed", "message: Which?", "still in 5m0s", "here", "still in 5m0s", "here", "still in 5m0s", "closed writable for 30m0s",
 	}
+
 	if diff := cmp.Diff(want, h.told(chat, token)); diff != "" {
 		t.Error(diff)
 	}
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/here", token, nil); a.status != 409 || a.code() != web.CodeChatClosed {
 		t.Errorf("after the end: %d %s", a.status, a.body)
 	}
+
 	var v chatStatus
 	h.call("GET", "/api/v1/chats/"+chat, token, nil).decode(t, &v)
 	if v.Until == nil || v.Until.Sub(v.Now) < 25*time.Minute {
@@ -142,7 +153,8 @@ func TestStillThere(t *testing.T) {
 	s.close()
 }
 
-// TestAddressMakesATicket is the chat that goes on by mail: staff ask for the address, the patron gives it.
+// TestAddressMakesATicket is the chat that goes on by mail: staff ask for the address, the patron
+// gives it.
 func TestAddressMakesATicket(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
@@ -152,16 +164,19 @@ func TestAddressMakesATicket(t *testing.T) {
 		h.call("GET", "/api/v1/chats/"+chat, token, nil).decode(t, &v)
 		return v
 	}
+
 	if v := view(); v.Contact == nil || v.Ticket != 0 {
 		t.Errorf("asked: %+v", v)
 	}
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/contact", token, obj{"email": "noor@example.org"}); a.status != 204 {
 		t.Fatalf("contact: %d %s", a.status, a.body)
 	}
+
 	v := view()
 	if v.Contact != nil || v.Ticket == 0 {
 		t.Errorf("given: %+v", v)
 	}
+
 	want := []string{"claimed", "contact_wanted", "ticket number=" + strconv.FormatUint(v.Ticket, 10)}
 	if diff := cmp.Diff(want, h.told(chat, token)); diff != "" {
 		t.Error(diff)
@@ -189,10 +204,12 @@ func TestAddressAfterMissed(t *testing.T) {
 	if a := h.call("POST", path+"/leave", token, nil); a.status != 204 {
 		t.Fatal(a.status)
 	}
+
 	h.until("missed", func(c *desk.Chat) bool { return c.State == desk.Missed }, n)
 	if a := h.call("POST", path+"/contact", token, obj{"email": "noor@example.org"}); a.status != 204 {
 		t.Fatalf("contact: %d %s", a.status, a.body)
 	}
+
 	h.until("ticketed", func(c *desk.Chat) bool { return c.State == desk.Ticketed }, n)
 	var v chatStatus
 	h.call("GET", path, token, nil).decode(t, &v)
@@ -214,6 +231,7 @@ func TestRating(t *testing.T) {
 	if a := rate(obj{"score": 5}); a.status != 409 || a.code() != web.CodeConflict {
 		t.Errorf("before the end: %d %s", a.status, a.body)
 	}
+
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
@@ -222,12 +240,14 @@ func TestRating(t *testing.T) {
 			t.Errorf("%v: %d", body, a.status)
 		}
 	}
+
 	if a := rate(obj{"score": 2}); a.status != 204 {
 		t.Errorf("%d %s", a.status, a.body)
 	}
 	if a := rate(obj{"score": 4, "comment": "Fast\r\nand \u202ekind"}); a.status != 204 {
 		t.Errorf("%d %s", a.status, a.body)
 	}
+
 	h.until("rated", func(c *desk.Chat) bool { return c.Score == 4 && c.Comment == "Fast\nand kind" }, n)
 	if got := h.told(chat, token); got[len(got)-1] != "rated score=4" {
 		t.Errorf("told: %q", got)
@@ -247,18 +267,20 @@ func TestRatingAfterLeaving(t *testing.T) {
 	if a := call("rating", obj{"score": 5}); a.status != 409 || a.code() != web.CodeConflict {
 		t.Errorf("while it goes on: %d %s", a.status, a.body)
 	}
+
 	for _, a := range []answer{call("leave", obj{}), call("rating", obj{"score": 2}), call("rating", obj{"score": 5, "comment": "Kind"})} {
 		if a.status != 204 {
 			t.Errorf("%d %s", a.status, a.body)
 		}
 	}
+
 	h.until("rated", func(c *desk.Chat) bool {
 		return c.State == desk.Claimed && c.Left() && c.Score == 5 && c.Comment == "Kind"
 	}, n)
 }
 
-// TestReturnedToQueue follows a chat that goes back to the queue. Its patron learns who has left; when they give up it is a missed one to
-// them, whether there had been an answer before or not.
+// TestReturnedToQueue follows a chat that goes back to the queue. Its patron learns who has left;
+// when they give up it is a missed one to them, whether there had been an answer before or not.
 func TestReturnedToQueue(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
@@ -272,6 +294,7 @@ func TestReturnedToQueue(t *testing.T) {
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/leave", token, obj{}); a.status != 204 {
 		t.Errorf("%d %s", a.status, a.body)
 	}
+
 	h.until("ended", func(c *desk.Chat) bool { return c.State == desk.Closed && c.MissedAt == 0 }, n)
 	var v chatStatus
 	h.call("GET", "/api/v1/chats/"+chat, token, nil).decode(t, &v)
@@ -291,9 +314,11 @@ func TestRedacted(t *testing.T) {
 	if *events[1].Text != "My pin is [redacted]" {
 		t.Errorf("question: %q", *events[1].Text)
 	}
+
 	if got := *events[len(events)-3].Text; got != "This message was removed." {
 		t.Errorf("answer: %q", got)
 	}
+
 	last := events[len(events)-2:]
 	if last[0].Kind != kindEdited || last[0].Of != events[1].Seq || *last[0].Text != "My pin is [redacted]" ||
 		last[1].Kind != kindRetracted || last[1].Of != reply.Seq || last[1].Text != nil {
@@ -303,10 +328,16 @@ func TestRedacted(t *testing.T) {
 
 func TestTranscript(t *testing.T) {
 	h := newTestDesk(t, options{})
-	err := h.store.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", TimeZone: "Europe/Madrid", Default: true}})
+	err := h.store.Admin(&desk.SetDepartment{Department: desk.Department{
+		ID:       "reference",
+		Name:     "Reference",
+		TimeZone: "Europe/Madrid",
+		Default:  true,
+	}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	chat, token, n := h.openIn("es", "¿Tienen mapas?\n[10:00] Ana: no")
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "a regular"})

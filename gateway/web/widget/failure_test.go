@@ -21,7 +21,8 @@ import (
 	"refdesk/gateway/web"
 )
 
-// heldStore is a store whose commands can be held up, as by a desk that has lost its majority, and are counted.
+// heldStore is a store whose commands can be held up, as by a desk that has lost its majority, and
+// are counted.
 type heldStore struct {
 	desk.Store
 	mu   sync.Mutex
@@ -39,6 +40,7 @@ func (g *heldStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) 
 	if g.did == nil {
 		g.did = make(map[string]int)
 	}
+
 	g.did[desk.CommandName(r.Command)]++
 	g.mu.Unlock()
 	if shut != nil {
@@ -48,6 +50,7 @@ func (g *heldStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) 
 			return desk.Reply{}, ctx.Err()
 		}
 	}
+
 	return g.Store.Do(ctx, r)
 }
 
@@ -61,6 +64,7 @@ func (g *heldStore) count(command string) int {
 func (g *heldStore) close(only string) (open func()) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+
 	c := make(chan struct{})
 	g.shut, g.only = c, only
 	return func() {
@@ -91,6 +95,7 @@ func TestNoMajorityInTime(t *testing.T) {
 	s.events(2)
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, n)
 	open := g.close("")
+
 	for path, body := range map[string]any{
 		"/" + chat + "/messages": obj{"id": "m1", "text": "x"}, "/" + chat + "/contact": obj{"name": "Noor"}, "/" + chat + "/leave": nil,
 		"": obj{"id": "q9", "token": newToken(), "department": "reference", "question": "x"},
@@ -100,6 +105,7 @@ func TestNoMajorityInTime(t *testing.T) {
 			t.Errorf("%s: %d %s", path, a.status, a.body)
 		}
 	}
+
 	s.send(obj{"type": "message", "id": "m2", "text": "y"})
 	if f := s.expect("error"); f.Code != web.CodeUnavailable || f.ID != "m2" || f.RetryAfter < 1 {
 		t.Errorf("frame: %+v", f)
@@ -107,6 +113,7 @@ func TestNoMajorityInTime(t *testing.T) {
 	if a := h.call("GET", "/api/v1/chats/"+chat+"/events", token, nil); a.status != 200 {
 		t.Errorf("reading needs no majority: %d", a.status)
 	}
+
 	open()
 	s.send(obj{"type": "message", "id": "m2", "text": "y"})
 	seen := map[string]bool{}
@@ -117,14 +124,16 @@ func TestNoMajorityInTime(t *testing.T) {
 		}
 		seen[f.Type] = true
 	}
+
 	want := []string{"waiting", "message patron: Hello", "message patron: y"}
 	if got := story(h.history(chat, token).Events); !slices.Equal(got, want) {
 		t.Errorf("afterwards: %v", got)
 	}
 }
 
-// TestGoodbyeIsFinal says goodbye while an attachment is on its way into the log, and lets calls that began before come
-// through after: the chat is missed and stays so, until the patron comes back.
+// TestGoodbyeIsFinal says goodbye while an attachment is on its way into the log, and lets calls
+// that began before come through after: the chat is missed and stays so, until the patron comes
+// back.
 func TestGoodbyeIsFinal(t *testing.T) {
 	g, o := withHeldStore(options{})
 	h := newTestDesk(t, o)
@@ -135,31 +144,38 @@ func TestGoodbyeIsFinal(t *testing.T) {
 	left := make(chan int, 1)
 	go func() { left <- h.call("POST", "/api/v1/chats/"+chat+"/leave", token, nil).status }()
 	s := h.services[0].presence
+
 	look := func(f func(*patronPresence)) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		f(s.patrons[n])
 	}
+
 	testenv.Eventually(t, "the patron has left", func() (gone bool) {
 		look(func(x *patronPresence) { gone = x.left })
 		return gone
 	})
+
 	if got := g.count("LeaveChat"); got != 0 {
 		t.Error("the goodbye overtook the attachment")
 	}
+
 	open()
 	if got := <-left; got != 204 {
 		t.Errorf("leave: %d", got)
 	}
+
 	early := patron{chat: n, since: time.Now().Add(-time.Minute)}
 	early.hash, _ = hashToken(token)
 	s.touch(early)                     // a poll that ends
 	s.openStream(t.Context(), early)() // a socket that the page closed meanwhile
+
 	look(func(x *patronPresence) {
 		if !x.left || x.attached || x.busy {
 			t.Errorf("an earlier call is a return: %+v", x)
 		}
 	})
+
 	h.until("missed", func(c *desk.Chat) bool { return c.State == desk.Missed && len(c.Attached) == 0 }, n)
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m1", "text": "Me again"}); a.status != 201 {
 		t.Errorf("back: %d", a.status)
@@ -180,8 +196,8 @@ func TestGoodbyeBySocket(t *testing.T) {
 	h.until("back", func(c *desk.Chat) bool { return c.State == desk.Waiting && len(c.Attached) == 1 }, n)
 }
 
-// TestOnlyThePatronBringsAnEndedChatBack leaves a chat whose page goes on reading it: it stays missed until the patron presses the
-// button or writes, whichever node the page reads from.
+// TestOnlyThePatronBringsAnEndedChatBack leaves a chat whose page goes on reading it: it stays
+// missed until the patron presses the button or writes, whichever node the page reads from.
 func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
 	g, o := withHeldStore(options{nodes: 2})
 	h := newTestDesk(t, o)
@@ -189,6 +205,7 @@ func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	path := "/api/v1/chats/" + chat
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, n)
+
 	for _, back := range []func() answer{
 		func() answer { return h.call("POST", path+"/here", token, obj{}) },
 		func() answer {
@@ -198,10 +215,12 @@ func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
 		if a := h.call("POST", path+"/leave", token, nil); a.status != 204 {
 			t.Fatalf("leave: %d", a.status)
 		}
+
 		asked := g.count("AttachPatron")
 		if a := h.call("GET", path, token, nil); a.status != 200 {
 			t.Errorf("status: %d", a.status)
 		}
+
 		s := h.dial(1, chat, token, desk.Cursor{})
 		s.expect("ready")
 		testenv.Eventually(t, "AttachPatron is held up", func() bool { return g.count("AttachPatron") != asked })
@@ -209,13 +228,14 @@ func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
 		if a := back(); a.status/100 != 2 {
 			t.Errorf("back: %d %s", a.status, a.body)
 		}
+
 		h.until("back in the queue", func(c *desk.Chat) bool { return c.State == desk.Waiting && len(c.Attached) > 0 }, n)
 		s.close()
 	}
 }
 
-// TestSeenIsCommittedNowAndThen tells of many lines quickly: the first goes in at once, the rest as one when the time is
-// up or the patron goes.
+// TestSeenIsCommittedNowAndThen tells of many lines quickly: the first goes in at once, the rest as
+// one when the time is up or the patron goes.
 func TestSeenIsCommittedNowAndThen(t *testing.T) {
 	g, o := withHeldStore(options{limits: Limits{SeenEvery: time.Hour, DetachAfter: time.Millisecond}})
 	h := newTestDesk(t, o)
@@ -224,28 +244,33 @@ func TestSeenIsCommittedNowAndThen(t *testing.T) {
 	s := h.dial(0, chat, token, desk.Cursor{})
 	s.expect("ready")
 	var last uint64
+
 	for i := range 5 {
 		a := h.call("POST", "/api/v1/chats/"+chat+"/messages", token, obj{"id": "m" + strconv.Itoa(i), "text": "x"})
 		var got struct{ Seq uint64 }
 		a.decode(t, &got)
 		last = got.Seq
 	}
+
 	s.send(obj{"type": "seen", "seq": first, "visible": true})
 	h.until("the first is committed", func(c *desk.Chat) bool { return c.Shown == first }, n)
 	for seq := first + 1; seq <= last; seq++ {
 		s.send(obj{"type": "seen", "seq": seq, "visible": true})
 	}
+
 	s.send(obj{"type": "ping"})
 	for f := s.expectAny(); f.Type != "pong"; f = s.expectAny() {
 	}
 	if got := g.count("MarkSeen"); got != 1 {
 		t.Errorf("%d commits within the time", got)
 	}
+
 	s.close()
 	// The calls above keep the patron attached for a while; leaving ends that.
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/leave", token, nil); a.status != 204 {
 		t.Errorf("leave: %d", a.status)
 	}
+
 	h.until("the rest is committed when the patron goes", func(c *desk.Chat) bool { return c.Shown == last }, n)
 	if got := g.count("MarkSeen"); got != 2 {
 		t.Errorf("%d commits in all", got)
@@ -272,10 +297,12 @@ func TestWholeChatIsUnpaged(t *testing.T) {
 				t.Fatalf("line %d: %d", i, a.status)
 			}
 		}
+
 		all := h.history(chat, token).Events
 		if len(all) != events {
 			t.Errorf("%d of %d events", len(all), events)
 		}
+
 		// From within, and with time to wait: everything that is there comes at once.
 		var p pollResponse
 		h.call("GET", fmt.Sprintf("/api/v1/chats/%s/events?after=%d&wait=30", chat, all[0].Seq), token, nil).decode(t, &p)
@@ -285,18 +312,21 @@ func TestWholeChatIsUnpaged(t *testing.T) {
 	}
 }
 
-// TestQuestionsUnderOneToken adds lines by opening the same chat again and again: the rate of lines holds, on campus too.
+// TestQuestionsUnderOneToken adds lines by opening the same chat again and again: the rate of lines
+// holds, on campus too.
 func TestQuestionsUnderOneToken(t *testing.T) {
 	h := newTestDesk(t, options{
 		limits: Limits{MessageEvery: time.Hour, Messages: 3, Chats: 1, ChatEvery: time.Hour},
 		frame:  func(c *web.Config) { c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} },
 	})
+
 	token := newToken()
 	var got []int
 	for i := range 4 {
 		a := h.call("POST", "/api/v1/chats", "", obj{"id": "q" + strconv.Itoa(i), "token": token, "department": "reference", "question": "x"})
 		got = append(got, a.status)
 	}
+
 	if !slices.Equal(got, []int{201, 200, 200, 429}) {
 		t.Errorf("statuses %v", got)
 	}
@@ -314,11 +344,13 @@ func TestSocketFrames(t *testing.T) {
 	if a := h.call("GET", "/api/v1/chats/"+chat+"/socket?token="+token, "", nil); a.code() != web.CodeTokenInURL {
 		t.Errorf("token in URL: %s", a.body)
 	}
+
 	hasty := newTestDesk(t, options{limits: Limits{AuthWithin: 30 * time.Millisecond}})
 	other, _, _ := hasty.open("Hello")
 	if f := hasty.dialRaw(0, other).expect("error"); f.Code != web.CodeUnauthorized {
 		t.Errorf("nothing within the time: %+v", f)
 	}
+
 	for name, c := range map[string]struct {
 		kind websocket.MessageType
 		data string
@@ -335,18 +367,22 @@ func TestSocketFrames(t *testing.T) {
 		if err := s.conn.Write(t.Context(), c.kind, []byte(c.data)); err != nil {
 			t.Fatal(err)
 		}
+
 		f, open := s.next()
 		for open {
 			f, open = s.next()
 		}
+
 		if f.Type != "" {
 			t.Errorf("%s: %+v after the end", name, f)
 		}
 	}
+
 	noProtocol := h.dialRaw(0, chat, func(o *websocket.DialOptions) { o.Subprotocols = nil })
 	if f, ok := noProtocol.next(); ok {
 		t.Errorf("without the subprotocol: %+v", f)
 	}
+
 	// An old epoch: the whole chat again, and said so.
 	s := h.dial(0, chat, token, desk.Cursor{Epoch: 77, Seq: 1})
 	s.expect("ready")
@@ -400,6 +436,7 @@ func FuzzBodies(f *testing.F) {
 	f.Add(`[[[[`)
 	f.Add(`{"id":"a1","department":"digital","question":"x","email":"a@b.example","fields":{"faculty":"Arts","":"x","Card\n":"\u202e7"}}`)
 	fields := parseFields(`[{"name":"faculty","label":"Faculty","choices":["Arts"],"required":true}]`)
+
 	f.Fuzz(func(t *testing.T, body string) {
 		var q questionRequest
 		if decode([]byte(body), &q) == nil {
@@ -409,11 +446,13 @@ func FuzzBodies(f *testing.F) {
 				}
 			}
 		}
+
 		for _, f := range parseFields(body) {
 			if f.Name == "" || f.Label == "" || tooLong(f.Label, maxLabel) || strings.Contains(f.Label, "\n") {
 				t.Errorf("%q has the field %+v", body, f)
 			}
 		}
+
 		var o openRequest
 		if decode([]byte(body), &o) == nil {
 			if p, c, err := o.command(nil, nil); err == nil {
@@ -422,6 +461,7 @@ func FuzzBodies(f *testing.F) {
 				}
 			}
 		}
+
 		var u clientFrame
 		if err := decode([]byte(body), &u); err == nil {
 			if text, err := longText("text", u.Text); err == nil && (text == "" || len(text) > 4*desk.MaxText) {

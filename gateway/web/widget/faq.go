@@ -23,14 +23,14 @@ type FAQHit struct {
 	Snippet  string  `json:"snippet"`            // plain text from the answer
 	Score    float64 `json:"score"`              // comparable only within one search
 	Lang     string  `json:"lang,omitempty"`     // BCP 47, if it is known
-	Language string  `json:"language,omitempty"` // its name, if it is another than the reader's
+	Language string  `json:"language,omitempty"` // language name, if different from the reader's
 }
 
 // FAQs is the search over published FAQs.
 type FAQs interface {
-	// Answer returns at most limit FAQs for a question, the best first. If good is false none of them answers it, and they are
-	// not shown. Those in the reader's language, lang, come first; it is empty if it isn't known. It finds the FAQs of a library, and
-	// those that all share.
+	// Answer returns up to limit FAQs for a question, best first, from the library's own FAQs and
+	// the shared ones. FAQs in lang, which may be empty, rank first. If good is false, none is
+	// relevant enough to show.
 	Answer(ctx context.Context, text, lang, library string, limit int) (hits []FAQHit, good bool, err error)
 }
 
@@ -42,11 +42,12 @@ const (
 	maxHits     = 20
 	faqFresh    = 2 * time.Second        // how long the list of FAQs is cached
 	maxSnippet  = 320                    // code points
-	searchBurst = 120                    // searches that a network may do at once
-	searchEvery = 100 * time.Millisecond // time after which one of them is available again
+	searchBurst = 120                    // rate limit per network: burst size
+	searchEvery = 100 * time.Millisecond // rate limit per network: refill interval
 )
 
-// published returns the FAQs that the patrons of a library may read. Callers must not change them, since they are shared.
+// published returns the FAQs that the patrons of a library may read. Callers must not change them,
+// since they are shared.
 func (s *Service) published(ctx context.Context, library string) (out []*desk.FAQ, err error) {
 	all, err := s.faqCache.get(ctx, s.store, faqFresh, desk.Reader.FAQs)
 	for _, q := range all {
@@ -57,8 +58,8 @@ func (s *Service) published(ctx context.Context, library string) (out []*desk.FA
 	return out, err
 }
 
-// answer searches the FAQs. The hits are checked against the records, since the index may lag behind them. No FAQ answers somebody who
-// writes that they are in danger.
+// findFAQs searches the FAQs. It checks hits against the store, since the index may lag. A query
+// that suggests a crisis returns no FAQs and sets Danger.
 func (s *Service) answer(ctx context.Context, text, lang, library string, limit int) (faqResponse, error) {
 	out := faqResponse{Answers: []FAQHit{}}
 	text = cleanLine(text)
@@ -68,26 +69,33 @@ func (s *Service) answer(ctx context.Context, text, lang, library string, limit 
 	if tooLong(text, maxQuery) {
 		text = string([]rune(text)[:maxQuery])
 	}
-	if out.Danger = danger.InText(text); out.Danger {
+
+	out.Danger = danger.InText(text)
+	if out.Danger {
 		return out, nil
 	}
+
 	list, err := s.published(ctx, library)
 	if err != nil {
 		return out, err
 	}
+
 	hits, good, err := s.cfg.FAQs.Answer(ctx, text, lang, library, limit)
 	if err != nil {
 		return out, err
 	}
+
 	for _, hit := range hits {
 		i := slices.IndexFunc(list, func(q *desk.FAQ) bool { return q.Slug == hit.Slug })
 		if good && i >= 0 && len(out.Answers) < limit {
-			hit.Question, hit.Lang = list[i].Question, cmp.Or(list[i].Language, hit.Lang)
+			hit.Question = list[i].Question
+			hit.Lang = cmp.Or(list[i].Language, hit.Lang)
 			hit.Language = otherLanguage(hit.Lang, lang)
 			hit.Snippet = wording.CutAtBlank(cleanLine(hit.Snippet), maxSnippet)
 			out.Answers = append(out.Answers, hit)
 		}
 	}
+
 	out.Good = len(out.Answers) > 0
 	return out, nil
 }
@@ -96,8 +104,8 @@ func (s *Service) answer(ctx context.Context, text, lang, library string, limit 
 type faqResponse struct {
 	Answers  []FAQHit `json:"answers"`
 	Good     bool     `json:"good"`
-	Danger   bool     `json:"danger,omitempty"`   // the writer says that they are in danger
-	Helpline string   `json:"helpline,omitempty"` // with Danger: where they can turn
+	Danger   bool     `json:"danger,omitempty"`   // the query suggests a crisis
+	Helpline string   `json:"helpline,omitempty"` // crisis helpline, set with Danger
 }
 
 // searchFAQs handles GET /faqs.
@@ -109,22 +117,29 @@ func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request) error {
 	if err := s.allowSearch(r); err != nil {
 		return err
 	}
+
 	q := r.URL.Query()
-	lang, text := q.Get("lang"), q.Get("q")
+	lang := q.Get("lang")
+	text := q.Get("q")
 	if !utf8.ValidString(text) || !utf8.ValidString(lang) || len(lang) > 35 {
 		return web.BadRequest("A parameter is not valid UTF-8, or too long.")
 	}
+
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
+
 	v := all.named(q.Get("department"))
 	f, err := s.answer(r.Context(), text, cleanLine(lang), v.library(), int(min(max(limit, 1), maxHits)))
 	if err != nil {
 		return err
 	}
+
 	if f.Danger {
-		f.Helpline, err = desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) string { return rd.Helpline(v.ID) })
+		f.Helpline, err = desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) string {
+			return rd.Helpline(v.ID)
+		})
 		if err != nil {
 			return err
 		}
@@ -143,27 +158,32 @@ func (s *Service) postVote(w http.ResponseWriter, r *http.Request) error {
 		ID string `json:"id"`
 		Up *bool  `json:"up"`
 	}
+
 	if err := readBody(r, &body); err != nil {
 		return err
 	}
 	if body.Up == nil {
 		return web.Invalid("up", "Say true or false.")
 	}
+
 	if body.ID != "" {
 		if err := clientID(body.ID); err != nil {
 			return err
 		}
 	}
+
 	if err := s.vote(r, r.PathValue("slug"), body.ID, *body.Up); err != nil {
 		return err
 	}
 	return noContent(w)
 }
 
-// keyVote is the kind of key of VoteFAQ; principal: the FAQ's slug, id: the visitor's own.
+// keyVote is the idempotency key kind of VoteFAQ. The principal is the FAQ's slug, and the client
+// chooses the ID.
 const keyVote = "vote"
 
-// vote commits whether an FAQ helped. Voters are anonymous, so the votes of a network on one FAQ are limited.
+// vote commits whether an FAQ helped. Voters are anonymous, so the votes of a network on one FAQ
+// are limited.
 func (s *Service) vote(r *http.Request, slug, id string, up bool) error {
 	// An unknown slug must cost neither a bucket nor a log entry.
 	if _, err := s.publishedFAQ(r.Context(), slug); err != nil {
@@ -172,10 +192,12 @@ func (s *Service) vote(r *http.Request, slug, id string, up bool) error {
 	if err := s.limitNetwork(r, s.voteRate, slug, "Too many votes on this answer come from this network."); err != nil {
 		return err
 	}
+
 	key := desk.Key{}
 	if id != "" {
 		key = desk.Key{Kind: keyVote, Principal: slug, ID: id}
 	}
+
 	_, err := s.commit(r.Context(), desk.Actor{}, key, &desk.VoteFAQ{Slug: slug, Up: up})
 	return err
 }

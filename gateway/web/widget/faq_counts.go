@@ -14,8 +14,9 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// faqCounts counts views of FAQs and searches without a result. They are committed once a minute, not at every visit. Counts
-// that were not committed when a node dies are lost, which is acceptable for statistics.
+// faqCounts counts views of FAQs and searches without a result. They are committed once a minute,
+// not at every visit. Counts that were not committed when a node dies are lost, which is acceptable
+// for statistics.
 type faqCounts struct {
 	mu     sync.Mutex
 	views  map[string]uint64
@@ -24,7 +25,7 @@ type faqCounts struct {
 
 const (
 	countsEvery = time.Minute
-	maxCounted  = 200 // views of different FAQs, and searches, between two commits
+	maxCounted  = 200 // limit on distinct FAQs, and on misses, per commit interval
 )
 
 func (c *faqCounts) addView(slug string) {
@@ -38,14 +39,17 @@ func (c *faqCounts) addView(slug string) {
 	}
 }
 
-// addMiss records a search without a result on the pages of a library, "" for the whole desk's, unless it may contain personal data.
+// addMiss records a search without results, unless it may contain personal data. library is "" for
+// desk-wide pages.
 func (c *faqCounts) addMiss(query, library string) {
 	query = cleanLine(query)
 	if utf8.RuneCountInString(query) < 3 || utf8.RuneCountInString(query) > 120 || personal(query) {
 		return
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if len(c.misses) < maxCounted {
 		c.misses = append(c.misses, &desk.CountFAQMiss{Query: query, Library: library})
 	}
@@ -64,18 +68,22 @@ func personal(s string) bool {
 			return true
 		}
 	}
+
 	return false
 }
 
-// take returns the commands that commit the counts, and begins anew.
+// drain resets the counts and returns the commands that commit them.
 func (c *faqCounts) take() (all []desk.Command) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	for slug, n := range c.views {
 		all = append(all, &desk.CountFAQViews{Slug: slug, Views: n})
 	}
+
 	all = append(all, c.misses...)
-	c.views, c.misses = nil, nil
+	c.views = nil
+	c.misses = nil
 	return all
 }
 

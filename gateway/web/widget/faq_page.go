@@ -16,43 +16,60 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// faqsPage handles GET /faq: all FAQs by topic, or with ?q= those that answer the question. The page works without scripts.
+// faqsPage handles GET /faq: all FAQs by topic, or with ?q= those that answer the question. The
+// page works without scripts.
 func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 	q := r.URL.Query()
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
+
 	v := all.named(q.Get("department"))
 	p := ui.FAQsPage{
 		Lang: q.Get("lang"), Department: q.Get("department"), Keep: keptQuery(q),
 		Query: wording.CutAtBlank(cleanLine(strings.ToValidUTF8(q.Get("q"), "")), maxQuery), Ask: all.askPath(v.ID),
 	}
+
 	list, err := s.published(r.Context(), v.library())
 	if err != nil {
 		return err
 	}
-	if p.Frame, err = s.frame(r.Context(), v, s.server.Locale(r), r.URL); err != nil {
+
+	p.Frame, err = s.frame(r.Context(), v, s.server.Locale(r), r.URL)
+	if err != nil {
 		return err
 	}
+
 	if p.Query == "" {
 		p.Groups = byTopic(list)
 	} else {
 		if err := s.allowSearch(r); err != nil {
 			return err
 		}
+
 		found, err := s.answer(r.Context(), p.Query, p.Locale, v.library(), maxHits)
 		if err != nil {
 			return err
 		}
-		p.Searched, p.Danger = true, found.Danger
+
+		p.Searched = true
+		p.Danger = found.Danger
 		for _, h := range found.Answers {
-			p.Found = append(p.Found, ui.FAQLink{Slug: h.Slug, Question: h.Question, Snippet: h.Snippet, Lang: h.Lang, Language: h.Language})
+			p.Found = append(p.Found, ui.FAQLink{
+				Slug:     h.Slug,
+				Question: h.Question,
+				Snippet:  h.Snippet,
+				Lang:     h.Lang,
+				Language: h.Language,
+			})
 		}
+
 		if !found.Good && !found.Danger {
 			s.faqCounts.addMiss(p.Query, v.library())
 		}
 	}
+
 	return s.writePage(w, http.StatusOK, "faq", p)
 }
 
@@ -74,6 +91,7 @@ func byTopic(list []*desk.FAQ) []ui.FAQGroup {
 		if len(q.Topics) > 0 {
 			topic = q.Topics[0]
 		}
+
 		i := slices.IndexFunc(out, func(g ui.FAQGroup) bool { return g.Topic == topic })
 		if i < 0 {
 			i = len(out)
@@ -81,12 +99,15 @@ func byTopic(list []*desk.FAQ) []ui.FAQGroup {
 		}
 		out[i].Links = append(out[i].Links, ui.FAQLink{Slug: q.Slug, Question: q.Question, Lang: q.Language})
 	}
+
 	slices.SortFunc(out, func(a, b ui.FAQGroup) int {
 		return cmp.Compare(strings.ToLower(a.Topic), strings.ToLower(b.Topic))
 	})
+
 	if len(out) > 0 && out[0].Topic == "" {
 		out = append(out[1:], out[0])
 	}
+
 	for _, g := range out {
 		slices.SortFunc(g.Links, func(a, b ui.FAQLink) int {
 			return cmp.Compare(strings.ToLower(a.Question), strings.ToLower(b.Question))
@@ -112,10 +133,12 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 	if r.Method == http.MethodGet {
 		s.faqCounts.addView(q.Slug)
 	}
+
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
+
 	wish := r.URL.Query()
 	v, err := all.forFAQ(q, wish.Get("department"))
 	if err != nil {
@@ -124,16 +147,26 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 	if q.Library != "" {
 		wish.Set("department", v.ID)
 	}
+
 	p := ui.FAQPage{
-		Slug: q.Slug, Question: q.Question, Ask: all.askPath(v.ID),
-		Keep: keptQuery(wish), Answer: s.server.Pages().Markdown(q.Answer, s.cfg.Files.Base()), Lang: q.Language, Updated: q.Updated.Std(),
+		Slug:     q.Slug,
+		Question: q.Question,
+		Ask:      all.askPath(v.ID),
+		Keep:     keptQuery(wish),
+		Answer:   s.server.Pages().Markdown(q.Answer, s.cfg.Files.Base()),
+		Lang:     q.Language,
+		Updated:  q.Updated.Std(),
 	}
+
 	if voted := wish.Get("voted"); voted == "up" || voted == "down" {
 		p.Voted = voted
 	}
-	if p.Frame, err = s.frame(r.Context(), v, s.server.Locale(r), r.URL); err != nil {
+
+	p.Frame, err = s.frame(r.Context(), v, s.server.Locale(r), r.URL)
+	if err != nil {
 		return err
 	}
+
 	p.ID, p.Stamp = s.forms.issue("vote " + q.Slug)
 	return s.writePage(w, http.StatusOK, "answer", p)
 }
@@ -147,24 +180,30 @@ func (s *Service) votePage(w http.ResponseWriter, r *http.Request) error {
 	if err := readForm(r); err != nil {
 		return err
 	}
-	up, id := r.PostForm.Get("up") == "1", r.PostForm.Get("id")
+
+	up := r.PostForm.Get("up") == "1"
+	id := r.PostForm.Get("id")
 	voted := "up"
 	if !up {
 		voted = "down"
 	}
-	// The vote of an expired form is dropped: it isn't worth asking again. A fast one counts, from readers who know the page.
+
+	// Silently drop a vote from an expired form; it isn't worth asking again. Fast submissions
+	// count, since readers may already know the page.
 	if ok, _ := s.forms.check("vote "+q.Slug, id, r.PostForm.Get("stamp")); ok {
 		if err := s.vote(r, q.Slug, id, up); err != nil {
 			return err
 		}
 	}
+
 	back := r.URL.Query()
 	back.Set("voted", voted)
 	http.Redirect(w, r, "/faq/"+url.PathEscape(q.Slug)+"?"+back.Encode(), http.StatusSeeOther)
 	return nil
 }
 
-// keptQuery returns the query that links between FAQ pages pass on: the requested language and department.
+// preservedQuery returns the query string that links between FAQ pages carry over: lang and
+// department.
 func keptQuery(q url.Values) string {
 	keep := url.Values{}
 	for _, name := range []string{"lang", "department"} {
@@ -172,6 +211,7 @@ func keptQuery(q url.Values) string {
 			keep.Set(name, v)
 		}
 	}
+
 	if len(keep) == 0 {
 		return ""
 	}

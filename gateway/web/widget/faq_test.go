@@ -30,6 +30,7 @@ func (h *testDesk) publish(list ...desk.FAQ) {
 			h.t.Fatalf("%s: %v", q.Slug, err)
 		}
 	}
+
 	for _, d := range h.services {
 		d.faqCache.mu.Lock()
 		d.faqCache.list = nil
@@ -48,14 +49,25 @@ func mapFAQ() desk.FAQ {
 func sampleFAQs() []desk.FAQ {
 	return []desk.FAQ{
 		mapFAQ(),
-		{Slug: "borrow", Question: "How many books can I borrow?", Answer: "Twenty, for four weeks.", Topics: []string{"Borrowing"}},
-		{Slug: "renew", Question: "How do I renew my books?", Answer: "They renew by themselves.", Topics: []string{"Borrowing"}},
+		{
+			Slug:     "borrow",
+			Question: "How many books can I borrow?",
+			Answer:   "Twenty, for four weeks.",
+			Topics:   []string{"Borrowing"},
+		},
+		{
+			Slug:     "renew",
+			Question: "How do I renew my books?",
+			Answer:   "They renew by themselves.",
+			Topics:   []string{"Borrowing"},
+		},
 		{Slug: "heures", Question: "Quelles sont vos heures d’ouverture ?", Answer: "De 8 h à 22 h.", Language: "fr"},
 		{Slug: "secret", Question: "A draft about maps", Answer: "Not yet.", State: desk.FAQDraft},
 	}
 }
 
-// byWord stands in for the search. It finds the FAQs, drafts too, whose questions have one of the longer words of a text.
+// byWord stands in for the search. It finds the FAQs, drafts too, whose questions have one of the
+// longer words of a text.
 type byWord struct {
 	store desk.Store
 	pages *ui.Pages
@@ -111,15 +123,18 @@ func TestFAQSearch(t *testing.T) {
 			t.Errorf("%s: %v %v, want %v %v", c.name, f.Good, got, c.good, c.want)
 		}
 	}
+
 	for lang, want := range map[string]string{"es": "français", "fr-CA": "", "": ""} {
 		if a := h.find("q=heures&lang=" + lang).Answers[0]; a.Lang != "fr" || a.Language != want {
 			t.Errorf("read in %q: marked %q, %q; want fr, %q", lang, a.Lang, a.Language, want)
 		}
 	}
+
 	hit := h.find("q=maps").Answers[0]
 	if want := "We have three, the oldest from 1872. Ask at the desk. Look at https://maps.example/."; hit.Snippet != want || hit.Score <= 0 {
 		t.Errorf("hit: %+v", hit)
 	}
+
 	for _, bad := range []string{"q=maps&limit=x", "q=%ff", "q=maps&lang=" + strings.Repeat("x", 40)} {
 		if a := h.call("GET", "/api/v1/faqs?"+bad, "", nil); a.status != 400 {
 			t.Errorf("%s: %d", bad, a.status)
@@ -146,20 +161,29 @@ func TestFAQIndexIsHeldToTheRecords(t *testing.T) {
 		{Slug: "secret", Score: 2},
 		{Slug: "maps", Question: "An older wording", Snippet: "We \u202ehave\x00 <b>three</b>", Score: 1},
 	}}
+
 	h := newTestDesk(t, options{faqs: x})
 	h.publish(sampleFAQs()...)
 	f := h.find("q=++the%20%20maps&lang=es")
-	want := []FAQHit{{Slug: "maps", Question: "Have you old maps of the town?", Snippet: "We have <b>three</b>", Score: 1}}
+	want := []FAQHit{{
+		Slug:     "maps",
+		Question: "Have you old maps of the town?",
+		Snippet:  "We have <b>three</b>",
+		Score:    1,
+	}}
+
 	if diff := cmp.Diff(want, f.Answers); diff != "" || !f.Good {
 		t.Errorf("%v\n%s", f.Good, diff)
 	}
 	if !slices.Equal(x.got, []string{"the maps|es"}) {
 		t.Errorf("asked for %q", x.got)
 	}
+
 	x.good = false
 	if f := h.find("q=maps"); f.Good || len(f.Answers) > 0 {
 		t.Errorf("junk is shown: %+v", f)
 	}
+
 	x.err = context.DeadlineExceeded
 	if a := h.call("GET", "/api/v1/faqs?q=maps", "", nil); a.status != 500 && a.status != 503 {
 		t.Errorf("the index fails: %d", a.status)
@@ -179,6 +203,7 @@ func (h *testDesk) faq(slug string) (out desk.FAQ) {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	return out
 }
 
@@ -191,6 +216,7 @@ func TestVotes(t *testing.T) {
 			t.Errorf("%v: %d %s", body, a.status, a.body)
 		}
 	}
+
 	if q := h.faq("maps"); q.Up != 1 || q.Down != 1 {
 		t.Errorf("up %d, down %d", q.Up, q.Down)
 	}
@@ -200,6 +226,7 @@ func TestVotes(t *testing.T) {
 	if a := vote("maps", obj{"up": true}); a.status != 429 {
 		t.Errorf("too many: %d", a.status)
 	}
+
 	for name, c := range map[string]struct {
 		slug   string
 		body   any
@@ -231,15 +258,18 @@ func TestFAQPages(t *testing.T) {
 		}
 		return string(a.body)
 	}
+
 	list := page("/faq")
 	for _, want := range []string{`>Borrowing</bdi></h2>`, `href="/faq/maps"`, `lang="fr"`, `>More questions</h2>`, `href="/chat/reference"`} {
 		if !strings.Contains(list, want) {
 			t.Errorf("/faq has no %s", want)
 		}
 	}
+
 	if strings.Contains(list, "draft") {
 		t.Error("/faq shows a draft")
 	}
+
 	hits := page("/faq?q=books&lang=es&department=digital")
 	if !strings.Contains(hits, "2 respuestas") || !strings.Contains(hits, `href="/faq/renew?department=digital&amp;lang=es"`) ||
 		!strings.Contains(hits, `href="/chat/digital?department=digital&amp;lang=es"`) || !strings.Contains(hits, `value="books"`) {
@@ -251,6 +281,7 @@ func TestFAQPages(t *testing.T) {
 	if none := page("/faq?q=bicycles"); !strings.Contains(none, "find a good answer to “bicycles”") {
 		t.Errorf("none: %s", none)
 	}
+
 	one := page("/faq/maps")
 	for _, want := range []string{
 		"<strong>three</strong>", "<ol>", `<a href="https://maps.example/" rel="noreferrer noopener" target="_blank">`, `action="/faq/maps"`,
@@ -259,6 +290,7 @@ func TestFAQPages(t *testing.T) {
 			t.Errorf("/faq/maps has no %s in %s", want, one)
 		}
 	}
+
 	for _, path := range []string{"/faq/secret", "/faq/nowhere", "/faq/" + strings.Repeat("x", 200), "/faq/%00"} {
 		if a := h.call("GET", path, "", nil); a.status != 404 {
 			t.Errorf("%s: %d", path, a.status)
@@ -276,10 +308,12 @@ func TestFAQFigures(t *testing.T) {
 	} {
 		h.call("GET", path, "", nil)
 	}
+
 	h.services[0].commitFAQCounts(t.Context())
 	if got := h.faq("maps").Views; got != 3 {
 		t.Errorf("%d views", got)
 	}
+
 	var got []string
 	err := h.store.View(t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
 		list := rd.FAQMisses(0)
@@ -305,6 +339,7 @@ func hiddenOf(t *testing.T, page []byte) url.Values {
 	for _, m := range hidden.FindAllSubmatch(page, -1) {
 		v.Set(string(m[1]), string(m[2]))
 	}
+
 	if v.Get("id") == "" || v.Get("stamp") == "" {
 		t.Fatalf("no hidden values in %s", page)
 	}
@@ -318,17 +353,20 @@ func TestVoteWithoutScript(t *testing.T) {
 	h.publish(sampleFAQs()...)
 	form := hiddenOf(t, h.call("GET", "/faq/maps?lang=es", "", nil).body)
 	form.Set("up", "0")
+
 	for range 2 { // a second press counts once
 		a := h.call("POST", "/faq/maps?lang=es", "", form.Encode(), asForm)
 		if a.status != 200 || !strings.Contains(string(a.body), "Gracias. Eso nos ayuda.") {
 			t.Fatalf("%d %s", a.status, a.body)
 		}
 	}
+
 	form.Set("stamp", "0."+form.Get("stamp"))
 	h.call("POST", "/faq/maps", "", form.Encode(), asForm) // forged: thanked, not counted
 	if q := h.faq("maps"); q.Up != 0 || q.Down != 1 {
 		t.Errorf("up %d, down %d", q.Up, q.Down)
 	}
+
 	elsewhere := func(r *http.Request) { r.Header.Set("Origin", "https://evil.example") }
 	if a := h.call("POST", "/faq/maps", "", form.Encode(), asForm, elsewhere); a.status != 403 {
 		t.Errorf("from elsewhere: %d", a.status)

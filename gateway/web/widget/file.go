@@ -14,21 +14,23 @@ import (
 // fileResponse is the response of POST /chats/{chat}/files.
 type fileResponse struct {
 	Seq  uint64 `json:"seq"`
-	File string `json:"file"` // its URL on the files host
+	File string `json:"file"` // download URL
 }
 
-// postFile handles POST /chats/{chat}/files. A majority of the nodes stores the content first, then the message with the file
-// is committed, then the client gets its answer.
+// postFile handles POST /chats/{chat}/files. It stores the content on a quorum and then commits the
+// message, before it responds.
 func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) error {
 	counted, err := s.allowUpload(r, p)
 	if err != nil {
 		return err
 	}
+
 	s.presence.touch(p)
 	up, err := s.cfg.Files.Receive(r, counted)
 	if err != nil {
 		return err
 	}
+
 	var key desk.Key
 	if up.ID != "" {
 		if err := clientID(up.ID); err != nil {
@@ -46,16 +48,19 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) err
 		return files.UploadProblem(err)
 	}
 	s.presence.messageSent(p)
+
 	f := &desk.File{ID: command.File, Name: command.Name}
 	if reply.Again {
-		if f, err = s.fileOf(r.Context(), p, reply); err != nil {
+		f, err = s.fileOf(r.Context(), p, reply)
+		if err != nil {
 			return err
 		}
 	}
 	return writeJSON(w, created(reply.Again), fileResponse{reply.Seq, s.cfg.Files.URL(f)})
 }
 
-// allowUpload applies the rate limits of uploads before the body is read. It returns the key that counts uploads in progress.
+// allowUpload applies the rate limits of uploads before the body is read. It returns the key that
+// counts uploads in progress.
 func (s *Service) allowUpload(r *http.Request, p patron) (key string, err error) {
 	net := s.server.NetworkOf(r)
 	for _, x := range []web.Network{{Key: p.hash, Share: 1}, net} {
@@ -74,10 +79,13 @@ func (s *Service) allowUpload(r *http.Request, p patron) (key string, err error)
 	return net.Key, nil
 }
 
-// fileOf reads the file that a repeated upload has made the first time, after this node has caught up.
+// fileOf returns the file created by the first attempt of a retried upload, waiting for this node
+// to apply it.
 func (s *Service) fileOf(ctx context.Context, p patron, reply desk.Reply) (*desk.File, error) {
 	if err := s.waitFor(ctx, reply.Seq); err != nil {
 		return nil, &desk.Error{Code: desk.NoQuorum}
 	}
-	return desk.Read(ctx, s.store, p.actor(), func(rd desk.Reader) (*desk.File, error) { return rd.LineFile(p.chat, reply.Line) })
+	return desk.Read(ctx, s.store, p.actor(), func(rd desk.Reader) (*desk.File, error) {
+		return rd.LineFile(p.chat, reply.Line)
+	})
 }

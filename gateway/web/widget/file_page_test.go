@@ -29,7 +29,15 @@ func (h *testDesk) staffFile(account string, chat uint64, name, kind, content st
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	h.as(account, &desk.PostFile{Chat: chat, File: strings.Repeat("s", 22) + name[:1], Hash: hash, Name: name, Type: kind, Size: uint64(size)})
+
+	h.as(account, &desk.PostFile{
+		Chat: chat,
+		File: strings.Repeat("s", 22) + name[:1],
+		Hash: hash,
+		Name: name,
+		Type: kind,
+		Size: uint64(size),
+	})
 }
 
 // heldBlobs are the desk's files, whose uploads may be held up.
@@ -124,13 +132,15 @@ func TestBrowserFiles(t *testing.T) {
 	}
 }
 
-// TestBrowserFileTakenBackBetweenTries: a file that is taken back while the page waits to try again doesn't hold up the next one.
+// TestBrowserFileTakenBackBetweenTries: a file that is taken back while the page waits to try again
+// doesn't hold up the next one.
 func TestBrowserFileTakenBackBetweenTries(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.ask("Hello")
+
 	b.run(`(() => {
 		const send = XMLHttpRequest.prototype.send;
 		XMLHttpRequest.prototype.send = function () { // the first try gets no answer
@@ -139,13 +149,15 @@ func TestBrowserFileTakenBackBetweenTries(t *testing.T) {
 			setTimeout(() => ($(".file button").click(), (window.takenBack = true)));
 		};
 	})()`)
+
 	b.pick("regretted.txt", "oh no")
 	b.until(`window.takenBack`)
 	b.pick("next.txt", "better")
 	b.until(`d.querySelectorAll(".line.patron a.file").length === 1 && $(".line.patron a.file").textContent.includes("next.txt") && !$("progress")`)
 }
 
-// TestBrowserFileRefused has the desk refuse a large file before it has read it: the page says so at once.
+// TestBrowserFileRefused has the desk refuse a large file before it has read it: the page says so
+// at once.
 func TestBrowserFileRefused(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{limits: Limits{Files: 1, FileEvery: time.Hour}})

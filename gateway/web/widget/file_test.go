@@ -27,6 +27,7 @@ func (h *testDesk) upload(chat, token, id, name, content string) answer {
 			h.t.Fatal(err)
 		}
 	}
+
 	w, err := m.CreateFormFile("file", name)
 	if err == nil {
 		_, err = io.WriteString(w, content)
@@ -37,6 +38,7 @@ func (h *testDesk) upload(chat, token, id, name, content string) answer {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	return h.call("POST", "/api/v1/chats/"+chat+"/files", token, body.String(), func(r *http.Request) {
 		r.Header.Set("Content-Type", m.FormDataContentType())
 	})
@@ -166,6 +168,7 @@ func TestFilesWithinADay(t *testing.T) {
 			for i := range 3 {
 				got = append(got, h.upload(chat, token, "f"+strconv.Itoa(i), "a", content).status)
 			}
+
 			if !slices.Equal(got, []int{201, 201, 429}) {
 				t.Errorf("statuses %v", got)
 			}

@@ -72,7 +72,8 @@ func (b fox) open(page string) {
 func (b fox) ask(question string) {
 	b.t.Helper()
 	q := strconv.Quote(question)
-	// A frame that is slow to answer is loaded again, without what was typed into it. Each of its documents is asked once.
+	// A frame that is slow to answer is loaded again, without what was typed into it. Each of its
+	// documents is asked once.
 	b.inChat(`!$("#start").hidden && window.asked !== ` + q + ` && (window.asked = $("#question").value = ` + q + `, $("#start-button").click()), $('[data-tick="sent"]')`)
 }
 
@@ -85,7 +86,8 @@ func (b fox) follow(selector, site string) {
 	b.until(`button.ariaLabel === "Back to your chat" && window.code && !location.href.includes("refdesk")`)
 }
 
-// foxGoesAlong takes a chat to the catalogue without a link, from there, which sends no referrer, to a vendor's site, and home.
+// foxGoesAlong takes a chat to the catalogue without a link, from there, which sends no referrer,
+// to a vendor's site, and home.
 func foxGoesAlong(t *testing.T, b fox) {
 	c := newCampus(t)
 	b.open(c.www)
@@ -142,6 +144,7 @@ func foxDepartmentIsGone(t *testing.T, b fox) {
 	if got := site.newest().Department; got != "reference" {
 		t.Errorf("the chat waits in %s", got)
 	}
+
 	testenv.Eventually(t, "the console names the department", func() bool {
 		return slices.ContainsFunc(b.Console(), func(s string) bool { return strings.Contains(s, `there is no department "gone"`) })
 	})

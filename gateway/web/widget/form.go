@@ -18,15 +18,15 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Forms that work without scripts have two hidden values: an id, so that submitting twice counts once, and the signed time at
-// which the form was issued, which keeps out bots that submit at once. A form with an invalid or expired signature is shown
-// again with what was filled in, to be submitted once more.
+// Forms that work without JavaScript have two hidden fields: an idempotency key, and a signed
+// timestamp that stops bots from submitting instantly. If the signature is invalid or expired, the
+// form is redisplayed with its values.
 const (
-	maxFormAge = 12 * time.Hour // shorter than idempotency keys are kept
+	maxFormAge = 12 * time.Hour // shorter than the idempotency key TTL
 	minFormAge = 2 * time.Second
 )
 
-// forms issues and checks forms.
+// formSigner issues and verifies the hidden fields of forms.
 type forms struct {
 	key []byte
 	now func() time.Time
@@ -44,8 +44,8 @@ func (f forms) issueAt(purpose, at string) (id, stamp string) {
 	return id, at + "." + f.sign(purpose, id, at)
 }
 
-// renew returns another id for a form that was refused, with the old time. The old id can't be used, since the desk remembers
-// refusals as well.
+// renew returns a new ID, with the original timestamp, for a rejected form. The old ID would replay
+// the stored rejection.
 func (f forms) renew(purpose, stamp string) (id, renewed string) {
 	at, _, _ := strings.Cut(stamp, ".")
 	return f.issueAt(purpose, at)
@@ -57,23 +57,25 @@ func (f forms) sign(purpose, id, at string) string {
 	return base64.RawURLEncoding.EncodeToString(m.Sum(nil)[:18])
 }
 
-// check reports whether the hidden values are valid for the purpose and not expired, and whether the form was submitted too
-// fast.
+// check reports whether the hidden values are valid for the purpose and not expired, and whether
+// the form was submitted too fast.
 func (f forms) check(purpose, id, stamp string) (ok, hasty bool) {
 	at, mac, _ := strings.Cut(stamp, ".")
 	if len(id) > 64 || len(at) > 16 || !hmac.Equal([]byte(mac), []byte(f.sign(purpose, id, at))) {
 		return false, false
 	}
+
 	sec, err := strconv.ParseInt(at, 36, 64)
 	if err != nil {
 		return false, false
 	}
+
 	age := f.now().Sub(time.Unix(sec, 0))
 	// The time is in whole seconds, so a form may seem up to a second older than it is.
 	return age > -minFormAge && age < maxFormAge, age < minFormAge
 }
 
-// ownPage refuses a request that a page of another origin has sent.
+// checkSameOrigin rejects cross-origin requests, to prevent CSRF.
 func ownPage(r *http.Request) error {
 	if err := http.NewCrossOriginProtection().Check(r); err != nil {
 		return web.NewProblem(http.StatusForbidden, web.CodeOrigin, "The form was sent from another site.")
@@ -87,7 +89,8 @@ func readForm(r *http.Request) error {
 		return err
 	}
 	if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-www-form-urlencoded") {
-		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "The form has to be application/x-www-form-urlencoded.")
+		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType,
+			"The form has to be application/x-www-form-urlencoded.")
 	}
 	if err := r.ParseForm(); err != nil {
 		return web.BadRequest("The form did not arrive whole.")
@@ -95,6 +98,7 @@ func readForm(r *http.Request) error {
 	if !validUTF8(r.PostForm) {
 		return web.BadRequest("The form is not valid UTF-8.")
 	}
+
 	return nil
 }
 

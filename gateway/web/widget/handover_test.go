@@ -56,19 +56,23 @@ func TestHandoverWorksOnce(t *testing.T) {
 	code := h.code(chat, token)
 	var got atomic.Int64
 	var all sync.WaitGroup
+
 	for i := range 6 {
 		all.Go(func() {
 			a := h.call("POST", "/handover", "", obj{"code": code + "\n"[:i%2], "from": librarySite}, h.on(i%3))
 			if a.status == http.StatusForbidden {
 				return
 			}
+
 			got.Add(1)
 			var c handedChat
-			if a.decode(t, &c); c.Chat != chat || c.Opening.Token != token || c.Opening.Question != "Where are the maps?" || c.Opening.ID != "q-"+token[:8] {
+			a.decode(t, &c)
+			if c.Chat != chat || c.Opening.Token != token || c.Opening.Question != "Where are the maps?" || c.Opening.ID != "q-"+token[:8] {
 				t.Errorf("%d %s", a.status, a.body)
 			}
 		})
 	}
+
 	all.Wait()
 	if got.Load() != 1 {
 		t.Errorf("the code has worked %d times", got.Load())

@@ -24,7 +24,12 @@ func (h *testDesk) setHelplines() {
 	for _, c := range []desk.Command{
 		&desk.SetSetting{Setting: desk.Setting{Name: desk.HelplineSetting, Value: deskHelpline}},
 		&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "Information"}},
-		&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North Library", Departments: []string{"north"}, Helpline: northHelpline}},
+		&desk.SetLibrary{Library: desk.Library{
+			ID:          "north",
+			Name:        "North Library",
+			Departments: []string{"north"},
+			Helpline:    northHelpline,
+		}},
 	} {
 		if err := h.store.Admin(c); err != nil {
 			h.t.Fatalf("%s: %v", desk.CommandName(c), err)
@@ -32,24 +37,31 @@ func (h *testDesk) setHelplines() {
 	}
 }
 
-// A library's patrons read its own helpline and all others the desk's: in the API, and without scripts on the form and its confirmation.
+// A library's patrons read its own helpline and all others the desk's: in the API, and without
+// scripts on the form and its confirmation.
 func TestHelpline(t *testing.T) {
 	h := newConsortium(t)
 	h.setHelplines()
 	var all []departmentView
 	h.call("GET", "/api/v1/departments", "", nil).decode(t, &all)
+
 	for _, v := range all {
-		line, shown := deskHelpline, `Call 112 &lt;now&gt;, or see <a href="https://help.example/now"`
+		line := deskHelpline
+		shown := `Call 112 &lt;now&gt;, or see <a href="https://help.example/now"`
 		if v.ID == "north" {
-			line, shown = northHelpline, northHelpline
+			line = northHelpline
+			shown = northHelpline
 		}
 		if v.Helpline != line {
 			t.Errorf("the API says of %s: %q", v.ID, v.Helpline)
 		}
+
 		form, _, _ := strings.Cut(string(h.call("GET", "/chat/"+v.ID, "", nil).body), `id="availability"`)
-		if _, form, _ = strings.Cut(form, `id="plain"`); !strings.Contains(form, shown) {
+		_, form, _ = strings.Cut(form, `id="plain"`)
+		if !strings.Contains(form, shown) {
 			t.Errorf("the form of %s: %s", v.ID, form)
 		}
+
 		asked := url.Values{"question": {"i dont want to live"}, "email": {"mia@example.org"}}
 		thanks := h.call("POST", "/form/"+v.ID, "", asked.Encode(), func(r *http.Request) { r.Header.Set("Content-Type", "application/x-www-form-urlencoded") })
 		if page := string(thanks.body); !strings.Contains(page, "Thank you for your question") || !strings.Contains(page, shown) {
@@ -78,7 +90,8 @@ func TestBrowserHelpline(t *testing.T) {
 	b.until(`$("#helpline").innerText === ""`)
 }
 
-// Somebody in despair isn't told that their words found no good answer, even if the library has named no helpline.
+// Somebody in despair isn't told that their words found no good answer, even if the library has
+// named no helpline.
 func TestDangerWithoutAHelpline(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -88,18 +101,29 @@ func TestDangerWithoutAHelpline(t *testing.T) {
 	}
 }
 
-// Patrons who write that they are in danger are shown the helpline, and no FAQs: in the search, on the form, and while they wait.
+// Patrons who write that they are in danger are shown the helpline, and no FAQs: in the search, on
+// the form, and while they wait.
 func TestBrowserNoFAQsInDanger(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	h.setHelplines()
-	h.publish(desk.FAQ{Slug: "live", Question: "I dont want to wait: is there a live chat?", Answer: "Yes."}, desk.FAQ{Slug: "durkheim", Question: "Durkheim's Suicide", Answer: "Shelf 3."})
+	h.publish(desk.FAQ{
+		Slug:     "live",
+		Question: "I dont want to wait: is there a live chat?",
+		Answer:   "Yes.",
+	}, desk.FAQ{
+		Slug:     "durkheim",
+		Question: "Durkheim's Suicide",
+		Answer:   "Shelf 3.",
+	})
+
 	if got := h.find("q=i+dont+want+to+live&department=north"); got.Good || !got.Danger || got.Helpline != northHelpline {
 		t.Errorf("the API: %+v", got)
 	}
 	if page := string(h.call("GET", "/faq?q=i+dont+want+to+live&department=north", "", nil).body); !strings.Contains(page, northHelpline) || strings.Contains(page, "/faq/live") {
 		t.Errorf("the search page: %s", page)
 	}
+
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.until(`$("#start") && !$("#start").hidden`)

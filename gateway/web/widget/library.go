@@ -15,15 +15,21 @@ type libraryView struct {
 	Color string `json:"color,omitempty"` // such as "#7a1f3d"
 
 	id    string
-	alone bool // the department is its only one
+	alone bool // the library has only one department
 }
 
-// addLibraries says to which libraries departments belong.
+// addLibraries sets the Library field of each department that belongs to one.
 func addLibraries(rd desk.Reader, views []departmentView) {
 	for _, l := range rd.Libraries() {
 		for i := range views {
 			if slices.Contains(l.Departments, views[i].ID) {
-				views[i].Library = &libraryView{Name: l.Name, URL: l.URL, Color: l.Color, id: l.ID, alone: len(l.Departments) == 1}
+				views[i].Library = &libraryView{
+					Name:  l.Name,
+					URL:   l.URL,
+					Color: l.Color,
+					id:    l.ID,
+					alone: len(l.Departments) == 1,
+				}
 			}
 		}
 	}
@@ -37,7 +43,8 @@ func (v departmentView) library() string {
 	return v.Library.id
 }
 
-// title returns what the department's pages are called: where libraries share the desk, patrons look for the name of theirs.
+// title returns the title of the department's pages. On a shared desk it starts with the library's
+// name, which is what patrons look for.
 func (v departmentView) title() string {
 	switch {
 	case v.Library == nil:
@@ -48,13 +55,14 @@ func (v departmentView) title() string {
 	return v.Library.Name + ", " + v.Name
 }
 
-// forFAQ returns the department whose page an FAQ is on: the one that the address names, or one of the library to which the FAQ belongs. A
-// patron who comes from a neighbour doesn't find it.
+// forFAQ returns the department under which to show q: the requested one, or else one from the
+// FAQ's library. It returns NotFound if the requested department is outside that library.
 func (all departmentViews) forFAQ(q *desk.FAQ, named string) (departmentView, error) {
 	v := all.named(named)
 	if q.Library == "" || v.library() == q.Library {
 		return v, nil
 	}
+
 	own, ok := all.first(func(v departmentView) bool { return v.library() == q.Library })
 	if !ok || v.ID != "" {
 		return v, &desk.Error{Code: desk.NotFound, Field: "faq"}

@@ -11,7 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// newConsortium is a desk that the libraries North and South share, each the other's backup. A department of the whole desk is there, too.
+// newConsortium is a desk that the libraries North and South share, each the other's backup. A
+// department of the whole desk is there, too.
 func newConsortium(t *testing.T) *testDesk {
 	h := newTestDesk(t, options{})
 	for _, c := range []desk.Command{
@@ -20,12 +21,18 @@ func newConsortium(t *testing.T) *testDesk {
 		&desk.SetDepartment{Department: desk.Department{ID: "south", Name: "Information", Backups: []string{"#north"}}},
 		&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "Information", Backups: []string{"#south"}}},
 		&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North Library", Departments: []string{"north"}, Color: "#7a1f3d", URL: "https://north.example"}},
-		&desk.SetLibrary{Library: desk.Library{ID: "south", Name: "South Library", Departments: []string{"south"}, Card: "The alarm code is 4711."}},
+		&desk.SetLibrary{Library: desk.Library{
+			ID:          "south",
+			Name:        "South Library",
+			Departments: []string{"south"},
+			Card:        "The alarm code is 4711.",
+		}},
 	} {
 		if err := h.store.Admin(c); err != nil {
 			t.Fatalf("%s: %v", desk.CommandName(c), err)
 		}
 	}
+
 	h.publish(
 		desk.FAQ{Slug: "renew", Question: "How do I renew my card?", Answer: "Online."},
 		desk.FAQ{Slug: "renew-north", Question: "How do I renew books?", Answer: "Twice.", Library: "north"},
@@ -34,7 +41,8 @@ func newConsortium(t *testing.T) *testDesk {
 	return h
 }
 
-// "renew" finds the library's own rule and the shared ones, never the neighbour's: in the widget, in the list, and by links.
+// "renew" finds the library's own rule and the shared ones, never the neighbour's: in the widget,
+// in the list, and by links.
 func TestPatronsFindTheirLibrarysFAQs(t *testing.T) {
 	h := newConsortium(t)
 	for department, own := range map[string]string{"north": "renew-north", "south": "renew-south", "reference": "", "": "", "nowhere": ""} {
@@ -42,6 +50,7 @@ func TestPatronsFindTheirLibrarysFAQs(t *testing.T) {
 		for _, a := range h.find("q=renew&department=" + department).Answers {
 			slugs = append(slugs, a.Slug)
 		}
+
 		list := string(h.call("GET", "/faq?department="+department, "", nil).body)
 		search := string(h.call("GET", "/faq?q=renew&department="+department, "", nil).body)
 		for _, slug := range []string{"renew", "renew-north", "renew-south"} {
@@ -57,6 +66,7 @@ func TestPatronsFindTheirLibrarysFAQs(t *testing.T) {
 			}
 		}
 	}
+
 	for path, want := range map[string]int{
 		"/faq/renew-north": 200, "/faq/renew-north?department=north": 200, "/faq/renew-north?department=south": 404, "/faq/renew?department=south": 200,
 		"/faq/renew-north?department=reference": 404,
@@ -65,12 +75,14 @@ func TestPatronsFindTheirLibrarysFAQs(t *testing.T) {
 			t.Errorf("%s: %d, want %d", path, a.status, want)
 		}
 	}
+
 	if page := string(h.call("GET", "/faq/renew-north", "", nil).body); !strings.Contains(page, "North Library") || !strings.Contains(page, `href="/chat/north?department=north"`) {
 		t.Errorf("a link to North's FAQ opens %s", page)
 	}
 }
 
-// Patrons see their own library: its name, colour and website, and on the privacy page who else may answer. Nobody sees a card.
+// Patrons see their own library: its name, colour and website, and on the privacy page who else may
+// answer. Nobody sees a card.
 func TestPatronsSeeTheirLibrary(t *testing.T) {
 	h := newConsortium(t)
 	for path, want := range map[string][]string{
@@ -89,25 +101,30 @@ func TestPatronsSeeTheirLibrary(t *testing.T) {
 				t.Errorf("%s doesn't say %q: %s", path, w, page)
 			}
 		}
+
 		if strings.Contains(page, "4711") {
 			t.Errorf("%s shows a card", path)
 		}
 	}
+
 	if page := string(h.call("GET", "/privacy?department=reference", "", nil).body); strings.Contains(page, "other libraries") {
 		t.Error("a department of the whole desk has partners")
 	}
+
 	var all []map[string]any
 	if err := json.Unmarshal(h.call("GET", "/api/v1/departments", "", nil).body, &all); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, v := range all {
-		if l, has := v["library"].(map[string]any); has != (v["id"] == "north" || v["id"] == "south") || v["id"] == "north" && l["url"] != "https://north.example" {
+		if l, has := v["library"].(map[string]any); has != (v["id"] == "north" || v["id"] == "south") || (v["id"] == "north" && l["url"] != "https://north.example") {
 			t.Errorf("the API says of %v: %v", v["id"], v)
 		}
 	}
 }
 
-// The page that answers a form has the same heading, whether the form is the desk's or on the library's website.
+// The page that answers a form has the same heading, whether the form is the desk's or on the
+// library's website.
 func TestFormsAreAnsweredUnderTheLibrarysName(t *testing.T) {
 	h := newConsortium(t)
 	for _, path := range []string{"/chat/north", "/form/north"} {

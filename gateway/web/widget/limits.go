@@ -14,29 +14,30 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Limits are the limits and timeouts of API v1. A zero value means the default, which the comment of the field names.
+// Limits holds the limits and timeouts of API v1. Rate limits are token buckets with a burst size
+// and a refill interval. Zero selects the default, given in parentheses.
 type Limits struct {
-	Messages      int           // messages that a chat may send at once: 20
-	MessageEvery  time.Duration // time after which one of them is available again: 500 ms
-	ChatLength    int           // lines after which a chat takes no more from its patron: 5,000
-	Chats         int           // chats that a network may open at once: 60
-	ChatEvery     time.Duration // time after which one of them is available again: 1 s
-	Questions     int           // email addresses that a network may submit at once, see limitMail: 20
-	QuestionEvery time.Duration // time after which one of them is available again: 15 s
-	Files         int           // files that a chat, and a network, may send at once: 20
-	FileEvery     time.Duration // time after which one of them is available again: 15 s
-	NetworkFiles  int           // MB of files that a network may send within a day: 500
-	AllFiles      int           // MB of files that all patrons of this node may send within a day: 5,000
-	Votes         int           // votes on one FAQ that a network may give at once: 5
-	VoteEvery     time.Duration // time after which one of them is available again: 10 min
-	Sockets       int           // sockets, streams and long polls that a network may hold: 2,000
-	SeenEvery     time.Duration // between two commits of "seen" of one chat: 5 s
-	DetachAfter   time.Duration // after a patron's last stream ended: 5 s
-	PollingFor    time.Duration // how long a call without a stream keeps the patron present: 45 s
-	AuthWithin    time.Duration // for a socket's first frame: 5 s
-	CatchUpWithin time.Duration // for this node to reach the cursor of a client that read from another node: 2 s
-	CommentEvery  time.Duration // between two comments on an idle event stream: 15 s
-	CommitWithin  time.Duration // for a command to be committed, before the call is answered 503: 5 s
+	Messages      int           // message burst per chat (20)
+	MessageEvery  time.Duration // refill interval for Messages (500 ms)
+	ChatLength    int           // lines after which the patron can send no more (5,000)
+	Chats         int           // burst of new chats per network (60)
+	ChatEvery     time.Duration // refill interval for Chats (1 s)
+	Questions     int           // burst of submitted email addresses per network; see limitMail (20)
+	QuestionEvery time.Duration // refill interval for Questions (15 s)
+	Files         int           // upload burst per chat and per network (20)
+	FileEvery     time.Duration // refill interval for Files (15 s)
+	NetworkFiles  int           // daily upload quota per network in MB (500)
+	AllFiles      int           // daily upload quota of this node in MB (5,000)
+	Votes         int           // vote burst per network and FAQ (5)
+	VoteEvery     time.Duration // refill interval for Votes (10 min)
+	Sockets       int           // concurrent WebSockets, streams and long polls per network (2,000)
+	SeenEvery     time.Duration // minimum interval between a chat's read receipt commits (5 s)
+	DetachAfter   time.Duration // how long a patron stays present after their last stream ends (5 s)
+	PollingFor    time.Duration // how long a patron stays present after a plain request (45 s)
+	AuthWithin    time.Duration // timeout for a WebSocket's auth frame (5 s)
+	CatchUpWithin time.Duration // timeout for this node to reach a cursor from another node (2 s)
+	CommentEvery  time.Duration // interval of SSE keepalive comments (15 s)
+	CommitWithin  time.Duration // commit timeout, after which the request fails with 503 (5 s)
 }
 
 func (l Limits) withDefaults() Limits {

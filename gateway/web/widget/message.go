@@ -17,7 +17,8 @@ type messageRequest struct {
 	Text string `json:"text"`
 }
 
-// post commits a message, for POST and the socket. again reports that it was committed before.
+// post commits a message received over HTTP or WebSocket. duplicate is true for a retry of a
+// committed message.
 func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uint64, again bool, err error) {
 	if err := clientID(m.ID); err != nil {
 		return 0, false, err
@@ -26,6 +27,7 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 	if err != nil {
 		return 0, false, err
 	}
+
 	if ok, wait := s.messageRate.Take(p.hash); !ok {
 		return 0, false, web.Throttled(wait, "Too many lines at once; send this one again with the same id.")
 	}
@@ -33,7 +35,12 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 		return 0, false, err
 	}
 
-	reply, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostLine{Chat: p.chat, ID: m.ID, Kind: desk.TextLine, Text: text})
+	reply, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostLine{
+		Chat: p.chat,
+		ID:   m.ID,
+		Kind: desk.TextLine,
+		Text: text,
+	})
 	if err != nil {
 		return 0, false, err
 	}
@@ -47,17 +54,19 @@ func (s *Service) postMessage(w http.ResponseWriter, r *http.Request, p patron) 
 	if err := readBody(r, &body); err != nil {
 		return err
 	}
+
 	s.presence.touch(p)
 	seq, again, err := s.post(r.Context(), p, body)
 	if err != nil {
 		return err
 	}
+
 	return writeJSON(w, created(again), struct {
 		Seq uint64 `json:"seq"`
 	}{seq})
 }
 
-// typingRequest says whether the patron is typing.
+// typingRequest is the body of POST /chats/{chat}/typing.
 type typingRequest struct {
 	On bool `json:"on"`
 }
@@ -81,13 +90,14 @@ func (s *Service) postTyping(r *http.Request, p patron, body typingRequest) erro
 	return s.typing(r.Context(), p, body.On)
 }
 
-// seenRequest says up to which event the patron's page has received the chat, or shown it if Visible.
+// seenRequest is a receipt for events up to Seq: a read receipt if Visible, otherwise a delivery
+// receipt.
 type seenRequest struct {
 	Seq     uint64 `json:"seq"`
 	Visible bool   `json:"visible"`
 }
 
-// markSeen records it. It is committed later, at most once in a few seconds.
+// markSeen records a receipt. Receipts are committed later, at most once per Limits.SeenEvery.
 func (s *Service) markSeen(ctx context.Context, p patron, seen seenRequest) error {
 	head, err := desk.Get(ctx, s.store, p.actor(), desk.Reader.Cursor)
 	if err != nil {
@@ -96,6 +106,7 @@ func (s *Service) markSeen(ctx context.Context, p patron, seen seenRequest) erro
 	if seen.Seq > head.Seq {
 		return web.Invalid("seq", "Nothing has this seq yet.")
 	}
+
 	s.presence.seen(p, seen.Seq, seen.Visible)
 	return nil
 }
@@ -119,7 +130,7 @@ func (s *Service) leave(ctx context.Context, p patron, helped bool) error {
 	})
 }
 
-// leaveRequest says whether a patron who leaves has been helped.
+// leaveRequest is the body of POST /chats/{chat}/leave.
 type leaveRequest struct {
 	Helped bool `json:"helped"`
 }
@@ -129,14 +140,14 @@ func (s *Service) postLeave(r *http.Request, p patron, body leaveRequest) error 
 	return s.leave(r.Context(), p, body.Helped)
 }
 
-// contactRequest says how the patron can be reached.
+// contactRequest is the body of POST /chats/{chat}/contact.
 type contactRequest struct {
 	Name  string `json:"name"`
 	Email string `json:"email"`
 }
 
-// postContact handles POST /chats/{chat}/contact. It doesn't count as presence: a patron who leaves an address in a missed
-// chat gets a ticket and doesn't return to the queue.
+// postContact handles POST /chats/{chat}/contact. It doesn't count as presence: a patron who leaves
+// an address in a missed chat gets a ticket and doesn't return to the queue.
 func (s *Service) postContact(r *http.Request, p patron, body contactRequest) (err error) {
 	name, errName := shortText("name", body.Name, 100)
 	email, errEmail := shortText("email", body.Email, 254)

@@ -11,9 +11,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// notifier follows the desk's events and the typing hints, once for all sockets of this node, and wakes the sockets of the
-// chats concerned. An idle socket therefore needs only the goroutine that reads it. Events are not passed on: a socket that is
-// woken reads its chat.
+// notifier subscribes once per node to events and typing notifications, and wakes the WebSockets of
+// the affected chats. An idle socket therefore needs only its reader goroutine. The notifier does
+// not forward events; a woken socket reads them from the store.
 type notifier struct {
 	banned chan uint64 // chats whose patrons staff have banned
 
@@ -22,14 +22,15 @@ type notifier struct {
 	conns map[uint64][]*chatConn // by chat
 }
 
-// advanceEvery is how often the cursors of idle sockets are advanced, so that they don't become older than the events that are
-// kept.
+// advanceInterval is how often the cursors of idle sockets are advanced, to keep them within the
+// retained event log.
 const advanceEvery = time.Hour
 
 // add registers a socket until stop is called.
 func (n *notifier) add(l *chatConn) (stop func()) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	chat := l.patron.chat
 	n.conns[chat] = append(n.conns[chat], l)
 	return func() {
@@ -67,30 +68,33 @@ func (n *notifier) wakeAll(at desk.Cursor, _ bool) {
 func (n *notifier) wakeConcerned(batch desk.Batch) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	before := n.at
 	n.at = batch.Cursor
 	for i := range batch.Events {
 		if e := &batch.Events[i]; e.Audience.Patron {
 			for _, l := range n.conns[e.Chat] {
-				l.advance(before) // so that it doesn't look through what others wrote in the meantime
+				l.advance(before) // skip other chats' events
 				l.notify(batch.Cursor)
 			}
 			if e.Kind == desk.ChatClosed && e.Value == string(desk.EndedBanned) {
 				select {
 				case n.banned <- e.Chat:
-				default: // a flood of bans; the token's holds
+				default: // queue full; the ban token still applies
 				}
 			}
 		}
 	}
 }
 
-// forwardHints passes on typing hints of staff, and advances idle cursors now and then.
+// forwardHints forwards staff typing notifications and periodically advances idle cursors.
 func (n *notifier) forwardHints(ctx context.Context, from Hints) {
 	hints, stop := from.Subscribe(0)
 	defer stop()
+
 	rest := time.NewTicker(advanceEvery)
 	defer rest.Stop()
+
 	for {
 		select {
 		case <-ctx.Done():

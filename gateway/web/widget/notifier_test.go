@@ -31,21 +31,25 @@ func (s smallBatches) Follow(ctx context.Context, who desk.Actor, topic desk.Top
 	}
 }
 
-// What was there before comes in pages, what happens meanwhile behind it, and a cursor that was moved on loses nothing.
+// What was there before comes in pages, what happens meanwhile behind it, and a cursor that was
+// moved on loses nothing.
 func TestSocketIsToldEverythingOnce(t *testing.T) {
 	h := newTestDesk(t, options{store: func(s desk.Store) desk.Store { return smallBatches{s} }})
 	chat, token, _ := h.open("0")
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
+
 	say := func(from, to int) {
 		for i := from; i < to; i++ {
 			h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: strconv.Itoa(i)})
 		}
 	}
+
 	say(1, 20)
 	w := h.dial(0, chat, token, desk.Cursor{})
 	say(20, 40)
 	next := 0
+
 	hear := func(until int) {
 		for next < until {
 			f, ok := w.next()
@@ -58,9 +62,11 @@ func TestSocketIsToldEverythingOnce(t *testing.T) {
 			if *f.Event.Text != strconv.Itoa(next) {
 				t.Fatalf("got line %s, want %d", *f.Event.Text, next)
 			}
+
 			next++
 		}
 	}
+
 	hear(40)
 	h.services[0].notifier.advanceIdle()
 	say(40, 60)

@@ -73,6 +73,7 @@ func (o *openAPI) operations() []string {
 			}
 		}
 	}
+
 	slices.Sort(out)
 	return out
 }
@@ -87,6 +88,7 @@ func (o *openAPI) find(t testing.TB, method, path string) (name string, op opera
 			best = template
 		}
 	}
+
 	if best == "" {
 		return "", op, false
 	}
@@ -97,10 +99,12 @@ func (o *openAPI) find(t testing.TB, method, path string) (name string, op opera
 }
 
 func matches(template, path string) bool {
-	want, got := strings.Split(template, "/"), strings.Split(path, "/")
+	want := strings.Split(template, "/")
+	got := strings.Split(path, "/")
 	if len(want) != len(got) {
 		return false
 	}
+
 	for i, w := range want {
 		open := strings.IndexByte(w, '{')
 		if open < 0 && w != got[i] {
@@ -110,16 +114,18 @@ func matches(template, path string) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
-// hold checks an answer of the API against the document: its status, its type, its body. Every call of the package's
-// tests comes through here.
+// hold checks an answer of the API against the document: its status, its type, its body. Every call
+// of the package's tests comes through here.
 func (o *openAPI) hold(t testing.TB, method, path string, a answer) {
 	t.Helper()
 	if !strings.HasPrefix(path, apiPath) {
 		return
 	}
+
 	name, op, ok := o.find(t, method, path)
 	if !ok {
 		if a.status != http.StatusNotFound && a.status != http.StatusMethodNotAllowed {
@@ -127,6 +133,7 @@ func (o *openAPI) hold(t testing.TB, method, path string, a answer) {
 		}
 		return
 	}
+
 	r, ok := op.Responses[strconv.Itoa(a.status)]
 	if !ok && slices.Contains([]int{405, 421, 500}, a.status) {
 		r, ok = op.Responses["default"]
@@ -138,17 +145,20 @@ func (o *openAPI) hold(t testing.TB, method, path string, a answer) {
 	if r.Ref != "" {
 		r = o.Components.Responses[strings.TrimPrefix(r.Ref, "#/components/responses/")]
 	}
+
 	for h := range r.Headers {
 		if a.header.Get(h) == "" {
 			t.Errorf("%s answers %d without %s", name, a.status, h)
 		}
 	}
+
 	if len(r.Content) == 0 {
 		if len(a.body) > 0 {
 			t.Errorf("%s answers %d with a body: %s", name, a.status, a.body)
 		}
 		return
 	}
+
 	kind, _, err := mime.ParseMediaType(a.header.Get("Content-Type"))
 	c, ok := r.Content[kind]
 	if err != nil || !ok {
@@ -176,7 +186,8 @@ func (o *openAPI) holdJSON(t testing.TB, what string, sc schema, data []byte) {
 // named refers to a schema of the document.
 func named(name string) schema { return schema{"$ref": "#/components/schemas/" + name} }
 
-// TestOpenAPINamesEveryCall compares the document's paths and methods with those of the service, both ways.
+// TestOpenAPINamesEveryCall compares the document's paths and methods with those of the service,
+// both ways.
 func TestOpenAPINamesEveryCall(t *testing.T) {
 	h := newTestDesk(t, options{})
 	var served []string
@@ -190,19 +201,23 @@ func TestOpenAPINamesEveryCall(t *testing.T) {
 			served = append(served, method+" "+path)
 		}
 	}
+
 	slices.Sort(served)
 	doc := readContract(t)
 	if diff := cmp.Diff(doc.operations(), served); diff != "" {
 		t.Errorf("docs/openapi.json (-) and the server (+) differ:\n%s", diff)
 	}
+
 	// What is documented is mounted, and refuses the other method.
 	for _, name := range doc.operations() {
 		method, path, _ := strings.Cut(name, " ")
 		path = strings.NewReplacer("{department}", "reference", "{chat}", "1", "{slug}", "maps").Replace(path)
+
 		// A vote on no FAQ that there is has nothing in it: the body is looked at first.
 		if a := h.call(method, apiPath+path, "", nil); a.status == 404 || a.status == 405 {
 			t.Errorf("%s answers %d", name, a.status)
 		}
+
 		other := map[string]string{"GET": "POST", "POST": "GET"}[method]
 		if slices.Contains(doc.operations(), other+" "+strings.TrimPrefix(name, method+" ")) {
 			continue
@@ -220,12 +235,14 @@ func constants(t *testing.T, file, prefix string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var out []string
 	ast.Inspect(tree, func(n ast.Node) bool {
 		v, ok := n.(*ast.ValueSpec)
 		if !ok || len(v.Values) != 1 || !strings.HasPrefix(v.Names[0].Name, prefix) {
 			return true
 		}
+
 		if lit, ok := v.Values[0].(*ast.BasicLit); ok && lit.Kind == token.STRING {
 			s, err := strconv.Unquote(lit.Value)
 			if err != nil {
@@ -235,42 +252,50 @@ func constants(t *testing.T, file, prefix string) []string {
 		}
 		return true
 	})
+
 	slices.Sort(out)
 	return out
 }
 
-// TestEverythingIsDocumented holds docs/openapi.json to the error codes and event kinds in the code, and docs/api.md to
-// everything in docs/openapi.json.
+// TestEverythingIsDocumented holds docs/openapi.json to the error codes and event kinds in the
+// code, and docs/api.md to everything in docs/openapi.json.
 func TestEverythingIsDocumented(t *testing.T) {
 	doc := readContract(t)
 	guide, err := os.ReadFile("../../../docs/api.md")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var codes []string
 	for _, c := range doc.Components.Schemas["Code"].(schema)["enum"].([]any) {
 		codes = append(codes, c.(string))
 	}
+
 	slices.Sort(codes)
 	if diff := cmp.Diff(constants(t, "../problem.go", "Code"), codes); diff != "" {
 		t.Errorf("error codes in the code (-) and in docs/openapi.json (+):\n%s", diff)
 	}
+
 	mapped := func(name string) []string {
 		d := doc.Components.Schemas[name].(schema)["discriminator"].(schema)
 		return slices.Sorted(maps.Keys(d["mapping"].(schema)))
 	}
+
 	if diff := cmp.Diff(constants(t, "event.go", "kind"), mapped("Event")); diff != "" {
 		t.Errorf("kinds of event in the code (-) and in docs/openapi.json (+):\n%s", diff)
 	}
+
 	words := slices.Concat(codes, mapped("Event"), mapped("ClientFrame"), mapped("ServerFrame"))
 	for _, name := range []string{"Department", "OpenChat", "Opened", "Chat", "Events", "Message", "File", "SentFile", "Event-file", "Seen", "Typing", "Contact", "Problem", "Field", "Rating", "Recipient", "Question", "Asked", "FAQs", "FAQ", "Vote"} {
 		words = slices.AppendSeq(words, maps.Keys(doc.Components.Schemas[name].(schema)["properties"].(schema)))
 	}
+
 	for _, w := range words {
 		if !strings.Contains(string(guide), "`"+w+"`") && !strings.Contains(string(guide), "`"+w+" {") {
 			t.Errorf("docs/api.md does not say what `%s` is", w)
 		}
 	}
+
 	for path := range doc.Paths {
 		if !strings.Contains(string(guide), path+"`") && !strings.Contains(string(guide), path+"?") {
 			t.Errorf("docs/api.md does not name %s", path)
@@ -291,6 +316,7 @@ func TestOpenAPIBodies(t *testing.T) {
 	ask := func(id, email string) obj {
 		return obj{"id": id, "department": "digital", "question": "Where?", "email": email, "fields": obj{"Card": "7"}}
 	}
+
 	for _, c := range []struct {
 		call      string
 		good, bad obj
@@ -308,20 +334,24 @@ func TestOpenAPIBodies(t *testing.T) {
 		if strings.Count(call, "/") == 1 && call != "/questions" {
 			call = "/chats/" + chat + call
 		}
+
 		_, op, found := doc.find(t, "POST", apiPath+call)
 		if !found {
 			t.Fatalf("%s is not documented", call)
 		}
+
 		sc := op.RequestBody.Content["application/json"].Schema
 		for want, body := range map[bool]obj{true: c.good, false: c.bad} {
 			data, err := json.Marshal(body)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var v any
 			if err := json.Unmarshal(data, &v); err != nil {
 				t.Fatal(err)
 			}
+
 			documented := doc.Components.Schemas.check(sc, v, call) == nil
 			a := h.call("POST", apiPath+call, token, body)
 			if documented != want || (a.status < 300) != want {
@@ -331,8 +361,9 @@ func TestOpenAPIBodies(t *testing.T) {
 	}
 }
 
-// TestSamples writes one sample of everything that the server sends into a typed file, which tsc reads together with the
-// page's own types. Run with -update after a change; what it writes is committed.
+// TestSamples writes one sample of everything that the server sends into a typed file, which tsc
+// reads together with the page's own types. Run with -update after a change; what it writes is
+// committed.
 func TestSamples(t *testing.T) {
 	doc := readContract(t)
 	const file = "../ui/src/chat/samples.ts"
@@ -342,6 +373,7 @@ func TestSamples(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	got, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -353,7 +385,8 @@ func TestSamples(t *testing.T) {
 
 // sampleEvents has one event of every kind and, where a field may be missing, one without.
 func sampleEvents(at desk.Time) []Event {
-	text, until := "Do you have maps? 😀", at.Add(2*time.Minute).Std()
+	text := "Do you have maps? 😀"
+	until := at.Add(2 * time.Minute).Std()
 	all := []Event{
 		{Kind: kindWaiting, Place: 2},
 		{Kind: kindWaiting},
@@ -383,6 +416,7 @@ func sampleEvents(at desk.Time) []Event {
 		{Kind: kindReopened, By: "Ana"},
 		{Kind: kindReopened},
 	}
+
 	for i := range all {
 		all[i].Seq, all[i].At = uint64(i+1), at.Std()
 	}

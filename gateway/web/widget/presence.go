@@ -14,10 +14,11 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// presenceTracker tracks which patrons are present on this node: those who have a stream open or have called lately. Only
-// changes are committed, and "seen" at most once in a few seconds.
+// presenceTracker tracks the patrons present on this node: those with an open stream or a recent
+// request. It commits only presence changes, and receipts at most once per Limits.SeenEvery.
 //
-// A patron has a goroutine only while something is being committed. All of them end before run returns.
+// A patron has a goroutine only while something is being committed. All of them end before run
+// returns.
 type presenceTracker struct {
 	node   string
 	store  desk.Store
@@ -26,7 +27,7 @@ type presenceTracker struct {
 
 	mu      sync.Mutex
 	patrons map[uint64]*patronPresence
-	ctx     context.Context // ends the commits; nil until run
+	ctx     context.Context // cancels commits; nil until run is called
 	work    sync.WaitGroup
 }
 
@@ -34,11 +35,11 @@ type presenceTracker struct {
 type patronPresence struct {
 	patron   patron
 	streams  int
-	until    time.Time // present until then without a stream
+	until    time.Time // when presence expires if no stream is open
 	attached bool      // the committed state
 	left     bool      // the patron has left; only a later call or a message makes them present again
 	leftAt   time.Time // when they left
-	ended    time.Time // the desk says that the patron has ended the chat; it isn't asked again until then
+	ended    time.Time // don't retry AttachPatron before this time: the patron had ended the chat
 	busy     bool      // a command of this patron is being committed
 	timer    *time.Timer
 	changed  chan struct{} // closed and replaced after each commit
@@ -48,19 +49,20 @@ type patronPresence struct {
 	seenAt                            time.Time
 }
 
-// leftFor is how long a patron counts as gone after leaving: calls that began before that and arrive later are ignored, and a
-// page that goes on reading the chat doesn't count as a return. Then the desk is asked again, since the patron may have returned
-// through another node.
+// leftTTL is how long the tracker remembers that a patron left. During that time it ignores
+// requests that began earlier, and merely reading the chat does not count as returning. Afterwards
+// it tries AttachPatron again, since the patron may have returned through another node.
 const leftFor = time.Minute
 
 // retryAfter is the pause before a failed commit is repeated.
 const retryAfter = time.Second
 
-// change sets how long patrons stay present after a stream and after a call.
+// setLimits updates the presence timeouts.
 func (t *presenceTracker) change(l Limits) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.limits.DetachAfter, t.limits.PollingFor = l.DetachAfter, l.PollingFor
+	t.limits.DetachAfter = l.DetachAfter
+	t.limits.PollingFor = l.PollingFor
 }
 
 // run enables commits until ctx ends.
@@ -71,17 +73,20 @@ func (t *presenceTracker) run(ctx context.Context) {
 		t.update(x)
 	}
 	t.mu.Unlock()
+
 	<-ctx.Done()
+
 	t.mu.Lock()
 	for _, x := range t.patrons {
 		x.timer.Stop()
 	}
+
 	t.patrons = make(map[uint64]*patronPresence)
 	t.mu.Unlock()
 	t.work.Wait()
 }
 
-// get returns the patron's entry, which it makes if there is none. The caller holds mu.
+// get returns the patron's entry, creating it if needed. The caller holds mu.
 func (t *presenceTracker) get(p patron) *patronPresence {
 	x := t.patrons[p.chat]
 	if x == nil {
@@ -94,17 +99,20 @@ func (t *presenceTracker) get(p patron) *patronPresence {
 		x.timer.Stop()
 		t.patrons[p.chat] = x
 	}
+
 	return x
 }
 
-// touch records an authorised call that is not a stream.
+// touch extends the patron's presence after an authenticated, non-streaming request.
 func (t *presenceTracker) touch(p patron) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	x := t.get(p)
 	if x.left && !p.since.After(x.leftAt) {
 		return
 	}
+
 	x.left = false
 	if until := time.Now().Add(t.limits.PollingFor); until.After(x.until) {
 		x.until = until
@@ -112,8 +120,8 @@ func (t *presenceTracker) touch(p patron) {
 	t.update(x)
 }
 
-// openStream records an open stream until leave is called. It returns when the patron's presence is committed, or after a
-// timeout, since reading has to work without a quorum.
+// openStream records an open stream until leave is called. It returns when the patron's presence is
+// committed, or after a timeout, since reading has to work without a quorum.
 func (t *presenceTracker) openStream(ctx context.Context, p patron) (leave func()) {
 	t.mu.Lock()
 	x := t.get(p)
@@ -122,6 +130,7 @@ func (t *presenceTracker) openStream(ctx context.Context, p patron) (leave func(
 	t.update(x)
 	t.mu.Unlock()
 	t.waitAttached(ctx, x)
+
 	return sync.OnceFunc(func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
@@ -137,9 +146,11 @@ func (t *presenceTracker) openStream(ctx context.Context, p patron) (leave func(
 func (t *presenceTracker) waitAttached(ctx context.Context, x *patronPresence) {
 	ctx, cancel := context.WithTimeout(ctx, t.limits.CatchUpWithin)
 	defer cancel()
+
 	for {
 		t.mu.Lock()
-		done, changed := x.attached || x.left || x.hasEnded(time.Now()) || t.ctx == nil || t.ctx.Err() != nil, x.changed
+		done := x.attached || x.left || x.hasEnded(time.Now()) || t.ctx == nil || t.ctx.Err() != nil
+		changed := x.changed
 		t.mu.Unlock()
 		if done || !lifetime.Wait(ctx, changed) {
 			return
@@ -147,44 +158,54 @@ func (t *presenceTracker) waitAttached(ctx context.Context, x *patronPresence) {
 	}
 }
 
-// leave records that a patron has left, which say commits. Nothing that began before makes the patron present again: leave
-// waits for an attachment that is being committed, and calls that arrive later are recognised by their start time.
+// leave marks a patron as gone and calls commitLeave. Earlier requests cannot undo this: leave
+// waits for an in-flight AttachPatron, and delayed requests are recognised by their start time.
 func (t *presenceTracker) leave(ctx context.Context, p patron, say func() error) error {
 	x, err := t.beginLeave(ctx, p)
 	if err != nil {
 		return err
 	}
+
 	err = say()
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if err == nil {
 		x.attached = false // LeaveChat has detached the patron
 	}
+
 	t.endCommit(x)
 	return err
 }
 
-// messageSent records that the patron has sent a message, or confirmed that they are there. It brings back one who had left.
+// messageSent records a message or an "I'm here" from the patron, which cancels an earlier leave.
 func (t *presenceTracker) messageSent(p patron) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if x := t.patrons[p.chat]; x != nil && (x.left || x.hasEnded(time.Now())) {
-		x.left, x.ended = false, time.Time{}
+		x.left = false
+		x.ended = time.Time{}
 		t.update(x)
 	}
 }
 
-// hasEnded reports whether the patron has ended the chat, as far as the desk has said lately.
+// hasEnded reports whether a command was recently rejected because the patron had ended the chat.
 func (x *patronPresence) hasEnded(now time.Time) bool { return now.Before(x.ended) }
 
-// beginLeave marks the patron as gone, waits for a commit in progress and blocks further ones until endCommit is called.
+// beginLeave marks the patron as gone, waits for a commit in progress and blocks further ones until
+// endCommit is called.
 func (t *presenceTracker) beginLeave(ctx context.Context, p patron) (*patronPresence, error) {
 	ctx, cancel := context.WithTimeout(ctx, t.limits.CommitWithin)
 	defer cancel()
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	x := t.get(p)
-	x.left, x.leftAt, x.until = true, time.Now(), time.Time{}
+	x.left = true
+	x.leftAt = time.Now()
+	x.until = time.Time{}
+
 	for x.busy {
 		changed := x.changed
 		t.mu.Unlock()
@@ -194,6 +215,7 @@ func (t *presenceTracker) beginLeave(ctx context.Context, p patron) (*patronPres
 			return nil, &desk.Error{Code: desk.NoQuorum}
 		}
 	}
+
 	x.busy = true
 	return x, nil
 }
@@ -206,7 +228,7 @@ func (t *presenceTracker) endCommit(x *patronPresence) {
 	t.update(x)
 }
 
-// seen records up to which event the patron's page has received or shown the chat.
+// seen records a delivery receipt up to seq, or a read receipt if shown is true.
 func (t *presenceTracker) seen(p patron, seq uint64, shown bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -222,12 +244,14 @@ func (t *presenceTracker) seen(p patron, seq uint64, shown bool) {
 func (t *presenceTracker) attached() []uint64 {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	var out []uint64
 	for n, x := range t.patrons {
 		if x.attached {
 			out = append(out, n)
 		}
 	}
+
 	slices.Sort(out)
 	return out
 }
@@ -237,16 +261,19 @@ func (t *presenceTracker) update(x *patronPresence) {
 	if t.ctx == nil || t.ctx.Err() != nil || x.busy {
 		return
 	}
+
 	c, wait := t.pending(x, time.Now())
 	if c != nil {
 		x.busy = true
 		t.work.Go(func() { t.commit(x, c) })
 		return
 	}
+
 	x.timer.Stop()
 	if wait == 0 && x.left {
 		wait = time.Until(x.leftAt.Add(leftFor))
 	}
+
 	if wait > 0 {
 		x.timer.Reset(wait)
 	} else if x.streams == 0 && !x.attached && t.patrons[x.patron.chat] == x {
@@ -254,8 +281,8 @@ func (t *presenceTracker) update(x *patronPresence) {
 	}
 }
 
-// pending returns the command to commit for an entry, or else after which time to check again; 0 means not at all. The caller
-// holds mu.
+// nextCommand returns the next command to commit for entry. If there is none, wait is the time
+// until the next check, or 0 if none is needed. The caller holds mu.
 func (t *presenceTracker) pending(x *patronPresence, now time.Time) (c desk.Command, wait time.Duration) {
 	want := !x.left && (x.streams > 0 || now.Before(x.until))
 	switch {
@@ -265,6 +292,7 @@ func (t *presenceTracker) pending(x *patronPresence, now time.Time) (c desk.Comm
 	default:
 		return &desk.AttachPatron{Chat: x.patron.chat, Node: t.node}, 0
 	}
+
 	if x.received > x.committedReceived || x.shown > x.committedShown {
 		due := x.seenAt.Add(t.limits.SeenEvery)
 		if !now.Before(due) || !want {
@@ -273,13 +301,16 @@ func (t *presenceTracker) pending(x *patronPresence, now time.Time) (c desk.Comm
 			}
 			return &desk.MarkSeen{Chat: x.patron.chat, Seq: x.received}, 0
 		}
+
 		if left := due.Sub(now); wait == 0 || left < wait {
 			wait = left
 		}
 	}
+
 	if !want && x.attached {
 		return &desk.DetachPatron{Chat: x.patron.chat, Node: t.node}, 0
 	}
+
 	if want && x.streams == 0 {
 		if left := x.until.Sub(now); wait == 0 || left < wait {
 			wait = left
@@ -297,8 +328,10 @@ func (t *presenceTracker) commit(x *patronPresence, c desk.Command) {
 	} else if err != nil {
 		t.log.Debug("patron presence refused", "chat", x.patron.chat, "command", desk.CommandName(c), "err", err)
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	switch {
 	case errors.Is(err, &desk.Error{Code: desk.Over, Field: "left"}):
 		x.ended = time.Now().Add(leftFor)
@@ -308,7 +341,8 @@ func (t *presenceTracker) commit(x *patronPresence, c desk.Command) {
 	t.endCommit(x)
 }
 
-// committed records the result of a command. A command that was refused counts as done, since repeating it would not help.
+// committed records the result of a command. A command that was refused counts as done, since
+// repeating it would not help.
 func (x *patronPresence) committed(c desk.Command) {
 	switch c := c.(type) {
 	case *desk.AttachPatron:

@@ -12,28 +12,34 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// privacyPage handles GET /privacy: what the desk keeps about patrons and for how long, derived from its record types.
+// privacyPage handles GET /privacy: what the desk keeps about patrons and for how long, derived
+// from its record types.
 func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	wish := r.URL.Query().Get("department")
 	departments, err := desk.Get(r.Context(), s.store, desk.Actor{}, desk.Reader.DepartmentRetentions)
 	if err != nil {
 		return err
 	}
+
 	asked := desk.DepartmentRetention{Days: desk.DefaultRetentionDays}
 	for _, d := range departments {
-		if d.ID == wish || asked.ID == "" && d.Default {
+		if d.ID == wish || (asked.ID == "" && d.Default) {
 			asked = d
 		}
 	}
+
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
+
 	frame, err := s.frame(r.Context(), all.named(asked.ID), s.server.Locale(r), r.URL)
 	if err != nil {
 		return err
 	}
-	p, texts := ui.PrivacyPage{Frame: frame, Ask: all.askPath(wish)}, frame.T
+
+	p := ui.PrivacyPage{Frame: frame, Ask: all.askPath(wish)}
+	texts := frame.T
 	days := texts.Count("days", "n", asked.Days)
 	for _, what := range keptOfPatrons() {
 		text := texts.Fill("kept."+what, "days", days)
@@ -42,6 +48,7 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		}
 		p.Kept = append(p.Kept, text)
 	}
+
 	partners, err := s.partners(r.Context(), asked.ID)
 	if err != nil {
 		return err
@@ -49,6 +56,7 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	if partners != "" {
 		p.Kept = append(p.Kept, texts.Fill("kept.partners", "libraries", partners))
 	}
+
 	p.Kept = append(p.Kept, texts.Fill("kept.else"))
 	for _, d := range departments {
 		switch {
@@ -56,13 +64,16 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		case d.NoStore && !asked.NoStore:
 			p.Others = append(p.Others, texts.Fill("kept.none", "department", d.Name))
 		case !d.NoStore && (d.Days != asked.Days || asked.NoStore):
-			p.Others = append(p.Others, texts.Fill("kept.of", "department", d.Name, "days", texts.Count("days", "n", d.Days)))
+			period := texts.Count("days", "n", d.Days)
+			p.Others = append(p.Others, texts.Fill("kept.of", "department", d.Name, "days", period))
 		}
 	}
+
 	return s.writePage(w, http.StatusOK, "privacy", p)
 }
 
-// partners names the other libraries whose staff may answer the chats of a department, "" if there are none.
+// partners names the other libraries whose staff may answer the chats of a department, "" if there
+// are none.
 func (s *Service) partners(ctx context.Context, department string) (string, error) {
 	return desk.Get(ctx, s.store, desk.Actor{}, func(rd desk.Reader) string {
 		var names []string
@@ -73,7 +84,7 @@ func (s *Service) partners(ctx context.Context, department string) (string, erro
 	})
 }
 
-// keptOfPatrons lists what the desk's records hold about patrons, without duplicates.
+// patronDataKinds lists the distinct kinds of patron data that the desk stores.
 func keptOfPatrons() (out []string) {
 	for _, t := range desk.RetentionRules() {
 		if t.Patrons != "" && !slices.Contains(out, t.Patrons) {

@@ -10,12 +10,14 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestPrivacyPage: patrons read how long their department keeps what they write, in their language, and where it is another time.
+// TestPrivacyPage: patrons read how long their department keeps what they write, in their language,
+// and where it is another time.
 func TestPrivacyPage(t *testing.T) {
 	h := newTestDesk(t, options{})
 	if err := h.store.Admin(&desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital Learning", Retention: 30}}); err != nil {
 		t.Fatal(err)
 	}
+
 	for path, want := range map[string][]string{
 		"/privacy":                              {"your chat for 90 days after it ends", "Digital Learning: 30 days", "Files you send", "chat again after 24 hours", `href="/chat/reference"`},
 		"/privacy?department=digital":           {"your chat for 30 days after it ends", "Reference: 90 days"},
@@ -29,6 +31,7 @@ func TestPrivacyPage(t *testing.T) {
 			}
 		}
 	}
+
 	if page := string(h.call("GET", "/chat/reference", "", nil).body); !strings.Contains(page, `href="/privacy?department=reference&amp;lang=en"`) {
 		t.Error("the chat page doesn't lead there")
 	}

@@ -36,6 +36,7 @@ func (q *questionRequest) command(fields []chatField) (*desk.AskQuestion, error)
 	if q.Department == "" || len(q.Department) > 64 {
 		return nil, web.Invalid("department", "Name a department.")
 	}
+
 	c := &desk.AskQuestion{ID: q.ID, Department: q.Department}
 	var errs [4]error
 	c.Question, errs[0] = longText("question", q.Question)
@@ -48,8 +49,10 @@ func (q *questionRequest) command(fields []chatField) (*desk.AskQuestion, error)
 	if c.Email == "" {
 		return nil, web.Invalid("email", "The answer needs an address to go to.")
 	}
+
 	var err error
-	if c.Question, err = withFields(c.Question, fields, q.Fields); err == nil {
+	c.Question, err = withFields(c.Question, fields, q.Fields)
+	if err == nil {
 		c.Question, err = withPageFields(c.Question, c.Locale, q.PageFields)
 	}
 	return c, err
@@ -61,19 +64,23 @@ func (s *Service) ask(r *http.Request, q *questionRequest, file *FormFile) (desk
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	c, err := q.command(all.named(q.Department).Fields)
 	if err != nil {
 		return desk.Reply{}, err
 	}
+
 	const tooMany = "Too many questions come from this network; send this one again with the same id."
 	if err := s.limitMail(r, tooMany); err != nil {
 		return desk.Reply{}, err
 	}
+
 	if file != nil {
 		if err := s.keepFile(r.Context(), c, file); err != nil {
 			return desk.Reply{}, err
 		}
 	}
+
 	key := desk.Key{Kind: desk.KeyQuestion, Principal: "form", ID: c.ID}
 	reply, err := s.commit(r.Context(), desk.Actor{}, key, c)
 	if errors.Is(err, errNoDepartment) {
@@ -93,6 +100,7 @@ func (s *Service) postQuestion(w http.ResponseWriter, r *http.Request) error {
 	if err := readBody(r, &body); err != nil {
 		return err
 	}
+
 	reply, err := s.ask(r, &body, nil)
 	if err != nil {
 		return err
@@ -100,21 +108,28 @@ func (s *Service) postQuestion(w http.ResponseWriter, r *http.Request) error {
 	return writeJSON(w, created(reply.Again), questionResponse{Ticket: strconv.FormatUint(reply.Ticket, 10)})
 }
 
-// newForm returns a question form of a department, with what somebody has written.
+// newForm returns a department's question form, prefilled from q.
 func (s *Service) newForm(v departmentView, q *questionRequest) ui.AskForm {
 	f := ui.AskForm{Department: v.ID, Question: q.Question, Person: q.Name, Email: q.Email}
 	f.ID, f.Stamp = s.forms.issue("ask " + v.ID)
 	for _, x := range v.Fields {
-		f.Fields = append(f.Fields, ui.AskField{Name: x.Name, Label: x.Label, Choices: x.Choices, Required: x.Required, Value: q.Fields[x.Name]})
+		f.Fields = append(f.Fields, ui.AskField{
+			Name:     x.Name,
+			Label:    x.Label,
+			Choices:  x.Choices,
+			Required: x.Required,
+			Value:    q.Fields[x.Name],
+		})
 	}
+
 	return f
 }
 
-// fieldPrefix begins the form names of the department's own fields.
+// fieldPrefix is the prefix of custom fields' form input names.
 const fieldPrefix = "field."
 
-// askPage handles POST /chat/{department}, the question form of browsers without scripts. A form with an error is shown again
-// with everything that was filled in.
+// askPage handles POST /chat/{department}, the question form of browsers without scripts. A form
+// with an error is shown again with everything that was filled in.
 func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 	v, err := s.department(r.Context(), r.PathValue("department"))
 	if err != nil {
@@ -123,61 +138,77 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 	if err := readForm(r); err != nil {
 		return err
 	}
+
 	form := r.PostForm
 	locale := s.server.Pages().Locale(form.Get("lang"), r.Header.Get("Accept-Language"))
 	q := &questionRequest{
-		ID: form.Get("id"), Department: v.ID, Question: form.Get("question"), Email: form.Get("email"), Name: form.Get("name"),
-		Locale: locale, Fields: map[string]string{},
+		ID:         form.Get("id"),
+		Department: v.ID,
+		Question:   form.Get("question"),
+		Email:      form.Get("email"),
+		Name:       form.Get("name"),
+		Locale:     locale,
+		Fields:     map[string]string{},
 	}
+
 	for name := range form {
 		if own, ok := strings.CutPrefix(name, fieldPrefix); ok {
 			q.Fields[own] = form.Get(name)
 		}
 	}
+
 	p, err := s.newAskPage(r.Context(), v, locale)
 	if err != nil {
 		return err
 	}
+
 	stamp := form.Get("stamp")
 	ok, hasty := s.forms.check("ask "+v.ID, q.ID, stamp)
 	again := s.newForm(v, q)
 	if ok {
-		again.ID, again.Stamp = q.ID, stamp
+		again.ID = q.ID
+		again.Stamp = stamp
 	}
+
 	if !ok || hasty {
 		again.Problem = "form.again"
 		p.Form = again
 		return s.writeAsk(w, http.StatusUnprocessableEntity, p)
 	}
+
 	reply, err := s.ask(r, q, nil)
 	if err == nil {
-		p.Email, p.Number = cleanLine(q.Email), reply.Ticket
+		p.Email = cleanLine(q.Email)
+		p.Number = reply.Ticket
 		return s.writeAsk(w, http.StatusOK, p)
 	}
+
 	if web.AsProblem(err).Status == http.StatusUnprocessableEntity { // the corrected question needs another id
 		again.ID, again.Stamp = s.forms.renew("ask "+v.ID, stamp)
 	}
 	return s.refuseAsk(w, p, again, err)
 }
 
-// newAskPage returns the page that answers a question form, without the form or the thanks.
+// newAskPage returns the response page for a question form. The caller adds the form or the
+// confirmation.
 func (s *Service) newAskPage(ctx context.Context, v departmentView, locale string) (ui.AskPage, error) {
 	frame, err := s.frame(ctx, v, locale, nil)
 	return ui.AskPage{Frame: frame, Name: v.title(), Department: v.ID}, err
 }
 
-// refuseAsk shows a form again, and says why its question was refused.
+// writeAskError redisplays the form with an error message.
 func (s *Service) refuseAsk(w http.ResponseWriter, p ui.AskPage, form ui.AskForm, err error) error {
 	problem := web.AsProblem(err)
 	if problem.Code == web.CodeInternal {
 		return err
 	}
-	form.Problem, form.Bad = formProblem(problem), problem.Field
+	form.Problem = formProblem(problem)
+	form.Bad = problem.Field
 	p.Form = form
 	return s.writeAsk(w, problem.Status, p)
 }
 
-// formProblem returns the key of the text that explains a problem.
+// formProblem returns the translation key of the error message for p.
 func formProblem(p *web.Problem) string {
 	switch {
 	case p.Code == web.CodeThrottled:

@@ -34,6 +34,7 @@ func (h *testDesk) askedFor(department string) []string {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	return out
 }
 
@@ -54,6 +55,7 @@ func TestQuestions(t *testing.T) {
 	body := obj{
 		"id": "a1", "department": "digital", "question": "Can I read at home?\r\nThe newspapers.", "email": "noor@example.org", "name": "Noor\nB",
 	}
+
 	first := h.call("POST", "/api/v1/questions", "", body)
 	again := h.call("POST", "/api/v1/questions", "", body)
 	h.urls[0], h.urls[1] = h.urls[1], h.urls[0]
@@ -64,10 +66,12 @@ func TestQuestions(t *testing.T) {
 		string(other.body) != string(first.body) || a.Ticket == "" {
 		t.Errorf("%d %s, %d %s, %d %s", first.status, first.body, again.status, again.body, other.status, other.body)
 	}
+
 	body["question"] = "Something else"
 	if c := h.call("POST", "/api/v1/questions", "", body); c.status != 422 || c.code() != web.CodeReused {
 		t.Errorf("same id, other question: %d %s", c.status, c.body)
 	}
+
 	want := []string{"Noor B <noor@example.org> Can I read at home?\nThe newspapers."}
 	if diff := cmp.Diff(want, h.askedFor("digital")); diff != "" {
 		t.Error(diff)
@@ -106,14 +110,16 @@ func TestQuestionRefusals(t *testing.T) {
 			a := h.call("POST", "/api/v1/questions", "", body)
 			var p web.Problem
 			a.decode(t, &p)
-			if a.status != 422 || p.Field != c.field && !(c.field == "fields.faculty" && p.Field == "fields") {
+			if a.status != 422 || (p.Field != c.field && !(c.field == "fields.faculty" && p.Field == "fields")) {
 				t.Errorf("%d %s", a.status, a.body)
 			}
 		})
 	}
+
 	if got := h.askedFor("digital"); len(got) != 0 {
 		t.Errorf("asked: %q", got)
 	}
+
 	h.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	a := h.call("POST", "/api/v1/questions", "", obj{"id": "a1", "department": "reference", "question": "Hello", "email": "a@b.example"})
 	if a.status != 503 || a.header.Get("Retry-After") == "" {
@@ -132,6 +138,7 @@ func TestUnknownFields(t *testing.T) {
 	if a.status != 422 || p.Field != "email" || !slices.Equal(p.Unknown, []string{"colour", "mail"}) {
 		t.Errorf("%d %s", a.status, a.body)
 	}
+
 	body["id"], body["email"] = "a2", "a@b.example"
 	if a := h.call("POST", "/api/v1/questions", "", body); a.status != 201 {
 		t.Errorf("with unknown fields: %d %s", a.status, a.body)
@@ -143,6 +150,7 @@ func TestQuestionFlood(t *testing.T) {
 	ask := func(id string) answer {
 		return h.call("POST", "/api/v1/questions", "", obj{"id": id, "department": "digital", "question": "Hello", "email": "a@b.example"})
 	}
+
 	if a := ask("a1"); a.status != 201 {
 		t.Fatal(a.status)
 	}
@@ -151,16 +159,25 @@ func TestQuestionFlood(t *testing.T) {
 	}
 }
 
-// TestFields asks for a department's own fields and puts the answers under the question, also those nobody asked for.
+// TestFields asks for a department's own fields and puts the answers under the question, also those
+// nobody asked for.
 func TestFields(t *testing.T) {
 	h := newTestDesk(t, options{})
 	h.fields("reference", twoFields)
 	var views []departmentView
 	h.call("GET", "/api/v1/departments", "", nil).decode(t, &views)
-	want := []chatField{{Name: "faculty", Label: "Faculty", Choices: []string{"Arts", "Law"}, Required: true}, {Name: "card", Label: "Library card"}}
+
+	want := []chatField{{
+		Name:     "faculty",
+		Label:    "Faculty",
+		Choices:  []string{"Arts", "Law"},
+		Required: true,
+	}, {Name: "card", Label: "Library card"}}
+
 	if diff := cmp.Diff(want, views[1].Fields); diff != "" {
 		t.Error(diff)
 	}
+
 	token := newToken()
 	body := obj{"id": "q1", "token": token, "department": "reference", "question": "Hello", "fields": obj{"card": "7\n\u202e8", "Shelf": "B 2", "faculty": "Law"}}
 	var o openResponse
@@ -171,10 +188,12 @@ func TestFields(t *testing.T) {
 	if a := h.call("POST", "/api/v1/chats", "", body); a.status != 200 {
 		t.Errorf("again: %d %s", a.status, a.body)
 	}
+
 	body["id"], body["token"], body["fields"] = "q2", newToken(), obj{}
 	if a := h.call("POST", "/api/v1/chats", "", body); a.status != 422 {
 		t.Errorf("without what has to be there: %d", a.status)
 	}
+
 	h.fields("reference", `{"not":"a list"}`)
 	if a := h.call("POST", "/api/v1/chats", "", body); a.status != 201 {
 		t.Errorf("a setting that is broken closes nothing: %d %s", a.status, a.body)
@@ -189,6 +208,7 @@ func TestWhatIsKeptOfAChat(t *testing.T) {
 			"id": "q1", "token": newToken(), "department": "reference", "question": "Hello", "keep_transcript": titles,
 			"page_title": "Maps\n<b>" + strings.Repeat("é", 300), "page_url": "https://library.example/maps?q=illness#x",
 		}).decode(t, &o)
+
 		h.until("kept as wished", func(c *desk.Chat) bool {
 			return c.NoStore == !titles && (c.PageTitle != "") == titles && c.PageURL == "https://library.example/maps"
 		}, h.lastChat(desk.Waiting))
@@ -205,19 +225,24 @@ func TestQuestionWithoutScript(t *testing.T) {
 			t.Errorf("the page has no %s", want)
 		}
 	}
+
 	if page.header.Get("Cache-Control") != "no-store" {
 		t.Error("a form for one reader may be kept by others")
 	}
+
 	form := hiddenOf(t, page.body)
 	for k, v := range map[string]string{
 		"lang": "es", "question": `¿Dónde? <script>alert(1)</script>`, "email": "noor@example.org", "name": "Noor", "field.faculty": "Law", "field.card": "",
 	} {
 		form.Set(k, v)
 	}
+
 	post := func(v url.Values, edit ...func(*http.Request)) answer {
 		return h.call("POST", "/chat/digital", "", v.Encode(), append([]func(*http.Request){asForm}, edit...)...)
 	}
-	// At once: nobody types that fast. It comes back with all that was written, and the next press sends it.
+
+	// At once: nobody types that fast. It comes back with all that was written, and the next press
+	// sends it.
 	if a := post(form); a.status != 422 || !strings.Contains(string(a.body), "Revísalo") || !strings.Contains(string(a.body), "&lt;script&gt;") ||
 		hiddenOf(t, a.body).Get("id") != form.Get("id") {
 		t.Errorf("hasty: %d %s", a.status, a.body)
@@ -225,6 +250,7 @@ func TestQuestionWithoutScript(t *testing.T) {
 	if err := h.store.Advance(3 * time.Second); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, c := range map[string]struct{ field, value, want string }{
 		"bad address":        {"email", "nobody", "Escribe una dirección"},
 		"no address":         {"email", "", "Escribe una dirección"},
@@ -239,29 +265,35 @@ func TestQuestionWithoutScript(t *testing.T) {
 		if a.status != 422 || !strings.Contains(string(a.body), c.want) || hiddenOf(t, a.body) == nil {
 			t.Errorf("%s: %d %s", name, a.status, a.body)
 		}
+
 		next := hiddenOf(t, a.body)
 		if c.field != "question" && !strings.Contains(string(a.body), "¿Dónde? &lt;script&gt;") {
 			t.Errorf("%s: the question is lost", name)
 		}
+
 		form.Set(c.field, was)
 		if c.field != "stamp" && c.field != "id" { // mended, it goes on under the id that came back
 			form.Set("id", next.Get("id"))
 			form.Set("stamp", next.Get("stamp"))
 		}
 	}
+
 	if got := h.askedFor("digital"); len(got) != 0 {
 		t.Fatalf("asked: %q", got)
 	}
+
 	for range 2 { // pressed twice
 		a := post(form)
 		if a.status != 200 || !strings.Contains(string(a.body), "tu pregunta (número 1)") || !strings.Contains(string(a.body), ">noor@example.org</p>") {
 			t.Errorf("sent: %d %s", a.status, a.body)
 		}
 	}
+
 	want := []string{"Noor <noor@example.org> ¿Dónde? <script>alert(1)</script>\n\nFaculty: Law"}
 	if diff := cmp.Diff(want, h.askedFor("digital")); diff != "" {
 		t.Error(diff)
 	}
+
 	// Sent, gone back, changed: that is another question, and says so first.
 	form.Set("question", "And another")
 	a := post(form)
@@ -274,6 +306,7 @@ func TestQuestionWithoutScript(t *testing.T) {
 	if a := post(form); a.status != 422 || !strings.Contains(string(a.body), "And another") {
 		t.Errorf("stale: %d", a.status)
 	}
+
 	elsewhere := func(r *http.Request) { r.Header.Set("Sec-Fetch-Site", "cross-site") }
 	if a := post(form, elsewhere); a.status != 403 {
 		t.Errorf("from another site: %d", a.status)
@@ -284,28 +317,33 @@ func TestQuestionWithoutScript(t *testing.T) {
 	if a := h.call("POST", "/chat/nowhere", "", "a=b", asForm); a.status != 404 {
 		t.Errorf("no such department: %d", a.status)
 	}
+
 	if a := h.call("POST", "/chat/digital", "", "question=%ff", asForm); a.status != 400 {
 		t.Errorf("no UTF-8: %d", a.status)
 	}
 }
 
-// FuzzForm posts forms of any shape: none of them is an error of ours, and none without our stamp is a question.
+// FuzzForm posts forms of any shape: none of them is an error of ours, and none without our stamp
+// is a question.
 func FuzzForm(f *testing.F) {
 	f.Add("id=x&stamp=0.AAAA&question=hello&email=a%40b.example")
 	f.Add("field.=&field.a=b&lang=%ff&=&&&")
 	f.Add(strings.Repeat("a=b&", 2000))
 	h := newTestDesk(f, options{limits: Limits{Questions: 1 << 30}})
+
 	f.Fuzz(func(t *testing.T, body string) {
 		r, err := http.NewRequestWithContext(t.Context(), "POST", h.urls[0]+"/chat/digital", strings.NewReader(body))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		asForm(r)
 		resp, err := http.DefaultClient.Do(r)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer resp.Body.Close()
+
 		if resp.StatusCode < 400 || resp.StatusCode >= 500 {
 			t.Errorf("%q: %d", body, resp.StatusCode)
 		}

@@ -11,7 +11,7 @@ import (
 	"refdesk/gateway/web"
 )
 
-// ratingRequest says how the patron has found the chat.
+// ratingRequest is the body of POST /chats/{chat}/rating.
 type ratingRequest struct {
 	Score   int    `json:"score"`
 	Comment string `json:"comment"`
@@ -22,9 +22,11 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 	if body.Score < 1 || body.Score > 5 {
 		return web.Invalid("score", "The score is 1 to 5.")
 	}
+
 	c := &desk.RateChat{Chat: p.chat, Score: uint64(body.Score)}
 	if !isBlank(body.Comment) {
-		if c.Comment, err = longText("comment", body.Comment); err != nil {
+		c.Comment, err = longText("comment", body.Comment)
+		if err != nil {
 			return err
 		}
 	}
@@ -38,7 +40,8 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 
 	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, c)
 	if errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: "closed"}) {
-		return web.NewProblem(http.StatusConflict, web.CodeConflict, "A chat can be rated once it was answered and has ended.")
+		return web.NewProblem(http.StatusConflict, web.CodeConflict,
+			"A chat can be rated once it was answered and has ended.")
 	}
 	return err
 }
@@ -56,7 +59,8 @@ func (s *Service) here(ctx context.Context, p patron) error {
 	return err
 }
 
-// postHere handles POST /chats/{chat}/here, the answer to the event "still", and the button of a patron who is back.
+// postHere handles POST /chats/{chat}/here, which the patron sends in reply to a "still" event or
+// to resume a chat.
 func (s *Service) postHere(r *http.Request, p patron, _ struct{}) error {
 	s.presence.touch(p)
 	return s.here(r.Context(), p)

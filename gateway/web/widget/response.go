@@ -36,7 +36,7 @@ func (c *chunkedResponse) flush() error {
 		c.w.Header().Set("Cache-Control", "no-store")
 	}
 
-	// Recorders in tests have no deadlines.
+	// Ignore errors: httptest.ResponseRecorder does not support deadlines.
 	_ = http.NewResponseController(c.w).SetWriteDeadline(time.Now().Add(frameTime))
 	_, err := c.buf.WriteTo(c.w)
 	return err

@@ -12,7 +12,7 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// handler handles a request. Its error is answered as a problem.
+// handler handles a request. A returned error is written as a web.Problem.
 type handler func(w http.ResponseWriter, r *http.Request) error
 
 // methods are the handlers of a path by HTTP method.
@@ -43,7 +43,7 @@ func (s *Service) mount() {
 	}
 }
 
-// pages returns the paths outside of the API.
+// pageRoutes returns the routes outside the API.
 func (s *Service) pages() []route {
 	return []route{
 		{"/{$}", web.SmallBody, web.PageRate(), methods{get: public(s.home)}},
@@ -61,10 +61,10 @@ func (s *Service) pages() []route {
 	}
 }
 
-// apiPath begins the paths of API v1.
+// apiPath is the URL prefix of API v1.
 const apiPath = "/api/v1"
 
-// calls returns the paths of API v1. A test checks that docs/openapi.json has the same.
+// apiRoutes returns the routes of API v1. A test checks them against docs/openapi.json.
 func (s *Service) calls() []route {
 	return []route{
 		{"/departments", web.SmallBody, web.HighRate(), methods{get: public(s.departments)}},
@@ -91,7 +91,7 @@ func (s *Service) calls() []route {
 	}
 }
 
-// serve calls the handler of the request's method and answers with its error.
+// serve returns a handler that dispatches by HTTP method and writes errors as problems.
 func (s *Service) serve(m methods) http.HandlerFunc {
 	var allow []string
 	for _, name := range []string{http.MethodGet, http.MethodPost} {
@@ -99,21 +99,25 @@ func (s *Service) serve(m methods) http.HandlerFunc {
 			allow = append(allow, name)
 		}
 	}
+
 	return s.server.Handle("api call failed", func(w http.ResponseWriter, r *http.Request) error {
 		if err := tokenInURL(r); err != nil {
 			return err
 		}
+
 		h := m[r.Method]
 		if r.Method == http.MethodHead {
 			h = m[http.MethodGet]
 		}
 		if h == nil {
 			w.Header().Set("Allow", strings.Join(allow, ", "))
-			return web.NewProblem(http.StatusMethodNotAllowed, web.CodeMethod, "This address takes "+strings.Join(allow, " and ")+".")
+			return web.NewProblem(http.StatusMethodNotAllowed, web.CodeMethod,
+				"This address takes "+strings.Join(allow, " and ")+".")
 		}
 		if err := h(w, r); err != nil {
 			return nameUnknown(r, err)
 		}
+
 		return nil
 	})
 }

@@ -16,8 +16,9 @@ import (
 	"unicode/utf8"
 )
 
-// schemas checks values against the subset of JSON Schema that docs/openapi.json uses. A keyword outside of it is an
-// error, and so is a property that a schema does not name: the server sends what is documented, no more.
+// schemas checks values against the subset of JSON Schema that docs/openapi.json uses. A keyword
+// outside of it is an error, and so is a property that a schema does not name: the server sends
+// what is documented, no more.
 type schemas map[string]any // by name
 
 type schema = map[string]any
@@ -27,6 +28,7 @@ func (s schemas) check(sc schema, v any, at string) error {
 	if err := known(sc); err != nil {
 		return fmt.Errorf("%s: %w", at, err)
 	}
+
 	if ref, ok := sc["$ref"].(string); ok {
 		name, _ := strings.CutPrefix(ref, "#/components/schemas/")
 		target, ok := s[name].(schema)
@@ -35,6 +37,7 @@ func (s schemas) check(sc schema, v any, at string) error {
 		}
 		return s.check(target, v, at)
 	}
+
 	if any, ok := sc["oneOf"].([]any); ok {
 		return s.oneOf(sc, any, v, at)
 	}
@@ -44,6 +47,7 @@ func (s schemas) check(sc schema, v any, at string) error {
 	if e, ok := sc["enum"].([]any); ok && !slices.Contains(e, v) {
 		return fmt.Errorf("%s is %v, none of %v", at, v, e)
 	}
+
 	switch sc["type"] {
 	case nil:
 		return nil
@@ -66,6 +70,7 @@ func (s schemas) check(sc schema, v any, at string) error {
 		}
 		return nil
 	}
+
 	return fmt.Errorf("%s: type %v is not for this checker", at, sc["type"])
 }
 
@@ -90,6 +95,7 @@ func (s schemas) oneOf(sc schema, branches []any, v any, at string) error {
 	if !ok || key == "" || len(mapping) != len(branches) {
 		return fmt.Errorf("%s is no object, or its schema has no full discriminator", at)
 	}
+
 	word, _ := o[key].(string)
 	ref, ok := mapping[word].(string)
 	if !ok {
@@ -98,6 +104,7 @@ func (s schemas) oneOf(sc schema, branches []any, v any, at string) error {
 	if !slices.ContainsFunc(branches, func(b any) bool { return b.(schema)["$ref"] == ref }) {
 		return fmt.Errorf("%s: %s leads out of oneOf", at, ref)
 	}
+
 	return s.check(schema{"$ref": ref}, v, at+"<"+word+">")
 }
 
@@ -106,6 +113,7 @@ func (s schemas) object(sc schema, v any, at string) error {
 	if !ok {
 		return fmt.Errorf("%s is no object", at)
 	}
+
 	properties, _ := sc["properties"].(schema)
 	required, _ := sc["required"].([]any)
 	var errs []error
@@ -114,6 +122,7 @@ func (s schemas) object(sc schema, v any, at string) error {
 			errs = append(errs, fmt.Errorf("%s lacks %s", at, name))
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(o)) {
 		p, ok := properties[name].(schema)
 		if !ok {
@@ -123,8 +132,10 @@ func (s schemas) object(sc schema, v any, at string) error {
 			errs = append(errs, fmt.Errorf("%s.%s is not documented", at, name))
 			continue
 		}
+
 		errs = append(errs, s.check(p, o[name], at+"."+name))
 	}
+
 	return errors.Join(errs...)
 }
 
@@ -133,6 +144,7 @@ func (s schemas) array(sc schema, v any, at string) error {
 	if !ok {
 		return fmt.Errorf("%s is no array", at)
 	}
+
 	items, _ := sc["items"].(schema)
 	var errs []error
 	for i, x := range list {
@@ -146,6 +158,7 @@ func text(sc schema, v any, at string) error {
 	if !ok {
 		return fmt.Errorf("%s is no string", at)
 	}
+
 	n := float64(utf8.RuneCountInString(t))
 	if least, ok := sc["minLength"].(float64); ok && n < least {
 		return fmt.Errorf("%s is shorter than %v", at, least)
@@ -153,11 +166,13 @@ func text(sc schema, v any, at string) error {
 	if most, ok := sc["maxLength"].(float64); ok && n > most {
 		return fmt.Errorf("%s is longer than %v", at, most)
 	}
+
 	if p, ok := sc["pattern"].(string); ok {
 		if matched, err := regexp.MatchString(p, t); err != nil || !matched {
 			return fmt.Errorf("%s does not match %s (%w)", at, p, err)
 		}
 	}
+
 	switch sc["format"] {
 	case nil:
 		return nil
@@ -179,6 +194,7 @@ func integer(sc schema, v any, at string) error {
 	if most, ok := sc["maximum"].(float64); ok && n > most {
 		return fmt.Errorf("%s is more than %v", at, most)
 	}
+
 	return nil
 }
 
@@ -197,6 +213,7 @@ func TestSchemaChecker(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct{ name, value, wrong string }{
 		{"A", `{"kind":"a","n":1}`, ""},
 		{"List", `[{"kind":"b","at":"2026-09-07T10:00:00.5Z"},{"kind":"a","n":9}]`, ""},

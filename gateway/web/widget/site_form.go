@@ -18,10 +18,10 @@ import (
 	"refdesk/gateway/web"
 )
 
-// The library's own web form sends questions here, as plain HTML. docs/api.md has the names of its fields.
+// Libraries can post questions from their own HTML forms. docs/api.md lists the field names.
 const (
 	formPath  = "/form/"
-	trapField = "homepage" // hidden from people: whoever fills it in is a program
+	trapField = "homepage" // hidden from people, so only bots fill it in
 	fileField = "file"
 )
 
@@ -34,23 +34,26 @@ type FormFile struct {
 	Data       []byte
 }
 
-// FileKeeper keeps files that come with questions.
+// FileKeeper stores the attachments of questions.
 type FileKeeper interface {
-	// Keep stores a file where a majority of the nodes has it, and names it in the question.
+	// Keep stores f on a quorum and adds a reference to it to q.
 	Keep(ctx context.Context, q *desk.AskQuestion, f FormFile) error
 }
 
-// siteForm handles POST /form/{department}, a question from a form on the library's website. It answers with the form's own page of thanks, if
-// that is on a listed site, or with one of the desk's. If something is missing, the patron gets the desk's form with everything that they wrote.
+// siteForm handles POST /form/{department}, a question from a form on the library's website. It
+// redirects to the form's thank-you URL if that is on a configured site, and otherwise shows its
+// own confirmation. On a validation error it shows the built-in form, prefilled.
 func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	v, err := s.department(r.Context(), r.PathValue("department"))
 	if err != nil {
 		return err
 	}
-	// "null" is what browsers send for sites that hide where their visitors come from.
+
+	// Browsers send "null" for sites with a no-referrer policy.
 	if origin := r.Header.Get("Origin"); origin != "" && origin != "null" && !s.server.OriginAllowed(r, origin) {
 		s.server.RefuseSite(origin)
-		return web.NewProblem(http.StatusForbidden, web.CodeOrigin, "This form is on a website that the desk doesn't know. Its admin can add it on the page Chat button.")
+		return web.NewProblem(http.StatusForbidden, web.CodeOrigin,
+			"This form is on a website that the desk doesn't know. Its admin can add it on the page Chat button.")
 	}
 
 	var posted postedForm
@@ -68,20 +71,25 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+
 	var reply desk.Reply
-	if form.Get(trapField) == "" { // a program that fills in every field gets the same thanks
-		if reply, err = s.askWithFile(r, q, &posted); err != nil {
+	if form.Get(trapField) == "" { // bots get the same confirmation, but no ticket
+		reply, err = s.askWithFile(r, q, &posted)
+		if err != nil {
 			again := s.newForm(v, q)
 			again.File = posted.fileName
 			return s.refuseAsk(w, p, again, err)
 		}
 	}
+
 	if thanks := s.thanksPage(r, form.Get("thanks")); thanks != "" {
 		w.Header().Set("Cache-Control", "no-store")
 		http.Redirect(w, r, thanks, http.StatusSeeOther)
 		return nil
 	}
-	p.Email, p.Number = cleanLine(q.Email), max(reply.Ticket, 1)
+
+	p.Email = cleanLine(q.Email)
+	p.Number = max(reply.Ticket, 1)
 	return s.writeAsk(w, http.StatusOK, p)
 }
 
@@ -108,8 +116,8 @@ func (s *Service) askWithFile(r *http.Request, q *questionRequest, posted *poste
 	return s.ask(r, q, file)
 }
 
-// thanksPage returns the page that a form names for afterwards, or "" unless it is on a listed site: the desk must not lead people anywhere
-// else.
+// thanksPage returns the form's thank-you URL, or "" if it is not on a configured site. This
+// prevents open redirects.
 func (s *Service) thanksPage(r *http.Request, page string) string {
 	u, ok := web.ParseURL(page)
 	if !ok || u.User != nil || !s.server.OriginAllowed(r, page) {
@@ -118,27 +126,36 @@ func (s *Service) thanksPage(r *http.Request, page string) string {
 	return u.String()
 }
 
-// questionOf reads a question. Fields whose names the desk doesn't know stand below it, under their names.
+// questionOf builds a question from form values. Unknown fields become custom fields.
 func questionOf(department string, form url.Values) *questionRequest {
 	q := &questionRequest{
-		Department: department, Question: form.Get("question"), Email: form.Get("email"), Name: form.Get("name"), Locale: form.Get("lang"), Fields: map[string]string{},
+		Department: department,
+		Question:   form.Get("question"),
+		Email:      form.Get("email"),
+		Name:       form.Get("name"),
+		Locale:     form.Get("lang"),
+		Fields:     map[string]string{},
 	}
+
 	known := []string{"question", "email", "name", "lang", "thanks", trapField, fileField}
 	for name, values := range form {
-		if name = strings.TrimPrefix(name, fieldPrefix); !slices.Contains(known, name) {
+		name = strings.TrimPrefix(name, fieldPrefix)
+		if !slices.Contains(known, name) {
 			q.Fields[name] = strings.Join(values, ", ")
 		}
 	}
 	return q
 }
 
-// contentID makes the ID of a question of what it says, so that pressing the button twice asks once.
+// contentID derives an idempotency key from the question's content, so a double submit creates one
+// ticket.
 func contentID(q *questionRequest, file *FormFile) string {
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %q %q", q.Department, q.Question, q.Email, q.Name)
 	for _, name := range slices.Sorted(maps.Keys(q.Fields)) {
 		fmt.Fprintf(h, " %q %q", name, q.Fields[name])
 	}
+
 	if file != nil {
 		h.Write(file.Data)
 	}
@@ -151,7 +168,7 @@ func (s *Service) keepFile(ctx context.Context, q *desk.AskQuestion, file *FormF
 	if err != nil {
 		return err
 	}
-	if !takes || s.cfg.Keeper == nil { // an upgrade isn't finished
+	if !takes || s.cfg.Keeper == nil { // during a rolling upgrade
 		return web.Unavailable(time.Minute, "The desk can't take files at the moment. Please send the question without one.")
 	}
 	return s.cfg.Keeper.Keep(ctx, q, *file)

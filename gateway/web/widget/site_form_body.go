@@ -50,6 +50,7 @@ func (s *Service) readSiteForm(r *http.Request, form *postedForm) error {
 		if err != nil {
 			return web.BadRequest("The form did not arrive whole.")
 		}
+
 		form.values = r.PostForm
 	case "multipart/form-data":
 		if err := s.readFormParts(r, form); err != nil {

@@ -31,7 +31,8 @@ func (s *shelf) Keep(_ context.Context, q *desk.AskQuestion, f FormFile) error {
 // fill submits the form of a page on a website, as a browser does; origin "" is a program's.
 func (h *testDesk) fill(origin string, values url.Values, file string) answer {
 	h.t.Helper()
-	body, kind := new(bytes.Buffer), "application/x-www-form-urlencoded"
+	body := new(bytes.Buffer)
+	kind := "application/x-www-form-urlencoded"
 	if file == "" {
 		body.WriteString(values.Encode())
 	} else {
@@ -39,24 +40,29 @@ func (h *testDesk) fill(origin string, values url.Values, file string) answer {
 		for name := range values {
 			_ = w.WriteField(name, values.Get(name))
 		}
+
 		part, err := w.CreateFormFile("file", file)
 		if err != nil {
 			h.t.Fatal(err)
 		}
+
 		fmt.Fprint(part, "%PDF-1.4 a plan")
 		_ = w.Close()
 		kind = w.FormDataContentType()
 	}
+
 	r, err := http.NewRequestWithContext(h.t.Context(), http.MethodPost, h.urls[0]+"/form/reference", body)
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	r.Header = http.Header{"Content-Type": {kind}, "Origin": {origin}, "Sec-Fetch-Site": {"cross-site"}, "Accept": {"text/html"}}
 	res, err := http.DefaultTransport.RoundTrip(r) // which follows no redirect
 	if err != nil {
 		h.t.Fatal(err)
 	}
 	defer func() { _ = res.Body.Close() }()
+
 	text, err := io.ReadAll(res.Body)
 	if err != nil {
 		h.t.Fatal(err)
@@ -107,15 +113,17 @@ func TestSiteForm(t *testing.T) {
 	}
 }
 
-// TestQuestionsFromTheCampus: the library's own networks may ask as much as they like, and nobody's mailbox gets more than a few
-// acknowledgements of that.
+// TestQuestionsFromTheCampus: the library's own networks may ask as much as they like, and nobody's
+// mailbox gets more than a few acknowledgements of that.
 func TestQuestionsFromTheCampus(t *testing.T) {
 	for _, campus := range []bool{false, true} {
 		h := newTestDesk(t, options{frame: func(c *web.Config) {
 			if campus {
-				c.CampusNetworks, c.CampusLimits = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, 1
+				c.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+				c.CampusLimits = 1
 			}
 		}})
+
 		taken, throttled := 0, 0
 		for i := range 40 {
 			a := h.call("POST", "/api/v1/questions", "", obj{"id": fmt.Sprint(i), "department": "digital", "question": fmt.Sprint("Question ", i), "email": "stranger@example.org"})
@@ -126,9 +134,11 @@ func TestQuestionsFromTheCampus(t *testing.T) {
 				throttled++
 			}
 		}
-		if campus && taken != 40 || !campus && (taken != 20 || throttled != 20) {
+
+		if (campus && taken != 40) || (!campus && (taken != 20 || throttled != 20)) {
 			t.Errorf("campus %v: %d taken, %d throttled", campus, taken, throttled)
 		}
+
 		mails := 0
 		err := h.store.View(t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
 			for _, x := range rd.Tickets(desk.TicketFilter{Department: "digital"}) {

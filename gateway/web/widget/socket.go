@@ -17,7 +17,7 @@ import (
 	"refdesk/gateway/web/socket"
 )
 
-// clientFrame is a frame from the client. Type says which of the other fields count.
+// clientFrame is a frame from the client. Type determines which other fields are used.
 type clientFrame struct {
 	Type    string `json:"type"`
 	Token   string `json:"token"`
@@ -43,14 +43,19 @@ type serverFrame struct {
 	RetryAfter int     `json:"retry_after,omitempty"`
 }
 
-// protocol is the subprotocol of clients.
-var protocol = socket.Protocol[clientFrame]{Name: "refdesk.v1", MaxFrame: web.MaxBody, Decode: decodeFrame, ID: func(f clientFrame) string { return f.ID }}
+// protocol is the patron WebSocket subprotocol.
+var protocol = socket.Protocol[clientFrame]{
+	Name:     "refdesk.v1",
+	MaxFrame: web.MaxBody,
+	Decode:   decodeFrame,
+	ID:       func(f clientFrame) string { return f.ID },
+}
 
 func decodeFrame(kind websocket.MessageType, data []byte) (f clientFrame, err error) {
 	if kind != websocket.MessageText {
 		return f, web.BadRequest("Frames are text.")
 	}
-	if string(data) == `{"type":"ping"}` { // most frames are
+	if string(data) == `{"type":"ping"}` { // fast path for the most common frame
 		return clientFrame{Type: "ping"}, nil
 	}
 
@@ -58,7 +63,8 @@ func decodeFrame(kind websocket.MessageType, data []byte) (f clientFrame, err er
 	return f, err
 }
 
-// chatConn is the socket of one client. A goroutine reads its frames. Events are sent by a worker, which the notifier wakes.
+// chatConn is the socket of one client. A goroutine reads its frames. Events are sent by a worker,
+// which the notifier wakes.
 type chatConn struct {
 	service *Service
 	conn    *socket.Conn[clientFrame]
@@ -66,10 +72,10 @@ type chatConn struct {
 	sender  *gateway.Worker
 
 	mu        sync.Mutex
-	ready     bool        // the client has got "ready" and the events that existed then
+	ready     bool        // "ready" and the first page of events were sent
 	sent      desk.Cursor // cursor of the last event that was sent
 	available desk.Cursor // cursor up to which there may be events to send
-	typing    *bool       // a typing hint to be sent
+	typing    *bool       // pending typing notification, if any
 }
 
 // socket handles GET /chats/{chat}/socket. The server has checked the Origin header already.
@@ -77,15 +83,18 @@ func (s *Service) socket(w http.ResponseWriter, r *http.Request) error {
 	if err := socket.CheckHandshake(r); err != nil {
 		return err
 	}
+
 	ctx, release, err := s.hold(context.Background(), w, r) // the socket outlasts its request
 	if err != nil {
 		return err
 	}
+
 	conn, ok := socket.Accept(w, r, protocol)
 	if !ok {
 		release()
-		return nil // Accept has answered
+		return nil // Accept has already responded
 	}
+
 	l := &chatConn{service: s, conn: conn}
 	chat := r.PathValue("chat")
 	go func() { // an idle socket should not hold the memory of its request and the handlers' stack
@@ -98,6 +107,7 @@ func (s *Service) socket(w http.ResponseWriter, r *http.Request) error {
 		}()
 		l.run(ctx, chat)
 	}()
+
 	return nil
 }
 
@@ -111,12 +121,14 @@ func (c *chatConn) run(ctx context.Context, chat string) {
 		}
 		return
 	}
+
 	c.serve(ctx, after)
 }
 
 // auth reads the first frame, which has to arrive within AuthWithin and to have the token.
 func (c *chatConn) auth(ctx context.Context, chat string) (desk.Cursor, error) {
-	refusal := web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "The first frame has to be auth, and to come soon.")
+	refusal := web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized,
+		"The first frame has to be auth, and to come soon.")
 	f, err := c.conn.First(ctx, c.service.limits.AuthWithin, func() {
 		_ = c.sendError(ctx, "", refusal)
 		c.conn.Close(websocket.StatusPolicyViolation, refusal.Code)
@@ -124,6 +136,7 @@ func (c *chatConn) auth(ctx context.Context, chat string) (desk.Cursor, error) {
 	if err != nil || f.Type != "auth" {
 		return desk.Cursor{}, refusal
 	}
+
 	c.patron, err = c.service.admit(ctx, chat, f.Token)
 	return desk.Cursor{Epoch: f.Epoch, Seq: f.After}, err
 }
@@ -133,6 +146,7 @@ func (c *chatConn) serve(ctx context.Context, after desk.Cursor) {
 	ctx, cancel := context.WithCancel(ctx)
 	leave := c.service.presence.openStream(ctx, c.patron)
 	defer leave()
+
 	c.sent = after
 	c.sender = gateway.NewWorker(func() {
 		if ctx.Err() == nil && !c.sendNews(ctx) {
@@ -142,6 +156,7 @@ func (c *chatConn) serve(ctx context.Context, after desk.Cursor) {
 	defer c.service.notifier.add(c)()
 	defer c.sender.Close()
 	defer cancel()
+
 	c.sender.Wake()
 	c.conn.Listen(ctx, c.handle, c.sendError)
 }
@@ -154,7 +169,7 @@ func (c *chatConn) notify(due desk.Cursor) {
 	c.sender.Wake()
 }
 
-// setTyping wakes the worker to send that the other side is typing, or has stopped.
+// setTyping queues a staff typing notification and wakes the worker.
 func (c *chatConn) setTyping(on bool) {
 	c.mu.Lock()
 	c.typing = &on
@@ -162,7 +177,7 @@ func (c *chatConn) setTyping(on bool) {
 	c.sender.Wake()
 }
 
-// advance moves the cursor of a client that has got every event.
+// advance moves the cursor forward if the client is fully caught up.
 func (c *chatConn) advance(at desk.Cursor) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -173,22 +188,27 @@ func (c *chatConn) advance(at desk.Cursor) {
 
 // behind reports whether there may be events to send. The caller holds mu.
 func (c *chatConn) behind() bool {
-	return c.sent.Epoch < c.available.Epoch || c.sent.Epoch == c.available.Epoch && c.sent.Seq < c.available.Seq
+	return c.sent.Epoch < c.available.Epoch || (c.sent.Epoch == c.available.Epoch && c.sent.Seq < c.available.Seq)
 }
 
-// sendNews sends what is new: first "ready" with the existing events, later those that the notifier has announced. It returns
-// false if the socket has to be closed.
+// sendPending sends "ready" and the backlog on its first call, and afterwards the events announced
+// by the notifier. It returns false if the socket must be closed.
 func (c *chatConn) sendNews(ctx context.Context) bool {
 	for {
 		c.mu.Lock()
-		ready, at, due, typing := c.ready, c.sent, c.available, c.typing
+		ready := c.ready
+		at := c.sent
+		due := c.available
+		typing := c.typing
 		behind := !ready || c.behind()
 		c.typing = nil
 		c.mu.Unlock()
+
 		feed := c.service.feed(ctx, c.patron, at)
 		if ready {
 			feed = c.service.feedFrom(ctx, c.patron, at, due.Seq, false)
 		}
+
 		if behind && !c.sendPage(ctx, feed, ready) {
 			return false
 		}
@@ -201,7 +221,8 @@ func (c *chatConn) sendNews(ctx context.Context) bool {
 	}
 }
 
-// sendPage sends the first page of a feed, which is available at once. Before the first page of the socket it sends "ready".
+// sendPage sends the first page of a feed, which is available at once. Before the first page of the
+// socket it sends "ready".
 func (c *chatConn) sendPage(ctx context.Context, feed iter.Seq2[eventPage, error], ready bool) bool {
 	for pg, err := range feed {
 		if err != nil {
@@ -210,25 +231,30 @@ func (c *chatConn) sendPage(ctx context.Context, feed iter.Seq2[eventPage, error
 			}
 			break
 		}
+
 		if !ready && c.conn.Write(ctx, serverFrame{Type: "ready", Epoch: pg.Epoch, Seq: &pg.Seq}) != nil {
 			return false
 		}
 		if pg.Reset && c.conn.Write(ctx, serverFrame{Type: "reset"}) != nil {
 			return false
 		}
+
 		for e, err := range pg.Events {
 			if err != nil || c.conn.Write(ctx, serverFrame{Type: "event", Seq: &e.Seq, Event: &e}) != nil {
 				return false
 			}
 		}
+
 		c.mu.Lock()
-		c.ready, c.sent = true, pg.Cursor
+		c.ready = true
+		c.sent = pg.Cursor
 		if c.available.Epoch <= pg.Epoch && c.available.Seq < pg.Head {
 			c.available = desk.Cursor{Epoch: pg.Epoch, Seq: pg.Head}
 		}
 		c.mu.Unlock()
 		return true
 	}
+
 	c.conn.Close(websocket.StatusGoingAway, "")
 	return false
 }
@@ -256,12 +282,19 @@ func (c *chatConn) handle(ctx context.Context, f clientFrame) error {
 	return web.BadRequest("There is no such frame.")
 }
 
-// sendError sends an error frame. With an id it is about that message. After throttled or unavailable the client sends the
-// message again.
+// sendError sends an error frame. id identifies the failed message, if any. Clients resend the
+// message after "throttled" or "unavailable".
 func (c *chatConn) sendError(ctx context.Context, id string, err error) error {
 	p := web.AsProblem(err)
 	if p.Code == web.CodeInternal && ctx.Err() == nil {
 		c.service.log.ErrorContext(ctx, "socket frame failed", "chat", c.patron.chat, "err", err)
 	}
-	return c.conn.Write(ctx, serverFrame{Type: "error", ID: id, Code: p.Code, Message: p.Detail, RetryAfter: p.RetrySeconds()})
+
+	return c.conn.Write(ctx, serverFrame{
+		Type:       "error",
+		ID:         id,
+		Code:       p.Code,
+		Message:    p.Detail,
+		RetryAfter: p.RetrySeconds(),
+	})
 }

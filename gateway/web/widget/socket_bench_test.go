@@ -13,8 +13,8 @@ import (
 	"testing"
 )
 
-// BenchmarkIdleSocket says what a patron's socket takes on which nothing happens: heap and stacks, and what the chat's seat
-// takes. Run it with -benchtime 500x or so.
+// BenchmarkIdleSocket says what a patron's socket takes on which nothing happens: heap and stacks,
+// and what the chat's seat takes. Run it with -benchtime 500x or so.
 func BenchmarkIdleSocket(b *testing.B) {
 	h := newTestDesk(b, options{limits: Limits{Chats: 1 << 20, Messages: 1 << 20}})
 	type asked struct{ chat, token string }
@@ -23,16 +23,19 @@ func BenchmarkIdleSocket(b *testing.B) {
 		chat, token, _ := h.open("Do you have maps?")
 		all = append(all, asked{chat, token})
 	}
+
 	idle := func(a asked) {
 		conn := h.dialBare(a.chat, a.token)
 		b.Cleanup(func() { conn.Close() })
 	}
+
 	idle(all[0])
 	before := inUse()
 	b.ResetTimer()
 	for _, a := range all[1:] {
 		idle(a)
 	}
+
 	b.StopTimer()
 	b.ReportMetric(float64(inUse()-before)/float64(b.N), "B/socket")
 }
@@ -44,6 +47,7 @@ func (h *testDesk) dialBare(chat, token string) net.Conn {
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	rd := bufio.NewReader(conn)
 	_, err = io.WriteString(conn, "GET "+apiPath+"/chats/"+chat+"/socket HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"+
 		"Connection: Upgrade\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n"+
@@ -54,16 +58,19 @@ func (h *testDesk) dialBare(chat, token string) net.Conn {
 	if res, err := http.ReadResponse(rd, nil); err != nil || res.StatusCode != http.StatusSwitchingProtocols {
 		h.t.Fatalf("handshake: %v %v", res, err)
 	}
+
 	auth := `{"type":"auth","token":"` + token + `"}`
 	frame := append([]byte{0x81, 0x80 | byte(len(auth)), 0, 0, 0, 0}, auth...) // RFC 6455 §5.2; the mask is zero
 	if _, err := conn.Write(frame); err != nil {
 		h.t.Fatal(err)
 	}
+
 	for text := ""; !strings.Contains(text, `"type":"ready"`); {
 		head := make([]byte, 2)
 		if _, err := io.ReadFull(rd, head); err != nil {
 			h.t.Fatal(err)
 		}
+
 		n := int(head[1])
 		if n == 126 {
 			if _, err := io.ReadFull(rd, head); err != nil {
@@ -71,16 +78,19 @@ func (h *testDesk) dialBare(chat, token string) net.Conn {
 			}
 			n = int(binary.BigEndian.Uint16(head))
 		}
+
 		data := make([]byte, n)
 		if _, err := io.ReadFull(rd, data); err != nil {
 			h.t.Fatal(err)
 		}
 		text = string(data)
 	}
+
 	return conn
 }
 
-// inUse is the memory in use when all garbage is gone and stacks have shrunk, which takes a collection for each halving.
+// inUse is the memory in use when all garbage is gone and stacks have shrunk, which takes a
+// collection for each halving.
 func inUse() uint64 {
 	for range 5 {
 		runtime.GC()

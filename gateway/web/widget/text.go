@@ -17,6 +17,7 @@ func cleanText(s string) string {
 	if strings.IndexFunc(s, suspicious) < 0 {
 		return s
 	}
+
 	s = strings.ReplaceAll(s, "\r\n", "\n")
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -17,8 +17,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// transcript handles GET /chats/{chat}/transcript: the chat as plain text, in the patron's language and the department's time
-// zone.
+// transcript handles GET /chats/{chat}/transcript: the chat as plain text, in the patron's language
+// and the department's time zone.
 func (s *Service) transcript(w http.ResponseWriter, r *http.Request, p patron) error {
 	if err := readBody(r, &struct{}{}); err != nil {
 		return err

@@ -15,17 +15,17 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Mailer queues mails to addresses that patrons have entered. These aren't verified, so the text must not contain anything that a patron
-// has written. It returns after the mail is committed. The error is Invalid if the address is malformed, and Busy if it has got as many
-// mails as are allowed in a day.
+// Mailer queues email to addresses entered by patrons. The addresses are unverified, so the email
+// must not contain patron-supplied text. QueueOnce returns after the commit. It fails with Invalid
+// for a malformed address, and with Busy if the address has reached its daily limit.
 type Mailer interface {
 	QueueOnce(ctx context.Context, l desk.Letter) error
 }
 
-// transcriptLife is how long the link in the mail works. The text of the mail says the same.
+// transcriptTTL is how long an emailed link is valid. Keep it in sync with the email's text.
 const transcriptLife = 7 * 24 * time.Hour
 
-// transcriptRequest says where the link to a transcript is to go.
+// transcriptRequest is the body of POST /chats/{chat}/transcript.
 type transcriptRequest struct {
 	Email string `json:"email"`
 }
@@ -39,12 +39,15 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	if err := s.limitMail(r, "Too many e-mails are asked for from this network."); err != nil {
 		return err
 	}
+
 	l, err := s.transcriptMail(r.Context(), p.chat, email)
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(r.Context(), s.limits.CommitWithin)
 	defer cancel()
+
 	err = s.cfg.Mailer.QueueOnce(ctx, l)
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
@@ -54,24 +57,31 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	case errors.Is(err, &desk.Error{Code: desk.Invalid}):
 		return web.Invalid("email", "E-mail can't be sent to this address.")
 	}
+
 	return err
 }
 
-// transcriptMail composes the mail for a chat. It has the chat's number and a link, and nothing of its messages.
+// transcriptMail composes the transcript email. It contains the chat number and a link, but no
+// messages.
 func (s *Service) transcriptMail(ctx context.Context, number uint64, email string) (desk.Letter, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil {
 		return desk.Letter{}, err
 	}
 	if chat.NoStore || chat.Masked {
-		return desk.Letter{}, web.NewProblem(http.StatusConflict, web.CodeConflict, "The chat is not kept, so there would be nothing to read.")
+		return desk.Letter{}, web.NewProblem(http.StatusConflict, web.CodeConflict,
+			"The chat is not kept, so there would be nothing to read.")
 	}
+
 	locale := s.server.Pages().Locale(chat.Locale)
 	say := s.server.Pages().Language(locale).Mail
 	id := strconv.FormatUint(number, 10)
-	link := strings.TrimSuffix(s.server.PatronURL(s.cfg.URL), "/") + transcriptPath + s.cfg.Links.Sign(transcriptPurpose, s.cfg.Now().Add(transcriptLife), id, chatTag(chat), locale)
+	token := s.cfg.Links.Sign(transcriptPurpose, s.cfg.Now().Add(transcriptLife), id, chatTag(chat), locale)
+	link := strings.TrimSuffix(s.server.PatronURL(s.cfg.URL), "/") + transcriptPath + token
+
 	return desk.Letter{
-		ID: hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))), To: email,
+		ID:      hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))),
+		To:      email,
 		Chat:    number,
 		Subject: say.Fill("letter.subject", "library", library),
 		Text:    say.Fill("letter.text", "library", library, "number", id, "link", link),

@@ -83,12 +83,14 @@ func (h *testDesk) page(node int, path string) (status int, header http.Header, 
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	r.Header.Set("Accept", "text/html")
 	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		h.t.Fatal(err)
 	}
 	defer resp.Body.Close()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
 		h.t.Fatal(err)
@@ -96,7 +98,8 @@ func (h *testDesk) page(node int, path string) (status int, header http.Header, 
 	return resp.StatusCode, resp.Header, string(data)
 }
 
-// A letter holds nothing that anybody wrote. Its link leads to the chat as text, on every node, as often as one likes.
+// A letter holds nothing that anybody wrote. Its link leads to the chat as text, on every node, as
+// often as one likes.
 func TestMailedTranscript(t *testing.T) {
 	h := newTestDesk(t, options{nodes: 2})
 	chat, token, n := h.openIn("es", "Buy cheap <b>maps</b> at evil.example")
@@ -105,35 +108,42 @@ func TestMailedTranscript(t *testing.T) {
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "We have none"})
 	path := h.mailed(chat, token)
 	l := h.post.last(t)
+
 	for _, said := range []string{"cheap", "evil.example", "We have none", "Ana", "noor"} {
 		if strings.Contains(l.Subject+l.Text, said) {
 			t.Errorf("the letter says %q", said)
 		}
 	}
+
 	if l.To != "noor@example.org" || !strings.HasPrefix(l.Subject, "Tu chat con ") || !strings.Contains(l.Text, "Su número es "+chat+".") {
 		t.Errorf("letter: %+v", l)
 	}
+
 	for i := range 4 {
 		status, header, body := h.page(i%2, path)
 		if status != http.StatusOK || !strings.Contains(body, `<html lang="es" dir="ltr">`) || !strings.Contains(body, "Ana: We have none") ||
 			!strings.Contains(body, "Tú: Buy cheap &lt;b&gt;maps&lt;/b&gt;") || strings.Contains(body, "a regular") {
 			t.Errorf("node %d: %d %s", i%2, status, body)
 		}
+
 		want := []string{"no-store", "no-referrer", "noindex, nofollow, noarchive"}
 		if diff := cmp.Diff(want, []string{header.Get("Cache-Control"), header.Get("Referrer-Policy"), header.Get("X-Robots-Tag")}); diff != "" {
 			t.Error(diff)
 		}
 	}
+
 	first := l.ID
 	h.mailed(chat, token)
 	if again := h.post.last(t).ID; again != first {
 		t.Errorf("the same letter has the ids %s and %s", first, again)
 	}
+
 	other, token, _ := h.openIn("es", "Hello")
 	h.mailed(other, token)
 	if h.post.last(t).ID == first {
 		t.Error("the letters of two chats have one id")
 	}
+
 	for _, bad := range []string{path + "A", path[:len(path)-2], "/transcript/AAAA", "/transcript/%00"} {
 		if status, _, _ := h.page(0, bad); status != http.StatusNotFound {
 			t.Errorf("%s: %d", bad, status)
@@ -156,7 +166,14 @@ func TestMailedTranscriptIsOver(t *testing.T) {
 		}, "no longer keeps"},
 		"masked": {func(h *testDesk, n uint64) error {
 			h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
-			d := desk.Department{ID: "reference", Name: "Reference", Tags: []string{"printing"}, Default: true, Retention: 1}
+			d := desk.Department{
+				ID:        "reference",
+				Name:      "Reference",
+				Tags:      []string{"printing"},
+				Default:   true,
+				Retention: 1,
+			}
+
 			if err := h.store.Admin(&desk.SetDepartment{Department: d}); err != nil {
 				return err
 			}
@@ -174,6 +191,7 @@ func TestMailedTranscriptIsOver(t *testing.T) {
 			if err := c.end(h, n); err != nil {
 				t.Fatal(err)
 			}
+
 			status, header, body := h.page(0, path)
 			if status != http.StatusGone || !strings.Contains(body, c.says) || strings.Contains(body, "Secret") || header.Get("Cache-Control") != "no-store" {
 				t.Errorf("%d %s", status, body)
@@ -193,28 +211,35 @@ func TestMailedTranscriptRefusals(t *testing.T) {
 			t.Errorf("%v: %d %s", body, a.status, a.body)
 		}
 	}
+
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/transcript", newToken(), obj{"email": "noor@example.org"}); a.status != 403 {
 		t.Errorf("a stranger: %d", a.status)
 	}
+
 	h.post.refuse(&desk.Error{Code: desk.Invalid, Field: "email"})
 	if a := post(obj{"email": "a@b.example\r\nBcc: c@d.example"}); a.status != 422 {
 		t.Errorf("no address: %d %s", a.status, a.body)
 	}
+
 	h.post.refuse(&desk.Error{Code: desk.Busy, Field: "email"})
 	if a := post(obj{"email": "noor@example.org"}); a.status != 429 || a.header.Get("Retry-After") != "86400" {
 		t.Errorf("the fourth of a day: %d %s", a.status, a.body)
 	}
+
 	h.post.refuse(context.DeadlineExceeded)
 	if a := post(obj{"email": "noor@example.org"}); a.status != 503 {
 		t.Errorf("no majority: %d %s", a.status, a.body)
 	}
+
 	h.post.refuse(nil)
 	if a := post(obj{"email": "a@b.example\r\nBcc: c@d.example"}); a.status != 204 || strings.ContainsAny(h.post.last(t).To, "\r\n") {
 		t.Errorf("a line break reaches the mailer: %d %q", a.status, h.post.last(t).To)
 	}
+
 	for range 16 {
 		post(obj{"email": "noor@example.org"})
 	}
+
 	if a := post(obj{"email": "noor@example.org"}); a.status != 429 || a.code() != web.CodeThrottled || a.header.Get("Retry-After") == "" {
 		t.Errorf("one network asks for many: %d %s", a.status, a.body)
 	}
@@ -226,7 +251,8 @@ func TestNothingIsMailedOfWhatIsNotKept(t *testing.T) {
 	a := h.call("POST", "/api/v1/chats", "", obj{"id": "q", "token": token, "department": "reference", "question": "Hello", "keep_transcript": false})
 	var o openResponse
 	a.decode(t, &o)
-	if a = h.call("POST", "/api/v1/chats/"+o.Chat+"/transcript", token, obj{"email": "noor@example.org"}); a.status != 409 || a.code() != web.CodeConflict {
+	a = h.call("POST", "/api/v1/chats/"+o.Chat+"/transcript", token, obj{"email": "noor@example.org"})
+	if a.status != 409 || a.code() != web.CodeConflict {
 		t.Errorf("%d %s", a.status, a.body)
 	}
 }

@@ -13,22 +13,24 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// transcriptPath begins the path of links to transcripts; transcriptPurpose is the purpose of the signed part after it.
+// URL prefix and signing purpose of transcript links.
 const (
 	transcriptPath    = "/transcript/"
 	transcriptPurpose = "transcript"
 )
 
-// transcriptPage handles GET /transcript/{pass}: the chat as text for anyone who has the link. Links are not stored and can be
-// opened any number of times, since mail programs open them as well.
+// transcriptPage handles GET /transcript/{pass} and shows the chat to anyone with the link. Links
+// are stateless and reusable, since email clients may prefetch them.
 func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	h := w.Header()
 	h.Set("Cache-Control", "no-store")
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("X-Robots-Tag", "noindex, nofollow, noarchive")
+
 	until, f, ok := s.cfg.verifyTranscriptLink(r.PathValue("pass"))
 	if !ok {
-		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This address is incomplete. Please copy it from the e-mail again, from http to the last letter.")
+		return web.NewProblem(http.StatusNotFound, web.CodeNotFound,
+			"This address is incomplete. Please copy it from the e-mail again, from http to the last letter.")
 	}
 	number, err := strconv.ParseUint(f[0], 10, 64)
 	if err != nil {
@@ -39,16 +41,19 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	var text *transcriptText
 	var department string
 	if s.cfg.Now().Before(until) {
-		if text, department, err = s.readableTranscript(r.Context(), number, f[1]); err != nil {
+		text, department, err = s.readableTranscript(r.Context(), number, f[1])
+		if err != nil {
 			return err
 		}
 		page.Gone = text == nil
 	}
+
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
-	if page.Frame, err = s.frame(r.Context(), all.named(department), f[2], nil); err != nil {
+	page.Frame, err = s.frame(r.Context(), all.named(department), f[2], nil)
+	if err != nil {
 		return err
 	}
 	if text == nil {
@@ -61,8 +66,11 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	return out.finish(cmp.Or(err, text.err))
 }
 
-// readableTranscript returns the transcript that the chat's patron may read, and the chat's department; nil if the chat is no longer kept.
-func (s *Service) readableTranscript(ctx context.Context, number uint64, tag string) (text *transcriptText, department string, err error) {
+// readableTranscript returns the transcript that the chat's patron may read, and the chat's
+// department; nil if the chat is no longer kept.
+func (s *Service) readableTranscript(
+	ctx context.Context, number uint64, tag string,
+) (text *transcriptText, department string, err error) {
 	chat, err := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil || chat.Masked || chatTag(chat) != tag {
 		return nil, "", desk.IgnoreNotFound(err)
@@ -71,5 +79,6 @@ func (s *Service) readableTranscript(ctx context.Context, number uint64, tag str
 	return text, chat.Department, err
 }
 
-// chatTag identifies a chat beside its number, which another chat may get after the desk was restored from a backup.
+// chatFingerprint distinguishes chats with the same number. Numbers can be reused after a restore
+// from backup.
 func chatTag(chat *desk.Chat) string { return chat.Token[:min(len(chat.Token), 16)] }

@@ -14,10 +14,10 @@ import (
 	"refdesk/gateway/web"
 )
 
-// Unknown fields never cause a refusal, because later versions of the API may know them. If a request is refused for another reason, the
-// answer names them: the cause is often a field that is spelled differently.
+// For forward compatibility, unknown fields never cause an error. If a request fails for another
+// reason, the response lists them, since the cause is often a misspelled field.
 
-// The longest list of unknown fields in an answer, and the longest name there.
+// Limits on the number and name length of reported unknown fields.
 const (
 	maxUnknown     = 10
 	maxUnknownName = 64
@@ -26,21 +26,23 @@ const (
 // unknownKey is the context key of a function that returns the unknown fields of a request.
 type unknownKey struct{}
 
-// noteBody remembers a request's body for nameUnknown. v is what it is decoded into.
+// rememberBody saves the request body, and the value v it is decoded into, for withUnknownFields.
 func noteBody(r *http.Request, data []byte, v any) {
 	find := func() []string { return unknownFields(data, reflect.TypeOf(v)) }
 	*r = *r.WithContext(context.WithValue(r.Context(), unknownKey{}, find))
 }
 
-// nameUnknown adds the unknown fields of a request to the problem that they may have caused.
+// withUnknownFields adds the request's unknown fields to a 400 or 422 problem.
 func nameUnknown(r *http.Request, err error) error {
 	find, ok := r.Context().Value(unknownKey{}).(func() []string)
 	p := web.AsProblem(err)
-	if !ok || p.Status != http.StatusBadRequest && p.Status != http.StatusUnprocessableEntity {
+	if !ok || (p.Status != http.StatusBadRequest && p.Status != http.StatusUnprocessableEntity) {
 		return err
 	}
+
 	named := *p
-	if named.Unknown = find(); len(named.Unknown) == 0 {
+	named.Unknown = find()
+	if len(named.Unknown) == 0 {
 		return err
 	}
 	return &named
@@ -52,10 +54,12 @@ func unknownFields(data []byte, kind reflect.Type) []string {
 	if kind.Kind() != reflect.Pointer || kind.Elem().Kind() != reflect.Struct || json.Unmarshal(data, &all) != nil {
 		return nil
 	}
+
 	for f := range kind.Elem().Fields() {
 		known, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		maps.DeleteFunc(all, func(name string, _ json.RawMessage) bool { return strings.EqualFold(name, known) })
 	}
+
 	maps.DeleteFunc(all, func(name string, _ json.RawMessage) bool { return len(name) > maxUnknownName })
 	names := slices.Sorted(maps.Keys(all))
 	return names[:min(len(names), maxUnknown)]

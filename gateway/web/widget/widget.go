@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package widget serves the patrons: API v1 over HTTP, event streams and WebSocket, the chat page that uses it, the FAQ pages,
-// the question form, and the demo's web page. docs/api.md describes the API and has to match this package.
+// Package widget serves the patrons: API v1 over HTTP, event streams and WebSocket, the chat page
+// that uses it, the FAQ pages, the question form, and the demo's web page. docs/api.md describes
+// the API and has to match this package.
 //
-// A patron is identified by a chat's token. Only its SHA-256 leaves this package: it is the patron's id in the domain
-// (desk.PatronActor), so that reading and writing are restricted to the one chat of the token.
+// A patron is identified by a chat's token. Only its SHA-256 leaves this package: it is the
+// patron's id in the domain (desk.PatronActor), so that reading and writing are restricted to the
+// one chat of the token.
 //
-// A patron is present on this node while a socket or stream is open and for five seconds after, or for 45 s after an
-// authorised call. Only changes of presence are committed. Typing hints are passed on without the raft log.
+// A patron is present on this node while a socket or stream is open and for five seconds after, or
+// for 45 s after an authorised call. Only changes of presence are committed. Typing hints are
+// passed on without the raft log.
 package widget
 
 import (
@@ -26,18 +29,20 @@ import (
 	"refdesk/gateway/web/files"
 )
 
-// Typing is a hint that one side of a chat is typing, or has stopped.
+// Typing is a notification that one side of a chat started or stopped typing.
 type Typing struct {
 	Chat       uint64
 	FromPatron bool
 	On         bool
 }
 
-// Hints passes on typing hints between patrons and staff, on all nodes. Hints may get lost.
+// Hints broadcasts typing notifications between patrons and staff across nodes. Delivery is best
+// effort.
 type Hints interface {
-	// Publish passes on a hint. It does not block.
+	// Publish broadcasts t without blocking.
 	Publish(t Typing)
-	// Subscribe returns the hints of a chat, or of all chats for 0, until stop is called. A slow reader misses some.
+	// Subscribe delivers a chat's notifications until stop is called. Chat 0 means all chats. Slow
+	// subscribers lose notifications.
 	Subscribe(chat uint64) (hints <-chan Typing, stop func())
 }
 
@@ -45,7 +50,7 @@ type Hints interface {
 type Config struct {
 	Node   string // this node's id
 	Demo   bool   // show the page of the demo's library at /
-	Titles bool   // keep the titles of the pages that patrons come from
+	Titles bool   // record the titles of referring pages
 	Limits Limits
 	Files  *files.Service // stores and serves files
 	FAQs   FAQs           // the search over FAQs
@@ -53,9 +58,9 @@ type Config struct {
 	Links  web.SigningKey // signs the links to transcripts, and encrypts hand-over codes
 	// OldLinks returns the earlier keys, whose links work until they expire. It may be nil.
 	OldLinks func() []RetiredKey
-	URL      string           // base of those links, such as "https://chat.desk.example"
-	Mailer   Mailer           // sends those links
-	Keeper   FileKeeper       // keeps files that come with questions; nil: none are taken
+	URL      string           // base URL of transcript links, such as "https://chat.desk.example"
+	Mailer   Mailer           // sends transcript links and verification codes
+	Keeper   FileKeeper       // stores question attachments; nil rejects them
 	Now      func() time.Time // nil means time.Now
 }
 
@@ -86,7 +91,7 @@ type Service struct {
 	faqCounts       faqCounts
 	forms           forms
 	origins         *origins
-	handovers       cipher.AEAD // of hand-over codes
+	handovers       cipher.AEAD // encrypts handover codes
 }
 
 // New returns a Service and mounts it on the patrons' host.
@@ -94,9 +99,15 @@ func New(cfg Config, server *web.Server, store desk.Store, hints Hints) *Service
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
+
 	l := cfg.Limits.withDefaults()
 	s := &Service{
-		cfg: cfg, limits: l, server: server, store: store, hints: hints, log: server.Log(),
+		cfg:         cfg,
+		limits:      l,
+		server:      server,
+		store:       store,
+		hints:       hints,
+		log:         server.Log(),
 		messageRate: limit.NewBuckets(l.MessageEvery, l.Messages),
 		chatRate:    limit.NewBuckets(l.ChatEvery, l.Chats),
 		callRate:    limit.NewBuckets(l.callRate()),
@@ -110,17 +121,24 @@ func New(cfg Config, server *web.Server, store desk.Store, hints Hints) *Service
 		forms:       forms{key: cfg.Forms, now: cfg.Now},
 		origins:     new(origins),
 		handovers:   handoverCipher(cfg.Links),
-		presence:    &presenceTracker{node: cfg.Node, store: store, limits: l, log: server.Log(), patrons: map[uint64]*patronPresence{}},
-		notifier:    &notifier{banned: make(chan uint64, bansWaiting), conns: map[uint64][]*chatConn{}},
+		presence: &presenceTracker{
+			node:    cfg.Node,
+			store:   store,
+			limits:  l,
+			log:     server.Log(),
+			patrons: map[uint64]*patronPresence{},
+		},
+		notifier: &notifier{banned: make(chan uint64, bansWaiting), conns: map[uint64][]*chatConn{}},
 	}
+
 	s.titles.Store(cfg.Titles)
 	s.chatLength.Store(uint64(l.ChatLength))
 	s.mount()
 	return s
 }
 
-// Change applies the setting for titles, and from l the limits on messages, chats and sockets and the times of presence. Other
-// limits stay.
+// Change applies the reloadable settings: Config.Titles, the limits on messages, chats and sockets,
+// and the presence timeouts.
 func (s *Service) Change(titles bool, l Limits) {
 	l = l.withDefaults()
 	s.titles.Store(titles)
@@ -132,7 +150,8 @@ func (s *Service) Change(titles bool, l Limits) {
 	s.presence.change(l)
 }
 
-// commit executes a command. If there is no quorum it returns an error after CommitWithin, so that pages go to another node.
+// commit executes a command. Without a quorum it fails after CommitWithin, so that clients fail
+// over to another node.
 func (s *Service) commit(ctx context.Context, actor desk.Actor, key desk.Key, c desk.Command) (desk.Reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.CommitWithin)
 	defer cancel()
@@ -143,24 +162,27 @@ func (s *Service) commit(ctx context.Context, actor desk.Actor, key desk.Key, c 
 	return reply, err
 }
 
-// waitFor waits until this node has applied the event with a seq, for at most CatchUpWithin.
+// waitApplied waits up to CatchUpWithin for this node to apply seq.
 func (s *Service) waitFor(ctx context.Context, seq uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.CatchUpWithin)
 	defer cancel()
 	return s.store.WaitApplied(ctx, seq)
 }
 
-// Run commits the patrons' presence and the statistics of the FAQs, and notifies the sockets of events, until ctx ends. It
-// returns when all its goroutines have ended.
+// Run commits the patrons' presence and the statistics of the FAQs, and notifies the sockets of
+// events, until ctx ends. It returns when all its goroutines have ended.
 func (s *Service) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	danger.InText("") // reads its phrases, which no patron's line should wait for
+
+	danger.InText("") // preload the phrase list, so that the first message is not delayed
+
 	var others sync.WaitGroup
 	others.Go(func() { s.runFAQCounts(ctx) })
 	others.Go(func() { s.presence.run(ctx) })
 	others.Go(func() { s.runBans(ctx) })
 	others.Go(func() { s.notifier.forwardHints(ctx, s.hints) })
+
 	err := desk.Watch(ctx, s.store, desk.NodeActor(s.cfg.Node), nil, s.notifier.wakeAll, s.notifier.wakeConcerned)
 	cancel()
 	others.Wait()
@@ -170,23 +192,26 @@ func (s *Service) Run(ctx context.Context) error {
 // Attached returns the chats whose patrons are present on this node.
 func (s *Service) Attached() []uint64 { return s.presence.attached() }
 
-// cache keeps a list that anybody may read for a moment. Callers must not change it, since it is shared.
+// cache briefly caches a list of public data. The list is shared, so callers must not modify it.
 type cache[T any] struct {
 	mu   sync.Mutex
 	at   time.Time
-	list []T // nil: it hasn't been read
+	list []T // nil until first loaded
 }
 
-// get returns the list, which it reads again unless it is fresh.
+// get returns the list, reloading it if it is older than ttl.
 func (c *cache[T]) get(ctx context.Context, store desk.Store, fresh time.Duration, read func(desk.Reader) []T) ([]T, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if now := time.Now(); c.list == nil || now.Sub(c.at) >= fresh {
 		list, err := desk.Get(ctx, store, desk.Actor{}, read)
 		if err != nil {
 			return nil, err
 		}
-		c.list, c.at = append([]T{}, list...), now
+		c.list = append([]T{}, list...)
+		c.at = now
 	}
+
 	return c.list, nil
 }

@@ -62,7 +62,17 @@ type options struct {
 
 func newTestDesk(t testing.TB, o options) *testDesk {
 	t.Helper()
-	h := &testDesk{t: t, store: desktest.NewStore(), hints: &localHints{}, post: &postbox{}, blobs: new(desktest.Blobs), hold: &atomic.Pointer[chan struct{}]{}, held: &atomic.Int32{}, contract: readContract(t)}
+	h := &testDesk{
+		t:        t,
+		store:    desktest.NewStore(),
+		hints:    &localHints{},
+		post:     &postbox{},
+		blobs:    new(desktest.Blobs),
+		hold:     &atomic.Pointer[chan struct{}]{},
+		held:     &atomic.Int32{},
+		contract: readContract(t),
+	}
+
 	if err := h.store.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -72,17 +82,20 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 	if err := h.store.Admin(&desk.RaiseLevel{Level: cmp.Or(o.level, desk.Level)}); err != nil {
 		t.Fatal(err)
 	}
+
 	servers := make([]*httptest.Server, max(o.nodes, 1))
 	for i := range servers {
 		servers[i] = httptest.NewUnstartedServer(nil)
 		h.urls = append(h.urls, "http://"+servers[i].Listener.Addr().String())
 	}
+
 	h.servers = servers
 	for i, srv := range servers {
 		cfg := web.Config{
 			PatronHosts: []string{"127.0.0.1", "localhost"}, StaffHosts: []string{"staff.localhost"}, FilesHosts: []string{"files.localhost"},
 			Sites: []string{"https://library.example"}, Nodes: h.urls,
 		}
+
 		if _, fuzzing := t.(*testing.F); fuzzing { // a fuzzer exceeds every rate limit
 			cfg.CampusNetworks = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 			cfg.CampusLimits = 1000
@@ -90,6 +103,7 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		if o.frame != nil {
 			o.frame(&cfg)
 		}
+
 		frame, err := web.New(cfg)
 		if err != nil {
 			t.Fatal(err)
@@ -97,28 +111,41 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		if o.faqs == nil {
 			o.faqs = byWord{h.store, frame.Pages()}
 		}
+
 		var store desk.Store = h.store
 		if o.store != nil {
 			store = o.store(store)
 		}
+
 		_, port, _ := strings.Cut(h.urls[i][len("http://"):], ":")
 		host := files.New(files.Config{Node: "n0", URL: "http://files.localhost:" + port}, frame, store, heldBlobs{h})
 		d := New(Config{
-			Files: host,
-			Node:  "n" + string(rune('0'+i)), Demo: o.demo, Titles: o.titles, Limits: o.limits, FAQs: o.faqs, Forms: []byte("the key of these tests"),
-			Links: web.SigningKey("another key of these tests"), URL: h.urls[0] + "/", Mailer: h.post, Keeper: o.keeper,
-			Now: func() time.Time { return h.store.Now().Std() },
+			Files:  host,
+			Node:   "n" + string(rune('0'+i)),
+			Demo:   o.demo,
+			Titles: o.titles,
+			Limits: o.limits,
+			FAQs:   o.faqs,
+			Forms:  []byte("the key of these tests"),
+			Links:  web.SigningKey("another key of these tests"),
+			URL:    h.urls[0] + "/",
+			Mailer: h.post,
+			Keeper: o.keeper,
+			Now:    func() time.Time { return h.store.Now().Std() },
 		}, frame, store, h.hints)
+
 		h.services = append(h.services, d)
 		srv.Config.Handler = frame.Handler()
 		srv.Start()
 		ctx, cancel := context.WithCancel(t.Context())
 		var run sync.WaitGroup
+
 		run.Go(func() {
 			if err := d.Run(ctx); err != nil {
 				t.Error(err)
 			}
 		})
+
 		t.Cleanup(func() {
 			frame.Stop()
 			cancel()
@@ -127,6 +154,7 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 			srv.Close()
 		})
 	}
+
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	return h
 }
@@ -190,8 +218,10 @@ func (h *testDesk) call(method, path, token string, body any, edit ...func(*http
 		}
 		rd = bytes.NewReader(data)
 	}
+
 	ctx, cancel := context.WithTimeout(h.t.Context(), testenv.Patience)
 	defer cancel()
+
 	r, err := http.NewRequestWithContext(ctx, method, h.urls[0]+path, rd)
 	if err != nil {
 		h.t.Fatal(err)
@@ -202,18 +232,22 @@ func (h *testDesk) call(method, path, token string, body any, edit ...func(*http
 	if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
+
 	for _, f := range edit {
 		f(r)
 	}
+
 	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		h.t.Fatal(err)
 	}
 	defer resp.Body.Close()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	a := answer{resp.StatusCode, resp.Header, data}
 	h.contract.hold(h.t, method, path, a)
 	return a
@@ -231,6 +265,7 @@ func (h *testDesk) open(question string) (chat, token string, seq uint64) {
 	if a.status != http.StatusCreated {
 		h.t.Fatalf("open: %d %s", a.status, a.body)
 	}
+
 	var o openResponse
 	a.decode(h.t, &o)
 	return o.Chat, token, o.Seq
@@ -269,8 +304,10 @@ func story(events []Event) []string {
 		if e.Text != nil {
 			s += ": " + *e.Text
 		}
+
 		out = append(out, s)
 	}
+
 	return out
 }
 
@@ -284,6 +321,7 @@ type localHints struct {
 func (w *localHints) Publish(t Typing) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	w.said = append(w.said, t)
 	for c, chat := range w.subs {
 		if chat == t.Chat || chat == 0 {
@@ -298,9 +336,11 @@ func (w *localHints) Publish(t Typing) {
 func (w *localHints) Subscribe(chat uint64) (<-chan Typing, func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	if w.subs == nil {
 		w.subs = make(map[chan Typing]uint64)
 	}
+
 	c := make(chan Typing, 4)
 	w.subs[c] = chat
 	return c, func() {
@@ -332,6 +372,7 @@ func (h *testDesk) missed() {
 	if err == nil {
 		_, err = h.store.Do(h.t.Context(), desk.Request{Actor: desk.PatronActor(hash), Command: &desk.LeaveChat{Chat: n}})
 	}
+
 	if err != nil {
 		h.t.Fatal(err)
 	}

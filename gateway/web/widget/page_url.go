@@ -11,26 +11,33 @@ import (
 	"refdesk/gateway/web"
 )
 
-// parameters returns the parameters that stay in the addresses of pages.
+// allowedURLParams returns the query parameters to keep in referring page URLs.
 func (s *Service) parameters(ctx context.Context) ([]string, error) {
-	return desk.Get(ctx, s.store, desk.Actor{}, func(rd desk.Reader) []string { return strings.Fields(rd.Setting(desk.ParametersSetting)) })
+	return desk.Get(ctx, s.store, desk.Actor{}, func(rd desk.Reader) []string {
+		return strings.Fields(rd.Setting(desk.ParametersSetting))
+	})
 }
 
-// barePage reduces a page's URL to origin, path and the parameters that an admin has named. The rest may contain personal data.
+// barePage reduces a page's URL to origin, path and the parameters that an admin has named. The
+// rest may contain personal data.
 func barePage(s string, parameters []string) string {
 	u, ok := web.ParseURL(cleanLine(s))
 	if !ok {
 		return ""
 	}
+
 	bare := url.URL{Scheme: u.Scheme, Host: u.Host, Path: u.Path}
-	kept, query := url.Values{}, u.Query()
+	kept := url.Values{}
+	query := u.Query()
 	for _, name := range parameters {
 		if value := query.Get(name); value != "" {
 			kept.Set(name, value)
 		}
 	}
+
 	bare.RawQuery = kept.Encode()
-	if s = bare.String(); len(s) > 1000 {
+	s = bare.String()
+	if len(s) > 1000 {
 		return bare.Scheme + "://" + bare.Host
 	}
 	return s

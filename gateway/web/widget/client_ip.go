@@ -10,16 +10,17 @@ import (
 	"refdesk/gateway/web"
 )
 
-// origin holds the marks of where a request comes from.
+// clientIP holds keyed hashes of a client's IP address and network.
 type origin struct {
 	address mark
-	network mark // for the bans of a desk below level 5
+	network mark // used by bans below feature level 5
 }
 
-// mark is a keyed hash of an address or a network; zero where many people share that.
+// ipHash is a keyed hash of an IP address or network. It is zero for addresses that many people
+// share, which cannot be banned.
 type mark [web.MACSize]byte
 
-// String returns the mark as bans have it; "" for none.
+// String returns the hex form stored in bans, or "" for the zero value.
 func (m mark) String() string {
 	if m == (mark{}) {
 		return ""
@@ -37,8 +38,8 @@ func (s *Service) originOf(r *http.Request) (o origin) {
 	return o
 }
 
-// origins remembers the origins of the newest chats, by their numbers. It is one block without pointers: small objects that outlive a busy
-// hour would each keep a span of the heap from going back to the system.
+// clientIPTable holds the clientIP of recent chats, indexed by chat number. It is one pointer-free
+// array, because small long-lived objects would pin heap spans after a busy period.
 type origins struct {
 	mu    sync.Mutex
 	slots [20_000]struct {
@@ -51,7 +52,8 @@ func (o *origins) add(chat uint64, from origin) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	slot := &o.slots[chat%uint64(len(o.slots))]
-	slot.chat, slot.origin = chat, from
+	slot.chat = chat
+	slot.origin = from
 }
 
 func (o *origins) get(chat uint64) (from origin, ok bool) {
