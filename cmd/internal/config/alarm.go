@@ -8,32 +8,37 @@ import (
 	"refdesk/bridge/webhook/target"
 )
 
-// Alarm says who is alerted when a chat waits and nobody claims it.
+// Alarm configures the alerts for unclaimed chats.
 type Alarm struct {
-	Targets  []string `toml:"targets"`  // as target.Parse reads them
-	Networks []string `toml:"networks"` // addresses or CIDR networks into which webhooks and mail accounts of the staff pages may lead, though they aren't public
+	Targets []string `toml:"targets"` // in the syntax of target.Parse
+	// Networks lists private IP addresses or CIDR networks that are exempt from SSRF protection,
+	// for webhooks and email accounts configured in the staff pages.
+	Networks []string `toml:"networks"`
 }
 
 // maxTargets limits the number of alarm targets.
 const maxTargets = 50
 
-// AlarmTargets returns the targets of alarms.
+// AlarmTargets parses Alarm.Targets.
 func (c *Config) AlarmTargets() ([]target.Target, error) {
 	if n := len(c.Alarm.Targets); n > maxTargets {
 		return nil, fmt.Errorf("these are %d targets; %d are enough", n, maxTargets)
 	}
+
 	list := make([]target.Target, len(c.Alarm.Targets))
 	for i, s := range c.Alarm.Targets {
 		var err error
-		if list[i], err = target.Parse(s); err != nil {
+		list[i], err = target.Parse(s)
+		if err != nil {
 			return nil, fmt.Errorf("target %d: %w", i+1, err)
 		}
 	}
+
 	return list, nil
 }
 
-func (c *Config) checkAlarm(v *checker) {
+func (c *Config) checkAlarm(v *validator) {
 	_, err := c.AlarmTargets()
-	v.want(err == nil, "alarm.targets", "%v", err)
-	networks(v, "alarm.networks", c.Alarm.Networks)
+	v.require(err == nil, "alarm.targets", "%v", err)
+	checkNetworks(v, "alarm.networks", c.Alarm.Networks)
 }

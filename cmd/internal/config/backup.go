@@ -6,20 +6,21 @@ import "time"
 
 // Backup configures the nightly backup.
 type Backup struct {
-	Dir  string `toml:"dir"`  // "" = nowhere
-	At   string `toml:"at"`   // HH:MM by the machine's clock
-	Keep int    `toml:"keep"` // how many backups stay in Dir
+	Dir  string `toml:"dir"`  // "" disables backups
+	At   string `toml:"at"`   // HH:MM in local time
+	Keep int    `toml:"keep"` // number of backups to keep
 }
 
-// maxKept limits how many backups are kept: looking through them takes time.
-const maxKept = 1000
+// maxBackups limits Backup.Keep, since scanning the backups takes time.
+const maxBackups = 1000
 
 // LastDue returns when the last backup was due.
 func (b Backup) LastDue(now time.Time) time.Time {
 	at, err := time.Parse("15:04", b.At)
-	if err != nil { // the file was checked
+	if err != nil { // unreachable after validation
 		return time.Time{}
 	}
+
 	due := time.Date(now.Year(), now.Month(), now.Day(), at.Hour(), at.Minute(), 0, 0, now.Location())
 	if due.After(now) {
 		due = time.Date(now.Year(), now.Month(), now.Day()-1, at.Hour(), at.Minute(), 0, 0, now.Location())
@@ -27,8 +28,9 @@ func (b Backup) LastDue(now time.Time) time.Time {
 	return due
 }
 
-func (c *Config) checkBackup(v *checker) {
+func (c *Config) checkBackup(v *validator) {
 	_, err := time.Parse("15:04", c.Backup.At)
-	v.want(err == nil, "backup.at", "write a time of day, such as 02:30")
-	v.want(c.Backup.Keep >= 1 && c.Backup.Keep <= maxKept, "backup.keep", "write how many backups stay, 1 to %d", maxKept)
+	v.require(err == nil, "backup.at", "write a time of day, such as 02:30")
+	v.require(c.Backup.Keep >= 1 && c.Backup.Keep <= maxBackups, "backup.keep",
+		"write how many backups stay, 1 to %d", maxBackups)
 }

@@ -17,9 +17,9 @@ import (
 	"refdesk/cluster/egress"
 )
 
-// check returns every mistake in c that decoding can't find, without line numbers.
+// check validates c. The problems it returns have no line numbers.
 func (c *Config) check() Problems {
-	var v checker
+	var v validator
 	c.checkDesk(&v)
 	c.checkHTTP(&v)
 	c.checkXMPP(&v)
@@ -37,10 +37,11 @@ func (c *Config) check() Problems {
 	return Problems(v)
 }
 
-// checker collects problems; want adds one unless ok.
-type checker Problems
+// validator collects validation errors.
+type validator Problems
 
-func (v *checker) want(ok bool, key, format string, args ...any) {
+// require records a problem for key unless ok is true.
+func (v *validator) require(ok bool, key, format string, args ...any) {
 	if !ok {
 		*v = append(*v, Problem{Key: key, Text: fmt.Sprintf(format, args...)})
 	}
@@ -51,137 +52,160 @@ var (
 	nodeName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,31}$`)
 )
 
-// MaxName is the greatest length of the library's name, in bytes.
+// MaxName is the maximum length of the library's name in bytes.
 const MaxName = 200
 
-func (c *Config) checkDesk(v *checker) {
+func (c *Config) checkDesk(v *validator) {
 	d := c.Desk
-	v.want(strings.TrimSpace(d.Name) != "" && len(d.Name) <= MaxName, "desk.name", "write the library's name, %d bytes at most", MaxName)
-	v.want(IsHost(d.Domain), "desk.domain", "write a host name in small letters, such as desk.example")
-	v.want(d.Dir != "", "desk.dir", "write the folder for the desk's data")
+	v.require(strings.TrimSpace(d.Name) != "" && len(d.Name) <= MaxName, "desk.name",
+		"write the library's name, %d bytes at most", MaxName)
+	v.require(IsHost(d.Domain), "desk.domain", "write a host name in small letters, such as desk.example")
+	v.require(d.Dir != "", "desk.dir", "write the folder for the desk's data")
 }
 
-func (c *Config) checkHTTP(v *checker) {
+func (c *Config) checkHTTP(v *validator) {
 	h := c.HTTP
-	v.want(h.Listen != "" || h.TLSListen != "", "http.listen", "give listen or tls_listen an address: no patron could come in")
-	listen(v, "http.listen", h.Listen, true)
-	listen(v, "http.tls_listen", h.TLSListen, true)
-	listen(v, "http.metrics_listen", h.MetricsListen, true)
-	v.want(h.PlainOK || loopback(h.Listen), "http.listen",
+	v.require(h.Listen != "" || h.TLSListen != "", "http.listen",
+		"give listen or tls_listen an address: no patron could come in")
+	checkHostPort(v, "http.listen", h.Listen, true)
+	checkHostPort(v, "http.tls_listen", h.TLSListen, true)
+	checkHostPort(v, "http.metrics_listen", h.MetricsListen, true)
+	v.require(h.PlainOK || isLocalOnly(h.Listen), "http.listen",
 		"plain HTTP off loopback lets others read along; use tls_listen, or write allow_plain_text_off_loopback = true if a proxy adds TLS")
-	v.want(h.TLSListen == "" || c.TLS.Cert != "", "http.tls_listen", "needs tls.cert and tls.key")
+	v.require(h.TLSListen == "" || c.TLS.Cert != "", "http.tls_listen", "needs tls.cert and tls.key")
+
 	u, err := url.Parse(h.PublicURL)
-	v.want(err == nil && (u.Scheme == "http" || u.Scheme == "https") && IsHost(u.Hostname()) && (u.Path == "" || u.Path == "/") &&
-		u.RawQuery == "" && u.User == nil, "http.public_url", "write scheme and host only, such as https://desk.example")
-	v.want(IsHost(h.StaffHost), "http.staff_host", "write a host name")
-	v.want(IsHost(h.FilesHost), "http.files_host", "write a host name")
+	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https") && IsHost(u.Hostname())
+	isBaseURL := isHTTP && (u.Path == "" || u.Path == "/") && u.RawQuery == "" && u.User == nil
+	v.require(isBaseURL, "http.public_url", "write scheme and host only, such as https://desk.example")
+	v.require(IsHost(h.StaffHost), "http.staff_host", "write a host name")
+	v.require(IsHost(h.FilesHost), "http.files_host", "write a host name")
+
 	if err == nil {
 		hosts := []string{u.Hostname(), h.StaffHost, h.FilesHost}
 		slices.Sort(hosts)
-		v.want(len(slices.Compact(hosts)) == 3, "http.staff_host", "patrons, staff and files need three different host names")
+		v.require(len(slices.Compact(hosts)) == 3, "http.staff_host",
+			"patrons, staff and files need three different host names")
 	}
+
 	for _, s := range h.Sites {
-		v.want(isOrigin(s), "http.sites", "%q is no site; write https://www.library.example", s)
+		v.require(isOrigin(s), "http.sites", "%q is no site; write https://www.library.example", s)
 	}
-	networks(v, "http.trusted_proxies", h.TrustedProxies)
-	networks(v, "http.campus_networks", h.CampusNetworks)
-	networks(v, "http.metrics_networks", h.MetricsFrom)
-	v.want(h.CampusLimits >= 1 && h.CampusLimits <= 1000, "http.campus_limits", "write how many times the ordinary limits a campus has, 1 to 1000")
+
+	checkNetworks(v, "http.trusted_proxies", h.TrustedProxies)
+	checkNetworks(v, "http.campus_networks", h.CampusNetworks)
+	checkNetworks(v, "http.metrics_networks", h.MetricsFrom)
+	v.require(h.CampusLimits >= 1 && h.CampusLimits <= 1000, "http.campus_limits",
+		"write how many times the ordinary limits a campus has, 1 to 1000")
 }
 
-func (c *Config) checkXMPP(v *checker) {
+func (c *Config) checkXMPP(v *validator) {
 	x := c.XMPP
-	listen(v, "xmpp.listen", x.Listen, true)
-	listen(v, "xmpp.tls_listen", x.TLSListen, true)
-	v.want(x.TLSListen == "" || c.TLS.Cert != "", "xmpp.tls_listen", "needs tls.cert and tls.key")
-	v.want(x.Listen == "" || c.TLS.Cert != "" || c.PlainLogin(), "xmpp.listen",
+	checkHostPort(v, "xmpp.listen", x.Listen, true)
+	checkHostPort(v, "xmpp.tls_listen", x.TLSListen, true)
+	v.require(x.TLSListen == "" || c.TLS.Cert != "", "xmpp.tls_listen", "needs tls.cert and tls.key")
+	v.require(x.Listen == "" || c.TLS.Cert != "" || c.PlainLogin(), "xmpp.listen",
 		"staff would log in without TLS; give tls.cert and tls.key, or write allow_login_without_tls = true")
-	v.want((c.TLS.Cert == "") == (c.TLS.Key == ""), "tls.key", "cert and key belong together")
+	v.require((c.TLS.Cert == "") == (c.TLS.Key == ""), "tls.key", "cert and key belong together")
 }
 
-func (c *Config) checkCluster(v *checker) {
+func (c *Config) checkCluster(v *validator) {
 	l := c.Cluster
-	v.want(IsNodeID(l.ID), "cluster.id", "write small letters, digits and hyphens, 32 at most")
-	v.want(l.Profile == ProfileFast || l.Profile == ProfileSlowDisk, "cluster.profile", "write %q or %q", ProfileFast, ProfileSlowDisk)
-	v.want(l.Reserve >= 16 && l.Reserve <= 1<<20, "cluster.reserve", "write how many MB of the disk stay free, 16 to 1048576")
-	listen(v, "cluster.listen", l.Listen, true)
-	listen(v, "cluster.address", l.Address, true)
-	v.want(l.Listen == "" || l.PeerAddress() != "", "cluster.address", "write where the other nodes reach this one: %q is no address that they could call", l.Listen)
-	v.want((l.CA == "") == (l.Cert == "") && (l.Cert == "") == (l.Key == ""), "cluster.ca", "ca, cert and key belong together; without any the node signs its own certificate, if the desk has an authority")
+	v.require(IsNodeID(l.ID), "cluster.id", "write small letters, digits and hyphens, 32 at most")
+	v.require(l.Profile == ProfileFast || l.Profile == ProfileSlowDisk, "cluster.profile",
+		"write %q or %q", ProfileFast, ProfileSlowDisk)
+	v.require(l.Reserve >= 16 && l.Reserve <= 1<<20, "cluster.reserve",
+		"write how many MB of the disk stay free, 16 to 1048576")
+	checkHostPort(v, "cluster.listen", l.Listen, true)
+	checkHostPort(v, "cluster.address", l.Address, true)
+	v.require(l.Listen == "" || l.PeerAddress() != "", "cluster.address",
+		"write where the other nodes reach this one: %q is no address that they could call", l.Listen)
+	v.require((l.CA == "") == (l.Cert == "") && (l.Cert == "") == (l.Key == ""), "cluster.ca",
+		"ca, cert and key belong together; without any the node signs its own certificate, if the desk has an authority")
 	if len(l.Peers) == 0 {
 		return
 	}
+
 	_, in := l.Peers[l.ID]
-	v.want(in, "cluster.peers", "%s, this node, has to be among them", l.ID)
-	v.want(l.Listen != "", "cluster.listen", "write the address where the other nodes reach this one")
-	v.want(l.CA != "" && l.Cert != "" && l.Key != "", "cluster.ca", "ca, cert and key are needed between nodes")
+	v.require(in, "cluster.peers", "%s, this node, has to be among them", l.ID)
+	v.require(l.Listen != "", "cluster.listen", "write the address where the other nodes reach this one")
+	v.require(l.CA != "" && l.Cert != "" && l.Key != "", "cluster.ca", "ca, cert and key are needed between nodes")
+
 	seen := map[string]string{}
 	for _, id := range slices.Sorted(maps.Keys(l.Peers)) {
 		p := l.Peers[id]
 		key := "cluster.peers." + id
-		v.want(IsNodeID(id), key, "write the node's id in small letters, digits and hyphens")
-		listen(v, key+".address", p.Address, false)
+		v.require(IsNodeID(id), key, "write the node's id in small letters, digits and hyphens")
+		checkHostPort(v, key+".address", p.Address, false)
 		other, twice := seen[p.Address]
-		v.want(!twice || p.Address == "", key+".address", "is the address of %s too", other)
+		v.require(!twice || p.Address == "", key+".address", "is the address of %s too", other)
 		seen[p.Address] = id
 		u, err := url.Parse(p.URL)
-		v.want(p.URL == "" || err == nil && u.Host != "" && strings.HasPrefix(u.Scheme, "http"), key+".url",
+		v.require(p.URL == "" || (err == nil && u.Host != "" && strings.HasPrefix(u.Scheme, "http")), key+".url",
 			"write where a patron's page reaches this node, such as https://n1.desk.example")
 	}
 }
 
-func (c *Config) checkLimits(v *checker) {
+func (c *Config) checkLimits(v *validator) {
 	l := c.Limits
 	for key, n := range map[string]int{
-		"lines_burst": l.LinesBurst, "chats_per_minute": l.ChatsPerMinute, "sockets": l.Sockets, "rings_per_minute": l.RingsPerMinute,
+		"lines_burst":      l.LinesBurst,
+		"chats_per_minute": l.ChatsPerMinute,
+		"sockets":          l.Sockets,
+		"rings_per_minute": l.RingsPerMinute,
 	} {
-		v.want(n > 0, "limits."+key, "write a number above 0")
+		v.require(n > 0, "limits."+key, "write a number above 0")
 	}
-	v.want(l.LinesPerSecond > 0, "limits.lines_per_second", "write a number above 0")
-	v.want(l.BodyBytes >= 20<<10 && l.BodyBytes <= 64<<10, "limits.body_bytes", "write 20480 to 65536: a whole line has to fit, a command too")
-	v.want(l.StanzaBytes >= 20<<10 && l.StanzaBytes <= 1<<20, "limits.stanza_bytes", "write 20480 to 1048576")
+
+	v.require(l.LinesPerSecond > 0, "limits.lines_per_second", "write a number above 0")
+	v.require(l.BodyBytes >= 20<<10 && l.BodyBytes <= 64<<10, "limits.body_bytes",
+		"write 20480 to 65536: a whole line has to fit, a command too")
+	v.require(l.StanzaBytes >= 20<<10 && l.StanzaBytes <= 1<<20, "limits.stanza_bytes", "write 20480 to 1048576")
 }
 
-func (c *Config) checkClocks(v *checker) {
+func (c *Config) checkClocks(v *validator) {
 	for name, d := range c.Clocks {
-		v.want(d.Duration > 0 && d.Hours() <= 24*366, "clocks."+name, "write a duration above 0 and below a year")
+		v.require(d.Duration > 0 && d.Hours() <= 24*366, "clocks."+name, "write a duration above 0 and below a year")
 	}
 }
 
-func (c *Config) checkLog(v *checker) {
+func (c *Config) checkLog(v *validator) {
 	var l slog.Level
-	v.want(l.UnmarshalText([]byte(c.Log.Level)) == nil && !strings.ContainsAny(c.Log.Level, "+-"), "log.level", "write debug, info, warn or error")
-	v.want(c.Log.Format == "text" || c.Log.Format == "json", "log.format", "write text or json")
+	v.require(l.UnmarshalText([]byte(c.Log.Level)) == nil && !strings.ContainsAny(c.Log.Level, "+-"), "log.level",
+		"write debug, info, warn or error")
+	v.require(c.Log.Format == "text" || c.Log.Format == "json", "log.format", "write text or json")
 }
 
-// listen checks a host:port; "" is accepted if off is true.
-func listen(v *checker, key, addr string, off bool) {
+// checkHostPort validates a host:port. If optional is true, it also accepts "" and port 0.
+func checkHostPort(v *validator, key, addr string, optional bool) {
 	if addr == "" {
-		v.want(off, key, "write host:port")
+		v.require(optional, key, "write host:port")
 		return
 	}
+
 	host, port, err := net.SplitHostPort(addr)
 	n, perr := strconv.ParseUint(port, 10, 16)
 	_, ierr := netip.ParseAddr(host)
 	good := err == nil && perr == nil && (host == "" || ierr == nil || IsHost(host))
-	v.want(good && (n > 0 || off), key, "%q is no address; write host:port, such as 127.0.0.1:8080", addr)
+	v.require(good && (n > 0 || optional), key, "%q is no address; write host:port, such as 127.0.0.1:8080", addr)
 }
 
-func networks(v *checker, key string, list []string) {
+func checkNetworks(v *validator, key string, list []string) {
 	for _, s := range list {
 		_, aerr := netip.ParseAddr(s)
 		_, nerr := netip.ParsePrefix(s)
-		v.want(aerr == nil || nerr == nil, key, "%q is no address or network; write 192.0.2.7 or 192.0.2.0/24", s)
+		v.require(aerr == nil || nerr == nil, key, "%q is no address or network; write 192.0.2.7 or 192.0.2.0/24", s)
 	}
 }
 
-// loopback reports whether an address can be reached from this machine alone; "" (off) can't be reached at all.
-func loopback(addr string) bool {
+// isLocalOnly reports whether addr is unreachable from other machines: it is a loopback address, or
+// not a host:port at all (such as "", for disabled).
+func isLocalOnly(addr string) bool {
 	host, _, err := net.SplitHostPort(addr)
 	return err != nil || egress.IsLoopback(host)
 }
 
-// IsHost reports whether s is a host name in small letters, or an IP address.
+// IsHost reports whether s is a lowercase host name or an IP address.
 func IsHost(s string) bool {
 	if ip, err := netip.ParseAddr(s); err == nil {
 		return ip.IsValid() && ip.Zone() == ""
@@ -189,12 +213,16 @@ func IsHost(s string) bool {
 	return len(s) <= 253 && hostName.MatchString(s)
 }
 
-// IsNodeID reports whether a node can have the id s.
+// IsNodeID reports whether s is a valid node ID.
 func IsNodeID(s string) bool { return nodeName.MatchString(s) }
 
 // isOrigin reports whether s is scheme://host[:port] without a path.
 func isOrigin(s string) bool {
 	u, err := url.Parse(s)
-	return err == nil && (u.Scheme == "https" || u.Scheme == "http") && IsHost(strings.TrimPrefix(u.Hostname(), "*.")) && u.Path == "" && u.RawQuery == "" &&
-		u.Fragment == "" && u.User == nil
+	if err != nil || (u.Scheme != "https" && u.Scheme != "http") {
+		return false
+	}
+
+	hostOnly := u.Path == "" && u.RawQuery == "" && u.Fragment == "" && u.User == nil
+	return hostOnly && IsHost(strings.TrimPrefix(u.Hostname(), "*."))
 }

@@ -18,47 +18,57 @@ var sampleLine = regexp.MustCompile(`^([a-z_]+) = ("[^"]*"|\[\]|[^ #]+)( *)(#.*)
 const heading = "# refdesk: the configuration of one node, with only the keys that were chosen. `refdesk config` prints every key with its default and an\n" +
 	"# explanation. `refdesk check -c FILE` lists every mistake with its line.\n"
 
-// always returns the keys that a file has even with their default values, because people look for them.
-func always() []string {
+// alwaysWritten returns the keys that Commented writes even at their default values, because admins
+// look for them.
+func alwaysWritten() []string {
 	return []string{
-		"desk.name", "desk.domain", "desk.dir", "http.listen", "http.public_url", "http.staff_host", "http.files_host", "xmpp.listen", "cluster.id",
+		"desk.name", "desk.domain", "desk.dir", "http.listen", "http.public_url",
+		"http.staff_host", "http.files_host", "xmpp.listen", "cluster.id",
 	}
 }
 
-// Commented encodes c as a configuration file with only the keys that differ from the defaults, each explained as in the sample. Parse
-// reads it back to the same value.
+// Commented encodes c as a configuration file with only the keys that differ from the defaults,
+// each explained as in the sample. Parse reads it back to the same value.
 func (c *Config) Commented() ([]byte, error) {
 	standard := Default()
 	values, peers := c.encodedValues()
 	defaults, _ := standard.encodedValues()
+
 	var out strings.Builder
 	out.WriteString(heading)
-	section, heads := "", "" // heads: the section's line, until it is written
+	section := ""
+	pendingHeader := "" // the section's header line, until it is written
+
 	for line := range strings.Lines(sample) {
 		line = strings.TrimRight(line, "\n")
 		if strings.HasPrefix(line, "[") {
 			section, _, _ = strings.Cut(strings.TrimPrefix(line, "["), "]")
-			heads = "\n" + line + "\n"
+			pendingHeader = "\n" + line + "\n"
 		}
+
 		m := sampleLine.FindStringSubmatch(line)
 		if m == nil {
 			continue
 		}
+
 		key := section + "." + m[1]
 		same := values[key] == defaults[key]
-		if same && !slices.Contains(always(), key) {
+		if same && !slices.Contains(alwaysWritten(), key) {
 			continue
 		}
-		out.WriteString(heads)
-		heads = ""
+
+		out.WriteString(pendingHeader)
+		pendingHeader = ""
 		if !same {
 			line = strings.TrimRight(fmt.Sprintf("%-27s %s", m[1]+" = "+doubleQuoted(values[key]), m[4]), " ")
 		}
 		out.WriteString(line + "\n")
 	}
+
 	if len(peers) > 0 {
 		out.WriteString("\n" + strings.Join(peers, "\n") + "\n")
 	}
+
 	text := out.String()
 	read, err := Parse("refdesk.toml", []byte(text))
 	if err != nil {
@@ -67,10 +77,12 @@ func (c *Config) Commented() ([]byte, error) {
 	if !bytes.Equal(read.Encode(), c.Encode()) {
 		return nil, errors.New("the configuration reads otherwise than it was meant")
 	}
+
 	return []byte(text), nil
 }
 
-// doubleQuoted writes a TOML string with double quotes, as the sample does, where that doesn't change its value.
+// doubleQuoted writes a TOML string with double quotes, as the sample does, where that doesn't
+// change its value.
 func doubleQuoted(value string) string {
 	if strings.ContainsAny(value, `"\`) {
 		return value
@@ -78,7 +90,8 @@ func doubleQuoted(value string) string {
 	return strings.ReplaceAll(value, "'", `"`)
 }
 
-// Differences returns the keys whose values two configurations don't share, sorted; all nodes in cluster.peers count as one.
+// Differences returns the sorted keys whose values differ between a and b. All of cluster.peers
+// counts as one key.
 func Differences(a, b *Config) (out []string) {
 	values, peers := a.encodedValues()
 	others, otherPeers := b.encodedValues()
@@ -87,14 +100,17 @@ func Differences(a, b *Config) (out []string) {
 			out = append(out, key)
 		}
 	}
+
 	if !slices.Equal(peers, otherPeers) {
 		out = append(out, "cluster.peers")
 	}
+
 	slices.Sort(out)
 	return out
 }
 
-// encodedValues reads what Encode writes: the values by dotted key, as they stand there, and the lines of the peers.
+// encodedValues returns the TOML-encoded values by dotted key and, separately, the lines of the
+// peer tables.
 func (c *Config) encodedValues() (values map[string]string, peers []string) {
 	values = map[string]string{}
 	section := ""
@@ -111,5 +127,6 @@ func (c *Config) encodedValues() (values map[string]string, peers []string) {
 			values[section+"."+key] = value
 		}
 	}
+
 	return values, peers
 }

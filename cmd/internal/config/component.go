@@ -4,18 +4,19 @@ package config
 
 import "cmp"
 
-// Component configures the link to the library's own XMPP server, where the staff have their accounts (XEP-0114).
+// Component configures the link to the library's own XMPP server, where the staff have their
+// accounts (XEP-0114).
 type Component struct {
-	Server      string `toml:"server"`       // host:port of its port for components; "" = off
-	Domain      string `toml:"domain"`       // of the bot and the chats there; "" = chat.DOMAIN of the desk
-	Secret      string `toml:"secret"`       // that both know
-	SecretFile  string `toml:"secret_file"`  // or a file that holds it
-	StaffDomain string `toml:"staff_domain"` // of the staff's accounts there
+	Server      string `toml:"server"`       // host:port of the component listener; "" = off
+	Domain      string `toml:"domain"`       // component domain; "" = "chat." + desk.domain
+	Secret      string `toml:"secret"`       // shared secret
+	SecretFile  string `toml:"secret_file"`  // alternative to Secret
+	StaffDomain string `toml:"staff_domain"` // domain of the staff's JIDs
 	Archive     bool   `toml:"allow_archive"`
 	Tunnel      bool   `toml:"protected_by_tunnel"`
 }
 
-// ChatDomain returns the domain of the bot and of the chats' own addresses.
+// ChatDomain returns the XMPP domain of the bot and of the per-chat JIDs.
 func (c *Config) ChatDomain() string {
 	chat := "chat." + c.Desk.Domain
 	if c.XMPP.Component.Server == "" {
@@ -24,19 +25,24 @@ func (c *Config) ChatDomain() string {
 	return cmp.Or(c.XMPP.Component.Domain, chat)
 }
 
-func (c *Config) checkComponent(v *checker) {
+func (c *Config) checkComponent(v *validator) {
 	x := c.XMPP.Component
 	const section = "xmpp.component."
 	if x.Server == "" {
-		v.want(x == Component{}, section+"server", "write host:port of your XMPP server's port for components, such as 127.0.0.1:5347")
+		v.require(x == Component{}, section+"server",
+			"write host:port of your XMPP server's port for components, such as 127.0.0.1:5347")
 		return
 	}
-	server(v, section+"server", x.Server)
-	v.want(x.Tunnel || loopback(x.Server), section+"server",
+
+	checkServer(v, section+"server", x.Server)
+	v.require(x.Tunnel || isLocalOnly(x.Server), section+"server",
 		"the link has no encryption of its own, so others could read along on the way to %s; lay a tunnel, use its address here and write protected_by_tunnel = true", x.Server)
-	v.want(IsHost(c.ChatDomain()), section+"domain", "write a host name in small letters, such as desk.library.example")
-	v.want(c.ChatDomain() != c.Desk.Domain && c.ChatDomain() != x.StaffDomain, section+"domain",
+	v.require(IsHost(c.ChatDomain()), section+"domain",
+		"write a host name in small letters, such as desk.library.example")
+	v.require(c.ChatDomain() != c.Desk.Domain && c.ChatDomain() != x.StaffDomain, section+"domain",
 		"the desk needs a domain of its own on that server; %s is that of accounts", c.ChatDomain())
-	v.want(IsHost(x.StaffDomain), section+"staff_domain", "write the domain of the staff's accounts on that server, such as library.example")
-	v.want((x.Secret == "") != (x.SecretFile == ""), section+"secret", "write the secret that both know, or the file that holds it (secret_file)")
+	v.require(IsHost(x.StaffDomain), section+"staff_domain",
+		"write the domain of the staff's accounts on that server, such as library.example")
+	v.require((x.Secret == "") != (x.SecretFile == ""), section+"secret",
+		"write the secret that both know, or the file that holds it (secret_file)")
 }

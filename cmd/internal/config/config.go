@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package config is the configuration of a node: its defaults, the reading of refdesk.toml, what is refused and why, and the
-// commented sample.
+// Package config parses and validates refdesk.toml, and provides the defaults and the commented
+// sample.
 //
-// All mistakes of a file are reported at once (Problems), each with its line and its key. An unknown key is never passed over in
-// silence: who checks a file refuses it, who starts a node warns of it. Nothing is read from the environment, and nothing here is kept in package
-// variables: whoever reads a Config owns it.
+// All errors in a file are reported together as Problems, each with its line and key. Unknown keys
+// are never silently ignored: `refdesk check` rejects them, and a starting node logs a warning. The
+// package reads no environment variables and has no global state.
 package config
 
 import (
@@ -33,11 +33,11 @@ type Config struct {
 	LDAP    LDAP                `toml:"ldap"`
 	Groups  Groups              `toml:"groups"`
 	Limits  Limits              `toml:"limits"`
-	Clocks  map[string]Duration `toml:"clocks"` // every name of desk.Clocks
+	Clocks  map[string]Duration `toml:"clocks"` // timeouts, keyed by the names in desk.Clocks
 	Log     Log                 `toml:"log"`
 }
 
-// Desk names the desk, and its data directory.
+// Desk holds the installation's name, XMPP domain and data directory.
 type Desk struct {
 	Name   string `toml:"name"`   // shown to patrons and staff
 	Domain string `toml:"domain"` // XMPP domain of the staff's accounts
@@ -48,17 +48,17 @@ type Desk struct {
 type HTTP struct {
 	Listen         string   `toml:"listen"`     // host:port, plain; "" = off
 	TLSListen      string   `toml:"tls_listen"` // host:port; "" = off
-	PublicURL      string   `toml:"public_url"` // as patrons reach it, without a path
+	PublicURL      string   `toml:"public_url"` // base URL for patrons, without a path
 	StaffHost      string   `toml:"staff_host"`
 	FilesHost      string   `toml:"files_host"`
 	Sites          []string `toml:"sites"`            // origins that may embed the widget
 	TrustedProxies []string `toml:"trusted_proxies"`  // addresses or CIDR networks
 	CampusNetworks []string `toml:"campus_networks"`  // addresses or CIDR networks that many people share
-	CampusLimits   int      `toml:"campus_limits"`    // how many times the ordinary limits of a network these have
+	CampusLimits   int      `toml:"campus_limits"`    // multiplier for the limits of CampusNetworks
 	MetricsFrom    []string `toml:"metrics_networks"` // addresses or CIDR networks that may read /metrics, beside loopback
-	MetricsListen  string   `toml:"metrics_listen"`   // host:port, plain; "" = /metrics is where the pages are
-	PageTitles     bool     `toml:"keep_page_titles"` // of the pages that patrons ask on
-	DemoPage       bool     `toml:"demo_page"`        // a made-up library's page with the widget at /
+	MetricsListen  string   `toml:"metrics_listen"`   // host:port, plain; "" = use the main listeners
+	PageTitles     bool     `toml:"keep_page_titles"` // record the titles of referring pages
+	DemoPage       bool     `toml:"demo_page"`        // serve a fictional library's page with the widget at /
 	PlainOK        bool     `toml:"allow_plain_text_off_loopback"`
 }
 
@@ -71,10 +71,10 @@ type XMPP struct {
 	Component Component `toml:"component"`
 }
 
-// PlainLogin reports whether staff may sign in without TLS: where the file explicitly allows it, or nobody else can read along and there is
-// no certificate.
+// PlainLogin reports whether XMPP logins are allowed without TLS: either explicitly, or because the
+// listener is on loopback and there is no certificate.
 func (c *Config) PlainLogin() bool {
-	return c.XMPP.PlainOK || c.TLS.Cert == "" && loopback(c.XMPP.Listen)
+	return c.XMPP.PlainOK || (c.TLS.Cert == "" && isLocalOnly(c.XMPP.Listen))
 }
 
 // TLS names the certificate of the web and the XMPP server, PEM files relative to the configuration file.
@@ -88,43 +88,44 @@ type TLS struct {
 // Cluster configures the node's connections to the desk's other nodes.
 type Cluster struct {
 	ID      string          `toml:"id"`
-	Listen  string          `toml:"listen"`  // host:port between nodes, mutual TLS; "" on a desk of one node that can't grow
-	Address string          `toml:"address"` // host:port where the others reach this node; "" = listen
+	Listen  string          `toml:"listen"`  // host:port for peers, mutual TLS; "" = single node only
+	Address string          `toml:"address"` // host:port advertised to peers; "" = Listen
 	CA      string          `toml:"ca"`
 	Cert    string          `toml:"cert"`
 	Key     string          `toml:"key"`
 	Profile string          `toml:"profile"` // "fast" or "slow-disk"
-	Reserve int             `toml:"reserve"` // MB of the disk that stay free
-	Hold    bool            `toml:"hold"`    // stay at the feature level that the desk has; so does holdFile
+	Reserve int             `toml:"reserve"` // disk space to keep free, in MB
+	Hold    bool            `toml:"hold"`    // don't raise the feature level; see also holdFile
 	Peers   map[string]Peer `toml:"peers"`   // by node id, this node included
 }
 
-// PeerAddress returns the host:port at which the other nodes reach this one, or "" if nothing says it.
+// PeerAddress returns the host:port advertised to peers, or "" if it cannot be determined.
 func (c Cluster) PeerAddress() string {
 	if named := cmp.Or(c.Peers[c.ID].Address, c.Address); named != "" {
 		return named
 	}
+
 	host, port, err := net.SplitHostPort(c.Listen)
 	ip, ierr := netip.ParseAddr(host)
-	if err != nil || host == "" || port == "0" || ierr == nil && ip.IsUnspecified() {
+	if err != nil || host == "" || port == "0" || (ierr == nil && ip.IsUnspecified()) {
 		return ""
 	}
 	return c.Listen
 }
 
-// Peer has the addresses at which the others reach a node of the desk.
+// Peer holds the addresses of one cluster node.
 type Peer struct {
-	Address string `toml:"address"` // host:port between nodes
-	URL     string `toml:"url"`     // where a patron's page reaches it
+	Address string `toml:"address"` // host:port for cluster traffic
+	URL     string `toml:"url"`     // base URL for patrons
 }
 
-// Limits are the limits on what one source may ask of the desk.
+// Limits holds the rate and size limits for clients.
 type Limits struct {
-	LinesBurst     int     `toml:"lines_burst"`      // lines at once in a chat
-	LinesPerSecond float64 `toml:"lines_per_second"` // refill
-	ChatsPerMinute int     `toml:"chats_per_minute"` // opened, a network
-	Sockets        int     `toml:"sockets"`          // open at once, a network
-	RingsPerMinute int     `toml:"rings_per_minute"` // to one person; above it rings are bundled
+	LinesBurst     int     `toml:"lines_burst"`      // message burst per chat
+	LinesPerSecond float64 `toml:"lines_per_second"` // refill rate of LinesBurst
+	ChatsPerMinute int     `toml:"chats_per_minute"` // new chats per network
+	Sockets        int     `toml:"sockets"`          // concurrent connections per network
+	RingsPerMinute int     `toml:"rings_per_minute"` // per staff member; further rings are batched
 	BodyBytes      int     `toml:"body_bytes"`       // HTTP body and WebSocket frame
 	StanzaBytes    int     `toml:"stanza_bytes"`     // XMPP stanza after login
 }
@@ -154,7 +155,8 @@ func Default() Config {
 		HTTP: HTTP{
 			Listen: "127.0.0.1:8080", PublicURL: "http://localhost:8080",
 			StaffHost: "staff.localhost", FilesHost: "files.localhost",
-			Sites: []string{}, TrustedProxies: []string{}, CampusNetworks: []string{}, CampusLimits: 50, MetricsFrom: []string{},
+			Sites: []string{}, TrustedProxies: []string{}, MetricsFrom: []string{},
+			CampusNetworks: []string{}, CampusLimits: 50,
 		},
 		XMPP:    XMPP{Listen: "127.0.0.1:5222"},
 		Mail:    defaultMail(),
@@ -171,13 +173,14 @@ func Default() Config {
 		Clocks: map[string]Duration{},
 		Log:    Log{Level: "info", Format: "text"},
 	}
+
 	for _, i := range desk.Clocks() {
 		c.Clocks[i.Name] = Duration{i.Default}
 	}
 	return c
 }
 
-// Profiles of the cluster's timing.
+// Values of Cluster.Profile, which selects the Raft timeouts.
 const (
 	ProfileFast     = "fast"
 	ProfileSlowDisk = "slow-disk"
@@ -186,20 +189,23 @@ const (
 // Clone returns a copy that shares no map or slice with c.
 func (c *Config) Clone() Config {
 	n := *c
-	n.Clocks, n.Cluster.Peers = maps.Clone(c.Clocks), maps.Clone(c.Cluster.Peers)
+	n.Clocks = maps.Clone(c.Clocks)
+	n.Cluster.Peers = maps.Clone(c.Cluster.Peers)
+
 	for _, list := range []*[]string{
 		&n.HTTP.Sites, &n.HTTP.TrustedProxies, &n.HTTP.CampusNetworks, &n.HTTP.MetricsFrom, &n.Mail.DKIMKeys,
 		&n.Alarm.Targets, &n.Alarm.Networks, &n.OIDC.Scopes, &n.Groups.Roles, &n.Groups.Departments,
 	} {
 		*list = append([]string{}, *list...)
 	}
+
 	return n
 }
 
-// File is a file that a configuration names.
+// File is a file path and the configuration key that holds it.
 type File struct{ Key, Path string }
 
-// Files returns the files that the configuration names for reading.
+// Files returns the configured input files, such as certificates and passwords.
 func (c *Config) Files() (all []File) {
 	c.eachFile(func(key string, path *string) {
 		if *path != "" {
@@ -209,7 +215,7 @@ func (c *Config) Files() (all []File) {
 	return all
 }
 
-// eachFile calls f for each key that can name such a file.
+// eachFile calls f for each key that holds the path of an input file.
 func (c *Config) eachFile(f func(key string, path *string)) {
 	f("tls.cert", &c.TLS.Cert)
 	f("tls.key", &c.TLS.Key)
@@ -229,8 +235,8 @@ func (c *Config) eachFile(f func(key string, path *string)) {
 	}
 }
 
-// resolve makes the paths of c absolute, relative ones taken from base.
-func (c *Config) resolve(base string) {
+// resolvePaths makes the relative paths in c absolute by joining them to base.
+func (c *Config) resolvePaths(base string) {
 	absolute := func(_ string, path *string) {
 		if *path != "" && !filepath.IsAbs(*path) {
 			*path = filepath.Join(base, *path)

@@ -26,7 +26,7 @@ func TestSampleEqualsDefaults(t *testing.T) {
 }
 
 func TestSampleExplainsEveryKey(t *testing.T) {
-	at := lines([]byte(Sample()))
+	at := keyLines([]byte(Sample()))
 	all := strings.Split(Sample(), "\n")
 	for _, key := range Keys() {
 		if strings.HasPrefix(key, "cluster.peers.") {
@@ -36,6 +36,7 @@ func TestSampleExplainsEveryKey(t *testing.T) {
 			}
 			continue
 		}
+
 		line, ok := at[key]
 		if !ok {
 			t.Errorf("%s is not in the sample", key)
@@ -51,7 +52,10 @@ func TestEncodeReadsBack(t *testing.T) {
 	c := Default()
 	c.Cluster.Peers["n0"] = Peer{Address: "127.0.0.1:7400", URL: "http://localhost:8080"}
 	c.Cluster.Peers["n1"] = Peer{Address: "127.0.0.1:7401"}
-	c.Cluster.Listen, c.Cluster.CA, c.Cluster.Cert, c.Cluster.Key = "127.0.0.1:7400", "ca.pem", "n0.pem", "n0.key"
+	c.Cluster.Listen = "127.0.0.1:7400"
+	c.Cluster.CA = "ca.pem"
+	c.Cluster.Cert = "n0.pem"
+	c.Cluster.Key = "n0.key"
 	c.Clocks["transfer"] = Duration{1500 * time.Millisecond}
 	c.HTTP.Sites = []string{"https://www.library.example"}
 	c.Desk.Name = `The "Big" Library \ Ω`
@@ -60,12 +64,13 @@ func TestEncodeReadsBack(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, b)
 	}
+
 	if d := cmp.Diff(c, got); d != "" {
 		t.Errorf("(-written +read):\n%s", d)
 	}
 }
 
-func TestMistakesAreToldAtOnceWithTheirLines(t *testing.T) {
+func TestAllErrorsAreReportedWithLines(t *testing.T) {
 	const file = `[desk]
 domain = "Desk Example"
 nmae = "X"
@@ -87,22 +92,27 @@ lines_burst = "many"
 [log]
 level = "loud"
 `
+
 	_, err := Parse("refdesk.toml", []byte(file))
 	var ps Problems
 	if !errors.As(err, &ps) {
 		t.Fatalf("got %v, want Problems", err)
 	}
+
 	got := map[string]int{}
 	for _, p := range ps {
 		got[p.Key] = p.Line
 	}
+
 	want := map[string]int{
 		"desk.domain": 2, "desk.nmae": 3, "http.listen": 6, "http.sites": 7, "http.trusted_proxies": 8, "clocks.transfer": 11,
 		"clocks.ring_repeat": 12, "clocks.claim_deadlin": 13, "clocks.held": 14, "limits.lines_burst": 17, "log.level": 20,
 	}
+
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("problems (-want +got):\n%s\n%v", d, err)
 	}
+
 	for _, part := range []string{
 		"refdesk.toml:3: desk.nmae: there is no such key; did you mean desk.name?",
 		"refdesk.toml:13: clocks.claim_deadlin: there is no such key; did you mean clocks.claim_deadline?",
@@ -114,7 +124,7 @@ level = "loud"
 	}
 }
 
-func TestRefused(t *testing.T) {
+func TestInvalidConfig(t *testing.T) {
 	for name, tc := range map[string]struct{ file, key string }{
 		"no TOML at all":                           {"[desk\n", ""},
 		"a key twice":                              {"[desk]\nname = \"a\"\nname = \"b\"\n", ""},
@@ -160,6 +170,7 @@ func TestRefused(t *testing.T) {
 			if !errors.As(err, &ps) {
 				t.Fatalf("got %v, want Problems", err)
 			}
+
 			for _, p := range ps {
 				if p.Key == tc.key && p.Text != "" && (p.Line > 0 || !strings.Contains(tc.file, tc.key)) {
 					return
@@ -170,25 +181,28 @@ func TestRefused(t *testing.T) {
 	}
 }
 
-// A node starts with keys that it doesn't know; a wrong value is a mistake all the same, and all is told at once.
+// A node starts with keys that it doesn't know; a wrong value is a mistake all the same, and all is
+// told at once.
 func TestUnknownKeysAreLeftOut(t *testing.T) {
 	const file = "[desk]\nname = \"Willow\"\nnmae = \"X\"\n[post]\nhost = \"a\"\n"
 	c, unknown, err := ParseKnown("f", []byte(file))
 	if err != nil || c.Desk.Name != "Willow" || len(unknown) != 2 || unknown[0].Line != 3 || !strings.Contains(unknown.Error(), "did you mean desk.name?") {
 		t.Errorf("%q, unknown %v, error %v", c.Desk.Name, unknown, err)
 	}
+
 	for _, wrong := range []string{"[log]\nlevel = 3\n", "desk = 3\n", "[desk.name]\nx = 1\n", "[[cluster.peers]]\nid = 1\n"} {
 		var ps Problems
 		if _, _, err := ParseKnown("f", []byte("post = 1\n"+wrong)); !errors.As(err, &ps) || len(ps) != 2 {
 			t.Errorf("%q: %v", wrong, err)
 		}
 	}
+
 	if _, _, err := ParseKnown("f", nil, "desk.nmae=X"); err == nil {
 		t.Error("an unknown key of the command line is left out")
 	}
 }
 
-func TestInsecurePassesOnlyInWords(t *testing.T) {
+func TestInsecureSettingsNeedOptIn(t *testing.T) {
 	const file = "[http]\nlisten = \":8080\"\nallow_plain_text_off_loopback = true\n[xmpp]\nlisten = \":5222\"\nallow_login_without_tls = true\n" +
 		"[xmpp.component]\nserver = \"xmpp.library.example:5347\"\nsecret = \"x\"\nstaff_domain = \"library.example\"\nprotected_by_tunnel = true\n"
 	if _, err := Parse("f", []byte(file)); err != nil {
@@ -196,11 +210,12 @@ func TestInsecurePassesOnlyInWords(t *testing.T) {
 	}
 }
 
-func TestTheDocumentedLinkIsRead(t *testing.T) {
+func TestDocumentedComponentConfig(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/xmpp-server.md")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_, rest, _ := strings.Cut(string(text), "```toml\n")
 	example, _, _ := strings.Cut(rest, "```")
 	c, err := Parse("f", []byte(example))
@@ -220,15 +235,20 @@ func TestSet(t *testing.T) {
 			t.Errorf("%s: %v", o, err)
 		}
 	}
+
 	want := Default()
 	want.Clocks["transfer"], want.Clocks["held"] = Duration{90 * time.Second}, Duration{3 * time.Minute}
-	want.Limits.LinesBurst, want.Limits.LinesPerSecond, want.Desk.Name = 5, 3, "St. John's"
-	want.HTTP.Sites, want.HTTP.CampusNetworks = []string{"https://a.example", "https://b.example"}, []string{"192.0.2.0/24"}
+	want.Limits.LinesBurst = 5
+	want.Limits.LinesPerSecond = 3
+	want.Desk.Name = "St. John's"
+	want.HTTP.Sites = []string{"https://a.example", "https://b.example"}
+	want.HTTP.CampusNetworks = []string{"192.0.2.0/24"}
 	want.HTTP.PlainOK = true
 	want.Cluster.Peers["n1"] = Peer{Address: "127.0.0.1:9"}
 	if d := cmp.Diff(want, c); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
 	}
+
 	for _, o := range []string{"", "x", "=1", "clocks=1s", "clocks.nope=1s", "clocks.transfer=soon", "limits.sockets=two", "a.b.c=1", "desk.name.x=1", "limits.sockets=1\nlog.level=1"} {
 		before := c.Clone()
 		if err := Set(&c, o); err == nil {
@@ -255,6 +275,7 @@ func TestLoadTakesPathsFromTheFile(t *testing.T) {
 	if err := os.WriteFile(file, []byte("[desk]\ndir = \"state\"\n[tls]\ncert = \"c.pem\"\nkey = \"/k.pem\"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	c, err := Load(file)
 	if err != nil {
 		t.Fatal(err)
@@ -265,12 +286,13 @@ func TestLoadTakesPathsFromTheFile(t *testing.T) {
 	if _, err := Load(filepath.Join(dir, "none.toml")); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("got %v", err)
 	}
+
 	if _, err := Load(dir); err == nil {
 		t.Error("a folder was read as a file")
 	}
 }
 
-func TestAFileHoldsToo(t *testing.T) {
+func TestHoldFile(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "refdesk.toml")
 	if err := os.WriteFile(file, []byte("[cluster]\nid = \"n0\"\n"), 0o600); err != nil {
@@ -282,6 +304,7 @@ func TestAFileHoldsToo(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "hold"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	if c, err := Load(file); err != nil || !c.Cluster.Hold {
 		t.Errorf("with it: %v, %v", c.Cluster.Hold, err)
 	}
@@ -292,6 +315,7 @@ func FuzzParse(f *testing.F) {
 	f.Add("[clocks]\ntransfer = [1,\n2]\nheld = \"x\"\n")
 	f.Add("a.b = { c = 1 }\n[[cluster.peers]]\nid = 1\n")
 	f.Add("[cluster.peers.n0]\naddress = 1\n[cluster.peers.\"\"]\n")
+
 	f.Fuzz(func(t *testing.T, text string) {
 		c, err := Parse("f", []byte(text))
 		if err != nil {
@@ -300,6 +324,7 @@ func FuzzParse(f *testing.F) {
 			}
 			return
 		}
+
 		b := c.Encode()
 		again, err := Parse("f", b)
 		if err != nil {
@@ -311,21 +336,22 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
-// TestAnEditorsMark: Windows' editor begins a file with a byte order mark.
-func TestAnEditorsMark(t *testing.T) {
+// TestByteOrderMark: Windows' editor begins a file with a byte order mark.
+func TestByteOrderMark(t *testing.T) {
 	c, err := Parse("refdesk.toml", []byte("\ufeff[desk]\r\nname = \"Willow\"\r\n"))
 	if err != nil || c.Desk.Name != "Willow" {
 		t.Errorf("%q, %v", c.Desk.Name, err)
 	}
 }
 
-// TestReleasedFilesAreKnown: configurations that `refdesk init` of each release wrote have no unknown keys. A released key therefore
-// stays in Config, even when nothing reads it any more.
+// TestReleasedFilesAreKnown: configurations that `refdesk init` of each release wrote have no
+// unknown keys. A released key therefore stays in Config, even when nothing reads it any more.
 func TestReleasedFilesAreKnown(t *testing.T) {
 	files, err := filepath.Glob("testdata/refdesk-*.toml")
 	if err != nil || len(files) == 0 {
 		t.Fatal(files, err)
 	}
+
 	for _, file := range files {
 		if _, unknown, err := Read(file); err != nil || len(unknown) > 0 {
 			t.Errorf("%s: %v, unknown: %v", file, err, unknown)
@@ -336,7 +362,7 @@ func TestReleasedFilesAreKnown(t *testing.T) {
 func TestCloneSharesNoList(t *testing.T) {
 	c := Default()
 	var lists []string
-	for key, typ := range leaves() {
+	for key, typ := range keyTypes() {
 		if typ.Kind() == reflect.Slice {
 			lists = append(lists, key)
 			if err := Set(&c, key+"=old"); err != nil {
@@ -344,6 +370,7 @@ func TestCloneSharesNoList(t *testing.T) {
 			}
 		}
 	}
+
 	clone := c.Clone()
 	for _, section := range reflect.ValueOf(clone).Fields() {
 		if section.Kind() != reflect.Struct {
@@ -355,6 +382,7 @@ func TestCloneSharesNoList(t *testing.T) {
 			}
 		}
 	}
+
 	slices.Sort(lists)
 	if got := Differences(&c, &clone); !slices.Equal(got, lists) {
 		t.Errorf("the clone has its own %v; want %v", got, lists)

@@ -17,39 +17,49 @@ import (
 	"github.com/pelletier/go-toml/v2/unstable"
 )
 
-// maxFile is the largest configuration file that is read, in bytes.
-const maxFile = 1 << 20
+// maxFileSize is the largest configuration file that is read, in bytes.
+const maxFileSize = 1 << 20
 
-// holdFile is a file beside the configuration that has the same effect as hold = true under [cluster]. It may be there before an upgrade
-// and after the way back: programs that don't know the key refuse a configuration with it.
+// holdFile is a marker file next to the configuration, equivalent to cluster.hold = true. Unlike
+// the key, which older releases reject, it can exist before an upgrade and after a rollback.
 const holdFile = "hold"
 
-// Read reads, completes and validates the file, then applies overrides of the form KEY=VALUE (dotted keys). Paths come
-// back absolute, relative ones taken from the file's folder. Keys that this program doesn't know are left out and come back as
-// problems of their own. The error is Problems, or names the file that could not be read.
+// Read loads file over the defaults, applies KEY=VALUE overrides (see Set) and validates the
+// result. Relative paths are resolved against the file's directory. Unknown keys are skipped and
+// returned separately. err is either Problems or a failure to read the file.
 func Read(file string, overrides ...string) (c Config, unknown Problems, err error) {
 	info, err := os.Stat(file)
 	if err != nil {
 		return Config{}, nil, fmt.Errorf("read configuration: %w", err)
 	}
-	if info.Size() > maxFile {
+	if info.Size() > maxFileSize {
 		return Config{}, nil, fmt.Errorf("read configuration %s: larger than 1 MiB, so it is no configuration", file)
 	}
+
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return Config{}, nil, fmt.Errorf("read configuration: %w", err)
 	}
-	if len(bytes.TrimSpace(data)) == 0 { // a desk that runs with the defaults would be another one
-		return Config{}, nil, Problems{{File: file, Line: 1, Text: "the file is empty; put a copy of your configuration there, or make a new desk with refdesk init"}}
+
+	if len(bytes.TrimSpace(data)) == 0 { // running on the defaults would silently start a different desk
+		return Config{}, nil, Problems{{
+			File: file,
+			Line: 1,
+			Text: "the file is empty; put a copy of your configuration there, or make a new desk with refdesk init",
+		}}
 	}
-	if c, unknown, err = ParseKnown(file, data, overrides...); err != nil {
+
+	c, unknown, err = ParseKnown(file, data, overrides...)
+	if err != nil {
 		return Config{}, nil, err
 	}
+
 	base, err := filepath.Abs(filepath.Dir(file))
 	if err != nil {
 		return Config{}, nil, fmt.Errorf("read configuration %s: %w", file, err)
 	}
-	c.resolve(base)
+
+	c.resolvePaths(base)
 	if _, err := os.Stat(filepath.Join(base, holdFile)); err == nil {
 		c.Cluster.Hold = true
 	}
@@ -73,50 +83,59 @@ func strict(c Config, unknown Problems, err error) (Config, error) {
 	return c, nil
 }
 
-// ParseKnown decodes data over the defaults, applies the overrides (see Set) and validates. Name stands for the file in Problems. Paths
-// stay as they are written. Unknown keys in data are left out and come back; those of an override are mistakes.
+// ParseKnown decodes data over the defaults, applies the overrides (see Set) and validates the
+// result. name is the file name used in Problems. Paths are not resolved. Unknown keys in data are
+// skipped and returned separately; in an override they are errors.
 func ParseKnown(name string, data []byte, overrides ...string) (c Config, unknown Problems, err error) {
 	c = Default()
-	data = bytes.TrimPrefix(data, []byte("\ufeff")) // some editors put it there
-	data, broken, ok := withoutMistakes(name, data)
+	data = bytes.TrimPrefix(data, []byte("\ufeff")) // byte order mark
+	data, broken, ok := dropSyntaxErrors(name, data)
 	if !ok {
 		return Config{}, nil, broken.sorted()
 	}
-	at := lines(data)
-	problems, unknown := decode(&c, name, data, at)
+
+	lineByKey := keyLines(data)
+	problems, unknown := decode(&c, name, data, lineByKey)
 	problems = append(broken, problems...)
 	for _, o := range overrides {
 		if p, wrong := errors.AsType[Problem](Set(&c, o)); wrong {
 			problems = append(problems, p)
 		}
 	}
-	told := map[string]bool{}
+
+	reported := map[string]bool{}
 	for _, p := range problems {
-		told[p.Key] = true
+		reported[p.Key] = true
 	}
+
 	for _, p := range c.check() {
-		if !told[p.Key] { // a value that couldn't be read still has its default
-			problems = append(problems, Problem{File: name, Line: lineOf(at, p.Key), Key: p.Key, Text: p.Text})
+		if !reported[p.Key] { // a value that couldn't be read still has its default
+			problems = append(problems, Problem{File: name, Line: lineOf(lineByKey, p.Key), Key: p.Key, Text: p.Text})
 		}
 	}
+
 	if len(problems) > 0 {
 		return Config{}, nil, append(problems, unknown...).sorted()
 	}
 	return c, unknown.sorted(), nil
 }
 
-// decode reads data into c value by value, so that one wrong value doesn't hide the next. Unknown keys are told apart from mistakes.
-func decode(c *Config, name string, data []byte, at map[string]int) (problems, unknown Problems) {
+// decode reads data into c one value at a time, so that one error doesn't hide the next. It returns
+// unknown keys separately.
+func decode(c *Config, name string, data []byte, lineByKey map[string]int) (problems, unknown Problems) {
 	var all map[string]any
-	if err := toml.Unmarshal(data, &all); err != nil { // withoutMistakes has read it
+	if err := toml.Unmarshal(data, &all); err != nil { // already parsed by dropSyntaxErrors
 		return Problems{{File: name, Text: err.Error()}}, nil
 	}
-	each(nil, all, func(path []string, value any) {
+
+	walkValues(nil, all, func(path []string, value any) {
 		if p, ok := assign(c, path, value); !ok {
-			p.File, p.Line = name, at[p.Key]
+			p.File = name
+			p.Line = lineByKey[p.Key]
 			for n := len(path); p.Line == 0 && n > 0; n-- { // in an inline table, or an empty one
-				p.Line = at[strings.Join(path[:n], ".")]
+				p.Line = lineByKey[strings.Join(path[:n], ".")]
 			}
+
 			if p.Unknown {
 				unknown = append(unknown, p)
 			} else {
@@ -124,18 +143,19 @@ func decode(c *Config, name string, data []byte, at map[string]int) (problems, u
 			}
 		}
 	})
+
 	return problems, unknown
 }
 
-// each calls f for each value that isn't a table, and for each empty table.
-func each(path []string, v any, f func(path []string, value any)) {
+// walkValues calls f for each value that isn't a table, and for each empty table.
+func walkValues(path []string, v any, f func(path []string, value any)) {
 	table, ok := v.(map[string]any)
-	if !ok || len(table) == 0 && len(path) > 0 {
+	if !ok || (len(table) == 0 && len(path) > 0) {
 		f(path, v)
 		return
 	}
 	for _, k := range slices.Sorted(maps.Keys(table)) {
-		each(append(slices.Clone(path), k), table[k], f)
+		walkValues(append(slices.Clone(path), k), table[k], f)
 	}
 }
 
@@ -145,13 +165,15 @@ func assign(c *Config, path []string, value any) (Problem, bool) {
 	if _, ok := value.(map[string]any); ok && isTable(key) {
 		return Problem{}, true
 	}
-	if leafOf(key) == nil {
+	if keyType(key) == nil {
 		return unknownKey(key), false
 	}
+
 	doc := value
 	for _, k := range slices.Backward(path) {
 		doc = map[string]any{k: doc}
 	}
+
 	b, err := toml.Marshal(doc)
 	n := c.Clone()
 	if err == nil {
@@ -159,35 +181,39 @@ func assign(c *Config, path []string, value any) (Problem, bool) {
 		d.DisallowUnknownFields()
 		err = d.Decode(&n)
 	}
+
 	if err != nil {
-		return Problem{Key: key, Text: "write " + expected(key)}, false
+		return Problem{Key: key, Text: "write " + describeType(key)}, false
 	}
+
 	*c = n
 	return Problem{}, true
 }
 
 // lineOf returns the line of a key or of the first key below it, or 0.
-func lineOf(at map[string]int, key string) int {
-	line := at[key]
-	for k, n := range at {
-		if at[key] == 0 && strings.HasPrefix(k, key+".") && (line == 0 || n < line) {
+func lineOf(lineByKey map[string]int, key string) int {
+	line := lineByKey[key]
+	for k, n := range lineByKey {
+		if lineByKey[key] == 0 && strings.HasPrefix(k, key+".") && (line == 0 || n < line) {
 			line = n
 		}
 	}
 	return line
 }
 
-// lines returns the line of each dotted key. What can't be parsed is left out.
-func lines(data []byte) map[string]int {
-	at := map[string]int{}
+// keyLines returns the line of each dotted key. What can't be parsed is left out.
+func keyLines(data []byte) map[string]int {
+	lineByKey := map[string]int{}
 	var p unstable.Parser
 	p.Reset(data)
 	table := ""
+
 	for p.NextExpression() {
 		e := p.Expression()
 		if e.Kind != unstable.KeyValue && e.Kind != unstable.Table && e.Kind != unstable.ArrayTable {
 			continue
 		}
+
 		var parts []string
 		line := 0
 		for it := e.Key(); it.Next(); {
@@ -195,22 +221,24 @@ func lines(data []byte) map[string]int {
 			parts = append(parts, string(k.Data))
 			line = p.Shape(k.Raw).Start.Line
 		}
+
 		key := strings.Join(parts, ".")
 		if e.Kind != unstable.KeyValue {
 			table = key + "."
-			at[key] = line
+			lineByKey[key] = line
 			continue
 		}
-		at[table+key] = line
+		lineByKey[table+key] = line
 	}
-	return at
+
+	return lineByKey
 }
 
 // unknownKey returns the problem for a key that doesn't exist.
 func unknownKey(key string) Problem {
 	p := Problem{Key: key, Text: unknownText(key), Unknown: !isTable(key)}
 	for i, c := range key {
-		if c == '.' && leafOf(key[:i]) != nil { // a table where a value belongs
+		if c == '.' && keyType(key[:i]) != nil { // a table where a value belongs
 			p.Unknown = false
 		}
 	}

@@ -9,26 +9,26 @@ import (
 	"refdesk/cluster/egress"
 )
 
-// Mail configures how e-mail leaves the desk and comes in.
+// Mail configures incoming and outgoing email.
 type Mail struct {
-	Domain           string   `toml:"domain"` // of the desk's addresses; "" = desk.domain
+	Domain           string   `toml:"domain"` // email domain; "" = desk.domain
 	Listen           string   `toml:"listen"` // host:port, SMTP or LMTP in; "" = off
 	LMTP             bool     `toml:"lmtp"`
-	Server           string   `toml:"server"` // host:port, SMTP out; "" = mails stay on the outbox page
-	TLS              string   `toml:"tls"`    // of server and imap
+	Server           string   `toml:"server"` // host:port of the SMTP relay; "" = email stays in the outbox
+	TLS              string   `toml:"tls"`    // TLS mode for Server and IMAP
 	User             string   `toml:"user"`
 	PasswordFile     string   `toml:"password_file"`
 	IMAP             string   `toml:"imap"` // host:port, a mailbox to read; "" = none
 	IMAPUser         string   `toml:"imap_user"`
 	IMAPPasswordFile string   `toml:"imap_password_file"`
 	IMAPFolder       string   `toml:"imap_folder"`
-	MaxSize          int      `toml:"max_size"`  // of a mail that comes in, in MB
+	MaxSize          int      `toml:"max_size"`  // limit for incoming messages, in MB
 	DKIMKeys         []string `toml:"dkim_keys"` // files named for their selectors
-	Accounts         bool     `toml:"accounts"`  // use the mail accounts of the staff pages
-	FromName         string   `toml:"from_name"` // as patrons' mail programs show the library; "" = desk.name
+	Accounts         bool     `toml:"accounts"`  // use the email accounts configured in the staff pages
+	FromName         string   `toml:"from_name"` // display name in From; "" = desk.name
 }
 
-// The ways to encrypt a connection to a mail server.
+// Values of Mail.TLS.
 const (
 	MailStartTLS = "starttls"
 	MailTLS      = "tls"
@@ -39,30 +39,40 @@ func defaultMail() Mail {
 	return Mail{TLS: MailStartTLS, IMAPFolder: "INBOX", MaxSize: 40, Accounts: true, DKIMKeys: []string{}}
 }
 
-// MailDomain returns the domain of the desk's addresses.
+// MailDomain returns the domain of the desk's email addresses.
 func (c *Config) MailDomain() string { return cmp.Or(c.Mail.Domain, c.Desk.Domain) }
 
-func (c *Config) checkMail(v *checker) {
+func (c *Config) checkMail(v *validator) {
 	m := c.Mail
-	v.want(m.Domain == "" || IsHost(m.Domain), "mail.domain", "write a host name in small letters, such as library.example")
-	listen(v, "mail.listen", m.Listen, true)
-	v.want(!m.LMTP || m.Listen != "", "mail.lmtp", "needs mail.listen")
-	v.want(m.MaxSize >= 1 && m.MaxSize <= 500, "mail.max_size", "write a number of megabytes from 1 to 500")
-	v.want(m.TLS == MailStartTLS || m.TLS == MailTLS || m.TLS == MailPlain, "mail.tls", "write %q, %q or %q", MailStartTLS, MailTLS, MailPlain)
-	server(v, "mail.server", m.Server)
-	v.want(len(m.DKIMKeys) == 0 || m.Server != "", "mail.dkim_keys", "needs mail.server")
-	v.want(len(m.DKIMKeys) <= 4, "mail.dkim_keys", "name four files at most")
-	server(v, "mail.imap", m.IMAP)
-	v.want(m.User == "" || m.Server != "", "mail.user", "needs mail.server")
-	v.want((m.User == "") == (m.PasswordFile == ""), "mail.password_file", "user and password_file belong together")
-	v.want(m.User == "" || m.TLS != MailPlain || loopback(m.Server), "mail.tls", "the password would be readable on its way to %s; write starttls or tls", m.Server)
-	v.want(m.IMAP == "" || m.IMAPUser != "" && m.IMAPPasswordFile != "", "mail.imap_user", "mail.imap needs imap_user and imap_password_file")
-	v.want(m.IMAP == "" || m.TLS != MailPlain || loopback(m.IMAP), "mail.tls", "the password would be readable on its way to %s; write starttls or tls", m.IMAP)
-	v.want(m.IMAP == "" || m.IMAPFolder != "" && !strings.ContainsAny(m.IMAPFolder, "\r\n"), "mail.imap_folder", "write the folder's name, such as INBOX")
-	v.want(len(m.FromName) <= 200 && !strings.ContainsAny(m.FromName, "\r\n@"), "mail.from_name", "write the library's name, 200 bytes at most, without @")
+	v.require(m.Domain == "" || IsHost(m.Domain), "mail.domain",
+		"write a host name in small letters, such as library.example")
+	checkHostPort(v, "mail.listen", m.Listen, true)
+	v.require(!m.LMTP || m.Listen != "", "mail.lmtp", "needs mail.listen")
+	v.require(m.MaxSize >= 1 && m.MaxSize <= 500, "mail.max_size", "write a number of megabytes from 1 to 500")
+	v.require(m.TLS == MailStartTLS || m.TLS == MailTLS || m.TLS == MailPlain, "mail.tls",
+		"write %q, %q or %q", MailStartTLS, MailTLS, MailPlain)
+
+	checkServer(v, "mail.server", m.Server)
+	v.require(len(m.DKIMKeys) == 0 || m.Server != "", "mail.dkim_keys", "needs mail.server")
+	v.require(len(m.DKIMKeys) <= 4, "mail.dkim_keys", "name four files at most")
+	checkServer(v, "mail.imap", m.IMAP)
+	v.require(m.User == "" || m.Server != "", "mail.user", "needs mail.server")
+	v.require((m.User == "") == (m.PasswordFile == ""), "mail.password_file",
+		"user and password_file belong together")
+	v.require(m.User == "" || m.TLS != MailPlain || isLocalOnly(m.Server), "mail.tls",
+		"the password would be readable on its way to %s; write starttls or tls", m.Server)
+
+	v.require(m.IMAP == "" || (m.IMAPUser != "" && m.IMAPPasswordFile != ""), "mail.imap_user",
+		"mail.imap needs imap_user and imap_password_file")
+	v.require(m.IMAP == "" || m.TLS != MailPlain || isLocalOnly(m.IMAP), "mail.tls",
+		"the password would be readable on its way to %s; write starttls or tls", m.IMAP)
+	v.require(m.IMAP == "" || (m.IMAPFolder != "" && !strings.ContainsAny(m.IMAPFolder, "\r\n")), "mail.imap_folder",
+		"write the folder's name, such as INBOX")
+	v.require(len(m.FromName) <= 200 && !strings.ContainsAny(m.FromName, "\r\n@"), "mail.from_name",
+		"write the library's name, 200 bytes at most, without @")
 }
 
-// server checks the host:port of somebody else's server.
-func server(v *checker, key, addr string) {
-	v.want(addr == "" || egress.IsServer(addr), key, "%q is no server; write host:port, such as mail.example:587", addr)
+// checkServer validates the host:port of a remote server.
+func checkServer(v *validator, key, addr string) {
+	v.require(addr == "" || egress.IsServer(addr), key, "%q is no server; write host:port, such as mail.example:587", addr)
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestMailRefused(t *testing.T) {
+func TestInvalidMailConfig(t *testing.T) {
 	for name, tc := range map[string]struct{ file, key string }{
 		"LMTP without an address":              {"lmtp = true", "mail.lmtp"},
 		"no address to listen on":              {`listen = "2525"`, "mail.listen"},
@@ -33,6 +33,7 @@ func TestMailRefused(t *testing.T) {
 			if !errors.As(err, &ps) {
 				t.Fatalf("got %v, want Problems", err)
 			}
+
 			for _, p := range ps {
 				if p.Key == tc.key && p.Text != "" {
 					return
@@ -43,7 +44,7 @@ func TestMailRefused(t *testing.T) {
 	}
 }
 
-func TestMailTaken(t *testing.T) {
+func TestValidMailConfig(t *testing.T) {
 	c, err := Parse("f", []byte("[desk]\ndomain = \"library.example\"\n[mail]\nserver = \"mail.example:587\"\nuser = \"desk\"\npassword_file = \"p\"\n"+
 		"imap = \"mail.example:993\"\nimap_user = \"desk\"\nimap_password_file = \"q\"\n"))
 	if err != nil {
@@ -52,8 +53,9 @@ func TestMailTaken(t *testing.T) {
 	if c.MailDomain() != "library.example" || c.Mail.TLS != MailStartTLS {
 		t.Errorf("got domain %s, tls %s", c.MailDomain(), c.Mail.TLS)
 	}
+
 	base := t.TempDir()
-	c.resolve(base)
+	c.resolvePaths(base)
 	if c.Mail.PasswordFile != filepath.Join(base, "p") || c.Mail.IMAPPasswordFile != filepath.Join(base, "q") {
 		t.Errorf("the passwords' files are %s and %s; they lie beside the configuration", c.Mail.PasswordFile, c.Mail.IMAPPasswordFile)
 	}

@@ -7,8 +7,8 @@ import (
 	"net/netip"
 )
 
-// checkPorts finds addresses that two services want.
-func (c *Config) checkPorts(v *checker) {
+// checkPorts reports listeners whose addresses conflict.
+func (c *Config) checkPorts(v *validator) {
 	type service struct{ key, addr string }
 	var before []service
 	for _, s := range []service{
@@ -21,19 +21,20 @@ func (c *Config) checkPorts(v *checker) {
 		{"cluster.listen", c.Cluster.Listen},
 	} {
 		for _, b := range before {
-			v.want(!collide(s.addr, b.addr), s.key, "%s has that port already; choose another one for one of them", b.key)
+			v.require(!collide(s.addr, b.addr), s.key, "%s has that port already; choose another one for one of them", b.key)
 		}
 		before = append(before, s)
 	}
 }
 
-// collide reports whether one machine can't listen at both addresses.
+// collide reports whether two listen addresses conflict.
 func collide(a, b string) bool {
 	hostA, portA, errA := net.SplitHostPort(a)
 	hostB, portB, errB := net.SplitHostPort(b)
 	if errA != nil || errB != nil || portA != portB || portA == "0" {
 		return false
 	}
+
 	ipA, allA := listenIP(hostA)
 	ipB, allB := listenIP(hostB)
 	switch {
@@ -42,11 +43,12 @@ func collide(a, b string) bool {
 	case ipA.IsUnspecified() || ipB.IsUnspecified(): // 0.0.0.0
 		return ipA.Is4() && ipB.Is4()
 	}
+
 	return ipA.IsValid() && ipA == ipB
 }
 
-// listenIP returns the IP address of a host to listen at, and whether that means all addresses of the machine. A name has none, other than
-// localhost.
+// listenIP parses the host of a listen address and reports whether it is a dual-stack wildcard.
+// Names other than localhost are not resolved.
 func listenIP(host string) (ip netip.Addr, all bool) {
 	if host == "localhost" {
 		host = "127.0.0.1"

@@ -9,12 +9,12 @@ import (
 	"strings"
 )
 
-// Problem describes one mistake in a configuration.
+// Problem is one validation error in a configuration.
 type Problem struct {
 	File string // "" for --set
-	Line int    // from 1; 0 when the key is not in the file
-	Key  string // dotted; "" when the text is no TOML
-	Text string // one sentence that says what to write
+	Line int    // 1-based; 0 if the key is not in the file
+	Key  string // dotted key; "" for most syntax errors
+	Text string // how to fix it
 
 	Unknown bool // there is no such key
 }
@@ -29,13 +29,14 @@ func (p Problem) Error() string {
 		}
 		b.WriteString(": ")
 	}
+
 	if p.Key != "" {
 		b.WriteString(p.Key + ": ")
 	}
 	return b.String() + p.Text
 }
 
-// Problems lists every mistake in a configuration, in the order of the file.
+// Problems lists all validation errors, in file order.
 type Problems []Problem
 
 // Error returns one line for each problem.
@@ -62,23 +63,26 @@ func (ps Problems) sorted() Problems {
 	return ps
 }
 
-// nearest returns the name that looks most like the wrong one, or "" if none is near.
-func nearest(wrong string, names []string) string {
-	best, name := len(wrong)/2+1, ""
+// nearest returns the name most similar to a misspelled one, or "" if none is close.
+func nearest(misspelled string, names []string) string {
+	best := len(misspelled)/2 + 1
+	name := ""
 	for _, n := range names {
-		if d := distance(wrong, n); d < best {
-			best, name = d, n
+		if d := editDistance(misspelled, n); d < best {
+			best = d
+			name = n
 		}
 	}
 	return name
 }
 
-// distance returns the number of inserted, deleted and changed bytes between a and b.
-func distance(a, b string) int {
+// editDistance returns the Levenshtein distance between a and b, in bytes.
+func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j
 	}
+
 	for i := range len(a) {
 		prev := row[0]
 		row[0] = i + 1
@@ -91,5 +95,6 @@ func distance(a, b string) int {
 			row[j+1] = min(change, row[j]+1, prev+1)
 		}
 	}
+
 	return row[len(b)]
 }

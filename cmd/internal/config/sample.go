@@ -11,7 +11,8 @@ import (
 //go:embed sample.toml
 var sample string
 
-// Sample returns the commented sample file: every key with its default. It is the reference of the configuration.
+// Sample returns the commented sample file: every key with its default. It is the reference of the
+// configuration.
 func Sample() string { return sample }
 
 // Encode writes c as a file from which Parse reads the same configuration.
@@ -20,5 +21,7 @@ func (c *Config) Encode() []byte {
 	if err != nil {
 		panic(err) // TOML can hold every value of a Config
 	}
-	return append([]byte("# refdesk configuration. `refdesk check -c FILE` reads it; `refdesk config` explains every key.\n\n"), b...)
+
+	const header = "# refdesk configuration. `refdesk check -c FILE` reads it; `refdesk config` explains every key.\n\n"
+	return append([]byte(header), b...)
 }

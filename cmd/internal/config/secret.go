@@ -11,14 +11,15 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// Secret returns the password in a file's content: its first line, without the marks that editors put before and after that.
+// Secret returns the first line of a password file, without a byte order mark or line ending.
 func Secret(content []byte) string {
 	content, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), content) // PowerShell writes UTF-16
 	line, _, _ := strings.Cut(string(content), "\n")
 	return strings.TrimRight(line, "\r")
 }
 
-// ReadSecret returns the password in the file that a key names, or "" if it names none. An empty one is left to its server to refuse.
+// ReadSecret reads a password file, or returns "" if file is empty. key is used in errors. An empty
+// password is not an error here; the remote server will reject it.
 func ReadSecret(key, file string) (string, error) {
 	if file == "" {
 		return "", nil

@@ -21,11 +21,13 @@ func TestSecretsAsEditorsSaveThem(t *testing.T) {
 			}
 		}
 	}
+
 	for content, want := range map[string]string{"\xff\xfes\x00\xe9\x00\r\x00\n\x00": "sé", "s\xe9\n": "s\xe9", "x": "x", "": ""} {
 		if got := Secret([]byte(content)); got != want {
 			t.Errorf("%q reads %q", content, got)
 		}
 	}
+
 	if _, err := ReadSecret("ldap.password_file", file+"s"); err == nil || !strings.Contains(err.Error(), "ldap.password_file") {
 		t.Errorf("a file that isn't there: %v", err)
 	}

@@ -14,19 +14,22 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Set applies one override KEY=VALUE to c: the key dotted ("clocks.transfer", "cluster.peers.n1.address"), the value
-// as it stands in the file, quotes optional, lists as a TOML array or separated by commas. It does not validate; Parse
-// does. The error is a Problem.
+// Set applies a KEY=VALUE override to c. The key is dotted ("clocks.transfer",
+// "cluster.peers.n1.address"). The value is TOML, except that quotes are optional and lists may be
+// comma-separated. Set does not validate the result; Parse does. The error is a Problem.
 func Set(c *Config, override string) error {
 	key, value, ok := strings.Cut(override, "=")
-	key, value = strings.TrimSpace(key), strings.TrimSpace(value)
+	key = strings.TrimSpace(key)
+	value = strings.TrimSpace(value)
 	if !ok || key == "" {
 		return Problem{Key: override, Text: "write KEY=VALUE, for example clocks.transfer=30s"}
 	}
-	leaf := leafOf(key)
+
+	leaf := keyType(key)
 	if leaf == nil {
 		return Problem{Key: key, Text: unknownText(key)}
 	}
+
 	var one map[string]any
 	err := toml.Unmarshal([]byte("v = "+literal(leaf, value)), &one)
 	if v, ok := one["v"]; err == nil && ok && len(one) == 1 {
@@ -35,14 +38,15 @@ func Set(c *Config, override string) error {
 		}
 		return nil
 	}
-	return Problem{Key: key, Text: "write " + expected(key)}
+
+	return Problem{Key: key, Text: "write " + describeType(key)}
 }
 
-// Keys lists every key of a configuration, sorted. Keys of peers stand for each node's with "ID" in its place.
-func Keys() []string { return slices.Sorted(maps.Keys(leaves())) }
+// Keys returns all configuration keys, sorted. Peer keys have "ID" in place of the node ID.
+func Keys() []string { return slices.Sorted(maps.Keys(keyTypes())) }
 
-// leaves maps each dotted key to the type of its value.
-func leaves() map[string]reflect.Type {
+// keyTypes maps each dotted key to the type of its value.
+func keyTypes() map[string]reflect.Type {
 	m := map[string]reflect.Type{}
 	var walk func(prefix string, t reflect.Type)
 	walk = func(prefix string, t reflect.Type) {
@@ -62,17 +66,18 @@ func leaves() map[string]reflect.Type {
 			}
 		}
 	}
+
 	walk("", reflect.TypeFor[Config]())
 	return m
 }
 
-// leafOf returns the type of the value at a dotted key, or nil if there is no such key.
-func leafOf(key string) reflect.Type {
+// keyType returns the type of the value at a dotted key, or nil if there is no such key.
+func keyType(key string) reflect.Type {
 	if parts := strings.Split(key, "."); len(parts) == 4 && parts[1] == "peers" {
 		parts[2] = "ID"
 		key = strings.Join(parts, ".")
 	}
-	return leaves()[key]
+	return keyTypes()[key]
 }
 
 // isTable reports whether a dotted key is a table that holds keys.
@@ -80,7 +85,8 @@ func isTable(key string) bool {
 	if parts := strings.Split(key, "."); len(parts) == 3 && parts[1] == "peers" {
 		key = "cluster.peers.ID"
 	}
-	for k := range leaves() {
+
+	for k := range keyTypes() {
 		if strings.HasPrefix(k, key+".") {
 			return true
 		}
@@ -88,9 +94,9 @@ func isTable(key string) bool {
 	return false
 }
 
-// expected describes what the value of a key looks like.
-func expected(key string) string {
-	t := leafOf(key)
+// describeType describes what the value of a key looks like.
+func describeType(key string) string {
+	t := keyType(key)
 	switch {
 	case t == reflect.TypeFor[Duration]():
 		return `a duration such as "20s", "5m" or "1h30m"`
@@ -103,6 +109,7 @@ func expected(key string) string {
 	case t.Kind() == reflect.Float64:
 		return "a number"
 	}
+
 	return `a list of texts such as ["a", "b"]`
 }
 
@@ -113,9 +120,11 @@ func literal(t reflect.Type, value string) string {
 		if strings.HasPrefix(value, "[") {
 			return value
 		}
+
 		var items []string
 		for _, v := range strings.Split(value, ",") {
-			if v = strings.TrimSpace(v); v != "" {
+			v = strings.TrimSpace(v)
+			if v != "" {
 				items = append(items, quote(v))
 			}
 		}
@@ -146,5 +155,6 @@ func quote(s string) string {
 			b.WriteRune(r)
 		}
 	}
+
 	return b.String() + `"`
 }

@@ -15,16 +15,16 @@ import (
 // OIDC configures an OpenID Connect provider at which staff sign in.
 type OIDC struct {
 	Issuer     string   `toml:"issuer"` // "" = off
-	Name       string   `toml:"name"`   // of the accounts there, as people call them
+	Name       string   `toml:"name"`   // what staff call these accounts, shown at sign-in
 	ClientID   string   `toml:"client_id"`
 	SecretFile string   `toml:"secret_file"`
-	Scopes     []string `toml:"scopes"`  // beside openid
-	Account    string   `toml:"account"` // claims
+	Scopes     []string `toml:"scopes"`  // in addition to openid
+	Account    string   `toml:"account"` // claim that holds the username
 	Groups     string   `toml:"groups"`
-	Domain     string   `toml:"domain"` // of Google Workspace; "" = everybody whom the provider knows
+	Domain     string   `toml:"domain"` // required Google Workspace domain; "" = any
 }
 
-// LDAP configures a directory whose passwords open the staff pages, and whose people are the desk's.
+// LDAP configures staff authentication and account synchronisation against an LDAP directory.
 type LDAP struct {
 	URL          string `toml:"url"` // "" = off
 	CA           string `toml:"ca"`
@@ -32,36 +32,46 @@ type LDAP struct {
 	PasswordFile string `toml:"password_file"`
 	Base         string `toml:"base"`
 	Filter       string `toml:"filter"`
-	Account      string `toml:"account"` // attributes
+	Account      string `toml:"account"` // Account through Subject are attribute names
 	Name         string `toml:"name"`
 	Email        string `toml:"email"`
 	Groups       string `toml:"groups"`
 	Subject      string `toml:"subject"`
-	Nested       bool   `toml:"nested"` // groups within groups count, too
+	Nested       bool   `toml:"nested"` // resolve nested groups
 	Every        int    `toml:"every_minutes"`
 	XMPP         bool   `toml:"xmpp"`
 	PlainOK      bool   `toml:"allow_plain_text_off_loopback"`
 }
 
-// Groups give roles and departments to the groups of the provider and the directory.
+// Groups maps OIDC and LDAP groups to roles and departments.
 type Groups struct {
 	Roles       []string `toml:"roles"`       // "ROLE GROUP"
 	Departments []string `toml:"departments"` // "DEPARTMENT GROUP"
-	Others      string   `toml:"others"`      // role of people in none of them; "" = they aren't let in
+	Others      string   `toml:"others"`      // role of users in no listed group; "" denies access
 }
 
 func defaultOIDC() OIDC {
-	return OIDC{Name: "university account", Scopes: []string{"profile", "email"}, Account: "preferred_username", Groups: "groups"}
+	return OIDC{
+		Name:    "university account",
+		Scopes:  []string{"profile", "email"},
+		Account: "preferred_username",
+		Groups:  "groups",
+	}
 }
 
 func defaultLDAP() LDAP {
 	return LDAP{
-		Filter: "(objectClass=person)", Account: "uid", Name: "cn", Email: "mail", Groups: "memberOf", Subject: "entryUUID",
-		Every: 15,
+		Filter:  "(objectClass=person)",
+		Account: "uid",
+		Name:    "cn",
+		Email:   "mail",
+		Groups:  "memberOf",
+		Subject: "entryUUID",
+		Every:   15,
 	}
 }
 
-// RolesByGroup returns the roles that groups give.
+// RolesByGroup maps group names to roles.
 func (g Groups) RolesByGroup() map[string]desk.Role {
 	out := map[string]desk.Role{}
 	for _, x := range g.Roles {
@@ -71,7 +81,7 @@ func (g Groups) RolesByGroup() map[string]desk.Role {
 	return out
 }
 
-// Names returns all groups that give a role or a department.
+// Names returns all groups that are mapped to a role or a department, sorted.
 func (g Groups) Names() []string {
 	names := slices.Collect(maps.Keys(g.RolesByGroup()))
 	names = slices.AppendSeq(names, maps.Keys(g.DepartmentsByGroup()))
@@ -79,7 +89,7 @@ func (g Groups) Names() []string {
 	return slices.Compact(names)
 }
 
-// DepartmentsByGroup returns the ids of the departments that groups give.
+// DepartmentsByGroup maps group names to department IDs.
 func (g Groups) DepartmentsByGroup() map[string]string {
 	out := map[string]string{}
 	for _, x := range g.Departments {
@@ -89,32 +99,46 @@ func (g Groups) DepartmentsByGroup() map[string]string {
 	return out
 }
 
-func (c *Config) checkSignOn(v *checker) {
-	o, l, g := c.OIDC, c.LDAP, c.Groups
+func (c *Config) checkSignOn(v *validator) {
+	o := c.OIDC
+	l := c.LDAP
+	g := c.Groups
+
 	u, err := url.Parse(o.Issuer)
-	v.want(o.Issuer == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http" && egress.IsLoopback(u.Hostname())) && u.Host != "", "oidc.issuer",
+	secure := err == nil && (u.Scheme == "https" || (u.Scheme == "http" && egress.IsLoopback(u.Hostname())))
+	v.require(o.Issuer == "" || (secure && u.Host != ""), "oidc.issuer",
 		"write the provider's address as it names itself, such as https://login.university.example")
-	v.want(o.Issuer == "" || o.ClientID != "", "oidc.client_id", "write what the provider calls this desk")
-	v.want(o.Issuer == "" || o.Name != "", "oidc.name", "write what people call their accounts there")
-	v.want(o.Issuer == "" || o.Account != "", "oidc.account", "write a claim, such as preferred_username")
-	v.want(!strings.ContainsAny(o.Domain, "@/ "), "oidc.domain", "write the domain alone, such as library.example")
+	v.require(o.Issuer == "" || o.ClientID != "", "oidc.client_id", "write what the provider calls this desk")
+	v.require(o.Issuer == "" || o.Name != "", "oidc.name", "write what people call their accounts there")
+	v.require(o.Issuer == "" || o.Account != "", "oidc.account", "write a claim, such as preferred_username")
+	v.require(!strings.ContainsAny(o.Domain, "@/ "), "oidc.domain",
+		"write the domain alone, such as library.example")
 
 	u, err = url.Parse(l.URL)
-	v.want(l.URL == "" || err == nil && (u.Scheme == "ldaps" || u.Scheme == "ldap") && u.Host != "", "ldap.url", "write the directory's address, such as ldaps://ldap.university.example")
-	v.want(l.URL == "" || l.Base != "", "ldap.base", "write where people are found, such as ou=people,dc=university,dc=example")
-	v.want(l.URL == "" || strings.HasPrefix(l.Filter, "(") && strings.HasSuffix(l.Filter, ")"), "ldap.filter", "write a filter in parentheses, such as (memberOf=cn=library-desk,ou=groups,dc=university,dc=example)")
-	v.want(l.URL == "" || l.Account != "" && l.Subject != "", "ldap.account", "account and subject name attributes, such as uid and entryUUID")
-	v.want((l.User == "") == (l.PasswordFile == ""), "ldap.password_file", "user and password_file belong together")
-	v.want(l.Every >= 1 && l.Every <= 1440, "ldap.every_minutes", "write how many minutes lie between two comparisons, 1 to 1440")
-	v.want(!l.XMPP || l.URL != "", "ldap.xmpp", "needs ldap.url")
+	v.require(l.URL == "" || (err == nil && (u.Scheme == "ldaps" || u.Scheme == "ldap") && u.Host != ""), "ldap.url",
+		"write the directory's address, such as ldaps://ldap.university.example")
+	v.require(l.URL == "" || l.Base != "", "ldap.base",
+		"write where people are found, such as ou=people,dc=university,dc=example")
+	v.require(l.URL == "" || (strings.HasPrefix(l.Filter, "(") && strings.HasSuffix(l.Filter, ")")), "ldap.filter",
+		"write a filter in parentheses, such as (memberOf=cn=library-desk,ou=groups,dc=university,dc=example)")
+	v.require(l.URL == "" || (l.Account != "" && l.Subject != ""), "ldap.account",
+		"account and subject name attributes, such as uid and entryUUID")
+	v.require((l.User == "") == (l.PasswordFile == ""), "ldap.password_file",
+		"user and password_file belong together")
+	v.require(l.Every >= 1 && l.Every <= 1440, "ldap.every_minutes",
+		"write how many minutes lie between two comparisons, 1 to 1440")
+	v.require(!l.XMPP || l.URL != "", "ldap.xmpp", "needs ldap.url")
 
 	for _, x := range g.Roles {
 		role, group, _ := strings.Cut(x, " ")
-		v.want(desk.ParseRole(role) != 0 && strings.TrimSpace(group) != "", "groups.roles", "%q: write a role and a group, such as \"operator library-desk\"; the roles are viewer, trainee, operator, lead and admin", x)
+		v.require(desk.ParseRole(role) != 0 && strings.TrimSpace(group) != "", "groups.roles",
+			"%q: write a role and a group, such as \"operator library-desk\"; the roles are viewer, trainee, operator, lead and admin", x)
 	}
 	for _, x := range g.Departments {
 		department, group, _ := strings.Cut(x, " ")
-		v.want(department != "" && strings.TrimSpace(group) != "", "groups.departments", "%q: write a department's id and a group, such as \"reference ref-team\"", x)
+		v.require(department != "" && strings.TrimSpace(group) != "", "groups.departments",
+			"%q: write a department's id and a group, such as \"reference ref-team\"", x)
 	}
-	v.want(g.Others == "" || desk.ParseRole(g.Others) != 0, "groups.others", "%q is no role: viewer, trainee, operator, lead or admin", g.Others)
+	v.require(g.Others == "" || desk.ParseRole(g.Others) != 0, "groups.others",
+		"%q is no role: viewer, trainee, operator, lead or admin", g.Others)
 }

@@ -9,16 +9,19 @@ import (
 	"testing"
 )
 
-// TestSignInExamples: each example of docs/sign-in.md is a configuration, with groups that give roles or a role for others.
+// TestSignInExamples: each example of docs/sign-in.md is a configuration, with groups that give
+// roles or a role for others.
 func TestSignInExamples(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/sign-in.md")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	examples := regexp.MustCompile("(?s)```toml\n(.*?)```").FindAllSubmatch(page, -1)
 	if len(examples) < 5 {
 		t.Errorf("%d examples", len(examples))
 	}
+
 	for _, x := range examples {
 		c, err := Parse("sign-in.md", x[1])
 		if err != nil {

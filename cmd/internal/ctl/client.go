@@ -12,21 +12,24 @@ import (
 	"time"
 )
 
-// Call sends one command to the node that runs on dir and decodes its result into result, a pointer or nil. A refusal
-// comes back as *Error; where no node answers, the error wraps ErrNotRunning.
+// Call sends a command to the node running in dir and decodes the response into result, which may
+// be nil. Handler errors are returned as *Error. If no node is listening, the error wraps
+// ErrNotRunning.
 func Call(ctx context.Context, dir, cmd string, args, result any) error {
 	raw, err := json.Marshal(args)
 	if err != nil {
 		return fmt.Errorf("encode arguments of %s: %w", cmd, err)
 	}
-	q, err := json.Marshal(request{cmd, raw})
+
+	req, err := json.Marshal(request{cmd, raw})
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", cmd, err)
 	}
-	if len(q) >= maxRequest {
+	if len(req) >= maxRequest {
 		return &Error{"too-large", fmt.Sprintf("%s: the arguments are too large", cmd)}
 	}
-	p, err := open(dir)
+
+	p, err := openDataDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s: %w", dir, ErrNotRunning)
 	}
@@ -37,6 +40,7 @@ func Call(ctx context.Context, dir, cmd string, args, result any) error {
 		return err
 	}
 	defer p.close()
+
 	var d net.Dialer
 	c, err := d.DialContext(ctx, "unix", p.join(Name))
 	if err != nil {
@@ -49,24 +53,27 @@ func Call(ctx context.Context, dir, cmd string, args, result any) error {
 		return fmt.Errorf("%s: %w", dir, ErrNotRunning)
 	}
 	defer c.Close()
-	return exchange(ctx, c, cmd, append(q, '\n'), result)
+
+	return exchange(ctx, c, cmd, append(req, '\n'), result)
 }
 
-func exchange(ctx context.Context, c net.Conn, cmd string, q []byte, result any) error {
-	ctx, cancel := context.WithTimeout(ctx, readTime+workTime+writeTime)
+func exchange(ctx context.Context, c net.Conn, cmd string, req []byte, result any) error {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout+handlerTimeout+writeTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { c.SetDeadline(time.Unix(1, 0)) })()
+
 	var line []byte
-	_, err := c.Write(q)
+	_, err := c.Write(req)
 	if err == nil {
 		line, err = readLine(c, maxResponse)
 	}
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return errSilent
+		return errTimeout
 	}
 	if err != nil {
 		return errors.Join(ctx.Err(), fmt.Errorf("ask for %s: %w", cmd, err))
 	}
+
 	var r response
 	if err := json.Unmarshal(line, &r); err != nil {
 		return fmt.Errorf("answer to %s: %w", cmd, err)
@@ -77,6 +84,7 @@ func exchange(ctx context.Context, c net.Conn, cmd string, q []byte, result any)
 	if result == nil {
 		return nil
 	}
+
 	if err := json.Unmarshal(r.Result, result); err != nil {
 		return fmt.Errorf("answer to %s: %w", cmd, err)
 	}

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package ctl implements both ends of the local admin socket, by which `refdesk staff add` reaches the node on the same
-// machine.
+// Package ctl implements the client and server of the admin socket, through which CLI commands such
+// as `refdesk staff add` reach the local node.
 //
-// The socket lies in the data directory with mode 0600: who may open it may read the desk's data anyway, so there is no
-// further sign-in. A connection carries one request and one response, each one JSON object on a line of bounded size:
+// The Unix socket is in the data directory, with mode 0600. There is no further authentication,
+// since anyone who can open it can read the data anyway. Each connection carries one request and
+// one response, each a single line of JSON of bounded size:
 //
 //	{"cmd":"staff list","args":{…}}
 //	{"result":{…}}  or  {"error":"one sentence","code":"not-found"}
 //
-// A slow or silent peer is cut off by deadlines on either end.
+// Both sides use deadlines to disconnect a stalled peer.
 package ctl
 
 import (
@@ -26,15 +27,15 @@ const Name = "admin.sock"
 
 // The limits of the protocol.
 const (
-	maxRequest  = 64 << 10         // bytes, newline included
-	maxResponse = 1 << 20          // bytes, newline included
-	maxConns    = 16               // served at once; others wait to be accepted
-	readTime    = 5 * time.Second  // for the whole request
-	workTime    = 30 * time.Second // for the handler
-	writeTime   = 5 * time.Second  // for the whole response
+	maxRequest     = 64 << 10         // bytes, newline included
+	maxResponse    = 1 << 20          // bytes, newline included
+	maxConns       = 16               // concurrent connections; others wait to be accepted
+	readTimeout    = 5 * time.Second  // for the whole request
+	handlerTimeout = 30 * time.Second // for the handler
+	writeTimeout   = 5 * time.Second  // for the whole response
 )
 
-// UnknownCommand is the error code for a command that the node's program doesn't know.
+// UnknownCommand is the error code for a command that the node's version does not support.
 const UnknownCommand = "unknown-command"
 
 // ErrNotRunning reports that no node is running on the data directory.
@@ -43,19 +44,19 @@ var ErrNotRunning = errors.New("no desk is running there; start it, or name the 
 // errForbidden reports that the data directory belongs to another user.
 var errForbidden = errors.New("that desk belongs to another user; put sudo in front, or run this as its owner")
 
-// errSilent reports that the node's process is there, but stopped or stuck.
-var errSilent = errors.New("the node is running, but hasn't answered in time; if it stays like that, restart it")
+// errTimeout means that the node accepted the connection but did not respond in time.
+var errTimeout = errors.New("the node is running, but hasn't answered in time; if it stays like that, restart it")
 
-// Error is the error of a handler, as the caller receives it.
+// Error is a handler's error as received by the client.
 type Error struct {
 	Code string // stable, "" when there is none
-	Text string // one sentence
+	Text string // human-readable message
 }
 
-// Error returns the sentence.
+// Error returns e.Text.
 func (e *Error) Error() string { return e.Text }
 
-// Code returns the code of a refusal; "" if it has none, or err is no refusal.
+// Code returns the code of the *Error in err's chain, or "" if there is none.
 func Code(err error) string {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Code
@@ -74,20 +75,21 @@ type response struct {
 	Code   string          `json:"code,omitempty"`
 }
 
-// dataDir is an open data directory. The address of a Unix socket holds 107 bytes; where the path is longer, the
-// directory is addressed through its descriptor.
+// dataDir is an open data directory. Unix socket paths are limited to 107 bytes, so longer ones go
+// through /proc/self/fd.
 type dataDir struct {
 	dir  *os.File
 	path string
 }
 
-func open(dir string) (*dataDir, error) {
+func openDataDir(dir string) (*dataDir, error) {
 	f, err := os.Open(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open data directory: %w", err)
 	}
+
 	p := &dataDir{f, dir}
-	if len(filepath.Join(dir, Name))+16 > 107 { // 16: room for the name while the socket is being made
+	if len(filepath.Join(dir, Name))+16 > 107 { // 16 bytes for the temporary name used by listen
 		p.path = fmt.Sprintf("/proc/self/fd/%d", f.Fd())
 	}
 	return p, nil

@@ -40,13 +40,16 @@ func start(t *testing.T, dir string, more map[string]Handler) *Server {
 		"huge": func(context.Context, json.RawMessage) (any, error) { return strings.Repeat("x", maxResponse), nil },
 		"odd":  func(context.Context, json.RawMessage) (any, error) { return func() {}, nil },
 	}
+
 	for k, h := range more {
 		handlers[k] = h
 	}
+
 	s, err := Listen(dir, handlers, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	done := make(chan error, 1)
 	go func() { done <- s.Run(t.Context()) }()
 	t.Cleanup(func() {
@@ -60,6 +63,7 @@ func start(t *testing.T, dir string, more map[string]Handler) *Server {
 			t.Errorf("run: %v", err)
 		}
 	})
+
 	return s
 }
 
@@ -73,6 +77,7 @@ func TestCall(t *testing.T) {
 	if err := Call(t.Context(), dir, "echo", staff{"ana"}, nil); err != nil {
 		t.Errorf("without a result: %v", err)
 	}
+
 	for cmd, code := range map[string]string{"refuse": "not-found", "none": "unknown-command", "huge": "too-large", "odd": ""} {
 		err := Call(t.Context(), dir, cmd, nil, &got)
 		var e *Error
@@ -80,6 +85,7 @@ func TestCall(t *testing.T) {
 			t.Errorf("%s: got %v, want an Error with code %q", cmd, err, code)
 		}
 	}
+
 	var e *Error
 	if err := Call(t.Context(), dir, "echo", strings.Repeat("x", maxRequest), nil); !errors.As(err, &e) || e.Code != "too-large" {
 		t.Errorf("large arguments: got %v", err)
@@ -115,6 +121,7 @@ func TestSocketOfKilledNodeIsReplaced(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	l.SetUnlinkOnClose(false)
 	l.Close()
 	start(t, dir, nil)
@@ -129,7 +136,7 @@ func TestSocketOfKilledNodeIsReplaced(t *testing.T) {
 	}
 }
 
-func TestNobodyThere(t *testing.T) {
+func TestNotRunning(t *testing.T) {
 	dir := t.TempDir()
 	if err := Call(t.Context(), dir, "echo", nil, nil); !errors.Is(err, ErrNotRunning) {
 		t.Errorf("no socket: got %v", err)
@@ -157,6 +164,7 @@ func TestBadRequests(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		io.WriteString(c, text) // the server may answer and close before all is written
 		c.(*net.UnixConn).CloseWrite()
 		b, _ := io.ReadAll(c)
@@ -166,12 +174,13 @@ func TestBadRequests(t *testing.T) {
 			t.Errorf("%s: got %q, %v", name, b, err)
 		}
 	}
+
 	if err := Call(t.Context(), dir, "echo", staff{"ana"}, nil); err != nil {
 		t.Errorf("afterwards: %v", err)
 	}
 }
 
-func TestCallerGivesUp(t *testing.T) {
+func TestCallCancellation(t *testing.T) {
 	dir := t.TempDir()
 	started := make(chan struct{})
 	start(t, dir, map[string]Handler{"hang": func(ctx context.Context, _ json.RawMessage) (any, error) {
@@ -179,6 +188,7 @@ func TestCallerGivesUp(t *testing.T) {
 		<-t.Context().Done() // the test's own end, after the caller has gone
 		return nil, ctx.Err()
 	}})
+
 	ctx, cancel := context.WithCancel(t.Context())
 	go func() { <-started; cancel() }()
 	if err := Call(ctx, dir, "hang", nil, nil); !errors.Is(err, context.Canceled) {
@@ -194,19 +204,22 @@ func TestSilentNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
+
 	c, err := net.Dial("unix", l.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
+
 	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond) // nobody ever answers
 	defer cancel()
-	if err := exchange(ctx, c, "status", []byte("{}\n"), nil); !errors.Is(err, errSilent) {
+
+	if err := exchange(ctx, c, "status", []byte("{}\n"), nil); !errors.Is(err, errTimeout) {
 		t.Errorf("got %v", err)
 	}
 }
 
-func TestManyAtOnce(t *testing.T) {
+func TestConcurrentCalls(t *testing.T) {
 	dir := t.TempDir()
 	start(t, dir, nil)
 	silent, err := net.Dial("unix", filepath.Join(dir, Name)) // holds one of the slots
@@ -214,6 +227,7 @@ func TestManyAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer silent.Close()
+
 	var wg sync.WaitGroup
 	for range 3 * maxConns {
 		wg.Go(func() {
@@ -222,6 +236,7 @@ func TestManyAtOnce(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 }
 
@@ -231,23 +246,27 @@ func TestEndOfContextStopsServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	silent, err := net.Dial("unix", filepath.Join(dir, Name))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer silent.Close()
+
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- s.Run(ctx) }()
 	cancel()
+
 	select {
 	case err := <-done:
 		if err != nil {
 			t.Error(err)
 		}
-	case <-time.After(readTime / 2):
+	case <-time.After(readTimeout / 2):
 		t.Fatal("the server waits for a silent caller")
 	}
+
 	if _, err := os.Stat(filepath.Join(dir, Name)); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("the socket is still there: %v", err)
 	}
@@ -258,7 +277,7 @@ func FuzzAnswer(f *testing.F) {
 	f.Add([]byte("{\"cmd\":\"\"}"))
 	s := &Server{handlers: map[string]Handler{"x": func(_ context.Context, a json.RawMessage) (any, error) { return a, nil }}}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		r := s.answer(t.Context(), strings.NewReader(string(b)))
+		r := s.handle(t.Context(), strings.NewReader(string(b)))
 		if (r.Error == "") == (r.Result == nil) {
 			t.Errorf("neither result nor error, or both: %+v", r)
 		}

@@ -16,8 +16,8 @@ import (
 	"time"
 )
 
-// Handler runs one command. The result is marshalled to JSON; of an error the caller reads the sentence, and the code
-// if it is an *Error. The context ends with the server or after 30 s.
+// Handler runs one command. The result is marshalled to JSON. The client receives an error's
+// message, and its code if it is an *Error. ctx is cancelled after 30 s or when the server stops.
 type Handler func(ctx context.Context, args json.RawMessage) (result any, err error)
 
 // Server serves the admin socket of a data directory.
@@ -30,13 +30,15 @@ type Server struct {
 	conns    sync.WaitGroup
 }
 
-// Listen creates the socket in dir, which has to exist. Handlers are keyed by command and fixed from here on. A socket
-// left behind by a killed node is replaced; one that still answers is an error.
+// Listen creates the socket in dir, which has to exist. Handlers are keyed by command and fixed
+// from here on. A socket left behind by a killed node is replaced; one that still answers is an
+// error.
 func Listen(dir string, handlers map[string]Handler, log *slog.Logger) (*Server, error) {
-	p, err := open(dir)
+	p, err := openDataDir(dir)
 	if err != nil {
 		return nil, err
 	}
+
 	l, err := p.listen()
 	if err != nil {
 		return nil, errors.Join(err, p.close())
@@ -49,15 +51,18 @@ func (p *dataDir) listen() (*net.UnixListener, error) {
 	if c, err := net.DialTimeout("unix", p.join(Name), time.Second); err == nil {
 		return nil, errors.Join(fmt.Errorf("open admin socket: another node answers in %s", p.dir.Name()), c.Close())
 	}
+
 	tmp, err := os.MkdirTemp(p.path, ".adm-*") // mode 0700
 	if err != nil {
 		return nil, fmt.Errorf("open admin socket: %w", err)
 	}
 	defer os.RemoveAll(tmp)
+
 	l, err := net.ListenUnix("unix", &net.UnixAddr{Name: tmp + "/s", Net: "unix"})
 	if err != nil {
 		return nil, fmt.Errorf("open admin socket: %w", err)
 	}
+
 	l.SetUnlinkOnClose(false)
 	if err = os.Chmod(tmp+"/s", 0o600); err == nil {
 		err = os.Rename(tmp+"/s", p.join(Name))
@@ -68,14 +73,16 @@ func (p *dataDir) listen() (*net.UnixListener, error) {
 	return l, nil
 }
 
-// Run serves until ctx ends or Close is called, and returns when every request is answered or cut off. It closes the server.
+// Run serves until ctx ends or Close is called, and returns when every request is answered or cut
+// off. It closes the server.
 func (s *Server) Run(ctx context.Context) error {
-	defer s.Close() // a socket that stays is replaced at the next start
+	defer s.Close() // if removal fails, the next start replaces the socket
 	ctx, cancel := context.WithCancel(ctx)
 	stop := context.AfterFunc(ctx, func() { s.listener.Close() })
 	defer s.conns.Wait()
 	defer cancel()
 	defer stop()
+
 	slots := make(chan struct{}, maxConns)
 	for {
 		slots <- struct{}{}
@@ -86,6 +93,7 @@ func (s *Server) Run(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("accept on admin socket: %w", err)
 		}
+
 		s.conns.Go(func() {
 			defer func() { <-slots }()
 			s.serve(ctx, c)
@@ -106,43 +114,51 @@ func (s *Server) serve(ctx context.Context, c net.Conn) {
 	defer c.Close()
 	stop := context.AfterFunc(ctx, func() { c.SetReadDeadline(time.Unix(1, 0)) })
 	defer stop()
-	c.SetReadDeadline(time.Now().Add(readTime))
+
+	c.SetReadDeadline(time.Now().Add(readTimeout))
 	if ctx.Err() != nil { // the deadline of AfterFunc may just have been overwritten
 		return
 	}
-	answer := s.answer(ctx, c)
-	b, err := json.Marshal(answer)
+
+	resp := s.handle(ctx, c)
+	b, err := json.Marshal(resp)
 	if err != nil || len(b) >= maxResponse {
 		b, _ = json.Marshal(response{Error: "the answer is too large for the admin socket", Code: "too-large"})
 	}
-	c.SetWriteDeadline(time.Now().Add(writeTime))
+
+	c.SetWriteDeadline(time.Now().Add(writeTimeout))
 	if _, err := c.Write(append(b, '\n')); err != nil {
 		s.log.Debug("admin socket: answer not delivered", "err", err)
 	}
 }
 
-func (s *Server) answer(ctx context.Context, r io.Reader) response {
+func (s *Server) handle(ctx context.Context, r io.Reader) response {
 	line, err := readLine(r, maxRequest)
 	if err != nil {
 		return response{Error: err.Error(), Code: "bad-request"}
 	}
-	var q request
-	if err := json.Unmarshal(line, &q); err != nil {
+
+	var req request
+	if err := json.Unmarshal(line, &req); err != nil {
 		return response{Error: "the request is no JSON object", Code: "bad-request"}
 	}
-	h, ok := s.handlers[q.Cmd]
+
+	h, ok := s.handlers[req.Cmd]
 	if !ok {
-		return response{Error: fmt.Sprintf("this node does not know the command %q", q.Cmd), Code: UnknownCommand}
+		return response{Error: fmt.Sprintf("this node does not know the command %q", req.Cmd), Code: UnknownCommand}
 	}
-	ctx, cancel := context.WithTimeout(ctx, workTime)
+
+	ctx, cancel := context.WithTimeout(ctx, handlerTimeout)
 	defer cancel()
-	result, err := h(ctx, q.Args)
+
+	result, err := h(ctx, req.Args)
 	if e, ok := errors.AsType[*Error](err); ok {
 		return response{Error: e.Text, Code: e.Code}
 	}
 	if err != nil {
 		return response{Error: err.Error()}
 	}
+
 	b, err := json.Marshal(result)
 	if err != nil {
 		return response{Error: "the answer can't be written as JSON"}
@@ -162,6 +178,7 @@ func readLine(r io.Reader, limit int64) ([]byte, error) {
 	case err == io.EOF:
 		return nil, errors.New("the line ends early")
 	}
+
 	return nil, fmt.Errorf("read line: %w", err)
 }
 

@@ -30,8 +30,8 @@ type Desk struct {
 // Operator is an account of the demo, with its passwords.
 type Operator struct {
 	JID         string `json:"jid"`
-	Password    string `json:"password"`     // of a device
-	WebPassword string `json:"web_password"` // of the staff pages
+	Password    string `json:"password"`     // XMPP device password
+	WebPassword string `json:"web_password"` // password for the staff pages
 	Role        string `json:"role"`
 }
 
@@ -50,17 +50,19 @@ type Member struct {
 	XMPPS string   `json:"xmpps"`
 	SMTP  string   `json:"smtp"`
 	PID   int      `json:"pid"`
-	Start []string `json:"start"` // starts the node again, to live by itself
+	Start []string `json:"start"` // command line that restarts the node independently of the demo
 }
 
-// Welcome returns a text that leads a newcomer to a first answered question, and says what else there is.
+// Welcome returns the getting-started text that `refdesk demo` prints.
 func (d Desk) Welcome() string {
 	var b strings.Builder
 	first := d.Operators[0]
 	known := d.Operators[:min(3, len(d.Operators))]
+
 	fmt.Fprintf(&b, "\n%s is ready. Try both sides of a chat, in two windows:\n\n", deskName)
 	fmt.Fprintf(&b, "  1. The librarian's:  %s\n", d.Staff)
-	fmt.Fprintf(&b, "     Sign in as %s with the password %s, and press Start. That opens the chat.\n\n", first.account(), first.WebPassword)
+	fmt.Fprintf(&b, "     Sign in as %s with the password %s, and press Start. That opens the chat.\n\n",
+		first.account(), first.WebPassword)
 	fmt.Fprintf(&b, "  2. The patron's:  %s\n     Press “Chat with us” at the right edge, and ask a question.\n\n", d.HTTP)
 	fmt.Fprintf(&b, "  3. The librarian's page rings. Press Take, and answer.\n\n")
 	b.WriteString(d.evening())
@@ -68,17 +70,21 @@ func (d Desk) Welcome() string {
 		b.WriteString("  The desk has a year of fictional sample data. Open Tickets and reply to “Survey map of 1921”,\n")
 		b.WriteString("  or open Search and try “late fee”.\n\n")
 	}
+
 	fmt.Fprintf(&b, "  More people for the staff pages:\n")
 	for _, o := range append(known[1:len(known):len(known)], d.Admin) {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.account(), o.WebPassword, o.Role)
 	}
+
 	fmt.Fprintf(&b, "\n  Staff can use any XMPP chat program instead:\n")
 	for _, o := range known {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.JID, o.Password, o.Role)
 	}
+
 	if n := len(d.Operators) - len(known); n > 0 {
 		fmt.Fprintf(&b, "       … and %d more, in %s/demo.json\n", n, d.Dir)
 	}
+
 	host, port, _ := strings.Cut(d.XMPP, ":")
 	fmt.Fprintf(&b, "     Server %s, port %s, STARTTLS (direct TLS: %s).\n", host, port, d.XMPPS)
 	fmt.Fprintf(&b, "     Trust this certificate authority first: %s\n", d.CA)
@@ -86,6 +92,7 @@ func (d Desk) Welcome() string {
 	fmt.Fprintf(&b, "     A chat rings there too: answer with its number to take it, then write to the patron.\n")
 	fmt.Fprintf(&b, "     !help lists the commands.\n\n")
 	fmt.Fprintf(&b, "  No mail leaves this machine: the staff pages' outbox shows it, and takes the patron's reply.\n\n")
+
 	if len(d.Nodes) > 1 {
 		fmt.Fprintf(&b, "  Nodes; kill any one and chats go on:\n")
 		for _, n := range d.Nodes {
@@ -93,6 +100,7 @@ func (d Desk) Welcome() string {
 		}
 		b.WriteString("\n")
 	}
+
 	fmt.Fprintf(&b, "  Everything is kept in %s. Ctrl-C stops the desk.\n\n", d.Dir)
 	return b.String()
 }

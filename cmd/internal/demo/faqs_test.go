@@ -18,6 +18,7 @@ func TestTheDemosQuestionsAreGoodFAQs(t *testing.T) {
 	if len(all) < 40 || !slices.ContainsFunc(all, func(q desk.FAQ) bool { return q.Question == "How many books can I borrow?" }) {
 		t.Errorf("%d questions", len(all))
 	}
+
 	s := desktest.NewStore()
 	for _, q := range all {
 		if err := s.Admin(&desk.SetFAQ{FAQ: q, New: true}); err != nil {

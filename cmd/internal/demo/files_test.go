@@ -10,7 +10,8 @@ import (
 // Raft's log holds the nodes' addresses, so a second start has to find the same ones.
 func TestNodesKeepAddressesOfTheirOwn(t *testing.T) {
 	o := Defaults()
-	o.Dir, o.Nodes = t.TempDir(), 3
+	o.Dir = t.TempDir()
+	o.Nodes = 3
 	addresses := func() (all []string) {
 		p, err := prepare(o)
 		if err != nil {
@@ -21,7 +22,9 @@ func TestNodesKeepAddressesOfTheirOwn(t *testing.T) {
 		}
 		return all
 	}
-	first, second := addresses(), addresses()
+
+	first := addresses()
+	second := addresses()
 	if len(slices.Compact(slices.Sorted(slices.Values(first)))) != o.Nodes || !slices.Equal(first, second) {
 		t.Errorf("at the first start %q, at the second %q", first, second)
 	}

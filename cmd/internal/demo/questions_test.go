@@ -20,6 +20,7 @@ func questions(t *testing.T, file string) (out []question) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	answer := ""
 	for line := range strings.Lines(string(text)) {
 		kind, rest, ok := strings.Cut(strings.TrimSpace(line), ": ")
@@ -31,11 +32,13 @@ func questions(t *testing.T, file string) (out []question) {
 			out = append(out, question{rest, answer})
 		}
 	}
+
 	return out
 }
 
-// judge asks questions, with something before and after each, and says in percent how often the right FAQ comes first, how often it
-// is shown to patrons too, and how often there is "no good answer" where there is none.
+// judge asks questions, with something before and after each, and says in percent how often the
+// right FAQ comes first, how often it is shown to patrons too, and how often there is "no good
+// answer" where there is none.
 func judge(f *search.FAQs, all []question, before, after string) (first, shown, none float64) {
 	var answerable, unanswerable float64
 	for _, q := range all {
@@ -47,6 +50,7 @@ func judge(f *search.FAQs, all []question, before, after string) (first, shown, 
 			}
 			continue
 		}
+
 		answerable++
 		if len(a.Hits) > 0 && a.Hits[0].Slug == q.answer {
 			first++
@@ -55,20 +59,30 @@ func judge(f *search.FAQs, all []question, before, after string) (first, shown, 
 			}
 		}
 	}
+
 	return 100 * first / answerable, 100 * shown / answerable, 100 * none / unanswerable
 }
 
-// TestQuestionsFindTheirFAQ asks the demo's FAQs as patrons do: plainly, with a greeting, and inside polite sentences. It prints
-// how often the right FAQ comes first and is shown, and fails where a figure has fallen clearly.
+// TestQuestionsFindTheirFAQ asks the demo's FAQs as patrons do: plainly, with a greeting, and
+// inside polite sentences. It prints how often the right FAQ comes first and is shown, and fails
+// where a figure has fallen clearly.
 func TestQuestionsFindTheirFAQ(t *testing.T) {
 	all, err := faqs()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var entries []faq.Entry
 	for _, q := range all {
-		entries = append(entries, faq.Entry{ID: q.Question, Question: q.Question, Also: q.Also, Answer: q.Answer, Language: q.Language})
+		entries = append(entries, faq.Entry{
+			ID:       q.Question,
+			Question: q.Question,
+			Also:     q.Also,
+			Answer:   q.Answer,
+			Language: q.Language,
+		})
 	}
+
 	f := search.NewFAQs(nil)
 	f.Set(entries)
 	for _, tc := range []struct {
@@ -88,6 +102,7 @@ func TestQuestionsFindTheirFAQ(t *testing.T) {
 			if tc.name == "written apart" {
 				file = "questions_blind.txt"
 			}
+
 			first, shown, none := judge(f, questions(t, file), tc.before, tc.after)
 			t.Logf("right first %.1f %%, and shown %.1f %%; \"no good answer\" where there is none %.1f %%", first, shown, none)
 			if first < tc.first || shown < tc.shown || none < tc.none {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package licences contains the licences and notices of everything that the program is built from. Its test writes them anew:
+// Package licences embeds the licences and notices of all dependencies. To regenerate them, run:
 //
 //	go test ./cmd/internal/licences -update
 package licences

@@ -38,6 +38,7 @@ func modules(t *testing.T) (found []module) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for d := json.NewDecoder(strings.NewReader(string(out))); ; {
 		var p struct{ Module *module }
 		if err := d.Decode(&p); errors.Is(err, io.EOF) {
@@ -45,10 +46,12 @@ func modules(t *testing.T) (found []module) {
 		} else if err != nil {
 			t.Fatal(err)
 		}
+
 		if p.Module != nil && !p.Module.Main && !slices.Contains(found, *p.Module) {
 			found = append(found, *p.Module)
 		}
 	}
+
 	slices.SortFunc(found, func(a, b module) int { return strings.Compare(a.Path, b.Path) })
 	return found
 }
@@ -60,6 +63,7 @@ func texts(t *testing.T, dir string) (out []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	legal := regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|copyright)([-._].*)?$`)
 	for _, e := range entries {
 		if e.IsDir() || !legal.MatchString(e.Name()) || strings.HasSuffix(e.Name(), ".go") {
@@ -71,6 +75,7 @@ func texts(t *testing.T, dir string) (out []string) {
 		}
 		out = append(out, strings.TrimSpace(strings.ReplaceAll(string(b), "\r\n", "\n")))
 	}
+
 	return out
 }
 
@@ -80,12 +85,14 @@ func TestTextIsComplete(t *testing.T) {
 	b.WriteString("refdesk is under the Apache License, version 2.0. It is built from these modules; their licences and notices follow.\n\n")
 	users := map[string][]string{}
 	var order []string
+
 	use := func(name, text string) {
 		if users[text] == nil {
 			order = append(order, text)
 		}
 		users[text] = append(users[text], name)
 	}
+
 	for _, m := range modules(t) {
 		fmt.Fprintf(&b, "%s %s\n", m.Path, m.Version)
 		found := texts(t, m.Dir)
@@ -96,25 +103,31 @@ func TestTextIsComplete(t *testing.T) {
 			use(m.Path, text)
 		}
 	}
+
 	root, err := testenv.CommandContext(t.Context(), "go", "env", "GOROOT").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, text := range texts(t, strings.TrimSpace(string(root))) {
 		use("Go", text)
 	}
+
 	for _, text := range texts(t, "../../../search/meaning") {
 		use("the table of word vectors", text)
 	}
+
 	for _, text := range order {
 		fmt.Fprintf(&b, "\n%s\n%s\n\n%s\n", strings.Repeat("=", 80), strings.Join(users[text], "\n"), text)
 	}
+
 	if *update {
 		if err := os.WriteFile("licences.txt", []byte(b.String()), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
+
 	if d := cmp.Diff(Text, b.String()); d != "" {
 		t.Errorf("go test ./cmd/internal/licences -update (-here +built):\n%.2000s", d)
 	}

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package setup creates the directory of a node: of the first one of a new desk, or of one that joins a running desk.
+// Package setup creates a node's directory, for a new desk, a node that joins a cluster, or a
+// restore from backup.
 //
-// A directory made here holds refdesk.toml, the certificates by which nodes know each other, and the data directory with
-// desk.key. Everything can be repeated after a crash: a new desk appears under its name only when it is whole, and a
-// machine that joins keeps its key from its first attempt.
+// The directory holds refdesk.toml, the cluster's TLS certificates, and the data directory with
+// desk.key. Every operation can be retried after a crash: a new desk is moved into place only when
+// it is complete, and a joining node reuses the key from its first attempt.
 package setup
 
 import (
@@ -19,14 +20,14 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// The names in a node's directory.
+// File names in a node's directory.
 const (
 	configFile     = "refdesk.toml"
 	dataDir        = "data"
 	caFile         = "ca.pem"
 	certFile       = "node.pem"
 	keyFile        = "node.key"
-	serverCertFile = "door.pem" // of web and XMPP, until the library gives them one that browsers trust
+	serverCertFile = "door.pem" // for HTTPS and XMPP, until a publicly trusted certificate is configured
 	serverKeyFile  = "door.key"
 	attemptFile    = "join.json"
 )
@@ -39,17 +40,20 @@ func save(file string, data []byte, mode fs.FileMode) error {
 	return nil
 }
 
-// CheckNew returns an error if a new desk can't be created in a directory, so that nobody answers questions in vain.
+// CheckNew returns an error if a new desk cannot be created in dir. Call it before prompting the
+// user.
 func CheckNew(dir string) error {
-	if !exists(dir, makingName) { // what an interrupted attempt has left is cleared away
+	if !exists(dir, makingName) { // Init removes the leftovers of an interrupted attempt
 		if err := empty(dir); err != nil {
 			return err
 		}
 	}
+
 	there, err := filepath.Abs(dir)
 	for err == nil && !exists(there) && there != filepath.Dir(there) {
 		there = filepath.Dir(there)
 	}
+
 	if err == nil {
 		err = unix.Access(there, unix.W_OK)
 	}
@@ -59,7 +63,7 @@ func CheckNew(dir string) error {
 	return nil
 }
 
-// empty says why a new desk can't be created in a directory. One that isn't there can.
+// checkEmpty returns an error unless dir is empty or does not exist.
 func empty(dir string) error {
 	files, err := os.ReadDir(dir)
 	switch {
@@ -72,5 +76,6 @@ func empty(dir string) error {
 	case len(files) > 0:
 		return fmt.Errorf("%s is not empty (%s is there); choose another directory", dir, files[0].Name())
 	}
+
 	return nil
 }

@@ -12,18 +12,18 @@ import (
 	"refdesk/cluster/disk"
 )
 
-// makingName is the directory in which a new desk is created if its own directory existed before.
+// stagingName is the name, or name prefix, of the directory in which a new desk is assembled.
 const makingName = ".refdesk-init"
 
-// making is a new desk that hasn't been moved into its place yet.
+// staging is a new desk that has not been moved into place yet.
 type making struct {
-	dir  string // where it is made
+	dir  string // staging directory
 	to   string
-	lock *os.File // on the directory, if that was there before
+	lock *os.File // lock on dest; nil if dest did not exist
 }
 
-// beginMaking creates a directory for a new desk. A directory that exists is used as it is, since its owner may write nothing beside it;
-// another one appears when the desk is whole.
+// beginStaging creates a staging directory. If dest exists, it is created inside dest, whose parent
+// may not be writable. Otherwise it is a sibling that commit renames to dest.
 func beginMaking(to string) (*making, error) {
 	lock, err := os.Open(to)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -36,34 +36,41 @@ func beginMaking(to string) (*making, error) {
 		}
 		return &making{dir: dir, to: to}, nil
 	}
+
 	if err != nil {
 		return nil, fmt.Errorf("look into %s: %w; choose another directory", to, err)
 	}
+
 	m := &making{dir: filepath.Join(to, makingName), to: to, lock: lock}
 	if err := disk.Lock(lock); err != nil {
-		return nil, errors.Join(fmt.Errorf("a desk is being made in %s already; wait for it, or choose another directory", to), lock.Close())
+		busy := fmt.Errorf("a desk is being made in %s already; wait for it, or choose another directory", to)
+		return nil, errors.Join(busy, lock.Close())
 	}
+
 	err = m.clear()
 	if err == nil {
 		err = empty(to)
 	}
+
 	if err == nil {
 		if err = os.Mkdir(m.dir, 0o700); err != nil {
 			err = fmt.Errorf("make directory: %w; run this as the directory's owner, or choose another", err)
 		}
 	}
+
 	if err != nil {
 		return nil, errors.Join(err, disk.Unlock(lock))
 	}
 	return m, nil
 }
 
-// clear removes what an interrupted attempt has left. The data directory is the last thing that finish moves: where it is, the desk is
-// whole.
+// clear removes the leftovers of an interrupted attempt. commit moves the data directory last, so
+// if that is in place the desk is complete and is left alone.
 func (m *making) clear() error {
 	if !exists(m.dir) || exists(m.to, dataDir) {
 		return nil
 	}
+
 	for _, name := range []string{configFile, caFile, certFile, keyFile, serverCertFile, serverKeyFile, makingName} {
 		if err := os.RemoveAll(filepath.Join(m.to, name)); err != nil {
 			return fmt.Errorf("take away what an interrupted attempt has left: %w", err)
@@ -72,7 +79,7 @@ func (m *making) clear() error {
 	return nil
 }
 
-// finish moves the desk into its place.
+// commit moves the desk into place.
 func (m *making) finish() error {
 	if m.lock == nil {
 		if err := os.Rename(m.dir, m.to); err != nil {
@@ -80,19 +87,23 @@ func (m *making) finish() error {
 		}
 		return nil
 	}
+
 	entries, err := os.ReadDir(m.dir)
 	if err != nil {
 		return fmt.Errorf("put the desk into %s: %w", m.to, err)
 	}
+
 	names := []string{dataDir}
 	for _, e := range entries {
 		if e.Name() != dataDir {
 			names = append([]string{e.Name()}, names...)
 		}
 	}
+
 	if err := HandOver(m.to, makingName); err != nil {
 		return err
 	}
+
 	for _, name := range names {
 		if err := os.Rename(filepath.Join(m.dir, name), filepath.Join(m.to, name)); err != nil {
 			return fmt.Errorf("put the desk into %s: %w", m.to, err)
@@ -101,7 +112,7 @@ func (m *making) finish() error {
 	return nil
 }
 
-// end removes what hasn't been moved into its place.
+// cleanup removes anything that was not committed, and releases the lock.
 func (m *making) end() {
 	if m.lock != nil {
 		defer disk.Unlock(m.lock)

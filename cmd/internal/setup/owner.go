@@ -10,8 +10,8 @@ import (
 	"syscall"
 )
 
-// HandOver gives files that root has created in a directory to the directory's owner: a node that runs as that user has to write them.
-// Names that aren't there are passed over.
+// HandOver recursively chowns the named root-owned files in dir to dir's owner, so that a node
+// running as that user can write them. It skips missing names, and does nothing unless run as root.
 func HandOver(dir string, names ...string) error {
 	info, err := os.Stat(dir)
 	if os.Geteuid() != 0 || errors.Is(err, fs.ErrNotExist) {
@@ -20,20 +20,24 @@ func HandOver(dir string, names ...string) error {
 	if err != nil {
 		return fmt.Errorf("look who owns %s: %w", dir, err)
 	}
+
 	owner, ok := info.Sys().(*syscall.Stat_t)
 	if !ok || owner.Uid == 0 {
 		return nil
 	}
-	place, err := os.OpenRoot(dir) // nothing outside is touched, whatever the owner has put there
+
+	place, err := os.OpenRoot(dir) // don't follow symlinks out of dir
 	if err != nil {
 		return fmt.Errorf("hand %s over to its owner: %w", dir, err)
 	}
 	defer place.Close()
+
 	for _, name := range names {
 		err := fs.WalkDir(place.FS(), name, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil {
 				return err
 			}
+
 			info, err := place.Lstat(path)
 			if err != nil {
 				return err
@@ -47,5 +51,6 @@ func HandOver(dir string, names ...string) error {
 			return fmt.Errorf("hand %s over to its owner: %w", dir, err)
 		}
 	}
+
 	return nil
 }

@@ -4,7 +4,7 @@ package setup
 
 import "refdesk/cluster/desk"
 
-// NewReplies are the canned replies that a desk begins with, for everybody. Patrons who chat in Spanish or French get these versions.
+// NewReplies returns the shared saved replies of a new desk, in English, Spanish and French.
 func NewReplies() []desk.Canned {
 	var out []desk.Canned
 	for _, r := range [][4]string{
@@ -48,5 +48,6 @@ func NewReplies() []desk.Canned {
 			out = append(out, desk.Canned{Name: r[0] + ending, Text: r[i+1]})
 		}
 	}
+
 	return out
 }

@@ -84,7 +84,10 @@ func Chats(now time.Time) ([]byte, error) {
 func (g *generator) arrivals(now time.Time) []time.Time {
 	byMonth := [12]float64{2.6, 3.2, 3.8, 4.2, 4, 2, 1.2, 1.4, 3.6, 4.4, 4.2, 3}
 	byWeekday := [7]float64{0.5, 1.2, 1.25, 1.15, 1.05, 0.8, 0.4}
-	hours := []int{8, 9, 9, 10, 10, 10, 11, 11, 11, 11, 12, 12, 13, 13, 13, 14, 14, 14, 14, 15, 15, 15, 16, 16, 17, 17, 18, 19, 20, 21}
+	hours := []int{
+		8, 9, 9, 10, 10, 10, 11, 11, 11, 11, 12, 12, 13, 13, 13,
+		14, 14, 14, 14, 15, 15, 15, 16, 16, 17, 17, 18, 19, 20, 21,
+	}
 
 	var times []time.Time
 	for ago := historyDays; ago >= 0; ago-- {
@@ -135,7 +138,8 @@ func (g *generator) chat(id int, opened time.Time, s script) [][]string {
 		if reply || note {
 			author = staff
 		}
-		rows = append(rows, slices.Concat(common, []string{sent.Format(time.RFC3339), author, strconv.FormatBool(note), text}))
+		message := []string{sent.Format(time.RFC3339), author, strconv.FormatBool(note), text}
+		rows = append(rows, slices.Concat(common, message))
 
 		sent = sent.Add(time.Duration(wait+10+g.rand.IntN(70)) * time.Second)
 		wait = 0
