@@ -29,14 +29,14 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 	}
 
 	code := fmt.Sprintf("%0*d", desk.CodeDigits, n)
-	say := s.server.Pages().Language(s.server.Pages().Locale(chat.Locale))
+	language := s.server.Pages().Language(s.server.Pages().Locale(chat.Locale))
 	err = s.cfg.Mailer.QueueOnce(ctx, desk.Letter{
 		ID:       strings.ToLower(rand.Text()),
 		To:       chat.Email,
 		Deadline: desk.At(s.cfg.Now().Add(desk.CodeLife)),
 		Chat:     number,
-		Subject:  say.Mail.Fill("code.subject", "library", library),
-		Text:     say.Mail.Fill("code.text", "library", library, "code", code),
+		Subject:  language.Mail.Fill("code.subject", "library", library),
+		Text:     language.Mail.Fill("code.text", "library", library, "code", code),
 	})
 	if err != nil {
 		return desk.Reply{}, err
@@ -46,7 +46,7 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 		Chat:  number,
 		Email: chat.Email,
 		Hash:  desk.CodeHash(chat, code),
-		Text:  say.Pages.Fill("code.sent", "email", chat.Email),
+		Text:  language.Pages.Fill("code.sent", "email", chat.Email),
 	}})
 }
 

@@ -31,7 +31,7 @@ func TestAddressCode(t *testing.T) {
 	}
 
 	h.post.refuse(nil)
-	if got := h.told(chat, token); slices.ContainsFunc(got, func(s string) bool { return strings.Contains(s, "código") }) {
+	if got := h.describeEvents(chat, token); slices.ContainsFunc(got, func(s string) bool { return strings.Contains(s, "código") }) {
 		t.Errorf("the patron is told of a code that wasn't sent: %q", got)
 	}
 	if _, err := h.services[0].SendCode(t.Context(), ana, n); err != nil {
@@ -43,7 +43,7 @@ func TestAddressCode(t *testing.T) {
 	if mail.To != "mia@example.org" || code == "" || strings.Contains(mail.Text, "¿Dónde?") {
 		t.Errorf("the mail: %+v", mail)
 	}
-	if got := h.told(chat, token); !strings.Contains(got[len(got)-1], "Hemos enviado un código a mia@example.org.") {
+	if got := h.describeEvents(chat, token); !strings.Contains(got[len(got)-1], "Hemos enviado un código a mia@example.org.") {
 		t.Errorf("the patron reads %q", got)
 	}
 

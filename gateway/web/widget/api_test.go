@@ -72,7 +72,7 @@ func TestOpenIsIdempotent(t *testing.T) {
 	}
 
 	want := []string{"waiting", "message patron: Where are the maps?", "message patron: Something else"}
-	if diff := cmp.Diff(want, story(h.history(a.Chat, token).Events)); diff != "" {
+	if diff := cmp.Diff(want, summarizeEvents(h.history(a.Chat, token).Events)); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -208,7 +208,7 @@ func TestConversation(t *testing.T) {
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	want := []string{"waiting", "message patron: Do you have maps?", "claimed Ana", "message staff Ana: We do", "closed Ana"}
 	events := h.history(chat, token).Events
-	if diff := cmp.Diff(want, story(events)); diff != "" {
+	if diff := cmp.Diff(want, summarizeEvents(events)); diff != "" {
 		t.Error(diff)
 	}
 
@@ -237,7 +237,9 @@ func TestSmallCalls(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, seq := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
-	post := func(what string, body any) answer { return h.call("POST", "/api/v1/chats/"+chat+"/"+what, token, body) }
+	post := func(what string, body any) httpResult {
+		return h.call("POST", "/api/v1/chats/"+chat+"/"+what, token, body)
+	}
 
 	for what, body := range map[string]any{
 		"typing": obj{"on": true}, "seen": obj{"seq": seq, "visible": true}, "contact": obj{"email": "a@b.example", "name": "A\nB"},

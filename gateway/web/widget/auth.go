@@ -21,9 +21,9 @@ const tokenBytes = 32
 
 // patron is an authorised client: a chat and the hash of the token that gives access to it.
 type patron struct {
-	chat  uint64
-	hash  string
-	since time.Time // when the request began
+	chat         uint64
+	hash         string
+	requestStart time.Time // when the request began
 }
 
 func (p patron) actor() desk.Actor { return desk.PatronActor(p.hash) }
@@ -43,8 +43,8 @@ func hashToken(token string) (hash string, ok bool) {
 	return hex.EncodeToString(sum[:]), true
 }
 
-// tokenInURL refuses a request with a token in its URL, since URLs end up in logs and browser histories.
-func tokenInURL(r *http.Request) error {
+// rejectTokenInURL refuses a request with a token in its URL, since URLs end up in logs and browser histories.
+func rejectTokenInURL(r *http.Request) error {
 	for name := range r.URL.Query() {
 		switch strings.ToLower(name) {
 		case "token", "access_token", "bearer", "authorization":
@@ -56,7 +56,7 @@ func tokenInURL(r *http.Request) error {
 }
 
 // bearerToken returns the token from the Authorization header.
-func bearer(r *http.Request) (token string, ok bool) {
+func bearerToken(r *http.Request) (token string, ok bool) {
 	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
 }
@@ -67,26 +67,26 @@ type chatHandler func(w http.ResponseWriter, r *http.Request, p patron) error
 // withChatAuth requires the bearer token of the chat in the path. It responds with 401 for a
 // missing or malformed token, 404 for an unknown chat and 403 for another chat's token. It does not
 // mark the patron as present: submitting an email address or a rating is not a return to the chat.
-func (s *Service) ofChat(h chatHandler) handler {
+func (s *Service) withChatAuth(h chatHandler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
-		token, ok := bearer(r)
+		token, ok := bearerToken(r)
 		if !ok {
 			return web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized,
 				"The call needs the chat's token as Authorization: Bearer.")
 		}
 
-		p, err := s.admit(r.Context(), r.PathValue("chat"), token)
+		p, err := s.authenticate(r.Context(), r.PathValue("chat"), token)
 		if err != nil {
 			return err
 		}
 
-		s.remember(r, p.chat)
+		s.recordClientIP(r, p.chat)
 		return h(w, r, p)
 	}
 }
 
 // jsonAction adapts a handler that takes a JSON body and responds with 204 No Content.
-func deed[B any](do func(r *http.Request, p patron, body B) error) chatHandler {
+func jsonAction[B any](do func(r *http.Request, p patron, body B) error) chatHandler {
 	return func(w http.ResponseWriter, r *http.Request, p patron) error {
 		var body B
 		if err := readBody(r, &body); err != nil {
@@ -100,7 +100,7 @@ func deed[B any](do func(r *http.Request, p patron, body B) error) chatHandler {
 }
 
 // authenticate verifies that token grants access to chat.
-func (s *Service) admit(ctx context.Context, chat, token string) (patron, error) {
+func (s *Service) authenticate(ctx context.Context, chat, token string) (patron, error) {
 	hash, ok := hashToken(token)
 	if !ok {
 		return patron{}, web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized, "This is not a chat's token.")
@@ -111,7 +111,7 @@ func (s *Service) admit(ctx context.Context, chat, token string) (patron, error)
 		return patron{}, &desk.Error{Code: desk.NotFound, Field: "chat"}
 	}
 
-	p := patron{chat: number, hash: hash, since: time.Now()}
+	p := patron{chat: number, hash: hash, requestStart: time.Now()}
 	_, err = s.readChat(ctx, p.actor(), number)
 	if !desk.IsNotFound(err) {
 		return p, err
@@ -119,7 +119,7 @@ func (s *Service) admit(ctx context.Context, chat, token string) (patron, error)
 
 	// The domain hides other patrons' chats as NotFound. Read as the node to choose between 403 and
 	// 404.
-	if _, unknown := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number); unknown == nil {
+	if _, nodeErr := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number); nodeErr == nil {
 		err = &desk.Error{Code: desk.NotAllowed}
 	}
 	return p, err

@@ -15,24 +15,26 @@ import (
 // that the banned browser stores and sends with each new chat. The other is a keyed hash of the IP
 // address, which this node keeps in memory only and adds to the ban afterwards.
 const (
-	bansWaiting = 64
-	maxMarks    = 20 // ban tokens per request
+	banQueueSize = 64
+	maxBanTokens = 20 // ban tokens per request
 )
 
 // recordClientIP stores the hashed IP address of a chat's patron, in case they are banned later.
-func (s *Service) remember(r *http.Request, chat uint64) { s.origins.add(chat, s.originOf(r)) }
+func (s *Service) recordClientIP(r *http.Request, chat uint64) {
+	s.clientIPs.add(chat, s.clientIPOf(r))
+}
 
 // isBanned reports whether the client's IP address or one of its ban tokens is banned from
 // department.
-func (s *Service) shutOut(r *http.Request, department string, marks []string) (bool, error) {
+func (s *Service) isBanned(r *http.Request, department string, tokens []string) (bool, error) {
 	malformed := func(m string) bool { return len(m) > 64 || cleanLine(m) != m }
-	if len(marks) > maxMarks || slices.ContainsFunc(marks, malformed) {
+	if len(tokens) > maxBanTokens || slices.ContainsFunc(tokens, malformed) {
 		return false, web.Invalid("ban_marks", "Send at most 20 marks, as the events of earlier chats gave them.")
 	}
 
-	o := s.originOf(r)
+	ip := s.clientIPOf(r)
 	return desk.Get(r.Context(), s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) bool {
-		return rd.Banned(append(marks, o.address.String(), o.network.String()), department, desk.At(s.cfg.Now()))
+		return rd.Banned(append(tokens, ip.address.String(), ip.network.String()), department, desk.At(s.cfg.Now()))
 	})
 }
 
@@ -71,20 +73,20 @@ func (s *Service) runBans(ctx context.Context) {
 }
 
 func (s *Service) extendBan(ctx context.Context, chat uint64) error {
-	o, ok := s.origins.get(chat)
+	ip, ok := s.clientIPs.get(chat)
 	if !ok {
 		return nil // the patron used another node
 	}
 
 	node := desk.NodeActor(s.cfg.Node)
 	b, err := desk.Read(ctx, s.store, node, func(rd desk.Reader) (*desk.Ban, error) { return rd.BrowserBan(chat) })
-	if err != nil || (b == nil && o.network.String() == "") {
+	if err != nil || (b == nil && ip.network.String() == "") {
 		return err
 	}
 
-	extend := &desk.BanNetwork{Chat: chat, Mark: o.address.String()}
+	extend := &desk.BanNetwork{Chat: chat, Mark: ip.address.String()}
 	if b == nil {
-		extend.Mark = o.network.String()
+		extend.Mark = ip.network.String()
 	}
 
 	_, err = s.commit(ctx, node, desk.Key{}, extend)

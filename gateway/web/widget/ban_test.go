@@ -39,7 +39,7 @@ func TestBan(t *testing.T) {
 				},
 			})
 
-			open := func(from, token string, marks ...string) answer {
+			open := func(from, token string, marks ...string) httpResult {
 				body := obj{"id": "q", "token": token, "department": "reference", "question": "x"}
 				if marks != nil {
 					body["ban_marks"] = marks

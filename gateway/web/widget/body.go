@@ -23,8 +23,8 @@ func readBody(r *http.Request, v any) error {
 		return nil
 	}
 
-	kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
-	if err != nil || kind != "application/json" {
+	mediaType, _, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	if err != nil || mediaType != "application/json" {
 		return web.NewProblem(http.StatusUnsupportedMediaType, web.CodeMediaType, "The body has to be application/json.")
 	}
 
@@ -36,7 +36,7 @@ func readBody(r *http.Request, v any) error {
 		return web.BadRequest("The body did not arrive whole.")
 	}
 
-	noteBody(r, data, v)
+	rememberBody(r, data, v)
 	return decode(data, v)
 }
 
@@ -47,8 +47,8 @@ func decode(data []byte, v any) error {
 	}
 
 	err := json.Unmarshal(data, v)
-	if kind, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && kind.Field != "" {
-		return web.Invalid(kind.Field, "The field has the wrong type.")
+	if typeErr, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && typeErr.Field != "" {
+		return web.Invalid(typeErr.Field, "The field has the wrong type.")
 	}
 	if err != nil {
 		return web.BadRequest("The body is not the JSON object that this call takes.")
@@ -66,13 +66,13 @@ func writeJSON(w http.ResponseWriter, status int, v any) error {
 	}
 
 	w.Header().Set("Cache-Control", "no-store")
-	send(w, status, "application/json", buf.Bytes())
+	writeResponse(w, status, "application/json", buf.Bytes())
 	return nil
 }
 
 // createdStatus returns 201, or 200 for a retry of an earlier request.
-func created(again bool) int {
-	if again {
+func createdStatus(duplicate bool) int {
+	if duplicate {
 		return http.StatusOK
 	}
 	return http.StatusCreated
@@ -85,7 +85,7 @@ func noContent(w http.ResponseWriter) error {
 }
 
 // validateClientID checks a client-generated ID: 1 to 64 printable ASCII characters without spaces.
-func clientID(id string) error {
+func validateClientID(id string) error {
 	if id == "" || len(id) > 64 {
 		return web.Invalid("id", "The id has 1 to 64 characters.")
 	}
@@ -108,10 +108,10 @@ func longText(field, text string) (string, error) {
 }
 
 // shortText cleans an optional single-line field and rejects it if it exceeds maxRunes.
-func shortText(field, text string, most int) (string, error) {
+func shortText(field, text string, maxRunes int) (string, error) {
 	text = cleanLine(text)
-	if tooLong(text, most) {
-		return "", web.Invalid(field, "More than "+strconv.Itoa(most)+" characters.")
+	if tooLong(text, maxRunes) {
+		return "", web.Invalid(field, "More than "+strconv.Itoa(maxRunes)+" characters.")
 	}
 	return text, nil
 }

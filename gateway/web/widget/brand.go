@@ -16,7 +16,7 @@ import (
 
 // frame returns the common page data: translations and the branding of the department's library, or
 // of the desk if it has none. The language menu is omitted if pageURL is nil.
-func (s *Service) frame(ctx context.Context, v departmentView, locale string, address *url.URL) (ui.Frame, error) {
+func (s *Service) frame(ctx context.Context, v departmentView, locale string, pageURL *url.URL) (ui.Frame, error) {
 	var b ui.Brand
 	for _, site := range s.server.Sites() {
 		if !strings.Contains(site, "*") { // skip wildcard origins
@@ -37,7 +37,7 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, ad
 		b.Site = l.URL
 		b.Color = cmp.Or(l.Color, b.Color)
 	}
-	return s.server.Pages().Frame(b, locale, address), err
+	return s.server.Pages().Frame(b, locale, pageURL), err
 }
 
 // brandStyle handles GET /brand/7a1f3d.css, the style sheet of a colour. It never changes.
@@ -48,6 +48,6 @@ func (s *Service) brandStyle(w http.ResponseWriter, r *http.Request) error {
 		return web.NewProblem(http.StatusNotFound, web.CodeNotFound, "There is no such style sheet.")
 	}
 	w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
-	send(w, http.StatusOK, "text/css; charset=utf-8", []byte(style))
+	writeResponse(w, http.StatusOK, "text/css; charset=utf-8", []byte(style))
 	return nil
 }

@@ -84,9 +84,9 @@ func (b *browser) follow(selector, site string) {
 
 const oneAnswer = `button.ariaLabel === "Back to your chat, 1 new message" && document.title === "(1) Library"`
 
-// TestBrowserChatGoesAlong takes a chat on a phone to the catalogue without a link, to a vendor's
+// TestBrowserHandover takes a chat on a phone to the catalogue without a link, to a vendor's
 // site by one, and back.
-func TestBrowserChatGoesAlong(t *testing.T) {
+func TestBrowserHandover(t *testing.T) {
 	t.Parallel()
 	c := newCampus(t)
 	b := newBrowser(t)
@@ -109,7 +109,7 @@ func TestBrowserChatGoesAlong(t *testing.T) {
 	b.until(`button?.ariaLabel === "Back to your chat" && window.code`)
 	say("Upstairs.")
 	b.until(oneAnswer)
-	b.shoot("back 390")
+	b.screenshot("back 390")
 	read("Upstairs.")
 
 	b.follow("#record", c.vendor)
@@ -123,7 +123,7 @@ func TestBrowserChatGoesAlong(t *testing.T) {
 	b.follow("#www", c.www)
 	b.until(`window.arrived?.ok && button.ariaLabel === "Back to your chat" && window.code`) // what was read elsewhere isn't new
 	b.follow("#unlisted", c.unlisted)
-	if b.is(`came.includes("refdesk") || document.cookie`) {
+	if b.isTrue(`came.includes("refdesk") || document.cookie`) {
 		t.Error("a site that isn't listed learns of the chat")
 	}
 	if shown := console(); strings.Contains(strings.Join(shown, ""), "postMessage") {
@@ -142,7 +142,7 @@ func TestBrowserChatEndsEverywhere(t *testing.T) {
 	b.follow("#go", c.vendor)
 	b.until(`frame?.checkVisibility() && location.search === "?q=maps" && !location.hash && document.activeElement === document.body`)
 	b.inChat(`$('[data-tick="sent"]').textContent.includes("A private question") && $("h1").textContent === "Reference"`)
-	b.shoot("arrived 1280")
+	b.screenshot("arrived 1280")
 	b.inChat(`$("#end").click(), $("#end-yes").click(), true`)
 	c.until("left", (*desk.Chat).Left, n)
 	b.until(`!document.cookie`)
@@ -154,9 +154,9 @@ func TestBrowserChatEndsEverywhere(t *testing.T) {
 	b.until(`!document.cookie && !sessionStorage.length`)
 }
 
-// TestBrowserNobodyIsLured gives patrons links with the code of somebody else's chat, from the same
+// TestBrowserRejectsPlantedHandoverCode gives patrons links with the code of somebody else's chat, from the same
 // network and browser.
-func TestBrowserNobodyIsLured(t *testing.T) {
+func TestBrowserRejectsPlantedHandoverCode(t *testing.T) {
 	t.Parallel()
 	c := newCampus(t)
 	other := newBrowser(t)
@@ -218,10 +218,10 @@ func TestBrowserChatArrivesOnASlowDevice(t *testing.T) {
 
 	b.follow("#record", c.vendor)
 	b.until(`window.first`)
-	if !b.is(`first.page > 1`) {
+	if !b.isTrue(`first.page > 1`) {
 		t.Fatal("the code went to the page that was given up")
 	}
-	if !b.is(`first.ok`) {
+	if !b.isTrue(`first.ok`) {
 		t.Fatal("the code was used up when the page came that stays")
 	}
 

@@ -19,9 +19,9 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// scriptless keeps the pages' own scripts from running, or lets them run again. What the test
+// disableScripts keeps the pages' own scripts from running, or lets them run again. What the test
 // evaluates runs either way, but its timers don't, and axe needs some.
-func (b *browser) scriptless(on bool) {
+func (b *browser) disableScripts(on bool) {
 	b.t.Helper()
 	b.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		_, err := cdp.Call(ctx, target, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: on})
@@ -38,11 +38,11 @@ func TestBrowserWithoutScripts(t *testing.T) {
 	h.publish(sampleFAQs()...)
 	h.fields("digital", twoFields)
 	b := newBrowser(t)
-	b.scriptless(true)
+	b.disableScripts(true)
 	b.Do(chromedp.EmulateViewport(320, 900))
 
 	at := func(state string) {
-		b.scriptless(false) // the page has been read without them
+		b.disableScripts(false) // the page has been read without them
 		b.Do(chromedp.Evaluate[chromedp.Void](axe + ";1"))
 		b.Accessible(state, func(scheme string) {
 			dir := os.Getenv("REFDESK_SHOTS")
@@ -59,7 +59,7 @@ func TestBrowserWithoutScripts(t *testing.T) {
 			}
 		})
 
-		b.scriptless(true)
+		b.disableScripts(true)
 	}
 
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/digital"))
@@ -87,7 +87,7 @@ func TestBrowserWithoutScripts(t *testing.T) {
 	b.run(`($("#ask-email").value = "noor@example.org", $(".ask button").click())`)
 	b.until(`$(".address") && $(".address").textContent === "noor@example.org"`)
 	at("asked")
-	if got := h.askedFor("digital"); len(got) != 1 || !strings.HasSuffix(got[0], "Old <b>maps</b>?\n\nFaculty: Law") {
+	if got := h.listTickets("digital"); len(got) != 1 || !strings.HasSuffix(got[0], "Old <b>maps</b>?\n\nFaculty: Law") {
 		t.Errorf("asked: %q", got)
 	}
 }
@@ -121,7 +121,7 @@ func TestBrowserKeyboardMail(t *testing.T) {
 	b.until(`document.activeElement === $("#question")`)
 	b.press("Where are the maps?" + kb.Tab + kb.Tab + "noor@example.org" + kb.Enter)
 	b.until(`!$("#asked").hidden && document.activeElement === $("#asked")`)
-	if got := h.askedFor("digital"); len(got) != 1 {
+	if got := h.listTickets("digital"); len(got) != 1 {
 		t.Errorf("asked: %q", got)
 	}
 	b.press(kb.Tab + kb.Enter)
@@ -160,7 +160,7 @@ func TestBrowserKeyboardMail(t *testing.T) {
 
 // Whoever gave an address with their question reads where the answer goes, isn't asked again, and
 // can still come back.
-func TestBrowserKnowsTheAddressOfWhoLeaves(t *testing.T) {
+func TestBrowserKeepsEmailOnLeave(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)
@@ -189,7 +189,7 @@ func TestBrowserClosesWhileWriting(t *testing.T) {
 	b.until(`$("#availability").className === "availability closed" && $("#start-button").textContent === "Send question" && !$("#ask-title").hidden`)
 	b.run(`$("#email").value = "noor@example.org", $("#start").requestSubmit()`)
 	b.until(`$("#asked-address").textContent === "noor@example.org"`)
-	if got := h.askedFor("reference"); len(got) != 1 || !strings.HasSuffix(got[0], "Where are the maps?") {
+	if got := h.listTickets("reference"); len(got) != 1 || !strings.HasSuffix(got[0], "Where are the maps?") {
 		t.Errorf("asked: %q", got)
 	}
 }

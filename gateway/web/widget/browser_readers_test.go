@@ -28,12 +28,12 @@ func TestBrowserOffDuty(t *testing.T) {
 	b := newBrowser(t)
 	b.Do(chromedp.EmulateViewport(390, 844), chromedp.Navigate(h.urls[0]+"/chat/reference"))
 	b.until(`$("#availability").textContent.startsWith("Nobody is on duty right now. Leave your question") && $("#email").required && $("#no-address").checkVisibility() && ` + kept)
-	b.shoot("off duty 390")
+	b.screenshot("off duty 390")
 	h.as("ana", &desk.SetDuty{On: true})
 	b.until(`$("#availability").textContent.startsWith("Library staff are here") && !$("#email").required && $("#no-address").hidden && ` + kept)
-	b.scriptless(true)
+	b.disableScripts(true)
 	b.Do(chromedp.Reload())
-	if !b.is(`$("#start").hidden && ` + kept) {
+	if !b.isTrue(`$("#start").hidden && ` + kept) {
 		t.Error("without scripts the form doesn't say what is kept")
 	}
 }
@@ -65,9 +65,9 @@ func TestBrowserZoomedWhileWaiting(t *testing.T) {
 	for _, size := range [][2]int64{{568, 320}, {320, 256}} {
 		b.Do(chromedp.EmulateViewport(size[0], size[1]))
 		b.until(`frame.clientHeight === innerHeight && frame.clientWidth === innerWidth`)
-		b.shoot(fmt.Sprintf("zoomed %d", size[0]))
+		b.screenshot(fmt.Sprintf("zoomed %d", size[0]))
 		for what, holds := range whenZoomed {
-			if !b.is(holds) {
+			if !b.isTrue(holds) {
 				t.Errorf("%v: not true that %s", size, what)
 			}
 		}
@@ -94,7 +94,7 @@ func TestBrowserUnanswered(t *testing.T) {
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.ask("Is anybody there?")
 	b.until(`$('[data-tick="sent"]')`)
-	h.missed()
+	h.missNewestChat()
 	b.until(`$("#contact-email").checkVisibility() && $("#save") && !$("#mail")`)
 	b.saved(`/^Reference\n\n.*\d{4}\n\[.*\] You: Is anybody there\?/.test(text)`)
 	b.run(`$("#contact-email").value = "mia@example.org", $("#contact").requestSubmit(), $("#contact-yes").click()`)
@@ -177,7 +177,7 @@ func TestBrowserInTurkish(t *testing.T) {
 			}
 		}
 
-		b.shoot("turkish " + name)
+		b.screenshot("turkish " + name)
 	}
 
 	b.Do(chromedp.EmulateViewport(320, 568), chromedp.Navigate(site.url))
@@ -213,7 +213,7 @@ func TestBrowserOwnLanguage(t *testing.T) {
 	b.Do(chromedp.EmulateViewport(320, 568), chromedp.Navigate(site.url))
 	b.run(`button.click()`)
 	b.until(`$("#question") && d.activeElement === $("#question") && $("p.languages a").textContent === "Türkçe" && $("p.languages").getBoundingClientRect().top < 100`)
-	b.shoot("own language 320")
+	b.screenshot("own language 320")
 	b.Accessible("own language")
 	b.press("Merhaba")
 	b.run(`$("p.languages a").click()`)

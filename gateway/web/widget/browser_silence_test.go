@@ -32,9 +32,9 @@ func TestBrowserNodeFallsSilent(t *testing.T) {
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
 }
 
-// TestBrowserAsksRarelyWhenCalm counts the questions whether the node is there: who only waits asks
+// TestBrowserPingsLessWhenIdle counts the questions whether the node is there: who only waits asks
 // more rarely, and at once when they begin to write. Time stands still but for what the test adds.
-func TestBrowserAsksRarelyWhenCalm(t *testing.T) {
+func TestBrowserPingsLessWhenIdle(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)
@@ -64,7 +64,7 @@ func TestBrowserAsksRarelyWhenCalm(t *testing.T) {
 // line, and sends it later.
 func TestBrowserNoMajority(t *testing.T) {
 	t.Parallel()
-	g, o := withHeldStore(options{limits: Limits{CommitWithin: 20 * time.Millisecond}})
+	g, o := withBlockingStore(options{limits: Limits{CommitWithin: 20 * time.Millisecond}})
 	h := newTestDesk(t, o)
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))

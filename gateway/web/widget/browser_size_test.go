@@ -27,11 +27,11 @@ func TestBrowserSmallScreens(t *testing.T) {
 		for _, size := range [][2]int64{{320, 568}, {568, 320}, {390, 450}, {640, 400}, {320, 200}} {
 			b.Do(chromedp.EmulateViewport(size[0], size[1]))
 			at := state + " at " + strconv.FormatInt(size[0], 10) + " × " + strconv.FormatInt(size[1], 10)
-			if !b.is(`($("#scroll").clientHeight + $("#compose").clientHeight) / innerHeight > 0.7`) {
+			if !b.isTrue(`($("#scroll").clientHeight + $("#compose").clientHeight) / innerHeight > 0.7`) {
 				t.Errorf("%s: less than 70 %% of the height are for the messages and the field", at)
 			}
 
-			if b.is(`[...d.querySelectorAll(".chat-bar *, .compose *")].some((e) => {
+			if b.isTrue(`[...d.querySelectorAll(".chat-bar *, .compose *")].some((e) => {
 				const { top, left, right, bottom } = e.getBoundingClientRect();
 				return e.checkVisibility() && !e.closest(".unseen") && (top < 0 || left < 0 || right > innerWidth + 1 || bottom > innerHeight + 1);
 			})`) {

@@ -174,7 +174,7 @@ func walkPages(h *testDesk, b *browser, at func(state string)) {
 		{"faq-hostile", "/faq/hostile"},
 		{"faq-voted", "/faq/maps?voted=up"},
 		{"faq-mirrored", "/faq/maps?lang=ar-XB"},
-		{"transcript", h.linked()},
+		{"transcript", h.lastMailedLink()},
 		{"transcript-over", transcriptPath + h.services[0].cfg.Links.Sign(transcriptPurpose, h.store.Now().Std(), "1", "", "fr")},
 		{"start-mirrored", "/chat/reference?lang=ar-XB"},
 		{"start-longer", "/chat/reference?lang=en-XA"},
@@ -270,7 +270,7 @@ func walkChat(h *testDesk, b *browser, at func(state string)) {
 // server dies at its end.
 func walkTrouble(h *testDesk, b *browser, at func(state string)) {
 	b.ask("Is anybody there?")
-	h.missed()
+	h.missNewestChat()
 	b.until(`$("#app").dataset.phase === "missed"`)
 	at("missed")
 	b.run(`$("#again").click()`)
@@ -360,7 +360,7 @@ func TestBrowserAccessible(t *testing.T) {
 			walk(t, b, func(state string) {
 				b.until(`!$("#log") || $("#log").scrollHeight - $("#log").scrollTop - $("#log").clientHeight < 60`)
 				accessible(state)
-				if b.is(`d.querySelector(".line") && !$('[role="log"] > ul > li.line')`) {
+				if b.isTrue(`d.querySelector(".line") && !$('[role="log"] > ul > li.line')`) {
 					t.Errorf("%s: the lines are not a list inside the log", state)
 				}
 			})
@@ -368,8 +368,8 @@ func TestBrowserAccessible(t *testing.T) {
 	}
 }
 
-// is evaluates a condition now.
-func (b *browser) is(expr string) bool {
+// isTrue evaluates a condition now.
+func (b *browser) isTrue(expr string) bool {
 	b.t.Helper()
 	ok, err := chromedp.Run(b.Ctx, chromedp.Evaluate[bool](in+"!!("+expr+")})()"))
 	if err != nil {
@@ -390,7 +390,7 @@ func TestBrowserFieldKeepsTheFocus(t *testing.T) {
 	b.run(`$("#name").focus(), frame.contentWindow.addEventListener("message", (m) => (window.heard ||= m.data.late)),
 		frame.contentWindow.postMessage({refdesk: 1, type: "shown", focus: true, late: true}, "*")`)
 	b.until(`window.heard`)
-	if !b.is(`d.activeElement === $("#name")`) {
+	if !b.isTrue(`d.activeElement === $("#name")`) {
 		t.Error("the name's field has lost the focus")
 	}
 }
@@ -404,7 +404,7 @@ func TestBrowserKeyboard(t *testing.T) {
 	b.until(`button`)
 
 	for range 20 {
-		if b.is(`host.shadowRoot.activeElement === button`) {
+		if b.isTrue(`host.shadowRoot.activeElement === button`) {
 			break
 		}
 		b.press(kb.Tab)

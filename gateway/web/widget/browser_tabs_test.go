@@ -111,9 +111,9 @@ func TestBrowserDraft(t *testing.T) {
 	b.until(`$("#text") && $("#text").value === "One from before" && !$('[data-tick="refused"]')`)
 }
 
-// TestBrowserForgets opens a tab that was closed a while ago, as browsers do on demand and after a
+// TestBrowserRestoredTabIsEmpty opens a tab that was closed a while ago, as browsers do on demand and after a
 // crash: the next person finds nothing.
-func TestBrowserForgets(t *testing.T) {
+func TestBrowserRestoredTabIsEmpty(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)
@@ -131,7 +131,7 @@ func TestBrowserForgets(t *testing.T) {
 		tab.run(`sessionStorage.setItem("refdesk:chat:reference", JSON.stringify({...` + saved + `, at: Date.now() - ` + c.minutes + ` * 60000}))`)
 		tab.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 		tab.until(`$("#app").dataset.phase === "` + c.phase + `" && ($("#pre").hidden || !$("#start").hidden)`)
-		if c.phase == "pre" && tab.is(`sessionStorage.length`) {
+		if c.phase == "pre" && tab.isTrue(`sessionStorage.length`) {
 			t.Error("the chat is still stored")
 		}
 	}
@@ -146,24 +146,24 @@ func TestBrowserAsksBeforeLeaving(t *testing.T) {
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
 	b.until(`$("#start") && !$("#start").hidden`)
 	const asks = `!dispatchEvent(new Event("beforeunload", { cancelable: true }))`
-	if b.is(asks) {
+	if b.isTrue(asks) {
 		t.Error("it asks although nothing was written")
 	}
 
 	b.write("#question", "Do you have")
-	if !b.is(asks) {
+	if !b.isTrue(asks) {
 		t.Error("it doesn't ask")
 	}
 
 	b.ask("Do you have maps?")
-	if b.is(asks) {
+	if b.isTrue(asks) {
 		t.Error("it asks during a chat")
 	}
 }
 
-// TestBrowserTellsOfAnswers looks at another tab while an answer comes: the title counts it, and
+// TestBrowserNotifiesOfReplies looks at another tab while an answer comes: the title counts it, and
 // there is one sound, unless it is off.
-func TestBrowserTellsOfAnswers(t *testing.T) {
+func TestBrowserNotifiesOfReplies(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)
@@ -192,7 +192,7 @@ func TestBrowserTellsOfAnswers(t *testing.T) {
 	b.until(`$("#sound") && $("#sound").ariaPressed === "false" && d.querySelectorAll(".line.staff").length === 3`)
 	look("false")
 	b.until(`document.title === "Chat – Reference"`)
-	if b.is(`document.documentElement.dataset.rang`) {
+	if b.isTrue(`document.documentElement.dataset.rang`) {
 		t.Error("it rang after the patron had turned the sound off")
 	}
 }

@@ -150,11 +150,11 @@ func TestBrowserConversation(t *testing.T) {
 	b.until(`$("#app").dataset.phase === "talking"`)
 }
 
-// TestBrowserTicks holds a line up on its way into the log: there is no ✓ before it is committed, and
+// TestBrowserDeliveryCheckMarks holds a line up on its way into the log: there is no ✓ before it is committed, and
 // neither a reload nor the wait makes it two.
-func TestBrowserTicks(t *testing.T) {
+func TestBrowserDeliveryCheckMarks(t *testing.T) {
 	t.Parallel()
-	g, o := withHeldStore(options{limits: Limits{CommitWithin: time.Minute}})
+	g, o := withBlockingStore(options{limits: Limits{CommitWithin: time.Minute}})
 	h := newTestDesk(t, o)
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))

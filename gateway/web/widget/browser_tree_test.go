@@ -71,7 +71,7 @@ func TestBrowserTree(t *testing.T) {
 		got.WriteString(b.Tree() + "\n")
 	}
 	h.show("ana", desk.ShowOnline)
-	for !b.is(`host.shadowRoot.activeElement === button`) {
+	for !b.isTrue(`host.shadowRoot.activeElement === button`) {
 		b.press(kb.Tab)
 	}
 	step("the button")
@@ -79,7 +79,7 @@ func TestBrowserTree(t *testing.T) {
 	b.until(`d.activeElement === $("#question") && $("#availability").textContent.includes("Library staff are here")`)
 	step("the form")
 	b.press("Where are the maps?")
-	for !b.is(`d.activeElement === $("#start-button")`) {
+	for !b.isTrue(`d.activeElement === $("#start-button")`) {
 		b.press(kb.Tab)
 	}
 	b.press(kb.Enter)
@@ -99,13 +99,13 @@ func TestBrowserTree(t *testing.T) {
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	b.until(`$("#app").dataset.phase === "closed" && !$("#rate").hidden`)
 	step("closed")
-	for !b.is(`d.activeElement.matches(".star:last-child")`) {
+	for !b.isTrue(`d.activeElement.matches(".star:last-child")`) {
 		b.Do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)))
 	}
 	b.press(kb.Enter)
 	b.until(`!$("#rate-more").hidden && $("#news").textContent.includes("tell us more")`)
 	step("rated")
-	if b.is(`frame.contentWindow.fell.length`) {
+	if b.isTrue(`frame.contentWindow.fell.length`) {
 		fell, _ := chromedp.Run(b.Ctx, chromedp.Evaluate[string](in+`frame.contentWindow.fell.join()})()`))
 		t.Errorf("the focus fell to the document from %s", fell)
 	}

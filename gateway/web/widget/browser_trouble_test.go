@@ -73,7 +73,7 @@ func TestBrowserPlainLink(t *testing.T) {
 	b.Inject(`delete window.HTMLDialogElement; delete Intl.Locale; delete String.prototype.replaceAll`)
 	b.Do(chromedp.EmulateViewport(320, 568), chromedp.Navigate(site.url))
 	b.until(link)
-	b.shoot("link 320")
+	b.screenshot("link 320")
 	b.run(`location.href = host.href`)
 	b.until(`$("#ask-question")?.checkVisibility({visibilityProperty: true}) && $("#start").hidden && $("h1").textContent === "Reference"`)
 }
@@ -89,12 +89,12 @@ func TestBrowserWithoutStorage(t *testing.T) {
 	b.Do(chromedp.EmulateViewport(390, 844), chromedp.Navigate(site.url))
 	b.run(`button.click()`)
 	b.until(`$("#no-storage")?.checkVisibility() && $("#no-storage").textContent.includes("forgets the chat")`)
-	b.shoot("no storage 390")
+	b.screenshot("no storage 390")
 	b.write("#question", "Where are the maps?")
 	b.run(`d.addEventListener("click", (e) => (e.preventDefault(), location.href = e.target.href)), $("#own-window").click()`)
 	b.until(`!frame && $("#question")?.value === "Where are the maps?" && !$("#start").hidden && $("#no-storage").hidden`)
 	b.ask("Where are the maps?")
-	if !b.is(`!dispatchEvent(new Event("beforeunload", { cancelable: true }))`) {
+	if !b.isTrue(`!dispatchEvent(new Event("beforeunload", { cancelable: true }))`) {
 		t.Error("the browser doesn't ask before the chat is lost")
 	}
 }
@@ -109,7 +109,7 @@ func TestBrowserBlockedFrame(t *testing.T) {
 	b.Do(chromedp.EmulateViewport(320, 568), chromedp.Navigate(site.url))
 	b.run(`button.click()`)
 	b.until(`host.shadowRoot.activeElement?.href?.startsWith("` + site.urls[0] + `/chat?lang=en") && !frame.checkVisibility()`)
-	b.shoot("blocked 320")
+	b.screenshot("blocked 320")
 	testenv.Eventually(t, "the console names the cause", func() bool { return strings.Contains(strings.Join(console(), ""), "Embedder-Policy") })
 	if shown := strings.Join(console(), "\n"); strings.Contains(shown, "postMessage") {
 		t.Errorf("the console shows %s", shown)
@@ -128,7 +128,7 @@ func TestBrowserSlowPicture(t *testing.T) {
 	b.run(`button.click()`)
 	b.until(`$("#close") && !$("#close").hidden && frame.checkVisibility()`)
 	b.ask("Where are the maps?")
-	if b.is(`d.readyState === "complete"`) {
+	if b.isTrue(`d.readyState === "complete"`) {
 		t.Error("the page has not waited for the picture")
 	}
 }
@@ -158,7 +158,7 @@ func TestBrowserLateChat(t *testing.T) {
 	b.until(`host.shadowRoot.querySelector("dialog a")?.checkVisibility()`)
 	b.run(`search.focus(), window.through = true`)
 	b.until(`!host.shadowRoot.querySelector("dialog a")`)
-	if !b.is(`document.activeElement === search && !frame.checkVisibility()`) {
+	if !b.isTrue(`document.activeElement === search && !frame.checkVisibility()`) {
 		t.Fatal("the chat has taken the screen or the keyboard")
 	}
 

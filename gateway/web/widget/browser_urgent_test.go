@@ -40,7 +40,7 @@ func TestBrowserUrgentChatAsksForNoRating(t *testing.T) {
 }
 
 // Words of danger keep the stars away even if nobody has called for help.
-func TestWordsOfDangerAskForNoRating(t *testing.T) {
+func TestCrisisChatSkipsRating(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)

@@ -83,8 +83,8 @@ const stands = `(() => {
   return !covers.length && b.top >= 0 && b.left >= 0 && b.right <= innerWidth && document.elementFromPoint(b.left + b.width / 2, b.top + b.height / 2) === host;
 })()`
 
-// shoot saves pictures of the page, light and dark, if REFDESK_SHOTS names a folder.
-func (b *browser) shoot(name string) {
+// screenshot saves pictures of the page, light and dark, if REFDESK_SHOTS names a folder.
+func (b *browser) screenshot(name string) {
 	b.t.Helper()
 	dir := os.Getenv("REFDESK_SHOTS")
 	if dir == "" {
@@ -103,8 +103,8 @@ func (b *browser) shoot(name string) {
 	}
 }
 
-// TestBrowserGivesWay puts the button on websites that have fixed other things to its place.
-func TestBrowserGivesWay(t *testing.T) {
+// TestBrowserButtonAvoidsFixedElements puts the button on websites that have fixed other things to its place.
+func TestBrowserButtonAvoidsFixedElements(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
 	b := newBrowser(t)
@@ -113,7 +113,7 @@ func TestBrowserGivesWay(t *testing.T) {
 			b.Do(chromedp.EmulateViewport(size[0], size[1]))
 			b.Do(chromedp.Navigate(site.url + "/" + name))
 			b.until(`document.querySelector("#agree") && ` + stands)
-			b.shoot(fmt.Sprintf("%s %d", name, size[0]))
+			b.screenshot(fmt.Sprintf("%s %d", name, size[0]))
 			b.run(`document.querySelector("#agree").click()`)
 			b.until(`innerHeight - button.getBoundingClientRect().bottom < 150 && ` + stands)
 		}
@@ -180,7 +180,7 @@ func TestBrowserExchangedPages(t *testing.T) {
 			b.until(`$("#question") && !$("#start").hidden`)
 			continue
 		}
-		if !b.is(`$("#question").value === "Where are"`) {
+		if !b.isTrue(`$("#question").value === "Where are"`) {
 			t.Errorf("the chat has lost what was written: %s", change)
 		}
 	}
@@ -218,11 +218,11 @@ func TestBrowserSmallWindow(t *testing.T) {
 		b.run(`button.click()`)
 		b.until(`frame && frame.getBoundingClientRect().width === innerWidth && frame.getBoundingClientRect().height === innerHeight && d.activeElement === $("#question")`)
 		b.run(`document.querySelector("#q").focus()`)
-		if !b.is(`document.activeElement === host && getComputedStyle(document.documentElement).overflow === "hidden"`) {
+		if !b.isTrue(`document.activeElement === host && getComputedStyle(document.documentElement).overflow === "hidden"`) {
 			t.Errorf("%v: the page behind the chat takes the focus, or scrolls", size)
 		}
 
-		b.shoot(fmt.Sprintf("small %d", size[0]))
+		b.screenshot(fmt.Sprintf("small %d", size[0]))
 		b.run(`keyboard.height = 200, keyboard.offsetTop = 10, keyboard.dispatchEvent(new Event("resize"))`)
 		b.until(`frame.getBoundingClientRect().height === 200 && frame.getBoundingClientRect().top === 10`)
 		b.press("\x1b")
@@ -242,14 +242,14 @@ func TestBrowserNextPage(t *testing.T) {
 	b.ask("Where are the maps?")
 	b.Do(chromedp.Navigate(site.url + "/omeka"))
 	b.until(`frame && frame.checkVisibility() && $("#talk") && !$("#talk").hidden && d.querySelector(".line.patron")`)
-	if !b.is(`document.activeElement === document.body`) {
+	if !b.isTrue(`document.activeElement === document.body`) {
 		t.Error("the chat has taken the focus on the next page")
 	}
 
 	b.Do(chromedp.EmulateViewport(390, 844))
 	b.Do(chromedp.Navigate(site.url + "/blacklight"))
 	b.until(`d && d.querySelector(".line.patron") && ` + stands)
-	if b.is(`frame.checkVisibility()`) {
+	if b.isTrue(`frame.checkVisibility()`) {
 		t.Error("the chat covers the next page on a phone")
 	}
 
@@ -392,7 +392,7 @@ func TestBrowserButtonIsLight(t *testing.T) {
 		t.Errorf("the button costs %d bytes, the limit is %d", n, most)
 	}
 
-	if !b.is(`performance.getEntriesByType("resource").filter((r) => r.name.startsWith("` + address.URL + `")).length === 1`) {
+	if !b.isTrue(`performance.getEntriesByType("resource").filter((r) => r.name.startsWith("` + address.URL + `")).length === 1`) {
 		t.Error("the button makes more than one request")
 	}
 

@@ -45,7 +45,7 @@ type openResponse struct {
 // command validates the request and converts it to an OpenChat. The command omits the node ID, so
 // that a retry on another node is identical; presence is committed separately.
 func (o *openRequest) command(fields []chatField, parameters []string) (patron, *desk.OpenChat, error) {
-	if err := clientID(o.ID); err != nil {
+	if err := validateClientID(o.ID); err != nil {
 		return patron{}, nil, err
 	}
 
@@ -57,7 +57,7 @@ func (o *openRequest) command(fields []chatField, parameters []string) (patron, 
 		return patron{}, nil, web.Invalid("department", "Name a department.")
 	}
 
-	c := &desk.OpenChat{ID: o.ID, Department: o.Department, PageURL: barePage(o.PageURL, parameters)}
+	c := &desk.OpenChat{ID: o.ID, Department: o.Department, PageURL: sanitizePageURL(o.PageURL, parameters)}
 	c.NoStore = o.KeepTranscript != nil && !*o.KeepTranscript
 	c.PageTitle = wording.CutAtBlank(cleanLine(o.PageTitle), maxTitle)
 
@@ -68,7 +68,7 @@ func (o *openRequest) command(fields []chatField, parameters []string) (patron, 
 	c.Locale, errs[3] = shortText("locale", o.Locale, 35)
 	c.Question, errs[4] = withFields(c.Question, fields, o.Fields)
 	c.Question, errs[5] = withPageFields(c.Question, c.Locale, o.PageFields)
-	return patron{hash: hash, since: time.Now()}, c, cmp.Or(errs[:]...)
+	return patron{hash: hash, requestStart: time.Now()}, c, cmp.Or(errs[:]...)
 }
 
 // maxTitle is the length of a page's title in code points. The domain allows 300 bytes.
@@ -86,8 +86,8 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	v := all.named(body.Department)
-	parameters, err := s.parameters(r.Context())
+	v := all.byID(body.Department)
+	parameters, err := s.allowedURLParams(r.Context())
 	if err != nil {
 		return err
 	}
@@ -106,9 +106,9 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 		return p
 	}
 
-	out, err := s.shutOut(r, body.Department, body.BanMarks)
-	if err == nil && out { // to a banned patron, the department appears closed
-		err = explainRefusal(body.Department, v, &desk.Error{Code: desk.Offline, Field: "department"})
+	banned, err := s.isBanned(r, body.Department, body.BanMarks)
+	if err == nil && banned { // to a banned patron, the department appears closed
+		err = openChatProblem(body.Department, v, &desk.Error{Code: desk.Offline, Field: "department"})
 	}
 	if err != nil {
 		return err
@@ -122,23 +122,23 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 
 	reply, err := s.commitOpen(r, p, command)
 	if err != nil {
-		return explainRefusal(body.Department, v, err)
+		return openChatProblem(body.Department, v, err)
 	}
 
 	p.chat = reply.Chat
-	s.remember(r, p.chat)
+	s.recordClientIP(r, p.chat)
 	s.presence.touch(p)
 	s.presence.messageSent(p) // in case the token already had a chat
 
 	// The client will read the chat from this node next, so wait until it is applied here. A
 	// timeout is harmless, since reads wait as well.
-	_ = s.waitFor(r.Context(), reply.Seq)
+	_ = s.waitApplied(r.Context(), reply.Seq)
 	at, err := desk.Get(r.Context(), s.store, p.actor(), desk.Reader.Cursor)
 	if err != nil {
 		return err
 	}
 
-	return writeJSON(w, created(reply.Again || !reply.Opened), openResponse{
+	return writeJSON(w, createdStatus(reply.Again || !reply.Opened), openResponse{
 		Chat:  strconv.FormatUint(reply.Chat, 10),
 		Seq:   reply.Seq,
 		Epoch: at.Epoch,
@@ -173,7 +173,7 @@ func (s *Service) commitOpen(r *http.Request, p patron, command *desk.OpenChat) 
 
 // openChatProblem converts an OpenChat error. For a closed department it adds the next opening time
 // and the path of the question form.
-func explainRefusal(department string, v departmentView, err error) error {
+func openChatProblem(department string, v departmentView, err error) error {
 	switch {
 	case errors.Is(err, errNoDepartment):
 		return web.Invalid("department", "There is no such department.")
@@ -206,8 +206,8 @@ type chatStatus struct {
 	Epoch      uint64     `json:"epoch"`
 }
 
-// chat handles GET /chats/{chat}.
-func (s *Service) chat(w http.ResponseWriter, r *http.Request, p patron) error {
+// getChat handles GET /chats/{chat}.
+func (s *Service) getChat(w http.ResponseWriter, r *http.Request, p patron) error {
 	s.presence.touch(p)
 	now := s.cfg.Now().UTC()
 	v, err := desk.Read(r.Context(), s.store, p.actor(), func(rd desk.Reader) (chatStatus, error) {
@@ -262,7 +262,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 			return v, nil
 		}
 		v.State = string(desk.Closed)
-		v.By, v.Until, err = closing(rd, chat)
+		v.By, v.Until, err = closeDetails(rd, chat)
 	}
 
 	return v, err
@@ -270,7 +270,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 
 // closeDetails returns who closed a chat and the deadline for reopening it with a message, which is
 // nil if it cannot be reopened.
-func closing(rd desk.Reader, chat *desk.Chat) (by string, writable *time.Time, err error) {
+func closeDetails(rd desk.Reader, chat *desk.Chat) (by string, writable *time.Time, err error) {
 	if chat.State == desk.Closed {
 		by = rd.PublicName(chat.ClosedBy)
 	}

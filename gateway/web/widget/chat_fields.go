@@ -27,10 +27,10 @@ type chatField struct {
 
 // Limits of fields and their values.
 const (
-	maxFields  = 5
-	maxAnswers = 10
-	maxAnswer  = 200 // code points
-	maxLabel   = 100
+	maxFields        = 5
+	maxFieldValues   = 10
+	maxFieldValueLen = 200 // code points
+	maxLabel         = 100
 )
 
 // parseFields reads a department's setting. Invalid fields are left out, so that a wrong setting
@@ -53,28 +53,28 @@ func parseFields(setting string) []chatField {
 			f.Choices[i] = cleanLine(c)
 		}
 
-		f.Choices = slices.DeleteFunc(f.Choices, func(c string) bool { return c == "" || tooLong(c, maxAnswer) })
+		f.Choices = slices.DeleteFunc(f.Choices, func(c string) bool { return c == "" || tooLong(c, maxFieldValueLen) })
 		out = append(out, f)
 	}
 
 	return out
 }
 
-func tooLong(s string, most int) bool { return utf8.RuneCountInString(s) > most }
+func tooLong(s string, maxRunes int) bool { return utf8.RuneCountInString(s) > maxRunes }
 
 // withFields appends field values to question: first the department's fields in order, then any
 // others sorted by name.
 func withFields(question string, fields []chatField, answers map[string]string) (string, error) {
-	if len(answers) > maxAnswers {
+	if len(answers) > maxFieldValues {
 		return "", web.Invalid("fields", "There are too many fields.")
 	}
 
 	rest := maps.Clone(answers)
-	var under strings.Builder
+	var suffix strings.Builder
 	add := func(label, name, value string) error {
-		value, err := shortText("fields."+name, value, maxAnswer)
+		value, err := shortText("fields."+name, value, maxFieldValueLen)
 		if err == nil && value != "" {
-			under.WriteString("\n" + label + ": " + value)
+			suffix.WriteString("\n" + label + ": " + value)
 		}
 		return err
 	}
@@ -104,11 +104,11 @@ func withFields(question string, fields []chatField, answers map[string]string) 
 		}
 	}
 
-	if under.Len() == 0 {
+	if suffix.Len() == 0 {
 		return question, nil
 	}
 
-	whole := question + "\n" + under.String()
+	whole := question + "\n" + suffix.String()
 	if tooLong(whole, desk.MaxText) {
 		return "", web.Invalid("fields", "Question and fields together are too long.")
 	}
@@ -118,8 +118,8 @@ func withFields(question string, fields []chatField, answers map[string]string) 
 // withPageFields appends metadata from the embedding page to question. A localised heading, which
 // the chat page recognises, separates it from the patron's words. The metadata is dropped if the
 // result would be too long.
-func withPageFields(question, wish string, values map[string]string) (string, error) {
-	heading := locale.Get(locale.Match(wish)).Pages["page.fields"]
+func withPageFields(question, lang string, values map[string]string) (string, error) {
+	heading := locale.Get(locale.Match(lang)).Pages["page.fields"]
 	added, err := withFields("", nil, values)
 	if err != nil {
 		return "", web.Invalid("page_fields", "Send at most ten fields, with names of 100 characters and values of 200.")

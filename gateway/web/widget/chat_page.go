@@ -20,12 +20,12 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	v, found := all.addressed(r.PathValue("department"))
+	v, found := all.resolve(r.PathValue("department"))
 	if v.ID == "" {
 		return errNoDepartment
 	}
 
-	parameters, err := s.parameters(r.Context())
+	parameters, err := s.allowedURLParams(r.Context())
 	if err != nil {
 		return err
 	}
@@ -75,10 +75,10 @@ func (s *Service) home(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	if s.cfg.Demo {
-		return s.writePage(w, http.StatusOK, "demo", ui.DemoPage{Department: views.byDefault().ID, Departments: departments})
+		return s.writePage(w, http.StatusOK, "demo", ui.DemoPage{Department: views.defaultDepartment().ID, Departments: departments})
 	}
 
-	faqs, err := s.published(r.Context(), "")
+	faqs, err := s.publishedFAQs(r.Context(), "")
 	if err != nil {
 		return err
 	}
@@ -105,6 +105,6 @@ func (s *Service) writePage(w http.ResponseWriter, status int, name string, data
 		h.Set("Cache-Control", "no-cache")
 	}
 
-	send(w, status, "text/html; charset=utf-8", buf.Bytes())
+	writeResponse(w, status, "text/html; charset=utf-8", buf.Bytes())
 	return nil
 }

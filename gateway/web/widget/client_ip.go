@@ -11,54 +11,54 @@ import (
 )
 
 // clientIP holds keyed hashes of a client's IP address and network.
-type origin struct {
-	address mark
-	network mark // used by bans below feature level 5
+type clientIP struct {
+	address ipHash
+	network ipHash // used by bans below feature level 5
 }
 
 // ipHash is a keyed hash of an IP address or network. It is zero for addresses that many people
 // share, which cannot be banned.
-type mark [web.MACSize]byte
+type ipHash [web.MACSize]byte
 
 // String returns the hex form stored in bans, or "" for the zero value.
-func (m mark) String() string {
-	if m == (mark{}) {
+func (h ipHash) String() string {
+	if h == (ipHash{}) {
 		return ""
 	}
-	return hex.EncodeToString(m[:])
+	return hex.EncodeToString(h[:])
 }
 
-func (s *Service) originOf(r *http.Request) (o origin) {
+func (s *Service) clientIPOf(r *http.Request) (ip clientIP) {
 	if own, ok := s.server.OwnAddress(r); ok {
-		o.address = mark(s.cfg.Links.MAC("ban address", own.String()))
+		ip.address = ipHash(s.cfg.Links.MAC("ban address", own.String()))
 	}
 	if net := s.server.NetworkOf(r); !net.Campus {
-		o.network = mark(s.cfg.Links.MAC("ban", net.Key))
+		ip.network = ipHash(s.cfg.Links.MAC("ban", net.Key))
 	}
-	return o
+	return ip
 }
 
 // clientIPTable holds the clientIP of recent chats, indexed by chat number. It is one pointer-free
 // array, because small long-lived objects would pin heap spans after a busy period.
-type origins struct {
+type clientIPTable struct {
 	mu    sync.Mutex
 	slots [20_000]struct {
 		chat uint64
-		origin
+		clientIP
 	}
 }
 
-func (o *origins) add(chat uint64, from origin) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	slot := &o.slots[chat%uint64(len(o.slots))]
+func (t *clientIPTable) add(chat uint64, from clientIP) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	slot := &t.slots[chat%uint64(len(t.slots))]
 	slot.chat = chat
-	slot.origin = from
+	slot.clientIP = from
 }
 
-func (o *origins) get(chat uint64) (from origin, ok bool) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	slot := o.slots[chat%uint64(len(o.slots))]
-	return slot.origin, slot.chat == chat
+func (t *clientIPTable) get(chat uint64) (from clientIP, ok bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	slot := t.slots[chat%uint64(len(t.slots))]
+	return slot.clientIP, slot.chat == chat
 }

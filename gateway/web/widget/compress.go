@@ -10,7 +10,7 @@ import (
 )
 
 // minCompressSize is the smallest response worth compressing, in bytes.
-const leastCompressed = 512
+const minCompressSize = 512
 
 var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
@@ -19,7 +19,7 @@ type compressible struct{ http.ResponseWriter }
 
 // withGzip enables compression. Use it only for public responses: compressing a secret together
 // with attacker-controlled text leaks it through the size (BREACH).
-func public(h handler) handler {
+func withGzip(h handler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		w.Header().Add("Vary", "Accept-Encoding")
 		if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
@@ -31,9 +31,9 @@ func public(h handler) handler {
 
 // writeResponse writes a complete response. It ignores write errors, which mean that the client
 // disconnected.
-func send(w http.ResponseWriter, status int, kind string, body []byte) {
-	w.Header().Set("Content-Type", kind)
-	if _, ok := w.(compressible); !ok || len(body) < leastCompressed {
+func writeResponse(w http.ResponseWriter, status int, contentType string, body []byte) {
+	w.Header().Set("Content-Type", contentType)
+	if _, ok := w.(compressible); !ok || len(body) < minCompressSize {
 		w.WriteHeader(status)
 		_, _ = w.Write(body)
 		return

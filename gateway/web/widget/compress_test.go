@@ -19,7 +19,7 @@ func TestOnlyPublicAnswersAreCompressed(t *testing.T) {
 	h.changeReference(func(d *desk.Department) { d.Notice = strings.Repeat("Ask us.", 100) })
 
 	chat, token, _ := h.open(strings.Repeat("Where are the maps? ", 100))
-	link := h.mailed(chat, token)
+	link := h.mailTranscript(chat, token)
 	for path, want := range map[string]bool{
 		"/": true, "/chat/reference": true, "/privacy": true, "/faq?q=maps": true, "/faq/maps": true, "/api/v1/departments": true,
 		link: false, "/api/v1/chats/" + chat + "/events?after=0": false, "/api/v1/chats/" + chat + "/transcript": false,

@@ -37,11 +37,11 @@ type departmentView struct {
 	isDefault bool
 }
 
-const departmentsFresh = time.Second
+const departmentsTTL = time.Second
 
 // departmentViews returns all departments with their state. They are read at most once a second.
 func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) {
-	return s.departmentCache.get(ctx, s.store, departmentsFresh, func(rd desk.Reader) (views []departmentView) {
+	return s.departmentCache.get(ctx, s.store, departmentsTTL, func(rd desk.Reader) (views []departmentView) {
 		now := desk.At(s.cfg.Now())
 		for _, f := range rd.Departments(now) {
 			v := departmentView{
@@ -72,21 +72,21 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 // departmentViews lists all departments. A failed lookup returns the zero departmentView.
 type departmentViews []departmentView
 
-func (all departmentViews) first(fits func(departmentView) bool) (v departmentView, ok bool) {
-	if i := slices.IndexFunc(all, fits); i >= 0 {
+func (all departmentViews) first(match func(departmentView) bool) (v departmentView, ok bool) {
+	if i := slices.IndexFunc(all, match); i >= 0 {
 		return all[i], true
 	}
 	return v, false
 }
 
 // byID returns the department with the given ID.
-func (all departmentViews) named(id string) departmentView {
+func (all departmentViews) byID(id string) departmentView {
 	v, _ := all.first(func(v departmentView) bool { return v.ID == id })
 	return v
 }
 
-// byDefault returns the default department, or else the first one.
-func (all departmentViews) byDefault() departmentView {
+// defaultDepartment returns the default department, or else the first one.
+func (all departmentViews) defaultDepartment() departmentView {
 	v, ok := all.first(func(v departmentView) bool { return v.isDefault })
 	if !ok && len(all) > 0 {
 		return all[0]
@@ -96,24 +96,24 @@ func (all departmentViews) byDefault() departmentView {
 
 // resolve looks up the department in a chat page's URL. Such URLs are typed by hand, so it matches
 // IDs and names case-insensitively. An empty or unknown name yields the default department.
-func (all departmentViews) addressed(written string) (v departmentView, found bool) {
-	written = cmp.Or(strings.TrimSpace(written), all.byDefault().ID)
-	if v, ok := all.first(func(v departmentView) bool { return strings.EqualFold(v.ID, written) }); ok {
+func (all departmentViews) resolve(name string) (v departmentView, found bool) {
+	name = cmp.Or(strings.TrimSpace(name), all.defaultDepartment().ID)
+	if v, ok := all.first(func(v departmentView) bool { return strings.EqualFold(v.ID, name) }); ok {
 		return v, true
 	}
 
 	if v, ok := all.first(func(v departmentView) bool {
-		return strings.EqualFold(v.staffName, written) || strings.EqualFold(v.Name, written)
+		return strings.EqualFold(v.staffName, name) || strings.EqualFold(v.Name, name)
 	}); ok {
 		return v, true
 	}
-	return all.byDefault(), false
+	return all.defaultDepartment(), false
 }
 
 // askPath returns the path of the page to ask a question: that of a department, or of the default
 // one if it doesn't exist.
 func (all departmentViews) askPath(department string) string {
-	if id := cmp.Or(all.named(department).ID, all.byDefault().ID); id != "" {
+	if id := cmp.Or(all.byID(department).ID, all.defaultDepartment().ID); id != "" {
 		return chatPath(id)
 	}
 	return ""
@@ -134,7 +134,7 @@ var errNoDepartment = &desk.Error{Code: desk.NotFound, Field: "department"}
 // department returns the department with the given ID, or errNoDepartment.
 func (s *Service) department(ctx context.Context, id string) (departmentView, error) {
 	all, err := s.departmentViews(ctx)
-	v := all.named(id)
+	v := all.byID(id)
 	if err == nil && v.ID == "" {
 		err = errNoDepartment
 	}
@@ -157,12 +157,12 @@ func (s *Service) departmentFile(w http.ResponseWriter, r *http.Request) error {
 
 	w.Header().Set("Cache-Control", "no-cache")
 	if ext == ".txt" {
-		send(w, http.StatusOK, "text/plain; charset=utf-8", []byte(v.State+"\n"))
+		writeResponse(w, http.StatusOK, "text/plain; charset=utf-8", []byte(v.State+"\n"))
 		return nil
 	}
 
 	w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
-	send(w, http.StatusOK, "image/svg+xml", []byte(badge(v)))
+	writeResponse(w, http.StatusOK, "image/svg+xml", []byte(badge(v)))
 	return nil
 }
 

@@ -40,26 +40,26 @@ type Event struct {
 
 // The kinds of event.
 const (
-	kindWaiting      = "waiting"
-	kindClaimed      = "claimed"
-	kindJoined       = "joined"
-	kindLeft         = "left"
-	kindMessage      = "message"
-	kindFile         = "file"
-	kindRetracted    = "retracted"
-	kindTransferred  = "transferred"
-	kindReconnecting = "reconnecting"
-	kindWait         = "wait"
-	kindStill        = "still"
-	kindHere         = "here"
-	kindWanted       = "contact_wanted"
-	kindLapsed       = "contact_lapsed"
-	kindTicket       = "ticket"
-	kindRated        = "rated"
-	kindEdited       = "edited"
-	kindMissed       = "missed"
-	kindClosed       = "closed"
-	kindReopened     = "reopened"
+	kindWaiting       = "waiting"
+	kindClaimed       = "claimed"
+	kindJoined        = "joined"
+	kindLeft          = "left"
+	kindMessage       = "message"
+	kindFile          = "file"
+	kindRetracted     = "retracted"
+	kindTransferred   = "transferred"
+	kindReconnecting  = "reconnecting"
+	kindWait          = "wait"
+	kindStill         = "still"
+	kindHere          = "here"
+	kindContactWanted = "contact_wanted"
+	kindContactLapsed = "contact_lapsed"
+	kindTicket        = "ticket"
+	kindRated         = "rated"
+	kindEdited        = "edited"
+	kindMissed        = "missed"
+	kindClosed        = "closed"
+	kindReopened      = "reopened"
 )
 
 // translate converts a domain event to an API event. Kind is empty if patrons should not see it.
@@ -120,9 +120,9 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 	case desk.PatronHere:
 		out.Kind = kindHere
 	case desk.ContactWanted:
-		out.Kind = kindWanted
+		out.Kind = kindContactWanted
 	case desk.TicketLapsed:
-		out.Kind = kindLapsed
+		out.Kind = kindContactLapsed
 	case desk.TicketOpened, desk.TicketChanged: // the only change that patrons see is desk.TicketTookOver
 		out.Kind = kindTicket
 		out.Number = e.Ticket
@@ -144,22 +144,22 @@ func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) erro
 		return err
 	}
 
-	say := pages.Texts(pages.Locale(chat.Locale))
+	texts := pages.Texts(pages.Locale(chat.Locale))
 	var text string
 	switch e.Kind {
 	case desk.WaitPromised:
 		out.Minutes = e.N
-		text = say.Count("wait.promised", "minutes", int(e.N))
+		text = texts.Count("wait.promised", "minutes", int(e.N))
 	case desk.ChatUnattended:
 		out.Late = true
 		out.Unattended = true
-		text = say["wait.closed"]
+		text = texts["wait.closed"]
 	case desk.WaitLapsed:
 		out.Late = true
-		text = say["wait.lapsed"]
+		text = texts["wait.lapsed"]
 	default:
 		out.Late = true
-		text = say["wait.late"]
+		text = texts["wait.late"]
 	}
 
 	out.Text = &text

@@ -80,7 +80,7 @@ func (s *Service) catchUp(ctx context.Context, p patron, after desk.Cursor) (hea
 	if err != nil || reset || after.Seq <= head.Seq {
 		return head, reset, err
 	}
-	if err := s.waitFor(ctx, after.Seq); err != nil {
+	if err := s.waitApplied(ctx, after.Seq); err != nil {
 		return head, false, web.Unavailable(time.Second, "This node has not got that far yet; try again, or another node.")
 	}
 

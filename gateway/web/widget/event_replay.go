@@ -93,14 +93,14 @@ func finalEvents(rd desk.Reader, chat *desk.Chat, ticket uint64) (events []Event
 		events = append(events, Event{At: chat.ClosedAt.Std(), Kind: kindMissed})
 	case chat.State == desk.Closed, chat.State == desk.Dismissed, chat.State == desk.Ticketed:
 		closed := Event{At: chat.ClosedAt.Std(), Kind: kindClosed}
-		closed.By, closed.Until, err = closing(rd, chat)
+		closed.By, closed.Until, err = closeDetails(rd, chat)
 		events = append(events, closed)
 	case chat.State == desk.Missed:
 		events = append(events, Event{At: chat.MissedAt.Std(), Kind: kindMissed})
 	}
 
 	if chat.ContactUntil > 0 {
-		events = append(events, Event{Kind: kindWanted})
+		events = append(events, Event{Kind: kindContactWanted})
 	}
 	if ticket > 0 {
 		events = append(events, Event{Kind: kindTicket, Number: ticket})

@@ -22,8 +22,8 @@ import (
 // maxWait is the longest long poll.
 const maxWait = 30 * time.Second
 
-// frameTime is how long writing one chunk of a response may take.
-const frameTime = 10 * time.Second
+// chunkWriteTimeout is how long writing one chunk of a response may take.
+const chunkWriteTimeout = 10 * time.Second
 
 // events handles GET /chats/{chat}/events: a long poll, or a stream if the client accepts one.
 func (s *Service) events(w http.ResponseWriter, r *http.Request, p patron) error {
@@ -32,7 +32,7 @@ func (s *Service) events(w http.ResponseWriter, r *http.Request, p patron) error
 		return err
 	}
 
-	wait, err := number(r, "wait", 0)
+	wait, err := uintParam(r, "wait", 0)
 	if err != nil {
 		return err
 	}
@@ -54,20 +54,20 @@ func (s *Service) hold(
 	parent context.Context, w http.ResponseWriter, r *http.Request,
 ) (ctx context.Context, release func(), err error) {
 	net := s.server.NetworkOf(r)
-	giveBack, ok := s.streams.TakeShare(net.Key, net.Share)
+	releaseSlot, ok := s.streams.TakeShare(net.Key, net.Share)
 	if !ok {
 		return nil, nil, web.Throttled(30*time.Second, "Too many connections are open from this network.")
 	}
 
 	ctx, done, ok := s.server.Hold(parent, w)
 	if !ok {
-		giveBack()
+		releaseSlot()
 		return nil, nil, &desk.Error{Code: desk.Stopping}
 	}
 
 	return ctx, func() {
 		done()
-		giveBack()
+		releaseSlot()
 	}, nil
 }
 
@@ -83,20 +83,20 @@ func cursorOf(r *http.Request) (desk.Cursor, error) {
 		return desk.Cursor{Epoch: epoch, Seq: seq}, nil
 	}
 
-	seq, err := number(r, "after", 0)
+	seq, err := uintParam(r, "after", 0)
 	if err != nil {
 		return desk.Cursor{}, err
 	}
 
-	epoch, err := number(r, "epoch", 0)
+	epoch, err := uintParam(r, "epoch", 0)
 	return desk.Cursor{Epoch: epoch, Seq: seq}, err
 }
 
-// number reads a decimal query parameter below 2^53.
-func number(r *http.Request, name string, missing uint64) (uint64, error) {
+// uintParam reads a decimal query parameter below 2^53.
+func uintParam(r *http.Request, name string, fallback uint64) (uint64, error) {
 	s := r.URL.Query().Get(name)
 	if s == "" {
-		return missing, nil
+		return fallback, nil
 	}
 
 	n, err := strconv.ParseUint(s, 10, 53)
@@ -113,8 +113,8 @@ func number(r *http.Request, name string, missing uint64) (uint64, error) {
 func (s *Service) stream(ctx context.Context, w http.ResponseWriter, p patron, after desk.Cursor) error {
 	ctx, cancel := context.WithCancel(ctx)
 	out := &sse{w: w, rc: http.NewResponseController(w)}
-	var comments sync.WaitGroup
-	defer comments.Wait()
+	var keepalive sync.WaitGroup
+	defer keepalive.Wait()
 	defer cancel()
 
 	began := false
@@ -134,7 +134,7 @@ func (s *Service) stream(ctx context.Context, w http.ResponseWriter, p patron, a
 			h.Set("Cache-Control", "no-store")
 			h.Set("X-Accel-Buffering", "no")
 			w.WriteHeader(http.StatusOK)
-			comments.Go(func() { out.comments(ctx, cancel, s.limits.CommentEvery) })
+			keepalive.Go(func() { out.keepAlive(ctx, cancel, s.limits.CommentEvery) })
 		}
 
 		if err := out.page(pg); err != nil {
@@ -185,7 +185,7 @@ func (s *sse) page(pg eventPage) error {
 	return s.write(buf.Bytes())
 }
 
-func (s *sse) comments(ctx context.Context, cancel context.CancelFunc, every time.Duration) {
+func (s *sse) keepAlive(ctx context.Context, cancel context.CancelFunc, every time.Duration) {
 	for lifetime.Sleep(ctx, every) {
 		if s.write([]byte(": here\n\n")) != nil {
 			cancel()
@@ -197,7 +197,7 @@ func (s *sse) write(data []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	// Ignore errors: httptest.ResponseRecorder does not support deadlines.
-	_ = s.rc.SetWriteDeadline(time.Now().Add(frameTime))
+	_ = s.rc.SetWriteDeadline(time.Now().Add(chunkWriteTimeout))
 	if _, err := s.w.Write(data); err != nil {
 		return err
 	}

@@ -53,7 +53,7 @@ func (h *testDesk) dialRaw(node int, chat string, edit ...func(*websocket.DialOp
 				return
 			}
 
-			h.contract.holdJSON(h.t, "frame", named("ServerFrame"), data)
+			h.contract.assertJSON(h.t, "frame", named("ServerFrame"), data)
 			var f serverFrame
 			if json.Unmarshal(data, &f) != nil {
 				return
@@ -248,13 +248,13 @@ func sseRead(t *testing.T, sc *bufio.Scanner, n int) (ids []string, kinds []stri
 
 		if data, ok := strings.CutPrefix(line, "data: "); ok {
 			if data != `{"reset":true}` {
-				readContract(t).holdJSON(t, "stream", named("Event"), []byte(data))
+				readContract(t).assertJSON(t, "stream", named("Event"), []byte(data))
 			}
 			var e Event
 			if err := json.Unmarshal([]byte(data), &e); err != nil {
 				t.Fatal(err)
 			}
-			kinds = append(kinds, strings.Join(story([]Event{e}), ""))
+			kinds = append(kinds, strings.Join(summarizeEvents([]Event{e}), ""))
 		}
 	}
 
@@ -263,7 +263,7 @@ func sseRead(t *testing.T, sc *bufio.Scanner, n int) (ids []string, kinds []stri
 		if err := json.Unmarshal([]byte(strings.TrimPrefix(sc.Text(), "data: ")), &e); err != nil {
 			t.Fatal(err)
 		}
-		kinds = append(kinds, strings.Join(story([]Event{e}), ""))
+		kinds = append(kinds, strings.Join(summarizeEvents([]Event{e}), ""))
 	}
 	return ids, kinds
 }
@@ -359,7 +359,7 @@ func TestPolls(t *testing.T) {
 
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, n)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	if p := <-got; !slices.Equal(story(p.Events), []string{"claimed Ana"}) || p.Epoch == 0 {
+	if p := <-got; !slices.Equal(summarizeEvents(p.Events), []string{"claimed Ana"}) || p.Epoch == 0 {
 		t.Errorf("long poll: %+v", p)
 	}
 
@@ -427,7 +427,7 @@ func TestExactlyOnce(t *testing.T) {
 		cursor.Seq = seen[len(seen)-1].Seq
 	}
 
-	if diff := cmp.Diff(story(whole.Events), story(seen)); diff != "" {
+	if diff := cmp.Diff(summarizeEvents(whole.Events), summarizeEvents(seen)); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -454,7 +454,7 @@ func TestPresence(t *testing.T) {
 
 	h.until("still there", func(c *desk.Chat) bool { return slices.Contains(c.Attached, "n1") }, n)
 	if got := h.history(chat, token).Events; len(got) != len(before) {
-		t.Errorf("attaching again told the patron something: %v", story(got))
+		t.Errorf("attaching again told the patron something: %v", summarizeEvents(got))
 	}
 
 	b.close()
@@ -483,7 +483,7 @@ func TestWholeChatFromRecords(t *testing.T) {
 		rebuilt = append(rebuilt, e)
 	}
 
-	if diff := cmp.Diff(story(logged), story(rebuilt)); diff != "" {
+	if diff := cmp.Diff(summarizeEvents(logged), summarizeEvents(rebuilt)); diff != "" {
 		t.Error(diff)
 	}
 

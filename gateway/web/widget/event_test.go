@@ -16,8 +16,8 @@ import (
 	"refdesk/gateway/web"
 )
 
-// told are a chat's events after the first two (it waits, the question), with all that they say.
-func (h *testDesk) told(chat, token string) []string {
+// describeEvents are a chat's events after the first two (it waits, the question), with all that they say.
+func (h *testDesk) describeEvents(chat, token string) []string {
 	h.t.Helper()
 	var out []string
 	for _, e := range h.history(chat, token).Events[2:] {
@@ -75,7 +75,7 @@ func (h *testDesk) openIn(locale, question string) (chat, token string, n uint64
 	return o.Chat, token, n
 }
 
-func TestWaitIsTold(t *testing.T) {
+func TestWaitEvents(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("es-MX", "¿Dónde?")
 	s := h.here(chat, token)
@@ -92,15 +92,15 @@ func TestWaitIsTold(t *testing.T) {
 		"wait: Lo sentimos, está tardando más de lo previsto. late",
 	}
 
-	got := slices.DeleteFunc(h.told(chat, token), func(s string) bool { return !strings.HasPrefix(s, "wait:") })
+	got := slices.DeleteFunc(h.describeEvents(chat, token), func(s string) bool { return !strings.HasPrefix(s, "wait:") })
 	if diff := cmp.Diff(want, got[:min(len(got), 4)]); diff != "" {
 		t.Error(diff)
 	}
 	s.close()
 }
 
-// TestHowLongOneWaits says it when there is enough to say it from.
-func TestHowLongOneWaits(t *testing.T) {
+// TestWaitEstimate says it when there is enough to say it from.
+func TestWaitEstimate(t *testing.T) {
 	h := newTestDesk(t, options{})
 	for i := range 11 {
 		_, _, n := h.openIn("", "Question "+strconv.Itoa(i))
@@ -138,7 +138,7 @@ func TestStillThere(t *testing.T) {
 		"claimed", "message: Which?", "still in 5m0s", "here", "still in 5m0s", "here", "still in 5m0s", "closed writable for 30m0s",
 	}
 
-	if diff := cmp.Diff(want, h.told(chat, token)); diff != "" {
+	if diff := cmp.Diff(want, h.describeEvents(chat, token)); diff != "" {
 		t.Error(diff)
 	}
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/here", token, nil); a.status != 409 || a.code() != web.CodeChatClosed {
@@ -178,12 +178,12 @@ func TestAddressMakesATicket(t *testing.T) {
 	}
 
 	want := []string{"claimed", "contact_wanted", "ticket number=" + strconv.FormatUint(v.Ticket, 10)}
-	if diff := cmp.Diff(want, h.told(chat, token)); diff != "" {
+	if diff := cmp.Diff(want, h.describeEvents(chat, token)); diff != "" {
 		t.Error(diff)
 	}
 }
 
-func TestNoAddressComes(t *testing.T) {
+func TestContactRequestExpires(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
 	h.as("ana", &desk.ClaimChat{Chat: n})
@@ -191,7 +191,7 @@ func TestNoAddressComes(t *testing.T) {
 	h.as("ana", &desk.OpenTicket{Chat: n, Close: true, Tags: []string{"printing"}})
 	h.advance(31 * time.Minute)
 	want := []string{"claimed", "message: Hi", "closed writable for 2m0s", "contact_wanted", "contact_lapsed", "missed"}
-	if diff := cmp.Diff(want, h.told(chat, token)); diff != "" {
+	if diff := cmp.Diff(want, h.describeEvents(chat, token)); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -219,7 +219,7 @@ func TestAddressAfterMissed(t *testing.T) {
 	if a := h.call("POST", path+"/messages", token, obj{"id": "m1", "text": "x"}); a.status != 409 {
 		t.Errorf("a line: %d", a.status)
 	}
-	if got := h.told(chat, token); !slices.Equal(got, []string{"missed", fmt.Sprintf("ticket number=%d", v.Ticket)}) {
+	if got := h.describeEvents(chat, token); !slices.Equal(got, []string{"missed", fmt.Sprintf("ticket number=%d", v.Ticket)}) {
 		t.Errorf("told: %q", got)
 	}
 }
@@ -227,7 +227,7 @@ func TestAddressAfterMissed(t *testing.T) {
 func TestRating(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
-	rate := func(body any) answer { return h.call("POST", "/api/v1/chats/"+chat+"/rating", token, body) }
+	rate := func(body any) httpResult { return h.call("POST", "/api/v1/chats/"+chat+"/rating", token, body) }
 	if a := rate(obj{"score": 5}); a.status != 409 || a.code() != web.CodeConflict {
 		t.Errorf("before the end: %d %s", a.status, a.body)
 	}
@@ -249,7 +249,7 @@ func TestRating(t *testing.T) {
 	}
 
 	h.until("rated", func(c *desk.Chat) bool { return c.Score == 4 && c.Comment == "Fast\nand kind" }, n)
-	if got := h.told(chat, token); got[len(got)-1] != "rated score=4" {
+	if got := h.describeEvents(chat, token); got[len(got)-1] != "rated score=4" {
 		t.Errorf("told: %q", got)
 	}
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/rating", newToken(), obj{"score": 1}); a.status != 403 {
@@ -261,14 +261,16 @@ func TestRating(t *testing.T) {
 func TestRatingAfterLeaving(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
-	call := func(what string, body any) answer { return h.call("POST", "/api/v1/chats/"+chat+"/"+what, token, body) }
+	call := func(what string, body any) httpResult {
+		return h.call("POST", "/api/v1/chats/"+chat+"/"+what, token, body)
+	}
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
 	if a := call("rating", obj{"score": 5}); a.status != 409 || a.code() != web.CodeConflict {
 		t.Errorf("while it goes on: %d %s", a.status, a.body)
 	}
 
-	for _, a := range []answer{call("leave", obj{}), call("rating", obj{"score": 2}), call("rating", obj{"score": 5, "comment": "Kind"})} {
+	for _, a := range []httpResult{call("leave", obj{}), call("rating", obj{"score": 2}), call("rating", obj{"score": 5, "comment": "Kind"})} {
 		if a.status != 204 {
 			t.Errorf("%d %s", a.status, a.body)
 		}
@@ -298,7 +300,7 @@ func TestReturnedToQueue(t *testing.T) {
 	h.until("ended", func(c *desk.Chat) bool { return c.State == desk.Closed && c.MissedAt == 0 }, n)
 	var v chatStatus
 	h.call("GET", "/api/v1/chats/"+chat, token, nil).decode(t, &v)
-	if got := h.told(chat, token); got[len(got)-1] != "missed" || v.State != "missed" {
+	if got := h.describeEvents(chat, token); got[len(got)-1] != "missed" || v.State != "missed" {
 		t.Errorf("the chat is %s; told: %q", v.State, got)
 	}
 }

@@ -21,9 +21,9 @@ import (
 	"refdesk/gateway/web"
 )
 
-// heldStore is a store whose commands can be held up, as by a desk that has lost its majority, and
+// blockingStore is a store whose commands can be held up, as by a desk that has lost its majority, and
 // are counted.
-type heldStore struct {
+type blockingStore struct {
 	desk.Store
 	mu   sync.Mutex
 	shut chan struct{} // closed when open again; nil: open
@@ -31,7 +31,7 @@ type heldStore struct {
 	did  map[string]int
 }
 
-func (g *heldStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (g *blockingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	g.mu.Lock()
 	shut := g.shut
 	if g.only != "" && g.only != desk.CommandName(r.Command) {
@@ -54,14 +54,14 @@ func (g *heldStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) 
 	return g.Store.Do(ctx, r)
 }
 
-func (g *heldStore) count(command string) int {
+func (g *blockingStore) count(command string) int {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return g.did[command]
 }
 
 // close holds up the named commands, or all, until open is called.
-func (g *heldStore) close(only string) (open func()) {
+func (g *blockingStore) close(only string) (open func()) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 
@@ -75,9 +75,9 @@ func (g *heldStore) close(only string) (open func()) {
 	}
 }
 
-// withHeldStore returns the options of a desk whose store can hold up commands.
-func withHeldStore(o options) (*heldStore, options) {
-	g := &heldStore{}
+// withBlockingStore returns the options of a desk whose store can hold up commands.
+func withBlockingStore(o options) (*blockingStore, options) {
+	g := &blockingStore{}
 	o.store = func(s desk.Store) desk.Store {
 		g.Store = s
 		return g
@@ -86,7 +86,7 @@ func withHeldStore(o options) (*heldStore, options) {
 }
 
 func TestNoMajorityInTime(t *testing.T) {
-	g, o := withHeldStore(options{limits: Limits{CommitWithin: 20 * time.Millisecond}})
+	g, o := withBlockingStore(options{limits: Limits{CommitWithin: 20 * time.Millisecond}})
 	h := newTestDesk(t, o)
 	chat, token, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
@@ -126,16 +126,16 @@ func TestNoMajorityInTime(t *testing.T) {
 	}
 
 	want := []string{"waiting", "message patron: Hello", "message patron: y"}
-	if got := story(h.history(chat, token).Events); !slices.Equal(got, want) {
+	if got := summarizeEvents(h.history(chat, token).Events); !slices.Equal(got, want) {
 		t.Errorf("afterwards: %v", got)
 	}
 }
 
-// TestGoodbyeIsFinal says goodbye while an attachment is on its way into the log, and lets calls
+// TestLeaveIsFinal says goodbye while an attachment is on its way into the log, and lets calls
 // that began before come through after: the chat is missed and stays so, until the patron comes
 // back.
-func TestGoodbyeIsFinal(t *testing.T) {
-	g, o := withHeldStore(options{})
+func TestLeaveIsFinal(t *testing.T) {
+	g, o := withBlockingStore(options{})
 	h := newTestDesk(t, o)
 	open := g.close("AttachPatron")
 	chat, token, _ := h.open("Hello")
@@ -165,7 +165,7 @@ func TestGoodbyeIsFinal(t *testing.T) {
 		t.Errorf("leave: %d", got)
 	}
 
-	early := patron{chat: n, since: time.Now().Add(-time.Minute)}
+	early := patron{chat: n, requestStart: time.Now().Add(-time.Minute)}
 	early.hash, _ = hashToken(token)
 	s.touch(early)                     // a poll that ends
 	s.openStream(t.Context(), early)() // a socket that the page closed meanwhile
@@ -183,8 +183,8 @@ func TestGoodbyeIsFinal(t *testing.T) {
 	h.until("back in the queue", func(c *desk.Chat) bool { return c.State == desk.Waiting && len(c.Attached) == 1 }, n)
 }
 
-// TestGoodbyeBySocket leaves and writes again on one socket.
-func TestGoodbyeBySocket(t *testing.T) {
+// TestLeaveBySocket leaves and writes again on one socket.
+func TestLeaveBySocket(t *testing.T) {
 	h := newTestDesk(t, options{limits: Limits{PollingFor: time.Millisecond}})
 	chat, token, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
@@ -199,16 +199,16 @@ func TestGoodbyeBySocket(t *testing.T) {
 // TestOnlyThePatronBringsAnEndedChatBack leaves a chat whose page goes on reading it: it stays
 // missed until the patron presses the button or writes, whichever node the page reads from.
 func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
-	g, o := withHeldStore(options{nodes: 2})
+	g, o := withBlockingStore(options{nodes: 2})
 	h := newTestDesk(t, o)
 	chat, token, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	path := "/api/v1/chats/" + chat
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, n)
 
-	for _, back := range []func() answer{
-		func() answer { return h.call("POST", path+"/here", token, obj{}) },
-		func() answer {
+	for _, back := range []func() httpResult{
+		func() httpResult { return h.call("POST", path+"/here", token, obj{}) },
+		func() httpResult {
 			return h.call("POST", path+"/messages", token, obj{"id": "m1", "text": "One more thing"})
 		},
 	} {
@@ -234,10 +234,10 @@ func TestOnlyThePatronBringsAnEndedChatBack(t *testing.T) {
 	}
 }
 
-// TestSeenIsCommittedNowAndThen tells of many lines quickly: the first goes in at once, the rest as
+// TestReceiptsAreBatched tells of many lines quickly: the first goes in at once, the rest as
 // one when the time is up or the patron goes.
-func TestSeenIsCommittedNowAndThen(t *testing.T) {
-	g, o := withHeldStore(options{limits: Limits{SeenEvery: time.Hour, DetachAfter: time.Millisecond}})
+func TestReceiptsAreBatched(t *testing.T) {
+	g, o := withBlockingStore(options{limits: Limits{SeenEvery: time.Hour, DetachAfter: time.Millisecond}})
 	h := newTestDesk(t, o)
 	chat, token, first := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
@@ -345,9 +345,9 @@ func TestSocketFrames(t *testing.T) {
 		t.Errorf("token in URL: %s", a.body)
 	}
 
-	hasty := newTestDesk(t, options{limits: Limits{AuthWithin: 30 * time.Millisecond}})
-	other, _, _ := hasty.open("Hello")
-	if f := hasty.dialRaw(0, other).expect("error"); f.Code != web.CodeUnauthorized {
+	tooFast := newTestDesk(t, options{limits: Limits{AuthWithin: 30 * time.Millisecond}})
+	other, _, _ := tooFast.open("Hello")
+	if f := tooFast.dialRaw(0, other).expect("error"); f.Code != web.CodeUnauthorized {
 		t.Errorf("nothing within the time: %+v", f)
 	}
 
@@ -387,7 +387,7 @@ func TestSocketFrames(t *testing.T) {
 	s := h.dial(0, chat, token, desk.Cursor{Epoch: 77, Seq: 1})
 	s.expect("ready")
 	s.expect("reset")
-	if got := story(s.events(2)); got[1] != "message patron: Hello" {
+	if got := summarizeEvents(s.events(2)); got[1] != "message patron: Hello" {
 		t.Errorf("after the reset: %v", got)
 	}
 }
@@ -420,7 +420,7 @@ func FuzzCleanText(f *testing.F) {
 		if again := cleanText(once); again != once {
 			t.Errorf("%q becomes %q, then %q", s, once, again)
 		}
-		if strings.ContainsFunc(once, func(r rune) bool { return suspicious(r) || r == '\r' }) {
+		if strings.ContainsFunc(once, func(r rune) bool { return isUnsafeRune(r) || r == '\r' }) {
 			t.Errorf("%q becomes %q", s, once)
 		}
 		if line := cleanLine(s); strings.ContainsAny(line, "\n\t\r") || line != strings.TrimSpace(line) {

@@ -40,16 +40,16 @@ const (
 	maxQuery    = 4000 // code points, as many as a line of a chat; longer queries are cut
 	defaultHits = 5
 	maxHits     = 20
-	faqFresh    = 2 * time.Second        // how long the list of FAQs is cached
+	faqTTL      = 2 * time.Second        // how long the list of FAQs is cached
 	maxSnippet  = 320                    // code points
 	searchBurst = 120                    // rate limit per network: burst size
 	searchEvery = 100 * time.Millisecond // rate limit per network: refill interval
 )
 
-// published returns the FAQs that the patrons of a library may read. Callers must not change them,
+// publishedFAQs returns the FAQs that the patrons of a library may read. Callers must not change them,
 // since they are shared.
-func (s *Service) published(ctx context.Context, library string) (out []*desk.FAQ, err error) {
-	all, err := s.faqCache.get(ctx, s.store, faqFresh, desk.Reader.FAQs)
+func (s *Service) publishedFAQs(ctx context.Context, library string) (out []*desk.FAQ, err error) {
+	all, err := s.faqCache.get(ctx, s.store, faqTTL, desk.Reader.FAQs)
 	for _, q := range all {
 		if q.For([]string{library}) {
 			out = append(out, q)
@@ -60,7 +60,7 @@ func (s *Service) published(ctx context.Context, library string) (out []*desk.FA
 
 // findFAQs searches the FAQs. It checks hits against the store, since the index may lag. A query
 // that suggests a crisis returns no FAQs and sets Danger.
-func (s *Service) answer(ctx context.Context, text, lang, library string, limit int) (faqResponse, error) {
+func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limit int) (faqResponse, error) {
 	out := faqResponse{Answers: []FAQHit{}}
 	text = cleanLine(text)
 	if utf8.RuneCountInString(text) < minQuery {
@@ -75,7 +75,7 @@ func (s *Service) answer(ctx context.Context, text, lang, library string, limit 
 		return out, nil
 	}
 
-	list, err := s.published(ctx, library)
+	list, err := s.publishedFAQs(ctx, library)
 	if err != nil {
 		return out, err
 	}
@@ -110,7 +110,7 @@ type faqResponse struct {
 
 // searchFAQs handles GET /faqs.
 func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request) error {
-	limit, err := number(r, "limit", defaultHits)
+	limit, err := uintParam(r, "limit", defaultHits)
 	if err != nil {
 		return err
 	}
@@ -130,8 +130,8 @@ func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	v := all.named(q.Get("department"))
-	f, err := s.answer(r.Context(), text, cleanLine(lang), v.library(), int(min(max(limit, 1), maxHits)))
+	v := all.byID(q.Get("department"))
+	f, err := s.findFAQs(r.Context(), text, cleanLine(lang), v.library(), int(min(max(limit, 1), maxHits)))
 	if err != nil {
 		return err
 	}
@@ -167,7 +167,7 @@ func (s *Service) postVote(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	if body.ID != "" {
-		if err := clientID(body.ID); err != nil {
+		if err := validateClientID(body.ID); err != nil {
 			return err
 		}
 	}

@@ -24,8 +24,8 @@ type faqCounts struct {
 }
 
 const (
-	countsEvery = time.Minute
-	maxCounted  = 200 // limit on distinct FAQs, and on misses, per commit interval
+	countsInterval = time.Minute
+	maxCounted     = 200 // limit on distinct FAQs, and on misses, per commit interval
 )
 
 func (c *faqCounts) addView(slug string) {
@@ -43,7 +43,7 @@ func (c *faqCounts) addView(slug string) {
 // desk-wide pages.
 func (c *faqCounts) addMiss(query, library string) {
 	query = cleanLine(query)
-	if utf8.RuneCountInString(query) < 3 || utf8.RuneCountInString(query) > 120 || personal(query) {
+	if utf8.RuneCountInString(query) < 3 || utf8.RuneCountInString(query) > 120 || looksPersonal(query) {
 		return
 	}
 
@@ -55,8 +55,8 @@ func (c *faqCounts) addMiss(query, library string) {
 	}
 }
 
-// personal reports whether a text contains an e-mail address or a long number.
-func personal(s string) bool {
+// looksPersonal reports whether a text contains an e-mail address or a long number.
+func looksPersonal(s string) bool {
 	run := 0
 	for _, r := range s {
 		if unicode.IsDigit(r) {
@@ -73,7 +73,7 @@ func personal(s string) bool {
 }
 
 // drain resets the counts and returns the commands that commit them.
-func (c *faqCounts) take() (all []desk.Command) {
+func (c *faqCounts) drain() (all []desk.Command) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
@@ -89,14 +89,14 @@ func (c *faqCounts) take() (all []desk.Command) {
 
 // runFAQCounts commits the counts once a minute until ctx ends.
 func (s *Service) runFAQCounts(ctx context.Context) {
-	for lifetime.Sleep(ctx, countsEvery) {
+	for lifetime.Sleep(ctx, countsInterval) {
 		s.commitFAQCounts(ctx)
 	}
 }
 
 // commitFAQCounts commits the counts. Those that are refused are dropped.
 func (s *Service) commitFAQCounts(ctx context.Context) {
-	for _, c := range s.faqCounts.take() {
+	for _, c := range s.faqCounts.drain() {
 		if _, err := s.commit(ctx, desk.NodeActor(s.cfg.Node), desk.Key{}, c); err != nil {
 			s.log.DebugContext(ctx, "count not kept", "command", desk.CommandName(c), "err", err)
 		}

@@ -25,13 +25,13 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	v := all.named(q.Get("department"))
+	v := all.byID(q.Get("department"))
 	p := ui.FAQsPage{
-		Lang: q.Get("lang"), Department: q.Get("department"), Keep: keptQuery(q),
+		Lang: q.Get("lang"), Department: q.Get("department"), Keep: preservedQuery(q),
 		Query: wording.CutAtBlank(cleanLine(strings.ToValidUTF8(q.Get("q"), "")), maxQuery), Ask: all.askPath(v.ID),
 	}
 
-	list, err := s.published(r.Context(), v.library())
+	list, err := s.publishedFAQs(r.Context(), v.library())
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 
-		found, err := s.answer(r.Context(), p.Query, p.Locale, v.library(), maxHits)
+		found, err := s.findFAQs(r.Context(), p.Query, p.Locale, v.library(), maxHits)
 		if err != nil {
 			return err
 		}
@@ -74,10 +74,10 @@ func (s *Service) faqsPage(w http.ResponseWriter, r *http.Request) error {
 }
 
 // otherLanguage returns the name of a language, or "" if it is the reader's or one of them isn't known.
-func otherLanguage(lang, readers string) string {
+func otherLanguage(lang, readerLang string) string {
 	a, _, _ := strings.Cut(strings.ToLower(lang), "-")
-	b, _, _ := strings.Cut(strings.ToLower(readers), "-")
-	if lang == "" || readers == "" || a == b {
+	b, _, _ := strings.Cut(strings.ToLower(readerLang), "-")
+	if lang == "" || readerLang == "" || a == b {
 		return ""
 	}
 	return locale.NameOf(lang)
@@ -139,26 +139,26 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	wish := r.URL.Query()
-	v, err := all.forFAQ(q, wish.Get("department"))
+	query := r.URL.Query()
+	v, err := all.forFAQ(q, query.Get("department"))
 	if err != nil {
 		return err
 	}
 	if q.Library != "" {
-		wish.Set("department", v.ID)
+		query.Set("department", v.ID)
 	}
 
 	p := ui.FAQPage{
 		Slug:     q.Slug,
 		Question: q.Question,
 		Ask:      all.askPath(v.ID),
-		Keep:     keptQuery(wish),
+		Keep:     preservedQuery(query),
 		Answer:   s.server.Pages().Markdown(q.Answer, s.cfg.Files.Base()),
 		Lang:     q.Language,
 		Updated:  q.Updated.Std(),
 	}
 
-	if voted := wish.Get("voted"); voted == "up" || voted == "down" {
+	if voted := query.Get("voted"); voted == "up" || voted == "down" {
 		p.Voted = voted
 	}
 
@@ -204,7 +204,7 @@ func (s *Service) votePage(w http.ResponseWriter, r *http.Request) error {
 
 // preservedQuery returns the query string that links between FAQ pages carry over: lang and
 // department.
-func keptQuery(q url.Values) string {
+func preservedQuery(q url.Values) string {
 	keep := url.Values{}
 	for _, name := range []string{"lang", "department"} {
 		if v := q.Get(name); v != "" && len(v) <= 64 {

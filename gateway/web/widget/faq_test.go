@@ -155,7 +155,7 @@ func (x *index) Answer(_ context.Context, text, lang, _ string, _ int) ([]FAQHit
 	return x.hits, x.good, x.err
 }
 
-func TestFAQIndexIsHeldToTheRecords(t *testing.T) {
+func TestStaleFAQHitsAreDropped(t *testing.T) {
 	x := &index{good: true, hits: []FAQHit{
 		{Slug: "gone", Question: "Deleted", Score: 3},
 		{Slug: "secret", Score: 2},
@@ -210,7 +210,7 @@ func (h *testDesk) faq(slug string) (out desk.FAQ) {
 func TestVotes(t *testing.T) {
 	h := newTestDesk(t, options{limits: Limits{Votes: 4, VoteEvery: time.Hour}})
 	h.publish(sampleFAQs()...)
-	vote := func(slug string, body any) answer { return h.call("POST", "/api/v1/faqs/"+slug+"/vote", "", body) }
+	vote := func(slug string, body any) httpResult { return h.call("POST", "/api/v1/faqs/"+slug+"/vote", "", body) }
 	for _, body := range []obj{{"up": true, "id": "v1"}, {"up": true, "id": "v1"}, {"up": false}} {
 		if a := vote("maps", body); a.status != 204 {
 			t.Errorf("%v: %d %s", body, a.status, a.body)
@@ -298,8 +298,8 @@ func TestFAQPages(t *testing.T) {
 	}
 }
 
-// TestFAQFigures counts what was read and what was searched for in vain, and nothing about persons.
-func TestFAQFigures(t *testing.T) {
+// TestFAQStatistics counts what was read and what was searched for in vain, and nothing about persons.
+func TestFAQStatistics(t *testing.T) {
 	h := newTestDesk(t, options{})
 	h.publish(sampleFAQs()...)
 	for _, path := range []string{
@@ -332,8 +332,8 @@ func TestFAQFigures(t *testing.T) {
 
 var hidden = regexp.MustCompile(`name="(id|stamp)" value="([^"]*)"`)
 
-// hiddenOf reads the hidden values of the one form of a page.
-func hiddenOf(t *testing.T, page []byte) url.Values {
+// hiddenFields reads the hidden values of the one form of a page.
+func hiddenFields(t *testing.T, page []byte) url.Values {
 	t.Helper()
 	v := url.Values{}
 	for _, m := range hidden.FindAllSubmatch(page, -1) {
@@ -351,7 +351,7 @@ func asForm(r *http.Request) { r.Header.Set("Content-Type", "application/x-www-f
 func TestVoteWithoutScript(t *testing.T) {
 	h := newTestDesk(t, options{})
 	h.publish(sampleFAQs()...)
-	form := hiddenOf(t, h.call("GET", "/faq/maps?lang=es", "", nil).body)
+	form := hiddenFields(t, h.call("GET", "/faq/maps?lang=es", "", nil).body)
 	form.Set("up", "0")
 
 	for range 2 { // a second press counts once

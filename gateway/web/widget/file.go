@@ -20,20 +20,20 @@ type fileResponse struct {
 // postFile handles POST /chats/{chat}/files. It stores the content on a quorum and then commits the
 // message, before it responds.
 func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) error {
-	counted, err := s.allowUpload(r, p)
+	limitKey, err := s.allowUpload(r, p)
 	if err != nil {
 		return err
 	}
 
 	s.presence.touch(p)
-	up, err := s.cfg.Files.Receive(r, counted)
+	up, err := s.cfg.Files.Receive(r, limitKey)
 	if err != nil {
 		return err
 	}
 
 	var key desk.Key
 	if up.ID != "" {
-		if err := clientID(up.ID); err != nil {
+		if err := validateClientID(up.ID); err != nil {
 			return err
 		}
 		key = p.key(up.ID)
@@ -56,7 +56,7 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) err
 			return err
 		}
 	}
-	return writeJSON(w, created(reply.Again), fileResponse{reply.Seq, s.cfg.Files.URL(f)})
+	return writeJSON(w, createdStatus(reply.Again), fileResponse{reply.Seq, s.cfg.Files.URL(f)})
 }
 
 // allowUpload applies the rate limits of uploads before the body is read. It returns the key that
@@ -82,7 +82,7 @@ func (s *Service) allowUpload(r *http.Request, p patron) (key string, err error)
 // fileOf returns the file created by the first attempt of a retried upload, waiting for this node
 // to apply it.
 func (s *Service) fileOf(ctx context.Context, p patron, reply desk.Reply) (*desk.File, error) {
-	if err := s.waitFor(ctx, reply.Seq); err != nil {
+	if err := s.waitApplied(ctx, reply.Seq); err != nil {
 		return nil, &desk.Error{Code: desk.NoQuorum}
 	}
 	return desk.Read(ctx, s.store, p.actor(), func(rd desk.Reader) (*desk.File, error) {

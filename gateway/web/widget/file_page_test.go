@@ -40,10 +40,10 @@ func (h *testDesk) staffFile(account string, chat uint64, name, kind, content st
 	})
 }
 
-// heldBlobs are the desk's files, whose uploads may be held up.
-type heldBlobs struct{ h *testDesk }
+// blockingBlobs are the desk's files, whose uploads may be held up.
+type blockingBlobs struct{ h *testDesk }
 
-func (x heldBlobs) Put(ctx context.Context, r io.Reader, limit int64) (string, int64, error) {
+func (x blockingBlobs) Put(ctx context.Context, r io.Reader, limit int64) (string, int64, error) {
 	if hold := x.h.hold.Load(); hold != nil {
 		x.h.held.Add(1)
 		defer x.h.held.Add(-1)
@@ -56,7 +56,7 @@ func (x heldBlobs) Put(ctx context.Context, r io.Reader, limit int64) (string, i
 	return x.h.blobs.Put(ctx, r, limit)
 }
 
-func (x heldBlobs) Open(ctx context.Context, hash string) (io.ReadSeekCloser, int64, error) {
+func (x blockingBlobs) Open(ctx context.Context, hash string) (io.ReadSeekCloser, int64, error) {
 	return x.h.blobs.Open(ctx, hash)
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 // upload sends a file to the chat by the API; without an id it has none.
-func (h *testDesk) upload(chat, token, id, name, content string) answer {
+func (h *testDesk) upload(chat, token, id, name, content string) httpResult {
 	h.t.Helper()
 	var body bytes.Buffer
 	m := multipart.NewWriter(&body)
@@ -44,7 +44,7 @@ func (h *testDesk) upload(chat, token, id, name, content string) answer {
 	})
 }
 
-func (h *testDesk) sent(a answer) fileResponse {
+func (h *testDesk) decodeUpload(a httpResult) fileResponse {
 	h.t.Helper()
 	if a.status >= 300 {
 		h.t.Fatalf("not sent: %d %s", a.status, a.body)
@@ -69,7 +69,7 @@ func TestFiles(t *testing.T) {
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	const content = "\x89PNG\r\n\x1a\n and so on"
 	first := h.upload(chat, token, "f1", "map of Willowmere.png", content)
-	f := h.sent(first)
+	f := h.decodeUpload(first)
 	if status, got := h.read(f.File); first.status != 201 || status != 200 || got != content {
 		t.Errorf("%d, then %s reads %d %q", first.status, f.File, status, got)
 	}
@@ -82,7 +82,7 @@ func TestFiles(t *testing.T) {
 	if a := h.upload(chat, token, "f1", "map of Willowmere.png", content+"!"); a.status != 422 || a.code() != web.CodeReused {
 		t.Errorf("the id for another file: %d %s", a.status, a.body)
 	}
-	if a := h.upload(chat, token, "f2", "map of Willowmere.png", content); h.sent(a).File == f.File {
+	if a := h.upload(chat, token, "f2", "map of Willowmere.png", content); h.decodeUpload(a).File == f.File {
 		t.Error("two files have one address")
 	}
 	if a := h.upload(chat, token, "", "notes.txt", "no id"); a.status != 201 {
@@ -109,7 +109,7 @@ func TestFiles(t *testing.T) {
 	if status, _ := h.read(f.File); status != http.StatusGone {
 		t.Errorf("deleted, and reads %d", status)
 	}
-	kinds := story(h.history(chat, token).Events)
+	kinds := summarizeEvents(h.history(chat, token).Events)
 	if !slices.Contains(kinds, "edited: map of [redacted].png") || kinds[len(kinds)-1] != "retracted" {
 		t.Errorf("after that: %q", kinds)
 	}
@@ -124,7 +124,7 @@ func TestFilesRefused(t *testing.T) {
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hello"})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	h.advance(3 * time.Minute)
-	wants := func(what string, a answer, status int, code string) {
+	wants := func(what string, a httpResult, status int, code string) {
 		t.Helper()
 		if a.status != status || a.code() != code {
 			t.Errorf("%s: %d %s", what, a.status, a.body)
@@ -143,8 +143,8 @@ func TestFilesRefused(t *testing.T) {
 	h.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	wants("no quorum", h.upload(chat, token, "f1", "a", "x"), 503, web.CodeUnavailable)
 	h.store.Refuse(nil)
-	h.sent(h.upload(chat, token, "f1", "a", "x"))
-	h.sent(h.upload(chat, token, "f1", "a", "x"))
+	h.decodeUpload(h.upload(chat, token, "f1", "a", "x"))
+	h.decodeUpload(h.upload(chat, token, "f1", "a", "x"))
 	files := 0
 	for _, e := range h.history(chat, token).Events {
 		if e.Kind == kindFile {
@@ -180,7 +180,7 @@ func TestFilesOfOneChat(t *testing.T) {
 	h := newTestDesk(t, options{limits: Limits{Files: 100}})
 	chat, token, _ := h.open("Hello")
 	for i := range 20 {
-		h.sent(h.upload(chat, token, "f"+strconv.Itoa(i), "a", "x"))
+		h.decodeUpload(h.upload(chat, token, "f"+strconv.Itoa(i), "a", "x"))
 	}
 	if a := h.upload(chat, token, "f", "a", "x"); a.status != 422 || !strings.Contains(string(a.body), `"field":"files"`) {
 		t.Errorf("the 21st: %d %s", a.status, a.body)

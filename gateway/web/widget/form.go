@@ -27,17 +27,17 @@ const (
 )
 
 // formSigner issues and verifies the hidden fields of forms.
-type forms struct {
+type formSigner struct {
 	key []byte
 	now func() time.Time
 }
 
 // issue returns the hidden values of a form for a purpose, such as "ask reference".
-func (f forms) issue(purpose string) (id, stamp string) {
+func (f formSigner) issue(purpose string) (id, stamp string) {
 	return f.issueAt(purpose, strconv.FormatInt(f.now().Unix(), 36))
 }
 
-func (f forms) issueAt(purpose, at string) (id, stamp string) {
+func (f formSigner) issueAt(purpose, at string) (id, stamp string) {
 	raw := make([]byte, 16)
 	_, _ = rand.Read(raw) // never fails
 	id = base64.RawURLEncoding.EncodeToString(raw)
@@ -46,12 +46,12 @@ func (f forms) issueAt(purpose, at string) (id, stamp string) {
 
 // renew returns a new ID, with the original timestamp, for a rejected form. The old ID would replay
 // the stored rejection.
-func (f forms) renew(purpose, stamp string) (id, renewed string) {
+func (f formSigner) renew(purpose, stamp string) (id, renewed string) {
 	at, _, _ := strings.Cut(stamp, ".")
 	return f.issueAt(purpose, at)
 }
 
-func (f forms) sign(purpose, id, at string) string {
+func (f formSigner) sign(purpose, id, at string) string {
 	m := hmac.New(sha256.New, f.key)
 	m.Write([]byte(purpose + "\x00" + id + "\x00" + at))
 	return base64.RawURLEncoding.EncodeToString(m.Sum(nil)[:18])
@@ -59,7 +59,7 @@ func (f forms) sign(purpose, id, at string) string {
 
 // check reports whether the hidden values are valid for the purpose and not expired, and whether
 // the form was submitted too fast.
-func (f forms) check(purpose, id, stamp string) (ok, hasty bool) {
+func (f formSigner) check(purpose, id, stamp string) (ok, tooFast bool) {
 	at, mac, _ := strings.Cut(stamp, ".")
 	if len(id) > 64 || len(at) > 16 || !hmac.Equal([]byte(mac), []byte(f.sign(purpose, id, at))) {
 		return false, false
@@ -76,7 +76,7 @@ func (f forms) check(purpose, id, stamp string) (ok, hasty bool) {
 }
 
 // checkSameOrigin rejects cross-origin requests, to prevent CSRF.
-func ownPage(r *http.Request) error {
+func checkSameOrigin(r *http.Request) error {
 	if err := http.NewCrossOriginProtection().Check(r); err != nil {
 		return web.NewProblem(http.StatusForbidden, web.CodeOrigin, "The form was sent from another site.")
 	}
@@ -85,7 +85,7 @@ func ownPage(r *http.Request) error {
 
 // readForm parses a form that was submitted without scripts. Forms of other sites are refused.
 func readForm(r *http.Request) error {
-	if err := ownPage(r); err != nil {
+	if err := checkSameOrigin(r); err != nil {
 		return err
 	}
 	if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-www-form-urlencoded") {

@@ -27,7 +27,7 @@ import (
 // pages may request or redeem it. The desk only records that a code was used.
 const (
 	handoverPath = "/handover"
-	handoverLife = time.Minute
+	handoverTTL  = time.Minute
 )
 
 // handover is the payload of a code. It is encrypted with a cluster-wide key.
@@ -50,7 +50,7 @@ type handoverOffer struct {
 
 // handoverResponse is the response of POST /handover. It mirrors the state that the chat page
 // stores for a chat it opened itself.
-type handedChat struct {
+type handoverResponse struct {
 	Opening openRequest `json:"opening"`
 	Chat    string      `json:"chat"`
 	Epoch   uint64      `json:"epoch"`
@@ -58,9 +58,9 @@ type handedChat struct {
 }
 
 // sameOrigin wraps h to reject cross-origin requests.
-func ofOwnPage(h handler) handler {
+func sameOrigin(h handler) handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
-		if err := ownPage(r); err != nil {
+		if err := checkSameOrigin(r); err != nil {
 			return err
 		}
 		return h(w, r)
@@ -83,8 +83,8 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron
 	}
 
 	var offer handoverOffer
-	h := handover{Until: s.cfg.Now().Add(handoverLife).UnixMilli(), Chat: p.chat, Read: body.Read}
-	token, _ := bearer(r)
+	h := handover{Until: s.cfg.Now().Add(handoverTTL).UnixMilli(), Chat: p.chat, Read: body.Read}
+	token, _ := bearerToken(r)
 	_, _ = base64.RawURLEncoding.Decode(h.Token[:], []byte(token)) // already validated by withChatAuth
 
 	err := s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error {
@@ -106,8 +106,8 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron
 	return writeJSON(w, http.StatusOK, offer)
 }
 
-// takeHandover handles POST /handover.
-func (s *Service) takeHandover(w http.ResponseWriter, r *http.Request) error {
+// redeemHandover handles POST /handover.
+func (s *Service) redeemHandover(w http.ResponseWriter, r *http.Request) error {
 	var body struct {
 		Code string `json:"code"`
 		From string `json:"from"` // origin of the referrer
@@ -140,8 +140,8 @@ func (s *Service) takeHandover(w http.ResponseWriter, r *http.Request) error {
 		return refusal
 	}
 
-	_ = s.waitFor(r.Context(), h.Seq) // if this node is still behind, it may not find the chat
-	out := handedChat{Chat: strconv.FormatUint(p.chat, 10), Opening: openRequest{Token: token}}
+	_ = s.waitApplied(r.Context(), h.Seq) // if this node is still behind, it may not find the chat
+	out := handoverResponse{Chat: strconv.FormatUint(p.chat, 10), Opening: openRequest{Token: token}}
 	err = s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error {
 		chat, err := rd.Chat(p.chat)
 		if err != nil {
@@ -183,13 +183,13 @@ func handoverCipher(key web.SigningKey) cipher.AEAD {
 }
 
 // handoverAAD returns the additional authenticated data that binds a code to a client and site.
-func (s *Service) boundTo(r *http.Request, site string) []byte {
+func (s *Service) handoverAAD(r *http.Request, site string) []byte {
 	return fmt.Appendf(nil, "%q %q %q", s.server.NetworkOf(r).Key, r.UserAgent(), site)
 }
 
 func (s *Service) sealHandover(r *http.Request, site string, h handover) string {
 	plain, _ := binary.Append(nil, binary.BigEndian, h) // its size is fixed
-	return base64.RawURLEncoding.EncodeToString(s.handovers.Seal(nil, nil, plain, s.boundTo(r, site)))
+	return base64.RawURLEncoding.EncodeToString(s.handovers.Seal(nil, nil, plain, s.handoverAAD(r, site)))
 }
 
 // openHandover decrypts a code. id derives from the decoded bytes, so re-encoding the code does not
@@ -200,7 +200,7 @@ func (s *Service) openHandover(r *http.Request, site, code string) (h handover, 
 		return h, "", false
 	}
 
-	plain, err := s.handovers.Open(nil, nil, sealed, s.boundTo(r, site))
+	plain, err := s.handovers.Open(nil, nil, sealed, s.handoverAAD(r, site))
 	if err != nil {
 		return h, "", false
 	}

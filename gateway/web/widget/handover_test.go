@@ -37,8 +37,8 @@ func (h *testDesk) code(chat, token string) string {
 	return offer.Code
 }
 
-// on sends a request to another node.
-func (h *testDesk) on(node int) func(*http.Request) {
+// viaNode sends a request to another node.
+func (h *testDesk) viaNode(node int) func(*http.Request) {
 	return func(r *http.Request) {
 		u, _ := url.Parse(h.urls[node])
 		r.URL.Host, r.Host = u.Host, u.Host
@@ -59,13 +59,13 @@ func TestHandoverWorksOnce(t *testing.T) {
 
 	for i := range 6 {
 		all.Go(func() {
-			a := h.call("POST", "/handover", "", obj{"code": code + "\n"[:i%2], "from": librarySite}, h.on(i%3))
+			a := h.call("POST", "/handover", "", obj{"code": code + "\n"[:i%2], "from": librarySite}, h.viaNode(i%3))
 			if a.status == http.StatusForbidden {
 				return
 			}
 
 			got.Add(1)
-			var c handedChat
+			var c handoverResponse
 			a.decode(t, &c)
 			if c.Chat != chat || c.Opening.Token != token || c.Opening.Question != "Where are the maps?" || c.Opening.ID != "q-"+token[:8] {
 				t.Errorf("%d %s", a.status, a.body)
@@ -85,7 +85,7 @@ func TestHandoverIsBound(t *testing.T) {
 	chat, token, _ := h.open("Where are the maps?")
 	code := h.code(chat, token)
 	take := func(code, from string, edit ...func(*http.Request)) int {
-		return h.call("POST", "/handover", "", obj{"code": code, "from": from}, append(edit, h.on(2))...).status
+		return h.call("POST", "/handover", "", obj{"code": code, "from": from}, append(edit, h.viaNode(2))...).status
 	}
 	other := map[bool]string{true: "B", false: "A"}[code[20] == 'A']
 	for what, status := range map[string]int{
@@ -114,7 +114,7 @@ func TestHandoverIsBound(t *testing.T) {
 	}
 
 	_, others, _ := h.open("Another question")
-	for what, a := range map[string]answer{
+	for what, a := range map[string]httpResult{
 		"no token":             h.call("POST", "/handover/"+chat, "", obj{"site": librarySite}),
 		"another chat's token": h.call("POST", "/handover/"+chat, others, obj{"site": librarySite}),
 		"an unlisted site":     h.call("POST", "/handover/"+chat, token, obj{"site": "https://elsewhere.example"}),

@@ -14,8 +14,8 @@ type libraryView struct {
 	URL   string `json:"url,omitempty"`   // its website
 	Color string `json:"color,omitempty"` // such as "#7a1f3d"
 
-	id    string
-	alone bool // the library has only one department
+	id               string
+	singleDepartment bool // the library has only one department
 }
 
 // addLibraries sets the Library field of each department that belongs to one.
@@ -24,11 +24,11 @@ func addLibraries(rd desk.Reader, views []departmentView) {
 		for i := range views {
 			if slices.Contains(l.Departments, views[i].ID) {
 				views[i].Library = &libraryView{
-					Name:  l.Name,
-					URL:   l.URL,
-					Color: l.Color,
-					id:    l.ID,
-					alone: len(l.Departments) == 1,
+					Name:             l.Name,
+					URL:              l.URL,
+					Color:            l.Color,
+					id:               l.ID,
+					singleDepartment: len(l.Departments) == 1,
 				}
 			}
 		}
@@ -49,7 +49,7 @@ func (v departmentView) title() string {
 	switch {
 	case v.Library == nil:
 		return v.Name
-	case v.Library.alone:
+	case v.Library.singleDepartment:
 		return v.Library.Name
 	}
 	return v.Library.Name + ", " + v.Name
@@ -57,8 +57,8 @@ func (v departmentView) title() string {
 
 // forFAQ returns the department under which to show q: the requested one, or else one from the
 // FAQ's library. It returns NotFound if the requested department is outside that library.
-func (all departmentViews) forFAQ(q *desk.FAQ, named string) (departmentView, error) {
-	v := all.named(named)
+func (all departmentViews) forFAQ(q *desk.FAQ, requested string) (departmentView, error) {
+	v := all.byID(requested)
 	if q.Library == "" || v.library() == q.Library {
 		return v, nil
 	}

@@ -15,7 +15,7 @@ import (
 	"refdesk/gateway/web"
 )
 
-func assertStatus(t *testing.T, what string, got answer, want int) {
+func assertStatus(t *testing.T, what string, got httpResult, want int) {
 	t.Helper()
 	if got.status != want {
 		t.Errorf("%s: got %d %.200s, want %d", what, got.status, got.body, want)
@@ -36,7 +36,7 @@ func TestEveryRouteEnforcesBodyLimit(t *testing.T) {
 	s := h.services[0]
 	fill := strings.NewReplacer("{$}", "", "{department}", "reference")
 
-	for prefix, table := range map[string][]route{apiPath: s.calls(), "": s.pages()} {
+	for prefix, table := range map[string][]route{apiPath: s.apiRoutes(), "": s.pageRoutes()} {
 		for _, rt := range table {
 			target := "http://localhost" + prefix + fill.Replace(rt.path)
 			r := httptest.NewRequestWithContext(t.Context(), post, target, bytes.NewReader(make([]byte, rt.body.Max+1)))
@@ -44,7 +44,7 @@ func TestEveryRouteEnforcesBodyLimit(t *testing.T) {
 			w := httptest.NewRecorder()
 			s.server.Handler().ServeHTTP(w, r)
 
-			assertStatus(t, rt.path, answer{status: w.Code, body: w.Body.Bytes()}, 413)
+			assertStatus(t, rt.path, httpResult{status: w.Code, body: w.Body.Bytes()}, 413)
 		}
 	}
 }
@@ -125,12 +125,12 @@ func TestBannedPatronCannotReachStaff(t *testing.T) {
 
 func TestChatAddressesShareTheQuestionLimit(t *testing.T) {
 	h := newTestDesk(t, options{limits: Limits{Questions: 2, QuestionEvery: time.Hour}})
-	open := func(token, email string) answer {
+	open := func(token, email string) httpResult {
 		body := obj{"id": "q", "token": token, "department": "reference", "question": "Hi", "email": email}
 		return h.call(post, "/api/v1/chats", "", body)
 	}
 	number, path, token := h.openClaimed()
-	contact := func(email string) answer { return h.call(post, path+"/contact", token, obj{"email": email}) }
+	contact := func(email string) httpResult { return h.call(post, path+"/contact", token, obj{"email": email}) }
 
 	first := newToken()
 	assertStatus(t, "mistyped address", open(newToken(), "nobody"), 422)
@@ -153,7 +153,7 @@ func TestChatAddressesShareTheQuestionLimit(t *testing.T) {
 func TestMaximumChatLength(t *testing.T) {
 	h := newTestDesk(t, options{limits: Limits{ChatLength: 3, Messages: 3, MessageEvery: time.Nanosecond}})
 	number, path, token := h.openClaimed()
-	send := func(id string) answer { return h.call(post, path+"/messages", token, obj{"id": id, "text": "x"}) }
+	send := func(id string) httpResult { return h.call(post, path+"/messages", token, obj{"id": id, "text": "x"}) }
 
 	assertStatus(t, "second message", send("m2"), 201)
 	assertStatus(t, "third message", send("m3"), 201)

@@ -19,8 +19,8 @@ type messageRequest struct {
 
 // post commits a message received over HTTP or WebSocket. duplicate is true for a retry of a
 // committed message.
-func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uint64, again bool, err error) {
-	if err := clientID(m.ID); err != nil {
+func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uint64, duplicate bool, err error) {
+	if err := validateClientID(m.ID); err != nil {
 		return 0, false, err
 	}
 	text, err := longText("text", m.Text)
@@ -56,12 +56,12 @@ func (s *Service) postMessage(w http.ResponseWriter, r *http.Request, p patron) 
 	}
 
 	s.presence.touch(p)
-	seq, again, err := s.post(r.Context(), p, body)
+	seq, duplicate, err := s.post(r.Context(), p, body)
 	if err != nil {
 		return err
 	}
 
-	return writeJSON(w, created(again), struct {
+	return writeJSON(w, createdStatus(duplicate), struct {
 		Seq uint64 `json:"seq"`
 	}{seq})
 }

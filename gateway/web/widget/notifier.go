@@ -17,34 +17,34 @@ import (
 type notifier struct {
 	banned chan uint64 // chats whose patrons staff have banned
 
-	mu    sync.Mutex
-	at    desk.Cursor
-	conns map[uint64][]*chatConn // by chat
+	mu     sync.Mutex
+	cursor desk.Cursor
+	conns  map[uint64][]*chatConn // by chat
 }
 
 // advanceInterval is how often the cursors of idle sockets are advanced, to keep them within the
 // retained event log.
-const advanceEvery = time.Hour
+const advanceInterval = time.Hour
 
 // add registers a socket until stop is called.
-func (n *notifier) add(l *chatConn) (stop func()) {
+func (n *notifier) add(conn *chatConn) (stop func()) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 
-	chat := l.patron.chat
-	n.conns[chat] = append(n.conns[chat], l)
+	chat := conn.patron.chat
+	n.conns[chat] = append(n.conns[chat], conn)
 	return func() {
 		n.mu.Lock()
 		defer n.mu.Unlock()
-		n.conns[chat] = slices.DeleteFunc(n.conns[chat], func(o *chatConn) bool { return o == l })
+		n.conns[chat] = slices.DeleteFunc(n.conns[chat], func(o *chatConn) bool { return o == conn })
 		if len(n.conns[chat]) == 0 {
-			n.conns = without(n.conns, chat)
+			n.conns = deleteAndShrink(n.conns, chat)
 		}
 	}
 }
 
-// without deletes a chat from a map. Go never shrinks a map, so one that has become empty is replaced.
-func without[V any](chats map[uint64]V, chat uint64) map[uint64]V {
+// deleteAndShrink deletes a chat from a map. Go never shrinks a map, so one that has become empty is replaced.
+func deleteAndShrink[V any](chats map[uint64]V, chat uint64) map[uint64]V {
 	delete(chats, chat)
 	if len(chats) == 0 {
 		return map[uint64]V{}
@@ -56,26 +56,26 @@ func without[V any](chats map[uint64]V, chat uint64) map[uint64]V {
 func (n *notifier) wakeAll(at desk.Cursor, _ bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.at = at
-	for _, of := range n.conns {
-		for _, l := range of {
-			l.notify(at)
+	n.cursor = at
+	for _, conns := range n.conns {
+		for _, conn := range conns {
+			conn.notify(at)
 		}
 	}
 }
 
-// wakeConcerned wakes the sockets of the chats that have events for patrons in a batch.
-func (n *notifier) wakeConcerned(batch desk.Batch) {
+// wakeAffected wakes the sockets of the chats that have events for patrons in a batch.
+func (n *notifier) wakeAffected(batch desk.Batch) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 
-	before := n.at
-	n.at = batch.Cursor
+	before := n.cursor
+	n.cursor = batch.Cursor
 	for i := range batch.Events {
 		if e := &batch.Events[i]; e.Audience.Patron {
-			for _, l := range n.conns[e.Chat] {
-				l.advance(before) // skip other chats' events
-				l.notify(batch.Cursor)
+			for _, conn := range n.conns[e.Chat] {
+				conn.advance(before) // skip other chats' events
+				conn.notify(batch.Cursor)
 			}
 			if e.Kind == desk.ChatClosed && e.Value == string(desk.EndedBanned) {
 				select {
@@ -92,14 +92,14 @@ func (n *notifier) forwardHints(ctx context.Context, from Hints) {
 	hints, stop := from.Subscribe(0)
 	defer stop()
 
-	rest := time.NewTicker(advanceEvery)
-	defer rest.Stop()
+	ticker := time.NewTicker(advanceInterval)
+	defer ticker.Stop()
 
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-rest.C:
+		case <-ticker.C:
 			n.advanceIdle()
 		case t := <-hints:
 			if !t.FromPatron {
@@ -112,17 +112,17 @@ func (n *notifier) forwardHints(ctx context.Context, from Hints) {
 func (n *notifier) typing(t Typing) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	for _, l := range n.conns[t.Chat] {
-		l.setTyping(t.On)
+	for _, conn := range n.conns[t.Chat] {
+		conn.setTyping(t.On)
 	}
 }
 
 func (n *notifier) advanceIdle() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	for _, of := range n.conns {
-		for _, l := range of {
-			l.advance(n.at)
+	for _, conns := range n.conns {
+		for _, conn := range conns {
+			conn.advance(n.cursor)
 		}
 	}
 }

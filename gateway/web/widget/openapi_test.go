@@ -118,9 +118,9 @@ func matches(template, path string) bool {
 	return true
 }
 
-// hold checks an answer of the API against the document: its status, its type, its body. Every call
+// assertResponse checks an answer of the API against the document: its status, its type, its body. Every call
 // of the package's tests comes through here.
-func (o *openAPI) hold(t testing.TB, method, path string, a answer) {
+func (o *openAPI) assertResponse(t testing.TB, method, path string, a httpResult) {
 	t.Helper()
 	if !strings.HasPrefix(path, apiPath) {
 		return
@@ -166,12 +166,12 @@ func (o *openAPI) hold(t testing.TB, method, path string, a answer) {
 		return
 	}
 	if strings.HasSuffix(kind, "json") {
-		o.holdJSON(t, name, c.Schema, a.body)
+		o.assertJSON(t, name, c.Schema, a.body)
 	}
 }
 
-// holdJSON checks one JSON text against a schema.
-func (o *openAPI) holdJSON(t testing.TB, what string, sc schema, data []byte) {
+// assertJSON checks one JSON text against a schema.
+func (o *openAPI) assertJSON(t testing.TB, what string, sc schema, data []byte) {
 	t.Helper()
 	var v any
 	if err := json.Unmarshal(data, &v); err != nil {
@@ -191,7 +191,7 @@ func named(name string) schema { return schema{"$ref": "#/components/schemas/" +
 func TestOpenAPINamesEveryCall(t *testing.T) {
 	h := newTestDesk(t, options{})
 	var served []string
-	for _, rt := range h.services[0].calls() {
+	for _, rt := range h.services[0].apiRoutes() {
 		path := rt.path
 		for method := range rt.methods {
 			if path == "/departments/{file}" { // one handler, told apart by the ending
@@ -404,8 +404,8 @@ func sampleEvents(at desk.Time) []Event {
 		{Kind: kindRetracted, Of: 3},
 		{Kind: kindStill, Ends: &until},
 		{Kind: kindHere},
-		{Kind: kindWanted},
-		{Kind: kindLapsed},
+		{Kind: kindContactWanted},
+		{Kind: kindContactLapsed},
 		{Kind: kindTicket, Number: 57},
 		{Kind: kindRated, Score: 5},
 		{Kind: kindReconnecting},

@@ -12,15 +12,15 @@ import (
 )
 
 // allowedURLParams returns the query parameters to keep in referring page URLs.
-func (s *Service) parameters(ctx context.Context) ([]string, error) {
+func (s *Service) allowedURLParams(ctx context.Context) ([]string, error) {
 	return desk.Get(ctx, s.store, desk.Actor{}, func(rd desk.Reader) []string {
 		return strings.Fields(rd.Setting(desk.ParametersSetting))
 	})
 }
 
-// barePage reduces a page's URL to origin, path and the parameters that an admin has named. The
+// sanitizePageURL reduces a page's URL to origin, path and the parameters that an admin has named. The
 // rest may contain personal data.
-func barePage(s string, parameters []string) string {
+func sanitizePageURL(s string, parameters []string) string {
 	u, ok := web.ParseURL(cleanLine(s))
 	if !ok {
 		return ""

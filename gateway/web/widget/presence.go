@@ -33,16 +33,16 @@ type presenceTracker struct {
 
 // patronPresence is the presence of one chat's patron on this node.
 type patronPresence struct {
-	patron   patron
-	streams  int
-	until    time.Time // when presence expires if no stream is open
-	attached bool      // the committed state
-	left     bool      // the patron has left; only a later call or a message makes them present again
-	leftAt   time.Time // when they left
-	ended    time.Time // don't retry AttachPatron before this time: the patron had ended the chat
-	busy     bool      // a command of this patron is being committed
-	timer    *time.Timer
-	changed  chan struct{} // closed and replaced after each commit
+	patron     patron
+	streams    int
+	until      time.Time // when presence expires if no stream is open
+	attached   bool      // the committed state
+	left       bool      // the patron has left; only a later call or a message makes them present again
+	leftAt     time.Time // when they left
+	endedUntil time.Time // don't retry AttachPatron before this time: the patron had ended the chat
+	busy       bool      // a command of this patron is being committed
+	timer      *time.Timer
+	changed    chan struct{} // closed and replaced after each commit
 
 	received, shown                   uint64 // highest seq reported by the page
 	committedReceived, committedShown uint64 // highest seq committed
@@ -52,13 +52,13 @@ type patronPresence struct {
 // leftTTL is how long the tracker remembers that a patron left. During that time it ignores
 // requests that began earlier, and merely reading the chat does not count as returning. Afterwards
 // it tries AttachPatron again, since the patron may have returned through another node.
-const leftFor = time.Minute
+const leftTTL = time.Minute
 
 // retryAfter is the pause before a failed commit is repeated.
 const retryAfter = time.Second
 
 // setLimits updates the presence timeouts.
-func (t *presenceTracker) change(l Limits) {
+func (t *presenceTracker) setLimits(l Limits) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.limits.DetachAfter = l.DetachAfter
@@ -69,16 +69,16 @@ func (t *presenceTracker) change(l Limits) {
 func (t *presenceTracker) run(ctx context.Context) {
 	t.mu.Lock()
 	t.ctx = ctx
-	for _, x := range t.patrons {
-		t.update(x)
+	for _, entry := range t.patrons {
+		t.update(entry)
 	}
 	t.mu.Unlock()
 
 	<-ctx.Done()
 
 	t.mu.Lock()
-	for _, x := range t.patrons {
-		x.timer.Stop()
+	for _, entry := range t.patrons {
+		entry.timer.Stop()
 	}
 
 	t.patrons = make(map[uint64]*patronPresence)
@@ -88,19 +88,19 @@ func (t *presenceTracker) run(ctx context.Context) {
 
 // get returns the patron's entry, creating it if needed. The caller holds mu.
 func (t *presenceTracker) get(p patron) *patronPresence {
-	x := t.patrons[p.chat]
-	if x == nil {
-		x = &patronPresence{patron: p, changed: make(chan struct{})}
-		x.timer = time.AfterFunc(time.Hour, func() {
+	entry := t.patrons[p.chat]
+	if entry == nil {
+		entry = &patronPresence{patron: p, changed: make(chan struct{})}
+		entry.timer = time.AfterFunc(time.Hour, func() {
 			t.mu.Lock()
 			defer t.mu.Unlock()
-			t.update(x)
+			t.update(entry)
 		})
-		x.timer.Stop()
-		t.patrons[p.chat] = x
+		entry.timer.Stop()
+		t.patrons[p.chat] = entry
 	}
 
-	return x
+	return entry
 }
 
 // touch extends the patron's presence after an authenticated, non-streaming request.
@@ -108,49 +108,49 @@ func (t *presenceTracker) touch(p patron) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 
-	x := t.get(p)
-	if x.left && !p.since.After(x.leftAt) {
+	entry := t.get(p)
+	if entry.left && !p.requestStart.After(entry.leftAt) {
 		return
 	}
 
-	x.left = false
-	if until := time.Now().Add(t.limits.PollingFor); until.After(x.until) {
-		x.until = until
+	entry.left = false
+	if until := time.Now().Add(t.limits.PollingFor); until.After(entry.until) {
+		entry.until = until
 	}
-	t.update(x)
+	t.update(entry)
 }
 
 // openStream records an open stream until leave is called. It returns when the patron's presence is
 // committed, or after a timeout, since reading has to work without a quorum.
 func (t *presenceTracker) openStream(ctx context.Context, p patron) (leave func()) {
 	t.mu.Lock()
-	x := t.get(p)
-	x.left = x.left && !p.since.After(x.leftAt)
-	x.streams++
-	t.update(x)
+	entry := t.get(p)
+	entry.left = entry.left && !p.requestStart.After(entry.leftAt)
+	entry.streams++
+	t.update(entry)
 	t.mu.Unlock()
-	t.waitAttached(ctx, x)
+	t.waitAttached(ctx, entry)
 
 	return sync.OnceFunc(func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
-		x.streams--
-		if x.streams == 0 && !x.left { // after a stream the patron isn't expected to poll
-			x.until = time.Now().Add(t.limits.DetachAfter)
+		entry.streams--
+		if entry.streams == 0 && !entry.left { // after a stream the patron isn't expected to poll
+			entry.until = time.Now().Add(t.limits.DetachAfter)
 		}
-		t.update(x)
+		t.update(entry)
 	})
 }
 
 // waitAttached waits until the patron's presence is committed, for at most CatchUpWithin.
-func (t *presenceTracker) waitAttached(ctx context.Context, x *patronPresence) {
+func (t *presenceTracker) waitAttached(ctx context.Context, entry *patronPresence) {
 	ctx, cancel := context.WithTimeout(ctx, t.limits.CatchUpWithin)
 	defer cancel()
 
 	for {
 		t.mu.Lock()
-		done := x.attached || x.left || x.hasEnded(time.Now()) || t.ctx == nil || t.ctx.Err() != nil
-		changed := x.changed
+		done := entry.attached || entry.left || entry.hasEnded(time.Now()) || t.ctx == nil || t.ctx.Err() != nil
+		changed := entry.changed
 		t.mu.Unlock()
 		if done || !lifetime.Wait(ctx, changed) {
 			return
@@ -160,21 +160,21 @@ func (t *presenceTracker) waitAttached(ctx context.Context, x *patronPresence) {
 
 // leave marks a patron as gone and calls commitLeave. Earlier requests cannot undo this: leave
 // waits for an in-flight AttachPatron, and delayed requests are recognised by their start time.
-func (t *presenceTracker) leave(ctx context.Context, p patron, say func() error) error {
-	x, err := t.beginLeave(ctx, p)
+func (t *presenceTracker) leave(ctx context.Context, p patron, commitLeave func() error) error {
+	entry, err := t.beginLeave(ctx, p)
 	if err != nil {
 		return err
 	}
 
-	err = say()
+	err = commitLeave()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 
 	if err == nil {
-		x.attached = false // LeaveChat has detached the patron
+		entry.attached = false // LeaveChat has detached the patron
 	}
 
-	t.endCommit(x)
+	t.endCommit(entry)
 	return err
 }
 
@@ -182,15 +182,15 @@ func (t *presenceTracker) leave(ctx context.Context, p patron, say func() error)
 func (t *presenceTracker) messageSent(p patron) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if x := t.patrons[p.chat]; x != nil && (x.left || x.hasEnded(time.Now())) {
-		x.left = false
-		x.ended = time.Time{}
-		t.update(x)
+	if entry := t.patrons[p.chat]; entry != nil && (entry.left || entry.hasEnded(time.Now())) {
+		entry.left = false
+		entry.endedUntil = time.Time{}
+		t.update(entry)
 	}
 }
 
 // hasEnded reports whether a command was recently rejected because the patron had ended the chat.
-func (x *patronPresence) hasEnded(now time.Time) bool { return now.Before(x.ended) }
+func (entry *patronPresence) hasEnded(now time.Time) bool { return now.Before(entry.endedUntil) }
 
 // beginLeave marks the patron as gone, waits for a commit in progress and blocks further ones until
 // endCommit is called.
@@ -201,13 +201,13 @@ func (t *presenceTracker) beginLeave(ctx context.Context, p patron) (*patronPres
 	t.mu.Lock()
 	defer t.mu.Unlock()
 
-	x := t.get(p)
-	x.left = true
-	x.leftAt = time.Now()
-	x.until = time.Time{}
+	entry := t.get(p)
+	entry.left = true
+	entry.leftAt = time.Now()
+	entry.until = time.Time{}
 
-	for x.busy {
-		changed := x.changed
+	for entry.busy {
+		changed := entry.changed
 		t.mu.Unlock()
 		lifetime.Wait(ctx, changed)
 		t.mu.Lock()
@@ -216,28 +216,28 @@ func (t *presenceTracker) beginLeave(ctx context.Context, p patron) (*patronPres
 		}
 	}
 
-	x.busy = true
-	return x, nil
+	entry.busy = true
+	return entry, nil
 }
 
 // endCommit ends a commit and starts the next one if there is any. The caller holds mu.
-func (t *presenceTracker) endCommit(x *patronPresence) {
-	x.busy = false
-	close(x.changed)
-	x.changed = make(chan struct{})
-	t.update(x)
+func (t *presenceTracker) endCommit(entry *patronPresence) {
+	entry.busy = false
+	close(entry.changed)
+	entry.changed = make(chan struct{})
+	t.update(entry)
 }
 
 // seen records a delivery receipt up to seq, or a read receipt if shown is true.
 func (t *presenceTracker) seen(p patron, seq uint64, shown bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	x := t.get(p)
-	x.received = max(x.received, seq)
+	entry := t.get(p)
+	entry.received = max(entry.received, seq)
 	if shown {
-		x.shown = max(x.shown, seq)
+		entry.shown = max(entry.shown, seq)
 	}
-	t.update(x)
+	t.update(entry)
 }
 
 // attached returns the chats whose patrons are present.
@@ -246,8 +246,8 @@ func (t *presenceTracker) attached() []uint64 {
 	defer t.mu.Unlock()
 
 	var out []uint64
-	for n, x := range t.patrons {
-		if x.attached {
+	for n, entry := range t.patrons {
+		if entry.attached {
 			out = append(out, n)
 		}
 	}
@@ -257,49 +257,49 @@ func (t *presenceTracker) attached() []uint64 {
 }
 
 // update starts the commit that an entry needs, sets its timer, or removes it. The caller holds mu.
-func (t *presenceTracker) update(x *patronPresence) {
-	if t.ctx == nil || t.ctx.Err() != nil || x.busy {
+func (t *presenceTracker) update(entry *patronPresence) {
+	if t.ctx == nil || t.ctx.Err() != nil || entry.busy {
 		return
 	}
 
-	c, wait := t.pending(x, time.Now())
+	c, wait := t.nextCommand(entry, time.Now())
 	if c != nil {
-		x.busy = true
-		t.work.Go(func() { t.commit(x, c) })
+		entry.busy = true
+		t.work.Go(func() { t.commit(entry, c) })
 		return
 	}
 
-	x.timer.Stop()
-	if wait == 0 && x.left {
-		wait = time.Until(x.leftAt.Add(leftFor))
+	entry.timer.Stop()
+	if wait == 0 && entry.left {
+		wait = time.Until(entry.leftAt.Add(leftTTL))
 	}
 
 	if wait > 0 {
-		x.timer.Reset(wait)
-	} else if x.streams == 0 && !x.attached && t.patrons[x.patron.chat] == x {
-		t.patrons = without(t.patrons, x.patron.chat)
+		entry.timer.Reset(wait)
+	} else if entry.streams == 0 && !entry.attached && t.patrons[entry.patron.chat] == entry {
+		t.patrons = deleteAndShrink(t.patrons, entry.patron.chat)
 	}
 }
 
 // nextCommand returns the next command to commit for entry. If there is none, wait is the time
 // until the next check, or 0 if none is needed. The caller holds mu.
-func (t *presenceTracker) pending(x *patronPresence, now time.Time) (c desk.Command, wait time.Duration) {
-	want := !x.left && (x.streams > 0 || now.Before(x.until))
+func (t *presenceTracker) nextCommand(entry *patronPresence, now time.Time) (c desk.Command, wait time.Duration) {
+	want := !entry.left && (entry.streams > 0 || now.Before(entry.until))
 	switch {
-	case !want || x.attached:
-	case x.hasEnded(now):
-		wait = x.ended.Sub(now)
+	case !want || entry.attached:
+	case entry.hasEnded(now):
+		wait = entry.endedUntil.Sub(now)
 	default:
-		return &desk.AttachPatron{Chat: x.patron.chat, Node: t.node}, 0
+		return &desk.AttachPatron{Chat: entry.patron.chat, Node: t.node}, 0
 	}
 
-	if x.received > x.committedReceived || x.shown > x.committedShown {
-		due := x.seenAt.Add(t.limits.SeenEvery)
+	if entry.received > entry.committedReceived || entry.shown > entry.committedShown {
+		due := entry.seenAt.Add(t.limits.SeenEvery)
 		if !now.Before(due) || !want {
-			if x.shown > x.committedShown {
-				return &desk.MarkSeen{Chat: x.patron.chat, Seq: x.shown, Shown: true}, 0
+			if entry.shown > entry.committedShown {
+				return &desk.MarkSeen{Chat: entry.patron.chat, Seq: entry.shown, Shown: true}, 0
 			}
-			return &desk.MarkSeen{Chat: x.patron.chat, Seq: x.received}, 0
+			return &desk.MarkSeen{Chat: entry.patron.chat, Seq: entry.received}, 0
 		}
 
 		if left := due.Sub(now); wait == 0 || left < wait {
@@ -307,12 +307,12 @@ func (t *presenceTracker) pending(x *patronPresence, now time.Time) (c desk.Comm
 		}
 	}
 
-	if !want && x.attached {
-		return &desk.DetachPatron{Chat: x.patron.chat, Node: t.node}, 0
+	if !want && entry.attached {
+		return &desk.DetachPatron{Chat: entry.patron.chat, Node: t.node}, 0
 	}
 
-	if want && x.streams == 0 {
-		if left := x.until.Sub(now); wait == 0 || left < wait {
+	if want && entry.streams == 0 {
+		if left := entry.until.Sub(now); wait == 0 || left < wait {
 			wait = left
 		}
 	}
@@ -320,13 +320,13 @@ func (t *presenceTracker) pending(x *patronPresence, now time.Time) (c desk.Comm
 }
 
 // commit executes a command for a patron, then starts the next one if there is any.
-func (t *presenceTracker) commit(x *patronPresence, c desk.Command) {
-	_, err := t.store.Do(t.ctx, desk.Request{Actor: x.patron.actor(), Command: c})
+func (t *presenceTracker) commit(entry *patronPresence, c desk.Command) {
+	_, err := t.store.Do(t.ctx, desk.Request{Actor: entry.patron.actor(), Command: c})
 	undecided := desk.Undecided(err)
 	if undecided {
 		lifetime.Sleep(t.ctx, retryAfter)
 	} else if err != nil {
-		t.log.Debug("patron presence refused", "chat", x.patron.chat, "command", desk.CommandName(c), "err", err)
+		t.log.Debug("patron presence refused", "chat", entry.patron.chat, "command", desk.CommandName(c), "err", err)
 	}
 
 	t.mu.Lock()
@@ -334,26 +334,26 @@ func (t *presenceTracker) commit(x *patronPresence, c desk.Command) {
 
 	switch {
 	case errors.Is(err, &desk.Error{Code: desk.Over, Field: "left"}):
-		x.ended = time.Now().Add(leftFor)
+		entry.endedUntil = time.Now().Add(leftTTL)
 	case !undecided:
-		x.committed(c)
+		entry.committed(c)
 	}
-	t.endCommit(x)
+	t.endCommit(entry)
 }
 
 // committed records the result of a command. A command that was refused counts as done, since
 // repeating it would not help.
-func (x *patronPresence) committed(c desk.Command) {
+func (entry *patronPresence) committed(c desk.Command) {
 	switch c := c.(type) {
 	case *desk.AttachPatron:
-		x.attached = true
+		entry.attached = true
 	case *desk.DetachPatron:
-		x.attached = false
+		entry.attached = false
 	case *desk.MarkSeen:
-		x.committedReceived = max(x.committedReceived, c.Seq)
+		entry.committedReceived = max(entry.committedReceived, c.Seq)
 		if c.Shown {
-			x.committedShown = max(x.committedShown, c.Seq)
+			entry.committedShown = max(entry.committedShown, c.Seq)
 		}
-		x.seenAt = time.Now()
+		entry.seenAt = time.Now()
 	}
 }

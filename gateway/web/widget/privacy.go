@@ -15,16 +15,16 @@ import (
 // privacyPage handles GET /privacy: what the desk keeps about patrons and for how long, derived
 // from its record types.
 func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
-	wish := r.URL.Query().Get("department")
+	requested := r.URL.Query().Get("department")
 	departments, err := desk.Get(r.Context(), s.store, desk.Actor{}, desk.Reader.DepartmentRetentions)
 	if err != nil {
 		return err
 	}
 
-	asked := desk.DepartmentRetention{Days: desk.DefaultRetentionDays}
+	selected := desk.DepartmentRetention{Days: desk.DefaultRetentionDays}
 	for _, d := range departments {
-		if d.ID == wish || (asked.ID == "" && d.Default) {
-			asked = d
+		if d.ID == requested || (selected.ID == "" && d.Default) {
+			selected = d
 		}
 	}
 
@@ -33,23 +33,23 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	frame, err := s.frame(r.Context(), all.named(asked.ID), s.server.Locale(r), r.URL)
+	frame, err := s.frame(r.Context(), all.byID(selected.ID), s.server.Locale(r), r.URL)
 	if err != nil {
 		return err
 	}
 
-	p := ui.PrivacyPage{Frame: frame, Ask: all.askPath(wish)}
+	p := ui.PrivacyPage{Frame: frame, Ask: all.askPath(requested)}
 	texts := frame.T
-	days := texts.Count("days", "n", asked.Days)
-	for _, what := range keptOfPatrons() {
-		text := texts.Fill("kept."+what, "days", days)
-		if what == desk.KeptChats && asked.NoStore {
-			text = texts.Fill("kept.none", "department", asked.Name)
+	days := texts.Count("days", "n", selected.Days)
+	for _, kind := range patronDataKinds() {
+		text := texts.Fill("kept."+kind, "days", days)
+		if kind == desk.KeptChats && selected.NoStore {
+			text = texts.Fill("kept.none", "department", selected.Name)
 		}
 		p.Kept = append(p.Kept, text)
 	}
 
-	partners, err := s.partners(r.Context(), asked.ID)
+	partners, err := s.partners(r.Context(), selected.ID)
 	if err != nil {
 		return err
 	}
@@ -60,10 +60,10 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	p.Kept = append(p.Kept, texts.Fill("kept.else"))
 	for _, d := range departments {
 		switch {
-		case d.ID == asked.ID:
-		case d.NoStore && !asked.NoStore:
+		case d.ID == selected.ID:
+		case d.NoStore && !selected.NoStore:
 			p.Others = append(p.Others, texts.Fill("kept.none", "department", d.Name))
-		case !d.NoStore && (d.Days != asked.Days || asked.NoStore):
+		case !d.NoStore && (d.Days != selected.Days || selected.NoStore):
 			period := texts.Count("days", "n", d.Days)
 			p.Others = append(p.Others, texts.Fill("kept.of", "department", d.Name, "days", period))
 		}
@@ -85,7 +85,7 @@ func (s *Service) partners(ctx context.Context, department string) (string, erro
 }
 
 // patronDataKinds lists the distinct kinds of patron data that the desk stores.
-func keptOfPatrons() (out []string) {
+func patronDataKinds() (out []string) {
 	for _, t := range desk.RetentionRules() {
 		if t.Patrons != "" && !slices.Contains(out, t.Patrons) {
 			out = append(out, t.Patrons)

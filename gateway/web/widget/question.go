@@ -30,7 +30,7 @@ type questionRequest struct {
 }
 
 func (q *questionRequest) command(fields []chatField) (*desk.AskQuestion, error) {
-	if err := clientID(q.ID); err != nil {
+	if err := validateClientID(q.ID); err != nil {
 		return nil, err
 	}
 	if q.Department == "" || len(q.Department) > 64 {
@@ -65,7 +65,7 @@ func (s *Service) ask(r *http.Request, q *questionRequest, file *FormFile) (desk
 		return desk.Reply{}, err
 	}
 
-	c, err := q.command(all.named(q.Department).Fields)
+	c, err := q.command(all.byID(q.Department).Fields)
 	if err != nil {
 		return desk.Reply{}, err
 	}
@@ -105,7 +105,7 @@ func (s *Service) postQuestion(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return writeJSON(w, created(reply.Again), questionResponse{Ticket: strconv.FormatUint(reply.Ticket, 10)})
+	return writeJSON(w, createdStatus(reply.Again), questionResponse{Ticket: strconv.FormatUint(reply.Ticket, 10)})
 }
 
 // newForm returns a department's question form, prefilled from q.
@@ -163,16 +163,16 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	stamp := form.Get("stamp")
-	ok, hasty := s.forms.check("ask "+v.ID, q.ID, stamp)
-	again := s.newForm(v, q)
+	ok, tooFast := s.forms.check("ask "+v.ID, q.ID, stamp)
+	retryForm := s.newForm(v, q)
 	if ok {
-		again.ID = q.ID
-		again.Stamp = stamp
+		retryForm.ID = q.ID
+		retryForm.Stamp = stamp
 	}
 
-	if !ok || hasty {
-		again.Problem = "form.again"
-		p.Form = again
+	if !ok || tooFast {
+		retryForm.Problem = "form.again"
+		p.Form = retryForm
 		return s.writeAsk(w, http.StatusUnprocessableEntity, p)
 	}
 
@@ -184,9 +184,9 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	if web.AsProblem(err).Status == http.StatusUnprocessableEntity { // the corrected question needs another id
-		again.ID, again.Stamp = s.forms.renew("ask "+v.ID, stamp)
+		retryForm.ID, retryForm.Stamp = s.forms.renew("ask "+v.ID, stamp)
 	}
-	return s.refuseAsk(w, p, again, err)
+	return s.writeAskError(w, p, retryForm, err)
 }
 
 // newAskPage returns the response page for a question form. The caller adds the form or the
@@ -197,7 +197,7 @@ func (s *Service) newAskPage(ctx context.Context, v departmentView, locale strin
 }
 
 // writeAskError redisplays the form with an error message.
-func (s *Service) refuseAsk(w http.ResponseWriter, p ui.AskPage, form ui.AskForm, err error) error {
+func (s *Service) writeAskError(w http.ResponseWriter, p ui.AskPage, form ui.AskForm, err error) error {
 	problem := web.AsProblem(err)
 	if problem.Code == web.CodeInternal {
 		return err

@@ -17,8 +17,8 @@ import (
 	"refdesk/gateway/web"
 )
 
-// askedFor lists the tickets of a department: subject, address and first text.
-func (h *testDesk) askedFor(department string) []string {
+// listTickets lists the tickets of a department: subject, address and first text.
+func (h *testDesk) listTickets(department string) []string {
 	h.t.Helper()
 	var out []string
 	err := h.store.View(h.t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
@@ -73,7 +73,7 @@ func TestQuestions(t *testing.T) {
 	}
 
 	want := []string{"Noor B <noor@example.org> Can I read at home?\nThe newspapers."}
-	if diff := cmp.Diff(want, h.askedFor("digital")); diff != "" {
+	if diff := cmp.Diff(want, h.listTickets("digital")); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -116,7 +116,7 @@ func TestQuestionRefusals(t *testing.T) {
 		})
 	}
 
-	if got := h.askedFor("digital"); len(got) != 0 {
+	if got := h.listTickets("digital"); len(got) != 0 {
 		t.Errorf("asked: %q", got)
 	}
 
@@ -147,7 +147,7 @@ func TestUnknownFields(t *testing.T) {
 
 func TestQuestionFlood(t *testing.T) {
 	h := newTestDesk(t, options{limits: Limits{Questions: 1, QuestionEvery: time.Hour}})
-	ask := func(id string) answer {
+	ask := func(id string) httpResult {
 		return h.call("POST", "/api/v1/questions", "", obj{"id": id, "department": "digital", "question": "Hello", "email": "a@b.example"})
 	}
 
@@ -230,21 +230,21 @@ func TestQuestionWithoutScript(t *testing.T) {
 		t.Error("a form for one reader may be kept by others")
 	}
 
-	form := hiddenOf(t, page.body)
+	form := hiddenFields(t, page.body)
 	for k, v := range map[string]string{
 		"lang": "es", "question": `¿Dónde? <script>alert(1)</script>`, "email": "noor@example.org", "name": "Noor", "field.faculty": "Law", "field.card": "",
 	} {
 		form.Set(k, v)
 	}
 
-	post := func(v url.Values, edit ...func(*http.Request)) answer {
+	post := func(v url.Values, edit ...func(*http.Request)) httpResult {
 		return h.call("POST", "/chat/digital", "", v.Encode(), append([]func(*http.Request){asForm}, edit...)...)
 	}
 
 	// At once: nobody types that fast. It comes back with all that was written, and the next press
 	// sends it.
 	if a := post(form); a.status != 422 || !strings.Contains(string(a.body), "Revísalo") || !strings.Contains(string(a.body), "&lt;script&gt;") ||
-		hiddenOf(t, a.body).Get("id") != form.Get("id") {
+		hiddenFields(t, a.body).Get("id") != form.Get("id") {
 		t.Errorf("hasty: %d %s", a.status, a.body)
 	}
 	if err := h.store.Advance(3 * time.Second); err != nil {
@@ -262,11 +262,11 @@ func TestQuestionWithoutScript(t *testing.T) {
 		was := form.Get(c.field)
 		form.Set(c.field, c.value)
 		a := post(form)
-		if a.status != 422 || !strings.Contains(string(a.body), c.want) || hiddenOf(t, a.body) == nil {
+		if a.status != 422 || !strings.Contains(string(a.body), c.want) || hiddenFields(t, a.body) == nil {
 			t.Errorf("%s: %d %s", name, a.status, a.body)
 		}
 
-		next := hiddenOf(t, a.body)
+		next := hiddenFields(t, a.body)
 		if c.field != "question" && !strings.Contains(string(a.body), "¿Dónde? &lt;script&gt;") {
 			t.Errorf("%s: the question is lost", name)
 		}
@@ -278,7 +278,7 @@ func TestQuestionWithoutScript(t *testing.T) {
 		}
 	}
 
-	if got := h.askedFor("digital"); len(got) != 0 {
+	if got := h.listTickets("digital"); len(got) != 0 {
 		t.Fatalf("asked: %q", got)
 	}
 
@@ -290,14 +290,14 @@ func TestQuestionWithoutScript(t *testing.T) {
 	}
 
 	want := []string{"Noor <noor@example.org> ¿Dónde? <script>alert(1)</script>\n\nFaculty: Law"}
-	if diff := cmp.Diff(want, h.askedFor("digital")); diff != "" {
+	if diff := cmp.Diff(want, h.listTickets("digital")); diff != "" {
 		t.Error(diff)
 	}
 
 	// Sent, gone back, changed: that is another question, and says so first.
 	form.Set("question", "And another")
 	a := post(form)
-	if next := hiddenOf(t, a.body); a.status != 422 || next.Get("id") == form.Get("id") {
+	if next := hiddenFields(t, a.body); a.status != 422 || next.Get("id") == form.Get("id") {
 		t.Errorf("changed: %d %s", a.status, a.body)
 	}
 	if err := h.store.Advance(13 * time.Hour); err != nil {

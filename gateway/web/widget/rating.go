@@ -46,8 +46,8 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 	return err
 }
 
-// here commits that the patron is still present, or is back in a chat that they had ended.
-func (s *Service) here(ctx context.Context, p patron) error {
+// confirmPresent commits that the patron is still present, or is back in a chat that they had ended.
+func (s *Service) confirmPresent(ctx context.Context, p patron) error {
 	if err := s.limitUpdate(p); err != nil {
 		return err
 	}
@@ -63,5 +63,5 @@ func (s *Service) here(ctx context.Context, p patron) error {
 // to resume a chat.
 func (s *Service) postHere(r *http.Request, p patron, _ struct{}) error {
 	s.presence.touch(p)
-	return s.here(r.Context(), p)
+	return s.confirmPresent(r.Context(), p)
 }

@@ -37,7 +37,7 @@ func (c *chunkedResponse) flush() error {
 	}
 
 	// Ignore errors: httptest.ResponseRecorder does not support deadlines.
-	_ = http.NewResponseController(c.w).SetWriteDeadline(time.Now().Add(frameTime))
+	_ = http.NewResponseController(c.w).SetWriteDeadline(time.Now().Add(chunkWriteTimeout))
 	_, err := c.buf.WriteTo(c.w)
 	return err
 }

@@ -35,27 +35,27 @@ type route struct {
 // mount registers the route tables on the patron host.
 func (s *Service) mount() {
 	mux := s.server.Patron()
-	for _, rt := range s.calls() {
+	for _, rt := range s.apiRoutes() {
 		mux.Mount(web.Public(apiPath+rt.path, rt.body, rt.rate, s.serve(rt.methods)))
 	}
-	for _, rt := range s.pages() {
+	for _, rt := range s.pageRoutes() {
 		mux.Mount(web.Public(rt.path, rt.body, rt.rate, s.serve(rt.methods)))
 	}
 }
 
 // pageRoutes returns the routes outside the API.
-func (s *Service) pages() []route {
+func (s *Service) pageRoutes() []route {
 	return []route{
-		{"/{$}", web.SmallBody, web.PageRate(), methods{get: public(s.home)}},
-		{"/chat", web.SmallBody, web.PageRate(), methods{get: public(s.chatPage)}},
-		{"/chat/{$}", web.SmallBody, web.PageRate(), methods{get: public(s.chatPage)}},
-		{"/chat/{department}", web.SmallBody, web.PageRate(), methods{get: public(s.chatPage), post: s.askPage}},
+		{"/{$}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.home)}},
+		{"/chat", web.SmallBody, web.PageRate(), methods{get: withGzip(s.chatPage)}},
+		{"/chat/{$}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.chatPage)}},
+		{"/chat/{department}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.chatPage), post: s.askPage}},
 		{formPath + "{department}", siteFormBody, web.PageRate(), methods{post: s.siteForm}},
-		{handoverPath, web.SmallBody, s.callRate, methods{post: ofOwnPage(s.takeHandover)}},
-		{handoverPath + "/{chat}", web.SmallBody, s.callRate, methods{post: ofOwnPage(s.ofChat(s.offerHandover))}},
-		{"/privacy", web.SmallBody, web.PageRate(), methods{get: public(s.privacyPage)}},
-		{"/faq", web.SmallBody, web.PageRate(), methods{get: public(s.faqsPage)}},
-		{"/faq/{slug}", web.SmallBody, web.PageRate(), methods{get: public(s.faqPage), post: s.votePage}},
+		{handoverPath, web.SmallBody, s.callRate, methods{post: sameOrigin(s.redeemHandover)}},
+		{handoverPath + "/{chat}", web.SmallBody, s.callRate, methods{post: sameOrigin(s.withChatAuth(s.offerHandover))}},
+		{"/privacy", web.SmallBody, web.PageRate(), methods{get: withGzip(s.privacyPage)}},
+		{"/faq", web.SmallBody, web.PageRate(), methods{get: withGzip(s.faqsPage)}},
+		{"/faq/{slug}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.faqPage), post: s.votePage}},
 		{transcriptPath + "{pass}", web.SmallBody, web.LowRate(), methods{get: s.transcriptPage}},
 		{ui.BrandPath + "{file}", web.SmallBody, web.HighRate(), methods{get: s.brandStyle}},
 	}
@@ -65,28 +65,28 @@ func (s *Service) pages() []route {
 const apiPath = "/api/v1"
 
 // apiRoutes returns the routes of API v1. A test checks them against docs/openapi.json.
-func (s *Service) calls() []route {
+func (s *Service) apiRoutes() []route {
 	return []route{
-		{"/departments", web.SmallBody, web.HighRate(), methods{get: public(s.departments)}},
+		{"/departments", web.SmallBody, web.HighRate(), methods{get: withGzip(s.departments)}},
 		{"/departments/{file}", web.SmallBody, web.HighRate(), methods{get: s.departmentFile}},
 		{"/chats", web.SmallBody, s.callRate, methods{post: s.openChat}},
-		{"/chats/{chat}", web.SmallBody, s.callRate, methods{get: s.ofChat(s.chat)}},
-		{"/chats/{chat}/events", web.SmallBody, s.callRate, methods{get: s.ofChat(s.events)}},
+		{"/chats/{chat}", web.SmallBody, s.callRate, methods{get: s.withChatAuth(s.getChat)}},
+		{"/chats/{chat}/events", web.SmallBody, s.callRate, methods{get: s.withChatAuth(s.events)}},
 		{"/chats/{chat}/socket", web.SmallBody, s.callRate, methods{get: s.socket}},
-		{"/chats/{chat}/messages", web.SmallBody, s.callRate, methods{post: s.ofChat(s.postMessage)}},
-		{"/chats/{chat}/typing", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postTyping))}},
-		{"/chats/{chat}/seen", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postSeen))}},
-		{"/chats/{chat}/leave", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postLeave))}},
-		{"/chats/{chat}/contact", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postContact))}},
-		{"/chats/{chat}/files", files.Body, s.callRate, methods{post: s.ofChat(s.postFile)}},
-		{"/chats/{chat}/here", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postHere))}},
-		{"/chats/{chat}/rating", web.SmallBody, s.callRate, methods{post: s.ofChat(deed(s.postRating))}},
+		{"/chats/{chat}/messages", web.SmallBody, s.callRate, methods{post: s.withChatAuth(s.postMessage)}},
+		{"/chats/{chat}/typing", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postTyping))}},
+		{"/chats/{chat}/seen", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postSeen))}},
+		{"/chats/{chat}/leave", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postLeave))}},
+		{"/chats/{chat}/contact", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postContact))}},
+		{"/chats/{chat}/files", files.Body, s.callRate, methods{post: s.withChatAuth(s.postFile)}},
+		{"/chats/{chat}/here", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postHere))}},
+		{"/chats/{chat}/rating", web.SmallBody, s.callRate, methods{post: s.withChatAuth(jsonAction(s.postRating))}},
 		{"/chats/{chat}/transcript", web.SmallBody, web.LowRate(), methods{
-			get:  s.ofChat(s.transcript),
-			post: s.ofChat(deed(s.mailTranscript)),
+			get:  s.withChatAuth(s.transcript),
+			post: s.withChatAuth(jsonAction(s.mailTranscript)),
 		}},
 		{"/questions", web.SmallBody, web.PageRate(), methods{post: s.postQuestion}},
-		{"/faqs", web.SmallBody, web.PageRate(), methods{get: public(s.searchFAQs)}},
+		{"/faqs", web.SmallBody, web.PageRate(), methods{get: withGzip(s.searchFAQs)}},
 		{"/faqs/{slug}/vote", web.SmallBody, web.LowRate(), methods{post: s.postVote}},
 	}
 }
@@ -101,7 +101,7 @@ func (s *Service) serve(m methods) http.HandlerFunc {
 	}
 
 	return s.server.Handle("api call failed", func(w http.ResponseWriter, r *http.Request) error {
-		if err := tokenInURL(r); err != nil {
+		if err := rejectTokenInURL(r); err != nil {
 			return err
 		}
 
@@ -115,7 +115,7 @@ func (s *Service) serve(m methods) http.HandlerFunc {
 				"This address takes "+strings.Join(allow, " and ")+".")
 		}
 		if err := h(w, r); err != nil {
-			return nameUnknown(r, err)
+			return withUnknownFields(r, err)
 		}
 
 		return nil

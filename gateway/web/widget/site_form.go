@@ -20,9 +20,9 @@ import (
 
 // Libraries can post questions from their own HTML forms. docs/api.md lists the field names.
 const (
-	formPath  = "/form/"
-	trapField = "homepage" // hidden from people, so only bots fill it in
-	fileField = "file"
+	formPath      = "/form/"
+	honeypotField = "homepage" // hidden from people, so only bots fill it in
+	fileField     = "file"
 )
 
 // maxFormFiles is how many files of forms are in memory at a time. The others wait on disk.
@@ -73,12 +73,12 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	var reply desk.Reply
-	if form.Get(trapField) == "" { // bots get the same confirmation, but no ticket
+	if form.Get(honeypotField) == "" { // bots get the same confirmation, but no ticket
 		reply, err = s.askWithFile(r, q, &posted)
 		if err != nil {
-			again := s.newForm(v, q)
-			again.File = posted.fileName
-			return s.refuseAsk(w, p, again, err)
+			retryForm := s.newForm(v, q)
+			retryForm.File = posted.fileName
+			return s.writeAskError(w, p, retryForm, err)
 		}
 	}
 
@@ -137,7 +137,7 @@ func questionOf(department string, form url.Values) *questionRequest {
 		Fields:     map[string]string{},
 	}
 
-	known := []string{"question", "email", "name", "lang", "thanks", trapField, fileField}
+	known := []string{"question", "email", "name", "lang", "thanks", honeypotField, fileField}
 	for name, values := range form {
 		name = strings.TrimPrefix(name, fieldPrefix)
 		if !slices.Contains(known, name) {
@@ -164,11 +164,11 @@ func contentID(q *questionRequest, file *FormFile) string {
 
 // keepFile stores the file of a question, which isn't committed yet.
 func (s *Service) keepFile(ctx context.Context, q *desk.AskQuestion, file *FormFile) error {
-	takes, err := desk.Get(ctx, s.store, desk.Actor{}, desk.Reader.TakesQuestionFiles)
+	supported, err := desk.Get(ctx, s.store, desk.Actor{}, desk.Reader.TakesQuestionFiles)
 	if err != nil {
 		return err
 	}
-	if !takes || s.cfg.Keeper == nil { // during a rolling upgrade
+	if !supported || s.cfg.Keeper == nil { // during a rolling upgrade
 		return web.Unavailable(time.Minute, "The desk can't take files at the moment. Please send the question without one.")
 	}
 	return s.cfg.Keeper.Keep(ctx, q, *file)

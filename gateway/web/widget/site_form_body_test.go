@@ -48,7 +48,7 @@ func TestSiteFormLimits(t *testing.T) {
 		{"two files", question + filePart("a.txt", 1) + filePart("b.txt", 1), 422, "Where is the atlas?"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			h := newTestDesk(t, options{keeper: &shelf{}})
+			h := newTestDesk(t, options{keeper: &fakeFileKeeper{}})
 			body := strings.NewReader(tt.body + formEnd)
 			r := httptest.NewRequestWithContext(t.Context(), post, "http://localhost/form/reference", body)
 			r.Header.Set("Content-Type", formType)
@@ -61,7 +61,7 @@ func TestSiteFormLimits(t *testing.T) {
 			if read := int(body.Size()) - body.Len(); tt.text == "64 KiB" && read > 2*web.MaxBody {
 				t.Errorf("read %d bytes, want about %d", read, web.MaxBody)
 			}
-			if got, want := len(h.askedFor("reference")) == 1, tt.status == 200; got != want {
+			if got, want := len(h.listTickets("reference")) == 1, tt.status == 200; got != want {
 				t.Errorf("ticket created: got %v, want %v", got, want)
 			}
 		})

@@ -19,17 +19,17 @@ import (
 	"refdesk/gateway/web"
 )
 
-// shelf keeps the files of questions for a test.
-type shelf struct{ kept []FormFile }
+// fakeFileKeeper keeps the files of questions for a test.
+type fakeFileKeeper struct{ kept []FormFile }
 
-func (s *shelf) Keep(_ context.Context, q *desk.AskQuestion, f FormFile) error {
+func (s *fakeFileKeeper) Keep(_ context.Context, q *desk.AskQuestion, f FormFile) error {
 	s.kept = append(s.kept, f)
 	q.Blob, q.BlobSize, q.Files = desktest.FileHash(f.Name), uint64(len(f.Data)), []desk.MailFile{{Name: f.Name, Type: f.Type, Size: uint64(len(f.Data))}}
 	return nil
 }
 
 // fill submits the form of a page on a website, as a browser does; origin "" is a program's.
-func (h *testDesk) fill(origin string, values url.Values, file string) answer {
+func (h *testDesk) fill(origin string, values url.Values, file string) httpResult {
 	h.t.Helper()
 	body := new(bytes.Buffer)
 	kind := "application/x-www-form-urlencoded"
@@ -67,12 +67,12 @@ func (h *testDesk) fill(origin string, values url.Values, file string) answer {
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	return answer{status: res.StatusCode, header: res.Header, body: text}
+	return httpResult{status: res.StatusCode, header: res.Header, body: text}
 }
 
 // TestSiteForm: the library's own form opens a ticket, once, and leads to the library's page of thanks.
 func TestSiteForm(t *testing.T) {
-	kept := &shelf{}
+	kept := &fakeFileKeeper{}
 	h := newTestDesk(t, options{keeper: kept})
 	const site = "https://library.example"
 	form := url.Values{"question": {"Where is the atlas?"}, "email": {"noor@example.org"}, "name": {"Noor"}, "Card number": {"7"}, "thanks": {site + "/thanks?a=1"}}
@@ -82,7 +82,7 @@ func TestSiteForm(t *testing.T) {
 	}
 	h.fill(site, form, "") // pressed twice
 	want := []string{"Noor <noor@example.org> Where is the atlas?\n\nCard number: 7"}
-	if got := h.askedFor("reference"); len(got) != 1 || got[0] != want[0] {
+	if got := h.listTickets("reference"); len(got) != 1 || got[0] != want[0] {
 		t.Errorf("asked %q", got)
 	}
 
@@ -108,7 +108,7 @@ func TestSiteForm(t *testing.T) {
 	if a := h.fill("https://evil.example", form, ""); a.status != http.StatusForbidden {
 		t.Errorf("a form on another site: %d", a.status)
 	}
-	if got := h.askedFor("reference"); len(got) != 2 {
+	if got := h.listTickets("reference"); len(got) != 2 {
 		t.Errorf("asked %q", got)
 	}
 }

@@ -95,7 +95,7 @@ func (s *Service) socket(w http.ResponseWriter, r *http.Request) error {
 		return nil // Accept has already responded
 	}
 
-	l := &chatConn{service: s, conn: conn}
+	client := &chatConn{service: s, conn: conn}
 	chat := r.PathValue("chat")
 	go func() { // an idle socket should not hold the memory of its request and the handlers' stack
 		defer release()
@@ -105,7 +105,7 @@ func (s *Service) socket(w http.ResponseWriter, r *http.Request) error {
 				s.log.ErrorContext(ctx, "socket panicked", "panic", p, "stack", string(debug.Stack()))
 			}
 		}()
-		l.run(ctx, chat)
+		client.run(ctx, chat)
 	}()
 
 	return nil
@@ -137,7 +137,7 @@ func (c *chatConn) auth(ctx context.Context, chat string) (desk.Cursor, error) {
 		return desk.Cursor{}, refusal
 	}
 
-	c.patron, err = c.service.admit(ctx, chat, f.Token)
+	c.patron, err = c.service.authenticate(ctx, chat, f.Token)
 	return desk.Cursor{Epoch: f.Epoch, Seq: f.After}, err
 }
 
@@ -149,7 +149,7 @@ func (c *chatConn) serve(ctx context.Context, after desk.Cursor) {
 
 	c.sent = after
 	c.sender = gateway.NewWorker(func() {
-		if ctx.Err() == nil && !c.sendNews(ctx) {
+		if ctx.Err() == nil && !c.sendPending(ctx) {
 			cancel()
 		}
 	})
@@ -193,7 +193,7 @@ func (c *chatConn) behind() bool {
 
 // sendPending sends "ready" and the backlog on its first call, and afterwards the events announced
 // by the notifier. It returns false if the socket must be closed.
-func (c *chatConn) sendNews(ctx context.Context) bool {
+func (c *chatConn) sendPending(ctx context.Context) bool {
 	for {
 		c.mu.Lock()
 		ready := c.ready
@@ -275,7 +275,7 @@ func (c *chatConn) handle(ctx context.Context, f clientFrame) error {
 	case "leave":
 		return c.service.leave(ctx, c.patron, false)
 	case "here":
-		return c.service.here(ctx, c.patron)
+		return c.service.confirmPresent(ctx, c.patron)
 	case "ping":
 		return c.conn.Write(ctx, serverFrame{Type: "pong"})
 	}

@@ -14,7 +14,7 @@ import (
 //   - bidirectional embeddings and overrides (U+202A–U+202E) are removed; marks and isolates stay, since they can't reorder
 //     text outside of them.
 func cleanText(s string) string {
-	if strings.IndexFunc(s, suspicious) < 0 {
+	if strings.IndexFunc(s, isUnsafeRune) < 0 {
 		return s
 	}
 
@@ -23,7 +23,7 @@ func cleanText(s string) string {
 		switch {
 		case r == '\r', r == '\u0085', r == '\u2028', r == '\u2029':
 			return '\n'
-		case suspicious(r):
+		case isUnsafeRune(r):
 			return -1
 		}
 		return r
@@ -33,7 +33,7 @@ func cleanText(s string) string {
 // cleanLine is cleanText for a single line: any white space becomes a single space.
 func cleanLine(s string) string { return strings.Join(strings.Fields(cleanText(s)), " ") }
 
-func suspicious(r rune) bool {
+func isUnsafeRune(r rune) bool {
 	switch {
 	case r == '\n', r == '\t':
 		return false

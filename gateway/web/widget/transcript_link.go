@@ -16,19 +16,19 @@ type RetiredKey struct {
 
 // verifyTranscriptLink returns the expiry and the fields of a signed link. A link under a retired
 // key expires no later than the last genuine one, so a stolen key can't forge links for ever.
-func (c *Config) verifyTranscriptLink(pass string) (until time.Time, fields []string, ok bool) {
+func (c *Config) verifyTranscriptLink(token string) (until time.Time, fields []string, ok bool) {
 	keys := []RetiredKey{{Key: c.Links}}
 	if c.OldLinks != nil {
 		keys = append(keys, c.OldLinks()...)
 	}
 
 	for _, k := range keys {
-		until, fields, ok = k.Key.Verify(transcriptPurpose, pass, 3)
+		until, fields, ok = k.Key.Verify(transcriptPurpose, token, 3)
 		if !ok {
 			continue
 		}
 
-		latest := k.Retired.Add(transcriptLife)
+		latest := k.Retired.Add(transcriptTTL)
 		if !k.Retired.IsZero() && until.After(latest) {
 			until = latest
 		}

@@ -24,7 +24,7 @@ func TestRetiredKeyLimitsTranscriptLinks(t *testing.T) {
 		{"current", nextYear, nextYear},
 		{"retiring", nextYear, nextYear},
 		{"retired", nextDay, nextDay},
-		{"retired", nextYear, retired.Add(transcriptLife)},
+		{"retired", nextYear, retired.Add(transcriptTTL)},
 		{"foreign", nextDay, time.Time{}},
 	} {
 		pass := web.SigningKey(tc.key).Sign(transcriptPurpose, tc.signed, "1", "tag", "en")

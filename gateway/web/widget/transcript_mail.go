@@ -23,7 +23,7 @@ type Mailer interface {
 }
 
 // transcriptTTL is how long an emailed link is valid. Keep it in sync with the email's text.
-const transcriptLife = 7 * 24 * time.Hour
+const transcriptTTL = 7 * 24 * time.Hour
 
 // transcriptRequest is the body of POST /chats/{chat}/transcript.
 type transcriptRequest struct {
@@ -74,16 +74,16 @@ func (s *Service) transcriptMail(ctx context.Context, number uint64, email strin
 	}
 
 	locale := s.server.Pages().Locale(chat.Locale)
-	say := s.server.Pages().Language(locale).Mail
+	texts := s.server.Pages().Language(locale).Mail
 	id := strconv.FormatUint(number, 10)
-	token := s.cfg.Links.Sign(transcriptPurpose, s.cfg.Now().Add(transcriptLife), id, chatTag(chat), locale)
+	token := s.cfg.Links.Sign(transcriptPurpose, s.cfg.Now().Add(transcriptTTL), id, chatFingerprint(chat), locale)
 	link := strings.TrimSuffix(s.server.PatronURL(s.cfg.URL), "/") + transcriptPath + token
 
 	return desk.Letter{
 		ID:      hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))),
 		To:      email,
 		Chat:    number,
-		Subject: say.Fill("letter.subject", "library", library),
-		Text:    say.Fill("letter.text", "library", library, "number", id, "link", link),
+		Subject: texts.Fill("letter.subject", "library", library),
+		Text:    texts.Fill("letter.text", "library", library, "number", id, "link", link),
 	}, nil
 }

@@ -18,14 +18,14 @@ import (
 	"refdesk/gateway/web"
 )
 
-// postbox keeps the letters that were given to it.
-type postbox struct {
+// fakeMailer keeps the letters that were given to it.
+type fakeMailer struct {
 	mu      sync.Mutex
 	letters []desk.Letter
 	refusal error
 }
 
-func (p *postbox) QueueOnce(_ context.Context, l desk.Letter) error {
+func (p *fakeMailer) QueueOnce(_ context.Context, l desk.Letter) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.refusal == nil {
@@ -34,7 +34,7 @@ func (p *postbox) QueueOnce(_ context.Context, l desk.Letter) error {
 	return p.refusal
 }
 
-func (p *postbox) last(t testing.TB) desk.Letter {
+func (p *fakeMailer) last(t testing.TB) desk.Letter {
 	t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -44,23 +44,23 @@ func (p *postbox) last(t testing.TB) desk.Letter {
 	return p.letters[len(p.letters)-1]
 }
 
-func (p *postbox) refuse(err error) {
+func (p *fakeMailer) refuse(err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.refusal = err
 }
 
-// mailed has a chat's transcript mailed and returns the path that the letter leads to.
-func (h *testDesk) mailed(chat, token string) string {
+// mailTranscript has a chat's transcript mailed and returns the path that the letter leads to.
+func (h *testDesk) mailTranscript(chat, token string) string {
 	h.t.Helper()
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/transcript", token, obj{"email": "noor@example.org"}); a.status != http.StatusNoContent {
 		h.t.Fatalf("mail the transcript: %d %s", a.status, a.body)
 	}
-	return h.linked()
+	return h.lastMailedLink()
 }
 
-// linked is the path that the last letter leads to.
-func (h *testDesk) linked() string {
+// lastMailedLink is the path that the last letter leads to.
+func (h *testDesk) lastMailedLink() string {
 	h.t.Helper()
 	link := regexp.MustCompile(`\S+/transcript/\S+`).FindString(h.post.last(h.t).Text)
 	path, ok := strings.CutPrefix(link, h.urls[0])
@@ -106,7 +106,7 @@ func TestMailedTranscript(t *testing.T) {
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "a regular"})
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "We have none"})
-	path := h.mailed(chat, token)
+	path := h.mailTranscript(chat, token)
 	l := h.post.last(t)
 
 	for _, said := range []string{"cheap", "evil.example", "We have none", "Ana", "noor"} {
@@ -133,13 +133,13 @@ func TestMailedTranscript(t *testing.T) {
 	}
 
 	first := l.ID
-	h.mailed(chat, token)
+	h.mailTranscript(chat, token)
 	if again := h.post.last(t).ID; again != first {
 		t.Errorf("the same letter has the ids %s and %s", first, again)
 	}
 
 	other, token, _ := h.openIn("es", "Hello")
-	h.mailed(other, token)
+	h.mailTranscript(other, token)
 	if h.post.last(t).ID == first {
 		t.Error("the letters of two chats have one id")
 	}
@@ -152,7 +152,7 @@ func TestMailedTranscript(t *testing.T) {
 }
 
 // The page says in a sentence why there is nothing to read any more.
-func TestMailedTranscriptIsOver(t *testing.T) {
+func TestTranscriptLinkExpires(t *testing.T) {
 	for name, c := range map[string]struct {
 		end  func(h *testDesk, chat uint64) error
 		says string
@@ -187,7 +187,7 @@ func TestMailedTranscriptIsOver(t *testing.T) {
 			h := newTestDesk(t, options{})
 			chat, token, n := h.openIn("en", "Secret words")
 			h.as("ana", &desk.ClaimChat{Chat: n})
-			path := h.mailed(chat, token)
+			path := h.mailTranscript(chat, token)
 			if err := c.end(h, n); err != nil {
 				t.Fatal(err)
 			}
@@ -203,7 +203,7 @@ func TestMailedTranscriptIsOver(t *testing.T) {
 func TestMailedTranscriptRefusals(t *testing.T) {
 	h := newTestDesk(t, options{limits: Limits{Questions: 20, QuestionEvery: time.Hour}})
 	chat, token, _ := h.open("Hello")
-	post := func(body any) answer { return h.call("POST", "/api/v1/chats/"+chat+"/transcript", token, body) }
+	post := func(body any) httpResult { return h.call("POST", "/api/v1/chats/"+chat+"/transcript", token, body) }
 	for _, body := range []any{
 		nil, obj{}, obj{"email": ""}, obj{"email": " \r\n"}, obj{"email": 7}, obj{"email": strings.Repeat("é", 130) + "@b.example"},
 	} {
@@ -245,7 +245,7 @@ func TestMailedTranscriptRefusals(t *testing.T) {
 	}
 }
 
-func TestNothingIsMailedOfWhatIsNotKept(t *testing.T) {
+func TestUnstoredChatIsNotMailed(t *testing.T) {
 	h := newTestDesk(t, options{})
 	token := newToken()
 	a := h.call("POST", "/api/v1/chats", "", obj{"id": "q", "token": token, "department": "reference", "question": "Hello", "keep_transcript": false})

@@ -52,7 +52,7 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page.Frame, err = s.frame(r.Context(), all.named(department), f[2], nil)
+	page.Frame, err = s.frame(r.Context(), all.byID(department), f[2], nil)
 	if err != nil {
 		return err
 	}
@@ -69,10 +69,10 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 // readableTranscript returns the transcript that the chat's patron may read, and the chat's
 // department; nil if the chat is no longer kept.
 func (s *Service) readableTranscript(
-	ctx context.Context, number uint64, tag string,
+	ctx context.Context, number uint64, fingerprint string,
 ) (text *transcriptText, department string, err error) {
 	chat, err := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number)
-	if err != nil || chat.Masked || chatTag(chat) != tag {
+	if err != nil || chat.Masked || chatFingerprint(chat) != fingerprint {
 		return nil, "", desk.IgnoreNotFound(err)
 	}
 	text, err = s.openTranscript(ctx, patron{chat: number, hash: chat.Token})
@@ -81,4 +81,4 @@ func (s *Service) readableTranscript(
 
 // chatFingerprint distinguishes chats with the same number. Numbers can be reused after a restore
 // from backup.
-func chatTag(chat *desk.Chat) string { return chat.Token[:min(len(chat.Token), 16)] }
+func chatFingerprint(chat *desk.Chat) string { return chat.Token[:min(len(chat.Token), 16)] }

@@ -27,13 +27,13 @@ const (
 type unknownKey struct{}
 
 // rememberBody saves the request body, and the value v it is decoded into, for withUnknownFields.
-func noteBody(r *http.Request, data []byte, v any) {
+func rememberBody(r *http.Request, data []byte, v any) {
 	find := func() []string { return unknownFields(data, reflect.TypeOf(v)) }
 	*r = *r.WithContext(context.WithValue(r.Context(), unknownKey{}, find))
 }
 
 // withUnknownFields adds the request's unknown fields to a 400 or 422 problem.
-func nameUnknown(r *http.Request, err error) error {
+func withUnknownFields(r *http.Request, err error) error {
 	find, ok := r.Context().Value(unknownKey{}).(func() []string)
 	p := web.AsProblem(err)
 	if !ok || (p.Status != http.StatusBadRequest && p.Status != http.StatusUnprocessableEntity) {

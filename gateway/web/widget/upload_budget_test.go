@@ -23,7 +23,7 @@ func TestUploadBudgetIgnoresAnnouncedSize(t *testing.T) {
 		r.Header.Set("Authorization", "Bearer "+token)
 		w := httptest.NewRecorder()
 		h.services[0].server.Handler().ServeHTTP(w, r)
-		assertStatus(t, target, answer{status: w.Code, body: w.Body.Bytes()}, 400)
+		assertStatus(t, target, httpResult{status: w.Code, body: w.Body.Bytes()}, 400)
 	}
 
 	for i := range 15 {

@@ -89,8 +89,8 @@ type Service struct {
 	departmentCache cache[departmentView] // every open page asks for them every few seconds
 	faqCache        cache[*desk.FAQ]      // pages search while patrons type
 	faqCounts       faqCounts
-	forms           forms
-	origins         *origins
+	forms           formSigner
+	clientIPs       *clientIPTable
 	handovers       cipher.AEAD // encrypts handover codes
 }
 
@@ -118,8 +118,8 @@ func New(cfg Config, server *web.Server, store desk.Store, hints Hints) *Service
 		searchRate:  limit.NewBuckets(searchEvery, searchBurst),
 		voteRate:    limit.NewBuckets(l.VoteEvery, l.Votes),
 		streams:     limit.NewSlots(l.Sockets),
-		forms:       forms{key: cfg.Forms, now: cfg.Now},
-		origins:     new(origins),
+		forms:       formSigner{key: cfg.Forms, now: cfg.Now},
+		clientIPs:   new(clientIPTable),
 		handovers:   handoverCipher(cfg.Links),
 		presence: &presenceTracker{
 			node:    cfg.Node,
@@ -128,7 +128,7 @@ func New(cfg Config, server *web.Server, store desk.Store, hints Hints) *Service
 			log:     server.Log(),
 			patrons: map[uint64]*patronPresence{},
 		},
-		notifier: &notifier{banned: make(chan uint64, bansWaiting), conns: map[uint64][]*chatConn{}},
+		notifier: &notifier{banned: make(chan uint64, banQueueSize), conns: map[uint64][]*chatConn{}},
 	}
 
 	s.titles.Store(cfg.Titles)
@@ -147,7 +147,7 @@ func (s *Service) Change(titles bool, l Limits) {
 	s.callRate.Change(l.callRate())
 	s.chatLength.Store(uint64(l.ChatLength))
 	s.streams.Change(l.Sockets)
-	s.presence.change(l)
+	s.presence.setLimits(l)
 }
 
 // commit executes a command. Without a quorum it fails after CommitWithin, so that clients fail
@@ -163,7 +163,7 @@ func (s *Service) commit(ctx context.Context, actor desk.Actor, key desk.Key, c 
 }
 
 // waitApplied waits up to CatchUpWithin for this node to apply seq.
-func (s *Service) waitFor(ctx context.Context, seq uint64) error {
+func (s *Service) waitApplied(ctx context.Context, seq uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.CatchUpWithin)
 	defer cancel()
 	return s.store.WaitApplied(ctx, seq)
@@ -177,15 +177,15 @@ func (s *Service) Run(ctx context.Context) error {
 
 	danger.InText("") // preload the phrase list, so that the first message is not delayed
 
-	var others sync.WaitGroup
-	others.Go(func() { s.runFAQCounts(ctx) })
-	others.Go(func() { s.presence.run(ctx) })
-	others.Go(func() { s.runBans(ctx) })
-	others.Go(func() { s.notifier.forwardHints(ctx, s.hints) })
+	var workers sync.WaitGroup
+	workers.Go(func() { s.runFAQCounts(ctx) })
+	workers.Go(func() { s.presence.run(ctx) })
+	workers.Go(func() { s.runBans(ctx) })
+	workers.Go(func() { s.notifier.forwardHints(ctx, s.hints) })
 
-	err := desk.Watch(ctx, s.store, desk.NodeActor(s.cfg.Node), nil, s.notifier.wakeAll, s.notifier.wakeConcerned)
+	err := desk.Watch(ctx, s.store, desk.NodeActor(s.cfg.Node), nil, s.notifier.wakeAll, s.notifier.wakeAffected)
 	cancel()
-	others.Wait()
+	workers.Wait()
 	return err
 }
 
@@ -194,23 +194,23 @@ func (s *Service) Attached() []uint64 { return s.presence.attached() }
 
 // cache briefly caches a list of public data. The list is shared, so callers must not modify it.
 type cache[T any] struct {
-	mu   sync.Mutex
-	at   time.Time
-	list []T // nil until first loaded
+	mu       sync.Mutex
+	loadedAt time.Time
+	list     []T // nil until first loaded
 }
 
 // get returns the list, reloading it if it is older than ttl.
-func (c *cache[T]) get(ctx context.Context, store desk.Store, fresh time.Duration, read func(desk.Reader) []T) ([]T, error) {
+func (c *cache[T]) get(ctx context.Context, store desk.Store, ttl time.Duration, read func(desk.Reader) []T) ([]T, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
-	if now := time.Now(); c.list == nil || now.Sub(c.at) >= fresh {
+	if now := time.Now(); c.list == nil || now.Sub(c.loadedAt) >= ttl {
 		list, err := desk.Get(ctx, store, desk.Actor{}, read)
 		if err != nil {
 			return nil, err
 		}
 		c.list = append([]T{}, list...)
-		c.at = now
+		c.loadedAt = now
 	}
 
 	return c.list, nil

@@ -39,7 +39,7 @@ type testDesk struct {
 	blobs    *desktest.Blobs
 	hold     *atomic.Pointer[chan struct{}] // uploads wait until it is closed
 	held     *atomic.Int32                  // how many of them wait
-	post     *postbox
+	post     *fakeMailer
 	services []*Service
 	urls     []string
 
@@ -66,7 +66,7 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		t:        t,
 		store:    desktest.NewStore(),
 		hints:    &localHints{},
-		post:     &postbox{},
+		post:     &fakeMailer{},
 		blobs:    new(desktest.Blobs),
 		hold:     &atomic.Pointer[chan struct{}]{},
 		held:     &atomic.Int32{},
@@ -118,7 +118,7 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		}
 
 		_, port, _ := strings.Cut(h.urls[i][len("http://"):], ":")
-		host := files.New(files.Config{Node: "n0", URL: "http://files.localhost:" + port}, frame, store, heldBlobs{h})
+		host := files.New(files.Config{Node: "n0", URL: "http://files.localhost:" + port}, frame, store, blockingBlobs{h})
 		d := New(Config{
 			Files:  host,
 			Node:   "n" + string(rune('0'+i)),
@@ -179,14 +179,14 @@ func newToken() string {
 	return base64.RawURLEncoding.EncodeToString(b)
 }
 
-// answer is what a call got.
-type answer struct {
+// httpResult is what a call got.
+type httpResult struct {
 	status int
 	header http.Header
 	body   []byte
 }
 
-func (a answer) code() string {
+func (a httpResult) code() string {
 	var p struct {
 		Code string `json:"code"`
 	}
@@ -196,7 +196,7 @@ func (a answer) code() string {
 	return p.Code
 }
 
-func (a answer) decode(t testing.TB, v any) {
+func (a httpResult) decode(t testing.TB, v any) {
 	t.Helper()
 	if err := json.Unmarshal(a.body, v); err != nil {
 		t.Fatalf("%v in %s", err, a.body)
@@ -204,7 +204,7 @@ func (a answer) decode(t testing.TB, v any) {
 }
 
 // call does one request on node 0. body may be nil, a string (sent as it is) or a value (sent as JSON).
-func (h *testDesk) call(method, path, token string, body any, edit ...func(*http.Request)) answer {
+func (h *testDesk) call(method, path, token string, body any, edit ...func(*http.Request)) httpResult {
 	h.t.Helper()
 	var rd io.Reader
 	switch b := body.(type) {
@@ -248,8 +248,8 @@ func (h *testDesk) call(method, path, token string, body any, edit ...func(*http
 		h.t.Fatal(err)
 	}
 
-	a := answer{resp.StatusCode, resp.Header, data}
-	h.contract.hold(h.t, method, path, a)
+	a := httpResult{resp.StatusCode, resp.Header, data}
+	h.contract.assertResponse(h.t, method, path, a)
 	return a
 }
 
@@ -290,8 +290,8 @@ func (h *testDesk) history(chat, token string) pollResponse {
 	return p
 }
 
-// story shortens events to lines like "message patron: hello".
-func story(events []Event) []string {
+// summarizeEvents shortens events to lines like "message patron: hello".
+func summarizeEvents(events []Event) []string {
 	var out []string
 	for _, e := range events {
 		s := e.Kind
@@ -357,8 +357,8 @@ func (h *testDesk) kill(node int) {
 	h.services[node].server.Stop() // sockets are no longer the server's to close
 }
 
-// missed makes the newest waiting chat a missed one, as when its patron was silent for long.
-func (h *testDesk) missed() {
+// missNewestChat makes the newest waiting chat a missed one, as when its patron was silent for long.
+func (h *testDesk) missNewestChat() {
 	h.t.Helper()
 	n := h.lastChat(desk.Waiting)
 	var hash string
