@@ -13,32 +13,33 @@ import (
 
 // The limits of one address list.
 const (
-	mostAddresses   = 1000
+	maxAddresses    = 1000
 	maxAddressBytes = 128 << 10
 )
 
 var bareAddress = pattern(`[^\s<>()\[\]",;:@]+@[^\s<>()",;:@]+`)
 
-// addresses parses the address lists of some fields, including lists that violate RFC 5322.
-func addresses(values []string) []Address {
+// parseAddressList parses the address lists of some fields, including lists that violate RFC 5322.
+func parseAddressList(values []string) []Address {
 	var all []Address
 	size := 0
 	for _, v := range values {
 		previous := ""
 		for _, piece := range splitAddresses(v) {
 			size += len(piece)
-			if len(all) == mostAddresses || size > maxAddressBytes {
+			if len(all) == maxAddresses || size > maxAddressBytes {
 				return all
 			}
 
 			// The address may double as an unquoted name: ann@example.org, Ann <ann@example.org>.
-			a, ok := address(piece)
+			a, ok := parseMailbox(piece)
 			if ok && !a.Same(previous) {
 				all = append(all, a)
 				previous = a.Addr
 			}
 		}
 	}
+
 	return all
 }
 
@@ -51,7 +52,7 @@ func splitAddresses(v string) []string {
 	var pieces []string
 	var start int
 	var inAngle, hasAddr bool
-	for i := 0; i < len(masked) && len(pieces) < mostAddresses; i++ {
+	for i := 0; i < len(masked) && len(pieces) < maxAddresses; i++ {
 		switch c := masked[i]; {
 		case c == '@':
 			hasAddr = true
@@ -83,7 +84,7 @@ func maskPhrases(s string) string {
 			masked[i] = c
 		}
 	}
-	for _, word := range encodedWord().FindAllStringIndex(s, mostAddresses) {
+	for _, word := range encodedWord().FindAllStringIndex(s, maxAddresses) {
 		fill(word[0], word[1], 'x')
 	}
 
@@ -124,11 +125,12 @@ func delimitedLength(b []byte) int {
 			return i + 1
 		}
 	}
+
 	return 0
 }
 
-// address parses one mailbox.
-func address(s string) (Address, bool) {
+// parseMailbox parses one mailbox.
+func parseMailbox(s string) (Address, bool) {
 	s = strings.Trim(s, " \t\r\n,;")
 	if s == "" {
 		return Address{}, false
@@ -136,7 +138,7 @@ func address(s string) (Address, bool) {
 
 	masked := maskPhrases(s)
 	if !strings.Contains(masked, "@") {
-		// Some programs quote or encode the address together with the name.
+		// Some clients quote or encode the address together with the name.
 		if decoded := decodeWords(s); strings.Contains(decoded, "@") {
 			s = decoded
 			masked = decoded
@@ -182,7 +184,7 @@ func angleStart(masked string) int {
 	return strings.LastIndexByte(masked, '<')
 }
 
-// phrase reads a display name: quotes, escapes and encoded words undone.
+// phrase decodes a display name: quotes, escapes and encoded words.
 func phrase(s string) string {
 	s = strings.TrimSpace(s)
 	if len(s) >= 2 && s[0] == '"' && s[len(s)-1] == '"' {
@@ -201,9 +203,9 @@ func cleanAddress(s string) string {
 			kept = append(kept, s[i])
 		}
 	}
-	s = clip(strings.Trim(string(kept), "<>"), 320) // RFC 3696, erratum 1690: 254 and some
+	s = clip(strings.Trim(string(kept), "<>"), 320) // generous; RFC 3696, erratum 1690, allows 254
 
-	// Quotes may also stand around the whole address.
+	// The whole address may be quoted.
 	if strings.HasSuffix(s, `"`) || strings.HasSuffix(s, "'") {
 		s = strings.Trim(s, `"'`)
 	}
@@ -213,7 +215,7 @@ func cleanAddress(s string) string {
 	return s
 }
 
-// split gives the halves of an address, the domain in lower case.
+// split returns the local part and the lower-case domain.
 func (a Address) split() (local, domain string) {
 	i := strings.LastIndexByte(a.Addr, '@')
 	if i < 0 {
@@ -222,15 +224,17 @@ func (a Address) split() (local, domain string) {
 	return a.Addr[:i], strings.ToLower(a.Addr[i+1:])
 }
 
-// Same reports whether two addresses reach the same mailbox, as far as one can tell from outside.
+// Same reports whether a is non-empty and equal to addr, ignoring case.
 func (a Address) Same(addr string) bool { return a.Addr != "" && strings.EqualFold(a.Addr, addr) }
 
-// parseDate reads a date, in the forms that are seen besides RFC 5322's. A date that makes no sense is the zero time.
+// parseDate parses an RFC 5322 date or a common variant. It returns the zero time for an invalid or
+// implausible date.
 func parseDate(s string) time.Time {
 	s = oneLine(s)
 	if t, err := mail.ParseDate(s); err == nil {
-		return sensible(t)
+		return plausibleDate(t)
 	}
+
 	s, _, _ = strings.Cut(s, " (")
 	for _, layout := range []string{
 		"Mon, 2 Jan 2006 15:04:05", "Mon, 2 Jan 2006 15:04:05 MST", "2 Jan 2006 15:04:05", "Mon 2 Jan 2006 15:04:05 -0700",
@@ -239,37 +243,40 @@ func parseDate(s string) time.Time {
 		"Monday, 2 January 2006 15:04:05 -0700", "Mon, 02-Jan-2006 15:04:05 -0700",
 	} {
 		if t, err := time.Parse(layout, s); err == nil {
-			return sensible(t)
+			return plausibleDate(t)
 		}
 	}
+
 	return time.Time{}
 }
 
-func sensible(t time.Time) time.Time {
+func plausibleDate(t time.Time) time.Time {
 	if t.Year() < 1980 || t.Year() > 2200 {
 		return time.Time{}
 	}
 	return t
 }
 
-// SameSite reports whether an address belongs to the organisation of a domain.
+// SameSite reports whether the address has the same organisational domain as domain.
 func (a Address) SameSite(domain string) bool {
 	_, of := a.split()
 	return sameSite(of, domain)
 }
 
-// likelyOwn finds a name below a domain that is likely given out to strangers. The list of public suffixes lacks some, such as gov.si.
-var likelyOwn = pattern(`(?i)[^.]+\.((com?|org?|net?|ac|edu|go[vb]?|gouv|nom|sch|ltd|plc|me|id|info|asso)\.[a-z]{2}|(lib|k12)\.[a-z]{2}\.us|(act|nsw|nt)\.gov\.au)$`)
+// likelyRegistrable matches a name directly below a probable public suffix. The Public Suffix List
+// lacks some, such as gov.si.
+var likelyRegistrable = pattern(`(?i)[^.]+\.((com?|org?|net?|ac|edu|go[vb]?|gouv|nom|sch|ltd|plc|me|id|info|asso)\.[a-z]{2}|(lib|k12)\.[a-z]{2}\.us|(act|nsw|nt)\.gov\.au)$`)
 
-// sameSite is SameOrganisation for deciding whom to trust: in doubt, two domains are strangers.
+// sameSite is a stricter SameOrganisation for trust decisions. If in doubt, it returns false.
 func sameSite(a, b string) bool {
-	return SameOrganisation(a, b) && strings.EqualFold(likelyOwn().FindString(a), likelyOwn().FindString(b))
+	return SameOrganisation(a, b) && strings.EqualFold(likelyRegistrable().FindString(a), likelyRegistrable().FindString(b))
 }
 
-// SameOrganisation reports whether two domains have one owner.
+// SameOrganisation reports whether two domains share an organisational domain.
 func SameOrganisation(a, b string) bool { return a != "" && Organisation(a) == Organisation(b) }
 
-// Organisation returns the end of a domain that was given to one owner (RFC 7489 §3.2), such as library.ac.uk. A public suffix is its own.
+// Organisation returns the organisational domain (RFC 7489 §3.2), such as library.ac.uk. For a
+// public suffix it returns the suffix.
 func Organisation(domain string) string {
 	domain = strings.ToLower(strings.Trim(domain, "."))
 	registered, _ := publicsuffix.EffectiveTLDPlusOne(domain)

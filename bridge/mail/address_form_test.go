@@ -34,7 +34,7 @@ func TestUnusualMailboxesKeepTheirAddress(t *testing.T) {
 		`"lee, ann"@x.example`:                      {"", `"lee, ann"@x.example`},
 		`Ann <"a>b@c"@x.example>`:                   {"Ann", `"a>b@c"@x.example`},
 	} {
-		if got := addresses([]string{in}); !slices.Equal(got, []Address{want}) {
+		if got := parseAddressList([]string{in}); !slices.Equal(got, []Address{want}) {
 			t.Errorf("%s: got %#v, want %#v", in, got, want)
 		}
 	}
@@ -74,7 +74,7 @@ func TestQuotedLocalPartsRoundTrip(t *testing.T) {
 func FuzzAddresses(f *testing.F) {
 	f.Add(`Lee, Ann <"a b"@bücher.example> (x), g: =?a?q?,?= <@r:b@c>;`)
 	f.Fuzz(func(t *testing.T, list string) {
-		for _, a := range addresses([]string{list}) {
+		for _, a := range parseAddressList([]string{list}) {
 			if got := WireAddress(StoredAddress(a.Addr)); strings.ContainsAny(got, "\r\n\x00") {
 				t.Errorf("got %q, want no control characters", got)
 			}

@@ -18,31 +18,34 @@ type AuthResult struct {
 	Props  map[string]string // "header.d" and such, lower-case keys
 }
 
-// AuthResults is a whole field.
+// AuthResults is a parsed Authentication-Results field.
 type AuthResults struct {
-	ServID  string // who says so; "" in Microsoft 365's form
+	ServID  string // authserv-id; Microsoft 365 may omit it
 	Results []AuthResult
 }
 
-const mostResults = 50
+const maxResults = 50
 
-// ParseAuthResults reads a field's value. It takes Microsoft 365's form too, which begins with the first result in place of
-// the server's name, and that of ARC-Authentication-Results, which begins with a number (RFC 8617 §4.1.1).
+// ParseAuthResults parses a field value. It also accepts Microsoft 365's form, which has no
+// authserv-id, and ARC-Authentication-Results, which starts with an instance number (RFC 8617
+// §4.1.1).
 func ParseAuthResults(s string) AuthResults {
 	var a AuthResults
 	pieces := resultPieces(s)
 	if len(pieces[0]) == 1 && pieces[0][0].key == "i" && len(pieces) > 1 {
 		pieces = pieces[1:]
 	}
-	if first := pieces[0]; len(first) > 0 && !first[0].signed {
+
+	if first := pieces[0]; len(first) > 0 && !first[0].isPair {
 		a.ServID = strings.ToLower(first[0].value)
 		pieces[0] = first[1:]
-		if len(first) > 1 && !first[1].signed && strings.Trim(first[1].value, "0123456789") == "" { // the version
+		if len(first) > 1 && !first[1].isPair && strings.Trim(first[1].value, "0123456789") == "" { // the version
 			pieces[0] = first[2:]
 		}
 	}
+
 	for _, p := range pieces {
-		if r, ok := parseResult(p); ok && len(a.Results) < mostResults {
+		if r, ok := parseResult(p); ok && len(a.Results) < maxResults {
 			a.Results = append(a.Results, r)
 		}
 	}
@@ -51,11 +54,17 @@ func ParseAuthResults(s string) AuthResults {
 
 // parseResult reads "dkim=pass header.d=example.org header.i=@example.org".
 func parseResult(words []resultWord) (AuthResult, bool) {
-	if len(words) == 0 || !words[0].signed {
+	if len(words) == 0 || !words[0].isPair {
 		return AuthResult{}, false
 	}
+
 	method, _, _ := strings.Cut(words[0].key, "/")
-	r := AuthResult{Method: strings.ToLower(method), Result: strings.ToLower(strings.TrimRight(words[0].value, ",")), Props: map[string]string{}}
+	r := AuthResult{
+		Method: strings.ToLower(method),
+		Result: strings.ToLower(strings.TrimRight(words[0].value, ",")),
+		Props:  map[string]string{},
+	}
+
 	for _, w := range words[1:] {
 		if _, have := r.Props[strings.ToLower(w.key)]; w.key != "" && !have {
 			r.Props[strings.ToLower(w.key)] = strings.TrimRight(w.value, ",")
@@ -64,34 +73,39 @@ func parseResult(words []resultWord) (AuthResult, bool) {
 	return r, r.Method != "" && r.Result != ""
 }
 
-// resultWord is a word of a field, or two with an = between them.
+// resultWord is a bare word or a key=value pair.
 type resultWord struct {
 	key, value string
-	signed     bool
+	isPair     bool
 }
 
-// resultPieces splits a field's value at the semicolons, and each piece into words; there is always one piece. What stands in quotes is part of
-// a word, whatever it is, and comments are left out. Both may hold anything that a sender likes, so one that never ends takes the rest with it:
-// nothing in it may pass for a result (RFC 5322 §3.2.2 and §3.2.4).
+// resultPieces splits a field value at semicolons, and each piece into words. It returns at least
+// one piece. Quoted strings stay within a word, and comments are dropped (RFC 5322 §3.2.2, §3.2.4).
+// Both can hold sender-controlled text, so an unterminated one consumes the rest of the field
+// rather than yielding forged results.
 func resultPieces(s string) [][]resultWord {
 	pieces := [][]resultWord{nil}
 	var word resultWord
 	var text strings.Builder
 	begun := false
+
 	end := func() {
-		if begun || word.signed {
+		if begun || word.isPair {
 			word.value = text.String()
 			pieces[len(pieces)-1] = append(pieces[len(pieces)-1], word)
 		}
-		word, begun = resultWord{}, false
+		word = resultWord{}
+		begun = false
 		text.Reset()
 	}
+
 	for i := 0; i < len(s); i++ {
 		switch c := s[i]; c {
 		case '"':
 			quoted, rest := unquote(s[i+1:])
 			text.WriteString(quoted)
-			begun, i = true, len(s)-len(rest)-1
+			begun = true
+			i = len(s) - len(rest) - 1
 		case '(':
 			for depth := 1; depth > 0 && i+1 < len(s); {
 				i++
@@ -108,20 +122,21 @@ func resultPieces(s string) [][]resultWord {
 			end()
 			pieces = append(pieces, nil)
 		case ' ', '\t', '\r', '\n':
-			if !word.signed || begun { // a value may stand apart from its sign
+			if !word.isPair || begun { // whitespace may follow "="
 				end()
 			}
 		case '=':
 			last := pieces[len(pieces)-1]
 			switch {
-			case word.signed:
-				text.WriteByte(c) // addresses have them
+			case word.isPair:
+				text.WriteByte(c) // addresses can contain "="
 				begun = true
-			case !begun && len(last) > 0 && !last[len(last)-1].signed: // … and so may the sign
-				word = resultWord{key: last[len(last)-1].value, signed: true}
+			case !begun && len(last) > 0 && !last[len(last)-1].isPair: // whitespace may precede "="
+				word = resultWord{key: last[len(last)-1].value, isPair: true}
 				pieces[len(pieces)-1] = last[:len(last)-1]
 			default:
-				word, begun = resultWord{key: text.String(), signed: true}, false
+				word = resultWord{key: text.String(), isPair: true}
+				begun = false
 				text.Reset()
 			}
 		default:
@@ -129,56 +144,61 @@ func resultPieces(s string) [][]resultWord {
 			begun = true
 		}
 	}
+
 	end()
 	return pieces
 }
 
-// AuthTrust says whose word counts; it is learnt at set-up from a mail to ourselves.
+// AuthTrust selects which Authentication-Results fields to trust. An account's self-test determines
+// it.
 type AuthTrust struct {
 	ServIDs   []string // authserv-ids of our provider
 	Hosts     []string // domains of the provider's servers, for Received … by
-	Microsoft bool     // the provider is Microsoft 365: its servers count, and so do fields without an id
+	Microsoft bool     // trust Microsoft 365's hosts, and fields without an authserv-id
 }
 
 var (
 	receivedBy = pattern(`(?i)\bby\s+([a-z0-9._-]+)`)
-	// The name that the other server gave itself, and the one that it has in the DNS, if any.
+	// Captures the client's HELO name and, if present, its reverse DNS name.
 	receivedFrom = pattern(`(?i)^\s*from\s+(\S+)(\s+\((unknown\b|[a-z0-9_-]+(\.[a-z0-9_-]+)*\.[a-z][a-z0-9-]*))?`)
 	receivedIP   = pattern(`(?i)[\[(](IPv6:)?([0-9a-f:.]{3,45})[\])]`)
 )
 
-// Authenticate judges the sender by the fields that our own provider wrote. If it has written none, or isn't known, a failure that
-// anybody names counts all the same: no forger writes one, and who believes it too often only looks twice.
+// Authenticate evaluates the sender using our provider's Authentication-Results. If there are none,
+// a failure in an untrusted field still counts: a forger would not add one, and a false positive
+// only costs a manual check.
 func Authenticate(m *Message, trust AuthTrust) desk.AuthState {
-	state := m.trusted(trust, AuthResults.judge)
+	state := m.trustedResult(trust, AuthResults.evaluate)
 	if state != desk.AuthUnknown {
 		return state
 	}
+
 	_, domain := m.FromAddress().split()
 	for _, v := range m.Header.All("Authentication-Results") {
-		if ParseAuthResults(v).judge(domain) == desk.AuthFail {
+		if ParseAuthResults(v).evaluate(domain) == desk.AuthFail {
 			return desk.AuthFail
 		}
 	}
 	return desk.AuthUnknown
 }
 
-// DMARCPassed reports whether our own provider says that DMARC passed for the sender. A signature alone is not enough.
+// DMARCPassed reports whether our provider recorded a DMARC pass. A DKIM pass alone is not enough.
 func DMARCPassed(m *Message, trust AuthTrust) bool {
-	return m.trusted(trust, func(a AuthResults, from string) desk.AuthState {
+	return m.trustedResult(trust, func(a AuthResults, from string) desk.AuthState {
 		a.Results = slices.DeleteFunc(slices.Clone(a.Results), func(r AuthResult) bool { return r.Method != "dmarc" })
-		return a.judge(from)
+		return a.evaluate(from)
 	}) == desk.AuthPass
 }
 
-// trusted is what our provider's fields say, each judged for the domain in From.
+// trustedResult evaluates our provider's Authentication-Results for the From domain.
 //
-// Fields are put on top of a mail. So only those count that stand above the line by which one of the provider's servers took the mail, and the
-// first of them settle it: whatever stands below may have been written by the sender (RFC 8601 §5), Received lines in the provider's name
-// included. Google writes its own field below that line, and the same results above it, as ARC-Authentication-Results.
-func (m *Message) trusted(trust AuthTrust, judge func(a AuthResults, from string) desk.AuthState) desk.AuthState {
-	if len(addresses(m.Header.All("From"))) != 1 {
-		return desk.AuthFail // DMARC has no answer for several senders; forgers do (RFC 7489 §6.6.1)
+// Servers prepend fields, so only those above the provider's Received field count, and the topmost
+// decide. Anything lower may be forged (RFC 8601 §5), including Received fields that name the
+// provider. Google puts its Authentication-Results below its Received field, but repeats them above
+// it as ARC-Authentication-Results.
+func (m *Message) trustedResult(trust AuthTrust, evaluate func(a AuthResults, from string) desk.AuthState) desk.AuthState {
+	if len(parseAddressList(m.Header.All("From"))) != 1 {
+		return desk.AuthFail // DMARC is undefined here, which forgers exploit (RFC 7489 §6.6.1)
 	}
 	_, domain := m.FromAddress().split()
 	if domain == "" {
@@ -206,7 +226,7 @@ func (m *Message) trusted(trust AuthTrust, judge func(a AuthResults, from string
 		case "authentication-results", "arc-authentication-results":
 			a := ParseAuthResults(f.Value)
 			if trust.accepts(name, a.ServID) {
-				state = worse(state, judge(a, domain))
+				state = worse(state, evaluate(a, domain))
 				bestGuess = bestGuess || a.bestGuess(domain)
 			}
 		}
@@ -232,9 +252,9 @@ func (t AuthTrust) hop(received string) hop {
 	switch {
 	case by == nil:
 		return hopUntrusted
-	case t.Microsoft && within(by[1], microsoftHosts):
+	case t.Microsoft && inDomains(by[1], microsoftHosts):
 		return microsoftHop(received, by[1])
-	case !within(by[1], t.Hosts):
+	case !inDomains(by[1], t.Hosts):
 		return hopUntrusted
 	case t.sentWithin(received):
 		return hopInternal
@@ -253,26 +273,27 @@ func (t AuthTrust) accepts(field, servID string) bool {
 // bestGuess reports whether DMARC would have passed if the domain in From had a record.
 func (a AuthResults) bestGuess(from string) bool {
 	return slices.ContainsFunc(a.Results, func(r AuthResult) bool {
-		return r.Method == "dmarc" && r.Result == "bestguesspass" && sameDomain(r.Props["header.from"], from)
+		return r.Method == "dmarc" && r.Result == "bestguesspass" && domainAligned(r.Props["header.from"], from)
 	})
 }
 
-// sentWithin reports whether a Received line tells of a mail that went from one of the provider's servers to another.
+// sentWithin reports whether a Received field records a hop between the provider's own servers.
 func (t AuthTrust) sentWithin(received string) bool {
 	from := receivedFrom().FindStringSubmatch(received)
 	if from == nil {
-		return true // handed on within one server
+		return true // local delivery
 	}
+
 	other, _, _ := strings.Cut(received, " by ")
 	if ip := receivedIP().FindStringSubmatch(other); ip != nil {
 		if a, err := netip.ParseAddr(ip[2]); err == nil && (a.IsLoopback() || a.IsPrivate()) {
 			return true
 		}
 	}
-	return within(cmp.Or(from[3], from[1]), t.Hosts)
+	return inDomains(cmp.Or(from[3], from[1]), t.Hosts)
 }
 
-func within(host string, domains []string) bool {
+func inDomains(host string, domains []string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	return slices.ContainsFunc(domains, func(d string) bool {
 		d = strings.ToLower(strings.Trim(d, "."))
@@ -280,24 +301,26 @@ func within(host string, domains []string) bool {
 	})
 }
 
-// worse joins the words of several trusted servers: a failure is never outvoted.
+// worse combines two trusted results. A failure always wins.
 func worse(a, b desk.AuthState) desk.AuthState {
-	rank := map[desk.AuthState]int{desk.AuthUnknown: 0, desk.AuthNone: 1, desk.AuthPass: 2, desk.AuthTemp: 3, desk.AuthFail: 4}
+	rank := map[desk.AuthState]int{
+		desk.AuthUnknown: 0, desk.AuthNone: 1, desk.AuthPass: 2, desk.AuthTemp: 3, desk.AuthFail: 4,
+	}
 	if rank[b] > rank[a] {
 		return b
 	}
 	return a
 }
 
-// judge weighs the results for the domain in From.
-func (a AuthResults) judge(from string) desk.AuthState {
+// evaluate reduces the results to one state for the From domain.
+func (a AuthResults) evaluate(from string) desk.AuthState {
 	var aligned, none, brokenRecord bool
 	state := desk.AuthNone
 	for _, r := range a.Results {
 		switch r.Method {
 		case "dmarc":
-			if h := r.Props["header.from"]; h != "" && !sameDomain(h, from) {
-				continue // about another mail
+			if h := r.Props["header.from"]; h != "" && !domainAligned(h, from) {
+				continue // for another domain
 			}
 			switch r.Result {
 			case "pass":
@@ -316,24 +339,27 @@ func (a AuthResults) judge(from string) desk.AuthState {
 			if d == "" {
 				_, d, _ = strings.Cut(r.Props["header.i"], "@")
 			}
-			aligned = aligned || r.Result == "pass" && d != "" && sameDomain(d, from)
+			aligned = aligned || (r.Result == "pass" && d != "" && domainAligned(d, from))
 		}
 	}
+
 	switch {
 	case brokenRecord && !aligned:
 		return desk.AuthFail
 	case state == desk.AuthPass && none:
-		return desk.AuthNone // a server says one thing about a mail; the other was smuggled in
+		return desk.AuthNone // conflicting DMARC results: one was injected
 	case state == desk.AuthNone && aligned:
 		return desk.AuthPass
 	}
+
 	return state
 }
 
-// sameDomain is strict alignment, and the relaxed one downwards: a signature of example.org speaks for mail.example.org.
-func sameDomain(signer, from string) bool {
+// domainAligned reports whether from equals signer or is a subdomain in the same organisation: a
+// signature by example.org covers mail.example.org.
+func domainAligned(signer, from string) bool {
 	signer = signer[strings.LastIndexByte(signer, '@')+1:]
 	signer = strings.ToLower(asciiDomain(strings.Trim(signer, ".")))
 	from = strings.ToLower(asciiDomain(strings.Trim(from, ".")))
-	return signer == from || strings.HasSuffix(from, "."+signer) && sameSite(signer, from)
+	return signer == from || (strings.HasSuffix(from, "."+signer) && sameSite(signer, from))
 }

@@ -54,6 +54,7 @@ func TestAuthenticate(t *testing.T) {
 	google := AuthTrust{ServIDs: []string{"mx.google.com"}, Hosts: []string{"google.com", "2002"}}
 	from := "From: Ann <ann@reader.example>\n"
 	taken := "Received: from reader.example by mx.library.example; today\n"
+
 	for _, tc := range []struct {
 		name, in string
 		trust    AuthTrust
@@ -107,7 +108,8 @@ func FuzzAuthResults(f *testing.F) {
 				t.Errorf("%q: an empty result", s)
 			}
 		}
-		if len(a.Results) > mostResults {
+
+		if len(a.Results) > maxResults {
 			t.Errorf("%d results", len(a.Results))
 		}
 	})

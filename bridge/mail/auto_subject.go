@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// autoSubject knows how programs begin the subject of an automatic answer. What follows must be a break: "Out of office
-// hours: how do I return a book?" is a question.
+// autoSubject matches the subject prefixes of automatic replies. A delimiter must follow, because
+// "Out of office hours: how do I return a book?" is a real question.
 var autoSubject = pattern(`(?i)^[\s\[(]*(` + strings.Join([]string{
 	`out of (the )?office`, `out-of-office`, `automatic (reply|response|answer)`, `auto(mated|matic)? ?-?(reply|response|responder)( message)?`, `autoreply`, `autoresponse`, `auto: ?(re|aw)`, `vacation (reply|response|message|notice)`, `i am out of the office`,
 	`automatische? (antwort|antwoord|rückantwort|eingangsbestätigung)`, `automatisch antwoord`, `abwesenheits(notiz|meldung|nachricht|assistent|agent)`, `abwesenheit`, `afwezigheids(bericht|melding)`, `niet aanwezig`, `automatisch bericht`,
@@ -20,7 +20,7 @@ var autoSubject = pattern(`(?i)^[\s\[(]*(` + strings.Join([]string{
 	`自动(答复|回复|回覆)`, `自動(回覆|回復|答覆|応答|返信)`, `自動応答メール`, `不在通知`, `자동 ?(회신|응답)`, `부재중`, `תשובה אוטומטית`, `מענה אוטומטי`, `رد تلقائي`, `الرد التلقائي`, `پاسخ خودکار`, `trả lời tự động`, `tự động trả lời`, `balasan otomatis`, `ตอบกลับอัตโนมัติ`, `erantzun automatikoa`,
 }, `|`) + `)( ?(auto-?reply|reply|response|message|notification|notice|antwort))?[\s\])]*([:：–—!.,|]|\s-|-(\s|-|$|re:)|$|re: |aw: |\((re|was)\b)`)
 
-// awaySubject is less sure: it counts only beside X-Auto-Response-Suppress.
+// awaySubject matches weaker signs, which count only together with X-Auto-Response-Suppress.
 var awaySubject = pattern(`(?i)^\s*(ooo\b|away\b|on (leave|holiday|vacation)|absen[tc]|abwesend|urlaub|afwezig|ferie|vacaciones|congé|en vacances|férias|assente|semester|loma|urlop|dovolená|отпуск|в отпуске|відпустка|izinde|szabadság|concediu)`)
 
 var (

@@ -7,10 +7,11 @@ import (
 	"unicode/utf8"
 )
 
-// Mail servers put a warning above mail from outside: "CAUTION: This email originated from outside of the organization." Everybody words
-// it in their own way, so it is known by what it says: that a mail or its sender is external, and to be careful.
+// Patterns for external-sender banners, such as "CAUTION: This email originated from outside of the
+// organization." The wording varies, so banners are recognised by two themes: the message or sender
+// is external, and the reader should be careful.
 var (
-	// Some products leave marks that are the same in every language.
+	// Language-independent markers of specific products.
 	bannerMark = pattern(`(?i)aka\.ms/learnaboutsenderidentification|pfptbanner(start|end)|protection by inky`)
 	// "External email", "[EXT]": a label without a sentence.
 	bannerLabel = pattern(`(?i)^[\s*_#!|⚠️-]*([\[({<]\s*(ext|extern\p{L}*|ekstern\p{L}*|esterno|outside|zewnętrzn\p{L}*|внешн\p{L}*|harici|ulkoinen|外部|외부)\b?[^\])}>]{0,30}[\])}>]|` +
@@ -21,77 +22,82 @@ var (
 		`メール|送信者|邮件|郵件|发件人|寄件者|메일|발신자|رسالة|البريد|المرسل|הודעה|מייל|השולח)`
 	outsideWords = `(external|outside|extern\p{L}{0,3}|außerhalb|ausserhalb|(l')?extérieure?|fuera de|dall['’ ]?estern[oa]|estern[oa]|fora d\p{L}|buiten|utanför|ekstern\p{L}*|uden ?for|utenfor|ulkopuol\p{L}*|ulkoi\p{L}*|spoza|zewnętrzn\p{L}*|mimo|` +
 		`külső|kívül\p{L}*|în afara|din afara|внешн\p{L}*|извне|за пределами|из-за пределов|зовнішн\p{L}*|поза межами|ззовні|harici|dışından|dış|εξωτερικ\p{L}*|εκτός|allanol|(tu )?allan|外部|组织外|組織外|社外|학외|외부|خارج\p{L}*|חיצונ\p{L}*|מחוץ)`
-	// A mail that is from outside, or an outside mail.
+	// "email from outside" or "external email".
 	fromOutside = pattern(`(?i)` + mailWords + `[^.!?。]{0,80}?(^|[^\p{L}])` + outsideWords + `|` + outsideWords + `( of)?[ -]{0,3}` + mailWords)
-	// … at the beginning, as in "This message came from outside your organization."
+	// The same at the start of the text, as in "This message came from outside your organization."
 	thisIsOutside = pattern(`(?i)^([\s*_|>]*\p{L}{2,20}\s?[:：!]|【[^】]{1,10}】)?[\s*_|>]*(this|the following|diese|dieser|cet|cette|ce|este|esta|questa?o?|deze|dit|detta|det här|denne|dette|tämä|ta|tato|táto|ez az?|acest|это|этот|цей|це|bu|αυτό|αυτός|この|此|本|이|هذه|הודעה)\s{0,2}[^.!?。]{0,12}?` + mailWords + `[^.!?。]{0,80}` + outsideWords)
 	alertStart    = pattern(`(?i)^[\s*_#!|>\[(⚠️-]*(caution|warning|alert|attention|important|notice|be careful|achtung|vorsicht|warnung|hinweis|prudence|avertissement|atención|precaución|advertencia|aviso|cuidado|attenzione|cautela|avviso|atenção|let op|opgelet|waarschuwing|` +
 		`varning|obs|advarsel|pas på|bemærk|varoitus|huomio|huom|uwaga|ostrzeżenie|pozor|upozornění|varování|upozornenie|figyelem|figyelmeztetés|atenție|avertisment|внимание|осторожно|предупреждение|увага|обережно|dikkat|uyarı|προσοχή|προειδοποίηση|atenció|precaució|rhybudd|` +
 		`注意|警告|ご注意|【|주의|경고|تحذير|تنبيه|זהירות|אזהרה)`)
-	// Most of these patterns are slow, so these words are looked for first.
+	// A keyword prefilter for the slow patterns.
 	aboutOutside = anyOf("extern", "outside", "ekstern", "estern", "extérieur", "außerhalb", "ausserhalb", "fuera", "fora ", "buiten", "utanför", "uden for", "udenfor", "utenfor", "ulko", "spoza", "zewnętrzn", "mimo", "külső", "kívül", "afara", "внешн", "извне", "предел",
 		"зовнішн", "поза", "ззовні", "harici", "dış", "εξωτερικ", "εκτός", "allan", "外部", "组织外", "組織外", "社外", "학외", "외부", "خارج", "חיצונ", "מחוץ")
-	// What people are told to do about links, attachments and senders.
+	// Advice about links, attachments and senders.
 	beCareful = pattern(`(?i)(click|open|klick\p{L}*|öffnen|clique[rz]|cliquez|ouvr\p{L}+|haga clic|abra|abrir|clicc\p{L}+|apri\p{L}*|clique|klik\p{L}*|open\p{L}*|öppna|åbn\p{L}*|åpn\p{L}*|avaa|otwier\p{L}*|otevír\p{L}*|neotvír\p{L}*|kattint\p{L}*|nyiss\p{L}*|deschide\p{L}*|переход\p{L}*|откры\p{L}*|відкри\p{L}*|tıkla\p{L}*|açma\p{L}*)[^.!?]{0,60}` +
 		`(links?|attachments?|anhäng\p{L}*|anlagen|liens?|pièces? jointes?|enlaces?|adjuntos?|allegat\p{L}|anexos?|bijlage\p{L}*|länk\p{L}*|bilag\p{L}*|vedlegg|vedhæft\p{L}*|liittei\p{L}*|załącznik\p{L}*|příloh\p{L}*|príloh\p{L}*|melléklet\p{L}*|csatolmány\p{L}*|ata[sșş]ament\p{L}*|вложени\p{L}*|ссылк\p{L}*|вкладен\p{L}*|ekleri|bağlantı\p{L}*)` +
 		`|(recogni[sz]e|know|trust|verify|kennen|vertrauen|connaissez|conoc\p{L}+|conhe\p{L}+|kent|känner|kender|kjenner|tunnet|znasz|znáte|ismeri|cunoașteți|знаете|tanıd\p{L}*) [^.!?]{0,30}` + mailWords + `|content is safe|use caution|exercise caution|be (careful|cautious|vigilant|wary)|report (this|suspicious)|learn why this is important|phishing|添付|リンク|附件|链接|連結|첨부|링크`)
-	// Who writes "I" is a person; programs don't.
-	personal = pattern(`(^|[^\p{L}'’])(I|(?i:i['’](m|ve|d|ll)|my|ich|meine?[rmns]?|j['’]ai|je (suis|voudrais|ne|vous|n['’])|mon|he recibido|soy|quiero|quisiera|necesito|ho ricevuto|vorrei|eu (recebi|sou|gostaria|não|tenho)|meu|minha|ik|mijn|jag|mitt|jeg|minun|minä|mój|moja|moje|я|мне|мой|моя))([^\p{L}]|$)`)
+	// First-person words, which boilerplate does not use.
+	firstPerson = pattern(`(^|[^\p{L}'’])(I|(?i:i['’](m|ve|d|ll)|my|ich|meine?[rmns]?|j['’]ai|je (suis|voudrais|ne|vous|n['’])|mon|he recibido|soy|quiero|quisiera|necesito|ho ricevuto|vorrei|eu (recebi|sou|gostaria|não|tenho)|meu|minha|ik|mijn|jag|mitt|jeg|minun|minä|mój|moja|moje|я|мне|мой|моя))([^\p{L}]|$)`)
 )
 
-// mostBanner is how many lines a warning has at the most.
-const mostBanner = 20
+// maxBannerLines limits how far a banner is searched for.
+const maxBannerLines = 20
 
-// withoutBanner gives the first line of a text below the warning that a mail server has put above it, 0 if there is none.
-func withoutBanner(lines []line) int {
+// skipBanner returns the index of the first line after an external-sender banner, or 0 if there is
+// none.
+func skipBanner(lines []line) int {
 	end := 0
-	for at := 0; at < len(lines) && at < mostBanner; {
-		if t := strings.TrimSpace(lines[at].plain); t == "" || end > 0 && onlyMarks().MatchString(t) && !fenced(t) {
+	for at := 0; at < len(lines) && at < maxBannerLines; {
+		if t := strings.TrimSpace(lines[at].plain); t == "" || (end > 0 && onlyPunctuation().MatchString(t) && !meaningfulPunctuation(t)) {
 			at++
 			continue
 		}
+
 		next := bannerEnd(lines, at, end > 0)
 		if next == at {
 			break
 		}
 		at, end = next, next
 	}
-	for ; end > 0 && end < len(lines); end++ { // the rule between the warning and the text
-		if t := strings.TrimSpace(lines[end].plain); t != "" && (!onlyMarks().MatchString(t) || fenced(t)) {
+
+	for ; end > 0 && end < len(lines); end++ { // skip a horizontal rule below the banner
+		if t := strings.TrimSpace(lines[end].plain); t != "" && (!onlyPunctuation().MatchString(t) || meaningfulPunctuation(t)) {
 			return end
 		}
 	}
-	return 0 // nothing else is there
+	return 0 // no banner, or nothing but a banner
 }
 
-// bannerEnd gives the end of the sentences of a warning that begin at a line; the line itself if they are none. Within a warning, what to do
-// about links and attachments belongs to it.
-func bannerEnd(lines []line, at int, within bool) int {
-	said := ""
+// bannerEnd returns the end of the banner text that starts at lines[at], or at if there is none. If
+// inBanner is set, advice about links and attachments counts too.
+func bannerEnd(lines []line, at int, inBanner bool) int {
+	sentence := ""
 	for i := at; i < len(lines) && i < at+4; i++ {
 		t := strings.TrimSpace(lines[i].plain)
-		if t == "" || lines[i].depth > 0 || len(said)+len(t) > 2000 {
+		if t == "" || lines[i].depth > 0 || len(sentence)+len(t) > 2000 {
 			break
 		}
-		said = strings.TrimSpace(said + " " + t)
-		if asks(said) {
+
+		sentence = strings.TrimSpace(sentence + " " + t)
+		if hasQuestion(sentence) {
 			break
 		}
-		if bannerMark().MatchString(said) || len(said) < 100 && bannerLabel().MatchString(said) {
+		if bannerMark().MatchString(sentence) || (len(sentence) < 100 && bannerLabel().MatchString(sentence)) {
 			return i + 1
 		}
-		if (warns(said) || within && beCareful().MatchString(said)) && !personal().MatchString(said) {
+		if (isExternalWarning(sentence) || (inBanner && beCareful().MatchString(sentence))) && !firstPerson().MatchString(sentence) {
 			return sentenceEnd(lines, i)
 		}
 	}
+
 	return at
 }
 
-// asks reports whether there is a question in a text. Addresses of pages don't count.
-func asks(s string) bool { return strings.ContainsAny(link().ReplaceAllString(s, ""), "?？؟") }
+// hasQuestion reports whether s contains a question mark outside of URLs.
+func hasQuestion(s string) bool { return strings.ContainsAny(link().ReplaceAllString(s, ""), "?？؟") }
 
-// warns reports whether a text is a warning about mail from outside.
-func warns(s string) bool {
+// isExternalWarning reports whether s warns about an external sender.
+func isExternalWarning(s string) bool {
 	if !aboutOutside(strings.ToLower(s)) {
 		return false
 	}
@@ -101,12 +107,13 @@ func warns(s string) bool {
 	return fromOutside().MatchString(s) && (alertStart().MatchString(s) || beCareful().MatchString(s))
 }
 
-// sentenceEnd gives the line after the one that ends a wrapped sentence.
+// sentenceEnd returns the index after the last line of a wrapped sentence.
 func sentenceEnd(lines []line, at int) int {
 	for ; at+1 < len(lines); at++ {
 		t := strings.TrimRight(strings.TrimSpace(lines[at].plain), "*_|")
 		last, _ := utf8.DecodeLastRuneInString(t)
-		if strings.ContainsRune(`.!。>)]"”`, last) || utf8.RuneCountInString(t) < 50 || strings.TrimSpace(lines[at+1].plain) == "" {
+		complete := strings.ContainsRune(`.!。>)]"”`, last) || utf8.RuneCountInString(t) < 50
+		if complete || strings.TrimSpace(lines[at+1].plain) == "" {
 			break
 		}
 	}

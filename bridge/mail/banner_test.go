@@ -50,7 +50,7 @@ var banners = map[string]string{
 	"Hebrew":                  "זהירות: הודעה זו נשלחה מחוץ לארגון. אין לפתוח קישורים.",
 }
 
-func TestWarningsAboveTheTextAreFolded(t *testing.T) {
+func TestBannersAreTrimmed(t *testing.T) {
 	const text = "May I renew a book from abroad?\n\nIt is “The Sea”.\n\nMara"
 	for name, banner := range banners {
 		t.Run(name, func(t *testing.T) {
@@ -61,10 +61,12 @@ func TestWarningsAboveTheTextAreFolded(t *testing.T) {
 			if got := m.Reply(TrimOptions{}).Text; got != text {
 				t.Errorf("of an answer it shows\n%s", got)
 			}
+
 			m.Text += "\nOn Tue, 3 Feb 2026 at 14:05, Main Library <help@library.example> wrote:\n> Yes.\n"
 			if got := m.Reply(TrimOptions{}).Text; got != text {
 				t.Errorf("above a quote it shows\n%s", got)
 			}
+
 			cell := strings.ReplaceAll(strings.ReplaceAll(banner, "<", "&lt;"), "\n", "<br>")
 			m = &Message{HTMLWhole: true, HTML: `<table><tr><td style="background:#ffeb9c">` + cell + `</td></tr></table><div>May I renew a book?</div><div class="gmail_quote"><div class="gmail_attr">x</div><blockquote class="gmail_quote">Yes.</blockquote></div>`}
 			if got := m.Reply(TrimOptions{}).Text; got != "May I renew a book?" {
@@ -74,7 +76,7 @@ func TestWarningsAboveTheTextAreFolded(t *testing.T) {
 	}
 }
 
-func TestWhatPatronsSayIsNoWarning(t *testing.T) {
+func TestPatronTextIsNotABanner(t *testing.T) {
 	for _, text := range []string{
 		"I am an external student. May I borrow books?",
 		"People from outside the university can't open the links in your e-mail.\n\nPlease look at them.",

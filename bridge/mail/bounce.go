@@ -8,8 +8,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// mtaWords are sentences of particular mail servers. They are so much their own that they count whoever the sender is,
-// as long as the envelope's sender was null.
+// mtaWords are phrases specific to particular MTAs. With a null envelope sender, they identify a
+// bounce regardless of From.
 var mtaWords = []string{
 	"this is the qmail-send program", "this is the mail system at host", "this is the postfix program at host", "this is the dragonfly mail agent", "hi! this is the mailer-daemon",
 	"this message was created automatically by mail delivery software", "this is a permanent error; i've given up", "i wasn't able to deliver your message", "was not able to deliver your message to the following",
@@ -19,8 +19,8 @@ var mtaWords = []string{
 	"unable to deliver message to the following address", "the following message could not be delivered because", "body of message generated response", "returning message to sender", "each of the following recipients was rejected",
 }
 
-// failWords say that a mail was not delivered, in words that a person might use too; only a mail server's own address
-// makes them count.
+// failWords are generic delivery failure phrases. People use them too, so they need further
+// evidence.
 var failWords = []string{
 	"could not be delivered", "couldn't be delivered", "cannot be delivered", "can't be delivered", "can not be delivered", "was not delivered", "wasn't delivered", "has not been delivered", "not been delivered", "undeliverable", "undelivered", "unable to deliver", "unable to be delivered", "delivery failed",
 	"delivery has failed", "failed to deliver", "error delivering", "delivery failure", "message not delivered", "failure reasons", "non-deliverable", "could not deliver", "could not be sent", "message that you sent", "failed to send", "can't be reached", "could not be reached", "returned mail", "returned message",
@@ -32,7 +32,7 @@ var failWords = []string{
 	"配信できませんでした", "配信できません", "配信に失敗", "送信できませんでした", "送信できません", "届けられませんでした", "届けできませんでした", "配送できません", "配達できません", "お届けできません", "宛先不明", "宛先に届", "无法投递", "无法送达", "未能送达", "投递失败", "退信", "無法傳送", "無法投遞", "无法将邮件", "전송하지 못했습니다", "배달되지 않았습니다", "배달하지 못했습니다", "반송", "לא ניתן היה למסור", "تعذر تسليم", "không thể gửi",
 }
 
-// delayWords say that it is still being tried.
+// delayWords indicate that delivery is still being retried.
 var delayWords = []string{
 	"has not yet been delivered", "still being retried", "delivery has been delayed", "delivery delayed", "mail delivery delayed", "no action is required on your part", "will continue to try", "will keep trying", "this is only a warning", "this is a warning message only",
 	"you do not need to resend", "do not need to resend your message", "delivery attempts will continue", "temporarily delayed", "delayed mail", "delivery incomplete", "temporary problem delivering", "will retry for", "zustellung verzögert", "retardée", "message is delayed",
@@ -44,50 +44,63 @@ var (
 	failSubject = pattern(`(?i)(undeliver|failure notice|failed delivery|delivery (status|failure|failed|has failed|problem|error|report)|returned (mail|to sender)|returning (message|to sender)|mail (delivery|system) (failed|failure|error)|non[- ]?delivery|mail failed|could not be delivered|delivery notification|unzustellbar|non remis|no entregado|mancato recapito|não entregue|onbestelbaar|配信|配送|送信不可|退信|не доставлен)`)
 )
 
-// undeliverable finds the bounces that carry no machine-readable report, by who sends them and by what they say. Neither
-// is enough alone: a postmaster is a person too, and people forward bounces.
-func undeliverable(m *Message, own Own) (Verdict, bool) {
-	text := desk.CutBytes(m.Text, 32<<10) // what a mail server wrote, without the mail that it gives back
-	v := Verdict{Kind: desk.MailBounce, Out: bouncedOut(m, own), ReturnedID: returnedID(m)}
-	if cloud, ok := cloudReport(text); ok && !human(m) {
+// textBounce recognises bounces without a DSN part by their sender and text. Neither is enough
+// alone: postmasters write real email, and people forward bounces.
+func textBounce(m *Message, own Own) (Verdict, bool) {
+	text := desk.CutBytes(m.Text, 32<<10) // excludes an attached original
+	v := Verdict{Kind: desk.MailBounce, Out: bouncedMailID(m, own), ReturnedID: returnedID(m)}
+	if cloud, ok := parseSESReport(text); ok && !mayBeHuman(m) {
 		return cloud, true
 	}
-	byDaemon, null := daemon(m), nullSender(m)
+
+	byDaemon := fromDaemon(m)
+	null := nullSender(m)
 	if !byDaemon && !null {
 		return Verdict{}, false
 	}
-	lower := flat(text)
+
+	lower := normalise(text)
 	switch {
-	case v.Out != 0, m.Header.Has("X-Failed-Recipients"), contains(lower, mtaWords):
-	case byDaemon && contains(lower, failWords) && (null || !role(m) || failSubject().MatchString(m.Subject) || replyCode().MatchString(text) || givesBack(text)):
-	case null && failSubject().MatchString(m.Subject) && contains(lower, failWords):
-	case byDaemon && failSubject().MatchString(m.Subject) && (replyCode().MatchString(text) || m.returned != nil || givesBack(text)):
+	case v.Out != 0, m.Header.Has("X-Failed-Recipients"), containsAny(lower, mtaWords):
+	case byDaemon && containsAny(lower, failWords) &&
+		(null || !fromRoleAddress(m) || failSubject().MatchString(m.Subject) || replyCode().MatchString(text) || quotesHeader(text)):
+	case null && failSubject().MatchString(m.Subject) && containsAny(lower, failWords):
+	case byDaemon && failSubject().MatchString(m.Subject) &&
+		(replyCode().MatchString(text) || m.returned != nil || quotesHeader(text)):
 	default:
 		return Verdict{}, false
 	}
-	if contains(lower, delayWords) && !replyCode().MatchString(text) || contains(strings.ToLower(m.Subject), delayWords) {
+
+	if (containsAny(lower, delayWords) && !replyCode().MatchString(text)) || containsAny(strings.ToLower(m.Subject), delayWords) {
 		v.Kind = desk.MailDelayed
 	}
-	for _, a := range addresses(m.Header.All("X-Failed-Recipients")) {
-		v.Recipients = append(v.Recipients, Recipient{Address: a.Addr, Action: string(v.Kind), Status: statusCode(text)})
+
+	for _, a := range parseAddressList(m.Header.All("X-Failed-Recipients")) {
+		v.Recipients = append(v.Recipients, Recipient{
+			Address: a.Addr,
+			Action:  string(v.Kind),
+			Status:  statusCode(text),
+		})
 	}
 	return v, true
 }
 
-// givesBack finds the header of another mail in the text.
-func givesBack(text string) bool {
+// quotesHeader reports whether text contains the raw header of another message.
+func quotesHeader(text string) bool {
 	_, after, ok := strings.Cut(text, "\nReceived: ")
 	return ok && strings.Contains(strings.ToLower(after), "\nmessage-id: ")
 }
 
-// daemon reports whether the mail says that a mail server wrote it.
-func daemon(m *Message) bool {
+// fromDaemon reports whether the sender is a mail system, such as MAILER-DAEMON.
+func fromDaemon(m *Message) bool {
 	if path := strings.Trim(m.Header.Raw("Return-Path"), "<> "); path != "" {
 		local, _ := Address{Addr: path}.split()
-		if daemonLocal().MatchString(local) && !strings.EqualFold(local, "postmaster") && !strings.HasPrefix(strings.ToLower(local), "bounce") {
+		ambiguous := strings.EqualFold(local, "postmaster") || strings.HasPrefix(strings.ToLower(local), "bounce")
+		if daemonLocal().MatchString(local) && !ambiguous {
 			return true
 		}
 	}
+
 	from := m.FromAddress()
 	local, _ := from.split()
 	switch {
@@ -96,23 +109,24 @@ func daemon(m *Message) bool {
 	case strings.EqualFold(local, "bounce") || strings.EqualFold(local, "bounces"):
 		return nullSender(m)
 	}
+
 	return daemonLocal().MatchString(local)
 }
 
-// role reports whether the sender's address is one that people write from as well.
-func role(m *Message) bool {
+// fromRoleAddress reports whether From is a system address that people also write from.
+func fromRoleAddress(m *Message) bool {
 	local, _ := m.FromAddress().split()
 	return strings.EqualFold(local, "postmaster") || strings.EqualFold(local, "mail-admin") || strings.EqualFold(local, "mailadmin")
 }
 
-// human reports whether anything speaks for a person as the writer of something that looks like a notification.
-func human(m *Message) bool {
+// mayBeHuman reports whether From does not look like a notification address.
+func mayBeHuman(m *Message) bool {
 	local, _ := m.FromAddress().split()
-	return !contains(strings.ToLower(local), []string{"no-reply", "noreply", "notification", "bounce"})
+	return !containsAny(strings.ToLower(local), []string{"no-reply", "noreply", "notification", "bounce"})
 }
 
-// flat makes a text comparable: lower case, blanks single, straight apostrophes.
-func flat(s string) string {
+// normalise converts s to lower case, collapses whitespace and straightens apostrophes.
+func normalise(s string) string {
 	s = strings.ReplaceAll(strings.ToLower(s), "’", "'")
 	return strings.Join(strings.Fields(s), " ")
 }

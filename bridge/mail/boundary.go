@@ -10,37 +10,43 @@ import (
 	"io"
 )
 
-// chunk is the longest piece of a line that is looked at in one go; longer lines come in several.
-const chunk = 64 << 10
+// chunkSize is the read buffer size. Longer lines are returned in fragments.
+const chunkSize = 64 << 10
 
 // maxComparisons limits the work on lines that look like boundaries in deeply nested multiparts.
 const maxComparisons = 10_000_000
 
 var errBoundaries = errors.New("too many lines look like boundaries")
 
-// source gives the lines of a message and knows the boundaries of the multiparts that are open. A boundary of an outer
-// multipart ends all inner ones: closing lines get lost.
-type source struct {
-	ctx    context.Context
-	r      *bufio.Reader
-	open   []string // boundaries, outermost first
-	hit    int      // index of the boundary that was met last; -1: none yet, -2: the end
-	closed bool     // it was a closing one
-	mid    bool     // in the middle of a long line
-	back   []byte   // pushed back
-	lines  int
-	err    error // why reading ended, if not at the end
+// Special values of source.hit.
+const (
+	hitNone = -1 // no boundary has been read yet
+	hitEOF  = -2 // the input has ended
+)
 
-	comparisons int // of lines with boundaries
+// source reads a message line by line and tracks the boundaries of open multiparts. An outer
+// boundary ends all inner multiparts, because closing delimiters are sometimes missing.
+type source struct {
+	ctx     context.Context
+	r       *bufio.Reader
+	open    []string // boundaries, outermost first
+	hit     int      // index in open of the last boundary read, or hitNone or hitEOF
+	closed  bool     // that boundary was a closing delimiter
+	midLine bool     // in the middle of a long line
+	back    []byte   // pushed back
+	lines   int
+	err     error // read error other than io.EOF
+
+	comparisons int // counted against maxComparisons
 }
 
 func newSource(ctx context.Context, r io.Reader) *source {
-	b := bufio.NewReaderSize(r, chunk)
-	// A message with CR only is one of an old Mac: turn them round before anything else sees them.
-	if head, _ := b.Peek(chunk); bytes.IndexByte(head, '\n') < 0 && bytes.IndexByte(head, '\r') >= 0 {
-		b = bufio.NewReaderSize(&crReader{b}, chunk)
+	b := bufio.NewReaderSize(r, chunkSize)
+	// Convert classic Mac OS line endings (CR only) up front.
+	if head, _ := b.Peek(chunkSize); bytes.IndexByte(head, '\n') < 0 && bytes.IndexByte(head, '\r') >= 0 {
+		b = bufio.NewReaderSize(&crReader{b}, chunkSize)
 	}
-	return &source{ctx: ctx, r: b, hit: -1}
+	return &source{ctx: ctx, r: b, hit: hitNone}
 }
 
 type crReader struct{ r io.Reader }
@@ -55,27 +61,30 @@ func (c *crReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// next gives the next line or piece of one, with its end; ok is false at a boundary and at the end. The bytes are valid
-// until the next call.
+// next returns the next line or fragment, including its line ending. ok is false at a boundary or
+// EOF. The bytes are valid until the next call.
 func (s *source) next() (line []byte, ok bool) {
-	if s.hit == -2 {
+	if s.hit == hitEOF {
 		return nil, false
 	}
+
 	if n := bytes.IndexByte(s.back, '\n') + 1; n > 0 {
-		line, s.back = s.back[:n], s.back[n:]
+		line = s.back[:n]
+		s.back = s.back[n:]
 	} else if line = s.read(); line == nil {
-		s.hit = -2
+		s.hit = hitEOF
 		return nil, false
 	}
-	start := !s.mid
-	s.mid = line[len(line)-1] != '\n'
+
+	start := !s.midLine
+	s.midLine = line[len(line)-1] != '\n'
 	if start && s.boundary(line) {
 		return nil, false
 	}
 	return line, true
 }
 
-// unread pushes whole lines back; they come next.
+// unread pushes back complete lines for next to return.
 func (s *source) unread(lines []byte) {
 	if len(lines) == 0 {
 		return
@@ -83,14 +92,15 @@ func (s *source) unread(lines []byte) {
 	if lines[len(lines)-1] != '\n' {
 		lines = append(lines, '\n')
 	}
+
 	s.back = append(lines, s.back...)
-	s.mid = false
-	if s.hit == -2 {
-		s.hit = -1
+	s.midLine = false
+	if s.hit == hitEOF {
+		s.hit = hitNone
 	}
 }
 
-// read takes a line from the reader; nil at the end.
+// read returns a line from the underlying reader, or nil at EOF or on an error.
 func (s *source) read() []byte {
 	if s.comparisons > maxComparisons {
 		s.err = errBoundaries
@@ -98,7 +108,7 @@ func (s *source) read() []byte {
 	}
 
 	s.lines++
-	if (s.lines%256 == 0 || s.mid) && s.ctx.Err() != nil {
+	if (s.lines%256 == 0 || s.midLine) && s.ctx.Err() != nil {
 		s.err = s.ctx.Err()
 		return nil
 	}
@@ -112,7 +122,7 @@ func (s *source) read() []byte {
 	return line
 }
 
-// boundary reports whether a line is a boundary of an open multipart, and notes which.
+// boundary reports whether line delimits an open multipart, and if so sets hit and closed.
 func (s *source) boundary(line []byte) bool {
 	if len(line) < 3 || line[0] != '-' || line[1] != '-' || len(s.open) == 0 {
 		return false
@@ -123,15 +133,17 @@ func (s *source) boundary(line []byte) bool {
 	for i := len(s.open) - 1; i >= 0; i-- {
 		tail, ok := bytes.CutPrefix(rest, []byte(s.open[i]))
 		if ok && (len(tail) == 0 || bytes.Equal(tail, []byte("--"))) {
-			s.hit, s.closed = i, len(tail) > 0
+			s.hit = i
+			s.closed = len(tail) > 0
 			return true
 		}
 	}
 	return false
 }
 
-// body reads up to the next boundary. The line end before a boundary belongs to the boundary (RFC 2046 §5.1.1).
-type body struct {
+// bodyReader reads up to the next boundary. The line end before a boundary belongs to the boundary (RFC
+// 2046 §5.1.1).
+type bodyReader struct {
 	s    *source
 	held []byte // a line end that may belong to a boundary
 	rest []byte
@@ -139,25 +151,29 @@ type body struct {
 	buf  []byte
 }
 
-func (b *body) Read(p []byte) (int, error) {
+func (b *bodyReader) Read(p []byte) (int, error) {
 	for len(b.rest) == 0 {
 		if b.end {
 			return 0, io.EOF
 		}
+
 		line, ok := b.s.next()
 		if !ok {
 			b.end = true
-			if b.s.hit == -2 { // no boundary: the line end is the writer's
-				b.rest, b.held = b.held, nil
+			if b.s.hit == hitEOF { // without a boundary, the line ending is content
+				b.rest = b.held
+				b.held = nil
 			}
 			continue
 		}
+
 		text := bytes.TrimSuffix(line, []byte("\n"))
 		text = bytes.TrimSuffix(text, []byte("\r"))
 		b.buf = append(append(b.buf[:0], b.held...), text...)
 		b.held = append(b.held[:0], line[len(text):]...)
 		b.rest = b.buf
 	}
+
 	n := copy(p, b.rest)
 	b.rest = b.rest[n:]
 	return n, nil

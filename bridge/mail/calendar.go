@@ -16,41 +16,49 @@ var (
 	calendarParam = pattern(`(?i);(?:PARTSTAT|TZID)="?([^";]*)`)
 )
 
-// calendarText says in words what a calendar program's mail means (RFC 5546): an invitation, or the answer to one. It reads the first event.
+// calendarText summarises the first event of an iTIP message (RFC 5546), such as an invitation or a
+// reply to one.
 func calendarText(data string) string {
-	values, params := map[string]string{}, map[string]string{}
+	values := map[string]string{}
+	params := map[string]string{}
 	var within []string // the components that are open
 	for l := range strings.Lines(calendarUnfold.Replace(data)) {
 		m := calendarLine().FindStringSubmatch(strings.TrimRight(l, "\r\n"))
 		if m == nil {
 			continue
 		}
+
 		switch name := strings.ToUpper(m[1]); {
 		case name == "BEGIN":
 			within = append(within, strings.ToUpper(m[3]))
 		case name == "END" && len(within) > 0:
 			within = within[:len(within)-1]
-		case values[name] == "" && (name == "METHOD" || len(within) > 0 && within[len(within)-1] == "VEVENT"):
+		case values[name] == "" && (name == "METHOD" || (len(within) > 0 && within[len(within)-1] == "VEVENT")):
 			values[name] = strings.TrimSpace(calendarUnescape.Replace(m[3]))
 			if p := calendarParam().FindStringSubmatch(m[2]); p != nil {
 				params[name] = p[1]
 			}
 		}
 	}
-	what := map[string]string{"REQUEST": "Invitation", "CANCEL": "Cancelled", "COUNTER": "Another time proposed"}[strings.ToUpper(values["METHOD"])]
+
+	methods := map[string]string{"REQUEST": "Invitation", "CANCEL": "Cancelled", "COUNTER": "Another time proposed"}
+	what := methods[strings.ToUpper(values["METHOD"])]
 	if strings.EqualFold(values["METHOD"], "REPLY") {
-		what = map[string]string{"ACCEPTED": "Accepted", "DECLINED": "Declined", "TENTATIVE": "Tentatively accepted"}[strings.ToUpper(params["ATTENDEE"])]
+		replies := map[string]string{"ACCEPTED": "Accepted", "DECLINED": "Declined", "TENTATIVE": "Tentatively accepted"}
+		what = replies[strings.ToUpper(params["ATTENDEE"])]
 	}
-	said := []string{strings.TrimSuffix(cmp.Or(what, "Calendar entry")+": "+values["SUMMARY"], ": ")}
-	for _, more := range []string{calendarTime(values["DTSTART"], params["DTSTART"]), values["LOCATION"], values["COMMENT"]} {
+
+	summary := []string{strings.TrimSuffix(cmp.Or(what, "Calendar entry")+": "+values["SUMMARY"], ": ")}
+	start := calendarTime(values["DTSTART"], params["DTSTART"])
+	for _, more := range []string{start, values["LOCATION"], values["COMMENT"]} {
 		if more != "" {
-			said = append(said, more)
+			summary = append(summary, more)
 		}
 	}
-	return strings.Join(said, "\n")
+	return strings.Join(summary, "\n")
 }
 
-// calendarTime writes a date or a time for people, in the zone that the calendar names.
+// calendarTime formats an iCalendar DATE or DATE-TIME for display, in its own time zone.
 func calendarTime(value, zone string) string {
 	local, utc := strings.CutSuffix(value, "Z")
 	if utc {
@@ -59,6 +67,7 @@ func calendarTime(value, zone string) string {
 	if t, err := time.Parse("20060102", local); err == nil {
 		return t.Format("Monday, 2 January 2006")
 	}
+
 	t, err := time.Parse("20060102T150405", local)
 	if err != nil {
 		return ""

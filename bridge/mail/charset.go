@@ -19,30 +19,31 @@ import (
 	"refdesk/cluster/desk/codepage"
 )
 
-// decodeCharset makes text of bytes. The label is a hint: senders leave it out, make it up, or leave it at their default.
+// decodeCharset converts b to UTF-8. The charset label is only a hint, since it is often missing or
+// wrong.
 func decodeCharset(b []byte, label string) string {
 	return clean(decodeLabelled(b, strings.ToLower(strings.Trim(strings.TrimSpace(label), `"'`))))
 }
 
-// decodeLabelled follows a label as far as the bytes bear it out.
+// decodeLabelled decodes b with the labelled charset, unless the bytes contradict it.
 func decodeLabelled(b []byte, label string) string {
 	switch label {
 	case "utf-8", "utf8":
 		if countUTF8(b).hasStrayBytes() {
 			return decodeMixed(b)
 		}
-		return guess(b)
+		return decodeGuessed(b)
 	case "", "us-ascii", "ascii", "unknown-8bit", "x-unknown", "8bit", "binary", "default":
-		return guess(b)
+		return decodeGuessed(b)
 	case "utf-7", "unicode-1-1-utf-7":
 		return decodeUTF7(b)
 	}
-	e := lookup(label)
+
+	e := lookupEncoding(label)
 	if e == nil {
-		return guess(b)
+		return decodeGuessed(b)
 	}
-	// The label Latin-1 is what careless programs write on UTF-8. Bytes that are valid UTF-8 and not ASCII are, in
-	// practice, UTF-8.
+	// UTF-8 is often mislabelled as Latin-1, and real Latin-1 text is almost never valid UTF-8.
 	if e == charmap.Windows1252 && utf8.Valid(b) {
 		return string(b)
 	}
@@ -52,14 +53,14 @@ func decodeLabelled(b []byte, label string) string {
 
 	text, bad := decodeWith(e, b)
 	if bad*20 > utf8.RuneCountInString(text) {
-		return guess(b)
+		return decodeGuessed(b)
 	}
 	return text
 }
 
-// lookup finds an encoding: first by the names that browsers know, for which Latin-1 means Windows-1252 and GB2312 means
-// its supersets, then by those of IANA.
-func lookup(label string) encoding.Encoding {
+// lookupEncoding resolves a charset label. WHATWG names, where Latin-1 means Windows-1252 and
+// GB2312 means its supersets, take precedence over IANA names.
+func lookupEncoding(label string) encoding.Encoding {
 	switch label {
 	case "gb2312", "gbk", "gb18030", "x-gbk", "cp936", "gb_2312-80", "euc-cn":
 		return simplifiedchinese.GB18030
@@ -80,11 +81,13 @@ func lookup(label string) encoding.Encoding {
 	case "utf-32le":
 		return utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM)
 	}
+
 	if e, err := htmlindex.Get(label); err == nil {
 		if name, _ := htmlindex.Name(e); name != "replacement" {
 			return e
 		}
 	}
+
 	if e, err := ianaindex.MIME.Encoding(label); err == nil && e != nil {
 		return e
 	}
@@ -101,52 +104,56 @@ func decodeWith(e encoding.Encoding, b []byte) (text string, bad int) {
 
 // toUTF8 is decodeCharset for header values, which have no label.
 func toUTF8(s string) string {
-	if utf8.ValidString(s) && !escapes([]byte(s)) {
+	if utf8.ValidString(s) && !hasJISEscapes([]byte(s)) {
 		return s
 	}
 	return decodeCharset([]byte(s), "")
 }
 
-// escapes finds the shifts of ISO-2022-JP, which look like ASCII.
-func escapes(b []byte) bool {
+// hasJISEscapes reports whether b contains ISO-2022-JP escape sequences, which are also valid
+// ASCII.
+func hasJISEscapes(b []byte) bool {
 	return bytes.Contains(b, []byte("\x1b$B")) || bytes.Contains(b, []byte("\x1b$@"))
 }
 
-// guess finds the encoding of bytes that came without a true label, by what the text would be like in each.
-func guess(b []byte) string {
+// decodeGuessed detects the encoding of b and decodes it.
+func decodeGuessed(b []byte) string {
 	switch {
 	case bytes.HasPrefix(b, []byte{0xff, 0xfe}), bytes.HasPrefix(b, []byte{0xfe, 0xff}):
-		text, _ := decodeWith(lookup("utf-16"), b)
+		text, _ := decodeWith(lookupEncoding("utf-16"), b)
 		return text
-	case escapes(b):
+	case hasJISEscapes(b):
 		if text, bad := decodeWith(japanese.ISO2022JP, b); bad == 0 {
 			return text
 		}
 	case utf8.Valid(b):
 		return string(b)
 	}
+
 	if countUTF8(b).isMixed() {
 		return decodeMixed(b)
 	}
+
 	guessed, _ := codepage.Guess(b)
 	text, _ := decodeWith(guessed, b)
 	return text
 }
 
-// clean drops what no text should hold: NUL and other controls but tab and line feed, invalid bytes; line ends become \n.
+// clean replaces invalid UTF-8, converts line endings to \n, and removes control characters other
+// than tab and newline.
 func clean(s string) string {
 	s = strings.ToValidUTF8(s, "\ufffd")
 	s = strings.TrimPrefix(s, "\ufeff")
 	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")
 	return strings.Map(func(r rune) rune {
-		if r < ' ' && r != '\n' && r != '\t' || r >= 0x7f && r < 0xa0 {
+		if (r < ' ' && r != '\n' && r != '\t') || (r >= 0x7f && r < 0xa0) {
 			return -1
 		}
 		return r
 	}, s)
 }
 
-// decodeUTF7 is RFC 2152, leniently.
+// decodeUTF7 decodes UTF-7 (RFC 2152) leniently.
 func decodeUTF7(b []byte) string {
 	var out strings.Builder
 	for i := 0; i < len(b); i++ {
@@ -154,21 +161,25 @@ func decodeUTF7(b []byte) string {
 			out.WriteByte(b[i])
 			continue
 		}
+
 		end := i + 1
 		for end < len(b) && inBase64(b[end]) {
 			end++
 		}
+
 		if end == i+1 {
 			out.WriteByte('+') // "+-", or a stray plus
 		} else {
 			raw := decodeBase64(b[i+1 : end])
-			text, _ := decodeWith(lookup("utf-16be"), raw[:len(raw)&^1])
+			text, _ := decodeWith(lookupEncoding("utf-16be"), raw[:len(raw)&^1])
 			out.WriteString(text)
 		}
+
 		if end < len(b) && b[end] == '-' {
 			end++
 		}
 		i = end - 1
 	}
+
 	return out.String()
 }

@@ -42,6 +42,7 @@ func countUTF8(b []byte) utf8Counts {
 			c.doubtful += valid
 		}
 	}
+
 	return c
 }
 

@@ -10,15 +10,15 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Verdict is what Classify found.
+// Verdict is the result of Classify.
 type Verdict struct {
 	Kind       desk.MailKind
-	Out        uint64 // the outgoing mail that a bounce is about, if its token says so
+	Out        uint64 // ID of the bounced message, from the VERP address
 	Recipients []Recipient
 	ReturnedID string // Message-ID of the mail that a report is about
 }
 
-// AutoReply reports whether a program wrote the mail, other than to say that one could not be delivered.
+// AutoReply reports whether the message is automatic, but not a bounce or delay notice.
 func (v Verdict) AutoReply() bool {
 	switch v.Kind {
 	case desk.MailAuto, desk.MailDelivered, desk.MailOpened, desk.MailComplaint:
@@ -27,48 +27,49 @@ func (v Verdict) AutoReply() bool {
 	return false
 }
 
-// Ordinary reports whether the mail is neither a copy of one of ours nor a report on another.
+// Ordinary reports whether the message is neither a copy of our own nor a report.
 func (v Verdict) Ordinary() bool { return v.Kind != desk.MailOwn && !v.Kind.IsReport() }
 
-// Undelivered reports whether the mail says that another one did not arrive, for good or so far.
+// Undelivered reports whether the message is a bounce or a delay notice.
 func (v Verdict) Undelivered() bool { return v.Kind == desk.MailBounce || v.Kind == desk.MailDelayed }
 
-// Own is what Classify and Candidates have to know about the desk.
+// Own identifies the desk's own tokens and addresses.
 type Own struct {
 	Keys      Keyring
 	Addresses []string // the desk's own mailboxes
 }
 
-// Classify tells what wrote a mail. The first rule that fits decides.
+// Classify determines what kind of message m is. The first matching rule wins.
 func Classify(m *Message, own Own) Verdict {
-	if ownCopy(m, own) {
+	if isOwnCopy(m, own) {
 		return Verdict{Kind: desk.MailOwn}
 	}
-	if v, ok := report(m, own); ok {
+	if v, ok := parseReport(m, own); ok {
 		return v
 	}
-	if v, ok := undeliverable(m, own); ok {
+	if v, ok := textBounce(m, own); ok {
 		return v
 	}
+
 	switch {
-	case automatic(m):
+	case isAutomatic(m):
 		return Verdict{Kind: desk.MailAuto}
-	case byList(m.Header):
+	case isListMail(m.Header):
 		return Verdict{Kind: desk.MailList}
 	}
 	return Verdict{Kind: desk.MailHuman}
 }
 
-// ownCopy finds mails of ours that came back by a list, a forwarding or a self-copy.
-func ownCopy(m *Message, own Own) bool {
+// isOwnCopy reports whether m is our own message, returned by a list, a forward or a Bcc.
+func isOwnCopy(m *Message, own Own) bool {
 	_, toPatron := own.Keys.ParseMessageID(m.MessageID)
 	_, toStaff := own.Keys.ParseStaffMessageID(m.MessageID)
 	return (toPatron || toStaff) && slices.ContainsFunc(own.Addresses, m.FromAddress().Same)
 }
 
-// automatic finds mail of programs (RFC 3834 §5 and what came before it). X-Auto-Response-Suppress proves nothing by
-// itself: Outlook puts it on mail of people.
-func automatic(m *Message) bool {
+// isAutomatic reports whether m is automatically generated (RFC 3834 §5 and older conventions).
+// X-Auto-Response-Suppress alone proves nothing, since Outlook also sets it on personal email.
+func isAutomatic(m *Message) bool {
 	h := m.Header
 	generated := false
 	for _, value := range h.All("Auto-Submitted") {
@@ -84,11 +85,14 @@ func automatic(m *Message) bool {
 		return true
 	}
 
-	for _, name := range []string{"X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Auto-Reply-From", "X-Mail-Autoreply", "X-Autoreply-From"} {
+	for _, name := range []string{
+		"X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Auto-Reply-From", "X-Mail-Autoreply", "X-Autoreply-From",
+	} {
 		if v := firstWord(h.Raw(name)); h.Has(name) && v != "no" && v != "false" {
 			return true
 		}
 	}
+
 	switch firstWord(h.Raw("Precedence")) {
 	case "auto_reply", "auto-reply", "autoreply":
 		return true
@@ -114,8 +118,8 @@ func (m *Message) AutoSubmitted() bool {
 	return value != "" && value != "no"
 }
 
-// byList finds mail that came over a list.
-func byList(h Header) bool {
+// isListMail reports whether h has mailing list or bulk mail fields.
+func isListMail(h Header) bool {
 	switch firstWord(h.Raw("Precedence")) {
 	case "bulk", "junk", "list":
 		return true
@@ -123,8 +127,7 @@ func byList(h Header) bool {
 	return h.Has("List-Id") || h.Has("List-Unsubscribe") || h.Has("X-Campaign-Id")
 }
 
-// Hops counts the servers that a mail passed, and the desks that answered each other in it: whoever takes mail in stops
-// at some number, because a mail that goes round would go round for ever.
+// Hops returns the number of Received fields and the X-Refdesk-Hop count, for loop detection.
 func (m *Message) Hops() (servers, desks int) {
 	desks, err := strconv.Atoi(strings.TrimSpace(m.Header.Raw("X-Refdesk-Hop")))
 	if err != nil || desks < 0 {
@@ -139,8 +142,8 @@ func firstWord(s string) string {
 	return strings.ToLower(s)
 }
 
-// nullSender reports whether the envelope's sender was the null one, as far as the header still tells.
+// nullSender reports whether Return-Path is the null sender.
 func nullSender(m *Message) bool {
 	v := strings.TrimSpace(m.Header.Raw("Return-Path"))
-	return v == "<>" || v == "" && m.Header.Has("Return-Path")
+	return v == "<>" || (v == "" && m.Header.Has("Return-Path"))
 }

@@ -80,7 +80,7 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-func TestReportsTellWhoAndWhy(t *testing.T) {
+func TestDSNRecipients(t *testing.T) {
 	v := Classify(parse(t, dsn("Final-Recipient: rfc822; Ann@reader.example\nAction: failed\nStatus: 5.1.1 (unknown)\nDiagnostic-Code: smtp; 550 no such user\n")), testOwn(t))
 	if len(v.Recipients) != 1 || v.Recipients[0] != (Recipient{"Ann@reader.example", "failed", "5.1.1", "550 no such user"}) || !v.Recipients[0].Hard() || v.ReturnedID != "<x@library.example>" {
 		t.Errorf("got %+v", v)
@@ -122,6 +122,7 @@ func FuzzClassify(f *testing.F) {
 	f.Add("Return-Path: <>\n\n{\"notificationType\":\"Bounce\"}")
 	f.Add("From: MAILER-DAEMON\n\n550 5.1.1")
 	own := testOwn(f)
+
 	f.Fuzz(func(t *testing.T, s string) {
 		m := Parse(context.Background(), strings.NewReader(s))
 		v := Classify(m, own)
@@ -131,6 +132,7 @@ func FuzzClassify(f *testing.F) {
 		if !m.Header.Has("Return-Path") && strings.HasPrefix(s, "From: ann@") && v.Kind == desk.MailBounce && m.root.value == "text/plain" {
 			t.Errorf("a person's mail became a bounce: %+v", v)
 		}
+
 		Candidates(m, v, own)
 	})
 }

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// The words below are those that mail clients write themselves, in the languages their makers translate to.
+// This file lists the localised text that email clients generate.
 
-// wroteWords are the verbs of the line above a quote ("… wrote:"). "(a)" and the like may follow.
+// wroteWords are the verbs of attribution lines ("… wrote:"). A suffix such as "(a)" may follow.
 var wroteWords = []string{
 	"wrote", "writes", "sent", "a écrit", "a ecrit", "écrit", "schrieb", "schrieben", "geschrieben", "hat am", "hat folgendes", "schreef", "geschreven",
 	"escribió", "escribio", "ha escrito", "va escriure", "ha escrit", "ha scritto", "scrisse", "scrive", "escreveu", "escribiu", "napisał", "napisała",
@@ -17,12 +17,13 @@ var wroteWords = []string{
 	"napisao", "napisala", "pisal", "pisala", "pisao", "menulis", "đã viết", "skrifaði", "idatzi du", "kaleme aldı", "shkroi", "geskryf",
 }
 
-// wroteSigns are the same where words aren't set apart by blanks.
-var wroteSigns = []string{
+// wroteSubstrings are like wroteWords, but match without word boundaries.
+var wroteSubstrings = []string{
 	"写道", "寫道", "写到", "写了", "さんは書きました", "のメール", "が書きました", "さんが書きました", "のメッセージ", "님이 작성", "님이 다음", "작성:", "כתב", "כתבה", "كتب", "نوشت", "เขียน",
 }
 
-// labels are the field names of the header block that Outlook and its like put above the mail they answer.
+// label identifies a field in the header block that clients such as Outlook put above a quoted
+// message.
 type label uint8
 
 const (
@@ -59,7 +60,7 @@ var labelWords = map[label][]string{
 	labelOther: {"importance", "priority", "wichtigkeit", "priorität", "importancia", "importância", "importance", "vigtighed", "prioritet", "attachments", "anlagen", "pièces jointes", "organization", "newsgroups", "message-id"},
 }
 
-// labelIndex turns labelWords round.
+// labelIndex is the inverse of labelWords.
 var labelIndex = func() map[string]label {
 	index := map[string]label{}
 	for l, words := range labelWords {
@@ -70,7 +71,7 @@ var labelIndex = func() map[string]label {
 	return index
 }()
 
-// originalWords stand between dashes above a mail that is answered or forwarded, or on a line of their own.
+// originalWords matches separators such as "-----Original Message-----".
 var originalWords = pattern(`(?i)^[\s*_>|]*[-=]{2,}[\s*]*(` + strings.Join([]string{
 	`original (message|mail|e-?mail|appointment)`, `(the )?original message( follows)?`, `forwarded (message|mail|by .{1,60})`, `reply message`, `replied message`, `forwarded`,
 	`message (d'origine|original|transféré|transmis|transferé)`, `message d’origine`, `courriel original`,
@@ -84,12 +85,12 @@ var originalWords = pattern(`(?i)^[\s*_>|]*[-=]{2,}[\s*]*(` + strings.Join([]str
 	`原始邮件`, `原始郵件`, `原始信件`, `邮件原件`, `转发的邮件`, `回复的原邮件`, `オリジナルメッセージ`, `元のメッセージ`, `転送メッセージ`, `メッセージを転送`, `转发邮件信息`, `원본 메시지`, `원본 메일`, `הודעה מקורית`, `الرسالة الأصلية`, `thư gốc`, `pesan asli`,
 }, `|`) + `)[\s*:]*[-=]{2,}`)
 
-// forwardWords are lines of their own above a forwarded mail.
+// forwardWords matches lines such as "Begin forwarded message:".
 var forwardWords = pattern(`(?i)^[\s*>]*(begin forwarded message|start of forwarded message|forwarded message:|start på videresendt besked|započni proslijeđenu poruku|začiatok preposlanej správy|vidarebefordrat mejl|[iİ]leti başlangıcı|початок листа, що пересилається|începe mesajul redirecționat|anfang der weitergeleiteten (nachricht|e-mail)|début du message (réexpédié|transféré)|inizio messaggio inoltrato|` +
 	`inicio del mensaje reenviado|início da mensagem (reencaminhada|encaminhada)|begin doorgestuurd bericht|vidarebefordrat brev|videresendt besked|videresendt melding|välitetty viesti alkaa|początek przekazywanej wiadomości|` +
 	`začátek přeposílané zprávy|начало переадресованного сообщения|početak proslijeđene poruke|(a )?továbbított levél kezdete|开始转发的邮件|下面是被转发的邮件|転送されたメッセージ|전달된 메시지 시작|iletilmiş mesajın başı)\s*[:：]?\s*$`)
 
-// inlineHints announce answers among the quoted text, where a client marks nothing.
+// inlineHints matches phrases such as "see below" that announce inline replies.
 var inlineHints = pattern(`(?i)(\b(see|answers?|answered|repl(y|ies|ied)|respon(se|ses|ded)|comments?|commented|notes?|find|below|please|my)\b[^.\n]{0,60}\b(below|inline|in-line|in ?between|interspersed|in (red|blue|green|purple|bold|capitals|colou?r)|underneath|beneath|further down)\b` +
 	`|\binline\b|\bin-line\b|\bsiehe (weiter )?unten\b|\bs\. ?u\.|\b(antworte?n?|kommentare?|anmerkungen|meine)\b[^.\n]{0,50}\b(unten|im text|dazwischen|in (rot|blau|grün)|inline)\b|\bunten\b` +
 	`|\b(ci-dessous|plus bas|dans le texte|en (rouge|bleu|vert)|ci-après)\b|\b(más abajo|abajo|en (rojo|azul|verde)|intercalad[oa]s?|a continuación)\b|\b(qui sotto|di seguito|in (rosso|blu|verde)|sotto)\b|\b(abaixo|em (vermelho|azul|verde))\b` +

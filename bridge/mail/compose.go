@@ -15,14 +15,14 @@ import (
 	"unicode/utf8"
 )
 
-// Draft is an outgoing mail. Everything that differs from mail to mail is in it, so that the same draft gives the same
-// bytes on any node, at any time.
+// Draft describes an outgoing message completely, so that it yields the same bytes on any node at
+// any time.
 type Draft struct {
 	From      Address
 	ReplyTo   Address // zero: none
 	To, Cc    []Address
 	Subject   string // of the thread, with or without "Re:" and tag
-	Reply     bool   // "Re:" is wanted
+	Reply     bool   // prefix the subject with "Re:"
 	Tag       uint64 // the ticket for [#57] in the subject; 0: none
 	Date      time.Time
 	MessageID string
@@ -32,14 +32,14 @@ type Draft struct {
 	References []string
 
 	Text string
-	HTML string // of our own making; "": text only
+	HTML string // trusted HTML alternative; may be empty
 
 	Files []File
 
 	Purpose  Purpose
 	Ticket   uint64 // X-Refdesk-Ticket; 0: none
-	Hop      int    // how often desks have answered each other
-	Instance string // this desk, to know its own mail by
+	Hop      int    // X-Refdesk-Hop, for loop detection
+	Instance string // X-Refdesk-Instance, to recognise our own messages
 }
 
 // File is an attachment of an outgoing mail.
@@ -49,37 +49,39 @@ type File struct {
 	Data []byte
 }
 
-// Purpose decides about the headers that keep programs from answering.
+// Purpose selects the header fields that suppress automatic replies.
 type Purpose uint8
 
-// The purposes.
+// Purposes of outgoing messages.
 const (
-	Answer       Purpose = iota // a person's answer: nothing says that it is automatic
-	Acknowledge                 // answers a mail by itself
-	Notification                // tells of something
+	Answer       Purpose = iota // written by staff; no Auto-Submitted field
+	Acknowledge                 // Auto-Submitted: auto-replied
+	Notification                // Auto-Submitted: auto-generated
 )
 
 var (
-	composedID = pattern(`^<[^<>\s@]{1,400}@[^<>\s@]{1,255}>$`)
-	boundaryOK = pattern(`^[0-9A-Za-z]{8,60}$`)
-	addrOK     = pattern(`^([^\s<>()\[\]\\,;:@"]|\\x\{[[:xdigit:]]{2}\}){1,128}@[^\s<>()\[\]\\,;:@"]{1,255}$`)
-	replyWord  = pattern(`(?i)^\s*((re|aw|antw|sv|vs|ref|rif|odp|ynt|res|enc|回复|回覆|答复|返信|rv|tr|wg|fw|fwd)\s*(\[\d+\]|\(\d+\))?\s*[:：]\s*)+`)
-	notOfToken = pattern(`[^0-9A-Za-z]`)
-	anyTag     = pattern(`\s*\[#\d{1,19}\]`)
+	composedID      = pattern(`^<[^<>\s@]{1,400}@[^<>\s@]{1,255}>$`)
+	boundaryOK      = pattern(`^[0-9A-Za-z]{8,60}$`)
+	addrOK          = pattern(`^([^\s<>()\[\]\\,;:@"]|\\x\{[[:xdigit:]]{2}\}){1,128}@[^\s<>()\[\]\\,;:@"]{1,255}$`)
+	replyWord       = pattern(`(?i)^\s*((re|aw|antw|sv|vs|ref|rif|odp|ynt|res|enc|回复|回覆|答复|返信|rv|tr|wg|fw|fwd)\s*(\[\d+\]|\(\d+\))?\s*[:：]\s*)+`)
+	nonAlphanumeric = pattern(`[^0-9A-Za-z]`)
+	anyTag          = pattern(`\s*\[#\d{1,19}\]`)
 )
 
-// Compose makes the bytes of a mail, with CRLF line ends. It refuses what would not be one mail: no recipient, an address
-// with a line break in it.
+// Compose encodes a draft with CRLF line endings. It rejects invalid drafts, such as one without
+// recipients or with a line break in an address.
 func Compose(d Draft) ([]byte, error) {
 	if err := d.check(); err != nil {
 		return nil, err
 	}
+
 	w := &composer{}
 	w.head(d)
 	if len(d.Files) == 0 {
 		w.text(d)
 		return w.b.Bytes(), nil
 	}
+
 	boundary := d.Boundary + "files"
 	w.field("Content-Type", `multipart/mixed; boundary="`+boundary+`"`)
 	w.b.WriteString("\r\n--" + boundary + "\r\n")
@@ -88,16 +90,18 @@ func Compose(d Draft) ([]byte, error) {
 		w.b.WriteString("\r\n--" + boundary + "\r\n")
 		w.file(f)
 	}
+
 	w.b.WriteString("\r\n--" + boundary + "--\r\n")
 	return w.b.Bytes(), nil
 }
 
-// file writes an attachment, with the fields of its part.
+// file writes an attachment as a MIME part.
 func (w *composer) file(f File) {
 	kind := f.Type
 	if mediaType, _, err := mime.ParseMediaType(kind); err != nil || mediaType != kind {
 		kind = "application/octet-stream"
 	}
+
 	w.field("Content-Type", kind)
 	w.field("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": oneLine(f.Name)}))
 	w.field("Content-Transfer-Encoding", "base64")
@@ -110,13 +114,14 @@ func (w *composer) file(f File) {
 	}
 }
 
-// text writes the text of a mail, with the fields that tell its form.
+// text writes the body as text/plain or multipart/alternative.
 func (w *composer) text(d Draft) {
 	const flowed = "text/plain; charset=utf-8; format=flowed"
 	if d.HTML == "" {
 		w.textPart(flowed, flow(d.Text))
 		return
 	}
+
 	w.field("Content-Type", `multipart/alternative; boundary="`+d.Boundary+`"`)
 	w.b.WriteString("\r\n--" + d.Boundary + "\r\n")
 	w.textPart(flowed, flow(d.Text))
@@ -137,15 +142,18 @@ func (d Draft) check() error {
 	if len(d.To)+len(d.Cc) == 0 {
 		errs = append(errs, errors.New("no recipient"))
 	}
+
 	all := slices.Concat([]Address{d.From}, d.To, d.Cc)
 	if d.ReplyTo.Addr != "" {
 		all = append(all, d.ReplyTo)
 	}
+
 	for _, a := range all {
 		if !Sendable(a.Addr) {
 			errs = append(errs, fmt.Errorf("%q is not an address", a.Addr))
 		}
 	}
+
 	if !composedID().MatchString(d.MessageID) {
 		errs = append(errs, fmt.Errorf("%q is not a Message-ID", d.MessageID))
 	}
@@ -158,10 +166,11 @@ func (d Draft) check() error {
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("compose mail: %w", err)
 	}
+
 	return nil
 }
 
-// Sendable reports whether an address in the form of StoredAddress can stand in a header.
+// Sendable reports whether an address, as returned by StoredAddress, is valid in a header.
 func Sendable(addr string) bool {
 	return addrOK().MatchString(addr) && utf8.ValidString(addr) && oneLine(addr) == addr
 }
@@ -170,10 +179,11 @@ type composer struct{ b bytes.Buffer }
 
 func (w *composer) head(d Draft) {
 	w.field("Date", d.Date.Format("Mon, 02 Jan 2006 15:04:05 -0700"))
-	w.field("From", mailbox(d.From))
+	w.field("From", formatMailbox(d.From))
 	if d.ReplyTo.Addr != "" {
-		w.field("Reply-To", mailbox(d.ReplyTo))
+		w.field("Reply-To", formatMailbox(d.ReplyTo))
 	}
+
 	w.list("To", d.To)
 	w.list("Cc", d.Cc)
 	w.field("Subject", encodeText(subject(d), len("Subject: ")))
@@ -184,6 +194,7 @@ func (w *composer) head(d Draft) {
 	if refs := references(d.References, d.InReplyTo); len(refs) > 0 {
 		w.b.WriteString("References: " + strings.Join(refs, "\r\n ") + "\r\n")
 	}
+
 	switch d.Purpose {
 	case Answer:
 		w.field("X-Auto-Response-Suppress", "OOF, AutoReply")
@@ -195,58 +206,63 @@ func (w *composer) head(d Draft) {
 		w.field("Auto-Submitted", "auto-generated")
 		w.field("X-Auto-Response-Suppress", "All")
 	}
+
 	if d.Ticket != 0 {
 		w.field("X-Refdesk-Ticket", strconv.FormatUint(d.Ticket, 10))
 	}
+
 	w.field("X-Refdesk-Hop", strconv.Itoa(max(0, d.Hop)))
-	if id := clip(notOfToken().ReplaceAllString(d.Instance, ""), 64); id != "" {
+	if id := clip(nonAlphanumeric().ReplaceAllString(d.Instance, ""), 64); id != "" {
 		w.field("X-Refdesk-Instance", id)
 	}
 	w.field("MIME-Version", "1.0")
 }
 
-// field writes a field. Values come here without line breaks, or with those of encodeText.
+// field writes a header field. Any line breaks in value must be valid folding.
 func (w *composer) field(name, value string) { fmt.Fprintf(&w.b, "%s: %s\r\n", name, value) }
 
-// list writes addresses, one a line.
+// list writes an address list, one address per line.
 func (w *composer) list(name string, all []Address) {
 	if len(all) == 0 {
 		return
 	}
 	lines := make([]string, len(all))
 	for i, a := range all {
-		lines[i] = mailbox(a)
+		lines[i] = formatMailbox(a)
 	}
 	w.field(name, strings.Join(lines, ",\r\n "))
 }
 
-// mailbox writes an address with its name. A name that holds an @ would pass for an address: it is left out.
-func mailbox(a Address) string {
+// formatMailbox formats a name and address. It omits a name that contains @, which could spoof an
+// address.
+func formatMailbox(a Address) string {
 	a.Addr = WireAddress(a.Addr)
-	name := header(a.Name)
+	name := headerText(a.Name)
 	switch {
 	case name == "" || strings.Contains(name, "@"):
 		return a.Addr
 	case isASCII(name):
 		return quoteString(name) + " <" + a.Addr + ">"
 	}
-	// Of what a quoted-printable word may hold, much means something within an address (RFC 2047 §5).
-	return lineEach(mime.BEncoding.Encode("utf-8", name)) + "\r\n <" + a.Addr + ">"
+
+	// Use B encoding, because Q allows characters that are special in a phrase (RFC 2047 §5).
+	return foldEncodedWords(mime.BEncoding.Encode("utf-8", name)) + "\r\n <" + a.Addr + ">"
 }
 
-// header makes any text fit for a header: no line breaks, controls or marks of direction, at most 200 characters.
-func header(s string) string { return clip(oneLine(strings.ToValidUTF8(s, "")), 200) }
+// headerText removes line breaks, control and bidi characters, and truncates to 200 characters.
+func headerText(s string) string { return clip(oneLine(strings.ToValidUTF8(s, "")), 200) }
 
-// encodeText writes unstructured text: as it is, folded, if it is ASCII; else in encoded words (RFC 2047 §2), one a line.
+// encodeText folds an unstructured field value, using encoded words (RFC 2047 §2) unless it is
+// ASCII.
 func encodeText(s string, used int) string {
 	if isASCII(s) {
-		return fold(strings.ReplaceAll(s, "=?", "= ?"), used) // what looks like an encoded word is none
+		return fold(strings.ReplaceAll(s, "=?", "= ?"), used) // so that it is not parsed as an encoded word
 	}
-	return lineEach(mime.QEncoding.Encode("utf-8", s))
+	return foldEncodedWords(mime.QEncoding.Encode("utf-8", s))
 }
 
-// lineEach puts each of several encoded words on a line.
-func lineEach(s string) string { return strings.ReplaceAll(s, "?= =?", "?=\r\n =?") }
+// foldEncodedWords puts each encoded word on its own line.
+func foldEncodedWords(s string) string { return strings.ReplaceAll(s, "?= =?", "?=\r\n =?") }
 
 func fold(s string, used int) string {
 	var b strings.Builder
@@ -260,22 +276,25 @@ func fold(s string, used int) string {
 			b.WriteByte(' ')
 			used++
 		}
+
 		b.WriteString(word)
 		used += len(word)
 	}
+
 	return b.String()
 }
 
-// subject gives "Re: original [#57]": each once, whatever the original holds already. It must not change over a thread,
-// or Gmail begins a new one.
+// subject returns "Re: original [#57]", without duplicating the prefix or tag. It must be stable,
+// or Gmail starts a new thread.
 func subject(d Draft) string {
-	s := header(d.Subject)
+	s := headerText(d.Subject)
 	if d.Tag != 0 {
 		s = anyTag().ReplaceAllString(s, "")
 	}
 	if d.Reply {
 		s = "Re: " + replyWord().ReplaceAllString(s, "")
 	}
+
 	s = strings.TrimSpace(s)
 	if d.Tag != 0 {
 		tag := fmt.Sprintf("[#%d]", d.Tag)
@@ -284,24 +303,29 @@ func subject(d Draft) string {
 	return strings.TrimSpace(s)
 }
 
-// references keeps the first id and the last twenty, in less than 900 bytes with their folds: some servers refuse longer
-// fields, and clients thread by the first and the last.
+// references keeps the first ID and up to the last twenty, within 900 bytes. Some servers reject
+// longer fields, and clients thread by the first and last IDs.
 func references(ids []string, inReplyTo string) []string {
 	var good []string
 	for _, id := range append(slices.Clone(ids), inReplyTo) {
-		if composedID().MatchString(id) && len(id) <= 400 && isASCII(id) && oneLine(id) == id && (len(good) == 0 || good[len(good)-1] != id) {
+		valid := composedID().MatchString(id) && len(id) <= 400 && isASCII(id) && oneLine(id) == id
+		if valid && (len(good) == 0 || good[len(good)-1] != id) {
 			good = append(good, id)
 		}
 	}
+
 	if len(good) == 0 {
 		return nil
 	}
-	first, rest := good[0], good[max(1, len(good)-20):]
+
+	first := good[0]
+	rest := good[max(1, len(good)-20):]
 	size := len("References: ") + len(first) + 2
 	at := len(rest)
 	for at > 0 && size+len(rest[at-1])+3 < 900 {
 		at--
 		size += len(rest[at]) + 3
 	}
+
 	return append([]string{first}, rest[at:]...)
 }

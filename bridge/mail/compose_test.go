@@ -21,10 +21,21 @@ import (
 
 func testDraft() Draft {
 	return Draft{
-		From: Address{"Main Library", "help@library.example"}, ReplyTo: Address{"", "help+t57.abc@library.example"}, To: []Address{{"Ann Lée", "ann@reader.example"}},
-		Subject: "AW: Renewal [#57]", Reply: true, Tag: 57, Date: time.Date(2026, 2, 3, 10, 0, 0, 0, time.UTC), MessageID: "<t57.7.abc@library.example>", Boundary: "abcdefgh12345678",
-		InReplyTo: "<1@reader.example>", References: []string{"<0@reader.example>"}, Text: "Dear Ann,\n\nit is renewed.\n", HTML: "<p>Dear Ann,</p><p>it is renewed.</p>",
-		Ticket: 57, Instance: "desk-1",
+		From:       Address{"Main Library", "help@library.example"},
+		ReplyTo:    Address{"", "help+t57.abc@library.example"},
+		To:         []Address{{"Ann Lée", "ann@reader.example"}},
+		Subject:    "AW: Renewal [#57]",
+		Reply:      true,
+		Tag:        57,
+		Date:       time.Date(2026, 2, 3, 10, 0, 0, 0, time.UTC),
+		MessageID:  "<t57.7.abc@library.example>",
+		Boundary:   "abcdefgh12345678",
+		InReplyTo:  "<1@reader.example>",
+		References: []string{"<0@reader.example>"},
+		Text:       "Dear Ann,\n\nit is renewed.\n",
+		HTML:       "<p>Dear Ann,</p><p>it is renewed.</p>",
+		Ticket:     57,
+		Instance:   "desk-1",
 	}
 }
 
@@ -90,6 +101,7 @@ func TestComposePurposes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			h := Parse(context.Background(), bytes.NewReader(b)).Header
 			for name, want := range tc.has {
 				if got := h.Raw(name); got != want {
@@ -117,6 +129,7 @@ func TestReferencesAreShort(t *testing.T) {
 	for i := range 300 {
 		ids = append(ids, fmt.Sprintf("<%d.%s@reader.example>", i, strings.Repeat("x", i%60)))
 	}
+
 	got := references(append(ids, "no id", "<a@b>\r\nBcc: x"), "<last@reader.example>")
 	field := "References: " + strings.Join(got, "\r\n ") + "\r\n"
 	if len(field) >= 900 || got[0] != ids[0] || got[len(got)-1] != "<last@reader.example>" || len(got) > 21 || len(got) < 5 {
@@ -145,7 +158,8 @@ func TestComposeRefuses(t *testing.T) {
 	}
 }
 
-// Whatever people put in, the header has the fields we set and no others, and the mail says what was written.
+// Whatever people put in, the header has the fields we set and no others, and the mail says what
+// was written.
 func TestComposeIsSafe(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := testDraft()
@@ -156,20 +170,24 @@ func TestComposeIsSafe(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		m, err := netmail.ReadMessage(bytes.NewReader(b))
 		if err != nil {
 			t.Fatalf("%v in %q", err, b)
 		}
+
 		for name := range m.Header {
 			if !strings.Contains("Date From Reply-To To Subject Message-Id In-Reply-To References X-Auto-Response-Suppress X-Refdesk-Ticket X-Refdesk-Hop X-Refdesk-Instance Mime-Version Content-Type", name) {
 				t.Fatalf("field %q in %q", name, b)
 			}
 		}
+
 		for _, name := range []string{"From", "To"} {
 			if list, err := m.Header.AddressList(name); err != nil || len(list) != 1 {
 				t.Fatalf("%s: %v, %v in %q", name, list, err, b)
 			}
 		}
+
 		for l := range strings.SplitSeq(string(b), "\r\n") {
 			if len(l) > 998 || strings.ContainsAny(l, "\r\n\x00") || !isASCII(l) {
 				t.Fatalf("line %q", l)
@@ -184,12 +202,14 @@ func checkParts(t *rapid.T, m *netmail.Message, d Draft) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r := multipart.NewReader(m.Body, params["boundary"])
 	for _, want := range []string{flow(d.Text), d.HTML} {
 		p, err := r.NextRawPart()
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := io.ReadAll(quotedprintable.NewReader(p))
 		if err != nil {
 			t.Fatal(err)
@@ -200,18 +220,19 @@ func checkParts(t *rapid.T, m *netmail.Message, d Draft) {
 	}
 }
 
-// bare leaves the line ends out: the encoding makes them its own.
+// bare strips line endings, which the encoding changes.
 func bare(s string) string {
 	return strings.Trim(strings.NewReplacer("\r", "", "\n", "").Replace(s), " ")
 }
 
-func TestFlowComesBack(t *testing.T) {
+func TestFlowedRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		word := rapid.StringMatching(`[a-zA-Zäж>.]{1,12}`)
 		para := strings.Join(rapid.SliceOfN(word, 1, 60).Draw(t, "words"), " ")
 		if strings.HasPrefix(para, ">") {
 			para = "x" + para
 		}
+
 		got := strings.TrimRight(unflow(flow(para+"\n\nend"), false), "\n")
 		if got != para+"\n\nend" {
 			t.Fatalf("got %q, want %q", got, para)

@@ -25,13 +25,15 @@ func attribute(level byte, name uint32, data []byte) []byte {
 
 // prop is one property with a value of text: in UTF-16, or of bytes.
 func prop(id uint16, wide bool, value string) []byte {
-	kind, data := uint32(0x1e), []byte(value+"\x00")
+	kind := uint32(0x1e)
+	data := []byte(value + "\x00")
 	if wide {
 		kind, data = 0x1f, nil
 		for _, u := range utf16.Encode([]rune(value + "\x00")) {
 			data = binary.LittleEndian.AppendUint16(data, u)
 		}
 	}
+
 	b := binary.LittleEndian.AppendUint32(nil, uint32(id)<<16|kind)
 	b = binary.LittleEndian.AppendUint32(b, 1)
 	b = append(binary.LittleEndian.AppendUint32(b, uint32(len(data))), data...)
@@ -64,6 +66,7 @@ func TestContainers(t *testing.T) {
 	raw := "From: a@b.example\nContent-Type: multipart/mixed; boundary=o\n\n--o\nContent-Type: application/ms-tnef; name=winmail.dat\nContent-Transfer-Encoding: base64\n\n" +
 		base64.StdEncoding.EncodeToString(winmail()) + "\n--o\nContent-Type: message/rfc822\n\nFrom: Eva <eva@c.example>\nSubject: Old\nContent-Type: multipart/mixed; boundary=i\n\n" +
 		"--i\n\nSee the list.\n--i\nContent-Disposition: attachment; filename=list.txt\n\na list\n--i--\n--o\nContent-Disposition: attachment; filename=last.txt\n\nlast\n--o--\n"
+
 	m := Parse(t.Context(), strings.NewReader(raw))
 	if m.Text != "Två filer." || len(m.Problems) > 0 {
 		t.Errorf("text %q, problems %q", m.Text, m.Problems)
@@ -71,6 +74,7 @@ func TestContainers(t *testing.T) {
 	if want := "Forwarded e-mail\nFrom: Eva <eva@c.example>\nSubject: Old\n\nSee the list."; m.ForwardedText() != want {
 		t.Errorf("forwarded %q", m.ForwardedText())
 	}
+
 	want := []struct {
 		name, content string
 		in            int
@@ -86,15 +90,17 @@ func TestContainers(t *testing.T) {
 	if len(m.Attachments) != len(want) {
 		t.Fatalf("got %+v", m.Attachments)
 	}
+
 	open := func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(raw)), nil }
 	for i, w := range want {
 		a := m.Attachments[i]
 		var b bytes.Buffer
 		err := Extract(t.Context(), open, i, &b)
-		if err != nil || a.Name != w.name || a.In != w.in || a.Flagged != w.flagged || int(a.Size) != b.Len() || w.content != "" && b.String() != w.content {
+		if err != nil || a.Name != w.name || a.In != w.in || a.Flagged != w.flagged || int(a.Size) != b.Len() || (w.content != "" && b.String() != w.content) {
 			t.Errorf("%d: %+v with %q, %v; want %+v", i, a, b.String(), err, w)
 		}
 	}
+
 	if err := Extract(t.Context(), open, len(want), io.Discard); err == nil {
 		t.Error("there is one more")
 	}

@@ -11,33 +11,36 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Recipient is what a delivery report says about one of the addresses.
+// Recipient holds the per-recipient fields of a DSN.
 type Recipient struct {
 	Address    string
-	Action     string // failed, delayed, delivered, relayed, expanded; "" when not said
+	Action     string // failed, delayed, delivered, relayed, expanded, or empty
 	Status     string // RFC 3463, such as 5.1.1
 	Diagnostic string
 }
 
-// aboutSender are the codes that speak of who sent the mail, not of who was to get it: the sender's address, which Microsoft also says
-// of an account that it has stopped, and the day's number of recipients.
-var aboutSender = []string{"5.1.7", "5.1.8", "5.1.90"}
+// senderStatuses concern the sender rather than the recipient: a bad sender address (which
+// Microsoft also uses for blocked accounts), and the daily recipient limit.
+var senderStatuses = []string{"5.1.7", "5.1.8", "5.1.90"}
 
-// Hard reports whether the address is no good, rather than busy, full or far away.
+// Hard reports whether this is a hard bounce: the address is invalid, not just full or unreachable.
 func (r Recipient) Hard() bool {
-	if slices.Contains(aboutSender, r.Status) {
+	if slices.Contains(senderStatuses, r.Status) {
 		return false
 	}
-	return strings.HasPrefix(r.Status, "5.1.") || r.Status == "5.2.1" || r.Status == "5.0.0" && strings.Contains(strings.ToLower(r.Diagnostic), "unknown")
+	unknownUser := r.Status == "5.0.0" && strings.Contains(strings.ToLower(r.Diagnostic), "unknown")
+	return strings.HasPrefix(r.Status, "5.1.") || r.Status == "5.2.1" || unknownUser
 }
 
-// report reads machine-readable reports: delivery status (RFC 3464), disposition (RFC 8098), feedback (RFC 5965).
-func report(m *Message, own Own) (Verdict, bool) {
-	if m.root.value != "multipart/report" && !daemon(m) {
+// parseReport classifies a DSN (RFC 3464), MDN (RFC 8098) or feedback report (RFC 5965).
+func parseReport(m *Message, own Own) (Verdict, bool) {
+	if m.root.value != "multipart/report" && !fromDaemon(m) {
 		return Verdict{}, false
 	}
-	v := Verdict{ReturnedID: returnedID(m), Out: bouncedOut(m, own)}
-	kind, lower := strings.ToLower(m.root.params["report-type"]), strings.ToLower(m.report)
+
+	v := Verdict{ReturnedID: returnedID(m), Out: bouncedMailID(m, own)}
+	kind := strings.ToLower(m.root.params["report-type"])
+	lower := strings.ToLower(m.report)
 	switch {
 	case kind == "disposition-notification":
 		v.Kind = desk.MailOpened
@@ -47,13 +50,14 @@ func report(m *Message, own Own) (Verdict, bool) {
 		v.Kind = desk.MailOpened
 	default:
 		v.Recipients = deliveryStatus(m.report)
-		v.weigh()
+		v.deriveKind()
 	}
+
 	return v, v.Kind != ""
 }
 
-// weigh makes one kind of what is said about the recipients; one failure is a failure.
-func (v *Verdict) weigh() {
+// deriveKind sets Kind from the recipients. Any failure makes it a bounce.
+func (v *Verdict) deriveKind() {
 	for _, r := range v.Recipients {
 		kind := desk.MailKind("")
 		switch {
@@ -64,35 +68,41 @@ func (v *Verdict) weigh() {
 		case r.Action == "delivered", r.Action == "relayed", r.Action == "expanded", r.Action == "deliverable":
 			kind = desk.MailDelivered
 		}
-		if kind == desk.MailBounce || v.Kind == "" || v.Kind == desk.MailDelivered && kind != "" {
+
+		if kind == desk.MailBounce || v.Kind == "" || (v.Kind == desk.MailDelivered && kind != "") {
 			v.Kind = kind
 		}
 	}
 }
 
-// deliveryStatus reads the groups of fields; the first is about the message, each further one about a recipient.
+// deliveryStatus parses the per-recipient field groups of a message/delivery-status part.
 func deliveryStatus(s string) []Recipient {
-	const most = 200
+	const limit = 200
 	var all []Recipient
 	for group := range strings.SplitSeq(strings.ReplaceAll(s, "\r\n", "\n"), "\n\n") {
 		h := parseHeader([]byte(strings.TrimLeft(group, "\n")))
 		to := cmp.Or(h.Raw("Final-Recipient"), h.Raw("Original-Recipient"), h.Raw("X-Actual-Recipient"))
 		r := Recipient{
-			Address: afterType(to), Action: firstWord(h.Raw("Action")),
-			Status: statusCode(h.Raw("Status")), Diagnostic: clip(oneLine(toUTF8(afterType(h.Raw("Diagnostic-Code")))), 500),
+			Address:    stripType(to),
+			Action:     firstWord(h.Raw("Action")),
+			Status:     statusCode(h.Raw("Status")),
+			Diagnostic: clip(oneLine(toUTF8(stripType(h.Raw("Diagnostic-Code")))), 500),
 		}
 		if r.Action == "" && r.Status == "" {
 			continue
 		}
-		if all = append(all, r); len(all) == most {
+
+		all = append(all, r)
+		if len(all) == limit {
 			break
 		}
 	}
+
 	return all
 }
 
-// afterType takes the type off "rfc822; ann@example.org".
-func afterType(s string) string {
+// stripType removes the type prefix from a value such as "rfc822; ann@example.org".
+func stripType(s string) string {
 	if _, after, ok := strings.Cut(s, ";"); ok {
 		s = after
 	}
@@ -110,8 +120,8 @@ func returnedID(m *Message) string {
 	return ""
 }
 
-// bouncedOut finds the outgoing mail in the address that the report came to.
-func bouncedOut(m *Message, own Own) uint64 {
+// bouncedMailID returns the outgoing message ID in the report's VERP recipient, or 0.
+func bouncedMailID(m *Message, own Own) uint64 {
 	for _, a := range m.Recipients() {
 		if out, ok := own.Keys.ParseBounceAddress(a.Addr); ok {
 			return out
@@ -120,20 +130,23 @@ func bouncedOut(m *Message, own Own) uint64 {
 	return 0
 }
 
-// cloudReport reads what Amazon SES sends by way of SNS: JSON in the text.
-func cloudReport(text string) (Verdict, bool) {
-	text = strings.ReplaceAll(text, "\n", "") // long lines were wrapped on the way; JSON needs no line ends
+// parseSESReport parses the JSON notification that Amazon SES sends through SNS.
+func parseSESReport(text string) (Verdict, bool) {
+	text = strings.ReplaceAll(text, "\n", "") // undo line wrapping added in transit
 	start := strings.IndexByte(text, '{')
-	if start >= 0 && start < 200 && strings.Contains(text, `"TopicArn"`) { // the notification wrapped in another
+	if start >= 0 && start < 200 && strings.Contains(text, `"TopicArn"`) { // unwrap the SNS envelope
 		var outer struct{ Message string }
 		if err := json.NewDecoder(strings.NewReader(text[start:])).Decode(&outer); err == nil {
 			text = outer.Message
 			start = strings.IndexByte(text, '{')
 		}
 	}
-	if start < 0 || start > 200 || !strings.Contains(text, `"notificationType"`) && !strings.Contains(text, `"eventType"`) {
+
+	hasType := strings.Contains(text, `"notificationType"`) || strings.Contains(text, `"eventType"`)
+	if start < 0 || start > 200 || !hasType {
 		return Verdict{}, false
 	}
+
 	var n struct {
 		NotificationType, EventType string
 		Bounce                      struct {
@@ -141,9 +154,11 @@ func cloudReport(text string) (Verdict, bool) {
 			BouncedRecipients []struct{ EmailAddress, Action, Status, DiagnosticCode string }
 		}
 	}
+
 	if err := json.NewDecoder(strings.NewReader(text[start:])).Decode(&n); err != nil {
 		return Verdict{}, false
 	}
+
 	switch strings.ToLower(n.NotificationType + n.EventType) {
 	case "bounce":
 	case "complaint":
@@ -153,9 +168,15 @@ func cloudReport(text string) (Verdict, bool) {
 	default:
 		return Verdict{}, false
 	}
+
 	v := Verdict{Kind: desk.MailBounce}
 	for _, r := range n.Bounce.BouncedRecipients {
-		v.Recipients = append(v.Recipients, Recipient{r.EmailAddress, strings.ToLower(r.Action), r.Status, clip(oneLine(r.DiagnosticCode), 500)})
+		v.Recipients = append(v.Recipients, Recipient{
+			Address:    r.EmailAddress,
+			Action:     strings.ToLower(r.Action),
+			Status:     r.Status,
+			Diagnostic: clip(oneLine(r.DiagnosticCode), 500),
+		})
 	}
 	return v, true
 }

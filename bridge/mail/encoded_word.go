@@ -10,18 +10,20 @@ import (
 	"strings"
 )
 
-// RFC 2047 §2, and what is sent in its place: blanks inside the text, and a language after the charset (RFC 2231 §5).
+// encodedWord matches an encoded word (RFC 2047 §2). It tolerates spaces in the text, and a
+// language after the charset (RFC 2231 §5).
 var encodedWord = pattern(`=\?([^?\s]{1,60})\?([bBqQ])\?([^?]*)\?=`)
 
 // maxEncodedWords is how many words of a field are decoded, more than the longest subject has.
 const maxEncodedWords = 1000
 
-// decodeWords decodes the encoded words of a field. Neighbours of the same charset are joined before decoding, because
-// many senders cut a character in two.
+// decodeWords decodes the encoded words in a field. Adjacent words with the same charset are joined
+// first, because many senders split multibyte characters.
 func decodeWords(s string) string {
 	if !strings.Contains(s, "=?") {
 		return toUTF8(s)
 	}
+
 	var out strings.Builder
 	var pending []byte
 	label := ""
@@ -31,6 +33,7 @@ func decodeWords(s string) string {
 			pending = nil
 		}
 	}
+
 	at := 0
 	for _, m := range encodedWord().FindAllStringSubmatchIndex(s, maxEncodedWords) {
 		between := s[at:m[0]]
@@ -41,10 +44,12 @@ func decodeWords(s string) string {
 		} else if charset != label {
 			flush()
 		}
+
 		label = charset
 		pending = append(pending, decodeWord(s[m[4]:m[5]], s[m[6]:m[7]])...)
 		at = m[1]
 	}
+
 	flush()
 	out.WriteString(toUTF8(s[at:]))
 	return out.String()
@@ -57,37 +62,38 @@ func decodeWord(encoding, text string) []byte {
 	return decodeQuoted([]byte(strings.ReplaceAll(text, "_", " ")))
 }
 
-// decodeBase64 decodes what can be decoded: foreign characters are skipped, and padding may stand anywhere.
+// decodeBase64 decodes leniently. It skips invalid characters and accepts padding anywhere.
 func decodeBase64(b []byte) (out []byte) {
 	for padded := range bytes.SplitSeq(b, []byte("=")) {
 		letters := slices.DeleteFunc(bytes.Clone(padded), func(c byte) bool { return !inBase64(c) })
 		if len(letters)%4 == 1 { // less than a byte
 			letters = letters[:len(letters)-1]
 		}
-		out, _ = base64.RawStdEncoding.AppendDecode(out, letters) // nothing else can be wrong
+		out, _ = base64.RawStdEncoding.AppendDecode(out, letters) // the input is now valid
 	}
 	return out
 }
 
 func inBase64(c byte) bool {
-	return c >= 'A' && c <= 'Z' || c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '+' || c == '/'
+	return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '+' || c == '/'
 }
 
-// decodeQuoted undoes =XX; whatever isn't one stays.
+// decodeQuoted decodes =XX escapes and leaves invalid ones unchanged.
 func decodeQuoted(b []byte) []byte {
 	out := make([]byte, 0, len(b))
 	for i := 0; i < len(b); i++ {
 		c := b[i]
-		if meant, ok := unhex(b[i+1:]); ok && c == '=' {
-			c = meant
+		if decoded, ok := unhex(b[i+1:]); ok && c == '=' {
+			c = decoded
 			i += 2
 		}
 		out = append(out, c)
 	}
+
 	return out
 }
 
-// unhex reads the byte that two hexadecimal digits at the start stand for.
+// unhex decodes the first two bytes of b as hexadecimal.
 func unhex(b []byte) (byte, bool) {
 	var c [1]byte
 	n, _ := hex.Decode(c[:], b[:min(len(b), 2)])

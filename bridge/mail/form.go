@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// The labels with which web forms list what was filled in. The value stands behind a colon or a tab, or on the next line.
+// Field labels in web form submissions. The value follows a colon or tab, or is on the next line.
 var (
 	formField   = pattern(`^[\s*_|-]*(?:\d{1,2}\. )?(\p{L}[\p{L}'’ _-]{1,40}?)[\s*_]*(?:[:：\t|][\s*_|]*(.*))?$`)
 	formAddress = pattern(`(?i)^((your|ihre|deine|votre|su|tu|contact|sender|patron|reply)[ _-])?(e[ _-]?mail([ _-]?(address|adresse|adres))?|adresse (e-?mail|électronique)|courriel|correo( electrónico)?)$`)
@@ -17,21 +17,25 @@ var (
 // formLines is how many lines of a mail are searched for a form's fields.
 const formLines = 200
 
-// Form reports whether the text lists the fields of a web form, and who it says has filled them in. The address is "" if it gives none.
+// Form reports whether the text is a web form submission, and returns the name and address entered,
+// if any.
 func (m *Message) Form() (who Address, ok bool) {
 	lines := strings.SplitN(m.Text, "\n", formLines+1)
 	lines = lines[:min(len(lines), formLines)]
 	var names []string
 	message := false
+
 	for i, l := range lines {
 		f := formField().FindStringSubmatch(strings.TrimRight(clip(l, 400), " \r"))
 		if f == nil {
 			continue
 		}
+
 		value := strings.TrimSpace(f[2])
 		for j := i + 1; value == "" && j < min(len(lines), i+3); j++ {
 			value = strings.TrimSpace(clip(lines[j], 400))
 		}
+
 		switch {
 		case formAddress().MatchString(f[1]) && who.Addr == "":
 			who.Addr = addressIn(value).Addr
@@ -41,6 +45,7 @@ func (m *Message) Form() (who Address, ok bool) {
 			message = true
 		}
 	}
+
 	who.Name = clip(strings.Join(names, " "), 200)
 	if who.Addr != "" {
 		return who, message || len(names) > 0

@@ -19,6 +19,7 @@ func FuzzWriter(f *testing.F) {
 				t.Errorf("%q names %q", text, who.Addr)
 			}
 		}
+
 		if !SameTopic(subject, subject) {
 			t.Errorf("%q is new beside itself", subject)
 		}

@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// flow writes text as format=flowed (RFC 3676 §4): paragraphs in lines of at most 72 characters that end in a blank, so
-// that phones can put them together again. Quoted lines and those that hold no blank stay as they are.
+// flow encodes text as format=flowed (RFC 3676 §4), with soft breaks at 72 characters so that
+// phones can reflow it. Quoted lines and lines without spaces are not wrapped.
 func flow(s string) string {
 	var b strings.Builder
 	for l := range strings.SplitSeq(strings.TrimRight(clean(s), "\n"), "\n") {
@@ -20,36 +20,41 @@ func flow(s string) string {
 			b.WriteString(l + "\n")
 			continue
 		}
+
 		rest := l
 		for utf8.RuneCountInString(rest) > 72 {
 			at := breakAt(rest)
 			if at <= 0 {
 				break
 			}
-			b.WriteString(stuff(rest[:at]) + "\n")
+			b.WriteString(spaceStuff(rest[:at]) + "\n")
 			rest = rest[at:]
 		}
-		b.WriteString(stuff(rest) + "\n")
+
+		b.WriteString(spaceStuff(rest) + "\n")
 	}
+
 	return b.String()
 }
 
-// breakAt finds the blank to break after.
+// breakAt returns the offset for a soft line break, or -1.
 func breakAt(s string) int {
 	at, n := -1, 0
 	for i, r := range s {
-		if n++; n > 72 && at > 0 {
+		n++
+		if n > 72 && at > 0 {
 			break
 		}
 		if r == ' ' && i > 0 && i+1 < len(s) && s[i+1] != ' ' && s[i+1] != '>' && strings.TrimSpace(s[:i]) != "" {
 			at = i + 1
 		}
 	}
+
 	return at
 }
 
-// stuff protects the start of a line from being read as something else (RFC 3676 §4.4).
-func stuff(l string) string {
+// spaceStuff applies space-stuffing (RFC 3676 §4.4).
+func spaceStuff(l string) string {
 	if strings.HasPrefix(l, " ") || strings.HasPrefix(l, ">") || strings.HasPrefix(l, "From ") {
 		return " " + l
 	}
@@ -63,11 +68,13 @@ func quotedPrintable(s string) []byte {
 		n := 0
 		for i := 0; i < len(l); i++ {
 			c := l[i]
-			plain := c >= '!' && c <= '~' && c != '=' || (c == ' ' || c == '\t') && i+1 < len(l)
-			// "From " and a lone dot are safe on the way only when they are no longer themselves.
+			plain := (c >= '!' && c <= '~' && c != '=') || ((c == ' ' || c == '\t') && i+1 < len(l))
+
+			// Escape a leading "From " or dot, which can be mangled in transit.
 			if i == 0 && (c == '.' || strings.HasPrefix(l, "From ")) {
 				plain = false
 			}
+
 			width := 3
 			if plain {
 				width = 1
@@ -76,6 +83,7 @@ func quotedPrintable(s string) []byte {
 				out = append(out, "=\r\n"...)
 				n = 0
 			}
+
 			if plain {
 				out = append(out, c)
 			} else {
@@ -83,7 +91,9 @@ func quotedPrintable(s string) []byte {
 			}
 			n += width
 		}
+
 		out = append(out, "\r\n"...)
 	}
+
 	return out
 }

@@ -5,39 +5,41 @@ package mail
 import "strings"
 
 var (
-	// What programs put before the subject of a mail that they forward. Danish "VS" is left out: in Finnish it answers.
+	// forwardSubject matches prefixes such as "Fwd:". Danish "VS" is omitted, because it means "Re"
+	// in Finnish.
 	forwardSubject = pattern(`(?i)^\s*(\[[^\]]{0,40}\]\s*)*(fwd?|wg|tr|rv|enc|i|vb|vl|pd|redir\.?|videresend|[iİ]̇?lt|doorst|tov(ábbítás)?|πρθ|转发|轉寄|転送|전달)\s*[:：]`)
-	// … and in the line above it.
+	// forwardLine matches the word "forwarded" in a separator line.
 	forwardLine = pattern(`(?i)forward|weitergeleitet|transféré|transmis|réexpédié|reenvia|encaminhada|inoltrat|doorgestuurd|vidarebefordrat|videresend|välitetty|przekaz|przesłan|p[řr]eposl|пересыл|пересл|перенаправ|переадрес|[iİ]letil|[iİ]leti başlangıcı|továbbít|redirecționat|προωθη|proslijeđ|prosleđ|posredovan|edastatud|persiųst|pārsūt|转发|轉寄|転送|전달|מועבר|הועבר|معاد توجيه|محول`)
 )
 
-// newEnd gives the end of what a quote holds that its thread doesn't have yet: the newest mails in it, down to the first that is one of the
-// thread's. It is the quote's beginning if that is the newest.
-func newEnd(lines []line, quote int, k known, o TrimOptions) int {
+// newContentEnd returns the end of the quoted messages that are new to the thread, scanning from
+// lines[quote] to the first known message. It returns quote if nothing is new.
+func newContentEnd(lines []line, quote int, k history, o TrimOptions) int {
 	end := quote
 	for i, m := range quotedMails(lines, quote) {
 		if i == maxQuotedMails {
 			return len(lines)
 		}
 
-		above := clip(joined(lines[m.from:m.body]), 2000)
-		start := m.body + withoutBanner(lines[m.body:m.to])
-		body := lines[start:withoutSignature(lines, start, m.to)]
+		above := clip(unwrap(lines[m.from:m.body]), 2000)
+		start := m.body + skipBanner(lines[m.body:m.to])
+		body := lines[start:contentEnd(lines, start, m.to)]
 		switch ours := fromDesk(above, o.Own); {
-		case lettersOf(joined(body)) == "":
-		case (o.forwards || forwardLine().MatchString(above)) && !k.mail(body), !ours && !k.most(body):
+		case lettersOf(unwrap(body)) == "":
+		case (o.forwards || forwardLine().MatchString(above)) && !k.matchesMessage(body), !ours && !k.hasMost(body):
 			end = m.to
-		case !ours && k.newAbove(body) > 0: // the line between two mails wasn't known for one
+		case !ours && k.newAbove(body) > 0: // the separator between two messages was not recognised
 			return start + k.newAbove(body)
 		default:
 			return end
 		}
 	}
+
 	return end
 }
 
-// fromDesk reports whether a client's line names one of the desk's names or addresses as the writer. A line without an address is believed if
-// the desk's names aren't known.
+// fromDesk reports whether an attribution names the desk as the author. If own has no names, an
+// attribution without an address also counts.
 func fromDesk(above string, own []string) bool {
 	author := hasAddress().FindString(above)
 	named := false
@@ -54,17 +56,19 @@ func fromDesk(above string, own []string) bool {
 			}
 		}
 	}
+
 	return author == "" && above != "" && !named
 }
 
-// withoutTag is an address without what stands behind its +.
+// withoutTag removes the +tag from an address.
 func withoutTag(addr string) string {
 	local, domain, _ := strings.Cut(addr, "@")
 	local, _, _ = strings.Cut(local, "+")
 	return local + "@" + domain
 }
 
-// ForwardedFrom returns who wrote the mail that a message forwards, as far as the message says; of several forwards in a row, the first mail's.
+// ForwardedFrom returns the claimed author of the message that m forwards. For nested forwards it
+// returns the original author.
 func (m *Message) ForwardedFrom() (who Address) {
 	if len(m.Forwarded) > 0 {
 		if first := m.Forwarded[0].ForwardedFrom(); first.Addr != "" {
@@ -74,7 +78,8 @@ func (m *Message) ForwardedFrom() (who Address) {
 	}
 
 	lines := textLines(trimmableStart(m.Text))
-	bare, forwards := withoutMarks(lines), forwardSubject().MatchString(m.Subject)
+	bare := stripQuoting(lines)
+	forwards := forwardSubject().MatchString(m.Subject)
 	for _, q := range quotedMails(lines, 0) {
 		head := bare[q.from:q.body]
 		if len(head) == 0 {
@@ -83,8 +88,10 @@ func (m *Message) ForwardedFrom() (who Address) {
 		if !forwards && !forwardLine().MatchString(clip(head[0].plain, 400)) {
 			break
 		}
-		who, forwards = addressIn(joined(head)), false
-		who.Name = "" // without a field, nobody knows where it begins
+
+		who = addressIn(unwrap(head))
+		forwards = false
+		who.Name = "" // the name cannot be delimited without a From field
 		for i, l := range head {
 			switch label, value := labelOf(l.plain); label {
 			case labelFrom:
@@ -102,7 +109,7 @@ func (m *Message) ForwardedFrom() (who Address) {
 	return who
 }
 
-// addressIn finds the first address in a text as mail programs show it to people, and takes what stands before it for the name.
+// addressIn returns the first address in free text, with the preceding text as its name.
 func addressIn(text string) Address {
 	at := hasAddress().FindStringIndex(text)
 	if at == nil {

@@ -15,23 +15,23 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// line is a line of a text that is looked through for quotes. Plain text and HTML become the same lines, so that one set
-// of rules decides about both.
+// line is the unit of quote detection. Plain text and HTML are both converted to lines, so that the
+// same rules apply.
 type line struct {
 	text             string
-	plain            string // the same without unusual blanks and marks, for the rules to read
-	depth            int    // of quotation, marked by > or by the structure of the HTML
-	asIs             bool   // the mark is part of the text
-	marked           bool   // a client marked it as quoted, not just an indent
-	intro            bool   // a client marked it as the line above a quote
-	startsQuotedMail bool   // a client marked it as the start of the mail that is answered
-	ours             bool   // our own line for answers, see markOurs
-	coloured         bool   // in red or green: people answer so within a mail that they don't quote line by line
+	plain            string // text with normalised spaces and no bidi marks, for matching
+	depth            int    // quote depth, from > or the HTML structure
+	hasPrefix        bool   // text includes its quote prefix
+	marked           bool   // explicitly marked as a quote, not just indented
+	intro            bool   // marked as an attribution in the HTML
+	startsQuotedMail bool   // marked as the start of a quoted message in the HTML
+	ours             bool   // part of our reference footer; see markOurs
+	coloured         bool   // red or green, as is common for inline replies
 }
 
 const (
-	mostTokens    = 400_000
-	mostDepth     = 400
+	maxTokens     = 400_000
+	maxDepth      = 400
 	maxAttributes = 64     // of one tag
 	maxHTMLLines  = 50_000 // more than a ticket entry can hold
 	maxEmptyLines = 20     // in a row
@@ -46,12 +46,12 @@ type renderer struct {
 	skip     int // depth of elements whose text isn't shown
 	pre      int
 	depth    int
-	marked   int  // how many of depth a client marked
+	marked   int  // quote levels that are explicitly marked
 	blank    bool // an empty line is due before the next text
 	cutDue   bool
-	pending  bool            // a blank is due within the line
+	spaceDue bool            // a space is due before the next character
 	coloured bool            // some of the line is in red or green
-	said     strings.Builder // the text of the link that is open
+	linkText strings.Builder // the text of the link that is open
 
 	emptyLines int    // how many of the last lines are empty
 	colouring  int    // open elements that colour their text
@@ -66,23 +66,23 @@ type renderer struct {
 	formatted  bool // there is struck-out text or a data table
 }
 
-// element is an open element and what its end undoes.
+// element is an open element, with the state to undo when it closes.
 type element struct {
 	name                    string
 	spaced                  bool // an empty line stands above and below it
 	skip, pre, quote        bool
 	struck                  bool
 	intro, coloured, marked bool
-	target                  string // of a link
-	container, quoteMet     bool   // around attribution and quote; whether the quote began
+	target                  string // href of a link
+	container, quoteMet     bool   // wraps attribution and quote; the quote has started
 }
 
-// tokens yields the texts and tags of HTML, as far as the bounds allow.
+// tokens iterates over at most maxTokens HTML tokens.
 func tokens(s string) iter.Seq[html.Token] {
 	return func(yield func(html.Token) bool) {
 		z := html.NewTokenizer(strings.NewReader(s))
 		z.SetMaxBuf(4 << 20)
-		for range mostTokens {
+		for range maxTokens {
 			kind := z.Next()
 			if kind == html.ErrorToken {
 				if z.Err() != io.EOF {
@@ -90,6 +90,7 @@ func tokens(s string) iter.Seq[html.Token] {
 				}
 				return
 			}
+
 			if !yield(readToken(z, kind)) {
 				return
 			}
@@ -129,13 +130,14 @@ func render(s string) *renderer {
 			r.finish(t)
 		}
 	}
+
 	r.flush()
 	r.closeFrom(0)
 	return r
 }
 
-// plain makes blanks ordinary, of which languages and clients have many, and drops marks of direction.
-func plain(s string) string {
+// normaliseSpaces converts Unicode spaces to ASCII, and removes bidi and zero-width characters.
+func normaliseSpaces(s string) string {
 	if isASCII(s) {
 		return s
 	}
@@ -159,12 +161,13 @@ func joinLines(lines []line) string {
 		if i > 0 {
 			b.WriteByte('\n')
 		}
-		if l.depth > 0 && !l.asIs {
+		if l.depth > 0 && !l.hasPrefix {
 			b.WriteString(strings.TrimRight(strings.Repeat(">", min(l.depth, 20))+" "+l.text, " "))
 			continue
 		}
 		b.WriteString(l.text)
 	}
+
 	return strings.Trim(b.String(), "\n")
 }
 
@@ -173,7 +176,7 @@ func (r *renderer) text(s string) {
 		return
 	}
 	s = clean(s)
-	r.said.WriteString(s)
+	r.linkText.WriteString(s)
 	r.coloured = r.coloured || (r.colouring > 0 && strings.TrimSpace(s) != "")
 
 	for _, c := range s {
@@ -183,8 +186,8 @@ func (r *renderer) text(s string) {
 		case r.pre > 0:
 			r.put(c)
 		case c == ' ' || c == '\n' || c == '\t' || c == '\f':
-			r.pending = r.cur.Len() > 0
-		case c == 0x200b || c == 0xfeff || c == 0xad: // unseen
+			r.spaceDue = r.cur.Len() > 0
+		case c == 0x200b || c == 0xfeff || c == 0xad: // invisible
 		case c == 0xa0:
 			r.put(' ')
 		default:
@@ -198,9 +201,9 @@ func (r *renderer) put(c rune) {
 	if r.striking == 0 {
 		r.endStrike()
 	}
-	if r.pending {
+	if r.spaceDue {
 		r.cur.WriteByte(' ')
-		r.pending = false
+		r.spaceDue = false
 	}
 	r.cur.WriteString(r.marker)
 	r.marker = ""
@@ -218,12 +221,12 @@ func (r *renderer) put(c rune) {
 	r.cur.WriteRune(c)
 }
 
-// newline ends the line, be it empty.
+// newline ends the current line, even if it is empty.
 func (r *renderer) newline() {
 	r.endStrike()
 	text := strings.TrimRightFunc(r.cur.String(), unicode.IsSpace)
 	r.cur.Reset()
-	r.pending = false
+	r.spaceDue = false
 
 	r.emptyLines++
 	if text != "" {
@@ -237,31 +240,35 @@ func (r *renderer) newline() {
 	if r.blank && text != "" && len(r.lines) > 0 && r.lines[len(r.lines)-1].text != "" {
 		r.lines = append(r.lines, line{depth: min(r.depth, r.lines[len(r.lines)-1].depth)})
 	}
-	l := line{text: text, plain: plain(text), depth: r.depth, coloured: r.coloured, marked: r.marked > 0}
+
+	l := line{text: text, plain: normaliseSpaces(text), depth: r.depth, coloured: r.coloured, marked: r.marked > 0}
 	r.coloured = false
 	if text != "" {
 		r.blank = false
-		l.startsQuotedMail, r.cutDue = r.cutDue, false
-		l.intro = r.introduces()
+		l.startsQuotedMail = r.cutDue
+		r.cutDue = false
+		l.intro = r.inAttribution()
 	}
 	r.lines = append(r.lines, l)
 }
 
-// flush ends the line if there is something in it.
+// flush ends the current line unless it is empty.
 func (r *renderer) flush() {
 	if r.cur.Len() > 0 { // a lone &nbsp; keeps a line open
 		r.newline()
 	}
-	r.pending = false
+	r.spaceDue = false
 }
 
-// introduces reports whether the text stands where a client puts the line above a quote.
-func (r *renderer) introduces() bool {
-	return slices.ContainsFunc(r.stack, func(e element) bool { return e.intro || e.container && !e.quoteMet && r.depth == 0 })
+// inAttribution reports whether the open elements mark the current text as an attribution.
+func (r *renderer) inAttribution() bool {
+	return slices.ContainsFunc(r.stack, func(e element) bool {
+		return e.intro || (e.container && !e.quoteMet && r.depth == 0)
+	})
 }
 
 func (r *renderer) start(t html.Token) {
-	if block(t.DataAtom) {
+	if isBlock(t.DataAtom) {
 		r.flush()
 	}
 	r.closeImplied(t.DataAtom)
@@ -289,41 +296,47 @@ func (r *renderer) start(t html.Token) {
 	}
 
 	nestedList := len(r.lists) > 0 && (t.DataAtom == atom.Ul || t.DataAtom == atom.Ol)
-	margin := spaced(t) && !nestedList
+	margin := hasMargin(t) && !nestedList
 	r.blank = r.blank || margin
 
-	empty := slices.Contains(emptyElements, t.DataAtom) || t.Type == html.SelfClosingTagToken && !block(t.DataAtom)
-	if !empty && len(r.stack) < mostDepth {
+	empty := slices.Contains(emptyElements, t.DataAtom) || (t.Type == html.SelfClosingTagToken && !isBlock(t.DataAtom))
+	if !empty && len(r.stack) < maxDepth {
 		r.push(t, margin)
 	}
 }
 
 func (r *renderer) push(t html.Token, margin bool) {
-	e := element{name: t.Data, spaced: margin, skip: slices.Contains(hiddenElements, t.DataAtom), pre: t.DataAtom == atom.Pre, coloured: coloured(t)}
+	e := element{
+		name:     t.Data,
+		spaced:   margin,
+		skip:     slices.Contains(hiddenElements, t.DataAtom),
+		pre:      t.DataAtom == atom.Pre,
+		coloured: coloured(t),
+	}
 	e.struck = struckOut(t)
 
 	switch t.DataAtom {
 	case atom.A:
 		e.target = attr(t, "href")
-		r.said.Reset()
+		r.linkText.Reset()
 	case atom.Ul, atom.Ol:
 		r.startList(t)
 	case atom.Table:
 		r.startTable()
 	}
 
-	switch quoteMark(t) {
-	case markCut:
+	switch quoteRoleOf(t) {
+	case roleCut:
 		r.cutDue = true
-	case markQuote:
+	case roleQuote:
 		r.flush()
 		e.quote = true
 		e.marked = t.DataAtom != atom.Blockquote || attr(t, "type") != "" || attr(t, "cite") != "" || attr(t, "class") != ""
 		r.quoteBegins(len(r.stack))
-	case markIntro:
+	case roleIntro:
 		r.flush()
 		e.intro = true
-	case markContainer:
+	case roleContainer:
 		r.flush()
 		e.container = true
 	}
@@ -351,6 +364,7 @@ func (r *renderer) count(e element, by int) {
 	if e.pre {
 		r.pre += by
 	}
+
 	if e.quote {
 		r.depth += by
 	}
@@ -359,9 +373,9 @@ func (r *renderer) count(e element, by int) {
 	}
 }
 
-// finish closes an element, and those inside that were never closed. An end without a start is ignored.
+// finish handles an end tag, closing any unclosed children. Unmatched end tags are ignored.
 func (r *renderer) finish(t html.Token) {
-	if block(t.DataAtom) {
+	if isBlock(t.DataAtom) {
 		r.flush()
 	}
 	for i := len(r.stack) - 1; i >= 0; i-- {
@@ -438,7 +452,7 @@ func impliedEnd(next atom.Atom, open int, name func(int) string) int {
 	return -1
 }
 
-// rule renders a line across the page, which several clients put above the mail they answer.
+// rule renders <hr>, which several clients put above the quoted message.
 func (r *renderer) rule(t html.Token) {
 	switch attr(t, "id") {
 	case "stopSpelling", "zwchr": // Hotmail; Zimbra
@@ -451,27 +465,29 @@ func (r *renderer) rule(t html.Token) {
 	}
 }
 
-// noMargin are styles of paragraphs that stand like lines.
+// noMargin matches styles with a zero vertical margin.
 var noMargin = pattern(`(^|;)\s*margin(-(top|bottom):\s*0|:\s*0[a-z%.0]*(\s+\S+(\s+0[a-z%.0]*(\s+\S+)?)?)?\s*(;|!|$))`)
 
-// spaced reports whether an element has a margin. Paragraphs may have none: several programs make one of each line.
-func spaced(t html.Token) bool {
+// hasMargin reports whether an element has a vertical margin. Several clients make each line a
+// paragraph without one.
+func hasMargin(t html.Token) bool {
 	switch t.DataAtom {
 	case atom.H1, atom.H2, atom.H3, atom.H4, atom.Ul, atom.Ol, atom.Table, atom.Pre:
 		return true
 	case atom.P:
-		return !strings.Contains(strings.ToLower(attr(t, "class")), "mso") && !noMargin().MatchString(strings.ToLower(attr(t, "style")))
+		fromOffice := strings.Contains(strings.ToLower(attr(t, "class")), "mso")
+		return !fromOffice && !noMargin().MatchString(strings.ToLower(attr(t, "style")))
 	}
 	return false
 }
 
-// Elements that have no content and show nothing, and those whose content isn't for people.
+// Void elements that render nothing, and elements whose content is not displayed.
 var (
 	emptyElements  = []atom.Atom{atom.Input, atom.Meta, atom.Link, atom.Base, atom.Area, atom.Col, atom.Wbr, atom.Embed, atom.Source, atom.Track, atom.Param}
 	hiddenElements = []atom.Atom{atom.Script, atom.Style, atom.Head, atom.Title, atom.Template, atom.Noscript, atom.Object, atom.Svg, atom.Select, atom.Textarea, atom.Math}
 )
 
-func block(a atom.Atom) bool {
+func isBlock(a atom.Atom) bool {
 	switch a {
 	case atom.Address, atom.Article, atom.Aside, atom.Blockquote, atom.Body, atom.Center, atom.Dd, atom.Div, atom.Dl, atom.Dt,
 		atom.Fieldset, atom.Footer, atom.Form, atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6, atom.Header, atom.Hr, atom.Li,
@@ -505,12 +521,12 @@ var metaLabel = pattern(`(?i)<meta[^>]{0,200}charset\s*=\s*["']?\s*([a-z0-9_:.-]
 
 var redOrGreen = pattern(`(?i)^#?(red|ff0000|c00000|00b050|green);|(^|;)\s*color:\s*(red|#ff0000|#f00|#c00000|#00b050|green|rgb\(255, ?0, ?0\)|rgb\(192, ?0, ?0\)|rgb\(0, ?176, ?80\))`)
 
-// coloured reports whether an element's text is in a colour in which people answer.
+// coloured reports whether an element's text is red or green, the usual colours of inline replies.
 func coloured(t html.Token) bool {
 	return len(t.Attr) > 0 && redOrGreen().MatchString(attr(t, "color")+";"+attr(t, "style"))
 }
 
-// metaCharset finds the charset that HTML names itself.
+// metaCharset returns the charset declared in a <meta> tag, or "".
 func metaCharset(b []byte) string {
 	b = b[:min(len(b), 4096)]
 	if m := metaLabel().FindSubmatch(bytes.ToLower(b)); m != nil && string(m[1]) != "utf-16" && string(m[1]) != "unicode" {

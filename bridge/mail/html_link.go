@@ -8,18 +8,18 @@ import (
 	"golang.org/x/net/html"
 )
 
-// mostTarget is the longest address of a link that is shown.
-const mostTarget = 2000
+// maxURLLength is the length of the longest link target that is shown.
+const maxURLLength = 2000
 
-// link writes where a link leads behind its text, as mail programs do in plain text, unless the text says it already.
+// link appends " <target>" after a link's text, unless the text already contains the target.
 func (r *renderer) link(target string) {
 	if target == "" || r.skip > 0 {
 		return
 	}
 
-	said := strings.TrimSpace(r.said.String())
-	r.said.Reset()
-	if said == "" {
+	label := strings.TrimSpace(r.linkText.String())
+	r.linkText.Reset()
+	if label == "" {
 		return
 	}
 
@@ -27,14 +27,14 @@ func (r *renderer) link(target string) {
 	if to, ok := strings.CutPrefix(target, "mailto:"); ok {
 		target, _, _ = strings.Cut(to, "?")
 	}
-	if target == "" || strings.Contains(bareLink(said), bareLink(target)) {
+	if target == "" || strings.Contains(bareLink(label), bareLink(target)) {
 		return
 	}
 	r.text(" <" + target + ">")
-	r.said.Reset()
+	r.linkText.Reset()
 }
 
-// linkTarget is the address of a link to another page or to somebody's mail; "" for a place on the page, a script and all else.
+// linkTarget returns href cleaned up if it is an http, https or mailto URL, and "" otherwise.
 func linkTarget(href string) string {
 	href = strings.TrimSpace(strings.Map(func(c rune) rune {
 		if c <= ' ' || c == '<' || c == '>' {
@@ -42,37 +42,38 @@ func linkTarget(href string) string {
 		}
 		return c
 	}, clean(href)))
+
 	scheme, rest, ok := strings.Cut(href, ":")
 	scheme = strings.ToLower(scheme)
-	if !ok || len(href) > mostTarget || rest == "" || scheme != "http" && scheme != "https" && scheme != "mailto" {
+	if !ok || len(href) > maxURLLength || rest == "" || (scheme != "http" && scheme != "https" && scheme != "mailto") {
 		return ""
 	}
 	return scheme + ":" + rest
 }
 
-// bareLink is a link without what people leave out.
+// bareLink strips the scheme, "www." and a trailing slash, for comparison.
 func bareLink(s string) string {
 	s = strings.ToLower(strings.TrimSpace(s))
 	s = strings.TrimPrefix(strings.TrimPrefix(s, "https://"), "http://")
 	return strings.TrimSuffix(strings.TrimPrefix(s, "www."), "/")
 }
 
-// picture keeps the place of a picture that came with the mail. Message.namePictures gives it its name.
+// picture writes a placeholder for an inline image. Message.namePictures fills in the file name.
 func (r *renderer) picture(t html.Token) {
 	if id, ok := strings.CutPrefix(attr(t, "src"), "cid:"); ok && !strings.ContainsAny(id, "[]\r\n") {
 		r.text("[cid:" + id + "]")
 	}
 }
 
-// Outlook writes the same into its plain text.
-var pictureMark = pattern(`\[cid:([^\[\]\s]{1,300})\]`)
+// cidPlaceholder matches inline image placeholders, which Outlook also writes in plain text.
+var cidPlaceholder = pattern(`\[cid:([^\[\]\s]{1,300})\]`)
 
-// namePictures puts the names of pictures where the text shows their places.
+// namePictures replaces cid placeholders with the images' file names.
 func (m *Message) namePictures(text string) string {
 	const maxNamed = 1000
 
 	count := 0
-	return pictureMark().ReplaceAllStringFunc(text, func(mark string) string {
+	return cidPlaceholder().ReplaceAllStringFunc(text, func(mark string) string {
 		count++
 		if count > maxNamed {
 			return "[picture]"

@@ -60,9 +60,9 @@ func listStyle(t html.Token) string {
 	css := strings.ToLower(attr(t, "style"))
 
 	switch kind := attr(t, "type"); {
-	case contains(css, []string{"lower-alpha", "lower-latin"}):
+	case containsAny(css, []string{"lower-alpha", "lower-latin"}):
 		return "a"
-	case contains(css, []string{"upper-alpha", "upper-latin"}):
+	case containsAny(css, []string{"upper-alpha", "upper-latin"}):
 		return "A"
 	case strings.Contains(css, "lower-roman"):
 		return "i"
@@ -105,7 +105,7 @@ func reversed(t html.Token) bool {
 
 // countListItems returns the number of items of each reversed list, which is its first number.
 func countListItems(s string) []int {
-	if !contains(s, []string{"reversed", "REVERSED"}) {
+	if !containsAny(s, []string{"reversed", "REVERSED"}) {
 		return nil
 	}
 

@@ -142,6 +142,7 @@ func (t *table) rows(lines []line) []tableRow {
 		row.filled++
 		row.tallest = max(row.tallest, len(texts))
 	}
+
 	return rows
 }
 
@@ -173,6 +174,6 @@ func (row *tableRow) join(width int) []line {
 	}
 	row.pad(width)
 	result.text = strings.TrimSpace(strings.Join(row.columns, separator))
-	result.plain = plain(result.text)
+	result.plain = normaliseSpaces(result.text)
 	return []line{result}
 }

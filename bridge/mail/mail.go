@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package mail parses, classifies and composes e-mail. It does no I/O of its own.
+// Package mail parses, classifies and composes email. It does no I/O of its own.
 //
-// Parse takes a message apart, whatever its state; a message that can't be read is still a [Message], with the problems
-// named. Trim finds what the writer wrote and folds what was quoted, but never an answer between the quotes. Classify says
-// whether a person wrote it, and Candidates which ticket it may belong to. Compose makes the bytes of an outgoing mail, the
-// same ones for the same draft. Nothing here decides: verdicts and candidates are values for the domain.
+// [Parse] always returns a [Message], and lists any problems in it. [Trim] removes quoted text, but
+// never inline replies. [Classify] detects automatic messages, and [Candidates] lists the tickets
+// that a message may belong to. [Compose] encodes an outgoing message deterministically. Decisions
+// based on these results are left to cluster/desk.
 //
-// All input is hostile. Limits bound time, memory, depth and numbers; see DESIGN.md for the reasons behind the rules.
+// All input is untrusted, and time, memory, nesting depth and counts are limited. DESIGN.md
+// explains the rules.
 package mail
 
 import (
@@ -15,9 +16,9 @@ import (
 	"time"
 )
 
-// parseTime limits the work on one message. An ordinary mail takes milliseconds; this leaves room for the largest attachment on a machine that
-// is busy with other things.
-const parseTime = time.Minute
+// parseTimeout limits the time spent on one message. Parsing normally takes milliseconds, but this
+// allows for the largest attachment on a busy machine.
+const parseTimeout = time.Minute
 
 // limits bound the work that one message may cause.
 type limits struct {
@@ -28,7 +29,7 @@ type limits struct {
 	text        int // bytes of text kept for each of plain text and HTML
 }
 
-// The limits of a mail, and of one that is attached to another.
+// Limits for top-level and attached messages.
 var (
 	outerLimits = limits{parts: 1000, depth: 100, header: 1 << 20, attachments: 500, text: 2 << 20}
 	innerLimits = limits{parts: 200, depth: 20, header: 64 << 10, attachments: 50, text: 256 << 10}
@@ -37,24 +38,24 @@ var (
 // Problem names what is missing from a message that could not be read fully.
 type Problem string
 
-// The problems.
+// Problems that Parse reports.
 const (
 	ProblemHeader      Problem = "header"      // longer than the limit: the rest was skipped
-	ProblemTime        Problem = "time"        // the time was over
+	ProblemTime        Problem = "time"        // parsing timed out
 	ProblemParts       Problem = "parts"       // too many parts
 	ProblemDepth       Problem = "depth"       // nested too deep
 	ProblemAttachments Problem = "attachments" // too many: the rest isn't listed
 	ProblemText        Problem = "text"        // longer than the limit: the rest was cut off
-	ProblemBoundary    Problem = "boundary"    // a multipart whose boundary never came; its text was recovered
+	ProblemBoundary    Problem = "boundary"    // a multipart's boundary is missing; its text was recovered
 	ProblemEnd         Problem = "end"         // ends in the middle of a multipart
-	ProblemRead        Problem = "read"        // the source failed
-	ProblemCrash       Problem = "crash"       // the parser itself failed
+	ProblemRead        Problem = "read"        // reading the input failed
+	ProblemCrash       Problem = "crash"       // the parser panicked
 )
 
-// Address is a mailbox: a name, which may be empty or lie, and an address.
+// Address is an email address with an optional, untrusted display name.
 type Address struct{ Name, Addr string }
 
-// String gives the address as people read it.
+// String formats the address for display.
 func (a Address) String() string {
 	switch {
 	case a.Name == "":
@@ -67,18 +68,18 @@ func (a Address) String() string {
 
 // Attachment describes a part that isn't shown as text. [Extract] gives its content.
 type Attachment struct {
-	Name      string // never with a path or controls; made up when the sender gave none
-	Type      string // media type as the sender said, lower case
+	Name      string // sanitised; generated if the sender gave none
+	Type      string // declared media type, in lower case
 	ContentID string // without the angle brackets
 	Inline    bool   // shown within the HTML
 	Size      int64  // bytes after decoding
-	Flagged   bool   // of a kind that runs: one more click
-	Cut       bool   // the message ended within it
-	In        int    // the number, from 1, of the forwarded mail or winmail.dat that it was in; 0 = none
-	At        int    // its place there, from 0
+	Flagged   bool   // potentially executable, so downloading needs confirmation
+	Cut       bool   // truncated
+	In        int    // 1-based index of the enclosing message or winmail.dat; 0 = none
+	At        int    // 0-based index within that container
 }
 
-// Message is a message taken apart.
+// Message is a parsed email.
 type Message struct {
 	Header Header
 
@@ -94,15 +95,15 @@ type Message struct {
 	References []string
 
 	Text        string // plain text as sent, or made from the HTML
-	HTML        string // as sent: hostile
-	HTMLWhole   bool   // the HTML holds all that Text holds
+	HTML        string // as sent, not sanitised
+	HTMLWhole   bool   // every text section has an HTML version
 	Attachments []Attachment
-	Forwarded   []*Message // mails that are attached
+	Forwarded   []*Message // attached messages
 	Problems    []Problem
 
 	report   string // the machine-readable part of a multipart/report
-	returned Header // header of the message that a report gives back
-	root     media  // content type of the whole
+	returned Header // header of the original message in a bounce
+	root     media  // top-level Content-Type
 }
 
 func (m *Message) problem(p Problem) {

@@ -20,13 +20,13 @@ type media struct {
 
 func (m media) is(prefix string) bool { return strings.HasPrefix(m.value, prefix) }
 
-// isMail reports whether a media type is that of a whole mail.
+// isMail reports whether mediaType denotes an attached message.
 func isMail(mediaType string) bool {
 	return mediaType == "message/rfc822" || mediaType == "message/global"
 }
 
-// parseMedia reads a value with parameters. It takes what breaks mime.ParseMediaType: no quotes, quotes that never end,
-// double semicolons, doubled parameters, a stray word.
+// parseMedia is a lenient mime.ParseMediaType. It accepts missing or unterminated quotes, repeated
+// semicolons, duplicate parameters and stray words.
 func parseMedia(s string) media {
 	value, rest, _ := strings.Cut(s, ";")
 	value, _, _ = strings.Cut(strings.TrimSpace(value), " ")
@@ -35,11 +35,13 @@ func parseMedia(s string) media {
 	if len(m.value) > 100 {
 		m.value = ""
 	}
+
 	if rest == "" { // "text/plain charset=utf-8"
 		if _, after, ok := strings.Cut(strings.TrimSpace(s), " "); ok && strings.Contains(after, "=") {
 			rest = after
 		}
 	}
+
 	for n := 0; rest != "" && n < 100; n++ {
 		var key, val string
 		key, val, rest = nextParam(rest)
@@ -47,44 +49,50 @@ func parseMedia(s string) media {
 			m.params[key] = val
 		}
 	}
-	m.join()
+
+	m.joinContinuations()
 	return m
 }
 
-// nextParam cuts one parameter off.
+// nextParam parses the first parameter in s.
 func nextParam(s string) (key, val, rest string) {
 	s = strings.TrimLeft(s, "; \t")
 	eq := strings.IndexByte(s, '=')
-	if semi := strings.IndexByte(s, ';'); eq < 0 || semi >= 0 && semi < eq {
+	if semi := strings.IndexByte(s, ';'); eq < 0 || (semi >= 0 && semi < eq) {
 		_, rest, _ = strings.Cut(s, ";")
 		return "", "", rest
 	}
+
 	key = strings.ToLower(strings.TrimSpace(s[:eq]))
 	if i := strings.LastIndexAny(key, " \t"); i >= 0 {
 		key = key[i+1:]
 	}
+
 	s = strings.TrimLeft(s[eq+1:], " \t")
 	if !strings.HasPrefix(s, `"`) {
 		val, rest, _ = strings.Cut(s, ";")
 		return key, strings.TrimSpace(val), rest
 	}
+
 	val, rest = unquote(s[1:])
 	return key, val, rest
 }
 
-// join puts the pieces of long and encoded parameters together (RFC 2231 §3, §4).
-func (m *media) join() {
+// joinContinuations reassembles and decodes extended parameters (RFC 2231 §3, §4).
+func (m *media) joinContinuations() {
 	type piece struct {
 		n       int
 		encoded bool
 		val     string
 	}
+
 	pieces := map[string][]piece{}
 	for key, val := range m.params {
 		base, tail, ok := strings.Cut(key, "*")
 		if !ok || base == "" {
 			continue
 		}
+
 		delete(m.params, key)
 		tail, encoded := strings.CutSuffix("*"+tail, "*")
 		n, err := strconv.Atoi(strings.TrimPrefix(tail, "*"))
@@ -93,6 +101,7 @@ func (m *media) join() {
 		}
 		pieces[base] = append(pieces[base], piece{n, encoded, val})
 	}
+
 	for base, all := range pieces {
 		slices.SortFunc(all, func(a, b piece) int { return cmp.Compare(a.n, b.n) })
 		label := ""
@@ -100,9 +109,11 @@ func (m *media) join() {
 		for i, p := range all {
 			if p.encoded && i == 0 {
 				if parts := strings.SplitN(p.val, "'", 3); len(parts) == 3 {
-					label, p.val = parts[0], parts[2]
+					label = parts[0]
+					p.val = parts[2]
 				}
 			}
+
 			if p.encoded {
 				if un, err := url.PathUnescape(p.val); err == nil {
 					p.val = un
@@ -110,11 +121,13 @@ func (m *media) join() {
 			}
 			raw = append(raw, p.val...)
 		}
+
 		m.params[base] = decodeCharset(raw, label)
 	}
 }
 
-// fileName gives a part's name, made safe: no path, no controls, at most 120 characters.
+// fileName returns a part's file name without paths or control characters, at most 120 characters
+// long.
 func fileName(disposition, content media) string {
 	return cmp.Or(safeName(decodeWords(disposition.params["filename"])), safeName(decodeWords(content.params["name"])))
 }
@@ -124,12 +137,14 @@ func safeName(s string) string {
 	if i := strings.LastIndexAny(s, `/\`); i >= 0 {
 		s = s[i+1:]
 	}
+
 	s = strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`<>:"|?*`, r) || !unicode.IsPrint(r) {
 			return '_'
 		}
 		return r
 	}, s)
+
 	s = strings.TrimLeft(strings.TrimSpace(s), ".")
 	ext := path.Ext(s)
 	if len([]rune(s)) > 120 && len([]rune(ext)) < 20 {
@@ -138,8 +153,8 @@ func safeName(s string) string {
 	return clip(s, 120)
 }
 
-// madeUpName names a part whose sender gave no name.
-func madeUpName(n int, mediaType string) string {
+// defaultFileName generates a name for an unnamed part.
+func defaultFileName(n int, mediaType string) string {
 	kind, sub, _ := strings.Cut(mediaType, "/")
 	ext := ""
 	switch {
@@ -150,17 +165,19 @@ func madeUpName(n int, mediaType string) string {
 	case mediaType == "text/plain":
 		ext = ".txt"
 	case kind == "image" || kind == "audio" || kind == "video" || mediaType == "application/pdf" || mediaType == "text/html":
-		if sub, _, _ = strings.Cut(sub, "+"); safeExt().MatchString(sub) {
+		sub, _, _ = strings.Cut(sub, "+")
+		if safeExt().MatchString(sub) {
 			ext = "." + sub
 		}
 	}
+
 	return "attachment-" + strconv.Itoa(n) + ext
 }
 
 var safeExt = pattern(`^[a-z0-9]{1,5}$`)
 
-// runs knows the names of files that do something when they are opened.
-func runs(name string) bool {
+// isExecutable reports whether a file with this extension can run code when opened.
+func isExecutable(name string) bool {
 	switch strings.ToLower(path.Ext(strings.TrimRight(name, ". "))) {
 	case ".exe", ".com", ".scr", ".pif", ".msi", ".msp", ".bat", ".cmd", ".ps1", ".vbs", ".vbe", ".js", ".jse", ".wsf", ".wsh", ".hta",
 		".cpl", ".jar", ".lnk", ".url", ".reg", ".iso", ".img", ".vhd", ".chm", ".scf", ".dll", ".app", ".command", ".desktop", ".sh",

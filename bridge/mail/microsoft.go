@@ -29,9 +29,9 @@ func microsoftHop(received, by string) hop {
 	from := receivedFrom().FindStringSubmatch(received)
 
 	switch {
-	case from == nil, within(by, microsoftInbound):
+	case from == nil, inDomains(by, microsoftInbound):
 		return hopExternal
-	case !within(from[1], microsoftHosts), within(from[1], microsoftOutbound):
+	case !inDomains(from[1], microsoftHosts), inDomains(from[1], microsoftOutbound):
 		return hopExternal
 	case mailboxSubmission().MatchString(received):
 		return hopSubmission
@@ -44,7 +44,7 @@ func microsoftHop(received, by string) hop {
 func passedOnByRule(m *Message) bool {
 	h := m.Header
 	from := m.FromAddress()
-	mailboxes := addresses(h.All("X-MS-Exchange-Inbox-Rules-Loop"))
+	mailboxes := parseAddressList(h.All("X-MS-Exchange-Inbox-Rules-Loop"))
 	source := strings.ToLower(h.Raw("X-MS-Exchange-Generated-Message-Source"))
 	if len(mailboxes) == 0 && !strings.Contains(source, "mailbox rules agent") {
 		return false

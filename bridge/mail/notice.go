@@ -7,10 +7,11 @@ import (
 	"unicode/utf8"
 )
 
-// What organisations, virus scanners and lists put below a mail. Legal notices are all alike in what they speak of, whatever their
-// language: a mail, whom it is for, what is secret, a mistake, and what to do then.
+// Patterns for footers added by organisations, virus scanners and mailing lists. Legal disclaimers
+// share the same topics in every language: the intended recipient, confidentiality, receipt in
+// error, and what to do about it.
 var (
-	noticeSubjects = []func(string) bool{
+	disclaimerTopics = []func(string) bool{
 		anyOf("intended recipient", "intended solely", "intended only", "solely for", "addressee", "whom it is addressed", "whom they are addressed", "adressat", "empfänger", "destinat", "geadresseerde", "bestemd voor", "mottagare", "modtager", "mottaker",
 			"vastaanottaj", "adresat", "odbiorc", "příjemc", "adresát", "príjemc", "címzett", "получател", "адресат", "одержувач", "alıcı", "παραλήπτ", "受信者", "名宛人", "收件人", "수신인", "수신자", "المستلم", "المرسل إليه", "נמען"),
 		anyOf("confidential", "privileged", "vertraulich", "confidentiel", "confidencia", "riservat", "confidenzial", "vertrouwelijk", "konfidenti", "fortrolig", "konfidensiel", "luottamuksel", "poufn", "důvěrn", "dôvern", "bizalmas", "confidențial", "confidenţial",
@@ -22,7 +23,7 @@ var (
 	}
 	aboutMail = anyOf("mail", "message", "nachricht", "courriel", "mensaje", "correo", "messaggio", "mensagem", "bericht", "e-post", "epost", "mejl", "meddel", "melding", "viesti", "sähköposti", "wiadomoś", "zpráv", "správ", "üzenet", "levél", "mesaj", "письм", "сообщен", "лист", "повідомл", "posta",
 		"ileti", "μήνυμα", "neges", "e-bost", "メール", "邮件", "郵件", "메일", "رسالة", "البريد", "הודעה", "מייל")
-	// Both patterns below are slow, so these words are looked for first.
+	// Keyword prefilters for the slow patterns below.
 	aboutScans = anyOf("vir", "vír", "wirus", "вирус", "вірус", "ιού", "scan", "threat", "malware", "clean", "detection engine", "eset", "database")
 	aboutPrint = anyOf("environment", "umwelt", "environnement", "planète", "ambiente", "milieu", "milj", "ympäristö", "środowisk", "prostředí", "környezet", "registered", "because you are subscribed", "unsubscribe", "view this discussion")
 
@@ -30,43 +31,48 @@ var (
 		`believed to be clean|detection engine|(virus|signature) database|(scanned|checked|geprüft|überprüft|gescannt|vérifié\p{L}*|analysé\p{L}*|analizado|escaneado|controllat[oa]|analizzat[oa]|scansionat[oa]|verificado|gecontroleerd|gescand|kontrollera\p{L}*|kontrolleret|kontrollert|scannet|skannet|tarkist\p{L}*|sprawdzon\p{L}*|przeskanowan\p{L}*|zkontrolov\p{L}*|skontrolov\p{L}*|ellenőriz\p{L}*|verificat|scanat|проверен\p{L}*|перевірен\p{L}*|taran\p{L}*|ελέγχ\p{L}*)[^?]{0,80}` +
 		`(vir(us|en)\p{L}{0,3}|vírus|wirus\p{L}*|вирус\p{L}*|вірус\p{L}*|ιούς|threats|malware|content by|antivir\p{L}*|mailscanner|security)|(vir(us|en)|vírus|wirus|вирус|вірус)\p{L}*[^?]{0,80}(scanned|checked|geprüft|überprüft|vérifié\p{L}*|kontrolliert|controllat[oa]|gecontroleerd|sprawdzon\p{L}*|zkontrolov\p{L}*|проверен\p{L}*|ellenőriz\p{L}*)`)
 	scanner = pattern(`(?i)\b(avast|avg|norton|kaspersky|eset|nod32|mailscanner|mimecast|messagelabs|symantec|sophos|mcafee|barracuda|bitdefender|f-secure|clamav|forcepoint|websense|proofpoint|trend micro|dr\.?web|avira|mailcleaner|hornetsecurity|spamtitan|g data)\b`)
-	// Requests to save paper, the registers that an organisation is in, and how to leave a list.
+	// Requests to save paper, company registration details, and unsubscribe instructions.
 	smallPrint = pattern(`(?i)(environment|umwelt|environnement|planète|medio ambiente|ambiente|meio ambiente|milieu|miljö\p{L}*|miljøet|ympäristö\p{L}*|środowisk\p{L}*|prostředí|környezet\p{L}*)[^?]{0,40}(before|bevor|avant|antes|prima|voor|innan|før|ennen|zanim|než|mielőtt)[^?]{0,40}(print|druck|imprim|stamp|afdruk|skriv|tulost|druk|tisk|nyomtat)` +
 		`|(before|bevor|avant|antes|prima|voor\p{L}*|innan|før|ennen|zanim|než|mielőtt)[^?]{0,40}(print|druck|imprim|stamp|afdruk|skriv|tulost|druk|tisk|nyomtat)[^?]{0,60}(environment|umwelt|environnement|planète|ambiente|milieu|miljö|miljø|ympäristö|środowisk|prostředí|környezet)` +
 		`|charitable body, registered|registered (charity|in (england|scotland|wales|ireland))|registered office|you received this message because you are subscribed|to unsubscribe from this (group|list)|view this discussion (on the web )?(visit|at)`)
 	noticeTitle = pattern(`(?i)^[\s*_=-]*(legal )?(disclaimer|notice|confidentiality( notice)?|confidentiality and disclaimer|important( notice)?|haftungsausschluss|rechtlicher hinweis|hinweis|vertraulichkeitshinweis|avis( de confidentialité| important)?|aviso( legal| de confidencialidad\p{L}*)?|avviso( di riservatezza)?|vertrouwelijkheid|klauzula poufności)[\s*_:=.-]*$`)
 )
 
-// anyOf looks for pieces of words in a text in small letters.
+// anyOf returns a function that reports whether lower-case text contains any of the substrings.
 func anyOf(words ...string) func(string) bool {
-	return func(s string) bool { return contains(s, words) }
+	return func(s string) bool { return containsAny(s, words) }
 }
 
-// The longest notices, in bytes: legal ones, and all others.
+// Maximum lengths in bytes of legal disclaimers and of other footers.
 const (
-	longestNotice = 8000
-	longestNote   = 1000
+	maxDisclaimerBytes = 8000
+	maxFooterBytes     = 1000
 )
 
-// isNotice reports whether a paragraph was put below a mail by a program. Questions and sentences with "I" in them are a person's.
+// isNotice reports whether a paragraph is a boilerplate footer. Questions and first-person text
+// never are.
 func isNotice(s string) bool {
-	if len(s) > longestNotice || asks(s) {
+	if len(s) > maxDisclaimerBytes || hasQuestion(s) {
 		return false
 	}
+
 	lower := strings.ToLower(s)
-	return (legal(lower) || len(s) <= longestNote && scan(lower) || len(s) <= longestNote && aboutPrint(lower) && smallPrint().MatchString(lower)) && !personal().MatchString(s)
+	short := len(s) <= maxFooterBytes
+	boilerplate := isDisclaimer(lower) || (short && isScanNotice(lower)) || (short && aboutPrint(lower) && smallPrint().MatchString(lower))
+	return boilerplate && !firstPerson().MatchString(s)
 }
 
-func scan(lower string) bool {
+func isScanNotice(lower string) bool {
 	return aboutScans(lower) && (aboutMail(lower) || scanner().MatchString(lower)) && scanned().MatchString(lower)
 }
 
-func legal(lower string) bool {
+func isDisclaimer(lower string) bool {
 	if !aboutMail(lower) {
 		return false
 	}
+
 	n := 0
-	for _, subject := range noticeSubjects {
+	for _, subject := range disclaimerTopics {
 		if subject(lower) {
 			n++
 		}
@@ -74,24 +80,30 @@ func legal(lower string) bool {
 	return n >= 2
 }
 
-// withoutNotice gives the end of a text without the notice that is its last paragraph, or the end of that; to if there is none.
-func withoutNotice(lines []line, from, to int) int {
+// noticeStart returns the index at which a boilerplate footer starts within the last paragraph of
+// lines[from:to]. Without a footer it returns to.
+func noticeStart(lines []line, from, to int) int {
 	start := to
 	for start > from && start > to-40 && lines[start-1].depth == 0 && strings.TrimSpace(lines[start-1].plain) != "" {
 		start--
 	}
+
 	for tries := 0; start < to && tries < 8; tries++ {
-		if isNotice(joined(lines[start:to])) {
-			return withoutTitle(lines, from, start)
+		if isNotice(unwrap(lines[start:to])) {
+			return includeTitle(lines, from, start)
 		}
-		for start++; start < to && !lineEnds(lines[start-1].plain); start++ { // what follows may be one by itself
+
+		// The footer may start at a later line of the paragraph.
+		start++
+		for start < to && !isHardBreak(lines[start-1].plain) {
+			start++
 		}
 	}
 	return to
 }
 
-// withoutTitle takes in the title of a notice that begins at a line.
-func withoutTitle(lines []line, from, start int) int {
+// includeTitle moves start up to include a heading such as "Disclaimer".
+func includeTitle(lines []line, from, start int) int {
 	for i := start - 1; i >= from; i-- {
 		if noticeTitle().MatchString(lines[i].plain) {
 			return i
@@ -103,14 +115,15 @@ func withoutTitle(lines []line, from, start int) int {
 	return start
 }
 
-// lineEnds reports whether a line ends where its writer ended it: with a sentence, or too early to have been wrapped.
-func lineEnds(s string) bool {
+// isHardBreak reports whether a line ends a sentence or is too short to have been wrapped.
+func isHardBreak(s string) bool {
 	s = strings.TrimSpace(s)
-	return utf8.RuneCountInString(s) < 50 || strings.HasSuffix(s, ".") || strings.HasSuffix(s, "!") || strings.HasSuffix(s, "?") || strings.HasSuffix(s, "。")
+	last, _ := utf8.DecodeLastRuneInString(s)
+	return utf8.RuneCountInString(s) < 50 || strings.ContainsRune(".!?。", last)
 }
 
-// joined is the text of wrapped lines.
-func joined(lines []line) string {
+// unwrap joins lines with spaces.
+func unwrap(lines []line) string {
 	var b strings.Builder
 	for _, l := range lines {
 		b.WriteString(strings.TrimSpace(l.plain))

@@ -60,6 +60,7 @@ func TestNoticesBelowTheTextAreFolded(t *testing.T) {
 					t.Errorf("%s: it shows\n%s", where, got)
 				}
 			}
+
 			page := `<div>I will come on Tuesday.</div><div><br></div><div>Mara</div><br><div class="gmail_quote"><div class="gmail_attr">x<br></div><blockquote class="gmail_quote">Would Tuesday suit you?</blockquote></div><br><p>` +
 				strings.ReplaceAll(strings.ReplaceAll(notice, "<", "&lt;"), "\n", "<br>") + "</p>"
 			if got := Trim("", page, TrimOptions{}).Text; got != text {

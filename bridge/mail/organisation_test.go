@@ -4,7 +4,7 @@ package mail
 
 import "testing"
 
-func TestWhoseADomainIs(t *testing.T) {
+func TestOrganisationalDomain(t *testing.T) {
 	for _, c := range []struct {
 		domain, from string
 		same, signs  bool
@@ -30,7 +30,7 @@ func TestWhoseADomainIs(t *testing.T) {
 		if got := (Address{Addr: "form@" + c.from}).SameSite(c.domain); got != c.same {
 			t.Errorf("%s belongs to %s: %t", c.from, c.domain, got)
 		}
-		if got := sameDomain(c.domain, c.from); got != c.signs {
+		if got := domainAligned(c.domain, c.from); got != c.signs {
 			t.Errorf("%s signs for %s: %t", c.domain, c.from, got)
 		}
 	}

@@ -11,17 +11,18 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// Page shows a message in a browser. It is made of a few tags of our own: nothing of the sender's HTML comes through but the text, where
-// links lead, and the structure. Nothing is loaded from elsewhere.
+// Page is a message rendered as safe HTML. It is rebuilt from an allowlist of tags, keeps only
+// text, link targets and structure, and loads no remote content.
 type Page struct {
 	HTML   string
-	Remote int // pictures on other servers, which were left out
+	Remote int // number of remote images omitted
 }
 
-// maxPage is the largest page that is made, in bytes.
+// maxPage is the output size in bytes at which rendering stops.
 const maxPage = 4 << 20
 
-// Page makes a page of the message. Picture gives the address of a picture that came with it, by its Content-ID; "" = it isn't there.
+// Page renders the message as safe HTML. picture maps a Content-ID to the inline image's URL, or to
+// "" if there is no such image.
 func (m *Message) Page(picture func(id string) string) Page {
 	if strings.TrimSpace(m.HTML) == "" || !m.HTMLWhole {
 		return Page{HTML: `<div class="as-typed">` + html.EscapeString(m.Text) + "</div>"}
@@ -31,26 +32,27 @@ func (m *Message) Page(picture func(id string) string) Page {
 	return Page{w.b.String(), w.remote}
 }
 
-// pageWriter writes our tags for the sender's.
+// pageWriter translates untrusted HTML to allowlisted tags.
 type pageWriter struct {
 	b       strings.Builder
 	picture func(string) string
 	remote  int
-	skip    int // elements within one that isn't shown
+	skip    int // nesting depth of hidden elements
 	stack   []pageElement
 }
 
-// pageElement is an element of the sender's that is open, and what we wrote for it.
+// pageElement is an open input element.
 type pageElement struct {
 	name     atom.Atom
-	tag      string // ours; "" = none
+	tag      string // output tag, if any
 	skip     bool
 	struck   bool   // its items or cells are struck out
 	styleEnd string // end tags of the styles within tag
 }
 
-// ourTags are the elements that are shown, as what. Headings would stand in the outline of the page around them.
-var ourTags = map[atom.Atom]string{
+// allowedTags maps input elements to output tags. Headings become divs, so that they stay out of
+// the surrounding page's outline.
+var allowedTags = map[atom.Atom]string{
 	atom.P: `div class="para"`, atom.Div: "div", atom.Center: "div", atom.Section: "div", atom.Article: "div", atom.Header: "div", atom.Footer: "div", atom.Address: "div",
 	atom.H1: `div class="para loud"`, atom.H2: `div class="para loud"`, atom.H3: `div class="para loud"`, atom.H4: `div class="para loud"`,
 	atom.B: "strong", atom.Strong: "strong", atom.I: "em", atom.Em: "em", atom.U: "u", atom.S: "s", atom.Strike: "s", atom.Del: "s", atom.Sub: "sub", atom.Sup: "sup",
@@ -58,8 +60,8 @@ var ourTags = map[atom.Atom]string{
 	atom.Table: "table", atom.Tr: "tr", atom.Td: "td", atom.Th: "td",
 }
 
-// around are the elements that one of ours has to stand in.
-var around = map[string]string{"li": "ul ol", "tr": "table", "td": "tr"}
+// requiredParents lists the valid parents of list and table tags.
+var requiredParents = map[string]string{"li": "ul ol", "tr": "table", "td": "tr"}
 
 func (w *pageWriter) run(s string) {
 	for t := range tokens(s) {
@@ -94,14 +96,16 @@ func (w *pageWriter) start(t html.Token) {
 		w.image(t)
 		return
 	}
-	if t.DataAtom == 0 || slices.Contains(emptyElements, t.DataAtom) || t.Type == html.SelfClosingTagToken || len(w.stack) >= mostDepth {
+
+	childless := slices.Contains(emptyElements, t.DataAtom) || t.Type == html.SelfClosingTagToken
+	if t.DataAtom == 0 || childless || len(w.stack) >= maxDepth {
 		return
 	}
 	if i := impliedEnd(t.DataAtom, len(w.stack), func(i int) string { return w.stack[i].name.String() }); i >= 0 {
 		w.close(i)
 	}
 
-	e := pageElement{name: t.DataAtom, skip: unseen(t)}
+	e := pageElement{name: t.DataAtom, skip: isHidden(t)}
 	switch {
 	case e.skip || w.skip > 0:
 	case t.DataAtom == atom.A:
@@ -110,8 +114,8 @@ func (w *pageWriter) start(t html.Token) {
 			e.tag = "a"
 			fmt.Fprintf(&w.b, `<a href="%s" target="_blank" rel="noopener noreferrer">`, html.EscapeString(to))
 		}
-	case ourTags[t.DataAtom] != "":
-		w.open(&e, ourTags[t.DataAtom]+structureAttributes(t))
+	case allowedTags[t.DataAtom] != "":
+		w.open(&e, allowedTags[t.DataAtom]+structureAttributes(t))
 	}
 	if !e.skip && w.skip == 0 {
 		w.style(&e, t)
@@ -139,7 +143,7 @@ func (w *pageWriter) style(e *pageElement, t html.Token) {
 		w.b.WriteString("<s>")
 		e.styleEnd = "</s>"
 	}
-	if coloured(t) && e.tag != "strong" { // people answer in red
+	if coloured(t) && e.tag != "strong" { // likely an inline reply
 		w.b.WriteString("<strong>")
 		e.styleEnd = "</strong>" + e.styleEnd
 	}
@@ -172,17 +176,17 @@ func structureAttributes(t html.Token) string {
 	return b.String()
 }
 
-// open writes a tag of ours where it may stand.
+// open writes a start tag, unless its required parent is missing.
 func (w *pageWriter) open(e *pageElement, tag string) {
 	name, _, _ := strings.Cut(tag, " ")
-	if need := around[name]; need != "" && !strings.Contains(" "+need+" ", " "+w.parent()+" ") {
+	if need := requiredParents[name]; need != "" && !strings.Contains(" "+need+" ", " "+w.parent()+" ") {
 		return
 	}
 	e.tag = name
 	w.b.WriteString("<" + tag + ">")
 }
 
-// parent is the innermost element of ours that is open.
+// parent returns the innermost open output tag, or "-".
 func (w *pageWriter) parent() string {
 	for i := len(w.stack) - 1; i >= 0; i-- {
 		if w.stack[i].tag != "" {
@@ -192,7 +196,7 @@ func (w *pageWriter) parent() string {
 	return "-"
 }
 
-// end closes an element with those inside that were never closed. An end without a start is ignored.
+// end handles an end tag, closing any unclosed children. Unmatched end tags are ignored.
 func (w *pageWriter) end(name atom.Atom) {
 	for i := len(w.stack) - 1; i >= 0 && name != 0; i-- {
 		if w.stack[i].name == name {
@@ -215,12 +219,12 @@ func (w *pageWriter) close(to int) {
 	w.stack = w.stack[:to]
 }
 
-// image shows a picture that came with the mail in its place. Others stay on their servers: to load them would tell the sender that
-// the mail was read.
+// image writes an inline image. Remote images are omitted to prevent read tracking.
 func (w *pageWriter) image(t html.Token) {
 	if w.skip > 0 {
 		return
 	}
+
 	alt := clip(oneLine(attr(t, "alt")), 300)
 	src := strings.TrimSpace(attr(t, "src"))
 	if id, ok := strings.CutPrefix(src, "cid:"); ok {
@@ -229,13 +233,15 @@ func (w *pageWriter) image(t html.Token) {
 			return
 		}
 	}
-	if w.remote++; alt != "" {
+
+	w.remote++
+	if alt != "" {
 		w.b.WriteString(html.EscapeString("[" + alt + "]"))
 	}
 }
 
-// unseen reports whether an element holds nothing for people.
-func unseen(t html.Token) bool {
+// isHidden reports whether an element's content must not be displayed.
+func isHidden(t html.Token) bool {
 	switch t.DataAtom {
 	case atom.Iframe, atom.Audio, atom.Video, atom.Canvas:
 		return true

@@ -60,6 +60,7 @@ func FuzzPage(f *testing.F) {
 				}
 				break
 			}
+
 			raw := string(z.Raw())
 			if kind == html.TextToken {
 				continue
@@ -67,6 +68,7 @@ func FuzzPage(f *testing.F) {
 			if !ours.MatchString(raw) {
 				t.Fatalf("%q came through", raw)
 			}
+
 			switch {
 			case kind == html.EndTagToken:
 				open--
@@ -74,6 +76,7 @@ func FuzzPage(f *testing.F) {
 				open++
 			}
 		}
+
 		if open != 0 && p.HTML != "" {
 			t.Errorf("%d elements are open", open)
 		}

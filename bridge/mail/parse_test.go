@@ -29,7 +29,7 @@ func parse(t testing.TB, s string) *Message {
 	return Parse(context.Background(), strings.NewReader(s))
 }
 
-// crlf gives a message the line ends it has on the wire.
+// crlf converts line endings to CRLF.
 func crlf(s string) string { return strings.ReplaceAll(s, "\n", "\r\n") }
 
 const letter = `Return-Path: <ann@reader.example>
@@ -74,10 +74,16 @@ This is an epilogue.
 
 func TestParse(t *testing.T) {
 	want := &Message{
-		From: []Address{{"Ann Lée", "ann@reader.example"}}, To: []Address{{"Main Library", "help@library.example"}, {"Desk, Second", "desk@library.example"}},
-		Subject: "Renewal of a book", Date: time.Date(2026, 2, 3, 10, 0, 0, 0, time.UTC), MessageID: "<1@reader.example>",
-		InReplyTo: []string{"<0@library.example>"}, References: []string{"<a@x>", "<b@x>"},
-		Text: "Please renew “Emma” for me, it is too long.", HTML: "<p>Please renew <b>Emma</b></p>", HTMLWhole: true,
+		From:        []Address{{"Ann Lée", "ann@reader.example"}},
+		To:          []Address{{"Main Library", "help@library.example"}, {"Desk, Second", "desk@library.example"}},
+		Subject:     "Renewal of a book",
+		Date:        time.Date(2026, 2, 3, 10, 0, 0, 0, time.UTC),
+		MessageID:   "<1@reader.example>",
+		InReplyTo:   []string{"<0@library.example>"},
+		References:  []string{"<a@x>", "<b@x>"},
+		Text:        "Please renew “Emma” for me, it is too long.",
+		HTML:        "<p>Please renew <b>Emma</b></p>",
+		HTMLWhole:   true,
 		Attachments: []Attachment{{Name: "Aus weisé.pdf", Type: "application/pdf", Size: 12}},
 	}
 	for name, in := range map[string]string{
@@ -145,9 +151,10 @@ func TestBrokenStructure(t *testing.T) {
 			if strings.TrimSpace(m.Text) != tc.text || len(m.Attachments) != tc.attachments {
 				t.Errorf("text %q, attachments %+v", m.Text, m.Attachments)
 			}
-			if (tc.problem == "") != (len(m.Problems) == 0) || tc.problem != "" && !slices.Contains(m.Problems, tc.problem) {
+			if (tc.problem == "") != (len(m.Problems) == 0) || (tc.problem != "" && !slices.Contains(m.Problems, tc.problem)) {
 				t.Errorf("problems %v, want %q", m.Problems, tc.problem)
 			}
+
 			for _, a := range m.Attachments {
 				if strings.ContainsAny(a.Name, `/\`) || a.Name == "" {
 					t.Errorf("name %q", a.Name)
@@ -162,6 +169,7 @@ func TestLimits(t *testing.T) {
 	for i := range 2000 {
 		fmt.Fprintf(&nested, "Content-Type: multipart/mixed; boundary=b%d\n\n--b%d\n", i, i)
 	}
+
 	for _, tc := range []struct {
 		name, in string
 		problem  Problem
@@ -202,7 +210,7 @@ type panicReader struct{}
 
 func (panicReader) Read([]byte) (int, error) { panic("a fault") }
 
-func TestFaultOfTheParserIsAProblem(t *testing.T) {
+func TestParserPanicIsReported(t *testing.T) {
 	if m := Parse(context.Background(), panicReader{}); !slices.Contains(m.Problems, ProblemCrash) {
 		t.Errorf("problems %v", m.Problems)
 	}
@@ -212,7 +220,7 @@ func TestAttachmentsAreStreamed(t *testing.T) {
 	var got bytes.Buffer
 	content := bytes.Repeat([]byte("0123456789abcdef\x00"), 5000)
 	in := "Content-Type: multipart/mixed; boundary=b\n\n--b\nContent-Type: image/png; name=a.png\nContent-Transfer-Encoding: base64\n\n" + wrapped(content) + "--b--\n"
-	m := parseFor(context.Background(), strings.NewReader(in), &wanted{to: &got})
+	m := parseAndExtract(context.Background(), strings.NewReader(in), &extraction{to: &got})
 	if len(m.Attachments) != 1 || m.Attachments[0].Name != "a.png" {
 		t.Fatalf("attachments %+v", m.Attachments)
 	}
@@ -223,8 +231,8 @@ func TestAttachmentsAreStreamed(t *testing.T) {
 
 func TestBinaryKeepsItsLineEnds(t *testing.T) {
 	var got bytes.Buffer
-	parseFor(context.Background(), strings.NewReader("Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: image/png\r\n\r\na\r\nb\rc\n\r\n--b--\r\n"),
-		&wanted{to: &got})
+	parseAndExtract(context.Background(), strings.NewReader("Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Type: image/png\r\n\r\na\r\nb\rc\n\r\n--b--\r\n"),
+		&extraction{to: &got})
 	if got.String() != "a\r\nb\rc\n" {
 		t.Errorf("got %q", got.String())
 	}
@@ -251,6 +259,7 @@ func TestCharsets(t *testing.T) {
 		}
 		return string(b)
 	}
+
 	russian := "Здравствуйте! Можно ли продлить книгу ещё на две недели?"
 	japaneseText := "こんにちは。この本の貸出期間を延長できますか。"
 	for _, tc := range []struct{ name, label, in, want string }{
@@ -306,7 +315,7 @@ func TestAddresses(t *testing.T) {
 		{`Ann Lee`, []Address{{"Ann Lee", ""}}},
 	} {
 		t.Run(tc.in, func(t *testing.T) {
-			if diff := cmp.Diff(tc.want, addresses([]string{tc.in})); diff != "" {
+			if diff := cmp.Diff(tc.want, parseAddressList([]string{tc.in})); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -323,6 +332,7 @@ func TestDates(t *testing.T) {
 			t.Errorf("%s: got %v", in, got)
 		}
 	}
+
 	for _, in := range []string{"", "yesterday", "Tue, 99 Feb 2026 10:00:00 +0000", "Mon, 1 Jan 0001 00:00:00 +0000"} {
 		if got := parseDate(in); !got.IsZero() {
 			t.Errorf("%q: got %v", in, got)
@@ -351,6 +361,7 @@ func FuzzParse(f *testing.F) {
 	f.Add([]byte("From x\nSubject : a\rb\n\n\x00"))
 	f.Add([]byte("Content-Type: multipart/report; boundary=\"b\"\n\n--b\n--b--\n"))
 	f.Add([]byte("Content-Type: multipart/mixed\n\n--aaaaaaa\n\n--aaaaaaa"))
+
 	f.Fuzz(func(t *testing.T, b []byte) {
 		w := &parser{limits: outerLimits}
 		w.limits.text = 64 << 10
@@ -358,6 +369,7 @@ func FuzzParse(f *testing.F) {
 		if slices.Contains(m.Problems, ProblemCrash) {
 			t.Fatal("the parser failed")
 		}
+
 		for _, s := range []string{m.Text, m.Subject, m.MessageID, m.HTML, m.FromAddress().String()} {
 			if !utf8.ValidString(s) || strings.IndexByte(s, 0) >= 0 {
 				t.Fatalf("not clean: %q", s)
@@ -375,7 +387,7 @@ func BenchmarkParseOrdinary(b *testing.B) {
 	}
 }
 
-// bigMail is one with an attachment, made while it is read.
+// bigMail streams a generated message with a large attachment.
 func bigMail(size int) io.Reader {
 	lines := io.LimitReader(repeat(strings.Repeat("QUJD", 19)+"\r\n"), int64(size))
 	return io.MultiReader(strings.NewReader(crlf("Subject: big\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\nSee the file.\n--b\nContent-Type: application/zip; name=a.zip\nContent-Transfer-Encoding: base64\n\n")), lines, strings.NewReader("\r\n--b--\r\n"))
@@ -385,8 +397,8 @@ type repeat string
 
 func (r repeat) Read(p []byte) (int, error) { return copy(p, r), nil }
 
-// gauge passes a mail on, and notes the most memory in use after each MiB. It collects the garbage first, so that the collector's own pace
-// doesn't count.
+// gauge is a reader that records peak heap use after each MiB. It runs the GC first, so that GC
+// pacing does not matter.
 type gauge struct {
 	io.Reader
 	unseen int
@@ -397,12 +409,14 @@ func (g *gauge) look() {
 	var m runtime.MemStats
 	runtime.GC()
 	runtime.ReadMemStats(&m)
-	g.most, g.unseen = max(g.most, m.HeapAlloc), 0
+	g.most = max(g.most, m.HeapAlloc)
+	g.unseen = 0
 }
 
 func (g *gauge) Read(p []byte) (int, error) {
 	n, err := g.Reader.Read(p)
-	if g.unseen += n; g.unseen > 1<<20 {
+	g.unseen += n
+	if g.unseen > 1<<20 {
 		g.look()
 	}
 	return n, err
@@ -447,6 +461,7 @@ func TestHTMLText(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", in, m.Text, want)
 		}
 	}
+
 	m := Parse(t.Context(), strings.NewReader("Content-Type: multipart/alternative; boundary=b\n\n--b\nContent-Type: text/plain\n\nThe button here leads nowhere.\n"+
 		"--b\nContent-Type: text/html\n\n<div>The button <a href='https://a.test/1'>here</a> leads nowhere.</div><div class=gmail_quote><div class=gmail_attr>Ana:</div><blockquote class=gmail_quote>x</blockquote></div>\n--b--\n"))
 	if got := m.Reply(TrimOptions{}).Text; got != "The button here <https://a.test/1> leads nowhere." {

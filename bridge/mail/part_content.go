@@ -12,22 +12,25 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// leaf handles a part without parts: text that is shown, a report, or an attachment.
-func (w *parser) leaf(p place, h Header, ct media, r io.Reader) {
+// leaf handles a non-multipart entity: body text, a report or an attachment.
+func (ps *parser) leaf(p partContext, h Header, ct media, r io.Reader) {
 	disposition := parseMedia(h.Raw("Content-Disposition"))
 	encoding := h.Raw("Content-Transfer-Encoding")
 	name := fileName(disposition, ct)
+	isReport := ct.value == "message/delivery-status" || ct.value == "message/disposition-notification" ||
+		ct.value == "message/feedback-report" || ct.value == "message/global-delivery-status"
+
 	switch {
-	case p.report && (ct.value == "message/delivery-status" || ct.value == "message/disposition-notification" || ct.value == "message/feedback-report" || ct.value == "message/global-delivery-status"):
-		raw, _ := capture(decodeTransfer(r, encoding), kept)
-		w.m.report = cmp.Or(w.m.report, decodeCharset(raw, ct.params["charset"]))
+	case p.report && isReport:
+		raw, _ := capture(decodeTransfer(r, encoding), maxCapture)
+		ps.m.report = cmp.Or(ps.m.report, decodeCharset(raw, ct.params["charset"]))
 	case ct.value == "text/rfc822-headers":
-		raw, _ := capture(decodeTransfer(r, encoding), kept)
-		w.m.keepReturned(raw)
+		raw, _ := capture(decodeTransfer(r, encoding), maxCapture)
+		ps.m.keepReturned(raw)
 	case (ct.value == "text/plain" || ct.value == "text/html") && disposition.value != "attachment" && (name == "" || p.top):
-		w.text(p, ct, encoding, r)
+		ps.text(p, ct, encoding, r)
 	default:
-		w.attachment(p, h, ct, disposition, name, decodeTransfer(r, encoding))
+		ps.attachment(p, h, ct, disposition, name, decodeTransfer(r, encoding))
 	}
 }
 
@@ -37,85 +40,94 @@ func (m *Message) keepReturned(b []byte) {
 	}
 }
 
-// text takes a part that is shown.
-func (w *parser) text(p place, ct media, encoding string, r io.Reader) {
-	room := w.limits.text
-	if w.textSize >= 2*room-utf8.UTFMax {
+// text decodes a body text part and adds it to the message.
+func (ps *parser) text(p partContext, ct media, encoding string, r io.Reader) {
+	room := ps.limits.text
+	if ps.textSize >= 2*room-utf8.UTFMax {
 		room = 0 // nothing more is kept, so nothing is decoded
 	}
 
 	raw, more := capture(r, room*2)
 	if more {
-		w.m.problem(ProblemText)
+		ps.m.problem(ProblemText)
 	}
-	if !plainDespite(raw, encoding) {
+	if !mislabelledBase64(raw, encoding) {
 		raw, _ = io.ReadAll(decodeTransfer(bytes.NewReader(raw), encoding))
 	}
+
 	label := ct.params["charset"]
 	if ct.value == "text/html" && label == "" {
 		label = metaCharset(raw)
 	}
 	text := decodeCharset(raw, label)
-	if w.textSize+len(text) > 2*room || len(text) > room {
-		w.m.problem(ProblemText)
-		left := min(room, max(0, 2*room-w.textSize))
+	if ps.textSize+len(text) > 2*room || len(text) > room {
+		ps.m.problem(ProblemText)
+		left := min(room, max(0, 2*room-ps.textSize))
 		text = desk.CutBytes(text, left)
 	}
-	w.textSize += len(text)
+	ps.textSize += len(text)
+
 	if ct.value == "text/plain" && strings.EqualFold(ct.params["format"], "flowed") {
 		text = unflow(text, strings.EqualFold(ct.params["delsp"], "yes"))
 	}
-	w.show(p, text, ct.value == "text/html")
+	ps.addText(p, text, ct.value == "text/html")
 }
 
-// show puts text into its section. Of alternatives of a kind the first wins; the
-// texts of a multipart that is an alternative follow each other.
-func (w *parser) show(p place, text string, html bool) {
-	if len(w.sections) == 0 || !p.alternative && !p.within {
-		w.sections = append(w.sections, section{})
+// addText adds text to its section. Among alternatives of the same type the first wins, while parts
+// nested in one alternative are concatenated.
+func (ps *parser) addText(p partContext, text string, html bool) {
+	if len(ps.sections) == 0 || (!p.alternative && !p.inAlternative) {
+		ps.sections = append(ps.sections, section{})
 	}
-	s := &w.sections[len(w.sections)-1]
+
+	s := &ps.sections[len(ps.sections)-1]
 	switch {
-	case html && (!s.hasHTML || p.within):
+	case html && (!s.hasHTML || p.inAlternative):
 		s.html = append(s.html, text...)
 		s.hasHTML = true
-	case !html && (!s.hasPlain || p.within):
+	case !html && (!s.hasPlain || p.inAlternative):
 		s.plain = append(s.plain, text...)
 		s.hasPlain = true
 	}
 }
 
-// attachment lists a part and passes its bytes on.
-func (w *parser) attachment(p place, h Header, ct, disposition media, name string, r io.Reader) {
+// attachment records an attachment, and copies it out if it is being extracted.
+func (ps *parser) attachment(p partContext, h Header, ct, disposition media, name string, r io.Reader) {
 	if name == "" {
-		name = madeUpName(len(w.m.Attachments)+1, ct.value)
+		name = defaultFileName(len(ps.m.Attachments)+1, ct.value)
 	}
+
 	a := Attachment{
 		Name: name, Type: ct.value, ContentID: strings.Trim(oneLine(toUTF8(h.Raw("Content-ID"))), "<> "),
-		Inline: disposition.value != "attachment" && h.Has("Content-ID"), Flagged: runs(name),
+		Inline: disposition.value != "attachment" && h.Has("Content-ID"), Flagged: isExecutable(name),
 	}
+
 	var seen sample
 	r = io.TeeReader(r, &seen)
-	index := len(w.m.Attachments)
-	listed := index < w.limits.attachments
+	index := len(ps.m.Attachments)
+	listed := index < ps.limits.attachments
 	if listed {
-		r = io.TeeReader(r, w.want.writer(w.in, index))
+		r = io.TeeReader(r, ps.want.writer(ps.in, index))
 	} else {
-		w.m.problem(ProblemAttachments)
+		ps.m.problem(ProblemAttachments)
 	}
+
 	if listed && !p.report {
-		w.openPart(index, ct.value, name, r)
+		ps.openPart(index, ct.value, name, r)
 	}
-	_, _ = io.Copy(io.Discard, r) // the source keeps its errors, and so does what is wanted
-	a.Size, a.Cut = seen.size, w.s.hit == -2 && len(w.s.open) > 0
+
+	_, _ = io.Copy(io.Discard, r) // source and extraction record their own errors
+	a.Size = seen.size
+	a.Cut = ps.s.hit == hitEOF && len(ps.s.open) > 0
 	if listed {
-		w.m.Attachments = append(w.m.Attachments, a)
+		ps.m.Attachments = append(ps.m.Attachments, a)
 	}
+
 	switch {
 	case isMail(ct.value):
-		w.m.keepReturned(seen.head)
-	case ct.is("text/") && w.spare == "" && w.spares < maxAttempts:
-		w.spares++
+		ps.m.keepReturned(seen.head)
+	case ct.is("text/") && ps.fallbackText == "" && ps.fallbacks < maxAttempts:
+		ps.fallbacks++
 		text := decodeCharset(seen.head, ct.params["charset"])
 		switch ct.value {
 		case "text/html":
@@ -123,11 +135,12 @@ func (w *parser) attachment(p place, h Header, ct, disposition media, name strin
 		case "text/calendar":
 			text = calendarText(text)
 		}
-		w.spare = text
+
+		ps.fallbackText = text
 	}
 }
 
-// sample counts what is written to it, and keeps the start.
+// sample is a writer that counts bytes and keeps the first 64 KiB.
 type sample struct {
 	head []byte
 	size int64
@@ -139,11 +152,11 @@ func (s *sample) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// finish puts the sections together.
-func (w *parser) finish() {
+// finish joins the sections into Text and HTML.
+func (ps *parser) finish() {
 	var plain, html []string
 	whole := true
-	for _, s := range w.sections {
+	for _, s := range ps.sections {
 		switch {
 		case len(bytes.TrimSpace(s.plain)) > 0:
 			plain = append(plain, bestAlternative(string(s.plain), string(s.html)))
@@ -155,19 +168,20 @@ func (w *parser) finish() {
 			html = append(html, string(s.html))
 		}
 	}
-	w.m.Text = w.m.namePictures(strings.Join(plain, "\n\n"))
-	w.m.HTML = strings.Join(html, "\n")
-	w.m.HTMLWhole = whole && len(html) > 0
-	w.addWithin()
-	if strings.TrimSpace(w.m.Text) == "" {
-		w.m.Text = w.spare
+
+	ps.m.Text = ps.m.namePictures(strings.Join(plain, "\n\n"))
+	ps.m.HTML = strings.Join(html, "\n")
+	ps.m.HTMLWhole = whole && len(html) > 0
+	ps.addNested()
+	if strings.TrimSpace(ps.m.Text) == "" {
+		ps.m.Text = ps.fallbackText
 	}
 }
 
 // bestAlternative returns the plain text, unless the HTML has struck-out text or a data table: mail
 // clients drop the strike-through and the columns from their plain alternative.
 func bestAlternative(plain, html string) string {
-	if contains(strings.ToLower(html), []string{"<s>", "<s ", "<strike", "<del", "line-through", "<table"}) {
+	if containsAny(strings.ToLower(html), []string{"<s>", "<s ", "<strike", "<del", "line-through", "<table"}) {
 		if r := render(html); r.formatted {
 			return joinLines(r.lines)
 		}
@@ -175,7 +189,8 @@ func bestAlternative(plain, html string) string {
 	return strings.TrimRight(plain, "\n")
 }
 
-// unflow joins the lines of format=flowed (RFC 3676 §4). Quoted lines keep their breaks: the rules for quotes read lines.
+// unflow decodes format=flowed (RFC 3676 §4). Quoted lines keep their breaks, because quote
+// detection works on lines.
 func unflow(s string, delsp bool) string {
 	var out strings.Builder
 	for more := true; more; {
@@ -184,7 +199,7 @@ func unflow(s string, delsp bool) string {
 
 		quoted := strings.HasPrefix(l, ">")
 		if !quoted {
-			l = strings.TrimPrefix(l, " ") // stuffed
+			l = strings.TrimPrefix(l, " ") // undo space-stuffing
 		}
 		flows := strings.HasSuffix(l, " ") && l != "-- " && !quoted && more
 		if flows {
@@ -199,5 +214,6 @@ func unflow(s string, delsp bool) string {
 			out.WriteByte('\n')
 		}
 	}
+
 	return out.String()
 }

@@ -7,31 +7,34 @@ import (
 	"strings"
 )
 
-// quotedMail is a mail within the text of another one: answered or forwarded.
+// quotedMail locates a quoted or forwarded message within a body.
 type quotedMail struct {
-	from, body, to int // its lines, the first of its text, the end
+	from, body, to int // line indexes: header start, body start, end
 }
 
-// quotedMails finds the mails in a text from a line on, the newest first, whether they are marked or not. What stands above the first client's
-// line is a mail too.
+// quotedMails splits lines[from:] into messages, newest first, whether or not they have quote
+// prefixes. Text above the first attribution counts as a message too.
 func quotedMails(lines []line, from int) []quotedMail {
-	bare := withoutMarks(lines)
-	intros := introductions(bare)
+	bare := stripQuoting(lines)
+	intros := findAttributions(bare)
 	found := []quotedMail{{from, from, len(lines)}}
 	for i := from; i < len(lines); i++ {
 		if strings.TrimSpace(bare[i].text) == "" {
 			continue
 		}
+
 		end := 0
-		if in, ok := intros[i]; ok && (in.s == strong || in.to < len(lines) && deeper(lines, i, in.to)) {
+		if in, ok := intros[i]; ok && (in.s == strong || (in.to < len(lines) && deeper(lines, i, in.to))) {
 			end = fieldsEnd(bare, in.to)
 		} else if e, ok := separator(bare, i, nil); ok {
 			end = fieldsEnd(bare, max(e, i+1))
 		} else {
 			continue
 		}
+
 		last := &found[len(found)-1]
-		if full := countFull(bare[last.body:i]); full == 0 || full == 1 && last.body == last.from { // two such lines above one mail, the first perhaps unknown
+		if nonEmpty := countNonEmpty(bare[last.body:i]); nonEmpty == 0 || (nonEmpty == 1 && last.body == last.from) {
+			// One message has two attribution lines, the first possibly unrecognised.
 			last.body = end
 		} else {
 			last.to = i
@@ -39,11 +42,12 @@ func quotedMails(lines []line, from int) []quotedMail {
 		}
 		i = end - 1
 	}
+
 	return found
 }
 
-// countFull counts the lines that aren't empty.
-func countFull(lines []line) (n int) {
+// countNonEmpty counts the lines that aren't empty.
+func countNonEmpty(lines []line) (n int) {
 	for _, l := range lines {
 		if strings.TrimSpace(l.text) != "" {
 			n++
@@ -52,7 +56,7 @@ func countFull(lines []line) (n int) {
 	return n
 }
 
-// deeper reports whether the text below a line is quoted once more than the line.
+// deeper reports whether the first text in lines[below:] is quoted more deeply than lines[at].
 func deeper(lines []line, at, below int) bool {
 	for ; below < len(lines); below++ {
 		if strings.TrimSpace(strings.TrimLeft(lines[below].text, "> \t")) != "" {
@@ -62,41 +66,49 @@ func deeper(lines []line, at, below int) bool {
 	return false
 }
 
-// quoteDepth counts the marks of a line, whoever set them.
+// quoteDepth returns a line's quote depth, from its > prefix or the HTML structure.
 func quoteDepth(l line) int {
-	if !l.asIs {
+	if !l.hasPrefix {
 		return l.depth
 	}
 	marks := strings.TrimSuffix(l.text, strings.TrimLeft(l.text, "> \t"))
 	return max(strings.Count(marks, ">"), 1)
 }
 
-// withoutMarks copies lines as if nothing were quoted.
-func withoutMarks(lines []line) []line {
+// stripQuoting returns a copy of lines without quote prefixes or depth.
+func stripQuoting(lines []line) []line {
 	bare := slices.Clone(lines)
 	for i := range bare {
 		l := &bare[i]
-		if l.asIs {
-			l.text, l.plain = strings.TrimLeft(l.text, "> \t"), strings.TrimLeft(l.plain, "> \t")
+		if l.hasPrefix {
+			l.text = strings.TrimLeft(l.text, "> \t")
+			l.plain = strings.TrimLeft(l.plain, "> \t")
 		}
-		l.depth, l.asIs = 0, false
+		l.depth = 0
+		l.hasPrefix = false
 	}
+
 	return bare
 }
 
-// fieldsEnd gives the end of the fields that go on below a client's line. Those of eM Client have no colons: "From Ann <ann@example.org>".
+// fieldsEnd returns the end of the header fields that follow an attribution. eM Client writes them
+// without colons: "From Ann <ann@example.org>".
 func fieldsEnd(lines []line, at int) int {
 	for ; at < len(lines); at++ {
 		if l, _ := labelOf(lines[at].plain); l == labelNone {
 			break
 		}
 	}
+
 	if at == len(lines) {
 		return at
 	}
-	if name, _, ok := strings.Cut(strings.TrimSpace(lines[at].plain), " "); !ok || labelIndex[strings.ToLower(name)] != labelFrom || !hasAddress().MatchString(lines[at].plain) {
+
+	name, _, ok := strings.Cut(strings.TrimSpace(lines[at].plain), " ")
+	if !ok || labelIndex[strings.ToLower(name)] != labelFrom || !hasAddress().MatchString(lines[at].plain) {
 		return at
 	}
+
 	for end := at; end < len(lines) && end < at+10; end++ {
 		if strings.TrimSpace(lines[end].plain) == "" {
 			return end

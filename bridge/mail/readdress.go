@@ -25,15 +25,15 @@ func Readdress(raw []byte, from string, plus bool) []byte {
 		return raw
 	}
 	old, err := stdmail.ParseAddress(parsed.Header.Get("From"))
-	if err != nil || strings.EqualFold(old.Address, mailbox(Address{Addr: from})) {
+	if err != nil || strings.EqualFold(old.Address, formatMailbox(Address{Addr: from})) {
 		return raw
 	}
 
 	var w composer
-	w.field("From", mailbox(Address{Name: old.Name, Addr: from}))
+	w.field("From", formatMailbox(Address{Name: old.Name, Addr: from}))
 	local, _, _ := strings.Cut(parsed.Header.Get("Reply-To"), "@")
 	if i := strings.LastIndexByte(local, '+'); i >= 0 && plus {
-		w.field("Reply-To", mailbox(Address{Addr: WithTag(from, local[i+1:])}))
+		w.field("Reply-To", formatMailbox(Address{Addr: WithTag(from, local[i+1:])}))
 	}
 
 	end += len("\r\n")

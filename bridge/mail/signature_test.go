@@ -4,8 +4,9 @@ package mail
 
 import "testing"
 
-// TestPhoneLines: what phones and programs put below an answer isn't shown, and sentences that look like it are.
-func TestPhoneLines(t *testing.T) {
+// TestMobileSignatures: what phones and programs put below an answer isn't shown, and sentences that look
+// like it are.
+func TestMobileSignatures(t *testing.T) {
 	for _, l := range []string{
 		"Sent from my iPhone", "Sent from my Samsung Galaxy smartphone.", "Sent from my Verizon, Samsung Galaxy smartphone", "Sent via BlackBerry", "Sent from Yahoo Mail on Android",
 		"Sent from Outlook for iOS", "Get Outlook for Android", "Sent from Mail for Windows 10", "Sent from AOL on Android", "Sent from my T-Mobile 5G Device", "Sent from Proton Mail for iOS",

@@ -7,80 +7,86 @@ import (
 	"strings"
 )
 
-// What the desk writes to members of staff about their tickets, beside the patron's words. It is known again when they answer.
+// Fixed text in staff notifications. StaffReply recognises and removes it.
 const (
 	StaffHead = "Reply above this line, and your answer goes to the patron."
 	StaffTo   = "Recipients of your answer:"
 	StaffFoot = "Your signature is added. For a note that only staff see, begin with “note:”."
 )
 
-// noteWord begins an answer that is for colleagues only.
+// noteWord matches the prefix that makes a reply an internal note.
 var noteWord = pattern(`(?i)^note:\s*`)
 
-// StaffReply is what a member of staff wrote in answer to a mail of the desk's about a ticket.
+// StaffReply is a staff member's reply to a ticket notification.
 type StaffReply struct {
 	Text  string
-	Note  bool // for colleagues only
-	Mixed bool // what the desk wrote can't be told from the answer: nothing of it may go to a patron
+	Note  bool // an internal note
+	Mixed bool // notification text may remain, so it must not be sent to the patron
 }
 
-// StaffReply takes everything out of an answer that the desk wrote to its staff. Who answers between the patron's lines sends these along as
-// a quote.
+// StaffReply extracts the reply and removes the notification's own text. With inline replies, the
+// quoted lines of the patron are kept.
 func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
 	text := m.Reply(TrimOptions{Separators: []string{StaffHead}}).Text
 	if !trimmable(text) {
 		return StaffReply{Text: text, Mixed: true, Note: noteWord().MatchString(text)}
 	}
 
-	mixed := func(s string) bool { return ofDesk(s, ticket, own) }
+	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
 	if mixed(text) {
-		text = withoutDesk(text, mixed)
+		text = stripNotification(text, mixed)
 	}
-	if lines := textLines(text); withoutSignature(lines, 0, len(lines)) == 0 {
+	if lines := textLines(text); contentEnd(lines, 0, len(lines)) == 0 {
 		text = ""
 	}
+
 	r := StaffReply{Text: strings.TrimSpace(text), Mixed: mixed(text)}
 	if at := noteWord().FindString(r.Text); at != "" {
-		r.Text, r.Note = r.Text[len(at):], true
+		r.Text = r.Text[len(at):]
+		r.Note = true
 	}
 	return r
 }
 
-// ofDesk reports whether a text holds something that the desk wrote to staff alone: its sentences, a link to the ticket's page, an address
-// with a token, or the fields of its mail.
-func ofDesk(text string, ticket uint64, own Own) bool {
+// hasStaffOnlyText reports whether text contains part of a staff notification: its fixed sentences,
+// the ticket link, a staff token or its header fields.
+func hasStaffOnlyText(text string, ticket uint64, own Own) bool {
 	letters := lettersOf(quoteMarks().ReplaceAllString(text, ""))
-	if contains(letters, []string{lettersOf(StaffHead), lettersOf(StaffTo), lettersOf(StaffFoot)}) {
+	if containsAny(letters, []string{lettersOf(StaffHead), lettersOf(StaffTo), lettersOf(StaffFoot)}) {
 		return true
 	}
-	if anyStaffTag().MatchString(text) || slices.ContainsFunc(ticketLink().FindAllStringSubmatch(text, -1), func(m []string) bool { return toNumber(m[1]) == ticket }) {
+
+	thisTicket := func(m []string) bool { return toNumber(m[1]) == ticket }
+	if anyStaffTag().MatchString(text) || slices.ContainsFunc(ticketLink().FindAllStringSubmatch(text, -1), thisTicket) {
 		return true
 	}
+
 	lower := strings.ToLower(text)
 	return slices.ContainsFunc(own.Addresses, func(a string) bool {
 		a = strings.ToLower(a)
-		return strings.Contains(lower, "<"+a+">") || strings.Contains(lower, "[mailto:"+a) || strings.Contains(lower, "<mailto:"+a)
+		return containsAny(lower, []string{"<" + a + ">", "[mailto:" + a, "<mailto:" + a})
 	})
 }
 
 var (
 	quoteMarks  = pattern(`(?m)^[> \t]+`)
 	ticketLink  = pattern(`://\S+/tickets/(\d{1,19})\b`)
-	anyStaffTag = pattern(`(?i)\bs` + number + `\.` + number + `\.` + sealed)
+	anyStaffTag = pattern(`(?i)\bs` + numberPattern + `\.` + numberPattern + `\.` + macPattern)
 )
 
-// withoutDesk leaves out the client's line above a quote, and of the quote what the desk wrote. It is "" if nobody wrote anything more.
-func withoutDesk(text string, ofDesk func(string) bool) string {
+// stripNotification removes attributions and quoted staff-only lines. It returns "" if there is no
+// reply text.
+func stripNotification(text string, staffOnly func(string) bool) string {
 	lines := textLines(text)
 	var kept []line
 	wrote := false
-	for _, p := range stretches(lines, nil) {
+	for _, p := range splitSegments(lines, nil) {
 		switch p.kind {
 		case kindEmbedded:
 			if !wrote {
 				return ""
 			}
-			return text // it has no marks that tell whose words are whose
+			return text // without quote prefixes, the authors cannot be told apart
 		case kindIntro:
 			continue
 		case kindText:
@@ -88,25 +94,27 @@ func withoutDesk(text string, ofDesk func(string) bool) string {
 		}
 		kept = append(kept, lines[p.from:p.to]...)
 	}
+
 	if !wrote {
 		return ""
 	}
-	return joinLines(withoutSentences(kept, ofDesk))
+	return joinLines(dropStaffOnlyLines(kept, staffOnly))
 }
 
-// withoutSentences drops the lines of a quote that the desk wrote; a program may have wrapped a sentence over two.
-func withoutSentences(lines []line, ofDesk func(string) bool) []line {
+// dropStaffOnlyLines removes quoted staff-only lines, including sentences wrapped over two lines.
+func dropStaffOnlyLines(lines []line, staffOnly func(string) bool) []line {
 	var kept []line
 	for i := 0; i < len(lines); i++ {
 		switch l := lines[i]; {
 		case l.depth == 0:
 			kept = append(kept, l)
-		case ofDesk(l.text):
-		case i+1 < len(lines) && lines[i+1].depth > 0 && !ofDesk(lines[i+1].text) && ofDesk(l.text+"\n"+lines[i+1].text):
+		case staffOnly(l.text):
+		case i+1 < len(lines) && lines[i+1].depth > 0 && !staffOnly(lines[i+1].text) && staffOnly(l.text+"\n"+lines[i+1].text):
 			i++
 		default:
 			kept = append(kept, l)
 		}
 	}
+
 	return kept
 }

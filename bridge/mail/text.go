@@ -10,14 +10,14 @@ import (
 	"unicode"
 )
 
-// pattern is a regular expression that is compiled when it is first asked for. All of this package's together take 5 MB and 18 ms, also of
-// programs that read no mail.
+// pattern compiles a regular expression lazily. Compiling all of this package's patterns at startup
+// would cost every command 5 MB and 18 ms.
 func pattern(text string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(text) })
 }
 
-// contains reports whether one of some words stands in a text.
-func contains(s string, words []string) bool {
+// containsAny reports whether s contains any of the substrings.
+func containsAny(s string, words []string) bool {
 	return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(s, w) })
 }
 
@@ -25,18 +25,18 @@ func isASCII(s string) bool {
 	return !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII })
 }
 
-// clip shortens a text to a number of characters.
-func clip(s string, most int) string {
+// clip truncates s to limit runes.
+func clip(s string, limit int) string {
 	for i := range s {
-		if most--; most < 0 {
+		limit--
+		if limit < 0 {
 			return s[:i]
 		}
 	}
 	return s
 }
 
-// oneLine makes a value fit for one line of a page or a header: blanks single, no controls, and none of the characters that make text read in
-// another order than it is written (UAX #9 §2).
+// oneLine collapses whitespace, and removes control and bidi characters (UAX #9 §2).
 func oneLine(s string) string { return strings.Join(strings.Fields(withoutControls(s)), " ") }
 
 // withoutControls turns all white space into spaces, and drops other control and bidi characters.
@@ -52,7 +52,8 @@ func withoutControls(s string) string {
 	}, s)
 }
 
-// unquote reads a quoted string from behind its opening mark, and undoes its escapes (RFC 5322 §3.2.4). One that never ends takes all that is there.
+// unquote decodes a quoted string (RFC 5322 §3.2.4), with s starting after the opening quote. An
+// unterminated string consumes all of s.
 func unquote(s string) (text, rest string) {
 	var b strings.Builder
 	for i := 0; i < len(s); i++ {
@@ -64,6 +65,7 @@ func unquote(s string) (text, rest string) {
 		}
 		b.WriteByte(s[i])
 	}
+
 	return b.String(), ""
 }
 

@@ -9,20 +9,20 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// mostCandidates bounds what a command has to carry; the best come first.
-const mostCandidates = 64
+// maxCandidates bounds the size of the ingest command.
+const maxCandidates = 64
 
-// Recipients are the addresses that the mail was sent to: those of the envelope, as far as the header tells, then To and
-// Cc.
+// Recipients returns the envelope recipients recorded in the header, followed by To and Cc.
 func (m *Message) Recipients() []Address {
 	var all []Address
 	for _, name := range []string{"Delivered-To", "X-Original-To", "Envelope-To", "X-Envelope-To", "X-Forwarded-To"} {
-		all = append(all, addresses(m.Header.All(name))...)
+		all = append(all, parseAddressList(m.Header.All(name))...)
 	}
 	return append(append(all, m.To...), m.Cc...)
 }
 
-// Candidates lists the tickets that a mail may belong to, the surest first. The domain looks them up, follows merges, and decides.
+// Candidates lists the tickets that m may belong to, most reliable first. cluster/desk resolves
+// them, follows merges and picks one.
 func Candidates(m *Message, v Verdict, own Own) []desk.MailCandidate {
 	var all []desk.MailCandidate
 	add := func(c desk.MailCandidate) {
@@ -30,6 +30,7 @@ func Candidates(m *Message, v Verdict, own Own) []desk.MailCandidate {
 			all = append(all, c)
 		}
 	}
+
 	keys := own.Keys
 	if v.Kind.IsReport() {
 		if v.Out != 0 {
@@ -39,61 +40,70 @@ func Candidates(m *Message, v Verdict, own Own) []desk.MailCandidate {
 			add(desk.MailCandidate{Kind: desk.ByReport, Ticket: e.Ticket, Entry: e.Entry})
 		}
 	}
+
 	for _, t := range Tokens(m, keys) {
 		all = append(all, desk.MailCandidate{Kind: desk.ByToken, Ticket: t.Ticket, Staff: t.Staff != 0})
 	}
-	ids := answered(m)
+
+	ids := ancestorIDs(m)
 	for _, id := range ids {
 		if e, ok := keys.ParseMessageID(id); ok {
 			add(desk.MailCandidate{Kind: desk.ByOwnID, Ticket: e.Ticket, Entry: e.Entry})
 		}
 	}
+
 	for _, id := range ids {
-		if _, ok := keys.ParseMessageID(id); !ok && len(all) < mostCandidates/2 {
+		if _, ok := keys.ParseMessageID(id); !ok && len(all) < maxCandidates/2 {
 			add(desk.MailCandidate{Kind: desk.ByForeignID, MessageID: id})
 		}
 	}
+
 	for _, match := range refTag().FindAllStringSubmatch(refText(m), 20) {
 		if n := toNumber(match[1]); n != 0 && keys.verify(match[2], forReply, "", n) {
 			add(desk.MailCandidate{Kind: desk.ByRef, Ticket: n})
 		}
 	}
+
 	for _, match := range subjectTag().FindAllStringSubmatch(m.Subject, 5) {
 		if n := toNumber(match[1]); n != 0 {
 			add(desk.MailCandidate{Kind: desk.BySubject, Ticket: n})
 		}
 	}
-	return all[:min(len(all), mostCandidates)]
+	return all[:min(len(all), maxCandidates)]
 }
 
-// Tokens lists the desk's tokens in the addresses that a mail went to, then those in the Message-IDs of the mails to staff that it answers.
+// Tokens returns the valid tokens in m's recipients, followed by those in the Message-IDs of staff
+// notifications that it replies to.
 func Tokens(m *Message, keys Keyring) (all []Token) {
 	add := func(t Token, ours bool) {
-		if ours && len(all) < mostCandidates && !slices.Contains(all, t) {
+		if ours && len(all) < maxCandidates && !slices.Contains(all, t) {
 			all = append(all, t)
 		}
 	}
+
 	for _, a := range m.Recipients() {
 		add(keys.ParseReplyAddress(a.Addr))
 	}
-	for _, id := range answered(m) {
+
+	for _, id := range ancestorIDs(m) {
 		add(keys.ParseStaffMessageID(id))
 	}
 	return all
 }
 
-// answered are the Message-IDs that a mail answers, nearest first: In-Reply-To, then References from the right.
-func answered(m *Message) []string {
+// ancestorIDs returns In-Reply-To followed by References in reverse, so the nearest ancestor is
+// first.
+func ancestorIDs(m *Message) []string {
 	ids := slices.Clone(m.InReplyTo)
 	for _, id := range slices.Backward(m.References) {
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 	}
-	return ids[:min(len(ids), mostCandidates)]
+	return ids[:min(len(ids), maxCandidates)]
 }
 
-// refText is where a token may stand: clients wrap it, so blanks within are dropped by the pattern and quotes here.
+// refText returns the start of the body, to be searched for [ref:…] tokens.
 func refText(m *Message) string {
 	text := m.Text
 	if strings.TrimSpace(text) == "" {

@@ -12,10 +12,11 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestTokensComeBack(t *testing.T) {
+func TestTokenRoundTrip(t *testing.T) {
 	keys := testKeys(t)
 	rapid.Check(t, func(t *rapid.T) {
-		ticket, entry := rapid.Uint64Range(1, 1<<53).Draw(t, "ticket"), rapid.Uint64Range(1, 1<<53).Draw(t, "entry")
+		ticket := rapid.Uint64Range(1, 1<<53).Draw(t, "ticket")
+		entry := rapid.Uint64Range(1, 1<<53).Draw(t, "entry")
 		turn := strings.ToUpper
 		if rapid.Bool().Draw(t, "lower") {
 			turn = strings.ToLower // some servers do
@@ -26,6 +27,7 @@ func TestTokensComeBack(t *testing.T) {
 		if got, ok := keys.ParseReplyAddress(turn(WithTag("help@library.example", keys.StaffTag(ticket, entry)))); !ok || got != (Token{Ticket: ticket, Staff: entry}) {
 			t.Errorf("staff: %+v %v", got, ok)
 		}
+
 		if got, ok := keys.ParseBounceAddress(turn(keys.BounceAddress(ticket, "library.example"))); !ok || got != ticket {
 			t.Errorf("bounce: %d %v", got, ok)
 		}
@@ -42,6 +44,7 @@ func TestTokensOfOthersAreRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_, seal, _ := strings.Cut(tag, ".")
 	for name, addr := range map[string]string{
 		"another ticket":              "help+t58." + seal + "@library.example",
@@ -59,6 +62,7 @@ func TestTokensOfOthersAreRefused(t *testing.T) {
 			t.Errorf("%s: %s gave %+v", name, addr, got)
 		}
 	}
+
 	if _, ok := (Keyring{}).ParseReplyAddress(WithTag("help@library.example", tag)); ok {
 		t.Error("no keys, and yet verified")
 	}
@@ -94,6 +98,7 @@ func TestCandidates(t *testing.T) {
 	in := "From: ann@reader.example\nDelivered-To: " + WithTag("help@library.example", k.ReplyTag(58)) + "\nTo: help@library.example\n" +
 		"In-Reply-To: <x@reader.example>\nReferences: <y@reader.example> " + id + "\nSubject: Re: x [#60]\n\nok\n> " + k.RefTag(59) + "\n"
 	m := parse(t, in)
+
 	want := []desk.MailCandidate{
 		{Kind: desk.ByToken, Ticket: 58},
 		{Kind: desk.ByOwnID, Ticket: 57, Entry: 7},
@@ -102,6 +107,7 @@ func TestCandidates(t *testing.T) {
 		{Kind: desk.ByRef, Ticket: 59},
 		{Kind: desk.BySubject, Ticket: 60},
 	}
+
 	if diff := cmp.Diff(want, Candidates(m, Classify(m, own), own)); diff != "" {
 		t.Error(diff)
 	}
@@ -124,8 +130,9 @@ func TestCandidatesAreBounded(t *testing.T) {
 	for i := range 3000 {
 		in += "Cc: " + WithTag("help@library.example", own.Keys.ReplyTag(uint64(i+1))) + "\n"
 	}
+
 	m := parse(t, in+"\nx\n")
-	if got := Candidates(m, Classify(m, own), own); len(got) > mostCandidates {
+	if got := Candidates(m, Classify(m, own), own); len(got) > maxCandidates {
 		t.Errorf("%d candidates", len(got))
 	}
 }
@@ -136,6 +143,7 @@ func FuzzToken(f *testing.F) {
 	f.Add(keys.MessageID(57, 7, "library.example"))
 	f.Add(keys.BounceAddress(57, "library.example"))
 	f.Add("help+t57.b@x")
+
 	f.Fuzz(func(t *testing.T, s string) {
 		if got, ok := keys.ParseReplyAddress(s); ok {
 			want := keys.ReplyTag(got.Ticket)
@@ -147,6 +155,7 @@ func FuzzToken(f *testing.F) {
 				t.Errorf("%q verified as %+v", s, got)
 			}
 		}
+
 		keys.ParseMessageID(s)
 		keys.ParseBounceAddress(s)
 	})

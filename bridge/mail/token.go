@@ -14,8 +14,8 @@ import (
 	"strings"
 )
 
-// Key is a secret that tokens are made with. Its ID is the first character of every token, so that keys can be changed
-// while answers to old mail still arrive. See Keyring.WithExpiry for retiring one.
+// Key is a secret for signing tokens. Its ID prefixes each MAC, so that replies to old messages
+// still verify after a key rotation. See Keyring.WithExpiry for retiring a key.
 type Key struct {
 	ID     byte // a–z
 	Secret []byte
@@ -34,7 +34,7 @@ func (r Keyring) WithExpiry(expired func(id byte) bool) Keyring {
 	return r
 }
 
-// NewKeyring checks the keys.
+// NewKeyring validates the keys and returns a Keyring.
 func NewKeyring(keys ...Key) (Keyring, error) {
 	seen := map[byte]bool{}
 	for _, k := range keys {
@@ -48,13 +48,14 @@ func NewKeyring(keys ...Key) (Keyring, error) {
 		}
 		seen[k.ID] = true
 	}
+
 	if len(keys) == 0 {
 		return Keyring{}, errors.New("mail keys: there are none")
 	}
 	return Keyring{keys: slices.Clone(keys)}, nil
 }
 
-// purpose keeps a token of one kind from passing for one of another.
+// purpose provides domain separation between kinds of token.
 type purpose string
 
 const (
@@ -67,7 +68,7 @@ const (
 // Base32 survives mail servers that turn addresses to lower case.
 var base32Lower = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// mac gives 80 bits of HMAC-SHA256 as 16 characters, after the key's ID.
+// mac returns the key ID followed by 80 bits of HMAC-SHA256 in base32.
 func mac(k Key, p purpose, domain string, numbers ...uint64) string {
 	h := hmac.New(sha256.New, k.Secret)
 	fmt.Fprintf(h, "refdesk mail %s %d:%s", p, len(domain), strings.ToLower(domain))
@@ -96,18 +97,18 @@ func (r Keyring) verify(token string, p purpose, domain string, numbers ...uint6
 }
 
 const (
-	number = `([1-9]\d{0,18})`
-	sealed = `([a-z][a-z2-7]{16})`
+	numberPattern = `([1-9]\d{0,18})`
+	macPattern    = `([a-z][a-z2-7]{16})`
 )
 
 var (
-	replyTag   = pattern(`(?i)^t` + number + `\.` + sealed + `$`)
-	staffTag   = pattern(`(?i)^s` + number + `\.` + number + `\.` + sealed + `$`)
-	staffID    = pattern(`(?i)^<(s` + number + `\.` + number + `\.` + sealed + `)\.[a-z0-9-]{1,40}@[a-z0-9.-]{1,253}>$`)
-	bounceTag  = pattern(`(?i)^bounce\+` + number + `\.` + sealed + `@`)
-	ownID      = pattern(`(?i)^<t` + number + `\.` + number + `\.` + sealed + `@([a-z0-9.-]{1,253})>$`)
-	refTag     = pattern(`(?i)\[ref:\s*t` + number + `\.` + sealed + `\s*\]`)
-	subjectTag = pattern(`\[#` + number + `\]`)
+	replyTag   = pattern(`(?i)^t` + numberPattern + `\.` + macPattern + `$`)
+	staffTag   = pattern(`(?i)^s` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `$`)
+	staffID    = pattern(`(?i)^<(s` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `)\.[a-z0-9-]{1,40}@[a-z0-9.-]{1,253}>$`)
+	bounceTag  = pattern(`(?i)^bounce\+` + numberPattern + `\.` + macPattern + `@`)
+	ownID      = pattern(`(?i)^<t` + numberPattern + `\.` + numberPattern + `\.` + macPattern + `@([a-z0-9.-]{1,253})>$`)
+	refTag     = pattern(`(?i)\[ref:\s*t` + numberPattern + `\.` + macPattern + `\s*\]`)
+	subjectTag = pattern(`\[#` + numberPattern + `\]`)
 )
 
 func toNumber(s string) uint64 {
@@ -118,26 +119,27 @@ func toNumber(s string) uint64 {
 	return n
 }
 
-// ReplyTag is what stands behind the + of the address that answers to a ticket go to.
+// ReplyTag returns the +tag of a ticket's reply address.
 func (r Keyring) ReplyTag(ticket uint64) string {
 	return fmt.Sprintf("t%d.%s", ticket, r.sign(forReply, "", ticket))
 }
 
-// RefTag is the same token for the text of a mail, for clients that drop the header.
+// RefTag returns the reply token for use in the body, in case the client drops the header.
 func (r Keyring) RefTag(ticket uint64) string { return "[ref:" + r.ReplyTag(ticket) + "]" }
 
-// StaffTag lets one member of staff answer a ticket by mail; a patron's token can't be made into one.
+// StaffTag returns the +tag with which one staff member can reply to a ticket. It cannot be derived
+// from a patron's token.
 func (r Keyring) StaffTag(ticket, staff uint64) string {
 	return fmt.Sprintf("s%d.%d.%s", ticket, staff, r.sign(forStaff, "", ticket, staff))
 }
 
-// StaffMessageID is the id of a mail that tells a member of staff about a ticket. It holds the same token as the address for answers, for
-// servers that lose what stands behind a plus. Word tells it from other such mails.
-func (r Keyring) StaffMessageID(ticket, staff uint64, word, domain string) string {
-	return fmt.Sprintf("<%s.%s@%s>", r.StaffTag(ticket, staff), strings.ToLower(word), strings.ToLower(domain))
+// StaffMessageID returns the Message-ID of a staff notification. It embeds StaffTag, for servers
+// without plus addressing. unique distinguishes notifications with the same tag.
+func (r Keyring) StaffMessageID(ticket, staff uint64, unique, domain string) string {
+	return fmt.Sprintf("<%s.%s@%s>", r.StaffTag(ticket, staff), strings.ToLower(unique), strings.ToLower(domain))
 }
 
-// ParseStaffMessageID reads such an id.
+// ParseStaffMessageID parses and verifies an ID from StaffMessageID.
 func (r Keyring) ParseStaffMessageID(id string) (Token, bool) {
 	m := staffID().FindStringSubmatch(strings.TrimSpace(id))
 	if m == nil {
@@ -155,12 +157,12 @@ func (r Keyring) parseStaffTag(tag string) (Token, bool) {
 	return t, t.Ticket != 0 && t.Staff != 0 && r.verify(m[3], forStaff, "", t.Ticket, t.Staff)
 }
 
-// BounceAddress is the envelope's sender of an outgoing mail.
+// BounceAddress returns the VERP envelope sender for an outgoing message.
 func (r Keyring) BounceAddress(out uint64, domain string) string {
 	return fmt.Sprintf("bounce+%d.%s@%s", out, r.sign(forBounce, "", out), domain)
 }
 
-// MessageID is the id of an entry of a ticket that goes out by mail.
+// MessageID returns the signed Message-ID for a ticket entry.
 func (r Keyring) MessageID(ticket, entry uint64, domain string) string {
 	return fmt.Sprintf("<t%d.%d.%s@%s>", ticket, entry, r.sign(forID, domain, ticket, entry), strings.ToLower(domain))
 }
@@ -174,10 +176,10 @@ func WithTag(addr, tag string) string {
 	return local + "+" + tag + "@" + domain
 }
 
-// EntryID is what a Message-ID of ours says.
+// EntryID identifies the ticket entry encoded in one of our Message-IDs.
 type EntryID struct{ Ticket, Entry uint64 }
 
-// ParseMessageID reads a Message-ID; ok is false if it isn't ours.
+// ParseMessageID parses and verifies an ID from MessageID.
 func (r Keyring) ParseMessageID(id string) (EntryID, bool) {
 	m := ownID().FindStringSubmatch(strings.TrimSpace(id))
 	if m == nil {
@@ -187,10 +189,10 @@ func (r Keyring) ParseMessageID(id string) (EntryID, bool) {
 	return e, e.Ticket != 0 && r.verify(m[3], forID, m[4], e.Ticket, e.Entry)
 }
 
-// Token is what a tagged address says.
+// Token is the content of a reply tag. Staff is 0 in a patron's token.
 type Token struct{ Ticket, Staff uint64 }
 
-// ParseReplyAddress reads the tag of an address.
+// ParseReplyAddress parses and verifies the +tag of a reply address.
 func (r Keyring) ParseReplyAddress(addr string) (Token, bool) {
 	local, _, _ := strings.Cut(addr, "@")
 	_, tag, ok := strings.Cut(local, "+")
@@ -201,10 +203,11 @@ func (r Keyring) ParseReplyAddress(addr string) (Token, bool) {
 		t := Token{Ticket: toNumber(m[1])}
 		return t, t.Ticket != 0 && r.verify(m[2], forReply, "", t.Ticket)
 	}
+
 	return r.parseStaffTag(tag)
 }
 
-// ParseBounceAddress reads the address that a bounce came to.
+// ParseBounceAddress verifies a VERP address and returns the outgoing message's ID.
 func (r Keyring) ParseBounceAddress(addr string) (out uint64, ok bool) {
 	m := bounceTag().FindStringSubmatch(addr)
 	if m == nil {

@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// decodeTransfer undoes a Content-Transfer-Encoding (RFC 2045 §6), leniently: what can't be decoded stays or is skipped.
+// decodeTransfer decodes a Content-Transfer-Encoding (RFC 2045 §6). Invalid input is passed through
+// or skipped.
 func decodeTransfer(r io.Reader, encoding string) io.Reader {
 	switch transferName(encoding) {
 	case "base64":
@@ -37,21 +38,25 @@ func (b *base64Reader) Read(p []byte) (int, error) {
 		var err error
 		for len(in) < cap(in) {
 			var c byte
-			if c, err = b.r.ReadByte(); err != nil {
+			c, err = b.r.ReadByte()
+			if err != nil {
 				break
 			}
+
 			if inBase64(c) || c == '=' {
 				in = append(in, c)
 				if c == '=' && len(in)%4 == 0 {
-					break // padding ends a group: begin anew after it
+					break // more data may follow the padding
 				}
 			}
 		}
+
 		b.out = decodeBase64(in)
 		if err != nil && len(b.out) == 0 {
 			return 0, err
 		}
 	}
+
 	n := copy(p, b.out)
 	b.out = b.out[n:]
 	return n, nil
@@ -69,24 +74,29 @@ func (q *quotedReader) Read(p []byte) (int, error) {
 			}
 			return 0, err
 		}
+
 		if c == '=' && q.escape(&c) {
 			continue
 		}
+
 		p[n] = c
 		n++
 	}
+
 	return n, nil
 }
 
-// escape looks at what follows "=": a soft line break is taken and reported; =XX is put into c; else c stays.
+// escape handles the input after "=". It consumes a soft line break and returns true, or decodes a
+// valid =XX into c.
 func (q *quotedReader) escape(c *byte) bool {
 	next, _ := q.r.Peek(2)
-	if meant, ok := unhex(next); ok {
-		*c = meant
+	if decoded, ok := unhex(next); ok {
+		*c = decoded
 		_, _ = q.r.Discard(2)
 		return false
 	}
-	for n := 1; n <= 64; n++ { // blanks may follow a soft line break
+
+	for n := 1; n <= 64; n++ { // whitespace may precede the line break
 		ahead, err := q.r.Peek(n)
 		switch {
 		case err != nil && len(bytes.TrimSpace(ahead)) == 0: // "=" at the end
@@ -101,14 +111,16 @@ func (q *quotedReader) escape(c *byte) bool {
 			return false
 		}
 	}
+
 	return false
 }
 
-// plainDespite finds text that says it is base64 and is not: words with blanks between them.
-func plainDespite(raw []byte, encoding string) bool {
+// mislabelledBase64 reports whether a part that claims to be base64 is really plain text.
+func mislabelledBase64(raw []byte, encoding string) bool {
 	if transferName(encoding) != "base64" {
 		return false
 	}
+
 	raw = raw[:min(len(raw), 4096)]
 	odd := 0
 	for _, c := range raw {

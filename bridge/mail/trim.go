@@ -11,46 +11,48 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Shown says what a Reply shows of its mail.
+// Shown indicates which part of a message a Reply contains.
 type Shown string
 
-// What is shown.
+// Values of Shown.
 const (
-	ShownWhole  Shown = "whole"  // nothing is quoted, or nothing else is there
-	ShownTop    Shown = "top"    // what stands above the quote
-	ShownBottom Shown = "bottom" // what stands below it
-	ShownInline Shown = "inline" // everything: answers stand among the quotes, or may
-	ShownNew    Shown = "new"    // all that the thread doesn't have yet, such as a forwarded mail
-	ShownNone   Shown = "none"   // nothing: it only quotes the thread, or its files are all that it has to say
+	ShownWhole  Shown = "whole"  // everything: there is no quote, or only a quote
+	ShownTop    Shown = "top"    // the text above the quote
+	ShownBottom Shown = "bottom" // the text below the quote
+	ShownInline Shown = "inline" // everything: there may be inline replies
+	ShownNew    Shown = "new"    // all text new to the thread, such as a forwarded message
+	ShownNone   Shown = "none"   // nothing: there are only known quotes or attachments
 )
 
-// Reply is what the writer wrote, as far as it can be told without hiding any of it.
+// Reply is the author's own text. If in doubt, it includes quoted text rather than hiding any.
 type Reply struct {
 	Text  string
 	Shown Shown
 }
 
-// TrimOptions tell more about a mail.
+// TrimOptions provides context for Trim.
 type TrimOptions struct {
-	From       []string // names of the writer: "[Ann Lee] yes" is an answer in Outlook's manner
-	Separators []string // lines that our own mails hold above their text
-	Known      []string // earlier texts of the thread: only these are folded away, and what else stands in them was written into them
-	Own        []string // the names and addresses from which the desk writes in the thread
-	forwards   bool     // its subject says that it forwards another
+	From       []string // the author's names, for Outlook's inline replies: "[Ann Lee] yes"
+	Separators []string // lines that start our own messages
+	Known      []string // earlier messages in the thread; if set, only their text is trimmed
+	Own        []string // the desk's names and addresses in the thread
+	forwards   bool     // the subject has a forward prefix
 }
 
-// Reply finds what the writer of a message wrote.
+// Reply returns the message's text without quotes and signatures.
 func (m *Message) Reply(o TrimOptions) Reply {
 	for _, a := range m.From[:min(len(m.From), maxAuthorNames)] {
 		if a.Name != "" {
 			o.From = append(o.From, a.Name)
 		}
 	}
+
 	o.forwards = forwardSubject().MatchString(m.Subject)
 	html := m.HTML
 	if !m.HTMLWhole {
 		html = ""
 	}
+
 	r := Trim(m.Text, html, o)
 	r.Text = m.namePictures(r.Text)
 	if text, ok := m.onlyFiles(r.Text); ok && text == "" {
@@ -61,27 +63,31 @@ func (m *Message) Reply(o TrimOptions) Reply {
 	return r
 }
 
-// placeOfPicture is where a text shows a picture.
-var placeOfPicture = pattern(`\[picture(: [^\]\n]*)?\]|\x{fffc}`)
+// imagePlaceholder matches the placeholder for an inline image.
+var imagePlaceholder = pattern(`\[picture(: [^\]\n]*)?\]|\x{fffc}`)
 
-// onlyFiles reports whether a message has files, and its text no more than their places and the line that a phone adds. It returns the places.
+// onlyFiles reports whether m has attachments, and text has only a mobile signature and image
+// placeholders. It returns the placeholders.
 func (m *Message) onlyFiles(text string) (string, bool) {
 	if len(m.Attachments) == 0 || len(text) > 4096 {
 		return "", false
 	}
-	lines := textLines(placeOfPicture().ReplaceAllString(text, ""))
-	if !slices.ContainsFunc(lines, func(l line) bool { return phoneSignature(l.plain) }) || withoutOrnaments(lines, 0, len(lines)) > 0 {
+
+	lines := textLines(imagePlaceholder().ReplaceAllString(text, ""))
+	fromPhone := slices.ContainsFunc(lines, func(l line) bool { return phoneSignature(l.plain) })
+	if !fromPhone || trimTrailer(lines, 0, len(lines)) > 0 {
 		return "", false
 	}
-	return strings.Trim(strings.Join(placeOfPicture().FindAllString(text, -1), "\n"), "\n\ufffc"), true
+	return strings.Trim(strings.Join(imagePlaceholder().FindAllString(text, -1), "\n"), "\n\ufffc"), true
 }
 
-// Body is the text without the warning that a mail server may have put above it. Of a mail that only brings files it is empty.
+// Body returns the text without an external-sender banner. If the message only carries attachments,
+// it returns at most their placeholders.
 func (m *Message) Body() string {
 	body := m.Text
 	start := trimmableStart(body)
 	lines := textLines(start)
-	if from := withoutBanner(lines); from > 0 {
+	if from := skipBanner(lines); from > 0 {
 		lines[len(lines)-1].text += body[len(start):]
 		body = joinLines(lines[from:])
 	}
@@ -92,12 +98,12 @@ func (m *Message) Body() string {
 	return body
 }
 
-// Trim finds the reply in a text, with the help of the HTML that says the same, if there is any. HTML tells quotes from
-// text by structure, so where its structure shows a quote it decides.
+// Trim extracts the reply from text. It prefers the HTML alternative, if that has quote markup.
 func Trim(text, html string, o TrimOptions) Reply {
 	if !trimmable(text) {
 		return Reply{strings.Trim(clean(text), "\n"), ShownWhole}
 	}
+
 	if html != "" && len(html) <= maxTrimHTML {
 		lines := htmlLines(html)
 		structured := slices.ContainsFunc(lines, func(l line) bool { return l.startsQuotedMail || l.depth > 0 || l.intro })
@@ -108,30 +114,32 @@ func Trim(text, html string, o TrimOptions) Reply {
 			return trimLines(lines, o)
 		}
 	}
+
 	return trimLines(textLines(text), o)
 }
 
-// otherMark is another mark than >: a bar, or the writer's name or initials before the >. It counts below a client's line
-// only; elsewhere it may be anything.
-var otherMark = pattern(`^(\||\p{L}{1,12}>)`)
+// altQuotePrefix matches quote prefixes such as "|" and "Ann>". They count only after an
+// attribution.
+var altQuotePrefix = pattern(`^(\||\p{L}{1,12}>)`)
 
-// textLines splits plain text; > at the start of a line quotes it.
+// textLines splits plain text into lines and detects quote prefixes.
 func textLines(text string) []line {
 	text = strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
 	var split []string
 	for t := range strings.SplitSeq(text, "\n") {
 		split = append(split, breakAfterIntro(t)...)
 	}
+
 	lines := make([]line, len(split))
 	afterIntro := false
 	checked := 0 // afterIntro is known for the lines before this one
 	for i, t := range split {
-		lines[i] = line{text: t, plain: plain(t)}
+		lines[i] = line{text: t, plain: normaliseSpaces(t)}
 		trimmed := strings.TrimLeft(t, " \t")
 
 		inQuote := i > 0 && lines[i-1].depth > 0
 		quoted := strings.HasPrefix(trimmed, ">") && (inQuote || !brokenIntro(trimmed))
-		if !quoted && otherMark().MatchString(trimmed) {
+		if !quoted && altQuotePrefix().MatchString(trimmed) {
 			afterIntro = endsInIntro(lines[:i], checked, afterIntro)
 			checked = i
 			quoted = afterIntro
@@ -139,76 +147,82 @@ func textLines(text string) []line {
 
 		if quoted {
 			lines[i].depth = 1
-			lines[i].asIs = true
+			lines[i].hasPrefix = true
 		}
 	}
+
 	return lines
 }
 
-// endsInIntro reports whether the last unquoted text ends an introduction. If there is none from the
-// index on, it returns earlier.
+// endsInIntro reports whether the last unquoted line in lines[from:] ends an attribution. If there
+// is no such line, it returns earlier.
 func endsInIntro(lines []line, from int, earlier bool) bool {
 	for i := len(lines) - 1; i >= from; i-- {
 		if lines[i].depth == 0 && strings.TrimLeft(lines[i].text, " \t") != "" {
 			_, s := attribution(lines, i)
-			return s != notAtAll
+			return s != noMatch
 		}
 	}
 	return earlier
 }
 
-// runOnIntro is a client's line with the quoted mail right behind it, as Yahoo's apps write it in plain text.
+// runOnIntro matches an attribution with the quote on the same line, as Yahoo's apps write it.
 var runOnIntro = pattern(`^[ \x{a0}]+(\S.{10,250}?<[^<>\s]+@[^<>\s]+>[^:<>]{0,30}:)[ \x{a0}]+(\S.*)$`)
 
-// breakAfterIntro puts such a quote on a line of its own.
+// breakAfterIntro splits a line that matches runOnIntro in two.
 func breakAfterIntro(t string) []string {
 	if strings.Contains(t, "@") {
-		if m := runOnIntro().FindStringSubmatch(t); m != nil && wrote(m[1]) && hasTime().MatchString(m[1]) {
+		if m := runOnIntro().FindStringSubmatch(t); m != nil && hasWroteVerb(m[1]) && hasTime().MatchString(m[1]) {
 			return []string{m[1], m[2]}
 		}
 	}
 	return []string{t}
 }
 
-// brokenIntro knows the end of an address that was broken so that its bracket starts a line: "> wrote:".
+// brokenIntro reports whether t is the end of an attribution that was wrapped before an address's
+// closing bracket: "> wrote:".
 func brokenIntro(t string) bool {
 	t = strings.TrimSpace(strings.TrimPrefix(t, ">"))
-	return len(t) < 40 && !strings.HasPrefix(t, ">") && (t == ":" || strings.HasSuffix(t, ":") && wrote(" "+t) && len(strings.Fields(t)) <= 3)
+	endsAttribution := t == ":" || (strings.HasSuffix(t, ":") && len(t) < 40 && hasWroteVerb(" "+t) && len(strings.Fields(t)) <= 3)
+	return endsAttribution && !strings.HasPrefix(t, ">")
 }
 
-// stretch is a run of lines of one kind.
-type stretch struct {
-	kind     kind
+// segment is a run of lines of one kind.
+type segment struct {
+	kind     segmentKind
 	from, to int
 }
 
-type kind uint8
+type segmentKind uint8
 
 const (
-	kindText     kind = iota
-	kindQuote         // marked line by line
-	kindIntro         // the client's line above a quote
-	kindEmbedded      // a mail that isn't marked: it goes on to the end
+	kindText     segmentKind = iota
+	kindQuote                // explicitly quoted lines
+	kindIntro                // an attribution or header block
+	kindEmbedded             // a quoted message without prefixes, extending to the end
 )
 
-// trimLines decides. The rules are those of the design: text between or after quotes means that everything is shown,
-// except that a lone quote above the answer is folded; and so does a reply without text, unless the thread has all of it.
+// trimLines applies the rules in DESIGN.md. Text between or after quotes keeps the whole message,
+// except that a single quote above the reply is removed. An empty reply also keeps it, unless the
+// thread already contains all of it.
 func trimLines(lines []line, o TrimOptions) Reply {
-	if r := decide(lines, o); r.Text != "" || r.Shown == ShownNone {
+	if r := selectReply(lines, o); r.Text != "" || r.Shown == ShownNone {
 		return r
 	}
-	return Reply{text(lines), ShownWhole}
+	return Reply{trimmedText(lines), ShownWhole}
 }
 
-func decide(lines []line, o TrimOptions) Reply {
+func selectReply(lines []line, o TrimOptions) Reply {
 	markOurs(lines)
-	lines = lines[withoutBanner(lines):withoutFooter(lines)]
-	parts := stretches(lines, o.Separators)
-	unsigned := func(p stretch) string { return text(lines[p.from:withoutSignature(lines, p.from, p.to)]) }
-	whole := func(s Shown) Reply { return Reply{unsigned(stretch{to: len(lines)}), s} }
-	var before, after, quotes, later int
+	lines = lines[skipBanner(lines):listFooterStart(lines)]
+	parts := splitSegments(lines, o.Separators)
+	unsigned := func(p segment) string { return trimmedText(lines[p.from:contentEnd(lines, p.from, p.to)]) }
+	whole := func(s Shown) Reply { return Reply{unsigned(segment{to: len(lines)}), s} }
+
+	// Count the text segments before and after the first quote.
+	var before, after, quotes, laterQuotes int
 	introduced := false
-	var top, bottom stretch
+	var top, bottom segment
 	for i, p := range parts {
 		switch {
 		case p.kind != kindText:
@@ -217,76 +231,84 @@ func decide(lines []line, o TrimOptions) Reply {
 				introduced = true
 			}
 			if after > 0 {
-				later++
+				laterQuotes++
 			}
 		case quotes == 0:
 			before++
 			top = p
 		default:
-			if i == len(parts)-1 && withoutSignature(lines, p.from, p.to) == p.from {
+			if i == len(parts)-1 && contentEnd(lines, p.from, p.to) == p.from {
 				continue // nothing but a signature
 			}
 			after++
 			bottom = p
 		}
 	}
+
 	if quotes == 0 {
 		return whole(ShownWhole)
 	}
 
-	k := newKnown(o.Known)
-	if hidesAnswers(lines, parts, o.From) || (!k.none() && slices.ContainsFunc(parts, func(p stretch) bool { return p.kind != kindText && k.answered(lines[p.from:p.to]) })) {
+	k := newHistory(o.Known)
+	edited := func(p segment) bool { return p.kind != kindText && k.hasInlineReply(lines[p.from:p.to]) }
+	if mayHaveInlineReplies(lines, parts, o.From) || (!k.empty() && slices.ContainsFunc(parts, edited)) {
 		return whole(ShownInline)
 	}
-	if !k.none() {
+
+	if !k.empty() {
 		quote := parts[min(before, 1)].from
-		switch end := newEnd(lines, quote, k, o); {
+		switch end := newContentEnd(lines, quote, k, o); {
 		case end > quote && after == 0:
-			return Reply{strings.TrimSpace(unsigned(top) + "\n\n" + text(lines[quote:end])), ShownNew}
-		case end > quote && later > 0:
+			return Reply{strings.TrimSpace(unsigned(top) + "\n\n" + trimmedText(lines[quote:end])), ShownNew}
+		case end > quote && laterQuotes > 0:
 			return whole(ShownInline)
 		case end > quote:
 			return whole(ShownNew)
-		case after == 0 && withoutOrnaments(lines, top.from, top.to) == top.from && k.untouched(lines[quote:]):
+		case after == 0 && trimTrailer(lines, top.from, top.to) == top.from && k.unedited(lines[quote:]):
 			return Reply{Shown: ShownNone}
 		}
 	}
+
 	switch {
-	case before > 0 && after == 0 && len(parts) == 2 && parts[1].kind == kindQuote && cited(lines, parts[1]) && !k.all(lines[parts[1].from:parts[1].to]):
+	case before > 0 && after == 0 && len(parts) == 2 && parts[1].kind == kindQuote &&
+		isManualQuote(lines, parts[1]) && !k.hasAll(lines[parts[1].from:parts[1].to]):
 		return whole(ShownWhole)
 	case before > 0 && after == 0:
-		return Reply{cmp.Or(unsigned(top), text(lines[top.from:top.to])), ShownTop}
-	case before == 0 && after == 1 && later == 0 && introduced:
+		return Reply{cmp.Or(unsigned(top), trimmedText(lines[top.from:top.to])), ShownTop}
+	case before == 0 && after == 1 && laterQuotes == 0 && introduced:
 		return Reply{unsigned(bottom), ShownBottom}
-	case before == 0 && len(parts) == 2 && parts[0].kind == kindIntro && parts[1].kind == kindEmbedded && intros(lines, parts[0]):
-		return Reply{unsigned(parts[1]), ShownWhole} // the line above says nothing by itself
-	case before == 0 && after == 0, before == 0 && !introduced && after == 1 && later == 0:
+	case before == 0 && len(parts) == 2 && parts[0].kind == kindIntro && parts[1].kind == kindEmbedded &&
+		isAttribution(lines, parts[0]):
+		return Reply{unsigned(parts[1]), ShownWhole} // the attribution alone adds nothing
+	case before == 0 && after == 0, before == 0 && !introduced && after == 1 && laterQuotes == 0:
 		return whole(ShownWhole)
 	}
 	return whole(ShownInline)
 }
 
-// intros reports whether a stretch is a line such as "Ann wrote:", rather than the header of a forwarded mail.
-func intros(lines []line, p stretch) bool {
+// isAttribution reports whether a segment is a line such as "Ann wrote:", rather than a header
+// block.
+func isAttribution(lines []line, p segment) bool {
 	first, s := attribution(lines, p.to-1)
-	return s != notAtAll && first == p.from
+	return s != noMatch && first == p.from
 }
 
-func text(lines []line) string {
+func trimmedText(lines []line) string {
 	return strings.Trim(strings.TrimRight(joinLines(lines), " \t\n"), "\n")
 }
 
-// stretches takes a text apart; empty lines go with what is around them.
-func stretches(lines []line, own []string) []stretch {
-	var parts []stretch
-	add := func(k kind, from, to int) {
+// splitSegments groups lines by kind. Empty lines do not end a segment.
+func splitSegments(lines []line, own []string) []segment {
+	var parts []segment
+	add := func(k segmentKind, from, to int) {
 		if n := len(parts); n > 0 && parts[n-1].kind == k {
 			parts[n-1].to = to
 			return
 		}
-		parts = append(parts, stretch{k, from, to})
+		parts = append(parts, segment{k, from, to})
 	}
-	intros := introductions(lines)
+
+	intros := findAttributions(lines)
 	for i := 0; i < len(lines); i++ {
 		l := lines[i]
 		if strings.TrimSpace(l.text) == "" {
@@ -296,8 +318,9 @@ func stretches(lines []line, own []string) []stretch {
 			add(kindQuote, i, i+1)
 			continue
 		}
+
 		if in, ok := intros[i]; ok {
-			if k, ok := follows(lines, in.to, in.s); ok {
+			if k, ok := kindAfterIntro(lines, in.to, in.s); ok {
 				add(kindIntro, i, in.to)
 				if k == kindEmbedded {
 					add(kindEmbedded, in.to, len(lines))
@@ -307,8 +330,9 @@ func stretches(lines []line, own []string) []stretch {
 				continue
 			}
 		}
+
 		if end, ok := separator(lines, i, own); ok {
-			if k, _ := follows(lines, end, strong); k == kindQuote {
+			if k, _ := kindAfterIntro(lines, end, strong); k == kindQuote {
 				add(kindIntro, i, end)
 				i = max(i, end-1)
 				continue
@@ -316,42 +340,46 @@ func stretches(lines []line, own []string) []stretch {
 			add(kindEmbedded, i, len(lines))
 			return parts
 		}
+
 		add(kindText, i, i+1)
 	}
+
 	return parts
 }
 
-// introduction is a client's line above a quote; it may be wrapped.
-type introduction struct {
+// attributionSpan is the end and strength of a possibly wrapped attribution.
+type attributionSpan struct {
 	to int
 	s  strength
 }
 
-// introductions finds them all, by the line they begin at.
-func introductions(lines []line) map[int]introduction {
-	found := map[int]introduction{}
+// findAttributions returns all attributions, keyed by their first line.
+func findAttributions(lines []line) map[int]attributionSpan {
+	found := map[int]attributionSpan{}
 	for i, l := range lines {
 		if l.depth > 0 || strings.TrimSpace(l.text) == "" {
 			continue
 		}
-		if first, s := attribution(lines, i); s != notAtAll {
+		if first, s := attribution(lines, i); s != noMatch {
 			if have, ok := found[first]; !ok || have.s <= s {
-				found[first] = introduction{i + 1, s}
+				found[first] = attributionSpan{i + 1, s}
 			}
 		} else if l.intro {
-			found[i] = introduction{i + 1, weak}
+			found[i] = attributionSpan{i + 1, weak}
 		}
 	}
+
 	return found
 }
 
-// follows says what comes after a client's line: a marked quote, or a mail without marks, for which the line has to be a
-// strong one.
-func follows(lines []line, at int, s strength) (kind, bool) {
-	for end := at + 40; at < len(lines); at++ { // nothing is as far from its introduction
+// kindAfterIntro classifies the text after an attribution: an explicit quote or, if the attribution
+// is strong, an embedded message.
+func kindAfterIntro(lines []line, at int, s strength) (segmentKind, bool) {
+	for end := at + 40; at < len(lines); at++ { // a quote never starts further away
 		if at == end {
 			return kindText, false
 		}
+
 		switch l := lines[at]; {
 		case strings.TrimSpace(l.text) == "", l.intro:
 			continue
@@ -360,14 +388,15 @@ func follows(lines []line, at int, s strength) (kind, bool) {
 		case s == strong:
 			return kindEmbedded, true
 		}
+
 		return kindText, false
 	}
 	return kindEmbedded, s == strong
 }
 
-// hidesAnswers reports whether there may be answers in what would be folded: the writer says so, or marks them by name
+// mayHaveInlineReplies reports whether the author announces inline replies, or marks them by name
 // or colour.
-func hidesAnswers(lines []line, parts []stretch, names []string) bool {
+func mayHaveInlineReplies(lines []line, parts []segment, names []string) bool {
 	searched := 0
 	for i, p := range parts {
 		for _, l := range lines[p.from:p.to] {
@@ -381,7 +410,7 @@ func hidesAnswers(lines []line, parts []stretch, names []string) bool {
 				}
 				continue
 			}
-			if l.coloured || signed(l.plain, names) {
+			if l.coloured || hasNameTag(l.plain, names) {
 				return true
 			}
 		}
@@ -389,36 +418,40 @@ func hidesAnswers(lines []line, parts []stretch, names []string) bool {
 			return true
 		}
 	}
+
 	return false
 }
 
-// interleaved reports whether text follows a marked quote within a mail that isn't marked itself. It may be part of the old
-// mail; it may be an answer as well.
+// interleaved reports whether unquoted text follows a quote within an embedded message. That text
+// could be old, but it could also be a reply.
 func interleaved(lines []line) bool {
 	quoted := false
-	for i, l := range lines[:withoutSignature(lines, 0, len(lines))] {
+	for i, l := range lines[:contentEnd(lines, 0, len(lines))] {
 		switch {
 		case l.depth > 0:
 			quoted = true
 		case !quoted || strings.TrimSpace(l.text) == "" || l.ours:
 		default:
-			if k, ok := follows(lines, i+1, weak); ok && k == kindQuote {
-				quoted = false // perhaps an introduction
+			if k, ok := kindAfterIntro(lines, i+1, weak); ok && k == kindQuote {
+				quoted = false // possibly an attribution
 				continue
 			}
 			return true
 		}
 	}
+
 	return false
 }
 
-// signed knows Outlook's "[Ann Lee] yes", also with the first name or the initials.
-func signed(text string, names []string) bool {
+// hasNameTag reports whether text starts with Outlook's inline reply tag, as in "[Ann Lee] yes". A
+// first name or initials also match.
+func hasNameTag(text string, names []string) bool {
 	inner, _, ok := strings.Cut(strings.TrimLeft(text, "> \t"), "]")
 	inner, open := strings.CutPrefix(inner, "[")
 	if !ok || !open || inner == "" {
 		return false
 	}
+
 	for _, n := range names {
 		words := strings.Fields(n)
 		initials := ""
@@ -426,17 +459,21 @@ func signed(text string, names []string) bool {
 			r, _ := utf8.DecodeRuneInString(w)
 			initials += string(r)
 		}
-		if strings.EqualFold(inner, n) || len(words) > 0 && strings.EqualFold(inner, words[0]) || len(words) > 1 && strings.EqualFold(inner, initials) {
+
+		byFirstName := len(words) > 0 && strings.EqualFold(inner, words[0])
+		byInitials := len(words) > 1 && strings.EqualFold(inner, initials)
+		if strings.EqualFold(inner, n) || byFirstName || byInitials {
 			return true
 		}
 	}
+
 	return false
 }
 
-// cited reports whether a quote at the end may have been put there by hand: a few lines that nothing introduces, neither
-// above nor within.
-func cited(lines []line, q stretch) bool {
-	full := 0
+// isManualQuote reports whether a trailing quote looks pasted in by the author: a few lines without
+// any attribution.
+func isManualQuote(lines []line, q segment) bool {
+	nonEmpty := 0
 	for i := q.from; i < q.to; i++ {
 		t := strings.TrimSpace(strings.TrimLeft(lines[i].plain, "> \t"))
 		if t == "" {
@@ -445,12 +482,18 @@ func cited(lines []line, q stretch) bool {
 		if lines[i].marked {
 			return false
 		}
-		if l, _ := labelOf(t); l != labelNone || forwardWords().MatchString(t) || originalWords().MatchString(t) || wrote(t) && hasDigit().MatchString(t) || hasAddress().MatchString(t) {
+
+		l, _ := labelOf(t)
+		isSeparator := l != labelNone || forwardWords().MatchString(t) || originalWords().MatchString(t)
+		if isSeparator || (hasWroteVerb(t) && hasDigit().MatchString(t)) || hasAddress().MatchString(t) {
 			return false
 		}
-		if full++; full > 5 {
+
+		nonEmpty++
+		if nonEmpty > 5 {
 			return false
 		}
 	}
+
 	return true
 }

@@ -37,7 +37,7 @@ func trimmableStart(text string) string {
 			break
 		}
 
-		if mayEndIntro(plain(strings.TrimRight(l, "\r\n"))) {
+		if mayEndIntro(normaliseSpaces(strings.TrimRight(l, "\r\n"))) {
 			intros++
 		}
 		if intros > maxTrimIntros {
@@ -47,5 +47,6 @@ func trimmableStart(text string) string {
 		size += len(l)
 		lines++
 	}
+
 	return text[:size]
 }

@@ -171,7 +171,7 @@ func TestTrimHTML(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			got := Trim("", tc.in, TrimOptions{})
 			shown := strings.Contains(got.Text, tc.want)
-			if !shown || tc.want == "Thank you." && got.Text != tc.want || strings.Contains(got.Text, "x()") {
+			if !shown || (tc.want == "Thank you." && got.Text != tc.want) || strings.Contains(got.Text, "x()") {
 				t.Errorf("got %+v, want %q", got, tc.want)
 			}
 		})
@@ -190,10 +190,10 @@ func TestTrimPrefersTheStructureOfTheHTML(t *testing.T) {
 	}
 }
 
-// growsInProportion compares the work for an input with that for an eighth of it: eight times as much is expected, sixty-four
-// times as much would be quadratic, and one mail could occupy a node for minutes. What counts is the processor time, so that
-// other load on the machine doesn't matter.
-func growsInProportion(t *testing.T, unit string, size int, work func(string)) {
+// assertLinear compares the CPU time for an input with that for an eighth of it. A ratio near 64
+// instead of 8 is quadratic, and one message could then occupy a node for minutes. CPU time is
+// independent of other load.
+func assertLinear(t *testing.T, unit string, size int, work func(string)) {
 	t.Helper()
 	whole := strings.Repeat(unit, size/len(unit))
 	eighth := whole[:len(whole)/8]
@@ -202,13 +202,16 @@ func growsInProportion(t *testing.T, unit string, size int, work func(string)) {
 		work(input)
 		return min(best, processorTime(t)-start)
 	}
-	small, large := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
+
+	small := time.Duration(math.MaxInt64)
+	large := time.Duration(math.MaxInt64)
 	for run := range 10 {
 		small, large = measure(eighth, small), measure(whole, large)
 		if run >= 1 && large < 24*small {
 			return
 		}
 	}
+
 	t.Errorf("%d bytes take %.0f times the work of an eighth of them", len(whole), float64(large)/float64(small))
 }
 
@@ -222,7 +225,7 @@ func processorTime(t *testing.T) time.Duration {
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-func TestTrimGrowsWithTheText(t *testing.T) {
+func TestTrimTextIsLinear(t *testing.T) {
 	for name, unit := range map[string]string{
 		"introductions": "On Tue, 3 Feb 2026 at 14:05, Main Library <help@library.example> wrote:\n",
 		"half of one":   "On Tue, 3 Feb 2026 at 14:05, Main Library <help@library.example>\n",
@@ -238,14 +241,14 @@ func TestTrimGrowsWithTheText(t *testing.T) {
 		"forwarded":     "\n---------- Forwarded message ---------\nFrom: Ann <ann@example.org>\nSubject: x\n\ny\n",
 	} {
 		t.Run(name, func(t *testing.T) {
-			growsInProportion(t, unit, 100_000, func(text string) { Trim(text, "", TrimOptions{}) })
+			assertLinear(t, unit, 100_000, func(text string) { Trim(text, "", TrimOptions{}) })
 			known := []string{"What does a copy cost?", "Ten cents a page."}
-			growsInProportion(t, unit, 100_000, func(text string) { Trim("Hello,\n"+text, "", TrimOptions{Known: known}) })
+			assertLinear(t, unit, 100_000, func(text string) { Trim("Hello,\n"+text, "", TrimOptions{Known: known}) })
 		})
 	}
 }
 
-func TestTrimGrowsWithTheHTML(t *testing.T) {
+func TestTrimHTMLIsLinear(t *testing.T) {
 	for name, unit := range map[string]string{
 		"open elements":     "<div class=gmail_quote>x",
 		"open quotes":       "<blockquote type=cite>x<br>",
@@ -257,7 +260,7 @@ func TestTrimGrowsWithTheHTML(t *testing.T) {
 		"lists within list": "<ul><li>x",
 	} {
 		t.Run(name, func(t *testing.T) {
-			growsInProportion(t, unit, 500_000, func(html string) { Trim("", html, TrimOptions{}) })
+			assertLinear(t, unit, 500_000, func(html string) { Trim("", html, TrimOptions{}) })
 		})
 	}
 }
@@ -266,6 +269,7 @@ func FuzzTrim(f *testing.F) {
 	for _, l := range introLines {
 		f.Add("Thanks\n\n"+l+"\n> q\n", "")
 	}
+
 	f.Add("", `<div class="gmail_quote">x<blockquote>y</blockquote>z</div>`)
 	f.Fuzz(func(t *testing.T, text, html string) {
 		r := Trim(text, html, TrimOptions{})

@@ -7,16 +7,18 @@ import (
 	"strings"
 )
 
-// markOurs marks the line of our mails that leads an answer back to its ticket, with the sentence above it. Nobody but the desk writes
-// it, so it is no answer, wherever a client has put it.
+// markOurs flags our [ref:…] footer and the sentence above it, so that they are never taken for
+// reply text, wherever the client puts them.
 func markOurs(lines []line) {
 	for i := range lines {
 		m := refTag().FindStringSubmatch(lines[i].plain)
 		if m == nil {
 			continue
 		}
+
 		lines[i].ours = true
-		for at := i - 1; at >= 0 && at > i-5 && strings.TrimSpace(lines[at].text) != ""; at-- { // wrapped as it pleases
+		// The sentence may be wrapped over several lines.
+		for at := i - 1; at >= 0 && at > i-5 && strings.TrimSpace(lines[at].text) != ""; at-- {
 			if slices.Contains(numbersIn(lines[at].plain), m[1]) {
 				for ; at < i; at++ {
 					lines[at].ours = true
