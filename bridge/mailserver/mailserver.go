@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package mailserver connects to mail servers and signs in there, for IMAP and SMTP alike. What the protocols do themselves, such as STARTTLS and
-// the exchange of a sign-in, is the caller's.
+// Package mailserver holds the dialling, TLS and authentication logic shared by the IMAP and SMTP
+// clients. Protocol commands such as STARTTLS and AUTH are left to the caller.
 package mailserver
 
 import (
@@ -20,15 +20,15 @@ import (
 	"refdesk/cluster/egress"
 )
 
-// How a connection is encrypted.
+// TLS modes.
 const (
-	StartTLS = "starttls" // after a first word; without it nothing is sent
-	TLS      = "tls"      // from the first byte
+	StartTLS = "starttls" // mandatory STARTTLS
+	TLS      = "tls"      // implicit TLS
 	NoTLS    = "none"
 )
 
-// Mode returns how a server's connection is encrypted. The ports 465 and 993 are for TLS from the first byte, whatever the mode says for other
-// servers. Only on this machine may they go without.
+// Mode returns the effective TLS mode for an address. Ports 465 and 993 always use implicit TLS,
+// unless mode is NoTLS and the host is loopback.
 func Mode(mode, address string) string {
 	host, port, err := net.SplitHostPort(address)
 	if err == nil && (port == "465" || port == "993") && !(mode == NoTLS && egress.IsLoopback(host)) {
@@ -37,23 +37,24 @@ func Mode(mode, address string) string {
 	return mode
 }
 
-// ConnectTime is how long a server may take to accept a connection.
+// ConnectTime is the dial timeout.
 const ConnectTime = 20 * time.Second
 
-// Server is a mail server, and how the desk signs in there.
+// Server holds the settings for connecting to a mail server.
 type Server struct {
 	Address string      // host:port
-	TLS     string      // StartTLS, TLS or NoTLS, as Mode gives it; "" = StartTLS
-	Auth    Auth        // nil = nobody signs in
+	TLS     string      // as returned by Mode; "" = StartTLS
+	Auth    Auth        // nil = no authentication
 	Trust   *tls.Config // for tests: which certificates are trusted
-	// Dial connects; nil = to whatever address the name leads.
+	// Dial overrides the default dialer if not nil.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
-// Auth returns what signs in, by a mechanism that the server offers. If that is a Settler, it hears of the outcome.
+// Auth returns a SASL client for a mechanism that the server offers. The client may implement
+// Settler.
 type Auth func(ctx context.Context, offers func(mechanism string) bool) (sasl.Client, error)
 
-// Settler is a sasl.Client that wants to know whether the server has accepted what it showed.
+// Settler is implemented by SASL clients that need to know whether their credentials were accepted.
 type Settler interface{ Settle(accepted bool) }
 
 // Connect opens a connection. It isn't encrypted yet.
@@ -65,7 +66,7 @@ func (s Server) Connect(ctx context.Context) (net.Conn, error) {
 	return dial(ctx, "tcp", s.Address)
 }
 
-// Encrypt starts TLS on a connection to a server that wants it from the first byte, and returns any other as it is.
+// Encrypt performs the handshake for implicit TLS. In other modes it returns conn unchanged.
 func (s Server) Encrypt(ctx context.Context, conn net.Conn) (net.Conn, error) {
 	if s.TLS != TLS {
 		return conn, nil
@@ -74,10 +75,10 @@ func (s Server) Encrypt(ctx context.Context, conn net.Conn) (net.Conn, error) {
 	return secure, secure.HandshakeContext(ctx)
 }
 
-// WantsStartTLS reports whether the protocol has to ask for TLS.
+// WantsStartTLS reports whether the caller must issue STARTTLS.
 func (s Server) WantsStartTLS() bool { return s.TLS != TLS && s.TLS != NoTLS }
 
-// TLSConfig returns how the server's certificate is checked.
+// TLSConfig returns the client TLS configuration for the server.
 func (s Server) TLSConfig() *tls.Config {
 	c := &tls.Config{MinVersion: tls.VersionTLS12}
 	if s.Trust != nil {
@@ -95,22 +96,31 @@ func (s Server) host() string {
 	return host
 }
 
-// errPlain is a password that anybody on the way could have read.
-var errPlain = errors.New("the password is not sent without TLS to another machine; set mail.tls")
+// errPlaintext means that credentials would have crossed the network unencrypted.
+var errPlaintext = errors.New("the password is not sent without TLS to another machine; set mail.tls")
 
-// SignIn signs in by a mechanism that the server offers. Authenticate has the conversation, and refused reports whether its error is the
-// server's verdict on what it was shown. Secrets leave this machine only encrypted.
-func (s Server) SignIn(ctx context.Context, encrypted bool, offers func(mechanism string) bool, authenticate func(sasl.Client) error, refused func(error) bool) error {
+// SignIn authenticates with a mechanism that the server offers. authenticate runs the SASL
+// exchange, and refused reports whether its error is a rejection of the credentials. TLS is
+// required except on loopback.
+func (s Server) SignIn(
+	ctx context.Context,
+	encrypted bool,
+	offers func(mechanism string) bool,
+	authenticate func(sasl.Client) error,
+	refused func(error) bool,
+) error {
 	if s.Auth == nil {
 		return nil
 	}
 	if !encrypted && !egress.IsLoopback(s.host()) {
-		return &NotTriedError{errPlain}
+		return &NotTriedError{errPlaintext}
 	}
+
 	client, err := s.Auth(ctx, offers)
 	if err != nil {
 		return &NotTriedError{err}
 	}
+
 	err = authenticate(client)
 	if settler, ok := client.(Settler); ok && (err == nil || refused(err)) {
 		settler.Settle(err == nil)
@@ -118,7 +128,8 @@ func (s Server) SignIn(ctx context.Context, encrypted bool, offers func(mechanis
 	return err
 }
 
-// NotTriedError is a sign-in for which there was nothing to show to the server, or a connection that isn't allowed.
+// NotTriedError means that no attempt was made, because credentials are unavailable or the
+// connection is not allowed.
 type NotTriedError struct{ Err error }
 
 // Error returns the reason.
@@ -127,21 +138,21 @@ func (e *NotTriedError) Error() string { return e.Err.Error() }
 // Unwrap returns the cause.
 func (e *NotTriedError) Unwrap() error { return e.Err }
 
-// Lasting reports whether somebody has to do something. That is so unless the cause says otherwise.
+// Lasting reports whether the error is permanent. It defaults to true if Err has no Lasting method.
 func (e *NotTriedError) Lasting() bool {
-	var says interface{ Lasting() bool }
-	return !errors.As(e.Err, &says) || says.Lasting()
+	var cause interface{ Lasting() bool }
+	return !errors.As(e.Err, &cause) || cause.Lasting()
 }
 
-// Lasting reports whether an error of a sign-in says that somebody has to do something.
+// Lasting reports whether an authentication error is permanent, so that an admin must act.
 func Lasting(err error) bool {
-	var says interface{ Lasting() bool }
-	return errors.As(err, &says) && says.Lasting()
+	var cause interface{ Lasting() bool }
+	return errors.As(err, &cause) && cause.Lasting()
 }
 
-// OneLine makes what a server said fit for a record: one line, at most 900 bytes.
+// OneLine sanitises a server response for storage: one line of at most 900 bytes.
 func OneLine(s string) string {
-	apart := func(r rune) bool { return r < ' ' || r == 0x7f || unicode.IsSpace(r) }
-	s = strings.Join(strings.FieldsFunc(strings.ToValidUTF8(s, "?"), apart), " ")
+	isSeparator := func(r rune) bool { return r < ' ' || r == 0x7f || unicode.IsSpace(r) }
+	s = strings.Join(strings.FieldsFunc(strings.ToValidUTF8(s, "?"), isSeparator), " ")
 	return desk.CutBytes(s, 900)
 }
