@@ -27,10 +27,10 @@ var entraAdvice = []struct {
 
 // advice returns what an admin can do about an Entra error, or "". A token response lists its error
 // codes, but a redirect has them only in the description.
-func (a answer) advice() string {
+func (r errorResponse) advice() string {
 	for _, known := range entraAdvice {
-		described := strings.Contains(a.Description, "AADSTS"+strconv.Itoa(known.code)+":")
-		if described || slices.Contains(a.Codes, known.code) {
+		described := strings.Contains(r.Description, "AADSTS"+strconv.Itoa(known.code)+":")
+		if described || slices.Contains(r.Codes, known.code) {
 			return known.advice
 		}
 	}

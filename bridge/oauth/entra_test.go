@@ -31,7 +31,7 @@ func TestBlockedDeviceCodeIsExplained(t *testing.T) {
 		return client.DeviceTokens(t.Context(), device.Code)
 	}
 	earlier, err := signIn()
-	owned(t, entra, "ana@desk.test", earlier, err)
+	assertOwner(t, entra, "ana@desk.test", earlier, err)
 
 	entra.SetPolicy(mailtest.BlockDeviceCode)
 	_, err = signIn()
@@ -67,8 +67,8 @@ func TestBrowserSignInWorksWhereDeviceCodesAreBlocked(t *testing.T) {
 
 		code := entra.SignIn(page, "ana@desk.test").Query().Get("code")
 		tokens, err := client.Exchange(t.Context(), desk.PastedRedirect, code, verifier)
-		owned(t, entra, "ana@desk.test", tokens, err)
+		assertOwner(t, entra, "ana@desk.test", tokens, err)
 		tokens, err = client.Renewed(t.Context(), tokens)
-		owned(t, entra, "ana@desk.test", tokens, err)
+		assertOwner(t, entra, "ana@desk.test", tokens, err)
 	}
 }

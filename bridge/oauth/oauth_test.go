@@ -18,11 +18,17 @@ import (
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func client(p *mailtest.Provider) Client {
-	return Client{ID: "refdesk", Secret: "client secret", AuthURL: p.URL("authorize"), TokenURL: p.URL("token"), DeviceURL: p.URL("device")}
+	return Client{
+		ID:        "refdesk",
+		Secret:    "client secret",
+		AuthURL:   p.URL("authorize"),
+		TokenURL:  p.URL("token"),
+		DeviceURL: p.URL("device"),
+	}
 }
 
 // Each of the three ways gives a token that works, and only once.
-func TestWaysToSignIn(t *testing.T) {
+func TestGrantTypes(t *testing.T) {
 	p := mailtest.StartProvider(t)
 	c := client(p)
 	const redirect = "https://staff.library.example/mail-accounts/back"
@@ -43,7 +49,7 @@ func TestWaysToSignIn(t *testing.T) {
 
 	d, err := c.Device(t.Context())
 	if err != nil || d.UserCode != "ABCD-EFGH" || d.Every < 5*time.Second {
-		t.Fatalf("%+v %v", d, err)
+		t.Fatalf("Device = %+v, %v; want code ABCD-EFGH and an interval of at least 5s", d, err)
 	}
 	if _, err := c.DeviceTokens(t.Context(), d.Code); !errors.Is(err, desk.ErrMailCodePending) {
 		t.Errorf("nobody has typed the code: %v", err)
@@ -64,7 +70,8 @@ func TestWaysToSignIn(t *testing.T) {
 		t.Errorf("a token that was used: %v", err)
 	}
 
-	c.App, c.Secret = true, "client secret"
+	c.App = true
+	c.Secret = "client secret"
 	byApp, err := c.Renewed(t.Context(), Tokens{})
 	good(t, p, byApp, err)
 	p.Down(true)
@@ -95,14 +102,16 @@ func TestCheck(t *testing.T) {
 		"an address with a password": {ID: "x", TokenURL: "https://a:b@login.example/token"},
 	} {
 		if err := c.Check(); !final(err) {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: got %v, want a permanent error", name, err)
 		}
 	}
+
 	for _, c := range []Client{{Provider: desk.ProviderGoogle, ID: "x"}, {Provider: desk.ProviderMicrosoft, ID: "x"}, {Provider: desk.ProviderMicrosoft, ID: "x", Secret: "s", App: true, Tenant: "t"}} {
 		if err := c.Check(); err != nil {
 			t.Error(err)
 		}
 	}
+
 	if (Client{Provider: desk.ProviderGoogle, ID: "x"}).HasDevice() || !(Client{Provider: desk.ProviderMicrosoft, ID: "x"}).HasDevice() {
 		t.Error("Google gives no codes for mail, Microsoft does")
 	}
@@ -115,6 +124,7 @@ func TestBearer(t *testing.T) {
 			refused++
 		}
 	}}
+
 	for mechanism, want := range map[string]string{
 		xoauth2:          "user=help,desk=1@library.example\x01auth=Bearer abc\x01\x01",
 		sasl.OAuthBearer: "n,a=help=2Cdesk=3D1@library.example,\x01auth=Bearer abc\x01\x01",
@@ -123,6 +133,7 @@ func TestBearer(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		name, first, err := c.Start()
 		if name != mechanism || string(first) != want || err != nil {
 			t.Errorf("%s %q %v, want %q", name, first, err, want)
@@ -131,13 +142,16 @@ func TestBearer(t *testing.T) {
 			t.Errorf("a challenge: %v", err)
 		}
 	}
+
 	if _, err := b.Choose(func(string) bool { return false }); err == nil {
 		t.Error("a server without OAuth is taken")
 	}
+
 	b.User = "a\x01auth=Bearer other"
 	if _, _, err := b.Start(); err == nil {
 		t.Error("a name may hold another token")
 	}
+
 	b.Settle(true)
 	b.Settle(false)
 	if refused != 1 {

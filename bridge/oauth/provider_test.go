@@ -21,11 +21,17 @@ func microsoft(m *mailtest.Microsoft) Client {
 }
 
 func google(g *mailtest.Google) Client {
-	return Client{Provider: desk.ProviderGoogle, ID: mailtest.ClientID, Secret: mailtest.ClientSecret, AuthURL: g.URL("authorize"), TokenURL: g.URL("token")}
+	return Client{
+		Provider: desk.ProviderGoogle,
+		ID:       mailtest.ClientID,
+		Secret:   mailtest.ClientSecret,
+		AuthURL:  g.URL("authorize"),
+		TokenURL: g.URL("token"),
+	}
 }
 
-// owned fails the test unless the access token belongs to somebody.
-func owned(t *testing.T, s interface{ Owner(string) (string, bool) }, want string, got Tokens, err error) {
+// assertOwner checks which user an access token belongs to.
+func assertOwner(t *testing.T, s interface{ Owner(string) (string, bool) }, want string, got Tokens, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
@@ -35,7 +41,8 @@ func owned(t *testing.T, s interface{ Owner(string) (string, bool) }, want strin
 	}
 }
 
-// Microsoft takes an application for a public client when somebody signs in with a code, and refuses its secret from then on.
+// Microsoft takes an application for a public client when somebody signs in with a code, and
+// refuses its secret from then on.
 func TestMicrosoftCodeIsRenewedWithoutSecret(t *testing.T) {
 	m := mailtest.StartMicrosoft(t)
 	c := microsoft(m)
@@ -52,19 +59,20 @@ func TestMicrosoftCodeIsRenewedWithoutSecret(t *testing.T) {
 	}
 	m.TypeCode("ana@desk.test")
 	got, err := c.DeviceTokens(t.Context(), d.Code)
-	owned(t, m, "ana@desk.test", got, err)
+	assertOwner(t, m, "ana@desk.test", got, err)
 	for range 2 {
 		got, err = c.Renewed(t.Context(), got)
-		owned(t, m, "ana@desk.test", got, err)
+		assertOwner(t, m, "ana@desk.test", got, err)
 	}
 	if n := m.Secrets(); n != 0 {
 		t.Errorf("%d requests had the client secret", n)
 	}
 
-	// Tokens that an earlier program has stored don't say that they are a public client's. One refusal tells.
+	// Tokens that an earlier program has stored don't say that they are a public client's. One
+	// refusal tells.
 	got.Public = false
 	got, err = c.Renewed(t.Context(), got)
-	owned(t, m, "ana@desk.test", got, err)
+	assertOwner(t, m, "ana@desk.test", got, err)
 	if !got.Public || m.Secrets() != 1 {
 		t.Errorf("public is %t after %d requests with the secret", got.Public, m.Secrets())
 	}
@@ -74,24 +82,27 @@ func TestMicrosoftPageNeedsSecret(t *testing.T) {
 	m := mailtest.StartMicrosoft(t)
 	c := microsoft(m)
 	got, err := signInOnPage(t, c, m, "ana@desk.test")
-	owned(t, m, "ana@desk.test", got, err)
+	assertOwner(t, m, "ana@desk.test", got, err)
 	before := got
 	got, err = c.Renewed(t.Context(), got)
-	owned(t, m, "ana@desk.test", got, err)
+	assertOwner(t, m, "ana@desk.test", got, err)
 	if got.Public || got.Refresh == before.Refresh {
 		t.Errorf("renewed are %+v", got)
 	}
+
 	c.Secret = ""
 	if _, err := c.Renewed(t.Context(), got); !final(err) || !strings.Contains(err.Error(), "AADSTS7000218") || !strings.Contains(err.Error(), "Allow public client flows") {
 		t.Errorf("without the secret: %v", err)
 	}
+
 	c.Secret = "another"
 	if _, err := c.Renewed(t.Context(), got); !final(err) || !strings.Contains(err.Error(), "AADSTS7000215") || strings.Contains(err.Error(), "Trace ID") {
 		t.Errorf("with another secret: %v", err)
 	}
 }
 
-// What passes by itself is no reason for anybody to sign in again, though Microsoft calls a loop an invalid grant.
+// What passes by itself is no reason for anybody to sign in again, though Microsoft calls a loop an
+// invalid grant.
 func TestMicrosoftIsBusy(t *testing.T) {
 	m := mailtest.StartMicrosoft(t)
 	c := microsoft(m)
@@ -99,20 +110,24 @@ func TestMicrosoftIsBusy(t *testing.T) {
 	for err == nil && m.Asked("refresh_token") < 20 {
 		_, err = c.Renewed(t.Context(), got)
 	}
+
 	var why *Error
 	if !errors.As(err, &why) || why.Final || why.After != 5*time.Minute || !strings.Contains(why.Why, "AADSTS50196") {
 		t.Errorf("a loop: %+v", err)
 	}
+
 	m.Throttle(1)
 	c.App = true
-	if _, err = c.Renewed(t.Context(), Tokens{}); !errors.As(err, &why) || why.Final || why.After != time.Minute {
+	_, err = c.Renewed(t.Context(), Tokens{})
+	if !errors.As(err, &why) || why.Final || why.After != time.Minute {
 		t.Errorf("too many requests: %+v", err)
 	}
+
 	got, err = c.Renewed(t.Context(), Tokens{})
-	owned(t, m, "", got, err)
+	assertOwner(t, m, "", got, err)
 }
 
-// signInOnPage signs somebody in on a provider's page.
+// signInOnPage completes the authorization code flow.
 func signInOnPage(t *testing.T, c Client, s interface {
 	SignIn(page, person string) *url.URL
 }, person string,
@@ -132,12 +147,13 @@ func TestGoogleKeepsRefreshToken(t *testing.T) {
 	g := mailtest.StartGoogle(t)
 	c := google(g)
 	got, err := signInOnPage(t, c, g, "help@desk.test")
-	owned(t, g, "help@desk.test", got, err)
+	assertOwner(t, g, "help@desk.test", got, err)
 	refresh := got.Refresh
 	for range 2 {
 		got, err = c.Renewed(t.Context(), got)
-		owned(t, g, "help@desk.test", got, err)
+		assertOwner(t, g, "help@desk.test", got, err)
 	}
+
 	if refresh == "" || got.Refresh != refresh {
 		t.Errorf("the refresh token was %q and is %q", refresh, got.Refresh)
 	}
@@ -145,20 +161,30 @@ func TestGoogleKeepsRefreshToken(t *testing.T) {
 
 func TestGoogleServiceAccount(t *testing.T) {
 	g := mailtest.StartGoogle(t)
-	c := Client{Provider: desk.ProviderGoogle, App: true, Secret: g.ServiceAccountKey(), Mailbox: "help@desk.test", TokenURL: g.URL("token")}
+	c := Client{
+		Provider: desk.ProviderGoogle,
+		App:      true,
+		Secret:   g.ServiceAccountKey(),
+		Mailbox:  "help@desk.test",
+		TokenURL: g.URL("token"),
+	}
+
 	if _, err := c.Renewed(t.Context(), Tokens{}); !final(err) || !strings.Contains(err.Error(), "domain-wide delegation") {
 		t.Errorf("before an administrator has allowed it: %v", err)
 	}
+
 	g.Delegate(googleScope)
 	got, err := c.Renewed(t.Context(), Tokens{})
-	owned(t, g, "help@desk.test", got, err)
+	assertOwner(t, g, "help@desk.test", got, err)
 	if _, err := g.Authenticate(mailtest.SignIn{User: "help@desk.test", Token: got.Access}); err != nil {
 		t.Errorf("Gmail refuses the token: %v", err)
 	}
+
 	c.Mailbox = "help@elsewhere.test"
 	if _, err := c.Renewed(t.Context(), Tokens{}); !final(err) || !strings.Contains(err.Error(), "Invalid email or User ID") {
 		t.Errorf("somebody else's mailbox: %v", err)
 	}
+
 	for name, key := range map[string]string{
 		"nothing": "", "a password": "secret", "a client": `{"installed": {"client_id": "1"}}`, "no key": strings.Replace(c.Secret, "BEGIN PRIVATE", "BEGIN NO", 1),
 		"a damaged key": strings.Replace(c.Secret, "MII", "mii", 1),

@@ -22,136 +22,150 @@ import (
 	"refdesk/cluster/egress"
 )
 
-// requestTime bounds one request.
-const requestTime = 20 * time.Second
+// requestTimeout bounds one request.
+const requestTimeout = 20 * time.Second
 
-// withHTTPClient returns a context for one request. Redirects are not followed, because the secrets are for one address.
+// withHTTPClient returns a context that carries the HTTP client and timeout for one request.
+// Redirects are not followed, because they could leak secrets.
 func (c Client) withHTTPClient(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithTimeout(ctx, requestTime)
-	transport := &http.Transport{DisableKeepAlives: true, TLSHandshakeTimeout: requestTime, DialContext: c.Dial}
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	transport := &http.Transport{DisableKeepAlives: true, TLSHandshakeTimeout: requestTimeout, DialContext: c.Dial}
 	if c.Dial == nil {
-		transport.Proxy, transport.DialContext = http.ProxyFromEnvironment, (&net.Dialer{Timeout: requestTime}).DialContext
+		transport.Proxy = http.ProxyFromEnvironment
+		transport.DialContext = (&net.Dialer{Timeout: requestTimeout}).DialContext
 	}
+
 	client := &http.Client{
-		Timeout:       requestTime,
+		Timeout:       requestTimeout,
 		Transport:     transport,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	return context.WithValue(ctx, oauth2.HTTPClient, client), cancel
 }
 
-// The error codes of Microsoft's identity platform that change what happens next
+// Microsoft error codes that need special handling
 // (learn.microsoft.com/entra/identity-platform/reference-error-codes).
 const (
 	publicClient = 700025 // a public client has sent a secret
-	clientLoop   = 50196  // the same request came 15 times within 5 minutes, see loopTime
+	clientLoop   = 50196  // the same request came 15 times within 5 minutes, see loopWindow
 )
 
-// loopTime is how long Microsoft remembers requests that it takes for a loop.
-const loopTime = 5 * time.Minute
+// loopWindow is the window of Microsoft's request loop detection.
+const loopWindow = 5 * time.Minute
 
-// passing are codes of Microsoft's for faults that pass by themselves, although the OAuth error beside them may say otherwise.
-var passing = []int{clientLoop, 90006, 90012, 90024, 90033, 90055, 90090}
+// transientCodes are Microsoft's codes for temporary failures. They override the OAuth error code.
+var transientCodes = []int{clientLoop, 90006, 90012, 90024, 90033, 90055, 90090}
 
-// request requests tokens. Microsoft refuses the secret of an application that it takes for a public client, so the request is made again
-// without it, and the tokens remember that.
+// request obtains tokens through f. If Microsoft rejects the secret because the application is a
+// public client, it retries without the secret and sets Tokens.Public.
 func (c Client) request(ctx context.Context, f func(context.Context, Client) (*oauth2.Token, error)) (Tokens, error) {
 	if err := c.Check(); err != nil {
 		return Tokens{}, err
 	}
+
 	ctx, cancel := c.withHTTPClient(ctx)
 	defer cancel()
+
 	now := time.Now()
 	t, err := f(ctx, c)
-	public := c.Secret != "" && !c.App && slices.Contains(readAnswer(err).Codes, publicClient)
+	public := c.Secret != "" && !c.App && slices.Contains(parseErrorResponse(err).Codes, publicClient)
 	if public {
 		c.Secret = ""
 		t, err = f(ctx, c)
 	}
 	if err != nil {
-		return Tokens{}, refusal(err)
+		return Tokens{}, classifyError(err)
 	}
+
 	out := Tokens{Access: t.AccessToken, Refresh: t.RefreshToken, Issued: now, Expires: t.Expiry, Public: public}
 	if !out.Expires.After(now) {
-		out.Expires = now.Add(usualLife)
+		out.Expires = now.Add(defaultTokenTTL)
 	}
 	return out, nil
 }
 
-// answer is a provider's error response (RFC 6749 §5.2).
-type answer struct {
-	Status      int    `json:"-"` // of HTTP; 0 = there was no response
+// errorResponse is a provider's error response (RFC 6749 §5.2).
+type errorResponse struct {
+	Status      int    `json:"-"` // HTTP status; 0 if there was no response
 	Error       string `json:"error"`
 	Description string `json:"error_description"`
 	Codes       []int  `json:"error_codes"` // Microsoft's
-	after       time.Duration
+	retryAfter  time.Duration
 }
 
-// readAnswer returns what a provider answered; the zero answer if it didn't.
-func readAnswer(err error) (a answer) {
-	var said *oauth2.RetrieveError
-	if !errors.As(err, &said) {
+// parseErrorResponse extracts the provider's response from err, or returns the zero value.
+func parseErrorResponse(err error) (a errorResponse) {
+	var retrieveErr *oauth2.RetrieveError
+	if !errors.As(err, &retrieveErr) {
 		return a
 	}
-	_ = json.Unmarshal(said.Body, &a) // some errors aren't JSON
-	a.Error, a.Description = cmp.Or(said.ErrorCode, a.Error), cmp.Or(said.ErrorDescription, a.Description)
-	if said.Response != nil {
-		a.Status, a.after = said.Response.StatusCode, egress.RetryAfter(said.Response.Header.Get("Retry-After"), time.Now())
+
+	_ = json.Unmarshal(retrieveErr.Body, &a) // some errors aren't JSON
+	a.Error = cmp.Or(retrieveErr.ErrorCode, a.Error)
+	a.Description = cmp.Or(retrieveErr.ErrorDescription, a.Description)
+	if retrieveErr.Response != nil {
+		a.Status = retrieveErr.Response.StatusCode
+		a.retryAfter = egress.RetryAfter(retrieveErr.Response.Header.Get("Retry-After"), time.Now())
 	}
 	return a
 }
 
-// refusal puts an error of the library into one line, without any secret.
-func refusal(err error) error {
-	said := readAnswer(err)
-	if said.Status == 0 {
+// classifyError converts an oauth2 error to a one-line error that contains no secrets.
+func classifyError(err error) error {
+	response := parseErrorResponse(err)
+	if response.Status == 0 {
 		if known, ok := errors.AsType[*Error](err); ok {
 			return known
 		}
-		if at, ok := errors.AsType[*url.Error](err); ok {
-			err = at.Err
+		if urlErr, ok := errors.AsType[*url.Error](err); ok {
+			err = urlErr.Err
 		}
 		return &Error{Why: "the provider's sign-in can't be reached: " + mailserver.OneLine(err.Error())}
 	}
-	passes := slices.ContainsFunc(said.Codes, func(code int) bool { return slices.Contains(passing, code) })
+
+	transient := slices.ContainsFunc(response.Codes, func(code int) bool { return slices.Contains(transientCodes, code) })
 	switch {
-	case said.Error == "authorization_pending":
+	case response.Error == "authorization_pending":
 		return desk.ErrMailCodePending
-	case said.Error == "slow_down":
+	case response.Error == "slow_down":
 		return ErrSlowDown
-	case said.Error == "expired_token":
+	case response.Error == "expired_token":
 		return &Error{Why: "nobody has typed the code in time; begin again, with a browser if the provider blocks device codes", Final: true}
-	case slices.Contains(said.Codes, clientLoop):
-		said.after = max(said.after, loopTime)
-	case passes, said.Status >= 500, said.Status == http.StatusTooManyRequests, said.Error == "", said.Error == "temporarily_unavailable", said.Error == "server_error":
+	case slices.Contains(response.Codes, clientLoop):
+		response.retryAfter = max(response.retryAfter, loopWindow)
+	case transient, response.Status >= 500, response.Status == http.StatusTooManyRequests,
+		response.Error == "", response.Error == "temporarily_unavailable", response.Error == "server_error":
 	default:
-		return &Error{Why: "the provider refuses the sign-in: " + said.words(), Final: true}
+		return &Error{Why: "the provider refuses the sign-in: " + response.message(), Final: true}
 	}
-	return &Error{Why: "the provider's sign-in doesn't work at the moment: " + said.words(), After: said.after}
+
+	return &Error{Why: "the provider's sign-in doesn't work at the moment: " + response.message(), After: response.retryAfter}
 }
 
 // RedirectError returns the error that an authorization response carries (RFC 6749 §4.1.2.1), or
 // nil if it has none.
 func RedirectError(query url.Values) error {
-	response := answer{Error: mailserver.OneLine(query.Get("error")), Description: query.Get("error_description")}
+	response := errorResponse{Error: mailserver.OneLine(query.Get("error")), Description: query.Get("error_description")}
 	if response.Error == "" {
 		return nil
 	}
-	return &Error{Why: "the provider did not allow it: " + response.words(), Final: true}
+	return &Error{Why: "the provider did not allow it: " + response.message(), Final: true}
 }
 
-// words returns what the provider said, with what to do about it where that isn't plain.
-func (a answer) words() string {
-	first, _, _ := strings.Cut(strings.TrimSpace(a.Description), "\n")
+// message formats the response for admins, with advice for known errors.
+func (r errorResponse) message() string {
+	first, _, _ := strings.Cut(strings.TrimSpace(r.Description), "\n")
 	first, _, _ = strings.Cut(first, " Trace ID:")
-	why := cmp.Or(a.Error, strconv.Itoa(a.Status)+" "+http.StatusText(a.Status))
-	if first = mailserver.OneLine(first); first != "" {
+	why := cmp.Or(r.Error, strconv.Itoa(r.Status)+" "+http.StatusText(r.Status))
+	first = mailserver.OneLine(first)
+	if first != "" {
 		why += " (" + first + ")"
 	}
-	switch advice := a.advice(); {
+
+	switch advice := r.advice(); {
 	case advice != "":
 		why += ". " + advice
-	case a.Error == "unauthorized_client" && strings.Contains(a.Description, "retrieve access tokens"):
+	case r.Error == "unauthorized_client" && strings.Contains(r.Description, "retrieve access tokens"):
 		why += ". Ask an administrator of Google Workspace to allow the service account's client ID for the scope " + googleScope + " (domain-wide delegation)"
 	}
 	return why

@@ -10,10 +10,10 @@ import (
 	"github.com/emersion/go-sasl"
 )
 
-// xoauth2 is the mechanism of Google and Microsoft from before there was a standard.
+// xoauth2 is the predecessor of OAUTHBEARER that Google and Microsoft use.
 const xoauth2 = "XOAUTH2"
 
-// Bearer shows an access token to a mail server, by XOAUTH2 or OAUTHBEARER (RFC 7628).
+// Bearer is a SASL client for XOAUTH2 and OAUTHBEARER (RFC 7628).
 type Bearer struct {
 	User, Token string
 	Judged      func(accepted bool) // see Settle; may be nil
@@ -21,7 +21,7 @@ type Bearer struct {
 	standard bool // OAUTHBEARER
 }
 
-var errNoToken = errors.New("the mail server offers no sign-in by OAuth; choose a password, or ask who runs it")
+var errNoOAuthMechanism = errors.New("the mail server offers no sign-in by OAuth; choose a password, or ask who runs it")
 
 // Choose picks the mechanism that the server offers.
 func (b Bearer) Choose(offers func(string) bool) (sasl.Client, error) {
@@ -30,7 +30,7 @@ func (b Bearer) Choose(offers func(string) bool) (sasl.Client, error) {
 	case offers(sasl.OAuthBearer):
 		b.standard = true
 	default:
-		return nil, errNoToken
+		return nil, errNoOAuthMechanism
 	}
 	return b, nil
 }
@@ -47,28 +47,29 @@ func (b Bearer) Start() (mechanism string, first []byte, err error) {
 	return xoauth2, []byte("user=" + b.User + "\x01auth=Bearer " + b.Token + "\x01\x01"), nil
 }
 
-// Next implements sasl.Client. A server that takes the token asks nothing more, so that a challenge is a refusal. The caller has to
-// close the connection then.
+// Next implements sasl.Client. A challenge always means that the token was rejected, and the caller
+// must close the connection.
 func (b Bearer) Next(challenge []byte) ([]byte, error) {
-	var said struct {
+	var response struct {
 		Status string `json:"status"`
 	}
-	_ = json.Unmarshal(challenge, &said) // without a status there is nothing to add
+
+	_ = json.Unmarshal(challenge, &response) // without a status there is nothing to add
 	why := "the access token is refused"
-	if said.Status != "" && len(said.Status) < 100 {
-		why += " (" + said.Status + ")"
+	if response.Status != "" && len(response.Status) < 100 {
+		why += " (" + response.Status + ")"
 	}
 	return nil, &Error{Why: why, Final: true}
 }
 
-// Settle tells the token's owner whether a server has accepted it. Whoever signs in with the client calls it when the server has decided.
+// Settle implements mailserver.Settler by calling Judged.
 func (b Bearer) Settle(accepted bool) {
 	if b.Judged != nil {
 		b.Judged(accepted)
 	}
 }
 
-// Password returns what signs in with a password, by a mechanism that the server offers.
+// Password returns a SASL client for PLAIN or LOGIN, whichever the server offers.
 func Password(user, password string, offers func(string) bool) (sasl.Client, error) {
 	switch {
 	case password == "":
@@ -81,11 +82,11 @@ func Password(user, password string, offers func(string) bool) (sasl.Client, err
 	return nil, &Error{Why: "the mail server offers no sign-in with a password", Final: true}
 }
 
-// loginClient signs in by the mechanism LOGIN, or by the command of that name.
+// loginClient supports both the SASL LOGIN mechanism and the IMAP LOGIN command.
 type loginClient struct {
 	sasl.Client
 	user, password string
 }
 
-// Login returns what the LOGIN command of IMAP wants.
+// Login returns the arguments for the IMAP LOGIN command.
 func (c loginClient) Login() (user, password string) { return c.user, c.password }

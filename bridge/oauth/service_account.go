@@ -12,7 +12,7 @@ import (
 	"golang.org/x/oauth2/jwt"
 )
 
-// ServiceAccount is the key of a service account, as Google's console saves it.
+// ServiceAccount is the content of a Google service account key file.
 type ServiceAccount struct {
 	Type     string `json:"type"`
 	ClientID string `json:"client_id"` // a number; administrators allow it under domain-wide delegation
@@ -21,12 +21,14 @@ type ServiceAccount struct {
 	Key      string `json:"private_key"` // PEM
 }
 
-// ReadServiceAccount reads the JSON file that Google's console gives for a service account's key.
+// ReadServiceAccount parses and validates the JSON content of a key file.
 func ReadServiceAccount(file string) (ServiceAccount, error) {
 	var a ServiceAccount
-	if err := json.Unmarshal([]byte(file), &a); err != nil || a.Type != "service_account" || a.Email == "" || a.ClientID == "" {
+	err := json.Unmarshal([]byte(file), &a)
+	if err != nil || a.Type != "service_account" || a.Email == "" || a.ClientID == "" {
 		return a, &Error{Why: `this isn't the key of a service account; the key is a JSON file with "type": "service_account"`, Final: true}
 	}
+
 	block, _ := pem.Decode([]byte(a.Key))
 	if block == nil {
 		return a, &Error{Why: "the service account's file has no private key", Final: true}
@@ -44,14 +46,20 @@ func (c Client) serviceAccount() (ServiceAccount, error) {
 	return ReadServiceAccount(c.Secret)
 }
 
-// serviceAccountToken requests an access token for the mailbox of a Google Workspace, whose administrators have allowed the service account to
-// act for its people (domain-wide delegation). The request is signed with the account's key; the address in the key's file isn't used.
+// serviceAccountToken requests an access token for a Google Workspace mailbox through domain-wide
+// delegation, with a signed JWT. The key file's token_uri is ignored.
 func serviceAccountToken(ctx context.Context, c Client) (*oauth2.Token, error) {
 	a, err := c.serviceAccount()
 	if err != nil {
 		return nil, err
 	}
+
 	return (&jwt.Config{
-		Email: a.Email, PrivateKey: []byte(a.Key), PrivateKeyID: a.KeyID, Subject: c.Mailbox, Scopes: c.scopes(), TokenURL: c.endpoint().TokenURL,
+		Email:        a.Email,
+		PrivateKey:   []byte(a.Key),
+		PrivateKeyID: a.KeyID,
+		Subject:      c.Mailbox,
+		Scopes:       c.scopes(),
+		TokenURL:     c.endpoint().TokenURL,
 	}).TokenSource(ctx).Token()
 }

@@ -12,10 +12,10 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// NewVerifier makes the secret of one sign-in (PKCE, RFC 7636).
+// NewVerifier returns a new PKCE code verifier (RFC 7636).
 func NewVerifier() string { return oauth2.GenerateVerifier() }
 
-// SignInURL returns the address of the provider's page on which somebody signs in. It leads back to redirect with the state and a code.
+// SignInURL returns the authorization URL. The provider redirects back with state and a code.
 func (c Client) SignInURL(redirect, state, verifier, user string) (string, error) {
 	if err := c.Check(); err != nil {
 		return "", err
@@ -23,6 +23,7 @@ func (c Client) SignInURL(redirect, state, verifier, user string) (string, error
 	if c.App || c.endpoint().AuthURL == "" {
 		return "", &Error{Why: "nobody signs in to this account on a page", Final: true}
 	}
+
 	more := []oauth2.AuthCodeOption{oauth2.S256ChallengeOption(verifier), oauth2.SetAuthURLParam("login_hint", user)}
 	if c.Provider == desk.ProviderGoogle { // otherwise a second sign-in gives no refresh token
 		more = append(more, oauth2.AccessTypeOffline, oauth2.ApprovalForce)
@@ -30,14 +31,14 @@ func (c Client) SignInURL(redirect, state, verifier, user string) (string, error
 	return c.config(redirect).AuthCodeURL(state, more...), nil
 }
 
-// Exchange requests the tokens for the code that came back from SignInURL.
+// Exchange exchanges an authorization code for tokens.
 func (c Client) Exchange(ctx context.Context, redirect, code, verifier string) (Tokens, error) {
 	return c.request(ctx, func(ctx context.Context, c Client) (*oauth2.Token, error) {
 		return c.config(redirect).Exchange(ctx, code, oauth2.VerifierOption(verifier))
 	})
 }
 
-// Device is a code that a person types at an address.
+// Device is a device authorization response (RFC 8628 §3.2).
 type Device struct {
 	URL, UserCode string
 	Code          string // for DeviceTokens; a secret
@@ -45,10 +46,10 @@ type Device struct {
 	Expires       time.Time
 }
 
-// ErrNoDevice means that the provider has no codes for other devices, or none for e-mail.
+// ErrNoDevice means that the provider has no device flow for email access.
 var ErrNoDevice = &Error{Why: "this provider gives no codes for e-mail; sign in on its page instead", Final: true}
 
-// Device requests a code.
+// Device starts a device authorization flow.
 func (c Client) Device(ctx context.Context) (Device, error) {
 	if err := c.Check(); err != nil {
 		return Device{}, err
@@ -56,31 +57,41 @@ func (c Client) Device(ctx context.Context) (Device, error) {
 	if !c.HasDevice() {
 		return Device{}, ErrNoDevice
 	}
+
 	ctx, cancel := c.withHTTPClient(ctx)
 	defer cancel()
+
 	d, err := c.config("").DeviceAuth(ctx)
 	if err != nil {
-		return Device{}, refusal(err)
+		return Device{}, classifyError(err)
 	}
+
 	return Device{
-		URL: d.VerificationURI, UserCode: d.UserCode, Code: d.DeviceCode, Every: time.Duration(min(max(d.Interval, 5), 60)) * time.Second, Expires: d.Expiry,
+		URL:      d.VerificationURI,
+		UserCode: d.UserCode,
+		Code:     d.DeviceCode,
+		Every:    time.Duration(min(max(d.Interval, 5), 60)) * time.Second,
+		Expires:  d.Expiry,
 	}, nil
 }
 
-// DeviceTokens asks once whether somebody has typed the code; desk.ErrMailCodePending means not yet. Microsoft takes an application for a public client
-// in this flow, even if it has a secret.
+// DeviceTokens polls once, and returns desk.ErrMailCodePending until the user has entered the code.
+// In this flow Microsoft treats every application as a public client.
 func (c Client) DeviceTokens(ctx context.Context, code string) (Tokens, error) {
 	if c.Provider == desk.ProviderMicrosoft {
 		c.Secret = ""
 	}
+
 	t, err := c.request(ctx, func(ctx context.Context, c Client) (*oauth2.Token, error) {
-		return c.config("").Exchange(ctx, "", oauth2.SetAuthURLParam("grant_type", "urn:ietf:params:oauth:grant-type:device_code"), oauth2.SetAuthURLParam("device_code", code))
+		return c.config("").Exchange(ctx, "",
+			oauth2.SetAuthURLParam("grant_type", "urn:ietf:params:oauth:grant-type:device_code"),
+			oauth2.SetAuthURLParam("device_code", code))
 	})
 	t.Public = err == nil && (t.Public || c.Provider == desk.ProviderMicrosoft)
 	return t, err
 }
 
-// Renewed requests a new access token. The refresh token may be another one afterwards.
+// Renewed requests a new access token. The provider may also rotate the refresh token.
 func (c Client) Renewed(ctx context.Context, t Tokens) (Tokens, error) {
 	switch {
 	case c.App && c.Provider == desk.ProviderGoogle:
@@ -88,7 +99,11 @@ func (c Client) Renewed(ctx context.Context, t Tokens) (Tokens, error) {
 	case c.App:
 		return c.request(ctx, func(ctx context.Context, c Client) (*oauth2.Token, error) {
 			return (&clientcredentials.Config{
-				ClientID: c.ID, ClientSecret: c.Secret, TokenURL: c.endpoint().TokenURL, Scopes: c.scopes(), AuthStyle: oauth2.AuthStyleInParams,
+				ClientID:     c.ID,
+				ClientSecret: c.Secret,
+				TokenURL:     c.endpoint().TokenURL,
+				Scopes:       c.scopes(),
+				AuthStyle:    oauth2.AuthStyleInParams,
 			}).Token(ctx)
 		})
 	case t.Refresh == "":
@@ -96,9 +111,11 @@ func (c Client) Renewed(ctx context.Context, t Tokens) (Tokens, error) {
 	case t.Public:
 		c.Secret = ""
 	}
+
 	renewed, err := c.request(ctx, func(ctx context.Context, c Client) (*oauth2.Token, error) {
 		return c.config("").TokenSource(ctx, &oauth2.Token{RefreshToken: t.Refresh}).Token()
 	})
+
 	renewed.Public = err == nil && (renewed.Public || t.Public)
 	return renewed, err
 }
