@@ -9,7 +9,7 @@ import (
 
 func TestUnusualAddressesNeedNoSMTPUTF8(t *testing.T) {
 	s := newServer(t, map[string]string{})
-	c := (&Way{Config: s.config()}).Connection()
+	c := (&Route{Config: s.config()}).Connection()
 	defer func() { _ = c.Close() }()
 
 	m := Mail{From: "help@bücher.test", To: []string{"jo@München.test", `ann\x{20}lee@patron.test`}, Body: letter.Body}

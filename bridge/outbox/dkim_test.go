@@ -18,13 +18,14 @@ import (
 	"github.com/emersion/go-msgauth/dkim"
 )
 
-// keyFile writes a private key, and gives what the DNS has to say of it.
+// keyFile writes a private key and returns its DNS record.
 func keyFile(t *testing.T, name string, key crypto.Signer) (file, record string) {
 	t.Helper()
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	file = filepath.Join(t.TempDir(), name)
 	if err := os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), 0o600); err != nil {
 		t.Fatal(err)
@@ -32,7 +33,9 @@ func keyFile(t *testing.T, name string, key crypto.Signer) (file, record string)
 	if public, ok := key.Public().(ed25519.PublicKey); ok {
 		return file, "v=DKIM1; k=ed25519; p=" + base64.StdEncoding.EncodeToString(public)
 	}
-	if der, err = x509.MarshalPKIXPublicKey(key.Public()); err != nil {
+
+	der, err = x509.MarshalPKIXPublicKey(key.Public())
+	if err != nil {
 		t.Fatal(err)
 	}
 	return file, "v=DKIM1; k=rsa; p=" + base64.StdEncoding.EncodeToString(der)
@@ -44,14 +47,17 @@ func TestSignatures(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_, short, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s := newServer(t, map[string]string{})
 	c := s.config()
 	c.Domain = "desk.test"
 	records := map[string]string{}
+
 	for name, key := range map[string]crypto.Signer{"desk2026.pem": long, "desk2026-ed.pem": short} {
 		file, record := keyFile(t, name, key)
 		k, err := ReadDKIMKey(file)
@@ -61,12 +67,14 @@ func TestSignatures(t *testing.T) {
 		c.DKIM = append(c.DKIM, k)
 		records[strings.TrimSuffix(name, ".pem")+"._domainkey.desk.test"] = record
 	}
-	w := (&Way{Config: c}).Connection()
+
+	w := (&Route{Config: c}).Connection()
 	m := letter
 	m.Body = []byte("From: help@desk.test\r\nTo: alice@patron.test\r\nSubject: Books\r\nMessage-ID: <1@desk.test>\r\n\r\nYes.\r\n")
 	if _, err := w.Send(t.Context(), m, Hooks{}); err != nil {
 		t.Fatal(err)
 	}
+
 	_ = w.Close()
 	for name, mail := range map[string]string{
 		"as it came": s.mails[0], "with another subject": strings.Replace(s.mails[0], "Subject: Books", "Subject: Pills", 1),
@@ -76,6 +84,7 @@ func TestSignatures(t *testing.T) {
 		if err != nil || len(found) != 2 {
 			t.Fatalf("%s: %d signatures, %v", name, len(found), err)
 		}
+
 		for _, v := range found {
 			if good := v.Err == nil; good != (name == "as it came") || v.Domain != "desk.test" {
 				t.Errorf("%s: %s holds: %v (%v)", name, v.Domain, good, v.Err)
@@ -84,7 +93,7 @@ func TestSignatures(t *testing.T) {
 	}
 }
 
-func TestKeysThatSignNothing(t *testing.T) {
+func TestInvalidDKIMKeys(t *testing.T) {
 	dir := t.TempDir()
 	for name, text := range map[string]string{"Big.pem": "x", "text.pem": "no key", "cert.pem": "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"} {
 		file := filepath.Join(dir, name)
@@ -95,6 +104,7 @@ func TestKeysThatSignNothing(t *testing.T) {
 			t.Errorf("%s: %v, want an error that names it", name, err)
 		}
 	}
+
 	if _, err := ReadDKIMKey(filepath.Join(dir, "missing.pem")); err == nil {
 		t.Error("no file, and no error")
 	}

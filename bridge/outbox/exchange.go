@@ -12,7 +12,7 @@ import (
 // exchangeBlock recognises the replies with which Exchange Online stops a whole mailbox from
 // sending, and explains them for an admin. Their status codes (5.2.x) would otherwise blame the
 // recipient. The explanation is empty for any other reply.
-func exchangeBlock(e *smtp.SMTPError) (cause blame, explanation string) {
+func exchangeBlock(e *smtp.SMTPError) (cause failureCause, explanation string) {
 	text := strings.ToLower(e.Message)
 	mailboxStatus := e.EnhancedCode[0] == 5 && e.EnhancedCode[1] == 2
 	detail := e.EnhancedCode[2]
@@ -22,17 +22,17 @@ func exchangeBlock(e *smtp.SMTPError) (cause blame, explanation string) {
 
 	switch {
 	case strings.Contains(text, "submissionquotaexceeded"), strings.Contains(text, "submission quota exceeded"):
-		return theLimit, "the mailbox has reached its sending limit"
+		return causeQuota, "the mailbox has reached its sending limit"
 	case strings.Contains(text, "outboundspamexception"):
-		return theSuspension, "Microsoft 365 suspects the mailbox of sending spam; " +
+		return causeSuspension, "Microsoft 365 suspects the mailbox of sending spam; " +
 			"ask its admin to check Restricted entities in the Defender portal"
 	case mailboxStatus && detail >= 251 && detail <= 255 && !sendAsDenied:
-		return theSuspension, "Microsoft 365 has throttled the mailbox after repeated errors; " +
+		return causeSuspension, "Microsoft 365 has throttled the mailbox after repeated errors; " +
 			"fix their cause, then wait for the block to expire"
 	case mailboxStatus && detail == 2 && strings.Contains(text, "storedrv.submission"):
-		return theSuspension, "the sending mailbox is full; free some space, for example in Sent Items"
+		return causeSuspension, "the sending mailbox is full; free some space, for example in Sent Items"
 	}
-	return theMail, ""
+	return causeMessage, ""
 }
 
 // smtpDisabled returns advice if err says that a Microsoft 365 policy forbids SMTP AUTH (535

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package outbox sends finished mails to a mail server.
+// Package outbox submits composed messages to an SMTP server.
 //
-// It knows nothing of tickets and decides nothing. Hooks let the caller check, before DATA and before the final dot, that the
-// mail is still its own to send. An error has one of four kinds, which decide what bridge does next: pause the account, try the
-// mail later, give it up, or search whether it arrived.
+// Hooks let the caller verify, before DATA and before the final dot, that it still holds the claim
+// on the message. An error's [Kind] tells the caller whether to retry later, give up, pause the
+// account, or check whether the message was delivered.
 //
-// In the demo, Capture takes the place of SMTP: mails are not sent, and a page shows their records.
+// The demo uses [Capture] instead of SMTP, which sends nothing.
 package outbox
 
 import (
@@ -15,21 +15,21 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Mail is a mail ready to go. A resend is the same Mail.
+// Mail is a composed message with its envelope. Retries use the same value.
 type Mail struct {
 	From  string // the envelope's sender
-	Plain string // the sender for servers that refuse From; "" = none
+	Plain string // fallback envelope sender if From is rejected; optional
 	To    []string
 	Body  []byte // RFC 5322 with CRLF
 }
 
-// Hooks are called during a conversation. An error ends it, and nothing has been sent then.
+// Hooks are called during an SMTP transaction. An error aborts it before delivery.
 type Hooks struct {
 	BeforeData Hook // before the DATA command
 	BeforeDot  Hook // before the final dot; without it the server delivers nothing
 }
 
-// Hook is one of them; nil = none.
+// Hook is an optional callback in Hooks.
 type Hook func(context.Context) error
 
 func (h Hook) call(ctx context.Context) error {
@@ -39,60 +39,60 @@ func (h Hook) call(ctx context.Context) error {
 	return h(ctx)
 }
 
-// Result is what became of a mail that a server took.
+// Result describes a message that the server accepted.
 type Result struct {
 	QueueID string
-	Refused []Refusal // recipients refused for good
+	Refused []Refusal // permanently rejected recipients
 	Later   []Refusal // recipients that may be tried again
 }
 
-// Refusal is what a server said of one recipient.
+// Refusal is the server's rejection of one recipient.
 type Refusal struct {
 	Address string
 	Why     string
-	Hard    bool // the address is no good (RFC 3463: 5.1.x)
+	Hard    bool // the address is invalid (RFC 3463: 5.1.x)
 }
 
-// Kind says what a failure means for what comes next.
+// Kind classifies a send failure.
 type Kind uint8
 
 // The kinds of failure.
 const (
-	Later   Kind = iota // this mail could not go now
-	Never               // this mail will never go
-	Account             // no mail can go: the server is down, doesn't take the password, or can't be trusted
-	Unsure              // the connection ended at the dot: the mail may have been taken
+	Later   Kind = iota // temporary failure of this message
+	Never               // permanent failure of this message
+	Account             // affects all messages: outage, bad credentials or bad certificate
+	Unsure              // the connection broke at the final dot; possibly delivered
 )
 
-// Error is a mail that didn't go.
+// Error is a failure to send a message.
 type Error struct {
 	Kind    Kind
 	Why     string // one line, for staff
-	Hard    bool   // Never: the address is no good
-	Lasting bool   // Account: somebody has to do something, so trying soon is of no use
+	Hard    bool   // Never: the address is invalid
+	Lasting bool   // Account: permanent until an admin acts
 	Limit   bool   // Account: the provider has blocked it for now, and counts each attempt
 	Err     error
-	broken  bool // Account: the connection was at fault, and a new one may do
+	broken  bool // Account: a new connection may succeed
 }
 
-// Error is the reason.
+// Error implements the error interface.
 func (e *Error) Error() string { return "send mail: " + e.Why }
 
-// Unwrap gives the cause.
+// Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
 // Transport sends one mail at a time.
 type Transport interface {
-	// Send hands a mail over. The error is an *Error, or that of a hook.
+	// Send submits a message. It returns an *Error or a hook's error.
 	Send(ctx context.Context, m Mail, hooks Hooks) (Result, error)
-	// Close ends the connection that was kept for the next mail.
+	// Close closes the idle connection, if any.
 	Close() error
 }
 
-// CaptureID is the queue id of a mail that no server was configured for.
+// CaptureID is the queue ID that Capture returns.
 const CaptureID = desk.CapturedQueueID
 
-// Capture is the transport without a server. The zero value is ready.
+// Capture is a Transport that sends nothing. The zero value is ready to use.
 type Capture struct{}
 
 // Send calls the hooks and reports success.

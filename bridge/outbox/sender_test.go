@@ -14,8 +14,8 @@ import (
 // bounces is a mail whose envelope names the address that bounces tell it by.
 var bounces = Mail{From: "bounce+1.abc@desk.test", Plain: "help@desk.test", To: letter.To, Body: letter.Body}
 
-// TestSenderThatTheServerDoesNotAllow: servers say so at MAIL, at RCPT or after the whole mail. The plain address is used from then on,
-// over every connection of the account.
+// TestSenderThatTheServerDoesNotAllow: servers say so at MAIL, at RCPT or after the whole mail. The
+// plain address is used from then on, over every connection of the account.
 func TestSenderThatTheServerDoesNotAllow(t *testing.T) {
 	for name, tc := range map[string]struct {
 		at, says string
@@ -29,10 +29,12 @@ func TestSenderThatTheServerDoesNotAllow(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, map[string]string{})
-			s.only("help@desk.test", tc.at, tc.says)
-			way := &Way{Config: s.config()}
-			one, two := way.Connection(), way.Connection()
+			s.allowOnly("help@desk.test", tc.at, tc.says)
+			way := &Route{Config: s.config()}
+			one := way.Connection()
+			two := way.Connection()
 			defer func() { _, _ = one.Close(), two.Close() }()
+
 			_, err := one.Send(t.Context(), bounces, Hooks{})
 			if tc.later {
 				var e *Error
@@ -41,11 +43,13 @@ func TestSenderThatTheServerDoesNotAllow(t *testing.T) {
 				}
 				_, err = one.Send(t.Context(), bounces, Hooks{})
 			}
+
 			for _, w := range []*SMTP{one, two} {
 				if err == nil {
 					_, err = w.Send(t.Context(), bounces, Hooks{})
 				}
 			}
+
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -56,16 +60,19 @@ func TestSenderThatTheServerDoesNotAllow(t *testing.T) {
 	}
 }
 
-// TestUnknownRecipientIsNoSender: a refusal that both senders get is the recipient's, and the account keeps its bounce address.
+// TestUnknownRecipientIsNoSender: a refusal that both senders get is the recipient's, and the
+// account keeps its bounce address.
 func TestUnknownRecipientIsNoSender(t *testing.T) {
 	s := newServer(t, map[string]string{"RCPT": "550 no\r\n"})
-	w := (&Way{Config: s.config()}).Connection()
+	w := (&Route{Config: s.config()}).Connection()
 	defer func() { _ = w.Close() }()
+
 	_, err := w.Send(t.Context(), bounces, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Never || !e.Hard {
 		t.Fatalf("got %v, want an address that is no good", err)
 	}
+
 	s.set("RCPT", "250 ok\r\n")
 	if _, err := w.Send(t.Context(), bounces, Hooks{}); err != nil {
 		t.Fatal(err)
@@ -79,13 +86,15 @@ func TestUnknownRecipientIsNoSender(t *testing.T) {
 func TestServerThatIsGreetedOnce(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	s.strict = true
-	w := (&Way{Config: s.config()}).Connection()
+	w := (&Route{Config: s.config()}).Connection()
 	defer func() { _ = w.Close() }()
+
 	for range 3 {
 		if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if s.conns != 1 {
 		t.Errorf("%d connections for three mails, want one", s.conns)
 	}
@@ -96,8 +105,9 @@ func TestConnectionThatIsAtFault(t *testing.T) {
 	for name, says := range map[string]string{"a bad sequence": "503 5.5.1 greet me first\r\n", "the server leaves": "421 4.3.2 bye\r\n", "it ends": ""} {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, map[string]string{"MAIL": says})
-			w := (&Way{Config: s.config()}).Connection()
+			w := (&Route{Config: s.config()}).Connection()
 			defer func() { _ = w.Close() }()
+
 			asked := 0
 			s.heal("MAIL")
 			if _, err := w.Send(t.Context(), letter, Hooks{BeforeDot: func(context.Context) error { asked++; return nil }}); err != nil {
@@ -110,8 +120,8 @@ func TestConnectionThatIsAtFault(t *testing.T) {
 	}
 }
 
-// only lets a single sender through, and says so at a command.
-func (s *server) only(sender, at, says string) {
+// allowOnly rejects all other senders at the given command.
+func (s *server) allowOnly(sender, at, says string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.judge = func(from, line string) (string, bool) {
@@ -119,17 +129,18 @@ func (s *server) only(sender, at, says string) {
 	}
 }
 
-// heal has the server take a command from the second time on.
+// heal makes a command succeed from the second attempt on.
 func (s *server) heal(command string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.once = command
 }
 
-// senders are the names that MAIL has heard, before their + and @.
+// senders returns the MAIL FROM local parts, without tags.
 func (s *server) senders() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	var out []string
 	for _, h := range s.heard {
 		if from, ok := strings.CutPrefix(h, "MAIL FROM:<"); ok {

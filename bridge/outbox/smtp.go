@@ -18,28 +18,33 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// mailsPerConnection is how many mails go over one connection.
+// mailsPerConnection is the number of messages after which a connection is replaced.
 const mailsPerConnection = 50
 
-// idleFor is how long a connection is kept for the next mail; servers end it after a while anyway.
-const idleFor = 20 * time.Second
+// idleTimeout is how long an idle connection is reused. Servers soon close it anyway.
+const idleTimeout = 20 * time.Second
 
-// Way is an account by which mail leaves. Its connections share what one of them has learnt.
-type Way struct {
+// Way is the former name of Route.
+//
+// Deprecated: Use Route.
+type Way = Route
+
+// Route holds the configuration and state shared by one account's SMTP connections.
+type Route struct {
 	Config Config
-	Plain  atomic.Bool // the server takes only the account's own address as the sender, as far as a mail has shown
+	Plain  atomic.Bool // the server has rejected Mail.From, so use Mail.Plain
 }
 
-// Connection makes a transport; it dials with the first mail.
-func (w *Way) Connection() *SMTP { return &SMTP{way: w} }
+// Connection returns a new transport, which dials on first use.
+func (r *Route) Connection() *SMTP { return &SMTP{route: r} }
 
-// SMTP sends by one account, over one connection at a time. It is used by one goroutine.
+// SMTP is a Transport with one connection at a time. It is not safe for concurrent use.
 type SMTP struct {
-	way  *Way
-	c    *smtp.Client
-	conn net.Conn
-	sent int
-	last time.Time
+	route *Route
+	c     *smtp.Client
+	conn  net.Conn
+	sent  int
+	last  time.Time
 }
 
 // Close ends the connection.
@@ -47,20 +52,21 @@ func (s *SMTP) Close() error {
 	if s.c == nil {
 		return nil
 	}
-	s.c.CommandTimeout = quitTime
-	_ = s.c.Quit() // a word of politeness
+	s.c.CommandTimeout = quitTimeout
+	_ = s.c.Quit() // best effort
 	return s.drop()
 }
 
-// drop resets the connection, so that the kernel discards what it hasn't sent: a final dot that arrived minutes later would deliver
-// the mail a second time.
+// drop resets the connection, so that the kernel discards what it hasn't sent: a final dot that
+// arrived minutes later would deliver the mail a second time.
 func (s *SMTP) drop() error {
 	if s.c == nil {
 		return nil
 	}
 	if t, ok := s.conn.(*net.TCPConn); ok {
-		_ = t.SetLinger(0) // else Close takes the ordinary way
+		_ = t.SetLinger(0) // on failure, Close is graceful instead
 	}
+
 	err := s.conn.Close()
 	s.c, s.conn = nil, nil
 	if errors.Is(err, net.ErrClosed) {
@@ -69,176 +75,202 @@ func (s *SMTP) drop() error {
 	return err
 }
 
-// Send hands a mail over. When the connection is at fault it tries a new one, and when the sender may be, the plain address. Both
-// only before the final dot.
+// Send submits a message. Before the final dot, it retries once after a connection failure, and
+// falls back to Mail.Plain if the sender is rejected.
 func (s *SMTP) Send(ctx context.Context, m Mail, hooks Hooks) (Result, error) {
-	if cfg := s.way.Config; len(cfg.DKIM) > 0 {
+	if cfg := s.route.Config; len(cfg.DKIM) > 0 {
 		body, err := sign(m.Body, cfg.Domain, cfg.DKIM)
 		if err != nil {
-			return Result{}, account("the mail can't be signed (mail.dkim_keys): "+err.Error(), true, err)
+			return Result{}, accountError("the mail can't be signed (mail.dkim_keys): "+err.Error(), true, err)
 		}
 		m.Body = body
 	}
-	c := conversation{SMTP: s, mail: m, hooks: hooks, from: m.From}
-	if s.way.Plain.Load() && m.Plain != "" {
+
+	c := delivery{SMTP: s, mail: m, hooks: hooks, from: m.From}
+	if s.route.Plain.Load() && m.Plain != "" {
 		c.from = m.Plain
 	}
-	for renewed := false; ; {
-		out, err := c.hold(ctx)
+
+	for reconnected := false; ; {
+		out, err := c.attempt(ctx)
 		var failed *Error
 		switch {
 		case err == nil:
 			if c.from != m.From {
-				s.way.Plain.Store(true)
+				s.route.Plain.Store(true)
 			}
 			return out, nil
 		case ctx.Err() != nil || !errors.As(err, &failed):
 			return out, err
-		case c.sender && c.from != m.Plain && m.Plain != "":
+		case c.senderRejected && c.from != m.Plain && m.Plain != "":
 			c.from = m.Plain
-			if c.dot { // the claim was for one dot: the mail comes again, and goes from the plain address
-				s.way.Plain.Store(true)
+			if c.dotAllowed { // a claim allows one final dot, so the caller must retry
+				s.route.Plain.Store(true)
 				failed.Lasting = false
 				return out, err
 			}
-		case failed.broken && !renewed && !c.dot:
-			renewed = true
+		case failed.broken && !reconnected && !c.dotAllowed:
+			reconnected = true
 		default:
 			return out, err
 		}
 	}
 }
 
-// conversation is all that is said about one mail.
-type conversation struct {
+// delivery is the state of one Send call.
+type delivery struct {
 	*SMTP
-	mail   Mail
-	hooks  Hooks
-	from   string // the sender that is tried
-	sender bool   // the server refused it, or may have
-	dot    bool   // the final dot was allowed
+	mail           Mail
+	hooks          Hooks
+	from           string // current envelope sender
+	senderRejected bool   // the server may have rejected from
+	dotAllowed     bool   // BeforeDot succeeded
 }
 
-// hold has the conversation over the connection that is there, or over a new one.
-func (s *conversation) hold(ctx context.Context) (Result, error) {
-	s.sender = false
-	if err := s.connect(ctx); err != nil {
+// attempt runs one SMTP transaction, reusing the open connection if possible.
+func (d *delivery) attempt(ctx context.Context) (Result, error) {
+	d.senderRejected = false
+	if err := d.connect(ctx); err != nil {
 		return Result{}, err
 	}
-	conn := s.conn
+
+	conn := d.conn
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	out, err := s.converse(ctx)
-	if s.SMTP.sent++; err != nil || s.SMTP.sent >= mailsPerConnection {
-		_ = s.drop()
+
+	out, err := d.transact(ctx)
+	d.SMTP.sent++
+	if err != nil || d.SMTP.sent >= mailsPerConnection {
+		_ = d.drop()
 		return out, err
 	}
-	s.last = time.Now()
+
+	d.last = time.Now()
 	return out, nil
 }
 
-// connect takes the connection that is there if it still answers, else a new one. It asks by NOOP: go-smtp greets again after RSET,
-// which some servers refuse.
+// connect reuses the open connection if it is alive, or dials a new one. It probes with NOOP,
+// because go-smtp repeats EHLO after RSET, which some servers reject.
 func (s *SMTP) connect(ctx context.Context) error {
-	if s.c != nil && time.Since(s.last) < idleFor {
-		s.c.CommandTimeout = noopTime
+	if s.c != nil && time.Since(s.last) < idleTimeout {
+		s.c.CommandTimeout = noopTimeout
 		if s.c.Noop() == nil {
-			s.c.CommandTimeout = answerTime
+			s.c.CommandTimeout = commandTimeout
 			return nil
 		}
 	}
+
 	_ = s.drop()
-	c, conn, err := dial(ctx, s.way.Config)
+	c, conn, err := dial(ctx, s.route.Config)
 	if err != nil {
 		return err
 	}
-	s.c, s.conn, s.sent = c, conn, 0
+
+	s.c = c
+	s.conn = conn
+	s.sent = 0
 	return nil
 }
 
-// converse is one transaction (RFC 5321 §3.3).
-func (s *conversation) converse(ctx context.Context) (Result, error) {
-	if err := s.begin(); err != nil {
-		return Result{}, s.fail(err)
+// transact sends MAIL, RCPT and DATA (RFC 5321 §3.3).
+func (d *delivery) transact(ctx context.Context) (Result, error) {
+	if err := d.mailFrom(); err != nil {
+		return Result{}, d.fail(err)
 	}
+
 	var out Result
-	unclear := true
-	for _, to := range s.mail.To {
-		switch r, said, err := s.to(to); {
+	maybeSender := true
+	for _, to := range d.mail.To {
+		switch r, reply, err := d.rcptTo(to); {
 		case err != nil:
-			return Result{}, s.fail(err)
-		case r != nil && said != nil && said.Code/100 == 4:
+			return Result{}, d.fail(err)
+		case r != nil && reply != nil && reply.Code/100 == 4:
 			out.Later = append(out.Later, *r)
 		case r != nil:
-			unclear = unclear && said != nil && !aboutRecipient(said)
+			maybeSender = maybeSender && reply != nil && !aboutRecipient(reply)
 			out.Refused = append(out.Refused, *r)
 		}
 	}
-	if len(out.Later)+len(out.Refused) == len(s.mail.To) {
-		s.sender = unclear && len(out.Later) == 0
+
+	if len(out.Later)+len(out.Refused) == len(d.mail.To) {
+		d.senderRejected = maybeSender && len(out.Later) == 0
 		return Result{}, refusedByAll(out)
 	}
-	if err := s.hooks.BeforeData.call(ctx); err != nil {
+	if err := d.hooks.BeforeData.call(ctx); err != nil {
 		return Result{}, err
 	}
-	s.c.CommandTimeout = dataTime
-	w, err := s.c.Data()
-	s.c.CommandTimeout = answerTime
+
+	d.c.CommandTimeout = dataTimeout
+	w, err := d.c.Data()
+	d.c.CommandTimeout = commandTimeout
 	if err != nil {
-		return Result{}, s.fail(err)
+		return Result{}, d.fail(err)
 	}
-	if _, err := w.Write(s.mail.Body); err != nil {
-		return Result{}, s.fail(err)
+	if _, err := w.Write(d.mail.Body); err != nil {
+		return Result{}, d.fail(err)
 	}
-	if err := s.hooks.BeforeDot.call(ctx); err != nil {
-		return Result{}, err // the connection is closed without a dot: the server forgets all
+	if err := d.hooks.BeforeDot.call(ctx); err != nil {
+		return Result{}, err // closing without the final dot discards the message
 	}
-	s.dot = true
-	took, err := w.CloseWithResponse()
-	var said *smtp.SMTPError
+
+	d.dotAllowed = true
+	response, err := w.CloseWithResponse()
+	var reply *smtp.SMTPError
 	switch {
 	case err == nil:
-		out.QueueID = queueID(took.StatusText)
+		out.QueueID = queueID(response.StatusText)
 		return out, nil
-	case errors.As(err, &said):
-		return Result{}, s.fail(err)
+	case errors.As(err, &reply):
+		return Result{}, d.fail(err)
 	}
-	return Result{}, &Error{Kind: Unsure, Why: mailserver.OneLine("the connection ended at the last moment: " + err.Error()), Err: err}
+
+	return Result{}, &Error{
+		Kind: Unsure,
+		Why:  mailserver.OneLine("the connection ended at the last moment: " + err.Error()),
+		Err:  err,
+	}
 }
 
-// fail judges an error and notes whether it is about the sender.
-func (s *conversation) fail(err error) *Error {
-	var said *smtp.SMTPError
-	s.sender = errors.As(err, &said) && blamed(said) == theSender
-	return refused(err)
+// fail classifies err and records whether the sender was rejected.
+func (d *delivery) fail(err error) *Error {
+	var reply *smtp.SMTPError
+	d.senderRejected = errors.As(err, &reply) && causeOf(reply) == causeSender
+	return classifyError(err)
 }
 
-// begin names the sender.
-func (s *conversation) begin() error {
-	from := mail.WireAddress(s.from)
+// mailFrom sends the MAIL command.
+func (d *delivery) mailFrom() error {
+	from := mail.WireAddress(d.from)
 	needsUTF8 := !ascii(from)
-	for _, to := range s.mail.To {
+	for _, to := range d.mail.To {
 		needsUTF8 = needsUTF8 || !ascii(mail.WireAddress(to))
 	}
 
-	options := &smtp.MailOptions{Size: int64(len(s.mail.Body)), Return: smtp.DSNReturnHeaders, UTF8: needsUTF8}
+	options := &smtp.MailOptions{Size: int64(len(d.mail.Body)), Return: smtp.DSNReturnHeaders, UTF8: needsUTF8}
 	if options.UTF8 {
-		if ok, _ := s.c.Extension("SMTPUTF8"); !ok {
-			return &smtp.SMTPError{Code: 550, EnhancedCode: smtp.EnhancedCode{5, 6, 7}, Message: "an address has letters that the mail server doesn't take (SMTPUTF8)"}
+		if ok, _ := d.c.Extension("SMTPUTF8"); !ok {
+			return &smtp.SMTPError{
+				Code:         550,
+				EnhancedCode: smtp.EnhancedCode{5, 6, 7},
+				Message:      "an address has letters that the mail server doesn't take (SMTPUTF8)",
+			}
 		}
 	}
-	err := s.c.Mail(from, options)
-	if said, ok := errors.AsType[*smtp.SMTPError](err); ok && said.Code/100 == 5 && said.Code != 552 && said.EnhancedCode != tooLarge && blamed(said) == theMail {
-		// Nothing but the sender has been named yet.
-		return &smtp.SMTPError{Code: said.Code, EnhancedCode: smtp.EnhancedCode{5, 1, 8}, Message: said.Message}
+
+	err := d.c.Mail(from, options)
+	reply, ok := errors.AsType[*smtp.SMTPError](err)
+	if ok && reply.Code/100 == 5 && reply.Code != 552 && reply.EnhancedCode != tooLarge && causeOf(reply) == causeMessage {
+		// At this stage only the sender can be the cause.
+		return &smtp.SMTPError{Code: reply.Code, EnhancedCode: smtp.EnhancedCode{5, 1, 8}, Message: reply.Message}
 	}
 	return err
 }
 
-// tooLarge is the code for a mail that is larger than the server takes (RFC 3463).
+// tooLarge is the enhanced status code "message too big for system" (RFC 3463).
 var tooLarge = smtp.EnhancedCode{5, 3, 4}
 
-// to names a recipient. A refusal is one recipient's, with what the server said; an error ends the conversation.
-func (s *conversation) to(addr string) (*Refusal, *smtp.SMTPError, error) {
+// rcptTo sends a RCPT command. If only this recipient is rejected, it returns a Refusal and the
+// server's reply. An error aborts the transaction.
+func (d *delivery) rcptTo(addr string) (*Refusal, *smtp.SMTPError, error) {
 	wire := mail.WireAddress(addr)
 	options := &smtp.RcptOptions{}
 	if ascii(wire) {
@@ -248,16 +280,18 @@ func (s *conversation) to(addr string) (*Refusal, *smtp.SMTPError, error) {
 	if strings.ContainsAny(addr, " \t\r\n<>\x00") || !strings.Contains(addr, "@") {
 		return &Refusal{Address: addr, Why: "this is no address", Hard: true}, nil, nil
 	}
-	err := s.c.Rcpt(wire, options)
-	said, ok := errors.AsType[*smtp.SMTPError](err)
-	if !ok || blamed(said) != theMail {
+
+	err := d.c.Rcpt(wire, options)
+	reply, ok := errors.AsType[*smtp.SMTPError](err)
+	if !ok || causeOf(reply) != causeMessage {
 		return nil, nil, err
 	}
-	hard := said.EnhancedCode[0] == 5 && said.EnhancedCode[1] == 1 || said.Code == 550 && said.EnhancedCode[0] <= 0
-	return &Refusal{Address: addr, Why: words(said), Hard: hard && said.Code/100 == 5}, said, nil
+
+	hard := (reply.EnhancedCode[0] == 5 && reply.EnhancedCode[1] == 1) || (reply.Code == 550 && reply.EnhancedCode[0] <= 0)
+	return &Refusal{Address: addr, Why: replyText(reply), Hard: hard && reply.Code/100 == 5}, reply, nil
 }
 
-// queueID is what the server calls the mail: Postfix says "Ok: queued as 4B3F…". Others are kept as they are.
+// queueID extracts the ID from Postfix's "Ok: queued as 4B3F…". Other replies are returned whole.
 func queueID(status string) string {
 	if _, id, ok := strings.Cut(status, "queued as "); ok {
 		status = id

@@ -23,7 +23,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// server is a mail server that says what the test wants: the answer to a command is found by its beginning.
+// server is a scripted SMTP server that selects replies by command prefix.
 type server struct {
 	t       *testing.T
 	l       net.Listener
@@ -48,6 +48,7 @@ func newServer(t *testing.T, answers map[string]string) *server {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s := &server{t: t, l: l, answers: answers}
 	s.wg.Go(func() {
 		for {
@@ -58,6 +59,7 @@ func newServer(t *testing.T, answers map[string]string) *server {
 			s.wg.Go(func() { s.serve(c) })
 		}
 	})
+
 	t.Cleanup(func() {
 		_ = l.Close()
 		s.wg.Wait()
@@ -73,16 +75,19 @@ func (s *server) serve(c net.Conn) {
 	r := bufio.NewReader(c)
 	greeted := false
 	fmt.Fprint(c, s.answer("GREETING", "220 test\r\n"))
+
 	for {
 		line, err := r.ReadString('\n')
 		if err != nil {
 			return
 		}
+
 		line = strings.TrimSpace(line)
 		s.mu.Lock()
 		s.heard = append(s.heard, line)
 		s.mu.Unlock()
 		usual := "250 2.0.0 ok\r\n"
+
 		switch {
 		case strings.HasPrefix(line, "EHLO"):
 			usual = "250-test\r\n250-DSN\r\n250-AUTH PLAIN\r\n250 SIZE 1000000\r\n"
@@ -95,10 +100,12 @@ func (s *server) serve(c net.Conn) {
 		case line == "DATA":
 			usual = "354 go on\r\n"
 		}
+
 		answer := s.answer(line, usual)
 		if answer == "" {
 			return
 		}
+
 		fmt.Fprint(c, answer)
 		if line == "DATA" && strings.HasPrefix(answer, "354") && !s.data(c, r) {
 			return
@@ -124,11 +131,13 @@ func (s *server) data(c net.Conn, r *bufio.Reader) bool {
 		if err != nil {
 			return false
 		}
+
 		if line == ".\r\n" {
 			break
 		}
 		b.WriteString(line)
 	}
+
 	answer := s.answer("DOT", "250 2.0.0 Ok: queued as 4B3F0C\r\n")
 	fmt.Fprint(c, answer)
 	return answer != ""
@@ -138,23 +147,29 @@ func (s *server) answer(line, usual string) string {
 	if d := s.late[strings.Fields(line + " .")[0]]; d > 0 {
 		time.Sleep(d) // in a bubble of synctest
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if strings.HasPrefix(line, "MAIL") {
 		s.from = line
 	}
+
 	if s.judge != nil {
 		if says, ok := s.judge(s.from, line); ok {
 			return says
 		}
 	}
+
 	if s.once != "" && strings.HasPrefix(line, s.once) {
 		defer delete(s.answers, s.once)
 	}
+
 	best, answer := -1, usual
 	for begin, a := range s.answers {
 		if strings.HasPrefix(line, begin) && len(begin) > best {
-			best, answer = len(begin), a
+			best = len(begin)
+			answer = a
 		}
 	}
 	return answer
@@ -170,7 +185,11 @@ func (s *server) config() Config {
 	return Config{Server: mailserver.Server{Address: s.l.Addr().String(), TLS: mailserver.NoTLS}, Hello: "desk.test"}
 }
 
-var letter = Mail{From: "help@desk.test", To: []string{"alice@patron.test"}, Body: []byte("Subject: x\r\n\r\nhello\r\n.dot\r\n")}
+var letter = Mail{
+	From: "help@desk.test",
+	To:   []string{"alice@patron.test"},
+	Body: []byte("Subject: x\r\n\r\nhello\r\n.dot\r\n"),
+}
 
 // TestSend walks through what servers answer, and says what follows.
 func TestSend(t *testing.T) {
@@ -193,25 +212,51 @@ func TestSend(t *testing.T) {
 		"the connection ends at the dot: unsure":        {map[string]string{"DOT": ""}, letter, Result{}, &Error{Kind: Unsure, Why: "the connection ended at the last moment: EOF"}, 1},
 		"the connection ends before: the account rests": {map[string]string{"DATA": ""}, letter, Result{}, &Error{Kind: Account, Why: "the connection to the mail server broke: EOF"}, 0},
 		"shutting down: the account rests":              {map[string]string{"RCPT": "421 4.3.2 shutting down\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "421: shutting down"}, 0},
-		"sign-in wanted: the account rests, lastingly":  {map[string]string{"MAIL": "530 5.7.0 authenticate\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "530: authenticate", Lasting: true}, 0},
-		"a day's mails are used up: the account rests":  {map[string]string{"RCPT": "550 5.4.5 Daily user sending limit exceeded\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "550: Daily user sending limit exceeded", Limit: true}, 0},
-		"a stopped account: it rests, lastingly":        {map[string]string{"DOT": "550 5.1.8 Access denied, bad outbound sender\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "550: Access denied, bad outbound sender", Lasting: true}, 1},
-		"a sender that isn't taken: the account rests":  {map[string]string{"MAIL": "550 no\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "550: no", Lasting: true}, 0},
-		"another's sender: the account rests":           {map[string]string{"RCPT": "553 5.7.1 <help@desk.test>: Sender address rejected: not owned by user desk\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "553: <help@desk.test>: Sender address rejected: not owned by user desk", Lasting: true}, 0},
-		"a bad sequence: the connection's fault":        {map[string]string{"MAIL": "503 5.5.1 greet me first\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "503: greet me first"}, 0},
-		"too large: never":                              {map[string]string{"MAIL": "552 5.3.4 too large\r\n"}, letter, Result{}, &Error{Kind: Never, Why: "552: too large"}, 0},
-		"no greeting: the account rests":                {map[string]string{"GREETING": "554 go away\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "the mail server didn't greet: SMTP error 554: go away"}, 0},
-		"letters that the server doesn't take: never":   {nil, Mail{From: letter.From, To: []string{"jürgen@patron.test"}, Body: letter.Body}, Result{}, &Error{Kind: Never, Why: "550: an address has letters that the mail server doesn't take (SMTPUTF8)"}, 0},
-		"an address that isn't one is never sent":       {nil, Mail{From: letter.From, To: []string{"a b@patron.test"}, Body: letter.Body}, Result{}, &Error{Kind: Never, Why: "this is no address", Hard: true}, 0},
-		"what a server says is one line":                {map[string]string{"DOT": "250-2.0.0 one\r\n250 2.0.0 two\r\n"}, letter, Result{QueueID: "2.0.0 one 2.0.0 two"}, nil, 1},
+		"sign-in wanted: the account rests, lastingly": {map[string]string{"MAIL": "530 5.7.0 authenticate\r\n"}, letter, Result{}, &Error{
+			Kind:    Account,
+			Why:     "530: authenticate",
+			Lasting: true,
+		}, 0},
+		"a day's mails are used up: the account rests": {map[string]string{"RCPT": "550 5.4.5 Daily user sending limit exceeded\r\n"}, letter, Result{}, &Error{
+			Kind:  Account,
+			Why:   "550: Daily user sending limit exceeded",
+			Limit: true,
+		}, 0},
+		"a stopped account: it rests, lastingly": {map[string]string{"DOT": "550 5.1.8 Access denied, bad outbound sender\r\n"}, letter, Result{}, &Error{
+			Kind:    Account,
+			Why:     "550: Access denied, bad outbound sender",
+			Lasting: true,
+		}, 1},
+		"a sender that isn't taken: the account rests": {map[string]string{"MAIL": "550 no\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "550: no", Lasting: true}, 0},
+		"another's sender: the account rests": {map[string]string{"RCPT": "553 5.7.1 <help@desk.test>: Sender address rejected: not owned by user desk\r\n"}, letter, Result{}, &Error{
+			Kind:    Account,
+			Why:     "553: <help@desk.test>: Sender address rejected: not owned by user desk",
+			Lasting: true,
+		}, 0},
+		"a bad sequence: the connection's fault": {map[string]string{"MAIL": "503 5.5.1 greet me first\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "503: greet me first"}, 0},
+		"too large: never":                       {map[string]string{"MAIL": "552 5.3.4 too large\r\n"}, letter, Result{}, &Error{Kind: Never, Why: "552: too large"}, 0},
+		"no greeting: the account rests":         {map[string]string{"GREETING": "554 go away\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "the mail server didn't greet: SMTP error 554: go away"}, 0},
+		"letters that the server doesn't take: never": {nil, Mail{
+			From: letter.From,
+			To:   []string{"jürgen@patron.test"},
+			Body: letter.Body,
+		}, Result{}, &Error{Kind: Never, Why: "550: an address has letters that the mail server doesn't take (SMTPUTF8)"}, 0},
+		"an address that isn't one is never sent": {nil, Mail{
+			From: letter.From,
+			To:   []string{"a b@patron.test"},
+			Body: letter.Body,
+		}, Result{}, &Error{Kind: Never, Why: "this is no address", Hard: true}, 0},
+		"what a server says is one line": {map[string]string{"DOT": "250-2.0.0 one\r\n250 2.0.0 two\r\n"}, letter, Result{QueueID: "2.0.0 one 2.0.0 two"}, nil, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tc.answers == nil {
 				tc.answers = map[string]string{}
 			}
+
 			s := newServer(t, tc.answers)
-			w := (&Way{Config: s.config()}).Connection()
+			w := (&Route{Config: s.config()}).Connection()
 			defer func() { _ = w.Close() }()
+
 			got, err := w.Send(t.Context(), tc.mail, Hooks{})
 			var e *Error
 			if errors.As(err, &e) {
@@ -223,8 +268,10 @@ func TestSend(t *testing.T) {
 			if d := cmp.Diff(tc.err, e, cmpopts.IgnoreUnexported(Error{})); d != "" {
 				t.Errorf("error (-want +got):\n%s", d)
 			}
+
 			s.mu.Lock()
 			defer s.mu.Unlock()
+
 			if len(s.mails) != tc.sent {
 				t.Errorf("the server got %d mails, want %d", len(s.mails), tc.sent)
 			}
@@ -247,18 +294,20 @@ func TestClaimLostOnTheWay(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newServer(t, map[string]string{})
-			w := (&Way{Config: s.config()}).Connection()
+			w := (&Route{Config: s.config()}).Connection()
 			if _, err := w.Send(t.Context(), letter, tc.ask); !errors.Is(err, lost) {
 				t.Fatalf("got %v, want the answer of who was asked", err)
 			}
 			if err := w.Close(); err != nil {
 				t.Fatal(err)
 			}
+
 			_ = s.l.Close()
 			s.wg.Wait()
 			if len(s.mails) != 0 || len(s.cut) != tc.cut {
 				t.Errorf("the server got %d mails and %d unfinished ones, want 0 and %d", len(s.mails), len(s.cut), tc.cut)
 			}
+
 			for _, h := range s.heard {
 				if h == tc.heard {
 					t.Errorf("the server heard %s", h)
@@ -270,12 +319,13 @@ func TestClaimLostOnTheWay(t *testing.T) {
 
 func TestOneConnectionForManyMails(t *testing.T) {
 	s := newServer(t, map[string]string{})
-	w := (&Way{Config: s.config()}).Connection()
+	w := (&Route{Config: s.config()}).Connection()
 	for range mailsPerConnection + 1 {
 		if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -286,26 +336,29 @@ func TestOneConnectionForManyMails(t *testing.T) {
 
 func TestConnectionThatEndedMeanwhile(t *testing.T) {
 	s := newServer(t, map[string]string{})
-	w := (&Way{Config: s.config()}).Connection()
+	w := (&Route{Config: s.config()}).Connection()
 	defer func() { _ = w.Close() }()
+
 	if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
 		t.Fatal(err)
 	}
+
 	s.set("NOOP", "")
 	if _, err := w.Send(t.Context(), letter, Hooks{}); err != nil {
 		t.Fatalf("the second mail: %v; a connection that the server ended is no fault of the mail", err)
 	}
 }
 
-func TestTheEndOfATermEndsTheConversation(t *testing.T) {
+func TestCancelAbortsTransaction(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	s.set("RCPT", "250-wait\r\n")
-	w := (&Way{Config: s.config()}).Connection()
+	w := (&Route{Config: s.config()}).Connection()
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(50*time.Millisecond, cancel) // at any step: the last one never ends
 	if _, err := w.Send(ctx, letter, Hooks{}); err == nil {
 		t.Fatal("sent by nobody")
 	}
+
 	_ = w.Close()
 }
 
@@ -315,28 +368,34 @@ func TestSignIn(t *testing.T) {
 	c.Auth = func(context.Context, func(string) bool) (sasl.Client, error) {
 		return sasl.NewPlainClient("", "desk", "secret"), nil
 	}
+
 	send := func() error {
-		w := (&Way{Config: c}).Connection()
+		w := (&Route{Config: c}).Connection()
 		defer func() { _ = w.Close() }()
 		_, err := w.Send(t.Context(), letter, Hooks{})
 		return err
 	}
+
 	if err := send(); err != nil {
 		t.Fatal(err)
 	}
+
 	want := "AUTH PLAIN " + base64.StdEncoding.EncodeToString([]byte("\x00desk\x00secret"))
 	if !strings.Contains(strings.Join(s.heard, "\n"), want) {
 		t.Errorf("the server never heard %q in %q", want, s.heard)
 	}
+
 	s.set("AUTH", "535 5.7.8 no\r\n")
 	var e *Error
 	if err := send(); !errors.As(err, &e) || e.Kind != Account || !e.Lasting {
 		t.Errorf("a wrong password: got %v, want a lasting fault of the account", err)
 	}
+
 	s.set("AUTH", "454 4.7.0 not now\r\n")
 	if err := send(); !errors.As(err, &e) || e.Kind != Account || e.Lasting {
 		t.Errorf("a sign-in that doesn't work just now: got %v, want a fault that passes", err)
 	}
+
 	c.Auth = func(context.Context, func(string) bool) (sasl.Client, error) { return nil, errors.New("no password") }
 	if err := send(); !errors.As(err, &e) || !e.Lasting {
 		t.Errorf("no password: got %v", err)
@@ -347,7 +406,7 @@ func TestNothingGoesInTheClear(t *testing.T) {
 	s := newServer(t, map[string]string{})
 	c := s.config()
 	c.TLS = mailserver.StartTLS
-	_, err := (&Way{Config: c}).Connection().Send(t.Context(), letter, Hooks{})
+	_, err := (&Route{Config: c}).Connection().Send(t.Context(), letter, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Account || !e.Lasting || len(s.mails) != 0 {
 		t.Errorf("a server without STARTTLS: got %v, %d mails; want a lasting fault and none", err, len(s.mails))
@@ -355,7 +414,7 @@ func TestNothingGoesInTheClear(t *testing.T) {
 }
 
 func TestServerDown(t *testing.T) {
-	_, err := (&Way{Config: Config{Server: mailserver.Server{Address: testenv.FreeAddr(t), TLS: mailserver.NoTLS}}}).Connection().Send(t.Context(), letter, Hooks{})
+	_, err := (&Route{Config: Config{Server: mailserver.Server{Address: testenv.FreeAddr(t), TLS: mailserver.NoTLS}}}).Connection().Send(t.Context(), letter, Hooks{})
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != Account || e.Lasting {
 		t.Errorf("got %v, want a fault of the account that passes", err)
@@ -371,6 +430,7 @@ func TestCapture(t *testing.T) {
 	if err != nil || r.QueueID != CaptureID || asked != "data dot" {
 		t.Errorf("got %v, %v, asked %q", r, err, asked)
 	}
+
 	lost := errors.New("another leads")
 	asked = ""
 	_, err = Capture{}.Send(t.Context(), letter, Hooks{
@@ -382,7 +442,8 @@ func TestCapture(t *testing.T) {
 	}
 }
 
-// A token of a thousand characters doesn't fit into the line of AUTH, and servers refuse it there (RFC 4954 §4).
+// A token of a thousand characters doesn't fit into the line of AUTH, and servers refuse it there
+// (RFC 4954 §4).
 func TestLongSignIn(t *testing.T) {
 	password := strings.Repeat("x", 1500)
 	response := base64.StdEncoding.EncodeToString([]byte("\x00desk\x00" + password))
@@ -391,9 +452,11 @@ func TestLongSignIn(t *testing.T) {
 	c.Auth = func(context.Context, func(string) bool) (sasl.Client, error) {
 		return sasl.NewPlainClient("", "desk", password), nil
 	}
-	w := (&Way{Config: c}).Connection()
+
+	w := (&Route{Config: c}).Connection()
 	_, err := w.Send(t.Context(), letter, Hooks{})
-	if _ = w.Close(); err != nil || !slices.Contains(s.heard, "AUTH PLAIN") {
+	_ = w.Close()
+	if err != nil || !slices.Contains(s.heard, "AUTH PLAIN") {
 		t.Errorf("%v, after %.30q", err, s.heard)
 	}
 }

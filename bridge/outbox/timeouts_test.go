@@ -13,8 +13,8 @@ import (
 	"refdesk/bridge/mailserver"
 )
 
-// TestPatience: a server may take as long as RFC 5321 §4.5.3.2 allows. The clock is that of a bubble.
-func TestPatience(t *testing.T) {
+// TestTimeouts: a server may take as long as RFC 5321 §4.5.3.2 allows. The clock is that of a bubble.
+func TestTimeouts(t *testing.T) {
 	for name, tc := range map[string]struct {
 		late time.Duration
 		at   string
@@ -30,12 +30,18 @@ func TestPatience(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := &server{t: t, answers: map[string]string{}, late: map[string]time.Duration{tc.at: tc.late}}
-				w := (&Way{Config: Config{Server: mailserver.Server{Address: "mail.test:25", TLS: mailserver.NoTLS, Dial: s.pipe}, Hello: "desk.test"}}).Connection()
+				w := (&Route{Config: Config{Server: mailserver.Server{
+					Address: "mail.test:25",
+					TLS:     mailserver.NoTLS,
+					Dial:    s.pipe,
+				}, Hello: "desk.test"}}).Connection()
+
 				_, err := w.Send(t.Context(), letter, Hooks{})
 				var e *Error
-				if sent := err == nil; sent != tc.sent || errors.As(err, &e) && e.Kind != tc.kind {
+				if sent := err == nil; sent != tc.sent || (errors.As(err, &e) && e.Kind != tc.kind) {
 					t.Errorf("got %v, want sent: %v, kind %d", err, tc.sent, tc.kind)
 				}
+
 				_ = w.Close()
 				s.wg.Wait()
 			})
