@@ -14,20 +14,20 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// Desk is a desk.Store in memory that knows terms: the claims of the sender are fenced by them. It is a leader too: each
-// Lead is a new term.
+// Desk is an in-memory desk.Store and desk.Leader. Each call to Lead starts a new term, which
+// fences earlier claims.
 type Desk struct {
 	*desktest.Store
 	t     testing.TB
-	ahead atomic.Int64 // of the real clock; read within View
+	ahead atomic.Int64 // offset from the real clock; atomic because it is read within View
 
 	mu     sync.Mutex
-	before func(desk.Command) error // asked before a command; an error is what Do answers
-	after  func(desk.Command) error // told after it was committed; an error is what Do answers all the same
+	before func(desk.Command) error // see Before
+	after  func(desk.Command) error // see After
 }
 
-// NewDesk makes a desk with departments reference (the default) and digital, and ana (ana@staff.example) in reference.
-// Answers by mail are held for a millisecond only.
+// NewDesk returns a desk with the departments reference (the default) and digital, and the operator
+// ana (ana@staff.example) in reference. The unsend delay is one millisecond.
 func NewDesk(t testing.TB) *Desk {
 	t.Helper()
 	d := &Desk{t: t}
@@ -37,17 +37,23 @@ func NewDesk(t testing.TB) *Desk {
 		&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}},
 		&desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital Learning"}},
 		&desk.SetStaff{New: true, Staff: desk.Staff{
-			Account: "ana", Name: "Ana Lima", PublicName: "Ana", Email: "ana@staff.example", Role: desk.RoleOperator, Departments: []string{"reference"},
+			Account:     "ana",
+			Name:        "Ana Lima",
+			PublicName:  "Ana",
+			Email:       "ana@staff.example",
+			Role:        desk.RoleOperator,
+			Departments: []string{"reference"},
 		}},
 		&desk.SetSetting{Setting: desk.Setting{Name: "clock.mail_hold", Value: "1ms"}},
 		&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Main Library"}},
 	} {
 		d.Admin(c)
 	}
+
 	return d
 }
 
-// Now is the desk's time: the real one, and what Advance added.
+// Now returns the real time plus the offset added by Advance.
 func (d *Desk) Now() time.Time {
 	return time.Now().Add(time.Duration(d.ahead.Load()))
 }
@@ -57,15 +63,15 @@ func (d *Desk) Advance(by time.Duration) {
 	d.ahead.Add(int64(by))
 }
 
-// Before sets what is asked before every command; nil ends it.
+// Before sets a hook that runs before each command and can fail it. nil removes the hook.
 func (d *Desk) Before(f func(desk.Command) error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.before = f
 }
 
-// After sets what is told of every command that was committed. Its error is Do's: the log has the command, the proposer
-// doesn't learn of it, as when a node dies in between.
+// After sets a hook that runs after each commit. Do returns its error, which simulates a lost
+// response to a committed command.
 func (d *Desk) After(f func(desk.Command) error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -84,13 +90,16 @@ func (d *Desk) Lead(ctx context.Context, f func(context.Context, desk.Term) erro
 // Do applies a command in the present term.
 func (d *Desk) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	d.mu.Lock()
-	before, after := d.before, d.after
+	before := d.before
+	after := d.after
 	d.mu.Unlock()
+
 	if before != nil {
 		if err := before(r.Command); err != nil {
 			return desk.Reply{}, err
 		}
 	}
+
 	reply, err := d.Store.Do(ctx, r)
 	if after != nil && err == nil {
 		err = after(r.Command)
@@ -98,13 +107,13 @@ func (d *Desk) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	return reply, err
 }
 
-// Admin does a command as the administrator.
+// Admin applies a command as an admin, and fails the test on error.
 func (d *Desk) Admin(c desk.Command) desk.Reply {
 	d.t.Helper()
 	return d.must(desk.Actor{Kind: desk.AdminKind, ID: "test"}, c)
 }
 
-// Staff does a command as a member of staff.
+// Staff applies a command as a staff member, and fails the test on error.
 func (d *Desk) Staff(account string, c desk.Command) desk.Reply {
 	d.t.Helper()
 	return d.must(desk.StaffActor(account, "session"), c)
@@ -119,7 +128,7 @@ func (d *Desk) must(by desk.Actor, c desk.Command) desk.Reply {
 	return reply
 }
 
-// Read reads as a node.
+// Read runs f with a node's permissions, and fails the test on error.
 func (d *Desk) Read(f func(desk.Reader) error) {
 	d.t.Helper()
 	check(d.t, d.View(context.Background(), desk.NodeActor("n0"), f))
@@ -135,7 +144,13 @@ func read[T any](d *Desk, f func(desk.Reader) (T, error)) T {
 // Ask opens a ticket for a patron, as the question form does; it is acknowledged.
 func (d *Desk) Ask(name, email, question string) uint64 {
 	d.t.Helper()
-	return d.Admin(&desk.AskQuestion{ID: d.Store.Now().Std().String(), Department: "reference", Question: question, Name: name, Email: email}).Ticket
+	return d.Admin(&desk.AskQuestion{
+		ID:         d.Store.Now().Std().String(),
+		Department: "reference",
+		Question:   question,
+		Name:       name,
+		Email:      email,
+	}).Ticket
 }
 
 // Tickets lists all tickets, the oldest first.
@@ -152,7 +167,7 @@ func (d *Desk) Entries(ticket uint64) []*desk.TicketEntry {
 	return read(d, func(r desk.Reader) ([]*desk.TicketEntry, error) { return r.Entries(ticket, 0, 0) })
 }
 
-// Mails lists the mails of a ticket.
+// Mails lists a ticket's outgoing messages.
 func (d *Desk) Mails(ticket uint64) []*desk.MailOut {
 	d.t.Helper()
 	return read(d, func(r desk.Reader) ([]*desk.MailOut, error) { return r.TicketMails(ticket) })

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Records are TXT records by name, in a DNS that has no others.
+// Records is a fake resolver that maps names to TXT records.
 type Records map[string]string
 
 // LookupTXT answers as a net.Resolver does.

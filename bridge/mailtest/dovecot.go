@@ -21,7 +21,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Dovecot is a running Dovecot: the mailboxes desk, alice and bob, each with its name and "pw" as the password.
+// Dovecot is a running Dovecot with the mailboxes desk, alice and bob. Each password is the name
+// followed by "pw".
 type Dovecot struct {
 	t          testing.TB
 	Dir        string
@@ -34,31 +35,37 @@ type Dovecot struct {
 	dropped    int
 }
 
-// StartDovecot starts one. Settings are further lines of its configuration.
+// StartDovecot starts Dovecot, with settings appended to its configuration.
 func StartDovecot(t testing.TB, settings ...string) *Dovecot {
 	t.Helper()
 	needServer(t, "dovecot", "/usr/lib/dovecot/lmtp", "/usr/lib/dovecot/imap") // from dovecot-lmtpd and dovecot-imapd
-	d := &Dovecot{t: t, Dir: folder(t), IMAP: testenv.Ports(t, 1), LMTP: testenv.Ports(t, 1)}
-	d.AuthSocket, d.conf = filepath.Join(d.Dir, "run", "auth-postfix"), filepath.Join(d.Dir, "dovecot.conf")
+	d := &Dovecot{t: t, Dir: tempDir(t), IMAP: testenv.Ports(t, 1), LMTP: testenv.Ports(t, 1)}
+	d.AuthSocket = filepath.Join(d.Dir, "run", "auth-postfix")
+	d.conf = filepath.Join(d.Dir, "dovecot.conf")
+
 	cert := testenv.NewCertificate(t, "localhost")
-	d.Cert, d.Key, d.Trust = filepath.Join(d.Dir, "cert.pem"), filepath.Join(d.Dir, "key.pem"), cert.Client("")
+	d.Cert = filepath.Join(d.Dir, "cert.pem")
+	d.Key = filepath.Join(d.Dir, "key.pem")
+	d.Trust = cert.Client("")
 	write(t, d.Cert, string(cert.PEM))
 	write(t, d.Key, string(cert.KeyPEM))
+
 	owner, err := user.Lookup("mail") // an account that every Debian has
 	if err != nil {
 		testenv.Missing(t, "there is no user called mail")
 	}
-	d.uid, d.gid = number(t, owner.Uid), number(t, owner.Gid)
-	d.ours(os.Mkdir(filepath.Join(d.Dir, "mail"), 0o755), filepath.Join(d.Dir, "mail"))
+
+	d.uid, d.gid = mustAtoi(t, owner.Uid), mustAtoi(t, owner.Gid)
+	d.chown(os.Mkdir(filepath.Join(d.Dir, "mail"), 0o755), filepath.Join(d.Dir, "mail"))
 	d.SetPassword("desk", "deskpw")
-	write(t, d.conf, d.text(settings))
+	write(t, d.conf, d.config(settings))
 	testenv.Finally(t, "sh", "-c", `read -r group <"$0" && kill -s KILL -- "-$group"`, filepath.Join(d.Dir, "run", "master.pid"))
 	t.Cleanup(d.Stop)
 	d.Start()
 	return d
 }
 
-// SetPassword changes the password of a mailbox for the next sign-ins. The others have those from the start.
+// SetPassword sets one mailbox's password and resets the others to their defaults.
 func (d *Dovecot) SetPassword(box, password string) {
 	d.t.Helper()
 	var users strings.Builder
@@ -69,10 +76,11 @@ func (d *Dovecot) SetPassword(box, password string) {
 		}
 		fmt.Fprintf(&users, "%s:{PLAIN}%s:%d:%d::%s::\n", name, its, d.uid, d.gid, filepath.Join(d.Dir, "mail", name))
 	}
+
 	write(d.t, filepath.Join(d.Dir, "users"), users.String())
 }
 
-// RenameFolder is what somebody does who moves a folder in a mail program.
+// RenameFolder renames a folder, as a user might in an email client.
 func (d *Dovecot) RenameFolder(box, from, to string) {
 	d.t.Helper()
 	dir := func(folder string) string {
@@ -81,8 +89,8 @@ func (d *Dovecot) RenameFolder(box, from, to string) {
 	check(d.t, os.Rename(dir(from), dir(to)))
 }
 
-// text is the configuration.
-func (d *Dovecot) text(settings []string) string {
+// config returns the content of dovecot.conf.
+func (d *Dovecot) config(settings []string) string {
 	lines := []string{
 		"base_dir = " + filepath.Join(d.Dir, "run"), "state_dir = " + filepath.Join(d.Dir, "run"), "log_path = " + filepath.Join(d.Dir, "dovecot.log"),
 		"listen = 127.0.0.1", "protocols = imap lmtp", "first_valid_uid = 1", "disable_plaintext_auth = no", "auth_mechanisms = plain login",
@@ -100,20 +108,22 @@ func (d *Dovecot) text(settings []string) string {
 	return strings.Join(append(lines, settings...), "\n") + "\n"
 }
 
-// Stop ends it with all its connections; it may be called twice. Dovecot's own way to stop lets those go on that wait for
-// mail, so it is killed: the whole group of processes that its master leads.
+// Stop stops Dovecot and is idempotent. It kills the whole process group, because a graceful
+// shutdown leaves IDLE connections open.
 func (d *Dovecot) Stop() {
 	file := filepath.Join(d.Dir, "run", "master.pid")
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return
 	}
-	group := number(d.t, strings.TrimSpace(string(data)))
+
+	group := mustAtoi(d.t, strings.TrimSpace(string(data)))
 	_ = syscall.Kill(group, syscall.SIGTERM) // the master tidies up
 	testenv.Eventually(d.t, "dovecot ends", func() bool {
 		_, err := os.Stat(file)
 		return err != nil
 	})
+
 	_ = syscall.Kill(-group, syscall.SIGKILL)                             // what is left of it, if anything is
 	testenv.Eventually(d.t, "dovecot's sockets are closed", func() bool { // or the next one finds them in use, and ends
 		open, _ := os.ReadFile("/proc/net/unix") // a system without that list doesn't wait
@@ -121,22 +131,24 @@ func (d *Dovecot) Stop() {
 	})
 }
 
-// Start starts it again after Stop.
+// Start starts Dovecot, initially or after Stop.
 func (d *Dovecot) Start() {
 	d.t.Helper()
 	run(d.t, "dovecot", "-c", d.conf)
-	greets(d.t, d.IMAP)
-	greets(d.t, d.LMTP)
+	waitForGreeting(d.t, d.IMAP)
+	waitForGreeting(d.t, d.LMTP)
 }
 
-// Mails are the mails in a folder ("" = INBOX) of a mailbox, as files, the oldest first.
+// Mails returns the raw messages in a folder ("" = INBOX), oldest first.
 func (d *Dovecot) Mails(box, folder string) (mails []string) {
 	d.t.Helper()
 	dir := filepath.Join(d.Dir, "mail", box)
 	if folder != "" {
 		dir = filepath.Join(dir, "."+strings.ReplaceAll(folder, "/", "."))
 	}
-	texts := map[string]string{} // Dovecot moves mails from new to cur at any moment; they keep the first part of their name
+
+	// Key by the unique part of the name, since Dovecot can move files from new to cur at any time.
+	texts := map[string]string{}
 	for _, sub := range []string{"new", "cur"} {
 		names, err := filepath.Glob(filepath.Join(dir, sub, "*"))
 		check(d.t, err)
@@ -147,43 +159,49 @@ func (d *Dovecot) Mails(box, folder string) (mails []string) {
 			}
 		}
 	}
-	byAge := func(a, b string) int { return cmp.Or(slices.Compare(numbers(a), numbers(b)), strings.Compare(a, b)) }
+
+	byAge := func(a, b string) int {
+		return cmp.Or(slices.Compare(maildirTime(a), maildirTime(b)), strings.Compare(a, b))
+	}
 	for _, name := range slices.SortedFunc(maps.Keys(texts), byAge) {
 		mails = append(mails, texts[name])
 	}
 	return mails
 }
 
-// numbers are the second and the microsecond that a file's name begins with: "1797727275.M99P1.host". They aren't filled up with zeros.
-func numbers(name string) []int {
+// maildirTime parses the unpadded seconds and microseconds in a name such as
+// "1797727275.M99P1.host".
+func maildirTime(name string) []int {
 	var second, micro int
-	_, _ = fmt.Sscanf(name, "%d.M%d", &second, &micro) // what is dropped into a mailbox has other names
+	_, _ = fmt.Sscanf(name, "%d.M%d", &second, &micro) // names from Drop have another format
 	return []int{second, micro}
 }
 
-// Drop puts mails into a mailbox at once, past the servers: a name, or the path of a folder below it.
+// Drop writes messages directly to a Maildir. box is a mailbox name or the path of a folder in it.
 func (d *Dovecot) Drop(box string, mails ...string) {
 	d.t.Helper()
 	dir := filepath.Join(d.Dir, "mail", box)
 	for _, sub := range []string{"..", "", "tmp", "new", "cur"} {
-		d.ours(os.MkdirAll(filepath.Join(dir, sub), 0o755), filepath.Join(dir, sub))
+		d.chown(os.MkdirAll(filepath.Join(dir, sub), 0o755), filepath.Join(dir, sub))
 	}
+
 	for _, m := range mails {
 		d.dropped++
 		name := fmt.Sprintf("%d.%d.test", time.Now().UnixNano(), d.dropped)
 		tmp := filepath.Join(dir, "tmp", name)
-		d.ours(os.WriteFile(tmp, []byte(m), 0o644), tmp)
+		d.chown(os.WriteFile(tmp, []byte(m), 0o644), tmp)
 		check(d.t, os.Rename(tmp, filepath.Join(dir, "new", name)))
 	}
 }
 
-// ours gives a file that was made to the mailboxes' owner.
-func (d *Dovecot) ours(err error, path string) {
+// chown transfers path to the mailbox owner. It fails the test if err, from creating path, is not
+// nil.
+func (d *Dovecot) chown(err error, path string) {
 	d.t.Helper()
 	check(d.t, errors.Join(err, os.Chown(path, d.uid, d.gid)))
 }
 
-// Forget makes Dovecot number a mailbox anew: another UIDVALIDITY, other UIDs.
+// Forget deletes a mailbox's indexes, which forces a new UIDVALIDITY and new UIDs.
 func (d *Dovecot) Forget(box string) {
 	d.t.Helper()
 	for _, pattern := range []string{"dovecot-uidlist", "dovecot.index*", "dovecot-uidvalidity*"} {
@@ -195,7 +213,7 @@ func (d *Dovecot) Forget(box string) {
 	}
 }
 
-func number(t testing.TB, s string) int {
+func mustAtoi(t testing.TB, s string) int {
 	t.Helper()
 	n, err := strconv.Atoi(s)
 	check(t, err)

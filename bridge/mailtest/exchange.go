@@ -13,32 +13,41 @@ import (
 	"github.com/emersion/go-smtp"
 )
 
-// StartExchange starts a stand-in for Microsoft 365. What it does otherwise than Dovecot has its source beside it.
-func StartExchange(t testing.TB) *StandIn {
+// StartExchange starts a fake Microsoft 365 server. Sources are cited where it differs from
+// Dovecot.
+func StartExchange(t testing.TB) *FakeServer {
 	t.Helper()
-	return start(t, manners{
+	return start(t, profile{
 		name: "exchange",
-		imap: imapManners{
-			// github.com/jstedfast/MailKit/issues/1494 has the whole conversation. There is MOVE, UIDPLUS and IDLE; neither SPECIAL-USE nor ESEARCH.
+		imap: imapProfile{
+			// github.com/jstedfast/MailKit/issues/1494 has a protocol log: MOVE, UIDPLUS and IDLE,
+			// but no SPECIAL-USE or ESEARCH.
 			caps: imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}, imap.CapMove: {}, imap.CapNamespace: {}, imap.CapChildren: {}, imap.CapLiteralPlus: {}},
-			// 20 connections of a mailbox at a time. One more gets the answer of ErrNotConnected (github.com/mscdex/node-imap/issues/523).
+			// Connections beyond the limit behave as for ErrNotConnected
+			// (github.com/mscdex/node-imap/issues/523).
 			connections: 20,
 			refusal:     &imap.Error{Type: imap.StatusResponseTypeNo, Text: "AUTHENTICATE failed."}, // MailKit/issues/849
 			// github.com/simonrob/email-oauth2-proxy/issues/191
 			throttled: func(left time.Duration) *imap.Error {
 				return exchangeBad(fmt.Sprintf("Request is throttled. Suggested Backoff Time: %d milliseconds", left.Milliseconds()))
 			},
-			// MS-STANXIMAP §2.2.4 (V0005): clients can't define keywords; the only one that there is is $MDNSent.
+			// MS-STANXIMAP §2.2.4 (V0005): clients can't define keywords; the only one that there
+			// is is $MDNSent.
 			flags: []imap.Flag{imap.FlagSeen, imap.FlagAnswered, imap.FlagFlagged, imap.FlagDeleted, imap.FlagDraft, "$MDNSent"},
-			// MS-STANXIMAP V0039, github.com/ikvk/imap_tools/issues/181, github.com/mscdex/node-imap/issues/214
+			// MS-STANXIMAP V0039, github.com/ikvk/imap_tools/issues/181,
+			// github.com/mscdex/node-imap/issues/214
 			noKeyword: exchangeBad("Command Argument Error. 11"),
 		},
-		smtp: smtpManners{
-			size:    150 << 20,
-			refusal: &smtp.SMTPError{Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 3}, Message: "Authentication unsuccessful"},
-			take:    exchangeTakes,
+		smtp: smtpProfile{
+			size: 150 << 20,
+			refusal: &smtp.SMTPError{
+				Code:         535,
+				EnhancedCode: smtp.EnhancedCode{5, 7, 3},
+				Message:      "Authentication unsuccessful",
+			},
+			submit: exchangeSubmit,
 			bounce: func(from, to string, raw []byte) []byte {
-				return report("<postmaster@desk.test>", "Undeliverable: "+field(raw, "Subject"), to, "5.1.10", "550 5.1.10 RESOLVER.ADR.RecipientNotFound; Recipient not found", raw, from)
+				return buildDSN("<postmaster@desk.test>", "Undeliverable: "+field(raw, "Subject"), to, "5.1.10", "550 5.1.10 RESOLVER.ADR.RecipientNotFound; Recipient not found", raw, from)
 			},
 		},
 		folders: []folderKind{
@@ -57,47 +66,59 @@ func exchangeBad(text string) *imap.Error {
 	return &imap.Error{Type: imap.StatusResponseTypeBad, Text: text}
 }
 
-// exchangeTakes takes a mail that an account submits.
-func exchangeTakes(s *StandIn, a *account, from string, raw []byte) ([]byte, *smtp.SMTPError) {
+// exchangeSubmit checks the SendAs permission and accepts a submitted message.
+func exchangeSubmit(s *FakeServer, a *account, from string, raw []byte) ([]byte, *smtp.SMTPError) {
 	for _, address := range []string{addressOf(field(raw, "From")), from} {
 		if s.account(address) != a && !slices.Contains(a.sendAs, address) {
-			return nil, &smtp.SMTPError{Code: 554, EnhancedCode: smtp.EnhancedCode{5, 2, 252}, Message: "SendAsDenied; " + a.address + " not allowed to send as " + address}
+			return nil, &smtp.SMTPError{
+				Code:         554,
+				EnhancedCode: smtp.EnhancedCode{5, 2, 252},
+				Message:      "SendAsDenied; " + a.address + " not allowed to send as " + address,
+			}
 		}
 	}
+
 	id := field(raw, "Message-ID")
 	if s.personal {
 		id = "<" + rand.Text() + "@A.eurprd01.prod.outlook.com>"
 		raw = setField(raw, "Message-ID", id, "X-Microsoft-Original-Message-ID")
 	}
-	return raw, &smtp.SMTPError{Code: 250, EnhancedCode: smtp.EnhancedCode{2, 0, 0}, Message: "OK " + id + " [Hostname=A.EURPRD01.PROD.OUTLOOK.COM]"}
+
+	return raw, &smtp.SMTPError{
+		Code:         250,
+		EnhancedCode: smtp.EnhancedCode{2, 0, 0},
+		Message:      "OK " + id + " [Hostname=A.EURPRD01.PROD.OUTLOOK.COM]",
+	}
 }
 
 // SendAs allows a person to send as another address (Add-RecipientPermission -AccessRights SendAs).
-func (s *StandIn) SendAs(person, address string) {
-	s.change(person, func(a *account) { a.sendAs = append(a.sendAs, address) })
+func (s *FakeServer) SendAs(person, address string) {
+	s.withAccount(person, func(a *account) { a.sendAs = append(a.sendAs, address) })
 }
 
-// Personal has Exchange treat mail as it does that of personal accounts at outlook.com: it gets another Message-ID, and the answer to the
-// mail says which (git-send-email(1), --outlook-id-fix). Organisations' mail keeps its own.
-func (s *StandIn) Personal() {
+// Personal imitates a personal Outlook.com account, which replaces the Message-ID and returns the
+// new one in the SMTP reply (git-send-email(1), --outlook-id-fix). Organisation accounts keep the
+// ID.
+func (s *FakeServer) Personal() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.personal = true
 }
 
-// Spoil has Exchange give out a text of its own in place of the mails that lie in a folder ("" = INBOX) now, or end that. It does so for
-// mails that it can't convert, or whose attachments it is still scanning (github.com/freescout-help-desk/freescout/issues/3203,
+// Spoil sets whether a placeholder is returned for the messages now in a folder ("" = INBOX).
+// Exchange does this for messages that it cannot convert or is still scanning
+// (github.com/freescout-help-desk/freescout/issues/3203,
 // github.com/zammad/zammad-admin-documentation/issues/568).
-func (s *StandIn) Spoil(address, folder string, spoilt bool) {
-	s.change(address, func(a *account) {
+func (s *FakeServer) Spoil(address, folder string, spoilt bool) {
+	s.withAccount(address, func(a *account) {
 		for _, x := range a.folder(folder).items {
 			x.spoilt = spoilt
 		}
 	})
 }
 
-// given is what a client gets of a message.
-func (m *item) given() []byte {
+// content returns the message, or its placeholder if it is spoilt.
+func (m *item) content() []byte {
 	if !m.spoilt {
 		return m.raw
 	}

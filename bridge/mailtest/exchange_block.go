@@ -28,7 +28,7 @@ func ExchangeBlocks() map[string]*smtp.SMTPError {
 }
 
 // RejectSubmissions makes the server answer the end of DATA with reply. nil lifts the block.
-func (s *StandIn) RejectSubmissions(reply *smtp.SMTPError) {
+func (s *FakeServer) RejectSubmissions(reply *smtp.SMTPError) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.rejection = reply

@@ -45,7 +45,7 @@ func exchangeTrace(from, to string, raw []byte) string {
 }
 
 // Redirect delivers a message as an Exchange inbox rule of the mailbox via redirects it.
-func (s *StandIn) Redirect(via, to, mail string) {
+func (s *FakeServer) Redirect(via, to, mail string) {
 	s.Inject(via, to, strings.Join([]string{
 		"Resent-From: <" + via + ">",
 		"Auto-Submitted: auto-generated",

@@ -8,19 +8,22 @@ import (
 	"strings"
 )
 
-// Forwards are mail programs in the manner in which they forward a mail below a line of one's own.
+// Forwards returns clients that forward a message inline, below the user's own text.
 func Forwards() []Client {
 	all := outlooks()
 	for _, from := range []string{"From", "Von", "De", "Od", "Gönderen", "От", "Lähettäjä"} {
 		all.add("Gmail, "+from, forwardGmail(from))
 	}
+
 	for _, lang := range slices.Sorted(maps.Keys(forwardApple)) {
 		all.add("Apple Mail, "+lang, forwardAppleMail(forwardApple[lang], ""))
 		all.add("iPhone, "+lang, forwardAppleMail(forwardApple[lang], phoneWords[lang]))
 	}
+
 	for _, lang := range slices.Sorted(maps.Keys(forwardThunderbird)) {
 		all.add("Thunderbird, "+lang, forwardThunderbirdMail(forwardThunderbird[lang]))
 	}
+
 	all.add("Yahoo", forwardYahoo("----- Forwarded Message -----", "From: ", "To: ", "Sent: ", "Subject: "))
 	all.add("Yahoo, German", forwardYahoo("----- Weitergeleitete Nachricht -----", "Von: ", "An: ", "Gesendet: ", "Betreff: "))
 	all.add("Yahoo, Polish", forwardYahoo("----- Przekazana wiadomość -----", "Od: ", "Do: ", "Wysłano: ", "Temat: "))
@@ -32,7 +35,7 @@ func Forwards() []Client {
 	return append(all, forwardPlain()...)
 }
 
-// forwardPlain are the programs that put a line and some fields above the whole mail.
+// forwardPlain returns plain text clients that write a separator and a header block.
 func forwardPlain() (all clients) {
 	all.add("Zimbra", plain("----- Forwarded Message -----\nFrom: \"NAME\" <ADDR>\nTo: \"PATRON\" <SELF>\nSent: Friday, December 18, 2026 9:14:00 AM\nSubject: SUBJECT\n\n", same))
 	all.add("Zimbra, French", plain("----- Mail transféré -----\nDe: \"NAME\" <ADDR>\nÀ: \"PATRON\" <SELF>\nEnvoyé: Vendredi 18 Décembre 2026 09:14:00\nObjet: SUBJECT\n\n", same))
@@ -57,14 +60,15 @@ func forwardPlain() (all clients) {
 
 func forwardGmail(from string) func(string, Sent) (string, string) {
 	return func(text string, s Sent) (string, string) {
-		line, date := "---------- Forwarded message ---------", "Date: Fri, Dec 18, 2026 at 9:14 AM"
+		line := "---------- Forwarded message ---------"
+		date := "Date: Fri, Dec 18, 2026 at 9:14 AM"
 		return text + "\n\n" + line + "\n" + from + ": " + s.Name + " <" + s.Addr + ">\n" + date + "\nSubject: " + s.Subject + "\nTo: <" + s.ToAddr + ">\n\n\n" + s.Text + "\n",
-			`<div dir="ltr">` + br(text) + `<br><br><div class="gmail_quote gmail_quote_container"><div dir="ltr" class="gmail_attr">` + line + "<br>" + from + `: <strong class="gmail_sendername" dir="auto">` + e(s.Name) + `</strong> <span dir="auto">&lt;<a href="mailto:` + s.Addr + `">` + s.Addr + "</a>&gt;</span><br>" +
-				date + "<br>Subject: " + e(s.Subject) + `<br>To:  &lt;<a href="mailto:` + s.ToAddr + `">` + s.ToAddr + "</a>&gt;<br></div><br><br>" + s.HTML + "</div></div>"
+			`<div dir="ltr">` + br(text) + `<br><br><div class="gmail_quote gmail_quote_container"><div dir="ltr" class="gmail_attr">` + line + "<br>" + from + `: <strong class="gmail_sendername" dir="auto">` + esc(s.Name) + `</strong> <span dir="auto">&lt;<a href="mailto:` + s.Addr + `">` + s.Addr + "</a>&gt;</span><br>" +
+				date + "<br>Subject: " + esc(s.Subject) + `<br>To:  &lt;<a href="mailto:` + s.ToAddr + `">` + s.ToAddr + "</a>&gt;<br></div><br><br>" + s.HTML + "</div></div>"
 	}
 }
 
-// forwardWords are the line above a forwarded mail, and the names of its fields: from, subject, date, to.
+// forwardWords holds a localised forward separator and field labels.
 type forwardWords struct{ line, from, subject, date, to string }
 
 var (
@@ -89,13 +93,14 @@ func forwardAppleMail(w forwardWords, phone string) func(string, Sent) (string, 
 		plain, page := "", ""
 		for _, f := range fields {
 			plain += strings.TrimSpace(f[0]+" "+f[1]) + "\n"
-			page += `<div style="margin: 0px;"><span style="font-family: Helvetica;"><b>` + e(f[0]) + " </b></span><span>" + e(f[1]) + "<br></span></div>"
+			page += `<div style="margin: 0px;"><span style="font-family: Helvetica;"><b>` + esc(f[0]) + " </b></span><span>" + esc(f[1]) + "<br></span></div>"
 		}
-		if phone != "" { // the mark is on the line above, too
-			return text + "\n\n" + phone + "\n\n" + marked(w.line+"\n\n"+plain+"\n"+s.Text) + "\n", `<html><body dir="auto">` + br(text) + `<br><br><div dir="ltr">` + e(phone) + `</div><div dir="ltr"><br>` + e(w.line) + `<br><br></div><blockquote type="cite"><div dir="ltr">` + page + "<br></div></blockquote>" +
+
+		if phone != "" { // the iPhone also quotes the separator
+			return text + "\n\n" + phone + "\n\n" + quoteLines(w.line+"\n\n"+plain+"\n"+s.Text) + "\n", `<html><body dir="auto">` + br(text) + `<br><br><div dir="ltr">` + esc(phone) + `</div><div dir="ltr"><br>` + esc(w.line) + `<br><br></div><blockquote type="cite"><div dir="ltr">` + page + "<br></div></blockquote>" +
 				`<blockquote type="cite"><div dir="ltr">` + s.HTML + "</div></blockquote></body></html>"
 		}
-		return text + "\n\n" + w.line + "\n\n" + marked(plain+"\n"+s.Text) + "\n", `<html><body>` + br(text) + `<br id="lineBreakAtBeginningOfMessage"><div><br><blockquote type="cite"><div>` + e(w.line) + `</div><br class="Apple-interchange-newline">` + page + "<br><div>" + s.HTML + "</div></blockquote></div><br></body></html>"
+		return text + "\n\n" + w.line + "\n\n" + quoteLines(plain+"\n"+s.Text) + "\n", `<html><body>` + br(text) + `<br id="lineBreakAtBeginningOfMessage"><div><br><blockquote type="cite"><div>` + esc(w.line) + `</div><br class="Apple-interchange-newline">` + page + "<br><div>" + s.HTML + "</div></blockquote></div><br></body></html>"
 	}
 }
 
@@ -105,7 +110,7 @@ func forwardThunderbirdMail(w forwardWords) func(string, Sent) (string, string) 
 		plain, page := "", ""
 		for _, f := range [][2]string{{w.subject, s.Subject}, {w.date, "Fri, 18 Dec 2026 09:14:00 +0000"}, {w.from, s.Name + " <" + s.Addr + ">"}, {w.to, s.ToAddr}} {
 			plain += f[0] + " \t" + f[1] + "\n"
-			page += `<tr><th valign="BASELINE" align="RIGHT" nowrap="nowrap">` + e(f[0]) + " </th><td>" + e(f[1]) + "</td></tr>"
+			page += `<tr><th valign="BASELINE" align="RIGHT" nowrap="nowrap">` + esc(f[0]) + " </th><td>" + esc(f[1]) + "</td></tr>"
 		}
 		return text + "\n\n\n" + line + "\n" + plain + "\n\n\n" + s.Text, `<!DOCTYPE html><html><body><p>` + br(text) + `</p><div class="moz-forward-container"><br><br>` + line + `<table class="moz-email-headers-table" cellspacing="0" cellpadding="0" border="0"><tbody>` + page + "</tbody></table><br><br>" + s.HTML + "</div></body></html>"
 	}
@@ -116,15 +121,15 @@ func forwardYahoo(line, from, to, date, subject string) func(string, Sent) (stri
 		fields := []string{from + s.Name + " <" + s.Addr + ">", to + `"` + s.ToAddr + `" <` + s.ToAddr + ">", date + "Friday, December 18, 2026 at 09:14:00 AM GMT", subject + s.Subject}
 		page := ""
 		for _, f := range fields {
-			page += "<div>" + e(f) + "</div>"
+			page += "<div>" + esc(f) + "</div>"
 		}
-		return " " + text + "\n   " + line + " " + strings.Join(fields, "") + "\n " + strings.ReplaceAll(s.Text, "\n", "\n ") + "  ", `<html><body><div class="ydp1yahoo-style-wrap">` + each(text, `<div dir="ltr">`, "<br>", "</div>") + `<div><br></div></div><div id="ydp2yahoo_quoted_1" class="ydp2yahoo_quoted"><div><div>` + line + "</div>" + page + "<div><br></div><div>" + s.HTML + "</div></div></div></body></html>"
+		return " " + text + "\n   " + line + " " + strings.Join(fields, "") + "\n " + strings.ReplaceAll(s.Text, "\n", "\n ") + "  ", `<html><body><div class="ydp1yahoo-style-wrap">` + tagLines(text, `<div dir="ltr">`, "<br>", "</div>") + `<div><br></div></div><div id="ydp2yahoo_quoted_1" class="ydp2yahoo_quoted"><div><div>` + line + "</div>" + page + "<div><br></div><div>" + s.HTML + "</div></div></div></body></html>"
 	}
 }
 
 func forwardProton(line, from, date, subject, to string) func(string, Sent) (string, string) {
 	return func(text string, s Sent) (string, string) {
 		head := []string{line, from + s.Name + " <" + s.Addr + ">", date, subject + s.Subject, to + s.ToAddr}
-		return text + "\n\n" + strings.Join(head, "\n") + "\n\n" + marked(s.Text) + "\n", each(text, "<div>", "<br>", "</div>") + `<div><br></div><div class="protonmail_quote">` + strings.ReplaceAll(e(strings.Join(head, "\n")), "\n", "<br>") + `<br><br><blockquote class="protonmail_quote" type="cite">` + s.HTML + "</blockquote><br></div>"
+		return text + "\n\n" + strings.Join(head, "\n") + "\n\n" + quoteLines(s.Text) + "\n", tagLines(text, "<div>", "<br>", "</div>") + `<div><br></div><div class="protonmail_quote">` + strings.ReplaceAll(esc(strings.Join(head, "\n")), "\n", "<br>") + `<br><br><blockquote class="protonmail_quote" type="cite">` + s.HTML + "</blockquote><br></div>"
 	}
 }

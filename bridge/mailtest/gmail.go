@@ -10,33 +10,50 @@ import (
 	"github.com/emersion/go-smtp"
 )
 
-// StartGmail starts a stand-in for Gmail. What it does otherwise than Dovecot has its source beside it.
-func StartGmail(t testing.TB) *StandIn {
+// StartGmail starts a fake Gmail server. Sources are cited where it differs from Dovecot.
+func StartGmail(t testing.TB) *FakeServer {
 	t.Helper()
-	return start(t, manners{
+	return start(t, profile{
 		name: "gmail",
 		// developers.google.com/workspace/gmail/imap/xoauth2-protocol
 		challenge: `{"status":"400","schemes":"Bearer","scope":"https://mail.google.com/"}`,
-		imap: imapManners{
+		imap: imapProfile{
 			caps: imap.CapSet{imap.CapIMAP4rev1: {}, imap.CapUIDPlus: {}, imap.CapMove: {}, imap.CapNamespace: {}, imap.CapChildren: {}, imap.CapSpecialUse: {}, imap.CapESearch: {}},
-			// support.google.com/mail/answer/7126229: 15 connections; the answer is in github.com/zone-eu/wildduck/issues/35.
+			// support.google.com/mail/answer/7126229: 15 connections; the answer is in
+			// github.com/zone-eu/wildduck/issues/35.
 			connections: 15,
-			tooMany:     &imap.Error{Type: imap.StatusResponseTypeNo, Code: imap.ResponseCodeAlert, Text: "Too many simultaneous connections. (Failure)"},
-			refusal:     &imap.Error{Type: imap.StatusResponseTypeNo, Code: imap.ResponseCodeAuthenticationFailed, Text: "Invalid credentials (Failure)"},
+			tooMany: &imap.Error{
+				Type: imap.StatusResponseTypeNo,
+				Code: imap.ResponseCodeAlert,
+				Text: "Too many simultaneous connections. (Failure)",
+			},
+			refusal: &imap.Error{
+				Type: imap.StatusResponseTypeNo,
+				Code: imap.ResponseCodeAuthenticationFailed,
+				Text: "Invalid credentials (Failure)",
+			},
 			// github.com/ljmerza/ha-email-sensor/issues/16
 			throttled: func(time.Duration) *imap.Error {
-				return &imap.Error{Type: imap.StatusResponseTypeNo, Code: "OVERQUOTA", Text: "Account exceeded command or bandwidth limits. (Failure)"}
+				return &imap.Error{
+					Type: imap.StatusResponseTypeNo,
+					Code: "OVERQUOTA",
+					Text: "Account exceeded command or bandwidth limits. (Failure)",
+				}
 			},
 			flags:    []imap.Flag{imap.FlagAnswered, imap.FlagFlagged, imap.FlagDraft, imap.FlagDeleted, imap.FlagSeen},
 			keywords: true,
 			expunges: true,
 		},
-		smtp: smtpManners{
-			size:    35882577,
-			refusal: &smtp.SMTPError{Code: 535, EnhancedCode: smtp.EnhancedCode{5, 7, 8}, Message: "Username and Password not accepted."},
-			take:    gmailTakes,
+		smtp: smtpProfile{
+			size: 35882577,
+			refusal: &smtp.SMTPError{
+				Code:         535,
+				EnhancedCode: smtp.EnhancedCode{5, 7, 8},
+				Message:      "Username and Password not accepted.",
+			},
+			submit: gmailSubmit,
 			bounce: func(from, to string, raw []byte) []byte {
-				return report("Mail Delivery Subsystem <mailer-daemon@googlemail.com>", "Delivery Status Notification (Failure)", to, "5.1.1",
+				return buildDSN("Mail Delivery Subsystem <mailer-daemon@googlemail.com>", "Delivery Status Notification (Failure)", to, "5.1.1",
 					"550-5.1.1 The email account that you tried to reach does not exist.", raw, from, "X-Failed-Recipients: "+to)
 			},
 		},
@@ -56,11 +73,15 @@ func StartGmail(t testing.TB) *StandIn {
 	})
 }
 
-// gmailTakes takes a mail that an account submits.
-func gmailTakes(s *StandIn, a *account, _ string, raw []byte) ([]byte, *smtp.SMTPError) {
+// gmailSubmit accepts a submitted message.
+func gmailSubmit(s *FakeServer, a *account, _ string, raw []byte) ([]byte, *smtp.SMTPError) {
 	// An address that the account may not use is replaced (github.com/gophish/gophish/issues/1311).
 	if s.account(addressOf(field(raw, "From"))) != a {
 		raw = setField(raw, "From", "<"+a.address+">", "X-Google-Original-From")
 	}
-	return raw, &smtp.SMTPError{Code: 250, EnhancedCode: smtp.EnhancedCode{2, 0, 0}, Message: "OK " + time.Now().Format("1136214245") + " x - gsmtp"}
+	return raw, &smtp.SMTPError{
+		Code:         250,
+		EnhancedCode: smtp.EnhancedCode{2, 0, 0},
+		Message:      "OK " + time.Now().Format("1136214245") + " x - gsmtp",
+	}
 }

@@ -19,12 +19,13 @@ import (
 	"time"
 )
 
-// Google stands in for Google's sign-in service, and for what Gmail makes of its tokens. It behaves as Google's pages
-// (developers.google.com/identity/protocols/oauth2, "pages" below) and public reports say; nobody has compared it with the service itself.
+// Google is a fake of Google's OAuth service and Gmail's token checks. It follows the documentation
+// (developers.google.com/identity/protocols/oauth2) and public reports, and has not been compared
+// with the real service.
 type Google struct {
 	*identity
 	key     *rsa.PrivateKey // of the service account
-	allowed []string        // the scopes that an administrator has allowed it for everybody (domain-wide delegation); guarded by mu
+	allowed []string        // scopes granted by domain-wide delegation; guarded by mu
 }
 
 // gmailScope covers IMAP and SMTP (developers.google.com/workspace/gmail/imap/xoauth2-protocol).
@@ -36,27 +37,30 @@ const (
 	serviceClient = "104567890123456789012"
 )
 
-// StartGoogle starts one. Its client is a desktop application.
+// StartGoogle starts the fake, with a client registered as a desktop application.
 func StartGoogle(t testing.TB) *Google {
 	t.Helper()
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	check(t, err)
 	g := &Google{identity: newIdentity(t), key: key}
+
 	g.mux.HandleFunc("GET /authorize", func(w http.ResponseWriter, r *http.Request) {
 		q := r.URL.Query()
-		// It may lead back to any address on the same machine (the page native-app, "Loopback IP address").
-		if u, err := url.Parse(q.Get("redirect_uri")); err != nil || u.Scheme != "http" || u.Hostname() != "127.0.0.1" && u.Hostname() != "localhost" {
+		// Any loopback redirect URI is allowed (docs: native-app, "Loopback IP address").
+		u, err := url.Parse(q.Get("redirect_uri"))
+		if err != nil || u.Scheme != "http" || (u.Hostname() != "127.0.0.1" && u.Hostname() != "localhost") {
 			http.Error(w, "Error 400: redirect_uri_mismatch", http.StatusBadRequest)
 			return
 		}
-		// The page web-server: a refresh token comes with the first consent, later ones only if the person is asked again.
+		// After the first consent, a refresh token requires prompt=consent (docs: web-server).
 		g.authorize(w, r, q.Get("access_type") == "offline" && q.Get("prompt") == "consent")
 	})
+
 	g.onToken(g.token)
 	return g
 }
 
-// Delegate has an administrator allow the service account to act for everybody, with these scopes.
+// Delegate grants the service account domain-wide delegation for the scopes.
 func (s *Google) Delegate(scopes ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -72,6 +76,7 @@ func (s *Google) ServiceAccountKey() string {
 		"type": "service_account", "project_id": "library", "private_key_id": "1", "client_email": serviceEmail, "client_id": serviceClient,
 		"private_key": string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der})), "token_uri": "https://oauth2.googleapis.com/token",
 	}, "", "  ")
+
 	check(s.t, err)
 	return string(file)
 }
@@ -80,12 +85,12 @@ func (s *Google) token(w http.ResponseWriter, r *http.Request, kind string) {
 	switch g, ok := s.redeem(r, kind); {
 	case kind == jwtGrant:
 		s.assertion(w, r.PostFormValue("assertion"))
-	case !isRegistered(r): // a desktop application has a secret, too, and has to send it (docs.rs/pidge-gmail has it from practice)
+	case !isRegistered(r): // desktop applications must send their secret too (docs.rs/pidge-gmail)
 		deny(w, http.StatusUnauthorized, "invalid_client", "Unauthorized")
 	case kind != codeGrant && kind != refreshGrant:
 		deny(w, http.StatusBadRequest, "unsupported_grant_type", "Invalid grant_type: "+kind)
 	case ok:
-		g.offline = g.offline && kind == codeGrant // the answer to a refresh token has no other one
+		g.offline = g.offline && kind == codeGrant // Google does not rotate refresh tokens
 		s.issue(w, g)
 	case kind == codeGrant:
 		deny(w, http.StatusBadRequest, "invalid_grant", "Bad Request")
@@ -94,23 +99,28 @@ func (s *Google) token(w http.ResponseWriter, r *http.Request, kind string) {
 	}
 }
 
-// assertion answers the signed request of a service account (the page service-account, "JWT error codes"). The caller must hold mu.
+// assertion handles a JWT bearer grant (docs: service-account, "JWT error codes"). The caller must
+// hold mu.
 func (s *Google) assertion(w http.ResponseWriter, token string) {
 	var claims struct {
 		Iss, Scope, Aud, Sub string
 		Iat, Exp             int64
 	}
+
 	parts := strings.Split(token, ".")
 	if len(parts) != 3 {
 		deny(w, http.StatusBadRequest, "invalid_request", "Bad Request")
 		return
 	}
+
 	signature, errS := base64.RawURLEncoding.DecodeString(parts[2])
 	raw, errC := base64.RawURLEncoding.DecodeString(parts[1])
 	errJ := json.Unmarshal(raw, &claims)
 	sum := sha256.Sum256([]byte(parts[0] + "." + parts[1]))
-	scopes, expires := strings.Fields(claims.Scope), time.Unix(claims.Exp, 0)
+	scopes := strings.Fields(claims.Scope)
+	expires := time.Unix(claims.Exp, 0)
 	invalid := func(text string) { deny(w, http.StatusBadRequest, "invalid_grant", text) }
+
 	switch {
 	case errS != nil || errC != nil || rsa.VerifyPKCS1v15(&s.key.PublicKey, crypto.SHA256, sum[:], signature) != nil:
 		invalid("Invalid JWT Signature.")
@@ -127,11 +137,11 @@ func (s *Google) assertion(w http.ResponseWriter, token string) {
 	}
 }
 
-// Authenticate judges sign-ins at a stand-in for Gmail by their access tokens (XOAUTH2). The name has to be that of the token's owner, over IMAP
-// and SMTP alike.
+// Authenticate is an XOAUTH2 Authenticator for the fake Gmail. The user must be the token's owner,
+// for both IMAP and SMTP.
 func (s *Google) Authenticate(x SignIn) (mailbox string, err error) {
 	if g, ok := s.valid(x.Token); !ok || !g.allows(gmailScope) || !strings.EqualFold(g.owner, x.User) {
-		return "", errWrong
+		return "", errBadCredentials
 	}
 	return x.User, nil
 }

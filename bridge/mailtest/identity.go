@@ -17,7 +17,7 @@ import (
 	"golang.org/x/oauth2"
 )
 
-// identity is what the stand-ins for sign-in services have in common. They issue tokens over HTTP on loopback.
+// identity is the shared core of the fake OAuth providers. It serves HTTP on loopback.
 type identity struct {
 	t      testing.TB
 	mux    *http.ServeMux
@@ -27,25 +27,25 @@ type identity struct {
 	access  map[string]grant
 	refresh map[string]grant
 	codes   map[string]grant
-	devices map[string]*grant // by code; without an owner until somebody has typed it
+	devices map[string]*grant // by device code; owner is empty until the code is entered
 	asked   map[string]int    // requests for tokens, by grant type
 }
 
-// grant is what a token or a code stands for.
+// grant is the authorization behind a token or code.
 type grant struct {
-	owner   string // the address of whoever signed in; "" = an application
+	owner   string // the user's email address; empty for an application
 	scopes  []string
 	public  bool // it was issued to a public client
-	device  bool // it goes back to a device code
+	device  bool // it originates from the device flow
 	offline bool // a refresh token is wanted
 	expires time.Time
 
-	redirect, challenge string // of a sign-in on a page
+	redirect, challenge string // for the authorization code flow
 }
 
 func (g grant) allows(scope string) bool { return slices.Contains(g.scopes, scope) }
 
-// The clients that are registered at the stand-ins.
+// Credentials of the client registered with the fake providers.
 const (
 	ClientID     = "refdesk"
 	ClientSecret = "client secret"
@@ -60,20 +60,26 @@ const (
 	jwtGrant     = "urn:ietf:params:oauth:grant-type:jwt-bearer"
 )
 
-// tokenLife is how long access tokens are valid.
-const tokenLife = time.Hour
+// tokenTTL is how long access tokens are valid.
+const tokenTTL = time.Hour
 
 func newIdentity(t testing.TB) *identity {
 	mux := http.NewServeMux()
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	return &identity{
-		t: t, mux: mux, server: server,
-		access: map[string]grant{}, refresh: map[string]grant{}, codes: map[string]grant{}, devices: map[string]*grant{}, asked: map[string]int{},
+		t:       t,
+		mux:     mux,
+		server:  server,
+		access:  map[string]grant{},
+		refresh: map[string]grant{},
+		codes:   map[string]grant{},
+		devices: map[string]*grant{},
+		asked:   map[string]int{},
 	}
 }
 
-// onToken counts the requests for tokens, and has f answer them by their grant type. It holds mu meanwhile.
+// onToken registers f as the token endpoint and counts requests. f runs with mu held.
 func (s *identity) onToken(f func(w http.ResponseWriter, r *http.Request, kind string)) {
 	s.mux.HandleFunc("POST /token", func(w http.ResponseWriter, r *http.Request) {
 		s.mu.Lock()
@@ -84,17 +90,17 @@ func (s *identity) onToken(f func(w http.ResponseWriter, r *http.Request, kind s
 	})
 }
 
-// URL returns the address of a service, such as "authorize" or "token".
+// URL returns the URL of an endpoint, such as "authorize" or "token".
 func (s *identity) URL(service string) string { return s.server.URL + "/" + service }
 
-// Asked returns how many requests for tokens of a grant type there were.
+// Asked returns the number of token requests with a grant type.
 func (s *identity) Asked(grantType string) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.asked[grantType]
 }
 
-// Revoke ends all access tokens, and with everything the refresh tokens too.
+// Revoke revokes all access tokens and, if everything is set, all refresh tokens.
 func (s *identity) Revoke(everything bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -104,7 +110,7 @@ func (s *identity) Revoke(everything bool) {
 	}
 }
 
-// Owner returns who has signed in for a valid access token; ok is false for any other.
+// Owner returns the user of an access token, and whether the token is valid.
 func (s *identity) Owner(token string) (owner string, ok bool) {
 	g, ok := s.valid(token)
 	return g.owner, ok
@@ -117,11 +123,12 @@ func (s *identity) valid(token string) (grant, bool) {
 	return g, ok && time.Now().Before(g.expires)
 }
 
-// SignIn opens the page on which somebody signs in, as a browser does that person, and returns where it leads back to.
+// SignIn visits an authorization URL as person and returns the redirect URL.
 func (s *identity) SignIn(page, person string) *url.URL {
 	s.t.Helper()
 	c := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	defer c.CloseIdleConnections()
+
 	r, err := c.Get(page + "&signed_in=" + url.QueryEscape(person))
 	check(s.t, err)
 	_ = r.Body.Close()
@@ -132,7 +139,7 @@ func (s *identity) SignIn(page, person string) *url.URL {
 	return to
 }
 
-// authorize keeps a sign-in and leads back with its code.
+// authorize issues an authorization code and redirects to the client.
 func (s *identity) authorize(w http.ResponseWriter, r *http.Request, offline bool) {
 	q := r.URL.Query()
 	back, err := url.Parse(q.Get("redirect_uri"))
@@ -140,29 +147,37 @@ func (s *identity) authorize(w http.ResponseWriter, r *http.Request, offline boo
 		http.Error(w, "invalid_request", http.StatusBadRequest)
 		return
 	}
+
 	code := rand.Text()
 	s.mu.Lock()
 	s.codes[code] = grant{
-		owner: q.Get("signed_in"), scopes: strings.Fields(q.Get("scope")), redirect: q.Get("redirect_uri"), challenge: q.Get("code_challenge"), offline: offline,
+		owner:     q.Get("signed_in"),
+		scopes:    strings.Fields(q.Get("scope")),
+		redirect:  q.Get("redirect_uri"),
+		challenge: q.Get("code_challenge"),
+		offline:   offline,
 	}
 	s.mu.Unlock()
 	back.RawQuery = url.Values{"code": {code}, "state": {q.Get("state")}}.Encode()
 	http.Redirect(w, r, back.String(), http.StatusFound)
 }
 
-// redeem returns what the refresh token of a request stands for, or its code, which works once. The caller must hold mu.
+// redeem returns the grant for a refresh token or a single-use authorization code. The caller must
+// hold mu.
 func (s *identity) redeem(r *http.Request, kind string) (g grant, ok bool) {
 	if kind == refreshGrant {
 		g, ok = s.refresh[r.PostFormValue("refresh_token")]
 		return g, ok
 	}
+
 	code := r.PostFormValue("code")
 	g, ok = s.codes[code]
 	delete(s.codes, code)
-	return g, ok && oauth2.S256ChallengeFromVerifier(r.PostFormValue("code_verifier")) == g.challenge && r.PostFormValue("redirect_uri") == g.redirect
+	verified := oauth2.S256ChallengeFromVerifier(r.PostFormValue("code_verifier")) == g.challenge
+	return g, ok && verified && r.PostFormValue("redirect_uri") == g.redirect
 }
 
-// newDevice returns the code of a device at which somebody is to sign in.
+// newDevice starts a device flow and returns its device code.
 func (s *identity) newDevice(g grant) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -171,7 +186,7 @@ func (s *identity) newDevice(g grant) string {
 	return code
 }
 
-// TypeCode types the codes of all devices, as somebody who signs in.
+// TypeCode approves all pending device flows as person.
 func (s *identity) TypeCode(person string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -180,30 +195,34 @@ func (s *identity) TypeCode(person string) {
 	}
 }
 
-// issue answers with a new access token, and with a refresh token if one is wanted. The caller must hold mu.
+// issue answers with a new access token, and with a refresh token if one is wanted. The caller must
+// hold mu.
 func (s *identity) issue(w http.ResponseWriter, g grant) {
-	access, refresh := rand.Text()+rand.Text(), rand.Text()+rand.Text()
-	g.expires = time.Now().Add(tokenLife)
+	access := rand.Text() + rand.Text()
+	refresh := rand.Text() + rand.Text()
+	g.expires = time.Now().Add(tokenTTL)
 	s.access[access] = g
-	answer := map[string]any{"token_type": "Bearer", "access_token": access, "expires_in": int(tokenLife / time.Second), "scope": strings.Join(g.scopes, " ")}
+	answer := map[string]any{"token_type": "Bearer", "access_token": access, "expires_in": int(tokenTTL / time.Second), "scope": strings.Join(g.scopes, " ")}
 	if g.offline {
-		s.refresh[refresh], answer["refresh_token"] = g, refresh
+		s.refresh[refresh] = g
+		answer["refresh_token"] = refresh
 	}
-	say(w, http.StatusOK, answer)
+
+	writeJSON(w, http.StatusOK, answer)
 }
 
-func say(w http.ResponseWriter, status int, v any) {
+func writeJSON(w http.ResponseWriter, status int, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(v) // the test sees what is missing
+	_ = json.NewEncoder(w).Encode(v) // the client under test will notice a failure
 }
 
-// isRegistered reports whether a request comes from the client that is registered, with its secret.
+// isRegistered reports whether r has the registered client ID and secret.
 func isRegistered(r *http.Request) bool {
 	return r.PostFormValue("client_id") == ClientID && r.PostFormValue("client_secret") == ClientSecret
 }
 
 // deny answers with an error (RFC 6749 §5.2).
 func deny(w http.ResponseWriter, status int, code, text string) {
-	say(w, status, map[string]string{"error": code, "error_description": text})
+	writeJSON(w, status, map[string]string{"error": code, "error_description": text})
 }

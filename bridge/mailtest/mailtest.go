@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package mailtest holds what the tests of bridge and its packages share: a desk in memory with terms and a clock, starters for Postfix
-// and Dovecot as Debian packages them, and stand-ins for mail providers: Exchange, as in Microsoft 365, Gmail, and one for OAuth.
+// Package mailtest provides test support for bridge and its subpackages: an in-memory desk,
+// launchers for Debian's Postfix and Dovecot, and fakes of Microsoft 365, Gmail and OAuth
+// providers.
 //
-// The starters need neither systemd nor any of the machine's own configuration; they listen on loopback, on ports picked free, and are gone
-// at the end of the test. A program that isn't there skips the test by name, or fails it where CI=true. The stand-ins need nothing.
+// The real servers need neither systemd nor the host's configuration. They listen on free loopback
+// ports and stop with the test. A missing program skips the test, or fails it if CI=true. The fakes
+// have no dependencies.
 package mailtest
 
 import (
@@ -26,7 +28,7 @@ func Need(t testing.TB, programs ...string) {
 	testenv.Integration(t)
 	testenv.NeedRealClock(t)
 	for _, p := range programs {
-		if find(p) == "" {
+		if lookPath(p) == "" {
 			testenv.Missing(t, p+" is not installed")
 		}
 	}
@@ -41,8 +43,8 @@ func needServer(t testing.TB, programs ...string) {
 	}
 }
 
-// find looks for a program, also where only root's path leads.
-func find(name string) string {
+// lookPath finds a program in PATH or the sbin directories, or returns "".
+func lookPath(name string) string {
 	for _, at := range []string{name, "/usr/sbin/" + name, "/sbin/" + name} {
 		if p, err := exec.LookPath(at); err == nil {
 			return p
@@ -51,7 +53,7 @@ func find(name string) string {
 	return ""
 }
 
-// check ends the test after an error.
+// check fails the test if err is not nil.
 func check(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
@@ -59,23 +61,24 @@ func check(t testing.TB, err error) {
 	}
 }
 
-// folder makes a folder that other users may pass through, with a path short enough for sockets.
-func folder(t testing.TB) string {
+// tempDir creates a world-readable directory whose path is short enough for Unix sockets.
+func tempDir(t testing.TB) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "rdm")
 	check(t, err)
 	check(t, os.Chmod(dir, 0o755))
+
 	t.Cleanup(func() {
 		if t.Failed() {
-			logs(t, dir)
+			dumpLogs(t, dir)
 		}
 		_ = os.RemoveAll(dir)
 	})
 	return dir
 }
 
-// logs shows what the servers wrote, when a test has failed.
-func logs(t testing.TB, dir string) {
+// dumpLogs prints the end of each log file in dir.
+func dumpLogs(t testing.TB, dir string) {
 	names, _ := filepath.Glob(filepath.Join(dir, "*.log")) // it only fails for a bad pattern
 	for _, n := range names {
 		if data, err := os.ReadFile(n); err == nil {
@@ -91,22 +94,24 @@ func write(t testing.TB, file, text string) {
 	check(t, os.WriteFile(file, []byte(text), 0o644))
 }
 
-// run runs a program to its end. What it says goes to a file: a server that it leaves behind would keep a pipe open.
+// run runs a command to completion. Output goes to a file, because a daemon would keep a pipe open.
 func run(t testing.TB, name string, args ...string) {
 	t.Helper()
 	out, err := os.CreateTemp("", "rdm-out")
 	check(t, err)
 	defer func() { _ = errors.Join(out.Close(), os.Remove(out.Name())) }()
-	cmd := testenv.Command(find(name), args...)
-	cmd.Stdout, cmd.Stderr = out, out
+
+	cmd := testenv.Command(lookPath(name), args...)
+	cmd.Stdout = out
+	cmd.Stderr = out
 	if err := cmd.Run(); err != nil {
-		said, _ := os.ReadFile(out.Name())
-		t.Fatalf("%s %v: %v\n%s", name, args, err, said)
+		output, _ := os.ReadFile(out.Name())
+		t.Fatalf("%s %v: %v\n%s", name, args, err, output)
 	}
 }
 
-// greets waits until a server on a port says its first word.
-func greets(t testing.TB, port int) {
+// waitForGreeting waits until the server on a port sends its greeting.
+func waitForGreeting(t testing.TB, port int) {
 	t.Helper()
 	testenv.Eventually(t, fmt.Sprintf("port %d greets", port), func() bool {
 		c, err := net.DialTimeout("tcp", Loopback(port), testenv.Patience)

@@ -14,10 +14,11 @@ import (
 	"github.com/emersion/go-smtp"
 )
 
-// Microsoft stands in for Microsoft's identity platform, and for what Exchange Online makes of its tokens. It behaves as Microsoft's pages
-// (learn.microsoft.com/entra/identity-platform, "pages" below) and public reports say; nobody has compared it with the service itself.
+// Microsoft is a fake of the Microsoft identity platform and Exchange Online's token checks. It
+// follows the documentation (learn.microsoft.com/entra/identity-platform) and public reports, and
+// has not been compared with the real service.
 //
-// The application refdesk has a client secret and allows public client flows, too.
+// The registered application has a client secret and also allows public client flows.
 type Microsoft struct {
 	*identity
 	// guarded by mu
@@ -47,30 +48,33 @@ func (m *Microsoft) SetPolicy(p Policy) {
 	m.policy = p
 }
 
-// person is somebody with a mailbox of their own, or a mailbox that people share.
+// person is a user or a shared mailbox.
 type person struct {
 	mayOpen  []string // other mailboxes: FullAccess
 	noSMTP   bool
 	appOpens bool // the application's service principal has FullAccess
 }
 
-// The scopes of the mail servers (learn.microsoft.com/exchange/client-developer/legacy-protocols/how-to-authenticate-an-imap-pop-smtp-application-by-using-oauth).
+// The scopes of the mail servers
+// (learn.microsoft.com/exchange/client-developer/legacy-protocols/how-to-authenticate-an-imap-pop-smtp-application-by-using-oauth).
 const (
 	imapScope = "https://outlook.office.com/IMAP.AccessAsUser.All"
 	smtpScope = "https://outlook.office.com/SMTP.Send"
 	appScope  = "https://outlook.office365.com/.default"
 )
 
-// StartMicrosoft starts one. It knows the people ana@desk.test and ben@desk.test and the shared mailbox desk@desk.test, which ana and the
-// application may open.
+// StartMicrosoft starts the fake, with the users ana@desk.test and ben@desk.test, and the shared
+// mailbox desk@desk.test, which ana and the application may open.
 func StartMicrosoft(t testing.TB) *Microsoft {
 	t.Helper()
 	m := &Microsoft{identity: newIdentity(t), requests: map[string][]time.Time{}, people: map[string]*person{
 		"ana@desk.test": {mayOpen: []string{"desk@desk.test"}}, "ben@desk.test": {}, "desk@desk.test": {appOpens: true},
 	}}
+
 	m.mux.HandleFunc("GET /authorize", func(w http.ResponseWriter, r *http.Request) {
 		m.authorize(w, r, slices.Contains(strings.Fields(r.URL.Query().Get("scope")), "offline_access"))
 	})
+
 	m.mux.HandleFunc("POST /devicecode", m.device)
 	m.onToken(m.token)
 	return m
@@ -98,40 +102,50 @@ func (m *Microsoft) DisableSMTP(address string, off bool) {
 	m.people[address].noSMTP = off
 }
 
-// SlowDown has the next n questions for a device's code be too early.
+// SlowDown makes the next n device flow polls return slow_down.
 func (m *Microsoft) SlowDown(n int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.slower = n
 }
 
-// Throttle refuses the next n requests of an application for itself.
+// Throttle makes the next n client credentials requests return 429.
 func (m *Microsoft) Throttle(n int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.throttle = n
 }
 
-// device answers as the page v2-oauth2-device-code says.
+// device is the device authorization endpoint (docs: v2-oauth2-device-code).
 func (m *Microsoft) device(w http.ResponseWriter, r *http.Request) {
 	scopes := strings.Fields(r.PostFormValue("scope"))
 	if r.PostFormValue("client_id") != ClientID || len(scopes) == 0 {
 		refuse(w, http.StatusBadRequest, "invalid_request", 900144, "The request body must contain the following parameter: 'scope'.")
 		return
 	}
-	code := m.newDevice(grant{scopes: scopes, public: true, device: true, offline: slices.Contains(scopes, "offline_access")})
-	say(w, http.StatusOK, map[string]any{
+
+	code := m.newDevice(grant{
+		scopes:  scopes,
+		public:  true,
+		device:  true,
+		offline: slices.Contains(scopes, "offline_access"),
+	})
+
+	writeJSON(w, http.StatusOK, map[string]any{
 		"device_code": code, "user_code": "ABCDEFGHJ", "verification_uri": m.URL("deviceauth"), "expires_in": 900, "interval": 5,
 		"message": "To sign in, use a web browser to open the page and enter the code ABCDEFGHJ to authenticate.",
 	})
 }
 
 func (m *Microsoft) token(w http.ResponseWriter, r *http.Request, kind string) {
-	client, secret, scope := r.PostFormValue("client_id"), r.PostFormValue("client_secret"), r.PostFormValue("scope")
+	client := r.PostFormValue("client_id")
+	secret := r.PostFormValue("client_secret")
+	scope := r.PostFormValue("scope")
 	if secret != "" {
 		m.secrets++
 	}
-	switch g, ok := m.redeem(r, kind); { // a refresh token stays valid (the page refresh-tokens)
+
+	switch g, ok := m.redeem(r, kind); { // refresh tokens are reusable (docs: refresh-tokens)
 	case client != ClientID:
 		refuse(w, http.StatusBadRequest, "unauthorized_client", 700016, "Application with identifier '"+client+"' was not found in the directory 'Library'.")
 	case kind == deviceGrant:
@@ -142,7 +156,7 @@ func (m *Microsoft) token(w http.ResponseWriter, r *http.Request, kind string) {
 		http.Error(w, "", http.StatusTooManyRequests)
 	case kind == appGrant:
 		m.issueFor(w, secret, grant{scopes: strings.Fields(scope)})
-	case m.loops(kind + " " + scope): // the page reference-breaking-changes, "Looping clients will be interrupted"
+	case m.loops(kind + " " + scope): // docs: reference-breaking-changes, "Looping clients will be interrupted"
 		refuse(w, http.StatusBadRequest, "invalid_grant", 50196, "The server terminated an operation because it encountered a client request loop. Please contact your app vendor.")
 	case kind != codeGrant && kind != refreshGrant:
 		refuse(w, http.StatusBadRequest, "unsupported_grant_type", 70003, "The app requested an unsupported grant type '"+kind+"'.")
@@ -158,7 +172,8 @@ func (m *Microsoft) token(w http.ResponseWriter, r *http.Request, kind string) {
 	}
 }
 
-// issueFor issues tokens to a confidential client with its secret, and to a public one without any. The caller must hold mu.
+// issueFor issues tokens to a confidential client with its secret, and to a public one without any.
+// The caller must hold mu.
 func (m *Microsoft) issueFor(w http.ResponseWriter, secret string, g grant) {
 	switch {
 	case g.public && secret != "": // github.com/canonical/authd/issues/1881, github.com/simonrob/email-oauth2-proxy/issues/363
@@ -172,8 +187,8 @@ func (m *Microsoft) issueFor(w http.ResponseWriter, secret string, g grant) {
 	}
 }
 
-// deviceToken answers the question whether a code has been typed. It takes no notice of a secret (github.com/canonical/authd/issues/1881).
-// The caller must hold mu.
+// deviceToken handles a device flow poll. It ignores any client secret
+// (github.com/canonical/authd/issues/1881). The caller must hold mu.
 func (m *Microsoft) deviceToken(w http.ResponseWriter, r *http.Request) {
 	code := r.PostFormValue("device_code")
 	d := m.devices[code]
@@ -196,51 +211,55 @@ func (m *Microsoft) deviceToken(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// loops counts a request, and reports whether it is the fifteenth of its kind within five minutes. The caller must hold mu.
+// loops counts a request, and reports whether it is the fifteenth of its kind within five minutes.
+// The caller must hold mu.
 func (m *Microsoft) loops(key string) bool {
 	recent := slices.DeleteFunc(m.requests[key], func(at time.Time) bool { return time.Since(at) > 5*time.Minute })
 	m.requests[key] = append(recent, time.Now())
 	return len(m.requests[key]) >= 15
 }
 
-// refuse answers as the page reference-error-codes says.
+// refuse writes an AADSTS error response (docs: reference-error-codes).
 func refuse(w http.ResponseWriter, status int, code string, number int, text string) {
-	say(w, status, map[string]any{
+	writeJSON(w, status, map[string]any{
 		"error": code, "error_description": fmt.Sprintf("AADSTS%d: %s Trace ID: 0000aaaa-11bb-cccc-dd33-eeeeee333333 Correlation ID: aaaa0000-bb11-2222-33cc-444444dddddd Timestamp: %s", number, text, time.Now().UTC().Format(time.DateTime+"Z")),
 		"error_codes": []int{number}, "error_uri": "https://login.microsoftonline.com/error?code=" + strconv.Itoa(number),
 	})
 }
 
-// Authenticate judges sign-ins at a stand-in for Exchange by their access tokens (XOAUTH2). Exchange Online accepts no passwords.
+// Authenticate is an XOAUTH2 Authenticator for the fake Exchange. Exchange Online accepts no
+// passwords.
 func (m *Microsoft) Authenticate(x SignIn) (mailbox string, err error) {
 	g, ok := m.valid(x.Token)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	mailbox, g.owner = strings.ToLower(x.User), strings.ToLower(g.owner)
+
+	mailbox = strings.ToLower(x.User)
+	g.owner = strings.ToLower(g.owner)
 	if !ok || m.people[mailbox] == nil {
-		return "", errWrong
+		return "", errBadCredentials
 	}
 	if x.Submission {
-		return mailbox, m.submits(g, mailbox)
+		return mailbox, m.authoriseSMTP(g, mailbox)
 	}
-	return mailbox, m.opens(g, mailbox)
+	return mailbox, m.authoriseIMAP(g, mailbox)
 }
 
-// opens judges a sign-in over IMAP. It opens the mailbox that it names, whoever the token belongs to ("SASL XOAUTH2 authentication for shared
-// mailboxes" on the page about OAuth for IMAP). The caller must hold mu.
-func (m *Microsoft) opens(g grant, mailbox string) error {
+// authoriseIMAP checks an IMAP login, which may name a mailbox other than the token owner's (docs:
+// "SASL XOAUTH2 authentication for shared mailboxes"). The caller must hold mu.
+func (m *Microsoft) authoriseIMAP(g grant, mailbox string) error {
 	switch owner := m.people[g.owner]; {
 	case owner == nil && !g.allows(appScope), owner != nil && !g.allows(imapScope):
-		return errWrong
+		return errBadCredentials
 	case g.owner == mailbox, owner == nil && m.people[mailbox].appOpens, owner != nil && slices.Contains(owner.mayOpen, mailbox):
 		return nil
 	}
 	return ErrNotConnected
 }
 
-// submits judges a sign-in over SMTP. Exchange accepts a person's own name only, not that of a mailbox that they share (measured in
-// github.com/nextcloud/mail/pull/13668). The caller must hold mu.
-func (m *Microsoft) submits(g grant, mailbox string) error {
+// authoriseSMTP checks an SMTP login. Exchange accepts only the user's own name, not a shared
+// mailbox (measured in github.com/nextcloud/mail/pull/13668). The caller must hold mu.
+func (m *Microsoft) authoriseSMTP(g grant, mailbox string) error {
 	p := m.people[mailbox]
 	switch {
 	case m.policy == SecurityDefaults: // the wording is from users' logs of password sign-ins
@@ -256,5 +275,6 @@ func (m *Microsoft) submits(g grant, mailbox string) error {
 	case g.owner == "" && g.allows(appScope) && p.appOpens, g.allows(smtpScope) && g.owner == mailbox:
 		return nil
 	}
-	return errWrong
+
+	return errBadCredentials
 }

@@ -12,27 +12,29 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// Postfix is a running Postfix between desk.test, where the desk is, and patron.test, where alice and bob have mailboxes.
-// gone@patron.test is an address whose mailbox is no more. It never sends anything off this machine.
+// Postfix is a running Postfix for the domains desk.test and patron.test (alice and bob). Email to
+// gone@patron.test bounces. It never sends anything off this machine.
 type Postfix struct {
 	t          testing.TB
 	Dir        string
-	MX         int // port for anybody's mail
-	Submission int // port for those who sign in, with STARTTLS
+	MX         int // port for unauthenticated SMTP
+	Submission int // port for authenticated SMTP, with STARTTLS
 	conf       string
 	running    bool
 }
 
-// StartPostfix starts one that hands mail over to Dovecot. Desk is where mail for desk.test goes instead, such as
-// "lmtp:inet:127.0.0.1:2424"; "" = the mailbox desk. Settings are further lines of main.cf; CONF in them is its directory.
+// StartPostfix starts Postfix, delivering to Dovecot. If set, desk overrides the transport for
+// desk.test, as in "lmtp:inet:127.0.0.1:2424". settings are appended to main.cf, with CONF replaced
+// by the configuration directory.
 func StartPostfix(t testing.TB, d *Dovecot, desk string, settings ...string) *Postfix {
 	t.Helper()
 	needServer(t, "postfix")
-	p := &Postfix{t: t, Dir: folder(t), MX: testenv.Ports(t, 1), Submission: testenv.Ports(t, 1)}
+	p := &Postfix{t: t, Dir: tempDir(t), MX: testenv.Ports(t, 1), Submission: testenv.Ports(t, 1)}
 	p.conf = filepath.Join(p.Dir, "conf")
 	for _, dir := range []string{"spool", "data"} {
 		check(t, os.Mkdir(filepath.Join(p.Dir, dir), 0o755))
 	}
+
 	run(t, "chown", "postfix:", filepath.Join(p.Dir, "data"))
 	write(t, filepath.Join(p.conf, "master.cf"), p.master())
 	write(t, filepath.Join(p.conf, "main.cf"), p.main(d, desk)+strings.ReplaceAll(strings.Join(settings, "\n"), "CONF", p.conf)+"\n")
@@ -41,20 +43,21 @@ func StartPostfix(t testing.TB, d *Dovecot, desk string, settings ...string) *Po
 	for _, local := range []string{"help", "reference", "digital", "bounce", "postmaster"} {
 		aliases += local + "@desk.test desk@desk.test\n"
 	}
+
 	write(t, filepath.Join(p.conf, "aliases"), aliases)
-	testenv.Finally(t, find("postfix"), "-c", p.conf, "abort")
+	testenv.Finally(t, lookPath("postfix"), "-c", p.conf, "abort")
 	p.Start()
 	t.Cleanup(p.Stop)
 	return p
 }
 
-// Owners has those who sign in write from their own addresses only, as many libraries' servers do: "ADDRESS NAME" a line. It is
-// refused at RCPT.
+// Owners returns settings that restrict each login to its own sender addresses, as many libraries
+// do. Each line is an entry of smtpd_sender_login_maps. Mismatches are rejected at RCPT.
 func Owners(lines ...string) string {
 	return "smtpd_sender_restrictions = reject_sender_login_mismatch\nsmtpd_sender_login_maps = inline:{ " + strings.Join(lines, ", ") + " }"
 }
 
-// main is main.cf.
+// main returns the content of main.cf.
 func (p *Postfix) main(d *Dovecot, desk string) string {
 	lines := []string{
 		"compatibility_level = 3.6", "queue_directory = " + p.Dir + "/spool", "data_directory = " + p.Dir + "/data",
@@ -72,6 +75,7 @@ func (p *Postfix) main(d *Dovecot, desk string) string {
 		"smtpd_sasl_type = dovecot", "smtpd_sasl_path = " + d.AuthSocket, "smtpd_sasl_security_options = noanonymous",
 		"smtpd_recipient_restrictions = reject_unauth_destination", "smtpd_relay_restrictions = reject_unauth_destination",
 	}
+
 	if desk == "" {
 		lines = append(lines, "virtual_mailbox_domains = desk.test patron.test", "virtual_alias_maps = texthash:"+p.conf+"/aliases")
 	} else {
@@ -81,7 +85,7 @@ func (p *Postfix) main(d *Dovecot, desk string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// master is master.cf.
+// master returns the content of master.cf.
 func (p *Postfix) master() string {
 	return fmt.Sprintf(`127.0.0.1:%d inet n - n - - smtpd
 127.0.0.1:%d inet n - n - - smtpd
@@ -113,7 +117,7 @@ postlog unix-dgram n - n - 1 postlogd
 `, p.MX, p.Submission)
 }
 
-// Set adds lines to its configuration; they hold at once.
+// Set appends lines to main.cf and restarts Postfix.
 func (p *Postfix) Set(lines ...string) {
 	p.t.Helper()
 	file := filepath.Join(p.conf, "main.cf")
@@ -124,16 +128,16 @@ func (p *Postfix) Set(lines ...string) {
 	p.Start()
 }
 
-// Start starts it again after Stop.
+// Start starts Postfix, initially or after Stop.
 func (p *Postfix) Start() {
 	p.t.Helper()
 	run(p.t, "postfix", "-c", p.conf, "start")
 	p.running = true
-	greets(p.t, p.MX)
-	greets(p.t, p.Submission)
+	waitForGreeting(p.t, p.MX)
+	waitForGreeting(p.t, p.Submission)
 }
 
-// Stop ends it, as a server that is down; it may be called twice.
+// Stop stops Postfix and is idempotent.
 func (p *Postfix) Stop() {
 	if p.running {
 		run(p.t, "postfix", "-c", p.conf, "stop")
@@ -141,22 +145,23 @@ func (p *Postfix) Stop() {
 	}
 }
 
-// Flush has it try everything again that waits. By itself it passes over for a while what it was delivering when it looked.
+// Flush retries all queued messages now. A normal queue run postpones messages that were being
+// delivered at the time.
 func (p *Postfix) Flush() {
 	p.t.Helper()
 	run(p.t, "postqueue", "-c", p.conf, "-f")
 }
 
-// Settle waits until it has delivered everything. A server that is stopped before it has answered gets its last mail once more.
+// Settle waits until the queue is empty. Stopping a receiver earlier can cause a redelivery.
 func (p *Postfix) Settle() {
 	p.t.Helper()
 	testenv.Eventually(p.t, "Postfix has delivered everything", func() bool {
-		out, err := testenv.Command(find("postqueue"), "-c", p.conf, "-j").Output()
+		out, err := testenv.Command(lookPath("postqueue"), "-c", p.conf, "-j").Output()
 		return err == nil && len(out) == 0
 	})
 }
 
-// Inject hands a mail over as a stranger's server would, with swaks.
+// Inject delivers a message to the MX port with swaks, like an external server.
 func (p *Postfix) Inject(from, to, mail string) {
 	p.t.Helper()
 	Need(p.t, "swaks")

@@ -7,14 +7,14 @@ import (
 	"testing"
 )
 
-// Provider is a small OAuth provider on loopback, for the mailbox desk. Every refresh token works once. Dovecot asks it whether an access token
-// is good.
+// Provider is a generic fake OAuth provider for the mailbox desk. Refresh tokens are single-use,
+// and Dovecot validates access tokens by introspection.
 type Provider struct {
 	*identity
 	down bool // guarded by mu
 }
 
-// StartProvider starts one.
+// StartProvider starts a Provider on loopback.
 func StartProvider(t testing.TB) *Provider {
 	t.Helper()
 	p := &Provider{identity: newIdentity(t)}
@@ -25,21 +25,21 @@ func StartProvider(t testing.TB) *Provider {
 	return p
 }
 
-// Down has it answer 503, or end that.
+// Down sets whether the token endpoint returns 503.
 func (p *Provider) Down(down bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.down = down
 }
 
-// Good says whether an access token works.
+// Good reports whether an access token is valid.
 func (p *Provider) Good(token string) bool {
 	_, ok := p.valid(token)
 	return ok
 }
 
 func (p *Provider) device(w http.ResponseWriter, _ *http.Request) {
-	say(w, http.StatusOK, map[string]any{
+	writeJSON(w, http.StatusOK, map[string]any{
 		"device_code": p.newDevice(grant{offline: true}), "user_code": "ABCD-EFGH", "verification_uri": p.URL("type-it"), "expires_in": 900, "interval": 1,
 	})
 }
@@ -75,12 +75,12 @@ func (p *Provider) token(w http.ResponseWriter, r *http.Request, kind string) {
 
 func (p *Provider) introspect(w http.ResponseWriter, r *http.Request) {
 	good := p.Good(r.PostFormValue("token"))
-	say(w, http.StatusOK, map[string]any{"active": good, "username": "desk"})
+	writeJSON(w, http.StatusOK, map[string]any{"active": good, "username": "desk"})
 }
 
-// Dovecot is the configuration of a Dovecot that takes access tokens of this provider and no passwords.
+// Dovecot returns settings that make Dovecot accept this provider's tokens instead of passwords.
 func (p *Provider) Dovecot() []string {
-	file := folder(p.t) + "/oauth2.conf"
+	file := tempDir(p.t) + "/oauth2.conf"
 	write(p.t, file, "introspection_mode = post\nintrospection_url = "+p.URL("introspect")+
 		"\nusername_attribute = username\nusername_format = %Ln\nactive_attribute = active\nactive_value = true\n")
 	return []string{"auth_mechanisms = xoauth2", "passdb {\n  driver = oauth2\n  mechanisms = xoauth2 oauthbearer\n  args = " + file + "\n}", "auth_cache_size = 0"}

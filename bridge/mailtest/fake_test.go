@@ -15,8 +15,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// client connects to a stand-in.
-func client(t *testing.T, s *StandIn) *imapclient.Client {
+// client opens an IMAP connection to a FakeServer.
+func client(t *testing.T, s *FakeServer) *imapclient.Client {
 	t.Helper()
 	c, err := imapclient.DialTLS(Loopback(s.IMAP), &imapclient.Options{TLSConfig: s.Trust})
 	if err != nil {
@@ -26,7 +26,7 @@ func client(t *testing.T, s *StandIn) *imapclient.Client {
 	return c
 }
 
-func open(t *testing.T, s *StandIn) *imapclient.Client {
+func open(t *testing.T, s *FakeServer) *imapclient.Client {
 	t.Helper()
 	c := client(t, s)
 	if err := c.Login("desk@desk.test", "deskpw").Wait(); err != nil {
@@ -35,17 +35,19 @@ func open(t *testing.T, s *StandIn) *imapclient.Client {
 	if _, err := c.Select("INBOX", nil).Wait(); err != nil {
 		t.Fatal(err)
 	}
+
 	return c
 }
 
-// submit sends a mail as the desk does, with a client that isn't the desk's.
-func submit(t *testing.T, s *StandIn, from, to, mail string) error {
+// submit sends a message with an independent SMTP client.
+func submit(t *testing.T, s *FakeServer, from, to, mail string) error {
 	t.Helper()
 	c, err := smtp.Dial(Loopback(s.SMTP))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = c.Close() }()
+
 	trust := s.Trust.Clone()
 	trust.ServerName = "localhost"
 	w, err := func() (w interface {
@@ -65,11 +67,13 @@ func submit(t *testing.T, s *StandIn, from, to, mail string) error {
 		if err != nil {
 			return nil, err
 		}
+
 		return c.Data()
 	}()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if _, err := w.Write([]byte(mail)); err != nil {
 		t.Fatal(err)
 	}
@@ -101,10 +105,12 @@ func TestSignInHook(t *testing.T) {
 		}
 		return s.ByPassword(x)
 	})
+
 	c := client(t, s)
 	if err := c.Login("desk@desk.test", "anything").Wait(); err != nil {
 		t.Error(err)
 	}
+
 	c = client(t, s)
 	if err := c.Login("alice@patron.test", "wrong").Wait(); err == nil {
 		t.Error("a wrong password opens a mailbox")
@@ -119,7 +125,7 @@ func TestSignInHook(t *testing.T) {
 
 func TestMailGoesThrough(t *testing.T) {
 	for name, tc := range map[string]struct {
-		start func(testing.TB) *StandIn
+		start func(testing.TB) *FakeServer
 		sent  string
 	}{"Exchange": {StartExchange, "Sent Items"}, "Gmail": {StartGmail, "[Gmail]/Sent Mail"}} {
 		t.Run(name, func(t *testing.T) {
@@ -133,6 +139,7 @@ func TestMailGoesThrough(t *testing.T) {
 			if n := len(s.Mails("desk@desk.test", tc.sent)); n != 1 {
 				t.Errorf("%d copies are kept", n)
 			}
+
 			if err := submit(t, s, "desk@desk.test", "gone@patron.test", plainMail); err != nil {
 				t.Fatal(err)
 			}
@@ -157,6 +164,7 @@ func TestLabels(t *testing.T) {
 	if _, err := c.Move(imap.UIDSetNum(1), "Refdesk/Done").Wait(); err != nil {
 		t.Fatal(err)
 	}
+
 	for folder, want := range map[string]int{"": 0, "Refdesk/Done": 1, "[Gmail]/All Mail": 1} {
 		if n := len(s.Mails("desk@desk.test", folder)); n != want {
 			t.Errorf("%d mails in %q, want %d", n, folder, want)
@@ -170,6 +178,7 @@ func TestPersonalOutlookReplacesMessageIDs(t *testing.T) {
 	if err := submit(t, s, "desk@desk.test", "alice@patron.test", plainMail); err != nil {
 		t.Fatal(err)
 	}
+
 	raw := []byte(s.Mails("alice@patron.test", "")[0])
 	if id, was := field(raw, "Message-ID"), field(raw, "X-Microsoft-Original-Message-ID"); !strings.Contains(id, "outlook.com") || was != "<1@desk.test>" {
 		t.Errorf("the Message-ID is %s, and was %s", id, was)

@@ -10,7 +10,7 @@ import (
 	"github.com/emersion/go-imap/v2"
 )
 
-// account is a mailbox of a stand-in. Its fields are protected by StandIn.mu.
+// account is a mailbox on a FakeServer. Its fields are guarded by FakeServer.mu.
 type account struct {
 	address, password string
 	folders           []*mailFolder
@@ -78,7 +78,7 @@ func (a *account) special(attr imap.MailboxAttr) *mailFolder {
 	return a.folders[i]
 }
 
-// add puts a message into a folder, unless it is there, and returns its number.
+// add adds m to the folder if it is not already there, and returns its UID.
 func (f *mailFolder) add(m *message) imap.UID {
 	if i := slices.IndexFunc(f.items, func(x *item) bool { return x.message == m }); i >= 0 {
 		return f.items[i].uid
@@ -92,32 +92,32 @@ func (f *mailFolder) drop(m *message) {
 	f.items = slices.DeleteFunc(f.items, func(x *item) bool { return x.message == m })
 }
 
-// put files a message. Where folders are labels, it is in the one for all mail, too.
+// put adds m to f and, where folders are labels, to All Mail.
 func (a *account) put(f *mailFolder, m *message) imap.UID {
-	if all := a.special(imap.MailboxAttrAll); all != nil && !leaves(f) {
+	if all := a.special(imap.MailboxAttrAll); all != nil && !isExclusive(f) {
 		all.add(m)
 	}
 	return f.add(m)
 }
 
-// leaves reports whether a message in the folder has no other label: it is in the bin or among the spam.
-func leaves(f *mailFolder) bool {
+// isExclusive reports whether f is Trash or Junk, which remove all other labels.
+func isExclusive(f *mailFolder) bool {
 	return f.attr == imap.MailboxAttrTrash || f.attr == imap.MailboxAttrJunk
 }
 
 // move takes a message from one folder to another.
 func (a *account) move(m *message, from, to *mailFolder) imap.UID {
 	for _, f := range a.folders {
-		if f != to && (f == from && f.attr != imap.MailboxAttrAll || leaves(to)) {
+		if f != to && ((f == from && f.attr != imap.MailboxAttrAll) || isExclusive(to)) {
 			f.drop(m)
 		}
 	}
 	return a.put(to, m)
 }
 
-// Mails are the mails in a folder ("" = INBOX) of a mailbox, the oldest first. A folder that isn't there has none.
-func (s *StandIn) Mails(address, folder string) (mails []string) {
-	s.change(address, func(a *account) {
+// Mails returns the raw messages in a folder ("" = INBOX), oldest first. A missing folder is empty.
+func (s *FakeServer) Mails(address, folder string) (mails []string) {
+	s.withAccount(address, func(a *account) {
 		if f := a.folder(folder); f != nil {
 			for _, x := range f.items {
 				mails = append(mails, string(x.raw))
@@ -127,9 +127,9 @@ func (s *StandIn) Mails(address, folder string) (mails []string) {
 	return mails
 }
 
-// Drop puts mails into a folder ("" = INBOX) at once, as they are.
-func (s *StandIn) Drop(address, folder string, mails ...string) {
-	s.change(address, func(a *account) {
+// Drop stores messages unchanged in a folder ("" = INBOX).
+func (s *FakeServer) Drop(address, folder string, mails ...string) {
+	s.withAccount(address, func(a *account) {
 		f := a.folder(folder)
 		if f == nil {
 			f = a.create(folder)
@@ -140,9 +140,9 @@ func (s *StandIn) Drop(address, folder string, mails ...string) {
 	})
 }
 
-// RenameFolder is what somebody does who moves a folder in a mail program, with all that is in it.
-func (s *StandIn) RenameFolder(address, from, to string) {
-	s.change(address, func(a *account) {
+// RenameFolder renames a folder and its subfolders, as a user might in an email client.
+func (s *FakeServer) RenameFolder(address, from, to string) {
+	s.withAccount(address, func(a *account) {
 		for _, f := range a.folders {
 			if f.name == from || strings.HasPrefix(f.name, from+"/") {
 				f.name = to + strings.TrimPrefix(f.name, from)
@@ -151,13 +151,14 @@ func (s *StandIn) RenameFolder(address, from, to string) {
 	})
 }
 
-// Renumber gives a folder ("" = INBOX) another UIDVALIDITY and its mails other numbers, as after a mailbox was moved or restored. All
-// connections to the mailbox end.
-func (s *StandIn) Renumber(address, name string) {
-	s.change(address, func(a *account) {
+// Renumber assigns a new UIDVALIDITY and new UIDs to a folder ("" = INBOX), as after a migration or
+// restore. It closes all connections to the mailbox.
+func (s *FakeServer) Renumber(address, name string) {
+	s.withAccount(address, func(a *account) {
 		f := a.folder(name)
 		a.validity++
-		f.validity, f.next = a.validity, 1
+		f.validity = a.validity
+		f.next = 1
 		old := f.items
 		f.items = nil
 		for _, x := range old {
@@ -167,8 +168,8 @@ func (s *StandIn) Renumber(address, name string) {
 	s.HangUp(address)
 }
 
-// change lets a test read or change a mailbox, and tells the connections that wait for a change.
-func (s *StandIn) change(address string, f func(*account)) {
+// withAccount calls f with mu held, and then wakes the account's idle connections.
+func (s *FakeServer) withAccount(address string, f func(*account)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	a := s.account(address)
@@ -176,11 +177,11 @@ func (s *StandIn) change(address string, f func(*account)) {
 		panic("the stand-in has no mailbox " + address)
 	}
 	f(a)
-	s.tell(a)
+	s.notify(a)
 }
 
-// tell wakes the connections to a mailbox. The caller must hold mu.
-func (s *StandIn) tell(a *account) {
+// notify wakes the connections to a mailbox. The caller must hold mu.
+func (s *FakeServer) notify(a *account) {
 	for x := range s.open {
 		if x.account == a {
 			x.wake.Set()

@@ -18,26 +18,29 @@ import (
 	"github.com/emersion/go-smtp"
 )
 
-// smtpManners are what is special about a provider's submission.
-type smtpManners struct {
-	size    int64           // of a mail
-	refusal *smtp.SMTPError // to a wrong password or token
-	// take changes a mail that the account sends as the provider does, or refuses it. Said is what the client is told.
-	take func(s *StandIn, a *account, from string, raw []byte) (changed []byte, said *smtp.SMTPError)
-	// bounce writes the report about a mail that has no mailbox.
+// smtpProfile describes a provider's SMTP submission behaviour.
+type smtpProfile struct {
+	size    int64           // maximum message size
+	refusal *smtp.SMTPError // reply to bad credentials
+	// submit rewrites or rejects a submitted message, and returns the SMTP reply.
+	submit func(s *FakeServer, a *account, from string, raw []byte) (changed []byte, said *smtp.SMTPError)
+	// bounce builds the DSN for an unknown recipient.
 	bounce func(from, to string, raw []byte) []byte
 }
 
-func (s *StandIn) newSMTP(config *tls.Config) *smtp.Server {
-	server := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) { return &smtpSession{StandIn: s}, nil }))
-	server.Domain, server.TLSConfig, server.ErrorLog = "smtp."+s.manners.name+".test", config, quiet()
-	server.MaxMessageBytes, server.MaxLineLength = s.manners.smtp.size, 1<<20
+func (s *FakeServer) newSMTP(config *tls.Config) *smtp.Server {
+	server := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) { return &smtpSession{FakeServer: s}, nil }))
+	server.Domain = "smtp." + s.profile.name + ".test"
+	server.TLSConfig = config
+	server.ErrorLog = quiet()
+	server.MaxMessageBytes = s.profile.smtp.size
+	server.MaxLineLength = 1 << 20
 	return server
 }
 
 // smtpSession is one connection of a client that submits mail.
 type smtpSession struct {
-	*StandIn
+	*FakeServer
 	account *account
 	from    string
 	to      []string
@@ -47,11 +50,11 @@ type smtpSession struct {
 func (x *smtpSession) AuthMechanisms() []string { return []string{sasl.Login, sasl.Plain, xoauth2} }
 
 func (x *smtpSession) Auth(mechanism string) (sasl.Server, error) {
-	return x.signInBy(mechanism, x.manners.smtp.refusal, func(in SignIn) (err error) {
+	return x.saslServer(mechanism, x.profile.smtp.refusal, func(in SignIn) (err error) {
 		in.Submission = true
-		x.account, err = x.judge(in)
+		x.account, err = x.login(in)
 		if _, known := errors.AsType[*smtp.SMTPError](err); err != nil && !known {
-			return x.manners.smtp.refusal
+			return x.profile.smtp.refusal
 		}
 		return err
 	})
@@ -63,8 +66,13 @@ func (x *smtpSession) Logout() error { return nil }
 
 func (x *smtpSession) Mail(from string, _ *smtp.MailOptions) error {
 	if x.account == nil {
-		return &smtp.SMTPError{Code: 530, EnhancedCode: smtp.EnhancedCode{5, 7, 57}, Message: "Client not authenticated to send mail."}
+		return &smtp.SMTPError{
+			Code:         530,
+			EnhancedCode: smtp.EnhancedCode{5, 7, 57},
+			Message:      "Client not authenticated to send mail.",
+		}
 	}
+
 	x.from = from
 	return nil
 }
@@ -79,50 +87,56 @@ func (x *smtpSession) Data(r io.Reader) error {
 	if err != nil {
 		return err
 	}
+
 	x.mu.Lock()
 	defer x.mu.Unlock()
+
 	if x.rejection != nil {
 		return x.rejection
 	}
-	raw, said := x.manners.smtp.take(x.StandIn, x.account, x.from, raw)
-	if said.Code/100 != 2 {
-		return said
+
+	raw, reply := x.profile.smtp.submit(x.FakeServer, x.account, x.from, raw)
+	if reply.Code/100 != 2 {
+		return reply
 	}
-	// Whoever has signed in keeps a copy: at Gmail (support.google.com/mail/answer/78892), and at Exchange unless
-	// Set-Mailbox -MessageCopyForSMTPClientSubmissionEnabled is off.
+
+	// The authenticated account gets a Sent copy, on Gmail (support.google.com/mail/answer/78892),
+	// and on Exchange unless Set-Mailbox -MessageCopyForSMTPClientSubmissionEnabled is off.
 	x.account.put(x.account.special(imap.MailboxAttrSent), newMessage(raw, imap.FlagSeen))
-	x.tell(x.account)
+	x.notify(x.account)
 	from := x.account.address
 	if slices.Contains(x.account.sendAs, x.from) {
 		from = x.from
 	}
+
 	for _, to := range x.to {
 		x.deliver(from, to, raw)
 	}
-	return said
+	return reply
 }
 
-// Inject has a mail arrive from elsewhere.
-func (s *StandIn) Inject(from, to, mail string) {
+// Inject delivers a message as if from an external server.
+func (s *FakeServer) Inject(from, to, mail string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.deliver(from, to, []byte(mail))
 }
 
-// deliver puts a mail into the mailbox of its recipient, or a report into that of its sender. The caller must hold mu.
-func (s *StandIn) deliver(from, to string, raw []byte) {
+// deliver stores a message in the recipient's inbox, or bounces it. The caller must hold mu.
+func (s *FakeServer) deliver(from, to string, raw []byte) {
 	a := s.account(to)
 	if a == nil {
-		if from != "" { // nobody reports on a report (RFC 5321 §4.5.5)
-			s.deliver("", from, s.manners.smtp.bounce(from, to, raw))
+		if from != "" { // never bounce a bounce (RFC 5321 §4.5.5)
+			s.deliver("", from, s.profile.smtp.bounce(from, to, raw))
 		}
 		return
 	}
-	a.put(a.folder("INBOX"), newMessage(append([]byte(s.manners.stamp(from, to, raw)), raw...)))
-	s.tell(a)
+
+	a.put(a.folder("INBOX"), newMessage(append([]byte(s.profile.stamp(from, to, raw)), raw...)))
+	s.notify(a)
 }
 
-// field is what a field of a mail's header says, on one line; "" = there is none.
+// field returns the unfolded value of a header field, or "".
 func field(raw []byte, name string) string {
 	head, _, _ := bytes.Cut(raw, []byte("\r\n\r\n"))
 	text := strings.NewReplacer("\r\n ", " ", "\r\n\t", " ").Replace(string(head))
@@ -134,7 +148,7 @@ func field(raw []byte, name string) string {
 	return ""
 }
 
-// setField replaces a field of a mail's header, and keeps what it was under another name.
+// setField replaces a header field, and renames the old one to keep.
 func setField(raw []byte, name, value, keep string) []byte {
 	head, body, _ := strings.Cut(string(raw), "\r\n\r\n")
 	head = regexp.MustCompile(`(?im)^`+name+`:`).ReplaceAllString(head, keep+":")
@@ -149,16 +163,16 @@ func addressOf(s string) string {
 	return strings.ToLower(strings.TrimSpace(s))
 }
 
-// report writes a report about a mail that has no mailbox (RFC 3464).
-func report(from, subject, to, status, said string, about []byte, original string, more ...string) []byte {
+// buildDSN builds a bounce for an unknown recipient (RFC 3464).
+func buildDSN(from, subject, to, status, reply string, about []byte, original string, more ...string) []byte {
 	head := append([]string{
 		"From: " + from, "To: " + original, "Subject: " + subject, "Date: " + time.Now().Format(time.RFC1123Z),
 		"Message-ID: <" + fmt.Sprintf("%d", time.Now().UnixNano()) + "@bounce.test>", "Auto-Submitted: auto-replied", "MIME-Version: 1.0",
 		`Content-Type: multipart/report; report-type=delivery-status; boundary="part"`,
 	}, more...)
 	return []byte(strings.Join(append(
-		head, "", "--part", "Content-Type: text/plain; charset=utf-8", "", "Your message to "+to+" couldn't be delivered.", "", said, "",
+		head, "", "--part", "Content-Type: text/plain; charset=utf-8", "", "Your message to "+to+" couldn't be delivered.", "", reply, "",
 		"--part", "Content-Type: message/delivery-status", "", "Reporting-MTA: dns;mx.test", "", "Final-Recipient: rfc822;"+to, "Action: failed", "Status: "+status,
-		"Diagnostic-Code: smtp;"+said, "", "--part", "Content-Type: message/rfc822", "", string(about), "--part--", "",
+		"Diagnostic-Code: smtp;"+reply, "", "--part", "Content-Type: message/rfc822", "", string(about), "--part--", "",
 	), "\r\n"))
 }

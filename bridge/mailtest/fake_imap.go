@@ -20,55 +20,59 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// imapManners are what is special about a provider's IMAP.
-type imapManners struct {
+// imapProfile describes a provider's IMAP behaviour.
+type imapProfile struct {
 	caps        imap.CapSet
-	connections int         // of one mailbox at a time
-	tooMany     *imap.Error // to one more; nil = as ErrNotConnected
-	refusal     *imap.Error // to a wrong password or token
+	connections int         // limit per mailbox
+	tooMany     *imap.Error // response beyond that limit; nil = as for ErrNotConnected
+	refusal     *imap.Error // response to bad credentials
 	throttled   func(left time.Duration) *imap.Error
-	flags       []imap.Flag // that mails can have
+	flags       []imap.Flag // supported flags
 	keywords    bool        // clients may define further flags
-	noKeyword   *imap.Error // to a search for another flag; nil = it finds nothing
-	expunges    bool        // a mail marked as deleted leaves its folder at once
+	noKeyword   *imap.Error // response to SEARCH for an unsupported flag, if an error
+	expunges    bool        // setting \Deleted expunges immediately
 }
 
-func (s *StandIn) newIMAP() *imapserver.Server {
-	return imapserver.New(&imapserver.Options{Caps: s.manners.imap.caps, Logger: quiet(), NewSession: func(c *imapserver.Conn) (imapserver.Session, *imapserver.GreetingData, error) {
+func (s *FakeServer) newIMAP() *imapserver.Server {
+	newSession := func(c *imapserver.Conn) (imapserver.Session, *imapserver.GreetingData, error) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
+
 		if s.closed {
 			return nil, nil, errors.New("closed")
 		}
+
 		s.sessions.Add(1)
-		x := &imapSession{StandIn: s, conn: c, wake: lifetime.NewFlag()}
+		x := &imapSession{FakeServer: s, conn: c, wake: lifetime.NewFlag()}
 		s.open[x] = true
 		return x, nil, nil
-	}})
+	}
+
+	return imapserver.New(&imapserver.Options{Caps: s.profile.imap.caps, Logger: quiet(), NewSession: newSession})
 }
 
-// imapSession is one connection. It sees a folder as it told the client last (RFC 9051 §5.5). imapserver calls Poll at the end of each
-// command, so only that tells of mails that have come or gone.
+// imapSession is one connection. Its view of the folder is the state last reported to the client
+// (RFC 9051 §5.5). Only Poll updates it, which imapserver calls after each command.
 type imapSession struct {
-	*StandIn
-	conn    *imapserver.Conn
-	account *account
-	lost    bool // see ErrNotConnected
-	folder  *mailFolder
-	view    []*item // by sequence number
-	wake    lifetime.Flag
+	*FakeServer
+	conn         *imapserver.Conn
+	account      *account
+	notConnected bool // see ErrNotConnected
+	folder       *mailFolder
+	view         []*item // by sequence number
+	wake         lifetime.Flag
 }
 
 // SignIns counts the sign-ins over IMAP that succeeded.
-func (s *StandIn) SignIns() int {
+func (s *FakeServer) SignIns() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.signIns
 }
 
 // HangUp ends all IMAP connections to a mailbox.
-func (s *StandIn) HangUp(address string) {
-	s.change(address, func(a *account) {
+func (s *FakeServer) HangUp(address string) {
+	s.withAccount(address, func(a *account) {
 		for x := range s.open {
 			if x.account == a {
 				_ = x.conn.NetConn().Close()
@@ -77,18 +81,18 @@ func (s *StandIn) HangUp(address string) {
 	})
 }
 
-// Throttle has the provider refuse all IMAP commands for so long, as it does with clients that ask too much.
-func (s *StandIn) Throttle(d time.Duration) {
+// Throttle makes all IMAP commands fail with the provider's rate limit error for d.
+func (s *FakeServer) Throttle(d time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.calm = time.Now().Add(d)
+	s.throttledUntil = time.Now().Add(d)
 }
 
 // Connections sets how many IMAP connections a mailbox may have; 0 refuses every one.
-func (s *StandIn) Connections(most int) {
+func (s *FakeServer) Connections(limit int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.most = most
+	s.maxConns = limit
 }
 
 func (x *imapSession) Close() error {
@@ -102,56 +106,58 @@ func (x *imapSession) Close() error {
 	return nil
 }
 
-// enter signs in.
-func (x *imapSession) enter(in SignIn) error {
-	a, err := x.judge(in)
+// startSession authenticates the connection and enforces the connection limit.
+func (x *imapSession) startSession(in SignIn) error {
+	a, err := x.login(in)
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	switch full := err == nil && a.sessions >= x.most; {
-	case errors.Is(err, ErrNotConnected), full && x.manners.imap.tooMany == nil:
-		x.lost = true
+
+	switch full := err == nil && a.sessions >= x.maxConns; {
+	case errors.Is(err, ErrNotConnected), full && x.profile.imap.tooMany == nil:
+		x.notConnected = true
 	case full:
-		return x.manners.imap.tooMany
+		return x.profile.imap.tooMany
 	case err != nil:
-		return x.manners.imap.refusal
+		return x.profile.imap.refusal
 	default:
 		a.sessions++
 		x.signIns++
 		x.account = a
 	}
+
 	return nil
 }
 
 // Login implements imapserver.Session, as the other methods with no comment do.
 func (x *imapSession) Login(user, password string) error {
-	return x.enter(SignIn{User: user, Password: password})
+	return x.startSession(SignIn{User: user, Password: password})
 }
 
 func (x *imapSession) AuthenticateMechanisms() []string { return []string{sasl.Plain, xoauth2} }
 
 func (x *imapSession) Authenticate(mechanism string) (sasl.Server, error) {
-	return x.signInBy(mechanism, x.manners.imap.refusal, x.enter)
+	return x.saslServer(mechanism, x.profile.imap.refusal, x.startSession)
 }
 
-// Refuse has the provider answer an IMAP command, such as SEARCH, with an error; nil ends that. FETCH BODY is a FETCH of a
-// text, and FETCH HEADER one of a whole header.
-func (s *StandIn) Refuse(command string, answer *imap.Error) {
+// Refuse makes an IMAP command, such as SEARCH, fail with answer until it is reset with nil. "FETCH
+// BODY" and "FETCH HEADER" select fetches of the content and of the whole header.
+func (s *FakeServer) Refuse(command string, answer *imap.Error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.refused[command] = answer
 }
 
-// begin begins a command. The caller must release mu if it returns no error.
+// begin applies any injected failure for a command. On success it returns with mu held.
 func (x *imapSession) begin(command string) error {
 	x.mu.Lock()
 	var err error
-	switch left := time.Until(x.calm); {
+	switch left := time.Until(x.throttledUntil); {
 	case x.refused[command] != nil:
 		err = x.refused[command]
-	case x.lost:
+	case x.notConnected:
 		err = &imap.Error{Type: imap.StatusResponseTypeBad, Text: "User is authenticated but not connected."}
 	case left > 0:
-		err = x.manners.imap.throttled(left)
+		err = x.profile.imap.throttled(left)
 	default:
 		return nil
 	}
@@ -164,9 +170,11 @@ func (x *imapSession) List(w *imapserver.ListWriter, ref string, patterns []stri
 		return err
 	}
 	defer x.mu.Unlock()
+
 	if len(patterns) == 0 { // LIST "" "" asks for the delimiter
 		return w.WriteList(&imap.ListData{Attrs: []imap.MailboxAttr{imap.MailboxAttrNoSelect}, Delim: '/'})
 	}
+
 	var err error
 	for _, f := range x.account.folders {
 		d := &imap.ListData{Mailbox: f.name, Delim: '/'}
@@ -177,10 +185,11 @@ func (x *imapSession) List(w *imapserver.ListWriter, ref string, patterns []stri
 			err = errors.Join(err, w.WriteList(d))
 		}
 	}
+
 	return err
 }
 
-// errNoFolder is what a command gets that names a folder that isn't there.
+// errNoFolder returns the response for a missing folder.
 func errNoFolder(code imap.ResponseCode) error {
 	return &imap.Error{Type: imap.StatusResponseTypeNo, Code: code, Text: "The specified folder doesn't exist."}
 }
@@ -190,22 +199,31 @@ func (x *imapSession) Select(name string, _ *imap.SelectOptions) (*imap.SelectDa
 		return nil, err
 	}
 	defer x.mu.Unlock()
+
 	f := x.account.folder(name)
 	if f == nil {
 		return nil, errNoFolder("")
 	}
-	x.folder, x.view = f, slices.Clone(f.items)
+
+	x.folder = f
+	x.view = slices.Clone(f.items)
 	d := &imap.SelectData{
-		Flags: x.manners.imap.flags, PermanentFlags: slices.Clone(x.manners.imap.flags), NumMessages: uint32(len(f.items)), UIDNext: f.next, UIDValidity: f.validity,
+		Flags:          x.profile.imap.flags,
+		PermanentFlags: slices.Clone(x.profile.imap.flags),
+		NumMessages:    uint32(len(f.items)),
+		UIDNext:        f.next,
+		UIDValidity:    f.validity,
 	}
-	if x.manners.imap.keywords {
+
+	if x.profile.imap.keywords {
 		d.PermanentFlags = append(d.PermanentFlags, imap.FlagWildcard)
 	}
 	return d, nil
 }
 
 func (x *imapSession) Unselect() error {
-	x.folder, x.view = nil, nil
+	x.folder = nil
+	x.view = nil
 	return nil
 }
 
@@ -214,14 +232,22 @@ func (x *imapSession) Create(name string, _ *imap.CreateOptions) error {
 		return err
 	}
 	defer x.mu.Unlock()
-	if name = strings.TrimSuffix(name, "/"); x.account.folder(name) != nil {
-		return &imap.Error{Type: imap.StatusResponseTypeNo, Code: imap.ResponseCodeAlreadyExists, Text: "The folder already exists."}
+
+	name = strings.TrimSuffix(name, "/")
+	if x.account.folder(name) != nil {
+		return &imap.Error{
+			Type: imap.StatusResponseTypeNo,
+			Code: imap.ResponseCodeAlreadyExists,
+			Text: "The folder already exists.",
+		}
 	}
-	for i := range name { // those above it too (RFC 9051 §6.3.4)
+
+	for i := range name { // create parents too (RFC 9051 §6.3.4)
 		if name[i] == '/' && x.account.folder(name[:i]) == nil {
 			x.account.create(name[:i])
 		}
 	}
+
 	x.account.create(name)
 	return nil
 }
@@ -235,16 +261,19 @@ func (x *imapSession) Append(name string, r imap.LiteralReader, o *imap.AppendOp
 		return nil, err
 	}
 	defer x.mu.Unlock()
+
 	f := x.account.folder(name)
 	if f == nil {
 		return nil, errNoFolder(imap.ResponseCodeTryCreate)
 	}
+
 	m := newMessage(raw, o.Flags...)
 	if !o.Time.IsZero() {
 		m.date = o.Time
 	}
+
 	uid := x.account.put(f, m)
-	x.tell(x.account)
+	x.notify(x.account)
 	return &imap.AppendData{UID: uid, UIDValidity: f.validity}, nil
 }
 
@@ -252,9 +281,11 @@ func (x *imapSession) Append(name string, r imap.LiteralReader, o *imap.AppendOp
 func (x *imapSession) Poll(w *imapserver.UpdateWriter, expunged bool) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
+
 	if x.folder == nil {
 		return nil
 	}
+
 	items := x.folder.items
 	for i := len(x.view) - 1; i >= 0 && expunged; i-- {
 		if !slices.Contains(items, x.view[i]) {
@@ -264,12 +295,14 @@ func (x *imapSession) Poll(w *imapserver.UpdateWriter, expunged bool) error {
 			}
 		}
 	}
+
 	told := len(x.view)
 	for _, m := range items {
 		if !slices.Contains(x.view, m) {
 			x.view = append(x.view, m)
 		}
 	}
+
 	if len(x.view) == told {
 		return nil
 	}
@@ -281,6 +314,7 @@ func (x *imapSession) Idle(w *imapserver.UpdateWriter, stop <-chan struct{}) err
 		return err
 	}
 	x.mu.Unlock()
+
 	for {
 		if err := x.Poll(w, true); err != nil {
 			return err
@@ -293,8 +327,9 @@ func (x *imapSession) Idle(w *imapserver.UpdateWriter, stop <-chan struct{}) err
 	}
 }
 
-// chosen yields the mails of a set that are still there, with their sequence numbers. The caller must hold mu.
-func (x *imapSession) chosen(set imap.NumSet) iter.Seq2[uint32, *item] {
+// matching iterates over the unexpunged messages in set, with their sequence numbers. The caller
+// must hold mu.
+func (x *imapSession) matching(set imap.NumSet) iter.Seq2[uint32, *item] {
 	return func(yield func(uint32, *item) bool) {
 		for i, m := range x.view {
 			if x.within(set, i+1, m) && slices.Contains(x.folder.items, m) && !yield(uint32(i+1), m) {
@@ -308,30 +343,37 @@ func (x *imapSession) within(set imap.NumSet, seq int, m *item) bool {
 	if seqs, ok := set.(imap.SeqSet); ok {
 		return seqs.Contains(uint32(seq))
 	}
+
 	last := x.view[len(x.view)-1].uid
-	for _, r := range set.(imap.UIDSet) { // 57:* has the last mail even if its number is lower (RFC 9051 §9, seq-range)
-		from, to := cmp.Or(r.Start, last), cmp.Or(r.Stop, last)
+	// "57:*" matches the last message even if its UID is lower (RFC 9051 §9, seq-range).
+	for _, r := range set.(imap.UIDSet) {
+		from := cmp.Or(r.Start, last)
+		to := cmp.Or(r.Stop, last)
 		if min(from, to) <= m.uid && m.uid <= max(from, to) {
 			return true
 		}
 	}
+
 	return false
 }
 
-// Search knows UIDs and flags that mails don't have. It refuses keywords as the provider does.
+// Search supports only UID and negated flag criteria. It rejects keywords if the provider does.
 func (x *imapSession) Search(kind imapserver.NumKind, c *imap.SearchCriteria, _ *imap.SearchOptions) (*imap.SearchData, error) {
 	if err := x.begin("SEARCH"); err != nil {
 		return nil, err
 	}
 	defer x.mu.Unlock()
+
 	for _, f := range c.NotFlag {
-		if x.manners.imap.noKeyword != nil && !slices.Contains(x.manners.imap.flags, f) {
-			return nil, x.manners.imap.noKeyword
+		if x.profile.imap.noKeyword != nil && !slices.Contains(x.profile.imap.flags, f) {
+			return nil, x.profile.imap.noKeyword
 		}
 	}
+
 	if kind != imapserver.NumKindUID || !reflect.DeepEqual(*c, imap.SearchCriteria{UID: c.UID, NotFlag: c.NotFlag}) {
-		return nil, errNotImitated
+		return nil, errNotImplemented
 	}
+
 	var uids imap.UIDSet
 	for i, m := range x.view {
 		outside := slices.ContainsFunc(c.UID, func(set imap.UIDSet) bool { return !x.within(set, i+1, m) })
@@ -350,11 +392,13 @@ func (x *imapSession) Fetch(w *imapserver.FetchWriter, set imap.NumSet, o *imap.
 			command = "FETCH HEADER"
 		}
 	}
+
 	if err := x.begin(command); err != nil {
 		return err
 	}
 	defer x.mu.Unlock()
-	for seq, m := range x.chosen(set) {
+
+	for seq, m := range x.matching(set) {
 		if err := m.write(w.CreateMessage(seq), o); err != nil {
 			return err
 		}
@@ -362,7 +406,7 @@ func (x *imapSession) Fetch(w *imapserver.FetchWriter, set imap.NumSet, o *imap.
 	return nil
 }
 
-// write writes what a client has asked for of a mail.
+// write writes the requested FETCH items.
 func (m *item) write(w *imapserver.FetchResponseWriter, o *imap.FetchOptions) error {
 	w.WriteUID(m.uid)
 	if o.Flags {
@@ -374,37 +418,41 @@ func (m *item) write(w *imapserver.FetchResponseWriter, o *imap.FetchOptions) er
 	if o.InternalDate {
 		w.WriteInternalDate(m.date)
 	}
+
 	for _, section := range o.BodySection {
-		text := imapserver.ExtractBodySection(bytes.NewReader(m.given()), section)
+		text := imapserver.ExtractBodySection(bytes.NewReader(m.content()), section)
 		body := w.WriteBodySection(section, int64(len(text)))
 		_, err := body.Write(text)
 		if err = errors.Join(err, body.Close()); err != nil {
 			return err
 		}
 	}
+
 	return w.Close()
 }
 
 // Store adds flags silently, which is all that the desk does.
 func (x *imapSession) Store(_ *imapserver.FetchWriter, set imap.NumSet, s *imap.StoreFlags, _ *imap.StoreOptions) error {
 	if s.Op != imap.StoreFlagsAdd || !s.Silent {
-		return errNotImitated
+		return errNotImplemented
 	}
 	if err := x.begin("STORE"); err != nil {
 		return err
 	}
 	defer x.mu.Unlock()
-	for _, m := range x.chosen(set) {
+
+	for _, m := range x.matching(set) {
 		for _, f := range s.Flags {
 			switch {
-			case f == imap.FlagDeleted && x.manners.imap.expunges:
+			case f == imap.FlagDeleted && x.profile.imap.expunges:
 				x.folder.drop(m.message)
 			case slices.Contains(m.flags, f):
-			case x.manners.imap.keywords || slices.Contains(x.manners.imap.flags, f): // others are passed over (RFC 9051 §7.1, PERMANENTFLAGS)
+			case x.profile.imap.keywords || slices.Contains(x.profile.imap.flags, f): // ignore others (RFC 9051 §7.1)
 				m.flags = append(m.flags, f)
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -413,6 +461,7 @@ func (x *imapSession) Expunge(_ *imapserver.ExpungeWriter, uids *imap.UIDSet) er
 		return err
 	}
 	defer x.mu.Unlock()
+
 	for _, m := range x.view {
 		if slices.Contains(m.flags, imap.FlagDeleted) && (uids == nil || uids.Contains(m.uid)) {
 			x.folder.drop(m.message)
@@ -426,32 +475,38 @@ func (x *imapSession) Move(w *imapserver.MoveWriter, set imap.NumSet, dest strin
 		return err
 	}
 	defer x.mu.Unlock()
+
 	to := x.account.folder(dest)
 	if to == nil {
 		return errNoFolder(imap.ResponseCodeTryCreate)
 	}
+
 	data := &imap.CopyData{UIDValidity: to.validity}
-	for _, m := range x.chosen(set) {
+	for _, m := range x.matching(set) {
 		data.SourceUIDs.AddNum(m.uid)
 		data.DestUIDs.AddNum(x.account.move(m.message, x.folder, to))
 	}
+
 	if len(data.SourceUIDs) == 0 {
 		return nil
 	}
-	x.tell(x.account)
+
+	x.notify(x.account)
 	return w.WriteCopyData(data)
 }
 
-// errNotImitated is the answer to commands that nobody has needed yet.
-var errNotImitated = &imap.Error{Type: imap.StatusResponseTypeNo, Text: "The stand-in doesn't do this."}
+// errNotImplemented is the response to commands that no test needs.
+var errNotImplemented = &imap.Error{Type: imap.StatusResponseTypeNo, Text: "The stand-in doesn't do this."}
 
-func (x *imapSession) Copy(imap.NumSet, string) (*imap.CopyData, error) { return nil, errNotImitated }
-func (x *imapSession) Delete(string) error                              { return errNotImitated }
-func (x *imapSession) Rename(_, _ string, _ *imap.RenameOptions) error  { return errNotImitated }
-func (x *imapSession) Subscribe(string) error                           { return nil }
-func (x *imapSession) Unsubscribe(string) error                         { return nil }
+func (x *imapSession) Copy(imap.NumSet, string) (*imap.CopyData, error) {
+	return nil, errNotImplemented
+}
+func (x *imapSession) Delete(string) error                             { return errNotImplemented }
+func (x *imapSession) Rename(_, _ string, _ *imap.RenameOptions) error { return errNotImplemented }
+func (x *imapSession) Subscribe(string) error                          { return nil }
+func (x *imapSession) Unsubscribe(string) error                        { return nil }
 func (x *imapSession) Status(string, *imap.StatusOptions) (*imap.StatusData, error) {
-	return nil, errNotImitated
+	return nil, errNotImplemented
 }
 
-func (x *imapSession) Namespace() (*imap.NamespaceData, error) { return nil, errNotImitated }
+func (x *imapSession) Namespace() (*imap.NamespaceData, error) { return nil, errNotImplemented }
