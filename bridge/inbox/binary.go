@@ -10,19 +10,19 @@ import (
 	"slices"
 )
 
-// crlfReader ends the lines of a mail with CR LF that came in counted chunks (BDAT, RFC 3030): there a lone LF is allowed and can't pass
-// for the end of the mail. Parts that their header calls binary stay as they are, since an LF in them is no line's end.
+// crlfReader normalises line endings to CRLF in a message received with BDAT (RFC 3030), where a
+// bare LF cannot be mistaken for the end of data. Binary parts are left unchanged.
 type crlfReader struct {
-	r          *bufio.Reader
-	rest       []byte // read, not yet given
-	begun      bool   // within a line longer than the buffer
-	header     bool
-	raw, later bool     // in a binary part; in the header of one
-	boundaries [][]byte // of the multiparts seen so far
+	r                    *bufio.Reader
+	rest                 []byte // converted bytes not yet returned
+	midLine              bool   // within a line longer than the buffer
+	inHeader             bool
+	inBinary, binaryNext bool     // in a binary part; in the header of one
+	boundaries           [][]byte // of the multiparts seen so far
 }
 
 func newCRLFReader(r io.Reader) *crlfReader {
-	return &crlfReader{r: bufio.NewReaderSize(r, 64<<10), header: true}
+	return &crlfReader{r: bufio.NewReaderSize(r, 64<<10), inHeader: true}
 }
 
 var (
@@ -30,8 +30,8 @@ var (
 	boundaryName = regexp.MustCompile(`(?i)\bboundary\s*=\s*(?:"([^"\r\n]{1,200})"|([^\s;"]{1,200}))`)
 )
 
-// mostBoundaries is how many multiparts are told apart.
-const mostBoundaries = 100
+// maxBoundaries limits the multipart boundaries that are tracked.
+const maxBoundaries = 100
 
 func (c *crlfReader) Read(p []byte) (int, error) {
 	for len(c.rest) == 0 {
@@ -41,41 +41,51 @@ func (c *crlfReader) Read(p []byte) (int, error) {
 		}
 		c.rest = c.convert(line)
 	}
+
 	n := copy(p, c.rest)
 	c.rest = c.rest[n:]
 	return n, nil
 }
 
-// convert gives a line, or a piece of a long one, as it is kept.
+// convert normalises one line, or one fragment of a long line.
 func (c *crlfReader) convert(line []byte) []byte {
-	whole, raw := !c.begun, c.raw
+	whole := !c.midLine
+	raw := c.inBinary
 	ends := line[len(line)-1] == '\n'
-	c.begun = !ends
+	c.midLine = !ends
 	text := bytes.TrimRight(line, "\r\n")
 	if whole {
-		c.look(text)
+		c.track(text)
 	}
-	if !ends || raw && c.raw || bytes.HasSuffix(line, []byte("\r\n")) {
+	if !ends || (raw && c.inBinary) || bytes.HasSuffix(line, []byte("\r\n")) {
 		return line
 	}
+
 	return append(bytes.Clone(line[:len(line)-1]), "\r\n"...)
 }
 
-// look follows the structure as far as it says where binary parts are.
-func (c *crlfReader) look(text []byte) {
-	if rest, ok := bytes.CutPrefix(text, []byte("--")); ok && slices.ContainsFunc(c.boundaries, func(b []byte) bool { return bytes.HasPrefix(rest, b) }) {
-		c.header, c.raw, c.later = true, false, false
+// track follows the MIME structure just enough to locate binary parts.
+func (c *crlfReader) track(text []byte) {
+	rest, dashes := bytes.CutPrefix(text, []byte("--"))
+	if dashes && slices.ContainsFunc(c.boundaries, func(b []byte) bool { return bytes.HasPrefix(rest, b) }) {
+		c.inHeader = true
+		c.inBinary = false
+		c.binaryNext = false
 		return
 	}
-	if !c.header {
+
+	if !c.inHeader {
 		return
 	}
+
 	if len(text) == 0 {
-		c.header, c.raw = false, c.later
+		c.inHeader = false
+		c.inBinary = c.binaryNext
 		return
 	}
-	c.later = c.later || binaryPart.Match(text)
-	if m := boundaryName.FindSubmatch(text); m != nil && len(c.boundaries) < mostBoundaries {
+
+	c.binaryNext = c.binaryNext || binaryPart.Match(text)
+	if m := boundaryName.FindSubmatch(text); m != nil && len(c.boundaries) < maxBoundaries {
 		c.boundaries = append(c.boundaries, bytes.Clone(append(m[1], m[2]...)))
 	}
 }

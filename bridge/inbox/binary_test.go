@@ -10,13 +10,15 @@ import (
 	"testing/iotest"
 )
 
-// TestCountedChunks: where the length is counted, a lone LF is only a line's end. After DATA it may hide a second mail.
-func TestCountedChunks(t *testing.T) {
+// TestBDAT: where the length is counted, a lone LF is only a line's end. After DATA it may
+// hide a second mail.
+func TestBDAT(t *testing.T) {
 	r := newRig(t)
-	addr, _ := r.listening(false)
+	addr, _ := r.startListener(false)
 	k := dialTest(t, addr)
 	k.say("EHLO mail.protection.example", "250")
 	m := strings.ReplaceAll(letter("1", "How do I renew?\n.\nMAIL FROM:<x@y.example>"), "\r\n", "\n")
+
 	for _, body := range []string{"", " BODY=8BITMIME", " BODY=BINARYMIME"} {
 		k.say("MAIL FROM:<alice@patron.test>"+body, "250")
 		k.say("RCPT TO:<help@desk.test>", "250")
@@ -29,18 +31,21 @@ func TestCountedChunks(t *testing.T) {
 			if _, err := fmt.Fprintf(k.c, "BDAT %d%s\r\n%s", len(chunk), last, chunk); err != nil {
 				t.Fatal(err)
 			}
-			k.hear("250")
+			k.expect("250")
 		}
 	}
+
 	all := r.desk.Tickets()
 	if len(all) != 1 {
 		t.Fatalf("%d tickets, want 1: it is the same mail three times", len(all))
 	}
+
 	e := r.desk.Entries(all[0].Number)[0]
 	kept := string(r.blobs.Get(e.Blob))
 	if !strings.HasSuffix(kept, "renew?\r\n.\r\nMAIL FROM:<x@y.example>\r\n") || strings.Contains(strings.ReplaceAll(kept, "\r\n", ""), "\n") {
 		t.Errorf("kept as %q", kept)
 	}
+
 	k.say("MAIL FROM:<alice@patron.test>", "250")
 	k.say("RCPT TO:<help@desk.test>", "250")
 	k.say("DATA", "354")
@@ -52,12 +57,14 @@ func TestBinaryPartsStayAsTheyAre(t *testing.T) {
 		"Content-Transfer-Encoding: binary\n\na\nb\r\nc\rd\n--x y\nContent-Type: text/plain\n\nthree\n--x y--\n"
 	want := strings.ReplaceAll(strings.ReplaceAll(in, "\r\n", "\n"), "\n", "\r\n")
 	want = strings.Replace(want, "a\r\nb\r\nc\rd\r\n--", "a\nb\r\nc\rd\n--", 1)
+
 	for name, r := range map[string]io.Reader{"at once": strings.NewReader(in), "byte by byte": iotest.OneByteReader(strings.NewReader(in))} {
 		got, err := io.ReadAll(newCRLFReader(r))
 		if err != nil || string(got) != want {
 			t.Errorf("%s: got %q, %v\nwant %q", name, got, err, want)
 		}
 	}
+
 	long := strings.Repeat("x", 200_000) + "\n"
 	if got, err := io.ReadAll(newCRLFReader(strings.NewReader(long))); err != nil || string(got) != long[:200_000]+"\r\n" {
 		t.Errorf("a long line: %d bytes, %v", len(got), err)

@@ -16,31 +16,36 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// newest is how many of a folder's mails are looked through for one that the desk has sent.
-const newest = 500
+// searchWindow is how many of a folder's newest messages find examines.
+const searchWindow = 500
 
-// idFields are where the Message-ID that the desk gave a mail may stand. The servers of outlook.com give it another one, and keep ours.
+// idFields are the header fields that may hold our Message-ID. Outlook.com replaces it and keeps
+// the original in a field of its own.
 var idFields = []string{"Message-ID", "X-Microsoft-Original-Message-ID"}
 
-// find opens a folder and looks for mails by their Message-IDs among its newest. A folder that isn't there has none. It reads the fields
-// itself, because servers differ in what a search of headers finds.
-func (l *imapConn) find(folder string, ids []string) (map[string]imap.UID, error) {
+// find selects a folder and looks up Message-IDs among its newest messages. A missing folder counts
+// as empty. It fetches the headers, because SEARCH HEADER is inconsistent across servers.
+func (c *imapConn) find(folder string, ids []string) (map[string]imap.UID, error) {
 	if folder == "" {
 		return nil, nil
 	}
-	box, err := l.c.Select(folder, &imap.SelectOptions{ReadOnly: true}).Wait()
-	if isNo(err) || err == nil && box.NumMessages == 0 {
+
+	box, err := c.client.Select(folder, &imap.SelectOptions{ReadOnly: true}).Wait()
+	if isNo(err) || (err == nil && box.NumMessages == 0) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("open the folder %s: %w", folder, err)
 	}
+
 	fields := &imap.FetchItemBodySection{Specifier: imap.PartSpecifierHeader, HeaderFields: idFields, Peek: true}
-	first := max(box.NumMessages, newest) - newest + 1
-	got, err := l.c.Fetch(imap.SeqSet{{Start: first}}, &imap.FetchOptions{UID: true, BodySection: []*imap.FetchItemBodySection{fields}}).Collect()
+	first := max(box.NumMessages, searchWindow) - searchWindow + 1
+	options := &imap.FetchOptions{UID: true, BodySection: []*imap.FetchItemBodySection{fields}}
+	got, err := c.client.Fetch(imap.SeqSet{{Start: first}}, options).Collect()
 	if err != nil {
 		return nil, fmt.Errorf("look through the folder %s: %w", folder, err)
 	}
+
 	found := map[string]imap.UID{}
 	for _, m := range got {
 		for _, section := range m.BodySection {
@@ -51,26 +56,36 @@ func (l *imapConn) find(folder string, ids []string) (map[string]imap.UID, error
 			}
 		}
 	}
+
 	return found, nil
 }
 
-// Newest returns the headlines of the newest e-mails in a mailbox's folder, at most n, the newest one first. It leaves the mailbox as it is.
+// Newest returns the subjects and dates of up to n messages, newest first. It does not modify the
+// mailbox.
 func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, error) {
 	b := NewMailbox(cfg, nil)
-	l, err := b.dial(ctx)
+	c, err := b.dial(ctx)
 	if err != nil {
 		return nil, err
 	}
-	defer l.close()
+	defer c.close()
+
 	var all []desk.Headline
-	err = l.guard(func() error {
-		box, err := l.c.Select(b.cfg.Folder, &imap.SelectOptions{ReadOnly: true}).Wait()
+	err = c.withTimeout(func() error {
+		box, err := c.client.Select(b.cfg.Folder, &imap.SelectOptions{ReadOnly: true}).Wait()
 		if err != nil || box.NumMessages == 0 {
 			return err
 		}
+
 		last := imap.SeqSet{{Start: max(box.NumMessages, n) - n + 1, Stop: box.NumMessages}}
-		subject := &imap.FetchItemBodySection{Specifier: imap.PartSpecifierHeader, HeaderFields: []string{"Subject"}, Peek: true}
-		got, err := l.c.Fetch(last, &imap.FetchOptions{InternalDate: true, BodySection: []*imap.FetchItemBodySection{subject}}).Collect()
+		subject := &imap.FetchItemBodySection{
+			Specifier:    imap.PartSpecifierHeader,
+			HeaderFields: []string{"Subject"},
+			Peek:         true,
+		}
+
+		options := &imap.FetchOptions{InternalDate: true, BodySection: []*imap.FetchItemBodySection{subject}}
+		got, err := c.client.Fetch(last, options).Collect()
 		for _, m := range slices.Backward(got) {
 			header := mail.Parse(ctx, bytes.NewReader(m.FindBodySection(subject)))
 			all = append(all, desk.Headline{Subject: header.Subject, Received: desk.At(m.InternalDate)})
@@ -80,5 +95,6 @@ func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, err
 	if err != nil {
 		return nil, fmt.Errorf("look into the mailbox: %w", errors.Join(err, ctx.Err()))
 	}
+
 	return all, nil
 }

@@ -13,10 +13,12 @@ import (
 // listPost finds the address in a List-Post field (RFC 2369).
 var listPost = regexp.MustCompile(`(?i)mailto:([^\s<>?,]+@[^\s<>?,]+)`)
 
-// groupOf returns the address of the discussion list over which a mail came: one that its members can write to. It is empty for other mail,
-// such as a newsletter.
+// groupOf returns the posting address of the discussion list that delivered m. It is empty for
+// other email, including newsletters.
 func groupOf(m *mail.Message) mail.Address {
-	from, post, id := m.FromAddress(), m.Header.Raw("List-Post"), strings.ToLower(m.Header.Raw("List-Id"))
+	from := m.FromAddress()
+	post := m.Header.Raw("List-Post")
+	id := strings.ToLower(m.Header.Raw("List-Id"))
 	if _, via := nameVia(from); via && (id != "" || m.Header.Has("X-Original-From")) {
 		return mail.Address{Addr: from.Addr}
 	}
@@ -31,15 +33,15 @@ func groupOf(m *mail.Message) mail.Address {
 	candidates := slices.Concat(m.ReplyTo, m.To, m.Cc)
 	for _, a := range candidates[:min(len(candidates), maxCandidates)] {
 		named := strings.Contains(id, "<"+strings.ToLower(strings.Replace(a.Addr, "@", ".", 1))+">")
-		if !from.Same(a.Addr) && (named || hasAddress(m.ReplyTo, a) && hasAddress(m.To, a)) {
+		if !from.Same(a.Addr) && (named || (hasAddress(m.ReplyTo, a) && hasAddress(m.To, a))) {
 			return mail.Address{Addr: a.Addr}
 		}
 	}
 	return mail.Address{}
 }
 
-// listMatcher returns a function that reports whether an address is that of the list over which a
-// mail came. It reads the header once, however many addresses are tested.
+// listMatcher returns a function that reports whether an address belongs to the list that delivered
+// m. It parses the header only once.
 func listMatcher(m *mail.Message) func(mail.Address) bool {
 	group := groupOf(m)
 	posted := listPost.FindStringSubmatch(m.Header.Raw("List-Post"))
@@ -51,23 +53,26 @@ func hasAddress(list []mail.Address, a mail.Address) bool {
 	return slices.ContainsFunc(list, func(o mail.Address) bool { return a.Same(o.Addr) })
 }
 
-// nameVia returns the writer's name in a From such as "Max via Historians".
+// nameVia extracts the author from a display name such as "Max via Historians".
 func nameVia(from mail.Address) (name string, via bool) {
 	name, _, via = strings.Cut(from.Name, " via ")
 	return strings.Trim(name, `'"- `), via
 }
 
-// posters lists who may have written a mail that a group has sent under its own address, the surest first. Mailman moves the writer to
-// Reply-To or to Cc. Others can be there too, so the name has to fit, unless Reply-To has nobody else.
+// posters lists the possible authors of a list message with a rewritten From, most likely first.
+// Mailman moves the author to Reply-To or Cc. These can hold other people too, so the name must
+// match unless Reply-To has only one candidate.
 func posters(m *mail.Message) (all []mail.Address) {
 	isList := listMatcher(m)
 	name, via := nameVia(m.FromAddress())
 	for _, a := range slices.Concat(m.ReplyTo, m.Cc) {
 		local, _, _ := strings.Cut(a.Addr, "@")
-		if via && name != "" && (strings.EqualFold(a.Name, name) || a.Name == "" && strings.EqualFold(local, name) || a.Same(name)) {
+		matches := strings.EqualFold(a.Name, name) || (a.Name == "" && strings.EqualFold(local, name)) || a.Same(name)
+		if via && name != "" && matches {
 			all = append(all, a)
 		}
 	}
+
 	if replyTo := slices.DeleteFunc(slices.Clone(m.ReplyTo), isList); len(replyTo) == 1 {
 		all = append(all, replyTo...)
 	}

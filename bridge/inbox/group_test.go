@@ -9,8 +9,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestThroughAGroup: a person who writes through a discussion list waits for an answer, which goes to the list only if staff choose that.
-func TestThroughAGroup(t *testing.T) {
+// TestMailingListPost: a person who writes through a discussion list waits for an answer, which goes
+// to the list only if staff choose that.
+func TestMailingListPost(t *testing.T) {
 	const (
 		list    = "To: hist@groups.test\nList-Id: Historians <hist.groups.test>\nPrecedence: list\n"
 		back    = "Reply-To: hist@groups.test\n"
@@ -43,6 +44,7 @@ func TestThroughAGroup(t *testing.T) {
 			if waits := len(ticket.Waiting) > 0; waits != tc.waits || (ticket.Unread > 0) != tc.waits || mails > 0 {
 				t.Errorf("waits %v, %d unread, %d mails go out", waits, ticket.Unread, mails)
 			}
+
 			goesTo := func(when string) {
 				r.desk.Read(func(rd desk.Reader) error {
 					now, errTicket := rd.Ticket(reply.Ticket)
@@ -53,9 +55,14 @@ func TestThroughAGroup(t *testing.T) {
 					return errTicket
 				})
 			}
+
 			goesTo("at first")
 			if tc.waits {
-				r.staff(&desk.ReplyTicket{Ticket: reply.Ticket, Text: "For all.", To: strings.Fields(tc.to + " hist@groups.test")})
+				r.staff(&desk.ReplyTicket{
+					Ticket: reply.Ticket,
+					Text:   "For all.",
+					To:     strings.Fields(tc.to + " hist@groups.test"),
+				})
 				goesTo("after one to the group")
 			}
 		})

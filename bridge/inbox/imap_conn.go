@@ -19,139 +19,147 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// errSignIn is a mailbox that doesn't take the password: trying soon would only lock the account.
+// errSignIn means that the server rejected the credentials. Quick retries could lock the account.
 var errSignIn = errors.New("the mailbox doesn't accept the sign-in")
 
-// notConnected is what Exchange answers to every command of somebody whom it knows, but who may not open the mailbox
-// (github.com/simonrob/email-oauth2-proxy/issues/74), and to one connection too many (github.com/mscdex/node-imap/issues/523).
+// notConnected is Exchange's response to every command if the user has no access to the mailbox
+// (github.com/simonrob/email-oauth2-proxy/issues/74) or has too many connections
+// (github.com/mscdex/node-imap/issues/523).
 const notConnected = "User is authenticated but not connected"
 
-// errSilent is a server that didn't answer in time.
-var errSilent = errors.New("the mail server is silent")
+// errTimeout means that the server did not respond in time.
+var errTimeout = errors.New("the mail server is silent")
 
-// imapConn is one connection to the mailbox. go-imap has no timeouts: every command here has a watchdog that closes the
-// connection.
+// imapConn is one connection to the mailbox. go-imap has no timeouts: every command here has a
+// watchdog that closes the connection.
 type imapConn struct {
-	c      *imapclient.Client
-	conn   net.Conn
-	detach func() bool // from the context that ends it
-	limit  time.Duration
-	dog    *time.Timer // of the command that runs
-	silent atomic.Bool
-	wake   lifetime.Flag
+	client   *imapclient.Client
+	conn     net.Conn
+	detach   func() bool // stops the context from closing the connection
+	timeout  time.Duration
+	watchdog *time.Timer // for the running command
+	timedOut atomic.Bool
+	wake     lifetime.Flag
 
 	folder   string // from which mail is being fetched
 	validity uint32 // its UIDVALIDITY
 
-	idles, moves, expunges bool   // what the server can
-	delim                  string // between folders
-	prefix                 string // of folders that we make
+	hasIdle, hasMove, hasUIDPlus bool   // capabilities
+	delim                        string // hierarchy delimiter
+	prefix                       string // namespace prefix for the folders we create
 }
 
-// guard runs a command under the watchdog.
-func (l *imapConn) guard(f func() error) error {
-	l.dog = time.AfterFunc(l.limit, func() {
-		l.silent.Store(true)
-		_ = l.conn.Close()
+// withTimeout runs f under the watchdog.
+func (c *imapConn) withTimeout(f func() error) error {
+	c.watchdog = time.AfterFunc(c.timeout, func() {
+		c.timedOut.Store(true)
+		_ = c.conn.Close()
 	})
-	defer l.dog.Stop()
+	defer c.watchdog.Stop()
+
 	err := f()
-	if err != nil && l.silent.Load() {
-		err = errors.Join(errSilent, err)
+	if err != nil && c.timedOut.Load() {
+		err = errors.Join(errTimeout, err)
 	}
 	return err
 }
 
-// do is guard for a step whose failure says what it was.
-func (l *imapConn) do(what string, f func() error) error {
-	if err := l.guard(f); err != nil {
+// do is like withTimeout, but prefixes errors with what.
+func (c *imapConn) do(what string, f func() error) error {
+	if err := c.withTimeout(f); err != nil {
 		return fmt.Errorf("%s: %w", what, err)
 	}
 	return nil
 }
 
-// alive tells the watchdog that something still comes.
-func (l *imapConn) alive() { l.dog.Reset(l.limit) }
+// resetWatchdog extends the timeout while data is flowing.
+func (c *imapConn) resetWatchdog() { c.watchdog.Reset(c.timeout) }
 
-func (l *imapConn) close() {
-	l.detach()
-	if l.c != nil {
-		_ = l.c.Close()
+func (c *imapConn) close() {
+	c.detach()
+	if c.client != nil {
+		_ = c.client.Close()
 	}
-	_ = l.conn.Close() // perhaps once more
+	_ = c.conn.Close() // may already be closed
 }
 
-// answered reports whether an error is the server's answer to a command, rather than a failure of the connection.
-func answered(err error) bool {
+// isServerError reports whether err is an IMAP status response rather than a connection failure.
+func isServerError(err error) bool {
 	_, ok := errors.AsType[*imap.Error](err)
 	return ok
 }
 
-// isNo reports whether the server refused a command, rather than that the connection failed or the command wasn't understood.
+// isNo reports whether err is an IMAP NO response.
 func isNo(err error) bool {
-	said, ok := errors.AsType[*imap.Error](err)
-	return ok && said.Type == imap.StatusResponseTypeNo
+	response, ok := errors.AsType[*imap.Error](err)
+	return ok && response.Type == imap.StatusResponseTypeNo
 }
 
 // hasCode reports whether the server answered with a response code.
 func hasCode(err error, code imap.ResponseCode) bool {
-	said, ok := errors.AsType[*imap.Error](err)
-	return ok && said.Code == code
+	response, ok := errors.AsType[*imap.Error](err)
+	return ok && response.Code == code
 }
 
-// dial connects and signs in. The connection ends with ctx at the latest.
+// dial connects and authenticates. Cancelling ctx closes the connection.
 func (b *Mailbox) dial(ctx context.Context) (*imapConn, error) {
 	conn, err := b.cfg.Connect(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("reach the mailbox: %w", err)
 	}
-	l := &imapConn{conn: conn, limit: b.cfg.Watchdog, wake: lifetime.NewFlag()}
-	l.detach = context.AfterFunc(ctx, func() { _ = conn.Close() })
-	err = l.guard(func() error { return b.greet(ctx, l) })
+
+	c := &imapConn{conn: conn, timeout: b.cfg.Watchdog, wake: lifetime.NewFlag()}
+	c.detach = context.AfterFunc(ctx, func() { _ = conn.Close() })
+	err = c.withTimeout(func() error { return b.greet(ctx, c) })
 	if err == nil {
-		err = l.guard(func() error { return b.signIn(ctx, l) })
+		err = c.withTimeout(func() error { return b.signIn(ctx, c) })
 	}
+
 	if err == nil {
-		err = l.guard(l.learn)
+		err = c.withTimeout(c.discover)
 		if err != nil && !b.opened && strings.Contains(err.Error(), notConnected) {
 			err = fmt.Errorf("%w: whoever has signed in may not open the mailbox %s; ask its administrators to give them full access to it", errSignIn, b.cfg.User)
 		}
 	}
+
 	if err != nil {
-		l.close()
+		c.close()
 		return nil, err
 	}
-	return l, nil
+	return c, nil
 }
 
-// greet opens the protocol, over TLS unless that is off.
-func (b *Mailbox) greet(ctx context.Context, l *imapConn) error {
-	conn, err := b.cfg.Encrypt(ctx, l.conn)
+// greet sets up TLS, if enabled, and waits for the server greeting.
+func (b *Mailbox) greet(ctx context.Context, c *imapConn) error {
+	conn, err := b.cfg.Encrypt(ctx, c.conn)
 	if err != nil {
 		return fmt.Errorf("no TLS with the mailbox: %w", err)
 	}
+
 	o := &imapclient.Options{TLSConfig: b.cfg.TLSConfig(), UnilateralDataHandler: &imapclient.UnilateralDataHandler{
-		// No command may be given in here: a signal, nothing else.
+		// This handler must not issue commands.
 		Mailbox: func(*imapclient.UnilateralDataMailbox) {
-			l.wake.Set()
+			c.wake.Set()
 		},
 	}}
+
 	if !b.cfg.WantsStartTLS() {
-		l.c = imapclient.New(conn, o)
-	} else if l.c, err = imapclient.NewStartTLS(conn, o); err != nil {
+		c.client = imapclient.New(conn, o)
+	} else if c.client, err = imapclient.NewStartTLS(conn, o); err != nil {
 		return fmt.Errorf("no TLS with the mailbox: %w", err)
 	}
-	if err := l.c.WaitGreeting(); err != nil {
+
+	if err := c.client.WaitGreeting(); err != nil {
 		return fmt.Errorf("the mailbox didn't greet: %w", err)
 	}
 	return nil
 }
 
-// signIn proves whose mailbox it is.
-func (b *Mailbox) signIn(ctx context.Context, l *imapConn) error {
-	err := b.authenticate(ctx, l)
+// signIn authenticates, and wraps permanent failures in errSignIn.
+func (b *Mailbox) signIn(ctx context.Context, c *imapConn) error {
+	err := b.authenticate(ctx, c)
 	switch {
-	case err == nil, explain(err).why != "":
+	case err == nil, diagnose(err).reason != "":
 		return err
 	case isNo(err) && !hasCode(err, imap.ResponseCodeLimit), mailserver.Lasting(err):
 		return fmt.Errorf("%w: %w", errSignIn, err)
@@ -159,55 +167,65 @@ func (b *Mailbox) signIn(ctx context.Context, l *imapConn) error {
 	return fmt.Errorf("sign in to the mailbox: %w", err)
 }
 
-// authenticate signs in by a mechanism that the server offers, or by LOGIN if it has none for passwords.
-func (b *Mailbox) authenticate(ctx context.Context, l *imapConn) error {
-	caps := l.c.Caps()
+// authenticate uses SASL, or the LOGIN command if the server offers no password mechanism.
+func (b *Mailbox) authenticate(ctx context.Context, c *imapConn) error {
+	caps := c.client.Caps()
 	login := !caps.Has(imap.AuthCap(sasl.Plain)) && !caps.Has(imap.AuthCap(sasl.Login)) && !caps.Has(imap.CapLoginDisabled)
 	offers := func(mechanism string) bool {
-		return caps.Has(imap.AuthCap(mechanism)) || mechanism == sasl.Login && login
+		return caps.Has(imap.AuthCap(mechanism)) || (mechanism == sasl.Login && login)
 	}
+
 	authenticate := func(client sasl.Client) error {
 		if p, ok := client.(interface {
 			Login() (user, password string)
 		}); ok && login {
-			return l.c.Login(p.Login()).Wait()
+			return c.client.Login(p.Login()).Wait()
 		}
-		return l.c.Authenticate(client)
+		return c.client.Authenticate(client)
 	}
-	refused := func(err error) bool { return answered(err) || mailserver.Lasting(err) }
+
+	refused := func(err error) bool { return isServerError(err) || mailserver.Lasting(err) }
 	return b.cfg.SignIn(ctx, b.cfg.TLS != mailserver.NoTLS, offers, authenticate, refused)
 }
 
-// learn reads the server's capabilities and how its folders are named.
-func (l *imapConn) learn() error {
-	caps, err := l.c.Capability().Wait()
+// discover reads the server's capabilities and hierarchy delimiter.
+func (c *imapConn) discover() error {
+	caps, err := c.client.Capability().Wait()
 	if err != nil {
 		return fmt.Errorf("ask what the mailbox can: %w", err)
 	}
-	l.idles, l.moves, l.expunges = caps.Has(imap.CapIdle), caps.Has(imap.CapMove), caps.Has(imap.CapUIDPlus)
-	list, err := l.c.List("", "", nil).Collect()
+
+	c.hasIdle = caps.Has(imap.CapIdle)
+	c.hasMove = caps.Has(imap.CapMove)
+	c.hasUIDPlus = caps.Has(imap.CapUIDPlus)
+
+	list, err := c.client.List("", "", nil).Collect()
 	if err != nil {
 		return fmt.Errorf("ask for the mailbox's folders: %w", err)
 	}
-	l.delim = "/"
+
+	c.delim = "/"
 	if len(list) > 0 && list[0].Delim != 0 {
-		l.delim = string(list[0].Delim)
+		c.delim = string(list[0].Delim)
 	}
 	return nil
 }
 
-// idle begins IDLE if the server has it; stop ends it. go-imap starts it again by itself after 28 minutes; nobody waits here that long.
-func (l *imapConn) idle() (stop func() error, err error) {
-	if !l.idles {
+// idle starts IDLE if the server supports it. Callers stop it long before go-imap's automatic
+// restart after 28 minutes.
+func (c *imapConn) idle() (stop func() error, err error) {
+	if !c.hasIdle {
 		return func() error { return nil }, nil
 	}
+
 	var cmd *imapclient.IdleCommand
-	err = l.do("wait for mail", func() (err error) {
-		cmd, err = l.c.Idle()
+	err = c.do("wait for mail", func() (err error) {
+		cmd, err = c.client.Idle()
 		return err
 	})
+
 	return func() error {
-		return l.do("wait for mail", func() error {
+		return c.do("wait for mail", func() error {
 			if err := cmd.Close(); err != nil {
 				return err
 			}

@@ -25,20 +25,20 @@ type messageRef struct {
 }
 
 // quarantined reports whether fetching a message is expected to end the connection.
-func (b *Mailbox) quarantined(l *imapConn, uid imap.UID) bool {
-	t := b.disconnects[messageRef{l.folder, l.validity, uid}]
+func (b *Mailbox) quarantined(c *imapConn, uid imap.UID) bool {
+	t := b.disconnects[messageRef{c.folder, c.validity, uid}]
 	return t.n >= maxDisconnects && b.inbox.cfg.Now().Before(t.next)
 }
 
 // recordFetch counts a failed fetch against the message, unless the error has another known cause.
-func (b *Mailbox) recordFetch(l *imapConn, uid imap.UID, err error) {
-	ref := messageRef{l.folder, l.validity, uid}
+func (b *Mailbox) recordFetch(c *imapConn, uid imap.UID, err error) {
+	ref := messageRef{c.folder, c.validity, uid}
 	_, localDisk := errors.AsType[*fs.PathError](err)
 
 	switch {
 	case err == nil || errors.Is(err, errUnreadable):
 		delete(b.disconnects, ref)
-	case !localDisk && explain(err).why == "":
-		b.disconnects[ref] = try{b.disconnects[ref].n + 1, b.inbox.cfg.Now().Add(quarantineTime)}
+	case !localDisk && diagnose(err).reason == "":
+		b.disconnects[ref] = retryState{b.disconnects[ref].n + 1, b.inbox.cfg.Now().Add(quarantineTime)}
 	}
 }

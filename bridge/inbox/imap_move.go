@@ -11,136 +11,142 @@ import (
 	"github.com/emersion/go-imap/v2"
 )
 
-// Where mails go once they are taken in.
+// Folders for processed messages.
 const (
-	done     = "Done"
-	failed   = "Failed"
-	tooLarge = "Too large"
-	above    = "Refdesk" // the folder that holds these
+	folderDone     = "Done"
+	folderFailed   = "Failed"
+	folderTooLarge = "Too large"
+	parentFolder   = "Refdesk"
 )
 
-// file moves a mail that is dealt with out of the folder. It must never lose one: without MOVE the copy has to be certain before the
-// original goes, and without UIDPLUS nothing is deleted at all. (Client.Move of go-imap deletes on a server without MOVE even if the copy
-// failed.) The mark remembers a mail that has to stay.
-func (b *Mailbox) file(l *imapConn, m *mark, uid imap.UID, folder string) error {
+// archive moves a processed message to one of our folders, or records it in the cursor if it cannot
+// be moved. It must never lose a message: without MOVE the copy is verified before deleting, and
+// without UIDPLUS nothing is deleted. (go-imap's Client.Move fallback deletes even if COPY failed.)
+func (b *Mailbox) archive(c *imapConn, cur *cursor, uid imap.UID, folder string) error {
 	set := imap.UIDSetNum(uid)
-	err := l.guard(func() error { return l.move(set, folder) })
+	err := c.withTimeout(func() error { return c.move(set, folder) })
 	switch {
 	case err == nil:
 		return nil
-	case !errors.Is(err, errNoMove) && !answered(err) || explain(err).why != "":
-		return fmt.Errorf("file a mail: %w", err) // of the connection or the account
-	case answered(err) && !b.stuck:
-		b.stuck = true
+	case (!errors.Is(err, errNoMove) && !isServerError(err)) || diagnose(err).reason != "":
+		return fmt.Errorf("file a mail: %w", err) // a connection or account error
+	case isServerError(err) && !b.moveFailed:
+		b.moveFailed = true
 		b.inbox.cfg.Log.Warn("mails can't be moved; they stay where they are", "uid", uid, "folder", folder, "err", err)
 	}
-	m.Stay.AddNum(uid)
-	// People see that it is done with.
-	if err := l.do("mark a mail as read", func() error { return l.flag(set, imap.FlagSeen) }); !answered(err) {
+
+	cur.Handled.AddNum(uid)
+	// Show other users of the mailbox that the message was processed.
+	if err := c.do("mark a mail as read", func() error { return c.flag(set, imap.FlagSeen) }); !isServerError(err) {
 		return err
 	}
 	return nil
 }
 
-func (l *imapConn) flag(set imap.UIDSet, f imap.Flag) error {
-	return l.c.Store(set, &imap.StoreFlags{Op: imap.StoreFlagsAdd, Silent: true, Flags: []imap.Flag{f}}, nil).Close()
+func (c *imapConn) flag(set imap.UIDSet, f imap.Flag) error {
+	return c.client.Store(set, &imap.StoreFlags{Op: imap.StoreFlagsAdd, Silent: true, Flags: []imap.Flag{f}}, nil).Close()
 }
 
-// move moves mails into one of our folders.
-func (l *imapConn) move(set imap.UIDSet, folder string) error {
+// move moves messages to one of our folders.
+func (c *imapConn) move(set imap.UIDSet, folder string) error {
 	switch {
-	case l.moves:
-		return l.into(folder, func(name string) error {
-			_, err := l.c.Move(set, name).Wait()
+	case c.hasMove:
+		return c.withFolder(folder, func(name string) error {
+			_, err := c.client.Move(set, name).Wait()
 			return err
 		})
-	case l.expunges:
-		return l.into(folder, func(name string) error { return l.copyAway(set, name) })
+	case c.hasUIDPlus:
+		return c.withFolder(folder, func(name string) error { return c.copyAndDelete(set, name) })
 	}
 	return errNoMove
 }
 
 var errNoMove = errors.New("the mailbox can neither move nor delete a single mail")
 
-// copyAway copies, makes sure, and deletes the original.
-func (l *imapConn) copyAway(set imap.UIDSet, name string) error {
-	copied, err := l.c.Copy(set, name).Wait()
+// copyAndDelete emulates MOVE. It deletes the originals only if COPYUID confirms the copy.
+func (c *imapConn) copyAndDelete(set imap.UIDSet, name string) error {
+	copied, err := c.client.Copy(set, name).Wait()
 	if err != nil {
 		return err
 	}
 	if len(copied.SourceUIDs) == 0 || copied.SourceUIDs.String() != set.String() {
-		return errNoMove // nothing says that the copy is there
+		return errNoMove // the copy is unconfirmed
 	}
-	return l.remove(set)
+	return c.remove(set)
 }
 
-// remove deletes mails, where the server can delete single ones.
-func (l *imapConn) remove(set imap.UIDSet) error {
-	if !l.expunges {
+// remove deletes messages with UID EXPUNGE, which requires UIDPLUS.
+func (c *imapConn) remove(set imap.UIDSet) error {
+	if !c.hasUIDPlus {
 		return errNoMove
 	}
-	if err := l.flag(set, imap.FlagDeleted); err != nil {
+	if err := c.flag(set, imap.FlagDeleted); err != nil {
 		return err
 	}
-	return l.c.UIDExpunge(set).Close()
+	return c.client.UIDExpunge(set).Close()
 }
 
-// into does something with one of our folders, which is made when it isn't there.
-func (l *imapConn) into(folder string, f func(name string) error) error {
-	err := f(l.ownFolder(folder))
+// withFolder calls f with the full name of one of our folders. If the folder is missing, it creates
+// it and retries.
+func (c *imapConn) withFolder(folder string, f func(name string) error) error {
+	err := f(c.ownFolder(folder))
 	if !isNo(err) {
 		return err
 	}
-	if there, e := l.has(l.ownFolder(folder)); there || e != nil {
+	if present, e := c.folderExists(c.ownFolder(folder)); present || e != nil {
 		return errors.Join(err, e)
 	}
-	if made := l.create(l.ownFolder(folder)); made != nil {
-		if !isNo(made) || l.prefix != "" {
-			return errors.Join(err, made)
+
+	if createErr := c.create(c.ownFolder(folder)); createErr != nil {
+		if !isNo(createErr) || c.prefix != "" {
+			return errors.Join(err, createErr)
 		}
-		l.prefix = "INBOX" + l.delim // some servers keep all folders below INBOX
-		if l.create(l.ownFolder(folder)) != nil {
-			l.prefix = ""
-			return errors.Join(err, made)
+		c.prefix = "INBOX" + c.delim // some servers keep all folders below INBOX
+		if c.create(c.ownFolder(folder)) != nil {
+			c.prefix = ""
+			return errors.Join(err, createErr)
 		}
 	}
-	return f(l.ownFolder(folder))
+
+	return f(c.ownFolder(folder))
 }
 
-// ownFolder is the name of one of our folders.
-func (l *imapConn) ownFolder(folder string) string { return l.prefix + above + l.delim + folder }
+// ownFolder returns the full name of one of our folders.
+func (c *imapConn) ownFolder(folder string) string { return c.prefix + parentFolder + c.delim + folder }
 
-// has reports whether there is a folder.
-func (l *imapConn) has(name string) (bool, error) {
-	list, err := l.c.List("", name, nil).Collect()
+// folderExists reports whether LIST finds the folder.
+func (c *imapConn) folderExists(name string) (bool, error) {
+	list, err := c.client.List("", name, nil).Collect()
 	return len(list) > 0, err
 }
 
-// create makes a folder, unless it is there.
-func (l *imapConn) create(name string) error {
-	if err := l.c.Create(name, nil).Wait(); !hasCode(err, imap.ResponseCodeAlreadyExists) {
+// create creates a folder unless it already exists.
+func (c *imapConn) create(name string) error {
+	if err := c.client.Create(name, nil).Wait(); !hasCode(err, imap.ResponseCodeAlreadyExists) {
 		return err
 	}
 	return nil
 }
 
-// sentFolder is the folder for sent mail; "" if there is none.
-func (l *imapConn) sentFolder() string { return l.specialFolder(imap.MailboxAttrSent, "Sent") }
+// sentFolder returns the name of the Sent folder, or "" if there is none.
+func (c *imapConn) sentFolder() string { return c.specialFolder(imap.MailboxAttrSent, "Sent") }
 
-// specialFolder is the folder that the server marks with a use (RFC 6154), or else one with the usual name.
-func (l *imapConn) specialFolder(use imap.MailboxAttr, usual string) string {
-	list, err := l.c.List("", "*", nil).Collect()
+// specialFolder finds a folder by its special-use attribute (RFC 6154), or else by its usual name.
+func (c *imapConn) specialFolder(use imap.MailboxAttr, usual string) string {
+	list, err := c.client.List("", "*", nil).Collect()
 	if err != nil {
 		return ""
 	}
+
 	name := ""
 	for _, f := range list {
 		if slices.Contains(f.Attrs, use) {
 			return f.Mailbox
 		}
-		if strings.EqualFold(f.Mailbox, usual) || strings.EqualFold(f.Mailbox, "INBOX"+l.delim+usual) {
+		if strings.EqualFold(f.Mailbox, usual) || strings.EqualFold(f.Mailbox, "INBOX"+c.delim+usual) {
 			name = f.Mailbox
 		}
 	}
+
 	return name
 }

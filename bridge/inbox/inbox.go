@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package inbox receives mail: over SMTP or LMTP on every node, from an IMAP mailbox on the node that leads.
+// Package inbox receives email, over SMTP or LMTP on every node and over IMAP on the leader.
 //
-// Both ways end in one function, receiveSpooled. It keeps the bytes, reads and judges them (bridge/mail), and proposes one
-// IngestMail. Only when that is committed is the mail acknowledged: with an SMTP 250, or by moving the IMAP message to another
-// folder. After a failure before that, the mail is offered again, and its content shows that it is the same one. A mail that can't
-// be parsed becomes an entry all the same.
+// Both paths end in receiveSpooled, which parses and classifies the message with bridge/mail,
+// stores the original, and proposes IngestMail. The message is acknowledged only after the commit,
+// with an SMTP 250 or an IMAP move. After an earlier failure it is redelivered, and deduplicated by
+// content. A message that cannot be parsed still becomes a ticket entry.
 package inbox
 
 import (
@@ -25,35 +25,36 @@ import (
 type Config struct {
 	Node   string
 	Domain string // of the desk's own addresses: DEPARTMENT@Domain and help@Domain
-	// Department is whose mail comes here; "" = by the addresses in its header.
+	// Department receives all email. If empty, messages are routed by their recipients.
 	Department string
 	Keys       mail.Keyring
-	Instance   string         // the desk's name for itself in X-Refdesk-Instance
-	Trust      mail.AuthTrust // whose word about a sender counts
-	// Learnt is what a test has found out, in place of an empty Trust; nil = nothing.
+	Instance   string         // this desk's X-Refdesk-Instance value
+	Trust      mail.AuthTrust // which Authentication-Results to trust
+	// Learnt, if not nil, returns the self-test's findings, which are used if Trust is empty.
 	Learnt func() mail.AuthTrust
-	// DNS checks the senders of mails that come straight from the internet; nil = nobody does.
+	// DNS, if not nil, enables SPF, DKIM and DMARC checks of email that arrives directly from the
+	// internet.
 	DNS     DNS
-	MaxSize int64  // of one mail; 0 = 40 MiB
-	Dir     string // where mails are put while they are read; "" = the system's
+	MaxSize int64  // maximum message size; 0 = 40 MiB
+	Dir     string // spool directory; "" = os.TempDir
 	Now     func() time.Time
 	Log     *slog.Logger
 }
 
-// defaultSize is the largest mail that is taken whole.
-const defaultSize = 40 << 20
+// defaultMaxSize is the default for Config.MaxSize.
+const defaultMaxSize = 40 << 20
 
-// Inbox receives mails, whichever way they come.
+// Inbox ingests messages from any transport.
 type Inbox struct {
 	cfg   Config
 	store desk.Store
 	blobs desk.Blobs
 }
 
-// New makes an Inbox.
+// New returns an Inbox.
 func New(cfg Config, store desk.Store, blobs desk.Blobs) *Inbox {
 	if cfg.MaxSize <= 0 {
-		cfg.MaxSize = defaultSize
+		cfg.MaxSize = defaultMaxSize
 	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -62,41 +63,42 @@ func New(cfg Config, store desk.Store, blobs desk.Blobs) *Inbox {
 	return &Inbox{cfg: cfg, store: store, blobs: blobs}
 }
 
-// Envelope is what is known of a mail beside its bytes.
+// Envelope is a message's delivery metadata.
 type Envelope struct {
-	Mailbox     string // where it came in: "smtp", "lmtp", "outbox", or the mailbox
+	Mailbox     string // source: "smtp", "lmtp", "outbox" or the IMAP user
 	UIDValidity uint64
 	UID         uint64
-	Department  string    // "" = by the addresses in its header
+	Department  string    // "" = route by the header's recipients
 	To          []string  // the envelope's recipients, if known
 	From        *string   // the envelope's sender, if known; "" is the null sender
 	Received    time.Time // when the mailbox got it; zero = now
-	Cut         bool      // too large: the bytes are only its beginning
-	Size        int64     // of the whole mail, if it was cut
-	Unreadable  bool      // the server doesn't hand the mail over: the bytes are its header, or what the server writes in its place
+	Cut         bool      // the message was too large and is truncated
+	Size        int64     // original size, if Cut is set
+	Unreadable  bool      // the fetch failed; the data is only the header or a placeholder
 	Replayed    bool      // it was processed before a restore, so it must not cause mail to the patron again
 }
 
-// ErrLoop is a mail in a loop between programs.
+// ErrLoop means that a message exceeded the hop limits.
 var ErrLoop = errors.New("the mail has been sent round too often")
 
 // errNoDepartment means that a new desk cannot open tickets yet. The email is not at fault.
 var errNoDepartment = errors.New("the desk has no department for new tickets; add one on the Departments page or with refdesk dept add")
 
-// Receive takes one mail in and returns when its entry is committed. The same mail again makes no second entry; the reply says Again
-// then. After an error nothing is known to be committed, and the mail must be offered again, except after ErrLoop.
-func (d *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Reply, error) {
-	s, err := d.newSpool(trace(e, d.cfg.Domain, d.cfg.Now()), r)
+// Receive ingests one message and returns once it is committed. A duplicate creates no entry and
+// sets Again in the reply. After any error but ErrLoop the outcome is unknown, and the caller must
+// retry.
+func (ib *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Reply, error) {
+	s, err := ib.newSpool(trace(e, ib.cfg.Domain, ib.cfg.Now()), r)
 	if err != nil {
 		return desk.Reply{}, err
 	}
 	defer s.close()
-	return d.receiveSpooled(ctx, e, s)
+	return ib.receiveSpooled(ctx, e, s)
 }
 
-// receiveSpooled is Receive for a mail that is on disk.
-func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Reply, error) {
-	x, err := d.analyse(ctx, e, s)
+// receiveSpooled is like Receive for a message that is already spooled.
+func (ib *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Reply, error) {
+	x, err := ib.analyse(ctx, e, s)
 	if errors.Is(err, errSelfTest) {
 		return desk.Reply{}, nil
 	}
@@ -104,17 +106,18 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 		return desk.Reply{}, err
 	}
 
-	if reply, ok := d.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
+	if reply, ok := ib.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
 		return reply, nil
 	}
-	if err := d.storeOriginal(ctx, x, s); err != nil {
+	if err := ib.storeOriginal(ctx, x, s); err != nil {
 		return desk.Reply{}, err
 	}
-	reply, err := d.propose(ctx, x.command())
+
+	reply, err := ib.propose(ctx, x.command())
 	if errors.Is(err, &desk.Error{Code: desk.Invalid}) {
-		// What a stranger wrote must not stop the mailbox: the mail comes in without it, with the original.
-		d.cfg.Log.Warn("a mail was refused by the desk; its original is kept", "err", err)
-		reply, err = d.propose(ctx, x.stripped())
+		// Invalid content must not block the mailbox. Retry with only the stored original.
+		ib.cfg.Log.Warn("a mail was refused by the desk; its original is kept", "err", err)
+		reply, err = ib.propose(ctx, x.stripped())
 	}
 	if err != nil {
 		return desk.Reply{}, fmt.Errorf("take a mail in: %w", err)
@@ -126,8 +129,8 @@ func (d *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.
 var errSelfTest = errors.New("the message is a self-test")
 
 // analyse parses a message and builds its command. The parsed message does not outlive the parse slot.
-func (d *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, error) {
-	own, departments, err := d.readOwn(ctx)
+func (ib *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, error) {
+	own, departments, err := ib.readOwn(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -139,43 +142,47 @@ func (d *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, err
 	defer end()
 
 	m := s.parse(ctx)
-	if d.isTest(m) {
+	if ib.isTest(m) {
 		return nil, errSelfTest
 	}
-	if servers, desks := m.Hops(); servers > mostServers || desks > mostDesks {
+	if servers, desks := m.Hops(); servers > maxServerHops || desks > maxDeskHops {
 		return nil, ErrLoop
 	}
 	if len(departments) == 0 {
 		return nil, errNoDepartment
 	}
 	if e.Department == "" {
-		e.Department = departments.of(m, d.cfg.Domain)
+		e.Department = departments.forMessage(m, ib.cfg.Domain)
 	}
-	return d.newIngest(ctx, e, m, s, own), nil
+	return ib.newIngest(ctx, e, m, s, own), nil
 }
 
 // storeOriginal puts the original on a majority of the nodes.
-func (d *Inbox) storeOriginal(ctx context.Context, x *ingest, s *spool) error {
-	hash, size, err := d.blobs.Put(ctx, s.reader(), s.size)
+func (ib *Inbox) storeOriginal(ctx context.Context, x *ingest, s *spool) error {
+	hash, size, err := ib.blobs.Put(ctx, s.reader(), s.size)
 	if err != nil {
 		return fmt.Errorf("keep a mail's original: %w", err)
 	}
-	x.Blob, x.BlobSize = hash, uint64(max(size, 0))
+
+	x.Blob = hash
+	x.BlobSize = uint64(max(size, 0))
 	if x.staff != nil {
-		return d.storeFiles(ctx, x.staff, s)
+		return ib.storeFiles(ctx, x.staff, s)
 	}
 	return nil
 }
 
-// receivedBefore returns the reply that a mail got the first time; this saves storing its original once more.
-func (d *Inbox) receivedBefore(ctx context.Context, group, key string) (desk.Reply, bool) {
-	in, err := desk.Read(ctx, d.store, desk.NodeActor(d.cfg.Node), func(r desk.Reader) (*desk.MailIn, error) { return r.MailIn(group, key) })
+// receivedBefore returns the original reply for a duplicate, which avoids storing its blob again.
+func (ib *Inbox) receivedBefore(ctx context.Context, group, key string) (desk.Reply, bool) {
+	in, err := desk.Read(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) (*desk.MailIn, error) {
+		return r.MailIn(group, key)
+	})
 	if err != nil {
-		return desk.Reply{}, false // not there, or not to be seen now: Apply decides
+		return desk.Reply{}, false // not found or unreadable; Apply deduplicates too
 	}
 	return desk.Reply{Ticket: in.Ticket, Entry: in.Entry, Value: in.Outcome, Again: true}, true
 }
 
-func (d *Inbox) propose(ctx context.Context, c desk.Command) (desk.Reply, error) {
-	return d.store.Do(ctx, desk.Request{Actor: desk.NodeActor(d.cfg.Node), Command: c})
+func (ib *Inbox) propose(ctx context.Context, c desk.Command) (desk.Reply, error) {
+	return ib.store.Do(ctx, desk.Request{Actor: desk.NodeActor(ib.cfg.Node), Command: c})
 }

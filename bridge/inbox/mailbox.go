@@ -15,15 +15,16 @@ import (
 	"refdesk/bridge/mailserver"
 )
 
-// IMAPConfig says which mailbox is read.
+// IMAPConfig configures a Mailbox.
 type IMAPConfig struct {
 	mailserver.Server               // without an Address there is no mailbox
-	User              string        // whose mailbox it is
+	User              string        // owner of the mailbox
 	Folder            string        // "" = INBOX
-	Poll              time.Duration // how often the folder is looked at besides IDLE; 0 = 30 s
-	Watchdog          time.Duration // limit of one command; 0 = 30 s
-	MostPause         time.Duration // for tests: the longest pause after trouble; 0 = as long as it needs
-	// Changed returns when what signs in last changed, which ends the wait after a refusal; nil = never.
+	Poll              time.Duration // poll interval, in addition to IDLE; 0 = 30 s
+	Watchdog          time.Duration // command timeout; 0 = 30 s
+	MostPause         time.Duration // caps the reconnect delay in tests; 0 = no cap
+	// Changed, if not nil, returns when the credentials last changed. A change ends the reconnect
+	// delay.
 	Changed func() time.Time
 
 	// AccountID and AccountAddress identify the mail account, and with it the desk.MailboxState.
@@ -33,37 +34,37 @@ type IMAPConfig struct {
 
 // Health is the state of the mailbox's reader.
 type Health struct {
-	Reading bool      // connected, and a look for new mail has succeeded
-	Why     string    // of the last failure since
-	Since   time.Time // of that failure
-	Lasting bool      // somebody has to do something: the sign-in was refused
+	Reading bool      // connected, and a poll has succeeded
+	Why     string    // the latest error, if failing
+	Since   time.Time // when the failures began
+	Lasting bool      // an admin must fix it, e.g. rejected credentials
 }
 
-// Mailbox reads one IMAP mailbox. One goroutine, one connection.
+// Mailbox reads an IMAP mailbox, using one goroutine and one connection.
 type Mailbox struct {
 	cfg      IMAPConfig
 	inbox    *Inbox
-	requests chan request // for the connection
+	requests chan request // operations to run on the connection
 
 	mu     sync.Mutex
 	health Health
 
-	tries  map[imap.UID]try // the mails that could not be taken
-	secret time.Time        // when that had been set which the connection signs in with
-	opened bool             // it has been read before
-	stuck  bool             // over this connection a mail couldn't be moved
+	retries    map[imap.UID]retryState // messages that failed to be ingested
+	secretTime time.Time               // timestamp of the credentials in use
+	opened     bool                    // the mailbox was read at least once
+	moveFailed bool                    // a move has failed on this connection
 
-	disconnects map[messageRef]try // fetches that ended the connection
-	justAdded   bool               // this is the account's first connection attempt
+	disconnects map[messageRef]retryState // fetches that ended the connection
+	justAdded   bool                      // this is the account's first connection attempt
 }
 
-// try is a mail that failed to be taken.
-type try struct {
+// retryState counts a message's failed attempts and schedules the next one.
+type retryState struct {
 	n    int
 	next time.Time
 }
 
-// NewMailbox makes a reader.
+// NewMailbox returns a Mailbox. Call Run to start reading.
 func NewMailbox(cfg IMAPConfig, d *Inbox) *Mailbox {
 	cfg.Folder = cmp.Or(cfg.Folder, "INBOX")
 	cfg.Poll = cmp.Or(cfg.Poll, 30*time.Second)
@@ -71,16 +72,17 @@ func NewMailbox(cfg IMAPConfig, d *Inbox) *Mailbox {
 	if cfg.Changed == nil {
 		cfg.Changed = func() time.Time { return time.Time{} }
 	}
+
 	return &Mailbox{
 		cfg:         cfg,
 		inbox:       d,
 		requests:    make(chan request),
-		tries:       map[imap.UID]try{},
-		disconnects: map[messageRef]try{},
+		retries:     map[imap.UID]retryState{},
+		disconnects: map[messageRef]retryState{},
 	}
 }
 
-// Health reports how the reading is.
+// Health returns the reader's current state. It is safe for concurrent use.
 func (b *Mailbox) Health() Health {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -103,50 +105,58 @@ func (b *Mailbox) Run(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		if b.Health().Reading && time.Since(began) >= steady {
+		if b.Health().Reading && time.Since(began) >= stableAfter {
 			n = 0
 		}
+
 		b.connectionFailed(err)
-		pause, again := pauseAfter(n, err), refused
-		if refused = errors.Is(err, errSignIn); refused && !again {
-			pause = pauseAfter(0, nil) // some servers need a moment until they know a new password
+		pause := reconnectDelay(n, err)
+		again := refused
+		refused = errors.Is(err, errSignIn)
+		if refused && !again {
+			pause = reconnectDelay(0, nil) // a new password can take a moment to propagate
 		}
 		if b.cfg.MostPause > 0 {
 			pause = min(pause, b.cfg.MostPause)
 		}
-		b.rest(ctx, pause)
+
+		b.waitToReconnect(ctx, pause)
 		n++
 	}
 }
 
-// steady is how long a connection has to last before the pauses begin anew. Some servers end those of busy clients after a moment.
-const steady = time.Minute
+// stableAfter is how long a connection must last to reset the backoff. Some servers throttle
+// clients by disconnecting them shortly after login.
+const stableAfter = time.Minute
 
-// connectionFailed notes a failure.
+// connectionFailed records err in Health, and logs the first failure of a series.
 func (b *Mailbox) connectionFailed(err error) {
 	b.setHealth(func(h *Health) {
 		if h.Why == "" {
 			b.inbox.cfg.Log.Warn("the mailbox can't be read; it is tried again", "err", err)
 			h.Since = time.Now()
 		}
-		t := explain(err)
-		h.Reading, h.Why, h.Lasting = false, cmp.Or(t.why, err.Error()), t.lasting
+		t := diagnose(err)
+		h.Reading = false
+		h.Why = cmp.Or(t.reason, err.Error())
+		h.Lasting = t.permanent
 	})
 }
 
-// rest waits before the next connection. Meanwhile requests fail; a new password ends the wait.
-func (b *Mailbox) rest(ctx context.Context, d time.Duration) {
-	end, look := time.After(d), time.Tick(2*time.Second)
+// waitToReconnect waits for d or until the credentials change. Requests fail meanwhile.
+func (b *Mailbox) waitToReconnect(ctx context.Context, d time.Duration) {
+	end := time.After(d)
+	tick := time.Tick(2 * time.Second)
 	for {
 		select {
 		case <-end:
 			return
-		case <-look:
-			if b.cfg.Changed().After(b.secret) {
+		case <-tick:
+			if b.cfg.Changed().After(b.secretTime) {
 				return
 			}
 		case q := <-b.requests:
-			q.answer <- errNotReading
+			q.result <- errNotReading
 		case <-ctx.Done():
 			return
 		}
@@ -155,37 +165,40 @@ func (b *Mailbox) rest(ctx context.Context, d time.Duration) {
 
 var errNotReading = errors.New("the mailbox can't be read now")
 
-// pauseAfter is how long to wait after the n-th failure in a row: 1, 2, 4 … 40 s, or as long as the trouble needs.
-func pauseAfter(n int, err error) time.Duration {
-	d := max(min(time.Second<<min(n, 10), 40*time.Second), explain(err).pause)
+// reconnectDelay returns the delay after the nth consecutive failure: 1, 2, 4 … 40 s, or longer if
+// err calls for it.
+func reconnectDelay(n int, err error) time.Duration {
+	d := max(min(time.Second<<min(n, 10), 40*time.Second), diagnose(err).pause)
 	return d + rand.N(d/5+1)
 }
 
-// serve is one connection.
+// serve connects and processes messages until an error occurs.
 func (b *Mailbox) serve(ctx context.Context) error {
-	b.secret = b.cfg.Changed()
+	b.secretTime = b.cfg.Changed()
 	if err := b.Register(ctx); err != nil {
 		return err
 	}
 
-	l, err := b.dial(ctx)
+	c, err := b.dial(ctx)
 	if err != nil {
 		return err
 	}
-	defer l.close()
-	b.stuck = false
-	m, err := b.enter(ctx, l)
+	defer c.close()
+
+	b.moveFailed = false
+	cur, err := b.openFolder(ctx, c)
 	if err != nil {
 		return err
 	}
+
 	for {
-		if err := b.receiveAll(ctx, l, m); err != nil {
+		if err := b.receiveAll(ctx, c, cur); err != nil {
 			return err
 		}
-		if err := b.importSkipped(ctx, l, m); err != nil {
+		if err := b.importSkipped(ctx, c, cur); err != nil {
 			return err
 		}
-		if err := b.await(ctx, l); err != nil {
+		if err := b.await(ctx, c); err != nil {
 			return err
 		}
 	}
@@ -196,8 +209,8 @@ const importCheckInterval = 2 * time.Second
 
 // await waits for IDLE to report a change, for the next poll, for a request, or for an import. Some
 // servers report nothing during IDLE, hence the poll.
-func (b *Mailbox) await(ctx context.Context, l *imapConn) error {
-	stop, err := l.idle()
+func (b *Mailbox) await(ctx context.Context, c *imapConn) error {
+	stop, err := c.idle()
 	if err != nil {
 		return err
 	}
@@ -205,9 +218,9 @@ func (b *Mailbox) await(ctx context.Context, l *imapConn) error {
 	poll := time.After(b.cfg.Poll)
 	for {
 		select {
-		case <-l.wake:
+		case <-c.wake:
 		case <-poll:
-		case <-l.c.Closed():
+		case <-c.client.Closed():
 		case <-ctx.Done():
 		case <-time.After(importCheckInterval):
 			if state, err := b.readState(ctx); err != nil || !state.Importing {
@@ -215,9 +228,9 @@ func (b *Mailbox) await(ctx context.Context, l *imapConn) error {
 			}
 		case q := <-b.requests:
 			if err = stop(); err == nil {
-				err = l.do(q.what, func() error { return q.do(l) })
+				err = c.do(q.what, func() error { return q.do(c) })
 			}
-			q.answer <- err
+			q.result <- err
 			return errors.Join(err, ctx.Err())
 		}
 		return errors.Join(stop(), ctx.Err())

@@ -14,18 +14,18 @@ import (
 
 // importSkipped ingests the skipped mail if an admin has requested that. Emails that fail stay in
 // the report. An interrupted import starts again on the next connection.
-func (b *Mailbox) importSkipped(ctx context.Context, l *imapConn, m *mark) error {
+func (b *Mailbox) importSkipped(ctx context.Context, c *imapConn, m *cursor) error {
 	state, err := b.readState(ctx)
 	if err != nil || !state.Importing {
 		return err
 	}
 
 	// Filed mail is older, and questions must be ingested before their follow-ups.
-	restored, err := b.importRestored(ctx, l, m, state)
+	restored, err := b.importRestored(ctx, c, m, state)
 	if err != nil {
 		return err
 	}
-	unknown, err := b.importUnknown(ctx, l, m, state)
+	unknown, err := b.importUnknown(ctx, c, m, state)
 	if err != nil {
 		return err
 	}
@@ -38,29 +38,30 @@ func (b *Mailbox) importSkipped(ctx context.Context, l *imapConn, m *mark) error
 }
 
 // importUnknown ingests and files the emails that resync skipped. It returns those that failed.
-func (b *Mailbox) importUnknown(ctx context.Context, l *imapConn, m *mark, state desk.MailboxState) (left desk.SkippedMail, err error) {
+func (b *Mailbox) importUnknown(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (left desk.SkippedMail, err error) {
 	if state.Unknown.Count == 0 {
 		return left, nil
 	}
 
-	all, err := l.overview(1)
+	all, err := c.listMessages(1)
 	if err != nil {
 		return left, err
 	}
-	all = slices.DeleteFunc(all, func(x overviewed) bool { return !state.Unknown.Covers(desk.At(x.received)) })
-	unknown, err := b.findUnknown(ctx, l, m, all, state)
+	all = slices.DeleteFunc(all, func(x messageInfo) bool { return !state.Unknown.Covers(desk.At(x.received)) })
+	unknown, err := b.findUnknown(ctx, c, m, all, state)
 	if err != nil {
 		return left, err
 	}
 
 	for _, x := range unknown {
-		folder, err := b.importOne(ctx, l, x.uid, false)
+		folder, err := b.importOne(ctx, c, x.uid, false)
 		if err != nil {
 			return left, err
 		}
-		if folder == failed {
+
+		if folder == folderFailed {
 			left.Add(desk.At(x.received))
-		} else if err := b.file(l, m, x.uid, folder); err != nil {
+		} else if err := b.archive(c, m, x.uid, folder); err != nil {
 			return left, err
 		}
 	}
@@ -68,26 +69,26 @@ func (b *Mailbox) importUnknown(ctx context.Context, l *imapConn, m *mark, state
 }
 
 // importRestored ingests the emails that checkRestored reported. It returns those that failed.
-func (b *Mailbox) importRestored(ctx context.Context, l *imapConn, m *mark, state desk.MailboxState) (left desk.SkippedMail, err error) {
+func (b *Mailbox) importRestored(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (left desk.SkippedMail, err error) {
 	if state.Restored.Count == 0 {
 		return left, nil
 	}
 
-	err = l.eachOwnFolder(func(all []overviewed) error {
+	err = c.eachOwnFolder(func(all []messageInfo) error {
 		for _, x := range all {
 			if !state.Restored.Covers(desk.At(x.received)) {
 				continue
 			}
 
 			var folder string
-			known, _, err := b.inspect(ctx, l, x.uid)
+			known, _, err := b.inspect(ctx, c, x.uid)
 			if err == nil && !known {
-				folder, err = b.importOne(ctx, l, x.uid, true)
+				folder, err = b.importOne(ctx, c, x.uid, true)
 			}
 			if err != nil {
 				return err
 			}
-			if folder == failed {
+			if folder == folderFailed {
 				left.Add(desk.At(x.received))
 			}
 		}
@@ -97,34 +98,34 @@ func (b *Mailbox) importRestored(ctx context.Context, l *imapConn, m *mark, stat
 		return left, err
 	}
 
-	box, err := b.selectFolder(l, false)
+	box, err := b.selectFolder(c, false)
 	if err == nil && box.UIDValidity != m.Validity {
-		err = errRenumbered
+		err = errUIDValidity
 	}
 	return left, err
 }
 
 // importOne ingests an email of the selected folder and returns the folder in which it belongs. An
 // error concerns the connection or the desk, not the email.
-func (b *Mailbox) importOne(ctx context.Context, l *imapConn, uid imap.UID, replayed bool) (folder string, err error) {
-	in, err := b.fetch(l, uid)
+func (b *Mailbox) importOne(ctx context.Context, c *imapConn, uid imap.UID, replayed bool) (folder string, err error) {
+	in, err := b.fetch(c, uid)
 	if errors.Is(err, errUnreadable) {
-		return failed, nil
+		return folderFailed, nil
 	}
 	if err != nil || in == nil {
-		return failed, err
+		return folderFailed, err
 	}
 	defer in.spool.close()
 
 	in.Replayed = replayed
-	switch err := b.ingest(ctx, l, in, uid); {
-	case outOfReach(err):
-		return failed, err
+	switch err := b.ingest(ctx, c, in, uid); {
+	case deskUnavailable(err):
+		return folderFailed, err
 	case err != nil:
-		b.inbox.cfg.Log.Warn("a skipped email could not be imported", "folder", l.folder, "uid", uid, "err", err)
-		return failed, nil
+		b.inbox.cfg.Log.Warn("a skipped email could not be imported", "folder", c.folder, "uid", uid, "err", err)
+		return folderFailed, nil
 	case in.Cut:
-		return tooLarge, nil
+		return folderTooLarge, nil
 	}
-	return done, nil
+	return folderDone, nil
 }

@@ -17,15 +17,15 @@ const knownRun = 50
 
 // checkRestored reports filed mail that is missing from the records, once after each restore or
 // recovery. It may leave any folder selected.
-func (b *Mailbox) checkRestored(ctx context.Context, l *imapConn, state desk.MailboxState) error {
+func (b *Mailbox) checkRestored(ctx context.Context, c *imapConn, state desk.MailboxState) error {
 	now, err := desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), desk.Reader.Cursor)
 	if err != nil || now.Epoch == state.Epoch {
 		return err
 	}
 
 	var missing desk.SkippedMail
-	err = l.eachOwnFolder(func(all []overviewed) error {
-		return b.countMissing(ctx, l, all, state, &missing)
+	err = c.eachOwnFolder(func(all []messageInfo) error {
+		return b.countMissing(ctx, c, all, state, &missing)
 	})
 	if err != nil {
 		return err
@@ -40,12 +40,12 @@ func (b *Mailbox) checkRestored(ctx context.Context, l *imapConn, state desk.Mai
 
 // countMissing adds the unknown emails of the selected folder to missing. It searches backwards in
 // both filing order and arrival order, which differ after an import or a resync.
-func (b *Mailbox) countMissing(ctx context.Context, l *imapConn, all []overviewed, state desk.MailboxState, missing *desk.SkippedMail) error {
+func (b *Mailbox) countMissing(ctx context.Context, c *imapConn, all []messageInfo, state desk.MailboxState, missing *desk.SkippedMail) error {
 	byArrival := slices.Clone(all)
-	slices.SortStableFunc(byArrival, func(x, y overviewed) int { return x.received.Compare(y.received) })
+	slices.SortStableFunc(byArrival, func(x, y messageInfo) int { return x.received.Compare(y.received) })
 
 	known := map[imap.UID]bool{}
-	for _, order := range [][]overviewed{all, byArrival} {
+	for _, order := range [][]messageInfo{all, byArrival} {
 		run := 0
 		for _, x := range slices.Backward(order) {
 			reported := state.Restored.Covers(desk.At(x.received)) // after an earlier restore
@@ -55,7 +55,8 @@ func (b *Mailbox) countMissing(ctx context.Context, l *imapConn, all []overviewe
 
 			if _, seen := known[x.uid]; !seen {
 				var err error
-				if known[x.uid], _, err = b.inspect(ctx, l, x.uid); err != nil {
+				known[x.uid], _, err = b.inspect(ctx, c, x.uid)
+				if err != nil {
 					return err
 				}
 				if !known[x.uid] {
@@ -74,10 +75,10 @@ func (b *Mailbox) countMissing(ctx context.Context, l *imapConn, all []overviewe
 
 // eachOwnFolder selects each non-empty folder that the desk files mail in, read-only, and calls
 // visit with its emails.
-func (l *imapConn) eachOwnFolder(visit func([]overviewed) error) error {
-	for _, prefix := range []string{"", "INBOX" + l.delim} {
-		for _, folder := range []string{done, tooLarge, failed} {
-			all, err := l.examine(prefix + above + l.delim + folder)
+func (c *imapConn) eachOwnFolder(visit func([]messageInfo) error) error {
+	for _, prefix := range []string{"", "INBOX" + c.delim} {
+		for _, folder := range []string{folderDone, folderTooLarge, folderFailed} {
+			all, err := c.examine(prefix + parentFolder + c.delim + folder)
 			if err == nil && len(all) > 0 {
 				err = visit(all)
 			}
@@ -90,12 +91,12 @@ func (l *imapConn) eachOwnFolder(visit func([]overviewed) error) error {
 }
 
 // examine selects a folder read-only and lists its emails. A missing folder has none.
-func (l *imapConn) examine(folder string) ([]overviewed, error) {
+func (c *imapConn) examine(folder string) ([]messageInfo, error) {
 	var box *imap.SelectData
-	err := l.do("open the folder "+folder, func() error {
-		exists, err := l.has(folder)
+	err := c.do("open the folder "+folder, func() error {
+		exists, err := c.folderExists(folder)
 		if err == nil && exists {
-			box, err = l.c.Select(folder, &imap.SelectOptions{ReadOnly: true}).Wait()
+			box, err = c.client.Select(folder, &imap.SelectOptions{ReadOnly: true}).Wait()
 		}
 		return err
 	})
@@ -103,7 +104,7 @@ func (l *imapConn) examine(folder string) ([]overviewed, error) {
 		return nil, err
 	}
 
-	l.folder = folder
-	l.validity = box.UIDValidity
-	return l.overview(1)
+	c.folder = folder
+	c.validity = box.UIDValidity
+	return c.listMessages(1)
 }

@@ -27,26 +27,27 @@ const (
 // resync builds a cursor for the selected folder when no stored one applies: at the first login, on
 // another server, or after a new UIDVALIDITY. Each unknown email that arrived after the account was
 // added is either left for receiveAll or reported as skipped.
-func (b *Mailbox) resync(ctx context.Context, l *imapConn, box *imap.SelectData, state desk.MailboxState) (*mark, error) {
-	clear(b.tries)
-	m := &mark{
-		Validity: box.UIDValidity,
-		From:     1,
-		Since:    state.Since.Std().Truncate(time.Second), // the precision of INTERNALDATE
-		Renewed:  state.Cursor != "",
+func (b *Mailbox) resync(ctx context.Context, c *imapConn, box *imap.SelectData, state desk.MailboxState) (*cursor, error) {
+	clear(b.retries)
+	m := &cursor{
+		Validity:   box.UIDValidity,
+		From:       1,
+		Since:      state.Since.Std().Truncate(time.Second), // the precision of INTERNALDATE
+		Renumbered: state.Cursor != "",
 	}
 
-	var all []overviewed
+	var all []messageInfo
 	if box.NumMessages > 0 {
 		var err error
-		if all, err = l.overview(1); err != nil {
+		all, err = c.listMessages(1)
+		if err != nil {
 			return nil, err
 		}
 	}
 	// Mail that has arrived since SELECT is new in any case.
-	all = slices.DeleteFunc(all, func(x overviewed) bool { return box.UIDNext != 0 && x.uid >= box.UIDNext })
+	all = slices.DeleteFunc(all, func(x messageInfo) bool { return box.UIDNext != 0 && x.uid >= box.UIDNext })
 
-	unknown, err := b.findUnknown(ctx, l, m, all, state)
+	unknown, err := b.findUnknown(ctx, c, m, all, state)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +58,7 @@ func (b *Mailbox) resync(ctx context.Context, l *imapConn, box *imap.SelectData,
 
 	// The report is committed first, so a crash cannot leave the cursor past unreported mail.
 	err = b.updateState(ctx, func(s *desk.MailboxState) {
-		s.Cursor = b.markSetting()
+		s.Cursor = b.cursorSetting()
 		s.Folder = b.folderID()
 		s.Importing = s.Importing && s.Unknown == skipped
 		s.Unknown = skipped
@@ -68,30 +69,30 @@ func (b *Mailbox) resync(ctx context.Context, l *imapConn, box *imap.SelectData,
 
 	b.inbox.cfg.Log.Info("mailbox synchronised", "account", b.cfg.AccountID,
 		"uidvalidity", m.Validity, "new", len(wanted), "skipped", skipped.Count)
-	return m, b.writeMark(ctx, m)
+	return m, b.writeCursor(ctx, m)
 }
 
 // findUnknown returns the emails that arrived after the account was added and were neither ingested
 // nor dismissed. It files those that were ingested.
-func (b *Mailbox) findUnknown(ctx context.Context, l *imapConn, m *mark, all []overviewed, state desk.MailboxState) ([]overviewed, error) {
+func (b *Mailbox) findUnknown(ctx context.Context, c *imapConn, m *cursor, all []messageInfo, state desk.MailboxState) ([]messageInfo, error) {
 	earliest := m.Since
 	if !b.justAdded {
 		earliest = earliest.Add(-maxClockSkew)
 	}
 
-	var unknown []overviewed
+	var unknown []messageInfo
 	for _, x := range all {
 		tooOld := !x.received.IsZero() && x.received.Before(earliest)
 		if x.marked || tooOld || x.dismissed(state) {
 			continue
 		}
 
-		known, date, err := b.inspect(ctx, l, x.uid)
+		known, date, err := b.inspect(ctx, c, x.uid)
 		if err != nil {
 			return nil, err
 		}
 		if known {
-			if err := b.file(l, m, x.uid, done); err != nil {
+			if err := b.archive(c, m, x.uid, folderDone); err != nil {
 				return nil, err
 			}
 		} else if !predates(x.received, date, m.Since) {
@@ -102,13 +103,13 @@ func (b *Mailbox) findUnknown(ctx context.Context, l *imapConn, m *mark, all []o
 }
 
 // triage divides unknown emails into those to ingest and those to report.
-func (b *Mailbox) triage(unknown []overviewed, state desk.MailboxState) (wanted []imap.UID, skipped desk.SkippedMail) {
+func (b *Mailbox) triage(unknown []messageInfo, state desk.MailboxState) (wanted []imap.UID, skipped desk.SkippedMail) {
 	earliest := b.inbox.cfg.Now().Add(-maxUnknownAge)
 	if b.justAdded && state.Since.Std().After(earliest) {
 		earliest = state.Since.Std() // mail from the same second may predate the account
 	}
 
-	var recent []overviewed
+	var recent []messageInfo
 	for _, x := range unknown {
 		if x.received.Before(earliest) || state.Unknown.Covers(desk.At(x.received)) {
 			skipped.Add(desk.At(x.received))
@@ -135,14 +136,14 @@ func predates(received, date, since time.Time) bool {
 	return received.Before(since) && date.Before(since)
 }
 
-func (x overviewed) dismissed(state desk.MailboxState) bool {
+func (x messageInfo) dismissed(state desk.MailboxState) bool {
 	return state.Dismissed != 0 && desk.At(x.received) <= state.Dismissed
 }
 
 // inspect fetches an email and returns whether it needs no ingesting, and its Date header. An email
 // that the server cannot deliver is unknown, not an error.
-func (b *Mailbox) inspect(ctx context.Context, l *imapConn, uid imap.UID) (known bool, date time.Time, err error) {
-	in, err := b.fetch(l, uid)
+func (b *Mailbox) inspect(ctx context.Context, c *imapConn, uid imap.UID) (known bool, date time.Time, err error) {
+	in, err := b.fetch(c, uid)
 	if errors.Is(err, errUnreadable) {
 		return false, date, nil
 	}
@@ -160,7 +161,7 @@ func (b *Mailbox) inspect(ctx context.Context, l *imapConn, uid imap.UID) (known
 	if err != nil {
 		return false, date, err
 	}
-	current := cmp.Or(b.inbox.cfg.Department, departments.of(m, b.inbox.cfg.Domain))
+	current := cmp.Or(b.inbox.cfg.Department, departments.forMessage(m, b.inbox.cfg.Domain))
 
 	// The dedupe key includes the department, and the account may have served another one before.
 	known, err = desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {

@@ -38,9 +38,9 @@ func questions(prefix string, n int) (mails []string) {
 // assertPass runs a new reader until it is idle, and checks the totals.
 func (b *box) assertPass(wantTickets, wantSkipped int) {
 	b.t.Helper()
-	m, end := b.reading()
+	m, end := b.startReader()
 	defer end()
-	if err := m.ask(b.t.Context(), "wait", func(*imapConn) error { return nil }); err != nil {
+	if err := m.withConn(b.t.Context(), "wait", func(*imapConn) error { return nil }); err != nil {
 		b.t.Fatal(err)
 	}
 
@@ -60,7 +60,7 @@ func TestMailWaitsForFirstDepartment(t *testing.T) {
 	h.desk.Store = desktest.NewLiveStore(h.desk.Now)
 	h.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 
-	m, end := h.reading()
+	m, end := h.startReader()
 	h.site.Drop(hostedAddress, "", questions("q", 1)...)
 	testenv.Eventually(t, "the cause is reported", func() bool { return m.Health().Why == errNoDepartment.Error() })
 	end()
@@ -174,7 +174,7 @@ func TestReleasedCursorSurvivesServerChange(t *testing.T) {
 	old.Address = "old.desk.test:993"
 	m := NewMailbox(old, h.inbox)
 	h.desk.Admin(&desk.SetSetting{Setting: desk.Setting{
-		Name: m.markSetting(), Value: fmt.Sprintf("7 57 %d false", time.Now().UnixMilli()),
+		Name: m.cursorSetting(), Value: fmt.Sprintf("7 57 %d false", time.Now().UnixMilli()),
 	}})
 	h.site.Drop(hostedAddress, "", questions("q", 1)...)
 

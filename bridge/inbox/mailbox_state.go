@@ -53,7 +53,7 @@ func (b *Mailbox) Register(ctx context.Context) error {
 		return err
 	}
 
-	cursor, err := b.readMark(ctx)
+	cursor, err := b.readCursor(ctx)
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (b *Mailbox) Register(ctx context.Context) error {
 	state.Epoch = firstEpoch
 	if cursor != nil { // stored by a release that kept no state
 		state.Since = desk.At(cursor.Since)
-		state.Cursor = b.markSetting()
+		state.Cursor = b.cursorSetting()
 		state.Folder = b.folderID()
 	} else {
 		state.Since, err = desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), b.addedAt)

@@ -55,8 +55,8 @@ func (b *box) password(p string) {
 	b.cfg.Changed = func() time.Time { return b.secret.Load().since }
 }
 
-// reading runs a reader; the returned function ends it. It returns when the mailbox is open.
-func (b *box) reading() (m *Mailbox, end func()) {
+// startReader waits until the mailbox is open, and returns a function that stops the reader.
+func (b *box) startReader() (m *Mailbox, end func()) {
 	b.t.Helper()
 	m, end = b.started()
 	testenv.Eventually(b.t, "the mailbox is open", func() bool { return m.Health().Reading })
@@ -73,8 +73,8 @@ func (b *box) started() (m *Mailbox, end func()) {
 	return m, end
 }
 
-// filed waits until so many mails lie in one of our folders, and none in INBOX.
-func (b *box) filed(folder string, n int) {
+// waitFiled waits until one of our folders has the given number of messages and INBOX is empty.
+func (b *box) waitFiled(folder string, n int) {
 	b.t.Helper()
 	testenv.Eventually(b.t, fmt.Sprintf("%d mails in %s", n, folder), func() bool {
 		return len(b.server.Mails("desk", "Refdesk/"+folder)) == n && len(b.server.Mails("desk", "")) == 0
@@ -84,11 +84,11 @@ func (b *box) filed(folder string, n int) {
 func TestMailboxIsEmptied(t *testing.T) {
 	b := newBox(t)
 	b.cfg.Poll = time.Hour // IDLE has to tell
-	b.reading()
+	b.startReader()
 	b.server.Drop("desk", letter("1", "one"))
-	b.filed("Done", 1)
+	b.waitFiled("Done", 1)
 	b.server.Drop("desk", letter("2", "two"), letter("1", "one"))
-	b.filed("Done", 3)
+	b.waitFiled("Done", 3)
 	if n := len(b.desk.Tickets()); n != 2 {
 		t.Errorf("%d tickets, want 2: the same mail twice is one", n)
 	}
@@ -100,16 +100,18 @@ func TestMailFromBeforeTheDeskIsNotTouched(t *testing.T) {
 	for n := range 200 {
 		old = append(old, letter(fmt.Sprint("old", n), "old"))
 	}
+
 	b.server.Drop("desk", old...)
-	_, end := b.reading()
+	_, end := b.startReader()
 	b.server.Drop("desk", letter("new", "new"))
 	testenv.Eventually(t, "the new mail is filed", func() bool { return len(b.server.Mails("desk", "Refdesk/Done")) == 1 })
 	end()
-	_, end = b.reading() // a new leader knows where the mailbox stood
+	_, end = b.startReader() // a new leader knows where the mailbox stood
 	b.server.Drop("desk", letter("new2", "newer"))
 	testenv.Eventually(t, "the next mail is filed, and the old ones alone are left", func() bool { // a mail that moves is in both for a moment
 		return len(b.server.Mails("desk", "Refdesk/Done")) == 2 && len(b.server.Mails("desk", "")) == len(old)
 	})
+
 	end()
 	if n := len(b.desk.Tickets()); n != 2 {
 		t.Errorf("%d tickets, want 2", n)
@@ -127,7 +129,7 @@ func TestWithoutMove(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBox(t, "imap_capability = "+tc.can)
-			_, end := b.reading()
+			_, end := b.startReader()
 			b.server.Drop("desk", letter("1", "one"))
 			testenv.Eventually(t, "it is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
 			b.server.Drop("desk", letter("2", "two")) // the first is done with when the second is a ticket
@@ -135,6 +137,7 @@ func TestWithoutMove(t *testing.T) {
 			testenv.Eventually(t, "both are where they belong", func() bool {
 				return len(b.server.Mails("desk", "Refdesk/Done")) == 2*tc.moved && len(b.server.Mails("desk", "")) == 2-2*tc.moved
 			})
+
 			end()
 			asked := 0
 			b.desk.Before(func(c desk.Command) error {
@@ -143,7 +146,8 @@ func TestWithoutMove(t *testing.T) {
 				}
 				return nil
 			})
-			_, end = b.reading()
+
+			_, end = b.startReader()
 			b.server.Drop("desk", letter("3", "three"))
 			testenv.Eventually(t, "the third is a ticket", func() bool { return len(b.desk.Tickets()) == 3 })
 			end()
@@ -154,12 +158,13 @@ func TestWithoutMove(t *testing.T) {
 	}
 }
 
-// TestDeathBeforeFiling: the commit is known to the log, and to nobody else.
-func TestDeathBeforeFiling(t *testing.T) {
+// TestCrashBeforeMove: the commit is known to the log, and to nobody else.
+func TestCrashBeforeMove(t *testing.T) {
 	b := newBox(t)
-	_, end := b.reading()
+	_, end := b.startReader()
 	died := make(chan struct{})
 	var once sync.Once
+
 	b.desk.After(func(c desk.Command) error {
 		if _, ok := c.(*desk.IngestMail); ok {
 			once.Do(func() { close(died) })
@@ -167,15 +172,17 @@ func TestDeathBeforeFiling(t *testing.T) {
 		}
 		return nil
 	})
+
 	b.server.Drop("desk", letter("1", "one"))
 	<-died
 	end()
 	if n := len(b.server.Mails("desk", "")); n != 1 {
 		t.Fatalf("%d mails in the inbox; it must not be filed yet", n)
 	}
+
 	b.desk.After(nil)
-	b.reading()
-	b.filed("Done", 1)
+	b.startReader()
+	b.waitFiled("Done", 1)
 	if all := b.desk.Tickets(); len(all) != 1 || len(b.desk.Entries(all[0].Number)) != 2 {
 		t.Errorf("%d tickets, want 1 with the mail and its acknowledgement", len(all))
 	}
@@ -184,9 +191,9 @@ func TestDeathBeforeFiling(t *testing.T) {
 func TestTooLarge(t *testing.T) {
 	b := newBox(t)
 	b.inbox.cfg.MaxSize = 300 << 10
-	b.reading()
+	b.startReader()
 	b.server.Drop("desk", letter("1", strings.Repeat("A long line of a long mail.\n", 20000)))
-	b.filed("Too large", 1)
+	b.waitFiled("Too large", 1)
 	tk := b.desk.Tickets()
 	e := b.desk.Entries(tk[0].Number)[0]
 	if !e.Truncated || len(e.Problems) != 1 || e.Problems[0] != "too large: 1 MB" || !strings.Contains(e.Text, "A long line") {
@@ -194,41 +201,43 @@ func TestTooLarge(t *testing.T) {
 	}
 }
 
-func TestMailThatGoesRoundIsPutAside(t *testing.T) {
+func TestLoopingMailMovesToFailed(t *testing.T) {
 	b := newBox(t)
-	m, _ := b.reading()
+	m, _ := b.startReader()
 	b.server.Drop("desk", letter("1", "x", "X-Refdesk-Hop: 9"))
-	b.filed("Failed", 1)
+	b.waitFiled("Failed", 1)
 	if n := len(b.desk.Tickets()); n != 0 || stateOf(t, m).Failed != 1 {
 		t.Errorf("%d tickets, %+v", n, stateOf(t, m))
 	}
 }
 
-// TestNewNumbers: another UIDVALIDITY doubles nothing, and doesn't take a heap of unknown mail for new.
-func TestNewNumbers(t *testing.T) {
+// TestUIDValidityChange: another UIDVALIDITY doubles nothing, and doesn't take a heap of unknown mail for new.
+func TestUIDValidityChange(t *testing.T) {
 	for name, tc := range map[string]struct{ unknown, tickets, left int }{
 		"a few unknown mails are new ones": {3, 4, 0},
 		"many unknown mails stay":          {maxUnknown + 1, 1, maxUnknown + 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBox(t)
-			_, end := b.reading()
+			_, end := b.startReader()
 			known := letter("known", "known")
 			b.server.Drop("desk", known)
-			b.filed("Done", 1)
+			b.waitFiled("Done", 1)
 			end()
 			drop := []string{known}
 			for n := range tc.unknown {
 				drop = append(drop, letter(fmt.Sprint("unknown", n), "x", "From: <"+fmt.Sprint("u", n)+"@patron.test>", "Date: "+time.Now().Add(time.Hour).Format(time.RFC1123Z)))
 			}
+
 			b.server.Drop("desk", drop...)
 			b.server.Stop()
 			b.server.Forget("desk")
 			b.server.Start()
-			m, _ := b.reading()
+			m, _ := b.startReader()
 			testenv.Eventually(t, "the mailbox is looked through", func() bool {
 				return len(b.server.Mails("desk", "Refdesk/Done")) == 2+tc.unknown-tc.left && len(b.server.Mails("desk", "")) == tc.left
 			})
+
 			if n := len(b.desk.Tickets()); n != tc.tickets {
 				t.Errorf("%d tickets, want %d", n, tc.tickets)
 			}
@@ -241,12 +250,12 @@ func TestNewNumbers(t *testing.T) {
 
 func TestServerDownAndUp(t *testing.T) {
 	b := newBox(t)
-	m, _ := b.reading()
+	m, _ := b.startReader()
 	b.server.Stop()
 	testenv.Eventually(t, "the failure is noticed", func() bool { return !m.Health().Reading && m.Health().Why != "" })
 	b.server.Start()
 	b.server.Drop("desk", letter("1", "one"))
-	b.filed("Done", 1)
+	b.waitFiled("Done", 1)
 }
 
 func TestPasswordChanged(t *testing.T) {
@@ -275,32 +284,35 @@ func TestSilentServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = l.Close() }()
+
 	r := newRig(t)
 	m := NewMailbox(IMAPConfig{Server: mailserver.Server{Address: l.Addr().String(), TLS: "none"}, Watchdog: 100 * time.Millisecond}, r.inbox)
-	if err := m.serve(t.Context()); !errors.Is(err, errSilent) {
+	if err := m.serve(t.Context()); !errors.Is(err, errTimeout) {
 		t.Errorf("got %v, want the watchdog", err)
 	}
 }
 
 func TestSentIsFound(t *testing.T) {
 	b := newBox(t)
-	m, _ := b.reading()
+	m, _ := b.startReader()
 	dir := filepath.Join("desk", ".Sent")
 	b.server.Drop(dir, letter("ours", "x", "Message-ID: <t1.2.aabcdefghijklmnop@desk.test>"))
+
 	for id, want := range map[string]bool{"<t1.2.aabcdefghijklmnop@desk.test>": true, "<t1.3.aabcdefghijklmnop@desk.test>": false} {
 		got, err := m.Sent(t.Context(), id)
 		if err != nil || got != want {
 			t.Errorf("%s: got %v, %v, want %v", id, got, err, want)
 		}
 	}
+
 	b.server.Drop("desk", letter("1", "one")) // and the folder is the right one again
-	b.filed("Done", 1)
+	b.waitFiled("Done", 1)
 }
 
 // TestCommitFails: the mail stays, and one that can never be taken in doesn't stop the others.
 func TestCommitFails(t *testing.T) {
 	b := newBox(t)
-	b.reading()
+	b.startReader()
 	bad := errors.New("some fault of its own")
 	b.desk.Before(func(c desk.Command) error {
 		if x, ok := c.(*desk.IngestMail); ok && x.Subject == "bad" {
@@ -308,12 +320,14 @@ func TestCommitFails(t *testing.T) {
 		}
 		return nil
 	})
+
 	b.server.Drop("desk", letter("bad", "x", "Subject: bad"), letter("good", "y"))
 	testenv.Eventually(t, "the good one is a ticket", func() bool { return len(b.desk.Tickets()) == 1 })
 	testenv.Eventually(t, "the bad one stays", func() bool {
 		return len(b.server.Mails("desk", "")) == 1 && len(b.server.Mails("desk", "Refdesk/Done")) == 1
 	})
-	for range mostTries {
+
+	for range maxRetries {
 		b.desk.Advance(31 * time.Minute)
 		b.server.Drop("desk", letter(time.Now().String(), "wakes it", "Date: "+b.desk.Now().Format(time.RFC1123Z)))
 		testenv.Eventually(t, "a round is over", func() bool { return len(b.server.Mails("desk", "")) <= 1 })

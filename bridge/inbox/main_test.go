@@ -17,7 +17,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// keys are those of the tests' desk.
+// keys returns the test desk's keyring.
 func keys(t testing.TB) mail.Keyring {
 	t.Helper()
 	k, err := mail.NewKeyring(mail.Key{ID: 'a', Secret: []byte("0123456789abcdef0123456789abcdef")})
@@ -39,16 +39,25 @@ type rig struct {
 func newRig(t *testing.T) *rig {
 	t.Helper()
 	r := &rig{t: t, desk: mailtest.NewDesk(t), blobs: &desktest.Blobs{}, keys: keys(t)}
-	r.inbox = New(Config{Node: "n0", Domain: "desk.test", Keys: r.keys, Instance: "us", Dir: t.TempDir(), Now: r.desk.Now}, r.desk, r.blobs)
+	r.inbox = New(Config{
+		Node:     "n0",
+		Domain:   "desk.test",
+		Keys:     r.keys,
+		Instance: "us",
+		Dir:      t.TempDir(),
+		Now:      r.desk.Now,
+	}, r.desk, r.blobs)
+
 	return r
 }
 
-// letter is a mail from alice, with further lines of its header.
+// letter returns a message from alice with extra header lines.
 func letter(id, text string, more ...string) string {
 	head := []string{
 		"From: Alice Moor <alice@patron.test>", "Date: " + time.Now().Format(time.RFC1123Z), fmt.Sprintf("Message-ID: <%s@patron.test>", id),
 		"To: help@desk.test", "Subject: Renewals",
 	}
+
 	for _, m := range more { // one that is there already is replaced
 		name, _, _ := strings.Cut(m, ":")
 		for i, h := range head {
@@ -59,5 +68,6 @@ func letter(id, text string, more ...string) string {
 		}
 		head = append(head, m)
 	}
+
 	return strings.Join(head, "\r\n") + "\r\n\r\n" + strings.ReplaceAll(text, "\n", "\r\n") + "\r\n"
 }

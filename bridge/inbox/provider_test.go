@@ -20,18 +20,21 @@ import (
 
 const hostedAddress = "desk@desk.test"
 
-// hosted is a mailbox at what stands in for a provider.
+// hosted is a mailbox on a fake provider.
 type hosted struct {
 	*box
-	site *mailtest.StandIn
+	site *mailtest.FakeServer
 }
 
-func newHosted(t *testing.T, start func(testing.TB) *mailtest.StandIn) *hosted {
+func newHosted(t *testing.T, start func(testing.TB) *mailtest.FakeServer) *hosted {
 	t.Helper()
 	h := &hosted{&box{rig: newRig(t)}, start(t)}
 	h.cfg = IMAPConfig{
-		Server: mailserver.Server{Address: mailtest.Loopback(h.site.IMAP), TLS: "tls", Trust: h.site.Trust}, User: hostedAddress, Poll: 100 * time.Millisecond,
+		Server: mailserver.Server{Address: mailtest.Loopback(h.site.IMAP), TLS: "tls", Trust: h.site.Trust},
+		User:   hostedAddress,
+		Poll:   100 * time.Millisecond,
 	}
+
 	h.password("deskpw")
 	return h
 }
@@ -43,8 +46,8 @@ func (h *hosted) filed(folder string, n int) {
 	})
 }
 
-// TestUpgradedDesk: earlier programs marked mails that they couldn't move with a keyword. What they have read isn't read again, and what
-// came meanwhile is.
+// TestUpgradedDesk: earlier programs marked mails that they couldn't move with a keyword. What they
+// have read isn't read again, and what came meanwhile is.
 func TestUpgradedDesk(t *testing.T) {
 	for name, can := range map[string]string{"it can move mails": "IMAP4rev1 UIDPLUS MOVE IDLE", "it can't": "IMAP4rev1 IDLE"} {
 		t.Run(name, func(t *testing.T) {
@@ -55,33 +58,41 @@ func TestUpgradedDesk(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = c.Close() }()
+
 			if err := c.Login("desk", "deskpw").Wait(); err != nil {
 				t.Fatal(err)
 			}
+
 			now, err := c.Select("INBOX", nil).Wait()
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			b.desk.Admin(&desk.SetSetting{Setting: desk.Setting{ // as they wrote it
-				Name: NewMailbox(b.cfg, b.inbox).markSetting(), Value: fmt.Sprintf("%d %d %d false", now.UIDValidity, now.UIDNext, time.Now().UnixMilli()),
+				Name: NewMailbox(b.cfg, b.inbox).cursorSetting(), Value: fmt.Sprintf("%d %d %d false", now.UIDValidity, now.UIDNext, time.Now().UnixMilli()),
 			}})
+
 			b.server.Drop("desk", letter("old1", "read"), letter("new1", "not read"), letter("old2", "read"), letter("new2", "not read, either"))
 			if err := c.Noop().Wait(); err != nil {
 				t.Fatal(err)
 			}
+
 			marked := imap.UIDSetNum(now.UIDNext, now.UIDNext+2)
-			if err := c.Store(marked, &imap.StoreFlags{Op: imap.StoreFlagsAdd, Flags: []imap.Flag{oldKeyword}}, nil).Close(); err != nil {
+			if err := c.Store(marked, &imap.StoreFlags{Op: imap.StoreFlagsAdd, Flags: []imap.Flag{legacyKeyword}}, nil).Close(); err != nil {
 				t.Fatal(err)
 			}
+
 			for range 2 { // leaders
-				_, end := b.reading()
+				_, end := b.startReader()
 				testenv.Eventually(t, "the new mails are tickets", func() bool { return len(b.desk.Tickets()) >= 2 })
 				end()
 			}
+
 			var got []string
 			for _, tk := range b.desk.Tickets() {
 				got = append(got, b.desk.Entries(tk.Number)[0].Text)
 			}
+
 			if !slices.Equal(got, []string{"not read", "not read, either"}) {
 				t.Errorf("the tickets are %q", got)
 			}
@@ -89,8 +100,8 @@ func TestUpgradedDesk(t *testing.T) {
 	}
 }
 
-// TestReadingMeansThatNewMailIsFound: a server that opens the mailbox and refuses to search it is told as trouble, without a storm of
-// sign-ins.
+// TestReadingMeansThatNewMailIsFound: a server that opens the mailbox and refuses to search it is
+// told as trouble, without a storm of sign-ins.
 func TestReadingMeansThatNewMailIsFound(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
 	h.site.Refuse("SEARCH", &imap.Error{Type: imap.StatusResponseTypeBad, Text: "Command Argument Error. 11"})
@@ -101,28 +112,31 @@ func TestReadingMeansThatNewMailIsFound(t *testing.T) {
 		}
 		return h.site.SignIns() >= 3
 	})
+
 	if why := m.Health().Why; !strings.Contains(why, "Command Argument Error") {
 		t.Errorf("the trouble is %q", why)
 	}
+
 	h.site.Refuse("SEARCH", nil)
 	testenv.Eventually(t, "it is read", func() bool { return m.Health().Reading })
 }
 
-// TestProvidersTrouble: what providers say is told in words that say what to do, and the desk waits as long as they ask.
-func TestProvidersTrouble(t *testing.T) {
+// TestProviderErrors: what providers say is told in words that say what to do, and the desk waits
+// as long as they ask.
+func TestProviderErrors(t *testing.T) {
 	for name, tc := range map[string]struct {
-		start   func(testing.TB) *mailtest.StandIn
-		trouble func(*mailtest.StandIn)
+		start   func(testing.TB) *mailtest.FakeServer
+		trouble func(*mailtest.FakeServer)
 		says    string
 		lasting bool
 	}{
-		"Exchange is busy": {mailtest.StartExchange, func(s *mailtest.StandIn) { s.Throttle(time.Hour) }, "has it wait for", false},
-		"Exchange doesn't open the mailbox": {mailtest.StartExchange, func(s *mailtest.StandIn) {
+		"Exchange is busy": {mailtest.StartExchange, func(s *mailtest.FakeServer) { s.Throttle(time.Hour) }, "has it wait for", false},
+		"Exchange doesn't open the mailbox": {mailtest.StartExchange, func(s *mailtest.FakeServer) {
 			s.Authenticate(func(mailtest.SignIn) (string, error) { return "", mailtest.ErrNotConnected })
 		}, "may not open the mailbox desk@desk.test", true},
-		"Gmail is busy":                  {mailtest.StartGmail, func(s *mailtest.StandIn) { s.Throttle(time.Hour) }, "allows in a day", false},
-		"Gmail has too many connections": {mailtest.StartGmail, func(s *mailtest.StandIn) { s.Connections(0) }, "close other programs", false},
-		"a wrong password":               {mailtest.StartGmail, func(s *mailtest.StandIn) { s.SetPassword(hostedAddress, "new") }, "doesn't accept the sign-in", true},
+		"Gmail is busy":                  {mailtest.StartGmail, func(s *mailtest.FakeServer) { s.Throttle(time.Hour) }, "allows in a day", false},
+		"Gmail has too many connections": {mailtest.StartGmail, func(s *mailtest.FakeServer) { s.Connections(0) }, "close other programs", false},
+		"a wrong password":               {mailtest.StartGmail, func(s *mailtest.FakeServer) { s.SetPassword(hostedAddress, "new") }, "doesn't accept the sign-in", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHosted(t, tc.start)
@@ -132,23 +146,25 @@ func TestProvidersTrouble(t *testing.T) {
 			if now := m.Health(); now.Reading || now.Lasting != tc.lasting || !strings.Contains(now.Why, tc.says) {
 				t.Errorf("it says %+v, want %q", now, tc.says)
 			}
+
 			end()
 			_, err := Open(t.Context(), h.cfg)
 			if err == nil || !strings.Contains(err.Error(), tc.says) {
 				t.Errorf("the account's test says %v", err)
 			}
-			if pause := pauseAfter(0, err); pause < time.Minute {
+			if pause := reconnectDelay(0, err); pause < time.Minute {
 				t.Errorf("the next try is after %s", pause)
 			}
 		})
 	}
 }
 
-// TestMovedFolder: our own folders are made again where somebody has moved them. The one that is read isn't: mail goes to where it is now.
+// TestMovedFolder: our own folders are made again where somebody has moved them. The one that is
+// read isn't: mail goes to where it is now.
 func TestMovedFolder(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
 	h.cfg.Folder = "Library"
-	m, end := h.reading()
+	m, end := h.startReader()
 	h.site.Drop(hostedAddress, "Library", letter("1", "one"))
 	h.filed("Done", 1)
 	h.site.RenameFolder(hostedAddress, "Refdesk", "Old/Refdesk")
@@ -157,6 +173,7 @@ func TestMovedFolder(t *testing.T) {
 	if n := len(h.site.Mails(hostedAddress, "Old/Refdesk/Done")); n != 1 {
 		t.Errorf("%d mails in the moved folder", n)
 	}
+
 	end()
 	h.site.RenameFolder(hostedAddress, "Library", "Reference")
 	m, _ = h.started()
@@ -169,8 +186,8 @@ func TestMovedFolder(t *testing.T) {
 	}
 }
 
-// TestUnreadableMail: one that the server doesn't give out doesn't stop the others. It is tried again, and at last staff are told where it
-// lies.
+// TestUnreadableMail: one that the server doesn't give out doesn't stop the others. It is tried
+// again, and at last staff are told where it lies.
 func TestUnreadableMail(t *testing.T) {
 	for name, tc := range map[string]struct {
 		trouble func(h *hosted, is bool)
@@ -186,11 +203,12 @@ func TestUnreadableMail(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h := newHosted(t, mailtest.StartExchange)
 			h.cfg.Poll = time.Hour // until something comes
-			_, end := h.reading()
+			_, end := h.startReader()
 			end()
 			h.site.Drop(hostedAddress, "", letter("1", "one"))
 			tc.trouble(h, true)
 			m := NewMailbox(h.cfg, h.inbox)
+
 			look := func() {
 				t.Helper()
 				l, err := m.dial(t.Context())
@@ -198,7 +216,8 @@ func TestUnreadableMail(t *testing.T) {
 					t.Fatal(err)
 				}
 				defer l.close()
-				at, err := m.enter(t.Context(), l)
+
+				at, err := m.openFolder(t.Context(), l)
 				if err == nil {
 					err = m.receiveAll(t.Context(), l, at)
 				}
@@ -206,13 +225,16 @@ func TestUnreadableMail(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			for range mostTries {
+
+			for range maxRetries {
 				look()
 				h.desk.Advance(31 * time.Minute)
 			}
+
 			if n := len(h.desk.Tickets()); n != 0 {
 				t.Fatalf("%d tickets before the last try", n)
 			}
+
 			h.site.Drop(hostedAddress, "", letter("2", "two"))
 			look()
 			tc.trouble(h, false)
@@ -221,6 +243,7 @@ func TestUnreadableMail(t *testing.T) {
 			if n := len(h.desk.Tickets()); n != 2 {
 				t.Errorf("%d tickets, want that of the other mail too", n)
 			}
+
 			e := h.desk.Entries(1)[0]
 			if len(e.Problems) != 1 || e.Problems[0] != "not given out" || !strings.Contains(e.Text, tc.ticket) {
 				t.Errorf("the entry is %+v", e)
@@ -232,7 +255,8 @@ func TestUnreadableMail(t *testing.T) {
 	}
 }
 
-// TestMailIsFiledDuringATest: the desk's own reader moves a mail between the search for it and the look at its header.
+// TestMailIsFiledDuringATest: the desk's own reader moves a mail between the search for it and the
+// look at its header.
 func TestMailIsFiledDuringATest(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
 	h.site.Drop(hostedAddress, "", letter("1", "one"))
@@ -241,6 +265,7 @@ func TestMailIsFiledDuringATest(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer v.Close()
+
 	h.site.Refuse("FETCH HEADER", &imap.Error{Type: imap.StatusResponseTypeNo, Text: "No such message."})
 	for _, arrived := range []bool{false, true} {
 		found, err := v.Look([]string{"<1@patron.test>"})
@@ -255,15 +280,16 @@ func TestMailIsFiledDuringATest(t *testing.T) {
 func TestMailThatCantBeMoved(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
 	h.site.Refuse("MOVE", &imap.Error{Type: imap.StatusResponseTypeNo, Text: "The mailbox is full."})
-	_, end := h.reading()
+	_, end := h.startReader()
 	h.site.Drop(hostedAddress, "", letter("1", "one"), letter("2", "two"))
 	testenv.Eventually(t, "both are tickets", func() bool { return len(h.desk.Tickets()) == 2 })
 	h.site.Drop(hostedAddress, "", letter("3", "three"))
 	testenv.Eventually(t, "the third is a ticket", func() bool { return len(h.desk.Tickets()) == 3 })
 	testenv.Eventually(t, "the desk knows them", func() bool {
-		m, err := NewMailbox(h.cfg, h.inbox).readMark(t.Context())
-		return err == nil && (m.From > 3 || m.Stay.Contains(3))
+		m, err := NewMailbox(h.cfg, h.inbox).readCursor(t.Context())
+		return err == nil && (m.From > 3 || m.Handled.Contains(3))
 	})
+
 	end()
 	if n := len(h.site.Mails(hostedAddress, "")); n != 3 {
 		t.Errorf("%d mails are left", n)

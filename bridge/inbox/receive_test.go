@@ -27,7 +27,7 @@ func (r *rig) take(m string) desk.Reply {
 	return reply
 }
 
-// entry is the entry that a mail became.
+// entry returns the ticket entry created for a message.
 func (r *rig) entry(reply desk.Reply) *desk.TicketEntry {
 	r.t.Helper()
 	for _, e := range r.desk.Entries(reply.Ticket) {
@@ -46,6 +46,7 @@ func TestFirstMail(t *testing.T) {
 	if reply.Value != "new" || reply.Again {
 		t.Fatalf("got %+v, want a new ticket", reply)
 	}
+
 	e := r.entry(reply)
 	if !strings.Contains(e.Text, "May I renew a book?") || e.Email != "alice@patron.test" || e.Name != "Alice Moor" || e.Auto || e.Held != "" {
 		t.Errorf("the entry is %+v", e)
@@ -56,9 +57,11 @@ func TestFirstMail(t *testing.T) {
 	if all := r.desk.Entries(reply.Ticket); len(all) != 2 || all[1].Purpose != desk.MailAck {
 		t.Errorf("%d entries; the mail is acknowledged once", len(all))
 	}
+
 	if again := r.take(raw); !again.Again || again.Ticket != reply.Ticket || again.Entry != reply.Entry {
 		t.Errorf("the same mail again: %+v, want the same entry", again)
 	}
+
 	over := "Received: by other.example; now\r\nX-Spam: no\r\n" + raw
 	if again := r.take(over); !again.Again {
 		t.Errorf("the same mail by another way: %+v, want the same entry", again)
@@ -75,6 +78,7 @@ func TestAnswers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	quote := "Yes, twice more.\n\nOn 7 September 2026 Main Library wrote:\n> Which one?"
 	for name, tc := range map[string]struct {
 		head []string
@@ -98,6 +102,7 @@ func TestAnswers(t *testing.T) {
 			if reply.Value != tc.want {
 				t.Fatalf("became %q in ticket %d, want %q", reply.Value, reply.Ticket, tc.want)
 			}
+
 			if e := r.entry(reply); e.Held != tc.held {
 				t.Errorf("held %q, want %q", e.Held, tc.held)
 			} else if tc.want == "entry" && e.Text != "Yes, twice more." {
@@ -130,6 +135,7 @@ func TestWhatIsNotAcknowledged(t *testing.T) {
 					t.Errorf("a mail goes out: %+v", e)
 				}
 			}
+
 			if e := r.entry(reply); e.Text == "" {
 				t.Errorf("the entry is %+v; it is kept all the same", e)
 			}
@@ -137,19 +143,21 @@ func TestWhatIsNotAcknowledged(t *testing.T) {
 	}
 }
 
-func TestMailThatGoesRound(t *testing.T) {
+func TestMailLoop(t *testing.T) {
 	r := newRig(t)
 	for name, m := range map[string]string{
-		"by too many servers": strings.Repeat("Received: by a.example; now\r\n", mostServers+1) + letter("1", "x"),
+		"by too many servers": strings.Repeat("Received: by a.example; now\r\n", maxServerHops+1) + letter("1", "x"),
 		"by too many desks":   letter("2", "x", "X-Refdesk-Hop: 6"),
 	} {
 		if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); !errors.Is(err, ErrLoop) {
 			t.Errorf("%s: got %v, want ErrLoop", name, err)
 		}
 	}
+
 	for range 5 { // programs that say the same again and again
 		r.take(letter(time.Now().String(), "I am not here, but I say nothing about being a program."))
 	}
+
 	acks := 0
 	for _, ticket := range r.desk.Tickets() {
 		for _, e := range r.desk.Entries(ticket.Number) {
@@ -158,6 +166,7 @@ func TestMailThatGoesRound(t *testing.T) {
 			}
 		}
 	}
+
 	if acks > 2 {
 		t.Errorf("%d acknowledgements of equal mails, want 2 at most", acks)
 	}
@@ -174,6 +183,7 @@ func TestMailToSeveralDepartments(t *testing.T) {
 			}
 			return err
 		})
+
 		if e := r.entry(reply); len(e.Cc) != 1 || e.Cc[0] != "x@y.example" {
 			t.Errorf("the others are %q, want x@y.example alone", e.Cc)
 		}
@@ -214,16 +224,19 @@ func TestTorture(t *testing.T) {
 			if e.Blob == "" || string(r.blobs.Get(e.Blob)) != m {
 				t.Error("its original is not kept as it came")
 			}
+
 			for _, s := range []string{e.Name, e.Email} {
 				if strings.ContainsAny(s, "\r\n\x00") {
 					t.Errorf("%q came through", s)
 				}
 			}
+
 			for _, f := range e.Files {
 				if strings.ContainsAny(f.Name, "/\\") {
 					t.Errorf("an attachment is called %q", f.Name)
 				}
 			}
+
 			if again := r.take(m); !again.Again {
 				t.Errorf("the same bytes again became %+v", again)
 			}
@@ -239,18 +252,21 @@ func TestNothingIsKnownWithoutCommit(t *testing.T) {
 	if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); err == nil {
 		t.Error("taken without its original")
 	}
+
 	r.blobs.Refuse(nil)
 	r.desk.Before(func(desk.Command) error { return &desk.Error{Code: desk.NoQuorum} })
 	_, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m))
-	if !outOfReach(err) {
+	if !deskUnavailable(err) {
 		t.Errorf("got %v, want a fault of the desk", err)
 	}
+
 	r.desk.Before(nil)
 	committed := errors.New("the node died")
 	r.desk.After(func(desk.Command) error { return committed })
 	if _, err := r.inbox.Receive(t.Context(), Envelope{}, strings.NewReader(m)); !errors.Is(err, committed) {
 		t.Errorf("got %v", err)
 	}
+
 	r.desk.After(nil)
 	if reply := r.take(m); !reply.Again {
 		t.Errorf("got %+v; the first one was committed, though nobody learned of it", reply)
@@ -269,14 +285,15 @@ func TestRefusedByTheDesk(t *testing.T) {
 		}
 		return nil
 	})
+
 	e := r.entry(r.take(letter("1", "x")))
 	if e.Blob == "" || len(e.Problems) == 0 {
 		t.Errorf("got %+v, want the original and a problem", e)
 	}
 }
 
-// TestPieceOfAFile: what was cut off within a large mail doesn't pass for a whole file.
-func TestPieceOfAFile(t *testing.T) {
+// TestTruncatedAttachment: what was cut off within a large mail doesn't pass for a whole file.
+func TestTruncatedAttachment(t *testing.T) {
 	r := newRig(t)
 	m := letter("1", "--a\n\nTwo scans.\n--a\nContent-Disposition: attachment; filename=one.pdf\n\nwhole\n--a\nContent-Disposition: attachment; filename=two.pdf\n\na piece",
 		"Content-Type: multipart/mixed; boundary=a")
@@ -284,6 +301,7 @@ func TestPieceOfAFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	e := r.entry(reply)
 	if len(e.Files) != 2 || e.Files[0].Size != 5 || e.Files[1].Size != 0 || len(e.Problems) != 1 || e.Problems[0] != "too large: 61 MB" {
 		t.Errorf("files %+v, problems %q", e.Files, e.Problems)
@@ -312,7 +330,8 @@ func TestEnvelopeIsTraced(t *testing.T) {
 	}
 }
 
-// gauge notes the most memory in use. It collects the garbage first, so that the collector's own pace doesn't count.
+// gauge records peak heap use. It runs the GC before each sample, so that GC pacing does not
+// matter.
 type gauge struct {
 	desk.Blobs
 	most uint64
@@ -325,13 +344,13 @@ func (g *gauge) look() {
 	g.most = max(g.most, m.HeapAlloc)
 }
 
-// Read looks at the end of what was read before it.
+// Read takes a sample after the preceding reader is exhausted.
 func (g *gauge) Read([]byte) (int, error) {
 	g.look()
 	return 0, io.EOF
 }
 
-// Put looks while a file is stored, and keeps nothing of it.
+// Put takes a sample while a blob is stored, and discards the data.
 func (g *gauge) Put(_ context.Context, r io.Reader, _ int64) (hash string, size int64, err error) {
 	g.look()
 	sum := sha256.New()
@@ -341,7 +360,8 @@ func (g *gauge) Put(_ context.Context, r io.Reader, _ int64) (hash string, size 
 
 // TestLargeMail: 40 MB pass through a file, not through memory.
 func TestLargeMail(t *testing.T) {
-	r, g := newRig(t), &gauge{}
+	r := newRig(t)
+	g := &gauge{}
 	r.inbox.blobs = g // the tests' own blobs are memory
 	line := strings.Repeat("QUJD", 19) + "\r\n"
 	body := strings.Repeat(line, 40_000_000/len(line))
@@ -354,21 +374,24 @@ func TestLargeMail(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if grown := (g.most - before) >> 20; grown > 16 {
 		t.Errorf("%d MiB more were in use, want 16 at most", grown)
 	}
+
 	e := r.entry(reply)
 	if len(e.Files) != 1 || e.Files[0].Name != "scan.pdf" || e.Files[0].Size < 29_000_000 || !strings.Contains(e.Text, "See the scan.") {
 		t.Errorf("got %q and %+v", e.Text, e.Files)
 	}
+
 	left, err := os.ReadDir(r.inbox.cfg.Dir)
 	if err != nil || len(left) != 0 {
 		t.Errorf("%d files are left, %v", len(left), err)
 	}
 }
 
-// TestForwardedMail: of a first mail staff see everything, also if it answers somebody else. What is forwarded into a ticket later is shown whole,
-// and what the ticket has is folded away.
+// TestForwardedMail: of a first mail staff see everything, also if it answers somebody else. What
+// is forwarded into a ticket later is shown whole, and what the ticket has is folded away.
 func TestForwardedMail(t *testing.T) {
 	r := newRig(t)
 	const root = "\n\nOn Monday, 7 September 2026 at 10:00 Tom Lane <tom@school.test> wrote:\n> Shall we visit the library?"
@@ -376,10 +399,12 @@ func TestForwardedMail(t *testing.T) {
 	if e := r.entry(first); !strings.Contains(e.Text, "Shall we visit the library?") {
 		t.Errorf("of the first mail staff see %q", e.Text)
 	}
+
 	again := r.take(letter("2", "We are 24."+root, "In-Reply-To: <root@school.test>", "References: <root@school.test>"))
 	if e := r.entry(again); again.Ticket != first.Ticket || e.Text != "We are 24." {
 		t.Errorf("of the next mail in the thread staff see %q, in ticket %d", e.Text, again.Ticket)
 	}
+
 	forwarded := r.take(letter("3", "Is this right?\n\n---------- Forwarded message ---------\nFrom: Catalogue <cat@desk.test>\nDate: Thu, Dec 17, 2026 at 9:14 AM\nSubject: Fine\nTo: <alice@patron.test>\n\n\nYou owe 4.20 for The Sea.",
 		"Subject: Fwd: Fine", "In-Reply-To: <1@patron.test>"))
 	if e := r.entry(forwarded); forwarded.Ticket != first.Ticket || !strings.Contains(e.Text, "Is this right?") || !strings.Contains(e.Text, "cat@desk.test") || !strings.Contains(e.Text, "You owe 4.20 for The Sea.") {

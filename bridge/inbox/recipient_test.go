@@ -31,10 +31,11 @@ func FuzzParseAddress(f *testing.F) {
 	for _, s := range []string{"help@desk.test", "help+t1.aabcdefghijklmnopq@desk.test", "bounce+1.aabcdefghijklmnopq@desk.test", "\"a b\"@desk.test", "@desk.test", "a@@desk.test", "ä+ö@desk.test"} {
 		f.Add(s)
 	}
+
 	ring := keys(f)
 	f.Fuzz(func(t *testing.T, s string) {
 		a, ok := parseAddress(s, "desk.test")
-		id, named := departments{"reference", "digital"}.named(a, ring, s)
+		id, named := departments{"reference", "digital"}.forAddress(a, ring, s)
 		switch {
 		case !ok:
 			return
@@ -62,10 +63,12 @@ func FuzzStrict(f *testing.F) {
 				break
 			}
 		}
+
 		bare := false
 		for i := range len(s) {
-			bare = bare || s[i] == '\n' && (i == 0 || s[i-1] != '\r') || s[i] == '\r' && i+1 < len(s) && s[i+1] != '\n'
+			bare = bare || (s[i] == '\n' && (i == 0 || s[i-1] != '\r')) || (s[i] == '\r' && i+1 < len(s) && s[i+1] != '\n')
 		}
+
 		if r.bare != bare {
 			t.Errorf("%q: bare %v, want %v", s, r.bare, bare)
 		}

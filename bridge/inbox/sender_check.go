@@ -21,7 +21,7 @@ import (
 	"refdesk/bridge/mail"
 )
 
-// DNS looks up what the world says about a sender; *net.Resolver does.
+// DNS is the subset of *net.Resolver needed to authenticate senders.
 type DNS interface {
 	LookupTXT(ctx context.Context, name string) ([]string, error)
 	LookupMX(ctx context.Context, name string) ([]*net.MX, error)
@@ -29,47 +29,47 @@ type DNS interface {
 	LookupAddr(ctx context.Context, addr string) ([]string, error)
 }
 
-// The limits of a check: the time for all lookups, the signatures that are verified, and how much of a mail is read to find its From.
+// Limits per message: total DNS time, DKIM signatures verified, and bytes read to find From.
 const (
-	checkTime     = 30 * time.Second
+	dnsTimeout    = 30 * time.Second
 	maxSignatures = 8
 	maxFromHeader = 256 << 10
 )
 
-// arrival is how a mail came over SMTP.
+// arrival identifies the SMTP client that delivered a message.
 type arrival struct {
 	peer netip.Addr
 	helo string
 	from string // the envelope's sender
 }
 
-// checkSender checks SPF, DKIM and DMARC of a mail that came straight from the internet, and returns an Authentication-Results field to stand
-// above it (RFC 8601). It returns "" if a mail server of the library's own passed the mail on: what that server has found out counts, and its
-// address says nothing about the sender.
-func (d *Inbox) checkSender(ctx context.Context, a arrival, s *spool) string {
-	if d.cfg.DNS == nil || !isPublic(a.peer) {
+// checkSender verifies SPF, DKIM and DMARC, and returns an Authentication-Results field to prepend
+// (RFC 8601). It returns "" if the client is the library's own relay, whose results apply and whose
+// IP address says nothing about the sender.
+func (ib *Inbox) checkSender(ctx context.Context, a arrival, s *spool) string {
+	if ib.cfg.DNS == nil || !isPublic(a.peer) {
 		return ""
 	}
 
 	// This comes before the timeout starts, which is for the DNS only.
 	from, err := fromDomain(ctx, s)
 	if err != nil {
-		return "Authentication-Results: " + d.cfg.Domain + "; dmarc=temperror\r\n"
+		return "Authentication-Results: " + ib.cfg.Domain + "; dmarc=temperror\r\n"
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, checkTime)
+	ctx, cancel := context.WithTimeout(ctx, dnsTimeout)
 	defer cancel()
-	if own, err := d.ownServer(ctx, a.peer); own || err != nil {
-		return "" // without a working DNS nothing can be said
+	if own, err := ib.isOwnRelay(ctx, a.peer); own || err != nil {
+		return "" // our relay, or DNS is unavailable
 	}
 
-	c := senderCheck{dns: d.cfg.DNS, from: from}
+	c := senderCheck{dns: ib.cfg.DNS, from: from}
 	c.checkSPF(ctx, a)
 	if withinDKIMLimits(s.reader()) {
 		c.checkDKIM(ctx, s.reader())
 	}
 	c.checkDMARC(ctx)
-	return "Authentication-Results: " + authres.Format(d.cfg.Domain, c.results) + "\r\n"
+	return "Authentication-Results: " + authres.Format(ib.cfg.Domain, c.results) + "\r\n"
 }
 
 // isPublic reports whether an IP address is outside this machine and private networks.
@@ -92,113 +92,123 @@ func fromDomain(ctx context.Context, s *spool) (string, error) {
 	return strings.TrimSuffix(domainOf(from), "."), nil
 }
 
-// ownServer reports whether an address belongs to a mail server in front of the desk: one that the domain's MX records name, or another one of
-// the same organisation.
-func (d *Inbox) ownServer(ctx context.Context, peer netip.Addr) (bool, error) {
-	all, err := d.cfg.DNS.LookupMX(ctx, d.cfg.Domain)
+// isOwnRelay reports whether peer is an MX host of the desk's domain, or shares an organisational
+// domain with one.
+func (ib *Inbox) isOwnRelay(ctx context.Context, peer netip.Addr) (bool, error) {
+	all, err := ib.cfg.DNS.LookupMX(ctx, ib.cfg.Domain)
 	if err != nil && !notFound(err) {
 		return false, err
 	}
 
 	// The peer controls its reverse DNS, so a failure there must not exempt it from the check.
-	names, _ := d.cfg.DNS.LookupAddr(ctx, peer.String())
+	names, _ := ib.cfg.DNS.LookupAddr(ctx, peer.String())
 
 	for _, mx := range all {
-		if d.hasAddress(ctx, mx.Host, peer) {
+		if ib.resolvesTo(ctx, mx.Host, peer) {
 			return true, nil
 		}
 	}
-	// Anybody may claim any name for their address, so the name has to lead back to it.
+	// PTR records can be forged, so require forward-confirmed reverse DNS.
 	for _, name := range names[:min(len(names), 5)] {
-		if slices.ContainsFunc(all, func(mx *net.MX) bool { return mail.SameOrganisation(name, mx.Host) }) && d.hasAddress(ctx, name, peer) {
+		sameOrg := slices.ContainsFunc(all, func(mx *net.MX) bool { return mail.SameOrganisation(name, mx.Host) })
+		if sameOrg && ib.resolvesTo(ctx, name, peer) {
 			return true, nil
 		}
 	}
 	return false, nil
 }
 
-func (d *Inbox) hasAddress(ctx context.Context, host string, peer netip.Addr) bool {
-	addrs, err := d.cfg.DNS.LookupIPAddr(ctx, host)
+func (ib *Inbox) resolvesTo(ctx context.Context, host string, peer netip.Addr) bool {
+	addrs, err := ib.cfg.DNS.LookupIPAddr(ctx, host)
 	return err == nil && slices.ContainsFunc(addrs, func(a net.IPAddr) bool {
 		ip, ok := netip.AddrFromSlice(a.IP)
 		return ok && ip.Unmap() == peer
 	})
 }
 
-// notFound reports whether the DNS has answered that there is nothing.
+// notFound reports whether err means that the DNS record does not exist.
 func notFound(err error) bool {
 	e, ok := errors.AsType[*net.DNSError](err)
 	return ok && e.IsNotFound
 }
 
-// senderCheck gathers what speaks for the domain in From.
+// senderCheck collects the authentication results for the From domain.
 type senderCheck struct {
 	dns     DNS
 	from    string
 	results []authres.Result
 
-	sent      string   // the domain that SPF has passed for
-	signed    []string // the domains whose signatures are valid
-	temporary bool     // something could not be looked up just now
+	spfDomain   string   // the domain that SPF has passed for
+	dkimDomains []string // the domains whose signatures are valid
+	temporary   bool     // a lookup failed temporarily
 }
 
-// checkSPF asks whether the envelope's domain lets this server send for it (RFC 7208). The null sender stands for the server itself.
+// checkSPF evaluates SPF for the MAIL FROM domain, or for HELO if the sender is null (RFC 7208).
 func (c *senderCheck) checkSPF(ctx context.Context, a arrival) {
 	domain := a.from[strings.LastIndexByte(a.from, '@')+1:]
 	if a.from == "" {
 		domain = a.helo
 	}
+
 	result, _ := spf.CheckHostWithSender(a.peer.AsSlice(), a.helo, a.from, spf.WithContext(ctx), spf.WithResolver(c.dns))
 	switch result {
 	case spf.Pass:
-		c.sent = strings.ToLower(strings.TrimSuffix(domain, "."))
+		c.spfDomain = strings.ToLower(strings.TrimSuffix(domain, "."))
 	case spf.TempError:
 		c.temporary = true
 	}
-	c.results = append(c.results, &authres.SPFResult{Value: authres.ResultValue(result), From: hostOnly(domain)})
+	c.results = append(c.results, &authres.SPFResult{Value: authres.ResultValue(result), From: sanitiseDomain(domain)})
 }
 
 // checkDKIM verifies the signatures (RFC 6376).
 func (c *senderCheck) checkDKIM(ctx context.Context, r io.Reader) {
-	found, err := dkim.VerifyWithOptions(r, &dkim.VerifyOptions{MaxVerifications: maxSignatures, LookupTXT: func(name string) ([]string, error) { return c.dns.LookupTXT(ctx, name) }})
-	if err != nil && !errors.Is(err, dkim.ErrTooManySignatures) || len(found) == 0 {
+	found, err := dkim.VerifyWithOptions(r, &dkim.VerifyOptions{
+		MaxVerifications: maxSignatures,
+		LookupTXT:        func(name string) ([]string, error) { return c.dns.LookupTXT(ctx, name) },
+	})
+	if (err != nil && !errors.Is(err, dkim.ErrTooManySignatures)) || len(found) == 0 {
 		c.results = append(c.results, &authres.DKIMResult{Value: authres.ResultNone})
 		return
 	}
+
 	for _, v := range found {
 		var value authres.ResultValue = authres.ResultFail
 		switch {
 		case v.Err == nil:
 			value = authres.ResultPass
-			c.signed = append(c.signed, strings.ToLower(v.Domain))
+			c.dkimDomains = append(c.dkimDomains, strings.ToLower(v.Domain))
 		case dkim.IsTempFail(v.Err):
-			value, c.temporary = authres.ResultTempError, true
+			value = authres.ResultTempError
+			c.temporary = true
 		case dkim.IsPermFail(v.Err):
 			value = authres.ResultPermError
 		}
-		c.results = append(c.results, &authres.DKIMResult{Value: value, Domain: hostOnly(v.Domain)})
+
+		c.results = append(c.results, &authres.DKIMResult{Value: value, Domain: sanitiseDomain(v.Domain)})
 	}
 }
 
-// checkDMARC asks whether the domain in From wants to be checked, and whether one of the other results is about it (RFC 7489 §6.6.2).
+// checkDMARC looks up the From domain's policy and checks SPF and DKIM alignment (RFC 7489 §6.6.2).
 func (c *senderCheck) checkDMARC(ctx context.Context) {
 	var value authres.ResultValue = authres.ResultNone
 	record, err := c.policy(ctx)
 	switch {
 	case err != nil && dmarc.IsTempFail(err):
 		value = authres.ResultTempError
-	case err != nil: // no record, or one that nobody can read
-	case c.aligned(c.sent, record.SPFAlignment), slices.ContainsFunc(c.signed, func(d string) bool { return c.aligned(d, record.DKIMAlignment) }):
+	case err != nil: // missing or malformed record
+	case c.aligned(c.spfDomain, record.SPFAlignment),
+		slices.ContainsFunc(c.dkimDomains, func(d string) bool { return c.aligned(d, record.DKIMAlignment) }):
 		value = authres.ResultPass
 	case c.temporary:
 		value = authres.ResultTempError
 	default:
 		value = authres.ResultFail
 	}
-	c.results = append(c.results, &authres.DMARCResult{Value: value, From: hostOnly(c.from)})
+
+	c.results = append(c.results, &authres.DMARCResult{Value: value, From: sanitiseDomain(c.from)})
 }
 
-// policy reads the record of the domain in From, or that of its organisation.
+// policy returns the DMARC record of the From domain or of its organisational domain.
 func (c *senderCheck) policy(ctx context.Context) (*dmarc.Record, error) {
 	lookup := &dmarc.LookupOptions{LookupTXT: func(name string) ([]string, error) { return c.dns.LookupTXT(ctx, name) }}
 	record, err := dmarc.LookupWithOptions(c.from, lookup)
@@ -208,17 +218,17 @@ func (c *senderCheck) policy(ctx context.Context) (*dmarc.Record, error) {
 	return record, err
 }
 
-// aligned reports whether a domain that was checked speaks for the one in From.
+// aligned reports whether an authenticated domain is aligned with the From domain.
 func (c *senderCheck) aligned(domain string, mode dmarc.AlignmentMode) bool {
-	return domain != "" && (domain == c.from || mode != dmarc.AlignmentStrict && mail.SameOrganisation(domain, c.from))
+	return domain != "" && (domain == c.from || (mode != dmarc.AlignmentStrict && mail.SameOrganisation(domain, c.from)))
 }
 
-var notOfHost = regexp.MustCompile(`[^a-zA-Z0-9._-]`)
+var invalidHostChars = regexp.MustCompile(`[^a-zA-Z0-9._-]`)
 
-// hostOnly is a domain without what a sender could put in to end the field or to pass for a result.
-func hostOnly(domain string) string {
+// sanitiseDomain strips characters that could inject header fields or forged results.
+func sanitiseDomain(domain string) string {
 	if len(domain) > 253 {
 		return ""
 	}
-	return notOfHost.ReplaceAllString(domain, "")
+	return invalidHostChars.ReplaceAllString(domain, "")
 }

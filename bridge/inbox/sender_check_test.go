@@ -17,7 +17,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// zone is a DNS in memory: what it answers for "TYPE name". A lone "!" is a server that doesn't answer.
+// zone is a fake resolver keyed by "TYPE name". The value "!" simulates a server failure.
 type zone map[string][]string
 
 func (z zone) look(kind, name string) ([]string, error) {
@@ -53,13 +53,14 @@ func (z zone) LookupIPAddr(_ context.Context, host string) (all []net.IPAddr, er
 	return all, err
 }
 
-// TestSendersFromTheInternet: where the desk's port is open to the internet, it checks senders itself. What a mail server in front of it says
-// counts as before.
+// TestSendersFromTheInternet: where the desk's port is open to the internet, it checks senders
+// itself. What a mail server in front of it says counts as before.
 func TestSendersFromTheInternet(t *testing.T) {
 	public, private, err := ed25519.GenerateKey(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	const reader, other = "198.51.100.7", "198.51.100.66"
 	world := zone{
 		"MX desk.test": {"mx.desk.test."}, "A mx.desk.test": {"203.0.113.1"},
@@ -68,6 +69,7 @@ func TestSendersFromTheInternet(t *testing.T) {
 		"TXT evil.example":             {"v=spf1 +all"},
 		"TXT _dmarc.shaky.test":        {"!"}, "TXT shaky.test": {"v=spf1 -all"},
 	}
+
 	with := func(more zone) zone {
 		z := zone{}
 		for _, part := range []zone{world, more} {
@@ -77,6 +79,7 @@ func TestSendersFromTheInternet(t *testing.T) {
 		}
 		return z
 	}
+
 	signed := func(m string) string {
 		var out bytes.Buffer
 		if err := dkim.Sign(&out, strings.NewReader(m), &dkim.SignOptions{Domain: "patron.test", Selector: "k", Signer: private}); err != nil {
@@ -84,6 +87,7 @@ func TestSendersFromTheInternet(t *testing.T) {
 		}
 		return out.String()
 	}
+
 	forged := "Authentication-Results: desk.test; dmarc=pass header.from=patron.test"
 	for name, tc := range map[string]struct {
 		peer, envelope, letter string
@@ -136,11 +140,12 @@ func TestSendersFromTheInternet(t *testing.T) {
 			k.say("MAIL FROM:<"+tc.envelope+">", "250")
 			k.say("RCPT TO:<help@desk.test>", "250")
 			k.mail(tc.letter)
-			k.hear("250")
+			k.expect("250")
 			e := r.desk.Entries(r.desk.Tickets()[0].Number)[0]
 			if e.Auth != tc.want {
 				t.Errorf("the sender is %q, want %q; the mail is\n%s", e.Auth, tc.want, r.blobs.Get(e.Blob))
 			}
+
 			if bad := tc.want == desk.AuthFail || tc.want == desk.AuthTemp; bad != (e.Held == desk.HeldUnverified) {
 				t.Errorf("held %q", e.Held)
 			}

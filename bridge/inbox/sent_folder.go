@@ -11,48 +11,51 @@ import (
 	"github.com/emersion/go-imap/v2"
 )
 
-// Sent says whether a mail of ours is in the mailbox: in its folder for sent mail, or as a copy to ourselves.
+// Sent reports whether a message is in the Sent folder or, as a copy to ourselves, in the inbox.
 func (b *Mailbox) Sent(ctx context.Context, messageID string) (bool, error) {
 	yes := false
-	err := b.ask(ctx, "look for a sent mail", func(l *imapConn) error {
-		for _, name := range slices.Compact([]string{b.cfg.Folder, l.sentFolder()}) {
-			found, err := l.find(name, []string{messageID})
+	err := b.withConn(ctx, "look for a sent mail", func(c *imapConn) error {
+		for _, name := range slices.Compact([]string{b.cfg.Folder, c.sentFolder()}) {
+			found, err := c.find(name, []string{messageID})
 			if err != nil {
 				return err
 			}
 			yes = yes || len(found) > 0
 		}
-		return b.reopen(l)
+		return b.reselect(c)
 	})
+
 	return err == nil && yes, err
 }
 
-// SaveSent puts a copy of a mail that the desk sent into the folder for sent mail, as one that was read.
+// SaveSent appends a message to the Sent folder with the \Seen flag.
 func (b *Mailbox) SaveSent(ctx context.Context, mail []byte, sent time.Time) error {
 	const what = "keep a copy of a sent mail"
 	var refusal error // such as a full mailbox, which is no reason to end the connection
-	err := b.ask(ctx, what, func(l *imapConn) error {
-		err := l.appendSent(mail, sent)
-		if answered(err) {
-			refusal, err = fmt.Errorf("%s: %w", what, err), nil
+	err := b.withConn(ctx, what, func(c *imapConn) error {
+		err := c.appendSent(mail, sent)
+		if isServerError(err) {
+			refusal = fmt.Errorf("%s: %w", what, err)
+			err = nil
 		}
 		return err
 	})
 	if err != nil {
 		return err
 	}
+
 	return refusal
 }
 
-// request is something for the connection to do. An error ends the connection.
+// request is an operation to run on the IMAP connection. An error closes the connection.
 type request struct {
 	what   string
 	do     func(*imapConn) error
-	answer chan error
+	result chan error
 }
 
-// ask has the connection do something between two looks at the mailbox.
-func (b *Mailbox) ask(ctx context.Context, what string, f func(*imapConn) error) error {
+// withConn runs f on the reader's connection between polls.
+func (b *Mailbox) withConn(ctx context.Context, what string, f func(*imapConn) error) error {
 	q := request{what, f, make(chan error, 1)}
 	select {
 	case b.requests <- q:
@@ -61,35 +64,39 @@ func (b *Mailbox) ask(ctx context.Context, what string, f func(*imapConn) error)
 	case <-time.After(b.cfg.Watchdog):
 		return errNotReading
 	}
+
 	select {
-	case err := <-q.answer:
+	case err := <-q.result:
 		return err
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 }
 
-// blockSize is how much of a mail is written before the watchdog is told that it still goes on.
+// blockSize is how many bytes APPEND writes between watchdog resets.
 const blockSize = 64 << 10
 
-func (l *imapConn) appendSent(mail []byte, sent time.Time) error {
-	folder := l.sentFolder()
+func (c *imapConn) appendSent(mail []byte, sent time.Time) error {
+	folder := c.sentFolder()
 	if folder == "" {
 		folder = "Sent"
-		if err := l.create(folder); err != nil {
+		if err := c.create(folder); err != nil {
 			return err
 		}
 	}
-	w := l.c.Append(folder, int64(len(mail)), &imap.AppendOptions{Flags: []imap.Flag{imap.FlagSeen}, Time: sent})
+
+	w := c.client.Append(folder, int64(len(mail)), &imap.AppendOptions{Flags: []imap.Flag{imap.FlagSeen}, Time: sent})
 	for block := range slices.Chunk(mail, blockSize) {
 		if _, err := w.Write(block); err != nil {
 			return err
 		}
-		l.alive()
+		c.resetWatchdog()
 	}
+
 	if err := w.Close(); err != nil {
 		return err
 	}
+
 	_, err := w.Wait()
 	return err
 }

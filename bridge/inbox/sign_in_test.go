@@ -27,6 +27,7 @@ func TestLoginCommand(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		heard := make(chan string)
 		go func() {
 			defer close(heard)
@@ -35,6 +36,7 @@ func TestLoginCommand(t *testing.T) {
 				return
 			}
 			defer func() { _ = c.Close() }()
+
 			fmt.Fprintf(c, "* OK [CAPABILITY %s] ready\r\n", offer)
 			line, err := bufio.NewReader(c).ReadString('\n')
 			if tag, command, ok := strings.Cut(strings.TrimSpace(line), " "); ok && err == nil {
@@ -42,14 +44,21 @@ func TestLoginCommand(t *testing.T) {
 				heard <- command
 			}
 		}()
-		m := NewMailbox(IMAPConfig{Server: mailserver.Server{Address: l.Addr().String(), TLS: "none", Auth: func(_ context.Context, offers func(string) bool) (sasl.Client, error) {
-			return oauth.Password("desk", "deskpw", offers)
-		}}}, nil)
+
+		m := NewMailbox(IMAPConfig{Server: mailserver.Server{
+			Address: l.Addr().String(),
+			TLS:     "none",
+			Auth: func(_ context.Context, offers func(string) bool) (sasl.Client, error) {
+				return oauth.Password("desk", "deskpw", offers)
+			},
+		}}, nil)
+
 		tried := make(chan error, 1)
 		go func() {
 			_, err := m.dial(t.Context())
 			tried <- err
 		}()
+
 		if got := <-heard; got != want {
 			t.Errorf("%s: the desk says %s", offer, got)
 		}

@@ -19,52 +19,60 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// The limits of the listener. go-smtp sets one deadline for a command with all that belongs to it, so a whole mail has to
-// arrive within serveTime. Lines are longer than RFC 5321 allows in many a mail that people wrote.
+// Listener limits. go-smtp sets one deadline per command, so a whole message must arrive within
+// readTimeout. maxLine is generous because real email often exceeds the limit of RFC 5321.
 const (
-	serveTime     = 10 * time.Minute
-	commitTime    = 3 * time.Minute
+	readTimeout   = 10 * time.Minute
+	commitTimeout = 3 * time.Minute
 	maxLine       = 1 << 20
 	maxRecipients = 50
 	maxSessions   = 100
 )
 
-// Listener takes mails in over SMTP or LMTP. It is no relay: it knows the desk's own addresses only.
+// Listener receives email over SMTP or LMTP. It accepts only the desk's addresses and never relays.
 type Listener struct {
-	TLS *tls.Config // offered by STARTTLS; nil = it isn't
+	TLS *tls.Config // enables STARTTLS if not nil
 
 	inbox  *Inbox
 	lmtp   bool
 	quotas sourceQuotas
-	peer   func(net.Addr) netip.Addr // tests come from elsewhere
+	peer   func(net.Addr) netip.Addr // overridden in tests
 }
 
-// NewListener makes a listener; lmtp speaks RFC 2033, as a mail server in front of it may want.
+// NewListener returns a Listener for SMTP or, if lmtp is set, LMTP (RFC 2033).
 func NewListener(d *Inbox, lmtp bool) *Listener {
 	return &Listener{inbox: d, lmtp: lmtp, quotas: newSourceQuotas(), peer: peerOf}
 }
 
-// peerOf is the address that a connection comes from.
+// peerOf returns the IP address of a.
 func peerOf(a net.Addr) netip.Addr {
-	from, _ := netip.ParseAddrPort(a.String()) // the zero address if it is none of IP
+	from, _ := netip.ParseAddrPort(a.String()) // zero for non-IP addresses
 	return from.Addr().Unmap()
 }
 
-// Run serves until ctx ends, and closes l.
+// Run serves until ctx is cancelled, and closes socket.
 func (l *Listener) Run(ctx context.Context, socket net.Listener) error {
 	s := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) {
 		return &session{l: l, ctx: ctx, conn: c}, nil
 	}))
-	s.Domain, s.LMTP, s.TLSConfig = l.inbox.cfg.Domain, l.lmtp, l.TLS
-	s.MaxMessageBytes, s.MaxLineLength, s.MaxRecipients = l.inbox.cfg.MaxSize, maxLine, maxRecipients
-	s.ReadTimeout, s.WriteTimeout = serveTime, time.Minute
-	s.EnableSMTPUTF8, s.EnableBINARYMIME = true, true
+
+	s.Domain = l.inbox.cfg.Domain
+	s.LMTP = l.lmtp
+	s.TLSConfig = l.TLS
+	s.MaxMessageBytes = l.inbox.cfg.MaxSize
+	s.MaxLineLength = maxLine
+	s.MaxRecipients = maxRecipients
+	s.ReadTimeout = readTimeout
+	s.WriteTimeout = time.Minute
+	s.EnableSMTPUTF8 = true
+	s.EnableBINARYMIME = true
 	s.ErrorLog = smtpLog{l.inbox.cfg.Log}
 	limited := newLimitedListener(socket, maxSessions)
 	defer context.AfterFunc(ctx, func() {
-		_ = s.Close() // ends the sessions too: what they had not committed is offered again
+		_ = s.Close() // also ends sessions; clients retry uncommitted messages
 		_ = limited.Close()
 	})()
+
 	err := s.Serve(limited)
 	limited.wait()
 	if ctx.Err() != nil {
@@ -86,7 +94,7 @@ type session struct {
 	deferred bool          // the client has exceeded its quota
 }
 
-// recipient is one address of ours that a mail is for.
+// recipient is an accepted RCPT address and its department.
 type recipient struct{ addr, department string }
 
 func (s *session) Reset() { s.from, s.to = "", nil }
@@ -114,41 +122,45 @@ func (s *session) Rcpt(to string, _ *smtp.RcptOptions) error {
 	if !ok {
 		return reply(550, 5, 7, 1, "this server takes mail for "+d.cfg.Domain+" only")
 	}
+
 	own, departments, err := d.readOwn(s.ctx)
 	if err != nil {
-		return later()
+		return tempFailure()
 	}
-	id, ok := departments.named(a, own.Keys, to)
+
+	id, ok := departments.forAddress(a, own.Keys, to)
 	if !ok {
 		return reply(550, 5, 1, 1, "there is no such department here")
 	}
+
 	s.to = append(s.to, recipient{to, id})
 	return nil
 }
 
-// Data is SMTP: one answer for all recipients, so only when all are done. What was done already when one fails is known
-// the next time.
+// Data handles SMTP DATA, which has one reply for all recipients. If any delivery fails, the client
+// retries, and the successful ones are deduplicated.
 func (s *session) Data(r io.Reader) error {
-	outcomes, err := s.take(r)
+	outcomes, err := s.receive(r)
 	return cmp.Or(append(outcomes, err)...)
 }
 
-// LMTPData answers for each recipient by itself (RFC 2033 §4.2).
+// LMTPData replies separately for each recipient (RFC 2033 §4.2).
 func (s *session) LMTPData(r io.Reader, status smtp.StatusCollector) error {
-	outcomes, err := s.take(r)
+	outcomes, err := s.receive(r)
 	for i, outcome := range outcomes {
 		status.SetStatus(s.to[i].addr, outcome)
 	}
 	return err
 }
 
-// take reads a mail and commits it once for each department. It returns what became of it for each recipient.
-func (s *session) take(r io.Reader) (outcomes []error, err error) {
+// receive reads a message, commits it once per department, and returns one result per recipient.
+func (s *session) receive(r io.Reader) (outcomes []error, err error) {
 	sp, err := s.readData(r)
 	if err != nil {
 		return nil, err
 	}
 	defer sp.close()
+
 	done := map[string]error{}
 	for _, to := range s.to {
 		if _, ok := done[to.department]; !ok {
@@ -159,39 +171,42 @@ func (s *session) take(r io.Reader) (outcomes []error, err error) {
 	return outcomes, nil
 }
 
-// readData reads a mail to disk. Its trace lines name the recipients of all departments: the tokens are the desk's own.
+// readData spools a message. Its trace fields list the recipients of all departments, since any
+// tokens in them belong to this desk.
 func (s *session) readData(r io.Reader) (*spool, error) {
 	var all []string
 	for _, to := range s.to {
 		all = append(all, to.addr)
 	}
+
 	d := s.l.inbox
 	lines := &lineEndReader{r: r}
 	var in io.Reader = lines
-	if _, chunks := r.(*io.PipeReader); chunks { // what go-smtp passes on for BDAT
+	if _, chunks := r.(*io.PipeReader); chunks { // go-smtp passes a pipe for BDAT
 		in = newCRLFReader(r)
 	}
 	if s.quota != nil {
 		in = &meteredReader{r: in, bucket: s.quota, now: d.cfg.Now}
 	}
 
-	sp, err := d.newSpool(trace(Envelope{Mailbox: s.l.protocol(), From: &s.from, To: all}, d.cfg.Domain, d.cfg.Now()), in)
+	envelope := Envelope{Mailbox: s.l.protocol(), From: &s.from, To: all}
+	sp, err := d.newSpool(trace(envelope, d.cfg.Domain, d.cfg.Now()), in)
 	switch {
 	case lines.bare:
 		if sp != nil {
 			sp.close()
 		}
-		return nil, reply(554, 5, 6, 0, "lines end with CR LF; this mail has others") // what looks like two mails to one server is one to the next
+		return nil, reply(554, 5, 6, 0, "lines end with CR LF; this mail has others") // prevents SMTP smuggling
 	case errors.Is(err, smtp.ErrDataTooLarge):
 		return nil, smtp.ErrDataTooLarge
 	case errors.Is(err, smtp.ErrTooLongLine):
 		return nil, reply(554, 5, 6, 0, "a line of the mail is too long")
 	case err != nil:
 		d.cfg.Log.Debug("a mail broke off", "err", err)
-		return nil, later()
+		return nil, tempFailure()
 	}
-	if !s.l.lmtp { // LMTP is spoken by a server in front
-		sp.put(d.checkSender(s.ctx, arrival{s.l.peer(s.conn.Conn().RemoteAddr()), s.conn.Hostname(), s.from}, sp))
+	if !s.l.lmtp { // an LMTP client is always our own relay
+		sp.prepend(d.checkSender(s.ctx, arrival{s.l.peer(s.conn.Conn().RemoteAddr()), s.conn.Hostname(), s.from}, sp))
 	}
 	return sp, nil
 }
@@ -205,31 +220,37 @@ func (l *Listener) protocol() string {
 
 // deliver commits the mail for one department.
 func (s *session) deliver(sp *spool, department string) error {
-	ctx, cancel := context.WithTimeout(s.ctx, commitTime)
+	ctx, cancel := context.WithTimeout(s.ctx, commitTimeout)
 	defer cancel()
+
 	d := s.l.inbox
-	_, err := d.receiveSpooled(ctx, Envelope{Mailbox: s.l.protocol(), Department: department, Received: d.cfg.Now()}, sp)
+	_, err := d.receiveSpooled(ctx, Envelope{
+		Mailbox:    s.l.protocol(),
+		Department: department,
+		Received:   d.cfg.Now(),
+	}, sp)
+
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(err, ErrLoop):
 		return reply(554, 5, 4, 6, "the mail goes round")
 	}
+
 	d.cfg.Log.Warn("a mail was not taken; its sender offers it again", "err", err)
-	return later()
+	return tempFailure()
 }
 
-func later() error { return reply(451, 4, 3, 0, "not now; try again later") }
+func tempFailure() error { return reply(451, 4, 3, 0, "not now; try again later") }
 
 func reply(code, a, b, c int, text string) *smtp.SMTPError {
 	return &smtp.SMTPError{Code: code, EnhancedCode: smtp.EnhancedCode{a, b, c}, Message: text}
 }
 
-// lineEndReader notices LF without CR and CR without LF (RFC 5321 §2.3.8). Servers that take them for line ends see other
-// mails in the same bytes.
+// lineEndReader detects bare CR and LF (RFC 5321 §2.3.8), which enable SMTP smuggling.
 type lineEndReader struct {
 	r    io.Reader
-	cr   bool // the last byte was one
+	cr   bool // the previous byte was CR
 	bare bool
 }
 
@@ -242,7 +263,7 @@ func (s *lineEndReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// smtpLog passes what go-smtp says on to the log, for those who look for it.
+// smtpLog forwards go-smtp's log output at debug level.
 type smtpLog struct{ log *slog.Logger }
 
 func (q smtpLog) Printf(format string, v ...any) { q.Println(fmt.Sprintf(format, v...)) }

@@ -12,15 +12,16 @@ import (
 	"golang.org/x/net/netutil"
 )
 
-// silence is how long a connection may say nothing at all. A mail server speaks as soon as it was greeted.
-const silence = 30 * time.Second
+// firstCommandTimeout is how long a new client may stay silent. Real MTAs respond to the greeting
+// immediately.
+const firstCommandTimeout = 30 * time.Second
 
-// limitedListener accepts no more than so many connections at a time; the next ones wait. One network has a quarter of them,
-// so that it can't keep others out; more of it are told to come later. Close ends those that are open as well: go-smtp knows a
-// connection only some time after it was accepted.
+// limitedListener limits concurrent connections. One network may use a quarter of the slots, so
+// that it cannot starve others, and gets a 421 beyond that. Close also closes open connections,
+// because go-smtp registers them only some time after Accept.
 type limitedListener struct {
 	net.Listener
-	share int // of one network
+	maxPerNetwork int
 
 	mu       sync.Mutex
 	closed   bool
@@ -30,10 +31,15 @@ type limitedListener struct {
 }
 
 func newLimitedListener(l net.Listener, n int) *limitedListener {
-	return &limitedListener{Listener: netutil.LimitListener(l, n), share: max(1, n/4), open: map[*slotConn]bool{}, networks: map[netip.Prefix]int{}}
+	return &limitedListener{
+		Listener:      netutil.LimitListener(l, n),
+		maxPerNetwork: max(1, n/4),
+		open:          map[*slotConn]bool{},
+		networks:      map[netip.Prefix]int{},
+	}
 }
 
-// Accept waits for a free place first.
+// Accept blocks until a slot is free and a client is admitted.
 func (l *limitedListener) Accept() (net.Conn, error) {
 	for {
 		c, err := l.Listener.Accept()
@@ -47,19 +53,22 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 	}
 }
 
-// admit gives a connection the place that was kept for it; nil if its network has its share, or the listener is closed.
+// admit registers a connection. It returns nil if its network is at the limit or the listener is
+// closed.
 func (l *limitedListener) admit(c net.Conn) *slotConn {
-	s := &slotConn{Conn: c, l: l, network: networkOf(peerOf(c.RemoteAddr())), silentUntil: time.Now().Add(silence)}
+	s := &slotConn{Conn: c, l: l, network: networkOf(peerOf(c.RemoteAddr())), firstDeadline: time.Now().Add(firstCommandTimeout)}
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	switch {
 	case l.closed:
 		return nil
-	case l.networks[s.network] >= l.share:
+	case l.networks[s.network] >= l.maxPerNetwork:
 		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // so short a line fits into the socket's buffer
 		_, _ = io.WriteString(c, "421 4.7.0 Too many connections from your network, please come back later\r\n")
 		return nil
 	}
+
 	l.open[s] = true
 	l.networks[s.network]++
 	l.wg.Add(1)
@@ -76,40 +85,40 @@ func networkOf(a netip.Addr) netip.Prefix {
 	return p
 }
 
-// Close closes everything.
+// Close closes the listener and all open connections.
 func (l *limitedListener) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.closed = true
 	for c := range l.open {
-		_ = c.Conn.Close() // its session sees that and closes it properly
+		_ = c.Conn.Close() // the session then fails and releases the slot
 	}
 	return l.Listener.Close()
 }
 
 func (l *limitedListener) wait() { l.wg.Wait() }
 
-// slotConn is a connection that holds a place. Its methods are called by one goroutine, but for Close.
+// slotConn is a connection that occupies a slot. Only Close is safe for concurrent use.
 type slotConn struct {
 	net.Conn
-	l           *limitedListener
-	network     netip.Prefix
-	silentUntil time.Time // zero once it has said something
+	l             *limitedListener
+	network       netip.Prefix
+	firstDeadline time.Time // zero once data has arrived
 }
 
-// Read ends the time in which the connection has to say something.
+// Read lifts the first-command deadline once data arrives.
 func (c *slotConn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if n > 0 {
-		c.silentUntil = time.Time{}
+		c.firstDeadline = time.Time{}
 	}
 	return n, err
 }
 
-// SetReadDeadline gives a connection that has said nothing yet no more time than silence.
+// SetReadDeadline caps t at the first-command deadline, if that still applies.
 func (c *slotConn) SetReadDeadline(t time.Time) error {
-	if !c.silentUntil.IsZero() && t.After(c.silentUntil) {
-		t = c.silentUntil
+	if !c.firstDeadline.IsZero() && t.After(c.firstDeadline) {
+		t = c.firstDeadline
 	}
 	return c.Conn.SetReadDeadline(t)
 }
@@ -117,12 +126,15 @@ func (c *slotConn) SetReadDeadline(t time.Time) error {
 func (c *slotConn) Close() error {
 	c.l.mu.Lock()
 	defer c.l.mu.Unlock()
+
 	if c.l.open[c] {
 		delete(c.l.open, c)
-		if c.l.networks[c.network]--; c.l.networks[c.network] == 0 {
+		c.l.networks[c.network]--
+		if c.l.networks[c.network] == 0 {
 			delete(c.l.networks, c.network)
 		}
 		defer c.l.wg.Done()
 	}
+
 	return c.Conn.Close()
 }

@@ -62,10 +62,10 @@ func (s *session) admit() bool {
 	}
 
 	if d.cfg.DNS != nil {
-		ctx, cancel := context.WithTimeout(s.ctx, checkTime)
+		ctx, cancel := context.WithTimeout(s.ctx, dnsTimeout)
 		defer cancel()
 
-		if own, err := d.ownServer(ctx, peer); err == nil && own {
+		if own, err := d.isOwnRelay(ctx, peer); err == nil && own {
 			s.relay = true
 			s.quota = nil
 			return true

@@ -44,7 +44,7 @@ func TestSourceQuota(t *testing.T) {
 			k.say(mailFrom, "250")
 			k.say("RCPT TO:<help@desk.test>", "250")
 			k.mail(strings.Repeat(strings.Repeat("x", 1023)+"\n", bytesPerToken/1024) + "\r\n")
-			k.hear("554")
+			k.expect("554")
 
 			k = connectAs(tc.second)
 			k.say(mailFrom, tc.want)

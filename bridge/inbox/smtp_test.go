@@ -17,8 +17,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// listening starts the listener; the returned function ends it and says what Run answered.
-func (r *rig) listening(lmtp bool) (addr string, end func() error) {
+// startListener starts the listener. The returned function stops it and returns Run's error.
+func (r *rig) startListener(lmtp bool) (addr string, end func() error) {
 	r.t.Helper()
 	return r.serving(NewListener(r.inbox, lmtp))
 }
@@ -29,23 +29,27 @@ func (r *rig) serving(s *Listener) (addr string, end func() error) {
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithCancel(r.t.Context())
 	done := make(chan error, 1)
 	go func() { done <- s.Run(ctx, l) }()
 	var err2 error
 	ended := false
+
 	end = func() error {
 		if !ended {
 			cancel()
-			err2, ended = <-done, true
+			err2 = <-done
+			ended = true
 		}
 		return err2
 	}
+
 	r.t.Cleanup(func() { _ = end() })
 	return l.Addr().String(), end
 }
 
-// client says lines and hears answers.
+// client is a line-based SMTP client.
 type client struct {
 	t *testing.T
 	c net.Conn
@@ -58,14 +62,15 @@ func dialTest(t *testing.T, addr string) *client {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = c.Close() })
 	k := &client{t, c, bufio.NewReader(c)}
-	k.hear("220")
+	k.expect("220")
 	return k
 }
 
-// hear reads one answer, all its lines, and wants it to begin so.
-func (k *client) hear(want string) {
+// expect reads a complete reply and checks its prefix.
+func (k *client) expect(want string) {
 	k.t.Helper()
 	for {
 		line, err := k.r.ReadString('\n')
@@ -78,6 +83,7 @@ func (k *client) hear(want string) {
 		if !strings.HasPrefix(line, want) {
 			k.t.Fatalf("want %s, got %s", want, line)
 		}
+
 		return
 	}
 }
@@ -87,7 +93,7 @@ func (k *client) say(line, want string) {
 	if _, err := fmt.Fprintf(k.c, "%s\r\n", line); err != nil {
 		k.t.Fatal(err)
 	}
-	k.hear(want)
+	k.expect(want)
 }
 
 func (k *client) mail(text string) {
@@ -100,10 +106,11 @@ func (k *client) mail(text string) {
 
 func TestListenerTakesItsOwnMailOnly(t *testing.T) {
 	r := newRig(t)
-	addr, _ := r.listening(false)
+	addr, _ := r.startListener(false)
 	k := dialTest(t, addr)
 	k.say("EHLO mx.patron.test", "250")
 	k.say("MAIL FROM:<alice@patron.test>", "250")
+
 	for to, want := range map[string]string{
 		"help@desk.test":                                  "250",
 		"HELP@Desk.Test":                                  "250",
@@ -128,15 +135,17 @@ func TestListenerTakesItsOwnMailOnly(t *testing.T) {
 	} {
 		k.say("RCPT TO:<"+to+">", want)
 	}
+
 	k.mail(letter("1", "Hello"))
-	k.hear("250")
+	k.expect("250")
 	if n := len(r.desk.Tickets()); n != 1 {
 		t.Errorf("%d tickets, want 1: a mail to two departments is one question", n)
 	}
+
 	k.say("MAIL FROM:<>", "250")
 	k.say("RCPT TO:<help@desk.test>", "250")
 	k.mail(letter("2", "I am away"))
-	k.hear("250")
+	k.expect("250")
 	all := r.desk.Tickets()
 	if e := r.desk.Entries(all[len(all)-1].Number); len(e) != 1 || !e[0].Auto {
 		t.Errorf("a mail of the null sender became %+v, want a program's, not acknowledged", e)
@@ -154,21 +163,22 @@ func TestListenerRefuses(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
 			r.inbox.cfg.MaxSize = 10000
-			addr, _ := r.listening(false)
+			addr, _ := r.startListener(false)
 			k := dialTest(t, addr)
 			k.say("HELO x", "250")
 			k.say("MAIL FROM:<a@b.example>", "250")
 			k.say("RCPT TO:<help@desk.test>", "250")
 			k.mail(tc.mail)
-			k.hear(tc.want)
+			k.expect(tc.want)
 			k.say("NOOP", "250")
 			if n := len(r.desk.Tickets()); n != 0 {
 				t.Errorf("%d tickets", n)
 			}
 		})
 	}
+
 	r := newRig(t)
-	addr, _ := r.listening(false)
+	addr, _ := r.startListener(false)
 	k := dialTest(t, addr)
 	k.say("EHLO x", "250")
 	k.say("MAIL FROM:<a@b.example> SIZE=99999999", "552")
@@ -179,15 +189,16 @@ func TestListenerRefuses(t *testing.T) {
 // TestListenerAnswersAfterTheCommit: 250 is a promise.
 func TestListenerAnswersAfterTheCommit(t *testing.T) {
 	r := newRig(t)
-	addr, _ := r.listening(false)
+	addr, _ := r.startListener(false)
 	send := func(want string) {
 		k := dialTest(t, addr)
 		k.say("HELO x", "250")
 		k.say("MAIL FROM:<alice@patron.test>", "250")
 		k.say("RCPT TO:<help@desk.test>", "250")
 		k.mail(letter("1", "x"))
-		k.hear(want)
+		k.expect(want)
 	}
+
 	r.desk.Before(func(desk.Command) error { return &desk.Error{Code: desk.NoQuorum} })
 	send("451")
 	r.desk.Before(nil)
@@ -202,28 +213,30 @@ func TestListenerAnswersAfterTheCommit(t *testing.T) {
 
 func TestLMTPAnswersForEachRecipient(t *testing.T) {
 	r := newRig(t)
-	addr, _ := r.listening(true)
+	addr, _ := r.startListener(true)
 	k := dialTest(t, addr)
 	k.say("LHLO mx", "250")
 	k.say("MAIL FROM:<alice@patron.test>", "250")
 	for _, to := range []string{"help@desk.test", "digital@desk.test", "reference@desk.test"} {
 		k.say("RCPT TO:<"+to+">", "250")
 	}
+
 	r.desk.Before(func(c desk.Command) error {
 		if x, ok := c.(*desk.IngestMail); ok && x.Department == "digital" {
 			return &desk.Error{Code: desk.NoQuorum}
 		}
 		return nil
 	})
+
 	k.mail(letter("1", "x"))
-	k.hear("250")
-	k.hear("451")
-	k.hear("250")
+	k.expect("250")
+	k.expect("451")
+	k.expect("250")
 }
 
 func TestListenerEnds(t *testing.T) {
 	r := newRig(t)
-	addr, end := r.listening(false)
+	addr, end := r.startListener(false)
 	k := dialTest(t, addr)
 	k.say("HELO x", "250")
 	k.say("MAIL FROM:<a@b.example>", "250")
@@ -232,22 +245,26 @@ func TestListenerEnds(t *testing.T) {
 	if err := end(); err != nil { // with a mail half way in
 		t.Error(err)
 	}
+
 	if _, err := k.r.ReadString('\n'); err == nil {
 		if _, err := k.r.ReadString('\n'); err == nil {
 			t.Error("the connection lives on")
 		}
 	}
+
 	if _, err := net.Dial("tcp", addr); err == nil {
 		t.Error("it still listens")
 	}
 }
 
-// TestConnectionsAreLimited: a network has its share, further ones of it are told to come later, and others get in.
+// TestConnectionsAreLimited: a network has its share, further ones of it are told to come later,
+// and others get in.
 func TestConnectionsAreLimited(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	lim := newLimitedListener(l, 4)
 	dial := func(from string) net.Conn {
 		c, err := (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}).DialContext(t.Context(), "tcp", l.Addr().String())
@@ -257,6 +274,7 @@ func TestConnectionsAreLimited(t *testing.T) {
 		t.Cleanup(func() { _ = c.Close() })
 		return c
 	}
+
 	accept := func() net.Conn {
 		c, err := lim.Accept()
 		if err != nil {
@@ -264,6 +282,7 @@ func TestConnectionsAreLimited(t *testing.T) {
 		}
 		return c
 	}
+
 	dial("127.0.0.1")
 	one := accept()
 	refused := dial("127.0.0.2") // of the same /24
@@ -275,6 +294,7 @@ func TestConnectionsAreLimited(t *testing.T) {
 	if line, err := bufio.NewReader(refused).ReadString('\n'); err != nil || !strings.HasPrefix(line, "421 4.7.0 ") {
 		t.Errorf("too many of a network read %q, %v", line, err)
 	}
+
 	_ = one.Close()
 	_ = one.Close()
 	dial("127.0.0.3")
@@ -284,6 +304,7 @@ func TestConnectionsAreLimited(t *testing.T) {
 	if _, err := again.Read(make([]byte, 1)); err == nil {
 		t.Error("Close leaves a connection open")
 	}
+
 	_ = again.Close()
 	_ = other.Close()
 	lim.wait()

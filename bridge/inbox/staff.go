@@ -15,81 +15,101 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// staffMail is a mail that came to an address which one member of staff got for one ticket.
+// staffMail is a staff member's reply to a ticket notification.
 type staffMail struct {
 	desk.IngestStaffMail
-	reply mail.StaffReply
-	files []int // that go to the patron, by their places in the mail
-	all   []mail.Attachment
+	reply       mail.StaffReply
+	files       []int // indexes of the attachments to send to the patron
+	attachments []mail.Attachment
 }
 
-// readStaffMail reads a mail as a member of staff's. It returns nil for any other mail, and for reports on mails of ours.
-func (d *Inbox) readStaffMail(m *mail.Message, v mail.Verdict, w writer, own mail.Own) *staffMail {
+// readStaffMail parses m as a staff reply. It returns nil if m has no staff token or is a delivery
+// report.
+func (ib *Inbox) readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, own mail.Own) *staffMail {
 	tokens := mail.Tokens(m, own.Keys)
 	i := slices.IndexFunc(tokens, func(t mail.Token) bool { return t.Staff != 0 })
 	if i < 0 || !v.Ordinary() {
 		return nil
 	}
-	x := &staffMail{reply: m.StaffReply(tokens[i].Ticket, own), all: m.Attachments}
-	x.Ticket, x.Number, x.Note = tokens[i].Ticket, tokens[i].Staff, x.reply.Note
+
+	x := &staffMail{reply: m.StaffReply(tokens[i].Ticket, own), attachments: m.Attachments}
+	x.Ticket = tokens[i].Ticket
+	x.Number = tokens[i].Staff
+	x.Note = x.reply.Note
+
 	for _, id := range m.InReplyTo {
-		if _, ours := own.Keys.ParseStaffMessageID(id); ours && len(x.Answers) < mostAnswered {
+		if _, ours := own.Keys.ParseStaffMessageID(id); ours && len(x.Answers) < maxInReplyTo {
 			x.Answers = append(x.Answers, id)
 		}
 	}
-	// A web form's mail is taken for that of the person in Reply-To, whom nobody has vouched for. What came over a list is no answer to a patron.
-	x.Proven = !w.through && !w.human && mail.DMARCPassed(m, d.trust())
+
+	// Form submissions are attributed to the unauthenticated Reply-To address, and list posts are
+	// not replies to a patron, so neither counts as proven.
+	x.Proven = !w.relayed && !w.human && mail.DMARCPassed(m, ib.trust())
 	if x.reply.Mixed {
 		x.Wrong = desk.NotSentQuote
 	}
 	if x.Wrong == "" && x.Proven && !x.Note && v.Kind == desk.MailHuman {
 		x.chooseFiles()
 	}
+
 	return x
 }
 
-// mostAnswered is how many mails of the desk a mail may answer at once.
-const mostAnswered = 5
+// maxInReplyTo limits how many notifications one reply can refer to.
+const maxInReplyTo = 5
 
-// sealTypes are signatures of a mail itself.
-var sealTypes = []string{"application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature"}
+// signatureTypes are the media types of S/MIME and PGP signatures.
+var signatureTypes = []string{"application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature"}
 
-// chooseFiles finds the files that were attached for the patron. Pictures go along where the answer shows them; those of a signature
-// don't. Of Outlook's winmail.dat the files go that it holds.
+// chooseFiles selects the attachments to send to the patron. Inline images are included only if the
+// reply text shows them, which excludes signature logos. winmail.dat is replaced by its contents.
 func (x *staffMail) chooseFiles() {
 	var size int64
-	packed := func(place int) bool { // what was in there has the place + 1
-		return strings.HasSuffix(x.all[place].Type, "ms-tnef") || strings.EqualFold(x.all[place].Name, "winmail.dat")
+	isTNEF := func(index int) bool { // Attachment.In is the container's index + 1
+		return strings.HasSuffix(x.attachments[index].Type, "ms-tnef") || strings.EqualFold(x.attachments[index].Name, "winmail.dat")
 	}
-	for i, a := range x.all {
+
+	for i, a := range x.attachments {
 		switch {
-		case a.Inline && !strings.Contains(x.reply.Text, "[picture: "+a.Name+"]"), slices.Contains(sealTypes, a.Type),
-			a.In == 0 && packed(i) && slices.ContainsFunc(x.all, func(o mail.Attachment) bool { return o.In == i+1 }),
-			a.In != 0 && !packed(a.In-1):
+		case a.Inline && !strings.Contains(x.reply.Text, "[picture: "+a.Name+"]"), slices.Contains(signatureTypes, a.Type),
+			a.In == 0 && isTNEF(i) && slices.ContainsFunc(x.attachments, func(o mail.Attachment) bool { return o.In == i+1 }),
+			a.In != 0 && !isTNEF(a.In-1):
 			continue
 		}
 		size += a.Size
 		x.files = append(x.files, i)
 	}
+
 	if len(x.files) > desk.MaxAttachedFiles || size > desk.MaxAttachedBytes {
-		x.files, x.Wrong = nil, desk.NotSentFiles
+		x.files = nil
+		x.Wrong = desk.NotSentFiles
 	}
 }
 
 // storeFiles puts the files that go to the patron on a majority of the nodes.
-func (d *Inbox) storeFiles(ctx context.Context, x *staffMail, s *spool) error {
+func (ib *Inbox) storeFiles(ctx context.Context, x *staffMail, s *spool) error {
 	open := func() (io.ReadCloser, error) { return io.NopCloser(s.reader()), nil }
 	for _, i := range x.files {
 		var data bytes.Buffer
 		if err := mail.Extract(ctx, open, i, &data); err != nil {
 			return fmt.Errorf("read a file of an answer: %w", err)
 		}
+
 		size := int64(data.Len())
-		hash, _, err := d.blobs.Put(ctx, &data, size)
+		hash, _, err := ib.blobs.Put(ctx, &data, size)
 		if err != nil {
 			return fmt.Errorf("keep a file of an answer: %w", err)
 		}
-		x.Files = append(x.Files, desk.StaffFile{ID: rand.Text(), Hash: hash, Name: x.all[i].Name, Type: x.all[i].Type, Size: uint64(size)})
+
+		x.Files = append(x.Files, desk.StaffFile{
+			ID:   rand.Text(),
+			Hash: hash,
+			Name: x.attachments[i].Name,
+			Type: x.attachments[i].Type,
+			Size: uint64(size),
+		})
 	}
+
 	return nil
 }

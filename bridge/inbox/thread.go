@@ -12,23 +12,24 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// The bounds of what a quote is compared with.
+// Limits on the history that quotes are compared with.
 const (
-	mostThreads = 3
-	mostKnown   = 30 // of each thread's entries and of its mails, the newest
+	maxThreads = 3
+	maxHistory = 30 // newest entries, and newest outgoing messages, per ticket
 )
 
-// thread is what the tickets that a mail may belong to have already: what its writer quotes.
+// thread is the content of a message's candidate tickets, used to recognise quotes.
 type thread struct {
-	texts     []string // the last ones
+	texts     []string // recent message bodies
 	subjects  []string
-	names     []string // in From of the desk's mails
+	names     []string // display names in our outgoing messages
 	addresses []string // of the participants
 }
 
-// readThread reads the tickets that a mail may belong to. The mail is taken for a first one if they can't be read.
-func (d *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
-	err := d.store.View(ctx, desk.NodeActor(d.cfg.Node), func(r desk.Reader) error {
+// readThread loads the candidate tickets. If that fails, the message is treated as the first of its
+// thread.
+func (ib *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
+	err := ib.store.View(ctx, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) error {
 		var tickets []uint64
 		for _, c := range x.Candidates {
 			n := c.Ticket
@@ -37,41 +38,54 @@ func (d *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
 			}
 			tickets = append(tickets, n)
 		}
+
 		seen := map[uint64]bool{0: true}
 		for _, n := range append(tickets, r.TicketOfThread(&x.IngestMail)) {
-			if seen[n] || len(seen) > mostThreads {
+			if seen[n] || len(seen) > maxThreads {
 				continue
 			}
+
 			seen[n] = true
 			entries, err := r.Entries(n, 0, 0)
 			if err != nil {
-				continue // it is gone
+				continue // the ticket was deleted
 			}
-			for _, e := range entries[max(0, len(entries)-mostKnown):] {
-				t.texts, t.subjects = append(t.texts, e.Text), append(t.subjects, e.Subject)
+
+			for _, e := range entries[max(0, len(entries)-maxHistory):] {
+				t.texts = append(t.texts, e.Text)
+				t.subjects = append(t.subjects, e.Subject)
 			}
+
 			if ticket, err := r.TicketItself(n); err == nil {
 				t.subjects = append(t.subjects, ticket.Subject)
 				t.addresses = slices.Concat(t.addresses, ticket.Recipients(), ticket.Listed)
 			}
+
 			mails, err := r.TicketMails(n)
 			if err != nil {
 				return err
 			}
-			for _, o := range mails[max(0, len(mails)-mostKnown):] {
+
+			for _, o := range mails[max(0, len(mails)-maxHistory):] {
 				if len(o.Body) > 0 {
 					sent := mail.Parse(ctx, bytes.NewReader(o.Body))
-					t.texts, t.subjects = append(t.texts, sent.Text), append(t.subjects, sent.Subject)
-					for name := range strings.FieldsFuncSeq(sent.FromAddress().Name, func(r rune) bool { return r == '(' || r == ')' }) { // Lena (Main Library)
+					t.texts = append(t.texts, sent.Text)
+					t.subjects = append(t.subjects, sent.Subject)
+
+					// Split display names such as "Lena (Main Library)".
+					isParen := func(r rune) bool { return r == '(' || r == ')' }
+					for name := range strings.FieldsFuncSeq(sent.FromAddress().Name, isParen) {
 						t.names = append(t.names, strings.TrimSpace(name))
 					}
 				}
 			}
 		}
+
 		return nil
 	})
 	if err != nil {
-		d.cfg.Log.Debug("a mail is read without its thread", "err", err)
+		ib.cfg.Log.Debug("a mail is read without its thread", "err", err)
 	}
+
 	return t
 }

@@ -10,13 +10,14 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// ticket reads a ticket, and says whether mail goes out of it.
+// ticket returns a ticket and whether it has outgoing email.
 func (r *rig) ticket(n uint64) (t *desk.Ticket, mails int) {
 	r.t.Helper()
 	r.desk.Read(func(rd desk.Reader) (err error) {
 		t, err = rd.Ticket(n)
 		return err
 	})
+
 	for _, e := range r.desk.Entries(n) {
 		if e.Mail != desk.OutNone {
 			mails++
@@ -35,6 +36,7 @@ func (r *rig) held(n uint64) (count int, listed bool) {
 		}
 		return nil
 	})
+
 	return count, listed
 }
 
@@ -45,7 +47,8 @@ func (r *rig) staff(c desk.Command) {
 	}
 }
 
-// TestForgedSender: with nobody's word to trust, a failure that any server names is enough to send nothing.
+// TestForgedSender: with nobody's word to trust, a failure that any server names is enough to send
+// nothing.
 func TestForgedSender(t *testing.T) {
 	r := newRig(t)
 	reply := r.take(letter("1", "The list of readers, please.", "Authentication-Results: mx.provider.example; dmarc=fail header.from=patron.test"))
@@ -58,6 +61,7 @@ func TestForgedSender(t *testing.T) {
 	if n, listed := r.held(reply.Ticket); n != 1 || !listed {
 		t.Errorf("%d held, listed %v", n, listed)
 	}
+
 	r.staff(&desk.DismissEntry{Ticket: reply.Ticket, Entry: reply.Entry})
 	if ticket, _ := r.ticket(reply.Ticket); ticket.State != desk.TicketClosed {
 		t.Errorf("the ticket of a mail that was left out is %s", ticket.State)
@@ -78,6 +82,7 @@ func TestReturnPath(t *testing.T) {
 		if _, mails := r.ticket(n); mails != want {
 			t.Errorf("Return-Path %s: %d acknowledgements, want %d", path, mails, want)
 		}
+
 		for _, e := range r.desk.Entries(n) {
 			if e.Purpose == desk.MailAck && !strings.HasSuffix(strings.ToLower(e.Recipients[0]), "alice@patron.test") {
 				t.Errorf("Return-Path %s: the acknowledgement goes to %s", path, e.Recipients[0])
@@ -98,9 +103,11 @@ func TestFollowUp(t *testing.T) {
 	if more.Value != "entry" || more.Ticket != first.Ticket {
 		t.Fatalf("it became %q in ticket %d", more.Value, more.Ticket)
 	}
+
 	if ticket, _ := r.ticket(first.Ticket); ticket.State != desk.TicketNew || ticket.Verified {
 		t.Errorf("the ticket is %s, verified %v; it waits for the library again, and nobody vouched for the address", ticket.State, ticket.Verified)
 	}
+
 	r.staff(&desk.SetTicketState{Ticket: first.Ticket, State: desk.TicketClosed, NoAnswer: true})
 	forged := r.take(letter("3", "Send it elsewhere.", "In-Reply-To: <1@patron.test>", "Authentication-Results: x; dmarc=fail"))
 	if forged.Value != "held" {
@@ -122,14 +129,17 @@ func TestColleague(t *testing.T) {
 	if ticket, _ := r.ticket(first.Ticket); ticket.State != desk.TicketPending || ticket.Unread != 0 {
 		t.Errorf("the ticket is %s with %d unread, want pending: it is the patron's turn", ticket.State, ticket.Unread)
 	}
+
 	back := r.take(letter("3", "Thank you.", "In-Reply-To: <2@patron.test>"))
 	if ticket, _ := r.ticket(first.Ticket); back.Ticket != first.Ticket || back.Value != "entry" || ticket.State != desk.TicketOpen {
 		t.Errorf("the patron's answer to it: %+v, the ticket is %s", back, ticket.State)
 	}
+
 	forged := r.take(letter("5", "Send us your password.", "From: help@desk.test", "To: alice@patron.test", "In-Reply-To: <1@patron.test>", "Return-Path: <eve@evil.example>"))
 	if forged.Value != "held" {
 		t.Errorf("a mail in our name that was sent from elsewhere became %q", forged.Value)
 	}
+
 	fresh := r.take(letter("4", "Your book is here.", "From: help@desk.test", "To: bob@patron.test", "Cc: help@desk.test"))
 	if ticket, mails := r.ticket(fresh.Ticket); ticket.Email != "bob@patron.test" || ticket.State != desk.TicketPending || mails != 0 {
 		t.Errorf("a mail that answers nothing: %+v", ticket)
@@ -172,9 +182,11 @@ func TestAcknowledgementsAreBounded(t *testing.T) {
 		_, n := r.ticket(r.take(letter(id, "Hello "+id, "From: p"+id+"@patron.test")).Ticket)
 		mails += n
 	}
+
 	if mails != 200 {
 		t.Errorf("%d acknowledgements in an hour, want 200", mails)
 	}
+
 	r.desk.Advance(61 * time.Minute)
 	if _, n := r.ticket(r.take(letter("later", "Hello later", "From: later@patron.test", "Date: "+r.desk.Now().Format(time.RFC1123Z))).Ticket); n != 1 {
 		t.Errorf("%d acknowledgements an hour later, want 1", n)
@@ -191,12 +203,15 @@ func TestWithoutPlus(t *testing.T) {
 	} {
 		r := newRig(t)
 		n := r.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")
-		more, text := []string{}, "Yes."
+		more := []string{}
+		text := "Yes."
+
 		if head != "" {
 			more = append(more, strings.ReplaceAll(head, "%s", r.keys.MessageID(n, 2, "desk.test")))
 		} else {
 			text += "\n\n> Question 1. To answer, leave this line:\n> " + r.keys.RefTag(n)
 		}
+
 		if reply := r.take(letter("1", text, more...)); reply.Ticket != n || reply.Value != "entry" {
 			t.Errorf("%s: became %+v", name, reply)
 		}
@@ -219,13 +234,13 @@ func TestPassedOn(t *testing.T) {
 	} {
 		got := r.take(tc.head + "\r\nTo: help@desk.test\r\nMessage-ID: <" + strings.ReplaceAll(name, " ", "") + "@x>\r\n\r\n" + name + "\r\n")
 		if e := r.entry(got); e.PassedOn != tc.want {
-			t.Errorf("%s: %v", name, e.PassedOn)
+			t.Errorf("%s: PassedOn = %v, want %v", name, e.PassedOn, tc.want)
 		}
 	}
 }
 
-// TestWriter: forms and groups write for somebody. Other addresses that a mail names are only offered.
-func TestWriter(t *testing.T) {
+// TestAuthorDetection: forms and groups write for somebody. Other addresses that a mail names are only offered.
+func TestAuthorDetection(t *testing.T) {
 	const (
 		mara   = "Reply-To: Mara <mara@patron.test>"
 		fields = "Name: Mara Lind\nE-mail: mara@patron.test\nMessage: My thesis is due tomorrow."
@@ -266,6 +281,7 @@ func TestWriter(t *testing.T) {
 		for _, o := range ticket.Others {
 			others = append(others, string(o.Kind), o.Email)
 		}
+
 		if got := strings.Join(others, " "); ticket.Email != tc.patron || got != tc.others {
 			t.Errorf("%s: the patron is %s, with %q; want %s, with %q", name, ticket.Email, got, tc.patron, tc.others)
 		}
@@ -282,6 +298,7 @@ func TestSpamThroughAForm(t *testing.T) {
 		send := func(who string) uint64 {
 			return r.take(letter(who, "Name: "+who+strings.ReplaceAll(address, "%s", who)+"\nMessage: from "+who, "From: noreply@hosted.test")).Ticket
 		}
+
 		spam := send("seller")
 		r.staff(&desk.MarkSpam{Ticket: spam})
 		if ticket, _ := r.ticket(send("mara")); ticket.Number == spam || ticket.State != desk.TicketNew {
@@ -290,8 +307,9 @@ func TestSpamThroughAForm(t *testing.T) {
 	}
 }
 
-// TestNobodyPosesThroughAForm: another site's Reply-To doesn't make its mail the patron's in a ticket that is there.
-func TestNobodyPosesThroughAForm(t *testing.T) {
+// TestFormCannotImpersonatePatron: another site's Reply-To doesn't make its mail the patron's in a
+// ticket that is there.
+func TestFormCannotImpersonatePatron(t *testing.T) {
 	r := newRig(t)
 	n := r.take(letter("1", "Hello")).Ticket
 	to := "To: help+" + r.keys.ReplyTag(n) + "@desk.test"
