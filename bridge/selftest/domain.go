@@ -15,104 +15,118 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Limits of looking a domain up.
+// Limits for DNS lookups.
 const (
-	lookUpTime  = 20 * time.Second
-	mostLookUps = 10 // of one SPF record (RFC 7208 §4.6.4)
+	dnsTimeout    = 20 * time.Second
+	maxSPFLookups = 10 // of one SPF record (RFC 7208 §4.6.4)
 )
 
-// records looks up TXT records that begin with a word. None is no error.
-func records(ctx context.Context, dns Resolver, name, begin string) ([]string, error) {
+// lookupTXT returns the TXT records with a prefix. A missing name is not an error.
+func lookupTXT(ctx context.Context, dns Resolver, name, prefix string) ([]string, error) {
 	all, err := dns.LookupTXT(ctx, name)
 	if missing, ok := errors.AsType[*net.DNSError](err); ok && missing.IsNotFound {
 		return nil, nil
 	}
-	return slices.DeleteFunc(all, func(s string) bool { return !strings.EqualFold(s[:min(len(s), len(begin))], begin) }), err
+	return slices.DeleteFunc(all, func(s string) bool { return !strings.EqualFold(s[:min(len(s), len(prefix))], prefix) }), err
 }
 
-// domainAdvice looks whether SPF, DKIM and DMARC fit the sender's domain. The mail is one that came back, nil if none did.
+// domainAdvice checks the SPF, DKIM and DMARC setup of the sender's domain. m is the received test
+// message, or nil.
 func domainAdvice(ctx context.Context, a Account, m *mail.Message) []string {
 	d := domain(a.Address)
-	if a.DNS == nil || !strings.Contains(d, ".") { // a machine's own name, as localhost
+	if a.DNS == nil || !strings.Contains(d, ".") { // a bare host name, such as localhost
 		return nil
 	}
-	ctx, done := context.WithTimeout(ctx, lookUpTime)
+
+	ctx, done := context.WithTimeout(ctx, dnsTimeout)
 	defer done()
+
 	var out []string
-	say := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
-	spf, err := records(ctx, a.DNS, d, "v=spf1")
+	advise := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
+	spf, err := lookupTXT(ctx, a.DNS, d, "v=spf1")
 	if err != nil {
 		return []string{fmt.Sprintf("The records of %s could not be looked up, so nothing is known of its SPF, DKIM and DMARC. Test again later.", d)}
 	}
+
 	server := spfNames[a.Provider]
 	switch {
 	case len(spf) == 0:
-		say("%s has no SPF record, so other servers can't tell which servers may send its mail. Ask whoever looks after the domain to add one%s.", d, naming(server))
+		advise("%s has no SPF record, so other servers can't tell which servers may send its mail. Ask whoever looks after the domain to add one%s.", d, includeHint(server))
 	case len(spf) > 1:
-		say("%s has %d SPF records, and other servers ignore them all then. Ask whoever looks after the domain to make one of them.", d, len(spf))
+		advise("%s has %d SPF records, and other servers ignore them all then. Ask whoever looks after the domain to make one of them.", d, len(spf))
 	case server != "":
-		looked := 0
-		if !includes(ctx, a.DNS, spf[0], server, &looked) {
-			say("The SPF record of %s doesn't name the provider that this mail goes out by. Ask whoever looks after the domain to add include:%s.", d, server)
+		lookups := 0
+		if !includes(ctx, a.DNS, spf[0], server, &lookups) {
+			advise("The SPF record of %s doesn't name the provider that this mail goes out by. Ask whoever looks after the domain to add include:%s.", d, server)
 		}
 	}
+
 	signed, signer := signature(m, d)
 	switch {
 	case signed || m == nil:
 	case signer != "":
-		say("E-mails are signed (DKIM) for %s, not for %s. Ask the mail administrators to sign them for %s.", signer, d, d)
+		advise("E-mails are signed (DKIM) for %s, not for %s. Ask the mail administrators to sign them for %s.", signer, d, d)
 	default:
-		say("The test e-mail has no DKIM signature. Some servers sign only what leaves the organisation: ask the mail administrators whether mail from %s is signed.", d)
+		advise("The test e-mail has no DKIM signature. Some servers sign only what leaves the organisation: ask the mail administrators whether mail from %s is signed.", d)
 	}
-	policy, err := dmarc(ctx, a.DNS, d)
+
+	policy, err := dmarcPolicy(ctx, a.DNS, d)
 	switch {
 	case err != nil:
 	case policy == "":
-		say("%s has no DMARC record. Large providers want one: ask whoever looks after the domain to begin with v=DMARC1; p=none at _dmarc.%s.", d, d)
+		advise("%s has no DMARC record. Large providers want one: ask whoever looks after the domain to begin with v=DMARC1; p=none at _dmarc.%s.", d, d)
 	case policy != "none" && len(spf) != 1 && !signed:
-		say("%s asks other servers to %s mail that neither SPF nor DKIM vouches for, and that may be this desk's. Put that right first.", d, policy)
+		advise("%s asks other servers to %s mail that neither SPF nor DKIM vouches for, and that may be this desk's. Put that right first.", d, policy)
 	}
+
 	return out
 }
 
-func naming(server string) string {
+func includeHint(server string) string {
 	if server == "" {
 		return ""
 	}
 	return " with include:" + server
 }
 
-// spfNames are what an SPF record includes for the providers.
+// spfNames maps providers to their SPF include domains.
 var spfNames = map[string]string{desk.ProviderMicrosoft: "spf.protection.outlook.com", desk.ProviderGoogle: "_spf.google.com"}
 
-// includes says whether an SPF record leads to a name.
-func includes(ctx context.Context, dns Resolver, record, name string, looked *int) bool {
+// includes reports whether an SPF record reaches name through include or redirect.
+func includes(ctx context.Context, dns Resolver, record, name string, lookups *int) bool {
 	for word := range strings.FieldsSeq(strings.ToLower(record)) {
 		to, ok := strings.CutPrefix(strings.TrimLeft(word, "+?~"), "include:")
 		if !ok {
-			if to, ok = strings.CutPrefix(word, "redirect="); !ok {
+			to, ok = strings.CutPrefix(word, "redirect=")
+			if !ok {
 				continue
 			}
 		}
+
 		if to == name {
 			return true
 		}
-		if *looked++; *looked > mostLookUps {
+
+		*lookups++
+		if *lookups > maxSPFLookups {
 			return false
 		}
-		next, err := records(ctx, dns, to, "v=spf1")
-		if err == nil && len(next) == 1 && includes(ctx, dns, next[0], name, looked) {
+
+		next, err := lookupTXT(ctx, dns, to, "v=spf1")
+		if err == nil && len(next) == 1 && includes(ctx, dns, next[0], name, lookups) {
 			return true
 		}
 	}
 	return false
 }
 
-// signature says whether a mail is signed for a domain, and else for which one.
+// signature reports whether m has a DKIM signature for domain d. If not, it returns any other
+// signer.
 func signature(m *mail.Message, d string) (signed bool, signer string) {
 	if m == nil {
 		return false, ""
 	}
+
 	for _, v := range m.Header.All("DKIM-Signature") {
 		for tag := range strings.SplitSeq(v, ";") {
 			name, value, _ := strings.Cut(strings.Join(strings.Fields(tag), ""), "=")
@@ -125,19 +139,22 @@ func signature(m *mail.Message, d string) (signed bool, signer string) {
 			signer = strings.ToLower(value)
 		}
 	}
+
 	return false, signer
 }
 
-// dmarc is what a domain wants done with mail that nobody vouches for: "none", "quarantine", "reject"; "" = it has no record.
-func dmarc(ctx context.Context, dns Resolver, d string) (string, error) {
+// dmarcPolicy returns a domain's policy ("none", "quarantine" or "reject"), or "" if it has no
+// record.
+func dmarcPolicy(ctx context.Context, dns Resolver, d string) (string, error) {
 	for _, name := range []string{d, mail.Organisation(d)} {
-		found, err := records(ctx, dns, "_dmarc."+name, "v=DMARC1")
+		found, err := lookupTXT(ctx, dns, "_dmarc."+name, "v=DMARC1")
 		if err != nil {
 			return "", err
 		}
 		if len(found) != 1 {
 			continue
 		}
+
 		for tag := range strings.SplitSeq(found[0], ";") {
 			if p, ok := strings.CutPrefix(strings.ToLower(strings.Join(strings.Fields(tag), "")), "p="); ok {
 				return p, nil

@@ -24,8 +24,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// TestRun tries a mailbox at a real Postfix and Dovecot: first one that takes everything, then one without plus-addresses that lets its
-// user write from one address alone.
+// TestRun tries a mailbox at a real Postfix and Dovecot: first one that takes everything, then one
+// without plus-addresses that lets its user write from one address alone.
 func TestRun(t *testing.T) {
 	box := mailtest.StartDovecot(t)
 	post := mailtest.StartPostfix(t, box, "")
@@ -34,17 +34,39 @@ func TestRun(t *testing.T) {
 		return sasl.NewPlainClient("", "desk", "deskpw"), nil
 	}
 	a := Account{
-		ID: "help", Address: "desk@desk.test", Bounce: "bounce+selftest@desk.test", Other: "digital@desk.test", Instance: "x",
-		SMTP: outbox.Config{Server: mailserver.Server{Address: mailtest.Loopback(post.Submission), TLS: mailserver.StartTLS, Auth: auth, Trust: box.Trust}, User: "desk"},
-		IMAP: inbox.IMAPConfig{Server: mailserver.Server{Address: mailtest.Loopback(box.IMAP), TLS: mailserver.StartTLS, Auth: auth, Trust: box.Trust}, User: "desk"},
-		DNS:  mailtest.Records{"desk.test": "v=spf1 mx -all", "_dmarc.desk.test": "v=DMARC1; p=none"},
+		ID:       "help",
+		Address:  "desk@desk.test",
+		Bounce:   "bounce+selftest@desk.test",
+		Other:    "digital@desk.test",
+		Instance: "x",
+		SMTP: outbox.Config{Server: mailserver.Server{
+			Address: mailtest.Loopback(post.Submission),
+			TLS:     mailserver.StartTLS,
+			Auth:    auth,
+			Trust:   box.Trust,
+		}, User: "desk"},
+		IMAP: inbox.IMAPConfig{Server: mailserver.Server{
+			Address: mailtest.Loopback(box.IMAP),
+			TLS:     mailserver.StartTLS,
+			Auth:    auth,
+			Trust:   box.Trust,
+		}, User: "desk"},
+		DNS: mailtest.Records{"desk.test": "v=spf1 mx -all", "_dmarc.desk.test": "v=DMARC1; p=none"},
 	}
 	got := Run(t.Context(), a)
 	if !slices.Contains(got.Hosts, "desk.test") {
 		t.Errorf("the provider's servers are %q", got.Hosts)
 	}
-	got.Advice, got.Hosts = nil, nil
-	want := desk.MailFindings{Account: "help", Sent: true, Arrived: true, Plus: desk.MailFactYes, Copies: desk.MailFactNo, AuthServID: "mx.desk.test"}
+	got.Advice = nil
+	got.Hosts = nil
+	want := desk.MailFindings{
+		Account:    "help",
+		Sent:       true,
+		Arrived:    true,
+		Plus:       desk.MailFactYes,
+		Copies:     desk.MailFactNo,
+		AuthServID: "mx.desk.test",
+	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("a server that takes everything (-want +got):\n%s", d)
 	}
@@ -63,7 +85,8 @@ func TestRun(t *testing.T) {
 	}
 
 	a.Address = "help@desk.test" // another's
-	if got = Run(t.Context(), a); got.Sent || !strings.Contains(got.Why, "not owned by user") || !strings.Contains(strings.Join(got.Advice, " "), "let desk send as help@desk.test") {
+	got = Run(t.Context(), a)
+	if got.Sent || !strings.Contains(got.Why, "not owned by user") || !strings.Contains(strings.Join(got.Advice, " "), "let desk send as help@desk.test") {
 		t.Errorf("another's address: %+v", got)
 	}
 }
@@ -83,11 +106,16 @@ func TestDomainAdvice(t *testing.T) {
 		"another signer": {good, foreign, []string{"for library.onmicrosoft.com, not for library.example"}},
 		"mail is lost":   {map[string]string{"_dmarc.library.example": "v=DMARC1; p=quarantine"}, foreign, []string{"no SPF record", "not for library.example", "to quarantine mail"}},
 	} {
-		got := domainAdvice(t.Context(), Account{Address: "help@library.example", Provider: "microsoft", DNS: mailtest.Records(tc.records)}, tc.m)
+		got := domainAdvice(t.Context(), Account{
+			Address:  "help@library.example",
+			Provider: "microsoft",
+			DNS:      mailtest.Records(tc.records),
+		}, tc.m)
 		if len(got) != len(tc.says) {
-			t.Errorf("%s: %q", name, got)
+			t.Errorf("%s: got %q, want %q", name, got, tc.says)
 			continue
 		}
+
 		for i, part := range tc.says {
 			if !strings.Contains(got[i], part) {
 				t.Errorf("%s: %q, want %q", name, got[i], part)
@@ -96,7 +124,7 @@ func TestDomainAdvice(t *testing.T) {
 	}
 }
 
-func TestVerdicts(t *testing.T) {
+func TestDetectAuthServer(t *testing.T) {
 	for name, tc := range map[string]struct {
 		header, server string
 		hosts          []string
@@ -113,9 +141,9 @@ func TestVerdicts(t *testing.T) {
 		},
 		"none": {"Received: by mx.library.example; now\r\n", "", nil},
 	} {
-		server, hosts := verdicts(mail.Parse(t.Context(), strings.NewReader(tc.header+"\r\n")))
+		server, hosts := detectAuthServer(mail.Parse(t.Context(), strings.NewReader(tc.header+"\r\n")))
 		if server != tc.server || !cmp.Equal(hosts, tc.hosts) {
-			t.Errorf("%s: %q %q", name, server, hosts)
+			t.Errorf("%s: got %q, %q; want %q, %q", name, server, hosts, tc.server, tc.hosts)
 		}
 	}
 }
