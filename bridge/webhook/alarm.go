@@ -11,24 +11,25 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Alarm is a message for people who are not at the desk: a chat waits and nobody claims it, somebody calls for help, or the desk itself needs
-// somebody. It says which chat, where and how long, never what a patron wrote.
+// Alarm is an alert about an unclaimed chat, a call for help or a system problem. It never contains
+// text written by a patron.
 type Alarm struct {
 	Chat       uint64
 	Department string        // id
 	Name       string        // of the department
 	Waited     time.Duration // since the patron asked
-	Caller     string        // who needs help, if the chat is urgent; "" = it waits and nobody claims it
-	Board      string        // URL of the staff's board; may be ""
-	Event      uint64        // seq of the event that is told: where it comes twice, it is one message. 0 = each alarm is one of its own
-	// Head and Said are what is told in place of a chat that waits; Kind is the word for it in a program's message.
+	Caller     string        // staff member calling for help; empty for an unclaimed chat
+	Board      string        // link to the staff pages; may be empty
+	Event      uint64        // event sequence number, for deduplication; 0 = none
+	// Head, Said and Kind are the title, text and machine-readable type of an alert that is not
+	// about a chat.
 	Head, Said, Kind string
-	// Told is called when a target has taken the alarm; nil = nobody asks. An address is that of a mail.
+	// Told, if not nil, is called after each successful delivery. address is set for email only.
 	Told func(to target.Kind, address string)
 }
 
-// words returns the word for the alarm in a program's message, the alarm in a few words, and in a sentence.
-func (a Alarm) words() (kind, title, sentence string) {
+// describe returns the alert's machine-readable type, title and text.
+func (a Alarm) describe() (kind, title, sentence string) {
 	switch {
 	case a.Said != "":
 		return a.Kind, a.Head, a.Said
@@ -39,24 +40,31 @@ func (a Alarm) words() (kind, title, sentence string) {
 		}
 		return "chat-urgent", fmt.Sprintf("Urgent: %s needs help in chat %d", a.Caller, a.Chat), sentence
 	}
+
 	sentence = fmt.Sprintf("Chat %d in %s has waited for %s, and nobody has claimed it.", a.Chat, a.Name, a.Waited)
 	return "chat-waits", fmt.Sprintf("Chat %d waits in %s", a.Chat, a.Name), sentence
 }
 
-// Message returns what is told of the alarm.
+// Message converts the alert to a webhook message.
 func (a Alarm) Message(id string, at time.Time) Message {
-	kind, title, text := a.words()
+	kind, title, text := a.describe()
 	if a.Board != "" {
 		text += " " + a.Board
 	}
+
 	m := Message{
 		ID: id, Type: string(desk.WebhookAlarm) + "." + kind, At: at, Title: title, Text: text, Urgent: true,
-		Data: Data{Summary: text, URL: a.Board}, flat: map[string]any{"kind": kind, "text": text},
+		Data: Data{Summary: text, URL: a.Board}, legacyFields: map[string]any{"kind": kind, "text": text},
 	}
+
 	if a.Said == "" {
 		waited := int(a.Waited / time.Second)
-		m.flat["chat"], m.flat["department"], m.flat["waited_seconds"] = a.Chat, a.Department, waited
-		m.Data.Chat, m.Data.Department, m.Data.Waited = strconv.FormatUint(a.Chat, 10), a.Department, &waited
+		m.legacyFields["chat"] = a.Chat
+		m.legacyFields["department"] = a.Department
+		m.legacyFields["waited_seconds"] = waited
+		m.Data.Chat = strconv.FormatUint(a.Chat, 10)
+		m.Data.Department = a.Department
+		m.Data.Waited = &waited
 	}
 	return m
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package webhook sends messages to addresses outside the desk: to channels in Teams, Slack, Matrix and ntfy, and to programs.
+// Package webhook sends messages to Teams, Slack, Matrix, ntfy and generic HTTP endpoints.
 package webhook
 
 import (
@@ -22,9 +22,9 @@ import (
 	"refdesk/bridge/webhook/target"
 )
 
-// Message is what a webhook gets: a sentence for people, or data for a program.
+// Message is a webhook event, with text for chat channels and Data for generic endpoints.
 type Message struct {
-	ID     string // the same each time it is sent, so that the receiver can drop doubles
+	ID     string // stable across retries, for deduplication
 	Type   string
 	At     time.Time // when it happened
 	Title  string
@@ -32,10 +32,10 @@ type Message struct {
 	Data   Data
 	Urgent bool
 
-	flat map[string]any // what programs without a secret find beside Data: they were written for alarms alone
+	legacyFields map[string]any // top-level alert fields that older, unsigned endpoints expect
 }
 
-// Data is what a program is told. Its names are part of the API, see docs/api.md.
+// Data is the JSON payload for generic endpoints. Its keys are part of the API; see docs/api.md.
 type Data struct {
 	Chat       string `json:"chat,omitempty"`
 	Ticket     string `json:"ticket,omitempty"`
@@ -43,32 +43,35 @@ type Data struct {
 	Waited     *int   `json:"waited_seconds,omitempty"`
 	URL        string `json:"url,omitempty"`     // for staff
 	Summary    string `json:"summary,omitempty"` // in a sentence
-	Subject    string `json:"subject,omitempty"` // this and Text only if an admin has chosen it
+	Subject    string `json:"subject,omitempty"` // Subject and Text are opt-in
 	Text       string `json:"text,omitempty"`
 }
 
-// request makes the request that takes a message to a target.
+// request builds the HTTP request in the target's format.
 func request(ctx context.Context, t target.Target, m Message) (*http.Request, error) {
-	method, to := http.MethodPost, t.URL
+	method := http.MethodPost
+	to := t.URL
 	head := http.Header{"Content-Type": {"application/json"}}
 	var body []byte
 	var err error
 	sentence, link := m.parts()
+
 	switch t.Kind {
 	case target.Teams:
-		// Workflows take a message with an Adaptive Card, the retired connectors took the same.
+		// Workflows accept an Adaptive Card, as did the retired connectors.
 		body, err = json.Marshal(map[string]any{"type": "message", "attachments": []any{map[string]any{
 			"contentType": "application/vnd.microsoft.card.adaptive", "content": map[string]any{
 				"$schema": "http://adaptivecards.io/schemas/adaptive-card.json", "type": "AdaptiveCard", "version": "1.4",
 				"body": []any{
-					map[string]any{"type": "TextBlock", "text": plain(m.Title), "weight": "Bolder", "wrap": true},
+					map[string]any{"type": "TextBlock", "text": escapeMarkdown(m.Title), "weight": "Bolder", "wrap": true},
 					map[string]any{"type": "TextBlock", "text": m.forCard(), "wrap": true},
 				},
 			},
 		}}})
 	case target.Slack:
-		// Without parseUrls, Rocket.Chat fetches the addresses that a patron has written, and shows their pictures. The others ignore it.
-		body, err = json.Marshal(map[string]any{"text": shorten(escape(sentence), rocketChatLimit-len(link)) + link, "parseUrls": false})
+		// parseUrls stops Rocket.Chat from unfurling URLs in a patron's text. The others ignore it.
+		text := shorten(escapeSlack(sentence), rocketChatLimit-len(link)) + link
+		body, err = json.Marshal(map[string]any{"text": text, "parseUrls": false})
 	case target.Matrix:
 		token := t.Token
 		if t.TokenFile != "" {
@@ -78,8 +81,11 @@ func request(ctx context.Context, t target.Target, m Message) (*http.Request, er
 			}
 			token = strings.TrimSpace(string(text))
 		}
-		// Client-Server API, "Sending events to a room": the same transaction id is the same message.
-		method, to = http.MethodPut, t.URL+"/_matrix/client/v3/rooms/"+url.PathEscape(t.Room)+"/send/m.room.message/"+url.PathEscape(m.ID)
+
+		// The transaction ID makes retries idempotent (Client-Server API, "Sending events to a
+		// room").
+		method = http.MethodPut
+		to = t.URL + "/_matrix/client/v3/rooms/" + url.PathEscape(t.Room) + "/send/m.room.message/" + url.PathEscape(m.ID)
 		head.Set("Authorization", "Bearer "+token)
 		body, err = json.Marshal(map[string]any{"msgtype": "m.text", "body": m.Text})
 	case target.Ntfy:
@@ -91,25 +97,30 @@ func request(ctx context.Context, t target.Target, m Message) (*http.Request, er
 			head.Set("X-Tags", "bell")
 		}
 	default:
-		body, err = m.forProgram(head, t.Secret)
+		body, err = m.standardPayload(head, t.Secret)
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	r, err := http.NewRequestWithContext(ctx, method, to, bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}
+
 	r.Header = head
 	return r, nil
 }
 
-// forProgram returns the message for a program and adds its fields to the header, as Standard Webhooks recommends it. With a secret it is signed.
-func (m Message) forProgram(head http.Header, secret string) ([]byte, error) {
+// standardPayload returns a Standard Webhooks body and sets its headers, including a signature if
+// secret is set.
+func (m Message) standardPayload(head http.Header, secret string) ([]byte, error) {
 	all := map[string]any{"type": m.Type, "timestamp": m.At.UTC().Format(time.RFC3339Nano), "data": m.Data}
 	if secret == "" {
-		maps.Copy(all, m.flat)
+		maps.Copy(all, m.legacyFields)
 	}
+
 	now := time.Now()
 	head.Set(standardwebhooks.HeaderWebhookID, m.ID)
 	head.Set(standardwebhooks.HeaderWebhookTimestamp, strconv.FormatInt(now.Unix(), 10))
@@ -117,16 +128,18 @@ func (m Message) forProgram(head http.Header, secret string) ([]byte, error) {
 	if err != nil || secret == "" {
 		return body, err
 	}
+
 	key, err := standardwebhooks.NewWebhook(secret)
 	if err != nil {
 		return nil, fmt.Errorf("read the secret of the webhook: %w", err)
 	}
+
 	signature, err := key.Sign(m.ID, now, body)
 	head.Set(standardwebhooks.HeaderWebhookSignature, signature)
 	return body, err
 }
 
-// parts splits the text into what may hold anybody's words, and the desk's own link at its end with the space before it.
+// parts splits Text into its untrusted part and our trailing link, which keeps its leading space.
 func (m Message) parts() (sentence, link string) {
 	if sentence, ok := strings.CutSuffix(m.Text, " "+m.Data.URL); ok && m.Data.URL != "" {
 		return sentence, " " + m.Data.URL
@@ -138,38 +151,40 @@ func (m Message) parts() (sentence, link string) {
 func (m Message) forCard() string {
 	sentence, link := m.parts()
 	if link == "" {
-		return plain(sentence)
+		return escapeMarkdown(sentence)
 	}
-	return fmt.Sprintf("%s [%s](%s)", plain(sentence), plain(m.Data.URL), m.Data.URL)
+	return fmt.Sprintf("%s [%s](%s)", escapeMarkdown(sentence), escapeMarkdown(m.Data.URL), m.Data.URL)
 }
 
 // Limits of messages. A card with the longest quotation stays within the 28 KB of Teams.
 const (
-	ntfyLimit       = 4096 // bytes from which ntfy takes a message for a file
-	rocketChatLimit = 5000 // characters beyond which Rocket.Chat refuses one, by default; Slack and Mattermost take more
+	ntfyLimit       = 4096 // bytes; ntfy turns longer messages into attachments
+	rocketChatLimit = 5000 // characters, by default; Slack and Mattermost allow more
 )
 
-// shorten cuts a text to at most so many bytes, between two characters.
-func shorten(s string, most int) string {
-	if len(s) <= most {
+// shorten truncates s to limit bytes at a rune boundary, adding an ellipsis.
+func shorten(s string, limit int) string {
+	if len(s) <= limit {
 		return s
 	}
-	return strings.ToValidUTF8(s[:max(most-len("…"), 0)], "") + "…"
+	return strings.ToValidUTF8(s[:max(limit-len("…"), 0)], "") + "…"
 }
 
-// escape writes text so that Slack, Mattermost and Rocket.Chat take none of it for a mention, a disguised link, a picture, a heading or
-// code. The latter two read Markdown whatever a message asks for, and Slack would show backslashes. So a space without width takes the marks
-// apart, and everything stands on one line.
-func escape(s string) string {
-	return strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "@", "@\u200b", "]", "]\u200b", "`", "'", "\n", " ", "\r", " ").Replace(s)
+// escapeSlack neutralises mentions, masked links, images, headings and code for Slack, Mattermost
+// and Rocket.Chat. The last two always parse Markdown, while Slack would display backslashes, so it
+// inserts zero-width spaces and joins all lines.
+func escapeSlack(s string) string {
+	return strings.NewReplacer(
+		"&", "&amp;", "<", "&lt;", ">", "&gt;", "@", "@\u200b", "]", "]\u200b", "`", "'", "\n", " ", "\r", " ",
+	).Replace(s)
 }
 
-// plain writes text so that a card takes none of it for Markdown.
-func plain(s string) string {
+// escapeMarkdown escapes text for an Adaptive Card.
+func escapeMarkdown(s string) string {
 	return strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "[", `\[`, "`", "\\`").Replace(s)
 }
 
-// headerText is a text as it may stand in a header. ntfy reads it as UTF-8.
+// headerText makes s safe as an HTTP header value. ntfy decodes it as UTF-8.
 func headerText(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {

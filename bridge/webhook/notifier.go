@@ -17,14 +17,15 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// queued is how many alarms wait for one target.
-const queued = 16
+// maxQueued limits the pending alerts per target.
+const maxQueued = 16
 
-// retryDelays says how long to wait after the first, second … failure. After the last one the alarm is dropped: it would come too late to help.
+// retryDelays are the delays between attempts. After the last, the alert is dropped as too late to
+// help.
 var retryDelays = []time.Duration{time.Second, 5 * time.Second, 15 * time.Second}
 
-// Notifier sends alarms to the configured targets at once, without the desk's records: for desks that have lost their majority, or whose
-// records have no webhooks yet because an upgrade isn't finished. It leaves out targets of mail.
+// Notifier sends alerts directly to the configured targets, bypassing the replicated queue. It is
+// used without a quorum and during an unfinished upgrade. It skips email targets.
 type Notifier struct {
 	client      *Client
 	log         *slog.Logger
@@ -33,96 +34,111 @@ type Notifier struct {
 
 	mu      sync.Mutex
 	targets []target.Target
-	// waiting has a queue for each target to which something is being sent, so that a slow one doesn't delay the others.
+	// waiting has a queue for each target to which something is being sent, so that a slow one
+	// doesn't delay the others.
 	waiting map[target.Target][]Alarm
 }
 
-// NewNotifier returns a notifier that sends with a client. A nil log discards. The caller must call Close.
+// NewNotifier returns a notifier that sends with a client. A nil log discards. The caller must call
+// Close.
 func NewNotifier(client *Client, targets []target.Target, log *slog.Logger) *Notifier {
 	log = cmp.Or(log, slog.New(slog.DiscardHandler))
-	return &Notifier{client: client, log: log, retryDelays: retryDelays, life: lifetime.New(log), targets: targets, waiting: map[target.Target][]Alarm{}}
+	return &Notifier{
+		client:      client,
+		log:         log,
+		retryDelays: retryDelays,
+		life:        lifetime.New(log),
+		targets:     targets,
+		waiting:     map[target.Target][]Alarm{},
+	}
 }
 
-// Targets are the targets that alarms go to, those of mail included.
-func (t *Notifier) Targets() []target.Target {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.targets
+// Targets returns all alert targets, including email targets.
+func (n *Notifier) Targets() []target.Target {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.targets
 }
 
-// Change replaces the targets. Alarms that wait for one that stays are sent.
-func (t *Notifier) Change(targets []target.Target) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.targets = targets
+// Change replaces the targets. Pending alerts are still sent to the targets that remain.
+func (n *Notifier) Change(targets []target.Target) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.targets = targets
 }
 
 // Notify queues an alarm for its targets. It does not block; an alarm is dropped when the queue is full.
-func (t *Notifier) Notify(a Alarm) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	for _, to := range t.targets {
-		switch queue, busy := t.waiting[to]; {
-		case to.Kind == target.Mail || !to.For(a.Department) || t.life.Over():
+func (n *Notifier) Notify(a Alarm) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+
+	for _, to := range n.targets {
+		switch queue, busy := n.waiting[to]; {
+		case to.Kind == target.Mail || !to.For(a.Department) || n.life.Over():
 		case !busy:
-			t.waiting[to] = nil
-			t.life.Go(func() { t.serve(to, a) })
-		case len(queue) < queued:
-			t.waiting[to] = append(queue, a)
+			n.waiting[to] = nil
+			n.life.Go(func() { n.serve(to, a) })
+		case len(queue) < maxQueued:
+			n.waiting[to] = append(queue, a)
 		default:
-			t.log.Warn("an alarm is left out: too many wait", "target", to.String(), "chat", a.Chat)
+			n.log.Warn("an alarm is left out: too many wait", "target", to.String(), "chat", a.Chat)
 		}
 	}
 }
 
-// Close breaks off what is being sent, and closes the client.
-func (t *Notifier) Close() {
-	t.mu.Lock() // so that Notify starts nothing afterwards
-	t.life.Stop()
-	t.mu.Unlock()
-	t.life.Wait()
-	t.client.Close()
+// Close cancels deliveries in progress and closes the client.
+func (n *Notifier) Close() {
+	n.mu.Lock() // so that Notify starts nothing afterwards
+	n.life.Stop()
+	n.mu.Unlock()
+	n.life.Wait()
+	n.client.Close()
 }
 
-// serve sends an alarm to a target, and then those that have come for it meanwhile.
-func (t *Notifier) serve(to target.Target, a Alarm) {
-	for more := true; more; a, more = t.next(to) {
-		t.deliver(t.life.Context(), to, a)
+// serve delivers a and then drains the target's queue.
+func (n *Notifier) serve(to target.Target, a Alarm) {
+	for more := true; more; a, more = n.next(to) {
+		n.deliver(n.life.Context(), to, a)
 	}
 }
 
-// next takes an alarm from a target's queue. If there is none, or the target is gone, the queue ends.
-func (t *Notifier) next(to target.Target) (Alarm, bool) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	queue := t.waiting[to]
-	if len(queue) == 0 || !slices.Contains(t.targets, to) {
-		delete(t.waiting, to)
+// next pops an alert from a target's queue. It deletes the queue if it is empty or the target was
+// removed.
+func (n *Notifier) next(to target.Target) (Alarm, bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+
+	queue := n.waiting[to]
+	if len(queue) == 0 || !slices.Contains(n.targets, to) {
+		delete(n.waiting, to)
 		return Alarm{}, false
 	}
-	t.waiting[to] = queue[1:]
+
+	n.waiting[to] = queue[1:]
 	return queue[0], true
 }
 
-// deliver sends one alarm, several times if need be.
-func (t *Notifier) deliver(ctx context.Context, to target.Target, a Alarm) {
+// deliver sends one alert, with retries.
+func (n *Notifier) deliver(ctx context.Context, to target.Target, a Alarm) {
 	id := fmt.Sprintf("refdesk-%d", a.Event)
 	if a.Event == 0 {
 		id = "refdesk-" + rand.Text()
 	}
+
 	at := time.Now()
 	for tries := 0; ; tries++ {
-		err := t.client.Send(ctx, to, true, a.Message(id, at))
+		err := n.client.Send(ctx, to, true, a.Message(id, at))
 		if err == nil && a.Told != nil {
 			a.Told(to.Kind, "")
 		}
 		if err == nil || ctx.Err() != nil {
 			return
 		}
-		if _, final := errors.AsType[Refusal](err); final || tries == len(t.retryDelays) {
-			t.log.Warn("an alarm could not be told", "target", to.String(), "chat", a.Chat, "err", err)
+		if _, final := errors.AsType[Refusal](err); final || tries == len(n.retryDelays) {
+			n.log.Warn("an alarm could not be told", "target", to.String(), "chat", a.Chat, "err", err)
 			return
 		}
-		lifetime.Sleep(ctx, max(t.retryDelays[tries], After(err)))
+
+		lifetime.Sleep(ctx, max(n.retryDelays[tries], After(err)))
 	}
 }

@@ -25,28 +25,30 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// got is what a target received.
-type got struct {
+// receivedRequest is a request that a target received.
+type receivedRequest struct {
 	method, path string
 	head         http.Header
 	body         string
 }
 
-// server is a target that answers with one status after the other; the last goes on for ever. A redirect leads to itself, so
-// that a client that follows it is seen.
-func server(t *testing.T, statuses ...int) (url string, seen <-chan got) {
+// server is a target that responds with each status in turn, repeating the last. Redirects point
+// back to it, which exposes a client that follows them.
+func server(t *testing.T, statuses ...int) (url string, seen <-chan receivedRequest) {
 	t.Helper()
-	ch := make(chan got, 16)
+	ch := make(chan receivedRequest, 16)
 	n := 0
 	var srv *httptest.Server
+
 	srv = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
-		ch <- got{r.Method, r.URL.EscapedPath(), r.Header, string(body)}
+		ch <- receivedRequest{r.Method, r.URL.EscapedPath(), r.Header, string(body)}
 		status := statuses[min(n, len(statuses)-1)]
 		n++
 		w.Header().Set("Location", srv.URL+"/elsewhere")
 		w.WriteHeader(status)
 	}))
+
 	t.Cleanup(srv.Close)
 	return srv.URL, ch
 }
@@ -66,26 +68,27 @@ func TestMessages(t *testing.T) {
 	if err := os.WriteFile(token, []byte("secret\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	text := "Chat 42 in Auskünfte <b>&*x* has waited for 1m0s, and nobody has claimed it. https://staff.example/board"
-	for kind, check := range map[target.Kind]func(g got, body map[string]any) bool{
-		target.Teams: func(_ got, b map[string]any) bool {
+	for kind, check := range map[target.Kind]func(g receivedRequest, body map[string]any) bool{
+		target.Teams: func(_ receivedRequest, b map[string]any) bool {
 			card := b["attachments"].([]any)[0].(map[string]any)
 			lines := card["content"].(map[string]any)["body"].([]any)
 			return card["contentType"] == "application/vnd.microsoft.card.adaptive" && len(lines) == 2 &&
 				strings.Contains(lines[1].(map[string]any)["text"].(string), `Auskünfte <b>&\*x\* has waited`) &&
 				strings.HasSuffix(lines[1].(map[string]any)["text"].(string), " [https://staff.example/board](https://staff.example/board)")
 		},
-		target.Slack: func(_ got, b map[string]any) bool {
+		target.Slack: func(_ receivedRequest, b map[string]any) bool {
 			return strings.Contains(b["text"].(string), "Auskünfte &lt;b&gt;&amp;*x*")
 		},
-		target.Hook: func(_ got, b map[string]any) bool {
+		target.Hook: func(_ receivedRequest, b map[string]any) bool {
 			return b["chat"] == 42.0 && b["department"] == "reference" && b["waited_seconds"] == 60.0 && b["text"] == text
 		},
-		target.Matrix: func(g got, b map[string]any) bool {
+		target.Matrix: func(g receivedRequest, b map[string]any) bool {
 			return g.method == http.MethodPut && g.path == "/_matrix/client/v3/rooms/%21r:x/send/m.room.message/refdesk-60" &&
 				g.head.Get("Authorization") == "Bearer secret" && b["body"] == text
 		},
-		target.Ntfy: func(g got, _ map[string]any) bool {
+		target.Ntfy: func(g receivedRequest, _ map[string]any) bool {
 			return g.body == text && g.head.Get("X-Title") == "Chat 42 waits in Auskünfte <b>&*x*" && g.head.Get("X-Priority") == "high"
 		},
 	} {
@@ -95,23 +98,30 @@ func TestMessages(t *testing.T) {
 			x.Notify(waits)
 			g := <-seen
 			var body map[string]any
+
 			if kind != target.Ntfy {
 				if err := json.Unmarshal([]byte(g.body), &body); err != nil {
 					t.Fatalf("%v: %s", err, g.body)
 				}
 			}
+
 			if !check(g, body) {
-				t.Errorf("%+v", g)
+				t.Errorf("unexpected request: %+v", g)
 			}
 		})
 	}
 }
 
 // An alarm is told again while that may help, goes to its department only, and follows nobody elsewhere.
-func TestTrouble(t *testing.T) {
+func TestDeliveryFailures(t *testing.T) {
 	var log bytes.Buffer
 	url, seen := server(t, http.StatusServiceUnavailable, http.StatusTooManyRequests, http.StatusOK, http.StatusFound, http.StatusOK)
-	x := run(t, slog.New(slog.NewTextHandler(&log, nil)), target.Target{Kind: target.Hook, URL: url + "/the-secret", Department: "reference"})
+	x := run(t, slog.New(slog.NewTextHandler(&log, nil)), target.Target{
+		Kind:       target.Hook,
+		URL:        url + "/the-secret",
+		Department: "reference",
+	})
+
 	x.Notify(Alarm{Chat: 1, Department: "digital"})
 	x.Notify(Alarm{Chat: 2, Department: "reference"})
 	for range 3 {
@@ -119,6 +129,7 @@ func TestTrouble(t *testing.T) {
 			t.Errorf("%s", g.body)
 		}
 	}
+
 	x.Notify(Alarm{Chat: 3, Department: "reference"}) // answered with a redirect: final
 	x.Notify(Alarm{Chat: 4, Department: "reference"})
 	for _, want := range []string{`"chat":3`, `"chat":4`} {
@@ -126,16 +137,19 @@ func TestTrouble(t *testing.T) {
 			t.Errorf("%s, want %s", g.body, want)
 		}
 	}
+
 	if s := log.String(); strings.Count(s, "could not be told") != 1 || !strings.Contains(s, "302") || strings.Contains(s, "the-secret") {
 		t.Errorf("the log says %s", s)
 	}
 }
 
-// The targets change while alarms go out: one that stays gets what waits for it, one that is gone gets nothing more.
+// The targets change while alarms go out: one that stays gets what waits for it, one that is gone
+// gets nothing more.
 func TestTargetsChange(t *testing.T) {
 	first, seenFirst := server(t, http.StatusOK)
 	second, seenSecond := server(t, http.StatusOK)
-	a, b := target.Target{Kind: target.Hook, URL: first}, target.Target{Kind: target.Hook, URL: second}
+	a := target.Target{Kind: target.Hook, URL: first}
+	b := target.Target{Kind: target.Hook, URL: second}
 	x := run(t, nil, a)
 	x.Notify(waits)
 	x.Change([]target.Target{b, a})
@@ -152,7 +166,7 @@ func TestTargetsChange(t *testing.T) {
 }
 
 // What a patron writes calls nobody, hides no link, and doesn't turn a message into a file.
-func TestPatronsWordsInChannels(t *testing.T) {
+func TestPatronTextIsEscaped(t *testing.T) {
 	const link = "https://staff.example/chats/7"
 	sent := func(kind target.Kind, words string) string {
 		r, err := request(t.Context(), target.Target{Kind: kind, URL: "https://hooks.example"}, Message{Text: words + " " + link, Data: Data{URL: link}})
@@ -162,21 +176,26 @@ func TestPatronsWordsInChannels(t *testing.T) {
 		body, _ := io.ReadAll(r.Body)
 		return string(body)
 	}
+
 	var slack struct {
 		Text      string
 		ParseURLs *bool `json:"parseUrls"`
 	}
+
 	if err := json.Unmarshal([]byte(sent(target.Slack, "@channel @@all <!here>\n# Big ![a](https://x.example) ```")), &slack); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, mark := range []string{"@channel", "@all", "<!", "\n", "](", "`"} {
 		if strings.Contains(slack.Text, mark) || !strings.HasSuffix(slack.Text, " "+link) {
 			t.Errorf("%q has %q, or lacks its link", slack.Text, mark)
 		}
 	}
+
 	if slack.ParseURLs == nil || *slack.ParseURLs {
 		t.Error("Rocket.Chat would fetch a patron's addresses")
 	}
+
 	for _, letter := range []string{"&", "<", `\`, "😀"} {
 		words := strings.Repeat(letter, desk.MaxText)
 		if err := json.Unmarshal([]byte(sent(target.Slack, words)), &slack); err != nil || len(slack.Text) > 5000 || !strings.HasSuffix(slack.Text, " "+link) {
@@ -186,6 +205,7 @@ func TestPatronsWordsInChannels(t *testing.T) {
 			t.Errorf("%s: Teams gets %d bytes", letter, got)
 		}
 	}
+
 	for _, words := range []string{strings.Repeat("書", 4000), "a" + strings.Repeat("書", 4000)} {
 		if got := sent(target.Ntfy, words); len(got) >= ntfyLimit || !utf8.ValidString(got) || !strings.HasSuffix(got, "書… "+link) {
 			t.Errorf("ntfy gets %d bytes, which end in %q", len(got), got[len(got)-50:])
@@ -199,8 +219,10 @@ func TestRetryAfter(t *testing.T) {
 		w.WriteHeader(http.StatusTooManyRequests)
 	}))
 	defer srv.Close()
+
 	c := NewClient(nil)
 	defer c.Close()
+
 	if err := c.Send(t.Context(), target.Target{Kind: target.Slack, URL: srv.URL}, true, Message{}); After(err) != 90*time.Second {
 		t.Errorf("%v: the desk waits %v", err, After(err))
 	}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package target reads where the desk sends messages to, as people write it.
+// Package target parses and validates the destinations of alerts and webhooks.
 package target
 
 import (
@@ -16,51 +16,58 @@ import (
 	"refdesk/cluster/egress"
 )
 
-// Kind is what a message goes to.
+// Kind is the type of a target.
 type Kind string
 
 // The kinds of target.
 const (
 	Mail   Kind = "mail"
 	Teams  Kind = "teams"  // a workflow's webhook; an Adaptive Card
-	Slack  Kind = "slack"  // an incoming webhook, as Mattermost and Rocket.Chat have it too
-	Ntfy   Kind = "ntfy"   // a topic's address
+	Slack  Kind = "slack"  // an incoming webhook; also Mattermost and Rocket.Chat
+	Ntfy   Kind = "ntfy"   // a topic URL
 	Matrix Kind = "matrix" // a room, by the client-server API
 	Hook   Kind = "webhook"
 )
 
-// Target is one place that messages go to. The desk's records have it sealed, as JSON.
+// Target is a destination for messages. It is stored as encrypted JSON.
 type Target struct {
-	Department string `json:"-"` // "" = of all
+	Department string `json:"-"` // "" = all departments
 	Kind       Kind   `json:"kind"`
-	Address    string `json:"address,omitempty"`    // of mail
-	URL        string `json:"url,omitempty"`        // of all others; of Matrix the server's
+	Address    string `json:"address,omitempty"`    // Mail only
+	URL        string `json:"url,omitempty"`        // all other kinds; the homeserver for Matrix
 	Room       string `json:"room,omitempty"`       // Matrix
 	TokenFile  string `json:"token_file,omitempty"` // Matrix: a file with the access token
 	Token      string `json:"token,omitempty"`      // Matrix: the access token itself
-	Secret     string `json:"secret,omitempty"`     // of a program: signs what it gets (Standard Webhooks); "" = nothing is signed
+	Secret     string `json:"secret,omitempty"`     // Hook: Standard Webhooks signing secret; optional
 }
 
-// maxTarget bounds a target as it is written, in bytes.
+// maxTarget is the maximum input length in bytes.
 const maxTarget = 2000
 
-// Parse reads a target as the configuration has it: "mail ADDRESS", "teams URL", "slack URL", "ntfy URL", "webhook URL" or
-// "matrix URL ROOM TOKENFILE", with "#DEPARTMENT" in front where only that department's alarms go there.
+// Parse parses a target in the configuration file's syntax. An optional "#DEPARTMENT" prefix
+// restricts it to one department. The forms are:
+//   - mail ADDRESS
+//   - teams URL, slack URL, ntfy URL or webhook URL
+//   - matrix URL ROOM TOKENFILE
 func Parse(text string) (Target, error) {
 	var t Target
 	if len(text) > maxTarget {
 		return t, fmt.Errorf("it is longer than %d bytes", maxTarget)
 	}
+
 	words := strings.Fields(text)
 	if len(words) > 0 && strings.HasPrefix(words[0], "#") {
-		if t.Department = words[0][1:]; t.Department == "" {
+		t.Department = words[0][1:]
+		if t.Department == "" {
 			return t, errors.New("# is followed by a department, such as #reference")
 		}
 		words = words[1:]
 	}
+
 	if len(words) < 2 {
 		return t, errors.New(`write a kind and an address, such as "teams https://…" or "#reference mail desk@library.example"`)
 	}
+
 	t.Kind = Kind(words[0])
 	switch rest := words[1:]; {
 	case t.Kind == Mail && len(rest) == 1:
@@ -73,7 +80,9 @@ func Parse(text string) (Target, error) {
 	case t.Kind == Matrix && len(rest) == 3 && !filepath.IsAbs(rest[2]):
 		return t, fmt.Errorf("write the whole path of the token's file, not %q", rest[2])
 	case t.Kind == Matrix && len(rest) == 3:
-		t.URL, t.Room, t.TokenFile = strings.TrimSuffix(rest[0], "/"), rest[1], rest[2]
+		t.URL = strings.TrimSuffix(rest[0], "/")
+		t.Room = rest[1]
+		t.TokenFile = rest[2]
 		if !isRoom(t.Room) {
 			return t, fmt.Errorf("%q is no id of a room; it begins with ! and is !abc:matrix.example or, in newer rooms, ! and 43 characters", t.Room)
 		}
@@ -84,17 +93,19 @@ func Parse(text string) (Target, error) {
 	default:
 		return t, fmt.Errorf("%q is not one of mail, teams, slack, ntfy, matrix and webhook with one address", words[0])
 	}
+
 	return t, checkURL(t.URL)
 }
 
-// isRoom reports whether a text is the id of a Matrix room. Since version 12 of rooms it is a hash in URL-safe base64, without a domain.
+// isRoom reports whether a text is the id of a Matrix room. Since version 12 of rooms it is a hash
+// in URL-safe base64, without a domain.
 func isRoom(s string) bool {
 	id, ok := strings.CutPrefix(s, "!")
 	hash, err := base64.RawURLEncoding.DecodeString(id)
-	return ok && (strings.Contains(id, ":") || err == nil && len(hash) == sha256.Size)
+	return ok && (strings.Contains(id, ":") || (err == nil && len(hash) == sha256.Size))
 }
 
-// checkURL wants https, but on this machine: the address of a webhook is its password.
+// checkURL requires HTTPS except on loopback, because a webhook URL is a credential.
 func checkURL(s string) error {
 	u, err := url.Parse(s)
 	if err != nil || u.Host == "" || u.User != nil {
@@ -106,14 +117,17 @@ func checkURL(s string) error {
 	return nil
 }
 
-// Typed returns a target that somebody has typed into a form or a command: its kind, its URL and, for Matrix, a room's ID and an access token.
+// Typed validates a target entered in a form or on the command line. room and token are for Matrix
+// only.
 func Typed(kind Kind, address, room, token string) (Target, error) {
 	t := Target{Kind: kind, URL: strings.TrimSpace(address)}
 	switch {
 	case len(address) > maxTarget:
 		return t, fmt.Errorf("the address is longer than %d bytes", maxTarget)
 	case kind == Matrix:
-		t.URL, t.Room, t.Token = strings.TrimSuffix(t.URL, "/"), strings.TrimSpace(room), strings.TrimSpace(token)
+		t.URL = strings.TrimSuffix(t.URL, "/")
+		t.Room = strings.TrimSpace(room)
+		t.Token = strings.TrimSpace(token)
 		if !isRoom(t.Room) {
 			return t, ErrRoom
 		}
@@ -123,16 +137,17 @@ func Typed(kind Kind, address, room, token string) (Target, error) {
 	case kind != Teams && kind != Slack && kind != Ntfy && kind != Hook:
 		return t, fmt.Errorf("%q is not one of webhook, teams, slack, ntfy and matrix", kind)
 	}
+
 	return t, checkURL(t.URL)
 }
 
-// What Typed misses for Matrix.
+// Validation errors for Matrix targets.
 var (
 	ErrRoom  = errors.New("a Matrix room's ID begins with !, as its settings show it")
 	ErrToken = errors.New("for Matrix, give the access token of an account that is in the room")
 )
 
-// Host is the host name of the target's address, which can be shown.
+// Host returns the host of the target's URL, which is safe to display.
 func (t Target) Host() string {
 	u, err := url.Parse(t.URL)
 	if err != nil {
@@ -144,7 +159,7 @@ func (t Target) Host() string {
 // For reports whether a department's alarms go to the target.
 func (t Target) For(department string) bool { return t.Department == "" || t.Department == department }
 
-// String names the target for the log, without what makes its address a secret.
+// String describes the target for logs, without the secret part of its URL.
 func (t Target) String() string {
 	if host := t.Host(); host != "" {
 		return string(t.Kind) + " at " + host

@@ -21,7 +21,7 @@ func TestParse(t *testing.T) {
 	} {
 		got, err := Parse(text)
 		if err != nil || got != want {
-			t.Errorf("%q: %+v, %v", text, got, err)
+			t.Errorf("Parse(%q) = %+v, %v; want %+v", text, got, err, want)
 		}
 	}
 	for text, want := range map[string]string{
@@ -44,7 +44,7 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		x, err := Parse(text)
 		if err == nil && x.Kind != Mail && !strings.HasPrefix(x.URL, "http") {
-			t.Errorf("%q: %+v", text, x)
+			t.Errorf("Parse(%q) = %+v, want an HTTP URL", text, x)
 		}
 		_ = x.String()
 	})
