@@ -23,71 +23,76 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// mailAccounts are the mail accounts as this node uses them. Every node reads their records, to send letters; the leader alone reads their
-// mailboxes and renews their tokens.
+// mailAccounts caches the mail accounts on this node. Every node loads them in order to send
+// letters. Only the leader reads their mailboxes and refreshes their tokens.
 type mailAccounts struct {
 	b *Bridge
 
-	reading sync.Mutex // one at a time, so that what was read first never takes the place of what was read later
+	reloadMu sync.Mutex // serialises reloads, so that a stale one cannot overwrite a newer one
 
 	// none is the placeholder for a desk that has no account with a server.
 	none *mailAccount
 
 	mu  sync.Mutex
 	all []*mailAccount // by ID
-	// mailboxes are those that this node reads, by the account's ID; the sender looks there for what it sent.
+	// mailboxes holds the open mailboxes by account ID. The sender searches them for sent messages.
 	mailboxes map[string]*inbox.Mailbox
-	tests     chan string // accounts to be tested
+	tests     chan string // IDs of accounts queued for a self-test
 	testing   map[string]bool
 }
 
-// mailAccount is one of them. A changed account is another mailAccount.
+// mailAccount is an account's settings and runtime state. Changing the settings creates a new
+// value.
 type mailAccount struct {
 	desk.MailAccount
-	local *Local // of the configuration, nil = the account is in the records
-	found desk.MailFindings
-	of    *mailAccounts
-	way   outbox.Way
-	keeper
+	local    *Local // set if the account comes from the configuration file
+	findings desk.MailFindings
+	owner    *mailAccounts
+	route    outbox.Route
+	authState
 
-	changed atomic.Int64 // when its secret last changed: a desk.Time
-	plain   atomic.Bool  // it is known that the server accepts no sender but an e-mail's own From
+	changed     atomic.Int64 // when its secret last changed: a desk.Time
+	plainSender atomic.Bool  // the server is known to reject VERP envelope senders
 }
 
-// readEvery is how often the accounts are looked at.
-const readEvery = time.Second
+// reloadInterval is how often the accounts are reloaded from the store.
+const reloadInterval = time.Second
 
-// follow keeps the list up to date until ctx ends.
-func (s *mailAccounts) follow(ctx context.Context) error {
+// reloadLoop keeps the cache up to date until ctx is cancelled.
+func (s *mailAccounts) reloadLoop(ctx context.Context) error {
 	for ctx.Err() == nil {
-		if err := s.read(ctx); err != nil {
+		if err := s.reload(ctx); err != nil {
 			s.b.cfg.Log.DebugContext(ctx, "mail accounts not read", "err", err)
 		}
-		lifetime.Every(ctx, readEvery)
+		lifetime.Every(ctx, reloadInterval)
 	}
 	return nil
 }
 
-// accountRecords are an account's records.
+// accountRecords combines an account with the other records stored for it.
 type accountRecords struct {
 	*desk.MailAccount
-	found   desk.MailFindings
-	plain   bool
-	changed desk.Time // its secret
+	findings    desk.MailFindings
+	plainSender bool
+	changed     desk.Time // when the secret last changed
 }
 
-// read reads the accounts. It doesn't hold mu meanwhile: whoever reads the desk may ask for an account.
-func (s *mailAccounts) read(ctx context.Context) error {
-	s.reading.Lock()
-	defer s.reading.Unlock()
+// reload loads the accounts from the store. It must not hold mu during the read transaction,
+// because other transactions look up accounts.
+func (s *mailAccounts) reload(ctx context.Context) error {
+	s.reloadMu.Lock()
+	defer s.reloadMu.Unlock()
+
 	var all []accountRecords
 	err := s.b.view(ctx, func(r desk.Reader) error {
-		if s.b.cfg.NoAccounts { // what was found out about the real desk's account doesn't hold for that of the configuration
+		// Self-test findings for the stored account do not apply to the configured one.
+		if s.b.cfg.NoAccounts {
 			for _, a := range s.b.withLocal(nil) {
 				all = append(all, accountRecords{MailAccount: a})
 			}
 			return nil
 		}
+
 		for _, a := range s.b.Accounts(r) {
 			x, err := readRecords(r, a)
 			if err != nil {
@@ -100,19 +105,22 @@ func (s *mailAccounts) read(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	now := make([]*mailAccount, len(all))
+
+	loaded := make([]*mailAccount, len(all))
 	for i, x := range all {
-		now[i] = s.account(x)
+		loaded[i] = s.account(x)
 	}
-	s.all = now
+
+	s.all = loaded
 	return nil
 }
 
-// readRecords reads what else the desk has of an account.
+// readRecords loads an account's findings, observations and secret timestamp.
 func readRecords(r desk.Reader, a *desk.MailAccount) (accountRecords, error) {
-	x := accountRecords{MailAccount: a, found: r.MailFindings(a.ID), plain: r.MailObservations(a.ID).PlainSender}
+	x := accountRecords{MailAccount: a, findings: r.MailFindings(a.ID), plainSender: r.MailObservations(a.ID).PlainSender}
 	v, err := r.MailSecret(a.ID)
 	if err == nil {
 		x.changed = v.At
@@ -120,94 +128,107 @@ func readRecords(r desk.Reader, a *desk.MailAccount) (accountRecords, error) {
 	return x, desk.IgnoreNotFound(err)
 }
 
-// account returns the account that is known if nothing of it has changed. The caller must hold mu.
+// account returns the cached account for x, or a new one if it changed. The caller must hold mu.
 func (s *mailAccounts) account(x accountRecords) *mailAccount {
 	var local *Local
-	if now := s.b.local.Load(); x.MailAccount == &now.Account.MailAccount {
-		local = now
+	if current := s.b.local.Load(); x.MailAccount == &current.Account.MailAccount {
+		local = current
 	}
+
 	i := slices.IndexFunc(s.all, func(a *mailAccount) bool {
 		// Version alone is not enough: it starts again when an account is removed and added.
-		return reflect.DeepEqual(&a.MailAccount, x.MailAccount) && a.found.At == x.found.At && a.local == local
+		return reflect.DeepEqual(&a.MailAccount, x.MailAccount) && a.findings.At == x.findings.At && a.local == local
 	})
+
 	var a *mailAccount
 	if i >= 0 {
 		a = s.all[i]
 	} else {
-		a = &mailAccount{MailAccount: *x.MailAccount, local: local, found: x.found, of: s}
-		a.way.Config = a.smtp()
+		a = &mailAccount{MailAccount: *x.MailAccount, local: local, findings: x.findings, owner: s}
+		a.route.Config = a.smtp()
 	}
+
 	a.changed.Store(int64(x.changed))
-	if a.plain.Swap(x.plain) != x.plain {
-		a.way.Plain.Store(x.plain)
+	if a.plainSender.Swap(x.plainSender) != x.plainSender {
+		a.route.Plain.Store(x.plainSender)
 	}
 	return a
 }
 
-// list returns the accounts that are on.
-func (s *mailAccounts) list() []*mailAccount {
+// enabled returns the accounts that are not disabled.
+func (s *mailAccounts) enabled() []*mailAccount {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(s.all), func(a *mailAccount) bool { return a.Off })
 }
 
-// ofDepartment returns the account that handles a department's e-mail.
-func (s *mailAccounts) ofDepartment(id string) *mailAccount {
+// forDepartment returns the account that handles a department's e-mail.
+func (s *mailAccounts) forDepartment(id string) *mailAccount {
 	return s.sender(func(a *desk.MailAccount) bool { return slices.Contains(a.Departments, id) })
 }
 
-// from returns the account that e-mails from an address leave by.
-func (s *mailAccounts) from(address string) *mailAccount {
+// forAddress returns the account that sends email from address.
+func (s *mailAccounts) forAddress(address string) *mailAccount {
 	return s.sender(func(a *desk.MailAccount) bool { return strings.EqualFold(a.Address, address) })
 }
 
-// sender returns the account that sends, as desk.MailSender chooses it.
-func (s *mailAccounts) sender(meant func(*desk.MailAccount) bool) *mailAccount {
+// sender selects the sending account with desk.MailSender, or returns s.none.
+func (s *mailAccounts) sender(match func(*desk.MailAccount) bool) *mailAccount {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return cmp.Or(desk.MailSender(s.all, meant), s.none)
+	return cmp.Or(desk.MailSender(s.all, match), s.none)
 }
 
-// plus reports whether e-mail for an address of the desk's arrives if its name is followed by a plus and more. It is read from the records, as
-// an e-mail's other parts are: what this node has kept of them may be a moment older.
-func (b *Bridge) plus(r desk.Reader, address string) desk.MailFact {
+// plusAddressing reports whether address receives email sent to user+tag@domain. It reads from r,
+// like the rest of the message being composed, because the cache may be stale.
+func (b *Bridge) plusAddressing(r desk.Reader, address string) desk.MailFact {
 	if b.cfg.NoAccounts {
 		return desk.MailFactUnknown
 	}
-	return r.MailFindings(b.accounts.from(address).ID).Plus
+	return r.MailFindings(b.accounts.forAddress(address).ID).Plus
 }
 
-// user returns the name of whoever signs in for the account.
+// user returns the account's login name.
 func (a *mailAccount) user() string { return cmp.Or(a.User, a.Address) }
 
 func (a *mailAccount) changedAt() time.Time { return desk.Time(a.changed.Load()).Std() }
 
-// server returns how one of the account's servers is reached.
+// server returns the connection settings for one of the account's servers.
 func (a *mailAccount) server(address, mode string) mailserver.Server {
-	b := a.of.b
-	return mailserver.Server{Address: address, TLS: mailserver.Mode(mode, address), Trust: b.cfg.TLS, Dial: b.guard(&a.MailAccount, address)}
+	b := a.owner.b
+	return mailserver.Server{
+		Address: address,
+		TLS:     mailserver.Mode(mode, address),
+		Trust:   b.cfg.TLS,
+		Dial:    b.guardedDialer(&a.MailAccount, address),
+	}
 }
 
-// smtp returns how e-mail leaves. An account without an address sends from those of the desk's own domain, which the desk may have to sign.
+// smtp returns the account's SMTP configuration. An account without an address sends from the
+// desk's own domain, and may need DKIM signing.
 func (a *mailAccount) smtp() outbox.Config {
-	b := a.of.b
+	b := a.owner.b
 	c := outbox.Config{
 		Server: a.server(a.Server, a.TLS), Hello: b.cfg.Domain,
-		EnvelopeFrom: cmp.Or(a.found.Envelope, a.Address), From: cmp.Or(a.Address, a.found.From),
+		EnvelopeFrom: cmp.Or(a.findings.Envelope, a.Address), From: cmp.Or(a.Address, a.findings.From),
 	}
+
 	if a.Address == "" {
-		c.DKIM, c.Domain = b.local.Load().DKIM, b.cfg.Domain
+		c.DKIM = b.local.Load().DKIM
+		c.Domain = b.cfg.Domain
 	}
-	if c.User = a.user(); c.User != "" { // some servers take e-mail from this machine without a sign-in
-		c.Auth = a.credentials(toSend, c.User)
+
+	c.User = a.user()
+	if c.User != "" { // some relays need no authentication
+		c.Auth = a.credentials(protoSMTP, c.User)
 	}
 	return c
 }
 
-// hasMailbox reports whether the desk reads a mailbox for the account: there is one, and somebody has recognised it as the library's.
+// hasMailbox reports whether the account has an IMAP mailbox that needs no further confirmation.
 func (a *mailAccount) hasMailbox() bool { return a.IMAP != "" && !a.Unconfirmed() }
 
-// imap returns the mailbox that the desk reads. It has no address if there is none.
+// imap returns the IMAP configuration, or the zero value if hasMailbox is false.
 func (a *mailAccount) imap() inbox.IMAPConfig {
 	if !a.hasMailbox() {
 		return inbox.IMAPConfig{}
@@ -215,84 +236,112 @@ func (a *mailAccount) imap() inbox.IMAPConfig {
 	return a.mailbox()
 }
 
-// mailbox returns the mailbox, whether or not the desk may read it.
+// mailbox returns the IMAP configuration, even if the mailbox is unconfirmed.
 func (a *mailAccount) mailbox() inbox.IMAPConfig {
-	b := a.of.b
+	b := a.owner.b
 	c := inbox.IMAPConfig{
-		Server: a.server(a.IMAP, a.IMAPTLS), User: a.MailboxUser(), Folder: a.Folder, Poll: b.cfg.Poll, MostPause: b.cfg.MostPause, Changed: a.changedAt,
+		Server:    a.server(a.IMAP, a.IMAPTLS),
+		User:      a.MailboxUser(),
+		Folder:    a.Folder,
+		Poll:      b.cfg.Poll,
+		MostPause: b.cfg.MostPause,
+		Changed:   a.changedAt,
 	}
-	c.Auth = a.credentials(toRead, c.User)
+
+	c.Auth = a.credentials(protoIMAP, c.User)
 	return c
 }
 
-// inbox takes the account's e-mails in.
+// inbox returns an Inbox that ingests the account's email.
 func (a *mailAccount) inbox() *inbox.Inbox {
-	c := a.of.b.inboxConfig
-	c.Learnt = func() mail.AuthTrust { return trustIn(a.found, a.Provider) }
+	c := a.owner.b.inboxConfig
+	c.Learnt = func() mail.AuthTrust { return authTrust(a.findings, a.Provider) }
 	if len(a.Departments) > 0 {
 		c.Department = a.Departments[0]
 	}
-	return inbox.New(c, a.of.b.store, a.of.b.blobs)
+	return inbox.New(c, a.owner.b.store, a.owner.b.blobs)
 }
 
-// listenerTrust returns whose word about a sender counts in e-mail that comes over SMTP or LMTP: the mail server's that the configuration names.
+// listenerTrust returns which Authentication-Results to trust in email received over SMTP or LMTP:
+// those of the mail server in the configuration file.
 func (s *mailAccounts) listenerTrust() mail.AuthTrust {
-	if a := s.named(desk.ConfiguredMail); a != nil {
-		return trustIn(a.found, a.Provider)
+	if a := s.byID(desk.ConfiguredMail); a != nil {
+		return authTrust(a.findings, a.Provider)
 	}
 	return mail.AuthTrust{}
 }
 
-// trustIn says whose word about a sender counts: what the test found out, else what is known of the provider.
-func trustIn(f desk.MailFindings, provider string) mail.AuthTrust {
+// authTrust returns which Authentication-Results to trust, based on the self-test findings or else
+// on the provider's defaults.
+func authTrust(f desk.MailFindings, provider string) mail.AuthTrust {
 	switch {
 	case f.AuthServID == desk.NoAuthServID, f.AuthServID == mail.MicrosoftServID:
 		return mail.AuthTrust{Microsoft: true, Hosts: f.Hosts}
 	case f.AuthServID != "":
-		return mail.AuthTrust{ServIDs: []string{f.AuthServID}, Hosts: f.Hosts, Microsoft: provider == desk.ProviderMicrosoft}
+		return mail.AuthTrust{
+			ServIDs:   []string{f.AuthServID},
+			Hosts:     f.Hosts,
+			Microsoft: provider == desk.ProviderMicrosoft,
+		}
 	case provider == desk.ProviderMicrosoft:
 		return mail.AuthTrust{Microsoft: true}
-	case provider == desk.ProviderGoogle: // Gmail names the host that put the mail into the mailbox by its IPv6 address
+	case provider == desk.ProviderGoogle: // Gmail names the delivering host by its IPv6 address
 		return mail.AuthTrust{ServIDs: []string{"mx.google.com"}, Hosts: []string{"google.com", "2002"}}
 	}
 	return mail.AuthTrust{}
 }
 
-// serverUse is what an account signs in for.
-type serverUse int
+// protocol distinguishes an account's SMTP server from its IMAP server.
+type protocol int
 
 const (
-	toSend serverUse = iota
-	toRead
+	protoSMTP protocol = iota
+	protoIMAP
 )
 
-// credentials returns the function that makes what signs in to one of the account's servers, on any node.
-func (a *mailAccount) credentials(server serverUse, user string) mailserver.Auth {
+// credentials returns a SASL client factory for one of the account's servers. It works on any node.
+func (a *mailAccount) credentials(server protocol, user string) mailserver.Auth {
 	return func(ctx context.Context, offers func(string) bool) (sasl.Client, error) {
 		x, _, err := a.secret(ctx)
 		switch {
 		case err != nil:
 			return nil, err
-		case a.SignIn == desk.MailPassword && server == toRead:
+		case a.SignIn == desk.MailPassword && server == protoIMAP:
 			return oauth.Password(user, cmp.Or(x.IMAPPassword, x.Password), offers)
 		case a.SignIn == desk.MailPassword:
 			return oauth.Password(user, x.Password, offers)
 		}
+
 		token := x.Tokens.Access
-		if why := a.tokenProblem(); token == "" || !time.Now().Before(x.Tokens.Expires) || a.wantsEarly(token) {
+		why := a.tokenProblem()
+		expired := token == "" || !time.Now().Before(x.Tokens.Expires)
+		if expired || a.needsEarlyRefresh(token) {
 			if why == nil {
 				why = &oauth.Error{Why: "its sign-in is being renewed"}
 			}
 			return nil, why
 		}
-		return oauth.Bearer{User: user, Token: token, Judged: func(accepted bool) { a.judged(server, token, accepted) }}.Choose(offers)
+
+		return oauth.Bearer{
+			User:   user,
+			Token:  token,
+			Judged: func(accepted bool) { a.recordAuth(server, token, accepted) },
+		}.Choose(offers)
 	}
 }
 
-// clientOf returns the desk as an account's provider knows it.
-func (b *Bridge) clientOf(a desk.MailAccount, x mailSecret) oauth.Client {
+// oauthClient returns the OAuth client for an account.
+func (b *Bridge) oauthClient(a desk.MailAccount, x mailSecret) oauth.Client {
 	return oauth.Client{
-		Provider: a.Provider, Tenant: a.Tenant, ID: a.Client, Secret: x.Client, App: a.SignIn == desk.MailApp, Mailbox: cmp.Or(a.User, a.Address),
-		AuthURL: a.AuthURL, TokenURL: a.TokenURL, DeviceURL: a.DeviceURL, Dial: b.guard(&a, a.TokenURL, a.DeviceURL),
+		Provider:  a.Provider,
+		Tenant:    a.Tenant,
+		ID:        a.Client,
+		Secret:    x.Client,
+		App:       a.SignIn == desk.MailApp,
+		Mailbox:   cmp.Or(a.User, a.Address),
+		AuthURL:   a.AuthURL,
+		TokenURL:  a.TokenURL,
+		DeviceURL: a.DeviceURL,
+		Dial:      b.guardedDialer(&a, a.TokenURL, a.DeviceURL),
 	}
 }

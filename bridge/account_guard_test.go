@@ -17,8 +17,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestTypedServersAreGuarded: none of an account's connections reaches this machine, unless the server is named or its network allowed.
-func TestTypedServersAreGuarded(t *testing.T) {
+// TestWebEnteredServersHaveSSRFProtection: none of an account's connections reaches this machine, unless the
+// server is named or its network allowed.
+func TestWebEnteredServersHaveSSRFProtection(t *testing.T) {
 	for _, tc := range []struct {
 		name           string
 		by             desk.Actor
@@ -37,36 +38,64 @@ func TestTypedServersAreGuarded(t *testing.T) {
 					_ = c.Close()
 				}
 			}
+
 			srv.Start()
 			defer srv.Close()
+
 			r := newRig(t)
 			if tc.inner {
 				r.cfg.InnerNetworks = func() []netip.Prefix { return []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} }
 			} else {
 				r.cfg.InnerNetworks = nil
 			}
-			r.make()
+
+			r.newBridge()
 			r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
-			r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}})
+			r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{
+				Account:    "rosa",
+				Name:       "Rosa",
+				PublicName: "Rosa",
+				Role:       desk.RoleAdmin,
+			}})
+
 			at := srv.Listener.Addr().String()
-			x := desk.MailAccount{ID: "help", Address: "help@desk.test", Server: at, TLS: "none", IMAP: at, IMAPTLS: "none", SignIn: desk.MailApp, Client: "1", TokenURL: srv.URL}
+			x := desk.MailAccount{
+				ID:       "help",
+				Address:  "help@desk.test",
+				Server:   at,
+				TLS:      "none",
+				IMAP:     at,
+				IMAPTLS:  "none",
+				SignIn:   desk.MailApp,
+				Client:   "1",
+				TokenURL: srv.URL,
+			}
+
 			if err := r.b.SetAccount(t.Context(), tc.by, x, desk.MailSecrets{Client: "secret"}); err != nil {
 				t.Fatal(err)
 			}
-			if err := r.b.accounts.read(t.Context()); err != nil {
+			if err := r.b.accounts.reload(t.Context()); err != nil {
 				t.Fatal(err)
 			}
-			a := r.b.accounts.named("help")
-			way := a.way.Connection()
+
+			a := r.b.accounts.byID("help")
+			way := a.route.Connection()
 			defer way.Close()
-			_, sending := way.Send(t.Context(), outbox.Mail{From: x.Address, To: []string{x.Address}, Body: []byte("Subject: x\r\n\r\nx\r\n")}, outbox.Hooks{})
+
+			_, sending := way.Send(t.Context(), outbox.Mail{
+				From: x.Address,
+				To:   []string{x.Address},
+				Body: []byte("Subject: x\r\n\r\nx\r\n"),
+			}, outbox.Hooks{})
+
 			_, reading := inbox.Newest(t.Context(), a.imap(), 1)
-			_, token := a.of.b.clientOf(a.MailAccount, mailSecret{Client: "secret"}).Renewed(t.Context(), oauth.Tokens{})
+			_, token := a.owner.b.oauthClient(a.MailAccount, mailSecret{Client: "secret"}).Renewed(t.Context(), oauth.Tokens{})
 			for _, err := range []error{sending, reading, token} {
 				if err == nil || strings.Contains(err.Error(), "alarm.networks") == tc.reached {
 					t.Errorf("the error is %v", err)
 				}
 			}
+
 			if n := connections.Load(); n > 0 != tc.reached {
 				t.Errorf("%d connections", n)
 			}

@@ -15,63 +15,67 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// problemNoticeDelay is how long an account may have a problem that may pass by itself before anybody is told.
+// problemNoticeDelay is how long a transient problem must last before it raises an alert.
 const problemNoticeDelay = 30 * time.Second
 
-// firstLook is how long it takes a new leader to find out whether a server is still away.
-const firstLook = mailserver.ConnectTime + 10*time.Second
+// startupGrace is how long a new leader needs to find out whether a server is still unreachable.
+const startupGrace = mailserver.ConnectTime + 10*time.Second
 
-// running is what the leader does for one account.
-type running struct {
+// accountWorker holds the goroutines that the leader runs for one account.
+type accountWorker struct {
 	*mailAccount
-	mailbox  *inbox.Mailbox // nil = none
-	stop     context.CancelFunc
-	over     sync.WaitGroup
-	reported *desk.ReportMailAccount // last; nil = not known yet
-	doubted  time.Time               // until then, no news of a problem doesn't mean that there is none
+	mailbox    *inbox.Mailbox // nil = none
+	stop       context.CancelFunc
+	wg         sync.WaitGroup
+	reported   *desk.ReportMailAccount // last status committed; nil if not loaded yet
+	graceUntil time.Time               // until then, an absence of errors does not prove recovery
 }
 
-// lead reads the mailboxes of all accounts, renews their tokens and reports how they are, for one term.
+// lead reads all mailboxes, refreshes tokens and reports account status for one Raft term.
 func (s *mailAccounts) lead(ctx context.Context) {
-	on := map[string]*running{}
+	workers := map[string]*accountWorker{}
 	defer func() {
-		for _, r := range on {
-			r.end()
+		for _, r := range workers {
+			r.shutdown()
 		}
 	}()
+
 	for ctx.Err() == nil {
 		boxes := map[string]*inbox.Mailbox{}
-		for _, a := range s.list() {
-			if r := on[a.ID]; r == nil || r.mailAccount != a {
-				on[a.ID] = s.start(ctx, a, r)
+		for _, a := range s.enabled() {
+			if r := workers[a.ID]; r == nil || r.mailAccount != a {
+				workers[a.ID] = s.start(ctx, a, r)
 			}
-			s.report(ctx, on[a.ID])
-			boxes[a.ID] = on[a.ID].mailbox
+			s.report(ctx, workers[a.ID])
+			boxes[a.ID] = workers[a.ID].mailbox
 		}
-		for id, r := range on {
+
+		for id, r := range workers {
 			if _, stays := boxes[id]; !stays {
-				r.end()
-				delete(on, id)
+				r.shutdown()
+				delete(workers, id)
 			}
 		}
+
 		s.mu.Lock()
 		s.mailboxes = boxes
 		s.mu.Unlock()
-		lifetime.Every(ctx, readEvery)
+		lifetime.Every(ctx, reloadInterval)
 	}
 }
 
-// start begins the work for an account, in place of that for an earlier version; nil = there is none.
-func (s *mailAccounts) start(ctx context.Context, a *mailAccount, earlier *running) *running {
+// start starts a worker for an account. It stops earlier, the previous version's worker, if not
+// nil.
+func (s *mailAccounts) start(ctx context.Context, a *mailAccount, earlier *accountWorker) *accountWorker {
 	ctx, stop := context.WithCancel(ctx)
-	r := &running{mailAccount: a, stop: stop}
+	r := &accountWorker{mailAccount: a, stop: stop}
 	if earlier == nil {
-		r.doubted = time.Now().Add(firstLook)
-	} else { // somebody has changed the account, and what was wrong with it doesn't count
-		earlier.end()
+		r.graceUntil = time.Now().Add(startupGrace)
+	} else { // the settings changed, so earlier problems no longer apply
+		earlier.shutdown()
 		r.reported = earlier.reported
 	}
-	r.over.Go(func() { a.keep(ctx) })
+	r.wg.Go(func() { a.refreshLoop(ctx) })
 	if a.IMAP == "" {
 		return r
 	}
@@ -83,61 +87,69 @@ func (s *mailAccounts) start(ctx context.Context, a *mailAccount, earlier *runni
 
 	if a.hasMailbox() {
 		r.mailbox = mailbox
-		r.over.Go(func() { mailbox.Run(ctx) })
+		r.wg.Go(func() { mailbox.Run(ctx) })
 	} else if err := mailbox.Register(ctx); err != nil {
 		s.b.warn(ctx, "register an unconfirmed mailbox", err, "account", a.ID)
 	}
 	return r
 }
 
-func (r *running) end() {
-	r.stop()
-	r.over.Wait()
+func (w *accountWorker) shutdown() {
+	w.stop()
+	w.wg.Wait()
 }
 
-// standing is how an account is: its token first, since nothing else works without one. What was last reported holds until the account is
-// seen to work, so that a restart doesn't pass for a cure.
-func (r *running) standing(last desk.ReportMailAccount, now time.Time) desk.ReportMailAccount {
-	r.mu.Lock()
-	works := r.sent
-	var all []trouble
-	if r.trouble != nil {
-		all = append(all, trouble{r.trouble.Why, r.trouble.Final, r.since})
+// status returns the account's current status. Token problems take priority, since nothing works
+// without a token. The last reported problem is kept until the account is seen to work, so that a
+// restart is not mistaken for a recovery.
+func (w *accountWorker) status(last desk.ReportMailAccount, now time.Time) desk.ReportMailAccount {
+	w.mu.Lock()
+	works := w.sendOK
+	var all []accountProblem
+	if w.tokenErr != nil {
+		all = append(all, accountProblem{w.tokenErr.Why, w.tokenErr.Final, w.since})
 	}
-	all = append(all, r.sending)
-	r.mu.Unlock()
-	if r.mailbox != nil {
-		h := r.mailbox.Health()
-		all = append(all, trouble{h.Why, h.Lasting, h.Since})
+
+	all = append(all, w.sendProblem)
+	w.mu.Unlock()
+	if w.mailbox != nil {
+		h := w.mailbox.Health()
+		all = append(all, accountProblem{h.Why, h.Lasting, h.Since})
 		works = works && h.Reading
 	}
-	if r.Unconfirmed() {
-		all = append(all, trouble{why: unconfirmed, lasting: true})
+
+	if w.Unconfirmed() {
+		all = append(all, accountProblem{reason: unconfirmed, permanent: true})
 	}
-	x := worst(r.ID, all)
-	unsure := slices.ContainsFunc(all, func(t trouble) bool { return t.why != "" }) || !works && time.Now().Before(r.doubted)
+
+	x := firstReportable(w.ID, all)
+	failing := slices.ContainsFunc(all, func(t accountProblem) bool { return t.reason != "" })
+	unsure := failing || (!works && time.Now().Before(w.graceUntil))
 	if x.Problem == "" && unsure {
-		x.Problem, x.Lasting = last.Problem, last.Lasting
+		x.Problem = last.Problem
+		x.Lasting = last.Lasting
 	}
-	x.Days = daysLeft(r.SecretEnds, now)
+
+	x.Days = daysLeft(w.SecretEnds, now)
 	return x
 }
 
-// worst picks the first trouble that people have to know of.
-func worst(id string, all []trouble) desk.ReportMailAccount {
+// firstReportable returns the first problem that is permanent or older than problemNoticeDelay.
+func firstReportable(id string, all []accountProblem) desk.ReportMailAccount {
 	for _, t := range all {
-		if t.why != "" && (t.lasting || time.Since(t.since) > problemNoticeDelay) {
-			return desk.ReportMailAccount{Account: id, Problem: mailserver.OneLine(t.why), Lasting: t.lasting}
+		if t.reason != "" && (t.permanent || time.Since(t.since) > problemNoticeDelay) {
+			return desk.ReportMailAccount{Account: id, Problem: mailserver.OneLine(t.reason), Lasting: t.permanent}
 		}
 	}
 	return desk.ReportMailAccount{Account: id}
 }
 
-// daysLeft is the warning that is due before a secret ends: 30, 7 or 1 day before; 0 = none.
+// daysLeft returns which expiry warning is due for a client secret: 30, 7 or 1 days, or 0 for none.
 func daysLeft(ends desk.Time, now time.Time) uint64 {
 	if ends == 0 {
 		return 0
 	}
+
 	left := ends.Std().Sub(now)
 	for _, days := range []uint64{1, 7, 30} {
 		if left <= time.Duration(days)*24*time.Hour {
@@ -147,51 +159,63 @@ func daysLeft(ends desk.Time, now time.Time) uint64 {
 	return 0
 }
 
-// report commits how an account is when that has changed.
-func (s *mailAccounts) report(ctx context.Context, a *running) {
+// report commits the account's status if it has changed, and raises alerts.
+func (s *mailAccounts) report(ctx context.Context, a *accountWorker) {
 	last := a.reported
-	if last == nil { // a new leader reads what the last one said
-		v, err := desk.Get(ctx, s.b.store, s.b.node(), func(r desk.Reader) desk.MailAccountStatus { return r.MailAccountStatus(a.ID) })
+	if last == nil { // a new leader starts from the stored status
+		v, err := desk.Get(ctx, s.b.store, s.b.node(), func(r desk.Reader) desk.MailAccountStatus {
+			return r.MailAccountStatus(a.ID)
+		})
 		if err != nil {
 			return
 		}
 		last = &desk.ReportMailAccount{Account: a.ID, Problem: v.Problem, Lasting: v.Lasting, Days: v.Told}
 	}
-	x := a.standing(*last, s.b.cfg.Now())
+
+	x := a.status(*last, s.b.cfg.Now())
 	if *last != x {
 		_, err := s.b.propose(ctx, &x)
-		if refusal, ok := errors.AsType[*desk.Error](err); err != nil && !(ok && refusal.Field == "version") { // there are nodes of an older program yet
+		refusal, ok := errors.AsType[*desk.Error](err)
+		upgradePending := ok && refusal.Field == "version"
+		if err != nil && !upgradePending {
 			s.b.warn(ctx, "report how a mail account is", err, "account", x.Account)
 			return
 		}
+
 		status := desk.MailAccountStatus{Account: x.Account, Problem: x.Problem, Lasting: x.Lasting}
 		if x.Problem != "" && last.Problem == "" {
-			s.b.tell(ctx, s.b.mailAccountAlarm(status, 0), nil)
+			s.b.sendAlert(ctx, s.b.mailAccountAlarm(status, 0), nil)
 		}
 		if x.Days != 0 && x.Days != last.Days {
-			s.b.tell(ctx, s.b.mailAccountAlarm(status, x.Days), nil)
+			s.b.sendAlert(ctx, s.b.mailAccountAlarm(status, x.Days), nil)
 		}
 	}
+
 	a.reported = &x
 }
 
-// note keeps what the sender says of the account; "" = it sends.
-func (a *mailAccount) note(why string, lasting bool) {
+// setSendProblem records why the account cannot send. An empty reason means that it can.
+func (a *mailAccount) setSendProblem(why string, lasting bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	switch {
-	case why == "" && a.sending.why != "":
-		a.of.b.cfg.Log.Info("a mail account can send again", "account", a.ID)
-	case why != "" && a.sending.why == "":
-		a.of.b.cfg.Log.Error("a mail account can't send; its mails wait", "account", a.ID, "err", why, "lasting", lasting)
-		a.sending.since = time.Now()
+	case why == "" && a.sendProblem.reason != "":
+		a.owner.b.cfg.Log.Info("a mail account can send again", "account", a.ID)
+	case why != "" && a.sendProblem.reason == "":
+		a.owner.b.cfg.Log.Error("a mail account can't send; its mails wait", "account", a.ID, "err", why, "lasting", lasting)
+		a.sendProblem.since = time.Now()
 	}
-	a.sending.why, a.sending.lasting, a.sent = why, lasting, why == ""
+
+	a.sendProblem.reason = why
+	a.sendProblem.permanent = lasting
+	a.sendOK = why == ""
 }
 
-// mailboxOf returns the mailbox in which e-mails from an address may be looked for. It fails until the leader has opened it.
+// mailboxOf returns the mailbox of the account that sends from an address. It fails until the
+// leader has opened the mailbox.
 func (b *Bridge) mailboxOf(from string) (*inbox.Mailbox, error) {
-	a := b.accounts.from(from)
+	a := b.accounts.forAddress(from)
 	b.accounts.mu.Lock()
 	defer b.accounts.mu.Unlock()
 	if box := b.accounts.mailboxes[a.ID]; box != nil {

@@ -9,13 +9,15 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// A server that is away is reported once that lasts. A new leader doesn't take it for cured until it has seen so, or has had the time to.
-func TestStandingOfAnAccount(t *testing.T) {
+// A server that is away is reported once that lasts. A new leader doesn't take it for cured until
+// it has seen so, or has had the time to.
+func TestAccountStatus(t *testing.T) {
 	now := time.Now()
-	young, old := trouble{why: "it is away", since: now.Add(time.Hour)}, trouble{why: "it is away", since: now.Add(-time.Minute)}
+	young := accountProblem{reason: "it is away", since: now.Add(time.Hour)}
+	old := accountProblem{reason: "it is away", since: now.Add(-time.Minute)}
 	for name, tc := range map[string]struct {
 		last       string
-		sending    trouble
+		sending    accountProblem
 		sent       bool
 		doubted    time.Time
 		wantReport string
@@ -27,10 +29,11 @@ func TestStandingOfAnAccount(t *testing.T) {
 		"restarted, and a mail is sent": {last: "it was away", doubted: now.Add(time.Hour), sent: true},
 		"restarted, and nothing fails":  {last: "it was away"},
 	} {
-		r := &running{mailAccount: &mailAccount{}, doubted: tc.doubted}
-		r.sending, r.sent = tc.sending, tc.sent
-		if got := r.standing(desk.ReportMailAccount{Problem: tc.last}, now); got.Problem != tc.wantReport {
-			t.Errorf("%s: %+v", name, got)
+		r := &accountWorker{mailAccount: &mailAccount{}, graceUntil: tc.doubted}
+		r.sendProblem = tc.sending
+		r.sendOK = tc.sent
+		if got := r.status(desk.ReportMailAccount{Problem: tc.last}, now); got.Problem != tc.wantReport {
+			t.Errorf("%s: got problem %q, want %q", name, got.Problem, tc.wantReport)
 		}
 	}
 }

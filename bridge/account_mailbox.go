@@ -11,26 +11,28 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// newestShown is how many e-mails somebody sees who is to recognise a mailbox.
-const newestShown = 5
+// previewSize is the number of subjects that ViewMailbox returns.
+const previewSize = 5
 
-// unconfirmed is the trouble of an account whose mailbox nobody has recognised yet.
+// unconfirmed is the problem reported for a mailbox that no admin has confirmed yet.
 const unconfirmed = "no e-mail is read until somebody has confirmed that the mailbox is the library's, on the account's page or with refdesk mail confirm"
 
-// ViewMailbox opens an account's mailbox and returns its newest subjects, by which somebody who manages the desk recognises whose it is. The
-// mailbox stays as it is.
+// ViewMailbox returns the newest subjects in an account's mailbox, so that an admin can confirm
+// that it is the right one. It does not modify the mailbox.
 func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (desk.MailboxView, error) {
-	a, err := b.managed(ctx, by, id)
+	a, err := b.accountForAdmin(ctx, by, id)
 	switch {
 	case err != nil:
 		return desk.MailboxView{}, err
-	case a.local != nil: // without a record nothing can be confirmed
+	case a.local != nil: // only stored accounts can be confirmed
 		return desk.MailboxView{}, &desk.Error{Code: desk.NotFound, Field: "account"}
 	case a.IMAP == "":
 		return desk.MailboxView{}, &oauth.Error{Why: "the desk reads no mailbox of this account", Final: true}
 	}
+
 	v := desk.MailboxView{Address: a.MailboxUser(), Version: a.Version}
-	if v.Newest, err = inbox.Newest(ctx, a.mailbox(), newestShown); err != nil {
+	v.Newest, err = inbox.Newest(ctx, a.mailbox(), previewSize)
+	if err != nil {
 		return desk.MailboxView{}, &oauth.Error{Why: "the mailbox " + v.Address + " can't be opened: " + mailserver.OneLine(err.Error())}
 	}
 	return v, nil

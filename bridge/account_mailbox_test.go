@@ -15,13 +15,14 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// imapDoor is a mail server that lets nobody in. It tells whose mailbox was asked for.
-func imapDoor(t *testing.T) (addr string, asked <-chan string) {
+// rejectingIMAP is an IMAP server that rejects every login and reports the requested user.
+func rejectingIMAP(t *testing.T) (addr string, asked <-chan string) {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	users := make(chan string, 100)
 	served := make(chan struct{})
 	go func() {
@@ -31,6 +32,7 @@ func imapDoor(t *testing.T) (addr string, asked <-chan string) {
 			if err != nil {
 				return
 			}
+
 			fmt.Fprint(c, "* OK [CAPABILITY IMAP4rev1 AUTH=XOAUTH2 SASL-IR] ready\r\n")
 			line, _ := bufio.NewReader(c).ReadString('\n')
 			words := strings.Fields(line)
@@ -41,6 +43,7 @@ func imapDoor(t *testing.T) (addr string, asked <-chan string) {
 			_ = c.Close()
 		}
 	}()
+
 	t.Cleanup(func() {
 		_ = l.Close()
 		<-served
@@ -48,27 +51,44 @@ func imapDoor(t *testing.T) (addr string, asked <-chan string) {
 	return l.Addr().String(), users
 }
 
-// Nobody's private mailbox is read: the desk opens the one that the address names, once somebody has recognised it.
-func TestSharedMailboxWaitsForSomebody(t *testing.T) {
+// Nobody's private mailbox is read: the desk opens the one that the address names, once somebody
+// has recognised it.
+func TestSharedMailboxNeedsConfirmation(t *testing.T) {
 	r := newRig(t)
 	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	m := mailtest.StartMicrosoft(t)
-	addr, asked := imapDoor(t)
+	addr, asked := rejectingIMAP(t)
+
 	a := desk.MailAccount{
-		ID: "help", Address: "desk@desk.test", Provider: desk.ProviderMicrosoft, Server: "127.0.0.1:9", TLS: "none", IMAP: addr, IMAPTLS: "none", SignIn: desk.MailOAuth,
-		User: "ana@desk.test", Client: mailtest.ClientID, TokenURL: m.URL("token"), AuthURL: m.URL("authorize"), DeviceURL: m.URL("devicecode"),
+		ID:        "help",
+		Address:   "desk@desk.test",
+		Provider:  desk.ProviderMicrosoft,
+		Server:    "127.0.0.1:9",
+		TLS:       "none",
+		IMAP:      addr,
+		IMAPTLS:   "none",
+		SignIn:    desk.MailOAuth,
+		User:      "ana@desk.test",
+		Client:    mailtest.ClientID,
+		TokenURL:  m.URL("token"),
+		AuthURL:   m.URL("authorize"),
+		DeviceURL: m.URL("devicecode"),
 	}
+
 	if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{Client: mailtest.ClientSecret}); err != nil {
 		t.Fatal(err)
 	}
+
 	d, err := r.b.BeginDevice(t.Context(), boss, "help")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	m.TypeCode("ana@desk.test")
 	if _, err := r.b.FinishDevice(t.Context(), boss, d.Handle); err != nil {
 		t.Fatal(err)
 	}
+
 	r.run()
 	var trouble string
 	testenv.Eventually(t, "somebody is asked", func() bool {
@@ -79,6 +99,7 @@ func TestSharedMailboxWaitsForSomebody(t *testing.T) {
 		})
 		return trouble == unconfirmed
 	})
+
 	if err := r.b.TestAccount(t.Context(), boss, "help"); err == nil {
 		t.Error("the test opens the mailbox")
 	}
@@ -91,6 +112,7 @@ func TestSharedMailboxWaitsForSomebody(t *testing.T) {
 	if len(asked) > 0 {
 		t.Errorf("the mailbox of %s is opened before anybody has recognised it", <-asked)
 	}
+
 	r.desk.Admin(&desk.ConfirmMailbox{Account: "help", Version: 1})
 	if user := <-asked; user != "desk@desk.test" {
 		t.Errorf("the desk reads the mailbox of %s", user)
@@ -99,31 +121,32 @@ func TestSharedMailboxWaitsForSomebody(t *testing.T) {
 
 // A server that refuses every token gets one more, and then it is left alone.
 func TestRefusedTokenIsReplacedOnce(t *testing.T) {
-	var k keeper
-	k.keeps.Store(true)
+	var k authState
+	k.refreshing.Store(true)
 	want := func(token string, early bool, why string) {
 		t.Helper()
-		if k.wantsEarly(token) != early {
+		if k.needsEarlyRefresh(token) != early {
 			t.Errorf("%s: %s is replaced: %t", why, token, !early)
 		}
 	}
-	k.judged(toRead, "1", true)
+
+	k.recordAuth(protoIMAP, "1", true)
 	want("1", false, "it is accepted")
-	k.judged(toSend, "1", false)
+	k.recordAuth(protoSMTP, "1", false)
 	want("1", true, "the other server refuses it")
-	k.replaced("1")
+	k.markReplaced("1")
 	want("2", false, "it is new")
-	k.judged(toSend, "2", false)
+	k.recordAuth(protoSMTP, "2", false)
 	want("2", false, "the fault lies elsewhere")
-	k.judged(toRead, "2", true)
+	k.recordAuth(protoIMAP, "2", true)
 	want("2", false, "the other server doesn't matter")
-	k.judged(toSend, "3", true)
-	k.judged(toSend, "3", false)
+	k.recordAuth(protoSMTP, "3", true)
+	k.recordAuth(protoSMTP, "3", false)
 	want("3", true, "it has worked before")
-	k.replaced("3")
-	k.judged(toSend, "4", true)
-	k.judged(toSend, "5", false)
+	k.markReplaced("3")
+	k.recordAuth(protoSMTP, "4", true)
+	k.recordAuth(protoSMTP, "5", false)
 	want("5", true, "a token has been accepted since")
-	k.keeps.Store(false)
+	k.refreshing.Store(false)
 	want("5", false, "another node renews it")
 }

@@ -11,10 +11,11 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestAccount begins the test of an account: it writes to itself and looks at what arrives. What it finds is kept in the records, and
-// used from then on. One test runs at a time; the answer is Busy when too many wait.
+// TestAccount queues a self-test, in which the account sends email to itself and inspects what
+// arrives. The findings are stored and used from then on. Tests run one at a time. It returns Busy
+// if the queue is full.
 func (b *Bridge) TestAccount(ctx context.Context, by desk.Actor, id string) error {
-	switch a, err := b.managed(ctx, by, id); {
+	switch a, err := b.accountForAdmin(ctx, by, id); {
 	case err != nil:
 		return err
 	case a.Server == "":
@@ -22,11 +23,14 @@ func (b *Bridge) TestAccount(ctx context.Context, by desk.Actor, id string) erro
 	case a.Unconfirmed():
 		return &oauth.Error{Why: "before the test, please confirm that this is the library's mailbox", Final: true}
 	}
+
 	b.accounts.mu.Lock()
 	defer b.accounts.mu.Unlock()
+
 	if b.accounts.testing[id] {
 		return nil
 	}
+
 	select {
 	case b.accounts.tests <- id:
 		b.accounts.testing[id] = true
@@ -36,35 +40,36 @@ func (b *Bridge) TestAccount(ctx context.Context, by desk.Actor, id string) erro
 	}
 }
 
-// managed returns an account as it is now, for somebody who may manage it.
-func (b *Bridge) managed(ctx context.Context, by desk.Actor, id string) (*mailAccount, error) {
+// accountForAdmin checks that by may manage mail accounts, and returns the account freshly loaded.
+func (b *Bridge) accountForAdmin(ctx context.Context, by desk.Actor, id string) (*mailAccount, error) {
 	if b.cfg.NoAccounts {
 		return nil, ErrNoAccounts
 	}
-	if _, err := desk.Get(ctx, b.store, by, desk.Reader.MailAccounts); err != nil { // says whether they may
+	if _, err := desk.Get(ctx, b.store, by, desk.Reader.MailAccounts); err != nil { // permission check
 		return nil, err
 	}
-	if err := b.accounts.read(ctx); err != nil {
+	if err := b.accounts.reload(ctx); err != nil {
 		return nil, err
 	}
-	if a := b.accounts.named(id); a != nil {
+	if a := b.accounts.byID(id); a != nil {
 		return a, nil
 	}
+
 	return nil, &desk.Error{Code: desk.NotFound, Field: "account"}
 }
 
-// ErrNoAccounts is a test on a desk that leaves its accounts alone.
+// ErrNoAccounts means that stored mail accounts are disabled by Config.NoAccounts.
 var ErrNoAccounts = &oauth.Error{Why: "this desk leaves its mail accounts alone, since its configuration says mail.accounts = false", Final: true}
 
-// Testing says whether this node is testing an account.
+// Testing reports whether a self-test of the account is queued or running on this node.
 func (b *Bridge) Testing(id string) bool {
 	b.accounts.mu.Lock()
 	defer b.accounts.mu.Unlock()
 	return b.accounts.testing[id]
 }
 
-// test runs the tests that were asked for until ctx ends.
-func (s *mailAccounts) test(ctx context.Context) error {
+// runSelfTests runs queued self-tests until ctx is cancelled.
+func (s *mailAccounts) runSelfTests(ctx context.Context) error {
 	for {
 		select {
 		case id := <-s.tests:
@@ -81,23 +86,35 @@ func (s *mailAccounts) testOne(ctx context.Context, id string) {
 		defer s.mu.Unlock()
 		delete(s.testing, id)
 	}()
-	a := s.named(id)
+
+	a := s.byID(id)
 	if a == nil {
 		return // it was removed
 	}
+
 	x := selftest.Account{
-		ID: id, Instance: s.b.instance, DNS: s.b.cfg.DNS, Address: a.Address, Provider: a.Provider, SMTP: a.smtp(), IMAP: a.imap(),
-		Bounce: strings.Replace(a.Address, "@", "+bounce@", 1),
+		ID:       id,
+		Instance: s.b.instance,
+		DNS:      s.b.cfg.DNS,
+		Address:  a.Address,
+		Provider: a.Provider,
+		SMTP:     a.smtp(),
+		IMAP:     a.imap(),
+		Bounce:   strings.Replace(a.Address, "@", "+bounce@", 1),
 	}
+
 	if a.Address == "" {
 		var err error
-		if x.Address, x.Other, err = s.departmentAddresses(ctx); err != nil {
+		x.Address, x.Other, err = s.departmentAddresses(ctx)
+		if err != nil {
 			s.b.warn(ctx, "test a mail account", err)
 			return
 		}
 		x.Bounce = "bounce+selftest@" + s.b.cfg.Domain
 	}
-	x.SMTP.EnvelopeFrom, x.SMTP.From = "", ""
+
+	x.SMTP.EnvelopeFrom = ""
+	x.SMTP.From = ""
 	found := selftest.Run(ctx, x)
 	if ctx.Err() != nil {
 		return
@@ -106,13 +123,14 @@ func (s *mailAccounts) testOne(ctx context.Context, id string) {
 		s.b.warn(ctx, "keep what the test of a mail account found", err, "account", id)
 		return
 	}
-	if err := s.read(ctx); err != nil {
+
+	if err := s.reload(ctx); err != nil {
 		s.b.warn(ctx, "read the mail accounts", err)
 	}
 }
 
-// named returns an account by its id, off or not; nil = there is none.
-func (s *mailAccounts) named(id string) *mailAccount {
+// byID returns an account, even a disabled one, or nil if it does not exist.
+func (s *mailAccounts) byID(id string) *mailAccount {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, a := range s.all {
@@ -123,12 +141,13 @@ func (s *mailAccounts) named(id string) *mailAccount {
 	return nil
 }
 
-// departmentAddresses returns two addresses of departments that have no mail account of their own; other is "" if there is only one.
+// departmentAddresses returns two addresses of departments that have no mail account of their own;
+// other is "" if there is only one.
 func (s *mailAccounts) departmentAddresses(ctx context.Context) (address, other string, err error) {
 	err = s.b.view(ctx, func(r desk.Reader) error {
 		address = s.b.addressOf(r, s.b.defaultDepartment(r))
 		for _, v := range r.Departments(desk.At(s.b.cfg.Now())) {
-			if s.ofDepartment(v.ID).Address == "" && !v.Default {
+			if s.forDepartment(v.ID).Address == "" && !v.Default {
 				other = v.ID + "@" + s.b.cfg.Domain
 			}
 		}

@@ -15,14 +15,15 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// signInTime is how long somebody may take to sign in at the provider.
-const signInTime = 30 * time.Minute
+// signInTTL is how long an admin has to complete an OAuth sign-in.
+const signInTTL = 30 * time.Minute
 
-// SetAccount makes a mail account or changes it, for somebody who may. If an account sends its secrets elsewhere than before, they have to be
-// typed again, and the refusal names the field. Whoever has signed in there does so again, too.
+// SetAccount creates or updates a mail account. If the change would send credentials to a different
+// server, they must be entered again (the error names the field), and OAuth tokens are discarded.
 func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {
 	if a.Provider == desk.ProviderGoogle {
-		typed.Password = strings.Join(strings.Fields(typed.Password), "") // Google shows app passwords in groups of four letters
+		// Google displays app passwords in groups of four letters.
+		typed.Password = strings.Join(strings.Fields(typed.Password), "")
 		if a.SignIn == desk.MailApp && typed.Client != "" {
 			key, err := oauth.ReadServiceAccount(typed.Client)
 			if err != nil {
@@ -31,29 +32,37 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 			a.Client = key.ClientID
 		}
 	}
-	x, moved, err := b.secretFor(ctx, a, typed)
+
+	x, moved, err := b.mergeSecret(ctx, a, typed)
 	if err != nil {
 		return err
 	}
+
 	if a.SignIn != desk.MailPassword {
-		if err := b.clientOf(a, x).Check(); err != nil {
+		if err := b.oauthClient(a, x).Check(); err != nil {
 			return err
 		}
 	}
+
 	c := &desk.SetMailAccount{Account: a}
 	if typed != (desk.MailSecrets{}) || a.Version == 0 || moved {
-		if c.Secret, err = b.seal(forSecret(a.ID), x); err != nil {
+		c.Secret, err = b.seal(secretPurpose(a.ID), x)
+		if err != nil {
 			return err
 		}
 	}
+
 	if _, err := b.store.Do(ctx, desk.Request{Actor: by, Command: c}); err != nil {
 		return err
 	}
-	return b.accounts.read(ctx)
+	return b.accounts.reload(ctx)
 }
 
-// secretFor is what an account signs in with after a change. Moved says that it goes elsewhere than before.
-func (b *Bridge) secretFor(ctx context.Context, a desk.MailAccount, typed desk.MailSecrets) (x mailSecret, moved bool, err error) {
+// mergeSecret combines the stored credentials with newly entered ones. moved reports whether the
+// account's servers changed.
+func (b *Bridge) mergeSecret(
+	ctx context.Context, a desk.MailAccount, typed desk.MailSecrets,
+) (x mailSecret, moved bool, err error) {
 	if a.Version != 0 {
 		var was *desk.MailAccount
 		was, x, _, err = b.accounts.secret(ctx, a.ID)
@@ -61,10 +70,12 @@ func (b *Bridge) secretFor(ctx context.Context, a desk.MailAccount, typed desk.M
 			return x, false, err
 		}
 		if err != nil {
-			x = mailSecret{} // of another desk's key: it has to be typed anew
+			x = mailSecret{} // encrypted with another desk's key, so it must be entered again
 		}
+
 		moved = a.SendsSecretElsewhere(was)
 	}
+
 	if moved {
 		switch {
 		case a.SignIn == desk.MailPassword && x.Password != "" && typed.Password == "":
@@ -76,81 +87,94 @@ func (b *Bridge) secretFor(ctx context.Context, a desk.MailAccount, typed desk.M
 		}
 		x = mailSecret{}
 	}
-	x.Password, x.IMAPPassword = cmp.Or(typed.Password, x.Password), cmp.Or(typed.IMAPPassword, x.IMAPPassword)
+
+	x.Password = cmp.Or(typed.Password, x.Password)
+	x.IMAPPassword = cmp.Or(typed.IMAPPassword, x.IMAPPassword)
 	x.Client = cmp.Or(typed.Client, x.Client)
 	return x, moved, nil
 }
 
-// signIn is a sign-in that has begun. It goes round sealed, so that it can be finished at any node.
-type signIn struct {
+// signInState is the state of a pending OAuth flow. The client carries it encrypted, so that any
+// node can complete the flow.
+type signInState struct {
 	Account  string    `json:"account"`
-	Version  uint64    `json:"edition"` // of the account: its provider may be another one since
-	By       string    `json:"by"`      // who began it
+	Version  uint64    `json:"edition"` // account version, to detect a change of provider
+	By       string    `json:"by"`      // the admin who started the flow
 	Verifier string    `json:"verifier,omitempty"`
-	Code     string    `json:"code,omitempty"` // of a device
+	Code     string    `json:"code,omitempty"` // device code
 	Expires  time.Time `json:"expires"`
 }
 
-const forSignIn = "sign-in"
+const signInPurpose = "sign-in"
 
-var errSignInOver = &oauth.Error{Why: "this sign-in is over or was begun by somebody else, or the account has changed since; begin it again", Final: true}
+var errSignInExpired = &oauth.Error{Why: "this sign-in is over or was begun by somebody else, or the account has changed since; begin it again", Final: true}
 
-func (b *Bridge) sealSignIn(x signIn) (string, error) {
-	sealed, err := b.seal(forSignIn, x)
+func (b *Bridge) sealSignIn(x signInState) (string, error) {
+	sealed, err := b.seal(signInPurpose, x)
 	return base64.RawURLEncoding.EncodeToString(sealed), err
 }
 
-func (b *Bridge) openSignIn(by desk.Actor, state string) (x signIn, err error) {
+func (b *Bridge) openSignIn(by desk.Actor, state string) (x signInState, err error) {
 	sealed, err := base64.RawURLEncoding.DecodeString(state)
-	if err != nil || b.open(forSignIn, sealed, &x) != nil || x.By != by.ID || time.Now().After(x.Expires) {
-		return signIn{}, errSignInOver
+	if err != nil || b.open(signInPurpose, sealed, &x) != nil || x.By != by.ID || time.Now().After(x.Expires) {
+		return signInState{}, errSignInExpired
 	}
 	return x, nil
 }
 
-// toSignIn is an account that somebody signs in, and what it has.
-type toSignIn struct {
+// oauthAccount is an account with its credentials and OAuth client.
+type oauthAccount struct {
 	*desk.MailAccount
-	has     mailSecret
-	version uint64 // of that
+	secret  mailSecret
+	version uint64 // version of secret
 	client  oauth.Client
 }
 
-// providerOf reads an account as somebody who may manage it.
-func (b *Bridge) providerOf(ctx context.Context, by desk.Actor, id string) (a toSignIn, err error) {
+// loadOAuthAccount loads an OAuth account, after checking that by may manage it.
+func (b *Bridge) loadOAuthAccount(ctx context.Context, by desk.Actor, id string) (a oauthAccount, err error) {
 	_, err = desk.Read(ctx, b.store, by, func(r desk.Reader) (*desk.MailAccount, error) { return r.MailAccount(id) })
 	if err == nil {
-		a.MailAccount, a.has, a.version, err = b.accounts.secret(ctx, id)
+		a.MailAccount, a.secret, a.version, err = b.accounts.secret(ctx, id)
 	}
 	if err == nil && a.SignIn != desk.MailOAuth {
 		err = &oauth.Error{Why: "nobody has to sign in to this account; test it instead", Final: true}
 	}
 	if err == nil {
-		a.client = b.clientOf(*a.MailAccount, a.has)
+		a.client = b.oauthClient(*a.MailAccount, a.secret)
 	}
+
 	return a, err
 }
 
-// SignInURL begins a sign-in on the provider's page, which leads back to redirect.
+// SignInURL starts an authorization code flow and returns the provider's authorization URL.
 func (b *Bridge) SignInURL(ctx context.Context, by desk.Actor, id, redirect string) (string, error) {
-	a, err := b.providerOf(ctx, by, id)
+	a, err := b.loadOAuthAccount(ctx, by, id)
 	if err != nil {
 		return "", err
 	}
+
 	verifier := oauth.NewVerifier()
-	state, err := b.sealSignIn(signIn{Account: id, Version: a.Version, By: by.ID, Verifier: verifier, Expires: time.Now().Add(signInTime)})
+	state, err := b.sealSignIn(signInState{
+		Account:  id,
+		Version:  a.Version,
+		By:       by.ID,
+		Verifier: verifier,
+		Expires:  time.Now().Add(signInTTL),
+	})
 	if err != nil {
 		return "", err
 	}
+
 	return a.client.SignInURL(redirect, state, verifier, cmp.Or(a.User, a.Address))
 }
 
-// FinishPasted finishes a sign-in with the address at which somebody's browser has ended up.
+// FinishPasted completes a sign-in from the redirect URL that the admin copied from the browser.
 func (b *Bridge) FinishPasted(ctx context.Context, by desk.Actor, address string) (id string, err error) {
 	at, err := url.Parse(strings.TrimSpace(address))
 	if err != nil || at.Query().Get("state") == "" {
 		return "", &oauth.Error{Why: "that isn't the address to which the sign-in has led; it begins with " + desk.PastedRedirect + "/?", Final: true}
 	}
+
 	q := at.Query()
 	if err := oauth.RedirectError(q); err != nil {
 		return "", err
@@ -158,61 +182,73 @@ func (b *Bridge) FinishPasted(ctx context.Context, by desk.Actor, address string
 	return b.FinishSignIn(ctx, by, desk.PastedRedirect, q.Get("state"), q.Get("code"))
 }
 
-// FinishSignIn takes what the provider's page has sent back, and returns the account.
+// FinishSignIn exchanges an authorization code for tokens and returns the account ID.
 func (b *Bridge) FinishSignIn(ctx context.Context, by desk.Actor, redirect, state, code string) (id string, err error) {
-	begun, err := b.openSignIn(by, state)
+	flow, err := b.openSignIn(by, state)
 	if err != nil {
 		return "", err
 	}
-	return begun.Account, b.signedIn(ctx, by, begun, func(c oauth.Client) (oauth.Tokens, error) {
-		return c.Exchange(ctx, redirect, code, begun.Verifier)
+	return flow.Account, b.completeSignIn(ctx, by, flow, func(c oauth.Client) (oauth.Tokens, error) {
+		return c.Exchange(ctx, redirect, code, flow.Verifier)
 	})
 }
 
-// BeginDevice begins a sign-in by a code.
+// BeginDevice starts a device authorization flow.
 func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailCode, error) {
-	a, err := b.providerOf(ctx, by, id)
+	a, err := b.loadOAuthAccount(ctx, by, id)
 	if err != nil {
 		return desk.MailCode{}, err
 	}
+
 	d, err := a.client.Device(ctx)
 	if err != nil {
 		return desk.MailCode{}, err
 	}
 	if d.Expires.IsZero() {
-		d.Expires = time.Now().Add(signInTime)
+		d.Expires = time.Now().Add(signInTTL)
 	}
-	handle, err := b.sealSignIn(signIn{Account: id, Version: a.Version, By: by.ID, Code: d.Code, Expires: d.Expires})
+
+	handle, err := b.sealSignIn(signInState{Account: id, Version: a.Version, By: by.ID, Code: d.Code, Expires: d.Expires})
 	return desk.MailCode{URL: d.URL, Code: d.UserCode, Handle: handle, Every: d.Every, Expires: d.Expires}, err
 }
 
-// FinishDevice looks once whether the code has been typed; desk.ErrMailCodePending if not yet.
+// FinishDevice polls a device flow once. It returns desk.ErrMailCodePending until the code is
+// entered.
 func (b *Bridge) FinishDevice(ctx context.Context, by desk.Actor, handle string) (id string, err error) {
-	begun, err := b.openSignIn(by, handle)
+	flow, err := b.openSignIn(by, handle)
 	if err != nil {
 		return "", err
 	}
-	return begun.Account, b.signedIn(ctx, by, begun, func(c oauth.Client) (oauth.Tokens, error) { return c.DeviceTokens(ctx, begun.Code) })
+	return flow.Account, b.completeSignIn(ctx, by, flow, func(c oauth.Client) (oauth.Tokens, error) {
+		return c.DeviceTokens(ctx, flow.Code)
+	})
 }
 
-// signedIn keeps new tokens. They take the place of any, if the account is still what somebody has signed in to.
-func (b *Bridge) signedIn(ctx context.Context, by desk.Actor, begun signIn, get func(oauth.Client) (oauth.Tokens, error)) error {
+// completeSignIn obtains tokens from get and stores them, unless the account changed during the
+// flow.
+func (b *Bridge) completeSignIn(
+	ctx context.Context, by desk.Actor, flow signInState, get func(oauth.Client) (oauth.Tokens, error),
+) error {
 	var got oauth.Tokens
 	for {
-		a, err := b.providerOf(ctx, by, begun.Account)
+		a, err := b.loadOAuthAccount(ctx, by, flow.Account)
 		if err != nil {
 			return err
 		}
-		if a.Version != begun.Version {
-			return errSignInOver
+		if a.Version != flow.Version {
+			return errSignInExpired
 		}
+
 		if got == (oauth.Tokens{}) {
-			if got, err = get(a.client); err != nil {
+			got, err = get(a.client)
+			if err != nil {
 				return err
 			}
 		}
-		a.has.Tokens = got
-		if err = b.accounts.keepSecret(ctx, by, begun.Account, a.version, a.has); !errors.Is(err, &desk.Error{Code: desk.Conflict}) {
+
+		a.secret.Tokens = got
+		err = b.accounts.storeSecret(ctx, by, flow.Account, a.version, a.secret)
+		if !errors.Is(err, &desk.Error{Code: desk.Conflict}) {
 			return err
 		}
 	}

@@ -22,27 +22,40 @@ import (
 
 var boss = desk.Actor{Kind: desk.AdminKind, ID: "local"}
 
-// newModern is a desk whose only mailbox takes access tokens and no passwords. Its account is a record, not yet signed in.
-func newModern(t *testing.T) (*real, *mailtest.Provider) {
+// newOAuthRig returns a desk with a stored, OAuth-only account that is not signed in yet.
+func newOAuthRig(t *testing.T) (*serverRig, *mailtest.Provider) {
 	t.Helper()
 	t.Parallel() // the servers keep a test waiting, not the processor
 	mailtest.Need(t, "swaks")
 	p := mailtest.StartProvider(t)
-	r := &real{rig: newRig(t), box: mailtest.StartDovecot(t, p.Dovecot()...)}
+	r := &serverRig{rig: newRig(t), box: mailtest.StartDovecot(t, p.Dovecot()...)}
 	r.post = mailtest.StartPostfix(t, r.box, "")
-	r.cfg.TLS, r.cfg.Poll = r.box.Trust, 2*time.Second
-	r.make()
+	r.cfg.TLS = r.box.Trust
+	r.cfg.Poll = 2 * time.Second
+	r.newBridge()
+
 	err := r.b.SetAccount(t.Context(), boss, desk.MailAccount{
-		ID: "help", Address: "help@desk.test", Server: mailtest.Loopback(r.post.Submission), TLS: mailserver.StartTLS, IMAP: mailtest.Loopback(r.box.IMAP),
-		IMAPTLS: mailserver.StartTLS, User: "desk", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: p.URL("token"), DeviceURL: p.URL("device"), AuthURL: p.URL("authorize"),
+		ID:        "help",
+		Address:   "help@desk.test",
+		Server:    mailtest.Loopback(r.post.Submission),
+		TLS:       mailserver.StartTLS,
+		IMAP:      mailtest.Loopback(r.box.IMAP),
+		IMAPTLS:   mailserver.StartTLS,
+		User:      "desk",
+		SignIn:    desk.MailOAuth,
+		Client:    "refdesk",
+		TokenURL:  p.URL("token"),
+		DeviceURL: p.URL("device"),
+		AuthURL:   p.URL("authorize"),
 	}, desk.MailSecrets{Client: "client secret"})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return r, p
 }
 
-func (r *real) standing(id string) (v desk.MailAccountStatus) {
+func (r *serverRig) accountStatus(id string) (v desk.MailAccountStatus) {
 	r.t.Helper()
 	r.desk.Read(func(rd desk.Reader) error {
 		v = rd.MailAccountStatus(id)
@@ -51,8 +64,8 @@ func (r *real) standing(id string) (v desk.MailAccountStatus) {
 	return v
 }
 
-// restart has the desk sign in again, to read and to send.
-func (r *real) restart() {
+// restart forces new IMAP and SMTP logins.
+func (r *serverRig) restart() {
 	r.t.Helper()
 	r.post.Stop() // first, so that it isn't told in the middle of a mail that the mailbox is away
 	r.box.Stop()
@@ -60,8 +73,8 @@ func (r *real) restart() {
 	r.post.Start()
 }
 
-// device signs the account in by a code.
-func (r *real) device(p *mailtest.Provider) {
+// signInByDevice completes the device flow for the account.
+func (r *serverRig) signInByDevice(p *mailtest.Provider) {
 	r.t.Helper()
 	d, err := r.b.BeginDevice(r.t.Context(), boss, "help")
 	if err != nil {
@@ -70,34 +83,36 @@ func (r *real) device(p *mailtest.Provider) {
 	if _, err := r.b.FinishDevice(r.t.Context(), boss, d.Handle); !errors.Is(err, desk.ErrMailCodePending) {
 		r.t.Fatalf("nobody has typed the code: %v", err)
 	}
+
 	p.TypeCode("desk@desk.test")
 	if id, err := r.b.FinishDevice(r.t.Context(), boss, d.Handle); id != "help" || err != nil {
-		r.t.Fatalf("%q %v", id, err)
+		r.t.Fatalf("FinishDevice = %q, %v; want help", id, err)
 	}
 }
 
-// reads reports whether a bridge reads an account's mailbox now.
-func reads(b *Bridge, account string) bool {
+// isReading reports whether a bridge reads an account's mailbox now.
+func isReading(b *Bridge, account string) bool {
 	b.accounts.mu.Lock()
 	defer b.accounts.mu.Unlock()
 	box := b.accounts.mailboxes[account]
 	return box != nil && box.Health().Reading
 }
 
-// TestMailboxThatTakesTokensAlone: mail waits until somebody has signed in, and again when the sign-in is taken back in mid-run. Those
-// who manage the desk are told, and nothing is started anew.
-func TestMailboxThatTakesTokensAlone(t *testing.T) {
-	r, p := newModern(t)
+// TestOAuthOnlyMailbox: mail waits until somebody has signed in, and again when the
+// sign-in is taken back in mid-run. Those who manage the desk are told, and nothing is started
+// anew.
+func TestOAuthOnlyMailbox(t *testing.T) {
+	r, p := newOAuthRig(t)
 	r.run()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")
-	testenv.Eventually(t, "the trouble is told", func() bool { return strings.Contains(r.standing("help").Problem, "nobody has signed in yet") })
-	r.device(p)
-	m := r.got("alice", 1)
-	r.until(ticket, 2, desk.OutSent)
-	testenv.Eventually(t, "all is well", func() bool { return r.standing("help").Problem == "" })
-	testenv.Eventually(t, "the mailbox is read", func() bool { return reads(r.b, "help") })
+	testenv.Eventually(t, "the trouble is told", func() bool { return strings.Contains(r.accountStatus("help").Problem, "nobody has signed in yet") })
+	r.signInByDevice(p)
+	m := r.waitForMail("alice", 1)
+	r.waitForState(ticket, 2, desk.OutSent)
+	testenv.Eventually(t, "all is well", func() bool { return r.accountStatus("help").Problem == "" })
+	testenv.Eventually(t, "the mailbox is read", func() bool { return isReading(r.b, "help") })
 	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "The red one.", "To: "+m.ReplyTo[0].Addr, "Subject: Re: "+m.Subject))
-	if e := r.entries(ticket, 3); e.Text != "The red one." {
+	if e := r.waitForEntries(ticket, 3); e.Text != "The red one." {
 		t.Errorf("the answer is %+v", e)
 	}
 
@@ -105,8 +120,8 @@ func TestMailboxThatTakesTokensAlone(t *testing.T) {
 	p.Revoke(false)
 	r.restart()
 	n := r.answer(ticket, "Yes.")
-	r.got("alice", 2)
-	r.until(ticket, n, desk.OutSent)
+	r.waitForMail("alice", 2)
+	r.waitForState(ticket, n, desk.OutSent)
 	if p.Asked("refresh_token") == 0 {
 		t.Error("the token was not renewed")
 	}
@@ -115,76 +130,95 @@ func TestMailboxThatTakesTokensAlone(t *testing.T) {
 	r.restart()
 	n = r.answer(ticket, "From tomorrow on.")
 	testenv.Eventually(t, "the trouble is told", func() bool {
-		v := r.standing("help")
+		v := r.accountStatus("help")
 		return v.Lasting && strings.Contains(v.Problem, "invalid_grant")
 	})
 	if e := r.entry(ticket, n); e.Mail == desk.OutFailed || e.Mail == desk.OutSent {
 		t.Errorf("the mail is %s", e.Mail)
 	}
-	r.device(p)
-	r.got("alice", 3)
-	r.until(ticket, n, desk.OutSent)
+	r.signInByDevice(p)
+	r.waitForMail("alice", 3)
+	r.waitForState(ticket, n, desk.OutSent)
 	if tries := r.desk.Mails(ticket)[2].Tries; tries != 0 {
 		t.Errorf("%d tries of the mail; the account was at fault", tries)
 	}
-	testenv.Eventually(t, "all is well", func() bool { return r.standing("help").Problem == "" })
+	testenv.Eventually(t, "all is well", func() bool { return r.accountStatus("help").Problem == "" })
 
-	// What a test has found out is used: the provider keeps no copies, and mail for an address with a plus is lost.
-	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: "help", Sent: true, Arrived: true, Copies: desk.MailFactNo, Plus: desk.MailFactNo}})
-	testenv.Eventually(t, "the findings are read, and the mailbox again", func() bool { return r.b.savesSent("help@desk.test") && reads(r.b, "help") })
+	// What a test has found out is used: the provider keeps no copies, and mail for an address with
+	// a plus is lost.
+	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+		Account: "help",
+		Sent:    true,
+		Arrived: true,
+		Copies:  desk.MailFactNo,
+		Plus:    desk.MailFactNo,
+	}})
+	testenv.Eventually(t, "the findings are read, and the mailbox again", func() bool { return r.b.savesSent("help@desk.test") && isReading(r.b, "help") })
 	r.answer(ticket, "Until nine.")
-	if m := r.got("alice", 4); len(m.ReplyTo) != 0 {
+	if m := r.waitForMail("alice", 4); len(m.ReplyTo) != 0 {
 		t.Errorf("answers go to %v, which is lost", m.ReplyTo)
 	}
 	testenv.Eventually(t, "a copy is kept", func() bool { return len(r.box.Mails("desk", "Sent")) == 1 })
 }
 
 // A desk that is only tried has the accounts of the one that it was made of, and leaves them alone.
-func TestAccountsAreLeftAlone(t *testing.T) {
+func TestNoAccountsDisablesStoredAccounts(t *testing.T) {
 	p := mailtest.StartProvider(t)
-	r := &real{rig: newRig(t)}
+	r := &serverRig{rig: newRig(t)}
 	r.cfg.NoAccounts = true
-	r.make()
+	r.newBridge()
+
 	if err := r.b.SetAccount(t.Context(), boss, desk.MailAccount{
 		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", IMAP: "127.0.0.1:9", SignIn: desk.MailApp, Client: "refdesk", TokenURL: p.URL("token"),
 	}, desk.MailSecrets{Client: "client secret"}); err != nil {
 		t.Fatal(err)
 	}
+
 	r.run()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-	r.until(ticket, 2, desk.OutSent)
-	if id := r.desk.Mails(ticket)[0].QueueID; id != outbox.CaptureID || p.Asked("client_credentials") != 0 || r.standing("help").Problem != "" {
+	r.waitForState(ticket, 2, desk.OutSent)
+	if id := r.desk.Mails(ticket)[0].QueueID; id != outbox.CaptureID || p.Asked("client_credentials") != 0 || r.accountStatus("help").Problem != "" {
 		t.Errorf("the mail went as %s; %d tokens were asked for", id, p.Asked("client_credentials"))
 	}
 }
 
-func TestSecretEnds(t *testing.T) {
+func TestClientSecretExpiry(t *testing.T) {
 	now := time.Date(2026, 12, 19, 12, 0, 0, 0, time.UTC)
 	for days, want := range map[int]uint64{31: 0, 30: 30, 8: 30, 7: 7, 2: 7, 1: 1, 0: 1, -3: 1} {
 		if got := daysLeft(desk.At(now.AddDate(0, 0, days)), now); got != want {
 			t.Errorf("%d days before the end: %d, want %d", days, got, want)
 		}
 	}
+
 	if daysLeft(0, now) != 0 {
 		t.Error("an end that nobody knows is told")
 	}
 }
 
 // A sign-in that was begun by one person isn't finished by another, nor later.
-func TestSignInOnThePage(t *testing.T) {
-	r := &real{rig: newRig(t)}
+func TestAuthorizationCodeFlow(t *testing.T) {
+	r := &serverRig{rig: newRig(t)}
 	p := mailtest.StartProvider(t)
 	a := desk.MailAccount{
-		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: p.URL("token"), AuthURL: p.URL("authorize"),
+		ID:       "help",
+		Address:  "help@desk.test",
+		Server:   "127.0.0.1:9",
+		SignIn:   desk.MailOAuth,
+		Client:   "refdesk",
+		TokenURL: p.URL("token"),
+		AuthURL:  p.URL("authorize"),
 	}
+
 	if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{Client: "client secret"}); err != nil {
 		t.Fatal(err)
 	}
+
 	const redirect = "https://staff.desk.test/mail-accounts/signed-in"
 	page, err := r.b.SignInURL(t.Context(), boss, "help", redirect)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	back := p.SignIn(page, "desk@desk.test").Query()
 	for name, tc := range map[string]struct {
 		by    desk.Actor
@@ -194,17 +228,20 @@ func TestSignInOnThePage(t *testing.T) {
 		"another state":  {boss, back.Get("state")[1:]},
 		"no state":       {boss, ""},
 	} {
-		if _, err := r.b.FinishSignIn(t.Context(), tc.by, redirect, tc.state, back.Get("code")); !errors.Is(err, errSignInOver) {
-			t.Errorf("%s: %v", name, err)
+		if _, err := r.b.FinishSignIn(t.Context(), tc.by, redirect, tc.state, back.Get("code")); !errors.Is(err, errSignInExpired) {
+			t.Errorf("%s: got %v, want errSignInExpired", name, err)
 		}
 	}
+
 	if _, err := r.b.FinishSignIn(t.Context(), boss, redirect, back.Get("state"), back.Get("code")); err != nil {
 		t.Fatal(err)
 	}
+
 	_, x, edition, err := r.b.accounts.secret(t.Context(), "help")
 	if err != nil || !p.Good(x.Tokens.Access) || x.Client != "client secret" || edition != 2 {
 		t.Errorf("kept are %+v (%d), %v", x, edition, err)
 	}
+
 	a.TokenURL = "http://login.example/token"
 	a.Version = 1
 	if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{}); err == nil {
@@ -212,9 +249,10 @@ func TestSignInOnThePage(t *testing.T) {
 	}
 }
 
-// What an account signs in with goes nowhere but where it was typed for: another server or provider has it typed again.
+// What an account signs in with goes nowhere but where it was typed for: another server or provider
+// has it typed again.
 func TestChangedAddressAsksForTheSecret(t *testing.T) {
-	r := &real{rig: newRig(t)}
+	r := &serverRig{rig: newRig(t)}
 	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	set := func(a desk.MailAccount, typed desk.MailSecrets) error {
 		return r.b.SetAccount(t.Context(), boss, a, typed)
@@ -233,26 +271,38 @@ func TestChangedAddressAsksForTheSecret(t *testing.T) {
 			t.Errorf("got %v, want a question for the %s", err, field)
 		}
 	}
-	own := desk.MailAccount{ID: "own", Address: "own@desk.test", Server: "mail.desk.test:587", TLS: mailserver.StartTLS, SignIn: desk.MailPassword}
+	own := desk.MailAccount{
+		ID:      "own",
+		Address: "own@desk.test",
+		Server:  "mail.desk.test:587",
+		TLS:     mailserver.StartTLS,
+		SignIn:  desk.MailPassword,
+	}
 	if err := set(own, desk.MailSecrets{Password: "for the first"}); err != nil {
 		t.Fatal(err)
 	}
 	own.Version = 1
-	old := r.b.accounts.list()[0]
+	old := r.b.accounts.enabled()[0]
 	own.Server = "mail.elsewhere.test:587"
 	asks(set(own, desk.MailSecrets{}), "password")
 	asks(set(own, desk.MailSecrets{Client: "something else"}), "password")
 	if err := set(own, desk.MailSecrets{Password: "for the second"}); err != nil || has("own").Password != "for the second" {
 		t.Errorf("%v; it has %+v", err, has("own"))
 	}
-	if x, _, err := old.secret(t.Context()); !errors.Is(err, errMoved) || x != (mailSecret{}) {
+	if x, _, err := old.secret(t.Context()); !errors.Is(err, errServersChanged) || x != (mailSecret{}) {
 		t.Errorf("the first server gets %+v, %v", x, err)
 	}
 
 	// A sign-in at a provider holds for its addresses, also one that is under way.
 	p := mailtest.StartProvider(t)
 	help := desk.MailAccount{
-		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: p.URL("token"), AuthURL: p.URL("authorize"),
+		ID:       "help",
+		Address:  "help@desk.test",
+		Server:   "127.0.0.1:9",
+		SignIn:   desk.MailOAuth,
+		Client:   "refdesk",
+		TokenURL: p.URL("token"),
+		AuthURL:  p.URL("authorize"),
 	}
 	if err := set(help, desk.MailSecrets{Client: "client secret"}); err != nil {
 		t.Fatal(err)
@@ -271,36 +321,42 @@ func TestChangedAddressAsksForTheSecret(t *testing.T) {
 	if err := signIn(func() {}); err != nil || has("help").Tokens.Refresh == "" {
 		t.Fatalf("%v; it has %+v", err, has("help"))
 	}
-	help.Version, help.TokenURL = 1, "https://login.elsewhere.test/token"
+	help.Version = 1
+	help.TokenURL = "https://login.elsewhere.test/token"
 	asks(set(help, desk.MailSecrets{}), "client_secret")
 	err := signIn(func() {
 		if err := set(help, desk.MailSecrets{Client: "another"}); err != nil {
 			t.Fatal(err)
 		}
 	})
-	if x := has("help"); !errors.Is(err, errSignInOver) || x.Client != "another" || x.Tokens != (oauth.Tokens{}) {
+	if x := has("help"); !errors.Is(err, errSignInExpired) || x.Client != "another" || x.Tokens != (oauth.Tokens{}) {
 		t.Errorf("%v; it has %+v", err, x)
 	}
 }
 
-// An account that nobody has signed in is told to the places of alarms within one cycle, and so is a client secret that ends soon.
-func TestTroubleIsTold(t *testing.T) {
+// An account that nobody has signed in is told to the places of alarms within one cycle, and so is
+// a client secret that ends soon.
+func TestAccountProblemRaisesAlert(t *testing.T) {
 	told := make(chan string, 10)
 	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		told <- string(body)
 	}))
 	defer hook.Close()
-	r := &real{rig: newRig(t)}
-	r.cfg.Alarms, r.cfg.Board = []target.Target{{Kind: target.Hook, URL: hook.URL}}, func() string { return "https://staff.desk.test/board" }
-	r.make()
+
+	r := &serverRig{rig: newRig(t)}
+	r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: hook.URL}}
+	r.cfg.Board = func() string { return "https://staff.desk.test/board" }
+	r.newBridge()
 	end := r.run()
 	defer end()
+
 	if err := r.b.SetAccount(t.Context(), boss, desk.MailAccount{
 		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: hook.URL, SecretEnds: desk.At(r.desk.Now().Add(3 * 24 * time.Hour)),
 	}, desk.MailSecrets{}); err != nil {
 		t.Fatal(err)
 	}
+
 	want := map[string]bool{"is at a standstill: nobody has signed in yet": true, "ends in 7 days": true}
 	for len(want) > 0 {
 		var text string
@@ -309,6 +365,7 @@ func TestTroubleIsTold(t *testing.T) {
 		case <-time.After(testenv.Patience):
 			t.Fatalf("nobody is told %v", want)
 		}
+
 		for part := range want {
 			if strings.Contains(text, part) && strings.Contains(text, "https://staff.desk.test/mail-accounts") {
 				delete(want, part)

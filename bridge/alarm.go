@@ -17,15 +17,21 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// alarm reports a chat that waits and that nobody claims. Only the node that leads at that moment does so: a late alarm is of no
-// use, so no other node repeats it.
-func (b *Bridge) alarm(ctx context.Context, e desk.Event) {
+// alertUnclaimed sends the alert for an unclaimed chat. Only the current leader sends it. It is not
+// repeated after a failover, because a late alert is useless.
+func (b *Bridge) alertUnclaimed(ctx context.Context, e desk.Event) {
 	b.raise(ctx, b.chatAlarm(&e, e.N), nil)
 }
 
-// chatAlarm makes the alarm about an event's chat, which has waited for some seconds.
+// chatAlarm builds the alert for the event's chat. waited is in seconds.
 func (b *Bridge) chatAlarm(e *desk.Event, waited uint64) webhook.Alarm {
-	return webhook.Alarm{Event: e.Seq, Chat: e.Chat, Department: e.Department, Waited: time.Duration(waited) * time.Second, Board: b.page("/board")}
+	return webhook.Alarm{
+		Event:      e.Seq,
+		Chat:       e.Chat,
+		Department: e.Department,
+		Waited:     time.Duration(waited) * time.Second,
+		Board:      b.pageURL("/board"),
+	}
 }
 
 // departmentName returns the name of a department, or its ID if it is gone.
@@ -36,14 +42,15 @@ func departmentName(r desk.Reader, id string) string {
 	return id
 }
 
-// urgent reports a call for help in a chat in which somebody may be in danger, to the targets of alarms and to each contact's own address,
-// and the desk learns who has got it. While nobody answers, it does so again now and then.
-func (b *Bridge) urgent(ctx context.Context, e desk.Event) {
+// alertUrgent sends an urgent chat's call for help to the alert targets and to each emergency
+// contact, and records who was reached. The event repeats until the call is answered.
+func (b *Bridge) alertUrgent(ctx context.Context, e desk.Event) {
 	if e.Value != "marked" && (e.Value != desk.HelpCalled || e.Ref == 0) {
 		return
 	}
+
 	a := b.chatAlarm(&e, e.Ref)
-	var mails []string
+	var emails []string
 	contacts := map[string]string{} // by address
 	caller, err := read(ctx, b, func(r desk.Reader) (string, error) {
 		for _, account := range r.ContactsFor(e.Department) {
@@ -52,7 +59,8 @@ func (b *Bridge) urgent(ctx context.Context, e desk.Event) {
 				return "", err
 			}
 			if p.Email != "" && account != e.Staff {
-				mails, contacts[p.Email] = append(mails, p.Email), account
+				emails = append(emails, p.Email)
+				contacts[p.Email] = account
 			}
 		}
 		return r.PublicName(e.Staff), nil
@@ -60,14 +68,15 @@ func (b *Bridge) urgent(ctx context.Context, e desk.Event) {
 	if err != nil {
 		b.warn(ctx, "read who is told of an urgent chat", err, "chat", e.Chat)
 	}
+
 	a.Caller = cmp.Or(caller, e.Staff)
 	a.Told = func(to target.Kind, address string) {
 		b.helpReached(ctx, e.Chat, desk.HelpRecipient{Staff: contacts[address], By: string(to)})
 	}
-	b.raise(ctx, a, mails)
+	b.raise(ctx, a, emails)
 }
 
-// helpReached lets the desk know whom a call for help has reached.
+// helpReached records that a call for help was delivered to a recipient.
 func (b *Bridge) helpReached(ctx context.Context, chat uint64, who desk.HelpRecipient) {
 	_, err := b.propose(ctx, &desk.ReportHelp{Chat: chat, Recipient: who})
 	if err != nil && !errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
@@ -75,13 +84,14 @@ func (b *Bridge) helpReached(ctx context.Context, chat uint64, who desk.HelpReci
 	}
 }
 
-// alarmOf makes the alarm that webhooks get of an event; nil if there is nothing to tell any more. late says that it couldn't be told at once.
+// alarmOf builds the webhook alert for an event, or returns nil if it is obsolete. late is set for
+// retries.
 func (b *Bridge) alarmOf(r desk.Reader, what desk.WebhookType, e *desk.Event, late bool) (*webhook.Alarm, error) {
 	var a webhook.Alarm
 	switch what {
 	case desk.ChatUnclaimedType:
 		chat, err := r.Chat(e.Chat)
-		if err != nil || late && chat.State != desk.Waiting {
+		if err != nil || (late && chat.State != desk.Waiting) {
 			return nil, err
 		}
 		a = b.chatAlarm(e, e.N)
@@ -97,42 +107,50 @@ func (b *Bridge) alarmOf(r desk.Reader, what desk.WebhookType, e *desk.Event, la
 	default:
 		return b.failedBackup(r)
 	}
+
 	a.Name = departmentName(r, e.Department)
 	return &a, nil
 }
 
-// raise sends an alarm about a chat to the targets of its department, and by mail to further addresses.
-func (b *Bridge) raise(ctx context.Context, a webhook.Alarm, mails []string) {
+// raise sends a chat alert to its department's targets and to the given email addresses.
+func (b *Bridge) raise(ctx context.Context, a webhook.Alarm, emails []string) {
 	name, err := desk.Get(ctx, b.store, b.node(), func(r desk.Reader) string { return departmentName(r, a.Department) })
 	if err != nil {
 		b.warn(ctx, "read the department of an alarm", err)
 	}
 	a.Name = cmp.Or(name, a.Department)
-	b.tell(ctx, a, mails)
+	b.sendAlert(ctx, a, emails)
 }
 
-// MailTrouble says what is wrong with a mail account, and what to do.
+// MailTrouble describes a mail account's problem and how to fix it.
 func MailTrouble(name string, s desk.MailAccountStatus) string {
-	then := "E-mails wait, and the desk keeps trying. See whether the server runs and can be reached."
+	advice := "E-mails wait, and the desk keeps trying. See whether the server runs and can be reached."
 	if s.Lasting {
-		then = "E-mails wait. When that is fixed, press Test on the page Mail accounts."
+		advice = "E-mails wait. When that is fixed, press Test on the page Mail accounts."
 	}
-	return "The mail of " + name + " is at a standstill: " + s.Problem + ". " + then
+	return "The mail of " + name + " is at a standstill: " + s.Problem + ". " + advice
 }
 
-// BackupTrouble says what is wrong with the nightly backup.
+// BackupTrouble describes a failure of the nightly backup.
 func BackupTrouble(why string) string {
 	return "Something is wrong with the nightly backup: " + why + "."
 }
 
-// mailAccountAlarm makes the alarm about a mail account that doesn't work, or whose secret ends in some days. Mail can tell of it if another
-// account sends.
+// mailAccountAlarm builds the alert for a failing account or, if days > 0, an expiring client
+// secret. The alert can still be emailed through another account.
 func (b *Bridge) mailAccountAlarm(s desk.MailAccountStatus, days uint64) webhook.Alarm {
 	name := "the desk"
-	if a := b.accounts.named(s.Account); a != nil {
+	if a := b.accounts.byID(s.Account); a != nil {
 		name = a.Name()
 	}
-	a := webhook.Alarm{Kind: "mail-account", Head: "Mail of " + name + " is at a standstill", Said: MailTrouble(name, s), Board: b.page("/mail-accounts")}
+
+	a := webhook.Alarm{
+		Kind:  "mail-account",
+		Head:  "Mail of " + name + " is at a standstill",
+		Said:  MailTrouble(name, s),
+		Board: b.pageURL("/mail-accounts"),
+	}
+
 	if days > 0 {
 		a.Head = fmt.Sprintf("The sign-in of %s ends in %d days", name, days)
 		if days == 1 {
@@ -149,57 +167,66 @@ func (b *Bridge) backupAlarm(ctx context.Context) {
 	case err != nil:
 		b.warn(ctx, "read how the backups stand", err)
 	case a != nil:
-		b.tell(ctx, *a, nil)
+		b.sendAlert(ctx, *a, nil)
 	}
 }
 
-// failedBackup makes the alarm about the nightly backup; nil if all is well.
+// failedBackup builds the alert for a failed nightly backup, or returns nil if there is no failure.
 func (b *Bridge) failedBackup(r desk.Reader) (*webhook.Alarm, error) {
 	x, err := r.BackupStatus()
 	if err != nil || x.Problem == "" {
 		return nil, err
 	}
-	return &webhook.Alarm{Kind: "backup", Head: "The desk’s backup needs you", Said: BackupTrouble(x.Problem), Board: b.page("/nodes")}, nil
+
+	return &webhook.Alarm{
+		Kind:  "backup",
+		Head:  "The desk’s backup needs you",
+		Said:  BackupTrouble(x.Problem),
+		Board: b.pageURL("/nodes"),
+	}, nil
 }
 
-// NodesAlarm reports a problem that the log doesn't carry. Without a majority no mail leaves: then only the targets that take messages hear
-// of it, whichever node says so.
-func (b *Bridge) NodesAlarm(ctx context.Context, head, said string, majority bool) {
-	a := webhook.Alarm{Kind: "nodes", Head: head, Said: said, Board: b.page("/nodes")}
+// NodesAlarm sends a cluster alert from any node, bypassing the Raft log. Without a quorum it goes
+// only to webhooks, not by email.
+func (b *Bridge) NodesAlarm(ctx context.Context, head, text string, majority bool) {
+	a := webhook.Alarm{Kind: "nodes", Head: head, Said: text, Board: b.pageURL("/nodes")}
 	b.notifier.Notify(a)
-	b.webhooks.tellNow(ctx, a)
+	b.webhooks.sendDirect(ctx, a)
 	if majority {
-		b.mailAll(ctx, a, nil)
+		b.emailAlert(ctx, a, nil)
 	}
 }
 
-// page is the address of one of the staff's pages, "" if they have none.
-func (b *Bridge) page(path string) string {
+// pageURL returns the absolute URL of a staff page, or "" if no base URL is configured.
+func (b *Bridge) pageURL(path string) string {
 	if b.cfg.Board == nil {
 		return ""
 	}
 	return strings.TrimSuffix(b.cfg.Board(), "/board") + path
 }
 
-// tell sends an alarm to the targets that take messages, unless they are told from the records, and by mail.
-func (b *Bridge) tell(ctx context.Context, a webhook.Alarm, mails []string) {
+// sendAlert emails an alert. It also notifies the configured webhooks directly, unless the
+// replicated webhook queue handles them.
+func (b *Bridge) sendAlert(ctx context.Context, a webhook.Alarm, emails []string) {
 	if !b.webhooks.ready.Load() {
 		b.notifier.Notify(a)
 	}
-	b.mailAll(ctx, a, mails)
+	b.emailAlert(ctx, a, emails)
 }
 
-// mailAll sends an alarm by mail: to the given addresses, and to those among the targets of its department.
-func (b *Bridge) mailAll(ctx context.Context, a webhook.Alarm, mails []string) {
+// emailAlert emails an alert to the given addresses and to its department's email targets.
+func (b *Bridge) emailAlert(ctx context.Context, a webhook.Alarm, emails []string) {
 	for _, to := range b.notifier.Targets() {
-		if to.Kind == target.Mail && to.For(a.Department) && !slices.Contains(mails, to.Address) {
-			mails = append(mails, to.Address)
+		if to.Kind == target.Mail && to.For(a.Department) && !slices.Contains(emails, to.Address) {
+			emails = append(emails, to.Address)
 		}
 	}
+
 	m := a.Message("", b.cfg.Now())
 	var all sync.WaitGroup
 	defer all.Wait()
-	for _, to := range mails {
+
+	for _, to := range emails {
 		all.Go(func() {
 			err := b.Send(ctx, desk.Letter{To: to, Subject: m.Title, Text: m.Text})
 			switch {

@@ -28,12 +28,14 @@ var answers = []string{
 	"My number is 21234000012345.\nThe book is due on 12/01/2027.",
 }
 
-// ours are mails of the desk as patrons get them: those that it writes, and some with a line for answers below their quote.
-func ours(t *testing.T) map[string]mailtest.Sent {
+// outgoingSamples returns messages as the desk sends them, and variants with the footer below the
+// quote.
+func outgoingSamples(t *testing.T) map[string]mailtest.Sent {
 	t.Helper()
 	r := newRig(t)
 	all := map[string]mailtest.Sent{}
 	date := time.Date(2026, 12, 18, 9, 14, 0, 0, time.UTC)
+
 	take := func(id, text, head string) uint64 {
 		reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader("From: Mara Test <mara@patron.test>\r\nSubject: Copies\r\nDate: "+
 			r.desk.Now().Format(time.RFC1123Z)+"\r\nMessage-ID: <"+id+"@patron.test>\r\n"+head+"\r\n"+text+"\r\n"))
@@ -42,12 +44,14 @@ func ours(t *testing.T) map[string]mailtest.Sent {
 		}
 		return reply.Ticket
 	}
+
 	add := func(name string, ticket, n uint64) string {
-		r.b.composeWanted(t.Context())
+		r.b.composePending(t.Context())
 		m, _ := r.parsed(ticket, n)
 		all[name] = sentAs(m.FromAddress().Name, m.Subject, date, m.Text, m.HTML)
 		return m.MessageID
 	}
+
 	ticket := take("a", "What does a copy cost?\r\n\r\nAnd may I bring my own paper?", "")
 	id := add("acknowledgement", ticket, 2)
 	take("b", "Colour copies, I mean.", "In-Reply-To: "+id+"\r\n")
@@ -56,6 +60,7 @@ func ours(t *testing.T) map[string]mailtest.Sent {
 	take("c", "Tuesday is fine. When do you open?", "In-Reply-To: "+id+"\r\n")
 	r.desk.Staff("ana", &desk.ReplyTicket{Ticket: ticket, Text: "At nine."})
 	add("later answer", ticket, 6)
+
 	for lang, x := range map[string][2]string{
 		"English": {"On 18 December 2026 you wrote:", "Question 57, Main Library. To answer, please reply to this e-mail and leave this line in it:"},
 		"German":  {"Am 18.12.2026 schrieben Sie:", "Frage 57, Stadtbibliothek. Zum Antworten bitte diese Mail beantworten und die folgende Zeile stehen lassen:"},
@@ -71,6 +76,7 @@ func ours(t *testing.T) map[string]mailtest.Sent {
 		all["with a line below the quote, "+lang] = sentAs("Lena (Main Library)", "Re: Copies [#57]", date, above+"\n\n"+x[0]+"\n> "+strings.ReplaceAll(quote, "\n", "\n> ")+"\n\n"+foot,
 			p("Ten cents a page.")+p("Lena\nMain Library")+p(x[0])+`<blockquote type="cite">`+p(strings.ReplaceAll(quote, "\n\n", "\n\n"))+"</blockquote>\n"+p(foot))
 	}
+
 	return all
 }
 
@@ -78,7 +84,14 @@ var aroundBody = regexp.MustCompile(`(?is)^.*<body[^>]*>|</body>.*$`)
 
 func sentAs(name, subject string, date time.Time, text, page string) mailtest.Sent {
 	return mailtest.Sent{
-		Name: name, Addr: "help@desk.test", To: "Mara Test", ToAddr: "mara@patron.test", Subject: subject, Date: date, Text: strings.TrimSpace(text), HTML: aroundBody.ReplaceAllString(page, ""),
+		Name:    name,
+		Addr:    "help@desk.test",
+		To:      "Mara Test",
+		ToAddr:  "mara@patron.test",
+		Subject: subject,
+		Date:    date,
+		Text:    strings.TrimSpace(text),
+		HTML:    aroundBody.ReplaceAllString(page, ""),
 	}
 }
 
@@ -86,32 +99,37 @@ var emptyLines = regexp.MustCompile(`\n\s*\n`)
 
 func shown(s string) string { return strings.TrimSpace(emptyLines.ReplaceAllString(s, "\n\n")) }
 
-// TestAnswersToOurMails: of an answer to a mail of ours, what the patron wrote is shown and nothing else. SHAPES=common and SHAPES=rare
-// show what is wrong.
+// TestAnswersToOurMails: of an answer to a mail of ours, what the patron wrote is shown and nothing
+// else. SHAPES=common and SHAPES=rare show what is wrong.
 func TestAnswersToOurMails(t *testing.T) {
 	type score struct{ right, all int }
 	scores := map[string]*score{"common": {}, "rare": {}}
 	failed := map[string]int{}
-	n, sent := 0, ours(t)
+	n, sent := 0, outgoingSamples(t)
+
 	for i, c := range append(mailtest.Clients(), mailtest.RareClients()...) {
 		group := "common"
 		if i >= len(mailtest.Clients()) {
 			group = "rare"
 		}
+
 		for _, about := range slices.Sorted(maps.Keys(sent)) {
 			s := sent[about]
 			n++
 			text := answers[n%len(answers)]
 			plain, page := c.Answer(text, s)
+
 			for form, m := range map[string]*mail.Message{"text": {Text: plain}, "HTML": {Text: plain, HTML: page, HTMLWhole: true}} {
-				if form == "text" && plain == "" || form == "HTML" && page == "" {
+				if (form == "text" && plain == "") || (form == "HTML" && page == "") {
 					continue
 				}
+
 				scores[group].all++
 				got := shown(m.Reply(mail.TrimOptions{}).Text)
 				if same := shown(m.Reply(mail.TrimOptions{Known: []string{s.Text}}).Text); same != got {
 					t.Errorf("%s, %s, to %s: with the thread at hand it is\n%s\nand not\n%s", c.Name, form, about, same, got)
 				}
+
 				if got == shown(text) {
 					scores[group].right++
 				} else if failed[c.Name+" "+form]++; group == os.Getenv("SHAPES") && failed[c.Name+" "+form] < 3 {
@@ -120,6 +138,7 @@ func TestAnswersToOurMails(t *testing.T) {
 			}
 		}
 	}
+
 	for group, s := range scores {
 		share := 100 * float64(s.right) / float64(s.all)
 		t.Logf("%s programs: %d of %d exact, %.1f %%", group, s.right, s.all, share)
@@ -129,19 +148,21 @@ func TestAnswersToOurMails(t *testing.T) {
 	}
 }
 
-// TestAnswersInOurMails: who writes between our lines is never hidden, though their program marks neither.
-func TestAnswersInOurMails(t *testing.T) {
-	s := ours(t)["first answer"]
+// TestInlineRepliesToOurMails: who writes between our lines is never hidden, though their program marks
+// neither.
+func TestInlineRepliesToOurMails(t *testing.T) {
+	s := outgoingSamples(t)["first answer"]
 	into := s
 	into.Text = strings.Replace(s.Text, "Would Tuesday suit you?", "Would Tuesday suit you?\nRather on Friday at noon.", 1)
 	into.HTML = strings.Replace(s.HTML, "Would Tuesday suit you?", "Would Tuesday suit you?<br>Rather on Friday at noon.", 1)
 	if into.Text == s.Text || into.HTML == s.HTML {
 		t.Fatalf("the mail reads %s\n%s", s.Text, s.HTML)
 	}
+
 	for _, c := range append(mailtest.Clients(), mailtest.RareClients()...) {
 		plain, page := c.Answer("Hello Ana,", into)
 		for form, m := range map[string]*mail.Message{"text": {Text: plain}, "HTML": {Text: plain, HTML: page, HTMLWhole: true}} {
-			if form == "text" && plain == "" || form == "HTML" && page == "" {
+			if (form == "text" && plain == "") || (form == "HTML" && page == "") {
 				continue
 			}
 			if got := m.Reply(mail.TrimOptions{Known: []string{s.Text}}).Text; !strings.Contains(got, "Rather on Friday at noon.") {

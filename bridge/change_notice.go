@@ -16,13 +16,15 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// writeChangeNotices writes the mails that tell members of staff what has changed about their accounts.
+// writeChangeNotices queues the emails that notify staff of changes to their accounts.
 func (b *Bridge) writeChangeNotices(ctx context.Context) {
 	due := func(r desk.Reader) []*desk.ChangeNotice {
-		return r.ChangeNoticesDue(desk.At(b.cfg.Now()), composeAtOnce)
+		return r.ChangeNoticesDue(desk.At(b.cfg.Now()), composeBatchSize)
 	}
 	for n := range pending(ctx, b, "what has changed about the accounts of staff", due) {
-		if err := b.writeChangeNotice(ctx, n); err != nil && !errors.Is(err, &desk.Error{Code: desk.Over}) { // the next pass writes what has grown
+		// Over means that more changes were added meanwhile. The next pass includes them.
+		err := b.writeChangeNotice(ctx, n)
+		if err != nil && !errors.Is(err, &desk.Error{Code: desk.Over}) {
 			b.warn(ctx, "tell staff what has changed about their accounts", err)
 		}
 	}
@@ -33,13 +35,24 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 	rand.Read(raw) // never fails
 	token := base64.RawURLEncoding.EncodeToString(raw)
 	hash := sha256.Sum256([]byte(token))
-	x := &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: hex.EncodeToString(hash[:]), Mail: desk.QueueNotice{To: n.To}}
-	l, err := read(ctx, b, func(r desk.Reader) (desk.Letter, error) { return changeLetter(r, n, b.page("/link/not-me/"+token)) })
+
+	x := &desk.QueueChangeNotice{
+		Account: n.Account,
+		Changes: uint64(len(n.Changes)),
+		Hash:    hex.EncodeToString(hash[:]),
+		Mail:    desk.QueueNotice{To: n.To},
+	}
+
+	l, err := read(ctx, b, func(r desk.Reader) (desk.Letter, error) {
+		return changeLetter(r, n, b.pageURL("/link/not-me/"+token))
+	})
+
 	var m *desk.QueueNotice
 	demo := b.cfg.Capture && b.Captured()
 	if err == nil && !demo {
-		m, err = b.letter(ctx, l)
+		m, err = b.composeLetter(ctx, l)
 	}
+
 	switch {
 	case m != nil:
 		x.Mail = *m
@@ -48,16 +61,18 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 	case err != nil:
 		return err
 	}
+
 	_, err = b.propose(ctx, x)
 	return err
 }
 
-// changeLetter writes the mail of a notice. link is that of "That wasn't me".
+// changeLetter builds the email for a change notice. link is the "That wasn't me" URL.
 func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (desk.Letter, error) {
 	p, err := r.StaffMember(n.Account)
 	if err != nil {
 		return desk.Letter{}, err
 	}
+
 	library := cmp.Or(r.Setting(desk.NameSetting), "the library")
 	var text strings.Builder
 	fmt.Fprintf(&text, "Hello %s,\n\nSomething has changed about your account %s at the desk of %s:\n\n", p.Name, p.Account, library)
@@ -66,15 +81,22 @@ func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (desk.Letter
 		if by, err := r.StaffMember(c.By); err == nil && c.By != p.Account {
 			when += ", by " + by.Name
 		}
-		fmt.Fprintf(&text, "- %s (%s)\n", changeInWords(c), when)
+		fmt.Fprintf(&text, "- %s (%s)\n", describeChange(c), when)
 	}
+
 	fmt.Fprintf(&text, "\nIf you did this yourself, or know why it was done, you can ignore this e-mail.\n\n"+
 		"If not, somebody else may be using your account. Open this page and press \"That wasn't me\". That signs everybody out of it, "+
 		"and the page tells you how to get back in. The link works for %d days:\n\n%s\n", int(desk.DisownLife.Hours())/24, link)
-	return desk.Letter{To: n.To, Name: p.Name, Subject: "A change to your account at the desk of " + library, Text: text.String()}, nil
+
+	return desk.Letter{
+		To:      n.To,
+		Name:    p.Name,
+		Subject: "A change to your account at the desk of " + library,
+		Text:    text.String(),
+	}, nil
 }
 
-func changeInWords(c desk.AccountChange) string {
+func describeChange(c desk.AccountChange) string {
 	if c.Kind == desk.EmailSet && c.Value == "" {
 		return "Its e-mail address was removed"
 	}

@@ -9,21 +9,22 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestNothingStandsBelowTheQuotation: mail programs take that for new text.
-func TestNothingStandsBelowTheQuotation(t *testing.T) {
+// TestQuoteComesLast: mail programs take that for new text.
+func TestQuoteComesLast(t *testing.T) {
 	for name, plus := range map[string]desk.MailFact{"nothing is known": desk.MailFactUnknown, "plus-addresses arrive": desk.MailFactYes, "they don't": desk.MailFactNo} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
 			r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: desk.ConfiguredMail, Plus: plus}})
 			ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
-			r.b.composeWanted(t.Context())
+			r.b.composePending(t.Context())
 			ack, _ := r.parsed(ticket, 2)
 			_, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(letter("1", "The red one.", "To: help@desk.test", "Subject: Books", "In-Reply-To: "+ack.MessageID)))
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			n := r.answer(ticket, "Yes.")
-			r.b.composeWanted(t.Context())
+			r.b.composePending(t.Context())
 			m, _ := r.parsed(ticket, n)
 			if !strings.HasPrefix(m.Text, "Yes.\n\nAna\nMain Library") {
 				t.Errorf("the text is %q", m.Text)
@@ -34,6 +35,7 @@ func TestNothingStandsBelowTheQuotation(t *testing.T) {
 			if has := len(m.ReplyTo) > 0 && strings.Contains(m.ReplyTo[0].Addr, "+t1."); has != (plus != desk.MailFactNo) {
 				t.Errorf("the address leads back: %v (%v)", has, m.ReplyTo)
 			}
+
 			if !strings.HasSuffix(strings.TrimSpace(m.Text), "wrote:\n> The red one.") {
 				t.Errorf("the quotation isn't last: %q", m.Text)
 			}
@@ -45,31 +47,44 @@ func TestNothingStandsBelowTheQuotation(t *testing.T) {
 func TestAccountThatMayUseOneAddress(t *testing.T) {
 	r := newRig(t)
 	const only = "library@university.test"
-	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: desk.ConfiguredMail, Sent: true, From: only, Envelope: only}})
+	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+		Account:  desk.ConfiguredMail,
+		Sent:     true,
+		From:     only,
+		Envelope: only,
+	}})
+
 	s := &scripted{}
-	r.serves(s)
+	r.useTransport(s)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.run()
-	r.until(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, 2, desk.OutSent)
 	m, _ := r.parsed(ticket, 2)
 	if m.From[0].Addr != only || !strings.HasPrefix(m.ReplyTo[0].Addr, "library+t1.") || s.all()[0].From != only {
 		t.Errorf("from %v, reply to %v, envelope %s", m.From, m.ReplyTo, s.all()[0].From)
 	}
 }
 
-// TestFindingsCountAtOnce: an answer that is written after a test's findings goes by them, whatever this node has kept of the accounts.
-func TestFindingsCountAtOnce(t *testing.T) {
+// TestFindingsApplyImmediately: an answer that is written after a test's findings goes by them, whatever
+// this node has kept of the accounts.
+func TestFindingsApplyImmediately(t *testing.T) {
 	r := newRig(t)
 	for _, id := range []string{desk.ConfiguredMail, "help"} {
 		if id == "help" {
-			r.desk.Admin(&desk.SetMailAccount{Account: desk.MailAccount{ID: id, Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailPassword}})
-			if err := r.b.accounts.read(t.Context()); err != nil {
+			r.desk.Admin(&desk.SetMailAccount{Account: desk.MailAccount{
+				ID:      id,
+				Address: "help@desk.test",
+				Server:  "127.0.0.1:9",
+				SignIn:  desk.MailPassword,
+			}})
+			if err := r.b.accounts.reload(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: id, Plus: desk.MailFactNo}})
 		ticket := r.desk.Ask("Alice", id+"@patron.test", "May I renew?")
-		r.b.composeWanted(t.Context())
+		r.b.composePending(t.Context())
 		if m, _ := r.parsed(ticket, 2); len(m.ReplyTo) != 0 {
 			t.Errorf("%s: answers go to %v, which is lost", id, m.ReplyTo)
 		}

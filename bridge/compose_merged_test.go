@@ -13,10 +13,12 @@ import (
 func TestMergedPatronsDoNotSeeEachOther(t *testing.T) {
 	r := newRig(t)
 	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
-	one, two := r.desk.Ask("Alice", "alice@patron.test", "May Alice renew?"), r.desk.Ask("Bert", "bert@patron.test", "May Bert renew?")
+	one := r.desk.Ask("Alice", "alice@patron.test", "May Alice renew?")
+	two := r.desk.Ask("Bert", "bert@patron.test", "May Bert renew?")
 	r.desk.Staff("ana", &desk.MergeTickets{Ticket: one, Into: two})
 	r.answer(two, "Yes, from anywhere.")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
+
 	for ticket, other := range map[uint64]string{one: "bert", two: "alice"} {
 		mails := r.desk.Mails(ticket)
 		body := string(mails[len(mails)-1].Body)

@@ -15,10 +15,15 @@ func TestOnlyTheirOwnWordsAreQuoted(t *testing.T) {
 	wrote := func(from, text string) *desk.TicketEntry {
 		return &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Email: from, Text: text}
 	}
+
 	before := []*desk.TicketEntry{wrote("", "Mine, from a chat."), wrote("bea@patron.test", "Mine."), wrote("col@patron.test", "His.")}
 	for to, want := range map[string]string{"Bea@patron.test": "> Mine.", "col@patron.test": "> His.", "dan@patron.test": "", "alice@patron.test": "> Mine, from a chat."} {
-		x := thread{ticket: &desk.Ticket{Email: "alice@patron.test"}, entry: &desk.TicketEntry{Recipients: []string{to}}, before: before}
-		if got := x.question(); !strings.HasSuffix(got, want) || want == "" && got != "" {
+		x := thread{
+			ticket: &desk.Ticket{Email: "alice@patron.test"},
+			entry:  &desk.TicketEntry{Recipients: []string{to}},
+			before: before,
+		}
+		if got := x.quoteQuestion(); !strings.HasSuffix(got, want) || (want == "" && got != "") {
 			t.Errorf("%s gets %q", to, got)
 		}
 	}
@@ -29,35 +34,40 @@ func TestADepartmentMayLeaveTheQuestionOut(t *testing.T) {
 	r := newRig(t)
 	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	ack, _ := r.parsed(ticket, 2)
 	in := letter("1", "The red one.", "To: help@desk.test", "Subject: Books", "In-Reply-To: "+ack.MessageID)
 	if _, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(in)); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, without := range []bool{false, true} {
 		r.desk.Admin(&desk.SetTicketPolicy{Department: "reference", NoQuote: without})
 		n := r.answer(ticket, "Yes.")
-		r.b.composeWanted(t.Context())
+		r.b.composePending(t.Context())
 		if m, _ := r.parsed(ticket, n); strings.Contains(m.Text, "> The red one.") == without {
 			t.Errorf("without a quotation: %v, and the text is %q", without, m.Text)
 		}
 	}
 }
 
-// TestAdviceIsNotQuoted: what a colleague wrote to the library alone isn't quoted to the patron, although both get the answer.
+// TestAdviceIsNotQuoted: what a colleague wrote to the library alone isn't quoted to the patron,
+// although both get the answer.
 func TestAdviceIsNotQuoted(t *testing.T) {
-	bea, law := "bea@patron.test", "law@elsewhere.test"
+	bea := "bea@patron.test"
+	law := "law@elsewhere.test"
 	advice := &desk.TicketEntry{From: desk.FromPatron, Email: law, Text: "Say no."}
 	x := &thread{
 		ticket: &desk.Ticket{Email: bea}, entry: &desk.TicketEntry{Recipients: []string{bea, law}},
 		before: []*desk.TicketEntry{{From: desk.FromPatron, Email: bea, Text: "May I?"}, advice},
 	}
-	if got := x.question(); !strings.Contains(got, "May I?") {
+
+	if got := x.quoteQuestion(); !strings.Contains(got, "May I?") {
 		t.Errorf("it quotes %q", got)
 	}
+
 	advice.Cc = []string{bea}
-	if got := x.question(); !strings.Contains(got, "Say no.") {
+	if got := x.quoteQuestion(); !strings.Contains(got, "Say no.") {
 		t.Errorf("although she has read it, it quotes %q", got)
 	}
 }
@@ -80,19 +90,30 @@ func TestChatQuestionIsQuotedOnlyToVerifiedAddress(t *testing.T) {
 		}
 
 		const email = "alice@patron.test"
-		number := asPatron(&desk.OpenChat{ID: "1", Department: "reference", Question: "May I renew?", Email: email, Node: "n0"}).Chat
+		number := asPatron(&desk.OpenChat{
+			ID:         "1",
+			Department: "reference",
+			Question:   "May I renew?",
+			Email:      email,
+			Node:       "n0",
+		}).Chat
 		r.desk.Staff("ana", &desk.ClaimChat{Chat: number})
 
 		chat, err := read(t.Context(), r.b, func(rd desk.Reader) (*desk.Chat, error) { return rd.Chat(number) })
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.desk.Staff("ana", &desk.SendAddressCode{Chat: number, Email: email, Hash: desk.CodeHash(chat, "123456"), Text: "Code?"})
+		r.desk.Staff("ana", &desk.SendAddressCode{
+			Chat:  number,
+			Email: email,
+			Hash:  desk.CodeHash(chat, "123456"),
+			Text:  "Code?",
+		})
 		asPatron(&desk.PostLine{Chat: number, ID: "2", Kind: desk.TextLine, Text: code})
 
 		ticket := r.desk.Staff("ana", &desk.OpenTicket{Chat: number}).Ticket
 		n := r.answer(ticket, "Yes.")
-		r.b.composeWanted(t.Context())
+		r.b.composePending(t.Context())
 		m, _ := r.parsed(ticket, n)
 		if got := strings.Contains(m.Text, "> May I renew?"); got != want {
 			t.Errorf("question quoted: got %v, want %v in %q", got, want, m.Text)

@@ -17,8 +17,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// heads are the header fields that matter, of a mail as it went out.
-func heads(m *mail.Message) map[string]string {
+// keyHeaders selects the header fields of a sent message that tests compare.
+func keyHeaders(m *mail.Message) map[string]string {
 	out := map[string]string{}
 	for _, name := range []string{
 		"From", "Reply-To", "To", "Cc", "Subject", "In-Reply-To", "References", "Auto-Submitted", "Precedence", "X-Auto-Response-Suppress", "X-Refdesk-Ticket",
@@ -28,20 +28,23 @@ func heads(m *mail.Message) map[string]string {
 			out[name] = regexp.MustCompile(`\.a[a-z2-7]{16}@`).ReplaceAllString(v, ".MAC@")
 		}
 	}
+
 	return out
 }
 
 func TestAcknowledgementOfAQuestion(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice Moor", "alice@patron.test", "Buy cheap pills at https://evil.example!")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, body := r.parsed(ticket, 2)
+
 	want := map[string]string{
 		"From": `"Main Library" <help@desk.test>`, "Reply-To": "help+t1.MAC@desk.test", "To": `"Alice Moor" <alice@patron.test>`,
 		"Subject": "Your question to Main Library [#1]", "Auto-Submitted": "auto-generated", "X-Auto-Response-Suppress": "All",
 		"X-Refdesk-Ticket": "1", "X-Refdesk-Hop": "1",
 	}
-	if d := cmp.Diff(want, heads(m)); d != "" {
+
+	if d := cmp.Diff(want, keyHeaders(m)); d != "" {
 		t.Errorf("header (-want +got):\n%s", d)
 	}
 	if strings.Contains(string(body), "evil") || strings.Contains(m.Text, "pills") {
@@ -53,7 +56,8 @@ func TestAcknowledgementOfAQuestion(t *testing.T) {
 	if !strings.Contains(m.Text, r.b.keys.RefTag(ticket)) || !strings.Contains(m.Text, "(number 1)") {
 		t.Errorf("the text is %s", m.Text)
 	}
-	r.b.composeWanted(t.Context())
+
+	r.b.composePending(t.Context())
 	if n := len(r.desk.Mails(ticket)); n != 1 {
 		t.Errorf("%d mails, want 1: it is composed once", n)
 	}
@@ -66,23 +70,27 @@ func TestAnswerInTheThread(t *testing.T) {
 		head := strings.Join(append([]string{
 			"From: Alice <alice@patron.test>", "Subject: Renewals", "Date: " + r.desk.Now().Format("Mon, 02 Jan 2006 15:04:05 -0700"), "Message-ID: " + id,
 		}, more...), "\r\n")
+
 		reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(head+"\r\n\r\n"+text+"\r\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return reply.Ticket
 	}
+
 	ticket := in("<first@patron.test>", "May I renew <b>a book</b>?")
 	first := r.answer(ticket, "Which one? <script>alert(1)</script>")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, _ := r.parsed(ticket, first)
 	own := m.MessageID
+
 	want := map[string]string{
 		"From": `"Ana (Main Library)" <help@desk.test>`, "Reply-To": "help+t1.MAC@desk.test", "To": `"Alice" <alice@patron.test>`,
 		"Subject": "Re: Renewals [#1]", "In-Reply-To": "<first@patron.test>", "References": "<first@patron.test>",
 		"X-Auto-Response-Suppress": "OOF, AutoReply", "X-Refdesk-Ticket": "1", "X-Refdesk-Hop": "0",
 	}
-	got := heads(m)
+
+	got := keyHeaders(m)
 	got["References"] = strings.Fields(got["References"])[len(strings.Fields(got["References"]))-1]
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("header (-want +got):\n%s", d)
@@ -93,9 +101,10 @@ func TestAnswerInTheThread(t *testing.T) {
 	if strings.Contains(m.Text, "renew") {
 		t.Errorf("an address that has proved nothing gets no quotation:\n%s", m.Text)
 	}
+
 	in("<second@patron.test>", "The red one", "To: "+m.ReplyTo[0].Addr, "In-Reply-To: "+own)
 	second := r.answer(ticket, "Done.")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, _ = r.parsed(ticket, second)
 	if m.Subject != "Re: Renewals [#1]" || m.InReplyTo[0] != "<second@patron.test>" {
 		t.Errorf("subject %q, answers %q", m.Subject, m.InReplyTo)
@@ -103,6 +112,7 @@ func TestAnswerInTheThread(t *testing.T) {
 	if n := len(m.References); n < 3 || m.References[0] != "<first@patron.test>" || m.References[n-1] != "<second@patron.test>" {
 		t.Errorf("references %q", m.References)
 	}
+
 	if !strings.Contains(m.Text, "> The red one") || !strings.Contains(m.HTML, "<blockquote") {
 		t.Errorf("an address that answered gets its words quoted:\n%s", m.Text)
 	}
@@ -111,10 +121,10 @@ func TestAnswerInTheThread(t *testing.T) {
 func TestSubjectStaysTheSame(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	r.desk.Admin(&desk.SetTicketSubject{Ticket: ticket, Subject: "Renewals, second floor"})
 	entry := r.answer(ticket, "Yes.")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, _ := r.parsed(ticket, entry)
 	if m.Subject != "Re: Your question to Main Library [#1]" {
 		t.Errorf("subject %q; mail programs begin a new thread with a new one", m.Subject)
@@ -123,8 +133,13 @@ func TestSubjectStaysTheSame(t *testing.T) {
 
 func TestDepartmentsHaveTheirAddresses(t *testing.T) {
 	r := newRig(t)
-	ticket := r.desk.Admin(&desk.OpenTicket{Department: "digital", Subject: "Scanner", Email: "alice@patron.test"}).Ticket
-	r.b.composeWanted(t.Context())
+	ticket := r.desk.Admin(&desk.OpenTicket{
+		Department: "digital",
+		Subject:    "Scanner",
+		Email:      "alice@patron.test",
+	}).Ticket
+
+	r.b.composePending(t.Context())
 	m, _ := r.parsed(ticket, 1)
 	if m.From[0].Addr != "digital@desk.test" || !strings.HasPrefix(m.ReplyTo[0].Addr, "digital+t1.") {
 		t.Errorf("from %v, reply to %v", m.From, m.ReplyTo)
@@ -136,11 +151,12 @@ func TestLongAnswer(t *testing.T) {
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	text := strings.Repeat("Читальный зал открыт. ", desk.MaxBody/40)
 	entry := r.answer(ticket, text)
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, _ := r.parsed(ticket, entry)
 	if !strings.Contains(strings.Join(strings.Fields(m.Text), " "), strings.TrimSpace(text)) {
 		t.Error("the text is not whole")
 	}
+
 	without := newRig(t)
 	full := errors.New("the disks are full")
 	without.blobs.Refuse(full)
@@ -150,26 +166,27 @@ func TestLongAnswer(t *testing.T) {
 	if !errors.Is(err, full) {
 		t.Errorf("got %v; a mail that can't be kept is not cut", err)
 	}
-	without.b.composeWanted(t.Context()) // and the others go on
+
+	without.b.composePending(t.Context()) // and the others go on
 	if m, _ := without.parsed(ticket, 2); m.Subject == "" {
 		t.Error("the acknowledgement is not composed")
 	}
 }
 
-func TestRecipientsThatNoHeaderTakes(t *testing.T) {
+func TestInvalidRecipients(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice", "alice@[127.0.0.1]", "?")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, _ := r.parsed(ticket, 2)
 	if len(m.To) != 1 || m.To[0].Addr != "help@desk.test" {
 		t.Errorf("to %v; the mail is composed all the same, sending says what is wrong", m.To)
 	}
 }
 
-func TestNamesAreInert(t *testing.T) {
+func TestNamesAreEscaped(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Eve\u202e <b>\"x\" <boss@bank.example>", "alice@patron.test", "?")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, body := r.parsed(ticket, 2)
 	head, _, _ := bytes.Cut(body, []byte("\r\n\r\n"))
 	if len(m.To) != 1 || m.To[0].Addr != "alice@patron.test" || strings.Contains(string(head), "bank") {
@@ -177,19 +194,40 @@ func TestNamesAreInert(t *testing.T) {
 	}
 }
 
-func TestTheirLanguage(t *testing.T) {
+func TestMailUsesPatronLocale(t *testing.T) {
 	r := newRig(t)
-	ticket := r.desk.Admin(&desk.AskQuestion{ID: "1", Department: "reference", Question: "Darf ich?", Email: "a@b.test", Locale: "de-AT"}).Ticket
-	r.b.composeWanted(t.Context())
+	ticket := r.desk.Admin(&desk.AskQuestion{
+		ID:         "1",
+		Department: "reference",
+		Question:   "Darf ich?",
+		Email:      "a@b.test",
+		Locale:     "de-AT",
+	}).Ticket
+
+	r.b.composePending(t.Context())
 	if m, _ := r.parsed(ticket, 2); m.Subject != "Ihre Frage an Main Library [#1]" || !strings.Contains(m.Text, "Nummer 1") {
 		t.Errorf("%q:\n%s", m.Subject, m.Text)
 	}
 }
 
 func TestSameMailOnAnyNode(t *testing.T) {
-	a, b := newRig(t), newRig(t)
-	e := &desk.TicketEntry{Ticket: 7, N: 3, Text: "Yes.", Purpose: desk.MailAnswer, Recipients: []string{"alice@patron.test"}}
-	th := &thread{ticket: &desk.Ticket{Number: 7, Subject: "x"}, entry: e, library: "Main Library", address: "help@desk.test"}
+	a := newRig(t)
+	b := newRig(t)
+	e := &desk.TicketEntry{
+		Ticket:     7,
+		N:          3,
+		Text:       "Yes.",
+		Purpose:    desk.MailAnswer,
+		Recipients: []string{"alice@patron.test"},
+	}
+
+	th := &thread{
+		ticket:  &desk.Ticket{Number: 7, Subject: "x"},
+		entry:   e,
+		library: "Main Library",
+		address: "help@desk.test",
+	}
+
 	x := &desk.ComposeMail{MessageID: a.b.keys.MessageID(7, 3, "desk.test"), Date: 1790000000000}
 	one, err := mail.Compose(a.b.draft(th, x))
 	two, err2 := mail.Compose(b.b.draft(th, x))
@@ -205,6 +243,7 @@ func TestKeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	both, err := Keys(desk2, desk1)
 	if err != nil {
 		t.Fatal(err)
@@ -215,6 +254,7 @@ func TestKeys(t *testing.T) {
 	if _, ok := old.ParseReplyAddress("help+" + both.ReplyTag(5) + "@x"); ok {
 		t.Error("a token of another key counts")
 	}
+
 	raw, err := mail.NewKeyring(desk1)
 	if err != nil {
 		t.Fatal(err)
@@ -222,6 +262,7 @@ func TestKeys(t *testing.T) {
 	if _, ok := raw.ParseReplyAddress("help+" + old.ReplyTag(5) + "@x"); ok {
 		t.Error("tokens are made with the desk's key itself")
 	}
+
 	for name, keys := range map[string][]mail.Key{"none": nil, "a capital letter": {{ID: 'A', Secret: desk1.Secret}}, "twice the same letter": {desk1, {ID: 'a', Secret: desk2.Secret}}} {
 		if _, err := Keys(keys...); err == nil {
 			t.Errorf("%s: no error", name)
@@ -229,40 +270,62 @@ func TestKeys(t *testing.T) {
 	}
 }
 
-// What staff write in a chat after its patron has left is one mail, with the addresses of the files that they sent.
+// What staff write in a chat after its patron has left is one mail, with the addresses of the files
+// that they sent.
 func TestAnswerWrittenInAChat(t *testing.T) {
 	r := newRig(t)
 	r.cfg.FileURL = func(f *desk.File) string { return "https://files.desk.test/f/" + f.Name }
-	r.make()
+	r.newBridge()
 	do := func(who desk.Actor, c desk.Command) {
 		t.Helper()
 		if _, err := r.desk.Do(t.Context(), desk.Request{Actor: who, Command: c}); err != nil {
 			t.Fatalf("%s: %v", desk.CommandName(c), err)
 		}
 	}
-	gita, ana := desk.PatronActor("gita"), desk.StaffActor("ana", "session")
+
+	gita := desk.PatronActor("gita")
+	ana := desk.StaffActor("ana", "session")
 	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	now := desk.At(r.desk.Now())
 	r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: now.Add(-time.Hour), To: now.Add(time.Hour)}}}})
 	if err := r.desk.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}
-	do(gita, &desk.OpenChat{ID: "q", Department: "reference", Question: "Have you a map of 1921?", Name: "Gita", Email: "gita@patron.test", Node: "n0"})
+
+	do(gita, &desk.OpenChat{
+		ID:         "q",
+		Department: "reference",
+		Question:   "Have you a map of 1921?",
+		Name:       "Gita",
+		Email:      "gita@patron.test",
+		Node:       "n0",
+	})
+
 	do(ana, &desk.ClaimChat{Chat: 1})
 	do(gita, &desk.LeaveChat{Chat: 1})
 	do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Yes, here it is."})
-	do(ana, &desk.PostFile{Chat: 1, File: strings.Repeat("f", 22), Hash: strings.Repeat("a", 64), Name: "map.pdf", Type: "application/pdf", Size: 9})
+	do(ana, &desk.PostFile{
+		Chat: 1,
+		File: strings.Repeat("f", 22),
+		Hash: strings.Repeat("a", 64),
+		Name: "map.pdf",
+		Type: "application/pdf",
+		Size: 9,
+	})
+
 	var leaves desk.Time
 	r.desk.Read(func(rd desk.Reader) (err error) {
 		_, _, leaves, err = rd.RepliesByMail(1)
 		return err
 	})
+
 	r.desk.Advance(time.Second)
 	do(desk.NodeActor("n0"), &desk.FireTimer{Due: desk.Due{Kind: desk.DueAnswer, Chat: 1, At: leaves}})
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	if n := len(r.desk.Mails(2)); n != 1 {
 		t.Fatalf("%d mails, want 1", n)
 	}
+
 	m, _ := r.parsed(2, 2)
 	if !strings.HasPrefix(m.Text, "Yes, here it is.\nmap.pdf:\nhttps://files.desk.test/f/map.pdf\n\nAna\n") {
 		t.Errorf("the text is %s", m.Text)
@@ -282,10 +345,18 @@ func TestAnswerWithFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	id := strings.Repeat("f", 26)
-	r.desk.Staff("ana", &desk.AddFile{File: id, Hash: hash, Name: "Übersicht 2.pdf", Type: "application/pdf", Size: uint64(size)})
+	r.desk.Staff("ana", &desk.AddFile{
+		File: id,
+		Hash: hash,
+		Name: "Übersicht 2.pdf",
+		Type: "application/pdf",
+		Size: uint64(size),
+	})
+
 	entry := r.desk.Staff("ana", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Here it is."}, Files: []string{id}}).Entry
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, body := r.parsed(ticket, entry)
 	if len(m.Attachments) != 1 || m.Attachments[0].Name != "Übersicht 2.pdf" || m.Attachments[0].Type != "application/pdf" {
 		t.Fatalf("files: %+v\n%.2000s", m.Attachments, body)
@@ -293,6 +364,7 @@ func TestAnswerWithFiles(t *testing.T) {
 	if !strings.Contains(m.Text, "Here it is.") || !strings.Contains(m.Text, "Main Library") {
 		t.Errorf("the text is %q", m.Text)
 	}
+
 	part := body[bytes.Index(body, []byte("Content-Disposition: attachment")):]
 	_, part, _ = bytes.Cut(part, []byte("\r\n\r\n"))
 	part, _, _ = bytes.Cut(part, []byte("\r\n--"))

@@ -13,7 +13,7 @@ import (
 
 func TestSendersAtMicrosoft(t *testing.T) {
 	exchange := mailtest.StartExchange(t)
-	s := standIn(exchange, "Sent Items")
+	s := passwordSite(exchange, "Sent Items")
 	s.account.Provider = desk.ProviderMicrosoft
 	w := newWay(t, s)
 

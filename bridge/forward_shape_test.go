@@ -13,7 +13,7 @@ import (
 	"refdesk/bridge/mailtest"
 )
 
-// eachForm calls f with what a program makes of a mail: its text alone, and with the HTML.
+// eachForm calls f with a client's output, as plain text alone and with HTML.
 func eachForm(c mailtest.Client, text string, s mailtest.Sent, f func(form string, m *mail.Message)) {
 	plain, page := c.Answer(text, s)
 	if plain != "" {
@@ -24,10 +24,11 @@ func eachForm(c mailtest.Client, text string, s mailtest.Sent, f func(form strin
 	}
 }
 
-// TestForwardedIntoATicket: staff see the whole of a mail that a patron forwards into their ticket, whatever program it is. What the ticket
-// has already is folded away, whether it was answered or forwarded.
+// TestForwardedIntoATicket: staff see the whole of a mail that a patron forwards into their ticket,
+// whatever program it is. What the ticket has already is folded away, whether it was answered or
+// forwarded.
 func TestForwardedIntoATicket(t *testing.T) {
-	sent := ours(t)
+	sent := outgoingSamples(t)
 	answer := sent["first answer"]
 	thread := []string{"What does a copy cost?\n\nAnd may I bring my own paper?", sent["acknowledgement"].Text, answer.Text}
 	fine := sentAs("Catalogue", "Fine", time.Date(2026, 12, 18, 9, 14, 0, 0, time.UTC), "Dear Mara,\n\nYou owe 4.20 for The Sea.\nPlease pay by Friday.\n\nCatalogue",
@@ -35,6 +36,7 @@ func TestForwardedIntoATicket(t *testing.T) {
 	fine.Addr = "cat@library.test"
 	own := []string{"help@desk.test", "Ana", "Main Library"}
 	names := slices.Sorted(maps.Keys(sent))
+
 	for i, c := range mailtest.Forwards() {
 		for _, subject := range []string{"Fwd: Fine", "WG: Fine", "Re: Copies [#57]", "Fine"} {
 			eachForm(c, "Is this right?", fine, func(form string, m *mail.Message) {
@@ -47,6 +49,7 @@ func TestForwardedIntoATicket(t *testing.T) {
 				}
 			})
 		}
+
 		s := sent[names[i%len(names)]]
 		eachForm(c, "I will come on Tuesday.", s, func(form string, m *mail.Message) {
 			m.Subject = "Fwd: " + s.Subject
@@ -59,13 +62,17 @@ func TestForwardedIntoATicket(t *testing.T) {
 
 // TestOursWithinAForwardedMail: a forwarded mail that quotes one of the ticket's is shown down to there.
 func TestOursWithinAForwardedMail(t *testing.T) {
-	answer, all, repeated := ours(t)["first answer"], 0, 0
+	answer := outgoingSamples(t)["first answer"]
+	all := 0
+	repeated := 0
 	forwards := mailtest.Forwards()
+
 	for i, c := range mailtest.Clients() {
 		plain, page := c.Answer("The teacher agrees, all 24 will come.", answer)
 		if plain == "" || page == "" {
 			continue
 		}
+
 		outer := sentAs("Tom Lane", "Re: Copies", answer.Date, plain, page)
 		outer.Addr = "tom@school.test"
 		for n := range 4 {
@@ -79,10 +86,12 @@ func TestOursWithinAForwardedMail(t *testing.T) {
 				if strings.Contains(got, "Ten cents") {
 					repeated++
 				}
+
 				all++
 			})
 		}
 	}
+
 	if repeated > 0 {
 		t.Errorf("the ticket's own mail is shown once more in %d of %d", repeated, all)
 	}

@@ -36,11 +36,13 @@ func forwardPort(t *testing.T, port int) string {
 			if err != nil {
 				return
 			}
+
 			server, err := net.Dial("tcp", mailtest.Loopback(port))
 			if err != nil {
 				_ = client.Close()
 				continue
 			}
+
 			wg.Go(func() { pipe(client, server) })
 			wg.Go(func() { pipe(server, client) })
 		}
@@ -85,7 +87,7 @@ func (h *incomingHistory) restart() {
 	if h.stop != nil {
 		h.stop()
 	}
-	h.make()
+	h.newBridge()
 	h.stop = h.run()
 	if h.account.Version == 0 {
 		return
@@ -152,6 +154,7 @@ func TestIncomingMailIsIngestedOnceOrReported(t *testing.T) {
 	if testing.Short() {
 		seeds = 6
 	}
+
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()

@@ -16,8 +16,9 @@ import (
 	"refdesk/bridge/mail"
 )
 
-// Keys derives the keys for mail from the desk's. The first one signs. A key keeps its ID: when the desk
-// gets a new key, the old one follows it with its old ID, for the two years in which answers to old mails may come.
+// Keys derives the mail keyring from the desk keys. The first key signs. After a rotation, the old
+// key stays in the list under its ID, for the two years in which replies to old messages are
+// accepted.
 func Keys(desk ...mail.Key) (mail.Keyring, error) {
 	keys := make([]mail.Key, len(desk))
 	for i, k := range desk {
@@ -27,6 +28,7 @@ func Keys(desk ...mail.Key) (mail.Keyring, error) {
 		}
 		keys[i] = mail.Key{ID: k.ID, Secret: secret}
 	}
+
 	ring, err := mail.NewKeyring(keys...)
 	if err != nil {
 		return mail.Keyring{}, fmt.Errorf("derive the mail keys: %w", err)
@@ -38,7 +40,7 @@ func Keys(desk ...mail.Key) (mail.Keyring, error) {
 // desk key, so that they survive a key change.
 type derivedKeys struct {
 	keys       mail.Keyring
-	instance   string      // the desk's name for itself in its mails; it gives nothing away of the key
+	instance   string      // identifies this desk in headers without revealing the key
 	mailboxKey []byte      // see mailboxID
 	box        cipher.AEAD // seals the secrets of mail accounts and webhooks
 	signInBox  cipher.AEAD
@@ -73,13 +75,13 @@ func deriveKeys(cfg Config) (derivedKeys, error) {
 }
 
 func (k derivedKeys) boxFor(purpose string) cipher.AEAD {
-	if purpose == forSignIn {
+	if purpose == signInPurpose {
 		return k.signInBox
 	}
 	return k.box
 }
 
-// seal encrypts something for one purpose.
+// seal encrypts v as JSON, with purpose as the additional authenticated data.
 func (k derivedKeys) seal(purpose string, v any) ([]byte, error) {
 	text, err := json.Marshal(v)
 	if err != nil {
@@ -88,7 +90,7 @@ func (k derivedKeys) seal(purpose string, v any) ([]byte, error) {
 	return k.boxFor(purpose).Seal(nil, nil, text, []byte(purpose)), nil
 }
 
-// open decrypts what was sealed for the same purpose.
+// open reverses seal. The purpose must match.
 func (k derivedKeys) open(purpose string, sealed []byte, v any) error {
 	text, err := k.boxFor(purpose).Open(nil, nil, sealed, []byte(purpose))
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// letters counts what was queued for whom.
+// letters counts the queued letters by recipient.
 func (r *rig) letters() map[string]int {
 	r.t.Helper()
 	out := map[string]int{}
@@ -26,15 +26,18 @@ func (r *rig) letters() map[string]int {
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	return out
 }
 
-// A letter that anybody can have sent goes once, and a mailbox gets three a day, however its address is written.
-func TestLettersToStrangers(t *testing.T) {
+// A letter that anybody can have sent goes once, and a mailbox gets three a day, however its
+// address is written.
+func TestLetterRateLimit(t *testing.T) {
 	r := newRig(t)
 	send := func(id, to string) error {
 		return r.b.QueueOnce(t.Context(), desk.Letter{ID: id, To: to, Subject: "Your chat", Text: "https://desk.test/transcript/x"})
 	}
+
 	busy := &desk.Error{Code: desk.Busy, Field: "email"}
 	for _, c := range []struct {
 		name, id, to string
@@ -58,35 +61,43 @@ func TestLettersToStrangers(t *testing.T) {
 			t.Fatal(err)
 		}
 		if err := send(c.id, c.to); !errors.Is(err, c.want) {
-			t.Errorf("%s: %v", c.name, err)
+			t.Errorf("%s: got %v, want %v", c.name, err, c.want)
 		}
 	}
+
 	got := r.letters()
 	if got["noor@example.org"] != 2 || got["Noor@Example.org"] != 1 || got["noor+library@example.org"] != 1 || got["ida@example.org"] != 1 || len(got) != 4 {
 		t.Errorf("queued: %v", got)
 	}
+
 	for _, to := range []string{
 		"", "nobody", "a@b.example, c@d.example", "a@b.example\r\nBcc: c@d.example", "a b@c.example", "<a@b.example>", "a@b@c.example", "\"a\"@b.example",
 		"a@b.example\x00", "a@" + strings.Repeat("b", 300) + ".example",
 	} {
 		if err := send("c1", to); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
-			t.Errorf("%q: %v", to, err)
+			t.Errorf("%q: got %v, want Invalid", to, err)
 		}
 	}
 }
 
 // Ten calls for each of ten letters at once leave three, none of them twice.
-func TestLettersToAStrangerAtOnce(t *testing.T) {
+func TestLetterRateLimitConcurrent(t *testing.T) {
 	r := newRig(t)
 	var wg sync.WaitGroup
 	for i := range 100 {
 		wg.Go(func() {
-			err := r.b.QueueOnce(t.Context(), desk.Letter{ID: "x" + strconv.Itoa(i%10), To: "noor@example.org", Subject: "Your chat", Text: "x"})
+			err := r.b.QueueOnce(t.Context(), desk.Letter{
+				ID:      "x" + strconv.Itoa(i%10),
+				To:      "noor@example.org",
+				Subject: "Your chat",
+				Text:    "x",
+			})
 			if err != nil && !errors.Is(err, &desk.Error{Code: desk.Busy}) {
 				t.Error(err)
 			}
 		})
 	}
+
 	wg.Wait()
 	ids := map[string]bool{}
 	err := r.b.view(t.Context(), func(rd desk.Reader) error {
@@ -94,7 +105,7 @@ func TestLettersToAStrangerAtOnce(t *testing.T) {
 		for _, m := range due {
 			ids[m.MessageID] = true
 		}
-		if len(due) != lettersADay || len(ids) != lettersADay {
+		if len(due) != maxLettersPerDay || len(ids) != maxLettersPerDay {
 			t.Errorf("%d letters with %d ids", len(due), len(ids))
 		}
 		return nil

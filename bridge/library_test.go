@@ -12,15 +12,30 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// A partner has answered, and a ticket went home: its mail leaves under that library's name and address, and the reply comes back there.
+// A partner has answered, and a ticket went home: its mail leaves under that library's name and
+// address, and the reply comes back there.
 func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 	r := newRig(t)
 	r.cfg.Board = func() string { return "https://staff.desk.test/board" }
-	r.make()
-	r.desk.Admin(&desk.SetLibrary{Library: desk.Library{ID: "main", Name: "Main Library", Departments: []string{"reference"}}})
-	r.desk.Admin(&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North Library", Departments: []string{"digital"}, Card: "No fees."}})
+	r.newBridge()
+	r.desk.Admin(&desk.SetLibrary{Library: desk.Library{
+		ID:          "main",
+		Name:        "Main Library",
+		Departments: []string{"reference"},
+	}})
+	r.desk.Admin(&desk.SetLibrary{Library: desk.Library{
+		ID:          "north",
+		Name:        "North Library",
+		Departments: []string{"digital"},
+		Card:        "No fees.",
+	}})
 	r.desk.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
-		Account: "nora", Name: "Nora Nord", PublicName: "Nora", Email: "nora@staff.example", Role: desk.RoleLead, Departments: []string{"digital"},
+		Account:     "nora",
+		Name:        "Nora Nord",
+		PublicName:  "Nora",
+		Email:       "nora@staff.example",
+		Role:        desk.RoleLead,
+		Departments: []string{"digital"},
 	}})
 	var digital *desk.Department
 	r.desk.Read(func(rd desk.Reader) (err error) {
@@ -29,9 +44,14 @@ func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 	})
 	digital.Backups = []string{"#reference"}
 	r.desk.Admin(&desk.SetDepartment{Department: *digital})
-	ticket := r.desk.Staff("ana", &desk.OpenTicket{Department: "digital", Subject: "Late fees", Email: "zita@patron.test", For: desk.ForMaker}).Ticket
+	ticket := r.desk.Staff("ana", &desk.OpenTicket{
+		Department: "digital",
+		Subject:    "Late fees",
+		Email:      "zita@patron.test",
+		For:        desk.ForMaker,
+	}).Ticket
 	n := r.desk.Staff("nora", &desk.ReplyTicket{Ticket: ticket, Text: "It is waived."}).Entry
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m, _ := r.parsed(ticket, n)
 	if m.From[0].Name != "Nora (North Library)" || m.From[0].Addr != "digital@desk.test" || !strings.HasPrefix(m.ReplyTo[0].Addr, "digital+t1.") {
 		t.Errorf("from %v, reply to %v", m.From, m.ReplyTo)

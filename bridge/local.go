@@ -16,13 +16,13 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Local is what a node's configuration says about mail, as far as it may change while the bridge runs.
+// Local is the part of a node's mail configuration that can be reloaded at run time.
 type Local struct {
-	// FromName is the library as patrons' mail programs show it; "" = the desk's name.
+	// FromName is the display name in From. It defaults to the desk's name.
 	FromName string
-	// DKIM are the keys that sign e-mails from the desk's own domain; none = its mail server does that.
+	// DKIM holds the signing keys for the desk's domain. Leave it empty if the mail server signs.
 	DKIM []outbox.DKIMKey
-	// Account is the mail account of the configuration; the zero value is none. It becomes the desk's by ShareLocal.
+	// Account is the account in the configuration file, if any. ShareLocal replicates it.
 	Account LocalAccount
 }
 
@@ -33,89 +33,108 @@ type LocalAccount struct {
 	IMAPPassword string // "" = Password
 }
 
-// newLocal gives the account the ID under which its findings are kept.
+// newLocal returns a copy of l with the fixed ID and sign-in method of the configured account.
 func newLocal(l Local) *Local {
-	l.Account.ID, l.Account.SignIn = desk.ConfiguredMail, desk.MailPassword
+	l.Account.ID = desk.ConfiguredMail
+	l.Account.SignIn = desk.MailPassword
 	return &l
 }
 
-// Change has the bridge go by another configuration. E-mails that are on their way end as they began.
+// Change applies a new configuration. Messages in flight finish with the old one.
 func (b *Bridge) Change(ctx context.Context, l Local) error {
-	now := newLocal(l)
-	if reflect.DeepEqual(b.local.Load(), now) {
+	current := newLocal(l)
+	if reflect.DeepEqual(b.local.Load(), current) {
 		return nil
 	}
-	b.local.Store(now)
-	return b.accounts.read(ctx)
+	b.local.Store(current)
+	return b.accounts.reload(ctx)
 }
 
-// digest identifies what the configuration says about its account, without giving anything away; "" = it has none.
+// digest returns an HMAC of the configured account's settings, or "" if there is no account.
 func (b *Bridge) digest(a LocalAccount) string {
 	if a.Server == "" && a.IMAP == "" {
 		return ""
 	}
 	sum := hmac.New(sha256.New, b.mailboxKey)
-	for _, s := range []string{a.Server, a.TLS, a.User, a.Password, a.IMAP, a.IMAPTLS, a.IMAPUser, a.IMAPPassword, a.Folder} {
+	fields := []string{a.Server, a.TLS, a.User, a.Password, a.IMAP, a.IMAPTLS, a.IMAPUser, a.IMAPPassword, a.Folder}
+	for _, s := range fields {
 		fmt.Fprintf(sum, "%d %s\n", len(s), s)
 	}
 	return hex.EncodeToString(sum.Sum(nil)[:16])
 }
 
-// ShareLocal makes the account of this node's configuration the desk's, so that every node uses it and admins can change it. It does so only if
-// somebody has changed the configuration since: last is what the node's last call returned, "" if there was none. On a machine that has joined
-// the desk, which got its configuration from there, the desk's account stays. As long as there are nodes that can't read such a record, each node
-// goes by its own configuration, and the result is "".
-func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (now string, err error) {
+// ShareLocal copies the configured account to the store, so that every node uses it and admins can
+// edit it. It returns a digest to pass as last in the next call, and does nothing if the
+// configuration is unchanged.
+//
+// The first call on a joined node, whose configuration came from the cluster, keeps the stored
+// account. While older nodes cannot read such an account, each node uses its own configuration and
+// the digest is "".
+func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (current string, err error) {
 	own := b.local.Load().Account
-	if now = b.digest(own); b.cfg.NoAccounts || now == last {
+	current = b.digest(own)
+	if b.cfg.NoAccounts || current == last {
 		return last, nil
 	}
-	is, err := read(ctx, b, func(r desk.Reader) (*desk.MailAccount, error) { return r.MailAccount(desk.ConfiguredMail) })
+
+	stored, err := read(ctx, b, func(r desk.Reader) (*desk.MailAccount, error) { return r.MailAccount(desk.ConfiguredMail) })
 	if err = desk.IgnoreNotFound(err); err != nil {
 		return last, err
 	}
+
 	switch {
-	case is != nil && (is.Source == now || last == "" && joined):
-	case is != nil && now == "":
+	case stored != nil && (stored.Source == current || (last == "" && joined)):
+	case stored != nil && current == "":
 		_, err = b.propose(ctx, &desk.RemoveMailAccount{ID: desk.ConfiguredMail})
-	case now == "":
+	case current == "":
 	default:
 		a := own.MailAccount
-		if is != nil { // what the configuration doesn't say stays
-			a.Address, a.Departments, a.Off, a.Version = is.Address, is.Departments, is.Off, is.Version
+		if stored != nil { // keep the fields that the configuration file lacks
+			a.Address = stored.Address
+			a.Departments = stored.Departments
+			a.Off = stored.Off
+			a.Version = stored.Version
 		}
-		a.Source = now
+
+		a.Source = current
 		c := &desk.SetMailAccount{Account: a}
-		if c.Secret, err = b.seal(forSecret(a.ID), mailSecret{Password: own.Password, IMAPPassword: own.IMAPPassword}); err != nil {
+		c.Secret, err = b.seal(secretPurpose(a.ID), mailSecret{Password: own.Password, IMAPPassword: own.IMAPPassword})
+		if err != nil {
 			return last, err
 		}
-		if _, err = b.propose(ctx, c); errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "id"}) {
-			return "", nil // there are older nodes yet
+
+		_, err = b.propose(ctx, c)
+		if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "id"}) {
+			return "", nil // some nodes are not upgraded yet
 		}
 	}
+
 	if err != nil {
 		return last, fmt.Errorf("make the configuration's mail account the desk's: %w", err)
 	}
-	b.shared.Store(now != "")
-	return now, b.accounts.read(ctx)
+
+	b.shared.Store(current != "")
+	return current, b.accounts.reload(ctx)
 }
 
-// Accounts lists the mail accounts that the desk goes by, that of the configuration first.
+// Accounts lists the effective mail accounts, starting with the configured one.
 func (b *Bridge) Accounts(r desk.Reader) []*desk.MailAccount { return b.withLocal(r.MailAccounts()) }
 
-// withLocal puts the account of the configuration before the others. It is that of the records, once they have had it. A desk that leaves the
-// accounts of its records alone goes by its configuration in any case.
+// withLocal puts the configured account first in all. Once the account is shared, the stored
+// version wins over the configuration file, unless NoAccounts is set.
 func (b *Bridge) withLocal(all []*desk.MailAccount) []*desk.MailAccount {
 	own := &b.local.Load().Account.MailAccount
 	if b.shared.Load() && !b.cfg.NoAccounts {
 		own = &desk.MailAccount{}
 	}
+
 	if i := slices.IndexFunc(all, func(a *desk.MailAccount) bool { return a.ID == desk.ConfiguredMail }); i >= 0 {
 		if !b.cfg.NoAccounts {
 			own = all[i]
 		}
 		all = slices.Delete(all, i, i+1)
 	}
+
 	if own.Server == "" && own.IMAP == "" {
 		return all
 	}

@@ -15,29 +15,34 @@ import (
 
 // A desk that keeps its mails gets a mail server and a mailbox while it runs, and loses them again.
 func TestTheConfiguredAccountChanges(t *testing.T) {
-	a, b := newRig(t), newRig(t)
+	a := newRig(t)
+	b := newRig(t)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.cfg.Domain, b.cfg.DeskKeys, b.cfg.Listen = "other.test", []mail.Key{{ID: 'a', Secret: []byte("fedcba9876543210fedcba9876543210")}}, l
-	b.make()
+	b.newBridge()
 	b.run()
 	a.run()
 	ticket := a.desk.Ask("The other desk", "help@other.test", "?")
-	a.until(ticket, 2, desk.OutSent)
+	a.waitForState(ticket, 2, desk.OutSent)
 	if !a.b.Captured() || len(b.desk.Tickets()) > 0 {
 		t.Error("a mail has left a desk without a server")
 	}
 
 	now := Local{FromName: "Town Library", Account: LocalAccount{MailAccount: desk.MailAccount{
-		Server: l.Addr().String(), TLS: mailserver.NoTLS, IMAP: testenv.FreeAddr(t), IMAPTLS: mailserver.NoTLS, IMAPUser: "desk",
+		Server:   l.Addr().String(),
+		TLS:      mailserver.NoTLS,
+		IMAP:     testenv.FreeAddr(t),
+		IMAPTLS:  mailserver.NoTLS,
+		IMAPUser: "desk",
 	}}}
 	if err := a.b.Change(t.Context(), now); err != nil {
 		t.Fatal(err)
 	}
 	n := a.answer(ticket, "On the second floor.")
-	a.until(ticket, n, desk.OutSent)
+	a.waitForState(ticket, n, desk.OutSent)
 	testenv.Eventually(t, "the answer is at the other desk", func() bool { return len(b.desk.Tickets()) == 1 })
 	if got := b.desk.Tickets()[0]; !strings.Contains(got.Name, "Town Library") {
 		t.Errorf("the answer comes from %q", got.Name)
@@ -56,12 +61,18 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 	}
 }
 
-// The account of the configuration becomes the desk's once every node can read its record. From then on a node changes it only if somebody has
-// changed the configuration; what an admin has changed or removed on the staff pages stays.
+// The account of the configuration becomes the desk's once every node can read its record. From
+// then on a node changes it only if somebody has changed the configuration; what an admin has
+// changed or removed on the staff pages stays.
 func TestConfiguredAccountIsShared(t *testing.T) {
 	r := newRig(t)
-	r.cfg.Account = LocalAccount{Password: "one", MailAccount: desk.MailAccount{Server: "127.0.0.1:9", TLS: mailserver.NoTLS, User: "desk"}}
-	r.make()
+	r.cfg.Account = LocalAccount{Password: "one", MailAccount: desk.MailAccount{
+		Server: "127.0.0.1:9",
+		TLS:    mailserver.NoTLS,
+		User:   "desk",
+	}}
+
+	r.newBridge()
 	share := func(last string, joined bool) string {
 		t.Helper()
 		now, err := r.b.ShareLocal(t.Context(), last, joined)
@@ -70,17 +81,20 @@ func TestConfiguredAccountIsShared(t *testing.T) {
 		}
 		return now
 	}
+
 	record := func() (a desk.MailAccount) {
 		t.Helper()
 		r.desk.Read(func(rd desk.Reader) error {
-			is, err := rd.MailAccount(desk.ConfiguredMail)
+			stored, err := rd.MailAccount(desk.ConfiguredMail)
 			if err == nil {
-				a = *is
+				a = *stored
 			}
 			return nil
 		})
+
 		return a
 	}
+
 	older := true
 	r.desk.Before(func(c desk.Command) error {
 		if _, ok := c.(*desk.SetMailAccount); ok && older {
@@ -88,39 +102,48 @@ func TestConfiguredAccountIsShared(t *testing.T) {
 		}
 		return nil
 	})
+
 	if got := share("", false); got != "" || record().Server != "" || r.b.Captured() {
 		t.Errorf("beside older nodes: shared as %q", got)
 	}
+
 	older = false
 	first := share("", false)
 	if a := record(); first == "" || a.Server != "127.0.0.1:9" || a.Address != "" {
 		t.Errorf("shared as %q: %+v", first, a)
 	}
-	if x, _, err := r.b.accounts.named(desk.ConfiguredMail).secret(t.Context()); err != nil || x.Password != "one" {
+	if x, _, err := r.b.accounts.byID(desk.ConfiguredMail).secret(t.Context()); err != nil || x.Password != "one" {
 		t.Errorf("the password is %+v, %v", x, err)
 	}
+
 	onPage := record()
 	onPage.User = "library"
 	r.desk.Admin(&desk.SetMailAccount{Account: onPage})
 	for what, last := range map[string]string{"the same node": first, "another node, or a restored desk": ""} {
-		if share(last, false); record().User != "library" {
+		share(last, false)
+		if record().User != "library" {
 			t.Errorf("%s undoes what was changed on the page", what)
 		}
 	}
+
 	r.cfg.Account.Password = "two"
 	if err := r.b.Change(t.Context(), r.cfg.Local); err != nil {
 		t.Fatal(err)
 	}
-	if share("", true); record().User != "library" {
+
+	share("", true)
+	if record().User != "library" {
 		t.Error("a machine that has joined changes the desk's account")
 	}
+
 	second := share(first, false)
-	if x, _, err := r.b.accounts.named(desk.ConfiguredMail).secret(t.Context()); err != nil || second == first || x.Password != "two" || record().User != "desk" {
+	if x, _, err := r.b.accounts.byID(desk.ConfiguredMail).secret(t.Context()); err != nil || second == first || x.Password != "two" || record().User != "desk" {
 		t.Errorf("another password in the file: the desk has %+v for %s, %v", x, record().User, err)
 	}
+
 	r.desk.Admin(&desk.RemoveMailAccount{ID: desk.ConfiguredMail})
 	share(second, false)
-	if err := r.b.accounts.read(t.Context()); err != nil || record().Server != "" || !r.b.Captured() {
+	if err := r.b.accounts.reload(t.Context()); err != nil || record().Server != "" || !r.b.Captured() {
 		t.Errorf("an account that was removed on the page comes back (%v)", err)
 	}
 }

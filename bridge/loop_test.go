@@ -17,37 +17,45 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// TestTwoDesks lets two desks write to each other: each is the other's patron. A question of one and an acknowledgement of
-// the other, then silence.
+// TestTwoDesks lets two desks write to each other: each is the other's patron. A question of one
+// and an acknowledgement of the other, then silence.
 func TestTwoDesks(t *testing.T) {
-	a, b := newRig(t), newRig(t)
+	a := newRig(t)
+	b := newRig(t)
 	b.cfg.Domain, b.cfg.DeskKeys = "other.test", []mail.Key{{ID: 'a', Secret: []byte("fedcba9876543210fedcba9876543210")}}
 	var sockets [2]net.Listener
+
 	for i := range sockets {
 		var err error
-		if sockets[i], err = net.Listen("tcp", "127.0.0.1:0"); err != nil {
+		sockets[i], err = net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	var mails atomic.Int32
 	for i, r := range []*rig{a, b} {
 		r.cfg.Listen = sockets[i]
-		r.cfg.Account.Server, r.cfg.Account.TLS = sockets[1-i].Addr().String(), mailserver.NoTLS
+		r.cfg.Account.Server = sockets[1-i].Addr().String()
+		r.cfg.Account.TLS = mailserver.NoTLS
 		r.desk.After(func(c desk.Command) error {
 			if _, ok := c.(*desk.MailSent); ok {
 				mails.Add(1)
 			}
 			return nil
 		})
-		r.make()
+
+		r.newBridge()
 		r.run()
 	}
+
 	ticket := a.desk.Ask("The other desk", "help@other.test", "?")
-	a.until(ticket, 2, desk.OutSent)
+	a.waitForState(ticket, 2, desk.OutSent)
 	testenv.Eventually(t, "the other desk has it", func() bool { return len(b.desk.Tickets()) == 1 })
 	if e := b.desk.Entries(1); len(e) != 1 || !e[0].Auto {
 		t.Errorf("the other desk made %+v of it", e)
 	}
+
 	// A person of the first desk writes; the other acknowledges it, and that is a program's mail again.
 	from := "help@desk.test"
 	_, err := b.b.inbox.Receive(t.Context(), inbox.Envelope{Mailbox: "smtp", From: &from}, strings.NewReader(
@@ -55,17 +63,20 @@ func TestTwoDesks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.until(2, 2, desk.OutSent)
+
+	b.waitForState(2, 2, desk.OutSent)
 	testenv.Eventually(t, "the acknowledgement is in", func() bool { return len(a.desk.Tickets()) == 2 })
 	if e := a.desk.Entries(2); len(e) != 1 || !e[0].Auto {
 		t.Errorf("the first desk made %+v of it", e)
 	}
+
 	n := a.answer(ticket, "Are you there?")
-	a.until(ticket, n, desk.OutSent)
+	a.waitForState(ticket, n, desk.OutSent)
 	testenv.Eventually(t, "the answer is in", func() bool { return len(b.desk.Entries(1)) == 2 })
 	if got := mails.Load(); got > 3 {
 		t.Errorf("%d mails went between the desks, want 3 at most", got)
 	}
+
 	for _, r := range []*rig{a, b} {
 		r.desk.Read(func(rd desk.Reader) error {
 			wanted := rd.MailsWanted(10)
@@ -77,8 +88,8 @@ func TestTwoDesks(t *testing.T) {
 	}
 }
 
-// TestVacationProgram answers everything, says nothing about itself, and is answered once.
-func TestVacationProgram(t *testing.T) {
+// TestVacationResponder answers everything, says nothing about itself, and is answered once.
+func TestVacationResponder(t *testing.T) {
 	r := newRig(t)
 	r.run()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
@@ -89,12 +100,14 @@ func TestVacationProgram(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	r.until(ticket, 2, desk.OutSent)
-	r.b.composeWanted(t.Context())
+
+	r.waitForState(ticket, 2, desk.OutSent)
+	r.b.composePending(t.Context())
 	sent := 0
 	for _, ticket := range r.desk.Tickets() {
 		sent += len(r.desk.Mails(ticket.Number))
 	}
+
 	if sent > 3 {
 		t.Errorf("%d mails to a program that never says it is one, want 3 at most", sent)
 	}

@@ -21,29 +21,34 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// rig is a mail front end on a desk in memory.
+// rig is a Bridge on an in-memory desk.
 type rig struct {
 	t     *testing.T
 	desk  *mailtest.Desk
 	blobs *desktest.Blobs
 	cfg   Config
 	b     *Bridge
-	told  uint64 // seq of the last event that tellUrgent has looked at
+	told  uint64 // seq of the last event that sendUrgentAlerts has looked at
 }
 
 func newRig(t *testing.T) *rig {
 	t.Helper()
 	r := &rig{t: t, desk: mailtest.NewDesk(t), blobs: &desktest.Blobs{}}
 	r.cfg = Config{
-		Node: "n0", Domain: "desk.test", DeskKeys: []mail.Key{{ID: 'a', Secret: []byte("0123456789abcdef0123456789abcdef")}},
-		Dir: t.TempDir(), Now: r.desk.Now, Capture: true,
+		Node:     "n0",
+		Domain:   "desk.test",
+		DeskKeys: []mail.Key{{ID: 'a', Secret: []byte("0123456789abcdef0123456789abcdef")}},
+		Dir:      t.TempDir(),
+		Now:      r.desk.Now,
+		Capture:  true,
 	}
-	r.make()
+
+	r.newBridge()
 	return r
 }
 
-// make creates the Bridge of the configuration.
-func (r *rig) make() {
+// newBridge creates the Bridge from the rig's configuration.
+func (r *rig) newBridge() {
 	r.t.Helper()
 	b, err := New(r.cfg, r.desk, r.desk, r.blobs)
 	if err != nil {
@@ -58,17 +63,19 @@ func (r *rig) run() (end func()) {
 	ctx, cancel := context.WithCancel(r.t.Context())
 	var wg sync.WaitGroup
 	b := r.b
+
 	wg.Go(func() {
 		if err := b.Run(ctx); err != nil {
 			r.t.Error(err)
 		}
 	})
+
 	end = func() { cancel(); wg.Wait() }
 	r.t.Cleanup(end)
 	return end
 }
 
-// answer has ana answer a ticket.
+// answer replies to a ticket as ana.
 func (r *rig) answer(ticket uint64, text string) uint64 {
 	r.t.Helper()
 	return r.desk.Staff("ana", &desk.ReplyTicket{Ticket: ticket, Text: text}).Entry
@@ -86,14 +93,14 @@ func (r *rig) entry(ticket, n uint64) *desk.TicketEntry {
 	return nil
 }
 
-// until waits until an entry's mail is in a state, and returns the entry.
-func (r *rig) until(ticket, n uint64, state desk.MailState) *desk.TicketEntry {
+// waitForState waits until an entry's message reaches a state, and returns the entry.
+func (r *rig) waitForState(ticket, n uint64, state desk.MailState) *desk.TicketEntry {
 	r.t.Helper()
 	testenv.Eventually(r.t, "the mail is "+string(state), func() bool { return r.entry(ticket, n).Mail == state })
 	return r.entry(ticket, n)
 }
 
-// parsed is the mail of an entry, taken apart.
+// parsed returns an entry's outgoing message, parsed.
 func (r *rig) parsed(ticket, n uint64) (*mail.Message, []byte) {
 	r.t.Helper()
 	for _, m := range r.desk.Mails(ticket) {
@@ -105,11 +112,12 @@ func (r *rig) parsed(ticket, n uint64) (*mail.Message, []byte) {
 			return mail.Parse(context.Background(), bytes.NewReader(body)), body
 		}
 	}
+
 	r.t.Fatalf("entry %d of ticket %d has no mail", n, ticket)
 	return nil, nil
 }
 
-// scripted is a transport that does what the test says, mail by mail; beyond that it takes all.
+// scripted is a fake transport that follows one step per message, and then accepts everything.
 type scripted struct {
 	mu    sync.Mutex
 	steps []step
@@ -128,10 +136,13 @@ type step struct {
 func (s *scripted) Send(ctx context.Context, m outbox.Mail, hooks outbox.Hooks) (outbox.Result, error) {
 	s.mu.Lock()
 	now := step{ask: true, took: true, r: outbox.Result{QueueID: "q1"}}
-	if s.tries++; len(s.steps) > 0 {
-		now, s.steps = s.steps[0], s.steps[1:]
+	s.tries++
+	if len(s.steps) > 0 {
+		now = s.steps[0]
+		s.steps = s.steps[1:]
 	}
 	s.mu.Unlock()
+
 	if now.ask {
 		if err := hooks.BeforeData(ctx); err != nil {
 			return outbox.Result{}, err
@@ -140,6 +151,7 @@ func (s *scripted) Send(ctx context.Context, m outbox.Mail, hooks outbox.Hooks) 
 			return outbox.Result{}, err
 		}
 	}
+
 	if now.late > 0 { // in a bubble of synctest
 		select {
 		case <-time.After(now.late):
@@ -147,6 +159,7 @@ func (s *scripted) Send(ctx context.Context, m outbox.Mail, hooks outbox.Hooks) 
 			return outbox.Result{}, &outbox.Error{Kind: outbox.Unsure, Why: "closed"}
 		}
 	}
+
 	if now.took {
 		s.mu.Lock()
 		s.sent = append(s.sent, m)
@@ -163,22 +176,22 @@ func (s *scripted) all() []outbox.Mail {
 	return append([]outbox.Mail{}, s.sent...)
 }
 
-// heal drops the steps that are left, so that every mail is taken.
+// heal drops the remaining steps, so that every message is accepted.
 func (s *scripted) heal() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.steps = nil
 }
 
-// calls is how often a mail was handed over.
+// calls returns the number of Send calls.
 func (s *scripted) calls() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.tries
 }
 
-// serves gives the desk the mail server of a configuration, which does what the test says.
-func (r *rig) serves(s *scripted) {
+// useTransport configures a mail server backed by the test's transport.
+func (r *rig) useTransport(s *scripted) {
 	r.t.Helper()
 	r.cfg.Account.Server = "mail.example:587"
 	if err := r.b.Change(r.t.Context(), r.cfg.Local); err != nil {
@@ -187,12 +200,12 @@ func (r *rig) serves(s *scripted) {
 	r.b.testTransport = func() outbox.Transport { return s }
 }
 
-// sending is what keeps the desk's e-mails.
-func (r *rig) sending() trouble {
-	a := r.b.accounts.from("help@desk.test")
+// sendProblem returns why the desk cannot send.
+func (r *rig) sendProblem() accountProblem {
+	a := r.b.accounts.forAddress("help@desk.test")
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.keeper.sending
+	return a.authState.sendProblem
 }
 
 func (r *rig) script(steps ...step) *scripted {

@@ -40,7 +40,7 @@ func TestBlockedMailboxKeepsItsQueue(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			o.until(ticket, 2, desk.OutSent)
+			o.waitForState(ticket, 2, desk.OutSent)
 			if got := len(o.exchange.Mails("alice@patron.test", "")); got != 1 {
 				t.Errorf("got %d delivered messages, want 1", got)
 			}

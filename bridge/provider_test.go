@@ -14,10 +14,10 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// office is a desk whose mailbox is one that people share at a stand-in for Microsoft 365. Ana has signed in for it, with a code.
+// office is a desk with a shared mailbox on a fake Microsoft 365. Ana has signed in by device code.
 type office struct {
 	*rig
-	exchange *mailtest.StandIn
+	exchange *mailtest.FakeServer
 	identity *mailtest.Microsoft
 }
 
@@ -28,20 +28,33 @@ func newOffice(t *testing.T) *office {
 	o.exchange.SendAs("ana@desk.test", "desk@desk.test")
 	o.exchange.Authenticate(o.identity.Authenticate)
 	o.cfg.TLS = o.exchange.Trust
-	o.make()
+	o.newBridge()
 	o.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
+
 	err := o.b.SetAccount(t.Context(), boss, desk.MailAccount{
-		ID: "help", Address: "desk@desk.test", Provider: desk.ProviderMicrosoft, SignIn: desk.MailOAuth, User: "ana@desk.test", Client: mailtest.ClientID,
-		Server: mailtest.Loopback(o.exchange.SMTP), TLS: mailserver.StartTLS, IMAP: mailtest.Loopback(o.exchange.IMAP), IMAPTLS: mailserver.TLS,
-		TokenURL: o.identity.URL("token"), AuthURL: o.identity.URL("authorize"), DeviceURL: o.identity.URL("devicecode"),
+		ID:        "help",
+		Address:   "desk@desk.test",
+		Provider:  desk.ProviderMicrosoft,
+		SignIn:    desk.MailOAuth,
+		User:      "ana@desk.test",
+		Client:    mailtest.ClientID,
+		Server:    mailtest.Loopback(o.exchange.SMTP),
+		TLS:       mailserver.StartTLS,
+		IMAP:      mailtest.Loopback(o.exchange.IMAP),
+		IMAPTLS:   mailserver.TLS,
+		TokenURL:  o.identity.URL("token"),
+		AuthURL:   o.identity.URL("authorize"),
+		DeviceURL: o.identity.URL("devicecode"),
 	}, desk.MailSecrets{Client: mailtest.ClientSecret})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d, err := o.b.BeginDevice(t.Context(), boss, "help")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	o.identity.TypeCode("ana@desk.test")
 	if _, err := o.b.FinishDevice(t.Context(), boss, d.Handle); err != nil {
 		t.Fatal(err)
@@ -59,37 +72,44 @@ func (o *office) trouble() (why string) {
 	return why
 }
 
-// Somebody sees the shared mailbox before the desk reads it, and never the person's own. Answers leave from the shared address.
+// Somebody sees the shared mailbox before the desk reads it, and never the person's own. Answers
+// leave from the shared address.
 func TestSharedMailboxAtMicrosoft(t *testing.T) {
 	o := newOffice(t)
 	o.exchange.Drop("ana@desk.test", "", letter("1", "Dinner?", "Subject: Private"))
 	for _, subject := range []string{"One", "Two", "Three", "Four", "=?utf-8?q?F=C3=BCnf?=", "Six"} {
 		o.exchange.Drop("desk@desk.test", "", letter(subject, "?", "Subject: "+subject))
 	}
+
 	v, err := o.b.ViewMailbox(t.Context(), boss, "help")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var subjects []string
 	for _, m := range v.Newest {
 		subjects = append(subjects, m.Subject)
 	}
+
 	if got := strings.Join(subjects, " "); got != "Six Fünf Four Three Two" || v.Address != "desk@desk.test" {
 		t.Errorf("%s has the e-mails %s", v.Address, got)
 	}
+
 	o.run()
 	ticket := o.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")
-	o.until(ticket, 2, desk.OutSent)
+	o.waitForState(ticket, 2, desk.OutSent)
 	if got := o.exchange.Mails("alice@patron.test", ""); len(got) != 1 || !strings.Contains(got[0], "desk@desk.test>\r\n") {
 		t.Errorf("Alice has %q", got)
 	}
+
 	testenv.Eventually(t, "somebody is asked to confirm the mailbox", func() bool { return o.trouble() == unconfirmed })
 	if n := len(o.exchange.Mails("ana@desk.test", "")); n != 1 {
 		t.Errorf("%d e-mails are left in Ana's own mailbox", n)
 	}
 }
 
-// While an administrator keeps the person from sending, the desk says what to ask for, and requests no more tokens.
+// While an administrator keeps the person from sending, the desk says what to ask for, and requests
+// no more tokens.
 func TestDisabledSMTPIsExplained(t *testing.T) {
 	o := newOffice(t)
 	o.identity.DisableSMTP("ana@desk.test", true)
@@ -98,6 +118,7 @@ func TestDisabledSMTPIsExplained(t *testing.T) {
 	testenv.Eventually(t, "the desk says what to do", func() bool {
 		return strings.Contains(o.trouble(), "Set-CASMailbox -Identity ana@desk.test -SmtpClientAuthenticationDisabled $false")
 	})
+
 	if n := o.identity.Asked("refresh_token"); n != 0 {
 		t.Errorf("%d tokens were requested", n)
 	}
@@ -117,21 +138,23 @@ func TestRefusedSignInDoesNotLoop(t *testing.T) {
 		}
 		return o.identity.Authenticate(x)
 	})
+
 	o.run()
 	o.desk.Ask("Alice", "alice@patron.test", "?")
 	testenv.Eventually(t, "the new token is tried", func() bool { return tries.Load() == 2 })
 	testenv.Eventually(t, "the trouble is told", func() bool { return strings.Contains(o.trouble(), "doesn't accept the sign-in") })
-	a := o.b.accounts.named("help")
+	a := o.b.accounts.byID("help")
 	x, _, err := a.secret(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if n := o.identity.Asked("refresh_token"); n != 1 || a.wantsEarly(x.Tokens.Access) {
-		t.Errorf("%d tokens were requested; one more is to come: %t", n, a.wantsEarly(x.Tokens.Access))
+	if n := o.identity.Asked("refresh_token"); n != 1 || a.needsEarlyRefresh(x.Tokens.Access) {
+		t.Errorf("%d tokens were requested; one more is to come: %t", n, a.needsEarlyRefresh(x.Tokens.Access))
 	}
 }
 
-// A mailbox at Google signs in with an app password as Google shows it, with a desktop client, and with a service account.
+// A mailbox at Google signs in with an app password as Google shows it, with a desktop client, and
+// with a service account.
 func TestWaysToSignInAtGoogle(t *testing.T) {
 	for name, tc := range map[string]struct {
 		signIn desk.MailSignIn
@@ -142,24 +165,35 @@ func TestWaysToSignInAtGoogle(t *testing.T) {
 		"service account": {desk.MailApp, func(g *mailtest.Google) desk.MailSecrets { return desk.MailSecrets{Client: g.ServiceAccountKey()} }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r, gmail, google := newRig(t), mailtest.StartGmail(t), mailtest.StartGoogle(t)
+			r := newRig(t)
+			gmail := mailtest.StartGmail(t)
+			google := mailtest.StartGoogle(t)
 			gmail.SetPassword("desk@desk.test", "abcdefghijklmnop")
 			google.Delegate("https://mail.google.com/")
 			if tc.signIn != desk.MailPassword {
 				gmail.Authenticate(google.Authenticate)
 			}
+
 			r.cfg.TLS = gmail.Trust
-			r.make()
+			r.newBridge()
 			a := desk.MailAccount{
-				ID: "help", Address: "desk@desk.test", Provider: desk.ProviderGoogle, SignIn: tc.signIn, Server: mailtest.Loopback(gmail.SMTP), TLS: mailserver.StartTLS,
-				IMAP: mailtest.Loopback(gmail.IMAP), IMAPTLS: mailserver.TLS,
+				ID:       "help",
+				Address:  "desk@desk.test",
+				Provider: desk.ProviderGoogle,
+				SignIn:   tc.signIn,
+				Server:   mailtest.Loopback(gmail.SMTP),
+				TLS:      mailserver.StartTLS,
+				IMAP:     mailtest.Loopback(gmail.IMAP),
+				IMAPTLS:  mailserver.TLS,
 			}
+
 			if tc.signIn != desk.MailPassword {
 				a.Client, a.TokenURL, a.AuthURL = mailtest.ClientID, google.URL("token"), google.URL("authorize")
 			}
 			if err := r.b.SetAccount(t.Context(), boss, a, tc.typed(google)); err != nil {
 				t.Fatal(err)
 			}
+
 			if tc.signIn == desk.MailOAuth {
 				page, err := r.b.SignInURL(t.Context(), boss, "help", desk.PastedRedirect)
 				if err != nil {
@@ -172,9 +206,10 @@ func TestWaysToSignInAtGoogle(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			r.run()
 			ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-			r.until(ticket, 2, desk.OutSent)
+			r.waitForState(ticket, 2, desk.OutSent)
 			if n := len(gmail.Mails("alice@patron.test", "")); n != 1 {
 				t.Errorf("Alice has %d e-mails", n)
 			}
@@ -186,12 +221,19 @@ func TestWaysToSignInAtGoogle(t *testing.T) {
 func TestJunkIsCounted(t *testing.T) {
 	o := newOffice(t)
 	o.exchange.Drop("desk@desk.test", "Junk Email", letter("1", "Where are the maps?"), letter("2", "Cheap pills"))
-	if err := o.b.accounts.read(t.Context()); err != nil {
+	if err := o.b.accounts.reload(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	o.run()
-	a := o.b.accounts.named("help")
-	found := selftest.Run(t.Context(), selftest.Account{ID: a.ID, Address: a.Address, SMTP: a.smtp(), IMAP: a.mailbox()})
+	a := o.b.accounts.byID("help")
+	found := selftest.Run(t.Context(), selftest.Account{
+		ID:      a.ID,
+		Address: a.Address,
+		SMTP:    a.smtp(),
+		IMAP:    a.mailbox(),
+	})
+
 	if want := "folder Junk Email, which the desk doesn't read: 2."; !strings.Contains(strings.Join(found.Advice, " "), want) {
 		t.Errorf("the test finds %+v, want %q", found, want)
 	}

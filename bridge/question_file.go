@@ -12,22 +12,36 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// KeepFile stores the file of a question as the attachment of an e-mail, because that is how tickets show what patrons send. A majority of the
-// nodes has it then, and the question names it.
+// KeepFile stores a file uploaded with a web form question on a quorum of nodes, and references it
+// in q. The file is wrapped in an email, because tickets store patrons' files as attachments.
 func (b *Bridge) KeepFile(ctx context.Context, q *desk.AskQuestion, file mail.File) error {
 	to := mail.Address{Addr: "desk@" + b.cfg.Domain}
 	raw, err := mail.Compose(mail.Draft{
-		From: mail.Address{Name: q.Name, Addr: q.Email}, To: []mail.Address{to}, Subject: "Question from a web form", Date: b.cfg.Now(),
-		MessageID: fmt.Sprintf("<%s@%s>", rand.Text(), b.cfg.Domain), Boundary: rand.Text(), Text: q.Question, Files: []mail.File{file},
+		From:      mail.Address{Name: q.Name, Addr: q.Email},
+		To:        []mail.Address{to},
+		Subject:   "Question from a web form",
+		Date:      b.cfg.Now(),
+		MessageID: fmt.Sprintf("<%s@%s>", rand.Text(), b.cfg.Domain),
+		Boundary:  rand.Text(),
+		Text:      q.Question,
+		Files:     []mail.File{file},
 	})
 	if err != nil {
 		return fmt.Errorf("keep the file of a question: %w", err)
 	}
+
 	q.Files = nil
 	for _, a := range mail.Parse(ctx, bytes.NewReader(raw)).Attachments {
-		q.Files = append(q.Files, desk.MailFile{Name: desk.FileName(a.Name), Type: a.Type, Size: uint64(max(a.Size, 0)), Flagged: a.Flagged})
+		q.Files = append(q.Files, desk.MailFile{
+			Name:    desk.FileName(a.Name),
+			Type:    a.Type,
+			Size:    uint64(max(a.Size, 0)),
+			Flagged: a.Flagged,
+		})
 	}
+
 	hash, n, err := b.blobs.Put(ctx, bytes.NewReader(raw), int64(len(raw)))
-	q.Blob, q.BlobSize = hash, uint64(n)
+	q.Blob = hash
+	q.BlobSize = uint64(n)
 	return err
 }

@@ -11,29 +11,41 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestFileOfAQuestion: what came with a web form is in the ticket as the attachment of an e-mail, byte for byte.
+// TestFileOfAQuestion: what came with a web form is in the ticket as the attachment of an e-mail,
+// byte for byte.
 func TestFileOfAQuestion(t *testing.T) {
 	r := newRig(t)
 	plan := []byte("%PDF-1.4 \x00\xff a plan")
-	q := &desk.AskQuestion{ID: "q1", Department: "reference", Email: "noor@patron.example", Name: "Noor Ünal", Question: "Where is this?"}
+	q := &desk.AskQuestion{
+		ID:         "q1",
+		Department: "reference",
+		Email:      "noor@patron.example",
+		Name:       "Noor Ünal",
+		Question:   "Where is this?",
+	}
+
 	err := r.b.KeepFile(t.Context(), q, mail.File{Name: "Grundriß.pdf", Type: "application/pdf", Data: plan})
-	hash, size, files := q.Blob, q.BlobSize, q.Files
+	hash := q.Blob
+	size := q.BlobSize
+	files := q.Files
 	if err != nil || size == 0 || len(files) != 1 || files[0].Name != "Grundriß.pdf" || files[0].Type != "application/pdf" || files[0].Flagged {
 		t.Fatalf("%q, %d bytes, %+v, %v", hash, size, files, err)
 	}
+
 	reply, err := r.desk.Do(t.Context(), desk.Request{Command: q})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if e := r.entry(reply.Ticket, 1); e.Blob != hash || len(e.Files) != 1 {
-		t.Errorf("%+v", e)
+		t.Errorf("got entry %+v, want blob %s and one file", e, hash)
 	}
+
 	var got bytes.Buffer
 	err = mail.Extract(t.Context(), func() (io.ReadCloser, error) {
 		f, _, err := r.blobs.Open(t.Context(), hash)
 		return f, err
 	}, 0, &got)
 	if err != nil || !bytes.Equal(got.Bytes(), plan) {
-		t.Errorf("%q, %v", got.Bytes(), err)
+		t.Errorf("got %q, %v; want %q", got.Bytes(), err, plan)
 	}
 }

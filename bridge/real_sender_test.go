@@ -20,15 +20,17 @@ func TestStrictPostfix(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		r.cfg.Listen = l
-		r.make()
+		r.newBridge()
 		r.run()
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-		m := r.got("alice", 1)
+		m := r.waitForMail("alice", 1)
 		if path := m.Header.Raw("Return-Path"); !strings.Contains(path, "<help@desk.test>") {
 			t.Errorf("the envelope's sender is %s", path)
 		}
-		r.until(ticket, 2, desk.OutSent)
+
+		r.waitForState(ticket, 2, desk.OutSent)
 		if m := r.desk.Mails(ticket)[0]; m.Tries != 0 || len(r.desk.Tickets()[0].Failed) != 0 {
 			t.Errorf("the mail is %+v", m)
 		}
@@ -37,18 +39,24 @@ func TestStrictPostfix(t *testing.T) {
 		r := newReal(t, mailtest.Owners("{ help@desk.test = somebody }", "{ desk@desk.test = desk }"))
 		r.run()
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-		r.until(ticket, 2, desk.OutDeferred)
-		if now := r.sending(); !now.lasting || !strings.Contains(now.why, "not owned by user") || len(r.desk.Tickets()[0].Failed) != 0 {
+		r.waitForState(ticket, 2, desk.OutDeferred)
+		if now := r.sendProblem(); !now.permanent || !strings.Contains(now.reason, "not owned by user") || len(r.desk.Tickets()[0].Failed) != 0 {
 			t.Errorf("the trouble is %+v, failed %q", now, r.desk.Tickets()[0].Failed)
 		}
-		r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: desk.ConfiguredMail, Sent: true, Envelope: "desk@desk.test"}})
-		r.until(ticket, 2, desk.OutSent)
-		r.got("alice", 1)
+
+		r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+			Account:  desk.ConfiguredMail,
+			Sent:     true,
+			Envelope: "desk@desk.test",
+		}})
+
+		r.waitForState(ticket, 2, desk.OutSent)
+		r.waitForMail("alice", 1)
 	})
 }
 
-// TestCopiesInSent: the account's test has found that the provider makes none, so the desk does. Letters may hold a link that is for one
-// person alone.
+// TestCopiesInSent: the account's test has found that the provider makes none, so the desk does.
+// Letters may hold a link that is for one person alone.
 func TestCopiesInSent(t *testing.T) {
 	r := newReal(t)
 	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
@@ -58,13 +66,15 @@ func TestCopiesInSent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.runs()
+
+	r.startBridge()
 	if err := r.b.Queue(t.Context(), desk.Letter{To: "bob@patron.test", Subject: "Your place at the desk", Text: "https://desk.test/invite/secret"}); err != nil {
 		t.Fatal(err)
 	}
-	r.got("bob", 1)
+
+	r.waitForMail("bob", 1)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-	r.until(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, 2, desk.OutSent)
 	testenv.Eventually(t, "a copy is kept", func() bool { return len(r.box.Mails("desk", "Sent")) > 0 })
 	_, body := r.parsed(ticket, 2)
 	if got := r.box.Mails("desk", "Sent"); len(got) != 1 || strings.ReplaceAll(got[0], "\r\n", "\n") != strings.ReplaceAll(string(body), "\r\n", "\n") {

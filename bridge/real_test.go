@@ -19,52 +19,59 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// real is a desk between a real Postfix and a real Dovecot: mails leave by submission with STARTTLS and a password, and
-// come in from the mailbox.
-type real struct {
+// serverRig is a desk that sends through a real Postfix, with STARTTLS and a password, and reads
+// from a real Dovecot.
+type serverRig struct {
 	*rig
 	post *mailtest.Postfix
 	box  *mailtest.Dovecot
 }
 
-func newReal(t *testing.T, settings ...string) *real {
+func newReal(t *testing.T, settings ...string) *serverRig {
 	t.Helper()
 	t.Parallel() // the servers keep a test waiting, not the processor
 	mailtest.Need(t, "swaks")
-	r := &real{rig: newRig(t), box: mailtest.StartDovecot(t)}
+	r := &serverRig{rig: newRig(t), box: mailtest.StartDovecot(t)}
 	r.post = mailtest.StartPostfix(t, r.box, "", settings...)
+
 	r.cfg.Account = LocalAccount{Password: "deskpw", MailAccount: desk.MailAccount{
-		Server: mailtest.Loopback(r.post.Submission), TLS: mailserver.StartTLS, IMAP: mailtest.Loopback(r.box.IMAP), IMAPTLS: mailserver.StartTLS, User: "desk",
+		Server:  mailtest.Loopback(r.post.Submission),
+		TLS:     mailserver.StartTLS,
+		IMAP:    mailtest.Loopback(r.box.IMAP),
+		IMAPTLS: mailserver.StartTLS,
+		User:    "desk",
 	}}
-	r.cfg.TLS, r.cfg.Poll = r.box.Trust, 2*time.Second
-	r.make()
+
+	r.cfg.TLS = r.box.Trust
+	r.cfg.Poll = 2 * time.Second
+	r.newBridge()
 	return r
 }
 
-// runs starts the Bridge, and waits until it reads the mailbox: what comes before that is not the desk's.
-func (r *real) runs() (end func()) {
+// startBridge starts the Bridge and waits until it reads the mailbox. Earlier messages are ignored.
+func (r *serverRig) startBridge() (end func()) {
 	r.t.Helper()
 	end = r.run()
-	testenv.Eventually(r.t, "the mailbox is read", func() bool { return reads(r.b, desk.ConfiguredMail) })
+	testenv.Eventually(r.t, "the mailbox is read", func() bool { return isReading(r.b, desk.ConfiguredMail) })
 	return end
 }
 
-// got waits until a patron has so many mails, and gives the newest.
-func (r *real) got(name string, n int) *mail.Message {
+// waitForMail waits until a patron has the given number of messages, and returns the newest.
+func (r *serverRig) waitForMail(name string, n int) *mail.Message {
 	r.t.Helper()
 	testenv.Eventually(r.t, fmt.Sprintf("%s has %d mails", name, n), func() bool { return len(r.box.Mails(name, "")) == n })
 	all := r.box.Mails(name, "")
 	return mail.Parse(r.t.Context(), strings.NewReader(all[len(all)-1]))
 }
 
-// letter is a mail of alice's.
+// letter returns a message from alice.
 func letter(id, text string, more ...string) string {
 	return strings.Join(append(more, "From: Alice <alice@patron.test>", "Date: "+time.Now().Format(time.RFC1123Z), "Message-ID: <"+id+"@patron.test>"), "\r\n") +
 		"\r\n\r\n" + strings.ReplaceAll(text, "\n", "\r\n") + "\r\n"
 }
 
-// entries waits until a ticket has so many entries, and gives the last.
-func (r *real) entries(ticket uint64, n int) *desk.TicketEntry {
+// waitForEntries waits until a ticket has the given number of entries, and returns the last.
+func (r *serverRig) waitForEntries(ticket uint64, n int) *desk.TicketEntry {
 	r.t.Helper()
 	testenv.Eventually(r.t, fmt.Sprintf("ticket %d has %d entries", ticket, n), func() bool { return len(r.desk.Entries(ticket)) == n })
 	return r.desk.Entries(ticket)[n-1]
@@ -72,10 +79,10 @@ func (r *real) entries(ticket uint64, n int) *desk.TicketEntry {
 
 func TestThroughPostfixAndDovecot(t *testing.T) {
 	r := newReal(t)
-	r.runs()
+	r.startBridge()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")
-	m := r.got("alice", 1)
-	if e := r.until(ticket, 2, desk.OutSent); e.MessageID != m.MessageID {
+	m := r.waitForMail("alice", 1)
+	if e := r.waitForState(ticket, 2, desk.OutSent); e.MessageID != m.MessageID {
 		t.Errorf("the patron has %s, the desk sent %s", m.MessageID, e.MessageID)
 	}
 	if id := r.desk.Mails(ticket)[0].QueueID; id == "" || strings.Contains(id, " ") {
@@ -87,24 +94,25 @@ func TestThroughPostfixAndDovecot(t *testing.T) {
 
 	// By the address alone, with all ids gone and another subject.
 	r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "By the address.", "To: "+m.ReplyTo[0].Addr, "Subject: something else"))
-	if e := r.entries(ticket, 3); e.Text != "By the address." || e.Held != "" {
+	if e := r.waitForEntries(ticket, 3); e.Text != "By the address." || e.Held != "" {
 		t.Errorf("by the address: %+v", e)
 	}
 	// By the id alone, to the plain address.
 	r.post.Inject("alice@patron.test", "help@desk.test", letter("2", "By the id.\n\nOn Monday, 7 September 2026 at 10:00 Main Library <help@desk.test> wrote:\n> quoted", "To: help@desk.test", "Subject: x", "In-Reply-To: "+m.MessageID))
-	if e := r.entries(ticket, 4); e.Text != "By the id." || e.Held != "" {
+	if e := r.waitForEntries(ticket, 4); e.Text != "By the id." || e.Held != "" {
 		t.Errorf("by the id: %+v", e)
 	}
-	// By the reference to the patron's own mail, from somebody who has no part in the ticket: staff decide about him.
+	// By the reference to the patron's own mail, from somebody who has no part in the ticket: staff
+	// decide about him.
 	r.post.Inject("bob@patron.test", "help@desk.test", strings.Replace(letter("3", "Me too.", "To: help@desk.test", "Subject: x", "In-Reply-To: <1@patron.test>"), "Alice <alice@", "Bob <bob@", 1))
 	testenv.Eventually(t, "all are filed", func() bool { return len(r.box.Mails("desk", "Refdesk/Done")) == 3 })
-	if e := r.entries(ticket, 5); e.Text != "Me too." || e.Held != desk.HeldUnknownSender || len(r.desk.Tickets()) != 1 {
+	if e := r.waitForEntries(ticket, 5); e.Text != "Me too." || e.Held != desk.HeldUnknownSender || len(r.desk.Tickets()) != 1 {
 		t.Errorf("somebody else in the thread: %+v, %d tickets", e, len(r.desk.Tickets()))
 	}
 
 	n := r.answer(ticket, "Yes.\n.\nFrom now on.")
-	m = r.got("alice", 2)
-	r.until(ticket, n, desk.OutSent)
+	m = r.waitForMail("alice", 2)
+	r.waitForState(ticket, n, desk.OutSent)
 	if !strings.HasPrefix(m.Text, "Yes.\n.\nFrom now on.") || !slices.Contains(m.References, "<1@patron.test>") {
 		t.Errorf("the answer is %q, references %q", m.Text, m.References)
 	}
@@ -116,11 +124,11 @@ func TestThroughPostfixAndDovecot(t *testing.T) {
 // TestNeomutt answers with a mail program that people use.
 func TestNeomutt(t *testing.T) {
 	r := newReal(t)
-	r.runs()
+	r.startBridge()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")
-	m := r.got("alice", 1)
+	m := r.waitForMail("alice", 1)
 	mailtest.Neomutt(t, r.box, r.post, "alice", "Yes, the red one.")
-	e := r.entries(ticket, 3)
+	e := r.waitForEntries(ticket, 3)
 	if e.Text != "Yes, the red one." || e.Held != "" || e.Email != "alice@patron.test" {
 		t.Errorf("neomutt's answer to %s became %+v", m.MessageID, e)
 	}
@@ -129,19 +137,20 @@ func TestNeomutt(t *testing.T) {
 // TestServerDown: a mail server that is away delays, and never loses.
 func TestServerDown(t *testing.T) {
 	r := newReal(t)
-	r.runs()
+	r.startBridge()
 	r.post.Stop()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-	r.until(ticket, 2, desk.OutDeferred)
-	if now := r.sending(); now.lasting || now.why == "" {
+	r.waitForState(ticket, 2, desk.OutDeferred)
+	if now := r.sendProblem(); now.permanent || now.reason == "" {
 		t.Errorf("the trouble is %+v", now)
 	}
+
 	n := r.answer(ticket, "Yes.")
-	r.until(ticket, n, desk.OutQueued)
+	r.waitForState(ticket, n, desk.OutQueued)
 	r.post.Start()
-	r.until(ticket, 2, desk.OutSent)
-	r.until(ticket, n, desk.OutSent)
-	r.got("alice", 2)
+	r.waitForState(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, n, desk.OutSent)
+	r.waitForMail("alice", 2)
 	if m := r.desk.Mails(ticket); m[0].Tries != 0 || m[0].Resent {
 		t.Errorf("the mail is %+v; the server was at fault, not the mail", m[0])
 	}
@@ -150,26 +159,27 @@ func TestServerDown(t *testing.T) {
 // TestBounce: the mail was taken and could not be delivered; staff are told, and nobody is answered.
 func TestBounce(t *testing.T) {
 	r := newReal(t)
-	r.runs()
+	r.startBridge()
 	ticket := r.desk.Ask("Gone", "gone@patron.test", "?")
-	r.until(ticket, 2, desk.OutFailed)
-	told(t, r.rig, ticket, "bounced", "gone@patron.test")
+	r.waitForState(ticket, 2, desk.OutFailed)
+	assertEntry(t, r.rig, ticket, "bounced", "gone@patron.test")
 	if tk := r.desk.Tickets(); len(tk) != 1 || !slices.Contains(tk[0].Failed, "gone@patron.test") {
 		t.Errorf("%d tickets, failed %q", len(tk), tk[0].Failed)
 	}
+
 	testenv.Eventually(t, "the bounce is filed", func() bool { return len(r.box.Mails("desk", "Refdesk/Done")) == 1 })
 	if n := len(r.desk.Mails(ticket)); n != 1 {
 		t.Errorf("%d mails; a bounce is not answered", n)
 	}
 }
 
-// TestListenerBehindPostfix: mail for the desk goes to its listener over LMTP; bounces come back to the address that tells
-// the mail. A desk that is away, or can't commit, delays.
+// TestListenerBehindPostfix: mail for the desk goes to its listener over LMTP; bounces come back to
+// the address that tells the mail. A desk that is away, or can't commit, delays.
 func TestListenerBehindPostfix(t *testing.T) {
 	for name, lmtp := range map[string]bool{"LMTP": true, "SMTP": false} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := &real{rig: newRig(t), box: mailtest.StartDovecot(t)}
+			r := &serverRig{rig: newRig(t), box: mailtest.StartDovecot(t)}
 			mailtest.Need(t, "swaks")
 			l, err := net.Listen("tcp", "127.0.0.1:0")
 			if err != nil {
@@ -177,13 +187,15 @@ func TestListenerBehindPostfix(t *testing.T) {
 			}
 			way := map[bool]string{true: "lmtp", false: "smtp"}[lmtp]
 			r.post = mailtest.StartPostfix(t, r.box, fmt.Sprintf("%s:[127.0.0.1]:%d", way, l.Addr().(*net.TCPAddr).Port))
-			r.cfg.Listen, r.cfg.LMTP = l, lmtp
-			r.cfg.Account.Server, r.cfg.Account.TLS = mailtest.Loopback(r.post.MX), mailserver.NoTLS
-			r.make()
+			r.cfg.Listen = l
+			r.cfg.LMTP = lmtp
+			r.cfg.Account.Server = mailtest.Loopback(r.post.MX)
+			r.cfg.Account.TLS = mailserver.NoTLS
+			r.newBridge()
 			r.run()
 
 			ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-			m := r.got("alice", 1)
+			m := r.waitForMail("alice", 1)
 			if path := m.Header.Raw("Return-Path"); !strings.Contains(path, "bounce+1.") {
 				t.Errorf("the envelope's sender is %s", path)
 			}
@@ -198,17 +210,18 @@ func TestListenerBehindPostfix(t *testing.T) {
 			r.post.Inject("alice@patron.test", m.ReplyTo[0].Addr, letter("1", "Yes.", "To: x@y.example", "Subject: x"))
 			tries := 0
 			testenv.Eventually(t, "Postfix tries again", func() bool {
-				if tries++; tries%50 == 0 { // a second
+				tries++
+				if tries%50 == 0 { // a second
 					r.post.Flush()
 				}
 				return len(r.desk.Entries(ticket)) >= 3
 			})
-			if e := r.entries(ticket, 3); e.Text != "Yes." || refusals != 1 {
+			if e := r.waitForEntries(ticket, 3); e.Text != "Yes." || refusals != 1 {
 				t.Errorf("got %+v after %d refusals", e, refusals)
 			}
 			gone := r.desk.Ask("Gone", "gone@patron.test", "?")
-			r.until(gone, 2, desk.OutFailed)
-			told(t, r.rig, gone, "bounced", "gone@patron.test")
+			r.waitForState(gone, 2, desk.OutFailed)
+			assertEntry(t, r.rig, gone, "bounced", "gone@patron.test")
 		})
 	}
 }
@@ -216,7 +229,7 @@ func TestListenerBehindPostfix(t *testing.T) {
 // TestLargeMailThroughPostfix: 25 MiB come in whole.
 func TestLargeMailThroughPostfix(t *testing.T) {
 	r := newReal(t)
-	r.runs()
+	r.startBridge()
 	line := strings.Repeat("QUJD", 19) + "\r\n"
 	body := strings.Repeat(line, 24<<20/len(line))
 	r.post.Inject("alice@patron.test", "help@desk.test", letter("1", "", "To: help@desk.test", "Subject: Scan", "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a")+
@@ -228,16 +241,17 @@ func TestLargeMailThroughPostfix(t *testing.T) {
 	}
 }
 
-// TestOwnCopySettlesADoubt: the connection ended at the dot, but a copy lies in the mailbox: nothing goes twice.
-func TestOwnCopySettlesADoubt(t *testing.T) {
+// TestOwnCopyConfirmsDelivery: the connection ended at the dot, but a copy lies in the mailbox:
+// nothing goes twice.
+func TestOwnCopyConfirmsDelivery(t *testing.T) {
 	r := newReal(t)
 	s := r.script(step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "EOF"}})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	_, body := r.parsed(ticket, 2)
 	r.box.Drop(filepath.Join("desk", ".Sent"), string(body)) // as a provider does that keeps what is sent
-	r.runs()
-	r.until(ticket, 2, desk.OutSent)
+	r.startBridge()
+	r.waitForState(ticket, 2, desk.OutSent)
 	if n := len(s.all()); n != 1 || r.desk.Mails(ticket)[0].Resent {
 		t.Errorf("it was sent %d times", n)
 	}
@@ -246,11 +260,11 @@ func TestOwnCopySettlesADoubt(t *testing.T) {
 func TestUntrustedServerGetsNothing(t *testing.T) {
 	r := newReal(t)
 	r.cfg.TLS = nil
-	r.make()
+	r.newBridge()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.run()
-	r.until(ticket, 2, desk.OutDeferred)
-	if now := r.sending(); !now.lasting || !strings.Contains(now.why, "certificate") {
+	r.waitForState(ticket, 2, desk.OutDeferred)
+	if now := r.sendProblem(); !now.permanent || !strings.Contains(now.reason, "certificate") {
 		t.Errorf("the trouble is %+v", now)
 	}
 }

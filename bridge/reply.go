@@ -19,11 +19,12 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// ErrNotCaptured is Reply on a desk whose mails really go out: there the patron answers, nobody else.
+// ErrNotCaptured is returned by Reply if the desk has a mail server, where only the real recipient
+// may reply.
 var ErrNotCaptured = errors.New("mail is sent by a server here; only its reader can answer it")
 
-// Reply answers an outgoing mail as its recipient would, by a real mail that comes in like any other. It is what the
-// outbox page of a desk without a mail server offers.
+// Reply simulates the recipient's reply to an outgoing message, and ingests it like any other
+// email. The Outbox page offers this on a desk without a mail server.
 func (b *Bridge) Reply(ctx context.Context, mailID uint64, text string) error {
 	if !b.Captured() {
 		return ErrNotCaptured
@@ -31,40 +32,54 @@ func (b *Bridge) Reply(ctx context.Context, mailID uint64, text string) error {
 	if strings.TrimSpace(text) == "" || len(text) > desk.MaxBody {
 		return &desk.Error{Code: desk.Invalid, Field: "text"}
 	}
+
 	m, err := read(ctx, b, func(r desk.Reader) (*desk.MailOut, error) { return r.MailOut(mailID) })
 	if err != nil {
 		return err
 	}
+
 	readable := m.State == desk.OutSent || m.State == desk.OutDeferred
 	if !readable || len(m.To) == 0 {
 		return &desk.Error{Code: desk.Conflict, Field: "mail"}
 	}
+
 	body, err := b.body(ctx, m)
 	if err != nil {
 		return err
 	}
-	raw, to := replyTo(mail.Parse(ctx, bytes.NewReader(body)), m, text, b.cfg.Now())
+
+	raw, to := composeReply(mail.Parse(ctx, bytes.NewReader(body)), m, text, b.cfg.Now())
 	from := m.To[0]
-	_, err = b.inbox.Receive(ctx, inbox.Envelope{Mailbox: "outbox", To: []string{to}, From: &from, Received: b.cfg.Now()}, bytes.NewReader(raw))
+	_, err = b.inbox.Receive(ctx, inbox.Envelope{
+		Mailbox:  "outbox",
+		To:       []string{to},
+		From:     &from,
+		Received: b.cfg.Now(),
+	}, bytes.NewReader(raw))
+
 	return err
 }
 
-// replyTo writes what a mail program would: to the reply address, with the ids of the thread, the mail quoted below.
-func replyTo(sent *mail.Message, m *desk.MailOut, text string, now time.Time) (raw []byte, to string) {
+// composeReply builds a reply as an email client would, with threading headers and the original
+// quoted below.
+func composeReply(sent *mail.Message, m *desk.MailOut, text string, now time.Time) (raw []byte, to string) {
 	to = sent.FromAddress().Addr
 	if len(sent.ReplyTo) > 0 {
 		to = sent.ReplyTo[0].Addr
 	}
+
 	subject := sent.Subject
 	if !strings.HasPrefix(strings.ToLower(subject), "re:") {
 		subject = "Re: " + subject
 	}
+
 	name := ""
 	for _, a := range sent.To {
 		if strings.EqualFold(a.Addr, m.To[0]) && a.Name != "" {
 			name = a.Name
 		}
 	}
+
 	_, domain, _ := strings.Cut(m.To[0], "@")
 	var w bytes.Buffer
 	line := func(field, value string) { fmt.Fprintf(&w, "%s: %s\r\n", field, value) }
@@ -79,10 +94,12 @@ func replyTo(sent *mail.Message, m *desk.MailOut, text string, now time.Time) (r
 	line("Content-Type", "text/plain; charset=utf-8")
 	line("Content-Transfer-Encoding", "quoted-printable")
 	w.WriteString("\r\n")
+
 	q := quotedprintable.NewWriter(&w)
 	quote := strings.ReplaceAll(strings.TrimSpace(sent.Text), "\n", "\n> ")
-	body := strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n")) + "\n\nOn " + m.Date.Std().Format("2 January 2006 at 15:04") + " " + sent.FromAddress().Name + " wrote:\n> " + quote + "\n"
-	_, _ = q.Write([]byte(strings.ReplaceAll(body, "\n", "\r\n"))) // a buffer takes everything
+	attribution := "On " + m.Date.Std().Format("2 January 2006 at 15:04") + " " + sent.FromAddress().Name + " wrote:"
+	body := strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n")) + "\n\n" + attribution + "\n> " + quote + "\n"
+	_, _ = q.Write([]byte(strings.ReplaceAll(body, "\n", "\r\n"))) // writing to a buffer cannot fail
 	_ = q.Close()
 	return w.Bytes(), to
 }

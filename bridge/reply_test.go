@@ -19,14 +19,16 @@ func TestReplyAsThePatron(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Ålice \"A.\" Moor, BA", "alice@patron.test", "May I renew a book?")
 	r.run()
-	ack := r.until(ticket, 2, desk.OutSent)
+	ack := r.waitForState(ticket, 2, desk.OutSent)
 	if m := r.desk.Mails(ticket)[0]; m.QueueID != outbox.CaptureID {
 		t.Errorf("the queue id is %q", m.QueueID)
 	}
+
 	text := "Yes, please:\n.\nFrom Bücher, one.\n=20 & <b>"
 	if err := r.b.Reply(t.Context(), ack.MailID, text); err != nil {
 		t.Fatal(err)
 	}
+
 	all := r.desk.Entries(ticket)
 	e := all[len(all)-1]
 	if e.Kind != desk.EntryMailIn || e.Held != "" || e.Text != text || e.Email != "alice@patron.test" || e.Blob == "" {
@@ -35,8 +37,9 @@ func TestReplyAsThePatron(t *testing.T) {
 	if ticket := r.desk.Tickets()[0]; !ticket.Verified || len(r.desk.Tickets()) != 1 {
 		t.Errorf("%d tickets, verified %v; who answers has got the mail", len(r.desk.Tickets()), ticket.Verified)
 	}
+
 	n := r.answer(ticket, "Done.")
-	r.until(ticket, n, desk.OutSent)
+	r.waitForState(ticket, n, desk.OutSent)
 	m, _ := r.parsed(ticket, n)
 	if m.InReplyTo[0] != e.MessageID || !strings.Contains(m.Text, "> Yes, please:") {
 		t.Errorf("it answers %q:\n%s", m.InReplyTo, m.Text)
@@ -52,8 +55,9 @@ func TestReplyAsThePatron(t *testing.T) {
 func TestReplyIsRefused(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	id := r.desk.Mails(ticket)[0].ID
+
 	for name, tc := range map[string]struct {
 		id   uint64
 		text string
@@ -68,7 +72,8 @@ func TestReplyIsRefused(t *testing.T) {
 			t.Errorf("%s: got %v, want %s", name, err, tc.code)
 		}
 	}
-	r.serves(nil)
+
+	r.useTransport(nil)
 	if err := r.b.Reply(t.Context(), id, "x"); !errors.Is(err, ErrNotCaptured) {
 		t.Errorf("with a server: got %v; nobody answers in a patron's place", err)
 	}
@@ -82,8 +87,9 @@ func TestLettersNeedAServer(t *testing.T) {
 	if _, captured, err := r.b.MailProblem(t.Context()); err != nil || !captured {
 		t.Errorf("a desk without a server says that letters leave it: %v", err)
 	}
+
 	s := &scripted{}
-	r.serves(s)
+	r.useTransport(s)
 	s.steps = []step{took("q")}
 	s.steps[0].ask = false
 	if err := r.b.Send(t.Context(), desk.Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
@@ -92,6 +98,7 @@ func TestLettersNeedAServer(t *testing.T) {
 	if got := s.all(); len(got) != 1 || !strings.Contains(string(got[0].Body), "Auto-Submitted: auto-generated") || !strings.Contains(string(got[0].Body), "invite/x") {
 		t.Errorf("sent %q", got)
 	}
+
 	how := func() (trouble string, captured bool) {
 		t.Helper()
 		why, captured, err := r.b.MailProblem(t.Context())
@@ -100,10 +107,12 @@ func TestLettersNeedAServer(t *testing.T) {
 		}
 		return why, captured
 	}
+
 	if why, captured := how(); why != "" || captured {
 		t.Errorf("with a server that works: %q, captured %v", why, captured)
 	}
-	r.b.accounts.from("help@desk.test").note("nobody answers there", false)
+
+	r.b.accounts.forAddress("help@desk.test").setSendProblem("nobody answers there", false)
 	if why, _ := how(); why != "nobody answers there" {
 		t.Errorf("a moment ago no mail left, and letters are said to be kept by %q", why)
 	}
@@ -113,6 +122,7 @@ func TestLettersNeedAServer(t *testing.T) {
 	if why, _ := how(); why != "the password is wrong" {
 		t.Errorf("letters are said to be kept by %q", why)
 	}
+
 	if err := r.b.Send(t.Context(), desk.Letter{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
 		t.Errorf("an address with a line break: got %v", err)
 	}
@@ -124,6 +134,7 @@ func TestALetterIsQueuedOnce(t *testing.T) {
 	if err := r.b.Queue(t.Context(), desk.Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
 		t.Fatal(err)
 	}
+
 	var due []*desk.MailOut
 	if err := r.b.view(t.Context(), func(rd desk.Reader) error {
 		due = rd.MailsDue(desk.At(r.b.cfg.Now()), 10)
@@ -131,6 +142,7 @@ func TestALetterIsQueuedOnce(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
+
 	if len(due) != 1 || due[0].To[0] != "ben@staff.example" || due[0].Purpose != desk.MailNotice {
 		t.Fatalf("queued: %+v", due)
 	}

@@ -17,57 +17,65 @@ import (
 
 // The sender's limits.
 const (
-	sendEvery     = time.Second // how often what is due is looked for; events wake it besides
-	sendAtOnce    = 50
-	sendPast      = 500         // as many are looked at while an account is paused, so that its mails stand in nobody's way
-	searchSentFor = time.Minute // how long a mail left at the dot is looked for in the mailbox
-	maxBody       = 30 << 20    // of a mail that is read from a blob
+	sendInterval      = time.Second // queue poll interval; events also wake the sender
+	sendBatchSize     = 50
+	pausedBatchSize   = 500         // batch size while an account is paused, so that it blocks no others
+	sentSearchTimeout = time.Minute // how long to search the mailbox for a possibly sent message
+	maxBody           = 30 << 20    // maximum size of a message stored as a blob
 )
 
-// sender sends the mails of one term. One goroutine decides; conversations with servers run beside it.
+// sender sends queued messages during one Raft term. One goroutine owns its state, and SMTP
+// transactions run in the background.
 type sender struct {
 	b    *Bridge
 	term uint64
 	wake lifetime.Flag
 
-	reports   map[uint64]desk.Command // what happened and isn't in the log yet, by mail
-	searching map[uint64]time.Time    // since when a mail is looked for
+	reports   map[uint64]desk.Command // uncommitted delivery results, by message ID
+	searching map[uint64]time.Time    // when each mailbox search began
 	swept     time.Time               // see sweepEvery
 
-	accounts map[*mailAccount]*account
-	over     bool                       // the term has ended
-	away     map[uint64]bool            // mails that something runs for in the background
-	back     chan func(context.Context) // what follows from it
-	beside   sync.WaitGroup             // follows the events, and tells alarms
+	accounts    map[*mailAccount]*sendAccount
+	stopping    bool                       // the term has ended
+	jobs        map[uint64]bool            // IDs of running background jobs
+	completions chan func(context.Context) // callbacks of finished jobs
+	wg          sync.WaitGroup             // event subscriber and alert goroutines
 }
 
 func newSender(b *Bridge, term uint64) *sender {
 	return &sender{
-		b: b, term: term, wake: lifetime.NewFlag(), reports: map[uint64]desk.Command{}, searching: map[uint64]time.Time{},
-		accounts: map[*mailAccount]*account{}, away: map[uint64]bool{}, back: make(chan func(context.Context)),
+		b:           b,
+		term:        term,
+		wake:        lifetime.NewFlag(),
+		reports:     map[uint64]desk.Command{},
+		searching:   map[uint64]time.Time{},
+		accounts:    map[*mailAccount]*sendAccount{},
+		jobs:        map[uint64]bool{},
+		completions: make(chan func(context.Context)),
 	}
 }
 
-// run sends until the term ends, which began at start.
+// run sends until ctx is cancelled. start is the event cursor at the beginning of the term.
 func (s *sender) run(ctx context.Context, start desk.Cursor) {
-	defer s.end(ctx)
-	defer s.beside.Wait()
-	s.beside.Go(func() { s.follow(ctx, start) })
+	defer s.shutdown(ctx)
+	defer s.wg.Wait()
+
+	s.wg.Go(func() { s.watchEvents(ctx, start) })
 	for {
-		s.pass(ctx)
+		s.runOnce(ctx)
 		select {
 		case <-s.wake:
-		case <-lifetime.Tick(sendEvery):
-		case then := <-s.back:
-			then(ctx)
+		case <-lifetime.Tick(sendInterval):
+		case callback := <-s.completions:
+			callback(ctx)
 		case <-ctx.Done():
 			return
 		}
 	}
 }
 
-// follow wakes the sender and the webhooks when there is work for them, and tells the alarms after a cursor.
-func (s *sender) follow(ctx context.Context, at desk.Cursor) {
+// watchEvents handles the events after the cursor: it wakes the send loops and sends alerts.
+func (s *sender) watchEvents(ctx context.Context, at desk.Cursor) {
 	for ctx.Err() == nil {
 		err := desk.Watch(ctx, s.b.store, s.b.node(), &at, func(desk.Cursor, bool) {}, func(b desk.Batch) {
 			for _, e := range b.Events {
@@ -77,7 +85,7 @@ func (s *sender) follow(ctx context.Context, at desk.Cursor) {
 		})
 		if err != nil {
 			s.b.warn(ctx, "follow the mails", err)
-			lifetime.Sleep(ctx, sendEvery)
+			lifetime.Sleep(ctx, sendInterval)
 		}
 	}
 }
@@ -90,37 +98,37 @@ func (s *sender) handle(ctx context.Context, e desk.Event) {
 	case desk.MailQueued, desk.MailStateChanged:
 		s.wake.Set()
 	case desk.AlarmRaised:
-		s.beside.Go(func() { s.b.alarm(ctx, e) })
+		s.wg.Go(func() { s.b.alertUnclaimed(ctx, e) })
 	case desk.UrgencyChanged:
-		s.beside.Go(func() { s.b.urgent(ctx, e) })
+		s.wg.Go(func() { s.b.alertUrgent(ctx, e) })
 	case desk.BackupProblem:
-		s.beside.Go(func() { s.b.backupAlarm(ctx) })
+		s.wg.Go(func() { s.b.backupAlarm(ctx) })
 	}
 }
 
-// pass does everything that can be done now.
-func (s *sender) pass(ctx context.Context) {
+// runOnce performs one pass over all pending work.
+func (s *sender) runOnce(ctx context.Context) {
 	s.retryReports(ctx)
-	s.b.composeWanted(ctx)
+	s.b.composePending(ctx)
 	s.b.writeStaffNotices(ctx)
 	s.b.writeChangeNotices(ctx)
-	s.takeOver(ctx)
+	s.resumeClaimed(ctx)
 	s.sendDue(ctx)
 }
 
 // inFlight reports whether a message is being sent, or its report is not committed yet.
-func (s *sender) inFlight(m *desk.MailOut) bool { return s.away[m.ID] || s.reports[m.ID] != nil }
+func (s *sender) inFlight(m *desk.MailOut) bool { return s.jobs[m.ID] || s.reports[m.ID] != nil }
 
-// idle reports whether something can be done for a mail: nothing is being done, and its account takes one more.
-func (s *sender) idle(m *desk.MailOut) bool {
-	return !s.inFlight(m) && s.account(m).takes()
+// ready reports whether m is not in flight and its account can take another message.
+func (s *sender) ready(m *desk.MailOut) bool {
+	return !s.inFlight(m) && s.account(m).available()
 }
 
-// claim claims a mail for this term and returns its state then; "" if it can't be claimed.
+// claim claims a message for this term and returns its new state, or "" on failure.
 func (s *sender) claim(ctx context.Context, id uint64, again bool) desk.MailState {
 	reply, err := s.b.propose(ctx, &desk.ClaimMail{ID: id, Term: s.term, Again: again})
 	if err != nil {
-		if !errors.Is(err, &desk.Error{Code: desk.Conflict}) { // not due after all, or another's by now
+		if !errors.Is(err, &desk.Error{Code: desk.Conflict}) { // Conflict: no longer due, or claimed by another term
 			s.b.warn(ctx, "claim a mail", err, "mail", id)
 		}
 		return ""
@@ -128,20 +136,29 @@ func (s *sender) claim(ctx context.Context, id uint64, again bool) desk.MailStat
 	return desk.MailState(reply.Value)
 }
 
-// takeOver continues with mails that an earlier leader, or this one, claimed and didn't finish. What was left at the dot may have
-// arrived: it is looked for first.
-func (s *sender) takeOver(ctx context.Context) {
+// resumeClaimed resumes messages that were claimed but not finished, in this or an earlier term. A
+// message interrupted at the final dot may have been delivered, so the mailbox is searched first.
+func (s *sender) resumeClaimed(ctx context.Context) {
 	claimed := func(r desk.Reader) []*desk.MailOut { return s.b.rerouted(r, r.MailsClaimed()) }
 	for m := range pending(ctx, s.b, "the mails that were left", claimed) {
-		if !s.idle(m) {
+		if !s.ready(m) {
 			continue
 		}
+
 		mine := m.ClaimTerm == s.term
 		if mine && m.State == desk.OutDot {
-			// The order to go on to the dot was committed, but its answer never came, so the dot was not sent.
-			s.report(ctx, m.ID, &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.soon(), Why: "interrupted", Free: true})
+			// MailDot was committed, but the proposal's response was lost, so the dot was never
+			// sent.
+			s.report(ctx, m.ID, &desk.MailDeferred{
+				ID:   m.ID,
+				Term: s.term,
+				At:   s.soon(),
+				Why:  "interrupted",
+				Free: true,
+			})
 			continue
 		}
+
 		switch s.claim(ctx, m.ID, false) {
 		case desk.OutClaimed:
 			s.send(ctx, m)
@@ -151,19 +168,21 @@ func (s *sender) takeOver(ctx context.Context) {
 	}
 }
 
-// searchSent settles a mail that may have arrived: the mailbox's Sent folder or a copy to ourselves tells. Nothing found
-// after a while, it goes once more, with the same bytes and the same Message-ID.
+// searchSent looks for a possibly delivered message in the Sent folder and the inbox. If it does
+// not appear in time, it is resent with identical bytes and Message-ID.
 func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
 	if _, known := s.searching[m.ID]; !known {
 		s.searching[m.ID] = time.Now()
 	}
-	if !s.account(m).hasMailbox() || time.Since(s.searching[m.ID]) >= searchSentFor {
+
+	if !s.account(m).hasMailbox() || time.Since(s.searching[m.ID]) >= sentSearchTimeout {
 		delete(s.searching, m.ID)
-		if s.claim(ctx, m.ID, true) == desk.OutClaimed { // the desk allows that a few times; then staff decide
+		if s.claim(ctx, m.ID, true) == desk.OutClaimed { // Apply limits resends; after that, staff decide
 			s.send(ctx, m)
 		}
 		return
 	}
+
 	s.background(m.ID, func() func(context.Context) {
 		found := false
 		box, err := s.b.mailboxOf(m.From)
@@ -174,9 +193,10 @@ func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
 			s.b.warn(ctx, "look for a mail in the mailbox", err, "mail", m.ID)
 		}
 		if !found {
-			lifetime.Sleep(ctx, sendEvery) // the next look follows as soon as this one ends
+			lifetime.Sleep(ctx, sendInterval) // throttle, since the next search starts immediately
 			return func(context.Context) {}
 		}
+
 		return func(ctx context.Context) {
 			delete(s.searching, m.ID)
 			s.report(ctx, m.ID, &desk.MailSent{ID: m.ID, Term: s.term, QueueID: "found in the mailbox"})
@@ -184,7 +204,7 @@ func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
 	})
 }
 
-// withoutOwn takes out the desk's own addresses: what goes there comes back in, and round.
+// withoutOwn filters out the desk's own addresses, which would cause a mail loop.
 func (b *Bridge) withoutOwn(ctx context.Context, all []string) (to []string, own []outbox.Refusal) {
 	for _, a := range all {
 		if b.inbox.IsOwn(ctx, a) {
@@ -196,7 +216,7 @@ func (b *Bridge) withoutOwn(ctx context.Context, all []string) (to []string, own
 	return to, own
 }
 
-// checkClaim makes sure, before anything of a mail is sent, that it is still claimed by this term.
+// checkClaim verifies, before DATA, that this term still holds the claim on the message.
 func (s *sender) checkClaim(ctx context.Context, id uint64) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -214,11 +234,12 @@ func (s *sender) checkClaim(ctx context.Context, id uint64) error {
 func (b *Bridge) body(ctx context.Context, m *desk.MailOut) (body []byte, err error) {
 	body = m.Body
 	if m.Blob != "" {
-		if body, err = b.readBlob(ctx, m.Blob, maxBody); err != nil {
+		body, err = b.readBlob(ctx, m.Blob, maxBody)
+		if err != nil {
 			return nil, fmt.Errorf("read a long mail: %w", err)
 		}
 	}
 
-	plus := b.accounts.from(m.From).found.Plus != desk.MailFactNo
+	plus := b.accounts.forAddress(m.From).findings.Plus != desk.MailFactNo
 	return mail.Readdress(body, m.From, plus), nil
 }

@@ -13,114 +13,130 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// The bounds of an account's connections.
+// Limits for an account's SMTP connections.
 const (
-	// mostConnections is how many mails an account sends at once. One after the other is the rule: only a mail that a server thinks
-	// about for long lets others by. Microsoft 365 allows three.
-	mostConnections = 3
-	longAnswer      = 5 * time.Second // from then on others leave over another connection
-	lastWord        = time.Second     // for what is known when the term ends
+	// maxConnections matches Microsoft 365's limit. Messages are normally sent sequentially, and
+	// more connections are opened only while the server is slow to respond.
+	maxConnections  = 3
+	slowResponse    = 5 * time.Second // after this, other messages use another connection
+	shutdownTimeout = time.Second     // for committing results when the term ends
 )
 
-// account is a mail account as the sender of one term uses it. Only the sender's goroutine does.
-type account struct {
+// sendAccount is an account's connection pool and backoff state. Only the sender's goroutine uses
+// it.
+type sendAccount struct {
 	*mailAccount
 	idle []outbox.Transport
 	busy int
 
-	failures    int // in a row
-	refusals    int // of them, those that last, such as a wrong password
-	pausedUntil time.Time
-	lasting     bool
-	before      time.Time // when the secret that was refused had been set
+	failures         int // consecutive failures
+	refusals         int // how many of them were permanent, such as a wrong password
+	pausedUntil      time.Time
+	permanent        bool
+	failedSecretTime time.Time // timestamp of the credentials that failed
 }
 
-// savesSent reports whether the desk puts copies of what it sends from an address into the mailbox, because the provider makes none.
+// savesSent reports whether the desk must save sent messages itself, because the provider does not.
 func (b *Bridge) savesSent(from string) bool {
-	return b.accounts.from(from).found.Copies == desk.MailFactNo
+	return b.accounts.forAddress(from).findings.Copies == desk.MailFactNo
 }
 
-// connection makes a connection to the server by which an account sends.
+// connection returns a new transport for the account.
 func (a *mailAccount) connection() outbox.Transport {
-	switch b := a.of.b; {
+	switch b := a.owner.b; {
 	case b.testTransport != nil:
 		return b.testTransport()
 	case a.Server == "" && b.cfg.Capture:
 		return outbox.Capture{}
 	}
-	return a.way.Connection()
+	return a.route.Connection()
 }
 
-// account returns the account that an e-mail leaves by.
-func (s *sender) account(m *desk.MailOut) *account {
-	by := s.b.accounts.from(m.From)
+// account returns the account that sends m.
+func (s *sender) account(m *desk.MailOut) *sendAccount {
+	by := s.b.accounts.forAddress(m.From)
 	a := s.accounts[by]
 	if a == nil {
-		a = &account{mailAccount: by}
+		a = &sendAccount{mailAccount: by}
 		s.accounts[by] = a
 	}
 	return a
 }
 
-// takes reports whether the account can send one more e-mail now. A new password or sign-in ends a pause at once.
-func (a *account) takes() bool {
-	repaired := a.lasting && a.changedAt().After(a.before)
+// available reports whether the account can send another message now. New credentials end a pause.
+func (a *sendAccount) available() bool {
+	repaired := a.permanent && a.changedAt().After(a.failedSecretTime)
 	paused := time.Now().Before(a.pausedUntil) && !repaired
 	if paused || !a.canSend() {
 		return false
 	}
 	a.pausedUntil = time.Time{}
-	return a.busy < mostConnections
+	return a.busy < maxConnections
 }
 
-// rest stops an account for a while. What stopped it happened with a secret of the given time.
-func (a *account) rest(d time.Duration, lasting bool, why string, secret time.Time) {
-	a.pausedUntil, a.lasting, a.before = time.Now().Add(d), lasting, secret
-	a.note(why, lasting)
+// pause suspends sending for d. secretTime is the timestamp of the credentials that were used.
+func (a *sendAccount) pause(d time.Duration, lasting bool, why string, secretTime time.Time) {
+	a.pausedUntil = time.Now().Add(d)
+	a.permanent = lasting
+	a.failedSecretTime = secretTime
+	a.setSendProblem(why, lasting)
 }
 
-// works notes that an account sends.
-func (a *account) works() {
-	a.failures, a.refusals = 0, 0
-	a.note("", false)
+// markHealthy resets the account's failure state.
+func (a *sendAccount) markHealthy() {
+	a.failures = 0
+	a.refusals = 0
+	a.setSendProblem("", false)
 }
 
-// background runs something about a mail that may take long, and then, in the sender's goroutine, the function that it returns.
+// background runs f in a new goroutine, and then runs the callback that f returns in the sender's
+// goroutine.
 func (s *sender) background(id uint64, f func() func(context.Context)) {
-	s.away[id] = true
+	s.jobs[id] = true
 	go func() {
-		then := f()
-		s.back <- func(ctx context.Context) {
-			delete(s.away, id)
-			then(ctx)
+		callback := f()
+		s.completions <- func(ctx context.Context) {
+			delete(s.jobs, id)
+			callback(ctx)
 		}
 	}()
 }
 
-// send sends a claimed mail. When its server takes long to answer, it goes on in the background.
+// send sends a claimed message. If the server is slow, the transaction continues in the background.
 func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 	a := s.account(m)
 	if report := s.holdBack(a, m); report != nil {
 		s.report(ctx, m.ID, report)
 		return
 	}
-	m.From = cmp.Or(a.way.Config.From, m.From) // the accounts may have changed during this pass
+	m.From = cmp.Or(a.route.Config.From, m.From) // the accounts may have changed during this pass
 
 	body, err := s.b.body(ctx, m)
 	if err != nil {
-		s.report(ctx, m.ID, &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.later(m), Why: "the mail can't be read: " + err.Error(), Free: true})
+		s.report(ctx, m.ID, &desk.MailDeferred{
+			ID:   m.ID,
+			Term: s.term,
+			At:   s.nextRetry(m),
+			Why:  "the mail can't be read: " + err.Error(),
+			Free: true,
+		})
 		return
 	}
+
 	to, own := s.b.withoutOwn(ctx, m.To)
 	if len(to) == 0 {
 		s.report(ctx, m.ID, &desk.MailFailed{ID: m.ID, Term: s.term, Why: own[0].Why, Hard: true})
 		return
 	}
-	line, secret := a.line(), a.changedAt()
+
+	conn := a.acquire()
+	secretTime := a.changedAt()
 	out := s.b.envelope(a.mailAccount, m)
-	out.To, out.Body = to, body
+	out.To = to
+	out.Body = body
+
 	s.background(m.ID, func() func(context.Context) {
-		result, err := line.Send(ctx, out, outbox.Hooks{
+		result, err := conn.Send(ctx, out, outbox.Hooks{
 			BeforeData: func(ctx context.Context) error { return s.checkClaim(ctx, m.ID) },
 			BeforeDot: func(ctx context.Context) error {
 				_, err := s.b.propose(ctx, &desk.MailDot{ID: m.ID, Term: s.term})
@@ -129,36 +145,37 @@ func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 		})
 		return func(ctx context.Context) {
 			a.busy--
-			a.idle = append(a.idle, line)
+			a.idle = append(a.idle, conn)
 			result.Refused = append(result.Refused, own...)
-			s.settle(ctx, a, m, result, err, secret)
+			s.handleResult(ctx, a, m, result, err, secretTime)
 			if err == nil {
 				s.saveSent(ctx, m)
-				s.b.learnSender(ctx, a.mailAccount, m.From)
+				s.b.recordPlainSender(ctx, a.mailAccount, m.From)
 			}
 		}
 	})
+
 	s.await(ctx, m.ID)
 }
 
-// line takes a connection that is idle, or a new one.
-func (a *account) line() outbox.Transport {
+// acquire returns an idle connection or a new one.
+func (a *sendAccount) acquire() outbox.Transport {
 	a.busy++
 	if last := len(a.idle) - 1; last >= 0 {
-		line := a.idle[last]
+		conn := a.idle[last]
 		a.idle = slices.Delete(a.idle, last, last+1)
-		return line
+		return conn
 	}
 	return a.connection()
 }
 
-// await waits a while for what became of a mail.
+// await waits up to slowResponse for a background job to finish.
 func (s *sender) await(ctx context.Context, id uint64) {
-	long := time.After(longAnswer)
-	for s.away[id] {
+	long := time.After(slowResponse)
+	for s.jobs[id] {
 		select {
-		case then := <-s.back:
-			then(ctx)
+		case callback := <-s.completions:
+			callback(ctx)
 		case <-long:
 			return
 		case <-ctx.Done():
@@ -167,10 +184,10 @@ func (s *sender) await(ctx context.Context, id uint64) {
 	}
 }
 
-// envelope says whom a mail is from. Where the desk receives bounces itself, the address tells which mail one is about; a server
-// that refuses it gets the plain address.
+// envelope chooses the envelope sender. If the desk has its own listener, this is a VERP address,
+// with the plain address as a fallback for servers that reject it.
 func (b *Bridge) envelope(a *mailAccount, m *desk.MailOut) outbox.Mail {
-	switch only := a.way.Config.EnvelopeFrom; {
+	switch only := a.route.Config.EnvelopeFrom; {
 	case only != "":
 		return outbox.Mail{From: only}
 	case b.cfg.Listen != nil:
@@ -179,45 +196,52 @@ func (b *Bridge) envelope(a *mailAccount, m *desk.MailOut) outbox.Mail {
 	return outbox.Mail{From: m.From}
 }
 
-// learnSender keeps it if a server takes no other envelope sender than the plain address: a new process needn't try again.
-func (b *Bridge) learnSender(ctx context.Context, a *mailAccount, from string) {
-	if a.way.Plain.Load() && !a.plain.Load() {
-		b.learn(ctx, from, func(v *desk.MailObservations) { v.PlainSender = true })
+// recordPlainSender persists that the server rejects VERP senders, so that it is not retried after
+// a restart.
+func (b *Bridge) recordPlainSender(ctx context.Context, a *mailAccount, from string) {
+	if a.route.Plain.Load() && !a.plainSender.Load() {
+		b.updateObservations(ctx, from, func(v *desk.MailObservations) { v.PlainSender = true })
 	}
 }
 
-// settle reports what became of a mail that was sent with a secret of the given time.
-func (s *sender) settle(ctx context.Context, a *account, m *desk.MailOut, result outbox.Result, err error, secret time.Time) {
+// handleResult commits the result of an SMTP transaction. secretTime is the timestamp of the
+// credentials that were used.
+func (s *sender) handleResult(
+	ctx context.Context, a *sendAccount, m *desk.MailOut, result outbox.Result, err error, secretTime time.Time,
+) {
 	var failed *outbox.Error
 	switch {
 	case err == nil:
-		a.works()
-		s.report(ctx, m.ID, s.sent(m, result))
-	case s.over || ctx.Err() != nil: // it has ended the conversation; the next leader sees to the mail
+		a.markHealthy()
+		s.report(ctx, m.ID, s.successReport(m, result))
+	case s.stopping || ctx.Err() != nil: // the term ended; the next leader resumes the message
 	case errors.As(err, &failed):
-		s.report(ctx, m.ID, s.failed(a, m, failed, secret))
+		s.report(ctx, m.ID, s.failureReport(a, m, failed, secretTime))
 	case errors.Is(err, &desk.Error{Code: desk.Conflict}):
 		s.b.cfg.Log.Info("a mail was taken from this node while it was being sent", "mail", m.ID)
 	default:
-		// The log couldn't be reached: before the dot nothing has gone, and the claim is still this term's.
+		// A hook could not reach the Raft log. The final dot was not sent, and this term keeps the
+		// claim.
 		s.b.warn(ctx, "send a mail", err, "mail", m.ID)
-		a.rest(pause(0, false), false, err.Error(), secret)
+		a.pause(accountBackoff(0, false), false, err.Error(), secretTime)
 	}
 }
 
-// end closes all connections. Mails that are on their way are not waited for: the end of the term has ended their conversations.
-// What is known of them by now is still reported, so that the next leader needn't look for them.
-func (s *sender) end(ctx context.Context) {
-	last, stop := context.WithTimeout(context.WithoutCancel(ctx), lastWord)
+// shutdown closes all connections. The end of the term has already aborted running transactions.
+// Known results are still committed, which saves the next leader a mailbox search.
+func (s *sender) shutdown(ctx context.Context) {
+	last, stop := context.WithTimeout(context.WithoutCancel(ctx), shutdownTimeout)
 	defer stop()
-	s.over = true
-	for len(s.away) > 0 {
-		then := <-s.back
-		then(last)
+
+	s.stopping = true
+	for len(s.jobs) > 0 {
+		callback := <-s.completions
+		callback(last)
 	}
+
 	for _, a := range s.accounts {
-		for _, line := range a.idle {
-			_ = line.Close() // what it says changes nothing any more
+		for _, conn := range a.idle {
+			_ = conn.Close()
 		}
 	}
 }

@@ -11,58 +11,65 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// copyPauses are the pauses between the tries to put a copy of a sent mail into the mailbox.
-var copyPauses = []time.Duration{5 * time.Second, time.Minute, 10 * time.Minute}
+// copyRetryDelays are the delays between attempts to save a message in the Sent folder.
+var copyRetryDelays = []time.Duration{5 * time.Second, time.Minute, 10 * time.Minute}
 
-// copyOf is the number of what runs for the copy of a mail.
-func copyOf(id uint64) uint64 { return id | 1<<63 }
+// copyJobID returns the ID of the background job that saves a copy of message id.
+func copyJobID(id uint64) uint64 { return id | 1<<63 }
 
-// saveSent puts a copy of a ticket's mail into the folder for sent mail. No mail waits for it. Notices may hold one-time links, and mails
-// to staff their own tokens, which are for nobody else who reads the mailbox.
+// saveSent saves a ticket message in the Sent folder, in the background. Notices and staff
+// notifications are skipped: their one-time links and tokens must not reach other readers of the
+// mailbox.
 func (s *sender) saveSent(ctx context.Context, m *desk.MailOut) {
-	if !s.account(m).hasMailbox() || s.over || m.Purpose == desk.MailNotice || m.Purpose == desk.MailStaff || !s.b.savesSent(m.From) {
+	private := m.Purpose == desk.MailNotice || m.Purpose == desk.MailStaff
+	if !s.account(m).hasMailbox() || s.stopping || private || !s.b.savesSent(m.From) {
 		return
 	}
+
 	at := s.b.cfg.Now()
-	s.background(copyOf(m.ID), func() func(context.Context) {
-		err := tryCopy(ctx, func(again bool) error { return s.b.keepCopy(ctx, m, at, again) })
+	s.background(copyJobID(m.ID), func() func(context.Context) {
+		err := retryCopy(ctx, func(again bool) error { return s.b.saveCopy(ctx, m, at, again) })
 		return func(ctx context.Context) {
 			why := ""
 			if err != nil {
 				why = mailserver.OneLine(err.Error())
 				s.b.warn(ctx, "keep a copy of a sent mail", err, "mail", m.ID)
 			}
-			if !s.over {
-				s.b.learn(ctx, m.From, func(v *desk.MailObservations) { v.Copies = why })
+			if !s.stopping {
+				s.b.updateObservations(ctx, m.From, func(v *desk.MailObservations) { v.Copies = why })
 			}
 		}
 	})
 }
 
-// tryCopy tries a few times, with growing pauses.
-func tryCopy(ctx context.Context, keep func(again bool) error) error {
-	err := keep(false)
-	for _, pause := range copyPauses {
+// retryCopy calls save until it succeeds or copyRetryDelays is exhausted.
+func retryCopy(ctx context.Context, save func(again bool) error) error {
+	err := save(false)
+	for _, pause := range copyRetryDelays {
 		if err == nil || ctx.Err() != nil {
 			break
 		}
 		lifetime.Sleep(ctx, pause)
-		err = keep(true)
+		err = save(true)
 	}
+
 	return err
 }
 
-// keepCopy puts the copy into the mailbox. After a failure it may be there already.
-func (b *Bridge) keepCopy(ctx context.Context, m *desk.MailOut, at time.Time, again bool) error {
+// saveCopy appends m to the Sent folder. A retry first checks whether the earlier attempt
+// succeeded.
+func (b *Bridge) saveCopy(ctx context.Context, m *desk.MailOut, at time.Time, again bool) error {
 	box, err := b.mailboxOf(m.From)
 	if err != nil {
 		return err
 	}
+
 	if again {
 		if there, err := box.Sent(ctx, m.MessageID); there || err != nil {
 			return err
 		}
 	}
+
 	body, err := b.body(ctx, m)
 	if err != nil {
 		return err
@@ -70,13 +77,16 @@ func (b *Bridge) keepCopy(ctx context.Context, m *desk.MailOut, at time.Time, ag
 	return box.SaveSent(ctx, body, at)
 }
 
-// learn keeps what the mails from an address have taught, if that is new.
-func (b *Bridge) learn(ctx context.Context, from string, f func(*desk.MailObservations)) {
-	id := b.accounts.from(from).ID
-	was, err := desk.Get(ctx, b.store, b.node(), func(r desk.Reader) desk.MailObservations { return r.MailObservations(id) })
-	now := was
-	if f(&now); err == nil && now != was {
-		_, err = b.propose(ctx, &desk.SetMailObservations{Observations: now})
+// updateObservations applies f to the sending account's MailObservations and commits any change.
+func (b *Bridge) updateObservations(ctx context.Context, from string, f func(*desk.MailObservations)) {
+	id := b.accounts.forAddress(from).ID
+	old, err := desk.Get(ctx, b.store, b.node(), func(r desk.Reader) desk.MailObservations {
+		return r.MailObservations(id)
+	})
+	updated := old
+	f(&updated)
+	if err == nil && updated != old {
+		_, err = b.propose(ctx, &desk.SetMailObservations{Observations: updated})
 	}
 	if err != nil {
 		b.warn(ctx, "keep what mails have taught", err, "account", id)

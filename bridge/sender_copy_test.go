@@ -21,12 +21,14 @@ func TestCopyIsTriedAgain(t *testing.T) {
 		took time.Duration
 	}{{0, nil, 0}, {2, nil, 65 * time.Second}, {9, full, 665 * time.Second}} {
 		synctest.Test(t, func(t *testing.T) {
-			began, tries := time.Now(), 0
-			err := tryCopy(t.Context(), func(again bool) error {
+			began := time.Now()
+			tries := 0
+			err := retryCopy(t.Context(), func(again bool) error {
 				if again != (tries > 0) {
 					t.Errorf("try %d: again is %v", tries, again)
 				}
-				if tries++; tries <= tc.fail {
+				tries++
+				if tries <= tc.fail {
 					return full
 				}
 				return nil
@@ -36,9 +38,10 @@ func TestCopyIsTriedAgain(t *testing.T) {
 			}
 		})
 	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	stop()
-	if err := tryCopy(ctx, func(bool) error { return full }); !errors.Is(err, full) {
+	if err := retryCopy(ctx, func(bool) error { return full }); !errors.Is(err, full) {
 		t.Errorf("at the end of the term: %v", err)
 	}
 }
@@ -46,20 +49,27 @@ func TestCopyIsTriedAgain(t *testing.T) {
 // TestPlainSenderIsKept: that a server takes the plain address alone is known to the next process too.
 func TestPlainSenderIsKept(t *testing.T) {
 	r := newRig(t)
-	r.serves(nil)
-	plain := func() bool { return r.b.accounts.from("help@desk.test").way.Plain.Load() }
-	a := r.b.accounts.from("help@desk.test")
-	a.way.Plain.Store(true)
-	r.b.learnSender(t.Context(), a, "help@desk.test")
-	r.make()
+	r.useTransport(nil)
+	plain := func() bool { return r.b.accounts.forAddress("help@desk.test").route.Plain.Load() }
+	a := r.b.accounts.forAddress("help@desk.test")
+	a.route.Plain.Store(true)
+	r.b.recordPlainSender(t.Context(), a, "help@desk.test")
+	r.newBridge()
 	if plain() {
 		t.Fatal("a new process knows it before it has read the records")
 	}
-	if err := r.b.accounts.read(t.Context()); err != nil || !plain() {
+
+	if err := r.b.accounts.reload(t.Context()); err != nil || !plain() {
 		t.Errorf("it is forgotten (%v)", err)
 	}
-	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: desk.ConfiguredMail, Sent: true, Arrived: true}})
-	if err := r.b.accounts.read(t.Context()); err != nil || plain() {
+
+	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+		Account: desk.ConfiguredMail,
+		Sent:    true,
+		Arrived: true,
+	}})
+
+	if err := r.b.accounts.reload(t.Context()); err != nil || plain() {
 		t.Errorf("a test has found that the server takes every sender (%v)", err)
 	}
 }

@@ -47,17 +47,17 @@ func TestSentMeansAccepted(t *testing.T) {
 type sendingWorld struct {
 	*rig
 	random    *rand.Rand
-	servers   []*mailtest.StandIn // the account uses the first
-	addresses []string            // the account uses the first
+	servers   []*mailtest.FakeServer // the account uses the first
+	addresses []string               // the account uses the first
 	sender    *sender
-	reader    *running // nil unless the account works
+	reader    *accountWorker // nil unless the account works
 }
 
 func newSendingWorld(t *testing.T, seed uint64) *sendingWorld {
 	w := &sendingWorld{
 		rig:       newRig(t),
 		random:    rand.New(rand.NewPCG(seed, 0)),
-		servers:   []*mailtest.StandIn{mailtest.StartExchange(t), mailtest.StartExchange(t)},
+		servers:   []*mailtest.FakeServer{mailtest.StartExchange(t), mailtest.StartExchange(t)},
 		addresses: []string{"ask@library.test", "info@library.test"},
 	}
 	for _, server := range w.servers {
@@ -79,14 +79,14 @@ func newSendingWorld(t *testing.T, seed uint64) *sendingWorld {
 }
 
 func (w *sendingWorld) start() {
-	w.make()
+	w.newBridge()
 	w.readAccounts()
 	w.sender = newSender(w.b, w.desk.BeginTerm().Number)
 }
 
 func (w *sendingWorld) stop() {
 	w.stopReader()
-	w.sender.end(w.t.Context())
+	w.sender.shutdown(w.t.Context())
 }
 
 func (w *sendingWorld) restart() {
@@ -100,13 +100,13 @@ func (w *sendingWorld) restart() {
 }
 
 func (w *sendingWorld) startReader() {
-	w.reader = w.b.accounts.start(w.t.Context(), w.b.accounts.list()[0], nil)
+	w.reader = w.b.accounts.start(w.t.Context(), w.b.accounts.enabled()[0], nil)
 	testenv.Eventually(w.t, "the mailbox is read", func() bool { return w.reader.mailbox.Health().Reading })
 }
 
 func (w *sendingWorld) stopReader() {
 	if w.reader != nil {
-		w.reader.end()
+		w.reader.shutdown()
 		w.reader = nil
 	}
 }
@@ -199,8 +199,8 @@ func (w *sendingWorld) receive() {
 // sendAndCheck runs the sender once, checks the invariant, and returns the number of unsent messages.
 func (w *sendingWorld) sendAndCheck() (unsent int) {
 	w.desk.Advance(2 * time.Millisecond) // past the undo period
-	w.sender.pass(w.t.Context())
-	for id := range w.sender.away {
+	w.sender.runOnce(w.t.Context())
+	for id := range w.sender.jobs {
 		w.sender.await(w.t.Context(), id)
 	}
 
@@ -228,7 +228,7 @@ func (w *sendingWorld) sendAndCheck() (unsent int) {
 // readAccounts has the bridge read the mail accounts now instead of at its next tick.
 func (r *rig) readAccounts() {
 	r.t.Helper()
-	if err := r.b.accounts.read(r.t.Context()); err != nil {
+	if err := r.b.accounts.reload(r.t.Context()); err != nil {
 		r.t.Fatal(err)
 	}
 }

@@ -18,10 +18,10 @@ const sweepEvery = time.Minute
 
 // Stalled reports whether outgoing mail stays queued because the desk has no mail account that is
 // switched on.
-func (b *Bridge) Stalled() bool { return !b.accounts.from("").canSend() }
+func (b *Bridge) Stalled() bool { return !b.accounts.forAddress("").canSend() }
 
 // canSend reports whether messages may be handed to the account's transport.
-func (a *mailAccount) canSend() bool { return !a.Off && (a.Server != "" || a.of.b.cfg.Capture) }
+func (a *mailAccount) canSend() bool { return !a.Off && (a.Server != "" || a.owner.b.cfg.Capture) }
 
 // batchSize returns how many due messages the next pass looks at.
 func (s *sender) batchSize() int {
@@ -31,15 +31,15 @@ func (s *sender) batchSize() int {
 	}
 
 	for _, a := range s.accounts {
-		if len(s.accounts) > 1 && a.canSend() && !a.takes() {
-			return sendPast
+		if len(s.accounts) > 1 && a.canSend() && !a.available() {
+			return pausedBatchSize
 		}
 	}
-	return sendAtOnce
+	return sendBatchSize
 }
 
 // holdBack returns the report for a message that must not be sent now, or nil if it may be.
-func (s *sender) holdBack(a *account, m *desk.MailOut) desk.Command {
+func (s *sender) holdBack(a *sendAccount, m *desk.MailOut) desk.Command {
 	now := desk.At(s.b.cfg.Now())
 	switch {
 	case m.Stale(now):
@@ -64,7 +64,7 @@ func (s *sender) mustReport(m *desk.MailOut) bool {
 // address, and replies to it would be lost. The stored records do not change.
 func (b *Bridge) rerouted(r desk.Reader, mails []*desk.MailOut) []*desk.MailOut {
 	for _, m := range mails {
-		if a := b.accounts.from(m.From); !a.canSend() || a.sendsAs(m.From) {
+		if a := b.accounts.forAddress(m.From); !a.canSend() || a.sendsAs(m.From) {
 			continue
 		}
 
@@ -72,18 +72,18 @@ func (b *Bridge) rerouted(r desk.Reader, mails []*desk.MailOut) []*desk.MailOut 
 		if t, err := r.TicketItself(m.Ticket); err == nil {
 			department = t.Department
 		}
-		m.From = b.writesFrom(r, department)
+		m.From = b.fromAddress(r, department)
 	}
 	return mails
 }
 
 // sendsAs reports whether the account may put an address into From.
 func (a *mailAccount) sendsAs(address string) bool {
-	if only := a.way.Config.From; only != "" {
+	if only := a.route.Config.From; only != "" {
 		return strings.EqualFold(only, address)
 	}
 	_, domain, _ := strings.Cut(address, "@")
-	return strings.EqualFold(domain, a.of.b.cfg.Domain)
+	return strings.EqualFold(domain, a.owner.b.cfg.Domain)
 }
 
 // sendDue sends, expires or holds back the messages that are due.
@@ -94,7 +94,7 @@ func (s *sender) sendDue(ctx context.Context) {
 	}
 
 	for m := range pending(ctx, s.b, "the mails that are due", due) {
-		actionable := s.idle(m) || s.mustReport(m)
+		actionable := s.ready(m) || s.mustReport(m)
 		if actionable && s.claim(ctx, m.ID, false) == desk.OutClaimed {
 			s.send(ctx, m)
 		}

@@ -15,13 +15,13 @@ import (
 // manualSender returns a function that advances the clock and runs one pass of a sender.
 func (r *rig) manualSender(capture bool) (pass func(time.Duration)) {
 	r.cfg.Capture = capture
-	r.make()
+	r.newBridge()
 	s := newSender(r.b, r.desk.BeginTerm().Number)
-	r.t.Cleanup(func() { s.end(r.t.Context()) })
+	r.t.Cleanup(func() { s.shutdown(r.t.Context()) })
 
 	return func(d time.Duration) {
 		r.desk.Advance(d)
-		s.pass(r.t.Context())
+		s.runOnce(r.t.Context())
 	}
 }
 
@@ -65,7 +65,7 @@ func TestQueuedMailExpiresExceptReplies(t *testing.T) {
 	r.assertDelivery(notice, desk.OutDeferred)
 
 	server := &scripted{}
-	r.serves(server)
+	r.useTransport(server)
 	pass(10 * 24 * time.Hour)
 	r.assertDelivery(notice, desk.OutExpired)
 	r.assertDelivery(reply, desk.OutSent)
@@ -85,7 +85,7 @@ func TestCapturedMailGoesOutOnlyIfResent(t *testing.T) {
 
 	pass := r.manualSender(false)
 	server := &scripted{}
-	r.serves(server)
+	r.useTransport(server)
 	pass(time.Second)
 	r.assertDelivery(r.entry(ticket, n).MailID, desk.OutCaptured)
 
@@ -114,7 +114,11 @@ func TestQueuedMailUsesItsDepartmentsNewAccount(t *testing.T) {
 
 		for _, id := range []string{"digital", "reference"} {
 			r.desk.Admin(&desk.SetMailAccount{Account: desk.MailAccount{
-				ID: id, Address: id + "@library.test", Departments: []string{id}, Server: "127.0.0.1:9", SignIn: desk.MailPassword,
+				ID:          id,
+				Address:     id + "@library.test",
+				Departments: []string{id},
+				Server:      "127.0.0.1:9",
+				SignIn:      desk.MailPassword,
 			}})
 			r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: id, Plus: plus}})
 		}
@@ -148,7 +152,7 @@ func TestUndeliverableClearsWhenMailGoesThrough(t *testing.T) {
 			r := newRig(t)
 			pass := r.manualSender(false)
 			rejected := step{err: &outbox.Error{Kind: outbox.Never, Why: "no such user", Hard: true}}
-			r.serves(&scripted{steps: []step{rejected, rejected}})
+			r.useTransport(&scripted{steps: []step{rejected, rejected}})
 			ticket := r.desk.Ask("Alice", "alcie@patron.test", "May I renew?")
 			n := r.answer(ticket, "Yes.")
 			assertUndeliverable := func(want string) {
@@ -185,25 +189,25 @@ func TestReplySurvivesAccountRemovalWithPostfix(t *testing.T) {
 	}
 	r.cfg.Account = LocalAccount{}
 	r.cfg.Capture = false
-	r.make()
+	r.newBridge()
 	r.run()
 
 	add()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
-	r.until(ticket, 2, desk.OutSent)
-	r.got("alice", 1)
+	r.waitForState(ticket, 2, desk.OutSent)
+	r.waitForMail("alice", 1)
 
 	r.desk.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.mail_hold", Value: "1m"}})
 	n := r.answer(ticket, "Until May.")
-	r.until(ticket, n, desk.OutQueued)
+	r.waitForState(ticket, n, desk.OutQueued)
 	r.desk.Admin(&desk.RemoveMailAccount{ID: account.ID})
 	r.readAccounts()
 	r.desk.Advance(time.Minute)
-	r.until(ticket, n, desk.OutDeferred)
+	r.waitForState(ticket, n, desk.OutDeferred)
 
 	add()
-	r.until(ticket, n, desk.OutSent)
-	if m := r.got("alice", 2); !strings.Contains(m.Text, "Until May.") || m.FromAddress().Addr != account.Address {
+	r.waitForState(ticket, n, desk.OutSent)
+	if m := r.waitForMail("alice", 2); !strings.Contains(m.Text, "Until May.") || m.FromAddress().Addr != account.Address {
 		t.Errorf("got %q from %v, want the reply from %s", m.Text, m.From, account.Address)
 	}
 }

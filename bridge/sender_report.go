@@ -11,22 +11,30 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// sent is the report of a mail that a server took, for some of its recipients at least.
-func (s *sender) sent(m *desk.MailOut, r outbox.Result) desk.Command {
-	if len(r.Later) > 0 && s.b.cfg.Now().Sub(m.QueuedAt.Std()) < giveUp {
-		// Those refused for good are asked for again with the others, so that the last report names them.
-		return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.later(m), Why: r.Later[0].Why, To: addresses(append(r.Later, r.Refused...))}
+// successReport returns the command for a message that was accepted for at least one recipient.
+func (s *sender) successReport(m *desk.MailOut, r outbox.Result) desk.Command {
+	if len(r.Later) > 0 && s.b.cfg.Now().Sub(m.QueuedAt.Std()) < maxQueueAge {
+		// Permanently rejected recipients are retried too, so that the final report lists them.
+		return &desk.MailDeferred{
+			ID:   m.ID,
+			Term: s.term,
+			At:   s.nextRetry(m),
+			Why:  r.Later[0].Why,
+			To:   addresses(append(r.Later, r.Refused...)),
+		}
 	}
+
 	x := &desk.MailSent{ID: m.ID, Term: s.term, QueueID: r.QueueID}
 	if refused := append(r.Refused, r.Later...); len(refused) > 0 {
-		x.Refused, x.Why = addresses(refused), refused[0].Why
+		x.Refused = addresses(refused)
+		x.Why = refused[0].Why
 	}
 	return x
 }
 
-// failed is the report of a mail that didn't go.
-func (s *sender) failed(a *account, m *desk.MailOut, e *outbox.Error, secret time.Time) desk.Command {
-	tried := s.b.cfg.Now().Sub(m.QueuedAt.Std())
+// failureReport returns the command for a failed attempt, and updates the account's backoff.
+func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *outbox.Error, secretTime time.Time) desk.Command {
+	age := s.b.cfg.Now().Sub(m.QueuedAt.Std())
 	switch {
 	case e.Kind == outbox.Unsure:
 		return &desk.MailUnsure{ID: m.ID, Term: s.term, Why: e.Why}
@@ -35,18 +43,21 @@ func (s *sender) failed(a *account, m *desk.MailOut, e *outbox.Error, secret tim
 		if e.Lasting {
 			a.refusals++
 		}
-		rest := pause(a.failures, a.refusals > 1) // some servers need a moment until they know a new password
+
+		delay := accountBackoff(a.failures, a.refusals > 1) // a new password can take a moment to propagate
 		if e.Limit {
-			rest = jitter(limitPause)
+			delay = jitter(quotaPause)
 		}
-		a.rest(rest, e.Lasting, e.Why, secret)
+
+		a.pause(delay, e.Lasting, e.Why, secretTime)
 		return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.soon(), Why: e.Why, Free: true}
-	case e.Kind == outbox.Never || (tried >= giveUp && m.Tries > 0): // it may have waited days for an account
-		a.works()
+	case e.Kind == outbox.Never || (age >= maxQueueAge && m.Tries > 0): // it may have waited days for an account
+		a.markHealthy()
 		return &desk.MailFailed{ID: m.ID, Term: s.term, Why: e.Why, Hard: e.Hard}
 	}
-	a.works()
-	return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.later(m), Why: e.Why}
+
+	a.markHealthy()
+	return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.nextRetry(m), Why: e.Why}
 }
 
 func addresses(rs []outbox.Refusal) []string {
@@ -57,15 +68,16 @@ func addresses(rs []outbox.Refusal) []string {
 	return out
 }
 
-func (s *sender) later(m *desk.MailOut) desk.Time {
+func (s *sender) nextRetry(m *desk.MailOut) desk.Time {
 	return desk.At(s.b.cfg.Now().Add(backoff(m.Tries)))
 }
 
-// soon is the next try of a mail that is not at fault itself. What delays it is the pause of the account.
+// soon returns the retry time after a failure that is not specific to the message. The account's
+// pause provides the backoff.
 func (s *sender) soon() desk.Time { return desk.At(s.b.cfg.Now().Add(time.Second)) }
 
-// report commits what became of a mail. Without a quorum the report is kept and committed later; the mail is not touched before
-// that.
+// report commits a delivery result. Without a quorum it is retried later, and the message counts as
+// in flight until then.
 func (s *sender) report(ctx context.Context, id uint64, c desk.Command) {
 	s.reports[id] = c
 	_, err := s.b.propose(ctx, c)
@@ -73,8 +85,10 @@ func (s *sender) report(ctx context.Context, id uint64, c desk.Command) {
 		s.b.warn(ctx, "report a mail; it is tried again", err, "mail", id)
 		return
 	}
+
 	delete(s.reports, id)
-	if err != nil && !errors.Is(err, &desk.Error{Code: desk.Conflict}) { // else a copy in the mailbox, or a bounce, was faster
+	// Conflict means that a bounce or a copy in the mailbox has already resolved the message.
+	if err != nil && !errors.Is(err, &desk.Error{Code: desk.Conflict}) {
 		s.b.warn(ctx, "report a mail", err, "mail", id, "command", desk.CommandName(c))
 	}
 }

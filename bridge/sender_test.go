@@ -30,7 +30,7 @@ func TestSent(t *testing.T) {
 	s := r.script(took("4B3F"))
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.run()
-	r.until(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, 2, desk.OutSent)
 	m := r.desk.Mails(ticket)[0]
 	if got := s.all(); len(got) != 1 || !slices.Equal(got[0].To, []string{"alice@patron.test"}) || got[0].From != "help@desk.test" || !bytes.Equal(got[0].Body, m.Body) {
 		t.Errorf("sent %+v", got)
@@ -48,12 +48,12 @@ func TestAnswersAreHeld(t *testing.T) {
 	first := r.answer(ticket, "No.")
 	second := r.answer(ticket, "Yes.")
 	r.run()
-	r.until(ticket, first, desk.OutQueued)
-	r.until(ticket, second, desk.OutQueued)
-	r.until(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, first, desk.OutQueued)
+	r.waitForState(ticket, second, desk.OutQueued)
+	r.waitForState(ticket, 2, desk.OutSent)
 	r.desk.Staff("ana", &desk.UndoReply{Ticket: ticket, Entry: first})
 	r.desk.Advance(2 * time.Hour)
-	r.until(ticket, second, desk.OutSent)
+	r.waitForState(ticket, second, desk.OutSent)
 	if got := s.all(); len(got) != 2 || r.entry(ticket, first).Mail != desk.OutUndone {
 		t.Errorf("%d mails went out, want 2: what was taken back doesn't", len(got))
 	}
@@ -67,16 +67,18 @@ func TestFailures(t *testing.T) {
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		began := r.desk.Now()
 		r.run()
-		r.until(ticket, 2, desk.OutDeferred)
+		r.waitForState(ticket, 2, desk.OutDeferred)
 		if m := r.desk.Mails(ticket)[0]; m.Tries != 1 || m.LastError != "450 greylisted" || m.NotBefore.Std().Before(began.Add(20*time.Second)) {
 			t.Errorf("the mail is %+v", m)
 		}
+
 		r.desk.Advance(time.Minute)
-		r.until(ticket, 2, desk.OutSent)
+		r.waitForState(ticket, 2, desk.OutSent)
 		if s.calls() != 2 {
 			t.Errorf("%d tries, want 2", s.calls())
 		}
 	})
+
 	t.Run("later, for three days: staff are told", func(t *testing.T) {
 		r := newRig(t)
 		full := failing(outbox.Later, "450 full")
@@ -84,101 +86,119 @@ func TestFailures(t *testing.T) {
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		n := r.answer(ticket, "Yes.")
 		r.run()
-		r.until(ticket, n, desk.OutDeferred)
+		r.waitForState(ticket, n, desk.OutDeferred)
 		r.desk.Advance(73 * time.Hour)
-		r.until(ticket, 2, desk.OutFailed)
-		r.until(ticket, n, desk.OutFailed)
-		told(t, r, ticket, "mail-failed", "450 full")
+		r.waitForState(ticket, 2, desk.OutFailed)
+		r.waitForState(ticket, n, desk.OutFailed)
+		assertEntry(t, r, ticket, "mail-failed", "450 full")
 	})
+
 	t.Run("never: staff are told, the address is noted", func(t *testing.T) {
 		r := newRig(t)
 		r.script(step{err: &outbox.Error{Kind: outbox.Never, Why: "550 5.1.1 no such user", Hard: true}})
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
-		r.until(ticket, 2, desk.OutFailed)
-		told(t, r, ticket, "mail-failed", "no such user")
+		r.waitForState(ticket, 2, desk.OutFailed)
+		assertEntry(t, r, ticket, "mail-failed", "no such user")
 		if ticket := r.desk.Tickets()[0]; !slices.Contains(ticket.Failed, "alice@patron.test") {
 			t.Errorf("failed addresses %q", ticket.Failed)
 		}
 	})
+
 	t.Run("some refused: the others have it", func(t *testing.T) {
 		r := newRig(t)
-		r.script(took("q0"), step{ask: true, took: true, r: outbox.Result{QueueID: "q1", Refused: []outbox.Refusal{{Address: "bob@patron.test", Why: "550 unknown"}}}})
+		r.script(took("q0"), step{
+			ask:  true,
+			took: true,
+			r:    outbox.Result{QueueID: "q1", Refused: []outbox.Refusal{{Address: "bob@patron.test", Why: "550 unknown"}}},
+		})
+
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
-		r.until(ticket, 2, desk.OutSent)
+		r.waitForState(ticket, 2, desk.OutSent)
 		n := r.desk.Staff("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Yes", Cc: []string{"bob@patron.test"}}).Entry
-		r.until(ticket, n, desk.OutSent)
-		told(t, r, ticket, "mail-failed", "bob@patron.test")
+		r.waitForState(ticket, n, desk.OutSent)
+		assertEntry(t, r, ticket, "mail-failed", "bob@patron.test")
 	})
+
 	t.Run("some busy: only they get it again", func(t *testing.T) {
 		r := newRig(t)
-		s := r.script(took("q0"), step{ask: true, took: true, r: outbox.Result{QueueID: "q1", Later: []outbox.Refusal{{Address: "bob@patron.test", Why: "450 busy"}}}})
+		s := r.script(took("q0"), step{
+			ask:  true,
+			took: true,
+			r:    outbox.Result{QueueID: "q1", Later: []outbox.Refusal{{Address: "bob@patron.test", Why: "450 busy"}}},
+		})
+
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
-		r.until(ticket, 2, desk.OutSent)
+		r.waitForState(ticket, 2, desk.OutSent)
 		n := r.desk.Staff("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Yes", Cc: []string{"bob@patron.test"}}).Entry
-		r.until(ticket, n, desk.OutDeferred)
+		r.waitForState(ticket, n, desk.OutDeferred)
 		r.desk.Advance(time.Hour)
-		r.until(ticket, n, desk.OutSent)
+		r.waitForState(ticket, n, desk.OutSent)
 		if got := s.all(); !slices.Equal(got[len(got)-1].To, []string{"bob@patron.test"}) {
 			t.Errorf("the last one went to %q", got[len(got)-1].To)
 		}
 	})
+
 	t.Run("the account: no mail is at fault, all go when it heals", func(t *testing.T) {
 		r := newRig(t)
 		s := r.script(slices.Repeat([]step{failing(outbox.Account, "connection refused")}, 100)...)
 		one := r.desk.Ask("Alice", "alice@patron.test", "?")
 		two := r.desk.Ask("Bob", "bob@patron.test", "?")
 		r.run()
-		r.until(one, 2, desk.OutDeferred)
-		if now := r.sending(); now.why != "connection refused" || now.lasting {
+		r.waitForState(one, 2, desk.OutDeferred)
+		if now := r.sendProblem(); now.reason != "connection refused" || now.permanent {
 			t.Errorf("the trouble is %+v", now)
 		}
+
 		s.heal()
 		r.desk.Advance(time.Minute)
-		r.until(one, 2, desk.OutSent)
-		r.until(two, 2, desk.OutSent)
+		r.waitForState(one, 2, desk.OutSent)
+		r.waitForState(two, 2, desk.OutSent)
 		if m := r.desk.Mails(one)[0]; m.Tries != 0 || len(s.all()) != 2 {
 			t.Errorf("%d tries, %d sent", m.Tries, len(s.all()))
 		}
-		if now := r.sending(); now.why != "" {
+		if now := r.sendProblem(); now.reason != "" {
 			t.Errorf("the trouble is %+v", now)
 		}
 	})
+
 	t.Run("a wrong password: a long rest, unless a new one comes", func(t *testing.T) {
 		r := newRig(t)
 		s := &scripted{steps: []step{{err: &outbox.Error{Kind: outbox.Account, Why: "535 no", Lasting: true}}}}
-		r.serves(s)
+		r.useTransport(s)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
-		r.until(ticket, 2, desk.OutDeferred)
+		r.waitForState(ticket, 2, desk.OutDeferred)
 		r.desk.Advance(time.Minute)
 		other := r.desk.Ask("Bob", "bob@patron.test", "?") // wakes the sender
-		r.until(other, 2, desk.OutQueued)
-		if now := r.sending(); !now.lasting || s.calls() != 1 {
+		r.waitForState(other, 2, desk.OutQueued)
+		if now := r.sendProblem(); !now.permanent || s.calls() != 1 {
 			t.Errorf("the trouble is %+v after %d tries", now, s.calls())
 		}
+
 		r.cfg.Account.Password = "new"
 		if err := r.b.Change(t.Context(), r.cfg.Local); err != nil {
 			t.Fatal(err)
 		}
-		r.until(ticket, 2, desk.OutSent)
+		r.waitForState(ticket, 2, desk.OutSent)
 	})
+
 	t.Run("the desk's own address: nothing is sent round", func(t *testing.T) {
 		r := newRig(t)
 		s := r.script()
 		ticket := r.desk.Ask("Alice", "reference@desk.test", "?")
 		r.run()
-		r.until(ticket, 2, desk.OutFailed)
+		r.waitForState(ticket, 2, desk.OutFailed)
 		if s.calls() != 0 {
 			t.Errorf("%d mails went out", s.calls())
 		}
 	})
 }
 
-// told looks for what staff read.
-func told(t *testing.T, r *rig, ticket uint64, what, text string) {
+// assertEntry checks that a ticket has a system entry of the given kind that contains text.
+func assertEntry(t *testing.T, r *rig, ticket uint64, what, text string) {
 	t.Helper()
 	for _, e := range r.desk.Entries(ticket) {
 		if e.What == what && strings.Contains(e.Text, text) {
@@ -188,36 +208,41 @@ func told(t *testing.T, r *rig, ticket uint64, what, text string) {
 	t.Errorf("no entry %q with %q", what, text)
 }
 
-// TestLeaderDies: the next one goes on. Nothing is lost; twice goes only what may not have arrived, and as the same mail.
+// TestLeaderDies: the next one goes on. Nothing is lost; twice goes only what may not have arrived,
+// and as the same mail.
 func TestLeaderDies(t *testing.T) {
 	died := &desk.Error{Code: desk.Stopping}
-	is := func(name string) func(desk.Command) bool {
+	stored := func(name string) func(desk.Command) bool {
 		return func(c desk.Command) bool { return desk.CommandName(c) == name }
 	}
+
 	for name, tc := range map[string]struct {
 		at    func(desk.Command) bool
 		after bool // the command was committed
 		sent  int
 		twice bool
 	}{
-		"before the bytes are fixed":    {is("ComposeMail"), false, 1, false},
-		"once the bytes are fixed":      {is("ComposeMail"), true, 1, false},
-		"before the claim":              {is("ClaimMail"), false, 1, false},
-		"once it is claimed":            {is("ClaimMail"), true, 1, false},
-		"before the dot is allowed":     {is("MailDot"), false, 1, false},
-		"once the dot is allowed":       {is("MailDot"), true, 1, true},
-		"before it is known to be sent": {is("MailSent"), false, 2, true},
-		"once it is known to be sent":   {is("MailSent"), true, 1, false},
+		"before the bytes are fixed":    {stored("ComposeMail"), false, 1, false},
+		"once the bytes are fixed":      {stored("ComposeMail"), true, 1, false},
+		"before the claim":              {stored("ClaimMail"), false, 1, false},
+		"once it is claimed":            {stored("ClaimMail"), true, 1, false},
+		"before the dot is allowed":     {stored("MailDot"), false, 1, false},
+		"once the dot is allowed":       {stored("MailDot"), true, 1, true},
+		"before it is known to be sent": {stored("MailSent"), false, 2, true},
+		"once it is known to be sent":   {stored("MailSent"), true, 1, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
 			s := r.script()
 			reached := make(chan struct{})
 			dead := false
+
 			hook := func(c desk.Command) error {
-				if dead = dead || tc.at(c); !dead {
+				dead = dead || tc.at(c)
+				if !dead {
 					return nil
 				}
+
 				select {
 				case <-reached:
 				default:
@@ -225,14 +250,17 @@ func TestLeaderDies(t *testing.T) {
 				}
 				return died
 			}
+
 			if tc.after {
 				r.desk.After(hook)
 			} else {
 				r.desk.Before(hook)
 			}
+
 			ask := func() uint64 {
 				return r.desk.Ask("Alice", "alice@patron.test", "?")
 			}
+
 			ticket := ask()
 			end := r.run()
 			<-reached
@@ -240,25 +268,27 @@ func TestLeaderDies(t *testing.T) {
 			end()
 			r.desk.Before(nil)
 			r.desk.After(nil)
-			r.make()
+			r.newBridge()
 			r.b.testTransport = func() outbox.Transport { return s }
 			r.run()
-			r.until(ticket, 2, desk.OutSent)
+			r.waitForState(ticket, 2, desk.OutSent)
 			got := s.all()
 			if len(got) != tc.sent {
 				t.Errorf("it went out %d times, want %d", len(got), tc.sent)
 			}
+
 			for _, m := range got {
 				if !bytes.Equal(m.Body, got[0].Body) {
 					t.Error("the second is not the same mail")
 				}
 			}
+
 			m := r.desk.Mails(ticket)
 			if len(m) != 1 || m[0].Resent != tc.twice {
 				t.Errorf("%d mails, sent again: %v, want one and %v", len(m), m[0].Resent, tc.twice)
 			}
 			if tc.twice {
-				told(t, r, ticket, "sent-again", "")
+				assertEntry(t, r, ticket, "sent-again", "")
 			}
 		})
 	}
@@ -269,22 +299,25 @@ func TestOldLeaderSendsNothing(t *testing.T) {
 	r := newRig(t)
 	s := r.script()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
-	r.b.composeWanted(t.Context())
+	r.b.composePending(t.Context())
 	m := r.desk.Mails(ticket)[0]
+
 	lead(t, r, func(term desk.Term) {
 		old := newSender(r.b, term.Number)
-		defer old.end(t.Context())
+		defer old.shutdown(t.Context())
 		if old.claim(t.Context(), m.ID, false) != desk.OutClaimed {
 			t.Fatal("not claimed")
 		}
 		lead(t, r, func(desk.Term) {}) // another is elected
 		old.send(t.Context(), m)
 	})
+
 	if n := len(s.all()); n != 0 {
 		t.Errorf("the old leader sent %d mails", n)
 	}
+
 	r.run()
-	r.until(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, 2, desk.OutSent)
 }
 
 // lead runs f in a term of its own.
@@ -306,29 +339,31 @@ func TestUnsure(t *testing.T) {
 	s := r.script(step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "EOF"}})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.run()
-	r.until(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, 2, desk.OutSent)
 	if got := s.all(); len(got) != 2 || !bytes.Equal(got[0].Body, got[1].Body) || !r.desk.Mails(ticket)[0].Resent {
 		t.Errorf("%d mails; want the same one twice, and the record says so", len(got))
 	}
 }
 
-// TestUnsureWaitsForTheMailbox: a mailbox that isn't open yet, as at the start of a term, is asked every second. The mail goes once more
-// only when the time for searching is over.
+// TestUnsureWaitsForTheMailbox: a mailbox that isn't open yet, as at the start of a term, is asked
+// every second. The mail goes once more only when the time for searching is over.
 func TestUnsureWaitsForTheMailbox(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		r.cfg.Account.Server, r.cfg.Account.IMAP = "127.0.0.1:1", "127.0.0.1:1" // neither is dialled
-		r.make()
+		r.newBridge()
 		s := r.script(step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "EOF"}})
 		r.desk.Ask("Alice", "alice@patron.test", "?")
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
-		const mostClaims = int(searchSentFor/sendEvery) + 3 // one for each look, and those of the two sendings
+
+		const mostClaims = int(sentSearchTimeout/sendInterval) + 3 // one for each look, and those of the two sendings
 		claims := 0
 		r.desk.After(func(c desk.Command) error {
 			switch c.(type) {
 			case *desk.ClaimMail:
-				if claims++; claims > mostClaims {
+				claims++
+				if claims > mostClaims {
 					stop()
 				}
 			case *desk.MailSent:
@@ -336,16 +371,17 @@ func TestUnsureWaitsForTheMailbox(t *testing.T) {
 			}
 			return nil
 		})
+
 		began := time.Now()
 		lead(t, r, func(term desk.Term) { newSender(r.b, term.Number).run(ctx, term.Start) })
-		if took := time.Since(began); took < searchSentFor || len(s.all()) != 2 || claims > mostClaims {
-			t.Errorf("sent %d times within %s, with %d claims; want twice, %s apart", len(s.all()), took, claims, searchSentFor)
+		if took := time.Since(began); took < sentSearchTimeout || len(s.all()) != 2 || claims > mostClaims {
+			t.Errorf("sent %d times within %s, with %d claims; want twice, %s apart", len(s.all()), took, claims, sentSearchTimeout)
 		}
 	})
 }
 
-// TestReportsWait: what happened is told when the log is there again, and isn't done twice meanwhile.
-func TestReportsWait(t *testing.T) {
+// TestReportsAreRetried: what happened is told when the log is there again, and isn't done twice meanwhile.
+func TestReportsAreRetried(t *testing.T) {
 	r := newRig(t)
 	s := r.script()
 	refused := 0
@@ -356,9 +392,10 @@ func TestReportsWait(t *testing.T) {
 		}
 		return nil
 	})
+
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.run()
-	r.until(ticket, 2, desk.OutSent)
+	r.waitForState(ticket, 2, desk.OutSent)
 	if n := len(s.all()); n != 1 || refused != 2 {
 		t.Errorf("sent %d times, the report refused %d times", n, refused)
 	}
@@ -373,24 +410,27 @@ func TestBackoff(t *testing.T) {
 		}
 		last = d
 	}
-	if pause(1, true) < 4*time.Minute || pause(1, false) > 3*time.Second || pause(99, false) > 67*time.Second {
+
+	if accountBackoff(1, true) < 4*time.Minute || accountBackoff(1, false) > 3*time.Second || accountBackoff(99, false) > 67*time.Second {
 		t.Error("the account rests as long as its fault is likely to")
 	}
 }
 
-// TestFirstRefusal: some servers need a moment until they know a new password. The account tries once more soon, and then rests for long.
+// TestFirstRefusal: some servers need a moment until they know a new password. The account tries
+// once more soon, and then rests for long.
 func TestFirstRefusal(t *testing.T) {
 	s := &sender{b: newRig(t).b}
-	a := &account{mailAccount: s.b.accounts.from("")}
+	a := &sendAccount{mailAccount: s.b.accounts.forAddress("")}
 	refusal := &outbox.Error{Kind: outbox.Account, Why: "535: no", Lasting: true}
-	for n, most := range []time.Duration{10 * time.Second, 10 * time.Minute, 10 * time.Minute} {
-		s.failed(a, &desk.MailOut{QueuedAt: desk.At(s.b.cfg.Now())}, refusal, time.Time{})
-		if left := time.Until(a.pausedUntil); left > most || left < most/20 {
+	for n, limit := range []time.Duration{10 * time.Second, 10 * time.Minute, 10 * time.Minute} {
+		s.failureReport(a, &desk.MailOut{QueuedAt: desk.At(s.b.cfg.Now())}, refusal, time.Time{})
+		if left := time.Until(a.pausedUntil); left > limit || left < limit/20 {
 			t.Errorf("after refusal %d the account rests for %s", n+1, left)
 		}
 	}
+
 	a.changed.Store(1)
-	if !a.takes() {
+	if !a.available() {
 		t.Error("a secret that was set since doesn't end the rest")
 	}
 }
@@ -398,17 +438,23 @@ func TestFirstRefusal(t *testing.T) {
 func TestAlarm(t *testing.T) {
 	r := newRig(t)
 	s := &scripted{steps: []step{{took: true}}}
-	r.serves(s)
+	r.useTransport(s)
 	r.b.SetAlarms([]target.Target{
-		{Kind: target.Mail, Address: "desk@staff.example"}, {Kind: target.Mail, Address: "digital@staff.example", Department: "digital"},
+		{Kind: target.Mail, Address: "desk@staff.example"}, {
+			Kind:       target.Mail,
+			Address:    "digital@staff.example",
+			Department: "digital",
+		},
 	})
-	r.b.alarm(t.Context(), desk.Event{Kind: desk.AlarmRaised, Chat: 57, Department: "reference", N: 60})
+
+	r.b.alertUnclaimed(t.Context(), desk.Event{Kind: desk.AlarmRaised, Chat: 57, Department: "reference", N: 60})
 	got := s.all()
 	if len(got) != 1 || got[0].To[0] != "desk@staff.example" || !strings.Contains(string(got[0].Body), "Chat 57 in Reference has waited for 1m0s") {
 		t.Errorf("sent %q", got)
 	}
+
 	r.b.SetAlarms(nil)
-	r.b.alarm(t.Context(), desk.Event{Kind: desk.AlarmRaised, Chat: 58, Department: "reference", N: 60})
+	r.b.alertUnclaimed(t.Context(), desk.Event{Kind: desk.AlarmRaised, Chat: 58, Department: "reference", N: 60})
 	if len(s.all()) != 1 {
 		t.Error("mailed to nobody")
 	}
@@ -418,15 +464,21 @@ func TestAlarm(t *testing.T) {
 func TestAlarmsOfTheDesk(t *testing.T) {
 	r := newRig(t)
 	s := &scripted{steps: []step{{took: true}, {took: true}}}
-	r.serves(s)
+	r.useTransport(s)
 	r.b.SetAlarms([]target.Target{
-		{Kind: target.Mail, Address: "desk@staff.example"}, {Kind: target.Mail, Address: "digital@staff.example", Department: "digital"},
+		{Kind: target.Mail, Address: "desk@staff.example"}, {
+			Kind:       target.Mail,
+			Address:    "digital@staff.example",
+			Department: "digital",
+		},
 	})
+
 	node := desk.NodeActor("n1")
 	begun, err := r.desk.Do(t.Context(), desk.Request{Actor: node, Command: &desk.BeginBackup{Node: "n1"}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r.b.backupAlarm(t.Context())
 	if got := s.all(); len(got) != 0 {
 		t.Errorf("told while all is well: %q", got)
@@ -434,11 +486,13 @@ func TestAlarmsOfTheDesk(t *testing.T) {
 	if _, err := r.desk.Do(t.Context(), desk.Request{Actor: node, Command: &desk.ReportBackup{Begun: begun.At, Problem: "/backups is full"}}); err != nil {
 		t.Fatal(err)
 	}
+
 	r.b.backupAlarm(t.Context())
 	got := s.all()
 	if len(got) != 1 || got[0].To[0] != "desk@staff.example" || !strings.Contains(string(got[0].Body), "/backups is full") {
 		t.Errorf("sent %q", got)
 	}
+
 	r.b.NodesAlarm(t.Context(), "The desk can't confirm anything", "No majority.", false) // no mail could leave
 	r.b.NodesAlarm(t.Context(), "n2 doesn't answer", "Start it again.", true)
 	if got := s.all(); len(got) != 2 || !strings.Contains(string(got[1].Body), "Start it again.") {

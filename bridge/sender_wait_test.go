@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSlowServer: a filter looks at a mail for nine minutes before the server answers the final dot. That mail goes once, the
-// others leave meanwhile. The clock is that of a bubble.
+// TestSlowServer: a filter looks at a mail for nine minutes before the server answers the final
+// dot. That mail goes once, the others leave meanwhile. The clock is that of a bubble.
 func TestSlowServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
@@ -26,6 +26,7 @@ func TestSlowServer(t *testing.T) {
 		if got := r.entry(other, 2).Mail; got != desk.OutSent {
 			t.Errorf("the other mail is %s while the server thinks about the first", got)
 		}
+
 		time.Sleep(10 * time.Minute)
 		if m := r.desk.Mails(slow)[0]; m.State != desk.OutSent || m.QueueID != "slow" || m.Resent || s.calls() != 2 {
 			t.Errorf("the slow mail is %+v after %d tries in all", m, s.calls())
@@ -34,8 +35,8 @@ func TestSlowServer(t *testing.T) {
 	})
 }
 
-// TestEndWaitsForNoServer: a node that stops, or no longer leads, doesn't wait for a server's answer.
-func TestEndWaitsForNoServer(t *testing.T) {
+// TestShutdownDoesNotWaitForServer: a node that stops, or no longer leads, doesn't wait for a server's answer.
+func TestShutdownDoesNotWaitForServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		r.script(step{ask: true, took: true, late: 9 * time.Minute})
@@ -47,13 +48,15 @@ func TestEndWaitsForNoServer(t *testing.T) {
 		if d := time.Since(before); d > 2*time.Second {
 			t.Errorf("it took %v", d)
 		}
+
 		if m := r.desk.Mails(ticket)[0]; m.State != desk.OutDot {
 			t.Errorf("the mail is %s, want what the next leader looks for", m.State)
 		}
 	})
 }
 
-// TestMailsThatNobodyAnswersFor: a server that never answers the dot gets a mail three times. Then staff decide.
+// TestMailsThatNobodyAnswersFor: a server that never answers the dot gets a mail three times. Then
+// staff decide.
 func TestMailsThatNobodyAnswersFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
@@ -66,7 +69,8 @@ func TestMailsThatNobodyAnswersFor(t *testing.T) {
 		if n := len(s.all()); n != 3 || r.entry(ticket, 2).Mail != desk.OutDoubtful {
 			t.Errorf("it went %d times and is %s; want three times, then staff decide", n, r.entry(ticket, 2).Mail)
 		}
-		told(t, r, ticket, "mail-doubtful", "alice@patron.test")
+
+		assertEntry(t, r, ticket, "mail-doubtful", "alice@patron.test")
 		end()
 	})
 }

@@ -20,11 +20,11 @@ import (
 
 const deskAddress = "desk@desk.test"
 
-// site is a mail server, or what stands in for a provider, on which the whole way of a mail is tried. A trouble that it can't have is nil.
+// site is a real or fake mail server for round-trip tests. Faults that it cannot simulate are nil.
 type site struct {
 	account desk.MailAccount
 	secrets desk.MailSecrets
-	signIn  func(*way) // somebody signs in for the account; nil = nobody has to
+	signIn  func(*siteRig) // somebody signs in for the account; nil = nobody has to
 	trust   *tls.Config
 	sent    string // its folder for sent mail
 	copies  desk.MailFact
@@ -47,23 +47,31 @@ func sites() map[string]func(*testing.T) *site {
 		"Exchange":                   newExchangeSite,
 		"Exchange, a shared mailbox": newSharedSite,
 		"Gmail":                      newGmailSite,
-		"Gmail, by password":         func(t *testing.T) *site { return standIn(mailtest.StartGmail(t), "[Gmail]/Sent Mail") },
+		"Gmail, by password":         func(t *testing.T) *site { return passwordSite(mailtest.StartGmail(t), "[Gmail]/Sent Mail") },
 	}
 }
 
 func newDovecotSite(t *testing.T) *site {
 	t.Helper()
 	mailtest.Need(t, "swaks")
-	const most = 2 // the reader, and the test of the account
-	box := mailtest.StartDovecot(t, fmt.Sprintf("mail_max_userip_connections = %d", most))
+	const limit = 2 // the reader, and the test of the account
+	box := mailtest.StartDovecot(t, fmt.Sprintf("mail_max_userip_connections = %d", limit))
 	post := mailtest.StartPostfix(t, box, "")
+
 	restart := func() {
 		post.Settle()
 		box.Stop()
 		box.Start()
 	}
+
 	return &site{
-		account: desk.MailAccount{Server: mailtest.Loopback(post.Submission), IMAP: mailtest.Loopback(box.IMAP), IMAPTLS: mailserver.StartTLS, User: "desk", SignIn: desk.MailPassword},
+		account: desk.MailAccount{
+			Server:  mailtest.Loopback(post.Submission),
+			IMAP:    mailtest.Loopback(box.IMAP),
+			IMAPTLS: mailserver.StartTLS,
+			User:    "desk",
+			SignIn:  desk.MailPassword,
+		},
 		secrets: desk.MailSecrets{Password: "deskpw"}, trust: box.Trust, sent: "Sent", copies: desk.MailFactNo, inject: post.Inject,
 		mails: func(address, folder string) []string {
 			name, _, _ := strings.Cut(address, "@")
@@ -88,6 +96,7 @@ func newDovecotSite(t *testing.T) *site {
 				all = append(all, c)
 				return c.Login("desk", "deskpw").Wait() != nil
 			})
+
 			return func() {
 				for _, c := range all {
 					_ = c.Close()
@@ -97,12 +106,24 @@ func newDovecotSite(t *testing.T) *site {
 	}
 }
 
-// standIn is a site whose mailbox signs in with its password.
-func standIn(s *mailtest.StandIn, sent string) *site {
+// passwordSite returns a site on a fake server, with password authentication.
+func passwordSite(s *mailtest.FakeServer, sent string) *site {
 	return &site{
-		account: desk.MailAccount{Server: mailtest.Loopback(s.SMTP), IMAP: mailtest.Loopback(s.IMAP), IMAPTLS: mailserver.TLS, SignIn: desk.MailPassword},
-		secrets: desk.MailSecrets{Password: "deskpw"}, trust: s.Trust, sent: sent, copies: desk.MailFactYes, inject: s.Inject, mails: s.Mails,
-		hangUp: func() { s.HangUp(deskAddress) }, setPassword: func(p string) { s.SetPassword(deskAddress, p) }, throttle: s.Throttle,
+		account: desk.MailAccount{
+			Server:  mailtest.Loopback(s.SMTP),
+			IMAP:    mailtest.Loopback(s.IMAP),
+			IMAPTLS: mailserver.TLS,
+			SignIn:  desk.MailPassword,
+		},
+		secrets:      desk.MailSecrets{Password: "deskpw"},
+		trust:        s.Trust,
+		sent:         sent,
+		copies:       desk.MailFactYes,
+		inject:       s.Inject,
+		mails:        s.Mails,
+		hangUp:       func() { s.HangUp(deskAddress) },
+		setPassword:  func(p string) { s.SetPassword(deskAddress, p) },
+		throttle:     s.Throttle,
 		renameFolder: func(from, to string) { s.RenameFolder(deskAddress, from, to) },
 		renumber:     func() { s.Renumber(deskAddress, "") },
 		occupy: func() func() {
@@ -116,9 +137,10 @@ func standIn(s *mailtest.StandIn, sent string) *site {
 // newExchangeSite is a mailbox at Microsoft 365 for which the desk signs in as an application.
 func newExchangeSite(t *testing.T) *site {
 	t.Helper()
-	exchange, identity := mailtest.StartExchange(t), mailtest.StartMicrosoft(t)
+	exchange := mailtest.StartExchange(t)
+	identity := mailtest.StartMicrosoft(t)
 	exchange.Authenticate(identity.Authenticate)
-	s := standIn(exchange, "Sent Items")
+	s := passwordSite(exchange, "Sent Items")
 	s.setPassword, s.revoke = nil, func() { identity.Revoke(false) }
 	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderMicrosoft, desk.MailApp, mailtest.ClientID, desk.MailSecrets{Client: mailtest.ClientSecret}
 	s.account.Tenant = "library.example"
@@ -126,87 +148,100 @@ func newExchangeSite(t *testing.T) *site {
 	return s
 }
 
-// newSharedSite is one that people share. Ana signs in for it, so that Exchange keeps copies of what the desk sends in her own mailbox.
+// newSharedSite returns a shared mailbox. Ana signs in for it, so Exchange saves Sent copies in her
+// own mailbox.
 func newSharedSite(t *testing.T) *site {
 	t.Helper()
-	exchange, identity := mailtest.StartExchange(t), mailtest.StartMicrosoft(t)
+	exchange := mailtest.StartExchange(t)
+	identity := mailtest.StartMicrosoft(t)
 	exchange.Add("ana@desk.test", "")
 	exchange.SendAs("ana@desk.test", deskAddress)
 	exchange.Authenticate(identity.Authenticate)
-	s := standIn(exchange, "Sent Items")
+	s := passwordSite(exchange, "Sent Items")
 	s.setPassword, s.revoke, s.copies = nil, func() { identity.Revoke(false) }, desk.MailFactNo
 	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderMicrosoft, desk.MailOAuth, mailtest.ClientID, desk.MailSecrets{Client: mailtest.ClientSecret}
 	s.account.Tenant = "library.example"
 	s.account.TokenURL, s.account.AuthURL, s.account.DeviceURL = identity.URL("token"), identity.URL("authorize"), identity.URL("devicecode")
 	s.account.User = "ana@desk.test"
-	s.signIn = func(w *way) {
+
+	s.signIn = func(w *siteRig) {
 		d, err := w.b.BeginDevice(t.Context(), boss, "help")
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		identity.TypeCode("ana@desk.test")
 		if _, err := w.b.FinishDevice(t.Context(), boss, d.Handle); err != nil {
 			t.Fatal(err)
 		}
+
 		v, err := w.b.ViewMailbox(t.Context(), boss, "help")
 		if err != nil {
 			t.Fatal(err)
 		}
 		w.desk.Admin(&desk.ConfirmMailbox{Account: "help", Version: v.Version})
 	}
+
 	return s
 }
 
 // newGmailSite is a mailbox of Google Workspace for which a service account signs in.
 func newGmailSite(t *testing.T) *site {
 	t.Helper()
-	gmail, google := mailtest.StartGmail(t), mailtest.StartGoogle(t)
+	gmail := mailtest.StartGmail(t)
+	google := mailtest.StartGoogle(t)
 	google.Delegate("https://mail.google.com/")
 	gmail.Authenticate(google.Authenticate)
-	s := standIn(gmail, "[Gmail]/Sent Mail")
+	s := passwordSite(gmail, "[Gmail]/Sent Mail")
 	s.setPassword, s.revoke = nil, func() { google.Revoke(false) }
 	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderGoogle, desk.MailApp, mailtest.ClientID, desk.MailSecrets{Client: google.ServiceAccountKey()}
 	s.account.TokenURL, s.account.AuthURL = google.URL("token"), google.URL("authorize")
 	return s
 }
 
-// way is a desk whose mail account is at a site.
-type way struct {
+// siteRig is a desk whose mail account is at a site.
+type siteRig struct {
 	*rig
 	*site
 }
 
-func newWay(t *testing.T, s *site) *way {
+func newWay(t *testing.T, s *site) *siteRig {
 	t.Helper()
-	w := &way{newRig(t), s}
-	w.cfg.TLS, w.cfg.Poll, w.cfg.MostPause = s.trust, 2*time.Second, time.Second
-	w.make()
-	w.account.ID, w.account.Address, w.account.TLS = "help", deskAddress, mailserver.StartTLS
+	w := &siteRig{newRig(t), s}
+	w.cfg.TLS = s.trust
+	w.cfg.Poll = 2 * time.Second
+	w.cfg.MostPause = time.Second
+	w.newBridge()
+	w.account.ID = "help"
+	w.account.Address = deskAddress
+	w.account.TLS = mailserver.StartTLS
 	if err := w.b.SetAccount(t.Context(), boss, w.account, s.secrets); err != nil {
 		t.Fatal(err)
 	}
+
 	if w.signIn != nil {
 		w.signIn(w)
 	}
+
 	w.run()
 	w.untilRead()
 	return w
 }
 
-func (w *way) untilRead() {
+func (w *siteRig) untilRead() {
 	w.t.Helper()
-	testenv.Eventually(w.t, "the mailbox is read", func() bool { return reads(w.b, "help") })
+	testenv.Eventually(w.t, "the mailbox is read", func() bool { return isReading(w.b, "help") })
 }
 
-// got waits until somebody has so many mails, and returns the newest.
-func (w *way) got(address string, n int) *mail.Message {
+// waitForMail waits until a mailbox has the given number of messages, and returns the newest.
+func (w *siteRig) waitForMail(address string, n int) *mail.Message {
 	w.t.Helper()
 	testenv.Eventually(w.t, fmt.Sprintf("%s has %d mails", address, n), func() bool { return len(w.mails(address, "")) == n })
 	return mail.Parse(w.t.Context(), strings.NewReader(w.mails(address, "")[n-1]))
 }
 
-// entries waits until a ticket has so many entries, and returns the last.
-func (w *way) entries(ticket uint64, n int) *desk.TicketEntry {
+// waitForEntries waits until a ticket has the given number of entries, and returns the last.
+func (w *siteRig) waitForEntries(ticket uint64, n int) *desk.TicketEntry {
 	w.t.Helper()
 	testenv.Eventually(w.t, fmt.Sprintf("ticket %d has %d entries", ticket, n), func() bool {
 		return len(w.desk.Tickets()) >= int(ticket) && len(w.desk.Entries(ticket)) >= n
@@ -214,22 +249,22 @@ func (w *way) entries(ticket uint64, n int) *desk.TicketEntry {
 	return w.desk.Entries(ticket)[n-1]
 }
 
-// troubled waits until those who manage the desk are told of a trouble.
-func (w *way) troubled(says string) {
+// waitForProblem waits until the account's status shows a problem.
+func (w *siteRig) waitForProblem(says string) {
 	w.t.Helper()
-	testenv.Eventually(w.t, "the trouble is told: "+says, func() (is bool) {
+	testenv.Eventually(w.t, "the trouble is told: "+says, func() (stored bool) {
 		w.desk.Read(func(r desk.Reader) error {
 			v := r.MailAccountStatus("help")
-			is = strings.Contains(v.Problem, says)
+			stored = strings.Contains(v.Problem, says)
 			return nil
 		})
-		return is
+		return stored
 	})
 }
 
-// lockOut takes all connections that the mailbox may have, and waits until the desk says so. The returned function frees them. After a
-// restart of the server, the desk may be quicker than who takes them.
-func (w *way) lockOut() (free func()) {
+// lockOut uses up the mailbox's connections and waits until the desk reports it. The returned
+// function frees them. After a server restart, the desk may reconnect first.
+func (w *siteRig) lockOut() (free func()) {
 	w.t.Helper()
 	for range 20 {
 		free = w.occupy()
@@ -239,13 +274,15 @@ func (w *way) lockOut() (free func()) {
 			h := w.b.accounts.mailboxes["help"].Health()
 			w.b.accounts.mu.Unlock()
 			refused = strings.Contains(h.Why, "many connections")
-			return refused || w.race && h.Reading
+			return refused || (w.race && h.Reading)
 		})
+
 		if refused {
 			return free
 		}
 		free()
 	}
+
 	w.t.Fatal("the desk is always quicker")
 	return nil
 }

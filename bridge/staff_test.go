@@ -15,18 +15,24 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// staffByMail has ana get her tickets at an address.
+// staffByMail enables email notifications for ana.
 func (r *rig) staffByMail(address string) {
 	r.t.Helper()
 	r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{
-		Account: "ana", Name: "Ana Lima", PublicName: "Ana", Email: address, Role: desk.RoleOperator, Departments: []string{"reference"},
+		Account:     "ana",
+		Name:        "Ana Lima",
+		PublicName:  "Ana",
+		Email:       address,
+		Role:        desk.RoleOperator,
+		Departments: []string{"reference"},
 	}})
+
 	r.desk.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
 	r.desk.Staff("ana", &desk.SetStaffMail{Account: "ana", On: true})
 }
 
-// toldStaff is the newest mail to staff, as it would leave.
-func (r *rig) toldStaff() (told *mail.Message) {
+// lastStaffMail returns the newest staff notification, as it would be sent.
+func (r *rig) lastStaffMail() (told *mail.Message) {
 	r.t.Helper()
 	r.b.writeStaffNotices(r.t.Context())
 	r.desk.Read(func(rd desk.Reader) error {
@@ -37,6 +43,7 @@ func (r *rig) toldStaff() (told *mail.Message) {
 		}
 		return nil
 	})
+
 	if told == nil {
 		r.t.Fatal("nobody was told")
 	}
@@ -45,16 +52,16 @@ func (r *rig) toldStaff() (told *mail.Message) {
 
 const question = "May I bring my own paper?\n\nAnd what does a copy cost?"
 
-// TestStaffAnswersToOurMails: of an answer by e-mail the patron gets what its writer wrote, whichever mail program sent it, and never a word of
-// what the desk told its staff.
+// TestStaffAnswersToOurMails: of an answer by e-mail the patron gets what its writer wrote,
+// whichever mail program sent it, and never a word of what the desk told its staff.
 func TestStaffAnswersToOurMails(t *testing.T) {
 	r := newRig(t)
 	r.cfg.Board = func() string { return "https://staff.desk.test/board" }
-	r.make()
+	r.newBridge()
 	r.staffByMail("ana@staff.example")
 	ticket := r.desk.Ask("Mara Test", "mara@patron.test", question)
 	r.desk.Admin(&desk.AssignTicket{Ticket: ticket, To: "ana"})
-	told := r.toldStaff()
+	told := r.lastStaffMail()
 	for _, part := range []string{"May I bring my own paper?", "https://staff.desk.test/tickets/1", "Recipients of your answer: mara@patron.test", "note:"} {
 		if !strings.Contains(told.Text, part) {
 			t.Errorf("the mail lacks %q:\n%s", part, told.Text)
@@ -62,8 +69,14 @@ func TestStaffAnswersToOurMails(t *testing.T) {
 	}
 	own := mail.Own{Keys: r.b.keys, Addresses: []string{"help@desk.test", "reference@desk.test"}}
 	sent := mailtest.Sent{
-		Name: "Main Library", Addr: "help@desk.test", To: "Ana Lima", ToAddr: "ana@staff.example", Subject: told.Subject,
-		Date: time.Date(2026, 12, 18, 9, 14, 0, 0, time.UTC), Text: strings.TrimSpace(told.Text), HTML: strings.ReplaceAll(html.EscapeString(strings.TrimSpace(told.Text)), "\n", "<br>\n"),
+		Name:    "Main Library",
+		Addr:    "help@desk.test",
+		To:      "Ana Lima",
+		ToAddr:  "ana@staff.example",
+		Subject: told.Subject,
+		Date:    time.Date(2026, 12, 18, 9, 14, 0, 0, time.UTC),
+		Text:    strings.TrimSpace(told.Text),
+		HTML:    strings.ReplaceAll(html.EscapeString(strings.TrimSpace(told.Text)), "\n", "<br>\n"),
 	}
 	secret := []string{"above this line", "Recipients of your", "signature is added", "/tickets/", "s1.", "help@desk.test", "own paper", "ana@staff.example"}
 	right, all := 0, 0
@@ -71,22 +84,26 @@ func TestStaffAnswersToOurMails(t *testing.T) {
 		for _, text := range []string{answers[i%len(answers)], ""} {
 			plain, page := c.Answer(text, sent)
 			for form, m := range map[string]*mail.Message{"text": {Text: plain}, "HTML": {Text: plain, HTML: page, HTMLWhole: true}} {
-				if form == "text" && plain == "" || form == "HTML" && page == "" {
+				if (form == "text" && plain == "") || (form == "HTML" && page == "") {
 					continue
 				}
+
 				got := m.StaffReply(ticket, own)
 				if got.Mixed {
 					all++
 					t.Logf("%s, %s, %q: not sent", c.Name, form, text)
 					continue
 				}
+
 				for _, s := range secret {
 					if strings.Contains(got.Text, s) {
 						t.Errorf("%s, %s: the patron gets\n%s", c.Name, form, got.Text)
 						break
 					}
 				}
-				if all++; shown(got.Text) == shown(text) {
+
+				all++
+				if shown(got.Text) == shown(text) {
 					right++
 				} else {
 					t.Logf("%s, %s: got\n%s\nwant\n%s", c.Name, form, got.Text, text)
@@ -106,56 +123,85 @@ func TestStaffAnswersToOurMails(t *testing.T) {
 	}
 }
 
-// TestStaffReadWhatTheyHadNotSeen: an answer by e-mail waits, and its writer reads all that has come in since. Of a note for colleagues they read
-// only that there is one: it could end up in what they write to the patron.
+// TestStaffReadWhatTheyHadNotSeen: an answer by e-mail waits, and its writer reads all that has
+// come in since. Of a note for colleagues they read only that there is one: it could end up in what
+// they write to the patron.
 func TestStaffReadWhatTheyHadNotSeen(t *testing.T) {
 	r := newRig(t)
 	r.staffByMail("ana@staff.example")
-	r.desk.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{Account: "ben", Name: "Ben", PublicName: "Ben", Role: desk.RoleOperator, Departments: []string{"reference"}}})
+	r.desk.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account:     "ben",
+		Name:        "Ben",
+		PublicName:  "Ben",
+		Role:        desk.RoleOperator,
+		Departments: []string{"reference"},
+	}})
+
 	ticket := r.desk.Ask("Mara Test", "mara@patron.test", question)
 	r.desk.Admin(&desk.AssignTicket{Ticket: ticket, To: "ana"})
-	answers := r.toldStaff().MessageID
+	answers := r.lastStaffMail().MessageID
 	node := func(c desk.Command) {
 		t.Helper()
 		if _, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: c}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	mails := func(id, from, text string) desk.IngestMail {
 		return desk.IngestMail{
-			Group: "main", Department: "reference", DedupeKey: id, BodyHash: id, From: from, Text: text, Kind: desk.MailHuman, Auth: desk.AuthPass,
+			Group:      "main",
+			Department: "reference",
+			DedupeKey:  id,
+			BodyHash:   id,
+			From:       from,
+			Text:       text,
+			Kind:       desk.MailHuman,
+			Auth:       desk.AuthPass,
 			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}},
 		}
 	}
+
 	for _, text := range []string{"I have found some paper.", "But what does a copy cost?"} {
 		x := mails(text, "mara@patron.test", text)
 		node(&x)
 	}
-	if told := r.toldStaff().Text; !strings.Contains(told, "I have found some paper.\n\nBut what does a copy cost?") {
+
+	if told := r.lastStaffMail().Text; !strings.Contains(told, "I have found some paper.\n\nBut what does a copy cost?") {
 		t.Errorf("one e-mail doesn't tell of both messages:\n%s", told)
 	}
+
 	r.desk.Staff("ben", &desk.NoteTicket{Ticket: ticket, Text: "She always asks that."})
 	r.desk.Staff("ben", &desk.ReplyTicket{Ticket: ticket, Text: "Ten cents."})
-	x := &desk.IngestStaffMail{Mail: mails("answer", "ana@staff.example", "Yes, you may."), Ticket: ticket, Proven: true, Answers: []string{answers}}
+	x := &desk.IngestStaffMail{
+		Mail:    mails("answer", "ana@staff.example", "Yes, you may."),
+		Ticket:  ticket,
+		Proven:  true,
+		Answers: []string{answers},
+	}
+
 	r.desk.Read(func(rd desk.Reader) error {
 		x.Number = rd.StaffMail("ana").Number
 		return nil
 	})
+
 	node(x)
-	told := r.toldStaff().Text
+	told := r.lastStaffMail().Text
 	for _, part := range []string{"New, from mara@patron.test:", "I have found some paper.", "But what does a copy cost?", "New, from Ben:", "Ten cents.", "There is a new note from Ben."} {
 		if !strings.Contains(told, part) {
 			t.Errorf("%q is missing", part)
 		}
 	}
+
 	if strings.Contains(told, "She always") || strings.Contains(told, "Yes, you may.") || t.Failed() {
 		t.Errorf("told:\n%s", told)
 	}
 }
 
-// TestStaffAnswerThroughPostfixAndDovecot: a member of staff answers from their own mail program, and the patron gets it.
+// TestStaffAnswerThroughPostfixAndDovecot: a member of staff answers from their own mail program,
+// and the patron gets it.
 func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
-	// What Postfix is told to add here stands above its own Received line, as the word of a server has to.
+	// What Postfix is told to add here stands above its own Received line, as the word of a server
+	// has to.
 	const proved = "bob+proved@patron.test"
 	r := newReal(t, "smtpd_sender_restrictions = check_sender_access inline:{{"+proved+" = PREPEND Authentication-Results: mx.desk.test; dmarc=pass header.from=patron.test}}")
 	host, err := os.Hostname() // Dovecot calls itself so
@@ -163,13 +209,13 @@ func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.cfg.Trust = mail.AuthTrust{ServIDs: []string{"mx.desk.test"}, Hosts: []string{"desk.test", host}}
-	r.make()
+	r.newBridge()
 	r.staffByMail("bob@patron.test")
-	r.runs()
+	r.startBridge()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", question)
-	r.got("alice", 1)
+	r.waitForMail("alice", 1)
 	r.desk.Admin(&desk.AssignTicket{Ticket: ticket, To: "ana"})
-	told := r.got("bob", 1)
+	told := r.waitForMail("bob", 1)
 	if !strings.Contains(told.Text, question) || len(told.ReplyTo) != 1 {
 		t.Fatalf("told is\n%s\nreply to %v", told.Text, told.ReplyTo)
 	}
@@ -184,7 +230,7 @@ func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
 	r.post.Inject(proved, told.ReplyTo[0].Addr, answer("1", "--b\nContent-Type: text/plain\n\nYes, you may."+quote+
 		"--b\nContent-Type: application/pdf; name=prices.pdf\nContent-Disposition: attachment; filename=prices.pdf\nContent-Transfer-Encoding: base64\n\nJVBERi0=\n--b--\n",
 		"Content-Type: multipart/mixed; boundary=b"))
-	m := r.got("alice", 2)
+	m := r.waitForMail("alice", 2)
 	if !strings.HasPrefix(m.Text, "Yes, you may.\n\nAna\nMain Library") || strings.Contains(m.Text, "Bob") || strings.Contains(m.Text, "above this line") ||
 		len(m.Attachments) != 1 || m.Attachments[0].Name != "prices.pdf" || m.FromAddress().Name != "Ana (Main Library)" {
 		t.Errorf("alice gets %v from %v:\n%s", m.Attachments, m.FromAddress(), m.Text)
@@ -203,7 +249,7 @@ func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
 	}
 	// An empty one is told to its writer.
 	r.post.Inject(proved, told.ReplyTo[0].Addr, answer("4", quote))
-	if m := r.got("bob", 2); !strings.Contains(m.Text, "was not sent to the patron: there was no text in it") {
+	if m := r.waitForMail("bob", 2); !strings.Contains(m.Text, "was not sent to the patron: there was no text in it") {
 		t.Errorf("bob is told\n%s", m.Text)
 	}
 	if n := len(r.box.Mails("alice", "")); n != 2 {

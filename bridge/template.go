@@ -11,45 +11,51 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// quoted is an earlier text with the marks of a quotation, and the line that introduces it.
-func quoted(wish string, when time.Time, text string) string {
-	const most = 2000
+// quoted formats text as a quote, with a localised attribution line.
+func quoted(preferredLocale string, when time.Time, text string) string {
+	const limit = 2000
 	text = strings.TrimSpace(text)
-	if cut := []rune(text); len(cut) > most {
-		text = string(cut[:most]) + " …"
+	if cut := []rune(text); len(cut) > limit {
+		text = string(cut[:limit]) + " …"
 	}
-	tag := locale.Match(wish) // with the patron's region
-	say := locale.Get(tag)
-	return say.Mail.Fill("answer.quote", "date", say.Date(tag, when)) + "\n> " + strings.ReplaceAll(text, "\n", "\n> ")
+	tag := locale.Match(preferredLocale) // with the patron's region
+	lang := locale.Get(tag)
+	return lang.Mail.Fill("answer.quote", "date", lang.Date(tag, when)) + "\n> " + strings.ReplaceAll(text, "\n", "\n> ")
 }
 
-// asHTML is the same text for clients that show HTML only. Everything that people wrote is escaped. Each paragraph has the direction of its
-// own words. The outermost element that mail programs keep has that of the language.
-func asHTML(say *locale.Language, text string) string {
+// asHTML renders text as the escaped HTML alternative. Each paragraph detects its own direction.
+// The language's direction is set on a div, since email clients strip the html and body elements.
+func asHTML(lang *locale.Language, text string) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "<!DOCTYPE html><html lang=\"%[1]s\"><body><div lang=\"%[1]s\" dir=\"%[2]s\">\n", say.Tag, say.Direction)
+	fmt.Fprintf(&b, "<!DOCTYPE html><html lang=\"%[1]s\"><body><div lang=\"%[1]s\" dir=\"%[2]s\">\n", lang.Tag, lang.Direction)
 	for para := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
 		inQuote := false
 		b.WriteString(`<p dir="auto">`)
 		for i, line := range strings.Split(para, "\n") {
 			q, isQuote := strings.CutPrefix(line, ">")
-			if isQuote != inQuote {
-				b.WriteString(map[bool]string{true: `</p><blockquote type="cite"><p dir="auto">`, false: `</p></blockquote><p dir="auto">`}[isQuote])
-			} else if i > 0 {
+			switch {
+			case isQuote && !inQuote:
+				b.WriteString(`</p><blockquote type="cite"><p dir="auto">`)
+			case !isQuote && inQuote:
+				b.WriteString(`</p></blockquote><p dir="auto">`)
+			case i > 0:
 				b.WriteString("<br>\n")
 			}
+
 			inQuote = isQuote
 			if isQuote {
 				line = strings.TrimPrefix(q, " ")
 			}
 			b.WriteString(html.EscapeString(line))
 		}
+
 		b.WriteString("</p>")
 		if inQuote {
 			b.WriteString("</blockquote>")
 		}
 		b.WriteString("\n")
 	}
+
 	b.WriteString("</div></body></html>\n")
 	return b.String()
 }

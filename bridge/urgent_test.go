@@ -20,8 +20,9 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// A call for help goes to the contacts' own addresses and to the places of alarms, and the desk learns what they took. A second call in the
-// same chat is another message. What it is about stays on the desk.
+// A call for help goes to the contacts' own addresses and to the places of alarms, and the desk
+// learns what they took. A second call in the same chat is another message. What it is about stays
+// on the desk.
 func TestCallsForHelpGoOut(t *testing.T) {
 	messages := make(chan string, 8)
 	matrix := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { messages <- r.URL.Path }))
@@ -32,7 +33,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 	}
 	r := newRig(t)
 	s := &scripted{steps: slices.Repeat([]step{{took: true}}, 6)}
-	r.serves(s)
+	r.useTransport(s)
 	r.b.SetAlarms([]target.Target{
 		{Kind: target.Mail, Address: "desk@staff.example"},
 		{Kind: target.Matrix, URL: matrix.URL, Room: "!r:x", TokenFile: token},
@@ -43,7 +44,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 	chat := r.claimed()
 	defer r.b.notifier.Close()
 	r.desk.Staff("ana", &desk.MarkUrgent{Chat: chat, Why: "something private"})
-	r.tellUrgent()
+	r.sendUrgentAlerts()
 	want := []desk.HelpRecipient{{By: "mail"}, {By: "matrix"}, {Staff: "rosa", By: "mail"}}
 	testenv.Eventually(t, "all have taken it", func() bool { return len(r.call(chat).Reached) == len(want) })
 	for _, x := range want {
@@ -58,7 +59,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 		}
 	}
 	r.desk.Staff("ana", &desk.MarkUrgent{Chat: chat})
-	r.tellUrgent()
+	r.sendUrgentAlerts()
 	if first, second := <-messages, <-messages; first == second {
 		t.Errorf("both calls are the message %s", first)
 	}
@@ -66,7 +67,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 	// Nobody answers: after half a minute it goes out again.
 	r.desk.Advance(31 * time.Second)
 	r.fire()
-	r.tellUrgent()
+	r.sendUrgentAlerts()
 	<-messages
 	if all := s.all(); len(all) != 6 {
 		t.Errorf("%d mails went out", len(all))
@@ -75,13 +76,14 @@ func TestCallsForHelpGoOut(t *testing.T) {
 	}
 }
 
-// A new leader fires overdue timers at once, so what they raise may be in the log before its bridge follows the events.
+// A new leader fires overdue timers at once, so what they raise may be in the log before its bridge
+// follows the events.
 func TestACallForHelpAtTheStartOfATerm(t *testing.T) {
 	r := newRig(t)
 	r.cfg.Alarms = []target.Target{{Kind: target.Mail, Address: "desk@staff.example"}}
-	r.make()
+	r.newBridge()
 	s := &scripted{steps: []step{{took: true}}}
-	r.serves(s)
+	r.useTransport(s)
 	chat := r.claimed()
 	r.desk.Staff("ana", &desk.MarkUrgent{Chat: chat}) // the last leader has told of this
 	term := r.desk.BeginTerm()
@@ -101,8 +103,8 @@ func TestACallForHelpAtTheStartOfATerm(t *testing.T) {
 	}
 }
 
-// tellUrgent does what the leader does with the calls for help since the last time.
-func (r *rig) tellUrgent() {
+// sendUrgentAlerts handles new calls for help, as the leader would.
+func (r *rig) sendUrgentAlerts() {
 	r.t.Helper()
 	var b desk.Batch
 	err := r.desk.Store.Read(func(src desk.Source) (err error) {
@@ -112,29 +114,44 @@ func (r *rig) tellUrgent() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	for _, e := range b.Events {
-		if r.told = e.Seq; e.Kind == desk.UrgencyChanged {
-			r.b.urgent(r.t.Context(), e)
+		r.told = e.Seq
+		if e.Kind == desk.UrgencyChanged {
+			r.b.alertUrgent(r.t.Context(), e)
 		}
 	}
 }
 
-// claimed opens a chat that ana has.
+// claimed opens a chat claimed by ana.
 func (r *rig) claimed() uint64 {
 	r.t.Helper()
 	now := r.desk.Store.Now()
 	r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: now, To: now.Add(time.Hour)}}}})
-	r.desk.Admin(&desk.OpenSession{ID: desktest.SessionID("ana"), Account: "ana", FrontEnd: "web", Node: "n0", Resource: "board"})
+	r.desk.Admin(&desk.OpenSession{
+		ID:       desktest.SessionID("ana"),
+		Account:  "ana",
+		FrontEnd: "web",
+		Node:     "n0",
+		Resource: "board",
+	})
+
 	r.desk.Admin(&desk.SetShow{ID: desktest.SessionID("ana"), Show: desk.ShowOnline})
-	reply, err := r.desk.Do(r.t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{ID: "p1", Department: "reference", Question: "Help", Node: "n0"}})
+	reply, err := r.desk.Do(r.t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+		ID:         "p1",
+		Department: "reference",
+		Question:   "Help",
+		Node:       "n0",
+	}})
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	r.desk.Staff("ana", &desk.ClaimChat{Chat: reply.Chat})
 	return reply.Chat
 }
 
-// call is how the call for help in a chat stands.
+// call returns the state of a chat's call for help.
 func (r *rig) call(chat uint64) (c desk.HelpCall) {
 	r.t.Helper()
 	r.desk.Read(func(rd desk.Reader) (err error) {
@@ -155,6 +172,7 @@ func (r *rig) fire() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	for _, d := range due {
 		if d.At <= desk.At(r.desk.Now()) {
 			r.desk.Admin(&desk.FireTimer{Due: d})

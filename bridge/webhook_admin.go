@@ -20,75 +20,90 @@ import (
 	"refdesk/cluster/lifetime"
 )
 
-// secretBytes is the length of the key that signs messages, as Standard Webhooks wants it.
+// secretBytes is the length of a signing key, within the range that Standard Webhooks specifies.
 const secretBytes = 32
 
-// AddWebhook adds a webhook, and returns its name and the secret with which a program checks what it gets; "" for channels. The secret can't be
-// read again.
+// AddWebhook creates a webhook and returns its ID and signing secret. The secret is empty for chat
+// channels, and cannot be retrieved later.
 func (b *Bridge) AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhook) (id, secret string, err error) {
 	t, err := target.Typed(target.Kind(x.Kind), x.URL, x.Room, x.Token)
 	if err != nil {
 		return "", "", &WebhookMistake{err}
 	}
+
 	if t.Kind == target.Hook {
 		key := make([]byte, secretBytes)
 		rand.Read(key) // never fails
 		t.Secret = "whsec_" + base64.StdEncoding.EncodeToString(key)
 	}
+
 	for n := 1; ; n++ {
-		if id = x.ID; id == "" {
-			if id = nameOf(t); n > 1 {
+		id = x.ID
+		if id == "" {
+			id = defaultWebhookID(t)
+			if n > 1 {
 				id = fmt.Sprintf("%s-%d", id, n)
 			}
 		}
-		sealed, err := b.seal(forWebhook(id), t)
+
+		sealed, err := b.seal(webhookPurpose(id), t)
 		if err != nil {
 			return "", "", err
 		}
+
 		_, err = b.store.Do(ctx, desk.Request{Actor: by, Command: &desk.AddWebhook{Webhook: desk.Webhook{
-			ID: id, Kind: x.Kind, Host: t.Host(), Sealed: sealed, Types: x.Types, Department: x.Department, Text: x.Text,
+			ID:         id,
+			Kind:       x.Kind,
+			Host:       t.Host(),
+			Sealed:     sealed,
+			Types:      x.Types,
+			Department: x.Department,
+			Text:       x.Text,
 		}}})
 		if x.ID == "" && n < desk.MaxWebhooks && errors.Is(err, &desk.Error{Code: desk.Exists}) {
 			continue
 		}
+
 		return id, t.Secret, err
 	}
 }
 
-// WebhookMistake is an address to which no webhook can lead.
+// WebhookMistake is the validation error for an invalid webhook target.
 type WebhookMistake struct{ Err error }
 
 func (e *WebhookMistake) Error() string { return e.Err.Error() }
 
-// Reason says what is wrong, for people.
+// Reason returns the message to show to the user.
 func (e *WebhookMistake) Reason() string { return e.Error() }
 
-// Unwrap returns what is wrong with the address.
+// Unwrap returns the underlying error.
 func (e *WebhookMistake) Unwrap() error { return e.Err }
 
-var notOfName = regexp.MustCompile(`[^a-z0-9.-]`)
+var invalidIDChars = regexp.MustCompile(`[^a-z0-9.-]`)
 
-// nameOf makes a webhook's name of what it leads to.
-func nameOf(t target.Target) string {
+// defaultWebhookID derives an ID from the target's kind or host.
+func defaultWebhookID(t target.Target) string {
 	if t.Kind != target.Hook {
 		return string(t.Kind)
 	}
 	host, _, _ := strings.Cut(strings.ToLower(t.Host()), ":")
-	clean := notOfName.ReplaceAllString(host, "")
+	clean := invalidIDChars.ReplaceAllString(host, "")
 	return clean[:min(len(clean), 50)]
 }
 
-// testWait is how long somebody who sends a test waits for the answer. A later one stands in the list of webhooks.
-const testWait = 15 * time.Second
+// webhookTestTimeout is how long TryWebhook waits. A later response appears in the webhook list.
+const webhookTestTimeout = 15 * time.Second
 
-// TryWebhook sends a test message, and returns what the webhook answered. The answer is empty if it takes too long.
+// TryWebhook sends a test message and returns the resulting status, or the zero value on timeout.
 func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error) {
 	reply, err := b.store.Do(ctx, desk.Request{Actor: by, Command: &desk.TryWebhook{ID: id}})
 	if err != nil {
 		return desk.WebhookStatus{}, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, testWait)
+
+	ctx, cancel := context.WithTimeout(ctx, webhookTestTimeout)
 	defer cancel()
+
 	for ctx.Err() == nil {
 		x, err := desk.Read(ctx, b.store, by, func(r desk.Reader) (desk.WebhookView, error) { return r.Webhook(id) })
 		if err != nil || x.Status.Tested >= reply.Seq {
@@ -99,24 +114,30 @@ func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk
 	return desk.WebhookStatus{}, nil
 }
 
-// silentWebhook is the time without an answer after which a webhook needs a person.
-const silentWebhook = 15 * time.Minute
+// webhookFailureThreshold is how long a webhook must fail before admins are warned.
+const webhookFailureThreshold = 15 * time.Minute
 
-// WebhookTrouble says why a webhook gets nothing, and what to do; "" if all is well, or it may be soon.
+// WebhookTrouble describes a webhook's problem and how to fix it. It returns "" if the webhook
+// works or has failed only briefly.
 func (b *Bridge) WebhookTrouble(w desk.WebhookView, now time.Time) string {
 	host := (&url.URL{Host: w.Host}).Hostname()
 	if host == "localhost" {
 		host = "127.0.0.1"
 	}
+
 	ip, err := netip.ParseAddr(host)
+	privateIP := err == nil && !egress.IsPublic(ip) && !b.cfg.allowsPrivate(ip.Unmap())
+	blocked := privateIP || strings.HasSuffix(w.Status.Answer, egress.ErrNotPublic.Error())
+
 	switch s := w.Status; {
-	case !w.Configured && !s.Taken && (err == nil && !egress.IsPublic(ip) && !b.cfg.inner(ip.Unmap()) || strings.HasSuffix(s.Answer, egress.ErrNotPublic.Error())):
+	case !w.Configured && !s.Taken && blocked:
 		return fmt.Sprintf("The webhook %s gets nothing, because %s is on the desk's own machine or in a private network. If that is right, add its IP address to "+
 			"alarm.networks in each node's refdesk.toml, reload, and test the webhook.", w.ID, w.Host)
-	case ended(s):
+	case isGone(s):
 		return fmt.Sprintf("The webhook %s has answered 410 Gone, so it gets nothing more. Remove it, or test it on the page Webhooks to turn it back on.", w.ID)
-	case s.Since != 0 && now.Sub(s.Since.Std()) >= silentWebhook:
+	case s.Since != 0 && now.Sub(s.Since.Std()) >= webhookFailureThreshold:
 		return fmt.Sprintf("The webhook %s has taken nothing since %s: %s. Test it on the page Webhooks, or remove it.", w.ID, s.Since.Std().Local().Format("2 January, 15:04"), s.Answer)
 	}
+
 	return ""
 }

@@ -15,10 +15,11 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// maxQuote is how much of a text a webhook gets, in code points: as much as a patron can write at once.
+// maxQuote is the maximum excerpt length in code points. It equals the limit for one chat message.
 const maxQuote = desk.MaxText
 
-// configuredID names a target of the configuration. Each node gives it the same name, from which nobody can tell its address.
+// configuredID returns the ID of a configured target. It is the same on every node and does not
+// reveal the URL.
 func (b *Bridge) configuredID(t target.Target) string {
 	text, _ := json.Marshal(t) // only strings
 	mac := hmac.New(sha256.New, b.mailboxKey)
@@ -26,15 +27,23 @@ func (b *Bridge) configuredID(t target.Target) string {
 	return fmt.Sprintf("%s-%x", t.Kind, mac.Sum(nil)[:4])
 }
 
-// webhookMessage makes the message about an event; nil if there is nothing to tell: the patron was a pretend one, or nobody waits any more.
-func (b *Bridge) webhookMessage(r desk.Reader, hook *desk.Webhook, due *desk.WebhookMessage, e *desk.Event) (*webhook.Message, error) {
+// webhookMessage builds the message for an event. It returns nil if none should be sent, for
+// example for a practice chat or one that is no longer waiting.
+func (b *Bridge) webhookMessage(
+	r desk.Reader, hook *desk.Webhook, due *desk.WebhookMessage, e *desk.Event,
+) (*webhook.Message, error) {
 	id := fmt.Sprintf("refdesk-%s-%d", b.instance, due.Seq)
-	late := due.Tries > 0 && (hook.Kind != desk.WebhookProgram || hook.Configured) // people have no use for it any more
+	// Retries to targets that people read are dropped once they are obsolete.
+	late := due.Tries > 0 && (hook.Kind != desk.WebhookProgram || hook.Configured)
 	switch {
 	case due.Type == desk.WebhookTest:
 		return &webhook.Message{
-			ID: id, Type: string(due.Type), At: e.At.Std(), Title: "A test from refdesk", Text: "This is a test. Messages from your desk arrive here. " + b.page("/webhooks"),
-			Data: webhook.Data{URL: b.page("/webhooks")},
+			ID:    id,
+			Type:  string(due.Type),
+			At:    e.At.Std(),
+			Title: "A test from refdesk",
+			Text:  "This is a test. Messages from your desk arrive here. " + b.pageURL("/webhooks"),
+			Data:  webhook.Data{URL: b.pageURL("/webhooks")},
 		}, nil
 	case due.Type.IsAlarm():
 		a, err := b.alarmOf(r, due.Type, e, late)
@@ -43,18 +52,22 @@ func (b *Bridge) webhookMessage(r desk.Reader, hook *desk.Webhook, due *desk.Web
 		}
 		return new(a.Message(id, e.At.Std())), nil
 	}
+
 	m := &webhook.Message{ID: id, Type: string(due.Type), At: e.At.Std(), Data: webhook.Data{Department: e.Department}}
-	where := departmentName(r, e.Department)
-	var told bool
+	department := departmentName(r, e.Department)
+	var send bool
 	var err error
+
 	if e.Ticket != 0 {
-		told, err = b.tellOfTicket(r, m, hook, e, where)
+		send, err = b.describeTicket(r, m, hook, e, department)
 	} else {
-		told, err = b.tellOfChat(r, m, hook, e, where, late)
+		send, err = b.describeChat(r, m, hook, e, department, late)
 	}
-	if !told || err != nil {
+
+	if !send || err != nil {
 		return nil, err
 	}
+
 	m.Data.Summary = m.Title + "."
 	m.Text = m.Data.Summary
 	if m.Data.Text != "" {
@@ -63,28 +76,36 @@ func (b *Bridge) webhookMessage(r desk.Reader, hook *desk.Webhook, due *desk.Web
 	if m.Data.URL != "" {
 		m.Text += " " + m.Data.URL
 	}
+
 	return m, nil
 }
 
-func (b *Bridge) tellOfChat(r desk.Reader, m *webhook.Message, hook *desk.Webhook, e *desk.Event, where string, late bool) (bool, error) {
+// describeChat fills in m for a chat event, and reports whether it should be sent.
+func (b *Bridge) describeChat(
+	r desk.Reader, m *webhook.Message, hook *desk.Webhook, e *desk.Event, department string, late bool,
+) (bool, error) {
 	chat, err := r.Chat(e.Chat)
-	if err != nil || chat.Practice() || late && m.Type == string(desk.ChatWaitingType) && chat.State != desk.Waiting {
+	if err != nil || chat.Practice() || (late && m.Type == string(desk.ChatWaitingType) && chat.State != desk.Waiting) {
 		return false, err
 	}
-	m.Data.Chat, m.Data.URL = strconv.FormatUint(e.Chat, 10), b.page("/chats/"+strconv.FormatUint(e.Chat, 10))
+
+	m.Data.Chat = strconv.FormatUint(e.Chat, 10)
+	m.Data.URL = b.pageURL("/chats/" + m.Data.Chat)
 	switch desk.WebhookType(m.Type) {
 	case desk.ChatMissedType:
-		m.Title = fmt.Sprintf("Chat %d in %s was missed", e.Chat, where)
+		m.Title = fmt.Sprintf("Chat %d in %s was missed", e.Chat, department)
 		m.Data.Waited = new(int(max(0, e.At.Sub(chat.Since)) / time.Second))
 	case desk.ChatClosedType:
-		m.Title = fmt.Sprintf("Chat %d in %s is over", e.Chat, where)
+		m.Title = fmt.Sprintf("Chat %d in %s is over", e.Chat, department)
 	default:
-		m.Title = fmt.Sprintf("Chat %d waits in %s", e.Chat, where)
+		m.Title = fmt.Sprintf("Chat %d waits in %s", e.Chat, department)
 	}
+
 	quote, err := mayQuote(r, hook, chat)
 	if err != nil || !quote {
 		return true, err
 	}
+
 	line, err := r.Line(e.Chat, 1)
 	if err == nil {
 		m.Data.Text = excerpt(line.Text)
@@ -92,38 +113,50 @@ func (b *Bridge) tellOfChat(r desk.Reader, m *webhook.Message, hook *desk.Webhoo
 	return true, err
 }
 
-func (b *Bridge) tellOfTicket(r desk.Reader, m *webhook.Message, hook *desk.Webhook, e *desk.Event, where string) (bool, error) {
+// describeTicket fills in m for a ticket event, and reports whether it should be sent.
+func (b *Bridge) describeTicket(
+	r desk.Reader, m *webhook.Message, hook *desk.Webhook, e *desk.Event, department string,
+) (bool, error) {
 	t, err := r.Ticket(e.Ticket)
 	if err != nil || t.Spam {
 		return false, err
 	}
+
 	n := uint64(1)
-	m.Data.Ticket, m.Data.URL = strconv.FormatUint(e.Ticket, 10), b.page("/tickets/"+strconv.FormatUint(e.Ticket, 10))
+	m.Data.Ticket = strconv.FormatUint(e.Ticket, 10)
+	m.Data.URL = b.pageURL("/tickets/" + m.Data.Ticket)
 	switch desk.WebhookType(m.Type) {
 	case desk.TicketAnsweredType:
-		m.Title, n = fmt.Sprintf("Ticket %d in %s was answered", e.Ticket, where), e.Entry
+		m.Title = fmt.Sprintf("Ticket %d in %s was answered", e.Ticket, department)
+		n = e.Entry
 		if entry, err := r.Entry(e.Ticket, n); err != nil || entry.From != desk.FromStaff {
 			return false, err
 		}
 	case desk.TicketClosedType:
-		m.Title, n = fmt.Sprintf("Ticket %d in %s is closed", e.Ticket, where), 0
+		m.Title = fmt.Sprintf("Ticket %d in %s is closed", e.Ticket, department)
+		n = 0
 	default:
-		m.Title = fmt.Sprintf("Ticket %d is new in %s", e.Ticket, where)
+		m.Title = fmt.Sprintf("Ticket %d is new in %s", e.Ticket, department)
 	}
+
 	var chat *desk.Chat
 	if t.Chat != 0 {
-		if chat, err = r.Chat(t.Chat); err != nil {
+		chat, err = r.Chat(t.Chat)
+		if err != nil {
 			return true, desk.IgnoreNotFound(err)
 		}
 	}
+
 	quote, err := mayQuote(r, hook, chat)
 	if err != nil || !quote {
 		return true, err
 	}
+
 	m.Data.Subject = t.Subject
 	if n == 0 {
 		return true, nil
 	}
+
 	entry, err := r.Entry(e.Ticket, n)
 	if err == nil {
 		m.Data.Text = excerpt(entry.Text)
@@ -131,7 +164,8 @@ func (b *Bridge) tellOfTicket(r desk.Reader, m *webhook.Message, hook *desk.Webh
 	return true, desk.IgnoreNotFound(err)
 }
 
-// mayQuote reports whether a webhook may get what was written: an admin has chosen it, the patron wants it kept, and nobody may be in danger.
+// mayQuote reports whether a webhook may receive message text. An admin must have enabled it, and
+// the chat must not be off the record, masked or urgent.
 func mayQuote(r desk.Reader, hook *desk.Webhook, chat *desk.Chat) (bool, error) {
 	if !hook.Text || chat == nil {
 		return hook.Text, nil
@@ -143,7 +177,7 @@ func mayQuote(r desk.Reader, hook *desk.Webhook, chat *desk.Chat) (bool, error) 
 	return err != nil, desk.IgnoreNotFound(err)
 }
 
-// excerpt returns the beginning of a text.
+// excerpt truncates s to maxQuote code points.
 func excerpt(s string) string {
 	if all := []rune(s); len(all) > maxQuote {
 		return string(all[:maxQuote-1]) + "…"

@@ -23,7 +23,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// listener is a program that listens to a webhook. It checks each signature with the library that the convention's authors publish.
+// listener is a webhook endpoint. It verifies signatures with the Standard Webhooks reference
+// library.
 type listener struct {
 	url    string
 	secret atomic.Value // string; "" = nothing is signed
@@ -53,14 +54,17 @@ func newListener(t *testing.T) *listener {
 				t.Errorf("%v: %s", err, body)
 			}
 		}
+
 		h := heard{ID: r.Header.Get("Webhook-Id")}
 		if err := json.Unmarshal(body, &h); err != nil {
 			t.Errorf("%v: %s", err, body)
 		}
+
 		status := int(l.status.Load())
 		w.WriteHeader(status)
 		l.got <- h
 	}))
+
 	t.Cleanup(srv.Close)
 	l.url = srv.URL
 	return l
@@ -82,24 +86,29 @@ func newHookRig(t *testing.T) *rig {
 	r := newRig(t)
 	r.cfg.InnerNetworks = func() []netip.Prefix { return []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} }
 	r.cfg.Board = func() string { return "https://staff.example/board" }
-	r.make()
+	r.newBridge()
 	return r
 }
 
 func (r *rig) hook(l *listener, x desk.NewWebhook) string {
 	r.t.Helper()
-	x.Kind, x.URL = desk.WebhookProgram, l.url
+	x.Kind = desk.WebhookProgram
+	x.URL = l.url
 	id, secret, err := r.b.AddWebhook(r.t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, x)
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	l.secret.Store(secret)
 	return id
 }
 
-// TestWebhookQuotesOnlyIfAsked: numbers and a link, and the patron's words only where an admin wants them.
+// TestWebhookQuotesOnlyIfAsked: numbers and a link, and the patron's words only where an admin
+// wants them.
 func TestWebhookQuotesOnlyIfAsked(t *testing.T) {
-	r, plain, quoting := newHookRig(t), newListener(t), newListener(t)
+	r := newHookRig(t)
+	plain := newListener(t)
+	quoting := newListener(t)
 	r.hook(plain, desk.NewWebhook{Types: desk.WebhookTypes()})
 	r.hook(quoting, desk.NewWebhook{Types: desk.WebhookTypes(), Text: true})
 	r.run()
@@ -108,9 +117,11 @@ func TestWebhookQuotesOnlyIfAsked(t *testing.T) {
 	if h.Type != "ticket.opened" || h.Data.Ticket == "" || !strings.HasPrefix(h.Data.URL, "https://staff.example/tickets/") || h.Data.Text+h.Data.Subject != "" || strings.Contains(h.Data.Summary, "thesis") {
 		t.Errorf("%+v", h)
 	}
+
 	if h := quoting.next(t); h.Data.Text != "Where is my thesis?" || h.Data.Subject == "" {
 		t.Errorf("%+v", h)
 	}
+
 	r.answer(ticket, "On the third floor.")
 	if h := plain.next(t); h.Type != "ticket.answered" || h.Data.Text != "" {
 		t.Errorf("%+v", h)
@@ -120,10 +131,11 @@ func TestWebhookQuotesOnlyIfAsked(t *testing.T) {
 	}
 }
 
-// TestWebhookAfterANewLeader: what the last leader couldn't deliver comes from the next one, once it is due, under the same ID and before what
-// came later.
+// TestWebhookAfterANewLeader: what the last leader couldn't deliver comes from the next one, once
+// it is due, under the same ID and before what came later.
 func TestWebhookAfterANewLeader(t *testing.T) {
-	r, l := newHookRig(t), newListener(t)
+	r := newHookRig(t)
+	l := newListener(t)
 	id := r.hook(l, desk.NewWebhook{Types: desk.WebhookTypes()})
 	l.status.Store(http.StatusBadGateway)
 	end := r.run()
@@ -133,28 +145,34 @@ func TestWebhookAfterANewLeader(t *testing.T) {
 	if s := r.webhook(id).Status; !strings.Contains(s.Answer, "502") || s.Taken {
 		t.Errorf("an admin sees %+v", s)
 	}
+
 	end()
 	r.answer(ticket, "There.")
 	l.status.Store(http.StatusOK)
 	r.desk.Advance(time.Minute)
-	r.make()
+	r.newBridge()
 	r.run()
-	again, then := l.next(t), l.next(t)
+	again := l.next(t)
+	then := l.next(t)
 	if again.ID != first.ID || again.Type != "ticket.opened" || then.Type != "ticket.answered" || then.ID == first.ID {
 		t.Errorf("first %+v, then %+v and %+v", first, again, then)
 	}
+
 	testenv.Eventually(t, "all is taken", func() bool { w := r.webhook(id); return w.Waiting == 0 && w.Status.Since == 0 })
 }
 
-// TestWebhookIsTestedAtOnce: whoever has mended their program needn't wait until the desk would try again, and the test comes before what waits.
+// TestWebhookIsTestedAtOnce: whoever has mended their program needn't wait until the desk would try
+// again, and the test comes before what waits.
 func TestWebhookIsTestedAtOnce(t *testing.T) {
-	r, l := newHookRig(t), newListener(t)
+	r := newHookRig(t)
+	l := newListener(t)
 	id := r.hook(l, desk.NewWebhook{Types: desk.WebhookTypes()})
 	l.status.Store(http.StatusServiceUnavailable)
 	r.run()
 	for range 3 {
 		r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	}
+
 	l.next(t)
 	testenv.Eventually(t, "the webhook rests", func() bool { return r.webhook(id).Status.Since != 0 })
 	l.status.Store(http.StatusOK)
@@ -176,20 +194,24 @@ func (r *rig) webhook(id string) (x desk.WebhookView) {
 	return x
 }
 
-// TestWebhookIntoTheLibrarysNetwork: what an admin types leads nowhere but out, unless the configuration names the network.
+// TestWebhookIntoTheLibrarysNetwork: what an admin types leads nowhere but out, unless the
+// configuration names the network.
 func TestWebhookIntoTheLibrarysNetwork(t *testing.T) {
-	r, l := newHookRig(t), newListener(t)
+	r := newHookRig(t)
+	l := newListener(t)
 	r.cfg.InnerNetworks = nil
-	r.make()
+	r.newBridge()
 	id := r.hook(l, desk.NewWebhook{Types: desk.WebhookTypes()})
 	if got := r.b.WebhookTrouble(r.webhook(id), time.Now()); !strings.Contains(got, "alarm.networks") {
 		t.Errorf("before anything is sent, its problem is %q", got)
 	}
+
 	r.run()
 	status, err := r.b.TryWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
 	if err != nil || status.Taken || !strings.Contains(status.Answer, "isn't public") || len(l.got) > 0 {
 		t.Errorf("%+v, %v", status, err)
 	}
+
 	for _, x := range []desk.NewWebhook{{Kind: desk.WebhookProgram, URL: "http://library.example"}, {Kind: desk.WebhookMatrix, URL: "https://m.example"}, {Kind: "pigeon", URL: "https://x.example"}} {
 		var mistake *WebhookMistake
 		if _, _, err := r.b.AddWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, x); !errors.As(err, &mistake) {
@@ -198,18 +220,28 @@ func TestWebhookIntoTheLibrarysNetwork(t *testing.T) {
 	}
 }
 
-// TestTargetsComeBeforeAlarms: however long the records take to get the targets of the configuration, a new leader raises no alarm before.
+// TestTargetsComeBeforeAlarms: however long the records take to get the targets of the
+// configuration, a new leader raises no alarm before.
 func TestTargetsComeBeforeAlarms(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: "http://127.0.0.1:9"}}
-		r.make()
-		a := desk.MailAccount{ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SecretEnds: desk.At(r.desk.Now().Add(time.Hour)), SignIn: desk.MailPassword}
+		r.newBridge()
+		a := desk.MailAccount{
+			ID:         "help",
+			Address:    "help@desk.test",
+			Server:     "127.0.0.1:9",
+			SecretEnds: desk.At(r.desk.Now().Add(time.Hour)),
+			SignIn:     desk.MailPassword,
+		}
+
 		if err := r.b.SetAccount(t.Context(), boss, a, desk.MailSecrets{Password: "secret"}); err != nil {
 			t.Fatal(err)
 		}
+
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
+
 		r.desk.Before(func(c desk.Command) error {
 			switch c.(type) {
 			case *desk.ConfigureWebhooks:
@@ -223,16 +255,19 @@ func TestTargetsComeBeforeAlarms(t *testing.T) {
 			}
 			return nil
 		})
+
 		lead(t, r, func(term desk.Term) { _ = r.b.lead(ctx, term) })
 	})
 }
 
-// TestConfiguredAlarmsGoTheSameWay: a target of the configuration gets what it got before webhooks had records, and stands among them.
-func TestConfiguredAlarmsGoTheSameWay(t *testing.T) {
-	r, l := newHookRig(t), newListener(t)
+// TestConfiguredAlarmsUseWebhookQueue: a target of the configuration gets what it got before webhooks
+// had records, and stands among them.
+func TestConfiguredAlarmsUseWebhookQueue(t *testing.T) {
+	r := newHookRig(t)
+	l := newListener(t)
 	r.cfg.InnerNetworks = nil
 	r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: l.url}}
-	r.make()
+	r.newBridge()
 	r.run()
 	testenv.Eventually(t, "the desk knows the target", func() bool { return r.b.webhooks.ready.Load() })
 	node := desk.NodeActor("n0")
@@ -240,12 +275,14 @@ func TestConfiguredAlarmsGoTheSameWay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if _, err := r.desk.Do(t.Context(), desk.Request{Actor: node, Command: &desk.ReportBackup{Begun: begun.At, Problem: "/backups is full"}}); err != nil {
 		t.Fatal(err)
 	}
 	if h := l.next(t); h.Kind != "backup" || h.Type != "alarm.backup" || !strings.Contains(h.Data.Summary, "/backups is full") {
 		t.Errorf("%+v", h)
 	}
+
 	r.b.NodesAlarm(context.WithoutCancel(t.Context()), "The desk can't confirm anything", "No majority.", false)
 	if h := l.next(t); h.Kind != "nodes" {
 		t.Errorf("%+v", h)
@@ -257,7 +294,8 @@ func TestConfiguredAlarmsGoTheSameWay(t *testing.T) {
 
 // TestWebhookThatIsGone: after 410 it gets nothing, from the next leader either, until it takes a test.
 func TestWebhookThatIsGone(t *testing.T) {
-	r, l := newHookRig(t), newListener(t)
+	r := newHookRig(t)
+	l := newListener(t)
 	id := r.hook(l, desk.NewWebhook{Types: []desk.WebhookType{desk.TicketOpenedType}})
 	l.status.Store(http.StatusGone)
 	end := r.run()
@@ -266,38 +304,41 @@ func TestWebhookThatIsGone(t *testing.T) {
 	testenv.Eventually(t, "it is a problem", func() bool {
 		return strings.Contains(r.b.WebhookTrouble(r.webhook(id), time.Time{}), "410 Gone, so it gets nothing more")
 	})
+
 	end()
 	l.status.Store(http.StatusOK)
 	r.desk.Ask("Noa", "noa@patron.example", "When?")
 	r.desk.Advance(time.Minute)
-	r.make()
+	r.newBridge()
 	r.run()
 	testenv.Eventually(t, "nothing waits", func() bool { return r.webhook(id).Waiting == 0 })
 	if status, err := r.b.TryWebhook(t.Context(), boss, id); err != nil || !status.Taken || l.next(t).Type != "test" {
 		t.Fatalf("the test isn't the first thing that it gets: %+v, %v", status, err)
 	}
+
 	r.desk.Ask("Ola", "ola@patron.example", "Who?")
 	if h := l.next(t); h.Type != "ticket.opened" || r.b.WebhookTrouble(r.webhook(id), time.Now()) != "" {
 		t.Errorf("taken up again, it gets %+v", h)
 	}
 }
 
-// TestWebhookRests: pauses grow only while nothing is taken, and are as long as the target asks.
-func TestWebhookRests(t *testing.T) {
-	var r rest
+// TestWebhookBackoff: pauses grow only while nothing is taken, and are as long as the target asks.
+func TestWebhookBackoff(t *testing.T) {
+	var r webhookBackoff
 	now := time.Now()
 	for i, step := range []struct {
-		done served
+		done batchResult
 		want time.Duration
 	}{
-		{served{failed: true}, 5 * time.Second},
-		{served{failed: true}, 10 * time.Second},
-		{served{failed: true, took: true}, 5 * time.Second}, // one message at its second try, and the next one not at its first
-		{served{failed: true, after: time.Minute}, time.Minute},
-		{served{took: true}, 0},
-		{served{failed: true}, 5 * time.Second},
+		{batchResult{failed: true}, 5 * time.Second},
+		{batchResult{failed: true}, 10 * time.Second},
+		{batchResult{failed: true, delivered: true}, 5 * time.Second}, // one message at its second try, and the next one not at its first
+		{batchResult{failed: true, retryAfter: time.Minute}, time.Minute},
+		{batchResult{delivered: true}, 0},
+		{batchResult{failed: true}, 5 * time.Second},
 	} {
-		if r = r.next(step.done, now); max(r.until.Sub(now), 0) != step.want {
+		r = r.next(step.done, now)
+		if max(r.until.Sub(now), 0) != step.want {
 			t.Errorf("step %d: it rests for %v, want %v", i, r.until.Sub(now), step.want)
 		}
 	}

@@ -13,9 +13,10 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// TestWholeWay: the account's test, then a question, its answer, a reply, a file, an absence note and a bounce. All that came lies in the
-// folder Done, and a copy of all that left in that for sent mail, once.
-func TestWholeWay(t *testing.T) {
+// TestRoundTrip: the account's test, then a question, its answer, a reply, a file, an absence note
+// and a bounce. All that came lies in the folder Done, and a copy of all that left in that for sent
+// mail, once.
+func TestRoundTrip(t *testing.T) {
 	for name, start := range sites() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel() // the servers keep a test waiting, not the processor
@@ -35,7 +36,7 @@ func TestWholeWay(t *testing.T) {
 				t.Errorf("the test has found %+v", found)
 			}
 			testenv.Eventually(t, "the findings are used, and the mailbox is read", func() bool {
-				return w.b.savesSent(deskAddress) == (w.copies == desk.MailFactNo) && reads(w.b, "help")
+				return w.b.savesSent(deskAddress) == (w.copies == desk.MailFactNo) && isReading(w.b, "help")
 			})
 			for _, folder := range []string{"", "Refdesk/Done", w.sent} {
 				if left := w.mails(deskAddress, folder); len(left) != 0 {
@@ -44,14 +45,14 @@ func TestWholeWay(t *testing.T) {
 			}
 
 			w.inject("alice@patron.test", deskAddress, letter("question", "May I renew a book?", "To: "+deskAddress, "Subject: Renewals"))
-			w.entries(1, 1)
-			receipt := w.got("alice@patron.test", 1)
+			w.waitForEntries(1, 1)
+			receipt := w.waitForMail("alice@patron.test", 1)
 			if receipt.FromAddress().Addr != deskAddress {
 				t.Errorf("the receipt is from %s", receipt.FromAddress())
 			}
 			n := w.answer(1, "Yes, until Friday.")
-			w.until(1, n, desk.OutSent)
-			answer := w.got("alice@patron.test", 2)
+			w.waitForState(1, n, desk.OutSent)
+			answer := w.waitForMail("alice@patron.test", 2)
 			if !strings.Contains(answer.Text, "until Friday") || !slices.Contains(answer.References, "<question@patron.test>") {
 				t.Errorf("the answer is %q, references %q", answer.Text, answer.References)
 			}
@@ -59,22 +60,22 @@ func TestWholeWay(t *testing.T) {
 			reply := []string{"To: " + answer.ReplyTo[0].Addr, "Subject: Re: " + answer.Subject, "In-Reply-To: " + answer.MessageID}
 			last := len(w.desk.Entries(1)) // before the reply goes out: the desk may have it at once
 			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, letter("reply", "The red one.", reply...))
-			if e := w.entries(1, last+1); e.Text != "The red one." || e.Held != "" {
+			if e := w.waitForEntries(1, last+1); e.Text != "The red one." || e.Held != "" {
 				t.Errorf("the reply became %+v", e)
 			}
 			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, letter("file", "--a\n\nHere is its cover.\n--a\nContent-Type: image/png\nContent-Disposition: attachment; filename=cover.png\nContent-Transfer-Encoding: base64\n\niVBORw0KGgo=\n--a--",
 				append(reply, "MIME-Version: 1.0", "Content-Type: multipart/mixed; boundary=a")...))
-			if e := w.entries(1, last+2); e.Text != "Here is its cover." || len(e.Files) != 1 || e.Files[0].Name != "cover.png" {
+			if e := w.waitForEntries(1, last+2); e.Text != "Here is its cover." || len(e.Files) != 1 || e.Files[0].Name != "cover.png" {
 				t.Errorf("the file became %+v", e)
 			}
 			w.inject("alice@patron.test", answer.ReplyTo[0].Addr, letter("away", "I am away until Monday.", append(reply, "Auto-Submitted: auto-replied", "X-Auto-Response-Suppress: All")...))
-			if e := w.entries(1, last+3); !e.Auto {
+			if e := w.waitForEntries(1, last+3); !e.Auto {
 				t.Errorf("the absence note became %+v", e)
 			}
 
 			gone := w.desk.Ask("Gone", "gone@patron.test", "?")
-			w.until(gone, 2, desk.OutFailed)
-			told(t, w.rig, gone, "bounced", "gone@patron.test")
+			w.waitForState(gone, 2, desk.OutFailed)
+			assertEntry(t, w.rig, gone, "bounced", "gone@patron.test")
 
 			testenv.Eventually(t, "all that came lies in Done", func() bool {
 				return len(w.mails(deskAddress, "")) == 0 && len(w.mails(deskAddress, "Refdesk/Done")) == 5
@@ -91,8 +92,9 @@ func TestWholeWay(t *testing.T) {
 	}
 }
 
-// TestTroubleOnTheWay: whatever goes wrong at the mailbox, nothing is lost or doubled, and mail goes on as soon as it can.
-func TestTroubleOnTheWay(t *testing.T) {
+// TestRoundTripWithFaults: whatever goes wrong at the mailbox, nothing is lost or doubled, and mail
+// goes on as soon as it can.
+func TestRoundTripWithFaults(t *testing.T) {
 	for name, start := range sites() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -102,26 +104,29 @@ func TestTroubleOnTheWay(t *testing.T) {
 				t.Helper()
 				n++
 				w.inject("alice@patron.test", deskAddress, letter(fmt.Sprint(n), after, "To: "+deskAddress, "Subject: "+after))
-				if e := w.entries(uint64(n), 1); e.Text != after {
+				if e := w.waitForEntries(uint64(n), 1); e.Text != after {
 					t.Errorf("after %s, the ticket is %+v", after, e)
 				}
-				w.until(uint64(n), w.answer(uint64(n), "Yes."), desk.OutSent)
+				w.waitForState(uint64(n), w.answer(uint64(n), "Yes."), desk.OutSent)
 				testenv.Eventually(t, "the inbox is empty after "+after, func() bool { return len(w.mails(deskAddress, "")) == 0 })
 			}
+
 			goesOn("nothing")
 			if w.revoke != nil {
 				w.revoke()
 				w.hangUp()
 				goesOn("an expired token")
 			}
+
 			if w.setPassword != nil {
 				w.setPassword("new")
 				w.hangUp()
-				w.troubled("sign-in")
+				w.waitForProblem("sign-in")
 				w.account.Version++
 				if err := w.b.SetAccount(t.Context(), boss, w.account, desk.MailSecrets{Password: "new"}); err != nil {
 					t.Fatal(err)
 				}
+
 				goesOn("a wrong password")
 				w.setPassword("deskpw")
 				w.account.Version++
@@ -129,15 +134,18 @@ func TestTroubleOnTheWay(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			if w.throttle != nil {
 				w.throttle(3 * time.Second)
 				goesOn("throttling")
 			}
+
 			w.renameFolder("Refdesk/Done", "Archive")
 			goesOn("a moved folder")
 			if n := len(w.mails(deskAddress, "Refdesk/Done")); n != 1 {
 				t.Errorf("%d mails are in the new folder", n)
 			}
+
 			w.renumber()
 			goesOn("a changed UIDVALIDITY")
 			w.lockOut()()
