@@ -11,15 +11,15 @@ import (
 	"testing"
 
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // Flags may stand anywhere around the names, and before the word that says what to do.
 func TestFlagsStandAnywhere(t *testing.T) {
 	dir := t.TempDir()
-	var got node.AddressArgs
+	var got adminapi.AddressArgs
 	s, err := ctl.Listen(dir, map[string]ctl.Handler{"staff address": func(_ context.Context, args json.RawMessage) (any, error) {
-		return node.AddressResult{Address: "ana@library.example"}, json.Unmarshal(args, &got)
+		return adminapi.AddressResult{Address: "ana@library.example"}, json.Unmarshal(args, &got)
 	}}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
@@ -35,10 +35,10 @@ func TestFlagsStandAnywhere(t *testing.T) {
 		"staff address ana --usual --dir DIR", "staff address --usual ana --dir DIR", "staff address --dir DIR --usual ana", "staff --dir DIR address ana --usual",
 		"staff --dir=DIR --usual address ana",
 	} {
-		got = node.AddressArgs{}
+		got = adminapi.AddressArgs{}
 		var out, errs bytes.Buffer
 		code := run(t.Context(), strings.Fields(strings.ReplaceAll(line, "DIR", dir)), &out, &errs)
-		if want := (node.AddressArgs{Account: "ana", Usual: true}); code != 0 || got != want {
+		if want := (adminapi.AddressArgs{Account: "ana", Usual: true}); code != 0 || got != want {
 			t.Errorf("%s: exit %d, %s; the node was asked %+v", line, code, errs.String(), got)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // auditPause is how long "audit --follow" waits before it asks the node again.
@@ -42,17 +42,17 @@ func runAudit(ctx context.Context, in *invocation) error {
 
 // printAudit prints the entries after a number. It stops at one that doesn't continue the chain.
 func printAudit(ctx context.Context, in *invocation, dir string, after uint64, follow bool) error {
-	last, reached, waits := node.AuditLine{N: after}, false, false
+	last, reached, waits := adminapi.AuditLine{N: after}, false, false
 	out := json.NewEncoder(in.stdout)
 	for {
-		var lines []node.AuditLine
-		err := ctl.Call(ctx, dir, "audit", node.AuditArgs{After: last.N}, &lines)
+		var lines []adminapi.AuditLine
+		err := ctl.Call(ctx, dir, "audit", adminapi.AuditArgs{After: last.N}, &lines)
 		switch {
 		case err == nil:
 			reached = true
 		case follow && ctx.Err() != nil:
 			return nil
-		case !follow, ctl.Code(err) == node.AuditEnds, !reached && !errors.Is(err, ctl.ErrNotRunning):
+		case !follow, ctl.Code(err) == adminapi.CodeAuditEnds, !reached && !errors.Is(err, ctl.ErrNotRunning):
 			return err
 		case !waits:
 			fmt.Fprintf(in.stderr, "Waiting for the node in %s to answer.\n", dir)
@@ -80,9 +80,9 @@ func printAudit(ctx context.Context, in *invocation, dir string, after uint64, f
 
 // checkAudit checks that each line fits its hash, and continues the one before.
 func checkAudit(r io.Reader, w io.Writer) error {
-	var first, last node.AuditLine
+	var first, last adminapi.AuditLine
 	for lines := json.NewDecoder(r); ; {
-		var l node.AuditLine
+		var l adminapi.AuditLine
 		err := lines.Decode(&l)
 		switch {
 		case errors.Is(err, io.EOF) && last.N == 0:

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // printed passes on whatever is written to it.
@@ -24,10 +24,10 @@ func (p printed) Write(b []byte) (int, error) {
 }
 
 // serveAudit answers for a node whose log has some lines, until stop is called.
-func serveAudit(t *testing.T, dir string, lines ...node.AuditLine) (stop func()) {
+func serveAudit(t *testing.T, dir string, lines ...adminapi.AuditLine) (stop func()) {
 	t.Helper()
 	s, err := ctl.Listen(dir, map[string]ctl.Handler{"audit": func(_ context.Context, raw json.RawMessage) (any, error) {
-		var a node.AuditArgs
+		var a adminapi.AuditArgs
 		err := json.Unmarshal(raw, &a)
 		return lines[a.After:], err
 	}}, slog.New(slog.DiscardHandler))
@@ -44,7 +44,7 @@ func serveAudit(t *testing.T, dir string, lines ...node.AuditLine) (stop func())
 
 // TestFollowingTheAuditLog: it begins after an entry, goes on when the node is back, and stops where the chain breaks.
 func TestFollowingTheAuditLog(t *testing.T) {
-	lines := []node.AuditLine{{N: 1, Hash: "a"}, {N: 2, Before: "a", Hash: "b"}, {N: 3, Before: "b", Hash: "c"}, {N: 4, Before: "x", Hash: "d"}}
+	lines := []adminapi.AuditLine{{N: 1, Hash: "a"}, {N: 2, Before: "a", Hash: "b"}, {N: 3, Before: "b", Hash: "c"}, {N: 4, Before: "x", Hash: "d"}}
 	dir, out, done := t.TempDir(), make(printed, 10), make(chan error, 1)
 	next := func(want string) {
 		t.Helper()

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/backups"
 	"refdesk/cmd/internal/setup"
 	"refdesk/gateway/wording"
 )
@@ -31,7 +31,7 @@ func runBackup(ctx context.Context, in *invocation) error {
 		return err
 	}
 	if *keep > 0 {
-		r, err := node.BackupRegularly(ctx, in.dir, target, *key, *keep, in.progress.tell)
+		r, err := backups.Rotate(ctx, in.dir, target, *key, *keep, in.progress.tell)
 		in.progress.end()
 		if r.Dir != "" {
 			err = errors.Join(err, setup.HandOver(target, filepath.Base(r.Dir)))
@@ -42,15 +42,15 @@ func runBackup(ctx context.Context, in *invocation) error {
 		if r.Problem != "" {
 			fmt.Fprintf(in.stderr, "the backup needs attention: %s\n", r.Problem)
 		}
-		return tellBackup(in, r.Dir, r.BackupResult, *asJSON)
+		return tellBackup(in, r.Dir, r.Result, *asJSON)
 	}
-	r, err := node.Backup(ctx, in.dir, target, *key, in.progress.tell)
+	r, err := backups.Create(ctx, in.dir, target, *key, in.progress.tell)
 	in.progress.end()
 	if err != nil {
 		return err
 	}
 	if len(r.Missing) == 0 {
-		if err := node.RecordBackup(ctx, in.dir, node.MadeBackup{Place: target, Size: uint64(r.Bytes)}); err != nil {
+		if err := backups.SendReport(ctx, in.dir, backups.Report{Place: target, Size: uint64(r.Bytes)}); err != nil {
 			fmt.Fprintf(in.stderr, "the backup is made, but the desk can't note it: %v\n", err)
 		}
 	}
@@ -58,7 +58,7 @@ func runBackup(ctx context.Context, in *invocation) error {
 }
 
 // tellBackup prints where a backup is and what it contains.
-func tellBackup(in *invocation, dir string, r node.BackupResult, asJSON bool) error {
+func tellBackup(in *invocation, dir string, r backups.Result, asJSON bool) error {
 	for _, hash := range r.Missing {
 		fmt.Fprintf(in.stderr, "no node has the file %s; it is not in the backup\n", hash)
 	}

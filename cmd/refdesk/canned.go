@@ -9,7 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/cannedfile"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/wording"
 )
 
@@ -21,8 +21,8 @@ func cannedImport() importCommand {
 func cannedExport(ctx context.Context, in *invocation, name string) error {
 	var all []*desk.Canned
 	for after := ""; ; {
-		var part node.CannedListResult
-		if err := in.call(ctx, "canned list", node.PageArgs{After: after}, &part); err != nil {
+		var part adminapi.CannedListResult
+		if err := in.call(ctx, "canned list", adminapi.PageArgs{After: after}, &part); err != nil {
 			return err
 		}
 		all = append(all, part.Replies...)

@@ -4,14 +4,14 @@ package main
 
 import (
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 func chatsImport() importCommand {
 	return importCommand{kind: desk.ImportedChats, file: "a table (.csv, .xlsx) with a chat or a ticket in each row", flags: chatsFlags}
 }
 
-func chatsFlags(in *invocation, a *node.ImportArgs) (check func() error) {
+func chatsFlags(in *invocation, a *adminapi.ImportArgs) (check func() error) {
 	in.flags.StringVar(&a.Department, "department", "", "department for chats and tickets whose own isn't one of the desk's (default: the desk's default department)")
 	kind := in.flags.String("kind", "", "the `KIND` of rows, chats or tickets, if the file doesn't show it")
 	dates := in.datesFlag()

@@ -10,7 +10,11 @@ import (
 
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/certs"
+	"refdesk/cmd/internal/node/deskurl"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/preflight"
+	"refdesk/cmd/internal/node/xmpplink"
 	"refdesk/gateway/wording"
 )
 
@@ -27,26 +31,26 @@ func runCheck(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	warning, err := node.CheckCertificate(cfg)
+	warning, err := certs.Check(cfg)
 	if err != nil {
 		return err
 	}
-	for _, w := range append([]string{warning, node.CheckProxy(cfg)}, node.CheckNames(ctx, net.DefaultResolver, cfg)...) {
+	for _, w := range append([]string{warning, preflight.Proxy(cfg)}, deskurl.CheckDNS(ctx, net.DefaultResolver, cfg)...) {
 		if w != "" {
 			fmt.Fprintln(in.stdout, w)
 		}
 	}
-	found, err := node.CheckLibrary(ctx, cfg)
+	found, err := xmpplink.Check(ctx, cfg)
 	if err != nil {
 		return err
 	}
 	for _, line := range found {
 		fmt.Fprintln(in.stdout, line)
 	}
-	if err := node.CheckAddresses(ctx, cfg); err != nil {
+	if err := preflight.Ports(ctx, cfg); err != nil {
 		return err
 	}
-	var s node.StatusResult
+	var s health.Status
 	if ctl.Call(ctx, cfg.Desk.Dir, "status", nil, &s) == nil && len(s.Problems) > 0 { // only the service knows what systemd lets it do
 		fmt.Fprintf(in.stdout, "The running desk has %s: see refdesk status.\n", wording.CountPlain(len(s.Problems), "problem"))
 	}
@@ -60,5 +64,5 @@ func checkFiles(file string) (config.Config, error) {
 	if err != nil {
 		return cfg, err
 	}
-	return cfg, errors.Join(unknown.Err(), node.Check(cfg), node.CheckRights(file, cfg))
+	return cfg, errors.Join(unknown.Err(), preflight.Files(cfg), preflight.Permissions(file, cfg))
 }

@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // deptSet creates a department, or changes what the flags name.
@@ -60,7 +60,7 @@ func deptList(ctx context.Context, in *invocation) error {
 	if err := in.parse(); err != nil {
 		return err
 	}
-	return printList(ctx, in, "department list", false, "ID\tNAME\tSTATE\tWAITING\tANSWERED BY\tHOURS", func(d node.DepartmentResult) string {
+	return printList(ctx, in, "department list", false, "ID\tNAME\tSTATE\tWAITING\tANSWERED BY\tHOURS", func(d adminapi.DepartmentResult) string {
 		id := d.ID
 		if d.Default {
 			id += " (default)"

@@ -10,12 +10,12 @@ import (
 	"io"
 	"strings"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // runErase deletes a chat, a ticket or everything about a person for good. It tells how much that is and asks first.
 func runErase(ctx context.Context, in *invocation) error {
-	var a node.EraseArgs
+	var a adminapi.EraseArgs
 	in.flags.Uint64Var(&a.Chat, "chat", 0, "erase the chat with this `NUMBER`, and the tickets made of it")
 	in.flags.Uint64Var(&a.Ticket, "ticket", 0, "erase the ticket with this `NUMBER`, and the chat it was made of")
 	in.flags.StringVar(&a.Email, "person", "", "erase everything about the person with this `ADDRESS`")
@@ -35,7 +35,7 @@ func runErase(ctx context.Context, in *invocation) error {
 	if err := oneThing(a); err != nil {
 		return err
 	}
-	found, err := runJob[node.ErasePreview](ctx, in, "erase count", a)
+	found, err := runJob[adminapi.ErasePreview](ctx, in, "erase count", a)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func runErase(ctx context.Context, in *invocation) error {
 			return errors.New("nothing was erased")
 		}
 	}
-	r, err := runJob[node.ErasureResult](ctx, in, "erase", a)
+	r, err := runJob[adminapi.ErasureResult](ctx, in, "erase", a)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func runErase(ctx context.Context, in *invocation) error {
 }
 
 // oneThing refuses a command line that names nothing to erase, or two things.
-func oneThing(a node.EraseArgs) error {
+func oneThing(a adminapi.EraseArgs) error {
 	n := 0
 	for _, named := range []bool{a.Chat != 0, a.Ticket != 0, a.Email != "" || a.Name != "" || a.Card != ""} {
 		if named {
@@ -77,7 +77,7 @@ func oneThing(a node.EraseArgs) error {
 }
 
 // tallyWords describes in words how much was erased.
-func tallyWords(t node.EraseTally) string {
+func tallyWords(t adminapi.EraseTally) string {
 	var parts []string
 	for _, p := range []struct {
 		n         uint64
@@ -105,7 +105,7 @@ func tallyWords(t node.EraseTally) string {
 	return strings.Join(parts, ", ")
 }
 
-func printErasure(w io.Writer, r node.ErasureResult) {
+func printErasure(w io.Writer, r adminapi.ErasureResult) {
 	fmt.Fprintf(w, "Erased: %s.\n", tallyWords(r.EraseTally))
 	var done []string
 	for _, n := range r.Nodes {
@@ -133,7 +133,7 @@ func printErasure(w io.Writer, r node.ErasureResult) {
 }
 
 func listErasures(ctx context.Context, in *invocation, asJSON bool) error {
-	return printList(ctx, in, "erase list", asJSON, "NO\tWHEN\tBY\tWHAT\tERASED\tNODES", func(r node.ErasureResult) string {
+	return printList(ctx, in, "erase list", asJSON, "NO\tWHEN\tBY\tWHAT\tERASED\tNODES", func(r adminapi.ErasureResult) string {
 		by, what, nodes := cmp.Or(r.By, "command line"), r.Kind, "done"
 		if r.Number != 0 {
 			what = fmt.Sprintf("%s %d", r.Kind, r.Number)

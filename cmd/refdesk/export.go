@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/wording"
 )
 
@@ -22,7 +22,7 @@ func runExport(ctx context.Context, in *invocation) error {
 	if *person == "" || len(names) == 0 {
 		return usagef("name the person, and the file to write: refdesk export --person ada@library.example ada.zip")
 	}
-	r, err := node.ExportPerson(ctx, in.dir, *person, names[0], in.progress.tell)
+	r, err := adminapi.ExportPerson(ctx, in.dir, *person, names[0], in.progress.tell)
 	in.progress.end()
 	if err != nil {
 		return err
@@ -35,7 +35,7 @@ func runExport(ctx context.Context, in *invocation) error {
 }
 
 // archived warns of the files that an archive lacks, and returns what it has.
-func archived(in *invocation, archive string, r node.PersonResult) string {
+func archived(in *invocation, archive string, r adminapi.ExportResult) string {
 	for _, name := range r.Missing {
 		fmt.Fprintf(in.stderr, "no node has %s; it is not in the archive\n", name)
 	}

@@ -13,11 +13,11 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 func faqImport() importCommand {
-	return importCommand{kind: desk.ImportedFAQs, file: "a table (.csv, .xlsx), a text file", flags: func(in *invocation, a *node.ImportArgs) func() error {
+	return importCommand{kind: desk.ImportedFAQs, file: "a table (.csv, .xlsx), a text file", flags: func(in *invocation, a *adminapi.ImportArgs) func() error {
 		in.flags.BoolVar(&a.Table, "csv", false, "read the file as a table, whatever it looks like")
 		return func() error { return nil }
 	}}
@@ -25,7 +25,7 @@ func faqImport() importCommand {
 
 // faqExport writes all FAQs as text, or as a table if the file name ends in .csv. The import reads both.
 func faqExport(ctx context.Context, in *invocation, name string) error {
-	all, err := node.ExportFAQs(ctx, in.dir)
+	all, err := adminapi.ExportFAQs(ctx, in.dir)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/deskurl"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -23,10 +23,10 @@ type firstSteps struct {
 	file    string // configuration
 	link    string // to the password of admin
 	admin   string
-	address netip.Addr  // of this machine; it may be invalid
-	proxied string      // the machine of the web server in front, if it is another one
-	known   []node.Name // what the DNS says of the desk's three names; nil = it wasn't asked
-	files   string      // the directory with files for web servers, or ""
+	address netip.Addr       // of this machine; it may be invalid
+	proxied string           // the machine of the web server in front, if it is another one
+	known   []deskurl.Lookup // what the DNS says of the desk's three names; nil = it wasn't asked
+	files   string           // the directory with files for web servers, or ""
 }
 
 // print prints them. What it says without an access is what scripts read.

@@ -11,7 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // importCommand holds what differs between the subcommands that import files. Their flags and output are otherwise the same.
@@ -20,7 +20,7 @@ type importCommand struct {
 	file string // what to import: "a table (.csv, .xlsx) with a name and a text in each row"
 	then string // what to know after an import that has changed something
 	// flags defines further flags. What it returns checks them, once they are parsed.
-	flags func(in *invocation, a *node.ImportArgs) (check func() error)
+	flags func(in *invocation, a *adminapi.ImportArgs) (check func() error)
 }
 
 // fileFlags are the flags and the argument that all imports have.
@@ -50,23 +50,23 @@ func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, 
 
 // run imports a file into the desk on this machine. With --try it only shows what would change.
 func (c importCommand) run(ctx context.Context, in *invocation) error {
-	a, check := node.ImportArgs{Kind: c.kind}, func() error { return nil }
+	a, check := adminapi.ImportArgs{Kind: c.kind}, func() error { return nil }
 	if c.flags != nil {
 		check = c.flags(in, &a)
 	}
-	f, err := in.importFlags(node.ImportNames(c.kind), c.file)
+	f, err := in.importFlags(adminapi.ImportNames(c.kind), c.file)
 	if err != nil {
 		return err
 	}
 	if err := check(); err != nil {
 		return err
 	}
-	data, err := readUpTo(f.name, node.MaxImport(c.kind)+1)
+	data, err := readUpTo(f.name, adminapi.MaxImportSize(c.kind)+1)
 	if err != nil {
 		return err
 	}
 	a.Name, a.Columns, a.Try = filepath.Base(f.name), f.columns, f.try
-	r, err := node.Import(ctx, in.dir, data, a, in.progress.tell)
+	r, err := adminapi.Import(ctx, in.dir, data, a, in.progress.tell)
 	in.progress.end()
 	if err != nil {
 		return fmt.Errorf("%s: %w", f.name, stillRunning(err, c.kind))
@@ -94,7 +94,7 @@ func (c importCommand) undo(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	said, err := runJob[string](ctx, in, "import undo", node.UndoArgs{Kind: c.kind})
+	said, err := runJob[string](ctx, in, "import undo", adminapi.UndoArgs{Kind: c.kind})
 	if err != nil {
 		return stillRunning(err, c.kind)
 	}

@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/deskurl"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -83,7 +83,7 @@ func runInit(ctx context.Context, in *invocation) error {
 		steps.host = u.Hostname()
 	}
 	if person != nil && steps.host != "" {
-		steps.known = node.LookUpNames(ctx, net.DefaultResolver, steps.host, "staff."+steps.host, "files."+steps.host)
+		steps.known = deskurl.Resolve(ctx, net.DefaultResolver, steps.host, "staff."+steps.host, "files."+steps.host)
 	}
 	steps.print(in.stdout)
 	return nil

@@ -18,7 +18,7 @@ import (
 	"testing"
 
 	"refdesk/cmd/internal/config"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/deskurl"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -153,7 +153,7 @@ func TestFirstSteps(t *testing.T) {
 		}},
 		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.MustParseAddr("10.0.0.7") }, []string{"A      10.0.0.7\n", "in your own network"}},
 		{func(s *firstSteps) {
-			s.access, s.known = setup.Direct, []node.Name{
+			s.access, s.known = setup.Direct, []deskurl.Lookup{
 				{Host: "desk.example", Addresses: []netip.Addr{s.address}},
 				{Host: "staff.desk.example", Missing: true},
 				{Host: "files.desk.example", Addresses: []netip.Addr{netip.MustParseAddr("192.0.2.99")}},

@@ -8,11 +8,12 @@ import (
 	"fmt"
 
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/peers"
 )
 
 func runLeave(ctx context.Context, in *invocation) error {
-	var a node.LeaveArgs
+	var a peers.LeaveArgs
 	in.flags.StringVar(&a.Node, "node", "", "`ID` of the node to remove, running or not (default: the one on this machine)")
 	yes := in.flags.Bool("yes", false, "don't ask, even if the node is running")
 	in.quietFlag()
@@ -24,7 +25,7 @@ func runLeave(ctx context.Context, in *invocation) error {
 			return err
 		}
 	}
-	r, err := node.Leave(ctx, in.dir, a, in.progress.tell)
+	r, err := peers.Leave(ctx, in.dir, a, in.progress.tell)
 	in.progress.end()
 	if err != nil {
 		return err
@@ -46,7 +47,7 @@ func runLeave(ctx context.Context, in *invocation) error {
 
 // confirmLeave asks before a node that is running leaves the desk. Id is "" for the node that is asked.
 func confirmLeave(ctx context.Context, person *asker, dir, id string) error {
-	var s node.StatusResult
+	var s health.Status
 	if err := ctl.Call(ctx, dir, "status", nil, &s); err != nil {
 		return err
 	}
@@ -57,8 +58,8 @@ func confirmLeave(ctx context.Context, person *asker, dir, id string) error {
 }
 
 // leaving says what it means that a running node leaves; "" if it isn't running.
-func leaving(s node.StatusResult, id string) string {
-	up, votes, n := 0, 0, node.NodeStatus{}
+func leaving(s health.Status, id string) string {
+	up, votes, n := 0, 0, health.NodeStatus{}
 	for _, x := range s.Nodes {
 		switch {
 		case x.ID == id:

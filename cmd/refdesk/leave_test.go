@@ -12,12 +12,12 @@ import (
 	"testing"
 
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/health"
 )
 
 // Whoever removes a node that is running is told what that means, and has to type yes. A dead one goes without a question.
 func TestLeaveAsks(t *testing.T) {
-	status := node.StatusResult{ID: "n0", Nodes: []node.NodeStatus{
+	status := health.Status{ID: "n0", Nodes: []health.NodeStatus{
 		{ID: "n0", Voter: true, Up: true}, {ID: "n1", Voter: true, Up: true, Leader: true}, {ID: "n2", Voter: true, Silent: 600_000}, {ID: "n3", Up: true},
 	}}
 	dir := t.TempDir()

@@ -12,7 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/wording"
 )
 
@@ -105,7 +105,7 @@ func libraryExport(ctx context.Context, in *invocation) error {
 	if len(names) < 2 {
 		return usagef("name the library, and the file to write: refdesk library export north north.zip")
 	}
-	r, err := node.ExportLibrary(ctx, in.dir, names[0], names[1], in.progress.tell)
+	r, err := adminapi.ExportLibrary(ctx, in.dir, names[0], names[1], in.progress.tell)
 	in.progress.end()
 	if err != nil {
 		return err
@@ -159,7 +159,7 @@ func libraryList(ctx context.Context, in *invocation) error {
 
 // libraryRemove says what removing a library means and, at a terminal, waits for a yes.
 func libraryRemove(ctx context.Context, in *invocation) (err error) {
-	var a node.RemovalArgs
+	var a adminapi.RemovalArgs
 	in.flags.StringVar(&a.To, "to", "", "`ID` of the library that gets its departments, chats, tickets, FAQs and replies (default: they stay closed)")
 	try := in.flags.Bool("try", false, "change nothing, only say what would happen")
 	if a.ID, err = oneName(in); err != nil {

@@ -16,7 +16,8 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/config"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/offline"
 )
 
 func mailParse(_ context.Context, in *invocation) error {
@@ -26,7 +27,7 @@ func mailParse(_ context.Context, in *invocation) error {
 	if len(in.args) > 0 {
 		return usagef("unexpected argument %q; the message is read from standard input", in.args[0])
 	}
-	return node.ParseMail(os.Stdin, in.stdout)
+	return offline.ParseMail(os.Stdin, in.stdout)
 }
 
 func mailList(ctx context.Context, in *invocation) error {
@@ -34,7 +35,7 @@ func mailList(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	return printList(ctx, in, "mail list", *asJSON, "ID\tADDRESS\tDEPARTMENTS\tSTATE", func(a node.MailResult) string {
+	return printList(ctx, in, "mail list", *asJSON, "ID\tADDRESS\tDEPARTMENTS\tSTATE", func(a adminapi.MailResult) string {
 		state := "works"
 		switch {
 		case a.Problem != "":
@@ -49,7 +50,7 @@ func mailList(ctx context.Context, in *invocation) error {
 }
 
 func mailAdd(ctx context.Context, in *invocation) error {
-	var a node.MailArgs
+	var a adminapi.MailArgs
 	f := in.flags
 	f.StringVar(&a.ID, "id", "", "short name for the account (default: the address up to the @)")
 	f.StringVar(&a.Provider, "provider", "", "microsoft or google; for any other, give the --server")
@@ -104,7 +105,7 @@ func mailAdd(ctx context.Context, in *invocation) error {
 			return err
 		}
 	}
-	var added node.MailResult
+	var added adminapi.MailResult
 	if err := in.call(ctx, "mail add", a, &added); err != nil {
 		return err
 	}
@@ -152,13 +153,13 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 	}
 
 	// Scripts expect a device code, and cannot paste a URL.
-	args := node.MailSignInArgs{ID: id, DeviceCode: *device, CanPaste: *browser || in.asker() != nil}
+	args := adminapi.MailSignInArgs{ID: id, DeviceCode: *device, CanPaste: *browser || in.asker() != nil}
 	var code desk.MailCode
 	if err := in.call(ctx, "mail code", args, &code); err != nil {
 		return err
 	}
 
-	var is node.MailSignedIn
+	var is adminapi.MailSignedIn
 	if code.Code != "" {
 		is, err = waitForCode(ctx, in, code)
 	} else {
@@ -176,7 +177,7 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 }
 
 // waitForCode shows a code, and waits until somebody has entered it.
-func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (is node.MailSignedIn, err error) {
+func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (is adminapi.MailSignedIn, err error) {
 	fmt.Fprintf(in.stdout, "Open %s on any device, type the code %s, and sign in as the mailbox, or as the person who may use it.\n", code.URL, code.Code)
 	fmt.Fprintln(in.stdout, "If a policy blocks the code (53003 or 530035 at Microsoft), press Ctrl-C and sign in with --browser.")
 
@@ -192,20 +193,20 @@ func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (is no
 }
 
 // pasteAddress lets somebody sign in on a provider's page, and reads the address at which their browser ends up.
-func pasteAddress(ctx context.Context, in *invocation, page string) (is node.MailSignedIn, err error) {
+func pasteAddress(ctx context.Context, in *invocation, page string) (is adminapi.MailSignedIn, err error) {
 	fmt.Fprintf(in.stdout, "Open this address in a browser, and sign in as the mailbox, or as the person who may use it:\n\n%s\n\n", page)
 	fmt.Fprintf(in.stdout, "If the page rejects the redirect URI, add %s to the application's registration, or try --device-code.\n",
 		desk.PastedRedirect)
 
 	address := in.readLine("Your browser then says that it can't open localhost. Copy the address from its address bar to here: ")
-	err = in.call(ctx, "mail pasted", node.MailPasted{Address: address}, &is)
+	err = in.call(ctx, "mail pasted", adminapi.MailPasted{Address: address}, &is)
 	return is, err
 }
 
 // mailConfirm shows the newest e-mails of an account's mailbox, and asks whether it is the library's.
 func mailConfirm(ctx context.Context, in *invocation, id string) error {
-	var view node.MailboxResult
-	if err := in.call(ctx, "mail view", node.ByID{ID: id}, &view); err != nil {
+	var view adminapi.MailboxResult
+	if err := in.call(ctx, "mail view", adminapi.ByID{ID: id}, &view); err != nil {
 		return err
 	}
 	if len(view.Newest) == 0 {
@@ -219,7 +220,7 @@ func mailConfirm(ctx context.Context, in *invocation, id string) error {
 	if !in.saysYes("The desk will make tickets of new e-mails in this mailbox. Is it the library's?") {
 		return fmt.Errorf("the desk reads nothing there yet; if it is the library's mailbox after all, run refdesk mail confirm %s", id)
 	}
-	return in.do(ctx, "mail confirm", node.MailboxConfirmed{ID: id, Version: view.Version}, "Confirmed. Next: refdesk mail test "+id)
+	return in.do(ctx, "mail confirm", adminapi.MailboxConfirmed{ID: id, Version: view.Version}, "Confirmed. Next: refdesk mail test "+id)
 }
 
 // longestTest limits the wait for a test of a mail account.
@@ -227,12 +228,12 @@ const longestTest = 5 * time.Minute
 
 // mailTest makes an account write to itself, and prints the result.
 func mailTest(ctx context.Context, in *invocation, id string) error {
-	if err := in.call(ctx, "mail test", node.ByID{ID: id}, nil); err != nil {
+	if err := in.call(ctx, "mail test", adminapi.ByID{ID: id}, nil); err != nil {
 		return err
 	}
 	fmt.Fprintln(in.stderr, "The desk writes to itself; that takes up to a minute.")
 	for end := time.Now().Add(longestTest); time.Now().Before(end); {
-		var all []node.MailResult
+		var all []adminapi.MailResult
 		if err := in.call(ctx, "mail list", nil, &all); err != nil {
 			return err
 		}
@@ -248,7 +249,7 @@ func mailTest(ctx context.Context, in *invocation, id string) error {
 	return errors.New("the test is still running; refdesk mail list will show the result")
 }
 
-func tellTest(w io.Writer, a node.MailResult) error {
+func tellTest(w io.Writer, a adminapi.MailResult) error {
 	word := func(ok bool) string {
 		if ok {
 			return "yes"

@@ -11,11 +11,11 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 func mailSet(ctx context.Context, in *invocation) error {
-	var c node.MailChange
+	var c adminapi.MailChange
 	f := in.flags
 	f.StringVar(&c.Server, "server", "", "the server for sending, `HOST:PORT`")
 	f.StringVar(&c.IMAP, "imap", "", "the server that has the mailbox, `HOST:PORT`")
@@ -56,12 +56,12 @@ func mailSet(ctx context.Context, in *invocation) error {
 	if err := errors.Join(errPassword, errIMAP, errClient); err != nil {
 		return err
 	}
-	if c == (node.MailChange{}) {
+	if c == (adminapi.MailChange{}) {
 		return usagef("say what to change, such as --password-file FILE or --server HOST:PORT")
 	}
 
 	c.ID = id
-	var changed node.MailChanged
+	var changed adminapi.MailChanged
 	if err := in.call(ctx, "mail set", c, &changed); err != nil {
 		return err
 	}
@@ -87,8 +87,8 @@ func parseSecretEnd(date string) (desk.Time, error) {
 }
 
 func mailRemove(ctx context.Context, in *invocation, id string) error {
-	var removed node.MailRemoved
-	if err := in.call(ctx, "mail remove", node.ByID{ID: id}, &removed); err != nil {
+	var removed adminapi.MailRemoved
+	if err := in.call(ctx, "mail remove", adminapi.ByID{ID: id}, &removed); err != nil {
 		return err
 	}
 

@@ -6,7 +6,7 @@ import (
 	"context"
 
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/wording"
 )
 
@@ -19,6 +19,6 @@ func mailDismiss(ctx context.Context, in *invocation, id string) error {
 }
 
 func decideSkippedMail(ctx context.Context, in *invocation, id string, action desk.SkippedMailAction) error {
-	args := node.SkippedMailArgs{ID: id, Action: action}
+	args := adminapi.SkippedMailArgs{ID: id, Action: action}
 	return in.do(ctx, "mail skipped", args, wording.SkippedMailDecided(action))
 }

@@ -22,8 +22,9 @@ import (
 	"syscall"
 	"text/tabwriter"
 
+	"refdesk/cmd/internal/buildinfo"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/offline"
 	"refdesk/gateway/wording"
 )
 
@@ -92,7 +93,7 @@ func printList[T any](ctx context.Context, in *invocation, cmd string, asJSON bo
 }
 
 func main() {
-	if code, ok := node.RunConfined(os.Args); ok {
+	if code, ok := offline.RunConfined(os.Args); ok {
 		os.Exit(code)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -108,7 +109,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return 2
 	}
 	if args[0] == "--version" || args[0] == "-version" {
-		fmt.Fprintln(stdout, "refdesk", node.Version)
+		fmt.Fprintln(stdout, "refdesk", buildinfo.Version)
 		return 0
 	}
 	if args[0] == "help" {

@@ -8,7 +8,7 @@ import (
 	"io"
 	"strings"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/buildinfo"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -51,7 +51,7 @@ refdesk init
 systemctl enable \-\-now refdesk
 refdesk status
 .fi
-`, "refdesk "+node.Version)
+`, "refdesk "+buildinfo.Version)
 	for _, g := range groups() {
 		fmt.Fprintf(w, ".SH %q\n", strings.ToUpper(g.title))
 		for _, c := range g.commands {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/wording"
 )
 
@@ -16,7 +16,7 @@ func patronsImport() importCommand {
 	return importCommand{
 		kind: desk.ImportedPatrons, file: "a table (.csv, .xlsx) whose first row names its columns",
 		then: " Anybody who isn't in this file has been removed. To go back, import the earlier file again.",
-		flags: func(in *invocation, a *node.ImportArgs) func() error {
+		flags: func(in *invocation, a *adminapi.ImportArgs) func() error {
 			in.flags.StringVar(&a.Library, "library", "", "`ID` of the library whose patrons they are, if several share the desk")
 			return func() error { return nil }
 		},
@@ -40,8 +40,8 @@ func patronsList(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	var r node.PatronsResult
-	args := node.PatronsArgs{Name: strings.Join(names, " ")}
+	var r adminapi.PatronsResult
+	args := adminapi.PatronsArgs{Name: strings.Join(names, " ")}
 	if err := in.call(ctx, "patrons list", args, &r); err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func patronsRemove(ctx context.Context, in *invocation) error {
 	if len(names) == 0 {
 		return usagef("name the person to remove: an e-mail address, a library ID or a full name")
 	}
-	gone, err := runJob[int](ctx, in, "patrons remove", node.PatronsArgs{Name: strings.Join(names, " ")})
+	gone, err := runJob[int](ctx, in, "patrons remove", adminapi.PatronsArgs{Name: strings.Join(names, " ")})
 	if err != nil {
 		return err
 	}
@@ -85,5 +85,5 @@ func patronsClear(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, whatIs); err != nil {
 		return err
 	}
-	return in.do(ctx, "patrons clear", node.PatronsArgs{Library: *library}, "The patron directory is empty, on every node that runs. Backups made before still have it.")
+	return in.do(ctx, "patrons clear", adminapi.PatronsArgs{Library: *library}, "The patron directory is empty, on every node that runs. Backups made before still have it.")
 }

@@ -9,7 +9,7 @@ import (
 	"os"
 	"time"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/jobs"
 )
 
 // progress shows the progress of a task on one line, at most four times a second.
@@ -61,5 +61,5 @@ func (p *progress) end() {
 // runJob has the node on this machine do a long task, and shows its progress.
 func runJob[R any](ctx context.Context, in *invocation, cmd string, args any) (R, error) {
 	defer in.progress.end()
-	return node.RunJob[R](ctx, in.dir, cmd, args, in.progress.tell)
+	return jobs.Run[R](ctx, in.dir, cmd, args, in.progress.tell)
 }

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"strings"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/offline"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -22,7 +22,7 @@ func runRecover(_ context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	r, err := node.Recover(cfg, *force)
+	r, err := offline.Recover(cfg, *force)
 	if err := errors.Join(err, setup.HandOver(cfg.Desk.Dir, ".")); err != nil {
 		return err
 	}

@@ -7,7 +7,8 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/keyring"
+	"refdesk/cmd/internal/node/rekey"
 )
 
 func runRekey(ctx context.Context, in *invocation) error {
@@ -15,7 +16,7 @@ func runRekey(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	old, resealed, err := node.ChangeKey(ctx, in.dir, in.progress.tell)
+	old, resealed, err := rekey.Rotate(ctx, in.dir, in.progress.tell)
 	in.progress.end()
 	if err != nil {
 		return err
@@ -33,6 +34,6 @@ func runRekey(ctx context.Context, in *invocation) error {
 Keep the old key there too, as long as you keep backups from before. It is in %s.
 If the old key was stolen along with a disk or a backup, also replace mail passwords, webhooks and two-factor secrets.
 The manual has the full list: trouble.md, "Somebody may have the desk's key".
-`, filepath.Join(in.dir, node.KeyFile), old)
+`, filepath.Join(in.dir, keyring.File), old)
 	return nil
 }

@@ -8,7 +8,8 @@ import (
 	"fmt"
 
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/preflight"
 	"refdesk/gateway/wording"
 )
 
@@ -18,7 +19,7 @@ func runReload(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	var r node.Reloaded
+	var r adminapi.Reloaded
 	err := in.call(ctx, "reload", nil, &r)
 	if errors.Is(err, ctl.ErrNotRunning) || ctl.Code(err) == ctl.UnknownCommand {
 		return reloadBySignal(*file, err) // its data are elsewhere, or it still runs the program from before an upgrade
@@ -35,7 +36,7 @@ func runReload(ctx context.Context, in *invocation) error {
 		fmt.Fprintf(in.stdout, "The configuration was read again. Changed: %s.\n", wording.List(r.Changed))
 	}
 	if len(r.Waiting) > 0 {
-		fmt.Fprintln(in.stdout, node.WaitingSettings(r.Waiting))
+		fmt.Fprintln(in.stdout, adminapi.RestartNotice(r.Waiting))
 	}
 	return nil
 }
@@ -44,7 +45,7 @@ func runReload(ctx context.Context, in *invocation) error {
 func reloadBySignal(file string, unasked error) error {
 	cfg, _, err := readConfig(file)
 	if err == nil {
-		err = node.Check(cfg)
+		err = preflight.Files(cfg)
 	}
 	if err != nil {
 		return err

@@ -12,7 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // rotaFlag defines the flag that says whose rota is meant.
@@ -21,21 +21,21 @@ func (in *invocation) rotaFlag() *string {
 }
 
 // namedRota parses a command line that only names a department, and returns that department's rota.
-func (in *invocation) namedRota(ctx context.Context) (node.RotaResult, error) {
+func (in *invocation) namedRota(ctx context.Context) (adminapi.RotaResult, error) {
 	department := in.rotaFlag()
 	if _, err := in.arguments(0, "unexpected argument %q; name the department with --department"); err != nil {
-		return node.RotaResult{}, err
+		return adminapi.RotaResult{}, err
 	}
 	return rotaOf(ctx, in, *department)
 }
 
-func rotaOf(ctx context.Context, in *invocation, department string) (r node.RotaResult, err error) {
-	err = in.call(ctx, "rota get", node.RotaArgs{Department: department}, &r)
+func rotaOf(ctx context.Context, in *invocation, department string) (r adminapi.RotaResult, err error) {
+	err = in.call(ctx, "rota get", adminapi.RotaArgs{Department: department}, &r)
 	return r, err
 }
 
-func rotaArgs(was desk.Rota, shifts []desk.Shift) node.RotaSetArgs {
-	return node.RotaSetArgs{Command: desk.EncodeCommand(nil, &desk.SetRota{Department: was.Department, Version: was.Version, Shifts: shifts})}
+func rotaArgs(was desk.Rota, shifts []desk.Shift) adminapi.RotaSetArgs {
+	return adminapi.RotaSetArgs{Command: desk.EncodeCommand(nil, &desk.SetRota{Department: was.Department, Version: was.Version, Shifts: shifts})}
 }
 
 // printOutlook prints who would be on duty, and which opening hours nobody would cover.

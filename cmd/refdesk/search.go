@@ -6,7 +6,7 @@ import (
 	"context"
 	"fmt"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/offline"
 )
 
 func runSearchEval(ctx context.Context, in *invocation) error {
@@ -15,7 +15,7 @@ func runSearchEval(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	f, err := node.EvalSearch(ctx, folder)
+	f, err := offline.EvalSearch(ctx, folder)
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,10 @@ import (
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/demo"
 	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/certs"
+	"refdesk/cmd/internal/node/datadir"
+	"refdesk/cmd/internal/node/peers"
+	"refdesk/cmd/internal/node/preflight"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -44,16 +48,16 @@ func runServe(ctx context.Context, in *invocation) (err error) {
 		return err
 	}
 	read := func() (config.Config, config.Problems, error) { return readAgain(*file, log, &level) }
-	forgetFailure := sync.OnceFunc(func() { node.ForgetFailure(cfg.Desk.Dir) })
+	forgetFailure := sync.OnceFunc(func() { datadir.ClearFailure(cfg.Desk.Dir) })
 	serving := func(waits string) {
 		forgetFailure()
 		if err := notifyServing(waits); err != nil {
 			log.Warn("the service manager can't be reached", "err", err)
 		}
 	}
-	around := node.Options{Hangups: again, Read: read, Serving: serving, Signer: node.LetsEncrypt}
-	if err := node.Serve(ctx, cfg, around, log); !errors.Is(err, node.ErrLeft) {
-		node.KeepFailure(context.WithoutCancel(ctx), cfg.Desk.Dir, err)
+	around := node.Options{Hangups: again, Read: read, Serving: serving, DefaultACMEDirectory: certs.LetsEncrypt}
+	if err := node.Serve(ctx, cfg, around, log); !errors.Is(err, peers.ErrLeft) {
+		datadir.RecordFailure(context.WithoutCancel(ctx), cfg.Desk.Dir, err)
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s has left the desk; %s can be removed.\n", cfg.Cluster.ID, cfg.Desk.Dir)
@@ -80,7 +84,7 @@ func readConfig(file string) (config.Config, config.Problems, error) {
 func readAgain(file string, log *slog.Logger, level *slog.LevelVar) (config.Config, config.Problems, error) {
 	cfg, unknown, err := config.Read(file)
 	if err == nil {
-		err = node.Check(cfg)
+		err = preflight.Files(cfg)
 	}
 	if err != nil {
 		log.Error("the configuration can't be used, so nothing has changed", "err", err)

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/wording"
 )
 
@@ -23,7 +23,7 @@ func staffImport() importCommand {
 
 // staffSet changes what its flags name about somebody.
 func staffSet(ctx context.Context, in *invocation) error {
-	var a node.StaffArgs
+	var a adminapi.StaffArgs
 	in.flags.StringVar(&a.Name, "name", "", "full name, as colleagues read it")
 	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons read")
 	in.flags.StringVar(&a.Role, "role", "", "viewer, trainee, operator, lead or admin")
@@ -37,7 +37,7 @@ func staffSet(ctx context.Context, in *invocation) error {
 	if a.Account, err = oneName(in); err != nil {
 		return err
 	}
-	var p node.StaffResult
+	var p adminapi.StaffResult
 	if err := in.call(ctx, "staff set", a, &p); err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func staffSet(ctx context.Context, in *invocation) error {
 }
 
 func staffAdd(ctx context.Context, in *invocation) error {
-	var a node.StaffArgs
+	var a adminapi.StaffArgs
 	in.flags.StringVar(&a.Name, "name", "", "full name, as colleagues see it (default: the account)")
 	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons see (default: the first word of the name)")
 	in.flags.StringVar(&a.Role, "role", "operator", "viewer, trainee, operator, lead or admin")
@@ -60,7 +60,7 @@ func staffAdd(ctx context.Context, in *invocation) error {
 		return err
 	}
 	a.Departments = commas(*departments)
-	var d node.DeviceResult
+	var d adminapi.DeviceResult
 	if err := in.call(ctx, "staff add", a, &d); err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func staffAdd(ctx context.Context, in *invocation) error {
 
 // staffAddress prints somebody's address on the library's own XMPP server, or connects them with one.
 func staffAddress(ctx context.Context, in *invocation) error {
-	var a node.AddressArgs
+	var a adminapi.AddressArgs
 	in.flags.StringVar(&a.Address, "xmpp", "", "their `ADDRESS` on your own XMPP server")
 	in.flags.BoolVar(&a.Usual, "usual", false, "they have the account's name at the configured domain")
 	in.flags.BoolVar(&a.Refuse, "none", false, "the account of that name is somebody else's: no chats ring there")
@@ -101,7 +101,7 @@ func staffAddress(ctx context.Context, in *invocation) error {
 	case a.Usual && a.Address != "" || a.Refuse && (a.Usual || a.Address != ""):
 		return usagef("staff address takes one of --xmpp, --usual and --none")
 	}
-	var r node.AddressResult
+	var r adminapi.AddressResult
 	if err := in.call(ctx, "staff address", a, &r); err != nil {
 		return err
 	}
@@ -134,7 +134,7 @@ func staffAddress(ctx context.Context, in *invocation) error {
 
 // staffInvite sends somebody a one-time link to a page where they choose a password and set up their client.
 func staffInvite(ctx context.Context, in *invocation) error {
-	var a node.InviteArgs
+	var a adminapi.InviteArgs
 	in.flags.StringVar(&a.Email, "email", "", "the person's own address, which the account keeps from then on (default: the one it has)")
 	in.flags.BoolVar(&a.Reset, "reset", false, "the person has forgotten their password")
 	in.flags.BoolVar(&a.Show, "show", false, "print the link for you to pass on, instead of e-mailing it")
@@ -142,7 +142,7 @@ func staffInvite(ctx context.Context, in *invocation) error {
 	if a.Account, err = oneName(in); err != nil {
 		return err
 	}
-	var r node.InviteResult
+	var r adminapi.InviteResult
 	if err := in.call(ctx, "staff invite", a, &r); err != nil {
 		return err
 	}
@@ -168,11 +168,11 @@ func staffList(ctx context.Context, in *invocation) error {
 	if err := in.parse(); err != nil {
 		return err
 	}
-	var people []node.StaffResult
+	var people []adminapi.StaffResult
 	if err := in.call(ctx, "staff list", nil, &people); err != nil {
 		return err
 	}
-	linked := slices.ContainsFunc(people, func(p node.StaffResult) bool { return p.Address != "" || p.Waits })
+	linked := slices.ContainsFunc(people, func(p adminapi.StaffResult) bool { return p.Address != "" || p.Waits })
 	header := "ACCOUNT\tNAME\tROLE\tDEPARTMENTS\tSTATE\tDEVICES"
 	if linked {
 		header += "\tADDRESS"
@@ -192,7 +192,7 @@ func staffList(ctx context.Context, in *invocation) error {
 }
 
 func staffDisable(ctx context.Context, in *invocation, account string) error {
-	if err := in.call(ctx, "staff disable", node.StaffArgs{Account: account}, nil); err != nil {
+	if err := in.call(ctx, "staff disable", adminapi.StaffArgs{Account: account}, nil); err != nil {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s is disabled; their sessions have ended and their chats wait again.\n", account)
@@ -202,15 +202,15 @@ func staffDisable(ctx context.Context, in *invocation, account string) error {
 
 // warnOfNoAdmin warns if a change to an account has left the desk without an admin. That is allowed: this command line can undo it.
 func warnOfNoAdmin(ctx context.Context, in *invocation) {
-	var all []node.StaffResult
+	var all []adminapi.StaffResult
 	err := in.call(ctx, "staff list", nil, &all)
-	if err == nil && !slices.ContainsFunc(all, func(p node.StaffResult) bool { return p.Role == desk.RoleAdmin.String() && p.State != "disabled" }) {
+	if err == nil && !slices.ContainsFunc(all, func(p adminapi.StaffResult) bool { return p.Role == desk.RoleAdmin.String() && p.State != "disabled" }) {
 		fmt.Fprintln(in.stderr, "The desk has no admin, so nobody can manage it on its pages. To change that: refdesk staff set ACCOUNT --enable --role admin")
 	}
 }
 
 func staffDevice(ctx context.Context, in *invocation) error {
-	var a node.DeviceArgs
+	var a adminapi.DeviceArgs
 	in.flags.StringVar(&a.Name, "name", "", "name of the device (default: device and a number)")
 	in.flags.BoolVar(&a.Revoke, "revoke", false, "revoke the password of the device with this name")
 	var err error
@@ -220,7 +220,7 @@ func staffDevice(ctx context.Context, in *invocation) error {
 	if a.Revoke && a.Name == "" {
 		return usagef("staff device --revoke needs --name; refdesk staff list shows the names")
 	}
-	var d node.DeviceResult
+	var d adminapi.DeviceResult
 	if err := in.call(ctx, "staff device", a, &d); err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 	"math"
 
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // staffNamesakes lists the people of the directory who have the name of an account, and aren't known to be its owner.
@@ -51,7 +51,7 @@ func staffDecide(same bool) runFunc {
 		}
 		for _, account := range accounts {
 			var outcome string
-			if err := in.call(ctx, "staff decide", node.NamesakeArgs{Account: account, Subject: *id, Same: same}, &outcome); err != nil {
+			if err := in.call(ctx, "staff decide", adminapi.NamesakeArgs{Account: account, Subject: *id, Same: same}, &outcome); err != nil {
 				return err
 			}
 			fmt.Fprintln(in.stdout, outcome)

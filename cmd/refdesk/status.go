@@ -13,7 +13,9 @@ import (
 	"time"
 
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/datadir"
+	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/setup"
 	"refdesk/gateway/wording"
 )
@@ -25,7 +27,7 @@ func runStatus(ctx context.Context, in *invocation) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // the node itself gives up sooner
 	defer cancel()
-	var s node.StatusResult
+	var s health.Status
 	switch err := in.call(ctx, "status", nil, &s); {
 	case errors.Is(err, ctl.ErrNotRunning):
 		return whyNotRunning(in.dir, err)
@@ -42,7 +44,7 @@ func runStatus(ctx context.Context, in *invocation) error {
 		}
 	}
 	if len(s.Waiting) > 0 {
-		fmt.Fprintln(in.stdout, node.WaitingSettings(s.Waiting))
+		fmt.Fprintln(in.stdout, adminapi.RestartNotice(s.Waiting))
 	}
 	if s.Address != nil && !slices.Contains(s.Problems, s.Address.Summary) {
 		fmt.Fprintln(in.stdout, s.Address.Summary)
@@ -85,7 +87,7 @@ func runStatus(ctx context.Context, in *invocation) error {
 }
 
 // needsPerson returns the error of a desk that needs a person; what is wrong was printed.
-func needsPerson(s node.StatusResult) error {
+func needsPerson(s health.Status) error {
 	if len(s.Problems) == 0 {
 		return nil
 	}
@@ -96,7 +98,7 @@ func needsPerson(s node.StatusResult) error {
 // may be starting the node at this moment.
 func whyNotRunning(dir string, notRunning error) error {
 	var why []string
-	if failure := node.LastFailure(dir); failure != "" {
+	if failure := datadir.LastFailure(dir); failure != "" {
 		why = append(why, failure)
 	}
 	file := setup.ConfigFor(dir)

@@ -6,14 +6,14 @@ import (
 	"context"
 	"fmt"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/peers"
 )
 
 func runToken(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	var r node.TokenResult
+	var r peers.TokenResult
 	if err := in.call(ctx, "join token", nil, &r); err != nil {
 		return err
 	}

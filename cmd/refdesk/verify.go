@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/verify"
 )
 
 // runVerify checks the history of a running desk or of a backup.
@@ -20,14 +20,14 @@ func runVerify(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	var r node.VerifyResult
+	var r verify.Result
 	switch {
 	case len(names) > 0 && *word != "":
 		return usagef("--erased only checks a running node; backups keep what was erased after them")
 	case len(names) > 0:
-		r, err = node.VerifyBackup(ctx, names[0], *key, "", in.progress.tell)
+		r, err = verify.Backup(ctx, names[0], *key, "", in.progress.tell)
 	default:
-		r, err = runJob[node.VerifyResult](ctx, in, "verify", node.VerifyArgs{Erased: *word})
+		r, err = runJob[verify.Result](ctx, in, "verify", verify.Args{Erased: *word})
 	}
 	in.progress.end()
 	if err != nil {
@@ -50,7 +50,7 @@ func runVerify(ctx context.Context, in *invocation) error {
 	}
 }
 
-func printVerification(w io.Writer, r node.VerifyResult) {
+func printVerification(w io.Writer, r verify.Result) {
 	for _, s := range r.Nodes {
 		digest := "no answer"
 		if len(s.Digest) > 16 {

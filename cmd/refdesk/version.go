@@ -9,8 +9,8 @@ import (
 	"runtime"
 	"runtime/debug"
 
+	"refdesk/cmd/internal/buildinfo"
 	"refdesk/cmd/internal/licences"
-	"refdesk/cmd/internal/node"
 )
 
 func runVersion(_ context.Context, in *invocation) error {
@@ -22,7 +22,7 @@ func runVersion(_ context.Context, in *invocation) error {
 		_, err := io.WriteString(in.stdout, licences.Text)
 		return err
 	}
-	fmt.Fprintf(in.stdout, "refdesk %s\n%s %s/%s\n", node.Version, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	fmt.Fprintf(in.stdout, "refdesk %s\n%s %s/%s\n", buildinfo.Version, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return nil

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/buildinfo"
 )
 
 func TestVersionFlagPrintsOneLine(t *testing.T) {
-	want := "refdesk " + node.Version + "\n"
+	want := "refdesk " + buildinfo.Version + "\n"
 	for _, flag := range []string{"--version", "-version"} {
 		var out strings.Builder
 		code := run(t.Context(), []string{flag}, &out, &out)

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 func webhookAdd(ctx context.Context, in *invocation) error {
@@ -41,7 +41,7 @@ func webhookAdd(ctx context.Context, in *invocation) error {
 	if a.Token, err = secretIn(*token); err != nil {
 		return err
 	}
-	var is node.WebhookResult
+	var is adminapi.WebhookResult
 	if err := in.call(ctx, "webhook add", a, &is); err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func webhookList(ctx context.Context, in *invocation) error {
 	if _, err := in.arguments(0, tooMuch); err != nil {
 		return err
 	}
-	return printList(ctx, in, "webhook list", *asJSON, "ID\tKIND\tTO\tEVENTS\tWAITING\tLAST ANSWER", func(x node.WebhookResult) string {
+	return printList(ctx, in, "webhook list", *asJSON, "ID\tKIND\tTO\tEVENTS\tWAITING\tLAST ANSWER", func(x adminapi.WebhookResult) string {
 		answer := x.Answer
 		if x.At.IsZero() {
 			answer = "nothing was sent yet"
@@ -70,8 +70,8 @@ func webhookList(ctx context.Context, in *invocation) error {
 }
 
 func webhookTest(ctx context.Context, in *invocation, id string) error {
-	var is node.WebhookResult
-	if err := in.call(ctx, "webhook test", node.ByID{ID: id}, &is); err != nil {
+	var is adminapi.WebhookResult
+	if err := in.call(ctx, "webhook test", adminapi.ByID{ID: id}, &is); err != nil {
 		return err
 	}
 	switch {
@@ -85,5 +85,5 @@ func webhookTest(ctx context.Context, in *invocation, id string) error {
 }
 
 func webhookRemove(ctx context.Context, in *invocation, id string) error {
-	return in.do(ctx, "webhook remove", node.ByID{ID: id}, "The webhook "+id+" is gone.")
+	return in.do(ctx, "webhook remove", adminapi.ByID{ID: id}, "The webhook "+id+" is gone.")
 }

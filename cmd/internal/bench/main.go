@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"refdesk/cmd/internal/compat"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/clusterca"
 )
 
 func main() {
@@ -160,7 +160,7 @@ func selectServers(dir string, o options) ([]server, error) {
 
 // certificate creates a certificate for the peers, of the same kind as the demo's for refdesk.
 func certificate(dir string) (cert, key, both string, err error) {
-	authority, err := node.NewAuthority("bench", time.Now())
+	authority, err := clusterca.NewAuthority("bench", time.Now())
 	if err != nil {
 		return "", "", "", err
 	}

@@ -20,7 +20,7 @@ import (
 
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/health"
 )
 
 // desk is a refdesk that `refdesk demo` has started: messages go from patrons' sockets to staff's
@@ -144,7 +144,7 @@ func (d *desk) findLeader() error {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
 
-		var s node.StatusResult
+		var s health.Status
 		err := ctl.Call(ctx, filepath.Join(d.runDir(), "n0", "data"), "status", nil, &s)
 		i := slices.IndexFunc(d.demo.Nodes, func(n demo.Member) bool { return n.ID == s.Leader })
 		if err != nil || !s.Ready || i < 0 {

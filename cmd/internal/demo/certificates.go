@@ -16,11 +16,12 @@ import (
 	"github.com/google/renameio/v2"
 
 	"refdesk/cmd/internal/config"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/keyring"
 )
 
 // authority reads the demo's certificate authority, or makes it.
-func (p *plan) authority() (*node.Authority, error) {
+func (p *plan) authority() (*clusterca.Authority, error) {
 	cert, err := os.ReadFile(p.path("ca.pem"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return p.newAuthority()
@@ -29,15 +30,15 @@ func (p *plan) authority() (*node.Authority, error) {
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, fmt.Errorf("read the demo's certificate authority: %w; start with another --dir", err)
 	}
-	a, err := node.LoadAuthority(node.Pair{Cert: cert, Key: key})
+	a, err := clusterca.LoadAuthority(clusterca.Pair{Cert: cert, Key: key})
 	if err != nil {
 		return nil, fmt.Errorf("read the demo's certificate authority in %s: %w; start with another --dir", p.dir, err)
 	}
 	return a, nil
 }
 
-func (p *plan) newAuthority() (*node.Authority, error) {
-	a, err := node.NewAuthority(deskName+" demo", time.Now())
+func (p *plan) newAuthority() (*clusterca.Authority, error) {
+	a, err := clusterca.NewAuthority(deskName+" demo", time.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +50,7 @@ func (p *plan) newAuthority() (*node.Authority, error) {
 }
 
 // savePair writes a certificate and its key. The key comes first: a certificate without one would be taken for whole.
-func savePair(cert, key string, pair node.Pair) error {
+func savePair(cert, key string, pair clusterca.Pair) error {
 	if err := save(key, pair.Key, 0o600); err != nil {
 		return err
 	}
@@ -65,7 +66,7 @@ func save(file string, data []byte, mode fs.FileMode) error {
 
 // write creates what node i needs in its directory: key, certificates and configuration. What is there is kept, but for the configuration,
 // which says what this start was called with.
-func (p *plan) write(i int, a *node.Authority) error {
+func (p *plan) write(i int, a *clusterca.Authority) error {
 	m := p.members[i]
 	if err := os.MkdirAll(m.data(), 0o700); err != nil {
 		return fmt.Errorf("make directory: %w; choose another with --dir", err)
@@ -75,10 +76,10 @@ func (p *plan) write(i int, a *node.Authority) error {
 	}
 	for _, c := range []struct {
 		name string
-		make func() (node.Pair, error)
+		make func() (clusterca.Pair, error)
 	}{
-		{"server", func() (node.Pair, error) { return a.Server(p.hosts(), time.Now()) }},
-		{"node", func() (node.Pair, error) { return a.Node(m.id, time.Now()) }},
+		{"server", func() (clusterca.Pair, error) { return a.Server(p.hosts(), time.Now()) }},
+		{"node", func() (clusterca.Pair, error) { return a.Node(m.id, time.Now()) }},
 	} {
 		cert := filepath.Join(m.dir, c.name+".pem")
 		if _, err := os.Stat(cert); err == nil {
@@ -110,11 +111,11 @@ func (p *plan) hosts() []string {
 
 // deskKey writes the key that all nodes of the desk share into a node's directory.
 func (p *plan) deskKey(m member) error {
-	file := filepath.Join(m.data(), node.KeyFile)
+	file := filepath.Join(m.data(), keyring.File)
 	if _, err := os.Stat(file); err == nil {
 		return nil
 	}
-	shared := p.path(node.KeyFile)
+	shared := p.path(keyring.File)
 	key, err := os.ReadFile(shared)
 	if errors.Is(err, fs.ErrNotExist) {
 		key = make([]byte, 32)

@@ -15,7 +15,9 @@ import (
 	"github.com/google/renameio/v2"
 
 	"refdesk/cmd/internal/config"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/datadir"
 )
 
 // saved is the content of DIR/demo.json: what a second start needs to find again. It is readable by its owner alone.
@@ -36,7 +38,7 @@ type plan struct {
 	dir     string // absolute
 	saved   saved
 	members []member
-	ca      node.Pair
+	ca      clusterca.Pair
 }
 
 // member is a node of the plan.
@@ -83,7 +85,7 @@ func prepare(o Options) (*plan, error) {
 func (p *plan) path(name string) string { return filepath.Join(p.dir, name) }
 
 func (p *plan) load() error {
-	data, err := os.ReadFile(p.path(node.DemoFile))
+	data, err := os.ReadFile(p.path(datadir.DemoFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -105,17 +107,17 @@ func (p *plan) complete() error {
 	s := &p.saved
 	s.Domain, s.Nodes = p.options.Domain, p.options.Nodes
 	for _, group := range []struct {
-		people []node.StaffArgs
+		people []adminapi.StaffArgs
 		to     *[]Operator
 	}{{people(p.options.Staff), &s.Operators}, {partnerPeople(p.options.Libraries), &s.Partners}} {
 		for _, who := range group.people[min(len(*group.to), len(group.people)):] {
 			*group.to = append(*group.to, Operator{
-				JID: who.Account + "@" + s.Domain, Password: node.NewPassword(), WebPassword: node.NewPassword(), Role: who.Role,
+				JID: who.Account + "@" + s.Domain, Password: adminapi.NewPassword(), WebPassword: adminapi.NewPassword(), Role: who.Role,
 			})
 		}
 	}
 	if s.Admin.JID == "" {
-		s.Admin = Operator{JID: adminAccount + "@" + s.Domain, Password: node.NewPassword(), WebPassword: node.NewPassword(), Role: "admin"}
+		s.Admin = Operator{JID: adminAccount + "@" + s.Domain, Password: adminapi.NewPassword(), WebPassword: adminapi.NewPassword(), Role: "admin"}
 	}
 	for len(s.Peers) < s.Nodes {
 		free, err := net.Listen("tcp", "127.0.0.1:0")
@@ -134,7 +136,7 @@ func (p *plan) saveState() error {
 	if err != nil {
 		return err
 	}
-	if err := renameio.WriteFile(p.path(node.DemoFile), append(data, '\n'), 0o600); err != nil {
+	if err := renameio.WriteFile(p.path(datadir.DemoFile), append(data, '\n'), 0o600); err != nil {
 		return fmt.Errorf("save the demo's passwords: %w; choose another --dir", err)
 	}
 	return nil

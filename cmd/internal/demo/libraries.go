@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // maxLibraries is how many made-up libraries can share the demo's desk.
@@ -22,7 +22,7 @@ const maxLibraries = 3
 type partner struct {
 	library    desk.Library
 	department desk.Department
-	people     []node.StaffArgs
+	people     []adminapi.StaffArgs
 	faqs       string // as faqfile reads them
 	fees       string // its reply of that name
 }
@@ -37,7 +37,7 @@ func partners(n int, now time.Time) []partner {
 					"Guests get a code for the computers at the front desk, with any identity card. It can’t be sent.\n\n## Whom to call\n\nOmar Haddad, on weekdays from 9 to 5.",
 			},
 			department: desk.Department{ID: "harbour", Name: "Harbour desk", Hours: later(now), TimeZone: "UTC", Backups: []string{"#reference"}, Untagged: true},
-			people: []node.StaffArgs{
+			people: []adminapi.StaffArgs{
 				{Account: "olga", Name: "Olga Brandt", PublicName: "Olga", Role: "operator"},
 				{Account: "omar", Name: "Omar Haddad", PublicName: "Omar", Role: "lead"},
 			},
@@ -52,7 +52,7 @@ func partners(n int, now time.Time) []partner {
 				Card: "## Fees\n\nNone, for anybody.\n\n## Whom to call\n\nHana Sato, any day until 8 in the evening.",
 			},
 			department: desk.Department{ID: "hillside", Name: "Hillside desk", Hours: rota.Always(), Backups: []string{"#reference"}, Untagged: true},
-			people: []node.StaffArgs{
+			people: []adminapi.StaffArgs{
 				{Account: "hana", Name: "Hana Sato", PublicName: "Hana", Role: "lead"},
 			},
 			faqs: "# How do I renew a book at Hillside Library?\nalso: extend a loan; renewal\nslug: renew-hillside\n\nYou needn’t: keep it until somebody else asks for it.\n",
@@ -87,7 +87,7 @@ func later(now time.Time) (week []desk.Opening) {
 }
 
 // partnerPeople lists the staff of the other libraries.
-func partnerPeople(n int) (out []node.StaffArgs) {
+func partnerPeople(n int) (out []adminapi.StaffArgs) {
 	for _, x := range partners(n, time.Time{}) {
 		for _, who := range x.people {
 			who.Departments = x.library.Departments

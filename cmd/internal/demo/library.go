@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // deskName is the name of the made-up library.
@@ -37,16 +37,16 @@ func departments() []desk.Department {
 const adminAccount = "admin"
 
 // people returns the demo's staff, with n more operators.
-func people(n int) []node.StaffArgs {
+func people(n int) []adminapi.StaffArgs {
 	in := []string{"reference"}
-	list := []node.StaffArgs{
+	list := []adminapi.StaffArgs{
 		{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: "operator", Departments: in},
 		{Account: "ben", Name: "Ben Okoro", PublicName: "Ben", Role: "operator", Departments: in},
 		{Account: "lena", Name: "Lena Vogt", PublicName: "Lena", Role: "lead", Departments: in},
 	}
 	for i := 1; i <= n; i++ {
 		name := fmt.Sprintf("Operator %d", i)
-		list = append(list, node.StaffArgs{
+		list = append(list, adminapi.StaffArgs{
 			Account: fmt.Sprintf("op%d", i), Name: name, PublicName: name, Role: "operator", Departments: in,
 		})
 	}

@@ -18,6 +18,8 @@ import (
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/setup"
 )
 
@@ -111,7 +113,7 @@ func (p *plan) open(ctx context.Context, ready func(Desk) error) error {
 	limit, cancel := context.WithTimeout(ctx, startTime)
 	defer cancel()
 	for _, m := range p.members {
-		if err := node.WaitReady(limit, m.data()); err != nil {
+		if err := health.WaitReady(limit, m.data()); err != nil {
 			return fmt.Errorf("node %s did not get ready: %w", m.id, err)
 		}
 	}
@@ -167,16 +169,16 @@ func (p *plan) seed(ctx context.Context) error {
 	for i, who := range partnerPeople(p.options.Libraries) {
 		s.addPerson(who, p.saved.Partners[i])
 	}
-	s.addPerson(node.StaffArgs{Account: adminAccount, Name: "Administrator", Role: "admin", Departments: []string{}}, p.saved.Admin)
+	s.addPerson(adminapi.StaffArgs{Account: adminAccount, Name: "Administrator", Role: "admin", Departments: []string{}}, p.saved.Admin)
 	return s.err
 }
 
 // addPerson creates one person with their passwords.
-func (s *seeder) addPerson(who node.StaffArgs, as Operator) {
+func (s *seeder) addPerson(who adminapi.StaffArgs, as Operator) {
 	who.NoDevice = true
 	s.add("staff add "+who.Account, "staff add", who)
-	s.add("staff device "+who.Account, "staff device", node.DeviceArgs{Account: who.Account, Name: "demo", Password: as.Password})
-	s.add("staff password "+who.Account, "staff password", node.PasswordArgs{Account: who.Account, Password: as.WebPassword})
+	s.add("staff device "+who.Account, "staff device", adminapi.DeviceArgs{Account: who.Account, Name: "demo", Password: as.Password})
+	s.add("staff password "+who.Account, "staff password", adminapi.PasswordArgs{Account: who.Account, Password: as.WebPassword})
 }
 
 // add runs a command that creates something, which may be there already. It reports whether it is new.

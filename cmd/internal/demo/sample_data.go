@@ -14,7 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/demo/sample"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // addSampleData adds the parts of the sample data that no earlier start has added.
@@ -61,12 +61,12 @@ func addSampleRota(s *seeder) error {
 	const digital = "digital"
 
 	for account, name := range sample.Staff() {
-		who := node.StaffArgs{Account: account, Name: name, Departments: []string{sample.Department}, NoDevice: true}
+		who := adminapi.StaffArgs{Account: account, Name: name, Departments: []string{sample.Department}, NoDevice: true}
 		s.add("staff add "+account, "staff add", who)
 	}
 
-	var current node.RotaResult
-	s.call("read the rota", "rota get", node.RotaArgs{Department: sample.Department}, &current)
+	var current adminapi.RotaResult
+	s.call("read the rota", "rota get", adminapi.RotaArgs{Department: sample.Department}, &current)
 	if s.err != nil || current.Rota.Version != 0 {
 		return s.err
 	}
@@ -74,7 +74,7 @@ func addSampleRota(s *seeder) error {
 	for _, who := range current.Staff {
 		_, rotaOnly := sample.Staff()[who.Account]
 		if !rotaOnly && slices.Equal(who.Departments, []string{sample.Department}) {
-			change := node.StaffArgs{Account: who.Account, Departments: []string{sample.Department, digital}}
+			change := adminapi.StaffArgs{Account: who.Account, Departments: []string{sample.Department, digital}}
 			s.call("staff set "+who.Account, "staff set", change, nil)
 		}
 	}
@@ -93,7 +93,7 @@ func addSampleRota(s *seeder) error {
 	}
 
 	command := desk.EncodeCommand(nil, &desk.SetRota{Department: sample.Department, Shifts: sample.Rota()})
-	s.call("set the rota", "rota set", node.RotaSetArgs{Command: command}, nil)
+	s.call("set the rota", "rota set", adminapi.RotaSetArgs{Command: command}, nil)
 	return s.err
 }
 
@@ -114,8 +114,8 @@ func localZone() *time.Location {
 
 // addSamplePatrons imports the patron directory, unless that would replace an existing one.
 func (p *plan) addSamplePatrons(s *seeder) error {
-	var current node.PatronsResult
-	s.call("read the directory", "patrons list", node.PatronsArgs{}, &current)
+	var current adminapi.PatronsResult
+	s.call("read the directory", "patrons list", adminapi.PatronsArgs{}, &current)
 	if s.err != nil || current.Count > 0 {
 		return s.err
 	}
@@ -125,7 +125,7 @@ func (p *plan) addSamplePatrons(s *seeder) error {
 		return err
 	}
 
-	args := node.ImportArgs{Kind: desk.ImportedPatrons, Name: "sample-patrons.csv"}
+	args := adminapi.ImportArgs{Kind: desk.ImportedPatrons, Name: "sample-patrons.csv"}
 	if len(p.saved.Partners) > 0 {
 		args.Library = homeID
 	}
@@ -138,11 +138,11 @@ func (s *seeder) importHistory(kind desk.ImportKind, generate func(now time.Time
 	if err != nil {
 		return err
 	}
-	return s.importFile(file, node.ImportArgs{Kind: desk.ImportedChats, Holds: kind, Name: "sample-" + string(kind) + ".csv"})
+	return s.importFile(file, adminapi.ImportArgs{Kind: desk.ImportedChats, Holds: kind, Name: "sample-" + string(kind) + ".csv"})
 }
 
-func (s *seeder) importFile(file []byte, args node.ImportArgs) error {
-	result, err := node.Import(s.ctx, s.dir, file, args, func(string, int64, int64) {})
+func (s *seeder) importFile(file []byte, args adminapi.ImportArgs) error {
+	result, err := adminapi.Import(s.ctx, s.dir, file, args, func(string, int64, int64) {})
 	if err == nil && result.Skipped > 0 {
 		return fmt.Errorf("%s: %d rows were skipped", args.Name, result.Skipped)
 	}

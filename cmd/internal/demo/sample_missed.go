@@ -21,7 +21,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/demo/sample"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // missedTimeout limits how long adding the missed chats may take.
@@ -61,10 +61,10 @@ func (p *plan) addMissedChats(s *seeder) (err error) {
 
 // checkOpen returns an error unless Reference accepts chats.
 func (s *seeder) checkOpen() error {
-	var all []node.DepartmentResult
+	var all []adminapi.DepartmentResult
 	s.call("list departments", "department list", nil, &all)
 
-	closed := slices.ContainsFunc(all, func(d node.DepartmentResult) bool {
+	closed := slices.ContainsFunc(all, func(d adminapi.DepartmentResult) bool {
 		return d.ID == sample.Department && d.State == string(desk.StateClosed)
 	})
 	if closed {

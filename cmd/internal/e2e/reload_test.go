@@ -22,7 +22,7 @@ import (
 
 	"github.com/google/renameio/v2"
 
-	wiring "refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/clusterca"
 )
 
 // renew gives node i another certificate for web and XMPP, as a program does that renews them, and returns the old one.
@@ -35,7 +35,7 @@ func (r *running) renew(i int) *x509.Certificate {
 	}
 	cert, err1 := os.ReadFile(r.CA)
 	key, err2 := os.ReadFile(strings.TrimSuffix(r.CA, "pem") + "key")
-	authority, err := wiring.LoadAuthority(wiring.Pair{Cert: cert, Key: key})
+	authority, err := clusterca.LoadAuthority(clusterca.Pair{Cert: cert, Key: key})
 	if err := errors.Join(err1, err2, err); err != nil {
 		r.t.Fatal(err)
 	}

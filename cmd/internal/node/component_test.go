@@ -12,21 +12,23 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"refdesk/cluster/testenv"
 	"refdesk/cluster/wire"
 	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/xmpplink"
 	"refdesk/gateway/xmpp/component"
 	"refdesk/gateway/xmpp/element"
 )
 
-// libraryServer accepts a component with the secret "right" for the domain desk.library.example, and counts how often it has.
-func libraryServer(t *testing.T, links *atomic.Int32) (address string) {
+// startFakeXMPPServer accepts a component with the secret "right" for the domain desk.library.example,
+// and counts how often it has.
+func startFakeXMPPServer(t *testing.T, links *atomic.Int32) (address string) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = l.Close() })
 	go func() {
 		for {
@@ -36,27 +38,31 @@ func libraryServer(t *testing.T, links *atomic.Int32) (address string) {
 			}
 			go func() {
 				defer c.Close()
-				greet(c, links)
+				serveHandshake(c, links)
 			}()
 		}
 	}()
+
 	return l.Addr().String()
 }
 
-func greet(c net.Conn, links *atomic.Int32) {
+func serveHandshake(c net.Conn, links *atomic.Int32) {
 	rd := element.NewReader(c, element.Limits{Bytes: 1 << 16})
 	root, _, err := rd.Open()
 	if err != nil {
 		return
 	}
+
 	fmt.Fprint(c, "<stream:stream xmlns='jabber:component:accept' xmlns:stream='http://etherx.jabber.org/streams' id='7' from='x'>")
 	refuse := func(why string) {
 		fmt.Fprintf(c, "<stream:error><%s xmlns='urn:ietf:params:xml:ns:xmpp-streams'/></stream:error></stream:stream>", why)
 	}
+
 	if root.Attr("to") != "desk.library.example" {
 		refuse("host-unknown")
 		return
 	}
+
 	hello, err := rd.Next()
 	sum := sha1.Sum([]byte("7right"))
 	switch {
@@ -66,21 +72,30 @@ func greet(c net.Conn, links *atomic.Int32) {
 		refuse("not-authorized")
 		return
 	}
+
 	links.Add(1)
 	fmt.Fprint(c, "<handshake/>")
 	for el, err := rd.Next(); err == nil; el, err = rd.Next() {
 		if el.Attr("to") != "library.example" {
-			fmt.Fprintf(c, "<iq type='error' id='%s'><error type='cancel'><remote-server-not-found xmlns='urn:ietf:params:xml:ns:xmpp-stanzas'/></error></iq>", el.Attr("id"))
+			fmt.Fprintf(c, "<iq type='error' id='%s'><error type='cancel'><remote-server-not-found xmlns='urn:ietf:params:xml:ns:xmpp-stanzas'/></error></iq>",
+				el.Attr("id"))
 			continue
 		}
 		fmt.Fprintf(c, "<iq type='result' id='%s' from='library.example' to='desk@desk.library.example'/>", el.Attr("id"))
 	}
 }
 
-// On a node that doesn't lead, check judges the file by what the leader says of its link, and never signs in beside it.
+// On a node that doesn't lead, check judges the file by what the leader says of its link, and never
+// signs in beside it.
 func TestCheckLeavesTheLinkAlone(t *testing.T) {
 	var links atomic.Int32
-	x := config.Component{Server: libraryServer(t, &links), Domain: "desk.library.example", StaffDomain: "library.example", Secret: "right"}
+	x := config.Component{
+		Server:      startFakeXMPPServer(t, &links),
+		Domain:      "desk.library.example",
+		StaffDomain: "library.example",
+		Secret:      "right",
+	}
+
 	base := newConfig(t)
 	cfg := func(change func(*config.Component)) config.Config {
 		c := base
@@ -88,39 +103,49 @@ func TestCheckLeavesTheLinkAlone(t *testing.T) {
 		change(&c.XMPP.Component)
 		return c
 	}
+
 	same := func(*config.Component) {}
-	way, err := component.Way(linkConfig(cfg(same), func() config.Component { return x }, nil))
+	way, err := component.Way(xmpplink.ComponentConfig(cfg(same), func() config.Component { return x }, nil))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	held := component.Status{Leads: true, Connected: true, Way: way, Server: x.Server}
 	check := func(ctx context.Context, name string, c config.Config, want string) {
 		t.Helper()
-		found, err := CheckLibrary(ctx, c)
+		found, err := xmpplink.Check(ctx, c)
 		if got := fmt.Sprint(found, err); !strings.Contains(got, want) || links.Load() != 0 {
 			t.Errorf("%s: %s after %d sign-ins, want %q", name, got, links.Load(), want)
 		}
 	}
+
 	stopped := cfg(same)
 	stopped.Cluster.Listen = ":7400"
 	check(t.Context(), "a stopped node of several", stopped, "wasn't tried")
-	running(t, base, new(lockedText), func(ctx context.Context, n *Node, _ chan<- config.Config) {
+	withNode(t, base, new(logBuffer), func(ctx context.Context, n *Node, _ chan<- config.Config) {
 		for name, tc := range map[string]struct {
 			change func(*config.Component)
 			want   string
 		}{
-			"as the link is":       {same, letsIn + "] <nil>"},
-			"another secret":       {func(c *config.Component) { c.Secret = "wrong" }, "another domain, staff_domain or secret"},
-			"other accounts there": {func(c *config.Component) { c.StaffDomain = "other.example" }, "another domain, staff_domain or secret"},
-			"a port without one":   {func(c *config.Component) { c.Server = testenv.FreeAddr(t) }, "doesn't answer"},
-			"another way there":    {func(c *config.Component) { c.Server = libraryServer(t, &links) }, letsIn + "] <nil>"},
+			"as the link is": {same, "Your XMPP server lets the desk in.] <nil>"},
+			"another secret": {func(c *config.Component) {
+				c.Secret = "wrong"
+			}, "another domain, staff_domain or secret"},
+			"other accounts there": {func(c *config.Component) {
+				c.StaffDomain = "other.example"
+			}, "another domain, staff_domain or secret"},
+			"a port without one": {func(c *config.Component) { c.Server = testenv.FreeAddr(t) }, "doesn't answer"},
+			"another way there": {func(c *config.Component) {
+				c.Server = startFakeXMPPServer(t, &links)
+			}, "Your XMPP server lets the desk in.] <nil>"},
 		} {
 			data, _ := json.Marshal(held)
-			n.receiveHint("n1", wire.Hint{Kind: linkKind, Data: data})
+			n.receiveHint("n1", wire.Hint{Kind: xmpplink.HintKind, Data: data})
 			check(ctx, name, cfg(tc.change), tc.want)
 		}
 	})
-	if found, err := CheckLibrary(t.Context(), cfg(same)); err != nil || links.Load() == 0 {
+
+	if found, err := xmpplink.Check(t.Context(), cfg(same)); err != nil || links.Load() == 0 {
 		t.Errorf("without any link, nothing is tried: %q, %v", found, err)
 	}
 }
@@ -129,33 +154,18 @@ func TestCheckLeavesTheLinkAlone(t *testing.T) {
 func TestWrongStaffDomain(t *testing.T) {
 	var links atomic.Int32
 	cfg := newConfig(t)
-	cfg.XMPP.Component = config.Component{Server: libraryServer(t, &links), Domain: "desk.library.example", StaffDomain: "librarry.example", Secret: "right"}
-	running(t, cfg, new(lockedText), func(ctx context.Context, n *Node, _ chan<- config.Config) {
+	cfg.XMPP.Component = config.Component{
+		Server:      startFakeXMPPServer(t, &links),
+		Domain:      "desk.library.example",
+		StaffDomain: "librarry.example",
+		Secret:      "right",
+	}
+
+	withNode(t, cfg, new(logBuffer), func(ctx context.Context, n *Node, _ chan<- config.Config) {
 		const want = "has no accounts at librarry.example"
 		testenv.Eventually(t, "it is on the list", func() bool { return strings.Contains(problemsOf(ctx, n), want) })
-		if _, err := CheckLibrary(ctx, cfg); err == nil || !strings.Contains(err.Error(), want) || links.Load() != 1 {
+		if _, err := xmpplink.Check(ctx, cfg); err == nil || !strings.Contains(err.Error(), want) || links.Load() != 1 {
 			t.Errorf("check says %v, after %d sign-ins", err, links.Load())
 		}
 	})
-}
-
-func TestStatusTellsOfALostLink(t *testing.T) {
-	now := time.Now()
-	started := now.Add(-time.Hour)
-	refused := component.Status{Leads: true, Problem: "the server has another secret", Since: now.Add(-time.Minute)}
-	for name, tc := range map[string]struct {
-		s    component.Status
-		want bool
-	}{
-		"lost":                      {refused, true},
-		"never there":               {component.Status{Leads: true, Problem: "x"}, true},
-		"lost a moment ago":         {component.Status{Leads: true, Problem: "x", Since: now.Add(-time.Second)}, false},
-		"there":                     {component.Status{Leads: true, Connected: true, Since: started}, false},
-		"held by another node":      {component.Status{}, false},
-		"connected after a problem": {component.Status{Leads: true, Connected: true, Problem: "", Since: now}, false},
-	} {
-		if got := describeLink(tc.s, "xmpp.library.example:5347", started, now); (got != "") != tc.want {
-			t.Errorf("%s: %q", name, got)
-		}
-	}
 }

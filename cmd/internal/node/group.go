@@ -8,11 +8,11 @@ import (
 	"sync"
 )
 
-// group runs a few tasks until their context ends. One that fails ends the node.
+// group runs tasks that share a context. A task that fails stops the whole node.
 type group struct {
 	ctx    context.Context
 	cancel context.CancelFunc
-	stop   context.CancelCauseFunc // of the node
+	stop   context.CancelCauseFunc // stops the node
 	wg     sync.WaitGroup
 }
 
@@ -30,8 +30,8 @@ func (g *group) run(name string, f func(context.Context) error) {
 	})
 }
 
-// end stops the tasks, and waits for them.
-func (g *group) end() {
+// shutdown cancels the tasks and waits for them.
+func (g *group) shutdown() {
 	g.cancel()
 	g.wg.Wait()
 }

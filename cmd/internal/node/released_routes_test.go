@@ -14,6 +14,8 @@ import (
 	"testing"
 
 	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/deskurl"
+	"refdesk/cmd/internal/node/keyring"
 )
 
 //go:embed testdata/released_routes.txt
@@ -31,13 +33,13 @@ func TestReleasedRoutesAreServed(t *testing.T) {
 	cfg.Desk.Dir = t.TempDir()
 	cfg.HTTP.Listen = "127.0.0.1:0"
 	cfg.XMPP.Listen = "127.0.0.1:0" // XMPP over WebSocket is only served with an XMPP listener
-	if err := os.WriteFile(filepath.Join(cfg.Desk.Dir, KeyFile), make([]byte, 32), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(cfg.Desk.Dir, keyring.File), make([]byte, 32), 0o600); err != nil {
 		t.Fatal(err)
 	}
 
-	running(t, cfg, new(lockedText), func(ctx context.Context, n *Node, _ chan<- config.Config) {
+	withNode(t, cfg, new(logBuffer), func(ctx context.Context, n *Node, _ chan<- config.Config) {
 		hosts := map[string]string{
-			"patron": n.patronHosts()[0],
+			"patron": deskurl.PatronHosts(n.cfg)[0],
 			"staff":  cfg.HTTP.StaffHost,
 			"files":  cfg.HTTP.FilesHost,
 		}

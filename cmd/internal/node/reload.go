@@ -12,138 +12,212 @@ import (
 	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/gateway/wording"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/mailadapter"
+	"refdesk/cmd/internal/node/message"
 )
 
-// Reloaded is the result of "reload": keys of the configuration.
-type Reloaded struct {
-	Changed []string `json:"changed"`           // since it was last read
-	Waiting []string `json:"waiting"`           // for the next start
-	Unknown []string `json:"unknown,omitempty"` // each with its line, in a sentence
-}
-
-// reloadRequest has a configuration taken over. Its answer comes on done, which has room for it.
-type reloadRequest struct {
-	cfg  config.Config
-	done chan reloadAnswer
-}
-
-type reloadAnswer struct {
-	Reloaded
-	err error
-}
-
-// reloadFile reads the configuration again, and returns once the node has taken it over.
-func (n *Node) reloadFile(ctx context.Context, _ struct{}) (Reloaded, error) {
-	if n.around.Read == nil {
-		return Reloaded{}, errors.New("this node has no configuration file")
-	}
-	cfg, unknown, err := n.around.Read()
-	if err != nil {
-		n.noteReload("The last reload was refused, and the node goes on as it was: ", err)
-		return Reloaded{}, err
-	}
-	if !lifetime.Closed(n.opened) {
-		return Reloaded{}, &ctl.Error{Code: "not-ready", Text: "the file is in order, but the node can't apply it yet: " + n.waitsFor(ctx)}
-	}
-	r, err := n.takeOver(ctx, cfg)
-	for _, u := range unknown {
-		r.Unknown = append(r.Unknown, u.Error())
-	}
-	return r, err
-}
-
-// takeOver has a configuration applied, one at a time.
-func (n *Node) takeOver(ctx context.Context, cfg config.Config) (Reloaded, error) {
-	q := reloadRequest{cfg, make(chan reloadAnswer, 1)}
-	select {
-	case n.reloads <- q:
-	case <-ctx.Done():
-		return Reloaded{}, ctx.Err()
-	}
-	select {
-	case r := <-q.done:
-		return r.Reloaded, r.err
-	case <-ctx.Done():
-		return Reloaded{}, ctx.Err()
+// reloadableKeys returns the keys and sections that take effect without a restart.
+func reloadableKeys() []string {
+	return []string{
+		"alarm", "backup", "clocks", "desk.name", "groups",
+		"http.campus_limits", "http.campus_networks", "http.keep_page_titles",
+		"http.metrics_networks", "http.sites", "http.trusted_proxies", "ldap",
+		"limits.chats_per_minute", "limits.lines_burst", "limits.lines_per_second", "limits.sockets",
+		"log.level", "mail.dkim_keys", "mail.from_name", "mail.imap", "mail.imap_folder",
+		"mail.imap_password_file", "mail.imap_user", "mail.password_file", "mail.server",
+		"mail.tls", "mail.user", "oidc", "tls",
+		"xmpp.component.secret", "xmpp.component.secret_file", "xmpp.component.server",
 	}
 }
 
-// followHangups reads the configuration again at each signal.
-func (n *Node) followHangups(ctx context.Context) error {
+// currentConfig returns the configuration as of the last reload. In contrast, n.cfg never changes.
+func (n *Node) currentConfig() config.Config { return *n.latestConfig.Load() }
+
+// passwordPollInterval is how often the mail password files are checked for changes.
+const passwordPollInterval = 2 * time.Second
+
+// reloadLoop applies reloaded configurations and changed mail passwords until ctx is done.
+func (n *Node) reloadLoop(ctx context.Context) error {
+	passwords := mailadapter.PasswordsModTime(n.currentConfig().Mail)
+	retry := time.NewTimer(0)
+	defer retry.Stop()
+
+	apply := func() {
+		retry.Stop()
+		if pause := n.syncer.Sync(ctx); pause > 0 {
+			retry.Reset(pause)
+		}
+	}
+
+	reload := func(cfg config.Config) (adminapi.Reloaded, error) {
+		r, err := n.reload(ctx, cfg)
+		apply()
+		if n.certs != nil {
+			if err := n.certs.RetryOrder(ctx); err != nil {
+				n.log.Warn("the certificate isn't ordered again yet", "err", err)
+			}
+		}
+		return r, err
+	}
+
 	for {
 		select {
-		case <-n.around.Hangups:
-			_, _ = n.reloadFile(ctx, struct{}{}) // the log and the list of problems have it
+		case <-retry.C:
+			apply()
+		case q := <-n.reloads:
+			r, err := reload(q.cfg)
+			q.done <- reloadResult{r, err}
+		case <-lifetime.Tick(passwordPollInterval):
+			last := mailadapter.PasswordsModTime(n.currentConfig().Mail)
+			if last.Equal(passwords) {
+				continue
+			}
+
+			passwords = last
+			if err := n.reloadMail(ctx, n.currentConfig()); err != nil {
+				n.log.Warn("the mail server's new password can't be read", "err", err)
+			}
+			apply()
 		case <-ctx.Done():
 			return nil
 		}
 	}
 }
 
-// noteReload keeps how the last reload has ended, and shows it to the service manager at once: systemctl itself only says that it has failed.
-func (n *Node) noteReload(outcome string, err error) {
+// reloadRequest asks reloadLoop to apply a configuration. done must be buffered.
+type reloadRequest struct {
+	cfg  config.Config
+	done chan reloadResult
+}
+
+type reloadResult struct {
+	adminapi.Reloaded
+	err error
+}
+
+// reloadFile rereads the configuration file and waits until it has been applied.
+func (n *Node) reloadFile(ctx context.Context) (adminapi.Reloaded, error) {
+	if n.opts.Read == nil {
+		return adminapi.Reloaded{}, errors.New("this node has no configuration file")
+	}
+
+	cfg, unknown, err := n.opts.Read()
+	if err != nil {
+		n.recordReload("The last reload was refused, and the node goes on as it was: ", err)
+		return adminapi.Reloaded{}, err
+	}
+	if !lifetime.Closed(n.serving) {
+		return adminapi.Reloaded{}, &ctl.Error{
+			Code: "not-ready",
+			Text: "the file is in order, but the node can't apply it yet: " + n.monitor.QuorumSummary(ctx),
+		}
+	}
+
+	r, err := n.requestReload(ctx, cfg)
+	for _, u := range unknown {
+		r.Unknown = append(r.Unknown, u.Error())
+	}
+	return r, err
+}
+
+// requestReload hands a configuration to reloadLoop and waits for the result.
+func (n *Node) requestReload(ctx context.Context, cfg config.Config) (adminapi.Reloaded, error) {
+	q := reloadRequest{cfg, make(chan reloadResult, 1)}
+	select {
+	case n.reloads <- q:
+	case <-ctx.Done():
+		return adminapi.Reloaded{}, ctx.Err()
+	}
+
+	select {
+	case r := <-q.done:
+		return r.Reloaded, r.err
+	case <-ctx.Done():
+		return adminapi.Reloaded{}, ctx.Err()
+	}
+}
+
+// reloadOnSignal reloads the configuration on each SIGHUP.
+func (n *Node) reloadOnSignal(ctx context.Context) error {
+	for {
+		select {
+		case <-n.opts.Hangups:
+			_, _ = n.reloadFile(ctx) // errors are logged and shown in the status
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// recordReload stores the outcome of a reload and passes it to the service manager, because
+// systemctl shows no reason for a failure.
+func (n *Node) recordReload(outcome string, err error) {
 	text := ""
 	if err != nil {
-		text = outcome + inSentence(err.Error()) + ". Fix that, and run systemctl reload refdesk again."
+		text = outcome + message.AsClause(err.Error()) + ". Fix that, and run systemctl reload refdesk again."
 	}
-	n.refused.Store(text)
-	n.around.Serving(text)
+	n.reloadError.Store(text)
+	n.opts.Serving(text)
 }
 
-// reloadProblems lists a reload that has failed, until one succeeds.
-func (n *Node) reloadProblems() []problem {
-	text, _ := n.refused.Load().(string)
-	return listed(problem{own: true, head: "The configuration of " + n.cfg.Cluster.ID + " has a mistake", text: text})
+// lastReload returns the keys that need a restart and the error message of the last reload, if any.
+func (n *Node) lastReload() (needRestart []string, failure string) {
+	needRestart, _ = n.needRestart.Load().([]string)
+	failure, _ = n.reloadError.Load().(string)
+	return needRestart, failure
 }
 
-// waitsFor says what keeps a node from serving.
-func (n *Node) waitsFor(ctx context.Context) string {
-	s, err := n.store.Status(ctx)
-	members, errMembers := n.store.Members.List(ctx)
-	if err := errors.Join(err, errMembers); err != nil {
-		return err.Error()
-	}
-	_, words := describe(s, members, time.Now())
-	return words
-}
-
-// reload applies the parts of a configuration that don't need a restart, and logs the names of the others. The configuration has been
-// checked.
-func (n *Node) reload(ctx context.Context, cfg config.Config) (Reloaded, error) {
-	before := n.file()
+// reload applies the parts of a configuration that don't need a restart, and logs the names of the
+// others. The configuration has been checked.
+func (n *Node) reload(ctx context.Context, cfg config.Config) (adminapi.Reloaded, error) {
+	before := n.currentConfig()
 	changed := config.Differences(&before, &cfg)
 	waiting := slices.DeleteFunc(config.Differences(&n.cfg, &cfg), func(key string) bool {
 		section, _, _ := strings.Cut(key, ".")
-		switch { // the front ends start with a certificate or without one, and with a directory or without
-		case section == "tls" && (n.certificate == nil || cfg.TLS.Cert == ""),
-			section == "ldap" && (n.ldap.Load() == nil || cfg.LDAP.URL == ""), key == "ldap.xmpp",
-			section == "xmpp" && (n.component == nil || cfg.XMPP.Component.Server == ""):
+		// Turning TLS, LDAP or the component link on or off needs a restart.
+		switch {
+		case section == "tls" && (n.certs == nil || cfg.TLS.Cert == ""),
+			section == "ldap" && (n.sso.LDAP() == nil || cfg.LDAP.URL == ""), key == "ldap.xmpp",
+			section == "xmpp" && (n.link.Component == nil || cfg.XMPP.Component.Server == ""):
 			return false
 		}
 		return slices.Contains(reloadableKeys(), key) || slices.Contains(reloadableKeys(), section)
 	})
-	n.newest.Store(&cfg)
-	n.waiting.Store(waiting)
+
+	n.latestConfig.Store(&cfg)
+	n.needRestart.Store(waiting)
 	alarms, errAlarms := cfg.AlarmTargets()
-	err := errors.Join(errAlarms, n.web.Change(n.surroundings(cfg.HTTP, n.web.Sites())), n.changeSignOn(cfg), n.changeMail(ctx, cfg))
-	if n.certificate != nil && cfg.TLS.Cert != "" {
-		err = errors.Join(err, n.certificate.orders.change(cfg.TLS.ACME), n.certificate.change(cfg.TLS))
+	err := errors.Join(
+		errAlarms,
+		n.web.Change(n.sites.WebConfig(cfg.HTTP, n.web.Sites())),
+		n.sso.Reload(cfg),
+		n.reloadMail(ctx, cfg),
+	)
+	if n.certs != nil && cfg.TLS.Cert != "" {
+		err = errors.Join(err, n.certs.Reload(cfg.TLS))
 	}
+
 	n.mail.SetAlarms(alarms)
 	n.widget.Change(cfg.HTTP.PageTitles, widgetLimits(cfg))
 	if err != nil {
 		n.log.Error("not all of the configuration could be applied", "err", err)
 	}
-	n.noteReload("Not all of the last reload has taken effect: ", err)
+
+	n.recordReload("Not all of the last reload has taken effect: ", err)
 	n.log.Info("the configuration was read again", "changed", strings.Join(changed, " "))
 	if len(waiting) > 0 {
-		n.log.Warn(WaitingSettings(waiting))
+		n.log.Warn(adminapi.RestartNotice(waiting))
 	}
-	return Reloaded{Changed: changed, Waiting: waiting}, err
+	return adminapi.Reloaded{Changed: changed, Waiting: waiting}, err
 }
 
-// WaitingSettings says that keys have to wait for a restart.
-func WaitingSettings(keys []string) string {
-	return "These settings take effect at the next start: " + wording.List(keys) + "."
+// reloadMail applies a configuration to the mail service. Email addresses and the listener change
+// only at the next start.
+func (n *Node) reloadMail(ctx context.Context, cfg config.Config) error {
+	own, err := mailadapter.LoadConfig(cfg)
+	if err != nil {
+		return err
+	}
+	return n.mail.Change(ctx, own)
 }

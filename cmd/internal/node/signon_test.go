@@ -14,25 +14,29 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/nodetest"
 	"refdesk/gateway/account"
 	"refdesk/gateway/signon"
 	"refdesk/gateway/signon/signontest"
 )
 
-// TestTheDirectoryOfTheManual runs a node with the example in docs/sign-in.md. Only the university's name and address are the test's.
-func TestTheDirectoryOfTheManual(t *testing.T) {
+// TestDocumentedLDAPConfig runs a node with the example in docs/sign-in.md. Only the
+// university's name and address are the test's.
+func TestDocumentedLDAPConfig(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/sign-in.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, secret := signontest.StartDirectory(t), filepath.Join(t.TempDir(), "ldap.secret")
+	d := signontest.StartDirectory(t)
+	secret := filepath.Join(t.TempDir(), "ldap.secret")
 	example := regexp.MustCompile("(?s)```toml\n(\\[ldap].*?)```").FindSubmatch(page)[1]
 	cfg, err := config.Parse("example", []byte(strings.ReplaceAll(string(example), "dc=university,dc=example", signontest.Suffix)), "ldap.url="+d.URL, "ldap.ca="+d.CA)
 	if err != nil || cfg.LDAP.PasswordFile != filepath.Base(secret) {
 		t.Fatal(cfg.LDAP.PasswordFile, err)
 	}
 	cfg.LDAP.PasswordFile = secret
-	put(t, secret, []byte("the desk's\n"))
+	nodetest.WriteFile(t, secret, []byte("the desk's\n"))
 	for _, unit := range []string{"people", "groups", "services"} {
 		d.Add("ou="+unit+","+signontest.Suffix, "objectClass", "organizationalUnit", "ou", unit)
 	}
@@ -45,35 +49,35 @@ func TestTheDirectoryOfTheManual(t *testing.T) {
 	d.Add("cn=library-desk,ou=groups,"+signontest.Suffix, "objectClass", "groupOfNames", "cn", "library-desk", "member", person("maya"))
 	rosa := person("rosa")
 
-	newest(t, cfg, func(ctx context.Context, n *Node, cfg config.Config) {
+	withLatestLevel(t, cfg, func(ctx context.Context, n *Node, cfg config.Config) {
 		status := func(want string) {
 			t.Helper()
-			s, err := n.status(ctx, struct{}{})
+			s, err := n.monitor.Status(ctx)
 			got := strings.Join(s.Problems, "\n")
-			if err != nil || !strings.Contains(got, want) || want == "" && strings.Contains(got, "directory") {
+			if err != nil || !strings.Contains(got, want) || (want == "" && strings.Contains(got, "directory")) {
 				t.Errorf("the status says %q, want %q; %v", got, want, err)
 			}
 		}
 		signIn := func(name string, want error) {
 			t.Helper()
-			if got, err := n.directoryGate().SignIn(ctx, name+"@u.example", "theirs", ""); !errors.Is(err, want) || (got == name) != (want == nil) {
+			if got, err := n.sso.Gate().SignIn(ctx, name+"@u.example", "theirs", ""); !errors.Is(err, want) || (got == name) != (want == nil) {
 				t.Errorf("%s signs in: %q, %v, want %v", name, got, err, want)
 			}
 		}
 		signIn("maya", nil)
 		status("")
 
-		if _, err := n.store.Do(ctx, desk.Request{Actor: n.actor(), Command: &desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}}); err != nil {
+		if _, err := n.store.Do(ctx, desk.Request{Actor: n.store.Actor(), Command: &desk.SetStaff{Staff: desk.Staff{Account: "rosa", Name: "Rosa", PublicName: "Rosa", Role: desk.RoleAdmin}}}); err != nil {
 			t.Fatal(err)
 		}
 		d.AddMember("cn=library-desk,ou=groups,"+signontest.Suffix, rosa)
-		if err := (&signon.Sync{Gate: n.directoryGate()}).RunOnce(ctx); err != nil {
+		if err := (&signon.Sync{Gate: n.sso.Gate()}).RunOnce(ctx); err != nil {
 			t.Fatal(err)
 		}
 		status("has an account of their name already: rosa.")
 		signIn("rosa", account.ErrTaken)
 		var outcome string
-		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "opens the account rosa") {
+		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "opens the account rosa") {
 			t.Errorf("confirmed: %q, %v", outcome, err)
 		}
 		signIn("rosa", nil)
@@ -84,10 +88,10 @@ func TestTheDirectoryOfTheManual(t *testing.T) {
 		}
 		status("ldap.password_file can’t be read")
 		signIn("maya", account.ErrNoAnswer)
-		put(t, secret, []byte("an old one"))
+		nodetest.WriteFile(t, secret, []byte("an old one"))
 		status("refuses the desk’s own password")
 		signIn("maya", account.ErrNoAnswer)
-		put(t, secret, []byte("the desk's"))
+		nodetest.WriteFile(t, secret, []byte("the desk's"))
 		status("")
 		d.Stop()
 		signIn("maya", account.ErrNoAnswer)

@@ -26,15 +26,15 @@ var doors = map[string]string{
 
 // noDeeds names the files that make a command although another door or gateway/manage does, and says why that is no second way to do a deed.
 var noDeeds = map[string]string{
-	"cmd/internal/node/configuration_desk.go SetSetting": "a node passes on what has changed in its file, which was checked when it was read",
-	"cmd/internal/node/sites.go ChangeSites":             "likewise",
-	"cmd/internal/node/faqs.go SetFAQ":                   "what a new desk and the demo begin with; no command leads here",
-	"cmd/internal/node/faqs.go SetCanned":                "likewise",
-	"cmd/internal/node/admin_staff.go SetWebPassword":    "likewise",
-	"cmd/internal/node/export.go NoteAccess":             "each door notes what it has shown",
-	"cmd/internal/node/patrons.go NoteAccess":            "likewise",
-	"cmd/refdesk/rota.go SetRota":                        "it carries the shifts to the node, which gives them to Manager.SetRota",
-	"gateway/web/staff/admin/figures_feed.go SetSetting": "a secret that only its page makes",
+	"cmd/internal/node/configsync/configsync.go SetSetting": "a node passes on what has changed in its file, which was checked when it was read",
+	"cmd/internal/node/configsync/sites.go ChangeSites":     "likewise",
+	"cmd/internal/node/adminapi/faqs.go SetFAQ":             "what a new desk and the demo begin with; no command leads here",
+	"cmd/internal/node/adminapi/faqs.go SetCanned":          "likewise",
+	"cmd/internal/node/adminapi/staff.go SetWebPassword":    "likewise",
+	"cmd/internal/node/adminapi/export.go NoteAccess":       "each door notes what it has shown",
+	"cmd/internal/node/adminapi/patrons.go NoteAccess":      "likewise",
+	"cmd/refdesk/rota.go SetRota":                           "it carries the shifts to the node, which gives them to Manager.SetRota",
+	"gateway/web/staff/admin/figures_feed.go SetSetting":    "a secret that only its page makes",
 }
 
 // commandsMade returns the files that make each command of the log, among those that are a door's.

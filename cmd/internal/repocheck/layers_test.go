@@ -50,7 +50,7 @@ const (
 
 // testOnly names the packages that only tests import.
 func testOnly() []string {
-	return []string{"cluster/desk/desktest", "cluster/testenv", "cluster/sim", "gateway/signon/signontest", "gateway/web/webtest", "gateway/xmpp/xmpptest", "bridge/mailtest"}
+	return []string{"cluster/desk/desktest", "cluster/testenv", "cluster/sim", "gateway/signon/signontest", "gateway/web/webtest", "gateway/xmpp/xmpptest", "bridge/mailtest", "cmd/internal/node/nodetest"}
 }
 
 func layerOf(path string) int {
@@ -86,8 +86,10 @@ func reason(from, to string, inTest bool) string {
 		return fmt.Sprintf("both lie in layer %d, in different folders", lf)
 	case top(from) != "cmd" && top(from) != "cluster" && top(to) != top(from) && lt > domain:
 		return "front ends import the domain, its hours and files, the machine, and packages of their own folder only"
-	case top(from) == "cmd" && from != "cmd/internal/node" && lt > domain+1 && lt <= frontEnds:
-		return "only cmd/internal/node wires"
+	case strings.HasPrefix(from, nodeFolder) && to+"/" == nodeFolder:
+		return "the parts of a node declare their own dependencies"
+	case top(from) == "cmd" && !strings.HasPrefix(from+"/", nodeFolder) && lt > domain+1 && lt <= frontEnds:
+		return "only cmd/internal/node and its subpackages may import it"
 	}
 	return ""
 }
@@ -140,6 +142,8 @@ func TestReason(t *testing.T) {
 		{"cluster", "cluster/store", false, true},
 		{"cluster", "gateway", false, false},
 		{"cmd/internal/node", "gateway/xmpp/c2s", false, true},
+		{"cmd/internal/node/health", "cluster", false, true},
+		{"cmd/internal/node/health", "cmd/internal/node", false, false},
 		{"cmd/internal/config", "gateway/xmpp/c2s", false, false},
 		{"cmd/internal/config", "cluster/desk", false, true},
 		{"cmd/refdesk", "cluster", false, false},

@@ -42,7 +42,7 @@ func TestPagesAreFound(t *testing.T) {
 // TestReloadableSettings holds the table in docs/settings.md against the keys that a running node takes over.
 func TestReloadableSettings(t *testing.T) {
 	var want, got []string
-	list := between(t, "cmd/internal/node/configuration.go", "func reloadableKeys()", "\n}")
+	list := between(t, "cmd/internal/node/reload.go", "func reloadableKeys()", "\n}")
 	for _, m := range regexp.MustCompile(`"(.+?)"`).FindAllStringSubmatch(list, -1) {
 		want = append(want, m[1])
 	}

@@ -15,7 +15,7 @@ const nodeFolder = "cmd/internal/node/"
 
 // problemReaders are the files that show what needs a person.
 var problemReaders = []string{
-	"cmd/refdesk/status.go", nodeFolder + "status.go", nodeFolder + "metrics.go", nodeFolder + "watch.go",
+	"cmd/refdesk/status.go", nodeFolder + "health/status.go", nodeFolder + "health/metrics.go", nodeFolder + "health/alerts.go",
 	"gateway/web/staff/admin/nodes.go", "gateway/web/staff/admin/setup.go",
 }
 
@@ -48,7 +48,7 @@ func TestEachProblemIsOnTheList(t *testing.T) {
 			if !ok {
 				continue
 			}
-			if listsProblems(fn) && fn.Name.Name != "note" { // which picks the news from the list
+			if listsProblems(fn) && fn.Name.Name != "observe" { // it only filters the list
 				finders[fn.Name.Name] = true
 			}
 			for _, name := range calledIn(fn) {
@@ -59,19 +59,19 @@ func TestEachProblemIsOnTheList(t *testing.T) {
 	if len(finders) < 10 {
 		t.Fatalf("only %d functions list problems: the test looks in the wrong place", len(finders))
 	}
-	doors := map[string]string{"problems": "status", "ownProblems": "toldProblems"}
+	doors := map[string]string{"problems": "Status", "localProblems": "LocalReport"}
 	for name := range finders {
 		if len(callers[name]) == 0 {
-			t.Errorf("nobody asks %s; call it from Node.problems or Node.ownProblems", name)
+			t.Errorf("nobody asks %s; call it from Monitor.problems or Monitor.localProblems", name)
 		}
 		for _, by := range callers[name] {
 			if !finders[by] && doors[name] != by {
-				t.Errorf("%s asks %s itself; read the list in Node.status instead", by, name)
+				t.Errorf("%s asks %s itself; read the list in Monitor.Status instead", by, name)
 			}
 		}
 	}
-	if got := slices.Compact(callers["NodesAlarm"]); !slices.Equal(got, []string{"watchNodes", "watchProblems"}) {
-		t.Errorf("%q raise alarms; put the problem on the list, with a head", got)
+	if got := slices.Compact(callers["NodesAlarm"]); !slices.Equal(got, []string{"CheckQuorum", "RunAlerts"}) {
+		t.Errorf("%q raise alarms; put the problem on the list, with a title", got)
 	}
 }
 
@@ -91,10 +91,10 @@ func TestReadersJudgeNothing(t *testing.T) {
 			case *ast.CompositeLit:
 				wrong = n.Type != nil && types.ExprString(n.Type) == "problem"
 			case *ast.CallExpr:
-				wrong = types.ExprString(n.Fun) == "append" && slices.Contains([]string{"r.Problems", "s.Problems", "r.list", "s.list"}, types.ExprString(n.Args[0]))
+				wrong = types.ExprString(n.Fun) == "append" && slices.Contains([]string{"r.Problems", "s.Problems", "r.details", "s.details"}, types.ExprString(n.Args[0]))
 			}
 			if wrong {
-				t.Errorf("%s: a problem is judged here; put it on the list in %sproblems.go", f.set.Position(n.Pos()), nodeFolder)
+				t.Errorf("%s: a problem is judged here; put it on the list in %shealth/problems.go", f.set.Position(n.Pos()), nodeFolder)
 			}
 		}
 	}

@@ -78,7 +78,7 @@ func ways() []way {
 			{"cmd/refdesk", "runSettings", "-", "`refdesk settings NAME VALUE` reads the words."},
 			{"cluster/desk", "SettingNamed SettingInfo.Parse", "", "The table of settings has the name, and the bounds of its value."},
 			{"cmd/refdesk", "invocation.call", "", "The request goes over the admin socket (`cmd/internal/ctl`) to the node on this machine."},
-			{"cmd/internal/node", "Node.setSetting", "Setting", "The node hands it on."},
+			{"cmd/internal/node/adminapi", "Server.setSetting", "Setting", "The node hands it on."},
 			{"gateway/web/staff/admin", "Pages.SetSetting Pages.setSetting", "-", "Or it comes from a page: the form of any setting arrives here."},
 			{"gateway/manage", "Manager.SetSetting", "SetSetting", "Both doors call this deed, which checks the value and commits `SetSetting`."},
 			{"cluster/desk", "SetSetting.apply", "SetSetting", "The desk checks the right, stores the value, notes it in the audit log, and emits `SettingChanged`."},

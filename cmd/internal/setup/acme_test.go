@@ -26,7 +26,9 @@ import (
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/peers"
 )
 
 // serveNames answers questions for names on loopback, over TCP: all lead to this machine, but none that holds "wrong".
@@ -100,7 +102,7 @@ func startAuthority(t *testing.T, http, https string, accounts map[string]string
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, err := node.NewAuthority("An authority", time.Now())
+	a, err := clusterca.NewAuthority("An authority", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -215,7 +217,7 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 	rewrite("[http]\n", "[http]\ntls_listen = \""+https+"\"\n")
 	cfg, stop := serve(t, file)
 	until(t, "the trouble is told", func() error {
-		var s node.StatusResult
+		var s health.Status
 		err := ctl.Call(t.Context(), cfg.Desk.Dir, "status", nil, &s)
 		if all := strings.Join(s.Problems, "\n"); err == nil && !strings.Contains(all, "signed no certificate because of staff.wrong.test") {
 			err = fmt.Errorf("the problems are %q", all)
@@ -232,7 +234,7 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 	all := []string{"desk.test", "staff.desk.test", "files.desk.test", "library.test"}
 	until(t, "the web has a certificate", signed(https, all...))
 	until(t, "nothing is in the way", func() error {
-		var s node.StatusResult
+		var s health.Status
 		err := ctl.Call(t.Context(), cfg.Desk.Dir, "status", nil, &s)
 		if err == nil && len(s.Problems) > 0 {
 			err = fmt.Errorf("the problems are %q", s.Problems)
@@ -240,7 +242,7 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 		return err
 	})
 
-	var token node.TokenResult
+	var token peers.TokenResult
 	if err := ctl.Call(t.Context(), cfg.Desk.Dir, "join token", nil, &token); err != nil {
 		t.Fatal(err)
 	}
@@ -275,7 +277,7 @@ func TestAuthorityWithAccounts(t *testing.T) {
 	}
 	cfg, stop := serve(t, file)
 	until(t, "it asks for the account", func() error {
-		var s node.StatusResult
+		var s health.Status
 		err := ctl.Call(t.Context(), cfg.Desk.Dir, "status", nil, &s)
 		if all := strings.Join(s.Problems, "\n"); err == nil && !strings.Contains(all, "Write tls.acme.eab_key_id") {
 			err = fmt.Errorf("the problems are %q", all)

@@ -21,6 +21,10 @@ import (
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/keyring"
 )
 
 // InitOptions are the options of `refdesk init`.
@@ -117,24 +121,24 @@ func (o InitOptions) config() (config.Config, []byte, error) {
 }
 
 // write creates the files in the directory.
-func (o InitOptions) write(dir string, cfg config.Config, text []byte) (node.Pair, error) {
-	a, err := node.NewAuthority(o.Name+" desk", time.Now())
+func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterca.Pair, error) {
+	a, err := clusterca.NewAuthority(o.Name+" desk", time.Now())
 	if err != nil {
-		return node.Pair{}, err
+		return clusterca.Pair{}, err
 	}
 	pair, err := a.Node(o.ID, time.Now())
 	if err != nil {
-		return node.Pair{}, err
+		return clusterca.Pair{}, err
 	}
 	if err := os.MkdirAll(filepath.Join(dir, dataDir), 0o700); err != nil {
-		return node.Pair{}, fmt.Errorf("make directory: %w; choose another", err)
+		return clusterca.Pair{}, fmt.Errorf("make directory: %w; choose another", err)
 	}
 	key := make([]byte, 32)
 	rand.Read(key) // never fails
 	authority, err := saveCertificates(dir, a, cfg)
 	return authority, errors.Join(
 		err,
-		save(filepath.Join(dir, dataDir, node.KeyFile), key, 0o600),
+		save(filepath.Join(dir, dataDir, keyring.File), key, 0o600),
 		save(filepath.Join(dir, keyFile), pair.Key, 0o600),
 		save(filepath.Join(dir, certFile), pair.Cert, 0o644),
 		save(filepath.Join(dir, configFile), text, 0o600),
@@ -142,14 +146,14 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (node.Pai
 }
 
 // saveCertificates writes an authority's certificate, and one that it signs for web and XMPP. It returns the authority as it is stored.
-func saveCertificates(dir string, a *node.Authority, cfg config.Config) (node.Pair, error) {
+func saveCertificates(dir string, a *clusterca.Authority, cfg config.Config) (clusterca.Pair, error) {
 	authority, err := a.Pair()
 	if err != nil {
-		return node.Pair{}, err
+		return clusterca.Pair{}, err
 	}
-	server, err := a.Server(node.ServerHosts(cfg, ""), time.Now())
+	server, err := a.Server(clusterca.ServerHosts(cfg, ""), time.Now())
 	if err != nil {
-		return node.Pair{}, err
+		return clusterca.Pair{}, err
 	}
 	return authority, cmp.Or(
 		save(filepath.Join(dir, caFile), authority.Cert, 0o644),
@@ -159,7 +163,7 @@ func saveCertificates(dir string, a *node.Authority, cfg config.Config) (node.Pa
 }
 
 // seed runs the new desk for a moment, on ports that nobody knows, and stores its authority and its administrator there.
-func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, authority node.Pair) (link string, err error) {
+func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, authority clusterca.Pair) (link string, err error) {
 	cfg = cfg.Clone()
 	cfg.Desk.Dir = filepath.Join(dir, dataDir)
 	cfg.HTTP.Listen, cfg.HTTP.TLSListen, cfg.HTTP.MetricsListen, cfg.XMPP.Listen, cfg.XMPP.TLSListen = "127.0.0.1:0", "", "", "", ""
@@ -185,8 +189,8 @@ func NewDesk() []desk.Setting {
 }
 
 // addAdmin creates the first administrator, and returns their one-time link.
-func (o InitOptions) addAdmin(ctx context.Context, dir string, authority node.Pair) (string, error) {
-	if err := node.WaitReady(ctx, dir); err != nil {
+func (o InitOptions) addAdmin(ctx context.Context, dir string, authority clusterca.Pair) (string, error) {
+	if err := health.WaitReady(ctx, dir); err != nil {
 		return "", err
 	}
 	if err := ctl.Call(ctx, dir, "authority set", authority, nil); err != nil {
@@ -202,11 +206,11 @@ func (o InitOptions) addAdmin(ctx context.Context, dir string, authority node.Pa
 			return "", fmt.Errorf("canned reply %s: %w", canned.Name, err)
 		}
 	}
-	who := node.StaffArgs{Account: o.Admin, Name: o.Person, Role: "admin", Email: o.Email, Departments: []string{}, NoDevice: true}
+	who := adminapi.StaffArgs{Account: o.Admin, Name: o.Person, Role: "admin", Email: o.Email, Departments: []string{}, NoDevice: true}
 	if err := ctl.Call(ctx, dir, "staff add", who, nil); err != nil {
 		return "", fmt.Errorf("the account %q: %w", o.Admin, err)
 	}
-	var r node.InviteResult
-	err := ctl.Call(ctx, dir, "staff invite", node.InviteArgs{Account: o.Admin}, &r)
+	var r adminapi.InviteResult
+	err := ctl.Call(ctx, dir, "staff invite", adminapi.InviteArgs{Account: o.Admin}, &r)
 	return r.Link, err
 }

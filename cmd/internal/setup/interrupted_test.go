@@ -12,7 +12,7 @@ import (
 
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/peers"
 )
 
 // A machine whose joining ends at any step, as a kill would end it, goes on with the same words. The desk doesn't wait for it
@@ -25,7 +25,7 @@ func TestInterruptedJoin(t *testing.T) {
 		t.Fatal(err)
 	}
 	cfg, _ := serve(t, file)
-	order := func() (r node.TokenResult) {
+	order := func() (r peers.TokenResult) {
 		t.Helper()
 		if err := ctl.Call(t.Context(), cfg.Desk.Dir, "join token", nil, &r); err != nil {
 			t.Fatal(err)
@@ -81,7 +81,7 @@ func TestJoinGoesOnAfterAMistake(t *testing.T) {
 		t.Fatal(err)
 	}
 	cfg, _ := serve(t, file)
-	var token node.TokenResult
+	var token peers.TokenResult
 	if err := ctl.Call(t.Context(), cfg.Desk.Dir, "join token", nil, &token); err != nil {
 		t.Fatal(err)
 	}

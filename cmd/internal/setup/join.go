@@ -18,6 +18,10 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/datadir"
+	"refdesk/cmd/internal/node/keyring"
+	"refdesk/cmd/internal/node/peers"
+	"refdesk/cmd/internal/node/preflight"
 )
 
 // JoinOptions are the options of `refdesk join`.
@@ -48,7 +52,7 @@ type Joined struct {
 // Join makes this machine a node of a running desk: it gets its certificate and the desk's key, catches up, and is ready to serve. It votes
 // as soon as it serves. Broken off at any point it is done again with the same words, and goes on.
 func Join(ctx context.Context, o JoinOptions) (r Joined, err error) {
-	token, err := node.ParseToken(o.Token)
+	token, err := peers.ParseToken(o.Token)
 	if err != nil {
 		return r, err
 	}
@@ -61,7 +65,7 @@ func Join(ctx context.Context, o JoinOptions) (r Joined, err error) {
 	if _, err := o.config(""); err != nil {
 		return r, err
 	}
-	if err := node.CheckFree(ctx, filepath.Join(dir, dataDir), o.Cluster); err != nil {
+	if err := preflight.Available(ctx, filepath.Join(dir, dataDir), o.Cluster); err != nil {
 		return r, err
 	}
 	defer func() {
@@ -76,7 +80,7 @@ func Join(ctx context.Context, o JoinOptions) (r Joined, err error) {
 	}
 	if _, err := os.Stat(r.File); errors.Is(err, fs.ErrNotExist) {
 		if err := o.request(ctx, dir, token); err != nil {
-			if !resumed && errors.Is(err, node.ErrJoinRefused) {
+			if !resumed && errors.Is(err, peers.ErrJoinRefused) {
 				err = errors.Join(err, forget(dir)) // the next attempt may use another id
 			}
 			return r, err
@@ -118,7 +122,7 @@ func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int,
 	if why := context.Cause(ctx); err != nil && why != nil {
 		err = why
 	}
-	if errors.Is(err, node.ErrLeft) {
+	if errors.Is(err, peers.ErrLeft) {
 		err = fmt.Errorf("%s was taken out of the desk, and an id never comes back; join with a new token, another --id and another directory", o.ID)
 	}
 	return nodes, err
@@ -170,12 +174,12 @@ func (o JoinOptions) peerAddress() string {
 }
 
 // request asks the desk to admit this machine, and stores what it gets. The configuration comes last: with it the directory is whole.
-func (o JoinOptions) request(ctx context.Context, dir string, token node.Token) error {
+func (o JoinOptions) request(ctx context.Context, dir string, token peers.Token) error {
 	key, err := os.ReadFile(filepath.Join(dir, keyFile))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("read the node's key: %w", err)
 	}
-	csr, key, err := node.NewJoinRequest(o.ID, key)
+	csr, key, err := peers.NewJoinRequest(o.ID, key)
 	if err != nil {
 		return err
 	}
@@ -188,7 +192,7 @@ func (o JoinOptions) request(ctx context.Context, dir string, token node.Token) 
 	if err := o.step(ctx, "ask the desk"); err != nil {
 		return err
 	}
-	q := node.JoinRequest{Secret: token.Secret, Node: o.ID, Address: o.peerAddress(), URL: o.URL, CSR: csr, Level: desk.Level}
+	q := peers.JoinRequest{Secret: token.Secret, Node: o.ID, Address: o.peerAddress(), URL: o.URL, CSR: csr, Level: desk.Level}
 	reply, err := o.requestAny(ctx, token, q)
 	if err != nil {
 		return err
@@ -200,7 +204,7 @@ func (o JoinOptions) request(ctx context.Context, dir string, token node.Token) 
 	if err := o.step(ctx, "note the desk's nodes"); err != nil {
 		return err
 	}
-	if err := node.WriteJoined(filepath.Join(dir, dataDir), reply.Members); err != nil {
+	if err := datadir.WriteJoined(filepath.Join(dir, dataDir), reply.Members); err != nil {
 		return err
 	}
 	for _, f := range []struct {
@@ -208,7 +212,7 @@ func (o JoinOptions) request(ctx context.Context, dir string, token node.Token) 
 		data []byte
 		mode fs.FileMode
 	}{
-		{filepath.Join(dataDir, node.KeyFile), reply.DeskKey, 0o600},
+		{filepath.Join(dataDir, keyring.File), reply.DeskKey, 0o600},
 		{caFile, reply.CA, 0o644},
 		{certFile, reply.Cert, 0o644},
 		{serverCertFile, reply.Server, 0o644},
@@ -225,17 +229,17 @@ func (o JoinOptions) request(ctx context.Context, dir string, token node.Token) 
 }
 
 // requestAny asks one node after another until one answers.
-func (o JoinOptions) requestAny(ctx context.Context, token node.Token, q node.JoinRequest) (node.JoinReply, error) {
+func (o JoinOptions) requestAny(ctx context.Context, token peers.Token, q peers.JoinRequest) (peers.JoinReply, error) {
 	var last error
 	for _, addr := range token.Addresses {
 		fmt.Fprintf(o.Tell, "Asking the desk at %s …\n", addr)
-		reply, err := node.AskToJoin(ctx, addr, token.Fingerprint, q)
-		if err == nil || errors.Is(err, node.ErrJoinRefused) {
+		reply, err := peers.AskToJoin(ctx, addr, token.Fingerprint, q)
+		if err == nil || errors.Is(err, peers.ErrJoinRefused) {
 			return reply, err
 		}
 		last = fmt.Errorf("%s: %w", addr, err)
 	}
-	return node.JoinReply{}, fmt.Errorf("no node of the desk could be asked: %w; open the port between the machines, or make a new token on a node that is up", last)
+	return peers.JoinReply{}, fmt.Errorf("no node of the desk could be asked: %w; open the port between the machines, or make a new token on a node that is up", last)
 }
 
 // config returns the configuration file of the new node: what all nodes share, and its own addresses.

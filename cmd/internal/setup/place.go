@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/keyring"
 )
 
 // ServiceDir is the directory of the node that runs as a service of this machine.
@@ -16,7 +16,7 @@ const ServiceDir = "/var/lib/refdesk"
 
 // DataDir returns the default data directory: ./data if a desk lies there, otherwise the service's.
 func DataDir() string {
-	if exists(dataDir, node.KeyFile) {
+	if exists(dataDir, keyring.File) {
 		return dataDir
 	}
 	return filepath.Join(ServiceDir, dataDir)
@@ -25,7 +25,7 @@ func DataDir() string {
 // DataIn returns the data directory in a directory that Init or Join has made, or that of a demo's first node. Any other directory is taken as it is.
 func DataIn(dir string) string {
 	for _, below := range []string{filepath.Join("n0", dataDir), "", dataDir} { // a demo has the key beside its nodes, too
-		if exists(dir, below, node.KeyFile) {
+		if exists(dir, below, keyring.File) {
 			return filepath.Join(dir, below)
 		}
 	}

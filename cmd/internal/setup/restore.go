@@ -13,7 +13,9 @@ import (
 	"slices"
 
 	"refdesk/cmd/internal/config"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/backups"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/jobs"
 )
 
 // RestoreOptions are the options of `refdesk restore`.
@@ -27,7 +29,7 @@ type RestoreOptions struct {
 
 // Restored is the result of Restore.
 type Restored struct {
-	node.RestoreResult
+	backups.RestoreResult
 	File    string // configuration of the new desk's only node; "" if the backup holds none and there is none
 	Written bool   // false: it was there
 }
@@ -41,7 +43,7 @@ func ConfigFor(dir string) string {
 }
 
 // Restore creates a new desk from a backup, and its configuration unless there is one. Interrupted, it is done again.
-func Restore(ctx context.Context, o RestoreOptions, tell node.Progress) (Restored, error) {
+func Restore(ctx context.Context, o RestoreOptions, tell jobs.Progress) (Restored, error) {
 	var r Restored
 	dir, err := filepath.Abs(o.Dir)
 	if err != nil {
@@ -51,7 +53,7 @@ func Restore(ctx context.Context, o RestoreOptions, tell node.Progress) (Restore
 	if o.File, err = filepath.Abs(o.File); err != nil {
 		return r, fmt.Errorf("configuration %s: %w", o.File, err)
 	}
-	r.RestoreResult, err = node.Restore(ctx, o.Backup, dir, o.Key, func(a *node.Authority, text string) error {
+	r.RestoreResult, err = backups.Restore(ctx, o.Backup, dir, o.Key, func(a *clusterca.Authority, text string) error {
 		_, err := os.Stat(o.File)
 		switch {
 		case err == nil:
@@ -84,7 +86,7 @@ func (o RestoreOptions) settings() []string {
 
 // configure writes the configuration and, beside it, the certificate of the services that it names and of the authority that signed it: once
 // the desk has another authority, that file alone shows where the certificate comes from.
-func (o RestoreOptions) configure(dir string, a *node.Authority, text string) error {
+func (o RestoreOptions) configure(dir string, a *clusterca.Authority, text string) error {
 	place := filepath.Dir(o.File)
 	within, err := filepath.Rel(place, dir)
 	if err != nil {

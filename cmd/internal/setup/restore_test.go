@@ -17,7 +17,10 @@ import (
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/backups"
+	"refdesk/cmd/internal/node/keyring"
+	"refdesk/cmd/internal/node/peers"
 )
 
 func quiet(string, int64, int64) {}
@@ -37,13 +40,13 @@ func TestARestoredDeskGrows(t *testing.T) {
 	}
 	old, stop := serve(t, file)
 	saved := filepath.Join(t.TempDir(), "saved")
-	if _, err := node.Backup(t.Context(), old.Desk.Dir, saved, "", quiet); err != nil {
+	if _, err := backups.Create(t.Context(), old.Desk.Dir, saved, "", quiet); err != nil {
 		t.Fatal(err)
 	}
 	before := authorityOf(t, old.Desk.Dir)
 	stop()
 
-	key := filepath.Join(old.Desk.Dir, node.KeyFile)
+	key := filepath.Join(old.Desk.Dir, keyring.File)
 	for name, prepare := range map[string]func(dir string) error{
 		"with a configuration of its own": func(string) error { return nil },
 		"with the old one and its certificates": func(dir string) error {
@@ -76,7 +79,7 @@ func TestARestoredDeskGrows(t *testing.T) {
 			if after == before {
 				t.Error("nodes of the old desk could talk to the new one")
 			}
-			var token node.TokenResult
+			var token peers.TokenResult
 			if err := ctl.Call(t.Context(), cfg.Desk.Dir, "join token", nil, &token); err != nil {
 				t.Fatal(err)
 			}
@@ -92,11 +95,11 @@ func TestARestoredDeskGrows(t *testing.T) {
 // authorityOf is by what machines that join know the desk that runs on a directory.
 func authorityOf(t *testing.T, dir string) string {
 	t.Helper()
-	var r node.TokenResult
+	var r peers.TokenResult
 	if err := ctl.Call(t.Context(), dir, "join token", nil, &r); err != nil {
 		t.Fatal(err)
 	}
-	token, err := node.ParseToken(r.Token)
+	token, err := peers.ParseToken(r.Token)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -120,12 +123,12 @@ func TestRestoreIsRepeatedAfterAMistake(t *testing.T) {
 	}
 	old, stop := serve(t, file)
 	saved := filepath.Join(t.TempDir(), "saved")
-	if _, err := node.Backup(t.Context(), old.Desk.Dir, saved, "", quiet); err != nil {
+	if _, err := backups.Create(t.Context(), old.Desk.Dir, saved, "", quiet); err != nil {
 		t.Fatal(err)
 	}
 	stop()
 	dir := filepath.Join(t.TempDir(), "all in one")
-	r := RestoreOptions{Backup: saved, Dir: dir, Key: filepath.Join(old.Desk.Dir, node.KeyFile), Set: []string{"http.listen=8080"}}
+	r := RestoreOptions{Backup: saved, Dir: dir, Key: filepath.Join(old.Desk.Dir, keyring.File), Set: []string{"http.listen=8080"}}
 	if _, err := Restore(t.Context(), r, quiet); err == nil || !strings.Contains(err.Error(), "http.listen") {
 		t.Fatalf("a wrong address: %v", err)
 	}
@@ -175,7 +178,7 @@ func TestARestoredDeskThatIsOnlyTried(t *testing.T) {
 		t.Fatal(err)
 	}
 	old, stop := serve(t, file)
-	account := node.MailArgs{MailAccount: desk.MailAccount{
+	account := adminapi.MailArgs{MailAccount: desk.MailAccount{
 		ID: "help", Address: "help@library.example", Server: at, IMAP: at, TLS: "none", IMAPTLS: "none", SignIn: desk.MailApp, Client: "x", TokenURL: "http://" + at + "/token",
 	}, ClientSecret: "x"}
 	again := time.NewTicker(20 * time.Millisecond)
@@ -185,13 +188,13 @@ func TestARestoredDeskThatIsOnlyTried(t *testing.T) {
 	}
 	<-called // it does what it is to do
 	saved := filepath.Join(t.TempDir(), "saved")
-	if _, err := node.Backup(t.Context(), old.Desk.Dir, saved, "", quiet); err != nil {
+	if _, err := backups.Create(t.Context(), old.Desk.Dir, saved, "", quiet); err != nil {
 		t.Fatal(err)
 	}
 	stop()
 	calls.Store(0)
 	r, err := Restore(t.Context(), RestoreOptions{
-		Backup: saved, Dir: filepath.Join(t.TempDir(), "new", "data"), Key: filepath.Join(old.Desk.Dir, node.KeyFile), Set: []string{"mail.server="},
+		Backup: saved, Dir: filepath.Join(t.TempDir(), "new", "data"), Key: filepath.Join(old.Desk.Dir, keyring.File), Set: []string{"mail.server="},
 	}, quiet)
 	if err != nil {
 		t.Fatal(err)
@@ -200,11 +203,11 @@ func TestARestoredDeskThatIsOnlyTried(t *testing.T) {
 	if tried.Backup.Dir != "" {
 		t.Errorf("it makes backups into %s", tried.Backup.Dir)
 	}
-	var all []node.MailResult
+	var all []adminapi.MailResult
 	if err := ctl.Call(t.Context(), tried.Desk.Dir, "mail list", nil, &all); err != nil || len(all) != 1 {
 		t.Errorf("the accounts are %+v, %v", all, err)
 	}
-	if err := ctl.Call(t.Context(), tried.Desk.Dir, "mail test", node.ByID{ID: "help"}, nil); err == nil || !strings.Contains(err.Error(), "leaves its mail accounts alone") {
+	if err := ctl.Call(t.Context(), tried.Desk.Dir, "mail test", adminapi.ByID{ID: "help"}, nil); err == nil || !strings.Contains(err.Error(), "leaves its mail accounts alone") {
 		t.Errorf("a test: %v", err)
 	}
 	stop()

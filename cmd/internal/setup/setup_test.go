@@ -17,6 +17,9 @@ import (
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node"
+	"refdesk/cmd/internal/node/certs"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/peers"
 )
 
 func options(dir string) InitOptions {
@@ -112,7 +115,7 @@ func serve(t *testing.T, file string) (cfg config.Config, stop func()) {
 	t.Cleanup(stop)
 	ready, done := context.WithTimeout(ctx, testenv.Patience)
 	defer done()
-	if err := node.WaitReady(ready, cfg.Desk.Dir); err != nil {
+	if err := health.WaitReady(ready, cfg.Desk.Dir); err != nil {
 		t.Fatal(err)
 	}
 	return cfg, stop
@@ -137,12 +140,12 @@ func TestOwnCertificateIsKept(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := node.CheckCertificate(cfg); err == nil || !strings.Contains(err.Error(), "it lacks help.localhost") {
+	if _, err := certs.Check(cfg); err == nil || !strings.Contains(err.Error(), "it lacks help.localhost") {
 		t.Fatalf("before the node runs: %v", err)
 	}
 	serve(t, file)
 	until(t, "the node has a certificate", func() error {
-		_, err := node.CheckCertificate(cfg)
+		_, err := certs.Check(cfg)
 		return err
 	})
 }
@@ -156,7 +159,7 @@ func TestJoin(t *testing.T) {
 	}
 	cfg, _ := serve(t, file)
 	ctx := t.Context()
-	var token node.TokenResult
+	var token peers.TokenResult
 	if err := ctl.Call(ctx, cfg.Desk.Dir, "join token", nil, &token); err != nil {
 		t.Fatal(err)
 	}
@@ -167,7 +170,7 @@ func TestJoin(t *testing.T) {
 		change(&j)
 		return Join(ctx, j)
 	}
-	broken, err := node.ParseToken(token.Token)
+	broken, err := peers.ParseToken(token.Token)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -216,7 +219,7 @@ func TestJoin(t *testing.T) {
 		t.Errorf("another machine with the token: %v", err)
 	}
 	// An ID never comes back, so the next one is another, and who has left isn't counted.
-	if err := ctl.Call(ctx, cfg.Desk.Dir, "leave", node.LeaveArgs{Node: "n1"}, nil); err != nil {
+	if err := ctl.Call(ctx, cfg.Desk.Dir, "leave", peers.LeaveArgs{Node: "n1"}, nil); err != nil {
 		t.Fatal(err)
 	}
 	if err := ctl.Call(ctx, cfg.Desk.Dir, "join token", nil, &token); err != nil || token.Next != "n2" {

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package adminapi implements the commands of the admin socket, and the client side of those that
+// take several requests. Package ctl is the transport.
+//
+// The argument and result types are the wire format. The CLI and the node may run different
+// releases, so JSON field names must not change.
+package adminapi
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"refdesk/bridge"
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/backups"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/configsync"
+	"refdesk/cmd/internal/node/deskurl"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/jobs"
+	"refdesk/cmd/internal/node/mailadapter"
+	"refdesk/cmd/internal/node/message"
+	"refdesk/cmd/internal/node/peers"
+	"refdesk/cmd/internal/node/rekey"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/cmd/internal/node/verify"
+	"refdesk/cmd/internal/node/xmpplink"
+	"refdesk/gateway/directory"
+	"refdesk/gateway/manage"
+	"refdesk/gateway/web"
+	"refdesk/gateway/xmpp/component"
+)
+
+// Server implements the commands of the admin socket. All exported fields must be set.
+type Server struct {
+	Store       *replica.Store
+	Config      config.Config // as of startup
+	BuiltinXMPP bool          // the node accepts XMPP client connections itself
+	Web         *web.Server
+	Mail        *bridge.Bridge
+	Directory   *directory.Directory
+	Link        *xmpplink.Link
+	Sites       *configsync.Sites
+	Monitor     *health.Monitor
+	Backups     *backups.Scheduler
+	Verifier    *verify.Verifier
+	Rotator     *rekey.Rotator
+	CA          *clusterca.Keeper
+	Peers       *peers.Service
+	Reload      func(context.Context) (Reloaded, error)
+
+	jobs    jobs.Registry
+	uploads uploadSet
+}
+
+// Close cancels the running jobs and waits for them.
+func (s *Server) Close() { s.jobs.Close() }
+
+// Handlers returns the table of admin commands.
+func (s *Server) Handlers() map[string]ctl.Handler {
+	return map[string]ctl.Handler{
+		"status":           withoutArgs(s.Monitor.StatusWithMailQueue),
+		"reload":           withoutArgs(s.Reload),
+		"backup":           handle(s.startBackup),
+		"backup made":      handle(s.recordExternalBackup),
+		"audit":            handle(s.readAudit),
+		"verify":           asJob(s, s.Verifier.Verify),
+		"erase":            handle(s.startErasure),
+		"erase count":      asJob(s, s.countErasure),
+		"erase list":       view(s, listErasures),
+		"job":              handle(s.jobs.Poll),
+		"join token":       withoutArgs(s.Peers.NewToken),
+		"share files":      asJob(s, s.Peers.ShareFiles),
+		"leave":            handle(s.Peers.Remove),
+		"authority set":    handle(s.CA.Set),
+		"key change":       withoutArgs(s.Rotator.Start),
+		"key change state": handle(s.Rotator.State),
+		"department add":   viaManager(s, manage.Manager.AddDepartment),
+		"department set":   handle(s.setDepartment),
+		"department get":   viaManager(s, manage.Manager.Department),
+		"department list":  view(s, listDepartments),
+		"library set":      viaManager(s, manage.Manager.SetLibrary),
+		"library list":     handle(s.listLibraries),
+		"library unowned":  handle(s.listUnowned),
+		"library adopt":    viaManager(s, manage.Manager.Adopt),
+		"library plan":     handle(s.planRemoval),
+		"library remove":   handle(s.removeLibrary),
+		"rota get":         handle(s.getRota),
+		"rota set":         handle(s.setRota),
+		"rota try":         view(s, tryRota),
+		"setting set":      handle(s.setSetting),
+		"setting get":      view(s, getSetting),
+		"faq add":          handle(s.addFAQ),
+		"faq list":         handle(s.listFAQs),
+		"faq picture":      handle(s.faqPicture),
+		"upload":           handle(s.receiveChunk),
+		"import":           asJob(s, s.importFile),
+		"import undo":      asJob(s, s.undoImport),
+		"patrons list":     handle(s.listPatrons),
+		"patrons remove":   asJob(s, s.removePatron),
+		"patrons clear":    handle(s.clearPatrons),
+
+		"canned list":     handle(s.listCanned),
+		"canned set":      handle(s.setCanned),
+		"export library":  handle(s.exportLibrary),
+		"export person":   handle(s.exportPerson),
+		"mail list":       view(s, s.listMail),
+		"mail add":        handle(s.addMail),
+		"mail set":        handle(s.setMail),
+		"mail remove":     handle(s.removeMail),
+		"mail test":       handle(s.testMail),
+		"mail code":       handle(s.beginMailSignIn),
+		"mail signed in":  handle(s.finishMailSignIn),
+		"mail pasted":     handle(s.finishMailPasted),
+		"mail view":       handle(s.viewMailbox),
+		"mail confirm":    handle(s.confirmMailbox),
+		"mail skipped":    handle(s.decideSkippedMail),
+		"webhook list":    view(s, listWebhooks),
+		"webhook add":     handle(s.addWebhook),
+		"webhook test":    handle(s.testWebhook),
+		"webhook remove":  handle(s.removeWebhook),
+		"staff add":       handle(s.addStaff),
+		"staff set":       handle(s.setStaff),
+		"staff invite":    handle(s.invite),
+		"staff list":      view(s, s.listStaff),
+		"staff namesakes": handle(s.listNamesakes),
+		"staff decide":    handle(s.decideNamesake),
+		"staff disable":   handle(s.disableStaff),
+		"staff device":    handle(s.device),
+		"staff address":   handle(s.staffAddress),
+		"library link":    withoutArgs(s.componentStatus),
+		"staff password":  handle(s.setPassword),
+	}
+}
+
+// handle adapts f to a ctl.Handler. It decodes the arguments, sets the timeout and translates
+// errors.
+func handle[A, R any](f func(ctx context.Context, args A) (R, error)) ctl.Handler {
+	return func(ctx context.Context, raw json.RawMessage) (any, error) {
+		var args A
+		if len(raw) > 0 {
+			if err := json.Unmarshal(raw, &args); err != nil {
+				return nil, &ctl.Error{
+					Code: "invalid",
+					Text: "the arguments don't have the form that this node knows; use the program of its version",
+				}
+			}
+		}
+
+		ctx, cancel := context.WithTimeout(ctx, replica.AdminTimeout)
+		defer cancel()
+
+		r, err := f(ctx, args)
+		if err != nil {
+			return nil, message.Explain(err)
+		}
+		return r, nil
+	}
+}
+
+// withoutArgs is like handle, for a command that takes no arguments.
+func withoutArgs[R any](f func(context.Context) (R, error)) ctl.Handler {
+	return handle(func(ctx context.Context, _ struct{}) (R, error) { return f(ctx) })
+}
+
+func (s *Server) componentStatus(context.Context) (component.Status, error) {
+	return s.Link.Status(), nil
+}
+
+// viaManager returns a handler that passes its arguments straight to a method of manage.Manager.
+func viaManager[A, R any](s *Server, method func(manage.Manager, context.Context, A) (R, error)) ctl.Handler {
+	return handle(func(ctx context.Context, args A) (R, error) { return method(s.manager(), ctx, args) })
+}
+
+// asJob returns a handler that starts f as a background job.
+func asJob[A, R any](s *Server, f func(context.Context, A, jobs.Reporter) (R, error)) ctl.Handler {
+	return handle(func(_ context.Context, args A) (jobs.State, error) {
+		return s.jobs.Start(func(ctx context.Context, report jobs.Reporter) (any, func(), error) {
+			r, err := f(ctx, args, report)
+			return r, nil, err
+		})
+	})
+}
+
+// view returns a handler that runs f in a read transaction.
+func view[A, R any](s *Server, f func(desk.Reader, A) (R, error)) ctl.Handler {
+	return handle(func(ctx context.Context, args A) (R, error) {
+		return desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (R, error) { return f(r, args) })
+	})
+}
+
+// manager returns a manage.Manager that acts as the local admin.
+func (s *Server) manager() manage.Manager {
+	return manage.Manager{
+		Store:      s.Store,
+		Actor:      replica.Admin(),
+		Node:       s.Store.Actor(),
+		Key:        desk.Key{Kind: desk.KeyAdmin, Principal: "command"},
+		Within:     replica.AdminTimeout,
+		Now:        time.Now,
+		URL:        s.Web.StaffURL(deskurl.Staff(s.Config)),
+		Mailer:     mailadapter.Mailer{Bridge: s.Mail},
+		MailStatus: mailadapter.Mailer{Bridge: s.Mail}.Status,
+	}
+}
+
+// setSetting changes a desk-wide setting and returns the stored value.
+func (s *Server) setSetting(ctx context.Context, typed desk.Setting) (string, error) {
+	setting, ok := desk.SettingNamed(typed.Name)
+	if !ok {
+		return "", &desk.Error{Code: desk.NotFound, Field: "setting"}
+	}
+	return s.manager().SetSetting(ctx, setting, typed.Value)
+}
+
+// ByID identifies a mail account or a webhook.
+type ByID struct{ ID string }
+
+func getSetting(r desk.Reader, a desk.Setting) (desk.Setting, error) {
+	return desk.Setting{Name: a.Name, Value: r.Setting(a.Name)}, nil
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package adminapi
+
+import (
+	"context"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/node/replica"
+)
+
+// DepartmentResult is a row of "department list".
+type DepartmentResult struct {
+	desk.Department
+	State   string // "online", "away", "closed"
+	Waiting uint64
+}
+
+// listDepartments reads all departments.
+func listDepartments(r desk.Reader, _ struct{}) ([]DepartmentResult, error) {
+	out := []DepartmentResult{}
+	for _, v := range r.Departments(desk.At(time.Now())) {
+		d, err := r.Department(v.ID)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, DepartmentResult{Department: *d, State: string(v.State), Waiting: uint64(v.Waiting)})
+	}
+
+	return out, nil
+}
+
+func (s *Server) setDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
+	return s.manager().SetDepartment(ctx, d, nil)
+}
+
+// defaultDepartment returns the default department's ID as a one-element list, or nil.
+func (s *Server) defaultDepartment(ctx context.Context) (ids []string, err error) {
+	all, err := desk.Get(ctx, s.Store, replica.Admin(), desk.Reader.DepartmentNames)
+	for _, d := range all {
+		if d.Default {
+			return []string{d.ID}, nil
+		}
+	}
+	return nil, err
+}

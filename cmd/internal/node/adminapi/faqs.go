@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package adminapi
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/importer"
+)
+
+// PageArgs are the arguments of "faq list" and "canned list".
+type PageArgs struct{ After string } // slug or name to continue after; empty for the first page
+
+// FAQListResult is a page of FAQs, sorted by slug. More is set unless it is the last page.
+type FAQListResult struct {
+	FAQs []desk.FAQ
+	More bool
+}
+
+// maxPageBytes keeps a page well below the admin socket's 1 MiB response limit.
+const maxPageBytes = 256 << 10
+
+// addFAQ creates an FAQ.
+func (s *Server) addFAQ(ctx context.Context, q desk.FAQ) (any, error) {
+	return nil, s.Store.DoAsAdmin(ctx, &desk.SetFAQ{FAQ: q, New: true})
+}
+
+// listFAQs returns a page of the FAQs.
+func (s *Server) listFAQs(ctx context.Context, a PageArgs) (FAQListResult, error) {
+	found, err := desk.Get(ctx, s.Store, replica.Admin(), func(r desk.Reader) []*desk.FAQ {
+		return r.FAQsAfter(a.After, maxPageBytes/(8<<10)+1)
+	})
+	page, more := firstPage(found, func(q *desk.FAQ) int { return len(q.Answer) + 8<<10 })
+	out := FAQListResult{FAQs: []desk.FAQ{}, More: more}
+	for _, q := range page {
+		out.FAQs = append(out.FAQs, *q)
+	}
+	return out, err
+}
+
+// firstPage returns as much of a list as fits on a page, and whether there is more.
+func firstPage[T any](all []T, size func(T) int) (page []T, more bool) {
+	total := 0
+	for i, x := range all {
+		total += size(x)
+		if total > maxPageBytes {
+			return all[:i], true
+		}
+	}
+	return all, false
+}
+
+// setCanned creates or updates a shared saved reply.
+func (s *Server) setCanned(ctx context.Context, canned desk.Canned) (any, error) {
+	canned.Owner = ""
+	return nil, s.Store.DoAsAdmin(ctx, &desk.SetCanned{Canned: canned})
+}
+
+// FAQPictureArgs are the arguments of "faq picture".
+type FAQPictureArgs struct {
+	ID     string
+	Offset int64
+}
+
+// FAQPictureResult is a chunk of an image. More is set unless it is the last chunk.
+type FAQPictureResult struct {
+	Data []byte
+	More bool
+}
+
+// faqPicture returns a chunk of an FAQ's image, or an empty result if the image was deleted.
+func (s *Server) faqPicture(ctx context.Context, a FAQPictureArgs) (out FAQPictureResult, err error) {
+	f, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (*desk.File, error) { return r.File(a.ID) })
+	if err != nil || f.Gone() {
+		return out, desk.IgnoreNotFound(err)
+	}
+
+	body, size, err := s.Store.Files.Open(ctx, f.Hash)
+	if err != nil {
+		return out, fmt.Errorf("open a picture: %w", err)
+	}
+	defer func() { _ = body.Close() }()
+
+	if _, err := body.Seek(a.Offset, io.SeekStart); err != nil {
+		return out, fmt.Errorf("read a picture: %w", err)
+	}
+
+	out.Data, err = io.ReadAll(io.LimitReader(body, maxPageBytes))
+	out.More = a.Offset+int64(len(out.Data)) < size
+	return out, err
+}
+
+// ExportFAQs fetches all FAQs from the node running in dir, with images embedded in the answers.
+func ExportFAQs(ctx context.Context, dir string) (all []desk.FAQ, err error) {
+	for after, more := "", true; more; {
+		var part FAQListResult
+		if err := ctl.Call(ctx, dir, "faq list", PageArgs{After: after}, &part); err != nil {
+			return nil, err
+		}
+
+		all = append(all, part.FAQs...)
+		more = part.More && len(part.FAQs) > 0
+		if more {
+			after = part.FAQs[len(part.FAQs)-1].Slug
+		}
+	}
+
+	for i := range all {
+		all[i].Answer, err = importer.EmbedPictures(all[i].Answer, func(id string) ([]byte, error) {
+			return readPicture(ctx, dir, id)
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+func readPicture(ctx context.Context, dir, id string) (content []byte, err error) {
+	for more := true; more; {
+		var part FAQPictureResult
+		if err := ctl.Call(ctx, dir, "faq picture", FAQPictureArgs{ID: id, Offset: int64(len(content))}, &part); err != nil {
+			return nil, err
+		}
+		content = append(content, part.Data...)
+		more = part.More && len(part.Data) > 0
+	}
+	return content, nil
+}
+
+// CannedListResult is a page of shared saved replies, sorted by name. More is set unless it is the
+// last page.
+type CannedListResult struct {
+	Replies []*desk.Canned
+	More    bool
+}
+
+// listCanned returns a page of the shared replies.
+func (s *Server) listCanned(ctx context.Context, a PageArgs) (r CannedListResult, err error) {
+	all, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) ([]*desk.Canned, error) {
+		return r.Canned("")
+	})
+	all = slices.DeleteFunc(slices.Clone(all), func(k *desk.Canned) bool { return k.Name <= a.After })
+	r.Replies, r.More = firstPage(all, func(k *desk.Canned) int { return len(k.Text) + len(k.Name) })
+	return r, err
+}

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package adminapi
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
+	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lifetime"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/jobs"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/importer"
+)
+
+// ImportArgs are the arguments of "import": the file, and how to read it.
+type ImportArgs struct {
+	Upload     string // upload ID; see UploadPart
+	Name       string
+	Kind       desk.ImportKind
+	Holds      desk.ImportKind // chats or tickets; empty to detect
+	Columns    sheet.Given
+	Department string // fallback for chats and tickets; empty for the default department
+	Library    string // for patrons; empty for the whole desk
+	DayFirst   bool
+	MonthFirst bool
+	Table      bool // parse FAQs as a table instead of detecting the format
+	Try        bool // dry run
+}
+
+// ImportResult reports how a file was parsed and what was imported.
+type ImportResult struct {
+	sheet.Report
+	Summary string
+	First   []string // the first new or changed items
+	Changes int      // total number of new or changed items
+	Undo    bool     // the import can be undone
+}
+
+// ImportNames returns the columns that an import of the given kind recognizes.
+func ImportNames(kind desk.ImportKind) sheet.Names { return importer.KindOf(kind).Names }
+
+// MaxImportSize returns the file size limit in bytes for a kind of import.
+func MaxImportSize(kind desk.ImportKind) int64 { return importer.KindOf(kind).MaxFile }
+
+// file returns the data as a file to import.
+func (a ImportArgs) file(data []byte) *importer.File {
+	f := &importer.File{
+		Body:    bytes.NewBuffer(data),
+		Table:   a.Table,
+		Library: strings.ToLower(a.Library),
+		Import: desk.Import{
+			ID:         importer.NewID(time.Now()),
+			Kind:       a.Holds,
+			Name:       a.Name,
+			DayFirst:   a.DayFirst,
+			MonthFirst: a.MonthFirst,
+			At:         desk.At(time.Now()),
+		},
+	}
+
+	for heading, holds := range a.Columns {
+		f.Columns = append(f.Columns, desk.Field{Name: heading, Value: holds})
+	}
+
+	if a.Department != "" {
+		f.Departments = []desk.Field{{Value: a.Department}}
+	}
+	return f
+}
+
+// importResult summarises a plan, short enough for the admin socket.
+func importResult(p *importer.Plan) ImportResult {
+	r := ImportResult{Report: p.Report, Summary: p.Summary(), Changes: p.New + p.Changed, Undo: p.Undo}
+	shown := min(len(r.Remarks), maxRemarks)
+	r.More += len(r.Remarks) - shown
+	r.Remarks = r.Remarks[:shown]
+	for _, row := range p.Rows {
+		cells := slices.DeleteFunc(slices.Clone(row.Cells[1:]), func(c string) bool { return c == "" })
+		r.First = append(r.First, row.Cells[0]+": "+strings.ReplaceAll(strings.Join(cells, ", "), "\n", " "))
+	}
+	return r
+}
+
+// maxRemarks limits the remarks in an ImportResult.
+const maxRemarks = 100
+
+// importFile imports an uploaded file.
+func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Reporter) (r ImportResult, err error) {
+	data, err := s.uploads.take(a.Upload)
+	if err != nil {
+		return r, err
+	}
+
+	report("read the file", 0, 0)
+	d := s.importDesk()
+	f := a.file(data)
+	if a.Kind == desk.ImportedChats && !a.Try { // the leader imports it in the background
+		f.File, _, err = s.Store.Files.Put(ctx, bytes.NewReader(data), MaxImportSize(a.Kind))
+		if err != nil {
+			return r, err
+		}
+	}
+
+	p, err := d.Read(ctx, a.Kind, f)
+	if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
+		err = fmt.Errorf("%w; say which with --dates day or --dates month", err)
+	}
+	if err != nil || a.Try {
+		return importResult(p), err
+	}
+
+	report("import it", 0, 0)
+	err = p.Apply(ctx, d, func(done, of int) { report("import it", done, of) })
+	if err == nil && a.Kind == desk.ImportedChats {
+		var i *desk.Import
+		i, err = s.awaitImport(ctx, f.ID, report)
+		if err != nil {
+			return r, err
+		}
+		if i.Failed != "" {
+			err = errors.New(i.Failed)
+		}
+
+		p.New, p.Skipped = int(i.Done), int(i.Left)
+	}
+
+	return importResult(p), err
+}
+
+// importDesk returns an import target that acts as the local admin.
+func (s *Server) importDesk() *importer.Desk {
+	return &importer.Desk{
+		Store:   s.Store,
+		Actor:   replica.Admin(),
+		Do:      s.manager().Do,
+		Patrons: s.Directory,
+		Files:   s.Store.Files,
+	}
+}
+
+// awaitImport waits for a background import of chats or tickets to finish.
+func (s *Server) awaitImport(ctx context.Context, id string, report jobs.Reporter) (*desk.Import, error) {
+	for {
+		i, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (*desk.Import, error) {
+			return r.Import(id)
+		})
+		if err != nil || i.State == desk.ImportDone {
+			return i, err
+		}
+
+		what := "import it"
+		if i.State == desk.ImportUndoing {
+			what = "undo it"
+		}
+
+		report(what, int(max(i.Done, i.Passed)), int(i.Count))
+		if !lifetime.Sleep(ctx, jobs.PollInterval) {
+			return i, ctx.Err()
+		}
+	}
+}
+
+// UndoArgs are the arguments of "import undo".
+type UndoArgs struct{ Kind desk.ImportKind }
+
+// undoImport undoes the last import of a kind.
+func (s *Server) undoImport(ctx context.Context, a UndoArgs, report jobs.Reporter) (string, error) {
+	all, err := desk.Get(ctx, s.Store, replica.Admin(), func(r desk.Reader) []importer.Done {
+		return importer.Undoable(r, a.Kind, desk.At(time.Now()))
+	})
+	if err == nil && len(all) == 0 {
+		err = errors.New("nothing of the kind was imported within the last 24 hours")
+	}
+	if err != nil {
+		return "", err
+	}
+
+	response, err := s.importDesk().Undo(ctx, a.Kind, all[0])
+	if err == nil && a.Kind == desk.ImportedChats {
+		_, err = s.awaitImport(ctx, all[0].ID, report)
+		err = desk.IgnoreNotFound(err)
+	}
+	return response, err
+}
+
+// Import sends a file to the node running in dir and imports it. An import of chats or tickets
+// continues even if ctx is cancelled.
+func Import(
+	ctx context.Context, dir string, file []byte, a ImportArgs, report jobs.Progress,
+) (r ImportResult, err error) {
+	a.Upload = rand.Text()
+	err = uploadFile(ctx, dir, a.Upload, file, report)
+	// A dry run for patrons works without a node, and treats every patron as new.
+	if errors.Is(err, ctl.ErrNotRunning) && a.Try && a.Kind == desk.ImportedPatrons {
+		p, err := (&importer.Desk{}).Read(ctx, a.Kind, a.file(file))
+		return importResult(p), err
+	}
+	if err != nil {
+		return r, err
+	}
+
+	return jobs.Run[ImportResult](ctx, dir, "import", a, report)
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package adminapi
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net"
+	"slices"
+	"strings"
+
+	"refdesk/bridge/mailserver"
+	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/manage"
+)
+
+// MailChange holds the arguments of "mail set". Zero values leave their field unchanged.
+type MailChange struct {
+	ID           string
+	Server, IMAP string
+	TLS, IMAPTLS string
+	User         string
+	SecretEnds   desk.Time
+	Departments  *[]string
+	Secrets      desk.MailSecrets
+}
+
+// MailChanged is the result of "mail set".
+type MailChanged struct {
+	SignedOut bool // the OAuth tokens were discarded because a server changed
+}
+
+func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error) {
+	old, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (*desk.MailAccount, error) {
+		return r.MailAccount(c.ID)
+	})
+	if err != nil {
+		return MailChanged{}, manage.ExplainMail(err)
+	}
+	if err := c.checkSecrets(old.SignIn); err != nil {
+		return MailChanged{}, err
+	}
+
+	changed, err := s.manager().SetMailAccount(ctx, s.Mail, c.applyTo(*old), c.Secrets)
+	for _, field := range []string{"password", "imap_password", "client_secret"} {
+		if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: field}) {
+			flag := "--" + strings.ReplaceAll(field, "_", "-") + "-file"
+			return MailChanged{}, &ctl.Error{Code: string(desk.Invalid), Text: err.Error() + " Use " + flag + "."}
+		}
+	}
+	if err != nil {
+		return MailChanged{}, err
+	}
+	return MailChanged{SignedOut: old.SignIn == desk.MailOAuth && changed.SendsSecretElsewhere(old)}, nil
+}
+
+// checkSecrets rejects a secret that the account would never use.
+func (c MailChange) checkSecrets(method desk.MailSignIn) error {
+	hasPassword := c.Secrets.Password != "" || c.Secrets.IMAPPassword != ""
+	switch {
+	case hasPassword && method != desk.MailPassword:
+		return &ctl.Error{Code: string(desk.Invalid), Text: "This account signs in with OAuth, so it has no password."}
+	case c.Secrets.Client != "" && method == desk.MailPassword:
+		return &ctl.Error{Code: string(desk.Invalid), Text: "This account signs in with a password. Use --password-file."}
+	}
+	return nil
+}
+
+func (c MailChange) applyTo(a desk.MailAccount) desk.MailAccount {
+	server := strings.TrimSpace(c.Server)
+	imap := strings.TrimSpace(c.IMAP)
+
+	a.TLS = cmp.Or(c.TLS, tlsAfterMove(a.TLS, a.Server, server))
+	a.IMAPTLS = cmp.Or(c.IMAPTLS, tlsAfterMove(a.IMAPTLS, a.IMAP, imap))
+	a.Server = cmp.Or(server, a.Server)
+	a.IMAP = cmp.Or(imap, a.IMAP)
+	a.User = cmp.Or(c.User, a.User)
+	a.SecretEnds = cmp.Or(c.SecretEnds, a.SecretEnds)
+	if c.Departments != nil {
+		a.Departments = *c.Departments
+	}
+
+	// Only a server that is named on the command line may be in a private network.
+	a.Typed = slices.DeleteFunc(slices.Clone(a.Typed), func(s string) bool { return s == server || s == imap })
+	return a
+}
+
+// tlsAfterMove returns the TLS mode for a server that moves; "" is the default for its port. A
+// connection without TLS never follows the server off this machine.
+func tlsAfterMove(mode, from, to string) string {
+	if to == "" || to == from {
+		return mode
+	}
+
+	host, port, _ := net.SplitHostPort(to) // SetMailAccount rejects a malformed address
+	keep := !slices.Contains([]string{"25", "143", "465", "587", "993"}, port)
+	if mode == mailserver.NoTLS {
+		keep = egress.IsLoopback(host)
+	}
+	if keep {
+		return mode
+	}
+	return ""
+}

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package adminapi
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/account"
+	"refdesk/gateway/manage"
+)
+
+// StaffArgs are the arguments of "staff add", "staff set" and "staff disable". For "staff set",
+// empty fields are left unchanged.
+type StaffArgs struct {
+	Account     string
+	Name        string   // default: the account
+	PublicName  string   // default: the first word of Name
+	Role        string   // default: operator
+	Departments []string // default: the desk's default department
+	Email       string   // receives invitations
+	NoEmail     bool     // remove the email address
+	NoDevice    bool     // don't create a device password
+	Enable      bool     // re-enable a disabled account
+}
+
+// StaffResult is a row of "staff list".
+type StaffResult struct {
+	Account, Name, Role string
+	Departments         []string
+	State               string // "available", "away", "offline", "disabled"
+	Devices             []string
+	Address             string `json:",omitempty"` // linked JID on the external XMPP server
+	Waits               bool   `json:",omitempty"` // a request to link a JID is pending
+}
+
+// DeviceArgs are the arguments of "staff device".
+type DeviceArgs struct {
+	Account  string
+	Name     string // default: device N
+	Password string // default: a random one
+	Revoke   bool
+}
+
+// DeviceResult is a new device password.
+type DeviceResult struct {
+	Account               string `json:",omitempty"` // normalized name of a new account
+	JID, Device, Password string
+	Address               string `json:",omitempty"` // JID on the external XMPP server, if any
+	Bot                   string `json:",omitempty"` // JID whose subscription request the user must accept
+	Unconnected           bool   `json:",omitempty"` // Address is not linked to the account yet
+}
+
+// NewPassword returns a random password that is easy to type.
+func NewPassword() string { return account.NewPassword() }
+
+func (s *Server) addStaff(ctx context.Context, a StaffArgs) (d DeviceResult, err error) {
+	if a.Departments == nil {
+		a.Departments, err = s.defaultDepartment(ctx)
+		if err != nil {
+			return d, err
+		}
+	}
+
+	p, err := s.manager().AddStaff(ctx, manage.Person{
+		Account:     a.Account,
+		Name:        cmp.Or(a.Name, a.Account),
+		PublicName:  a.PublicName,
+		Email:       a.Email,
+		Role:        cmp.Or(a.Role, desk.RoleOperator.String()),
+		Departments: a.Departments,
+	})
+	if err != nil || a.NoDevice {
+		return d, err
+	}
+
+	if s.Link.Component == nil || s.BuiltinXMPP {
+		d, err = s.device(ctx, DeviceArgs{Account: p.Account})
+	}
+
+	d.Account = p.Account
+	if s.Link.Component != nil && err == nil {
+		d.Bot = "desk@" + s.Config.ChatDomain()
+		err = s.Store.View(ctx, replica.Admin(), func(r desk.Reader) error {
+			var state desk.AddressState
+			d.Address, state = s.externalJID(r, p.Account)
+			d.Unconnected = state != desk.AddressConnected
+			return nil
+		})
+	}
+
+	return d, err
+}
+
+func (s *Server) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
+	out := []StaffResult{}
+	now := desk.At(time.Now())
+	for _, p := range r.StaffList() {
+		row := StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}
+		reach := r.Availability(p.Account, now)
+		row.State = [...]string{desk.Unavailable: "offline", desk.Away: "away", desk.Available: "available"}[reach]
+		if p.Disabled {
+			row.State = "disabled"
+		}
+
+		for _, d := range r.Devices(p.Account) {
+			row.Devices = append(row.Devices, d.Name)
+		}
+
+		address, state := s.externalJID(r, p.Account)
+		row.Waits = state == desk.AddressWaiting
+		if state == desk.AddressConnected {
+			row.Address = address
+		}
+		out = append(out, row)
+	}
+
+	return out, nil
+}
+
+// setStaff updates an account with the non-empty fields of a.
+func (s *Server) setStaff(ctx context.Context, a StaffArgs) (StaffResult, error) {
+	p, err := s.manager().ChangeStaff(ctx, a.Account, func(p *manage.Person) {
+		p.Name = cmp.Or(a.Name, p.Name)
+		p.PublicName = cmp.Or(a.PublicName, p.PublicName)
+		p.Email = cmp.Or(a.Email, p.Email)
+		p.Role = cmp.Or(a.Role, p.Role)
+		if a.NoEmail {
+			p.Email = ""
+		}
+		p.Disabled = p.Disabled && !a.Enable
+		if a.Departments != nil {
+			p.Departments = a.Departments
+		}
+	})
+	if err != nil {
+		return StaffResult{}, err
+	}
+
+	return StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}, nil
+}
+
+func (s *Server) disableStaff(ctx context.Context, a StaffArgs) (any, error) {
+	_, err := s.manager().DisableStaff(ctx, a.Account)
+	return nil, err
+}
+
+// PasswordArgs are the arguments of "staff password".
+type PasswordArgs struct{ Account, Password string }
+
+// setPassword sets an account's initial web password. It fails if there is one already.
+func (s *Server) setPassword(ctx context.Context, a PasswordArgs) (any, error) {
+	err := s.Store.View(ctx, s.Store.Actor(), func(r desk.Reader) error {
+		if _, err := r.WebPassword(a.Account); err == nil {
+			return &desk.Error{Code: desk.Exists, Field: "password"}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	hash, err := account.HashWebPassword(a.Password)
+	if err != nil {
+		return nil, &ctl.Error{Code: "invalid", Text: strings.TrimPrefix(err.Error(), "account: ")}
+	}
+	return nil, s.Store.DoAsAdmin(ctx, &desk.SetWebPassword{Account: a.Account, PHC: hash})
+}
+
+// InviteArgs are the arguments of "staff invite".
+type InviteArgs struct {
+	Account string
+	Email   string // if set, replaces the account's email address
+	Reset   bool   // create a password reset link
+	Show    bool   // return the link without emailing it
+}
+
+// InviteResult is the result of "staff invite".
+type InviteResult = manage.Invitation
+
+// invite creates a one-time sign-in link and emails it if the account has an email address.
+func (s *Server) invite(ctx context.Context, a InviteArgs) (InviteResult, error) {
+	m := s.manager()
+	kind := desk.LinkInvite
+	p, err := m.Staff(ctx, a.Account)
+	if err == nil && a.Email != "" && a.Email != p.Email {
+		_, err = m.ChangeStaff(ctx, p.Account, func(p *manage.Person) { p.Email = a.Email })
+	}
+	if err != nil {
+		return InviteResult{}, err
+	}
+	if a.Reset {
+		kind = desk.LinkReset
+	}
+
+	return m.Invite(ctx, p.Account, kind, !a.Show)
+}
+
+// device creates a device password, or revokes one.
+func (s *Server) device(ctx context.Context, a DeviceArgs) (DeviceResult, error) {
+	m := s.manager()
+	p, err := m.Staff(ctx, a.Account)
+	switch {
+	case err != nil:
+		return DeviceResult{}, err
+	case a.Revoke:
+		return DeviceResult{}, m.RevokeDevice(ctx, p.Account, a.Name)
+	}
+
+	d, err := m.AddDevice(ctx, p.Account, manage.Device{Name: a.Name, Password: a.Password})
+	return DeviceResult{JID: p.Account + "@" + s.Config.Desk.Domain, Device: d.Name, Password: d.Password}, err
+}
+
+// NamesakeArgs are the arguments of "staff decide".
+type NamesakeArgs struct {
+	Account string
+	Subject string // may be empty if the account has only one username conflict
+	Same    bool
+}
+
+func (s *Server) listNamesakes(ctx context.Context, _ struct{}) ([]*desk.Namesake, error) {
+	return desk.Get(ctx, s.Store, s.Store.Actor(), func(r desk.Reader) []*desk.Namesake { return r.Namesakes("") })
+}
+
+func (s *Server) decideNamesake(ctx context.Context, a NamesakeArgs) (string, error) {
+	return s.manager().DecideNamesake(ctx, a.Account, a.Subject, a.Same)
+}

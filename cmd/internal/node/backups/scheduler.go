@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package backups
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
+	"refdesk/cluster/membership"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/message"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/wording"
+)
+
+// Timing of nightly backups.
+const (
+	pollInterval  = 5 * time.Second  // between checks whether a backup is due
+	staggerDelay  = 30 * time.Second // head start of each node over the next
+	retryDelay    = time.Hour        // after a failure
+	backupTimeout = 12 * time.Hour   // after this, another node may take over
+	maxClockSkew  = time.Hour        // tolerated difference between local and cluster time
+	staleAfter    = 36 * time.Hour   // age at which the last good backup is reported
+)
+
+// Scheduler runs the nightly backups and reports on them.
+type Scheduler struct {
+	Store         *replica.Store
+	Dir           string                // data directory
+	ReserveMB     int                   // disk space to keep free
+	CurrentConfig func() *config.Config // returns a new pointer after each reload
+	Started       time.Time             // when the node started
+	Log           *slog.Logger
+
+	unwritable atomic.Value // string; see DirProblem
+}
+
+// DirProblem explains why the backup directory was not writable at the last check, or returns "".
+func (s *Scheduler) DirProblem() string {
+	text, _ := s.unwritable.Load().(string)
+	return text
+}
+
+// Run makes a backup every night if a directory is configured, and catches up on a missed night.
+// The follower with the lowest ID goes first, because the leader handles all chat traffic.
+func (s *Scheduler) Run(ctx context.Context) error {
+	opened := time.Now()
+	var tried *config.Config // configuration of this node's last attempt
+	for lifetime.Every(ctx, pollInterval) {
+		file := s.CurrentConfig()
+		cfg := file.Backup
+		if s.checkDir(cfg.Dir) {
+			tried = nil
+		}
+
+		b, watched, err := s.storedStatus(ctx)
+		if err == nil && !watched {
+			continue
+		}
+
+		members, errMembers := s.Store.Members.List(ctx)
+		if err = errors.Join(err, errMembers); err != nil {
+			s.Log.Warn("look whether the desk is to be backed up", "err", err)
+			continue
+		}
+
+		now := time.Now()
+		due := cfg.LastDue(now)
+		if cfg.Dir != "" && shouldRun(b, s.Store.NodeID, members, due, opened, now, tried != file) {
+			tried = file
+			s.backUpNow(ctx, cfg, b)
+			continue
+		}
+
+		if old := describeStale(b, s.Started, now); old != "" && b.Problem == "" {
+			_, _ = s.Store.DoAsNode(ctx, &desk.ReportBackup{Begun: b.Begun, Problem: old}) // another node may have reported it
+		}
+	}
+
+	return nil
+}
+
+// checkDir records whether the backup directory is writable, so that a problem shows before the
+// backup is due. It reports whether a problem has just been fixed.
+func (s *Scheduler) checkDir(dir string) (fixed bool) {
+	reason := describeUnwritable(dir)
+	was, _ := s.unwritable.Swap(reason).(string)
+	return was != "" && reason == ""
+}
+
+// storedStatus returns the stored backup status and whether nightly backups are expected, from the
+// desk itself or from an external timer.
+func (s *Scheduler) storedStatus(ctx context.Context) (b desk.BackupStatus, watched bool, err error) {
+	err = s.Store.View(ctx, s.Store.Actor(), func(r desk.Reader) (err error) {
+		b, err = r.BackupStatus()
+		if err != nil {
+			return err
+		}
+		watched = r.Setting(desk.BackupWatchSetting) != "" || s.CurrentConfig().Backup.Dir != ""
+		return nil
+	})
+	return b, watched, err
+}
+
+// shouldRun reports whether this node should now make the backup scheduled for due. opened is when
+// the node began serving. After a failure it waits for retryDelay, unless the node has restarted or
+// reloaded since.
+func shouldRun(
+	b desk.BackupStatus, self string, members []membership.Member, due, opened, now time.Time, reloaded bool,
+) bool {
+	night := due.Add(-maxClockSkew)
+	if b.Made.Std().After(night) {
+		return false
+	}
+
+	from := due
+	if opened.After(from) {
+		from = opened
+	}
+
+	busy := func(m membership.Member) bool { return m.ID == b.Node && m.ID != self && m.Up }
+	switch {
+	case b.Begun == 0:
+	case b.Ended == 0 && slices.ContainsFunc(members, busy) && now.Sub(b.Begun.Std()) < backupTimeout:
+		return false
+	case b.Ended != 0 && b.Begun.Std().After(night) && !reloaded:
+		from = b.Ended.Std().Add(retryDelay)
+	}
+
+	return !now.Before(from.Add(time.Duration(rank(self, members)) * staggerDelay))
+}
+
+// rank returns a node's position among the live voters: followers by ID, then the leader.
+func rank(self string, members []membership.Member) int {
+	var order []string
+	for _, leads := range []bool{false, true} {
+		for _, m := range members {
+			if m.Up && m.Voter && m.Leads == leads {
+				order = append(order, m.ID)
+			}
+		}
+	}
+
+	return max(slices.Index(order, self), 0)
+}
+
+// describeStale returns a message if the last good backup is too old, or "". A node that started
+// recently has had no chance to make one and reports nothing.
+func describeStale(b desk.BackupStatus, started, now time.Time) string {
+	last := b.Made.Std()
+	if b.Begun == 0 || now.Sub(last) < staleAfter || now.Sub(started) < staleAfter {
+		return ""
+	}
+	if b.Made == 0 {
+		return "there is no good one yet"
+	}
+	return "the last good one is from " + message.Time(last)
+}
+
+// Status is the state of the nightly backups.
+type Status struct {
+	Made    time.Time `json:"made,omitzero"` // start of the last good backup, if any
+	Node    string    `json:"node"`          // node that holds it
+	Place   string    `json:"place"`         // directory on that node
+	Bytes   uint64    `json:"bytes"`
+	Problem string    `json:"trouble,omitempty"`
+	Summary string    `json:"words"` // human-readable summary
+}
+
+const noBackup = "There is no backup yet."
+
+// Status returns the state of the nightly backups, or nil if there are none.
+func (s *Scheduler) Status(ctx context.Context, members []membership.Member, now time.Time) (*Status, error) {
+	b, watched, err := s.storedStatus(ctx)
+	if err != nil || !watched {
+		return nil, err
+	}
+
+	if b.Begun == 0 {
+		if reason := s.Store.CommandBlocked(members, &desk.BeginBackup{}); reason != "" {
+			return &Status{Problem: "none is made " + reason, Summary: noBackup}, nil
+		}
+		return nil, nil
+	}
+
+	status := &Status{
+		Node:    b.MadeBy,
+		Place:   b.Place,
+		Bytes:   b.Size,
+		Problem: cmp.Or(b.Problem, describeStale(b, s.Started, now)),
+	}
+
+	switch {
+	case b.Made != 0:
+		status.Made = b.Made.Std()
+		status.Summary = fmt.Sprintf("The last backup is from %s: %s on %s, in %s.",
+			message.Time(status.Made), wording.SizeOnDisk(b.Size), b.MadeBy, b.Place)
+	case b.Ended == 0:
+		status.Summary = fmt.Sprintf("%s is making the first backup.", b.Node)
+	default:
+		status.Summary = noBackup
+	}
+
+	return status, nil
+}
+
+// backUpNow makes a backup unless another node was first.
+func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.BackupStatus) {
+	reply, err := s.Store.DoAsNode(ctx, &desk.BeginBackup{Node: s.Store.NodeID, Last: last.Begun})
+	if err != nil {
+		return // another node was first, or there is no quorum; Run retries
+	}
+
+	job := newNightlyJob(cfg, s.Dir, "", last.Size, s.ReserveMB, s.Log, func(string, int64, int64) {})
+	r, err := job.run(ctx)
+	if ctx.Err() != nil {
+		return // shutting down; this node or another will start over
+	}
+	if err != nil {
+		r.Problem = wording.FirstWords(message.Explain(err).Error(), 900)
+	}
+	if r.Problem != "" {
+		s.Log.Error("the nightly backup needs attention", "trouble", r.Problem)
+	}
+
+	r.Begun = reply.At
+	for {
+		_, err := s.Store.DoAsNode(ctx, &r)
+		if err == nil || errors.Is(err, &desk.Error{Code: desk.Conflict}) || !lifetime.Sleep(ctx, pollInterval) {
+			return
+		}
+	}
+}

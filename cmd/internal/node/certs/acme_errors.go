@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package certs
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/mholt/acmez/v3/acme"
+
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/message"
+	"refdesk/gateway/wording"
+)
+
+// caName returns the CA's name for use in messages.
+func (c *acmeClient) caName() string {
+	if u, err := url.Parse(c.cfg.Directory); err == nil && u.Host != "" {
+		return u.Host
+	}
+	return "Let's Encrypt"
+}
+
+// explain turns a failed order into a message that gives the cause and the remedy.
+func (c *acmeClient) explain(err error, retryAt time.Time) string {
+	retry := fmt.Sprintf("The desk tries again on %s, or at once after systemctl reload refdesk.",
+		retryAt.UTC().Format("2 January at 15:04 UTC"))
+	start := c.caName() + " has signed no certificate"
+	var p acme.Problem
+	if strings.Contains(err.Error(), "no solvers available") { // acmez has no type for it
+		return fmt.Sprintf("%s, since it doesn't check names at %s. Most authorities of universities ask at port 80: see Certificates in docs/settings.md. %s",
+			start, c.challengePorts(), retry)
+	}
+	if !errors.As(err, &p) {
+		return fmt.Sprintf("%s, since it can't be reached: %s. %s", start, message.AsClause(err.Error()), retry)
+	}
+
+	for _, s := range p.Subproblems {
+		p.Detail = cmp.Or(p.Detail, s.Detail)
+	}
+
+	why := message.AsClause(cmp.Or(p.Detail, p.Title, p.Type))
+	name := "one of the desk's names"
+	a, hasName := p.Resource.(acme.Authorization)
+	if hasName {
+		name = a.IdentifierValue()
+	}
+
+	switch p.Type {
+	case acme.ProblemTypeExternalAccountRequired:
+		return fmt.Sprintf("%s, since it wants to know your account there. Write tls.acme.eab_key_id and eab_key_file. %s",
+			start, retry)
+	case acme.ProblemTypeRateLimited:
+		return fmt.Sprintf("%s: too many were ordered lately (%s). %s", start, why, retry)
+	case acme.ProblemTypeConnection, acme.ProblemTypeDNS, acme.ProblemTypeUnauthorized,
+		acme.ProblemTypeTLS, acme.ProblemTypeIncorrectResponse:
+		if !hasName && c.cfg.KeyID != "" {
+			return fmt.Sprintf("%s: %s. See whether tls.acme.eab_key_id and eab_key_file are right. %s",
+				start, why, retry)
+		}
+		return fmt.Sprintf("%s, since %s doesn't lead it to this desk (%s). Have the name lead here, and open %s. %s",
+			start, name, why, c.challengePorts(), retry)
+	}
+
+	if hasName {
+		return fmt.Sprintf("%s because of %s: %s. %s", start, name, why, retry)
+	}
+	return fmt.Sprintf("%s: %s. %s", start, why, retry)
+}
+
+// challengePorts names the ports on which the CA can validate challenges.
+func (c *acmeClient) challengePorts() string {
+	switch {
+	case c.issuer.DisableHTTPChallenge:
+		return "port 443"
+	case c.issuer.DisableTLSALPNChallenge:
+		return "port 80"
+	}
+	return "port 443 or 80"
+}
+
+// overrideState replaces s with the state of the ACME certificate if ACME is configured.
+func (m *acmeManager) overrideState(cfg config.Config, s *State, now time.Time) {
+	if m.client() == nil {
+		return
+	}
+
+	x := m.state.Load()
+	if x.pair == nil {
+		if x.attempt.Problem != "" {
+			s.Problem = x.attempt.Problem
+			s.Refused = true
+		} else if x.blocked != "" {
+			s.Problem = "No certificate is ordered " + x.blocked + "."
+		}
+		return
+	}
+
+	leaf := x.pair.Leaf
+	*s = State{NotAfter: leaf.NotAfter, RenewalMargin: renewalMargin(leaf), Problem: x.attempt.Problem}
+	missing := uncoveredNames(leaf, cfg.Hosts())
+	switch {
+	case now.After(leaf.NotAfter):
+		s.Refused = true
+		s.Problem = cmp.Or(s.Problem, "The desk's certificate has expired, and a new one isn't signed yet.")
+	case len(missing) > 0:
+		s.Refused = true
+		s.Problem = cmp.Or(s.Problem, fmt.Sprintf("The desk's certificate lacks %s, and a new one isn't signed yet.",
+			wording.List(missing)))
+	}
+}

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package certs
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"slices"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/disk"
+	"refdesk/cluster/egress"
+	"refdesk/cluster/lifetime"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/web"
+)
+
+// Renewer replaces a Manager's certificate before it expires.
+type Renewer struct {
+	Certs         *Manager // may be nil
+	Store         *replica.Store
+	CA            *clusterca.Keeper
+	Web           *web.Server          // knows the URLs of all nodes
+	Config        config.Config        // as of startup
+	CurrentConfig func() config.Config // as of the last reload
+	Log           *slog.Logger
+}
+
+// RunACME orders certificates as needed whenever this node is the leader, until ctx is done.
+func (r *Renewer) RunACME(ctx context.Context) error {
+	if r.Certs == nil || r.Certs.acme == nil {
+		return nil
+	}
+	return r.Store.WhileLeading(ctx, func(ctx context.Context) error {
+		for {
+			pause := pollInterval
+			if err := r.orderIfDue(ctx); err != nil && ctx.Err() == nil {
+				r.Log.Warn("the certificate can't be ordered now", "err", err)
+				pause = orderRetry
+			}
+			if !lifetime.Sleep(ctx, pause) {
+				return nil
+			}
+		}
+	})
+}
+
+// certificateNames returns the host names in the certificate that all nodes share.
+func (r *Renewer) certificateNames() []string {
+	out := r.Config.Hosts()
+	if r.Config.HTTP.TLSListen != "" {
+		shared := r.Web.Shared()
+		for _, s := range append(slices.Clone(r.Web.Nodes()), shared.Staff, shared.Files) {
+			if host := egress.HostOf(s); host != "" && net.ParseIP(host) == nil {
+				out = append(out, host)
+			}
+		}
+	}
+
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// orderIfDue orders a certificate if the current one is missing, expires soon or lacks a name.
+func (r *Renewer) orderIfDue(ctx context.Context) error {
+	o := r.Certs.acme
+	names := r.certificateNames()
+	client := o.client()
+	if client == nil {
+		return nil
+	}
+
+	s, err := r.Store.Status(ctx)
+	if err != nil {
+		return err
+	}
+	if s.Level < desk.RequiredLevel(&desk.SetCertificateItem{}) {
+		return nil // State reports the reason
+	}
+
+	isDue := func() (bool, error) {
+		err := o.refresh()
+		x := o.state.Load()
+		return x.due(client.cfg, o.deskKeyHash, names, client.suggestedRenewal(ctx, x.pair, time.Now()), time.Now()), err
+	}
+
+	if ok, err := isDue(); !ok || err != nil {
+		return err
+	}
+
+	leaderCtx := ctx
+	ctx, cancel := context.WithTimeout(leaderCtx, orderTimeout)
+	defer cancel()
+
+	if err := o.storage.Lock(ctx, certificateItem); err != nil {
+		return err
+	}
+
+	// Store an issued certificate even if this node loses leadership meanwhile.
+	storeCtx, done := context.WithTimeout(context.WithoutCancel(ctx), orderTimeout+storeTimeout)
+	defer done()
+	defer func() { _ = o.storage.Unlock(storeCtx, certificateItem) }() // on failure the lock expires
+
+	if ok, err := isDue(); !ok || err != nil { // another node may have been faster
+		return err
+	}
+
+	r.Log.Info("a certificate is ordered", "authority", client.caName(), "names", names)
+	a := attempt{
+		Directory: client.cfg.Directory,
+		Account:   client.cfg.KeyID,
+		Names:     names,
+		Again:     time.Now().Add(orderRetryMax),
+	}
+	result, err := client.order(ctx, names)
+	switch {
+	case err != nil && leaderCtx.Err() != nil:
+		return err
+	case err != nil:
+		a.Failed = o.state.Load().attempt.Failed + 1
+		a.Again = time.Now().Add(min(orderRetry<<min(a.Failed-1, 10), orderRetryMax))
+		a.Problem = client.explain(err, a.Again)
+		r.Log.Warn("no certificate was signed", "err", err)
+	default:
+		result.DeskKey = o.deskKeyHash
+		if err := o.storeJSON(storeCtx, certificateItem, result); err != nil {
+			return err
+		}
+	}
+
+	return errors.Join(o.storeJSON(storeCtx, attemptItem, a), o.refresh())
+}
+
+// selfIssuedInterval is how often a certificate from the cluster CA is checked for renewal.
+const selfIssuedInterval = time.Hour
+
+// RunSelfIssued keeps a certificate from the cluster CA renewed, until ctx is done. It leaves
+// certificates from other issuers alone.
+func (r *Renewer) RunSelfIssued(ctx context.Context) error {
+	for {
+		if err := r.renewSelfIssued(ctx, time.Now()); err != nil && ctx.Err() == nil {
+			r.Log.Warn("the desk's own certificate for web and XMPP can't be renewed", "err", err)
+		}
+		if !lifetime.Sleep(ctx, selfIssuedInterval) {
+			return nil
+		}
+	}
+}
+
+// renewSelfIssued writes a new certificate for the same key if the old one expires soon or lacks a
+// name.
+func (r *Renewer) renewSelfIssued(ctx context.Context, now time.Time) error {
+	if r.Certs == nil {
+		return nil
+	}
+
+	old, message := r.Certs.fromFiles(now)
+	if message == "" {
+		return nil
+	}
+
+	a, _, err := r.CA.Load(ctx)
+	if ctl.Code(err) == clusterca.CodeMissing {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+
+	cert, err := a.Renew(old.Leaf, clusterca.ServerHosts(r.Config, ""), now)
+	if cert == nil || err != nil {
+		return err
+	}
+
+	file := r.CurrentConfig().TLS.Cert
+	if err := disk.WriteFile(file, cert, 0o644); err != nil {
+		return fmt.Errorf("write %s: %w", file, err)
+	}
+	return nil
+}

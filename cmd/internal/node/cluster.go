@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"net"
+	"time"
+
+	"refdesk/cluster"
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
+	"refdesk/cluster/lifetime"
+	"refdesk/cluster/peer"
+	"refdesk/cluster/wire"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/datadir"
+	"refdesk/cmd/internal/node/keyring"
+	"refdesk/cmd/internal/node/listeners"
+	"refdesk/cmd/internal/node/relay"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/cmd/internal/node/xmpplink"
+	"refdesk/gateway/xmpp/router"
+)
+
+// openCluster opens the replicated store. Its callbacks can fire before the services are built.
+func (n *Node) openCluster() error {
+	cc, err := clusterConfig(n.cfg, n.keys, n.log)
+	if err != nil {
+		return err
+	}
+
+	cc.Live = n.live
+	cc.Calendars = n.calendars
+	cc.Hinted = n.receiveHint
+	cc.Joining = n.handleJoin
+	cc.Changed = n.nodesChanged
+	cc.Asked = n.answerStanza
+	cc.Forget = n.purgeIndex
+	cc.DeskKey = func(hash string) []byte { return keyring.PendingByHash(n.cfg.Desk.Dir, hash) }
+	cc.Problem = n.problemsForPeers
+
+	store, err := cluster.Open(cc)
+	if err != nil {
+		return err
+	}
+
+	n.store = &replica.Store{Cluster: store, NodeID: n.cfg.Cluster.ID, Hold: n.cfg.Cluster.Hold}
+	if cc.Listener != nil {
+		n.hub.Broadcast = n.broadcast
+	}
+	return nil
+}
+
+// clusterConfig builds the cluster configuration and binds the peer listener, if one is configured.
+func clusterConfig(cfg config.Config, keys keyring.Ring, log *slog.Logger) (cc cluster.Config, err error) {
+	c := cfg.Cluster
+	cc = cluster.Config{
+		ID:      c.ID,
+		Dir:     cfg.Desk.Dir,
+		Hold:    c.Hold,
+		Profile: cluster.Profile(c.Profile),
+		Key:     keys.Current,
+		Older:   keys.Older,
+		Reserve: int64(c.Reserve) << 20,
+		Log:     log,
+		Address: c.PeerAddress(),
+		URL:     cmp.Or(c.Peers[c.ID].URL, cfg.HTTP.PublicURL),
+	}
+
+	cc.Joined, err = datadir.ReadJoined(cfg.Desk.Dir)
+	if err != nil {
+		return cc, err
+	}
+
+	if len(c.Peers) > 1 {
+		cc.Peers = map[string]string{}
+		for id, p := range c.Peers {
+			cc.Peers[id] = p.Address
+		}
+	}
+
+	if c.Listen == "" {
+		return cc, nil
+	}
+
+	cc.Identity, err = clusterca.Identity(cfg, keys, log)
+	if err != nil {
+		return cc, err
+	}
+
+	cc.Listener, err = net.Listen("tcp", c.Listen)
+	if err != nil {
+		return cc, listeners.Explain("cluster.listen", c.Listen, err)
+	}
+	return cc, nil
+}
+
+// nodesChanged is called when the membership or the desk key may have changed.
+func (n *Node) nodesChanged() {
+	if !n.isBuilt() {
+		return // both are read when the services start
+	}
+	n.rotator.Wake()
+	n.publisher.Update()
+}
+
+// calendars returns the commands that update the departments' calendars.
+func (n *Node) calendars(ctx context.Context, now time.Time) ([]desk.Command, error) {
+	var out []desk.Command
+	err := n.store.View(ctx, replica.Admin(), func(r desk.Reader) error {
+		for _, v := range r.Departments(desk.At(now)) {
+			d, err := r.Department(v.ID)
+			if err != nil {
+				return err
+			}
+
+			special := rota.SpecialOf(r, v.ID)
+			r, err := r.Rota(v.ID)
+			if err != nil {
+				return err
+			}
+
+			calendar, err := rota.Expand(*d, special, r.Shifts, now)
+			if err != nil {
+				return err
+			}
+			out = append(out, &desk.SetCalendar{Calendar: calendar})
+		}
+		return nil
+	})
+
+	return out, err
+}
+
+// broadcast sends an ephemeral message to the other nodes.
+func (n *Node) broadcast(h wire.Hint) {
+	if err := n.store.Hint(h); err != nil {
+		n.log.Debug("hint not sent", "err", err)
+	}
+}
+
+// receiveHint dispatches an ephemeral message from another node.
+func (n *Node) receiveHint(from string, h wire.Hint) {
+	if !n.isBuilt() {
+		return
+	}
+
+	switch h.Kind {
+	case relay.StanzaKind:
+		n.router.Relayed(from, h.Data)
+	case xmpplink.HintKind:
+		n.link.ReceiveStatus(h.Data)
+	default:
+		n.hub.Receive(h, n.pages.Read)
+	}
+}
+
+// handleJoin passes a join request on once the services exist.
+func (n *Node) handleJoin(ctx context.Context, q peer.JoinRequest) (peer.JoinReply, error) {
+	if !lifetime.Wait(ctx, n.built) {
+		return peer.JoinReply{}, errors.New("the node that was asked is just starting; try again")
+	}
+	return n.peers.Admit(ctx, q)
+}
+
+func (n *Node) problemsForPeers() string {
+	if !n.isBuilt() {
+		return ""
+	}
+	return n.monitor.LocalReport()
+}
+
+// live returns the sessions and chats connected to this node.
+func (n *Node) live() (sessions []string, chats []uint64) {
+	if !n.isBuilt() {
+		return nil, nil
+	}
+	return append(n.router.Live(), n.pages.Live()...), n.widget.Attached()
+}
+
+// answerStanza passes an IQ from another node to the XMPP router.
+func (n *Node) answerStanza(ctx context.Context, from string, s wire.Stanza) func() []byte {
+	if !n.isBuilt() {
+		return func() []byte { return nil }
+	}
+	return n.router.AnswerIQ(ctx, from, router.RelayedIQ{Seq: s.Seq, Stanza: s.XML})
+}
+
+// purgeIndex removes erased data from the search index.
+func (n *Node) purgeIndex(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, purgeTimeout)
+	defer cancel()
+	select {
+	case <-n.built:
+		return n.search.Follower.Forget(ctx)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// purgeTimeout limits one purgeIndex call, which may have to wait for a rebuild.
+const purgeTimeout = 5 * time.Minute
+
+// CatchUp runs only the replication layer until the node has caught up with the cluster it joined.
+// It returns the number of members, including this node.
+func CatchUp(
+	ctx context.Context, cfg config.Config, log *slog.Logger, report func(applied, last uint64),
+) (nodes int, err error) {
+	keys, err := keyring.Load(cfg)
+	if err != nil {
+		return 0, err
+	}
+
+	cc, err := clusterConfig(cfg, keys, log)
+	if err != nil {
+		return 0, err
+	}
+
+	cc.Learning = true
+	c, err := cluster.Open(cc)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = errors.Join(err, c.Close()) }()
+
+	if err := c.Members.CatchUp(ctx, report); err != nil {
+		return 0, err
+	}
+
+	members, err := c.Members.List(ctx)
+	return len(members), err
+}

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package configsync copies desk-wide settings from a node's configuration file to the store, and
+// exports the configuration for other machines.
+//
+// The desk's name, timeouts, sites and mail account live in the store, where staff pages can change
+// some of them. To preserve such changes, a node records the values it last read from its file and
+// stores only those edited since.
+package configsync
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"maps"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"refdesk/bridge"
+	"refdesk/cluster/desk"
+	"refdesk/cluster/disk"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/datadir"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/web"
+)
+
+// Syncer copies changed values from a node's configuration file to the store.
+type Syncer struct {
+	Store         *replica.Store
+	Dir           string // data directory
+	CurrentConfig func() config.Config
+	Sites         *Sites
+	Web           *web.Server
+	Mail          *bridge.Bridge
+	Log           *slog.Logger
+}
+
+// MailAccountShared reports whether the configured mail account has been copied to the store.
+func MailAccountShared(dir string) (bool, error) {
+	applied, err := readApplied(filepath.Join(dir, appliedFile))
+	return applied[mailAccountKey].Value != "", err
+}
+
+// appliedFile, in the data directory, records the values that were last synced.
+const appliedFile = "configured.json"
+
+// fileValue is a value in the configuration file, with the default at the time when it was read.
+type fileValue struct {
+	Value   string `json:"value"`
+	Default string `json:"default"`
+}
+
+// changedSince reports whether an admin edited the value. A default that changed with a new release
+// does not count.
+func (v fileValue) changedSince(before fileValue) bool {
+	return v.Value != before.Value && (v.Value != v.Default || before.Value != before.Default)
+}
+
+// mailAccountKey is the key in appliedFile for the digest that bridge.ShareLocal returns.
+const mailAccountKey = "mail.account"
+
+// fileValues returns the desk-wide settings in a configuration, keyed by setting name.
+func fileValues(cfg config.Config) map[string]fileValue {
+	out := map[string]fileValue{desk.NameSetting: {cfg.Desk.Name, config.Default().Desk.Name}}
+	for _, i := range desk.Clocks() {
+		if d := cfg.Clocks[i.Name].Duration; d > 0 {
+			out[desk.ClockPrefix+i.Name] = fileValue{d.String(), i.Default.String()}
+		}
+	}
+	return out
+}
+
+// Sync stores the settings that changed in the file. It returns the delay before a retry, or 0 if
+// none is needed.
+func (s *Syncer) Sync(ctx context.Context) time.Duration {
+	limited, cancel := context.WithTimeout(ctx, replica.AdminTimeout)
+	defer cancel()
+
+	complete, err := s.syncOnce(limited)
+	if err != nil && ctx.Err() == nil {
+		s.Log.Warn("the settings of the configuration could not be made the desk's; it is tried again", "err", err)
+	}
+
+	switch {
+	case err != nil:
+		return settingsRetry
+	case !complete:
+		return levelRetry
+	}
+	return 0
+}
+
+// syncOnce returns false if the sites or the mail account must wait for a higher feature level.
+func (s *Syncer) syncOnce(ctx context.Context) (complete bool, err error) {
+	file := filepath.Join(s.Dir, appliedFile)
+	before, err := readApplied(file)
+	if err != nil {
+		return false, err
+	}
+
+	joined, err := datadir.ReadJoined(s.Dir)
+	if err != nil {
+		return false, err
+	}
+
+	values := fileValues(s.CurrentConfig())
+	remembered, syncedBefore := before[sitesKey]
+	sites, complete, err := s.Sites.sync(ctx, s.Web, remembered.Value, syncedBefore, joined != nil)
+	if err != nil {
+		return false, err
+	}
+
+	changes, err := s.changedSettings(ctx, before, values, joined != nil)
+	if err != nil {
+		return false, err
+	}
+
+	for _, setting := range changes {
+		if err := s.Store.DoAsAdmin(ctx, &desk.SetSetting{Setting: setting}); err != nil {
+			return false, err
+		}
+	}
+
+	if complete {
+		values[sitesKey] = fileValue{Value: sites}
+	}
+
+	account, errShare := s.Mail.ShareLocal(ctx, before[mailAccountKey].Value, joined != nil)
+	m := s.CurrentConfig().Mail
+	complete = complete && (account != "" || !m.Accounts || (m.Server == "" && m.IMAP == ""))
+	if account != "" {
+		values[mailAccountKey] = fileValue{Value: account}
+	}
+	if maps.Equal(before, values) {
+		return complete, errShare
+	}
+
+	data, err := json.MarshalIndent(values, "", "  ")
+	if err != nil {
+		return false, err
+	}
+	if err := disk.WriteFile(file, append(data, '\n'), 0o600); err != nil {
+		return false, fmt.Errorf("write %s: %w", file, err)
+	}
+	return complete, errShare
+}
+
+// readApplied returns the values that were last synced, or nil before the first sync.
+func readApplied(file string) (before map[string]fileValue, err error) {
+	if err := datadir.ReadJSON(file, &before); err != nil {
+		return nil, fmt.Errorf("read %s: %w; remove it", file, err)
+	}
+	return before, nil
+}
+
+// changedSettings returns the settings to store. On the first sync the file overrides a stored
+// value, unless the node joined an existing desk or the setting is editable on a staff page.
+func (s *Syncer) changedSettings(
+	ctx context.Context, before, values map[string]fileValue, joined bool,
+) (changes []desk.Setting, err error) {
+	err = s.Store.View(ctx, replica.Admin(), func(r desk.Reader) error {
+		for name, v := range values {
+			last, known := before[name]
+			if known && !v.changedSince(last) {
+				continue
+			}
+
+			stored := r.Setting(name)
+			if setting, _ := desk.SettingNamed(name); !known && stored != "" && (joined || setting.Page != "") {
+				continue
+			}
+
+			if d, err := time.ParseDuration(stored); err == nil && strings.HasPrefix(name, desk.ClockPrefix) {
+				stored = d.String()
+			} else if stored == "" && name != desk.NameSetting {
+				stored = v.Default
+			}
+
+			if stored != v.Value {
+				changes = append(changes, desk.Setting{Name: name, Value: v.Value})
+			}
+		}
+		return nil
+	})
+	return changes, err
+}
+
+// Retry delays after an error, such as a lost quorum, and while waiting for a feature level.
+const (
+	settingsRetry = time.Minute
+	levelRetry    = time.Second
+)

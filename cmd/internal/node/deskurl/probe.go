@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package deskurl
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"refdesk/cluster/lifetime"
+	"refdesk/cluster/membership"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/web"
+	"refdesk/gateway/wording"
+)
+
+// Timing of the probes.
+const (
+	probeInterval = 30 * time.Second
+	retryInterval = 10 * time.Second // after a failed probe
+	settleDelay   = 3 * time.Second  // lets the other nodes apply a changed URL first
+	ProbeTimeout  = 3 * time.Second  // per request
+)
+
+// Status reports which nodes the shared URL reaches, as seen from one node.
+type Status struct {
+	URL     string `json:"url"`
+	All     bool   `json:"all"`   // every live node responded at the URL
+	Summary string `json:"words"` // human-readable result
+}
+
+// Prober periodically checks that the desk's URLs reach its nodes.
+type Prober struct {
+	store *replica.Store
+	web   *web.Server
+	cfg   config.Config
+	dial  func(ctx context.Context, network, address string) (net.Conn, error)
+	dns   Resolver
+
+	mu        sync.Mutex
+	latest    ProbeResult
+	confirmed bool // the last two probes both failed
+}
+
+// NewProber returns a Prober that uses the system's resolver and network.
+func NewProber(store *replica.Store, server *web.Server, cfg config.Config) *Prober {
+	return &Prober{store: store, web: server, cfg: cfg, dial: dialWithLocalhost, dns: net.DefaultResolver}
+}
+
+// ProbeResult is the outcome of one probe. Each string is an error message, or empty.
+type ProbeResult struct {
+	shared          Status
+	SharedProblem   string // the shared URL reaches no node
+	FailoverProblem string // widgets cannot fail over to this node
+	DNSProblem      string // some hosts have no DNS record
+}
+
+func (x ProbeResult) ok() bool { return x.SharedProblem+x.FailoverProblem+x.DNSProblem == "" }
+
+// Failure returns the latest result if two consecutive probes failed, and otherwise the zero value.
+func (p *Prober) Failure() ProbeResult {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.confirmed {
+		return ProbeResult{}
+	}
+	return p.latest
+}
+
+// Status returns the latest result for the shared URL, or nil if the desk has none.
+func (p *Prober) Status() *Status {
+	address := p.web.Shared().Patrons
+	if address == "" {
+		return nil
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	if p.latest.shared.URL != address {
+		return &Status{
+			URL:     address,
+			Summary: "Whether " + address + " leads to every node is being tried. Look again in a moment.",
+		}
+	}
+
+	now := p.latest.shared
+	return &now
+}
+
+// Run probes the URLs until ctx is done.
+func (p *Prober) Run(ctx context.Context) error {
+	var address string
+	next := time.Now().Add(settleDelay)
+	for lifetime.Every(ctx, time.Second) {
+		if current := p.web.Shared().Patrons; current != address {
+			address = current
+			next = time.Now().Add(settleDelay)
+		}
+		if time.Now().Before(next) {
+			continue
+		}
+
+		members, err := p.store.Members.List(ctx)
+		if err != nil {
+			continue
+		}
+
+		own := strings.TrimSuffix(p.cfg.HTTP.PublicURL, "/")
+		x := p.probe(ctx, p.store.NodeID, own, address, members)
+		hosts := externalHosts(p.web.PatronURL(own), p.web.StaffURL(Staff(p.cfg)), p.web.FilesURL(Files(p.cfg)))
+		x.DNSProblem = describeUnresolved(Resolve(ctx, p.dns, hosts...))
+		if ctx.Err() != nil {
+			break
+		}
+
+		p.mu.Lock()
+		p.confirmed = !x.ok() && !p.latest.ok()
+		p.latest = x
+		p.mu.Unlock()
+
+		next = time.Now().Add(probeInterval)
+		if !x.ok() {
+			next = time.Now().Add(retryInterval)
+		}
+	}
+
+	return nil
+}
+
+// probe checks the shared URL, if any, and this node's own URL. Widgets can fail over to the node
+// if either reaches it. A node whose own URL is the shared one is exempt, because it may be the
+// standby for a floating IP address.
+func (p *Prober) probe(ctx context.Context, self, own, shared string, members []membership.Member) (x ProbeResult) {
+	var up, found []string
+	for _, m := range members {
+		if m.Up {
+			up = append(up, m.ID)
+		}
+	}
+
+	if shared != "" {
+		var err error
+		found, err = p.discover(ctx, shared, up)
+		x.shared = summarize(self, shared, up, found, err)
+		if len(found) == 0 && !timedOut(err) && len(externalHosts(shared)) > 0 {
+			x.SharedProblem = x.shared.Summary
+		}
+	}
+
+	if len(members) < 2 || own == shared || slices.Contains(found, self) || len(externalHosts(own)) == 0 {
+		return x
+	}
+
+	found, err := p.discover(ctx, own, up, self)
+	if slices.Contains(found, self) {
+		return x
+	}
+
+	why := describeFailure(self, own, err)
+	if len(found) > 0 {
+		why = fmt.Sprintf("%s leads to %s.", own, wording.List(found))
+	}
+
+	x.FailoverProblem = fmt.Sprintf("Patrons can't move to %s when another node fails. %s Every node needs its own name (http.public_url) and its own port 443 or "+
+		"web server, or else a load balancer in front of all; see docs/nodes.md.", self, why)
+	return x
+}
+
+func timedOut(err error) bool {
+	slow, ok := errors.AsType[net.Error](err)
+	return ok && slow.Timeout()
+}
+
+// errForeignServer means that the response did not come from a node of this desk.
+var errForeignServer = errors.New("no node of this desk")
+
+// discover returns the nodes that respond at a URL. It opens a new connection per request, and
+// stops when all nodes or one in stopAt have responded, or the attempts run out.
+//
+// TLS verification is off because the request carries no secrets and only the node ID is read from
+// the response. Package certs checks the certificate.
+func (p *Prober) discover(
+	ctx context.Context, address string, nodes []string, stopAt ...string,
+) (found []string, err error) {
+	client := http.Client{
+		Timeout:       ProbeTimeout,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		Transport: &http.Transport{
+			DialContext:       p.dial,
+			DisableKeepAlives: true,
+			TLSClientConfig:   &tls.Config{InsecureSkipVerify: true},
+		},
+	}
+
+	for failed, tries := 0, 4*len(nodes); tries > 0 && failed < 2 && len(found) < len(nodes) && ctx.Err() == nil; tries-- {
+		id, errAsk := fetchNodeID(ctx, &client, address)
+		switch {
+		case errAsk == nil && !slices.Contains(nodes, id):
+			errAsk = errForeignServer
+			fallthrough
+		case errAsk != nil:
+			err = errAsk
+			failed++
+		case !slices.Contains(found, id):
+			found = append(found, id)
+		}
+
+		if slices.Contains(stopAt, id) {
+			break
+		}
+	}
+
+	slices.Sort(found)
+	return found, err
+}
+
+// fetchNodeID sends one request and returns the ID of the node that responded.
+func fetchNodeID(ctx context.Context, client *http.Client, address string) (id string, err error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodHead, address+"/healthz", nil)
+	if err != nil {
+		return "", err
+	}
+
+	res, err := client.Do(req)
+	if err != nil {
+		return "", err
+	}
+	return res.Header.Get(web.NodeHeader), res.Body.Close()
+}
+
+// dialWithLocalhost is like net.Dialer.DialContext, but maps *.localhost to loopback as browsers do
+// (RFC 6761).
+func dialWithLocalhost(ctx context.Context, network, address string) (net.Conn, error) {
+	if host, port, err := net.SplitHostPort(address); err == nil && strings.HasSuffix(host, ".localhost") {
+		address = net.JoinHostPort("127.0.0.1", port)
+	}
+	var d net.Dialer
+	return d.DialContext(ctx, network, address)
+}
+
+// summarize builds the Status for the nodes that were found at the shared URL.
+func summarize(self, address string, up, found []string, err error) Status {
+	x := Status{URL: address, All: len(found) == len(up)}
+	missing := slices.DeleteFunc(slices.Clone(up), func(id string) bool { return slices.Contains(found, id) })
+	switch {
+	case x.All && len(up) == 1:
+		x.Summary = address + " leads to the desk."
+	case x.All:
+		x.Summary = address + " leads to every node that is up."
+	case len(found) > 0:
+		x.Summary = fmt.Sprintf("Seen from %s, %s leads to %s, and not to %s. With a floating address that is as it should be; a load balancer ought to know them all.",
+			self, address, wording.List(found), wording.List(missing))
+	default:
+		x.Summary = describeFailure(self, address, err)
+	}
+
+	return x
+}
+
+// describeFailure explains why no node responded at a URL.
+func describeFailure(self, address string, err error) string {
+	var lookup *net.DNSError
+	switch {
+	case errors.Is(err, errForeignServer):
+		return fmt.Sprintf("Something other than this desk answers at %s. Check where the name leads, and where the web server or load balancer there passes requests on.", address)
+	case errors.As(err, &lookup):
+		return fmt.Sprintf("%s can't find the name in %s. Enter it in the DNS.", self, address)
+	case errors.Is(err, syscall.ECONNREFUSED):
+		return fmt.Sprintf("Nothing accepts connections at %s. Check whether a web server or load balancer runs there, and whether the port is right.", address)
+	case timedOut(err):
+		return fmt.Sprintf("%s got no answer at %s within %d seconds. Look at the firewall. If your network keeps machines from reaching themselves by "+
+			"their public name, enter it in /etc/hosts.", self, address, ProbeTimeout/time.Second)
+	}
+
+	return fmt.Sprintf("%s can't be asked from %s: %v.", address, self, err)
+}

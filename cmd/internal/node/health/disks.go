@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"fmt"
+
+	"golang.org/x/sys/unix"
+
+	"refdesk/cluster/membership"
+	"refdesk/gateway/wording"
+)
+
+// diskState classifies the free space on a node's disk.
+type diskState int
+
+const (
+	diskOK   diskState = iota
+	diskLow            // the node rejects files
+	diskFull           // the node rejects all writes
+)
+
+// filesReserveFactor is the multiple of the reserve that must be free for a node to accept files.
+const filesReserveFactor = 4
+
+// diskStateOf classifies a member's disk, given the reserve in bytes. An unreachable member counts
+// as diskOK.
+func diskStateOf(m membership.Member, reserve uint64) diskState {
+	switch {
+	case !m.Up || m.DiskFree == 0 || m.DiskFree >= filesReserveFactor*reserve: // 0 = unknown
+		return diskOK
+	case m.DiskFree >= reserve:
+		return diskLow
+	}
+	return diskFull
+}
+
+// diskProblems reports a disk that is low on space or full.
+func diskProblems(m membership.Member, s diskState) []problem {
+	const full = 50e6 // bytes; less would read as 0.0 GB
+	const until = " Make room there; until then it accepts nothing new."
+	disk := "The disk of " + m.ID
+	p := problem{title: disk + " is out of space"}
+
+	switch {
+	case s == diskOK:
+	case s == diskLow:
+		p.title = disk + " runs out of space"
+		p.text = fmt.Sprintf("%s is filling up: %s are left, so it takes no files. Make room there.",
+			disk, wording.Space(m.DiskFree))
+	case m.DiskFree < full:
+		p.text = disk + " is full." + until
+	default:
+		p.text = fmt.Sprintf("%s is nearly full: %s are left.", disk, wording.Space(m.DiskFree)) + until
+	}
+
+	return nonEmpty(p)
+}
+
+// dataDirProblems reports a data directory that has become unwritable.
+func (m *Monitor) dataDirProblems() []problem {
+	err := unix.Access(m.Config.Desk.Dir, unix.W_OK|unix.X_OK)
+	if err == nil {
+		return nil
+	}
+	return []problem{{local: true, title: m.Store.NodeID + " can't write its data", text: fmt.Sprintf(
+		"The node can't write its data directory %s (%v), and will stop. Give it back to the desk's user; refdesk check says how.", m.Config.Desk.Dir, err)}}
+}

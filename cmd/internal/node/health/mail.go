@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"refdesk/bridge"
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/wording"
+)
+
+// mailFailureDays is how far back "status" counts messages that were not delivered.
+const mailFailureDays = 7
+
+// MailQueueStatus counts undelivered outgoing mail, each number up to desk.MaxCountedMails.
+type MailQueueStatus struct {
+	Queued  int    `json:"queued"`
+	Failed  int    `json:"failed"`
+	Summary string `json:"words"`
+}
+
+// StatusWithMailQueue adds the outgoing mail to the status. Counting failures reads many records,
+// so the periodic health checks do without it.
+func (m *Monitor) StatusWithMailQueue(ctx context.Context) (Status, error) {
+	s, err := m.Status(ctx)
+	if err != nil {
+		return s, err
+	}
+
+	since := desk.At(time.Now().AddDate(0, 0, -mailFailureDays))
+	q, err := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) MailQueueStatus {
+		return MailQueueStatus{Queued: r.Workload().Mails, Failed: r.MailFailures(since)}
+	})
+	if err != nil {
+		s.Error = err.Error()
+	} else if q.Queued+q.Failed > 0 {
+		q.Summary = fmt.Sprintf("Outgoing email: %d queued, %d not delivered in the last %d days. See the Outbox page.",
+			q.Queued, q.Failed, mailFailureDays)
+		s.Mail = &q
+	}
+	return s, nil
+}
+
+// mailQueueProblems reports email to patrons that no account can send.
+func (m *Monitor) mailQueueProblems(ctx context.Context) []problem {
+	if !m.Mail.Stalled() {
+		return nil
+	}
+	w, err := desk.Get(ctx, m.Store, m.Store.Actor(), desk.Reader.Workload)
+	if err != nil || w.TicketMails == 0 { // mailProblems reports unreadable records
+		return nil
+	}
+
+	const title = "No mail account can send"
+	return []problem{{topic: admin.TopicMail, title: title, text: fmt.Sprintf(
+		"%s, and patrons are waiting for %s. Add an account with refdesk mail add, or switch one on under Mail accounts.",
+		title, wording.CountPlain(w.TicketMails, "email"),
+	)}}
+}
+
+// mailStatus is the status of a mail account in use.
+type mailStatus struct {
+	desk.MailAccountStatus
+	name string
+}
+
+// mailStatuses returns the status of each mail account in use.
+func (m *Monitor) mailStatuses(r desk.Reader) (out []mailStatus) {
+	for _, a := range m.Mail.Accounts(r) {
+		if !a.Off {
+			out = append(out, mailStatus{r.MailAccountStatus(a.ID), a.Name()})
+		}
+	}
+	return out
+}
+
+// mailProblems lists the mail accounts that don't work.
+func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
+	accounts, err := desk.Get(ctx, m.Store, m.Store.Actor(), m.mailStatuses)
+	if err != nil {
+		return []problem{{text: fmt.Sprintf("The records can't be read: %v. Run refdesk verify.", err)}}
+	}
+
+	for _, a := range accounts {
+		if a.Problem != "" {
+			out = append(out, problem{topic: admin.TopicMail, text: bridge.MailTrouble(a.name, a.MailAccountStatus)})
+		}
+	}
+	return out
+}
+
+// incomingMailProblems reports skipped emails, and questions that get no acknowledgement.
+func (m *Monitor) incomingMailProblems(ctx context.Context, now time.Time) []problem {
+	problems, err := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) (out []problem) {
+		for _, a := range m.Mail.Accounts(r) {
+			if state := r.MailboxState(a.ID, a.Address); state.Skipped() > 0 {
+				out = append(out, skippedMailProblem(a, state))
+			}
+		}
+
+		if r.AutomaticMailLimited(desk.At(now)) {
+			const title = "The hourly limit on automatic emails was reached"
+			out = append(out, problem{topic: admin.TopicMail, title: title, text: title +
+				". New questions still become tickets and staff replies are sent, but some patrons get no acknowledgement. " +
+				"Check the newest tickets for spam."})
+		}
+		return out
+	})
+	if err != nil {
+		return nil // mailProblems reports unreadable records
+	}
+
+	return problems
+}
+
+func skippedMailProblem(a *desk.MailAccount, state desk.MailboxState) problem {
+	title := "Emails to " + a.Name() + " were skipped"
+	text := title + ". " + wording.SkippedMail(state)
+
+	switch {
+	case state.Importing:
+	case state.Importable() > 0:
+		text += fmt.Sprintf(" Run refdesk mail import %[1]s or refdesk mail dismiss %[1]s, or use the Mail accounts page.", a.ID)
+	default:
+		text += fmt.Sprintf(" To clear this warning, run refdesk mail dismiss %s.", a.ID)
+	}
+	return problem{topic: admin.TopicMail, title: title, text: text}
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"refdesk/cluster"
+	"refdesk/cluster/membership"
+	"refdesk/gateway/web/staff/admin"
+)
+
+// problem is a condition that needs an admin's attention.
+type problem struct {
+	text  string      // symptom, cause and remedy
+	topic admin.Topic // related setup step, if any
+	// title is the alert's subject, and identifies the problem for as long as it lasts. It is empty
+	// if the alert is raised elsewhere: by CheckQuorum, through the Raft log for mail and backups,
+	// or by the peer that has the problem.
+	title string
+	local bool // this node raises the alert; otherwise the leader does
+}
+
+// problems runs all checks.
+func (m *Monitor) problems(ctx context.Context, s cluster.Status, members []membership.Member, now time.Time) []problem {
+	if s.Contacted.Before(m.Started) {
+		s.Contacted = m.Started
+	}
+
+	all := slices.Concat(
+		nodeProblems(s, members, uint64(m.Config.Cluster.Reserve)<<20, m.Started, now),
+		m.sharedURLProblems(),
+		m.mailProblems(ctx),
+		m.mailQueueProblems(ctx),
+		m.backupProblems(ctx, members, now),
+		m.oidcProblems(ctx, now),
+		m.ldapProblems(ctx),
+		m.webhookProblems(ctx, now),
+		m.incomingMailProblems(ctx, now),
+	)
+
+	for _, p := range m.localProblems(now) {
+		if !slices.Contains(texts(all), p.text) { // may duplicate a stored problem, such as a failed backup
+			all = append(all, p)
+		}
+	}
+	return append(all, peerProblems(s.ID, members, all)...)
+}
+
+// localProblems runs the checks that only this node can make. It never blocks.
+func (m *Monitor) localProblems(now time.Time) []problem {
+	return slices.Concat(
+		m.dataDirProblems(),
+		m.reloadProblems(),
+		m.certificateProblems(),
+		m.linkProblems(now),
+		m.proxyProblems(),
+		m.failoverProblems(),
+		m.backupDirProblems(),
+	)
+}
+
+// LocalReport returns this node's local problems, one per line, for sending to its peers.
+func (m *Monitor) LocalReport() string { return strings.Join(texts(m.localProblems(time.Now())), "\n") }
+
+// peerProblems returns the problems that other nodes report, omitting those in known.
+func peerProblems(self string, members []membership.Member, known []problem) (out []problem) {
+	for _, m := range members {
+		for text := range strings.SplitSeq(m.Problem, "\n") {
+			if m.Up && m.ID != self && text != "" && !slices.Contains(texts(known), text) {
+				out = append(out, problem{text: m.ID + " says: " + text})
+			}
+		}
+	}
+	return out
+}
+
+// nonEmpty returns p as a one-element list, or nil if it has no text.
+func nonEmpty(p problem) []problem {
+	if p.text == "" {
+		return nil
+	}
+	return []problem{p}
+}
+
+// texts returns the problems' messages as a non-nil slice.
+func texts(list []problem) []string {
+	out := make([]string, len(list))
+	for i, p := range list {
+		out[i] = p.text
+	}
+	return out
+}
+
+// unreachableGrace is how long a node may be unreachable before it is reported, to allow for
+// restarts.
+const unreachableGrace = 2 * time.Minute
+
+// ElectionGrace is how long the cluster may lack a leader before that is reported.
+const ElectionGrace = 10 * time.Second
+
+// nodeProblems reports a lost quorum, unreachable voters and full disks. reserve is the disk
+// reserve in bytes. A peer that was never seen counts as unreachable since started.
+func nodeProblems(s cluster.Status, members []membership.Member, reserve uint64, started, now time.Time) (out []problem) {
+	quorum, summary := describeQuorum(s, members, now)
+	voters, away := countVoters(members, now)
+	tooFew := voters > 0 && voters-len(away) <= voters/2 // to elect a leader
+	if !quorum && (tooFew || now.Sub(s.Contacted) >= ElectionGrace) {
+		out = append(out, problem{text: summary})
+	}
+
+	for _, m := range members {
+		silent := m.Silent
+		if silent < 0 {
+			silent = now.Sub(started)
+		}
+
+		if quorum && m.Voter && !m.Up && silent >= unreachableGrace {
+			title := m.ID + " doesn't answer" + silentSince(m, now)
+			out = append(out, problem{title: title, text: fmt.Sprintf("%s. See whether its machine is on, whether the network between the nodes works, and what "+
+				"refdesk status says there. Only if that machine is gone for good, remove it from the desk: refdesk leave --node %s.", title, m.ID)})
+		}
+
+		short := diskStateOf(m, reserve)
+		if m.ID == s.ID && s.Full {
+			short = diskFull // writes resume only somewhat above the reserve
+		}
+		out = append(out, diskProblems(m, short)...)
+	}
+
+	return out
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package peers adds nodes to a cluster with single-use join tokens, and removes them.
+package peers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/peer"
+	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/clusterca"
+	"refdesk/cmd/internal/node/configsync"
+	"refdesk/cmd/internal/node/message"
+	"refdesk/cmd/internal/node/replica"
+)
+
+// JoinRequest and JoinReply are the messages of the join handshake.
+type (
+	JoinRequest = peer.JoinRequest
+	JoinReply   = peer.JoinReply
+)
+
+// The client side of the handshake, re-exported for setup, which may not import package peer.
+var (
+	NewJoinRequest = peer.NewRequest
+	AskToJoin      = peer.Join
+	ErrJoinRefused = peer.ErrJoinRefused
+)
+
+// Service issues join tokens, and admits and removes nodes.
+type Service struct {
+	Store   *replica.Store
+	CA      *clusterca.Keeper
+	DeskKey []byte        // sent to admitted nodes
+	Config  config.Config // as of startup
+	Sites   *configsync.Sites
+}
+
+// Admit redeems a join token and returns the new node's certificates, desk key and configuration.
+func (s *Service) Admit(ctx context.Context, q peer.JoinRequest) (peer.JoinReply, error) {
+	if !config.IsNodeID(q.Node) {
+		return peer.JoinReply{}, errors.New("a node's id is made of small letters, digits and hyphens, 32 at most")
+	}
+
+	a, ca, err := s.CA.Load(ctx)
+	if err != nil {
+		return peer.JoinReply{}, err
+	}
+
+	cert, server, certHash, err := a.Admit(q.Node, q.CSR, clusterca.ServerHosts(s.Config, q.URL), time.Now())
+	if err != nil {
+		return peer.JoinReply{}, err
+	}
+
+	_, err = s.Store.Do(ctx, replica.IdempotentRequest(s.Store.Actor(), &desk.AdmitNode{
+		Token: hashSecret(q.Secret), Node: q.Node, Address: q.Address, URL: q.URL, Key: certHash, Level: q.Level,
+	}))
+	if err != nil {
+		return peer.JoinReply{}, explainRejection(err, q)
+	}
+
+	r := peer.JoinReply{
+		CA:      ca,
+		Cert:    cert,
+		Server:  server,
+		DeskKey: s.DeskKey,
+		Members: map[string]string{q.Node: q.Address},
+	}
+
+	members, err := s.Store.Members.List(ctx)
+	for _, m := range members {
+		r.Members[m.ID] = m.Address
+	}
+
+	if err != nil {
+		return r, err
+	}
+
+	cfg, err := s.Sites.ExportConfig()
+	r.Shared = configsync.Shared(cfg)
+	return r, err
+}
+
+// explainRejection turns an AdmitNode error into a message for the joining node.
+func explainRejection(err error, q peer.JoinRequest) error {
+	var e *desk.Error
+	if !errors.As(err, &e) {
+		return err
+	}
+
+	switch {
+	case e.Field == "token" && e.Code == desk.NotFound:
+		return errors.New("the desk knows no such token; make a new one with refdesk token")
+	case e.Field == "token" && e.Code == desk.Over:
+		return errors.New("the token has expired; make a new one with refdesk token")
+	case e.Field == "token" && e.Code == desk.Conflict:
+		return errors.New("the token was used by another machine; make a new one with refdesk token")
+	case e.Field == "node" && e.Code == desk.Over:
+		return fmt.Errorf("there was a node %s once, and an id never comes back; choose another", q.Node)
+	case e.Field == "node" && e.Code == desk.Exists:
+		return fmt.Errorf("there is a node %s already; choose another id (if it is one that is lost, refdesk leave --node %s takes it out)",
+			q.Node, q.Node)
+	case e.Field == "key":
+		return errors.New("the desk is changing to a new key; refdesk status says when that is done, then try again")
+	case e.Field == "level":
+		return errors.New("this program is older than what the desk has turned on; join with the program that the other nodes run")
+	}
+
+	return message.Explain(err)
+}

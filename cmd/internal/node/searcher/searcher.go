@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package searcher opens a node's search index and adapts it to the interfaces of the front ends.
+package searcher
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/node/auditcount"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/web/ui"
+	"refdesk/search"
+)
+
+// Service holds a node's search index and the components that update and query it.
+type Service struct {
+	Index    *search.Index
+	FAQs     *search.FAQs
+	Follower *search.Follower
+	finder   *search.Finder
+	Answers  *search.Answers
+	counts   *auditcount.Counter
+}
+
+// Open opens the index in the data directory. A missing or damaged index is rebuilt from the store.
+func Open(store *replica.Store, dir string, counts *auditcount.Counter, log *slog.Logger) (*Service, error) {
+	x, err := search.Open(search.Config{Dir: filepath.Join(dir, "search"), Languages: search.DefaultLanguages()})
+	if err != nil {
+		return nil, fmt.Errorf("open the search index in %s: %w", dir, err)
+	}
+
+	pages, err := ui.New()
+	if err != nil {
+		return nil, err
+	}
+
+	faqs := search.NewFAQs(pages.PlainText)
+	f := search.NewFollower(x, faqs, store, store.NodeID, log)
+	finder := search.NewFinder(f)
+	return &Service{
+		Index:    x,
+		FAQs:     faqs,
+		Follower: f,
+		finder:   finder,
+		Answers:  search.NewAnswers(finder, faqs),
+		counts:   counts,
+	}, nil
+}
+
+// Close closes the index, which must no longer be in use. It accepts a nil receiver.
+func (s *Service) Close() error {
+	if s == nil {
+		return nil
+	}
+	return s.Index.Close()
+}
+
+// Find implements desk.Finder. Searches with results are counted in the audit log.
+func (s *Service) Find(ctx context.Context, actor desk.Actor, query string, o desk.FindOptions) (desk.Findings, error) {
+	opts := search.Options{After: o.After, Limit: o.Limit}
+	if o.ByDate {
+		opts.Order = search.ByDate
+	}
+	if o.Facets {
+		opts.Facets = []string{"dept", "tag", "staff", "is", "has"}
+	}
+
+	found, err := s.finder.Find(ctx, actor, query, opts)
+	if len(found.Hits) > 0 {
+		s.counts.Add(desk.AuditSearched, actor.ID)
+	}
+	return found, err
+}
+
+// Search implements console.FAQs. Staff also see low-confidence matches.
+func (s *Service) Search(_ context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error) {
+	return s.FAQs.Answer(text, search.FAQOptions{
+		Limit:     limit,
+		Language:  lang,
+		Fitting:   true,
+		Libraries: libraries,
+	}).Hits, nil
+}

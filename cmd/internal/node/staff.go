@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node
+
+import (
+	"context"
+	"net"
+
+	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/node/deskurl"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/keyring"
+	"refdesk/cmd/internal/node/listeners"
+	"refdesk/cmd/internal/node/mailadapter"
+	"refdesk/cmd/internal/node/replica"
+	"refdesk/cmd/internal/node/searcher"
+	"refdesk/gateway/account"
+	"refdesk/gateway/push"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/web/staff/board"
+	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/staff/tickets"
+)
+
+// newAccounts creates the service that authenticates staff.
+func (n *Node) newAccounts() (*account.Service, error) {
+	c := account.Config{
+		Domain:    n.cfg.Desk.Domain,
+		PlainOnly: n.cfg.LDAP.XMPP,
+		Log:       n.log,
+		Secret:    keyring.Derive(n.keys.Oldest(), keyring.AccountPurpose),
+		Passes:    keyring.Derive(n.keys.Current, "refdesk half a sign-in"),
+		SecretBox: n.sealer.Box(desk.SecretSecondFactor),
+		FormBox:   n.sealer.FormBox(desk.SecretSecondFactor),
+	}
+
+	c.Refused = func(name string) { n.auditCounts.Add(desk.AuditRefused, name) }
+	if n.sso.LDAP() != nil {
+		c.Directory = n.sso.Gate()
+	}
+
+	return account.New(c, deviceStore{n.store})
+}
+
+// deviceStore gives the account service access to device passwords.
+type deviceStore struct{ store *replica.Store }
+
+// Devices implements account.Store.
+func (d deviceStore) Devices(ctx context.Context, name string) (out []*desk.Device, ok bool, err error) {
+	err = d.store.View(ctx, d.store.Actor(), func(r desk.Reader) error {
+		p, err := r.StaffMember(name)
+		if err == nil {
+			out = r.Devices(name)
+			ok = !p.Disabled
+		}
+		return desk.IgnoreNotFound(err)
+	})
+	return out, ok, err
+}
+
+// newPages creates the staff pages.
+func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
+	deps := staff.Deps{
+		Frame:     n.web,
+		Store:     n.store,
+		Accounts:  accounts,
+		Provider:  n.sso.OIDC,
+		Directory: n.sso.LDAPIssuer,
+		Rules:     n.sso.Rules,
+		Console:   n.router.Console(),
+		Board:     board.Deps{Events: n.events, Hints: n.hub, Files: n.files},
+		Tickets:   tickets.Deps{Originals: mailadapter.Originals{Blobs: n.store.Files}, Finder: n.search, Signer: n.mail},
+		Admin: admin.Deps{
+			Connect:    n.xmppClientSettings(),
+			ChatURL:    n.cfg.HTTP.PublicURL,
+			Mailer:     mailadapter.Mailer{Bridge: n.mail},
+			Captured:   n.mail.Captured,
+			MailStatus: mailadapter.Mailer{Bridge: n.mail}.Status,
+			Cluster:    health.ClusterView{Monitor: n.monitor},
+			FAQSearch:  searcher.AdminFAQs{FAQs: n.search.FAQs},
+			Accounts:   n.mail,
+			Patrons:    n.directory,
+			Files:      n.store.Files,
+			Push:       n.push,
+			Webhooks:   n.mail,
+		},
+	}
+
+	deps.Admin.FiguresFetched = func() { n.auditCounts.Add(desk.AuditFetched, "") }
+	deps.Tickets.MailStalled = n.mail.Stalled
+	if n.isDemo() && n.mail.Captured() {
+		deps.Tickets.Replier = n.mail
+	}
+	return staff.New(session.Config{Node: n.cfg.Cluster.ID, URL: deskurl.Staff(n.cfg), Demo: n.cfg.HTTP.DemoPage}, deps)
+}
+
+// newPush creates the Web Push sender.
+func (n *Node) newPush() *push.Sender {
+	box := n.sealer.Box(desk.SecretPushKey)
+	contact := "https://" + n.cfg.HTTP.StaffHost
+	return push.New(push.Config{Node: n.cfg.Cluster.ID, Contact: contact, Box: box, Log: n.log}, n.store, n.store)
+}
+
+// xmppClientSettings returns the settings that staff enter in their XMPP clients.
+func (n *Node) xmppClientSettings() admin.Connect {
+	c := admin.Connect{
+		Domain: n.cfg.Desk.Domain,
+		Bot:    "desk@" + n.cfg.ChatDomain(),
+		Port:   listeners.Port(n.cfg.XMPP.Listen),
+		TLS:    listeners.Port(n.cfg.XMPP.TLSListen),
+	}
+
+	if n.cfg.XMPP.Component.Server != "" {
+		c.Library = n.cfg.XMPP.Component.StaffDomain
+	}
+	if n.cfg.HTTP.DemoPage {
+		c.Host, _, _ = net.SplitHostPort(n.cfg.XMPP.Listen)
+		c.CA = "This demo signs its certificates itself: trust ca.pem in its directory, or accept the certificate when your program asks."
+	}
+	return c
+}
