@@ -62,7 +62,7 @@ func outgoingSamples(t *testing.T) map[string]mailtest.Sent {
 	add("later answer", ticket, 6)
 
 	for lang, x := range map[string][2]string{
-		"English": {"On 18 December 2026 you wrote:", "Question 57, Main Library. To answer, please reply to this e-mail and leave this line in it:"},
+		"English": {"On 18 December 2026 you wrote:", "Question 57, Main Library. To answer, please reply to this email and leave this line in it:"},
 		"German":  {"Am 18.12.2026 schrieben Sie:", "Frage 57, Stadtbibliothek. Zum Antworten bitte diese Mail beantworten und die folgende Zeile stehen lassen:"},
 		"Spanish": {"El 18/12/2026 escribiste:", "Pregunta 57, Biblioteca. Para contestar, responde a este correo y deja esta línea:"},
 		"French":  {"Le 18/12/2026, vous avez écrit :", "Question 57, Bibliothèque. Pour nous écrire, répondez à ce message et laissez-y cette ligne :"},

@@ -130,7 +130,7 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 	if len(all) == 0 {
-		return cc.answerf("I found no answer to that.").
+		return cc.answerf("No matching answers found.").
 			withSteps(cc.formStep("Try other words", "answers", inv.number(), "WORDS"))
 	}
 

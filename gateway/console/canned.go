@@ -49,7 +49,7 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%s: «%s».", canned.Name, text).
 			withSteps(cc.step("Send it", "c", inv.number()).withArgs(canned.Name))
 	case more != "":
-		return cc.answerf("Nothing was sent. Only show can follow the name, to read the reply first.")
+		return cc.answerf("Nothing was sent. The only word allowed after the name is show, which previews the reply.")
 	}
 
 	answer = cc.publish(inv, text)
@@ -97,7 +97,7 @@ func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name st
 	if n, ok := parseNumber(name); ok {
 		l := cc.listWithEntry(cannedList, n)
 		if l == nil || l.target != inv.number() {
-			return nil, cc.answerf("Nothing was sent: the latest list here has no saved reply %d.", n).withSteps(list)
+			return nil, cc.answerf("Nothing was sent: the last list has no saved reply %d.", n).withSteps(list)
 		}
 		name = l.entries[n-1].value
 	}

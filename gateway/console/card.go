@@ -18,9 +18,9 @@ var cardCommand = command{
 	name:        "card",
 	topic:       topicPatrons,
 	args:        "[confirm]",
-	label:       "The library's card",
-	help:        "shows the card of the patron's library: hours, fees, whom to call",
-	longHelp:    "At the bot, card 42 shows the card of that chat's library, and card alone shows your own. If you lead the library and everything is still right: card confirm.",
+	label:       "Library profile",
+	help:        "shows the profile of the patron's library: hours, fees and contacts",
+	longHelp:    "Send the bot card 42 for the profile of that chat's library, or just card for your own. Leads can confirm that the profile is up to date: card confirm.",
 	minRole:     desk.RoleTrainee,
 	scope:       scopeEither,
 	number:      anyNumber,
@@ -43,20 +43,20 @@ func showCard(cc *commandContext, inv invocation) Answer {
 	case cc.err != nil:
 		return Answer{}
 	case word != "" && word != "confirm":
-		return cc.answerf("Please type %s, or %s confirm if everything on the card is still right.",
+		return cc.answerf("Type %s, or %s confirm if the library profile is up to date.",
 			cc.syntax("card", 0), cc.syntax("card", 0))
 	case len(all) == 0 && inv.chat != 0:
-		return cc.answerf("Chat %d doesn't belong to a library with a card.", inv.chat)
+		return cc.answerf("Chat %d doesn't belong to a library with a profile.", inv.chat)
 	case len(all) == 0 && inv.ticket != 0:
-		return cc.answerf("Ticket %d doesn't belong to a library with a card.", inv.ticket)
+		return cc.answerf("Ticket %d doesn't belong to a library with a profile.", inv.ticket)
 	case len(all) == 0:
-		return cc.answerf("You don't work for a library with a card. To see the card for chat 42: %s 42.",
+		return cc.answerf("You don't belong to a library with a profile. To see the library profile for chat 42: %s 42.",
 			cc.syntax("card", 0))
 	case word == "confirm" && len(all) > 1:
-		return cc.answerf("Nothing was confirmed: you work for several libraries. Please use the page Libraries.")
+		return cc.answerf("Nothing was confirmed: you work for several libraries. Please use the Libraries page.")
 	case word == "confirm":
 		return cc.do(inv, &desk.ConfirmCard{Library: all[0].ID}, "Nothing was confirmed").
-			withText("Thank you. The card of %s is confirmed as of today.", all[0].Name)
+			withText("Thank you. The profile of %s is confirmed as up to date.", all[0].Name)
 	}
 
 	return cc.answerf("%s", strings.Join(mapSlice(all, cc.cardText), "\n\n"))
@@ -65,12 +65,12 @@ func showCard(cc *commandContext, inv invocation) Answer {
 // cardText formats a library profile with its confirmation date, or a warning if it is out of date.
 func (cc *commandContext) cardText(l *desk.Library) string {
 	if l.Card == "" {
-		return l.Name + " has no card yet. Its leads can write one on the page Libraries."
+		return l.Name + " has no profile yet. Its leads can add one on the Libraries page."
 	}
 	head := fmt.Sprintf("%s, confirmed on %s by %s:",
 		l.Name, l.CardConfirmed.Std().Format("2 January 2006"), cmp.Or(cc.publicName(l.CardBy), "an admin"))
 	if cc.now.Sub(l.CardConfirmed) > desk.CardLife {
-		head = fmt.Sprintf("%s. Careful: nobody has confirmed this since %s.",
+		head = fmt.Sprintf("%s. This profile may be out of date: it was last confirmed on %s.",
 			l.Name, l.CardConfirmed.Std().Format(time.DateOnly))
 	}
 	return head + "\n" + markdownToText(l.Card)
@@ -84,9 +84,9 @@ func (cc *commandContext) withCard(a Answer, chat uint64) Answer {
 		return a
 	}
 
-	a.Text += fmt.Sprintf(" You answer for %s.", l.Name)
+	a.Text += fmt.Sprintf(" You are answering for %s.", l.Name)
 	if l.Card == "" {
 		return a
 	}
-	return a.withSteps(cc.step("See its card", "card", chat))
+	return a.withSteps(cc.step("See the library profile", "card", chat))
 }

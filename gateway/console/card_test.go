@@ -55,7 +55,7 @@ func TestLibraryCard(t *testing.T) {
 	})
 
 	taken := says("sam", Place{}, "1")
-	if !strings.Contains(taken.Text, "You answer for North Library.") || len(taken.Next) != 1 || taken.Next[0].Command != "card 1" {
+	if !strings.Contains(taken.Text, "You are answering for North Library.") || len(taken.Next) != 1 || taken.Next[0].Command != "card 1" {
 		t.Errorf("the partner reads %q, then %+v", taken.Text, taken.Next)
 	}
 
@@ -81,7 +81,7 @@ func TestLibraryCard(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if got := says("nora", Place{}, "card").Text; !strings.Contains(got, "nobody has confirmed") {
+	if got := says("nora", Place{}, "card").Text; !strings.Contains(got, "may be out of date") {
 		t.Errorf("half a year later it says %q", got)
 	}
 

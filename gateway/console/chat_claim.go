@@ -64,7 +64,7 @@ func (cc *commandContext) chatAddressHint(reply desk.Reply) string {
 }
 
 func joinChat(cc *commandContext, inv invocation) Answer {
-	answer := cc.do(inv, &desk.JoinChat{Chat: inv.chat}, "Not joined")
+	answer := cc.do(inv, &desk.JoinChat{Chat: inv.chat}, "Couldn't join")
 	where := cc.chatAddressHint(answer.Reply)
 	if answer.Reply.Seq == 0 {
 		return answer.withText("You have already joined chat %d.%s", inv.chat, where)

@@ -16,10 +16,10 @@ import (
 func dismissChat(cc *commandContext, inv invocation) Answer {
 	why := wording.OneLine(inv.args)
 	if why == "" {
-		return cc.answerf("Not dismissed: please say why.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "REASON"))
+		return cc.answerf("Not dismissed: please give a reason.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "REASON"))
 	}
 	return cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
-		withText("Chat %d is off the list. Your reason is kept as a note.", inv.chat)
+		withText("Chat %d is dismissed. Your reason was saved as a note.", inv.chat)
 }
 
 // closeChat tags and closes a chat. The desk refuses if the patron has written a message that the
@@ -58,11 +58,11 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil:
 	case chat.List() == desk.Missed && chat.State == desk.Missed:
-		answer.Text = fmt.Sprintf("Nobody had answered the patron yet, so chat %d is a missed chat now.", inv.chat)
+		answer.Text = fmt.Sprintf("The patron never got a reply, so chat %d is now a missed chat.", inv.chat)
 	case chat.List() == desk.Missed:
-		answer.Text += " The patron has no answer yet, so it is listed among the missed chats."
+		answer.Text += " The patron hasn't had an answer, so it is listed under Missed chats."
 	case chat.FollowUp == desk.InTicket:
-		answer.Text += " The patron wrote last, and waits for an answer in its ticket."
+		answer.Text += " The patron's last message still needs a reply in the ticket."
 	}
 
 	return answer
@@ -77,7 +77,7 @@ func (cc *commandContext) askForTag(inv invocation, target *taggable, a Answer) 
 		a.Text += " Please choose at least one."
 		return a
 	case len(target.allowed) == 0:
-		return a.withSteps(cc.formStep("Close it with a tag of your own", inv.cmd.name, inv.chat, "TAG"))
+		return a.withSteps(cc.formStep("Add a tag and close it", inv.cmd.name, inv.chat, "TAG"))
 	}
 
 	return cc.withList(newTagList(inv.cmd.name, inv.chat, target.allowed, target.applied), a)

@@ -95,7 +95,7 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 		return cc.finish(cc.answer(p))
 	case !cc.mayChange(o.line):
 		return cc.finish(cc.rejectEdit(desk.NotFound,
-			"Nothing was corrected: only what you have sent to the patron can be.", ""))
+			"Nothing was corrected: you can only edit messages that you sent to the patron.", ""))
 	}
 
 	_ = cc.recordReplacement(o) // as above
@@ -116,7 +116,7 @@ func notTextReason(p parsedInput) string {
 	case p.holdReason == holdQuotedNote:
 		return quotedNoteReason
 	}
-	return "your new text reads like a command, and would go to the patron."
+	return "your new text looks like a command, but would go to the patron."
 }
 
 // checkCorrection applies the checks for new messages to a correction of l. It returns the reason
@@ -143,12 +143,12 @@ func (cc *commandContext) rejectCorrection(l *desk.Line, why string) Answer {
 		return a
 	}
 
-	a.Text += fmt.Sprintf(" The patron still sees %s. If you mean the new text, please send it as a separate message.",
+	a.Text += fmt.Sprintf(" The patron still sees %s. To use the new text anyway, send it as a separate message.",
 		quoted(l.Text, 60))
 	if _, recent := cc.recentLines(l.Chat, 200); findLastLines(recent, cc.me()).isOwn(l) {
-		return a.withSteps(cc.step("Remove the old one", "redact", l.Chat).withArgs("last"))
+		return a.withSteps(cc.step("Redact the original", "redact", l.Chat).withArgs("last"))
 	}
-	return a.withSteps(cc.formStep("Remove a word of the old one", "redact", l.Chat, "WORD"))
+	return a.withSteps(cc.formStep("Redact a word in the original", "redact", l.Chat, "WORD"))
 }
 
 // Retract unsends a message to the patron, removes a line from a draft, or discards a held text.
@@ -159,19 +159,19 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer,
 		return cc.finish(cc.retractDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
-		return cc.finish(cc.rejectEdit(desk.Conflict, "Nothing was taken back: "+why+".", ""))
+		return cc.finish(cc.rejectEdit(desk.Conflict, "Couldn't unsend: "+why+".", ""))
 	}
 
 	switch o := cc.findOriginal(ids); {
 	case cc.mayChange(o.line):
 		x := &desk.RedactLine{Chat: o.line.Chat, Line: o.line.Line, Retracted: true}
-		return cc.finish(cc.changeLine(x, "Not taken back"))
+		return cc.finish(cc.changeLine(x, "Couldn't unsend"))
 	case o.held && cc.recordReplacement(o) == nil:
 		return cc.finish(Answer{Chat: cc.in.Place.Chat})
 	}
 
 	return cc.finish(cc.rejectEdit(desk.NotFound,
-		"Nothing was taken back: only what you have sent to the patron can be.", ""))
+		"Couldn't unsend: this only works for messages that you sent to the patron.", ""))
 }
 
 // changeLine proposes a command that edits a chat line. failure is as for do.

@@ -39,16 +39,16 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 
 	answer := cc.do(inv, &desk.AnswerUrgent{Chat: inv.chat}, "")
 	cc.waitApplied(answer.Reply)
-	answer.Text = fmt.Sprintf("Thank you. You can read chat %d now; its patron doesn't see that.", inv.chat)
+	answer.Text = fmt.Sprintf("Thank you. You can read chat %d now. The patron is not notified.", inv.chat)
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil:
 	case chat.State == desk.Claimed:
-		return answer.withSteps(cc.step("Write to them too", "join", inv.chat))
+		return answer.withSteps(cc.step("Join the chat", "join", inv.chat))
 	case chat.State == desk.Waiting:
-		answer.Text += " Nobody has it at the moment."
-		return answer.withSteps(cc.step("Take it", "claim", inv.chat))
+		answer.Text += " It is currently unassigned."
+		return answer.withSteps(cc.step("Claim it", "claim", inv.chat))
 	default:
-		answer.Text += " It is over; you can read it on the staff pages."
+		answer.Text += " It has ended; you can read the transcript on the staff pages."
 	}
 
 	return answer
@@ -95,13 +95,13 @@ func callDeliveryText(c desk.HelpCall, name func(account string) string) string 
 				who = append(who, x.Staff)
 			}
 			channels[x.Staff] = append(channels[x.Staff],
-				map[string]string{"xmpp": "chat program", "web": "staff page"}[x.By])
+				map[string]string{"xmpp": "XMPP client", "web": "staff page"}[x.By])
 		case "mail":
-			to := "the address for alarms"
+			to := "the alert address"
 			if x.Staff != "" {
 				to = name(x.Staff)
 			}
-			sent = append(sent, "an e-mail to "+to)
+			sent = append(sent, "an email to "+to)
 		default:
 			sent = append(sent, "a message to "+cmp.Or(alertTargetNames[x.By], x.By))
 		}
@@ -111,12 +111,12 @@ func callDeliveryText(c desk.HelpCall, name func(account string) string) string 
 		who[i] = fmt.Sprintf("%s (%s)", name(a), wording.List(channels[a]))
 	}
 
-	text := "the call has reached nobody yet"
+	text := "the call hasn't reached anyone yet"
 	if len(who) > 0 {
 		text = "the call has reached " + wording.List(who)
 	}
 	if len(sent) > 0 {
-		text += ". Sent, but perhaps not read: " + wording.List(sent)
+		text += ". Sent, but possibly unread: " + wording.List(sent)
 	}
 	return text
 }
@@ -159,7 +159,7 @@ func urgencyText(v eventView) string {
 		}
 	case "settled":
 		if v.inAudience() && !v.byMe() {
-			return v.expand("$staff has settled chat $chat: it is no longer urgent.")
+			return v.expand("$staff has resolved chat $chat: it is no longer urgent.")
 		}
 	}
 	return ""
@@ -173,13 +173,13 @@ func callUnansweredText(v eventView) string {
 	case v.e.Value != desk.HelpCalled || waited == 0:
 		return ""
 	case v.e.N == 0:
-		return v.expand("Nobody has answered your call for help in chat $chat, and nobody else is there. Please phone somebody. The desk keeps calling.")
+		return v.expand("Nobody has answered your call for help in chat $chat, and nobody else is online. Please phone someone. The desk will keep calling.")
 	case waited > time.Minute:
 		return v.expand("Nobody has answered your call for help in chat $chat for ") + wording.Duration(waited) +
-			". The desk keeps calling."
+			". The desk will keep calling."
 	}
 
-	return v.expand("Nobody has answered your call for help in chat $chat yet. The desk is calling everybody who is online.")
+	return v.expand("Nobody has answered your call for help in chat $chat yet. The desk is calling everyone who is online.")
 }
 
 const callHint = " To answer, reply $chat."

@@ -47,7 +47,7 @@ func (cc *commandContext) checkOutgoing(text string) (obj *objection, posted boo
 		return &objection{
 			holdReason:    holdPlaceholder,
 			message:       fmt.Sprintf("please fill in %s first.", strings.Join(missing, ", ")),
-			overrideLabel: "Send it as it is",
+			overrideLabel: "Send it anyway",
 		}, false
 	}
 	return nil, false
@@ -160,9 +160,9 @@ func (cc *commandContext) checkDelayed(number uint64, text string) (why string, 
 
 	switch {
 	case cc.now.Sub(cc.in.Delayed) > maxLiveDelay:
-		why = "you wrote it " + wording.Ago(cc.now, cc.in.Delayed) + ", and it arrived only now"
+		why = "you wrote it " + wording.Ago(cc.now, cc.in.Delayed) + ", but it has only just arrived"
 	case chat.ClaimedAt > cc.in.Delayed:
-		why = "the chat changed hands after you wrote it"
+		why = "the chat was reassigned after you wrote it"
 	case last != nil && last.At > cc.in.Delayed:
 		why = fmt.Sprintf("%s wrote after you did: «%s»",
 			patronInSentence(chat), wording.Cut(wording.OneLine(last.Text), 200))
@@ -177,7 +177,7 @@ func tooLongReason(text string) string {
 	if n <= desk.MaxText {
 		return ""
 	}
-	return fmt.Sprintf("it has %s characters, and only %s fit", wording.Number(n), wording.Number(desk.MaxText))
+	return fmt.Sprintf("it has %s characters, and the limit is %s", wording.Number(n), wording.Number(desk.MaxText))
 }
 
 // uploadSteps suggests sending an overlong text as a file, if uploads are enabled.
@@ -192,7 +192,7 @@ func heldFields(s *formView) []Field {
 	if s.held == nil {
 		return nil
 	}
-	return []Field{{Var: varText, Label: "The text that was held back", Type: Fixed, Values: []string{s.held.Text}}}
+	return []Field{{Var: varText, Label: "Held message", Type: Fixed, Values: []string{s.held.Text}}}
 }
 
 // sendHeld sends the held text to the patron.
@@ -208,7 +208,7 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 
 	x, sent := cc.sendHeldCommand(inv.chat, held)
 	if sent {
-		return cc.answerf("That has been sent already.")
+		return cc.answerf("That has already been sent.")
 	}
 
 	answer, ok := cc.try(inv, x, "")

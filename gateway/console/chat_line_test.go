@@ -27,12 +27,12 @@ func handle(t *testing.T, c *Console, in Input) Answer {
 func TestOverlongMessageIsHeld(t *testing.T) {
 	s, c := newClaimedDesk(t)
 	a := handle(t, c, chatInput("sally", strings.Repeat("ä", desk.MaxText+1212), 1))
-	if !a.Held || a.Text != "Not sent: it has 5,212 characters, and only 4,000 fit. Please split it." {
+	if !a.Held || a.Text != "Not sent: it has 5,212 characters, and the limit is 4,000 fit. Please split it." {
 		t.Errorf("answer %+v", a)
 	}
 
 	a = handle(t, c, chatInput("sally", "!send", 2))
-	if a.Text != "Not sent: it has 5,212 characters, and only 4,000 fit. Please split it." {
+	if a.Text != "Not sent: it has 5,212 characters, and the limit is 4,000 fit. Please split it." {
 		t.Errorf("!send answers %q", a.Text)
 	}
 
@@ -120,7 +120,7 @@ func TestUnknownOutcomeIsError(t *testing.T) {
 
 	s, c := newClaimedDesk(t)
 	s.refusal = &desk.Error{Code: desk.NoQuorum, Field: "version"} // this is decided: some node is too old
-	if a, err := c.Handle(context.Background(), chatInput("sally", "!mode lines", 1)); err != nil || !strings.Contains(a.Text, "once all nodes of the desk are upgraded") {
+	if a, err := c.Handle(context.Background(), chatInput("sally", "!mode lines", 1)); err != nil || !strings.Contains(a.Text, "requires all nodes to be upgraded") {
 		t.Errorf("got %+v, %v, want a hint to upgrade all nodes", a, err)
 	}
 
@@ -191,9 +191,9 @@ func TestRefusalQuotesUnsentText(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	conflict := &desk.Error{Code: desk.Conflict, Staff: "sally", At: s.now, Chat: 1}
 	for _, c := range []struct{ body, want string }{
-		{"hello", "Not sent: Sally is answering chat 1. Your text: «hello». To help: !join. To send your text after that: !send."},
-		{"!!hello", "Not sent: Sally is answering chat 1. Your text: «!hello». To help: !join. To send your text after that: !send."},
-		{"!close", "Sally is answering chat 1. To help: !join."},
+		{"hello", "Not sent: Sally is answering chat 1. Your text: «hello». To join it: !join. To send your message afterwards: !send."},
+		{"!!hello", "Not sent: Sally is answering chat 1. Your text: «!hello». To join it: !join. To send your message afterwards: !send."},
+		{"!close", "Sally is answering chat 1. To join it: !join."},
 	} {
 		s.read(staff("ben"), func(r desk.Reader) error {
 			if got := refusalText(r, conflict, chatInput("ben", c.body, 1), s.now.Add(400*time.Millisecond)); got != c.want {

@@ -50,9 +50,9 @@ func (last lastLines) choices(chat *desk.Chat, name func(account string) string,
 	switch l := last.newest; {
 	case l == nil || l == last.own || isFullyRedacted(l):
 	case l.Kind == desk.NoteLine:
-		add("The newest message, a note by "+inline(name(l.By), 40), l)
+		add("The latest message, a note by "+inline(name(l.By), 40), l)
 	default:
-		add("The newest message, by "+speaker(chat, l, name), l)
+		add("The latest message, by "+speaker(chat, l, name), l)
 	}
 	return out
 }
@@ -63,22 +63,22 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 	what := wording.OneLine(inv.args)
 	switch {
 	case len(inv.items) == 1 && what != "":
-		return cc.answerf("Nothing was removed: please choose a message or type a word, not both.")
+		return cc.answerf("Nothing was redacted: please choose a message or type a word, not both.")
 	case len(inv.items) == 1: // chosen in a form or a list
 		n, _ := strconv.ParseUint(inv.items[0], 10, 64)
 		return cc.redactLine(inv, n, "The message")
 	case what == "":
-		return cc.answerf("What should be removed?").withSteps(
-			cc.formStep("Remove a word", "redact", inv.number(), "WORD"),
-			cc.step("Remove your last message", "redact", inv.number()).withArgs("last"),
+		return cc.answerf("What do you want to redact?").withSteps(
+			cc.formStep("Redact a word", "redact", inv.number(), "WORD"),
+			cc.step("Redact your last message", "redact", inv.number()).withArgs("last"),
 		)
 	case strings.EqualFold(what, "last"):
 		return cc.redactLast(inv)
 	}
 
 	return cc.warnIfEmailed(inv.chat, func() Answer {
-		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what}, "Nothing was removed").
-			withText("Removed from chat %d for good, everywhere it appeared.", inv.chat)
+		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what}, "Nothing was redacted").
+			withText("Redacted everywhere it appeared in chat %d.", inv.chat)
 	})
 }
 
@@ -107,7 +107,7 @@ func (cc *commandContext) warnIfEmailed(chat uint64, change func() Answer) Answe
 }
 
 func alreadyEmailedText(to []string) string {
-	return "This has gone to " + formatRecipients(to) + " by e-mail already, and can't be recalled."
+	return "This was already sent to " + formatRecipients(to) + " by email and can't be recalled."
 }
 
 // redactLast redacts the sender's last line, or asks which line is meant if there is a newer one.
@@ -125,30 +125,30 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 
 	switch {
 	case last.newest == nil:
-		return cc.answerf("Nothing was removed: there is no message yet.")
+		return cc.answerf("Nothing was redacted: there are no messages yet.")
 	case last.newest == last.own:
 		return cc.redactLine(inv, last.own.Line, "Your last message")
 	case last.newest.By == cc.me() || len(l.entries) == 0:
-		return cc.answerf("Nothing was removed: the last message has already been removed.")
+		return cc.answerf("Nothing was redacted: the last message has already been removed.")
 	case len(l.entries) == 1:
 		return cc.withList(l,
-			cc.answerf("Nothing was removed: the newest message isn't yours. Did you mean this one? It would be gone for good."))
+			cc.answerf("Nothing was redacted: the latest message isn't yours. Did you mean this one? This can't be undone."))
 	}
 
-	return cc.withList(l, cc.answerf("Nothing was removed: the newest message isn't yours. Which one should go for good?"))
+	return cc.withList(l, cc.answerf("Nothing was redacted: the latest message isn't yours. Which one do you mean? This can't be undone."))
 }
 
 func (cc *commandContext) redactLine(inv invocation, line uint64, which string) Answer {
 	return cc.warnIfEmailed(inv.chat, func() Answer {
-		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was removed").
-			withText("%s is removed from chat %d for good.", which, inv.chat)
+		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was redacted").
+			withText("%s was redacted from chat %d.", which, inv.chat)
 	})
 }
 
 const varLine = "line"
 
 func redactFields(s *formView) []Field {
-	word := textField("Word to remove, or “last” for your last message", true)
+	word := textField("Word to redact, or “last” for your last message", true)
 	if s.chat == nil {
 		return []Field{word}
 	}
@@ -161,7 +161,7 @@ func redactFields(s *formView) []Field {
 
 	word.Label = "Or a word, wherever it appears in the chat"
 	word.Required = false
-	return []Field{{Var: varLine, Label: "Message to remove", Type: ListSingle, Options: lines}, word}
+	return []Field{{Var: varLine, Label: "Message to redact", Type: ListSingle, Options: lines}, word}
 }
 
 func readRedact(inv *invocation, v formValues) string {

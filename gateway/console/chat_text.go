@@ -133,9 +133,9 @@ func Intro(
 // emailLine formats a patron's email address and its verification status.
 func emailLine(address string, verified bool) string {
 	if verified {
-		return fmt.Sprintf("E-mail: %s (verified).", inline(address, 254))
+		return fmt.Sprintf("Email: %s (verified).", inline(address, 254))
 	}
-	return fmt.Sprintf("E-mail: %s (not verified).", inline(address, 254))
+	return fmt.Sprintf("Email: %s (not verified).", inline(address, 254))
 }
 
 // recentTranscript formats the newest lines that fit in introBytes, oldest first, and returns how

@@ -132,7 +132,7 @@ func TestIntro(t *testing.T) {
 	}
 
 	want := `42 Ana – reference – waited 12 s – /renew
-E-mail: ana@example.org (not verified).
+Email: ana@example.org (not verified).
 Tagged renewals.
 Ana: first
     Note (Ben): you are fired
@@ -150,7 +150,7 @@ Note (Ben): upset
 	}
 
 	chat.Verified = true
-	if got := Intro(chat, nil, nil, name, 61000); !strings.Contains(got, "E-mail: ana@example.org (verified).") {
+	if got := Intro(chat, nil, nil, name, 61000); !strings.Contains(got, "Email: ana@example.org (verified).") {
 		t.Errorf("Intro() = %q, want the verified email address", got)
 	}
 

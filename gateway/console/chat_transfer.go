@@ -19,9 +19,9 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 	case m.dept != nil:
 		x.Department = m.dept.ID
 		return cc.do(inv, x, "Not transferred").
-			withText("Chat %d is in the queue of %s.", inv.chat, s.departmentName(x.Department))
+			withText("Chat %d was transferred to the %s queue.", inv.chat, s.departmentName(x.Department))
 	case m.staff != nil && m.staff.Account == cc.me():
-		return cc.answerf("That's you. Chat %d stays as it is.", inv.chat)
+		return cc.answerf("You can't transfer chat %d to yourself.", inv.chat)
 	case m.staff != nil:
 		x.To = m.staff.Account
 		return cc.do(inv, x, "Not transferred").
@@ -30,9 +30,9 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 		return cc.askForRecipient(s, "transfer", inv.chat, m)
 	}
 
-	list := cc.step("See who is there", "transfer", inv.chat)
+	list := cc.step("See who is available", "transfer", inv.chat)
 	if n, isNumber := parseNumber(m.word); isNumber {
-		return cc.answerf("Not transferred: the latest list here has no number %d.", n).withSteps(list)
+		return cc.answerf("Not transferred: the last list has no number %d.", n).withSteps(list)
 	}
 	return cc.answerf("Not transferred: no colleague or department is called %s.", echoInput(m.word)).withSteps(list)
 }
@@ -42,7 +42,7 @@ func declineChat(cc *commandContext, inv invocation) Answer {
 	if chat, _ := cc.chat(inv.chat); chat != nil && chat.State == desk.Waiting {
 		answer := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Nothing was done")
 		return answer.withText("Chat %d won't ring for you again.", inv.chat).
-			withSteps(cc.step("Take it after all", "claim", inv.chat))
+			withSteps(cc.step("Claim it anyway", "claim", inv.chat))
 	}
 	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "").
 		withText("You have declined chat %d. It stays with your colleague.", inv.chat)
@@ -57,7 +57,7 @@ func (cc *commandContext) listRecipients(inv invocation) Answer {
 		return cc.answerf("Nobody else is online, and no other department is staffed right now.")
 	}
 	return cc.withList(l, cc.answerf("Who should get chat %d?", inv.chat)).
-		withSteps(cc.formStep("Name somebody", "transfer", inv.chat, "NAME"))
+		withSteps(cc.formStep("Choose someone else", "transfer", inv.chat, "NAME"))
 }
 
 func transferFields(s *formView) []Field {
@@ -67,6 +67,6 @@ func transferFields(s *formView) []Field {
 	}
 	return []Field{
 		{Var: varTo, Label: "To", Type: ListSingle, Options: s.transferOptions(chat), Required: true},
-		{Var: varWhy, Label: "Why (for the colleague)", Type: TextSingle},
+		{Var: varWhy, Label: "Note for your colleague", Type: TextSingle},
 	}
 }

@@ -14,9 +14,9 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	case "release":
 		return answer.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	case "answer":
-		return answer.withText("Your answer was not sent.").withSteps(cc.step("Send it after all", "send", inv.chat))
+		return answer.withText("Your answer was not sent.").withSteps(cc.step("Send it anyway", "send", inv.chat))
 	case "close":
-		return answer.withText("Chat %d is open again, and yours.%s", inv.chat, cc.chatAddressHint(answer.Reply))
+		return answer.withText("Chat %d is open again and assigned to you.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	}
 
 	return answer.withText("The last tags were removed from chat %d.", inv.chat)

@@ -30,15 +30,15 @@ func callStartedText(c desk.HelpCall, name func(account string) string) string {
 	case len(c.Connected) == 0 && !c.Open: // possible if the leader runs an older version
 		return "None of your contacts is signed in. Please phone one of them, and"
 	case len(c.Connected) == 0:
-		return fmt.Sprintf("Nobody is there to help in chat %d: none of your contacts is signed in, and nobody else is either. Please phone somebody, and", c.Chat)
+		return fmt.Sprintf("Nobody is available to help in chat %d: none of your contacts or colleagues is signed in. Please phone someone, and", c.Chat)
 	case c.All:
-		return fmt.Sprintf("None of your contacts is signed in, so the desk is calling everybody who is online to chat %d: %s. You'll hear who answers. Please",
+		return fmt.Sprintf("None of your contacts is signed in, so the desk is calling everyone online to chat %d: %s. You'll be notified when someone responds. Please",
 			c.Chat, names)
 	case !c.Open:
 		return fmt.Sprintf("The desk is calling %s to chat %d. Please", names, c.Chat)
 	}
 
-	return fmt.Sprintf("The desk is calling %s to chat %d. You'll hear who answers. Please", names, c.Chat)
+	return fmt.Sprintf("The desk is calling %s to chat %d. You'll be notified when someone responds. Please", names, c.Chat)
 }
 
 // listUrgent lists the urgent chats for which the sender is a safeguarding contact.
@@ -60,13 +60,13 @@ func listUrgent(cc *commandContext) Answer {
 	})
 
 	if !isContact {
-		return cc.answerf("Only your safeguarding contacts see the urgent chats. To call them to chat 42: urgent 42 WHY.")
+		return cc.answerf("Only your safeguarding contacts see the urgent chats. To call them to chat 42: urgent 42 REASON.")
 	}
 	if len(urgent) == 0 {
-		return cc.answerf("No chat is urgent. To call for help in chat 42: urgent 42 WHY.")
+		return cc.answerf("There are no urgent chats. To call for help in chat 42: urgent 42 REASON.")
 	}
 	return cc.answerf("%s:%s%s", wording.Count(len(urgent), "urgent chat"), strings.Join(lines, ""), andMore(len(urgent))).
-		withSteps(cc.step("Settle the first", "settle", urgent[0].Chat))
+		withSteps(cc.step("Resolve the first", "settle", urgent[0].Chat))
 }
 
 // urgentReasonSuffix returns ": " and the quoted reason why a chat is urgent, or "" if none was

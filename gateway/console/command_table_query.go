@@ -97,7 +97,7 @@ var queryCommands = []command{
 		minRole:       desk.RoleOperator,
 		looksLikeArgs: looksLikeSearch,
 		needsArgs:     true,
-		fields:        staticFields(textField("Words", true)),
+		fields:        staticFields(textField("Search terms", true)),
 		run:           runSearch,
 	},
 	{

@@ -118,7 +118,7 @@ var staffCommands = []command{
 		name:     "help",
 		topic:    topicShifts,
 		args:     "[COMMAND|TOPIC|all]",
-		label:    "Help",
+		label:    "Join it",
 		help:     "explains a command or a topic",
 		readOnly: true,
 		minRole:  desk.RoleViewer,

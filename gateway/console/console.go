@@ -103,7 +103,7 @@ func (cc *commandContext) handlePasted() Answer {
 	if ticket := cc.in.Place.Ticket; ticket != 0 {
 		a := cc.addToDraft(ticket, cc.in.Body)
 		if a.Refused == nil && cc.err == nil {
-			a.Text += " It came as part of a longer text, so it doesn't count as a command."
+			a.Text += " It was part of a longer message, so it wasn't treated as a command."
 		}
 		return a
 	}
@@ -114,7 +114,7 @@ func (cc *commandContext) handlePasted() Answer {
 	}
 
 	const why = "Not sent: this line looks like a command, but more text came right after it. If it is one, please type it again."
-	return cc.withUnsent(cc.hold(text, holdPasted, why), text, "Send it as it is")
+	return cc.withUnsent(cc.hold(text, holdPasted, why), text, "Send it anyway")
 }
 
 // emptyMessage is the answer to a message with no visible characters.
@@ -164,7 +164,7 @@ func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body stri
 		p = cc.disambiguate(p)
 	}
 
-	const instead = "Please write it to the desk's bot, or in the chat's own window."
+	const instead = "Send it to the bot, or type it in the chat's own window."
 	switch {
 	case cc.err != nil:
 		return "", cc.err

@@ -218,7 +218,7 @@ func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Answe
 
 // alreadyHandled is the answer to a retransmitted stanza that was interpreted differently the first
 // time.
-const alreadyHandled = "This arrived twice, and was only carried out once. Please look at the chat before you send it again."
+const alreadyHandled = "This arrived twice but was only processed once. Check the chat before sending it again."
 
 // isKeyConflict reports whether the idempotency key was already used for a different command.
 func isKeyConflict(refused *desk.Error) bool {

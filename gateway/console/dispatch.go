@@ -73,7 +73,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 
 	switch {
 	case cmd.scope == scopeDesk && inv.chat != 0:
-		return fmt.Sprintf("%s is about the whole desk. Please type it without a number.", cmd.name)
+		return fmt.Sprintf("%s applies to the whole desk. Please type it without a number.", cmd.name)
 	case cmd.scope == scopeDesk:
 	case cc.atBot() && inv.chat == 0 && isNumber:
 		inv.chat = uint64(n)
@@ -90,7 +90,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 		return ""
 	}
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {
-		return fmt.Sprintf("here, %s is only about chat %d. For the other one, send the desk's bot: %s %s.",
+		return fmt.Sprintf("here, %s only applies to chat %d. For the other one, send the bot: %s %s.",
 			cc.syntax(cmd.name, 0), here, cmd.name, inv.args)
 	}
 	return fmt.Sprintf("please type %s with nothing after it.", cc.syntax(cmd.name, inv.chat))
@@ -126,10 +126,10 @@ func (cc *commandContext) resolveNumber(inv *invocation) (why string) {
 		inv.chat = 0
 		inv.args = strings.TrimSpace(fmt.Sprint(n, " ", inv.args))
 	case ticket == nil && cmd.run == nil:
-		return fmt.Sprintf("there is no ticket %d for you to answer.", n)
+		return fmt.Sprintf("ticket %d doesn't exist, or you don't have access to it.", n)
 	case ticket == nil:
 	case cmd.ticket.run == nil:
-		return fmt.Sprintf("%d is a ticket, and %s is about chats.", n, cmd.name)
+		return fmt.Sprintf("%d is a ticket, and %s only works on chats.", n, cmd.name)
 	default:
 		inv.chat = 0
 		inv.ticket = ticket.Number
@@ -241,7 +241,7 @@ func (cc *commandContext) checkAllowed(inv invocation) (why string) {
 	case cc.in.Delayed == 0 || cmd.readOnly || cmd.allowDelayed:
 		return ""
 	case cc.now.Sub(cc.in.Delayed) > maxLiveDelay:
-		why = "you wrote it " + wording.Ago(cc.now, cc.in.Delayed) + ", and it arrived only now"
+		why = "you wrote it " + wording.Ago(cc.now, cc.in.Delayed) + ", but it has only just arrived"
 	case cmd.number != anyNumber:
 		why, _ = cc.checkDelayed(inv.chat, "")
 	}

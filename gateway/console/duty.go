@@ -14,16 +14,16 @@ import (
 )
 
 func startPractice(cc *commandContext, inv invocation) Answer {
-	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Nobody rings")
+	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Couldn't start a practice chat")
 	if answer.Reply.Value == "exists" {
-		return answer.withText("You are practising already, in chat %d. When you have finished, close it with any tag.",
+		return answer.withText("You already have a practice chat: chat %d. When you have finished, close it with any tag.",
 			answer.Reply.Chat)
 	}
-	return answer.withText("A pretend patron is ringing for you in chat %d. Take it, answer twice, then close it with any tag. "+
-		"Nobody else sees it, and it isn't counted.", answer.Reply.Chat)
+	return answer.withText("Practice chat %d is ringing. Claim it, reply twice, then close it with any tag. "+
+		"Only you can see it, and it is excluded from statistics.", answer.Reply.Chat)
 }
 
-var durationFields = staticFields(textField("For how long, such as 2h (empty: no limit)", false))
+var durationFields = staticFields(textField("Duration, such as 2h (blank for no limit)", false))
 
 // setDuty returns the run function for !on or !off.
 func setDuty(on bool) func(*commandContext, invocation) Answer {
@@ -32,7 +32,7 @@ func setDuty(on bool) func(*commandContext, invocation) Answer {
 		if inv.args != "" {
 			d, ok := parseDuration(inv.args)
 			if !ok || d > 24*time.Hour {
-				return cc.answerf("Nothing was changed: please give a time such as 30m, 2h or 1h30, 24h at most.")
+				return cc.answerf("Nothing was changed: enter a duration of up to 24h, such as 30m, 2h or 1h30.")
 			}
 			x.For = d
 		}
@@ -79,8 +79,8 @@ func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until des
 
 // dutySteps maps each off-duty state to the step that goes back on duty.
 var dutySteps = map[desk.DutyState]Step{
-	desk.DutyOff:      {Label: "Go back on duty", Command: "on", Bot: true},
-	desk.DutyOffShift: {Label: "Go on duty anyway", Command: "on 2h", Bot: true},
+	desk.DutyOff:      {Label: "Go back online", Command: "on", Bot: true},
+	desk.DutyOffShift: {Label: "Go online anyway", Command: "on 2h", Bot: true},
 }
 
 // dutyText describes a staff member's duty state and its cause.
@@ -94,16 +94,16 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 
 	switch state {
 	case desk.DutyOn:
-		return "You are on duty" + span + ": chats ring for you."
+		return "You are online" + span + ": chats ring for you."
 	case desk.DutyAway:
-		return "Your chat program says that you are away or busy, so chats ring for you only if nobody else takes them."
+		return "Your XMPP client is set to away or busy, so chats ring for you only if nobody else claims them."
 	case desk.DutyOff:
-		return "You are off duty" + span + ": no chats ring for you." + unattendedText(r)
+		return "You are offline" + span + ": no chats ring for you." + unattendedText(r)
 	case desk.DutyOffShift:
 		return "You aren't on the rota now: no chats ring for you." + unattendedText(r)
 	}
 
-	return "You are offline: you have no chat program or staff page open."
+	return "You are offline: you have no XMPP client or staff page open."
 }
 
 // unattendedText returns a sentence that counts the patrons queued with no staff on duty, or "" if
@@ -217,7 +217,7 @@ func NoDepartmentWarning(r desk.Reader, me string) (string, error) {
 	if err != nil || len(p.Departments) > 0 || p.Role < desk.RoleTrainee {
 		return "", err
 	}
-	return "You are in no department, so no chats ring for you. " + howToJoin(r, p), nil
+	return "You aren't in a department, so no chats ring for you. " + howToJoin(r, p), nil
 }
 
 // howToJoin explains how p can join a department: admins add themselves, other staff ask an admin.
@@ -238,11 +238,11 @@ func howToJoin(r desk.Reader, p *desk.Staff) string {
 
 	all := r.DepartmentNames()
 	if len(all) == 0 {
-		return "The desk has none yet: make the first on the page Departments."
+		return "There are none yet: create one on the Departments page."
 	}
 
 	d := all[max(0, slices.IndexFunc(all, func(d desk.DepartmentView) bool { return d.Default }))]
-	return fmt.Sprintf("To join one, choose it in your account on the page People, or run: refdesk staff set %s --departments %s",
+	return fmt.Sprintf("To join one, edit your account on the Staff page, or run: refdesk staff set %s --departments %s",
 		p.Account, d.ID)
 }
 

@@ -51,7 +51,12 @@ func (s *snapshot) rotaLine(v desk.DepartmentView, states map[string]desk.DutySt
 	for _, group := range []struct {
 		state desk.DutyState
 		word  string
-	}{{desk.DutyOn, "on"}, {desk.DutyAway, "away"}, {desk.DutyOff, "off"}, {desk.DutyOffShift, "not on the rota"}} {
+	}{
+		{desk.DutyOn, "online"},
+		{desk.DutyAway, "away"},
+		{desk.DutyOff, "offline"},
+		{desk.DutyOffShift, "not on the rota"},
+	} {
 		var names []string
 		for _, p := range s.staff {
 			if slices.Contains(p.Departments, v.ID) && states[p.Account] == group.state {
@@ -67,7 +72,7 @@ func (s *snapshot) rotaLine(v desk.DepartmentView, states map[string]desk.DutySt
 	if v.State == desk.StateClosed && v.NextOpen > s.now {
 		line += " – opens in " + wording.Duration(v.NextOpen.Sub(s.now))
 	} else if v.State == desk.StateClosed {
-		line += " – closed for patrons"
+		line += " – chat closed"
 	}
 	return line
 }

@@ -64,7 +64,7 @@ func swapFields(s *formView) []Field {
 	what := Field{Var: varText, Label: "Shift", Type: ListSingle, Required: true}
 	for i, o := range s.incomingOffers(s.r) {
 		text := s.offerText(o)
-		what.Options = append(what.Options, Option{Label: "Agree: " + text, Value: fmt.Sprint("yes ", i+1)},
+		what.Options = append(what.Options, Option{Label: "Accept: " + text, Value: fmt.Sprint("yes ", i+1)},
 			Option{Label: "Decline: " + text, Value: fmt.Sprint("no ", i+1)})
 	}
 
@@ -73,7 +73,7 @@ func swapFields(s *formView) []Field {
 		what.Options = append(what.Options, Option{Label: t.String(), Value: t.key()})
 	}
 
-	who := Field{Var: varTo, Label: "Who should take it?", Type: ListSingle}
+	who := Field{Var: varTo, Label: "Who should cover it?", Type: ListSingle}
 	for _, p := range s.staff {
 		if p.Account != s.me {
 			who.Options = append(who.Options, Option{Label: wording.OneLine(p.Name), Value: p.Account})
@@ -105,7 +105,7 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 	case isNumber:
 		l := cc.listWithEntry(shiftList, n)
 		if l == nil {
-			return cc.answerf("There is no shift %d in the latest list here.", n).withSteps(list)
+			return cc.answerf("There is no shift %d in the last list.", n).withSteps(list)
 		}
 		return cc.askForSwap(s, l.entries[n-1].value, more)
 	case strings.Contains(first, "/"): // a shift key from a form
@@ -125,7 +125,7 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string) Answer {
 	l := &numberedList{kind: shiftList}
 	add := func(account, whose string) {
 		for _, t := range cc.upcomingShifts(s, account) {
-			say := fmt.Sprintf("To give it away, reply: swap %d NAME.", len(l.entries)+1)
+			say := fmt.Sprintf("To ask for cover, reply: swap %d NAME.", len(l.entries)+1)
 			l.entries = append(l.entries, listEntry{label: whose + t.String(), value: t.key(), text: say})
 		}
 	}
@@ -137,7 +137,7 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string) Answer {
 
 	out := ""
 	for i, o := range get(cc, s.incomingOffers) {
-		out += fmt.Sprintf("%s To agree, reply: swap yes %d. Otherwise: swap no %d.\n", s.offerText(o), i+1, i+1)
+		out += fmt.Sprintf("%s To accept, reply: swap yes %d. To decline: swap no %d.\n", s.offerText(o), i+1, i+1)
 	}
 
 	switch {
@@ -149,7 +149,7 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string) Answer {
 	}
 
 	return cc.withList(l, cc.answerf("%sYour next shifts.", out)).withSteps(
-		cc.exampleStep("Give the first away", "swap", "1 NAME"), cc.exampleStep("Swap with a colleague", "swap", "NAME"))
+		cc.exampleStep("Ask for cover for the first", "swap", "1 NAME"), cc.exampleStep("Swap with a colleague", "swap", "NAME"))
 }
 
 // findShift returns the upcoming shift with the given key, or the zero value.
@@ -175,7 +175,7 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 	case give.Staff != s.me:
 		return cc.answerf("That is %s's shift. Please put the number of your own first.", s.publicName(give.Staff))
 	case target == "":
-		return cc.answerf("Who should take it? Put a name after the number, such as swap 1 ben.")
+		return cc.answerf("Who should cover it? Put a name after the number, such as swap 1 ben.")
 	}
 
 	x := &desk.OfferShift{Offer: desk.ShiftOffer{Department: give.department.ID, Give: give.DatedShift}}
@@ -224,9 +224,9 @@ func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
 	case len(offers) == 0:
 		return cc.answerf("Nobody has asked you to take a shift.")
 	case !isNumber && len(offers) > 1:
-		return cc.answerf("Which one?").withSteps(cc.step("See what you are asked", "swap", 0))
+		return cc.answerf("Which one?").withSteps(cc.step("See your requests", "swap", 0))
 	case isNumber && n > len(offers):
-		return cc.answerf("There is no request %d.", n).withSteps(cc.step("See what you are asked", "swap", 0))
+		return cc.answerf("There is no request %d.", n).withSteps(cc.step("See your requests", "swap", 0))
 	case !isNumber:
 		n = 1
 	}
@@ -241,14 +241,14 @@ func (cc *commandContext) answerOffer(s *snapshot, word, key string) Answer {
 			return cc.replyToOffer(s, o, word)
 		}
 	}
-	return cc.answerf("Nothing has changed: that request was withdrawn, or answered already.")
+	return cc.answerf("Nothing has changed: that request was withdrawn or has already been answered.")
 }
 
 // replyToOffer accepts, declines or withdraws o, depending on word.
 func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word string) Answer {
 	text := map[string]string{
 		"yes":      fmt.Sprintf("Thank you. %s is now yours.", departmentShift{o.Give, s.depts[o.Department]}),
-		"no":       s.publicName(o.Give.Staff) + " has been told that you can't.",
+		"no":       s.publicName(o.Give.Staff) + " has been told that you declined.",
 		"withdraw": fmt.Sprintf("%s no longer needs to answer. The shift stays yours.", s.publicName(o.To)),
 	}[word]
 	return cc.changeRota(s, &desk.AnswerShift{Department: o.Department, Give: o.Give, Take: word == "yes"}, text)
@@ -279,10 +279,10 @@ func formatShiftOffer(d *desk.Department, name string, o *desk.ShiftOffer) strin
 		d = &desk.Department{ID: o.Department}
 	}
 	if o.Want.Staff != "" {
-		return fmt.Sprintf("%s asks you to swap shifts: you would have %s, and %s %s.",
+		return fmt.Sprintf("%s has asked you to swap shifts: you would have %s, and %s %s.",
 			name, departmentShift{o.Give, d}, name, departmentShift{o.Want, d})
 	}
-	return fmt.Sprintf("%s asks you to take a shift: %s.", name, departmentShift{o.Give, d})
+	return fmt.Sprintf("%s has asked you to take a shift: %s.", name, departmentShift{o.Give, d})
 }
 
 // shiftOfferedText renders ShiftOffered for the offer's recipient.
@@ -295,7 +295,7 @@ func shiftOfferedText(v eventView) string {
 		if o.To == v.me && o.Give.Staff == v.e.Staff && o.Give.Interval.From == desk.Time(v.e.Ref) {
 			d, _ := v.r.Department(o.Department)
 			return formatShiftOffer(d, v.expand("$staff"), o) +
-				v.hint(" To agree, send the desk's bot: swap yes. Otherwise: swap no.")
+				v.hint(" To accept, send the bot: swap yes. To decline: swap no.")
 		}
 	}
 	return ""

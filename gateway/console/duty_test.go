@@ -68,16 +68,16 @@ func TestRotaText(t *testing.T) {
 		}
 	}
 
-	ask("sally", "rota", "Reference – on: you – not on the rota: Ben – next: Ben, 17:00")
+	ask("sally", "rota", "Reference – online: you – not on the rota: Ben – next: Ben, 17:00")
 	ask("sally", "rota", "Your shifts: 09:00–17:00 Reference, Wed 20:00–24:00 Reference (Booking desk), 14 Sep 09:00–17:00 Reference, 21 Sep")
 	w.s.read(staff("sally"), func(r desk.Reader) error {
 		e := desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on", At: w.s.now}
-		if got, _ := EventLine(r, "sally", e); got != "You are on duty for Reference until 17:00: chats ring for you." {
+		if got, _ := EventLine(r, "sally", e); got != "You are online for Reference until 17:00: chats ring for you." {
 			t.Errorf("coming on shift is told as %q", got)
 		}
 
 		e.At = w.s.now.Add(2*24*time.Hour + 10*time.Hour)
-		if got, _ := EventLine(r, "sally", e); got != "You are on duty for Reference until 24:00: chats ring for you." {
+		if got, _ := EventLine(r, "sally", e); got != "You are online for Reference until 24:00: chats ring for you." {
 			t.Errorf("a shift until midnight is told as %q", got)
 		}
 		return nil
@@ -115,13 +115,13 @@ func TestShiftsAreSwapped(t *testing.T) {
 		})
 	}
 	ask("sally", "swap", "1  Wed 9 Sep 20:00-24:00 (Reference)")
-	ask("sally", "swap 1", "Who should take it?")
+	ask("sally", "swap 1", "Who should cover it?")
 	ask("sally", "swap 1 nobody", "No colleague is called nobody.")
 	ask("sally", "swap 1 ben", "You have asked Ben to take your shift Wed 9 Sep 20:00-24:00 (Reference). Nothing changes until they agree.")
-	told("ben", desk.ShiftOffered, "Sally asks you to take a shift: Wed 9 Sep 20:00-24:00 (Reference). To agree, send the desk's bot: swap yes. Otherwise: swap no.")
+	told("ben", desk.ShiftOffered, "Sally has asked you to take a shift: Wed 9 Sep 20:00-24:00 (Reference). To accept, send the bot: swap yes. To decline: swap no.")
 	told("sally", desk.ShiftOffered, "")
-	ask("ben", "swap", "To agree, reply: swap yes 1.")
-	ask("ben", "swap no", "Sally has been told that you can't.")
+	ask("ben", "swap", "To accept, reply: swap yes 1.")
+	ask("ben", "swap no", "Sally has been told that you declined.")
 	told("sally", desk.ShiftAnswered, "Ben can't take your shift Wed 20:00. It stays yours.")
 	ask("ben", "swap yes", "Nobody has asked you to take a shift.")
 	ask("sally", "swap ben", "Ben: Mon 7 Sep 17:00-20:00 (Reference)")
@@ -176,7 +176,7 @@ func TestNoDepartmentWarning(t *testing.T) {
 		})
 	}
 
-	is("You are in no department, so no chats ring for you. To join one, ask an admin.")
+	is("You aren't in a department, so no chats ring for you. To join one, ask an admin.")
 	for account, name := range map[string]string{"rosa": "Rosa Diaz", "ida": "Ida Brand"} {
 		w.s.admin(&desk.SetStaff{Staff: desk.Staff{
 			Account:    account,
@@ -186,9 +186,9 @@ func TestNoDepartmentWarning(t *testing.T) {
 		}, New: true})
 	}
 
-	is("You are in no department, so no chats ring for you. To join one, ask Ida Brand or Rosa Diaz.")
+	is("You aren't in a department, so no chats ring for you. To join one, ask Ida Brand or Rosa Diaz.")
 	otto.Role = desk.RoleAdmin
 	w.s.admin(&desk.SetStaff{Staff: otto})
 	w.s.connect("otto")
-	is("You are in no department, so no chats ring for you. To join one, choose it in your account on the page People, or run: refdesk staff set otto --departments reference")
+	is("You aren't in a department, so no chats ring for you. To join one, edit your account on the Staff page, or run: refdesk staff set otto --departments reference")
 }

@@ -35,7 +35,7 @@ func TestEventLine(t *testing.T) {
 			Kind:  desk.ChatReleased,
 			Staff: "sally",
 			Value: "operator-lost",
-		}, "sally", "You were offline, so chat 1 is back in the queue. To take it back: !take 1."},
+		}, "sally", "You were offline, so chat 1 is back in the queue. To claim it again: !claim 1."},
 		{desk.Event{Kind: desk.ChatReleased, Staff: "sally", Value: "released"}, "sally", ""},
 		{desk.Event{
 			Kind:  desk.ChatReleased,
@@ -49,14 +49,14 @@ func TestEventLine(t *testing.T) {
 			Department: "digital",
 		}, "bella", "Sally has transferred chat 1 to Digital Learning."},
 		{desk.Event{Kind: desk.ChatTransferred, Staff: "sally", Department: "digital"}, "sally", ""},
-		{desk.Event{Kind: desk.ChatMissed}, "ben", "Chat 1 was missed. To follow it up: !take 1."},
+		{desk.Event{Kind: desk.ChatMissed}, "ben", "Chat 1 was missed. To follow it up: !claim 1."},
 		{desk.Event{Kind: desk.ChatMissed}, "tom", "Chat 1 was missed."},
 		{desk.Event{Kind: desk.ChatMissed, Staff: "sally"}, "sally", ""},
 		{desk.Event{Kind: desk.ChatMissed, Staff: "sally"}, "bella", "Sally has closed chat 1 without an answer. It is now a missed chat."},
 		{desk.Event{Kind: desk.ChatClosed, Staff: "sally"}, "bella", "Sally has closed chat 1."},
 		{desk.Event{Kind: desk.ChatClosed}, "bella", "Chat 1 is closed."},
 		{desk.Event{Kind: desk.ChatClosed, Staff: "sally"}, "sally", ""},
-		{desk.Event{Kind: desk.ChatReopened, Staff: "sally"}, "sally", "Chat 1 is open again, and yours: Mia has written again."},
+		{desk.Event{Kind: desk.ChatReopened, Staff: "sally"}, "sally", "Chat 1 is open again and assigned to you: Mia has written again."},
 		{desk.Event{Kind: desk.ChatReopened, Staff: "sally"}, "bella", "Chat 1 is open again: Mia has written again."},
 		{desk.Event{Kind: desk.ChatReopened, Staff: "sally"}, "ben", ""},
 		{desk.Event{
@@ -74,13 +74,13 @@ func TestEventLine(t *testing.T) {
 			Kind:  desk.TransferOffered,
 			Staff: "sally",
 			To:    "ben",
-		}, "ben", "Sally is offering you chat 1 Mia – Reference. To take it: !accept 1. To leave it with Sally: !decline 1."},
+		}, "ben", "Sally is offering you chat 1 Mia – Reference. To accept: !accept 1. To leave it with Sally: !decline 1."},
 		{desk.Event{Kind: desk.TransferOffered, Staff: "sally", To: "ben"}, "sally", ""},
 		{desk.Event{
 			Kind:  desk.TransferOffered,
 			Staff: "sally",
 			To:    "dora",
-		}, "dora", "Sally is offering you chat 1. To take it: !accept 1. To leave it with Sally: !decline 1."},
+		}, "dora", "Sally is offering you chat 1. To accept: !accept 1. To leave it with Sally: !decline 1."},
 		{desk.Event{
 			Kind:  desk.TransferDeclined,
 			Staff: "sally",
@@ -132,7 +132,7 @@ var shiftEvents = []struct {
 	to   string
 	want string
 }{
-	{desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on"}, "sally", "You are on duty: chats ring for you."},
+	{desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on"}, "sally", "You are online: chats ring for you."},
 	{desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on"}, "ben", ""},
 	{desk.Event{
 		Kind:  desk.DutyChanged,
@@ -140,23 +140,23 @@ var shiftEvents = []struct {
 		Value: "off",
 		At:    1000,
 		Ref:   601000,
-	}, "sally", "You are off duty for 10 min: no chats ring for you. To go back on duty, send the desk's bot: on."},
+	}, "sally", "You are offline for 10 min: no chats ring for you. To go back online, send the bot: on."},
 	{desk.Event{
 		Kind:  desk.DutyChanged,
 		Staff: "sally",
 		Value: "off-shift",
-	}, "sally", "You aren't on the rota now: no chats ring for you. To go on duty anyway, send the desk's bot: on 2h."},
-	{desk.Event{Kind: desk.AlarmRaised, Chat: 2, N: 60}, "ben", "Nobody has taken chat 2 Noor – Reference for 1 min."},
+	}, "sally", "You aren't on the rota now: no chats ring for you. To go online anyway, send the bot: on 2h."},
+	{desk.Event{Kind: desk.AlarmRaised, Chat: 2, N: 60}, "ben", "Nobody has claimed chat 2 Noor – Reference for 1 min."},
 	{desk.Event{Kind: desk.AlarmRaised, Chat: 1, N: 60}, "ben", ""},
 	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", N: 3}, "ben", "3 missed chats need following up. To see them: missed."},
-	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", Ref: 2}, "ben", "2 missed chats need an answer by e-mail. To see their tickets: tickets."},
+	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", Ref: 2}, "ben", "2 missed chats need an email reply. To see their tickets: tickets."},
 	{desk.Event{Kind: desk.MissedListSent, Staff: "ben", N: 3}, "sally", ""},
 	{desk.Event{
 		Kind:  desk.PatronSilent,
 		Chat:  1,
 		Staff: "sally",
 		N:     300,
-	}, "sally", "Mia has said nothing for 5 min. To ask whether they're still there: !still 1. Otherwise the chat ends by itself."},
+	}, "sally", "Mia has been idle for 5 min. The chat will close automatically if they don't reply. To ask whether they're still there: !still 1."},
 	{desk.Event{Kind: desk.PatronSilent, Chat: 1, Staff: "sally", N: 300}, "ben", ""},
 	{desk.Event{Kind: desk.PatronHere, Chat: 1}, "sally", "Mia is still there in chat 1."},
 	{desk.Event{
@@ -179,20 +179,20 @@ var shiftEvents = []struct {
 		Chat:  2,
 		Staff: "ben",
 		N:     45,
-	}, "ben", "Noor in chat 2 expects you in 45 s. To take it, reply 2."},
+	}, "ben", "Noor in chat 2 expects you in 45 s. To claim it, reply 2."},
 	{desk.Event{Kind: desk.WaitLapsed, Chat: 2, Staff: "ben"}, "ben", "The time you gave the patron in chat 2 has passed. They have been told, and the chat is ringing again."},
 	{desk.Event{Kind: desk.WaitLapsed, Chat: 1, Staff: "sally"}, "ben", ""},
 	{desk.Event{Kind: desk.ChatRated, Chat: 1, N: 5}, "sally", "Mia has rated chat 1 5 out of 5."},
-	{desk.Event{Kind: desk.LineRedacted, Chat: 1, Staff: "ben"}, "sally", "Ben has removed text from chat 1."},
+	{desk.Event{Kind: desk.LineRedacted, Chat: 1, Staff: "ben"}, "sally", "Ben has redacted text from chat 1."},
 	{desk.Event{Kind: desk.LineRedacted, Chat: 1, Staff: "sally"}, "sally", ""},
-	{desk.Event{Kind: desk.ChatClosed, Chat: 1, Value: "silent"}, "sally", "Chat 1 has ended, as the patron stopped replying."},
+	{desk.Event{Kind: desk.ChatClosed, Chat: 1, Value: "silent"}, "sally", "Chat 1 ended because the patron stopped replying."},
 	{desk.Event{Kind: desk.ChatReopened, Chat: 1, Staff: "ben", Seq: 1 << 40}, "sally", "Ben has reopened chat 1."},
-	{desk.Event{Kind: desk.ContactWanted, Chat: 1, Staff: "ben"}, "sally", "The patron in chat 1 is being asked for an e-mail address."},
+	{desk.Event{Kind: desk.ContactWanted, Chat: 1, Staff: "ben"}, "sally", "The patron in chat 1 is being asked for an email address."},
 	{desk.Event{
 		Kind:  desk.TicketLapsed,
 		Chat:  1,
 		Staff: "sally",
-	}, "sally", "Chat 1 did not become a ticket: the patron gave no address."},
+	}, "sally", "No ticket was created for chat 1: the patron gave no email address."},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 4}, "ben", "New ticket 4 tim@example.org – Scans – Reference. To open it, reply with its number."},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 4, Staff: "ben"}, "ben", ""},
 	{desk.Event{Kind: desk.TicketOpened, Ticket: 4}, "dora", ""},
@@ -211,14 +211,14 @@ var shiftEvents = []struct {
 		Staff:    "lena",
 		To:       "sally",
 		Audience: desk.Audience{Staff: []string{"ben"}},
-	}, "ben", "Ticket 3 now belongs to Sally."},
+	}, "ben", "Ticket 3 is now assigned to Sally."},
 	{desk.Event{Kind: desk.TicketAssigned, Ticket: 3, Staff: "lena", To: "sally"}, "ben", ""},
 	{desk.Event{
 		Kind:   desk.TicketAssigned,
 		Ticket: 4,
 		Staff:  "dora",
 		Value:  "digital",
-	}, "ben", "Ticket 4 tim@example.org – Scans is now with your department. To open it, reply with its number."},
+	}, "ben", "Ticket 4 tim@example.org – Scans is now assigned to your department. To open it, reply with its number."},
 	{desk.Event{
 		Kind:   desk.TicketChanged,
 		Ticket: 3,
@@ -237,12 +237,12 @@ var shiftEvents = []struct {
 		Ticket: 3,
 		Staff:  "ben",
 		Value:  "requester",
-	}, "sally", "Answers in ticket 3 now go to mia@example.org."},
+	}, "sally", "Replies in ticket 3 now go to mia@example.org."},
 	{desk.Event{
 		Kind:   desk.TicketChanged,
 		Ticket: 3,
 		Value:  "back",
-	}, "sally", "Ticket 3 Mia – Old maps is back on your list. It was put off until today."},
+	}, "sally", "Ticket 3 Mia – Old maps is back on your list. It was snoozed until today."},
 	{desk.Event{
 		Kind:   desk.TicketChanged,
 		Ticket: 3,
@@ -262,13 +262,13 @@ var shiftEvents = []struct {
 		Ticket: 3,
 		Entry:  2,
 		Value:  "failed",
-	}, "sally", "Your e-mail in ticket 3 Mia – Old maps could not be delivered. To check the address: who 3."},
+	}, "sally", "Your email in ticket 3 Mia – Old maps could not be delivered. To check the address: who 3."},
 	{desk.Event{
 		Kind:   desk.MailStateChanged,
 		Ticket: 3,
 		Entry:  2,
 		Value:  "deferred",
-	}, "sally", "The e-mail in ticket 3 hasn't gone yet. The desk keeps trying."},
+	}, "sally", "The email in ticket 3 hasn't been sent yet. The desk will keep trying."},
 	{desk.Event{Kind: desk.MailStateChanged, Ticket: 3, Entry: 2, Value: "sent"}, "sally", ""},
 	{desk.Event{Kind: desk.MailStateChanged, Ticket: 3, Entry: 2, Value: "failed"}, "ben", ""},
 }
@@ -311,7 +311,7 @@ func TestEventOnPage(t *testing.T) {
 			Chat:  1,
 			Staff: "sally",
 			N:     300,
-		}, "sally", "Mia has said nothing for 5 min. The chat ends by itself if they stay silent."},
+		}, "sally", "Mia has been idle for 5 min. The chat will close automatically if they don't reply."},
 		{desk.Event{
 			Kind:   desk.TicketAssigned,
 			Ticket: 3,
@@ -353,7 +353,7 @@ func TestBackupProblemText(t *testing.T) {
 	}
 
 	s.mustDo(node, &desk.ReportBackup{Begun: begun, Problem: "/backups is full"})
-	if got := said("rosa"); !strings.Contains(got, "nightly backup has a problem: /backups is full. The page Nodes") {
+	if got := said("rosa"); !strings.Contains(got, "nightly backup has a problem: /backups is full. The Nodes page") {
 		t.Errorf("got %q", got)
 	}
 	if got := said("sally"); got != "" {
@@ -438,7 +438,7 @@ func TestEventLineWithAnonymousPatron(t *testing.T) {
 }
 
 func TestBanScopeText(t *testing.T) {
-	for mark, want := range map[string]string{"": "browser only, because many people share their network", "home": "browser and their internet address"} {
+	for mark, want := range map[string]string{"": "browser only, because many people share their network", "home": "browser and IP address"} {
 		s, _ := newClaimedDesk(t)
 		s.mustDo(desk.NodeActor("n0"), &desk.RaiseLevel{Level: desk.Level})
 		s.mustDo(staff("sally"), &desk.BanPatron{Chat: 1})

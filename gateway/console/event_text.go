@@ -21,16 +21,16 @@ func mailProblemText(v eventView) string {
 	}
 
 	if v.e.N > 0 {
-		return "The desk can use the mail account " + name + " for only " + wording.CountPlain(int(v.e.N), "more day") +
-			". Please give it a new client secret on the page Mail accounts."
+		return "The client secret for the mail account " + name + " expires in " + wording.CountPlain(int(v.e.N), "day") +
+			". Enter a new one on the Mail accounts page."
 	}
 
 	status := v.r.MailAccountStatus(v.e.Value)
 	if status.Problem == "" {
 		return "" // already resolved
 	}
-	return "The e-mail of " + name + " has stopped: " + status.Problem +
-		". Nothing is lost: e-mails wait until it works again. The page Mail accounts says what to do."
+	return "Email for " + name + " has stopped: " + status.Problem +
+		". No email is lost: it stays queued until the account works again. See the Mail accounts page for how to fix it."
 }
 
 // backupProblemText warns admins that the nightly backup is failing.
@@ -39,13 +39,13 @@ func backupProblemText(v eventView) string {
 	if err != nil || b.Problem == "" {
 		return "" // already resolved
 	}
-	return "The desk's nightly backup has a problem: " + b.Problem + ". The page Nodes says more."
+	return "The desk's nightly backup has a problem: " + b.Problem + ". See the Nodes page for details."
 }
 
 // LeftText explains that the patron has left or is offline, and how a reply will reach them. It
 // returns "" if the patron is connected.
 func LeftText(r desk.Reader, chat *desk.Chat) string {
-	return absenceText(r, chat, fmt.Sprint("chat ", chat.Number), ": !email ADDRESS")
+	return absenceText(r, chat, fmt.Sprint("chat ", chat.Number), ": !email EMAIL")
 }
 
 // LeftOnPage is like LeftText, worded for the web UI.
@@ -63,15 +63,15 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName, emailHint string) str
 	offline := fmt.Sprintf("%s is offline in %s and may come back.", who, chatName)
 	switch {
 	case chat.Left() && to == "":
-		return fmt.Sprintf("%s has left %s and gave no e-mail address, so an answer reaches them only if they come back. If you know the address, add it%s",
+		return fmt.Sprintf("%s has left %s and gave no email address, so an answer reaches them only if they come back. If you know the address, add it%s",
 			who, chatName, emailHint)
 	case chat.Left():
-		return fmt.Sprintf("%s has left %s. Your answer goes by e-mail to %s.", who, chatName, inline(to, 254))
+		return fmt.Sprintf("%s has left %s. Your reply will be emailed to %s.", who, chatName, inline(to, 254))
 	case to == "":
-		return offline + " They will read your answer then. If you know their e-mail address, add it" + emailHint
+		return offline + " They will read your answer then. If you know their email address, add it" + emailHint
 	}
 
-	return fmt.Sprintf("%s Until then, your answer goes by e-mail to %s.", offline, inline(to, 254))
+	return fmt.Sprintf("%s Until then, your reply will be emailed to %s.", offline, inline(to, 254))
 }
 
 func patronGoneText(v eventView) string {
@@ -100,10 +100,10 @@ func missedListText(v eventView) string {
 
 	switch {
 	case v.e.Ref == 1:
-		parts = append(parts, "1 missed chat needs an answer by e-mail."+v.hint(" To see its ticket: tickets."))
+		parts = append(parts, "1 missed chat needs an email reply."+v.hint(" To see its ticket: tickets."))
 	case v.e.Ref > 1:
 		parts = append(parts,
-			wording.Count(int(v.e.Ref), "missed chat")+" need an answer by e-mail."+
+			wording.Count(int(v.e.Ref), "missed chat")+" need an email reply."+
 				v.hint(" To see their tickets: tickets."))
 	}
 	return strings.Join(parts, " ")
@@ -140,14 +140,14 @@ func lostText(v eventView) string {
 	case v.chat == nil:
 		return v.expand(offline + "is no longer yours.")
 	case v.chatWaiting(), v.chat.Owner == v.me && !v.chatEnded():
-		return v.expand(offline+"is back in the queue.") + v.hint(" To take it back: !take $chat.")
+		return v.expand(offline+"is back in the queue.") + v.hint(" To claim it again: !claim $chat.")
 	case v.chat.Owner == v.me: // another event reports that the chat ended
 		return ""
 	case v.chatEnded():
-		return v.expand(offline + "went back to the queue, and it has ended since.")
+		return v.expand(offline + "went back to the queue and has since ended.")
 	}
 
-	return v.expand(offline+"has gone to ") + Names(v.r)(v.chat.Owner) + "."
+	return v.expand(offline+"is now assigned to ") + Names(v.r)(v.chat.Owner) + "."
 }
 
 // ReconnectText renders a LinkRestored event. It tells a staff member who reconnects which message the
@@ -171,11 +171,11 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	quote := func(l *desk.Line) string { return inline(LineWords(r, l), 200) }
 	next := slices.IndexFunc(since, func(l *desk.Line) bool { return l.By == me && l.Kind != desk.NoteLine })
 	if e.Line == 0 && next >= 0 {
-		return fmt.Sprintf("%sThe first message that %s has from you is: «%s» If you wrote anything before it, please send that again.",
+		return fmt.Sprintf("%sThe first message that %s received from you is: «%s» If you wrote anything before it, please send that again.",
 			prefix, patronInSentence(chat), quote(since[next])), nil
 	}
 	if e.Line == 0 {
-		return fmt.Sprintf("%s%s has nothing from you yet. If you have just written something, please send it again.",
+		return fmt.Sprintf("%s%s has received nothing from you yet. If you have just written something, please send it again.",
 			prefix, wording.Capital(patronInSentence(chat))), nil
 	}
 
@@ -184,7 +184,7 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 		return "", err
 	}
 	if next >= 0 { // quote the next message too, so that it isn't resent
-		return fmt.Sprintf("%s%s has «%s» and then «%s» If you wrote anything between them, please send that again.",
+		return fmt.Sprintf("%s%s received «%s» and then «%s» If you wrote anything between them, please send that again.",
 			prefix, wording.Capital(patronInSentence(chat)), quote(l), quote(since[next])), nil
 	}
 
@@ -192,7 +192,7 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	if l.By != me {
 		whose = "from " + inline(Names(r)(l.By), 40)
 	}
-	return fmt.Sprintf("%sThe last message that %s has is %s: «%s» If you wrote anything after it, please send that again.",
+	return fmt.Sprintf("%sThe last message that %s received is %s: «%s» If you wrote anything after it, please send that again.",
 		prefix, patronInSentence(chat), whose, quote(l)), nil
 }
 

@@ -28,7 +28,7 @@ const varLink = "link"
 // faqFields builds the !faq form: search words and, in a chat or ticket, an FAQ to send.
 func faqFields(s *formView) []Field {
 	if s.place.isBot() {
-		return []Field{textField("Words", true)}
+		return []Field{textField("Search terms", true)}
 	}
 
 	f := Field{Var: varName, Label: "FAQ to send", Type: ListSingle}
@@ -40,7 +40,7 @@ func faqFields(s *formView) []Field {
 
 	return []Field{
 		f,
-		{Var: varLink, Label: "Send its page only", Type: Boolean, Values: []string{"0"}},
+		{Var: varLink, Label: "Send only the link", Type: Boolean, Values: []string{"0"}},
 		textField("Or words to search for", false),
 	}
 }
@@ -74,7 +74,7 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 
 	search := cc.formStep("Search the FAQs", "faq", inv.number(), "WORDS")
 	if len(words) == 0 {
-		return cc.answerf("What should I look for?").withSteps(search)
+		return cc.answerf("What do you want to search for?").withSteps(search)
 	}
 
 	action := ""
@@ -147,7 +147,7 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 		return cc.answerf("Nothing was sent: that FAQ has been removed.")
 	}
 	if inv.number() != 0 && !q.For(cc.faqLibraries(inv)) {
-		return cc.answerf("Nothing was sent: that FAQ is another library’s. For this patron’s library: !faq WORDS.")
+		return cc.answerf("Nothing was sent: that FAQ belongs to another library. Search again from this patron’s conversation.")
 	}
 
 	link := cc.faqLink(slug)

@@ -60,7 +60,7 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 		body, want string
 	}{
 		{Place{}, "faq renew", "I found 1 FAQ"},
-		{Place{}, "faq 1 1", "that FAQ is another library’s"},
+		{Place{}, "faq 1 1", "that FAQ belongs to another library"},
 		{at, "!faq renew", "I found 1 FAQ"},
 		{at, "!faq 1", ""},
 	} {

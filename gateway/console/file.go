@@ -35,7 +35,7 @@ func LineWords(r desk.Reader, l *desk.Line) string {
 	}
 	f, err := r.LineFile(l.Chat, l.Line)
 	if err != nil || f.Gone() {
-		return "File: a file that is no longer kept"
+		return "File: no longer available"
 	}
 	return "File: " + fileLabel(f)
 }
@@ -51,13 +51,13 @@ func (cc *commandContext) chatFiles(chat *desk.Chat) (out []string) {
 		found, err := r.ChatFiles(chat.Number)
 		found = slices.DeleteFunc(found, (*desk.File).Gone)
 		for _, f := range found[max(0, len(found)-maxFiles):] {
-			whose := "File of " + patronInSentence(chat)
+			whose := "File from " + patronInSentence(chat)
 			switch f.Owner {
 			case "":
 			case cc.me():
 				whose = "Your file"
 			default:
-				whose = "File of " + Names(r)(f.Owner)
+				whose = "File from " + Names(r)(f.Owner)
 			}
 
 			line := whose + ": " + fileLabel(f)
@@ -158,7 +158,7 @@ func (cc *commandContext) keepUpload(text string) {
 // showUploadPage answers with the URL of an upload page, for XMPP clients that can't send files.
 func showUploadPage(cc *commandContext, inv invocation) Answer {
 	if cc.opts.Files == nil {
-		return cc.answerf("This desk doesn't send files.")
+		return cc.answerf("File sharing isn't available on this desk.")
 	}
 
 	chat, _ := cc.chat(inv.chat)
@@ -169,7 +169,7 @@ func showUploadPage(cc *commandContext, inv invocation) Answer {
 	refused := &desk.Error{Code: desk.Conflict, Staff: chat.Owner, At: chat.ClaimedAt, Chat: inv.chat}
 	switch {
 	case isActiveParticipant(chat, cc.me()):
-		return cc.answerf("Here you can send %s in chat %d a file. The page works for %d minutes: %s",
+		return cc.answerf("Use this link to send %s in chat %d a file. It expires in %d minutes: %s",
 			patronInSentence(chat), inv.chat, PageLife, cc.opts.Files.Page(cc.me(), inv.chat))
 	case canClaim(chat, ""):
 		refused = &desk.Error{Code: desk.NotAllowed, Field: "claim", Chat: inv.chat}

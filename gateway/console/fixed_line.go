@@ -26,11 +26,11 @@ func parseSlotMode(args string) (fixed, ok bool) {
 func setSlotMode(cc *commandContext, inv invocation) Answer {
 	fixed, ok := parseSlotMode(inv.args)
 	if !ok {
-		current := "Each of your chats has its own address."
-		other := cc.step("Have them on a few fixed lines", "mode", 0).withArgs("slots")
+		current := "Each of your chats is a separate contact."
+		other := cc.step("Use chat slots", "mode", 0).withArgs("slots")
 		if l := cc.slots(); l != nil && l.On {
-			current = "Your chats come to " + cc.slotNames() + "."
-			other = cc.step("Give each its own address again", "mode", 0).withArgs("chats")
+			current = "Your chats appear on " + cc.slotNames() + "."
+			other = cc.step("Use one contact per chat", "mode", 0).withArgs("chats")
 		}
 		if inv.args != "" {
 			current = "Nothing was changed. " + current
@@ -41,16 +41,16 @@ func setSlotMode(cc *commandContext, inv invocation) Answer {
 
 	answer := cc.do(inv, &desk.SetLineMode{Fixed: fixed}, "Nothing was changed")
 	if fixed {
-		return answer.withText("From now on, the chats you take come to %s. Your open chats stay where they are.",
+		return answer.withText("From now on, the chats you claim appear on %s. Your open chats stay where they are.",
 			cc.slotNames())
 	}
-	return answer.withText("From now on, each chat you take has its own address. Your open chats stay where they are.")
+	return answer.withText("From now on, each chat you claim is a separate contact. Your open chats stay where they are.")
 }
 
 // slotNames lists the chat slots as they appear in the roster.
 func (cc *commandContext) slotNames() string {
 	if cc.opts.LineAddress == nil {
-		return fmt.Sprintf("%d fixed lines in your chat program", desk.FixedLineCount)
+		return fmt.Sprintf("%d chat slots in your XMPP client", desk.FixedLineCount)
 	}
 	names := make([]string, desk.FixedLineCount)
 	for i := range names {
@@ -129,9 +129,9 @@ func (cc *commandContext) freeSlotAnswer(failure string) Answer {
 	s := cc.snapshot()
 	if found := s.filterChats(isWaiting); len(found) > 0 {
 		return cc.answerf("%s %s.", failure, waitingCountText(len(found))).
-			withSteps(cc.step("Take the first", "claim", found[0].Number))
+			withSteps(cc.step("Claim the first", "claim", found[0].Number))
 	}
-	return cc.answerf("%s Your next chat will come here.", failure)
+	return cc.answerf("%s Your next chat will appear here.", failure)
 }
 
 // worksInFreeSlot reports whether the input is a command that targets the desk or an explicit chat
@@ -160,7 +160,7 @@ func LineIntro(line uint64, intro string) string {
 
 // OwnAddressIntro prefixes a chat's Intro with a notice that all chat slots are in use.
 func OwnAddressIntro(intro string) string {
-	return "All your lines are taken, so this chat has its own address.\n" + intro
+	return "All your chat slots are in use, so this chat is a separate contact.\n" + intro
 }
 
 // LineReminder returns the message, shown after sign-in, that names the chat in a slot. chat is its

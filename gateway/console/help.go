@@ -58,14 +58,14 @@ func showHelp(cc *commandContext, inv invocation) Answer {
 
 // overview returns the short introduction that !help shows without arguments.
 func (g *grammar) overview(role desk.Role, at Place) string {
-	begin := "What you type here goes to the patron. What starts with ! goes to the desk:"
+	begin := "What you type here goes to the patron. Commands start with !:"
 	basics := chatBasics
 	switch {
 	case at.isBot():
-		begin = "To take a chat, reply with its number, such as 42. These work here, too:"
+		begin = "To claim a chat, reply with its number, such as 42. Other commands:"
 		basics = botBasics
 	case at.Ticket != 0:
-		begin = "What you type here is kept as your draft. What starts with ! goes to the desk:"
+		begin = "What you type here is saved as a draft. Commands start with !:"
 		basics = ticketBasics
 	}
 
@@ -77,7 +77,7 @@ func (g *grammar) overview(role desk.Role, at Place) string {
 		}
 	}
 
-	lines = append(lines, syntaxAt(at, "help", 0)+" TOPIC – says more about "+wording.Either(names),
+	lines = append(lines, syntaxAt(at, "help", 0)+" TOPIC – lists the commands for "+wording.Either(names),
 		"! – shows what you can do now")
 	return strings.Join(lines, "\n")
 }
@@ -90,12 +90,12 @@ func (cc *commandContext) explainTopic(role desk.Role, t topic) string {
 	switch {
 	case t == topicColleagues && cc.in.Rooms != nil:
 		if rooms := cc.in.Rooms(); len(rooms) > 0 {
-			text += "\nTo ask your colleagues, enter a department's room: " + strings.Join(rooms, ", ")
+			text += "\nTo ask your colleagues, join a department's room: " + strings.Join(rooms, ", ")
 		}
 	case t == topicReplies && !cc.atBot():
-		text += "\nTo send a text that starts with !, start it with !!."
+		text += "\nTo send a message that starts with !, start it with !!."
 	case t == topicChats && cc.atBot():
-		text += "\nPut the chat's number where it says 42."
+		text += "\nReplace 42 with the chat's number."
 	}
 
 	return text
@@ -172,7 +172,7 @@ func (cmd *command) detailedHelp(bot bool) string {
 	}
 
 	if len(cmd.aliases) > 0 {
-		s += fmt.Sprintf(" Short: !%s.", strings.Join(cmd.aliases, ", !"))
+		s += fmt.Sprintf(" Alias: !%s.", strings.Join(cmd.aliases, ", !"))
 	}
 	if cmd.minRole > desk.RoleTrainee {
 		s += fmt.Sprintf(" For %ss and above.", cmd.minRole)

@@ -18,7 +18,7 @@ const HistoryCommand = "history"
 const historyLines = 20
 
 // HistoryOffer is the hint sent to a device that connects in the middle of a chat.
-const HistoryOffer = "This chat began before you came online on this device. To read what was said: !history"
+const HistoryOffer = "This chat began before you came online on this device. To see earlier messages: !history"
 
 // showHistory repeats the last lines of a chat, each with its age so that it isn't mistaken for
 // new.
@@ -38,5 +38,5 @@ func showHistory(cc *commandContext, inv invocation) Answer {
 		return transcript, err
 	})
 
-	return cc.answerf("%s", strings.Join(slices.Insert(transcript, 0, "Said earlier:"), "\n"))
+	return cc.answerf("%s", strings.Join(slices.Insert(transcript, 0, "Earlier messages:"), "\n"))
 }

@@ -16,17 +16,17 @@ func libraryCommands() []command {
 		{
 			name:      "wrong",
 			topic:     topicColleagues,
-			args:      "WHAT IS RIGHT",
-			label:     "Tell a partner what was wrong",
-			help:      "tells the partner who answered your patron what is right",
-			longHelp:  "They get it as a message from you, and it is kept as a note in the chat.",
+			args:      "CORRECTION",
+			label:     "Send a correction",
+			help:      "sends a correction to the partner who answered your patron",
+			longHelp:  "They get a direct message from you, and it is saved as a note in the chat.",
 			minRole:   desk.RoleOperator,
 			scope:     scopeChat,
 			needsArgs: true,
 			appliesTo: func(chat *desk.Chat, me string) bool {
 				return chat.Partner != "" && chat.Owner != me && chat.Owner != ""
 			},
-			fields: staticFields(textField("What is right", true)),
+			fields: staticFields(textField("Correction", true)),
 			run:    correctPartner,
 		},
 		{
@@ -34,7 +34,7 @@ func libraryCommands() []command {
 			topic:     topicTickets,
 			args:      "DEPARTMENT [yes]",
 			label:     "Move a ticket to another library",
-			help:      "hands a ticket over to a partner, if its patron asked the wrong library",
+			help:      "moves a ticket to a partner if the patron asked the wrong library",
 			minRole:   desk.RoleLead,
 			scope:     scopeChat,
 			needsArgs: true,
@@ -52,28 +52,28 @@ func correctPartner(cc *commandContext, inv invocation) Answer {
 	switch {
 	case chat == nil:
 		notFound := &desk.Error{Code: desk.NotFound, Field: "chat", Chat: inv.chat}
-		return cc.explainRefusal(notFound, attempt{failure: "Nobody was told"})
+		return cc.explainRefusal(notFound, attempt{failure: "Correction not sent"})
 	case !inv.cmd.appliesToChat(chat, cc.me()):
-		return cc.answerf("Nobody was told: it wasn't another library's colleague who answered chat %d.", inv.chat)
+		return cc.answerf("Correction not sent: chat %d wasn't answered by another library.", inv.chat)
 	case right == "":
-		return cc.answerf("What is right?").withSteps(cc.formStep("Tell them", "wrong", inv.chat, "WHAT IS RIGHT"))
+		return cc.answerf("What is the correction?").withSteps(cc.formStep("Send it", "wrong", inv.chat, "CORRECTION"))
 	}
 
 	name := cc.publicName(chat.Owner)
-	text := fmt.Sprintf("Thank you for answering chat %d for %s. One thing was not right: %s",
+	text := fmt.Sprintf("Thank you for answering chat %d for %s. One correction: %s",
 		chat.Number, departmentName(d, chat.Department), right)
 	if tooLong := tooLongReason(text); tooLong != "" {
-		return cc.answerf("Nobody was told: %s.", tooLong)
+		return cc.answerf("Correction not sent: %s.", tooLong)
 	}
 
-	answer := cc.do(inv, cc.noteCommand(inv, "Told "+name+" what is right: "+right, ""), "Nobody was told")
+	answer := cc.do(inv, cc.noteCommand(inv, "Sent "+name+" a correction: "+right, ""), "Correction not sent")
 	message := &desk.SendMessage{To: chat.Owner, Body: text}
 	if _, refused := cc.propose(message, cc.deriveKey("wrong", chat.Owner)); refused != nil {
-		return cc.explainRefusal(refused, attempt{failure: "It is noted, but " + name + " wasn't told"})
+		return cc.explainRefusal(refused, attempt{failure: "The note was saved, but " + name + " wasn't notified"})
 	}
 
-	answer.Text = name + " has your message, and it is noted in the chat. Did your card mislead them? Its leads can correct it on the card's page."
-	return answer.withSteps(cc.step("See the card", "card", inv.chat))
+	answer.Text = name + " has been sent your correction, and it is saved as a note. If your library profile was misleading, a lead can update it."
+	return answer.withSteps(cc.step("See the library profile", "card", inv.chat))
 }
 
 // moveTicket permanently moves a ticket to another library, after the sender confirms.
@@ -81,20 +81,20 @@ func moveTicket(cc *commandContext, inv invocation) Answer {
 	m := matchDepartment(inv.args, cc.snapshot().deptViews)
 	switch {
 	case inv.args == "":
-		return cc.answerf("To which department?").withSteps(cc.formStep("Name it", "move", inv.ticket, "DEPARTMENT"))
+		return cc.answerf("To which department?").withSteps(cc.formStep("Choose one", "move", inv.ticket, "DEPARTMENT"))
 	case m.dept == nil:
 		return cc.answerf("Not moved: %s.", departmentMatchProblem(m))
 	}
 
 	library := get(cc, func(r desk.Reader) string { return r.LibraryName(m.dept.ID) })
 	if normalizeWord(m.rest) != "yes" {
-		return cc.answerf("Ticket %d would belong to %s. The staff of %s would read the patron's name and address, every message, note and file, "+
+		return cc.answerf("Ticket %d would belong to %s. The staff of %s would see the patron's name and email address, every message, note and file, "+
 			"and the chat that it came from. Your library would no longer see it. If you only want their help, assign it.", inv.ticket, library, m.dept.Name).
 			withSteps(cc.step("Move it", "move", inv.ticket).withArgs("#" + m.dept.ID + " yes"))
 	}
 
 	x := &desk.AssignTicket{Ticket: inv.ticket, Department: m.dept.ID, Move: true}
-	return cc.do(inv, x, "Not moved").withText("Ticket %d belongs to %s from now on.", inv.ticket, library)
+	return cc.do(inv, x, "Not moved").withText("Ticket %d now belongs to %s.", inv.ticket, library)
 }
 
 // readTenantScopes loads the tenant scopes of the sender's chats and of the current ticket.

@@ -46,16 +46,16 @@ func TestCommandsAcrossLibraries(t *testing.T) {
 
 	for _, step := range []struct{ who, types, reads, never string }{
 		{"sam", "queue", "1 Guest – North desk", "99887"},
-		{"sam", "1", "You answer for North Library", ""},
+		{"sam", "1", "You are answering for North Library", ""},
 		{"sam", "c 1 hours show", "North opens at 9.", ""},
 		{"sam", "c", "South opens at 8.", "North"},
 		{"sam", "transfer 1", "Sue of South", "East"},
 		{"sam", "transfer 1 eve", "isn't a partner of the patron's", ""},
-		{"sam", "wrong 1 It is 10.", "Nobody was told", ""},
-		{"nils", "wrong 1 We open at 10.", "Sam has your message", ""},
+		{"sam", "wrong 1 It is 10.", "Correction not sent", ""},
+		{"nils", "wrong 1 We open at 10.", "Sam has been sent your correction", ""},
 		{"nora", "move 2 #south", "Your library would no longer see it", ""},
 		{"nora", "move 2 #east yes", "isn't a partner of the patron's", ""},
-		{"nora", "move 2 #south yes", "Ticket 2 belongs to South Library", ""},
+		{"nora", "move 2 #south yes", "Ticket 2 now belongs to South Library", ""},
 		{"sue", "card 2", "South Library", ""},
 	} {
 		a, err := c.Handle(t.Context(), Input{Actor: staff(step.who), Body: step.types})

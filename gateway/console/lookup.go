@@ -50,7 +50,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 	}
 
 	if text == "" {
-		return cc.answerf("Who are you looking for? A name, an e-mail address or a library ID will do.").
+		return cc.answerf("Who are you looking for? Enter a name, email address or library ID.").
 			withSteps(cc.formStep("Look them up", "lookup", inv.number(), "NAME"))
 	}
 	if cc.err != nil {
@@ -60,7 +60,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 	found, total, problem, err := cc.LookUp(cc.ctx, cc.in.Actor, text)
 	switch refused := asRefusal(err); {
 	case refused != nil:
-		return cc.explainRefusal(refused, attempt{failure: "Nobody was looked up"})
+		return cc.explainRefusal(refused, attempt{failure: "Lookup failed"})
 	case err != nil:
 		cc.err = err
 		return Answer{}
@@ -127,7 +127,7 @@ func (c *Console) LookUp(
 	case refused.Code == desk.Invalid:
 		return nil, 0, "Type at least two letters.", nil
 	case refused.Code == desk.Busy:
-		return nil, 0, "That was a lot of look-ups in a short time. Please try again in a minute.", nil
+		return nil, 0, "Too many lookups. Please try again in a minute.", nil
 	}
 
 	return nil, 0, "The patron directory can't be read at the moment. Please try again in a minute.", nil
@@ -136,7 +136,7 @@ func (c *Console) LookUp(
 // listPatrons lists lookup results. Picking one sets the patron's email address, except in a missed
 // chat, where the patron can't confirm it.
 func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []desk.Patron, total int) Answer {
-	write := cc.step("Ask the first by e-mail whether it was them", "lookup", inv.number()).withArgs("1 write")
+	write := cc.step("Email the first to ask whether it was them", "lookup", inv.number()).withArgs("1 write")
 	missed := chat != nil && chat.Unreached()
 	hasEmail := missed && chat.Email != ""
 	l := &numberedList{kind: patronList, target: inv.number()}
@@ -146,10 +146,10 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 		e.text = e.label
 		switch {
 		case p.Email == "":
-			e.text += ". There is no e-mail address."
+			e.text += ". There is no email address."
 		case hasEmail:
 		case missed:
-			e.text += fmt.Sprintf(". To ask them by e-mail whether it was them: %s %d write.",
+			e.text += fmt.Sprintf(". To ask them by email whether it was them: %s %d write.",
 				cc.syntax("lookup", inv.number()), len(l.entries)+1)
 		case inv.number() != 0:
 			e.command = "email"
@@ -170,14 +170,14 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 	switch {
 	case inv.number() == 0 || !slices.ContainsFunc(found, func(p desk.Patron) bool { return p.Email != "" }):
 	case hasEmail:
-		return cc.withList(l, cc.answerf("%s The patron has left an address.", intro)).
-			withSteps(cc.step("Answer there", "ticket", inv.number()))
+		return cc.withList(l, cc.answerf("%s The patron has left an email address.", intro)).
+			withSteps(cc.step("Reply by email", "ticket", inv.number()))
 	case missed:
 		return cc.withList(l,
-			cc.answerf("%s An e-mail can ask them «%s», and nothing else.", intro, locale.ReachText(chat.Locale))).
+			cc.answerf("%s You can email them only this question: «%s»", intro, locale.ReachText(chat.Locale))).
 			withSteps(write)
 	default:
-		intro += " Please check with the patron who they are: choosing somebody adds their address."
+		intro += " Confirm the patron's identity first: choosing a match adds their email address."
 	}
 
 	return cc.withList(l, cc.answerf("%s", intro))
@@ -215,7 +215,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int) Answer {
 	l := cc.listWithEntry(patronList, n)
 	switch {
 	case l == nil || (inv.number() != 0 && inv.number() != l.target):
-		return cc.answerf("Nothing was sent: the latest list here has no patron %d.", n).
+		return cc.answerf("Nothing was sent: the last list has no patron %d.", n).
 			withSteps(cc.formStep("Search", "lookup", inv.number(), "NAME"))
 	case l.target == 0:
 		return cc.answerf("Nothing was sent: that list isn't for a missed chat. To search for chat 42: lookup 42 NAME.")
@@ -223,7 +223,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int) Answer {
 
 	e := l.entries[n-1]
 	if e.value == "" {
-		return cc.answerf("Nothing was sent: %s has no e-mail address there.", e.args)
+		return cc.answerf("Nothing was sent: %s has no email address there.", e.args)
 	}
 
 	inv.chat = l.target
@@ -237,12 +237,12 @@ func (cc *commandContext) writeToPatron(inv invocation, n int) Answer {
 	switch refused := answer.Refused; {
 	case ok:
 		ticket := answer.Reply.Ticket
-		answer.Text = fmt.Sprintf("%s gets an e-mail that asks whether it was them. Their reply comes to ticket %d.",
+		answer.Text = fmt.Sprintf("%s will get an email asking whether it was them. Their reply will go to ticket %d.",
 			e.args, ticket)
-		return answer.withSteps(cc.step("Stop the e-mail within a minute", "undo", ticket))
+		return answer.withSteps(cc.step("Cancel the email within a minute", "undo", ticket))
 	case refused != nil && refused.Code == desk.Exists:
-		answer.Text = fmt.Sprintf("Nothing was sent: the patron in chat %d has left an address.", inv.chat)
-		answer.Next = []Step{cc.step("Answer there", "ticket", inv.chat)}
+		answer.Text = fmt.Sprintf("Nothing was sent: the patron in chat %d has left an email address.", inv.chat)
+		answer.Next = []Step{cc.step("Reply by email", "ticket", inv.chat)}
 	}
 
 	return answer

@@ -24,7 +24,7 @@ func (cc *commandContext) menu() Answer {
 	if len(l.entries) == 0 {
 		return cc.answerf("There is nothing to do here right now.").withSteps(cc.step("Get help", "help", 0))
 	}
-	return cc.withList(l, cc.answerf("What you can do now."))
+	return cc.withList(l, cc.answerf("Here is what you can do now."))
 }
 
 // byRank lists the commands of a menu in order.
@@ -79,7 +79,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		}
 
 		why := fmt.Sprintf("Not sent: to pick from a list, reply !%d and nothing else.", p.number)
-		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, "Send it as it is")
+		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, "Send it anyway")
 	}
 
 	l := cc.currentList()
@@ -97,7 +97,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 	var items []string
 	for _, n := range picked {
 		if n > len(l.entries) {
-			return cc.answerf("The latest list here has no number %d.", n).withSteps(showMenu)
+			return cc.answerf("The last list has no number %d.", n).withSteps(showMenu)
 		}
 		e = l.entries[n-1]
 		if e.value != "" {

@@ -36,10 +36,10 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("What should the note say?").withSteps(cc.formStep("Write it", "note", inv.number(), "TEXT"))
 	}
 	if tooLong := tooLongReason(text); tooLong != "" && inv.ticket == 0 {
-		return cc.answerf("No note was written: %s. Please split it.", tooLong)
+		return cc.answerf("Note not saved: %s. Please split it.", tooLong)
 	}
 
-	answer := cc.do(inv, cc.noteCommand(inv, text, cc.in.Resend), "No note was written")
+	answer := cc.do(inv, cc.noteCommand(inv, text, cc.in.Resend), "Note not saved")
 	if inv.chat != 0 {
 		cc.keepUpload(text)
 	}
@@ -74,15 +74,15 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 
 	text, to := cc.composeQuestion(inv, question)
 	if tooLong := tooLongReason(text); tooLong != "" {
-		return cc.answerf("Nobody was asked: %s.", tooLong)
+		return cc.answerf("Question not sent: %s.", tooLong)
 	}
 	if len(to) == 0 {
-		return cc.answerf("Nobody was asked: none of your colleagues is online.")
+		return cc.answerf("Question not sent: none of your colleagues is online.")
 	}
 
 	answer := inv.newAnswer(desk.Reply{})
 	if inv.number() != 0 {
-		answer = cc.do(inv, cc.noteCommand(inv, "Asked colleagues: "+question, ""), "Nobody was asked")
+		answer = cc.do(inv, cc.noteCommand(inv, "Asked colleagues: "+question, ""), "Question not sent")
 	}
 
 	var asked []string

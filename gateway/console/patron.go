@@ -19,7 +19,7 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 			withSteps(cc.formStep("Tell the patron", "wait", inv.number(), "MINUTES"))
 	}
 
-	answer := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n}, "The patron was told nothing")
+	answer := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n}, "Wait time not sent")
 	chat, _ := cc.chat(inv.chat)
 	if chat == nil {
 		return cc.notFound(inv)
@@ -28,8 +28,8 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 	answer.Text = fmt.Sprintf("The desk has told %s that you'll be about %s, and will remind you.",
 		patronInSentence(chat), wording.Count(int(n), "minute"))
 	if chat.State == desk.Waiting {
-		answer.Text += " Until then, the chat rings for nobody else."
-		return answer.withSteps(cc.step("Take it", "claim", inv.chat))
+		answer.Text += " Until then, the chat won't ring for anyone else."
+		return answer.withSteps(cc.step("Claim it", "claim", inv.chat))
 	}
 	return answer
 }
@@ -47,7 +47,7 @@ func setName(cc *commandContext, inv invocation) Answer {
 func setEmail(cc *commandContext, inv invocation) Answer {
 	address := cc.listedAddress(inv, strings.TrimPrefix(wording.OneLine(inv.args), "mailto:"))
 	if address == "" {
-		return cc.answerf("What is the patron's address?").
+		return cc.answerf("What is the patron's email address?").
 			withSteps(cc.formStep("Add it", "email", inv.number(), "EMAIL"))
 	}
 	return cc.setContact(inv, "", address)
@@ -64,7 +64,7 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 		return answer.withText("The name is now %s.", name)
 	}
 
-	answer.Text = "The address is now " + address + " (not verified)."
+	answer.Text = "The email address is now " + address + " (not verified)."
 	if ticket := answer.Reply.Ticket; ticket != 0 && inv.chat != 0 {
 		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
 	}

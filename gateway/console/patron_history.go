@@ -94,13 +94,13 @@ func ReadPast(r desk.Reader, chat *desk.Chat) (p PatronHistory, err error) {
 // contactText formats the patron's email address and earlier conversations.
 func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []Step) {
 	if chat.Email == "" {
-		return []string{"No e-mail address."}, nil
+		return []string{"No email address."}, nil
 	}
 
 	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPast(r, chat) })
 	out := []string{emailLine(chat.Email, p.Verified)}
 	if p.Before {
-		out[0] += " Somebody with this address has asked before. Once it is verified, you can see what they asked."
+		out[0] += " Someone with this address has contacted you before. Verify it to see their previous questions."
 		return out, []Step{cc.step("Send them a code", "verify", chat.Number)}
 	}
 
@@ -120,12 +120,12 @@ func verifyAddress(cc *commandContext, inv invocation) Answer {
 	case chat == nil:
 		return cc.notFound(inv)
 	case cc.opts.Codes == nil || cc.opts.mailStalled():
-		return cc.answerf("No code was sent: this desk sends no e-mails.")
+		return cc.answerf("No code was sent: email isn't set up on this desk.")
 	case chat.Email == "":
-		return cc.answerf("No code was sent: the patron has given no e-mail address.").
+		return cc.answerf("No code was sent: the patron hasn't given an email address.").
 			withSteps(cc.step("Ask for one", "form", inv.chat))
 	case chat.Verified:
-		return cc.answerf("%s is verified already.", inline(chat.Email, 254))
+		return cc.answerf("%s is already verified.", inline(chat.Email, 254))
 	}
 
 	reply, err := cc.opts.Codes.SendCode(cc.ctx, cc.in.Actor, inv.chat)

@@ -21,7 +21,7 @@ func listQueue(cc *commandContext, _ invocation) Answer {
 		return cc.emptyQueueAnswer(s)
 	}
 	return cc.answerf("%s:%s", waitingCountText(len(found)), cc.listWithQuestions(found, s.chatLine)).
-		withSteps(cc.step("Take the first", "claim", found[0].Number))
+		withSteps(cc.step("Claim the first", "claim", found[0].Number))
 }
 
 func waitingCountText(n int) string { return wording.Count(n, "chat") + " waiting" }
@@ -52,14 +52,14 @@ func listMissed(cc *commandContext, _ invocation) Answer {
 			line += " after " + wording.Duration(waited)
 		}
 		if chat.Email != "" {
-			return line + " – left an address"
+			return line + " – left an email address"
 		}
-		return line + " – no address"
+		return line + " – no email address"
 	})
 
 	n := found[0].Number
 	answer := cc.answerf("%s:%s", wording.Count(len(found), "missed chat"), text).withSteps(
-		cc.step("Follow up the first", "claim", n), cc.formStep("Take it off the list", "dismiss", n, "REASON"))
+		cc.step("Follow up the first", "claim", n), cc.formStep("Dismiss it", "dismiss", n, "REASON"))
 	for _, chat := range found {
 		if chat.Email == "" && chat.Name != "" && cc.opts.Directory != nil {
 			return answer.withSteps(cc.step("Look up "+patronInSentence(chat), "lookup", chat.Number))
@@ -112,7 +112,7 @@ func listMine(cc *commandContext, _ invocation) Answer {
 			own = append(own, line)
 		case isOffered(chat, s.me):
 			other = append(other, fmt.Sprintf("%s – offered to you by %s", line, s.publicName(chat.Offer.By)))
-			next = append(next, cc.step(fmt.Sprintf("Take chat %d", chat.Number), "accept", chat.Number))
+			next = append(next, cc.step(fmt.Sprintf("Accept chat %d", chat.Number), "accept", chat.Number))
 		case hasJoined(chat, s.me) && chat.State == desk.Claimed:
 			other = append(other, line+" – you have joined it")
 		}
@@ -134,7 +134,7 @@ func listMine(cc *commandContext, _ invocation) Answer {
 			return cc.answerf("You have no chats.")
 		}
 		return cc.answerf("You have no chats. %s.", waitingCountText(len(found))).
-			withSteps(cc.step("Take the first", "claim", found[0].Number))
+			withSteps(cc.step("Claim the first", "claim", found[0].Number))
 	}
 
 	head := "You have no chats of your own."
@@ -162,7 +162,7 @@ func listTickets(cc *commandContext, inv invocation) Answer {
 	default:
 		m := matchDepartment(inv.args, s.deptViews)
 		if m.dept == nil || m.rest != "" {
-			return cc.answerf("%s. After tickets you can write all, closed or a department's name.",
+			return cc.answerf("%s. You can filter tickets by all, closed or a department name.",
 				wording.Capital(departmentMatchProblem(m)))
 		}
 		f.Department = m.dept.ID
@@ -177,7 +177,7 @@ func listTickets(cc *commandContext, inv invocation) Answer {
 	head := wording.Count(len(found), "ticket") + "."
 	if len(found) > maxChats {
 		found = found[:maxChats]
-		head = fmt.Sprintf("The first %d tickets. The staff pages have them all.", maxChats)
+		head = fmt.Sprintf("Showing the first %d tickets. See the Tickets page for the rest.", maxChats)
 	}
 
 	for _, ticket := range found {

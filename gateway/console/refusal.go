@@ -59,7 +59,7 @@ func (a attempt) formStep(label, command, words string) []Step {
 func (a attempt) thenSend(label, command string) []Step {
 	steps := a.step(label, command)
 	if a.text != "" {
-		steps = append(steps, a.step("Send your text after that", "send")...)
+		steps = append(steps, a.step("Send your message afterwards", "send")...)
 	}
 	return steps
 }
@@ -78,7 +78,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 	switch err.Code {
 	case desk.Conflict:
 		if err.Field == "call" {
-			return who + " has answered already", nil
+			return who + " has already answered", nil
 		}
 
 		if err.Field == "promise" {
@@ -86,12 +86,12 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 			if err.At > now {
 				until = " within " + wording.Duration(err.At.Sub(now))
 			}
-			return fmt.Sprintf("%s has promised to take chat %d%s", who, a.chat, until),
-				a.thenSend("Take it anyway", "claim!")
+			return fmt.Sprintf("%s has promised to claim chat %d%s", who, a.chat, until),
+				a.thenSend("Claim it anyway", "claim!")
 		}
 
 		if err.Field != "key" && a.ticket == 0 {
-			return a.ownedReason(r, who, now.Sub(err.At)), a.thenSend("Help", "join")
+			return a.ownedReason(r, who, now.Sub(err.At)), a.thenSend("Join it", "join")
 		}
 	case desk.Over:
 		if err.Field != "entry" {
@@ -104,7 +104,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		}
 	case desk.NeedsEmail:
 		if a.ticket == 0 {
-			return "there is no address", nil
+			return "there is no email address", nil
 		}
 		next = a.formStep("Add one", "email", "EMAIL")
 	case desk.NewerLine:
@@ -114,7 +114,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		next = a.step("See the tags", "tags")
 	case desk.NotAllowed:
 		if err.Field == "claim" {
-			next = a.thenSend("Take it", "claim")
+			next = a.thenSend("Claim it", "claim")
 		}
 	case desk.Busy:
 		if err.Field == "draft" {
@@ -151,10 +151,10 @@ const claimRaceWindow = 30 * time.Second
 func (a attempt) ownedReason(r desk.Reader, who string, since time.Duration) string {
 	chat, err := r.Chat(a.chat)
 	if a.command == "claim" && since < claimRaceWindow && err == nil && !chat.Answered {
-		return fmt.Sprintf("%s got to chat %d first", who, a.chat)
+		return fmt.Sprintf("%s claimed chat %d first", who, a.chat)
 	}
 	if who == "you" {
-		return fmt.Sprintf("you have chat %d yourself", a.chat)
+		return fmt.Sprintf("chat %d is already yours", a.chat)
 	}
 	return fmt.Sprintf("%s is answering chat %d", who, a.chat)
 }
@@ -163,7 +163,7 @@ func (a attempt) ownedReason(r desk.Reader, who string, since time.Duration) str
 func (a attempt) endedReason(who string, err *desk.Error, now desk.Time) string {
 	switch {
 	case err.At == 0:
-		return fmt.Sprintf("chat %d is over", a.chat)
+		return fmt.Sprintf("chat %d has ended", a.chat)
 	case err.Staff == "":
 		return fmt.Sprintf("chat %d ended %s", a.chat, wording.Ago(now, err.At))
 	}
@@ -191,7 +191,7 @@ func (a attempt) stepsAfterEnd() []Step {
 	if a.text == "" || a.command != "" {
 		return nil
 	}
-	return append(a.step("Reopen the chat", "reopen"), a.step("Continue by e-mail", "mail")...)
+	return append(a.step("Reopen the chat", "reopen"), a.step("Continue by email", "mail")...)
 }
 
 // newerLineReason quotes the patron's message that the sender hadn't seen when closing the chat.

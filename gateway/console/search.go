@@ -18,9 +18,9 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	query := wording.OneLine(inv.args)
 	switch {
 	case cc.opts.Find == nil:
-		return cc.answerf("This desk has no search.")
+		return cc.answerf("Search isn't available on this desk.")
 	case query == "":
-		return cc.answerf("What should I look for?").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
+		return cc.answerf("What do you want to search for?").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
 	}
 
 	var found desk.Findings

@@ -218,7 +218,7 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 	case desk.Missed:
 		return "missed " + wording.Ago(s.now, chat.EndTime())
 	case desk.Ticketed:
-		return "goes on as a ticket"
+		return "continued as a ticket"
 	case desk.Dismissed:
 		if chat.FollowUp == desk.Nowhere {
 			return "the patron found the answer in the FAQs"
@@ -245,7 +245,7 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 	}
 
 	if ticket.With != "" {
-		line += " – asked of " + inline(s.departmentName(ticket.With), 40)
+		line += " – referred to " + inline(s.departmentName(ticket.With), 40)
 	}
 	if ticket.KeptFor != "" && ticket.KeptFor != ticket.Assignee {
 		line += " – covering for " + s.publicName(ticket.KeptFor)

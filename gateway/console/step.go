@@ -22,7 +22,7 @@ func (s Step) String() string {
 	first, n := utf8.DecodeRuneInString(s.Label)
 	text := fmt.Sprintf("To %c%s", unicode.ToLower(first), s.Label[n:])
 	if s.Bot {
-		text += ", send the desk's bot"
+		text += ", send the bot"
 	}
 	if s.Command == "!" {
 		return text + ": !"

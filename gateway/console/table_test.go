@@ -476,7 +476,7 @@ func TestForPagesOmitsJIDs(t *testing.T) {
 		in := chatInput("sally", "ticket reference mia@example.org Old maps", len(s.done))
 		in.Place = Place{}
 		a, err := tc.c.Handle(t.Context(), in)
-		if err != nil || !strings.Contains(a.Text, "You have started ticket") || strings.Contains(a.Text, "@chat.") != tc.want {
+		if err != nil || !strings.Contains(a.Text, "You have created ticket") || strings.Contains(a.Text, "@chat.") != tc.want {
 			t.Errorf("got %q, %v, want a new ticket, with JID: %t", a.Text, err, tc.want)
 		}
 	}

@@ -56,7 +56,7 @@ func newTagList(command string, number uint64, tags, applied []string) *numbered
 	for _, tag := range tags[:min(len(tags), maxTags)] {
 		label := wording.OneLine(tag)
 		if slices.Contains(applied, tag) && command != "untag" {
-			label += " – already on it"
+			label += " – already added"
 		}
 		l.entries = append(l.entries, listEntry{label: label, command: command, value: tag})
 	}
@@ -100,7 +100,7 @@ func (cc *commandContext) unknownTagAnswer(inv invocation, target *taggable, fou
 	}
 	list := cc.step("See the tags", "tags", inv.number())
 	if _, isNumber := parseNumber(found.unknown); isNumber {
-		return cc.answerf("Nothing was done: the latest list here has no tag %s.", found.unknown).withSteps(list)
+		return cc.answerf("Nothing was done: the last list has no tag %s.", found.unknown).withSteps(list)
 	}
 	return cc.answerf("Nothing was done: %s has no tag «%s».", target.department, echoInput(found.unknown)).withSteps(list)
 }
@@ -184,9 +184,9 @@ func listTags(cc *commandContext, inv invocation) Answer {
 			withSteps(cc.formStep("Add one", "tag", n, "TAG"))
 	}
 
-	which := "The tags of " + target.department + "."
+	which := "Tags for " + target.department + "."
 	if len(target.allowed) > maxTags {
-		which = fmt.Sprintf("The first %d of %s tags in %s. For any other, its first letters are enough.",
+		which = fmt.Sprintf("The first %d of %s tags in %s. For the others, type the first few letters.",
 			maxTags, wording.Number(len(target.allowed)), target.department)
 	}
 	return cc.withList(newTagList("tag", n, target.allowed, target.applied), cc.answerf("%s%s", which, on))

@@ -40,7 +40,7 @@ func ticketFields(s *formView) []Field {
 		f.Options = append(f.Options, Option{Label: wording.OneLine(v.Name), Value: v.ID})
 	}
 
-	address := Field{Var: varAddress, Label: "E-mail address of the patron", Type: TextSingle}
+	address := Field{Var: varAddress, Label: "Patron's email address", Type: TextSingle}
 	subject := textField("Subject", s.place.isBot())
 	switch {
 	case s.chat != nil:
@@ -61,16 +61,16 @@ func ticketFields(s *formView) []Field {
 
 	assignTo := Field{
 		Var:      varAssignTo,
-		Label:    "Who looks after it",
+		Label:    "Assigned to",
 		Type:     ListSingle,
 		Required: true,
 		Values:   []string{string(desk.ForMaker)},
 		Options: []Option{
-			{Label: "I do", Value: string(desk.ForMaker)}, {Label: "The department", Value: string(desk.ForDepartment)},
+			{Label: "Me", Value: string(desk.ForMaker)}, {Label: "Unassigned", Value: string(desk.ForDepartment)},
 		},
 	}
 
-	answer := Field{Var: varAnswer, Label: "Your answer, if you have one (goes by e-mail)", Type: TextMulti}
+	answer := Field{Var: varAnswer, Label: "Reply (optional, sent by email)", Type: TextMulti}
 	return []Field{f, address, subject, assignTo, answer}
 }
 
@@ -100,7 +100,7 @@ func readTicketForm(inv *invocation, v formValues) string {
 func createTicket(cc *commandContext, inv invocation) Answer {
 	x, why := cc.parseTicketArgs(inv)
 	if why != "" {
-		return cc.answerf("No ticket was made: %s", why)
+		return cc.answerf("No ticket was created: %s", why)
 	}
 
 	x.Answer = inv.answer
@@ -108,11 +108,11 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	// Pass on an invalid address from the form, so that it is refused instead of becoming the subject.
 	x.Email = cmp.Or(x.Email, inv.email)
 
-	answer, ok := cc.try(inv, x, "No ticket was made")
+	answer, ok := cc.try(inv, x, "No ticket was created")
 	if !ok {
 		answer.Unsent = inv.answer
 		if inv.fromForm && answer.Refused != nil && answer.Refused.Field == "email" {
-			answer.Text = "No ticket was made: " + emailProblem(inv.email)
+			answer.Text = "No ticket was created: " + emailProblem(inv.email)
 			answer.Field = varAddress
 		}
 		return answer
@@ -123,15 +123,15 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	if inv.answer != "" && cc.opts.mailStalled() {
 		hint = " " + wording.ReplyQueued(true) + hint
 	} else if inv.answer != "" {
-		hint = " Your answer is on its way by e-mail." + hint
+		hint = " Your answer is on its way by email." + hint
 	}
 
 	switch {
 	case inv.chat == 0:
 		answer.Ticket = number
-		answer.Text = fmt.Sprintf("You have started ticket %d.%s", number, hint)
+		answer.Text = fmt.Sprintf("You have created ticket %d.%s", number, hint)
 	case answer.Reply.Value == "pending":
-		answer.Text = fmt.Sprintf("Chat %d has no e-mail address yet, so the patron is being asked for one. The ticket is made as soon as they give it, even if you close the chat.", inv.chat)
+		answer.Text = fmt.Sprintf("Chat %d has no email address yet, so the patron is being asked for one. The ticket will be created as soon as they give it, even if you close the chat.", inv.chat)
 	case answer.Reply.Value == "exists":
 		subject := ""
 		if x.Subject != "" {
@@ -147,7 +147,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 
 		answer.Text = fmt.Sprintf("Chat %d is now ticket %d%s.%s", inv.chat, number, whose, hint)
 		if ticket == nil { // hidden, because it belongs to a partner library
-			answer.Text = fmt.Sprintf("Chat %d is now ticket %d. The patron's own library answers it.", inv.chat, number)
+			answer.Text = fmt.Sprintf("Chat %d is now ticket %d. The patron's own library will answer it.", inv.chat, number)
 		}
 	}
 
@@ -158,9 +158,9 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 // new-ticket form.
 func emailProblem(input string) string {
 	if input != "" {
-		return fmt.Sprintf("«%s» is not an e-mail address.", inline(input, 80))
+		return fmt.Sprintf("«%s» is not an email address.", inline(input, 80))
 	}
-	return "your answer goes by e-mail, so please fill in the patron's address. If you leave the answer empty, the desk asks them for it."
+	return "enter the patron's email address to send your reply, or leave the reply blank and they will be asked for one."
 }
 
 // ticketAddressHint returns a sentence with the ticket's JID. It returns "" if the sender is
@@ -194,7 +194,7 @@ func (cc *commandContext) parseTicketArgs(inv invocation) (x *desk.OpenTicket, w
 	x.Subject = rest
 	if inv.chat == 0 && (x.Department == "" || x.Subject == "") {
 		word := cc.syntax("ticket", 0)
-		return nil, fmt.Sprintf("please say what it is about. From chat 42: %s 42. Without a chat: %s DEPARTMENT ADDRESS SUBJECT.", word, word)
+		return nil, fmt.Sprintf("please give a subject. From chat 42: %s 42. Without a chat: %s DEPARTMENT EMAIL SUBJECT.", word, word)
 	}
 	return x, ""
 }
@@ -225,10 +225,10 @@ func (cc *commandContext) setTicketField(inv invocation, field, value string) An
 		return cc.do(inv, &desk.SetTicketSubject{Ticket: inv.ticket, Subject: value}, failure).
 			withText("Subject of ticket %d is now %s.", inv.ticket, value)
 	case "status", "state":
-		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), failure, "State of ticket %d is now %s.",
+		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), failure, "Status of ticket %d is now %s.",
 			inv.ticket, value)
 	}
-	return cc.answerf("%s: a ticket's fields are name, email, subject and state.", failure)
+	return cc.answerf("%s: a ticket's fields are name, email, subject and status.", failure)
 }
 
 // claimTicket assigns a ticket to the sender. A bare number only opens it.
@@ -236,7 +236,7 @@ func claimTicket(cc *commandContext, inv invocation) Answer {
 	if inv.bareNumber {
 		return cc.showTicket(inv)
 	}
-	answer := cc.do(inv, &desk.AssignTicket{Ticket: inv.ticket, To: cc.me()}, "Not taken")
+	answer := cc.do(inv, &desk.AssignTicket{Ticket: inv.ticket, To: cc.me()}, "Not claimed")
 	answer.Open = inv.ticket
 	return answer.withText("Ticket %d is yours.%s", inv.ticket, cc.ticketAddressHint(inv.ticket))
 }
@@ -274,14 +274,14 @@ func assignFields(s *formView) []Field {
 	}
 
 	f.Options = append(f.Options, mapSlice(b.Within(s.deptViews), departmentOption)...)
-	return []Field{f, {Var: varWhy, Label: "Why (becomes a note)", Type: TextSingle}}
+	return []Field{f, {Var: varWhy, Label: "Reason (saved as a note)", Type: TextSingle}}
 }
 
 func assignTicket(cc *commandContext, inv invocation) Answer {
 	if inv.items == nil && inv.args == "" {
 		return cc.answerf("Who should get ticket %d?", inv.ticket).withSteps(
-			cc.formStep("Give it to a colleague or a department", "assign", inv.ticket, "NAME"),
-			cc.step("Take it yourself", "assign", inv.ticket).withArgs("me"))
+			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"),
+			cc.step("Assign it to yourself", "assign", inv.ticket).withArgs("me"))
 	}
 
 	s := cc.snapshot()
@@ -297,13 +297,13 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 	switch {
 	case m.dept != nil:
 		x.Department = m.dept.ID
-		whose = "with " + s.departmentName(m.dept.ID)
+		whose = "assigned to " + s.departmentName(m.dept.ID)
 	case m.staff != nil && m.staff.Account == cc.me():
 		x.To = cc.me()
 		whose = "yours"
 	case m.staff != nil:
 		x.To = m.staff.Account
-		whose = s.publicName(m.staff.Account) + "'s"
+		whose = "assigned to " + s.publicName(m.staff.Account)
 	case len(m.candidates) > 0:
 		return cc.askForRecipient(s, "assign", inv.ticket, m)
 	default:

@@ -32,7 +32,7 @@ func (cc *commandContext) setTicketState(
 	unread, seen := cc.unreadQuestions(inv.ticket)
 	if len(unread) > 0 && (state == desk.TicketClosed || state == desk.TicketPending) {
 		cc.propose(&desk.MarkTicketRead{Ticket: inv.ticket, Seen: seen.Seq}, desk.Key{})
-		again := cc.step("Do it without an answer", inv.cmd.name, inv.ticket)
+		again := cc.step("Continue without replying", inv.cmd.name, inv.ticket)
 		again.Command += inv.typedArgs()
 		return cc.answerf("%s yet, because nobody has answered this:\n%s", failure, strings.Join(unread, "\n")).
 			withSteps(again)

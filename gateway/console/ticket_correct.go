@@ -44,7 +44,7 @@ func (cc *commandContext) retractDraft(ids []string) Answer {
 		return cc.notInDraft()
 	}
 	a := cc.changeDraft(id, "")
-	return a.withText("That line is gone, and your draft has %s.", wording.Count(int(a.Reply.Line), "line"))
+	return a.withText("Line removed. Your draft now has %s.", wording.Count(int(a.Reply.Line), "line"))
 }
 
 // draftLine returns the ID and 1-based position of the draft line that ids refer to. line is 0 if
@@ -76,14 +76,14 @@ func (cc *commandContext) notInDraft() Answer {
 	held, _ := cc.pendingReply(ticket)
 	switch _, d := cc.draft(ticket); {
 	case held != 0:
-		a.Text += " Your e-mail is about to leave with the old text."
-		return a.withSteps(cc.step("Stop it", "undo", ticket))
+		a.Text += " Your email is about to be sent with the old text."
+		return a.withSteps(cc.step("Unsend it", "undo", ticket))
 	case d != nil && len(d.Lines) > 0:
 		a.Text += " Your draft may still have the old text."
 		return a.withSteps(cc.showDraftStep(), cc.step("Remove its last line", "undo", ticket))
 	}
 
-	a.Text += " What has gone by e-mail can't be recalled."
+	a.Text += " An email that has been sent can't be recalled."
 	return a
 }
 

@@ -100,8 +100,8 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 	if get(cc, func(r desk.Reader) bool { return r.DoubtfulPatron(ticket, 0) }) {
-		return cc.answerf("Not sent: somebody else may be posing as %s. Please check the e-mail on the staff pages first.",
-			inline(ticket.Email, 254)).withSteps(cc.step("Send your answer after that", "send", inv.ticket))
+		return cc.answerf("Not sent: someone else may be posing as %s. Please check the email on the staff pages first.",
+			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply afterwards", "send", inv.ticket))
 	}
 
 	to := cc.replyRecipients(ticket)
@@ -111,7 +111,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	case e != nil && e.Code == desk.NewerLine:
 		return cc.showNewer(inv, answer)
 	case e != nil && e.Code == desk.Conflict && e.Field == "recipients" && d != nil:
-		answer.Text = fmt.Sprintf("Not sent yet: please check who gets it. Your draft goes to %s.",
+		answer.Text = fmt.Sprintf("Not sent yet: please check the recipients. Your draft goes to %s.",
 			cc.confirmRecipients(ticket, d))
 		answer.Next = nil
 		return answer.withSteps(cc.step("Send it to them", "send", inv.ticket))
@@ -122,8 +122,8 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	status := " is on its way."
 	preview := ""
 	if hold := get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockMailHold) }); hold > 0 {
-		status = fmt.Sprintf(" leaves in %s.", wording.Duration(hold))
-		answer = answer.withSteps(cc.step("Stop it", "undo", inv.ticket))
+		status = fmt.Sprintf(" will be sent in %s.", wording.Duration(hold))
+		answer = answer.withSteps(cc.step("Unsend it", "undo", inv.ticket))
 	}
 	if cc.opts.mailStalled() {
 		status = " is " + wording.QueuedWithoutAccount + "."
@@ -136,7 +136,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		}
 		preview += ","
 	}
-	return answer.withText("Your e-mail to %s%s%s", formatRecipients(to), preview, status)
+	return answer.withText("Your email to %s%s%s", formatRecipients(to), preview, status)
 }
 
 // showNewer shows the ticket entries that arrived after the draft was started. Sending the draft
@@ -152,7 +152,7 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 		}
 
 		for _, e := range r.News(ticket, d.Seen) {
-			newer = append(newer, cmp.Or(EntryText(r, cc.me(), e), "An e-mail to the patron did not arrive."))
+			newer = append(newer, cmp.Or(EntryText(r, cc.me(), e), "An email to the patron did not arrive."))
 		}
 
 		seen = r.Cursor()
@@ -164,12 +164,12 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 	}
 
 	cc.propose(&desk.MarkTicketRead{Ticket: inv.ticket, Seen: seen.Seq}, desk.Key{})
-	answer.Text = fmt.Sprintf("Not sent yet, because this has come in since you began:\n%s", strings.Join(newer, "\n"))
+	answer.Text = fmt.Sprintf("Not sent yet, because this arrived while you were writing:\n%s", strings.Join(newer, "\n"))
 	answer.Next = nil
 	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.replyRecipients(ticket)) {
 		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "."
 	}
-	return answer.withSteps(cc.step("Send your answer as it is", "send", inv.ticket))
+	return answer.withSteps(cc.step("Send your reply anyway", "send", inv.ticket))
 }
 
 // replyRecipients returns the email addresses that will receive the ticket's next reply.
@@ -224,7 +224,7 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	case !justSent || len(inv.items) > 0:
 		return cc.undoDraft(inv)
 	case d == nil:
-		return cc.answerf("Too late: your e-mail has left.")
+		return cc.answerf("Too late: your email has already been sent.")
 	default:
 		remove := listEntry{
 			label:   "Remove the draft's last line: " + quoted(d.Lines[len(d.Lines)-1], 60),
@@ -232,11 +232,11 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 			value:   "draft",
 		}
 		l := &numberedList{kind: menuList, target: inv.ticket, entries: []listEntry{remove}}
-		return cc.withList(l, cc.answerf("Too late: your e-mail has left. Did you mean your new draft?"))
+		return cc.withList(l, cc.answerf("Too late: your email has already been sent. Did you mean your new draft?"))
 	}
 
-	answer := cc.do(inv, &desk.UndoReply{Ticket: inv.ticket, Entry: held}, "Not stopped")
-	return answer.withText("Your e-mail was not sent. Its text is your draft again.").
+	answer := cc.do(inv, &desk.UndoReply{Ticket: inv.ticket, Entry: held}, "Couldn't unsend")
+	return answer.withText("Your email was not sent. It is back in your draft.").
 		withSteps(cc.step("See it", "reply", inv.ticket))
 }
 
@@ -245,7 +245,7 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 func (cc *commandContext) undoDraft(inv invocation) Answer {
 	_, d := cc.draft(inv.ticket)
 	answer := cc.do(inv, &desk.DiscardDraft{Ticket: inv.ticket, Last: true}, "Nothing to undo")
-	answer.Text = fmt.Sprintf("The last line is gone, and your draft has %s.",
+	answer.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
 		wording.Count(int(answer.Reply.Line), "line"))
 	if d != nil && len(d.Lines) > 0 {
 		answer.Text += fmt.Sprintf(" It was: «%s»", d.Lines[len(d.Lines)-1])
@@ -277,7 +277,7 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	_, before := cc.draft(ticket)
 	x := &desk.AddDraftLine{Ticket: ticket, Text: text}
 	if _, refused := cc.propose(x, cc.deriveKey("draft", fmt.Sprint(ticket))); refused != nil {
-		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Not drafted"})
+		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Draft not saved"})
 	}
 
 	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before)

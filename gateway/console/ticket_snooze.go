@@ -27,14 +27,14 @@ func snoozeTicket(cc *commandContext, inv invocation) Answer {
 	today := localTime(d, cc.now)
 	day, ok := parseDay(today, wording.OneLine(inv.args))
 	if !ok {
-		return cc.answerf("Until when? Tomorrow, thursday or 2026-12-24 will do.").
-			withSteps(cc.formStep("Put it off", inv.cmd.name, inv.ticket, "DAY"))
+		return cc.answerf("Until when? For example: tomorrow, thursday or 2026-12-24.").
+			withSteps(cc.formStep("Snooze it", inv.cmd.name, inv.ticket, "DAY"))
 	}
 
 	day = rota.OpenDay(*d, get(cc, func(r desk.Reader) []rota.Special { return rota.SpecialOf(r, d.ID) }), day)
 	until := desk.At(time.Date(day.Year(), day.Month(), day.Day(), snoozeEndHour, 0, 0, 0, today.Location()))
-	return cc.do(inv, &desk.PostponeTicket{Ticket: inv.ticket, Until: until}, "Not put off").withText(
-		"Ticket %d comes back on %s, or when the patron writes.", inv.ticket, day.Format("Monday, 2 January"))
+	return cc.do(inv, &desk.PostponeTicket{Ticket: inv.ticket, Until: until}, "Not snoozed").withText(
+		"Ticket %d is snoozed until %s, or until the patron writes.", inv.ticket, day.Format("Monday, 2 January"))
 }
 
 // parseDay parses "tomorrow", a weekday (its next occurrence), or a date.

@@ -15,7 +15,7 @@ import (
 // formatRecipients formats a reply's To and Cc addresses, with a warning after each doubtful one.
 func formatRecipients(all []string) string {
 	if len(all) == 0 {
-		return "nobody (there is no address)"
+		return "nobody (no email address)"
 	}
 
 	name := func(addr string) string {
@@ -27,7 +27,7 @@ func formatRecipients(all []string) string {
 
 	s := name(all[0])
 	if len(all) > 1 {
-		s += ", copies to " + wording.List(mapSlice(all[1:], name))
+		s += ", Cc " + wording.List(mapSlice(all[1:], name))
 	}
 	return s
 }
@@ -38,7 +38,7 @@ func addressWarnings(ticket *desk.Ticket) (text string) {
 	for _, o := range ticket.Others {
 		switch addr := inline(o.Email, 254); {
 		case o.Kind == desk.AddressGroup && strings.EqualFold(o.Email, ticket.Email):
-			text += " It came through the group " + addr + ". Please choose on the staff pages who gets your answer."
+			text += " It came through the group " + addr + ". Please choose the recipients on the staff pages."
 		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.NobodyReads(o.Email):
 			text += " That is " + wording.AddressWarning(o.Email, o.Kind) + "."
 		case !o.Kind.Shared() && !ticket.HasParticipant(o.Email):
@@ -78,7 +78,7 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 	chat := v.Chat
 	out := []string{fmt.Sprintf("%s – %s – %s",
 		TicketName(ticket), inline(departmentName(v.In, ticket.Department), 40), ticket.State)}
-	out = append(out, "Answers go to "+formatRecipients(v.To)+"."+addressWarnings(ticket))
+	out = append(out, "Replies go to "+formatRecipients(v.To)+"."+addressWarnings(ticket))
 	if len(ticket.Tags) > 0 {
 		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")
 	}
@@ -94,11 +94,11 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 		return indented(entryText(&e, "", name))
 	})
 	if omitted > 0 {
-		out = append(out, "… the staff pages have what came before")
+		out = append(out, "… earlier messages are on the staff pages")
 	}
 
 	out = append(out, transcript...)
-	return strings.Join(append(out, "What you type here is kept as your draft. To send it: !send."), "\n")
+	return strings.Join(append(out, "What you type here is saved as a draft. To send it: !send."), "\n")
 }
 
 // ticketTranscript formats the transcript of the chat from which a ticket was created.
@@ -167,28 +167,28 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	case e.Held != desk.NotHeld:
 		return heldMailText(e)
 	case e.From == desk.FromStaff && e.Mail == desk.OutUndone:
-		return fmt.Sprintf("%s (stopped, not sent): %s", inline(name(e.By), 40), text)
+		return fmt.Sprintf("%s (cancelled, not sent): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff && e.Aside:
-		return fmt.Sprintf("%s (by e-mail, not to the patron): %s", inline(name(e.By), 40), text)
+		return fmt.Sprintf("%s (by email, not to the patron): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff && e.By == "": // from the shared mailbox
-		return fmt.Sprintf("%s (by e-mail): %s", entrySender(e), text)
+		return fmt.Sprintf("%s (by email): %s", entrySender(e), text)
 	case e.From == desk.FromStaff:
-		return fmt.Sprintf("%s (by e-mail): %s", inline(name(e.By), 40), text)
+		return fmt.Sprintf("%s (by email): %s", inline(name(e.By), 40), text)
 	}
 
 	who := entrySender(e)
 	text = Unmarked(text)
 	if e.Auto {
-		who += " (a program)"
+		who += " (automatic reply)"
 	}
 	if e.NewSubject && e.N > 1 {
 		who += fmt.Sprintf(", under the new subject «%s»", inline(Unmarked(e.Subject), 100))
 	}
 	if e.Inline {
-		who += ", between the quoted lines"
+		who += ", replying inline"
 	}
 
-	return who + ": " + cmp.Or(text, "(an e-mail without any text of its own)")
+	return who + ": " + cmp.Or(text, "(an email with no new text)")
 }
 
 // heldMailText announces an email that is held for review. It omits the body, because the sender is
@@ -198,7 +198,7 @@ func heldMailText(e *desk.TicketEntry) string {
 	if e.Held == desk.HeldUnknownSender {
 		why = "the sender is new to this ticket"
 	}
-	return fmt.Sprintf("An e-mail from %s is on hold, because %s. Please check it on the staff pages.", entrySender(e), why)
+	return fmt.Sprintf("An email from %s is on hold, because %s. Please check it on the staff pages.", entrySender(e), why)
 }
 
 // entrySender formats the sender of an incoming entry as "Name <address>", omitting a missing part.

@@ -27,14 +27,14 @@ func TestEntryText(t *testing.T) {
 			From: desk.FromStaff,
 			By:   "ben",
 			Text: "Here.",
-		}, "Ben (by e-mail): Here."},
+		}, "Ben (by email): Here."},
 		{"an answer taken back", desk.TicketEntry{
 			Kind: desk.EntryPublic,
 			From: desk.FromStaff,
 			By:   "ben",
 			Text: "Here.",
 			Mail: desk.OutUndone,
-		}, "Ben (stopped, not sent): Here."},
+		}, "Ben (cancelled, not sent): Here."},
 		{"a note", desk.TicketEntry{
 			Kind: desk.EntryNote,
 			From: desk.FromStaff,
@@ -60,7 +60,7 @@ func TestEntryText(t *testing.T) {
 			Email: "mia@example.org",
 			Text:  "Away",
 			Auto:  true,
-		}, "mia@example.org (a program): Away"},
+		}, "mia@example.org (automatic reply): Away"},
 		{
 			"a name that is an address stands beside the real one",
 			desk.TicketEntry{
@@ -86,7 +86,7 @@ func TestEntryText(t *testing.T) {
 		{
 			"a held mail keeps its text to itself",
 			desk.TicketEntry{Kind: desk.EntryMailIn, Email: "m@x", Text: "secret", Held: desk.HeldUnverified},
-			"An e-mail from m@x is on hold, because the sender may not be who they say they are. Please check it on the staff pages.",
+			"An email from m@x is on hold, because the sender may not be who they say they are. Please check it on the staff pages.",
 		},
 		{"what happened", desk.TicketEntry{Kind: desk.EntrySystem, What: "merged"}, ""},
 		{"the desk's own mail", desk.TicketEntry{Kind: desk.EntryMailOut, Text: "x"}, ""},
@@ -128,7 +128,7 @@ func TestTicketIntroIsBounded(t *testing.T) {
 		To:      ticket.Recipients(),
 		Entries: entries,
 	}, func(a string) string { return a })
-	if len(got) > introBytes+2000 || !strings.Contains(got, "… the staff pages have what came before") || !strings.Contains(got, "Answers go to ana@example.org, copies to b@example.org.") {
+	if len(got) > introBytes+2000 || !strings.Contains(got, "… earlier messages are on the staff pages") || !strings.Contains(got, "Replies go to ana@example.org, Cc b@example.org.") {
 		t.Errorf("%d bytes: %.200s", len(got), got)
 	}
 }
@@ -143,8 +143,8 @@ func TestTypoHintsInTicket(t *testing.T) {
 	}).Ticket
 
 	for body, want := range map[string]string{
-		"1":     "Not added to the draft: chat 1 is waiting. To take it: !claim 1.",
-		"/quit": "Not added to the draft: the desk's commands start with !, not with /.",
+		"1":     "Not added to the draft: chat 1 is waiting. To claim it: !claim 1.",
+		"/quit": "Not added to the draft: commands start with !, not /.",
 	} {
 		if got := handle(t, w.c, Input{Actor: staff("sally"), Place: Place{Ticket: ticket}, Body: body}).Written(); !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %q, want prefix %q", body, got, want)

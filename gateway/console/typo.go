@@ -88,10 +88,10 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 		return quotedNoteReason, []Step{asText}
 	case holdSlash:
 		if cc.grammar.byName[p.word] == nil {
-			return "the desk's commands start with !, not with /.", []Step{asText}
+			return "commands start with !, not /.", []Step{asText}
 		}
 	case holdChatNumber:
-		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Take it", "claim", uint64(p.number)), asText}
+		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Claim it", "claim", uint64(p.number)), asText}
 	case holdListNumber:
 		return "did you mean the list above?",
 			[]Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asText}
@@ -101,7 +101,7 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 
 // holdTypo holds a suspected mistyped command in a chat and explains why.
 func (cc *commandContext) holdTypo(p parsedInput) Answer {
-	why, next := cc.explainTypo(p, Step{Label: "Send it as it is", Command: "!send"})
+	why, next := cc.explainTypo(p, Step{Label: "Send it anyway", Command: "!send"})
 	switch {
 	case p.holdReason == holdQuotedNote:
 		why += " Please write your answer without it."
@@ -118,7 +118,7 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 
 // refuseTypo rejects a suspected mistyped command in a ticket. Only chats can hold text.
 func (cc *commandContext) refuseTypo(p parsedInput) Answer {
-	why, next := cc.explainTypo(p, cc.formStep("Add it as it is", "reply", 0, "TEXT"))
+	why, next := cc.explainTypo(p, cc.formStep("Add it anyway", "reply", 0, "TEXT"))
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
 }
 
@@ -156,18 +156,18 @@ func (cc *commandContext) unknownCommandText(prefix, word string) string {
 func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 	switch {
 	case p.chat != 0:
-		return cc.answerf("Nothing was sent: patrons don't read what you write here. To take chat %d, reply with its number alone.", p.chat)
+		return cc.answerf("Nothing was sent: patrons can't see what you write here. To claim chat %d, reply with just its number.", p.chat)
 	case slices.Contains(reservedWords, p.word), p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "":
 		return cc.answerf("%s", wording.Capital(cc.unknownCommandText("", p.word))).
 			withSteps(cc.step("See the commands", "help", 0))
 	}
 
 	if near := cc.grammar.nearest(p.word); near != "" {
-		return cc.answerf("Did you mean %s? Nothing was sent to anybody.", near).
+		return cc.answerf("Did you mean %s? Nothing was sent.", near).
 			withSteps(cc.step("See the commands", "help", 0))
 	}
 
-	return cc.answerf("I'm the desk's bot, and patrons don't read what you write here. To take a chat, reply with its number.").withSteps(
+	return cc.answerf("I'm the desk's bot, and patrons can't see what you write here. To claim a chat, reply with its number.").withSteps(
 		cc.step("See who is waiting", "queue", 0), cc.step("See the commands", "help", 0))
 }
 

@@ -44,7 +44,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 
 	contact, next := cc.contactText(chat)
 	if chat.Locale != "" {
-		contact[0] += fmt.Sprintf(" Language of the page: %s.", inline(chat.Locale, 35))
+		contact[0] += fmt.Sprintf(" Page language: %s.", inline(chat.Locale, 35))
 	}
 
 	out := append([]string{chatHeading(chat, d) + " – " + s.chatStatus(chat), asked + "."}, contact...)
@@ -59,10 +59,10 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 	switch {
 	case chat.State != desk.Waiting && chat.State != desk.Claimed:
 	case len(chat.Attached) > 0:
-		out = append(out, "The patron is on the chat's page.")
+		out = append(out, "The patron has the chat open.")
 	default:
 		out = append(out,
-			fmt.Sprintf("The patron left the chat's page %s ago.", wording.Duration(s.now.Sub(chat.Detached))))
+			fmt.Sprintf("The patron left the chat page %s ago.", wording.Duration(s.now.Sub(chat.Detached))))
 	}
 
 	return cc.answerf("%s", strings.Join(out, "\n")).withSteps(next...)
@@ -80,13 +80,13 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 
-	contact := "No e-mail address yet, so it can't be answered."
+	contact := "No email address yet, so it can't be answered."
 	if ticket.Email != "" {
 		how := "not verified"
 		if ticket.Verified {
 			how = "verified"
 		}
-		contact = fmt.Sprintf("Answers go to %s; the address is %s.", formatRecipients(cc.replyRecipients(ticket)), how)
+		contact = fmt.Sprintf("Replies go to %s; the address is %s.", formatRecipients(cc.replyRecipients(ticket)), how)
 	}
 
 	opened := "Opened " + wording.Ago(s.now, ticket.Opened)
@@ -94,7 +94,7 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 		opened += fmt.Sprintf(" from chat %d", ticket.Chat)
 	}
 
-	out := []string{s.ticketLine(ticket), contact, opened + ", last changed " + wording.Ago(s.now, ticket.Updated) + "."}
+	out := []string{s.ticketLine(ticket), contact, opened + ", last updated " + wording.Ago(s.now, ticket.Updated) + "."}
 	if len(ticket.Tags) > 0 {
 		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")
 	}
@@ -112,7 +112,7 @@ func (cc *commandContext) describeColleague(s *snapshot, name string) Answer {
 			line += " in " + wording.List(mapSlice(p.Departments, s.departmentName))
 		}
 		if p.PublicName != p.Name {
-			line += fmt.Sprintf(" – patrons read %s", wording.OneLine(p.PublicName))
+			line += fmt.Sprintf(" – shown to patrons as %s", wording.OneLine(p.PublicName))
 		}
 
 		return cc.answerf("%s", line)
@@ -123,7 +123,7 @@ func (cc *commandContext) describeColleague(s *snapshot, name string) Answer {
 		return cc.answerf("Several match:\n%s", strings.Join(out, "\n"))
 	}
 
-	return cc.answerf("No colleague is called %s.", echoInput(name)).withSteps(cc.step("See who is here", "rota", 0))
+	return cc.answerf("No colleague is called %s.", echoInput(name)).withSteps(cc.step("See who is online", "rota", 0))
 }
 
 // staffingLine lists the staff who are currently available or away in a department.
@@ -145,17 +145,17 @@ func (s *snapshot) staffingLine(v desk.DepartmentView) string {
 
 	line := departmentName(d, v.ID)
 	if len(available) == 0 && len(away) == 0 {
-		line += " – nobody is here"
+		line += " – nobody online"
 	}
 	if len(available) > 0 {
-		line += " – here: " + wording.List(available)
+		line += " – online: " + wording.List(available)
 	}
 	if len(away) > 0 {
 		line += " – away: " + wording.List(away)
 	}
 
 	if v.State == desk.StateClosed {
-		line += " – closed for patrons"
+		line += " – chat closed"
 	}
 	if v.Waiting > 0 {
 		line += " – " + waitingCountText(v.Waiting)

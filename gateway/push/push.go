@@ -134,7 +134,7 @@ func (s *Sender) ring(ctx context.Context, e desk.Event) {
 func (s *Sender) callForHelp(ctx context.Context, e desk.Event) {
 	m := message{
 		Title: fmt.Sprintf("Help is needed in chat %d", e.Chat),
-		Body:  "Somebody may be in danger. Please answer the call.",
+		Body:  "Someone may be in danger. Please answer the call.",
 		Tag:   fmt.Sprintf("refdesk-help-%d", e.Chat),
 	}
 	s.push(ctx, e, desk.Reader.PushesForHelp, m)

@@ -298,7 +298,7 @@ func TestPushCallForHelp(t *testing.T) {
 	p.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: chat})
 	p.run(p.BeginTerm())
 	p.do(desk.StaffActor("ana", ""), &desk.MarkUrgent{Chat: chat, Why: "They say that they hurt themselves."})
-	want := `{"title":"Help is needed in chat 1","body":"Somebody may be in danger. Please answer the call.","tag":"refdesk-help-1"}`
+	want := `{"title":"Help is needed in chat 1","body":"Someone may be in danger. Please answer the call.","tag":"refdesk-help-1"}`
 	if got := <-service.got; got.text != want {
 		t.Errorf("the browser reads %s, want %s", got.text, want)
 	}

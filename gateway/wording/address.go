@@ -8,11 +8,11 @@ import "refdesk/cluster/desk"
 func AddressWarning(addr string, kind desk.AddressKind) string {
 	switch {
 	case desk.NobodyReads(addr):
-		return "probably nobody reads this address"
+		return "probably an unmonitored address"
 	case kind == desk.AddressForm:
-		return "a web form, which probably nobody reads"
+		return "a web form, probably unmonitored"
 	case kind == desk.AddressGroup:
-		return "a group: all its members get it"
+		return "a group: all its members get the reply"
 	}
 	return ""
 }
@@ -21,9 +21,9 @@ func AddressWarning(addr string, kind desk.AddressKind) string {
 // kinds that are never suggested.
 func AddressOffer(kind desk.AddressKind) string {
 	return map[desk.AddressKind]string{
-		desk.AddressReplyTo:   "the e-mail asks for answers here",
-		desk.AddressInText:    "the e-mail’s text gives this address",
-		desk.AddressForwarded: "wrote the e-mail that was forwarded",
+		desk.AddressReplyTo:   "the email’s Reply-To address",
+		desk.AddressInText:    "mentioned in the email",
+		desk.AddressForwarded: "sender of the forwarded email",
 	}[kind]
 }
 
@@ -31,8 +31,8 @@ func AddressOffer(kind desk.AddressKind) string {
 func OtherAddress(kind desk.AddressKind) string {
 	return map[desk.AddressKind]string{
 		desk.AddressReplyTo:   "Reply to",
-		desk.AddressInText:    "Its text names",
-		desk.AddressForwarded: "Forwards an e-mail from",
+		desk.AddressInText:    "Mentions",
+		desk.AddressForwarded: "Forwards an email from",
 		desk.AddressForm:      "Sent through",
 		desk.AddressGroup:     "Sent through the group",
 	}[kind]

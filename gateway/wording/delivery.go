@@ -41,17 +41,17 @@ func deliveryStatus(status string) string {
 	case "1.1", "1.3":
 		return "there is no such address"
 	case "1.2", "4.4":
-		return "no mail server was found for the part after the @"
+		return "no mail server was found for that domain"
 	case "1.6", "2.1":
 		return "the mailbox is no longer in use"
 	case "2.2":
 		return "the mailbox is full"
 	case "2.3", "3.4":
-		return "the e-mail is too large"
+		return "the email is too large"
 	case "4.1", "4.2", "4.7":
 		return "their mail server could not be reached"
 	case "7.1":
-		return "their mail server refused the e-mail"
+		return "their mail server refused the email"
 	}
 
 	return ""

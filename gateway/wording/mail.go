@@ -13,19 +13,19 @@ func MailProblem(code string) string {
 		if size != "" {
 			size = " (" + size + ")"
 		}
-		return "This e-mail is too large for the desk" + size +
-			". Only its beginning is here; the whole e-mail is in the mailbox, in the folder “Refdesk/Too large”."
+		return "This email is too large for the desk" + size +
+			". Only the beginning is shown; the full email is in the mailbox, in the folder “Refdesk/Too large”."
 	case "not given out":
-		return "The mail server can't hand over this e-mail. Please open the mailbox and look in the folder “Refdesk/Failed”."
+		return "The mail server couldn't retrieve this email. Please open the mailbox and look in the folder “Refdesk/Failed”."
 	case "attachments":
-		return "This e-mail has more attachments than are listed here. The original has them all."
+		return "This email has more attachments than are listed here. The original has them all."
 	case "original not kept":
-		return "The original e-mail could not be kept."
+		return "The original email could not be saved."
 	case "text":
 		return "The text is longer than what is shown here. The original has all of it."
 	case "end":
-		return "This e-mail is cut off. Something may be missing."
+		return "This email is cut off. Something may be missing."
 	}
 
-	return "Part of this e-mail could not be read. The original has all of it."
+	return "Part of this email could not be read. The original has all of it."
 }

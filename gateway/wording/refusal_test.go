@@ -18,16 +18,16 @@ func TestRefusal(t *testing.T) {
 		want   string
 	}{
 		{desk.Error{Code: desk.NotFound, Field: "joined"}, chat, "you have not joined chat 7"},
-		{desk.Error{Code: desk.NotFound, Field: "chat"}, chat, "there is no chat 7 for you to answer"},
+		{desk.Error{Code: desk.NotFound, Field: "chat"}, chat, "chat 7 doesn't exist, or you don't have access to it"},
 		{desk.Error{Code: desk.NotFound, Field: "chat"}, nil, "there is no such chat, or it belongs to a department that you don't work for"},
 		{desk.Error{Code: desk.NotFound, Field: "account"}, nil, "there is no such account"},
-		{desk.Error{Code: desk.NotFound}, chat, "that isn't here any more"},
+		{desk.Error{Code: desk.NotFound}, chat, "that no longer exists"},
 		{desk.Error{Code: desk.NotAllowed}, chat, "a trainee can't do that here"},
-		{desk.Error{Code: desk.NotAllowed}, nil, "your role does not allow this; an admin can change it on the page People"},
-		{desk.Error{Code: desk.Conflict, Staff: "$field"}, nil, "$field was first"},
-		{desk.Error{Code: desk.Conflict, Staff: "ben"}, chat, "Ben was first"},
-		{desk.Error{Code: desk.Exists, Field: "slug"}, nil, "that short name exists already"},
-		{desk.Error{Code: desk.NeedsEmail}, ticket, "ticket 8 has no e-mail address"},
+		{desk.Error{Code: desk.NotAllowed}, nil, "your role does not allow this; an admin can change it on the Staff page"},
+		{desk.Error{Code: desk.Conflict, Staff: "$field"}, nil, "$field got there first"},
+		{desk.Error{Code: desk.Conflict, Staff: "ben"}, chat, "Ben got there first"},
+		{desk.Error{Code: desk.Exists, Field: "slug"}, nil, "that short name already exists"},
+		{desk.Error{Code: desk.NeedsEmail}, ticket, "ticket 8 has no email address"},
 		{desk.Error{Code: "new"}, nil, "something went wrong on our side"},
 	} {
 		if got := Refusal(&c.e, c.values); got != c.want {

@@ -132,7 +132,7 @@ func claimAtOnce(t *testing.T, page *browser, number, bot string, ana, ben staff
 		t.Fatalf("the page does not say who answers: %q", status)
 	}
 	t.Logf("%s won", name)
-	loser.waitMessage(bot, name+" got to chat")
+	loser.waitMessage(bot, name+" claimed chat")
 	return winner, loser, name
 }
 

@@ -206,7 +206,7 @@ func TestStaffFromTheCommandLine(t *testing.T) {
 	if said := run("set", "bea", "--departments", "", "--dir", dir); !strings.Contains(said, "is in no department, so no chats ring for them") {
 		t.Errorf("taken out of all departments: %q", said)
 	}
-	client.Wait("what it means", func(e xmpptest.Event) bool { return strings.HasPrefix(e.Text, "You are in no department") })
+	client.Wait("what it means", func(e xmpptest.Event) bool { return strings.HasPrefix(e.Text, "You aren't in a department") })
 	if said := run("set", "bea", "--departments", "#reference", "--email", "bea@library.example", "--dir", dir); said != "Bea Ruiz (bea, operator) is in reference.\n" {
 		t.Errorf("put into one: %q", said)
 	}

@@ -36,7 +36,7 @@ func TestCallForHelpOutlivesTheLeader(t *testing.T) {
 	t.Log(ana.WaitMessage(chat, "None of your contacts is signed in").Text)
 	call := "URGENT in chat " + p.chat + ": Ana needs your help."
 	t.Log(ben.WaitMessage(bot, call).Text)
-	t.Log(ana.WaitMessage(chat, "the call has reached Ben (chat program)").Text)
+	t.Log(ana.WaitMessage(chat, "the call has reached Ben (XMPP client)").Text)
 	calls := func() (n int) {
 		for _, text := range ben.Received(bot) {
 			if strings.Contains(text, call) {

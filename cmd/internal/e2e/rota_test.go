@@ -21,7 +21,7 @@ func TestTheRotaRings(t *testing.T) {
 	bot, dir := "desk@"+r.ChatDomain, r.data(0)
 	ana := xmpptest.StartSlixmpp(t, r.login("ana", 0))
 	ben := xmpptest.StartSlixmpp(t, r.login("ben", 0))
-	ben.WaitMessage(bot, "You are on duty: chats ring for you.")
+	ben.WaitMessage(bot, "You are online: chats ring for you.")
 
 	file := filepath.Join(t.TempDir(), "rota.ics")
 	yesterday := time.Now().UTC().AddDate(0, 0, -1).Format("20060102")
@@ -62,5 +62,5 @@ func TestTheRotaRings(t *testing.T) {
 
 	r.words("rota", "clear", "--dir", dir)
 	ana.Say(bot, "status")
-	ana.WaitMessage(bot, "You are on duty: chats ring for you.")
+	ana.WaitMessage(bot, "You are online: chats ring for you.")
 }

@@ -183,7 +183,7 @@ func TestMissedChat(t *testing.T) {
 	listener.WaitMessage("was missed")
 
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))} // her shift begins
-	ana.waitMessage(bot, "1 missed chat needs an answer by e-mail")
+	ana.waitMessage(bot, "1 missed chat needs an email reply")
 	ana.Say(bot, "tickets")
 	ticket := lastMatch(t, regexp.MustCompile(`(\d+) Alice Wren`), ana.waitMessage(bot, "unassigned"))
 	if got := m.got("alice", 1); !strings.Contains(got.Subject, "#"+ticket) {
@@ -212,7 +212,7 @@ func TestAnswerAfterThePatronLeft(t *testing.T) {
 	page.phase("talking")
 	page.Do(chromedp.Navigate("about:blank"))
 	chat := "c" + number + "@" + r.ChatDomain
-	ana.waitMessage(chat, "Alice Wren is offline in chat "+number+" and may come back. Until then, your answer goes by e-mail to alice@patron.test.")
+	ana.waitMessage(chat, "Alice Wren is offline in chat "+number+" and may come back. Until then, your reply will be emailed to alice@patron.test.")
 	ana.Say(chat, "The map is on shelf 12.")
 	ana.Say(chat, "It may be copied.")
 	answer := m.got("alice", 1)

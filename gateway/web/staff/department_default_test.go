@@ -60,8 +60,8 @@ func TestBoardWithoutDepartment(t *testing.T) {
 	}, New: true})
 
 	for account, want := range map[string]string{
-		"otto": "You are in no department, so no chats ring for you. To join one, ask Rosa Diaz.",
-		"rosa": "You are in no department, so no chats ring for you. To join one, choose it in your account on the page People, or run: refdesk staff set rosa --departments reference",
+		"otto": "You aren't in a department, so no chats ring for you. To join one, ask Rosa Diaz.",
+		"rosa": "You aren't in a department, so no chats ring for you. To join one, edit your account on the Staff page, or run: refdesk staff set rosa --departments reference",
 	} {
 		b := v.openBoard(v.session(account), obj{"show": "online"})
 		me := b.waitFor("board")["board"].(obj)["me"].(obj)

@@ -86,7 +86,7 @@ func TestHeldMail(t *testing.T) {
 	_, e := l.ingestForgedMail("2", desk.MailCandidate{Kind: desk.ByToken, Ticket: k})
 	list := fmt.Sprintf("%d Is the library open?", k)
 	ana.get("/tickets").assertContains(t, http.StatusOK, list)
-	ana.postAndFollow(fmt.Sprintf("/tickets/%d/state", k), "state", "closed", "no-answer", "1").assertContains(t, http.StatusOK, "an e-mail here is on hold")
+	ana.postAndFollow(fmt.Sprintf("/tickets/%d/state", k), "state", "closed", "no-answer", "1").assertContains(t, http.StatusOK, "an email here is on hold")
 	ana.post(fmt.Sprintf("/tickets/%d/entries/%d/dismiss", k, e))
 	ana.get(fmt.Sprintf("/tickets/%d", k)).assertContains(t, http.StatusOK, "Staff have left this e-mail out")
 	if p := ana.get("/tickets"); strings.Contains(p.text(), list) {

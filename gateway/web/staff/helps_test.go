@@ -118,9 +118,9 @@ func TestBrowserLeft(t *testing.T) {
 	s.click("#list-mine .chat-row")
 	s.waitFor(`$("#pane-text").placeholder === "Write to Gita" && $("#pane-hint").textContent === ""`)
 	v.leave("p1", n, "")
-	s.waitFor(`$("#pane-hint").textContent.startsWith("Gita has left the chat and gave no e-mail address")`)
+	s.waitFor(`$("#pane-hint").textContent.startsWith("Gita has left the chat and gave no email address")`)
 	v.leave("p1", n, "gita@example.org")
-	s.waitFor(`$("#pane-hint").textContent === "Gita has left the chat. Your answer goes by e-mail to gita@example.org."`)
+	s.waitFor(`$("#pane-hint").textContent === "Gita has left the chat. Your reply will be emailed to gita@example.org."`)
 	s.say("Yes, on shelf 12.")
 	s.waitFor(`$(".told-do") && $(".told-do").textContent === "Take it back" && !$("#pane-lines").textContent.includes("!undo")`)
 	s.checkLayout("left")
@@ -128,12 +128,12 @@ func TestBrowserLeft(t *testing.T) {
 	s.waitFor(`$("#pane-lines").textContent.includes("Your answer was not sent.")`)
 
 	// A patron's name makes no button, whatever it says.
-	other := v.openChat("p2", "Jo. To take it back: !undo", "Hello?")
+	other := v.openChat("p2", "Jo. To unsend it: !undo", "Hello?")
 	v.do("ana", &desk.ClaimChat{Chat: other})
 	s.click(`#list-mine [data-chat="` + decimal(other) + `"]`)
 	s.waitFor(`all("#pane-lines li").length === 1`)
 	v.leave("p2", other, "")
-	s.waitFor(`$("#pane-lines .told") && $("#pane-lines").textContent.includes("To take it back: !undo")`)
+	s.waitFor(`$("#pane-lines .told") && $("#pane-lines").textContent.includes("To unsend it: !undo")`)
 	if s.evalBool(`$(".told-do")`) {
 		t.Error("a patron's name has a button")
 	}

@@ -40,9 +40,9 @@ func TestTicketShowsItsChat(t *testing.T) {
 	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "It goes to the patron.")
 
 	l.leave("p1", n, "")
-	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Gita has left the chat and gave no e-mail address")
+	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Gita has left the chat and gave no email address")
 	l.leave("p1", n, "gita@example.org")
-	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Gita has left the chat. Your answer goes by e-mail to gita@example.org.")
+	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Gita has left the chat. Your reply will be emailed to gita@example.org.")
 	l.do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "It is on shelf 12."})
 	ana.upload(fmt.Sprintf("/chats/%d/files", n), "key-00001", "map.pdf", "%PDF-1.7")
 	if err := l.store.Advance(time.Minute); err != nil {
@@ -77,7 +77,7 @@ func TestBrowserAnswerToAPatronWhoHasLeft(t *testing.T) {
 	s.click("[accesskey=t]")
 	s.waitFor(`document.activeElement === $("#pane-text")`)
 	v.leave("p1", n, "gita@example.org")
-	s.waitFor(`$("#pane-form").textContent.includes("Gita has left the chat. Your answer goes by e-mail to gita@example.org.")`)
+	s.waitFor(`$("#pane-form").textContent.includes("Gita has left the chat. Your reply will be emailed to gita@example.org.")`)
 	s.say("It is on shelf 21.")
 	s.waitFor(`$("#pane-lines .told-do") && $("#pane-lines .told-do").textContent === "Take it back"`)
 	s.checkLayout("left")

@@ -64,7 +64,7 @@ func TestMissedPatronIsLookedUp(t *testing.T) {
 		t.Error("a name is an element")
 	}
 	for query, want := range map[string]string{
-		"x": "two letters", "everybody": "in a short time", "none": "no patron directory yet", "zebra": "Nobody in the patron directory matches “zebra”",
+		"x": "two letters", "everybody": "Too many lookups", "none": "no patron directory yet", "zebra": "Nobody in the patron directory matches “zebra”",
 	} {
 		ana.get(page+"?q="+query).assertContains(t, http.StatusOK, want)
 	}
@@ -77,7 +77,7 @@ func TestMissedPatronIsLookedUp(t *testing.T) {
 		t.Errorf("state = %s, want %s", s, desk.Ticketed)
 	}
 	ana.postAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-2").assertContains(t, http.StatusOK, "Nothing was sent", "Missed chats")
-	ana.get(page).assertContains(t, http.StatusConflict, "over already")
+	ana.get(page).assertContains(t, http.StatusConflict, "already ended")
 	l.as("tia").get(page).assertContains(t, http.StatusForbidden)
 }
 

@@ -21,7 +21,7 @@ func TestBrowserRedactsTheLineThatWasMeant(t *testing.T) {
 	s.click(`#list-mine [data-chat="` + decimal(n) + `"]`)
 	s.waitFor(`$("#pane-lines").textContent.includes("Who is this for?")`)
 	s.say("!redact last")
-	s.waitFor(`$("#pane-lines").textContent.includes("The newest message, by Gita")`)
+	s.waitFor(`$("#pane-lines").textContent.includes("The latest message, by Gita")`)
 	s.checkLayout("redact")
 	s.say("!1")
 	s.waitFor(`!$("#pane-lines").textContent.includes("21234") && $("#pane-lines").textContent.includes("Who is this for?")`)

@@ -177,7 +177,7 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 	ana.postAndFollow("/rota/reference/swap", "do", "ask", "shift", mine, "with", theirs).
 		assertContains(t, http.StatusOK, "You have asked Ben Okoro to swap your shift Tue 8 Sep 9:00-13:00 for Wed 9 Sep 9:00-13:00.", "Withdraw")
 	ben.get("/rota").assertContains(t, http.StatusOK, "Ana Lima asks you to swap: you would have Tue 8 Sep 9:00-13:00 instead of Wed 9 Sep 9:00-13:00.")
-	ana.post("/rota/reference/swap", "do", "yes", "shift", mine).assertContains(t, http.StatusUnprocessableEntity, "Nothing has changed: that request was withdrawn, or answered already.")
+	ana.post("/rota/reference/swap", "do", "yes", "shift", mine).assertContains(t, http.StatusUnprocessableEntity, "Nothing has changed: that request was withdrawn or has already been answered.")
 	ben.postAndFollow("/rota/reference/swap", "do", "yes", "shift", mine).assertContains(t, http.StatusOK, "is now yours", "Tuesday 8 9:00–13:00 Ben Okoro you")
 	if p := l.as("vera").get("/rota"); strings.Contains(p.text(), "Swap shifts") {
 		t.Error("somebody without shifts may swap them")

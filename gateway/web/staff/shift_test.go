@@ -148,8 +148,8 @@ func TestMissedChats(t *testing.T) {
 		t.Errorf("state = %s, want %s", s, desk.Ticketed)
 	}
 
-	ana.postAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "  ").assertContains(t, http.StatusOK, "please say why")
-	ana.postAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "a test of ours").assertContains(t, http.StatusOK, "off the list")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "  ").assertContains(t, http.StatusOK, "please give a reason")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/dismiss", three), "why", "a test of ours").assertContains(t, http.StatusOK, "is dismissed")
 	if got := l.transcript(three); got[len(got)-1] != "note: a test of ours" {
 		t.Errorf("lines = %v, want the reason as the last note", got)
 	}
@@ -193,7 +193,7 @@ func TestManualTicket(t *testing.T) {
 	ana := l.as("ana")
 	ana.get("/tickets").assertContains(t, http.StatusOK, "Nobody is waiting for you")
 	ana.post("/tickets/new", "department", "reference").assertContains(t, http.StatusUnprocessableEntity, "Please write the question")
-	ana.post("/tickets/new", "department", "reference", "text", "x", "email", "nonsense").assertContains(t, http.StatusUnprocessableEntity, "That is not an e-mail address.")
+	ana.post("/tickets/new", "department", "reference", "text", "x", "email", "nonsense").assertContains(t, http.StatusUnprocessableEntity, "That is not an email address.")
 	p := ana.postAndFollow("/tickets/new", "department", "reference", "text", "Is the <i>archive</i> open?\r\nOn Sunday?", "name", "Mia", "key", "ticket-key-1")
 	p.assertContains(t, http.StatusOK, "Is the <i>archive</i> open?", "new", "Nobody can be answered yet")
 	if strings.Contains(p.body, "<i>archive") {
@@ -573,6 +573,6 @@ func TestBrowserNotifiesOfTicketReply(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	s.waitFor(`$("#unread-tickets").textContent === "(1)" && $("#dock").textContent.includes("New e-mail in ticket")`)
+	s.waitFor(`$("#unread-tickets").textContent === "(1)" && $("#dock").textContent.includes("New email in ticket")`)
 	s.checkLayout("unread-tickets")
 }

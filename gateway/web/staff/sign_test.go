@@ -292,12 +292,12 @@ func TestNoQuorum(t *testing.T) {
 	l.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	v.get("/people").assertContains(t, http.StatusOK, "Ana Lima")
 	p := v.post("/people/ana/disable")
-	p.assertContains(t, http.StatusServiceUnavailable, "can't agree at the moment")
+	p.assertContains(t, http.StatusServiceUnavailable, "temporarily unavailable")
 	if p.header.Get("Retry-After") == "" {
 		t.Error("no Retry-After")
 	}
 
-	l.visit().post("/sign-in", "username", "ana", "password", password).assertContains(t, http.StatusServiceUnavailable, "can't agree")
+	l.visit().post("/sign-in", "username", "ana", "password", password).assertContains(t, http.StatusServiceUnavailable, "temporarily unavailable")
 }
 
 // TestFormsAreIdempotent: the second press of a button does nothing more, and the same form with

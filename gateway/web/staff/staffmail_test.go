@@ -59,7 +59,7 @@ func TestAnswersByMail(t *testing.T) {
 	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, really", "by e-mail", "Undo send")
 	answer("perhaps", false)
 	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, perhaps", "note, only staff see it",
-		"This came from ana@library.example, but nobody could check who really sent it, so it wasn’t sent to the patron.")
+		"This came from ana@library.example, but the sender couldn’t be verified, so it wasn’t sent to the patron.")
 	l.do("", &desk.IngestMail{
 		Group:      "reference",
 		Department: "reference",

@@ -80,8 +80,8 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 
 	// What isn't taken comes back with its text.
 	ana.post(at+"/reply", "key", "reply-key-02", "text", "Words that took long", "cc", "nonsense", "file", file).
-		assertContains(t, http.StatusUnprocessableEntity, "Words that took long", "extra addresses", "map.pdf")
-	ana.post(at+"/reply", "key", "reply-key-03", "text", "x", "file", url.PathEscape("no such file")).assertContains(t, http.StatusUnprocessableEntity, "Not sent: the file isn't here any more.")
+		assertContains(t, http.StatusUnprocessableEntity, "Words that took long", "Cc addresses", "map.pdf")
+	ana.post(at+"/reply", "key", "reply-key-03", "text", "x", "file", url.PathEscape("no such file")).assertContains(t, http.StatusUnprocessableEntity, "Not sent: the file is no longer available.")
 	if got := l.attachedTo(n); len(got) != 1 || got[0] != "undone map.pdf" {
 		t.Errorf("attached: %q", got)
 	}

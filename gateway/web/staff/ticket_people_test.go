@@ -100,7 +100,7 @@ func TestOtherAddressesAndNewSubjects(t *testing.T) {
 	}).Ticket
 
 	p := ana.get(ticketURL(n))
-	p.assertContains(t, http.StatusOK, "Reply to mara@patron.test", "probably nobody reads this address", "mara@patron.test the e-mail asks for answers here")
+	p.assertContains(t, http.StatusOK, "Reply to mara@patron.test", "probably an unmonitored address", "mara@patron.test the email’s Reply-To address")
 	if strings.Contains(p.body, `name="ticket" value="`+decimal(other)+`" checked`) {
 		t.Error("“Never mind” would close somebody else's ticket")
 	}

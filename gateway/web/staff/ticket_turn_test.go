@@ -19,14 +19,14 @@ func TestNoAnswerNeeded(t *testing.T) {
 	p := ana.get(ticketURL(n))
 	p.assertContains(t, http.StatusOK, "No answer needed")
 	ana.postAndFollow(ticketURL(n)+"/state", "key", "state-0001", "state", "closed").
-		assertContains(t, http.StatusOK, "somebody is still waiting for an answer here; answer, or press “No answer needed”.")
+		assertContains(t, http.StatusOK, "someone is still waiting for an answer here; reply, or click “No answer needed”.")
 	l.ingestPatronMail("2", "One more thing.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	excuse := func(seen string) page {
 		return ana.postAndFollow(ticketURL(n)+"/state", "key", "state-"+seen, "state", "closed", "no-answer", "1", "seen", seen)
 	}
 
 	p = excuse(p.value("seen"))
-	p.assertContains(t, http.StatusOK, "something has come in that you haven't seen yet", "One more thing.")
+	p.assertContains(t, http.StatusOK, "there is a new message that you haven't seen yet", "One more thing.")
 	excuse(p.value("seen")).assertContains(t, http.StatusOK, "The ticket is closed without an answer.", "This is marked “No answer needed”", "Undo")
 	if got := l.readTicket(n); got.State != desk.TicketClosed {
 		t.Errorf("the ticket is %s", got.State)

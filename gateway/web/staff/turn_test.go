@@ -81,7 +81,7 @@ func TestBrowserPromise(t *testing.T) {
 	s.click("#latest a") // leads to the chat, here
 	s.waitFor(`$("#pane-title").textContent === "1 Mia" && location.pathname === "/tickets" && $(".told-do").textContent === "Say how long you’ll be"`)
 	v.advanceClock(15 * time.Second)
-	s.waitFor(`$("#pane-lines").textContent.includes("They have been told, and Ben is asked to take over.")`)
+	s.waitFor(`$("#pane-lines").textContent.includes("They have been told, and Ben has been asked to take over.")`)
 	v.do("ben", &desk.DeclineTransfer{Chat: mia}) // then the next one is asked
 	lena.send(obj{"type": "run", "id": "accept-01", "chat": mia, "command": "accept", "values": obj{}})
 	lena.answer("accept-01")

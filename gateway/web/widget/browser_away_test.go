@@ -29,7 +29,7 @@ func TestBrowserUnattended(t *testing.T) {
 	h.as("ana", &desk.SetDuty{})
 	b.until(closed)
 	b.run(`$("#contact-email").value = "mia@example.org", $("#contact").requestSubmit(), $("#contact-yes").click()`)
-	b.until(`$("#after-text").textContent.startsWith("We’ll reply by e-mail. Your question is number")`)
+	b.until(`$("#after-text").textContent.startsWith("We’ll reply by email. Your question is number")`)
 }
 
 // A page without a connection doesn't say that the patron is chatting with somebody.

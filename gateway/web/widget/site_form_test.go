@@ -101,7 +101,7 @@ func TestSiteForm(t *testing.T) {
 	}
 	form.Del("homepage")
 	form.Set("email", "nobody")
-	if a := h.fill(site, form, ""); a.status != http.StatusUnprocessableEntity || !strings.Contains(string(a.body), "Cheap atlases") || !strings.Contains(string(a.body), "e-mail address that we can reply to") {
+	if a := h.fill(site, form, ""); a.status != http.StatusUnprocessableEntity || !strings.Contains(string(a.body), "Cheap atlases") || !strings.Contains(string(a.body), "email address that we can reply to") {
 		t.Errorf("a wrong address: %d %s", a.status, a.body)
 	}
 	form.Set("email", "noor@example.org")

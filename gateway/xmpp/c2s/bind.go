@@ -35,7 +35,7 @@ func (st *xmlStream) bind(ctx context.Context, iq *element.Element) (*Session, e
 			stanzaErr = &xmpp.StanzaError{
 				Condition: stanza.InternalServerError,
 				Type:      stanza.Wait,
-				Text:      "not possible now, try again",
+				Text:      "temporarily unavailable, try again",
 			}
 		}
 

@@ -112,7 +112,7 @@ func (s *Session) handleLocally(el *element.Element) bool {
 			s.Send(xmpp.Result(el, nil), nil)
 			return true
 		case kind == xmpp.Set && el.Child(xmpp.NSBind, "bind") != nil:
-			stanzaErr = &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "a resource is bound already"}
+			stanzaErr = &xmpp.StanzaError{Condition: stanza.NotAllowed, Text: "a resource is already bound"}
 		case xmpp.IsAnswer(el) && strings.HasPrefix(el.Attr("id"), pingPrefix):
 			return true
 		default:

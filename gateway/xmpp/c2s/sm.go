@@ -170,7 +170,7 @@ func (s *Session) enable(el *element.Element) {
 func (s *Session) handleAck(el *element.Element) error {
 	h, err := strconv.ParseUint(el.Attr("h"), 10, 32)
 	if err != nil {
-		return withText(stream.BadFormat, "an ack needs its h")
+		return withText(stream.BadFormat, "the ack has no valid h attribute")
 	}
 
 	s.mu.Lock()

@@ -99,7 +99,7 @@ func (st *xmlStream) open() error {
 	case root.Local != "stream":
 		return withText(stream.BadFormat, "a stream was expected")
 	case root.Attr("to") == "":
-		return withText(stream.ImproperAddressing, "the stream header needs a to")
+		return withText(stream.ImproperAddressing, "the stream header has no to attribute")
 	}
 
 	if to, err := xmpp.ParseJID(root.Attr("to")); err != nil || to.String() != st.srv.cfg.Domain {

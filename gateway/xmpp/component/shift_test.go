@@ -430,14 +430,14 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 	ana.WaitMessage(l1, "The red one.")
 	tablet.WaitMessage(l1, "!history")
 	tablet.Say(l1, "!history")
-	if said := tablet.WaitMessage(l1, "Said earlier").Text; !strings.Contains(said, "Ida: How do I renew?") || !strings.Contains(said, "which book?") {
+	if said := tablet.WaitMessage(l1, "Earlier messages").Text; !strings.Contains(said, "Ida: How do I renew?") || !strings.Contains(said, "which book?") {
 		t.Errorf("the history is %q", said)
 	}
 	if got := ana.Commands(l1); !slices.Contains(got, "close") {
 		t.Errorf("the chat's commands are %q", got)
 	}
 	for _, text := range append(ana.Received(l1), pc.Received(l1)...) {
-		if strings.Contains(text, "!history") || strings.Contains(text, "Said earlier") {
+		if strings.Contains(text, "!history") || strings.Contains(text, "Earlier messages") {
 			t.Errorf("another device got %q", text)
 		}
 	}

@@ -23,12 +23,12 @@ func (s *Service) forwardInvitation(ctx context.Context, c Client, m Message) *x
 	x := m.El.Child(xmpp.NSMUCUser, "x").First()
 	to, err := xmpp.ParseJID(x.Attr("to"))
 	if err != nil || (!x.Is(xmpp.NSMUCUser, "invite") && !x.Is(xmpp.NSMUCUser, "decline")) {
-		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "an invitation names one colleague"}
+		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "an invitation must name one colleague"}
 	}
 
 	account := s.cfg.Domains.Target(to).Account
 	if s.isDenied(ctx, desk.StaffActor(account, ""), room.Department) {
-		return &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "only those who serve the department can be invited"}
+		return &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "only the department's staff can be invited"}
 	}
 
 	at := s.cfg.Domains.RoomAddress(room.Department)
@@ -38,5 +38,5 @@ func (s *Service) forwardInvitation(ctx context.Context, c Client, m Message) *x
 	if x.Local == "invite" {
 		msg.Add(element.New(xmpp.NSConference, "x").Set("jid", at))
 	}
-	return s.commit(ctx, c, m.El, &desk.SendStanza{To: account, XML: msg.String()}, "an invitation is at most 60 KB")
+	return s.commit(ctx, c, m.El, &desk.SendStanza{To: account, XML: msg.String()}, "invitations are limited to 60 KB")
 }

@@ -65,7 +65,7 @@ func (s *Service) IQ(ctx context.Context, c Client, iq *element.Element, to jid.
 		ends, stanzaErr := s.archive(ctx, c, room).Ends()
 		c.send(xmpp.Answer(iq, ends, stanzaErr))
 	case query.Is(xmpp.NSMUCOwner, "query"), query.Is(xmpp.NSMUCAdmin, "query"):
-		c.fail(iq, &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "who serves a department is set on the staff pages"})
+		c.fail(iq, &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "department membership is managed on the staff pages"})
 	default:
 		c.fail(iq, &xmpp.StanzaError{Condition: stanza.ServiceUnavailable})
 	}

@@ -42,15 +42,15 @@ func (s *Service) handleMessage(ctx context.Context, c Client, m Message) *xmpp.
 	case kind != groupchat && m.To.Resourcepart() == "" && m.El.Child(xmpp.NSMUCUser, "x") != nil:
 		return s.forwardInvitation(ctx, c, m)
 	case !s.occupies(ctx, c, m.To):
-		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "you are not in this room; enter it first"}
+		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "you are not in this room; join it first"}
 	case m.To.Resourcepart() != "":
 		return s.refusePrivate(ctx, m)
 	case kind != groupchat:
-		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "a room takes messages of the type groupchat"}
+		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "room messages must be of type groupchat"}
 	}
 
 	if _, encrypted := xmpp.Encrypted(m.El); encrypted {
-		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "in a room nobody could read an encrypted message; turn encryption off for it"}
+		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "rooms don't support encrypted messages; turn encryption off for this room"}
 	}
 
 	subject := m.El.Child(xmpp.NSClient, "subject")
@@ -61,7 +61,7 @@ func (s *Service) handleMessage(ctx context.Context, c Client, m Message) *xmpp.
 		return nil
 	case subject != nil && m.El.Child(xmpp.NSClient, "body") == nil:
 		cmd := &desk.SetRoomSubject{Department: m.To.Localpart(), Subject: subject.Content()}
-		return s.commit(ctx, c, m.El, cmd, "a subject is at most 1,000 characters long")
+		return s.commit(ctx, c, m.El, cmd, "subjects are limited to 1,000 characters")
 	}
 
 	return s.postMessage(ctx, c, m)
@@ -84,7 +84,7 @@ func (s *Service) postMessage(ctx context.Context, c Client, m Message) *xmpp.St
 	stripRoomElements(stored)
 	return s.commit(ctx, c, m.El, &desk.SayInRoom{
 		Department: m.To.Localpart(), ID: xmpp.StoredID(m.El), Body: m.Body, Resend: m.Resend, XML: stored.String(),
-	}, "a message is at most 60 KB")
+	}, "messages are limited to 60 KB")
 }
 
 // commit proposes a message's command. tooLargeText describes the error if the message is too long.
@@ -105,7 +105,7 @@ func (s *Service) commit(ctx context.Context, c Client, el *element.Element, x d
 // they left.
 func (s *Service) refusePrivate(ctx context.Context, m Message) *xmpp.StanzaError {
 	if m.El.Attr("type") == groupchat {
-		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "write to the room, not to somebody in it"}
+		return &xmpp.StanzaError{Condition: stanza.BadRequest, Text: "send groupchat messages to the room, not to an occupant"}
 	}
 	account, ok := s.accountOf(ctx, m.To)
 	if !ok {

@@ -34,7 +34,7 @@ func (s *Service) Presence(ctx context.Context, c Client, el *element.Element, t
 // join lets a client join a room (XEP-0045 §7.2).
 func (s *Service) join(ctx context.Context, c Client, el *element.Element, to jid.JID) {
 	if to.Localpart() == "" || to.Resourcepart() == "" {
-		c.fail(el, &xmpp.StanzaError{Condition: stanza.JIDMalformed, Text: "a room is entered with a nick: reference@" + s.cfg.Domains.Rooms + "/NICK"})
+		c.fail(el, &xmpp.StanzaError{Condition: stanza.JIDMalformed, Text: "a nickname is required to join a room: reference@" + s.cfg.Domains.Rooms + "/NICK"})
 		return
 	}
 	if _, err := s.access(ctx, c.Actor, to.Localpart()); err != nil {
@@ -183,7 +183,7 @@ func (s *Service) update(ctx context.Context, c Client, el *element.Element, to 
 			c.fail(el, &xmpp.StanzaError{
 				Condition: stanza.NotAcceptable,
 				Type:      stanza.Cancel,
-				Text:      "in the rooms everybody has their public name",
+				Text:      "your room nickname is your public name and can't be changed",
 			})
 		}
 	})

@@ -314,11 +314,11 @@ func toStanzaError(err error) *xmpp.StanzaError {
 	case !ok:
 		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
 	case refused.Code == desk.NotFound && refused.Field == "room":
-		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "rooms open when all nodes of the desk are upgraded"}
+		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "rooms require all nodes to be upgraded"}
 	case refused.Code == desk.NotFound:
 		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "there is no such room; each department has one"}
 	case refused.Code == desk.NotAllowed:
-		return &xmpp.StanzaError{Condition: stanza.RegistrationRequired, Text: "this room is for those who serve the department"}
+		return &xmpp.StanzaError{Condition: stanza.RegistrationRequired, Text: "this room is only for the department's staff"}
 	case refused.Code == desk.Busy:
 		return &xmpp.StanzaError{
 			Condition: stanza.ServiceUnavailable,

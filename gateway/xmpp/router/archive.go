@@ -69,7 +69,7 @@ func (c *client) ownArchive(ctx context.Context) xmpp.Archive {
 		Read: func(f desk.ArchiveFilter) (xmpp.ArchivePage, *xmpp.StanzaError) {
 			page, ok := read(ctx, c.m, func(r desk.Reader) (xmpp.ArchivePage, error) { return c.m.readArchive(r, f) })
 			if !ok {
-				return page, &xmpp.StanzaError{Condition: stanza.InternalServerError, Text: "the archive can't be read now"}
+				return page, &xmpp.StanzaError{Condition: stanza.InternalServerError, Text: "the archive is temporarily unavailable"}
 			}
 			return page, nil
 		},

@@ -50,7 +50,7 @@ func TestAChatFromTheRingToTheClose(t *testing.T) {
 		}
 	}
 	ben.write(bot, "1")
-	ben.receive(bot, "Ana got to chat 1 first")
+	ben.receive(bot, "Ana claimed chat 1 first")
 
 	h.say(p, 1, "It is due today. 👋 <b>&amp;</b> مرحبا")
 	line := ana.receive(c1, "due today")
@@ -116,7 +116,7 @@ func TestUnsupportedMessagesDoNotReachPatron(t *testing.T) {
 	for name, tc := range map[string]struct{ inside, condition, says string }{
 		"OMEMO":        {"<body>I sent you an OMEMO encrypted message</body><encrypted xmlns='eu.siacs.conversations.axolotl'/>", "not-acceptable", "encrypted"},
 		"a correction": {"<body>Renewed yesterday</body><replace xmlns='urn:xmpp:message-correct:0' id='x'/>", "item-not-found", "corrected"},
-		"a retraction": {"<body>I took back a message</body><retract xmlns='urn:xmpp:message-retract:1' id='x'/>", "item-not-found", "taken back"},
+		"a retraction": {"<body>I took back a message</body><retract xmlns='urn:xmpp:message-retract:1' id='x'/>", "item-not-found", "unsend"},
 		"a reaction":   {"<body>👍</body><reactions xmlns='urn:xmpp:reactions:0' id='x'><reaction>👍</reaction></reactions>", "feature-not-implemented", "reactions"},
 	} {
 		t.Run(name, func(t *testing.T) {

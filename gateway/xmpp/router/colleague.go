@@ -16,7 +16,7 @@ import (
 )
 
 // encryptedPlaceholder is shown instead of an encrypted message outside XMPP clients.
-const encryptedPlaceholder = "An encrypted message, which can be read in your chat program only."
+const encryptedPlaceholder = "This message is encrypted and can only be read in your XMPP client."
 
 // storesStanzas reports whether the feature level allows storing complete stanzas. A true result is
 // cached, since it never changes back.
@@ -36,7 +36,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	el.Remove(xmpp.NSStanzaID, "stanza-id") // only the server may assign these (XEP-0359)
 	switch {
 	case el.Attr("type") == "groupchat":
-		c.fail(el, stanza.ServiceUnavailable, "this is no room")
+		c.fail(el, stanza.ServiceUnavailable, "this JID is not a room")
 		return
 	case isTransient(el):
 		c.forward(ctx, el, to)
@@ -57,7 +57,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	case c.r.storesStanzas(ctx):
 		cmd = newSendStanza(el, to, id, body, encrypted)
 	case encrypted:
-		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") can be passed on when all nodes of the desk are upgraded")
+		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") require all nodes to be upgraded")
 		return
 	default:
 		body = withOOBURL(el, body)
@@ -74,7 +74,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 
 	text := ""
 	if refused.Code == desk.Invalid {
-		text = "a message to a colleague is at most 60 KB"
+		text = "messages to colleagues are limited to 60 KB"
 	}
 	c.fail(el, errorCondition(refused), text)
 }

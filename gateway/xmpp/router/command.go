@@ -55,7 +55,7 @@ func (q request) beginCommand(ctx context.Context, node string) {
 
 	fields, err := q.r.console.Form(ctx, q.actor, placeOf(q.target), node)
 	if desk.IsNotFound(err) {
-		q.fail(q.iq, stanza.ItemNotFound, "that can't be done here now")
+		q.fail(q.iq, stanza.ItemNotFound, "that command isn't available here right now")
 		return
 	}
 	if err != nil {
@@ -81,7 +81,7 @@ func (q request) submitCommand(ctx context.Context, f commandSession) {
 	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Answer, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
 		if desk.IsNotFound(err) {
-			return console.Answer{Text: "That can't be done here now."}, nil
+			return console.Answer{Text: "That command isn't available here right now."}, nil
 		}
 		return a, err
 	})

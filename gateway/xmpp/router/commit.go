@@ -33,7 +33,7 @@ func (c *client) retry(ctx context.Context, el *element.Element, try func() erro
 			c.sendError(el, &xmpp.StanzaError{
 				Condition: stanza.ResourceConstraint,
 				Type:      stanza.Wait,
-				Text:      "the desk can't confirm this now; it goes on trying",
+				Text:      "the desk can't confirm this yet and will keep trying",
 			})
 		}
 		if !lifetime.Sleep(ctx, retryInterval) {

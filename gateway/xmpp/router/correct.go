@@ -31,10 +31,10 @@ func changedMessage(el *element.Element) (id, kind string) {
 // retraction outside a chat or ticket. It returns "" for other messages.
 func unsupportedChange(el *element.Element) string {
 	if _, kind := changedMessage(el); kind != "" {
-		return "only what was sent to a patron can be corrected or taken back"
+		return "only messages sent to a patron can be corrected or retracted"
 	}
 	if el.Child(xmpp.NSReactions, "reactions") != nil {
-		return "reactions are not passed on"
+		return "reactions are not supported"
 	}
 	return ""
 }
@@ -62,9 +62,9 @@ func (c *client) wrote(chat uint64, id string) bool {
 // changeLine corrects or retracts a line that the client has sent to a patron, or added to a draft.
 func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	if !c.r.storesStanzas(ctx) {
-		const why = "messages can be corrected when all nodes of the desk are upgraded"
+		const why = "correcting messages requires all nodes to be upgraded"
 		c.fail(el, stanza.FeatureNotImplemented, why)
-		c.sendNotice(from, "The old text stays: "+why+".")
+		c.sendNotice(from, "The message was not changed: "+why+".")
 		return
 	}
 

@@ -22,7 +22,7 @@ func TestDutyChangesAreAnnounced(t *testing.T) {
 	}
 
 	ana.write(bot, "off 1h")
-	ana.receive(bot, "You are off duty for 1 h")
+	ana.receive(bot, "You are offline for 1 h")
 	if err := h.Advance(time.Hour); err != nil {
 		t.Fatal(err)
 	}

@@ -93,7 +93,7 @@ func (c *client) shareFiles(ctx context.Context, el *element.Element, body strin
 func uploadSlot(ctx context.Context, q request) {
 	var file upload.File
 	if err := q.query.Decode(&file); err != nil || file.Size <= 0 || file.Name == "" {
-		q.fail(q.iq, stanza.BadRequest, "a slot needs the file's name and its size in bytes")
+		q.fail(q.iq, stanza.BadRequest, "an upload slot request needs a file name and a size in bytes")
 		return
 	}
 
@@ -117,7 +117,7 @@ func uploadSlot(ctx context.Context, q request) {
 func refuseFileTransfer(_ context.Context, q request) {
 	q.fail(q.iq, stanza.ServiceUnavailable, "")
 	if q.r.cfg.Files != nil {
-		q.sendNotice(xmpp.Bare(q.iq.Attr("to")), "Not sent: patrons can't get files that way. Write !upload for a page that takes your file.")
+		q.sendNotice(xmpp.Bare(q.iq.Attr("to")), "Not sent: patrons can't receive direct file transfers. Type !upload to get an upload link.")
 	}
 }
 
@@ -129,7 +129,7 @@ func slotError(err error) *xmpp.StanzaError {
 	case refused.Code == desk.Invalid && refused.Field == "size":
 		return &xmpp.StanzaError{
 			Condition: stanza.NotAcceptable,
-			Text:      "a file may have " + strconv.Itoa(desk.MaxFile>>20) + " MB",
+			Text:      "the maximum file size is " + strconv.Itoa(desk.MaxFile>>20) + " MB",
 			App: element.New(xmpp.NSUpload, "file-too-large").
 				Add(element.Text(xmpp.NSUpload, "max-file-size", strconv.Itoa(desk.MaxFile))),
 		}

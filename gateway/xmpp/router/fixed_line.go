@@ -169,7 +169,7 @@ func (m *member) setSlotItem(ctx context.Context, c *client, slot uint64, remove
 	m.roster.remove(m.r.domains.LineAddress(slot))
 	m.refreshSlots(ctx)
 	if remove {
-		c.sendNotice(m.r.domains.Bot(), "Your lines stay on the list as long as you use them. To give each chat its own address again: mode chats.")
+		c.sendNotice(m.r.domains.Bot(), "Chat slots stay in your contact list while you use them. To switch to one contact per chat: mode chats.")
 	}
 }
 

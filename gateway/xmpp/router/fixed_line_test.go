@@ -124,7 +124,7 @@ func TestChatSlots(t *testing.T) {
 	// When all lines are taken a chat has its own address. Chats that wait are no contacts here.
 	h.openChat("p6", "Me too")
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 6})
-	phone.receive("c6@chat.desk.example", "All your lines are taken")
+	phone.receive("c6@chat.desk.example", "All your chat slots are in use")
 	h.openChat("p7", "And me")
 	phone.receive(bot, "7 Ida")
 	var chats []string

@@ -23,7 +23,7 @@ func TestACallForHelpRingsUntilSomebodyAnswers(t *testing.T) {
 	lena.receive(bot, `URGENT in chat 1: Ana needs your help. Ida – Reference: "talks of harming herself".`)
 	h.awaitHelpReceipt(lena, "lena")
 	h.advance(5 * time.Second)
-	ana.receive(c1, "Chat 1: the call has reached Lena (chat program).")
+	ana.receive(c1, "Chat 1: the call has reached Lena (XMPP client).")
 
 	h.advance(25 * time.Second)
 	ana.receive(c1, "Nobody has answered your call")
@@ -56,7 +56,7 @@ func TestHelpAnswerIsDeliveredOffline(t *testing.T) {
 	h.contact("lena")
 	ana, _ := h.claimedChat()
 	ana.write(c1, "!urgent")
-	ana.receive(c1, "Nobody is there to help in chat 1")
+	ana.receive(c1, "Nobody is available to help in chat 1")
 	h.disconnect(ana)
 	lena := h.signIn("lena", 0)
 	lena.Send("<presence/>")

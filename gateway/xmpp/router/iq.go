@@ -42,7 +42,7 @@ var iqRoutes = []iqRoute{
 	{xmpp.NSPrivate, "query", "get", onSelf, getPrivate},
 	{xmpp.NSPrivate, "query", "set", onSelf, setPrivate},
 	{xmpp.NSBlocking, "blocklist", "get", onSelf, answerWith(element.New(xmpp.NSBlocking, "blocklist"))}, // XEP-0191 §3.2
-	{xmpp.NSBlocking, "block", "set", onSelf, refuse(stanza.NotAllowed, "nobody of the desk can be blocked")},
+	{xmpp.NSBlocking, "block", "set", onSelf, refuse(stanza.NotAllowed, "contacts on this desk can't be blocked")},
 	{xmpp.NSBlocking, "unblock", "set", onSelf, answerWith(nil)},
 	{xmpp.NSCarbons, "enable", "set", onSelf, setCarbons},
 	{xmpp.NSCarbons, "disable", "set", onSelf, setCarbons},
@@ -50,7 +50,7 @@ var iqRoutes = []iqRoute{
 	{xmpp.NSArchive, "query", "get", xmpp.OnAccount, answerWith(xmpp.ArchiveForm())}, // XEP-0313 §4.1.5
 	{xmpp.NSArchive, "metadata", "get", xmpp.OnAccount, getArchiveMetadata},
 	{xmpp.NSArchive, "prefs", "get", xmpp.OnAccount, answerWith(archivePreferences)},
-	{xmpp.NSArchive, "prefs", "set", xmpp.OnAccount, refuse(stanza.NotAllowed, "the archive shows what the desk keeps; an admin sets for how long")},
+	{xmpp.NSArchive, "prefs", "set", xmpp.OnAccount, refuse(stanza.NotAllowed, "archiving follows the desk's retention period, which an admin sets")},
 	{xmpp.NSPubSub, "pubsub", "set", xmpp.OnAccount, setNode},
 	{xmpp.NSPubSub, "pubsub", "get", xmpp.OnAccount | xmpp.OnBot, getNode}, // OnBot covers colleagues' public nodes
 	{xmpp.NSPubSubOwner, "pubsub", "set", xmpp.OnAccount, clearNode},

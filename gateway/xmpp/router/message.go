@@ -34,9 +34,9 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 	case xmpp.RoomsPlace:
 		c.messageToRoom(ctx, el, j, num)
 	case xmpp.UploadPlace:
-		c.fail(el, stanza.ServiceUnavailable, "files are sent to a chat's own address")
+		c.fail(el, stanza.ServiceUnavailable, "send files to the chat's own JID")
 	default:
-		c.fail(el, stanza.RemoteServerNotFound, "this desk exchanges no messages with other servers")
+		c.fail(el, stanza.RemoteServerNotFound, "this desk does not federate with other servers")
 	}
 }
 
@@ -88,7 +88,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	}
 
 	if notified && a.Posted {
-		c.sendNotice(from, "Your message has been sent after all, just once.")
+		c.sendNotice(from, "Your message has now been sent. There is no need to resend it.")
 	}
 
 	c.noteWritten(cmp.Or(at.Chat, guard.found.Chat), lineID(el))
@@ -209,5 +209,5 @@ func disableEncryptionHelp(resource string) string {
 		}
 	}
 
-	return "Turn off encryption for this contact in your chat program, then send it again."
+	return "Turn off encryption for this contact in your XMPP client, then send it again."
 }

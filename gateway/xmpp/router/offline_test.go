@@ -305,12 +305,12 @@ func TestRingsBeyondTheLimitAreBundled(t *testing.T) {
 
 	ana.receive(bot, "1 Ida")
 	ana.receive(bot, "2 Ida")
-	ana.receive(bot, "More chats are waiting")
+	ana.receive(bot, "Too many chats are waiting")
 	ana.sync()
 	if err := h.Advance(ringSummaryInterval); err != nil {
 		t.Fatal(err)
 	}
-	ana.receive(bot, "More chats are waiting")
+	ana.receive(bot, "Too many chats are waiting")
 }
 
 // What happened too long ago for the events is told from the records.
@@ -427,12 +427,12 @@ func TestLostChatNotice(t *testing.T) {
 		meanwhile func(h *testDesk, patron desk.Actor)
 		want      string
 	}{
-		"it waits":    {func(*testDesk, desk.Actor) {}, "You were offline, so chat 1 is back in the queue. To take it back: !take 1."},
+		"it waits":    {func(*testDesk, desk.Actor) {}, "You were offline, so chat 1 is back in the queue. To claim it again: !claim 1."},
 		"it is taken": {func(h *testDesk, _ desk.Actor) { h.do(ben, &desk.ClaimChat{Chat: 1}) }, "You were offline, so chat 1 has gone to Ben."},
 		"it has ended": {func(h *testDesk, _ desk.Actor) {
 			h.do(ben, &desk.ClaimChat{Chat: 1})
 			h.do(ben, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
-		}, "You were offline, so chat 1 went back to the queue, and it has ended since."},
+		}, "You were offline, so chat 1 went back to the queue and has since ended."},
 	} {
 		for _, window := range []string{c1, "line1@chat.desk.example"} {
 			t.Run(name+" at "+window, func(t *testing.T) {
@@ -490,7 +490,7 @@ func TestTheAdviceAboutALostChatIsCorrected(t *testing.T) {
 	}
 
 	back := &staffClient{Client: h.resume(0, id), t: t, name: "ana"}
-	advice := back.receive(c1, "To take it back: !take 1")
+	advice := back.receive(c1, "To claim it again: !claim 1")
 	h.do(desk.StaffActor("ben", ""), &desk.ClaimChat{Chat: 1})
 	if el := back.receive(c1, "chat 1 has gone to Ben"); el.Child(xmpp.NSCorrect, "replace").Attr("id") != advice.Attr("id") {
 		t.Errorf("in place of %s comes %s", advice, el)

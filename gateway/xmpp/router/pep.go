@@ -47,7 +47,7 @@ func setNode(ctx context.Context, q request) {
 	item := action.Child(xmpp.NSPubSub, "item")
 	switch {
 	case node == "" || len(node) > 200:
-		q.fail(q.iq, stanza.BadRequest, "name a node")
+		q.fail(q.iq, stanza.BadRequest, "a node is required")
 	case action.Is(xmpp.NSPubSub, "publish"):
 		q.publish(ctx, node, item)
 	case action.Is(xmpp.NSPubSub, "retract") && item.Attr("id") != "":
@@ -56,7 +56,7 @@ func setNode(ctx context.Context, q request) {
 			q.notifyNodeChange(ctx, node, element.New(xmpp.NSPubSubEvent, "retract").Set("id", item.Attr("id")))
 		}
 	default:
-		q.fail(q.iq, stanza.FeatureNotImplemented, "items can be published and taken back")
+		q.fail(q.iq, stanza.FeatureNotImplemented, "only publish and retract are supported")
 	}
 }
 
@@ -66,7 +66,7 @@ func (q request) publish(ctx context.Context, node string, item *element.Element
 	if !accessModelMatches(node, options["pubsub#access_model"]) {
 		q.sendError(q.iq, &xmpp.StanzaError{
 			Condition: stanza.Conflict,
-			Text:      "who may read this node is fixed",
+			Text:      "this node's access model can't be changed",
 			App:       element.New(xmpp.NSPubSub+"#errors", "precondition-not-met"),
 		})
 		return
@@ -74,7 +74,7 @@ func (q request) publish(ctx context.Context, node string, item *element.Element
 
 	payload := item.First()
 	if payload == nil {
-		q.fail(q.iq, stanza.BadRequest, "an item has content")
+		q.fail(q.iq, stanza.BadRequest, "the item needs a payload")
 		return
 	}
 
@@ -110,7 +110,7 @@ func (q request) storeItem(ctx context.Context, node, id string, payload *elemen
 	if payload != nil {
 		x.Data = element.AppendXML(nil, payload, "")
 	}
-	return q.store(ctx, desk.Key{}, x, "an item has an id and at most 48 KB") // idempotent, so no key
+	return q.store(ctx, desk.Key{}, x, "an item needs an ID and is limited to 48 KB") // idempotent, so no key
 }
 
 // nodeItems returns the items in one of an account's PEP nodes.
@@ -166,7 +166,7 @@ func getNode(ctx context.Context, q request) {
 func clearNode(ctx context.Context, q request) {
 	action := q.query.First()
 	if !action.Is(xmpp.NSPubSubOwner, "delete") && !action.Is(xmpp.NSPubSubOwner, "purge") {
-		q.fail(q.iq, stanza.FeatureNotImplemented, "nodes have no settings")
+		q.fail(q.iq, stanza.FeatureNotImplemented, "node configuration is not supported")
 		return
 	}
 

@@ -166,7 +166,7 @@ func (c *client) directedPresence(ctx context.Context, el *element.Element, kind
 		return
 	case place == xmpp.Elsewhere:
 		if kind == "" || kind == xmpp.Subscribe {
-			c.fail(el, stanza.RemoteServerNotFound, "this desk exchanges nothing with other servers")
+			c.fail(el, stanza.RemoteServerNotFound, "this desk does not federate with other servers")
 		}
 		return
 	case kind == xmpp.Unsubscribe, kind == xmpp.Subscribe && c.entity(ctx, target) == 0:

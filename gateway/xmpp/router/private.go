@@ -19,7 +19,7 @@ import (
 func getPrivate(ctx context.Context, q request) {
 	asked := q.query.First()
 	if asked == nil || asked.Space == "" {
-		q.fail(q.iq, stanza.NotAcceptable, "ask for one element of a namespace")
+		q.fail(q.iq, stanza.NotAcceptable, "request exactly one namespaced element")
 		return
 	}
 
@@ -34,7 +34,7 @@ func getPrivate(ctx context.Context, q request) {
 func setPrivate(ctx context.Context, q request) {
 	el := q.query.First()
 	if el == nil || el.Space == "" || el.Space == xmpp.NSClient {
-		q.fail(q.iq, stanza.NotAcceptable, "store one element of a namespace of its own")
+		q.fail(q.iq, stanza.NotAcceptable, "store exactly one element, in its own namespace")
 		return
 	}
 
@@ -74,7 +74,7 @@ func (q request) saveElement(ctx context.Context, namespace, item string, el *el
 
 // saveData commits account data and responds to the IQ. It reports success.
 func (q request) saveData(ctx context.Context, cmd *desk.SetAccountData) bool {
-	ok := q.store(ctx, q.key(q.num), cmd, "that is too much, or not of the form that can be kept")
+	ok := q.store(ctx, q.key(q.num), cmd, "the data is too large or malformed")
 	if ok {
 		q.result(q.iq, nil)
 	}
@@ -89,7 +89,7 @@ func (q request) store(ctx context.Context, key desk.Key, cmd *desk.SetAccountDa
 	case !ok || refused == nil:
 		return ok
 	case refused.Code == desk.Busy:
-		q.fail(q.iq, stanza.ResourceConstraint, "the account keeps too many items")
+		q.fail(q.iq, stanza.ResourceConstraint, "the account has too many stored items")
 	default:
 		q.fail(q.iq, stanza.NotAcceptable, invalidText)
 	}

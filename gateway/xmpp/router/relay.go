@@ -68,7 +68,7 @@ func (c *client) relayIQ(ctx context.Context, el *element.Element, to jid.JID) b
 	el.Set("to", to.String())
 	q := RelayedIQ{Seq: max(at.Seq, c.openedSeq), Stanza: element.AppendXML(nil, el, "")}
 	if len(q.Stanza) > element.DefaultLimits().Bytes {
-		c.fail(el, stanza.PolicyViolation, "that is too large to be passed on")
+		c.fail(el, stanza.PolicyViolation, "the stanza is too large to relay")
 		return true
 	}
 
@@ -87,7 +87,7 @@ func (c *client) relayIQ(ctx context.Context, el *element.Element, to jid.JID) b
 	return true
 }
 
-const tooManyRelayed = "too many questions have no answer yet"
+const tooManyRelayed = "too many pending requests"
 
 // sendAnswer waits for the answer to a relayed request and sends it to the client.
 func (c *client) sendAnswer(iq *element.Element, answer func(context.Context) ([]byte, error)) {

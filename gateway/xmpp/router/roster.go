@@ -157,7 +157,7 @@ func (m *member) setChatItem(ctx context.Context, c *client, number uint64, remo
 	m.roster.remove(jid)
 	m.refreshChat(ctx, number)
 	if remove {
-		c.sendNotice(m.r.domains.Bot(), "A chat stays on the list while it is waiting or yours. To take it off, release, close or decline it.")
+		c.sendNotice(m.r.domains.Bot(), "A chat stays on the list while it is waiting or yours. To remove it, release, close or decline it.")
 	}
 }
 
@@ -304,7 +304,7 @@ func setRoster(ctx context.Context, q request) {
 	items := len(slices.Collect(q.query.Elements()))
 	j, err := xmpp.ParseJID(item.Attr("jid"))
 	if err != nil || items != 1 || !item.Is(xmpp.NSRoster, "item") || j.Resourcepart() != "" {
-		q.fail(q.iq, stanza.BadRequest, "a roster set holds one item with a bare address")
+		q.fail(q.iq, stanza.BadRequest, "a roster set must contain one item with a bare JID")
 		return
 	}
 

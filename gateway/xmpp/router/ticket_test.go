@@ -86,16 +86,16 @@ func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 		t.Fatalf("%d mails without !send", n)
 	}
 	ana.write(t1, "!send")
-	ana.receive(t1, "Your e-mail to ida@example.org, «Dear Ida,»")
+	ana.receive(t1, "Your email to ida@example.org, «Dear Ida,»")
 	if n := h.answers(); n != 1 {
 		t.Errorf("%d mails after !send", n)
 	}
 	ana.write(t1, "!undo")
-	ana.receive(t1, "Your e-mail was not sent")
+	ana.receive(t1, "Your email was not sent")
 
 	h.mail("ida@example.org", "thanks")
 	ana.receive(t1, "ida@example.org: thanks")
-	ana.receive(bot, "New e-mail in ticket 1 Ida – Old maps")
+	ana.receive(bot, "New email in ticket 1 Ida – Old maps")
 	h.mail("tim@example.org", "metoo")
 	if body := xmpp.Body(ana.receive(t1, "is on hold")); strings.Contains(body, "metoo") {
 		t.Errorf("a held mail is shown: %s", body)
@@ -104,7 +104,7 @@ func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 	ana.write(t1, "!close")
 	ana.receive(t1, "Not closed yet, because nobody has answered this")
 	ana.write(t1, "!close")
-	ana.receive(t1, "an e-mail in ticket 1 is on hold; please check it on the staff pages first")
+	ana.receive(t1, "an email in ticket 1 is on hold; please check it on the staff pages first")
 	h.do(desk.StaffActor("lena", ""), &desk.DismissEntry{Ticket: 1, Entry: 5})
 	ana.write(t1, "!close")
 	if item := ana.expectPush(t1); item.Attr("subscription") != "remove" {
@@ -144,7 +144,7 @@ func TestOtherDepartmentsTicketIsHidden(t *testing.T) {
 	}
 
 	dora.write(t1, "Dear Ida,")
-	dora.receive(t1, "there is no ticket 1 for you to answer")
+	dora.receive(t1, "ticket 1 doesn't exist, or you don't have access to it")
 	ana := h.online("ana", 0)
 	if got := ana.ask(t1, "get", "<query xmlns='http://jabber.org/protocol/disco#items' node='http://jabber.org/protocol/commands'/>"); !strings.Contains(got.String(), "reply") {
 		t.Errorf("the commands: %s", got)
@@ -241,13 +241,13 @@ func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 	ana.write(t1, "The maps are here.")
 	ana.receive(t1, "Added to your draft")
 	ana.write(t1, "!send")
-	body := xmpp.Body(ana.receive(t1, "Not sent yet, because this has come in since you began"))
+	body := xmpp.Body(ana.receive(t1, "Not sent yet, because this arrived while you were writing"))
 	if !strings.Contains(body, "no maps, please") || !strings.Contains(body, "She means it.") || h.answers() != 0 {
 		t.Errorf("%d answers; she reads %s", h.answers(), body)
 	}
 
 	ana.write(t1, "!send")
-	ana.receive(t1, "Your e-mail to ida@example.org")
+	ana.receive(t1, "Your email to ida@example.org")
 }
 
 // TestReadingTicketIsAudited: who opens a colleague's ticket in an XMPP client stands in the audit
