@@ -24,7 +24,7 @@ type layer struct {
 func layers() []layer {
 	return []layer{
 		{"the domain; standard library only", []string{"cluster/desk"}},
-		{"disks, processors, goroutines, child processes and requests that leave the machine; nothing of the desk", []string{"cluster/disk", "cluster/processors", "cluster/lifetime", "cluster/confined", "cluster/egress"}},
+		{"disks, goroutines, child processes and requests that leave the machine; nothing of the desk", []string{"cluster/disk", "cluster/lifetime", "cluster/confined", "cluster/egress"}},
 		{"opening hours and shifts in time zones; the formats of files to import; patrons' languages; photos", []string{"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/sheet", "cluster/desk/faqfile", "cluster/desk/cannedfile", "cluster/desk/stafffile", "cluster/desk/transcript", "cluster/desk/codepage"}},
 		{"pure helpers for the domain and the front ends", []string{
 			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console", "gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail", "bridge/webhook/target", "search/query",
