@@ -13,23 +13,25 @@ import (
 	"slices"
 	"time"
 
-	"github.com/google/renameio/v2"
-
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/clusterca"
 	"refdesk/cmd/internal/node/keyring"
+
+	"github.com/google/renameio/v2"
 )
 
-// authority reads the demo's certificate authority, or makes it.
+// authority loads the demo's CA, creating it if needed.
 func (p *plan) authority() (*clusterca.Authority, error) {
 	cert, err := os.ReadFile(p.path("ca.pem"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return p.newAuthority()
 	}
+
 	key, keyErr := os.ReadFile(p.path("ca.key"))
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, fmt.Errorf("read the demo's certificate authority: %w; start with another --dir", err)
 	}
+
 	a, err := clusterca.LoadAuthority(clusterca.Pair{Cert: cert, Key: key})
 	if err != nil {
 		return nil, fmt.Errorf("read the demo's certificate authority in %s: %w; start with another --dir", p.dir, err)
@@ -42,6 +44,7 @@ func (p *plan) newAuthority() (*clusterca.Authority, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	pair, err := a.Pair()
 	if err != nil {
 		return nil, err
@@ -49,7 +52,8 @@ func (p *plan) newAuthority() (*clusterca.Authority, error) {
 	return a, savePair(p.path("ca.pem"), p.path("ca.key"), pair)
 }
 
-// savePair writes a certificate and its key. The key comes first: a certificate without one would be taken for whole.
+// savePair writes a certificate and its key. The key goes first, since an existing certificate
+// marks the pair as complete.
 func savePair(cert, key string, pair clusterca.Pair) error {
 	if err := save(key, pair.Key, 0o600); err != nil {
 		return err
@@ -64,16 +68,17 @@ func save(file string, data []byte, mode fs.FileMode) error {
 	return nil
 }
 
-// write creates what node i needs in its directory: key, certificates and configuration. What is there is kept, but for the configuration,
-// which says what this start was called with.
+// write creates node i's key, certificates and configuration. It keeps existing files, except for
+// the configuration, which reflects the current flags.
 func (p *plan) write(i int, a *clusterca.Authority) error {
 	m := p.members[i]
 	if err := os.MkdirAll(m.data(), 0o700); err != nil {
 		return fmt.Errorf("make directory: %w; choose another with --dir", err)
 	}
-	if err := p.deskKey(m); err != nil {
+	if err := p.writeDeskKey(m); err != nil {
 		return err
 	}
+
 	for _, c := range []struct {
 		name string
 		make func() (clusterca.Pair, error)
@@ -85,6 +90,7 @@ func (p *plan) write(i int, a *clusterca.Authority) error {
 		if _, err := os.Stat(cert); err == nil {
 			continue
 		}
+
 		pair, err := c.make()
 		if err != nil {
 			return err
@@ -93,6 +99,7 @@ func (p *plan) write(i int, a *clusterca.Authority) error {
 			return err
 		}
 	}
+
 	return p.writeConfig(i)
 }
 
@@ -105,16 +112,18 @@ func (p *plan) hosts() []string {
 			out = append(out, host)
 		}
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out)
 }
 
-// deskKey writes the key that all nodes of the desk share into a node's directory.
-func (p *plan) deskKey(m member) error {
+// writeDeskKey writes the key that all nodes of the desk share into a node's directory.
+func (p *plan) writeDeskKey(m member) error {
 	file := filepath.Join(m.data(), keyring.File)
 	if _, err := os.Stat(file); err == nil {
 		return nil
 	}
+
 	shared := p.path(keyring.File)
 	key, err := os.ReadFile(shared)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -122,13 +131,15 @@ func (p *plan) deskKey(m member) error {
 		rand.Read(key) // never fails
 		err = save(shared, key, 0o600)
 	}
+
 	if err != nil {
 		return fmt.Errorf("make the desk's key: %w", err)
 	}
 	return save(file, key, 0o600)
 }
 
-// writeConfig writes a node's configuration with the overrides of --set; a wrong one is reported before anything starts.
+// writeConfig writes a node's configuration with the overrides of --set; a wrong one is reported
+// before anything starts.
 func (p *plan) writeConfig(i int) error {
 	c := p.config(i)
 	c, err := config.Parse("--set", c.Encode(), p.options.Set...)

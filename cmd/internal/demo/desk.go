@@ -65,7 +65,7 @@ func (d Desk) Welcome() string {
 		first.account(), first.WebPassword)
 	fmt.Fprintf(&b, "  2. The patron's:  %s\n     Press “Chat with us” at the right edge, and ask a question.\n\n", d.HTTP)
 	fmt.Fprintf(&b, "  3. The librarian's page rings. Press Take, and answer.\n\n")
-	b.WriteString(d.evening())
+	b.WriteString(d.consortiumTour())
 	if d.SampleData {
 		b.WriteString("  The desk has a year of fictional sample data. Open Tickets and reply to “Survey map of 1921”,\n")
 		b.WriteString("  or open Search and try “late fee”.\n\n")

@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func TestTheDemosQuestionsAreGoodFAQs(t *testing.T) {
+func TestDemoFAQsAreValid(t *testing.T) {
 	all, err := faqs()
 	if err != nil {
 		t.Fatal(err)

@@ -12,22 +12,23 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"github.com/google/renameio/v2"
-
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/clusterca"
 	"refdesk/cmd/internal/node/datadir"
+
+	"github.com/google/renameio/v2"
 )
 
-// saved is the content of DIR/demo.json: what a second start needs to find again. It is readable by its owner alone.
-type saved struct {
+// savedState is the content of DIR/demo.json, which persists across restarts. Only its owner can
+// read it.
+type savedState struct {
 	Domain    string     `json:"domain"`
 	Nodes     int        `json:"nodes"`
-	Peers     []string   `json:"peers"` // host:port between nodes
+	Peers     []string   `json:"peers"` // cluster host:port of each node
 	Operators []Operator `json:"operators"`
 	Partners  []Operator `json:"partners,omitempty"` // as in Desk
-	Admin     Operator   `json:"admin"`              // who looks after the demo's desk; of no department, and not among the operators
+	Admin     Operator   `json:"admin"`              // in no department, and not listed in Operators
 
 	SampleData []string `json:"sample_data,omitempty"` // the parts that were added; see addSampleData
 }
@@ -36,7 +37,7 @@ type saved struct {
 type plan struct {
 	options Options
 	dir     string // absolute
-	saved   saved
+	saved   savedState
 	members []member
 	ca      clusterca.Pair
 }
@@ -57,6 +58,7 @@ func prepare(o Options) (*plan, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make directory: %w; choose another with --dir", err)
 	}
+
 	p := &plan{options: o, dir: dir}
 	if err := p.load(); err != nil {
 		return nil, err
@@ -67,13 +69,17 @@ func prepare(o Options) (*plan, error) {
 	if err := p.assignAddresses(); err != nil {
 		return nil, err
 	}
+
 	authority, err := p.authority()
 	if err != nil {
 		return nil, err
 	}
-	if p.ca, err = authority.Pair(); err != nil {
+
+	p.ca, err = authority.Pair()
+	if err != nil {
 		return nil, err
 	}
+
 	for i := range p.members {
 		if err := p.write(i, authority); err != nil {
 			return nil, err
@@ -95,6 +101,7 @@ func (p *plan) load() error {
 	if err != nil {
 		return fmt.Errorf("read the demo's passwords: %w; start with another --dir", err)
 	}
+
 	if p.saved.Domain != p.options.Domain || p.saved.Nodes != p.options.Nodes {
 		return fmt.Errorf("%s holds a demo of %d nodes for %s; start it with those, or choose another --dir",
 			p.dir, p.saved.Nodes, p.saved.Domain)
@@ -102,31 +109,43 @@ func (p *plan) load() error {
 	return nil
 }
 
-// complete adds what is missing in demo.json, and saves it.
+// complete generates the passwords and ports that demo.json lacks, and saves it.
 func (p *plan) complete() error {
 	s := &p.saved
-	s.Domain, s.Nodes = p.options.Domain, p.options.Nodes
+	s.Domain = p.options.Domain
+	s.Nodes = p.options.Nodes
 	for _, group := range []struct {
 		people []adminapi.StaffArgs
 		to     *[]Operator
 	}{{people(p.options.Staff), &s.Operators}, {partnerPeople(p.options.Libraries), &s.Partners}} {
 		for _, who := range group.people[min(len(*group.to), len(group.people)):] {
 			*group.to = append(*group.to, Operator{
-				JID: who.Account + "@" + s.Domain, Password: adminapi.NewPassword(), WebPassword: adminapi.NewPassword(), Role: who.Role,
+				JID:         who.Account + "@" + s.Domain,
+				Password:    adminapi.NewPassword(),
+				WebPassword: adminapi.NewPassword(),
+				Role:        who.Role,
 			})
 		}
 	}
+
 	if s.Admin.JID == "" {
-		s.Admin = Operator{JID: adminAccount + "@" + s.Domain, Password: adminapi.NewPassword(), WebPassword: adminapi.NewPassword(), Role: "admin"}
+		s.Admin = Operator{
+			JID:         adminAccount + "@" + s.Domain,
+			Password:    adminapi.NewPassword(),
+			WebPassword: adminapi.NewPassword(),
+			Role:        "admin",
+		}
 	}
+
 	for len(s.Peers) < s.Nodes {
 		free, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			return fmt.Errorf("find a free port: %w", err)
 		}
-		defer free.Close() // not sooner: the next one would get the same port
+		defer free.Close() // keep it open, so that the next listener gets another port
 		s.Peers = append(s.Peers, free.Addr().String())
 	}
+
 	return p.saveState()
 }
 
@@ -152,19 +171,28 @@ func (p *plan) assignAddresses() error {
 		for _, a := range []struct {
 			flag, base string
 			to         *string
-		}{{"http", o.HTTP, &m.http}, {"https", o.HTTPS, &m.https}, {"xmpp", o.XMPP, &m.xmpp}, {"xmpps", o.XMPPS, &m.xmpps}, {"smtp", o.SMTP, &m.smtp}} {
+		}{
+			{"http", o.HTTP, &m.http},
+			{"https", o.HTTPS, &m.https},
+			{"xmpp", o.XMPP, &m.xmpp},
+			{"xmpps", o.XMPPS, &m.xmpps},
+			{"smtp", o.SMTP, &m.smtp},
+		} {
 			host, port, err := net.SplitHostPort(a.base)
 			if err != nil {
 				return fmt.Errorf("--%s %q: want HOST:PORT", a.flag, a.base)
 			}
+
 			n, err := strconv.ParseUint(port, 10, 16)
 			if err != nil || n == 0 || n+uint64(10*i) > 65535 {
 				return fmt.Errorf("--%s %q: want a port from 1 to %d", a.flag, a.base, 65535-10*(o.Nodes-1))
 			}
 			*a.to = net.JoinHostPort(host, strconv.FormatUint(n+uint64(10*i), 10))
 		}
+
 		p.members = append(p.members, m)
 	}
+
 	return nil
 }
 
@@ -174,14 +202,15 @@ func (m member) data() string { return filepath.Join(m.dir, dataDir) }
 // dataDir is the name of the data directory in a node's directory.
 const dataDir = "data"
 
-// url returns the URL at which a browser reaches an address; loopback is called localhost, so that staff.localhost is its neighbour.
-func url(scheme, addr, label string) string {
+// browserURL returns the URL for a listen address and an optional subdomain. Loopback becomes
+// localhost, so that subdomains such as staff.localhost work.
+func browserURL(scheme, addr, subdomain string) string {
 	host, port, _ := net.SplitHostPort(addr)
 	if ip := net.ParseIP(host); ip != nil && (ip.IsLoopback() || ip.IsUnspecified()) {
 		host = "localhost"
 	}
-	if label != "" {
-		host = label + "." + host
+	if subdomain != "" {
+		host = subdomain + "." + host
 	}
 	return scheme + "://" + net.JoinHostPort(host, port)
 }
@@ -191,18 +220,24 @@ func (p *plan) config(i int) config.Config {
 	m := p.members[i]
 	c := config.Default()
 	c.Desk = config.Desk{Name: deskName, Domain: p.options.Domain, Dir: dataDir}
-	c.HTTP.Listen, c.HTTP.TLSListen, c.HTTP.PublicURL = m.http, m.https, url("http", m.http, "")
+	c.HTTP.Listen = m.http
+	c.HTTP.TLSListen = m.https
+	c.HTTP.PublicURL = browserURL("http", m.http, "")
 	c.HTTP.DemoPage = true
-	c.Alarm.Networks = []string{"127.0.0.0/8", "::1"} // so that people can try webhooks with a program on this machine
-	c.XMPP.Listen, c.XMPP.TLSListen = m.xmpp, m.xmpps
+	c.Alarm.Networks = []string{"127.0.0.0/8", "::1"} // allow webhooks to local receivers
+	c.XMPP.Listen = m.xmpp
+	c.XMPP.TLSListen = m.xmpps
 	c.Mail.Listen = m.smtp
 	c.TLS = config.TLS{Cert: "server.pem", Key: "server.key"}
 	c.Cluster.ID = m.id
-	c.Cluster.CA, c.Cluster.Cert, c.Cluster.Key = "../ca.pem", "node.pem", "node.key"
+	c.Cluster.CA = "../ca.pem"
+	c.Cluster.Cert = "node.pem"
+	c.Cluster.Key = "node.key"
+
 	if len(p.members) > 1 {
 		c.Cluster.Listen = p.saved.Peers[i]
 		for j, other := range p.members {
-			c.Cluster.Peers[other.id] = config.Peer{Address: p.saved.Peers[j], URL: url("http", other.http, "")}
+			c.Cluster.Peers[other.id] = config.Peer{Address: p.saved.Peers[j], URL: browserURL("http", other.http, "")}
 		}
 	}
 	return c
@@ -212,23 +247,34 @@ func (p *plan) config(i int) config.Config {
 func (p *plan) desk() Desk {
 	m := p.members[0]
 	d := Desk{
-		HTTP: url("http", m.http, ""), HTTPS: url("https", m.https, ""), Staff: url("http", m.http, "staff"),
-		Files: url("http", m.http, "files"), XMPP: m.xmpp, XMPPS: m.xmpps, SMTP: m.smtp,
-		Domain: p.options.Domain, ChatDomain: "chat." + p.options.Domain, CA: p.path("ca.pem"), Dir: p.dir,
-		Operators: p.saved.Operators[:3+p.options.Staff], Partners: p.saved.Partners[:len(partnerPeople(p.options.Libraries))], Admin: p.saved.Admin,
+		HTTP:       browserURL("http", m.http, ""),
+		HTTPS:      browserURL("https", m.https, ""),
+		Staff:      browserURL("http", m.http, "staff"),
+		Files:      browserURL("http", m.http, "files"),
+		XMPP:       m.xmpp,
+		XMPPS:      m.xmpps,
+		SMTP:       m.smtp,
+		Domain:     p.options.Domain,
+		ChatDomain: "chat." + p.options.Domain,
+		CA:         p.path("ca.pem"),
+		Dir:        p.dir,
+		Operators:  p.saved.Operators[:3+p.options.Staff],
+		Partners:   p.saved.Partners[:len(partnerPeople(p.options.Libraries))],
+		Admin:      p.saved.Admin,
 		SampleData: len(p.saved.SampleData) > 0,
 	}
+
 	for _, m := range p.members {
 		d.Nodes = append(d.Nodes, Member{
-			ID: m.id, HTTP: url("http", m.http, ""), HTTPS: url("https", m.https, ""),
-			XMPP: m.xmpp, XMPPS: m.xmpps, SMTP: m.smtp, PID: m.pid, Start: p.start(m),
+			ID: m.id, HTTP: browserURL("http", m.http, ""), HTTPS: browserURL("https", m.https, ""),
+			XMPP: m.xmpp, XMPPS: m.xmpps, SMTP: m.smtp, PID: m.pid, Start: p.startCommand(m),
 		})
 	}
 	return d
 }
 
-// start returns the command line that starts a node.
-func (p *plan) start(m member) []string {
+// startCommand returns the command line that starts a node.
+func (p *plan) startCommand(m member) []string {
 	program, err := os.Executable()
 	if err != nil {
 		program = os.Args[0]

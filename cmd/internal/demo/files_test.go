@@ -8,7 +8,7 @@ import (
 )
 
 // Raft's log holds the nodes' addresses, so a second start has to find the same ones.
-func TestNodesKeepAddressesOfTheirOwn(t *testing.T) {
+func TestNodeAddressesAreDistinct(t *testing.T) {
 	o := Defaults()
 	o.Dir = t.TempDir()
 	o.Nodes = 3

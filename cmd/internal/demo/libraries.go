@@ -15,28 +15,41 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// maxLibraries is how many made-up libraries can share the demo's desk.
+// maxLibraries is the number of fictional libraries available.
 const maxLibraries = 3
 
-// partner is a made-up library that shares the desk with the first.
+// partner is a fictional library that shares the desk with the main one.
 type partner struct {
 	library    desk.Library
 	department desk.Department
 	people     []adminapi.StaffArgs
-	faqs       string // as faqfile reads them
-	fees       string // its reply of that name
+	faqs       string // in faqfile's text format
+	fees       string // text of its "fees" saved reply
 }
 
-// partners returns the other libraries of a desk that n share. Harbour Library is closed at the time now, in UTC, and its partners answer.
+// partners returns the n-1 partner libraries. Harbour Library is closed at now (in UTC), so that
+// its partners answer its chats.
 func partners(n int, now time.Time) []partner {
 	all := []partner{
 		{
 			library: desk.Library{
-				ID: "harbour", Name: "Harbour Library", Departments: []string{"harbour"}, Color: "#7a1f3d", NamesPartners: true, Synonyms: "Quay = reading room",
+				ID:            "harbour",
+				Name:          "Harbour Library",
+				Departments:   []string{"harbour"},
+				Color:         "#7a1f3d",
+				NamesPartners: true,
+				Synonyms:      "Quay = reading room",
 				Card: "## Fees\n\nA late book costs 30 cents a day, at most 6 euros. Nobody under 18 pays.\n\n## Guests’ sign-in\n\n" +
 					"Guests get a code for the computers at the front desk, with any identity card. It can’t be sent.\n\n## Whom to call\n\nOmar Haddad, on weekdays from 9 to 5.",
 			},
-			department: desk.Department{ID: "harbour", Name: "Harbour desk", Hours: later(now), TimeZone: "UTC", Backups: []string{"#reference"}, Untagged: true},
+			department: desk.Department{
+				ID:       "harbour",
+				Name:     "Harbour desk",
+				Hours:    hoursClosedAt(now),
+				TimeZone: "UTC",
+				Backups:  []string{"#reference"},
+				Untagged: true,
+			},
 			people: []adminapi.StaffArgs{
 				{Account: "olga", Name: "Olga Brandt", PublicName: "Olga", Role: "operator"},
 				{Account: "omar", Name: "Omar Haddad", PublicName: "Omar", Role: "lead"},
@@ -51,7 +64,13 @@ func partners(n int, now time.Time) []partner {
 				ID: "hillside", Name: "Hillside Library", Departments: []string{"hillside"}, Color: "#3b5a1e",
 				Card: "## Fees\n\nNone, for anybody.\n\n## Whom to call\n\nHana Sato, any day until 8 in the evening.",
 			},
-			department: desk.Department{ID: "hillside", Name: "Hillside desk", Hours: rota.Always(), Backups: []string{"#reference"}, Untagged: true},
+			department: desk.Department{
+				ID:       "hillside",
+				Name:     "Hillside desk",
+				Hours:    rota.Always(),
+				Backups:  []string{"#reference"},
+				Untagged: true,
+			},
 			people: []adminapi.StaffArgs{
 				{Account: "hana", Name: "Hana Sato", PublicName: "Hana", Role: "lead"},
 			},
@@ -65,8 +84,8 @@ func partners(n int, now time.Time) []partner {
 // homeID is the id of the first library.
 const homeID = "willowmere"
 
-// shareFAQ makes an FAQ the first library's, unless its answer is right at every library.
-func shareFAQ(q *desk.FAQ) {
+// scopeFAQ assigns an FAQ to the main library, unless its answer applies to all libraries.
+func scopeFAQ(q *desk.FAQ) {
 	switch {
 	case q.Question == "Who reads my chat?":
 		q.Answer = strings.Replace(q.Answer, "The staff of the library, nobody else.",
@@ -77,8 +96,8 @@ func shareFAQ(q *desk.FAQ) {
 	}
 }
 
-// later returns opening hours that begin in two hours, each day, so that it is closed now.
-func later(now time.Time) (week []desk.Opening) {
+// hoursClosedAt returns daily opening hours that start about two hours after now.
+func hoursClosedAt(now time.Time) (week []desk.Opening) {
 	from := uint16((now.Hour()+2)%24) * 60
 	for day := range uint8(7) {
 		week = append(week, desk.Opening{Weekday: day, From: from, To: min(from+8*60, 1440)})
@@ -97,48 +116,61 @@ func partnerPeople(n int) (out []adminapi.StaffArgs) {
 	return out
 }
 
-// addLibraries makes the first library one of several, and adds the others. What is there already stays as it is. It comes before
-// the shared replies and FAQs, which the libraries would adopt.
+// addLibraries creates the main library and its partners, unless libraries already exist. It must
+// run before the shared replies and FAQs are added, or the libraries would adopt them.
 func (s *seeder) addLibraries(others []partner) {
 	if len(others) == 0 {
 		return
 	}
-	var there []desk.Library
-	s.call("libraries", "library list", nil, &there)
-	if len(there) > 0 {
+
+	var existing []desk.Library
+	s.call("libraries", "library list", nil, &existing)
+	if len(existing) > 0 {
 		return
 	}
-	home := desk.Library{ID: homeID, Name: deskName, Card: "## Fees\n\nA late book costs 20 cents a day, at most 5 euros.\n\n## Whom to call\n\nLena Vogt."}
+
+	home := desk.Library{
+		ID:   homeID,
+		Name: deskName,
+		Card: "## Fees\n\nA late book costs 20 cents a day, at most 5 euros.\n\n## Whom to call\n\nLena Vogt.",
+	}
+
 	for _, d := range departments() {
 		home.Departments = append(home.Departments, d.ID)
 	}
+
 	all := []desk.Library{home}
 	for _, x := range others {
 		s.add("department "+x.department.ID, "department add", x.department)
 		all = append(all, x.library)
 	}
+
 	for _, l := range all {
 		s.call("library "+l.ID, "library set", l, nil)
 	}
+
 	for _, x := range append(others, partner{library: home, fees: "At Willowmere a late book costs 20 cents a day."}) {
 		s.call("replies of "+x.library.ID, "canned set", desk.Canned{Name: "fees", Text: x.fees}, nil)
 		s.call("replies of "+x.library.ID, "library adopt", x.library.ID, nil)
 	}
+
 	for _, x := range others {
 		questions, err := faqfile.ReadText(strings.NewReader(x.faqs))
 		s.err = cmp.Or(s.err, err)
 		for _, q := range questions {
-			q.Library, q.Language = x.library.ID, "en"
+			q.Library = x.library.ID
+			q.Language = "en"
 			s.add("FAQs of "+x.library.ID, "faq add", q)
 		}
 	}
 }
 
-// evening tells how to try what several libraries share a desk for.
-func (d Desk) evening() string {
+// consortiumTour returns the part of the welcome text that demonstrates partner libraries.
+func (d Desk) consortiumTour() string {
 	if len(d.Partners) == 0 {
 		return ""
 	}
+
 	var b strings.Builder
 	fmt.Fprintf(&b, "  Several libraries share this desk. See how one answers for another in the evening:\n\n")
 	fmt.Fprintf(&b, "  4. A patron of Harbour Library, which is closed at the moment:  %s/chat/harbour\n     Ask what a late book costs.\n\n", d.HTTP)
@@ -155,10 +187,12 @@ func (d Desk) evening() string {
 	} {
 		fmt.Fprintf(&b, "  %d. %s\n\n", 5+i, strings.ReplaceAll(step, "\n", "\n     "))
 	}
+
 	fmt.Fprintf(&b, "  Staff of the other libraries:\n")
 	for _, o := range d.Partners {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.account(), o.WebPassword, o.Role)
 	}
+
 	b.WriteString("\n")
 	return b.String()
 }

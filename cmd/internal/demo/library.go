@@ -33,7 +33,7 @@ func departments() []desk.Department {
 	}
 }
 
-// adminAccount is the account that may change everything.
+// adminAccount is the username of the demo's admin.
 const adminAccount = "admin"
 
 // people returns the demo's staff, with n more operators.
@@ -44,6 +44,7 @@ func people(n int) []adminapi.StaffArgs {
 		{Account: "ben", Name: "Ben Okoro", PublicName: "Ben", Role: "operator", Departments: in},
 		{Account: "lena", Name: "Lena Vogt", PublicName: "Lena", Role: "lead", Departments: in},
 	}
+
 	for i := 1; i <= n; i++ {
 		name := fmt.Sprintf("Operator %d", i)
 		list = append(list, adminapi.StaffArgs{

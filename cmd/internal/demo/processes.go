@@ -16,8 +16,8 @@ import (
 	"time"
 )
 
-// stopTime limits how long a node may take to stop before it is killed.
-const stopTime = 10 * time.Second
+// stopTimeout limits how long a node may take to stop before it is killed.
+const stopTimeout = 10 * time.Second
 
 // spawn starts a child process for each node. The children exit when this process dies, even if it
 // is killed: each watches a pipe whose only write end is held here. Nodes are not restarted, and
@@ -29,15 +29,15 @@ func (p *plan) spawn(ctx context.Context, ended chan<- error) error {
 	}
 
 	var all sync.WaitGroup
-	lost := make([]error, len(p.members))
+	exitErrs := make([]error, len(p.members))
 	for i := range p.members {
-		cmd, err := p.node(ctx, &p.members[i], read)
+		cmd, err := p.startNode(ctx, &p.members[i], read)
 		if err != nil {
 			write.Close()
 			all.Wait()
 			return err
 		}
-		all.Go(func() { lost[i] = p.wait(ctx, cmd, p.members[i]) })
+		all.Go(func() { exitErrs[i] = p.wait(ctx, cmd, p.members[i]) })
 	}
 
 	read.Close()
@@ -45,30 +45,30 @@ func (p *plan) spawn(ctx context.Context, ended chan<- error) error {
 		all.Wait()
 		write.Close()
 		if ctx.Err() != nil {
-			clear(lost)
+			clear(exitErrs)
 		}
-		ended <- cmp.Or(lost...)
+		ended <- cmp.Or(exitErrs...)
 	}()
 
 	return nil
 }
 
 // startNode starts one node, which logs to node.log in its directory.
-func (p *plan) node(ctx context.Context, m *member, pipe *os.File) (*exec.Cmd, error) {
+func (p *plan) startNode(ctx context.Context, m *member, pipe *os.File) (*exec.Cmd, error) {
 	log, err := os.OpenFile(filepath.Join(m.dir, "node.log"), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("open the log of %s: %w", m.id, err)
 	}
 	defer log.Close()
 
-	argv := p.start(*m)
+	argv := p.startCommand(*m)
 	cmd := exec.CommandContext(ctx, argv[0], argv[1:]...)
 	cmd.Stdout = log
 	cmd.Stderr = log
 	cmd.ExtraFiles = []*os.File{pipe}
 	cmd.Env = append(os.Environ(), ParentEnv+"=3")
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-	cmd.WaitDelay = stopTime
+	cmd.WaitDelay = stopTimeout
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C must not reach the nodes directly
 	if err := cmd.Start(); err != nil {
 		return nil, fmt.Errorf("start %s: %w", m.id, err)
@@ -85,11 +85,11 @@ func (p *plan) wait(ctx context.Context, cmd *exec.Cmd, m member) error {
 		return nil
 	}
 
-	said, readErr := os.ReadFile(filepath.Join(m.dir, "node.log"))
-	if readErr != nil || len(said) == 0 {
+	output, readErr := os.ReadFile(filepath.Join(m.dir, "node.log"))
+	if readErr != nil || len(output) == 0 {
 		return fmt.Errorf("node %s: %w", m.id, err)
 	}
 
-	lines := bytes.Split(bytes.TrimSpace(said), []byte("\n"))
+	lines := bytes.Split(bytes.TrimSpace(output), []byte("\n"))
 	return fmt.Errorf("node %s: %s", m.id, strings.TrimPrefix(string(lines[len(lines)-1]), "refdesk serve: "))
 }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package demo runs a working desk of a made-up library on this machine: certificates, configuration, people and passwords in one
-// directory, and one node in this process or several in processes of their own.
+// Package demo runs a local desk for a fictional library. It keeps certificates, configuration and
+// passwords in one directory, and runs either one node in this process or several as child
+// processes.
 package demo
 
 import (
@@ -23,11 +24,12 @@ import (
 	"refdesk/cmd/internal/setup"
 )
 
-// ParentEnv is the environment variable that gives a node the descriptor of a pipe; the pipe closes when the parent ends.
+// ParentEnv is the environment variable that gives a node the descriptor of a pipe; the pipe closes
+// when the parent ends.
 const ParentEnv = "REFDESK_PARENT_FD"
 
-// startTime limits how long all nodes may take to start, and how long the desk may be without a leader while it is filled.
-const startTime = 60 * time.Second
+// startTimeout limits the wait for all nodes to start, and for a leader during seeding.
+const startTimeout = 60 * time.Second
 
 // Options are the options of `refdesk demo`.
 type Options struct {
@@ -40,7 +42,7 @@ type Options struct {
 	SMTP   string
 	Domain string
 	Staff  int
-	// Libraries is how many libraries share the desk; 0 and 1 are a desk of one.
+	// Libraries is the number of libraries that share the desk. 0 means 1.
 	Libraries int
 	// SampleData adds chats, tickets, a rota and a patron directory, once per directory.
 	SampleData bool
@@ -51,12 +53,19 @@ type Options struct {
 // Defaults returns the options of a command line without flags.
 func Defaults() Options {
 	return Options{
-		Dir: "refdesk-demo", Nodes: 1, Domain: "localhost",
-		HTTP: "127.0.0.1:8080", HTTPS: "127.0.0.1:8443", XMPP: "127.0.0.1:5222", XMPPS: "127.0.0.1:5223", SMTP: "127.0.0.1:2525",
+		Dir:    "refdesk-demo",
+		Nodes:  1,
+		Domain: "localhost",
+		HTTP:   "127.0.0.1:8080",
+		HTTPS:  "127.0.0.1:8443",
+		XMPP:   "127.0.0.1:5222",
+		XMPPS:  "127.0.0.1:5223",
+		SMTP:   "127.0.0.1:2525",
 	}
 }
 
-// Run starts the desk, calls ready when patrons can ask and staff can answer, and runs the desk until ctx ends.
+// Run starts the desk, calls ready when patrons can ask and staff can answer, and runs the desk
+// until ctx ends.
 func Run(ctx context.Context, o Options, ready func(Desk) error) error {
 	if o.Nodes != 1 && o.Nodes != 3 && o.Nodes != 5 {
 		return fmt.Errorf("--nodes %d: a desk has 1, 3 or 5 nodes", o.Nodes)
@@ -64,21 +73,26 @@ func Run(ctx context.Context, o Options, ready func(Desk) error) error {
 	if o.Libraries < 0 || o.Libraries > maxLibraries {
 		return fmt.Errorf("--libraries %d: the demo has up to %d libraries", o.Libraries, maxLibraries)
 	}
+
 	p, err := prepare(o)
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	ended := make(chan error, 1)
 	if o.Nodes == 1 {
-		err = p.runHere(ctx, o.Log, ended)
+		err = p.runInProcess(ctx, o.Log, ended)
 	} else {
 		err = p.spawn(ctx, ended)
 	}
+
 	if err != nil {
 		return err
 	}
+
 	var opening sync.WaitGroup
 	failed := make(chan error, 1)
 	opening.Go(func() {
@@ -86,10 +100,11 @@ func Run(ctx context.Context, o Options, ready func(Desk) error) error {
 			failed <- err
 		}
 	})
+
 	select {
 	case err := <-failed:
 		cancel()
-		return cmp.Or(<-ended, err) // the node's own error rather than what followed from it
+		return cmp.Or(<-ended, err) // prefer the node's error, which is the root cause
 	case err := <-ended:
 		cancel()
 		opening.Wait()
@@ -97,8 +112,8 @@ func Run(ctx context.Context, o Options, ready func(Desk) error) error {
 	}
 }
 
-// runHere runs the one node in this process.
-func (p *plan) runHere(ctx context.Context, w io.Writer, ended chan<- error) error {
+// runInProcess runs the single node in this process.
+func (p *plan) runInProcess(ctx context.Context, w io.Writer, ended chan<- error) error {
 	cfg, err := config.Load(p.members[0].file)
 	if err != nil {
 		return err
@@ -108,18 +123,21 @@ func (p *plan) runHere(ctx context.Context, w io.Writer, ended chan<- error) err
 	return nil
 }
 
-// open waits for the nodes, fills the desk at its first start, and reports that it is ready.
+// open waits for the nodes, seeds the desk and calls ready.
 func (p *plan) open(ctx context.Context, ready func(Desk) error) error {
-	limit, cancel := context.WithTimeout(ctx, startTime)
+	startCtx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
+
 	for _, m := range p.members {
-		if err := health.WaitReady(limit, m.data()); err != nil {
+		if err := health.WaitReady(startCtx, m.data()); err != nil {
 			return fmt.Errorf("node %s did not get ready: %w", m.id, err)
 		}
 	}
+
 	if err := p.seed(ctx); err != nil {
 		return err
 	}
+
 	if p.options.SampleData {
 		if err := p.addSampleData(ctx); err != nil {
 			return err
@@ -128,7 +146,8 @@ func (p *plan) open(ctx context.Context, ready func(Desk) error) error {
 	return ready(p.desk())
 }
 
-// seeder runs admin commands at the first node, like anything else that an administrator does. After the first error it does nothing more.
+// seeder runs commands on the first node's admin socket. After the first error, all calls are
+// no-ops.
 type seeder struct {
 	ctx context.Context
 	dir string
@@ -141,51 +160,70 @@ func (p *plan) seed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	s := &seeder{ctx: ctx, dir: p.members[0].data()}
 	s.add("authority of the nodes", "authority set", p.ca)
 	var settings []desk.Setting
 	var replies []desk.Canned
+
 	for i, d := range departments() {
 		if s.add("department "+d.ID, "department add", d) && i == 0 {
-			settings, replies = setup.NewDesk(), setup.NewReplies()
+			settings = setup.NewDesk()
+			replies = setup.NewReplies()
 		}
 	}
+
 	for _, setting := range settings {
 		s.call("setting "+setting.Name, "setting set", setting, nil)
 	}
+
 	s.addLibraries(partners(p.options.Libraries, time.Now().UTC()))
 	for _, canned := range replies {
 		s.call("canned reply "+canned.Name, "canned set", canned, nil)
 	}
+
 	for _, q := range questions {
 		if p.options.Libraries > 1 {
-			shareFAQ(&q)
+			scopeFAQ(&q)
 		}
 		s.add("FAQ "+q.Slug, "faq add", q)
 	}
+
 	for i, who := range people(p.options.Staff) {
 		s.addPerson(who, p.saved.Operators[i])
 	}
+
 	for i, who := range partnerPeople(p.options.Libraries) {
 		s.addPerson(who, p.saved.Partners[i])
 	}
-	s.addPerson(adminapi.StaffArgs{Account: adminAccount, Name: "Administrator", Role: "admin", Departments: []string{}}, p.saved.Admin)
+
+	s.addPerson(adminapi.StaffArgs{
+		Account:     adminAccount,
+		Name:        "Administrator",
+		Role:        "admin",
+		Departments: []string{},
+	}, p.saved.Admin)
 	return s.err
 }
 
 // addPerson creates one person with their passwords.
-func (s *seeder) addPerson(who adminapi.StaffArgs, as Operator) {
+func (s *seeder) addPerson(who adminapi.StaffArgs, credentials Operator) {
 	who.NoDevice = true
 	s.add("staff add "+who.Account, "staff add", who)
-	s.add("staff device "+who.Account, "staff device", adminapi.DeviceArgs{Account: who.Account, Name: "demo", Password: as.Password})
-	s.add("staff password "+who.Account, "staff password", adminapi.PasswordArgs{Account: who.Account, Password: as.WebPassword})
+	s.add("staff device "+who.Account, "staff device", adminapi.DeviceArgs{
+		Account:  who.Account,
+		Name:     "demo",
+		Password: credentials.Password,
+	})
+	s.add("staff password "+who.Account, "staff password", adminapi.PasswordArgs{Account: who.Account, Password: credentials.WebPassword})
 }
 
-// add runs a command that creates something, which may be there already. It reports whether it is new.
+// add runs a create command, ignoring desk.Exists. It reports whether the item was created.
 func (s *seeder) add(what, cmd string, args any) bool {
 	if s.err != nil {
 		return false
 	}
+
 	s.call(what, cmd, args, nil)
 	if ctl.Code(s.err) == string(desk.Exists) {
 		s.err = nil
@@ -194,10 +232,12 @@ func (s *seeder) add(what, cmd string, args any) bool {
 	return s.err == nil
 }
 
-// call runs a command, and repeats it while the desk has no leader: on a loaded machine the first one may not last. what names it in the error.
+// call runs a command, retrying while there is no leader, which can happen on a loaded machine.
+// what describes the command in errors.
 func (s *seeder) call(what, cmd string, args, result any) {
-	ctx, cancel := context.WithTimeout(s.ctx, startTime)
+	ctx, cancel := context.WithTimeout(s.ctx, startTimeout)
 	defer cancel()
+
 	for s.err == nil {
 		err := ctl.Call(ctx, s.dir, cmd, args, result)
 		if err == nil {

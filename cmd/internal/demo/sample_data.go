@@ -61,7 +61,12 @@ func addSampleRota(s *seeder) error {
 	const digital = "digital"
 
 	for account, name := range sample.Staff() {
-		who := adminapi.StaffArgs{Account: account, Name: name, Departments: []string{sample.Department}, NoDevice: true}
+		who := adminapi.StaffArgs{
+			Account:     account,
+			Name:        name,
+			Departments: []string{sample.Department},
+			NoDevice:    true,
+		}
 		s.add("staff add "+account, "staff add", who)
 	}
 
@@ -85,6 +90,7 @@ func addSampleRota(s *seeder) error {
 		if cmp.Or(d.TimeZone, "UTC") == "UTC" {
 			d.TimeZone = localZone().String()
 		}
+
 		d.AnswerWithin = cmp.Or(d.AnswerWithin, 48) // hours; leaves one sample ticket overdue
 		if id != digital && !slices.Contains(d.AnsweredBy, digital) {
 			d.AnsweredBy = append(d.AnsweredBy, digital)
@@ -138,7 +144,12 @@ func (s *seeder) importHistory(kind desk.ImportKind, generate func(now time.Time
 	if err != nil {
 		return err
 	}
-	return s.importFile(file, adminapi.ImportArgs{Kind: desk.ImportedChats, Holds: kind, Name: "sample-" + string(kind) + ".csv"})
+
+	return s.importFile(file, adminapi.ImportArgs{
+		Kind:  desk.ImportedChats,
+		Holds: kind,
+		Name:  "sample-" + string(kind) + ".csv",
+	})
 }
 
 func (s *seeder) importFile(file []byte, args adminapi.ImportArgs) error {

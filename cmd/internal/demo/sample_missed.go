@@ -16,12 +16,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/coder/websocket"
-
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/demo/sample"
 	"refdesk/cmd/internal/node/adminapi"
+
+	"github.com/coder/websocket"
 )
 
 // missedTimeout limits how long adding the missed chats may take.
@@ -94,7 +94,7 @@ type webClient struct {
 }
 
 func newWebClient(addr, subdomain string) *webClient {
-	origin := url("http", addr, subdomain)
+	origin := browserURL("http", addr, subdomain)
 	return &webClient{
 		client: &http.Client{
 			Transport:     &http.Transport{DisableKeepAlives: true},

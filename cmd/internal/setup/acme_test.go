@@ -21,34 +21,38 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/net/dns/dnsmessage"
-
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/clusterca"
 	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/peers"
+
+	"golang.org/x/net/dns/dnsmessage"
 )
 
-// serveNames answers questions for names on loopback, over TCP: all lead to this machine, but none that holds "wrong".
+// serveNames answers questions for names on loopback, over TCP: all lead to this machine, but none
+// that holds "wrong".
 func serveNames(t *testing.T) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var all sync.WaitGroup
 	t.Cleanup(func() {
 		_ = l.Close()
 		all.Wait()
 	})
+
 	all.Go(func() {
 		for {
 			c, err := l.Accept()
 			if err != nil {
 				return
 			}
+
 			all.Go(func() {
 				defer c.Close()
 				_ = c.SetDeadline(time.Now().Add(testenv.Patience))
@@ -57,6 +61,7 @@ func serveNames(t *testing.T) string {
 			})
 		}
 	})
+
 	return l.Addr().String()
 }
 
@@ -66,24 +71,34 @@ func answerName(c net.Conn) error {
 	if err := binary.Read(c, binary.BigEndian, &size); err != nil {
 		return err
 	}
+
 	buf := make([]byte, size)
 	if _, err := io.ReadFull(c, buf); err != nil {
 		return err
 	}
+
 	var m dnsmessage.Message
 	if err := m.Unpack(buf); err != nil {
 		return err
 	}
-	m.Response, m.Additionals = true, nil
+
+	m.Response = true
+	m.Additionals = nil
 	q := m.Questions[0]
 	switch {
 	case strings.Contains(q.Name.String(), "wrong"):
 		m.RCode = dnsmessage.RCodeNameError
 	case q.Type == dnsmessage.TypeA:
 		m.Answers = []dnsmessage.Resource{{
-			Header: dnsmessage.ResourceHeader{Name: q.Name, Type: q.Type, Class: q.Class, TTL: 1}, Body: &dnsmessage.AResource{A: [4]byte{127, 0, 0, 1}},
+			Header: dnsmessage.ResourceHeader{
+				Name:  q.Name,
+				Type:  q.Type,
+				Class: q.Class,
+				TTL:   1,
+			}, Body: &dnsmessage.AResource{A: [4]byte{127, 0, 0, 1}},
 		}}
 	}
+
 	out, err := m.Pack()
 	if err == nil {
 		_, err = c.Write(append(binary.BigEndian.AppendUint16(nil, uint16(len(out))), out...))
@@ -91,13 +106,15 @@ func answerName(c net.Conn) error {
 	return err
 }
 
-// startAuthority runs an ACME server on loopback that looks for desks at two ports of this machine. It returns the server's directory and
-// the file of who signed its own certificate. With accounts, which are keys by their IDs, it serves nobody else.
+// startAuthority runs an ACME server on loopback that looks for desks at two ports of this machine.
+// It returns the server's directory and the file of who signed its own certificate. With accounts,
+// which are keys by their IDs, it serves nobody else.
 func startAuthority(t *testing.T, http, https string, accounts map[string]string) (directory, ca string) {
 	t.Helper()
 	testenv.Integration(t)
 
-	dir, addr := t.TempDir(), testenv.FreeAddr(t)
+	dir := t.TempDir()
+	addr := testenv.FreeAddr(t)
 	out, err := testenv.CommandContext(t.Context(), "go", "tool", "-modfile=../../../.tools/go.mod", "-n", "pebble").Output()
 	if err != nil {
 		t.Fatal(err)
@@ -133,7 +150,8 @@ func startAuthority(t *testing.T, http, https string, accounts map[string]string
 	c := testenv.CommandContext(ctx, strings.TrimSpace(string(out)), "-config", filepath.Join(dir, "pebble.json"), "-dnsserver", serveNames(t))
 	c.Env = append(os.Environ(), "PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0")
 	log := &strings.Builder{}
-	c.Stdout, c.Stderr = log, log
+	c.Stdout = log
+	c.Stderr = log
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -171,10 +189,13 @@ func shown(addr, name string) (*x509.Certificate, error) {
 	return c.ConnectionState().PeerCertificates[0], c.Close()
 }
 
-// A desk gets its certificate by itself: for XMPP by the port of HTTP, for the web by that of HTTPS. What is in the way is told, the old
-// certificate stays until then, and a node that joins shows the same one.
-func TestCertificateFromAnAuthority(t *testing.T) {
-	http, https, xmpps := testenv.FreeAddr(t), testenv.FreeAddr(t), testenv.FreeAddr(t)
+// A desk gets its certificate by itself: for XMPP by the port of HTTP, for the web by that of
+// HTTPS. What is in the way is told, the old certificate stays until then, and a node that joins
+// shows the same one.
+func TestACMECertificate(t *testing.T) {
+	http := testenv.FreeAddr(t)
+	https := testenv.FreeAddr(t)
+	xmpps := testenv.FreeAddr(t)
 	directory, ca := startAuthority(t, http, https, nil)
 	o := options(filepath.Join(t.TempDir(), "desk"))
 	o.Domain, o.URL, o.HTTP, o.Cluster = "library.test", "https://desk.test", http, testenv.FreeAddr(t)
@@ -189,11 +210,13 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 			if err != nil {
 				return err
 			}
+
 			for _, name := range names {
 				if err := c.VerifyHostname(name); err != nil {
 					return err
 				}
 			}
+
 			if !strings.Contains(c.Issuer.CommonName, "Pebble") {
 				return fmt.Errorf("%s has signed it", c.Issuer)
 			}
@@ -247,7 +270,15 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 		t.Fatal(err)
 	}
 	own := testenv.FreeAddr(t)
-	j := JoinOptions{Token: token.Token, Dir: filepath.Join(t.TempDir(), "n1"), ID: "n1", Cluster: testenv.FreeAddr(t), HTTP: "127.0.0.1:0", Tell: t.Output(), Set: []string{"http.tls_listen=" + own}}
+	j := JoinOptions{
+		Token:   token.Token,
+		Dir:     filepath.Join(t.TempDir(), "n1"),
+		ID:      "n1",
+		Cluster: testenv.FreeAddr(t),
+		HTTP:    "127.0.0.1:0",
+		Tell:    t.Output(),
+		Set:     []string{"http.tls_listen=" + own},
+	}
 	j.Address = j.Cluster
 	r, err := Join(t.Context(), j)
 	if err != nil {
@@ -265,16 +296,21 @@ func TestCertificateFromAnAuthority(t *testing.T) {
 }
 
 // A university's authority wants to know the library's account, and checks names at the port of HTTP.
-func TestAuthorityWithAccounts(t *testing.T) {
-	http, xmpps, key := testenv.FreeAddr(t), testenv.FreeAddr(t), bytes.Repeat([]byte{0xfb}, 32)
+func TestACMEExternalAccountBinding(t *testing.T) {
+	http := testenv.FreeAddr(t)
+	xmpps := testenv.FreeAddr(t)
+	key := bytes.Repeat([]byte{0xfb}, 32)
 	directory, ca := startAuthority(t, http, testenv.FreeAddr(t), map[string]string{"library": base64.RawURLEncoding.EncodeToString(key)})
 	o := options(filepath.Join(t.TempDir(), "desk"))
-	o.Domain, o.URL, o.HTTP = "library.test", "https://desk.test", http
+	o.Domain = "library.test"
+	o.URL = "https://desk.test"
+	o.HTTP = http
 	o.Set = []string{"xmpp.tls_listen=" + xmpps, "tls.acme.email=it@library.test", "tls.acme.directory=" + directory, "tls.acme.ca=" + ca}
 	_, file, err := Init(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cfg, stop := serve(t, file)
 	until(t, "it asks for the account", func() error {
 		var s health.Status
@@ -284,6 +320,7 @@ func TestAuthorityWithAccounts(t *testing.T) {
 		}
 		return err
 	})
+
 	stop()
 	text, err := os.ReadFile(file)
 	text = bytes.Replace(text, []byte("\ndirectory ="), []byte("\neab_key_id = \"library\"\neab_key_file = \"eab.key\"\ndirectory ="), 1)
@@ -291,6 +328,7 @@ func TestAuthorityWithAccounts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	serve(t, file)
 	until(t, "it has a certificate", func() error {
 		c, err := shown(xmpps, "library.test")
@@ -305,7 +343,8 @@ func TestAuthorityWithAccounts(t *testing.T) {
 func TestNoPublicAuthorityForPrivateNames(t *testing.T) {
 	cfg := config.Default()
 	for _, name := range []string{"localhost", "desk.test", "desk.example"} {
-		cfg.Desk.Domain, cfg.TLS.ACME.Email = name, "it@library.example"
+		cfg.Desk.Domain = name
+		cfg.TLS.ACME.Email = "it@library.example"
 		text := cfg.Encode()
 		if _, err := config.Parse("refdesk.toml", text); err == nil || !strings.Contains(err.Error(), "Let's Encrypt signs no certificate for "+name) {
 			t.Errorf("%s: %v", name, err)

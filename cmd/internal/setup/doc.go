@@ -43,28 +43,28 @@ func save(file string, data []byte, mode fs.FileMode) error {
 // CheckNew returns an error if a new desk cannot be created in dir. Call it before prompting the
 // user.
 func CheckNew(dir string) error {
-	if !exists(dir, makingName) { // Init removes the leftovers of an interrupted attempt
-		if err := empty(dir); err != nil {
+	if !exists(dir, stagingName) { // Init removes the leftovers of an interrupted attempt
+		if err := checkEmpty(dir); err != nil {
 			return err
 		}
 	}
 
-	there, err := filepath.Abs(dir)
-	for err == nil && !exists(there) && there != filepath.Dir(there) {
-		there = filepath.Dir(there)
+	ancestor, err := filepath.Abs(dir)
+	for err == nil && !exists(ancestor) && ancestor != filepath.Dir(ancestor) {
+		ancestor = filepath.Dir(ancestor)
 	}
 
 	if err == nil {
-		err = unix.Access(there, unix.W_OK)
+		err = unix.Access(ancestor, unix.W_OK)
 	}
 	if err != nil {
-		return fmt.Errorf("nothing can be written to %s (%w); put sudo in front, or choose another directory", there, err)
+		return fmt.Errorf("nothing can be written to %s (%w); put sudo in front, or choose another directory", ancestor, err)
 	}
 	return nil
 }
 
 // checkEmpty returns an error unless dir is empty or does not exist.
-func empty(dir string) error {
+func checkEmpty(dir string) error {
 	files, err := os.ReadDir(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

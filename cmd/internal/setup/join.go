@@ -29,15 +29,15 @@ type JoinOptions struct {
 	Token   string
 	Dir     string
 	ID      string
-	Cluster string // host:port between nodes, of this one
-	Address string // where the other nodes reach that; "" = Cluster
-	URL     string // where patrons reach this node; "" = as the others
+	Cluster string // host:port on which this node listens for peers
+	Address string // host:port advertised to peers; "" = Cluster
+	URL     string // this node's base URL for patrons; "" = the cluster's
 	HTTP    string
 	XMPP    string
 	Set     []string
-	Tell    io.Writer // progress
+	Tell    io.Writer // receives progress messages
 
-	note func(step string) // tests
+	onCheckpoint func(step string) // test hook, called at each checkpoint
 }
 
 // joinAttempt is what a machine stores about joining, so that it can continue after a crash.
@@ -45,23 +45,26 @@ type joinAttempt struct{ ID, Address string }
 
 // Joined is the result of Join.
 type Joined struct {
-	File  string // configuration
-	Nodes int    // that vote, with this one
+	File  string // path of the configuration file
+	Nodes int    // number of voters, including this node
 }
 
-// Join makes this machine a node of a running desk: it gets its certificate and the desk's key, catches up, and is ready to serve. It votes
-// as soon as it serves. Broken off at any point it is done again with the same words, and goes on.
+// Join adds this machine to a running cluster: it obtains a certificate and the desk key, and
+// catches up on the log. The node becomes a voter once it is started. If Join is interrupted,
+// running it again with the same options resumes it.
 func Join(ctx context.Context, o JoinOptions) (r Joined, err error) {
 	token, err := peers.ParseToken(o.Token)
 	if err != nil {
 		return r, err
 	}
+
 	dir, err := filepath.Abs(o.Dir)
 	if err != nil {
 		return r, fmt.Errorf("directory %s: %w", o.Dir, err)
 	}
+
 	r.File = filepath.Join(dir, configFile)
-	// Before the desk is asked: what is wrong here must not cost the token.
+	// Validate locally first, so that a mistake does not use up the token.
 	if _, err := o.config(""); err != nil {
 		return r, err
 	}
@@ -74,51 +77,59 @@ func Join(ctx context.Context, o JoinOptions) (r Joined, err error) {
 		}
 	}()
 	defer func() { err = errors.Join(err, HandOver(dir, ".")) }()
+
 	resumed, err := o.begin(dir)
 	if err != nil {
 		return r, err
 	}
+
 	if _, err := os.Stat(r.File); errors.Is(err, fs.ErrNotExist) {
 		if err := o.request(ctx, dir, token); err != nil {
 			if !resumed && errors.Is(err, peers.ErrJoinRefused) {
-				err = errors.Join(err, forget(dir)) // the next attempt may use another id
+				err = errors.Join(err, removeAttempt(dir)) // the next attempt may use another id
 			}
 			return r, err
 		}
 	}
+
 	cfg, err := config.Load(r.File)
 	if err != nil {
 		return r, err
 	}
-	if err := o.step(ctx, "read the history"); err != nil {
+	if err := o.checkpoint(ctx, "read the history"); err != nil {
 		return r, err
 	}
+
 	r.Nodes, err = o.catchUp(ctx, cfg)
 	return r, err
 }
 
-// step marks a point after which something new stays on the disk. Tests stop there.
-func (o JoinOptions) step(ctx context.Context, what string) error {
-	if o.note != nil {
-		o.note(what)
+// checkpoint marks a point before a durable change. Tests interrupt Join there.
+func (o JoinOptions) checkpoint(ctx context.Context, what string) error {
+	if o.onCheckpoint != nil {
+		o.onCheckpoint(what)
 	}
 	return ctx.Err()
 }
 
-// silenceTimeout is the time without a word from the desk's nodes after which the machine gives up: the desk calls, and can't reach it.
+// silenceTimeout is how long to wait for contact from the cluster before concluding that it cannot
+// reach this node.
 const silenceTimeout = time.Minute
 
-// catchUp replicates the desk's history.
+// catchUp replicates the Raft log and returns the number of voters.
 func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int, err error) {
 	fmt.Fprintf(o.Tell, "%s is admitted; it reads the desk's history now.\n", o.ID)
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	p := progress{w: o.Tell, heard: time.Now()}
+
+	p := progress{w: o.Tell, lastContact: time.Now()}
 	nodes, err = node.CatchUp(ctx, cfg, slog.New(slog.DiscardHandler), func(applied, last uint64) {
-		if p.tell(applied, last); time.Since(p.heard) > silenceTimeout {
+		p.report(applied, last)
+		if time.Since(p.lastContact) > silenceTimeout {
 			stop(fmt.Errorf("for a minute no node of the desk has reached this machine at %s; open that port between the machines or name another --address, then run it again", o.peerAddress()))
 		}
 	})
+
 	if why := context.Cause(ctx); err != nil && why != nil {
 		err = why
 	}
@@ -128,85 +139,108 @@ func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int,
 	return nodes, err
 }
 
-// begin creates the directory, or finds the one of an earlier attempt. The note of the attempt comes first: with it whatever else is there
-// is ours.
+// begin creates the directory or resumes an earlier attempt. It writes attemptFile first, which
+// marks the directory's other contents as ours.
 func (o JoinOptions) begin(dir string) (resumed bool, err error) {
 	want := joinAttempt{ID: o.ID, Address: o.peerAddress()}
-	var was joinAttempt
+	var previous joinAttempt
 	data, err := os.ReadFile(filepath.Join(dir, attemptFile))
-	resumed = err == nil && json.Unmarshal(data, &was) == nil
+	resumed = err == nil && json.Unmarshal(data, &previous) == nil
+
 	switch {
-	case resumed && was.ID != want.ID && exists(dir, certFile):
-		return resumed, fmt.Errorf("%s is that of %s, which the desk has admitted; go on with --id %s or, if it was taken out since, empty the directory first", dir, was.ID, was.ID)
-	case resumed && was != want: // the desk has to hear of the address
+	case resumed && previous.ID != want.ID && exists(dir, certFile):
+		return resumed, fmt.Errorf("%s is that of %s, which the desk has admitted; go on with --id %s or, if it was taken out since, empty the directory first", dir, previous.ID, previous.ID)
+	case resumed && previous != want: // repeat the join request with the new address
 		if err := os.Remove(filepath.Join(dir, configFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return resumed, fmt.Errorf("write another address: %w", err)
 		}
 	case !resumed:
-		if err := empty(dir); err != nil {
+		if err := checkEmpty(dir); err != nil {
 			return resumed, err
 		}
 	}
-	if was != want {
+
+	if previous != want {
 		if err := os.MkdirAll(dir, 0o700); err != nil {
 			return resumed, fmt.Errorf("make directory: %w; choose another", err)
 		}
-		if data, err = json.Marshal(want); err != nil {
+
+		data, err = json.Marshal(want)
+		if err != nil {
 			return resumed, err
 		}
 		if err := save(filepath.Join(dir, attemptFile), data, 0o600); err != nil {
 			return resumed, err
 		}
 	}
+
 	if err := os.MkdirAll(filepath.Join(dir, dataDir), 0o700); err != nil {
 		return resumed, fmt.Errorf("make directory: %w; choose another", err)
 	}
 	return resumed, nil
 }
 
-// forget removes the files of an attempt that the desk refused. The note of the attempt goes last.
-func forget(dir string) error {
-	return errors.Join(os.Remove(filepath.Join(dir, keyFile)), os.Remove(filepath.Join(dir, dataDir)), os.Remove(filepath.Join(dir, attemptFile)))
+// removeAttempt removes the files of a rejected attempt, attemptFile last.
+func removeAttempt(dir string) error {
+	return errors.Join(
+		os.Remove(filepath.Join(dir, keyFile)),
+		os.Remove(filepath.Join(dir, dataDir)),
+		os.Remove(filepath.Join(dir, attemptFile)),
+	)
 }
 
 func (o JoinOptions) peerAddress() string {
 	return config.Cluster{Listen: o.Cluster, Address: o.Address}.PeerAddress()
 }
 
-// request asks the desk to admit this machine, and stores what it gets. The configuration comes last: with it the directory is whole.
+// request sends the join request and stores the response. It writes the configuration last, which
+// marks the directory as complete.
 func (o JoinOptions) request(ctx context.Context, dir string, token peers.Token) error {
 	key, err := os.ReadFile(filepath.Join(dir, keyFile))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("read the node's key: %w", err)
 	}
+
 	csr, key, err := peers.NewJoinRequest(o.ID, key)
 	if err != nil {
 		return err
 	}
-	if err := o.step(ctx, "keep the key"); err != nil {
+	if err := o.checkpoint(ctx, "keep the key"); err != nil {
 		return err
 	}
 	if err := save(filepath.Join(dir, keyFile), key, 0o600); err != nil {
 		return err
 	}
-	if err := o.step(ctx, "ask the desk"); err != nil {
+
+	if err := o.checkpoint(ctx, "ask the desk"); err != nil {
 		return err
 	}
-	q := peers.JoinRequest{Secret: token.Secret, Node: o.ID, Address: o.peerAddress(), URL: o.URL, CSR: csr, Level: desk.Level}
+
+	q := peers.JoinRequest{
+		Secret:  token.Secret,
+		Node:    o.ID,
+		Address: o.peerAddress(),
+		URL:     o.URL,
+		CSR:     csr,
+		Level:   desk.Level,
+	}
+
 	reply, err := o.requestAny(ctx, token, q)
 	if err != nil {
 		return err
 	}
+
 	text, err := o.config(reply.Shared)
 	if err != nil {
 		return err
 	}
-	if err := o.step(ctx, "note the desk's nodes"); err != nil {
+	if err := o.checkpoint(ctx, "note the desk's nodes"); err != nil {
 		return err
 	}
 	if err := datadir.WriteJoined(filepath.Join(dir, dataDir), reply.Members); err != nil {
 		return err
 	}
+
 	for _, f := range []struct {
 		name string
 		data []byte
@@ -218,17 +252,18 @@ func (o JoinOptions) request(ctx context.Context, dir string, token peers.Token)
 		{serverCertFile, reply.Server, 0o644},
 		{configFile, text, 0o600},
 	} {
-		if err := o.step(ctx, "write "+f.name); err != nil {
+		if err := o.checkpoint(ctx, "write "+f.name); err != nil {
 			return err
 		}
 		if err := save(filepath.Join(dir, f.name), f.data, f.mode); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
-// requestAny asks one node after another until one answers.
+// requestAny tries the token's nodes in turn until one responds.
 func (o JoinOptions) requestAny(ctx context.Context, token peers.Token, q peers.JoinRequest) (peers.JoinReply, error) {
 	var last error
 	for _, addr := range token.Addresses {
@@ -239,6 +274,7 @@ func (o JoinOptions) requestAny(ctx context.Context, token peers.Token, q peers.
 		}
 		last = fmt.Errorf("%s: %w", addr, err)
 	}
+
 	return peers.JoinReply{}, fmt.Errorf("no node of the desk could be asked: %w; open the port between the machines, or make a new token on a node that is up", last)
 }
 
@@ -248,12 +284,20 @@ func (o JoinOptions) config(shared string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c.Desk.Dir = dataDir
-	c.HTTP.Listen, c.XMPP.Listen = o.HTTP, o.XMPP
+	c.HTTP.Listen = o.HTTP
+	c.XMPP.Listen = o.XMPP
 	c.HTTP.PublicURL = cmp.Or(o.URL, c.HTTP.PublicURL)
-	c.Cluster.ID, c.Cluster.Listen, c.Cluster.Address = o.ID, o.Cluster, o.Address
-	c.Cluster.CA, c.Cluster.Cert, c.Cluster.Key = caFile, certFile, keyFile
-	c.TLS.Cert, c.TLS.Key = serverCertFile, keyFile
+	c.Cluster.ID = o.ID
+	c.Cluster.Listen = o.Cluster
+	c.Cluster.Address = o.Address
+	c.Cluster.CA = caFile
+	c.Cluster.Cert = certFile
+	c.Cluster.Key = keyFile
+	c.TLS.Cert = serverCertFile
+	c.TLS.Key = keyFile
+
 	for _, s := range o.Set {
 		if err := config.Set(&c, s); err != nil {
 			return nil, err
@@ -262,20 +306,23 @@ func (o JoinOptions) config(shared string) ([]byte, error) {
 	return c.Commented()
 }
 
-// progress reports at most twice a second how far the node is, and remembers when a node of the desk was last heard.
+// progress prints catch-up progress at most twice a second, and records the last contact with the
+// cluster.
 type progress struct {
-	w           io.Writer
-	last, heard time.Time
-	done        uint64
+	w                       io.Writer
+	lastReport, lastContact time.Time
+	done                    uint64
 }
 
-func (p *progress) tell(applied, last uint64) {
+func (p *progress) report(applied, last uint64) {
 	if last > 0 {
-		p.heard = time.Now()
+		p.lastContact = time.Now()
 	}
-	if last == 0 || time.Since(p.last) < 500*time.Millisecond || applied == p.done && applied > 0 {
+	if last == 0 || time.Since(p.lastReport) < 500*time.Millisecond || (applied == p.done && applied > 0) {
 		return
 	}
-	p.last, p.done = time.Now(), applied
+
+	p.lastReport = time.Now()
+	p.done = applied
 	fmt.Fprintf(p.w, "  %d of %d entries\n", applied, last)
 }

@@ -26,26 +26,26 @@ func HandOver(dir string, names ...string) error {
 		return nil
 	}
 
-	place, err := os.OpenRoot(dir) // don't follow symlinks out of dir
+	root, err := os.OpenRoot(dir) // don't follow symlinks out of dir
 	if err != nil {
 		return fmt.Errorf("hand %s over to its owner: %w", dir, err)
 	}
-	defer place.Close()
+	defer root.Close()
 
 	for _, name := range names {
-		err := fs.WalkDir(place.FS(), name, func(path string, _ fs.DirEntry, err error) error {
+		err := fs.WalkDir(root.FS(), name, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil {
 				return err
 			}
 
-			info, err := place.Lstat(path)
+			info, err := root.Lstat(path)
 			if err != nil {
 				return err
 			}
-			if is, ok := info.Sys().(*syscall.Stat_t); !ok || is.Uid != 0 {
+			if stat, ok := info.Sys().(*syscall.Stat_t); !ok || stat.Uid != 0 {
 				return nil
 			}
-			return place.Lchown(path, int(owner.Uid), int(owner.Gid))
+			return root.Lchown(path, int(owner.Uid), int(owner.Gid))
 		})
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("hand %s over to its owner: %w", dir, err)

@@ -22,19 +22,20 @@ import (
 type RestoreOptions struct {
 	Backup string
 	Dir    string // data directory
-	Key    string // file; "" = the one in Dir
-	File   string // configuration; "" = see ConfigFor
+	Key    string // path of the desk key; "" = the one in Dir
+	File   string // path of the configuration; "" = ConfigFor(Dir)
 	Set    []string
 }
 
 // Restored is the result of Restore.
 type Restored struct {
 	backups.RestoreResult
-	File    string // configuration of the new desk's only node; "" if the backup holds none and there is none
-	Written bool   // false: it was there
+	File    string // path of the configuration; "" if neither the backup nor the disk has one
+	Written bool   // false if File already existed
 }
 
-// ConfigFor returns the path of the configuration of a data directory: beside it if it has the name that Init gives it, otherwise in it.
+// ConfigFor returns the configuration path for a data directory: next to it if it is named "data",
+// as by Init, and otherwise inside it.
 func ConfigFor(dir string) string {
 	if filepath.Base(dir) == dataDir {
 		dir = filepath.Dir(dir)
@@ -42,17 +43,21 @@ func ConfigFor(dir string) string {
 	return filepath.Join(dir, configFile)
 }
 
-// Restore creates a new desk from a backup, and its configuration unless there is one. Interrupted, it is done again.
-func Restore(ctx context.Context, o RestoreOptions, tell jobs.Progress) (Restored, error) {
+// Restore creates a new desk from a backup, and writes its configuration unless one exists. It can
+// be rerun after an interruption.
+func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (Restored, error) {
 	var r Restored
 	dir, err := filepath.Abs(o.Dir)
 	if err != nil {
 		return r, fmt.Errorf("directory %s: %w", o.Dir, err)
 	}
+
 	o.File = cmp.Or(o.File, ConfigFor(dir))
-	if o.File, err = filepath.Abs(o.File); err != nil {
+	o.File, err = filepath.Abs(o.File)
+	if err != nil {
 		return r, fmt.Errorf("configuration %s: %w", o.File, err)
 	}
+
 	r.RestoreResult, err = backups.Restore(ctx, o.Backup, dir, o.Key, func(a *clusterca.Authority, text string) error {
 		_, err := os.Stat(o.File)
 		switch {
@@ -64,16 +69,20 @@ func Restore(ctx context.Context, o RestoreOptions, tell jobs.Progress) (Restore
 		case text == "":
 			return nil
 		}
-		r.File, r.Written = o.File, true
+
+		r.File = o.File
+		r.Written = true
 		return o.configure(dir, a, text)
-	}, tell)
+	}, onProgress)
+
 	home := filepath.Dir(ConfigFor(dir))
-	return r, errors.Join(err, HandOver(home, filepath.Base(dir), configFile, caFile, serverCertFile, serverKeyFile), HandOver(dir, "."))
+	return r, errors.Join(err,
+		HandOver(home, filepath.Base(dir), configFile, caFile, serverCertFile, serverKeyFile), HandOver(dir, "."))
 }
 
-// settings returns the keys that change. A desk without a mail server is one that is only tried: nothing of it may touch the mail or the backups of the
-// desk that it was made of.
-func (o RestoreOptions) settings() []string {
+// overrides returns the configuration overrides. Clearing mail.server indicates a test restore,
+// which must not touch the original desk's mailboxes or backups.
+func (o RestoreOptions) overrides() []string {
 	var out []string
 	if slices.Contains(o.Set, "mail.server=") {
 		for _, key := range []string{"user", "password_file", "imap", "imap_user", "imap_password_file"} {
@@ -84,28 +93,32 @@ func (o RestoreOptions) settings() []string {
 	return append(out, o.Set...)
 }
 
-// configure writes the configuration and, beside it, the certificate of the services that it names and of the authority that signed it: once
-// the desk has another authority, that file alone shows where the certificate comes from.
+// configure writes the configuration, the server certificate and the CA certificate. If the desk's
+// CA is replaced later, that file is the only record of who issued the server certificate.
 func (o RestoreOptions) configure(dir string, a *clusterca.Authority, text string) error {
-	place := filepath.Dir(o.File)
-	within, err := filepath.Rel(place, dir)
+	configDir := filepath.Dir(o.File)
+	relDataDir, err := filepath.Rel(configDir, dir)
 	if err != nil {
-		within = dir
+		relDataDir = dir
 	}
-	set := append([]string{"desk.dir=" + within, "tls.cert=" + serverCertFile, "tls.key=" + serverKeyFile}, o.settings()...)
-	c, _, err := config.ParseKnown("the configuration in the backup", []byte(text), set...) // another release may have known more keys
+
+	set := append([]string{"desk.dir=" + relDataDir, "tls.cert=" + serverCertFile, "tls.key=" + serverKeyFile}, o.overrides()...)
+	// Ignore unknown keys, since the backup may come from another release.
+	c, _, err := config.ParseKnown("the configuration in the backup", []byte(text), set...)
 	if err != nil {
 		return fmt.Errorf("%w; --set KEY=VALUE changes a key", err)
 	}
+
 	written, err := c.Commented()
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(place, 0o755); err != nil {
+	if err := os.MkdirAll(configDir, 0o755); err != nil {
 		return fmt.Errorf("make directory: %w; choose another", err)
 	}
-	if _, err := saveCertificates(place, a, c); err != nil {
+	if _, err := saveCertificates(configDir, a, c); err != nil {
 		return err
 	}
+
 	return save(o.File, written, 0o600)
 }

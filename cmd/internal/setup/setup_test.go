@@ -24,14 +24,18 @@ import (
 
 func options(dir string) InitOptions {
 	o := InitDefaults()
-	o.Dir, o.Name, o.XMPP, o.HTTP = dir, "Willowmere Library", "", "127.0.0.1:0"
+	o.Dir = dir
+	o.Name = "Willowmere Library"
+	o.XMPP = ""
+	o.HTTP = "127.0.0.1:0"
 	return o
 }
 
 func TestInit(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "a", "desk")
 	o := options(dir)
-	o.Domain, o.URL = "desk.example", "https://desk.example"
+	o.Domain = "desk.example"
+	o.URL = "https://desk.example"
 	link, file, err := Init(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
@@ -39,6 +43,7 @@ func TestInit(t *testing.T) {
 	if file != filepath.Join(dir, configFile) || !strings.HasPrefix(link, "https://staff.desk.example/link/") {
 		t.Errorf("file %s, link %s", file, link)
 	}
+
 	cfg, err := config.Load(file)
 	if err != nil {
 		t.Fatal(err)
@@ -46,11 +51,13 @@ func TestInit(t *testing.T) {
 	if cfg.Desk.Name != o.Name || cfg.HTTP.StaffHost != "staff.desk.example" || !slices.Equal(cfg.HTTP.TrustedProxies, []string{"127.0.0.1"}) {
 		t.Errorf("configuration: %+v", cfg)
 	}
+
 	for name, mode := range map[string]os.FileMode{"data/desk.key": 0o600, "node.key": 0o600, "door.key": 0o600, "refdesk.toml": 0o600} {
 		if info, err := os.Stat(filepath.Join(dir, name)); err != nil || info.Mode().Perm() != mode {
 			t.Errorf("%s: %v, %v", name, info, err)
 		}
 	}
+
 	text, _ := os.ReadFile(file)
 	if !strings.Contains(string(text), "# this node's permanent name") {
 		t.Error("the configuration has no comments")
@@ -58,6 +65,7 @@ func TestInit(t *testing.T) {
 	if _, _, err := Init(t.Context(), o); err == nil || !strings.Contains(err.Error(), "holds a node already") {
 		t.Errorf("a second time: %v", err)
 	}
+
 	left, err := os.ReadDir(filepath.Dir(dir))
 	if err != nil || len(left) != 1 {
 		t.Errorf("beside the desk: %v, %v", left, err)
@@ -69,6 +77,7 @@ func TestInitRefuses(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "thesis.odt"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	file := filepath.Join(dir, "thesis.odt")
 	for want, change := range map[string]func(*InitOptions){
 		"is not empty (thesis.odt is there)": func(o *InitOptions) { o.Dir = dir },
@@ -99,10 +108,12 @@ func serve(t *testing.T, file string) (cfg config.Config, stop func()) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	n, err := node.Open(cfg, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- n.Run(ctx) }()
@@ -112,9 +123,11 @@ func serve(t *testing.T, file string) (cfg config.Config, stop func()) {
 			t.Error(err)
 		}
 	})
+
 	t.Cleanup(stop)
 	ready, done := context.WithTimeout(ctx, testenv.Patience)
 	defer done()
+
 	if err := health.WaitReady(ready, cfg.Desk.Dir); err != nil {
 		t.Fatal(err)
 	}
@@ -129,6 +142,7 @@ func TestOwnCertificateIsKept(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -136,6 +150,7 @@ func TestOwnCertificateIsKept(t *testing.T) {
 	if err := os.WriteFile(file, []byte(strings.Replace(string(text), "staff.localhost", "help.localhost", 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	cfg, err := config.Load(file)
 	if err != nil {
 		t.Fatal(err)
@@ -143,6 +158,7 @@ func TestOwnCertificateIsKept(t *testing.T) {
 	if _, err := certs.Check(cfg); err == nil || !strings.Contains(err.Error(), "it lacks help.localhost") {
 		t.Fatalf("before the node runs: %v", err)
 	}
+
 	serve(t, file)
 	until(t, "the node has a certificate", func() error {
 		_, err := certs.Check(cfg)
@@ -157,23 +173,36 @@ func TestJoin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cfg, _ := serve(t, file)
 	ctx := t.Context()
 	var token peers.TokenResult
 	if err := ctl.Call(ctx, cfg.Desk.Dir, "join token", nil, &token); err != nil {
 		t.Fatal(err)
 	}
+
 	join := func(change func(*JoinOptions)) (Joined, error) {
-		j := JoinOptions{Token: token.Token, Dir: filepath.Join(filepath.Dir(o.Dir), "second"), ID: "n1", Cluster: "127.0.0.1:0", Address: "127.0.0.1:1", HTTP: "127.0.0.1:0", Tell: io.Discard}
+		j := JoinOptions{
+			Token:   token.Token,
+			Dir:     filepath.Join(filepath.Dir(o.Dir), "second"),
+			ID:      "n1",
+			Cluster: "127.0.0.1:0",
+			Address: "127.0.0.1:1",
+			HTTP:    "127.0.0.1:0",
+			Tell:    io.Discard,
+		}
+
 		j.Cluster = testenv.FreeAddr(t)
 		j.Address = j.Cluster
 		change(&j)
 		return Join(ctx, j)
 	}
+
 	broken, err := peers.ParseToken(token.Token)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	broken.Secret = "guessed"
 	for want, change := range map[string]func(*JoinOptions){
 		"incomplete":          func(j *JoinOptions) { j.Token = token.Token[1:] },
@@ -196,16 +225,20 @@ func TestJoin(t *testing.T) {
 			t.Errorf("%s: got %v", want, err)
 		}
 	}
+
 	var address string
 	r, err := join(func(j *JoinOptions) { address = j.Cluster })
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got, err := config.Load(r.File)
 	if err != nil || got.Desk.Name != o.Name || got.Cluster.ID != "n1" || r.Nodes != 2 {
 		t.Errorf("joined: %+v, %v, %+v", r, err, got.Cluster)
 	}
-	// The configuration was not written any more: the same words go on, and the token is taken from the same machine.
+
+	// The configuration was not written any more: the same words go on, and the token is taken from
+	// the same machine.
 	if err := os.Remove(r.File); err != nil {
 		t.Fatal(err)
 	}
@@ -215,9 +248,11 @@ func TestJoin(t *testing.T) {
 	if _, err := join(func(j *JoinOptions) { j.Cluster, j.Address = address, address }); err != nil {
 		t.Errorf("when all is done: %v", err)
 	}
+
 	if _, err := join(func(j *JoinOptions) { j.Dir, j.ID = filepath.Join(t.TempDir(), "x"), "n2" }); err == nil || !strings.Contains(err.Error(), "used by another machine") {
 		t.Errorf("another machine with the token: %v", err)
 	}
+
 	// An ID never comes back, so the next one is another, and who has left isn't counted.
 	if err := ctl.Call(ctx, cfg.Desk.Dir, "leave", peers.LeaveArgs{Node: "n1"}, nil); err != nil {
 		t.Fatal(err)
@@ -225,6 +260,7 @@ func TestJoin(t *testing.T) {
 	if err := ctl.Call(ctx, cfg.Desk.Dir, "join token", nil, &token); err != nil || token.Next != "n2" {
 		t.Fatalf("the next node is to be %q, %v", token.Next, err)
 	}
+
 	r, err = join(func(j *JoinOptions) { j.Dir, j.ID = filepath.Join(t.TempDir(), "third"), token.Next })
 	if err != nil || r.Nodes != 2 {
 		t.Errorf("joined after another one left: %+v, %v", r, err)
@@ -232,25 +268,26 @@ func TestJoin(t *testing.T) {
 }
 
 // A directory that was there before stays the same one, whatever an interrupted attempt has left in it.
-func TestInitInADirectoryThatIsThere(t *testing.T) {
+func TestInitInExistingDirectory(t *testing.T) {
 	dir := t.TempDir()
 	was, err := os.Stat(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.MkdirAll(filepath.Join(dir, makingName, dataDir), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, stagingName, dataDir), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.WriteFile(filepath.Join(dir, configFile), []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	if _, _, err := Init(t.Context(), options(dir)); err != nil {
 		t.Fatal(err)
 	}
 	if is, err := os.Stat(dir); err != nil || !os.SameFile(was, is) {
 		t.Errorf("the directory is another one (%v)", err)
 	}
-	if exists(dir, makingName) || DataIn(dir) != filepath.Join(dir, dataDir) {
+	if exists(dir, stagingName) || DataIn(dir) != filepath.Join(dir, dataDir) {
 		t.Error("the desk isn't in its place")
 	}
 	if _, _, err := Init(t.Context(), options(dir)); err == nil || !strings.Contains(err.Error(), "holds a node already") {
@@ -268,7 +305,8 @@ func TestAddressForPatrons(t *testing.T) {
 		{"127.0.0.1:9500", "https://desk.example", "https://desk.example"},
 	} {
 		o := InitDefaults()
-		o.HTTP, o.URL = tc.listen, tc.url
+		o.HTTP = tc.listen
+		o.URL = tc.url
 		if c, _, err := o.config(); err != nil || c.HTTP.PublicURL != tc.want {
 			t.Errorf("%q and %q make %q, %v; want %q", tc.listen, tc.url, c.HTTP.PublicURL, err, tc.want)
 		}

@@ -13,43 +13,43 @@ import (
 )
 
 // stagingName is the name, or name prefix, of the directory in which a new desk is assembled.
-const makingName = ".refdesk-init"
+const stagingName = ".refdesk-init"
 
 // staging is a new desk that has not been moved into place yet.
-type making struct {
+type staging struct {
 	dir  string // staging directory
-	to   string
+	dest string
 	lock *os.File // lock on dest; nil if dest did not exist
 }
 
 // beginStaging creates a staging directory. If dest exists, it is created inside dest, whose parent
 // may not be writable. Otherwise it is a sibling that commit renames to dest.
-func beginMaking(to string) (*making, error) {
-	lock, err := os.Open(to)
+func beginStaging(dest string) (*staging, error) {
+	lock, err := os.Open(dest)
 	if errors.Is(err, fs.ErrNotExist) {
-		if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil {
+		if err := os.MkdirAll(filepath.Dir(dest), 0o755); err != nil {
 			return nil, fmt.Errorf("make directory: %w; choose another", err)
 		}
-		dir, err := os.MkdirTemp(filepath.Dir(to), makingName+"-")
+		dir, err := os.MkdirTemp(filepath.Dir(dest), stagingName+"-")
 		if err != nil {
 			return nil, fmt.Errorf("make directory: %w; choose another", err)
 		}
-		return &making{dir: dir, to: to}, nil
+		return &staging{dir: dir, dest: dest}, nil
 	}
 
 	if err != nil {
-		return nil, fmt.Errorf("look into %s: %w; choose another directory", to, err)
+		return nil, fmt.Errorf("look into %s: %w; choose another directory", dest, err)
 	}
 
-	m := &making{dir: filepath.Join(to, makingName), to: to, lock: lock}
+	m := &staging{dir: filepath.Join(dest, stagingName), dest: dest, lock: lock}
 	if err := disk.Lock(lock); err != nil {
-		busy := fmt.Errorf("a desk is being made in %s already; wait for it, or choose another directory", to)
+		busy := fmt.Errorf("a desk is being made in %s already; wait for it, or choose another directory", dest)
 		return nil, errors.Join(busy, lock.Close())
 	}
 
 	err = m.clear()
 	if err == nil {
-		err = empty(to)
+		err = checkEmpty(dest)
 	}
 
 	if err == nil {
@@ -66,13 +66,13 @@ func beginMaking(to string) (*making, error) {
 
 // clear removes the leftovers of an interrupted attempt. commit moves the data directory last, so
 // if that is in place the desk is complete and is left alone.
-func (m *making) clear() error {
-	if !exists(m.dir) || exists(m.to, dataDir) {
+func (s *staging) clear() error {
+	if !exists(s.dir) || exists(s.dest, dataDir) {
 		return nil
 	}
 
-	for _, name := range []string{configFile, caFile, certFile, keyFile, serverCertFile, serverKeyFile, makingName} {
-		if err := os.RemoveAll(filepath.Join(m.to, name)); err != nil {
+	for _, name := range []string{configFile, caFile, certFile, keyFile, serverCertFile, serverKeyFile, stagingName} {
+		if err := os.RemoveAll(filepath.Join(s.dest, name)); err != nil {
 			return fmt.Errorf("take away what an interrupted attempt has left: %w", err)
 		}
 	}
@@ -80,17 +80,17 @@ func (m *making) clear() error {
 }
 
 // commit moves the desk into place.
-func (m *making) finish() error {
-	if m.lock == nil {
-		if err := os.Rename(m.dir, m.to); err != nil {
-			return fmt.Errorf("put the desk into %s: %w; choose another directory", m.to, err)
+func (s *staging) commit() error {
+	if s.lock == nil {
+		if err := os.Rename(s.dir, s.dest); err != nil {
+			return fmt.Errorf("put the desk into %s: %w; choose another directory", s.dest, err)
 		}
 		return nil
 	}
 
-	entries, err := os.ReadDir(m.dir)
+	entries, err := os.ReadDir(s.dir)
 	if err != nil {
-		return fmt.Errorf("put the desk into %s: %w", m.to, err)
+		return fmt.Errorf("put the desk into %s: %w", s.dest, err)
 	}
 
 	names := []string{dataDir}
@@ -100,23 +100,23 @@ func (m *making) finish() error {
 		}
 	}
 
-	if err := HandOver(m.to, makingName); err != nil {
+	if err := HandOver(s.dest, stagingName); err != nil {
 		return err
 	}
 
 	for _, name := range names {
-		if err := os.Rename(filepath.Join(m.dir, name), filepath.Join(m.to, name)); err != nil {
-			return fmt.Errorf("put the desk into %s: %w", m.to, err)
+		if err := os.Rename(filepath.Join(s.dir, name), filepath.Join(s.dest, name)); err != nil {
+			return fmt.Errorf("put the desk into %s: %w", s.dest, err)
 		}
 	}
 	return nil
 }
 
 // cleanup removes anything that was not committed, and releases the lock.
-func (m *making) end() {
-	if m.lock != nil {
-		defer disk.Unlock(m.lock)
-		_ = m.clear()
+func (s *staging) cleanup() {
+	if s.lock != nil {
+		defer disk.Unlock(s.lock)
+		_ = s.clear()
 	}
-	_ = os.RemoveAll(m.dir)
+	_ = os.RemoveAll(s.dir)
 }

@@ -11,10 +11,11 @@ import (
 	"refdesk/cmd/internal/node/keyring"
 )
 
-// ServiceDir is the directory of the node that runs as a service of this machine.
+// ServiceDir is the node directory of the system service.
 const ServiceDir = "/var/lib/refdesk"
 
-// DataDir returns the default data directory: ./data if a desk lies there, otherwise the service's.
+// DataDir returns the default data directory: ./data if it contains a desk, otherwise the
+// service's.
 func DataDir() string {
 	if exists(dataDir, keyring.File) {
 		return dataDir
@@ -22,9 +23,11 @@ func DataDir() string {
 	return filepath.Join(ServiceDir, dataDir)
 }
 
-// DataIn returns the data directory in a directory that Init or Join has made, or that of a demo's first node. Any other directory is taken as it is.
+// DataIn returns the data directory inside a directory created by Init or Join, or that of a demo's
+// first node. It returns any other directory unchanged.
 func DataIn(dir string) string {
-	for _, below := range []string{filepath.Join("n0", dataDir), "", dataDir} { // a demo has the key beside its nodes, too
+	// Try n0 first, since a demo also has a key file at its top level.
+	for _, below := range []string{filepath.Join("n0", dataDir), "", dataDir} {
 		if exists(dir, below, keyring.File) {
 			return filepath.Join(dir, below)
 		}
@@ -32,7 +35,8 @@ func DataIn(dir string) string {
 	return dir
 }
 
-// ConfigFile returns the default configuration file: ./refdesk.toml, otherwise the service's. Without either it is "".
+// ConfigFile returns the default configuration file: ./refdesk.toml, otherwise the service's.
+// Without either it is "".
 func ConfigFile() string {
 	for _, file := range []string{configFile, filepath.Join(ServiceDir, configFile)} {
 		if _, err := os.Stat(file); err == nil || errors.Is(err, fs.ErrPermission) {
