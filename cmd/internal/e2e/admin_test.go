@@ -115,7 +115,7 @@ func TestAdministration(t *testing.T) {
 	refuses("no such file", 1, "faq", "import", filepath.Join(t.TempDir(), "none.csv"))
 }
 
-// get reads a page; *.localhost is this machine.
+// get fetches a page, resolving *.localhost to loopback.
 func get(t *testing.T, url string) string {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, nil)
@@ -138,7 +138,7 @@ func get(t *testing.T, url string) string {
 }
 
 // Mail with a file and mail that nobody can read become tickets, with the originals to keep.
-func TestMailIsKeptAsItCame(t *testing.T) {
+func TestRawEmailIsPreserved(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)

@@ -36,7 +36,7 @@ func TestAlarm(t *testing.T) {
 	defer srv.Close()
 	r := start(t, 3, "--set", `alarm.targets=["#reference webhook `+srv.URL+`/alarm", "#maps webhook `+srv.URL+`/maps"]`, "--set", "clocks.claim_deadline=2s")
 	_ = xmpptest.StartSlixmpp(t, r.login("ben", 0))
-	r.until("the department is online", func() error { return online(http.DefaultClient, r.Nodes[0].HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 	for n := range 2 {
 		p := newPatron([]string{r.Nodes[n].HTTP}, n)
 		if err := p.open(t.Context(), "reference", "something private"); err != nil {

@@ -45,14 +45,14 @@ var (
 	jsonKey    = regexp.MustCompile(`"[a-z_]+":`)
 )
 
-// TestExamplesOfTheAPI runs all examples of docs/api.md as they are, one after the other in one shell. Only the addresses are those of the
+// TestAPIManualExamples runs all examples of docs/api.md as they are, one after the other in one shell. Only the addresses are those of the
 // test's own desk.
-func TestExamplesOfTheAPI(t *testing.T) {
+func TestAPIManualExamples(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 1)
 	_ = xmpptest.StartSlixmpp(t, r.login("ben", 0))
-	r.until("the department is online", func() error { return online(http.DefaultClient, r.Nodes[0].HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 
 	home := t.TempDir()
 	node := filepath.Join(r.Dir, r.Nodes[0].ID)
@@ -109,8 +109,8 @@ func TestExamplesOfTheAPI(t *testing.T) {
 	}
 }
 
-// TestFormOfTheAPI fills in the form of docs/api.md as a browser would.
-func TestFormOfTheAPI(t *testing.T) {
+// TestAPIManualForm fills in the form of docs/api.md as a browser would.
+func TestAPIManualForm(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	form := apiExamples(t, "html")[0]
@@ -134,7 +134,7 @@ func TestFormOfTheAPI(t *testing.T) {
 }
 
 // figuresAddress has the admin make an address for the figures, and returns its path.
-func figuresAddress(t *testing.T, r *running) string {
+func figuresAddress(t *testing.T, r *runningDemo) string {
 	t.Helper()
 	var saved struct{ Admin operator }
 	data, err := os.ReadFile(filepath.Join(r.Dir, "demo.json"))
@@ -143,7 +143,7 @@ func figuresAddress(t *testing.T, r *running) string {
 	}
 	admin := newWebClient(t)
 	admin.signIn(r.Nodes[0], saved.Admin)
-	form, err := http.NewRequestWithContext(t.Context(), http.MethodPost, at(r.Nodes[0], "staff.localhost", "/figures/address"), strings.NewReader("do=make"))
+	form, err := http.NewRequestWithContext(t.Context(), http.MethodPost, nodeURL(r.Nodes[0], "staff.localhost", "/figures/address"), strings.NewReader("do=make"))
 	if err == nil {
 		form.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	}

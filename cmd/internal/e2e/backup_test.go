@@ -25,7 +25,7 @@ func TestBackupRestoreVerify(t *testing.T) {
 	t.Parallel()
 	r := start(t, 3)
 	l := startLoad(t, r)
-	l.more(r, 5*chats)
+	l.waitForAcks(r, 5*chats)
 	data := func(id string) string { return filepath.Join(r.Dir, id, "data") }
 	saved := filepath.Join(t.TempDir(), "saved")
 	began := time.Now()
@@ -39,12 +39,12 @@ func TestBackupRestoreVerify(t *testing.T) {
 	if err := json.Unmarshal([]byte(out), &got); err != nil || got.Manifest.Seq == 0 || got.Manifest.Epoch != 1 {
 		t.Fatalf("backup prints %s: %v", out, err)
 	}
-	proves(t, "--dir", data("n2")) // while it is written to
-	l.more(r, chats)
+	assertVerifies(t, "--dir", data("n2")) // while it is written to
+	l.waitForAcks(r, chats)
 	l.verify(r)
-	proves(t, "--dir", data("n0"))
-	proves(t, saved)
-	proves(t, saved, "--key", filepath.Join(data("n0"), "desk.key"))
+	assertVerifies(t, "--dir", data("n0"))
+	assertVerifies(t, saved)
+	assertVerifies(t, saved, "--key", filepath.Join(data("n0"), "desk.key"))
 	if code, out, _ := refdesk(t, "verify", "--dir", data("n0"), "--erased", "pâté-neverwritten"); code != 0 {
 		t.Errorf("a word that nobody wrote: %s", out)
 	}
@@ -78,11 +78,11 @@ func TestBackupRestoreVerify(t *testing.T) {
 			t.Errorf("patron %d on the new desk: %s", i, objection)
 		}
 	}
-	proves(t, "--dir", home)
+	assertVerifies(t, "--dir", home)
 }
 
 // backsUpRegularly makes backups on one node as a timer does: the others know their state, and say when one fails.
-func backsUpRegularly(t *testing.T, r *running) {
+func backsUpRegularly(t *testing.T, r *runningDemo) {
 	t.Helper()
 	dir, data := t.TempDir(), r.data(1)
 	if s := r.status(0); s.Backup.Place != "" {
@@ -130,8 +130,8 @@ func backsUpRegularly(t *testing.T, r *running) {
 	}
 }
 
-// proves runs `refdesk verify`.
-func proves(t *testing.T, args ...string) {
+// assertVerifies runs `refdesk verify`.
+func assertVerifies(t *testing.T, args ...string) {
 	t.Helper()
 	code, out, errs := refdesk(t, append([]string{"verify", "--json"}, args...)...)
 	var r struct {
@@ -144,7 +144,7 @@ func proves(t *testing.T, args ...string) {
 }
 
 // restored creates a new desk from a backup, with its own configuration, and returns its URL and data directory.
-func restored(t *testing.T, r *running, saved, key string) (url, home string) {
+func restored(t *testing.T, r *runningDemo, saved, key string) (url, home string) {
 	t.Helper()
 	dir := t.TempDir()
 	home = filepath.Join(dir, "data")
@@ -178,7 +178,7 @@ func restored(t *testing.T, r *running, saved, key string) (url, home string) {
 			t.Logf("log of the new desk:\n%s", log.tail())
 		}
 	})
-	new := running{t: t, desk: desk{Nodes: []node{{ID: "m0", HTTP: url}}}}
-	new.ready(0)
+	new := runningDemo{t: t, desk: desk{Nodes: []node{{ID: "m0", HTTP: url}}}}
+	new.waitReady(0)
 	return url, home
 }

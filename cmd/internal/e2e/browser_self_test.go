@@ -31,7 +31,7 @@ $("text").onkeydown = (e) => { if (e.key === "Enter") { e.preventDefault(); line
 )
 
 // Where the browser's own driver is wrong, every test below would blame the desk.
-func TestBrowserIsDriven(t *testing.T) {
+func TestBrowserHelpers(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -54,5 +54,5 @@ func TestBrowserIsDriven(t *testing.T) {
 	}
 	b.reload()
 	b.openWidget()
-	b.phase("pre")
+	b.waitPhase("pre")
 }

@@ -112,7 +112,7 @@ func (b *browser) ask(question string) {
 	if _, err := eval[bool](b, `($("start-button").click(), true)`); err != nil {
 		b.t.Fatalf("browser: %v", err)
 	}
-	b.phase("waiting")
+	b.waitPhase("waiting")
 }
 
 // say types a line, sends it with Enter, and waits for its tick.
@@ -123,8 +123,8 @@ func (b *browser) say(text string) {
 	b.wait("tick of "+text, `[...$("lines").children].some((l) => l.classList.contains("patron") && l.dataset.tick === "sent" && l.querySelector(".text").textContent === `+quote(text)+`)`)
 }
 
-// phase waits until the chat is "waiting", "talking", "closed" …
-func (b *browser) phase(name string) {
+// waitPhase waits until the chat is "waiting", "talking", "closed" …
+func (b *browser) waitPhase(name string) {
 	b.t.Helper()
 	b.wait("phase "+name, `$("app").dataset.phase === `+quote(name))
 }

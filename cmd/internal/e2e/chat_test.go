@@ -35,7 +35,7 @@ type onSlixmpp struct{ *xmpptest.Slixmpp }
 
 func (s onSlixmpp) waitMessage(jid, part string) string { return s.WaitMessage(jid, part).Text }
 
-func (r *running) login(account string, node int) xmpptest.Login {
+func (r *runningDemo) login(account string, node int) xmpptest.Login {
 	r.t.Helper()
 	return r.desk.login(r.t, account, node)
 }
@@ -60,7 +60,7 @@ func wholeChat(t *testing.T, nodes int) {
 	r := start(t, nodes, "--staff", "1")
 	t.Logf("ready after %s", r.took)
 	for i := range r.Nodes {
-		r.ready(i)
+		r.waitReady(i)
 	}
 	bot := "desk@" + r.ChatDomain
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
@@ -88,7 +88,7 @@ func wholeChat(t *testing.T, nodes int) {
 	page.waitLine("I renewed it. " + manyScripts)
 
 	page.reload()
-	page.phase("talking")
+	page.waitPhase("talking")
 	page.waitLine("I renewed it. " + manyScripts)
 
 	loser.Say(chat, "not mine")
@@ -98,7 +98,7 @@ func wholeChat(t *testing.T, nodes int) {
 	winner.Say(chat, "!faq how many books can I borow")
 	winner.waitMessage(chat, "How many books can I borrow?")
 	winner.Say(chat, "!close")
-	page.phase("closed")
+	page.waitPhase("closed")
 	winner.Say(bot, "find due today tag:renewals")
 	winner.waitMessage(bot, "It is due today.")
 
@@ -121,7 +121,7 @@ func claimAtOnce(t *testing.T, page *browser, number, bot string, ana, ben staff
 	t.Helper()
 	ana.Say(bot, number)
 	ben.Say(bot, number)
-	page.phase("talking")
+	page.waitPhase("talking")
 	status := page.try(`$("status").textContent`)
 	switch {
 	case strings.Contains(status, "Ana"):
@@ -137,7 +137,7 @@ func claimAtOnce(t *testing.T, page *browser, number, bot string, ana, ben staff
 }
 
 // signsInFromAPage checks whether XMPP clients in a browser find the desk, and can sign in from its own pages alone.
-func (r *running) signsInFromAPage(t *testing.T) {
+func (r *runningDemo) signsInFromAPage(t *testing.T) {
 	t.Helper()
 	status, body := r.fetch(t, 0, r.Nodes[0].HTTP+"/.well-known/host-meta.json")
 	var meta struct{ Links []struct{ Rel, Href string } }

@@ -20,7 +20,7 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// refdesk runs a command to its end.
+// refdesk runs the binary and waits for it to exit.
 func refdesk(t testing.TB, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	cmd := testenv.Command(binary(t), args...)
@@ -53,7 +53,7 @@ func sentence(stderr string) string {
 	return ""
 }
 
-func TestTroubleIsOneSentence(t *testing.T) {
+func TestCLIErrorsAreOneSentence(t *testing.T) {
 	t.Parallel()
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

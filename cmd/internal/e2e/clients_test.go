@@ -27,7 +27,7 @@ func TestClients(t *testing.T) {
 	clients := wantedClients(t, func(c client) bool { return c.server == nil })
 	site := testenv.FreeAddr(t)
 	r := start(t, 1, "--staff", strconv.Itoa(len(clients)), "--set", "http.sites=http://"+site)
-	r.ready(0)
+	r.waitReady(0)
 	colleague := xmpptest.StartSlixmpp(t, r.login("lena", 0))
 	colleague.Enter(r.room(), "Lena")
 	proxy := proxyTo(t, r.HTTPS)
@@ -38,7 +38,7 @@ func TestClients(t *testing.T) {
 				t.Parallel()
 				mine := *r
 				mine.t = t
-				s := &shift{running: &mine, client: c, colleague: colleague, account: "op" + strconv.Itoa(i+1), cells: map[step]string{}}
+				s := &shift{runningDemo: &mine, client: c, colleague: colleague, account: "op" + strconv.Itoa(i+1), cells: map[step]string{}}
 				s.login = r.login(s.account, 0)
 				if c.listener != nil {
 					s.login.Addr = c.listener(r.desk)
@@ -61,10 +61,10 @@ func TestClientsOfALibrary(t *testing.T) {
 			lib := c.server(t)
 			r := start(t, 1, "--set", "xmpp.component.server="+lib.Component, "--set", "xmpp.component.domain="+xmpptest.ComponentDomain,
 				"--set", "xmpp.component.secret="+xmpptest.ComponentSecret, "--set", "xmpp.component.staff_domain="+xmpptest.LibraryDomain)
-			r.ready(0)
+			r.waitReady(0)
 			r.ChatDomain = xmpptest.ComponentDomain
-			r.words("staff", "address", "--everybody", "--dir", r.data(0))
-			s := &shift{running: r, client: c, login: lib.Login(elsewhereStaff[0]), cells: map[step]string{}}
+			r.mustRun("staff", "address", "--everybody", "--dir", r.data(0))
+			s := &shift{runningDemo: r, client: c, login: lib.Login(elsewhereStaff[0]), cells: map[step]string{}}
 			if c.browser {
 				s.login.Addr, s.login.Host, s.login.Site = lib.Web, "127.0.0.1", testenv.FreeAddr(t)
 			}
@@ -128,7 +128,7 @@ var steps = []step{signsIn, isRung, claims, talks, entersIt, sendsFile, getsFile
 
 // shift is the work of one member of staff with one client.
 type shift struct {
-	*running
+	*runningDemo
 	client    client
 	account   string
 	login     xmpptest.Login
@@ -199,7 +199,7 @@ func (s *shift) open() {
 	s.t.Helper()
 	s.patron = newPatron([]string{s.HTTP}, 0)
 	name := "Ida of " + s.client.name
-	s.until("the desk is open", func() error { return online(http.DefaultClient, s.HTTP) })
+	s.until("the desk is open", func() error { return checkOnline(http.DefaultClient, s.HTTP) })
 	question := "How do I renew a book? " + manyScripts
 	if err := s.patron.openAs(s.t.Context(), "reference", question, map[string]string{"name": name}); err != nil {
 		s.t.Fatal(err)
@@ -217,9 +217,9 @@ func (s *shift) claim() string {
 }
 
 func (s *shift) talk() string {
-	s.says("It is due today. " + manyScripts)
+	s.patronSends("It is due today. " + manyScripts)
 	s.reads(s.chat, "It is due today. "+manyScripts)
-	s.answers("I renewed it. " + manyScripts)
+	s.staffSends("I renewed it. " + manyScripts)
 	return yes
 }
 
@@ -259,7 +259,7 @@ func (s *shift) sendFile() string {
 	}
 	s.staff.Say(s.chat, "!upload")
 	page := webAddress.FindString(s.reads(s.chat, "/upload/"))
-	if status, body := s.running.sendFile(s.t, 0, page, "", name, content); status != http.StatusOK {
+	if status, body := s.runningDemo.sendFile(s.t, 0, page, "", name, content); status != http.StatusOK {
 		s.t.Fatalf("the page of !upload: %d %s", status, body)
 	}
 	s.hasFile(s.patron, name, content)
@@ -269,7 +269,7 @@ func (s *shift) sendFile() string {
 func (s *shift) getFile() string {
 	const name, content = "card.txt", "No. 4711\n"
 	address := "/api/v1/chats/" + s.patron.chat + "/files"
-	if status, answer := s.running.sendFile(s.t, 0, s.HTTP+address, s.patron.opening["token"], name, content); status != http.StatusCreated {
+	if status, answer := s.runningDemo.sendFile(s.t, 0, s.HTTP+address, s.patron.opening["token"], name, content); status != http.StatusCreated {
 		s.t.Fatalf("the patron's file: %d %s", status, answer)
 	}
 	link := webAddress.FindString(s.reads(s.chat, "/"+name))
@@ -282,11 +282,11 @@ func (s *shift) getFile() string {
 // comeBack loses the client's connection while the patron writes, and then the client itself. The desk takes it for open all the time.
 func (s *shift) comeBack() string {
 	const before, first, second, after = "Before the cut.", "Are you there?", "Hello?", "There you are."
-	s.says(before)
+	s.patronSends(before)
 	s.reads(s.chat, before)
 	s.relay.lose()
-	s.says(first)
-	s.says(second)
+	s.patronSends(first)
+	s.patronSends(second)
 	typed := ""
 	if s.client.managed && !s.client.forgetful {
 		typed = s.typeLost()
@@ -297,9 +297,9 @@ func (s *shift) comeBack() string {
 	}
 	s.reads(s.chat, first)
 	s.reads(s.chat, second)
-	s.says(after)
+	s.patronSends(after)
 	s.reads(s.chat, after)
-	s.answers("Here I am again.")
+	s.staffSends("Here I am again.")
 	if typed != "" {
 		s.answered(typed)
 	}
@@ -337,16 +337,16 @@ func (s *shift) typeLost() string {
 	return typed
 }
 
-// says sends a line of the patron's.
-func (s *shift) says(text string) {
+// patronSends sends a message as the patron.
+func (s *shift) patronSends(text string) {
 	s.t.Helper()
 	if err := s.patron.post(s.t.Context(), text); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
-// answers sends a line to the patron, who reads it once.
-func (s *shift) answers(text string) {
+// staffSends sends a message to the patron and checks that it arrives once.
+func (s *shift) staffSends(text string) {
 	s.t.Helper()
 	s.staff.Say(s.chat, text)
 	s.answered(text)

@@ -25,7 +25,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// desk is what `refdesk demo --json` prints, by the contract of the command line.
+// desk is the documented output of `refdesk demo --json`.
 type desk struct {
 	HTTP       string     `json:"http"`
 	HTTPS      string     `json:"https"`
@@ -129,8 +129,8 @@ func binary(t testing.TB) string {
 	return bin
 }
 
-// running is a demo that the test has started.
-type running struct {
+// runningDemo is a demo that the test has started.
+type runningDemo struct {
 	desk
 	t       testing.TB
 	program string
@@ -144,15 +144,15 @@ type running struct {
 	stuck func() // if set, until calls it while a wait lasts unusually long
 }
 
-// start runs `refdesk demo` with n nodes on free ports in a new directory and waits for its line. Everything it started
-// has ended when the test does.
-func start(t testing.TB, n int, flags ...string) *running {
+// start runs `refdesk demo` with n nodes on free ports in a new directory, and waits until it is
+// ready. All its processes are stopped when the test ends.
+func start(t testing.TB, n int, flags ...string) *runningDemo {
 	t.Helper()
 	return startProgram(t, binary(t), n, flags...)
 }
 
-// startProgram does the same with another program than the one under test.
-func startProgram(t testing.TB, program string, n int, flags ...string) *running {
+// startProgram is like start but runs the given binary.
+func startProgram(t testing.TB, program string, n int, flags ...string) *runningDemo {
 	t.Helper()
 	base := testenv.Ports(t, 10*n) // each node's are ten higher than those of the one before
 	dir := filepath.Join(t.TempDir(), "desk")
@@ -160,7 +160,7 @@ func startProgram(t testing.TB, program string, n int, flags ...string) *running
 		choosePeers(t, dir, n)
 	}
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
-	r := &running{t: t, program: program, own: map[string]*exec.Cmd{}, log: &lockedFile{}}
+	r := &runningDemo{t: t, program: program, own: map[string]*exec.Cmd{}, log: &lockedFile{}}
 	r.flags = append([]string{
 		"demo", "--dir", dir, "--nodes", strconv.Itoa(n), "--http", addr(0), "--https", addr(1),
 		"--xmpp", addr(2), "--xmpps", addr(3), "--smtp", addr(4), "--json",
@@ -176,7 +176,7 @@ func startProgram(t testing.TB, program string, n int, flags ...string) *running
 }
 
 // launch starts the demo with the same flags as before.
-func (r *running) launch() {
+func (r *runningDemo) launch() {
 	r.t.Helper()
 	r.cmd = testenv.Command(r.program, r.flags...)
 	r.cmd.Stderr = r.log
@@ -209,13 +209,13 @@ func (r *running) launch() {
 	}
 }
 
-func (r *running) nodes() int {
+func (r *runningDemo) nodes() int {
 	n, _ := strconv.Atoi(r.flags[4])
 	return n
 }
 
-// stop ends the demo and every node that the test has started again, in order.
-func (r *running) stop() {
+// stop gracefully stops the demo and any nodes that the test restarted.
+func (r *runningDemo) stop() {
 	for id, cmd := range r.own {
 		_ = cmd.Process.Signal(syscall.SIGTERM)
 		_ = cmd.Wait()
@@ -235,7 +235,7 @@ func (r *running) stop() {
 }
 
 // kill ends node i with SIGKILL and waits until it is gone.
-func (r *running) kill(i int) {
+func (r *runningDemo) kill(i int) {
 	r.t.Helper()
 	n := r.Nodes[i]
 	if cmd := r.own[n.ID]; cmd != nil {
@@ -260,7 +260,7 @@ func (r *running) kill(i int) {
 }
 
 // restart starts node i again, by its own command line, and waits until it is ready.
-func (r *running) restart(i int) {
+func (r *runningDemo) restart(i int) {
 	r.t.Helper()
 	if len(r.Nodes) == 1 {
 		r.launch()
@@ -273,11 +273,11 @@ func (r *running) restart(i int) {
 		}
 		r.own[n.ID] = cmd
 	}
-	r.ready(i)
+	r.waitReady(i)
 }
 
-// ready waits until node i can commit.
-func (r *running) ready(i int) {
+// waitReady waits until node i can commit.
+func (r *runningDemo) waitReady(i int) {
 	r.t.Helper()
 	r.until("node "+r.Nodes[i].ID+" is ready", func() error {
 		ctx, cancel := context.WithTimeout(context.Background(), attempt)
@@ -299,7 +299,7 @@ func (r *running) ready(i int) {
 }
 
 // until waits until cond returns no error.
-func (r *running) until(what string, cond func() error) {
+func (r *runningDemo) until(what string, cond func() error) {
 	r.t.Helper()
 	began := time.Now()
 	err := poll(func() error {
@@ -315,7 +315,7 @@ func (r *running) until(what string, cond func() error) {
 }
 
 // logs returns the end of what the demo and its nodes wrote.
-func (r *running) logs() string {
+func (r *runningDemo) logs() string {
 	var b strings.Builder
 	b.WriteString(r.log.tail())
 	files, _ := filepath.Glob(filepath.Join(r.flags[2], "*", "*.log"))

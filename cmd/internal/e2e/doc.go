@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package e2e tests whole desks: the program as it is shipped, started by the command line that is promised, driven by a
-// real browser, real XMPP clients and patrons that speak the public API, and killed with SIGKILL in the middle.
+// Package e2e contains end-to-end tests. They run the real binary through its documented CLI, drive
+// it with browsers, XMPP clients and the public API, and kill nodes with SIGKILL.
 //
-// Tests start desks of their own and run at the same time: most of them wait for servers, browsers and clients. The everyday run
-// has two rounds of each kill test; REFDESK_PROOF=1 (`make proof`) has ten, and what takes long by its nature.
+// Each test starts its own desk, and tests run in parallel, since they mostly wait. Kill tests run
+// two rounds by default. REFDESK_PROOF=1 (`make proof`) runs ten, and enables the slow tests.
 package e2e

@@ -30,7 +30,7 @@ func TestErasedPersonIsOnNoDisk(t *testing.T) {
 	if err := ana.post(ctx, "desk@"+r.ChatDomain, "on"); err != nil {
 		t.Fatal(err)
 	}
-	r.until("the department is online", func() error { return online(http.DefaultClient, r.Nodes[0].HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 	address := "ada." + word + "@patron.test"
 	p := newPatron([]string{r.Nodes[0].HTTP}, 0)
 	err := errors.Join(
@@ -81,7 +81,7 @@ func TestErasedPersonIsOnNoDisk(t *testing.T) {
 	if code, out, errs := refdesk(t, "erase", "--list", "--dir", data(1)); code != 0 || strings.Contains(out, "waiting") || strings.Contains(out, word) {
 		t.Errorf("the list: exit %d, %s%s", code, out, errs)
 	}
-	proves(t, "--dir", data(0))
+	assertVerifies(t, "--dir", data(0))
 }
 
 // A question that was refused stands in no record, only in the log. An erasure finds it there, and takes it out.

@@ -20,8 +20,8 @@ type edit struct {
 	old, new string
 }
 
-// variants are programs that differ from the one under test in a few words, built once each: a clock that is wrong, a log
-// that is cut sooner. So what no switch of the program offers can be tested without the program having such switches.
+// variants builds and caches patched binaries, for example with a skewed clock or earlier log
+// compaction. This keeps test-only switches out of the product.
 type variants struct {
 	mu    sync.Mutex
 	built map[string]string

@@ -16,9 +16,9 @@ import (
 // moduleRoot is the path from this package to go.mod.
 const moduleRoot = "../../.."
 
-// capable skips a test if the machine lacks a capability, and names what is missing. On the gate's machine (CI=true) a capability listed in
-// .ci/capabilities must be there.
-func capable(t testing.TB, names ...string) {
+// requireCapabilities skips the test if the machine lacks a capability. With CI=true, those listed
+// in .ci/capabilities must be present.
+func requireCapabilities(t testing.TB, names ...string) {
 	t.Helper()
 	for _, name := range names {
 		testenv.Integration(t)

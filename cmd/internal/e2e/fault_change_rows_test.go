@@ -22,7 +22,7 @@ import (
 func changeFaults() []fault {
 	return []fault{
 		{
-			name: "upgrade from the first program", nodes: 3, proof: true, lacking: history, program: (*variants).first,
+			name: "upgrade from the first program", nodes: 3, proof: true, lacking: missingHistory, program: (*variants).first,
 			round: func(x *trial) { x.upgradeFromEarliest() },
 		},
 		joinFault(),
@@ -32,11 +32,11 @@ func changeFaults() []fault {
 			round: func(x *trial) {
 				for len(x.nodes) < 5 {
 					x.join(fmt.Sprintf("m%d-%d", x.n, len(x.nodes)))
-					x.traffic.more(trafficPatrons)
+					x.traffic.waitForAcks(trafficPatrons)
 				}
 				for len(x.nodes) > 3 {
 					x.leave(len(x.nodes) - 1)
-					x.traffic.more(trafficPatrons)
+					x.traffic.waitForAcks(trafficPatrons)
 				}
 			},
 		},
@@ -64,26 +64,26 @@ func (x *trial) upgrade() {
 	x.t.Helper()
 	later := x.built.raised(x.t)
 	for i, p := range x.nodes {
-		x.end(i)
+		x.shutDown(i)
 		p.program = later
-		x.again(i)
-		x.traffic.more(trafficPatrons)
+		x.ensureRunning(i)
+		x.traffic.waitForAcks(trafficPatrons)
 	}
 	if x.n > 0 {
 		return // it was refused already
 	}
 	last := len(x.nodes) - 1
 	for range 20 { // the level rises when the leader has noticed
-		x.traffic.more(trafficPatrons)
-		x.end(last)
+		x.traffic.waitForAcks(trafficPatrons)
+		x.shutDown(last)
 		x.nodes[last].program = ""
 		x.start(last)
 		if x.refused(last, []string{"start a later refdesk"}, func() { x.nodes[last].program = later }) {
 			return
 		}
-		x.end(last)
+		x.shutDown(last)
 		x.nodes[last].program = later
-		x.again(last)
+		x.ensureRunning(last)
 	}
 	x.traffic.note("an older program opens a desk whose nodes all have a later one")
 }
@@ -94,8 +94,8 @@ func (x *trial) join(id string) {
 	base := testenv.Ports(x.t, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	dir := filepath.Join(x.t.TempDir(), id)
-	token := strings.TrimSpace(x.words("token", "--dir", x.nodes[0].dir))
-	said := x.words("join", token, dir, "--id", id, "--cluster", addr(4), "--http", addr(0), "--xmpp", addr(2), "--url", "http://"+addr(0))
+	token := strings.TrimSpace(x.mustRun("token", "--dir", x.nodes[0].dir))
+	said := x.mustRun("join", token, dir, "--id", id, "--cluster", addr(4), "--http", addr(0), "--xmpp", addr(2), "--url", "http://"+addr(0))
 	file := regexp.MustCompile(`refdesk serve -c (\S+)`).FindStringSubmatch(said)
 	if file == nil {
 		x.t.Fatalf("refdesk join says %q", said)
@@ -104,16 +104,16 @@ func (x *trial) join(id string) {
 		id: id, file: file[1], dir: filepath.Join(filepath.Dir(file[1]), "data"), url: "http://" + addr(0), log: &lockedFile{},
 	})
 	x.start(len(x.nodes) - 1)
-	x.ready(len(x.nodes) - 1)
+	x.waitReady(len(x.nodes) - 1)
 	x.votes(id, true)
 }
 
-// leave takes a node out in good order and waits until it has ended.
+// leave gracefully removes a node and waits for it to exit.
 func (x *trial) leave(i int) {
 	x.t.Helper()
 	p := x.nodes[i]
-	x.words("leave", "--dir", p.dir)
-	x.gone(i)
+	x.mustRun("leave", "--dir", p.dir)
+	x.waitExit(i)
 	x.nodes = append(x.nodes[:i:i], x.nodes[i+1:]...)
 	x.votes(p.id, false)
 }
@@ -128,7 +128,7 @@ func (x *trial) votes(id string, want bool) {
 				Voter bool   `json:"voter"`
 			} `json:"nodes"`
 		}
-		if err := json.Unmarshal([]byte(x.words("status", "--json", "--dir", x.nodes[0].dir)), &s); err != nil {
+		if err := json.Unmarshal([]byte(x.mustRun("status", "--json", "--dir", x.nodes[0].dir)), &s); err != nil {
 			return err
 		}
 		votes := false
@@ -144,8 +144,8 @@ func (x *trial) votes(id string, want bool) {
 	}
 }
 
-// words runs the program and returns what it prints; it has to succeed.
-func (g *rig) words(args ...string) string {
+// mustRun runs refdesk, requires success and returns its output.
+func (g *rig) mustRun(args ...string) string {
 	g.t.Helper()
 	out, err := testenv.Command(g.program, args...).Output()
 	if err != nil {

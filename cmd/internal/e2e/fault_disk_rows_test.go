@@ -31,12 +31,12 @@ func diskFaults() []fault {
 			free := x.nodes[i].volume.fill()
 			program(x, i)
 			free()
-			x.again(i)
+			x.ensureRunning(i)
 		}}
 	}
 	// A node without room ends with a sentence that says so, or lives and doesn't lead.
 	stands := func(x *trial, i int) {
-		x.traffic.after(x.hit)
+		x.traffic.timeToAck(x.hit)
 		if err := poll(func() error {
 			if !x.alive(i) {
 				return nil
@@ -48,7 +48,7 @@ func diskFaults() []fault {
 		}); err != nil {
 			x.traffic.note(x.nodes[i].id + ": " + err.Error())
 		}
-		x.traffic.more(trafficPatrons)
+		x.traffic.waitForAcks(trafficPatrons)
 		if x.alive(i) {
 			x.remark("handed over")
 			return
@@ -61,8 +61,8 @@ func diskFaults() []fault {
 		log,
 		full("full disk, state", ".", stands),
 		full("full disk, files", "blobs", func(x *trial, i int) {
-			x.traffic.more(2 * trafficPatrons)
-			if err := x.serves(i); err != nil {
+			x.traffic.waitForAcks(2 * trafficPatrons)
+			if err := x.checkReady(i); err != nil {
 				x.traffic.note("without room for files a node stopped: " + err.Error())
 			}
 		}),
@@ -83,12 +83,12 @@ func diskFaults() []fault {
 			i := x.leader()
 			x.begin()
 			x.nodes[i].volume.freeze()
-			x.traffic.after(x.hit)
-			x.traffic.more(trafficPatrons)
+			x.traffic.timeToAck(x.hit)
+			x.traffic.waitForAcks(trafficPatrons)
 			time.Sleep(time.Until(x.hit.Add(hangsMost))) // even if nobody waits for the disk, it hangs
 			x.nodes[i].volume.thaw()
 			x.thawed(i)
-			x.again(i)
+			x.ensureRunning(i)
 		}},
 	}
 }
@@ -101,7 +101,7 @@ func (x *trial) thawed(i int) {
 		if !x.alive(i) {
 			return nil
 		}
-		return x.serves(i)
+		return x.checkReady(i)
 	}); err != nil {
 		x.traffic.note(fmt.Sprintf("%s neither ends nor serves after its disk hung: %v", x.nodes[i].id, err))
 		return
@@ -196,7 +196,7 @@ func (x *trial) refused(i int, words []string, mend func()) (refused bool) {
 			refused = true
 			return nil
 		}
-		return x.serves(i)
+		return x.checkReady(i)
 	}); err != nil {
 		x.t.Fatalf("%s neither starts nor refuses: %v", x.nodes[i].id, err)
 	}
@@ -211,7 +211,7 @@ func (x *trial) refused(i int, words []string, mend func()) (refused bool) {
 	x.remark("refused")
 	mend()
 	x.nodes[i].cmd = nil
-	x.again(i)
+	x.ensureRunning(i)
 	return true
 }
 
@@ -265,8 +265,8 @@ func (x *trial) installs() {
 		{"fsync,fdatasync", "log/wal-meta.db"},   // the log is to be cut
 	}
 	for _, s := range steps {
-		x.end(i)
-		x.traffic.more(400)
+		x.shutDown(i)
+		x.traffic.waitForAcks(400)
 		x.begin()
 		p.wrapped = []string{
 			"strace", "-f", "-qq", "-o", "/dev/null", "-P", filepath.Join(p.dir, s.file),
@@ -278,7 +278,7 @@ func (x *trial) installs() {
 			if !x.alive(i) {
 				return nil
 			}
-			return x.serves(i)
+			return x.checkReady(i)
 		}); err != nil {
 			x.t.Fatalf("%s of %s: %s neither dies nor gets ready: %v", s.calls, s.file, p.id, err)
 		}
@@ -288,7 +288,7 @@ func (x *trial) installs() {
 			reached++
 		}
 		x.kill(i)
-		x.again(i)
+		x.ensureRunning(i)
 	}
 	x.remark("killed at %d of %d steps", reached, len(steps))
 }

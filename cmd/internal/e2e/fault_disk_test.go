@@ -79,8 +79,8 @@ func (v *volume) mount() {
 	v.mounted = true
 }
 
-// again mounts the file system anew, as a machine does that starts after a power cut. No process may use it.
-func (v *volume) again() {
+// remount remounts the file system, as after a power failure. No process may be using it.
+func (v *volume) remount() {
 	v.t.Helper()
 	if err := sh("umount", v.at); err != nil {
 		v.t.Fatal(err)
@@ -180,7 +180,7 @@ func (v *volume) slow(pause time.Duration) (end func()) {
 func TestFaultyDisk(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	capable(t, "loop")
+	requireCapabilities(t, "loop")
 	dir := filepath.Join(t.TempDir(), "data")
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		t.Fatal(err)
@@ -203,7 +203,7 @@ func TestFaultyDisk(t *testing.T) {
 	write("synced", true)
 	write("not", false)
 	v.cut()
-	v.again()
+	v.remount()
 	if got, err := os.ReadFile(filepath.Join(dir, "synced")); err != nil || string(got) != "synced" {
 		t.Errorf("the synced file reads %q, %v", got, err)
 	}

@@ -31,7 +31,7 @@ func (x *trial) newcomer(id string) newcomer {
 	base := testenv.Ports(x.t, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	dir := filepath.Join(x.t.TempDir(), id)
-	token := strings.TrimSpace(x.words("token", "--dir", x.nodes[0].dir))
+	token := strings.TrimSpace(x.mustRun("token", "--dir", x.nodes[0].dir))
 	return newcomer{
 		x,
 		[]string{"join", token, dir, "--id", id, "--cluster", addr(4), "--http", addr(0), "--xmpp", addr(2), "--url", "http://" + addr(0)},
@@ -94,22 +94,22 @@ func joinFault() fault {
 				n := x.newcomer(fmt.Sprintf("j%d-%d", x.n, i))
 				x.begin()
 				n.killed(moment)
-				x.traffic.after(x.hit)
+				x.traffic.timeToAck(x.hit)
 				x.votes(n.as.id, false)
 				if rand.IntN(2) == 0 {
 					n.killed(joinMoments()[rand.IntN(len(joinMoments()))])
 				}
-				n.x.words(n.words...)
-				x.traffic.more(trafficPatrons)
+				n.x.mustRun(n.words...)
+				x.traffic.waitForAcks(trafficPatrons)
 				x.nodes = append(x.nodes, n.as)
 				last := len(x.nodes) - 1
 				x.start(last)
 				time.Sleep(time.Duration(rand.IntN(300)) * time.Millisecond) // before it votes, mostly
 				x.kill(last)
-				x.again(last)
+				x.ensureRunning(last)
 				x.votes(n.as.id, true)
 				x.leave(last)
-				x.traffic.more(trafficPatrons)
+				x.traffic.waitForAcks(trafficPatrons)
 			}
 		},
 	}

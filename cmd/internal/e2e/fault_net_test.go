@@ -214,8 +214,8 @@ func (w *network) all(r rule) {
 // heal takes all rules away.
 func (w *network) heal() { w.all(rule{}) }
 
-// within runs f on a thread in the host's namespace. Sockets and processes made by f itself belong to it.
-func (h *host) within(f func() error) error {
+// inNamespace runs f on a thread in the host's namespace. Sockets and processes made by f itself belong to it.
+func (h *host) inNamespace(f func() error) error {
 	done := make(chan error, 1)
 	go func() {
 		runtime.LockOSThread() // never unlocked: the thread ends with the goroutine, and nobody else gets it
@@ -230,7 +230,7 @@ func (h *host) within(f func() error) error {
 
 // dial connects from within the host's namespace.
 func (h *host) dial(ctx context.Context, addr string) (conn net.Conn, err error) {
-	err = h.within(func() (err error) {
+	err = h.inNamespace(func() (err error) {
 		conn, err = (&net.Dialer{}).DialContext(ctx, "tcp4", addr)
 		return err
 	})
@@ -241,10 +241,10 @@ func (h *host) dial(ctx context.Context, addr string) (conn net.Conn, err error)
 func TestFaultyNetwork(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	capable(t, "netns")
+	requireCapabilities(t, "netns")
 	w := newNetwork(t, 2)
 	var l net.Listener
-	err := w.hosts[1].within(func() (err error) {
+	err := w.hosts[1].inNamespace(func() (err error) {
 		l, err = net.Listen("tcp4", w.hosts[1].addr+":7000")
 		return err
 	})

@@ -23,7 +23,7 @@ import (
 	"refdesk/cmd/internal/ctl"
 )
 
-// rig is a desk whose nodes the test starts, stops, cuts off and kills one by one.
+// rig is a cluster whose nodes the test can start, stop, partition and kill individually.
 type rig struct {
 	desk
 	t       testing.TB
@@ -53,7 +53,7 @@ type process struct {
 // With hosts each is in a network namespace of its own. Before prepare is called nothing runs.
 func newRig(t testing.TB, n int, program string, hosts bool, prepare func(*rig), flags ...string) *rig {
 	t.Helper()
-	r := startProgram(t, program, n, append(generous(), flags...)...)
+	r := startProgram(t, program, n, append(highLimitFlags(), flags...)...)
 	r.stop()
 	g := &rig{desk: r.desk, t: t, program: program, ports: map[string]int{}}
 	for i, n := range r.Nodes {
@@ -89,7 +89,7 @@ func newRig(t testing.TB, n int, program string, hosts bool, prepare func(*rig),
 		g.start(i)
 	}
 	for i := range g.nodes {
-		g.ready(i)
+		g.waitReady(i)
 	}
 	return g
 }
@@ -144,7 +144,7 @@ func (g *rig) start(i int) {
 	cmd.Stdout, cmd.Stderr, cmd.Env = p.log, p.log, append(os.Environ(), p.env...)
 	run := cmd.Start
 	if g.net != nil {
-		run = func() error { return g.net.hosts[i].within(cmd.Start) }
+		run = func() error { return g.net.hosts[i].inNamespace(cmd.Start) }
 	}
 	if err := run(); err != nil {
 		g.t.Fatalf("start %s: %v", p.id, err)
@@ -189,11 +189,11 @@ func (g *rig) kill(i int) {
 	}
 	killChildren(p.cmd.Process.Pid)
 	_ = p.cmd.Process.Kill()
-	g.gone(i)
+	g.waitExit(i)
 }
 
-// gone waits until node i has ended.
-func (g *rig) gone(i int) {
+// waitExit waits until node i has ended.
+func (g *rig) waitExit(i int) {
 	g.t.Helper()
 	p := g.nodes[i]
 	if p.cmd == nil {
@@ -207,17 +207,17 @@ func (g *rig) gone(i int) {
 	}
 }
 
-// end stops node i as an administrator does.
-func (g *rig) end(i int) {
+// shutDown stops node i gracefully.
+func (g *rig) shutDown(i int) {
 	g.t.Helper()
 	if g.nodes[i].cmd != nil {
 		g.signal(i, syscall.SIGTERM)
-		g.gone(i)
+		g.waitExit(i)
 	}
 }
 
-// serves returns an error while node i can't commit.
-func (g *rig) serves(i int) error {
+// checkReady returns an error while node i can't commit.
+func (g *rig) checkReady(i int) error {
 	if !g.alive(i) {
 		return fmt.Errorf("%s has ended: %s", g.nodes[i].id, lastLine(g.nodes[i].log.tail()))
 	}
@@ -232,21 +232,21 @@ func (g *rig) serves(i int) error {
 	return nil
 }
 
-// ready waits until node i can commit.
-func (g *rig) ready(i int) {
+// waitReady waits until node i can commit.
+func (g *rig) waitReady(i int) {
 	g.t.Helper()
-	if err := poll(func() error { return g.serves(i) }); err != nil {
+	if err := poll(func() error { return g.checkReady(i) }); err != nil {
 		g.t.Fatalf("%s is not ready after %s: %v", g.nodes[i].id, patience, err)
 	}
 }
 
-// again starts node i if it doesn't run, and waits until it is ready.
-func (g *rig) again(i int) {
+// ensureRunning starts node i if it doesn't run, and waits until it is ready.
+func (g *rig) ensureRunning(i int) {
 	g.t.Helper()
 	if !g.alive(i) {
 		g.start(i)
 	}
-	g.ready(i)
+	g.waitReady(i)
 }
 
 func lastLine(s string) string {
@@ -291,7 +291,7 @@ func (g *rig) leader() int {
 	return found
 }
 
-// follower returns a running node that doesn't lead; n tells apart.
+// follower returns a running follower. n selects among them.
 func (g *rig) follower(n int) int {
 	leader := g.leader()
 	var others []int
@@ -332,7 +332,7 @@ func (g *rig) agree() []string {
 func (x *trial) refuses(i int) {
 	x.t.Helper()
 	if err := poll(func() error {
-		if x.serves(i) == nil {
+		if x.checkReady(i) == nil {
 			return errors.New("it says that it is ready")
 		}
 		return nil

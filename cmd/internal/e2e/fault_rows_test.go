@@ -19,20 +19,20 @@ const failoverMost = 3 * time.Second
 // faults returns the rows of the matrix, in the order in which they run.
 func faults() []fault {
 	rows := []fault{
-		{name: "kill -9 the only node", nodes: 1, round: func(x *trial) { x.kill(0); x.again(0) }},
+		{name: "kill -9 the only node", nodes: 1, round: func(x *trial) { x.kill(0); x.ensureRunning(0) }},
 		{name: "kill -9 the leader", nodes: 3, most: failoverMost, round: func(x *trial) {
 			i := x.leader()
 			x.begin()
 			x.kill(i)
-			x.traffic.after(x.hit)
-			x.again(i)
+			x.traffic.timeToAck(x.hit)
+			x.ensureRunning(i)
 		}},
 		{name: "kill -9 a follower", nodes: 3, most: failoverMost, round: func(x *trial) {
 			i := x.follower(x.n)
 			x.begin()
 			x.kill(i)
-			x.traffic.more(trafficPatrons)
-			x.again(i)
+			x.traffic.waitForAcks(trafficPatrons)
+			x.ensureRunning(i)
 		}},
 		{name: "kill -9 all nodes", nodes: 3, round: func(x *trial) {
 			for i := range x.nodes {
@@ -54,7 +54,7 @@ func (x *trial) restartAll() {
 		x.start(i)
 	}
 	for i := range x.nodes {
-		x.ready(i)
+		x.waitReady(i)
 	}
 }
 
@@ -68,7 +68,7 @@ func (x *trial) pause(d time.Duration) {
 	x.signal(i, syscall.SIGSTOP)
 	time.Sleep(d) // this is the fault
 	x.signal(i, syscall.SIGCONT)
-	x.ready(i)
+	x.waitReady(i)
 }
 
 // starve does to the nodes what an overloaded machine does, without taking the processors from anybody: each runs for a moment and
@@ -94,13 +94,13 @@ func (x *trial) starve(d time.Duration) {
 	}
 	nodes.Wait()
 	for i := range x.nodes {
-		x.ready(i)
+		x.waitReady(i)
 	}
 	after, err := x.state(x.leader())
 	if err != nil {
 		x.t.Fatal(err)
 	}
-	x.traffic.more(trafficPatrons)
+	x.traffic.waitForAcks(trafficPatrons)
 	terms := after.Term - before.Term
 	x.remark("%d terms, nothing acknowledged for %s at most", terms, x.traffic.standstill(x.hit).Round(100*time.Millisecond))
 	if terms >= 5 && !strings.Contains(after.Words, "times as long as usual") {
@@ -116,7 +116,7 @@ func networkFaults() []fault {
 			round(x)
 			x.net.heal()
 			for i := range x.nodes {
-				x.ready(i)
+				x.waitReady(i)
 			}
 		}}
 	}
@@ -188,27 +188,27 @@ func timeFaults() []fault {
 		rows = append(rows, fault{name: name, nodes: 3, program: (*variants).shifted, round: func(x *trial) {
 			const wrong = 0
 			if x.n == 0 {
-				x.end(wrong)
+				x.shutDown(wrong)
 				x.nodes[wrong].env = []string{testenv.ClockEnv + "=" + shift}
-				x.again(wrong)
+				x.ensureRunning(wrong)
 			}
 			for range 20 { // until the lot falls on it
 				i := x.leader()
 				if i == wrong {
 					break
 				}
-				x.end(i)
-				x.traffic.after(time.Now())
-				x.again(i)
+				x.shutDown(i)
+				x.traffic.timeToAck(time.Now())
+				x.ensureRunning(i)
 			}
-			x.traffic.more(2 * trafficPatrons)
+			x.traffic.waitForAcks(2 * trafficPatrons)
 			if x.leader() != wrong {
 				x.remark("the node with the wrong clock never led")
 			}
 			x.begin()
 			x.kill(wrong)
-			x.traffic.after(x.hit)
-			x.again(wrong)
+			x.traffic.timeToAck(x.hit)
+			x.ensureRunning(wrong)
 		}})
 	}
 	slices.SortFunc(rows, func(a, b fault) int { return len(a.name) - len(b.name) })
@@ -229,14 +229,14 @@ func powerFaults() []fault {
 			x.kill(i)
 		}
 		if len(nodes) < len(x.nodes) {
-			x.traffic.after(x.hit)
+			x.traffic.timeToAck(x.hit)
 		}
 		for _, i := range nodes {
-			x.nodes[i].volume.again()
+			x.nodes[i].volume.remount()
 			x.start(i)
 		}
 		for _, i := range nodes {
-			x.ready(i)
+			x.waitReady(i)
 		}
 	}
 	return []fault{
@@ -251,13 +251,13 @@ func powerFaults() []fault {
 				if rand.IntN(2) == 0 {
 					x.kill(i)
 				} else {
-					x.end(i)
+					x.shutDown(i)
 				}
 				x.start(i)
 				time.Sleep(time.Duration(rand.IntN(700)) * time.Millisecond) // a storm has no rhythm
 			}
 			for i := range x.nodes {
-				x.again(i)
+				x.ensureRunning(i)
 			}
 		}},
 	}

@@ -18,7 +18,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// fault is one row of the matrix: what happens to a desk in each round, while patrons and staff write.
+// fault is one row of the fault matrix: a failure injected in each round while patrons and staff
+// send messages.
 type fault struct {
 	name     string
 	nodes    int
@@ -36,7 +37,7 @@ type fault struct {
 	round    func(x *trial)
 }
 
-// trial is a row that is running.
+// trial is a running fault scenario.
 type trial struct {
 	*rig
 	traffic *traffic
@@ -114,7 +115,7 @@ func TestFaults(t *testing.T) {
 					t.Skip("not yet there: " + what)
 				}
 			}
-			capable(t, f.needs...)
+			requireCapabilities(t, f.needs...)
 			if err := table.add(f.run(t, &built, s)); err != nil {
 				t.Error(err)
 			}
@@ -164,13 +165,13 @@ func (f fault) run(t *testing.T, built *variants, s selection) result {
 		patient = cmp.Or(f.patient, 30*time.Second)
 	}
 	x := &trial{rig: g, built: built, traffic: startTraffic(g, patient)}
-	x.traffic.more(3 * trafficPatrons)
+	x.traffic.waitForAcks(3 * trafficPatrons)
 	r := result{name: f.name}
 	for end := time.Now().Add(s.time); x.n < s.rounds || s.rounds == 0 && (x.n == 0 || time.Now().Before(end)); x.n++ {
 		x.begin()
 		f.round(x)
-		x.traffic.after(x.hit)
-		x.traffic.more(2 * trafficPatrons)
+		x.traffic.timeToAck(x.hit)
+		x.traffic.waitForAcks(2 * trafficPatrons)
 		gap, slowest := x.traffic.gap(x.hit)
 		r.gap, r.slowest = max(r.gap, gap), max(r.slowest, slowest)
 		t.Logf("round %d: next line acknowledged after %s, slowest line %s", x.n, gap.Round(time.Millisecond), slowest.Round(time.Millisecond))

@@ -67,14 +67,14 @@ func startTraffic(g *rig, patient time.Duration) *traffic {
 	for _, w := range c.writers { // somebody is there, or the department would be closed
 		w.signIn(g.t)
 	}
-	if err := poll(func() error { return online(c.g.client, c.g.nodes[0].url) }); err != nil {
+	if err := poll(func() error { return checkOnline(c.g.client, c.g.nodes[0].url) }); err != nil {
 		g.t.Fatal(err)
 	}
 	for i := range trafficPatrons {
 		p := newPatron(urls, i)
 		p.client, p.patient = &http.Client{Transport: g.transport()}, patient
 		p.returns = i < len(urls) // so that there is somebody at every node when a fault sets in
-		if err := p.open(ctx, "reference", nth(i, 0)); err != nil {
+		if err := p.open(ctx, "reference", uniqueMessage(i, 0)); err != nil {
 			g.t.Fatal(err)
 		}
 		c.patrons = append(c.patrons, p)
@@ -111,7 +111,7 @@ func (c *traffic) note(what string) {
 	c.stuck = append(c.stuck, what)
 }
 
-// write posts line after line. A line that was begun is seen through: only then is it known whether it counts.
+// write posts messages in a loop. It always finishes the current one, so that its outcome is known.
 func (c *traffic) write(ctx context.Context, p *patron, who int) {
 	pause := time.NewTicker(lineEvery)
 	defer pause.Stop()
@@ -121,7 +121,7 @@ func (c *traffic) write(ctx context.Context, p *patron, who int) {
 			return
 		case <-pause.C:
 		}
-		if err := p.post(context.WithoutCancel(ctx), nth(who, n)); err != nil {
+		if err := p.post(context.WithoutCancel(ctx), uniqueMessage(who, n)); err != nil {
 			c.note(fmt.Sprintf("patron %d: %v", who, err))
 			return
 		}
@@ -139,8 +139,8 @@ func (c *traffic) count() int {
 	return len(c.acks)
 }
 
-// more waits until n more lines have been acknowledged.
-func (c *traffic) more(n int) {
+// waitForAcks waits until n more lines have been acknowledged.
+func (c *traffic) waitForAcks(n int) {
 	c.g.t.Helper()
 	target := c.count() + n
 	if err := poll(func() error {
@@ -153,8 +153,9 @@ func (c *traffic) more(n int) {
 	}
 }
 
-// after waits for an acknowledgement of a line that was begun after the moment, and says how long after it came.
-func (c *traffic) after(moment time.Time) time.Duration {
+// timeToAck waits until a message sent after moment is acknowledged, and returns the time since
+// moment.
+func (c *traffic) timeToAck(moment time.Time) time.Duration {
 	c.g.t.Helper()
 	var took time.Duration
 	if err := poll(func() error {
@@ -202,7 +203,7 @@ func (c *traffic) standstill(moment time.Time) (longest time.Duration) {
 	return longest
 }
 
-// page is a patron's page that follows its chat, and asks another node each time.
+// page simulates a patron's page, polling a different node each time.
 type page struct {
 	of     *patron
 	events []event
@@ -270,7 +271,7 @@ func (c *traffic) check() outcome {
 	c.wg.Wait()
 	var v outcome
 	for i := range c.g.nodes {
-		if err := poll(func() error { return c.g.serves(i) }); err != nil {
+		if err := poll(func() error { return c.g.checkReady(i) }); err != nil {
 			c.note(err.Error())
 		}
 	}
@@ -309,7 +310,7 @@ func (c *traffic) check() outcome {
 	}
 	v.wrong = append(v.wrong, c.g.agree()...)
 	for i := range c.g.nodes {
-		c.g.end(i)
+		c.g.shutDown(i)
 	}
 	for _, n := range c.g.nodes {
 		for _, objection := range c.examine(n) {

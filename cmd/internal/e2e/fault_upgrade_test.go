@@ -14,8 +14,8 @@ import (
 // earliest is the first commit from whose desks every later program has to be able to upgrade, one node after the other.
 const earliest = "a3f27af991e21d6a84608d68035990372f0d5500"
 
-// history returns what is missing to build an earlier program from the project's history, or "".
-func history(testing.TB) string {
+// missingHistory returns why earlier releases cannot be built from git history, or "" if they can.
+func missingHistory(testing.TB) string {
 	if !compat.HasCommit(moduleRoot, earliest) {
 		return "the project's history in git, with " + earliest[:7]
 	}
@@ -46,10 +46,10 @@ func (x *trial) upgradeFromEarliest() {
 	x.t.Helper()
 	now := binary(x.t)
 	move := func(i int, to string) {
-		x.end(i)
+		x.shutDown(i)
 		x.nodes[i].program = to
-		x.again(i)
-		x.traffic.more(trafficPatrons)
+		x.ensureRunning(i)
+		x.traffic.waitForAcks(trafficPatrons)
 	}
 	if x.n > 0 { // all have it
 		return

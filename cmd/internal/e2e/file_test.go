@@ -23,7 +23,7 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// webClient is a browser without a screen, which finds all names of localhost on this machine.
+// webClient is an HTTP client that resolves *.localhost to loopback.
 type webClient struct {
 	t      testing.TB
 	client *http.Client
@@ -56,8 +56,8 @@ func newWebClientAt(t testing.TB, from string) *webClient {
 	return s
 }
 
-// at returns an address of a node under another of the desk's host names.
-func at(n node, host, path string) string {
+// nodeURL returns the URL of path on node n, under the given virtual host.
+func nodeURL(n node, host, path string) string {
 	u, err := url.Parse(n.HTTP)
 	if err != nil {
 		return err.Error()
@@ -95,7 +95,7 @@ func (s *webClient) get(url string) []byte {
 func (s *webClient) signIn(n node, who operator) {
 	s.t.Helper()
 	account, _, _ := strings.Cut(who.JID, "@")
-	res, err := s.client.PostForm(at(n, "staff.localhost", "/sign-in"), url.Values{"username": {account}, "password": {who.WebPassword}})
+	res, err := s.client.PostForm(nodeURL(n, "staff.localhost", "/sign-in"), url.Values{"username": {account}, "password": {who.WebPassword}})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -110,8 +110,9 @@ type sentFile struct {
 	File string `json:"file"`
 }
 
-// upload sends a file with a form, until the desk has taken it: just after its start it may not know of files yet.
-func (s *webClient) upload(r *running, address, token, id, name string, content []byte) (status int, got sentFile) {
+// upload posts a file, retrying until it is accepted. Uploads may be unavailable just after
+// startup.
+func (s *webClient) upload(r *runningDemo, address, token, id, name string, content []byte) (status int, got sentFile) {
 	s.t.Helper()
 	var body bytes.Buffer
 	m := multipart.NewWriter(&body)
@@ -156,7 +157,7 @@ func files(t *testing.T, nodes int) {
 	first, last := r.Nodes[0], r.Nodes[nodes-1]
 	phone := newWriter(t, r.desk, "ana", "1", nodes-1)
 	phone.signIn(t)
-	r.until("the department is online", func() error { return online(http.DefaultClient, first.HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, first.HTTP) })
 	p := newPatron([]string{first.HTTP}, 0)
 	if err := p.open(t.Context(), "reference", "What is this mountain?"); err != nil {
 		t.Fatal(err)
@@ -175,7 +176,7 @@ func files(t *testing.T, nodes int) {
 
 	// Staff read them on another node, and send one back there.
 	s.signIn(last, r.operator(t, "ana"))
-	chat := at(last, "staff.localhost", "/chats/"+p.chat)
+	chat := nodeURL(last, "staff.localhost", "/chats/"+p.chat)
 	var links [][][]byte
 	r.until("staff see two files", func() error {
 		// A node that follows may learn a moment later who has signed in.

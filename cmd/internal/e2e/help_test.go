@@ -19,11 +19,11 @@ func TestCallForHelpOutlivesTheLeader(t *testing.T) {
 	t.Parallel()
 	r := start(t, 3)
 	for i := range r.Nodes {
-		r.ready(i)
+		r.waitReady(i)
 	}
 	leader := r.leader()
 	ana, ben := xmpptest.StartSlixmpp(t, r.login("ana", leader+1)), xmpptest.StartSlixmpp(t, r.login("ben", leader+2))
-	r.until("the department is online", func() error { return online(http.DefaultClient, r.Nodes[(leader+1)%3].HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[(leader+1)%3].HTTP) })
 	p := newPatron([]string{r.Nodes[(leader+1)%3].HTTP}, 0)
 	if err := p.open(t.Context(), "reference", "I can't go on."); err != nil {
 		t.Fatal(err)

@@ -10,8 +10,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// checkHistory compares what a patron was told with what a node has of his chat: each acknowledged line exactly once
-// with its text and its seq, nothing twice, seq strictly rising. It returns every objection.
+// checkHistory compares a patron's acknowledgements with a node's events and returns all
+// violations. Each acknowledged message must appear exactly once with its text and seq, and seq
+// must strictly increase.
 func checkHistory(acked []ack, events []event) []string {
 	var wrong []string
 	byID := map[string][]event{}

@@ -45,7 +45,7 @@ func TestImage(t *testing.T) {
 			testenv.Missing(t, "there is no "+program)
 		}
 	}
-	capable(t, "netns")
+	requireCapabilities(t, "netns")
 	manual, err := os.ReadFile(filepath.Join(moduleRoot, "docs/packages.md"))
 	if err != nil {
 		t.Fatal(err)
@@ -62,11 +62,11 @@ func TestImage(t *testing.T) {
 
 func (im builtImage) oneNode(t *testing.T) {
 	m := im.machine(t, newNetwork(t, 1).hosts[0], "")
-	m.types("The desk is made", "docker compose run --rm init")
-	m.types("", "docker compose up -d")
+	m.runLine("The desk is made", "docker compose run --rm init")
+	m.runLine("", "docker compose up -d")
 	m.waitsFor("The last backup is from") // a night that was missed is made up for
-	m.answers()
-	m.types("the same as before", "docker compose exec desk refdesk reload")
+	m.assertChatWorks()
+	m.runLine("the same as before", "docker compose exec desk refdesk reload")
 
 	key, err := os.ReadFile(m.volume("data", "data/desk.key"))
 	backups, _ := filepath.Glob(m.volume("backups", "nightly-*"))
@@ -74,14 +74,14 @@ func (im builtImage) oneNode(t *testing.T) {
 		t.Fatalf("the volumes have the backups %q, and for the key: %v", backups, err)
 	}
 	m.input, m.words = key, []string{"nightly-2026-11-25-023000", filepath.Base(backups[0])}
-	m.types("no objections", "docker compose run --rm -T desk verify /var/backups/refdesk/nightly-2026-11-25-023000 --key -")
-	m.types("", "docker compose down")
-	m.types("no desk is running", "docker compose run --rm desk status")
-	m.types("", "docker volume rm refdesk_data")
-	m.types("holds a new desk", "docker compose run --rm -T desk restore /var/backups/refdesk/nightly-2026-11-25-023000 /var/lib/refdesk/data --key -")
-	m.types("", "docker compose up -d")
+	m.runLine("no objections", "docker compose run --rm -T desk verify /var/backups/refdesk/nightly-2026-11-25-023000 --key -")
+	m.runLine("", "docker compose down")
+	m.runLine("no desk is running", "docker compose run --rm desk status")
+	m.runLine("", "docker volume rm refdesk_data")
+	m.runLine("holds a new desk", "docker compose run --rm -T desk restore /var/backups/refdesk/nightly-2026-11-25-023000 /var/lib/refdesk/data --key -")
+	m.runLine("", "docker compose up -d")
 	m.waitsFor("of epoch 2")
-	m.desk().says("Rosa Quinn", "refdesk", "staff", "list")
+	m.desk().assertOutput("Rosa Quinn", "refdesk", "staff", "list")
 }
 
 func (im builtImage) threeNodes(t *testing.T) {
@@ -89,19 +89,19 @@ func (im builtImage) threeNodes(t *testing.T) {
 	for i, h := range newNetwork(t, 3).hosts {
 		m := im.machine(t, h, fmt.Sprint("n", i))
 		if all = append(all, m); i == 0 {
-			m.types("The desk is made", "docker compose run --rm init")
+			m.runLine("The desk is made", "docker compose run --rm init")
 		} else {
-			said := all[0].types("refdesk join", "docker compose exec desk refdesk token")
+			said := all[0].runLine("refdesk join", "docker compose exec desk refdesk token")
 			m.words = []string{"TOKEN", regexp.MustCompile(`refdesk-join-\S+`).FindString(said)}
-			m.types("has caught up", "docker compose run --rm --service-ports join TOKEN /var/lib/refdesk")
+			m.runLine("has caught up", "docker compose run --rm --service-ports join TOKEN /var/lib/refdesk")
 		}
-		m.types("", "docker compose up -d")
+		m.runLine("", "docker compose up -d")
 		m.waitsFor("Asked: ")
 	}
 	all[1].waitsFor("one more may fail")
-	all[0].types("", "docker compose down")
+	all[0].runLine("", "docker compose down")
 	all[1].waitsFor("Leader: n[12]")
-	all[1].answers()
+	all[1].assertChatWorks()
 }
 
 // builtImage is the image that the test has built, with the files that belong to it.
@@ -225,8 +225,9 @@ func (m *composeMachine) run(name string, args []string) *exec.Cmd {
 	return m.in(name).command(slices.Concat(s.Entrypoint, s.Command)...)
 }
 
-// types does what a command of the manual does; want is a part of what it prints. Only status may fail.
-func (m *composeMachine) types(want, line string) string {
+// runLine runs a command from the manual and checks that its output contains want. Only status may
+// fail.
+func (m *composeMachine) runLine(want, line string) string {
 	m.t.Helper()
 	if !strings.Contains(strings.Join(strings.Fields(strings.ReplaceAll(m.manual, "\\\n", " ")), " "), line) {
 		m.t.Fatalf("docs/packages.md doesn't have %q", line)
@@ -261,7 +262,7 @@ func (m *composeMachine) types(want, line string) string {
 // up starts the desk. It has to end well at SIGTERM.
 func (m *composeMachine) up() {
 	for key, value := range m.services["desk"].Sysctls {
-		m.check(m.host.within(func() error { return os.WriteFile("/proc/sys/"+strings.ReplaceAll(key, ".", "/"), []byte(value), 0) }))
+		m.check(m.host.inNamespace(func() error { return os.WriteFile("/proc/sys/"+strings.ReplaceAll(key, ".", "/"), []byte(value), 0) }))
 	}
 	node := m.run("desk", nil)
 	node.Stdout, node.Stderr = &m.log, &m.log
@@ -300,8 +301,8 @@ func (m *composeMachine) waitsFor(pattern string) {
 	m.t.Logf("$ refdesk status\n%s", out)
 }
 
-// answers has a chat through the ports that Compose publishes.
-func (m *composeMachine) answers() {
+// assertChatWorks conducts a chat through the ports that Compose publishes.
+func (m *composeMachine) assertChatWorks() {
 	m.t.Helper()
 	ca := m.volume("data", "ca.pem")
 	pem, err := os.ReadFile(ca)

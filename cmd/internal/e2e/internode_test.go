@@ -22,7 +22,7 @@ import (
 
 // Clients of the staff ask each other, each on its own node: whether they are there, what they are, for a card. When the
 // other node hangs or dies, whoever asks is told.
-func TestClientsOnDifferentNodesAskEachOther(t *testing.T) {
+func TestIQAcrossNodes(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	r := start(t, 3, "--staff", "1")
@@ -113,7 +113,7 @@ func TestTypingPassesBetweenNodes(t *testing.T) {
 	r := start(t, 3)
 	ana := newWriter(t, r.desk, "ana", "", 2)
 	ana.signIn(t)
-	r.until("somebody answers", func() error { return online(http.DefaultClient, r.Nodes[1].HTTP) })
+	r.until("somebody answers", func() error { return checkOnline(http.DefaultClient, r.Nodes[1].HTTP) })
 	p := newPatron([]string{r.Nodes[1].HTTP}, 0)
 	if err := p.open(t.Context(), "reference", "Is anybody there?"); err != nil {
 		t.Fatal(err)

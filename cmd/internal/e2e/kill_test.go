@@ -19,7 +19,7 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-// proof reports whether the long versions run, as `make proof` asks.
+// proof reports whether to run the long tests (`make proof`).
 func proof() bool { return os.Getenv("REFDESK_PROOF") != "" }
 
 // rounds of kill -9: two every day, ten for a proof.
@@ -50,12 +50,12 @@ type load struct {
 	errs    []error
 }
 
-// startLoad opens the chats, spread over the nodes, and lets their patrons write until stop. Somebody of the staff is there
-// at the beginning, or the department would be closed.
-func startLoad(t *testing.T, r *running) *load {
+// startLoad opens chats across all nodes and sends messages until the load is stopped. An operator
+// is online at first, or the department would be closed.
+func startLoad(t *testing.T, r *runningDemo) *load {
 	t.Helper()
 	ben := xmpptest.StartSlixmpp(t, r.login("ben", 0))
-	r.until("the department is online", func() error { return online(http.DefaultClient, r.Nodes[0].HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 	defer ben.WaitMessage("desk@"+r.ChatDomain, "Reference")
 	ctx, cancel := context.WithCancel(context.Background())
 	l := &load{t: t, stop: cancel}
@@ -72,8 +72,8 @@ func startLoad(t *testing.T, r *running) *load {
 	return l
 }
 
-// online returns an error while the department reference is not online.
-func online(client *http.Client, url string) error {
+// checkOnline returns an error while the department reference is not online.
+func checkOnline(client *http.Client, url string) error {
 	res, err := client.Get(url + "/api/v1/departments")
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func online(client *http.Client, url string) error {
 }
 
 func (l *load) write(ctx context.Context, p *patron, who int) {
-	err := p.open(ctx, "reference", nth(who, 0))
+	err := p.open(ctx, "reference", uniqueMessage(who, 0))
 	pause := time.NewTicker(lineEvery)
 	defer pause.Stop()
 	for n := 1; err == nil; n++ {
@@ -103,7 +103,7 @@ func (l *load) write(ctx context.Context, p *patron, who int) {
 		case <-pause.C:
 		}
 		// A line that was begun is seen through: only then is it known whether it counts.
-		err = p.post(context.WithoutCancel(ctx), nth(who, n))
+		err = p.post(context.WithoutCancel(ctx), uniqueMessage(who, n))
 	}
 	if ctx.Err() == nil || !errors.Is(err, context.Canceled) {
 		l.mu.Lock()
@@ -130,7 +130,7 @@ func (l *load) end() {
 }
 
 // answer has two members of staff answer the first two chats.
-func (l *load) answer(r *running) {
+func (l *load) answer(r *runningDemo) {
 	l.t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	stop := l.stop
@@ -148,8 +148,8 @@ func (l *load) answer(r *running) {
 	}
 }
 
-// more waits until n more lines have been acknowledged.
-func (l *load) more(r *running, n int) {
+// waitForAcks waits until n more lines have been acknowledged.
+func (l *load) waitForAcks(r *runningDemo, n int) {
 	l.t.Helper()
 	target := l.count.Load() + int64(n)
 	r.until(fmt.Sprintf("%d more lines are acknowledged", n), func() error {
@@ -161,7 +161,7 @@ func (l *load) more(r *running, n int) {
 }
 
 // firstAfter waits for an acknowledgement that came after the moment, of a line begun after it, and says how long it took.
-func (l *load) firstAfter(r *running, moment time.Time) time.Duration {
+func (l *load) firstAfter(r *runningDemo, moment time.Time) time.Duration {
 	l.t.Helper()
 	var took time.Duration
 	r.until("a line is acknowledged after the kill", func() error {
@@ -179,8 +179,8 @@ func (l *load) firstAfter(r *running, moment time.Time) time.Duration {
 	return took
 }
 
-// verify compares every patron's acknowledgements with what every node has of his chat.
-func (l *load) verify(r *running) {
+// verify checks every patron's acknowledgements against every node's history.
+func (l *load) verify(r *runningDemo) {
 	l.t.Helper()
 	l.end()
 	wrong := 0
@@ -222,8 +222,8 @@ func (l *load) verify(r *running) {
 		l.count.Load()+int64(answers), len(l.patrons), answers, wrong)
 }
 
-// generous returns flags that lift the limits on patrons, which the load would otherwise hit.
-func generous() []string {
+// highLimitFlags returns flags that lift the limits on patrons, which the load would otherwise hit.
+func highLimitFlags() []string {
 	return []string{
 		"--set", "limits.lines_burst=100000", "--set", "limits.lines_per_second=1000", "--set", "limits.chats_per_minute=100000",
 	}
@@ -232,17 +232,17 @@ func generous() []string {
 func TestKillOneNode(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	r := start(t, 1, generous()...)
+	r := start(t, 1, highLimitFlags()...)
 	l := startLoad(t, r)
-	l.more(r, chats*underLoad/2)
+	l.waitForAcks(r, chats*underLoad/2)
 	l.answer(r)
-	l.more(r, chats*underLoad/2)
+	l.waitForAcks(r, chats*underLoad/2)
 	for round := range rounds() {
 		killed := time.Now()
 		r.kill(0)
 		r.restart(0)
 		t.Logf("round %d: next line acknowledged %s after the kill, the start of the program included", round, l.firstAfter(r, killed))
-		l.more(r, chats*afterwards/2)
+		l.waitForAcks(r, chats*afterwards/2)
 	}
 	l.verify(r)
 }
@@ -250,19 +250,19 @@ func TestKillOneNode(t *testing.T) {
 func TestKillEachOfThreeNodes(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	r := start(t, 3, generous()...)
+	r := start(t, 3, highLimitFlags()...)
 	l := startLoad(t, r)
-	l.more(r, chats*underLoad/2)
+	l.waitForAcks(r, chats*underLoad/2)
 	l.answer(r)
-	l.more(r, chats*underLoad/2)
+	l.waitForAcks(r, chats*underLoad/2)
 	for round := range max(rounds(), 3) {
 		i := round % 3
 		killed := time.Now()
 		r.kill(i)
 		t.Logf("round %d: %s killed, next line acknowledged after %s", round, r.Nodes[i].ID, l.firstAfter(r, killed))
-		l.more(r, chats*afterwards/2)
+		l.waitForAcks(r, chats*afterwards/2)
 		r.restart(i)
-		l.more(r, chats*afterwards/2)
+		l.waitForAcks(r, chats*afterwards/2)
 	}
 	l.verify(r)
 }

@@ -25,7 +25,7 @@ func TestLineLostWithTheLeader(t *testing.T) {
 					s.ana.Ask(xmpptest.LibraryDomain, ping) // so the server has passed the line on
 					s.kill(s.leader)
 				})
-				s.answers("As I said, it is due on Friday.")
+				s.staffSends("As I said, it is due on Friday.")
 				if n := len(s.received(s.chat, "«Which book?»")); n != 1 {
 					s.requireSameTerm()
 					s.t.Errorf("it was told %d times", n)
@@ -39,7 +39,7 @@ func TestLineLostWithTheLeader(t *testing.T) {
 func TestLineLateWithAPausedLeader(t *testing.T) {
 	onLibraryServer(t, prosody, func(s *linkedChat) {
 		s.writeToStoppedLeader("It is due on Friday.", func() {})
-		s.answers("It is due on Friday.")
+		s.staffSends("It is due on Friday.")
 		paused := s.Nodes[s.leader]
 		if err := syscall.Kill(paused.PID, syscall.SIGCONT); err != nil {
 			s.t.Fatal(err)
@@ -50,7 +50,7 @@ func TestLineLateWithAPausedLeader(t *testing.T) {
 			}
 			return nil
 		})
-		s.answers("Shall I renew it?")
+		s.staffSends("Shall I renew it?")
 		s.answered("It is due on Friday.")
 	})
 }
@@ -88,10 +88,10 @@ func (s *linkedChat) begin(t *testing.T, lib *xmpptest.Library) {
 	r := start(t, 3, "--set", "xmpp.component.server="+lib.Component, "--set", "xmpp.component.domain="+xmpptest.ComponentDomain,
 		"--set", "xmpp.component.secret="+xmpptest.ComponentSecret, "--set", "xmpp.component.staff_domain="+xmpptest.LibraryDomain)
 	for i := range r.Nodes {
-		r.ready(i)
+		r.waitReady(i)
 	}
-	r.words("staff", "address", "--everybody", "--dir", r.data(0))
-	s.shift = &shift{running: r, bot: "desk@" + xmpptest.ComponentDomain, chat: "line1@" + xmpptest.ComponentDomain}
+	r.mustRun("staff", "address", "--everybody", "--dir", r.data(0))
+	s.shift = &shift{runningDemo: r, bot: "desk@" + xmpptest.ComponentDomain, chat: "line1@" + xmpptest.ComponentDomain}
 	s.leader = s.awaitLeader(-1)
 	s.other = (s.leader + 1) % len(r.Nodes)
 	r.HTTP, r.stuck = r.Nodes[s.other].HTTP, s.requireSameTerm
@@ -103,7 +103,7 @@ func (s *linkedChat) begin(t *testing.T, lib *xmpptest.Library) {
 	s.reads(s.bot, "How do I renew?")
 	s.ana.Say(s.bot, s.patron.chat)
 	s.reads(s.chat, "How do I renew?")
-	s.answers("Which book?")
+	s.staffSends("Which book?")
 }
 
 // awaitLeader waits until a node other than old leads, and expects the desk to stay in that term.

@@ -35,7 +35,7 @@ func TestMailUnderKills(t *testing.T) {
 	if !proof() {
 		t.Skip("fifty kills take minutes: make proof")
 	}
-	m := startMailedOn(t, 3, generous()...)
+	m := startMailedOn(t, 3, highLimitFlags()...)
 	m.until("the mailbox is read", func() error { // what comes before that is not the desk's
 		m.box.Drop("desk", question("probe"+strconv.Itoa(rand.Int())))
 		if len(m.box.Mails("desk", "Refdesk/Done")) == 0 {
@@ -70,7 +70,7 @@ func question(id string) string {
 }
 
 // leader returns the number of the node that leads.
-func (r *running) leader() int {
+func (r *runningDemo) leader() int {
 	r.t.Helper()
 	at := -1
 	r.until("a node leads", func() error {
@@ -93,7 +93,7 @@ func (r *running) leader() int {
 // its key; what was refused gets another.
 func (m *mailed) answerAll(ctx context.Context, client *http.Client) {
 	for n, refused, on := 1, 0, 0; ctx.Err() == nil; {
-		address := at(m.Nodes[on%len(m.Nodes)], "staff.localhost", fmt.Sprintf("/tickets/%d/reply", n))
+		address := nodeURL(m.Nodes[on%len(m.Nodes)], "staff.localhost", fmt.Sprintf("/tickets/%d/reply", n))
 		switch post(ctx, client, address, url.Values{"key": {fmt.Sprintf("answer-%d-%d", n, refused)}, "text": {fmt.Sprintf("Answer %d.", n)}, "sure": {"1"}}) {
 		case http.StatusSeeOther:
 			n, refused = n+1, 0
@@ -110,7 +110,7 @@ func (m *mailed) answerAll(ctx context.Context, client *http.Client) {
 	}
 }
 
-// post sends a form and returns the answer's status; 0 = none came.
+// post submits a form and returns the response status, or 0 if there was no response.
 func post(ctx context.Context, client *http.Client, address string, form url.Values) int {
 	ctx, cancel := context.WithTimeout(ctx, attempt)
 	defer cancel()
@@ -180,7 +180,7 @@ func (m *mailed) settled(questions int) {
 				continue
 			}
 			twice++
-			if page := staff.get(at(m.Nodes[0], "staff.localhost", "/tickets/"+ticket[id])); !strings.Contains(string(page), "An e-mail was sent again") {
+			if page := staff.get(nodeURL(m.Nodes[0], "staff.localhost", "/tickets/"+ticket[id])); !strings.Contains(string(page), "An e-mail was sent again") {
 				m.t.Errorf("%s got an answer %d times, and its ticket doesn't say so", to, n)
 			}
 		}

@@ -39,7 +39,7 @@ const backupPage, signInPage = "docs/backup.md", "docs/sign-in.md"
 // manualCommand is a command of the documentation.
 type manualCommand struct{ page, line string }
 
-// manual contains the commands of the documentation, in their order. A test takes one after the other and runs it as it is written.
+// manual holds the commands from the documentation, which a test runs verbatim and in order.
 type manual struct {
 	t                 *testing.T
 	left              []manualCommand
@@ -176,8 +176,8 @@ func (x *machine) shell(command string, words ...string) *exec.Cmd {
 	return cmd
 }
 
-// says runs a command, which has to succeed, and returns what it prints; want is a part of that.
-func (x *machine) says(want, command string, words ...string) string {
+// assertOutput runs a command, requires success and output containing want, and returns the output.
+func (x *machine) assertOutput(want, command string, words ...string) string {
 	x.m.t.Helper()
 	return x.ends(0, want, command, words...)
 }
@@ -228,7 +228,7 @@ func (x *machine) systemctl(command string) {
 	case "stop":
 		x.stop()
 	case "reload":
-		x.says("", x.m.reload, "$MAINPID", strconv.Itoa(x.service.Process.Pid))
+		x.assertOutput("", x.m.reload, "$MAINPID", strconv.Itoa(x.service.Process.Pid))
 		if err := poll(func() error {
 			if !strings.Contains(x.log.tail(), "the configuration was read again") {
 				return errors.New("the log doesn't say so")
@@ -247,16 +247,16 @@ func (x *machine) stop() {
 		return
 	}
 	_ = x.service.Process.Signal(syscall.SIGTERM)
-	x.gone()
+	x.waitExit()
 }
 
 // die ends a machine without warning.
 func (x *machine) die() {
 	_ = x.service.Process.Kill()
-	x.gone()
+	x.waitExit()
 }
 
-func (x *machine) gone() {
+func (x *machine) waitExit() {
 	x.m.t.Helper()
 	select {
 	case <-x.ended:
@@ -270,8 +270,8 @@ func (x *machine) gone() {
 // grow has a machine join the desk that another one serves, by the three documented commands, and waits for its vote.
 func (x *machine) grow(by *machine, commands [3]string) {
 	x.m.t.Helper()
-	token := strings.TrimSpace(by.says("refdesk-join-", commands[0]))
-	x.says("has caught up", commands[1], "TOKEN", token)
+	token := strings.TrimSpace(by.assertOutput("refdesk-join-", commands[0]))
+	x.assertOutput("has caught up", commands[1], "TOKEN", token)
 	x.systemctl(commands[2])
 	by.until(regexp.MustCompile(x.id + ` +votes +up`))
 }
@@ -308,24 +308,24 @@ func TestOperationsManual(t *testing.T) {
 	join := [3]string{m.next("refdesk token"), m.next("refdesk join"), m.next("systemctl enable")}
 	n1, n2 := m.machine("n1"), m.machine("n2")
 	n1.grow(n0, join)
-	n1.says("2 of 2 voters are up", m.next(statusCommand))
+	n1.assertOutput("2 of 2 voters are up", m.next(statusCommand))
 	n2.grow(n0, join)
-	n0.says("3 of 3 voters are up", statusCommand)
-	n0.says("desk.url is http://localhost", m.next("refdesk settings desk.url"))
-	n1.says("leaves the desk", m.next("refdesk leave"))
-	n1.gone()
+	n0.assertOutput("3 of 3 voters are up", statusCommand)
+	n0.assertOutput("desk.url is http://localhost", m.next("refdesk settings desk.url"))
+	n1.assertOutput("leaves the desk", m.next("refdesk leave"))
+	n1.waitExit()
 	n3, n4 := m.machine("n3"), m.machine("n4")
 	n3.grow(n0, join)
 	n2.die()
-	n0.says("n2 is removed for good", m.next("refdesk leave --node n2"))
+	n0.assertOutput("n2 is removed for good", m.next("refdesk leave --node n2"))
 	n4.grow(n0, join)
 
 	m.upgrade(n3, n4, n0)
-	n0.says("3 of 3 voters are up", m.next(statusCommand))
+	n0.assertOutput("3 of 3 voters are up", m.next(statusCommand))
 	m.skip("journalctl", "no service manager keeps the logs here")
-	n3.says(`"quorum":true`, m.next("refdesk status --json"))
-	n3.says("is sound", m.next("refdesk check"))
-	n3.says("http://", m.nextOn(signInPage, "refdesk staff invite admin"))
+	n3.assertOutput(`"quorum":true`, m.next("refdesk status --json"))
+	n3.assertOutput("is sound", m.next("refdesk check"))
+	n3.assertOutput("http://", m.nextOn(signInPage, "refdesk staff invite admin"))
 	restored := m.restore(n0, join, func() {
 		n3.die()
 		n4.die()
@@ -334,8 +334,8 @@ func TestOperationsManual(t *testing.T) {
 	m.movingIn(restored)
 	m.people(restored)
 	restored.asked("ada@example.org")
-	restored.says("Erased: 1 ticket", "echo yes | "+m.next("refdesk erase"))
-	restored.says("appears nowhere", m.next("refdesk verify --erased"), "WORD", "neverwritten")
+	restored.assertOutput("Erased: 1 ticket", "echo yes | "+m.next("refdesk erase"))
+	restored.assertOutput("appears nowhere", m.next("refdesk verify --erased"), "WORD", "neverwritten")
 	for _, more := range m.left {
 		t.Errorf("%s has more: %q; run it here, or say why not", more.page, more.line)
 	}
@@ -346,15 +346,15 @@ func (m *manual) firstDay(n0 *machine) {
 	m.t.Helper()
 	m.skip("make package", "TestPackage installs it, on a Debian of its own")
 	m.skip("scp", "the same")
-	n0.says("leads on to a list of", m.next("refdesk init")+" /var/lib/refdesk") // without a terminal it asks nothing
+	n0.assertOutput("leads on to a list of", m.next("refdesk init")+" /var/lib/refdesk") // without a terminal it asks nothing
 	n0.systemctl(m.next("systemctl enable"))
-	n0.says("One node is the whole desk", m.next(statusCommand))
-	n0.says("(reference) is open: mon-sun", m.next("refdesk dept add reference"))
-	n0.says("(admin, admin) is in", m.next("refdesk staff set admin"))
-	n0.says("The desk has no admin", "refdesk staff set admin --role lead")
-	n0.says("", "refdesk staff set admin --role admin")
-	n0.says("bea is added", m.next("refdesk staff add bea"))
-	n0.says("http://", m.next("refdesk staff invite bea"))
+	n0.assertOutput("One node is the whole desk", m.next(statusCommand))
+	n0.assertOutput("(reference) is open: mon-sun", m.next("refdesk dept add reference"))
+	n0.assertOutput("(admin, admin) is in", m.next("refdesk staff set admin"))
+	n0.assertOutput("The desk has no admin", "refdesk staff set admin --role lead")
+	n0.assertOutput("", "refdesk staff set admin --role admin")
+	n0.assertOutput("bea is added", m.next("refdesk staff add bea"))
+	n0.assertOutput("http://", m.next("refdesk staff invite bea"))
 	n0.writes(manualFile, "", "    [backup]")
 	n0.systemctl(m.next("systemctl reload"))
 	m.next(statusCommand)
@@ -364,13 +364,13 @@ func (m *manual) firstDay(n0 *machine) {
 // settings is the part on the configuration.
 func (m *manual) settings(x *machine) {
 	m.t.Helper()
-	x.says("claim_deadline", m.next("refdesk config"))
-	x.says("is sound", m.next("refdesk check"))
+	x.assertOutput("claim_deadline", m.next("refdesk config"))
+	x.assertOutput("is sound", m.next("refdesk check"))
 	x.systemctl(m.next("systemctl reload"))
-	x.says("texts.years", m.next("refdesk settings"))
-	x.says("It takes a number from 1 to 100", m.next("refdesk settings texts.years"))
-	x.says("texts.years is 3", m.next("refdesk settings texts.years 3"))
-	x.says("It opens with the desk's key alone", m.nextOn(backupPage, "refdesk backup"))
+	x.assertOutput("texts.years", m.next("refdesk settings"))
+	x.assertOutput("It takes a number from 1 to 100", m.next("refdesk settings texts.years"))
+	x.assertOutput("texts.years is 3", m.next("refdesk settings texts.years 3"))
+	x.assertOutput("It opens with the desk's key alone", m.nextOn(backupPage, "refdesk backup"))
 	m.skip("make run", "the other tests here run the demo")
 	m.skip("make run", "the same with three nodes")
 }
@@ -405,18 +405,18 @@ func (x *machine) writes(page, below, first string) {
 func (m *manual) upgrade(machines ...*machine) {
 	m.t.Helper()
 	first := machines[0]
-	first.says("", m.next("touch"))
+	first.assertOutput("", m.next("touch"))
 	m.next("apt install")
 	restart := m.next("systemctl restart")
 	m.next(statusCommand)
 	for _, x := range machines {
-		x.says("", "install refdesk "+x.root+"/bin/refdesk") // as the package does it
+		x.assertOutput("", "install refdesk "+x.root+"/bin/refdesk") // as the package does it
 		x.systemctl(restart)
 		x.until(regexp.MustCompile(`3 of 3 voters are up`))
 	}
 	m.skip("apt install --allow-downgrades", "TestPackageTakesOver goes back")
 	m.skip("systemctl restart", "the same")
-	first.says("", m.next("rm"))
+	first.assertOutput("", m.next("rm"))
 	first.systemctl(m.next("systemctl restart"))
 	first.until(regexp.MustCompile(`3 of 3 voters are up`))
 }
@@ -424,17 +424,17 @@ func (m *manual) upgrade(machines ...*machine) {
 // people is the part on departments and people.
 func (m *manual) people(x *machine) {
 	m.t.Helper()
-	x.says("Map Room (maps)", m.next("refdesk dept add maps"))
-	x.says("Map Room (maps)", m.next("refdesk dept set maps"))
-	x.says("reference (default)", m.next("refdesk dept list"))
-	x.says("eli is added", m.next("refdesk staff add eli"))
-	x.says("", m.next("refdesk staff invite eli"))
-	x.says("Eli Marsh (eli, operator) is in", m.next("refdesk staff set eli"))
-	x.says("Eli Marsh", m.next("refdesk staff list"))
-	x.says("password ", m.next("refdesk staff device eli"))
-	x.says("", m.next("refdesk staff device eli"))
-	x.says("", m.next("refdesk staff disable eli"))
-	x.says("campus.networks is 192.0.2.0/24", m.next("refdesk settings campus.networks"))
+	x.assertOutput("Map Room (maps)", m.next("refdesk dept add maps"))
+	x.assertOutput("Map Room (maps)", m.next("refdesk dept set maps"))
+	x.assertOutput("reference (default)", m.next("refdesk dept list"))
+	x.assertOutput("eli is added", m.next("refdesk staff add eli"))
+	x.assertOutput("", m.next("refdesk staff invite eli"))
+	x.assertOutput("Eli Marsh (eli, operator) is in", m.next("refdesk staff set eli"))
+	x.assertOutput("Eli Marsh", m.next("refdesk staff list"))
+	x.assertOutput("password ", m.next("refdesk staff device eli"))
+	x.assertOutput("", m.next("refdesk staff device eli"))
+	x.assertOutput("", m.next("refdesk staff disable eli"))
+	x.assertOutput("campus.networks is 192.0.2.0/24", m.next("refdesk settings campus.networks"))
 }
 
 // movingIn is the part on what an earlier system kept.
@@ -448,23 +448,23 @@ func (m *manual) movingIn(x *machine) {
 			m.t.Fatal(err)
 		}
 	}
-	x.says("1 person new, 0 known already. Nothing was done yet. The first:\nnia: Nia Moss, nia@library.example, lead, reference", m.next("refdesk staff import"))
-	x.says("1 person new, 0 known already. Nobody was invited yet", m.next("refdesk staff import"))
-	x.says("The import of 1 person is undone.", m.next("refdesk staff undo"))
+	x.assertOutput("1 person new, 0 known already. Nothing was done yet. The first:\nnia: Nia Moss, nia@library.example, lead, reference", m.next("refdesk staff import"))
+	x.assertOutput("1 person new, 0 known already. Nobody was invited yet", m.next("refdesk staff import"))
+	x.assertOutput("The import of 1 person is undone.", m.next("refdesk staff undo"))
 	m.faqs(x)
-	x.says("opening-hours: We open at **nine**.", m.next("refdesk replies import"))
-	x.says("1 new, 0 changed, 0 as they were. To take it back", m.next("refdesk replies import"))
-	x.says("The import of 1 reply is undone.", m.next("refdesk replies undo"))
-	x.says("saved.csv: 21 replies", m.next("refdesk replies export"))
+	x.assertOutput("opening-hours: We open at **nine**.", m.next("refdesk replies import"))
+	x.assertOutput("1 new, 0 changed, 0 as they were. To take it back", m.next("refdesk replies import"))
+	x.assertOutput("The import of 1 reply is undone.", m.next("refdesk replies undo"))
+	x.assertOutput("saved.csv: 21 replies", m.next("refdesk replies export"))
 	m.rota(x)
 	m.directory(x)
 	talk := "Timestamp,Name,Answerer,Transcript\n2026-01-02 10:00,Mia,Ana,\"10:00:01 - Mia: Where is the atlas?\n10:00:09 - Ana: Upstairs.\"\n"
 	if err := os.WriteFile(filepath.Join(x.root, "home", "chats.csv"), []byte(talk), 0o600); err != nil {
 		m.t.Fatal(err)
 	}
-	x.says("1 chat from 2026-01-02 to 2026-01-02, 0 rows left out", m.next("refdesk chats import"))
-	x.says("1 is in", m.next("refdesk chats import"))
-	x.says("The import of chats.csv is undone.", m.next("refdesk chats undo"))
+	x.assertOutput("1 chat from 2026-01-02 to 2026-01-02, 0 rows left out", m.next("refdesk chats import"))
+	x.assertOutput("1 is in", m.next("refdesk chats import"))
+	x.assertOutput("The import of chats.csv is undone.", m.next("refdesk chats undo"))
 }
 
 // faqs is the part on questions and answers.
@@ -474,24 +474,24 @@ func (m *manual) faqs(x *machine) {
 	if err := os.WriteFile(table, []byte("Question,Answer\nDo you lend umbrellas?,\"Yes, ask at the desk.\"\n"), 0o600); err != nil {
 		m.t.Fatal(err)
 	}
-	x.says("Nothing was done yet", m.next("refdesk faq import"))
-	x.says("1 new", m.next("refdesk faq import"))
-	x.says("is undone", m.next("refdesk faq undo"))
-	x.says("", m.next("refdesk faq export"))
+	x.assertOutput("Nothing was done yet", m.next("refdesk faq import"))
+	x.assertOutput("1 new", m.next("refdesk faq import"))
+	x.assertOutput("is undone", m.next("refdesk faq undo"))
+	x.assertOutput("", m.next("refdesk faq export"))
 }
 
 // rota is the part on who is on when.
 func (m *manual) rota(x *machine) {
 	m.t.Helper()
-	x.says("cara is added", `refdesk staff add cara --name "Cara Holt" --departments reference`)
+	x.assertOutput("cara is added", `refdesk staff add cara --name "Cara Holt" --departments reference`)
 	event := "BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Cara Holt\nDTSTART:20260907T090000\nDTEND:20260907T130000\nRRULE:FREQ=WEEKLY\nEND:VEVENT\nEND:VCALENDAR\n"
 	if err := os.WriteFile(filepath.Join(x.root, "home", "rota.ics"), []byte(event), 0o600); err != nil {
 		m.t.Fatal(err)
 	}
-	x.says("Nothing was done yet", m.next("refdesk rota import"))
-	x.says("1 new, 0 gone", m.next("refdesk rota import"))
-	x.says("mon 9:00-13:00", m.next("refdesk rota list"))
-	x.says("has no rota any more", m.next("refdesk rota clear"))
+	x.assertOutput("Nothing was done yet", m.next("refdesk rota import"))
+	x.assertOutput("1 new, 0 gone", m.next("refdesk rota import"))
+	x.assertOutput("mon 9:00-13:00", m.next("refdesk rota list"))
+	x.assertOutput("has no rota any more", m.next("refdesk rota clear"))
 }
 
 // directory is the part on the patron directory.
@@ -500,12 +500,12 @@ func (m *manual) directory(x *machine) {
 	if err := os.WriteFile(filepath.Join(x.root, "home", "patrons.csv"), []byte("Surname,First name,E-mail\nQuill,Ada,ada@library.example\n"), 0o600); err != nil {
 		m.t.Fatal(err)
 	}
-	x.says("Nothing was done yet", m.next("refdesk patrons import"))
-	x.says("The patron directory has 1 person", m.next("refdesk patrons import"))
-	x.says("1 person, ", m.next("refdesk patrons list"))
-	x.says("Ada Quill – ada@library.example", m.next("refdesk patrons list Ada"))
-	x.says("1 person left", m.next("refdesk patrons remove"))
-	x.says("The patron directory is empty", m.next("refdesk patrons clear"))
+	x.assertOutput("Nothing was done yet", m.next("refdesk patrons import"))
+	x.assertOutput("The patron directory has 1 person", m.next("refdesk patrons import"))
+	x.assertOutput("1 person, ", m.next("refdesk patrons list"))
+	x.assertOutput("Ada Quill – ada@library.example", m.next("refdesk patrons list Ada"))
+	x.assertOutput("1 person left", m.next("refdesk patrons remove"))
+	x.assertOutput("The patron directory is empty", m.next("refdesk patrons clear"))
 }
 
 // restore is what follows the loss of the last machine: a new one takes over, and another joins it. Then the other way out is tried: it loses
@@ -516,29 +516,29 @@ func (m *manual) restore(old *machine, join [3]string, lose func()) *machine {
 	old.stop()
 	new := m.machine("n0-again")
 	new.http, new.xmpp, new.cluster = old.http, old.xmpp, old.cluster // it takes the old one's place in the network
-	safe := strings.TrimSpace(old.says("=", "base64 /var/lib/refdesk/data/desk.key"))
-	new.says("", m.nextOn(backupPage, "echo CHARACTERS"), "CHARACTERS", safe)
-	new.says("", m.nextOn(backupPage, "chmod 600"))
-	new.says("holds a new desk", m.nextOn(backupPage, "refdesk restore"))
+	safe := strings.TrimSpace(old.assertOutput("=", "base64 /var/lib/refdesk/data/desk.key"))
+	new.assertOutput("", m.nextOn(backupPage, "echo CHARACTERS"), "CHARACTERS", safe)
+	new.assertOutput("", m.nextOn(backupPage, "chmod 600"))
+	new.assertOutput("holds a new desk", m.nextOn(backupPage, "refdesk restore"))
 	new.writes("docs/nodes.md", "[cluster]", `    listen = ":7400"`) // the backup is older than the other nodes
-	new.says("is sound", m.nextOn(backupPage, "refdesk check"))
+	new.assertOutput("is sound", m.nextOn(backupPage, "refdesk check"))
 	new.systemctl(m.nextOn(backupPage, "systemctl enable"))
 	n5 := m.machine("n5")
 	n5.grow(new, join)
-	n5.says("Bea Ruiz", "refdesk staff list")
+	n5.assertOutput("Bea Ruiz", "refdesk staff list")
 
 	n5.die()
 	new.systemctl(m.next("systemctl stop"))
 	new.ends(1, "n5 would be removed for good", m.next("refdesk recover"))
-	new.says("Done.", m.next("refdesk recover"))
+	new.assertOutput("Done.", m.next("refdesk recover"))
 	new.systemctl(m.next("systemctl start"))
 	new.until(regexp.MustCompile(`One node is the whole desk`))
-	new.says("The desk has a new key", m.next("refdesk rekey"))
-	new.says("is sound", "refdesk check")
+	new.assertOutput("The desk has a new key", m.next("refdesk rekey"))
+	new.assertOutput("is sound", "refdesk check")
 
-	new.says("no objections", m.next("refdesk verify"))
-	new.says("no objections", m.nextOn(backupPage, "refdesk verify /backups"))
-	new.says("its parts are what its manifest says", m.nextOn(backupPage, "refdesk verify /backups"))
+	new.assertOutput("no objections", m.next("refdesk verify"))
+	new.assertOutput("no objections", m.nextOn(backupPage, "refdesk verify /backups"))
+	new.assertOutput("its parts are what its manifest says", m.nextOn(backupPage, "refdesk verify /backups"))
 	return new
 }
 

@@ -19,10 +19,12 @@ import (
 )
 
 // data returns the data directory of node i.
-func (r *running) data(i int) string { return filepath.Join(filepath.Dir(r.Nodes[i].Start[3]), "data") }
+func (r *runningDemo) data(i int) string {
+	return filepath.Join(filepath.Dir(r.Nodes[i].Start[3]), "data")
+}
 
-// words runs refdesk and returns what it prints; it has to succeed.
-func (r *running) words(args ...string) string {
+// mustRun runs refdesk, requires success and returns its output.
+func (r *runningDemo) mustRun(args ...string) string {
 	r.t.Helper()
 	code, out, errs := refdesk(r.t, args...)
 	if code != 0 {
@@ -53,8 +55,8 @@ type deskStatus struct {
 	} `json:"nodes"`
 }
 
-// status asks node i. The desk may have problems.
-func (r *running) status(i int) deskStatus {
+// status returns node i's status, even if it reports problems.
+func (r *runningDemo) status(i int) deskStatus {
 	r.t.Helper()
 	_, out, errs := refdesk(r.t, "status", "--json", "--dir", r.data(i))
 	var s deskStatus
@@ -65,19 +67,19 @@ func (r *running) status(i int) deskStatus {
 }
 
 // startGrowable returns a demo of one node whose port to other nodes is open.
-func startGrowable(t testing.TB) *running {
+func startGrowable(t testing.TB) *runningDemo {
 	t.Helper()
-	return start(t, 1, append(generous(), "--set", "cluster.listen="+testenv.FreeAddr(t))...)
+	return start(t, 1, append(highLimitFlags(), "--set", "cluster.listen="+testenv.FreeAddr(t))...)
 }
 
-// join makes a node of a new machine by the command line, starts it, and waits until it votes.
-func (r *running) join(id string) {
+// join adds a node with `refdesk join`, starts it and waits until it is a voter.
+func (r *runningDemo) join(id string) {
 	r.t.Helper()
 	base := testenv.Ports(r.t, 5)
 	addr := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+i)) }
 	dir := filepath.Join(r.t.TempDir(), id)
-	token := strings.TrimSpace(r.words("token", "--dir", r.data(0)))
-	said := r.words("join", token, dir, "--id", id, "--cluster", addr(4), "--http", addr(0), "--xmpp", addr(2), "--url", "http://localhost:"+strconv.Itoa(base))
+	token := strings.TrimSpace(r.mustRun("token", "--dir", r.data(0)))
+	said := r.mustRun("join", token, dir, "--id", id, "--cluster", addr(4), "--http", addr(0), "--xmpp", addr(2), "--url", "http://localhost:"+strconv.Itoa(base))
 	start := regexp.MustCompile(`refdesk (serve -c \S+)`).FindStringSubmatch(said)
 	if start == nil {
 		r.t.Fatalf("refdesk join says %q", said)
@@ -86,7 +88,7 @@ func (r *running) join(id string) {
 		ID: id, HTTP: "http://localhost:" + strconv.Itoa(base), XMPP: addr(2), Start: append([]string{binary(r.t)}, strings.Fields(start[1])...),
 	})
 	r.serve(len(r.Nodes) - 1)
-	r.ready(len(r.Nodes) - 1)
+	r.waitReady(len(r.Nodes) - 1)
 	r.until(id+" votes", func() error {
 		for _, n := range r.status(0).Nodes {
 			if n.ID == id && n.Voter {
@@ -98,7 +100,7 @@ func (r *running) join(id string) {
 }
 
 // serve starts node i, which the demo knows nothing of.
-func (r *running) serve(i int) {
+func (r *runningDemo) serve(i int) {
 	r.t.Helper()
 	n := r.Nodes[i]
 	cmd := testenv.Command(n.Start[0], n.Start[1:]...)
@@ -109,11 +111,11 @@ func (r *running) serve(i int) {
 	r.own[n.ID] = cmd
 }
 
-// leave has node i leave in good order and waits until its process has ended.
-func (r *running) leave(i int) {
+// leave gracefully removes node i and waits for it to exit.
+func (r *runningDemo) leave(i int) {
 	r.t.Helper()
 	id := r.Nodes[i].ID
-	if said := r.words("leave", "--dir", r.data(i)); !strings.Contains(said, id+" leaves the desk") {
+	if said := r.mustRun("leave", "--dir", r.data(i)); !strings.Contains(said, id+" leaves the desk") {
 		r.t.Errorf("refdesk leave says %q", said)
 	}
 	if err := r.own[id].Wait(); err != nil {
@@ -124,18 +126,18 @@ func (r *running) leave(i int) {
 }
 
 // removeDead kills node i and takes it out.
-func (r *running) removeDead(i int) {
+func (r *runningDemo) removeDead(i int) {
 	r.t.Helper()
 	id := r.Nodes[i].ID
 	r.kill(i)
-	r.words("leave", "--dir", r.data(0), "--node", id)
+	r.mustRun("leave", "--dir", r.data(0), "--node", id)
 	r.forget(i)
 }
 
-func (r *running) forget(i int) { r.Nodes = slices.Delete(slices.Clone(r.Nodes), i, i+1) }
+func (r *runningDemo) forget(i int) { r.Nodes = slices.Delete(slices.Clone(r.Nodes), i, i+1) }
 
 // voters objects as long as node i doesn't name these as the ones that vote and are up.
-func (r *running) voters(i int, want ...string) {
+func (r *runningDemo) voters(i int, want ...string) {
 	r.t.Helper()
 	r.until(fmt.Sprint("the voters are ", want), func() error {
 		s := r.status(i)
@@ -158,12 +160,12 @@ func TestMembershipOneThreeOne(t *testing.T) {
 	t.Parallel()
 	r := startGrowable(t)
 	l := startLoad(t, r)
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	r.join("n1")
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	r.join("n2")
 	r.voters(2, "n0", "n1", "n2")
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	late := newPatron([]string{r.Nodes[1].HTTP, r.Nodes[2].HTTP}, 0)
 	if err := late.open(t.Context(), "reference", "Is this one desk?"); err != nil {
 		t.Fatal(err)
@@ -187,10 +189,10 @@ func TestMembershipOneThreeOne(t *testing.T) {
 	gone := r.Nodes[1]
 	r.removeDead(1)
 	r.voters(1, "n0", "n2")
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	r.leave(1)
 	r.voters(0, "n0")
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	l.verify(r)
 	if code, _, errs := refdesk(t, gone.Start[1:]...); code != 1 || !strings.Contains(errs, "was removed from the desk") {
 		t.Errorf("a node that was removed starts again: exit %d, %s", code, errs)
@@ -209,30 +211,30 @@ func TestMembershipOneThreeFiveThree(t *testing.T) {
 	t.Parallel()
 	r := startGrowable(t)
 	l := startLoad(t, r)
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	l.answer(r)
 	for _, id := range []string{"n1", "n2", "n3", "n4"} {
 		r.join(id)
-		l.more(r, chats*underLoad/2)
+		l.waitForAcks(r, chats*underLoad/2)
 	}
 	r.voters(4, "n0", "n1", "n2", "n3", "n4")
 	for i := 1; i < 5; i++ {
 		r.kill(i)
-		l.more(r, chats*afterwards/2)
+		l.waitForAcks(r, chats*afterwards/2)
 		r.serve(i)
-		r.ready(i)
+		r.waitReady(i)
 	}
 	r.voters(0, "n0", "n1", "n2", "n3", "n4")
 	r.leave(1)
-	l.more(r, chats*afterwards/2)
+	l.waitForAcks(r, chats*afterwards/2)
 	r.removeDead(1) // n2
 	r.voters(2, "n0", "n3", "n4")
-	l.more(r, chats*afterwards/2)
+	l.waitForAcks(r, chats*afterwards/2)
 	killed := time.Now()
 	r.kill(1)
 	t.Logf("next line %s after a kill among the three", l.firstAfter(r, killed))
 	r.serve(1)
-	r.ready(1)
-	l.more(r, chats*afterwards/2)
+	r.waitReady(1)
+	l.waitForAcks(r, chats*afterwards/2)
 	l.verify(r)
 }

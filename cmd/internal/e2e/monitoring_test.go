@@ -25,7 +25,7 @@ import (
 const monitoringDir = "docs/monitoring"
 
 // probe gets a page of node i and returns its status and text.
-func (r *running) probe(i int, path string) (int, string) {
+func (r *runningDemo) probe(i int, path string) (int, string) {
 	r.t.Helper()
 	res, err := http.Get(r.Nodes[i].HTTP + path)
 	if err != nil {
@@ -40,7 +40,7 @@ func (r *running) probe(i int, path string) (int, string) {
 }
 
 // logged objects while the log of node i has a text any other number of times than once.
-func (r *running) logged(i int, text string) func() error {
+func (r *runningDemo) logged(i int, text string) func() error {
 	return func() error {
 		log, err := os.ReadFile(filepath.Join(filepath.Dir(r.data(i)), "node.log"))
 		if n := strings.Count(string(log), text); err == nil && n != 1 {
@@ -51,7 +51,7 @@ func (r *running) logged(i int, text string) func() error {
 }
 
 // A desk backs itself up, shows how it is, and says what hurts wherever somebody may look: a lost majority, and its return.
-func TestTheDeskSaysHowItIs(t *testing.T) {
+func TestMonitoring(t *testing.T) {
 	t.Parallel()
 	backups := t.TempDir()
 	hook, told := alarmHook(t)
@@ -184,7 +184,7 @@ func expressions(t *testing.T) (out []string) {
 }
 
 // Prometheus takes the files as they are, and the alerts go off when they should.
-func TestPrometheusTakesTheFiles(t *testing.T) {
+func TestPrometheusConfigIsValid(t *testing.T) {
 	t.Parallel()
 	testenv.Integration(t)
 

@@ -78,7 +78,8 @@ func newFormerLibrary(t testing.TB, faqs, chats, tickets int) formerLibrary {
 	return l
 }
 
-// send sends a form, with a file if there is one, and returns where it leads, or the page that it answers with.
+// send submits a form with an optional file, and returns the redirect location or the response
+// page.
 func (s *webClient) send(url, file string, content []byte, pairs ...string) (location, page string) {
 	s.t.Helper()
 	var body bytes.Buffer
@@ -112,9 +113,9 @@ func (s *webClient) send(url, file string, content []byte, pairs ...string) (loc
 	return res.Header.Get("Location"), string(answer)
 }
 
-// TestMovingIn: a lead brings in what a library kept in LibAnswers while a patron chats, finds it by search, and takes it back. A thorough run has a
+// TestMigration: a lead brings in what a library kept in LibAnswers while a patron chats, finds it by search, and takes it back. A thorough run has a
 // library of medium size: 300 FAQs, 10,000 chats and 3,000 tickets.
-func TestMovingIn(t *testing.T) {
+func TestMigration(t *testing.T) {
 	t.Parallel()
 	faqs, chats, tickets := 30, 200, 60
 	if proof() {
@@ -124,12 +125,12 @@ func TestMovingIn(t *testing.T) {
 	r := start(t, 1)
 	n := r.Nodes[0]
 	newWriter(t, r.desk, "ana", "1", 0).signIn(t)
-	r.until("the department is online", func() error { return online(http.DefaultClient, n.HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, n.HTTP) })
 	p := newPatron([]string{n.HTTP}, 0)
 	if err := p.open(t.Context(), "reference", "Is anybody there?"); err != nil {
 		t.Fatal(err)
 	}
-	page := func(path string) string { return at(n, "staff.localhost", path) }
+	page := func(path string) string { return nodeURL(n, "staff.localhost", path) }
 	lena := newWebClient(t)
 	lena.signIn(n, r.operator(t, "lena"))
 	r.until("the desk knows imports", func() error {
@@ -180,7 +181,7 @@ func TestMovingIn(t *testing.T) {
 }
 
 // chatMeanwhile has a patron write until something is done, and returns how long a line took at most.
-func chatMeanwhile(t *testing.T, r *running, p *patron, done func() bool) (slowest time.Duration) {
+func chatMeanwhile(t *testing.T, r *runningDemo, p *patron, done func() bool) (slowest time.Duration) {
 	t.Helper()
 	r.until("the import is done", func() error {
 		began := time.Now()

@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// newDebian makes a new Debian with some packages more than it needs.
+// newDebian creates a minimal Debian root file system with extra packages.
 func newDebian(t *testing.T, packages ...string) (root string) {
 	t.Helper()
 	if _, err := exec.LookPath("mmdebstrap"); err != nil || os.Getuid() != 0 {
@@ -71,14 +71,14 @@ func boot(t *testing.T, debian string) system {
 	return s
 }
 
-// types runs a line as somebody types it, who is root; it has to succeed. want is a part of what it prints.
-func (s system) types(want, line string) string {
+// runLine runs a shell command as root, and requires success and output containing want.
+func (s system) runLine(want, line string) string {
 	s.t.Helper()
-	return s.says(want, "sh", "-c", line)
+	return s.assertOutput(want, "sh", "-c", line)
 }
 
-// fails runs a line that has to fail, with want as a part of what it prints.
-func (s system) fails(want, line string) {
+// assertFails runs a shell command, and requires failure and output containing want.
+func (s system) assertFails(want, line string) {
 	s.t.Helper()
 	if out, err := s.command("sh", "-c", line).CombinedOutput(); err == nil || !strings.Contains(string(out), want) {
 		s.t.Fatalf("%s: %v, %s; want a failure and %q", line, err, out, want)
@@ -104,5 +104,5 @@ func (s system) install(file string, flags ...string) string {
 	if out, err := testenv.Command("cp", file, filepath.Join(s.root, "refdesk.deb")).CombinedOutput(); err != nil {
 		s.t.Fatalf("%v, %s", err, out)
 	}
-	return s.says("Setting up refdesk", append([]string{"apt-get", "install", "--yes", "--no-install-recommends", "/refdesk.deb"}, flags...)...)
+	return s.assertOutput("Setting up refdesk", append([]string{"apt-get", "install", "--yes", "--no-install-recommends", "/refdesk.deb"}, flags...)...)
 }

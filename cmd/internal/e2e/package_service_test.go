@@ -40,7 +40,7 @@ func TestPackageService(t *testing.T) {
 	if said := s.typedSlowly("refdesk init"+authority, `Willowmere Library\n`, `\003`); !strings.Contains(said, "nothing was done") {
 		t.Fatalf("interrupted, init says %s", said)
 	}
-	if left := s.types("", "ls -A /var/lib/refdesk"); left != "" {
+	if left := s.runLine("", "ls -A /var/lib/refdesk"); left != "" {
 		t.Fatalf("interrupted, init has left %s", left)
 	}
 	said := s.typedSlowly("refdesk init --cluster 127.0.0.1:7400"+authority, `Willowmere Library\n`, `Rosa Quinn\n`, `\n`, `desk.willowmere.org\n`, `it@willowmere.org\n`)
@@ -48,7 +48,7 @@ func TestPackageService(t *testing.T) {
 	if link == nil || !strings.Contains(said, "files.desk.willowmere.org.  CNAME  desk.willowmere.org.") {
 		t.Fatalf("init says %s", said)
 	}
-	s.types("One node is the whole desk", "systemctl enable --quiet --now refdesk; refdesk status || true")
+	s.runLine("One node is the whole desk", "systemctl enable --quiet --now refdesk; refdesk status || true")
 	s.opens(link[0], link[1])
 
 	s.reloads()
@@ -80,31 +80,31 @@ func (s system) reloads() {
 		}
 	}
 	put("[log]\nlevel = \"loud\"\n")
-	s.fails("Job for refdesk.service failed", "systemctl reload refdesk")
-	s.types("log.level: write debug, info, warn or error", "systemctl status --no-pager --full refdesk")
+	s.assertFails("Job for refdesk.service failed", "systemctl reload refdesk")
+	s.runLine("log.level: write debug, info, warn or error", "systemctl status --no-pager --full refdesk")
 	put("[log]\nlevel = \"debug\"\n")
-	s.types("", "systemctl reload refdesk")
-	s.types("The configuration is the same as before", "refdesk reload")
+	s.runLine("", "systemctl reload refdesk")
+	s.runLine("The configuration is the same as before", "refdesk reload")
 	put("")
-	s.types("Changed: log.level", "refdesk reload")
+	s.runLine("Changed: log.level", "refdesk reload")
 }
 
 // backsUp has a backup fail, twice, and then succeed.
 func (s system) backsUp() {
 	s.t.Helper()
-	s.types("", "chown root: /var/backups/refdesk")
+	s.runLine("", "chown root: /var/backups/refdesk")
 	for range 2 {
-		s.fails("Job for refdesk-backup.service failed", "timeout 60 systemctl start refdesk-backup")
+		s.assertFails("Job for refdesk-backup.service failed", "timeout 60 systemctl start refdesk-backup")
 	}
-	s.types("permission denied", "systemctl status --no-pager --full --lines=20 refdesk-backup; true")
-	s.types("refdesk-backup.service", "systemctl list-timers --no-pager refdesk-backup-retry.timer")
+	s.runLine("permission denied", "systemctl status --no-pager --full --lines=20 refdesk-backup; true")
+	s.runLine("refdesk-backup.service", "systemctl list-timers --no-pager refdesk-backup-retry.timer")
 
-	s.types("", "mkdir -p /run/systemd/system/refdesk-backup-retry.timer.d && cd /run/systemd/system/refdesk-backup-retry.timer.d && "+
+	s.runLine("", "mkdir -p /run/systemd/system/refdesk-backup-retry.timer.d && cd /run/systemd/system/refdesk-backup-retry.timer.d && "+
 		"printf '[Timer]\nOnActiveSec=\nOnActiveSec=1s\nAccuracySec=100ms\n' >soon.conf && systemctl daemon-reload")
-	s.fails("failed", "systemctl start refdesk-backup")
+	s.assertFails("failed", "systemctl start refdesk-backup")
 	failures := "journalctl --unit=refdesk-backup --output=cat | grep --count 'Failed to start'"
 	s.until("enough", "test $("+failures+") -ge 5 && echo enough") // by itself, again and again
-	s.types("", "chown refdesk: /var/backups/refdesk")
+	s.runLine("", "chown refdesk: /var/backups/refdesk")
 	s.until("manifest.json", "ls /var/backups/refdesk/nightly-*")
 	s.until("inactive", "systemctl is-active refdesk-backup-retry.timer")
 }
@@ -112,14 +112,14 @@ func (s system) backsUp() {
 // waitsForMajority starts the service alone on a desk of two nodes. The start has to end, because somebody may be about to start the other.
 func (s system) waitsForMajority() {
 	s.t.Helper()
-	s.types("n1 has caught up", "refdesk join $(refdesk token) /srv/n1 --id n1 --cluster 127.0.0.1:7401 --http 127.0.0.1:8081 --xmpp ''")
-	s.types("", "systemd-run --quiet --unit=n1 refdesk serve -c /srv/n1/refdesk.toml")
+	s.runLine("n1 has caught up", "refdesk join $(refdesk token) /srv/n1 --id n1 --cluster 127.0.0.1:7401 --http 127.0.0.1:8081 --xmpp ''")
+	s.runLine("", "systemd-run --quiet --unit=n1 refdesk serve -c /srv/n1/refdesk.toml")
 	s.until("2 of 2 voters are up", "refdesk status")
-	s.types("", "systemctl stop n1 refdesk")
-	s.types("", "timeout 60 systemctl start refdesk")
-	s.types("No majority", "systemctl show --property=StatusText refdesk")
-	s.types("No majority", "refdesk status || true")
-	s.types("", "systemd-run --quiet --unit=n1 refdesk serve -c /srv/n1/refdesk.toml")
+	s.runLine("", "systemctl stop n1 refdesk")
+	s.runLine("", "timeout 60 systemctl start refdesk")
+	s.runLine("No majority", "systemctl show --property=StatusText refdesk")
+	s.runLine("No majority", "refdesk status || true")
+	s.runLine("", "systemd-run --quiet --unit=n1 refdesk serve -c /srv/n1/refdesk.toml")
 	s.until("it has gone", "systemctl show --property=StatusText refdesk | grep --quiet 'No majority' || echo it has gone")
 }
 
@@ -132,7 +132,7 @@ func (s system) installedElsewhere() {
 	if out, err := testenv.Command("cp", filepath.Join(packaging, "installed.sh"), filepath.Join(s.root, "installed.sh")).CombinedOutput(); err != nil {
 		s.t.Fatalf("%v, %s", err, out)
 	}
-	s.types("systemctl restart refdesk", "INSTALLED=/opt/desk sh /installed.sh")
-	s.types("", "systemctl restart refdesk")
-	s.types("/opt/desk/bin/refdesk", "readlink /proc/$(systemctl show --property=MainPID --value refdesk)/exe")
+	s.runLine("systemctl restart refdesk", "INSTALLED=/opt/desk sh /installed.sh")
+	s.runLine("", "systemctl restart refdesk")
+	s.runLine("/opt/desk/bin/refdesk", "readlink /proc/$(systemctl show --property=MainPID --value refdesk)/exe")
 }

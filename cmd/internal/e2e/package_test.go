@@ -67,13 +67,13 @@ func TestInstalled(t *testing.T) {
 	}
 	s := system{t: t, root: root, program: "/opt/desk/bin/refdesk"}
 	base := testenv.Ports(t, 5)
-	s.says("The desk is made", s.program, "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
+	s.assertOutput("The desk is made", s.program, "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
 	s.serve(s.command(s.program, "serve"), addressAt(base))
 }
 
 func addressAt(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
 
-// system is a directory that is the whole system for the programs in it.
+// system is a root file system in which commands run.
 type system struct {
 	t       *testing.T
 	root    string
@@ -91,8 +91,8 @@ func (s system) command(words ...string) *exec.Cmd {
 	return cmd
 }
 
-// says runs a program, which has to succeed; want is a part of what it prints.
-func (s system) says(want string, words ...string) string {
+// assertOutput runs a command, and requires success and output containing want.
+func (s system) assertOutput(want string, words ...string) string {
 	s.t.Helper()
 	out, err := s.command(words...).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), want) {
@@ -101,7 +101,7 @@ func (s system) says(want string, words ...string) string {
 	return string(out)
 }
 
-// serve runs a node until the test ends; it has to end well then.
+// serve runs a node until the test ends, and then requires a clean exit.
 func (s system) serve(node *exec.Cmd, web string) {
 	s.t.Helper()
 	var log lockedFile
@@ -156,20 +156,20 @@ func TestPackage(t *testing.T) {
 		t.Fatalf("%v, %s", err, out)
 	}
 	install := []string{"apt-get", "install", "--yes", "--reinstall", "--no-install-recommends", "/refdesk.deb"}
-	s.says("make a desk with refdesk init", install...)
+	s.assertOutput("make a desk with refdesk init", install...)
 
 	base := testenv.Ports(t, 5)
-	s.says("The desk is made", "refdesk", "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
+	s.assertOutput("The desk is made", "refdesk", "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
 	s.serve(s.service("refdesk.service"), addressAt(base))
-	s.answers(addressAt(base), addressAt(base+1))
+	s.assertChatWorks(addressAt(base), addressAt(base+1))
 	if out, err := s.service("refdesk-backup.service").CombinedOutput(); err != nil {
 		t.Errorf("the timer's backup: %v, %s", err, out)
 	}
-	s.says("in /var/backups/refdesk/nightly-", "refdesk", "status")
+	s.assertOutput("in /var/backups/refdesk/nightly-", "refdesk", "status")
 
-	s.says("the node goes on as it was", install...)
-	s.says("admin", "refdesk", "staff", "list")
-	s.says("is still in /var/lib/refdesk", "apt-get", "purge", "--yes", "refdesk")
+	s.assertOutput("the node goes on as it was", install...)
+	s.assertOutput("admin", "refdesk", "staff", "list")
+	s.assertOutput("is still in /var/lib/refdesk", "apt-get", "purge", "--yes", "refdesk")
 	if _, err := os.Stat(filepath.Join(s.root, "var/lib/refdesk/data/desk.key")); err != nil {
 		t.Error(err)
 	}
@@ -187,8 +187,8 @@ func (s system) service(name string) *exec.Cmd {
 	return cmd
 }
 
-// answers has a patron ask, and somebody answer in an XMPP client.
-func (s system) answers(http, xmpp string) {
+// assertChatWorks opens a chat as a patron and answers it over XMPP.
+func (s system) assertChatWorks(http, xmpp string) {
 	s.t.Helper()
 	s.answersAt(newPatron([]string{"http://" + http}, 0), "localhost", xmpp, filepath.Join(s.root, "var/lib/refdesk/ca.pem"))
 }
@@ -196,8 +196,8 @@ func (s system) answers(http, xmpp string) {
 // answersAt does so at a desk with any domain, whose certificate ca has signed.
 func (s system) answersAt(patron *patron, domain, xmpp, ca string) {
 	s.t.Helper()
-	s.says("reference", "refdesk", "dept", "add", "reference", "--name", "Reference Desk", "--hours", "always")
-	said := s.says("is added", "refdesk", "staff", "add", "ana", "--departments", "reference")
+	s.assertOutput("reference", "refdesk", "dept", "add", "reference", "--name", "Reference Desk", "--hours", "always")
+	said := s.assertOutput("is added", "refdesk", "staff", "add", "ana", "--departments", "reference")
 	password := devicePassword.FindStringSubmatch(said)
 	if password == nil {
 		s.t.Fatalf("no password in %q", said)

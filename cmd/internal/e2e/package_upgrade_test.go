@@ -23,7 +23,7 @@ func TestPackageUpgrades(t *testing.T) {
 	if file == "" {
 		t.Skip("make package-test names the package")
 	}
-	if lacking := history(t); lacking != "" {
+	if lacking := missingHistory(t); lacking != "" {
 		t.Skip("it takes " + lacking)
 	}
 
@@ -44,7 +44,7 @@ func upgradeNodesWithPackage(t *testing.T, commit, file string) {
 	}
 	r := startProgram(t, program, 3)
 	l := startLoad(t, r)
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	saved := filepath.Join(t.TempDir(), "saved")
 	if out, err := testenv.Command(program, "backup", saved, "--dir", r.data(0)).CombinedOutput(); err != nil {
 		t.Fatalf("backup: %v, %s", err, out)
@@ -52,7 +52,7 @@ func upgradeNodesWithPackage(t *testing.T, commit, file string) {
 	if out, err := testenv.Command("dpkg-deb", "--extract", file, root).CombinedOutput(); err != nil {
 		t.Fatalf("unpack the package: %v, %s", err, out)
 	}
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	for i, n := range r.Nodes {
 		if err := syscall.Kill(n.PID, syscall.SIGTERM); err != nil {
 			t.Fatal(err)
@@ -64,7 +64,7 @@ func upgradeNodesWithPackage(t *testing.T, commit, file string) {
 			return nil
 		})
 		r.restart(i)
-		l.more(r, chats)
+		l.waitForAcks(r, chats)
 	}
 	r.until("all nodes have the new program's level", func() error {
 		for _, n := range r.status(0).Nodes {

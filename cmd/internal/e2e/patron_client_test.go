@@ -58,7 +58,7 @@ func (p *patron) open(ctx context.Context, department, question string) error {
 	return p.openAs(ctx, department, question, nil)
 }
 
-// openAs opens a chat with further members of the request, such as name and email.
+// openAs opens a chat with extra request fields, such as name and email.
 func (p *patron) openAs(ctx context.Context, department, question string, more map[string]string) error {
 	p.opening = map[string]string{"id": newID(), "token": token(), "department": department, "question": question}
 	maps.Copy(p.opening, more)
@@ -180,7 +180,7 @@ func token() string {
 	return base64.RawURLEncoding.EncodeToString(b[:])
 }
 
-// nth makes a line that no other equals.
-func nth(who, n int) string {
+// uniqueMessage returns a distinct text for each patron and n.
+func uniqueMessage(who, n int) string {
 	return "line " + strconv.Itoa(n) + " of patron " + strconv.Itoa(who) + " – é 👋 مرحبا <b>&amp;"
 }

@@ -50,7 +50,7 @@ func TestPictures(t *testing.T) {
 	page.ask("How do I get at the newspaper database from home?")
 	staff.wait("the board rings", `document.querySelector("[accesskey=t]")`)
 	staff.click(`document.querySelector("[accesskey=t]")`)
-	page.phase("talking")
+	page.waitPhase("talking")
 	staff.sayOnBoard("Hello Noor, this is Ana. Are you a student or a member of the public?")
 	page.waitLine("Hello Noor, this is Ana. Are you a student or a member of the public?")
 	page.say("A student, second year.")
@@ -68,7 +68,7 @@ func TestPictures(t *testing.T) {
 }
 
 // ask opens a chat as a patron on the API.
-func (r *running) ask(name, email, question string) *patron {
+func (r *runningDemo) ask(name, email, question string) *patron {
 	r.t.Helper()
 	p := newPatron([]string{r.HTTP}, 0)
 	if err := p.openAs(context.Background(), "reference", question, map[string]string{"name": name, "email": email}); err != nil {

@@ -234,7 +234,7 @@ func (s *webClient) chats(question string) {
 
 	thesis := append([]byte("%PDF-1.7\n"), make([]byte, 10<<20-9)...)
 	rand.Read(thesis[9:])
-	_, sent := s.upload(&running{t: s.t}, chat+"/files", p.opening["token"], "f1", "thesis.pdf", thesis)
+	_, sent := s.upload(&runningDemo{t: s.t}, chat+"/files", p.opening["token"], "f1", "thesis.pdf", thesis)
 	if !strings.HasPrefix(sent.File, "https://files.desk.example/") || !bytes.Equal(s.get(sent.File), thesis) {
 		s.t.Errorf("the file at %q is another one", sent.File)
 	}

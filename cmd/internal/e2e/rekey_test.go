@@ -13,14 +13,14 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// TestNewKey gives a desk of three nodes a new key while patrons write: nothing that was acknowledged is lost, all nodes have the same
+// TestKeyRotation gives a desk of three nodes a new key while patrons write: nothing that was acknowledged is lost, all nodes have the same
 // new key, backups from before open with the old one alone, those from after with the new one, and a machine can join.
-func TestNewKey(t *testing.T) {
+func TestKeyRotation(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
-	r := start(t, 3, generous()...)
+	r := start(t, 3, highLimitFlags()...)
 	l := startLoad(t, r)
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	keyOf := func(i int) []byte {
 		t.Helper()
 		key, err := os.ReadFile(filepath.Join(r.data(i), "desk.key"))
@@ -30,15 +30,15 @@ func TestNewKey(t *testing.T) {
 		return key
 	}
 	before, saved := keyOf(0), filepath.Join(t.TempDir(), "before")
-	r.words("backup", saved, "--dir", r.data(1))
+	r.mustRun("backup", saved, "--dir", r.data(1))
 
-	said := r.words("rekey", "--dir", r.data(1))
+	said := r.mustRun("rekey", "--dir", r.data(1))
 	old := regexp.MustCompile(`It is in (\S+)\.\n`).FindStringSubmatch(said)
 	if old == nil || !strings.Contains(said, "now encrypted with the new key") {
 		t.Fatalf("refdesk rekey says %q", said)
 	}
 	for i := range r.Nodes {
-		r.ready(i)
+		r.waitReady(i)
 		if key := keyOf(i); bytes.Equal(key, before) || !bytes.Equal(key, keyOf(0)) {
 			t.Errorf("%s has another key than the others, or the old one", r.Nodes[i].ID)
 		}
@@ -46,16 +46,16 @@ func TestNewKey(t *testing.T) {
 	if words := r.status(0).Words; strings.Contains(words, "new key") {
 		t.Errorf("refdesk status says %q", words)
 	}
-	l.more(r, chats)
+	l.waitForAcks(r, chats)
 	l.verify(r)
-	proves(t, "--dir", r.data(0))
+	assertVerifies(t, "--dir", r.data(0))
 
-	proves(t, saved, "--key", old[1])
+	assertVerifies(t, saved, "--key", old[1])
 	if code, out, _ := refdesk(t, "verify", saved, "--key", filepath.Join(r.data(0), "desk.key")); code != 1 || !strings.Contains(out, "key") {
 		t.Errorf("a backup from before with the new key: exit %d, %s", code, out)
 	}
 	saved = filepath.Join(t.TempDir(), "after")
-	r.words("backup", saved, "--dir", r.data(2))
-	proves(t, saved, "--key", filepath.Join(r.data(0), "desk.key"))
+	r.mustRun("backup", saved, "--dir", r.data(2))
+	assertVerifies(t, saved, "--key", filepath.Join(r.data(0), "desk.key"))
 	r.join("n3")
 }

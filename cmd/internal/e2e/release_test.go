@@ -19,7 +19,7 @@ import (
 
 // The desk of a release goes on under this program, at its level: sessions and chats under way, files, tickets and sign-ins. A backup from
 // before still opens, and one of the desk as it is becomes a new one.
-func TestDeskOfARelease(t *testing.T) {
+func TestUpgradeFromRelease(t *testing.T) {
 	t.Parallel()
 	testenv.Integration(t)
 	for _, release := range compat.Releases() {
@@ -29,7 +29,7 @@ func TestDeskOfARelease(t *testing.T) {
 			first := r.Nodes[0]
 			phone := newWriter(t, r.desk, "ana", "1", 0)
 			phone.signIn(t)
-			r.until("the department is online", func() error { return online(http.DefaultClient, first.HTTP) })
+			r.until("the department is online", func() error { return checkOnline(http.DefaultClient, first.HTTP) })
 			p := newPatron([]string{first.HTTP}, 0)
 			answers := func(text string) {
 				t.Helper()
@@ -53,7 +53,7 @@ func TestDeskOfARelease(t *testing.T) {
 			}
 			s.signIn(first, r.operator(t, "ana"))
 			hasTicket := func() error {
-				if page := s.get(at(r.Nodes[0], "staff.localhost", "/tickets")); !bytes.Contains(page, []byte("Scores for gryphons")) {
+				if page := s.get(nodeURL(r.Nodes[0], "staff.localhost", "/tickets")); !bytes.Contains(page, []byte("Scores for gryphons")) {
 					return fmt.Errorf("the tickets are %.500s", page)
 				}
 				return nil
@@ -99,8 +99,8 @@ func TestDeskOfARelease(t *testing.T) {
 			}
 			whole(r.Nodes[0].HTTP)
 			key := filepath.Join(r.data(0), "desk.key")
-			proves(t, "--dir", r.data(0))
-			proves(t, saved, "--key", key)
+			assertVerifies(t, "--dir", r.data(0))
+			assertVerifies(t, saved, "--key", key)
 
 			again := filepath.Join(t.TempDir(), "again")
 			if code, out, errs := refdesk(t, "backup", again, "--dir", r.data(0)); code != 0 {
@@ -108,7 +108,7 @@ func TestDeskOfARelease(t *testing.T) {
 			}
 			url, home := restored(t, r, again, key)
 			whole(url)
-			proves(t, "--dir", home)
+			assertVerifies(t, "--dir", home)
 		})
 	}
 }

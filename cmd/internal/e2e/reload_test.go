@@ -26,7 +26,7 @@ import (
 )
 
 // renew gives node i another certificate for web and XMPP, as a program does that renews them, and returns the old one.
-func (r *running) renew(i int) *x509.Certificate {
+func (r *runningDemo) renew(i int) *x509.Certificate {
 	r.t.Helper()
 	file := filepath.Join(filepath.Dir(r.data(i)), "server")
 	old, err := tls.LoadX509KeyPair(file+".pem", file+".key")
@@ -54,7 +54,7 @@ func (r *running) renew(i int) *x509.Certificate {
 }
 
 // shown returns the certificate that an address shows; it has to be of the desk's authority.
-func (r *running) shown(w *writer, addr string) (*x509.Certificate, error) {
+func (r *runningDemo) shown(w *writer, addr string) (*x509.Certificate, error) {
 	conn, err := tls.DialWithDialer(&net.Dialer{Timeout: patience}, "tcp", addr, &tls.Config{ServerName: r.Domain, RootCAs: w.roots})
 	if err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func (r *running) shown(w *writer, addr string) (*x509.Certificate, error) {
 }
 
 // hangUp rewrites the configuration of node i, and has the node read it again.
-func (r *running) hangUp(i int, old, replacement string) {
+func (r *runningDemo) hangUp(i int, old, replacement string) {
 	r.t.Helper()
 	file := r.Nodes[i].Start[3]
 	text, err := os.ReadFile(file)
@@ -80,12 +80,12 @@ func (r *running) hangUp(i int, old, replacement string) {
 }
 
 // A node takes a renewed certificate by itself and its configuration at SIGHUP, and every connection goes on.
-func TestNothingStopsForAChange(t *testing.T) {
+func TestReloadWithoutDowntime(t *testing.T) {
 	t.Parallel()
 	r := start(t, 1)
 	r.stop()
 	r.serve(0)
-	r.ready(0)
+	r.waitReady(0)
 	w := newWriter(t, r.desk, "ana", "0", 0)
 	w.signIn(t)
 	session := w.conn

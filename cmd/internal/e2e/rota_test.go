@@ -30,14 +30,14 @@ func TestTheRotaRings(t *testing.T) {
 	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if said := r.words("rota", "import", file, "--try", "--dir", dir); !strings.Contains(said, "Nothing was done yet") || !strings.Contains(said, "On now: ") {
+	if said := r.mustRun("rota", "import", file, "--try", "--dir", dir); !strings.Contains(said, "Nothing was done yet") || !strings.Contains(said, "On now: ") {
 		t.Errorf("a try says %q", said)
 	}
-	if said := r.words("rota", "list", "--dir", dir); !strings.Contains(said, "has no rota") {
+	if said := r.mustRun("rota", "list", "--dir", dir); !strings.Contains(said, "has no rota") {
 		t.Errorf("after a try the rota is %q", said)
 	}
-	r.words("rota", "import", file, "--department", "reference", "--dir", dir)
-	if said := r.words("rota", "list", "--dir", dir); !strings.Contains(said, "every day 0:00-24:00") || !strings.Contains(said, "Booking desk") {
+	r.mustRun("rota", "import", file, "--department", "reference", "--dir", dir)
+	if said := r.mustRun("rota", "list", "--dir", dir); !strings.Contains(said, "every day 0:00-24:00") || !strings.Contains(said, "Booking desk") {
 		t.Errorf("the rota is %q", said)
 	}
 	ben.Say(bot, "status")
@@ -60,7 +60,7 @@ func TestTheRotaRings(t *testing.T) {
 	ben.Say(bot, number)
 	ben.WaitMessage("c"+number+"@"+r.ChatDomain, question)
 
-	r.words("rota", "clear", "--dir", dir)
+	r.mustRun("rota", "clear", "--dir", dir)
 	ana.Say(bot, "status")
 	ana.WaitMessage(bot, "You are online: chats ring for you.")
 }

@@ -31,7 +31,7 @@ func TestDemoSampleData(t *testing.T) {
 	staff := newWebClient(t)
 	staff.signIn(r.Nodes[0], r.operator(t, "ana"))
 	page := func(path string) string {
-		_, body := staff.do(http.NewRequestWithContext(t.Context(), http.MethodGet, at(r.Nodes[0], "staff.localhost", path), nil))
+		_, body := staff.do(http.NewRequestWithContext(t.Context(), http.MethodGet, nodeURL(r.Nodes[0], "staff.localhost", path), nil))
 		return string(body)
 	}
 	waitForText := func(path, want string) {
@@ -47,11 +47,11 @@ func TestDemoSampleData(t *testing.T) {
 	waitForText("/tickets", "Survey map of 1921")
 	waitForText("/missed", "devolver los libros")
 	waitForText("/rota", "Priya")
-	if got := r.words("patrons", "list", "Hannah", "Reid", "--dir", r.data(0)); !strings.Contains(got, "hannah.reid@mail.example") {
+	if got := r.mustRun("patrons", "list", "Hannah", "Reid", "--dir", r.data(0)); !strings.Contains(got, "hannah.reid@mail.example") {
 		t.Errorf("patron directory: got %q, want Hannah Reid", got)
 	}
 	r.until("the operator who missed the chats is offline", func() error {
-		if online(http.DefaultClient, r.HTTP) == nil {
+		if checkOnline(http.DefaultClient, r.HTTP) == nil {
 			return errors.New("got online, want closed")
 		}
 		return nil
@@ -89,14 +89,14 @@ func TestBrowserSampleDataWalkthrough(t *testing.T) {
 	staff.signIn(r.operator(t, "ana"))
 	staff.wait("Start is shown", `$("start") && $("start").offsetParent`)
 	staff.Click("#start")
-	r.until("Reference is online", func() error { return online(http.DefaultClient, r.HTTP) })
+	r.until("Reference is online", func() error { return checkOnline(http.DefaultClient, r.HTTP) })
 
 	patron := startBrowser(t, r.HTTP)
 	patron.openWidget()
 	patron.ask("Can I renew my books?")
 	staff.wait("the chat rings", `document.querySelector("[accesskey=t]")`)
 	staff.click(`document.querySelector("[accesskey=t]")`)
-	patron.phase("talking")
+	patron.waitPhase("talking")
 	staff.sayOnBoard("Yes, for four weeks.")
 	patron.waitLine("Yes, for four weeks.")
 
@@ -108,7 +108,7 @@ func TestBrowserSampleDataWalkthrough(t *testing.T) {
 	client := newWebClient(t)
 	client.signIn(r.Nodes[0], r.operator(t, "ana"))
 	r.until("the reply is in the outbox", func() error {
-		got := string(client.get(at(r.Nodes[0], "staff.localhost", "/outbox")))
+		got := string(client.get(nodeURL(r.Nodes[0], "staff.localhost", "/outbox")))
 		if !strings.Contains(got, "tomasz.wolski@mail.example") {
 			return fmt.Errorf("got %s, want an email to Tomasz", got)
 		}
@@ -117,7 +117,7 @@ func TestBrowserSampleDataWalkthrough(t *testing.T) {
 }
 
 // openSampleTicket opens the ticket that the demo's welcome text names.
-func (b *browser) openSampleTicket(r *running) {
+func (b *browser) openSampleTicket(r *runningDemo) {
 	b.t.Helper()
 	b.Do(chromedp.Navigate(r.Staff + "/tickets"))
 	link := `[...document.querySelectorAll("main a")].find((a) => a.textContent.includes("Survey map of 1921"))`
@@ -126,7 +126,7 @@ func (b *browser) openSampleTicket(r *running) {
 }
 
 // nextTicketNumber creates a ticket through the patron API and returns its number.
-func nextTicketNumber(t *testing.T, r *running, id string) int {
+func nextTicketNumber(t *testing.T, r *runningDemo, id string) int {
 	t.Helper()
 	question := fmt.Sprintf(`{"id":%q,"department":"reference","question":%q,"email":"ada@patron.test"}`, id, id)
 	status, body := r.at(t, 0, http.MethodPost, r.HTTP+"/api/v1/questions", "", "application/json", strings.NewReader(question))

@@ -70,7 +70,7 @@ func (w *writer) close() {
 	}
 }
 
-// write answers the chat until ctx ends. A line that was begun is seen through.
+// write sends replies until ctx is cancelled. It always finishes the current one.
 func (w *writer) write(ctx context.Context, bot string) error {
 	patience := context.WithoutCancel(ctx)
 	if err := w.post(patience, bot, strings.TrimPrefix(strings.Split(w.chat, "@")[0], "c")); err != nil {

@@ -14,9 +14,9 @@ import (
 	"time"
 )
 
-// TestStrangersHoldNobodyUp: somebody opens 2,000 connections that say nothing and tries 500 passwords of made-up names. Staff of
+// TestAnonymousClientsCannotBlockOthers: somebody opens 2,000 connections that say nothing and tries 500 passwords of made-up names. Staff of
 // another network sign in meanwhile, on the pages and with a chat program. The log says how long that takes beside a quiet desk.
-func TestStrangersHoldNobodyUp(t *testing.T) {
+func TestAnonymousClientsCannotBlockOthers(t *testing.T) {
 	if !proof() {
 		t.Skip("thousands of connections take their time: make proof")
 	}
@@ -51,7 +51,7 @@ func TestStrangersHoldNobodyUp(t *testing.T) {
 		guesses.Go(func() {
 			for i := range 50 {
 				form := url.Values{"username": {fmt.Sprintf("nobody-%d-%d", worker, i)}, "password": {"let me in please"}}
-				res, err := stranger.client.PostForm(at(r.Nodes[0], "staff.localhost", "/sign-in"), form)
+				res, err := stranger.client.PostForm(nodeURL(r.Nodes[0], "staff.localhost", "/sign-in"), form)
 				if err != nil {
 					t.Error(err)
 					return

@@ -28,7 +28,7 @@ import (
 
 // mailed is a desk whose tickets go out by Postfix and come in from a mailbox at Dovecot.
 type mailed struct {
-	*running
+	*runningDemo
 	box  *mailtest.Dovecot
 	post *mailtest.Postfix
 }
@@ -82,7 +82,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	m := startMailed(t)
-	r := m.running
+	r := m.runningDemo
 	bot := "desk@" + r.ChatDomain
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
 	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 0))}
@@ -93,7 +93,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	number := numberIn(t, ben.waitMessage(bot, "1921 survey"))
 	ana.waitMessage(bot, number+" ")
 	ana.Say(bot, number)
-	page.phase("talking")
+	page.waitPhase("talking")
 	ben.waitMessage(bot, number+" has been answered by Ana")
 	chat := "c" + number + "@" + r.ChatDomain
 	ana.waitMessage(chat, "1921 survey map")
@@ -137,7 +137,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	}
 
 	ana.Say(chat, "!close other")
-	page.phase("closed")
+	page.waitPhase("closed")
 	ana.Say(bot, "find survey map")
 	ana.waitMessage(bot, "Survey map of 1921")
 
@@ -170,7 +170,7 @@ func TestMissedChat(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_polled=2s", "--set", "clocks.patron_gone=2s")
-	r := m.running
+	r := m.runningDemo
 	bot := "desk@" + r.ChatDomain
 	listener := xmpptest.StartSendxmpp(t, r.login("lena", 0)) // the desk is open while somebody is there; nobody looks
 	page := startBrowser(t, r.HTTP)
@@ -199,7 +199,7 @@ func TestAnswerAfterThePatronLeft(t *testing.T) {
 	t.Parallel()
 	m := startMailed(t, "--set", "clocks.patron_detached=1s", "--set", "clocks.patron_gone=2s",
 		"--set", "clocks.mail_hold=8s") // both lines go in one mail
-	r := m.running
+	r := m.runningDemo
 	bot := "desk@" + r.ChatDomain
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))}
 	page := startBrowser(t, r.HTTP)
@@ -209,7 +209,7 @@ func TestAnswerAfterThePatronLeft(t *testing.T) {
 	page.ask("Have you the 1921 survey map?")
 	number := numberIn(t, ana.waitMessage(bot, "1921 survey"))
 	ana.Say(bot, number)
-	page.phase("talking")
+	page.waitPhase("talking")
 	page.Do(chromedp.Navigate("about:blank"))
 	chat := "c" + number + "@" + r.ChatDomain
 	ana.waitMessage(chat, "Alice Wren is offline in chat "+number+" and may come back. Until then, your reply will be emailed to alice@patron.test.")
@@ -241,7 +241,7 @@ func TestChatOnTheBoard(t *testing.T) {
 	page.ask("Where do I return a book? " + manyScripts)
 	staff.wait("the board rings", `document.querySelector("[accesskey=t]")`)
 	staff.click(`document.querySelector("[accesskey=t]")`)
-	page.phase("talking")
+	page.waitPhase("talking")
 	staff.wait("the question is read", `$("pane-lines").textContent.includes("Where do I return a book?")`)
 	staff.sayOnBoard("At the desk by the door. " + manyScripts)
 	page.waitLine("At the desk by the door. " + manyScripts)
@@ -250,7 +250,7 @@ func TestChatOnTheBoard(t *testing.T) {
 	staff.sayOnBoard("!note came in a hurry")
 	staff.wait("the note is there", `$("pane-lines").textContent.includes("came in a hurry")`)
 	staff.sayOnBoard("!close other")
-	page.phase("closed")
+	page.waitPhase("closed")
 	for _, l := range page.lines() {
 		if strings.Contains(l, "hurry") {
 			t.Errorf("the patron reads a note: %q", l)
@@ -291,7 +291,7 @@ func (b *browser) sayOnBoard(text string) {
 	b.wait("the box is empty again", `$("pane-text").value === ""`)
 }
 
-// operator returns somebody of the demo's staff.
+// operator returns the demo's staff member with the given username.
 func (d desk) operator(t testing.TB, account string) operator {
 	t.Helper()
 	for _, o := range d.Operators {

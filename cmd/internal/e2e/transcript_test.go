@@ -25,7 +25,7 @@ func TestTranscriptsByMail(t *testing.T) {
 	r := start(t, 3)
 	phone := newWriter(t, r.desk, "ana", "1", 0)
 	phone.signIn(t)
-	r.until("the department is online", func() error { return online(http.DefaultClient, r.Nodes[0].HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
 	ask := func(p *patron, node int) int {
 		status, answer, err := p.call(t.Context(), http.MethodPost, r.Nodes[node].HTTP+"/api/v1/chats/"+p.chat+"/transcript", []byte(`{"email":"noor@example.org"}`))
 		if err != nil {
@@ -57,13 +57,13 @@ func TestTranscriptsByMail(t *testing.T) {
 	s.signIn(last, saved.Admin) // others see no mail that belongs to no ticket
 	var rows [][]string
 	r.until("three letters stand in the outbox", func() error {
-		res, page := s.do(http.NewRequestWithContext(t.Context(), http.MethodGet, at(last, "staff.localhost", "/outbox"), nil))
+		res, page := s.do(http.NewRequestWithContext(t.Context(), http.MethodGet, nodeURL(last, "staff.localhost", "/outbox"), nil))
 		if rows = letterRow.FindAllStringSubmatch(string(page), -1); len(rows) != 3 {
 			return fmt.Errorf("%s, %d letters", res.Status, len(rows))
 		}
 		return nil
 	})
-	letter := html.UnescapeString(string(s.get(at(last, "staff.localhost", rows[2][1]))))
+	letter := html.UnescapeString(string(s.get(nodeURL(last, "staff.localhost", rows[2][1]))))
 	link := letterLink.FindString(letter)
 	if link == "" || strings.Contains(letter, "secret") {
 		t.Fatalf("the letter: %s", letter)

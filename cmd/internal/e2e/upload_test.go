@@ -110,7 +110,7 @@ func proxyTo(t *testing.T, server string) string {
 }
 
 // hasFile waits until a patron has a file, and reads it at every node.
-func (r *running) hasFile(p *patron, name, content string) {
+func (r *runningDemo) hasFile(p *patron, name, content string) {
 	r.t.Helper()
 	var file string
 	r.until("the patron has "+name, func() error {
@@ -140,13 +140,13 @@ func (r *running) hasFile(p *patron, name, content string) {
 }
 
 // fetch reads an address at a node, whatever its host name resolves to.
-func (r *running) fetch(t testing.TB, node int, address string) (int, string) {
+func (r *runningDemo) fetch(t testing.TB, node int, address string) (int, string) {
 	t.Helper()
 	return r.at(t, node, http.MethodGet, address, "", "", nil)
 }
 
 // sendFile posts a form with a file to an address, at a node.
-func (r *running) sendFile(t testing.TB, node int, address, token, name, content string) (int, string) {
+func (r *runningDemo) sendFile(t testing.TB, node int, address, token, name, content string) (int, string) {
 	t.Helper()
 	var b bytes.Buffer
 	form := multipart.NewWriter(&b)
@@ -163,7 +163,7 @@ func (r *running) sendFile(t testing.TB, node int, address, token, name, content
 	return r.at(t, node, http.MethodPost, address, token, form.FormDataContentType(), &b)
 }
 
-func (r *running) at(t testing.TB, node int, method, address, token, kind string, body io.Reader) (int, string) {
+func (r *runningDemo) at(t testing.TB, node int, method, address, token, kind string, body io.Reader) (int, string) {
 	t.Helper()
 	u, err := url.Parse(address)
 	if err != nil {

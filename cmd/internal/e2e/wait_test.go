@@ -18,7 +18,7 @@ var (
 // attempt is how long a client waits for one answer before it asks again or elsewhere.
 const attempt = 10 * time.Second
 
-// readyAt waits until the node whose web server is at an address can acknowledge.
+// readyAt waits until the node at an HTTP address is ready.
 func readyAt(address string) error {
 	return poll(func() error {
 		res, err := http.Get("http://" + address + "/readyz")

@@ -63,9 +63,9 @@ func (x *told) missing(tickets []string) error {
 	return nil
 }
 
-// TestWebhookWithoutItsLeader: the leading node is killed while tickets come in, and the webhook is told of each. What comes twice has the same
+// TestWebhookSurvivesFailover: the leading node is killed while tickets come in, and the webhook is told of each. What comes twice has the same
 // ID.
-func TestWebhookWithoutItsLeader(t *testing.T) {
+func TestWebhookSurvivesFailover(t *testing.T) {
 	t.Parallel()
 	r := start(t, 3, "--set", `http.campus_networks=["127.0.0.0/8"]`) // which may ask as much as they like
 	x := &told{ids: map[string]map[string]bool{}}
@@ -76,7 +76,7 @@ func TestWebhookWithoutItsLeader(t *testing.T) {
 		handle(w, r)
 	}))
 	defer srv.Close()
-	secret := regexp.MustCompile(`whsec_\S+`).FindString(r.words("webhook", "add", "--dir", r.data(0), "--events", "ticket.opened", srv.URL))
+	secret := regexp.MustCompile(`whsec_\S+`).FindString(r.mustRun("webhook", "add", "--dir", r.data(0), "--events", "ticket.opened", srv.URL))
 	key, err := standardwebhooks.NewWebhook(secret)
 	if err != nil || secret == "" {
 		t.Fatalf("the secret %q: %v", secret, err)

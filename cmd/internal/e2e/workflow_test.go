@@ -38,7 +38,7 @@ func TestChatToTicketAcrossFailover(t *testing.T) {
 	leader := r.leader()
 	survivor := r.Nodes[(leader+1)%3]
 	ana := connectStaff(t, r, "ana", leader+2)
-	r.until("the department is online", func() error { return online(http.DefaultClient, r.Nodes[leader].HTTP) })
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[leader].HTTP) })
 
 	alice := newPatron([]string{r.Nodes[leader].HTTP, survivor.HTTP}, 0)
 	contact := map[string]string{"name": "Alice Wren", "email": "alice@patron.test"}
@@ -103,7 +103,7 @@ func TestChatToTicketAcrossFailover(t *testing.T) {
 type goStaffClient struct{ *xmpptest.Client }
 
 // connectStaff signs a staff member in at a node and sends initial presence.
-func connectStaff(t *testing.T, r *running, account string, node int) goStaffClient {
+func connectStaff(t *testing.T, r *runningDemo, account string, node int) goStaffClient {
 	t.Helper()
 	roots := x509.NewCertPool()
 	if pem, err := os.ReadFile(r.CA); err != nil || !roots.AppendCertsFromPEM(pem) {

@@ -21,7 +21,7 @@ import (
 
 // filledDesk is a desk of one node that has taken in what a library of some size kept, and a patron who chats there.
 type filledDesk struct {
-	*running
+	*runningDemo
 	b      *testing.B
 	chats  int
 	admin  *webClient
@@ -31,7 +31,7 @@ type filledDesk struct {
 // newFilledDesk fills a desk as its people would: by the command line.
 func newFilledDesk(b *testing.B, chats int) *filledDesk {
 	b.Helper()
-	d := &filledDesk{running: start(b, 1, generous()...), b: b, chats: chats, admin: newWebClient(b)}
+	d := &filledDesk{runningDemo: start(b, 1, highLimitFlags()...), b: b, chats: chats, admin: newWebClient(b)}
 	var saved struct{ Admin operator }
 	if data, err := os.ReadFile(filepath.Join(d.Dir, "demo.json")); err != nil {
 		b.Fatal(err)
@@ -57,7 +57,7 @@ func newFilledDesk(b *testing.B, chats int) *filledDesk {
 		d.command(append(x.args, "--dir", d.data(), name)...)
 	}
 	newWriter(b, d.desk, "ana", "1", 0).signIn(b)
-	d.until("the department is online", func() error { return online(http.DefaultClient, d.Nodes[0].HTTP) })
+	d.until("the department is online", func() error { return checkOnline(http.DefaultClient, d.Nodes[0].HTTP) })
 	d.patron = newPatron([]string{d.Nodes[0].HTTP}, 0)
 	if err := d.patron.open(b.Context(), "digital", "Is anybody there?"); err != nil {
 		b.Fatal(err)
@@ -68,7 +68,7 @@ func newFilledDesk(b *testing.B, chats int) *filledDesk {
 func (d *filledDesk) data() string { return filepath.Join(d.Dir, d.Nodes[0].ID, "data") }
 
 func (d *filledDesk) page(path string) []byte {
-	return d.admin.get(at(d.Nodes[0], "staff.localhost", path))
+	return d.admin.get(nodeURL(d.Nodes[0], "staff.localhost", path))
 }
 
 // command runs refdesk to its end, however long it takes.
@@ -89,7 +89,7 @@ func (d *filledDesk) keepNames(days int) {
 		values.Set(fmt.Sprint("from", weekday), "0:00")
 		values.Set(fmt.Sprint("to", weekday), "24:00")
 	}
-	res, err := d.admin.client.PostForm(at(d.Nodes[0], "staff.localhost", "/departments/reference"), values)
+	res, err := d.admin.client.PostForm(nodeURL(d.Nodes[0], "staff.localhost", "/departments/reference"), values)
 	if err != nil {
 		d.b.Fatal(err)
 	}
