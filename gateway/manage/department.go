@@ -222,7 +222,7 @@ func (m Manager) SetRota(ctx context.Context, seen *desk.Rota, shifts []desk.Shi
 		return invalid("first",
 			"These days don't go together: every few weeks needs a first day, and the last can't be before it.")
 	case err != nil:
-		return errorMessages{"staff": "Please choose who is on."}.explain(err)
+		return errorMessages{"staff": "Please choose a staff member."}.explain(err)
 	}
 
 	return m.refreshCalendar(ctx, seen.Department, reply.Seq)

@@ -65,7 +65,7 @@ func TestInvitation(t *testing.T) {
 
 	v.postAndFollow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms").
 		assertContains(t, http.StatusOK, "Welcome, Nia Berg", "Open Chats", "Gajim", "Conversations", "Pidgin")
-	v.get("/devices").assertContains(t, http.StatusOK, "Nia Berg , operator", "nia@desk.example")
+	v.get("/devices").assertContains(t, http.StatusOK, "Nia Berg operator", "nia@desk.example")
 	l.visit().get(link).assertContains(t, http.StatusNotFound, "This link was used")
 	l.visit().post(link, "password", "nine loud reading rooms", "again", "nine loud reading rooms").assertContains(t, http.StatusNotFound, "This link was used")
 	if p := l.visit().post("/sign-in", "username", "nia", "password", "eight loud reading rooms"); p.status != http.StatusSeeOther {

@@ -73,7 +73,7 @@ func TestAddPerson(t *testing.T) {
 func TestSetPerson(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	v.get("/people/ana").assertContains(t, http.StatusOK, "Ana Lima", "Operator", "Disable the account")
+	v.get("/people/ana").assertContains(t, http.StatusOK, "Ana Lima", "Operator", "Disable account")
 	v.postAndFollow("/people/ana", "name", "Ana Lima-Roe", "public_name", "Ana", "role", "lead", "email", "ana@library.example").
 		assertContains(t, http.StatusOK, "Ana Lima-Roe was changed")
 	v.post("/people/ana", "name", "", "role", "lead").assertContains(t, http.StatusUnprocessableEntity, "Please give a name")

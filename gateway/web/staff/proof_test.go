@@ -231,7 +231,7 @@ func TestThatWasNotMe(t *testing.T) {
 		t.Error("opening the link has changed something")
 	}
 
-	v.post(link).assertContains(t, http.StatusOK, "Everybody is signed out", "Choose a new password", "Tell an admin")
+	v.post(link).assertContains(t, http.StatusOK, "Signed out everywhere", "Choose a new password", "Tell an admin")
 	if thief.get("/devices").status != http.StatusSeeOther || l.canAuthenticate("rosa", secret) {
 		t.Error("the thief is still in")
 	}

@@ -48,7 +48,7 @@ func TestRotaOnThePage(t *testing.T) {
 		t.Errorf("on are %q, want both: the first shift silences nobody", got)
 	}
 	lead.post("/rota/reference", add...).assertContains(t, http.StatusConflict, "The rota has changed since you looked at it")
-	l.as("ben").get("/rota/reference").assertContains(t, http.StatusOK, "9:00–12:00", "Ana Lima", "now", "nobody")
+	l.as("ben").get("/rota/reference").assertContains(t, http.StatusOK, "9:00–12:00", "Ana Lima", "now", "no cover")
 
 	for name, tc := range map[string]struct{ pairs, says string }{
 		"nobody":            {"on=2 from=9 to=10", "choose a staff member"},
@@ -157,7 +157,7 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 		Hours:   rota.Always(),
 	}})
 
-	l.as("lena").imports("who,days,from,to\nana,tue,9,13\nben,wed,9,13\n").assertContains(t, http.StatusOK, "2 new")
+	l.as("lena").imports("who,days,from,to\nana,tue,9,13\nben,wed,9,13\n").assertContains(t, http.StatusOK, "2 added")
 	ana := l.as("ana")
 	ben := l.as("ben")
 	ana.get("/rota").assertContains(t, http.StatusOK, "Swap shifts", "Tue 8 Sep 9:00-13:00", "Ben Okoro, Wed 9 Sep 9:00-13:00")

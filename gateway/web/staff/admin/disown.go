@@ -40,7 +40,7 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 
 	if session.Refusal(err, desk.NotFound) != nil {
 		return session.NotFound("This link was used already, has expired, or is incomplete. " +
-			"If somebody else may be using your account, choose a new password with “Forgot your password?” on the sign-in page, and tell an admin of the desk.")
+			"If somebody else may be using your account, choose a new password with “Forgot your password?” on the sign-in page, and tell an admin.")
 	}
 
 	if err == nil {

@@ -30,7 +30,7 @@ func (p *Pages) SetFiguresFeed(w http.ResponseWriter, r *http.Request, who *sess
 	}
 
 	if secret == "" {
-		return p.Done(w, r, "/figures", "The feed link was revoked.")
+		return p.Done(w, r, "/figures", "The feed link was revoked and no longer works.")
 	}
 	return p.showStats(w, r, who, feedData{On: true, Address: p.URL() + "/figures/" + secret + "/days.csv"})
 }

@@ -37,7 +37,7 @@ func (p *Pages) SetFeed(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 	if secret == "" {
-		return p.Done(w, r, "/rota", "Your calendar link was revoked.")
+		return p.Done(w, r, "/rota", "Your calendar link was revoked and no longer works.")
 	}
 
 	address := p.URL() + "/calendar/" + who.Account + "/" + secret + "/shifts.ics"

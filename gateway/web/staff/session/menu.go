@@ -116,7 +116,9 @@ func countUnreadTickets(rd desk.Reader) int { return len(rd.UnreadTickets(maxCou
 
 func countMissedChats(rd desk.Reader) int { return rd.CountMissed(maxCounted) }
 
-func countUrgentChats(rd desk.Reader) int { return len(rd.UrgentChats()) }
+func countUrgentChats(rd desk.Reader) int {
+	return len(rd.UrgentPage(desk.PageRequest{Limit: maxCounted}).Rows)
+}
 
 // probeOutbox returns 1 if the user's Outbox may list an email, and 0 if it is empty.
 func probeOutbox(rd desk.Reader) int {
