@@ -10,23 +10,25 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"refdesk/cluster/testenv"
+
+	"github.com/google/go-cmp/cmp"
 )
 
-// What generators write is committed, so that building needs no generator. Here each runs again, in a copy of its
-// folder beside what generators need, and has to write the same bytes.
+// Generated files are committed, so that a build needs no generators. This test reruns each
+// generator in a temporary copy and compares the output.
 func TestGeneratedFilesAreFresh(t *testing.T) {
 	testenv.Integration(t)
 
 	top := root(t)
 	var folders []string
-	files(t, func(name string, text []byte) {
-		if dir := filepath.Dir(name); strings.HasSuffix(name, ".go") && bytes.Contains(text, []byte("\n//go:"+"generate ")) && len(dir) > 1 {
+	eachSourceFile(t, func(name string, text []byte) {
+		dir := filepath.Dir(name)
+		if strings.HasSuffix(name, ".go") && bytes.Contains(text, []byte("\n//go:"+"generate ")) && len(dir) > 1 {
 			folders = append(folders, dir)
 		}
 	})
+
 	for _, dir := range folders {
 		t.Run(dir, func(t *testing.T) {
 			tmp := t.TempDir()
@@ -35,12 +37,13 @@ func TestGeneratedFilesAreFresh(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			cmd := testenv.Command("go", "generate", "./"+dir)
 			cmd.Dir = tmp
 			if out, err := cmd.CombinedOutput(); err != nil {
 				t.Fatalf("go generate: %v\n%s", err, out)
 			}
-			if d := cmp.Diff(tree(t, filepath.Join(top, dir)), tree(t, filepath.Join(tmp, dir))); d != "" {
+			if d := cmp.Diff(readTree(t, filepath.Join(top, dir)), readTree(t, filepath.Join(tmp, dir))); d != "" {
 				t.Errorf("run make generate and commit what it writes (-here +generated):\n%.4000s", d)
 			}
 		})
@@ -55,14 +58,17 @@ func copyTree(to, from string) error {
 		if d.Name() == "node_modules" {
 			return filepath.SkipDir
 		}
+
 		rel, err := filepath.Rel(from, file)
 		if err != nil {
 			return err
 		}
+
 		target := filepath.Join(to, rel)
 		if d.IsDir() {
 			return os.MkdirAll(target, 0o755)
 		}
+
 		b, err := os.ReadFile(file)
 		if err != nil {
 			return err
@@ -74,8 +80,8 @@ func copyTree(to, from string) error {
 	})
 }
 
-// tree maps the name of each file below dir to its text.
-func tree(t *testing.T, dir string) map[string]string {
+// readTree maps the name of each file below dir to its text.
+func readTree(t *testing.T, dir string) map[string]string {
 	t.Helper()
 	m := map[string]string{}
 	err := filepath.WalkDir(dir, func(file string, d fs.DirEntry, err error) error {
@@ -85,21 +91,25 @@ func tree(t *testing.T, dir string) map[string]string {
 		if d.Name() == "node_modules" {
 			return filepath.SkipDir
 		}
+
 		if d.Type().IsRegular() {
 			b, err := os.ReadFile(file)
 			if err != nil {
 				return err
 			}
+
 			rel, err := filepath.Rel(dir, file)
 			if err != nil {
 				return err
 			}
 			m[rel] = string(b)
 		}
+
 		return nil
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return m
 }

@@ -17,33 +17,35 @@ var (
 	codeBlock    = regexp.MustCompile("(?ms)^```.*?^```$|^    .*?$")
 )
 
-// TestLinks follows every link of the documentation that leads to another place in it.
+// TestLinks checks all relative links and anchors in the documentation.
 func TestLinks(t *testing.T) {
 	top := root(t)
-	files(t, func(name string, text []byte) {
+	eachSourceFile(t, func(name string, text []byte) {
 		if filepath.Ext(name) != ".md" || strings.Contains(name, "/testdata/") {
 			return
 		}
 		for _, m := range markdownLink.FindAllSubmatch(codeBlock.ReplaceAll(text, nil), -1) {
 			target := string(m[1])
 			if strings.Contains(target, ":") {
-				continue // a site
+				continue // external URL
 			}
+
 			file, anchor, _ := strings.Cut(target, "#")
 			to := filepath.Join(top, name)
 			if file != "" {
 				to = filepath.Join(filepath.Dir(to), file)
 			}
+
 			if _, err := os.Stat(to); err != nil {
 				t.Errorf("%s links to %s, which isn't there", name, target)
-			} else if there, _ := os.ReadFile(to); anchor != "" && !anchors(string(there))[anchor] {
+			} else if content, _ := os.ReadFile(to); anchor != "" && !anchors(string(content))[anchor] {
 				t.Errorf("%s links to %s, and there is no such heading", name, target)
 			}
 		}
 	})
 }
 
-// anchors returns the anchors that a site gives the headings of a page.
+// anchors returns the GitHub-style anchors of a Markdown document's headings.
 func anchors(text string) map[string]bool {
 	all := map[string]bool{}
 	for _, m := range heading.FindAllStringSubmatch(codeBlock.ReplaceAllString(text, ""), -1) {
@@ -57,5 +59,6 @@ func anchors(text string) map[string]bool {
 			return -1
 		}, m[1])] = true
 	}
+
 	return all
 }

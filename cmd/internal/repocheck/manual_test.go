@@ -14,8 +14,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// between returns what a file has between two texts.
-func between(t *testing.T, file, start, end string) string {
+// readBetween returns the part of file between the start and end markers.
+func readBetween(t *testing.T, file, start, end string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), file))
 	_, rest, begins := strings.Cut(string(text), start)
@@ -27,9 +27,9 @@ func between(t *testing.T, file, start, end string) string {
 }
 
 // The README links to every page of the manual.
-func TestPagesAreFound(t *testing.T) {
-	index := between(t, "README.md", "## Documentation", "Licence:")
-	files(t, func(name string, text []byte) {
+func TestREADMELinksEveryPage(t *testing.T) {
+	index := readBetween(t, "README.md", "## Documentation", "Licence:")
+	eachSourceFile(t, func(name string, text []byte) {
 		if path.Dir(name) != "docs" || path.Ext(name) != ".md" {
 			return
 		}
@@ -39,15 +39,18 @@ func TestPagesAreFound(t *testing.T) {
 	})
 }
 
-// TestReloadableSettings holds the table in docs/settings.md against the keys that a running node takes over.
+// TestReloadableSettings checks that docs/settings.md lists exactly the keys that a node can
+// reload.
 func TestReloadableSettings(t *testing.T) {
 	var want, got []string
-	list := between(t, "cmd/internal/node/reload.go", "func reloadableKeys()", "\n}")
+	list := readBetween(t, "cmd/internal/node/reload.go", "func reloadableKeys()", "\n}")
 	for _, m := range regexp.MustCompile(`"(.+?)"`).FindAllStringSubmatch(list, -1) {
 		want = append(want, m[1])
 	}
-	sections, keys := regexp.MustCompile("`\\[(.+?)]`"), regexp.MustCompile("`([a-z_]+)`")
-	for row := range strings.Lines(between(t, "docs/settings.md", "| a reload is enough for |", "\n\n")) {
+
+	sections := regexp.MustCompile("`\\[(.+?)]`")
+	keys := regexp.MustCompile("`([a-z_]+)`")
+	for row := range strings.Lines(readBetween(t, "docs/settings.md", "| a reload is enough for |", "\n\n")) {
 		for _, section := range sections.FindAllStringSubmatch(row, -1) {
 			if strings.Contains(row, "| everything") {
 				got = append(got, section[1])
@@ -58,9 +61,10 @@ func TestReloadableSettings(t *testing.T) {
 			}
 		}
 	}
+
 	slices.Sort(want)
 	slices.Sort(got)
 	if d := cmp.Diff(want, got); d != "" {
-		t.Errorf("what needs no restart, in the code (-) and in docs/settings.md (+):\n%s", d)
+		t.Errorf("reloadable keys differ (-code +docs/settings.md):\n%s", d)
 	}
 }

@@ -13,9 +13,10 @@ import (
 
 const nodeFolder = "cmd/internal/node/"
 
-// problemReaders are the files that show what needs a person.
+// problemReaders are the files that display health problems.
 var problemReaders = []string{
-	"cmd/refdesk/status.go", nodeFolder + "health/status.go", nodeFolder + "health/metrics.go", nodeFolder + "health/alerts.go",
+	"cmd/refdesk/status.go", nodeFolder + "health/status.go",
+	nodeFolder + "health/metrics.go", nodeFolder + "health/alerts.go",
 	"gateway/web/staff/admin/nodes.go", "gateway/web/staff/admin/setup.go",
 }
 
@@ -25,7 +26,7 @@ func listsProblems(fn *ast.FuncDecl) bool {
 	return results != nil && types.ExprString(results.List[0].Type) == "[]problem"
 }
 
-// calledIn returns the names of the functions and methods that are called below a node of the tree.
+// calledIn returns the names of the functions and methods called within an AST node.
 func calledIn(tree ast.Node) (names []string) {
 	for n := range ast.Preorder(tree) {
 		if call, ok := n.(*ast.CallExpr); ok {
@@ -36,9 +37,10 @@ func calledIn(tree ast.Node) (names []string) {
 	return names
 }
 
-// TestEachProblemIsOnTheList: whatever finds problems is asked by the list, and by nobody else.
-func TestEachProblemIsOnTheList(t *testing.T) {
-	finders, callers := map[string]bool{}, map[string][]string{}
+// Every health check must be called from the central problem list, and from nowhere else.
+func TestHealthChecksAreCentralised(t *testing.T) {
+	finders := map[string]bool{}
+	callers := map[string][]string{}
 	for _, f := range goFiles(t) {
 		if !strings.HasPrefix(f.name, nodeFolder) || f.isTest() {
 			continue
@@ -51,54 +53,63 @@ func TestEachProblemIsOnTheList(t *testing.T) {
 			if listsProblems(fn) && fn.Name.Name != "observe" { // it only filters the list
 				finders[fn.Name.Name] = true
 			}
+
 			for _, name := range calledIn(fn) {
 				callers[name] = append(callers[name], fn.Name.Name)
 			}
 		}
 	}
+
 	if len(finders) < 10 {
 		t.Fatalf("only %d functions list problems: the test looks in the wrong place", len(finders))
 	}
-	doors := map[string]string{"problems": "Status", "localProblems": "LocalReport"}
+
+	allowedCallers := map[string]string{"problems": "Status", "localProblems": "LocalReport"}
 	for name := range finders {
 		if len(callers[name]) == 0 {
-			t.Errorf("nobody asks %s; call it from Monitor.problems or Monitor.localProblems", name)
+			t.Errorf("%s is never called; call it from Monitor.problems or Monitor.localProblems", name)
 		}
 		for _, by := range callers[name] {
-			if !finders[by] && doors[name] != by {
-				t.Errorf("%s asks %s itself; read the list in Monitor.Status instead", by, name)
+			if !finders[by] && allowedCallers[name] != by {
+				t.Errorf("%s calls %s directly; read the list in Monitor.Status instead", by, name)
 			}
 		}
 	}
+
 	if got := slices.Compact(callers["NodesAlarm"]); !slices.Equal(got, []string{"CheckQuorum", "RunAlerts"}) {
 		t.Errorf("%q raise alarms; put the problem on the list, with a title", got)
 	}
 }
 
-// TestReadersJudgeNothing: those who show problems don't look at what a part of the desk says of itself, and add nothing to the list.
-func TestReadersJudgeNothing(t *testing.T) {
+// Code that displays problems must not inspect subsystem status or add problems of its own.
+func TestProblemReadersDoNotDiagnose(t *testing.T) {
 	seen := 0
 	for _, f := range goFiles(t) {
 		if !slices.Contains(problemReaders, f.name) {
 			continue
 		}
+
 		seen++
 		for n := range ast.Preorder(f.tree) {
 			wrong := false
 			switch n := n.(type) {
 			case *ast.SelectorExpr:
-				wrong = slices.Contains([]string{"Problem", "Refused", "Lasting", "MailAccountStatus", "BackupStatus"}, n.Sel.Name) && fmt.Sprint(n.X) != "admin"
+				statusNames := []string{"Problem", "Refused", "Lasting", "MailAccountStatus", "BackupStatus"}
+				wrong = slices.Contains(statusNames, n.Sel.Name) && fmt.Sprint(n.X) != "admin"
 			case *ast.CompositeLit:
 				wrong = n.Type != nil && types.ExprString(n.Type) == "problem"
 			case *ast.CallExpr:
-				wrong = types.ExprString(n.Fun) == "append" && slices.Contains([]string{"r.Problems", "s.Problems", "r.details", "s.details"}, types.ExprString(n.Args[0]))
+				lists := []string{"r.Problems", "s.Problems", "r.details", "s.details"}
+				wrong = types.ExprString(n.Fun) == "append" && slices.Contains(lists, types.ExprString(n.Args[0]))
 			}
+
 			if wrong {
-				t.Errorf("%s: a problem is judged here; put it on the list in %shealth/problems.go", f.set.Position(n.Pos()), nodeFolder)
+				t.Errorf("%s: move this health check to %shealth/problems.go", f.set.Position(n.Pos()), nodeFolder)
 			}
 		}
 	}
+
 	if seen != len(problemReaders) {
-		t.Errorf("only %d of %q are there", seen, problemReaders)
+		t.Errorf("found %d files, want all of %q", seen, problemReaders)
 	}
 }

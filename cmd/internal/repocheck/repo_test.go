@@ -31,7 +31,7 @@ func root(t *testing.T) string {
 	return dir
 }
 
-// pkg is what `go list -json` says of one package.
+// pkg is one package in the output of `go list -json`.
 type pkg struct {
 	ImportPath, Name, Doc, Dir         string
 	Imports, TestImports, XTestImports []string
@@ -53,6 +53,7 @@ func packages(t *testing.T) []pkg {
 	if err != nil {
 		t.Fatalf("go list: %v", err)
 	}
+
 	var all []pkg
 	for d := json.NewDecoder(strings.NewReader(string(out))); ; {
 		var p pkg
@@ -63,38 +64,43 @@ func packages(t *testing.T) []pkg {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		all = append(all, p)
 	}
+
 	if len(all) < 5 {
 		t.Fatalf("go list names %d packages: the test looks in the wrong place", len(all))
 	}
 	return all
 }
 
-// git runs a git that knows the repository's folder and none of its history: a tree out of an archive has none either.
-func git(t *testing.T, words ...string) string {
+// git runs git on the work tree with an empty temporary GIT_DIR, so that it also works in an
+// unpacked source archive.
+func git(t *testing.T, args ...string) string {
 	t.Helper()
 	dir := t.TempDir()
 	var out []byte
-	for _, words := range [][]string{{"init", "--quiet"}, words} {
-		cmd := testenv.Command("git", words...)
+	for _, args := range [][]string{{"init", "--quiet"}, args} {
+		cmd := testenv.Command("git", args...)
 		cmd.Dir = root(t)
-		cmd.Env = append(os.Environ(), "GIT_DIR="+dir, "GIT_WORK_TREE="+cmd.Dir, "GIT_INDEX_FILE="+filepath.Join(dir, "index"))
+		cmd.Env = append(os.Environ(),
+			"GIT_DIR="+dir, "GIT_WORK_TREE="+cmd.Dir, "GIT_INDEX_FILE="+filepath.Join(dir, "index"))
 		var err error
 		out, err = cmd.Output()
 		if errors.Is(err, exec.ErrNotFound) && os.Getenv("CI") != "true" {
-			t.Skip("there is no git to say which files are the repository's")
+			t.Skip("git is not installed")
 		}
 		if err != nil {
 			t.Fatalf("%q: %v", cmd.Args, err)
 		}
 	}
+
 	return string(out)
 }
 
-// ours lists the files of the repository by their paths from its top, those that aren't committed yet too. What git is told to ignore isn't
-// among them.
-func ours(t *testing.T) []string {
+// repoFiles lists all files that git does not ignore, including uncommitted ones, relative to the
+// repository root.
+func repoFiles(t *testing.T) []string {
 	t.Helper()
 	names := strings.Split(strings.TrimSuffix(git(t, "ls-files", "--others", "--exclude-standard", "-z"), "\x00"), "\x00")
 	if len(names) < 20 {
@@ -103,18 +109,21 @@ func ours(t *testing.T) []string {
 	return names
 }
 
-// files calls f for every file of the repository that people wrote, with its path from the top.
-func files(t *testing.T, f func(name string, text []byte)) {
+// eachSourceFile calls f for every file from repoFiles, except build output, lock files and the
+// licence.
+func eachSourceFile(t *testing.T, f func(name string, text []byte)) {
 	t.Helper()
-	for _, name := range ours(t) {
+	for _, name := range repoFiles(t) {
 		switch base := path.Base(name); {
 		case strings.Contains(name, "/dist/"), base == "go.sum", base == "LICENSE", base == "package-lock.json":
 			continue
 		}
+
 		file := filepath.Join(root(t), name)
-		if info, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) || err == nil && !info.Mode().IsRegular() {
-			continue // an editor's, gone meanwhile, or a link
+		if info, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) || (err == nil && !info.Mode().IsRegular()) {
+			continue // a symlink, or an editor's temporary file that is already gone
 		}
+
 		text, err := os.ReadFile(file)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue

@@ -18,19 +18,20 @@ import (
 
 func TestTopLevel(t *testing.T) {
 	allowed := []string{
-		"gateway", "bridge", "search", "cluster", "cmd", "go.mod", "go.sum", "Makefile", "README.md", "docs", "CHANGELOG.md", "LICENSE",
+		"gateway", "bridge", "search", "cluster", "cmd",
+		"go.mod", "go.sum", "Makefile", "README.md", "docs", "CHANGELOG.md", "LICENSE",
 	}
-	for _, file := range ours(t) {
+	for _, file := range repoFiles(t) {
 		if top, _, _ := strings.Cut(file, "/"); !strings.HasPrefix(top, ".") && !slices.Contains(allowed, top) {
 			t.Errorf("%s does not belong at the top level", file)
 		}
 	}
 }
 
-// Whoever tries refdesk out, builds it or packs it has a clone afterwards in which the tests pass and nothing waits to be committed.
-func TestMadeFilesAreIgnored(t *testing.T) {
+// Building, packaging or running the demo must leave the work tree clean.
+func TestBuildOutputIsIgnored(t *testing.T) {
 	for _, name := range []string{"bin/refdesk", "dist/refdesk.deb", demo.Defaults().Dir + "/demo.json"} {
-		git(t, "check-ignore", name) // it fails for one that isn't
+		git(t, "check-ignore", name) // fails if name is not ignored
 	}
 }
 
@@ -47,12 +48,12 @@ func TestPackagesAreDocumented(t *testing.T) {
 }
 
 func TestLicenceLine(t *testing.T) {
-	files(t, func(name string, text []byte) {
-		switch ext := path.Ext(name); {
-		case slices.Contains([]string{".go", ".ts", ".js", ".css", ".py", ".sh"}, ext), name == "Makefile", strings.HasPrefix(name, ".ci/"):
-		default:
+	eachSourceFile(t, func(name string, text []byte) {
+		isCode := slices.Contains([]string{".go", ".ts", ".js", ".css", ".py", ".sh"}, path.Ext(name))
+		if !isCode && name != "Makefile" && !strings.HasPrefix(name, ".ci/") {
 			return
 		}
+
 		lines := bytes.SplitN(text, []byte("\n"), 3)
 		first := lines[0]
 		if bytes.HasPrefix(first, []byte("#!")) && len(lines) > 1 {
@@ -64,10 +65,10 @@ func TestLicenceLine(t *testing.T) {
 	})
 }
 
-// Words that say where or how a file was made, or that something was left for later, are no part of the program.
+// Files must not contain machine-specific paths or markers of unfinished work.
 func TestForbiddenWords(t *testing.T) {
 	words := []string{"/wo" + "rk/", "/ro" + "ot/", "/tmp/" + "brief", "TO" + "DO", "FIX" + "ME"}
-	files(t, func(name string, text []byte) {
+	eachSourceFile(t, func(name string, text []byte) {
 		if strings.Contains(name, "/testdata/") {
 			return
 		}
@@ -79,7 +80,7 @@ func TestForbiddenWords(t *testing.T) {
 	})
 }
 
-// goFile is a parsed source file with its name from the top of the repository.
+// goFile is a parsed Go file. name is relative to the repository root.
 type goFile struct {
 	name string
 	set  *token.FileSet
@@ -89,10 +90,11 @@ type goFile struct {
 func goFiles(t *testing.T) []goFile {
 	t.Helper()
 	var all []goFile
-	files(t, func(name string, text []byte) {
+	eachSourceFile(t, func(name string, text []byte) {
 		if path.Ext(name) != ".go" || strings.Contains(name, "/testdata/") {
 			return
 		}
+
 		set := token.NewFileSet()
 		tree, err := parser.ParseFile(set, name, text, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
@@ -101,6 +103,7 @@ func goFiles(t *testing.T) []goFile {
 		}
 		all = append(all, goFile{filepath.ToSlash(name), set, tree})
 	})
+
 	return all
 }
 
@@ -121,6 +124,7 @@ func TestSizes(t *testing.T) {
 			if !ok {
 				continue
 			}
+
 			n := f.lines(fn)
 			if n > 150 {
 				t.Errorf("%s: %s has %d lines; the limit is 150", f.name, fn.Name.Name, n)
@@ -130,6 +134,7 @@ func TestSizes(t *testing.T) {
 			}
 		}
 	}
+
 	slices.Sort(sizes)
 	if p90 := sizes[len(sizes)*9/10]; p90 > 45 {
 		t.Errorf("one function in ten has more than %d lines; the limit is 45", p90)
@@ -143,20 +148,23 @@ func TestExportedNamesAreDocumented(t *testing.T) {
 		if f.isTest() || f.tree.Name.Name == "main" {
 			continue
 		}
-		exported(f.tree, func(name string, documented bool) {
+		eachExported(f.tree, func(name string, documented bool) {
 			total++
 			if !documented {
 				bare = append(bare, f.name+": "+name)
 			}
 		})
 	}
+
 	if len(bare)*20 > total {
-		t.Errorf("%d of %d exported names have no comment; at most one in twenty may:\n%s", len(bare), total, strings.Join(bare, "\n"))
+		t.Errorf("%d of %d exported names have no comment; at most one in twenty may:\n%s",
+			len(bare), total, strings.Join(bare, "\n"))
 	}
 }
 
-// exported calls f for every exported name at the file's top level. A comment above a group counts for all of it.
-func exported(file *ast.File, f func(name string, documented bool)) {
+// eachExported calls f for every exported name at the file's top level. A comment above a group counts
+// for all of it.
+func eachExported(file *ast.File, f func(name string, documented bool)) {
 	for _, d := range file.Decls {
 		switch d := d.(type) {
 		case *ast.FuncDecl:

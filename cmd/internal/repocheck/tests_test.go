@@ -11,12 +11,13 @@ import (
 	"testing"
 )
 
-// testLines calls f with every line of the tests and of the packages that serve them, except those of testenv.
-func testLines(t *testing.T, f func(file string, text []byte, n int, line string)) {
+// eachTestLine calls f for every line of the tests and test helper packages, except testenv.
+func eachTestLine(t *testing.T, f func(file string, text []byte, n int, line string)) {
 	t.Helper()
-	files(t, func(name string, text []byte) {
+	eachSourceFile(t, func(name string, text []byte) {
 		dir := path.Dir(name)
-		if path.Ext(name) != ".go" || dir == "cluster/testenv" || !strings.HasSuffix(name, "_test.go") && !slices.Contains(testOnly(), dir) {
+		isTestCode := strings.HasSuffix(name, "_test.go") || slices.Contains(testOnly(), dir)
+		if path.Ext(name) != ".go" || dir == "cluster/testenv" || !isTestCode {
 			return
 		}
 		for i, line := range strings.Split(string(text), "\n") {
@@ -27,20 +28,22 @@ func testLines(t *testing.T, f func(file string, text []byte, n int, line string
 
 func TestTestsLeaveNoProcess(t *testing.T) {
 	bare := regexp.MustCompile(`\bexec\.Command(Context)?\(|\.SysProcAttr =\s`)
-	testLines(t, func(file string, _ []byte, n int, line string) {
+	eachTestLine(t, func(file string, _ []byte, n int, line string) {
 		if bare.MatchString(line) {
 			t.Errorf("%s:%d: start it with testenv.Command and keep its process group, so that it ends with the tests", file, n)
 		}
 	})
 }
 
-// A time of a test's own is right where it is the subject: a fault's length, a pace, something that must not happen. Files that use synctest
-// are left out, because its clock doesn't heed the machine.
-func TestTestsArePatient(t *testing.T) {
+// Hard-coded durations make tests flaky, so each needs a comment that justifies it: the length of a
+// fault, a rate, or a wait for something that must not happen. Files that use synctest are exempt,
+// since its clock is virtual.
+func TestNoUnexplainedTimeouts(t *testing.T) {
 	timed := regexp.MustCompile(`(time\.(After|AfterFunc|NewTimer|Sleep)|(With|Dial)Timeout|(Deadline\(|(deadline|end|limit) :?= )time\.Now\(\)\.Add)\(.*time\.(Millisecond|Second|Minute)`)
-	testLines(t, func(file string, text []byte, n int, line string) {
-		if timed.MatchString(line) && !strings.Contains(line, " // ") && !bytes.Contains(text, []byte(`"testing/synctest"`)) {
-			t.Errorf("%s:%d: wait for what happens, within testenv.Patience, or say in a comment on this line why it has to be this time", file, n)
+	eachTestLine(t, func(file string, text []byte, n int, line string) {
+		unexplained := timed.MatchString(line) && !strings.Contains(line, " // ")
+		if unexplained && !bytes.Contains(text, []byte(`"testing/synctest"`)) {
+			t.Errorf("%s:%d: wait for an event within testenv.Patience, or justify the duration in a comment on this line", file, n)
 		}
 	})
 }

@@ -12,9 +12,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// trackInputs notes that the test's result depends on these files and folders. Without it, what another
-// program reads for a test counts for nothing, and the go command would go on telling the result of
-// an earlier run.
+// trackInputs makes the test cache depend on these files and folders. The go command does not see
+// what a child process reads, and would otherwise report a stale result.
 func trackInputs(t *testing.T, names ...string) {
 	t.Helper()
 	for _, name := range names {

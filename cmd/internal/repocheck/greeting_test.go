@@ -9,18 +9,21 @@ import (
 	"testing"
 )
 
-// In English, the sentence after a greeting begins with a capital. The texts of owner_mail.go get their greeting when they are sent.
+// In English, the sentence after a greeting begins with a capital. The texts of owner_mail.go get
+// their greeting when they are sent.
 func TestCapitalAfterGreeting(t *testing.T) {
-	small := regexp.MustCompile(`"Hello[^\n]*?,\\n\\n(" \+\s*")?[a-z].*`)
+	lowercase := regexp.MustCompile(`"Hello[^\n]*?,\\n\\n(" \+\s*")?[a-z].*`)
 	ungreeted := regexp.MustCompile(`Text: +"[a-z{].*`)
-	files(t, func(name string, text []byte) {
+	eachSourceFile(t, func(name string, text []byte) {
 		if name != "cluster/desk/locale/en.json" && (path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go")) {
 			return
 		}
-		found := small.FindAll(text, -1)
+
+		found := lowercase.FindAll(text, -1)
 		if path.Base(name) == "owner_mail.go" {
 			found = append(found, ungreeted.FindAll(text, -1)...)
 		}
+
 		for _, s := range found {
 			t.Errorf("%s: begin with a capital: %.100s", name, s)
 		}
