@@ -14,43 +14,46 @@ import (
 	"refdesk/cmd/internal/setup"
 )
 
-// parse parses the flags, and leaves the arguments.
+// parse parses flags up to the next positional argument.
 func (in *invocation) parse() error {
-	for former, name := range formerFlags {
+	for former, name := range flagAliases {
 		if in.flags.Lookup(name) != nil && in.flags.Lookup(former) == nil {
 			in.flags.Func(former, "", func(s string) error { return in.flags.Set(name, s) })
 		}
 	}
+
 	if err := in.flags.Parse(in.args); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
 			return err
 		}
 		return usageError{err}
 	}
+
 	in.args = in.flags.Args()
 	return nil
 }
 
-// applyFlags parses the command line again. A command calls it after reading a record into the flags' variables, so only what was given changes.
+// applyFlags parses the command line again. A command calls it after loading a record into the flag
+// variables, so that only the given flags override the record.
 func (in *invocation) applyFlags() {
-	in.args = in.given
-	_, _ = in.arguments(len(in.given), tooMuch) // it has gone well before
+	in.args = in.allArgs
+	_, _ = in.arguments(len(in.allArgs), unexpectedArg) // the first parse succeeded
 }
 
-// usageError is a mistake on the command line, for which refdesk exits with 2.
+// usageError is an invalid command line. It results in exit status 2.
 type usageError struct{ error }
 
 func usagef(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
 
-// What the error for an excess argument says about it.
+// Error formats for an excess argument.
 const (
-	tooMuch = "unexpected argument %q"
-	whatIs  = "what is %q?"
+	unexpectedArg = "unexpected argument %q"
+	unknownArg    = "what is %q?"
 )
 
-// arguments parses flags that may stand before, between and after up to most arguments. One more is refused with the format
-// excess, which gets it.
-func (in *invocation) arguments(most int, excess string) ([]string, error) {
+// arguments returns up to limit positional arguments, parsing flags before, between and after them.
+// excess is the error format for one argument too many.
+func (in *invocation) arguments(limit int, excess string) ([]string, error) {
 	var got []string
 	for {
 		if err := in.parse(); err != nil {
@@ -59,14 +62,17 @@ func (in *invocation) arguments(most int, excess string) ([]string, error) {
 		if len(in.args) == 0 {
 			return got, nil
 		}
-		if len(got) == most {
+		if len(got) == limit {
 			return nil, usagef(excess, in.args[0])
 		}
-		got, in.args = append(got, in.args[0]), in.args[1:]
+
+		got = append(got, in.args[0])
+		in.args = in.args[1:]
 	}
 }
 
-// argument does the same for a command that needs one argument. missing is the error without it.
+// argument is like arguments, for exactly one argument. missing is the error message if it is
+// absent.
 func (in *invocation) argument(excess, missing string) (string, error) {
 	got, err := in.arguments(1, excess)
 	if err == nil && len(got) == 0 {
@@ -75,19 +81,19 @@ func (in *invocation) argument(excess, missing string) (string, error) {
 	return strings.Join(got, ""), err
 }
 
-// oneName reads the argument that names a person, a department or a library.
-func oneName(in *invocation) (string, error) {
+// nameArg returns the argument that names an account, a department or a library.
+func nameArg(in *invocation) (string, error) {
 	return in.argument(in.verb+" takes one name; what is %q?", in.verb+" takes one name")
 }
 
-// listedID reads the argument that names a mail account or a webhook, in any letter case.
-func listedID(in *invocation) (string, error) {
-	id, err := in.argument(tooMuch, "say which one; refdesk "+in.flags.Name()+" list shows them")
+// idArg returns the ID of a mail account or webhook, in lower case.
+func idArg(in *invocation) (string, error) {
+	id, err := in.argument(unexpectedArg, "say which one; refdesk "+in.flags.Name()+" list shows them")
 	return strings.ToLower(strings.TrimSpace(id)), err
 }
 
-// fileName reads the argument that names a file, and returns "" without one.
-func fileName(in *invocation) (string, error) {
+// fileArg returns the optional file argument, or "".
+func fileArg(in *invocation) (string, error) {
 	names, err := in.arguments(1, "one file at a time; unexpected argument %q")
 	return strings.Join(names, ""), err
 }
@@ -101,8 +107,8 @@ func (in *invocation) dirFlag() {
 	})
 }
 
-// configFile defines the flag that names a node's configuration.
-func (in *invocation) configFile(usage string) *string {
+// configFlag defines -c, the path of the configuration file.
+func (in *invocation) configFlag(usage string) *string {
 	file := setup.ConfigFile()
 	in.flags.Func("c", usage+" (default: ./refdesk.toml if there is one, otherwise that in "+setup.ServiceDir+")", func(s string) error {
 		file = s
@@ -119,25 +125,27 @@ func (in *invocation) listFlag(list *[]string, name, usage string) {
 	})
 }
 
-// commasFlag defines a flag for a list with commas. Once it is given, the list isn't nil.
+// commasFlag defines a flag for a comma-separated list. If the flag is given, the list is non-nil
+// even when empty.
 func (in *invocation) commasFlag(list *[]string, name, usage string) {
 	in.flags.Func(name, usage, func(s string) error {
-		*list = append([]string{}, commas(s)...)
+		*list = append([]string{}, splitCommas(s)...)
 		return nil
 	})
 }
 
-// commas splits a list.
-func commas(s string) (out []string) {
+// splitCommas splits a comma-separated list, trimming spaces and dropping empty elements.
+func splitCommas(s string) (out []string) {
 	for w := range strings.SplitSeq(s, ",") {
-		if w = strings.TrimSpace(w); w != "" {
+		w = strings.TrimSpace(w)
+		if w != "" {
 			out = append(out, w)
 		}
 	}
 	return out
 }
 
-// secondsFlag defines a flag for a time, which the desk checks.
+// secondsFlag defines a flag for a duration in seconds. The node validates the value.
 func (in *invocation) secondsFlag(seconds *uint64, name, usage string) {
 	in.flags.Func(name, usage, func(s string) error {
 		*seconds = desk.Seconds(s)
@@ -145,15 +153,17 @@ func (in *invocation) secondsFlag(seconds *uint64, name, usage string) {
 	})
 }
 
-// readUpTo reads at most most bytes of a file; "-" is standard input.
-func readUpTo(name string, most int64) ([]byte, error) {
+// readUpTo reads at most limit bytes of a file, or of standard input if name is "-".
+func readUpTo(name string, limit int64) ([]byte, error) {
 	if name == "-" {
-		return io.ReadAll(io.LimitReader(os.Stdin, most))
+		return io.ReadAll(io.LimitReader(os.Stdin, limit))
 	}
+
 	f, err := os.Open(name)
 	if err != nil {
 		return nil, err
 	}
-	data, err := io.ReadAll(io.LimitReader(f, most))
+
+	data, err := io.ReadAll(io.LimitReader(f, limit))
 	return data, errors.Join(err, f.Close())
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // Flags may stand anywhere around the names, and before the word that says what to do.
-func TestFlagsStandAnywhere(t *testing.T) {
+func TestFlagsInAnyPosition(t *testing.T) {
 	dir := t.TempDir()
 	var got adminapi.AddressArgs
 	s, err := ctl.Listen(dir, map[string]ctl.Handler{"staff address": func(_ context.Context, args json.RawMessage) (any, error) {
@@ -24,6 +24,7 @@ func TestFlagsStandAnywhere(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	over := make(chan error, 1)
 	go func() { over <- s.Run(ctx) }()
@@ -31,6 +32,7 @@ func TestFlagsStandAnywhere(t *testing.T) {
 		stop()
 		<-over
 	}()
+
 	for _, line := range []string{
 		"staff address ana --usual --dir DIR", "staff address --usual ana --dir DIR", "staff address --dir DIR --usual ana", "staff --dir DIR address ana --usual",
 		"staff --dir=DIR --usual address ana",
@@ -42,6 +44,7 @@ func TestFlagsStandAnywhere(t *testing.T) {
 			t.Errorf("%s: exit %d, %s; the node was asked %+v", line, code, errs.String(), got)
 		}
 	}
+
 	for _, line := range []string{"staff address --usual", "staff address ana ben", "staff address --everybody --what", "staff --dir DIR"} {
 		var out, errs bytes.Buffer
 		if code := run(t.Context(), strings.Fields(line), &out, &errs); code != 2 {

@@ -16,15 +16,15 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// auditPause is how long "audit --follow" waits before it asks the node again.
-const auditPause = time.Second
+// auditPollInterval is how often "audit --follow" polls the node.
+const auditPollInterval = time.Second
 
-// runAudit prints the audit log, or checks a copy of it.
+// runAudit prints the audit log or verifies a saved copy.
 func runAudit(ctx context.Context, in *invocation) error {
 	after := in.flags.Uint64("after", 0, "begin with the entry after this `NUMBER`")
 	follow := in.flags.Bool("follow", false, "keep printing new entries, also after the node has restarted")
 	check := in.flags.String("check", "", "check instead the hashes of the lines in `FILE`; this needs no desk")
-	if _, err := in.arguments(0, whatIs); err != nil {
+	if _, err := in.arguments(0, unknownArg); err != nil {
 		return err
 	}
 	if *check == "" {
@@ -33,6 +33,7 @@ func runAudit(ctx context.Context, in *invocation) error {
 	if *follow || *after != 0 {
 		return usagef("--check reads a whole file, so it takes neither --follow nor --after")
 	}
+
 	file, err := os.Open(*check)
 	if err != nil {
 		return err
@@ -40,10 +41,13 @@ func runAudit(ctx context.Context, in *invocation) error {
 	return errors.Join(checkAudit(file, in.stdout), file.Close())
 }
 
-// printAudit prints the entries after a number. It stops at one that doesn't continue the chain.
+// printAudit prints the entries numbered above after. It fails at a break in the hash chain.
 func printAudit(ctx context.Context, in *invocation, dir string, after uint64, follow bool) error {
-	last, reached, waits := adminapi.AuditLine{N: after}, false, false
+	last := adminapi.AuditLine{N: after}
+	reached := false
+	waiting := false
 	out := json.NewEncoder(in.stdout)
+
 	for {
 		var lines []adminapi.AuditLine
 		err := ctl.Call(ctx, dir, "audit", adminapi.AuditArgs{After: last.N}, &lines)
@@ -54,16 +58,18 @@ func printAudit(ctx context.Context, in *invocation, dir string, after uint64, f
 			return nil
 		case !follow, ctl.Code(err) == adminapi.CodeAuditEnds, !reached && !errors.Is(err, ctl.ErrNotRunning):
 			return err
-		case !waits:
+		case !waiting:
 			fmt.Fprintf(in.stderr, "Waiting for the node in %s to answer.\n", dir)
 		}
-		waits = err != nil
+
+		waiting = err != nil
 		for _, l := range lines {
 			if last.Hash != "" {
 				err = l.CheckAfter(last)
 			} else if after != 0 && l.N != after+1 {
 				fmt.Fprintf(in.stderr, "The entries before %d are no longer kept.\n", l.N)
 			}
+
 			if err != nil {
 				return err
 			}
@@ -72,13 +78,14 @@ func printAudit(ctx context.Context, in *invocation, dir string, after uint64, f
 			}
 			last = l
 		}
-		if len(lines) == 0 && (!follow || !lifetime.Sleep(ctx, auditPause)) {
+
+		if len(lines) == 0 && (!follow || !lifetime.Sleep(ctx, auditPollInterval)) {
 			return nil
 		}
 	}
 }
 
-// checkAudit checks that each line fits its hash, and continues the one before.
+// checkAudit verifies each entry's hash and its link to the previous entry.
 func checkAudit(r io.Reader, w io.Writer) error {
 	var first, last adminapi.AuditLine
 	for lines := json.NewDecoder(r); ; {
@@ -88,16 +95,20 @@ func checkAudit(r io.Reader, w io.Writer) error {
 		case errors.Is(err, io.EOF) && last.N == 0:
 			return errors.New("the file has no entries")
 		case errors.Is(err, io.EOF):
-			_, err = fmt.Fprintf(w, "Entries %d to %d are one unbroken chain. The last one has the hash %s.\n", first.N, last.N, last.Hash)
+			_, err = fmt.Fprintf(w, "Entries %d to %d are one unbroken chain. The last one has the hash %s.\n",
+				first.N, last.N, last.Hash)
 			return err
 		case err != nil:
 			return fmt.Errorf("what follows entry %d is not a line of refdesk audit: %w", last.N, err)
 		}
-		if err = l.CheckHash(); last.N == 0 {
+
+		err = l.CheckHash()
+		if last.N == 0 {
 			first = l
 		} else if err == nil {
 			err = l.CheckAfter(last)
 		}
+
 		if err != nil {
 			return err
 		}

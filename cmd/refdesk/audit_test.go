@@ -15,10 +15,10 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// printed passes on whatever is written to it.
-type printed chan string
+// chanWriter passes on whatever is written to it.
+type chanWriter chan string
 
-func (p printed) Write(b []byte) (int, error) {
+func (p chanWriter) Write(b []byte) (int, error) {
 	p <- string(b)
 	return len(b), nil
 }
@@ -34,6 +34,7 @@ func serveAudit(t *testing.T, dir string, lines ...adminapi.AuditLine) (stop fun
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var serving sync.WaitGroup
 	serving.Go(func() { _ = s.Run(t.Context()) })
 	return func() {
@@ -42,30 +43,36 @@ func serveAudit(t *testing.T, dir string, lines ...adminapi.AuditLine) (stop fun
 	}
 }
 
-// TestFollowingTheAuditLog: it begins after an entry, goes on when the node is back, and stops where the chain breaks.
+// TestFollowingTheAuditLog: it begins after an entry, goes on when the node is back, and stops
+// where the chain breaks.
 func TestFollowingTheAuditLog(t *testing.T) {
 	lines := []adminapi.AuditLine{{N: 1, Hash: "a"}, {N: 2, Before: "a", Hash: "b"}, {N: 3, Before: "b", Hash: "c"}, {N: 4, Before: "x", Hash: "d"}}
-	dir, out, done := t.TempDir(), make(printed, 10), make(chan error, 1)
+	dir := t.TempDir()
+	out := make(chanWriter, 10)
+	done := make(chan error, 1)
+
 	next := func(want string) {
 		t.Helper()
 		if got := <-out; !strings.Contains(got, want) {
 			t.Errorf("printed %q, want %q", got, want)
 		}
 	}
+
 	stop := serveAudit(t, dir, lines[:2]...)
 	go func() { done <- printAudit(t.Context(), &invocation{stdout: out, stderr: out}, dir, 1, true) }()
 	next(`"n":2`)
 	stop()
 	next("Waiting for the node")
 	defer serveAudit(t, dir, lines...)()
+
 	next(`"n":3`)
 	if err := <-done; err == nil || !strings.Contains(err.Error(), "entry 4 doesn't continue entry 3") {
 		t.Errorf("it ends with %v", err)
 	}
 }
 
-// TestCheckingACopy has lines as a desk printed them, so it also pins their hashes.
-func TestCheckingACopy(t *testing.T) {
+// TestAuditCheck has lines as a desk printed them, so it also pins their hashes.
+func TestAuditCheck(t *testing.T) {
 	lines := strings.SplitAfter(auditCopy, "\n")
 	for want, text := range map[string]string{
 		"":                      auditCopy,
@@ -74,7 +81,7 @@ func TestCheckingACopy(t *testing.T) {
 		"not a line of refdesk": lines[0] + lines[1][:20],
 		"the file has no ent":   "",
 	} {
-		if err := checkAudit(strings.NewReader(text), io.Discard); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+		if err := checkAudit(strings.NewReader(text), io.Discard); (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}

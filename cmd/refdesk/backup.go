@@ -16,22 +16,25 @@ import (
 // runBackup makes a backup of the desk on this machine.
 func runBackup(ctx context.Context, in *invocation) error {
 	key := in.flags.String("key", "", "the desk's key, `FILE` (default: desk.key in the data directory)")
-	keep := in.flags.Int("keep", 0, "for a timer: write a dated backup into TARGET, read it back, and keep only the newest `N`")
+	keep := in.flags.Int("keep", 0,
+		"for a timer: write a dated backup into TARGET, read it back, and keep only the newest `N`")
 	asJSON := in.flags.Bool("json", false, "print one JSON object")
 	in.quietFlag()
-	name, err := in.argument(whatIs, "name the directory to write the backup to; it must not exist yet")
+	name, err := in.argument(unknownArg, "name the directory to write the backup to; it must not exist yet")
 	if err != nil {
 		return err
 	}
 	if *keep < 0 {
 		return usagef("say how many backups to keep: --keep 14")
 	}
+
 	target, err := filepath.Abs(name)
 	if err != nil {
 		return err
 	}
+
 	if *keep > 0 {
-		r, err := backups.Rotate(ctx, in.dir, target, *key, *keep, in.progress.tell)
+		r, err := backups.Rotate(ctx, in.dir, target, *key, *keep, in.progress.update)
 		in.progress.end()
 		if r.Dir != "" {
 			err = errors.Join(err, setup.HandOver(target, filepath.Base(r.Dir)))
@@ -42,29 +45,34 @@ func runBackup(ctx context.Context, in *invocation) error {
 		if r.Problem != "" {
 			fmt.Fprintf(in.stderr, "the backup needs attention: %s\n", r.Problem)
 		}
-		return tellBackup(in, r.Dir, r.Result, *asJSON)
+
+		return printBackup(in, r.Dir, r.Result, *asJSON)
 	}
-	r, err := backups.Create(ctx, in.dir, target, *key, in.progress.tell)
+
+	r, err := backups.Create(ctx, in.dir, target, *key, in.progress.update)
 	in.progress.end()
 	if err != nil {
 		return err
 	}
+
 	if len(r.Missing) == 0 {
 		if err := backups.SendReport(ctx, in.dir, backups.Report{Place: target, Size: uint64(r.Bytes)}); err != nil {
 			fmt.Fprintf(in.stderr, "the backup is made, but the desk can't note it: %v\n", err)
 		}
 	}
-	return tellBackup(in, name, r, *asJSON)
+	return printBackup(in, name, r, *asJSON)
 }
 
-// tellBackup prints where a backup is and what it contains.
-func tellBackup(in *invocation, dir string, r backups.Result, asJSON bool) error {
+// printBackup prints the location and size of a backup.
+func printBackup(in *invocation, dir string, r backups.Result, asJSON bool) error {
 	for _, hash := range r.Missing {
 		fmt.Fprintf(in.stderr, "no node has the file %s; it is not in the backup\n", hash)
 	}
+
 	if asJSON {
 		return in.printJSON(map[string]any{"dir": dir, "bytes": r.Bytes, "manifest": r.Manifest})
 	}
+
 	fmt.Fprintf(in.stdout, "The desk as of event %d is in %s: %s, %d files. It opens with the desk's key alone; keep a copy of desk.key elsewhere.\n",
 		r.Manifest.Seq, dir, wording.SizeOnDisk(uint64(r.Bytes)), r.Manifest.Files)
 	return nil

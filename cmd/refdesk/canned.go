@@ -14,7 +14,7 @@ import (
 )
 
 func cannedImport() importCommand {
-	return importCommand{kind: desk.ImportedReplies, file: "a table (.csv, .xlsx) with a name and a text in each row"}
+	return importCommand{kind: desk.ImportedReplies, fileHint: "a table (.csv, .xlsx) with a name and a text in each row"}
 }
 
 // cannedExport writes the shared replies as a table that can be imported.
@@ -25,12 +25,14 @@ func cannedExport(ctx context.Context, in *invocation, name string) error {
 		if err := in.call(ctx, "canned list", adminapi.PageArgs{After: after}, &part); err != nil {
 			return err
 		}
+
 		all = append(all, part.Replies...)
 		if !part.More || len(part.Replies) == 0 {
 			break
 		}
 		after = part.Replies[len(part.Replies)-1].Name
 	}
+
 	var b bytes.Buffer
 	if err := cannedfile.Write(&b, all); err != nil {
 		return err

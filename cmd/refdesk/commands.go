@@ -8,19 +8,20 @@ import (
 	"strings"
 )
 
-// command is a row of the table from which refdesk runs commands, and makes its help, its manual page and the shells' completion.
+// command is an entry in the table that drives dispatch, help, the man page and shell completion.
 type command struct {
 	name    string // "status", or "staff add" for a subcommand
-	usage   string // the arguments, and the flags that it can't do without
+	usage   string // arguments and required flags
 	summary string
-	example string // what follows the name
-	// run defines the flags and parses them before it does anything else. A command that has subcommands has no run, usage or example.
+	example string // example arguments
+	// run must define and parse its flags before it has any side effect. A command with subcommands
+	// has no run, usage or example.
 	run runFunc
 }
 
 type runFunc func(ctx context.Context, in *invocation) error
 
-// group is a heading of the help, with its commands.
+// group is a section of the help.
 type group struct {
 	title    string
 	commands []command
@@ -42,7 +43,7 @@ func groups() []group {
 			{"staff undo", "", "undo the last import of staff, within a day", "", withDir(staffImport().undo)},
 			{"staff invite", "ACCOUNT", "send a one-time link with which a person chooses a password", "eli", withDir(staffInvite)},
 			{"staff list", "", "list everybody, with their roles, departments and devices", "", withDir(staffList)},
-			{"staff disable", "ACCOUNT", "sign a person out and keep them out; their chats wait again", "eli", withName(oneName, staffDisable)},
+			{"staff disable", "ACCOUNT", "sign a person out and keep them out; their chats wait again", "eli", withName(nameArg, staffDisable)},
 			{"staff device", "ACCOUNT", "make or revoke the password of a chat program", "eli --name phone", withDir(staffDevice)},
 			{"staff address", "[ACCOUNT]", "show or set a person's address on your own XMPP server", "eli --usual", withDir(staffAddress)},
 			{"staff namesakes", "", "list the people in the directory who have the name of an account", "", withDir(staffNamesakes)},
@@ -62,19 +63,19 @@ func groups() []group {
 			{name: "library", summary: "manage the libraries, if several share the desk"},
 			{"library set", "ID", "add a library, or change one", `north --name "North Library" --departments maps`, withDir(librarySet)},
 			{"library list", "", "list the libraries, with their departments", "", withDir(libraryList)},
-			{"library adopt", "ID", "give a library the FAQs, replies and patron directory that belong to none", "north", withName(oneName, libraryAdopt)},
+			{"library adopt", "ID", "give a library the FAQs, replies and patron directory that belong to none", "north", withName(nameArg, libraryAdopt)},
 			{"library export", "ID FILE", "write a library's chats, tickets, FAQs, replies, people and files to an archive", "north north.zip", withDir(libraryExport)},
 			{"library remove", "ID", "remove a library; its data stays closed to the others, or goes to one of them", "north --try", withDir(libraryRemove)},
 		}},
 		{"Importing and exporting", []command{
 			{name: "faq", summary: "import or export FAQs"},
 			{"faq import", "FILE", "add or change the FAQs in a table or a text file", "faqs.csv --try", withDir(faqImport().run)},
-			{"faq export", "[FILE]", "write all FAQs as text, or as a table if FILE ends in .csv", "faqs.txt", withName(fileName, faqExport)},
+			{"faq export", "[FILE]", "write all FAQs as text, or as a table if FILE ends in .csv", "faqs.txt", withName(fileArg, faqExport)},
 			{"faq undo", "", "undo the last import of FAQs, within a day", "", withDir(faqImport().undo)},
 
 			{name: "replies", summary: "import or export saved replies"},
 			{"replies import", "FILE", "add or change the shared replies in a table", "replies.csv --try", withDir(cannedImport().run)},
-			{"replies export", "[FILE]", "write the shared replies as a table", "replies.csv", withName(fileName, cannedExport)},
+			{"replies export", "[FILE]", "write the shared replies as a table", "replies.csv", withName(fileArg, cannedExport)},
 			{"replies undo", "", "undo the last import of replies, within a day", "", withDir(cannedImport().undo)},
 
 			{name: "chats", summary: "import chats and tickets from another system"},
@@ -93,18 +94,18 @@ func groups() []group {
 			{"mail add", "ADDRESS", "add a mailbox that the desk reads and sends from", "help@library.example --provider google --password-file password", withDir(mailAdd)},
 			{"mail set", "ID", "change an account's password, servers or departments", "help --password-file password", withDir(mailSet)},
 			{"mail sign-in", "ID", "sign in at the account's provider, in a browser", "help", withDir(mailSignIn)},
-			{"mail confirm", "ID", "show a mailbox's newest e-mails, and confirm that it is the library's", "help", withName(listedID, mailConfirm)},
-			{"mail test", "ID", "have an account write to itself, to see whether mail goes out and comes back", "help", withName(listedID, mailTest)},
-			{"mail import", "ID", "import the emails that status reports as skipped", "help", withName(listedID, mailImport)},
-			{"mail dismiss", "ID", "clear the warning about skipped emails without importing them", "help", withName(listedID, mailDismiss)},
-			{"mail remove", "ID", "remove an account; the mailbox itself stays as it is", "help", withName(listedID, mailRemove)},
+			{"mail confirm", "ID", "show a mailbox's newest e-mails, and confirm that it is the library's", "help", withName(idArg, mailConfirm)},
+			{"mail test", "ID", "have an account write to itself, to see whether mail goes out and comes back", "help", withName(idArg, mailTest)},
+			{"mail import", "ID", "import the emails that status reports as skipped", "help", withName(idArg, mailImport)},
+			{"mail dismiss", "ID", "clear the warning about skipped emails without importing them", "help", withName(idArg, mailDismiss)},
+			{"mail remove", "ID", "remove an account; the mailbox itself stays as it is", "help", withName(idArg, mailRemove)},
 			{"mail parse", "", "show how the desk reads the message on standard input", "< message.eml", withDir(mailParse)},
 
 			{name: "webhook", summary: "tell other programs and channels what happens at the desk"},
 			{"webhook add", "URL", "add an address that is told what happens", "https://ntfy.example/desk --kind ntfy --id phone", withDir(webhookAdd)},
 			{"webhook list", "", "list the webhooks, with their last answers", "", withDir(webhookList)},
-			{"webhook test", "ID", "send a test message", "phone", withName(listedID, webhookTest)},
-			{"webhook remove", "ID", "remove a webhook", "phone", withName(listedID, webhookRemove)},
+			{"webhook test", "ID", "send a test message", "phone", withName(idArg, webhookTest)},
+			{"webhook remove", "ID", "remove a webhook", "phone", withName(idArg, webhookRemove)},
 		}},
 		{"Settings and configuration", []command{
 			{"settings", "[NAME [VALUE]]", `list, explain or change the settings of the whole desk; "" is the default`, "clock.claim_deadline 90", withDir(runSettings)},
@@ -137,10 +138,11 @@ func groups() []group {
 	}
 }
 
-// The names that commands and flags had in earlier releases, with those that they have today. Scripts may use them; no help lists them.
+// Aliases map command and flag names of earlier releases to the current ones. They keep scripts
+// working and are hidden from the help.
 var (
-	formerCommands = map[string]string{"canned": "replies"}
-	formerFlags    = map[string]string{"backups": "helpers", "ring-backup": "ring-helpers"}
+	commandAliases = map[string]string{"canned": "replies"}
+	flagAliases    = map[string]string{"backups": "helpers", "ring-backup": "ring-helpers"}
 )
 
 // withDir adds the flag --dir to a command that talks to the node on this machine.
@@ -154,7 +156,7 @@ func withDir(run runFunc) runFunc {
 // namedFunc runs a command that has no flags of its own, with its one argument.
 type namedFunc func(ctx context.Context, in *invocation, name string) error
 
-// withName is withDir for such a command. read parses the command line, and returns the argument.
+// withName is withDir for a namedFunc. read parses the command line and returns the argument.
 func withName(read func(*invocation) (string, error), run namedFunc) runFunc {
 	return withDir(func(ctx context.Context, in *invocation) error {
 		name, err := read(in)
@@ -165,46 +167,51 @@ func withName(read func(*invocation) (string, error), run namedFunc) runFunc {
 	})
 }
 
-// commandsBelow returns the subcommands of a command; those of "" are refdesk's commands.
-func commandsBelow(parent string) (below []command) {
+// subcommands returns the children of a command, or the top-level commands if parent is "".
+func subcommands(parent string) (children []command) {
 	for _, g := range groups() {
 		for _, c := range g.commands {
 			if c.parent() == parent {
-				below = append(below, c)
+				children = append(children, c)
 			}
 		}
 	}
-	return below
+	return children
 }
 
 // parent returns "staff" for "staff add", and "" for "staff".
-func (c command) parent() string { return strings.TrimSpace(strings.TrimSuffix(c.name, c.word())) }
+func (c command) parent() string { return strings.TrimSpace(strings.TrimSuffix(c.name, c.lastWord())) }
 
-// word returns the last word of the name.
-func (c command) word() string { return c.name[strings.LastIndex(c.name, " ")+1:] }
+// lastWord returns the last word of the name.
+func (c command) lastWord() string { return c.name[strings.LastIndex(c.name, " ")+1:] }
 
 // lastWords returns the last words of the commands' names.
 func lastWords(commands []command) (all []string) {
 	for _, c := range commands {
-		all = append(all, c.word())
+		all = append(all, c.lastWord())
 	}
 	return all
 }
 
-// find returns the command that a command line names, and the rest of the line. Flags may stand before a subcommand, too. If the line
-// names too little, or something unknown, the result is the last command that it did name, whose run is nil.
-func find(args []string) (c command, rest []string) {
-	if len(args) > 0 && formerCommands[args[0]] != "" {
-		args = slices.Concat([]string{formerCommands[args[0]]}, args[1:])
+// findCommand returns the command that args select, and the remaining arguments. Flags may precede
+// a subcommand. If the subcommand is missing or unknown, it returns the parent, whose run is nil.
+func findCommand(args []string) (c command, rest []string) {
+	if len(args) > 0 && commandAliases[args[0]] != "" {
+		args = slices.Concat([]string{commandAliases[args[0]]}, args[1:])
 	}
+
 	for c.run == nil && len(args) > 0 {
-		below := commandsBelow(c.name)
-		names := lastWords(below)
+		children := subcommands(c.name)
+		names := lastWords(children)
 		i := slices.IndexFunc(args, func(a string) bool { return slices.Contains(names, a) })
-		if i < 0 || i > 0 && (c.name == "" || !strings.HasPrefix(args[0], "-")) {
+		leadingFlag := c.name != "" && strings.HasPrefix(args[0], "-")
+		if i < 0 || (i > 0 && !leadingFlag) {
 			break
 		}
-		c, args = below[slices.Index(names, args[i])], slices.Concat(args[:i], args[i+1:])
+
+		c = children[slices.Index(names, args[i])]
+		args = slices.Concat(args[:i], args[i+1:])
 	}
+
 	return c, args
 }

@@ -22,12 +22,14 @@ func runDemo(ctx context.Context, in *invocation) error {
 	f.StringVar(&o.Domain, "domain", o.Domain, "domain of the staff's addresses")
 	f.IntVar(&o.Staff, "staff", o.Staff, "add this many operators, named op1, op2, …")
 	f.IntVar(&o.Libraries, "libraries", o.Libraries, "how many libraries share the desk, up to 3")
-	f.BoolVar(&o.SampleData, "sample-data", false, "add a year of fictional chats, plus tickets, a rota and a patron directory")
+	f.BoolVar(&o.SampleData, "sample-data", false,
+		"add a year of fictional chats, plus tickets, a rota and a patron directory")
 	in.listFlag(&o.Set, "set", "`KEY=VALUE` sets a configuration key; may be repeated")
 	asJSON := f.Bool("json", false, "print one line of JSON when ready")
-	if _, err := in.arguments(0, tooMuch); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
+
 	o.Log = in.stderr
 	return demo.Run(ctx, o, func(d demo.Desk) error {
 		if *asJSON {

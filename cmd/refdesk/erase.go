@@ -13,28 +13,32 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// runErase deletes a chat, a ticket or everything about a person for good. It tells how much that is and asks first.
+// runErase permanently erases a chat, a ticket or a person's data, after showing a count and asking
+// for confirmation.
 func runErase(ctx context.Context, in *invocation) error {
 	var a adminapi.EraseArgs
 	in.flags.Uint64Var(&a.Chat, "chat", 0, "erase the chat with this `NUMBER`, and the tickets made of it")
 	in.flags.Uint64Var(&a.Ticket, "ticket", 0, "erase the ticket with this `NUMBER`, and the chat it was made of")
 	in.flags.StringVar(&a.Email, "person", "", "erase everything about the person with this `ADDRESS`")
-	in.flags.StringVar(&a.Name, "name", "", "the person's full `NAME`, to find mentions, and chats and tickets without an address")
+	in.flags.StringVar(&a.Name, "name", "",
+		"the person's full `NAME`, to find mentions, and chats and tickets without an address")
 	in.flags.StringVar(&a.Card, "card", "", "the `NUMBER` of their library card, to remove it wherever it appears")
 	yes := in.flags.Bool("yes", false, "don't ask")
 	list := in.flags.Bool("list", false, "list past erasures")
 	asJSON := in.flags.Bool("json", false, "print JSON")
 	in.flags.BoolVar(&a.Wait, "wait", false, "also wait for nodes that are down")
 	in.quietFlag()
-	if _, err := in.arguments(0, whatIs); err != nil {
+	if _, err := in.arguments(0, unknownArg); err != nil {
 		return err
 	}
+
 	if *list {
 		return listErasures(ctx, in, *asJSON)
 	}
-	if err := oneThing(a); err != nil {
+	if err := checkEraseTarget(a); err != nil {
 		return err
 	}
+
 	found, err := runJob[adminapi.ErasePreview](ctx, in, "erase count", a)
 	if err != nil {
 		return err
@@ -42,15 +46,17 @@ func runErase(ctx context.Context, in *invocation) error {
 	if found.Nothing() {
 		return errors.New("there is nothing to erase: the desk has nothing about it, or it has already been erased")
 	}
+
 	if !*yes {
-		what := tallyWords(found.EraseTally)
+		what := formatTally(found.EraseTally)
 		if found.InLog {
 			what = "what the log still has of a request that was refused, or of something changed since"
 		}
-		if !in.saysYes("This removes for good: " + what + ".") {
+		if !in.confirmed("This removes for good: " + what + ".") {
 			return errors.New("nothing was erased")
 		}
 	}
+
 	r, err := runJob[adminapi.ErasureResult](ctx, in, "erase", a)
 	if err != nil {
 		return err
@@ -58,26 +64,28 @@ func runErase(ctx context.Context, in *invocation) error {
 	if *asJSON {
 		return in.printJSON(r)
 	}
+
 	printErasure(in.stdout, r)
 	return nil
 }
 
-// oneThing refuses a command line that names nothing to erase, or two things.
-func oneThing(a adminapi.EraseArgs) error {
+// checkEraseTarget requires exactly one of a chat, a ticket and a person.
+func checkEraseTarget(a adminapi.EraseArgs) error {
 	n := 0
 	for _, named := range []bool{a.Chat != 0, a.Ticket != 0, a.Email != "" || a.Name != "" || a.Card != ""} {
 		if named {
 			n++
 		}
 	}
+
 	if n != 1 {
 		return usagef("name one thing to erase: --chat NUMBER, --ticket NUMBER or --person ADDRESS")
 	}
 	return nil
 }
 
-// tallyWords describes in words how much was erased.
-func tallyWords(t adminapi.EraseTally) string {
+// formatTally lists the non-zero counts, such as "2 chats, 1 file".
+func formatTally(t adminapi.EraseTally) string {
 	var parts []string
 	for _, p := range []struct {
 		n         uint64
@@ -99,6 +107,7 @@ func tallyWords(t adminapi.EraseTally) string {
 			parts = append(parts, fmt.Sprintf("%d %s", p.n, p.many))
 		}
 	}
+
 	if len(parts) == 0 {
 		return "no records"
 	}
@@ -106,26 +115,29 @@ func tallyWords(t adminapi.EraseTally) string {
 }
 
 func printErasure(w io.Writer, r adminapi.ErasureResult) {
-	fmt.Fprintf(w, "Erased: %s.\n", tallyWords(r.EraseTally))
+	fmt.Fprintf(w, "Erased: %s.\n", formatTally(r.EraseTally))
 	var done []string
 	for _, n := range r.Nodes {
 		if n.Done != nil {
 			done = append(done, n.ID)
 		}
 	}
+
 	if len(done) > 0 {
 		fmt.Fprintf(w, "Nothing of it is on the disk of %s any more.\n", strings.Join(done, ", "))
 	}
 	if _, away := r.Waiting(); len(away) > 0 {
 		fmt.Fprintf(w, "Waiting for %s: it is erased there before the node serves again.\n", strings.Join(away, ", "))
 	}
+
 	fmt.Fprintf(w, "\nWhat the desk can't erase, so please see to it yourself:\n- backups made before %s\n- the mailboxes on your mail server that the desk reads\n"+
 		"- messages that staff sent each other encrypted: the desk can't read them, and removes them after 30 days\n", r.At.Local().Format("2006-01-02 15:04"))
 	if r.Delivered > 0 {
 		fmt.Fprintf(w, "- e-mails that were delivered: %d\n", r.Delivered)
 	}
 	if r.Server != "" {
-		fmt.Fprintf(w, "- what your XMPP server for %s keeps of the staff's chats, in archives and for those who are offline\n", r.Server)
+		fmt.Fprintf(w, "- what your XMPP server for %s keeps of the staff's chats, in archives and for those who are offline\n",
+			r.Server)
 	}
 	if len(r.Staff) > 0 {
 		fmt.Fprintf(w, "- what chat programs keep on the devices of %s\n", strings.Join(r.Staff, ", "))
@@ -133,11 +145,15 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 }
 
 func listErasures(ctx context.Context, in *invocation, asJSON bool) error {
-	return printList(ctx, in, "erase list", asJSON, "NO\tWHEN\tBY\tWHAT\tERASED\tNODES", func(r adminapi.ErasureResult) string {
-		by, what, nodes := cmp.Or(r.By, "command line"), r.Kind, "done"
+	const heading = "NO\tWHEN\tBY\tWHAT\tERASED\tNODES"
+	return printList(ctx, in, "erase list", asJSON, heading, func(r adminapi.ErasureResult) string {
+		by := cmp.Or(r.By, "command line")
+		what := r.Kind
+		nodes := "done"
 		if r.Number != 0 {
 			what = fmt.Sprintf("%s %d", r.Kind, r.Number)
 		}
+
 		up, away := r.Waiting()
 		switch {
 		case r.Gone == nil:
@@ -145,6 +161,7 @@ func listErasures(ctx context.Context, in *invocation, asJSON bool) error {
 		case len(up)+len(away) > 0:
 			nodes = "waiting for " + strings.Join(append(up, away...), ", ")
 		}
-		return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s", r.ID, r.At.Local().Format("2006-01-02 15:04"), by, what, tallyWords(r.EraseTally), nodes)
+		return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s",
+			r.ID, r.At.Local().Format("2006-01-02 15:04"), by, what, formatTally(r.EraseTally), nodes)
 	})
 }

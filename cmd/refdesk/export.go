@@ -11,18 +11,19 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// runExport exports what the desk on this machine has about a person.
+// runExport exports a person's data from the local node.
 func runExport(ctx context.Context, in *invocation) error {
 	person := in.flags.String("person", "", "the person's e-mail `ADDRESS`")
 	in.quietFlag()
-	names, err := in.arguments(1, whatIs)
+	names, err := in.arguments(1, unknownArg)
 	if err != nil {
 		return err
 	}
 	if *person == "" || len(names) == 0 {
 		return usagef("name the person, and the file to write: refdesk export --person ada@library.example ada.zip")
 	}
-	r, err := adminapi.ExportPerson(ctx, in.dir, *person, names[0], in.progress.tell)
+
+	r, err := adminapi.ExportPerson(ctx, in.dir, *person, names[0], in.progress.update)
 	in.progress.end()
 	if err != nil {
 		return err
@@ -30,14 +31,17 @@ func runExport(ctx context.Context, in *invocation) error {
 	if r.Chats+r.Tickets+r.Directory == 0 {
 		return errors.New("the desk has no chat and no ticket with that address, and the patron directory doesn't know it")
 	}
-	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Others may be named in them: look through it first.\n", archived(in, names[0], r), wording.CountPlain(r.Directory, "row"))
+
+	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Others may be named in them: look through it first.\n",
+		summarizeArchive(in, names[0], r), wording.CountPlain(r.Directory, "row"))
 	return nil
 }
 
-// archived warns of the files that an archive lacks, and returns what it has.
-func archived(in *invocation, archive string, r adminapi.ExportResult) string {
+// summarizeArchive warns about missing files and returns a summary of the archive's contents.
+func summarizeArchive(in *invocation, archive string, r adminapi.ExportResult) string {
 	for _, name := range r.Missing {
 		fmt.Fprintf(in.stderr, "no node has %s; it is not in the archive\n", name)
 	}
-	return fmt.Sprintf("%s has %s, %s and %s", archive, wording.CountPlain(r.Chats, "chat"), wording.CountPlain(r.Tickets, "ticket"), wording.CountPlain(r.Files, "file"))
+	return fmt.Sprintf("%s has %s, %s and %s", archive,
+		wording.CountPlain(r.Chats, "chat"), wording.CountPlain(r.Tickets, "ticket"), wording.CountPlain(r.Files, "file"))
 }

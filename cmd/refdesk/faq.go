@@ -17,10 +17,14 @@ import (
 )
 
 func faqImport() importCommand {
-	return importCommand{kind: desk.ImportedFAQs, file: "a table (.csv, .xlsx), a text file", flags: func(in *invocation, a *adminapi.ImportArgs) func() error {
-		in.flags.BoolVar(&a.Table, "csv", false, "read the file as a table, whatever it looks like")
-		return func() error { return nil }
-	}}
+	return importCommand{
+		kind:     desk.ImportedFAQs,
+		fileHint: "a table (.csv, .xlsx), a text file",
+		flags: func(in *invocation, a *adminapi.ImportArgs) func() error {
+			in.flags.BoolVar(&a.Table, "csv", false, "read the file as a table, whatever it looks like")
+			return func() error { return nil }
+		},
+	}
 }
 
 // faqExport writes all FAQs as text, or as a table if the file name ends in .csv. The import reads both.
@@ -29,6 +33,7 @@ func faqExport(ctx context.Context, in *invocation, name string) error {
 	if err != nil {
 		return err
 	}
+
 	var b bytes.Buffer
 	write := faqfile.WriteText
 	if strings.EqualFold(filepath.Ext(name), ".csv") {
@@ -37,11 +42,13 @@ func faqExport(ctx context.Context, in *invocation, name string) error {
 	if err := write(&b, all); err != nil {
 		return err
 	}
+
 	return in.save(name, b.Bytes(), fmt.Sprintf("%d FAQs are in %s.", len(all), name))
 }
 
-// save writes an export to a file and prints said, or writes it to standard output.
-func (in *invocation) save(name string, data []byte, said string) error {
+// save writes an export to a file and prints message. If name is "" or "-", it writes only the
+// data, to standard output.
+func (in *invocation) save(name string, data []byte, message string) error {
 	if name == "" || name == "-" {
 		_, err := in.rawOut.Write(data)
 		return err
@@ -49,6 +56,7 @@ func (in *invocation) save(name string, data []byte, said string) error {
 	if err := renameio.WriteFile(name, data, 0o644); err != nil {
 		return fmt.Errorf("write the export: %w", err)
 	}
-	fmt.Fprintln(in.stdout, said)
+
+	fmt.Fprintln(in.stdout, message)
 	return nil
 }

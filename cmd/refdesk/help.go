@@ -13,32 +13,32 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// helpWidth is how many columns the help fills at most.
+// helpWidth is the maximum line width of the help.
 const helpWidth = 100
 
-// help explains a command: what it does and how it is used, or which subcommands it has. The command without a name is refdesk itself.
-func help(w io.Writer, c command) {
+// printHelp prints a command's usage or its subcommands. The zero command prints the overview.
+func printHelp(w io.Writer, c command) {
 	switch {
 	case c.name == "":
-		overview(w)
+		printOverview(w)
 	case c.run == nil:
-		fmt.Fprintf(w, "Usage: refdesk %s SUBCOMMAND …\n\n%s\n\n", c.name, c.sentence())
-		for _, sub := range commandsBelow(c.name) {
-			fmt.Fprintf(w, "  %-8s %s\n  %8s   %s\n", sub.word(), sub.summary, "", sub.exampleLine())
+		fmt.Fprintf(w, "Usage: refdesk %s SUBCOMMAND …\n\n%s\n\n", c.name, c.description())
+		for _, sub := range subcommands(c.name) {
+			fmt.Fprintf(w, "  %-8s %s\n  %8s   %s\n", sub.lastWord(), sub.summary, "", sub.exampleLine())
 		}
 		fmt.Fprintf(w, "\nFor a subcommand's arguments and flags: refdesk help %s SUBCOMMAND\n", c.name)
 	default:
-		fmt.Fprintf(w, "Usage: refdesk %s\n\n%s\n\nExample:\n  %s\n", c.synopsis(), c.sentence(), c.exampleLine())
+		fmt.Fprintf(w, "Usage: refdesk %s\n\n%s\n\nExample:\n  %s\n", c.synopsis(), c.description(), c.exampleLine())
 		for i, o := range c.options() {
 			if i == 0 {
 				fmt.Fprint(w, "\nFlags:\n")
 			}
-			fmt.Fprintf(w, "  %s\n%s\n", strings.TrimSpace(o.name+" "+o.value), indented(o.usage))
+			fmt.Fprintf(w, "  %s\n%s\n", strings.TrimSpace(o.name+" "+o.value), wrapIndented(o.usage))
 		}
 	}
 }
 
-func overview(w io.Writer) {
+func printOverview(w io.Writer) {
 	fmt.Fprint(w, "refdesk: a live-chat desk for libraries\n\nUsage: refdesk COMMAND …\n")
 	for _, g := range groups() {
 		fmt.Fprintf(w, "\n%s:\n", g.title)
@@ -48,29 +48,32 @@ func overview(w io.Writer) {
 			}
 		}
 	}
+
 	fmt.Fprint(w, "\nTo learn more about a command: refdesk help COMMAND\nNew here? Start with: refdesk demo\n")
 }
 
-// indented breaks a text into indented lines that fit the help.
-func indented(text string) string {
+// wrapIndented indents text and wraps it at helpWidth.
+func wrapIndented(text string) string {
 	const indent = "     "
 	done, line := "", indent
 	for word := range strings.FieldsSeq(text) {
 		if utf8.RuneCountInString(line+" "+word) > helpWidth {
-			done, line = done+line+"\n", indent
+			done += line + "\n"
+			line = indent
 		}
 		line += " " + word
 	}
+
 	return done + line
 }
 
-func (c command) sentence() string { return wording.Capital(c.summary) + "." }
+func (c command) description() string { return wording.Capital(c.summary) + "." }
 
 func (c command) exampleLine() string {
 	return strings.TrimSpace("refdesk " + c.name + " " + c.example)
 }
 
-// synopsis returns the name with what may follow it.
+// synopsis returns the command's name followed by its argument syntax.
 func (c command) synopsis() string {
 	s := strings.TrimSpace(c.name + " " + c.usage)
 	if len(c.options()) > 0 {
@@ -81,24 +84,27 @@ func (c command) synopsis() string {
 
 // option describes a flag.
 type option struct {
-	name, value, usage string // value: a word for it, "" = none is taken
+	name, value, usage string // value is the placeholder; empty for a boolean flag
 }
 
-// options returns a command's flags. It asks the command for help, for which that only defines them.
+// options returns a command's flags. It discovers them by running the command with -h.
 func (c command) options() (all []option) {
 	if c.run == nil {
 		return nil
 	}
+
 	in := newInvocation(c, []string{"-h"}, io.Discard, io.Discard)
-	_ = c.run(context.Background(), in) // it is flag.ErrHelp; a test holds that
+	_ = c.run(context.Background(), in) // always flag.ErrHelp, which a test checks
 	in.flags.VisitAll(func(f *flag.Flag) {
-		if formerFlags[f.Name] != "" {
+		if flagAliases[f.Name] != "" {
 			return
 		}
+
 		o := option{name: "--" + f.Name}
 		if len(f.Name) == 1 {
 			o.name = "-" + f.Name
 		}
+
 		o.value, o.usage = flag.UnquoteUsage(f)
 		o.value = strings.ToUpper(strings.NewReplacer("string", "TEXT", "uint", "N", "int", "N").Replace(o.value))
 		if f.DefValue != "" && f.DefValue != "0" && f.DefValue != "0s" && f.DefValue != "false" {
@@ -106,5 +112,6 @@ func (c command) options() (all []option) {
 		}
 		all = append(all, o)
 	})
+
 	return all
 }

@@ -33,6 +33,7 @@ func helpFor(t *testing.T, args ...string) string {
 	if code := run(ctx, args, &out, &errs); code != 0 || errs.Len() > 0 {
 		t.Errorf("%q: exit %d, %s", args, code, errs.String())
 	}
+
 	for line := range strings.SplitSeq(out.String(), "\n") {
 		if utf8.RuneCountInString(line) > helpWidth {
 			t.Errorf("%q: this line is too long: %s", args, line)
@@ -41,25 +42,30 @@ func helpFor(t *testing.T, args ...string) string {
 	return out.String()
 }
 
-// Every command is listed in the help above it, and its own help has a sentence, an example and its flags.
-func TestEveryCommandIsExplained(t *testing.T) {
+// Every command is listed in the help above it, and its own help has a sentence, an example and its
+// flags.
+func TestEveryCommandHasHelp(t *testing.T) {
 	for _, c := range everyCommand() {
 		name := strings.Fields(c.name)
-		if len(strings.Fields(c.summary)) < 2 || (c.run == nil) == (len(commandsBelow(c.name)) == 0) {
+		if len(strings.Fields(c.summary)) < 2 || (c.run == nil) == (len(subcommands(c.name)) == 0) {
 			t.Fatalf("%s needs a sentence, and either a function or subcommands", c.name)
 		}
+
 		above := helpFor(t, append([]string{"help"}, name[:len(name)-1]...)...)
-		if !regexp.MustCompile(`(?m)^  `+c.word()+` +`+regexp.QuoteMeta(c.summary)+`$`).MatchString(above) || len(name) > 1 && !strings.Contains(above, c.exampleLine()) {
+		if !regexp.MustCompile(`(?m)^  `+c.lastWord()+` +`+regexp.QuoteMeta(c.summary)+`$`).MatchString(above) || (len(name) > 1 && !strings.Contains(above, c.exampleLine())) {
 			t.Errorf("%s is missing in\n%s", c.name, above)
 		}
+
 		own := helpFor(t, append(name, "--help")...)
 		if asked := helpFor(t, append([]string{"help"}, name...)...); asked != own {
 			t.Errorf("help %s differs from --help:\n%s", c.name, asked)
 		}
-		parts := []string{"Usage: refdesk " + c.name, c.sentence(), "  " + c.exampleLine()}
+
+		parts := []string{"Usage: refdesk " + c.name, c.description(), "  " + c.exampleLine()}
 		for _, o := range c.options() {
 			parts = append(parts, "\n  "+o.name)
 		}
+
 		for _, part := range parts {
 			if !strings.Contains(own, part) {
 				t.Errorf("%s --help lacks %q:\n%s", c.name, part, own)
@@ -73,23 +79,26 @@ func TestEveryCommandIsExplained(t *testing.T) {
 	}
 }
 
-// An example's flags and arguments are the command's own: -h at its end is only reached if all before it was understood. Subcommands
-// also run, against a directory without a desk, so that a missing argument shows.
-func TestExamplesAreUnderstood(t *testing.T) {
+// An example's flags and arguments are the command's own: -h at its end is only reached if all
+// before it was understood. Subcommands also run, against a directory without a desk, so that a
+// missing argument shows.
+func TestExamplesParse(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range everyCommand() {
 		if c.run == nil {
 			continue
 		}
+
 		r := csv.NewReader(strings.NewReader(regexp.MustCompile(` [<>|] .*`).ReplaceAllString(c.exampleLine(), "")))
 		r.Comma = ' '
 		line, err := r.Read()
 		if err != nil {
 			t.Fatal(err)
 		}
-		if said := helpFor(t, append(line[1:], "-h")...); !strings.HasPrefix(said, "Usage: refdesk "+c.name) {
-			t.Errorf("%s -h: %s", c.exampleLine(), said)
+		if message := helpFor(t, append(line[1:], "-h")...); !strings.HasPrefix(message, "Usage: refdesk "+c.name) {
+			t.Errorf("%s -h: %s", c.exampleLine(), message)
 		}
+
 		if (c.parent() != "" || c.name == "settings") && c.name != "search eval" {
 			var out bytes.Buffer
 			if code := run(t.Context(), append(line[1:], "--dir", "."), &out, &out); code == 2 {
@@ -99,7 +108,7 @@ func TestExamplesAreUnderstood(t *testing.T) {
 	}
 }
 
-func TestMistakesPointToTheHelp(t *testing.T) {
+func TestUsageErrorsMentionHelp(t *testing.T) {
 	for line, want := range map[string]string{
 		"stuff":          `refdesk: there is no command "stuff"; for help, run refdesk -h`,
 		"help stuff":     `refdesk: there is no command "stuff"; for help, run refdesk -h`,
@@ -120,6 +129,7 @@ func completion(t *testing.T, shell string) string {
 	if _, err := exec.LookPath(shell); err != nil {
 		t.Skip("there is no " + shell)
 	}
+
 	var out, errs bytes.Buffer
 	if code := run(t.Context(), []string{"completion", shell}, &out, &errs); code != 0 {
 		t.Fatalf("exit %d, %s", code, errs.String())
@@ -140,10 +150,12 @@ func TestCompletionOfBash(t *testing.T) {
 			COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
 			_refdesk
 			echo "${COMPREPLY[*]}"`, "bash")
+
 		cmd.Args = append(cmd.Args, words...)
 		out, err := cmd.CombinedOutput()
 		got := strings.Fields(string(out))
-		if slices.Sort(got); err != nil || strings.Join(got, " ") != want {
+		slices.Sort(got)
+		if err != nil || strings.Join(got, " ") != want {
 			t.Errorf("%q: %q, %v; want %q", line, out, err, want)
 		}
 	}
@@ -155,6 +167,7 @@ func TestCompletionOfFish(t *testing.T) {
 		if want == "" {
 			continue // the names of files
 		}
+
 		cmd := testenv.Command("fish", "--no-config", "-c", script+"\ncomplete -C '"+line+"'")
 		cmd.Env = append(cmd.Environ(), "HOME="+t.TempDir())
 		out, err := cmd.CombinedOutput()
@@ -162,7 +175,9 @@ func TestCompletionOfFish(t *testing.T) {
 		for l := range strings.Lines(string(out)) {
 			got = append(got, strings.Fields(l)[0])
 		}
-		if slices.Sort(got); err != nil || strings.Join(got, " ") != want {
+
+		slices.Sort(got)
+		if err != nil || strings.Join(got, " ") != want {
 			t.Errorf("%q: %q, %v; want %q", line, out, err, want)
 		}
 	}
@@ -176,6 +191,7 @@ func TestCompletionOfZsh(t *testing.T) {
 			`+script+`
 			words=("$@") CURRENT=$#
 			_refdesk`, "zsh")
+
 		cmd.Args = append(cmd.Args, strings.Split(line, " ")...)
 		out, err := cmd.CombinedOutput()
 		var got []string
@@ -184,7 +200,9 @@ func TestCompletionOfZsh(t *testing.T) {
 				got = append(got, offered)
 			}
 		}
-		if slices.Sort(got); err != nil || strings.Join(got, " ") != want {
+
+		slices.Sort(got)
+		if err != nil || strings.Join(got, " ") != want {
 			t.Errorf("%q: %q, %v; want %q", line, out, err, want)
 		}
 	}
@@ -194,16 +212,20 @@ func TestManualPage(t *testing.T) {
 	if _, err := exec.LookPath("groff"); err != nil {
 		t.Skip("there is no groff")
 	}
+
 	var page, errs bytes.Buffer
 	if code := run(t.Context(), []string{"man"}, &page, &errs); code != 0 {
 		t.Fatalf("exit %d, %s", code, errs.String())
 	}
+
 	cmd := testenv.Command("groff", "-ww", "-man", "-Tascii", "-P-cbou")
-	cmd.Stdin, cmd.Stderr = &page, &errs
+	cmd.Stdin = &page
+	cmd.Stderr = &errs
 	out, err := cmd.Output()
 	if err != nil || errs.Len() > 0 {
 		t.Fatalf("%v, %s", err, errs.String())
 	}
+
 	for _, part := range []string{"refdesk - a live-chat desk", "staff add ACCOUNT", "refdesk library set north", "--provider", "/var/lib/refdesk/refdesk.toml"} {
 		if !strings.Contains(string(out), part) {
 			t.Errorf("it lacks %q", part)
@@ -211,8 +233,9 @@ func TestManualPage(t *testing.T) {
 	}
 }
 
-// Scripts that were written for earlier releases go on working, but nobody learns the old words from the help.
-func TestFormerNamesWorkUnlisted(t *testing.T) {
+// Scripts that were written for earlier releases go on working, but nobody learns the old words
+// from the help.
+func TestAliasesWorkButAreHidden(t *testing.T) {
 	if was, is := helpFor(t, "canned", "import", "-h"), helpFor(t, "replies", "import", "-h"); was != is || strings.Contains(helpFor(t, "help"), "canned") {
 		t.Errorf("canned import -h:\n%s", was)
 	}
@@ -220,16 +243,17 @@ func TestFormerNamesWorkUnlisted(t *testing.T) {
 		{"dept set", "backups", "helpers", "#maps"},
 		{"library set", "ring-backup", "ring-helpers", "30s"},
 	} {
-		c, _ := find(strings.Fields(tc.command))
+		c, _ := findCommand(strings.Fields(tc.command))
 		in := newInvocation(c, []string{"north", "--" + tc.former, tc.value, "-h"}, io.Discard, io.Discard)
 		_ = c.run(t.Context(), in)
 		given := ""
 		in.flags.Lookup(tc.name).Value = setter(func(s string) { given = s })
-		if in.args = in.given[1:3]; in.parse() != nil || given != tc.value {
+		in.args = in.allArgs[1:3]
+		if in.parse() != nil || given != tc.value {
 			t.Errorf("--%s %s has set --%s to %q", tc.former, tc.value, tc.name, given)
 		}
-		if said := helpFor(t, strings.Fields("help "+tc.command)...); strings.Contains(said, tc.former) || !strings.Contains(said, "--"+tc.name) {
-			t.Errorf("help %s:\n%s", tc.command, said)
+		if message := helpFor(t, strings.Fields("help "+tc.command)...); strings.Contains(message, tc.former) || !strings.Contains(message, "--"+tc.name) {
+			t.Errorf("help %s:\n%s", tc.command, message)
 		}
 	}
 }

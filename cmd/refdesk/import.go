@@ -14,32 +14,38 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// importCommand holds what differs between the subcommands that import files. Their flags and output are otherwise the same.
+// importCommand describes one kind of import. The import subcommands share their other flags and
+// their output.
 type importCommand struct {
-	kind desk.ImportKind
-	file string // what to import: "a table (.csv, .xlsx) with a name and a text in each row"
-	then string // what to know after an import that has changed something
-	// flags defines further flags. What it returns checks them, once they are parsed.
+	kind      desk.ImportKind
+	fileHint  string // describes the expected file, for error messages
+	afterNote string // printed after an import that changed something
+	// flags defines additional flags and returns a function that validates them after parsing.
 	flags func(in *invocation, a *adminapi.ImportArgs) (check func() error)
 }
 
 // fileFlags are the flags and the argument that all imports have.
 type fileFlags struct {
 	name    string
-	try     bool
+	dryRun  bool
 	columns sheet.Given
 }
 
-// importFlags defines and parses the flags that all imports have. want describes the file for the error message.
+// importFlags defines and parses the flags that all imports have. want describes the file for the
+// error message.
 func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, err error) {
 	var columns []string
-	in.flags.BoolVar(&f.try, "try", false, "change nothing, only show how the file is understood and what would change")
-	in.listFlag(&columns, "map", "`HEADING=WHAT` says what a column holds if its heading doesn't; HEADING= leaves the column out; may be repeated")
+	in.flags.BoolVar(&f.dryRun, "try", false, "change nothing, only show how the file is understood and what would change")
+	in.listFlag(&columns, "map",
+		"`HEADING=WHAT` says what a column holds if its heading doesn't; HEADING= leaves the column out; may be repeated")
 	in.quietFlag()
-	if f.name, err = fileName(in); err != nil {
+	f.name, err = fileArg(in)
+	if err != nil {
 		return f, err
 	}
-	if f.columns, err = names.Given(columns); err != nil {
+
+	f.columns, err = names.Given(columns)
+	if err != nil {
 		return f, usagef("--map %w", err)
 	}
 	if f.name == "" {
@@ -50,27 +56,34 @@ func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, 
 
 // run imports a file into the desk on this machine. With --try it only shows what would change.
 func (c importCommand) run(ctx context.Context, in *invocation) error {
-	a, check := adminapi.ImportArgs{Kind: c.kind}, func() error { return nil }
+	a := adminapi.ImportArgs{Kind: c.kind}
+	check := func() error { return nil }
 	if c.flags != nil {
 		check = c.flags(in, &a)
 	}
-	f, err := in.importFlags(adminapi.ImportNames(c.kind), c.file)
+
+	f, err := in.importFlags(adminapi.ImportNames(c.kind), c.fileHint)
 	if err != nil {
 		return err
 	}
 	if err := check(); err != nil {
 		return err
 	}
+
 	data, err := readUpTo(f.name, adminapi.MaxImportSize(c.kind)+1)
 	if err != nil {
 		return err
 	}
-	a.Name, a.Columns, a.Try = filepath.Base(f.name), f.columns, f.try
-	r, err := adminapi.Import(ctx, in.dir, data, a, in.progress.tell)
+
+	a.Name = filepath.Base(f.name)
+	a.Columns = f.columns
+	a.Try = f.dryRun
+	r, err := adminapi.Import(ctx, in.dir, data, a, in.progress.update)
 	in.progress.end()
 	if err != nil {
-		return fmt.Errorf("%s: %w", f.name, stillRunning(err, c.kind))
+		return fmt.Errorf("%s: %w", f.name, explainInterrupt(err, c.kind))
 	}
+
 	in.printReport(f, r.Report)
 	fmt.Fprint(in.stdout, r.Summary)
 	switch {
@@ -80,53 +93,62 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 			fmt.Fprint(in.stdout, " The first:\n", strings.Join(r.First, "\n"))
 		}
 	case r.Changes > 0:
-		fmt.Fprint(in.stdout, c.then)
+		fmt.Fprint(in.stdout, c.afterNote)
 	}
+
 	if r.Undo {
 		fmt.Fprintf(in.stdout, " To take it back, within a day: refdesk %s undo.", in.flags.Name())
 	}
+
 	fmt.Fprintln(in.stdout)
 	return nil
 }
 
 // undo undoes the last import.
 func (c importCommand) undo(ctx context.Context, in *invocation) error {
-	if _, err := in.arguments(0, tooMuch); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
-	said, err := runJob[string](ctx, in, "import undo", adminapi.UndoArgs{Kind: c.kind})
+
+	message, err := runJob[string](ctx, in, "import undo", adminapi.UndoArgs{Kind: c.kind})
 	if err != nil {
-		return stillRunning(err, c.kind)
+		return explainInterrupt(err, c.kind)
 	}
-	fmt.Fprintln(in.stdout, said)
+
+	fmt.Fprintln(in.stdout, message)
 	return nil
 }
 
-// stillRunning explains, after Ctrl+C, that the desk continues an import or undo of chats.
-func stillRunning(err error, kind desk.ImportKind) error {
+// explainInterrupt replaces the error after Ctrl-C, since the node continues an import or undo of
+// chats.
+func explainInterrupt(err error, kind desk.ImportKind) error {
 	if kind == desk.ImportedChats && errors.Is(err, context.Canceled) {
 		return errors.New("the desk carries on with it")
 	}
 	return err
 }
 
-// printReport lists the rows that were left out or read differently. With --try it also lists the encoding and the columns, as --map takes them.
+// printReport prints warnings about skipped or adjusted rows. With --try it also prints the
+// encoding and the column mapping in --map syntax.
 func (in *invocation) printReport(f fileFlags, r sheet.Report) {
-	if f.try && r.Encoding != "" {
+	if f.dryRun && r.Encoding != "" {
 		fmt.Fprintf(in.stderr, "encoding: %s\n", r.Encoding)
 	}
+
 	var known []string
 	for _, c := range r.Columns {
 		if c.Holds != "" {
 			known = append(known, fmt.Sprintf("%q=%s", c.Heading, c.Holds))
 		}
 	}
-	if f.try && len(known) > 0 {
+
+	if f.dryRun && len(known) > 0 {
 		fmt.Fprintf(in.stderr, "columns: %s\n", strings.Join(known, ", "))
 	}
 	if len(r.Unread) > 0 {
 		fmt.Fprintf(in.stderr, "not read: the columns %q\n", r.Unread)
 	}
+
 	for _, m := range r.Remarks {
 		at := f.name
 		if m.Line > 0 {
@@ -134,6 +156,7 @@ func (in *invocation) printReport(f fileFlags, r sheet.Report) {
 		}
 		fmt.Fprintf(in.stderr, "%s: %s\n", at, m.Text)
 	}
+
 	if r.More > 0 {
 		fmt.Fprintf(in.stderr, "%s: %d more of the kind\n", f.name, r.More)
 	}

@@ -27,31 +27,35 @@ func runInit(ctx context.Context, in *invocation) error {
 	f.StringVar(&o.URL, "url", o.URL, "`URL` at which patrons reach the desk (default: this machine, at the port of --http)")
 	f.StringVar(&o.HTTP, "http", o.HTTP, "`address` of the web server")
 	f.StringVar(&o.XMPP, "xmpp", o.XMPP, "`address` of the XMPP server; \"\" turns it off")
-	f.StringVar(&o.Cluster, "cluster", "", "`address` at which this node listens for others, such as :7400; to add it later, you have to restart the node")
+	f.StringVar(&o.Cluster, "cluster", "",
+		"`address` at which this node listens for others, such as :7400; to add it later, you have to restart the node")
 	f.StringVar(&o.Address, "address", "", "host:port at which other nodes reach this one (default: --cluster)")
 	f.StringVar(&o.Admin, "admin", o.Admin, "`account` of the first admin")
 	f.StringVar(&o.Person, "admin-name", "", "the first admin's `name`; patrons see its first word (default: the account)")
 	f.StringVar(&o.Email, "email", "", "the first admin's e-mail `address`")
 	in.listFlag(&o.Set, "set", "`KEY=VALUE` sets any other configuration key; may be repeated")
-	args, err := in.arguments(1, tooMuch)
+	args, err := in.arguments(1, unexpectedArg)
 	if err != nil {
 		return err
 	}
+
 	var given []string
 	f.Visit(func(f *flag.Flag) { given = append(given, f.Name) })
-	person := in.asker()
-	if decided(given, o.Set) {
-		person = nil
+	prompt := in.prompter()
+	if accessConfigured(given, o.Set) {
+		prompt = nil
 	}
-	if len(args) == 0 && person != nil {
+	if len(args) == 0 && prompt != nil {
 		args = []string{setup.ServiceDir}
 	}
 	if len(args) != 1 {
 		return usagef("name the directory in which to create the desk")
 	}
+
 	if o.Address == "" && strings.HasPrefix(o.Cluster, ":") {
 		return usagef("--address is missing: the host%s at which the other nodes reach this machine", o.Cluster)
 	}
+
 	o.Dir = args[0]
 	if err := checkAccess(o); err != nil {
 		return err
@@ -59,18 +63,22 @@ func runInit(ctx context.Context, in *invocation) error {
 	if u, err := url.Parse(o.URL); err == nil && o.Access != "" && o.URL != "" && !slices.Contains(given, "domain") {
 		o.Domain = u.Hostname()
 	}
+
 	steps := firstSteps{admin: o.Admin}
-	if person != nil {
+	if prompt != nil {
 		if err := setup.CheckNew(o.Dir); err != nil {
 			return err
 		}
-		q := initQuestions{asker: person, InitOptions: &o, given: given, host: publicHostName(), try: tryPort}
+
+		q := initQuestions{prompter: prompt, InitOptions: &o, given: given, host: publicHostName(), tryPort: tryPort}
 		if err := q.ask(ctx); err != nil {
 			return err
 		}
-		steps.proxied = q.proxied
+
+		steps.proxyIP = q.proxyIP
 		fmt.Fprintln(in.stdout)
 	}
+
 	link, file, err := setup.Init(ctx, o)
 	if err != nil && errors.Is(ctx.Err(), context.Canceled) {
 		return errors.New("interrupted; no desk was made")
@@ -78,36 +86,48 @@ func runInit(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
-	steps.access, steps.file, steps.link, steps.address, steps.files = o.Access, file, link, machineAddress(), proxyFiles()
+
+	steps.access = o.Access
+	steps.file = file
+	steps.link = link
+	steps.address = machineAddress()
+	steps.examplesDir = proxyExamplesDir()
 	if u, err := url.Parse(o.URL); err == nil {
 		steps.host = u.Hostname()
 	}
-	if person != nil && steps.host != "" {
-		steps.known = deskurl.Resolve(ctx, net.DefaultResolver, steps.host, "staff."+steps.host, "files."+steps.host)
+	if prompt != nil && steps.host != "" {
+		steps.lookups = deskurl.Resolve(ctx, net.DefaultResolver, steps.host, "staff."+steps.host, "files."+steps.host)
 	}
+
 	steps.print(in.stdout)
 	return nil
 }
 
-// decided reports whether a command line says how browsers reach the desk.
-func decided(given, set []string) bool {
-	return slices.ContainsFunc(given, func(name string) bool { return slices.Contains([]string{"access", "url", "http"}, name) }) ||
-		slices.ContainsFunc(set, func(s string) bool { return strings.HasPrefix(strings.TrimSpace(s), "http.") })
+// accessConfigured reports whether the flags already determine how browsers reach the desk.
+func accessConfigured(given, set []string) bool {
+	byFlag := slices.ContainsFunc(given, func(name string) bool {
+		return slices.Contains([]string{"access", "url", "http"}, name)
+	})
+	bySetting := slices.ContainsFunc(set, func(s string) bool {
+		return strings.HasPrefix(strings.TrimSpace(s), "http.")
+	})
+	return byFlag || bySetting
 }
 
-// checkAccess returns an error if --access lacks a flag or contradicts one.
+// checkAccess validates --access against the flags that it requires or excludes.
 func checkAccess(o setup.InitOptions) error {
 	u, err := url.Parse(o.URL)
-	named := err == nil && u.Scheme == "https"
+	hasHTTPSURL := err == nil && u.Scheme == "https"
 	switch {
 	case !slices.Contains([]string{"", setup.Direct, setup.Proxy, setup.Local}, o.Access):
 		return usagef("--access %s: write %s, %s or %s", o.Access, setup.Direct, setup.Proxy, setup.Local)
-	case (o.Access == setup.Direct || o.Access == setup.Proxy) && !named:
+	case (o.Access == setup.Direct || o.Access == setup.Proxy) && !hasHTTPSURL:
 		return usagef("--access %s needs --url, such as https://desk.example", o.Access)
 	case o.Access == setup.Direct && o.Email == "":
 		return usagef("--access direct needs --email: your address, by which you agree to the terms of Let's Encrypt")
 	case o.Access == setup.Local && o.URL != "":
 		return usagef("--access local is for this machine alone; leave out --url")
 	}
+
 	return nil
 }

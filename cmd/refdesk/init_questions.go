@@ -20,23 +20,23 @@ import (
 	"refdesk/cmd/internal/setup"
 )
 
-// initQuestions asks what `refdesk init` has to know, and puts the answers into its options.
+// initQuestions fills in the options of "refdesk init" interactively.
 type initQuestions struct {
-	*asker
+	*prompter
 	*setup.InitOptions
-	given   []string             // the flags of the command line
-	host    string               // this machine's full name, or ""
-	try     func(port int) error // opens a port of this machine for a moment
-	proxied string               // the web server in front of the desk, if it runs on another machine
+	given   []string             // names of the flags that were set
+	host    string               // this machine's fully qualified name, if known
+	tryPort func(port int) error // checks that a local port can be bound
+	proxyIP string               // IP address of the reverse proxy, if it is remote
 }
 
 // The ports at which a new desk listens.
 const (
 	portHTTPS = 443
-	portHTTP  = 8080 // for a web server in front of it
+	portHTTP  = 8080 // behind a reverse proxy
 )
 
-// ask asks everything that no flag has said.
+// ask prompts for every option that was not given as a flag.
 func (q *initQuestions) ask(ctx context.Context) error {
 	fmt.Fprintf(q.out, "This creates a desk in %s. Press Enter to take the answer in [brackets]. Ctrl-C stops, and leaves nothing behind.\n\n", q.Dir)
 	if !slices.Contains(q.given, "name") {
@@ -44,11 +44,13 @@ func (q *initQuestions) ask(ctx context.Context) error {
 			return err
 		}
 	}
+
 	if !slices.Contains(q.given, "admin-name") {
-		if err := q.askPerson(ctx); err != nil {
+		if err := q.askAdminName(ctx); err != nil {
 			return err
 		}
 	}
+
 	if err := q.askAccess(ctx); err != nil || q.Access == setup.Local {
 		return err
 	}
@@ -58,11 +60,12 @@ func (q *initQuestions) ask(ctx context.Context) error {
 	if q.Access == setup.Proxy {
 		return q.askProxy(ctx)
 	}
+
 	return q.askEmail(ctx)
 }
 
 func (q *initQuestions) askName(ctx context.Context) (err error) {
-	q.Name, err = q.asker.ask(ctx, "What is your library called?", q.Name, func(s string) (string, string) {
+	q.Name, err = q.prompter.ask(ctx, "What is your library called?", q.Name, func(s string) (string, string) {
 		if len(s) > config.MaxName {
 			return "", "That is too long. Type the name by which patrons know it."
 		}
@@ -71,10 +74,10 @@ func (q *initQuestions) askName(ctx context.Context) (err error) {
 	return err
 }
 
-func (q *initQuestions) askPerson(ctx context.Context) (err error) {
+func (q *initQuestions) askAdminName(ctx context.Context) (err error) {
 	fmt.Fprintf(q.out, "\nYou get the first account, %s. When you answer a chat, the patron reads your first name.\n", q.Admin)
-	q.Person, err = q.asker.ask(ctx, "What is your name?", q.Admin, func(s string) (string, string) {
-		if len(s) > maxPerson {
+	q.Person, err = q.prompter.ask(ctx, "What is your name?", q.Admin, func(s string) (string, string) {
+		if len(s) > maxAdminName {
 			return "", "That is too long. Type your first and last name."
 		}
 		return s, ""
@@ -82,8 +85,8 @@ func (q *initQuestions) askPerson(ctx context.Context) (err error) {
 	return err
 }
 
-// maxPerson limits a name that is typed, in bytes, to what the desk is sure to take.
-const maxPerson = 60
+// maxAdminName is a length in bytes that the desk always accepts for a name.
+const maxAdminName = 60
 
 func (q *initQuestions) askAccess(ctx context.Context) (err error) {
 	fmt.Fprint(q.out, `
@@ -92,26 +95,30 @@ How will browsers reach the desk?
   2  through a web server in front of it, such as nginx, Caddy or HAProxy
   3  only from this machine, to try it out
 `)
-	ways, usual := []string{setup.Direct, setup.Proxy, setup.Local}, "1"
-	if q.closed() != "" {
-		usual = "2"
+
+	modes := []string{setup.Direct, setup.Proxy, setup.Local}
+	defaultAnswer := "1"
+	if q.httpsPortProblem() != "" {
+		defaultAnswer = "2"
 	}
-	q.Access, err = q.asker.ask(ctx, "Type 1, 2 or 3:", usual, func(s string) (string, string) {
+
+	q.Access, err = q.prompter.ask(ctx, "Type 1, 2 or 3:", defaultAnswer, func(s string) (string, string) {
 		i := slices.Index([]string{"1", "2", "3"}, strings.TrimRight(s, ".)"))
 		if i < 0 {
 			return "", fmt.Sprintf("%q isn't one of them.", s)
 		}
-		if closed := q.closed(); ways[i] == setup.Direct && closed != "" {
-			return "", closed
+		if problem := q.httpsPortProblem(); modes[i] == setup.Direct && problem != "" {
+			return "", problem
 		}
-		return ways[i], ""
+		return modes[i], ""
 	})
+
 	return err
 }
 
-// closed says why the desk couldn't have port 443, and what to do about it; "" if it could.
-func (q *initQuestions) closed() string {
-	switch err := q.try(portHTTPS); {
+// httpsPortProblem explains why port 443 cannot be bound, or returns "".
+func (q *initQuestions) httpsPortProblem() string {
+	switch err := q.tryPort(portHTTPS); {
 	case errors.Is(err, syscall.EADDRINUSE):
 		return "Another program has port 443. If it is a web server, choose 2. Otherwise stop it, and choose 1 again."
 	case errors.Is(err, fs.ErrPermission):
@@ -122,13 +129,14 @@ func (q *initQuestions) closed() string {
 
 func (q *initQuestions) askHost(ctx context.Context) error {
 	fmt.Fprintln(q.out, "\nThe desk needs a name on the web, such as desk.library.example. It needn't exist yet.")
-	host, err := q.asker.ask(ctx, "Which name?", q.host, func(s string) (string, string) {
-		host, wrong := hostIn(s)
-		if wrong == "" && q.Access == setup.Direct && !q.ownAuthority() && !config.Public(host) {
-			wrong = "Let's Encrypt won't issue a certificate for " + host + ", because the name can't be reached from the Internet. Type another one."
+	host, err := q.prompter.ask(ctx, "Which name?", q.host, func(s string) (string, string) {
+		host, problem := parseHost(s)
+		if problem == "" && q.Access == setup.Direct && !q.hasCustomCA() && !config.Public(host) {
+			problem = "Let's Encrypt won't issue a certificate for " + host + ", because the name can't be reached from the Internet. Type another one."
 		}
-		return host, wrong
+		return host, problem
 	})
+
 	q.URL = "https://" + host
 	if !slices.Contains(q.given, "domain") {
 		q.Domain = host
@@ -136,27 +144,33 @@ func (q *initQuestions) askHost(ctx context.Context) error {
 	return err
 }
 
-// ownAuthority reports whether a flag names another certificate authority than Let's Encrypt.
-func (q *initQuestions) ownAuthority() bool {
-	return slices.ContainsFunc(q.Set, func(s string) bool { return strings.HasPrefix(strings.TrimSpace(s), "tls.acme.directory") })
+// hasCustomCA reports whether --set selects an ACME directory instead of Let's Encrypt.
+func (q *initQuestions) hasCustomCA() bool {
+	return slices.ContainsFunc(q.Set, func(s string) bool {
+		return strings.HasPrefix(strings.TrimSpace(s), "tls.acme.directory")
+	})
 }
 
-// hostIn returns the host name in what somebody has typed, perhaps as a whole address, with capitals or with letters of their language.
-func hostIn(s string) (host, wrong string) {
+// parseHost extracts an ASCII host name from user input, which may be a URL, mixed-case or
+// internationalized. It returns a message if the input is invalid.
+func parseHost(s string) (host, problem string) {
 	if s == "" {
 		return "", "Type the name. If you only want to try the desk, press Ctrl-C, start again and choose 3."
 	}
 	if !strings.Contains(s, "://") {
 		s = "https://" + s
 	}
+
 	u, err := url.Parse(s)
 	if err != nil || u.Port() != "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.User != nil {
 		return "", "Type the name alone, such as desk.library.example."
 	}
+
 	name := strings.TrimSuffix(u.Hostname(), ".")
 	if _, err := netip.ParseAddr(name); err == nil {
 		return "", "That is an IP address. The desk needs a name, because its staff pages and files get names below it."
 	}
+
 	host, err = idna.Lookup.ToASCII(name)
 	if err != nil || !strings.Contains(host, ".") || !config.IsHost(host) {
 		return "", fmt.Sprintf("%q isn't a full name. Type one such as desk.library.example.", name)
@@ -167,30 +181,32 @@ func hostIn(s string) (host, wrong string) {
 func (q *initQuestions) askProxy(ctx context.Context) (err error) {
 	const here = "this machine"
 	fmt.Fprintln(q.out, "\nOn which machine does the web server run? If it is another one, type its IP address.")
-	q.proxied, err = q.asker.ask(ctx, "Where?", here, func(s string) (string, string) {
+	q.proxyIP, err = q.prompter.ask(ctx, "Where?", here, func(s string) (string, string) {
 		ip, err := netip.ParseAddr(s)
 		switch {
-		case s == here || err == nil && ip.IsLoopback():
+		case s == here || (err == nil && ip.IsLoopback()):
 			return "", ""
 		case err != nil || ip.IsUnspecified() || ip.Zone() != "":
 			return "", fmt.Sprintf("%q isn't an IP address. Type one such as 192.0.2.10, or press Enter.", s)
 		}
 		return ip.String(), ""
 	})
-	if q.proxied != "" {
+	if q.proxyIP != "" {
 		q.HTTP = fmt.Sprintf(":%d", portHTTP)
-		q.Set = append(q.Set, "http.allow_plain_text_off_loopback=true", "http.trusted_proxies="+q.proxied)
+		q.Set = append(q.Set, "http.allow_plain_text_off_loopback=true", "http.trusted_proxies="+q.proxyIP)
 	}
+
 	return err
 }
 
 func (q *initQuestions) askEmail(ctx context.Context) (err error) {
 	authority := "Let's Encrypt"
-	if q.ownAuthority() {
+	if q.hasCustomCA() {
 		authority = "The certificate authority"
 	}
+
 	fmt.Fprintf(q.out, "\n%s wants an e-mail address. By giving yours, you agree to its terms.\n", authority)
-	q.Email, err = q.asker.ask(ctx, "Your e-mail address:", q.Email, func(s string) (string, string) {
+	q.Email, err = q.prompter.ask(ctx, "Your e-mail address:", q.Email, func(s string) (string, string) {
 		a, err := mail.ParseAddress(s)
 		if err == nil {
 			_, host, _ := strings.Cut(a.Address, "@")
@@ -200,5 +216,6 @@ func (q *initQuestions) askEmail(ctx context.Context) (err error) {
 		}
 		return "", "Type one address, such as it@library.example."
 	})
+
 	return err
 }

@@ -22,13 +22,14 @@ import (
 	"refdesk/cmd/internal/setup"
 )
 
-// answered has somebody answer the questions of `refdesk init`, and returns the options and what the terminal shows.
-func answered(t *testing.T, answers string, port443 error, o setup.InitOptions, given ...string) (setup.InitOptions, string, error) {
+// runInitQuestions has somebody answer the questions of `refdesk init`, and returns the options and what
+// the terminal shows.
+func runInitQuestions(t *testing.T, answers string, port443 error, o setup.InitOptions, given ...string) (setup.InitOptions, string, error) {
 	t.Helper()
 	var out bytes.Buffer
 	q := initQuestions{
-		asker: &asker{in: bufio.NewReader(strings.NewReader(answers)), out: &out}, InitOptions: &o, given: given,
-		host: "n0.library.example.org", try: func(int) error { return port443 },
+		prompter: &prompter{in: bufio.NewReader(strings.NewReader(answers)), out: &out}, InitOptions: &o, given: given,
+		host: "n0.library.example.org", tryPort: func(int) error { return port443 },
 	}
 	err := q.ask(t.Context())
 	return o, out.String(), err
@@ -70,39 +71,47 @@ func TestInitQuestions(t *testing.T) {
 			setup.InitOptions{Name: "Library", Access: setup.Local, Domain: "localhost"},
 			[]string{"[2]", "put sudo in front"},
 		},
-		{"to try it", "\n\n3\n", nil, setup.InitOptions{Name: "Library", Access: setup.Local, Domain: "localhost"}, nil},
+		{"to try it", "\n\n3\n", nil, setup.InitOptions{
+			Name:   "Library",
+			Access: setup.Local,
+			Domain: "localhost",
+		}, nil},
 	} {
 		t.Run(x.name, func(t *testing.T) {
 			o := setup.InitDefaults()
 			o.Dir = filepath.Join(t.TempDir(), "desk")
-			got, said, err := answered(t, x.answers, x.port443, o)
+			got, message, err := runInitQuestions(t, x.answers, x.port443, o)
 			if err != nil {
-				t.Fatalf("%v after\n%s", err, said)
+				t.Fatalf("%v after\n%s", err, message)
 			}
 			if got.Name != x.want.Name || got.Person != cmp.Or(x.want.Person, "admin") || got.Access != x.want.Access || got.URL != x.want.URL || got.Domain != x.want.Domain || got.Email != x.want.Email ||
-				x.want.HTTP != "" && got.HTTP != x.want.HTTP || !slices.Equal(got.Set, x.want.Set) {
-				t.Errorf("the answers give %+v after\n%s", got, said)
+				(x.want.HTTP != "" && got.HTTP != x.want.HTTP) || !slices.Equal(got.Set, x.want.Set) {
+				t.Errorf("the answers give %+v after\n%s", got, message)
 			}
+
 			for _, part := range x.says {
-				if !strings.Contains(said, part) {
-					t.Errorf("it doesn't say %q:\n%s", part, said)
+				if !strings.Contains(message, part) {
+					t.Errorf("it doesn't say %q:\n%s", part, message)
 				}
 			}
 		})
 	}
 }
 
-// Whoever stops, by Ctrl-C or by closing the terminal, has no desk and is told so. What a flag says isn't asked.
+// Whoever stops, by Ctrl-C or by closing the terminal, has no desk and is told so. What a flag says
+// isn't asked.
 func TestInitQuestionsEnd(t *testing.T) {
 	o := setup.InitDefaults()
-	if _, said, err := answered(t, "", nil, o, "name"); !errors.Is(err, errNoAnswer) || strings.Contains(said, "your library") {
-		t.Errorf("without an answer: %v after\n%s", err, said)
+	if _, message, err := runInitQuestions(t, "", nil, o, "name"); !errors.Is(err, errNoAnswer) || strings.Contains(message, "your library") {
+		t.Errorf("without an answer: %v after\n%s", err, message)
 	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	stop()
 	silent, close := io.Pipe()
 	defer close.Close()
-	q := initQuestions{asker: &asker{in: bufio.NewReader(silent), out: io.Discard}, InitOptions: &o}
+
+	q := initQuestions{prompter: &prompter{in: bufio.NewReader(silent), out: io.Discard}, InitOptions: &o}
 	if err := q.ask(ctx); !errors.Is(err, errNoAnswer) {
 		t.Errorf("interrupted: %v", err)
 	}
@@ -123,11 +132,13 @@ func TestInitAccess(t *testing.T) {
 			t.Errorf("%s: exit %d, %s", line, code, errs.String())
 		}
 	}
+
 	var out, errs bytes.Buffer
 	file := filepath.Join(dir, "desk", "refdesk.toml")
 	if code := run(t.Context(), []string{"init", filepath.Dir(file), "--access", "direct", "--url", "https://desk.library.org", "--email", "it@library.org"}, &out, &errs); code != 0 {
 		t.Fatalf("exit %d, %s", code, errs.String())
 	}
+
 	c, err := config.Load(file)
 	if err != nil || c.HTTP.TLSListen != ":443" || c.TLS.ACME.Email != "it@library.org" || len(c.HTTP.TrustedProxies) > 0 {
 		t.Errorf("the configuration is %+v, %+v, %v", c.HTTP, c.TLS, err)
@@ -141,7 +152,7 @@ func TestInitAccess(t *testing.T) {
 func TestFirstSteps(t *testing.T) {
 	s := firstSteps{
 		host: "desk.example", file: "/srv/desk/refdesk.toml", link: "https://staff.desk.example/link/x", admin: "admin",
-		address: netip.MustParseAddr("192.0.2.7"), files: "/usr/share/doc/refdesk/docs/proxy",
+		address: netip.MustParseAddr("192.0.2.7"), examplesDir: "/usr/share/doc/refdesk/docs/proxy",
 	}
 	for _, x := range []struct {
 		change func(*firstSteps)
@@ -153,7 +164,7 @@ func TestFirstSteps(t *testing.T) {
 		}},
 		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.MustParseAddr("10.0.0.7") }, []string{"A      10.0.0.7\n", "in your own network"}},
 		{func(s *firstSteps) {
-			s.access, s.known = setup.Direct, []deskurl.Lookup{
+			s.access, s.lookups = setup.Direct, []deskurl.Lookup{
 				{Host: "desk.example", Addresses: []netip.Addr{s.address}},
 				{Host: "staff.desk.example", Missing: true},
 				{Host: "files.desk.example", Addresses: []netip.Addr{netip.MustParseAddr("192.0.2.99")}},
@@ -164,7 +175,7 @@ func TestFirstSteps(t *testing.T) {
 			`2. Set up the web server`, `sed 's/desk\.example/desk.example/g' /usr/share/doc/refdesk/docs/proxy/nginx.conf >/etc/nginx/conf.d/refdesk.conf`,
 			"3. Start the desk", "4. Open this link",
 		}},
-		{func(s *firstSteps) { s.access, s.proxied = setup.Proxy, "2001:db8::7" }, []string{
+		{func(s *firstSteps) { s.access, s.proxyIP = setup.Proxy, "2001:db8::7" }, []string{
 			"AAAA   2001:db8::7\n", "2. Set up the web server on 2001:db8::7", "Let nobody but 2001:db8::7", "3. Start",
 		}},
 		{func(s *firstSteps) { s.access, s.link = setup.Local, "http://staff.localhost:8080/link/x" }, []string{"1. Start", "2. Open", "ssh -L 8080:127.0.0.1:8080"}},
@@ -174,10 +185,11 @@ func TestFirstSteps(t *testing.T) {
 		var out bytes.Buffer
 		s.print(&out)
 		rest := out.String()
+
 		for _, part := range x.want {
 			_, after, ok := strings.Cut(rest, part)
 			if !ok {
-				t.Errorf("%s and %s: no %q where it belongs:\n%s", s.access, s.proxied, part, out.String())
+				t.Errorf("%s and %s: no %q where it belongs:\n%s", s.access, s.proxyIP, part, out.String())
 				break
 			}
 			rest = after
@@ -199,7 +211,7 @@ func TestPublicNameOf(t *testing.T) {
 	}
 }
 
-func TestLikeliest(t *testing.T) {
+func TestPreferredAddress(t *testing.T) {
 	for want, all := range map[string][]string{
 		"192.0.2.7":   {"2001:db8::7", "10.0.0.7", "192.0.2.7"},
 		"10.0.0.7":    {"2001:db8::7", "10.0.0.7", "172.17.0.1"},
@@ -209,7 +221,7 @@ func TestLikeliest(t *testing.T) {
 		for _, a := range all {
 			addrs = append(addrs, netip.MustParseAddr(a))
 		}
-		if got := likeliest(addrs); got.String() != want {
+		if got := preferredAddress(addrs); got.String() != want {
 			t.Errorf("%q: %s, want %s", all, got, want)
 		}
 	}

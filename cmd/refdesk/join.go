@@ -22,10 +22,11 @@ func runJoin(ctx context.Context, in *invocation) error {
 	f.StringVar(&o.HTTP, "http", o.HTTP, "`address` of the web server")
 	f.StringVar(&o.XMPP, "xmpp", o.XMPP, "`address` of the XMPP server; \"\" turns it off")
 	in.listFlag(&o.Set, "set", "`KEY=VALUE` sets any other configuration key; may be repeated")
-	args, err := in.arguments(2, tooMuch)
+	args, err := in.arguments(2, unexpectedArg)
 	if err != nil {
 		return err
 	}
+
 	switch {
 	case len(args) != 2:
 		return usagef("give the token and the directory: refdesk join TOKEN DIR --id n1 --cluster :7400; to get a token, run refdesk token on a node of the desk")
@@ -36,14 +37,19 @@ func runJoin(ctx context.Context, in *invocation) error {
 	case o.Cluster == "":
 		return usagef("--cluster is missing: the address of the port to the other nodes, such as :7400")
 	}
-	o.Token, o.Dir = args[0], args[1]
+
+	o.Token = args[0]
+	o.Dir = args[1]
 	r, err := setup.Join(ctx, o)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(in.stdout, "%s has caught up. Start it with\n\n  %s\n\nIt votes as soon as it serves. A certificate that browsers trust ([tls]), the mail server's passwords and\nany other settings of this machine still need to be added to %s.\n", o.ID, startWords(r.File), r.File)
+
+	fmt.Fprintf(in.stdout, "%s has caught up. Start it with\n\n  %s\n\nIt votes as soon as it serves. A certificate that browsers trust ([tls]), the mail server's passwords and\nany other settings of this machine still need to be added to %s.\n",
+		o.ID, startCommand(r.File), r.File)
 	if r.Nodes%2 == 0 {
-		fmt.Fprintf(in.stdout, "\nThe desk will have %d nodes that vote then. An even number survives no more failures than %d would: add another.\n", r.Nodes, r.Nodes-1)
+		fmt.Fprintf(in.stdout, "\nThe desk will have %d nodes that vote then. An even number survives no more failures than %d would: add another.\n",
+			r.Nodes, r.Nodes-1)
 	}
 	return nil
 }

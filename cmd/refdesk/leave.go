@@ -14,52 +14,62 @@ import (
 
 func runLeave(ctx context.Context, in *invocation) error {
 	var a peers.LeaveArgs
-	in.flags.StringVar(&a.Node, "node", "", "`ID` of the node to remove, running or not (default: the one on this machine)")
+	in.flags.StringVar(&a.Node, "node", "",
+		"`ID` of the node to remove, running or not (default: the one on this machine)")
 	yes := in.flags.Bool("yes", false, "don't ask, even if the node is running")
 	in.quietFlag()
 	if _, err := in.arguments(0, "unexpected argument %[1]q; to remove another node: --node %[1]s"); err != nil {
 		return err
 	}
-	if person := in.asker(); person != nil && !*yes {
-		if err := confirmLeave(ctx, person, in.dir, a.Node); err != nil {
+
+	if prompt := in.prompter(); prompt != nil && !*yes {
+		if err := confirmLeave(ctx, prompt, in.dir, a.Node); err != nil {
 			return err
 		}
 	}
-	r, err := peers.Leave(ctx, in.dir, a, in.progress.tell)
+
+	r, err := peers.Leave(ctx, in.dir, a, in.progress.update)
 	in.progress.end()
 	if err != nil {
 		return err
 	}
+
 	for _, done := range r.Done {
 		fmt.Fprintln(in.stdout, done+".")
 	}
+
 	if a.Node == "" {
 		fmt.Fprintf(in.stdout, "%s leaves the desk and stops by itself; you can remove its directory then.\n", r.Node)
 	} else {
 		fmt.Fprintf(in.stdout, "%s is removed for good. Don't start it again; you can remove its directory.\n", r.Node)
 	}
+
 	fmt.Fprintf(in.stdout, "The desk's key is still on that machine. If you can't wipe its disk, give the desk a new key: refdesk rekey.\n")
 	if r.Voters%2 == 0 && r.Voters > 0 {
-		fmt.Fprintf(in.stdout, "%d nodes that vote are left. An even number survives no more failures than %d would.\n", r.Voters, r.Voters-1)
+		fmt.Fprintf(in.stdout, "%d nodes that vote are left. An even number survives no more failures than %d would.\n",
+			r.Voters, r.Voters-1)
 	}
 	return nil
 }
 
-// confirmLeave asks before a node that is running leaves the desk. Id is "" for the node that is asked.
-func confirmLeave(ctx context.Context, person *asker, dir, id string) error {
+// confirmLeave asks for confirmation before removing a running node. An empty id means the local
+// node.
+func confirmLeave(ctx context.Context, prompt *prompter, dir, id string) error {
 	var s health.Status
 	if err := ctl.Call(ctx, dir, "status", nil, &s); err != nil {
 		return err
 	}
-	if what := leaving(s, cmp.Or(id, s.ID)); what != "" {
-		return person.confirm(ctx, what)
+	if what := leaveWarning(s, cmp.Or(id, s.ID)); what != "" {
+		return prompt.confirm(ctx, what)
 	}
 	return nil
 }
 
-// leaving says what it means that a running node leaves; "" if it isn't running.
-func leaving(s health.Status, id string) string {
-	up, votes, n := 0, 0, health.NodeStatus{}
+// leaveWarning describes the effect of removing a running node. It returns "" if the node is down.
+func leaveWarning(s health.Status, id string) string {
+	up := 0
+	votes := 0
+	n := health.NodeStatus{}
 	for _, x := range s.Nodes {
 		switch {
 		case x.ID == id:
@@ -71,17 +81,21 @@ func leaving(s health.Status, id string) string {
 			votes++
 		}
 	}
+
 	if !n.Up {
 		return ""
 	}
+
 	out := id + " is running"
 	if n.Leader {
 		out += ", and leads the desk"
 	}
+
 	out += ". If it leaves, that is for good: it stops, and everybody connected to it moves to another node."
 	if !n.Voter || votes == 0 {
 		return out
 	}
+
 	switch spare := up - (votes/2 + 1); {
 	case spare < 0:
 		out += " Without it, the desk has no majority."

@@ -15,16 +15,19 @@ import (
 	"refdesk/cmd/internal/node/health"
 )
 
-// Whoever removes a node that is running is told what that means, and has to type yes. A dead one goes without a question.
-func TestLeaveAsks(t *testing.T) {
+// Whoever removes a node that is running is told what that means, and has to type yes. A dead one
+// goes without a question.
+func TestLeaveNeedsConfirmation(t *testing.T) {
 	status := health.Status{ID: "n0", Nodes: []health.NodeStatus{
 		{ID: "n0", Voter: true, Up: true}, {ID: "n1", Voter: true, Up: true, Leader: true}, {ID: "n2", Voter: true, Silent: 600_000}, {ID: "n3", Up: true},
 	}}
+
 	dir := t.TempDir()
 	s, err := ctl.Listen(dir, map[string]ctl.Handler{"status": func(context.Context, json.RawMessage) (any, error) { return status, nil }}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	over := make(chan error, 1)
 	go func() { over <- s.Run(ctx) }()
@@ -32,6 +35,7 @@ func TestLeaveAsks(t *testing.T) {
 		stop()
 		<-over
 	}()
+
 	for _, x := range []struct {
 		id, answer string
 		asks       []string
@@ -46,18 +50,20 @@ func TestLeaveAsks(t *testing.T) {
 		{"n9", "", nil, true}, // the desk says that there is none
 	} {
 		var out bytes.Buffer
-		err := confirmLeave(t.Context(), &asker{in: bufio.NewReader(strings.NewReader(x.answer)), out: &out}, dir, x.id)
-		if (err == nil) != x.goes || len(x.asks) == 0 && out.Len() > 0 {
+		err := confirmLeave(t.Context(), &prompter{in: bufio.NewReader(strings.NewReader(x.answer)), out: &out}, dir, x.id)
+		if (err == nil) != x.goes || (len(x.asks) == 0 && out.Len() > 0) {
 			t.Errorf("%q, answered %q: %v after %s", x.id, x.answer, err, out.String())
 		}
+
 		for _, part := range x.asks {
 			if !strings.Contains(out.String(), part) {
 				t.Errorf("%q: it doesn't say %q: %s", x.id, part, out.String())
 			}
 		}
 	}
+
 	status.Nodes[2].Up = true
-	if got := leaving(status, "n1"); !strings.Contains(got, "no other node may fail") {
+	if got := leaveWarning(status, "n1"); !strings.Contains(got, "no other node may fail") {
 		t.Errorf("of three that are up: %s", got)
 	}
 }

@@ -28,11 +28,11 @@ func mailSet(ctx context.Context, in *invocation) error {
 	ends := f.String("client-secret-ends", "", "the `DATE` on which the client secret expires, such as 2027-06-30")
 	key := f.String("service-account-file", "", "for Google Workspace: the JSON `FILE` with the key of a service account")
 	f.Func("departments", "departments whose mail it handles, a `LIST` separated by commas", func(list string) error {
-		departments := append([]string{}, commas(list)...) // never nil: JSON null means unchanged
+		departments := append([]string{}, splitCommas(list)...) // never nil: JSON null means unchanged
 		c.Departments = &departments
 		return nil
 	})
-	id, err := listedID(in)
+	id, err := idArg(in)
 	if err != nil {
 		return err
 	}
@@ -41,17 +41,18 @@ func mailSet(ctx context.Context, in *invocation) error {
 	if !slices.Contains(modes, c.TLS) || !slices.Contains(modes, c.IMAPTLS) {
 		return usagef("--tls and --imap-tls take starttls, tls or none")
 	}
-	if c.SecretEnds, err = parseSecretEnd(*ends); err != nil {
+	c.SecretEnds, err = parseSecretEnd(*ends)
+	if err != nil {
 		return err
 	}
 
 	var errPassword, errIMAP, errClient error
-	c.Secrets.Password, errPassword = secretIn(*password)
-	c.Secrets.IMAPPassword, errIMAP = secretIn(*imapPassword)
+	c.Secrets.Password, errPassword = readSecretLine(*password)
+	c.Secrets.IMAPPassword, errIMAP = readSecretLine(*imapPassword)
 	if *key != "" {
 		c.Secrets.Client, errClient = readSecret(*key)
 	} else {
-		c.Secrets.Client, errClient = secretIn(*secret)
+		c.Secrets.Client, errClient = readSecretLine(*secret)
 	}
 	if err := errors.Join(errPassword, errIMAP, errClient); err != nil {
 		return err

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Command refdesk is a self-hosted live-chat desk for libraries.
+// Command refdesk is a self-hosted live chat and email help desk for libraries.
 //
-// commands.go lists the commands, and each has a file of its own. Every one answers -h, exits 0 (done), 1 (could not, with one sentence on
-// standard error that says what to do) or 2 (wrong words on the command line).
+// commands.go lists the subcommands, all of which accept -h. The exit status is 0 on success, 1 on
+// failure and 2 for a usage error. Error messages go to standard error and suggest a remedy.
 package main
 
 import (
@@ -32,8 +32,8 @@ import (
 type invocation struct {
 	verb     string // the last word of the command's name
 	flags    *flag.FlagSet
-	given    []string      // the words after that name
-	args     []string      // those of them that are still to be parsed
+	allArgs  []string      // all arguments after the command's name
+	args     []string      // arguments not parsed yet
 	dir      string        // data directory of the node that the command talks to; see withDir
 	stdin    *bufio.Reader // shared by all calls of readLine, because it reads ahead
 	stdout   io.Writer
@@ -44,9 +44,15 @@ type invocation struct {
 
 func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocation {
 	in := &invocation{
-		verb: c.word(), given: args, args: args, progress: newProgress(stderr),
-		stdout: escapingWriter{stdout}, stderr: escapingWriter{stderr}, rawOut: stdout,
+		verb:     c.lastWord(),
+		allArgs:  args,
+		args:     args,
+		progress: newProgress(stderr),
+		stdout:   escapingWriter{stdout},
+		stderr:   escapingWriter{stderr},
+		rawOut:   stdout,
 	}
+
 	in.flags = flag.NewFlagSet(cmp.Or(c.parent(), c.name), flag.ContinueOnError)
 	in.flags.SetOutput(io.Discard)
 	in.flags.Usage = func() {}
@@ -58,12 +64,12 @@ func (in *invocation) call(ctx context.Context, cmd string, args, result any) er
 	return ctl.Call(ctx, in.dir, cmd, args, result)
 }
 
-// do sends a command that has no result, and prints the line said if it succeeds.
-func (in *invocation) do(ctx context.Context, cmd string, args any, said string) error {
+// do sends a command that has no result and prints message on success.
+func (in *invocation) do(ctx context.Context, cmd string, args any, message string) error {
 	if err := in.call(ctx, cmd, args, nil); err != nil {
 		return err
 	}
-	fmt.Fprintln(in.stdout, said)
+	fmt.Fprintln(in.stdout, message)
 	return nil
 }
 
@@ -76,8 +82,10 @@ func (in *invocation) table(heading string) *tabwriter.Writer {
 	return w
 }
 
-// printList prints the list that the node answers to a command: as JSON, or as a table with a row for each element.
-func printList[T any](ctx context.Context, in *invocation, cmd string, asJSON bool, heading string, row func(T) string) error {
+// printList fetches a list from the node and prints it as JSON or as a table.
+func printList[T any](
+	ctx context.Context, in *invocation, cmd string, asJSON bool, heading string, row func(T) string,
+) error {
 	var all []T
 	if err := in.call(ctx, cmd, nil, &all); err != nil {
 		return err
@@ -85,6 +93,7 @@ func printList[T any](ctx context.Context, in *invocation, cmd string, asJSON bo
 	if asJSON {
 		return in.printJSON(all)
 	}
+
 	w := in.table(heading)
 	for _, x := range all {
 		fmt.Fprintln(w, row(x))
@@ -102,49 +111,54 @@ func main() {
 	os.Exit(code)
 }
 
-// run runs a command line and returns the exit code; main is only the process around it.
+// run executes a command line and returns the exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if len(args) == 0 {
-		overview(stderr)
+		printOverview(stderr)
 		return 2
 	}
 	if args[0] == "--version" || args[0] == "-version" {
 		fmt.Fprintln(stdout, "refdesk", buildinfo.Version)
 		return 0
 	}
+
 	if args[0] == "help" {
-		c, rest := find(args[1:])
+		c, rest := findCommand(args[1:])
 		if c.run != nil {
-			rest = nil // whatever follows, the command itself doesn't run
+			rest = nil // drop the arguments, so that the command only prints its help
 		}
 		args = slices.Concat(strings.Fields(c.name), rest, []string{"-h"})
 	}
-	c, rest := find(args)
+
+	c, rest := findCommand(args)
 	in := newInvocation(c, rest, stdout, stderr)
 	var err error
 	if c.run != nil {
 		err = c.run(ctx, in)
 	} else {
-		err = incomplete(c, rest)
+		err = missingSubcommand(c, rest)
 	}
-	who := strings.TrimSpace("refdesk " + in.flags.Name())
+
+	prefix := strings.TrimSpace("refdesk " + in.flags.Name())
 	switch {
 	case err == nil:
 		return 0
 	case errors.Is(err, flag.ErrHelp):
-		help(stdout, c)
+		printHelp(stdout, c)
 		return 0
 	case errors.As(err, new(usageError)):
-		fmt.Fprintf(in.stderr, "%s: %v; for help, run %s -h\n", who, err, strings.TrimSpace("refdesk "+c.name))
+		fmt.Fprintf(in.stderr, "%s: %v; for help, run %s -h\n", prefix, err, strings.TrimSpace("refdesk "+c.name))
 		return 2
 	}
-	fmt.Fprintf(in.stderr, "%s: %v\n", who, err)
+
+	fmt.Fprintf(in.stderr, "%s: %v\n", prefix, err)
 	return 1
 }
 
-// incomplete says what is wrong with a command line that names none of c's subcommands, unless it asks for help.
-func incomplete(c command, rest []string) error {
-	choices := lastWords(commandsBelow(c.name))
+// missingSubcommand returns the usage error for a missing or unknown subcommand of c, or
+// flag.ErrHelp if help was requested.
+func missingSubcommand(c command, rest []string) error {
+	choices := lastWords(subcommands(c.name))
 	switch {
 	case len(rest) == 0:
 		return usagef("choose what to do: %s", wording.Either(choices))
@@ -153,5 +167,6 @@ func incomplete(c command, rest []string) error {
 	case c.name == "":
 		return usagef("there is no command %q", rest[0])
 	}
+
 	return usagef("%q isn't one of %s", rest[0], strings.Join(choices, ", "))
 }

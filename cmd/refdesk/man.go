@@ -13,15 +13,15 @@ import (
 )
 
 func runMan(_ context.Context, in *invocation) error {
-	if _, err := in.arguments(0, tooMuch); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 	writeMan(in.stdout)
 	return nil
 }
 
-// roff escapes a text for a manual page.
-func roff(s string) string {
+// escapeRoff escapes text for a man page.
+func escapeRoff(s string) string {
 	s = strings.NewReplacer(`\`, `\e`, "-", `\-`, "…", "...", "·", "*").Replace(s)
 	if strings.HasPrefix(s, ".") || strings.HasPrefix(s, "'") {
 		s = `\&` + s
@@ -52,6 +52,7 @@ systemctl enable \-\-now refdesk
 refdesk status
 .fi
 `, "refdesk "+buildinfo.Version)
+
 	for _, g := range groups() {
 		fmt.Fprintf(w, ".SH %q\n", strings.ToUpper(g.title))
 		for _, c := range g.commands {
@@ -60,6 +61,7 @@ refdesk status
 			}
 		}
 	}
+
 	fmt.Fprintf(w, `.SH FILES
 .TP
 .I %[1]s/refdesk.toml
@@ -76,12 +78,12 @@ The desk's key. Keep a copy elsewhere: backups can't be opened without it.
 }
 
 func writeCommand(w io.Writer, c command) {
-	fmt.Fprintf(w, ".SS \"%s\"\n%s\n.IP\n.nf\n%s\n.fi\n", roff(c.synopsis()), roff(c.sentence()), roff(c.exampleLine()))
+	fmt.Fprintf(w, ".SS \"%s\"\n%s\n.IP\n.nf\n%s\n.fi\n", escapeRoff(c.synopsis()), escapeRoff(c.description()), escapeRoff(c.exampleLine()))
 	for _, o := range c.options() {
-		fmt.Fprintf(w, ".TP\n.BR %s", roff(o.name))
+		fmt.Fprintf(w, ".TP\n.BR %s", escapeRoff(o.name))
 		if o.value != "" {
-			fmt.Fprintf(w, ` " "\fI%s\fR`, roff(o.value))
+			fmt.Fprintf(w, ` " "\fI%s\fR`, escapeRoff(o.value))
 		}
-		fmt.Fprintf(w, "\n%s\n", roff(o.usage))
+		fmt.Fprintf(w, "\n%s\n", escapeRoff(o.usage))
 	}
 }

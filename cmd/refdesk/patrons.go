@@ -14,17 +14,18 @@ import (
 
 func patronsImport() importCommand {
 	return importCommand{
-		kind: desk.ImportedPatrons, file: "a table (.csv, .xlsx) whose first row names its columns",
-		then: " Anybody who isn't in this file has been removed. To go back, import the earlier file again.",
+		kind: desk.ImportedPatrons, fileHint: "a table (.csv, .xlsx) whose first row names its columns",
+		afterNote: " Anybody who isn't in this file has been removed. To go back, import the earlier file again.",
 		flags: func(in *invocation, a *adminapi.ImportArgs) func() error {
-			in.flags.StringVar(&a.Library, "library", "", "`ID` of the library whose patrons they are, if several share the desk")
+			in.flags.StringVar(&a.Library, "library", "",
+				"`ID` of the library whose patrons they are, if several share the desk")
 			return func() error { return nil }
 		},
 	}
 }
 
-// personLine formats everything that is known about a person.
-func personLine(p desk.Patron) string {
+// formatPatron formats a directory entry on one line.
+func formatPatron(p desk.Patron) string {
 	out := p.FullName()
 	for _, s := range []string{p.Group, p.Email, p.Phone, p.ID} {
 		if s != "" {
@@ -36,26 +37,32 @@ func personLine(p desk.Patron) string {
 
 // patronsList describes the directory, and lists the people who match a name.
 func patronsList(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(6, whatIs)
+	names, err := in.arguments(6, unknownArg)
 	if err != nil {
 		return err
 	}
+
 	var r adminapi.PatronsResult
 	args := adminapi.PatronsArgs{Name: strings.Join(names, " ")}
 	if err := in.call(ctx, "patrons list", args, &r); err != nil {
 		return err
 	}
+
 	switch {
 	case r.Count == 0:
 		fmt.Fprintln(in.stdout, "There is no patron directory; refdesk patrons import FILE.csv brings one in.")
 	case args.Name == "":
-		fmt.Fprintf(in.stdout, "%s, %s, imported %s by %s\n", wording.CountPlain(int(r.Count), "person"), wording.SizeOnDisk(uint64(r.Size)), r.At.Std().Local().Format("2006-01-02 15:04"), r.By)
+		fmt.Fprintf(in.stdout, "%s, %s, imported %s by %s\n",
+			wording.CountPlain(int(r.Count), "person"), wording.SizeOnDisk(uint64(r.Size)),
+			r.At.Std().Local().Format("2006-01-02 15:04"), r.By)
 	case r.Total == 0:
 		fmt.Fprintf(in.stdout, "nobody of %s fits\n", wording.CountPlain(int(r.Count), "person"))
 	}
+
 	for _, p := range r.Found {
-		fmt.Fprintln(in.stdout, personLine(p))
+		fmt.Fprintln(in.stdout, formatPatron(p))
 	}
+
 	if more := r.Total - len(r.Found); more > 0 {
 		fmt.Fprintf(in.stdout, "… and %s more\n", wording.CountPlain(more, "person"))
 	}
@@ -64,26 +71,31 @@ func patronsList(ctx context.Context, in *invocation) error {
 
 // patronsRemove removes a person until the next import.
 func patronsRemove(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(6, whatIs)
+	names, err := in.arguments(6, unknownArg)
 	if err != nil {
 		return err
 	}
 	if len(names) == 0 {
 		return usagef("name the person to remove: an e-mail address, a library ID or a full name")
 	}
-	gone, err := runJob[int](ctx, in, "patrons remove", adminapi.PatronsArgs{Name: strings.Join(names, " ")})
+
+	removed, err := runJob[int](ctx, in, "patrons remove", adminapi.PatronsArgs{Name: strings.Join(names, " ")})
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(in.stdout, "%s left the patron directory. If they are in the next file you import, they come back.\n", wording.CountPlain(gone, "person"))
+
+	fmt.Fprintf(in.stdout, "%s left the patron directory. If they are in the next file you import, they come back.\n",
+		wording.CountPlain(removed, "person"))
 	return nil
 }
 
 // patronsClear empties the directory.
 func patronsClear(ctx context.Context, in *invocation) error {
-	library := in.flags.String("library", "", "`ID` of the library whose directory it is, if several share the desk (default: all directories)")
-	if _, err := in.arguments(0, whatIs); err != nil {
+	library := in.flags.String("library", "",
+		"`ID` of the library whose directory it is, if several share the desk (default: all directories)")
+	if _, err := in.arguments(0, unknownArg); err != nil {
 		return err
 	}
-	return in.do(ctx, "patrons clear", adminapi.PatronsArgs{Library: *library}, "The patron directory is empty, on every node that runs. Backups made before still have it.")
+	return in.do(ctx, "patrons clear", adminapi.PatronsArgs{Library: *library},
+		"The patron directory is empty, on every node that runs. Backups made before still have it.")
 }

@@ -17,7 +17,7 @@ type progress struct {
 	w     io.Writer
 	quiet bool
 	last  time.Time
-	what  string // on the line that is being written; "" = there is none
+	step  string // step shown on the current line, if any
 }
 
 // newProgress creates a progress display. It shows nothing unless w is a terminal.
@@ -30,36 +30,37 @@ func newProgress(w io.Writer) progress {
 	return progress{w: io.Discard}
 }
 
-// quietFlag defines the flag that turns the display off.
+// quietFlag defines --quiet, which hides the progress display.
 func (in *invocation) quietFlag() {
 	in.flags.BoolVar(&in.progress.quiet, "quiet", false, "don't show progress")
 }
 
-func (p *progress) tell(what string, done, total int64) {
-	if p.quiet || what == p.what && time.Since(p.last) < 250*time.Millisecond {
+func (p *progress) update(step string, done, total int64) {
+	if p.quiet || (step == p.step && time.Since(p.last) < 250*time.Millisecond) {
 		return
 	}
-	if what != p.what {
+	if step != p.step {
 		p.end()
 	}
-	p.what, p.last = what, time.Now()
+
+	p.step, p.last = step, time.Now()
 	if total > 0 {
-		fmt.Fprintf(p.w, "\r%s: %d %%", what, 100*done/total)
+		fmt.Fprintf(p.w, "\r%s: %d %%", step, 100*done/total)
 	} else {
-		fmt.Fprintf(p.w, "\r%s …", what)
+		fmt.Fprintf(p.w, "\r%s …", step)
 	}
 }
 
 // end ends the line, so that something else can be printed.
 func (p *progress) end() {
-	if p.what != "" {
+	if p.step != "" {
 		fmt.Fprintln(p.w)
 	}
-	p.what = ""
+	p.step = ""
 }
 
-// runJob has the node on this machine do a long task, and shows its progress.
+// runJob runs a job on the local node and shows its progress.
 func runJob[R any](ctx context.Context, in *invocation, cmd string, args any) (R, error) {
 	defer in.progress.end()
-	return jobs.Run[R](ctx, in.dir, cmd, args, in.progress.tell)
+	return jobs.Run[R](ctx, in.dir, cmd, args, in.progress.update)
 }

@@ -13,10 +13,10 @@ import (
 
 func runRekey(ctx context.Context, in *invocation) error {
 	in.quietFlag()
-	if _, err := in.arguments(0, tooMuch); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
-	old, resealed, err := rekey.Rotate(ctx, in.dir, in.progress.tell)
+	old, resealed, err := rekey.Rotate(ctx, in.dir, in.progress.update)
 	in.progress.end()
 	if err != nil {
 		return err

@@ -15,6 +15,7 @@ func runSearchEval(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
+
 	f, err := offline.EvalSearch(ctx, folder)
 	if err != nil {
 		return err
@@ -22,6 +23,8 @@ func runSearchEval(ctx context.Context, in *invocation) error {
 	if *asJSON {
 		return in.printJSON(f)
 	}
-	fmt.Fprintf(in.stdout, "nDCG@10 %.4f, MRR@10 %.4f, recall@10 %.4f over %d queries\n", f.NDCG10, f.MRR10, f.Recall10, f.Queries)
+
+	fmt.Fprintf(in.stdout, "nDCG@10 %.4f, MRR@10 %.4f, recall@10 %.4f over %d queries\n",
+		f.NDCG10, f.MRR10, f.Recall10, f.Queries)
 	return nil
 }

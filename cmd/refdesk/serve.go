@@ -26,53 +26,62 @@ import (
 )
 
 func runServe(ctx context.Context, in *invocation) (err error) {
-	file := in.configFile("the configuration `FILE`")
+	file := in.configFlag("the configuration `FILE`")
 	if err := in.parse(); err != nil {
 		return err
 	}
-	again := make(chan os.Signal, 1)
-	signal.Notify(again, syscall.SIGHUP)
-	defer signal.Stop(again)
+
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
+
 	cfg, unknown, err := readConfig(*file)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, setup.HandOver(cfg.Desk.Dir, ".")) }() // the service has to be able to go on with it
+	// After a run as root, the service user must own the files again.
+	defer func() { err = errors.Join(err, setup.HandOver(cfg.Desk.Dir, ".")) }()
+
 	var level slog.LevelVar
 	setLevel(&level, cfg)
-	log := logger(cfg, &level, in.stderr)
+	log := newLogger(cfg, &level, in.stderr)
 	warnUnknown(log, unknown)
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	if err := endWithParent(cancel); err != nil {
+
+	if err := stopWithParent(cancel); err != nil {
 		return err
 	}
-	read := func() (config.Config, config.Problems, error) { return readAgain(*file, log, &level) }
+
+	read := func() (config.Config, config.Problems, error) { return rereadConfig(*file, log, &level) }
 	forgetFailure := sync.OnceFunc(func() { datadir.ClearFailure(cfg.Desk.Dir) })
-	serving := func(waits string) {
+	serving := func(status string) {
 		forgetFailure()
-		if err := notifyServing(waits); err != nil {
+		if err := notifyServing(status); err != nil {
 			log.Warn("the service manager can't be reached", "err", err)
 		}
 	}
-	around := node.Options{Hangups: again, Read: read, Serving: serving, DefaultACMEDirectory: certs.LetsEncrypt}
-	if err := node.Serve(ctx, cfg, around, log); !errors.Is(err, peers.ErrLeft) {
+
+	opts := node.Options{Hangups: hangups, Read: read, Serving: serving, DefaultACMEDirectory: certs.LetsEncrypt}
+	if err := node.Serve(ctx, cfg, opts, log); !errors.Is(err, peers.ErrLeft) {
 		datadir.RecordFailure(context.WithoutCancel(ctx), cfg.Desk.Dir, err)
 		return err
 	}
+
 	fmt.Fprintf(in.stdout, "%s has left the desk; %s can be removed.\n", cfg.Cluster.ID, cfg.Desk.Dir)
 	return nil
 }
 
-// startWords returns the command that starts a node with this configuration.
-func startWords(file string) string {
-	if _, err := os.Stat("/run/systemd/system"); err == nil && filepath.Dir(file) == setup.ServiceDir { // systemd runs this machine
+// startCommand returns the shell command that starts a node with this configuration.
+func startCommand(file string) string {
+	// The directory exists only on machines booted with systemd.
+	if _, err := os.Stat("/run/systemd/system"); err == nil && filepath.Dir(file) == setup.ServiceDir {
 		return "systemctl enable --now refdesk"
 	}
 	return "refdesk serve -c " + file
 }
 
-// readConfig reads the file that -c names. What it doesn't know comes back too.
+// readConfig reads the file given with -c. It also returns any unknown keys.
 func readConfig(file string) (config.Config, config.Problems, error) {
 	if file == "" {
 		return config.Config{}, nil, usagef("-c FILE is missing")
@@ -80,8 +89,9 @@ func readConfig(file string) (config.Config, config.Problems, error) {
 	return config.Read(file)
 }
 
-// readAgain reads and checks the configuration of a running node. A file that can't be used changes nothing.
-func readAgain(file string, log *slog.Logger, level *slog.LevelVar) (config.Config, config.Problems, error) {
+// rereadConfig reads and validates the configuration for a reload, and applies its log level if it
+// is valid.
+func rereadConfig(file string, log *slog.Logger, level *slog.LevelVar) (config.Config, config.Problems, error) {
 	cfg, unknown, err := config.Read(file)
 	if err == nil {
 		err = preflight.Files(cfg)
@@ -90,6 +100,7 @@ func readAgain(file string, log *slog.Logger, level *slog.LevelVar) (config.Conf
 		log.Error("the configuration can't be used, so nothing has changed", "err", err)
 		return config.Config{}, nil, err
 	}
+
 	warnUnknown(log, unknown)
 	setLevel(level, cfg)
 	return cfg, unknown, nil
@@ -106,7 +117,7 @@ func setLevel(level *slog.LevelVar, cfg config.Config) {
 	_ = level.UnmarshalText([]byte(cfg.Log.Level)) // the configuration has been checked
 }
 
-func logger(cfg config.Config, level slog.Leveler, w io.Writer) *slog.Logger {
+func newLogger(cfg config.Config, level slog.Leveler, w io.Writer) *slog.Logger {
 	options := &slog.HandlerOptions{Level: level}
 	if cfg.Log.Format == "json" {
 		return slog.New(slog.NewJSONHandler(w, options))
@@ -114,18 +125,21 @@ func logger(cfg config.Config, level slog.Leveler, w io.Writer) *slog.Logger {
 	return slog.New(slog.NewTextHandler(w, options))
 }
 
-// endWithParent stops the node when the demo that started it has ended: the pipe that it handed down closes.
-func endWithParent(cancel context.CancelCauseFunc) error {
+// stopWithParent stops the node when the demo that started it exits, which closes an inherited
+// pipe.
+func stopWithParent(cancel context.CancelCauseFunc) error {
 	value := os.Getenv(demo.ParentEnv)
 	if value == "" {
 		return nil
 	}
+
 	fd, err := strconv.Atoi(value)
 	if err != nil || fd < 3 {
 		return fmt.Errorf("%s=%q is not a descriptor; unset it", demo.ParentEnv, value)
 	}
+
 	pipe := os.NewFile(uintptr(fd), "parent")
-	go func() { // ends with the process: a blocked read of the pipe is all it does
+	go func() { // blocks until the pipe closes or the process exits
 		_, _ = io.Copy(io.Discard, pipe)
 		cancel(nil)
 	}()

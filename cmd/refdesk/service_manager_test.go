@@ -25,6 +25,7 @@ func TestNotifyServing(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer manager.Close()
+
 	t.Setenv("NOTIFY_SOCKET", name)
 	for _, x := range [][2]string{
 		{strconv.Itoa(os.Getppid()), "of another process"}, // nothing may come of it
@@ -36,6 +37,7 @@ func TestNotifyServing(t *testing.T) {
 			t.Error(err)
 		}
 	}
+
 	for _, want := range []string{"READY=1\nSTATUS=n1 doesn't answer", "READY=1\nSTATUS=an older manager"} {
 		b := make([]byte, 100)
 		if n, err := manager.Read(b); err != nil || string(b[:n]) != want {
@@ -44,13 +46,15 @@ func TestNotifyServing(t *testing.T) {
 	}
 }
 
-// A service whose node still runs an earlier program reads its file at a signal, unless the file has a mistake.
-func TestReloadOfAnEarlierProgram(t *testing.T) {
+// A service whose node still runs an earlier program reads its file at a signal, unless the file
+// has a mistake.
+func TestReloadFallsBackToSignal(t *testing.T) {
 	dir := t.TempDir()
 	s, err := ctl.Listen(dir, nil, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, stop := context.WithCancel(t.Context())
 	over := make(chan error, 1)
 	go func() { over <- s.Run(ctx) }()
@@ -58,12 +62,15 @@ func TestReloadOfAnEarlierProgram(t *testing.T) {
 		stop()
 		<-over
 	}()
+
 	// A child ignores what its parent does, as under nohup, but not a signal that its parent catches.
 	caught := make(chan os.Signal, 1)
 	signal.Notify(caught, syscall.SIGHUP)
 	defer signal.Stop(caught)
+
 	limited, cancel := context.WithTimeout(ctx, testenv.Patience)
 	defer cancel()
+
 	node := testenv.CommandContext(limited, "cat") // it ends at a signal
 	if _, err := node.StdinPipe(); err != nil {
 		t.Fatal(err)
@@ -71,6 +78,7 @@ func TestReloadOfAnEarlierProgram(t *testing.T) {
 	if err := node.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Setenv("MAINPID", strconv.Itoa(node.Process.Pid))
 	file := filepath.Join(t.TempDir(), "refdesk.toml")
 	for text, want := range map[string]int{"[log]\nlevel = debug\n": 1, "[log]\nlevel = \"debug\"\n": 0} {
@@ -82,6 +90,7 @@ func TestReloadOfAnEarlierProgram(t *testing.T) {
 			t.Errorf("%s: exit %d, %s", text, code, errs.String())
 		}
 	}
+
 	_ = node.Wait()
 	if status, ok := node.ProcessState.Sys().(syscall.WaitStatus); !ok || status.Signal() != syscall.SIGHUP {
 		t.Errorf("the node has ended with %v", node.ProcessState)

@@ -16,34 +16,42 @@ import (
 
 func staffImport() importCommand {
 	return importCommand{
-		kind: desk.ImportedStaff, file: "a table (.csv, .xlsx) with a name or an e-mail address in each row",
-		then: " Nobody was invited yet: refdesk staff invite ACCOUNT does it.",
+		kind: desk.ImportedStaff, fileHint: "a table (.csv, .xlsx) with a name or an e-mail address in each row",
+		afterNote: " Nobody was invited yet: refdesk staff invite ACCOUNT does it.",
 	}
 }
 
-// staffSet changes what its flags name about somebody.
+// staffSet updates the fields of an account that are given as flags.
 func staffSet(ctx context.Context, in *invocation) error {
 	var a adminapi.StaffArgs
 	in.flags.StringVar(&a.Name, "name", "", "full name, as colleagues read it")
 	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons read")
 	in.flags.StringVar(&a.Role, "role", "", "viewer, trainee, operator, lead or admin")
+
 	in.flags.Func("email", "`ADDRESS` for invitations and links to a new password (\"\": none)", func(s string) error {
-		a.Email, a.NoEmail = s, s == ""
+		a.Email = s
+		a.NoEmail = s == ""
 		return nil
 	})
+
 	in.flags.BoolVar(&a.Enable, "enable", false, "let somebody who is disabled in again")
-	in.commasFlag(&a.Departments, "departments", "`DEPARTMENTS` whose chats ring for them, separated by commas (\"\": none)")
+	in.commasFlag(&a.Departments, "departments",
+		"`DEPARTMENTS` whose chats ring for them, separated by commas (\"\": none)")
 	var err error
-	if a.Account, err = oneName(in); err != nil {
+	a.Account, err = nameArg(in)
+	if err != nil {
 		return err
 	}
+
 	var p adminapi.StaffResult
 	if err := in.call(ctx, "staff set", a, &p); err != nil {
 		return err
 	}
-	fmt.Fprintf(in.stdout, "%s (%s, %s) is in %s.\n", p.Name, p.Account, p.Role, cmp.Or(wording.List(p.Departments), "no department, so no chats ring for them"))
+
+	fmt.Fprintf(in.stdout, "%s (%s, %s) is in %s.\n", p.Name, p.Account, p.Role,
+		cmp.Or(wording.List(p.Departments), "no department, so no chats ring for them"))
 	if a.Role != "" {
-		warnOfNoAdmin(ctx, in)
+		warnIfNoAdmin(ctx, in)
 	}
 	return nil
 }
@@ -54,61 +62,77 @@ func staffAdd(ctx context.Context, in *invocation) error {
 	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons see (default: the first word of the name)")
 	in.flags.StringVar(&a.Role, "role", "operator", "viewer, trainee, operator, lead or admin")
 	in.flags.StringVar(&a.Email, "email", "", "e-mail address, for invitations")
-	departments := in.flags.String("departments", "", "departments, separated by commas (default: the desk's default department)")
+	departments := in.flags.String("departments", "",
+		"departments, separated by commas (default: the desk's default department)")
 	var err error
-	if a.Account, err = oneName(in); err != nil {
+	a.Account, err = nameArg(in)
+	if err != nil {
 		return err
 	}
-	a.Departments = commas(*departments)
+
+	a.Departments = splitCommas(*departments)
 	var d adminapi.DeviceResult
 	if err := in.call(ctx, "staff add", a, &d); err != nil {
 		return err
 	}
-	if a.Account = d.Account; d.Unconnected {
-		defer fmt.Fprintf(in.stdout, "If %s is their account on the library's XMPP server, chats can ring there: refdesk staff address %s --usual\n", d.Address, a.Account)
+
+	a.Account = d.Account
+	if d.Unconnected {
+		defer fmt.Fprintf(in.stdout, "If %s is their account on the library's XMPP server, chats can ring there: refdesk staff address %s --usual\n",
+			d.Address, a.Account)
 	}
+
 	switch {
-	case d.Password != "": // scripts read it from this sentence, so its words stay
-		fmt.Fprintf(in.stdout, "%s is added. Log in with any XMPP client as %s, device password %s (shown once).\n", a.Account, d.JID, d.Password)
+	case d.Password != "": // scripts parse the password from this message; keep its wording
+		fmt.Fprintf(in.stdout, "%s is added. Log in with any XMPP client as %s, device password %s (shown once).\n",
+			a.Account, d.JID, d.Password)
 		if d.Address != "" && !d.Unconnected {
-			fmt.Fprintf(in.stdout, "Or with the account %s on the library's own server: accept the contact request of %s there.\n", d.Address, d.Bot)
+			fmt.Fprintf(in.stdout, "Or with the account %s on the library's own server: accept the contact request of %s there.\n",
+				d.Address, d.Bot)
 		}
 	case d.Unconnected:
 		fmt.Fprintf(in.stdout, "%s is added.\n", a.Account)
 	default:
-		fmt.Fprintf(in.stdout, "%s is added. Chats ring for %s on the library's XMPP server, once they accept the contact request of %s.\n", a.Account, d.Address, d.Bot)
+		fmt.Fprintf(in.stdout, "%s is added. Chats ring for %s on the library's XMPP server, once they accept the contact request of %s.\n",
+			a.Account, d.Address, d.Bot)
 	}
+
 	return nil
 }
 
-// staffAddress prints somebody's address on the library's own XMPP server, or connects them with one.
+// staffAddress shows, links or unlinks an account's JID on the external XMPP server.
 func staffAddress(ctx context.Context, in *invocation) error {
 	var a adminapi.AddressArgs
 	in.flags.StringVar(&a.Address, "xmpp", "", "their `ADDRESS` on your own XMPP server")
 	in.flags.BoolVar(&a.Usual, "usual", false, "they have the account's name at the configured domain")
 	in.flags.BoolVar(&a.Refuse, "none", false, "the account of that name is somebody else's: no chats ring there")
-	in.flags.BoolVar(&a.Everybody, "everybody", false, "everybody has the account's name there, also people who are added later")
+	in.flags.BoolVar(&a.Everybody, "everybody", false,
+		"everybody has the account's name there, also people who are added later")
 	names, err := in.arguments(1, "address takes one name; what is %q?")
 	if err != nil {
 		return err
 	}
+
 	a.Account = strings.Join(names, "")
 	switch {
 	case a.Account == "" && !a.Everybody:
 		return usagef("address takes one name")
 	case a.Everybody && (a.Account != "" || a.Usual || a.Refuse || a.Address != ""):
 		return usagef("staff address --everybody takes no name")
-	case a.Usual && a.Address != "" || a.Refuse && (a.Usual || a.Address != ""):
+	case (a.Usual && a.Address != "") || (a.Refuse && (a.Usual || a.Address != "")):
 		return usagef("staff address takes one of --xmpp, --usual and --none")
 	}
+
 	var r adminapi.AddressResult
 	if err := in.call(ctx, "staff address", a, &r); err != nil {
 		return err
 	}
 	if a.Everybody {
-		fmt.Fprintf(in.stdout, "The owner of ana@%s gets ana's chats, and so on for everybody.\nTo connect new people one by one again: refdesk settings %s off\n", r.Address, desk.StaffDomainSetting)
+		fmt.Fprintf(in.stdout, "The owner of ana@%s gets ana's chats, and so on for everybody.\nTo connect new people one by one again: refdesk settings %s off\n",
+			r.Address, desk.StaffDomainSetting)
 		return nil
 	}
+
 	switch r.State {
 	case desk.AddressRefused:
 		fmt.Fprintf(in.stdout, "No chats of %s ring on the library's XMPP server.\n", a.Account)
@@ -118,9 +142,11 @@ func staffAddress(ctx context.Context, in *invocation) error {
 		if r.State == desk.AddressWaiting {
 			wrote = " Somebody has written to the desk from there."
 		}
-		fmt.Fprintf(in.stdout, "%s isn't connected with %s.%s If that is their account, run\n  refdesk staff address %s --usual\nAnybody who signs in to it can read what patrons write, and answer them.\n", a.Account, r.Address, wrote, a.Account)
+		fmt.Fprintf(in.stdout, "%s isn't connected with %s.%s If that is their account, run\n  refdesk staff address %s --usual\nAnybody who signs in to it can read what patrons write, and answer them.\n",
+			a.Account, r.Address, wrote, a.Account)
 		return nil
 	}
+
 	state := "They have yet to accept the contact request of " + r.Bot + "."
 	switch r.Subscription {
 	case "subscribed":
@@ -128,39 +154,48 @@ func staffAddress(ctx context.Context, in *invocation) error {
 	case "declined":
 		state = "They have declined the contact request of " + r.Bot + "; a message to it asks again."
 	}
+
 	fmt.Fprintf(in.stdout, "%s is %s on the library's XMPP server. %s\n", a.Account, r.Address, state)
 	return nil
 }
 
-// staffInvite sends somebody a one-time link to a page where they choose a password and set up their client.
+// staffInvite sends a one-time link for choosing a password and setting up an XMPP client.
 func staffInvite(ctx context.Context, in *invocation) error {
 	var a adminapi.InviteArgs
-	in.flags.StringVar(&a.Email, "email", "", "the person's own address, which the account keeps from then on (default: the one it has)")
+	in.flags.StringVar(&a.Email, "email", "",
+		"the person's own address, which the account keeps from then on (default: the one it has)")
 	in.flags.BoolVar(&a.Reset, "reset", false, "the person has forgotten their password")
 	in.flags.BoolVar(&a.Show, "show", false, "print the link for you to pass on, instead of e-mailing it")
 	var err error
-	if a.Account, err = oneName(in); err != nil {
+	a.Account, err = nameArg(in)
+	if err != nil {
 		return err
 	}
+
 	var r adminapi.InviteResult
 	if err := in.call(ctx, "staff invite", a, &r); err != nil {
 		return err
 	}
 	if a.Email != "" {
-		fmt.Fprintf(in.stderr, "%s is %s's address from now on; links to a new password go there, too.\n", a.Email, a.Account)
+		fmt.Fprintf(in.stderr, "%s is %s's address from now on; links to a new password go there, too.\n",
+			a.Email, a.Account)
 	}
+
 	switch {
 	case a.Show:
 		fmt.Fprintf(in.stdout, "Hand this link over, it works once: %s\n", r.Link)
 	case r.Sent != "" && r.Problem != "":
-		fmt.Fprintf(in.stdout, "An e-mail with a one-time link is waiting for %s, but the desk's mail is at a standstill: %s.\nHere is the same link, to hand over: %s\n", r.Sent, r.Problem, r.Link)
+		fmt.Fprintf(in.stdout, "An e-mail with a one-time link is waiting for %s, but the desk's mail is at a standstill: %s.\nHere is the same link, to hand over: %s\n",
+			r.Sent, r.Problem, r.Link)
 	case r.Sent != "":
 		fmt.Fprintf(in.stdout, "An e-mail with a one-time link is on its way to %s.\nIf it doesn't arrive, the same command with --show prints a link.\n", r.Sent)
 	case r.Unsent != "":
-		fmt.Fprintf(in.stdout, "This desk doesn't send e-mail, so nothing is on its way to %s. Hand this link over, it works once: %s\n", r.Unsent, r.Link)
+		fmt.Fprintf(in.stdout, "This desk doesn't send e-mail, so nothing is on its way to %s. Hand this link over, it works once: %s\n",
+			r.Unsent, r.Link)
 	default:
 		fmt.Fprintf(in.stdout, "%s has no address; hand this link over, it works once: %s\n", a.Account, r.Link)
 	}
+
 	return nil
 }
 
@@ -168,18 +203,22 @@ func staffList(ctx context.Context, in *invocation) error {
 	if err := in.parse(); err != nil {
 		return err
 	}
+
 	var people []adminapi.StaffResult
 	if err := in.call(ctx, "staff list", nil, &people); err != nil {
 		return err
 	}
+
 	linked := slices.ContainsFunc(people, func(p adminapi.StaffResult) bool { return p.Address != "" || p.Waits })
 	header := "ACCOUNT\tNAME\tROLE\tDEPARTMENTS\tSTATE\tDEVICES"
 	if linked {
 		header += "\tADDRESS"
 	}
+
 	w := in.table(header)
 	for _, p := range people {
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s", p.Account, p.Name, p.Role, strings.Join(p.Departments, " "), p.State, strings.Join(p.Devices, ", "))
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s",
+			p.Account, p.Name, p.Role, strings.Join(p.Departments, " "), p.State, strings.Join(p.Devices, ", "))
 		switch {
 		case p.Waits:
 			fmt.Fprint(w, "\twaits: refdesk staff address "+p.Account)
@@ -188,6 +227,7 @@ func staffList(ctx context.Context, in *invocation) error {
 		}
 		fmt.Fprintln(w)
 	}
+
 	return w.Flush()
 }
 
@@ -196,15 +236,19 @@ func staffDisable(ctx context.Context, in *invocation, account string) error {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s is disabled; their sessions have ended and their chats wait again.\n", account)
-	warnOfNoAdmin(ctx, in)
+	warnIfNoAdmin(ctx, in)
 	return nil
 }
 
-// warnOfNoAdmin warns if a change to an account has left the desk without an admin. That is allowed: this command line can undo it.
-func warnOfNoAdmin(ctx context.Context, in *invocation) {
+// warnIfNoAdmin warns if the desk has no enabled admin left. That is allowed because the CLI can
+// undo it.
+func warnIfNoAdmin(ctx context.Context, in *invocation) {
 	var all []adminapi.StaffResult
 	err := in.call(ctx, "staff list", nil, &all)
-	if err == nil && !slices.ContainsFunc(all, func(p adminapi.StaffResult) bool { return p.Role == desk.RoleAdmin.String() && p.State != "disabled" }) {
+	hasAdmin := slices.ContainsFunc(all, func(p adminapi.StaffResult) bool {
+		return p.Role == desk.RoleAdmin.String() && p.State != "disabled"
+	})
+	if err == nil && !hasAdmin {
 		fmt.Fprintln(in.stderr, "The desk has no admin, so nobody can manage it on its pages. To change that: refdesk staff set ACCOUNT --enable --role admin")
 	}
 }
@@ -214,12 +258,14 @@ func staffDevice(ctx context.Context, in *invocation) error {
 	in.flags.StringVar(&a.Name, "name", "", "name of the device (default: device and a number)")
 	in.flags.BoolVar(&a.Revoke, "revoke", false, "revoke the password of the device with this name")
 	var err error
-	if a.Account, err = oneName(in); err != nil {
+	a.Account, err = nameArg(in)
+	if err != nil {
 		return err
 	}
 	if a.Revoke && a.Name == "" {
 		return usagef("staff device --revoke needs --name; refdesk staff list shows the names")
 	}
+
 	var d adminapi.DeviceResult
 	if err := in.call(ctx, "staff device", a, &d); err != nil {
 		return err
@@ -228,6 +274,7 @@ func staffDevice(ctx context.Context, in *invocation) error {
 		fmt.Fprintf(in.stdout, "The password of %s's device %q is revoked.\n", a.Account, a.Name)
 		return nil
 	}
+
 	fmt.Fprintf(in.stdout, "Device %q: log in as %s, password %s (shown once).\n", d.Device, d.JID, d.Password)
 	return nil
 }

@@ -11,11 +11,13 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// staffNamesakes lists the people of the directory who have the name of an account, and aren't known to be its owner.
+// staffNamesakes lists username conflicts: LDAP users who share a name with an account but are not
+// confirmed as its owner.
 func staffNamesakes(ctx context.Context, in *invocation) error {
 	if err := in.parse(); err != nil {
 		return err
 	}
+
 	var all []*desk.Namesake
 	if err := in.call(ctx, "staff namesakes", nil, &all); err != nil {
 		return err
@@ -24,6 +26,7 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 		fmt.Fprintln(in.stdout, "No account has a namesake in the directory.")
 		return nil
 	}
+
 	w := in.table("ACCOUNT\tSTATE\tNAME IN THE DIRECTORY\tE-MAIL\tID")
 	for _, n := range all {
 		state := "kept out"
@@ -34,24 +37,28 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", n.Account, state, n.Name, n.Email, n.Subject)
 	}
+
 	fmt.Fprintln(w, "\nThe same person: refdesk staff confirm ACCOUNT\nSomebody else:   refdesk staff separate ACCOUNT")
 	return w.Flush()
 }
 
-// staffDecide returns the command that says that accounts and their namesakes are the same people, or aren't.
+// staffDecide returns the command that resolves username conflicts, by linking the LDAP user if
+// same is true and by rejecting them otherwise.
 func staffDecide(same bool) runFunc {
 	return func(ctx context.Context, in *invocation) error {
 		id := in.flags.String("id", "", "the directory's `ID` for the person, if the account has several namesakes")
-		accounts, err := in.arguments(math.MaxInt, tooMuch)
+		accounts, err := in.arguments(math.MaxInt, unexpectedArg)
 		if err != nil {
 			return err
 		}
 		if len(accounts) == 0 {
 			return usagef("name an account; refdesk staff namesakes lists them")
 		}
+
 		for _, account := range accounts {
 			var outcome string
-			if err := in.call(ctx, "staff decide", adminapi.NamesakeArgs{Account: account, Subject: *id, Same: same}, &outcome); err != nil {
+			args := adminapi.NamesakeArgs{Account: account, Subject: *id, Same: same}
+			if err := in.call(ctx, "staff decide", args, &outcome); err != nil {
 				return err
 			}
 			fmt.Fprintln(in.stdout, outcome)

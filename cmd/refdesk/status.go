@@ -22,27 +22,32 @@ import (
 
 func runStatus(ctx context.Context, in *invocation) error {
 	asJSON := in.flags.Bool("json", false, "print one JSON object")
-	if _, err := in.arguments(0, tooMuch); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // the node itself gives up sooner
+
+	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // longer than the node's own timeout
 	defer cancel()
+
 	var s health.Status
 	switch err := in.call(ctx, "status", nil, &s); {
 	case errors.Is(err, ctl.ErrNotRunning):
-		return whyNotRunning(in.dir, err)
+		return explainNotRunning(in.dir, err)
 	case err != nil:
 		return err
 	}
+
 	if *asJSON {
-		return errors.Join(in.printJSON(s), needsPerson(s))
+		return errors.Join(in.printJSON(s), problemsError(s))
 	}
+
 	fmt.Fprintln(in.stdout, s.Summary)
 	for _, p := range s.Problems {
 		if p != s.Summary {
 			fmt.Fprintln(in.stdout, p)
 		}
 	}
+
 	if len(s.Waiting) > 0 {
 		fmt.Fprintln(in.stdout, adminapi.RestartNotice(s.Waiting))
 	}
@@ -55,16 +60,21 @@ func runStatus(ctx context.Context, in *invocation) error {
 	if s.Backup != nil {
 		fmt.Fprintln(in.stdout, s.Backup.Summary)
 	}
-	fmt.Fprintf(in.stdout, "Asked: %s. Leader: %s. Term %d, feature level %d, event %d of epoch %d, refdesk %s.\n\n", s.ID, cmp.Or(s.Leader, "nobody"), s.Term, s.Level, s.Seq, s.Epoch, s.Version)
+
+	fmt.Fprintf(in.stdout, "Asked: %s. Leader: %s. Term %d, feature level %d, event %d of epoch %d, refdesk %s.\n\n",
+		s.ID, cmp.Or(s.Leader, "nobody"), s.Term, s.Level, s.Seq, s.Epoch, s.Version)
 	w := in.table("NODE\tPART\tSTATE\tBEHIND\tLEVEL\tDISK FREE\tADDRESS")
 	for _, n := range s.Nodes {
-		part, state, disk := "catches up", "up", "?"
+		role := "catches up"
+		state := "up"
+		disk := "?"
 		switch {
 		case n.Leader:
-			part = "leads"
+			role = "leads"
 		case n.Voter:
-			part = "votes"
+			role = "votes"
 		}
+
 		switch {
 		case n.Up:
 		case n.Silent < 0:
@@ -72,43 +82,48 @@ func runStatus(ctx context.Context, in *invocation) error {
 		default:
 			state = "silent " + (time.Duration(n.Silent) * time.Millisecond).Round(time.Second).String()
 		}
+
 		if n.DiskFree > 0 {
 			disk = wording.Space(n.DiskFree)
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%d\t%s\t%s\n", n.ID, part, state, n.Lag, n.Level, disk, n.Address)
+		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%d\t%s\t%s\n", n.ID, role, state, n.Lag, n.Level, disk, n.Address)
 	}
+
 	if err := w.Flush(); err != nil {
 		return err
 	}
 	if s.Error != "" {
 		return fmt.Errorf("the node could not report everything: %s", s.Error)
 	}
-	return needsPerson(s)
+	return problemsError(s)
 }
 
-// needsPerson returns the error of a desk that needs a person; what is wrong was printed.
-func needsPerson(s health.Status) error {
+// problemsError returns an error if the status lists problems, so that the exit status is 1.
+func problemsError(s health.Status) error {
 	if len(s.Problems) == 0 {
 		return nil
 	}
 	return fmt.Errorf("the desk needs attention; problems: %d", len(s.Problems))
 }
 
-// whyNotRunning says what keeps the node of a data directory from running, as far as its files tell. It opens no port: the service manager
-// may be starting the node at this moment.
-func whyNotRunning(dir string, notRunning error) error {
+// explainNotRunning diagnoses a stopped node from its files. It binds no port, because the service
+// manager may be starting the node right now.
+func explainNotRunning(dir string, notRunning error) error {
 	var why []string
 	if failure := datadir.LastFailure(dir); failure != "" {
 		why = append(why, failure)
 	}
+
 	file := setup.ConfigFor(dir)
 	if _, err := os.Stat(file); err == nil {
 		if _, err := checkFiles(file); err != nil && !strings.HasSuffix(strings.Join(why, ""), err.Error()) {
 			why = append(why, "refdesk check finds: "+err.Error())
 		}
 	}
+
 	if len(why) == 0 {
 		return notRunning
 	}
-	return fmt.Errorf("%s: no desk is running there.\n%s\nFix that, and start the node again; docs/trouble.md says more", dir, strings.Join(why, "\n"))
+	return fmt.Errorf("%s: no desk is running there.\n%s\nFix that, and start the node again; docs/trouble.md says more",
+		dir, strings.Join(why, "\n"))
 }

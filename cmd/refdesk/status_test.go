@@ -19,6 +19,7 @@ func TestStatusWithoutADesk(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer taken.Close()
+
 	t.Setenv("TMPDIR", os.TempDir()) // serve changes it
 	dir := filepath.Join(t.TempDir(), "desk")
 	file := filepath.Join(dir, "refdesk.toml")
@@ -29,6 +30,7 @@ func TestStatusWithoutADesk(t *testing.T) {
 			t.Fatalf("%q: exit %d, %s; want %q", words, got, out.String(), want)
 		}
 	}
+
 	says(0, "The desk is made", "init", dir, "--http", taken.Addr().String(), "--xmpp", "")
 	says(1, "no desk is running there; start it", "status", "--dir", dir)
 	says(1, "in use", "serve", "-c", file)
@@ -37,5 +39,6 @@ func TestStatusWithoutADesk(t *testing.T) {
 	if err = errors.Join(err, os.WriteFile(file, append(good, "[log]\nlevel = \"loud\"\n"...), 0o600)); err != nil {
 		t.Fatal(err)
 	}
+
 	says(1, "log.level: write debug", "status", "--dir", dir, "--json")
 }

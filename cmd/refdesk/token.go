@@ -10,13 +10,15 @@ import (
 )
 
 func runToken(ctx context.Context, in *invocation) error {
-	if _, err := in.arguments(0, tooMuch); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
+
 	var r peers.TokenResult
 	if err := in.call(ctx, "join token", nil, &r); err != nil {
 		return err
 	}
+
 	fmt.Fprintln(in.stdout, r.Token)
 	fmt.Fprintf(in.stderr, "It lets one machine join, until %s. On that machine: refdesk join TOKEN DIR --id %s --cluster :7400 --address HOST:7400 --url https://HOST\n",
 		r.Expires.Format("15:04"), r.Next)

@@ -10,29 +10,33 @@ import (
 	"refdesk/cmd/internal/node/verify"
 )
 
-// runVerify checks the history of a running desk or of a backup.
+// runVerify checks the integrity of a running desk or a backup.
 func runVerify(ctx context.Context, in *invocation) error {
-	key := in.flags.String("key", "", "the key of the desk that was backed up, `FILE`, or - for the standard input; without it, only checksums are compared")
+	key := in.flags.String("key", "",
+		"the key of the desk that was backed up, `FILE`, or - for the standard input; without it, only checksums are compared")
 	word := in.flags.String("erased", "", "check instead that `WORD` is nowhere on this node's disk")
 	asJSON := in.flags.Bool("json", false, "print one JSON object")
 	in.quietFlag()
-	names, err := in.arguments(1, whatIs)
+	names, err := in.arguments(1, unknownArg)
 	if err != nil {
 		return err
 	}
+
 	var r verify.Result
 	switch {
 	case len(names) > 0 && *word != "":
 		return usagef("--erased only checks a running node; backups keep what was erased after them")
 	case len(names) > 0:
-		r, err = verify.Backup(ctx, names[0], *key, "", in.progress.tell)
+		r, err = verify.Backup(ctx, names[0], *key, "", in.progress.update)
 	default:
 		r, err = runJob[verify.Result](ctx, in, "verify", verify.Args{Erased: *word})
 	}
+
 	in.progress.end()
 	if err != nil {
 		return err
 	}
+
 	if *asJSON {
 		if err := in.printJSON(r); err != nil {
 			return err
@@ -40,6 +44,7 @@ func runVerify(ctx context.Context, in *invocation) error {
 	} else {
 		printVerification(in.stdout, r)
 	}
+
 	switch n := len(r.Objections); {
 	case n == 0:
 		return nil
@@ -58,17 +63,29 @@ func printVerification(w io.Writer, r verify.Result) {
 		}
 		fmt.Fprintf(w, "%-20s applied %-10d digest %s\n", s.ID, s.Applied, digest)
 	}
+
 	if !r.Erased && !r.Sealed {
 		for _, row := range []struct {
 			what string
 			n    uint64
-		}{{"records", r.Records}, {"chats", r.Chats}, {"lines", r.Lines}, {"events kept", r.Events}, {"keys", r.Keys}, {"files", uint64(r.Files)}, {"last event", r.Seq}, {"epoch", r.Epoch}} {
+		}{
+			{"records", r.Records},
+			{"chats", r.Chats},
+			{"lines", r.Lines},
+			{"events kept", r.Events},
+			{"keys", r.Keys},
+			{"files", uint64(r.Files)},
+			{"last event", r.Seq},
+			{"epoch", r.Epoch},
+		} {
 			fmt.Fprintf(w, "%-20s %d\n", row.what, row.n)
 		}
 	}
+
 	for _, o := range r.Objections {
 		fmt.Fprintf(w, "objection: %s\n", o)
 	}
+
 	switch {
 	case len(r.Objections) > 0:
 	case r.Erased:

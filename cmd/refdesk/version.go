@@ -22,11 +22,13 @@ func runVersion(_ context.Context, in *invocation) error {
 		_, err := io.WriteString(in.stdout, licences.Text)
 		return err
 	}
+
 	fmt.Fprintf(in.stdout, "refdesk %s\n%s %s/%s\n", buildinfo.Version, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return nil
 	}
+
 	for _, m := range info.Deps {
 		fmt.Fprintf(in.stdout, "%s %s\n", m.Path, m.Version)
 	}

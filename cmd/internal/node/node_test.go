@@ -23,7 +23,7 @@ import (
 	"refdesk/cmd/internal/node/nodetest"
 )
 
-// withLatestLevel runs a node until its desk is at the newest feature level, and then f.
+// withLatestLevel starts a new node and calls f once the desk has the newest feature level.
 func withLatestLevel(t *testing.T, cfg config.Config, f func(context.Context, *Node, config.Config)) {
 	t.Helper()
 	cfg.Desk.Dir, cfg.HTTP.Listen, cfg.XMPP.Listen = t.TempDir(), "127.0.0.1:0", ""
@@ -60,8 +60,8 @@ func (l *logBuffer) String() string {
 	return l.b.String()
 }
 
-// withNode opens a node on a directory, has f look at it, and stops it. Configurations sent to
-// reread are taken over.
+// withNode starts a node, calls f, and stops the node. Configurations sent to
+// reread are applied as reloads.
 func withNode(
 	t *testing.T,
 	cfg config.Config,
@@ -107,7 +107,7 @@ func withNode(
 	}
 }
 
-// listenLocal returns a port where something is to come within a minute.
+// listenLocal returns a loopback listener whose Accept has a deadline.
 func listenLocal(t *testing.T) net.Listener {
 	t.Helper()
 	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
@@ -150,7 +150,7 @@ func newConfig(t *testing.T) config.Config {
 	return cfg
 }
 
-// problemsOf returns what the status of a node lists.
+// problemsOf returns the problems in a node's status, one per line.
 func problemsOf(ctx context.Context, n *Node) string {
 	s, _ := n.monitor.Status(ctx)
 	return strings.Join(s.Problems, "\n")
