@@ -15,7 +15,7 @@ import (
 const previewSize = 5
 
 // unconfirmed is the problem reported for a mailbox that no admin has confirmed yet.
-const unconfirmed = "no e-mail is read until somebody has confirmed that the mailbox is the library's, on the account's page or with refdesk mail confirm"
+const unconfirmed = "no email is read until someone has confirmed that the mailbox is the library's, on the account's page or with refdesk mail confirm"
 
 // ViewMailbox returns the newest subjects in an account's mailbox, so that an admin can confirm
 // that it is the right one. It does not modify the mailbox.
@@ -27,7 +27,7 @@ func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (des
 	case a.local != nil: // only stored accounts can be confirmed
 		return desk.MailboxView{}, &desk.Error{Code: desk.NotFound, Field: "account"}
 	case a.IMAP == "":
-		return desk.MailboxView{}, &oauth.Error{Why: "the desk reads no mailbox of this account", Final: true}
+		return desk.MailboxView{}, &oauth.Error{Why: "this account has no mailbox to read", Final: true}
 	}
 
 	v := desk.MailboxView{Address: a.MailboxUser(), Version: a.Version}

@@ -107,7 +107,7 @@ type signInState struct {
 
 const signInPurpose = "sign-in"
 
-var errSignInExpired = &oauth.Error{Why: "this sign-in is over or was begun by somebody else, or the account has changed since; begin it again", Final: true}
+var errSignInExpired = &oauth.Error{Why: "this sign-in has expired or was started by someone else, or the account has changed; start again", Final: true}
 
 func (b *Bridge) sealSignIn(x signInState) (string, error) {
 	sealed, err := b.seal(signInPurpose, x)
@@ -137,7 +137,7 @@ func (b *Bridge) loadOAuthAccount(ctx context.Context, by desk.Actor, id string)
 		a.MailAccount, a.secret, a.version, err = b.accounts.secret(ctx, id)
 	}
 	if err == nil && a.SignIn != desk.MailOAuth {
-		err = &oauth.Error{Why: "nobody has to sign in to this account; test it instead", Final: true}
+		err = &oauth.Error{Why: "this account doesn't need a sign-in; test it instead", Final: true}
 	}
 	if err == nil {
 		a.client = b.oauthClient(*a.MailAccount, a.secret)
@@ -172,7 +172,7 @@ func (b *Bridge) SignInURL(ctx context.Context, by desk.Actor, id, redirect stri
 func (b *Bridge) FinishPasted(ctx context.Context, by desk.Actor, address string) (id string, err error) {
 	at, err := url.Parse(strings.TrimSpace(address))
 	if err != nil || at.Query().Get("state") == "" {
-		return "", &oauth.Error{Why: "that isn't the address to which the sign-in has led; it begins with " + desk.PastedRedirect + "/?", Final: true}
+		return "", &oauth.Error{Why: "that isn't the URL that the sign-in redirected to; it begins with " + desk.PastedRedirect + "/?", Final: true}
 	}
 
 	q := at.Query()

@@ -357,7 +357,7 @@ func TestAccountProblemRaisesAlert(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	want := map[string]bool{"is at a standstill: nobody has signed in yet": true, "ends in 7 days": true}
+	want := map[string]bool{"has stopped: nobody has signed in yet": true, "expires in 7 days": true}
 	for len(want) > 0 {
 		var text string
 		select {

@@ -124,11 +124,11 @@ func (b *Bridge) raise(ctx context.Context, a webhook.Alarm, emails []string) {
 
 // MailTrouble describes a mail account's problem and how to fix it.
 func MailTrouble(name string, s desk.MailAccountStatus) string {
-	advice := "E-mails wait, and the desk keeps trying. See whether the server runs and can be reached."
+	advice := "Emails stay queued, and the desk will keep trying. Check that the server is running and reachable."
 	if s.Lasting {
-		advice = "E-mails wait. When that is fixed, press Test on the page Mail accounts."
+		advice = "Emails stay queued. Once the problem is fixed, click Test on the Mail accounts page."
 	}
-	return "The mail of " + name + " is at a standstill: " + s.Problem + ". " + advice
+	return "Email for " + name + " has stopped: " + s.Problem + ". " + advice
 }
 
 // BackupTrouble describes a failure of the nightly backup.
@@ -146,15 +146,15 @@ func (b *Bridge) mailAccountAlarm(s desk.MailAccountStatus, days uint64) webhook
 
 	a := webhook.Alarm{
 		Kind:  "mail-account",
-		Head:  "Mail of " + name + " is at a standstill",
+		Head:  "Email for " + name + " has stopped",
 		Said:  MailTrouble(name, s),
 		Board: b.pageURL("/mail-accounts"),
 	}
 
 	if days > 0 {
-		a.Head = fmt.Sprintf("The sign-in of %s ends in %d days", name, days)
+		a.Head = fmt.Sprintf("The sign-in for %s expires in %d days", name, days)
 		if days == 1 {
-			a.Head = "The sign-in of " + name + " ends tomorrow"
+			a.Head = "The sign-in for " + name + " expires tomorrow"
 		}
 		a.Said = a.Head + ": it needs a new client secret."
 	}
@@ -180,7 +180,7 @@ func (b *Bridge) failedBackup(r desk.Reader) (*webhook.Alarm, error) {
 
 	return &webhook.Alarm{
 		Kind:  "backup",
-		Head:  "The desk’s backup needs you",
+		Head:  "The desk’s backup needs attention",
 		Said:  BackupTrouble(x.Problem),
 		Board: b.pageURL("/nodes"),
 	}, nil

@@ -75,7 +75,7 @@ func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (desk.Letter
 
 	library := cmp.Or(r.Setting(desk.NameSetting), "the library")
 	var text strings.Builder
-	fmt.Fprintf(&text, "Hello %s,\n\nSomething has changed about your account %s at the desk of %s:\n\n", p.Name, p.Account, library)
+	fmt.Fprintf(&text, "Hello %s,\n\nYour help desk account %s at %s has changed:\n\n", p.Name, p.Account, library)
 	for _, c := range n.Changes {
 		when := c.At.Std().Local().Format("2 January, 15:04 MST")
 		if by, err := r.StaffMember(c.By); err == nil && c.By != p.Account {
@@ -84,35 +84,35 @@ func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (desk.Letter
 		fmt.Fprintf(&text, "- %s (%s)\n", describeChange(c), when)
 	}
 
-	fmt.Fprintf(&text, "\nIf you did this yourself, or know why it was done, you can ignore this e-mail.\n\n"+
-		"If not, somebody else may be using your account. Open this page and press \"That wasn't me\". That signs everybody out of it, "+
+	fmt.Fprintf(&text, "\nIf you made or expected this change, you can ignore this email.\n\n"+
+		"If not, someone else may be using your account. Open this page and click \"That wasn't me\". This signs out all sessions, "+
 		"and the page tells you how to get back in. The link works for %d days:\n\n%s\n", int(desk.DisownLife.Hours())/24, link)
 
 	return desk.Letter{
 		To:      n.To,
 		Name:    p.Name,
-		Subject: "A change to your account at the desk of " + library,
+		Subject: "A change to your help desk account at " + library,
 		Text:    text.String(),
 	}, nil
 }
 
 func describeChange(c desk.AccountChange) string {
 	if c.Kind == desk.EmailSet && c.Value == "" {
-		return "Its e-mail address was removed"
+		return "Your email address was removed"
 	}
 	return map[desk.ChangeKind]string{
 		desk.PasswordSet:       "A new password was set",
-		desk.PasswordReset:     "A new password was set with a link, and all earlier passwords stopped working, those of chat programs too",
-		desk.DeviceAdded:       "A password was made for the chat program “" + c.Value + "”",
-		desk.DeviceRevoked:     "The password of the chat program “" + c.Value + "” was removed",
-		desk.SecondStepOn:      "The second step was turned on",
-		desk.SecondStepNew:     "The second step was set up again, with new recovery codes",
-		desk.SecondStepOff:     "The second step was turned off",
+		desk.PasswordReset:     "Your password was reset with a link, which revoked all earlier passwords, including those for XMPP clients",
+		desk.DeviceAdded:       "A password was created for the XMPP client “" + c.Value + "”",
+		desk.DeviceRevoked:     "The password for the XMPP client “" + c.Value + "” was revoked",
+		desk.SecondStepOn:      "Two-factor authentication was turned on",
+		desk.SecondStepNew:     "Two-factor authentication was set up again, with new recovery codes",
+		desk.SecondStepOff:     "Two-factor authentication was turned off",
 		desk.RecoveryUsed:      "A recovery code was used",
-		desk.EmailSet:          "Its e-mail address was changed to " + c.Value,
-		desk.XMPPAddressSet:    "Its address on the library's XMPP server was changed to " + cmp.Or(c.Value, "the usual one"),
+		desk.EmailSet:          "Your email address was changed to " + c.Value,
+		desk.XMPPAddressSet:    "Your JID on the library's XMPP server was changed to " + cmp.Or(c.Value, "the default"),
 		desk.RoleSet:           "Your role was changed to " + c.Value,
-		desk.IdentityJoined:    "It was joined with an account at " + c.Value,
-		desk.IdentitySeparated: "It was separated from an account at " + c.Value,
+		desk.IdentityJoined:    "Your account was linked to an account at " + c.Value,
+		desk.IdentitySeparated: "Your account was unlinked from an account at " + c.Value,
 	}[c.Kind]
 }

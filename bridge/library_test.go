@@ -75,7 +75,7 @@ func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 	if told == nil {
 		t.Fatal("half a year later nobody is asked about the card")
 	}
-	if told.Subject != "Is the card of North Library still right?" || !strings.Contains(told.Text, "https://staff.desk.test/libraries/north") {
+	if told.Subject != "Is the profile of North Library up to date?" || !strings.Contains(told.Text, "https://staff.desk.test/libraries/north") {
 		t.Errorf("half a year later its lead reads %q:\n%s", told.Subject, told.Text)
 	}
 }

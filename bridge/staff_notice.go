@@ -117,18 +117,18 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry) (text string, named []string) {
 	switch {
 	case t.Email == "":
-		return "The patron has left no e-mail address, so nobody can answer by e-mail yet.", nil
+		return "The patron hasn't given an email address, so you can't reply by email yet.", nil
 	case t.Doubtful(entries):
-		return "Nobody could check that this e-mail is from " + t.Email + ". Please answer in the ticket.", nil
+		return "The desk couldn't verify that this email is from " + t.Email + ". Please answer in the ticket.", nil
 	case len(t.Ticked()) == 0:
-		return "This came through the group " + t.Email + ". Please answer in the ticket, and choose there who gets it.", nil
+		return "This came through the group " + t.Email + ". Please answer in the ticket, where you can choose the recipients.", nil
 	}
 
 	named = t.Ticked()
 	text = mail.StaffTo + " " + strings.Join(named, ", ")
 	switch id := t.Identity(); {
 	case slices.ContainsFunc(named, desk.NobodyReads):
-		text += " (probably nobody reads that)"
+		text += " (probably unmonitored)"
 	case id == "":
 		text += " (a web form)"
 	case !t.HasParticipant(id):
@@ -147,14 +147,14 @@ func (b *Bridge) profileReminderDraft(r desk.Reader, n *desk.StaffNotice) (mail.
 	}
 
 	from := b.fromAddress(r, l.Departments[0])
-	body := fmt.Sprintf("Hello %s,\n\nStaff at other libraries use the card of %s to answer your patrons: hours, fees, whom to call. "+
-		"Nobody has confirmed it since %s.\n\nPlease read it through. If everything is still right, press “Yes, confirm it”.\n\n%s",
+	body := fmt.Sprintf("Hello %s,\n\nStaff at other libraries use the profile of %s to answer your patrons: hours, fees and contacts. "+
+		"It was last confirmed on %s.\n\nPlease review it, and confirm it if it is still up to date.\n\n%s",
 		p.Name, l.Name, l.CardConfirmed.Std().Format("2 January 2006"), b.pageURL("/libraries/"+l.ID+"/card"))
 
 	return mail.Draft{
 		From:      mail.Address{Name: l.Name, Addr: from},
 		To:        []mail.Address{{Name: p.Name, Addr: p.Email}},
-		Subject:   "Is the card of " + l.Name + " still right?",
+		Subject:   "Is the profile of " + l.Name + " up to date?",
 		MessageID: fmt.Sprintf("<card.%s.%s.%s@%s>", l.ID, n.Account, strconv.FormatInt(int64(n.At), 36), b.cfg.Domain),
 		Instance:  b.instance,
 		Purpose:   mail.Notification,
@@ -166,7 +166,7 @@ func (b *Bridge) profileReminderDraft(r desk.Reader, n *desk.StaffNotice) (mail.
 func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*desk.TicketEntry) (string, error) {
 	about := fmt.Sprintf("ticket %d, “%s”", t.Number, t.Subject)
 	if n.Kind == desk.StaffNotSent {
-		head := fmt.Sprintf("Your e-mail about %s was not sent to the patron: %s", about, notSentText(n.Why))
+		head := fmt.Sprintf("Your email about %s was not sent to the patron: %s", about, notSentText(n.Why))
 		switch n.Why {
 		case desk.NotSentNewer:
 			newer, err := unseenText(r, n)
@@ -175,27 +175,27 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 			return head, nil
 		}
 
-		return head + "\n\nIt is in the ticket as a note, which only staff see.", nil
+		return head + "\n\nIt was saved in the ticket as a note, which only staff can see.", nil
 	}
 
 	patron := cmp.Or(t.Name, t.Email, "The patron")
 	head := patron + " has written in " + about + ":"
 	if n.Kind == desk.StaffAssigned {
-		head = "You have been given " + about + "."
+		head = "You have been assigned " + about + "."
 		if by := r.PublicName(n.By); by != "" {
-			head = by + " has given you " + about + "."
+			head = by + " has assigned you " + about + "."
 		}
 	}
 
 	if n.Kind == desk.StaffBack {
-		head = strings.ToUpper(about[:1]) + about[1:] + ", is back on your list. It was put off until today."
+		head = strings.ToUpper(about[:1]) + about[1:] + ", is back on your list. It was snoozed until today."
 	}
 
 	parts := []string{head}
 	messages := patronEntries(entries, n.Entry)
 	// Avoid "Mara wrote:", which the quote trimmer would take for a client's attribution line.
 	if len(messages) > 0 && n.Kind != desk.StaffReplied {
-		parts[0] += " The last message of " + patron + ":"
+		parts[0] += " Latest message from " + patron + ":"
 	}
 
 	for _, e := range messages {
@@ -204,7 +204,7 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		}
 		parts = append(parts, truncateShare(e.Text, len(messages)))
 		if len(e.Files) > 0 {
-			parts = append(parts, "Files came with it. You’ll find them in the ticket.")
+			parts = append(parts, "The attachments are in the ticket.")
 		}
 	}
 
@@ -244,13 +244,13 @@ func unseenText(r desk.Reader, n *desk.StaffNotice) (parts []string, err error) 
 
 		switch {
 		case e.Kind == desk.EntrySystem:
-			parts = append(parts, "An e-mail to the patron did not arrive.")
+			parts = append(parts, "An email to the patron did not arrive.")
 		case e.Kind == desk.EntryNote:
 			parts = append(parts, "There is a new note from "+who+". You’ll find it in the ticket.")
 		case e.Held != desk.NotHeld:
-			parts = append(parts, "There is a new e-mail whose sender has to be checked. You’ll find it in the ticket.")
+			parts = append(parts, "There is a new email whose sender has to be checked. You’ll find it in the ticket.")
 		default:
-			parts = append(parts, "New, from "+who+":", truncateShare(e.Text, len(found)))
+			parts = append(parts, "New message from "+who+":", truncateShare(e.Text, len(found)))
 		}
 	}
 
@@ -270,18 +270,18 @@ func truncateShare(text string, count int) string {
 // notSentText explains to a staff member why their emailed reply was not sent to the patron.
 func notSentText(why desk.NotSentReason) string {
 	return map[desk.NotSentReason]string{
-		desk.NotSentOff:        "the library has switched off answers by e-mail.",
-		desk.NotSentToken:      "the e-mail that you replied to can’t be answered any more. Please answer in the ticket.",
-		desk.NotSentSender:     "the e-mail that you replied to was for a colleague. Please answer in the ticket.",
-		desk.NotSentRights:     "you can’t answer this ticket any more.",
-		desk.NotSentNewer:      "something has come in since the e-mail that you replied to. Your answer is kept in the ticket, as your draft. If it still fits, press “Send answer” there, or send it again as a reply to this e-mail.",
-		desk.NotSentRecipients: "the e-mail that you replied to didn’t name everybody who gets answers now. Your answer is kept in the ticket, as your draft. If it is for the people below, press “Send answer” there, or send it again as a reply to this e-mail.",
-		desk.NotSentMerged:     "the ticket has become part of another patron’s. Please answer there.",
-		desk.NotSentAddress:    "the patron has left no e-mail address.",
-		desk.NotSentDoubtful:   "nobody could check the patron’s address. Please look at the ticket, and answer there.",
+		desk.NotSentOff:        "the library has turned off replying by email.",
+		desk.NotSentToken:      "the notification you replied to has expired. Please answer in the ticket.",
+		desk.NotSentSender:     "the notification you replied to was sent to a colleague. Please answer in the ticket.",
+		desk.NotSentRights:     "you no longer have permission to answer this ticket.",
+		desk.NotSentNewer:      "a new message arrived after the notification you replied to. Your reply is saved as a draft in the ticket. If it still applies, send it from there, or send it again as a reply to this email.",
+		desk.NotSentRecipients: "the recipients have changed since the notification you replied to. Your reply is saved as a draft in the ticket. If it is meant for the people below, send it from there, or send it again as a reply to this email.",
+		desk.NotSentMerged:     "the ticket was merged into another patron’s. Please answer there.",
+		desk.NotSentAddress:    "the patron hasn't given an email address.",
+		desk.NotSentDoubtful:   "the patron’s address couldn’t be verified. Please check the ticket and answer there.",
 		desk.NotSentEmpty:      "there was no text in it.",
 		desk.NotSentLong:       "it is too long. Please answer in the ticket.",
-		desk.NotSentFiles:      fmt.Sprintf("it has too many files. You can attach up to %d, %d MB altogether.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
-		desk.NotSentQuote:      "your answer couldn’t be told apart from the e-mail that you replied to. Please write above it.",
+		desk.NotSentFiles:      fmt.Sprintf("it has too many files. You can attach up to %d, %d MB in total.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
+		desk.NotSentQuote:      "your reply couldn’t be separated from the quoted text. Please write above the quote.",
 	}[why]
 }

@@ -134,12 +134,12 @@ func (c Client) Check() error {
 	case c.App && c.Provider == desk.ProviderMicrosoft && c.Tenant == "":
 		return invalid("the tenant is missing: the organisation's ID or domain")
 	case e.TokenURL == "":
-		return invalid("the provider's token address is missing")
+		return invalid("the provider's token URL is missing")
 	}
 
 	for _, s := range []string{e.AuthURL, e.TokenURL, e.DeviceAuthURL} {
 		if s != "" && !Safe(s) {
-			return invalid(s + " is no address for signing in; it begins with https://")
+			return invalid(s + " is not a valid sign-in URL; it must begin with https://")
 		}
 	}
 	return nil

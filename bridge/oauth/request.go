@@ -130,7 +130,7 @@ func classifyError(err error) error {
 	case response.Error == "slow_down":
 		return ErrSlowDown
 	case response.Error == "expired_token":
-		return &Error{Why: "nobody has typed the code in time; begin again, with a browser if the provider blocks device codes", Final: true}
+		return &Error{Why: "the code wasn't entered in time; start again, with a browser if the provider blocks device codes", Final: true}
 	case slices.Contains(response.Codes, clientLoop):
 		response.retryAfter = max(response.retryAfter, loopWindow)
 	case transient, response.Status >= 500, response.Status == http.StatusTooManyRequests,

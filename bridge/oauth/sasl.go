@@ -21,7 +21,7 @@ type Bearer struct {
 	standard bool // OAUTHBEARER
 }
 
-var errNoOAuthMechanism = errors.New("the mail server offers no sign-in by OAuth; choose a password, or ask who runs it")
+var errNoOAuthMechanism = errors.New("the mail server doesn't support OAuth; choose a password, or ask its administrator")
 
 // Choose picks the mechanism that the server offers.
 func (b Bearer) Choose(offers func(string) bool) (sasl.Client, error) {
@@ -79,7 +79,7 @@ func Password(user, password string, offers func(string) bool) (sasl.Client, err
 	case offers(sasl.Login):
 		return loginClient{sasl.NewLoginClient(user, password), user, password}, nil
 	}
-	return nil, &Error{Why: "the mail server offers no sign-in with a password", Final: true}
+	return nil, &Error{Why: "the mail server doesn't support password sign-in", Final: true}
 }
 
 // loginClient supports both the SASL LOGIN mechanism and the IMAP LOGIN command.

@@ -21,7 +21,7 @@ func (c Client) SignInURL(redirect, state, verifier, user string) (string, error
 		return "", err
 	}
 	if c.App || c.endpoint().AuthURL == "" {
-		return "", &Error{Why: "nobody signs in to this account on a page", Final: true}
+		return "", &Error{Why: "this account doesn't use browser sign-in", Final: true}
 	}
 
 	more := []oauth2.AuthCodeOption{oauth2.S256ChallengeOption(verifier), oauth2.SetAuthURLParam("login_hint", user)}
@@ -47,7 +47,7 @@ type Device struct {
 }
 
 // ErrNoDevice means that the provider has no device flow for email access.
-var ErrNoDevice = &Error{Why: "this provider gives no codes for e-mail; sign in on its page instead", Final: true}
+var ErrNoDevice = &Error{Why: "this provider doesn't support device codes for email; sign in on its page instead", Final: true}
 
 // Device starts a device authorization flow.
 func (c Client) Device(ctx context.Context) (Device, error) {

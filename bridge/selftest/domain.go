@@ -51,13 +51,13 @@ func domainAdvice(ctx context.Context, a Account, m *mail.Message) []string {
 	server := spfNames[a.Provider]
 	switch {
 	case len(spf) == 0:
-		advise("%s has no SPF record, so other servers can't tell which servers may send its mail. Ask whoever looks after the domain to add one%s.", d, includeHint(server))
+		advise("%s has no SPF record, so other servers can't tell which servers may send its mail. Ask your DNS administrator to add one%s.", d, includeHint(server))
 	case len(spf) > 1:
-		advise("%s has %d SPF records, and other servers ignore them all then. Ask whoever looks after the domain to make one of them.", d, len(spf))
+		advise("%s has %d SPF records, so other servers ignore them all. Ask your DNS administrator to merge them.", d, len(spf))
 	case server != "":
 		lookups := 0
 		if !includes(ctx, a.DNS, spf[0], server, &lookups) {
-			advise("The SPF record of %s doesn't name the provider that this mail goes out by. Ask whoever looks after the domain to add include:%s.", d, server)
+			advise("The SPF record of %s doesn't name the provider that sends this email. Ask your DNS administrator to add include:%s.", d, server)
 		}
 	}
 
@@ -65,18 +65,18 @@ func domainAdvice(ctx context.Context, a Account, m *mail.Message) []string {
 	switch {
 	case signed || m == nil:
 	case signer != "":
-		advise("E-mails are signed (DKIM) for %s, not for %s. Ask the mail administrators to sign them for %s.", signer, d, d)
+		advise("Emails are signed (DKIM) for %s, not for %s. Ask the mail administrators to sign them for %s.", signer, d, d)
 	default:
-		advise("The test e-mail has no DKIM signature. Some servers sign only what leaves the organisation: ask the mail administrators whether mail from %s is signed.", d)
+		advise("The test email has no DKIM signature. Some servers sign only what leaves the organisation: ask the mail administrators whether mail from %s is signed.", d)
 	}
 
 	policy, err := dmarcPolicy(ctx, a.DNS, d)
 	switch {
 	case err != nil:
 	case policy == "":
-		advise("%s has no DMARC record. Large providers want one: ask whoever looks after the domain to begin with v=DMARC1; p=none at _dmarc.%s.", d, d)
+		advise("%s has no DMARC record. Large providers require one: ask your DNS administrator to start with v=DMARC1; p=none at _dmarc.%s.", d, d)
 	case policy != "none" && len(spf) != 1 && !signed:
-		advise("%s asks other servers to %s mail that neither SPF nor DKIM vouches for, and that may be this desk's. Put that right first.", d, policy)
+		advise("%s asks other servers to %s mail that fails both SPF and DKIM, which may include this desk's. Fix that first.", d, policy)
 	}
 
 	return out

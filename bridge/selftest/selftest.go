@@ -103,11 +103,11 @@ func Run(ctx context.Context, a Account) desk.MailFindings {
 
 	var mailboxAdvice []string // advice on the mailbox
 	if a.IMAP.Address == "" {
-		f.Why = "the desk reads no mailbox of this account, so it can't see what arrives"
+		f.Why = "this account has no mailbox to read, so delivery can't be checked"
 	} else if err := a.checkMailbox(ctx, all, &mailboxAdvice); err != nil {
 		f.Why = mailserver.OneLine(err.Error())
 	} else if plain.mail == nil {
-		f.Why = "the e-mail was accepted, but has not arrived in the mailbox"
+		f.Why = "the email was accepted, but has not arrived in the mailbox"
 	}
 
 	f.Arrived = plain.mail != nil
@@ -153,8 +153,8 @@ func (a Account) probeMessage(id, from, to string) []byte {
 		"MIME-Version: 1.0",
 		"Content-Type: text/plain; charset=utf-8",
 		"",
-		"The help desk has sent this e-mail to itself, to see what its mail server does with it.",
-		"Nobody has to answer, and it may be deleted.",
+		"The help desk sent this email to itself to test its mail account.",
+		"No reply is needed, and you can delete it.",
 		"",
 	}, "\r\n"))
 }
@@ -188,7 +188,7 @@ func (a Account) checkMailbox(ctx context.Context, all []*probe, advice *[]strin
 	// This can race with the mailbox reader. Leftover probes are small and marked as tests.
 	_ = box.Remove(ids)
 	if folder, n, err := box.Junk(); err == nil && n > 0 {
-		*advice = append(*advice, fmt.Sprintf("E-mails in the folder %.100s, which the desk doesn't read: %d. If patrons' questions are among them, move "+
+		*advice = append(*advice, fmt.Sprintf("Emails in the folder %.100s, which the desk doesn't read: %d. If patrons' questions are among them, move "+
 			"those to the inbox, and they become tickets.", mailserver.OneLine(folder), n))
 	}
 	return nil

@@ -34,7 +34,7 @@ func (a Alarm) describe() (kind, title, sentence string) {
 	case a.Said != "":
 		return a.Kind, a.Head, a.Said
 	case a.Caller != "":
-		sentence = fmt.Sprintf("Somebody may be in danger. %s needs help in chat %d in %s, now. What it is about stands on the desk's pages.", a.Caller, a.Chat, a.Name)
+		sentence = fmt.Sprintf("Someone may be in danger. %s needs help in chat %d in %s now. See the staff pages for details.", a.Caller, a.Chat, a.Name)
 		if a.Waited > 0 {
 			sentence += " Nobody has answered yet."
 		}

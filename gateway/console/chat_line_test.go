@@ -27,12 +27,12 @@ func handle(t *testing.T, c *Console, in Input) Answer {
 func TestOverlongMessageIsHeld(t *testing.T) {
 	s, c := newClaimedDesk(t)
 	a := handle(t, c, chatInput("sally", strings.Repeat("ä", desk.MaxText+1212), 1))
-	if !a.Held || a.Text != "Not sent: it has 5,212 characters, and the limit is 4,000 fit. Please split it." {
+	if !a.Held || a.Text != "Not sent: it has 5,212 characters, and the limit is 4,000. Please split it." {
 		t.Errorf("answer %+v", a)
 	}
 
 	a = handle(t, c, chatInput("sally", "!send", 2))
-	if a.Text != "Not sent: it has 5,212 characters, and the limit is 4,000 fit. Please split it." {
+	if a.Text != "Not sent: it has 5,212 characters, and the limit is 4,000. Please split it." {
 		t.Errorf("!send answers %q", a.Text)
 	}
 

@@ -353,7 +353,7 @@ func TestBackupProblemText(t *testing.T) {
 	}
 
 	s.mustDo(node, &desk.ReportBackup{Begun: begun, Problem: "/backups is full"})
-	if got := said("rosa"); !strings.Contains(got, "nightly backup has a problem: /backups is full. The Nodes page") {
+	if got := said("rosa"); !strings.Contains(got, "nightly backup has a problem: /backups is full. See the Nodes page") {
 		t.Errorf("got %q", got)
 	}
 	if got := said("sally"); got != "" {

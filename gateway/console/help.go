@@ -58,14 +58,14 @@ func showHelp(cc *commandContext, inv invocation) Answer {
 
 // overview returns the short introduction that !help shows without arguments.
 func (g *grammar) overview(role desk.Role, at Place) string {
-	begin := "What you type here goes to the patron. Commands start with !:"
+	begin := "What you type here goes to the patron. Commands start with !, for example:"
 	basics := chatBasics
 	switch {
 	case at.isBot():
 		begin = "To claim a chat, reply with its number, such as 42. Other commands:"
 		basics = botBasics
 	case at.Ticket != 0:
-		begin = "What you type here is saved as a draft. Commands start with !:"
+		begin = "What you type here is saved as a draft. Commands start with !, for example:"
 		basics = ticketBasics
 	}
 

@@ -83,22 +83,22 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 func linkEmail(kind desk.LinkKind, p *desk.Staff, library, link string, ttl time.Duration) desk.Letter {
 	n := desk.Letter{Name: p.Name, To: p.Email}
 	if kind == desk.LinkReset {
-		n.Subject = "A new password for the desk of " + library
+		n.Subject = "Reset your help desk password at " + library
 		n.Text = "Hello " + p.Name + ",\n\n" +
-			"Somebody, hopefully you, has asked for a new password for your account " + p.Account +
-			" at the desk of " + library + ".\n\n" +
+			"Someone, hopefully you, has asked for a new password for your help desk account " + p.Account +
+			" at " + library + ".\n\n" +
 			"Choose it on this page. The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" +
 			link + "\n\n" +
-			"If it wasn't you, you can ignore this e-mail: your password stays the same.\n"
+			"If it wasn't you, you can ignore this email: your password stays the same.\n"
 		return n
 	}
 
-	n.Subject = "Your account at the desk of " + library
+	n.Subject = "Your help desk account at " + library
 	n.Text = "Hello " + p.Name + ",\n\n" +
-		"You have been added to the people who answer patrons' questions at " + library + ".\n\n" +
-		"Choose a password on this page. Then you can start right away, in your browser or in your own chat program. " +
+		"You have been added to the help desk staff at " + library + ".\n\n" +
+		"Choose a password on this page. Then you can start right away, in your browser or in your own XMPP client. " +
 		"The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" + link + "\n\n" +
-		"Your account is called " + p.Account +
-		". This e-mail contains no password, and we will never ask you for one by e-mail.\n"
+		"Your username is " + p.Account +
+		". This email contains no password, and we will never ask you for one by email.\n"
 	return n
 }

@@ -179,7 +179,7 @@ func (d Desk) consortiumTour() string {
 			"the reply “fees” is Harbour's, and the patron reads for which library you work.",
 		"Transfer it to Reference, and take it again: it is still Harbour's. Under More, call for help.",
 		"Sign in as omar, who leads Harbour Library. The chat is under Urgent, and Figures say who answered.\n" +
-			"In the chat, under More, tell the partner what was wrong.",
+			"In the chat, under More, send the partner a correction.",
 		"As omar, start a ticket and hand it on: Willowmere is offered, Hillside isn't, and you keep it in sight.\n" +
 			"Under Settings, Libraries are Harbour's contacts, own words and people. Import a patron directory: it is Harbour's alone.",
 		"As " + adminAccount + ", under Libraries, let all help each other: reference harbour hillside.\n" +

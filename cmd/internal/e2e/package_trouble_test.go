@@ -57,7 +57,7 @@ func TestPackageTroubles(t *testing.T) {
 	s.runLine("", post+" && refdesk dept add help --dir /srv/post && systemctl stop post")
 	s.runLine("", write(`[mail]\nserver = "127.0.0.1:2525"\ntls = "none"\n`)+"systemctl reload refdesk")
 	s.names("refdesk staff invite admin --email help@willowmere.lan", "the mail server can't be reached")
-	s.assertFails("at a standstill", "systemctl restart refdesk; refdesk status")
+	s.assertFails("has stopped", "systemctl restart refdesk; refdesk status")
 	s.cures(post)
 
 	s.threeNodesBehindNginx()

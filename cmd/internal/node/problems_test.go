@@ -28,7 +28,7 @@ func TestUnreachableMailServerIsReported(t *testing.T) {
 					Problem: "the mail server can't be reached",
 				},
 			})
-			return err == nil && strings.Contains(problemsOf(ctx, n), "at a standstill: the mail server can't be reached. E-mails wait")
+			return err == nil && strings.Contains(problemsOf(ctx, n), "has stopped: the mail server can't be reached. Emails stay queued")
 		})
 	})
 }

@@ -201,7 +201,7 @@ func TestGuessedCodes(t *testing.T) {
 		l.pages.admin.MailOwners(ctx)
 	}()
 
-	if n := <-told; n.To != "ana@library.example" || !strings.Contains(n.Text, "somebody knows your password") {
+	if n := <-told; n.To != "ana@library.example" || !strings.Contains(n.Text, "someone knows your password") {
 		t.Errorf("ana was told %+v", n)
 	}
 

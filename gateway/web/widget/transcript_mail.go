@@ -34,9 +34,9 @@ type transcriptRequest struct {
 func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptRequest) error {
 	email := cleanLine(body.Email)
 	if email == "" || len(email) > 254 {
-		return web.Invalid("email", "The letter needs an address to go to.")
+		return web.Invalid("email", "An email address is required.")
 	}
-	if err := s.limitMail(r, "Too many e-mails are asked for from this network."); err != nil {
+	if err := s.limitMail(r, "Too many emails have been requested from this network."); err != nil {
 		return err
 	}
 
@@ -53,9 +53,9 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	case errors.Is(err, context.DeadlineExceeded):
 		return &desk.Error{Code: desk.NoQuorum}
 	case errors.Is(err, &desk.Error{Code: desk.Busy}):
-		return web.Throttled(24*time.Hour, "This address has been sent as many letters as it gets in a day.")
+		return web.Throttled(24*time.Hour, "This address has reached its daily email limit.")
 	case errors.Is(err, &desk.Error{Code: desk.Invalid}):
-		return web.Invalid("email", "E-mail can't be sent to this address.")
+		return web.Invalid("email", "Email can't be sent to this address.")
 	}
 
 	return err

@@ -30,7 +30,7 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	until, f, ok := s.cfg.verifyTranscriptLink(r.PathValue("pass"))
 	if !ok {
 		return web.NewProblem(http.StatusNotFound, web.CodeNotFound,
-			"This address is incomplete. Please copy it from the e-mail again, from http to the last letter.")
+			"This link is incomplete. Please copy the whole link from the email.")
 	}
 	number, err := strconv.ParseUint(f[0], 10, 64)
 	if err != nil {

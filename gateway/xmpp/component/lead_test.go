@@ -309,7 +309,7 @@ func TestNoResendRequestForMessageAfterOutage(t *testing.T) {
 	second.readUntil("question whether Ana is online", func(el *element.Element) bool { return el.Local == "presence" && el.Attr("to") == ana })
 	h.do(desk.StaffActor("ana", ""), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Shall I renew it?"})
 	second.sendPresence(ana+"/pc", "")
-	second.expectMessage(ana, "Ida has «Which book?» and then «Shall I renew it?» If you wrote anything between them")
+	second.expectMessage(ana, "Ida received «Which book?» and then «Shall I renew it?» If you wrote anything between them")
 }
 
 // Of two breaks that Ana hasn't heard of yet, she is told once.

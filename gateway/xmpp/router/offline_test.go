@@ -428,7 +428,7 @@ func TestLostChatNotice(t *testing.T) {
 		want      string
 	}{
 		"it waits":    {func(*testDesk, desk.Actor) {}, "You were offline, so chat 1 is back in the queue. To claim it again: !claim 1."},
-		"it is taken": {func(h *testDesk, _ desk.Actor) { h.do(ben, &desk.ClaimChat{Chat: 1}) }, "You were offline, so chat 1 has gone to Ben."},
+		"it is taken": {func(h *testDesk, _ desk.Actor) { h.do(ben, &desk.ClaimChat{Chat: 1}) }, "You were offline, so chat 1 is now assigned to Ben."},
 		"it has ended": {func(h *testDesk, _ desk.Actor) {
 			h.do(ben, &desk.ClaimChat{Chat: 1})
 			h.do(ben, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
@@ -492,7 +492,7 @@ func TestTheAdviceAboutALostChatIsCorrected(t *testing.T) {
 	back := &staffClient{Client: h.resume(0, id), t: t, name: "ana"}
 	advice := back.receive(c1, "To claim it again: !claim 1")
 	h.do(desk.StaffActor("ben", ""), &desk.ClaimChat{Chat: 1})
-	if el := back.receive(c1, "chat 1 has gone to Ben"); el.Child(xmpp.NSCorrect, "replace").Attr("id") != advice.Attr("id") {
+	if el := back.receive(c1, "chat 1 is now assigned to Ben"); el.Child(xmpp.NSCorrect, "replace").Attr("id") != advice.Attr("id") {
 		t.Errorf("in place of %s comes %s", advice, el)
 	}
 }

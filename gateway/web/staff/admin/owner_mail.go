@@ -30,21 +30,21 @@ func (p *Pages) MailOwners(ctx context.Context) {
 		case <-lifetime.Tick(linkInterval):
 			p.MailLinks(ctx)
 		case owner = <-p.Accounts.Guessed():
-			p.Log.WarnContext(ctx, "somebody tries passwords", "staff", owner)
+			p.Log.WarnContext(ctx, "someone tries passwords", "staff", owner)
 			err = p.mailOwner(ctx, owner, desk.Letter{
-				Subject: "Somebody is trying to sign in as you",
-				Text: "Today, several wrong passwords were typed for {account}, in a browser that you haven't used before.\n\n" +
-					"If that was you, you can ignore this email. If it wasn't, nobody got in, and each further try has to wait longer. " +
+				Subject: "Someone is trying to sign in as you",
+				Text: "Today, several wrong passwords were entered for {account}, in a browser that you haven't used before.\n\n" +
+					"If that was you, you can ignore this email. If it wasn't, nobody got in, and each further attempt is delayed for longer. " +
 					"If you use this password anywhere else, please choose a new one here:\n\n{page}\n\n" +
-					"You can still sign in where you usually do. In another browser, this link spares you the wait. It works for {life}:\n\n{link}\n",
+					"You can still sign in where you usually do. In another browser, this link skips the delay. It works for {life}:\n\n{link}\n",
 			})
 		case owner = <-p.Accounts.CodesGuessed():
-			p.Log.WarnContext(ctx, "somebody who has the password tries codes", "staff", owner)
+			p.Log.WarnContext(ctx, "someone who has the password tries codes", "staff", owner)
 			err = p.mailOwner(ctx, owner, desk.Letter{
-				Subject: "Somebody knows your password",
-				Text: "Today, somebody typed the right password for {account}, and then several wrong codes.\n\n" +
-					"If that was you, you can ignore this email. If it wasn't, nobody got in, but somebody knows your password. Please choose a new one here. " +
-					"When you sign in, type two codes that your app shows one after the other:\n\n{page}\n",
+				Subject: "Someone knows your password",
+				Text: "Today, someone entered the correct password for {account}, and then several wrong codes.\n\n" +
+					"If that was you, you can ignore this email. If it wasn't, nobody got in, but someone knows your password. Please choose a new one here. " +
+					"When you sign in, enter two consecutive codes from your authenticator app:\n\n{page}\n",
 			})
 		}
 
@@ -60,8 +60,8 @@ func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
 	dedupKey := sha256.Sum256(fmt.Append(nil, "wait ", owner, " ", p.Config.Now().Truncate(time.Hour).Unix()))
 	err := p.mailOwner(ctx, owner, desk.Letter{
 		Subject: "Sign in without waiting", ID: fmt.Sprintf("%x", dedupKey[:16]),
-		Text: "Somebody, hopefully you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
-			"On this page you can sign in at once, with your usual password. The link works for {life}:\n\n{link}\n\n" +
+		Text: "Someone, hopefully you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
+			"Use this link to sign in right away with your usual password. The link works for {life}:\n\n{link}\n\n" +
 			"If it wasn't you, you can ignore this email: the link is useless without your password.\n",
 	})
 	if session.Refusal(err, desk.Busy) != nil {
@@ -86,7 +86,7 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter)
 	letter.Name = member.Name
 	letter.To = member.Email
 	letter.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
-		"{account}", "your account "+owner+" at the desk of "+library, "{page}", p.URL()+"/devices",
+		"{account}", "your help desk account "+owner+" at "+library, "{page}", p.URL()+"/devices",
 		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(account.WaitLinkLife),
 	).Replace(letter.Text)
 	return p.deps.Mailer.Notify(ctx, letter)
@@ -110,9 +110,9 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 	dedupKey := sha256.Sum256([]byte("idle " + who.Account + " " + day))
 	return p.deps.Mailer.Notify(ctx, desk.Letter{
 		Name: who.Name, To: who.Email, ID: hex.EncodeToString(dedupKey[:16]), Deadline: who.At,
-		Subject: "Please sign in at the desk of " + library,
+		Subject: "Please sign in to the help desk at " + library,
 		Text: "Hello " + who.Name + ",\n\n" +
-			"You haven't signed in at the desk of " + library + " with your " + provider.Name() + " for a long time. On " + day +
+			"You haven't signed in to the help desk at " + library + " with your " + provider.Name() + " for a long time. On " + day +
 			" your account will be disabled, in XMPP clients too.\n\n" +
 			"To keep it, sign in once before then:\n\n" + p.URL() + "/sign-in\n\n" +
 			"If you don't work there any more, you can ignore this email.\n",
