@@ -186,7 +186,7 @@ func TestStaffReadWhatTheyHadNotSeen(t *testing.T) {
 
 	node(x)
 	told := r.lastStaffMail().Text
-	for _, part := range []string{"New, from mara@patron.test:", "I have found some paper.", "But what does a copy cost?", "New message from Ben:", "Ten cents.", "There is a new note from Ben."} {
+	for _, part := range []string{"New message from mara@patron.test:", "I have found some paper.", "But what does a copy cost?", "New message from Ben:", "Ten cents.", "There is a new note from Ben."} {
 		if !strings.Contains(told, part) {
 			t.Errorf("%q is missing", part)
 		}

@@ -54,7 +54,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 	}
 	for _, m := range s.all() {
 		body := string(m.Body)
-		if !strings.Contains(body, "Subject: Urgent: Ana needs help in chat") || !strings.Contains(body, "in Reference, now.") || strings.Contains(body, "private") {
+		if !strings.Contains(body, "Subject: Urgent: Ana needs help in chat") || !strings.Contains(body, "in Reference now.") || strings.Contains(body, "private") {
 			t.Errorf("sent %s", body)
 		}
 	}
