@@ -51,7 +51,7 @@ func TestNewcomer(t *testing.T) {
 	patron := startBrowser(t, steps[4])
 	patron.openWidget()
 	patron.ask("Where is the map room?")
-	staff.press("Take")
+	staff.press("Claim")
 	staff.sayOnBoard("On the second floor.")
 	patron.waitLine("On the second floor.")
 }

@@ -53,12 +53,12 @@ func TestBrowserChatIsListedOnce(t *testing.T) {
 	if s.evalBool(`$("#ring button") || $("#ring").offsetWidth > 1`) || !s.evalBool(`$("#ring").textContent.includes("Priya")`) {
 		t.Error("the dock shows the ring a second time, or screen readers don't hear it")
 	}
-	const seen = `.filter((e) => e.checkVisibility({visibilityProperty: true}) && !e.closest(".unseen, .skip, .top, #pane-log") && e.offsetWidth > 1)`
-	t.Log("to press:", s.text(`all("a, button, summary, input, textarea, .switch label")`+seen+`.length`), "· px for the conversation:", s.text(`$("#pane-log").offsetHeight`))
-	if !s.evalBool(`all("a, button, summary, input, textarea, .switch label")` + seen + `.length <= 30 && $("#pane-log").offsetHeight >= 550`) {
+	const seen = `.filter((e) => e.checkVisibility({visibilityProperty: true}) && !e.closest(".unseen, .skip, #nav, #pane-log") && e.offsetWidth > 1)`
+	t.Log("to press:", s.text(`all("a, button, summary, input, textarea")`+seen+`.length`), "· px for the conversation:", s.text(`$("#pane-log").offsetHeight`))
+	if !s.evalBool(`all("a, button, summary, input, textarea")` + seen + `.length <= 29 && $("#pane-log").offsetHeight >= 570`) {
 		t.Error("the board is crowded")
 	}
-	if got := s.text(`all("#pane-do > button, #pane-do summary")` + seen + `.map((e) => e.textContent).join()`); got != "Close,Transfer,More" {
+	if got := s.text(`all("#pane-do > button, #pane-do summary")` + seen + `.map((e) => e.textContent).join()`); got != "Transfer,Create ticket,Close chat,More actions" {
 		t.Errorf("the head has %s", got)
 	}
 	if !s.evalBool(`all("#list-mine .chat-row, #list-waiting li:last-child .chat-row").every((e) => e.offsetHeight < 64)`) {
@@ -149,7 +149,7 @@ func TestBrowserChatShortcuts(t *testing.T) {
 // TestBrowserCommandDialogTexts opens the dialog of each command of a chat.
 func TestBrowserCommandDialogTexts(t *testing.T) {
 	s, _ := startShift(t, newLive(t), "Mia")
-	for _, command := range []string{"transfer", "set", "wait", "mail", "ask", "urgent", "redact", "ban"} {
+	for _, command := range []string{"transfer", "set", "wait", "ticket", "ask", "urgent", "redact", "ban"} {
 		s.run(`$("[data-command=` + command + `]").click()`)
 		s.waitFor(`$("dialog[open] form")`)
 		if got := s.text(`$("dialog[open]").innerText.match(/\b[A-Z]{3,}\b|![a-z]+/) ?? ""`); got != "" {
@@ -190,7 +190,7 @@ func TestBrowserComposerShowsAudience(t *testing.T) {
 			return err
 		})
 
-		if want := map[bool]string{true: "Only colleagues see this."}[last.Kind == desk.NoteLine]; said != want {
+		if want := map[bool]string{true: "Internal note: only staff see this."}[last.Kind == desk.NoteLine]; said != want {
 			t.Errorf("%q is a line of kind %v, and the field said %q", text, last.Kind, said)
 		}
 	}
@@ -237,10 +237,10 @@ func TestBrowserNotificationBell(t *testing.T) {
 	n := v.openChat("p1", "Mia", "Hello?")
 	s.waitFor(`$("#ring").textContent.includes("Mia")`)
 	v.do("ben", &desk.ClaimChat{Chat: n})
-	s.waitFor(`$("#heard").textContent === "Ben has taken chat ` + decimal(n) + `."`)
+	s.waitFor(`$("#heard").textContent.includes("Ben claimed chat ` + decimal(n) + `.")`)
 	v.openBoard(v.session("lena"), obj{"show": "online"}).send(obj{"type": "tell", "id": "tell-0001", "to": "ana", "text": "Where is the key?"})
 	s.waitFor(`$("#told-colleagues").textContent.includes("Where is the key?") && $("#told-desk").textContent.includes("missed chat")`)
-	if s.evalBool(`$("#told").textContent.includes("has taken")`) {
+	if s.evalBool(`$("#told").textContent.includes("claimed")`) {
 		t.Error("the bell says that a chat was taken")
 	}
 

@@ -85,7 +85,7 @@ func TestBrowserTypingAfterAClose(t *testing.T) {
 
 		s.waitFor(`$("#pane-facts").textContent.includes("closed") && !$("#dock-form form")`)
 		v.postAsPatron("mine0", chats[0], fmt.Sprint("again", i), "One more thing.")
-		s.waitFor(`$("[data-command=close]")`)
+		s.waitFor(`!$("[data-command=close]").hidden`)
 		s.writes("closing")
 	}
 }
@@ -203,4 +203,22 @@ func TestBrowserUnsend(t *testing.T) {
 	s.waitFor(`$("#list-mine .said").textContent === "My PIN is 4711."`)
 	v.do("ana", &desk.RedactLine{Chat: chats[0], Line: said.Line})
 	s.waitFor(`$("#list-mine .said").textContent === "Question of Mia"`)
+}
+
+func TestBrowserTicketFormStaysWithItsChat(t *testing.T) {
+	s, _ := startShift(t, newLive(t, lastingSessions), "Mia", "Tom")
+	s.choose("ticket")
+	s.click("dialog[open] textarea")
+	s.press("For Mia.")
+	for _, width := range []int64{390, 1280} {
+		s.resize(width, 800)
+		s.waitFor(inWindow + `($("#pane-lines .text"))`)
+	}
+
+	for _, tt := range []struct{ chat, want string }{{"2", ""}, {"1", "For Mia."}} {
+		s.click(`#list-mine [data-chat="` + tt.chat + `"]`)
+		s.waitFor(`!$("#dock-form form")`)
+		s.choose("ticket")
+		s.waitFor(`$("dialog[open] textarea").value === "` + tt.want + `"`)
+	}
 }

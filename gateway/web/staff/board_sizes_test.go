@@ -134,7 +134,7 @@ func TestBrowserOnAPhone(t *testing.T) {
 	s.signIn("ana")
 	s.click("#start")
 	s.waitFor(`matchMedia("(pointer: coarse)").matches`)
-	const small = `all("button, summary, select, .switch label, .pick, a.button, .chat-row, input:not([type=radio], [type=checkbox])").filter((e) => e.checkVisibility() && e.offsetWidth > 1 && !e.matches(".unseen") && (e.offsetHeight < 44 || e.offsetWidth < 44)).map((e) => e.outerHTML.slice(0, 120) + " " + e.offsetWidth + "×" + e.offsetHeight)`
+	const small = `all("button, summary, select, .segments label, .pick, a.button, .chat-row, input:not([type=radio], [type=checkbox])").filter((e) => e.checkVisibility() && e.offsetWidth > 1 && !e.matches(".unseen") && (e.offsetHeight < 44 || e.offsetWidth < 44)).map((e) => e.outerHTML.slice(0, 120) + " " + e.offsetWidth + "×" + e.offsetHeight)`
 	fingers := func(where string) {
 		t.Helper()
 		if got := s.text(small + `.join("\n")`); got != "" {
@@ -189,7 +189,7 @@ func TestBrowserOnAPhone(t *testing.T) {
 		t.Fatal(err)
 	}
 	relay.Silence()
-	s.waitFor(`$("#dock-link").offsetWidth > 100 && $("#dock-link").textContent.startsWith("No connection to the desk.")`)
+	s.waitFor(`$("#dock-link").offsetWidth > 100 && $("#dock-link").textContent.startsWith("Connection lost.")`)
 	s.screenshot("phone-cut")
 }
 

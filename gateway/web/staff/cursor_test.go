@@ -134,7 +134,7 @@ func TestBrowserChatChangesHands(t *testing.T) {
 	s.waitFor(`document.activeElement === $("#pane-title") && all("#pane-lines li").length === 1`)
 	v.do("ben", &desk.TransferChat{Chat: first, To: "ana"})
 	v.do("ana", &desk.AcceptTransfer{Chat: first})
-	s.waitFor(`$("#pane-text").placeholder === "Write to Mia" && $("#pane-hint").textContent === ""`)
+	s.waitFor(`$("#pane-text").placeholder === "Reply to Mia" && $("#pane-hint").textContent === ""`)
 	v.srv.CloseClientConnections() // what is open comes whole again
 	v.postAsPatron("p1", first, "l2", "Hello?")
 	s.waitFor(`all("#pane-lines li.patron").length === 2`)

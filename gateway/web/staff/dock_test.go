@@ -22,7 +22,7 @@ func TestBrowserDutyForATime(t *testing.T) {
 	s.signIn("ana")
 	s.waitFor(`$("#lists").dataset.live`) // what is told as a duty begins is for pages that are connected
 	s.click("#start")
-	s.waitFor(`$("#duty").textContent === "You are on duty: chats ring here."`)
+	s.waitFor(`$("#duty").textContent === "You are online."`)
 	s.waitFor(`$("#told a[href='/missed']") && $("#told").textContent.includes("1 missed chat needs following up. See missed chats")`)
 
 	choose := func(what string) {
@@ -31,22 +31,22 @@ func TestBrowserDutyForATime(t *testing.T) {
 		s.click(`#duty-times [aria-label="` + what + `"]`)
 	}
 
-	choose("On duty for 2 h")
-	s.waitFor(`/^You are on duty until \d\d:\d\d: chats ring here.$/.test($("#duty").textContent) && /^until \d\d:\d\d$/.test($("#duty-end").innerText)`)
-	choose("Off duty for 30 min")
-	s.waitFor(`/^You went off duty until \d\d:\d\d: nothing rings.$/.test($("#duty").textContent)`)
+	choose("Online for 2 h")
+	s.waitFor(`/^You are online until \d\d:\d\d.$/.test($("#duty").textContent) && /^until \d\d:\d\d$/.test($("#duty-end").innerText)`)
+	choose("Offline for 30 min")
+	s.waitFor(`/^You are offline until \d\d:\d\d. Chats won’t ring.$/.test($("#duty").textContent)`)
 	s.click("#duty-open")
 	s.waitFor(`$("#duty-usual").offsetWidth`)
 	s.run(`$("#duty-at").value = "17:30"`)
 	s.click("#duty-on-until")
-	s.waitFor(`$("#duty").textContent.startsWith("You are on duty until")`)
+	s.waitFor(`$("#duty").textContent.startsWith("You are online until")`)
 	if now := v.store.Now(); v.sessionsOf("ana")[0].Show != desk.ShowOnline {
 		t.Errorf("at %v she isn't online", now)
 	}
 
 	s.click("#duty-open")
 	s.click("#duty-usual")
-	s.waitFor(`$("#duty").textContent === "You are on duty: chats ring here." && !$("#duty-end").offsetWidth`)
+	s.waitFor(`$("#duty").textContent === "You are online." && !$("#duty-end").offsetWidth`)
 }
 
 // checkBothWidths checks the page in a narrow and a wide window.

@@ -57,7 +57,7 @@ func TestFileForm(t *testing.T) {
 
 	n := l.openChat("p1", "Mia", "Have you a map?")
 	ana := l.as("ana")
-	ana.upload("/chats/1/files", "key-00000", "map.pdf", "%PDF-1.7").assertContains(t, http.StatusForbidden, "Not sent: map.pdf; take the chat first.")
+	ana.upload("/chats/1/files", "key-00000", "map.pdf", "%PDF-1.7").assertContains(t, http.StatusForbidden, "Not sent: map.pdf; claim the chat first.")
 	l.do("ana", &desk.ClaimChat{Chat: n})
 	if p := ana.upload("/chats/1/files", "key-00001", "map.pdf", "%PDF-1.7"); p.status != http.StatusSeeOther || p.location() != "/chats/1" {
 		t.Fatalf("got %d %s, want 303 to /chats/1", p.status, p.text())
@@ -70,7 +70,7 @@ func TestFileForm(t *testing.T) {
 		t.Errorf("%d files on the page", n)
 	}
 
-	l.as("lena").upload("/chats/1/files", "key-00002", "b.pdf", "%PDF-1.7").assertContains(t, http.StatusConflict, "Not sent: b.pdf; somebody else has this chat.")
+	l.as("lena").upload("/chats/1/files", "key-00002", "b.pdf", "%PDF-1.7").assertContains(t, http.StatusConflict, "Not sent: b.pdf; a colleague has this chat.")
 	ana.upload("/chats/1/files", "key-00003", "c.pdf", "").assertContains(t, http.StatusUnprocessableEntity, "The file is empty.")
 }
 

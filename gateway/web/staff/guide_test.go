@@ -157,7 +157,7 @@ func (h *hand) more(command string) {
 // command runs a command of the open chat that has a key of its own.
 func (h *hand) command(name, key string) {
 	h.t.Helper()
-	h.waitFor(`$("#pane-do [data-command=` + name + `]")`)
+	h.waitFor(`!$("#pane-do [data-command=` + name + `]").hidden`)
 	switch {
 	case h.keys:
 		h.acts++
@@ -244,10 +244,10 @@ func (h *hand) shift() {
 		h.write("#pane-text", "Good morning, Mia.")
 		h.send()
 	})
-	h.more("wait")
-	h.write("dialog[open] input", "5")
-	h.do("dialog[open] .main")
+	h.do("#pane-do summary")
+	h.do(`#pane-wait [value="5"]`)
 	h.waitFor(`$("#pane-lines").textContent.includes("5 min")`)
+	h.do("#patron-edit")
 	h.write("#patron-email", "mia@patron.example")
 	h.do("#patron-save")
 	h.waitFor(`$("#patron-said").textContent === "Saved."`)
@@ -281,6 +281,7 @@ func (h *hand) shift() {
 	h.waitFor(`$("#pane-title").textContent.includes("Jo")`)
 	h.write("#pane-text", "Let me look for it. We'll write to you today.")
 	h.send()
+	h.do("#patron-edit")
 	h.write("#patron-email", "jo@patron.example")
 	h.do("#patron-save")
 	h.waitFor(`$("#patron-said").textContent === "Saved."`)

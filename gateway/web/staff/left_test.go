@@ -79,13 +79,13 @@ func TestBrowserAnswerToAPatronWhoHasLeft(t *testing.T) {
 	v.leave("p1", n, "gita@example.org")
 	s.waitFor(`$("#pane-form").textContent.includes("Gita has left the chat. Your reply will be emailed to gita@example.org.")`)
 	s.say("It is on shelf 21.")
-	s.waitFor(`$("#pane-lines .told-do") && $("#pane-lines .told-do").textContent === "Take it back"`)
+	s.waitFor(`$("#pane-lines .told-do") && $("#pane-lines .told-do").textContent === "Unsend"`)
 	s.checkLayout("left")
 	s.click("#pane-lines .told-do")
 	s.waitFor(`!$("#held").hidden && $("#held-text").textContent === "It is on shelf 21."`)
 	s.click("#pane-text")
 	s.say("It is on shelf 12.")
-	s.waitFor(`$("#pane-lines .told-do") && $("#pane-lines .told-do").textContent === "Take it back"`)
+	s.waitFor(`$("#pane-lines .told-do") && $("#pane-lines .told-do").textContent === "Unsend"`)
 	if err := v.store.Advance(time.Minute); err != nil {
 		t.Fatal(err)
 	}

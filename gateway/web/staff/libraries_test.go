@@ -102,7 +102,7 @@ func TestLeadsConfirmLibraryProfile(t *testing.T) {
 
 	nora := l.as("nora")
 	nora.get(path).assertContains(t, http.StatusOK, "Is it all still true?")
-	nora.postAndFollow("/libraries/north/confirm", "key", "k1").assertContains(t, http.StatusOK, "Everybody sees that the card is up to date")
+	nora.postAndFollow("/libraries/north/confirm", "key", "k1").assertContains(t, http.StatusOK, "The library profile is marked as up to date")
 	l.read(func(r desk.Reader) error {
 		north, err := r.Library("north")
 		if err == nil && north.CardBy != "nora" {

@@ -72,7 +72,7 @@ func TestBrowserNotificationOpensItsChat(t *testing.T) {
 	s.run(`window.notes["Chat 3 is waiting"].onclick()`)
 	s.waitFor(`document.activeElement === $("#dock")`)
 	v.postAsPatron("p2", jo, "l2", "Hello?")
-	s.waitFor(`window.notes["Jo has written"]`)
-	s.run(`window.notes["Jo has written"].onclick()`)
+	s.waitFor(`window.notes["New message from Jo"]`)
+	s.run(`window.notes["New message from Jo"].onclick()`)
 	s.waitFor(`$("#pane-title").textContent.includes("Jo") && document.activeElement === $("#pane-text")`)
 }

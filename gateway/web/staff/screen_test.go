@@ -95,9 +95,18 @@ func (s *screen) click(selector string) {
 // choose opens the menu of the open chat, and chooses a command.
 func (s *screen) choose(command string) {
 	s.t.Helper()
-	s.waitFor(`$("#pane-do [data-command=` + command + `]")`)
-	s.click("#pane-do summary")
-	s.click("#pane-do [data-command=" + command + "]")
+	button := "[data-command=" + command + "]:not([hidden])"
+	s.waitFor(`$("` + button + `")`)
+
+	if !s.evalBool(`$("` + button + `").checkVisibility()`) {
+		s.click("#pane-do summary")
+		if s.evalBool(`$("#patron ` + button + `")`) {
+			s.click("#patron-open")
+		} else {
+			button = ".dropdown-box " + button
+		}
+	}
+	s.click(button)
 }
 
 func (s *screen) press(keys string) {
@@ -243,7 +252,7 @@ func TestBrowserBoardAlone(t *testing.T) {
 	s.enter()
 	s.waitFor(`all("#pane-lines .mine .tick").length === 1 && $("#pane-text").value === ""`)
 	v.hints.setPatronTyping(1, true)
-	s.waitFor(`$("#pane-typing").textContent === "Mia is writing…"`)
+	s.waitFor(`$("#pane-typing").textContent === "Mia is typing…"`)
 	v.postAsPatron("p1", 1, "l3", "Thanks!")
 	s.waitFor(`all("#pane-lines li.patron").length === 2 && $("#pane-typing").textContent === ""`)
 
@@ -298,9 +307,9 @@ func TestBrowserKeyboard(t *testing.T) {
 	v.do("ana", &desk.ClaimChat{Chat: 1})
 	s.waitFor(`$("#list-mine .chat-row")`)
 	v.postAsPatron("p0", 1, "more-1", "Are you there?")
-	s.waitFor(`$("#list-mine .unread") && $("#list-mine .news").textContent === "(1 new, waits)" && document.title.startsWith("(1)")`)
+	s.waitFor(`$("#list-mine .unread") && $("#list-mine .news").textContent === "(1 new, awaiting reply)" && document.title.startsWith("(1)")`)
 	s.run(`$("#list-mine .chat-row").click()`)
-	s.waitFor(`!$("#list-mine .unread") && $("#list-mine .news").textContent === "(waits)" && all("#pane-lines li").length === 2 && !document.title.startsWith("(")`)
+	s.waitFor(`!$("#list-mine .unread") && $("#list-mine .news").textContent === "(awaiting reply)" && all("#pane-lines li").length === 2 && !document.title.startsWith("(")`)
 }
 
 // TestBrowserEnter writes with an input method and in paragraphs: only an Enter that means it sends.
@@ -410,7 +419,7 @@ func TestBrowserColleagues(t *testing.T) {
 	s.click("[popovertarget=notices]")
 	s.run(`$("#told button").focus()`)
 	s.press(kb.Enter)
-	s.waitFor(`$("dialog[open]") && $("#form-title").textContent === "Write to Lena"`)
+	s.waitFor(`$("dialog[open]") && $("#form-title").textContent === "Message Lena"`)
 	s.press(kb.Escape)
 	s.waitFor(`!$("dialog[open]") && document.activeElement === $("#told button")`)
 }
@@ -618,6 +627,7 @@ func TestBrowserAccessible(t *testing.T) {
 				s.press(kb.Escape)
 
 				if width < 1200 {
+					s.click("#pane-do summary")
 					s.click("#patron-open")
 					look("board-patron")
 					s.press(kb.Escape)

@@ -33,7 +33,7 @@ func TestAChatWithoutScripts(t *testing.T) {
 
 	ana := l.as("ana")
 	p := ana.get("/board")
-	p.assertContains(t, http.StatusOK, "Waiting", "Mia", "How do I renew?", "Take")
+	p.assertContains(t, http.StatusOK, "Waiting", "Mia", "How do I renew?", "Claim")
 	key := p.value("key")
 	p = ana.postAndFollow(session.ChatURL(n)+"/do/claim", "key", key)
 	p.assertContains(t, http.StatusOK, "is yours", "How do I renew?", "Write to Mia")
@@ -548,7 +548,7 @@ func TestBrowserNotifiesOfTicketReply(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	s.waitFor(`$("#unread-tickets").textContent === "(1)"`)
+	s.waitFor(`$("#unread-tickets").textContent === "1"`)
 	v.do("ana", &desk.AssignTicket{Ticket: reply.Ticket, To: "ana"})
 	v.do("ana", &desk.MarkTicketRead{Ticket: reply.Ticket})
 	s.waitFor(`$("#unread-tickets").textContent === ""`)
@@ -573,6 +573,6 @@ func TestBrowserNotifiesOfTicketReply(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	s.waitFor(`$("#unread-tickets").textContent === "(1)" && $("#dock").textContent.includes("New email in ticket")`)
+	s.waitFor(`$("#unread-tickets").textContent === "1" && $("#dock").textContent.includes("New email in ticket")`)
 	s.checkLayout("unread-tickets")
 }

@@ -33,7 +33,7 @@ func TestSignOutWithChats(t *testing.T) {
 	l.doAsAdmin(&desk.CloseSession{ID: desktest.SessionID("ana")})
 
 	ana = l.as("ana")
-	ana.postAndFollow("/sign-out").assertContains(t, http.StatusOK, "3 chats of yours are still open", "1 Gita", "Have you maps?", "Go on by e-mail: jo@example.org", "Ben", "Hand over, but stay signed in")
+	ana.postAndFollow("/sign-out").assertContains(t, http.StatusOK, "You still have 3 open chats", "1 Gita", "Have you maps?", "Continue by email: jo@example.org", "Ben", "Hand over, but stay signed in")
 	ana.get("/board").assertContains(t, http.StatusOK)
 	ana.post("/sign-out/chats", "chat-1", "to:lena", "chat-2", "mail", "chat-3", "queue").
 		assertContains(t, http.StatusConflict, "Lena has just gone offline", "You are still signed in")
@@ -71,7 +71,7 @@ func TestEndOfShift(t *testing.T) {
 	l.do("ana", &desk.ReplyTicket{Ticket: answered, Text: "Yes."})
 	ana := l.as("ana")
 	p := ana.get("/sign-out/chats")
-	p.assertContains(t, http.StatusOK, "End of shift", "Tickets waiting for you", "Anybody in Reference", "Lena")
+	p.assertContains(t, http.StatusOK, "End shift", "Tickets waiting for you", "Unassigned (Reference)", "Lena")
 	if p.hasField(ticketField(answered)) || !p.hasField(ticketField(stays)) {
 		t.Error("the page lists the wrong tickets")
 	}

@@ -43,7 +43,7 @@ func TestBrowserUrgentChatAtTheEndOfAShift(t *testing.T) {
 	proposes("to:lena")
 	s.checkLayout("sign-out-urgent")
 	s.click("[name=stay]")
-	lena.waitFor(`$("#list-waiting .rings") && /Help was called/.test($("#list-waiting .chat-row").innerText) && $("#list-waiting .when").textContent === "3 min"`)
+	lena.waitFor(`$("#list-waiting .rings") && /Help requested/.test($("#list-waiting .chat-row").innerText) && $("#list-waiting .when").textContent === "3 min"`)
 	lena.checkLayout("urgent-in-the-queue")
 	if got := v.chat(n).Rung; !slices.Equal(got, []string{"lena"}) {
 		t.Errorf("it rings for %q", got)

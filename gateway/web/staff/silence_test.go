@@ -33,7 +33,7 @@ func TestBrowserNodeFallsSilent(t *testing.T) {
 
 	v.store.Refuse(&desk.Error{Code: desk.NoQuorum})
 	s.say("Yes")
-	s.waitFor(`$("#dock-link").textContent.startsWith("The desk can’t confirm anything right now.") && $("#pane-lines .draft .meta").textContent === "not sent yet"`)
+	s.waitFor(`$("#dock-link").textContent.startsWith("The server is temporarily unavailable.") && $("#pane-lines .draft .meta").textContent === "not sent yet"`)
 	v.store.Refuse(nil)
 	s.waitFor(`$("#dock-link").textContent === "" && all("#pane-lines .mine .tick").length === 1`)
 }

@@ -13,7 +13,7 @@ func TestBrowserShiftStart(t *testing.T) {
 	v := newLive(t)
 	s := newScreen(t, v)
 	s.signIn("ana")
-	s.waitFor(`$("#news").textContent === "Nobody is waiting, and there is nothing left to do."`)
+	s.waitFor(`$("#news").textContent === "You’re all caught up."`)
 	v.openChat("p1", "Mia", "Where are the maps?")
 	n := v.openChat("p2", "Noor", "Is the hall warm?")
 	if _, err := v.store.Do(t.Context(), desk.Request{Actor: patronActor("p2"), Command: &desk.LeaveChat{Chat: n}}); err != nil {

@@ -55,7 +55,7 @@ func TestBrowserHeldTextEnds(t *testing.T) {
 	}
 
 	v.do("ana", &desk.HoldText{Chat: leo, Text: "Hi Mia", Why: "slip"})
-	v.as("ana").postAndFollow(session.ChatURL(leo)+"/drop", "key", "drop-0123456789abc").assertContains(t, http.StatusOK, "The text was dropped.")
+	v.as("ana").postAndFollow(session.ChatURL(leo)+"/drop", "key", "drop-0123456789abc").assertContains(t, http.StatusOK, "Message discarded.")
 	other.waitFor(`$("#held").hidden`)
 }
 
@@ -65,6 +65,7 @@ func TestBrowserCardStaysWithItsChat(t *testing.T) {
 	const card = `[$("#patron-name").value, $("#patron-email").value, $("#patron-card").value].join()`
 	open(mia)
 	s.waitFor(card + ` === "Mia,mia@example.org,"`)
+	s.click("#patron-edit")
 	s.run(`$("#patron-card").focus()`)
 	s.press("0042")
 

@@ -79,7 +79,7 @@ func TestBrowserPromise(t *testing.T) {
 	s.waitFor(`$("#dock-chats [data-chat='1'] .when.long").textContent.endsWith(" left")`)
 	s.checkLayout("promise")
 	s.click("#latest a") // leads to the chat, here
-	s.waitFor(`$("#pane-title").textContent === "1 Mia" && location.pathname === "/tickets" && $(".told-do").textContent === "Say how long you’ll be"`)
+	s.waitFor(`$("#pane-title").textContent === "1 Mia" && location.pathname === "/tickets" && $(".told-do").textContent === "Give a wait time"`)
 	v.advanceClock(15 * time.Second)
 	s.waitFor(`$("#pane-lines").textContent.includes("They have been told, and Ben has been asked to take over.")`)
 	v.do("ben", &desk.DeclineTransfer{Chat: mia}) // then the next one is asked

@@ -62,7 +62,7 @@ func TestBrowserUrgentChat(t *testing.T) {
 	lena.checkLayout("urgent-called")
 	v.as("lena").get(session.ChatURL(n)).assertContains(t, http.StatusNotFound)
 	lena.open("/faqs") // a page that comes later rings, too
-	lena.waitFor(`$("#call .main") && $("#call .main").textContent === "Answer"`)
+	lena.waitFor(`$("#call .main") && $("#call .main").textContent === "Respond"`)
 	lena.click("#call .main")
 	lena.waitFor(`$("#pane-title").textContent === "1 Gita" && $("#pane-lines").textContent.includes("I can't go on.")`)
 	ana.waitFor(`$("#pane-lines").textContent.includes("Lena has answered your call for help in chat 1")`)

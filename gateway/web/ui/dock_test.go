@@ -12,7 +12,7 @@ import (
 // TestDockIDsAreUnique: the dock stands on every staff page, and finds its elements by their ids.
 func TestDockIDsAreUnique(t *testing.T) {
 	ids := regexp.MustCompile(`\sid="([a-z][a-z0-9-]*)"`)
-	const dock = staffDir + "/dock.part.html"
+	dock := regexp.MustCompile(`/(dock|pane)\.part\.html`)
 	names, err := fs.Glob(files, staffDir+"/*.html")
 	if err != nil {
 		t.Fatal(err)
@@ -30,7 +30,7 @@ func TestDockIDsAreUnique(t *testing.T) {
 	}
 
 	for id, in := range where {
-		if files := strings.Join(in, ", "); len(in) > 1 && strings.Contains(files, dock) {
+		if files := strings.Join(in, ", "); len(in) > 1 && dock.MatchString(files) {
 			t.Errorf("the id %q stands in %s", id, files)
 		}
 	}

@@ -90,7 +90,7 @@ func (b *Board) Page(w http.ResponseWriter, r *http.Request, who *session.Identi
 	}
 
 	return b.Render(w, r, who, "board", session.Page{
-		Title:   "Board",
+		Title:   "Chats",
 		Section: "/board",
 		Board:   true,
 		Data:    view.lists(),
@@ -146,7 +146,7 @@ func (r listRow) DoLabel() string {
 	if r.Do == "accept" {
 		return "Accept"
 	}
-	return "Take"
+	return "Claim"
 }
 
 // lists returns the board's lists. The user's own chats come first, so that they do not move when a
@@ -168,9 +168,9 @@ func (b *board) lists() []boardList {
 	}
 
 	return []boardList{
-		newList("mine", "Mine", "You have no chat.", b.Mine, len(b.Mine)),
+		newList("mine", "Mine", "You have no open chats.", b.Mine, len(b.Mine)),
 		newList("offered", "Offered to you", "", b.Offered, len(b.Offered)),
-		newList("waiting", "Waiting", "Nobody is waiting.", b.Waiting, b.Total.Waiting),
+		newList("waiting", "Waiting", "No one is waiting.", b.Waiting, b.Total.Waiting),
 		newList("to_tag", "To tag", "", b.ToTag, b.Total.ToTag),
 		newList("others", "With colleagues", "", b.Others, b.Total.Others),
 	}

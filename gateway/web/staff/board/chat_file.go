@@ -63,11 +63,11 @@ func explainUnsentFile(err error, name string) error {
 	why := ""
 	switch e.Code {
 	case desk.NotAllowed:
-		why = "take the chat first."
+		why = "claim the chat first."
 	case desk.Conflict:
-		why = "somebody else has this chat."
+		why = "a colleague has this chat."
 	case desk.Over:
-		why = "the chat is over."
+		why = "the chat has ended."
 	default:
 		return err
 	}

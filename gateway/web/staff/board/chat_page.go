@@ -115,7 +115,7 @@ func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identi
 
 // DropHeld handles POST /chats/{chat}/drop, which discards the user's held message.
 func (b *Board) DropHeld(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	return b.Perform(w, r, who, &desk.DropHeld{Chat: n}, session.ChatURL(n), "The text was dropped.")
+	return b.Perform(w, r, who, &desk.DropHeld{Chat: n}, session.ChatURL(n), "Message discarded.")
 }
 
 // commandFormData is the template data for a command's form.

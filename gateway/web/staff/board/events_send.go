@@ -228,6 +228,10 @@ func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event) error {
 	err := feed.view(ctx, func(r desk.Reader) error {
 		if text, ok := console.EventOnPage(r, feed.client.who.Account, e); ok {
 			chat := session.OrNil(r.Chat(e.Chat))
+			if e.Kind == desk.TransferOffered && (chat == nil || chat.Offer.To != e.To) {
+				return nil // replayed after the offer ended
+			}
+
 			frame.Text = text
 			frame.While = noticeWhile(e, chat)
 			frame.Link, frame.Label = noticeLink(e, chat)

@@ -74,6 +74,6 @@ func (b *Board) CardPage(w http.ResponseWriter, r *http.Request, who *session.Id
 // ConfirmCard handles POST /libraries/{id}/confirm.
 func (b *Board) ConfirmCard(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
-	message := "Thank you. Everybody sees that the card is up to date."
+	message := "The library profile is marked as up to date."
 	return b.Perform(w, r, who, &desk.ConfirmCard{Library: id}, "/libraries/"+url.PathEscape(id)+"/card", message)
 }

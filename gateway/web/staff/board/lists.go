@@ -264,7 +264,7 @@ func (e *entry) anonymize() *entry {
 	base := *e.base
 	base.Who = ""
 	base.Page = ""
-	base.Text = "A partner’s patron, in " + locale.Get(e.chat.Locale).English + ". Take the chat to read the question."
+	base.Text = "A partner’s patron, in " + locale.Get(e.chat.Locale).English + ". Claim the chat to read the question."
 
 	x := &entry{chat: e.chat.Unnamed(), base: &base}
 	if e.ringing != nil {

@@ -13,9 +13,9 @@ import (
 func noticeButton(e desk.Event) *command {
 	switch e.Kind {
 	case desk.AnswerHeld:
-		return &command{"undo", "Take it back"}
+		return &command{"undo", "Unsend"}
 	case desk.WaitDue, desk.WaitLapsed:
-		return &command{"wait", "Say how long you’ll be"}
+		return &command{"wait", "Give a wait time"}
 	case desk.PatronSilent:
 		return &command{"still", "Ask if they’re still there"}
 	}
@@ -35,6 +35,9 @@ func isHelperLeftEvent(e desk.Event) bool {
 // noticeWhile returns serverFrame.While for an event: the chat's state if the notification should
 // disappear when the patron stops waiting, and "" otherwise.
 func noticeWhile(e desk.Event, chat *desk.Chat) string {
+	if e.Kind == desk.TransferOffered {
+		return "offered" // the page removes it when the offer ends
+	}
 	if chat != nil && (chat.State == desk.Waiting || isPromiseEvent(e)) {
 		return string(chat.State)
 	}

@@ -135,7 +135,7 @@ func (b *Board) showSignOutChats(w http.ResponseWriter, r *http.Request, who *se
 	}
 
 	data := signOutData{Alone: true, Helping: helping}
-	page := session.Page{Title: "End of shift", Data: &data, Err: formErr}
+	page := session.Page{Title: "End shift", Data: &data, Err: formErr}
 	return b.Show(w, r, who, "sign_out", page, func(rd desk.Reader) error {
 		data.Tickets, data.More = b.signOutTickets(r, rd, who)
 		targets, err := b.handoverTargets(rd, who)
@@ -225,9 +225,9 @@ func (b *Board) signOutChoices(
 	}
 
 	alone = !slices.ContainsFunc(available, func(a string) bool { return a != who.Account })
-	queue := "Back to the queue"
+	queue := "Return to queue"
 	if c.Left {
-		queue = "End the chat"
+		queue = "Close chat"
 	}
 
 	byMail := chat.Email != "" && who.Role >= desk.RoleOperator
@@ -260,7 +260,7 @@ func (b *Board) signOutChoices(
 	chosen = cmp.Or(r.PostFormValue(c.Field()), chosen)
 	c.Ways = []form.Choice{form.NewChoice(toQueue, queue, chosen == toQueue)}
 	if byMail {
-		c.Ways = append(c.Ways, form.NewChoice(toMail, "Go on by e-mail: "+chat.Email, chosen == toMail))
+		c.Ways = append(c.Ways, form.NewChoice(toMail, "Continue by email: "+chat.Email, chosen == toMail))
 	}
 
 	for i, x := range c.Colleagues {
@@ -311,7 +311,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	} else {
 		_, err = b.Do(r.Context(), who.Actor, desk.Key{}, &desk.EndShift{Chats: cmd.Chats, Tickets: cmd.Tickets})
 		if err == nil {
-			return b.Done(w, r, "/board", "Everything is handed over as you chose. You are still signed in.")
+			return b.Done(w, r, "/board", "Your shift has ended. You are still signed in.")
 		}
 	}
 
@@ -326,7 +326,7 @@ func (b *Board) signOutError(ctx context.Context, refused *desk.Error) form.Mist
 	const still = " You are still signed in, and nothing was changed."
 	field := signOutField(refused.Chat)
 	if refused.Field == "ticket" {
-		return form.Conflict("That colleague can’t have tickets any more. Please choose again."+still, ticketField(refused.Chat))
+		return form.Conflict("That colleague can no longer be assigned tickets. Please choose again."+still, ticketField(refused.Chat))
 	}
 
 	switch refused.Code {
@@ -336,7 +336,7 @@ func (b *Board) signOutError(ctx context.Context, refused *desk.Error) form.Mist
 		})
 		return form.Conflict(cmp.Or(name, "That colleague")+" has just gone offline. Please choose again."+still, field)
 	case desk.NeedsEmail:
-		return form.Conflict("The patron’s e-mail address is gone. Please choose again."+still, field)
+		return form.Conflict("The patron’s email address was removed. Please choose again."+still, field)
 	}
 	return form.Wrong(wording.RefusalSentence(refused)+still, field)
 }

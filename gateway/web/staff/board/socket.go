@@ -74,7 +74,7 @@ func (b *Board) Socket(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	release, ok := b.sockets.Take(who.Account)
 	if !ok {
-		return web.Throttled(30*time.Second, "You have too many boards open.")
+		return web.Throttled(30*time.Second, "You have too many tabs open.")
 	}
 	defer release()
 
@@ -198,7 +198,7 @@ func (c *client) dispatch(ctx context.Context, f clientFrame) error {
 
 	if kind.rateLimited {
 		if ok, wait := c.board.requests.Take(c.who.Account); !ok {
-			return web.Throttled(wait, "That is too fast. Wait a moment.")
+			return web.Throttled(wait, "Too many requests. Wait a moment.")
 		}
 	}
 	return kind.handle(c, ctx, f)

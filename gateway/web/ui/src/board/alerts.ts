@@ -3,6 +3,7 @@
 // Alerts for new chats and new lines: a sound, the page's title, and a notification if that was allowed. What rings has buttons in the
 // dock, unless its row of the board is in sight. A call for help has a line of its own above the dock.
 
+import { announce } from "./announcer";
 import { notification } from "./notification";
 import { settings, Sound } from "./sound";
 import { soundsHere } from "./tabs";
@@ -22,7 +23,7 @@ export interface Ringing {
 export class Alerts {
   private readonly rings = new Map<number, Ringing>();
   private readonly title = document.title;
-  private readonly tones = new Sound();
+  private readonly tones = new Sound(() => this.heard());
   private timer = 0;
   private notes: Notification[] = [];
   private unread = 0;
@@ -38,6 +39,10 @@ export class Alerts {
   ) {
     // Any gesture unlocks the sound, also after a reload.
     for (const kind of ["pointerdown", "keydown"]) addEventListener(kind, () => void this.unlock(), { passive: true });
+    // iOS interrupts audio during a call and while the page is in the background.
+    document.addEventListener("visibilitychange", () => {
+      if (!document.hidden && this.tones.started) void this.unlock();
+    });
   }
 
   /** Lets the sound out. To be called in a gesture; resolves with whether it can be heard. */
@@ -60,7 +65,11 @@ export class Alerts {
     this.rings.set(r.chat, r);
     this.show(); // first: whatever the browser does about the rest, the page has it
     if (!known || !r.offer) this.sound("ring" + r.chat, 1000);
-    if (!known) this.notify(`Chat ${r.chat} is ${r.urgent ? "urgent" : "waiting"}`, r.text, r.chat);
+    if (known) return;
+
+    if (r.urgent) announce(r.text, "assertive");
+    else announce(r.offer ? r.text : `Chat waiting: ${r.text}`);
+    this.notify(`Chat ${r.chat} is ${r.urgent ? "urgent" : "waiting"}`, r.text, r.chat);
   }
 
   stop(chat: number): void {
@@ -98,7 +107,7 @@ export class Alerts {
   line(unread: number, chat: number, who: string, text: string): void {
     this.seen(unread);
     if (this.audible && soundsHere("line", 1000)) this.tones.line();
-    this.notify(`${who} has written`, text, chat);
+    this.notify(`New message from ${who}`, text, chat);
   }
 
   /** Tells of something in one's own chat that has to be done at once. */
@@ -179,7 +188,7 @@ export class Alerts {
 
   private buttons(r: Ringing): HTMLElement {
     const row = make("div", "row");
-    const take = r.urgent ? "Answer" : r.offer ? "Accept" : "Take";
+    const take = r.urgent ? "Respond" : r.offer ? "Accept" : "Claim";
     row.append(
       make("small"),
       button("main", take, () => this.take(r), `${take} ${r.chat}`),

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Answers at hand: FAQs, colleagues' earlier answers and canned replies that fit what the patron has asked. The best stands inside the
+// Suggestions: FAQs, colleagues' earlier answers and canned replies that fit what the patron has asked. The best stands inside the
 // field, all of them in a list that typing filters. One click puts an answer into the field; nothing is sent unseen.
 // If the patron writes that they are in danger, the call for help stands in the field instead.
 
 import { AnswerSearch, findAnswers, type Proposal, source } from "../shared/answers";
 import { $, button, make } from "../shared/dom";
+import { icon } from "../staff/icon";
 import type { Chat } from "./chat";
 
 export class Answers {
@@ -82,11 +83,13 @@ export class Answers {
   private chip(p: Proposal): HTMLLIElement {
     const li = make("li");
     if (p.kind === "help") {
-      li.append(button("danger small", p.title, this.callForHelp, `${p.title}. ${p.text}`));
+      li.append(button("danger", p.title, this.callForHelp, `${p.title}. ${p.text}`));
       return li;
     }
-    const b = button("quiet small", p.title, () => this.take(p), `${source(p)}: ${p.title}. Puts it in the message box.`);
-    b.dir = "auto";
+    const b = button("button suggested", "", () => this.take(p));
+    const label = make("span", "cut", p.kind === "faq" ? "Insert FAQ: " : "Insert reply: ");
+    label.append(make("bdi", "", p.title));
+    b.append(icon(p.kind === "faq" ? "faq" : "bolt"), label);
     b.title = p.text;
     li.append(b);
     return li;
@@ -98,7 +101,7 @@ export class Answers {
     const title = make("strong", "", p.title);
     const text = make("span", "", p.text);
     title.dir = text.dir = "auto";
-    b.append(make("small", "", source(p)), title, text);
+    b.append(title, make("small", "", source(p)), text);
     li.append(b);
     if (p.url) {
       const a = make("a", "", "Open");

@@ -20,7 +20,7 @@ function greet(b: Board): void {
     [b.urgent, chats(b.urgent, "urgent"), "/urgent"],
     [waiting, chats(waiting, "waiting"), ""],
     [b.missed, chats(b.missed, "missed"), "/missed"],
-    [b.tickets, `${b.tickets} ${b.tickets === 1 ? "ticket" : "tickets"} with a new reply`, "/tickets"],
+    [b.tickets, `${b.tickets} ${b.tickets === 1 ? "ticket" : "tickets"} waiting`, "/tickets"],
   ];
   const items = news.filter(([n]) => n > 0).map(([, text, path]) => {
     const li = make("li");
@@ -33,7 +33,7 @@ function greet(b: Board): void {
     return li;
   });
   const list = $("news");
-  const said = items.length ? items : [make("li", "", "Nobody is waiting, and there is nothing left to do.")];
+  const said = items.length ? items : [make("li", "", "You’re all caught up.")];
   if (list.textContent !== said.map((li) => li.textContent).join("")) list.replaceChildren(...said);
 }
 
@@ -53,6 +53,7 @@ function boardPage(): Overview {
   });
   $("practise").addEventListener("click", () => void dock.say("practice"));
   $("handover").addEventListener("click", () => void dock.run("handover"));
+  $("pane-team").addEventListener("click", () => $("side-key").click());
   $("side-key").addEventListener("click", () => {
     if (!beside.offsetWidth) dock.back(); // there is no room for both
     beside.classList.toggle("whole", !$("ask").offsetWidth);
@@ -70,6 +71,8 @@ function boardPage(): Overview {
       lists.take(b);
       side.take(b);
       greet(b);
+      const waiting = b.total?.waiting ?? b.waiting.length;
+      setText($("dock-waiting"), waiting ? `${waiting} waiting` : "");
       setText($("shifts"), b.me.shifts);
       $("handover").hidden = !b.mine.some((r) => r.owner === b.me.name);
     },

@@ -23,6 +23,7 @@ export interface Told {
   text: string;
   bad: boolean;
   steps: Step[]; // what can be done about it
+  announced?: boolean;
 }
 
 export class Chat {

@@ -4,6 +4,7 @@
 
 import { $, button, make, setText } from "../shared/dom";
 import { KeyedList } from "../shared/keyedlist";
+import { icon } from "../staff/icon";
 import { showTurn } from "./turn";
 import type { Board, Row } from "./wire";
 
@@ -49,14 +50,14 @@ export class Chips {
     const count = make("span", "unread-count");
     count.setAttribute("aria-hidden", "true");
     li.dataset["chat"] = String(chat);
-    open.append(make("span", "who"), make("span", "when"), count, make("span", "unseen"));
+    open.append(icon("chat"), make("span", "who"), make("span", "when"), count, make("span", "unseen"));
     li.append(open);
     return li;
   }
 
   private dress(li: HTMLElement, row: Row): void {
     const open = li.querySelector("button")!;
-    const [who, turn, count, news] = [...open.children] as [HTMLElement, HTMLElement, HTMLElement, HTMLElement];
+    const [who, turn, count, news] = [...open.querySelectorAll("span")] as [HTMLElement, HTMLElement, HTMLElement, HTMLElement];
     const n = this.unread.get(row.chat) ?? 0;
     open.title = (row.danger ? "May be in danger: " : "") + row.text;
     open.setAttribute("aria-pressed", String(row.chat === this.selected));

@@ -103,7 +103,7 @@ export class BoardConnection {
 
   /** Asks for a command's form; a string says why there is none. */
   form(chat: number, command: string): Promise<Form | string> {
-    if (!this.connected) return Promise.resolve("The desk can’t be reached at the moment.");
+    if (!this.connected) return Promise.resolve("Can’t reach the server. Please try again.");
     const id = newId();
     return new Promise((resolve) => {
       this.forms.set(id, resolve);
@@ -149,7 +149,7 @@ export class BoardConnection {
         over: (code) => {
           this.socket = null;
           this.outbox.interrupt();
-          for (const resolveForm of this.forms.values()) resolveForm("The desk can’t be reached at the moment.");
+          for (const resolveForm of this.forms.values()) resolveForm("Can’t reach the server. Please try again.");
           this.forms.clear();
           if (code === signInAgain) void this.alive();
           resolve(worked);

@@ -5,6 +5,8 @@
 
 import { newId } from "../shared/api";
 import { Alerts, type Ringing } from "./alerts";
+import { announce } from "./announcer";
+import { keepAwake } from "./awake";
 import { BackGesture } from "./back";
 import { Chat } from "./chat";
 import { BoardConnection } from "./connection";
@@ -120,12 +122,33 @@ export class Dock {
     this.unfold(n);
     this.expected = this.chats.get(n)?.head ? 0 : n;
     this.pane.focus();
+    this.announceUnanswered(n, this.chat(n).lines);
+  }
+
+  /** Announces the last few patron messages that have no reply yet. */
+  private announceUnanswered(chat: number, lines: Line[]): void {
+    const lastReply = lines.findLastIndex((l) => l.from === "staff" && !l.note);
+    const unanswered = lines.slice(lastReply + 1).filter((l) => l.from === "patron");
+    for (const l of unanswered.slice(-3)) this.announceLine(chat, l);
+  }
+
+  private announceLine(chat: number, l: Line): void {
+    const open = chat === this.pane.number;
+    if (l.from === "system") return announce(open ? l.text : "");
+
+    const sender = (l.note ? "Internal note from " : "") + this.sender(chat, l);
+    announce(`${sender}${open ? "" : ` in chat ${chat}`}: ${l.file?.name ?? l.text}`);
+  }
+
+  private sender(chat: number, l: Line): string {
+    if (l.from !== "patron") return l.by;
+    return this.row(chat)?.who || this.chats.get(chat)?.head?.who || "Guest";
   }
 
   /** Opens a chat that was asked for a moment ago. Whoever writes something else by now goes on with that. */
   private arrive(n: number, still: () => boolean): void {
     if (still()) this.open(n);
-    else if (n !== this.pane.number) this.notices.add(`Chat ${n} is yours. Open it when you are ready: it is among your chats.`);
+    else if (n !== this.pane.number) this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`);
   }
 
   /** Somebody has clicked the notification of a chat. One's own opens; for any other the cursor leaves the field of the open chat. */
@@ -184,8 +207,8 @@ export class Dock {
   /** Writes to a colleague; about a chat, as a note that its staff see there. */
   async write(to: string, name: string, chat = 0): Promise<void> {
     const field = { var: "text", label: "Message", type: "text-multi", values: [], options: [], required: true };
-    const where = chat ? `Becomes a note in chat ${chat}, where ${name} reads it. The patron doesn’t see it.` : "Only goes to your colleague, in whatever program they use.";
-    await fill({ command: "tell", title: "Write to " + name, instructions: where, fields: [field] }, async (values) => {
+    const where = chat ? `${name} sees this as an internal note in chat ${chat}. The patron doesn’t see it.` : "Only your colleague sees this message.";
+    await fill({ command: "tell", title: "Message " + name, instructions: where, fields: [field] }, async (values) => {
       const text = values["text"]?.[0]?.trim();
       if (!text) return {};
       let a = chat ? await this.link.say(newId(), chat, "!note " + text) : null;
@@ -274,8 +297,10 @@ export class Dock {
       case "chat":
       case "head": {
         const c = this.chat(f.chat);
+        const fresh = f.type === "chat" ? (f.lines ?? []).filter((l) => c.take(l)) : [];
+        // A chat that is merely restored after a page load stays silent.
+        if (c.head || f.chat === this.expected) this.announceUnanswered(f.chat, fresh);
         c.head = f.head;
-        if (f.type === "chat") for (const l of f.lines ?? []) c.take(l);
         if (f.chat === this.pane.number) {
           this.pane.draw();
           if (f.chat === this.expected && document.activeElement === $("pane-title")) this.pane.focus();
@@ -301,7 +326,7 @@ export class Dock {
       case "ring":
         return this.alerts.ring({ chat: f.chat, text: f.text, urgent: f.urgent ?? false, ...(f.urgent ? {} : ringOf(this.row(f.chat))) });
       case "answered":
-        if (this.alerts.has(f.chat) && f.by) setText($("heard"), `${f.by} has taken chat ${f.chat}.`); // the others see it
+        if (this.alerts.has(f.chat) && f.by) announce(`${f.by} claimed chat ${f.chat}.`);
         return this.alerts.stop(f.chat);
       case "message":
         return this.message(f.from ?? "", f.by ?? f.from ?? "", f.text ?? "", f.chat ?? 0);
@@ -321,18 +346,19 @@ export class Dock {
     const c = this.chats.get(chat);
     const fresh = c ? c.take(l) : true;
     if (c && l.from === "patron") c.typing = false;
+    if (fresh && !l.mine) this.announceLine(chat, l);
     if (fresh && !l.mine && l.from !== "system" && (chat !== this.pane.number || document.hidden)) {
       this.unread.set(chat, (this.unread.get(chat) ?? 0) + 1);
       this.newest.set(chat, l.seq);
       this.mark();
-      this.alerts.line([...this.unread.values()].reduce((a, b) => a + b, 0), chat, l.from === "patron" ? this.row(chat)?.who || "Guest" : l.by, l.file?.name ?? l.text);
+      this.alerts.line([...this.unread.values()].reduce((a, b) => a + b, 0), chat, this.sender(chat, l), l.file?.name ?? l.text);
     }
     if (chat === this.pane.number) this.pane.draw();
   }
 
   /** Says something about a chat: in it, if it is open on this page. An alert is heard, and stands in the dock if another chat is open. */
   private told({ chat = 0, text, button, link, label = "Open", alert, while: state }: Down & { type: "told" }): void {
-    const c = this.chats.get(chat);
+    const c = state === "offered" ? undefined : this.chats.get(chat); // an offer must not outlive its answer in the log
     if (alert) this.alerts.due(chat, text);
     if (!c || (alert && chat !== this.pane.number)) this.notices.add(text, { ...(link && { link: { path: link, label } }), ...(state && { while: [chat, state] }) });
     if (!c) return;
@@ -346,9 +372,10 @@ export class Dock {
   }
 
   private taken(b: Board): void {
-    for (const [id, n] of [["unread-tickets", b.tickets], ["missed-chats", b.missed]] as const) {
+    const counts = { "waiting-chats": b.total?.waiting ?? b.waiting.length, "unread-tickets": b.tickets, "missed-chats": b.missed };
+    for (const [id, n] of Object.entries(counts)) {
       const count = document.getElementById(id); // trainees have none
-      if (count) setText(count, n ? `(${n})` : "");
+      if (count) setText(count, n ? String(n) : "");
     }
     const first = this.board === null;
     this.board = b;
@@ -356,7 +383,7 @@ export class Dock {
     drawTurns(this.skew);
     this.duty.take(b, this.link.show);
     this.page?.taken(b);
-    this.notices.outdate((n) => this.row(n));
+    this.notices.outdate((n) => this.row(n), b.offered);
     this.alerts.keep(new Set([...b.waiting.filter((r) => r.rings > 0), ...b.offered].map((r) => r.chat)));
     for (const r of b.waiting) {
       if (first && this.link.show === "online" && r.rings > 0) this.alerts.ring({ chat: r.chat, text: "", ...ringOf(r) });
@@ -392,25 +419,30 @@ export class Dock {
   /** Says what is wrong with the way to the desk. */
   private sayLink(): void {
     if (this.out) return;
-    const cut = this.link.connected ? "" : "No connection to the desk. Trying again; what you write is kept.";
-    const said = this.held ? "The desk can’t confirm anything right now. What you write is kept, and sent as soon as it can." : cut;
-    setText($("dock-link"), said);
+    const cut = this.link.connected ? "" : "Connection lost. Reconnecting… Your messages are kept.";
+    const said = this.held ? "The server is temporarily unavailable. Your messages will be sent when it is back." : cut;
+    if (said === $("dock-link").textContent) return;
+
+    $("dock-link").textContent = said;
+    announce(said || "Reconnected.");
   }
 
   /** On the board there is nothing to lose; on other pages somebody may be writing. */
   private signedOut(): void {
     if (this.onBoard) return location.assign("/sign-in?next=%2Fboard");
+    if (!this.out) announce("You are signed out.");
     this.out = true;
     const a = make("a", "", "Sign in again");
     a.href = "/sign-in";
     a.target = "_blank";
-    $("dock-link").replaceChildren("You are signed out. ", a, " in a new tab; what you write here stays.");
+    $("dock-link").replaceChildren("You are signed out. ", a, " in a new tab to keep what you have typed here.");
   }
 
   private showing(show: Show, tell: boolean): void {
     if (tell) this.link.setShow(show);
     else this.link.show = show;
     kept.write("show", show);
+    keepAwake(show !== "off");
     this.duty.showing(show);
     this.hint();
   }
@@ -455,6 +487,7 @@ export class Dock {
     addEventListener("beforeunload", (e) => [...this.chats.values()].some((c) => c.files.length) && e.preventDefault());
     addEventListener("pagehide", () => {
       this.save();
+      keepAwake(false); // reconnecting acquires the lock again
       $("pane-text").blur(); // the back button may bring the page as it was left
     });
   }

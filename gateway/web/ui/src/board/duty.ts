@@ -11,12 +11,12 @@ const spans: [name: string, minutes: number][] = [["30 min", 30], ["1 h", 60], [
 
 /** How one stands; "until 17:30" takes the place of the $. */
 const words: Record<string, string> = {
-  on: "You are on duty$: chats ring here.",
-  away: "You are away$: chats ring only when nobody else takes them.",
-  off: "You went off duty$: nothing rings.",
-  "off-shift": "You are not on the rota now: nothing rings.",
-  gone: "You are off duty: nothing rings.",
-  "no-department": "You are in no department: nothing rings.",
+  on: "You are online$.",
+  away: "You are away$. Chats ring only if no one else claims them.",
+  off: "You are offline$. Chats won’t ring.",
+  "off-shift": "You are not on the rota now. Chats won’t ring.",
+  gone: "You are offline. Chats won’t ring.",
+  "no-department": "You are not in a department. Chats won’t ring.",
 };
 
 /** The milliseconds until a time such as "17:30" comes next. */
@@ -30,16 +30,23 @@ function until(time: string, now: number): number {
 
 export class Duty {
   private readonly switches = [...$("dock-show").querySelectorAll("input")];
+  private readonly choices = [...$("duty-choices").querySelectorAll("button")]; // replace the switch on phones
   private readonly box = $("duty-times");
   private readonly at = $<HTMLInputElement>("duty-at");
 
   /** set: on or off, for so many seconds; 0 = as usual. */
   constructor(private readonly set: (on: boolean, seconds: number) => void, setShow: (show: Show) => void) {
     for (const input of this.switches) input.addEventListener("change", () => setShow(input.value as Show));
+    for (const choice of this.choices) {
+      choice.addEventListener("click", () => {
+        this.box.hidePopover();
+        setShow(choice.value as Show);
+      });
+    }
     $("duty-on").addEventListener("click", () => set(true, 0));
     for (const on of [true, false]) {
-      const name = on ? "On" : "Off";
-      $(on ? "duty-on-for" : "duty-off-for").append(...spans.map(([text, minutes]) => button("quiet small", text, () => this.choose(on, minutes * 60), `${name} duty for ${text}`)));
+      const name = on ? "Online" : "Offline";
+      $(on ? "duty-on-for" : "duty-off-for").append(...spans.map(([text, minutes]) => button("quiet small", text, () => this.choose(on, minutes * 60), `${name} for ${text}`)));
       $(on ? "duty-on-until" : "duty-off-until").addEventListener("click", () => {
         if (!this.at.value) return this.at.focus();
         this.choose(on, Math.ceil(until(this.at.value, Date.now()) / minute) * 60);
@@ -61,6 +68,11 @@ export class Duty {
   /** Shows which of on, away and off holds. */
   showing(show: Show): void {
     for (const input of this.switches) input.checked = input.value === show;
+    for (const choice of this.choices) {
+      choice.ariaPressed = String(choice.value === show);
+      if (choice.value === show) setText($("duty-status"), choice.textContent ?? "");
+    }
+    $("dock").dataset["status"] = show;
   }
 
   private choose(on: boolean, seconds: number): void {

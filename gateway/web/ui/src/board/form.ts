@@ -2,6 +2,7 @@
 
 // The form of a command in a dialog. The console defines its fields (XEP-0004), so that XMPP clients show the same form.
 
+import { clearAnnouncements } from "./announcer";
 import { sendKey } from "./enter";
 import { Picker } from "./picker";
 import type { Answer, Field, Form, Values } from "./wire";
@@ -9,34 +10,60 @@ import { $, button, make } from "../shared/dom";
 
 let count = 0;
 
-/** Shows a form until send has had it accepted, or the person leaves it. Resolves with the last answer, or with null if nothing was sent.
- * typed is what the person had filled in before. */
-export function fill(form: Form, send: (values: Values) => Promise<Answer>, typed: Values = {}): Promise<Answer | null> {
+/** Commands whose instructions would only repeat the title. */
+const selfExplanatory = ["close", "transfer", "ticket", "tag", "untag", "set", "wait"];
+
+/** Labels for the submit button, where the title doesn't work as one. */
+const submitLabels: Record<string, string> = { tell: "Send", ask: "Send", wait: "Send", scale: "Save", set: "Save" };
+
+/** Closes the form that is docked in the chat pane, if there is one. */
+export function closeDockedForm(): void {
+  $("pane").querySelector("dialog")?.close();
+}
+
+/**
+ * Shows a form until it is accepted or cancelled. Resolves with the last answer, or null if nothing
+ * was sent. typed holds earlier input, and is updated as the user types. A docked form opens
+ * inside the chat pane and is not modal, so the conversation can be scrolled and copied from.
+ */
+export function fill(form: Form, send: (values: Values) => Promise<Answer>, typed: Values = {}, docked = false): Promise<Answer | null> {
   const dialog = $<HTMLDialogElement>("dock-form");
+  dialog.close();
+  dialog.querySelector("form")?.remove();
+  clearAnnouncements(dialog);
+  $(docked ? "pane" : "dock").append(dialog);
+
   const body = make("form", "fields");
   body.method = "dialog";
   const title = make("h2", "", form.title);
   title.id = "form-title";
   body.append(title);
-  if (form.instructions) body.append(make("p", "hint", form.instructions));
+  if (form.instructions && !selfExplanatory.includes(form.command)) body.append(make("p", "hint", form.instructions));
   const reads = form.fields.map((f) => {
     const [element, read] = asked({ ...f, values: typed[f.var] ?? f.values });
+    element.addEventListener("input", () => {
+      typed[f.var] = read();
+    });
     body.append(element);
     return [f.var, read, element] as const;
   });
   const wrong = Object.assign(make("p", "error"), { role: "alert", hidden: true });
   const row = make("div", "row");
   const no = button("quiet", "Cancel", () => dialog.close());
-  const yes = make("button", "main", form.title);
+  const yes = make("button", "main", submitLabels[form.command] ?? form.title);
   yes.type = "submit";
   row.append(no, yes);
   body.append(wrong, row);
   body.addEventListener("keydown", (e) => {
+    if (docked && e.key === "Escape") {
+      e.stopPropagation();
+      return dialog.close();
+    }
     if (form.command !== "tell" || !(e.target instanceof HTMLTextAreaElement) || !sendKey(e)) return; // a message is sent as in a chat
     e.preventDefault();
     body.requestSubmit();
   });
-  dialog.replaceChildren(body);
+  dialog.prepend(body);
   return new Promise((resolve) => {
     let sent: Promise<Answer> | null = null;
     body.addEventListener("submit", async (e) => {
@@ -59,7 +86,8 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
       resolve(sent);
     };
     dialog.addEventListener("close", closed);
-    dialog.showModal();
+    if (docked) dialog.show();
+    else dialog.showModal();
   });
 }
 

@@ -42,6 +42,6 @@ export class LibraryCard {
     const got = await fetch(form.action, { method: "POST", body: new FormData(form) }).catch(() => null);
     if (got?.ok) return this.read();
     const hint = form.querySelector<HTMLElement>(".hint");
-    if (hint) setText(hint, "The desk isn’t responding. Please try again.");
+    if (hint) setText(hint, "The server isn’t responding. Please try again.");
   }
 }

@@ -10,6 +10,7 @@ import { stepButtons } from "./steps";
 import type { Head, Line, Step } from "./wire";
 import { $, button, make, withLinks } from "../shared/dom";
 import { fileLink } from "../shared/file";
+import { icon } from "../staff/icon";
 
 interface Item {
   key: string;
@@ -18,7 +19,7 @@ interface Item {
   folds?: boolean; // a notice
   line?: Line;
   follows?: boolean; // the line before is by the same person
-  untimed?: boolean; // the next one says the time
+  untimed?: boolean; // the previous message shows the same time and status
   back?: () => HTMLElement; // makes the button that takes it back
 }
 
@@ -31,7 +32,7 @@ export class Lines {
   private readonly unfolded = new Set<string>();
   private wrote = 0;
   private readonly end = new LogEnd($("pane-log"));
-  private readonly list = new KeyedList<Item>($("pane-lines"), (i) => i.key, (i) => this.make(i), (li, i) => i.dress(li, i));
+  private readonly list = new KeyedList<Item>($("pane-lines"), (i) => i.key, (i) => make("li", i.kind), (li, i) => i.dress(li, i));
 
   constructor(private readonly take: (s: Step) => void, private readonly takeBack: (l: Line) => void) {}
 
@@ -58,12 +59,6 @@ export class Lines {
     this.end.settle();
   }
 
-  private make(i: Item): HTMLElement {
-    const li = make("li", i.kind);
-    if (i.kind.includes("mine")) li.setAttribute("aria-live", "off"); // own lines are not announced
-    return li;
-  }
-
   private items(c: Chat, h: Head): Item[] {
     const items: Item[] = [];
     const told = (after: number) => {
@@ -84,16 +79,17 @@ export class Lines {
     }
     for (const d of c.drafts) items.push({ key: "d" + d.id, kind: "mine draft", dress: (li) => draft(li, d, this.held) });
     for (const [i, item] of items.entries()) {
-      const [before, l, after] = [items[i - 1]?.line, item.line, items[i + 1]?.line];
+      const before = items[i - 1]?.line;
+      const l = item.line;
       if (!l || l.from === "system") continue;
       item.follows = before !== undefined && sameSender(before, l);
-      item.untimed = after !== undefined && sameSender(l, after) && clock(l.at) === clock(after.at) && tickOf(l, h) === tickOf(after, h) && !l.redacted;
+      item.untimed = before !== undefined && item.follows && clock(l.at) === clock(before.at) && tickOf(l, h) === tickOf(before, h) && !l.redacted && !item.back;
     }
     return items;
   }
 
   private back(l: Line): HTMLElement {
-    const b = button("plain take-back", "Take back", () => this.takeBack(l));
+    const b = button("plain take-back", "Unsend", () => this.takeBack(l));
     b.animate({ opacity: [1, 1] }, Math.max(0, this.wrote + freshMs - Date.now()));
     return b;
   }
@@ -128,7 +124,7 @@ export class Lines {
 }
 
 function fold(li: HTMLElement, n: number, open: () => void): void {
-  const b = button("plain", `${n} earlier notices`, open);
+  const b = button("plain", `${n} earlier events`, open);
   if (li.textContent !== b.textContent) li.replaceChildren(b);
 }
 
@@ -139,30 +135,26 @@ function sameSender(a: Line, b: Line): boolean {
 /** How far an own line has come. */
 function tickOf(l: Line, h: Head): string {
   if (!l.mine || l.note) return "";
-  return h.shown >= l.seq && l.seq > 0 ? "✓ seen" : "✓";
+  return h.shown >= l.seq && l.seq > 0 ? "Seen" : "Sent";
 }
 
 function line(li: HTMLElement, l: Line, h: Head, { follows = false, untimed = false, back }: Item): void {
-  const note = l.mine ? "Your note, only staff see it" : `Note by ${l.by}, only staff see it`;
+  const note = l.mine ? "Internal note" : `Internal note by ${l.by}`;
   const who = l.note ? note : l.mine ? "You" : l.from === "patron" ? h.who || "Guest" : l.by || "Desk";
   const tick = tickOf(l, h);
   const key = [who, l.text, tick, l.redacted, l.file?.url, follows, untimed, !back].join("\x00");
   if (li.dataset["key"] === key) return;
   li.dataset["key"] = key;
   li.classList.toggle("follows", follows);
-  li.classList.toggle("untimed", untimed);
-  const meta = make("span", "meta", untimed ? "" : clock(l.at) + (l.redacted ? " · text removed" : "") + " ");
-  if (tick) {
-    const t = make("span", "tick", tick);
-    t.setAttribute("role", "img");
-    t.setAttribute("aria-label", tick === "✓" ? "sent" : "sent and seen");
-    meta.append(t);
-  }
-  if (back) meta.prepend(back());
+  const meta = make("span", untimed ? "meta unseen" : "meta", clock(l.at) + (l.redacted ? " · Redacted" : ""));
+  if (tick) meta.append(" · ", make("span", "tick", tick));
+  if (back) meta.append(back());
   const text = make("p", "text");
   text.dir = "auto";
   text.append(...(l.file ? [fileLink(l.file)] : withLinks(l.text)));
-  li.replaceChildren(make("span", follows ? "by unseen" : "by", who), text, meta);
+  const by = make("span", follows ? "by unseen" : "by", who);
+  if (l.note) by.prepend(icon("lock"));
+  li.replaceChildren(by, text, meta);
 }
 
 function draft(li: HTMLElement, d: Draft, held: boolean): void {

@@ -5,6 +5,7 @@
 
 import { $, setText } from "../shared/dom";
 import { KeyedList } from "../shared/keyedlist";
+import { avatar } from "../staff/icon";
 import { notNowLabel } from "./alerts";
 import { showTurn } from "./turn";
 import type { Board, Row } from "./wire";
@@ -73,13 +74,14 @@ export class Lists {
     const rings = row.rings > 0 || list === "offered";
     const by = row.by && (row.late ? "has waited too long for " : list === "offered" ? "from " : "promised by ") + row.by;
     const where = [list === "waiting" && this.departments && row.department, list === "others" && "with " + row.owner, by, row.gone && list !== "to_tag" && "offline"];
-    const news = [n && `${n} new`, rings && "rings for you", row.state === "claimed" && (row.waits ? "waits" : "answered")].filter(Boolean);
+    const news = [n && `${n} new`, rings && "ringing", row.state === "claimed" && (row.waits ? "awaiting reply" : "answered")].filter(Boolean);
+    if (part("name").textContent !== (row.who || "Guest")) part("avatar").replaceWith(avatar(row.who));
     setText(part("no"), String(row.chat));
     setText(part("name"), row.who || "Guest");
     setText(part("where"), where.filter(Boolean).join(" · "));
     setText(part("said"), row.why ? `“${row.why}” ${row.text}` : row.text);
     setText(part("news"), news.length ? `(${news.join(", ")})` : "");
-    setText(part("warning"), row.urgent ? "Help was called" : "May be in danger");
+    setText(part("warning"), row.urgent ? "Help requested" : "May be in danger");
     part("warning").hidden = !row.danger;
     showTurn(part("when"), list === "waiting" ? { ...row, promised: 0 } : row);
     item.classList.toggle("rings", rings);
@@ -146,7 +148,7 @@ class List {
   take(b: Board): void {
     this.rows = b[this.name];
     const total = Math.max(this.rows.length, this.name === "offered" || this.name === "mine" ? 0 : (b.total?.[this.name] ?? 0));
-    setText(this.part.querySelector<HTMLElement>(".count")!, total ? String(total) : "");
+    setText(this.part.querySelector<HTMLElement>(".total")!, total ? String(total) : "");
     const more = this.part.querySelector<HTMLElement>(".more")!;
     more.hidden = total === this.rows.length;
     setText(more.querySelector("a")!, more.hidden ? "" : `Show all ${total}`);

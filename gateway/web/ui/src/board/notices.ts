@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Notices: what the desk and colleagues say that belongs to no open chat. The newest stands in the dock, and all are behind the
-// bell: those of colleagues first, since somebody may wait for an answer there.
+// Notifications: system events and colleagues' messages that belong to no open chat. The bell lists
+// them all, and the top bar shows one that is unread. Messages from people take priority.
 
 import { $, button, make, setText } from "../shared/dom";
+import { announce } from "./announcer";
 import { stepButtons } from "./steps";
 import { clock } from "./time";
 import type { Row, Step } from "./wire";
 
-const most = 30;
+/** Applies to system notifications and to read messages separately. Unread messages are always kept. */
+const limit = 30;
 
 /** Where a notice leads. */
 export interface Link {
@@ -24,64 +26,79 @@ export interface Notice {
   chat?: number; // what the colleague's question is about
   link?: Link;
   steps?: Step[]; // what can be done next
-  while?: [chat: number, state: string]; // it is news only while that chat has this state, and its patron waits
+  while?: [chat: number, state: string]; // it is news only while that chat has this state, and its patron waits; or "offered"
+  unread?: boolean;
+}
+
+function isUnreadMessage(n: Notice): boolean {
+  return Boolean(n.unread && n.from);
 }
 
 export class Notices {
-  private all: Notice[] = [];
-  private unseen: Notice[] = [];
-  private readonly items: HTMLElement[] = [];
+  private readonly items = new Map<Notice, HTMLElement>(); // oldest first
   private latest: Notice | undefined;
   private readonly box = $("notices");
 
   constructor(private readonly answer: (n: Notice) => Promise<void>, private readonly take: (s: Step) => Promise<void>) {
     this.box.addEventListener("toggle", (e) => {
       if ((e as ToggleEvent).newState !== "open") return;
-      this.unseen = [];
+      for (const n of this.list) n.unread = false;
       this.mark();
     });
   }
 
   /** What another page of the tab had. */
   restore(all: Notice[]): void {
-    for (const n of all) this.append(n);
+    for (const n of all) this.append({ ...n, unread: isUnreadMessage(n) });
     this.mark();
   }
 
   get list(): Notice[] {
-    return this.all;
+    return [...this.items.keys()];
   }
 
   add(text: string, more: Omit<Notice, "at" | "text"> = {}): void {
-    const n = { at: Date.now(), text, ...more };
+    const n = { at: Date.now(), text, unread: !this.box.matches(":popover-open"), ...more };
     this.append(n);
-    if (!this.box.matches(":popover-open")) this.unseen.push(n);
     this.mark();
+    if (n.while?.[1] !== "offered") announce(text); // an offer is announced when it rings
   }
 
-  /** Takes out of the dock what is no longer so. It stays behind the bell. */
-  outdate(row: (chat: number) => Row | undefined): void {
-    const holds = ([chat, state]: [number, string], r = row(chat)) => r?.state === state && r.waits + r.promised > 0;
-    const before = this.unseen.length;
-    this.unseen = this.unseen.filter((n) => !n.while || holds(n.while));
-    if (this.unseen.length < before) this.mark();
+  /** Removes offers that are no longer open, and marks alerts about a finished wait as read. */
+  outdate(row: (chat: number) => Row | undefined, offered: Row[]): void {
+    for (const n of this.list) {
+      if (!n.while) continue;
+
+      const [chat, state] = n.while;
+      const r = row(chat);
+      if (state === "offered") {
+        if (offered.some((offer) => offer.chat === chat)) continue;
+        this.remove(n);
+      } else {
+        const stillWaiting = r?.state === state && r.waits + r.promised > 0;
+        if (stillWaiting || !n.unread) continue;
+        n.unread = false;
+      }
+      this.mark();
+    }
   }
 
   /** Says something in the dock for a moment, and doesn't keep it. */
   remark(text: string): void {
     const said = (this.latest = { at: Date.now(), text });
     setText($("latest"), text);
+    $("latest").title = text;
+    announce(text);
     setTimeout(() => this.latest === said && this.mark(), 3000);
   }
 
   /** Opens the list: somebody has asked for what it says. */
   open(): void {
     if (!this.box.matches(":popover-open")) this.box.showPopover();
-    this.items.at(-1)?.scrollIntoView({ block: "nearest" });
+    [...this.items.values()].at(-1)?.scrollIntoView({ block: "nearest" });
   }
 
   private append(n: Notice): void {
-    this.all.push(n);
     const li = make("li");
     const said = make("span", "", n.text);
     said.dir = "auto";
@@ -90,22 +107,30 @@ export class Notices {
     if (n.from) {
       // The form closes the list.
       const reply = () => void this.answer(n).then(() => (this.open(), document.activeElement === $("pane-text") || answer.focus()));
-      const answer = button("quiet small", "Answer", reply, "Answer " + (n.name ?? n.from));
+      const answer = button("quiet small", "Reply", reply, "Reply to " + (n.name ?? n.from));
       li.append(" ", answer);
     }
     if (n.steps?.length) li.append(stepButtons(n.steps, (s) => void this.take(s)));
     $(n.name ? "told-colleagues" : "told-desk").prepend(li);
-    this.items.push(li);
-    while (this.all.length > most) {
-      this.all.shift();
-      this.items.shift()?.remove();
-    }
-    $("told-none").hidden = true;
+    this.items.set(n, li);
+
+    const sameKind = this.list.filter((other) => !other.name === !n.name && !isUnreadMessage(other));
+    for (const old of sameKind.slice(0, -limit)) this.remove(old);
+  }
+
+  private remove(n: Notice): void {
+    this.items.get(n)?.remove();
+    this.items.delete(n);
   }
 
   private mark(): void {
-    setText($("notices-new"), this.unseen.length ? String(this.unseen.length) : "");
-    const last = this.unseen.at(-1);
+    const unread = this.list.filter((n) => n.unread);
+    $("told-none").hidden = this.items.size > 0;
+    setText($("notices-new"), unread.length ? String(unread.length) : "");
+
+    // Routine notifications, which link to a ticket or a list, don't displace a colleague's message.
+    const isPressing = (n: Notice) => !n.link || n.link.path.startsWith("/chats/");
+    const last = unread.some(isUnreadMessage) ? unread.findLast(isPressing) : unread.at(-1);
     if (last === this.latest) return;
     this.latest = last;
     $("latest").title = last?.text ?? "";

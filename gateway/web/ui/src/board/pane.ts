@@ -5,14 +5,16 @@
 
 import { newId } from "../shared/api";
 import { Actions } from "./actions";
+import { announce } from "./announcer";
 import { Answers } from "./answers";
 import type { Chat } from "./chat";
 import type { BoardConnection } from "./connection";
 import { sendKey } from "./enter";
 import { waiting } from "./focus";
-import { fill } from "./form";
+import { closeDockedForm, fill } from "./form";
 import { Lines } from "./lines";
 import { Patron } from "./patron";
+import { dayAndTime } from "./time";
 import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Line, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
@@ -26,8 +28,8 @@ const note = /^\s*(>>[^>\n].*$|[!！](note|n)\s)/i;
 
 /** Says where a text goes, unless it simply goes to the patron whom the field names. */
 function goesTo(h: Head, text: string): string {
-  if (note.test(text)) return "Only colleagues see this.";
-  return h.writable ? h.left_text : "You don’t have this chat: nothing goes to the patron.";
+  if (note.test(text)) return "Internal note: only staff see this.";
+  return h.writable ? h.left_text : "This isn’t your chat, so the patron won’t see what you write.";
 }
 
 export class Pane {
@@ -37,7 +39,7 @@ export class Pane {
   private typingTimer = 0;
   private readonly files: BoardUploads | null;
   private readonly lines = new Lines((s) => void this.step(s), (l) => void this.takeBack(l));
-  private readonly actions = new Actions((command) => void this.run(command));
+  private readonly actions = new Actions((command, values) => void (values ? this.submit(command, values) : this.run(command)));
   private readonly answers: Answers;
   private readonly patron: Patron;
   private readonly box = $<HTMLTextAreaElement>("pane-text");
@@ -78,6 +80,7 @@ export class Pane {
     const other = this.chat !== c;
     this.chat = c;
     if (other) {
+      closeDockedForm();
       this.lines.clear();
       this.box.value = c.text;
       this.fit();
@@ -95,6 +98,7 @@ export class Pane {
 
   close(): void {
     this.keep();
+    closeDockedForm();
     this.chat = null;
     $("pane").hidden = true;
     this.patron.show(null);
@@ -134,19 +138,28 @@ export class Pane {
     const c = this.chat;
     const h = c?.head;
     if (!c) return;
-    setText($("pane-title"), ($("pane-title").title = `${c.number} ${h ? h.who || "Guest" : ""}`));
+    const name = h ? h.who || "Guest" : "";
+    setText($("pane-number"), `${c.number} `);
+    setText($("pane-name"), name);
+    $("pane-title").title = name;
     this.answers.show(c);
     this.patron.show(c);
     if (!h) return this.blank();
     this.facts(h);
     this.actions.show(h.commands);
     this.lines.draw(c, h);
-    setText($("pane-typing"), c.typing ? `${h.who || "The patron"} is writing…` : "");
+    const event = c.told.at(-1);
+    if (event && !event.announced) {
+      event.announced = true;
+      announce(event.text);
+    }
+    setText($("pane-typing"), c.typing ? `${h.who || "The patron"} is typing…` : "");
     if (h.held !== c.dropped) c.dropped = "";
     $("held").hidden = h.held === c.dropped;
     setText($("held-text"), h.held);
     $("pane-form").hidden = !(h.writable || h.state === "claimed" || h.state === "waiting" || h.mine);
-    this.box.ariaLabel = this.box.placeholder = h.writable ? `Write to ${h.who || "the patron"}` : "A note or a command";
+    this.box.placeholder = h.writable ? `Reply to ${h.who || "the patron"}` : "Internal note or command";
+    this.box.ariaLabel = this.box.placeholder;
     if (this.files) this.files.button.hidden = !h.writable;
     this.files?.show(c);
     this.fit();
@@ -155,7 +168,7 @@ export class Pane {
 
   /** Removes what stands there of the chat before, while the desk hasn't said anything of this one. */
   private blank(): void {
-    for (const id of ["pane-facts", "pane-tags", "pane-typing", "pane-hint"]) $(id).replaceChildren();
+    for (const id of ["pane-facts", "pane-tags", "pane-started", "pane-page", "pane-typing", "pane-hint"]) $(id).replaceChildren();
     $("held").hidden = true;
     this.box.placeholder = "";
     this.actions.show([]);
@@ -182,26 +195,42 @@ export class Pane {
     const still = waiting();
     const send = async (values: Values) => {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
-      if (a.failed && !own) c.filled.set(command, values);
+      if (a.failed && !own) c.filled.set(command, Object.assign(typed, values));
       else c.filled.delete(command);
       return a;
     };
+    // Switching chats closes a docked form, so its input is kept with the chat.
+    const docked = command === "ticket";
+    const typed = c.filled.get(command) ?? {};
+    if (docked) c.filled.set(command, typed);
+
     this.covered++;
     const form = own ?? (await this.link.form(c.number, command));
     let answer: Answer | null = null;
     if (typeof form === "string") c.say(form, true);
+    else if (docked) answer = c === this.chat ? await fill(form, send, typed, true) : null;
     else if (own) answer = await fill(own, send);
-    else answer = await (form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden") ? fill(form, send, c.filled.get(command)) : send({}));
+    else answer = await (form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden") ? fill(form, send, typed) : send({}));
     this.covered--;
     if (answer) this.answered(c, answer, still);
     else this.draw();
   }
 
+  /** Runs a command with the given values, without showing its form. */
+  private async submit(command: string, values: Values): Promise<void> {
+    const c = this.chat;
+    if (!c) return;
+
+    this.home();
+    const still = waiting();
+    this.answered(c, await this.link.ask({ type: "run", chat: c.number, command, values }), still);
+  }
+
   /** Removes one of the person's messages, once they have confirmed it. */
   private takeBack(l: Line): Promise<void> {
     const field = (name: string, type: string, value: string) => ({ var: name, type, values: [value], label: "", options: [], required: false });
-    const instructions = "It is gone for good, and the patron reads that a message was removed. They may have seen it already.";
-    return this.run("redact", { command: "redact", title: "Take it back", instructions, fields: [field("said", "fixed", l.text), field("line", "hidden", String(l.n))] });
+    const instructions = "This can’t be undone. The patron is told that a message was removed, and may have read it already.";
+    return this.run("redact", { command: "redact", title: "Unsend message", instructions, fields: [field("said", "fixed", l.text), field("line", "hidden", String(l.n))] });
   }
 
   /** Does what a button below a notice offers. */
@@ -329,23 +358,26 @@ export class Pane {
       parts.push(...what);
     };
     if (h.urgent) parts.push(make("strong", "state bad", "Urgent"), " " + h.urgent);
+    add(`#${h.chat}`);
     add(h.department);
     if (h.state !== "claimed") add(h.state);
-    else if (!h.mine) add("with " + h.owner);
+    else if (!h.mine) add("assigned to " + h.owner);
     if (h.offer_to) add("offered to " + h.offer_to);
     if (h.gone && (h.state === "waiting" || h.state === "claimed")) add("patron offline");
-    const page = (h.page_title || h.page).replace(/^(.{32}).{2,}/su, "$1…");
-    if (page) add(h.page_url ? Object.assign(external(h.page_url, page), { title: h.page_title || h.page }) : page);
     if (h.joined.length) add("also here: " + h.joined.join(", "));
     if (h.ticket) {
       const a = make("a", "", "ticket " + h.ticket);
       a.href = "/tickets/" + h.ticket;
       add(a);
     } else if (h.pending) {
-      add("ticket waits for an address");
+      add("ticket needs an email address");
     }
     $("pane-facts").replaceChildren(...parts);
-    $("pane-tags").replaceChildren(...h.tags.map((t) => make("li", "badge", t)));
+    $("pane-tags").replaceChildren(...h.tags.map((t) => make("li", "tag", t)));
+    setText($("pane-started"), dayAndTime(h.opened));
+
+    const page = h.page_title || h.page || h.page_url;
+    $("pane-page").replaceChildren(h.page_url ? external(h.page_url, page) : page || make("span", "muted", "Unknown"));
   }
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The patron beside the chat: name, address and library card, which read as text until they are pressed; whom the patron directory has, and what they asked before.
+// The patron beside the chat: name, address and library card; whom the patron directory has, and what they asked before.
 // Where the board is wide it stands in the board's last column, else over the chat's lines. It shows nothing until the desk has said who
 // the patron of this chat is, and what is typed there stays with its chat until it is saved.
 
@@ -59,7 +59,13 @@ export class Patron {
     const place = () => this.place();
     this.wide.addEventListener("change", place);
     place();
-    this.button.addEventListener("click", () => this.toggle(this.box.hidden));
+    this.button.addEventListener("click", () => this.toggle(true));
+    $("patron-close").addEventListener("click", () => this.toggle(false));
+    $("patron-edit").addEventListener("click", () => {
+      this.edit(true);
+      (fields.map((f) => this[f]).find((input) => !input.value) ?? this.name).focus();
+    });
+    $("patron-cancel").addEventListener("click", () => this.cancel());
     $("patron-form").addEventListener("submit", (e) => (e.preventDefault(), void this.save()));
     for (const f of fields) this[f].addEventListener("input", () => this.type(f, this[f].value));
     $("patron-find").addEventListener("click", () => void this.find());
@@ -68,7 +74,6 @@ export class Patron {
       if (e.key !== "Escape" || this.beside) return;
       e.stopPropagation();
       this.toggle(false);
-      this.button.focus();
     });
   }
 
@@ -82,14 +87,39 @@ export class Patron {
     }
     if (!c?.head) return;
     if (!this.box.hidden) this.home.show(c.head.card);
-    const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.verified} ${c.head.ticket}`;
+    const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.verified} ${c.head.ticket} ${this.changeable}`;
     if (now === this.seen || this.box.hidden) return;
     this.seen = now;
     void this.read("");
   }
 
+  /** Switches between the patron's details and the form that edits them. */
+  private edit(on: boolean): void {
+    const hadFocus = $("patron-form").contains(document.activeElement);
+    $("patron-form").hidden = !on;
+    $("patron-details").hidden = on;
+    $("patron-edit").hidden = on || !this.known || !this.changeable;
+    if (hadFocus && !on) $("patron-edit").focus();
+
+    for (const f of fields) {
+      const value = $(`patron-${f}-value`);
+      value.textContent = this.known ? this.known[f] || "Not given" : "";
+      value.classList.toggle("muted", !this.known?.[f]);
+    }
+  }
+
+  private cancel(): void {
+    if (!this.chat || !this.known) return;
+
+    this.edit(false);
+    this.keep(this.chat, {});
+    this.say(this.chat, "");
+    this.fill(this.known, {});
+  }
+
   private clear(): void {
     this.known = null;
+    this.edit(false);
     for (const f of fields) Object.assign(this[f], { value: "", readOnly: true });
     for (const id of ["patron-state", "patron-said", "patron-people", "patron-past"]) $(id).replaceChildren();
     for (const id of ["patron-save", "patron-find", "patron-verify", "patron-past-head"]) $(id).hidden = true;
@@ -127,11 +157,11 @@ export class Patron {
 
   /** Whether it stands beside the chat and not over it. */
   private get beside(): boolean {
-    return this.wide.matches && document.querySelector(".side") !== null;
+    return this.wide.matches && document.getElementById("board-side") !== null;
   }
 
   private place(): void {
-    if (this.beside) document.querySelector(".side")?.prepend(this.box);
+    if (this.beside) document.getElementById("board-side")?.prepend(this.box);
     else $("pane").append(this.box);
     this.button.hidden = this.beside;
     this.toggle(this.beside && this.chat !== null);
@@ -139,7 +169,6 @@ export class Patron {
 
   private toggle(open: boolean): void {
     this.box.hidden = !open;
-    this.button.setAttribute("aria-expanded", String(open));
     if (!open || !this.chat) return;
     this.seen = "";
     this.show(this.chat);
@@ -161,7 +190,7 @@ export class Patron {
     setText($("patron-find"), !have ? "Try again" : have.directory ? "Look up" : "");
     if (!known) {
       this.seen = ""; // the next look at the chat tries again
-      return this.say(c, "The desk isn’t responding. Please try again.");
+      return this.say(c, "The server isn’t responding. Please try again.");
     }
     if (!this.known) this.say(c, Object.keys(this.typedIn(c)).length ? "Not saved yet." : "");
     this.known = known;
@@ -179,8 +208,9 @@ export class Patron {
       input.readOnly = !mine && input !== this.card;
     }
     $("patron-save").hidden = !mine || Object.keys(typed).length === 0;
+    this.edit(!$("patron-form").hidden || Object.keys(typed).length > 0);
     const state = !known.email ? "" : known.verified ? "Verified." : "Not verified.";
-    setText($("patron-state"), state + (known.before ? " Somebody with this address has asked before. To see what, send the patron a code." : ""));
+    setText($("patron-state"), state + (known.before ? " This email address has earlier questions. Verify it to see them." : ""));
     $("patron-verify").hidden = known.verified || !this.chat?.head?.commands.some((x) => x.name === "verify");
     $("patron-past").replaceChildren(
       ...known.past.map((p) => {
@@ -188,7 +218,7 @@ export class Patron {
         const a = make("a", "", `${p.ticket || "Chat " + p.chat} ${p.subject}`);
         a.href = p.ticket ? "/tickets/" + p.ticket : "/chats/" + p.chat;
         a.dir = "auto";
-        li.append(a, make("small", "", ` ${p.state}, ${p.when}${p.typed ? "; the address was typed, not verified" : ""}`));
+        li.append(a, make("small", "", ` ${p.state}, ${p.when}${p.typed ? "; email not verified" : ""}`));
         if (p.ticket && p.chat) {
           const chat = make("a", "", "chat " + p.chat);
           chat.href = "/chats/" + p.chat;
@@ -205,8 +235,9 @@ export class Patron {
     const said = make("span", "", [p.name, p.group, p.email, p.phone, p.card].filter(Boolean).join(" · "));
     said.dir = "auto";
     const fill = () => {
+      this.edit(true);
       for (const f of fields) if (p[f]) this.type(f, p[f]);
-      setText($("patron-said"), "Ask whether it is them, then save.");
+      setText($("patron-said"), "Confirm the details with the patron, then save.");
       (this.email.value && !$("patron-save").hidden ? $("patron-save") : this.email).focus();
     };
     li.append(said, " ", button("quiet small", "Use", fill, "Fill in the form with " + p.name));
@@ -224,7 +255,8 @@ export class Patron {
   private find(): Promise<void> {
     const q = this.card.value.trim() || this.email.value.trim() || this.name.value.trim();
     if (q || !this.known) return this.read(q);
-    setText($("patron-said"), "Write a name, an address or a card number first.");
+    setText($("patron-said"), "Enter a name, email address or card number first.");
+    this.edit(true);
     this.name.focus();
     return Promise.resolve();
   }
@@ -246,7 +278,7 @@ export class Patron {
     }
     Object.assign(known, { name: name || known.name, email: email || known.email, card });
     const since = Object.entries(this.typedIn(c)).filter(([f, value]) => value !== saving[f as Field]);
-    if (document.activeElement === $("patron-save")) this.name.focus(); // the button is about to go
+    if (c === this.chat) this.edit(since.length > 0);
     this.keep(c, Object.fromEntries(since));
     this.say(c, changes.length ? "Saved." : "Nothing has changed.");
   }

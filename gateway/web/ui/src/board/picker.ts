@@ -4,6 +4,7 @@
 // typed never ticks anything by itself, whatever has the focus.
 
 import { composing, make, setText } from "../shared/dom";
+import { announce } from "./announcer";
 import type { Field } from "./wire";
 
 interface Choice {
@@ -28,7 +29,7 @@ export class Picker {
     const legend = make("legend", "", field.label);
     legend.id = id + "-label";
     this.filter.type = "search";
-    this.filter.placeholder = "Type to find one, then Enter";
+    this.filter.placeholder = "Type to search";
     this.filter.autocomplete = "off";
     this.filter.dir = "auto";
     this.filter.maxLength = 100;
@@ -74,9 +75,9 @@ export class Picker {
     }
     marked?.label.scrollIntoView({ block: "nearest" });
     const name = marked?.label.textContent?.trim() ?? "";
-    setText(this.note, !typed ? "" : marked ? `${fits.length === 1 ? "1 matches" : fits.length + " match"}. Enter ${marked.input.checked ? "removes" : "takes"} ${name}.` : "Nothing matches. Try other letters, or clear the field.");
+    setText(this.note, !typed ? "" : marked ? `${fits.length === 1 ? "1 match" : fits.length + " matches"}. Enter ${marked.input.checked ? "removes" : "selects"} ${name}.` : "Nothing matches. Try other letters, or clear the field.");
     this.note.className = typed && !marked ? "hint" : "unseen";
-    const wrong = typed ? "Press Enter to take what you have typed, or clear it." : this.field.required && this.chosen.length === 0 ? "Choose at least one." : "";
+    const wrong = typed ? "Press Enter to select the match, or clear the search." : this.field.required && this.chosen.length === 0 ? "Choose at least one." : "";
     (this.choices.length > 1 ? this.filter : this.choices[0]?.input)?.setCustomValidity(wrong);
   }
 
@@ -99,6 +100,7 @@ export class Picker {
       const taken = fits[this.marked];
       if (!taken) return;
       taken.input.checked = !taken.input.checked;
+      announce(`${taken.label.textContent?.trim()} ${taken.input.checked ? "selected" : "removed"}.`);
       this.filter.value = "";
       this.marked = 0;
       this.draw();

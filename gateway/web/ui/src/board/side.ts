@@ -5,7 +5,7 @@
 import { $, button, make, setText } from "../shared/dom";
 import type { Board } from "./wire";
 
-const duties: Record<string, string> = { on: "on", busy: "busy", away: "away", off: "off", "off-shift": "not on the rota", gone: "not here" };
+const duties: Record<string, string> = { on: "Online", busy: "Busy", away: "Away", off: "Offline", "off-shift": "Not on the rota", gone: "Offline" };
 
 export class Side {
   private shown = ""; // the data that the list of colleagues was made from
@@ -16,7 +16,7 @@ export class Side {
     $("figures").replaceChildren(
       ...b.departments.map((d) => {
         const li = make("li");
-        const who = d.on ? d.on + " on" : d.state === "closed" ? "closed" : d.state === "online" ? "partners answer" : "nobody on duty";
+        const who = d.on ? d.on + " online" : d.state === "closed" ? "closed" : d.state === "online" ? "covered by partners" : "no staff online";
         li.append(make("span", "state " + (d.on ? d.state : d.state === "closed" ? "" : "away"), d.name), make("small", "", (d.waiting ? `${d.waiting} waiting, ` : "") + who));
         return li;
       }),
@@ -30,7 +30,7 @@ export class Side {
     const sorted = b.colleagues.toSorted((x, y) => rank.indexOf(x.duty) - rank.indexOf(y.duty) || x.name.localeCompare(y.name));
     const away = (b.total?.colleagues ?? 0) - sorted.length;
     $("colleagues-more").hidden = away <= 0;
-    setText($("colleagues-more"), away > 0 ? `${away} more are not here.` : "");
+    setText($("colleagues-more"), away > 0 ? `${away} more are offline.` : "");
     const made = JSON.stringify(sorted);
     if (made === this.shown) return;
     this.shown = made;
@@ -42,8 +42,8 @@ export class Side {
         const state = c.duty === "on" ? "online" : c.duty === "away" || c.duty === "busy" ? "away" : "";
         const name = button("plain", "", () => this.write(c.account, c.name));
         name.dataset["to"] = c.account;
-        name.title = "Write to " + c.name;
-        name.append(make("span", "unseen", "Write to "), make("span", "state " + state, c.name));
+        name.title = "Message " + c.name;
+        name.append(make("span", "unseen", "Message "), make("span", "state " + state, c.name));
         li.append(name, make("small", "", (duties[c.duty] ?? c.duty) + (c.chats ? `, ${c.chats} ${c.chats === 1 ? "chat" : "chats"}` : "")));
         return li;
       }),

@@ -38,11 +38,21 @@ export const settings = {
 export class Sound {
   private audio: AudioContext | null = null;
 
+  /** onChange is called when the browser suspends, interrupts or resumes audio. */
+  constructor(private readonly onChange: (() => void) | null = null) {}
+
+  /** Whether unlock has been called. */
+  get started(): boolean {
+    return this.audio !== null;
+  }
+
   /** Lets the sound out. To be called in a gesture; resolves once it is known whether it can be heard. */
   async unlock(): Promise<boolean> {
     try {
       this.audio ??= new AudioContext();
-      if (this.audio.state === "suspended") await Promise.race([this.audio.resume(), new Promise((r) => setTimeout(r, 500))]);
+      this.audio.onstatechange = this.onChange;
+      // Besides "suspended", iOS has the state "interrupted".
+      if (this.audio.state !== "running") await Promise.race([this.audio.resume(), new Promise((r) => setTimeout(r, 500))]);
     } catch {
       return false; // the browser has no sound for the page now
     }

@@ -41,6 +41,6 @@ export function guardClicks(say: (text: string) => void): void {
     const pressed = (e.target as Element).closest("a, button, summary");
     pressed?.classList.add("slipped");
     setTimeout(() => pressed?.classList.remove("slipped"), 2000);
-    say("That button had just moved. Please check, and press it again.");
+    say("That button just moved. Check it and click again.");
   }, true);
 }

@@ -6,7 +6,7 @@ import { button, make } from "../shared/dom";
 import type { Step } from "./wire";
 
 export function stepButtons(steps: Step[], take: (s: Step) => void): HTMLElement {
-  const box = make("div", "row");
+  const box = make("div", "row wrap");
   box.append(
     ...steps.map((s) => {
       const b = button("quiet small told-do", s.label, () => take(s));

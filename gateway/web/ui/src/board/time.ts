@@ -13,3 +13,11 @@ export function span(ms: number): string {
 export function clock(ms: number): string {
   return new Date(ms).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
 }
+
+/** Formats a time as "Today, 14:02" or "3 Mar, 14:02". */
+export function dayAndTime(ms: number): string {
+  const date = new Date(ms);
+  const today = date.toDateString() === new Date().toDateString();
+  const day = today ? "Today" : date.toLocaleDateString("en-GB", { day: "numeric", month: "short" });
+  return `${day}, ${clock(ms)}`;
+}

@@ -3,9 +3,10 @@
 // Files for the patron. What was chosen stands above the field until it is sent or removed, and goes out with the text there.
 
 import { newId } from "../shared/api";
-import { $, button, make, setText } from "../shared/dom";
+import { $, button, make } from "../shared/dom";
 import { fileProblem, formatSize, isPicture, uploadFile, uploadProgress, watchForFiles } from "../shared/file";
 import { KeyedList } from "../shared/keyedlist";
+import { announce } from "./announcer";
 import type { Chat, ChosenFile } from "./chat";
 import type { Answer } from "./wire";
 
@@ -34,7 +35,7 @@ export class BoardUploads {
     const c = this.chat();
     if (!c) return;
     if (!c.head?.writable) {
-      c.say("Not attached: files go to the patron, and you don’t have this chat.", true);
+      c.say("Not attached: you can only send files in your own chats.", true);
       return this.changed(c);
     }
     for (const file of files) {
@@ -44,7 +45,7 @@ export class BoardUploads {
     }
     this.changed(c);
     if (c !== this.chat() || !c.files.length) return;
-    setText($("file-note"), `${c.files.map((f) => f.file.name).join(", ")}: press Send, or remove it.`);
+    announce(`${c.files.map((f) => f.file.name).join(", ")}: press Send, or remove it.`);
     this.text.focus();
   }
 
@@ -88,15 +89,15 @@ export class BoardUploads {
   /** Uploads one. Its line comes as an event and takes the draft's place; what couldn't be sent is there to be sent again. */
   private async upload(c: Chat, f: ChosenFile, signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
-    setText($("file-note"), "Sending " + f.file.name);
+    announce("Sending " + f.file.name);
     const progress = (part: number) => {
       const bar = this.bar(f.id);
       if (bar) bar.value = part;
     };
     const got = await uploadFile<Answer>([`/chats/${c.number}/files`], f.file, f.id, {}, progress, signal);
-    setText($("file-note"), got.ok ? f.file.name + " was sent" : "");
+    announce(got.ok ? f.file.name + " was sent" : "");
     if (got.ok || signal.aborted || !this.drop(c, f.id)) return;
-    c.say(got.problem.detail ?? `Not sent: ${f.file.name}. The desk isn’t responding; please try again.`, true);
+    c.say(got.problem.detail ?? `Not sent: ${f.file.name}. The server isn’t responding; please try again.`, true);
     if (got.status === 0) c.files.push(f);
     this.changed(c);
   }

@@ -10,7 +10,7 @@ export class Chime {
   unlock(): void {
     try {
       this.audio ??= new AudioContext();
-      if (this.audio.state === "suspended") void this.audio.resume();
+      if (this.audio.state !== "running") void this.audio.resume();
     } catch {
       // The browser has no sound for the page.
     }

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Screen reader announcements for staff pages. One queue keeps them in order. A modal dialog makes
+// the page's live regions inert, so the dialog has its own pair.
+
+/** Lets a focus change be spoken first; it would otherwise interrupt the announcement. */
+const delayMs = 400;
+const clearMs = 15_000;
+
+const queues = { assertive: [] as string[], polite: [] as string[] };
+let flushTimer = 0;
+let clearTimer = 0;
+
+/** Queues a text. Assertive texts interrupt the screen reader. */
+export function announce(text: string, priority: keyof typeof queues = "polite"): void {
+  if (!text) return;
+
+  queues[priority].push(text);
+  if (!flushTimer) flushTimer = window.setTimeout(flush, delayMs);
+}
+
+/** Empties the live regions, so that old announcements are not read as page content. */
+export function clearAnnouncements(within: ParentNode = document): void {
+  for (const region of within.querySelectorAll("[data-announcer]")) region.textContent = "";
+}
+
+function flush(): void {
+  flushTimer = 0;
+  const host = document.querySelector("dialog:modal") ?? document;
+  for (const [priority, queue] of Object.entries(queues)) {
+    const region = host.querySelector(`[data-announcer][aria-live=${priority}]`);
+    if (!region || queue.length === 0) continue;
+
+    // A repeated text is only spoken if the region's content differs.
+    const text = queue.splice(0).join("\n");
+    region.textContent = text === region.textContent ? `${text}\n` : text;
+  }
+
+  clearTimeout(clearTimer);
+  clearTimer = window.setTimeout(() => clearAnnouncements(), clearMs);
+}
