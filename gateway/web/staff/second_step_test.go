@@ -55,7 +55,7 @@ func TestTwoFactor(t *testing.T) {
 		t.Helper()
 		v := l.visit()
 		p := v.post("/sign-in", "username", "ana", "password", password, "next", "/devices")
-		p.assertContains(t, http.StatusOK, "Enter the six-digit code")
+		p.assertContains(t, http.StatusOK, "Two-factor authentication Enter")
 		if v.get("/devices").status != http.StatusSeeOther {
 			t.Error("the password alone signs in")
 		}
@@ -78,7 +78,7 @@ func TestTwoFactor(t *testing.T) {
 	}
 	const renewed = "eight loud reading rooms"
 	path := strings.TrimPrefix(link, l.pages.service.Config.URL)
-	l.visit().post(path, "password", renewed, "again", renewed).assertContains(t, http.StatusOK, "Enter the six-digit code")
+	l.visit().post(path, "password", renewed, "again", renewed).assertContains(t, http.StatusOK, "Two-factor authentication Enter")
 
 	// The form of another account, or an old one, opens nothing.
 	l.visit().post("/sign-in/code", "pass", "ana 99999999999 00", "code", recovery[0]).assertContains(t, http.StatusUnprocessableEntity, "sign in again")
@@ -127,7 +127,7 @@ func TestGuessedCodes(t *testing.T) {
 	step := func(v *visitor) page {
 		t.Helper()
 		p := v.post("/sign-in", "username", "ana", "password", password, "next", "/devices")
-		p.assertContains(t, http.StatusOK, "Enter the six-digit code")
+		p.assertContains(t, http.StatusOK, "Two-factor authentication Enter")
 		return p
 	}
 

@@ -509,7 +509,7 @@ func TestMailAttachmentDownloads(t *testing.T) {
 func TestUnreadTicketsAreCounted(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets Search")
+	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets Transcripts")
 	ask := &desk.AskQuestion{
 		ID:         "q1",
 		Department: "reference",
@@ -522,9 +522,9 @@ func TestUnreadTicketsAreCounted(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets (1) Search")
-	l.as("dora").get("/rota").assertContains(t, http.StatusOK, "Tickets Search")
-	ana.get(fmt.Sprintf("/tickets/%d", reply.Ticket)).assertContains(t, http.StatusOK, "Tickets Search")
+	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets 1 Transcripts")
+	l.as("dora").get("/rota").assertContains(t, http.StatusOK, "Tickets Transcripts")
+	ana.get(fmt.Sprintf("/tickets/%d", reply.Ticket)).assertContains(t, http.StatusOK, "Tickets Transcripts")
 }
 
 // TestBrowserNotifiesOfTicketReply counts a patron's answer on any page, and tells whose ticket it

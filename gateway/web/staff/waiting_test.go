@@ -94,7 +94,7 @@ func TestBrowserMissedChatsCountInTheMenu(t *testing.T) {
 	s.open("/missed")
 	s.waitFor(`all(".missed h2 a").map((a) => a.textContent).join() === "2 Jo"`)
 	s.checkLayout("missed")
-	v.as("ana").get("/faqs").assertContains(t, http.StatusOK, "Missed chats (1)", "Tickets (1)") // without scripts
+	v.as("ana").get("/faqs").assertContains(t, http.StatusOK, "Missed chats 1", "Tickets 1") // without scripts
 }
 
 func TestBrowserNoAnswerNeededIsUndone(t *testing.T) {
@@ -124,7 +124,7 @@ func TestOutOfOffice(t *testing.T) {
 	ana.get("/tickets").assertContains(t, http.StatusOK, "You are away until Monday, 21 September")
 
 	l.ingestPatronMail("2", "Please call me today.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	ben.get("/tickets").assertContains(t, http.StatusOK, "Tickets (1)", "Ben for")
+	ben.get("/tickets").assertContains(t, http.StatusOK, "Tickets 1", "Ben for")
 	ben.get(ticketURL(n)).assertContains(t, http.StatusOK, "with Ben, covering for Ana")
 	l.do("ben", &desk.ReplyTicket{Ticket: n, Text: "I'll call at two.", State: desk.TicketPending})
 	if p := ben.get(ticketURL(n)); !strings.Contains(p.body, "<bdi>Ana</bdi></summary>") {
