@@ -91,7 +91,7 @@ func dial(ctx context.Context, cfg Config) (*conn, error) {
 
 	raw, err := d.DialContext(ctx, "tcp", cfg.Server())
 	if err != nil {
-		return nil, &Refusal{text: fmt.Sprintf("%s doesn't answer; see whether the server runs and has a port for components there (%v)", cfg.Server(), err)}
+		return nil, &Refusal{text: fmt.Sprintf("%s doesn't answer; check that the server is running and has a component port there (%v)", cfg.Server(), err)}
 	}
 
 	stop := context.AfterFunc(ctx, func() { _ = raw.SetDeadline(time.Unix(1, 0)) })
@@ -146,7 +146,7 @@ func (c *conn) handshake(cfg Config, secret string) error {
 }
 
 func notComponentPort(cfg Config, err error) error {
-	return &Refusal{text: fmt.Sprintf("%s doesn't answer as a port for components does; staff's clients have another one (%v)", cfg.Server(), err)}
+	return &Refusal{text: fmt.Sprintf("%s is not a component port; components use a different port from clients (%v)", cfg.Server(), err)}
 }
 
 // explainStreamError converts a stream error to a Refusal.

@@ -28,7 +28,7 @@ func Examine(ctx context.Context, cfg Config) (warnings []string, err error) {
 		return nil, err
 	}
 	if software == "Prosody" && !rosterAccess {
-		warnings = append(warnings, "everybody has to accept the contact request of desk@"+cfg.Domain+", since the desk may not edit contact lists there (privileged_entities)")
+		warnings = append(warnings, "everyone has to accept the contact request of desk@"+cfg.Domain+", since the desk may not edit contact lists there (privileged_entities)")
 	}
 
 	second, err := dial(ctx, cfg)
@@ -36,7 +36,7 @@ func Examine(ctx context.Context, cfg Config) (warnings []string, err error) {
 	case err == nil:
 		_ = second.Close()
 	case refusedWith(err) == stream.Conflict.Err: // the credentials are right, but the first connection blocks it
-		warnings = append(warnings, fmt.Sprintf("the server lets a new link in only when the old one has ended, so that the desk may be without one for minutes after a node has failed; "+
+		warnings = append(warnings, fmt.Sprintf("the server rejects a new connection until the old one has closed, so the desk may be disconnected for minutes after a node fails; "+
 			"on Prosody write component_conflict_resolve = \"kick_old\" below Component %q", cfg.Domain))
 	default:
 		return nil, err
@@ -59,7 +59,7 @@ func (c *conn) probeStaffDomain(cfg Config) (software string, rosterAccess bool,
 		el, err := c.rd.Next()
 		switch {
 		case err != nil:
-			return "", false, &Refusal{text: fmt.Sprintf("the server lets the desk in, but %s, the domain of the staff's accounts, doesn't answer (%v)", cfg.StaffDomain, err)}
+			return "", false, &Refusal{text: fmt.Sprintf("the server accepted the component, but %s, the domain of the staff's accounts, doesn't answer (%v)", cfg.StaffDomain, err)}
 		case el.Is(xmpp.NSStream, "error"):
 			return "", false, explainStreamError(cfg, el)
 		}
@@ -93,5 +93,5 @@ func domainMissing(answer *element.Element) bool {
 }
 
 func domainMissingText(cfg Config) string {
-	return fmt.Sprintf("the server lets the desk in, but has no accounts at %s; write their domain as it stands in the server's configuration (staff_domain)", cfg.StaffDomain)
+	return fmt.Sprintf("the server accepted the component, but has no accounts at %s; enter their domain as it appears in the server's configuration (staff_domain)", cfg.StaffDomain)
 }

@@ -155,7 +155,7 @@ func (p *person) refuse(el *element.Element) {
 	p.t.send(xmpp.ErrorReply(el, &xmpp.StanzaError{
 		Condition: stanza.ServiceUnavailable,
 		Type:      stanza.Wait,
-		Text:      "the desk can't confirm this now; look whether it has arrived, and try again in a moment",
+		Text:      "the desk can't confirm this yet; check whether it arrived, and try again in a moment",
 	}))
 }
 

@@ -49,7 +49,7 @@ func (p *person) enableSlots() {
 		return
 	}
 
-	p.notify(fmt.Sprintf("Thank you! Chats ring here from now on. The ones you take come to %d contacts, %s to %s. Please accept their requests too; they come one after another.",
+	p.notify(fmt.Sprintf("Thank you! Chats ring here from now on. The ones you claim appear on %d contacts, %s to %s. Please accept their requests too; they arrive one at a time.",
 		desk.FixedLineCount, console.LineName(1, ""), console.LineName(desk.FixedLineCount, "")))
 	p.requestSlotsFrom(1)
 }
@@ -90,7 +90,7 @@ func (p *person) advanceSlot(n uint64) {
 	case n != 0:
 		p.requestSlot()
 	case len(p.slots.accepted) > 0:
-		p.notify(fmt.Sprintf("%s on your contact list now. The chats you take come there.", listWithVerb(p.slots.accepted)))
+		p.notify(fmt.Sprintf("%s on your contact list now. The chats you claim appear there.", listWithVerb(p.slots.accepted)))
 	}
 }
 

@@ -255,7 +255,7 @@ func (t *term) receive(el *element.Element) {
 	switch {
 	case p == nil:
 		t.notifyUnlinked(el, from.Bare().String())
-		refused = &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "this desk serves its own staff"}
+		refused = &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "this desk only serves its own staff"}
 	case el.Local == "iq":
 		refused = xmpp.CheckIQ(el)
 	}
@@ -264,7 +264,7 @@ func (t *term) receive(el *element.Element) {
 		refused = &xmpp.StanzaError{Condition: stanza.JIDMalformed}
 	}
 	if refused == nil && !p.enqueue(el, from.Resourcepart()) {
-		refused = &xmpp.StanzaError{Condition: stanza.ResourceConstraint, Text: "the desk is behind; try again in a moment"}
+		refused = &xmpp.StanzaError{Condition: stanza.ResourceConstraint, Text: "the desk is overloaded; try again in a moment"}
 	}
 	if refused != nil && (el.Local != "presence" || el.Attr("type") == xmpp.Subscribe) {
 		t.send(xmpp.ErrorReply(el, refused))

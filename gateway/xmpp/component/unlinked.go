@@ -52,9 +52,9 @@ func (t *term) unlinkedText() string {
 		}
 	}
 
-	whom := "whoever runs the desk"
+	whom := "an admin"
 	if len(admins) > 0 {
 		whom = wording.Either(admins)
 	}
-	return "You can’t get chats here yet. Please ask " + whom + " to connect you: your name is waiting on the page People."
+	return "You can’t get chats here yet. Please ask " + whom + " to link your account: your JID is listed on the Staff page."
 }

@@ -58,7 +58,7 @@ func TestUnlinkedAccountIsRejected(t *testing.T) {
 	told := false
 	seen := func(is func(*element.Element) bool) func(*element.Element) bool {
 		return func(el *element.Element) bool {
-			if el.Attr("to") == mia && strings.Contains(el.ChildText("jabber:component:accept", "body"), "ask Rosa to connect you") {
+			if el.Attr("to") == mia && strings.Contains(el.ChildText("jabber:component:accept", "body"), "ask Rosa to link your account") {
 				if told {
 					t.Error("she is told twice")
 				}
