@@ -143,7 +143,7 @@ func TestRefusedFormComesBack(t *testing.T) {
 	n := l.openChat("p1", "Mia", "Where is it?")
 	l.do("ana", &desk.ClaimChat{Chat: n})
 	p := l.as("ana").post(fmt.Sprintf("/chats/%d/do/ticket", n), "key", "ticket-0123456789", "to", "reference", "answer", "It is on shelf 12.")
-	p.assertContains(t, http.StatusUnprocessableEntity, "No ticket was made", "address")
+	p.assertContains(t, http.StatusUnprocessableEntity, "No ticket was created", "address")
 	if !strings.Contains(p.body, "It is on shelf 12.</textarea>") {
 		t.Error("the answer is gone from the form")
 	}

@@ -22,7 +22,7 @@ func TestBrowserShiftStart(t *testing.T) {
 
 	s.waitFor(`all("#news li").map((li) => li.textContent).join() === "1 chat waiting,1 chat missed" && $("#news a").getAttribute("href") === "/missed"`)
 	s.click("#practise")
-	s.waitFor(`$("#ring").textContent.includes("Robin") && $("#told").textContent.includes("A pretend patron is ringing for you")`)
+	s.waitFor(`$("#ring").textContent.includes("Robin") && $("#told").textContent.includes("is ringing. Claim it, reply twice")`)
 	s.checkLayout("practice")
 	s.click("#start")
 	s.waitFor(`$("#start-here").hidden`)
