@@ -21,12 +21,12 @@ function shown(o: Outlook): HTMLElement[] {
     day.scope = "row";
     row.append(day);
     const on = row.insertCell();
-    for (const text of d.on?.length ? d.on : ["nobody"]) on.append(make("div", "", text));
+    for (const text of d.on?.length ? d.on : ["no cover"]) on.append(make("div", "", text));
   }
   const out: HTMLElement[] = [make("h3", "", "If you save this")];
   if (o.note) out.push(make("p", "", o.note));
   out.push(make("p", "", o.now), days);
-  if (o.gaps?.length) out.push(make("p", "remark warn", "Nobody has these opening hours: " + o.gaps.join(", ") + "."));
+  if (o.gaps?.length) out.push(make("p", "remark warn", "Opening hours without cover: " + o.gaps.join(", ") + "."));
   return out;
 }
 
