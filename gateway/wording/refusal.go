@@ -70,7 +70,7 @@ var refusals = []refusalTemplate{
 	{desk.Conflict, "into", "a ticket can’t be merged into itself"},
 	{desk.Conflict, "held", "an email in ticket $ticket is on hold; please check it on the staff pages first"},
 	{desk.Conflict, "held", "an email here is on hold; accept or discard it first"},
-	{desk.Conflict, "unanswered", "someone is still waiting for an answer here; reply, or click “No answer needed”"},
+	{desk.Conflict, "unanswered", "someone is still waiting for an answer here; reply, or click “Close without reply”"},
 	{desk.Conflict, "to", "$staff would have two shifts at the same time"},
 	{desk.Conflict, "email", "the patron’s email address has changed; please check it"},
 	{desk.Conflict, "", "$staff got there first"},

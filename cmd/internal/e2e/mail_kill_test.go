@@ -180,7 +180,7 @@ func (m *mailed) settled(questions int) {
 				continue
 			}
 			twice++
-			if page := staff.get(nodeURL(m.Nodes[0], "staff.localhost", "/tickets/"+ticket[id])); !strings.Contains(string(page), "An e-mail was sent again") {
+			if page := staff.get(nodeURL(m.Nodes[0], "staff.localhost", "/tickets/"+ticket[id])); !strings.Contains(string(page), "An email was resent") {
 				m.t.Errorf("%s got an answer %d times, and its ticket doesn't say so", to, n)
 			}
 		}

@@ -36,7 +36,7 @@ func TestBulkCloseAndUndo(t *testing.T) {
 	l.do("ana", &desk.SetTicketState{Ticket: b, State: desk.TicketPending, NoAnswer: true})
 	v := l.as("ana")
 	v.postAndFollow("/tickets/close", "key", "close-too-early", "ticket", decimal(a)).
-		assertContains(t, http.StatusOK, "Nothing was changed: somebody is waiting for an answer there, or an e-mail is on hold.")
+		assertContains(t, http.StatusOK, "Nothing was changed: a patron is waiting for a reply, or an email is on hold.")
 	list := v.get("/tickets?whose=")
 	key := list.value("key")
 	form := []string{"key", key, "no-answer", "1", "seen", list.value("seen"), "back", list.value("back"), "ticket", decimal(a), "ticket", decimal(b), "ticket", "99", "ticket", "x"}
@@ -56,7 +56,7 @@ func TestBulkCloseAndUndo(t *testing.T) {
 	}
 
 	p := v.postAndFollow("/tickets/restore", "key", "restore-0123456789", "undo", list.value("undo"))
-	p.assertContains(t, http.StatusOK, "2 tickets as before.", "Lost my card", "Waiting for the patron 1")
+	p.assertContains(t, http.StatusOK, "2 tickets restored.", "Lost my card", "Waiting for patron 1")
 	if want := []desk.TicketState{desk.TicketNew, desk.TicketPending, desk.TicketNew}; !slices.Equal(l.states(a, b, c), want) {
 		t.Errorf("taken back: %v", l.states(a, b, c))
 	}
@@ -91,7 +91,7 @@ func TestBulkAssignAndTag(t *testing.T) {
 	}
 
 	v := l.as("ana")
-	v.get("/tickets").assertContains(t, http.StatusOK, "Assign to …", "Add tag", "Ben", "printing")
+	v.get("/tickets").assertContains(t, http.StatusOK, "Assign to…", "Add tag", "Ben", "printing")
 	change := func(what string, want []string, says string, form ...string) {
 		t.Helper()
 		list := v.postAndFollow("/tickets/"+what, append(form, "key", "many-key-"+what, "back", "/tickets?state=new", "ticket", decimal(a), "ticket", decimal(b))...)
@@ -103,14 +103,14 @@ func TestBulkAssignAndTag(t *testing.T) {
 			return
 		}
 
-		v.postAndFollow("/tickets/restore", "key", "back-key-"+what, "undo", list.value("undo")).assertContains(t, http.StatusOK, "as before")
+		v.postAndFollow("/tickets/restore", "key", "back-key-"+what, "undo", list.value("undo")).assertContains(t, http.StatusOK, "restored")
 		if got := now(); !slices.Equal(got, []string{"lena ", " printing"}) {
 			t.Errorf("%s undone: %q", what, got)
 		}
 	}
 
 	change("assign", []string{"ben ", "ben printing"}, "2 tickets assigned.", "to", "ben")
-	change("assign", []string{"lena ", " printing"}, "choose who gets the tickets", "to", "")
+	change("assign", []string{"lena ", " printing"}, "choose an assignee", "to", "")
 	change("tag", []string{"lena printing", " printing"}, "1 ticket tagged.", "tag", "printing")
 	change("tag", []string{"lena ", " printing"}, "their department doesn’t have this tag", "tag", "no such tag")
 }
@@ -121,12 +121,12 @@ func TestBulkDismissMissedChats(t *testing.T) {
 	b := l.openMissedChat("p2", "", "hello")
 	c := l.openMissedChat("p3", "Kim", "Maps?")
 	v := l.as("ana")
-	v.get("/missed").assertContains(t, http.StatusOK, "Choose "+decimal(a), "Remove from the list")
-	v.postAndFollow("/missed/dismiss", "key", "dismiss-0001", "chat", decimal(a), "chat", decimal(b)).assertContains(t, http.StatusOK, "say why")
+	v.get("/missed").assertContains(t, http.StatusOK, "Select chat "+decimal(a), "Dismiss selected")
+	v.postAndFollow("/missed/dismiss", "key", "dismiss-0001", "chat", decimal(a), "chat", decimal(b)).assertContains(t, http.StatusOK, "enter a reason")
 	v.postAndFollow("/missed/dismiss", "key", "dismiss-0002", "why", "tests").assertContains(t, http.StatusOK, "Nothing was selected")
 	v.postAndFollow("/missed/dismiss", "key", "dismiss-0003", "why", strings.Repeat("x", 501), "chat", decimal(a)).assertContains(t, http.StatusOK, "longer than 500")
 	v.postAndFollow("/missed/dismiss", "key", "dismiss-0004", "why", "only tests", "chat", decimal(a), "chat", decimal(b), "chat", "99").
-		assertContains(t, http.StatusOK, "2 chats off the list", "1 not", "Kim")
+		assertContains(t, http.StatusOK, "2 chats dismissed", "1 skipped", "Kim")
 	for n, want := range map[uint64]desk.ChatState{a: desk.Dismissed, b: desk.Dismissed, c: desk.Missed} {
 		if got := l.chat(n).State; got != want {
 			t.Errorf("%d is %s, want %s", n, got, want)
@@ -137,5 +137,5 @@ func TestBulkDismissMissedChats(t *testing.T) {
 		t.Errorf("lines = %v, want a note with the reason", got)
 	}
 	// Somebody else was first.
-	v.postAndFollow("/missed/dismiss", "key", "dismiss-0005", "why", "again", "chat", decimal(a)).assertContains(t, http.StatusOK, "Nothing was changed: somebody else was first")
+	v.postAndFollow("/missed/dismiss", "key", "dismiss-0005", "why", "again", "chat", decimal(a)).assertContains(t, http.StatusOK, "Nothing was changed: already changed by a colleague")
 }

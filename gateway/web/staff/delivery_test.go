@@ -27,7 +27,7 @@ func TestPagesShowCapturedMailAsNotSent(t *testing.T) {
 	l.do("", &desk.MailSent{ID: mail, Term: 7, QueueID: desk.CapturedQueueID})
 
 	ana := l.as("ana")
-	ana.get(ticketURL(ticket)).assertContains(t, http.StatusOK, "Not sent: the desk had no mail account", "Send it again")
+	ana.get(ticketURL(ticket)).assertContains(t, http.StatusOK, "Not sent: the desk had no mail account", "Resend")
 	ana.get("/outbox").assertContains(t, http.StatusOK, "the desk had no mail account")
 }
 

@@ -42,8 +42,8 @@ func TestDoubtfulMail(t *testing.T) {
 
 	ana := l.as("ana")
 	at := fmt.Sprintf("/tickets/%d", ticket)
-	ana.get(at).assertContains(t, http.StatusOK, "Nobody knows whether this e-mail arrived", "Send it again", "It arrived", "never said what became of it")
-	ana.get("/outbox").assertContains(t, http.StatusOK, "please decide in the ticket")
+	ana.get(at).assertContains(t, http.StatusOK, "Delivery unconfirmed", "Resend", "Mark as delivered", "did not confirm delivery")
+	ana.get("/outbox").assertContains(t, http.StatusOK, "review it in the ticket")
 	entry := 0
 
 	for _, e := range l.entries(ticket) {
@@ -53,5 +53,5 @@ func TestDoubtfulMail(t *testing.T) {
 	}
 
 	ana.post(fmt.Sprintf("%s/entries/%d/arrived", at, entry))
-	ana.get(at).assertContains(t, http.StatusOK, "Mail sent", "The e-mail arrived.")
+	ana.get(at).assertContains(t, http.StatusOK, "Email sent", "The email was marked as delivered.")
 }

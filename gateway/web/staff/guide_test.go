@@ -293,7 +293,7 @@ func (h *hand) shift() {
 		h.waitFor(`$("#pane-facts a[href^='/tickets/']")`)
 	})
 	h.do(`#pane-facts a[href^="/tickets/"]`)
-	h.waitFor(`$(".thread") && $(".thread").textContent.includes("it is in the map room.") && $("#value-with summary").textContent.includes("with Ana")`)
+	h.waitFor(`$(".thread") && $(".thread").textContent.includes("it is in the map room.") && $("#value-with summary").textContent.includes("Ana")`)
 	h.command("close", "c")
 	h.tag("printi", "printing")
 	h.waitFor(`$("#pane-facts").textContent.includes("closed")`)
@@ -306,7 +306,7 @@ func (h *hand) shift() {
 		h.do("#value-with summary")
 		h.do(`#value-with [value=ben]`)
 	})
-	h.waitFor(`$("#value-with summary").textContent.includes("with Ben")`)
+	h.waitFor(`$("#value-with summary").textContent.includes("Ben")`)
 
 	// Missed chats: a name alone is looked up, and a ticket is made.
 	nora := v.openMissedChat("p3", "Mia", "Is the library open?")

@@ -48,7 +48,7 @@ func TestLargeMail(t *testing.T) {
 		Problems:   []string{"too large: 61 MB"},
 	})
 
-	l.as("ana").get(fmt.Sprintf("/tickets/%d", r.Ticket)).assertContains(t, http.StatusOK, "too large for the desk (61 MB)", "Refdesk/Too large", "not here: the e-mail is too large")
+	l.as("ana").get(fmt.Sprintf("/tickets/%d", r.Ticket)).assertContains(t, http.StatusOK, "too large for the desk (61 MB)", "Refdesk/Too large", "unavailable: the email is too large")
 }
 
 // The page offers the tick that an answer needs, however late the held mail came.
@@ -60,7 +60,7 @@ func TestHeldMailInALongTicket(t *testing.T) {
 	}
 	l.ingestForgedMail("1", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	at := fmt.Sprintf("/tickets/%d", n)
-	l.as("ana").post(at+"/reply", "text", "Yes.").assertContains(t, http.StatusUnprocessableEntity, "Tick the box", "The address is right: send it there")
+	l.as("ana").post(at+"/reply", "text", "Yes.").assertContains(t, http.StatusUnprocessableEntity, "If the address is right, tick", "Send to this address anyway")
 }
 
 // TestHeldMail: mail that may be forged is seen in the list, even if its ticket is closed, and
@@ -70,9 +70,9 @@ func TestHeldMail(t *testing.T) {
 	ana := l.as("ana")
 	n, _ := l.ingestForgedMail("1")
 	at := fmt.Sprintf("/tickets/%d", n)
-	ana.get("/tickets").assertContains(t, http.StatusOK, "an e-mail is on hold: check the sender")
-	ana.get(at).assertContains(t, http.StatusOK, "somebody else may have written this", "The sender isn’t verified", "Leave it out")
-	ana.post(at+"/reply", "text", "Here it is.").assertContains(t, http.StatusUnprocessableEntity, "Not sent: nobody knows yet whether this patron really wrote", "Here it is.")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "1 email on hold: check the sender")
+	ana.get(at).assertContains(t, http.StatusOK, "this email may be forged", "The sender isn’t verified", "Reject")
+	ana.post(at+"/reply", "text", "Here it is.").assertContains(t, http.StatusUnprocessableEntity, "Not sent: the sender isn’t verified", "Here it is.")
 	if len(l.entries(n)) != 1 {
 		t.Error("an answer went out without a question")
 	}
@@ -84,11 +84,11 @@ func TestHeldMail(t *testing.T) {
 	k := l.openTicket("Is the library open?", "mara@patron.example")
 	l.do("ana", &desk.SetTicketState{Ticket: k, State: desk.TicketClosed, NoAnswer: true})
 	_, e := l.ingestForgedMail("2", desk.MailCandidate{Kind: desk.ByToken, Ticket: k})
-	list := fmt.Sprintf("%d Is the library open?", k)
+	list := fmt.Sprintf("Is the library open? #%d", k)
 	ana.get("/tickets").assertContains(t, http.StatusOK, list)
 	ana.postAndFollow(fmt.Sprintf("/tickets/%d/state", k), "state", "closed", "no-answer", "1").assertContains(t, http.StatusOK, "an email here is on hold")
 	ana.post(fmt.Sprintf("/tickets/%d/entries/%d/dismiss", k, e))
-	ana.get(fmt.Sprintf("/tickets/%d", k)).assertContains(t, http.StatusOK, "Staff have left this e-mail out")
+	ana.get(fmt.Sprintf("/tickets/%d", k)).assertContains(t, http.StatusOK, "Staff rejected this email")
 	if p := ana.get("/tickets"); strings.Contains(p.text(), list) {
 		t.Error("a closed ticket stays in the list though its mail was judged")
 	}

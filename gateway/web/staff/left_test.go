@@ -49,7 +49,7 @@ func TestTicketShowsItsChat(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := ana.get("/tickets/2")
-	p.assertContains(t, http.StatusOK, "with Ana", "Have you a map of Willowmere?", "Of which year?", "Of 1921.", "Note by Ana", "ask Ben", "It is on shelf 12.", "map.pdf", "To gita@example.org")
+	p.assertContains(t, http.StatusOK, "Assigned to Ana", "Have you a map of Willowmere?", "Of which year?", "Of 1921.", "Note by Ana", "ask Ben", "It is on shelf 12.", "map.pdf", "To gita@example.org")
 	for _, once := range []string{"It is on shelf 12.", "Of 1921.", `href="https://files.localhost/f/`} {
 		if c := strings.Count(p.body, once); c != 1 {
 			t.Errorf("%q stands there %d times", once, c)

@@ -18,7 +18,7 @@ func TestLongTexts(t *testing.T) {
 	ana := l.as("ana")
 	russian := strings.Repeat("Книга у нас.\n", 1100) // 13,200 letters
 	ana.postAndFollow(ticketURL(n)+"/reply", "key", "long-0001", "text", russian).assertContains(t, http.StatusOK, "Your answer is on its way.")
-	ana.postAndFollow(ticketURL(n)+"/note", "key", "long-0002", "text", russian).assertContains(t, http.StatusOK, "Noted.")
+	ana.postAndFollow(ticketURL(n)+"/note", "key", "long-0002", "text", russian).assertContains(t, http.StatusOK, "Internal note added.")
 	entries := l.entries(n)
 
 	for _, e := range entries[len(entries)-2:] {

@@ -16,9 +16,9 @@ func TestNewTicketWithItsAnswer(t *testing.T) {
 	ana := l.as("ana")
 	fields := []string{"text", "Can I scan here?", "department", "reference", "answer", "Yes, on the first floor."}
 	p := ana.post("/tickets/new", fields...)
-	p.assertContains(t, http.StatusUnprocessableEntity, "Add the patron’s e-mail address", "Yes, on the first floor.")
+	p.assertContains(t, http.StatusUnprocessableEntity, "Add the patron’s email address", "Yes, on the first floor.")
 	ana.postAndFollow("/tickets/new", append(fields, "email", "mia@example.org")...).assertContains(t, http.StatusOK, "Your answer is on its way.", "Yes, on the first floor.")
-	ana.postAndFollow("/tickets/new", "text", "Is there a map?", "department", "reference", "shared", "1").assertContains(t, http.StatusOK, "is open.")
+	ana.postAndFollow("/tickets/new", "text", "Is there a map?", "department", "reference", "shared", "1").assertContains(t, http.StatusOK, "Ticket 2 created.")
 
 	l.read(func(rd desk.Reader) error {
 		all := rd.Tickets(desk.TicketFilter{})

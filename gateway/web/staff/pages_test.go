@@ -214,12 +214,12 @@ func (l *library) queueReply(subject, text, body string) (mail, ticket uint64) {
 func TestOutbox(t *testing.T) {
 	l := newLibrary(t, func(c *session.Config, _ *Deps) { c.Demo = true })
 	v := l.as("ana")
-	v.get("/outbox").assertContains(t, http.StatusOK, "No e-mail has gone out", "This demo has no mail server")
+	v.get("/outbox").assertContains(t, http.StatusOK, "No outgoing email", "This demo has no mail server")
 	id, ticket := l.queueReply("Is the café open?", "Yes.", letterBody)
 	path := "/outbox/" + decimal(id)
 	v.get("/outbox").assertContains(t, http.StatusOK, "Re: café [#1]", "pat@patron.example", "held, can be undone")
-	v.get(path).assertContains(t, http.StatusOK, "Willow Library", "Dear Pat, the café is open.", "<script>alert(1)</script>", "Once it has gone, you can answer it here")
-	v.post(path+"/reply", "text", "Too early").assertContains(t, http.StatusConflict, "Once it has gone")
+	v.get(path).assertContains(t, http.StatusOK, "Willow Library", "Dear Pat, the café is open.", "<script>alert(1)</script>", "Once it has been sent, reload this page to reply")
+	v.post(path+"/reply", "text", "Too early").assertContains(t, http.StatusConflict, "Once it has been sent")
 	if err := l.store.Advance(4 * time.Minute); err != nil {
 		t.Fatal(err)
 	}
@@ -228,7 +228,7 @@ func TestOutbox(t *testing.T) {
 		command desk.Command
 		says    string
 	}{
-		{&desk.ClaimMail{ID: id}, "being sent"},
+		{&desk.ClaimMail{ID: id}, "sending"},
 		{&desk.MailDeferred{
 			ID:  id,
 			At:  l.store.Now().Add(time.Minute),
@@ -249,7 +249,7 @@ func TestOutbox(t *testing.T) {
 	l.do("", &desk.MailSent{ID: id, QueueID: "q1"})
 	v.get(path).assertContains(t, http.StatusOK, "sent", "Reply as the patron")
 
-	v.post(path+"/reply", "text", " ").assertContains(t, http.StatusUnprocessableEntity, "Please write what the patron answers")
+	v.post(path+"/reply", "text", " ").assertContains(t, http.StatusUnprocessableEntity, "Enter the patron’s reply")
 	if p := v.post(path+"/reply", "text", "Thank you!\r\nPat"); p.location() != "/tickets/"+decimal(ticket) || len(l.answer) != 1 || l.answer[0] != decimal(id)+" Thank you!\nPat" {
 		t.Errorf("%d %q, answered %q", p.status, p.location(), l.answer)
 	}
@@ -286,7 +286,7 @@ func TestNoticesAreForAdmins(t *testing.T) {
 	l.as("rosa").get("/outbox").assertContains(t, http.StatusOK, "Your account", "nia@library.example")
 	l.as("rosa").get("/outbox/"+decimal(r.Mail)).assertContains(t, http.StatusOK, "secret")
 	l.as("lena").get("/outbox/"+decimal(r.Mail)).assertContains(t, http.StatusNotFound)
-	l.as("lena").get("/outbox").assertContains(t, http.StatusOK, "No e-mail has gone out")
+	l.as("lena").get("/outbox").assertContains(t, http.StatusOK, "No outgoing email")
 }
 
 func TestOutboxPages(t *testing.T) {

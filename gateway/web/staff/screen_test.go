@@ -445,7 +445,7 @@ func TestBrowserBulk(t *testing.T) {
 	}
 
 	s.click(`#undo`)
-	s.waitFor(`all("input[name=ticket]").length === 2 && $("p.flash").textContent === "2 tickets as before."`)
+	s.waitFor(`all("input[name=ticket]").length === 2 && $("p.flash").textContent === "2 tickets restored."`)
 }
 
 // TestBrowserReconnects cuts the connection and reloads the page: chats and what is on its way stay,

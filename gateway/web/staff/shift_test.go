@@ -126,24 +126,24 @@ func (l *library) openMissedChat(patron, name, question string) uint64 {
 func TestMissedChats(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/missed").assertContains(t, http.StatusOK, "The list is empty")
+	ana.get("/missed").assertContains(t, http.StatusOK, "No missed chats")
 	one := l.openMissedChat("p1", "Mia", "<b>maps</b>?")
 	two := l.openMissedChat("p2", "Jo", "Hello?")
 	three := l.openMissedChat("p3", "", "Anybody?")
 	four := l.openMissedChat("p4", "", "!!!")
 	p := ana.get("/missed")
-	p.assertContains(t, http.StatusOK, "Mia", "<b>maps</b>?", "no address", "Answer in the chat", "Continue by e-mail", "waited")
+	p.assertContains(t, http.StatusOK, "Mia", "<b>maps</b>?", "no email address", "Reply in chat", "Create ticket", "waited")
 	if strings.Contains(p.body, "<b>maps") {
 		t.Error("the question is an element")
 	}
-	ana.get("/missed?department=digital").assertContains(t, http.StatusOK, "The list is empty")
+	ana.get("/missed?department=digital").assertContains(t, http.StatusOK, "No missed chats")
 
 	ana.postAndFollow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-1").assertContains(t, http.StatusOK, "is yours", "Write to Mia")
 	l.as("lena").postAndFollow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-2").assertContains(t, http.StatusOK, "Ana", "Missed chats")
 
-	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two), "email", "not an address").assertContains(t, http.StatusOK, "can’t be an e-mail address")
-	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two)).assertContains(t, http.StatusOK, "has no address yet")
-	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two), "email", "jo@example.org").assertContains(t, http.StatusOK, "goes on as ticket", "jo@example.org", "Hello?")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two), "email", "not an address").assertContains(t, http.StatusOK, "is not a valid email address")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two)).assertContains(t, http.StatusOK, "has no email address yet")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two), "email", "jo@example.org").assertContains(t, http.StatusOK, "continues as ticket", "jo@example.org", "Hello?")
 	if s := l.chat(two).State; s != desk.Ticketed {
 		t.Errorf("state = %s, want %s", s, desk.Ticketed)
 	}
@@ -191,11 +191,11 @@ func (l *library) readTicket(n uint64) (ticket *desk.Ticket) {
 func TestManualTicket(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
-	ana.get("/tickets").assertContains(t, http.StatusOK, "Nobody is waiting for you")
-	ana.post("/tickets/new", "department", "reference").assertContains(t, http.StatusUnprocessableEntity, "Please write the question")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "No open tickets")
+	ana.post("/tickets/new", "department", "reference").assertContains(t, http.StatusUnprocessableEntity, "Enter a question")
 	ana.post("/tickets/new", "department", "reference", "text", "x", "email", "nonsense").assertContains(t, http.StatusUnprocessableEntity, "That is not an email address.")
 	p := ana.postAndFollow("/tickets/new", "department", "reference", "text", "Is the <i>archive</i> open?\r\nOn Sunday?", "name", "Mia", "key", "ticket-key-1")
-	p.assertContains(t, http.StatusOK, "Is the <i>archive</i> open?", "new", "Nobody can be answered yet")
+	p.assertContains(t, http.StatusOK, "Is the <i>archive</i> open?", "new", "Add the patron’s email address to reply")
 	if strings.Contains(p.body, "<i>archive") {
 		t.Error("the question is an element")
 	}
@@ -206,9 +206,9 @@ func TestManualTicket(t *testing.T) {
 	}
 
 	at := ticketURL(n)
-	ana.postAndFollow(at+"/requester", "email", "mia@example.org", "cc", "tutor@example.org, parent@example.org").assertContains(t, http.StatusOK, "Your answer goes To mia@example.org")
+	ana.postAndFollow(at+"/requester", "email", "mia@example.org", "cc", "tutor@example.org, parent@example.org").assertContains(t, http.StatusOK, "Internal note To mia@example.org")
 	ana.postAndFollow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1").assertContains(t, http.StatusOK,
-		"Yes, until four.", "E-mail is on its way", "Undo send", "To mia@example.org , tutor@example.org , parent@example.org", "pending", "with Ana")
+		"Yes, until four.", "Sending…", "Undo send", "To mia@example.org , tutor@example.org , parent@example.org", "Status Waiting for patron", "Assigned to Ana")
 	ana.postAndFollow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1")
 	e := slices.IndexFunc(l.entries(n), func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer })
 	answers := 0
@@ -223,27 +223,27 @@ func TestManualTicket(t *testing.T) {
 		t.Errorf("got %d answers, want 1", answers)
 	}
 
-	ana.postAndFollow(fmt.Sprintf("%s/entries/%d/undo", at, l.entries(n)[e].N)).assertContains(t, http.StatusOK, "taken back", "This is your draft", "Yes, until four.")
-	ana.get("/tickets").assertContains(t, http.StatusOK, "You have a draft in 1", "draft")
-	ana.postAndFollow(at+"/reply", "text", "Yes, until five.", "draft", ana.get(at).value("draft"), "state", "closed").assertContains(t, http.StatusOK, "Yes, until five.", "closed")
-	if p := ana.get(at); strings.Contains(p.text(), "This is your draft") {
+	ana.postAndFollow(fmt.Sprintf("%s/entries/%d/undo", at, l.entries(n)[e].N)).assertContains(t, http.StatusOK, "cancelled", "Draft, not sent yet", "Yes, until four.")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "You have a draft in #1", "Draft")
+	ana.postAndFollow(at+"/reply", "text", "Yes, until five.", "draft", ana.get(at).value("draft"), "state", "closed").assertContains(t, http.StatusOK, "Yes, until five.", "Status Closed")
+	if p := ana.get(at); strings.Contains(p.text(), "Draft, not sent yet") {
 		t.Error("the draft stays")
 	}
 
-	ana.postAndFollow(at+"/state", "state", "open").assertContains(t, http.StatusOK, "The ticket is open now")
-	ana.postAndFollow(at+"/note", "text", "She is a regular.").assertContains(t, http.StatusOK, "She is a regular.", "note, only staff see it")
+	ana.postAndFollow(at+"/state", "state", "open").assertContains(t, http.StatusOK, "Status changed to Open")
+	ana.postAndFollow(at+"/note", "text", "She is a regular.").assertContains(t, http.StatusOK, "She is a regular.", "Ana Internal note")
 	ana.postAndFollow(at+"/tags", "tag", "opening hours", "tag", "renewals").assertContains(t, http.StatusOK, "opening hours ×")
 	ana.postAndFollow(at+"/tags", "untag", "renewals")
 	ana.postAndFollow(at+"/tags", "tag", "no such tag").assertContains(t, http.StatusOK, "that is not one of the department's tags")
 	ana.postAndFollow(at+"/subject", "subject", "Sundays").assertContains(t, http.StatusOK, "1 Sundays")
 	ana.postAndFollow(at+"/requester", "uncc", "parent@example.org")
-	ana.postAndFollow(at+"/assign", "to", "ben", "department", "reference", "why", "he knows").assertContains(t, http.StatusOK, "with Ben", "he knows")
+	ana.postAndFollow(at+"/assign", "to", "ben", "department", "reference", "why", "he knows").assertContains(t, http.StatusOK, "Assigned to Ben", "he knows")
 	ticket := l.readTicket(n)
 	if !slices.Equal(ticket.Tags, []string{"opening hours"}) || !slices.Equal(ticket.Cc, []string{"tutor@example.org"}) || ticket.Assignee != "ben" {
 		t.Errorf("ticket: %+v", ticket)
 	}
 
-	ana.postAndFollow(at+"/assign", "to", "", "department", "digital").assertContains(t, http.StatusOK, "with the other department now", "Tickets")
+	ana.postAndFollow(at+"/assign", "to", "", "department", "digital").assertContains(t, http.StatusOK, "was transferred", "Tickets")
 	ana.get(at).assertContains(t, http.StatusNotFound)
 	l.as("dora").get(at).assertContains(t, http.StatusOK, "Sundays")
 }
@@ -271,12 +271,12 @@ func TestAHeldMail(t *testing.T) {
 
 	ana := l.as("ana")
 	p := ana.get(ticketURL(n))
-	p.assertContains(t, http.StatusOK, "Sender not verified", "Send me her address", "It’s genuine: accept it")
+	p.assertContains(t, http.StatusOK, "Sender not verified", "Send me her address", "Accept email")
 	if strings.Contains(p.body, "<script>alert") || strings.Contains(p.body, "bill<b>") || strings.Contains(p.body, "<i>could") {
 		t.Error("a stranger's words became elements")
 	}
 
-	p.assertContains(t, http.StatusOK, "bill<b>.exe", "may run as a program")
+	p.assertContains(t, http.StatusOK, "bill<b>.exe", "may be executable")
 	var held *desk.TicketEntry
 	for _, e := range l.entries(n) {
 		if e.Held != desk.NotHeld {
@@ -285,7 +285,7 @@ func TestAHeldMail(t *testing.T) {
 	}
 
 	p = ana.postAndFollow(fmt.Sprintf("%s/entries/%d/admit", ticketURL(n), held.N))
-	p.assertContains(t, http.StatusOK, "is now part of the ticket")
+	p.assertContains(t, http.StatusOK, "was added to the ticket")
 	if ticket := l.readTicket(n); !ticket.HasParticipant("someone@evil.example") || strings.Contains(p.text(), "Sender not verified") {
 		t.Errorf("ticket: %+v", ticket)
 	}
@@ -330,10 +330,10 @@ func TestMergingTickets(t *testing.T) {
 	one := l.openTicket("Lost card", "a@example.org")
 	two := l.openTicket("Card again", "a@example.org")
 	ana := l.as("ana")
-	ana.postAndFollow(ticketURL(two)+"/merge", "into", "").assertContains(t, http.StatusOK, "number of the other ticket is missing")
+	ana.postAndFollow(ticketURL(two)+"/merge", "into", "").assertContains(t, http.StatusOK, "enter the other ticket’s number")
 	ana.postAndFollow(ticketURL(two)+"/merge", "into", "999").assertContains(t, http.StatusOK, "there is no ticket 999")
 	ana.postAndFollow(ticketURL(two)+"/merge", "into", fmt.Sprint(two)).assertContains(t, http.StatusOK, "a ticket can’t be merged into itself")
-	ana.postAndFollow(ticketURL(two)+"/merge", "into", fmt.Sprintf(" #%d ", one)).assertContains(t, http.StatusOK, "is merged into this one", "Lost card", "Card again")
+	ana.postAndFollow(ticketURL(two)+"/merge", "into", fmt.Sprintf(" #%d ", one)).assertContains(t, http.StatusOK, "was merged into this one", "Lost card", "Card again")
 	ana.get(ticketURL(two)).assertContains(t, http.StatusOK, fmt.Sprintf("Merged with ticket %d.", two))
 	l.as("dora").get(ticketURL(one)).assertContains(t, http.StatusNotFound)
 }
@@ -476,7 +476,7 @@ func TestMailAttachmentDownloads(t *testing.T) {
 	es := l.entries(n)
 	at := fmt.Sprintf("%s/entries/%d", ticketURL(n), es[len(es)-1].N)
 	ana := l.as("ana")
-	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "Show original e-mail", "ein Plan", "without a name", "Download it anyway")
+	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "Show original email", "ein Plan", "unnamed", "Download anyway")
 
 	for path, want := range map[string][3]string{
 		"/mail": {"message/rfc822", "From: a mail", ".eml"}, "/files/1": {"application/octet-stream", "file 0 of From: a mail", "ein Plan"},
@@ -490,7 +490,7 @@ func TestMailAttachmentDownloads(t *testing.T) {
 		}
 	}
 
-	ana.get(at+"/original").assertContains(t, http.StatusOK, "A plan", "From: a mail", "Forwarded: without a subject", "older", "One picture isn’t shown", "Download the e-mail")
+	ana.get(at+"/original").assertContains(t, http.StatusOK, "A plan", "From: a mail", "Forwarded: (no subject)", "older", "One remote image was blocked", "Download email")
 	if p := ana.get(at + "/original"); !strings.Contains(p.body, `<img src="`+at+`/pictures/1"`) {
 		t.Error("the picture isn't in its place")
 	}

@@ -56,9 +56,9 @@ func TestAnswersByMail(t *testing.T) {
 		}})
 	}
 	answer("really", true)
-	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, really", "by e-mail", "Undo send")
+	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, really", "by email", "Undo send")
 	answer("perhaps", false)
-	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, perhaps", "note, only staff see it",
+	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Until nine, perhaps", "Internal note by email",
 		"This came from ana@library.example, but the sender couldn’t be verified, so it wasn’t sent to the patron.")
 	l.do("", &desk.IngestMail{
 		Group:      "reference",
@@ -71,7 +71,7 @@ func TestAnswersByMail(t *testing.T) {
 		BodyHash:   "her",
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 	})
-	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "Nobody has checked who sent the last e-mail.")
+	ana.get(fmt.Sprintf("/tickets/%d", n)).assertContains(t, http.StatusOK, "The sender of the last email isn’t verified.")
 	ana.postAndFollow("/devices/mail").assertContains(t, http.StatusOK, "You no longer get tickets by email.")
 }
 

@@ -5,6 +5,8 @@ package staff
 import (
 	"fmt"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 // TestBrowserTicketAnswers puts an answer at hand into a ticket's answer, below what is written already.
@@ -15,9 +17,14 @@ func TestBrowserTicketAnswers(t *testing.T) {
 	s.Inject(cannedAnswers)
 	s.signIn("ana")
 	s.open(fmt.Sprintf("/tickets/%d", n))
-	s.waitFor(`all("#at-hand-list button").length === 2`)
-	s.run(`$("#text").focus()`)
+	s.click("#text")
+	s.press("/")
+	s.waitFor(`all("#at-hand-list button").length === 2 && document.activeElement === $("#at-hand-q")`)
+	s.press(kb.Escape)
 	s.press("Dear Mia,")
+	s.click("#pick-faq")
+	s.waitFor(`$("#at-hand-list button") && !$("#at-hand-list").textContent.includes("Saved reply")`)
+	s.checkLayout("ticket FAQs")
 	s.click("#at-hand-list button")
 	s.waitFor(`$("#text").value === "Dear Mia,\n\nOn your account page, under Loans." && document.activeElement === $("#text")`)
 	s.checkLayout("ticket answers")

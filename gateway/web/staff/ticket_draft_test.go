@@ -17,7 +17,7 @@ import (
 )
 
 // TestNewEntriesRequireResubmittingReply: something came in while it was written, from the patron or
-// from a colleague who pressed “Send answer” at the same time. It is shown beside what was typed,
+// from a colleague who pressed Send at the same time. It is shown beside what was typed,
 // and the next press sends it.
 func TestNewEntriesRequireResubmittingReply(t *testing.T) {
 	for name, tc := range map[string]struct {
@@ -40,7 +40,7 @@ func TestNewEntriesRequireResubmittingReply(t *testing.T) {
 			p := ana.get(ticketURL(n))
 			tc.news(l, n, p)
 			p = ana.postReply(n, p, "Renewed.")
-			p.assertContains(t, http.StatusUnprocessableEntity, "Not sent yet, because this has come in since you began.", "Renewed.")
+			p.assertContains(t, http.StatusUnprocessableEntity, "Not sent yet: there is new activity on this ticket.", "Renewed.")
 			if i := strings.Index(p.text(), "Not sent yet"); !strings.Contains(p.text()[i:], tc.says) {
 				t.Error("the new message doesn't stand beside the answer")
 			}
@@ -78,19 +78,19 @@ func TestDraftsGoWithTheirWriter(t *testing.T) {
 
 	keep(ana).assertContains(t, http.StatusOK)
 	lena := l.as("lena")
-	keep(lena).assertContains(t, http.StatusForbidden, "Somebody else has signed in here.")
+	keep(lena).assertContains(t, http.StatusForbidden, "Another user has signed in to this browser.")
 	if p := lena.postReply(n, p, "Dear Mia, I will"); p.status != http.StatusSeeOther || len(l.entries(n)) != 2 {
 		t.Errorf("lena sends what ana wrote: %d, %d entries", p.status, len(l.entries(n)))
 	}
 
 	l.ingestPatronMail("2", "Do NOT renew!", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	ana.get(at).assertContains(t, http.StatusOK, "This has come in since you began your draft:", "Dear Mia, I will")
-	if strings.Contains(ana.get(at).text(), "since you began") {
+	ana.get(at).assertContains(t, http.StatusOK, "New since you started your draft:", "Dear Mia, I will")
+	if strings.Contains(ana.get(at).text(), "since you started") {
 		t.Error("what she has read is new for ever")
 	}
 
 	l.do("lena", &desk.AssignTicket{Ticket: n, Department: "digital"})
-	ana.get("/tickets").assertContains(t, http.StatusOK, "is with another department now", "Dear Mia, I will")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "has moved to another department", "Dear Mia, I will")
 	if p := ana.postAndFollow(at + "/draft"); p.status != http.StatusOK || strings.Contains(p.text(), "Dear Mia") {
 		t.Errorf("thrown away: %d %s", p.status, p.text())
 	}
@@ -183,7 +183,7 @@ func TestBrowserKeepsDrafts(t *testing.T) {
 	}
 	enter("lena")
 	s.run(`$("#reply").requestSubmit()`)
-	s.waitFor(`$("#draft-note").textContent.startsWith("Somebody else has signed in")`)
+	s.waitFor(`$("#draft-note").textContent.startsWith("Another user has signed in")`)
 	v.drafted("lena", n, "")
 	v.drafted("ana", n, "Dear Mia,")
 	enter("ana")
@@ -204,7 +204,7 @@ func TestBrowserKeepsDrafts(t *testing.T) {
 	s.typeIn("#text", "On the phone.")
 	v.drafted("ana", n, "On the phone.")
 	other.typeIn("#text", "At the desk.")
-	other.waitFor(`$("#text").value === "On the phone.\n\nAt the desk." && $("#draft-note").textContent.startsWith("You have written here on another page")`)
+	other.waitFor(`$("#text").value === "On the phone.\n\nAt the desk." && $("#draft-note").textContent.startsWith("You also edited this draft in another window")`)
 	v.drafted("ana", n, "On the phone.\n\nAt the desk.")
 	other.run(`$("#reply").requestSubmit()`)
 	other.waitFor(`document.body.textContent.includes("Your answer is on its way")`)

@@ -71,32 +71,32 @@ func TestListOfTickets(t *testing.T) {
 		return p
 	}
 	p := order("/tickets", first, second, third)
-	p.assertContains(t, http.StatusOK, "Waiting for us 3", "overdue", "Overdue 1", "Nobody 2", "Ben 1", "renewals 1")
-	if n := strings.Count(p.body, `class="state late"`); n != 1 {
+	p.assertContains(t, http.StatusOK, "All open 3", "7 days Overdue", "Overdue 1", "Unassigned 2", "Ben 1", "renewals 1")
+	if n := strings.Count(p.body, `class="overdue"`); n != 1 {
 		t.Errorf("%d tickets are overdue", n)
 	}
 	order(p.to("Overdue"), first)
 	order(p.to("Ben"), second)
-	p = order(p.to("Nobody"), first, third)
+	p = order(p.to("Unassigned"), first, third)
 	p = order(p.to("renewals"), first)
-	p.assertContains(t, http.StatusOK, "Waiting for us 1")
+	p.assertContains(t, http.StatusOK, "All open 1")
 
 	// From the list into a ticket, on to the next, and back.
-	p = ana.get(ana.get("/tickets?whose=nobody").to(fmt.Sprint(first)))
-	p.assertContains(t, http.StatusOK, fmt.Sprintf("Next: %d Parking", third))
+	p = ana.get(ana.get("/tickets?whose=nobody").to("Lost card"))
+	p.assertContains(t, http.StatusOK, fmt.Sprintf("Next: #%d Parking", third))
 	if back := p.link(`accesskey="b"`); back != fmt.Sprintf("/tickets?whose=nobody#t-%d", first) {
 		t.Errorf("back leads to %s", back)
 	}
 	l.do("ana", &desk.ReplyTicket{Ticket: first, Text: "Here it is."})
-	p = ana.get(ana.get("/tickets").to(fmt.Sprint(second)))
+	p = ana.get(ana.get("/tickets").to("Scanner"))
 	l.do("ana", &desk.ReplyTicket{Ticket: second, Text: "Upstairs."})
 	ana.get(p.to("Next:")).assertContains(t, http.StatusOK, "Parking")
 	p = order("/tickets?state=pending", second, first)
-	r := httptest.NewRequest(http.MethodGet, ana.base+p.to(fmt.Sprint(second)), nil)
+	r := httptest.NewRequest(http.MethodGet, ana.base+p.to("Scanner"), nil)
 	r.Header.Set("Referer", ana.base+"/tickets?state=pending")
-	ana.send(r).assertContains(t, http.StatusOK, fmt.Sprintf("Next: %d Lost card", first))
+	ana.send(r).assertContains(t, http.StatusOK, fmt.Sprintf("Next: #%d Lost card", first))
 	l.do("ana", &desk.ReplyTicket{Ticket: third, Text: "Behind the house."})
-	order("/tickets").assertContains(t, http.StatusOK, "Nobody is waiting for you.", "Waiting for the patron 3")
+	order("/tickets").assertContains(t, http.StatusOK, "No open tickets.", "Waiting for patron 3")
 }
 
 // TestBrowserMorningOfTickets works off a list, once with the mouse alone and once with the
@@ -137,7 +137,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 				h.waitFor(`$("h1").textContent.includes("Is there a map?")`)
 			})
 
-			h.do(".list-links .back a")
+			h.do("#back-to-list")
 			h.waitFor(`all("tbody tr").length === 1`)
 			if got := v.states(first, thanks, last); !slices.Equal(got, []desk.TicketState{desk.TicketPending, desk.TicketClosed, desk.TicketNew}) {
 				t.Errorf("the tickets are %v", got)

@@ -18,14 +18,14 @@ func TestRepliesGoToSelectedRecipients(t *testing.T) {
 	one := l.openTicket("May I renew?", "a@example.org")
 	two := l.openTicket("How do I renew?", "b@example.org")
 	ana := l.as("ana")
-	ana.postAndFollow(ticketURL(one)+"/merge", "into", decimal(two)).assertContains(t, http.StatusOK, "Each gets an e-mail of their own", "a@example.org of ticket 1 waits for an answer")
-	ana.post(ticketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.").assertContains(t, http.StatusUnprocessableEntity, "tick who gets your answer", "From anywhere.")
+	ana.postAndFollow(ticketURL(one)+"/merge", "into", decimal(two)).assertContains(t, http.StatusOK, "Each gets a separate email", "a@example.org from ticket 1 waiting for a reply")
+	ana.post(ticketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.").assertContains(t, http.StatusUnprocessableEntity, "select at least one recipient", "From anywhere.")
 	if got := l.entries(one); got[len(got)-1].Purpose == desk.MailAnswer {
 		t.Error("an answer went out although nobody was ticked")
 	}
 
 	ana.postAndFollow(ticketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.", "to", "a@example.org", "to", "b@example.org").
-		assertContains(t, http.StatusOK, "From anywhere.", "The same answer, to the patron of ticket 1.")
+		assertContains(t, http.StatusOK, "From anywhere.", "The same reply was sent to the patron of ticket 1.")
 	for n, want := range map[uint64]string{one: "a@example.org", two: "b@example.org"} {
 		if i := slices.IndexFunc(l.entries(n), func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer }); i < 0 {
 			t.Errorf("%s has no answer", want)
@@ -35,7 +35,7 @@ func TestRepliesGoToSelectedRecipients(t *testing.T) {
 	}
 
 	p := ana.postAndFollow(ticketURL(one) + "/unmerge")
-	p.assertContains(t, http.StatusOK, "The ticket is separate again.", "May I renew?", "From anywhere.")
+	p.assertContains(t, http.StatusOK, "Ticket unmerged.", "May I renew?", "From anywhere.")
 	if strings.Contains(p.text(), "b@example.org") {
 		t.Error("the other patron is still there")
 	}
@@ -58,7 +58,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	forColleague("as a draft", ana.get(ticketURL(n)))
 	forColleague("after a mistake", ana.post(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test, nobody", "text", "What do you say?"))
 	ana.postAndFollow(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?").
-		assertContains(t, http.StatusOK, "To law@elsewhere.test", "a@example.org waits for an answer (not verified)", "not to the patron")
+		assertContains(t, http.StatusOK, "To law@elsewhere.test", "a@example.org waiting for a reply (not verified)", "Not sent to the patron")
 	all := l.entries(n)
 	answer := all[len(all)-1]
 	if !slices.Equal(answer.Recipients, []string{"law@elsewhere.test"}) {
@@ -66,7 +66,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	}
 
 	p := ana.postAndFollow(ticketURL(n) + "/entries/" + decimal(answer.N) + "/undo")
-	p.assertContains(t, http.StatusOK, "Send it again to law@elsewhere.test")
+	p.assertContains(t, http.StatusOK, "Resend to law@elsewhere.test")
 	forColleague("after an undo", p)
 }
 
@@ -105,7 +105,7 @@ func TestOtherAddressesAndNewSubjects(t *testing.T) {
 		t.Error("“Never mind” would close somebody else's ticket")
 	}
 
-	ana.postAndFollow(ticketURL(n)+"/reply", "ticks", "1", "to", "mara@patron.test", "text", "Try again.").assertContains(t, http.StatusOK, "To mara@patron.test", "pending")
+	ana.postAndFollow(ticketURL(n)+"/reply", "ticks", "1", "to", "mara@patron.test", "text", "Try again.").assertContains(t, http.StatusOK, "To mara@patron.test", "Status Waiting for patron")
 	e := take(desk.IngestMail{
 		From:       "mara@patron.test",
 		Subject:    "Lost card",
@@ -115,9 +115,9 @@ func TestOtherAddressesAndNewSubjects(t *testing.T) {
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: n}},
 	}).Entry
 
-	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "new subject Lost card", "answers between the quoted lines", "Make this a ticket of its own")
-	ana.postAndFollow(ticketURL(n)+"/entries/"+decimal(e)+"/split").assertContains(t, http.StatusOK, "The message is ticket 3 now.", "3 Lost card", "Please block it!")
-	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "has become a ticket of its own. Open ticket 3")
+	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "New subject Lost card", "Inline replies", "Split into new ticket")
+	ana.postAndFollow(ticketURL(n)+"/entries/"+decimal(e)+"/split").assertContains(t, http.StatusOK, "Message split into ticket 3.", "3 Lost card", "Please block it!")
+	ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "was split into a new ticket. Open ticket 3")
 	for here, there := range map[uint64]uint64{n: 3, 3: n} {
 		l.do("ana", &desk.SetTicketState{Ticket: there, State: desk.TicketOpen})
 		p = ana.get(ticketURL(here))
@@ -131,7 +131,7 @@ func TestOtherAddressesAndNewSubjects(t *testing.T) {
 // TestReplyFromANewAddress: whoever replies to an e-mail that wasn't for the patron doesn't get the
 // answers to the patron, nor does a group.
 func TestReplyFromANewAddress(t *testing.T) {
-	const from, ticked, unticked = "new@elsewhere.test", "gets the answers from then on", "gets an answer only if you tick that address"
+	const from, ticked, unticked = "new@elsewhere.test", "will receive future replies", "will only receive replies if you tick that address"
 	for name, tc := range map[string]struct {
 		to     string // who got the e-mail that it names
 		others []desk.OtherAddress
@@ -215,8 +215,8 @@ func TestBounceIsMarked(t *testing.T) {
 		})
 
 		ana := l.as("ana")
-		ana.get("/tickets").assertContains(t, http.StatusOK, "not delivered")
-		ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "could not be delivered. fred@example.org: there is no such address (5.1.1)", "Then press “Send it again”")
+		ana.get("/tickets").assertContains(t, http.StatusOK, "Not delivered")
+		ana.get(ticketURL(n)).assertContains(t, http.StatusOK, "could not be delivered. fred@example.org: there is no such address (5.1.1)", "then click Resend")
 		if again {
 			l.do("ana", &desk.ResendEntry{Ticket: n, Entry: e})
 		} else {

@@ -19,14 +19,14 @@ func TestCloseAllTicketsOfPatron(t *testing.T) {
 	b := l.openTicket("And room 4?", "mia@example.org")
 	ana := l.as("ana")
 	p := ana.get(ticketURL(a))
-	p.assertContains(t, http.StatusOK, "Also open from mia@example.org", "And room 4?", "Never mind: close them and this one")
+	p.assertContains(t, http.StatusOK, "Also open from mia@example.org", "And room 4?", "Close this and selected without reply")
 	list := ana.postAndFollow("/tickets/close", "key", "never-mind-01", "seen", p.value("seen"), "no-answer", "1", "ticket", decimal(a), "ticket", decimal(b))
 	list.assertContains(t, http.StatusOK, "2 tickets closed.")
 	if got := l.states(a, b); !slices.Equal(got, []desk.TicketState{desk.TicketClosed, desk.TicketClosed}) {
 		t.Errorf("states = %v, want both closed", got)
 	}
-	ana.postAndFollow("/tickets/restore", "key", "never-mind-02", "undo", list.value("undo")).assertContains(t, http.StatusOK, "2 tickets as before.")
-	ana.get(ticketURL(a)).assertContains(t, http.StatusOK, "“No answer needed” was taken back.")
+	ana.postAndFollow("/tickets/restore", "key", "never-mind-02", "undo", list.value("undo")).assertContains(t, http.StatusOK, "2 tickets restored.")
+	ana.get(ticketURL(a)).assertContains(t, http.StatusOK, "“No reply needed” was undone.")
 
 	l.do("ana", &desk.SetTicketRequester{Ticket: a, Name: "Mia"})
 	l.do("ana", &desk.SetTicketRequester{Ticket: b, Name: "Tom"})
@@ -70,18 +70,18 @@ func TestSnooze(t *testing.T) {
 	ana.get(at).assertContains(t, http.StatusOK, "Tomorrow 8 Sep Thursday 10 Sep Monday 14 Sep In two weeks 21 Sep")
 	ana.postAndFollow(at+"/postpone", "key", "later-0001", "until", "yesterday").assertContains(t, http.StatusOK, "choose a day")
 	ana.postAndFollow(at+"/postpone", "key", "later-0002", "until", "2026-09-10").
-		assertContains(t, http.StatusOK, "The ticket comes back on Thursday, 10 September", "put off until 10 Sep 07:00", "Ana has put this off.")
+		assertContains(t, http.StatusOK, "Snoozed until Thursday, 10 September", "Snoozed until 10 Sep 07:00", "Snoozed by Ana.")
 	if ana.shows("", "A question") || !ana.shows("postponed", "A question") {
 		t.Error("it is on the wrong list")
 	}
-	ana.postAndFollow(at+"/postpone", "key", "later-0003", "date", "2026-09-12").assertContains(t, http.StatusOK, "The ticket comes back on Monday, 14 September") // closed on Saturdays
-	ana.postAndFollow(at+"/postpone", "key", "later-0004", "back-now", "1").assertContains(t, http.StatusOK, "The ticket is back on the list.")
+	ana.postAndFollow(at+"/postpone", "key", "later-0003", "date", "2026-09-12").assertContains(t, http.StatusOK, "Snoozed until Monday, 14 September") // closed on Saturdays
+	ana.postAndFollow(at+"/postpone", "key", "later-0004", "back-now", "1").assertContains(t, http.StatusOK, "Ticket unsnoozed.")
 
 	ana.postAndFollow(at+"/postpone", "key", "later-0007", "until", "2026-09-10")
-	ana.postAndFollow("/tickets/postpone", "key", "later-0008", "back-now", "1", "ticket", decimal(n)).assertContains(t, http.StatusOK, "1 ticket brought back.", "A question")
+	ana.postAndFollow("/tickets/postpone", "key", "later-0008", "back-now", "1", "ticket", decimal(n)).assertContains(t, http.StatusOK, "1 ticket unsnoozed.", "A question")
 	list := ana.postAndFollow("/tickets/postpone", "key", "later-0005", "until", "2026-09-08", "ticket", decimal(n), "ticket", decimal(m))
-	list.assertContains(t, http.StatusOK, "2 tickets put off. Undo", "Put off 2")
-	ana.postAndFollow("/tickets/restore", "key", "later-0006", "undo", list.value("undo")).assertContains(t, http.StatusOK, "2 tickets as before.", "A question", "Poster")
+	list.assertContains(t, http.StatusOK, "2 tickets snoozed. Undo", "Snoozed 2")
+	ana.postAndFollow("/tickets/restore", "key", "later-0006", "undo", list.value("undo")).assertContains(t, http.StatusOK, "2 tickets restored.", "A question", "Poster")
 }
 
 // TestSpamButtons marks tickets as spam on the page and in the list, and takes that back.
@@ -91,7 +91,7 @@ func TestSpamButtons(t *testing.T) {
 	m := l.openTicket("Poster", "b@example.org")
 	ana := l.as("ana")
 	at := ticketURL(n)
-	ana.postAndFollow(at+"/spam", "key", "spam-00001").assertContains(t, http.StatusOK, "This is spam. What", "sends from now on comes here, too.", "Not spam")
+	ana.postAndFollow(at+"/spam", "key", "spam-00001").assertContains(t, http.StatusOK, "Marked as spam. New email from", "is filed here too.", "Not spam")
 	if ana.shows("", "A question") || !ana.shows("spam", "A question") {
 		t.Error("spam is on the wrong list")
 	}
@@ -101,8 +101,8 @@ func TestSpamButtons(t *testing.T) {
 
 	ana.get("/tickets").assertContains(t, http.StatusOK, "Spam 1 1 new")
 	ana.postAndFollow("/tickets/spam", "key", "spam-00002", "not", "1", "back", "/tickets?state=spam", "ticket", decimal(n)).
-		assertContains(t, http.StatusOK, "1 ticket marked as not spam.", "Waiting for us 2")
+		assertContains(t, http.StatusOK, "1 ticket marked as not spam.", "All open 2")
 	list := ana.postAndFollow("/tickets/spam", "key", "spam-00003", "ticket", decimal(n), "ticket", decimal(m))
-	list.assertContains(t, http.StatusOK, "2 tickets marked as spam.", "Nobody is waiting for you")
-	ana.postAndFollow("/tickets/restore", "key", "spam-00004", "undo", list.value("undo")).assertContains(t, http.StatusOK, "2 tickets as before.", "A question", "Poster")
+	list.assertContains(t, http.StatusOK, "2 tickets marked as spam.", "No open tickets")
+	ana.postAndFollow("/tickets/restore", "key", "spam-00004", "undo", list.value("undo")).assertContains(t, http.StatusOK, "2 tickets restored.", "A question", "Poster")
 }

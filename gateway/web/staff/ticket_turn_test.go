@@ -17,9 +17,9 @@ func TestNoAnswerNeeded(t *testing.T) {
 	n := l.ingestPatronMail("1", "Thank you!")
 	ana := l.as("ana")
 	p := ana.get(ticketURL(n))
-	p.assertContains(t, http.StatusOK, "No answer needed")
+	p.assertContains(t, http.StatusOK, "Close without reply")
 	ana.postAndFollow(ticketURL(n)+"/state", "key", "state-0001", "state", "closed").
-		assertContains(t, http.StatusOK, "someone is still waiting for an answer here; reply, or click “No answer needed”.")
+		assertContains(t, http.StatusOK, "someone is still waiting for an answer here; reply, or click “Close without reply”.")
 	l.ingestPatronMail("2", "One more thing.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	excuse := func(seen string) page {
 		return ana.postAndFollow(ticketURL(n)+"/state", "key", "state-"+seen, "state", "closed", "no-answer", "1", "seen", seen)
@@ -27,11 +27,11 @@ func TestNoAnswerNeeded(t *testing.T) {
 
 	p = excuse(p.value("seen"))
 	p.assertContains(t, http.StatusOK, "there is a new message that you haven't seen yet", "One more thing.")
-	excuse(p.value("seen")).assertContains(t, http.StatusOK, "The ticket is closed without an answer.", "This is marked “No answer needed”", "Undo")
+	excuse(p.value("seen")).assertContains(t, http.StatusOK, "Ticket closed without a reply.", "is marked “No reply needed”", "Undo")
 	if got := l.readTicket(n); got.State != desk.TicketClosed {
 		t.Errorf("the ticket is %s", got.State)
 	}
-	ana.get("/tickets?state=closed").assertContains(t, http.StatusOK, "no answer needed")
+	ana.get("/tickets?state=closed").assertContains(t, http.StatusOK, "No reply needed")
 }
 
 // TestUnreadStateIsPerUser: who looks at a ticket ends it for nobody else that something is new.

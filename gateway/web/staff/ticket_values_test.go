@@ -56,7 +56,7 @@ func TestTicketValuesAreUndone(t *testing.T) {
 				t.Errorf("%s, %v: nothing has changed", state, change)
 			}
 
-			rosa.undo(p, fmt.Sprint("undo-key-", tickets)).assertContains(t, http.StatusOK, "The ticket is as it was before.")
+			rosa.undo(p, fmt.Sprint("undo-key-", tickets)).assertContains(t, http.StatusOK, "Change undone.")
 			if got := l.valuesOf(n); got != before {
 				t.Errorf("%s, %v and back: %s, was %s", state, change, got, before)
 			}
@@ -70,9 +70,9 @@ func TestUndoKeepsAColleaguesChange(t *testing.T) {
 	n := l.openTicket("May I renew?", "mia@example.org")
 	ana := l.as("ana")
 	p := ana.postAndFollow(ticketURL(n)+"/assign", "key", "assign-key-1", "to", "ana")
-	p.assertContains(t, http.StatusOK, "The ticket was given to Ana.")
+	p.assertContains(t, http.StatusOK, "Ticket assigned to Ana.")
 	l.do("ben", &desk.AssignTicket{Ticket: n, To: "lena"})
-	ana.undo(p, "undo-key-1").assertContains(t, http.StatusOK, "That can’t be undone any more", "with Lena")
+	ana.undo(p, "undo-key-1").assertContains(t, http.StatusOK, "That can’t be undone any more", "Assigned to Lena")
 }
 
 // TestMergeNamesTargetTicket names the ticket that a number has led to, can be undone, and takes no spam
@@ -86,8 +86,8 @@ func TestMergeNamesTargetTicket(t *testing.T) {
 	ana := l.as("ana")
 	ana.postAndFollow(ticketURL(n)+"/merge", "key", "merge-key-1", "into", decimal(spam)).assertContains(t, http.StatusOK, "Not merged: ticket 3 is spam.")
 	p := ana.postAndFollow(ticketURL(n)+"/merge", "key", "merge-key-2", "into", decimal(other))
-	p.assertContains(t, http.StatusOK, "Ticket 1 is merged into this one, “Room 3”, from")
-	ana.undo(p, "undo-key-1").assertContains(t, http.StatusOK, "The ticket is as it was before.")
+	p.assertContains(t, http.StatusOK, "Ticket 1 was merged into this one, “Room 3”, from")
+	ana.undo(p, "undo-key-1").assertContains(t, http.StatusOK, "Change undone.")
 	if got := l.readTicket(n); got.Number != n || got.Merged != 0 {
 		t.Errorf("ticket %d leads to %d", n, got.Number)
 	}
@@ -135,14 +135,14 @@ func TestUndoDoesNotCloseUnansweredTicket(t *testing.T) {
 
 // TestBrowserTicketValues changes a value with two clicks, and takes it back with a key. Enter in
 // the field for the reason chooses nobody. A file stays attached meanwhile. The field for the
-// answer follows the last message, in the first window.
+// reply and the thread are both in view.
 func TestBrowserTicketValues(t *testing.T) {
 	v := newLive(t, signed)
 	n := v.openTicket("Is there a map?", "mia@patron.example")
 	s := newScreen(t, v)
 	s.signIn("ana")
 	s.open(ticketURL(n))
-	s.waitFor(inWindow + `($("#text")) && $("#text").getBoundingClientRect().top - $(".thread").getBoundingClientRect().bottom < 90`)
+	s.waitFor(inWindow + `($("#text")) && ` + inWindow + `($(".thread"))`)
 
 	for _, value := range []string{"department", "state", "later", "tags", "who", "more"} {
 		s.click("#value-" + value + " summary")
@@ -159,8 +159,8 @@ func TestBrowserTicketValues(t *testing.T) {
 	s.say("he knows the maps")
 	s.checkLayout("ticket with")
 	s.click("#value-with [value=ben]")
-	s.waitFor(`$("#value-with summary").textContent === "with Ben" && document.activeElement === $("#undo") && $(".thread").textContent.includes("he knows the maps")`)
+	s.waitFor(`$("#value-with summary").textContent === "Ben" && document.activeElement === $("#undo") && $(".thread").textContent.includes("he knows the maps")`)
 	s.checkLayout("ticket undo")
 	s.press(kb.Enter)
-	s.waitFor(`$("#value-with summary").textContent === "with nobody yet" && !$("#undo") && $("#attached").textContent.includes("map.pdf")`)
+	s.waitFor(`$("#value-with summary").textContent === "Unassigned" && !$("#undo") && $("#attached").textContent.includes("map.pdf")`)
 }

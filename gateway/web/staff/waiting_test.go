@@ -41,12 +41,12 @@ func TestTicketShowsNewerLinesBelowTheAnswer(t *testing.T) {
 	l.postAsPatron("p1", chat, "l3", "What now?")
 	ana := l.as("ana")
 	ana.get(ticketURL(n)).inOrder(t, "How do I renew?", "In your account.", "Later in the chat", "It says blocked.", "What now?")
-	ana.get("/tickets").assertContains(t, http.StatusOK, "Nobody is waiting for you")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "No open tickets")
 
 	l.do("ana", &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
 	ana.get("/tickets").assertContains(t, http.StatusOK, "Renewals", "1 new")
 	p := ana.get(ticketURL(n))
-	p.inOrder(t, "How do I renew?", "In your account.", "in the chat", "It says blocked.", "What now?")
+	p.inOrder(t, "How do I renew?", "In your account.", "in chat #1", "It says blocked.", "What now?")
 	if strings.Count(p.text(), "It says blocked.") != 1 {
 		t.Errorf("a line stands twice:\n%s", p.text())
 	}
@@ -92,7 +92,7 @@ func TestBrowserMissedChatsCountInTheMenu(t *testing.T) {
 	v.doAsPatron("p2", &desk.LeaveChat{Chat: jo})
 	s.waitFor(`$("#missed-chats").textContent === "1" && $("#unread-tickets").textContent === "1"`)
 	s.open("/missed")
-	s.waitFor(`all(".missed h2 a").map((a) => a.textContent).join() === "2 Jo"`)
+	s.waitFor(`all(".missed h2 a").map((a) => a.textContent).join() === "Jo #2"`)
 	s.checkLayout("missed")
 	v.as("ana").get("/faqs").assertContains(t, http.StatusOK, "Missed chats 1", "Tickets 1") // without scripts
 }
@@ -121,13 +121,13 @@ func TestOutOfOffice(t *testing.T) {
 	ben := l.as("ben")
 	ana.post("/away", "key", "away-0001", "date", "2020-01-01", "deputy", "ben").assertContains(t, http.StatusUnprocessableEntity, "Choose a day from tomorrow on")
 	ana.postAndFollow("/away", "key", "away-0002", "date", "2026-09-21", "deputy", "ben").assertContains(t, http.StatusOK, "You are back on Monday, 21 September.")
-	ana.get("/tickets").assertContains(t, http.StatusOK, "You are away until Monday, 21 September")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "You are out of office until Monday, 21 September")
 
 	l.ingestPatronMail("2", "Please call me today.", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	ben.get("/tickets").assertContains(t, http.StatusOK, "Tickets 1", "Ben for")
-	ben.get(ticketURL(n)).assertContains(t, http.StatusOK, "with Ben, covering for Ana")
+	ben.get(ticketURL(n)).assertContains(t, http.StatusOK, "Assigned to Ben, covering for Ana")
 	l.do("ben", &desk.ReplyTicket{Ticket: n, Text: "I'll call at two.", State: desk.TicketPending})
-	if p := ben.get(ticketURL(n)); !strings.Contains(p.body, "<bdi>Ana</bdi></summary>") {
+	if p := ben.get(ticketURL(n)); !strings.Contains(p.body, "<bdi>Ana</bdi><svg") {
 		t.Errorf("the ticket isn't with Ana again: %s", p.text())
 	}
 

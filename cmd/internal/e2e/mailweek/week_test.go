@@ -483,7 +483,7 @@ func TestWeek(t *testing.T) {
 	w.settled("thanks")
 	w.arrives()
 	dana, emil, adam := of("Dana Whitlock"), of("Emil Krause"), of("Adam Fox")
-	w.says(w.bulk("", "/tickets/close", nil, dana, emil, adam), "Nothing was changed", "somebody is waiting for an answer")
+	w.says(w.bulk("", "/tickets/close", nil, dana, emil, adam), "Nothing was changed", "a patron is waiting for a reply")
 	w.says(w.bulk("", "/tickets/close", url.Values{"no-answer": {"1"}}, dana, emil), "2 tickets closed")
 
 	// Hank's answer has come back, Priya's was taken back, and nobody has looked at the last mails yet.

@@ -54,7 +54,7 @@ func (p *Pages) AwayPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Identity, formErr error) error {
 	data := awayData{Tomorrow: p.tomorrow()}
-	page := session.Page{Title: "Days off", Section: "/tickets", Data: &data, Err: formErr}
+	page := session.Page{Title: "Out of office", Section: "/tickets", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "away", page, func(rd desk.Reader) error {
 		absence := rd.Absence(who.Account, p.Now())
 		data.Known = rd.KnowsAbsences()
@@ -83,7 +83,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 	cmd := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
 	message := "Saved."
 	if r.PostFormValue("back-now") != "" {
-		message = "Welcome back! Your tickets come to you again."
+		message = "Welcome back! Out of office is turned off."
 	} else if r.PostFormValue("date") != "" {
 		day, ok := p.formDate(r)
 		if !ok {
@@ -98,7 +98,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 			if e.Field == "until" {
 				return form.Wrong(wrongDay, "date")
 			}
-			return form.Wrong("That colleague can’t answer tickets. Please choose somebody else.", "deputy")
+			return form.Wrong("That colleague can’t answer tickets. Choose another deputy.", "deputy")
 		}, desk.Invalid, desk.NotFound))
 	}
 

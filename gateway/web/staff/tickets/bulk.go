@@ -19,7 +19,7 @@ import (
 const maxBulk = 100
 
 // conflictReason is the default explanation for items that a bulk action could not change.
-const conflictReason = "somebody else was first"
+const conflictReason = "already changed by a colleague"
 
 // parseSelection parses up to maxBulk checkbox values as chat or ticket numbers, skipping invalid
 // ones.
@@ -64,7 +64,7 @@ func (p *Pages) finishBulk(
 		return p.NotDone(w, r, to, "Nothing was changed: "+why+".")
 	}
 
-	return p.NotDone(w, r, to, fmt.Sprintf("%s; %d not: %s.", text, refused, why))
+	return p.NotDone(w, r, to, fmt.Sprintf("%s; %d skipped: %s.", text, refused, why))
 }
 
 // DismissMany handles POST /missed/dismiss, which dismisses the selected chats with a reason.
@@ -72,7 +72,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 	numbers := parseSelection(r.PostForm["chat"])
 	why := form.Field(r, "why")
 	if why == "" && len(numbers) > 0 {
-		return p.NotDone(w, r, "/missed", "Nothing was changed: say why nobody needs to follow them up.")
+		return p.NotDone(w, r, "/missed", "Nothing was changed: enter a reason for dismissing them.")
 	}
 
 	refused := 0
@@ -90,7 +90,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	return p.finishBulk(w, r, "/missed", len(numbers)-refused, refused, "chat",
-		"off the list; your reason is kept as a note", conflictReason)
+		"dismissed, with your reason saved as a note", conflictReason)
 }
 
 // unassignedValue is the form value for "no assignee". An empty value means that nothing was
@@ -102,9 +102,9 @@ const unassignedValue = "-"
 func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	open := func(t *desk.Ticket) bool { return t.State != desk.TicketClosed }
 	noAnswer := r.PostFormValue("no-answer") != ""
-	why := "somebody is waiting for an answer there, or an e-mail is on hold"
+	why := "a patron is waiting for a reply, or an email is on hold"
 	if noAnswer {
-		why = "an e-mail is on hold there, or something has just come in"
+		why = "an email is on hold, or a new message has arrived"
 	}
 
 	return p.changeMany(w, r, who, undo{action: undoClosed}, open, why, func(t desk.Ticket) desk.Command {
@@ -115,7 +115,7 @@ func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.I
 // DismissOverlooked handles POST /tickets/overlooked, which clears the list of tickets that may
 // have been closed without an answer.
 func (p *Pages) DismissOverlooked(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	message := "The list is gone. The tickets stay as they are."
+	message := "List dismissed. The tickets are unchanged."
 	return p.Perform(w, r, who, &desk.DismissOverlooked{}, "/tickets", message)
 }
 
@@ -128,13 +128,13 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 
 	switch to {
 	case "":
-		return p.NotDone(w, r, listURL(r), "Nothing was changed: choose who gets the tickets.")
+		return p.NotDone(w, r, listURL(r), "Nothing was changed: choose an assignee.")
 	case unassignedValue:
 		to = ""
 	}
 
 	differs := func(t *desk.Ticket) bool { return t.Assignee != to }
-	const why = "they are not here any more"
+	const why = "the ticket or assignee is no longer available"
 	return p.changeMany(w, r, who, undo{action: undoAssigned}, differs, why, func(t desk.Ticket) desk.Command {
 		return &desk.AssignTicket{Ticket: t.Number, To: to}
 	})
@@ -144,7 +144,7 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 func (p *Pages) TagMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	tag := form.Field(r, "tag")
 	if tag == "" {
-		return p.NotDone(w, r, listURL(r), "Nothing was changed: write or choose a tag.")
+		return p.NotDone(w, r, listURL(r), "Nothing was changed: enter a tag.")
 	}
 
 	untagged := func(t *desk.Ticket) bool { return !slices.Contains(t.Tags, tag) }

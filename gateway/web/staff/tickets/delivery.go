@@ -29,26 +29,26 @@ func (p *Pages) deliveryText(state desk.MailState) string {
 			return "Not sent yet: " + wording.QueuedWithoutAccount
 		}
 		if state == desk.OutDeferred {
-			return "E-mail delayed; the desk keeps trying"
+			return "Delayed, retrying"
 		}
-		return "E-mail is on its way"
+		return "Sending…"
 	case desk.OutCaptured:
 		if p.capturesMail() {
 			return "In the Outbox: the demo sends no email"
 		}
 		return "Not sent: the desk had no mail account"
 	case desk.OutSent:
-		return "Mail sent"
+		return "Email sent"
 	case desk.OutExpired:
 		return "Not sent: it expired in the queue"
 	case desk.OutFailed:
-		return "E-mail was not delivered"
+		return "Not delivered"
 	case desk.OutUnsure:
-		return "E-mail may have been sent; the connection broke at the end"
+		return "Possibly sent: the connection was lost"
 	case desk.OutDoubtful:
-		return "Nobody knows whether this e-mail arrived"
+		return "Delivery unconfirmed"
 	case desk.OutUndone:
-		return "E-mail was taken back before it was sent"
+		return "Cancelled before sending"
 	}
 	return string(state)
 }

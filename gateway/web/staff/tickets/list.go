@@ -100,8 +100,8 @@ func (l ticketList) Waits() bool {
 	return l.State == "" || l.State == string(desk.TicketNew) || l.State == string(desk.TicketOpen)
 }
 
-// PutOff reports whether this is the list of snoozed tickets.
-func (l ticketList) PutOff() bool { return l.State == string(desk.ListPostponed) }
+// Snoozed reports whether this is the list of snoozed tickets.
+func (l ticketList) Snoozed() bool { return l.State == string(desk.ListPostponed) }
 
 // Spam reports whether this is the spam list.
 func (l ticketList) Spam() bool { return l.State == string(desk.ListSpam) }
@@ -239,42 +239,64 @@ type filterValue struct {
 // maxFilterValues limits the number of buttons in a filter.
 const maxFilterValues = 12
 
-// stateFilter builds the state tabs above the list.
-func (p *Pages) stateFilter(rd desk.Reader, l ticketList, me string, result listResult) ticketFilter {
-	out := ticketFilter{Name: "State"}
-	for _, s := range []struct{ state, name string }{
-		{"", "Waiting for us"},
-		{"pending", "Waiting for the patron"},
-		{string(desk.ListPostponed), "Put off"},
-		{string(desk.ListSpam), "Spam"},
-		{"closed", "Closed"},
-		{"all", "All"},
-	} {
-		other := l
-		other.State = s.state
-		if s.state != "" && l.Age == ageLate {
+// listViews holds the links to the predefined lists.
+type listViews struct {
+	Tabs      []filterValue
+	All, Spam filterValue
+	Filtered  bool // a filter is set that the selected tab does not imply
+}
+
+// readViews builds the links to the predefined lists. They keep the current filters.
+func (p *Pages) readViews(rd desk.Reader, l ticketList, me string, result listResult) listViews {
+	base := l
+	if l.Waits() && (l.Whose == "mine" || l.Whose == "nobody") {
+		base.Whose = ""
+	}
+
+	view := func(name string, state desk.TicketState, whose string) filterValue {
+		other := base
+		other.State = string(state)
+		other.Whose = whose
+		if !other.Waits() && l.Age == ageLate {
 			other.Age = "" // only tickets waiting for staff can be overdue
 		}
 
-		v := filterValue{Name: s.name, Link: other.link(), On: s.state == l.State || (s.state == "" && l.Waits())}
+		sameState := other.State == l.State || (other.Waits() && l.Waits())
+		v := filterValue{Name: name, Link: other.link(), On: sameState && whose == l.Whose}
 		switch {
-		case s.state == "all":
-		case s.state == "" && l.Waits():
+		case state == "all" || state == desk.TicketClosed: // too many for a count to be useful
+		case other.Waits() && l.Waits():
 			v.Count = formatCount(len(p.applyFilters(result.counted, other, me)), result.more)
 		default:
 			found := rd.TicketPage(other.filter(me, p.Now()), desk.PageRequest{Limit: maxCounted})
 			v.Count = formatCount(len(found.Rows), found.After != "")
-			if s.state == string(desk.ListSpam) {
+			if state == desk.ListSpam {
 				for _, t := range found.Rows {
 					v.New += t.UnreadFor(me)
 				}
 			}
 		}
-
-		out.Values = append(out.Values, v)
+		return v
 	}
 
-	return out
+	colleague := l.Whose
+	if colleague == "mine" || colleague == "nobody" {
+		colleague = ""
+	}
+
+	return listViews{
+		Tabs: []filterValue{
+			view("Mine", "", "mine"),
+			view("Unassigned", "", "nobody"),
+			view("All open", "", colleague),
+			view("Waiting for patron", desk.TicketPending, base.Whose),
+			view("Snoozed", desk.ListPostponed, base.Whose),
+			view("Closed", desk.TicketClosed, base.Whose),
+		},
+		All:      view("All tickets", "all", base.Whose),
+		Spam:     view("Spam", desk.ListSpam, base.Whose),
+		Filtered: base.Filtered(),
+	}
 }
 
 // formatCount formats n, with a plus sign if it is a lower bound.
@@ -285,8 +307,8 @@ func formatCount(n int, more bool) string {
 	return strconv.Itoa(n)
 }
 
-// sidebarFilters builds the filters next to the list, with a ticket count for each value.
-func (p *Pages) sidebarFilters(
+// menuFilters builds the Filter menu, with a ticket count for each value.
+func (p *Pages) menuFilters(
 	rd desk.Reader, l ticketList, me string, result listResult, departments func(string) string,
 ) []ticketFilter {
 	now := p.Now()
@@ -335,10 +357,10 @@ func (p *Pages) sidebarFilters(
 
 	out := []ticketFilter{
 		age,
-		l.buildFilter("Colleague", "whose", l.Whose, byAssignee, result.more, func(v string) string {
+		l.buildFilter("Assigned to", "whose", l.Whose, byAssignee, result.more, func(v string) string {
 			switch v {
 			case "nobody":
-				return "Nobody"
+				return "Unassigned"
 			case "mine":
 				return "Me"
 			}

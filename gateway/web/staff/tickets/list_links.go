@@ -130,7 +130,7 @@ func (p *Pages) readLinks(rd desk.Reader, r *http.Request, me string, t *desk.Ti
 	x := listLinks{Back: fmt.Sprintf("/tickets?%s#t-%d", l.query().Encode(), anchor)}
 	if next != nil {
 		x.Next = l.ticketURL(next.Number, position)
-		x.Name = fmt.Sprintf("%d %s", next.Number, next.Subject)
+		x.Name = fmt.Sprintf("#%d %s", next.Number, next.Subject)
 	}
 	return x, nil
 }

@@ -69,10 +69,10 @@ func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, _ *session.Id
 func (p *Pages) attachments(e *desk.TicketEntry) (out []attachmentView) {
 	for i, f := range e.Files {
 		a := attachmentView{MailFile: f, Bytes: wording.SizeOfMail(f.Size)}
-		a.Name = cmp.Or(safeFileName(f.Name), "without a name")
+		a.Name = cmp.Or(safeFileName(f.Name), "unnamed")
 		switch {
 		case f.Size == 0 && isTruncated(e):
-			a.Bytes = "not here: the e-mail is too large"
+			a.Bytes = "unavailable: the email is too large"
 		case e.Blob != "" && p.deps.Originals != nil:
 			a.Link = fmt.Sprintf("/tickets/%d/entries/%d/files/%d", e.Ticket, e.N, i+1)
 		}

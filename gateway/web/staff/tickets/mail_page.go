@@ -59,7 +59,7 @@ func (p *Pages) OriginalPage(
 	}
 
 	return p.Render(w, r, who, "original", session.Page{
-		Title:   "E-mail: " + wording.FirstWords(subject, 80),
+		Title:   "Email: " + wording.FirstWords(subject, 80),
 		Section: "/tickets",
 		Data:    data,
 	})

@@ -88,18 +88,18 @@ func (p *Pages) OpenTicketOfMissed(w http.ResponseWriter, r *http.Request, who *
 	email := form.Field(r, "email")
 	reply, err := p.Submit(r, who, &desk.OpenTicket{Chat: n, Email: email})
 	if e := session.Refusal(err, desk.Invalid, desk.NeedsEmail); e != nil && e.Field == "email" {
-		message := fmt.Sprintf("No ticket was made: “%s” can’t be an e-mail address.", wording.FirstWords(email, 80))
+		message := fmt.Sprintf("No ticket was created: “%s” is not a valid email address.", wording.FirstWords(email, 80))
 		return p.NotDone(w, r, "/missed", message)
 	}
 	if err != nil {
 		return err
 	}
 	if reply.Value == "pending" || reply.Ticket == 0 {
-		message := fmt.Sprintf("%d has no address yet. If the patron's page is still open, it asks for one now; the ticket is made as soon as it arrives.", n)
+		message := fmt.Sprintf("Chat %d has no email address yet. If the patron still has the chat open, they are asked for one, and the ticket is created when they enter it.", n)
 		return p.NotDone(w, r, "/missed", message)
 	}
 
-	return p.Done(w, r, ticketURL(reply.Ticket), fmt.Sprintf("Chat %d goes on as ticket %d.", n, reply.Ticket))
+	return p.Done(w, r, ticketURL(reply.Ticket), fmt.Sprintf("Chat %d continues as ticket %d.", n, reply.Ticket))
 }
 
 // DismissMissed handles POST /missed/{chat}/dismiss, which dismisses a missed chat with a reason.
@@ -193,6 +193,6 @@ func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session
 	if err != nil {
 		return err
 	}
-	message := fmt.Sprintf("%s is asked whether it was them. The answer comes to this ticket.", cmd.Name)
+	message := fmt.Sprintf("%s will be asked by email whether they tried to chat. Their reply will appear in this ticket.", cmd.Name)
 	return p.Done(w, r, ticketURL(reply.Ticket), message)
 }

@@ -78,16 +78,16 @@ func (p *Pages) stateOf(m *desk.MailOut) mailState {
 		s.Word = "sent"
 	case desk.OutFailed:
 		s.Kind = "bad"
-		s.Word = "refused for good"
+		s.Word = "rejected"
 	case desk.OutUndone:
-		s.Word = "taken back"
+		s.Word = "cancelled"
 	case desk.OutUnsure:
-		s.Word = "perhaps sent: being looked for"
+		s.Word = "unconfirmed: checking the Sent folder"
 	case desk.OutDoubtful:
 		s.Kind = "bad"
-		s.Word = "perhaps sent: please decide in the ticket"
+		s.Word = "unconfirmed: review it in the ticket"
 	case desk.OutClaimed, desk.OutDot:
-		s.Word = "being sent"
+		s.Word = "sending"
 	case desk.OutDeferred:
 		if m.NotBefore > p.Now() {
 			s.Until = p.Moment(m.NotBefore)
@@ -176,12 +176,12 @@ func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *sessi
 
 	text := form.Text(r.PostFormValue("text"))
 	if text == "" || len(text) > desk.MaxBody {
-		wrong := form.Wrong("Please write what the patron answers, of at most 32,000 characters.", "text")
+		wrong := form.Wrong("Enter the patron’s reply, up to 32,000 characters.", "text")
 		return p.showMail(w, r, who, m, mailData{Draft: text}, wrong.Err())
 	}
 	if err := p.deps.Replier.Reply(r.Context(), m.ID, text); err != nil {
 		return err
 	}
 
-	return p.Done(w, r, ticketURL(m.Ticket), "The patron's answer has arrived by e-mail.")
+	return p.Done(w, r, ticketURL(m.Ticket), "The patron’s reply has arrived by email.")
 }

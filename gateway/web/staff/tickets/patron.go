@@ -106,17 +106,21 @@ func (p *Pages) readPatron(rd desk.Reader, who *session.Identity, number uint64,
 	view.Verified = past.Verified
 	view.Before = past.Before
 	for _, e := range past.List {
-		view.Past = append(view.Past, pastView{
-			Ticket:  e.Ticket,
-			Chat:    e.Chat,
-			Subject: wording.FirstWords(e.Subject, 100),
-			State:   e.State,
-			When:    p.Moment(e.At).Text,
-			Typed:   e.Typed,
-		})
+		view.Past = append(view.Past, p.pastView(e))
 	}
 
 	return err
+}
+
+func (p *Pages) pastView(e console.PastConversation) pastView {
+	return pastView{
+		Ticket:  e.Ticket,
+		Chat:    e.Chat,
+		Subject: wording.FirstWords(e.Subject, 100),
+		State:   e.State,
+		When:    p.Moment(e.At).Text,
+		Typed:   e.Typed,
+	}
 }
 
 // isCardField reports whether a closing field appears to hold a library card number.

@@ -25,6 +25,12 @@ type ticketData struct {
 	Entries []entryView
 	Paging  session.Paging // Back has later entries, On earlier ones
 
+	StatusLabel string
+	Channel     channel
+	Due         session.Moment // see replyDue
+	Overdue     bool
+	History     []pastView
+
 	Recipients     []string
 	Correspondents []correspondentView
 	Apart          bool          // some are from merged tickets and get separate emails
@@ -58,6 +64,7 @@ type ticketData struct {
 type replyForm struct {
 	form.Mistake
 	Typed              string
+	After              string   // the status after sending
 	Also               string   // additional Cc addresses
 	explicitRecipients bool     // recipients overrides the default selection
 	recipients         []string // selected email addresses
@@ -81,6 +88,7 @@ type assigneeOption struct {
 type entryView struct {
 	*desk.TicketEntry
 	Who      string
+	Sender   string // email address, if Who is a display name
 	Time     session.Moment
 	Held     string // why the email was held
 	LeftOut  bool   // staff dismissed the held email
@@ -227,6 +235,10 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64, me string)
 	p.readPeople(rd, t, me)
 	p.readOffList(rd, t)
 	p.readDelivery(rd, t)
+	if err := p.readSummary(rd, t); err != nil {
+		return nil, err
+	}
+
 	t.Danger, err = inDanger(rd, ticket)
 	if err != nil {
 		return nil, err
@@ -235,7 +247,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, n uint64, me string)
 	t.Unanswered = len(rd.Waits(ticket)) > 0
 	t.Seen = rd.Cursor().Seq
 	found := rd.Thread(ticket, session.RequestedPage(r))
-	t.Paging = session.NewPaging(r, ticketURL(ticket.Number), found, "Later entries", "Earlier entries")
+	t.Paging = session.NewPaging(r, ticketURL(ticket.Number), found, "Newer messages", "Older messages")
 	t.Unchecked = found.Before == "" && lastSenderUnverified(found.Rows)
 
 	for _, e := range slices.Backward(found.Rows) {
@@ -323,7 +335,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	case e.Kind == desk.EntryMailOut && delivery != desk.OutSent:
 		view.What = "Automatic acknowledgement to the patron."
 	case e.Kind == desk.EntryMailOut:
-		view.What = "The desk confirmed by e-mail that the question has arrived."
+		view.What = "Automatic acknowledgement emailed to the patron."
 	case view.System:
 		view.What = systemEntryText(e)
 		shown := *e
@@ -338,21 +350,22 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 
 		view.Who = session.PublicName(rd, e.By)
 	case e.Email != "" && e.Name != "":
-		view.Who = e.Name + " <" + e.Email + ">"
+		view.Who = e.Name
+		view.Sender = e.Email
 	default:
 		view.Who = cmp.Or(e.Email, t.Name, "Patron")
 	}
 
 	switch e.Held {
 	case desk.HeldUnverified:
-		view.Held = "Sender not verified: somebody else may have written this in their name. No answer went out. If you are sure of the sender, accept the e-mail; if not, leave it out."
+		view.Held = "Sender not verified: this email may be forged. No reply was sent. Accept it if you trust the sender, or reject it."
 	case desk.HeldUnknownSender:
-		view.Held = "This address is new to the ticket. If it belongs to the patron or to somebody they asked to join, accept the e-mail; if not, leave it out."
+		view.Held = "This address is new to the ticket. Accept the email if it is from the patron or someone they invited, or reject it."
 		if e.Aside {
-			view.Held = "This address is new to the ticket, and seems to reply to an e-mail that wasn’t for the patron. If it belongs to somebody you asked, accept the e-mail; if not, leave it out. They won’t get your answers to the patron."
+			view.Held = "This address is new to the ticket, and seems to reply to an email that wasn’t for the patron. Accept it if it is from someone you consulted, or reject it. They won’t get your replies to the patron."
 		}
 	case desk.HeldDismissed:
-		view.Held = "Staff have left this e-mail out."
+		view.Held = "Staff rejected this email."
 		view.LeftOut = true
 	}
 
@@ -389,24 +402,24 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 // systemEntryText returns the description of a system entry.
 func systemEntryText(e *desk.TicketEntry) string {
 	return cmp.Or(map[string]string{
-		"no-answer":        "No answer needed.",
-		"no-answer-undone": "“No answer needed” was taken back.",
-		"back-in-chat":     fmt.Sprintf("Chat %d goes on, so the patron waits there.", e.Ref),
+		"no-answer":        "No reply needed.",
+		"no-answer-undone": "“No reply needed” was undone.",
+		"back-in-chat":     fmt.Sprintf("The patron returned to chat %d.", e.Ref),
 		"chat-dismissed":   fmt.Sprintf("Chat %d needs no follow-up.", e.Ref),
 		"merged":           fmt.Sprintf("Merged into ticket %d.", e.Ref),
-		"unmerged":         fmt.Sprintf("This ticket was merged into %d, and is separate again.", e.Ref),
-		"unmerged-from":    fmt.Sprintf("Ticket %d is separate again.", e.Ref),
-		"split":            "A message that came here has become a ticket of its own.",
-		"split-from":       "This message first came in another ticket.",
-		"back":             "It was put off until today, and is back.",
+		"unmerged":         fmt.Sprintf("Unmerged from ticket %d.", e.Ref),
+		"unmerged-from":    fmt.Sprintf("Ticket %d was unmerged.", e.Ref),
+		"split":            "A message was split into a new ticket.",
+		"split-from":       "This message was split from another ticket.",
+		"back":             "Snooze ended.",
 		"merged-from":      fmt.Sprintf("Ticket %d was merged into this one.", e.Ref),
-		"reached":          fmt.Sprintf("Chat %d was missed, and this is somebody of that name. It may not have been them, so don’t mention what the chat was about until they do.", e.Ref),
-		"bounced":          "An e-mail could not be delivered.",
-		"delayed":          "An e-mail is delayed.",
-		"mail-failed":      "An e-mail could not be sent.",
-		"mail-doubtful":    "The mail server accepted an e-mail three times and never said what became of it. Ask the patron, or send it again.",
-		"mail-arrived":     "The e-mail arrived.",
-		"sent-again":       "An e-mail was sent again: nobody knew whether it had arrived.",
+		"reached":          fmt.Sprintf("Chat %d was missed, and this patron has the same name. It may be a different person, so don’t mention what the chat was about until they do.", e.Ref),
+		"bounced":          "An email could not be delivered.",
+		"delayed":          "An email is delayed.",
+		"mail-failed":      "An email could not be sent.",
+		"mail-doubtful":    "The mail server did not confirm delivery after three attempts. Check with the patron, or resend the email.",
+		"mail-arrived":     "The email was marked as delivered.",
+		"sent-again":       "An email was resent because its delivery was unconfirmed.",
 
 		desk.RequesterChanged:   "The patron’s email address was changed.",
 		desk.RequesterCorrected: "The patron’s email address was changed in the chat.",

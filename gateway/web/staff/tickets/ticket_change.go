@@ -38,7 +38,7 @@ func (p *Pages) changeWithUndo(
 
 	// The ticket may have moved to a department that the user cannot read.
 	if _, err := session.Read(p.Service, r, who, desk.Reader.Ticket, n); err != nil {
-		return p.Done(w, r, "/tickets", fmt.Sprintf("Ticket %d is with the other department now.", n))
+		return p.Done(w, r, "/tickets", fmt.Sprintf("Ticket %d was transferred.", n))
 	}
 
 	u.tickets = []desk.Ticket{*before}
@@ -55,12 +55,13 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	typed := replyForm{
 		Typed: form.Text(r.PostFormValue("text")),
 		Also:  form.Field(r, "cc"),
+		After: r.PostFormValue("state"),
 		files: r.PostForm["file"],
 	}
 
 	typed.recipients, typed.explicitRecipients = formRecipients(r)
 	if typed.explicitRecipients && len(typed.recipients) == 0 {
-		typed.Mistake = form.Wrong("Not sent: tick who gets your answer.", "")
+		typed.Mistake = form.Wrong("Not sent: select at least one recipient.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
@@ -71,7 +72,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 			return err
 		}
 		if typed.doubtfulPatron {
-			typed.Mistake = form.Wrong("Not sent: nobody knows yet whether this patron really wrote. Tick the box above “Send answer” if the address is right.", "")
+			typed.Mistake = form.Wrong("Not sent: the sender isn’t verified. If the address is right, tick “Send to this address anyway”.", "")
 			return p.showTicket(w, r, who, n, typed)
 		}
 	}
@@ -80,7 +81,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		Ticket: n,
 		Text:   typed.Typed,
 		Cc:     splitAddresses(typed.Also),
-		State:  cmp.Or(desk.TicketState(r.PostFormValue("state")), desk.TicketPending),
+		State:  cmp.Or(desk.TicketState(typed.After), desk.TicketPending),
 		To:     typed.recipients,
 		Seen:   seenSeq(r),
 		Draft:  draftVersion(r),
@@ -97,12 +98,12 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		typed.Mistake = form.Wrong("Not sent: "+wording.Refusal(e, nil)+".", "")
 		if e.Code == desk.NewerLine {
 			typed.seen = answer.Seen
-			typed.Mistake = form.Wrong("Not sent yet, because this has come in since you began. If your answer still fits, press “Send answer” again.", "")
+			typed.Mistake = form.Wrong("Not sent yet: there is new activity on this ticket. Review it, then click Send again.", "")
 		}
 		return p.showTicket(w, r, who, n, typed)
 	}
 
-	return p.finish(w, r, n, wording.ReplyQueued(p.mailStalled())+" “Undo send” works for a moment.", err)
+	return p.finish(w, r, n, wording.ReplyQueued(p.mailStalled())+" You have a moment to undo it.", err)
 }
 
 // formRecipients returns the reply form's checked recipients and Cc addresses. explicit is false if
@@ -138,7 +139,7 @@ func (p *Pages) AddNote(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 	note := &desk.NoteTicket{Ticket: n, Text: form.Text(r.PostFormValue("text")), Draft: draftVersion(r)}
-	return p.change(w, r, who, n, note, "Noted. Only staff see it.")
+	return p.change(w, r, who, n, note, "Internal note added.")
 }
 
 // Assign handles POST /tickets/{ticket}/assign, which sets the assignee, the department or both. An
@@ -156,7 +157,7 @@ func (p *Pages) Assign(w http.ResponseWriter, r *http.Request, who *session.Iden
 		Why:        form.Text(r.PostFormValue("why")),
 	}
 
-	text := "The ticket is unassigned now, so anybody in its department can take it."
+	text := "The ticket is now unassigned."
 	if to != "" {
 		name, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string {
 			return session.PublicName(rd, to)
@@ -164,7 +165,7 @@ func (p *Pages) Assign(w http.ResponseWriter, r *http.Request, who *session.Iden
 		if err != nil {
 			return err
 		}
-		text = "The ticket was given to " + name + "."
+		text = "Ticket assigned to " + name + "."
 	}
 
 	return p.changeWithUndo(w, r, who, n, undo{action: undoAssigned}, c, text)
@@ -181,10 +182,10 @@ func (p *Pages) SetState(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 	if c.NoAnswer && c.State == desk.TicketClosed {
 		// The ticket page has its own undo for this.
-		return p.change(w, r, who, n, c, "The ticket is closed without an answer.")
+		return p.change(w, r, who, n, c, "Ticket closed without a reply.")
 	}
 
-	message := "The ticket is " + wording.FirstWords(state, 20) + " now."
+	message := "Status changed to " + statusLabels[c.State] + "."
 	return p.changeWithUndo(w, r, who, n, undo{action: undoState}, c, message)
 }
 
@@ -210,17 +211,17 @@ func (p *Pages) SetTags(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 	switch changed := slices.Concat(c.Tags, c.Untag); {
 	case len(changed) != 1:
-		return p.change(w, r, who, n, c, "The tags were changed.")
+		return p.change(w, r, who, n, c, "Tags updated.")
 	case len(c.Tags) == 1:
-		return p.changeWithUndo(w, r, who, n, undo{action: undoTagged, tag: changed[0]}, c, "The tags were changed.")
+		return p.changeWithUndo(w, r, who, n, undo{action: undoTagged, tag: changed[0]}, c, "Tags updated.")
 	default:
-		return p.changeWithUndo(w, r, who, n, undo{action: undoUntagged, tag: changed[0]}, c, "The tags were changed.")
+		return p.changeWithUndo(w, r, who, n, undo{action: undoUntagged, tag: changed[0]}, c, "Tags updated.")
 	}
 }
 
 // SetSubject handles POST /tickets/{ticket}/subject.
 func (p *Pages) SetSubject(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	message := "The subject was changed."
+	message := "Subject updated."
 	return p.change(w, r, who, n, &desk.SetTicketSubject{Ticket: n, Subject: form.Field(r, "subject")}, message)
 }
 
@@ -232,14 +233,14 @@ func (p *Pages) SetRequester(w http.ResponseWriter, r *http.Request, who *sessio
 		Email:    form.Field(r, "email"),
 		AddCc:    splitAddresses(r.PostFormValue("cc")),
 		RemoveCc: r.PostForm["uncc"],
-	}, "The recipients were changed.")
+	}, "Patron details updated.")
 }
 
 // Merge handles POST /tickets/{ticket}/merge, which merges the ticket into another.
 func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	into, err := strconv.ParseUint(strings.TrimPrefix(strings.TrimSpace(r.PostFormValue("into")), "#"), 10, 53)
 	if err != nil || into == 0 {
-		return p.NotDone(w, r, returnURL(r, n), "Not merged: the number of the other ticket is missing.")
+		return p.NotDone(w, r, returnURL(r, n), "Not merged: enter the other ticket’s number.")
 	}
 
 	other, err := session.Optional(session.Read(p.Service, r, who, desk.Reader.Ticket, into))
@@ -247,7 +248,7 @@ func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Ident
 	case err != nil:
 		return err
 	case other == nil:
-		message := fmt.Sprintf("Not merged: there is no ticket %d that you may answer.", into)
+		message := fmt.Sprintf("Not merged: there is no ticket %d that you can access.", into)
 		return p.NotDone(w, r, returnURL(r, n), message)
 	case other.Spam:
 		message := fmt.Sprintf("Not merged: ticket %d is spam. Is the number right?", into)
@@ -259,14 +260,14 @@ func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 
 	u := undo{action: undoMerged, tickets: []desk.Ticket{{Number: n}}}
-	message := fmt.Sprintf("Ticket %d is merged into this one, “%s”, from %s.",
+	message := fmt.Sprintf("Ticket %d was merged into this one, “%s”, from %s.",
 		n, wording.FirstWords(other.Subject, 80), cmp.Or(other.Name, other.Email, "a guest"))
 	return p.Done(w, r, u.addToURL(returnURL(r, other.Number)), message)
 }
 
 // DropDraft handles POST /tickets/{ticket}/draft, which discards the user's draft.
 func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	const message = "Your draft is gone."
+	const message = "Draft discarded."
 	reply, err := p.Submit(r, who, &desk.DiscardDraft{Ticket: n})
 	if err == nil && reply.Ticket == 0 { // the ticket is another department's
 		return p.Done(w, r, "/tickets", message)
@@ -288,25 +289,25 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 	switch r.PathValue("what") {
 	case "admit":
 		c = &desk.AdmitEntry{Ticket: n, Entry: e}
-		text = "The e-mail was accepted, and its sender is now part of the ticket."
+		text = "Email accepted. Its sender was added to the ticket."
 	case "dismiss":
 		c = &desk.DismissEntry{Ticket: n, Entry: e}
-		text = "The e-mail was left out."
+		text = "Email rejected."
 	case "undo":
 		c = &desk.UndoReply{Ticket: n, Entry: e}
-		text = "Your answer was taken back. Its text is your draft again."
+		text = "Sending cancelled. Your reply is a draft again."
 	case "arrived":
 		c = &desk.ConfirmMail{Ticket: n, Entry: e}
-		text = "Noted: the e-mail arrived."
+		text = "Marked as delivered."
 	case "resend":
 		c = &desk.ResendEntry{Ticket: n, Entry: e, To: r.PostForm["to"]}
-		text = "The e-mail is being sent again."
+		text = "Resending the email."
 		if p.mailStalled() {
 			text = wording.ReplyQueued(true)
 		}
 	case "split":
 		reply, err := p.Submit(r, who, &desk.SplitTicket{Ticket: n, Entry: e})
-		return p.finish(w, r, cmp.Or(reply.Ticket, n), fmt.Sprintf("The message is ticket %d now.", reply.Ticket), err)
+		return p.finish(w, r, cmp.Or(reply.Ticket, n), fmt.Sprintf("Message split into ticket %d.", reply.Ticket), err)
 	default:
 		return &desk.Error{Code: desk.NotFound}
 	}

@@ -24,7 +24,7 @@ type draftResponse struct {
 
 // wrongAuthorMessage is shown if a form is submitted after a different user has signed in to the
 // same browser.
-const wrongAuthorMessage = "Not sent: somebody else wrote this before you signed in here. It is still in their drafts."
+const wrongAuthorMessage = "Not sent: another user wrote this before you signed in. It is still in their drafts."
 
 // isFormAuthor reports whether the submitted form was rendered for the current user.
 func isFormAuthor(r *http.Request, who *session.Identity) bool {
@@ -36,7 +36,7 @@ func isFormAuthor(r *http.Request, who *session.Identity) bool {
 // conflict it responds with the stored draft.
 func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if !isFormAuthor(r, who) {
-		return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Somebody else has signed in here.")
+		return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Another user has signed in to this browser.")
 	}
 
 	cmd := &desk.KeepDraft{

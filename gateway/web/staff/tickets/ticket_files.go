@@ -63,7 +63,7 @@ func (p *Pages) AttachFile(w http.ResponseWriter, r *http.Request, who *session.
 	f := &desk.File{ID: keep.File, Hash: up.Hash, Name: up.Name, Type: up.Type, Size: up.Size}
 	if session.WantsPage(r) {
 		to := returnURLWithFiles(r, n, append(r.URL.Query()["file"], f.ID)) + "#head-reply"
-		return p.Done(w, r, to, "Attached: "+f.Name+". It goes with your answer.")
+		return p.Done(w, r, to, "Attached: "+f.Name+". It will be sent with your reply.")
 	}
 	return session.WriteJSON(w, p.uploadView(f))
 }

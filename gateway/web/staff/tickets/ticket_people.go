@@ -30,6 +30,7 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 		unread := o.UnreadFor(me) > 0
 		t.AlsoOpen = append(t.AlsoOpen, otherTicket{
 			Ticket: o,
+			Status: statusLabels[o.List()],
 			Ticked: !split && !unread && samePerson(t.Ticket, o),
 			Split:  split,
 			New:    unread,
@@ -44,10 +45,10 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 			x.Why = offer
 			t.Offers = true
 		case c.Ticket != t.Number:
-			x.Why = fmt.Sprintf("of ticket %d", c.Ticket)
+			x.Why = fmt.Sprintf("from ticket %d", c.Ticket)
 			t.Apart = true
 		case c.Email != t.Email && c.Ticked:
-			x.Why = "in copy"
+			x.Why = "Cc"
 		}
 
 		x.Waits = c.Since != 0 && len(all) > 1
@@ -58,6 +59,7 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 // otherTicket is another open ticket of the same address.
 type otherTicket struct {
 	*desk.Ticket
+	Status string
 	Ticked bool // preselected for closing together with this ticket
 	Split  bool // staff have made them separate tickets
 	New    bool // has entries that the user has not read
@@ -73,7 +75,7 @@ func samePerson(a, b *desk.Ticket) bool {
 
 // Unmerge handles POST /tickets/{ticket}/unmerge, which reverses a merge.
 func (p *Pages) Unmerge(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	return p.change(w, r, who, n, &desk.UnmergeTicket{Ticket: n}, "The ticket is separate again.")
+	return p.change(w, r, who, n, &desk.UnmergeTicket{Ticket: n}, "Ticket unmerged.")
 }
 
 // restoreRecipients restores the recipient selection of a rejected reply or a draft.

@@ -93,7 +93,7 @@ func snoozeEnd(day time.Time) desk.Time {
 // snooze.
 func (p *Pages) Postpone(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if r.PostFormValue("back-now") != "" {
-		message := "The ticket is back on the list."
+		message := "Ticket unsnoozed."
 		return p.changeWithUndo(w, r, who, n, undo{action: undoUnsnoozed}, &desk.PostponeTicket{Ticket: n}, message)
 	}
 
@@ -114,7 +114,7 @@ func (p *Pages) Postpone(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 
 	cmd := &desk.PostponeTicket{Ticket: n, Until: snoozeEnd(day), Seen: seenSeq(r)}
-	message := "The ticket comes back on " + day.Format(longDateLayout) + ", or when the patron writes."
+	message := "Snoozed until " + day.Format(longDateLayout) + ", or until the patron replies."
 	return p.changeWithUndo(w, r, who, n, undo{action: undoSnoozed}, cmd, message)
 }
 
@@ -125,14 +125,14 @@ func (p *Pages) PostponeMany(w http.ResponseWriter, r *http.Request, who *sessio
 	if r.PostFormValue("back-now") == "" {
 		day, ok := p.formDate(r)
 		if !ok {
-			return p.NotDone(w, r, listURL(r), "Nothing was changed: choose when the tickets come back.")
+			return p.NotDone(w, r, listURL(r), "Nothing was changed: choose a snooze date.")
 		}
 		until = snoozeEnd(day)
 		u.action = undoSnoozed
 	}
 
 	differs := func(t *desk.Ticket) bool { return t.PostponedUntil != until }
-	return p.changeMany(w, r, who, u, differs, "something has just come in there", func(t desk.Ticket) desk.Command {
+	return p.changeMany(w, r, who, u, differs, "a new message has arrived", func(t desk.Ticket) desk.Command {
 		return &desk.PostponeTicket{Ticket: t.Number, Until: until, Seen: seenSeq(r)}
 	})
 }

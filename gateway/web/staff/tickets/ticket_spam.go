@@ -12,10 +12,10 @@ import (
 // MarkSpam handles POST /tickets/{ticket}/spam. The form field "not" removes the spam flag.
 func (p *Pages) MarkSpam(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if r.PostFormValue("not") != "" {
-		message := "The ticket is back, with all that has come in since."
+		message := "Ticket restored, including any messages received since."
 		return p.change(w, r, who, n, &desk.MarkSpam{Ticket: n, Not: true}, message)
 	}
-	return p.change(w, r, who, n, &desk.MarkSpam{Ticket: n, Seen: seenSeq(r)}, "The ticket is off the list, as spam.")
+	return p.change(w, r, who, n, &desk.MarkSpam{Ticket: n, Seen: seenSeq(r)}, "Ticket marked as spam.")
 }
 
 // MarkManySpam handles POST /tickets/spam, the bulk version of MarkSpam.
@@ -27,7 +27,7 @@ func (p *Pages) MarkManySpam(w http.ResponseWriter, r *http.Request, who *sessio
 	}
 
 	differs := func(t *desk.Ticket) bool { return t.Spam == notSpam }
-	return p.changeMany(w, r, who, u, differs, "something has just come in there", func(t desk.Ticket) desk.Command {
+	return p.changeMany(w, r, who, u, differs, "a new message has arrived", func(t desk.Ticket) desk.Command {
 		return &desk.MarkSpam{Ticket: t.Number, Not: notSpam, Seen: seenSeq(r)}
 	})
 }

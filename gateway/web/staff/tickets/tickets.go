@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 
@@ -36,17 +37,18 @@ type Signer interface {
 // Pages holds the package's HTTP handlers.
 type Pages struct {
 	*session.Service
-	deps Deps
+	deps    Deps
+	dangers dangerCache
 }
 
 // New returns the ticket handlers.
-func New(s *session.Service, deps Deps) *Pages { return &Pages{s, deps} }
+func New(s *session.Service, deps Deps) *Pages { return &Pages{Service: s, deps: deps} }
 
 // maxListedDrafts limits the drafts shown above the ticket list.
 const maxListedDrafts = 5
 
-// draftRunes is the length of a draft's preview.
-const draftRunes = 140
+// previewRunes is the length of the preview of a draft or message.
+const previewRunes = 140
 
 // ticketRow is a ticket as the list shows it.
 type ticketRow struct {
@@ -56,8 +58,12 @@ type ticketRow struct {
 	Keeper   string         // see absentOwnerName
 	Link     string         // ticket URL that remembers this list
 	When     session.Moment // end of the snooze, or else Ticket.Since
-	Late     bool           // past the response target
-	New      uint64         // number of unread entries
+	Wait     string         // time elapsed since When, in lists of waiting tickets
+	Status   string
+	Channel  channel
+	Preview  string
+	Late     bool   // past the response target
+	New      uint64 // number of unread entries
 	HasDraft bool
 	Danger   bool // see inDanger
 	Writers  writersView
@@ -71,7 +77,7 @@ type ticketsData struct {
 	reader     string // the user's account
 	Rows       []ticketRow
 	List       ticketList
-	States     ticketFilter
+	Views      listViews
 	Filters    []ticketFilter
 	Most       int // number of tickets counted if the counts are truncated, else 0
 	Paging     session.Paging
@@ -96,8 +102,13 @@ type draftRow struct {
 	Lost   bool // the user can no longer read the ticket, so Text is not shortened
 }
 
-// ListPage handles GET /tickets.
+// ListPage handles GET /tickets. With ?q=TEXT it redirects to a search limited to tickets.
 func (p *Pages) ListPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	if q := form.Line(r.URL.Query().Get("q")); q != "" {
+		http.Redirect(w, r, "/search?q="+url.QueryEscape("is:ticket "+q), http.StatusSeeOther)
+		return nil
+	}
+
 	data := ticketsData{reader: who.Account, List: parseList(r.URL.Query())}
 	data.Self = "/tickets?" + data.List.query().Encode()
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
@@ -130,8 +141,8 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 	data.Drafts, data.MoreDrafts = readDrafts(rd)
 	data.Paging = found.paging
 	data.Several = len(departments) > 1
-	data.States = p.stateFilter(rd, data.List, data.reader, found)
-	data.Filters = p.sidebarFilters(rd, data.List, data.reader, found, names)
+	data.Views = p.readViews(rd, data.List, data.reader, found)
+	data.Filters = p.menuFilters(rd, data.List, data.reader, found, names)
 	if found.more {
 		data.Most = len(found.counted)
 	}
@@ -151,6 +162,16 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, data *ticketsData) 
 			Keeper:   absentOwnerName(rd, t.Ticket),
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Bounced:  rd.NotDelivered(t.Ticket),
+			Status:   statusLabels[t.List()],
+			Preview:  readPreview(rd, t.Ticket),
+		}
+		if data.List.Waits() {
+			x.Wait = wording.Roughly(p.Now().Sub(t.Since()))
+		}
+
+		x.Channel, err = readChannel(rd, t.Ticket)
+		if err != nil {
+			return err
 		}
 
 		x.Danger, err = inDanger(rd, t.Ticket)
@@ -179,7 +200,7 @@ func readDrafts(rd desk.Reader) (rows []draftRow, more bool) {
 			Lost:   session.OrNil(rd.Ticket(x.Ticket)) == nil,
 		}
 		if !row.Lost {
-			row.Text = wording.FirstWords(row.Text, draftRunes)
+			row.Text = wording.FirstWords(row.Text, previewRunes)
 		}
 
 		rows = append(rows, row)
@@ -239,6 +260,8 @@ type newTicketData struct {
 	form.Mistake
 	desk.OpenTicket
 	Departments []desk.DepartmentView
+	Colleagues  session.Colleagues
+	Colleague   string // the assignee's name, if it was typed
 }
 
 // NewPage handles GET /tickets/new.
@@ -249,8 +272,8 @@ func (p *Pages) NewPage(w http.ResponseWriter, r *http.Request, who *session.Ide
 func (p *Pages) showNewTicket(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, x desk.OpenTicket, formErr error,
 ) error {
-	data := newTicketData{OpenTicket: x}
-	page := session.Page{Title: "New ticket", Section: "/tickets", Data: &data, Err: formErr}
+	data := newTicketData{OpenTicket: x, Colleague: form.Field(r, "colleague")}
+	page := session.Page{Title: "Create ticket", Section: "/tickets", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "newticket", page, func(rd desk.Reader) error {
 		for _, d := range rd.DepartmentNames() {
 			if rd.Border(d.ID).OfStaff(&who.Staff) != desk.Stranger {
@@ -273,7 +296,11 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		For:        desk.ForMaker,
 	}
 
-	if r.PostFormValue("shared") != "" {
+	to, err := p.Colleague(r, who, "colleague", "colleague", r.PostFormValue("to"))
+	switch {
+	case err != nil:
+		return p.showNewTicket(w, r, who, cmd, err)
+	case to == unassignedValue || r.PostFormValue("shared") != "": // older pages send "shared"
 		cmd.For = desk.ForDepartment
 	}
 
@@ -281,21 +308,21 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if err != nil {
 		return p.showNewTicket(w, r, who, cmd, session.Explain(err, func(e *desk.Error) form.Mistake {
 			if e.Field == "subject" && cmd.Subject == "" {
-				return form.Wrong("Please write the question, or at least a subject.", "")
+				return form.Wrong("Enter a question or a subject.", "")
 			}
 			if e.Code == desk.NeedsEmail {
-				return form.Wrong("Add the patron’s e-mail address, so that your answer has somewhere to go.", "email")
+				return form.Wrong("Add the patron’s email address to send a reply.", "email")
 			}
 			return form.Wrong(wording.RefusalSentence(e), "")
-		}, desk.Invalid, desk.NotFound, desk.NeedsEmail))
+		}, desk.Invalid, desk.NotFound, desk.NeedsEmail, desk.NotAllowed))
 	}
 
-	message := fmt.Sprintf("Ticket %d is open.", reply.Ticket)
+	message := fmt.Sprintf("Ticket %d created.", reply.Ticket)
 	if cmd.Answer != "" {
 		message += " " + wording.ReplyQueued(p.mailStalled())
 	}
 	if _, err := session.Read(p.Service, r, who, desk.Reader.Ticket, reply.Ticket); err != nil {
-		return p.Done(w, r, "/tickets", message+" Its department looks after it.")
+		return p.Done(w, r, "/tickets", message+" Its department will handle it.")
 	}
 	return p.Done(w, r, ticketURL(reply.Ticket), message)
 }

@@ -22,8 +22,8 @@ const (
 	undoMerged    = "merged"
 	undoTagged    = "tagged"
 	undoUntagged  = "untagged"
-	undoSnoozed   = "put off"
-	undoUnsnoozed = "brought back"
+	undoSnoozed   = "snoozed"
+	undoUnsnoozed = "unsnoozed"
 	undoSpam      = "marked as spam"
 	undoNoSpam    = "marked as not spam"
 )
@@ -71,7 +71,7 @@ func (p *Pages) Restore(w http.ResponseWriter, r *http.Request, who *session.Ide
 		if err != nil {
 			return err
 		}
-		return p.finishBulk(w, r, listURL(r), done, refused, "ticket", "as before", conflictReason)
+		return p.finishBulk(w, r, listURL(r), done, refused, "ticket", "restored", conflictReason)
 	}
 
 	n := u.tickets[0].Number
@@ -85,10 +85,10 @@ func (p *Pages) Restore(w http.ResponseWriter, r *http.Request, who *session.Ide
 	case err != nil:
 		return err
 	case done == 0:
-		message := "That can’t be undone any more: something has happened in the ticket since."
+		message := "That can’t be undone any more: the ticket has changed."
 		return p.NotDone(w, r, returnURL(r, n), message)
 	}
-	return p.Done(w, r, returnURL(r, n), "The ticket is as it was before.")
+	return p.Done(w, r, returnURL(r, n), "Change undone.")
 }
 
 // restore undoes an action and returns how many tickets were restored and refused.
@@ -145,7 +145,7 @@ func restoreSpamOrSnooze(t desk.Ticket, seen uint64) desk.Command {
 //   - "closed:57.open/0,58.new/spam"
 //   - "assigned:57.ana/reference,58./reference"
 //   - "tagged:57.new/0:renewals"
-//   - "put off:57.open/1798437600000"
+//   - "snoozed:57.open/1798437600000"
 func (u undo) String() string {
 	words := make([]string, len(u.tickets))
 	for i, t := range u.tickets {

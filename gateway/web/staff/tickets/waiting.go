@@ -9,7 +9,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/danger"
 )
 
 // waitingTicket is a ticket with the patron's wait, counting only the department's opening hours.
@@ -17,15 +16,29 @@ type waitingTicket struct {
 	*desk.Ticket
 	Waited time.Duration
 	Late   bool // past the department's response target
+	urgent bool // see inDanger; set only by readWaiting
 }
 
-// readWaiting returns up to maxCounted waiting tickets, longest wait first. nextCursor points to
-// the remaining ones, or is "" if there are none.
+// readWaiting returns up to maxCounted waiting tickets: patrons in danger first, then by longest
+// wait. nextCursor points to the remaining ones, or is "" if there are none.
 func (p *Pages) readWaiting(rd desk.Reader) (out []waitingTicket, nextCursor string, err error) {
 	found := rd.TicketPage(desk.TicketFilter{Waiting: true, Held: true}, desk.PageRequest{Limit: maxCounted})
 	out, err = p.measureWaits(rd, found.Rows)
-	slices.SortStableFunc(out, func(a, b waitingTicket) int { return cmp.Compare(b.Waited, a.Waited) })
-	return out, found.After, err
+	if err != nil {
+		return nil, "", err
+	}
+
+	for i := range out {
+		out[i].urgent, err = p.dangers.inDanger(rd, out[i].Ticket)
+		if err != nil {
+			return nil, "", err
+		}
+	}
+
+	slices.SortStableFunc(out, func(a, b waitingTicket) int {
+		return cmp.Or(trueFirst(a.urgent, b.urgent), cmp.Compare(b.Waited, a.Waited))
+	})
+	return out, found.After, nil
 }
 
 // measureWaits computes each ticket's wait. The tickets must be sorted oldest first, because a
@@ -68,14 +81,10 @@ type departmentHours struct {
 func (p *Pages) readHours(rd desk.Reader, department string, from desk.Time) (*departmentHours, error) {
 	d := readDepartment(rd, department)
 	open, err := rota.OpenTimeUntil(p.Config.Now(), d, rota.SpecialOf(rd, department), from.Std())
-	return &departmentHours{open: open, target: cmp.Or(time.Duration(d.AnswerWithin)*time.Hour, rota.Workday(d))}, err
+	return &departmentHours{open: open, target: responseTarget(d)}, err
 }
 
-// inDanger reports whether a waiting patron has written that they are in danger, in the ticket or
-// its chat.
-func inDanger(rd desk.Reader, t *desk.Ticket) (bool, error) {
-	if t.WaitingSince == 0 || t.Spam {
-		return false, nil
-	}
-	return danger.InTicket(rd, t)
+// responseTarget returns the opening time within which a department aims to reply.
+func responseTarget(d desk.Department) time.Duration {
+	return cmp.Or(time.Duration(d.AnswerWithin)*time.Hour, rota.Workday(d))
 }

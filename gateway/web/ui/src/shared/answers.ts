@@ -33,6 +33,8 @@ export async function findAnswers(about: number, q = "", replies = false): Promi
 
 /** AnswerSearch fills a list with answers, and searches while somebody types. Only what was found for the newest words is shown. */
 export class AnswerSearch {
+  /** Selects the answers to list while the query is empty. */
+  suggests: (p: Proposal) => boolean = () => true;
   private turn = 0;
   private pause = 0;
 
@@ -42,7 +44,6 @@ export class AnswerSearch {
     private readonly note: HTMLElement, // says how it went
     private readonly about: () => number,
     private readonly item: (p: Proposal) => HTMLElement,
-    private readonly most = Infinity, // before anybody searches
   ) {
     query.addEventListener("input", () => {
       clearTimeout(this.pause);
@@ -53,10 +54,10 @@ export class AnswerSearch {
   async find(): Promise<void> {
     const turn = ++this.turn;
     const q = this.query.value.trim();
-    const found = await findAnswers(this.about(), q, this.most === Infinity);
+    const found = await findAnswers(this.about(), q, true);
     if (turn !== this.turn) return;
     const help = found?.find((p) => p.kind === "help");
-    const items = (found ?? []).filter((p) => p !== help).slice(0, q ? undefined : this.most).map(this.item);
+    const items = (found ?? []).filter((p) => p !== help && (q !== "" || this.suggests(p))).map(this.item);
     this.list.replaceChildren(...items);
     const none = q ? "Nothing matches. Try other words." : "Nothing matches the question. Type to search.";
     const count = items.length === 1 ? "1 answer" : `${items.length} answers`;

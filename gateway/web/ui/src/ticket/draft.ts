@@ -18,9 +18,9 @@ const mostLeaving = 60_000; // bytes that browsers go on sending when the page i
 
 /** Why a text isn't kept, where staff can do something about it. */
 const faults: Record<number, string> = {
-  0: "The desk can’t be reached. What you have written is still here. Please try again in a moment.",
-  401: "You are signed out. Sign in again in a new tab. What you have written stays here.",
-  403: "Somebody else has signed in with this browser, so nothing that you write here is kept or sent.",
+  0: "The desk can’t be reached. Your text is still here. Please try again in a moment.",
+  401: "You are signed out. Sign in again in a new tab. Your text stays here.",
+  403: "Another user has signed in to this browser, so your text can’t be saved or sent.",
 };
 
 export class KeptDraft {
@@ -122,14 +122,14 @@ export class KeptDraft {
   /** Puts what was written on another page into the fields. */
   private join(there: Kept): void {
     if (!there.text && !there.note) {
-      return say("You have sent or thrown away this draft on another page. What is in the field is a new one.");
+      return say("You sent or discarded this draft in another window. This text is a new draft.");
     }
     if (this.text) this.text.value = both(there.text, this.text.value);
     this.note.value = both(there.note, this.note.value);
-    say("You have written here on another page, too. Both texts are in the field.");
+    say("You also edited this draft in another window. Both versions are shown.");
   }
 
-  /** The button beside “Send answer” empties the field, and brings the text back once. */
+  /** Discard draft empties the field, and Restore draft brings the text back. */
   private offerToThrowAway(text: HTMLTextAreaElement): void {
     const [away, back] = [$("throw-away"), $("get-back")];
     const show = () => {

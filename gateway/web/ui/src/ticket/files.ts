@@ -32,7 +32,7 @@ export class TicketFiles {
       if (this.busy === 0) return;
       e.preventDefault();
       this.waiting = true;
-      this.say("Your answer goes out as soon as its files are here.");
+      this.say("Your reply will be sent when the uploads finish.");
     });
   }
 

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The page of a ticket: files for the answer, and answers at hand below the field, as beside a chat. A click puts one where the cursor
-// is; nothing is sent unseen.
+// The ticket page: drafts, attachments, and the picker for saved replies and FAQs.
 
 import { AnswerSearch, type Proposal, source } from "../shared/answers";
 import { $, button, make } from "../shared/dom";
 import { KeptDraft } from "./draft";
 import { TicketFiles } from "./files";
-
-const most = 5; // answers that fit, before anybody searches
 
 const box = document.querySelector<HTMLTextAreaElement>("textarea[data-answers]");
 
@@ -20,30 +17,67 @@ function insert(field: HTMLTextAreaElement, text: string): void {
   if (!document.execCommand("insertText", false, gap + text)) field.setRangeText(gap + text, field.selectionStart, field.selectionEnd, "end");
 }
 
-function item(field: HTMLTextAreaElement, p: Proposal): HTMLLIElement {
-  const li = make("li");
-  const use = button("quiet small", p.title || "Use it", () => insert(field, p.text));
-  use.title = p.text;
-  li.append(use, make("small", "muted", source(p)));
-  return li;
-}
-
-/** Shows the answers that fit below the field, and searches others. */
+/** Sets up the picker. Each button lists its own kind of answer, and a search covers all kinds. */
 function offerAnswers(field: HTMLTextAreaElement): void {
+  const panel = $("at-hand");
   const query = $<HTMLInputElement>("at-hand-q");
   const list = $("at-hand-list");
-  const search = new AnswerSearch(query, list, $("at-hand-note"), () => Number(field.dataset["answers"]), (p) => item(field, p), most);
+  const replies = $("pick-reply");
+  const buttons = [replies, $("pick-faq")];
+  let opener: HTMLElement | null = null;
+
+  const show = (visible: boolean, by: HTMLElement | null = null) => {
+    opener = by;
+    panel.hidden = !visible;
+    for (const b of buttons) b.setAttribute("aria-expanded", String(b === by));
+    (visible ? query : field).focus();
+    if (!visible) return;
+
+    query.value = "";
+    list.replaceChildren();
+    void search.find();
+  };
+
+  const item = (p: Proposal) => {
+    const use = button("choice", p.title || "Insert", () => {
+      show(false);
+      insert(field, p.text);
+    });
+    use.title = p.text;
+    use.append(" ", make("small", "", source(p)), make("span", "preview cut", p.text.slice(0, 200)));
+
+    const li = make("li");
+    li.append(use);
+    return li;
+  };
+
+  const search = new AnswerSearch(query, list, $("at-hand-note"), () => Number(field.dataset["answers"]), item);
+  search.suggests = (p) => !opener || (p.kind === "reply") === (opener === replies);
+
+  for (const b of buttons) b.addEventListener("click", () => (b === opener ? show(false) : show(true, b)));
+  panel.addEventListener("keydown", (e) => {
+    if (e.key !== "Escape") return;
+    e.stopPropagation();
+    show(false);
+  });
   query.addEventListener("keydown", (e) => {
     if (e.key !== "Enter" || e.isComposing) return;
-    e.preventDefault(); // it would send the answer
+    e.preventDefault(); // it would send the reply
     list.querySelector("button")?.click();
   });
   field.addEventListener("keydown", (e) => {
     if (e.key !== "/" || field.value !== "" || e.ctrlKey || e.metaKey || e.altKey) return;
     e.preventDefault();
-    query.focus();
+    show(true);
   });
-  void search.find();
+  if (!panel.hidden) void search.find();
+}
+
+// The thread opens scrolled to its end. If the last email is taller than the pane, show its start.
+const last = [...document.querySelectorAll(".entry:not(.system)")].at(-1);
+const messages = last?.closest(".messages");
+if (last && messages && !location.hash && !last.querySelector(".transcript")) {
+  messages.scrollTop += Math.min(0, last.getBoundingClientRect().top - messages.getBoundingClientRect().top);
 }
 
 // On paper, the whole thread is there.
@@ -66,7 +100,8 @@ function keepFiles(): void {
   });
 }
 
-new KeptDraft(box, $<HTMLTextAreaElement>("note"), `/tickets/${$("add-note").dataset["ticket"]}/kept`);
+const note = document.querySelector<HTMLTextAreaElement>("#add-note textarea"); // missing in an erased ticket
+if (note) new KeptDraft(box, note, `/tickets/${$("add-note").dataset["ticket"]}/kept`);
 if (box) {
   offerAnswers(box);
   keepFiles();

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets
+
+import (
+	"cmp"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
+)
+
+// statusLabels maps the values of desk.Ticket.List to their labels.
+var statusLabels = map[desk.TicketState]string{
+	desk.TicketNew:     "New",
+	desk.TicketOpen:    "Open",
+	desk.TicketPending: "Waiting for patron",
+	desk.TicketClosed:  "Closed",
+	desk.ListPostponed: "Snoozed",
+	desk.ListSpam:      "Spam",
+}
+
+// channel describes how a question reached the library.
+type channel struct{ Name, Icon string }
+
+// readChannel infers a ticket's channel from its origin and first entries.
+func readChannel(rd desk.Reader, t *desk.Ticket) (channel, error) {
+	first, err := rd.Entries(t.Number, 0, 2) // a system entry may precede the question
+	i := slices.IndexFunc(first, func(e *desk.TicketEntry) bool { return e.Kind != desk.EntrySystem })
+	followUp := slices.ContainsFunc(first, func(e *desk.TicketEntry) bool { return e.What == "reached" })
+
+	switch {
+	case followUp || (t.Chat != 0 && t.By == ""):
+		return channel{"Missed chat", "missed"}, err
+	case t.Chat != 0:
+		return channel{"Chat", "chat"}, err
+	case i >= 0 && first[i].Kind == desk.EntryMailIn:
+		return channel{"Email", "mail"}, err
+	case t.By != "":
+		return channel{"Phone or desk", "phone"}, err
+	case i >= 0 && first[i].Email != "":
+		return channel{"Web form", "form"}, err
+	}
+	return channel{"Other", "ticket"}, err // imported or anonymized
+}
+
+// previewEntries limits how many of a ticket's newest entries are searched for a preview.
+const previewEntries = 6
+
+// readPreview returns the start of the last message between the patron and staff. It returns "" if
+// that would only repeat the subject.
+func readPreview(rd desk.Reader, t *desk.Ticket) string {
+	for _, e := range rd.Thread(t, desk.PageRequest{Limit: previewEntries}).Rows {
+		isMessage := e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn
+		if !isMessage || e.Auto || e.Aside || e.Held != desk.NotHeld || e.Mail == desk.OutUndone {
+			continue
+		}
+
+		text := wording.FirstWords(e.Text, previewRunes)
+		switch {
+		case text == "" || text == t.Subject:
+			return ""
+		case e.From == desk.FromStaff:
+			return cmp.Or(session.PublicName(rd, e.By), "Staff") + ": " + text
+		}
+		return text
+	}
+	return ""
+}
+
+// readHistory returns the patron's other conversations, except those listed as also open. As in a
+// chat, it requires a verified address. Shared senders such as web forms have no history.
+func (p *Pages) readHistory(rd desk.Reader, t *ticketData) (history []pastView, err error) {
+	if !desk.SameAddress(t.Identity(), t.Email) {
+		return nil, nil
+	}
+
+	// Tickets and chats share one number sequence, so the ticket's number matches no other chat.
+	patron := &desk.Chat{Number: cmp.Or(t.Chat, t.Number), Email: t.Email, Verified: t.Verified}
+	past, err := console.ReadPast(rd, patron)
+	for _, e := range past.List {
+		listed := slices.ContainsFunc(t.AlsoOpen, func(o otherTicket) bool { return o.Number == e.Ticket })
+		if !listed && e.Ticket != t.Number && !slices.Contains(t.Parts, e.Ticket) {
+			history = append(history, p.pastView(e))
+		}
+	}
+	return history, err
+}
+
+// readSummary loads the status, channel, due time and history for a ticket's side panel.
+func (p *Pages) readSummary(rd desk.Reader, t *ticketData) (err error) {
+	t.StatusLabel = statusLabels[t.Ticket.List()]
+	t.Channel, err = readChannel(rd, t.Ticket)
+	if err != nil {
+		return err
+	}
+
+	t.History, err = p.readHistory(rd, t)
+	return err
+}
