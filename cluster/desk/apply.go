@@ -37,7 +37,7 @@ func (s *state) apply() (Reply, error) {
 	reply, err := s.run()
 	if err == nil {
 		s.moveWaits()
-		s.auditChanges()
+		s.flushAuditChanges()
 	} else {
 		s.undo()
 		reply = Reply{}

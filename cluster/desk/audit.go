@@ -11,7 +11,7 @@ import (
 // AuditEntry is an entry in the audit log, which records sign-ins, irreversible actions, permission
 // changes, exports and reads of colleagues' chats and tickets. It holds no patron names or message
 // text, so erasure can skip it. Each entry holds the hash of the previous one, which makes
-// tampering evident. Entries expire after auditLife.
+// tampering evident. Entries expire after auditRetention.
 type AuditEntry struct {
 	N      uint64 // 1, 2, …
 	At     Time
@@ -29,9 +29,9 @@ type AuditEntry struct {
 	Since   Time          `since:"5"` // start of the period that Count covers
 }
 
-// auditLife is the retention period of audit entries. It bounds how long a complaint about an
+// auditRetention is the retention period of audit entries. It bounds how long a complaint about an
 // access or a change can be investigated.
-const auditLife = 2 * 365 * 24 * time.Hour
+const auditRetention = 2 * 365 * 24 * time.Hour
 
 func (a *AuditEntry) table() Table { return "audit" }
 func (a *AuditEntry) key() key     { return key("").num(a.N) }
@@ -102,7 +102,7 @@ const (
 func (s *state) auditSignIn(account, method string) {
 	a := AuditEntry{By: account, What: AuditSignIn, Of: method}
 	reconnects := method == ByProgram || method == ByLibrary
-	if s.has(featureAuditDetails) && (!reconnects || !s.notedLately(&a, byAccount, key("").word(account), time.Hour)) {
+	if s.has(featureAuditDetails) && (!reconnects || !s.auditedRecently(&a, byAccount, key("").word(account), time.Hour)) {
 		s.audit(a)
 	}
 }
@@ -114,8 +114,8 @@ func (s *state) auditChange(of string) {
 	}
 }
 
-// auditNew records a change that affects access to patron data, if featureAuditAccess is enabled.
-func (s *state) auditNew(of string) {
+// auditAccessChange records a change that affects access to patron data, if featureAuditAccess is enabled.
+func (s *state) auditAccessChange(of string) {
 	if s.has(featureAuditAccess) {
 		s.auditChange(of)
 	}
@@ -144,7 +144,7 @@ func (x *NoteAccess) apply(s *state) (Reply, error) {
 	if err := s.authorize(ReadDirectory, Object{}); err != nil {
 		return Reply{}, err
 	}
-	if (x.What != AuditRead && x.What != AuditExported) || !plain(x.Of, 100) {
+	if (x.What != AuditRead && x.What != AuditExported) || !isPlainText(x.Of, 100) {
 		return Reply{}, refuseField(Invalid, "what")
 	}
 	if x.What == AuditRead && s.has(featureAuditAccess) {
@@ -158,16 +158,16 @@ func (x *NoteAccess) apply(s *state) (Reply, error) {
 
 // auditRead records a read by the actor, unless it is routine or was recorded recently.
 func (s *state) auditRead(kind string, number uint64) {
-	owner, routine := s.readOf(kind, number)
+	owner, routine := s.classifyRead(kind, number)
 	a := AuditEntry{By: s.staffActor(), What: AuditRead, Of: kind, Ref: number, Owner: owner}
-	if !routine && !s.notedLately(&a, byChat, key("").num(number), ReadAgain) {
+	if !routine && !s.auditedRecently(&a, byChat, key("").num(number), ReadAgain) {
 		s.audit(a)
 	}
 }
 
-// readOf returns the owner of a chat or ticket, and whether reading it is routine: it is the
+// classifyRead returns the owner of a chat or ticket, and whether reading it is routine: it is the
 // actor's own, or a chat in the queue.
-func (s *state) readOf(kind string, number uint64) (owner string, routine bool) {
+func (s *state) classifyRead(kind string, number uint64) (owner string, routine bool) {
 	me := s.staffActor()
 	switch kind {
 	case AuditChat:
@@ -183,10 +183,10 @@ func (s *state) readOf(kind string, number uint64) (owner string, routine bool) 
 	return "", false
 }
 
-// notedLately reports whether the index has a recent entry under prefix with the same actor, action
+// auditedRecently reports whether the index has a recent entry under prefix with the same actor, action
 // and target as a.
-func (s *state) notedLately(a *AuditEntry, index Index, prefix key, within time.Duration) bool {
-	for _, last := range find[AuditEntry](s, Range{Index: index, Prefix: string(prefix), Limit: pieceRecords, Desc: true}) {
+func (s *state) auditedRecently(a *AuditEntry, index Index, prefix key, within time.Duration) bool {
+	for _, last := range find[AuditEntry](s, Range{Index: index, Prefix: string(prefix), Limit: batchRecords, Desc: true}) {
 		if s.now.Sub(last.At) >= within {
 			return false
 		}
@@ -206,7 +206,7 @@ type AuditFilter struct {
 	From, To Time
 }
 
-func (f *AuditFilter) fits(a *AuditEntry) bool {
+func (f *AuditFilter) matches(a *AuditEntry) bool {
 	return (f.By == "" || a.By == f.By) &&
 		(f.What == "" || strings.HasPrefix(a.What, f.What)) &&
 		(f.Owner == "" || a.Owner == f.Owner) &&
@@ -216,28 +216,28 @@ func (f *AuditFilter) fits(a *AuditEntry) bool {
 
 // AuditLog returns a page of the audit log, newest first. Admins only.
 func (r Reader) AuditLog(f AuditFilter, p PageRequest) Page[*AuditEntry] {
-	if !r.may(EraseRecords) {
+	if !r.require(EraseRecords) {
 		return Page[*AuditEntry]{}
 	}
 
-	list := table(true, f.fits)
-	list.whole = true // scan until the page is full, so a narrow filter yields no empty pages
+	list := tableListing(true, f.matches)
+	list.noSkipLimit = true // scan until the page is full, so a narrow filter yields no empty pages
 	switch {
 	case f.Ref != 0:
-		list.runs[0].Index = byChat
-		list.runs[0].Prefix = string(key("").num(f.Ref))
+		list.ranges[0].Index = byChat
+		list.ranges[0].Prefix = string(key("").num(f.Ref))
 	case f.By != "":
-		list.runs[0].Index = byAccount
-		list.runs[0].Prefix = string(key("").word(f.By))
+		list.ranges[0].Index = byAccount
+		list.ranges[0].Prefix = string(key("").word(f.By))
 	}
 
-	return list.part(r.src, p)
+	return list.page(r.src, p)
 }
 
 // AuditEntries returns up to limit entries numbered above after, oldest first, and the number of
 // the newest entry in the log. Admins only.
 func (r Reader) AuditEntries(after uint64, limit int) (found []*AuditEntry, newest uint64) {
-	if !r.may(EraseRecords) {
+	if !r.require(EraseRecords) {
 		return nil, 0
 	}
 	last := scanFirst[AuditEntry](r.src, Range{Desc: true})
@@ -247,15 +247,15 @@ func (r Reader) AuditEntries(after uint64, limit int) (found []*AuditEntry, newe
 	return scan[AuditEntry](r.src, Range{After: string(key("").num(after)), Limit: limit}), last.N
 }
 
-// audits verifies the hash chain of the audit log.
-func (p *VerifyReport) audits(src Source, m *meta) {
+// checkAuditChain verifies the hash chain of the audit log.
+func (p *VerifyReport) checkAuditChain(src Source, m *meta) {
 	var last *AuditEntry
 	for a := range each[AuditEntry](src, Range{}) {
 		switch {
 		case last == nil && (a.N != m.AuditGone+1 || (a.N == 1 && len(a.Before) > 0)), last != nil && a.N != last.N+1:
-			p.problem("audit: line %d stands where another should", a.N)
+			p.addProblem("audit: line %d stands where another should", a.N)
 		case last != nil && string(a.Before) != string(last.Hash()):
-			p.problem("audit: line %d was changed, or another stands in its place", last.N)
+			p.addProblem("audit: line %d was changed, or another stands in its place", last.N)
 		}
 		last = a
 	}

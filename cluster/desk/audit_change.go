@@ -25,18 +25,18 @@ const (
 	AuditRemoved = "removed"
 )
 
-// fact is the name and value of an audited field of a record.
-type fact struct {
+// auditField is the name and value of an audited field of a record.
+type auditField struct {
 	field, value string
 	hidden       bool
 }
 
-// exists is a pseudo-field that changes when a record is added or removed.
-var exists = fact{value: "yes"}
+// existsField is a pseudo-field that changes when a record is added or removed.
+var existsField = auditField{value: "yes"}
 
-// shown returns a field whose value is safe to log: a number, an enum value, an ID or a host name.
-func shown(field string, value any) fact {
-	f := fact{field: field}
+// shownField returns a field whose value is safe to log: a number, an enum value, an ID or a host name.
+func shownField(field string, value any) auditField {
+	f := auditField{field: field}
 	switch v := value.(type) {
 	case bool:
 		f.value = "no"
@@ -55,121 +55,121 @@ func shown(field string, value any) fact {
 	return f
 }
 
-// hidden returns a field whose changes are logged without the values.
-func hidden(field string, values ...string) fact {
-	return fact{field: field, value: strings.Trim(strings.Join(values, "\x00"), "\x00"), hidden: true}
+// hiddenField returns a field whose changes are logged without the values.
+func hiddenField(field string, values ...string) auditField {
+	return auditField{field: field, value: strings.Trim(strings.Join(values, "\x00"), "\x00"), hidden: true}
 }
 
-// factsOf returns a record's name in the audit log and its audited fields, or nothing if the record
+// auditFieldsOf returns a record's name in the audit log and its audited fields, or nothing if the record
 // is not audited. Apply stores these strings, so changing one requires a feature level.
-func factsOf(r record) (of string, facts []fact) {
+func auditFieldsOf(r record) (of string, facts []auditField) {
 	switch x := r.(type) {
 	case *Staff:
-		return "staff " + x.Account, []fact{
-			exists,
-			shown("role", x.Role),
-			shown("departments", x.Departments),
-			shown("disabled", x.Disabled),
-			shown("chats at a time", x.Limit),
-			hidden("name", x.Name),
-			hidden("name for patrons", x.PublicName),
-			hidden("e-mail address", x.Email),
+		return "staff " + x.Account, []auditField{
+			existsField,
+			shownField("role", x.Role),
+			shownField("departments", x.Departments),
+			shownField("disabled", x.Disabled),
+			shownField("chats at a time", x.Limit),
+			hiddenField("name", x.Name),
+			hiddenField("name for patrons", x.PublicName),
+			hiddenField("e-mail address", x.Email),
 		}
 	case *Device:
-		return "device of " + x.Account, []fact{exists}
+		return "device of " + x.Account, []auditField{existsField}
 	case *SecondFactor:
-		return "second step of " + x.Account, []fact{exists, hidden("secret", string(x.Secret))}
+		return "second step of " + x.Account, []auditField{existsField, hiddenField("secret", string(x.Secret))}
 	case *Identity:
-		return "sign-in of " + x.Account, []fact{exists, shown("provider or directory", x.Issuer)}
+		return "sign-in of " + x.Account, []auditField{existsField, shownField("provider or directory", x.Issuer)}
 	case *StaffAddress:
-		return "XMPP address of " + x.Account, []fact{exists, hidden("address", x.Address), shown("state", x.State)}
+		return "XMPP address of " + x.Account, []auditField{existsField, hiddenField("address", x.Address), shownField("state", x.State)}
 	case *StaffMail:
-		return "tickets by e-mail of " + x.Account, []fact{exists}
+		return "tickets by e-mail of " + x.Account, []auditField{existsField}
 	case *Department:
-		return "department " + x.ID, []fact{
-			exists,
-			shown("also answered by", x.AnsweredBy),
-			shown("backups", x.Backups),
-			shown("keeps chats", !x.NoStore),
-			shown("days that names are kept", int64(x.RetentionPeriod()/(24*time.Hour))),
+		return "department " + x.ID, []auditField{
+			existsField,
+			shownField("also answered by", x.AnsweredBy),
+			shownField("backups", x.Backups),
+			shownField("keeps chats", !x.NoStore),
+			shownField("days that names are kept", int64(x.RetentionPeriod()/(24*time.Hour))),
 		}
 	case *Library:
-		return "library " + x.ID, []fact{
-			exists,
-			shown("departments", x.Departments),
-			shown("colour", x.Color),
-			shown("seconds until backups ring", x.RingBackup),
-			hidden("name", x.Name),
-			hidden("website", x.URL),
-			hidden("card", x.Card),
-			hidden("helpline", x.Helpline),
-			shown("contacts", x.Contacts),
-			shown("removed", x.Left != 0),
-			shown("names partners", x.NamesPartners),
-			hidden("synonyms", x.Synonyms),
+		return "library " + x.ID, []auditField{
+			existsField,
+			shownField("departments", x.Departments),
+			shownField("colour", x.Color),
+			shownField("seconds until backups ring", x.RingBackup),
+			hiddenField("name", x.Name),
+			hiddenField("website", x.URL),
+			hiddenField("card", x.Card),
+			hiddenField("helpline", x.Helpline),
+			shownField("contacts", x.Contacts),
+			shownField("removed", x.Left != 0),
+			shownField("names partners", x.NamesPartners),
+			hiddenField("synonyms", x.Synonyms),
 		}
 	case *MailAccount:
-		return "mail account " + x.ID, []fact{
-			exists,
-			shown("departments", x.Departments),
-			shown("provider", x.Provider),
-			shown("off", x.Off),
-			shown("mailbox confirmed", x.Confirmed),
-			shown("SMTP server", x.Server),
-			shown("SMTP encryption", x.TLS),
-			shown("IMAP server", x.IMAP),
-			shown("IMAP encryption", x.IMAPTLS),
-			shown("sign-in", x.SignIn),
-			hidden("address", x.Address),
-			hidden("folder", x.Folder),
-			hidden("user", x.User, x.IMAPUser),
-			hidden("OAuth client", x.Client, x.Tenant, x.AuthURL, x.TokenURL, x.DeviceURL),
+		return "mail account " + x.ID, []auditField{
+			existsField,
+			shownField("departments", x.Departments),
+			shownField("provider", x.Provider),
+			shownField("off", x.Off),
+			shownField("mailbox confirmed", x.Confirmed),
+			shownField("SMTP server", x.Server),
+			shownField("SMTP encryption", x.TLS),
+			shownField("IMAP server", x.IMAP),
+			shownField("IMAP encryption", x.IMAPTLS),
+			shownField("sign-in", x.SignIn),
+			hiddenField("address", x.Address),
+			hiddenField("folder", x.Folder),
+			hiddenField("user", x.User, x.IMAPUser),
+			hiddenField("OAuth client", x.Client, x.Tenant, x.AuthURL, x.TokenURL, x.DeviceURL),
 		}
 	case *MailSecret:
-		return "mail account " + x.Account, []fact{hidden("password or token", string(x.Sealed))}
+		return "mail account " + x.Account, []auditField{hiddenField("password or token", string(x.Sealed))}
 	case *Webhook:
-		return "webhook " + x.ID, []fact{
-			exists,
-			shown("host", x.Host),
-			shown("events", strings.Trim(fmt.Sprint(x.Types), "[]")),
-			shown("department", x.Department),
-			shown("quotes patrons", x.Text),
+		return "webhook " + x.ID, []auditField{
+			existsField,
+			shownField("host", x.Host),
+			shownField("events", strings.Trim(fmt.Sprint(x.Types), "[]")),
+			shownField("department", x.Department),
+			shownField("quotes patrons", x.Text),
 		}
 	case *Node:
 		if !x.Gone {
-			return "node " + x.ID, []fact{exists, shown("address", x.Address)}
+			return "node " + x.ID, []auditField{existsField, shownField("address", x.Address)}
 		}
 	case *PatronList:
-		return x.auditName(), []fact{shown("people", x.Count)}
+		return x.auditName(), []auditField{shownField("people", x.Count)}
 	case *FAQ:
-		return x.auditName(), []fact{exists}
+		return x.auditName(), []auditField{existsField}
 	case *Setting:
-		return "setting " + x.Name, settingFacts(x)
+		return "setting " + x.Name, settingAuditFields(x)
 	}
 	return "", nil
 }
 
-func settingFacts(x *Setting) (facts []fact) {
+func settingAuditFields(x *Setting) (facts []auditField) {
 	switch row, chosen := SettingNamed(x.Name); {
 	case x.Name == sitesSetting: // one by one, because there may be hundreds
 		for site := range strings.FieldsSeq(x.Value) {
-			facts = append(facts, shown(site, "allowed"))
+			facts = append(facts, shownField(site, "allowed"))
 		}
 		return facts
 	case strings.HasPrefix(x.Name, ClockPrefix), chosen && !row.Words:
-		return []fact{{field: "value", value: x.Value}}
+		return []auditField{{field: "value", value: x.Value}}
 	}
-	return []fact{hidden("value", x.Value)}
+	return []auditField{hiddenField("value", x.Value)}
 }
 
-// noteFacts tracks the audited fields of a record that the command writes (written is true), or
+// trackAuditFields tracks the audited fields of a record that the command writes (written is true), or
 // that it replaces or removes. A field's From is its value when the command first touched it.
-func (s *state) noteFacts(r record, written bool) {
+func (s *state) trackAuditFields(r record, written bool) {
 	if !s.has(featureAuditDetails) {
 		return
 	}
 
-	of, facts := factsOf(r)
+	of, facts := auditFieldsOf(r)
 	for _, f := range facts {
 		if s.changes == nil {
 			s.changes = map[string][]AuditChange{}
@@ -189,15 +189,15 @@ func (s *state) noteFacts(r record, written bool) {
 	}
 }
 
-// auditChanges writes the deferred AuditChanged entries, each with its changed fields.
-func (s *state) auditChanges() {
+// flushAuditChanges writes the deferred AuditChanged entries, each with its changed fields.
+func (s *state) flushAuditChanges() {
 	for _, a := range s.changed {
 		for _, c := range s.changes[a.Of] {
 			switch {
 			case c.From == c.To:
-			case c.Field == exists.field && c.To == "":
+			case c.Field == existsField.field && c.To == "":
 				a.How = AuditRemoved
-			case c.Field == exists.field:
+			case c.Field == existsField.field:
 				a.How = AuditAdded
 			case c.Hidden:
 				a.Changes = append(a.Changes, AuditChange{Field: c.Field, Hidden: true})

@@ -15,8 +15,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// said runs a command and returns the changes in its last audit entry.
-func (l *auditLog) said(c desk.Command) string {
+// changesOf runs a command and returns the changes in its last audit entry.
+func (l *auditLog) changesOf(c desk.Command) string {
 	l.Helper()
 	l.do(byAdmin, c)
 	all := l.entries()
@@ -76,7 +76,7 @@ func TestAuditRecordsChangedFields(t *testing.T) {
 		{mail("b.example:465", 1), "mail account help; SMTP server a.example:465>b.example:465; password or token"},
 		{&desk.RemoveMailAccount{ID: "help"}, "mail account help removed; SMTP server b.example:465>; SMTP encryption tls>; sign-in password>"},
 	} {
-		if got := l.said(x.do); got != x.want {
+		if got := l.changesOf(x.do); got != x.want {
 			t.Errorf("got  %s\nwant %s", got, x.want)
 		}
 	}

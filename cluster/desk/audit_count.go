@@ -41,12 +41,12 @@ func (x *AddAuditCounts) apply(s *state) (Reply, error) {
 		put(s, &c)
 	}
 
-	s.closeCounts()
+	s.flushAuditCounts()
 	return Reply{}, nil
 }
 
-// closeCounts turns the counts of periods that are over into entries, and returns how many.
-func (s *state) closeCounts() int {
+// flushAuditCounts turns the counts of periods that are over into entries, and returns how many.
+func (s *state) flushAuditCounts() int {
 	return expireWith(ByKey, func(_ *state, c *AuditCount) Time { return c.due() }, func(s *state, c *AuditCount) {
 		remove(s, c)
 		s.audit(AuditEntry{By: c.Account, What: c.What, Count: c.Count, Since: c.Since})
@@ -55,6 +55,6 @@ func (s *state) closeCounts() int {
 
 // AuditCountsDue reports whether a period is over and has no entry yet.
 func (r Reader) AuditCountsDue(now Time) bool {
-	first := scanFor[AuditCount](r, RunNode, Range{Limit: 1})
+	first := scanAuthorized[AuditCount](r, RunNode, Range{Limit: 1})
 	return len(first) > 0 && first[0].due() <= now
 }

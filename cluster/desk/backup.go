@@ -25,7 +25,7 @@ type BeginBackup struct {
 }
 
 func (x *BeginBackup) apply(s *state) (Reply, error) {
-	if !plain(x.Node, 64) {
+	if !isPlainText(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
 
@@ -81,7 +81,7 @@ func (x *ReportBackup) apply(s *state) (Reply, error) {
 // BackupStatus returns the state of the nightly backups, or the zero value before the first one. It
 // requires ManageDesk.
 func (r Reader) BackupStatus() (BackupStatus, error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
+	if err := r.authorize(ManageDesk, Object{}); err != nil {
 		return BackupStatus{}, err
 	}
 	return *loadOr(r.src, &BackupStatus{}), nil

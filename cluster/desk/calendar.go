@@ -42,15 +42,15 @@ func (c *Calendar) OpenAt(t Time) bool {
 	return slices.ContainsFunc(c.Open, func(i Interval) bool { return i.Contains(t) })
 }
 
-// of reports whether the shift covers an account.
-func (s *ShiftInterval) of(account string) bool { return s.Staff == account || s.Staff == "" }
+// covers reports whether the shift covers an account.
+func (s *ShiftInterval) covers(account string) bool { return s.Staff == account || s.Staff == "" }
 
 // On reports whether an account is on shift at t.
 func (c *Calendar) On(account string, t Time) bool {
 	if len(c.Shifts) == 0 {
 		return c.OpenAt(t)
 	}
-	return slices.ContainsFunc(c.Shifts, func(shift ShiftInterval) bool { return shift.of(account) && shift.Contains(t) })
+	return slices.ContainsFunc(c.Shifts, func(shift ShiftInterval) bool { return shift.covers(account) && shift.Contains(t) })
 }
 
 // dayAt returns the day of the rota that t belongs to; nil if there is none.
@@ -116,7 +116,7 @@ func (c *Calendar) nextChange(account string, now Time) Time {
 	}
 
 	for _, shift := range c.Shifts {
-		if shift.of(account) {
+		if shift.covers(account) {
 			edges(shift.Interval)
 		}
 	}
@@ -133,5 +133,5 @@ func earliestAfter(a, b, now Time) Time {
 
 // Calendar returns a department's calendar, an empty one if it has none yet.
 func (r Reader) Calendar(department string) (*Calendar, error) {
-	return ofDepartment(r, department, &Calendar{Department: department})
+	return readDepartmentRecord(r, department, &Calendar{Department: department})
 }

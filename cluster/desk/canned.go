@@ -28,11 +28,11 @@ type SetCanned struct{ Canned Canned }
 
 func (x *SetCanned) apply(s *state) (Reply, error) {
 	canned := x.Canned
-	canned.Owner = s.keeperOf(canned.Owner)
+	canned.Owner = s.cannedOwner(canned.Owner)
 	if err := s.authorize(WriteCanned, cannedObject(s.tx, canned.Owner)); err != nil {
 		return Reply{}, err
 	}
-	if !name(canned.Name) {
+	if !validName(canned.Name) {
 		return Reply{}, refuseField(Invalid, "name")
 	}
 	if err := checkText(canned.Text, "text"); err != nil {
@@ -42,7 +42,7 @@ func (x *SetCanned) apply(s *state) (Reply, error) {
 	if canned.personal() && get[Staff](s, staffKey(canned.Owner)) == nil {
 		return Reply{}, refuseField(NotFound, "owner")
 	}
-	if isOneTooMany(s, &canned, key("").word(canned.Owner), MaxCanned) {
+	if exceedsLimit(s, &canned, key("").word(canned.Owner), MaxCanned) {
 		return Reply{}, refuseField(Busy, "name")
 	}
 
@@ -67,18 +67,18 @@ func (s *state) cannedChanged(canned *Canned) Reply {
 // personal reports whether a reply belongs to one account.
 func (c *Canned) personal() bool { return c.Owner != "" && !strings.HasPrefix(c.Owner, "#") }
 
-// keeperOf returns the Owner under which a reply is stored. On a desk with libraries, a shared
+// cannedOwner returns the Owner under which a reply is stored. On a desk with libraries, a shared
 // reply belongs to the account's library. For desk-wide replies, see sharedObject.
-func keeperOf(src Source, account, owner string) string {
-	return cmp.Or(owner, sharedBy(homeOf(src, account)))
+func cannedOwner(src Source, account, owner string) string {
+	return cmp.Or(owner, sharedCannedOwner(homeLibraryOf(src, account)))
 }
 
-func (s *state) keeperOf(owner string) string { return keeperOf(s.tx, s.staffActor(), owner) }
+func (s *state) cannedOwner(owner string) string { return cannedOwner(s.tx, s.staffActor(), owner) }
 
 // SharesCanned reports whether the actor may share replies or, if name is set, may delete the
 // shared reply with that name.
 func (r Reader) SharesCanned(name string) bool {
-	owner := keeperOf(r.src, r.who.ID, "")
+	owner := cannedOwner(r.src, r.who.ID, "")
 	canned := load[Canned](r.src, (&Canned{Owner: owner, Name: name}).key())
 	return (name == "" || canned != nil) && Can(*r.who, WriteCanned, cannedObject(r.src, owner))
 }
@@ -100,8 +100,8 @@ func cannedObject(src Source, owner string) Object {
 	return Object{Departments: []string{}}
 }
 
-// sharedBy returns the Canned.Owner of a library's shared replies, or of desk-wide ones for "".
-func sharedBy(library string) string {
+// sharedCannedOwner returns the Canned.Owner of a library's shared replies, or of desk-wide ones for "".
+func sharedCannedOwner(library string) string {
 	if library == "" {
 		return ""
 	}
@@ -112,7 +112,7 @@ func sharedBy(library string) string {
 type DeleteCanned struct{ Owner, Name string }
 
 func (x *DeleteCanned) apply(s *state) (Reply, error) {
-	owner := s.keeperOf(x.Owner)
+	owner := s.cannedOwner(x.Owner)
 	if err := s.authorize(WriteCanned, cannedObject(s.tx, owner)); err != nil {
 		return Reply{}, err
 	}
@@ -139,7 +139,7 @@ func (x *UseCanned) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	for _, owner := range []string{s.env.Actor.ID, s.keeperOf(""), ""} {
+	for _, owner := range []string{s.env.Actor.ID, s.cannedOwner(""), ""} {
 		if canned := get[Canned](s, (&Canned{Owner: owner, Name: x.Name}).key()); canned != nil {
 			canned.Uses++
 			put(s, canned)

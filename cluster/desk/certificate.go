@@ -30,9 +30,9 @@ func (x *certificateLock) key() key     { return key("").word(x.Name) }
 
 // Limits on the ACME storage.
 const (
-	maxCertificateItems = 500
-	maxCertificateItem  = 32 << 10
-	maxCertificateName  = 500
+	maxCertificateItems    = 500
+	maxCertificateItemSize = 32 << 10
+	maxCertificateName     = 500
 	// CertificateLockTime is the TTL of a certificate lock.
 	CertificateLockTime = 10 * time.Minute
 )
@@ -45,10 +45,10 @@ type SetCertificateItem struct {
 }
 
 func (x *SetCertificateItem) apply(s *state) (Reply, error) {
-	if !plain(x.Name, maxCertificateName) {
+	if !isPlainText(x.Name, maxCertificateName) {
 		return Reply{}, refuseField(Invalid, "name")
 	}
-	if len(x.Sealed) > maxCertificateItem {
+	if len(x.Sealed) > maxCertificateItemSize {
 		return Reply{}, refuseField(Invalid, "item")
 	}
 
@@ -78,7 +78,7 @@ type LockCertificate struct {
 }
 
 func (x *LockCertificate) apply(s *state) (Reply, error) {
-	if !plain(x.Name, maxCertificateName) || !plain(x.Holder, 100) {
+	if !isPlainText(x.Name, maxCertificateName) || !isPlainText(x.Holder, 100) {
 		return Reply{}, refuseField(Invalid, "name")
 	}
 
@@ -110,7 +110,7 @@ func (x *UnlockCertificate) apply(s *state) (Reply, error) {
 
 // CertificateItem returns the item with a name, or NotFound. Nodes only.
 func (r Reader) CertificateItem(name string) (*CertificateItem, error) {
-	return oneFor[CertificateItem](r, RunNode, (&CertificateItem{Name: name}).key(), "item")
+	return readOneAuthorized[CertificateItem](r, RunNode, (&CertificateItem{Name: name}).key(), "item")
 }
 
 // CertificateItems returns all items below a path, sorted by name. Nodes only.
@@ -118,5 +118,5 @@ func (r Reader) CertificateItems(path string) []*CertificateItem {
 	if path != "" {
 		path = strings.TrimSuffix(path, "/") + "/"
 	}
-	return scanFor[CertificateItem](r, RunNode, Range{Prefix: path})
+	return scanAuthorized[CertificateItem](r, RunNode, Range{Prefix: path})
 }

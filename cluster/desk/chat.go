@@ -196,13 +196,13 @@ func (s *state) chatObject(chat *Chat) Object {
 	if s.env.Actor.Kind != StaffKind {
 		return o // departments matter only for staff
 	}
-	o.Departments = s.answering(chat.Department)
-	return restricted(s.tx, o, chat)
+	o.Departments = s.answeringDepartments(chat.Department)
+	return withChatRestrictions(s.tx, o, chat)
 }
 
-// knownChat loads a chat and reports whether the actor may perform the action on it. The chat is
+// visibleChat loads a chat and reports whether the actor may perform the action on it. The chat is
 // nil if it does not exist or is hidden from the actor.
-func (s *state) knownChat(number uint64, action Action) (chat *Chat, allowed bool) {
+func (s *state) visibleChat(number uint64, action Action) (chat *Chat, allowed bool) {
 	chat = get[Chat](s, chatKey(number))
 	if chat == nil {
 		return nil, false
@@ -220,7 +220,7 @@ func (s *state) knownChat(number uint64, action Action) (chat *Chat, allowed boo
 // chat loads a chat and authorizes the action. It returns NotFound if the chat is hidden from the
 // actor.
 func (s *state) chat(number uint64, action Action) (*Chat, error) {
-	chat, allowed := s.knownChat(number, action)
+	chat, allowed := s.visibleChat(number, action)
 	switch {
 	case chat == nil:
 		return nil, refuseField(NotFound, "chat")
@@ -236,7 +236,7 @@ func (s *state) chat(number uint64, action Action) (*Chat, error) {
 // claimedChat is like chat, for actions that require a claimed chat. The error identifies the
 // chat's state or its current owner.
 func (s *state) claimedChat(number uint64, action Action) (*Chat, error) {
-	chat, allowed := s.knownChat(number, action)
+	chat, allowed := s.visibleChat(number, action)
 	switch {
 	case chat == nil:
 		return nil, refuseField(NotFound, "chat")
@@ -290,7 +290,7 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
 	case chat.State != Waiting && s.urgent(chat.Number) != nil:
 		e.Audience.Staff = append(e.Audience.Staff, contactsFor(s.tx, chat.Department)...)
 	default:
-		e.Audience.Departments = append(e.Audience.Departments, s.answering(chat.Department)...)
+		e.Audience.Departments = append(e.Audience.Departments, s.answeringDepartments(chat.Department)...)
 	}
 
 	e.Audience.Staff = unique(e.Audience.Staff)
@@ -300,13 +300,13 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
 
 	switch e.Kind {
 	case ChatClaimed, ChatReleased, ChatTransferred, ChatMissed, ChatClosed, ChatReopened:
-		s.settleLines(chat, reply.Seq)
-		s.moves(chat)
+		s.updateChatSlots(chat, reply.Seq)
+		s.markWaitMoved(chat)
 	case ChatDismissed:
-		s.moves(chat)
+		s.markWaitMoved(chat)
 	case ContactChanged:
 		if chat.List() == Missed {
-			s.moves(chat)
+			s.markWaitMoved(chat)
 		}
 	}
 
@@ -362,7 +362,7 @@ func (x *OpenChat) check() error {
 	if err := checkText(x.Question, "question"); err != nil {
 		return err
 	}
-	if !plain(x.ID, 64) {
+	if !isPlainText(x.ID, 64) {
 		return refuseField(Invalid, "id")
 	}
 
@@ -374,15 +374,15 @@ func (x *OpenChat) check() error {
 
 func (x *OpenChat) apply(s *state) (Reply, error) {
 	token := s.env.Actor.ID
-	if s.env.Actor.Kind != PatronKind || !plain(token, 64) {
+	if s.env.Actor.Kind != PatronKind || !isPlainText(token, 64) {
 		return Reply{}, refuse(NotAllowed)
 	}
 	if err := x.check(); err != nil {
 		return Reply{}, err
 	}
-	if chat := s.continued(token); chat != nil {
+	if chat := s.resumableChat(token); chat != nil {
 		s.attach(chat, x.Node)
-		return s.patronLine(chat, x.ID, x.Question)
+		return s.addPatronText(chat, x.ID, x.Question)
 	}
 
 	d := get[Department](s, departmentKey(x.Department))
@@ -415,7 +415,7 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 		chat.Attached = []string{x.Node}
 	} else {
 		chat.Detached = s.now
-		s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
+		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 	}
 
 	put(s, chat)
@@ -427,13 +427,13 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// continued returns the patron's latest chat if it is open or can be resumed, or else nil.
-func (s *state) continued(token string) *Chat {
+// resumableChat returns the patron's latest chat if it is open or can be resumed, or else nil.
+func (s *state) resumableChat(token string) *Chat {
 	chat := lastChatOf(s.tx, token)
 	if chat == nil {
 		return nil
 	}
-	if at, over := chat.ended(); over && (chat.Masked || s.now.Sub(at) >= s.clock(ClockResumable)) {
+	if at, over := chat.ended(); over && (chat.Masked || s.now.Sub(at) >= s.timeout(ClockResumable)) {
 		return nil
 	}
 	return chat
@@ -444,13 +444,13 @@ func lastChatOf(src Source, token string) *Chat {
 	return scanFirst[Chat](src, Range{Index: byToken, Prefix: string(key("").word(token)), Desc: true})
 }
 
-func (s *state) staffOf(d *Department) crew {
-	return departmentStaffAt(s.tx, d, s.clockTable(), s.now)
+func (s *state) staffOf(d *Department) staffing {
+	return departmentStaffAt(s.tx, d, s.timeoutTable(), s.now)
 }
 
 // ownStaffOf is staffOf without the department's backups.
-func (s *state) ownStaffOf(d *Department) crew {
-	return ownStaffAt(s.tx, d, s.clockTable(), s.now)
+func (s *state) ownStaffOf(d *Department) staffing {
+	return ownStaffAt(s.tx, d, s.timeoutTable(), s.now)
 }
 
 func firstError(errs ...error) error { return cmp.Or(errs...) }
@@ -458,7 +458,7 @@ func firstError(errs ...error) error { return cmp.Or(errs...) }
 // ValidEmail reports whether a is syntactically an email address.
 func ValidEmail(a string) bool {
 	local, domain, ok := strings.Cut(a, "@")
-	return ok && local != "" && domain != "" && plain(a, 254) &&
+	return ok && local != "" && domain != "" && isPlainText(a, 254) &&
 		!strings.ContainsAny(a, " <>,;\"()") && !strings.Contains(domain, "@")
 }
 

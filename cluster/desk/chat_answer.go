@@ -32,8 +32,8 @@ func answerTicket(src Source, chat *Chat) *Ticket {
 	return t
 }
 
-// answersTo returns the email address for replies to a chat's patron, or "" if none is known.
-func answersTo(src Source, chat *Chat) string {
+// patronReplyAddress returns the email address for replies to a chat's patron, or "" if none is known.
+func patronReplyAddress(src Source, chat *Chat) string {
 	t := answerTicket(src, chat)
 	if t == nil {
 		return chat.Email
@@ -44,16 +44,16 @@ func answersTo(src Source, chat *Chat) string {
 	return ticketOf(src, chat.Number).Email // in the merge target, the patron may only be on Cc
 }
 
-// unread returns the staff lines that have reached the patron neither in the widget nor by email. A
+// unreadLines returns the staff lines that have reached the patron neither in the widget nor by email. A
 // client that never acknowledges lines is assumed to have them once it has polled.
-func (s *state) unread(chat *Chat) []*Line {
+func (s *state) unreadLines(chat *Chat) []*Line {
 	mailed := entryLinesOf(s.tx, chat.Number)
 	var after uint64
 	for _, m := range mailed {
 		after = max(after, slices.Max(m.Lines))
 	}
 
-	polled := chat.Detached.Add(-s.clock(ClockPoll))
+	polled := chat.Detached.Add(-s.timeout(ClockPoll))
 	var out []*Line
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
 		if l.Line <= after || l.From == FromPatron || l.Seq <= chat.Received || (chat.Received == 0 && l.At < polled) {
@@ -68,24 +68,24 @@ func (s *state) unread(chat *Chat) []*Line {
 	return out
 }
 
-// holdAnswer schedules an email with the unread lines of a patron who has left, if their address is
+// scheduleAnswerMail schedules an email with the unread lines of a patron who has left, if their address is
 // known. Each new line restarts the ClockMailHold delay, so that all go in one email. A patron
 // whose connection dropped gets ClockGone to come back.
-func (s *state) holdAnswer(chat *Chat) Reply {
+func (s *state) scheduleAnswerMail(chat *Chat) Reply {
 	if !s.has(featureChatRepliesByMail) || len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, DueGone, chat.Number) {
 		return Reply{}
 	}
 
-	to := answersTo(s.tx, chat)
-	lines := s.unread(chat)
+	to := patronReplyAddress(s.tx, chat)
+	lines := s.unreadLines(chat)
 	if to == "" || len(lines) == 0 {
 		return Reply{}
 	}
 
 	held := hasTimer(s.tx, DueAnswer, chat.Number)
-	wait := s.clock(ClockMailHold)
+	wait := s.timeout(ClockMailHold)
 	if chat.State != Claimed && !chat.Left() {
-		wait = max(wait, chat.Detached.Add(s.clock(ClockGone)).Sub(s.now))
+		wait = max(wait, chat.Detached.Add(s.timeout(ClockGone)).Sub(s.now))
 	}
 
 	s.startTimer(DueAnswer, chat.Number, wait)
@@ -100,22 +100,22 @@ func (s *state) holdAnswer(chat *Chat) Reply {
 	})
 }
 
-// answerLeft schedules an email with the staff line just posted, if the patron has left. The caller
+// mailIfPatronLeft schedules an email with the staff line just posted, if the patron has left. The caller
 // stores the chat.
-func (s *state) answerLeft(chat *Chat) {
+func (s *state) mailIfPatronLeft(chat *Chat) {
 	if !hasLeft(s.tx, chat) || !s.has(featureChatRepliesByMail) {
 		return
 	}
-	s.holdAnswer(chat)
+	s.scheduleAnswerMail(chat)
 	if hasTimer(s.tx, DueAnswer, chat.Number) {
-		s.noteUndo(chat, undoAnswer, nil)
+		s.recordUndo(chat, undoAnswer, nil)
 	}
 }
 
 // mailAnswer emails the patron's unread lines as a reply in the chat's ticket. An unassigned ticket
 // is assigned to the author of the last line.
 func (s *state) mailAnswer(chat *Chat) Reply {
-	lines := s.unread(chat)
+	lines := s.unreadLines(chat)
 	t := answerTicket(s.tx, chat)
 	if len(chat.Attached) > 0 || chat.Masked || len(lines) == 0 || (t == nil && chat.Email == "") {
 		return Reply{}
@@ -131,17 +131,17 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 		return Reply{}
 	}
 
-	if t.Assignee == "" && s.mayKeep(by, t) {
+	if t.Assignee == "" && s.mayKeepTicket(by, t) {
 		s.assign(t, by, "")
 	}
 
 	before := t.State
 	t.markAnswered()
-	s.leaveAs(t, TicketPending)
+	s.setRestingState(t, TicketPending)
 	e := TicketEntry{By: by, Ref: chat.Number}
 	to := t.Recipients()
 	if s.has(featureExplicitRecipients) { // send only to the chat's patron, not to the ticket's Cc list
-		to = []string{answersTo(s.tx, chat)}
+		to = []string{patronReplyAddress(s.tx, chat)}
 	}
 
 	// The chat lines may only announce a later email, so they don't end a wait in an existing
@@ -173,14 +173,14 @@ func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 	}
 
 	me := s.env.Actor.ID
-	all := s.unread(chat)
+	all := s.unreadLines(chat)
 	own := slices.DeleteFunc(slices.Clone(all), func(l *Line) bool { return l.By != me })
 	if len(own) == 0 {
 		return Reply{}, false
 	}
 
 	held := &HeldText{Account: me, Chat: chat.Number, Text: textOf(own), At: s.now}
-	if was := get[HeldText](s, held.key()); was != nil && s.now.Sub(was.At) <= s.clock(ClockHeld) {
+	if was := get[HeldText](s, held.key()); was != nil && s.now.Sub(was.At) <= s.timeout(ClockHeld) {
 		held.Text = was.Text + "\n" + held.Text
 	}
 
@@ -195,7 +195,7 @@ func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 		s.stopTimers(chat.Number, DueAnswer)
 	}
 	if chat.State == Closed && chat.FollowUp == "" { // the patron's line may now be unanswered again
-		s.moves(chat)
+		s.markWaitMoved(chat)
 	}
 	return reply.and(s.emitTo(me, Event{Kind: TextHeld, Chat: chat.Number, Staff: me, Value: undoAnswer})), true
 }
@@ -222,7 +222,7 @@ func (r Reader) RepliesByMail(number uint64) (left bool, to string, until Time, 
 	if !hasLeft(r.src, chat) {
 		return false, "", until, nil
 	}
-	return true, answersTo(r.src, chat), until, nil
+	return true, patronReplyAddress(r.src, chat), until, nil
 }
 
 // MailedTo maps the number of each emailed line of a chat to its recipients. An email counts as

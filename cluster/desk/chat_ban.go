@@ -28,8 +28,8 @@ type Ban struct {
 // AuditBan is the AuditEntry.Of for bans. Ref is the chat's number.
 const AuditBan = "ban"
 
-// banLife is how long a ban lasts.
-const banLife = 24 * time.Hour
+// banDuration is how long a ban lasts.
+const banDuration = 24 * time.Hour
 
 func banKey(mark string) key    { return key("").word(mark) }
 func (b *Ban) table() Table     { return "ban" }
@@ -48,7 +48,7 @@ func banObject(src Source, department string) Object {
 	if l := libraryOf(src, department); l != nil {
 		return l.object()
 	}
-	return Object{Departments: outside(src, scan[Library](src, Range{}))}
+	return Object{Departments: departmentsOutside(src, scan[Library](src, Range{}))}
 }
 
 // bansOf returns the records of a chat's ban.
@@ -68,12 +68,12 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkShort(x.Why, "why", 500), chat.notPractice()); err != nil {
+	if err := firstError(checkShort(x.Why, "why", 500), chat.checkNotPractice()); err != nil {
 		return Reply{}, err
 	}
 
 	me := s.env.Actor.ID
-	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banLife)}
+	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banDuration)}
 	if s.has(featureLibraryBans) {
 		if err := s.authorize(BanPatrons, s.chatObject(chat)); err != nil {
 			return Reply{}, err
@@ -110,7 +110,7 @@ const (
 )
 
 func (x *BanNetwork) apply(s *state) (Reply, error) {
-	if !plain(x.Mark, 64) && (x.Mark != "" || !s.has(featureLibraryBans)) {
+	if !isPlainText(x.Mark, 64) && (x.Mark != "" || !s.has(featureLibraryBans)) {
 		return Reply{}, refuseField(Invalid, "mark")
 	}
 
@@ -169,7 +169,7 @@ func (x *LiftBan) apply(s *state) (Reply, error) {
 }
 
 func (s *state) authorizeLifting(chat uint64, bans []*Ban) error {
-	if s.has(featureLibraryBans) && len(bans) > 0 && bans[0].isLedBy(s.tx, s.actor()) {
+	if s.has(featureLibraryBans) && len(bans) > 0 && bans[0].isManagedBy(s.tx, s.actor()) {
 		return nil
 	}
 
@@ -182,8 +182,8 @@ func (s *state) authorizeLifting(chat uint64, bans []*Ban) error {
 	return err
 }
 
-// isLedBy reports whether who is a lead of the library that the ban applies to.
-func (b *Ban) isLedBy(src Source, who Subject) bool {
+// isManagedBy reports whether who is a lead of the library that the ban applies to.
+func (b *Ban) isManagedBy(src Source, who Subject) bool {
 	department := b.Department
 	if department == "" {
 		chat := load[Chat](src, chatKey(b.Chat))
@@ -200,7 +200,7 @@ func (b *Ban) isLedBy(src Source, who Subject) bool {
 // Nodes only.
 func (r Reader) Banned(marks []string, department string, now Time) bool {
 	for _, mark := range marks {
-		for _, b := range scanFor[Ban](r, RunNode, Range{Prefix: string(banKey(mark))}) {
+		for _, b := range scanAuthorized[Ban](r, RunNode, Range{Prefix: string(banKey(mark))}) {
 			o := banObject(r.src, b.Department)
 			if now < b.Until && (b.Department == "" || slices.Contains(o.Departments, department)) {
 				return true
@@ -233,7 +233,7 @@ func (r Reader) Bans(now Time) []BanView {
 	all := scan[Ban](r.src, Range{Index: byExpiry, Desc: true})
 	var out []BanView
 	for _, b := range all {
-		if !b.isLedBy(r.src, *r.who) || now >= b.Until {
+		if !b.isManagedBy(r.src, *r.who) || now >= b.Until {
 			continue
 		}
 		if i := slices.IndexFunc(out, func(v BanView) bool { return v.Chat == b.Chat }); i >= 0 {

@@ -11,7 +11,7 @@ import (
 )
 
 // ban opens a chat, claims it as by, and bans its patron and the IP address hash mark.
-func (s *shop) ban(by desk.Actor, department, patron, mark string) uint64 {
+func (s *testStore) ban(by desk.Actor, department, patron, mark string) uint64 {
 	s.t.Helper()
 	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{
 		ID:         "1",
@@ -29,8 +29,8 @@ func (s *shop) ban(by desk.Actor, department, patron, mark string) uint64 {
 	return chat
 }
 
-// bannedAt asserts that mark is banned from exactly the wanted departments.
-func (s *shop) bannedAt(mark string, want ...string) {
+// assertBannedAt asserts that mark is banned from exactly the wanted departments.
+func (s *testStore) assertBannedAt(mark string, want ...string) {
 	s.t.Helper()
 	var got []string
 	s.view(node, func(r desk.Reader) {
@@ -47,7 +47,7 @@ func (s *shop) bannedAt(mark string, want ...string) {
 	}
 }
 
-func (s *shop) bans(who desk.Actor) (out []desk.BanView) {
+func (s *testStore) bans(who desk.Actor) (out []desk.BanView) {
 	s.view(who, func(r desk.Reader) { out = r.Bans(s.Now()) })
 	return out
 }
@@ -59,13 +59,13 @@ func TestBanIsScopedToLibrary(t *testing.T) {
 	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
 	connect(t, s, "nils", "eve")
 	north := s.ban(staffOf("nils"), "north", "p1", "home")
-	s.bannedAt("p1", "maps", "north")
-	s.bannedAt("home", "maps", "north")
+	s.assertBannedAt("p1", "maps", "north")
+	s.assertBannedAt("home", "maps", "north")
 
 	east := s.ban(staffOf("eve"), "east", "p2", "home")
 	campus := s.ban(staffOf("eve"), "east", "p3", "")
-	s.bannedAt("home", "east", "maps", "north")
-	s.bannedAt("")
+	s.assertBannedAt("home", "east", "maps", "north")
+	s.assertBannedAt("")
 	for account, want := range map[string]map[uint64]bool{"nora": {north: true}, "emil": {east: true, campus: false}, "sue": {}, "nils": {}} {
 		got := s.bans(staffOf(account))
 		if len(got) != len(want) || slices.ContainsFunc(got, func(b desk.BanView) bool { address, ok := want[b.Chat]; return !ok || address != b.Address }) {
@@ -74,10 +74,10 @@ func TestBanIsScopedToLibrary(t *testing.T) {
 	}
 
 	s.do(staffOf("nora"), &desk.LiftBan{Chat: north})
-	s.bannedAt("p1")
-	s.bannedAt("home", "east")
+	s.assertBannedAt("p1")
+	s.assertBannedAt("home", "east")
 	must(t, s.Advance(24*time.Hour))
-	s.bannedAt("home")
+	s.assertBannedAt("home")
 	if got := s.bans(staffOf("emil")); len(got) > 0 {
 		t.Errorf("a day later: %+v", got)
 	}
@@ -85,7 +85,7 @@ func TestBanIsScopedToLibrary(t *testing.T) {
 
 // A ban from before level 5 counts everywhere until its day is over, and its library's leads see it.
 func TestLegacyBanExpires(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	s.do(byAdmin, &desk.RaiseLevel{Level: 4})
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
 	connect(t, s, "ana")
@@ -93,13 +93,13 @@ func TestLegacyBanExpires(t *testing.T) {
 	s.ban(ana, "reference", "p2", "network")
 	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 	s.do(lena, &desk.LiftBan{Chat: lifted})
-	s.bannedAt("first network")
+	s.assertBannedAt("first network")
 	must(t, s.Advance(23*time.Hour))
-	s.bannedAt("network", "digital", "reference")
+	s.assertBannedAt("network", "digital", "reference")
 	if got := s.bans(lena); len(got) != 1 || got[0].Department != "" || !got[0].Address {
 		t.Errorf("the lead sees %+v", got)
 	}
 
 	must(t, s.Advance(time.Hour))
-	s.bannedAt("network")
+	s.assertBannedAt("network")
 }

@@ -31,7 +31,7 @@ func TestOpeningAChatReadsNoOtherChats(t *testing.T) {
 	mustApply(t, m, node, &desk.SetShow{ID: "the-session-of-ana", Show: desk.ShowOnline})
 	var reads []int
 	for i := range 20 {
-		counted := &rotting{m, math.MaxInt}
+		counted := &corruptStore{m, math.MaxInt}
 		reply := mustApply(t, counted, desk.PatronActor(fmt.Sprint("token", i)), &desk.OpenChat{
 			Department: "reference",
 			ID:         "1",

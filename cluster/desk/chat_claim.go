@@ -54,7 +54,7 @@ func (s *state) setOwner(chat *Chat, account, value string) Reply {
 		s.countWait(chat)
 	}
 	if chat.State == Claimed {
-		s.waitAnew(chat)
+		s.restartWait(chat)
 	}
 
 	s.stopTimers(chat.Number, DueRing, DueRingAck, DueTransfer, DueGrace, DueRering, DuePurge)
@@ -106,7 +106,7 @@ func (x *ReleaseChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	s.noteUndo(chat, undoRelease, nil)
+	s.recordUndo(chat, undoRelease, nil)
 	return s.requeue(chat, released, ""), nil
 }
 
@@ -161,12 +161,12 @@ func (x *PartChat) apply(s *state) (Reply, error) {
 	if !slices.Contains(chat.Helpers(), s.env.Actor.ID) {
 		return Reply{}, refuseField(NotFound, "joined")
 	}
-	return s.part(chat, ""), nil
+	return s.partChat(chat, ""), nil
 }
 
-// part removes the actor from a colleague's chat. In an urgent chat, the patron is not notified
+// partChat removes the actor from a colleague's chat. In an urgent chat, the patron is not notified
 // when a watcher leaves.
-func (s *state) part(chat *Chat, value string) Reply {
+func (s *state) partChat(chat *Chat, value string) Reply {
 	me := s.env.Actor.ID
 	notifyPatron := !s.has(featureUrgentHelpers) || slices.Contains(chat.Joined, me) || s.urgent(chat.Number) == nil
 	chat.Joined = withoutString(chat.Joined, me)

@@ -49,14 +49,14 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 	}
 
 	me := s.env.Actor.ID
-	s.noteUndo(chat, undoClose, added)
+	s.recordUndo(chat, undoClose, added)
 	if !s.answered(chat) && chat.MissedAt == 0 && !chat.Practice() { // closed without an answer counts as missed
 		return s.markUnanswered(chat, me), nil
 	}
 
 	s.endChat(chat, Closed, me)
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me})
-	s.holdAnswer(chat)
+	s.scheduleAnswerMail(chat)
 	s.ringIfFreed(chat.Owner)
 	return reply, nil
 }
@@ -80,7 +80,7 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	}
 
 	if chat.NoStore {
-		s.startTimer(DuePurge, chat.Number, s.clock(ClockResumable))
+		s.startTimer(DuePurge, chat.Number, s.timeout(ClockResumable))
 	}
 	put(s, chat)
 }
@@ -109,7 +109,7 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 	}
 
 	switch {
-	case !plain(x.Why, 500):
+	case !isPlainText(x.Why, 500):
 		return Reply{}, refuseField(Invalid, "why")
 	case chat.State != Missed && chat.List() != Missed:
 		return Reply{}, &Error{Code: NotAllowed, Field: "missed", Chat: chat.Number}

@@ -27,6 +27,6 @@ func (x *RequestContact) apply(s *state) (Reply, error) {
 
 // askContact records that the widget should ask for an email address.
 func (s *state) askContact(chat *Chat) {
-	chat.ContactUntil = s.now.Add(s.clock(ClockAddress))
+	chat.ContactUntil = s.now.Add(s.timeout(ClockAddress))
 	put(s, chat)
 }

@@ -60,7 +60,7 @@ type Correction struct {
 	At      Time
 }
 
-const correctionLife = 24 * time.Hour
+const correctionTTL = 24 * time.Hour
 
 func (c *Correction) table() Table     { return "correction" }
 func (c *Correction) key() key         { return heldKey(c.Account, c.Chat).word(c.Hash) }
@@ -74,7 +74,7 @@ func idHash(id string) string {
 
 // Correction looks up the actor's correction in a chat by its ID, or returns NotFound.
 func (r Reader) Correction(chat uint64, id string) (*Correction, error) {
-	return one[Correction](r, (&Correction{Account: r.who.ID, Chat: chat, Hash: idHash(id)}).key(), "correction")
+	return readOne[Correction](r, (&Correction{Account: r.who.ID, Chat: chat, Hash: idHash(id)}).key(), "correction")
 }
 
 // ReplaceMessage records that the actor's message Of was corrected or retracted by message ID,

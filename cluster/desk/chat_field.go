@@ -25,8 +25,8 @@ type Field struct {
 func checkFields(fields []ClosingField) error {
 	var names []string
 	for _, f := range fields {
-		badChoice := slices.ContainsFunc(f.Choices, func(v string) bool { return !plain(v, 100) })
-		badName := !name(f.Name) || slices.Contains(names, f.Name)
+		badChoice := slices.ContainsFunc(f.Choices, func(v string) bool { return !isPlainText(v, 100) })
+		badName := !validName(f.Name) || slices.Contains(names, f.Name)
 		if badName || checkShort(f.Label, "", 100) != nil || badChoice || len(f.Choices) > 50 {
 			return refuseField(Invalid, "fields")
 		}

@@ -29,7 +29,7 @@ func (x *HoldText) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuse(NotAllowed)
 	}
-	if len(x.Text) == 0 || len(x.Text) > 32<<10 || !plain(x.Why, 32) {
+	if len(x.Text) == 0 || len(x.Text) > 32<<10 || !isPlainText(x.Why, 32) {
 		return Reply{}, refuseField(Invalid, "text")
 	}
 	if err := checkShort(x.ID, "id", 256); err != nil {
@@ -47,14 +47,14 @@ type SendHeld struct{ Chat uint64 }
 
 func (x *SendHeld) apply(s *state) (Reply, error) {
 	t := get[HeldText](s, heldKey(s.env.Actor.ID, x.Chat))
-	if t == nil || s.now.Sub(t.At) > s.clock(ClockHeld) {
+	if t == nil || s.now.Sub(t.At) > s.timeout(ClockHeld) {
 		return Reply{}, refuseField(NotFound, "held")
 	}
 	if err := checkText(t.Text, "text"); err != nil {
 		return Reply{}, err
 	}
 
-	reply, err := s.staffLine(&PostLine{Chat: x.Chat, ID: t.ID, Text: t.Text})
+	reply, err := s.addStaffLine(&PostLine{Chat: x.Chat, ID: t.ID, Text: t.Text})
 	if err != nil {
 		return Reply{}, err
 	}

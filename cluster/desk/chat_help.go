@@ -12,10 +12,10 @@ import (
 // is settled, even if the chat has ended or the caller has left. The timers hold its state: an
 // unanswered call has a DueHelp or a DueHelpAll.
 const (
-	contactsAnswer = 30 * time.Second // how long the contacts have before the call escalates
-	callOften      = 30 * time.Second // repeat interval for the first five minutes
-	callSometimes  = 5 * time.Minute  // for the rest of the first hour
-	callSeldom     = time.Hour        // after the first hour
+	helpEscalationDelay = 30 * time.Second // how long the contacts have before the call escalates
+	helpRepeatShort     = 30 * time.Second // repeat interval for the first five minutes
+	helpRepeatMedium    = 5 * time.Minute  // for the rest of the first hour
+	helpRepeatLong      = time.Hour        // after the first hour
 )
 
 // Values of UrgencyChanged events, besides "marked" and "settled".
@@ -60,8 +60,8 @@ func helpCall(src Source, u *UrgentChat) HelpCall {
 	}
 }
 
-// helpTold scans the chat's events for the accounts that were called and the confirmed deliveries.
-func helpTold(src Source, u *UrgentChat) (notified []string, reached []HelpRecipient) {
+// helpRecipients scans the chat's events for the accounts that were called and the confirmed deliveries.
+func helpRecipients(src Source, u *UrgentChat) (notified []string, reached []HelpRecipient) {
 	for e := range each[Event](src, Range{Index: byChat, Prefix: string(chatKey(u.Chat)), Desc: true}) {
 		if e.At < u.At {
 			break
@@ -83,7 +83,7 @@ func helpTold(src Source, u *UrgentChat) (notified []string, reached []HelpRecip
 // helpCall returns the state of a call and the accounts that were called.
 func (s *state) helpCall(u *UrgentChat) (c HelpCall, notified []string) {
 	c = helpCall(s.tx, u)
-	notified, c.Reached = helpTold(s.tx, u)
+	notified, c.Reached = helpRecipients(s.tx, u)
 	return c, notified
 }
 
@@ -98,8 +98,8 @@ func (s *state) callForHelp(chat *Chat, u *UrgentChat, contacts []string) {
 		return
 	}
 
-	s.startTimer(DueHelp, chat.Number, contactsAnswer)
-	s.startTimer(DueHelpTold, chat.Number, s.clock(ClockRingAck))
+	s.startTimer(DueHelp, chat.Number, helpEscalationDelay)
+	s.startTimer(DueHelpTold, chat.Number, s.timeout(ClockRingAck))
 }
 
 func (s *state) endCall(chat uint64) { s.stopTimers(chat, DueHelp, DueHelpAll, DueHelpTold) }
@@ -118,7 +118,7 @@ func (x *Session) canBeCalled() bool {
 // callEverybody escalates or repeats a call to all staff on duty; see callable.
 func (s *state) callEverybody(chat *Chat, u *UrgentChat, first bool) Reply {
 	contacts := contactsFor(s.tx, chat.Department)
-	to := s.callable(u.By, chat.Department)
+	to := s.callableStaff(u.By, chat.Department)
 	waited := s.now.Sub(u.At)
 	e := Event{
 		Kind:  UrgencyChanged,
@@ -128,30 +128,30 @@ func (s *state) callEverybody(chat *Chat, u *UrgentChat, first bool) Reply {
 		Ref:   uint64(max(0, waited) / time.Second),
 	}
 
-	if first || waited < 2*callOften || waited >= callSometimes {
+	if first || waited < 2*helpRepeatShort || waited >= helpRepeatMedium {
 		e.Value = HelpCalled
 	}
 
 	e.Audience.Staff = slices.Concat(to, contacts, u.Answered, []string{u.By})
 	s.stopTimers(chat.Number, DueHelp)
-	interval := callOften
+	interval := helpRepeatShort
 	switch {
-	case waited >= callSeldom:
-		interval = callSeldom
-	case waited >= callSometimes:
-		interval = callSometimes
+	case waited >= helpRepeatLong:
+		interval = helpRepeatLong
+	case waited >= helpRepeatMedium:
+		interval = helpRepeatMedium
 	}
 
 	s.startTimer(DueHelpAll, chat.Number, interval)
 	if first {
-		s.startTimer(DueHelpTold, chat.Number, s.clock(ClockRingAck))
+		s.startTimer(DueHelpTold, chat.Number, s.timeout(ClockRingAck))
 	}
 	return s.emitChat(chat, false, e)
 }
 
-// callToHelp sends the escalated calls to an account that has just come on duty. It skips contacts,
+// sendOpenHelpCalls sends the escalated calls to an account that has just come on duty. It skips contacts,
 // who are called whether on duty or not.
-func (s *state) callToHelp(account string) {
+func (s *state) sendOpenHelpCalls(account string) {
 	for _, d := range find[Due](s, Range{Prefix: string(key("").word(string(DueHelpAll)))}) {
 		u := s.urgent(d.Chat)
 		chat := get[Chat](s, chatKey(d.Chat))
@@ -177,9 +177,9 @@ func (s *state) answersFor(account, department string) bool {
 	return p != nil && answersFor(s.tx, p, department)
 }
 
-// callable returns the reachable accounts, other than except, for a call from a department. It
+// callableStaff returns the reachable accounts, other than except, for a call from a department. It
 // prefers staff who may answer for the department's library, and then staff who are on duty.
-func (s *state) callable(except, department string) []string {
+func (s *state) callableStaff(except, department string) []string {
 	var reachable, chosen []string
 	for _, o := range find[Session](s, Range{Index: byAccount}) {
 		p := get[Staff](s, staffKey(o.Account))
@@ -241,7 +241,7 @@ func (s *state) helpReached(chat *Chat, x HelpRecipient) Reply {
 		return Reply{}
 	}
 	if !hasTimer(s.tx, DueHelpTold, chat.Number) {
-		s.startTimer(DueHelpTold, chat.Number, s.clock(ClockRingAck))
+		s.startTimer(DueHelpTold, chat.Number, s.timeout(ClockRingAck))
 	}
 
 	return s.emitChat(chat, false, Event{
@@ -325,7 +325,7 @@ func (x *ReportHelp) apply(s *state) (Reply, error) {
 	switch {
 	case chat == nil:
 		return Reply{}, refuseField(NotFound, "chat")
-	case !plain(x.Recipient.By, 20) || (x.Recipient.Staff != "" && get[Staff](s, staffKey(x.Recipient.Staff)) == nil):
+	case !isPlainText(x.Recipient.By, 20) || (x.Recipient.Staff != "" && get[Staff](s, staffKey(x.Recipient.Staff)) == nil):
 		return Reply{}, refuseField(Invalid, "reach")
 	}
 	return s.helpReached(chat, x.Recipient), nil
@@ -334,7 +334,7 @@ func (x *ReportHelp) apply(s *state) (Reply, error) {
 // HelpCall returns the state of the call for help in a chat, or NotFound. The actor must have made
 // the call or be able to read the chat.
 func (r Reader) HelpCall(chat uint64) (HelpCall, error) {
-	u, err := one[UrgentChat](r, chatKey(chat), "urgent")
+	u, err := readOne[UrgentChat](r, chatKey(chat), "urgent")
 	if err != nil {
 		return HelpCall{}, err
 	}
@@ -350,7 +350,7 @@ func (r Reader) HelpCall(chat uint64) (HelpCall, error) {
 		return c, nil
 	}
 
-	notified, reached := helpTold(r.src, u)
+	notified, reached := helpRecipients(r.src, u)
 	c.Reached = reached
 	if !c.All {
 		notified = unique(slices.Concat(r.contactsIn(u), u.Answered))
@@ -384,7 +384,7 @@ func (r Reader) HelpCalls(now Time) ([]HelpCall, error) {
 			if u == nil || u.By == r.who.ID {
 				continue
 			}
-			called := kind == DueHelpAll && onDuty(state) && r.calledTo(u)
+			called := kind == DueHelpAll && onDuty(state) && r.isCalledTo(u)
 			if called || slices.Contains(r.contactsIn(u), r.who.ID) || slices.Contains(u.Answered, r.who.ID) {
 				out = append(out, HelpCall{Chat: u.Chat, By: u.By, At: u.At, Open: true, All: kind == DueHelpAll})
 			}
@@ -403,8 +403,8 @@ func (r Reader) contactsIn(u *UrgentChat) []string {
 	return contactsFor(r.src, chat.Department)
 }
 
-// calledTo reports whether an escalated call for help includes the actor.
-func (r Reader) calledTo(u *UrgentChat) bool {
+// isCalledTo reports whether an escalated call for help includes the actor.
+func (r Reader) isCalledTo(u *UrgentChat) bool {
 	chat := load[Chat](r.src, chatKey(u.Chat))
 	p := load[Staff](r.src, staffKey(r.who.ID))
 	if chat == nil || p == nil {
@@ -414,6 +414,6 @@ func (r Reader) calledTo(u *UrgentChat) bool {
 		return true
 	}
 
-	notified, _ := helpTold(r.src, u)
+	notified, _ := helpRecipients(r.src, u)
 	return slices.Contains(notified, p.Account)
 }

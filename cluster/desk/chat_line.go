@@ -69,7 +69,7 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 		}
 		if fulfilled {
 			s.clearPromise(chat)
-			s.answeredInTime(chat)
+			s.withdrawLateOffer(chat)
 		}
 
 		// A patron who is waiting for a promised reply is not silent.
@@ -77,7 +77,7 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 			s.startSilenceTimer(chat)
 		}
 
-		s.answerLeft(chat)
+		s.mailIfPatronLeft(chat)
 	}
 
 	if masked {
@@ -109,17 +109,17 @@ func (x *PostLine) apply(s *state) (Reply, error) {
 		if err != nil {
 			return Reply{}, err
 		}
-		return s.patronLine(chat, x.ID, x.Text)
+		return s.addPatronText(chat, x.ID, x.Text)
 	}
 
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
-	return s.staffLine(x)
+	return s.addStaffLine(x)
 }
 
-// staffLine adds a staff note or a staff message to the patron.
-func (s *state) staffLine(x *PostLine) (Reply, error) {
+// addStaffLine adds a staff note or a staff message to the patron.
+func (s *state) addStaffLine(x *PostLine) (Reply, error) {
 	var chat *Chat
 	var err error
 	kind := TextLine
@@ -140,17 +140,17 @@ func (s *state) staffLine(x *PostLine) (Reply, error) {
 	return reply, nil
 }
 
-// patronLine adds a text line from the patron.
-func (s *state) patronLine(chat *Chat, id, text string) (Reply, error) {
-	return s.patronSays(chat, Line{Kind: TextLine, ID: id, Text: text})
+// addPatronText adds a text line from the patron.
+func (s *state) addPatronText(chat *Chat, id, text string) (Reply, error) {
+	return s.addPatronLine(chat, Line{Kind: TextLine, ID: id, Text: text})
 }
 
-// patronSays adds a line by the patron. It reopens a chat that was missed or closed recently.
-func (s *state) patronSays(chat *Chat, l Line) (Reply, error) {
+// addPatronLine adds a line by the patron. It reopens a chat that was missed or closed recently.
+func (s *state) addPatronLine(chat *Chat, l Line) (Reply, error) {
 	if chat.State == Closed {
-		window := s.clock(ClockReopen)
+		window := s.timeout(ClockReopen)
 		if _, opens := s.env.Command.(*OpenChat); opens || chat.Ending == EndedSilent || chat.EndedWaiting() {
-			window = s.clock(ClockResumable)
+			window = s.timeout(ClockResumable)
 		}
 		if chat.Masked || chat.Ending == EndedBanned || s.now.Sub(chat.ClosedAt) >= window {
 			return Reply{}, chat.refuseOver()
@@ -178,7 +178,7 @@ func (s *state) patronSays(chat *Chat, l Line) (Reply, error) {
 
 	l.From = FromPatron
 	reply := s.addLine(chat, l)
-	s.readCode(chat, l.Text)
+	s.checkAddressCode(chat, l.Text)
 	put(s, chat)
 	return reply, nil
 }
@@ -231,7 +231,7 @@ func (s *state) resentReply(hash string) (Reply, bool) {
 	}
 
 	r := get[resend](s, resendKey(s.env.Actor.ID, hash))
-	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.clock(ClockHeld) {
+	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.timeout(ClockHeld) {
 		return Reply{}, false
 	}
 	if o := get[Session](s, key("").word(r.Session)); o != nil && o.Live() {

@@ -78,7 +78,7 @@ func countMissed(src Source, serves func(department string) bool, limit int) (n 
 // CountMissed counts the missed chats of the actor's departments, or of all for an administrator,
 // up to a limit. Urgent ones are left to their contacts.
 func (r Reader) CountMissed(limit int) int {
-	if !r.may(ReadMissed) {
+	if !r.require(ReadMissed) {
 		return 0
 	}
 	readable := func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) }
@@ -92,7 +92,7 @@ func (s *state) remindOfMissedChats(p *Staff) Reply {
 		return Reply{}
 	}
 
-	put(s, &Due{Kind: DueMissedList, Name: p.Account, At: s.now.Add(s.clock(ClockMissedAgain))})
+	put(s, &Due{Kind: DueMissedList, Name: p.Account, At: s.now.Add(s.timeout(ClockMissedAgain))})
 	serves := func(id string) bool { return slices.Contains(p.Departments, id) }
 	missed := countMissed(s.tx, serves, 0)
 	tickets := s.countMissedTickets(serves)
@@ -137,11 +137,11 @@ func (s *state) missedListDue(account string) Reply {
 // MissedPage returns a page of the missed chats of a department, oldest first; "" = all that the
 // actor may read.
 func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedChat]) {
-	if !r.may(ReadMissed) {
+	if !r.require(ReadMissed) {
 		return out
 	}
 
-	found := r.waited(Missed, department).part(r.src, p)
+	found := r.chatsByWait(Missed, department).page(r.src, p)
 	out.Before = found.Before
 	out.After = found.After
 	for _, chat := range found.Rows {
@@ -173,17 +173,17 @@ func (r Reader) Question(chat *Chat) *Line {
 
 	if chat.List() == Missed && chat.Answered {
 		if x := lastExchange(r.src, chat); x.waits {
-			return x.firstWord()
+			return x.firstUnanswered()
 		}
 	}
 	return load[Line](r.src, lineKey(chat.Number, 1))
 }
 
-// waited returns the chats in a state that the actor may read, longest waiting first.
-func (r Reader) waited(state ChatState, department string) *listing[Chat, *Chat] {
+// chatsByWait returns the chats in a state that the actor may read, longest waiting first.
+func (r Reader) chatsByWait(state ChatState, department string) *listing[Chat, *Chat] {
 	l := &listing[Chat, *Chat]{
-		place: func(chat *Chat) string { return string(key("").num(uint64(chat.Queued)).num(chat.Number)) },
-		size:  16,
+		sortKey: func(chat *Chat) string { return string(key("").num(uint64(chat.Queued)).num(chat.Number)) },
+		keySize: 16,
 		// Several chats can have the same Queued time, which is all that the index key holds.
 		after: func(run Range, cursor string) string {
 			queued := cursor[:8]
@@ -195,14 +195,14 @@ func (r Reader) waited(state ChatState, department string) *listing[Chat, *Chat]
 		keep: r.readable,
 	}
 
-	for _, d := range r.oneOrAll(department) {
-		l.runs = append(l.runs, chatsIn(state, d.ID))
+	for _, d := range r.selectDepartments(department) {
+		l.ranges = append(l.ranges, chatsIn(state, d.ID))
 	}
 	return l
 }
 
-// oneOrAll returns the department with an id or, for "", all departments.
-func (r Reader) oneOrAll(department string) []*Department {
+// selectDepartments returns the department with an id or, for "", all departments.
+func (r Reader) selectDepartments(department string) []*Department {
 	if department != "" {
 		return []*Department{{ID: department}}
 	}

@@ -18,16 +18,16 @@ func (s *state) operatorOffline(account string) {
 	}
 }
 
-// operatorCutOff is like operatorOffline, for when the last session's node went down. Clients fail
+// operatorNodeDown is like operatorOffline, for when the last session's node went down. Clients fail
 // over within seconds, so an operator who is not back by the end of the grace period is unlikely to
 // return, and the chat rings again then. The time taken to detect the failure is deducted.
-func (s *state) operatorCutOff(account string) {
+func (s *state) operatorNodeDown(account string) {
 	if s.connected(account) || !s.has(featureNodeLossGrace) {
 		s.operatorOffline(account)
 		return
 	}
 
-	after := min(s.clock(ClockOperatorGrace), s.clock(ClockRering)) - s.clock(ClockNodeDown)
+	after := min(s.timeout(ClockOperatorGrace), s.timeout(ClockRering)) - s.timeout(ClockNodeDown)
 	for _, chat := range s.ownedBy(account) {
 		if chat.LostAt == 0 {
 			chat.LostAt = s.now
@@ -39,8 +39,8 @@ func (s *state) operatorCutOff(account string) {
 
 func (s *state) startOperatorTimers(chat *Chat) {
 	chat.LostAt = s.now
-	s.startTimer(DueGrace, chat.Number, s.clock(ClockOperatorGrace))
-	s.startTimer(DueRering, chat.Number, s.clock(ClockRering))
+	s.startTimer(DueGrace, chat.Number, s.timeout(ClockOperatorGrace))
+	s.startTimer(DueRering, chat.Number, s.timeout(ClockRering))
 }
 
 // offlineGrace is how long operators keep their chats after their client goes offline, in case it
@@ -56,14 +56,14 @@ func (s *state) operatorLeaves(account string) (reply Reply) {
 
 	for _, chat := range s.ownedBy(account) {
 		s.stopTimers(chat.Number, DueGrace)
-		s.startTimer(DueRering, chat.Number, min(offlineGrace, s.clock(ClockRering)))
+		s.startTimer(DueRering, chat.Number, min(offlineGrace, s.timeout(ClockRering)))
 		reply = reply.and(s.announceOperatorLost(chat))
 	}
 	return reply
 }
 
-// returnChats requeues all chats that the account owns.
-func (s *state) returnChats(account string) (reply Reply) {
+// requeueChatsOf requeues all chats that the account owns.
+func (s *state) requeueChatsOf(account string) (reply Reply) {
 	for _, chat := range s.ownedBy(account) {
 		reply = reply.and(s.requeue(chat, operatorLost, ""))
 	}

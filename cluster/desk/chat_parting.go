@@ -79,7 +79,7 @@ func (s *state) stopHelping() (reply Reply) {
 	for _, u := range find[UrgentChat](s, Range{}) {
 		chat := get[Chat](s, chatKey(u.Chat))
 		if chat != nil && chat.State == Claimed && slices.Contains(chat.Helpers(), s.env.Actor.ID) {
-			reply = reply.and(s.part(chat, HelperWent))
+			reply = reply.and(s.partChat(chat, HelperWent))
 		}
 	}
 	return reply
@@ -97,7 +97,7 @@ func (s *state) handOverChat(chat *Chat, p Handover) (Reply, error) {
 	}
 
 	colleague := get[Staff](s, staffKey(p.To))
-	if !colleague.worksAs(RoleTrainee) || p.To == chat.Owner || s.checkHelper(chat.Department, p.To, "") != nil {
+	if !colleague.worksAs(RoleTrainee) || p.To == chat.Owner || s.checkTransferTarget(chat.Department, p.To, "") != nil {
 		return Reply{}, &Error{Code: NotFound, Field: "to", Chat: chat.Number}
 	}
 	if err := s.checkFree(chat, p.To); err != nil {
@@ -124,6 +124,6 @@ func (s *state) handOverByMail(chat *Chat) (Reply, error) {
 
 	s.endChat(chat, Closed, chat.Owner)
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: chat.Owner})
-	s.holdAnswer(chat)
+	s.scheduleAnswerMail(chat)
 	return reply, nil
 }

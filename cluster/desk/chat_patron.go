@@ -20,7 +20,7 @@ func (x *AttachPatron) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if !plain(x.Node, 64) {
+	if !isPlainText(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
 
@@ -30,7 +30,7 @@ func (x *AttachPatron) apply(s *state) (Reply, error) {
 	}
 
 	reply := s.attach(chat, x.Node)
-	if over && chat.EndedWaiting() && s.now.Sub(at) < s.clock(ClockResumable) {
+	if over && chat.EndedWaiting() && s.now.Sub(at) < s.timeout(ClockResumable) {
 		reply = reply.and(s.requeueEnded(chat))
 	}
 	return reply, nil
@@ -97,10 +97,10 @@ func (s *state) detach(chat *Chat, node string) Reply {
 	put(s, chat)
 	reply := s.emitChat(chat, false, Event{Kind: PatronDetached})
 	if chat.State == Waiting || chat.State == Claimed {
-		s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
+		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 		return reply
 	}
-	return reply.and(s.holdAnswer(chat))
+	return reply.and(s.scheduleAnswerMail(chat))
 }
 
 // LeaveChat records that the patron ended the chat. An unclaimed chat becomes missed; otherwise the
@@ -161,7 +161,7 @@ func (s *state) patronGone(chat *Chat, why string) Reply {
 			s.startSilenceTimer(chat)
 		}
 		s.freeHelpers(chat)
-		return reply.and(s.holdAnswer(chat))
+		return reply.and(s.scheduleAnswerMail(chat))
 	}
 
 	return Reply{}
@@ -210,7 +210,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 
 	if x.Email != "" {
 		reply = reply.and(s.addressGiven(chat, previous))
-		s.holdAnswer(chat)
+		s.scheduleAnswerMail(chat)
 	}
 	return reply, nil
 }

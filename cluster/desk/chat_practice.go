@@ -11,12 +11,12 @@ import (
 // these chats ring only for the person practising and are excluded from statistics.
 const PracticeDepartment = "Practice"
 
-// practiceToken is the prefix of a simulated patron's token. The rest is the account of the person
+// practiceTokenPrefix is the prefix of a simulated patron's token. The rest is the account of the person
 // practising.
-const practiceToken = "practice-"
+const practiceTokenPrefix = "practice-"
 
-// practicePatience is how long a simulated patron waits for the chat to be claimed.
-const practicePatience = 10 * time.Minute
+// practiceTimeout is how long a simulated patron waits for the chat to be claimed.
+const practiceTimeout = 10 * time.Minute
 
 // Practice reports whether this is a practice chat with a simulated patron.
 func (c *Chat) Practice() bool { return c.Department == PracticeDepartment }
@@ -34,15 +34,15 @@ func (x *StartPractice) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	token := practiceToken + s.env.Actor.ID
-	if chat := s.continued(token); chat != nil && (chat.State == Waiting || chat.State == Claimed) {
+	token := practiceTokenPrefix + s.env.Actor.ID
+	if chat := s.resumableChat(token); chat != nil && (chat.State == Waiting || chat.State == Claimed) {
 		return Reply{Chat: chat.Number, Value: "exists"}, nil
 	}
 
 	s.meta.Number++
 	chat := &Chat{
 		Number:     s.meta.Number,
-		ID:         practiceToken,
+		ID:         practiceTokenPrefix,
 		Token:      token,
 		Department: PracticeDepartment,
 		State:      Waiting,
@@ -56,7 +56,7 @@ func (x *StartPractice) apply(s *state) (Reply, error) {
 
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: ChatOpened, Audience: toStaff(s.env.Actor.ID)})
-	reply := s.addLine(chat, Line{From: FromPatron, Kind: TextLine, ID: practiceToken, Text: x.Question})
+	reply := s.addLine(chat, Line{From: FromPatron, Kind: TextLine, ID: practiceTokenPrefix, Text: x.Question})
 	s.ring(chat)
 	return reply, nil
 }
@@ -67,7 +67,7 @@ func (s *state) closingRules(chat *Chat) *Department {
 	if !chat.Practice() || !s.has(featurePracticeClosingRules) {
 		return get[Department](s, departmentKey(chat.Department))
 	}
-	who := subjectOf(s.tx, StaffActor(strings.TrimPrefix(chat.Token, practiceToken), ""))
+	who := subjectOf(s.tx, StaffActor(strings.TrimPrefix(chat.Token, practiceTokenPrefix), ""))
 	return practiceDepartment(s.tx, who)
 }
 
@@ -89,17 +89,17 @@ func practiceDepartment(src Source, who Subject) *Department {
 
 // ringPractice rings a practice chat for the person who practises.
 func (s *state) ringPractice(chat *Chat) Reply {
-	account := strings.TrimPrefix(chat.Token, practiceToken)
+	account := strings.TrimPrefix(chat.Token, practiceTokenPrefix)
 	chat.Rings = 1
 	chat.Rung = []string{account}
 	put(s, chat)
-	s.startTimer(DueGone, chat.Number, practicePatience)
+	s.startTimer(DueGone, chat.Number, practiceTimeout)
 	return s.emitChat(chat, false, Event{Kind: ChatRang, N: chat.Rings, Audience: Audience{Staff: chat.Rung}})
 }
 
-// notPractice returns an error for a practice chat. It guards actions that would reach other
+// checkNotPractice returns an error for a practice chat. It guards actions that would reach other
 // people.
-func (c *Chat) notPractice() error {
+func (c *Chat) checkNotPractice() error {
 	if c.Practice() {
 		return &Error{Code: NotAllowed, Field: "practice", Chat: c.Number}
 	}

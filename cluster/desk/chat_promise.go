@@ -123,7 +123,7 @@ func (s *state) promiseDue(chat *Chat) Reply {
 	chat.Promise.Reminded = true
 	put(s, chat)
 	e := Event{Kind: WaitDue, Chat: chat.Number, Department: chat.Department, Staff: p.By}
-	left := s.clock(ClockClaimDeadline)
+	left := s.timeout(ClockClaimDeadline)
 	if s.has(featureTransferablePromises) {
 		left = max(0, p.Until.Sub(s.now))
 		e.N = uint64(left / time.Second)
@@ -184,9 +184,9 @@ func (s *state) offerToFree(chat *Chat) Reply {
 	return s.offer(chat, Offer{To: to, By: chat.Owner, At: s.now, Late: true})
 }
 
-// answeredInTime withdraws an offer made by offerToFree, because the owner has replied. The caller
+// withdrawLateOffer withdraws an offer made by offerToFree, because the owner has replied. The caller
 // stores the chat.
-func (s *state) answeredInTime(chat *Chat) {
+func (s *state) withdrawLateOffer(chat *Chat) {
 	if chat.Offer.Late {
 		s.endOffer(chat, TransferLapsed, answeredByOwner)
 	}

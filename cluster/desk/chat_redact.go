@@ -29,7 +29,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NotAllowed)
 	case (x.Line == 0) == (x.Word == ""):
 		return Reply{}, refuseField(Invalid, "line")
-	case x.Word != "" && !plain(x.Word, 200):
+	case x.Word != "" && !isPlainText(x.Word, 200):
 		return Reply{}, refuseField(Invalid, "word")
 	}
 

@@ -34,7 +34,7 @@ func (x *ReopenChat) apply(s *state) (Reply, error) {
 		return Reply{}, chat.refuseTaken()
 	case chat.State != Closed:
 		return Reply{}, &Error{Code: NotAllowed, Field: "closed", Chat: chat.Number}
-	case chat.Masked || s.now.Sub(chat.ClosedAt) >= s.clock(ClockResumable):
+	case chat.Masked || s.now.Sub(chat.ClosedAt) >= s.timeout(ClockResumable):
 		return Reply{}, chat.refuseOver()
 	}
 
@@ -45,7 +45,7 @@ func (x *ReopenChat) apply(s *state) (Reply, error) {
 // writableUntil returns the deadline for the patron to reopen an ended chat by writing. It is
 // earlier if staff closed the chat than if it ended by silence or in the queue. It is 0 if the chat
 // is open or cannot be reopened.
-func (c *Chat) writableUntil(clocks *clockTable) Time {
+func (c *Chat) writableUntil(clocks *timeoutTable) Time {
 	switch {
 	case c.Masked, c.Ending == EndedBanned:
 		return 0
@@ -66,5 +66,5 @@ func (r Reader) WritableUntil(number uint64) (Time, error) {
 	if err != nil {
 		return 0, err
 	}
-	return chat.writableUntil(loadClocks(r.src)), nil
+	return chat.writableUntil(loadTimeouts(r.src)), nil
 }

@@ -16,7 +16,7 @@ const (
 func (s *state) requeue(chat *Chat, why, first string) Reply {
 	before := chat.Owner
 	left := hasLeft(s.tx, chat)
-	s.leaveOwner(chat)
+	s.releaseFromOwner(chat)
 	put(s, chat)
 	e := Event{Kind: ChatReleased, Staff: before, Value: why, To: first}
 	e.Audience = toStaff(before)
@@ -29,9 +29,9 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 		reply = reply.and(s.patronGone(chat, ""))
 	} else {
 		s.ringFirst(chat, first)
-		s.alarmIfAlone(chat)
+		s.alarmIfUnstaffed(chat)
 		if len(chat.Attached) == 0 {
-			s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
+			s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 		}
 	}
 
@@ -39,8 +39,8 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 	return reply
 }
 
-// leaveOwner removes a chat's owner and sets it to Waiting. The caller stores the chat.
-func (s *state) leaveOwner(chat *Chat) {
+// releaseFromOwner removes a chat's owner and sets it to Waiting. The caller stores the chat.
+func (s *state) releaseFromOwner(chat *Chat) {
 	s.stopTimers(chat.Number, DueTransfer, DueGrace, DueRering)
 	s.stopSilenceTimer(chat)
 	s.passPromise(chat, "")
@@ -64,7 +64,7 @@ func (s *state) enqueue(chat *Chat) {
 	chat.State = Waiting
 	chat.Since = since
 	chat.Queued = since
-	s.waitAnew(chat)
+	s.restartWait(chat)
 }
 
 // EndedWaiting reports whether a chat ended in the queue: it is missed or, if it had been answered
@@ -90,16 +90,16 @@ func (s *state) endAnswered(chat *Chat) Reply {
 		Audience: toStaff(outsiders...),
 	})
 
-	s.holdAnswer(chat)
+	s.scheduleAnswerMail(chat)
 	if x.open && !s.has(featureSingleWait) {
-		s.continueByMail(chat)
+		s.legacyContinueByMail(chat)
 	}
 	return reply
 }
 
-// continueByMail moves the patron's unanswered message into the chat's ticket, for a reply by
+// legacyContinueByMail moves the patron's unanswered message into the chat's ticket, for a reply by
 // email. With featureSingleWait, moveWaits does this instead.
-func (s *state) continueByMail(chat *Chat) {
+func (s *state) legacyContinueByMail(chat *Chat) {
 	t := answerTicket(s.tx, chat)
 	if t == nil && chat.Email == "" {
 		return
@@ -119,7 +119,7 @@ func (s *state) continueByMail(chat *Chat) {
 	}
 
 	t.Unread++
-	t.wait(Wait{Last: s.meta.Seq, Since: s.now}) // their message is in the chat
+	t.addWait(Wait{Last: s.meta.Seq, Since: s.now}) // their message is in the chat
 	t.Updated = s.now
 	s.updateState(t)
 }
@@ -145,7 +145,7 @@ func (s *state) requeueEnded(chat *Chat) Reply {
 
 	put(s, chat)
 	if s.has(featurePatronEndsChat) && len(chat.Attached) == 0 { // the widget has not attached yet
-		s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
+		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 	}
 	return reply.and(s.ring(chat))
 }

@@ -30,12 +30,12 @@ type escalationStep struct {
 
 // escalation returns a department's escalation steps, sorted by delay.
 func (s *state) escalation(d *Department) []escalationStep {
-	deadline := cmp.Or(time.Duration(d.Deadline)*time.Second, s.clock(ClockClaimDeadline))
-	backup := s.clock(ClockRingBackup)
+	deadline := cmp.Or(time.Duration(d.Deadline)*time.Second, s.timeout(ClockClaimDeadline))
+	backup := s.timeout(ClockRingBackup)
 	if l := libraryOf(s.tx, d.ID); l != nil && l.RingBackup > 0 {
 		backup = time.Duration(l.RingBackup) * time.Second
 	}
-	steps := []escalationStep{{stepRepeat, s.clock(ClockRingRepeat)}, {stepBackup, backup}, {stepDeadline, deadline}}
+	steps := []escalationStep{{stepRepeat, s.timeout(ClockRingRepeat)}, {stepBackup, backup}, {stepDeadline, deadline}}
 	slices.SortStableFunc(steps, func(a, b escalationStep) int { return cmp.Compare(a.after, b.after) })
 	return steps
 }
@@ -78,9 +78,9 @@ func (s *state) ringFirst(chat *Chat, account string) Reply {
 	return reply
 }
 
-// alarmIfAlone raises the alert for a requeued chat at once if no staff can claim it, so that the
+// alarmIfUnstaffed raises the alert for a requeued chat at once if no staff can claim it, so that the
 // patron learns of the delay.
-func (s *state) alarmIfAlone(chat *Chat) {
+func (s *state) alarmIfUnstaffed(chat *Chat) {
 	d := s.ringableDepartment(chat)
 	if !s.has(featureUnstaffedAlarm) || d == nil || len(chat.Rung) > 0 || s.staffOf(d).state() != StateClosed {
 		return
@@ -92,7 +92,7 @@ func (s *state) alarmIfAlone(chat *Chat) {
 }
 
 func (s *state) raiseAlarm(chat *Chat) Reply {
-	return s.emitChat(chat, true, Event{Kind: AlarmRaised, N: uint64(s.waited(chat) / time.Second)})
+	return s.emitChat(chat, true, Event{Kind: AlarmRaised, N: uint64(s.waitTime(chat) / time.Second)})
 }
 
 // ringableDepartment returns the department for which a chat rings first if it may ring now,
@@ -162,7 +162,7 @@ func (s *state) ringAccounts(chat *Chat, accounts []string) Reply {
 		return reply.and(s.ringBackups(chat))
 	}
 
-	s.startTimer(DueRingAck, chat.Number, s.clock(ClockRingAck))
+	s.startTimer(DueRingAck, chat.Number, s.timeout(ClockRingAck))
 	return reply
 }
 
@@ -236,7 +236,7 @@ func (s *state) freeAmong(backups []string) []string {
 		if !p.worksAs(RoleTrainee) || loadDuty(s.tx, b).override(s.now) == DutyOff {
 			continue
 		}
-		if availabilityOf(s.tx, b, s.clockTable(), s.now) == Available && !isFull(s.tx, p) && !s.busy(b) {
+		if availabilityOf(s.tx, b, s.timeoutTable(), s.now) == Available && !atChatLimit(s.tx, p) && !s.busy(b) {
 			out = append(out, b)
 		}
 	}
@@ -302,7 +302,7 @@ type RingReceived struct {
 }
 
 func (x *RingReceived) apply(s *state) (Reply, error) {
-	if !plain(x.Session, 64) {
+	if !isPlainText(x.Session, 64) {
 		return Reply{}, refuseField(Invalid, "session")
 	}
 

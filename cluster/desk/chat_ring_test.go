@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// rings returns when chat 1 rang and when its alert was raised, relative to its opening.
-func rings(t *testing.T, clocks map[string]string) (at []time.Duration, alarm time.Duration) {
+// ringTimes returns when chat 1 rang and when its alert was raised, relative to its opening.
+func ringTimes(t *testing.T, clocks map[string]string) (at []time.Duration, alarm time.Duration) {
 	t.Helper()
 	s := desktest.NewStore()
 	must(t, s.Library())
@@ -63,7 +63,7 @@ func TestEscalationSortsStepsByTimeout(t *testing.T) {
 		{"all at once", map[string]string{"claim_deadline": "5s", "ring_backup": "5s", "ring_repeat": "5s"}, []time.Duration{0, 5 * sec, 5 * sec, 5 * sec}, 5 * sec},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
-			if at, alarm := rings(t, c.clocks); !slices.Equal(at, c.at) || alarm != c.alarm {
+			if at, alarm := ringTimes(t, c.clocks); !slices.Equal(at, c.at) || alarm != c.alarm {
 				t.Errorf("rang at %v, alarm at %v, want %v and %v", at, alarm, c.at, c.alarm)
 			}
 		})

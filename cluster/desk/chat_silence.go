@@ -6,15 +6,15 @@ import "time"
 
 // The stages of a patron's silence in a claimed chat.
 const (
-	notSilent    uint64 = iota
-	silentTold          // the owner was notified; the chat doesn't count against their limit
-	silentWarned        // the widget asks whether the patron is still there
+	notSilent      uint64 = iota
+	silentNotified        // the owner was notified; the chat doesn't count against their limit
+	silentWarned          // the widget asks whether the patron is still there
 )
 
 // startSilenceTimer starts timing the patron's silence, typically after a staff reply.
 func (s *state) startSilenceTimer(chat *Chat) {
 	chat.Silent = notSilent
-	s.startTimer(DueSilent, chat.Number, s.clock(ClockSilentTold))
+	s.startTimer(DueSilent, chat.Number, s.timeout(ClockSilentTold))
 }
 
 // restartSilence resets the silence timer of a claimed chat, unless a promise is pending. The
@@ -25,10 +25,10 @@ func (s *state) restartSilence(chat *Chat) {
 	}
 }
 
-// keepsQuiet reports whether the silence timeout applies to a chat. It never does to an urgent
+// silenceCounts reports whether the silence timeout applies to a chat. It never does to an urgent
 // chat. Nor does it while a connected patron awaits a reply, unless they were asked whether they
 // are still there.
-func (s *state) keepsQuiet(chat *Chat) bool {
+func (s *state) silenceCounts(chat *Chat) bool {
 	if !s.has(featureUrgentStaysOpen) {
 		return true
 	}
@@ -48,7 +48,7 @@ func (s *state) silenceDue(chat *Chat) Reply {
 		return Reply{}
 	}
 
-	if !s.keepsQuiet(chat) {
+	if !s.silenceCounts(chat) {
 		s.stopSilenceTimer(chat)
 		put(s, chat)
 		return Reply{}
@@ -56,18 +56,18 @@ func (s *state) silenceDue(chat *Chat) Reply {
 
 	switch chat.Silent {
 	case notSilent:
-		chat.Silent = silentTold
+		chat.Silent = silentNotified
 		put(s, chat)
 		reply := s.emitChat(chat, false, Event{
 			Kind:  PatronSilent,
 			Staff: chat.Owner,
-			N:     uint64(s.clock(ClockSilentTold) / time.Second),
+			N:     uint64(s.timeout(ClockSilentTold) / time.Second),
 		})
 
-		s.startTimer(DueSilent, chat.Number, max(0, s.clock(ClockSilentWarned)-s.clock(ClockSilentTold)))
+		s.startTimer(DueSilent, chat.Number, max(0, s.timeout(ClockSilentWarned)-s.timeout(ClockSilentTold)))
 		s.ringIfFreed(chat.Owner)
 		return reply
-	case silentTold:
+	case silentNotified:
 		return s.askStillThere(chat)
 	}
 
@@ -78,7 +78,7 @@ func (s *state) silenceDue(chat *Chat) Reply {
 func (s *state) askStillThere(chat *Chat) Reply {
 	chat.Silent = silentWarned
 	put(s, chat)
-	left := max(0, s.clock(ClockSilentEnded)-s.clock(ClockSilentWarned))
+	left := max(0, s.timeout(ClockSilentEnded)-s.timeout(ClockSilentWarned))
 	s.startTimer(DueSilent, chat.Number, left)
 	return s.emitChat(chat, true, Event{Kind: StillThere, Staff: chat.Owner, Ref: uint64(s.now.Add(left))})
 }
@@ -94,7 +94,7 @@ func (s *state) endSilent(chat *Chat) Reply {
 	chat.Ending = EndedSilent
 	s.endChat(chat, Closed, "")
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Value: string(EndedSilent)})
-	s.holdAnswer(chat)
+	s.scheduleAnswerMail(chat)
 	s.ringIfFreed(owner)
 	return reply
 }
@@ -110,8 +110,8 @@ func (x *PatronIsHere) apply(s *state) (Reply, error) {
 	}
 
 	at, over := chat.ended()
-	if chat.Left() && (!over || (chat.EndedWaiting() && !chat.Masked && s.now.Sub(at) < s.clock(ClockResumable))) {
-		return s.welcomeBack(chat), nil
+	if chat.Left() && (!over || (chat.EndedWaiting() && !chat.Masked && s.now.Sub(at) < s.timeout(ClockResumable))) {
+		return s.resumeLeftChat(chat), nil
 	}
 	if over {
 		return Reply{}, &Error{Code: Over, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
@@ -125,9 +125,9 @@ func (x *PatronIsHere) apply(s *state) (Reply, error) {
 	return s.emitChat(chat, true, Event{Kind: PatronHere}), nil
 }
 
-// welcomeBack resumes a chat that its patron had ended. It is requeued if it ended in the queue;
+// resumeLeftChat resumes a chat that its patron had ended. It is requeued if it ended in the queue;
 // otherwise the owner is notified.
-func (s *state) welcomeBack(chat *Chat) Reply {
+func (s *state) resumeLeftChat(chat *Chat) Reply {
 	queue := chat.EndedWaiting()
 	chat.patronReturns(s.now)
 	if queue {

@@ -26,7 +26,7 @@ func (x *TagChat) apply(s *state) (Reply, error) {
 	}
 	added, reply, err := s.tag(chat, x.Tags)
 	if err == nil && len(added) > 0 {
-		s.noteUndo(chat, undoTag, added)
+		s.recordUndo(chat, undoTag, added)
 		put(s, chat)
 	}
 	return reply, err
@@ -37,7 +37,7 @@ func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err
 	reply.Chat = chat.Number
 	d := s.closingRules(chat)
 	for _, t := range tags {
-		if !plain(t, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, t)) {
+		if !isPlainText(t, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, t)) {
 			return nil, Reply{}, &Error{Code: Invalid, Field: "tag", Chat: chat.Number}
 		}
 		if slices.Contains(chat.Tags, t) {

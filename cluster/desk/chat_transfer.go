@@ -19,7 +19,7 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkShort(x.Why, "why", 500), chat.notPractice()); err != nil {
+	if err := firstError(checkShort(x.Why, "why", 500), chat.checkNotPractice()); err != nil {
 		return Reply{}, err
 	}
 	if (x.To == "") == (x.Department == "") {
@@ -28,7 +28,7 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 
 	// A colleague who is already in the chat may take it over, whatever their library.
 	inChat := slices.Contains(chat.parties(), x.To)
-	if err := s.checkHelper(chat.Department, x.To, x.Department); err != nil && !inChat {
+	if err := s.checkTransferTarget(chat.Department, x.To, x.Department); err != nil && !inChat {
 		return Reply{}, err
 	}
 	if x.Department != "" {
@@ -47,7 +47,7 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	s.noteReason(chat, p.PublicName, x.Why)
+	s.addTransferNote(chat, p.PublicName, x.Why)
 	return s.offer(chat, Offer{To: x.To, By: s.env.Actor.ID, At: s.now, Why: x.Why}), nil
 }
 
@@ -55,14 +55,14 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 func (s *state) offer(chat *Chat, o Offer) Reply {
 	chat.Offer = o
 	put(s, chat)
-	s.startTimer(DueTransfer, chat.Number, s.clock(ClockTransfer))
+	s.startTimer(DueTransfer, chat.Number, s.timeout(ClockTransfer))
 	reply := s.emitChat(chat, false, Event{Kind: TransferOffered, Staff: o.By, To: o.To, Audience: toStaff(o.To)})
 	reply.Staff = o.To
 	return reply
 }
 
-// noteReason adds a note with the recipient and reason of a transfer. The caller stores the chat.
-func (s *state) noteReason(chat *Chat, to, why string) {
+// addTransferNote adds a note with the recipient and reason of a transfer. The caller stores the chat.
+func (s *state) addTransferNote(chat *Chat, to, why string) {
 	if why != "" && s.has(featureTransferNotes) {
 		s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: NoteLine, Text: "For " + to + ": " + why})
 	}
@@ -72,7 +72,7 @@ func (s *state) noteReason(chat *Chat, to, why string) {
 // without staff online.
 func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) {
 	d := get[Department](s, departmentKey(id))
-	toPartner := s.leaves(chat.Department, id)
+	toPartner := s.leavesLibrary(chat.Department, id)
 	switch {
 	case d == nil:
 		return Reply{}, refuseField(NotFound, "department")
@@ -82,10 +82,10 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) 
 		return Reply{}, &Error{Code: Offline, Field: "department", Chat: chat.Number}
 	}
 
-	s.noteReason(chat, d.Name, why)
-	before := Audience{Staff: []string{chat.Owner}, Departments: s.answering(chat.Department)}
+	s.addTransferNote(chat, d.Name, why)
+	before := Audience{Staff: []string{chat.Owner}, Departments: s.answeringDepartments(chat.Department)}
 	owner := chat.Owner
-	s.leaveOwner(chat)
+	s.releaseFromOwner(chat)
 
 	if toPartner {
 		chat.With = id
@@ -100,7 +100,7 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) 
 	reply := s.emitChat(chat, true, Event{Kind: ChatTransferred, Staff: owner, Value: chat.With, Audience: before})
 	s.ring(chat)
 	if len(chat.Attached) == 0 {
-		s.startTimer(DueGone, chat.Number, s.clock(ClockGone))
+		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 	}
 
 	s.ringIfFreed(owner)
@@ -140,7 +140,7 @@ func (x *DeclineTransfer) apply(s *state) (Reply, error) {
 
 // offeredChat loads a chat that is offered to the actor.
 func (s *state) offeredChat(number uint64) (*Chat, error) {
-	chat, allowed := s.knownChat(number, AnswerOffer)
+	chat, allowed := s.visibleChat(number, AnswerOffer)
 	if !allowed {
 		return nil, refuseField(NotFound, "offer")
 	}

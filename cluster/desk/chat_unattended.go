@@ -17,7 +17,7 @@ func (s *state) dutyChanged(account string, was, now DutyState) {
 		return
 	}
 
-	absent := &Due{Kind: DueAbsent, Name: account, At: s.now.Add(s.clock(ClockOperatorGrace))}
+	absent := &Due{Kind: DueAbsent, Name: account, At: s.now.Add(s.timeout(ClockOperatorGrace))}
 	if now == DutyGone && onDuty(was) {
 		put(s, absent)
 		return
@@ -29,14 +29,14 @@ func (s *state) dutyChanged(account string, was, now DutyState) {
 
 // signedOff cancels the grace period of an account that left deliberately.
 func (s *state) signedOff(account string) {
-	if s.mayReturn(account) {
+	if s.inGracePeriod(account) {
 		remove(s, &Due{Kind: DueAbsent, Name: account})
 		s.updateUnattended()
 	}
 }
 
-// mayReturn reports whether the account lost its connection on duty and is within the grace period.
-func (s *state) mayReturn(account string) bool {
+// inGracePeriod reports whether the account lost its connection on duty and is within the grace period.
+func (s *state) inGracePeriod(account string) bool {
 	return get[Due](s, (&Due{Kind: DueAbsent, Name: account}).key()) != nil
 }
 
@@ -66,7 +66,7 @@ func (s *state) updateUnattendedChat(chat *Chat, staffed map[string]bool) {
 		staffed[cacheKey] = s.staffed(chat, d)
 	}
 
-	unattended := !staffed[cacheKey] && !s.keepsPromise(chat.Promise.By)
+	unattended := !staffed[cacheKey] && !s.promiseHolderPresent(chat.Promise.By)
 	if unattended == chat.Unattended {
 		return
 	}
@@ -86,9 +86,9 @@ func (s *state) updateUnattendedChat(chat *Chat, staffed map[string]bool) {
 	s.emitChat(chat, true, Event{Kind: kind})
 }
 
-// keepsPromise reports whether the holder of a promise is still present, on duty or not.
-func (s *state) keepsPromise(account string) bool {
-	return account != "" && (loadDuty(s.tx, account).State != DutyGone || s.mayReturn(account))
+// promiseHolderPresent reports whether the holder of a promise is still present, on duty or not.
+func (s *state) promiseHolderPresent(account string) bool {
+	return account != "" && (loadDuty(s.tx, account).State != DutyGone || s.inGracePeriod(account))
 }
 
 // staffed reports whether any staff are on duty in d, where the chat rings first, or among the

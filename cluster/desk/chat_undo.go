@@ -20,8 +20,8 @@ type Undo struct {
 	Tags []string `text:"item,4"` // the tags that it added
 }
 
-// noteUndo records what the actor did, so that UndoChat can undo it. The caller stores the chat.
-func (s *state) noteUndo(chat *Chat, what string, tags []string) {
+// recordUndo records what the actor did, so that UndoChat can undo it. The caller stores the chat.
+func (s *state) recordUndo(chat *Chat, what string, tags []string) {
 	if s.env.Actor.Kind == StaffKind {
 		chat.Undo = Undo{By: s.env.Actor.ID, What: what, At: s.now, Tags: tags}
 	}
@@ -42,7 +42,7 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, "undo")
 	}
 
-	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > s.clock(ClockUndo) {
+	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > s.timeout(ClockUndo) {
 		reply, ok := s.undoHeldAnswer(chat)
 		if !ok {
 			return Reply{}, refuseField(NotFound, "undo")

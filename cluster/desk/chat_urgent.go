@@ -61,7 +61,7 @@ func administrators(src Source) (admins []string) {
 func contactsFor(src Source, department string) []string {
 	all := urgentContacts(src)
 	l := libraryOf(src, department)
-	scoped := bordered(src)
+	scoped := hasTenantIsolation(src)
 	if l == nil && !scoped {
 		return all
 	}
@@ -108,9 +108,9 @@ func (l *Library) leads(src Source) (out []string) {
 	return out
 }
 
-// restricted adds to a chat's authorization object the restrictions for urgent chats, and for a
+// withChatRestrictions adds to a chat's authorization object the restrictions for urgent chats, and for a
 // library's ringing or missed chats.
-func restricted(src Source, o Object, chat *Chat) Object {
+func withChatRestrictions(src Source, o Object, chat *Chat) Object {
 	if len(o.Rung) > 0 && chat.State == Waiting {
 		_, o.Home = homeOfDepartment(src, chat.Department)
 	}
@@ -166,7 +166,7 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	if chat.Masked {
 		return Reply{}, &Error{Code: Over, Chat: chat.Number}
 	}
-	if err := chat.notPractice(); err != nil {
+	if err := chat.checkNotPractice(); err != nil {
 		return Reply{}, err
 	}
 
@@ -224,7 +224,7 @@ func (x *SettleUrgent) apply(s *state) (Reply, error) {
 	put(s, chat)
 	s.ringFreed(u)
 	if _, over := chat.ended(); over && chat.NoStore && !chat.Masked {
-		s.startTimer(DuePurge, chat.Number, s.clock(ClockResumable))
+		s.startTimer(DuePurge, chat.Number, s.timeout(ClockResumable))
 	}
 
 	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: "settled"}
@@ -238,7 +238,7 @@ func (x *SettleUrgent) apply(s *state) (Reply, error) {
 // UrgentContacts returns the contacts for urgent chats of the actor's own departments or, if they
 // have none, those of the desk.
 func (r Reader) UrgentContacts() (out []string) {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return nil
 	}
 	if len(r.who.Departments) == 0 {
@@ -253,7 +253,7 @@ func (r Reader) UrgentContacts() (out []string) {
 
 // ContactsFor returns the contacts for urgent chats of a department.
 func (r Reader) ContactsFor(department string) []string {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return nil
 	}
 	return contactsFor(r.src, department)
@@ -267,7 +267,7 @@ func (r Reader) Urgent(chat uint64) (*UrgentChat, error) {
 	if r.who.Kind == PatronKind {
 		return nil, refuseField(NotFound, "urgent")
 	}
-	return one[UrgentChat](r, chatKey(chat), "urgent")
+	return readOne[UrgentChat](r, chatKey(chat), "urgent")
 }
 
 // CanSettle reports whether the actor may settle urgent chats: a contact or an administrator.
@@ -280,11 +280,11 @@ func (r Reader) UrgentChats() []*UrgentChat {
 	if !r.CanSettle() {
 		return nil
 	}
-	return slices.DeleteFunc(scan[UrgentChat](r.src, Range{Desc: true}), func(u *UrgentChat) bool { return !r.settles(u) })
+	return slices.DeleteFunc(scan[UrgentChat](r.src, Range{Desc: true}), func(u *UrgentChat) bool { return !r.maySettle(u) })
 }
 
-// settles reports whether the actor may settle an urgent chat.
-func (r Reader) settles(u *UrgentChat) bool {
+// maySettle reports whether the actor may settle an urgent chat.
+func (r Reader) maySettle(u *UrgentChat) bool {
 	return Can(*r.who, ManageDesk, Object{}) || slices.Contains(r.contactsIn(u), r.who.ID)
 }
 
@@ -293,10 +293,10 @@ func (r Reader) UrgentPage(p PageRequest) Page[*UrgentChat] {
 	if !r.CanSettle() {
 		return Page[*UrgentChat]{}
 	}
-	return table(true, r.settles).part(r.src, p)
+	return tableListing(true, r.maySettle).page(r.src, p)
 }
 
 // ObjectOf returns the authorization object for a chat in department d, which may be nil.
 func (r Reader) ObjectOf(chat *Chat, d *Department) Object {
-	return restricted(r.src, objectOf(chat, d), chat)
+	return withChatRestrictions(r.src, objectOf(chat, d), chat)
 }

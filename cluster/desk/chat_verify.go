@@ -22,10 +22,10 @@ type AddressCode struct {
 
 // Limits on verification codes.
 const (
-	CodeDigits = 6
-	maxCodes   = 5                // per chat
-	maxWrong   = 5                // per code
-	CodeLife   = 30 * time.Minute // allows for slow email delivery
+	CodeDigits             = 6
+	maxAddressCodes        = 5                // per chat
+	maxAddressCodeAttempts = 5                // per code
+	CodeLife               = 30 * time.Minute // allows for slow email delivery
 )
 
 // CodeHash returns the stored form of a chat's verification code.
@@ -87,16 +87,16 @@ func (c *Chat) TakesCode() error {
 		return &Error{Code: NeedsEmail, Field: "email", Chat: c.Number}
 	case c.Verified:
 		return &Error{Code: Exists, Field: "verified", Chat: c.Number}
-	case c.Code.Sent >= maxCodes:
+	case c.Code.Sent >= maxAddressCodes:
 		return &Error{Code: Busy, Field: "code", Chat: c.Number}
 	}
 
 	return nil
 }
 
-// readCode checks a patron's line against the pending verification code. The caller stores the
+// checkAddressCode checks a patron's line against the pending verification code. The caller stores the
 // chat.
-func (s *state) readCode(chat *Chat, text string) {
+func (s *state) checkAddressCode(chat *Chat, text string) {
 	code := digitsOf(text)
 	if chat.Code.Hash == "" || len(code) != CodeDigits {
 		return
@@ -105,7 +105,7 @@ func (s *state) readCode(chat *Chat, text string) {
 	valid := s.now < chat.Code.Until
 	if !valid || subtle.ConstantTimeCompare([]byte(CodeHash(chat, code)), []byte(chat.Code.Hash)) != 1 {
 		chat.Code.Wrong++
-		if !valid || chat.Code.Wrong >= maxWrong {
+		if !valid || chat.Code.Wrong >= maxAddressCodeAttempts {
 			chat.Code.Hash = ""
 		}
 		return

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// verifying is a chat whose patron was sent a code.
-type verifying struct {
+// verificationFixture is a chat whose patron was sent a code.
+type verificationFixture struct {
 	t      *testing.T
 	s      *desktest.Store
 	patron desk.Actor
@@ -20,8 +20,8 @@ type verifying struct {
 	chat   uint64
 }
 
-func startVerifying(t *testing.T) *verifying {
-	v := &verifying{t: t, s: desktest.NewStore(), patron: desk.PatronActor("p1"), ana: desk.StaffActor("ana", "x")}
+func startVerifying(t *testing.T) *verificationFixture {
+	v := &verificationFixture{t: t, s: desktest.NewStore(), patron: desk.PatronActor("p1"), ana: desk.StaffActor("ana", "x")}
 	must(t, v.s.Library())
 	must(t, v.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, v.s.Connect("ana"))
@@ -35,13 +35,13 @@ func startVerifying(t *testing.T) *verifying {
 	return v
 }
 
-func (v *verifying) must(who desk.Actor, c desk.Command) {
+func (v *verificationFixture) must(who desk.Actor, c desk.Command) {
 	v.t.Helper()
 	_, err := do(v.t, v.s, desk.Request{Actor: who, Command: c})
 	must(v.t, err)
 }
 
-func (v *verifying) record() (chat *desk.Chat) {
+func (v *verificationFixture) record() (chat *desk.Chat) {
 	v.t.Helper()
 	must(v.t, v.s.View(v.t.Context(), v.ana, func(r desk.Reader) (err error) {
 		chat, err = r.Chat(v.chat)
@@ -50,14 +50,14 @@ func (v *verifying) record() (chat *desk.Chat) {
 	return chat
 }
 
-func (v *verifying) send(email, code string) error {
+func (v *verificationFixture) send(email, code string) error {
 	_, err := do(v.t, v.s, desk.Request{Actor: v.ana, Command: &desk.SendAddressCode{
 		Chat: v.chat, Email: email, Hash: desk.CodeHash(v.record(), code), Text: "We have sent you a code.",
 	}})
 	return err
 }
 
-func (v *verifying) says(text string) {
+func (v *verificationFixture) postAsPatron(text string) {
 	v.must(v.patron, &desk.PostLine{Chat: v.chat, ID: text, Kind: desk.TextLine, Text: text})
 }
 
@@ -69,7 +69,7 @@ func TestAddressCodeFormats(t *testing.T) {
 		t.Run(text, func(t *testing.T) {
 			v := startVerifying(t)
 			must(t, v.send("mia@example.org", "123456"))
-			v.says(text)
+			v.postAsPatron(text)
 			if v.record().Verified != want {
 				t.Errorf("verified: %v, want %v", !want, want)
 			}
@@ -80,23 +80,23 @@ func TestAddressCodeFormats(t *testing.T) {
 // TestCodesCantBeGuessed ends a code after some wrong ones or its time, and with the address for
 // which it was.
 func TestCodesCantBeGuessed(t *testing.T) {
-	for rule, before := range map[string]func(*verifying){
-		"five wrong ones": func(v *verifying) {
+	for rule, before := range map[string]func(*verificationFixture){
+		"five wrong ones": func(v *verificationFixture) {
 			for _, wrong := range []string{"000001", "000002", "000003", "000004", "000005"} {
-				v.says(wrong)
+				v.postAsPatron(wrong)
 			}
 		},
-		"half an hour later": func(v *verifying) { must(v.t, v.s.Advance(30*time.Minute)) },
-		"another address": func(v *verifying) {
+		"half an hour later": func(v *verificationFixture) { must(v.t, v.s.Advance(30*time.Minute)) },
+		"another address": func(v *verificationFixture) {
 			v.must(v.patron, &desk.SetContact{Chat: v.chat, Email: "noor@example.org"})
 		},
-		"another code": func(v *verifying) { must(v.t, v.send("mia@example.org", "654321")) },
+		"another code": func(v *verificationFixture) { must(v.t, v.send("mia@example.org", "654321")) },
 	} {
 		t.Run(rule, func(t *testing.T) {
 			v := startVerifying(t)
 			must(t, v.send("mia@example.org", "123456"))
 			before(v)
-			v.says("123456")
+			v.postAsPatron("123456")
 			if v.record().Verified {
 				t.Error("the code still counts")
 			}
@@ -111,7 +111,7 @@ func TestVerifiedAddresses(t *testing.T) {
 	}
 
 	must(t, v.send("mia@example.org", "123456"))
-	v.says("123456")
+	v.postAsPatron("123456")
 	if err := v.send("mia@example.org", "123456"); !errors.Is(err, &desk.Error{Code: desk.Exists, Field: "verified"}) {
 		t.Errorf("a code for a verified address: %v", err)
 	}

@@ -7,18 +7,18 @@ import (
 	"time"
 )
 
-// waitSteps are the upper bounds of the wait histogram's buckets. No estimate is given for longer
+// waitBuckets are the upper bounds of the wait histogram's buckets. No estimate is given for longer
 // waits.
-var waitSteps = [...]time.Duration{time.Minute, 2 * time.Minute, 3 * time.Minute, 5 * time.Minute, 10 * time.Minute}
+var waitBuckets = [...]time.Duration{time.Minute, 2 * time.Minute, 3 * time.Minute, 5 * time.Minute, 10 * time.Minute}
 
-// The wait estimate uses the last waitDays open days, and needs at least fewWaits samples.
+// The wait estimate uses the last waitDays open days, and needs at least minWaitSamples samples.
 const (
-	waitDays = 28
-	fewWaits = 10
+	waitDays       = 28
+	minWaitSamples = 10
 )
 
-// waitCounts is a histogram of waits over waitSteps. The last bucket counts longer waits.
-type waitCounts [len(waitSteps) + 1]uint64
+// waitCounts is a histogram of waits over waitBuckets. The last bucket counts longer waits.
+type waitCounts [len(waitBuckets) + 1]uint64
 
 // waitHour is a department's wait histogram for one hour. Hours without waits have no record, so
 // the days that have records are the department's open days.
@@ -68,26 +68,26 @@ func (s *state) countWait(chat *Chat) {
 		return
 	}
 	if s.has(featureFirstWait) {
-		put(s, &firstWait{Chat: chat.Number, Wait: uint64(s.waited(chat) / time.Millisecond)})
+		put(s, &firstWait{Chat: chat.Number, Wait: uint64(s.waitTime(chat) / time.Millisecond)})
 	}
 
 	w := get[waitHour](s, departmentKey(chat.Department).num(hourOf(s.now)))
 	if w == nil {
 		w = &waitHour{Department: chat.Department, Hour: hourOf(s.now)}
-		s.forgetWaits(chat.Department)
+		s.pruneWaits(chat.Department)
 	}
 
-	w.Counts.add(s.waited(chat))
+	w.Counts.add(s.waitTime(chat))
 	put(s, w)
 }
 
 func (w *waitCounts) add(d time.Duration) {
-	step, _ := slices.BinarySearch(waitSteps[:], d)
+	step, _ := slices.BinarySearch(waitBuckets[:], d)
 	w[step]++
 }
 
-// forgetWaits removes the hours of a department that are older than its last waitDays open days.
-func (s *state) forgetWaits(department string) {
+// pruneWaits removes the hours of a department that are older than its last waitDays open days.
+func (s *state) pruneWaits(department string) {
 	_, old := waitHours(s.tx, department)
 	for _, w := range old {
 		remove(s, w)
@@ -123,11 +123,11 @@ func (w *waitCounts) total() (all uint64) {
 func (w *waitCounts) percentile80() time.Duration {
 	all := w.total()
 	sum := uint64(0)
-	if all < fewWaits {
+	if all < minWaitSamples {
 		return 0
 	}
 
-	for i, bound := range waitSteps {
+	for i, bound := range waitBuckets {
 		sum += w[i]
 		if sum*5 >= all*4 {
 			return bound
@@ -136,7 +136,7 @@ func (w *waitCounts) percentile80() time.Duration {
 	return 0
 }
 
-func (w *waitCounts) plus(o *waitCounts) {
+func (w *waitCounts) merge(o *waitCounts) {
 	for i, n := range o {
 		w[i] += n
 	}
@@ -150,13 +150,13 @@ func (r Reader) WaitMinutes(department string, now Time) int {
 	var same, all waitCounts
 	recent, _ := waitHours(r.src, department)
 	for _, w := range recent {
-		all.plus(&w.Counts)
+		all.merge(&w.Counts)
 		if w.Hour%week == hourOf(now)%week {
-			same.plus(&w.Counts)
+			same.merge(&w.Counts)
 		}
 	}
 
-	if same.total() >= fewWaits {
+	if same.total() >= minWaitSamples {
 		return int(same.percentile80() / time.Minute)
 	}
 	return int(all.percentile80() / time.Minute)

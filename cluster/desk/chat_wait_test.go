@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// asked opens a chat and, after wait, claims it or lets it be missed.
-func asked(t *testing.T, s *desktest.Store, n int, wait time.Duration, missed bool) {
+// simulateWait opens a chat and, after wait, claims it or lets it be missed.
+func simulateWait(t *testing.T, s *desktest.Store, n int, wait time.Duration, missed bool) {
 	t.Helper()
 	token := fmt.Sprintf("token-%d", n)
 	patron := desk.PatronActor(token)
@@ -30,7 +30,7 @@ func asked(t *testing.T, s *desktest.Store, n int, wait time.Duration, missed bo
 	must(t, err)
 }
 
-func minutes(t *testing.T, s *desktest.Store) int {
+func waitMinutes(t *testing.T, s *desktest.Store) int {
 	t.Helper()
 	var n int
 	must(t, s.View(t.Context(), desk.Actor{}, func(r desk.Reader) error {
@@ -59,10 +59,10 @@ func TestWaitEstimateIs80thPercentile(t *testing.T) {
 				must(t, s.Library())
 				must(t, s.Connect("ana"))
 				for i, wait := range c.waits {
-					asked(t, s, i, wait, missed)
+					simulateWait(t, s, i, wait, missed)
 				}
 
-				if got := minutes(t, s); got != c.want {
+				if got := waitMinutes(t, s); got != c.want {
 					t.Errorf("missed %v: %d minutes, want %d", missed, got, c.want)
 				}
 			}
@@ -78,10 +78,10 @@ func TestWaitEstimatePrefersSameHourOfWeek(t *testing.T) {
 
 	some := func(wait time.Duration) {
 		for range 10 {
-			asked(t, s, n, 0, false)
+			simulateWait(t, s, n, 0, false)
 			n++
 			if wait > 0 {
-				asked(t, s, n, wait, false)
+				simulateWait(t, s, n, wait, false)
 				n++
 			}
 		}
@@ -90,17 +90,17 @@ func TestWaitEstimatePrefersSameHourOfWeek(t *testing.T) {
 	some(0) // ten short ones, Monday at ten
 	must(t, s.Advance(time.Hour))
 	some(150 * time.Second) // ten short and ten of three minutes, at eleven
-	if got := minutes(t, s); got != 3 {
+	if got := waitMinutes(t, s); got != 3 {
 		t.Errorf("at eleven: %d minutes, want 3", got)
 	}
 
 	must(t, s.Advance(7*24*time.Hour-75*time.Minute)) // Monday at ten
-	if got := minutes(t, s); got != 1 {
+	if got := waitMinutes(t, s); got != 1 {
 		t.Errorf("a week later at ten: %d minutes, want 1", got)
 	}
 
 	must(t, s.Advance(5*time.Hour)) // an hour that had none: those of all hours
-	if got := minutes(t, s); got != 3 {
+	if got := waitMinutes(t, s); got != 3 {
 		t.Errorf("a week later at another hour: %d minutes, want 3", got)
 	}
 }
@@ -110,15 +110,15 @@ func TestWaitEstimateIgnoresOldSamples(t *testing.T) {
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	for i := range 20 {
-		asked(t, s, i, 4*time.Minute, false)
+		simulateWait(t, s, i, 4*time.Minute, false)
 	}
 
 	for day := range 28 { // 28 open days with one short wait each
 		must(t, s.Advance(24*time.Hour))
-		asked(t, s, 100+day, 0, false)
+		simulateWait(t, s, 100+day, 0, false)
 	}
 
-	if got := minutes(t, s); got != 1 {
+	if got := waitMinutes(t, s); got != 1 {
 		t.Errorf("%d minutes, want 1", got)
 	}
 }

@@ -79,12 +79,12 @@ func Clocks() []ClockInfo {
 	}
 }
 
-// clockTable holds the value of each timeout.
-type clockTable [clockCount]time.Duration
+// timeoutTable holds the value of each timeout.
+type timeoutTable [clockCount]time.Duration
 
-// loadClocks returns the timeouts with the desk's settings applied.
-func loadClocks(src Source) *clockTable {
-	var t clockTable
+// loadTimeouts returns the timeouts with the desk's settings applied.
+func loadTimeouts(src Source) *timeoutTable {
+	var t timeoutTable
 	for _, i := range Clocks() {
 		t[i.Clock] = i.Default
 	}
@@ -99,11 +99,11 @@ func loadClocks(src Source) *clockTable {
 	return &t
 }
 
-func (s *state) clockTable() *clockTable {
+func (s *state) timeoutTable() *timeoutTable {
 	if s.clocks == nil {
-		s.clocks = loadClocks(s.tx)
+		s.clocks = loadTimeouts(s.tx)
 	}
 	return s.clocks
 }
 
-func (s *state) clock(c Clock) time.Duration { return s.clockTable()[c] }
+func (s *state) timeout(c Clock) time.Duration { return s.timeoutTable()[c] }

@@ -28,7 +28,7 @@ func TestGolden(t *testing.T) {
 	for _, c := range Commands() {
 		if RequiredLevel(c) < Level {
 			fill(c)
-			commands = append(commands, fmt.Sprintf("%s %s", CommandName(c), pinned(&body{c})))
+			commands = append(commands, fmt.Sprintf("%s %s", CommandName(c), pinned(&encodedCommand{c})))
 		}
 	}
 

@@ -20,11 +20,11 @@ type Command interface {
 // skip it.
 var ErrUnknownCommand = errors.New("desk: the log holds a command that this program doesn't know; upgrade it")
 
-// commandsOf groups the commands that share a feature level and a required permission.
-type commandsOf struct {
-	level    uint64 // 0 = available at every level
-	right    Action // a desk-wide node or admin permission, checked by state.run
-	commands []Command
+// commandGroup groups the commands that share a feature level and a required permission.
+type commandGroup struct {
+	level      uint64 // 0 = available at every level
+	permission Action // a desk-wide node or admin permission, checked by state.run
+	commands   []Command
 }
 
 // varies marks commands that do their own authorization, because it depends on the actor or the
@@ -33,8 +33,8 @@ const varies Action = 0
 
 // commandList returns new zero values of all commands. Their names are stored in the log and must
 // never change; to rename a type, give it a loggedAs method.
-func commandList() []commandsOf {
-	return []commandsOf{
+func commandList() []commandGroup {
+	return []commandGroup{
 		{0, varies, []Command{
 			&SetDepartment{}, &SetStaff{}, &DisableStaff{}, &AddDevice{}, &RevokeDevice{}, &SetSetting{},
 			&OpenSession{}, &SetShow{}, &SendMessage{}, &SetAccountData{}, &OpenChat{}, &PostLine{},
@@ -107,9 +107,9 @@ func commandList() []commandsOf {
 
 // knownCommand is a type of command that the log can hold.
 type knownCommand struct {
-	kind  reflect.Type // the struct
-	level uint64       // the feature level that introduced it
-	right Action
+	kind       reflect.Type // the struct
+	level      uint64       // the feature level that introduced it
+	permission Action
 }
 
 // knownCommands maps names in the log to commands.
@@ -117,18 +117,18 @@ var knownCommands = sync.OnceValue(func() map[string]knownCommand {
 	known := map[string]knownCommand{}
 	for _, of := range commandList() {
 		for _, c := range of.commands {
-			known[CommandName(c)] = knownCommand{reflect.TypeOf(c).Elem(), of.level, of.right}
+			known[CommandName(c)] = knownCommand{reflect.TypeOf(c).Elem(), of.level, of.permission}
 		}
 	}
 	return known
 })
 
-// renamed is implemented by commands whose type name differs from their name in the log.
-type renamed interface{ loggedAs() string }
+// renamedCommand is implemented by commands whose type name differs from their name in the log.
+type renamedCommand interface{ loggedAs() string }
 
 // CommandName returns the name of a command in the log: that of its type, unless the type was renamed.
 func CommandName(x Command) string {
-	if r, ok := x.(renamed); ok {
+	if r, ok := x.(renamedCommand); ok {
 		return r.loggedAs()
 	}
 	return reflect.TypeOf(x).Elem().Name()
@@ -140,7 +140,7 @@ func RequiredLevel(x Command) uint64 { return knownCommands()[CommandName(x)].le
 
 // run checks the permission that commandList gives for the current command, then applies it.
 func (s *state) run() (Reply, error) {
-	if right := knownCommands()[CommandName(s.env.Command)].right; right != varies {
+	if right := knownCommands()[CommandName(s.env.Command)].permission; right != varies {
 		if err := s.authorize(right, Object{}); err != nil {
 			return Reply{}, err
 		}
@@ -158,22 +158,22 @@ func newCommand(name string) Command {
 	return c
 }
 
-// body wraps a command so that it is encoded with its name.
-type body struct{ Command Command }
+// encodedCommand wraps a command so that it is encoded with its name.
+type encodedCommand struct{ Command Command }
 
 // EncodeCommand appends the encoding of a command.
-func EncodeCommand(dst []byte, x Command) []byte { return encode(dst, &body{x}) }
+func EncodeCommand(dst []byte, x Command) []byte { return encode(dst, &encodedCommand{x}) }
 
 // DecodeCommand decodes a command. It returns ErrUnknownCommand if a newer version wrote it, and
 // another error if the data is corrupt.
 func DecodeCommand(data []byte) (Command, error) {
-	var b body
+	var b encodedCommand
 	err := decode(data, &b)
 	return b.Command, err
 }
 
-// logged is the stored form of an Envelope. The Raft log entry supplies the Term.
-type logged struct {
+// encodedEnvelope is the stored form of an Envelope. The Raft log entry supplies the Term.
+type encodedEnvelope struct {
 	Actor   Actor
 	Key     Key
 	Stamp   Time
@@ -182,12 +182,12 @@ type logged struct {
 
 // EncodeEnvelope appends the encoding of an envelope, without its Term, which the log entry has.
 func EncodeEnvelope(dst []byte, e Envelope) []byte {
-	return encode(dst, &logged{e.Actor, e.Key, e.Stamp, e.Command})
+	return encode(dst, &encodedEnvelope{e.Actor, e.Key, e.Stamp, e.Command})
 }
 
 // DecodeEnvelope decodes an envelope, without its Term.
 func DecodeEnvelope(data []byte) (Envelope, error) {
-	var l logged
+	var l encodedEnvelope
 	err := decode(data, &l)
 	return Envelope{Request: Request{Actor: l.Actor, Key: l.Key, Command: l.Command}, Stamp: l.Stamp}, err
 }

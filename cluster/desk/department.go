@@ -19,7 +19,7 @@ type Department struct {
 	Untagged   bool     // chats can be closed without a tag
 	TimeZone   string   // IANA name, for opening hours and the rota
 	Hours      []Opening
-	Default    bool           // see settleDefault
+	Default    bool           // see ensureOneDefault
 	Backups    []string       // fallback for unclaimed chats: accounts, and departments as "#id"
 	Fields     []ClosingField // what staff fill in when they close a chat
 	Retention  uint64         // days after a chat's end until names and addresses are masked; 0 = 90
@@ -57,7 +57,7 @@ type Opening struct {
 const (
 	MaxDepartments = 200
 	MaxDevices     = 50  // per account
-	maxBrowsers    = 200 // web sessions per account
+	maxWebSessions = 200 // web sessions per account
 )
 
 func (d *Department) table() Table { return "department" }
@@ -69,8 +69,8 @@ func (d *Department) AnsweringDepartments() []string {
 	return append([]string{d.ID}, d.AnsweredBy...)
 }
 
-// answering is AnsweringDepartments for an id; nil if there is no such department.
-func (s *state) answering(id string) []string {
+// answeringDepartments is AnsweringDepartments for an id; nil if there is no such department.
+func (s *state) answeringDepartments(id string) []string {
 	if d := get[Department](s, departmentKey(id)); d != nil {
 		return d.AnsweringDepartments()
 	}
@@ -87,13 +87,13 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 	}
 
 	switch {
-	case !name(d.ID):
+	case !validName(d.ID):
 		return Reply{}, refuseField(Invalid, "id")
-	case !plain(d.Name, 200):
+	case !isPlainText(d.Name, 200):
 		return Reply{}, refuseField(Invalid, "name")
-	case d.PublicName != "" && !plain(d.PublicName, 200):
+	case d.PublicName != "" && !isPlainText(d.PublicName, 200):
 		return Reply{}, refuseField(Invalid, "public_name")
-	case slices.ContainsFunc(d.Tags, func(t string) bool { return !plain(t, 64) }):
+	case slices.ContainsFunc(d.Tags, func(t string) bool { return !isPlainText(t, 64) }):
 		return Reply{}, refuseField(Invalid, "tags")
 	case !slices.IsSortedFunc(d.Hours, func(a, b Opening) int { return int(a.Weekday) - int(b.Weekday) }),
 		slices.ContainsFunc(d.Hours, func(o Opening) bool { return o.Weekday > 6 || o.From >= o.To || o.To > 1440 }):
@@ -131,17 +131,17 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "notice")
 	case !validNotice(d.ClosedNotice):
 		return Reply{}, refuseField(Invalid, "closed_notice")
-	case s.has(featureRecordLimits) && isOneTooMany(s, &d, "", MaxDepartments):
+	case s.has(featureRecordLimits) && exceedsLimit(s, &d, "", MaxDepartments):
 		return Reply{}, refuseField(Busy, "department")
 	}
 
 	if s.has(featureLibraries) {
-		if err := s.checkBorder(&d, nil); err != nil {
+		if err := s.checkTenantScope(&d, nil); err != nil {
 			return Reply{}, err
 		}
 	}
 	if s.has(featureDefaultDepartment) {
-		s.settleDefault(&d)
+		s.ensureOneDefault(&d)
 	}
 
 	s.auditDepartment(&d)
@@ -203,18 +203,18 @@ const (
 	StateClosed DepartmentState = "closed" // outside opening hours, or no staff are connected
 )
 
-// crew is a snapshot of the staff who answer a department's chats.
-type crew struct {
-	available []string // accounts, sorted: connected, on shift, not away, not !off
-	free      []string // available and below their chat limit
-	onShift   []string // connected, on shift, not !off
-	connected []string
-	known     bool // the department has a calendar
-	open      bool
-	backups   DepartmentState // best state among the partner departments; "" = none
+// staffing is a snapshot of the staff who answer a department's chats.
+type staffing struct {
+	available   []string // accounts, sorted: connected, on shift, not away, not !off
+	free        []string // available and below their chat limit
+	onShift     []string // connected, on shift, not !off
+	connected   []string
+	hasCalendar bool // the department has a calendar
+	open        bool
+	backups     DepartmentState // best state among the partner departments; "" = none
 }
 
-func (st crew) state() DepartmentState {
+func (st staffing) state() DepartmentState {
 	return BestState(StateOf(st.open, len(st.connected), len(st.available)), st.backups)
 }
 
@@ -241,9 +241,9 @@ func StateOf(open bool, connected, available int) DepartmentState {
 }
 
 // departmentStaffAt returns who answers a department's chats at now.
-func departmentStaffAt(src Source, d *Department, clocks *clockTable, now Time) crew {
+func departmentStaffAt(src Source, d *Department, clocks *timeoutTable, now Time) staffing {
 	staff := ownStaffAt(src, d, clocks, now)
-	if !staff.known {
+	if !staff.hasCalendar {
 		return staff
 	}
 
@@ -258,17 +258,17 @@ func departmentStaffAt(src Source, d *Department, clocks *clockTable, now Time) 
 }
 
 // ownStaffAt is departmentStaffAt without the department's backups.
-func ownStaffAt(src Source, d *Department, clocks *clockTable, now Time) crew {
+func ownStaffAt(src Source, d *Department, clocks *timeoutTable, now Time) staffing {
 	own := load[Calendar](src, departmentKey(d.ID))
 	if own == nil {
-		return crew{}
+		return staffing{}
 	}
 
-	staff := crew{known: true, open: own.OpenAt(now)}
+	staff := staffing{hasCalendar: true, open: own.OpenAt(now)}
 	for _, id := range d.AnsweringDepartments() {
 		calendar := load[Calendar](src, departmentKey(id))
 		for _, m := range membersOf(src, id) {
-			staff.take(src, m, calendar, clocks, now)
+			staff.add(src, m, calendar, clocks, now)
 		}
 	}
 
@@ -278,8 +278,8 @@ func ownStaffAt(src Source, d *Department, clocks *clockTable, now Time) crew {
 	return staff
 }
 
-// take adds a staff member to the lists that they qualify for, given their department's calendar.
-func (st *crew) take(src Source, m *Staff, calendar *Calendar, clocks *clockTable, now Time) {
+// add adds a staff member to the lists that they qualify for, given their department's calendar.
+func (st *staffing) add(src Source, m *Staff, calendar *Calendar, clocks *timeoutTable, now Time) {
 	if !m.worksAs(RoleTrainee) {
 		return
 	}
@@ -300,14 +300,14 @@ func (st *crew) take(src Source, m *Staff, calendar *Calendar, clocks *clockTabl
 	}
 
 	st.available = append(st.available, m.Account)
-	if !isFull(src, m) {
+	if !atChatLimit(src, m) {
 		st.free = append(st.free, m.Account)
 	}
 }
 
-// isFull reports whether p has reached their chat limit. Practice chats and chats with silent
+// atChatLimit reports whether p has reached their chat limit. Practice chats and chats with silent
 // patrons don't count.
-func isFull(src Source, p *Staff) bool {
+func atChatLimit(src Source, p *Staff) bool {
 	if p.Limit == 0 {
 		return false
 	}

@@ -4,10 +4,10 @@ package desk
 
 // The default department is used for patrons who choose none, and for staff added without one.
 
-// settleDefault makes sure that there is one default department when d is created or changed: a
+// ensureOneDefault makes sure that there is one default department when d is created or changed: a
 // department that is the only one is always the default, and a new default replaces the previous
 // one.
-func (s *state) settleDefault(d *Department) {
+func (s *state) ensureOneDefault(d *Department) {
 	alone := true
 	for _, other := range find[Department](s, Range{}) {
 		if other.ID == d.ID {
@@ -25,8 +25,8 @@ func (s *state) settleDefault(d *Department) {
 	d.Default = d.Default || alone
 }
 
-// settleOnlyDepartment makes a department the default if it is the only one and there is no default yet.
-func (s *state) settleOnlyDepartment() {
+// makeOnlyDepartmentDefault makes a department the default if it is the only one and there is no default yet.
+func (s *state) makeOnlyDepartmentDefault() {
 	if all := find[Department](s, Range{}); len(all) == 1 && !all[0].Default {
 		all[0].Default = true
 		put(s, all[0])

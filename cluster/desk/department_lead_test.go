@@ -12,7 +12,7 @@ import (
 // Leads change how their own departments work. Who else answers, how long things are kept, and all
 // other departments are up to admins.
 func TestLeadsRunTheirDepartments(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	read := func(id string) desk.Department {
 		var d *desk.Department
 		s.view(node, func(r desk.Reader) { d = must1(r.Department(id)) })
@@ -28,8 +28,8 @@ func TestLeadsRunTheirDepartments(t *testing.T) {
 		d.Tags = []string{"loans"}
 		d.Hours = []desk.Opening{{Weekday: 1, From: 540, To: 1020}}
 	})
-	s.refused(lena, hours, desk.NotAllowed)
-	s.refused(lena, &desk.SetSpecialHours{Department: "reference", Text: "25 Dec"}, desk.NotAllowed)
+	s.assertRefused(lena, hours, desk.NotAllowed)
+	s.assertRefused(lena, &desk.SetSpecialHours{Department: "reference", Text: "25 Dec"}, desk.NotAllowed)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 
 	s.do(lena, hours)
@@ -47,8 +47,8 @@ func TestLeadsRunTheirDepartments(t *testing.T) {
 		"another department":      func(d *desk.Department) { d.ID = "digital" },
 		"a new department":        func(d *desk.Department) { d.ID = "annex" },
 	} {
-		t.Run(what, func(t *testing.T) { s.refused(lena, change("reference", f), desk.NotAllowed) })
+		t.Run(what, func(t *testing.T) { s.assertRefused(lena, change("reference", f), desk.NotAllowed) })
 	}
-	s.refused(ana, hours, desk.NotAllowed)
-	s.refused(lena, change("reference", func(d *desk.Department) { d.Notice = strings.Repeat("x", desk.MaxNotice+1) }), desk.Invalid)
+	s.assertRefused(ana, hours, desk.NotAllowed)
+	s.assertRefused(lena, change("reference", func(d *desk.Department) { d.Notice = strings.Repeat("x", desk.MaxNotice+1) }), desk.Invalid)
 }

@@ -11,7 +11,7 @@ import (
 // TestTicketPolicy: leads say how their own departments answer tickets, and nothing else about them
 // changes.
 func TestTicketPolicy(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	var before desk.Department
 	read := func() (d desk.Department) {
@@ -27,10 +27,10 @@ func TestTicketPolicy(t *testing.T) {
 
 	before = read()
 	policy := &desk.SetTicketPolicy{Department: "reference", AnswerWithin: 4, NoQuote: true}
-	s.refused(ana, policy, desk.NotAllowed)
+	s.assertRefused(ana, policy, desk.NotAllowed)
 	s.do(lena, policy)
-	s.refused(lena, &desk.SetTicketPolicy{Department: "reference", AnswerWithin: desk.MaxAnswerWithin + 1}, desk.Invalid)
-	s.refused(lena, &desk.SetTicketPolicy{Department: "nowhere"}, desk.NotFound)
+	s.assertRefused(lena, &desk.SetTicketPolicy{Department: "reference", AnswerWithin: desk.MaxAnswerWithin + 1}, desk.Invalid)
+	s.assertRefused(lena, &desk.SetTicketPolicy{Department: "nowhere"}, desk.NotFound)
 	after := read()
 	if after.AnswerWithin != 4 || !after.NoQuote || after.Name != before.Name || len(after.Hours) != len(before.Hours) {
 		t.Errorf("the department is %+v", after)

@@ -17,7 +17,7 @@ const maxHost = 253 - 6
 func ValidAddress(s string) bool {
 	scheme, host, _ := strings.Cut(s, "://")
 	host, port, hasPort := strings.Cut(host, ":")
-	if (scheme != "https" && scheme != "http") || (hasPort && !portNumber(port)) || len(host) > maxHost {
+	if (scheme != "https" && scheme != "http") || (hasPort && !validPort(port)) || len(host) > maxHost {
 		return false
 	}
 
@@ -39,8 +39,8 @@ func CleanAddress(typed string) string {
 	return s
 }
 
-// portNumber reports whether s is a valid TCP port.
-func portNumber(s string) bool {
+// validPort reports whether s is a valid TCP port.
+func validPort(s string) bool {
 	_, err := strconv.ParseUint(s, 10, 16)
 	return err == nil && s[0] != '0'
 }

@@ -19,9 +19,9 @@ type DeskKey struct {
 func (k *DeskKey) table() Table { return "deskkey" }
 func (k *DeskKey) key() key     { return key("").word(k.Hash) }
 
-// next returns the node that should switch to the key next, or "" until all nodes have stored it.
+// nextNode returns the node that should switch to the key next, or "" until all nodes have stored it.
 // Nodes switch one at a time.
-func (k *DeskKey) next(nodes []string) string {
+func (k *DeskKey) nextNode(nodes []string) string {
 	candidate := ""
 	for _, id := range nodes {
 		switch {
@@ -57,7 +57,7 @@ type ReplaceDeskKey struct {
 
 func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 	switch {
-	case !hexHash(x.Hash):
+	case !isHexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
 	case len(x.Cert) > maxKeyPart || len(x.Authority) > maxKeyPart || (len(x.Cert) == 0) != (len(x.Authority) == 0):
 		return Reply{}, refuseField(Invalid, "authority")
@@ -70,7 +70,7 @@ func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 	}
 
 	put(s, &DeskKey{Hash: x.Hash, Cert: x.Cert, Authority: x.Authority, Older: x.Older, Last: x.Last})
-	s.auditNew("desk key")
+	s.auditAccessChange("desk key")
 	return s.emit(Event{Kind: DeskKeyChanged}), nil
 }
 
@@ -135,7 +135,7 @@ func (s *state) endKeyChange() Reply {
 
 // KeyChange returns the key rotation in progress, or nil. Nodes only.
 func (r Reader) KeyChange() *KeyChange {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return nil
 	}
 
@@ -145,11 +145,11 @@ func (r Reader) KeyChange() *KeyChange {
 	}
 
 	nodes := nodeIDs(r.src)
-	return &KeyChange{DeskKey: *k, Nodes: nodes, Turn: k.next(nodes)}
+	return &KeyChange{DeskKey: *k, Nodes: nodes, Turn: k.nextNode(nodes)}
 }
 
 // DeskKey returns the DeskKey with a hash, or NotFound for the key that the desk started with.
 // Nodes only.
 func (r Reader) DeskKey(hash string) (*DeskKey, error) {
-	return oneFor[DeskKey](r, RunNode, key("").word(hash), "key")
+	return readOneAuthorized[DeskKey](r, RunNode, key("").word(hash), "key")
 }

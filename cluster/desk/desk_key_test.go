@@ -19,7 +19,7 @@ func TestKeyRotationIsSequential(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	for _, n := range []string{"n0", "n1", "n2", "n3"} {
-		must(t, s.Admin(up(n, desk.Level)))
+		must(t, s.Admin(nodeUp(n, desk.Level)))
 	}
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("old"), Key: []byte("k")}))
 	first := strings.Repeat("ab", 32)
@@ -36,11 +36,11 @@ func TestKeyRotationIsSequential(t *testing.T) {
 	confirm := func(node string, using bool) error {
 		return s.Admin(&desk.ConfirmDeskKey{Node: node, Hash: first, Using: using})
 	}
-	refused(t, "no hash", begin("x"), desk.Invalid)
+	assertErrorCode(t, "no hash", begin("x"), desk.Invalid)
 	must(t, begin(first))
 	must(t, begin(first)) // asked twice
-	refused(t, "two at once", begin(second), desk.Conflict)
-	refused(t, "a node of another desk", confirm("n9", false), desk.NotFound)
+	assertErrorCode(t, "two at once", begin(second), desk.Conflict)
+	assertErrorCode(t, "a node of another desk", confirm("n9", false), desk.NotFound)
 
 	var turns []string
 	turn := func() string {
@@ -63,7 +63,7 @@ func TestKeyRotationIsSequential(t *testing.T) {
 	}
 	must(t, confirm("n3", false))
 	must(t, s.Admin(&desk.MakeJoinToken{Hash: second, Expires: s.Now().Add(time.Minute)}))
-	refused(t, "a machine joins meanwhile", s.Admin(&desk.AdmitNode{
+	assertErrorCode(t, "a machine joins meanwhile", s.Admin(&desk.AdmitNode{
 		Token: second, Node: "n4", Address: "h:1", Key: first, Level: desk.Level,
 	}), desk.Conflict)
 	for range 2 {
@@ -90,7 +90,7 @@ func TestKeyRotationIsSequential(t *testing.T) {
 		return err
 	}))
 	_, err := desk.Get(t.Context(), s, desk.StaffActor("ana", ""), desk.Reader.KeyChange)
-	refused(t, "staff read it", err, desk.NotAllowed)
+	assertErrorCode(t, "staff read it", err, desk.NotAllowed)
 	must(t, begin(second))
 }
 
@@ -100,7 +100,7 @@ func TestRemovingPendingNodeEndsKeyRotation(t *testing.T) {
 	must(t, s.Library())
 	hash := strings.Repeat("ab", 32)
 	for _, n := range []string{"n0", "n1"} {
-		must(t, s.Admin(up(n, desk.Level)))
+		must(t, s.Admin(nodeUp(n, desk.Level)))
 	}
 
 	must(t, s.Admin(&desk.ReplaceDeskKey{Hash: hash, Cert: []byte("new"), Authority: []byte("s"), Older: []byte("o")}))

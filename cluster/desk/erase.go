@@ -87,14 +87,14 @@ func (e *Erasure) Progress(nodes []*Node) (out []ErasureProgress) {
 // addStaff records members of staff whose clients had received erased lines.
 func (e *Erasure) addStaff(accounts ...string) {
 	for _, a := range accounts {
-		if i, has := slices.BinarySearch(e.Staff, a); a != "" && !has && len(e.Staff) < maxSaw {
+		if i, has := slices.BinarySearch(e.Staff, a); a != "" && !has && len(e.Staff) < maxErasureStaff {
 			e.Staff = slices.Insert(e.Staff, i, a)
 		}
 	}
 }
 
-// maxSaw limits the length of Erasure.Staff.
-const maxSaw = 500
+// maxErasureStaff limits the length of Erasure.Staff.
+const maxErasureStaff = 500
 
 // Erase permanently removes the content of a chat or ticket, or everything about a person. Exactly
 // one of Chat, Ticket and Person is set. A chat and its tickets are erased together. Numbers,
@@ -119,9 +119,9 @@ func (x *Erase) kind() (ErasureKind, error) {
 	return "", refuseField(Invalid, "what")
 }
 
-// first returns the number of the chat or ticket to erase; 0 for a person. It refuses the address
+// target returns the number of the chat or ticket to erase; 0 for a person. It refuses the address
 // of a member of staff, which would be removed from their own records too.
-func (x *Erase) first(src Source) (uint64, error) {
+func (x *Erase) target(src Source) (uint64, error) {
 	if x.Chat != 0 {
 		if load[Chat](src, chatKey(x.Chat)) != nil {
 			return x.Chat, nil
@@ -137,7 +137,7 @@ func (x *Erase) first(src Source) (uint64, error) {
 	}
 
 	for _, p := range scan[Staff](src, Range{}) {
-		if !p.Disabled && x.Person.is(p.Email) {
+		if !p.Disabled && x.Person.hasAddress(p.Email) {
 			return 0, &Error{Code: Conflict, Field: "staff", Staff: p.Account}
 		}
 	}
@@ -158,7 +158,7 @@ func (x *Erase) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	number, err := x.first(s.tx)
+	number, err := x.target(s.tx)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -176,7 +176,7 @@ func (x *Erase) apply(s *state) (Reply, error) {
 	put(s, e)
 	put(s, w)
 	if kind == ErasePerson && s.has(featureEraseUploads) { // pending uploads aren't searched, so drop them all
-		s.dropImports(s.now.Add(importLife))
+		s.dropImports(s.now.Add(importTTL))
 	}
 
 	s.audit(AuditEntry{By: e.By, What: string(ErasureBegun), Of: string(kind), Ref: e.ID})

@@ -16,9 +16,9 @@ func chatIsEmpty(src Source, chat *Chat) bool {
 	return last == nil || last.Text == erasedMask
 }
 
-// chat erases the next batch of a chat's lines and reports whether the chat is done.
-func (r *eraser) chat(chat *Chat) bool {
-	if !r.w.Begun {
+// eraseChat erases the next batch of a chat's lines and reports whether the chat is done.
+func (r *eraser) eraseChat(chat *Chat) bool {
+	if !r.work.Begun {
 		if chatIsEmpty(r.tx, chat) {
 			return true
 		}
@@ -27,8 +27,8 @@ func (r *eraser) chat(chat *Chat) bool {
 
 	lines := find[Line](r.state, Range{
 		Prefix: string(chatKey(chat.Number)),
-		After:  string(lineKey(chat.Number, r.w.After)),
-		Limit:  r.left,
+		After:  string(lineKey(chat.Number, r.work.After)),
+		Limit:  r.budget,
 	})
 
 	for _, l := range lines {
@@ -38,17 +38,17 @@ func (r *eraser) chat(chat *Chat) bool {
 		l.Text = erasedMask
 		l.Redacted = true
 		put(r.state, l)
-		if at, _ := chat.ended(); r.now.Sub(at) < r.clock(ClockResumable) { // the chat may still be on screen
+		if at, _ := chat.ended(); r.now.Sub(at) < r.timeout(ClockResumable) { // the chat may still be on screen
 			r.emitChat(chat, l.Kind != NoteLine, Event{Kind: LineRedacted, Line: l.Line, Ref: l.Seq})
 		}
 
-		r.e.addStaff(l.By)
-		r.e.Tally.Lines++
-		r.w.After = l.Line
+		r.erasure.addStaff(l.By)
+		r.erasure.Tally.Lines++
+		r.work.After = l.Line
 	}
 
-	r.left -= len(lines)
-	if r.left <= 0 {
+	r.budget -= len(lines)
+	if r.budget <= 0 {
 		return false
 	}
 
@@ -59,17 +59,17 @@ func (r *eraser) chat(chat *Chat) bool {
 // emptyChat ends a chat if it is still open, clears the patron's details and makes it read-only.
 // The token is kept, so that the widget can learn of the erasure.
 func (r *eraser) emptyChat(chat *Chat) {
-	r.e.addStaff(chat.parties()...)
-	r.e.addStaff(chat.Rung...)
-	r.e.addStaff(chat.ClosedBy, chat.Offer.To, chat.Offer.By)
+	r.erasure.addStaff(chat.parties()...)
+	r.erasure.addStaff(chat.Rung...)
+	r.erasure.addStaff(chat.ClosedBy, chat.Offer.To, chat.Offer.By)
 	if u := r.urgent(chat.Number); u != nil {
-		r.e.addStaff(u.Answered...)
-		r.e.addStaff(u.Involved...)
+		r.erasure.addStaff(u.Answered...)
+		r.erasure.addStaff(u.Involved...)
 	}
 
 	r.endErased(chat)
 	r.forgetSender(chat.Email)
-	choices := r.choices(chat)
+	choices := r.choiceFields(chat)
 	r.clearTexts(chat)
 
 	chat.ID = ""
@@ -89,17 +89,17 @@ func (r *eraser) emptyChat(chat *Chat) {
 	r.stopTimers(chat.Number, DueAddress, DuePurge, DueAnswer)
 	r.endCall(chat.Number)
 
-	r.w.Begun = true
-	r.e.Tally.Chats++
+	r.work.Begun = true
+	r.erasure.Tally.Chats++
 
 	for _, m := range lettersOf(r.tx, chat.Number) {
-		r.mail(m)
+		r.eraseMail(m)
 	}
 
 	for _, f := range filesOf(r.tx, chat.Number) {
 		if !f.Gone() {
 			r.removeFile(f)
-			r.e.Tally.Files++
+			r.erasure.Tally.Files++
 		}
 	}
 
@@ -124,9 +124,9 @@ func (r *eraser) endErased(chat *Chat) {
 	}
 }
 
-// choices returns the closing fields whose value was chosen from a list. They are used in
+// choiceFields returns the closing fields whose value was chosen from a list. They are used in
 // statistics and hold no personal data.
-func (r *eraser) choices(chat *Chat) (out []Field) {
+func (r *eraser) choiceFields(chat *Chat) (out []Field) {
 	d := get[Department](r.state, departmentKey(chat.Department))
 	for _, f := range chat.Fields {
 		for i := 0; d != nil && i < len(d.Fields); i++ {

@@ -32,26 +32,26 @@ func (*ContinueErasure) apply(s *state) (Reply, error) {
 		return Reply{}, nil
 	}
 
-	r := &eraser{state: s, w: pending[0], e: get[Erasure](s, erasureKey(pending[0].ID)), left: pieceRecords}
+	r := &eraser{state: s, work: pending[0], erasure: get[Erasure](s, erasureKey(pending[0].ID)), budget: batchRecords}
 	if !s.has(featureSmallBatches) {
-		r.left *= 4
+		r.budget *= 4
 	}
-	if r.e == nil {
-		remove(s, r.w)
+	if r.erasure == nil {
+		remove(s, r.work)
 		return Reply{}, nil
 	}
 
 	more := true
-	for more && r.left > 0 && s.tx.Err() == nil {
+	for more && r.budget > 0 && s.tx.Err() == nil {
 		more = r.next()
 	}
 
 	if more {
-		put(s, r.w)
-		put(s, r.e)
+		put(s, r.work)
+		put(s, r.erasure)
 	} else {
-		remove(s, r.w)
-		s.erased(r.e)
+		remove(s, r.work)
+		s.finishErasure(r.erasure)
 	}
 
 	reply := Reply{Seq: s.meta.Seq}
@@ -64,8 +64,8 @@ func (*ContinueErasure) apply(s *state) (Reply, error) {
 // Erasing reports whether an erasure is in progress.
 func Erasing(src Source) bool { return scanFirst[erasing](src, Range{}) != nil }
 
-// erased marks an erasure as done in the records. The nodes still have to clear their disks.
-func (s *state) erased(e *Erasure) {
+// finishErasure marks an erasure as done in the records. The nodes still have to clear their disks.
+func (s *state) finishErasure(e *Erasure) {
 	e.Done = s.now
 	e.Nodes = nil
 	for _, id := range nodeIDs(s.tx) {
@@ -79,39 +79,39 @@ func (s *state) erased(e *Erasure) {
 // eraser runs one batch of an erasure.
 type eraser struct {
 	*state
-	w      *erasing
-	e      *Erasure
-	person Person // escaped as in the table being searched
-	left   int    // remaining budget of this batch, in records
+	work    *erasing
+	erasure *Erasure
+	person  Person // escaped as in the table being searched
+	budget  int    // remaining budget of this batch, in records
 }
 
 // next takes the next step and reports whether there may be more. It erases the queue first and
 // then searches the tables page by page.
 func (r *eraser) next() bool {
-	if len(r.w.Queue) == 0 {
+	if len(r.work.Queue) == 0 {
 		return r.searchPage()
 	}
 
-	number := r.w.Queue[0]
+	number := r.work.Queue[0]
 	done := true
 	if chat := get[Chat](r.state, chatKey(number)); chat != nil {
-		done = r.chat(chat)
+		done = r.eraseChat(chat)
 	} else if t := get[Ticket](r.state, ticketKey(number)); t != nil {
-		done = r.ticket(t)
+		done = r.eraseTicket(t)
 	}
 
 	if done {
-		r.w.Queue = r.w.Queue[1:]
-		r.w.Begun = false
-		r.w.After = 0
+		r.work.Queue = r.work.Queue[1:]
+		r.work.Begun = false
+		r.work.After = 0
 	}
 	return true
 }
 
 // enqueue adds a chat or ticket to the queue, unless it is already there.
 func (r *eraser) enqueue(number uint64) {
-	if !slices.Contains(r.w.Queue, number) {
-		r.w.Queue = append(r.w.Queue, number)
+	if !slices.Contains(r.work.Queue, number) {
+		r.work.Queue = append(r.work.Queue, number)
 	}
 }
 

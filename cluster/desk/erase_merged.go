@@ -62,7 +62,7 @@ func (r *eraser) closeThread(t *Ticket) {
 
 	for _, stored := range mergedInto(r.tx, t) {
 		part := r.loadTicket(stored.Number)
-		survives := r.e.Kind == ErasePerson && !part.Masked() && !r.w.Person.ownsTicket(r.tx, part)
+		survives := r.erasure.Kind == ErasePerson && !part.Masked() && !r.work.Person.ownsTicket(r.tx, part)
 		switch {
 		case r.resolveTicket(part.Number) != t: // separated along with the ticket it was merged into
 		case survives:
@@ -84,11 +84,11 @@ func (r *eraser) closeThread(t *Ticket) {
 // rescueEntries copies the entries that belong to other patrons into those patrons' own tickets,
 // before they are erased from t.
 func (r *eraser) rescueEntries(t *Ticket, entries []*TicketEntry) {
-	if r.e.Kind != ErasePerson || !r.has(featureOwnership) {
+	if r.erasure.Kind != ErasePerson || !r.has(featureOwnership) {
 		return
 	}
 
-	merges := r.w.Person.mergesWithOthers(r.tx, t)
+	merges := r.work.Person.mergesWithOthers(r.tx, t)
 	for _, e := range entries {
 		if fromOwnChat := e.Ref != 0 && e.Ref == t.Chat; fromOwnChat {
 			continue

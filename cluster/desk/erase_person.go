@@ -16,12 +16,12 @@ type Person struct {
 	Card  string // library card number
 }
 
-// leastWord is the minimum length of a name or card number. Shorter ones would match too much.
-const leastWord = 4
+// minSearchTermLen is the minimum length of a name or card number. Shorter ones would match too much.
+const minSearchTermLen = 4
 
 func (p Person) check() error {
 	for _, w := range []struct{ text, field string }{{p.Name, "name"}, {p.Card, "card"}} {
-		if w.text != "" && (!plain(w.text, 200) || utf8.RuneCountInString(strings.TrimSpace(w.text)) < leastWord) {
+		if w.text != "" && (!isPlainText(w.text, 200) || utf8.RuneCountInString(strings.TrimSpace(w.text)) < minSearchTermLen) {
 			return refuseField(Invalid, w.field)
 		}
 	}
@@ -31,24 +31,24 @@ func (p Person) check() error {
 // Words returns the non-empty search terms.
 func (p Person) Words() []string { return withoutString([]string{p.Email, p.Card, p.Name}, "") }
 
-// markup escapes text the same way as stored XML.
-var markup = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "'", "&apos;")
+// xmlEscaper escapes text the same way as stored XML.
+var xmlEscaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "'", "&apos;")
 
-// inMarkup returns the XML-escaped search terms, omitting those that escaping does not change.
-func (p Person) inMarkup() (out Person) {
+// xmlEscaped returns the XML-escaped search terms, omitting those that escaping does not change.
+func (p Person) xmlEscaped() (out Person) {
 	for _, w := range []struct{ from, to *string }{{&p.Email, &out.Email}, {&p.Name, &out.Name}, {&p.Card, &out.Card}} {
-		if escaped := markup.Replace(*w.from); escaped != *w.from {
+		if escaped := xmlEscaper.Replace(*w.from); escaped != *w.from {
 			*w.to = escaped
 		}
 	}
 	return out
 }
 
-// is reports whether an address is the person's.
-func (p Person) is(addr string) bool { return sameAddress(addr, p.Email) }
+// hasAddress reports whether an address is the person's.
+func (p Person) hasAddress(addr string) bool { return sameAddress(addr, p.Email) }
 
-// mentioned reports whether an encoded record contains any of the lower-case terms, ignoring case.
-func mentioned(words [][]byte, data []byte) bool {
+// containsAnyTerm reports whether an encoded record contains any of the lower-case terms, ignoring case.
+func containsAnyTerm(words [][]byte, data []byte) bool {
 	data = bytes.ToLower(data)
 	return slices.ContainsFunc(words, func(w []byte) bool { return bytes.Contains(data, w) })
 }
@@ -80,7 +80,7 @@ func (p Person) redactFrom(text *string) bool {
 func (p Person) redactFromEnd(text *string) bool {
 	start, cut := strings.CutSuffix(*text, "…")
 	for _, w := range p.Words() {
-		for n := len(w) - 1; cut && n >= leastWord; n-- {
+		for n := len(w) - 1; cut && n >= minSearchTermLen; n-- {
 			if i := len(start) - n; i >= 0 && strings.EqualFold(start[i:], w[:n]) {
 				*text = start[:i] + redactedMask
 				return true

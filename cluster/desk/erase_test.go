@@ -25,9 +25,9 @@ func add(text *string, words string) {
 	}
 }
 
-// speak makes a generated command mention xyzzy: patron p1 is that person, and staff write about
+// withMentions makes a generated command mention xyzzy: patron p1 is that person, and staff write about
 // them.
-func speak(r desk.Request) desk.Request {
+func withMentions(r desk.Request) desk.Request {
 	own := r.Actor.ID == "p1"
 	switch x := r.Command.(type) {
 	case *desk.OpenChat:
@@ -85,8 +85,8 @@ func speak(r desk.Request) desk.Request {
 	return r
 }
 
-// busy returns the log of a desk on which two patrons chat with staff.
-func busy() (log []desk.Envelope) {
+// twoChatLog returns the log of a desk on which two patrons chat with staff.
+func twoChatLog() (log []desk.Envelope) {
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
 	for _, r := range []desk.Request{
 		{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{
@@ -145,9 +145,9 @@ var notTexts = strings.Fields(`
 	entry.Problems entry.What entry.Recipients mail-in mail-out.From mail-out.To mail-out.QueueID mail-id.Group
 `)
 
-// fill adds a mention of xyzzy to every text field. Either all chats and tickets become that
+// fillWithMentions adds a mention of xyzzy to every text field. Either all chats and tickets become that
 // person's, or only those that already were.
-func fill(t *rapid.T, m *desktest.Memory, now desk.Time) {
+func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 	own := rapid.Bool().Draw(t, "own")
 	err := desk.Texts(m, 2, 3, now, func(r any, field string, text *string) {
 		table, _, _ := strings.Cut(field, ".")
@@ -191,14 +191,14 @@ func TestErasureLeavesNoMentions(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
 		var log []desk.Envelope
-		for _, env := range append(busy(), envelopes(t)...) {
-			env.Request = speak(env.Request)
+		for _, env := range append(twoChatLog(), envelopes(t)...) {
+			env.Request = withMentions(env.Request)
 			log = append(log, env)
 		}
 
 		apply(t, m, log)
 		now := log[len(log)-1].Stamp
-		fill(t, m, now)
+		fillWithMentions(t, m, now)
 		do := func(who desk.Actor, c desk.Command) desk.Reply {
 			reply, err := step(t, m, desk.Envelope{Request: desk.Request{Actor: who, Command: c}, Stamp: now})
 			if err != nil {
@@ -287,8 +287,8 @@ func TestErasureRunsInBatches(t *testing.T) {
 	}))
 }
 
-// finish completes the pending erasures and asserts that no record contains word.
-func finish(t *testing.T, s *desktest.Store, word string) {
+// finishErasures completes the pending erasures and asserts that no record contains word.
+func finishErasures(t *testing.T, s *desktest.Store, word string) {
 	t.Helper()
 	for {
 		reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
@@ -328,7 +328,7 @@ func TestErasureRecomposesQueuedMail(t *testing.T) {
 
 	must(t, err)
 	must(t, s.Admin(&desk.Erase{Person: xyzzy}))
-	finish(t, s, "xyzzy")
+	finishErasures(t, s, "xyzzy")
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		e, err := r.Entry(asked.Ticket, answer.Entry)
 		if err == nil && (e.Mail != desk.OutWanted || e.MailID != 0 || e.Text != "[redacted] has it.") {
@@ -350,7 +350,7 @@ func TestErasedNameInMarkup(t *testing.T) {
 
 	must(t, err)
 	must(t, s.Admin(&desk.Erase{Person: desk.Person{Name: "Xyzzy O'Hara"}}))
-	finish(t, s, "xyzzy")
+	finishErasures(t, s, "xyzzy")
 }
 
 // An erasure that is under way when the desk reaches another level goes on where it was, and looks
@@ -385,7 +385,7 @@ func TestErasureResumesAfterLevelRaise(t *testing.T) {
 	}
 
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	finish(t, s, "xyzzy")
+	finishErasures(t, s, "xyzzy")
 }
 
 // A mail that waits to go to somebody who is erased meanwhile doesn't go, whoever the ticket
@@ -415,5 +415,5 @@ func TestErasureCancelsMailToPerson(t *testing.T) {
 	must(t, err)
 	must(t, s.Admin(&desk.SetTicketRequester{Ticket: asked.Ticket, Name: "Ida", Email: "ida@b.example"}))
 	must(t, s.Admin(&desk.Erase{Person: xyzzy}))
-	finish(t, s, "xyzzy")
+	finishErasures(t, s, "xyzzy")
 }

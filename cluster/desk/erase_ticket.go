@@ -27,11 +27,11 @@ func ticketIsEmpty(src Source, t *Ticket) bool {
 	return len(t.Cc) == 0
 }
 
-// ticket erases the next batch of a ticket's entries and emails, and reports whether the ticket is
+// eraseTicket erases the next batch of a ticket's entries and emails, and reports whether the ticket is
 // done.
-func (r *eraser) ticket(t *Ticket) bool {
-	if !r.w.Begun {
-		parts := erasedWith(r.tx, t, r.w.Person)
+func (r *eraser) eraseTicket(t *Ticket) bool {
+	if !r.work.Begun {
+		parts := erasedWith(r.tx, t, r.work.Person)
 		if !ticketIsEmpty(r.tx, t) {
 			r.emptyTicket(t)
 		}
@@ -40,36 +40,36 @@ func (r *eraser) ticket(t *Ticket) bool {
 			r.enqueue(n)
 		}
 
-		if !r.w.Begun {
+		if !r.work.Begun {
 			return true
 		}
 	}
 
 	entries := find[TicketEntry](r.state, Range{
 		Prefix: string(ticketKey(t.Number)),
-		After:  string(entryKey(t.Number, r.w.After)),
-		Limit:  r.left,
+		After:  string(entryKey(t.Number, r.work.After)),
+		Limit:  r.budget,
 	})
 
 	r.rescueEntries(t, entries)
 	for _, e := range entries {
-		r.entry(e)
-		r.e.Tally.Entries++
-		r.w.After = e.N
+		r.eraseEntry(e)
+		r.erasure.Tally.Entries++
+		r.work.After = e.N
 	}
 
-	r.left -= len(entries)
-	if r.left <= 0 {
+	r.budget -= len(entries)
+	if r.budget <= 0 {
 		return false
 	}
 
-	mails := find[MailOut](r.state, Range{Index: byChat, Prefix: string(key("").num(t.Number)), Limit: r.left})
+	mails := find[MailOut](r.state, Range{Index: byChat, Prefix: string(key("").num(t.Number)), Limit: r.budget})
 	for _, m := range mails {
-		r.mail(m)
+		r.eraseMail(m)
 	}
 
-	r.left -= len(mails)
-	if r.left <= 0 {
+	r.budget -= len(mails)
+	if r.budget <= 0 {
 		return false
 	}
 
@@ -85,8 +85,8 @@ func (r *eraser) emptyTicket(t *Ticket) {
 		r.closeThread(t)
 	}
 
-	r.e.addStaff(t.Assignee, t.By)
-	for _, a := range t.people() {
+	r.erasure.addStaff(t.Assignee, t.By)
+	for _, a := range t.participants() {
 		r.forgetSender(a)
 	}
 
@@ -102,16 +102,16 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	put(r.state, t)
 	r.updateState(t) // updates the merge target, if any
 
-	r.w.Begun = true
-	r.e.Tally.Tickets++
+	r.work.Begun = true
+	r.erasure.Tally.Tickets++
 	if t.Chat != 0 {
 		r.enqueue(t.Chat)
 	}
 }
 
-// entry erases a ticket entry and cancels its email if that is still unsent.
-func (r *eraser) entry(e *TicketEntry) {
-	r.e.addStaff(e.By)
+// eraseEntry erases a ticket entry and cancels its email if that is still unsent.
+func (r *eraser) eraseEntry(e *TicketEntry) {
+	r.erasure.addStaff(e.By)
 	r.forgetSender(e.Email)
 	if r.has(featureOwnership) {
 		for _, address := range slices.Concat(e.Recipients, e.requesterAddresses()) {
@@ -128,8 +128,8 @@ func (r *eraser) entry(e *TicketEntry) {
 		}
 	}
 
-	files := e.files()
-	r.e.Tally.Files += e.mails() + r.removeAttached(e)
+	files := e.blobHashes()
+	r.erasure.Tally.Files += e.originalMailCount() + r.removeAttached(e)
 	switch e.Mail {
 	case OutWanted, OutQueued, OutDeferred:
 		e.Mail = OutUndone
@@ -156,22 +156,22 @@ func (r *eraser) entry(e *TicketEntry) {
 	r.releaseFiles(files...)
 }
 
-// mails returns 1 if the entry has a stored original email, however many variants, and otherwise 0.
-func (e *TicketEntry) mails() uint64 {
+// originalMailCount returns 1 if the entry has a stored original email, however many variants, and otherwise 0.
+func (e *TicketEntry) originalMailCount() uint64 {
 	if e.Blob == "" {
 		return 0
 	}
 	return 1
 }
 
-// mail deletes an outgoing email and counts it.
-func (r *eraser) mail(m *MailOut) {
-	r.e.Tally.mail(m)
-	r.forgetDoubt(m.ID)
+// eraseMail deletes an outgoing email and counts it.
+func (r *eraser) eraseMail(m *MailOut) {
+	r.erasure.Tally.countMail(m)
+	r.clearResendCount(m.ID)
 	r.removeMail(m)
 }
 
-func (t *ErasureTally) mail(m *MailOut) {
+func (t *ErasureTally) countMail(m *MailOut) {
 	t.Mails++
 	if m.SentAt != 0 {
 		t.Delivered++

@@ -214,7 +214,7 @@ func (t Topic) Pick(events []Event, limit int) []Event {
 		if len(out) == limit {
 			break
 		}
-		if e := &events[i]; t.has(e, chat) {
+		if e := &events[i]; t.matches(e, chat) {
 			out = append(out, *e)
 		}
 	}
@@ -222,8 +222,8 @@ func (t Topic) Pick(events []Event, limit int) []Event {
 	return out
 }
 
-// has reports whether an event belongs to the topic; chat is the ID of a ChatTopic.
-func (t Topic) has(e *Event, chat uint64) bool {
+// matches reports whether an event belongs to the topic; chat is the ID of a ChatTopic.
+func (t Topic) matches(e *Event, chat uint64) bool {
 	switch t.Kind {
 	case ChatTopic:
 		return e.Chat == chat

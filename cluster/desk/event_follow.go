@@ -16,7 +16,7 @@ func EventsAfter(src Source, actor Actor, topic Topic, after Cursor, limit int) 
 	if after.Epoch != 0 && after.Epoch != m.Epoch {
 		return Batch{}, refuse(TooOld)
 	}
-	if err := checkKept(src, m, after.Seq); err != nil {
+	if err := checkCursorRetained(src, m, after.Seq); err != nil {
 		return Batch{}, err
 	}
 
@@ -54,8 +54,8 @@ func Permitted(src Source, actor Actor, topic Topic, events []Event) ([]Event, e
 // maySee reports whether a subscriber may see an event of its topic.
 func (s *Subject) maySee(e *Event) bool { return s.Kind != PatronKind || e.Audience.Patron }
 
-// checkKept refuses a cursor that is older than the stored events.
-func checkKept(src Source, m *meta, seq uint64) error {
+// checkCursorRetained refuses a cursor that is older than the stored events.
+func checkCursorRetained(src Source, m *meta, seq uint64) error {
 	if seq == m.Seq {
 		return nil
 	}

@@ -118,7 +118,7 @@ func Commands() (all []Command) {
 }
 
 // ListedRight returns a command's permission in commandList, or 0 if it does its own authorization.
-func ListedRight(c Command) Action { return knownCommands()[CommandName(c)].right }
+func ListedRight(c Command) Action { return knownCommands()[CommandName(c)].permission }
 
 // Updating reports whether the tests should rewrite their golden files.
 func Updating() bool { return *update }

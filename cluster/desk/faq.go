@@ -62,13 +62,13 @@ func (x *SetFAQ) apply(s *state) (Reply, error) {
 	}
 
 	bad := func(words []string, n int) bool {
-		return len(words) > n || slices.ContainsFunc(words, func(w string) bool { return !plain(w, 500) })
+		return len(words) > n || slices.ContainsFunc(words, func(w string) bool { return !isPlainText(w, 500) })
 	}
 
 	switch {
-	case !name(faq.Slug):
+	case !validName(faq.Slug):
 		return Reply{}, refuseField(Invalid, "slug")
-	case !plain(faq.Question, 500):
+	case !isPlainText(faq.Question, 500):
 		return Reply{}, refuseField(Invalid, "question")
 	case bad(faq.Also, 20):
 		return Reply{}, refuseField(Invalid, "also")
@@ -98,7 +98,7 @@ func (x *SetFAQ) apply(s *state) (Reply, error) {
 	faq.Updated = s.now
 	faq.By = s.staffActor()
 	put(s, &faq)
-	s.keepPictures(old.Answer, faq.Answer)
+	s.updatePictureExpiry(old.Answer, faq.Answer)
 	return s.faqChanged(faq.Slug), nil
 }
 
@@ -132,7 +132,7 @@ func (x *DeleteFAQ) apply(s *state) (Reply, error) {
 
 func (s *state) removeFAQ(faq *FAQ) {
 	remove(s, faq)
-	s.keepPictures(faq.Answer, "")
+	s.updatePictureExpiry(faq.Answer, "")
 	if s.has(featureAuditDetails) {
 		s.auditChange(faq.auditName())
 	}
@@ -197,8 +197,8 @@ type FAQMiss struct {
 
 // Limits on stored searches without results.
 const (
-	maxMiss   = 120  // runes of a query
-	maxMisses = 1000 // queries; the oldest is dropped first
+	maxMissRunes = 120  // runes of a query
+	maxMisses    = 1000 // queries; the oldest is dropped first
 )
 
 func missKey(query string) key      { return key("").word(query) }
@@ -215,10 +215,10 @@ type CountFAQMiss struct {
 
 func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 	query := strings.Join(strings.Fields(strings.ToLower(x.Query)), " ")
-	if !plain(query, 4*maxMiss) || utf8.RuneCountInString(query) > maxMiss {
+	if !isPlainText(query, 4*maxMissRunes) || utf8.RuneCountInString(query) > maxMissRunes {
 		return Reply{}, refuseField(Invalid, "query")
 	}
-	if x.Library != "" && !name(x.Library) {
+	if x.Library != "" && !validName(x.Library) {
 		return Reply{}, refuseField(Invalid, "library")
 	}
 

@@ -7,9 +7,9 @@ import "time"
 // ImportUndo is how long an import can be undone.
 const ImportUndo = 24 * time.Hour
 
-// undoAtOnce is the batch size of UndoFAQImport and UndoImportItems, so that they don't block other
+// undoBatchSize is the batch size of UndoFAQImport and UndoImportItems, so that they don't block other
 // commands.
-const undoAtOnce = 200
+const undoBatchSize = 200
 
 // faqBefore is an FAQ as it was before an import changed it.
 type faqBefore struct {
@@ -33,7 +33,7 @@ type ImportFAQ struct {
 }
 
 func (x *ImportFAQ) apply(s *state) (Reply, error) {
-	if !plain(x.Import, 64) {
+	if !isPlainText(x.Import, 64) {
 		return Reply{}, refuseField(Invalid, "import")
 	}
 
@@ -68,14 +68,14 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	all := find[faqBefore](s, Range{Prefix: string(key("").word(x.Import)), Limit: undoAtOnce})
-	if len(all) == 0 || (s.has(featureImportPermissions) && !s.actor().owns(all[0].By)) {
+	all := find[faqBefore](s, Range{Prefix: string(key("").word(x.Import)), Limit: undoBatchSize})
+	if len(all) == 0 || (s.has(featureImportPermissions) && !s.actor().ownsImport(all[0].By)) {
 		return Reply{}, refuseField(NotFound, "import")
 	}
 
 	var reply Reply
 	for _, b := range all {
-		if s.has(featureLibraryScope) && !s.actor().owns(b.By) {
+		if s.has(featureLibraryScope) && !s.actor().ownsImport(b.By) {
 			return Reply{}, refuseField(NotFound, "import")
 		}
 
@@ -94,7 +94,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 			was.Down = faq.Down
 			was.Views = faq.Views
 			put(s, &was)
-			s.keepPictures(faq.Answer, was.Answer)
+			s.updatePictureExpiry(faq.Answer, was.Answer)
 		}
 
 		reply = reply.and(s.faqChanged(b.Slug))

@@ -66,7 +66,7 @@ func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 		return nil
 	}))
 	_, err = as(desk.StaffActor("ana", ""), &desk.UndoFAQImport{Import: "1"})
-	refused(t, "an operator undoes it", err, desk.NotAllowed)
+	assertErrorCode(t, "an operator undoes it", err, desk.NotAllowed)
 	steps := 0
 	for more := "more"; more != ""; steps++ {
 		r, err := as(lena, &desk.UndoFAQImport{Import: "1"})
@@ -77,13 +77,13 @@ func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 		t.Errorf("after %d steps: %s; before: %s", steps, got, before)
 	}
 	_, err = as(lena, &desk.UndoFAQImport{Import: "1"})
-	refused(t, "twice", err, desk.NotFound)
+	assertErrorCode(t, "twice", err, desk.NotFound)
 
 	imported("c", "new")
 	must(t, s.Advance(25*time.Hour))
 	must(t, s.Admin(&desk.Expire{}))
 	_, err = as(lena, &desk.UndoFAQImport{Import: "1"})
-	refused(t, "the day after", err, desk.NotFound)
+	assertErrorCode(t, "the day after", err, desk.NotFound)
 	if !strings.Contains(said(), "c=new") {
 		t.Error("what was imported is gone with the term")
 	}

@@ -17,7 +17,7 @@ func faqObject(src Source, library string) (o Object) {
 	switch i := slices.IndexFunc(all, func(l *Library) bool { return l.ID == library }); {
 	case len(all) == 0:
 	case library == "":
-		o.Departments = outside(src, all)
+		o.Departments = departmentsOutside(src, all)
 	case i < 0: // the library was removed
 		o.Departments = []string{}
 	default:

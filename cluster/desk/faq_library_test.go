@@ -28,14 +28,14 @@ func TestLeadsWriteTheirLibrarysFAQs(t *testing.T) {
 	s := newConsortium(t)
 	s.do(staffOf("nora"), renewal("north-renew", "north"))
 	s.do(desk.Actor{Kind: desk.AdminKind}, renewal("renew", ""))
-	s.refused(staffOf("nils"), renewal("north-renew", "north"), desk.NotAllowed)
+	s.assertRefused(staffOf("nils"), renewal("north-renew", "north"), desk.NotAllowed)
 	for _, c := range []desk.Command{
 		renewal("north-renew", "north"), renewal("north-renew", "south"), renewal("renew", ""), renewal("renew", "south"), renewal("another", "north"),
 		&desk.DeleteFAQ{Slug: "north-renew"}, &desk.DeleteFAQ{Slug: "renew"},
 	} {
-		s.refused(staffOf("sue"), c, desk.NotAllowed)
+		s.assertRefused(staffOf("sue"), c, desk.NotAllowed)
 	}
-	s.refused(desk.Actor{Kind: desk.AdminKind}, renewal("another", "west"), desk.NotFound)
+	s.assertRefused(desk.Actor{Kind: desk.AdminKind}, renewal("another", "west"), desk.NotFound)
 	s.view(staffOf("sue"), func(r desk.Reader) {
 		for library, want := range map[string]bool{"": false, "north": false, "south": true} {
 			if got := r.WritesFAQs(library); got != want {
@@ -46,12 +46,12 @@ func TestLeadsWriteTheirLibrarysFAQs(t *testing.T) {
 
 	// Once the library is gone its FAQs wait for somebody to decide on them.
 	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.RemoveLibrary{ID: "north"})
-	s.refused(staffOf("sue"), renewal("north-renew", "south"), desk.NotAllowed)
+	s.assertRefused(staffOf("sue"), renewal("north-renew", "south"), desk.NotAllowed)
 	s.do(desk.Actor{Kind: desk.AdminKind}, renewal("north-renew", "north"))
 }
 
 // ask opens a chat in which nobody at home takes the question, so that it rings for the backups as well.
-func (s *shop) ask(patron, department string) uint64 {
+func (s *testStore) ask(patron, department string) uint64 {
 	s.t.Helper()
 	chat := s.do(desk.PatronActor(patron), &desk.OpenChat{
 		ID:         patron,

@@ -15,16 +15,16 @@ const PictureScheme = "picture:"
 func Pictures(answer string) (ids []string) {
 	for _, part := range strings.Split(answer, "("+PictureScheme)[1:] {
 		id := part[:len(part)-len(strings.TrimLeft(part, letters+digitsOnly+"-_"))]
-		if fileID(id) && !slices.Contains(ids, id) {
+		if validFileID(id) && !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 	}
 	return ids
 }
 
-// keepPictures updates the expiry of images after an answer changed: those in use never expire, and
+// updatePictureExpiry updates the expiry of images after an answer changed: those in use never expire, and
 // those that no FAQ uses any more start to. Call it after storing or removing the FAQ.
-func (s *state) keepPictures(before, after string) {
+func (s *state) updatePictureExpiry(before, after string) {
 	if !s.has(featureFAQPictures) {
 		return
 	}
@@ -39,16 +39,16 @@ func (s *state) keepPictures(before, after string) {
 
 	for _, id := range Pictures(before) {
 		f := get[File](s, fileKey(id))
-		if slices.Contains(current, id) || f == nil || f.Gone() || f.Chat != 0 || f.Expires != 0 || s.pictured(id) {
+		if slices.Contains(current, id) || f == nil || f.Gone() || f.Chat != 0 || f.Expires != 0 || s.pictureInUse(id) {
 			continue
 		}
-		f.Expires = s.now.Add(sharedLife) // the change may still be undone
+		f.Expires = s.now.Add(sharedFileTTL) // the change may still be undone
 		put(s, f)
 	}
 }
 
-// pictured reports whether any FAQ uses the image.
-func (s *state) pictured(id string) bool {
+// pictureInUse reports whether any FAQ uses the image.
+func (s *state) pictureInUse(id string) bool {
 	return slices.ContainsFunc(find[FAQ](s, Range{}), func(faq *FAQ) bool {
 		return slices.Contains(Pictures(faq.Answer), id)
 	})

@@ -12,7 +12,7 @@ import (
 // A picture is kept as long as an answer shows it, and for some time after that, so that a change
 // can be undone.
 func TestPicturesOfFAQs(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	plan := s.upload(lena, "plan.png", 100)
 	unused := s.upload(lena, "unused.png", 100)

@@ -15,7 +15,7 @@ import (
 // TestSetFAQRejectsStaleVersion: from level 3 on nobody overwrites a change that they
 // haven't seen.
 func TestSetFAQRejectsStaleVersion(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	version := func() (at desk.Time) {
 		s.view(ana, func(r desk.Reader) {
 			faq, err := r.FAQ("a")
@@ -51,7 +51,7 @@ func TestSetFAQRejectsStaleVersion(t *testing.T) {
 // TestErasureReadsWordings: wordings are patrons' questions, so that a name may have been
 // overlooked in one.
 func TestErasureReadsWordings(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "a",
@@ -80,10 +80,10 @@ func TestErasureReadsWordings(t *testing.T) {
 	})
 }
 
-// learning returns a desk with an FAQ and a chat that was answered with it.
-func learning(t *testing.T) (s *shop, chat uint64) {
+// newWordingFixture returns a desk with an FAQ and a chat that was answered with it.
+func newWordingFixture(t *testing.T) (s *testStore, chat uint64) {
 	t.Helper()
-	s = newShop(t)
+	s = newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Connect("ana"))
 
@@ -116,7 +116,7 @@ func learning(t *testing.T) (s *shop, chat uint64) {
 }
 
 // proposed lists the wordings proposed to who for an FAQ, or for all FAQs if slug is empty.
-func (s *shop) proposed(who desk.Actor, slug string) (out []string) {
+func (s *testStore) proposed(who desk.Actor, slug string) (out []string) {
 	s.t.Helper()
 	s.view(who, func(r desk.Reader) {
 		found := r.ProposedWordings(desk.WordingFilter{Slug: slug})
@@ -128,7 +128,7 @@ func (s *shop) proposed(who desk.Actor, slug string) (out []string) {
 }
 
 // wordings are an FAQ's other wordings.
-func (s *shop) wordings(slug string) (out []string) {
+func (s *testStore) wordings(slug string) (out []string) {
 	s.t.Helper()
 	s.view(lena, func(r desk.Reader) {
 		faq, err := r.FAQ(slug)
@@ -139,7 +139,7 @@ func (s *shop) wordings(slug string) (out []string) {
 }
 
 // misses lists the searches without a result, with their counts.
-func (s *shop) misses() (out []string) {
+func (s *testStore) misses() (out []string) {
 	s.t.Helper()
 	s.view(lena, func(r desk.Reader) {
 		all := r.FAQMisses(0)
@@ -150,7 +150,7 @@ func (s *shop) misses() (out []string) {
 	return out
 }
 
-func same(t *testing.T, what string, got []string, want ...string) {
+func assertStrings(t *testing.T, what string, got []string, want ...string) {
 	t.Helper()
 	if !slices.Equal(got, want) {
 		t.Errorf("%s: %q, want %q", what, got, want)
@@ -160,61 +160,61 @@ func same(t *testing.T, what string, got []string, want ...string) {
 // TestQuestionsBecomeWordings: what staff answered with an FAQ is proposed for it, without what
 // tells who asked, and can be added, dismissed and restored.
 func TestQuestionsBecomeWordings(t *testing.T) {
-	s, chat := learning(t)
+	s, chat := newWordingFixture(t)
 	const proposal = "renew: Can keep her books until 9 a.m. on Friday?"
-	same(t, "the FAQ's", s.proposed(lena, "renew"), proposal)
-	same(t, "all", s.proposed(lena, ""), proposal)
-	same(t, "another FAQ's", s.proposed(lena, "borrow"))
+	assertStrings(t, "the FAQ's", s.proposed(lena, "renew"), proposal)
+	assertStrings(t, "all", s.proposed(lena, ""), proposal)
+	assertStrings(t, "another FAQ's", s.proposed(lena, "borrow"))
 	source := desk.WordingSource{Slug: "renew", Number: chat}
-	s.refused(ana, &desk.AddWording{Source: source, Text: "x"}, desk.NotAllowed)
-	s.refused(ana, &desk.DismissWording{Source: source}, desk.NotAllowed)
-	s.refused(lena, &desk.AddWording{Source: source}, desk.Invalid)
-	s.refused(lena, &desk.AddWording{Source: desk.WordingSource{Slug: "renew", Number: chat + 1}, Text: "x"}, desk.NotFound)
+	s.assertRefused(ana, &desk.AddWording{Source: source, Text: "x"}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.DismissWording{Source: source}, desk.NotAllowed)
+	s.assertRefused(lena, &desk.AddWording{Source: source}, desk.Invalid)
+	s.assertRefused(lena, &desk.AddWording{Source: desk.WordingSource{Slug: "renew", Number: chat + 1}, Text: "x"}, desk.NotFound)
 
 	s.do(lena, &desk.AddWording{Source: source, Text: "keep my books until Friday"})
-	same(t, "wordings", s.wordings("renew"), "keep my books until Friday")
-	same(t, "after adding", s.proposed(lena, ""))
-	s.refused(lena, &desk.AddWording{Source: source, Text: "again"}, desk.NotFound)
+	assertStrings(t, "wordings", s.wordings("renew"), "keep my books until Friday")
+	assertStrings(t, "after adding", s.proposed(lena, ""))
+	s.assertRefused(lena, &desk.AddWording{Source: source, Text: "again"}, desk.NotFound)
 	s.view(lena, func(r desk.Reader) {
 		if last, err := r.LastWording(); err != nil || last.Source() != source || last.Text == "" {
 			t.Errorf("the last one is %+v, %v", last, err)
 		}
 	})
 	s.do(lena, &desk.RestoreWording{Source: source})
-	same(t, "wordings after undoing", s.wordings("renew"))
-	same(t, "after undoing", s.proposed(lena, "renew"), proposal)
-	s.refused(lena, &desk.RestoreWording{Source: source}, desk.NotFound)
+	assertStrings(t, "wordings after undoing", s.wordings("renew"))
+	assertStrings(t, "after undoing", s.proposed(lena, "renew"), proposal)
+	s.assertRefused(lena, &desk.RestoreWording{Source: source}, desk.NotFound)
 
 	s.do(lena, &desk.DismissWording{Source: source})
-	same(t, "after dismissing", s.proposed(lena, "renew"))
+	assertStrings(t, "after dismissing", s.proposed(lena, "renew"))
 	s.do(node, &desk.ProposeWording{Slug: "renew", Number: chat, Entry: 1})
-	same(t, "proposed again", s.proposed(lena, "renew"))
+	assertStrings(t, "proposed again", s.proposed(lena, "renew"))
 	s.do(lena, &desk.RestoreWording{Source: source})
 
 	must(t, s.Admin(&desk.Erase{Chat: chat}))
 	for s.do(node, &desk.ContinueErasure{}).Value == "more" {
 	}
-	same(t, "after the chat was erased", s.proposed(lena, "renew"))
+	assertStrings(t, "after the chat was erased", s.proposed(lena, "renew"))
 }
 
 // TestSearchesBecomeWordings: a search in vain leaves its list when it is added or dismissed for
 // all, and comes back when that is undone.
 func TestSearchesBecomeWordings(t *testing.T) {
-	s, _ := learning(t)
+	s, _ := newWordingFixture(t)
 	for range 3 {
 		s.do(node, &desk.CountFAQMiss{Query: "keep it longer"})
 	}
 	source := desk.WordingSource{Slug: "renew", Query: "keep it longer"}
 	s.do(lena, &desk.AddWording{Source: source, Text: "keep it longer"})
-	same(t, "wordings", s.wordings("renew"), "keep it longer")
-	same(t, "in vain", s.misses())
+	assertStrings(t, "wordings", s.wordings("renew"), "keep it longer")
+	assertStrings(t, "in vain", s.misses())
 	s.do(node, &desk.CountFAQMiss{Query: "keep it longer"})
 	s.do(lena, &desk.RestoreWording{Source: source})
-	same(t, "in vain after undoing", s.misses(), "keep it longer 4")
-	same(t, "wordings after undoing", s.wordings("renew"))
+	assertStrings(t, "in vain after undoing", s.misses(), "keep it longer 4")
+	assertStrings(t, "wordings after undoing", s.wordings("renew"))
 
 	s.do(lena, &desk.DismissWording{Source: source})
-	same(t, "in vain, none of one FAQ's", s.misses(), "keep it longer 4")
+	assertStrings(t, "in vain, none of one FAQ's", s.misses(), "keep it longer 4")
 	s.view(lena, func(r desk.Reader) {
 		for slug, want := range map[string]bool{"renew": true, "borrow": false} {
 			if got := r.DismissedFor(slug, "keep it longer"); got != want {
@@ -224,15 +224,15 @@ func TestSearchesBecomeWordings(t *testing.T) {
 	})
 	none := desk.WordingSource{Query: "keep it longer"}
 	s.do(lena, &desk.DismissWording{Source: none})
-	same(t, "in vain, dismissed for all", s.misses())
-	s.refused(lena, &desk.DismissWording{Source: none}, desk.NotFound)
+	assertStrings(t, "in vain, dismissed for all", s.misses())
+	s.assertRefused(lena, &desk.DismissWording{Source: none}, desk.NotFound)
 	s.do(lena, &desk.RestoreWording{Source: none})
-	same(t, "in vain after that was undone", s.misses(), "keep it longer 4")
+	assertStrings(t, "in vain after that was undone", s.misses(), "keep it longer 4")
 }
 
 // TestAnFAQTakesTenWordings: more of them make it fit everything.
 func TestAnFAQTakesTenWordings(t *testing.T) {
-	s, chat := learning(t)
+	s, chat := newWordingFixture(t)
 	source := desk.WordingSource{Slug: "renew", Number: chat}
 	faq := desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished}
 	for i := range desk.MaxWordings {
@@ -240,17 +240,17 @@ func TestAnFAQTakesTenWordings(t *testing.T) {
 	}
 
 	s.do(lena, &desk.SetFAQ{FAQ: faq})
-	s.refused(lena, &desk.AddWording{Source: source, Text: "one more"}, desk.Busy)
+	s.assertRefused(lena, &desk.AddWording{Source: source, Text: "one more"}, desk.Busy)
 	s.do(lena, &desk.AddWording{Source: source, Text: "Wording 1"}) // it has that one
-	same(t, "wordings", s.wordings("renew"), faq.Also...)
+	assertStrings(t, "wordings", s.wordings("renew"), faq.Also...)
 	s.do(lena, &desk.RestoreWording{Source: source})
-	same(t, "wordings after undoing", s.wordings("renew"), faq.Also...)
+	assertStrings(t, "wordings after undoing", s.wordings("renew"), faq.Also...)
 }
 
 // TestTicketsBecomeWordings: the question in a ticket is proposed too, and nothing of a chat that
 // isn't kept.
 func TestTicketsBecomeWordings(t *testing.T) {
-	s, _ := learning(t)
+	s, _ := newWordingFixture(t)
 	ticket := s.do(ana, &desk.OpenTicket{
 		Department: "reference",
 		Name:       "Bo Lind",
@@ -270,8 +270,8 @@ func TestTicketsBecomeWordings(t *testing.T) {
 		NoStore:    true,
 	}).Chat
 
-	s.refused(node, &desk.ProposeWording{Slug: "renew", Number: secret, Entry: 1}, desk.NotFound)
-	s.refused(node, &desk.ProposeWording{Slug: "none", Number: ticket, Entry: 1}, desk.NotFound)
+	s.assertRefused(node, &desk.ProposeWording{Slug: "renew", Number: secret, Entry: 1}, desk.NotFound)
+	s.assertRefused(node, &desk.ProposeWording{Slug: "none", Number: ticket, Entry: 1}, desk.NotFound)
 	s.do(lena, &desk.DeleteFAQ{Slug: "renew"})
-	same(t, "of an FAQ that is gone", s.proposed(lena, ""))
+	assertStrings(t, "of an FAQ that is gone", s.proposed(lena, ""))
 }

@@ -53,9 +53,9 @@ const (
 	maxWordingsKept = 1000 // in each state; the oldest is dropped first
 )
 
-// keepWording stores a wording in a new state, and drops the oldest one in that state if there are
+// saveWording stores a wording in a new state, and drops the oldest one in that state if there are
 // too many.
-func (s *state) keepWording(w *Wording) {
+func (s *state) saveWording(w *Wording) {
 	put(s, w)
 
 	prefix := key("").word(string(w.State))
@@ -87,7 +87,7 @@ func (x *ProposeWording) apply(s *state) (Reply, error) {
 
 	w := &Wording{Slug: x.Slug, Number: x.Number, Entry: x.Entry, State: WordingProposed, At: s.now}
 	if get[Wording](s, w.key()) == nil {
-		s.keepWording(w)
+		s.saveWording(w)
 	}
 	return Reply{}, nil
 }
@@ -104,9 +104,9 @@ func (w *Wording) Source() WordingSource { return WordingSource{w.Slug, w.Number
 
 func (x WordingSource) key() key { return key("").word(x.Slug).num(x.Number).word(x.Query) }
 
-// settle authorizes adding or dismissing a wording, and returns it with By and Settled set. For a
+// wordingToSettle authorizes adding or dismissing a wording, and returns it with By and Settled set. For a
 // search it creates the wording. The caller stores it.
-func (s *state) settle(x WordingSource) (*Wording, error) {
+func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
 	if err := s.authorizeFAQs(); err != nil {
 		return nil, err
 	}
@@ -130,7 +130,7 @@ func (s *state) settle(x WordingSource) (*Wording, error) {
 	case w != nil && w.State == WordingProposed:
 	case x.Number != 0:
 		return nil, refuseField(NotFound, "number")
-	case m == nil || !s.seesSearch(m.Libraries):
+	case m == nil || !s.mayHandleMiss(m.Libraries):
 		return nil, refuseField(NotFound, "query")
 	default:
 		w = &Wording{Slug: x.Slug, Query: x.Query, At: s.now}
@@ -141,17 +141,17 @@ func (s *state) settle(x WordingSource) (*Wording, error) {
 	return w, nil
 }
 
-// ownOf filters libraries to those whose FAQs the actor may edit.
-func (s *state) ownOf(libraries []string) []string {
+// editableLibraries filters libraries to those whose FAQs the actor may edit.
+func (s *state) editableLibraries(libraries []string) []string {
 	return slices.DeleteFunc(slices.Clone(libraries), func(l string) bool {
 		return s.has(featureLibraryScope) && s.authorizeFAQs(l) != nil
 	})
 }
 
-// seesSearch reports whether the actor may handle a FAQMiss with these libraries. Every lead may
+// mayHandleMiss reports whether the actor may handle a FAQMiss with these libraries. Every lead may
 // handle a desk-wide one.
-func (s *state) seesSearch(libraries []string) bool {
-	return len(libraries) == 0 || len(s.ownOf(libraries)) > 0
+func (s *state) mayHandleMiss(libraries []string) bool {
+	return len(libraries) == 0 || len(s.editableLibraries(libraries)) > 0
 }
 
 // takeMiss removes a wording's search from the list of searches without results. It stays on the
@@ -162,7 +162,7 @@ func (s *state) takeMiss(w *Wording) {
 		return
 	}
 
-	own := s.ownOf(m.Libraries)
+	own := s.editableLibraries(m.Libraries)
 	w.Count = m.Count
 	w.Last = m.Last
 	if s.has(featureLibraryScope) {
@@ -179,8 +179,8 @@ func (s *state) takeMiss(w *Wording) {
 	put(s, m)
 }
 
-// returnMiss undoes takeMiss.
-func (s *state) returnMiss(w *Wording) {
+// restoreMiss undoes takeMiss.
+func (s *state) restoreMiss(w *Wording) {
 	m := get[FAQMiss](s, missKey(w.Query)) // the search may have occurred again
 	switch {
 	case m == nil:
@@ -202,7 +202,7 @@ type AddWording struct {
 }
 
 func (x *AddWording) apply(s *state) (Reply, error) {
-	w, err := s.settle(x.Source)
+	w, err := s.wordingToSettle(x.Source)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -212,7 +212,7 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 	switch {
 	case faq == nil:
 		return Reply{}, refuseField(NotFound, "slug")
-	case !plain(x.Text, 500):
+	case !isPlainText(x.Text, 500):
 		return Reply{}, refuseField(Invalid, "text")
 	case same(faq.Question) || slices.ContainsFunc(faq.Also, same):
 	case len(faq.Also) >= MaxWordings:
@@ -227,7 +227,7 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 
 	w.State = WordingAdded
 	s.takeMiss(w)
-	s.keepWording(w)
+	s.saveWording(w)
 	return s.faqChanged(faq.Slug), nil
 }
 
@@ -236,7 +236,7 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 type DismissWording struct{ Source WordingSource }
 
 func (x *DismissWording) apply(s *state) (Reply, error) {
-	w, err := s.settle(x.Source)
+	w, err := s.wordingToSettle(x.Source)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -246,7 +246,7 @@ func (x *DismissWording) apply(s *state) (Reply, error) {
 		s.takeMiss(w)
 	}
 
-	s.keepWording(w)
+	s.saveWording(w)
 	return Reply{}, nil
 }
 
@@ -260,7 +260,7 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 
 	w := get[Wording](s, x.Source.key())
 	faq := get[FAQ](s, faqKey(x.Source.Slug))
-	if w == nil || w.State == WordingProposed || !s.seesSearch(w.Libraries) {
+	if w == nil || w.State == WordingProposed || !s.mayHandleMiss(w.Libraries) {
 		return Reply{}, refuseField(NotFound, "undo")
 	}
 	if s.has(featureLibraryScope) && faq != nil && s.authorizeFAQs(faq.Library) != nil {
@@ -278,7 +278,7 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 
 	if w.Query != "" {
 		if w.Count > 0 {
-			s.returnMiss(w)
+			s.restoreMiss(w)
 		}
 		remove(s, w)
 		return reply, nil
@@ -288,6 +288,6 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 	w.Text = ""
 	w.By = ""
 	w.Settled = 0
-	s.keepWording(w)
+	s.saveWording(w)
 	return reply, nil
 }

@@ -13,7 +13,7 @@ import (
 // TestFigures: a period's chats and tickets are counted by when they were opened, their patrons'
 // first wait among them, and who may read none of them sees the figures too.
 func TestFigures(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Connect("ana"))
 	must(t, s.Connect("ben"))

@@ -9,19 +9,19 @@ import (
 
 // Limits on files in chats. Attachments of incoming emails are part of the mail.
 const (
-	MaxFile     = 10 << 20 // bytes per file
-	chatFiles   = 100      // per chat, from all senders
-	chatBytes   = 100 << 20
-	patronFiles = 20  // per chat, from the patron
-	unsentFiles = 100 // unsent uploads per staff member
-	maxFileName = 120 // bytes
-	maxFileType = 100
+	MaxFile          = 10 << 20 // bytes per file
+	maxChatFiles     = 100      // per chat, from all senders
+	maxChatFileBytes = 100 << 20
+	maxPatronFiles   = 20  // per chat, from the patron
+	maxUnsentFiles   = 100 // unsent uploads per staff member
+	maxFileName      = 120 // bytes
+	maxFileType      = 100
 )
 
 // Retention of files that don't belong to a chat.
 const (
-	unsentLife = 24 * time.Hour                        // uploaded and never sent
-	sharedLife = DefaultRetentionDays * 24 * time.Hour // sent to a colleague
+	unsentFileTTL = 24 * time.Hour                        // uploaded and never sent
+	sharedFileTTL = DefaultRetentionDays * 24 * time.Hour // sent to a colleague
 )
 
 // File is the metadata of a file sent in a chat or uploaded by staff. The cluster stores the
@@ -66,15 +66,15 @@ func (f *File) Gone() bool { return f.Hash == "" }
 
 // unsent reports whether the file was uploaded but not sent yet.
 func (f *File) unsent() bool {
-	return f.Chat == 0 && f.Expires != 0 && f.Expires.Sub(f.At) <= unsentLife
+	return f.Chat == 0 && f.Expires != 0 && f.Expires.Sub(f.At) <= unsentFileTTL
 }
 
 // newFile validates and sanitises a sender's untrusted file metadata.
 func newFile(id, hash, name, mediaType string, size uint64) (*File, error) {
 	switch {
-	case !fileID(id):
+	case !validFileID(id):
 		return nil, refuseField(Invalid, "file")
-	case !hexHash(hash):
+	case !isHexHash(hash):
 		return nil, refuseField(Invalid, "hash")
 	case size > MaxFile:
 		return nil, refuseField(Invalid, "size")
@@ -82,9 +82,9 @@ func newFile(id, hash, name, mediaType string, size uint64) (*File, error) {
 	return &File{ID: id, Hash: hash, Name: FileName(name), Type: fileType(mediaType), Size: size}, nil
 }
 
-// fileID reports whether an id is valid, and long enough to be a secret: 22 to 64 letters, digits,
+// validFileID reports whether an id is valid, and long enough to be a secret: 22 to 64 letters, digits,
 // dashes and underscores.
-func fileID(id string) bool {
+func validFileID(id string) bool {
 	return len(id) >= 22 && len(id) <= 64 && onlyOf(id, letters+digitsOnly+"-_")
 }
 
@@ -168,10 +168,10 @@ func fileOf(src Source, chat, line uint64) *File {
 // File returns a file by its secret ID, without further authorization. It also returns deleted
 // files; see Gone.
 func (r Reader) File(id string) (*File, error) {
-	if !fileID(id) {
+	if !validFileID(id) {
 		return nil, refuseField(NotFound, "file")
 	}
-	return one[File](r, fileKey(id), "file")
+	return readOne[File](r, fileKey(id), "file")
 }
 
 // ChatFiles lists the files of a chat in the order of their lines, including deleted ones.

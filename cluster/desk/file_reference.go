@@ -16,7 +16,7 @@ const MaxForgetFiles = 100
 type ForgetFiles struct{ Hashes []string }
 
 func (x *ForgetFiles) apply(s *state) (Reply, error) {
-	if len(x.Hashes) > MaxForgetFiles || slices.ContainsFunc(x.Hashes, func(h string) bool { return !hexHash(h) }) {
+	if len(x.Hashes) > MaxForgetFiles || slices.ContainsFunc(x.Hashes, func(h string) bool { return !isHexHash(h) }) {
 		return Reply{}, refuseField(Invalid, "hashes")
 	}
 	s.releaseFiles(x.Hashes...)
@@ -31,20 +31,20 @@ func (s *state) releaseFiles(hashes ...string) {
 	}
 
 	for _, h := range unique(slices.Clone(hashes)) {
-		if hexHash(h) && !FileReferenced(s.tx, h) {
+		if isHexHash(h) && !FileReferenced(s.tx, h) {
 			s.emit(Event{Kind: FileGone, Value: h})
 		}
 	}
 }
 
-// referring returns the tables whose records refer to files.
-func referring() []Table {
+// fileTables returns the tables whose records refer to files.
+func fileTables() []Table {
 	return []Table{entryTable, mailOutTable, fileTable, importTable, patronListTable}
 }
 
 // FileReferenced reports whether any record refers to the file with this hash.
 func FileReferenced(src Source, hash string) bool {
-	for _, t := range referring() {
+	for _, t := range fileTables() {
 		for range src.Scan(t, Range{Index: byHash, Prefix: hashEntry(hash).Value, Limit: 1}) {
 			return true
 		}
@@ -56,7 +56,7 @@ func FileReferenced(src Source, hash string) bool {
 // a hash; "" = from the beginning.
 func ReferencedFiles(src Source, after string, n int) []string {
 	var out []string
-	for _, t := range referring() {
+	for _, t := range fileTables() {
 		r := Range{Index: byHash, Limit: n}
 		if after != "" {
 			r.After = hashEntry(after).Value
@@ -72,7 +72,7 @@ func ReferencedFiles(src Source, after string, n int) []string {
 // EachFile calls f with the hash of every file that a record refers to, until f returns an error. A
 // hash can occur more than once. It reads the records themselves, not their index.
 func EachFile(src Source, f func(hash string) error) error {
-	for _, t := range referring() {
+	for _, t := range fileTables() {
 		for _, data := range eachRow(src, t, Range{}) {
 			entries, err := Entries(t, data)
 			if err != nil {
@@ -91,14 +91,14 @@ func EachFile(src Source, f func(hash string) error) error {
 	return src.Err()
 }
 
-// refers is implemented by commands that create references to files.
-type refers interface{ refers() []string }
+// fileHashes is implemented by commands that create references to files.
+type fileReferrer interface{ fileHashes() []string }
 
 // CommandFiles returns the hashes of the files to which a command creates references.
 func CommandFiles(x Command) []string {
-	r, ok := x.(refers)
+	r, ok := x.(fileReferrer)
 	if !ok {
 		return nil
 	}
-	return slices.DeleteFunc(r.refers(), func(h string) bool { return h == "" })
+	return slices.DeleteFunc(r.fileHashes(), func(h string) bool { return h == "" })
 }

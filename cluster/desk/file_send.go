@@ -12,7 +12,7 @@ type AddFile struct {
 	Size uint64
 }
 
-func (x *AddFile) refers() []string { return []string{x.Hash} }
+func (x *AddFile) fileHashes() []string { return []string{x.Hash} }
 
 func (x *AddFile) apply(s *state) (Reply, error) {
 	importsPicture := s.env.Actor.Kind == AdminKind && s.has(featureFAQPictures)
@@ -36,13 +36,13 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Exists, "file")
 	}
 
-	if len(find[File](s, Range{Index: byAccount, Prefix: string(key("").word(me)), Limit: unsentFiles})) == unsentFiles {
+	if len(find[File](s, Range{Index: byAccount, Prefix: string(key("").word(me)), Limit: maxUnsentFiles})) == maxUnsentFiles {
 		return Reply{}, refuseField(Busy, "files")
 	}
 
 	f.Owner = me
 	f.At = s.now
-	f.Expires = s.now.Add(unsentLife)
+	f.Expires = s.now.Add(unsentFileTTL)
 	put(s, f)
 	return Reply{}, nil
 }
@@ -52,21 +52,21 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 type ShareFile struct{ File string }
 
 func (x *ShareFile) apply(s *state) (Reply, error) {
-	f, err := s.upload(x.File)
+	f, err := s.ownUpload(x.File)
 	if err != nil {
 		return Reply{}, err
 	}
 	if f.Chat == 0 && f.Expires != 0 { // an attachment is already kept as long as its email reply
-		f.Expires = s.now.Add(sharedLife)
+		f.Expires = s.now.Add(sharedFileTTL)
 		put(s, f)
 	}
 
 	return Reply{}, nil
 }
 
-// upload returns a file that the actor uploaded.
-func (s *state) upload(id string) (*File, error) {
-	if !fileID(id) || s.env.Actor.Kind != StaffKind {
+// ownUpload returns a file that the actor uploaded.
+func (s *state) ownUpload(id string) (*File, error) {
+	if !validFileID(id) || s.env.Actor.Kind != StaffKind {
 		return nil, refuseField(NotFound, "file")
 	}
 	if err := s.authorize(MessageStaff, Object{}); err != nil {
@@ -99,7 +99,7 @@ type PostFile struct {
 	Text   string // text by staff, posted as a line before the file; "" = none
 }
 
-func (x *PostFile) refers() []string { return []string{x.Hash} }
+func (x *PostFile) fileHashes() []string { return []string{x.Hash} }
 
 // asSent returns a copy without File, which differs between retries.
 func (x *PostFile) asSent() Command {
@@ -127,7 +127,7 @@ func (x *PostFile) apply(s *state) (Reply, error) {
 		if x.Text != "" {
 			return Reply{}, refuseField(Invalid, "text")
 		}
-		return s.sendFile(chat, x, func(l Line) (Reply, error) { return s.patronSays(chat, l) })
+		return s.sendFile(chat, x, func(l Line) (Reply, error) { return s.addPatronLine(chat, l) })
 	}
 
 	if reply, ok := s.resentReply(x.Resend); ok {
@@ -158,11 +158,11 @@ func (x *PostFile) apply(s *state) (Reply, error) {
 
 // sendFile calls addLine to post the line for a file, and links the file to that line.
 func (s *state) sendFile(chat *Chat, x *PostFile, addLine func(Line) (Reply, error)) (Reply, error) {
-	f, err := s.toSend(x)
+	f, err := s.fileToSend(x)
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := s.hasRoom(chat, f); err != nil {
+	if err := s.checkFileLimits(chat, f); err != nil {
 		return Reply{}, err
 	}
 
@@ -178,15 +178,15 @@ func (s *state) sendFile(chat *Chat, x *PostFile, addLine func(Line) (Reply, err
 	return reply, nil
 }
 
-// toSend returns the File record for a new line. An upload that was already sent gets a new record.
-func (s *state) toSend(x *PostFile) (*File, error) {
+// fileToSend returns the File record for a new line. An upload that was already sent gets a new record.
+func (s *state) fileToSend(x *PostFile) (*File, error) {
 	hash := x.Hash
 	name := x.Name
 	mediaType := x.Type
 	size := x.Size
 
 	if x.Upload != "" {
-		f, err := s.upload(x.Upload)
+		f, err := s.ownUpload(x.Upload)
 		if err != nil || f.unsent() {
 			return f, err
 		}
@@ -211,8 +211,8 @@ func (s *state) toSend(x *PostFile) (*File, error) {
 	return f, nil
 }
 
-// hasRoom returns Busy if adding f would exceed the chat's file limits.
-func (s *state) hasRoom(chat *Chat, f *File) error {
+// checkFileLimits returns Busy if adding f would exceed the chat's file limits.
+func (s *state) checkFileLimits(chat *Chat, f *File) error {
 	count := 1
 	fromPatron := 1
 	bytes := f.Size
@@ -224,7 +224,7 @@ func (s *state) hasRoom(chat *Chat, f *File) error {
 		}
 	}
 
-	if count > chatFiles || bytes > chatBytes || (f.Owner == "" && fromPatron > patronFiles) {
+	if count > maxChatFiles || bytes > maxChatFileBytes || (f.Owner == "" && fromPatron > maxPatronFiles) {
 		return refuseField(Busy, "files")
 	}
 	return nil

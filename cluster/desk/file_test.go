@@ -47,8 +47,8 @@ func FuzzFileName(f *testing.F) {
 	})
 }
 
-// send returns the PostFile that a front end would propose for a patron's file.
-func send(n int, change func(*desk.PostFile)) *desk.PostFile {
+// newPostFile returns the PostFile that a front end would propose for a patron's file.
+func newPostFile(n int, change func(*desk.PostFile)) *desk.PostFile {
 	x := &desk.PostFile{
 		Chat: 1,
 		ID:   fmt.Sprint(n),
@@ -79,16 +79,16 @@ func TestFilesAreRefused(t *testing.T) {
 		{"an id that can be guessed", func(x *desk.PostFile) { x.File = "1" }, "file"},
 		{"an id that is a path", func(x *desk.PostFile) { x.File = "../" + x.File }, "file"},
 	} {
-		_, err := do(t, s, desk.Request{Actor: patron, Command: send(0, c.change)})
+		_, err := do(t, s, desk.Request{Actor: patron, Command: newPostFile(0, c.change)})
 		if !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: c.field}) {
 			t.Errorf("%s: got %v, want Invalid for field %q", c.rule, err, c.field)
 		}
 	}
 
-	if _, err := do(t, s, desk.Request{Actor: patron, Command: send(0, func(x *desk.PostFile) { x.Upload = x.File })}); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+	if _, err := do(t, s, desk.Request{Actor: patron, Command: newPostFile(0, func(x *desk.PostFile) { x.Upload = x.File })}); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Errorf("a patron sends an upload: %v", err)
 	}
-	if _, err := do(t, s, desk.Request{Actor: patron, Command: &desk.AddFile{File: send(0, nil).File, Hash: send(0, nil).Hash}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
+	if _, err := do(t, s, desk.Request{Actor: patron, Command: &desk.AddFile{File: newPostFile(0, nil).File, Hash: newPostFile(0, nil).Hash}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("a patron uploads: %v", err)
 	}
 }
@@ -99,21 +99,21 @@ func TestChatFileLimits(t *testing.T) {
 	ana := desk.StaffActor("ana", "x")
 	full := &desk.Error{Code: desk.Busy, Field: "files"}
 	for i := range 20 {
-		_, err := do(t, s, desk.Request{Actor: patron, Command: send(i, nil)})
+		_, err := do(t, s, desk.Request{Actor: patron, Command: newPostFile(i, nil)})
 		must(t, err)
 	}
 
-	if _, err := do(t, s, desk.Request{Actor: patron, Command: send(20, nil)}); !errors.Is(err, full) {
+	if _, err := do(t, s, desk.Request{Actor: patron, Command: newPostFile(20, nil)}); !errors.Is(err, full) {
 		t.Errorf("the patron's 21st: %v", err)
 	}
 
 	large := func(x *desk.PostFile) { x.Size = desk.MaxFile }
 	for i := range 9 {
-		_, err := do(t, s, desk.Request{Actor: ana, Command: send(30+i, large)})
+		_, err := do(t, s, desk.Request{Actor: ana, Command: newPostFile(30+i, large)})
 		must(t, err)
 	}
 
-	if _, err := do(t, s, desk.Request{Actor: ana, Command: send(40, large)}); !errors.Is(err, full) {
+	if _, err := do(t, s, desk.Request{Actor: ana, Command: newPostFile(40, large)}); !errors.Is(err, full) {
 		t.Errorf("more than 100 MB: %v", err)
 	}
 }
@@ -122,11 +122,11 @@ func TestChatFileLimits(t *testing.T) {
 func TestPostFileIsIdempotent(t *testing.T) {
 	s := claimed(t)
 	patron := desk.PatronActor("p1")
-	first := send(1, nil)
+	first := newPostFile(1, nil)
 	r := desk.Request{Actor: patron, Key: desk.Key{Kind: desk.KeyPatron, Principal: "p1", ID: "1"}, Command: first}
 	one, err := do(t, s, r)
 	must(t, err)
-	r.Command = send(1, func(x *desk.PostFile) { x.File = desktest.FileID("p1", "another node") })
+	r.Command = newPostFile(1, func(x *desk.PostFile) { x.File = desktest.FileID("p1", "another node") })
 	again, err := do(t, s, r)
 	must(t, err)
 	if !again.Again || again.Line != one.Line {
@@ -203,7 +203,7 @@ func TestFilesAfter(t *testing.T) {
 	s := claimed(t)
 	want := map[string]bool{}
 	for i := range 15 {
-		x := send(i, func(x *desk.PostFile) { x.Hash = desktest.FileHash(fmt.Sprint(i % 7)) })
+		x := newPostFile(i, func(x *desk.PostFile) { x.Hash = desktest.FileHash(fmt.Sprint(i % 7)) })
 		want[x.Hash] = true
 		_, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: x})
 		must(t, err)

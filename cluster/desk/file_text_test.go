@@ -17,7 +17,7 @@ func TestAFileComesWithItsText(t *testing.T) {
 	ana := desk.StaffActor("ana", "x")
 	patron := desk.PatronActor("p1")
 	with := func(text string, size uint64) *desk.PostFile {
-		return send(1, func(x *desk.PostFile) { x.Text, x.Size = text, size })
+		return newPostFile(1, func(x *desk.PostFile) { x.Text, x.Size = text, size })
 	}
 
 	r := desk.Request{

@@ -93,8 +93,8 @@ func (x *FixedLines) LineOf(chat, seq uint64) uint64 {
 	return 0
 }
 
-// free returns the least recently used free slot, or 0 if all are in use.
-func (x *FixedLines) free(now Time) (line uint64) {
+// freeSlot returns the least recently used free slot, or 0 if all are in use.
+func (x *FixedLines) freeSlot(now Time) (line uint64) {
 	var since Time
 	for n := uint64(1); n <= FixedLineCount; n++ {
 		var ended Time
@@ -114,21 +114,21 @@ func (x *FixedLines) free(now Time) (line uint64) {
 	return line
 }
 
-// forget drops uses that are older than the stored events or beyond maxLineUses, except the latest
+// prune drops uses that are older than the stored events or beyond maxLineUses, except the latest
 // of each slot.
-func (x *FixedLines) forget(now Time) {
+func (x *FixedLines) prune(now Time) {
 	excess := len(x.Uses) - maxLineUses
 	x.Uses = slices.DeleteFunc(slices.Clone(x.Uses), func(u LineUse) bool {
 		excess--
-		old := u.Ended != 0 && now.Sub(u.Ended) >= keepEvents
+		old := u.Ended != 0 && now.Sub(u.Ended) >= eventTTL
 		return (old || excess >= 0) && x.Last(u.Line).Seq != u.Seq
 	})
 }
 
-// settleLines releases the slots of a chat's previous owners, and assigns one of the current
+// updateChatSlots releases the slots of a chat's previous owners, and assigns one of the current
 // owner's if they use slots. If none is free, the chat gets its own JID. seq identifies the event
 // that announces the change.
-func (s *state) settleLines(chat *Chat, seq uint64) {
+func (s *state) updateChatSlots(chat *Chat, seq uint64) {
 	owner := ""
 	if chat.State == Claimed {
 		owner = chat.Owner
@@ -159,8 +159,8 @@ func (s *state) settleLines(chat *Chat, seq uint64) {
 	if u := x.UseOf(chat.Number, 0); u != nil { // the slot has not been reused
 		u.Ended = 0
 		put(s, x)
-	} else if line := x.free(s.now); x.On && line != 0 {
-		x.forget(s.now)
+	} else if line := x.freeSlot(s.now); x.On && line != 0 {
+		x.prune(s.now)
 		x.Uses = append(x.Uses, LineUse{Line: line, Chat: chat.Number, Seq: seq})
 		put(s, x)
 	}

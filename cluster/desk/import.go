@@ -35,10 +35,10 @@ const (
 
 // Limits on imports.
 const (
-	MaxImported    = 100_000 // conversations in one import
-	importLife     = 24 * time.Hour
-	importsAtOnce  = 20 // ready or running imports per library
-	importSettings = 500
+	MaxImported          = 100_000 // conversations in one import
+	importTTL            = 24 * time.Hour
+	maxUnfinishedImports = 20 // ready or running imports per library
+	maxImportMappings    = 500
 )
 
 // Import is an import of chats or tickets from another system. The leader reads its file and
@@ -81,16 +81,16 @@ func (i *Import) entries() []Entry {
 	return []Entry{hashEntry(i.File)}
 }
 
-// importsFollower is the reserved account name whose topic carries import events for the nodes.
-const importsFollower = "!imports"
+// importsSubscriber is the reserved account name whose topic carries import events for the nodes.
+const importsSubscriber = "!imports"
 
 // TopicImports selects the changes of all imports.
-func TopicImports() Topic { return TopicAccount(importsFollower) }
+func TopicImports() Topic { return TopicAccount(importsSubscriber) }
 
 // saveImport stores an import and notifies the node that runs it.
 func (s *state) saveImport(i *Import) Reply {
 	put(s, i)
-	return s.emitTo(importsFollower, Event{Kind: ImportChanged, Staff: i.By, Value: i.ID})
+	return s.emitTo(importsSubscriber, Event{Kind: ImportChanged, Staff: i.By, Value: i.ID})
 }
 
 // endImport ends an import and releases its file.
@@ -117,7 +117,7 @@ type SetImport struct {
 	MonthFirst  bool
 }
 
-func (x *SetImport) refers() []string { return []string{x.File} }
+func (x *SetImport) fileHashes() []string { return []string{x.File} }
 
 func (x *SetImport) check() error {
 	kinds := []ImportKind{
@@ -125,21 +125,21 @@ func (x *SetImport) check() error {
 	}
 
 	switch {
-	case !plain(x.ID, 64):
+	case !isPlainText(x.ID, 64):
 		return refuseField(Invalid, "import")
 	case !slices.Contains(kinds, x.Kind):
 		return refuseField(Invalid, "kind")
-	case !hexHash(x.File):
+	case !isHexHash(x.File):
 		return refuseField(Invalid, "file")
-	case len(x.Columns) > importSettings || slices.ContainsFunc(x.Columns, badSetting):
+	case len(x.Columns) > maxImportMappings || slices.ContainsFunc(x.Columns, invalidMapping):
 		return refuseField(Invalid, "columns")
-	case len(x.Departments) > importSettings || slices.ContainsFunc(x.Departments, badSetting):
+	case len(x.Departments) > maxImportMappings || slices.ContainsFunc(x.Departments, invalidMapping):
 		return refuseField(Invalid, "departments")
 	}
 	return nil
 }
 
-func badSetting(f Field) bool {
+func invalidMapping(f Field) bool {
 	return firstError(checkShort(f.Name, "", 300), checkShort(f.Value, "", 64)) != nil
 }
 
@@ -150,7 +150,7 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	if err := x.check(); err != nil {
 		return Reply{}, err
 	}
-	if err := s.checkTargets(x.Departments); err != nil {
+	if err := s.checkImportTargets(x.Departments); err != nil {
 		return Reply{}, err
 	}
 
@@ -160,7 +160,7 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, "import")
 	case i != nil && i.State != ImportReady:
 		return Reply{}, refuseField(Conflict, "import")
-	case i == nil && s.unfinishedImports() >= importsAtOnce:
+	case i == nil && s.unfinishedImports() >= maxUnfinishedImports:
 		return Reply{}, refuseField(Busy, "imports")
 	case i == nil:
 		i = &Import{ID: x.ID, State: ImportReady, By: s.staffActor()}
@@ -175,7 +175,7 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	i.DayFirst = x.DayFirst
 	i.MonthFirst = x.MonthFirst
 	i.At = s.now
-	i.Until = s.now.Add(importLife)
+	i.Until = s.now.Add(importTTL)
 	reply := s.saveImport(i)
 	if was != i.File {
 		s.releaseFiles(was)
@@ -186,9 +186,9 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 // unfinishedImports counts the imports of the actor's library that still hold their files. Staff
 // outside any library share one count.
 func (s *state) unfinishedImports() (n int) {
-	own := homeOf(s.tx, s.staffActor())
+	own := homeLibraryOf(s.tx, s.staffActor())
 	for _, i := range find[Import](s, Range{}) {
-		if i.File != "" && (!s.has(featureLibraryScope) || homeOf(s.tx, i.By) == own) {
+		if i.File != "" && (!s.has(featureLibraryScope) || homeLibraryOf(s.tx, i.By) == own) {
 			n++
 		}
 	}
@@ -213,7 +213,7 @@ func (x *BeginImport) apply(s *state) (Reply, error) {
 		return Reply{}, nil // already started
 	}
 
-	if err := s.checkTargets(i.Departments); err != nil {
+	if err := s.checkImportTargets(i.Departments); err != nil {
 		return Reply{}, err
 	}
 
@@ -221,7 +221,7 @@ func (x *BeginImport) apply(s *state) (Reply, error) {
 	i.State = ImportRunning
 	i.At = s.now
 	i.Until = 0
-	s.noteStarter(i)
+	s.recordImportStarter(i)
 	return s.saveImport(i), nil
 }
 
@@ -278,7 +278,7 @@ func (x *EndImport) apply(s *state) (Reply, error) {
 	}
 
 	i.State = ImportDone
-	i.Until = s.now.Add(importLife)
+	i.Until = s.now.Add(importTTL)
 	i.Failed = x.Failed
 	i.Left += x.Left
 	return s.endImport(i), nil
@@ -302,14 +302,14 @@ func (s *state) expireImports() int { return s.dropImports(s.now) }
 
 // Imports lists the imports that the actor may manage, newest first.
 func (r Reader) Imports() []*Import {
-	all := scanFor[Import](r, ImportRecords, Range{Desc: true})
-	return slices.DeleteFunc(all, func(i *Import) bool { return !r.who.owns(i.By) })
+	all := scanAuthorized[Import](r, ImportRecords, Range{Desc: true})
+	return slices.DeleteFunc(all, func(i *Import) bool { return !r.who.ownsImport(i.By) })
 }
 
 // Import returns an import that the actor may manage.
 func (r Reader) Import(id string) (*Import, error) {
-	i, err := oneFor[Import](r, ImportRecords, importKey(id), "import")
-	if err == nil && !r.who.owns(i.By) {
+	i, err := readOneAuthorized[Import](r, ImportRecords, importKey(id), "import")
+	if err == nil && !r.who.ownsImport(i.By) {
 		return nil, refuseField(NotFound, "import")
 	}
 	return i, err

@@ -86,13 +86,13 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-func (x *ImportConversation) over(kind ImportKind) bool {
+func (x *ImportConversation) isClosed(kind ImportKind) bool {
 	return kind == ImportedChats || x.State == TicketClosed
 }
 
 // check refuses data that the records can't hold, and times later than the import.
 func (x *ImportConversation) check(s *state, i *Import) error {
-	if x.Opened <= 0 || max(x.Opened, x.Claimed, x.Ended) > i.At || x.over(i.Kind) != (x.Ended != 0) {
+	if x.Opened <= 0 || max(x.Opened, x.Claimed, x.Ended) > i.At || x.isClosed(i.Kind) != (x.Ended != 0) {
 		return refuseField(Invalid, "time")
 	}
 
@@ -103,13 +103,13 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 		if l.From != FromPatron && l.From != FromStaff && l.From != FromSystem {
 			return refuseField(Invalid, "from")
 		}
-		if err := firstError(checkBody(l.Text, "text", false), s.checkFormer(l.By)); err != nil {
+		if err := firstError(checkBody(l.Text, "text", false), s.checkImportedStaff(l.By)); err != nil {
 			return err
 		}
 	}
 
 	for _, t := range x.Tags {
-		if !plain(t, 64) {
+		if !isPlainText(t, 64) {
 			return refuseField(Invalid, "tags")
 		}
 	}
@@ -128,16 +128,16 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 		checkShort(x.Subject, "subject", maxSubject),
 		checkShort(x.Name, "name", 200),
 		checkEmail(x.Email),
-		s.checkFormer(x.Staff),
+		s.checkImportedStaff(x.Staff),
 		checkBody(x.Comment, "comment", true),
 		checkShort(x.PageURL, "page_url", 2000),
 	)
 }
 
-// checkFormer validates an imported staff name. It refuses a valid but unused account name, because
+// checkImportedStaff validates an imported staff name. It refuses a valid but unused account name, because
 // an account created with it later would gain access to the conversation.
-func (s *state) checkFormer(who string) error {
-	if name(who) && get[Staff](s, staffKey(who)) == nil {
+func (s *state) checkImportedStaff(who string) error {
+	if validName(who) && get[Staff](s, staffKey(who)) == nil {
 		return refuseField(NotFound, "staff")
 	}
 	return checkShort(who, "staff", 200)
@@ -146,16 +146,16 @@ func (s *state) checkFormer(who string) error {
 // masked returns the conversation without anything that identifies its patron.
 func (x *ImportConversation) masked(level uint64) *ImportConversation {
 	m := *x
-	mask := masking{level: level}
+	mask := masker{level: level}
 	m.Name = ""
 	m.Email = ""
 	m.Cc = nil
 	m.PageURL = ""
-	m.Subject = mask.text(x.Subject)
-	m.Comment = mask.text(x.Comment)
+	m.Subject = mask.maskText(x.Subject)
+	m.Comment = mask.maskText(x.Comment)
 	m.Said = make([]ImportedLine, len(x.Said))
 	for i, l := range x.Said {
-		l.Text = mask.text(l.Text)
+		l.Text = mask.maskText(l.Text)
 		m.Said[i] = l
 	}
 

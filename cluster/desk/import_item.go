@@ -22,10 +22,10 @@ type importItem struct {
 
 func (i *importItem) table() Table { return "import-item" }
 func (i *importItem) key() key {
-	return importItems(i.Import).word(string(i.Kind)).word(i.Owner).word(i.Name)
+	return importItemPrefix(i.Import).word(string(i.Kind)).word(i.Owner).word(i.Name)
 }
 func (i *importItem) entries() []Entry { return expiry(i.Expires) }
-func importItems(id string) key        { return key("").word(id) }
+func importItemPrefix(id string) key   { return key("").word(id) }
 
 // recordHash returns the hash of a record.
 func recordHash(r record) []byte {
@@ -33,9 +33,9 @@ func recordHash(r record) []byte {
 	return sum[:]
 }
 
-// keepImportItem stores the undo record for r. If the import writes r twice, the state before the
+// saveImportItem stores the undo record for r. If the import writes r twice, the state before the
 // first write is kept.
-func (s *state) keepImportItem(i *importItem, r record) {
+func (s *state) saveImportItem(i *importItem, r record) {
 	if first := get[importItem](s, i.key()); first != nil {
 		i.Was = first.Was
 	}
@@ -53,7 +53,7 @@ type ImportStaff struct {
 }
 
 func (x *ImportStaff) apply(s *state) (Reply, error) {
-	if !plain(x.Import, 64) {
+	if !isPlainText(x.Import, 64) {
 		return Reply{}, refuseField(Invalid, "import")
 	}
 
@@ -65,7 +65,7 @@ func (x *ImportStaff) apply(s *state) (Reply, error) {
 
 	reply, err := (&SetStaff{Staff: x.Staff, New: true}).apply(s)
 	if err == nil {
-		s.keepImportItem(i, &x.Staff)
+		s.saveImportItem(i, &x.Staff)
 	}
 	return reply, err
 }
@@ -78,12 +78,12 @@ type ImportCanned struct {
 }
 
 func (x *ImportCanned) apply(s *state) (Reply, error) {
-	if !plain(x.Import, 64) {
+	if !isPlainText(x.Import, 64) {
 		return Reply{}, refuseField(Invalid, "import")
 	}
 
 	canned := x.Canned
-	canned.Owner = s.keeperOf(canned.Owner)
+	canned.Owner = s.cannedOwner(canned.Owner)
 	i := &importItem{Import: x.Import, Kind: ImportedReplies, Owner: canned.Owner, Name: canned.Name}
 	if old := get[Canned](s, canned.key()); old != nil {
 		i.Was = old.Text
@@ -93,11 +93,11 @@ func (x *ImportCanned) apply(s *state) (Reply, error) {
 	if err != nil {
 		return reply, err
 	}
-	if !canned.personal() && scanFirst[importItem](s.tx, Range{Prefix: string(importItems(x.Import))}) == nil {
+	if !canned.personal() && scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) == nil {
 		s.auditChange(auditReplies)
 	}
 
-	s.keepImportItem(i, get[Canned](s, canned.key()))
+	s.saveImportItem(i, get[Canned](s, canned.key()))
 	return reply, nil
 }
 
@@ -109,7 +109,7 @@ const auditReplies = "canned replies"
 type UndoImportItems struct{ Import string }
 
 func (x *UndoImportItems) apply(s *state) (Reply, error) {
-	all := find[importItem](s, Range{Prefix: string(importItems(x.Import)), Limit: undoAtOnce})
+	all := find[importItem](s, Range{Prefix: string(importItemPrefix(x.Import)), Limit: undoBatchSize})
 	if len(all) == 0 {
 		return Reply{}, refuseField(NotFound, "import")
 	}
@@ -118,7 +118,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 		if err := s.authorize(i.action(s.tx)); err != nil {
 			return Reply{}, err
 		}
-		if s.has(featureImportPermissions) && !s.actor().owns(i.By) {
+		if s.has(featureImportPermissions) && !s.actor().ownsImport(i.By) {
 			return Reply{}, refuseField(NotFound, "import")
 		}
 	}
@@ -126,7 +126,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 	var reply Reply
 	var named []string
 	if all[0].Kind == ImportedStaff {
-		named = s.namedStaff()
+		named = s.referencedStaff()
 	}
 
 	for _, i := range all {
@@ -139,7 +139,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 	}
 
 	reply.Value = ""
-	if scanFirst[importItem](s.tx, Range{Prefix: string(importItems(x.Import))}) != nil {
+	if scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) != nil {
 		reply.Value = "more"
 	} else if last := all[len(all)-1]; last.Kind == ImportedReplies && !(&Canned{Owner: last.Owner}).personal() {
 		s.auditChange(auditReplies)
@@ -196,9 +196,9 @@ func hasUsedAccount(src Source, account string) bool {
 		scanFirst[Identity](src, indexed) != nil || len(sessionsOf(src, account)) > 0
 }
 
-// namedStaff returns the accounts that have shifts, are a department's backups, or are contacts for
+// referencedStaff returns the accounts that have shifts, are a department's backups, or are contacts for
 // urgent chats.
-func (s *state) namedStaff() []string {
+func (s *state) referencedStaff() []string {
 	named := urgentContacts(s.tx)
 	for _, r := range find[Rota](s, Range{}) {
 		for i := range r.Shifts {
@@ -225,11 +225,11 @@ type ItemImport struct {
 func (r Reader) importedItems(kind ImportKind) (out []*importItem) {
 	if kind != ImportedFAQs {
 		return slices.DeleteFunc(scan[importItem](r.src, Range{}), func(i *importItem) bool {
-			return i.Kind != kind || r.can(i.action(r.src)) != nil
+			return i.Kind != kind || r.authorize(i.action(r.src)) != nil
 		})
 	}
 
-	for _, b := range scanFor[faqBefore](r, WriteFAQ, Range{}) {
+	for _, b := range scanAuthorized[faqBefore](r, WriteFAQ, Range{}) {
 		out = append(out, &importItem{Import: b.Import, Name: b.Slug, By: b.By, At: b.Left, Expires: b.Expires})
 	}
 	return out
@@ -239,7 +239,7 @@ func (r Reader) importedItems(kind ImportKind) (out []*importItem) {
 func (r Reader) ItemImports(kind ImportKind) []ItemImport {
 	var out []ItemImport
 	for _, i := range r.importedItems(kind) {
-		if !r.who.owns(i.By) {
+		if !r.who.ownsImport(i.By) {
 			continue
 		}
 		if len(out) == 0 || out[len(out)-1].Import != i.Import {

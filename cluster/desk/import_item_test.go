@@ -47,7 +47,7 @@ func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
 		must(t, s.Admin(&desk.ImportStaff{Import: "1", Staff: person(a)}))
 	}
 	must(t, s.Admin(&desk.ImportStaff{Import: "1", Staff: person("unused")})) // it comes twice
-	refused(t, "another import adds them again", s.Admin(&desk.ImportStaff{Import: "2", Staff: person("unused")}), desk.Exists)
+	assertErrorCode(t, "another import adds them again", s.Admin(&desk.ImportStaff{Import: "2", Staff: person("unused")}), desk.Exists)
 	changed := person("renamed")
 	changed.Name = "Somebody"
 	must(t, s.Admin(&desk.SetStaff{Staff: changed}))
@@ -61,7 +61,7 @@ func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
 	}}}))
 
 	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.UndoImportItems{Import: "1"}})
-	refused(t, "a lead undoes it", err, desk.NotAllowed)
+	assertErrorCode(t, "a lead undoes it", err, desk.NotAllowed)
 	steps := undoItems(t, s, desk.Actor{Kind: desk.AdminKind, ID: "local"})
 	want := append(slices.Clone(before), "renamed", "signed-in", "on-a-shift")
 	slices.Sort(want)
@@ -71,7 +71,7 @@ func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
 	must(t, s.Admin(&desk.ImportStaff{Import: "3", Staff: person("unused")}))
 	must(t, s.Advance(25*time.Hour))
 	must(t, s.Admin(&desk.Expire{}))
-	refused(t, "the day after", s.Admin(&desk.UndoImportItems{Import: "3"}), desk.NotFound)
+	assertErrorCode(t, "the day after", s.Admin(&desk.UndoImportItems{Import: "3"}), desk.NotFound)
 }
 
 func undoItems(t *testing.T, s *desktest.Store, who desk.Actor) (steps int) {
@@ -119,9 +119,9 @@ func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 		must(t, as(lena, &desk.ImportCanned{Import: "1", Canned: canned}))
 	}
 
-	refused(t, "an operator imports for everybody", as(desk.StaffActor("ana", ""), &desk.ImportCanned{Import: "2", Canned: desk.Canned{Name: "xd", Text: "new"}}), desk.NotAllowed)
+	assertErrorCode(t, "an operator imports for everybody", as(desk.StaffActor("ana", ""), &desk.ImportCanned{Import: "2", Canned: desk.Canned{Name: "xd", Text: "new"}}), desk.NotAllowed)
 	must(t, as(lena, &desk.SetCanned{Canned: desk.Canned{Name: "xb", Text: "mended"}}))
-	refused(t, "an operator undoes it", as(desk.StaffActor("ana", ""), &desk.UndoImportItems{Import: "1"}), desk.NotAllowed)
+	assertErrorCode(t, "an operator undoes it", as(desk.StaffActor("ana", ""), &desk.UndoImportItems{Import: "1"}), desk.NotAllowed)
 	undoItems(t, s, lena)
 	if got := said(); got != "xa=old xb=mended" {
 		t.Errorf("afterwards: %s", got)

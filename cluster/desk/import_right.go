@@ -10,8 +10,8 @@ import "slices"
 // importObject returns a department's authorization object for ImportInto.
 func (d *Department) importObject() Object { return Object{Departments: d.AnsweringDepartments()} }
 
-// owns reports whether the subject may manage an import uploaded by the given account.
-func (who Subject) owns(by string) bool {
+// ownsImport reports whether the subject may manage an import uploaded by the given account.
+func (who Subject) ownsImport(by string) bool {
 	return (by != "" && who.Kind == StaffKind && who.ID == by) || Can(who, ManageDesk, Object{})
 }
 
@@ -31,14 +31,14 @@ func (s *state) actor() Subject {
 // ownImport returns an import that the command's actor may manage; nil if there is none.
 func (s *state) ownImport(id string) *Import {
 	i := get[Import](s, importKey(id))
-	if i != nil && s.has(featureImportPermissions) && !s.actor().owns(i.By) {
+	if i != nil && s.has(featureImportPermissions) && !s.actor().ownsImport(i.By) {
 		return nil
 	}
 	return i
 }
 
-// noteStarter records whether an administrator has started an import or its undo.
-func (s *state) noteStarter(i *Import) {
+// recordImportStarter records whether an administrator has started an import or its undo.
+func (s *state) recordImportStarter(i *Import) {
 	i.Whole = s.has(featureImportPermissions) && Can(s.actor(), ManageDesk, Object{})
 }
 
@@ -47,8 +47,8 @@ func (s *state) mayImportInto(i *Import, d *Department) bool {
 	return !s.has(featureImportPermissions) || Can(i.startedBy(s.tx), ImportInto, d.importObject())
 }
 
-// checkTargets refuses departments into which the command's actor may not import.
-func (s *state) checkTargets(all []Field) error {
+// checkImportTargets refuses departments into which the command's actor may not import.
+func (s *state) checkImportTargets(all []Field) error {
 	for _, f := range all {
 		if f.Value == "" {
 			continue
@@ -68,7 +68,7 @@ func (s *state) checkTargets(all []Field) error {
 // ImportTargets lists the departments into which an import can go: those allowed to the actor or,
 // for a node, to the person who started the import.
 func (r Reader) ImportTargets(i *Import) []DepartmentView {
-	if !r.may(ImportRecords) {
+	if !r.require(ImportRecords) {
 		return nil
 	}
 

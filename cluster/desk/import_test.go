@@ -14,18 +14,18 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// former is a test desk for importing conversations.
-type former struct {
+// importFixture is a test desk for importing conversations.
+type importFixture struct {
 	*testing.T
 	s *desktest.Store
 }
 
-func (f *former) as(who desk.Actor, c desk.Command) (desk.Reply, error) {
+func (f *importFixture) as(who desk.Actor, c desk.Command) (desk.Reply, error) {
 	f.Helper()
 	return do(f.T, f.s, desk.Request{Actor: who, Command: c})
 }
 
-func (f *former) node(c desk.Command) desk.Reply {
+func (f *importFixture) node(c desk.Command) desk.Reply {
 	f.Helper()
 	reply, err := f.as(desk.NodeActor("n1"), c)
 	must(f.T, err)
@@ -35,7 +35,7 @@ func (f *former) node(c desk.Command) desk.Reply {
 var lead = desk.StaffActor("lena", "")
 
 // begin reserves numbers for an import.
-func (f *former) begin(id string, kind desk.ImportKind, count int) {
+func (f *importFixture) begin(id string, kind desk.ImportKind, count int) {
 	f.Helper()
 	_, err := f.as(lead, &desk.SetImport{ID: id, Kind: kind, Name: id + ".csv", File: desktest.FileHash(id)})
 	must(f.T, err)
@@ -44,8 +44,8 @@ func (f *former) begin(id string, kind desk.ImportKind, count int) {
 	f.node(&desk.ReserveImport{ID: id, Count: uint64(count), Left: 1})
 }
 
-// old returns a conversation from the given number of days ago.
-func (f *former) old(id string, at int, days int) *desk.ImportConversation {
+// pastConversation returns a conversation from the given number of days ago.
+func (f *importFixture) pastConversation(id string, at int, days int) *desk.ImportConversation {
 	then := f.s.Now().Add(-time.Duration(days) * 24 * time.Hour)
 	return &desk.ImportConversation{
 		Import: id, At: uint64(at), Last: true,
@@ -69,7 +69,7 @@ func (f *former) old(id string, at int, days int) *desk.ImportConversation {
 	}
 }
 
-func (f *former) imported(id string) *desk.Import {
+func (f *importFixture) imported(id string) *desk.Import {
 	f.Helper()
 	var out *desk.Import
 	must(f.T, f.s.View(f.Context(), lead, func(r desk.Reader) error {
@@ -86,7 +86,7 @@ func (f *former) imported(id string) *desk.Import {
 }
 
 // chats describes the chats that a lead finds in a range of days, by age and patron name.
-func (f *former) chats(from, to int) string {
+func (f *importFixture) chats(from, to int) string {
 	f.Helper()
 	var out []string
 	day := func(n int) desk.Time { return f.s.Now().Add(-time.Duration(n)*24*time.Hour + time.Minute) }
@@ -109,14 +109,14 @@ func (f *former) chats(from, to int) string {
 	return strings.Join(out, " ")
 }
 
-func newFormer(t *testing.T) *former {
-	f := &former{t, desktest.NewStore()}
+func newImportFixture(t *testing.T) *importFixture {
+	f := &importFixture{t, desktest.NewStore()}
 	must(t, f.s.Library())
 	must(t, f.s.Connect("ana"))
 	return f
 }
 
-func openChat(f *former, patron string) {
+func openChat(f *importFixture, patron string) {
 	f.Helper()
 	_, err := f.as(desk.PatronActor(patron), &desk.OpenChat{
 		ID:         "1",
@@ -130,16 +130,16 @@ func openChat(f *former, patron string) {
 // TestImportChats: they keep their dates, say nothing of their patrons beyond the term, are counted
 // and found by date beside the desk's own, and tell nobody.
 func TestImportChats(t *testing.T) {
-	f := newFormer(t)
+	f := newImportFixture(t)
 	openChat(f, "before")
 	f.begin("a", desk.ImportedChats, 3)
 	openChat(f, "after")
 	for i, days := range []int{400, 40, 4} {
-		f.node(f.old("a", i, days))
-		f.node(f.old("a", i, days)) // it is sent again
+		f.node(f.pastConversation("a", i, days))
+		f.node(f.pastConversation("a", i, days)) // it is sent again
 	}
 
-	more := f.old("a", 2, 4)
+	more := f.pastConversation("a", 2, 4)
 	more.After = 2
 	more.Said = more.Said[1:]
 	f.node(more)
@@ -174,7 +174,7 @@ func TestImportChats(t *testing.T) {
 		return nil
 	}))
 
-	if told := toldOf(t, f.s, "ana", desk.ConversationImported, desk.ImportChanged); len(told) != 0 {
+	if told := eventsSentTo(t, f.s, "ana", desk.ConversationImported, desk.ImportChanged); len(told) != 0 {
 		t.Errorf("staff were told %q", told)
 	}
 
@@ -189,10 +189,10 @@ func TestImportChats(t *testing.T) {
 
 // TestImportTickets: closed ones stay closed, and open ones wait for staff.
 func TestImportTickets(t *testing.T) {
-	f := newFormer(t)
+	f := newImportFixture(t)
 	f.begin("a", desk.ImportedTickets, 3)
 	for i, days := range []int{400, 40, 4} {
-		x := f.old("a", i, days)
+		x := f.pastConversation("a", i, days)
 		if i == 2 {
 			x.State = desk.TicketOpen
 			x.Ended = 0
@@ -236,17 +236,17 @@ func TestImportTickets(t *testing.T) {
 // TestAnImportOfChatsCanBeUndone: what somebody has worked on since stays, and nothing is taken
 // back after a day.
 func TestAnImportOfChatsCanBeUndone(t *testing.T) {
-	f := newFormer(t)
+	f := newImportFixture(t)
 	f.begin("a", desk.ImportedChats, 60)
 	for i := range 60 {
-		f.node(f.old("a", i, 80-i))
+		f.node(f.pastConversation("a", i, 80-i))
 	}
 	f.node(&desk.EndImport{ID: "a"})
 	must(t, f.s.Advance(time.Minute))
 	_, err := f.as(lead, &desk.PostLine{Chat: f.imported("a").First + 59, Kind: desk.NoteLine, Text: "worth reading"})
 	must(t, err)
 	_, err = f.as(desk.StaffActor("ana", ""), &desk.UndoImport{ID: "a"})
-	refused(t, "an operator undoes it", err, desk.NotAllowed)
+	assertErrorCode(t, "an operator undoes it", err, desk.NotAllowed)
 	_, err = f.as(lead, &desk.UndoImport{ID: "a"})
 	must(t, err)
 	steps := 1
@@ -258,17 +258,17 @@ func TestAnImportOfChatsCanBeUndone(t *testing.T) {
 	}
 
 	f.begin("b", desk.ImportedChats, 1)
-	f.node(f.old("b", 0, 50))
+	f.node(f.pastConversation("b", 0, 50))
 	f.node(&desk.EndImport{ID: "b"})
 	must(t, f.s.Advance(25*time.Hour))
 	_, err = f.as(lead, &desk.UndoImport{ID: "b"})
-	refused(t, "a day later", err, desk.NotFound)
+	assertErrorCode(t, "a day later", err, desk.NotFound)
 }
 
 // TestImportValidation: a name that could become an account, a time to come, and departments that keep
 // nothing.
 func TestImportValidation(t *testing.T) {
-	f := newFormer(t)
+	f := newImportFixture(t)
 	f.begin("a", desk.ImportedChats, 1)
 	for what, change := range map[string]func(*desk.ImportConversation){
 		"staff":      func(x *desk.ImportConversation) { x.Staff = "nobody" },
@@ -277,7 +277,7 @@ func TestImportValidation(t *testing.T) {
 		"text":       func(x *desk.ImportConversation) { x.Said[0].Text = "\x00" },
 		"at":         func(x *desk.ImportConversation) { x.At = 1 },
 	} {
-		x := f.old("a", 0, 3)
+		x := f.pastConversation("a", 0, 3)
 		change(x)
 		_, err := f.as(desk.NodeActor("n1"), x)
 		if e := (*desk.Error)(nil); !errors.As(err, &e) || e.Field != what {
@@ -290,12 +290,12 @@ func TestImportValidation(t *testing.T) {
 		Kind: desk.ImportedChats,
 		File: desktest.FileHash("b"),
 	})
-	refused(t, "an operator", err, desk.NotAllowed)
+	assertErrorCode(t, "an operator", err, desk.NotAllowed)
 }
 
 // TestErasureDropsUnstartedImports: they may speak of the person. An import that has begun goes on.
 func TestErasureDropsUnstartedImports(t *testing.T) {
-	f := newFormer(t)
+	f := newImportFixture(t)
 	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	f.begin("begun", desk.ImportedChats, 1)
 	_, err := f.as(lead, &desk.SetImport{ID: "waits", Kind: desk.ImportedChats, File: desktest.FileHash("waits")})
@@ -310,7 +310,7 @@ func TestErasureDropsUnstartedImports(t *testing.T) {
 // TestAuditedImports: the audit log says who brought patrons and earlier chats in, and who took
 // them back.
 func TestAuditedImports(t *testing.T) {
-	f := newFormer(t)
+	f := newImportFixture(t)
 	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	count := 0
 	audited := func() (out []string) {
@@ -327,7 +327,7 @@ func TestAuditedImports(t *testing.T) {
 
 	audited()
 	f.begin("a", desk.ImportedTickets, 1)
-	f.node(f.old("a", 0, 4))
+	f.node(f.pastConversation("a", 0, 4))
 	f.node(&desk.EndImport{ID: "a"})
 	for _, c := range []desk.Command{&desk.UndoImport{ID: "a"}, &desk.SetPatrons{Hash: desktest.FileHash("patrons"), Count: 1}} {
 		_, err := f.as(lead, c)
@@ -343,7 +343,7 @@ func TestAuditedImports(t *testing.T) {
 // An import is its uploader's and the administrators', in each of its steps, and it goes to
 // departments for which whoever has it done may write.
 func TestImportPermissions(t *testing.T) {
-	f := newFormer(t)
+	f := newImportFixture(t)
 	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, f.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:     "leo",
@@ -399,11 +399,11 @@ func TestImportPermissions(t *testing.T) {
 	_, err = f.as(lead, &desk.BeginImport{ID: "a"})
 	must(t, err)
 	f.node(&desk.ReserveImport{ID: "a", Count: 3})
-	f.node(f.old("a", 0, 4))
-	elsewhere := f.old("a", 1, 4)
+	f.node(f.pastConversation("a", 0, 4))
+	elsewhere := f.pastConversation("a", 1, 4)
 	elsewhere.Department = "digital"
 	refuses(desk.NodeActor("n1"), elsewhere, desk.Invalid, "department")
-	f.node(f.old("a", 2, 4))
+	f.node(f.pastConversation("a", 2, 4))
 	f.node(&desk.EndImport{ID: "a", Left: 1})
 	refuses(leo, &desk.UndoImport{ID: "a"}, desk.NotFound, "import")
 

@@ -2,8 +2,8 @@
 
 package desk
 
-// unimportAtOnce is the batch size of ContinueUndo, so that it doesn't block other commands.
-const unimportAtOnce = 25
+// undoConversationBatchSize is the batch size of ContinueUndo, so that it doesn't block other commands.
+const undoConversationBatchSize = 25
 
 // UndoImport starts undoing an import, up to a day after it finished. An unstarted import is
 // deleted.
@@ -29,7 +29,7 @@ func (x *UndoImport) apply(s *state) (Reply, error) {
 	s.auditChange("earlier " + string(i.Kind))
 	i.State = ImportUndoing
 	i.Passed = 0
-	s.noteStarter(i)
+	s.recordImportStarter(i)
 	return s.endImport(i), nil
 }
 
@@ -44,7 +44,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, "import")
 	}
 
-	for n := 0; n < unimportAtOnce && i.Passed < i.Count; n++ {
+	for n := 0; n < undoConversationBatchSize && i.Passed < i.Count; n++ {
 		number := i.First + i.Passed
 		if i.Kind == ImportedTickets {
 			s.removeImportedTicket(i, number)
@@ -69,7 +69,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 		put(s, i)
 	}
 
-	return s.emitTo(importsFollower, Event{Kind: ImportChanged, Staff: i.By, Value: i.ID, N: 1}), nil
+	return s.emitTo(importsSubscriber, Event{Kind: ImportChanged, Staff: i.By, Value: i.ID, N: 1}), nil
 }
 
 func (s *state) mayUndoIn(i *Import, department string) bool {

@@ -35,21 +35,21 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	before := s.meta.Level
 	enables := func(f feature) bool { return !f.enabledAt(before) && f.enabledAt(x.Level) }
 	if enables(featureDefaultDepartment) {
-		s.settleOnlyDepartment()
+		s.makeOnlyDepartmentDefault()
 	}
 
 	s.meta.Level = x.Level
 	if enables(featureTicketWaits) {
-		s.visitTickets()
+		s.startTicketMigration()
 	}
 	if enables(featureExplicitRecipients) {
-		s.addressDrafts()
+		s.migrateDraftRecipients()
 	}
 	if enables(featureUsernameConflicts) {
-		s.listJoinedNamesakes()
+		s.migrateNamesakes()
 	}
 	if enables(featureLibraryScope) {
-		s.settlePatrons()
+		s.migratePatronDirectory()
 	}
 
 	return s.emit(Event{Kind: LevelRaised, N: x.Level}), nil

@@ -81,9 +81,9 @@ func (r Reader) Partners(d *Department) []*Department { return partnersOf(r.src,
 // Employs reports whether a member of staff works for a library.
 func (l *Library) Employs(p *Staff) bool { return overlap(l.Departments, p.Departments) }
 
-// elsewhere returns a map that is true for the departments of libraries that the actor doesn't work
+// foreignDepartments returns a map that is true for the departments of libraries that the actor doesn't work
 // for.
-func (r Reader) elsewhere() map[string]bool {
+func (r Reader) foreignDepartments() map[string]bool {
 	out := map[string]bool{}
 	for _, l := range scan[Library](r.src, Range{}) {
 		for _, d := range l.Departments {
@@ -95,13 +95,13 @@ func (r Reader) elsewhere() map[string]bool {
 
 // HomeDepartments is DepartmentNames without those of libraries for which the actor doesn't work.
 func (r Reader) HomeDepartments() []DepartmentView {
-	foreign := r.elsewhere()
+	foreign := r.foreignDepartments()
 	return slices.DeleteFunc(r.DepartmentNames(), func(v DepartmentView) bool { return foreign[v.ID] })
 }
 
-// mayKeep reports whether a chat's ticket may be assigned to the account that answered the chat.
+// mayKeepTicket reports whether a chat's ticket may be assigned to the account that answered the chat.
 // Trainees and partners are excluded.
-func (s *state) mayKeep(account string, t *Ticket) bool {
+func (s *state) mayKeepTicket(account string, t *Ticket) bool {
 	p := get[Staff](s, staffKey(account))
 	return p.worksAs(RoleOperator) && !isPartner(s.tx, p, t.Department)
 }
@@ -147,7 +147,7 @@ func (x *SetLibrary) apply(s *state) (Reply, error) {
 	if err := l.check(s); err != nil {
 		return Reply{}, err
 	}
-	if isOneTooMany(s, &l, "", MaxLibraries) {
+	if exceedsLimit(s, &l, "", MaxLibraries) {
 		return Reply{}, refuseField(Busy, "library")
 	}
 
@@ -173,9 +173,9 @@ func (x *SetLibrary) apply(s *state) (Reply, error) {
 	}
 
 	put(s, &l)
-	s.keepCardTimer(&l)
+	s.scheduleCardReminder(&l)
 	if x.Adopt {
-		s.bequeath("", l.ID)
+		s.moveLibraryData("", l.ID)
 	}
 	return s.libraryChanged(&l), nil
 }
@@ -183,9 +183,9 @@ func (x *SetLibrary) apply(s *state) (Reply, error) {
 // check validates a library.
 func (l *Library) check(s *state) error {
 	switch {
-	case !name(l.ID):
+	case !validName(l.ID):
 		return refuseField(Invalid, "id")
-	case !plain(l.Name, 200):
+	case !isPlainText(l.Name, 200):
 		return refuseField(Invalid, "name")
 	case len(l.Departments) == 0:
 		return refuseField(Invalid, "departments")
@@ -197,12 +197,12 @@ func (l *Library) check(s *state) error {
 		return refuseField(Invalid, "ring_backup")
 	case l.Card != cleanText(l.Card) || utf8.RuneCountInString(l.Card) > MaxCard:
 		return refuseField(Invalid, "card")
-	case l.Helpline != "" && !plain(l.Helpline, maxHelpline):
+	case l.Helpline != "" && !isPlainText(l.Helpline, maxHelpline):
 		return refuseField(Invalid, "helpline")
 	case l.Synonyms != cleanText(l.Synonyms) || utf8.RuneCountInString(l.Synonyms) > MaxCard:
 		return refuseField(Invalid, "synonyms")
 	case len(l.Contacts) > maxContacts,
-		slices.ContainsFunc(l.Contacts, func(account string) bool { return !name(account) }):
+		slices.ContainsFunc(l.Contacts, func(account string) bool { return !validName(account) }):
 		return refuseField(Invalid, "contacts")
 	}
 
@@ -217,17 +217,17 @@ func (l *Library) check(s *state) error {
 	}
 
 	for _, d := range find[Department](s, Range{}) {
-		if err := s.checkBorder(d, l); err != nil {
+		if err := s.checkTenantScope(d, l); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// checkBorder refuses a d.AnsweredBy that includes another library's department, whose staff could
+// checkTenantScope refuses a d.AnsweredBy that includes another library's department, whose staff could
 // then read everything in d. If changed is not nil, it takes the place of the stored library with
 // its ID.
-func (s *state) checkBorder(d *Department, changed *Library) error {
+func (s *state) checkTenantScope(d *Department, changed *Library) error {
 	libraryID := func(department string) string {
 		if changed != nil && slices.Contains(changed.Departments, department) {
 			return changed.ID
@@ -251,7 +251,7 @@ func (s *state) checkBorder(d *Department, changed *Library) error {
 }
 
 func (s *state) libraryChanged(l *Library) Reply {
-	s.auditNew("library " + l.ID)
+	s.auditAccessChange("library " + l.ID)
 	return s.emit(Event{
 		Kind:     LibraryChanged,
 		Staff:    s.staffActor(),
@@ -275,7 +275,7 @@ func (x *ConfirmCard) apply(s *state) (Reply, error) {
 	l.CardConfirmed = s.now
 	l.CardBy = s.staffActor()
 	put(s, l)
-	s.keepCardTimer(l)
+	s.scheduleCardReminder(l)
 	return s.libraryChanged(l), nil
 }
 
@@ -291,7 +291,7 @@ func (r Reader) Libraries() []*Library {
 
 // Library returns a library by its id, as Libraries does.
 func (r Reader) Library(id string) (*Library, error) {
-	l, err := one[Library](r, libraryKey(id), "library")
+	l, err := readOne[Library](r, libraryKey(id), "library")
 	r.hideCard(l)
 	return l, err
 }
@@ -342,9 +342,9 @@ func (r Reader) LibrariesOf(account string) ([]*Library, error) {
 	return slices.DeleteFunc(r.Libraries(), func(l *Library) bool { return !l.Employs(p) }), nil
 }
 
-// answering returns an authorization object that covers everyone who may answer the library's
+// answeringObject returns an authorization object that covers everyone who may answer the library's
 // chats: its own staff and its backups.
-func (l *Library) answering(src Source) Object {
+func (l *Library) answeringObject(src Source) Object {
 	o := l.object()
 	for _, id := range l.Departments {
 		d := load[Department](src, departmentKey(id))
@@ -373,7 +373,7 @@ func (r Reader) hideCard(l *Library) {
 
 	var o Object
 	if r.who.Kind == StaffKind { // backups matter only for staff
-		o = l.answering(r.src)
+		o = l.answeringObject(r.src)
 	}
 	if !Can(*r.who, ReadCard, o) {
 		l.Card = ""
@@ -384,7 +384,7 @@ func (r Reader) hideCard(l *Library) {
 // for a department outside any library.
 func answersFor(src Source, p *Staff, department string) bool {
 	l := libraryOf(src, department)
-	return l == nil || Can(p.subject(), ReadCard, l.answering(src))
+	return l == nil || Can(p.subject(), ReadCard, l.answeringObject(src))
 }
 
 // CleanWebAddress normalises a URL entered by a user: "WWW.Library.example/north/" becomes
@@ -407,7 +407,7 @@ func CleanWebAddress(typed string) string {
 	if u.RawQuery != "" {
 		address += "?" + u.RawQuery
 	}
-	if !plain(address, maxSite) {
+	if !isPlainText(address, maxSiteHostLen) {
 		return ""
 	}
 	return address
@@ -419,7 +419,7 @@ func validColor(s string) bool {
 }
 
 // maxHelpline is the size limit of Library.Helpline, in bytes.
-const maxHelpline = maxSetting
+const maxHelpline = maxSettingLen
 
 // Helpline returns the helpline for a department's patrons: that of its library, or else the
 // desk's; "" if there is none.

@@ -47,7 +47,7 @@ func borderOf(src Source, department string) (b Border) {
 		return b
 	}
 
-	o := b.library.answering(src)
+	o := b.library.answeringObject(src)
 	for _, account := range o.Rung {
 		if p := load[Staff](src, staffKey(account)); p != nil && !b.library.Employs(p) {
 			o.Departments = slices.Concat(o.Departments, p.Departments)
@@ -131,8 +131,8 @@ func (r Reader) IsPartner(department string) bool {
 	return isPartner(r.src, &Staff{Role: r.who.Role, Departments: r.who.Departments}, department)
 }
 
-// leaves reports whether department from is in a library that does not include department to.
-func (s *state) leaves(from, to string) bool {
+// leavesLibrary reports whether department from is in a library that does not include department to.
+func (s *state) leavesLibrary(from, to string) bool {
 	if !s.has(featureLibraryPartners) {
 		return false
 	}
@@ -140,12 +140,14 @@ func (s *state) leaves(from, to string) bool {
 	return l != nil && !slices.Contains(l.Departments, to)
 }
 
-// apart reports whether two departments are in different tenant scopes.
-func (s *state) apart(a, b string) bool { return s.leaves(a, b) || s.leaves(b, a) }
+// inDifferentLibraries reports whether two departments are in different tenant scopes.
+func (s *state) inDifferentLibraries(a, b string) bool {
+	return s.leavesLibrary(a, b) || s.leavesLibrary(b, a)
+}
 
-// checkHelper refuses a transfer out of department from if the target account or department is a
+// checkTransferTarget refuses a transfer out of department from if the target account or department is a
 // Stranger. Either target may be empty.
-func (s *state) checkHelper(from, account, department string) error {
+func (s *state) checkTransferTarget(from, account, department string) error {
 	if !s.has(featureLibraryPartners) || (account == "" && department == "") {
 		return nil
 	}
@@ -231,10 +233,10 @@ func (c *Chat) Unnamed() *Chat {
 	return &x
 }
 
-// callHome returns a ticket to its own department if its assignee or With department has become a
+// recallTicket returns a ticket to its own department if its assignee or With department has become a
 // Stranger.
-func (s *state) callHome(t *Ticket) {
-	if s.checkHelper(t.Department, t.Assignee, t.With) != nil {
+func (s *state) recallTicket(t *Ticket) {
+	if s.checkTransferTarget(t.Department, t.Assignee, t.With) != nil {
 		s.assign(t, "", t.Department)
 	}
 }

@@ -14,7 +14,7 @@ const lateFee = "20 cents a day."
 
 // answeredByPartner is a chat with North that Sam of South has taken, answered and closed, while
 // nobody of North was there.
-func answeredByPartner(t *testing.T) (s *shop, chat uint64) {
+func answeredByPartner(t *testing.T) (s *testStore, chat uint64) {
 	t.Helper()
 	s = newConsortium(t)
 	connect(t, s, "sam", "eve")
@@ -36,7 +36,7 @@ func answeredByPartner(t *testing.T) (s *shop, chat uint64) {
 // and answer; the partner can't.
 func TestPartnerTicketStaysInPatronLibrary(t *testing.T) {
 	s, chat := answeredByPartner(t)
-	s.refused(staffOf("sam"), &desk.OpenTicket{Chat: chat, Answer: "I'll find out."}, desk.NotAllowed)
+	s.assertRefused(staffOf("sam"), &desk.OpenTicket{Chat: chat, Answer: "I'll find out."}, desk.NotAllowed)
 	ticket := s.do(staffOf("sam"), &desk.OpenTicket{
 		Chat:       chat,
 		Department: "south",
@@ -57,7 +57,7 @@ func TestPartnerTicketStaysInPatronLibrary(t *testing.T) {
 
 	s.do(staffOf("nils"), &desk.ReplyTicket{Ticket: ticket, Text: "It is waived."})
 	for _, other := range []string{"sam", "sue", "eve", "emil"} {
-		s.refused(staffOf(other), &desk.ReplyTicket{Ticket: ticket, Text: "Hello"}, desk.NotFound)
+		s.assertRefused(staffOf(other), &desk.ReplyTicket{Ticket: ticket, Text: "Hello"}, desk.NotFound)
 		s.view(staffOf(other), func(r desk.Reader) {
 			if _, err := r.Ticket(ticket); err == nil {
 				t.Errorf("%s reads the ticket", other)
@@ -89,7 +89,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.do(staffOf("sam"), &desk.CloseChat{Chat: chat})
 	connect(t, s, "nils")
-	other := s.asks("p2")
+	other := s.openNorthChat("p2")
 	s.do(staffOf("nils"), &desk.ClaimChat{Chat: other})
 	s.do(staffOf("nils"), &desk.CloseChat{Chat: other})
 	must(t, s.Advance(time.Hour))
@@ -130,10 +130,10 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 func TestMissedChatsAreHiddenFromPartners(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "sam")
-	chat := s.asks("p1")
+	chat := s.openNorthChat("p1")
 	s.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
 	must(t, s.Advance(time.Hour))
-	s.refused(staffOf("sam"), &desk.ClaimChat{Chat: chat}, desk.NotFound)
+	s.assertRefused(staffOf("sam"), &desk.ClaimChat{Chat: chat}, desk.NotFound)
 
 	for account, want := range map[string]int{"nils": 1, "sam": 0, "eve": 0} {
 		s.view(staffOf(account), func(r desk.Reader) {
@@ -169,13 +169,13 @@ func TestWhoIsCalledForHelp(t *testing.T) {
 	})
 
 	must(t, s.Advance(time.Minute))
-	if got := s.heard("eve"); len(got) > 0 {
+	if got := s.eventKindsFor("eve"); len(got) > 0 {
 		t.Errorf("a third library's operator heard %v", got)
 	}
 
-	s.refused(staffOf("eve"), &desk.AnswerUrgent{Chat: chat}, desk.NotFound)
+	s.assertRefused(staffOf("eve"), &desk.AnswerUrgent{Chat: chat}, desk.NotFound)
 	s.do(staffOf("sue"), &desk.AnswerUrgent{Chat: chat})
-	s.refused(staffOf("emil"), &desk.SettleUrgent{Chat: chat}, desk.NotAllowed)
+	s.assertRefused(staffOf("emil"), &desk.SettleUrgent{Chat: chat}, desk.NotAllowed)
 	s.do(staffOf("nora"), &desk.SettleUrgent{Chat: chat})
 }
 
@@ -186,7 +186,7 @@ func TestLeadsWriteForTheirOwnLibrary(t *testing.T) {
 	s.do(admin, &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Welcome!"}})
 	s.do(staffOf("nora"), &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
 	s.do(staffOf("sue"), &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: "We have none."}})
-	s.refused(staffOf("sue"), &desk.DeleteCanned{Name: "hello"}, desk.NotAllowed)
+	s.assertRefused(staffOf("sue"), &desk.DeleteCanned{Name: "hello"}, desk.NotAllowed)
 	for account, want := range map[string][]string{"nils": {lateFee, "Welcome!"}, "sam": {"We have none.", "Welcome!"}, "eve": {"Welcome!"}} {
 		s.view(staffOf(account), func(r desk.Reader) {
 			var texts []string
@@ -201,7 +201,7 @@ func TestLeadsWriteForTheirOwnLibrary(t *testing.T) {
 
 	file := hash("a")
 	s.do(staffOf("nora"), &desk.SetPatrons{Hash: file, Count: 1, Size: 1})
-	s.refused(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1, Library: "north"}, desk.NotAllowed)
+	s.assertRefused(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1, Library: "north"}, desk.NotAllowed)
 	s.do(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1})
 	for account, want := range map[string]string{"nils": file, "sam": hash("b"), "eve": ""} {
 		s.view(staffOf(account), func(r desk.Reader) {

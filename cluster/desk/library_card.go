@@ -8,9 +8,9 @@ import "slices"
 // causes wrong answers.
 const StaffCard StaffNoticeKind = "card"
 
-// keepCardTimer schedules the review reminder for a library's profile, or cancels it if there is no
+// scheduleCardReminder schedules the review reminder for a library's profile, or cancels it if there is no
 // profile. The timer is stored, so it survives downtime.
-func (s *state) keepCardTimer(l *Library) {
+func (s *state) scheduleCardReminder(l *Library) {
 	putOrRemove(s, &Due{Kind: DueCard, Name: l.ID, At: l.CardConfirmed.Add(CardLife)}, l.Card != "")
 }
 
@@ -18,7 +18,7 @@ func (s *state) keepCardTimer(l *Library) {
 // the library's leads or, if none has an email address, to the admins.
 func (s *state) cardDue(id string) Reply {
 	l := get[Library](s, libraryKey(id))
-	if l == nil || !l.outdated(s.now) {
+	if l == nil || !l.cardOutdated(s.now) {
 		return Reply{}
 	}
 
@@ -44,7 +44,7 @@ func (s *state) cardDue(id string) Reply {
 	return s.emit(Event{Kind: LibraryChanged, Value: id, Audience: Audience{Departments: slices.Clone(l.Departments)}})
 }
 
-// outdated reports whether the library's profile was last confirmed at least CardLife ago.
-func (l *Library) outdated(now Time) bool {
+// cardOutdated reports whether the library's profile was last confirmed at least CardLife ago.
+func (l *Library) cardOutdated(now Time) bool {
 	return l.Card != "" && now.Sub(l.CardConfirmed) >= CardLife
 }

@@ -26,13 +26,13 @@ func (x *RemoveLibrary) apply(s *state) (Reply, error) {
 	}
 
 	remove(s, &Due{Kind: DueCard, Name: l.ID})
-	if !bordered(s.tx) {
+	if !hasTenantIsolation(s.tx) {
 		remove(s, l)
-		s.bequeath(l.ID, "")
+		s.moveLibraryData(l.ID, "")
 		return s.libraryChanged(l), nil
 	}
 
-	s.endHelp(l)
+	s.endPartnerships(l)
 	removed := &Library{
 		ID:          l.ID,
 		Name:        l.Name,
@@ -48,7 +48,7 @@ func (x *RemoveLibrary) apply(s *state) (Reply, error) {
 		successor.Departments = slices.Concat(successor.Departments, l.Departments)
 		removed.Departments = nil
 		put(s, successor)
-		s.bequeath(l.ID, successor.ID)
+		s.moveLibraryData(l.ID, successor.ID)
 		s.libraryChanged(successor)
 	}
 
@@ -56,14 +56,14 @@ func (x *RemoveLibrary) apply(s *state) (Reply, error) {
 	s.dropPatrons(get[PatronList](s, patronListKey(l.ID)))
 	for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed} {
 		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(key("").word(string(list)))}) {
-			s.callHome(t)
+			s.recallTicket(t)
 		}
 	}
 	return s.libraryChanged(l), nil
 }
 
-// endHelp removes a library from the group, and all backup relationships between it and others.
-func (s *state) endHelp(l *Library) {
+// endPartnerships removes a library from the group, and all backup relationships between it and others.
+func (s *state) endPartnerships(l *Library) {
 	inside := func(backup string) bool {
 		if id, ok := strings.CutPrefix(backup, "#"); ok {
 			return slices.Contains(l.Departments, id)
@@ -89,14 +89,14 @@ func (s *state) endHelp(l *Library) {
 	}
 }
 
-// bequeath moves saved replies, FAQs and the patron directory from one library to another; "" is
+// moveLibraryData moves saved replies, FAQs and the patron directory from one library to another; "" is
 // the whole desk. If the target already has a directory or a reply of the same name, the source's
 // is deleted. FAQs moved between two libraries become drafts, because their fees and hours may be
 // wrong for the target.
-func (s *state) bequeath(from, to string) {
-	for _, canned := range find[Canned](s, Range{Prefix: string(key("").word(sharedBy(from)))}) {
+func (s *state) moveLibraryData(from, to string) {
+	for _, canned := range find[Canned](s, Range{Prefix: string(key("").word(sharedCannedOwner(from)))}) {
 		remove(s, canned)
-		canned.Owner = sharedBy(to)
+		canned.Owner = sharedCannedOwner(to)
 		if get[Canned](s, canned.key()) == nil {
 			put(s, canned)
 		}
@@ -131,7 +131,7 @@ type Holdings struct {
 // Holdings counts a library's data or, for "", the desk-wide FAQs, saved replies and patrons.
 // Admins only. It returns Conflict below feature level 5, which can't keep these apart.
 func (r Reader) Holdings(library string) (h Holdings, err error) {
-	if err := r.can(ManageDesk, Object{}); err != nil {
+	if err := r.authorize(ManageDesk, Object{}); err != nil {
 		return h, err
 	}
 	if !featureLibraryRemoval.enabledAt(FeatureLevel(r.src)) {
@@ -139,7 +139,7 @@ func (r Reader) Holdings(library string) (h Holdings, err error) {
 	}
 
 	faqs := scan[FAQ](r.src, Range{})
-	replies := scan[Canned](r.src, Range{Prefix: string(key("").word(sharedBy(library)))})
+	replies := scan[Canned](r.src, Range{Prefix: string(key("").word(sharedCannedOwner(library)))})
 	l := load[Library](r.src, libraryKey(library))
 	h.FAQs = len(slices.DeleteFunc(faqs, func(f *FAQ) bool { return f.Library != library }))
 	h.Replies = len(replies)

@@ -9,9 +9,9 @@ import (
 
 // Thresholds for legacyChatActive.
 const (
-	quietAfter    = 2 * time.Minute  // since the last line
-	answeredAfter = 15 * time.Minute // since the patron's unanswered line
-	sameBreak     = time.Minute      // breaks within this time count as one
+	legacyActiveWindow     = 2 * time.Minute  // since the last line
+	legacyUnansweredWindow = 15 * time.Minute // since the patron's unanswered line
+	legacySameBreakWindow  = time.Minute      // breaks within this time count as one
 )
 
 // libraryLink is the state of the XEP-0114 component link to the library's XMPP server, where staff
@@ -43,7 +43,7 @@ type Typing struct {
 }
 
 func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
-	if !plain(x.Node, 64) {
+	if !isPlainText(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
 	if x.Term != 0 && x.Term < s.env.Term {
@@ -56,7 +56,7 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	if was.Node != "" || skipped {
 		link.Restored = s.now
 		for _, chat := range find[Chat](s, chatsIn(Claimed, "")) {
-			reply = reply.and(s.confirmLines(chat, x, was.Restored))
+			reply = reply.and(s.emitLinkRestored(chat, x, was.Restored))
 		}
 	}
 
@@ -64,8 +64,8 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	return reply, nil
 }
 
-// confirmLines emits LinkRestored for a chat. restored is when the event was last emitted.
-func (s *state) confirmLines(chat *Chat, x *OpenLibraryLink, restored Time) Reply {
+// emitLinkRestored emits LinkRestored for a chat. restored is when the event was last emitted.
+func (s *state) emitLinkRestored(chat *Chat, x *OpenLibraryLink, restored Time) Reply {
 	newest, answer := lastLines(s.tx, chat.Number)
 	if newest == nil {
 		return Reply{}
@@ -93,12 +93,12 @@ func (s *state) legacyChatActive(x *OpenLibraryLink, newest, answer *Line, resto
 		}
 	}
 
-	if s.now.Sub(restored) < sameBreak {
+	if s.now.Sub(restored) < legacySameBreakWindow {
 		return max(typed, newest.At) > restored
 	}
 
 	idle := min(x.Lost, s.now).Sub(newest.At)
-	return typed != 0 || idle < quietAfter || (newest.From == FromPatron && idle < answeredAfter)
+	return typed != 0 || idle < legacyActiveWindow || (newest.From == FromPatron && idle < legacyUnansweredWindow)
 }
 
 // linkLost reports whether the command came over the component link through a node that no longer

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// asks opens a patron's chat with North.
-func (s *shop) asks(token string) uint64 {
+// openNorthChat opens a patron's chat with North.
+func (s *testStore) openNorthChat(token string) uint64 {
 	s.t.Helper()
 	return s.do(desk.PatronActor(token), &desk.OpenChat{
 		ID:         token,
@@ -22,8 +22,8 @@ func (s *shop) asks(token string) uint64 {
 	}).Chat
 }
 
-// heard lists the kinds of the chat events that an account received.
-func (s *shop) heard(account string) (kinds []desk.EventKind) {
+// eventKindsFor lists the kinds of the chat events that an account received.
+func (s *testStore) eventKindsFor(account string) (kinds []desk.EventKind) {
 	s.t.Helper()
 	for b, err := range s.Follow(s.t.Context(), node, desk.TopicAccount(account), desk.Cursor{}) {
 		must(s.t, err)
@@ -38,14 +38,14 @@ func (s *shop) heard(account string) (kinds []desk.EventKind) {
 	return nil
 }
 
-// state returns North's department as patrons see it.
-func (s *shop) state() (v desk.DepartmentView) {
+// northView returns North's department as patrons see it.
+func (s *testStore) northView() (v desk.DepartmentView) {
 	s.t.Helper()
 	s.view(desk.Actor{}, func(r desk.Reader) { v = r.DepartmentView(must1(r.Department("north")), s.Now()) })
 	return v
 }
 
-func connect(t *testing.T, s *shop, accounts ...string) {
+func connect(t *testing.T, s *testStore, accounts ...string) {
 	t.Helper()
 	for _, a := range accounts {
 		must(t, s.Connect(a))
@@ -56,7 +56,7 @@ func connect(t *testing.T, s *shop, accounts ...string) {
 func TestOwnLibraryRingsFirst(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils", "sam", "eve")
-	chat := s.asks("p1")
+	chat := s.openNorthChat("p1")
 	s.do(staffOf("nils"), &desk.RingReceived{Chat: chat, Session: desktest.SessionID("nils")})
 	must(t, s.Advance(20*time.Second))
 	s.do(staffOf("nils"), &desk.RingReceived{Chat: chat, Session: desktest.SessionID("nils")}) // it has rung again
@@ -67,7 +67,7 @@ func TestOwnLibraryRingsFirst(t *testing.T) {
 	must(t, s.Advance(time.Hour))
 
 	for _, other := range []string{"sam", "sue", "eve"} {
-		if got := s.heard(other); len(got) > 0 {
+		if got := s.eventKindsFor(other); len(got) > 0 {
 			t.Errorf("%s heard %v", other, got)
 		}
 	}
@@ -82,7 +82,7 @@ func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 		l.RingBackup = own
 		s.do(staffOf("nora"), &desk.SetLibrary{Library: l})
 		connect(t, s, "nils", "sam", "eve")
-		chat := s.asks("p1")
+		chat := s.openNorthChat("p1")
 		home := 40 * time.Second
 		if own > 0 {
 			home = time.Duration(own) * time.Second
@@ -93,19 +93,19 @@ func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 		must(t, s.Advance(20*time.Second))
 		s.do(staffOf("nils"), received) // it has rung again
 		must(t, s.Advance(home-21*time.Second))
-		if got := s.heard("sam"); len(got) > 0 {
+		if got := s.eventKindsFor("sam"); len(got) > 0 {
 			t.Errorf("after %v the partner heard %v", home-time.Second, got)
 		}
 
-		s.refused(staffOf("sam"), &desk.ClaimChat{Chat: chat}, desk.NotFound)
+		s.assertRefused(staffOf("sam"), &desk.ClaimChat{Chat: chat}, desk.NotFound)
 		must(t, s.Advance(time.Second))
-		if got := s.heard("sam"); !slices.Equal(got, []desk.EventKind{desk.ChatRang}) {
+		if got := s.eventKindsFor("sam"); !slices.Equal(got, []desk.EventKind{desk.ChatRang}) {
 			t.Errorf("after %v the partner heard %v", home, got)
 		}
 
 		s.do(staffOf("sam"), &desk.ClaimChat{Chat: chat})
 		s.do(staffOf("sam"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "20 cents a day."})
-		if got := s.heard("eve"); len(got) > 0 {
+		if got := s.eventKindsFor("eve"); len(got) > 0 {
 			t.Errorf("the third library heard %v", got)
 		}
 	}
@@ -120,29 +120,29 @@ func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 	s.do(node, &desk.SetCalendar{Calendar: desk.Calendar{Department: "south", Open: []desk.Interval{evening}}})
 	connect(t, s, "sam", "eve")
 	ask := &desk.OpenChat{ID: "1", Department: "north", Question: "Hello?", Node: "n0"}
-	if v := s.state(); v.State != desk.StateClosed || v.NextOpen != evening.From {
+	if v := s.northView(); v.State != desk.StateClosed || v.NextOpen != evening.From {
 		t.Errorf("before the evening it is %+v", v)
 	}
-	s.refused(desk.PatronActor("p1"), ask, desk.Offline)
+	s.assertRefused(desk.PatronActor("p1"), ask, desk.Offline)
 
 	must(t, s.Advance(2*time.Hour))
-	if v := s.state(); v.State != desk.StateOnline {
+	if v := s.northView(); v.State != desk.StateOnline {
 		t.Errorf("in the evening it is %+v", v)
 	}
 	s.do(desk.PatronActor("p1"), ask)
-	if got := s.heard("sam"); !slices.Equal(got, []desk.EventKind{desk.ChatRang}) {
+	if got := s.eventKindsFor("sam"); !slices.Equal(got, []desk.EventKind{desk.ChatRang}) {
 		t.Errorf("at once the partner heard %v", got)
 	}
 	s.do(staffOf("sam"), &desk.ClaimChat{Chat: 1})
 	s.do(node, &desk.SetShow{ID: desktest.SessionID("sam"), Show: desk.ShowDND})
-	if v := s.state(); v.State != desk.StateAway {
+	if v := s.northView(); v.State != desk.StateAway {
 		t.Errorf("with a busy partner it is %+v", v)
 	}
 	s.do(node, &desk.CloseSession{ID: desktest.SessionID("sam")})
-	if v := s.state(); v.State != desk.StateClosed {
+	if v := s.northView(); v.State != desk.StateClosed {
 		t.Errorf("without the partner it is %+v", v)
 	}
-	s.refused(desk.PatronActor("p2"), ask, desk.Offline)
+	s.assertRefused(desk.PatronActor("p2"), ask, desk.Offline)
 	s.do(desk.PatronActor("p2"), &desk.AskQuestion{
 		ID:         "2",
 		Department: "north",
@@ -153,7 +153,7 @@ func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 	// A partner keeps open who belongs to a library. Other departments open by their own hours only.
 	connect(t, s, "sue")
 	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.RemoveLibrary{ID: "north"})
-	if v := s.state(); v.State != desk.StateClosed {
+	if v := s.northView(); v.State != desk.StateClosed {
 		t.Errorf("without libraries it is %+v", v)
 	}
 }
@@ -163,13 +163,13 @@ func TestAPartnerKeepsALibraryOpen(t *testing.T) {
 func TestAPartnerWhoComesLateIsRung(t *testing.T) {
 	s := newConsortium(t)
 	connect(t, s, "nils")
-	s.asks("p1")
+	s.openNorthChat("p1")
 	must(t, s.Advance(2*time.Minute))
 	connect(t, s, "sam", "eve")
-	if got := s.heard("sam"); !slices.Contains(got, desk.ChatRang) {
+	if got := s.eventKindsFor("sam"); !slices.Contains(got, desk.ChatRang) {
 		t.Errorf("the partner heard %v", got)
 	}
-	if got := s.heard("eve"); len(got) > 0 {
+	if got := s.eventKindsFor("eve"); len(got) > 0 {
 		t.Errorf("the third library heard %v", got)
 	}
 }

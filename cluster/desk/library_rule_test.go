@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func (s *shop) chatNow(number uint64) (chat *desk.Chat) {
+func (s *testStore) chatNow(number uint64) (chat *desk.Chat) {
 	s.view(node, func(r desk.Reader) { chat = must1(r.Chat(number)) })
 	return chat
 }
@@ -36,7 +36,7 @@ func TestNothingLeavesItsLibrary(t *testing.T) {
 			}).Ticket
 		}
 
-		chat := s.asks("p1")
+		chat := s.openNorthChat("p1")
 		tickets := []uint64{ask("north")}
 		theirs := ask("south")
 		must(t, s.Advance(45*time.Second))
@@ -99,7 +99,7 @@ func TestTransferToPartnerLibrary(t *testing.T) {
 
 	s.do(staffOf("nils"), &desk.ClaimChat{Chat: chat})
 	s.do(staffOf("nils"), &desk.TransferChat{Chat: chat, Department: "south"})
-	same(t, "first it rings for", s.chatNow(chat).Rung, "sue")
+	assertStrings(t, "first it rings for", s.chatNow(chat).Rung, "sue")
 	s.view(staffOf("sue"), func(r desk.Reader) {
 		_, err := r.Line(chat, 1)
 		if got := r.Chats(desk.ChatFilter{State: desk.Waiting})[0]; got.Name != "" || got.Locale != "es" || err == nil || len(must1(r.Lines(chat, 0, 0))) > 0 {
@@ -108,7 +108,7 @@ func TestTransferToPartnerLibrary(t *testing.T) {
 	})
 
 	s.do(staffOf("sue"), &desk.DeclineRing{Chat: chat})
-	same(t, "then it rings for", s.chatNow(chat).Rung, "nils", "sue")
+	assertStrings(t, "then it rings for", s.chatNow(chat).Rung, "nils", "sue")
 	s.do(staffOf("sue"), &desk.ClaimChat{Chat: chat})
 	s.view(staffOf("sue"), func(r desk.Reader) {
 		if must1(r.Chat(chat)).Name != "Zita" || len(must1(r.Lines(chat, 0, 0))) != 1 || must1(r.LibraryOfChat(chat)).ID != "north" {
@@ -123,10 +123,10 @@ func TestAGroupRingsInItsOrder(t *testing.T) {
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk"}})
 	s.do(byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.GroupSetting, Value: "east north south"}})
 	connect(t, s, "sam", "eve")
-	chat := s.asks("p1")
-	same(t, "first it rings for", s.chatNow(chat).Rung, "eve")
+	chat := s.openNorthChat("p1")
+	assertStrings(t, "first it rings for", s.chatNow(chat).Rung, "eve")
 	s.do(staffOf("eve"), &desk.DeclineRing{Chat: chat})
-	same(t, "then it rings for", s.chatNow(chat).Rung, "eve", "sam")
+	assertStrings(t, "then it rings for", s.chatNow(chat).Rung, "eve", "sam")
 
 	partners := func() (ids []string) {
 		s.view(desk.Actor{}, func(r desk.Reader) {
@@ -137,9 +137,9 @@ func TestAGroupRingsInItsOrder(t *testing.T) {
 		return ids
 	}
 
-	same(t, "its partners are", partners(), "east", "south")
+	assertStrings(t, "its partners are", partners(), "east", "south")
 	s.do(byAdmin, &desk.RemoveLibrary{ID: "east"})
-	same(t, "after East has left they are", partners(), "south")
+	assertStrings(t, "after East has left they are", partners(), "south")
 }
 
 // A library's leads are its contacts until somebody of its own is chosen, and never another
@@ -152,15 +152,15 @@ func TestALibraryHasItsOwnContacts(t *testing.T) {
 	}
 
 	s.do(byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "emil"}})
-	same(t, "to begin with", contacts(), "nora")
+	assertStrings(t, "to begin with", contacts(), "nora")
 	north := s.library("north")
 	north.Contacts = []string{"nils", "sam"}
 	s.do(staffOf("nora"), &desk.SetLibrary{Library: north})
-	same(t, "once chosen", contacts(), "nils")
+	assertStrings(t, "once chosen", contacts(), "nils")
 	s.do(staffOf("nora"), &desk.DisableStaff{Account: "nils"})
-	same(t, "once he has left", contacts(), "nora")
+	assertStrings(t, "once he has left", contacts(), "nora")
 	s.do(byAdmin, &desk.RemoveLibrary{ID: "north"})
-	same(t, "once the library has left", contacts(), "nora")
+	assertStrings(t, "once the library has left", contacts(), "nora")
 }
 
 // When a library leaves, what it had of a partner's goes home, and the figures keep what it gave.
@@ -175,8 +175,8 @@ func TestRemoveLibrary(t *testing.T) {
 
 	s.do(staffOf("nils"), &desk.AssignTicket{Ticket: ticket, To: "sam"})
 	s.do(byAdmin, &desk.RemoveLibrary{ID: "south"})
-	s.refused(staffOf("sam"), &desk.ReplyTicket{Ticket: ticket, Text: "None."}, desk.NotFound)
-	s.refused(staffOf("nils"), &desk.AssignTicket{Ticket: ticket, To: "sam"}, desk.Invalid)
+	s.assertRefused(staffOf("sam"), &desk.ReplyTicket{Ticket: ticket, Text: "None."}, desk.NotFound)
+	s.assertRefused(staffOf("nils"), &desk.AssignTicket{Ticket: ticket, To: "sam"}, desk.Invalid)
 
 	s.view(staffOf("nora"), func(r desk.Reader) {
 		got := r.LibraryFigures(desk.FiguresFilter{To: s.Now() + 1})
@@ -200,7 +200,7 @@ func TestALeadStaysInHerDepartments(t *testing.T) {
 			Role:        desk.RoleLead,
 			Departments: []string{"north", "maps"},
 		}
-		s.refused(staffOf("nora"), &desk.SetStaff{Staff: p}, desk.NotAllowed)
+		s.assertRefused(staffOf("nora"), &desk.SetStaff{Staff: p}, desk.NotAllowed)
 	}
 
 	s.do(byAdmin, &desk.SetStaff{Staff: desk.Staff{
@@ -212,7 +212,7 @@ func TestALeadStaysInHerDepartments(t *testing.T) {
 	}})
 
 	for _, account := range []string{"nora", "sam", "both", "nobody"} {
-		s.refused(staffOf("nora"), &desk.DisableStaff{Account: account}, desk.NotAllowed)
+		s.assertRefused(staffOf("nora"), &desk.DisableStaff{Account: account}, desk.NotAllowed)
 	}
 }
 
@@ -223,38 +223,38 @@ func TestALibraryChoosesWhatPatronsRead(t *testing.T) {
 		return got
 	}
 
-	same(t, "by default", names(), "Sam", "Nils")
+	assertStrings(t, "by default", names(), "Sam", "Nils")
 	north := s.library("north")
 	north.NamesPartners = true
 	s.do(staffOf("nora"), &desk.SetLibrary{Library: north})
-	same(t, "by choice", names(), "Sam (South Library)", "Nils")
+	assertStrings(t, "by choice", names(), "Sam (South Library)", "Nils")
 }
 
 // At level 4 a transfer moves a chat and a removal shares the replies, as in the logs of the
 // releases. When the level rises, the directory becomes that of its importer's library.
 func TestTenantIsolationRequiresLevel5(t *testing.T) {
-	s := &shop{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewStore(), t: t}
 	must(t, s.ConsortiumAt(4))
 	connect(t, s, "nils", "eve")
-	chat := s.asks("p1")
+	chat := s.openNorthChat("p1")
 	s.do(staffOf("nils"), &desk.ClaimChat{Chat: chat})
 	s.do(staffOf("nils"), &desk.TransferChat{Chat: chat, Department: "east"})
 	s.do(staffOf("emil"), &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
 	s.do(staffOf("nora"), &desk.SetPatrons{Hash: hash("a"), Count: 1, Size: 1})
-	s.refused(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1}, desk.NotAllowed)
-	s.refused(staffOf("nora"), &desk.DisableStaff{Account: "nils"}, desk.NotAllowed)
+	s.assertRefused(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1}, desk.NotAllowed)
+	s.assertRefused(staffOf("nora"), &desk.DisableStaff{Account: "nils"}, desk.NotAllowed)
 	s.do(byAdmin, &desk.RemoveLibrary{ID: "east"})
 	s.do(node, &desk.RaiseLevel{Level: desk.Level})
 	department := s.chatNow(chat).Department
 	s.view(staffOf("nils"), func(r desk.Reader) {
 		got := fmt.Sprintf("%s %d %s", department, len(must1(r.Canned(""))), must1(r.PatronLists())[0].Library)
-		same(t, "the chat's department, everybody's replies and the directory's library", []string{got}, "east 1 north")
+		assertStrings(t, "the chat's department, everybody's replies and the directory's library", []string{got}, "east 1 north")
 	})
 }
 
 // What a desk had before stays in everybody's reach beside one library, and is given to one on purpose.
 func TestDeskWideData(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	s.do(node, &desk.RaiseLevel{Level: desk.Level})
 	s.do(byAdmin, &desk.SetPatrons{Hash: hash("a"), Count: 1, Size: 1})
 	s.do(byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
@@ -284,19 +284,19 @@ func TestDeskWideData(t *testing.T) {
 
 	first := desk.Library{ID: "first", Name: "First", Departments: []string{"reference"}}
 	s.do(byAdmin, &desk.SetLibrary{Library: first})
-	same(t, "beside one library", has("ana"), "FAQ", "directory", "reply")
+	assertStrings(t, "beside one library", has("ana"), "FAQ", "directory", "reply")
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{
 		ID:          "second",
 		Name:        "Second",
 		Departments: []string{"digital"},
 	}})
 
-	s.refused(lena, &desk.SetLibrary{Library: first, Adopt: true}, desk.NotAllowed)
+	s.assertRefused(lena, &desk.SetLibrary{Library: first, Adopt: true}, desk.NotAllowed)
 	s.do(byAdmin, &desk.SetLibrary{Library: first, Adopt: true})
-	same(t, "the first library", has("ana"), "FAQ", "directory", "reply")
-	same(t, "the second library", has("dora"))
+	assertStrings(t, "the first library", has("ana"), "FAQ", "directory", "reply")
+	assertStrings(t, "the second library", has("dora"))
 	s.do(byAdmin, &desk.RemoveLibrary{ID: "second", To: "first"})
 	s.do(byAdmin, &desk.SetPatrons{Library: "first"})
 	s.do(byAdmin, &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1})
-	same(t, "once they are one again", has("dora"), "FAQ", "directory", "reply")
+	assertStrings(t, "once they are one again", has("dora"), "FAQ", "directory", "reply")
 }

@@ -4,8 +4,8 @@ package desk
 
 import "slices"
 
-// outside returns the departments that belong to none of the libraries. The result is never nil.
-func outside(src Source, libraries []*Library) []string {
+// departmentsOutside returns the departments that belong to none of the libraries. The result is never nil.
+func departmentsOutside(src Source, libraries []*Library) []string {
 	out := []string{}
 	for _, d := range scan[Department](src, Range{}) {
 		if !slices.ContainsFunc(libraries, func(l *Library) bool { return slices.Contains(l.Departments, d.ID) }) {
@@ -15,9 +15,9 @@ func outside(src Source, libraries []*Library) []string {
 	return out
 }
 
-// librariesWithBorders lists the libraries that have departments. This excludes removed libraries
+// librariesWithDepartments lists the libraries that have departments. This excludes removed libraries
 // with a successor.
-func librariesWithBorders(src Source) []*Library {
+func librariesWithDepartments(src Source) []*Library {
 	all := scan[Library](src, Range{})
 	return slices.DeleteFunc(all, func(l *Library) bool { return len(l.Departments) == 0 })
 }
@@ -26,26 +26,26 @@ func librariesWithBorders(src Source) []*Library {
 // replies. With tenant isolation, these belong to the departments outside all libraries. There is
 // no isolation on a desk without libraries, or with one library that has every department.
 func sharedObject(src Source) Object {
-	all := librariesWithBorders(src)
+	all := librariesWithDepartments(src)
 	if !featureLibraryScope.enabledAt(FeatureLevel(src)) || len(all) == 0 {
 		return Object{}
 	}
 
-	free := outside(src, all)
+	free := departmentsOutside(src, all)
 	if len(all) == 1 && len(free) == 0 {
 		return Object{}
 	}
 	return Object{Departments: free}
 }
 
-// bordered reports whether the desk has tenant isolation; see sharedObject.
-func bordered(src Source) bool {
+// hasTenantIsolation reports whether the desk has tenant isolation; see sharedObject.
+func hasTenantIsolation(src Source) bool {
 	return sharedObject(src).Departments != nil
 }
 
 // Bordered reports whether the desk has tenant isolation: it has several libraries, or one library
 // and departments outside it.
-func (r Reader) Bordered() bool { return bordered(r.src) }
+func (r Reader) Bordered() bool { return hasTenantIsolation(r.src) }
 
 // authorizeShared checks that the actor may perform the action on desk-wide data.
 func (s *state) authorizeShared(action Action) error {
@@ -65,9 +65,9 @@ func (r Reader) CanShared(action Action) bool {
 	return Can(*r.who, action, sharedObject(r.src))
 }
 
-// homeOf returns the ID of the first library that the account works for. It returns "" if there is
+// homeLibraryOf returns the ID of the first library that the account works for. It returns "" if there is
 // none, and for admins, who work for all.
-func homeOf(src Source, account string) string {
+func homeLibraryOf(src Source, account string) string {
 	p := load[Staff](src, staffKey(account))
 	if p == nil || p.Role >= RoleAdmin {
 		return ""

@@ -12,7 +12,7 @@ import (
 )
 
 // searches returns the searches without a result that somebody reads.
-func (s *shop) searches(account string) (out []string) {
+func (s *testStore) searches(account string) (out []string) {
 	s.view(staffOf(account), func(r desk.Reader) {
 		for _, m := range r.FAQMisses(0) {
 			out = append(out, m.Query)
@@ -58,15 +58,15 @@ func TestUndoImportIsScopedToLibrary(t *testing.T) {
 	s.do(staffOf("nora"), &desk.ImportFAQ{Import: "1", FAQ: feesFAQ("north")})
 	s.do(staffOf("nora"), &desk.ImportFAQ{Import: "2", FAQ: feesFAQ("north")})
 	s.do(staffOf("sue"), &desk.ImportFAQ{Import: "1", FAQ: first})
-	s.refused(staffOf("sue"), &desk.UndoFAQImport{Import: "1"}, desk.NotFound)
+	s.assertRefused(staffOf("sue"), &desk.UndoFAQImport{Import: "1"}, desk.NotFound)
 	s.do(byAdmin, &desk.SetStaff{Staff: employee("nora", desk.RoleLead, "east")})
-	s.refused(staffOf("nora"), &desk.UndoFAQImport{Import: "2"}, desk.NotAllowed)
+	s.assertRefused(staffOf("nora"), &desk.UndoFAQImport{Import: "2"}, desk.NotAllowed)
 }
 
 // The leads of a library that has the desk to itself keep the synonyms and the websites, until a
 // department outside it is added.
 func TestSoleLibraryManagesSharedData(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	s.do(byAdmin, &desk.RaiseLevel{Level: 4})
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
 	shared := []desk.Command{&desk.SetSynonyms{Text: "fee = fine"}, &desk.ChangeSites{Add: []string{"https://library.example"}}}
@@ -76,7 +76,7 @@ func TestSoleLibraryManagesSharedData(t *testing.T) {
 
 	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 	for _, c := range shared {
-		s.refused(lena, c, desk.NotAllowed)
+		s.assertRefused(lena, c, desk.NotAllowed)
 	}
 
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{
@@ -101,8 +101,8 @@ func TestWaitingImportsAreCountedForEachLibrary(t *testing.T) {
 		s.do(staffOf("nora"), upload(fmt.Sprint(i)))
 	}
 
-	s.refused(staffOf("nora"), upload("more"), desk.Busy)
-	s.refused(staffOf("nick"), upload("more"), desk.Busy)
+	s.assertRefused(staffOf("nora"), upload("more"), desk.Busy)
+	s.assertRefused(staffOf("nick"), upload("more"), desk.Busy)
 	s.do(staffOf("sue"), upload("south"))
 	s.do(byAdmin, upload("all"))
 }

@@ -15,16 +15,16 @@ import (
 )
 
 // newConsortium is a desk that three libraries share, see desktest.Store.Consortium.
-func newConsortium(t *testing.T) *shop {
+func newConsortium(t *testing.T) *testStore {
 	t.Helper()
-	s := &shop{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewStore(), t: t}
 	must(t, s.Consortium())
 	return s
 }
 
 func staffOf(account string) desk.Actor { return desk.StaffActor(account, desktest.SessionID(account)) }
 
-func (s *shop) library(id string) (l desk.Library) {
+func (s *testStore) library(id string) (l desk.Library) {
 	s.t.Helper()
 	s.view(node, func(r desk.Reader) { l = *must1(r.Library(id)) })
 	return l
@@ -40,18 +40,18 @@ func TestLeadsRunTheirLibrary(t *testing.T) {
 		return &desk.SetLibrary{Library: l}
 	}
 	card := change("north", func(l *desk.Library) { l.Card, l.RingBackup, l.Color = "Fees: 20 cents a day.", 30, "#7a1f3d" })
-	s.refused(staffOf("nils"), card, desk.NotAllowed)
-	s.refused(staffOf("sue"), card, desk.NotAllowed)
+	s.assertRefused(staffOf("nils"), card, desk.NotAllowed)
+	s.assertRefused(staffOf("sue"), card, desk.NotAllowed)
 	s.do(staffOf("nora"), card)
 	if l := s.library("north"); l.CardBy != "nora" || l.CardConfirmed != s.Now() || l.RingBackup != 30 {
 		t.Errorf("the library is %+v", l)
 	}
-	s.refused(staffOf("nora"), change("north", func(l *desk.Library) { l.Name = "Far North" }), desk.NotAllowed)
-	s.refused(staffOf("nora"), change("north", func(l *desk.Library) { l.ID = "new" }), desk.NotAllowed)
-	s.refused(staffOf("nora"), &desk.RemoveLibrary{ID: "south"}, desk.NotAllowed)
+	s.assertRefused(staffOf("nora"), change("north", func(l *desk.Library) { l.Name = "Far North" }), desk.NotAllowed)
+	s.assertRefused(staffOf("nora"), change("north", func(l *desk.Library) { l.ID = "new" }), desk.NotAllowed)
+	s.assertRefused(staffOf("nora"), &desk.RemoveLibrary{ID: "south"}, desk.NotAllowed)
 
 	must(t, s.Advance(100*24*time.Hour))
-	s.refused(staffOf("sue"), &desk.ConfirmCard{Library: "north"}, desk.NotAllowed)
+	s.assertRefused(staffOf("sue"), &desk.ConfirmCard{Library: "north"}, desk.NotAllowed)
 	s.do(staffOf("nora"), &desk.ConfirmCard{Library: "north"})
 	if l := s.library("north"); l.CardConfirmed != s.Now() {
 		t.Errorf("the card was confirmed at %v", l.CardConfirmed)
@@ -79,7 +79,7 @@ func TestALeadNeedsNoAdmin(t *testing.T) {
 	s := newConsortium(t)
 	nora := staffOf("nora")
 	s.do(nora, &desk.SetSpecialHours{Department: "north", Text: "24 Dec closed"})
-	s.refused(nora, &desk.SetSpecialHours{Department: "south", Text: "24 Dec closed"}, desk.NotAllowed)
+	s.assertRefused(nora, &desk.SetSpecialHours{Department: "south", Text: "24 Dec closed"}, desk.NotAllowed)
 	paul := desk.Staff{
 		Account:     "paul",
 		Name:        "Paul Ode",
@@ -113,12 +113,12 @@ func TestALeadNeedsNoAdmin(t *testing.T) {
 			t.Errorf("a lead makes %s", what)
 		}
 	}
-	s.refused(staffOf("nils"), with(paul, func(p *desk.Staff) { p.Account = "pia" }), desk.NotAllowed)
+	s.assertRefused(staffOf("nils"), with(paul, func(p *desk.Staff) { p.Account = "pia" }), desk.NotAllowed)
 
 	// Elsewhere people are up to the administrators.
-	other := newShop(t)
+	other := newTestStore(t)
 	must(t, other.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	other.refused(lena, with(paul, func(p *desk.Staff) { p.Departments = []string{"reference"} }), desk.NotAllowed)
+	other.assertRefused(lena, with(paul, func(p *desk.Staff) { p.Departments = []string{"reference"} }), desk.NotAllowed)
 }
 
 // The card is for whoever may answer the library's chats: its own people, and its backups.
@@ -151,7 +151,7 @@ func TestAnsweredByCannotCrossLibraries(t *testing.T) {
 	s := newConsortium(t)
 	admin := desk.Actor{Kind: desk.AdminKind}
 	across := &desk.SetDepartment{Department: desk.Department{ID: "east", Name: "East", AnsweredBy: []string{"south"}}}
-	s.refused(admin, across, desk.Invalid)
+	s.assertRefused(admin, across, desk.Invalid)
 
 	s.do(admin, &desk.SetDepartment{Department: desk.Department{
 		ID:         "west",
@@ -159,7 +159,7 @@ func TestAnsweredByCannotCrossLibraries(t *testing.T) {
 		AnsweredBy: []string{"south"},
 	}})
 
-	s.refused(admin, &desk.SetLibrary{Library: desk.Library{
+	s.assertRefused(admin, &desk.SetLibrary{Library: desk.Library{
 		ID:          "west",
 		Name:        "West",
 		Departments: []string{"west"},

@@ -109,23 +109,23 @@ func (a *MailAccount) sameMailbox(before *MailAccount) bool {
 // server, or newly without TLS. The secret must then be re-entered, or editing the account would be
 // a way to capture it. A different Microsoft tenant does not count as a new server.
 func (a *MailAccount) SendsSecretElsewhere(before *MailAccount) bool {
-	known := before.secretGoesTo()
-	return slices.ContainsFunc(a.secretGoesTo(), func(to secretPlace) bool {
-		return !slices.Contains(known, to) && !slices.Contains(known, secretPlace{to.address, true})
+	known := before.secretDestinations()
+	return slices.ContainsFunc(a.secretDestinations(), func(to secretDestination) bool {
+		return !slices.Contains(known, to) && !slices.Contains(known, secretDestination{to.address, true})
 	})
 }
 
-// secretPlace is a server to which an account sends its password or tokens.
-type secretPlace struct {
-	address  string
-	readable bool // without TLS
+// secretDestination is a server to which an account sends its password or tokens.
+type secretDestination struct {
+	address   string
+	plaintext bool // without TLS
 }
 
-func (a *MailAccount) secretGoesTo() []secretPlace {
-	var out []secretPlace
-	for _, to := range []secretPlace{{a.Server, a.TLS == "none"}, {a.IMAP, a.IMAPTLS == "none"}} {
+func (a *MailAccount) secretDestinations() []secretDestination {
+	var out []secretDestination
+	for _, to := range []secretDestination{{a.Server, a.TLS == "none"}, {a.IMAP, a.IMAPTLS == "none"}} {
 		if to.address != "" {
-			out = append(out, secretPlace{strings.ToLower(to.address), to.readable})
+			out = append(out, secretDestination{strings.ToLower(to.address), to.plaintext})
 		}
 	}
 
@@ -133,8 +133,8 @@ func (a *MailAccount) secretGoesTo() []secretPlace {
 		return out
 	}
 	return append(out,
-		secretPlace{"tokens " + cmp.Or(a.TokenURL, a.Provider), false},
-		secretPlace{"codes " + cmp.Or(a.DeviceURL, a.Provider), false},
+		secretDestination{"tokens " + cmp.Or(a.TokenURL, a.Provider), false},
+		secretDestination{"codes " + cmp.Or(a.DeviceURL, a.Provider), false},
 	)
 }
 
@@ -162,11 +162,11 @@ const (
 func (a *MailAccount) check(s *state) error {
 	configured := a.ID == ConfiguredMail && s.has(featureConfiguredMailRecord)
 	switch {
-	case !name(a.ID) || (a.ID == ConfiguredMail && !configured):
+	case !validName(a.ID) || (a.ID == ConfiguredMail && !configured):
 		return refuseField(Invalid, "id")
 	case a.Address == "" && !configured, a.Address != "" && checkEmail(a.Address) != nil:
 		return refuseField(Invalid, "address")
-	case !plain(a.Server, maxAddress) && !(configured && a.Server == "" && a.IMAP != ""):
+	case !isPlainText(a.Server, maxNodeAddressLen) && !(configured && a.Server == "" && a.IMAP != ""):
 		return refuseField(Invalid, "server")
 	case a.SignIn != MailPassword && a.SignIn != MailOAuth && a.SignIn != MailApp:
 		return refuseField(Invalid, "sign_in")
@@ -250,7 +250,7 @@ func (x *SetMailAccount) apply(s *state) (Reply, error) {
 	a.Typed = s.typedServers(&a)
 	a.Confirmed = was != nil && was.Confirmed && a.sameMailbox(was)
 	put(s, &a)
-	s.auditNew("mail account " + a.ID)
+	s.auditAccessChange("mail account " + a.ID)
 	if len(x.Secret) > 0 || (s.has(featureClearRedirectedSecret) && was != nil && a.SendsSecretElsewhere(was)) {
 		s.putMailSecret(a.ID, x.Secret)
 	}
@@ -288,7 +288,7 @@ func (x *ConfirmMailbox) apply(s *state) (Reply, error) {
 	a.Confirmed = true
 	a.Version++
 	put(s, a)
-	s.auditNew("mail account " + a.ID)
+	s.auditAccessChange("mail account " + a.ID)
 	return s.mailAccountChanged(a.ID), nil
 }
 
@@ -302,7 +302,7 @@ func (x *RemoveMailAccount) apply(s *state) (Reply, error) {
 	}
 
 	remove(s, a)
-	s.auditNew("mail account " + a.ID)
+	s.auditAccessChange("mail account " + a.ID)
 	remove(s, &MailSecret{Account: x.ID})
 	remove(s, &MailAccountStatus{Account: x.ID})
 	remove(s, &MailFindings{Account: x.ID})
@@ -331,25 +331,25 @@ func (x *SetMailSecret) apply(s *state) (Reply, error) {
 
 	s.putMailSecret(x.Account, x.Secret)
 	if s.env.Actor.Kind != NodeKind { // nodes renew tokens every hour
-		s.auditNew("mail account " + x.Account)
+		s.auditAccessChange("mail account " + x.Account)
 	}
 	return s.mailAccountChanged(x.Account), nil
 }
 
 // MailAccounts lists the mail accounts by ID, without their secrets. It requires ManageDesk.
 func (r Reader) MailAccounts() []*MailAccount {
-	return scanFor[MailAccount](r, ManageDesk, Range{})
+	return scanAuthorized[MailAccount](r, ManageDesk, Range{})
 }
 
 // MailAccount returns one mail account. It requires ManageDesk.
 func (r Reader) MailAccount(id string) (*MailAccount, error) {
-	return oneFor[MailAccount](r, ManageDesk, key(id), "account")
+	return readOneAuthorized[MailAccount](r, ManageDesk, key(id), "account")
 }
 
 // MailSecret returns the password or the tokens of an account, sealed; NotFound if it has none yet.
 // Nodes only.
 func (r Reader) MailSecret(account string) (*MailSecret, error) {
-	return oneFor[MailSecret](r, RunNode, key(account), "secret")
+	return readOneAuthorized[MailSecret](r, RunNode, key(account), "secret")
 }
 
 // MailProvider is an email provider whose servers are known.
@@ -377,13 +377,13 @@ func (a *MailAccount) Complete() {
 			a.IMAP = cmp.Or(a.IMAP, p.IMAP)
 		}
 	}
-	a.TLS = cmp.Or(a.TLS, usualTLS(a.Server))
-	a.IMAPTLS = cmp.Or(a.IMAPTLS, usualTLS(a.IMAP))
+	a.TLS = cmp.Or(a.TLS, defaultTLSMode(a.Server))
+	a.IMAPTLS = cmp.Or(a.IMAPTLS, defaultTLSMode(a.IMAP))
 }
 
-// usualTLS returns the default TLS mode for a server: implicit TLS on ports 465 and 993, otherwise
+// defaultTLSMode returns the default TLS mode for a server: implicit TLS on ports 465 and 993, otherwise
 // STARTTLS.
-func usualTLS(server string) string {
+func defaultTLSMode(server string) string {
 	if strings.HasSuffix(server, ":465") || strings.HasSuffix(server, ":993") {
 		return "tls"
 	}

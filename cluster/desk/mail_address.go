@@ -32,18 +32,18 @@ const (
 // Shared reports whether many people write from an address of the kind.
 func (k AddressKind) Shared() bool { return k == AddressForm || k == AddressGroup }
 
-// maxOthers limits the number of OtherAddress values per email or ticket.
-const maxOthers = 4
+// maxOtherAddresses limits the number of OtherAddress values per email or ticket.
+const maxOtherAddresses = 4
 
 // tidyOthers drops the other addresses that are malformed or too many, and cleans the rest.
 func tidyOthers(all []OtherAddress) (out []OtherAddress) {
 	for _, o := range all {
 		o.Name = CutBytes(cleanLine(o.Name), 200)
-		if address(o.Email) != "" && plain(string(o.Kind), 16) {
+		if validEmailOrEmpty(o.Email) != "" && isPlainText(string(o.Kind), 16) {
 			out = append(out, o)
 		}
 	}
-	return firstN(out, maxOthers)
+	return firstN(out, maxOtherAddresses)
 }
 
 // isGroup reports whether others marks addr as a mailing list.
@@ -53,9 +53,9 @@ func isGroup(addr string, others []OtherAddress) bool {
 	})
 }
 
-// identity returns the address that identifies an email's author, or "" if it has only a form's or
+// authorAddress returns the address that identifies an email's author, or "" if it has only a form's or
 // a mailing list's address.
-func identity(from string, others []OtherAddress) string {
+func authorAddress(from string, others []OtherAddress) string {
 	if i := slices.IndexFunc(others, func(o OtherAddress) bool { return !o.Kind.Shared() }); i >= 0 {
 		return lower(others[i].Email)
 	}
@@ -68,22 +68,22 @@ func identity(from string, others []OtherAddress) string {
 // Identity returns the address that identifies a ticket's patron, or "" if there is only a shared
 // or no-reply address.
 func (t *Ticket) Identity() string {
-	if id := identity(t.Email, t.Others); !NobodyReads(id) {
+	if id := authorAddress(t.Email, t.Others); !NobodyReads(id) {
 		return id
 	}
 	return ""
 }
 
-var unreadAddress = regexp.MustCompile(
+var noReplyPattern = regexp.MustCompile(
 	`(?i)^(([^@]*[-+_.])?(no[-_.]?reply|do[-_.]?not[-_.]?reply|ne[-_.]?pas[-_.]?repondre|no[-_.]?responder)|` +
 		`mailer-daemon|postmaster|bounces?)([-+_.].*|\d*)@`)
 
 // NobodyReads reports whether addr looks like a no-reply address. It is for front ends only: the
 // pattern may change, so Apply must not depend on it.
-func NobodyReads(addr string) bool { return unreadAddress.MatchString(addr) }
+func NobodyReads(addr string) bool { return noReplyPattern.MatchString(addr) }
 
-// noteReplyTo updates the ticket's Reply-To suggestion from a later email by the requester.
-func (t *Ticket) noteReplyTo(x *IngestMail) {
+// updateReplyTo updates the ticket's Reply-To suggestion from a later email by the requester.
+func (t *Ticket) updateReplyTo(x *IngestMail) {
 	for _, o := range x.Others {
 		if o.Kind == AddressReplyTo && sameAddress(t.Email, x.From) {
 			isReplyTo := func(old OtherAddress) bool { return old.Kind == o.Kind }
@@ -92,17 +92,17 @@ func (t *Ticket) noteReplyTo(x *IngestMail) {
 	}
 }
 
-// takeOffered adds the suggested addresses that the author of a reply selected, and reports whether
+// acceptSuggestedAddresses adds the suggested addresses that the author of a reply selected, and reports whether
 // the requester changed. An address that may be the patron's becomes the requester and inherits
 // their wait. The previous requester, such as an office that forwarded the question, can then be
 // copied, and the reply counts for both.
-func (t *Ticket) takeOffered(selected []string) (changed bool) {
+func (t *Ticket) acceptSuggestedAddresses(selected []string) (changed bool) {
 	for _, o := range t.Others {
 		switch {
-		case !contains(selected, o.Email) || sameAddress(t.Email, o.Email):
+		case !containsAddress(selected, o.Email) || sameAddress(t.Email, o.Email):
 		case o.Kind.Shared() || changed:
-			t.list([]string{o.Email})
-		case !contains(t.Recipients(), o.Email) || !contains(selected, t.Email):
+			t.addListed([]string{o.Email})
+		case !containsAddress(t.Recipients(), o.Email) || !containsAddress(selected, t.Email):
 			was := t.Email
 			if o.Kind != AddressReplyTo {
 				t.Name = ""
@@ -113,7 +113,7 @@ func (t *Ticket) takeOffered(selected []string) (changed bool) {
 			changed = true
 			t.Cc = withoutAddress(t.Cc, o.Email)
 			t.Listed = withoutAddress(t.Listed, o.Email)
-			t.list([]string{was})
+			t.addListed([]string{was})
 			t.Others = slices.DeleteFunc(slices.Clone(t.Others), func(k OtherAddress) bool { return k == o })
 		}
 	}

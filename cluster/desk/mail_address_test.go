@@ -11,7 +11,7 @@ import (
 )
 
 // writeWith ingests an email that has an OtherAddress.
-func (s *shop) writeWith(from string, other desk.OtherAddress) desk.Reply {
+func (s *testStore) writeWith(from string, other desk.OtherAddress) desk.Reply {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{
@@ -43,7 +43,7 @@ func TestOfferedAddress(t *testing.T) {
 		"she is only asked": {desk.ReplyTicket{To: []string{mara}, Cc: []string{mara}}, []string{mara}, []string{"+" + office + "?", mara}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newShop(t)
+			s := newTestStore(t)
 			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			n := s.writeWith(office, desk.OtherAddress{Kind: desk.AddressForwarded, Email: mara, Name: "Mara"}).Ticket
 			s.expectPeople(n, "+"+office+"?", mara)
@@ -64,7 +64,7 @@ func TestOfferedAddress(t *testing.T) {
 // TestSharedAddressIsNoIdentity: those who write from one address are told apart by where they want
 // their answers.
 func TestSharedAddressIsNoIdentity(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	const service = "hello@service.test"
 	of := func(addr string) uint64 {
@@ -86,7 +86,7 @@ func TestSharedAddressIsNoIdentity(t *testing.T) {
 	mara := of("mara@patron.test")
 	other := unknown()
 	s.expectOn("", mara, other)
-	if n := s.write("seller@spam.test", desk.AuthPass, nil).Ticket; n == spam {
+	if n := s.receiveMail("seller@spam.test", desk.AuthPass, nil).Ticket; n == spam {
 		t.Error("whose address a spammer gave is taken for them")
 	}
 

@@ -13,9 +13,9 @@ import (
 // forwarding rule, or at several of the library's addresses. With featureMailCopies all copies
 // share one entry. Before that, only copies within one mailbox group did.
 
-// variantLife is the window in which an email with the same Message-ID and sender counts as a
+// duplicateWindow is the window in which an email with the same Message-ID and sender counts as a
 // duplicate.
-const variantLife = 7 * 24 * time.Hour
+const duplicateWindow = 7 * 24 * time.Hour
 
 // maxVariants limits the duplicates stored per entry.
 const maxVariants = 10
@@ -31,7 +31,7 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 
 	for _, m := range s.sameMessageID(x) {
 		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
-		if e != nil && s.now.Sub(m.At) < variantLife && x.copies(m, e) {
+		if e != nil && s.now.Sub(m.At) < duplicateWindow && x.duplicates(m, e) {
 			return e
 		}
 	}
@@ -42,16 +42,16 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 // does not compare the text.
 func (s *state) legacyFirstCopy(x *IngestMail) *TicketEntry {
 	m := get[mailID](s, mailIDKey(x.MessageID, x.Group))
-	if m == nil || m.From != lower(x.From) || s.now.Sub(m.At) >= variantLife {
+	if m == nil || m.From != lower(x.From) || s.now.Sub(m.At) >= duplicateWindow {
 		return nil
 	}
 	return get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 }
 
-// copies reports whether x duplicates an earlier email with the same Message-ID. Some senders reuse
+// duplicates reports whether x duplicates an earlier email with the same Message-ID. Some senders reuse
 // one Message-ID for every email, so the text must match too. From may differ if a mailing list
 // rewrote it.
-func (x *IngestMail) copies(m *mailID, e *TicketEntry) bool {
+func (x *IngestMail) duplicates(m *mailID, e *TicketEntry) bool {
 	viaList := x.Kind == MailList || isGroup(x.From, x.Others)
 	if m.From != lower(x.From) && (!viaList || e.Auto) {
 		return false
@@ -80,15 +80,15 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 	}
 
 	s.rememberMail(x, e.Ticket, e.N)
-	s.believeCopy(x, own, e)
+	s.upgradeFromCopy(x, own, e)
 	if x.Department != own.Department {
 		s.addSystemEntry(own, "copy", x.Department, 0)
 	}
 	return reply
 }
 
-// believeCopy admits a held entry, or clears its Auto flag, if the duplicate x justifies it.
-func (s *state) believeCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
+// upgradeFromCopy admits a held entry, or clears its Auto flag, if the duplicate x justifies it.
+func (s *state) upgradeFromCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
 	target := s.resolveTicket(own.Number)
 	human := x.Kind == MailHuman && !x.Auth.suspect()
 	switch {
@@ -97,27 +97,27 @@ func (s *state) believeCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
 		e.Auto = false
 		e.Auth = x.Auth
 		own.Verified = own.Verified || sameAddress(own.Email, x.From)
-		_, _ = s.admit(target, e) // at the participant limit, it stays held for staff to review
+		_, _ = s.admitHeldEntry(target, e) // at the participant limit, it stays held for staff to review
 	case e.Auto && e.Held == NotHeld:
 		e.Auto = false
 		e.Auth = x.Auth
 		target.Unread++
-		s.noteWaits(own, e)
+		s.updateWaits(own, e)
 		put(s, e)
 		put(s, own)
 		s.updateState(target)
 	}
 }
 
-// askedAlready returns the unanswered question that x repeats verbatim, because its sender wrote to
+// repeatedQuestion returns the unanswered question that x repeats verbatim, because its sender wrote to
 // several addresses or sent it twice. A repeat of an answered or closed question counts as new.
-func (s *state) askedAlready(x *IngestMail) *TicketEntry {
+func (s *state) repeatedQuestion(x *IngestMail) *TicketEntry {
 	if !s.has(featureMailCopies) || x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth.suspect() {
 		return nil
 	}
 
 	for _, m := range s.sender(x.From).Mails {
-		if m.Ticket == 0 || m.Body != x.BodyHash || s.now.Sub(m.At) >= senderLife {
+		if m.Ticket == 0 || m.Body != x.BodyHash || s.now.Sub(m.At) >= senderTTL {
 			continue
 		}
 

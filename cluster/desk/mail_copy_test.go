@@ -51,7 +51,7 @@ func TestCopiesAreOneTicket(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newShop(t)
+			s := newTestStore(t)
 			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			var got [2]desk.Reply
 			for i, x := range []desk.IngestMail{tc.first, tc.second} {
@@ -75,7 +75,7 @@ func TestCopiesAreOneTicket(t *testing.T) {
 // TestRepeatedQuestion: whoever repeats a question after it was closed wants to know more, and the same
 // short answer in two threads is two answers.
 func TestRepeatedQuestion(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	ask := func(group, text string, about ...desk.MailCandidate) uint64 {
 		t.Helper()
@@ -118,7 +118,7 @@ func TestRepeatedQuestion(t *testing.T) {
 // A better copy lets a held mail in. If the ticket can take nobody else, the copy is kept all the
 // same, and the mail stays held.
 func TestCopyOfHeldMailInAFullTicket(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	mail := desk.IngestMail{
 		Group:      "reference",

@@ -84,7 +84,7 @@ func (s *state) clearFailedAddresses(m *MailOut, refused []string) {
 	}
 
 	t.Failed = slices.DeleteFunc(slices.Clone(t.Failed), func(address string) bool {
-		return contains(m.To, address) && !contains(refused, address)
+		return containsAddress(m.To, address) && !containsAddress(refused, address)
 	})
 	put(s, t)
 }
@@ -97,7 +97,7 @@ func (r Reader) Undeliverable(t *Ticket) []string {
 	}
 
 	reached := slices.ContainsFunc(r.Thread(t, PageRequest{Limit: maxNewEntries}).Rows, func(e *TicketEntry) bool {
-		return contains(e.Recipients, t.Email) && r.Delivery(e) == OutSent
+		return containsAddress(e.Recipients, t.Email) && r.Delivery(e) == OutSent
 	})
 	return slices.DeleteFunc(slices.Clone(t.Failed), func(address string) bool {
 		return reached && !t.HasParticipant(address)
@@ -114,7 +114,7 @@ func (r Reader) Quoting(t *Ticket) (wanted, allowed bool) {
 // MailFailures counts the messages queued since a time that were given up or captured and not
 // resent, among the newest MaxCountedMails. Nodes only.
 func (r Reader) MailFailures(since Time) (n int) {
-	for _, m := range scanFor[MailOut](r, RunNode, Range{Desc: true, Limit: MaxCountedMails}) {
+	for _, m := range scanAuthorized[MailOut](r, RunNode, Range{Desc: true, Limit: MaxCountedMails}) {
 		failed := m.State == OutFailed || m.State == OutDoubtful || m.Delivery() == OutCaptured
 		if !failed || m.QueuedAt < since {
 			continue

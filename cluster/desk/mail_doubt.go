@@ -41,11 +41,11 @@ func (s *state) countDoubtfulSend(m *MailOut) bool {
 	return true
 }
 
-// forgetDoubt deletes an email's resend count.
-func (s *state) forgetDoubt(mail uint64) { remove(s, &mailDoubt{Mail: mail}) }
+// clearResendCount deletes an email's resend count.
+func (s *state) clearResendCount(mail uint64) { remove(s, &mailDoubt{Mail: mail}) }
 
-// leaveToStaff sets an email to OutDoubtful and reports that in its ticket.
-func (s *state) leaveToStaff(m *MailOut) Reply {
+// markDoubtful sets an email to OutDoubtful and reports that in its ticket.
+func (s *state) markDoubtful(m *MailOut) Reply {
 	reply := s.setMailState(m, OutDoubtful)
 	s.mailUndelivered(m, mailDoubtful, m.LastError, m.To, false)
 	return reply

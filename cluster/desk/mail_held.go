@@ -73,8 +73,8 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	s.releaseMail(e)
 	switch {
 	case s.has(featureTicketWaits):
-		if t.AnsweredAt == 0 && !s.somebodyWaits(t) {
-			s.leaveAs(t, TicketClosed)
+		if t.AnsweredAt == 0 && !s.hasWaits(t) {
+			s.setRestingState(t, TicketClosed)
 		}
 		s.updateState(t)
 	case t.State == TicketNew && t.Entries == 1:
@@ -116,7 +116,7 @@ func (r Reader) HeldMail() map[uint64]int {
 	held := scan[heldMail](r.src, Range{Limit: maxHeldListed})
 	count := map[uint64]int{}
 	for _, m := range held {
-		if t := followMerges(r.src, m.Ticket); t != nil && r.handles(t) {
+		if t := followMerges(r.src, m.Ticket); t != nil && r.canReadTicket(t) {
 			count[t.Number]++
 		}
 	}
@@ -137,8 +137,8 @@ func (r Reader) HeldIn(t *Ticket) (n int) {
 	return n
 }
 
-// closedHeld lists the closed tickets that have held emails awaiting review.
-func (r Reader) closedHeld() []*Ticket {
+// closedWithHeldMail lists the closed tickets that have held emails awaiting review.
+func (r Reader) closedWithHeldMail() []*Ticket {
 	var out []*Ticket
 	for n := range r.HeldMail() {
 		t := load[Ticket](r.src, ticketKey(n))

@@ -71,7 +71,7 @@ type MailCandidate struct {
 }
 
 func (c MailCandidate) malformed() bool {
-	return !plain(string(c.Kind), 16) || checkShort(c.MessageID, "", maxMessageID) != nil
+	return !isPlainText(string(c.Kind), 16) || checkShort(c.MessageID, "", maxMessageID) != nil
 }
 
 // MailReport is the per-recipient part of a DSN.
@@ -128,7 +128,7 @@ const (
 	maxReports    = 20
 )
 
-func (x *IngestMail) refers() []string { return []string{x.Blob} }
+func (x *IngestMail) fileHashes() []string { return []string{x.Blob} }
 
 // Tidy truncates, cleans or drops oversized and malformed fields, so that no sender can cause the
 // command to be refused. Front ends call it before proposing. It leaves Department, Group and
@@ -140,11 +140,11 @@ func (x *IngestMail) Tidy() {
 	x.Subject = CutBytes(cleanLine(x.Subject), maxSubject)
 	x.FromName = CutBytes(cleanLine(x.FromName), 200)
 	x.Locale = CutBytes(cleanLine(x.Locale), 35)
-	x.From = address(x.From)
-	x.ReturnPath = address(x.ReturnPath)
-	x.Cc = firstN(addresses(x.Cc), MaxCc)
+	x.From = validEmailOrEmpty(x.From)
+	x.ReturnPath = validEmailOrEmpty(x.ReturnPath)
+	x.Cc = firstN(validEmails(x.Cc), MaxCc)
 	x.Others = tidyOthers(x.Others)
-	if !plain(x.MessageID, maxMessageID) {
+	if !isPlainText(x.MessageID, maxMessageID) {
 		x.MessageID = ""
 	}
 
@@ -158,7 +158,7 @@ func (x *IngestMail) Tidy() {
 	x.Candidates = firstN(slices.DeleteFunc(slices.Clone(x.Candidates), MailCandidate.malformed), maxCandidates)
 	x.Reports = firstN(slices.Clone(x.Reports), maxReports)
 	for i := range x.Reports {
-		x.Reports[i].Address = address(x.Reports[i].Address)
+		x.Reports[i].Address = validEmailOrEmpty(x.Reports[i].Address)
 		x.Reports[i].Status = CutBytes(cleanLine(x.Reports[i].Status), 16)
 	}
 
@@ -170,16 +170,16 @@ func (x *IngestMail) Tidy() {
 
 func firstN[T any](list []T, n int) []T { return list[:min(len(list), n)] }
 
-// address returns a if it is a valid email address, and otherwise "".
-func address(a string) string {
+// validEmailOrEmpty returns a if it is a valid email address, and otherwise "".
+func validEmailOrEmpty(a string) string {
 	if checkEmail(a) != nil {
 		return ""
 	}
 	return a
 }
 
-// addresses filters list to the valid email addresses.
-func addresses(list []string) []string {
+// validEmails filters list to the valid email addresses.
+func validEmails(list []string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(a string) bool { return !ValidEmail(a) })
 }
 
@@ -191,11 +191,11 @@ func (x *IngestMail) check() error {
 	switch {
 	case slices.ContainsFunc(x.Candidates, MailCandidate.malformed):
 		return refuseField(Invalid, "candidates")
-	case !plain(x.Group, 64):
+	case !isPlainText(x.Group, 64):
 		return refuseField(Invalid, "group")
-	case !plain(x.DedupeKey, 64):
+	case !isPlainText(x.DedupeKey, 64):
 		return refuseField(Invalid, "dedupe_key")
-	case !plain(string(x.Kind), 16) || !plain(string(x.Auth), 16):
+	case !isPlainText(string(x.Kind), 16) || !isPlainText(string(x.Auth), 16):
 		return refuseField(Invalid, "verdict")
 	case !slices.Equal(x.Others, tidyOthers(x.Others)):
 		return refuseField(Invalid, "others")
@@ -253,7 +253,7 @@ func (x *IngestMail) receiveOnce(s *state, receive func() Reply) (Reply, error) 
 	in.Entry = reply.Entry
 	in.Outcome = reply.Value
 	put(s, in)
-	s.noteMail(true)
+	s.recordMailActivity(true)
 	return reply, nil
 }
 

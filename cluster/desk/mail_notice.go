@@ -6,9 +6,9 @@ package desk
 // reset.
 const MailNotice MailPurpose = "notice"
 
-// noticeLife is how long a notice is stored: the longest lifetime of a one-time link that it may
+// noticeTTL is how long a notice is stored: the longest lifetime of a one-time link that it may
 // contain.
-const noticeLife = maxLink
+const noticeTTL = maxLinkTTL
 
 // expires returns when an email is deleted, or 0 if it lives as long as its ticket. A staff
 // notification is deleted earlier if its ticket is.
@@ -16,7 +16,7 @@ func (m *MailOut) expires() Time {
 	if m.Purpose != MailNotice && m.Purpose != MailStaff {
 		return 0
 	}
-	return m.QueuedAt.Add(noticeLife)
+	return m.QueuedAt.Add(noticeTTL)
 }
 
 // Letter is an email that belongs to no ticket, such as an invitation, before the mail service has
@@ -48,11 +48,11 @@ type QueueNotice struct {
 
 func (x *QueueNotice) apply(s *state) (Reply, error) {
 	switch {
-	case !plain(x.To, 254):
+	case !isPlainText(x.To, 254):
 		return Reply{}, refuseField(Invalid, "to")
 	case checkShort(x.From, "from", 320) != nil:
 		return Reply{}, refuseField(Invalid, "from")
-	case !plain(x.MessageID, maxMessageID):
+	case !isPlainText(x.MessageID, maxMessageID):
 		return Reply{}, refuseField(Invalid, "message_id")
 	case len(x.Body) == 0 || len(x.Body) > MaxMail:
 		return Reply{}, refuseField(Invalid, "body")
@@ -73,12 +73,12 @@ func lettersOf(src Source, chat uint64) []*MailOut {
 	return scan[MailOut](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 
-// readsMail reports whether the actor may read an outgoing email. That requires access to its
+// mayReadMail reports whether the actor may read an outgoing email. That requires access to its
 // ticket or, for a notice, ManageStaff.
-func (r Reader) readsMail(m *MailOut) bool {
+func (r Reader) mayReadMail(m *MailOut) bool {
 	if m.Purpose == MailNotice {
 		return Can(*r.who, ManageStaff, Object{})
 	}
 	t := load[Ticket](r.src, ticketKey(m.Ticket))
-	return t != nil && r.handles(t)
+	return t != nil && r.canReadTicket(t)
 }

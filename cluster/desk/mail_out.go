@@ -71,8 +71,8 @@ func (s *state) mailOut(id uint64) *MailOut {
 	return get[MailOut](s, key("").num(id))
 }
 
-// over reports whether the email is in a final state: sent, failed or cancelled.
-func (m *MailOut) over() bool {
+// isFinal reports whether the email is in a final state: sent, failed or cancelled.
+func (m *MailOut) isFinal() bool {
 	return m.State == OutSent || m.State == OutFailed || m.State == OutUndone
 }
 
@@ -105,11 +105,11 @@ type ComposeMail struct {
 	Blob      string // otherwise its hash, once a majority of the nodes has it
 }
 
-func (x *ComposeMail) refers() []string { return []string{x.Blob} }
+func (x *ComposeMail) fileHashes() []string { return []string{x.Blob} }
 
 func (x *ComposeMail) apply(s *state) (Reply, error) {
 	switch {
-	case !plain(x.MessageID, maxMessageID):
+	case !isPlainText(x.MessageID, maxMessageID):
 		return Reply{}, refuseField(Invalid, "message_id")
 	case len(x.Body) > MaxMail || (len(x.Body) == 0) == (x.Blob == "") || checkShort(x.Blob, "blob", 64) != nil:
 		return Reply{}, refuseField(Invalid, "body")

@@ -26,7 +26,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 			return reply
 		}
 		m.links = append(m.links, m.ticket.Number)
-	} else if first := s.askedAlready(x); first != nil {
+	} else if first := s.repeatedQuestion(x); first != nil {
 		return s.addCopy(x, first)
 	}
 
@@ -36,7 +36,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 // receiveColleague files an email that staff sent to a patron from one of the desk's mailboxes with
 // a mail client. It counts as a reply, so the ticket becomes pending. If it matches no ticket, one
 // is opened for its recipient.
-func (s *state) receiveColleague(x *IngestMail, m match) Reply {
+func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
 	e := x.entry()
 	e.From = FromStaff
 	if x.Auth.suspect() {
@@ -72,7 +72,7 @@ func (s *state) receiveColleague(x *IngestMail, m match) Reply {
 
 	before := t.State
 	if before != TicketClosed && slices.ContainsFunc(x.Cc, own.HasParticipant) {
-		s.leaveAs(t, TicketPending)
+		s.setRestingState(t, TicketPending)
 		t.markAnswered()
 	}
 
@@ -86,7 +86,7 @@ func (s *state) receiveColleague(x *IngestMail, m match) Reply {
 // joinTicket adds an email to its matched ticket: as a colleague's note, held for review, or as a
 // participant's message. It returns false for an unknown sender with only a weak match, and for a
 // person's email to a ticket that was closed long ago.
-func (s *state) joinTicket(x *IngestMail, m match, flood bool) (reply Reply, joined bool) {
+func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Reply, joined bool) {
 	t := m.ticket
 	own := s.ownTicketIn(m, x.From)
 	e := x.entry()
@@ -101,7 +101,7 @@ func (s *state) joinTicket(x *IngestMail, m match, flood bool) (reply Reply, joi
 		e.Held = HeldUnverified
 	case stranger:
 		e.Held = HeldUnknownSender
-	case x.Auth != AuthPass && (!participant || !m.proves(x)):
+	case x.Auth != AuthPass && (!participant || !m.provesSender(x)):
 		e.Held = HeldUnverified
 	}
 
@@ -112,7 +112,7 @@ func (s *state) joinTicket(x *IngestMail, m match, flood bool) (reply Reply, joi
 	s.linkAll(t, m.links)
 	switch {
 	case e.Held != NotHeld:
-		e.Aside = s.has(featureSideConversations) && !contains(own.Recipients(), x.From) && s.repliesAside(x, own)
+		e.Aside = s.has(featureSideConversations) && !containsAddress(own.Recipients(), x.From) && s.repliesAside(x, own)
 		return s.addMailEntry(x, own, e, "held"), true
 	case !participant:
 		e.Kind = EntryNote
@@ -128,7 +128,7 @@ func (s *state) joinTicket(x *IngestMail, m match, flood bool) (reply Reply, joi
 
 // addParticipantsMail adds an email to its sender's own ticket. Unless it is automatic, it reopens
 // a closed ticket and notifies the assignee.
-func (s *state) addParticipantsMail(x *IngestMail, m match, e TicketEntry, flood bool) Reply {
+func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry, flood bool) Reply {
 	own := s.ownTicketIn(m, x.From) // reload to pick up the new links
 	if e.Auto {
 		return s.addMailEntry(x, own, e, "entry")
@@ -142,8 +142,8 @@ func (s *state) addParticipantsMail(x *IngestMail, m match, e TicketEntry, flood
 	}
 
 	if s.has(featureTicketParticipants) {
-		s.nameOthers(own, x)
-		own.noteReplyTo(x)
+		s.addMailParticipants(own, x)
+		own.updateReplyTo(x)
 	}
 
 	// With featureTicketWaits, the state is derived from who is waiting instead.
@@ -154,7 +154,7 @@ func (s *state) addParticipantsMail(x *IngestMail, m match, e TicketEntry, flood
 
 	reply := s.addMailEntry(x, own, e, "entry")
 	if !flood {
-		s.noticeStaff(own, StaffReplied, reply.Entry)
+		s.notifyAssignee(own, StaffReplied, reply.Entry)
 	}
 	if reopens {
 		reply = reply.and(s.emitTicket(own, Event{Kind: TicketChanged, Value: "state", To: string(own.State)}))
@@ -169,7 +169,7 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 	if x.Auth.suspect() {
 		e.Held = HeldUnverified
 	}
-	if t := s.spamTicket(x); t != nil && !s.apart(t.Department, x.Department) {
+	if t := s.spamTicket(x); t != nil && !s.inDifferentLibraries(t.Department, x.Department) {
 		return s.addMailEntry(x, t, e, "spam")
 	}
 
@@ -188,17 +188,17 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 		s.setFloodTicket(x.From, t.Number)
 	}
 	if s.has(featureTicketParticipants) && e.Held == NotHeld {
-		s.nameOthers(t, x)
+		s.addMailParticipants(t, x)
 	}
 
 	s.linkAll(t, append(links, s.ticketsOfSameMail(x)...))
 	reply := s.addMailEntry(x, t, e, "new")
-	s.noteQuestion(x, t)
+	s.recordSenderTicket(x, t)
 	if len(t.Links) > 0 {
 		reply.Value = "linked"
 	}
 	if noLoop && !flood && !e.Auto && e.Held == NotHeld && !x.Silent {
-		s.acknowledge(t, cmp.Or(x.ReturnPath, x.From), acksByMailHour, acksByMailDay)
+		s.acknowledge(t, cmp.Or(x.ReturnPath, x.From), mailAcksPerHour, mailAcksPerDay)
 	}
 
 	reply.Seq = s.meta.Seq // the acknowledgement's, if there is one
@@ -207,7 +207,7 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 
 // endedLongAgo reports whether a ticket was closed so long ago that new mail opens another one.
 func (t *Ticket) endedLongAgo(now Time) bool {
-	return t.State == TicketClosed && now.Sub(t.ClosedAt) >= reopenTicket
+	return t.State == TicketClosed && now.Sub(t.ClosedAt) >= ticketReopenWindow
 }
 
 // entry returns the ticket entry for an email.

@@ -45,7 +45,7 @@ func sharedThread(src Source, x *IngestMail) (t *Ticket, trusted bool) {
 		})
 		for _, e := range found {
 			samePerson := sameAddress(e.Email, x.From)
-			if e.Held != NotHeld || (!samePerson && !contains(e.Cc, x.From) && !contains(x.Cc, e.Email)) {
+			if e.Held != NotHeld || (!samePerson && !containsAddress(e.Cc, x.From) && !containsAddress(x.Cc, e.Email)) {
 				continue
 			}
 
@@ -64,14 +64,14 @@ func sharedThread(src Source, x *IngestMail) (t *Ticket, trusted bool) {
 
 // joinsThread reports whether a non-participant's email belongs to the matched ticket's thread.
 // Such an email is held, and its sender receives nothing until staff admit it.
-func (s *state) joinsThread(x *IngestMail, m match) bool {
+func (s *state) joinsThread(x *IngestMail, m ticketMatch) bool {
 	return s.has(featureSharedThreads) && m.kind == ByForeignID && m.ticket.State != TicketClosed &&
 		x.Kind == MailHuman && x.From != "" && !x.Auth.suspect()
 }
 
 // TicketOfThread returns the ticket with other emails of the same thread, or 0. Nodes only.
 func (r Reader) TicketOfThread(x *IngestMail) uint64 {
-	if r.can(RunNode, Object{}) != nil {
+	if r.authorize(RunNode, Object{}) != nil {
 		return 0
 	}
 	t, _ := sharedThread(r.src, x)

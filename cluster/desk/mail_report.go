@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// askAgain is the window after queueing in which a hard bounce makes the widget ask for the address
+// bounceAskWindow is the window after queueing in which a hard bounce makes the widget ask for the address
 // again.
-const askAgain = 10 * time.Minute
+const bounceAskWindow = 10 * time.Minute
 
 // receiveOwnCopy handles a copy of an email that the desk sent: it proves that the mail went out.
 func (s *state) receiveOwnCopy(x *IngestMail) Reply {
@@ -135,7 +135,7 @@ func (s *state) lastMailed(c MailCandidate, reports []MailReport) (newest *MailO
 		if m.State == OutQueued || m.State == OutClaimed || (m.Purpose == MailStaff) != c.Staff {
 			continue
 		}
-		if slices.ContainsFunc(reports, func(r MailReport) bool { return contains(m.To, r.Address) }) {
+		if slices.ContainsFunc(reports, func(r MailReport) bool { return containsAddress(m.To, r.Address) }) {
 			return m
 		}
 		newest = cmp.Or(newest, m)
@@ -173,7 +173,7 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 	})
 
 	chat := get[Chat](s, chatKey(t.Chat))
-	if hard && chat != nil && contains(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < askAgain {
+	if hard && chat != nil && containsAddress(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < bounceAskWindow {
 		s.askContact(chat)
 		reply.Seq = s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: t.Assignee}).Seq
 	}
@@ -195,7 +195,7 @@ func (r Reader) NotDelivered(t *Ticket) bool {
 			failed = append(failed, e.Ref)
 		case e.Purpose == MailAnswer && slices.Contains(failed, e.MailID):
 			return true
-		case e.What == noAnswer, len(e.answered()) > 0 && !e.Aside && e.Mail != OutUndone:
+		case e.What == noAnswer, len(e.answerRecipients()) > 0 && !e.Aside && e.Mail != OutUndone:
 			answered = true
 		}
 	}
@@ -206,7 +206,7 @@ func (r Reader) NotDelivered(t *Ticket) bool {
 // noteFailedAddresses records addresses that mail can't be delivered to.
 func (s *state) noteFailedAddresses(t *Ticket, addrs []string) {
 	for _, a := range addrs {
-		if t.HasParticipant(a) && !contains(t.Failed, a) && len(t.Failed) < MaxCc {
+		if t.HasParticipant(a) && !containsAddress(t.Failed, a) && len(t.Failed) < MaxCc {
 			t.Failed = append(slices.Clone(t.Failed), a)
 		}
 	}

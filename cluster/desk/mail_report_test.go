@@ -11,7 +11,7 @@ import (
 )
 
 // deliver sends the mail of an answer, and returns its number.
-func (s *shop) deliver(answer desk.Reply) uint64 {
+func (s *testStore) deliver(answer desk.Reply) uint64 {
 	s.t.Helper()
 	s.mail++
 	id := s.do(node, &desk.ComposeMail{
@@ -46,10 +46,10 @@ func TestBounceToTheReplyAddress(t *testing.T) {
 		"it is about staff's mail":   {desk.MailCandidate{Kind: desk.ByToken, Staff: true}, nil, []string{"+" + bea, "+" + col}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newShop(t)
+			s := newTestStore(t)
 			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			asked := s.Now()
-			n := s.write(bea, desk.AuthPass, []string{col}).Ticket
+			n := s.receiveMail(bea, desk.AuthPass, []string{col}).Ticket
 			s.deliver(s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketClosed}))
 			tc.by.Ticket = n
 

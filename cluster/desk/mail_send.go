@@ -29,7 +29,7 @@ func (s *state) setMailState(m *MailOut, state MailState) Reply {
 	m.State = state
 	put(s, m)
 	if state == OutSent || state == OutFailed || state == OutDoubtful {
-		s.forgetDoubt(m.ID)
+		s.clearResendCount(m.ID)
 	}
 
 	t := get[Ticket](s, ticketKey(m.Ticket))
@@ -75,7 +75,7 @@ func (x *ClaimMail) apply(s *state) (Reply, error) {
 		m.ClaimTerm = x.Term
 		return s.setMailState(m, OutClaimed), nil
 	case m.State == OutUnsure && mine && x.Again && !s.countDoubtfulSend(m):
-		return s.leaveToStaff(m), nil
+		return s.markDoubtful(m), nil
 	case m.State == OutUnsure && mine && x.Again:
 		m.Resent = true
 		reply := s.setMailState(m, OutClaimed)
@@ -120,14 +120,14 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkShort(x.QueueID, "queue_id", 500), checkShort(x.Why, "why", maxWhy)); err != nil {
+	if err := firstError(checkShort(x.QueueID, "queue_id", 500), checkShort(x.Why, "why", maxMailErrorLen)); err != nil {
 		return Reply{}, err
 	}
 
 	m.QueueID = x.QueueID
 	m.SentAt = s.now
 	m.LastError = ""
-	s.noteMail(false)
+	s.recordMailActivity(false)
 	if s.has(featureDeliveryStates) {
 		s.clearFailedAddresses(m, x.Refused)
 	}
@@ -139,8 +139,8 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// maxWhy is the size limit of a mail server's error message, in bytes.
-const maxWhy = 1000
+// maxMailErrorLen is the size limit of a mail server's error message, in bytes.
+const maxMailErrorLen = 1000
 
 // MailDeferred records that an email could not be sent yet, and when to try again.
 type MailDeferred struct {
@@ -157,10 +157,10 @@ func (x *MailDeferred) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := checkShort(x.Why, "why", maxWhy); err != nil {
+	if err := checkShort(x.Why, "why", maxMailErrorLen); err != nil {
 		return Reply{}, err
 	}
-	if slices.ContainsFunc(x.To, func(a string) bool { return !contains(m.To, a) }) {
+	if slices.ContainsFunc(x.To, func(a string) bool { return !containsAddress(m.To, a) }) {
 		return Reply{}, refuseField(Invalid, "to")
 	}
 
@@ -189,7 +189,7 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := checkShort(x.Why, "why", maxWhy); err != nil {
+	if err := checkShort(x.Why, "why", maxMailErrorLen); err != nil {
 		return Reply{}, err
 	}
 
@@ -217,7 +217,7 @@ func (x *MailUnsure) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := checkShort(x.Why, "why", maxWhy); err != nil {
+	if err := checkShort(x.Why, "why", maxMailErrorLen); err != nil {
 		return Reply{}, err
 	}
 

@@ -9,13 +9,13 @@ import (
 
 // Limits that prevent mail loops.
 const (
-	floodMails  = 20 // more emails than this from one sender within floodTime are a flood
-	floodTime   = 10 * time.Minute
-	sameBodies  = 3 // this many identical bodies within sameTime are a loop
-	sameTime    = time.Hour
-	senderLife  = 24 * time.Hour
-	senderMails = 24  // emails remembered per sender
-	deskAcks    = 200 // automatic emails per hour, across all recipients
+	floodMails               = 20 // more emails than this from one sender within floodWindow are a flood
+	floodWindow              = 10 * time.Minute
+	loopBodies               = 3 // this many identical bodies within loopWindow are a loop
+	loopWindow               = time.Hour
+	senderTTL                = 24 * time.Hour
+	maxSenderMails           = 24  // emails remembered per sender
+	maxAutomaticMailsPerHour = 200 // automatic emails per hour, across all recipients
 )
 
 // sender is the rate-limiting state of an address: its recent emails, and the automatic emails sent
@@ -49,26 +49,26 @@ func (s *state) sender(email string) *sender {
 func (s *state) countMail(x *IngestMail) (flood, noLoop bool) {
 	rec := s.sender(x.From)
 	rec.Mails = append(rec.Mails, sentMail{At: s.now, Body: x.BodyHash})
-	if n := len(rec.Mails); n > senderMails {
-		rec.Mails = slices.Clone(rec.Mails[n-senderMails:])
+	if n := len(rec.Mails); n > maxSenderMails {
+		rec.Mails = slices.Clone(rec.Mails[n-maxSenderMails:])
 	}
 
 	recent, same := 0, 0
 	for _, m := range rec.Mails {
-		if s.now.Sub(m.At) < floodTime {
+		if s.now.Sub(m.At) < floodWindow {
 			recent++
 		}
-		if x.BodyHash != "" && m.Body == x.BodyHash && s.now.Sub(m.At) < sameTime {
+		if x.BodyHash != "" && m.Body == x.BodyHash && s.now.Sub(m.At) < loopWindow {
 			same++
 		}
 	}
 
 	put(s, rec)
-	return recent > floodMails, same < sameBodies
+	return recent > floodMails, same < loopBodies
 }
 
-// noteQuestion records which ticket a sender's newest mail has opened.
-func (s *state) noteQuestion(x *IngestMail, t *Ticket) {
+// recordSenderTicket records which ticket a sender's newest mail has opened.
+func (s *state) recordSenderTicket(x *IngestMail, t *Ticket) {
 	if rec := s.sender(x.From); s.has(featureMailCopies) && len(rec.Mails) > 0 {
 		rec.Mails[len(rec.Mails)-1].Ticket = t.Number
 		put(s, rec)
@@ -87,7 +87,7 @@ func (s *state) setFloodTicket(email string, number uint64) {
 // allowAutomaticMail reports whether an address may get another automatic mail, and counts it.
 func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
 	rec := s.sender(email)
-	rec.Acks = slices.DeleteFunc(slices.Clone(rec.Acks), func(at Time) bool { return s.now.Sub(at) >= senderLife })
+	rec.Acks = slices.DeleteFunc(slices.Clone(rec.Acks), func(at Time) bool { return s.now.Sub(at) >= senderTTL })
 	recent := 0
 	for _, at := range rec.Acks {
 		if s.now.Sub(at) < time.Hour {
@@ -95,7 +95,7 @@ func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
 		}
 	}
 
-	if recent >= hourly || len(rec.Acks) >= daily || !s.allowOneMore() {
+	if recent >= hourly || len(rec.Acks) >= daily || !s.takeAutomaticMailBudget() {
 		return false
 	}
 
@@ -106,38 +106,38 @@ func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
 
 // The keys of the sender records that count automatic mail to all addresses together.
 const (
-	everybody      = "*"
-	allMailSenders = "*mail"
+	defaultBudgetKey = "*"
+	inboundBudgetKey = "*mail"
 )
 
 // automaticMailBudget returns the budget that the current command draws on. Incoming email has its
 // own, so that forged senders cannot block verification codes or acknowledgements of web forms.
 func (s *state) automaticMailBudget() string {
 	if _, byMail := s.env.Command.(*IngestMail); byMail && s.has(featureMailAckBudget) {
-		return allMailSenders
+		return inboundBudgetKey
 	}
-	return everybody
+	return defaultBudgetKey
 }
 
 // AutomaticMailLimited reports whether the latest automatic mail used up an hourly budget, less than
 // an hour before now. It requires ManageDesk.
 func (r Reader) AutomaticMailLimited(now Time) bool {
-	return slices.ContainsFunc([]string{everybody, allMailSenders}, func(budget string) bool {
-		sent := forAdmins(r, &sender{Email: budget}).Acks
-		return len(sent) >= deskAcks && now.Sub(sent[len(sent)-1]) < time.Hour
+	return slices.ContainsFunc([]string{defaultBudgetKey, inboundBudgetKey}, func(budget string) bool {
+		sent := loadForAdmin(r, &sender{Email: budget}).Acks
+		return len(sent) >= maxAutomaticMailsPerHour && now.Sub(sent[len(sent)-1]) < time.Hour
 	})
 }
 
-// allowOneMore takes one automatic email from the desk-wide hourly budget, and reports whether
+// takeAutomaticMailBudget takes one automatic email from the desk-wide hourly budget, and reports whether
 // there was any left. Per-address limits don't stop forged senders, who are all different.
-func (s *state) allowOneMore() bool {
+func (s *state) takeAutomaticMailBudget() bool {
 	if !s.has(featureAckLimit) {
 		return true
 	}
 
 	rec := s.sender(s.automaticMailBudget())
 	rec.Acks = slices.DeleteFunc(slices.Clone(rec.Acks), func(at Time) bool { return s.now.Sub(at) >= time.Hour })
-	if len(rec.Acks) >= deskAcks {
+	if len(rec.Acks) >= maxAutomaticMailsPerHour {
 		return false
 	}
 

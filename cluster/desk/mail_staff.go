@@ -44,7 +44,7 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NeedsEmail)
 	}
 
-	s.auditNew("tickets by e-mail of " + x.Account)
+	s.auditAccessChange("tickets by e-mail of " + x.Account)
 	reply := s.emitTo(p.Account, Event{Kind: StaffChanged, Staff: p.Account})
 	if x.On {
 		put(s, &StaffMail{Account: p.Account, Number: reply.Seq, At: s.now})
@@ -71,7 +71,7 @@ func (s *state) mayAnswer(p *Staff, t *Ticket) bool {
 
 // StaffMail returns an account's StaffMail record, or nil if it does not receive tickets by email.
 func (r Reader) StaffMail(account string) *StaffMail {
-	if !r.mayFor(account) {
+	if !r.requireAccount(account) {
 		return nil
 	}
 	return load[StaffMail](r.src, staffKey(account))

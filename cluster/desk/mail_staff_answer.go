@@ -53,8 +53,8 @@ type IngestStaffMail struct {
 	Answers []string `since:"4"` // the referenced Message-IDs, parent first
 }
 
-func (x *IngestStaffMail) refers() []string {
-	all := x.Mail.refers()
+func (x *IngestStaffMail) fileHashes() []string {
+	all := x.Mail.fileHashes()
 	for _, f := range x.Files {
 		all = append(all, f.Hash)
 	}
@@ -99,26 +99,26 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 	}
 
 	for _, m := range s.sameMessageID(&x.Mail) { // don't send a duplicate on to the patron
-		if m.From == lower(x.Mail.From) && s.now.Sub(m.At) < variantLife {
+		if m.From == lower(x.Mail.From) && s.now.Sub(m.At) < duplicateWindow {
 			return Reply{Ticket: m.Ticket, Entry: m.Entry, Value: "variant"}
 		}
 	}
 
 	p := s.staffByMailNumber(x.Number)
-	why := x.judge(s, t, p)
+	why := x.checkSender(s, t, p)
 	if why == "" && !x.Note {
-		why = x.judgeAnswer(s, t)
+		why = x.checkAnswer(s, t)
 		if why == "" {
 			return x.answer(s, t, p, files)
 		}
 	}
 
-	return x.note(s, t, why)
+	return x.fileAsNote(s, t, why)
 }
 
-// judge authenticates and authorizes the email as coming from p, the owner of the reply address. It
+// checkSender authenticates and authorizes the email as coming from p, the owner of the reply address. It
 // returns "" on success.
-func (x *IngestStaffMail) judge(s *state, t *Ticket, p *Staff) NotSentReason {
+func (x *IngestStaffMail) checkSender(s *state, t *Ticket, p *Staff) NotSentReason {
 	flood, _ := s.countMail(&x.Mail)
 	switch {
 	case x.Mail.Kind != MailHuman || flood:
@@ -138,8 +138,8 @@ func (x *IngestStaffMail) judge(s *state, t *Ticket, p *Staff) NotSentReason {
 	return ""
 }
 
-// judgeAnswer returns the reason why an authenticated staff reply can't go to the patron, or "".
-func (x *IngestStaffMail) judgeAnswer(s *state, t *Ticket) NotSentReason {
+// checkAnswer returns the reason why an authenticated staff reply can't go to the patron, or "".
+func (x *IngestStaffMail) checkAnswer(s *state, t *Ticket) NotSentReason {
 	own := s.loadTicket(x.Ticket)
 	switch {
 	case s.has(featureTicketParts):
@@ -172,7 +172,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	defer func() { s.env.Actor = node }()
 
 	s.env.Actor = StaffActor(p.Account, "")
-	seen, named := x.told(s)
+	seen, named := x.notifiedState(s)
 	own := s.loadTicket(x.Ticket)
 	to := own.Ticked() // excludes the patrons of merged tickets
 	var why NotSentReason
@@ -180,7 +180,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	switch {
 	case s.checkSeen(t, seen) != nil:
 		why = NotSentNewer
-	case s.checkNamed(named, to) != nil || isGroup(own.Email, own.Others):
+	case s.checkRecipientsSeen(named, to) != nil || isGroup(own.Email, own.Others):
 		why = NotSentRecipients
 	}
 
@@ -189,7 +189,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 			d.Seen = seen
 			s.storeDraft(t, d)
 		}
-		return x.note(s, t, why)
+		return x.fileAsNote(s, t, why)
 	}
 
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Mail.Text, State: TicketPending}
@@ -199,10 +199,10 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 
 	reply, err := answer.apply(s)
 	if err != nil { // the web form would refuse it too
-		return x.note(s, t, NotSentRights)
+		return x.fileAsNote(s, t, NotSentRights)
 	}
 
-	s.dropRefused(t, p.Account)
+	s.dropRefusedDraft(t, p.Account)
 	e := get[TicketEntry](s, entryKey(reply.Ticket, reply.Entry))
 	e.Email = x.Mail.From
 	e.Auth = x.Mail.Auth
@@ -225,9 +225,9 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	return reply
 }
 
-// dropRefused discards the draft saved from an account's refused email reply, now that they have
+// dropRefusedDraft discards the draft saved from an account's refused email reply, now that they have
 // replied again. A draft that they have edited is kept.
-func (s *state) dropRefused(t *Ticket, account string) {
+func (s *state) dropRefusedDraft(t *Ticket, account string) {
 	d := get[Draft](s, draftKey(account, t.Number))
 	if d == nil {
 		return
@@ -242,10 +242,10 @@ func (s *state) dropRefused(t *Ticket, account string) {
 	}
 }
 
-// told returns what the author knew from the notification that they reply to: the last seq and the
+// notifiedState returns what the author knew from the notification that they reply to: the last seq and the
 // recipients that it listed. If the reply references no notification, seen is the newest one's, and
 // named is set only if all agree. A notification without recipients implies the requester.
-func (x *IngestStaffMail) told(s *state) (seen uint64, named []string) {
+func (x *IngestStaffMail) notifiedState(s *state) (seen uint64, named []string) {
 	requester := []string{s.loadTicket(x.Ticket).Email}
 	named = requester
 	found := false
@@ -257,7 +257,7 @@ func (x *IngestStaffMail) told(s *state) (seen uint64, named []string) {
 		}
 
 		switch {
-		case m.Purpose != MailStaff || !contains(m.To, x.Mail.From):
+		case m.Purpose != MailStaff || !containsAddress(m.To, x.Mail.From):
 			continue
 		case slices.Contains(x.Answers, m.MessageID):
 			return m.Seen, m.Named
@@ -277,9 +277,9 @@ func (x *IngestStaffMail) told(s *state) (seen uint64, named []string) {
 	return seen, named
 }
 
-// note files the email as an internal note. If it was a refused reply, the ticket is marked unread,
+// fileAsNote files the email as an internal note. If it was a refused reply, the ticket is marked unread,
 // and an authenticated author is notified.
-func (x *IngestStaffMail) note(s *state, t *Ticket, why NotSentReason) Reply {
+func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Reply {
 	e := x.Mail.entry()
 	e.Kind = EntryNote
 	e.From = FromStaff
@@ -296,14 +296,14 @@ func (x *IngestStaffMail) note(s *state, t *Ticket, why NotSentReason) Reply {
 	reply := s.addEntry(t, e)
 	reply.Value = "note"
 	s.rememberMail(&x.Mail, t.Number, reply.Entry)
-	if why != "" && !e.Auto && e.By != "" && s.allowAutomaticMail(x.Mail.From, notSentHour, notSentDay) {
+	if why != "" && !e.Auto && e.By != "" && s.allowAutomaticMail(x.Mail.From, maxNotSentPerHour, maxNotSentPerDay) {
 		n := &StaffNotice{Ticket: t.Number, Account: e.By, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}
 		// Use the original ticket, so that a retry reaches the same people even after a merge.
 		if s.has(featureExplicitRecipients) {
 			n.Ticket = x.Ticket
 		}
 		if why == NotSentNewer {
-			n.Seen, _ = x.told(s)
+			n.Seen, _ = x.notifiedState(s)
 		}
 		put(s, n)
 	}
@@ -313,6 +313,6 @@ func (x *IngestStaffMail) note(s *state, t *Ticket, why NotSentReason) Reply {
 
 // Hourly and daily limits on "not sent" notifications per address.
 const (
-	notSentHour = 10
-	notSentDay  = 50
+	maxNotSentPerHour = 10
+	maxNotSentPerDay  = 50
 )

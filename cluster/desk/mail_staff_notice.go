@@ -39,10 +39,10 @@ func (n *StaffNotice) key() key {
 	return k
 }
 
-// noticeStaff requests a notification to a ticket's assignee, if they receive tickets by email and
+// notifyAssignee requests a notification to a ticket's assignee, if they receive tickets by email and
 // are not the actor. A reply to it goes to t's participants, even if t was merged into another
 // ticket.
-func (s *state) noticeStaff(t *Ticket, kind StaffNoticeKind, entry uint64) {
+func (s *state) notifyAssignee(t *Ticket, kind StaffNoticeKind, entry uint64) {
 	me := s.staffActor()
 	if kind == StaffAssigned && s.env.Actor.Kind == NodeKind { // the assignee's own reply caused the assignment
 		return
@@ -68,7 +68,7 @@ func (s *state) noticeApplies(n *StaffNotice) bool {
 	if n.Kind == StaffCard {
 		l := get[Library](s, libraryKey(n.Library))
 		p := get[Staff](s, staffKey(n.Account))
-		return l != nil && l.outdated(s.now) && p != nil && !p.Disabled && p.Email != ""
+		return l != nil && l.cardOutdated(s.now) && p != nil && !p.Disabled && p.Email != ""
 	}
 
 	p := get[Staff](s, staffKey(n.Account))
@@ -86,7 +86,7 @@ func (s *state) noticeApplies(n *StaffNotice) bool {
 
 // StaffNotices lists the staff notifications that have yet to be composed. Nodes only.
 func (r Reader) StaffNotices(limit int) []*StaffNotice {
-	return scanFor[StaffNotice](r, RunNode, Range{Limit: limit})
+	return scanAuthorized[StaffNotice](r, RunNode, Range{Limit: limit})
 }
 
 // QueueStaffNotice adds the email for a StaffNotice to the outbox. If the notification no longer
@@ -117,7 +117,7 @@ func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Conflict, "to")
 	case checkShort(x.From, "from", 320) != nil:
 		return Reply{}, refuseField(Invalid, "from")
-	case !plain(x.MessageID, maxMessageID):
+	case !isPlainText(x.MessageID, maxMessageID):
 		return Reply{}, refuseField(Invalid, "message_id")
 	case len(x.Body) > MaxMail:
 		return Reply{}, refuseField(Invalid, "body")

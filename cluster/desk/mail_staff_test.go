@@ -15,7 +15,7 @@ import (
 
 // staffShop is a test desk on which ana receives her tickets by email.
 type staffShop struct {
-	*shop
+	*testStore
 	number uint64 // in the addresses of her answers
 }
 
@@ -23,7 +23,7 @@ const anasAddress = "ana@staff.example"
 
 func newStaffShop(t *testing.T) *staffShop {
 	t.Helper()
-	s := &staffShop{shop: newShop(t)}
+	s := &staffShop{testStore: newTestStore(t)}
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:     "ana",
@@ -34,9 +34,9 @@ func newStaffShop(t *testing.T) *staffShop {
 		Departments: []string{"reference"},
 	}}))
 
-	s.refused(ana, &desk.SetStaffMail{Account: "ana", On: true}, desk.Conflict) // off by default
+	s.assertRefused(ana, &desk.SetStaffMail{Account: "ana", On: true}, desk.Conflict) // off by default
 	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}}))
-	s.refused(ana, &desk.SetStaffMail{Account: "lena", On: true}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.SetStaffMail{Account: "lena", On: true}, desk.NotAllowed)
 	s.switchOn()
 	return s
 }

@@ -138,18 +138,18 @@ func (x *SetMailFindings) apply(s *state) (Reply, error) {
 // MailAccountStatus returns the health of a mail account, with no Problem if none was ever
 // reported. It requires ManageDesk.
 func (r Reader) MailAccountStatus(account string) MailAccountStatus {
-	return forAdmins(r, &MailAccountStatus{Account: account})
+	return loadForAdmin(r, &MailAccountStatus{Account: account})
 }
 
 // MailFindings returns the result of the account's last test; At is 0 if there was none. It
 // requires ManageDesk.
 func (r Reader) MailFindings(account string) MailFindings {
-	return forAdmins(r, &MailFindings{Account: account})
+	return loadForAdmin(r, &MailFindings{Account: account})
 }
 
-// forAdmins is like loadOr, but fails the View unless the actor has ManageDesk.
-func forAdmins[T any, P pointer[T]](r Reader, blank P) T {
-	if !r.may(ManageDesk) {
+// loadForAdmin is like loadOr, but fails the View unless the actor has ManageDesk.
+func loadForAdmin[T any, P recordPointer[T]](r Reader, blank P) T {
+	if !r.require(ManageDesk) {
 		return *blank
 	}
 	return *loadOr(r.src, blank)
@@ -187,7 +187,7 @@ func (x *SetMailObservations) apply(s *state) (Reply, error) {
 
 // MailObservations returns the observed behaviour of an account's server. It requires ManageDesk.
 func (r Reader) MailObservations(account string) MailObservations {
-	return forAdmins(r, &MailObservations{Account: account})
+	return loadForAdmin(r, &MailObservations{Account: account})
 }
 
 // activityPrecision is the granularity of the times in MailActivity.
@@ -199,8 +199,8 @@ type MailActivity struct{ Out, In Time }
 func (a *MailActivity) table() Table { return "mail-pulse" }
 func (a *MailActivity) key() key     { return key("pulse") }
 
-// noteMail updates MailActivity for a received (in) or sent email.
-func (s *state) noteMail(in bool) {
+// recordMailActivity updates MailActivity for a received (in) or sent email.
+func (s *state) recordMailActivity(in bool) {
 	if !s.has(featureMailActivity) {
 		return
 	}
@@ -217,4 +217,4 @@ func (s *state) noteMail(in bool) {
 }
 
 // MailActivity returns when email was last sent and received. It requires ManageDesk.
-func (r Reader) MailActivity() MailActivity { return forAdmins(r, &MailActivity{}) }
+func (r Reader) MailActivity() MailActivity { return loadForAdmin(r, &MailActivity{}) }

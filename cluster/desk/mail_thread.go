@@ -4,24 +4,24 @@ package desk
 
 import "cmp"
 
-// match is the result of threading an incoming email: its ticket, and the evidence for it.
-type match struct {
-	ticket *Ticket
-	number uint64 // the referenced ticket, before following merges
-	kind   CandidateKind
-	links  []uint64 // other tickets that the email refers to
-	reader bool     // the sender references an email of the ticket that they wrote or received
+// ticketMatch is the result of threading an incoming email: its ticket, and the evidence for it.
+type ticketMatch struct {
+	ticket      *Ticket
+	number      uint64 // the referenced ticket, before following merges
+	kind        CandidateKind
+	links       []uint64 // other tickets that the email refers to
+	knowsThread bool     // the sender references an email of the ticket that they wrote or received
 }
 
-// proves reports whether the match is enough to trust the sender of an unauthenticated email.
-func (m match) proves(x *IngestMail) bool {
-	return m.kind.strong() || (m.reader && x.Auth == AuthUnknown)
+// provesSender reports whether the match is enough to trust the sender of an unauthenticated email.
+func (m ticketMatch) provesSender(x *IngestMail) bool {
+	return m.kind.strong() || (m.knowsThread && x.Auth == AuthUnknown)
 }
 
 // matchTicket resolves an email's candidates, strongest first. The first that leads to a ticket
 // wins, and other tickets become links.
-func (s *state) matchTicket(x *IngestMail) match {
-	var m match
+func (s *state) matchTicket(x *IngestMail) ticketMatch {
+	var m ticketMatch
 	for _, c := range x.Candidates {
 		n := c.Ticket
 		knowsThread := false
@@ -31,13 +31,13 @@ func (s *state) matchTicket(x *IngestMail) match {
 				continue
 			}
 			n = known.Ticket
-			knowsThread = s.reads(known, x.From)
+			knowsThread = s.wroteOrReceived(known, x.From)
 		}
 
 		t := s.ticketForMail(n)
 		switch {
 		case t == nil:
-		case c.Kind == BySubject && !s.subjectCounts(x, t):
+		case c.Kind == BySubject && !s.trustsSubject(x, t):
 			m.links = append(m.links, t.Number)
 		case m.ticket == nil:
 			m.ticket = t
@@ -47,32 +47,32 @@ func (s *state) matchTicket(x *IngestMail) match {
 			m.links = append(m.links, t.Number)
 		}
 
-		m.reader = m.reader || (knowsThread && m.ticket != nil && t != nil && m.ticket.Number == t.Number)
+		m.knowsThread = m.knowsThread || (knowsThread && m.ticket != nil && t != nil && m.ticket.Number == t.Number)
 	}
 
 	if m.ticket == nil && s.has(featureSharedThreads) {
-		m.ticket, m.reader = sharedThread(s.tx, x)
+		m.ticket, m.knowsThread = sharedThread(s.tx, x)
 		m.kind = ByForeignID
 	}
 	return m
 }
 
-// reads reports whether from wrote or received the known email. Only those people should know its
+// wroteOrReceived reports whether from wrote or received the known email. Only those people should know its
 // Message-ID.
-func (s *state) reads(known *mailID, from string) bool {
+func (s *state) wroteOrReceived(known *mailID, from string) bool {
 	if !s.has(featureThreadReaders) {
 		return false
 	}
 	e := get[TicketEntry](s, entryKey(known.Ticket, known.Entry))
 	wrote := known.From == lower(from) && from != ""
 	received := e != nil && e.Held == NotHeld &&
-		(e.From == FromStaff || (s.has(featureSharedThreads) && contains(e.Cc, from)))
+		(e.From == FromStaff || (s.has(featureSharedThreads) && containsAddress(e.Cc, from)))
 	return wrote || received
 }
 
-// subjectCounts reports whether to trust a ticket number in the subject, which anyone can forge.
-func (s *state) subjectCounts(x *IngestMail, t *Ticket) bool {
-	return t.HasParticipant(x.From) && !x.Auth.suspect() && s.now.Sub(t.Updated) < subjectLife
+// trustsSubject reports whether to trust a ticket number in the subject, which anyone can forge.
+func (s *state) trustsSubject(x *IngestMail, t *Ticket) bool {
+	return t.HasParticipant(x.From) && !x.Auth.suspect() && s.now.Sub(t.Updated) < subjectMatchWindow
 }
 
 // staffWithAddress returns the account of the member of staff with an address, or "".
@@ -92,7 +92,7 @@ func (s *state) staffWithAddress(addr string) string {
 // ownTicketIn returns the ticket in which from is a participant: the referenced ticket or one
 // merged with it. For a non-participant it returns the referenced ticket. Before featureTicketParts
 // it always returns the merge target.
-func (s *state) ownTicketIn(m match, from string) *Ticket {
+func (s *state) ownTicketIn(m ticketMatch, from string) *Ticket {
 	if !s.has(featureTicketParts) {
 		return m.ticket
 	}

@@ -106,7 +106,7 @@ func SaveMailboxState(account, address string, m MailboxState) []Command {
 // zero value if there is none. It requires ManageDesk.
 func (r Reader) MailboxState(account, address string) MailboxState {
 	var m MailboxState
-	if !r.may(ManageDesk) {
+	if !r.require(ManageDesk) {
 		return m
 	}
 

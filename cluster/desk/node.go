@@ -32,8 +32,8 @@ func nodeIDs(src Source) (ids []string) {
 	return ids
 }
 
-// maxAddress is the length limit of a node's address and URL, in bytes.
-const maxAddress = 300
+// maxNodeAddressLen is the length limit of a node's address and URL, in bytes.
+const maxNodeAddressLen = 300
 
 // NodeUp announces that a node is up, after its start and whenever it has seen a NodeDown for
 // itself. It lists the sessions and the patrons' chats that are connected to the node. Other
@@ -49,10 +49,10 @@ type NodeUp struct {
 }
 
 func (x *NodeUp) apply(s *state) (Reply, error) {
-	if !plain(x.Node, 64) || !plain(x.Incarnation, 64) {
+	if !isPlainText(x.Node, 64) || !isPlainText(x.Incarnation, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
-	if (x.Address != "" && !plain(x.Address, maxAddress)) || (x.URL != "" && !plain(x.URL, maxAddress)) {
+	if (x.Address != "" && !isPlainText(x.Address, maxNodeAddressLen)) || (x.URL != "" && !isPlainText(x.URL, maxNodeAddressLen)) {
 		return Reply{}, refuseField(Invalid, "address")
 	}
 
@@ -83,7 +83,7 @@ func (x *NodeUp) apply(s *state) (Reply, error) {
 		}
 	}
 
-	for _, chat := range s.attachedOn(x.Node) {
+	for _, chat := range s.chatsAttachedTo(x.Node) {
 		if !slices.Contains(x.Chats, chat.Number) {
 			reply = reply.and(s.detach(chat, x.Node))
 		}
@@ -119,11 +119,11 @@ func (x *NodeDown) apply(s *state) (Reply, error) {
 func (s *state) disconnectNode(id string) (reply Reply) {
 	for _, session := range s.sessionsOn(id) {
 		if !session.Lost {
-			reply = reply.and(s.loseSession(session, s.operatorCutOff))
+			reply = reply.and(s.loseSession(session, s.operatorNodeDown))
 		}
 	}
 
-	for _, chat := range s.attachedOn(id) {
+	for _, chat := range s.chatsAttachedTo(id) {
 		reply = reply.and(s.detach(chat, id))
 	}
 	return reply
@@ -133,6 +133,6 @@ func (s *state) sessionsOn(node string) []*Session {
 	return find[Session](s, Range{Index: byNode, Prefix: string(key("").word(node))})
 }
 
-func (s *state) attachedOn(node string) []*Chat {
+func (s *state) chatsAttachedTo(node string) []*Chat {
 	return find[Chat](s, Range{Index: byNode, Prefix: string(key("").word(node))})
 }

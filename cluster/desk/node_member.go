@@ -15,8 +15,8 @@ func (j *joinToken) table() Table     { return "join" }
 func (j *joinToken) key() key         { return key("").word(j.Hash) }
 func (j *joinToken) entries() []Entry { return expiry(j.Expires) }
 
-// maxJoin is the maximum lifetime of a join token.
-const maxJoin = 24 * time.Hour
+// maxJoinTokenTTL is the maximum lifetime of a join token.
+const maxJoinTokenTTL = 24 * time.Hour
 
 // MakeJoinToken creates a token with which a machine can join the desk until it expires.
 type MakeJoinToken struct {
@@ -26,16 +26,16 @@ type MakeJoinToken struct {
 
 func (x *MakeJoinToken) apply(s *state) (Reply, error) {
 	switch {
-	case !hexHash(x.Hash):
+	case !isHexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
-	case x.Expires <= s.now || x.Expires.Sub(s.now) > maxJoin:
+	case x.Expires <= s.now || x.Expires.Sub(s.now) > maxJoinTokenTTL:
 		return Reply{}, refuseField(Invalid, "expires")
 	case get[joinToken](s, key("").word(x.Hash)) != nil:
 		return Reply{}, refuseField(Exists, "hash")
 	}
 
 	put(s, &joinToken{Hash: x.Hash, Expires: x.Expires})
-	s.auditNew("token for a new node")
+	s.auditAccessChange("token for a new node")
 	return Reply{}, nil
 }
 
@@ -52,15 +52,15 @@ type AdmitNode struct {
 
 func (x *AdmitNode) apply(s *state) (Reply, error) {
 	switch {
-	case !hexHash(x.Token):
+	case !isHexHash(x.Token):
 		return Reply{}, refuseField(Invalid, "token")
-	case !plain(x.Node, 64):
+	case !isPlainText(x.Node, 64):
 		return Reply{}, refuseField(Invalid, "node")
-	case !plain(x.Address, maxAddress):
+	case !isPlainText(x.Address, maxNodeAddressLen):
 		return Reply{}, refuseField(Invalid, "address")
-	case x.URL != "" && !plain(x.URL, maxAddress):
+	case x.URL != "" && !isPlainText(x.URL, maxNodeAddressLen):
 		return Reply{}, refuseField(Invalid, "url")
-	case !hexHash(x.Key):
+	case !isHexHash(x.Key):
 		return Reply{}, refuseField(Invalid, "key")
 	case x.Level < s.meta.Level:
 		return Reply{}, refuseField(Invalid, "level")
@@ -94,7 +94,7 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 	n.URL = x.URL
 	n.Level = x.Level
 	put(s, n)
-	s.auditNew("node " + x.Node)
+	s.auditAccessChange("node " + x.Node)
 	return s.emit(Event{Kind: NodeAdmitted, Node: x.Node}), nil
 }
 
@@ -103,13 +103,13 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 type RemoveNode struct{ Node string }
 
 func (x *RemoveNode) apply(s *state) (Reply, error) {
-	if !plain(x.Node, 64) {
+	if !isPlainText(x.Node, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
 	if len(withoutString(nodeIDs(s.tx), x.Node)) == 0 {
 		return Reply{}, refuseField(Conflict, "node")
 	}
-	s.auditNew("node " + x.Node)
+	s.auditAccessChange("node " + x.Node)
 	return s.dropNode(x.Node), nil
 }
 
@@ -159,23 +159,23 @@ func (x *SetAuthority) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// recoverSkip is how many event sequence numbers a recovery skips, because the lost majority may
+// recoverySeqGap is how many event sequence numbers a recovery skips, because the lost majority may
 // have used them.
-const recoverSkip = 1_000_000
+const recoverySeqGap = 1_000_000
 
 // RecoverDesk completes a forced recovery to a single node, and permanently removes the others.
 // Data that only they had is lost, so event subscribers start over in a new epoch.
 type RecoverDesk struct{ Keep string }
 
 func (x *RecoverDesk) apply(s *state) (Reply, error) {
-	if !plain(x.Keep, 64) {
+	if !isPlainText(x.Keep, 64) {
 		return Reply{}, refuseField(Invalid, "node")
 	}
 
 	var reply Reply
 	s.meta.Epoch++
-	s.meta.Seq += recoverSkip
-	s.auditNew("node " + x.Keep)
+	s.meta.Seq += recoverySeqGap
+	s.auditAccessChange("node " + x.Keep)
 
 	for _, n := range find[Node](s, Range{}) {
 		if n.ID != x.Keep {

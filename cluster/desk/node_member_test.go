@@ -13,24 +13,24 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// refused asserts that err has the given code, or is nil if the code is empty.
-func refused(t *testing.T, rule string, err error, want desk.Code) {
+// assertErrorCode asserts that err has the given code, or is nil if the code is empty.
+func assertErrorCode(t *testing.T, rule string, err error, want desk.Code) {
 	t.Helper()
 	if (want == "" && err != nil) || (want != "" && !errors.Is(err, &desk.Error{Code: want})) {
 		t.Errorf("%s: got %v, want %q", rule, err, want)
 	}
 }
 
-func up(node string, level uint64) *desk.NodeUp {
+func nodeUp(node string, level uint64) *desk.NodeUp {
 	return &desk.NodeUp{Node: node, Incarnation: "one", Address: node + ".example:7400", Level: level}
 }
 
 func TestRemovingNodes(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
-	must(t, s.Admin(up("n0", 1)))
-	refused(t, "the last node stays", s.Admin(&desk.RemoveNode{Node: "n0"}), desk.Conflict)
-	must(t, s.Admin(up("n1", 1)))
+	must(t, s.Admin(nodeUp("n0", 1)))
+	assertErrorCode(t, "the last node stays", s.Admin(&desk.RemoveNode{Node: "n0"}), desk.Conflict)
+	must(t, s.Admin(nodeUp("n1", 1)))
 
 	_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n1"), Command: &desk.OpenSession{
 		ID:       "aaaaaaaaaaaaaaaa",
@@ -43,7 +43,7 @@ func TestRemovingNodes(t *testing.T) {
 	must(t, err)
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
-	refused(t, "a removed node doesn't come up", s.Admin(up("n1", 1)), desk.Over)
+	assertErrorCode(t, "a removed node doesn't come up", s.Admin(nodeUp("n1", 1)), desk.Over)
 	must(t, s.Admin(&desk.RemoveNode{Node: "n2"})) // one that never came up
 
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -66,15 +66,15 @@ func TestRemovingNodes(t *testing.T) {
 	}))
 
 	_, err = do(t, s, desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.RemoveNode{Node: "n0"}})
-	refused(t, "operators take no node out", err, desk.NotAllowed)
+	assertErrorCode(t, "operators take no node out", err, desk.NotAllowed)
 }
 
 func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
-	must(t, s.Admin(up("n0", 2)))
-	must(t, s.Admin(up("n1", 1)))
-	refused(t, "n1 knows 1", s.Admin(&desk.RaiseLevel{Level: 2}), desk.Conflict)
+	must(t, s.Admin(nodeUp("n0", 2)))
+	must(t, s.Admin(nodeUp("n1", 1)))
+	assertErrorCode(t, "n1 knows 1", s.Admin(&desk.RaiseLevel{Level: 2}), desk.Conflict)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 1}))
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
 	must(t, s.Admin(&desk.RaiseLevel{Level: 2}))
@@ -91,7 +91,7 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 	token := strings.Repeat("a", 64)
 	must(t, s.Admin(&desk.MakeJoinToken{Hash: token, Expires: s.Now() + 60_000}))
 	admit := &desk.AdmitNode{Token: token, Node: "n2", Address: "n2:1", Key: token, Level: 1}
-	refused(t, "an older program joins", s.Admin(admit), desk.Invalid)
+	assertErrorCode(t, "an older program joins", s.Admin(admit), desk.Invalid)
 }
 
 func TestClusterCAIsSetOnce(t *testing.T) {
@@ -99,8 +99,8 @@ func TestClusterCAIsSetOnce(t *testing.T) {
 	must(t, s.Library())
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k")}))
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k2")}))
-	refused(t, "another one", s.Admin(&desk.SetAuthority{Cert: []byte("d"), Key: []byte("k")}), desk.Exists)
-	refused(t, "none", s.Admin(&desk.SetAuthority{}), desk.Invalid)
+	assertErrorCode(t, "another one", s.Admin(&desk.SetAuthority{Cert: []byte("d"), Key: []byte("k")}), desk.Exists)
+	assertErrorCode(t, "none", s.Admin(&desk.SetAuthority{}), desk.Invalid)
 
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		cert, key, err := r.Authority()
@@ -112,7 +112,7 @@ func TestClusterCAIsSetOnce(t *testing.T) {
 
 	must(t, s.View(context.Background(), desk.StaffActor("ana", ""), func(r desk.Reader) error {
 		_, _, err := r.Authority()
-		refused(t, "staff read it", err, desk.NotAllowed)
+		assertErrorCode(t, "staff read it", err, desk.NotAllowed)
 		return nil
 	}))
 }
@@ -121,7 +121,7 @@ func TestRecoveringRaisesTheEpoch(t *testing.T) {
 	s := desktest.NewStore()
 	must(t, s.Library())
 	for _, n := range []string{"n0", "n1", "n2"} {
-		must(t, s.Admin(up(n, 1)))
+		must(t, s.Admin(nodeUp(n, 1)))
 	}
 
 	var before, after desk.Cursor

@@ -22,7 +22,7 @@ import (
 // owns reports whether a chat or ticket with this requester is the person's. The name alone counts
 // if either side has no email address.
 func (p Person) owns(name, email string) bool {
-	if p.is(email) {
+	if p.hasAddress(email) {
 		return true
 	}
 
@@ -46,13 +46,13 @@ func (p Person) ownsTicket(src Source, t *Ticket) bool {
 
 // ownsEntry reports whether an entry is the person's, whichever ticket stores it.
 func (p Person) ownsEntry(e *TicketEntry) bool {
-	if p.is(e.Email) {
+	if p.hasAddress(e.Email) {
 		return true
 	}
 
-	to := e.answered()
+	to := e.answerRecipients()
 	neverArrived := e.Mail == OutUndone || e.Mail == OutFailed // possibly misaddressed
-	return len(to) == 1 && p.is(to[0]) && !neverArrived
+	return len(to) == 1 && p.hasAddress(to[0]) && !neverArrived
 }
 
 // mergeHistory describes the merges of a ticket, including those that were undone.
@@ -109,7 +109,7 @@ func (h mergeHistory) owners(e *TicketEntry) (tickets []*Ticket) {
 
 	addresses := e.correspondents()
 	for _, t := range h.tickets {
-		if contains(addresses, t.Email) {
+		if containsAddress(addresses, t.Email) {
 			tickets = append(tickets, t)
 			addresses = withoutAddress(addresses, t.Email)
 		}
@@ -122,7 +122,7 @@ func (e *TicketEntry) correspondents() []string {
 	if e.From == FromPatron && e.Email != "" {
 		return []string{e.Email}
 	}
-	return e.answered()
+	return e.answerRecipients()
 }
 
 // concernsOthers reports whether an entry of a shared thread belongs to the correspondence with
@@ -138,7 +138,7 @@ func (p Person) concernsOthers(src Source, e *TicketEntry) bool {
 	}
 
 	addresses := e.correspondents()
-	return len(addresses) > 0 && !contains(addresses, p.Email)
+	return len(addresses) > 0 && !containsAddress(addresses, p.Email)
 }
 
 // chatControls reports whether a new email address given in a chat may replace the requester of
@@ -151,7 +151,7 @@ func chatControls(src Source, t *Ticket, previous string) bool {
 	switch {
 	case t.Masked(), loadMergeHistory(src, t).firstEntry != 0:
 		return false
-	case contains(t.Failed, t.Email):
+	case containsAddress(t.Failed, t.Email):
 		return true
 	case t.Verified, !sameAddress(t.Email, previous):
 		return false

@@ -44,7 +44,7 @@ const patronListTable Table = "patron-list"
 
 func (*PatronList) table() Table       { return patronListTable }
 func (l *PatronList) key() key         { return patronListKey(l.Library) }
-func patronListKey(library string) key { return key("patrons" + sharedBy(library)) }
+func patronListKey(library string) key { return key("patrons" + sharedCannedOwner(library)) }
 func (l *PatronList) entries() []Entry { return []Entry{hashEntry(l.Hash)} }
 
 // SetPatrons replaces the patron directory by another file, which a majority of the nodes must
@@ -55,20 +55,20 @@ type SetPatrons struct {
 	Size  uint64
 	Was   string // expected current hash (Conflict if it differs); "" = unconditional
 
-	Library string `since:"5"` // owning library; "" = see patronsKeeper
+	Library string `since:"5"` // owning library; "" = see patronDirectoryFor
 }
 
-func (x *SetPatrons) refers() []string { return []string{x.Hash} }
+func (x *SetPatrons) fileHashes() []string { return []string{x.Hash} }
 
 func (x *SetPatrons) apply(s *state) (Reply, error) {
-	library, previous, o := patronsKeeper(s.tx, s.staffActor(), x.Library)
+	library, previous, o := patronDirectoryFor(s.tx, s.staffActor(), x.Library)
 	if err := s.authorize(WritePatrons, o); err != nil {
 		return Reply{}, err
 	}
 
 	list := &PatronList{Hash: x.Hash, Count: x.Count, Size: x.Size, At: s.now, By: s.env.Actor.ID, Library: library}
 	switch {
-	case x.Hash != "" && !hexHash(x.Hash):
+	case x.Hash != "" && !isHexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
 	case x.Count > MaxPatrons:
 		return Reply{}, refuseField(Invalid, "count")
@@ -115,14 +115,14 @@ func (s *state) movePatrons(l *PatronList, to string) {
 	put(s, l)
 }
 
-// settlePatrons assigns a directory from before level 5 to the first library that employs its
+// migratePatronDirectory assigns a directory from before level 5 to the first library that employs its
 // importer, unless one library covers the whole desk.
-func (s *state) settlePatrons() {
+func (s *state) migratePatronDirectory() {
 	l := get[PatronList](s, patronListKey(""))
 	all := find[Library](s, Range{})
 
 	// The stored feature level is still the old one here, so test for a single tenant directly.
-	unowned := outside(s.tx, all)
+	unowned := departmentsOutside(s.tx, all)
 	singleTenant := len(all) == 1 && len(unowned) == 0
 	if l == nil || singleTenant {
 		return
@@ -134,13 +134,13 @@ func (s *state) settlePatrons() {
 	}
 }
 
-// patronsKeeper returns the library whose directory an account would replace, that directory (or
+// patronDirectoryFor returns the library whose directory an account would replace, that directory (or
 // nil), and its Object for Can. If named is empty, the default is the account's own library. For
 // admins, and on a desk without tenant isolation, it is the desk-wide directory.
-func patronsKeeper(src Source, account, named string) (library string, l *PatronList, o Object) {
-	home := homeOf(src, account)
+func patronDirectoryFor(src Source, account, named string) (library string, l *PatronList, o Object) {
+	home := homeLibraryOf(src, account)
 	own := load[PatronList](src, patronListKey(home))
-	isolated := bordered(src)
+	isolated := hasTenantIsolation(src)
 	library = named
 	if named == "" && (isolated || own != nil) {
 		library = home
@@ -159,7 +159,7 @@ func patronsKeeper(src Source, account, named string) (library string, l *Patron
 // departments that are in no library.
 func patronsObject(src Source, library string, l *PatronList) Object {
 	level := FeatureLevel(src)
-	all := librariesWithBorders(src)
+	all := librariesWithDepartments(src)
 	switch {
 	case len(all) == 0:
 		return Object{}
@@ -191,7 +191,7 @@ func legacyPatronsObject(src Source, all []*Library, l *PatronList) (o Object) {
 // PatronLists returns the patron directories in which the actor may look people up; NotFound if
 // there is none.
 func (r Reader) PatronLists() ([]*PatronList, error) {
-	if err := r.can(LookUpPatrons, Object{}); err != nil {
+	if err := r.authorize(LookUpPatrons, Object{}); err != nil {
 		return nil, err
 	}
 
@@ -212,8 +212,8 @@ func (r Reader) PatronList(library string) (*PatronList, error) {
 		account = r.who.ID
 	}
 
-	_, l, o := patronsKeeper(r.src, account, library)
-	if err := r.can(WritePatrons, o); err != nil || l == nil {
+	_, l, o := patronDirectoryFor(r.src, account, library)
+	if err := r.authorize(WritePatrons, o); err != nil || l == nil {
 		return nil, firstError(err, refuseField(NotFound, "directory"))
 	}
 	return l, nil

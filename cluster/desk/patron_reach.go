@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// reachedPerDay limits the ReachPatron emails to one address per day.
-const reachedPerDay = 3
+// maxReachMailsPerDay limits the ReachPatron emails to one address per day.
+const maxReachMailsPerDay = 3
 
 // ReachText returns the default text of a ReachPatron email, which is the only one below level 4.
 // It must not change, because Apply has to write the same bytes on every node.
@@ -60,11 +60,11 @@ func (x *ReachPatron) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: NotAllowed, Field: "missed", Chat: chat.Number}
 	case chat.Email != "":
 		return Reply{}, refuseField(Exists, "email")
-	case !s.allowAutomaticMail(x.Email, reachedPerDay, reachedPerDay):
+	case !s.allowAutomaticMail(x.Email, maxReachMailsPerDay, maxReachMailsPerDay):
 		return Reply{}, refuseField(Busy, "email")
 	}
 
-	return x.write(s, chat)
+	return x.createTicket(s, chat)
 }
 
 // Unreached reports whether a chat was missed and its patron hasn't been back since.
@@ -72,8 +72,8 @@ func (c *Chat) Unreached() bool {
 	return c.List() == Missed || (c.State == Claimed && c.MissedAt != 0 && len(c.Attached) == 0)
 }
 
-// write creates the ticket and queues its email.
-func (x *ReachPatron) write(s *state, chat *Chat) (Reply, error) {
+// createTicket creates the ticket and queues its email.
+func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 	me := s.staffActor()
 	text := cmp.Or(x.Text, ReachText(chat.Locale))
 	t := s.newTicket(Ticket{
@@ -88,11 +88,11 @@ func (x *ReachPatron) write(s *state, chat *Chat) (Reply, error) {
 	})
 
 	s.addSystemEntry(t, "reached", "", chat.Number)
-	s.leaveAs(t, TicketPending)
+	s.setRestingState(t, TicketPending)
 	mail, err := s.sendAnswer(t, TicketEntry{
 		By:        me,
 		Text:      text,
-		HoldUntil: s.now.Add(s.clock(ClockMailHold)),
+		HoldUntil: s.now.Add(s.timeout(ClockMailHold)),
 	}, []string{x.Email})
 	if err != nil {
 		return Reply{}, err

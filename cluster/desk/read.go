@@ -53,28 +53,28 @@ func View(src Source, actor Actor, f func(Reader) error) error {
 	return cmp.Or(src.Err(), *r.refused, err)
 }
 
-// may reports whether the actor may perform an action, and fails the View if not.
-func (r Reader) may(a Action) bool { return r.insist(r.can(a, Object{})) }
+// require reports whether the actor may perform an action, and fails the View if not.
+func (r Reader) require(a Action) bool { return r.recordRefusal(r.authorize(a, Object{})) }
 
-// mayFor reports whether the actor may read an account's own data, and fails the View if not.
-func (r Reader) mayFor(account string) bool {
-	return r.insist(r.can(OwnAccount, Object{Owner: account}))
+// requireAccount reports whether the actor may read an account's own data, and fails the View if not.
+func (r Reader) requireAccount(account string) bool {
+	return r.recordRefusal(r.authorize(OwnAccount, Object{Owner: account}))
 }
 
-func (r Reader) insist(err error) bool {
+func (r Reader) recordRefusal(err error) bool {
 	*r.refused = cmp.Or(*r.refused, err)
 	return err == nil
 }
 
-func (r Reader) can(a Action, o Object) error {
+func (r Reader) authorize(a Action, o Object) error {
 	if !Can(*r.who, a, o) {
 		return refuse(NotAllowed)
 	}
 	return nil
 }
 
-// one loads a record, or returns NotFound.
-func one[T any, P pointer[T]](r Reader, k key, field string) (P, error) {
+// readOne loads a record, or returns NotFound.
+func readOne[T any, P recordPointer[T]](r Reader, k key, field string) (P, error) {
 	x := load[T, P](r.src, k)
 	if x == nil {
 		return nil, refuseField(NotFound, field)
@@ -82,17 +82,17 @@ func one[T any, P pointer[T]](r Reader, k key, field string) (P, error) {
 	return x, nil
 }
 
-// oneFor loads a record if the actor may perform the action. It returns NotAllowed or NotFound.
-func oneFor[T any, P pointer[T]](r Reader, a Action, k key, field string) (P, error) {
-	if err := r.can(a, Object{}); err != nil {
+// readOneAuthorized loads a record if the actor may perform the action. It returns NotAllowed or NotFound.
+func readOneAuthorized[T any, P recordPointer[T]](r Reader, a Action, k key, field string) (P, error) {
+	if err := r.authorize(a, Object{}); err != nil {
 		return nil, err
 	}
-	return one[T, P](r, k, field)
+	return readOne[T, P](r, k, field)
 }
 
-// scanFor reads a range if the actor may perform the action, and fails the View if not.
-func scanFor[T any, P pointer[T]](r Reader, a Action, in Range) []P {
-	if !r.may(a) {
+// scanAuthorized reads a range if the actor may perform the action, and fails the View if not.
+func scanAuthorized[T any, P recordPointer[T]](r Reader, a Action, in Range) []P {
+	if !r.require(a) {
 		return nil
 	}
 	return scan[T, P](r.src, in)
@@ -104,12 +104,12 @@ func (r Reader) Cursor() Cursor { return CurrentCursor(r.src) }
 // Applied reports whether a command with this idempotency key has been applied. Keys expire. Nodes
 // only.
 func (r Reader) Applied(k Key) bool {
-	return r.may(RunNode) && load[keyRecord](r.src, keyOf(k)) != nil
+	return r.require(RunNode) && load[keyRecord](r.src, keyOf(k)) != nil
 }
 
 // Clock returns the configured value of a timeout.
 func (r Reader) Clock(c Clock) time.Duration {
-	return loadClocks(r.src)[c]
+	return loadTimeouts(r.src)[c]
 }
 
 // Setting returns the value of a setting; "" if it isn't set.
@@ -128,7 +128,7 @@ func (r Reader) DepartmentNames() []DepartmentView {
 // Departments lists all departments as patrons see them at now, sorted by id.
 func (r Reader) Departments(now Time) []DepartmentView {
 	all := scan[Department](r.src, Range{})
-	clocks := loadClocks(r.src)
+	clocks := loadTimeouts(r.src)
 	out := make([]DepartmentView, len(all))
 	for i, d := range all {
 		out[i] = r.departmentView(d, clocks, now)
@@ -138,10 +138,10 @@ func (r Reader) Departments(now Time) []DepartmentView {
 
 // DepartmentView returns a department as patrons see it at now.
 func (r Reader) DepartmentView(d *Department, now Time) DepartmentView {
-	return r.departmentView(d, loadClocks(r.src), now)
+	return r.departmentView(d, loadTimeouts(r.src), now)
 }
 
-func (r Reader) departmentView(d *Department, clocks *clockTable, now Time) DepartmentView {
+func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) DepartmentView {
 	v := DepartmentView{ID: d.ID, Name: d.Name, PatronName: d.PatronName(), Default: d.Default}
 	staff := departmentStaffAt(r.src, d, clocks, now)
 	v.State = staff.state()
@@ -149,7 +149,7 @@ func (r Reader) departmentView(d *Department, clocks *clockTable, now Time) Depa
 	v.Notice = d.Notice
 
 	if v.State == StateAway && len(staff.onShift) == 0 {
-		s := &state{tx: &trial{Source: r.src}, now: now, clocks: clocks}
+		s := &state{tx: &dryRunTx{Source: r.src}, now: now, clocks: clocks}
 		v.Unattended = !s.staffed(&Chat{Department: d.ID}, d)
 	}
 	if v.State == StateClosed || v.Unattended {
@@ -180,7 +180,7 @@ func (r Reader) Department(id string) (*Department, error) {
 	if id == PracticeDepartment {
 		return practiceDepartment(r.src, *r.who), nil
 	}
-	return one[Department](r, departmentKey(id), "department")
+	return readOne[Department](r, departmentKey(id), "department")
 }
 
 // readable reports whether the actor may read a chat. If OnlyRung applies to the actor, it also
@@ -217,7 +217,7 @@ func (r Reader) Chat(number uint64) (*Chat, error) {
 
 // chat is like Chat, but also reports whether the actor may read its lines and files.
 func (r Reader) chat(number uint64) (chat *Chat, lines bool, err error) {
-	chat, err = one[Chat](r, chatKey(number), "chat")
+	chat, err = readOne[Chat](r, chatKey(number), "chat")
 	if err != nil {
 		return nil, false, err
 	}
@@ -275,15 +275,15 @@ func (r Reader) Chats(f ChatFilter) []*Chat {
 func (r Reader) ChatPage(f ChatFilter, p PageRequest) Page[*Chat] {
 	if f.ToTag != "" {
 		l := &listing[Chat, *Chat]{
-			runs:  []Range{{Index: byToTag, Prefix: string(key("").word(f.ToTag))}},
-			size:  8,
-			keep:  r.readable,
-			place: func(chat *Chat) string { return string(key("").num(chat.Number)) },
+			ranges:  []Range{{Index: byToTag, Prefix: string(key("").word(f.ToTag))}},
+			keySize: 8,
+			keep:    r.readable,
+			sortKey: func(chat *Chat) string { return string(key("").num(chat.Number)) },
 		}
-		return l.part(r.src, p)
+		return l.page(r.src, p)
 	}
 
-	l := r.waited(f.State, f.Department)
+	l := r.chatsByWait(f.State, f.Department)
 	l.keep = func(chat *Chat) bool {
 		involved := chat.Owner == f.Excluding || chat.Offer.To == f.Excluding || slices.Contains(chat.Joined, f.Excluding)
 		if f.Excluding != "" && involved {
@@ -291,7 +291,7 @@ func (r Reader) ChatPage(f ChatFilter, p PageRequest) Page[*Chat] {
 		}
 		return r.readable(chat)
 	}
-	return l.part(r.src, p)
+	return l.page(r.src, p)
 }
 
 // Line returns a line. Patrons can't read notes.
@@ -307,7 +307,7 @@ func (r Reader) ChatAndLine(chat, line uint64) (*Chat, *Line, error) {
 		return nil, nil, firstError(err, refuseField(NotFound, "line"))
 	}
 
-	l, err := one[Line](r, lineKey(chat, line), "line")
+	l, err := readOne[Line](r, lineKey(chat, line), "line")
 	if err == nil && l.Kind == NoteLine && r.who.Kind == PatronKind {
 		return nil, nil, refuseField(NotFound, "line")
 	}
@@ -336,7 +336,7 @@ func (r Reader) Lines(chat, after uint64, limit int) ([]*Line, error) {
 
 // HeldText returns the actor's text that was held back in a chat, or NotFound.
 func (r Reader) HeldText(chat uint64) (*HeldText, error) {
-	return one[HeldText](r, heldKey(r.who.ID, chat), "held")
+	return readOne[HeldText](r, heldKey(r.who.ID, chat), "held")
 }
 
 // PublicName returns an account's name as patrons see it, or "" if there is no such account. If the
@@ -369,12 +369,12 @@ func (r Reader) PublicName(account string) string {
 
 // StaffMember returns a member of staff.
 func (r Reader) StaffMember(account string) (*Staff, error) {
-	return oneFor[Staff](r, ReadDirectory, staffKey(account), "account")
+	return readOneAuthorized[Staff](r, ReadDirectory, staffKey(account), "account")
 }
 
 // StaffList lists all members of staff, sorted by account.
 func (r Reader) StaffList() []*Staff {
-	return scanFor[Staff](r, ReadDirectory, Range{})
+	return scanAuthorized[Staff](r, ReadDirectory, Range{})
 }
 
 // StaffFilter selects members of staff. Zero fields match everything.
@@ -382,7 +382,7 @@ type StaffFilter struct {
 	Words string // prefixes of words in the name or account, in any case
 }
 
-func (f *StaffFilter) fits(p *Staff) bool {
+func (f *StaffFilter) matches(p *Staff) bool {
 	words := strings.Fields(lower(p.Account + " " + p.Name + " " + p.PublicName))
 	return !slices.ContainsFunc(strings.Fields(lower(f.Words)), func(w string) bool {
 		return !slices.ContainsFunc(words, func(h string) bool { return strings.HasPrefix(h, w) })
@@ -391,10 +391,10 @@ func (f *StaffFilter) fits(p *Staff) bool {
 
 // StaffPage returns a page of the staff, sorted by account.
 func (r Reader) StaffPage(f StaffFilter, p PageRequest) Page[*Staff] {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return Page[*Staff]{}
 	}
-	return table(false, f.fits).part(r.src, p)
+	return tableListing(false, f.matches).page(r.src, p)
 }
 
 // StaffNames returns a caching lookup from account to name, which yields "" if the actor may not
@@ -404,7 +404,7 @@ func (r Reader) StaffNames() func(account string) string {
 	known := map[string]string{}
 	return func(account string) string {
 		displayName, ok := known[account]
-		if !ok && !name(account) {
+		if !ok && !validName(account) {
 			return account
 		}
 
@@ -420,7 +420,7 @@ func (r Reader) StaffNames() func(account string) string {
 
 // StaffOf lists the staff of a department, sorted by account, at most limit.
 func (r Reader) StaffOf(department string, limit int) []*Staff {
-	return scanFor[Staff](r, ReadDirectory, Range{
+	return scanAuthorized[Staff](r, ReadDirectory, Range{
 		Index:  byDepartment,
 		Prefix: string(key("").word(department)),
 		Limit:  limit,
@@ -429,15 +429,15 @@ func (r Reader) StaffOf(department string, limit int) []*Staff {
 
 // Availability returns whether a member of staff can be rung at now.
 func (r Reader) Availability(account string, now Time) Availability {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return Unavailable
 	}
-	return availabilityOf(r.src, account, loadClocks(r.src), now)
+	return availabilityOf(r.src, account, loadTimeouts(r.src), now)
 }
 
 // AvailableStaff lists who is available for a department's chats at now, and who is connected.
 func (r Reader) AvailableStaff(department string, now Time) (available, connected []string, err error) {
-	if err := r.can(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, Object{}); err != nil {
 		return nil, nil, err
 	}
 
@@ -446,13 +446,13 @@ func (r Reader) AvailableStaff(department string, now Time) (available, connecte
 		return nil, nil, err
 	}
 
-	staff := departmentStaffAt(r.src, d, loadClocks(r.src), now)
+	staff := departmentStaffAt(r.src, d, loadTimeouts(r.src), now)
 	return staff.available, staff.connected, nil
 }
 
 // Sessions lists an account's open sessions, including lost ones.
 func (r Reader) Sessions(account string) []*Session {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return nil
 	}
 	return sessionsOf(r.src, account)
@@ -460,17 +460,17 @@ func (r Reader) Sessions(account string) []*Session {
 
 // Session returns a session. Ended sessions are kept for a day.
 func (r Reader) Session(id string) (*Session, error) {
-	return oneFor[Session](r, ReadDirectory, key("").word(id), "session")
+	return readOneAuthorized[Session](r, ReadDirectory, key("").word(id), "session")
 }
 
 // AllSessions lists the open sessions of all accounts, including lost ones, sorted by account.
 func (r Reader) AllSessions() []*Session {
-	return scanFor[Session](r, ReadDirectory, Range{Index: byAccount})
+	return scanAuthorized[Session](r, ReadDirectory, Range{Index: byAccount})
 }
 
 // Devices lists an account's device passwords. Only for nodes and the account itself.
 func (r Reader) Devices(account string) []*Device {
-	if !r.mayFor(account) {
+	if !r.requireAccount(account) {
 		return nil
 	}
 	return scan[Device](r.src, Range{Prefix: string(staffKey(account))})
@@ -478,7 +478,7 @@ func (r Reader) Devices(account string) []*Device {
 
 // Message returns a message between members of staff by its number.
 func (r Reader) Message(number uint64) (*Message, error) {
-	m, err := one[Message](r, key("").num(number), "message")
+	m, err := readOne[Message](r, key("").num(number), "message")
 	if err == nil && m.From != r.who.ID && m.To != r.who.ID {
 		return nil, refuseField(NotFound, "message")
 	}
@@ -497,7 +497,7 @@ func (r Reader) AccountItems(namespace string) []*AccountData {
 
 // Position returns the highest seq that any client of an account has acknowledged.
 func (r Reader) Position(account string) uint64 {
-	if !r.mayFor(account) {
+	if !r.requireAccount(account) {
 		return 0
 	}
 	return loadOr(r.src, &position{Account: account}).Seq
@@ -506,7 +506,7 @@ func (r Reader) Position(account string) uint64 {
 // Handled returns the highest stanza count that the log has for a stream management ID (XEP-0198),
 // and the stream's account.
 func (r Reader) Handled(smID string) (uint32, string, error) {
-	if err := r.can(RunNode, Object{}); err != nil || smID == "" || strings.ContainsRune(smID, 0) {
+	if err := r.authorize(RunNode, Object{}); err != nil || smID == "" || strings.ContainsRune(smID, 0) {
 		return 0, "", err
 	}
 
@@ -529,17 +529,17 @@ func (r Reader) Handled(smID string) (uint32, string, error) {
 
 // Nodes lists the desk's nodes, except removed ones.
 func (r Reader) Nodes() []*Node {
-	return slices.DeleteFunc(scanFor[Node](r, ReadDirectory, Range{}), func(n *Node) bool { return n.Gone })
+	return slices.DeleteFunc(scanAuthorized[Node](r, ReadDirectory, Range{}), func(n *Node) bool { return n.Gone })
 }
 
 // RemovedNodes lists the nodes that were removed from the desk. Nodes only.
 func (r Reader) RemovedNodes() []*Node {
-	return slices.DeleteFunc(scanFor[Node](r, RunNode, Range{}), func(n *Node) bool { return !n.Gone })
+	return slices.DeleteFunc(scanAuthorized[Node](r, RunNode, Range{}), func(n *Node) bool { return !n.Gone })
 }
 
 // Authority returns the cluster CA's PEM certificate and sealed key, or NotFound. Nodes only.
 func (r Reader) Authority() (cert, sealed []byte, err error) {
-	a, err := oneFor[authority](r, RunNode, "desk", "authority")
+	a, err := readOneAuthorized[authority](r, RunNode, "desk", "authority")
 	if err != nil {
 		return nil, nil, err
 	}

@@ -18,13 +18,13 @@ type ArchiveFilter struct {
 	Limit         int    // at least 1
 }
 
-// fits reports whether a seq and a time match the filter.
-func (f *ArchiveFilter) fits(seq uint64, at Time) bool {
+// matches reports whether a seq and a time match the filter.
+func (f *ArchiveFilter) matches(seq uint64, at Time) bool {
 	return seq > f.After && (f.Before == 0 || seq < f.Before) && at >= f.Start && (f.End == 0 || at <= f.End)
 }
 
-// past reports whether nothing after this point of a scan can match.
-func (f *ArchiveFilter) past(seq uint64, at Time) bool {
+// pastEnd reports whether nothing after this point of a scan can match.
+func (f *ArchiveFilter) pastEnd(seq uint64, at Time) bool {
 	if f.Back {
 		return seq <= f.After || at < f.Start
 	}
@@ -42,7 +42,7 @@ func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 	if r.who.Kind != StaffKind {
 		return nil, false, refuse(NotAllowed)
 	}
-	if err := r.can(OwnAccount, Object{Owner: r.who.ID}); err != nil {
+	if err := r.authorize(OwnAccount, Object{Owner: r.who.ID}); err != nil {
 		return nil, false, err
 	}
 
@@ -65,12 +65,12 @@ func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 		return cmp.Compare(a.Seq, b.Seq)
 	})
 
-	found, more = f.cut(found)
+	found, more = f.truncate(found)
 	return found, more, err
 }
 
-// cut applies the limit to events in scan order, and returns them in chronological order.
-func (f *ArchiveFilter) cut(found []Event) (_ []Event, more bool) {
+// truncate applies the limit to events in scan order, and returns them in chronological order.
+func (f *ArchiveFilter) truncate(found []Event) (_ []Event, more bool) {
 	more = len(found) > f.Limit
 	if more {
 		found = found[:f.Limit]
@@ -81,19 +81,19 @@ func (f *ArchiveFilter) cut(found []Event) (_ []Event, more bool) {
 	return found, more
 }
 
-// archived scans a range in the filter's direction until it has Limit+1 matches. eventOf converts a
+// scanArchive scans a range in the filter's direction until it has Limit+1 matches. eventOf converts a
 // record to its event.
-func archived[T any, P pointer[T]](r Reader, f *ArchiveFilter, in Range, eventOf func(P) (e Event, ok bool)) []Event {
+func scanArchive[T any, P recordPointer[T]](r Reader, f *ArchiveFilter, in Range, eventOf func(P) (e Event, ok bool)) []Event {
 	var out []Event
 	in.Desc = f.Back
 	in.Limit = max(f.Limit+1, 50) // many records may not match
 
 	for x := range each[T, P](r.src, in) {
 		e, ok := eventOf(x)
-		if f.past(e.Seq, e.At) {
+		if f.pastEnd(e.Seq, e.At) {
 			break
 		}
-		if ok && f.fits(e.Seq, e.At) {
+		if ok && f.matches(e.Seq, e.At) {
 			out = append(out, e)
 		}
 		if len(out) > f.Limit {
@@ -104,8 +104,8 @@ func archived[T any, P pointer[T]](r Reader, f *ArchiveFilter, in Range, eventOf
 	return out
 }
 
-// from returns Range.After for scanning an index by sequence number.
-func (f *ArchiveFilter) from(prefix key) string {
+// startKey returns Range.After for scanning an index by sequence number.
+func (f *ArchiveFilter) startKey(prefix key) string {
 	switch {
 	case f.Back && f.Before != 0:
 		return string(prefix.num(f.Before))
@@ -116,8 +116,8 @@ func (f *ArchiveFilter) from(prefix key) string {
 }
 
 func (r Reader) archivedMessages(f *ArchiveFilter, index Index, prefix key) []Event {
-	in := Range{Index: index, Prefix: string(prefix), After: f.from(prefix)}
-	return archived(r, f, in, func(m *Message) (Event, bool) {
+	in := Range{Index: index, Prefix: string(prefix), After: f.startKey(prefix)}
+	return scanArchive(r, f, in, func(m *Message) (Event, bool) {
 		return Event{Kind: MessageSent, Seq: m.Seq, At: m.At, Staff: m.From, To: m.To, Ref: m.Number}, true
 	})
 }
@@ -125,13 +125,13 @@ func (r Reader) archivedMessages(f *ArchiveFilter, index Index, prefix key) []Ev
 // archivedChats lists the events of the actor's chats.
 func (r Reader) archivedChats(f *ArchiveFilter) []Event {
 	bounded := *f
-	r.narrow(&bounded)
+	r.addSeqBounds(&bounded)
 	lines := r.FixedLines()
 	me := r.who.ID
 	prefix := key("").word(me)
-	in := Range{Index: byAccount, Prefix: string(prefix), After: bounded.from(prefix)}
+	in := Range{Index: byAccount, Prefix: string(prefix), After: bounded.startKey(prefix)}
 
-	return archived(r, &bounded, in, func(e *Event) (Event, bool) {
+	return scanArchive(r, &bounded, in, func(e *Event) (Event, bool) {
 		if f.Line != 0 && lines.LineOf(e.Chat, e.Seq) != f.Line {
 			return *e, false
 		}
@@ -146,8 +146,8 @@ func (r Reader) archivedChats(f *ArchiveFilter) []Event {
 	})
 }
 
-// narrow converts the filter's time bounds to sequence numbers, so that a scan can seek to them.
-func (r Reader) narrow(f *ArchiveFilter) {
+// addSeqBounds converts the filter's time bounds to sequence numbers, so that a scan can seek to them.
+func (r Reader) addSeqBounds(f *ArchiveFilter) {
 	if !f.Back && f.Start > 0 {
 		first := scanFirst[Event](r.src, Range{Index: byTime, After: string(key("").num(uint64(f.Start) - 1))})
 		if first != nil {
@@ -177,7 +177,7 @@ func (r Reader) archivedLines(f *ArchiveFilter) ([]Event, error) {
 		return nil, refuseField(NotFound, "chat")
 	}
 
-	found := archived(r, f, in, func(l *Line) (Event, bool) {
+	found := scanArchive(r, f, in, func(l *Line) (Event, bool) {
 		e := Event{
 			Kind:       LinePosted,
 			Seq:        l.Seq,

@@ -21,16 +21,16 @@ func (r Reader) ClosedChats(account string, after Time, limit int) (out []*Chat)
 	return out
 }
 
-// newestEnded is how many of a department's newest chats HasAnswered considers.
-const newestEnded = 20
+// recentChatLimit is how many of a department's newest chats HasAnswered considers.
+const recentChatLimit = 20
 
 // HasAnswered reports whether a current or recent chat, other than a practice chat, has an owner.
 // It requires ManageDesk.
 func (r Reader) HasAnswered() bool {
-	for _, d := range scanFor[Department](r, ManageDesk, Range{}) {
+	for _, d := range scanAuthorized[Department](r, ManageDesk, Range{}) {
 		for _, in := range []Range{
 			{Index: byState, Prefix: string(key("").word(string(Claimed)).word(d.ID)), Limit: 1},
-			{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: newestEnded, Desc: true},
+			{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: recentChatLimit, Desc: true},
 		} {
 			found := scan[Chat](r.src, in)
 			if slices.ContainsFunc(found, func(chat *Chat) bool { return chat.Owner != "" && !chat.Practice() }) {

@@ -4,47 +4,47 @@ package desk
 
 // Erasures lists the erasures, newest first, at most limit (0 = all).
 func (r Reader) Erasures(limit int) []*Erasure {
-	return scanFor[Erasure](r, EraseRecords, Range{Limit: limit, Desc: true})
+	return scanAuthorized[Erasure](r, EraseRecords, Range{Limit: limit, Desc: true})
 }
 
 // ErasurePage returns a page of the erasures, newest first.
 func (r Reader) ErasurePage(p PageRequest) Page[*Erasure] {
-	if !r.may(EraseRecords) {
+	if !r.require(EraseRecords) {
 		return Page[*Erasure]{}
 	}
-	return table[Erasure](true, nil).part(r.src, p)
+	return tableListing[Erasure](true, nil).page(r.src, p)
 }
 
 // Erasure returns an erasure by its ID.
 func (r Reader) Erasure(id uint64) (*Erasure, error) {
-	return oneFor[Erasure](r, EraseRecords, erasureKey(id), "erasure")
+	return readOneAuthorized[Erasure](r, EraseRecords, erasureKey(id), "erasure")
 }
 
 // CountErasure returns what an erasure would remove now. For a person, it reads all records.
 func (r Reader) CountErasure(x *Erase) (ErasureTally, error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, Object{}); err != nil {
 		return ErasureTally{}, err
 	}
 	if _, err := x.kind(); err != nil {
 		return ErasureTally{}, err
 	}
 
-	number, err := x.first(r.src)
+	number, err := x.target(r.src)
 	if err != nil {
 		return ErasureTally{}, err
 	}
 
-	c := &counter{src: r.src, person: x.Person, seen: map[uint64]bool{}}
+	c := &erasureCounter{src: r.src, person: x.Person, seen: map[uint64]bool{}}
 	if number != 0 {
 		c.add(number)
 	} else {
-		c.people()
+		c.addPerson()
 	}
 	return c.tally, nil
 }
 
-// counter counts what an eraser would remove, by the same rules.
-type counter struct {
+// erasureCounter counts what an eraser would remove, by the same rules.
+type erasureCounter struct {
 	src    Source
 	person Person
 	seen   map[uint64]bool // chats and tickets already counted
@@ -52,27 +52,27 @@ type counter struct {
 }
 
 // add counts a chat or ticket and the records erased with it.
-func (c *counter) add(number uint64) {
+func (c *erasureCounter) add(number uint64) {
 	if c.seen[number] {
 		return
 	}
 
 	c.seen[number] = true
 	if chat := load[Chat](c.src, chatKey(number)); chat != nil {
-		c.chat(chat)
+		c.addChat(chat)
 	} else if t := load[Ticket](c.src, ticketKey(number)); t != nil {
-		c.ticket(t)
+		c.addTicket(t)
 	}
 }
 
-func (c *counter) chat(chat *Chat) {
+func (c *erasureCounter) addChat(chat *Chat) {
 	if chatIsEmpty(c.src, chat) {
 		return
 	}
 
 	c.tally.Chats++
 	for _, m := range lettersOf(c.src, chat.Number) {
-		c.tally.mail(m)
+		c.tally.countMail(m)
 	}
 
 	for range each[Line](c.src, Range{Prefix: string(chatKey(chat.Number))}) {
@@ -90,7 +90,7 @@ func (c *counter) chat(chat *Chat) {
 	}
 }
 
-func (c *counter) ticket(t *Ticket) {
+func (c *erasureCounter) addTicket(t *Ticket) {
 	for _, n := range erasedWith(c.src, t, c.person) {
 		c.add(n)
 	}
@@ -101,18 +101,18 @@ func (c *counter) ticket(t *Ticket) {
 	c.tally.Tickets++
 	for e := range each[TicketEntry](c.src, Range{Prefix: string(ticketKey(t.Number))}) {
 		c.tally.Entries++
-		c.tally.Files += e.mails()
+		c.tally.Files += e.originalMailCount()
 	}
 	for _, m := range scan[MailOut](c.src, Range{Index: byChat, Prefix: string(key("").num(t.Number))}) {
-		c.tally.mail(m)
+		c.tally.countMail(m)
 	}
 	if t.Chat != 0 {
 		c.add(t.Chat)
 	}
 }
 
-// people counts the person's own chats and tickets, then mentions in other records.
-func (c *counter) people() {
+// addPerson counts the person's own chats and tickets, then mentions in other records.
+func (c *erasureCounter) addPerson() {
 	for chat := range each[Chat](c.src, Range{}) {
 		if c.person.owns(chat.Name, chat.Email) {
 			c.add(chat.Number)
@@ -124,11 +124,11 @@ func (c *counter) people() {
 			c.add(t.Number)
 		}
 	}
-	c.mentions()
+	c.addMentions()
 }
 
-// mentions counts other people's records that mention the person.
-func (c *counter) mentions() {
+// addMentions counts other people's records that mention the person.
+func (c *erasureCounter) addMentions() {
 	level := FeatureLevel(c.src)
 	countMentions(c, func(chat *Chat) (uint64, record) { return chat.Number, chat })
 	countMentions(c, func(t *Ticket) (uint64, record) { return t.Number, t })
@@ -158,10 +158,10 @@ func (c *counter) mentions() {
 // countMentions counts the records of a table that mention the person. part returns the number of a
 // record's chat or ticket, and the data to search. Records of chats and tickets that were already
 // counted are skipped.
-func countMentions[T any, P pointer[T]](c *counter, part func(P) (of uint64, x record)) {
+func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (of uint64, x record)) {
 	words := c.person.lowerWords()
 	for r := range each[T, P](c.src, Range{}) {
-		if of, x := part(r); !c.seen[of] && mentioned(words, encode(nil, x)) {
+		if of, x := part(r); !c.seen[of] && containsAnyTerm(words, encode(nil, x)) {
 			c.tally.Mentions++
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"slices"
 )
 
-// readsFAQ reports whether the actor may read an FAQ. A library's drafts are for its own staff.
-func (r Reader) readsFAQ(faq *FAQ) bool {
+// canReadFAQ reports whether the actor may read an FAQ. A library's drafts are for its own staff.
+func (r Reader) canReadFAQ(faq *FAQ) bool {
 	switch {
 	case faq.State == FAQPublished:
 		return true
@@ -24,7 +24,7 @@ func (r Reader) readsFAQ(faq *FAQ) bool {
 // FAQLibrary returns the library whose FAQ has a slug, even if that is a draft that the actor may
 // not read: all libraries share one namespace of slugs. Staff only.
 func (r Reader) FAQLibrary(slug string) (library string, exists bool) {
-	faq, err := oneFor[FAQ](r, ReadDirectory, faqKey(slug), "faq")
+	faq, err := readOneAuthorized[FAQ](r, ReadDirectory, faqKey(slug), "faq")
 	if err != nil {
 		return "", false
 	}
@@ -37,18 +37,18 @@ func (r Reader) FAQs() []*FAQ { return r.FAQsAfter("", 0) }
 // FAQsAfter lists up to limit FAQs after a slug, sorted by slug; "" = from the beginning.
 func (r Reader) FAQsAfter(slug string, limit int) []*FAQ {
 	found := scan[FAQ](r.src, Range{After: string(faqKey(slug)), Limit: limit})
-	return slices.DeleteFunc(found, func(faq *FAQ) bool { return !r.readsFAQ(faq) })
+	return slices.DeleteFunc(found, func(faq *FAQ) bool { return !r.canReadFAQ(faq) })
 }
 
 // FAQPage returns a page of the FAQs that fits accepts, sorted by slug. A nil fits accepts all.
 func (r Reader) FAQPage(fits func(*FAQ) bool, p PageRequest) Page[*FAQ] {
-	return table(false, func(faq *FAQ) bool { return r.readsFAQ(faq) && (fits == nil || fits(faq)) }).part(r.src, p)
+	return tableListing(false, func(faq *FAQ) bool { return r.canReadFAQ(faq) && (fits == nil || fits(faq)) }).page(r.src, p)
 }
 
 // FAQ returns an FAQ by its slug.
 func (r Reader) FAQ(slug string) (*FAQ, error) {
-	faq, err := one[FAQ](r, faqKey(slug), "faq")
-	if err == nil && !r.readsFAQ(faq) {
+	faq, err := readOne[FAQ](r, faqKey(slug), "faq")
+	if err == nil && !r.canReadFAQ(faq) {
 		return nil, refuseField(NotFound, "faq")
 	}
 	return faq, err
@@ -58,7 +58,7 @@ func (r Reader) FAQ(slug string) (*FAQ, error) {
 // libraries' pages. Staff only.
 func (r Reader) FAQMisses(limit int) []*FAQMiss {
 	libraries := r.FAQLibraries(0)
-	found := slices.DeleteFunc(scanFor[FAQMiss](r, ReadDirectory, Range{}), func(m *FAQMiss) bool {
+	found := slices.DeleteFunc(scanAuthorized[FAQMiss](r, ReadDirectory, Range{}), func(m *FAQMiss) bool {
 		return len(m.Libraries) > 0 && !overlap(m.Libraries, libraries)
 	})
 
@@ -80,7 +80,7 @@ func (r Reader) Canned(account string) ([]*Canned, error) {
 	if account == "" {
 		action = ReadDirectory
 	}
-	if err := r.can(action, Object{Owner: account}); err != nil {
+	if err := r.authorize(action, Object{Owner: account}); err != nil {
 		return nil, err
 	}
 	if account == "" {
@@ -105,7 +105,7 @@ func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
 	if department := r.departmentOf(number); department == "" || department == PracticeDepartment {
 		return r.Canned(r.who.ID)
 	}
-	if err := r.can(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, Object{}); err != nil {
 		return nil, err
 	}
 	return r.canned(r.who.ID, r.FAQLibraries(number)), nil
@@ -113,10 +113,10 @@ func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
 
 // LibraryCanned lists a library's saved replies, for its leads.
 func (r Reader) LibraryCanned(library string) ([]*Canned, error) {
-	if err := r.can(WriteCanned, cannedObject(r.src, sharedBy(library))); err != nil {
+	if err := r.authorize(WriteCanned, cannedObject(r.src, sharedCannedOwner(library))); err != nil {
 		return nil, err
 	}
-	return scan[Canned](r.src, Range{Prefix: string(key("").word(sharedBy(library)))}), nil
+	return scan[Canned](r.src, Range{Prefix: string(key("").word(sharedCannedOwner(library)))}), nil
 }
 
 // canned merges the saved replies of an account, the libraries and the desk, in that order of
@@ -124,7 +124,7 @@ func (r Reader) LibraryCanned(library string) ([]*Canned, error) {
 func (r Reader) canned(account string, libraries []string) []*Canned {
 	own := scan[Canned](r.src, Range{Prefix: string(key("").word(account))})
 	for _, library := range append(libraries, "") {
-		for _, canned := range scan[Canned](r.src, Range{Prefix: string(key("").word(sharedBy(library)))}) {
+		for _, canned := range scan[Canned](r.src, Range{Prefix: string(key("").word(sharedCannedOwner(library)))}) {
 			if !slices.ContainsFunc(own, func(o *Canned) bool { return o.Name == canned.Name }) {
 				canned.Owner = "" // mark it as shared
 				own = append(own, canned)

@@ -19,7 +19,7 @@ type FiguresFilter struct {
 	Daily      bool   // also count each department's days, see Figures.Days
 	Zone       *time.Location
 
-	without map[string]bool // departments of libraries for which the reader doesn't work
+	excluded map[string]bool // departments of libraries for which the reader doesn't work
 }
 
 // Tally holds the statistics of a group of chats and tickets.
@@ -69,7 +69,7 @@ type DepartmentDay struct{ Date, Department string }
 // they cannot open, but other libraries are excluded. It reads only the period's records, page by
 // page.
 func (r Reader) Figures(f FiguresFilter) *Figures {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return &Figures{}
 	}
 
@@ -82,19 +82,19 @@ func (r Reader) Figures(f FiguresFilter) *Figures {
 		Choices:     map[Field]int{},
 	}
 
-	choices := r.choices()
+	choices := r.choiceFields()
 	for chat, figure := range r.chatFigures(f) {
-		x.chat(f, chat, figure, choices)
+		x.addChat(f, chat, figure, choices)
 	}
 
 	for t, figure := range r.ticketFigures(f) {
-		x.ticket(f, t, figure)
+		x.addTicket(f, t, figure)
 	}
 	return x
 }
 
-// choices returns the set of multiple-choice closing fields, keyed by department and field name.
-func (r Reader) choices() map[[2]string]bool {
+// choiceFields returns the set of multiple-choice closing fields, keyed by department and field name.
+func (r Reader) choiceFields() map[[2]string]bool {
 	all := scan[Department](r.src, Range{})
 	out := map[[2]string]bool{}
 	for _, d := range all {
@@ -116,18 +116,18 @@ func (x *Figures) add(f FiguresFilter, at Time, department string, tags []string
 	count(&x.All)
 	count(&x.Hours[when.Hour()])
 	count(&x.Weekdays[when.Weekday()])
-	count(group(x.Periods, when.Format(layout)))
-	count(group(x.Departments, department))
+	count(tallyFor(x.Periods, when.Format(layout)))
+	count(tallyFor(x.Departments, department))
 	if f.Daily {
-		count(group(x.Days, DepartmentDay{when.Format(time.DateOnly), department}))
+		count(tallyFor(x.Days, DepartmentDay{when.Format(time.DateOnly), department}))
 	}
 
 	for _, t := range tags {
-		count(group(x.Tags, t))
+		count(tallyFor(x.Tags, t))
 	}
 }
 
-func group[K comparable](all map[K]*Tally, name K) *Tally {
+func tallyFor[K comparable](all map[K]*Tally, name K) *Tally {
 	t := all[name]
 	if t == nil {
 		t = &Tally{}
@@ -136,13 +136,13 @@ func group[K comparable](all map[K]*Tally, name K) *Tally {
 	return t
 }
 
-func (f FiguresFilter) fits(department string, tags []string) bool {
-	return !f.without[department] &&
+func (f FiguresFilter) matches(department string, tags []string) bool {
+	return !f.excluded[department] &&
 		(f.Department == "" || f.Department == department) &&
 		(f.Tag == "" || slices.Contains(tags, f.Tag))
 }
 
-func (x *Figures) chat(f FiguresFilter, chat *Chat, figure ChatFigure, choices map[[2]string]bool) {
+func (x *Figures) addChat(f FiguresFilter, chat *Chat, figure ChatFigure, choices map[[2]string]bool) {
 	x.add(f, chat.Opened, chat.Department, chat.Tags, func(t *Tally) {
 		t.Chats++
 		if figure.Missed {
@@ -164,7 +164,7 @@ func (x *Figures) chat(f FiguresFilter, chat *Chat, figure ChatFigure, choices m
 	}
 }
 
-func (x *Figures) ticket(f FiguresFilter, ticket *Ticket, figure TicketFigure) {
+func (x *Figures) addTicket(f FiguresFilter, ticket *Ticket, figure TicketFigure) {
 	end := cmp.Or(figure.ClosedAt, f.Now)
 	x.add(f, ticket.Opened, ticket.Department, ticket.Tags, func(t *Tally) {
 		t.Tickets++
@@ -196,9 +196,9 @@ type TicketFigure struct {
 
 // chatFigures yields the chats that match a filter, each with its statistics.
 func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
-	f.without = r.elsewhere()
+	f.excluded = r.foreignDepartments()
 	return func(yield func(*Chat, ChatFigure) bool) {
-		for page := range opened(r.src, f, chatOpened) {
+		for page := range openedPages(r.src, f, chatOpened) {
 			waits := firstWaits(r.src, page)
 			for _, chat := range page {
 				x := ChatFigure{
@@ -213,7 +213,7 @@ func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
 				if x.Claimed {
 					x.Wait = waits(chat)
 				}
-				if !chat.Practice() && f.fits(chat.Department, chat.Tags) && !yield(chat, x) {
+				if !chat.Practice() && f.matches(chat.Department, chat.Tags) && !yield(chat, x) {
 					return
 				}
 			}
@@ -223,15 +223,15 @@ func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
 
 // ticketFigures yields the tickets that match a filter, each with its statistics.
 func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] {
-	f.without = r.elsewhere()
+	f.excluded = r.foreignDepartments()
 	return func(yield func(*Ticket, TicketFigure) bool) {
-		for page := range opened(r.src, f, ticketOpened) {
+		for page := range openedPages(r.src, f, ticketOpened) {
 			for _, t := range page {
 				x := TicketFigure{Ticket: t.Number, Department: t.Department, Opened: t.Opened}
 				if t.State == TicketClosed {
 					x.ClosedAt = cmp.Or(t.ClosedAt, t.Updated) // masking clears ClosedAt
 				}
-				if t.Merged == 0 && f.fits(t.Department, t.Tags) && !yield(t, x) {
+				if t.Merged == 0 && f.matches(t.Department, t.Tags) && !yield(t, x) {
 					return
 				}
 			}
@@ -251,7 +251,7 @@ func (r Reader) EachTicketFigure(f FiguresFilter, do func(TicketFigure) error) e
 }
 
 func eachFigure[R, F any](r Reader, figures iter.Seq2[R, F], do func(F) error) error {
-	if err := r.can(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, Object{}); err != nil {
 		return err
 	}
 

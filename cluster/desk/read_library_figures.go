@@ -52,7 +52,7 @@ func (r Reader) LibraryFigures(f FiguresFilter) []LibraryFigures {
 		return groups[k]
 	}
 
-	for page := range opened(r.src, f, chatOpened) {
+	for page := range openedPages(r.src, f, chatOpened) {
 		for _, chat := range page {
 			library := home[chat.Department]
 			if chat.Practice() || library == "" {

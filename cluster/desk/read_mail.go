@@ -6,12 +6,12 @@ import "slices"
 
 // MailsWanted lists the entries whose email has yet to be composed, oldest first. Nodes only.
 func (r Reader) MailsWanted(limit int) []*TicketEntry {
-	return withText(r.src, scanFor[TicketEntry](r, RunNode, Range{Index: byTime, Limit: limit}))
+	return withText(r.src, scanAuthorized[TicketEntry](r, RunNode, Range{Index: byTime, Limit: limit}))
 }
 
 // MailsDue lists the emails that can be claimed for sending at now, most overdue first. Nodes only.
 func (r Reader) MailsDue(now Time, limit int) []*MailOut {
-	found := scanFor[MailOut](r, RunNode, Range{Index: byTime, Limit: limit})
+	found := scanAuthorized[MailOut](r, RunNode, Range{Index: byTime, Limit: limit})
 	later := slices.IndexFunc(found, func(m *MailOut) bool { return max(m.HoldUntil, m.NotBefore) > now })
 	if later >= 0 {
 		found = found[:later]
@@ -22,13 +22,13 @@ func (r Reader) MailsDue(now Time, limit int) []*MailOut {
 // MailsClaimed lists the emails that a leader claimed without reporting a result, so that a new
 // leader can take them over. Nodes only.
 func (r Reader) MailsClaimed() []*MailOut {
-	return scanFor[MailOut](r, RunNode, Range{Index: byState})
+	return scanAuthorized[MailOut](r, RunNode, Range{Index: byState})
 }
 
 // MailOut returns an outgoing email, including its content.
 func (r Reader) MailOut(id uint64) (*MailOut, error) {
-	m, err := one[MailOut](r, key("").num(id), "mail")
-	if err == nil && !r.readsMail(m) {
+	m, err := readOne[MailOut](r, key("").num(id), "mail")
+	if err == nil && !r.mayReadMail(m) {
 		return nil, refuseField(NotFound, "mail")
 	}
 	return m, err
@@ -36,7 +36,7 @@ func (r Reader) MailOut(id uint64) (*MailOut, error) {
 
 // Notice returns the notification email queued under a Message-ID, or NotFound. Nodes only.
 func (r Reader) Notice(messageID string) (*MailOut, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
+	if err := r.authorize(RunNode, Object{}); err != nil {
 		return nil, err
 	}
 
@@ -60,7 +60,7 @@ func (r Reader) TicketMails(ticket uint64) ([]*MailOut, error) {
 // TicketOfMail returns the ticket that contains the received email with a Message-ID, or 0. Nodes
 // only.
 func (r Reader) TicketOfMail(messageID, group string) uint64 {
-	if r.can(RunNode, Object{}) != nil {
+	if r.authorize(RunNode, Object{}) != nil {
 		return 0
 	}
 	return loadOr(r.src, &mailID{MessageID: messageID, Group: group}).Ticket
@@ -68,10 +68,10 @@ func (r Reader) TicketOfMail(messageID, group string) uint64 {
 
 // Outbox returns a page of outgoing emails, newest first.
 func (r Reader) Outbox(p PageRequest) Page[*MailOut] {
-	return table(true, r.readsMail).part(r.src, p)
+	return tableListing(true, r.mayReadMail).page(r.src, p)
 }
 
 // MailIn returns the outcome recorded for a received email, or NotFound. Nodes only.
 func (r Reader) MailIn(group, dedupe string) (*MailIn, error) {
-	return oneFor[MailIn](r, RunNode, (&MailIn{Group: group, Dedupe: dedupe}).key(), "mail")
+	return readOneAuthorized[MailIn](r, RunNode, (&MailIn{Group: group, Dedupe: dedupe}).key(), "mail")
 }

@@ -12,22 +12,22 @@ import (
 // omits practice chats, and other libraries' chats, which only those libraries may export. Start
 // with after = 0 and continue with next, which is 0 at the end.
 func (r Reader) OpenedChats(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
-	f.without = r.elsewhere()
+	f.excluded = r.foreignDepartments()
 	return openedNumbers(r.src, f, after, chatOpened, func(chat *Chat) bool {
-		return !chat.Practice() && f.fits(chat.Department, chat.Tags) && r.readable(chat)
+		return !chat.Practice() && f.matches(chat.Department, chat.Tags) && r.readable(chat)
 	})
 }
 
 // OpenedTickets is like OpenedChats for tickets. It omits tickets that were merged into others.
 func (r Reader) OpenedTickets(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
-	f.without = r.elsewhere()
+	f.excluded = r.foreignDepartments()
 	return openedNumbers(r.src, f, after, ticketOpened, func(t *Ticket) bool {
-		return t.Merged == 0 && f.fits(t.Department, t.Tags) && r.handles(t)
+		return t.Merged == 0 && f.matches(t.Department, t.Tags) && r.canReadTicket(t)
 	})
 }
 
 // openedNumbers reads a page like openedAfter and returns the numbers of those records that keep accepts.
-func openedNumbers[T any, P pointer[T]](
+func openedNumbers[T any, P recordPointer[T]](
 	src Source, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64), keep func(P) bool,
 ) (numbers []uint64, next uint64) {
 	found, next := openedAfter(src, f, after, timeAndNumber)
@@ -43,22 +43,22 @@ func openedNumbers[T any, P pointer[T]](
 func chatOpened(chat *Chat) (Time, uint64)  { return chat.Opened, chat.Number }
 func ticketOpened(t *Ticket) (Time, uint64) { return t.Opened, t.Number }
 
-// run is a range of chat and ticket numbers within which opening times ascend: either one import,
+// numberRun is a range of chat and ticket numbers within which opening times ascend: either one import,
 // or the numbers assigned between two imports.
-type run struct{ first, last uint64 }
+type numberRun struct{ first, last uint64 }
 
 // runOf returns the run that contains a number; ok is false after the last one.
-func runOf(src Source, number uint64) (r run, ok bool) {
+func runOf(src Source, number uint64) (r numberRun, ok bool) {
 	m := loadMeta(src)
 	if number > m.Number {
-		return run{}, false
+		return numberRun{}, false
 	}
 
-	r = run{1, m.Number}
+	r = numberRun{1, m.Number}
 	for _, i := range scan[Import](src, Range{}) {
 		switch {
 		case i.contains(number):
-			return run{i.First, i.First + i.Count - 1}, true
+			return numberRun{i.First, i.First + i.Count - 1}, true
 		case i.Count == 0:
 		case i.First > number:
 			r.last = min(r.last, i.First-1)
@@ -70,8 +70,8 @@ func runOf(src Source, number uint64) (r run, ok bool) {
 	return r, true
 }
 
-// opened yields the records that were opened in a filter's period, page by page.
-func opened[T any, P pointer[T]](src Source, f FiguresFilter, timeAndNumber func(P) (Time, uint64)) iter.Seq[[]P] {
+// openedPages yields the records that were opened in a filter's period, page by page.
+func openedPages[T any, P recordPointer[T]](src Source, f FiguresFilter, timeAndNumber func(P) (Time, uint64)) iter.Seq[[]P] {
 	return func(yield func([]P) bool) {
 		page, next := openedAfter(src, f, 0, timeAndNumber)
 		for yield(page) && next != 0 {
@@ -83,7 +83,7 @@ func opened[T any, P pointer[T]](src Source, f FiguresFilter, timeAndNumber func
 // openedAfter reads a page of the records that were opened in a filter's period: those after a
 // number, or from the beginning of the period if it is 0. next is the number to continue after, 0
 // at the end. A page may be empty although there is a next one.
-func openedAfter[T any, P pointer[T]](
+func openedAfter[T any, P recordPointer[T]](
 	src Source, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64),
 ) (found []P, next uint64) {
 	r, ok := runOf(src, after+1)
@@ -113,7 +113,7 @@ func openedAfter[T any, P pointer[T]](
 
 // beforeOpened binary-searches a run for the number just before its first record opened at or after
 // from.
-func beforeOpened[T any, P pointer[T]](src Source, r run, from Time, timeAndNumber func(P) (Time, uint64)) (after uint64) {
+func beforeOpened[T any, P recordPointer[T]](src Source, r numberRun, from Time, timeAndNumber func(P) (Time, uint64)) (after uint64) {
 	first := sort.Search(int(r.last-r.first)+1, func(n int) bool {
 		found := scanFirst[T, P](src, Range{After: string(key("").num(r.first - 1 + uint64(n)))})
 		if found == nil {

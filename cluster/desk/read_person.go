@@ -8,7 +8,7 @@ import "slices"
 // address, in ascending order. It scans all ticket entries and requires the right to erase.
 // Some of the tickets may be other patrons', so read them with PersonTicket.
 func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, Object{}); err != nil {
 		return nil, nil, err
 	}
 	if !ValidEmail(email) {
@@ -44,7 +44,7 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 // does not follow merges. Of another patron's ticket it returns only the number, department, state
 // and opening time, with the person's own entries. It requires the right to erase.
 func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEntry, error) {
-	if err := r.can(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, Object{}); err != nil {
 		return nil, nil, err
 	}
 	t, err := r.TicketItself(number)
@@ -63,7 +63,7 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 		if !included {
 			continue
 		}
-		if !private && !person.is(e.Email) {
+		if !private && !person.hasAddress(e.Email) {
 			e.Blob = "" // a staff member's original email may quote the other patron
 		}
 

@@ -11,7 +11,7 @@ func (r Reader) Rooms() []DepartmentView {
 		return nil
 	}
 	all := r.DepartmentNames()
-	return slices.DeleteFunc(all, func(d DepartmentView) bool { return r.can(UseRoom, roomObject(d.ID)) != nil })
+	return slices.DeleteFunc(all, func(d DepartmentView) bool { return r.authorize(UseRoom, roomObject(d.ID)) != nil })
 }
 
 // Room returns the room of a department. If it has no Secret, nobody has entered it yet.
@@ -19,10 +19,10 @@ func (r Reader) Room(department string) (*Room, error) {
 	if !featureRooms.enabledAt(FeatureLevel(r.src)) {
 		return nil, refuseField(NotFound, "room")
 	}
-	if _, err := one[Department](r, departmentKey(department), "department"); err != nil {
+	if _, err := readOne[Department](r, departmentKey(department), "department"); err != nil {
 		return nil, err
 	}
-	if err := r.can(UseRoom, roomObject(department)); err != nil {
+	if err := r.authorize(UseRoom, roomObject(department)); err != nil {
 		return nil, err
 	}
 
@@ -42,7 +42,7 @@ func (r Reader) RoomMessage(department string, seq uint64) (*RoomMessage, error)
 	if _, err := r.Room(department); err != nil {
 		return nil, err
 	}
-	return one[RoomMessage](r, (&RoomMessage{Department: department, Seq: seq}).key(), "message")
+	return readOne[RoomMessage](r, (&RoomMessage{Department: department, Seq: seq}).key(), "message")
 }
 
 // RoomMessages returns the messages in a room before a seq, newest first, at most limit.
@@ -67,8 +67,8 @@ func (r Reader) RoomArchive(department string, f ArchiveFilter) (found []Event, 
 	}
 
 	prefix := key("").word(department)
-	in := Range{Prefix: string(prefix), After: f.from(prefix)}
-	found = archived(r, &f, in, func(m *RoomMessage) (Event, bool) {
+	in := Range{Prefix: string(prefix), After: f.startKey(prefix)}
+	found = scanArchive(r, &f, in, func(m *RoomMessage) (Event, bool) {
 		return Event{
 			Kind:       RoomMessagePosted,
 			Seq:        m.Seq,
@@ -78,6 +78,6 @@ func (r Reader) RoomArchive(department string, f ArchiveFilter) (found []Event, 
 		}, f.Colleague == "" || m.From == f.Colleague
 	})
 
-	found, more = f.cut(found)
+	found, more = f.truncate(found)
 	return found, more, nil
 }

@@ -26,23 +26,23 @@ type TicketFilter struct {
 // maxTickets caps TicketFilter.Limit.
 const maxTickets = 500
 
-func (r Reader) handles(t *Ticket) bool {
+func (r Reader) canReadTicket(t *Ticket) bool {
 	return Can(*r.who, ReadTicket, ticketObject(r.src, t))
 }
 
-// handlesAll returns a function that checks read access to tickets, caching results by department.
-func (r Reader) handlesAll() func(t *Ticket) bool {
+// cachedTicketAccess returns a function that checks read access to tickets, caching results by department.
+func (r Reader) cachedTicketAccess() func(t *Ticket) bool {
 	// The department alone decides, unless the ticket is the actor's, came from a chat or is with a
 	// partner.
 	allowed := map[string]bool{}
 	return func(t *Ticket) bool {
 		if t.Chat != 0 || t.Assignee == r.who.ID || t.With != "" {
-			return r.handles(t)
+			return r.canReadTicket(t)
 		}
 
 		ok, known := allowed[t.Department]
 		if !known {
-			ok = r.handles(t)
+			ok = r.canReadTicket(t)
 			allowed[t.Department] = ok
 		}
 		return ok
@@ -51,12 +51,12 @@ func (r Reader) handlesAll() func(t *Ticket) bool {
 
 // Ticket returns a ticket. It follows merges, so the result's Number may differ from number.
 func (r Reader) Ticket(number uint64) (*Ticket, error) {
-	return r.shown(mergeRoot(r.src, number))
+	return r.readableTicket(mergeRoot(r.src, number))
 }
 
-// shown returns t, or NotFound if it is nil or the actor may not read it.
-func (r Reader) shown(t *Ticket) (*Ticket, error) {
-	if t == nil || !r.handles(t) {
+// readableTicket returns t, or NotFound if it is nil or the actor may not read it.
+func (r Reader) readableTicket(t *Ticket) (*Ticket, error) {
+	if t == nil || !r.canReadTicket(t) {
 		return nil, refuseField(NotFound, "ticket")
 	}
 	return t, nil
@@ -68,7 +68,7 @@ func (r Reader) TicketOf(chat uint64) (*Ticket, error) {
 	if t != nil {
 		t = mergeRoot(r.src, t.Number)
 	}
-	return r.shown(t)
+	return r.readableTicket(t)
 }
 
 // PendingTicket returns the ticket request that is waiting for a chat's patron to give an email
@@ -77,14 +77,14 @@ func (r Reader) PendingTicket(chat uint64) (*PendingTicket, error) {
 	if _, lines, err := r.chat(chat); !lines {
 		return nil, firstError(err, refuseField(NotFound, "pending"))
 	}
-	p, err := one[PendingTicket](r, key("").num(chat), "pending")
+	p, err := readOne[PendingTicket](r, key("").num(chat), "pending")
 	if err == nil && r.who.Kind == PatronKind {
 		p = &PendingTicket{Chat: p.Chat, At: p.At}
 	}
 	return p, err
 }
 
-func (f *TicketFilter) fits(t *Ticket) bool {
+func (f *TicketFilter) matches(t *Ticket) bool {
 	list := t.List()
 	return (f.State == "" || f.State == list) &&
 		(!f.Open || (list == t.State && t.State != TicketClosed)) &&
@@ -109,8 +109,8 @@ func (f *TicketFilter) lists() []TicketState {
 	return append(ticketStates(), ListPostponed, ListSpam)
 }
 
-// mostOfPatron is how many of a patron's newest tickets AlsoOpen and AnsweredElsewhere examine.
-const mostOfPatron = 100
+// patronTicketScanLimit is how many of a patron's newest tickets AlsoOpen and AnsweredElsewhere examine.
+const patronTicketScanLimit = 100
 
 // AlsoOpen lists the other readable open tickets with t's email address, newest first. They may
 // belong to different people: addresses can be shared, and anyone can have typed the address of a
@@ -119,7 +119,7 @@ func (r Reader) AlsoOpen(t *Ticket) []*Ticket {
 	if t.Identity() == "" {
 		return nil
 	}
-	found := r.Tickets(TicketFilter{Email: t.Email, Limit: mostOfPatron})
+	found := r.Tickets(TicketFilter{Email: t.Email, Limit: patronTicketScanLimit})
 	return slices.DeleteFunc(found, func(o *Ticket) bool { return o.Number == t.Number || o.State == TicketClosed })
 }
 
@@ -129,7 +129,7 @@ func (r Reader) AnsweredElsewhere(t *Ticket) bool {
 	if t.Identity() == "" {
 		return false
 	}
-	found := r.Tickets(TicketFilter{Email: t.Email, Limit: mostOfPatron})
+	found := r.Tickets(TicketFilter{Email: t.Email, Limit: patronTicketScanLimit})
 	return slices.ContainsFunc(found, func(o *Ticket) bool {
 		return o.Number != t.Number && o.AnsweredAt != 0 && o.Identity() == t.Identity()
 	})
@@ -137,17 +137,17 @@ func (r Reader) AnsweredElsewhere(t *Ticket) bool {
 
 // Tickets lists tickets, most recent state change first. With f.Waiting the order is reversed.
 func (r Reader) Tickets(f TicketFilter) []*Ticket {
-	l := r.tickets(f)
+	l := r.ticketListing(f)
 	if f.Limit <= 0 {
 		f.Limit = 100
 	}
 
 	from := ""
 	if f.Before != nil {
-		from = l.place(f.Before)
+		from = l.sortKey(f.Before)
 	}
 
-	l.whole = true
+	l.noSkipLimit = true
 	out, _ := l.read(r.src, from, false, min(f.Limit, maxTickets))
 	return out
 }
@@ -155,20 +155,20 @@ func (r Reader) Tickets(f TicketFilter) []*Ticket {
 // TicketPage is the paginated form of Tickets. It ignores f.Limit, and uses f.Before only if p.From
 // is empty.
 func (r Reader) TicketPage(f TicketFilter, p PageRequest) Page[*Ticket] {
-	l := r.tickets(f)
+	l := r.ticketListing(f)
 	if p.From == "" && f.Before != nil {
-		p.From = l.place(f.Before)
+		p.From = l.sortKey(f.Before)
 	}
-	return l.part(r.src, p)
+	return l.page(r.src, p)
 }
 
-// tickets builds the listing for a filter.
-func (r Reader) tickets(f TicketFilter) *listing[Ticket, *Ticket] {
-	handles := r.handlesAll()
+// ticketListing builds the listing for a filter.
+func (r Reader) ticketListing(f TicketFilter) *listing[Ticket, *Ticket] {
+	handles := r.cachedTicketAccess()
 	l := &listing[Ticket, *Ticket]{
-		place: (*Ticket).place,
-		size:  16,
-		keep:  func(t *Ticket) bool { return f.fits(t) && handles(t) },
+		sortKey: (*Ticket).sortKey,
+		keySize: 16,
+		keep:    func(t *Ticket) bool { return f.matches(t) && handles(t) },
 	}
 
 	add := func(x Index, k key) {
@@ -176,19 +176,19 @@ func (r Reader) tickets(f TicketFilter) *listing[Ticket, *Ticket] {
 		if f.Until != 0 && run.Desc { // seek to Until
 			run.After = string(k.num(uint64(f.Until) + 1).num(0))
 		}
-		l.runs = append(l.runs, run)
+		l.ranges = append(l.ranges, run)
 	}
 
 	if f.Email != "" {
-		l.place = func(t *Ticket) string { return string(key("").num(t.Number)) }
-		l.size = 8
+		l.sortKey = func(t *Ticket) string { return string(key("").num(t.Number)) }
+		l.keySize = 8
 		add(byEmail, key("").word(lower(f.Email)))
 		return l
 	}
 
 	var departments []*Department
 	if f.Assignee == "" {
-		departments = r.oneOrAll(f.Department)
+		departments = r.selectDepartments(f.Department)
 	}
 
 	for _, list := range f.lists() {
@@ -201,7 +201,7 @@ func (r Reader) tickets(f TicketFilter) *listing[Ticket, *Ticket] {
 	}
 
 	if f.Held && (f.Open || f.Waiting) {
-		l.more = r.closedHeld()
+		l.extra = r.closedWithHeldMail()
 
 		// Let these closed tickets pass the filter. The ranges contain no other closed ones.
 		f.Open = false
@@ -219,7 +219,7 @@ func (r Reader) TicketItself(number uint64) (*Ticket, error) {
 			return t, nil
 		}
 	}
-	return r.shown(t)
+	return r.readableTicket(t)
 }
 
 // Entry returns entry n of a ticket. It does not follow merges.
@@ -228,7 +228,7 @@ func (r Reader) Entry(ticket, n uint64) (*TicketEntry, error) {
 		return nil, err
 	}
 
-	e, err := one[TicketEntry](r, entryKey(ticket, n), "entry")
+	e, err := readOne[TicketEntry](r, entryKey(ticket, n), "entry")
 	if err != nil {
 		return nil, err
 	}
@@ -240,25 +240,25 @@ func (r Reader) Entry(ticket, n uint64) (*TicketEntry, error) {
 // Thread returns a page of the entries of a ticket and those merged into it, newest first.
 func (r Reader) Thread(t *Ticket, p PageRequest) Page[*TicketEntry] {
 	l := &listing[TicketEntry, *TicketEntry]{
-		place: func(e *TicketEntry) string { return string(key("").num(e.Seq)) },
-		size:  8,
-		after: r.entryAt,
+		sortKey: func(e *TicketEntry) string { return string(key("").num(e.Seq)) },
+		keySize: 8,
+		after:   r.seekEntry,
 	}
 
 	for _, n := range threadParts(r.src, t) {
 		if o, err := r.Ticket(n); err == nil && o.Number == t.Number {
-			l.runs = append(l.runs, Range{Prefix: string(ticketKey(n)), Desc: true})
+			l.ranges = append(l.ranges, Range{Prefix: string(ticketKey(n)), Desc: true})
 		}
 	}
 
-	found := l.part(r.src, p)
+	found := l.page(r.src, p)
 	withText(r.src, found.Rows)
 	return found
 }
 
-// entryAt returns Range.After for resuming a ticket's entries at a sort key, which is an encoded
+// seekEntry returns Range.After for resuming a ticket's entries at a sort key, which is an encoded
 // Seq. Seq ascends with the entry number, so it uses binary search.
-func (r Reader) entryAt(run Range, sortKey string) string {
+func (r Reader) seekEntry(run Range, sortKey string) string {
 	var count uint64
 	if end := scanFirst[TicketEntry](r.src, Range{Prefix: run.Prefix, Desc: true}); end != nil {
 		count = end.N
@@ -301,7 +301,7 @@ func (r Reader) Draft(ticket uint64) (*Draft, error) {
 		return nil, err
 	}
 
-	d, err := one[Draft](r, draftKey(r.who.ID, t.Number), "draft")
+	d, err := readOne[Draft](r, draftKey(r.who.ID, t.Number), "draft")
 	if err == nil && d.empty() {
 		return nil, refuseField(NotFound, "draft")
 	}

@@ -14,7 +14,7 @@ import (
 // TestTicketsSortByLongestWait: neither tags, nor colleagues who look or take it on, nor further
 // mails move a ticket.
 func TestTicketsSortByLongestWait(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	later := func() { must(t, s.Advance(time.Hour)) }
 	one := s.ingest("bea@patron.test", "reference")

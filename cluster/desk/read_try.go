@@ -6,7 +6,7 @@ package desk
 // changes nothing, so one call does not see the writes of another.
 func (r Reader) Try(c Command, now Time) error {
 	s := &state{
-		tx:  &trial{Source: r.src, written: map[Table]map[string][]byte{}},
+		tx:  &dryRunTx{Source: r.src, written: map[Table]map[string][]byte{}},
 		env: Envelope{Request: Request{Actor: r.who.Actor, Command: c}, Stamp: now},
 		now: now,
 	}
@@ -15,24 +15,24 @@ func (r Reader) Try(c Command, now Time) error {
 	return err
 }
 
-// trial is a transaction that is never committed. Its writes are visible only to its own Get.
-type trial struct {
+// dryRunTx is a transaction that is never committed. Its writes are visible only to its own Get.
+type dryRunTx struct {
 	Source
 	written map[Table]map[string][]byte // nil data = deleted
 }
 
-func (t *trial) Get(table Table, k string) ([]byte, bool) {
+func (t *dryRunTx) Get(table Table, k string) ([]byte, bool) {
 	if data, ok := t.written[table][k]; ok {
 		return data, data != nil
 	}
 	return t.Source.Get(table, k)
 }
 
-func (t *trial) Put(table Table, k string, data []byte, _, _ []Entry) {
+func (t *dryRunTx) Put(table Table, k string, data []byte, _, _ []Entry) {
 	if t.written[table] == nil {
 		t.written[table] = map[string][]byte{}
 	}
 	t.written[table][k] = data
 }
 
-func (t *trial) Delete(table Table, k string, _ []Entry) { t.Put(table, k, nil, nil, nil) }
+func (t *dryRunTx) Delete(table Table, k string, _ []Entry) { t.Put(table, k, nil, nil, nil) }

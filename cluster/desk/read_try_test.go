@@ -35,7 +35,7 @@ func TestTry(t *testing.T) {
 			if err := r.Try(tc.x, s.Now()); tc.want == "" {
 				must(t, err)
 			} else {
-				refused(t, desk.CommandName(tc.x), err, tc.want)
+				assertErrorCode(t, desk.CommandName(tc.x), err, tc.want)
 			}
 			return nil
 		}))

@@ -4,7 +4,7 @@ package desk
 
 // WebPassword returns an account's password hash, or NotFound if it has none or is disabled. Nodes only.
 func (r Reader) WebPassword(account string) (*WebPassword, error) {
-	w, err := oneFor[WebPassword](r, RunNode, staffKey(account), "password")
+	w, err := readOneAuthorized[WebPassword](r, RunNode, staffKey(account), "password")
 	if err == nil && !load[Staff](r.src, staffKey(account)).enabled() {
 		return nil, refuseField(NotFound, "password")
 	}
@@ -14,7 +14,7 @@ func (r Reader) WebPassword(account string) (*WebPassword, error) {
 // WebSession returns the session that belongs to a cookie's hash and is valid at now, or NotFound.
 // Nodes only.
 func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
-	w, err := oneFor[WebSession](r, RunNode, webKey(hash), "session")
+	w, err := readOneAuthorized[WebSession](r, RunNode, webKey(hash), "session")
 	if err == nil && (now >= w.Expires || !load[Staff](r.src, staffKey(w.Account)).enabled()) {
 		return nil, refuseField(NotFound, "session")
 	}
@@ -24,7 +24,7 @@ func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
 // WebSessions lists an account's web sessions, including expired ones. Only for nodes and the
 // account itself.
 func (r Reader) WebSessions(account string) []*WebSession {
-	if !r.mayFor(account) {
+	if !r.requireAccount(account) {
 		return nil
 	}
 	return webSessionsOf(r.src, account)
@@ -32,12 +32,12 @@ func (r Reader) WebSessions(account string) []*WebSession {
 
 // Link returns a one-time link by its hash, even if it was used or has expired. Nodes only.
 func (r Reader) Link(hash string) (*Link, error) {
-	return oneFor[Link](r, RunNode, linkKey(hash), "link")
+	return readOneAuthorized[Link](r, RunNode, linkKey(hash), "link")
 }
 
 // Links lists an account's one-time links. It requires ManageStaff.
 func (r Reader) Links(account string) []*Link {
-	if !r.may(ManageStaff) {
+	if !r.require(ManageStaff) {
 		return nil
 	}
 	return linksOf(r.src, account)

@@ -23,13 +23,13 @@ type WordingFilter struct {
 	Limit  int      // 0 = 20
 }
 
-// wordingPage is how many wordings are read at once.
-const wordingPage = 50
+// wordingPageSize is how many wordings are read at once.
+const wordingPageSize = 50
 
 // ProposedWordings lists proposed alternative phrasings, newest first. It requires WriteFAQ, and
 // includes only chats and tickets that the actor may read.
 func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
-	if !r.may(WriteFAQ) {
+	if !r.require(WriteFAQ) {
 		return nil
 	}
 	if f.Limit <= 0 {
@@ -37,7 +37,7 @@ func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
 	}
 
 	k := key("").word(string(WordingProposed))
-	x := Range{Index: byTime, Limit: wordingPage, Desc: true}
+	x := Range{Index: byTime, Limit: wordingPageSize, Desc: true}
 	if f.Slug != "" {
 		k = k.word(f.Slug)
 		x.Index = byState
@@ -66,7 +66,7 @@ func (r Reader) LastWording() (last *Wording, err error) {
 		found := scan[Wording](r.src, Range{
 			Index:  byTime,
 			Prefix: string(key("").word(string(state))),
-			Limit:  wordingPage,
+			Limit:  wordingPageSize,
 			Desc:   true,
 		})
 

@@ -27,8 +27,8 @@ func indexEntries(r any) []Entry {
 	return nil
 }
 
-// pointer constrains *T to be a record, so that generic code such as get[Chat] can allocate one.
-type pointer[T any] interface {
+// recordPointer constrains *T to be a record, so that generic code such as get[Chat] can allocate one.
+type recordPointer[T any] interface {
 	*T
 	record
 }
@@ -73,8 +73,8 @@ const (
 	byReference  Index = "reference"  // Message-ID that an email references
 )
 
-// decoded decodes a stored record and reports success. A corrupt record fails the transaction.
-func decoded(src Source, data []byte, r record) bool {
+// decodeRecord decodes a stored record and reports success. A corrupt record fails the transaction.
+func decodeRecord(src Source, data []byte, r record) bool {
 	err := decode(data, r)
 	if err != nil {
 		src.Fail(fmt.Errorf("a record of the table %s: %w", r.table(), err))
@@ -83,21 +83,21 @@ func decoded(src Source, data []byte, r record) bool {
 }
 
 // load reads one record, nil if there is none.
-func load[T any, P pointer[T]](src Source, k key) P {
+func load[T any, P recordPointer[T]](src Source, k key) P {
 	r := P(new(T))
-	if data, ok := src.Get(r.table(), string(k)); !ok || !decoded(src, data, r) {
+	if data, ok := src.Get(r.table(), string(k)); !ok || !decodeRecord(src, data, r) {
 		return nil
 	}
 	return r
 }
 
 // loadOr reads the record that has the key of blank, and returns blank if there is none.
-func loadOr[T any, P pointer[T]](src Source, blank P) P {
+func loadOr[T any, P recordPointer[T]](src Source, blank P) P {
 	return cmp.Or(load[T, P](src, blank.key()), blank)
 }
 
 // scanFirst reads the first record of a range, nil if there is none.
-func scanFirst[T any, P pointer[T]](src Source, r Range) P {
+func scanFirst[T any, P recordPointer[T]](src Source, r Range) P {
 	r.Limit = 1
 	if found := scan[T, P](src, r); len(found) > 0 {
 		return found[0]
@@ -106,11 +106,11 @@ func scanFirst[T any, P pointer[T]](src Source, r Range) P {
 }
 
 // scan reads all records of a range into a slice, so the caller can write while iterating.
-func scan[T any, P pointer[T]](src Source, r Range) []P {
+func scan[T any, P recordPointer[T]](src Source, r Range) []P {
 	var found []P
 	for _, data := range src.Scan(P(new(T)).table(), r) {
 		rec := P(new(T))
-		if !decoded(src, data, rec) {
+		if !decodeRecord(src, data, rec) {
 			return nil
 		}
 		found = append(found, rec)
@@ -141,29 +141,29 @@ func eachRow(src Source, t Table, r Range) iter.Seq2[string, []byte] {
 }
 
 // each is like eachRow, but yields decoded records.
-func each[T any, P pointer[T]](src Source, r Range) iter.Seq[P] {
+func each[T any, P recordPointer[T]](src Source, r Range) iter.Seq[P] {
 	return func(yield func(P) bool) {
 		for _, data := range eachRow(src, P(new(T)).table(), r) {
 			rec := P(new(T))
-			if !decoded(src, data, rec) || !yield(rec) {
+			if !decodeRecord(src, data, rec) || !yield(rec) {
 				return
 			}
 		}
 	}
 }
 
-// sum is an additive set hash of records: the sum modulo 2^256 of sha-256(table, key, data),
+// setHash is an additive set hash of records: the sum modulo 2^256 of sha-256(table, key, data),
 // little-endian words.
-type sum [4]uint64
+type setHash [4]uint64
 
-func rowHash(t Table, k string, data []byte) sum {
+func rowHash(t Table, k string, data []byte) setHash {
 	buf := make([]byte, 0, 1024) // most records fit, which avoids a heap allocation
 	buf = append(binary.BigEndian.AppendUint64(buf, uint64(len(t))), t...)
 	buf = append(binary.BigEndian.AppendUint64(buf, uint64(len(k))), k...)
 	buf = append(binary.BigEndian.AppendUint64(buf, uint64(len(data))), data...)
 
 	out := sha256.Sum256(buf)
-	var s sum
+	var s setHash
 	for i := range s {
 		s[i] = binary.LittleEndian.Uint64(out[8*i:])
 	}
@@ -171,14 +171,14 @@ func rowHash(t Table, k string, data []byte) sum {
 	return s
 }
 
-func (s *sum) add(o sum) {
+func (s *setHash) add(o setHash) {
 	var carry uint64
 	for i := range s {
 		s[i], carry = bits.Add64(s[i], o[i], carry)
 	}
 }
 
-func (s *sum) subtract(o sum) {
+func (s *setHash) subtract(o setHash) {
 	var borrow uint64
 	for i := range s {
 		s[i], borrow = bits.Sub64(s[i], o[i], borrow)
@@ -186,7 +186,7 @@ func (s *sum) subtract(o sum) {
 }
 
 // bytes returns the sum as 32 bytes.
-func (s sum) bytes() []byte {
+func (s setHash) bytes() []byte {
 	var out []byte
 	for _, w := range s {
 		out = binary.LittleEndian.AppendUint64(out, w)
@@ -194,8 +194,8 @@ func (s sum) bytes() []byte {
 	return out
 }
 
-// without returns the entries of a that aren't in b.
-func without(a, b []Entry) []Entry {
+// withoutEntries returns the entries of a that aren't in b.
+func withoutEntries(a, b []Entry) []Entry {
 	var out []Entry
 	for _, e := range a {
 		if !slices.Contains(b, e) {

@@ -34,7 +34,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &Event{}, indexes: []Index{byTime, byChat, byAccount, byDepartment},
-		expire: expireBy(byTime, func(_ *state, e *Event) Time { return e.At.Add(keepEvents) }),
+		expire: expireBy(byTime, func(_ *state, e *Event) Time { return e.At.Add(eventTTL) }),
 		holds:  "that something happened, without anybody's words", until: "7 days have passed",
 		why: "pages and chat programs can catch up",
 	},
@@ -75,7 +75,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &Session{}, indexes: []Index{byAccount, byNode, byExpiry},
-		expire: expireBy(byExpiry, func(_ *state, o *Session) Time { return o.Ended.Add(keyLife) }),
+		expire: expireBy(byExpiry, func(_ *state, o *Session) Time { return o.Ended.Add(keyTTL) }),
 		holds:  "connections of staff", until: "a day after they ended", why: "an interrupted client can continue",
 	},
 	{
@@ -90,14 +90,14 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &HeldText{}, indexes: []Index{byTime},
-		expire: expireBy(byTime, func(s *state, t *HeldText) Time { return t.At.Add(s.clock(ClockHeld)) }),
+		expire: expireBy(byTime, func(s *state, t *HeldText) Time { return t.At.Add(s.timeout(ClockHeld)) }),
 		holds:  "texts of staff that were held back", until: "10 minutes have passed", why: "they can still be sent",
 	},
 	{
 		zero:    &Correction{},
 		indexes: []Index{byTime},
-		expire: fromLevel(featureCorrectionIDs,
-			expireBy(byTime, func(_ *state, c *Correction) Time { return c.At.Add(correctionLife) })),
+		expire: ifEnabled(featureCorrectionIDs,
+			expireBy(byTime, func(_ *state, c *Correction) Time { return c.At.Add(correctionTTL) })),
 		holds: "ids of corrections from staff's chat programs",
 		until: "a day has passed",
 		why:   "a line can be corrected twice",
@@ -105,7 +105,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &resend{},
 		indexes: []Index{byTime},
-		expire:  expireBy(byTime, func(s *state, r *resend) Time { return r.At.Add(s.clock(ClockHeld)) }),
+		expire:  expireBy(byTime, func(s *state, r *resend) Time { return r.At.Add(s.timeout(ClockHeld)) }),
 		holds:   "hashes of staff's lines",
 		until:   "10 minutes have passed",
 		why:     "a line that is sent again isn't doubled",
@@ -113,8 +113,8 @@ var recordTypes = []recordType{
 	{
 		zero:    &Message{},
 		indexes: []Index{byAccount, byPair},
-		expire: fromLevel(featureMessageRetention,
-			expireWith(ByKey, func(_ *state, m *Message) Time { return m.At.Add(messageLife) }, (*state).removeMessage)),
+		expire: ifEnabled(featureMessageRetention,
+			expireWith(ByKey, func(_ *state, m *Message) Time { return m.At.Add(messageTTL) }, (*state).removeMessage)),
 		holds: "messages between staff",
 		until: "30 days have passed",
 		why:   "colleagues can read them later",
@@ -136,14 +136,14 @@ var recordTypes = []recordType{
 		indexes: []Index{byToken, byState, byOwner, byGuest, byNode, byToTag, byEnd, byEmail, byTexts},
 		expire:  (*state).expireConversations,
 		holds:   "names, addresses and closing fields of a chat; after that, only its times, tags and rating",
-		until:   untilTerm,
+		until:   untilRetentionEnds,
 		why:     "staff can answer later; the figures count it for good",
 		patrons: KeptChats,
 	},
 	{
 		zero:    &Line{},
 		holds:   "what was said in a chat; after that, without addresses and long numbers",
-		until:   untilTerm + "; the rest for ten years, or as long as the desk is set to",
+		until:   untilRetentionEnds + "; the rest for ten years, or as long as the desk is set to",
 		why:     "staff can look up how something was answered",
 		patrons: KeptChats,
 	},
@@ -157,14 +157,14 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &Ticket{}, indexes: []Index{byTurn, byAssignee, byChat, byEmail, byEnd, byUnread, byTexts},
-		holds: "name, addresses and subject of a ticket; after that, only its times and tags", until: untilTerm,
+		holds: "name, addresses and subject of a ticket; after that, only its times and tags", until: untilRetentionEnds,
 		why: "staff answer by e-mail; the figures count it for good", patrons: KeptMail,
 	},
 	{
 		zero:    &TicketEntry{},
 		indexes: []Index{byTime, byHash, byReference},
 		holds:   "what was written in a ticket; after that, without addresses and long numbers",
-		until:   untilTerm + "; the rest for ten years, or as long as the desk is set to",
+		until:   untilRetentionEnds + "; the rest for ten years, or as long as the desk is set to",
 		why:     "staff can look up how something was answered",
 		patrons: KeptMail,
 	},
@@ -200,7 +200,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &MailOut{},
 		indexes: []Index{byTime, byState, byChat, byMessage, byExpiry, byHash},
-		expire:  expireBy(byExpiry, func(_ *state, m *MailOut) Time { return m.QueuedAt.Add(noticeLife) }),
+		expire:  expireBy(byExpiry, func(_ *state, m *MailOut) Time { return m.QueuedAt.Add(noticeTTL) }),
 		holds:   "e-mails on their way, as sent",
 		until:   "the names in the ticket go; for notices, 30 days have passed",
 		why:     "e-mails that weren't delivered can be sent again",
@@ -218,14 +218,14 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &sender{}, indexes: []Index{byTime},
-		expire: expireBy(byTime, func(_ *state, f *sender) Time { return f.Last.Add(senderLife) }),
+		expire: expireBy(byTime, func(_ *state, f *sender) Time { return f.Last.Add(senderTTL) }),
 		holds:  "how many e-mails an address sent, and how many automatic ones it got", until: "30 days after the last",
 		why: "two programs don't answer each other for ever", patrons: KeptMail,
 	},
 	{
 		zero:    &spammer{},
 		indexes: []Index{byTime},
-		expire:  expireBy(byTime, func(_ *state, m *spammer) Time { return m.Last.Add(spamLife) }),
+		expire:  expireBy(byTime, func(_ *state, m *spammer) Time { return m.Last.Add(spammerTTL) }),
 		holds:   "which addresses send spam",
 		until:   "staff undo it, or a year after the last e-mail",
 		why:     "staff have to say so only once",
@@ -249,8 +249,8 @@ var recordTypes = []recordType{
 	{
 		zero:    &FAQMiss{},
 		indexes: []Index{byTime},
-		expire: fromLevel(featureFAQMissRetention,
-			expireBy(byTime, func(_ *state, m *FAQMiss) Time { return m.Last.Add(missLife) })),
+		expire: ifEnabled(featureFAQMissRetention,
+			expireBy(byTime, func(_ *state, m *FAQMiss) Time { return m.Last.Add(faqMissTTL) })),
 		holds:   "searches that found nothing, and how often",
 		until:   "a year after the last time",
 		why:     "staff can write the missing answers",
@@ -268,7 +268,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &Link{},
 		indexes: []Index{byExpiry, byAccount},
-		expire:  expireBy(byExpiry, func(_ *state, l *Link) Time { return l.Expires.Add(keyLife) }),
+		expire:  expireBy(byExpiry, func(_ *state, l *Link) Time { return l.Expires.Add(keyTTL) }),
 		holds:   "one-time links for staff, as hashes",
 		until:   "a day after they expired",
 		why:     "staff sign in for the first time",
@@ -336,7 +336,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &SignInReport{},
 		indexes: []Index{byTime},
-		expire:  expireBy(byTime, func(_ *state, a *SignInReport) Time { return a.At.Add(signInReportLife) }),
+		expire:  expireBy(byTime, func(_ *state, a *SignInReport) Time { return a.At.Add(signInReportTTL) }),
 		holds:   "which groups a provider or directory named at the last sign-ins, for admins only; whoever wasn't let in isn't named",
 		until:   "30 days have passed, or 50 others have signed in",
 		why:     "admins choose which groups may work at the desk",
@@ -359,7 +359,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &joinToken{},
 		indexes: []Index{byExpiry},
-		expire:  expireBy(byExpiry, func(_ *state, j *joinToken) Time { return j.Expires.Add(keyLife) }),
+		expire:  expireBy(byExpiry, func(_ *state, j *joinToken) Time { return j.Expires.Add(keyTTL) }),
 		holds:   "tokens for new machines, as hashes",
 		until:   "a day after they expired",
 		why:     "a machine joins with one",
@@ -393,15 +393,15 @@ var recordTypes = []recordType{
 	{
 		zero:    &AuditEntry{},
 		indexes: []Index{byAccount, byChat},
-		expire: fromLevel(featureAuditRetention,
-			expireWith(ByKey, func(_ *state, a *AuditEntry) Time { return a.At.Add(auditLife) }, (*state).expireAudit)),
+		expire: ifEnabled(featureAuditRetention,
+			expireWith(ByKey, func(_ *state, a *AuditEntry) Time { return a.At.Add(auditRetention) }, (*state).expireAudit)),
 		holds: "which account signed in, changed rights, searched, read others' chats and tickets, answered a call for help or took data out",
 		until: "two years have passed",
 		why:   "nobody can do so unnoticed; it names no patron, and quotes nobody",
 	},
 	{
 		zero:   &AuditCount{},
-		expire: (*state).closeCounts,
+		expire: (*state).flushAuditCounts,
 		holds:  "how often an account has searched or was refused, and how often the figures were fetched",
 		until:  "the hour or day is over",
 		why:    "the audit log gets one entry for all of them",
@@ -478,7 +478,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &RoomMessage{}, indexes: []Index{byTime},
-		expire: expireBy(byTime, func(_ *state, m *RoomMessage) Time { return m.At.Add(messageLife) }),
+		expire: expireBy(byTime, func(_ *state, m *RoomMessage) Time { return m.At.Add(messageTTL) }),
 		holds:  "what staff said in a room", until: "30 days have passed", why: "colleagues can read it later",
 	},
 	{
@@ -536,7 +536,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &WebhookMessage{},
 		indexes: []Index{byExpiry},
-		expire:  expireWith(byExpiry, func(_ *state, m *WebhookMessage) Time { return m.Until }, (*state).loseMessage),
+		expire:  expireWith(byExpiry, func(_ *state, m *WebhookMessage) Time { return m.Until }, (*state).dropWebhookMessage),
 		holds:   "the numbers of chats and tickets that a webhook is still to be told of",
 		until:   "it is told, or three days have passed",
 		why:     "no message is lost",

@@ -8,30 +8,30 @@ import (
 	"time"
 )
 
-// keepEvents is how long events are stored; older cursors are TooOld.
-const keepEvents = 7 * 24 * time.Hour
+// eventTTL is how long events are stored; older cursors are TooOld.
+const eventTTL = 7 * 24 * time.Hour
 
 // Batch sizes. Long work is split into several commands so that it does not block others. Before
 // featureSmallBatches, batches are four or five times as large.
 const (
-	pieceRecords = 100 // records that one command changes, approximately
-	pieceChats   = 10  // chats and tickets of a department that one command reads
+	batchRecords = 100 // records that one command changes, approximately
+	batchChats   = 10  // chats and tickets of a department that one command reads
 )
 
-// expireAtOnce returns how many records of a table one Expire can remove.
-func (s *state) expireAtOnce() int {
+// expireBatchSize returns how many records of a table one Expire can remove.
+func (s *state) expireBatchSize() int {
 	if !s.has(featureSmallBatches) {
 		return 500
 	}
-	return pieceRecords
+	return batchRecords
 }
 
-// maskAtOnce returns how many chats of a department one Expire can mask.
-func (s *state) maskAtOnce() int {
+// maskBatchSize returns how many chats of a department one Expire can mask.
+func (s *state) maskBatchSize() int {
 	if !s.has(featureSmallBatches) {
 		return 50
 	}
-	return pieceChats
+	return batchChats
 }
 
 // Expire removes expired records, and masks personal data in chats and tickets whose retention
@@ -47,7 +47,7 @@ func (x *Expire) apply(s *state) (Reply, error) {
 		}
 	}
 
-	if n >= s.expireAtOnce() {
+	if n >= s.expireBatchSize() {
 		return Reply{Value: "more"}, nil
 	}
 	return Reply{}, nil
@@ -55,18 +55,18 @@ func (x *Expire) apply(s *state) (Reply, error) {
 
 // expireBy returns a function that removes expired records, oldest first. The index has to sort
 // them by time; end returns when a record expires.
-func expireBy[T any, P pointer[T]](index Index, end func(*state, P) Time) func(*state) int {
+func expireBy[T any, P recordPointer[T]](index Index, end func(*state, P) Time) func(*state) int {
 	return expireWith(index, end, remove[T, P])
 }
 
 // expireWith is like expireBy with a custom remove function.
-func expireWith[T any, P pointer[T]](index Index, end func(*state, P) Time, remove func(*state, P)) func(*state) int {
+func expireWith[T any, P recordPointer[T]](index Index, end func(*state, P) Time, remove func(*state, P)) func(*state) int {
 	return func(s *state) (n int) {
 		if oldest := scanFirst[T, P](s.tx, Range{Index: index}); oldest == nil || end(s, oldest) > s.now {
 			return 0 // fast path: nothing has expired
 		}
 
-		for _, r := range find[T, P](s, Range{Index: index, Limit: s.expireAtOnce()}) {
+		for _, r := range find[T, P](s, Range{Index: index, Limit: s.expireBatchSize()}) {
 			if end(s, r) > s.now {
 				break
 			}
@@ -77,8 +77,8 @@ func expireWith[T any, P pointer[T]](index Index, end func(*state, P) Time, remo
 	}
 }
 
-// fromLevel wraps expire so that it does nothing until f is enabled.
-func fromLevel(f feature, expire func(*state) int) func(*state) int {
+// ifEnabled wraps expire so that it does nothing until f is enabled.
+func ifEnabled(f feature, expire func(*state) int) func(*state) int {
 	return func(s *state) int {
 		if !s.has(f) {
 			return 0
@@ -109,13 +109,13 @@ func (s *state) maskExpired() (n int) {
 	for _, d := range find[Department](s, Range{}) {
 		keepChat := func(chat *Chat) bool { return s.keepsChat(chat, d) }
 		if maskEnded(s, d, &n, (*Chat).EndTime, keepChat, s.maskChat) {
-			return s.expireAtOnce()
+			return s.expireBatchSize()
 		}
 
 		closedAt := func(t *Ticket) Time { return t.ClosedAt }
 		keepTicket := func(t *Ticket) bool { return s.keepsTicket(t, d) }
 		if maskEnded(s, d, &n, closedAt, keepTicket, s.maskTicket) {
-			return s.expireAtOnce()
+			return s.expireBatchSize()
 		}
 	}
 	return n
@@ -124,22 +124,22 @@ func (s *state) maskExpired() (n int) {
 // maskEnded masks the next chats or tickets of a department whose retention period is over, except
 // those that are still needed. It adds the number of records that it has changed to n, and reports
 // whether there may be more to mask.
-func maskEnded[T any, P pointer[T]](
+func maskEnded[T any, P recordPointer[T]](
 	s *state, d *Department, n *int, end func(P) Time, needed func(P) bool, mask func(P) int,
 ) bool {
 	expired := nextExpired(s, d, end, needed)
 	for _, r := range expired {
-		if *n >= s.expireAtOnce() {
+		if *n >= s.expireBatchSize() {
 			return false
 		}
 		*n += mask(r)
 	}
-	return len(expired) == s.maskAtOnce()
+	return len(expired) == s.maskBatchSize()
 }
 
 // nextExpired returns the next batch of chats or tickets for maskEnded.
-func nextExpired[T any, P pointer[T]](s *state, d *Department, end func(P) Time, needed func(P) bool) (out []P) {
-	limit := s.maskAtOnce()
+func nextExpired[T any, P recordPointer[T]](s *state, d *Department, end func(P) Time, needed func(P) bool) (out []P) {
+	limit := s.maskBatchSize()
 	for x := range each[T, P](s.tx, Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: limit}) {
 		if s.now.Sub(end(x)) < d.RetentionPeriod() || len(out) == limit {
 			break
@@ -155,12 +155,12 @@ func nextExpired[T any, P pointer[T]](s *state, d *Department, end func(P) Time,
 // keepsTicket reports whether a ticket is kept beyond its retention period, because it belongs to
 // an urgent chat or was merged into a ticket that is still retained.
 func (s *state) keepsTicket(t *Ticket, d *Department) bool {
-	return (t.Chat != 0 && s.urgent(t.Chat) != nil) || (t.Merged != 0 && s.has(featureTicketParts) && s.withinTerm(t, d))
+	return (t.Chat != 0 && s.urgent(t.Chat) != nil) || (t.Merged != 0 && s.has(featureTicketParts) && s.withinRetention(t, d))
 }
 
-// withinTerm reports whether a ticket, or its merge target, is open or was closed within d's
+// withinRetention reports whether a ticket, or its merge target, is open or was closed within d's
 // retention period.
-func (s *state) withinTerm(t *Ticket, d *Department) bool {
+func (s *state) withinRetention(t *Ticket, d *Department) bool {
 	root := s.resolveTicket(t.Number)
 	return root != nil && (root.State != TicketClosed || (root.ClosedAt != 0 && s.now.Sub(root.ClosedAt) < d.RetentionPeriod()))
 }
@@ -176,12 +176,12 @@ func (s *state) maskTicket(t *Ticket) int {
 	entries := withText(s.tx, find[TicketEntry](s, Range{Prefix: string(key("").num(t.Number))}))
 	s.releaseAllMail(t)
 	s.forgetDrafts(t)
-	mask := masking{level: s.meta.Level, birth: birthWords.MatchString(t.Subject)}
+	mask := masker{level: s.meta.Level, birthMentioned: birthWords.MatchString(t.Subject)}
 
 	for _, e := range entries {
 		n += 1 + s.forgetThread(e)
 		s.removeAttached(e)
-		files = append(files, e.files()...)
+		files = append(files, e.blobHashes()...)
 		e.Blob = ""
 		e.BlobSize = 0
 		e.Variants = nil
@@ -190,19 +190,19 @@ func (s *state) maskTicket(t *Ticket) int {
 			e.Text = ""
 		}
 
-		mask.record(e)
+		mask.maskRecord(e)
 		put(s, e)
 	}
 
 	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(key("").num(t.Number))}) {
 		n++
 		files = append(files, m.Blob)
-		s.forgetDoubt(m.ID)
+		s.clearResendCount(m.ID)
 		remove(s, m)
 	}
 
 	s.releaseFiles(files...)
-	mask.record(t)
+	mask.maskRecord(t)
 	t.Verified = false
 	t.ClosedAt = 0
 	t.Waiting = nil
@@ -214,10 +214,10 @@ func (s *state) maskTicket(t *Ticket) int {
 // maskChat removes a chat's personal data. It returns the number of records changed.
 func (s *state) maskChat(chat *Chat) int {
 	n := 1
-	mask := masking{level: s.meta.Level}
+	mask := masker{level: s.meta.Level}
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
 		n++
-		mask.record(l)
+		mask.maskRecord(l)
 		if l.Kind == FileLine {
 			l.Text = personalMask // any part of a file name may identify the patron
 		}
@@ -244,12 +244,12 @@ func (s *state) purge(chat *Chat) Reply {
 
 func (s *state) anonymise(chat *Chat, how string) Reply {
 	for _, m := range lettersOf(s.tx, chat.Number) {
-		s.forgetDoubt(m.ID)
+		s.clearResendCount(m.ID)
 		s.removeMail(m)
 	}
 
 	fields := slices.Clone(chat.Fields)
-	(&masking{level: s.meta.Level}).record(chat)
+	(&masker{level: s.meta.Level}).maskRecord(chat)
 	chat.Verified = false
 	chat.Code = AddressCode{}
 	chat.Offer = Offer{}

@@ -27,11 +27,11 @@ const (
 
 // Texts that several record types share.
 const (
-	untilDesk    = "the desk is closed down"
-	untilAccount = "the account is disabled or changed"
-	untilTerm    = "90 days after the end, or as long as the department is set to"
-	untilDay     = "24 hours have passed"
-	whyWork      = "the desk can't work without it"
+	untilDesk          = "the desk is closed down"
+	untilAccount       = "the account is disabled or changed"
+	untilRetentionEnds = "90 days after the end, or as long as the department is set to"
+	untilDay           = "24 hours have passed"
+	whyWork            = "the desk can't work without it"
 )
 
 // RetentionRules returns how long all records are kept, in the order of Tables.
@@ -52,7 +52,7 @@ type DepartmentRetention struct {
 
 // DepartmentRetentions returns every department's retention period. It is public information.
 func (r Reader) DepartmentRetentions() (out []DepartmentRetention) {
-	for _, d := range scanFor[Department](r, ReadPublic, Range{}) {
+	for _, d := range scanAuthorized[Department](r, ReadPublic, Range{}) {
 		if d.ID != PracticeDepartment {
 			days := int(d.RetentionPeriod() / (24 * time.Hour))
 			out = append(out, DepartmentRetention{d.ID, d.PatronName(), days, d.NoStore, d.Default})

@@ -13,11 +13,11 @@ const (
 	MaxTextYears     = 100
 )
 
-// missLife is how long a search without results is stored after it last happened.
-const missLife = 365 * 24 * time.Hour
+// faqMissTTL is how long a search without results is stored after it last happened.
+const faqMissTTL = 365 * 24 * time.Hour
 
-// textsLife returns how long texts are kept after names and addresses were removed.
-func (s *state) textsLife() time.Duration {
+// textRetention returns how long texts are kept after names and addresses were removed.
+func (s *state) textRetention() time.Duration {
 	years, err := strconv.Atoi(settingOf(s.tx, TextYearsSetting))
 	if err != nil || years <= 0 || years > MaxTextYears {
 		years = DefaultTextYears
@@ -74,7 +74,7 @@ func (s *state) expireTexts() int {
 		return Event{Chat: chat.Number, Department: chat.Department}
 	})
 	if more {
-		return s.expireAtOnce()
+		return s.expireBatchSize()
 	}
 
 	updatedAt := func(t *Ticket) Time { return t.Updated }
@@ -84,7 +84,7 @@ func (s *state) expireTexts() int {
 		return Event{Ticket: t.Number, Department: t.Department}
 	})
 	if more {
-		return s.expireAtOnce()
+		return s.expireBatchSize()
 	}
 
 	return lines + entries
@@ -93,11 +93,11 @@ func (s *state) expireTexts() int {
 // removeTexts removes the lines or entries of the next batch of chats or tickets whose text has
 // expired. clear resets the chat or ticket itself, and returns an event that identifies it.
 // removeTexts returns the number of records changed, and whether there may be more.
-func removeTexts[C, L any, PC pointer[C], PL pointer[L]](
+func removeTexts[C, L any, PC recordPointer[C], PL recordPointer[L]](
 	s *state, end func(PC) Time, seq func(PL) uint64, clear func(PC) Event,
 ) (n int, more bool) {
-	before := s.now.Add(-s.textsLife())
-	found := find[C, PC](s, Range{Index: byTexts, Limit: s.maskAtOnce()})
+	before := s.now.Add(-s.textRetention())
+	found := find[C, PC](s, Range{Index: byTexts, Limit: s.maskBatchSize()})
 	for _, c := range found {
 		if end(c) > before {
 			return n, false
@@ -115,7 +115,7 @@ func removeTexts[C, L any, PC pointer[C], PL pointer[L]](
 		n += len(seqs) + 1
 	}
 
-	return n, len(found) == s.maskAtOnce()
+	return n, len(found) == s.maskBatchSize()
 }
 
 // emitGone tells the search index which lines to remove, with an event for each run of consecutive seqs.
@@ -166,13 +166,13 @@ func (s *state) sweepOld() int {
 	})
 }
 
-func sweepRecords[T any, P pointer[T]](s *state, of Table, expired func(P) bool) int {
+func sweepRecords[T any, P recordPointer[T]](s *state, of Table, expired func(P) bool) int {
 	w := loadOr(s.tx, &sweep{Of: of})
 	if w.Done {
 		return 0
 	}
 
-	found := find[T, P](s, Range{After: w.After, Limit: pieceRecords})
+	found := find[T, P](s, Range{After: w.After, Limit: batchRecords})
 	for _, r := range found {
 		w.After = string(r.key())
 		if expired(r) {
@@ -180,7 +180,7 @@ func sweepRecords[T any, P pointer[T]](s *state, of Table, expired func(P) bool)
 		}
 	}
 
-	if len(found) < pieceRecords {
+	if len(found) < batchRecords {
 		w.After = ""
 		w.Done = true
 	}

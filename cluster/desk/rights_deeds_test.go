@@ -10,66 +10,66 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// deed is an operation listed in docs/rights.md.
-type deed struct {
+// operation is an operation listed in docs/rights.md.
+type operation struct {
 	words     string
 	do        desk.Command
-	before    []prior
+	before    []setupCommand
 	libraries bool // it makes sense only where the desk has libraries
 }
 
-func can(words string, do desk.Command, before ...prior) deed {
-	return deed{words: words, do: do, before: before}
+func can(words string, do desk.Command, before ...setupCommand) operation {
+	return operation{words: words, do: do, before: before}
 }
 
-func (d deed) withLibraries() deed {
+func (d operation) withLibraries() operation {
 	d.libraries = true
 	return d
 }
 
 // later is a step in which two minutes pass.
-var later prior
+var later setupCommand
 
-// deedGroup is a table of docs/rights.md.
-type deedGroup struct {
+// operationGroup is a table of docs/rights.md.
+type operationGroup struct {
 	title      string
 	department bool // its deeds end at the border of the department, not only at that of the library
 	open       bool // they touch nothing of another library, or nothing that it minds
-	deeds      []deed
+	deeds      []operation
 }
 
-// deeds lists the operations that the account me attempts on the desk from newStage.
-func deeds(me, library string) []deedGroup {
-	return []deedGroup{
-		{title: "Chats", department: true, deeds: chatDeeds(me)},
-		{title: "Tickets", department: true, deeds: ticketDeeds(me)},
-		{title: "The department", department: true, deeds: departmentDeeds(me)},
-		{title: "The library", deeds: libraryDeeds(me, library)},
-		{title: "Colleagues' accounts", deeds: accountDeeds("a colleague's", "olga", staffOf("olga"))},
-		{title: "The whole desk", deeds: deskDeeds()},
+// operations lists the operations that the account me attempts on the desk from newRightsDesk.
+func operations(me, library string) []operationGroup {
+	return []operationGroup{
+		{title: "Chats", department: true, deeds: chatOperations(me)},
+		{title: "Tickets", department: true, deeds: ticketOperations(me)},
+		{title: "The department", department: true, deeds: departmentOperations(me)},
+		{title: "The library", deeds: libraryOperations(me, library)},
+		{title: "Colleagues' accounts", deeds: accountOperations("a colleague's", "olga", staffOf("olga"))},
+		{title: "The whole desk", deeds: deskOperations()},
 		{
 			title: "Their own affairs",
 			open:  true,
-			deeds: append(ownDeeds(me), accountDeeds("their own", me, staffOf(me))...),
+			deeds: append(ownOperations(me), accountOperations("their own", me, staffOf(me))...),
 		},
-		{title: "Across all borders", open: true, deeds: openDeeds()},
+		{title: "Across all borders", open: true, deeds: openOperations()},
 	}
 }
 
-func chatDeeds(account string) []deed {
+func chatOperations(account string) []operation {
 	me := staffOf(account)
 	olga := staffOf("olga")
 	const mine = waitingChat
-	take := prior{me, &desk.ClaimChat{Chat: mine}}
-	closed := prior{olga, &desk.CloseChat{Chat: olgasChat}}
-	urgent := prior{olga, &desk.MarkUrgent{Chat: olgasChat}}
-	tagged := prior{olga, &desk.TagChat{Chat: olgasChat, Tags: []string{"fees"}}}
+	take := setupCommand{me, &desk.ClaimChat{Chat: mine}}
+	closed := setupCommand{olga, &desk.CloseChat{Chat: olgasChat}}
+	urgent := setupCommand{olga, &desk.MarkUrgent{Chat: olgasChat}}
+	tagged := setupCommand{olga, &desk.TagChat{Chat: olgasChat, Tags: []string{"fees"}}}
 	north := northLibrary()
 	north.Contacts = []string{"nina"}
-	chosen := prior{byAdmin, &desk.SetLibrary{Library: north}}
+	chosen := setupCommand{byAdmin, &desk.SetLibrary{Library: north}}
 	say := &desk.PostLine{Chat: mine, Kind: desk.TextLine, Text: "Hello"}
 
-	return []deed{
+	return []operation{
 		can("take a waiting chat", take.do),
 		can("decline a waiting chat", &desk.DeclineRing{Chat: waitingChat}),
 		can("tell a waiting patron how long it will be", &desk.PromiseWait{Chat: waitingChat, Minutes: 3}),
@@ -78,17 +78,17 @@ func chatDeeds(account string) []deed {
 			Chat:   mine,
 			File:   desktest.FileID(account, "sent"),
 			Upload: desktest.FileID(account, "map"),
-		}, take, prior{me, upload(account)}),
-		can("correct their own message there", &desk.CorrectLine{Chat: mine, Line: 2, Text: "Hi"}, take, prior{me, say}),
-		can("send a message that the desk held back", &desk.SendHeld{Chat: mine}, take, prior{me, &desk.HoldText{Chat: mine, Text: "Hello", Why: "slip"}}),
+		}, take, setupCommand{me, upload(account)}),
+		can("correct their own message there", &desk.CorrectLine{Chat: mine, Line: 2, Text: "Hi"}, take, setupCommand{me, say}),
+		can("send a message that the desk held back", &desk.SendHeld{Chat: mine}, take, setupCommand{me, &desk.HoldText{Chat: mine, Text: "Hello", Why: "slip"}}),
 		can("ask whether the patron is still there", &desk.AskStillThere{Chat: mine}, take),
 		can("transfer their chat", &desk.TransferChat{Chat: mine, To: "nina"}, take),
 		can("return their chat to the queue", &desk.ReleaseChat{Chat: mine}, take),
 		can("close their chat", &desk.CloseChat{Chat: mine}, take),
-		can("undo closing it", &desk.UndoChat{Chat: mine}, take, prior{me, &desk.CloseChat{Chat: mine}}),
+		can("undo closing it", &desk.UndoChat{Chat: mine}, take, setupCommand{me, &desk.CloseChat{Chat: mine}}),
 		can("end their chat and ban its patron", &desk.BanPatron{Chat: mine}, take),
 		can("join or watch a colleague's chat", &desk.JoinChat{Chat: olgasChat}),
-		can("leave it again", &desk.PartChat{Chat: olgasChat}, prior{me, &desk.JoinChat{Chat: olgasChat}}),
+		can("leave it again", &desk.PartChat{Chat: olgasChat}, setupCommand{me, &desk.JoinChat{Chat: olgasChat}}),
 		can("write to a colleague's patron without joining", &desk.PostLine{
 			Chat: olgasChat,
 			Kind: desk.TextLine,
@@ -110,10 +110,10 @@ func chatDeeds(account string) []deed {
 			Hash:  desktest.FileHash("1"),
 			Text:  "See your mail.",
 		},
-			prior{olga, &desk.SetContact{Chat: olgasChat, Email: "ida@patron.example"}}),
+			setupCommand{olga, &desk.SetContact{Chat: olgasChat, Email: "ida@patron.example"}}),
 		can("remove text from it for good", &desk.RedactLine{Chat: olgasChat, Line: 1}),
 		can("make a ticket of it", &desk.OpenTicket{Chat: olgasChat}),
-		can("reopen it", &desk.ReopenChat{Chat: olgasChat}, prior{olga, &desk.PostLine{
+		can("reopen it", &desk.ReopenChat{Chat: olgasChat}, setupCommand{olga, &desk.PostLine{
 			Chat: olgasChat,
 			Kind: desk.TextLine,
 			Text: "Bye",
@@ -140,15 +140,15 @@ func upload(account string) *desk.AddFile {
 	}
 }
 
-func ticketDeeds(account string) []deed {
+func ticketOperations(account string) []operation {
 	me := staffOf(account)
 	olga := staffOf("olga")
 	answer := &desk.ReplyTicket{Ticket: aTicket, Text: "Yes."}
-	answered := prior{olga, answer}
-	drafted := prior{me, &desk.AddDraftLine{Ticket: aTicket, Text: "Yes.", ID: "1"}}
+	answered := setupCommand{olga, answer}
+	drafted := setupCommand{me, &desk.AddDraftLine{Ticket: aTicket, Text: "Yes.", ID: "1"}}
 
-	mail := func(from string) prior {
-		return prior{node, &desk.IngestMail{
+	mail := func(from string) setupCommand {
+		return setupCommand{node, &desk.IngestMail{
 			Group:      "north",
 			Department: "north",
 			DedupeKey:  "again",
@@ -162,7 +162,7 @@ func ticketDeeds(account string) []deed {
 	}
 
 	held := mail("who@elsewhere.example")
-	doubtful := []prior{answered, {node, &desk.ComposeMail{
+	doubtful := []setupCommand{answered, {node, &desk.ComposeMail{
 		Ticket:    aTicket,
 		Entry:     3,
 		MessageID: "<1@x>",
@@ -171,15 +171,15 @@ func ticketDeeds(account string) []deed {
 	}}, later}
 
 	for try := range 3 {
-		doubtful = append(doubtful, prior{node, &desk.ClaimMail{ID: 1, Again: try > 0}}, prior{node, &desk.MailDot{ID: 1}}, prior{node, &desk.MailUnsure{ID: 1}})
+		doubtful = append(doubtful, setupCommand{node, &desk.ClaimMail{ID: 1, Again: try > 0}}, setupCommand{node, &desk.MailDot{ID: 1}}, setupCommand{node, &desk.MailUnsure{ID: 1}})
 	}
 
-	doubtful = append(doubtful, prior{node, &desk.ClaimMail{ID: 1, Again: true}})
+	doubtful = append(doubtful, setupCommand{node, &desk.ClaimMail{ID: 1, Again: true}})
 	merge := &desk.MergeTickets{Ticket: otherTicket, Into: aTicket}
-	return []deed{
+	return []operation{
 		can("read a ticket", &desk.MarkTicketRead{Ticket: aTicket}),
 		can("answer it", answer),
-		can("answer it with files", &desk.AnswerWithFiles{Answer: *answer, Files: []string{upload(account).File}}, prior{me, upload(account)}),
+		can("answer it with files", &desk.AnswerWithFiles{Answer: *answer, Files: []string{upload(account).File}}, setupCommand{me, upload(account)}),
 		can("take an answer back before it leaves", &desk.UndoReply{Ticket: aTicket, Entry: 3}, answered),
 		can("send an answer again", &desk.ResendEntry{Ticket: aTicket, Entry: 3}, doubtful...),
 		can("say that an answer has arrived", &desk.ConfirmMail{Ticket: aTicket, Entry: 3}, doubtful...),
@@ -207,11 +207,11 @@ func ticketDeeds(account string) []deed {
 		can("make a message a ticket of its own", &desk.SplitTicket{Ticket: aTicket, Entry: 3}, mail("ida@patron.example")),
 		can("link two tickets", &desk.LinkTickets{Ticket: aTicket, Other: otherTicket}),
 		can("merge two tickets", merge),
-		can("part them again", &desk.UnmergeTicket{Ticket: otherTicket}, prior{olga, merge}),
+		can("part them again", &desk.UnmergeTicket{Ticket: otherTicket}, setupCommand{olga, merge}),
 	}
 }
 
-func departmentDeeds(account string) []deed {
+func departmentOperations(account string) []operation {
 	me := staffOf(account)
 	north := desk.Department{
 		ID:       "north",
@@ -248,14 +248,14 @@ func departmentDeeds(account string) []deed {
 		From:  600,
 		To:    660,
 	}}}
-	planned := []prior{
+	planned := []setupCommand{
 		{byAdmin, rota},
 		{node, &desk.SetCalendar{Calendar: desk.Calendar{Department: "north", Shifts: []desk.ShiftInterval{{Staff: "olga", Interval: shift.Interval}}}}},
 	}
 	offer := func(to string) *desk.OfferShift {
 		return &desk.OfferShift{Offer: desk.ShiftOffer{Department: "north", Give: shift, To: to}}
 	}
-	return []deed{
+	return []operation{
 		can("change the department's name, hours, tags and texts", &desk.SetDepartment{Department: renamed}),
 		can("change who else answers it, and how long it keeps names", &desk.SetDepartment{Department: kept}),
 		can("set its special days", &desk.SetSpecialHours{Department: "north", Text: "2026-12-24 closed"}),
@@ -267,23 +267,23 @@ func departmentDeeds(account string) []deed {
 			Give:       shift,
 			Take:       true,
 		},
-			append(slices.Clone(planned), prior{staffOf("olga"), offer(account)})...),
+			append(slices.Clone(planned), setupCommand{staffOf("olga"), offer(account)})...),
 		can("enter its room in a chat program", enter),
 		can("write in that room", &desk.SayInRoom{
 			Department: "north",
 			Body:       "Hello",
 			XML:        "<message/>",
-		}, prior{me, enter}),
-		can("change the room's subject", &desk.SetRoomSubject{Department: "north", Subject: "Today"}, prior{me, enter}),
+		}, setupCommand{me, enter}),
+		can("change the room's subject", &desk.SetRoomSubject{Department: "north", Subject: "Today"}, setupCommand{me, enter}),
 		can("upload earlier chats and tickets for it", into),
-		can("import them", &desk.BeginImport{ID: "1"}, prior{me, into}),
-		can("discard or undo their own import", &desk.UndoImport{ID: "1"}, prior{me, into}),
+		can("import them", &desk.BeginImport{ID: "1"}, setupCommand{me, into}),
+		can("discard or undo their own import", &desk.UndoImport{ID: "1"}, setupCommand{me, into}),
 		can("discard or undo another lead's import", &desk.UndoImport{ID: "1"},
-			prior{byAdmin, &desk.SetStaff{Staff: employee("olga", desk.RoleLead, "north")}}, prior{staffOf("olga"), into}),
+			setupCommand{byAdmin, &desk.SetStaff{Staff: employee("olga", desk.RoleLead, "north")}}, setupCommand{staffOf("olga"), into}),
 	}
 }
 
-func libraryDeeds(account, library string) []deed {
+func libraryOperations(account, library string) []operation {
 	me := staffOf(account)
 	nora := staffOf("nora")
 	card := northLibrary()
@@ -301,7 +301,7 @@ func libraryDeeds(account, library string) []deed {
 
 	replies := &desk.ImportCanned{Import: "1", Canned: reply}
 	patrons := &desk.SetPatrons{Hash: desktest.FileHash("patrons"), Count: 1, Size: 1}
-	return []deed{
+	return []operation{
 		can("change the library's card, colour and helpline", &desk.SetLibrary{Library: card}).withLibraries(),
 		can("confirm that its card is right", &desk.ConfirmCard{Library: "north"}).withLibraries(),
 		can("change its name and its departments", &desk.SetLibrary{Library: renamed}).withLibraries(),
@@ -312,34 +312,34 @@ func libraryDeeds(account, library string) []deed {
 			Kind:    desk.LinkInvite,
 			Account: "gil",
 		},
-			prior{byAdmin, &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}}),
+			setupCommand{byAdmin, &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}}),
 		can("change a colleague's role, up to lead", &desk.SetStaff{Staff: employee("olga", desk.RoleLead, "north")}),
-		can("lift a ban of one of the department's patrons", &desk.LiftBan{Chat: olgasChat}, prior{staffOf("olga"), &desk.BanPatron{Chat: olgasChat}}),
+		can("lift a ban of one of the department's patrons", &desk.LiftBan{Chat: olgasChat}, setupCommand{staffOf("olga"), &desk.BanPatron{Chat: olgasChat}}),
 		can("write one of its FAQs", &desk.SetFAQ{FAQ: feesFAQ(library)}),
 		can("remove one of its FAQs", &desk.DeleteFAQ{Slug: "fees"}),
 		can("import FAQs for it", faqs),
-		can("undo their own import of FAQs", &desk.UndoFAQImport{Import: "1"}, prior{me, faqs}),
+		can("undo their own import of FAQs", &desk.UndoFAQImport{Import: "1"}, setupCommand{me, faqs}),
 		can("add a patron's wording to one of its FAQs", word),
-		can("take that wording out again", &desk.RestoreWording{Source: search}, prior{nora, word}),
+		can("take that wording out again", &desk.RestoreWording{Source: search}, setupCommand{nora, word}),
 		can("dismiss a search of its patrons that found nothing", dismiss),
-		can("bring that search back", &desk.RestoreWording{Source: dismiss.Source}, prior{nora, dismiss}),
+		can("bring that search back", &desk.RestoreWording{Source: dismiss.Source}, setupCommand{nora, dismiss}),
 		can("write a reply that its staff share", &desk.SetCanned{Canned: reply}),
-		can("remove such a reply", &desk.DeleteCanned{Owner: reply.Owner, Name: "fees"}, prior{nora, &desk.SetCanned{Canned: reply}}),
+		can("remove such a reply", &desk.DeleteCanned{Owner: reply.Owner, Name: "fees"}, setupCommand{nora, &desk.SetCanned{Canned: reply}}),
 		can("import such replies", replies),
-		can("undo their own import of replies", &desk.UndoImportItems{Import: "1"}, prior{me, replies}),
+		can("undo their own import of replies", &desk.UndoImportItems{Import: "1"}, setupCommand{me, replies}),
 		can("replace its patron directory", &desk.SetPatrons{
 			Hash:    desktest.FileHash("others"),
 			Count:   1,
 			Size:    1,
 			Library: library,
-		}, prior{nora, patrons}),
-		can("settle its urgent chats, while it has chosen no contacts", &desk.SettleUrgent{Chat: olgasChat}, prior{staffOf("olga"), &desk.MarkUrgent{Chat: olgasChat}}),
+		}, setupCommand{nora, patrons}),
+		can("settle its urgent chats, while it has chosen no contacts", &desk.SettleUrgent{Chat: olgasChat}, setupCommand{staffOf("olga"), &desk.MarkUrgent{Chat: olgasChat}}),
 		can("disable a colleague", &desk.DisableStaff{Account: "olga"}),
 	}
 }
 
-// accountDeeds lists the operations on owner's account.
-func accountDeeds(whose, owner string, by desk.Actor) []deed {
+// accountOperations lists the operations on owner's account.
+func accountOperations(whose, owner string, by desk.Actor) []operation {
 	const phc = "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA"
 	device := &desk.AddDevice{Device: desk.Device{
 		Account:    owner,
@@ -354,13 +354,13 @@ func accountDeeds(whose, owner string, by desk.Actor) []deed {
 
 	factor := &desk.SetSecondFactor{Account: owner, Secret: []byte("sealed")}
 	session := desktest.SessionID(owner)
-	return []deed{
+	return []operation{
 		can("change "+whose+" password", &desk.SetWebPassword{Account: owner, PHC: phc}),
 		can("set up "+whose+" second step", factor),
-		can("turn "+whose+" second step off", &desk.RemoveSecondFactor{Account: owner}, prior{by, factor}),
+		can("turn "+whose+" second step off", &desk.RemoveSecondFactor{Account: owner}, setupCommand{by, factor}),
 		can("make a password for "+whose+" chat program", device),
-		can("revoke "+whose+" password for a chat program", &desk.RevokeDevice{Account: owner, Device: "pc"}, prior{by, device}),
-		can("sign "+whose+" browser out", &desk.CloseWebSession{Hash: desktest.FileHash("browser")}, prior{node, &desk.OpenWebSession{Hash: desktest.FileHash("browser"), Account: owner}}),
+		can("revoke "+whose+" password for a chat program", &desk.RevokeDevice{Account: owner, Device: "pc"}, setupCommand{by, device}),
+		can("sign "+whose+" browser out", &desk.CloseWebSession{Hash: desktest.FileHash("browser")}, setupCommand{node, &desk.OpenWebSession{Hash: desktest.FileHash("browser"), Account: owner}}),
 		can("choose whether "+whose+" tickets come by e-mail", &desk.SetStaffMail{Account: owner}),
 		can("set "+whose+" state to away", &desk.SetShow{ID: session, Show: desk.ShowAway}),
 		can("change "+whose+" status text", &desk.SetPresence{ID: session, Show: desk.ShowAway, Status: true}),
@@ -369,7 +369,7 @@ func accountDeeds(whose, owner string, by desk.Actor) []deed {
 	}
 }
 
-func deskDeeds() []deed {
+func deskOperations() []operation {
 	const issuer = "https://login.example"
 	mail := &desk.SetMailAccount{Secret: []byte("sealed"), Account: desk.MailAccount{
 		ID:       "help",
@@ -393,9 +393,9 @@ func deskDeeds() []deed {
 	site := []string{"https://north.example"}
 	shared := feesFAQ("")
 	shared.Slug = "shared"
-	return []deed{
+	return []operation{
 		can("write an FAQ for all libraries", &desk.SetFAQ{FAQ: shared}),
-		can("remove a reply that everybody shares", &desk.DeleteCanned{Name: "hi"}, prior{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
+		can("remove a reply that everybody shares", &desk.DeleteCanned{Name: "hi"}, setupCommand{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
 		can("change the synonyms", &desk.SetSynonyms{Text: "fee = fine"}),
 		can("let a website show the chat", &desk.ChangeSites{Add: site}),
 		can("remove such a website", &desk.ChangeSites{Remove: site}),
@@ -410,7 +410,7 @@ func deskDeeds() []deed {
 		}),
 		can("set a colleague's address on the library's XMPP server", &desk.SetStaffAddress{Account: "olga"}),
 		can("separate an account from a university account", &desk.RemoveIdentity{Issuer: issuer, Subject: "1"},
-			prior{node, &desk.AdmitIdentity{
+			setupCommand{node, &desk.AdmitIdentity{
 				Issuer:  issuer,
 				Subject: "1",
 				Account: "noa",
@@ -422,27 +422,27 @@ func deskDeeds() []deed {
 			Subject: "1",
 			Same:    true,
 		},
-			prior{node, &desk.NoteNamesake{Namesake: desk.Namesake{Account: "olga", Subject: "1", Issuer: "ldaps://directory.example", Login: "olga"}}}),
+			setupCommand{node, &desk.NoteNamesake{Namesake: desk.Namesake{Account: "olga", Subject: "1", Issuer: "ldaps://directory.example", Login: "olga"}}}),
 		can("add or change a mail account", mail),
-		can("change a mail account's password", &desk.SetMailSecret{Account: "help", Secret: []byte("other")}, prior{byAdmin, mail}),
-		can("confirm that a mailbox is the library's", &desk.ConfirmMailbox{Account: "help", Version: 1}, prior{byAdmin, mail}),
-		can("remove a mail account", &desk.RemoveMailAccount{ID: "help"}, prior{byAdmin, mail}),
+		can("change a mail account's password", &desk.SetMailSecret{Account: "help", Secret: []byte("other")}, setupCommand{byAdmin, mail}),
+		can("confirm that a mailbox is the library's", &desk.ConfirmMailbox{Account: "help", Version: 1}, setupCommand{byAdmin, mail}),
+		can("remove a mail account", &desk.RemoveMailAccount{ID: "help"}, setupCommand{byAdmin, mail}),
 		can("add a webhook", hook),
-		can("test a webhook", &desk.TryWebhook{ID: "counter"}, prior{byAdmin, hook}),
-		can("remove a webhook", &desk.RemoveWebhook{ID: "counter"}, prior{byAdmin, hook}),
+		can("test a webhook", &desk.TryWebhook{ID: "counter"}, setupCommand{byAdmin, hook}),
+		can("remove a webhook", &desk.RemoveWebhook{ID: "counter"}, setupCommand{byAdmin, hook}),
 		can("erase a chat, a ticket or a person", &desk.Erase{Chat: missedChat}),
 		can("invite a new node", &desk.MakeJoinToken{Hash: desktest.FileHash("token"), Expires: desktest.Start.Add(time.Hour)}),
-		can("remove a node", &desk.RemoveNode{Node: "n2"}, prior{node, &desk.NodeUp{Node: "n0", Incarnation: "1"}}),
+		can("remove a node", &desk.RemoveNode{Node: "n2"}, setupCommand{node, &desk.NodeUp{Node: "n0", Incarnation: "1"}}),
 		can("set the certificate by which nodes know each other", &desk.SetAuthority{Cert: []byte("cert"), Key: []byte("key")}),
 		can("change the desk's key", &desk.ReplaceDeskKey{Hash: desktest.FileHash("new"), Older: []byte("older")}),
 	}
 }
 
-func ownDeeds(account string) []deed {
+func ownOperations(account string) []operation {
 	me := staffOf(account)
 	hold := &desk.HoldText{Chat: olgasChat, ID: "1", Text: "Hello", Why: "slip"}
-	offered := prior{staffOf("olga"), &desk.TransferChat{Chat: olgasChat, To: account}}
-	return []deed{
+	offered := setupCommand{staffOf("olga"), &desk.TransferChat{Chat: olgasChat, To: account}}
+	return []operation{
 		can("go on and off duty", &desk.SetDuty{On: true}),
 		can("say that they are away, and name a deputy", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add(time.Hour)}}),
 		can("hand their chats and tickets over at the end of a shift", &desk.EndShift{}),
@@ -450,11 +450,11 @@ func ownDeeds(account string) []deed {
 		can("decline it", &desk.DeclineTransfer{Chat: olgasChat}, offered),
 		can("practise with a pretend patron", &desk.StartPractice{Name: "Robin", Question: "When do you open?"}),
 		can("have a doubtful message of theirs held back", hold),
-		can("drop that message", &desk.DropHeld{Chat: olgasChat}, prior{me, hold}),
-		can("replace that message", &desk.ReplaceMessage{Chat: olgasChat, ID: "2", Of: "1"}, prior{me, hold}),
+		can("drop that message", &desk.DropHeld{Chat: olgasChat}, setupCommand{me, hold}),
+		can("replace that message", &desk.ReplaceMessage{Chat: olgasChat, ID: "2", Of: "1"}, setupCommand{me, hold}),
 		can("upload a file", upload(account)),
-		can("keep that file for a colleague to fetch", &desk.ShareFile{File: upload(account).File}, prior{me, upload(account)}),
-		can("have a saved reply counted as used", &desk.UseCanned{Name: "hi"}, prior{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
+		can("keep that file for a colleague to fetch", &desk.ShareFile{File: upload(account).File}, setupCommand{me, upload(account)}),
+		can("have a saved reply counted as used", &desk.UseCanned{Name: "hi"}, setupCommand{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
 		can("clear the notice about overlooked tickets that they can read", &desk.DismissOverlooked{}),
 		can("choose how chats appear in their chat program", &desk.SetLineMode{Fixed: true}),
 		can("store their chat program's settings", &desk.SetAccountData{
@@ -467,8 +467,8 @@ func ownDeeds(account string) []deed {
 	}
 }
 
-func openDeeds() []deed {
-	return []deed{
+func openOperations() []operation {
+	return []operation{
 		can("write to a colleague", &desk.SendMessage{To: "olga", Body: "Hello"}),
 		can("write to a colleague from a chat program", &desk.SendStanza{To: "olga", Body: "Hello", XML: "<message/>"}),
 		can("refer a question to the department, as a new ticket", &desk.OpenTicket{

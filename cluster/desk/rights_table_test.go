@@ -34,14 +34,14 @@ const otherDepartment, otherLibrary = 3, 4
 // What the stage has. Olga is an operator of the department north.
 const waitingChat, olgasChat, missedChat, aTicket, otherTicket = 1, 2, 3, 4, 5
 
-// stage is the desk on which operations are attempted.
-type stage struct {
+// rightsDesk is the desk on which operations are attempted.
+type rightsDesk struct {
 	t     *testing.T
 	state *desktest.Memory
 	now   desk.Time
 }
 
-func (s *stage) try(by desk.Actor, c desk.Command) error {
+func (s *rightsDesk) try(by desk.Actor, c desk.Command) error {
 	_, _, err := desk.Apply(s.state, desk.Envelope{Request: desk.Request{Actor: by, Command: c}, Stamp: s.now})
 	if refusal := new(desk.Error); err != nil && !errors.As(err, &refusal) {
 		s.t.Fatalf("%s: %v", desk.CommandName(c), err)
@@ -49,16 +49,16 @@ func (s *stage) try(by desk.Actor, c desk.Command) error {
 	return err
 }
 
-// prior is a command that sets up an operation.
-type prior struct {
+// setupCommand is a command that sets up an operation.
+type setupCommand struct {
 	by desk.Actor
 	do desk.Command
 }
 
-// newStage sets up three libraries, or for library "" the same departments without any.
-func newStage(t *testing.T, library string) *stage {
+// newRightsDesk sets up three libraries, or for library "" the same departments without any.
+func newRightsDesk(t *testing.T, library string) *rightsDesk {
 	t.Helper()
-	s := &shop{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewStore(), t: t}
 	must(t, s.ConsortiumAt(4)) // where a removal leaves nothing behind
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
 	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
@@ -79,7 +79,7 @@ func newStage(t *testing.T, library string) *stage {
 	s.do(node, &desk.RaiseLevel{Level: desk.Level})
 	connect(t, s, "olga", "nina")
 	for _, patron := range []string{"p1", "p2", "p3"} {
-		s.asks(patron)
+		s.openNorthChat(patron)
 	}
 
 	s.do(staffOf("olga"), &desk.ClaimChat{Chat: olgasChat})
@@ -92,7 +92,7 @@ func newStage(t *testing.T, library string) *stage {
 	s.ingest("joe@patron.example", "north")
 	s.do(byAdmin, &desk.SetFAQ{FAQ: feesFAQ(library)})
 	s.do(node, &desk.CountFAQMiss{Query: "fines", Library: library})
-	out := &stage{t: t, now: s.Now()}
+	out := &rightsDesk{t: t, now: s.Now()}
 	must(t, s.Read(func(src desk.Source) error { out.state = src.(*desktest.Memory); return nil }))
 	return out
 }
@@ -122,8 +122,8 @@ func feesFAQ(library string) desk.FAQ {
 	}
 }
 
-// answer attempts an operation on a copy of the desk, even if a setup command fails.
-func (s stage) answer(me desk.Actor, d deed) error {
+// attempt attempts an operation on a copy of the desk, even if a setup command fails.
+func (s rightsDesk) attempt(me desk.Actor, d operation) error {
 	s.state = s.state.Clone()
 	var refused error
 	for _, x := range d.before {
@@ -145,23 +145,23 @@ func (s stage) answer(me desk.Actor, d deed) error {
 // may perform, or that fails for a reason other than permissions, proves nothing.
 func tryAll(t *testing.T, library string) map[string][]bool {
 	t.Helper()
-	s := newStage(t, library)
+	s := newRightsDesk(t, library)
 	may := map[string][]bool{}
 	for _, a := range askers {
-		for _, group := range deeds(a.account, library) {
+		for _, group := range operations(a.account, library) {
 			for _, d := range group.deeds {
 				if library == "" && d.libraries {
 					continue
 				}
 
-				err := s.answer(staffOf(a.account), d)
+				err := s.attempt(staffOf(a.account), d)
 				if err != nil && !slices.ContainsFunc([]desk.Code{desk.NotAllowed, desk.NotFound, desk.Conflict}, func(c desk.Code) bool { return errors.Is(err, &desk.Error{Code: c}) }) {
 					t.Errorf("%q as %s: %v. Give it values that the desk accepts.", d.words, a.heading, err)
 				}
 
 				may[d.words] = append(may[d.words], err == nil)
-				if len(may[d.words]) == len(askers) && !slices.Contains(may[d.words], true) && s.answer(staffOf("olga"), d) != nil {
-					t.Errorf("%q: nobody can do it, not even Olga (%v). Give it values that the desk accepts.", d.words, s.answer(staffOf("olga"), d))
+				if len(may[d.words]) == len(askers) && !slices.Contains(may[d.words], true) && s.attempt(staffOf("olga"), d) != nil {
+					t.Errorf("%q: nobody can do it, not even Olga (%v). Give it values that the desk accepts.", d.words, s.attempt(staffOf("olga"), d))
 				}
 			}
 		}
@@ -194,7 +194,7 @@ func TestRightsTable(t *testing.T) {
 	shared := tryAll(t, "north")
 	single := tryAll(t, "")
 	var out strings.Builder
-	for _, group := range deeds("", "") {
+	for _, group := range operations("", "") {
 		var rows []string // who may, in the order in which they first come
 		may := map[string][]string{}
 		for _, d := range group.deeds {
@@ -250,9 +250,9 @@ func TestRightsTable(t *testing.T) {
 
 // TestRightsTableHasEveryCommand also sends what only patrons and nodes do, as each kind of colleague.
 func TestRightsTableHasEveryCommand(t *testing.T) {
-	s := newStage(t, "north")
+	s := newRightsDesk(t, "north")
 	known := map[string]bool{}
-	for _, group := range deeds("", "") {
+	for _, group := range operations("", "") {
 		for _, d := range group.deeds {
 			known[desk.CommandName(d.do)] = true
 		}
@@ -262,7 +262,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 		for _, c := range group.commands {
 			known[desk.CommandName(c)] = true
 			for _, a := range askers {
-				err := s.answer(staffOf(a.account), deed{do: c})
+				err := s.attempt(staffOf(a.account), operation{do: c})
 				if !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) && !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "chat"}) {
 					t.Errorf("%s as %s: %v, want a refusal of the right", desk.CommandName(c), a.heading, err)
 				}

@@ -5,9 +5,9 @@ package desk
 import "unicode/utf8"
 
 const (
-	MaxOccupants = 500  // clients in a room at the same time
-	MaxSubject   = 1000 // a room's subject, in characters
-	roomSecret   = 32   // bytes
+	MaxOccupants   = 500  // clients in a room at the same time
+	MaxSubject     = 1000 // a room's subject, in characters
+	roomSecretSize = 32   // bytes
 )
 
 // Room is a department's group chat (MUC) for staff. The record is created on the first join.
@@ -55,7 +55,7 @@ func (x *JoinRoom) apply(s *state) (Reply, error) {
 	if err := s.authorizeRoom(x.Department); err != nil {
 		return Reply{}, err
 	}
-	if len(x.Secret) != roomSecret {
+	if len(x.Secret) != roomSecretSize {
 		return Reply{}, refuseField(Invalid, "secret")
 	}
 
@@ -65,7 +65,7 @@ func (x *JoinRoom) apply(s *state) (Reply, error) {
 	}
 
 	occupant := &Occupant{Department: x.Department, Session: session.ID, Account: session.Account}
-	if isOneTooMany(s, occupant, departmentKey(x.Department), MaxOccupants) {
+	if exceedsLimit(s, occupant, departmentKey(x.Department), MaxOccupants) {
 		return Reply{}, refuseField(Busy, "room")
 	}
 

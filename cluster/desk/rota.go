@@ -37,11 +37,11 @@ type Shift struct {
 
 // Limits on a rota, which has to fit into one command.
 const (
-	MaxShifts  = 1000
-	MaxExcept  = 366      // exceptions of a shift
-	maxRota    = 40 << 10 // bytes
-	maxEvery   = 366
-	maxMinutes = 2 * 1440
+	MaxShifts         = 1000
+	MaxExcept         = 366      // exceptions of a shift
+	maxRotaSize       = 40 << 10 // bytes
+	maxShiftInterval  = 366
+	maxShiftEndMinute = 2 * 1440
 )
 
 // On reports whether the shift begins on a day.
@@ -58,11 +58,11 @@ func (s *Shift) On(d Day) bool {
 
 func (s *Shift) check() error {
 	switch {
-	case s.Place != "" && !plain(s.Place, 100):
+	case s.Place != "" && !isPlainText(s.Place, 100):
 		return refuseField(Invalid, "place")
-	case s.From >= 1440 || s.To <= s.From || s.To > maxMinutes || s.To-s.From > 1440:
+	case s.From >= 1440 || s.To <= s.From || s.To > maxShiftEndMinute || s.To-s.From > 1440:
 		return refuseField(Invalid, "hours")
-	case s.Days > 127 || s.Every == 0 || s.Every > maxEvery || len(s.Except) > MaxExcept,
+	case s.Days > 127 || s.Every == 0 || s.Every > maxShiftInterval || len(s.Except) > MaxExcept,
 		s.First == 0 && (s.Every > 1 || s.Days == 0), s.Last != 0 && s.Last < s.First:
 		return refuseField(Invalid, "days")
 	}
@@ -111,7 +111,7 @@ func (x *SetRota) apply(s *state) (Reply, error) {
 	}
 
 	r := &Rota{Department: d.ID, Version: old.Version + 1, By: s.staffActor(), At: s.now, Shifts: x.Shifts}
-	if len(encode(nil, r)) > maxRota {
+	if len(encode(nil, r)) > maxRotaSize {
 		return Reply{}, refuseField(Busy, "shifts")
 	}
 
@@ -166,12 +166,12 @@ func (s *state) shiftBegins(account string, at Time) bool {
 
 // Rota returns a department's rota; an empty one if there is none.
 func (r Reader) Rota(department string) (*Rota, error) {
-	return ofDepartment(r, department, &Rota{Department: department})
+	return readDepartmentRecord(r, department, &Rota{Department: department})
 }
 
-// ofDepartment reads a per-department record, or returns fallback if there is none.
-func ofDepartment[T any, P pointer[T]](r Reader, department string, fallback P) (P, error) {
-	if err := r.can(ReadDirectory, Object{}); err != nil {
+// readDepartmentRecord reads a per-department record, or returns fallback if there is none.
+func readDepartmentRecord[T any, P recordPointer[T]](r Reader, department string, fallback P) (P, error) {
+	if err := r.authorize(ReadDirectory, Object{}); err != nil {
 		return nil, err
 	}
 	if _, err := r.Department(department); err != nil {

@@ -14,8 +14,8 @@ import (
 // disconnect, or the department closes. All of this is written into the calendar, so no other code
 // has to know about it.
 
-// justBefore is how long before the first shift the desk checks who is on duty.
-const justBefore = time.Millisecond
+// graceLeadTime is how long before the first shift the desk checks who is on duty.
+const graceLeadTime = time.Millisecond
 
 // maxGrace caps the grace period, for departments that never close.
 const maxGrace = 24 * time.Hour
@@ -40,7 +40,7 @@ type CalendarTransition struct {
 }
 
 // planTransition computes the transition to a calendar at now.
-func planTransition(src Source, calendar Calendar, clocks *clockTable, now Time) CalendarTransition {
+func planTransition(src Source, calendar Calendar, clocks *timeoutTable, now Time) CalendarTransition {
 	out := CalendarTransition{Calendar: calendar}
 	old := load[Calendar](src, departmentKey(calendar.Department))
 	grace := load[RotaGrace](src, departmentKey(calendar.Department))
@@ -55,20 +55,20 @@ func planTransition(src Source, calendar Calendar, clocks *clockTable, now Time)
 		return out
 	case first > now:
 		out.First = first
-		out.Calendar.openUntil(first, now)
+		out.Calendar.staffAllUntil(first, now)
 		return out
 	default:
-		out.Grace = onDutyAt(src, old, clocks, now, now)
+		out.Grace = newRotaGrace(src, old, clocks, now, now)
 	}
 
 	out.Calendar.addGrace(out.Grace)
 	return out
 }
 
-// onDutyAt returns a grace period, starting at begins, for the staff on duty at now. It returns nil
+// newRotaGrace returns a grace period, starting at begins, for the staff on duty at now. It returns nil
 // if there are none or the department is closed.
-func onDutyAt(src Source, old *Calendar, clocks *clockTable, begins, now Time) *RotaGrace {
-	end := old.closes(begins)
+func newRotaGrace(src Source, old *Calendar, clocks *timeoutTable, begins, now Time) *RotaGrace {
+	end := old.closingTime(begins)
 	if end == 0 {
 		return nil
 	}
@@ -94,7 +94,7 @@ func onDutyAt(src Source, old *Calendar, clocks *clockTable, begins, now Time) *
 }
 
 // absent reports whether the staff member has been disconnected for at least ClockOperatorGrace.
-func (d *Duty) absent(clocks *clockTable, now Time) bool {
+func (d *Duty) absent(clocks *timeoutTable, now Time) bool {
 	return d.State == DutyGone && now.Sub(d.Since) >= clocks[ClockOperatorGrace]
 }
 
@@ -103,12 +103,12 @@ func (d *Duty) absent(clocks *clockTable, now Time) bool {
 func (s *state) changeCalendar(calendar Calendar) {
 	transition := CalendarTransition{Calendar: calendar}
 	if s.has(featureRotaTransition) {
-		transition = planTransition(s.tx, calendar, s.clockTable(), s.now)
+		transition = planTransition(s.tx, calendar, s.timeoutTable(), s.now)
 		putOrRemove(s, cmp.Or(transition.Grace, &RotaGrace{Department: calendar.Department}), transition.Grace != nil)
 		putOrRemove(s, &Due{
 			Kind: DueRota,
 			Name: calendar.Department,
-			At:   transition.First.Add(-justBefore),
+			At:   transition.First.Add(-graceLeadTime),
 		}, transition.First != 0)
 	}
 
@@ -123,7 +123,7 @@ func (s *state) rotaDue(department string, at Time) Reply {
 		return Reply{}
 	}
 
-	grace := onDutyAt(s.tx, calendar, s.clockTable(), at.Add(justBefore), s.now)
+	grace := newRotaGrace(s.tx, calendar, s.timeoutTable(), at.Add(graceLeadTime), s.now)
 	if grace == nil {
 		return Reply{}
 	}
@@ -159,7 +159,7 @@ func (s *state) putCalendar(calendar *Calendar) Reply {
 	return s.emit(Event{
 		Kind:       CalendarSet,
 		Department: calendar.Department,
-		Audience:   Audience{Departments: s.answering(calendar.Department)},
+		Audience:   Audience{Departments: s.answeringDepartments(calendar.Department)},
 	})
 }
 
@@ -181,8 +181,8 @@ func (c *Calendar) needsNoShift(t Time) bool {
 	return len(c.Shifts) == 0 || slices.ContainsFunc(c.Shifts, allStaff)
 }
 
-// openUntil puts all staff on shift during opening hours, from now until first.
-func (c *Calendar) openUntil(first, now Time) {
+// staffAllUntil puts all staff on shift during opening hours, from now until first.
+func (c *Calendar) staffAllUntil(first, now Time) {
 	shifts := slices.DeleteFunc(slices.Clone(c.Shifts), func(shift ShiftInterval) bool {
 		return shift.Staff == "" && shift.From < first
 	})
@@ -213,8 +213,8 @@ func (c *Calendar) setShifts(shifts []ShiftInterval) {
 	c.Shifts = shifts
 }
 
-// closes returns when the department closes after t; 0 if it is closed at t.
-func (c *Calendar) closes(t Time) Time {
+// closingTime returns when the department closes after t; 0 if it is closed at t.
+func (c *Calendar) closingTime(t Time) Time {
 	for _, i := range c.Open {
 		if i.Contains(t) {
 			return i.To
@@ -225,7 +225,7 @@ func (c *Calendar) closes(t Time) Time {
 
 // RotaGrace returns the department's grace period at now, or an empty one.
 func (r Reader) RotaGrace(department string, now Time) (*RotaGrace, error) {
-	grace, err := ofDepartment(r, department, &RotaGrace{Department: department})
+	grace, err := readDepartmentRecord(r, department, &RotaGrace{Department: department})
 	if err == nil && !grace.Contains(now) {
 		grace = &RotaGrace{Department: department}
 	}
@@ -236,26 +236,26 @@ func (r Reader) RotaGrace(department string, now Time) (*RotaGrace, error) {
 func (r Reader) PreviewCalendar(calendar Calendar, now Time) (CalendarTransition, error) {
 	transition := CalendarTransition{Calendar: calendar}
 	d, err := r.Department(calendar.Department)
-	if err = firstError(r.can(ReadDirectory, Object{}), err); err != nil {
+	if err = firstError(r.authorize(ReadDirectory, Object{}), err); err != nil {
 		return transition, err
 	}
 
-	clocks := loadClocks(r.src)
+	clocks := loadTimeouts(r.src)
 	if featureRotaTransition.enabledAt(loadMeta(r.src).Level) {
 		transition = planTransition(r.src, calendar, clocks, now)
 	}
 
-	transition.On = departmentStaffAt(withCalendar{r.src, &transition.Calendar}, d, clocks, now).onShift
+	transition.On = departmentStaffAt(calendarOverlay{r.src, &transition.Calendar}, d, clocks, now).onShift
 	return transition, nil
 }
 
-// withCalendar is a Source that overrides one department's calendar.
-type withCalendar struct {
+// calendarOverlay is a Source that overrides one department's calendar.
+type calendarOverlay struct {
 	Source
 	calendar *Calendar
 }
 
-func (src withCalendar) Get(t Table, k string) ([]byte, bool) {
+func (src calendarOverlay) Get(t Table, k string) ([]byte, bool) {
 	if t == calendarTable && k == string(src.calendar.key()) {
 		return encode(nil, src.calendar), true
 	}

@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// onIn returns the staff on shift in the reference department.
-func onIn(t *testing.T, s *desktest.Store) string {
+// staffOnShift returns the staff on shift in the reference department.
+func staffOnShift(t *testing.T, s *desktest.Store) string {
 	t.Helper()
 	var out []string
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
@@ -87,7 +87,7 @@ func TestDisconnectEndsRotaGrace(t *testing.T) {
 			Resource: "desk",
 		}, &desk.SetShow{ID: id, Show: desk.ShowOnline})
 
-		if got := onIn(t, s); got != step.want {
+		if got := staffOnShift(t, s); got != step.want {
 			t.Errorf("after %s on are %q, want %q", step.away, got, step.want)
 		}
 	}

@@ -54,7 +54,7 @@ func (x *OfferShift) apply(s *state) (Reply, error) {
 	if o.Want != (DatedShift{}) && o.Want.Staff != o.To {
 		return Reply{}, refuseField(Invalid, "want")
 	}
-	if _, err := s.afterSwap(&o); err != nil {
+	if _, err := s.rotaAfterSwap(&o); err != nil {
 		return Reply{}, err
 	}
 
@@ -89,7 +89,7 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 		return s.emitShift(o, ShiftAnswered, "withdrawn"), nil
 	}
 
-	r, err := s.afterSwap(o)
+	r, err := s.rotaAfterSwap(o)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -101,8 +101,8 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 	put(s, r)
 
 	if calendar := get[Calendar](s, departmentKey(o.Department)); calendar != nil {
-		calendar.move(o.Give, o.To)
-		calendar.move(o.Want, o.Give.Staff)
+		calendar.reassign(o.Give, o.To)
+		calendar.reassign(o.Want, o.Give.Staff)
 		s.putCalendar(calendar)
 	}
 
@@ -110,7 +110,7 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 		Kind:       RotaChanged,
 		Department: o.Department,
 		Staff:      me,
-		Audience:   Audience{Departments: s.answering(o.Department)},
+		Audience:   Audience{Departments: s.answeringDepartments(o.Department)},
 	})
 
 	reply := s.emitShift(o, ShiftAnswered, "taken")
@@ -131,9 +131,9 @@ func (s *state) emitShift(o *ShiftOffer, kind EventKind, value string) Reply {
 	})
 }
 
-// afterSwap returns the rota that results from accepting an offer. It fails if either shift is no
+// rotaAfterSwap returns the rota that results from accepting an offer. It fails if either shift is no
 // longer on the rota or has begun, or if a staff member would have overlapping shifts.
-func (s *state) afterSwap(o *ShiftOffer) (*Rota, error) {
+func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 	r := get[Rota](s, departmentKey(o.Department))
 	calendar := get[Calendar](s, departmentKey(o.Department))
 	if r == nil || calendar == nil {
@@ -155,7 +155,7 @@ func (s *state) afterSwap(o *ShiftOffer) (*Rota, error) {
 		switch {
 		case m.shift == DatedShift{}:
 			continue
-		case !r.move(m.shift, m.to) || !moved.move(m.shift, m.to):
+		case !r.reassign(m.shift, m.to) || !moved.reassign(m.shift, m.to):
 			return nil, refuseField(NotFound, "shift")
 		case m.shift.Interval.From <= s.now:
 			return nil, refuseField(Over, "shift")
@@ -170,15 +170,15 @@ func (s *state) afterSwap(o *ShiftOffer) (*Rota, error) {
 		}
 	}
 
-	if len(r.Shifts) > MaxShifts || len(encode(nil, r)) > maxRota {
+	if len(r.Shifts) > MaxShifts || len(encode(nil, r)) > maxRotaSize {
 		return nil, refuseField(Busy, "shifts")
 	}
 	return r, nil
 }
 
-// move gives one occurrence of a shift to another account. It returns false if the shift isn't on
+// reassign gives one occurrence of a shift to another account. It returns false if the shift isn't on
 // the rota or has too many exceptions.
-func (r *Rota) move(t DatedShift, to string) (ok bool) {
+func (r *Rota) reassign(t DatedShift, to string) (ok bool) {
 	i := slices.IndexFunc(r.Shifts, func(shift Shift) bool {
 		return shift.Staff == t.Staff && shift.From == t.From && shift.On(t.Day)
 	})
@@ -200,8 +200,8 @@ func (r *Rota) move(t DatedShift, to string) (ok bool) {
 	return true
 }
 
-// move gives a shift in the calendar to another account, and reports whether it was found.
-func (c *Calendar) move(t DatedShift, to string) (ok bool) {
+// reassign gives a shift in the calendar to another account, and reports whether it was found.
+func (c *Calendar) reassign(t DatedShift, to string) (ok bool) {
 	for i, shift := range c.Shifts {
 		if shift.Staff == t.Staff && shift.Interval == t.Interval {
 			c.Shifts[i].Staff = to

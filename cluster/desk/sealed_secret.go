@@ -48,22 +48,22 @@ func (r Reader) SealedSecrets() []SealedSecret {
 		}
 	}
 
-	for _, x := range scanFor[MailSecret](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[MailSecret](r, RunNode, Range{}) {
 		collect(SecretMailAccount, x.Account, x.Sealed)
 	}
-	for _, x := range scanFor[Webhook](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[Webhook](r, RunNode, Range{}) {
 		collect(SecretWebhook, x.ID, x.Sealed)
 	}
-	for _, x := range scanFor[SecondFactor](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[SecondFactor](r, RunNode, Range{}) {
 		collect(SecretSecondFactor, x.Account, x.Secret)
 	}
-	for _, x := range scanFor[CertificateItem](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[CertificateItem](r, RunNode, Range{}) {
 		collect(SecretCertificate, x.Name, x.Sealed)
 	}
-	for _, x := range scanFor[PushKey](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[PushKey](r, RunNode, Range{}) {
 		collect(SecretPushKey, "", x.Sealed)
 	}
-	for _, x := range scanFor[PushBrowser](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[PushBrowser](r, RunNode, Range{}) {
 		collect(SecretPushBrowser, x.ID, x.Sealed)
 	}
 
@@ -113,7 +113,7 @@ func (x *ResealSecret) apply(s *state) (Reply, error) {
 }
 
 // swapSealed applies x to one field of the stored record that has the same key as probe.
-func swapSealed[T any, P pointer[T]](s *state, x *ResealSecret, probe P, field func(P) *[]byte) {
+func swapSealed[T any, P recordPointer[T]](s *state, x *ResealSecret, probe P, field func(P) *[]byte) {
 	stored := get[T, P](s, probe.key())
 	if stored == nil || !bytes.Equal(*field(stored), x.Old) {
 		return

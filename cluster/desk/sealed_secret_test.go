@@ -21,8 +21,8 @@ func TestResealSecretComparesAndSwaps(t *testing.T) {
 	must(t, reseal(desk.SecretCertificate, "item", "one", "two"))
 	must(t, reseal(desk.SecretCertificate, "item", "one", "old"))
 	must(t, reseal(desk.SecretCertificate, "removed", "one", "two"))
-	refused(t, "different length", reseal(desk.SecretCertificate, "item", "two", ""), desk.Invalid)
-	refused(t, "unknown kind", reseal("other", "item", "two", "six"), desk.Invalid)
+	assertErrorCode(t, "different length", reseal(desk.SecretCertificate, "item", "two", ""), desk.Invalid)
+	assertErrorCode(t, "unknown kind", reseal("other", "item", "two", "six"), desk.Invalid)
 
 	got, err := desk.Get(t.Context(), s, desk.NodeActor("n0"), desk.Reader.SealedSecrets)
 	must(t, err)

@@ -32,7 +32,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 	if err := s.authorize(cmp.Or(row.May, ManageDesk), Object{}); err != nil {
 		return Reply{}, err
 	}
-	if !plain(v.Name, 64) || checkShort(v.Value, "value", maxSetting) != nil {
+	if !isPlainText(v.Name, 64) || checkShort(v.Value, "value", maxSettingLen) != nil {
 		return Reply{}, refuseField(Invalid, "setting")
 	}
 

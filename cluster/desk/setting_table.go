@@ -77,7 +77,7 @@ type SettingInfo struct {
 	Example     string                      // example value, for TextKind
 	Words       bool                        // the value is free text, which the audit log omits
 	Form        string                      // description of the expected format, as a clause
-	tidy        func(string) (string, bool) // validates text and returns its stored form
+	normalize   func(string) (string, bool) // validates text and returns its stored form
 
 	Guards     bool   // it controls access, so its page requires re-authentication
 	Page       string // path of the staff page with its form; "" = CLI only
@@ -89,7 +89,7 @@ type SettingInfo struct {
 // SettingChoice is a possible value of a setting, with its label.
 type SettingChoice struct{ Value, Name string }
 
-const maxSetting = 1000 // bytes
+const maxSettingLen = 1000 // bytes
 
 // Settings returns the user-facing settings. `refdesk settings`, the forms on the staff pages and
 // the table in the manual are generated from it.
@@ -102,8 +102,8 @@ func Settings() []SettingInfo {
 		{
 			Name: AddressSetting, Does: "the address that leads to all nodes; links in e-mails and the chat button's code use it",
 			Kind: TextKind, Most: 300, Example: "https://desk.example", Form: "an address with a host name and nothing behind it",
-			tidy: func(s string) (string, bool) { return CleanAddress(s), ValidAddress(CleanAddress(s)) },
-			Page: "/nodes", Label: "Address",
+			normalize: func(s string) (string, bool) { return CleanAddress(s), ValidAddress(CleanAddress(s)) },
+			Page:      "/nodes", Label: "Address",
 			Hint: "A name that leads to all nodes, by a load balancer or a floating address. Links in e-mails and the chat button’s code use it. Leave it empty if there is none.",
 			Set:  "Every node answers at this address within seconds.", Unset: "People reach each node at its own address.",
 		},
@@ -121,75 +121,75 @@ func Settings() []SettingInfo {
 			Unset: "The deadline for taking a chat is the usual one.",
 		},
 		{
-			Name:    UrgentContactsSetting,
-			Does:    "the accounts that are called to urgent chats; without any, the admins are",
-			Kind:    TextKind,
-			Most:    maxSetting,
-			Example: "ana ben",
-			Form:    "a few accounts",
-			tidy:    tidyAccounts,
-			Page:    "/urgent",
-			Set:     "The people you chose are called to urgent chats.",
-			Unset:   "The admins are called to urgent chats.",
+			Name:      UrgentContactsSetting,
+			Does:      "the accounts that are called to urgent chats; without any, the admins are",
+			Kind:      TextKind,
+			Most:      maxSettingLen,
+			Example:   "ana ben",
+			Form:      "a few accounts",
+			normalize: normalizeAccounts,
+			Page:      "/urgent",
+			Set:       "The people you chose are called to urgent chats.",
+			Unset:     "The admins are called to urgent chats.",
 		},
 		{
-			Name:    GroupSetting,
-			Does:    "the departments whose libraries all help each other, in the order in which they are rung",
-			Kind:    TextKind,
-			Most:    maxSetting,
-			Example: "north south east",
-			Form:    "the short names of departments",
-			tidy:    tidyAccounts,
-			Page:    "/libraries",
-			Label:   "Departments, in the order in which they are rung",
-			Hint:    "Their short names, one department of each library. Each of these libraries is a partner of all the others, and its privacy page says so.",
-			Set:     "These libraries help each other from now on.",
-			Unset:   "Each library relies only on its departments’ own helpers.",
+			Name:      GroupSetting,
+			Does:      "the departments whose libraries all help each other, in the order in which they are rung",
+			Kind:      TextKind,
+			Most:      maxSettingLen,
+			Example:   "north south east",
+			Form:      "the short names of departments",
+			normalize: normalizeAccounts,
+			Page:      "/libraries",
+			Label:     "Departments, in the order in which they are rung",
+			Hint:      "Their short names, one department of each library. Each of these libraries is a partner of all the others, and its privacy page says so.",
+			Set:       "These libraries help each other from now on.",
+			Unset:     "Each library relies only on its departments’ own helpers.",
 		},
 		{
 			Name: HelplineSetting, Does: "one line that tells patrons in danger where to turn",
-			Kind: TextKind, Most: maxSetting, Example: "In danger? Call 112.", Form: "a sentence or two", Words: true,
+			Kind: TextKind, Most: maxSettingLen, Example: "In danger? Call 112.", Form: "a sentence or two", Words: true,
 			Page: "/urgent", Set: "Patrons read your helpline from now on.", Unset: "The desk has no helpline.",
 		},
 		{
-			Name:    ColorSetting,
-			Does:    "the colour of the chat and the FAQ pages",
-			Kind:    TextKind,
-			Most:    100,
-			Example: "#7a1f3d",
-			Form:    "a colour as six digits",
-			tidy:    tidyColor,
-			Page:    "/widget",
-			Set:     "The chat and the FAQ pages have your colour.",
-			Unset:   "The chat and the FAQ pages have refdesk’s own colour.",
+			Name:      ColorSetting,
+			Does:      "the colour of the chat and the FAQ pages",
+			Kind:      TextKind,
+			Most:      100,
+			Example:   "#7a1f3d",
+			Form:      "a colour as six digits",
+			normalize: normalizeColor,
+			Page:      "/widget",
+			Set:       "The chat and the FAQ pages have your colour.",
+			Unset:     "The chat and the FAQ pages have refdesk’s own colour.",
 		},
 		{
-			Name:    ParametersSetting,
-			Does:    "the parameters that stay in the address of the page on which a chat started",
-			Kind:    TextKind,
-			Most:    410,
-			Example: "docid vid",
-			tidy:    tidyParameters,
-			Page:    "/widget",
-			Label:   "Keep these parameters",
+			Name:      ParametersSetting,
+			Does:      "the parameters that stay in the address of the page on which a chat started",
+			Kind:      TextKind,
+			Most:      410,
+			Example:   "docid vid",
+			normalize: normalizeParameters,
+			Page:      "/widget",
+			Label:     "Keep these parameters",
 			Hint: "Each chat links to the page that the patron was looking at. What follows the “?” in its address is left out, as it can be private. " +
 				"If your catalogue needs a part of it to find a record, name that part here: “docid” for …/fulldisplay?docid=alma99.",
 			Set:   "Chats say on which page they started, with these parameters: $value.",
 			Unset: "Chats say on which page they started, without parameters.",
 		},
 		{
-			Name:    CampusSetting,
-			Does:    "the networks that many people share, beside those in http.campus_networks: no ban reaches their addresses, and their limits are higher",
-			Kind:    TextKind,
-			Most:    maxSetting,
-			Example: "192.0.2.0/24 2001:db8::/32",
-			Form:    "addresses or networks",
-			tidy:    tidyNetworks,
-			Page:    "/bans#campus",
-			Label:   "Addresses and networks",
-			Hint:    "Those from which your campus, its wifi and your public computers reach the internet, such as 192.0.2.0/24 2001:db8::/32. Your IT department knows them.",
-			Set:     "Bans leave these networks alone: $value.",
-			Unset:   "No campus networks are listed here.",
+			Name:      CampusSetting,
+			Does:      "the networks that many people share, beside those in http.campus_networks: no ban reaches their addresses, and their limits are higher",
+			Kind:      TextKind,
+			Most:      maxSettingLen,
+			Example:   "192.0.2.0/24 2001:db8::/32",
+			Form:      "addresses or networks",
+			normalize: normalizeNetworks,
+			Page:      "/bans#campus",
+			Label:     "Addresses and networks",
+			Hint:      "Those from which your campus, its wifi and your public computers reach the internet, such as 192.0.2.0/24 2001:db8::/32. Your IT department knows them.",
+			Set:       "Bans leave these networks alone: $value.",
+			Unset:     "No campus networks are listed here.",
 		},
 		{
 			Name:  PushSetting,
@@ -209,17 +209,17 @@ func Settings() []SettingInfo {
 			Unset: "Tickets are answered on these pages and in chat programs only.",
 		},
 		{
-			Name:    StaffDomainSetting,
-			Does:    "everybody's account at this domain, on the library's own XMPP server, has the same name as at the desk",
-			Kind:    TextKind,
-			Most:    253,
-			Example: "library.example",
-			Form:    "a domain",
-			tidy:    tidyDomain,
-			Guards:  true,
-			Page:    "/people",
-			Set:     "Everybody is connected with the account of the same name.",
-			Unset:   "You connect new people one by one. Nobody was disconnected.",
+			Name:      StaffDomainSetting,
+			Does:      "everybody's account at this domain, on the library's own XMPP server, has the same name as at the desk",
+			Kind:      TextKind,
+			Most:      253,
+			Example:   "library.example",
+			Form:      "a domain",
+			normalize: normalizeDomain,
+			Guards:    true,
+			Page:      "/people",
+			Set:       "Everybody is connected with the account of the same name.",
+			Unset:     "You connect new people one by one. Nobody was disconnected.",
 		},
 		{
 			Name:    SecondFactorSetting,
@@ -286,8 +286,8 @@ func (s SettingInfo) Parse(input string) (value string, ok bool) {
 		return word, slices.ContainsFunc(s.Choices, func(c SettingChoice) bool { return c.Value == word })
 	case s.Kind == TextKind:
 		ok = true
-		if s.tidy != nil {
-			input, ok = s.tidy(input)
+		if s.normalize != nil {
+			input, ok = s.normalize(input)
 		}
 		return input, ok && checkShort(input, "", s.Most) == nil && !strings.EqualFold(input, SettingOff)
 	}
@@ -346,9 +346,9 @@ func (s SettingInfo) Bounds() string {
 	return strings.Join(takes, ", ")
 }
 
-// listed splits input at common separators, maps each item through word, and joins the first limit
+// normalizeList splits input at common separators, maps each item through word, and joins the first limit
 // distinct results with spaces.
-func listed(input string, limit int, word func(string) string) string {
+func normalizeList(input string, limit int, word func(string) string) string {
 	var out []string
 	for w := range strings.FieldsFuncSeq(input, func(r rune) bool { return strings.ContainsRune(" ,;?&", r) }) {
 		w = word(w)
@@ -359,14 +359,14 @@ func listed(input string, limit int, word func(string) string) string {
 	return strings.Join(out, " ")
 }
 
-func tidyAccounts(input string) (string, bool) {
-	return listed(input, maxSetting, strings.ToLower), true
+func normalizeAccounts(input string) (string, bool) {
+	return normalizeList(input, maxSettingLen, strings.ToLower), true
 }
 
-// tidyParameters returns the first ten query parameter names in input, which may be a list or part
+// normalizeParameters returns the first ten query parameter names in input, which may be a list or part
 // of a URL.
-func tidyParameters(input string) (string, bool) {
-	return listed(input, 10, func(w string) string {
+func normalizeParameters(input string) (string, bool) {
+	return normalizeList(input, 10, func(w string) string {
 		name, _, _ := strings.Cut(w, "=")
 		name = strings.Trim(name, "\"'`“”‘’")
 		if len(name) > 40 {
@@ -376,12 +376,12 @@ func tidyParameters(input string) (string, bool) {
 	}), true
 }
 
-func tidyColor(input string) (string, bool) {
+func normalizeColor(input string) (string, bool) {
 	color := "#" + strings.TrimPrefix(strings.ToLower(input), "#")
 	return color, validColor(color)
 }
 
-func tidyDomain(input string) (string, bool) {
+func normalizeDomain(input string) (string, bool) {
 	domain := strings.TrimSuffix(strings.ToLower(input), ".")
 	invalid := func(r rune) bool { return r != '-' && !unicode.In(r, unicode.L, unicode.M, unicode.N) }
 	return domain, !slices.ContainsFunc(strings.Split(domain, "."), func(label string) bool {
@@ -389,10 +389,10 @@ func tidyDomain(input string) (string, bool) {
 	})
 }
 
-// tidyNetworks validates and normalises a list of CIDR prefixes and IP addresses.
-func tidyNetworks(input string) (string, bool) {
+// normalizeNetworks validates and normalises a list of CIDR prefixes and IP addresses.
+func normalizeNetworks(input string) (string, bool) {
 	ok := true
-	list := listed(input, maxSetting, func(w string) string {
+	list := normalizeList(input, maxSettingLen, func(w string) string {
 		if p, err := netip.ParsePrefix(w); err == nil {
 			ok = ok && p.Bits() >= 8 // no campus is larger than a /8, so that must be a typo
 			return p.Masked().String()

@@ -85,8 +85,8 @@ func clockDefault(all []desk.ClockInfo, c desk.Clock) time.Duration {
 	return 0
 }
 
-// settingHolds asserts that an accepted value survives a round trip through Format and Parse.
-func settingHolds(t interface{ Fatalf(string, ...any) }, s desk.SettingInfo, typed string) {
+// assertSettingRoundTrips asserts that an accepted value survives a round trip through Format and Parse.
+func assertSettingRoundTrips(t interface{ Fatalf(string, ...any) }, s desk.SettingInfo, typed string) {
 	value, ok := s.Parse(typed)
 	if !ok || value == "" {
 		return
@@ -99,7 +99,7 @@ func settingHolds(t interface{ Fatalf(string, ...any) }, s desk.SettingInfo, typ
 func TestSettingsRoundTrip(t *testing.T) {
 	piece := rapid.SampledFrom([]string{"on", "Off", "1", "90", "m", "s", ".", "/", " ", "\n", "\x00", "https://", "#7A1f3d", "é", "İ", "=", "&", "“", "'", "admins", "a"})
 	rapid.Check(t, func(t *rapid.T) {
-		settingHolds(t, rapid.SampledFrom(desk.Settings()).Draw(t, "setting"), strings.Join(rapid.SliceOfN(piece, 0, 5).Draw(t, "typed"), ""))
+		assertSettingRoundTrips(t, rapid.SampledFrom(desk.Settings()).Draw(t, "setting"), strings.Join(rapid.SliceOfN(piece, 0, 5).Draw(t, "typed"), ""))
 	})
 }
 
@@ -109,7 +109,7 @@ func FuzzSetting(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, typed string) {
 		for _, s := range desk.Settings() {
-			settingHolds(t, s, typed)
+			assertSettingRoundTrips(t, s, typed)
 		}
 	})
 }

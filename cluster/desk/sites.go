@@ -10,8 +10,8 @@ import (
 
 // Limits on the number of websites and the length of their host names.
 const (
-	MaxSites = 200
-	maxSite  = 300
+	MaxSites       = 200
+	maxSiteHostLen = 300
 )
 
 // ChangeSites changes which websites may embed the widget. Each is an origin as returned by
@@ -30,7 +30,7 @@ func (x *ChangeSites) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "sites")
 	}
 
-	updated := unique(append(sites(s.tx), x.Add...))
+	updated := unique(append(loadSites(s.tx), x.Add...))
 	updated = slices.DeleteFunc(updated, func(site string) bool { return slices.Contains(x.Remove, site) })
 	if len(updated) > MaxSites {
 		return Reply{}, refuseField(Busy, "sites")
@@ -41,7 +41,7 @@ func (x *ChangeSites) apply(s *state) (Reply, error) {
 	return s.emit(Event{Kind: SettingChanged, Value: sitesSetting}), nil
 }
 
-func sites(src Source) []string {
+func loadSites(src Source) []string {
 	x := load[Setting](src, key(sitesSetting))
 	if x == nil {
 		return nil
@@ -50,7 +50,7 @@ func sites(src Source) []string {
 }
 
 // Sites returns the websites that may embed the widget, sorted.
-func (r Reader) Sites() []string { return sites(r.src) }
+func (r Reader) Sites() []string { return loadSites(r.src) }
 
 // CleanSite normalises user input to an origin: "WWW.Library.example/catalogue" becomes
 // "https://www.library.example". It returns "" for invalid input. "https://*.library.example"
@@ -62,7 +62,7 @@ func CleanSite(input string) string {
 	}
 
 	u, err := url.Parse(input)
-	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.User != nil || len(u.Host) > maxSite {
+	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.User != nil || len(u.Host) > maxSiteHostLen {
 		return ""
 	}
 
@@ -80,7 +80,7 @@ func CleanSite(input string) string {
 
 	defaultPort := map[string]string{"https": "443", "http": "80"}[u.Scheme]
 	if port := u.Port(); port != "" && port != defaultPort {
-		if !portNumber(port) {
+		if !validPort(port) {
 			return ""
 		}
 		host += ":" + port

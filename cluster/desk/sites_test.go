@@ -56,7 +56,7 @@ func FuzzCleanSite(f *testing.F) {
 
 // Leads list the websites. Changes from several sides at once don't undo each other.
 func TestChangeSites(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	is := func(want ...string) {
 		t.Helper()
@@ -71,8 +71,8 @@ func TestChangeSites(t *testing.T) {
 	s.do(lena, &desk.ChangeSites{Add: []string{"https://b.example", "https://a.example", "https://b.example"}})
 	s.do(lena, &desk.ChangeSites{Add: []string{"https://c.example"}, Remove: []string{"https://a.example", "https://never.example"}})
 	is("https://b.example", "https://c.example")
-	s.refused(lena, &desk.ChangeSites{Add: []string{"https://A.example"}}, desk.Invalid)
-	s.refused(ana, &desk.ChangeSites{Remove: []string{"https://b.example"}}, desk.NotAllowed)
+	s.assertRefused(lena, &desk.ChangeSites{Add: []string{"https://A.example"}}, desk.Invalid)
+	s.assertRefused(ana, &desk.ChangeSites{Remove: []string{"https://b.example"}}, desk.NotAllowed)
 	s.do(lena, &desk.ChangeSites{Remove: []string{"https://b.example", "https://c.example"}})
 	is()
 }

@@ -97,11 +97,11 @@ func (x *SetStaff) apply(s *state) (Reply, error) {
 	}
 
 	switch {
-	case !name(p.Account):
+	case !validName(p.Account):
 		return Reply{}, refuseField(Invalid, "account")
-	case !plain(p.Name, 100):
+	case !isPlainText(p.Name, 100):
 		return Reply{}, refuseField(Invalid, "name")
-	case !plain(p.PublicName, 100):
+	case !isPlainText(p.PublicName, 100):
 		return Reply{}, refuseField(Invalid, "public_name")
 	case p.Role < RoleViewer || p.Role > RoleAdmin:
 		return Reply{}, refuseField(Invalid, "role")
@@ -131,7 +131,7 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 
 	if old != nil && old.Email != p.Email {
 		if !strings.EqualFold(old.Email, p.Email) {
-			s.tellOwner(old, EmailSet, p.Email)
+			s.notifyAccountOwner(old, EmailSet, p.Email)
 		}
 		s.accountChanged(p.Account, EmailSet, p.Email, "")
 	}
@@ -150,7 +150,7 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 	switch {
 	case !s.has(featureRequeueOnAccessLoss):
 	case p.Disabled || (newRole && p.Role < RoleTrainee):
-		reply = reply.and(s.returnChats(p.Account))
+		reply = reply.and(s.requeueChatsOf(p.Account))
 	case newRole: // they have to sign in again
 		s.operatorLeaves(p.Account)
 	}
@@ -195,7 +195,7 @@ func (s *state) disableStaff(p *Staff) Reply {
 	reply := s.emitStaff(StaffDisabled, p)
 	reply = reply.and(s.endSessions(p.Account, "disabled"))
 	reply = reply.and(s.unassign(p.Account))
-	return reply.and(s.returnChats(p.Account))
+	return reply.and(s.requeueChatsOf(p.Account))
 }
 
 // Device is a device password. It holds the keys that SCRAM needs (RFC 5802), never the password itself.
@@ -226,7 +226,7 @@ func (x *AddDevice) apply(s *state) (Reply, error) {
 	switch {
 	case get[Staff](s, staffKey(d.Account)) == nil:
 		return Reply{}, refuseField(NotFound, "account")
-	case !plain(d.Name, 64):
+	case !isPlainText(d.Name, 64):
 		return Reply{}, refuseField(Invalid, "name")
 	case len(d.Salt) < 8 || len(d.Salt) > 64 || d.Iterations < 4096 || d.Iterations > 1_000_000,
 		len(d.Stored1) != 20, len(d.Server1) != 20, len(d.Stored256) != 32, len(d.Server256) != 32:

@@ -46,8 +46,8 @@ type StaffAddress struct {
 func (x *StaffAddress) table() Table { return "staffaddress" }
 func (x *StaffAddress) key() key     { return staffKey(x.Account) }
 
-// maxStaffAddress is the maximum length of a bare JID (RFC 7622 §3.1).
-const maxStaffAddress = 2047
+// maxBareJIDLen is the maximum length of a bare JID (RFC 7622 §3.1).
+const maxBareJIDLen = 2047
 
 // SetStaffAddress links a staff member to a JID on the library's own XMPP server. An empty Address
 // means their username at the configured domain. The caller must normalise the JID.
@@ -65,7 +65,7 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 
 	local, domain, ok := strings.Cut(x.Address, "@")
 	isBareJID := ok && local != "" && domain != "" && !strings.ContainsAny(domain, "@/ ")
-	if x.Address != "" && (!isBareJID || !plain(x.Address, maxStaffAddress)) {
+	if x.Address != "" && (!isBareJID || !isPlainText(x.Address, maxBareJIDLen)) {
 		return Reply{}, refuseField(Invalid, "address")
 	}
 
@@ -92,7 +92,7 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 	}
 
 	put(s, &StaffAddress{Account: x.Account, Address: x.Address, State: state})
-	s.auditNew("XMPP address of " + x.Account)
+	s.auditAccessChange("XMPP address of " + x.Account)
 	return s.emitStaff(StaffChanged, p), nil
 }
 
@@ -152,7 +152,7 @@ func (r Reader) StaffAddresses(domain string) []*StaffAddress {
 // StaffAddress returns a staff member's JID on the library's XMPP server at domain. The desk may
 // serve it only if its State is AddressConnected.
 func (r Reader) StaffAddress(account, domain string) StaffAddress {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return StaffAddress{}
 	}
 

@@ -39,7 +39,7 @@ type AccountChange struct {
 // the hash keep stays open. Call it before storing a first password, device or identity, so that
 // those cause no notification.
 func (s *state) accountChanged(account string, kind ChangeKind, value, keep string) (reply Reply) {
-	s.tellOwner(get[Staff](s, staffKey(account)), kind, value)
+	s.notifyAccountOwner(get[Staff](s, staffKey(account)), kind, value)
 
 	switch kind {
 	case PasswordSet:

@@ -25,9 +25,9 @@ const DisownLife = 7 * 24 * time.Hour
 // Rate limits for notices. Changes are delayed and combined into one email while an account is
 // being set up, and once an address has reached its hourly limit.
 const (
-	settingUp        = 15 * time.Minute // after an invitation was accepted
-	noticesAnHour    = 5
-	maxNoticeChanges = 20 // beyond this, an email lists only the first change of each kind
+	accountSetupPeriod = 15 * time.Minute // after an invitation was accepted
+	maxNoticesPerHour  = 5
+	maxNoticeChanges   = 20 // beyond this, an email lists only the first change of each kind
 )
 
 func (n *ChangeNotice) table() Table { return "change-notice" }
@@ -43,9 +43,9 @@ func (n *ChangeNotice) entries() []Entry {
 	return append(expiry(n.Expires()), Entry{byToken, string(key("").word(n.Hash))})
 }
 
-// tellOwner schedules an email about an account change. Accounts that were never used are skipped,
+// notifyAccountOwner schedules an email about an account change. Accounts that were never used are skipped,
 // so adding, importing or inviting staff sends nothing.
-func (s *state) tellOwner(p *Staff, kind ChangeKind, value string) {
+func (s *state) notifyAccountOwner(p *Staff, kind ChangeKind, value string) {
 	if !s.has(featureAccountChangeNotices) || kind == AccountDisowned {
 		return
 	}
@@ -72,14 +72,14 @@ func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
 	all := find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
 	recent := slices.DeleteFunc(all, func(n *ChangeNotice) bool { return n.Hash == "" || s.now.Sub(n.Due) >= time.Hour })
 	// An address change is never delayed: an intruder could exhaust the limit first.
-	if len(recent) >= noticesAnHour && kind != EmailSet {
+	if len(recent) >= maxNoticesPerHour && kind != EmailSet {
 		due = slices.MinFunc(recent, func(a, b *ChangeNotice) int { return int(a.Due - b.Due) }).Due.Add(time.Hour)
 	}
 
 	if kind == DeviceAdded || kind == SecondStepOn {
 		for _, l := range linksOf(s.tx, p.Account) {
 			if l.Kind == LinkInvite && l.Used != 0 {
-				due = max(due, l.Used.Add(settingUp))
+				due = max(due, l.Used.Add(accountSetupPeriod))
 			}
 		}
 	}
@@ -100,7 +100,7 @@ func (x *QueueChangeNotice) apply(s *state) (Reply, error) {
 	switch {
 	case n == nil || uint64(len(n.Changes)) != x.Changes:
 		return Reply{}, refuseField(Over, "notice")
-	case !hexHash(x.Hash):
+	case !isHexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
 	}
 
@@ -126,7 +126,7 @@ const lockedPassword = "locked"
 type DisownChanges struct{ Hash string }
 
 func (x *DisownChanges) apply(s *state) (Reply, error) {
-	n, p := changeNotice(s.tx, x.Hash, s.now)
+	n, p := findChangeNotice(s.tx, x.Hash, s.now)
 	if n == nil {
 		return Reply{}, refuseField(NotFound, "link")
 	}
@@ -204,9 +204,9 @@ func addressSince(notices []*ChangeNotice, address string) Time {
 	return since
 }
 
-// changeNotice looks up a notice and its account by link hash. It returns nil if the link is
+// findChangeNotice looks up a notice and its account by link hash. It returns nil if the link is
 // unknown or has expired.
-func changeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff) {
+func findChangeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff) {
 	n := scanFirst[ChangeNotice](src, Range{Index: byToken, Prefix: string(key("").word(hash))})
 	if n == nil || now >= n.Expires() {
 		return nil, nil
@@ -220,10 +220,10 @@ func changeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff) {
 // ChangeNotice looks up a notice and its account by link hash. It returns NotFound if the link is
 // unknown or has expired. Nodes only.
 func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, error) {
-	if err := r.can(RunNode, Object{}); err != nil {
+	if err := r.authorize(RunNode, Object{}); err != nil {
 		return nil, nil, err
 	}
-	n, p := changeNotice(r.src, hash, now)
+	n, p := findChangeNotice(r.src, hash, now)
 	if n == nil {
 		return nil, nil, refuseField(NotFound, "link")
 	}
@@ -232,6 +232,6 @@ func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, erro
 
 // ChangeNoticesDue lists the pending notices that are due at now. Nodes only.
 func (r Reader) ChangeNoticesDue(now Time, limit int) []*ChangeNotice {
-	found := scanFor[ChangeNotice](r, RunNode, Range{Index: byTime, Limit: limit})
+	found := scanAuthorized[ChangeNotice](r, RunNode, Range{Index: byTime, Limit: limit})
 	return slices.DeleteFunc(found, func(n *ChangeNotice) bool { return n.Due > now })
 }

@@ -19,8 +19,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// owner is a desk with ana's account, and her mailboxes.
-type owner struct {
+// accountDesk is a desk with ana's account, and her mailboxes.
+type accountDesk struct {
 	t    rapid.TB
 	s    *desktest.Store
 	n    int
@@ -29,8 +29,8 @@ type owner struct {
 
 const anaMail = "ana@library.example"
 
-func newOwner(t rapid.TB, level uint64) *owner {
-	o := &owner{t: t, s: desktest.NewStore()}
+func newAccountDesk(t rapid.TB, level uint64) *accountDesk {
+	o := &accountDesk{t: t, s: desktest.NewStore()}
 	o.must(o.s.Library())
 	o.must(o.s.Admin(&desk.RaiseLevel{Level: level}))
 	o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
@@ -44,33 +44,33 @@ func newOwner(t rapid.TB, level uint64) *owner {
 	return o
 }
 
-func (o *owner) must(err error) {
+func (o *accountDesk) must(err error) {
 	o.t.Helper()
 	if err != nil {
 		o.t.Fatal(err)
 	}
 }
 
-func (o *owner) do(by desk.Actor, c desk.Command) error {
+func (o *accountDesk) do(by desk.Actor, c desk.Command) error {
 	_, err := o.s.Do(context.Background(), desk.Request{Actor: by, Command: c})
 	return err
 }
 
-func (o *owner) node(c desk.Command) error { return o.do(desk.NodeActor("n0"), c) }
+func (o *accountDesk) node(c desk.Command) error { return o.do(desk.NodeActor("n0"), c) }
 
-func (o *owner) read(f func(desk.Reader) error) {
+func (o *accountDesk) read(f func(desk.Reader) error) {
 	o.t.Helper()
 	o.must(o.s.View(context.Background(), desk.NodeActor("n0"), f))
 }
 
-func (o *owner) hash() string {
+func (o *accountDesk) hash() string {
 	o.n++
 	return fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, o.n)))
 }
 
-func (o *owner) phc() string { return "$argon2id$v=19$" + o.hash() }
+func (o *accountDesk) phc() string { return "$argon2id$v=19$" + o.hash() }
 
-func (o *owner) edit(f func(*desk.Staff)) *desk.SetStaff {
+func (o *accountDesk) edit(f func(*desk.Staff)) *desk.SetStaff {
 	x := new(desk.SetStaff)
 	o.read(func(r desk.Reader) error {
 		p, err := r.StaffMember("ana")
@@ -81,7 +81,7 @@ func (o *owner) edit(f func(*desk.Staff)) *desk.SetStaff {
 	return x
 }
 
-func (o *owner) device(name string) *desk.AddDevice {
+func (o *accountDesk) device(name string) *desk.AddDevice {
 	short := make([]byte, 20)
 	long := make([]byte, 32)
 	return &desk.AddDevice{Device: desk.Device{
@@ -96,14 +96,14 @@ func (o *owner) device(name string) *desk.AddDevice {
 	}}
 }
 
-func (o *owner) byLink(kind desk.LinkKind) error {
+func (o *accountDesk) byLink(kind desk.LinkKind) error {
 	hash := o.hash()
 	o.must(o.s.Admin(&desk.MakeLink{Hash: hash, Kind: kind, Account: "ana"}))
 	return o.node(&desk.UseLink{Hash: hash, Kind: kind, Password: o.phc()})
 }
 
 // mails composes the emails that are due, like the leader's mail bridge.
-func (o *owner) mails() (due []*desk.ChangeNotice) {
+func (o *accountDesk) mails() (due []*desk.ChangeNotice) {
 	o.read(func(r desk.Reader) error {
 		due = r.ChangeNoticesDue(o.s.Now(), 100)
 		return nil
@@ -127,9 +127,9 @@ func (o *owner) mails() (due []*desk.ChangeNotice) {
 	return due
 }
 
-// settle gives ana a password, a device, a second factor, two web sessions, an XMPP session and an
+// addCredentials gives ana a password, a device, a second factor, two web sessions, an XMPP session and an
 // unused link.
-func (o *owner) settle() {
+func (o *accountDesk) addCredentials() {
 	o.must(o.s.Admin(&desk.SetWebPassword{Account: "ana", PHC: o.phc()}))
 	o.must(o.s.Admin(o.device("phone")))
 	o.must(o.s.Admin(&desk.SetSecondFactor{
@@ -152,8 +152,8 @@ func (o *owner) settle() {
 	o.mails()
 }
 
-// left lists which of ana's credentials and sessions remain.
-func (o *owner) left() string {
+// remaining lists which of ana's credentials and sessions remain.
+func (o *accountDesk) remaining() string {
 	var out []string
 	o.read(func(r desk.Reader) error {
 		browsers := r.WebSessions("ana")
@@ -180,8 +180,8 @@ func (o *owner) left() string {
 	return strings.Join(out, " ")
 }
 
-// ways returns a description of ana's credentials and role, and her address.
-func (o *owner) ways() (text, address string) {
+// credentials returns a description of ana's credentials and role, and her address.
+func (o *accountDesk) credentials() (text, address string) {
 	o.read(func(r desk.Reader) error {
 		p, e1 := r.StaffMember("ana")
 		devices := r.Devices("ana")
@@ -213,7 +213,7 @@ func (o *owner) ways() (text, address string) {
 
 // accountChange is a test case: one command that changes an account.
 type accountChange struct {
-	do   func(o *owner) error
+	do   func(o *accountDesk) error
 	kind desk.ChangeKind
 	left string
 }
@@ -221,31 +221,31 @@ type accountChange struct {
 func accountChanges() map[string]accountChange {
 	const all = "device here link other stream"
 	changes := map[string]accountChange{
-		"password by link":       {func(o *owner) error { return o.byLink(desk.LinkReset) }, desk.PasswordReset, ""},
-		"password by invitation": {func(o *owner) error { return o.byLink(desk.LinkInvite) }, desk.PasswordReset, ""},
-		"recovery code": {func(o *owner) error {
+		"password by link":       {func(o *accountDesk) error { return o.byLink(desk.LinkReset) }, desk.PasswordReset, ""},
+		"password by invitation": {func(o *accountDesk) error { return o.byLink(desk.LinkInvite) }, desk.PasswordReset, ""},
+		"recovery code": {func(o *accountDesk) error {
 			return o.node(&desk.UseSecondFactor{Account: "ana", Recovery: strings.Repeat("a", 64)})
 		}, desk.RecoveryUsed, all},
-		"the directory moves": {func(o *owner) error {
+		"the directory moves": {func(o *accountDesk) error {
 			return o.node(&desk.AdmitIdentity{Issuer: "ldaps://d", Subject: "1", Account: "ana"})
 		}, "", all},
-		"provider joined": {func(o *owner) error {
+		"provider joined": {func(o *accountDesk) error {
 			return o.node(&desk.AdmitIdentity{Issuer: "https://p", Subject: "1", Account: "ana", Join: true, SignIn: true})
 		}, desk.IdentityJoined, all},
 	}
 
 	for way, signIn := range map[string]bool{"comparison": false, "sign-in": true} {
-		changes["address at a "+way] = accountChange{func(o *owner) error {
+		changes["address at a "+way] = accountChange{func(o *accountDesk) error {
 			return o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Email: o.hash() + "@x.example", SignIn: signIn})
 		}, desk.EmailSet, "device here other stream"}
-		changes["role at a "+way] = accountChange{func(o *owner) error {
+		changes["role at a "+way] = accountChange{func(o *accountDesk) error {
 			return o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "1", Account: "ana", Managed: true, Role: desk.RoleLead, OwnDepartments: true, SignIn: signIn})
 		}, desk.RoleSet, "device link"}
 	}
 
 	for _, way := range []string{"her page", "an admin's page", "the command line"} {
-		add := func(name string, kind desk.ChangeKind, left string, c func(o *owner) desk.Command) {
-			changes[name+" on "+way] = accountChange{func(o *owner) error {
+		add := func(name string, kind desk.ChangeKind, left string, c func(o *accountDesk) desk.Command) {
+			changes[name+" on "+way] = accountChange{func(o *accountDesk) error {
 				return o.do(map[string]desk.Actor{
 					"her page": desk.StaffActor("ana", o.here), "an admin's page": desk.StaffActor("rosa", "s"), "the command line": {Kind: desk.AdminKind, ID: "root"},
 				}[way], c(o))
@@ -257,7 +257,7 @@ func accountChanges() map[string]accountChange {
 			step = "device here link stream"
 		}
 
-		add("password", desk.PasswordSet, "device here stream", func(o *owner) desk.Command {
+		add("password", desk.PasswordSet, "device here stream", func(o *accountDesk) desk.Command {
 			return &desk.SetWebPassword{
 				Account: "ana",
 				PHC:     o.phc(),
@@ -265,22 +265,26 @@ func accountChanges() map[string]accountChange {
 			}
 		})
 
-		add("device", desk.DeviceAdded, all, func(o *owner) desk.Command { return o.device(o.hash()) })
-		add("device revoked", desk.DeviceRevoked, "here link other stream", func(*owner) desk.Command { return &desk.RevokeDevice{Account: "ana", Device: "phone"} })
-		add("second step", desk.SecondStepNew, step, func(o *owner) desk.Command { return &desk.SetSecondFactor{Account: "ana", Secret: []byte(o.hash())} })
-		add("second step off", desk.SecondStepOff, step, func(*owner) desk.Command { return &desk.RemoveSecondFactor{Account: "ana"} })
+		add("device", desk.DeviceAdded, all, func(o *accountDesk) desk.Command { return o.device(o.hash()) })
+		add("device revoked", desk.DeviceRevoked, "here link other stream", func(*accountDesk) desk.Command { return &desk.RevokeDevice{Account: "ana", Device: "phone"} })
+		add("second step", desk.SecondStepNew, step, func(o *accountDesk) desk.Command {
+			return &desk.SetSecondFactor{Account: "ana", Secret: []byte(o.hash())}
+		})
+		add("second step off", desk.SecondStepOff, step, func(*accountDesk) desk.Command { return &desk.RemoveSecondFactor{Account: "ana"} })
 		if way == "her page" {
 			continue
 		}
 
-		add("address", desk.EmailSet, "device here other stream", func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Email = o.hash() + "@x.example" }) })
-		add("role", desk.RoleSet, "device link", func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Role = p.Role%4 + 1 }) })
-		add("XMPP address", desk.XMPPAddressSet, all, func(o *owner) desk.Command {
+		add("address", desk.EmailSet, "device here other stream", func(o *accountDesk) desk.Command {
+			return o.edit(func(p *desk.Staff) { p.Email = o.hash() + "@x.example" })
+		})
+		add("role", desk.RoleSet, "device link", func(o *accountDesk) desk.Command { return o.edit(func(p *desk.Staff) { p.Role = p.Role%4 + 1 }) })
+		add("XMPP address", desk.XMPPAddressSet, all, func(o *accountDesk) desk.Command {
 			return &desk.SetStaffAddress{Account: "ana", Address: o.hash() + "@x.example"}
 		})
 
-		add("separated", desk.IdentitySeparated, "device link stream", func(*owner) desk.Command { return &desk.RemoveIdentity{Issuer: "https://u", Subject: "1"} })
-		add("name", "", all, func(o *owner) desk.Command { return o.edit(func(p *desk.Staff) { p.Name = o.hash() }) })
+		add("separated", desk.IdentitySeparated, "device link stream", func(*accountDesk) desk.Command { return &desk.RemoveIdentity{Issuer: "https://u", Subject: "1"} })
+		add("name", "", all, func(o *accountDesk) desk.Command { return o.edit(func(p *desk.Staff) { p.Name = o.hash() }) })
 	}
 
 	return changes
@@ -291,10 +295,10 @@ func accountChanges() map[string]accountChange {
 func TestAccountChangeSideEffects(t *testing.T) {
 	for name, c := range accountChanges() {
 		t.Run(name, func(t *testing.T) {
-			o := newOwner(t, desk.Level)
-			o.settle()
+			o := newAccountDesk(t, desk.Level)
+			o.addCredentials()
 			o.must(c.do(o))
-			if left := o.left(); left != c.left {
+			if left := o.remaining(); left != c.left {
 				t.Errorf("left: %q, want %q", left, c.left)
 			}
 
@@ -303,7 +307,7 @@ func TestAccountChangeSideEffects(t *testing.T) {
 				got = append(got, fmt.Sprint(n.To, len(n.Changes), n.Changes[0].Kind))
 			}
 
-			if _, now := o.ways(); c.kind != "" {
+			if _, now := o.credentials(); c.kind != "" {
 				want = slices.Compact([]string{fmt.Sprint(anaMail, 1, c.kind), fmt.Sprint(now, 1, c.kind)})
 			}
 			if !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(want))) {
@@ -320,8 +324,8 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 	changes := accountChanges()
 	names := slices.Sorted(maps.Keys(changes))
 	rapid.Check(t, func(t *rapid.T) {
-		o := newOwner(t, desk.Level)
-		o.settle()
+		o := newAccountDesk(t, desk.Level)
+		o.addCredentials()
 		want := map[string]int{}
 		got := map[string]int{}
 		sent := map[string][]desk.Time{}
@@ -340,9 +344,9 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 		}
 
 		for _, name := range rapid.SliceOfN(rapid.SampledFrom(names), 1, 15).Draw(t, "changes") {
-			before, old := o.ways()
+			before, old := o.credentials()
 			_ = changes[name].do(o) // not each is possible after each
-			if after, now := o.ways(); after != before {
+			if after, now := o.credentials(); after != before {
 				for _, to := range slices.Compact([]string{old, now}) {
 					want[to]++
 				}
@@ -363,7 +367,7 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 // TestAccountSetupLimitsNotices: people who are added and invited hear nothing, and get one mail about what
 // they set up then.
 func TestAccountSetupLimitsNotices(t *testing.T) {
-	o := newOwner(t, desk.Level)
+	o := newAccountDesk(t, desk.Level)
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Role = desk.RoleLead })))
 	o.must(o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "2", Account: "nia", Email: "nia@library.example", Role: desk.RoleOperator}))
 	o.must(o.byLink(desk.LinkInvite))
@@ -383,10 +387,10 @@ func TestAccountSetupLimitsNotices(t *testing.T) {
 
 // TestChangesBelowLevel5: while older programs take part, a link ends browsers only, and nobody is told.
 func TestChangesBelowLevel5(t *testing.T) {
-	o := newOwner(t, 4)
-	o.settle()
+	o := newAccountDesk(t, 4)
+	o.addCredentials()
 	o.must(o.byLink(desk.LinkReset))
-	if left, mails := o.left(), o.mails(); left != "device stream" || len(mails) > 0 {
+	if left, mails := o.remaining(), o.mails(); left != "device stream" || len(mails) > 0 {
 		t.Errorf("left %q, told %+v", left, mails)
 	}
 }
@@ -394,8 +398,8 @@ func TestChangesBelowLevel5(t *testing.T) {
 // TestDisown: whatever somebody did to keep an account, the link in the owner's mail leaves them
 // nothing, even if they used theirs first.
 func TestDisown(t *testing.T) {
-	o := newOwner(t, desk.Level)
-	o.settle()
+	o := newAccountDesk(t, desk.Level)
+	o.addCredentials()
 	disown := func(hash string) error { return o.node(&desk.DisownChanges{Hash: hash}) }
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = "thief@x.example" })))
 	first := o.mails()
@@ -406,8 +410,8 @@ func TestDisown(t *testing.T) {
 	o.must(o.node(&desk.OpenWebSession{Hash: o.hash(), Account: "ana"}))
 	later := o.mails()
 	o.must(disown(first[0].Hash))
-	ways, address := o.ways()
-	if left := o.left(); first[0].To != anaMail || left != "" || address != "" || strings.Contains(ways, "argon2id") || strings.Contains(ways, "https://p") {
+	ways, address := o.credentials()
+	if left := o.remaining(); first[0].To != anaMail || left != "" || address != "" || strings.Contains(ways, "argon2id") || strings.Contains(ways, "https://p") {
 		t.Errorf("left %q of %q", left, ways)
 	}
 
@@ -427,8 +431,8 @@ func TestDisown(t *testing.T) {
 
 // TestEmailChangeNoticeIsImmediate, however many mails somebody has caused before.
 func TestEmailChangeNoticeIsImmediate(t *testing.T) {
-	o := newOwner(t, desk.Level)
-	o.settle()
+	o := newAccountDesk(t, desk.Level)
+	o.addCredentials()
 	for i := range 6 {
 		o.must(o.s.Admin(o.device(fmt.Sprint("laptop ", i))))
 		o.mails()
@@ -453,8 +457,8 @@ func TestDisownRevokesIntrudersLinks(t *testing.T) {
 		{"thief@x.example", anaMail},
 		{"thief@x.example", anaMail, "Thief@x.example"},
 	} {
-		o := newOwner(t, desk.Level)
-		o.settle()
+		o := newAccountDesk(t, desk.Level)
+		o.addCredentials()
 		o.must(o.do(ana, &desk.SetAccountData{
 			Namespace: desk.CalendarNamespace,
 			Item:      "address",

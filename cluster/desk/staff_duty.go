@@ -61,8 +61,8 @@ func loadDuty(src Source, account string) *Duty {
 
 // The maximum duration of !on and !off, and the default duration of !on outside a shift.
 const (
-	maxDuty  = 24 * time.Hour
-	openDuty = 12 * time.Hour
+	maxDutyOverride     = 24 * time.Hour
+	defaultDutyOverride = 12 * time.Hour
 )
 
 // SetDuty puts the actor on or off duty (!on, !off). After For, the calendar decides again. Without
@@ -79,7 +79,7 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 	switch {
 	case s.env.Actor.Kind != StaffKind || !p.worksAs(RoleTrainee):
 		return Reply{}, refuse(NotAllowed)
-	case x.For < 0 || x.For > maxDuty || (x.For > 0 && x.For < time.Millisecond):
+	case x.For < 0 || x.For > maxDutyOverride || (x.For > 0 && x.For < time.Millisecond):
 		return Reply{}, refuseField(Invalid, "for")
 	}
 
@@ -93,7 +93,7 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 			duty.Word = DutyOn
 		}
 		if x.For == 0 && !on {
-			duty.Until = s.now.Add(openDuty)
+			duty.Until = s.now.Add(defaultDutyOverride)
 		}
 	}
 
@@ -133,12 +133,12 @@ func shiftDepartments(src Source, p *Staff, now Time) (on []string) {
 
 // dutyAt returns the duty state of a member of staff at now, and when it may change just because
 // time passes.
-func dutyAt(src Source, p *Staff, duty *Duty, clocks *clockTable, now Time) (DutyState, Time) {
+func dutyAt(src Source, p *Staff, duty *Duty, clocks *timeoutTable, now Time) (DutyState, Time) {
 	sessions := sessionsOf(src, p.Account)
 	best := Unavailable
 	next := earliestAfter(0, duty.Until, now)
 	for _, o := range sessions {
-		availability := o.reach(clocks[ClockAutoAway], now)
+		availability := o.availability(clocks[ClockAutoAway], now)
 		best = max(best, availability)
 		if availability == Available && o.Show == ShowAway {
 			next = earliestAfter(next, o.Changed.Add(clocks[ClockAutoAway]), now)
@@ -176,11 +176,11 @@ func (s *state) updateDuty(account string) DutyState {
 		duty.Word = ""
 		duty.Until = 0
 	}
-	if duty.absent(s.clockTable(), s.now) {
+	if duty.absent(s.timeoutTable(), s.now) {
 		s.endGrace(p)
 	}
 
-	current, next := dutyAt(s.tx, p, duty, s.clockTable(), s.now)
+	current, next := dutyAt(s.tx, p, duty, s.timeoutTable(), s.now)
 	putOrRemove(s, &Due{Kind: DueDuty, Name: account, At: next}, current != DutyGone && next != 0)
 
 	previous := duty.State
@@ -192,7 +192,7 @@ func (s *state) updateDuty(account string) DutyState {
 	}
 	defer s.dutyChanged(account, previous, current)
 
-	reconnected := previous == DutyGone && !duty.absent(s.clockTable(), s.now) // a brief disconnect is not an absence
+	reconnected := previous == DutyGone && !duty.absent(s.timeoutTable(), s.now) // a brief disconnect is not an absence
 	notified := duty.Told
 	duty.State = current
 	duty.Since = s.now
@@ -207,7 +207,7 @@ func (s *state) updateDuty(account string) DutyState {
 		s.emitTo(account, Event{Kind: DutyChanged, Staff: account, Value: string(current), Ref: uint64(duty.Until)})
 	}
 	if onDuty(current) && !onDuty(previous) {
-		s.callToHelp(account)
+		s.sendOpenHelpCalls(account)
 	}
 
 	if current == DutyOn {
@@ -264,7 +264,7 @@ func (r Reader) Duty(account string, now Time) (DutyState, Time, error) {
 		until = duty.Until
 	}
 
-	state, _ := dutyAt(r.src, p, duty, loadClocks(r.src), now)
+	state, _ := dutyAt(r.src, p, duty, loadTimeouts(r.src), now)
 	return state, until, nil
 }
 
@@ -284,7 +284,7 @@ func (r Reader) StaffStatus(account string, now Time) (StaffStatus, error) {
 		return x, err
 	}
 
-	x.Reach = availabilityOf(r.src, account, loadClocks(r.src), now)
+	x.Reach = availabilityOf(r.src, account, loadTimeouts(r.src), now)
 	if x.Reach == Unavailable {
 		return x, nil
 	}

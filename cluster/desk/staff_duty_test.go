@@ -14,8 +14,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// toldOf returns an account's events of the given kinds, formatted as "kind value n".
-func toldOf(t *testing.T, s *desktest.Store, account string, kinds ...desk.EventKind) []string {
+// eventsSentTo returns an account's events of the given kinds, formatted as "kind value n".
+func eventsSentTo(t *testing.T, s *desktest.Store, account string, kinds ...desk.EventKind) []string {
 	t.Helper()
 	var out []string
 	for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicAccount(account), desk.Cursor{}) {
@@ -49,7 +49,7 @@ func TestReconnectKeepsDutyState(t *testing.T) {
 			must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.ring_repeat", Value: "10h"}}))
 			must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.ring_backup", Value: "10h"}}))
 			must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.claim_deadline", Value: "10h"}}))
-			asked(t, s, 1, 0, true)
+			simulateWait(t, s, 1, 0, true)
 			must(t, s.Admin(&desk.CloseSession{ID: desktest.SessionID("ana")}))
 			must(t, s.Connect("ben"))
 
@@ -73,7 +73,7 @@ func TestReconnectKeepsDutyState(t *testing.T) {
 			}))
 
 			must(t, s.Admin(&desk.SetShow{ID: "another-session-01234", Show: desk.ShowOnline}))
-			got := toldOf(t, s, "ana", desk.DutyChanged, desk.MissedListSent, desk.ChatRang)
+			got := eventsSentTo(t, s, "ana", desk.DutyChanged, desk.MissedListSent, desk.ChatRang)
 			for i := range got {
 				got[i] = trimRing(got[i])
 			}

@@ -40,11 +40,11 @@ func identitiesAt(src Source, account, issuer string) []*Identity {
 	return scan[Identity](src, Range{Index: byAccount, Prefix: string(staffKey(account).word(issuer))})
 }
 
-// maxIdentity is the maximum length of an issuer or subject, in bytes.
-const maxIdentity = 500
+// maxIdentityLen is the maximum length of an issuer or subject, in bytes.
+const maxIdentityLen = 500
 
 // AdmitIdentity creates or updates an account from an issuer's claims about its owner. An existing
-// account is linked to the identity only if mayJoin allows it and it has no other identity at that
+// account is linked to the identity only if mayLink allows it and it has no other identity at that
 // issuer. Once linked, the subject alone identifies the account. The reply's Staff is the account.
 type AdmitIdentity struct {
 	Issuer, Subject string
@@ -52,7 +52,7 @@ type AdmitIdentity struct {
 	Name, Email     string // "" = don't change
 	Role            Role   // 0 = don't change; a new account then fails with NotAllowed
 	Departments     []string
-	Owner           bool // allows linking to an existing account; replaced by mayJoin from level 5
+	Owner           bool // allows linking to an existing account; replaced by mayLink from level 5
 	Managed         bool // the issuer determines role and departments; no role means no access
 
 	SignIn bool        `since:"4"` // they are signing in now; see signIn
@@ -89,9 +89,9 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		p = *old
 	}
 
-	x.fill(s, &p, old == nil)
+	x.updateStaff(s, &p, old == nil)
 	switch {
-	case p.Role == 0 || (x.outside() && !s.mustGetIn(old)):
+	case p.Role == 0 || (x.outsideGroups() && !s.isProtectedAdmin(old)):
 		return Reply{}, refuseField(NotAllowed, "role")
 	case p.Disabled && !id.Missing: // disabled by an admin
 		return Reply{}, refuse(NotAllowed)
@@ -130,18 +130,18 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// outside reports whether the issuer controls access and grants this person no role.
-func (x *AdmitIdentity) outside() bool { return x.Managed && x.Role == 0 }
+// outsideGroups reports whether the issuer controls access and grants this person no role.
+func (x *AdmitIdentity) outsideGroups() bool { return x.Managed && x.Role == 0 }
 
 func (x *AdmitIdentity) check() error {
 	switch {
-	case !plain(x.Issuer, maxIdentity):
+	case !isPlainText(x.Issuer, maxIdentityLen):
 		return refuseField(Invalid, "issuer")
-	case !plain(x.Subject, maxIdentity):
+	case !isPlainText(x.Subject, maxIdentityLen):
 		return refuseField(Invalid, "subject")
-	case !name(x.Account):
+	case !validName(x.Account):
 		return refuseField(Invalid, "account")
-	case x.Name != "" && !plain(x.Name, 100):
+	case x.Name != "" && !isPlainText(x.Name, 100):
 		return refuseField(Invalid, "name")
 	case x.Role > RoleAdmin:
 		return refuseField(Invalid, "role")
@@ -163,7 +163,7 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: x.Account, ByHand: p != nil}
 	allowed := p == nil || x.Owner || x.Join
 	if p != nil && s.has(featureUsernameConflicts) {
-		allowed = x.mayJoin(s.tx, p)
+		allowed = x.mayLink(s.tx, p)
 		before := directoryIdentities(s.tx, p.Account, x.Subject)
 		if len(before) > 0 && IsDirectory(x.Issuer) { // the directory's URL has changed
 			id.ByHand = before[0].ByHand
@@ -177,18 +177,18 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 	return id, p, nil
 }
 
-// fill copies the issuer's claims to an account.
-func (x *AdmitIdentity) fill(s *state, p *Staff, isNew bool) {
+// updateStaff copies the issuer's claims to an account.
+func (x *AdmitIdentity) updateStaff(s *state, p *Staff, isNew bool) {
 	p.Name = cmp.Or(x.Name, p.Name, p.Account)
 	p.Email = cmp.Or(x.Email, p.Email)
 	if p.PublicName == "" {
 		p.PublicName, _, _ = strings.Cut(p.Name, " ")
 	}
 
-	if (!x.Managed && !isNew) || (s.has(featureProviderGroups) && x.outside()) {
+	if (!x.Managed && !isNew) || (s.has(featureProviderGroups) && x.outsideGroups()) {
 		return
 	}
-	if x.Role != 0 && (x.Role >= RoleAdmin || !lastAdmin(s.tx, p)) {
+	if x.Role != 0 && (x.Role >= RoleAdmin || !isLastAdmin(s.tx, p)) {
 		p.Role = x.Role
 	}
 
@@ -207,15 +207,15 @@ func (x *AdmitIdentity) fill(s *state, p *Staff, isNew bool) {
 	}
 }
 
-// mustGetIn reports whether p is the last admin, who can sign in regardless of groups so that a
+// isProtectedAdmin reports whether p is the last admin, who can sign in regardless of groups so that a
 // misconfiguration can be fixed.
-func (s *state) mustGetIn(p *Staff) bool {
-	return s.has(featureProviderGroups) && p.enabled() && lastAdmin(s.tx, p)
+func (s *state) isProtectedAdmin(p *Staff) bool {
+	return s.has(featureProviderGroups) && p.enabled() && isLastAdmin(s.tx, p)
 }
 
-// lastAdmin reports whether p is the only admin who can sign in to the staff pages. Admins who were
+// isLastAdmin reports whether p is the only admin who can sign in to the staff pages. Admins who were
 // only invited, or have only a device password, don't count.
-func lastAdmin(src Source, p *Staff) bool {
+func isLastAdmin(src Source, p *Staff) bool {
 	if p.Role < RoleAdmin {
 		return false
 	}
@@ -247,14 +247,14 @@ func (x *DisableIdentity) apply(s *state) (Reply, error) {
 	if !p.enabled() {
 		return Reply{}, nil
 	}
-	if lastAdmin(s.tx, p) {
+	if isLastAdmin(s.tx, p) {
 		return Reply{}, refuseField(Conflict, "role")
 	}
-	return s.identityMissing(id, p), nil
+	return s.disableMissingIdentity(id, p), nil
 }
 
-// identityMissing disables an account whose issuer no longer lists or admits its owner.
-func (s *state) identityMissing(id *Identity, p *Staff) Reply {
+// disableMissingIdentity disables an account whose issuer no longer lists or admits its owner.
+func (s *state) disableMissingIdentity(id *Identity, p *Staff) Reply {
 	id.Missing = true
 	put(s, id)
 	return s.disableStaff(p)
@@ -281,7 +281,7 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 
 	s.auditIdentity(id, false)
 	if p := get[Staff](s, staffKey(id.Account)); s.has(featureUsernameConflicts) && p != nil && IsDirectory(id.Issuer) {
-		return s.separate(s.namesakeOf(id, p), p), nil
+		return s.unlinkNamesake(s.namesakeOf(id, p), p), nil
 	}
 
 	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
@@ -291,7 +291,7 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 
 // Identities lists the identities of an issuer. It requires ManageStaff.
 func (r Reader) Identities(issuer string) []*Identity {
-	if !r.may(ManageStaff) {
+	if !r.require(ManageStaff) {
 		return nil
 	}
 	return scan[Identity](r.src, Range{Prefix: string(key("").word(issuer))})
@@ -299,7 +299,7 @@ func (r Reader) Identities(issuer string) []*Identity {
 
 // IdentitiesOf lists the identities of an account. Only for nodes, admins and the account itself.
 func (r Reader) IdentitiesOf(account string) []*Identity {
-	if !r.mayFor(account) {
+	if !r.requireAccount(account) {
 		return nil
 	}
 	return identitiesOf(r.src, account)
@@ -307,7 +307,7 @@ func (r Reader) IdentitiesOf(account string) []*Identity {
 
 // Admitted reports whether an AdmitIdentity would change nothing. Nodes only.
 func (r Reader) Admitted(x *AdmitIdentity) bool {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return false
 	}
 

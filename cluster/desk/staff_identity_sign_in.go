@@ -31,18 +31,18 @@ const (
 	SignInDoubted                          // no groups were sent for others either, so permissions were kept
 )
 
-// unsaid reports whether the user signed in without the groups that they had before.
-func (e SignInResult) unsaid() bool { return e == SignInGroupsAbsent || e == SignInDoubted }
+// lacksGroups reports whether the user signed in without the groups that they had before.
+func (e SignInResult) lacksGroups() bool { return e == SignInGroupsAbsent || e == SignInDoubted }
 
 // NotVouched is the reply's Value if an AdmitIdentity with SignIn denies access. It is not an
 // error, because an error would roll back the command's writes.
 const NotVouched = "not-vouched"
 
 const (
-	recentSignIn = 30 * 24 * time.Hour
-	// maxOutside limits how many users in a row are disabled for being in no allowed group. A
+	recentSignInWindow = 30 * 24 * time.Hour
+	// maxConsecutiveDisables limits how many users in a row are disabled for being in no allowed group. A
 	// longer streak suggests that the groups were renamed.
-	maxOutside = 3
+	maxConsecutiveDisables = 3
 )
 
 // signIn decides whether to admit a user who has authenticated at an issuer. A user who has left
@@ -60,7 +60,7 @@ func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
 			result = SignInListed
 		}
 	} else {
-		result = x.ended(s, id, others)
+		result = x.signInResult(s, id, others)
 		reply, err = x.signInAgain(s, id, result, others)
 	}
 
@@ -75,21 +75,21 @@ func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// ended classifies the sign-in of a known user.
-func (x *AdmitIdentity) ended(s *state, id *Identity, others []*Identity) SignInResult {
+// signInResult classifies the sign-in of a known user.
+func (x *AdmitIdentity) signInResult(s *state, id *Identity, others []*Identity) SignInResult {
 	p := get[Staff](s, staffKey(id.Account))
 	notGranted := func(d string) bool { return !slices.Contains(x.Departments, d) }
 
 	switch {
 	case x.Groups == GroupsWithheld || !x.Managed || p == nil:
 		return SignInUnclear
-	case x.Groups == GroupsListed && x.outside():
+	case x.Groups == GroupsListed && x.outsideGroups():
 		return SignInOutside
 	case x.Groups == GroupsListed:
 		return SignInListed
-	case !x.outside() && p.Role <= x.Role && !slices.ContainsFunc(p.Departments, notGranted):
+	case !x.outsideGroups() && p.Role <= x.Role && !slices.ContainsFunc(p.Departments, notGranted):
 		return SignInUnclear // none of their permissions came from a group
-	case saysGroups(id, others, s.now):
+	case issuerSendsGroups(id, others, s.now):
 		return SignInGroupsAbsent
 	}
 
@@ -120,36 +120,36 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 // leftGroups disables a user who was admitted through groups and has left them all. It doesn't
 // affect accounts that an admin added.
 func (s *state) leftGroups(id *Identity, p *Staff, result SignInResult, others []*Identity) Reply {
-	likelyRenamed := result == SignInOutside && alike(others, SignInOutside) >= maxOutside
+	likelyRenamed := result == SignInOutside && countStreak(others, SignInOutside) >= maxConsecutiveDisables
 	if !p.enabled() || id.ByHand || id.Missing || likelyRenamed {
 		return Reply{}
 	}
-	return s.identityMissing(id, p)
+	return s.disableMissingIdentity(id, p)
 }
 
 // recentSignIns lists an issuer's recent sign-ins, except SignInUnclear ones, newest first.
 func recentSignIns(src Source, issuer string, now Time) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(issuer))})
 	found = slices.DeleteFunc(found, func(i *Identity) bool {
-		return i.Ended == SignInUnclear || now.Sub(i.Came) > recentSignIn
+		return i.Ended == SignInUnclear || now.Sub(i.Came) > recentSignInWindow
 	})
 	slices.SortStableFunc(found, func(a, b *Identity) int { return cmp.Compare(b.Came, a.Came) })
 	return found
 }
 
-// saysGroups reports whether an issuer normally sends groups, so that a user without any must have
+// issuerSendsGroups reports whether an issuer normally sends groups, so that a user without any must have
 // left them. It looks at the latest sign-in of another user or, failing that, this user's previous
 // one.
-func saysGroups(id *Identity, others []*Identity, now Time) bool {
+func issuerSendsGroups(id *Identity, others []*Identity, now Time) bool {
 	last := id
 	if len(others) > 0 {
 		last = others[0]
 	}
-	return last.Ended != SignInUnclear && !last.Ended.unsaid() && now.Sub(last.Came) <= recentSignIn
+	return last.Ended != SignInUnclear && !last.Ended.lacksGroups() && now.Sub(last.Came) <= recentSignInWindow
 }
 
-// alike counts the consecutive sign-ins at the start of last that have one of the results.
-func alike(last []*Identity, results ...SignInResult) int {
+// countStreak counts the consecutive sign-ins at the start of last that have one of the results.
+func countStreak(last []*Identity, results ...SignInResult) int {
 	n := slices.IndexFunc(last, func(i *Identity) bool { return !slices.Contains(results, i.Ended) })
 	if n < 0 {
 		return len(last)
@@ -170,7 +170,7 @@ const (
 // GroupsProblem reports whether an issuer seems misconfigured, and which accounts were disabled
 // before that was detected. It requires ManageStaff.
 func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disabled []string) {
-	if !r.may(ManageStaff) {
+	if !r.require(ManageStaff) {
 		return GroupsOK, nil
 	}
 
@@ -180,14 +180,14 @@ func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disable
 	}
 
 	n := 0
-	if last[0].Ended.unsaid() {
-		n = alike(last, SignInGroupsAbsent, SignInDoubted)
+	if last[0].Ended.lacksGroups() {
+		n = countStreak(last, SignInGroupsAbsent, SignInDoubted)
 		if slices.ContainsFunc(last[:n], func(i *Identity) bool { return i.Ended == SignInDoubted }) {
 			t = GroupsMissing
 		}
 	} else {
-		n = alike(last, SignInOutside)
-		if n > maxOutside {
+		n = countStreak(last, SignInOutside)
+		if n > maxConsecutiveDisables {
 			t = GroupsRenamed
 		}
 	}

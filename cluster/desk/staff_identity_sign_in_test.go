@@ -32,9 +32,9 @@ func newProvider(t *testing.T, admins ...string) *provider {
 	return &provider{t: t, s: s}
 }
 
-// comes signs a user in, a minute after the previous one. role is the role that their groups grant,
+// signIn signs a user in, a minute after the previous one. role is the role that their groups grant,
 // or 0 for none.
-func (p *provider) comes(who string, role desk.Role, said desk.GroupsClaim, edit ...func(*desk.AdmitIdentity)) (in bool, err error) {
+func (p *provider) signIn(who string, role desk.Role, said desk.GroupsClaim, edit ...func(*desk.AdmitIdentity)) (in bool, err error) {
 	p.t.Helper()
 	must(p.t, p.s.Advance(time.Minute))
 	x := &desk.AdmitIdentity{
@@ -56,8 +56,8 @@ func (p *provider) comes(who string, role desk.Role, said desk.GroupsClaim, edit
 	return reply.Staff != "" && reply.Value != desk.NotVouched, err
 }
 
-// stands describes accounts, as in "ana operator, ben disabled".
-func (p *provider) stands(accounts ...string) (out string) {
+// describe describes accounts, as in "ana operator, ben disabled".
+func (p *provider) describe(accounts ...string) (out string) {
 	p.t.Helper()
 	for _, a := range accounts {
 		m := member(p.t, p.s, a)
@@ -71,14 +71,14 @@ func (p *provider) stands(accounts ...string) (out string) {
 	return out
 }
 
-func (p *provider) wants(what, want string, accounts ...string) {
+func (p *provider) assertAccounts(what, want string, accounts ...string) {
 	p.t.Helper()
-	if got := p.stands(accounts...); got != want {
+	if got := p.describe(accounts...); got != want {
 		p.t.Errorf("%s: %s want %s", what, got, want)
 	}
 }
 
-func (p *provider) trouble(want desk.GroupsProblem, disabled ...string) {
+func (p *provider) assertGroupsProblem(want desk.GroupsProblem, disabled ...string) {
 	p.t.Helper()
 	must(p.t, p.s.View(p.t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		got, who := r.GroupsProblem(university, p.s.Now())
@@ -98,7 +98,7 @@ func TestLeavingTheGroups(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := newProvider(t, "rosa")
 			for who, role := range map[string]desk.Role{"maya": operator, "otto": operator} {
-				if in, err := p.comes(who, role, desk.GroupsListed); !in || err != nil {
+				if in, err := p.signIn(who, role, desk.GroupsListed); !in || err != nil {
 					t.Fatalf("sign-in of %s = %v, %v, want true, nil", who, in, err)
 				}
 			}
@@ -106,10 +106,10 @@ func TestLeavingTheGroups(t *testing.T) {
 			must(t, p.s.Admin(&desk.OpenWebSession{Hash: token, Account: "maya"}))
 			must(t, p.s.Connect("maya"))
 			for range 2 { // trying again helps nobody
-				if in, err := p.comes("maya", 0, left); in || err != nil {
+				if in, err := p.signIn("maya", 0, left); in || err != nil {
 					t.Errorf("maya has left: in %v, %v", in, err)
 				}
-				p.wants("maya has left", "maya disabled, otto operator, ", "maya", "otto")
+				p.assertAccounts("maya has left", "maya disabled, otto operator, ", "maya", "otto")
 			}
 			must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 				if _, err := r.WebSession(token, p.s.Now()); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
@@ -120,23 +120,23 @@ func TestLeavingTheGroups(t *testing.T) {
 				}
 				return nil
 			}))
-			p.trouble(desk.GroupsOK)
-			if in, err := p.comes("maya", 0, desk.GroupsWithheld); in || err == nil {
+			p.assertGroupsProblem(desk.GroupsOK)
+			if in, err := p.signIn("maya", 0, desk.GroupsWithheld); in || err == nil {
 				t.Error("a question that failed has let her in again")
 			}
-			if in, err := p.comes("maya", operator, desk.GroupsListed); !in || err != nil {
+			if in, err := p.signIn("maya", operator, desk.GroupsListed); !in || err != nil {
 				t.Errorf("maya is back: %v, %v", in, err)
 			}
-			p.wants("maya is back", "maya operator, ", "maya")
+			p.assertAccounts("maya is back", "maya operator, ", "maya")
 
 			owner := func(x *desk.AdmitIdentity) { x.Join = true }
-			if in, err := p.comes("rosa", desk.RoleAdmin, desk.GroupsListed, owner); !in || err != nil {
+			if in, err := p.signIn("rosa", desk.RoleAdmin, desk.GroupsListed, owner); !in || err != nil {
 				t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 			}
-			if in, err := p.comes("rosa", 0, left); !in || err != nil {
+			if in, err := p.signIn("rosa", 0, left); !in || err != nil {
 				t.Errorf("the only admin: %v, %v", in, err)
 			}
-			p.wants("the only admin has left", "rosa admin, ", "rosa")
+			p.assertAccounts("the only admin has left", "rosa admin, ", "rosa")
 		})
 	}
 }
@@ -145,22 +145,22 @@ func TestLeavingTheGroups(t *testing.T) {
 func TestSignInWithUnknownGroups(t *testing.T) {
 	p := newProvider(t, "rosa")
 	for _, who := range []string{"maya", "nia"} {
-		if _, err := p.comes(who, desk.RoleAdmin, desk.GroupsListed); err != nil {
+		if _, err := p.signIn(who, desk.RoleAdmin, desk.GroupsListed); err != nil {
 			t.Fatal(err)
 		}
 	}
 
-	if in, err := p.comes("maya", desk.RoleViewer, desk.GroupsWithheld); !in || err != nil { // what others get
+	if in, err := p.signIn("maya", desk.RoleViewer, desk.GroupsWithheld); !in || err != nil { // what others get
 		t.Errorf("maya: %v, %v", in, err)
 	}
 
-	p.wants("without an answer", "maya admin, nia admin, ", "maya", "nia")
-	if in, err := p.comes("zoe", 0, desk.GroupsWithheld); in || !errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: "role"}) {
+	p.assertAccounts("without an answer", "maya admin, nia admin, ", "maya", "nia")
+	if in, err := p.signIn("zoe", 0, desk.GroupsWithheld); in || !errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: "role"}) {
 		t.Errorf("somebody new: %v, %v", in, err)
 	}
 
 	must(t, p.s.Admin(&desk.DisableStaff{Account: "nia"}))
-	if in, err := p.comes("nia", 0, desk.GroupsWithheld); in || !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
+	if in, err := p.signIn("nia", 0, desk.GroupsWithheld); in || !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("whom an admin has disabled: %v, %v", in, err)
 	}
 }
@@ -172,15 +172,15 @@ func TestProviderThatStopsNamingGroups(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := newProvider(t, "rosa")
 			for _, who := range people {
-				if in, err := p.comes(who, desk.RoleLead, desk.GroupsListed); !in || err != nil {
+				if in, err := p.signIn(who, desk.RoleLead, desk.GroupsListed); !in || err != nil {
 					t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 				}
 			}
 
 			if others != 0 { // people who were never in a group say nothing about the provider
-				_, err := p.comes("vera", others, desk.GroupsAbsent)
+				_, err := p.signIn("vera", others, desk.GroupsAbsent)
 				must(t, err)
-				_, err = p.comes("vera", others, desk.GroupsAbsent)
+				_, err = p.signIn("vera", others, desk.GroupsAbsent)
 				must(t, err)
 			}
 
@@ -193,23 +193,23 @@ func TestProviderThatStopsNamingGroups(t *testing.T) {
 
 			for range 2 {
 				for i, who := range people {
-					in, err := p.comes(who, others, desk.GroupsAbsent)
+					in, err := p.signIn(who, others, desk.GroupsAbsent)
 					if wants := i > 0 || others != 0; in != wants {
 						t.Errorf("%s: in %v, %v", who, in, err)
 					}
 				}
 			}
 
-			p.wants("without groups", first+"nia lead, otto lead, zoe lead, ", people...)
-			p.trouble(desk.GroupsMissing, disabled...)
+			p.assertAccounts("without groups", first+"nia lead, otto lead, zoe lead, ", people...)
+			p.assertGroupsProblem(desk.GroupsMissing, disabled...)
 			for _, who := range people {
-				if in, err := p.comes(who, desk.RoleLead, desk.GroupsListed); !in || err != nil {
+				if in, err := p.signIn(who, desk.RoleLead, desk.GroupsListed); !in || err != nil {
 					t.Errorf("%s, as before: %v, %v", who, in, err)
 				}
 			}
 
-			p.wants("as before", "maya lead, nia lead, otto lead, zoe lead, ", people...)
-			p.trouble(desk.GroupsOK)
+			p.assertAccounts("as before", "maya lead, nia lead, otto lead, zoe lead, ", people...)
+			p.assertGroupsProblem(desk.GroupsOK)
 		})
 	}
 }
@@ -220,19 +220,19 @@ func TestRenamedGroups(t *testing.T) {
 	var people []string
 	for i := range 6 {
 		people = append(people, fmt.Sprint("staff", i))
-		if _, err := p.comes(people[i], desk.RoleAdmin, desk.GroupsListed); err != nil {
+		if _, err := p.signIn(people[i], desk.RoleAdmin, desk.GroupsListed); err != nil {
 			t.Fatal(err)
 		}
 	}
 
 	for _, who := range people {
-		if in, err := p.comes(who, 0, desk.GroupsListed); in || err != nil {
+		if in, err := p.signIn(who, 0, desk.GroupsListed); in || err != nil {
 			t.Errorf("%s: in %v, %v", who, in, err)
 		}
 	}
 
-	p.wants("renamed", "staff0 disabled, staff1 disabled, staff2 disabled, staff3 admin, staff4 admin, staff5 admin, ", people...)
-	p.trouble(desk.GroupsRenamed, "staff2", "staff1", "staff0")
+	p.assertAccounts("renamed", "staff0 disabled, staff1 disabled, staff2 disabled, staff3 admin, staff4 admin, staff5 admin, ", people...)
+	p.assertGroupsProblem(desk.GroupsRenamed, "staff2", "staff1", "staff0")
 }
 
 // TestAdmittedByHand: whom an admin let in, and no group ever did, stays although no group does. So
@@ -240,20 +240,20 @@ func TestRenamedGroups(t *testing.T) {
 func TestAdmittedByHand(t *testing.T) {
 	p := newProvider(t, "rosa", "nia")
 	joins := func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false }
-	if in, err := p.comes("ana", 0, desk.GroupsListed, joins); !in || err != nil {
+	if in, err := p.signIn("ana", 0, desk.GroupsListed, joins); !in || err != nil {
 		t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 	}
-	if in, err := p.comes("maya", operator, desk.GroupsListed); !in || err != nil {
+	if in, err := p.signIn("maya", operator, desk.GroupsListed); !in || err != nil {
 		t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 	}
 
 	for _, who := range []string{"ana", "maya"} { // from then on groups say who may work here
-		if in, err := p.comes(who, 0, desk.GroupsListed); in || err != nil {
+		if in, err := p.signIn(who, 0, desk.GroupsListed); in || err != nil {
 			t.Errorf("%s: in %v, %v", who, in, err)
 		}
 	}
 
-	p.wants("outside", "ana operator, maya disabled, ", "ana", "maya")
+	p.assertAccounts("outside", "ana operator, maya disabled, ", "ana", "maya")
 	must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "maya",
 		Name:       "Maya",
@@ -261,10 +261,10 @@ func TestAdmittedByHand(t *testing.T) {
 		Role:       operator,
 	}}))
 
-	if in, _ := p.comes("maya", 0, desk.GroupsListed); in {
+	if in, _ := p.signIn("maya", 0, desk.GroupsListed); in {
 		t.Error("maya is in none of the groups and was let in by them")
 	}
-	p.wants("an admin has let her in again", "maya operator, ", "maya")
+	p.assertAccounts("an admin has let her in again", "maya operator, ", "maya")
 }
 
 // TestIdleAccounts: who doesn't sign in at the provider any more is out after a while, on desks
@@ -305,7 +305,7 @@ func TestIdleAccounts(t *testing.T) {
 		if who == "rosa" {
 			role = desk.RoleAdmin
 		}
-		if in, err := p.comes(who, role, desk.GroupsListed, edit); !in || err != nil {
+		if in, err := p.signIn(who, role, desk.GroupsListed, edit); !in || err != nil {
 			t.Fatalf("sign-in of %s = %v, %v, want true, nil", who, in, err)
 		}
 	}
@@ -313,23 +313,23 @@ func TestIdleAccounts(t *testing.T) {
 	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: x.Directory, Subject: "dora", Account: "dora", Join: true})) // the directory has her
 	days(400)
 	look(false)
-	p.wants("off", "maya operator, ", "maya")
-	if in, err := p.comes("nia", operator, desk.GroupsListed); !in || err != nil {
+	p.assertAccounts("off", "maya operator, ", "maya")
+	if in, err := p.signIn("nia", operator, desk.GroupsListed); !in || err != nil {
 		t.Fatalf("sign-in = %v, %v, want true, nil", in, err)
 	}
 
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "90"}}))
 	look(true)
-	p.wants("on", "maya disabled, nia operator, old operator, rosa admin, ana operator, dora operator, ", "maya", "nia", "old", "rosa", "ana", "dora")
+	p.assertAccounts("on", "maya disabled, nia operator, old operator, rosa admin, ana operator, dora operator, ", "maya", "nia", "old", "rosa", "ana", "dora")
 	days(85)
 	look(false, "nia", "old")
 	days(6)
 	look(true)
 	look(false)
-	p.wants("91 days later", "nia disabled, old disabled, rosa admin, ana operator, dora operator, ", "nia", "old", "rosa", "ana", "dora")
-	if in, err := p.comes("nia", operator, desk.GroupsListed); !in || err != nil {
+	p.assertAccounts("91 days later", "nia disabled, old disabled, rosa admin, ana operator, dora operator, ", "nia", "old", "rosa", "ana", "dora")
+	if in, err := p.signIn("nia", operator, desk.GroupsListed); !in || err != nil {
 		t.Errorf("nia is back: %v, %v", in, err)
 	}
 
-	p.wants("nia is back", "nia operator, ", "nia")
+	p.assertAccounts("nia is back", "nia operator, ", "nia")
 }

@@ -131,7 +131,7 @@ func TestDisabledByAnAdmin(t *testing.T) {
 				t.Errorf("the directory lists her again: %v", err)
 			}
 
-			p.wants("an admin has disabled her", "maya disabled, ", "maya")
+			p.assertAccounts("an admin has disabled her", "maya disabled, ", "maya")
 			must(t, p.s.Admin(&desk.SetStaff{Staff: desk.Staff{
 				Account:    "maya",
 				Name:       "Maya",
@@ -140,7 +140,7 @@ func TestDisabledByAnAdmin(t *testing.T) {
 			}}))
 
 			must(t, p.s.Admin(listed))
-			p.wants("an admin lets her in again", "maya operator, ", "maya")
+			p.assertAccounts("an admin lets her in again", "maya operator, ", "maya")
 		})
 	}
 }

@@ -22,22 +22,22 @@ type DisableIdle struct {
 	Directory string // skip users who are listed in this directory; "" = none
 }
 
-// maxIdleAtOnce is how many accounts one DisableIdle can change, because each may have chats and tickets.
-const maxIdleAtOnce = 10
+// idleBatchSize is how many accounts one DisableIdle can change, because each may have chats and tickets.
+const idleBatchSize = 10
 
 func (x *DisableIdle) apply(s *state) (Reply, error) {
 	idle, _ := x.find(s.tx, s.now, 10)
 	var reply Reply
-	for _, id := range idle[:min(len(idle), maxIdleAtOnce)] {
+	for _, id := range idle[:min(len(idle), idleBatchSize)] {
 		if id.Came == 0 {
 			id.Came = s.now
 			put(s, id)
-		} else if p := get[Staff](s, staffKey(id.Account)); !lastAdmin(s.tx, p) { // always keep one admin
-			reply = reply.and(s.identityMissing(id, p))
+		} else if p := get[Staff](s, staffKey(id.Account)); !isLastAdmin(s.tx, p) { // always keep one admin
+			reply = reply.and(s.disableMissingIdentity(id, p))
 		}
 	}
 
-	if len(idle) > maxIdleAtOnce {
+	if len(idle) > idleBatchSize {
 		reply.Value = "more"
 	}
 	return reply, nil
@@ -56,7 +56,7 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 		if id.Missing || id.ByHand || (id.Came != 0 && now.Sub(id.Came) < maxIdle/10*tenths) {
 			continue
 		}
-		if p := load[Staff](src, staffKey(id.Account)); p.enabled() && !x.vouched(src, id.Account) && !lastAdmin(src, p) {
+		if p := load[Staff](src, staffKey(id.Account)); p.enabled() && !x.inDirectory(src, id.Account) && !isLastAdmin(src, p) {
 			found = append(found, id)
 		}
 	}
@@ -64,15 +64,15 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 	return found, maxIdle
 }
 
-// vouched reports whether the directory still lists an account.
-func (x *DisableIdle) vouched(src Source, account string) bool {
+// inDirectory reports whether the directory still lists an account.
+func (x *DisableIdle) inDirectory(src Source, account string) bool {
 	present := func(i *Identity) bool { return !i.Missing }
 	return x.Directory != "" && slices.ContainsFunc(identitiesAt(src, account, x.Directory), present)
 }
 
 // Idle reports whether a DisableIdle would change any account now. Nodes only.
 func (r Reader) Idle(x *DisableIdle, now Time) bool {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return false
 	}
 	found, _ := x.find(r.src, now, 10)
@@ -87,7 +87,7 @@ type IdleSoon struct {
 
 // IdleSoon lists the staff who have less than a tenth of the idle period left. Nodes only.
 func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return nil
 	}
 

@@ -30,15 +30,15 @@ type Link struct {
 	Used    Time // 0 = not yet
 }
 
-// maxLink is how long a link can be valid.
-const maxLink = 31 * 24 * time.Hour
+// maxLinkTTL is how long a link can be valid.
+const maxLinkTTL = 31 * 24 * time.Hour
 
 func linkKey(hash string) key { return key("").word(hash) }
 func (l *Link) table() Table  { return "link" }
 func (l *Link) key() key      { return linkKey(l.Hash) }
 
 func (l *Link) entries() []Entry {
-	return append(expiry(l.Expires.Add(keyLife)), Entry{byAccount, string(key("").word(l.Account))})
+	return append(expiry(l.Expires.Add(keyTTL)), Entry{byAccount, string(key("").word(l.Account))})
 }
 
 func linksOf(src Source, account string) []*Link {
@@ -66,7 +66,7 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 	switch {
 	case !p.enabled():
 		return Reply{}, refuseField(NotFound, "account")
-	case !hexHash(x.Hash):
+	case !isHexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
 	case !slices.Contains([]LinkKind{LinkInvite, LinkReset, LinkBoard, LinkEnrol}, x.Kind):
 		return Reply{}, refuseField(Invalid, "kind")
@@ -76,15 +76,15 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 
 	l := &Link{Hash: x.Hash, Kind: x.Kind, Account: x.Account, By: s.staffActor(), Made: s.now, Expires: x.Expires}
 	if l.Expires == 0 {
-		l.Expires = s.now.Add(s.clock(ClockInvite))
+		l.Expires = s.now.Add(s.timeout(ClockInvite))
 	}
-	if l.Expires <= s.now || l.Expires.Sub(s.now) > maxLink {
+	if l.Expires <= s.now || l.Expires.Sub(s.now) > maxLinkTTL {
 		return Reply{}, refuseField(Invalid, "expires")
 	}
 
 	s.dropLinks(x.Account, x.Kind)
 	put(s, l)
-	s.auditNew("link to sign in of " + x.Account)
+	s.auditAccessChange("link to sign in of " + x.Account)
 	return Reply{}, nil
 }
 
@@ -108,7 +108,7 @@ type UseLink struct {
 }
 
 func (x *UseLink) apply(s *state) (reply Reply, err error) {
-	if !hexHash(x.Hash) {
+	if !isHexHash(x.Hash) {
 		return Reply{}, refuseField(Invalid, "hash")
 	}
 
@@ -127,7 +127,7 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	}
 
 	if x.Password != "" {
-		reply, err = s.setPassword(l.Account, x.Password, l.change(s.tx), "")
+		reply, err = s.setPassword(l.Account, x.Password, l.changeKind(s.tx), "")
 		if err != nil {
 			return Reply{}, err
 		}
@@ -144,9 +144,9 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	return reply, nil
 }
 
-// change classifies setting a password through the link: it is a reset, unless it is an invited
+// changeKind classifies setting a password through the link: it is a reset, unless it is an invited
 // user's first password.
-func (l *Link) change(src Source) ChangeKind {
+func (l *Link) changeKind(src Source) ChangeKind {
 	if !featureRevokeOnCredentialChange.enabledAt(FeatureLevel(src)) {
 		return PasswordSet
 	}
@@ -158,13 +158,13 @@ func (l *Link) change(src Source) ChangeKind {
 
 // DevicesEndedBy lists the devices that setting a password through l would revoke.
 func (r Reader) DevicesEndedBy(l *Link) []*Device {
-	if l.change(r.src) != PasswordReset {
+	if l.changeKind(r.src) != PasswordReset {
 		return nil
 	}
 	return r.Devices(l.Account)
 }
 
-// hexHash reports whether s is a SHA-256 in lower-case hex.
-func hexHash(s string) bool {
+// isHexHash reports whether s is a SHA-256 in lower-case hex.
+func isHexHash(s string) bool {
 	return len(s) == 64 && strings.Trim(s, "0123456789abcdef") == ""
 }

@@ -76,7 +76,7 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
 	}
 
 	s.recordResend(x.Resend, reply)
-	s.noteAnswer(m)
+	s.addAnswerAsNote(m)
 	return reply, nil
 }
 
@@ -112,7 +112,7 @@ func (x *SetAccountData) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if !plain(x.Namespace, 300) || !plain(x.Item, 1100) {
+	if !isPlainText(x.Namespace, 300) || !isPlainText(x.Item, 1100) {
 		return Reply{}, refuseField(Invalid, "item")
 	}
 	if len(x.Data) > MaxAccountData {
@@ -120,7 +120,7 @@ func (x *SetAccountData) apply(s *state) (Reply, error) {
 	}
 
 	d := &AccountData{Account: me, Namespace: x.Namespace, Item: x.Item, Data: x.Data}
-	if len(x.Data) > 0 && isOneTooMany(s, d, staffKey(me), MaxAccountItems) {
+	if len(x.Data) > 0 && exceedsLimit(s, d, staffKey(me), MaxAccountItems) {
 		return Reply{}, refuseField(Busy, "item")
 	}
 

@@ -8,14 +8,14 @@ import (
 	"strings"
 )
 
-// mayJoin reports whether the identity may be linked to the existing account p. Linking requires
+// mayLink reports whether the identity may be linked to the existing account p. Linking requires
 // the owner's password (AdmitIdentity.Join), an admin's decision (DecideNamesake), or a directory
 // entry with the username of an unused, non-admin account.
 //
 // A matching username is not enough if the email addresses differ and the account has an invitation
 // or would become an admin, or if an admin has unlinked this entry. Existing links survive a change
 // of the directory's URL.
-func (x *AdmitIdentity) mayJoin(src Source, p *Staff) bool {
+func (x *AdmitIdentity) mayLink(src Source, p *Staff) bool {
 	if x.Join || !IsDirectory(x.Issuer) {
 		return x.Join
 	}
@@ -34,12 +34,12 @@ func (x *AdmitIdentity) mayJoin(src Source, p *Staff) bool {
 // MayJoin reports whether x's identity already has an account, or may create or link to x.Account.
 // Nodes only.
 func (r Reader) MayJoin(x *AdmitIdentity) bool {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return false
 	}
 	id := load[Identity](r.src, identityKey(x.Issuer, x.Subject))
 	p := load[Staff](r.src, staffKey(x.Account))
-	return id != nil || p == nil || x.mayJoin(r.src, p)
+	return id != nil || p == nil || x.mayLink(r.src, p)
 }
 
 // IsDirectory reports whether an issuer is an LDAP directory. Directory usernames are assigned
@@ -126,7 +126,7 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 	s.auditIdentity(id, false)
 	switch {
 	case !x.Same:
-		return s.separate(n, p), nil
+		return s.unlinkNamesake(n, p), nil
 	case n.Joined != 0:
 	case get[Identity](s, id.key()) != nil:
 		return Reply{}, refuseField(Exists, "identity")
@@ -141,11 +141,11 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// separate bars a directory entry from an account. If the two were linked, it also revokes
+// unlinkNamesake bars a directory entry from an account. If the two were linked, it also revokes
 // sessions, links and device passwords, and clears the email address, which came from the
 // directory. A password or second factor set since an unconfirmed link is removed too, except for
 // admins who unlink their own account: there may be no one left to send them a reset link.
-func (s *state) separate(n *Namesake, p *Staff) Reply {
+func (s *state) unlinkNamesake(n *Namesake, p *Staff) Reply {
 	joined := directoryIdentities(s.tx, n.Account, n.Subject)
 	since := n.Joined
 	accountKey := staffKey(n.Account)
@@ -188,9 +188,9 @@ func (s *state) namesakeOf(id *Identity, p *Staff) *Namesake {
 		})
 }
 
-// listJoinedNamesakes records a conflict for each account that was linked by username below level 5
+// migrateNamesakes records a conflict for each account that was linked by username below level 5
 // although it seems to have had an owner. The accounts stay linked until an admin decides.
-func (s *state) listJoinedNamesakes() {
+func (s *state) migrateNamesakes() {
 	all := slices.DeleteFunc(find[Identity](s, Range{}), func(i *Identity) bool { return !IsDirectory(i.Issuer) })
 	if len(all) == 0 {
 		return
@@ -231,7 +231,7 @@ func (s *state) listJoinedNamesakes() {
 // Namesakes lists an account's username conflicts, or all of them if account is empty. It requires
 // ManageStaff.
 func (r Reader) Namesakes(account string) []*Namesake {
-	if !r.may(ManageStaff) {
+	if !r.require(ManageStaff) {
 		return nil
 	}
 	if account == "" {
@@ -243,7 +243,7 @@ func (r Reader) Namesakes(account string) []*Namesake {
 // JoinedForCertain reports whether an account is linked to a directory entry that is known to be
 // its owner's. It is always false below level 5. Nodes only.
 func (r Reader) JoinedForCertain(directory, account string) bool {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return false
 	}
 

@@ -40,7 +40,7 @@ func deviceFor(account string) *desk.AddDevice {
 	}}
 }
 
-func wantsNamesakes(t *testing.T, s *desktest.Store, want string) {
+func assertNamesakes(t *testing.T, s *desktest.Store, want string) {
 	t.Helper()
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		all := r.Namesakes("")
@@ -76,13 +76,13 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 		listedAs("dora"), deviceFor("dora"), // imported, and never used before
 		listedAs("maya"), deviceFor("maya"), moved, // made by the directory
 		&desk.RaiseLevel{Level: desk.Level})
-	wantsNamesakes(t, s, "ana joined, ben joined, nia joined")
+	assertNamesakes(t, s, "ana joined, ben joined, nia joined")
 	run(listedAs("ana"), &desk.NoteNamesake{Namesake: desk.Namesake{
 		Account: "ana",
 		Subject: "id of ana",
 		Issuer:  campusDirectory,
 	}, Gone: true})
-	wantsNamesakes(t, s, "ana joined, ben joined, nia joined")
+	assertNamesakes(t, s, "ana joined, ben joined, nia joined")
 
 	if _, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.DecideNamesake{Account: "ana", Subject: "id of ana", Same: true}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("a lead decides: %v", err)
@@ -91,7 +91,7 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 		&desk.DecideNamesake{Account: "ana", Subject: "id of ana"}, &desk.DecideNamesake{Account: "ben", Subject: "id of ben"},
 		&desk.DecideNamesake{Account: "nia", Subject: "id of nia", Same: true}, listedAs("nia"),
 		&desk.RemoveIdentity{Issuer: campusDirectory, Subject: "id of maya"})
-	wantsNamesakes(t, s, "ana separated, ben separated, maya separated")
+	assertNamesakes(t, s, "ana separated, ben separated, maya separated")
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for account, want := range map[string]string{"ana": `true 0 0 0 ""`, "ben": `false 0 0 0 ""`, "maya": `false 0 0 0 ""`, "nia": `false 0 0 2 "nia@u.example"`} {
 			_, noPassword := r.WebPassword(account)
@@ -110,7 +110,7 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 		t.Errorf("nothing shows that the account was used, and the directory lists the name again: %v", err)
 	}
 	run(&desk.DecideNamesake{Account: "ben", Subject: "id of ben", Same: true}, listedAs("ben")) // it was a mistake
-	wantsNamesakes(t, s, "ana separated, maya separated")
+	assertNamesakes(t, s, "ana separated, maya separated")
 }
 
 // TestDirectoryURLChange: its people keep their accounts, and those who were missing come back.
@@ -126,7 +126,7 @@ func TestDirectoryURLChange(t *testing.T) {
 	}
 
 	must(t, p.s.Admin(x))
-	p.wants("she is back", "maya operator, ", "maya")
+	p.assertAccounts("she is back", "maya operator, ", "maya")
 }
 
 // TestAnAccountThatIsMeantForAnother: whoever was invited never gets the role of a namesake in the

@@ -29,9 +29,9 @@ type PushBrowser struct {
 
 // Limits on push subscriptions.
 const (
-	maxPushBrowsers = 10 // per account
-	maxPushSealed   = 4 << 10
-	pushLife        = 60 * 24 * time.Hour
+	maxPushBrowsers     = 10 // per account
+	maxPushSealed       = 4 << 10
+	pushSubscriptionTTL = 60 * 24 * time.Hour
 )
 
 func (b *PushBrowser) table() Table { return "pushbrowser" }
@@ -48,7 +48,7 @@ type SetPushKey struct {
 }
 
 func (x *SetPushKey) apply(s *state) (Reply, error) {
-	if !plain(x.Public, 200) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed {
+	if !isPlainText(x.Public, 200) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed {
 		return Reply{}, refuseField(Invalid, "key")
 	}
 	if get[PushKey](s, key("")) == nil {
@@ -71,7 +71,7 @@ func (x *SetPushBrowser) apply(s *state) (Reply, error) {
 	switch {
 	case w == nil || w.Account != x.Account:
 		return Reply{}, refuseField(NotFound, "session")
-	case !hexHash(x.ID) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed:
+	case !isHexHash(x.ID) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed:
 		return Reply{}, refuseField(Invalid, "browser")
 	}
 
@@ -80,7 +80,7 @@ func (x *SetPushBrowser) apply(s *state) (Reply, error) {
 		Account: x.Account,
 		Session: x.Session,
 		Sealed:  x.Sealed,
-		Expires: s.now.Add(pushLife),
+		Expires: s.now.Add(pushSubscriptionTTL),
 	})
 
 	own := s.pushBrowsersOf(x.Account)
@@ -106,19 +106,19 @@ func (s *state) pushBrowsersOf(account string) []*PushBrowser {
 
 // PushKey returns the VAPID key pair, or NotFound if there is none yet. Nodes only.
 func (r Reader) PushKey() (*PushKey, error) {
-	return oneFor[PushKey](r, RunNode, key(""), "key")
+	return readOneAuthorized[PushKey](r, RunNode, key(""), "key")
 }
 
 // PushBrowser returns a push subscription by ID, or NotFound. Nodes only.
 func (r Reader) PushBrowser(id string) (*PushBrowser, error) {
-	return oneFor[PushBrowser](r, RunNode, (&PushBrowser{ID: id}).key(), "browser")
+	return readOneAuthorized[PushBrowser](r, RunNode, (&PushBrowser{ID: id}).key(), "browser")
 }
 
 // PushesFor returns the subscriptions to notify about a waiting chat: those of staff who are on
 // shift for its department, by rota or override, but not connected. A push does not put them on
 // duty. Nodes only.
 func (r Reader) PushesFor(number uint64, now Time) []*PushBrowser {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return nil
 	}
 
@@ -132,7 +132,7 @@ func (r Reader) PushesFor(number uint64, now Time) []*PushBrowser {
 		return nil
 	}
 
-	return r.pushes(now, func(p *Staff) bool {
+	return r.pushTargets(now, func(p *Staff) bool {
 		return !slices.Contains(chat.Declined, p.Account) &&
 			overlap(shiftDepartments(r.src, p, now), d.AnsweringDepartments())
 	})
@@ -142,7 +142,7 @@ func (r Reader) PushesFor(number uint64, now Time) []*PushBrowser {
 // and, once the call has escalated, of all staff on shift. Connected staff are skipped, as their
 // sessions get the call. Nodes only.
 func (r Reader) PushesForHelp(number uint64, now Time) []*PushBrowser {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return nil
 	}
 
@@ -158,20 +158,20 @@ func (r Reader) PushesForHelp(number uint64, now Time) []*PushBrowser {
 	}
 
 	contacts := contactsFor(r.src, chat.Department)
-	return r.pushes(now, func(p *Staff) bool {
+	return r.pushTargets(now, func(p *Staff) bool {
 		called := call.All && answersFor(r.src, p, chat.Department) && len(shiftDepartments(r.src, p, now)) > 0
 		return p.Account != u.By && (called || slices.Contains(contacts, p.Account))
 	})
 }
 
-// pushes returns the subscriptions of disconnected staff whom fits accepts, except those with an
+// pushTargets returns the subscriptions of disconnected staff whom fits accepts, except those with an
 // !off override.
-func (r Reader) pushes(now Time, fits func(*Staff) bool) (out []*PushBrowser) {
+func (r Reader) pushTargets(now Time, fits func(*Staff) bool) (out []*PushBrowser) {
 	if r.Setting(PushSetting) == "" {
 		return nil
 	}
 
-	clocks := loadClocks(r.src)
+	clocks := loadTimeouts(r.src)
 	for _, b := range scan[PushBrowser](r.src, Range{}) {
 		p := load[Staff](r.src, staffKey(b.Account))
 		if !p.worksAs(RoleTrainee) || availabilityOf(r.src, b.Account, clocks, now) != Unavailable {

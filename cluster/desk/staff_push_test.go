@@ -13,15 +13,15 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// pushing is a desk with push notifications enabled. Ana is connected. Ben isn't, but has a
+// pushDesk is a desk with push notifications enabled. Ana is connected. Ben isn't, but has a
 // subscription.
-type pushing struct {
+type pushDesk struct {
 	t *testing.T
 	s *desktest.Store
 }
 
-func newPushing(t *testing.T) *pushing {
-	p := &pushing{t, desktest.NewStore()}
+func newPushDesk(t *testing.T) *pushDesk {
+	p := &pushDesk{t, desktest.NewStore()}
 	must(t, p.s.Library())
 	must(t, p.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting, Value: "on"}}))
@@ -33,24 +33,24 @@ func newPushing(t *testing.T) *pushing {
 
 func hash(c string) string { return strings.Repeat(c, 64) }
 
-func (p *pushing) node(c desk.Command) {
+func (p *pushDesk) node(c desk.Command) {
 	p.t.Helper()
 	_, err := do(p.t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: c})
 	must(p.t, err)
 }
 
-func (p *pushing) as(account string, c desk.Command) {
+func (p *pushDesk) as(account string, c desk.Command) {
 	p.t.Helper()
 	_, err := do(p.t, p.s, desk.Request{Actor: desk.StaffActor(account, desktest.SessionID(account)), Command: c})
 	must(p.t, err)
 }
 
-func (p *pushing) signIn(account, session string) {
+func (p *pushDesk) signIn(account, session string) {
 	p.t.Helper()
 	p.node(&desk.OpenWebSession{Hash: hash(session), Account: account})
 }
 
-func (p *pushing) asks() uint64 {
+func (p *pushDesk) openChat() uint64 {
 	p.t.Helper()
 	reply, err := do(p.t, p.s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
 		ID:         "1",
@@ -63,8 +63,8 @@ func (p *pushing) asks() uint64 {
 	return reply.Chat
 }
 
-// rings asserts which accounts get a push notification for a chat.
-func (p *pushing) rings(when string, chat uint64, want ...string) {
+// assertPushes asserts which accounts get a push notification for a chat.
+func (p *pushDesk) assertPushes(when string, chat uint64, want ...string) {
 	p.t.Helper()
 	must(p.t, p.s.View(p.t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		found := r.PushesFor(chat, p.s.Now())
@@ -81,9 +81,9 @@ func (p *pushing) rings(when string, chat uint64, want ...string) {
 }
 
 func TestPushForWaitingChat(t *testing.T) {
-	p := newPushing(t)
-	chat := p.asks()
-	p.rings("while it waits,", chat, "ben")
+	p := newPushDesk(t)
+	chat := p.openChat()
+	p.assertPushes("while it waits,", chat, "ben")
 	must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		if state, _, err := r.Duty("ben", p.s.Now()); state != desk.DutyGone || err != nil {
 			t.Errorf("by that, ben is %s, %v", state, err)
@@ -92,39 +92,39 @@ func TestPushForWaitingChat(t *testing.T) {
 	}))
 
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting}}))
-	p.rings("not allowed any more,", chat)
+	p.assertPushes("not allowed any more,", chat)
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting, Value: "on"}}))
 	must(t, p.s.Connect("ben"))
-	p.rings("when he is connected,", chat)
+	p.assertPushes("when he is connected,", chat)
 	p.as("ben", &desk.SetDuty{})
 	p.node(&desk.CloseSession{ID: desktest.SessionID("ben"), SignedOff: true})
-	p.rings("when he is off,", chat)
+	p.assertPushes("when he is off,", chat)
 }
 
 func TestNoPushForClaimedChat(t *testing.T) {
-	p := newPushing(t)
-	chat := p.asks()
+	p := newPushDesk(t)
+	chat := p.openChat()
 	p.as("ana", &desk.ClaimChat{Chat: chat})
-	p.rings("when ana has it,", chat)
+	p.assertPushes("when ana has it,", chat)
 }
 
 func TestPushSubscriptionRemoval(t *testing.T) {
-	for how, end := range map[string]func(*pushing){
-		"signed out there":         func(p *pushing) { p.as("ben", &desk.CloseWebSession{Hash: hash("b")}) },
-		"signed out everywhere":    func(p *pushing) { p.node(&desk.SetWebPassword{Account: "ben", PHC: "$argon2id$v=19$x"}) },
-		"disabled":                 func(p *pushing) { must(p.t, p.s.Admin(&desk.DisableStaff{Account: "ben"})) },
-		"gone at its push service": func(p *pushing) { p.node(&desk.RemovePushBrowser{ID: hash("1")}) },
-		"used by ana, who is online": func(p *pushing) {
+	for how, end := range map[string]func(*pushDesk){
+		"signed out there":         func(p *pushDesk) { p.as("ben", &desk.CloseWebSession{Hash: hash("b")}) },
+		"signed out everywhere":    func(p *pushDesk) { p.node(&desk.SetWebPassword{Account: "ben", PHC: "$argon2id$v=19$x"}) },
+		"disabled":                 func(p *pushDesk) { must(p.t, p.s.Admin(&desk.DisableStaff{Account: "ben"})) },
+		"gone at its push service": func(p *pushDesk) { p.node(&desk.RemovePushBrowser{ID: hash("1")}) },
+		"used by ana, who is online": func(p *pushDesk) {
 			p.signIn("ana", "a")
 			p.node(&desk.SetPushBrowser{ID: hash("1"), Account: "ana", Session: hash("a"), Sealed: []byte("x")})
 		},
-		"not used for 60 days": func(p *pushing) {
+		"not used for 60 days": func(p *pushDesk) {
 			must(p.t, p.s.Advance(61*24*time.Hour))
 			p.node(&desk.Expire{})
 		},
 	} {
 		t.Run(how, func(t *testing.T) {
-			p := newPushing(t)
+			p := newPushDesk(t)
 			end(p)
 			must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 				b, err := r.PushBrowser(hash("1"))
@@ -139,7 +139,7 @@ func TestPushSubscriptionRemoval(t *testing.T) {
 
 // The nodes may each make a key; browsers know the desk by the first one.
 func TestTheFirstPushKeyStays(t *testing.T) {
-	p := newPushing(t)
+	p := newPushDesk(t)
 	p.node(&desk.SetPushKey{Public: "one", Sealed: []byte("1")})
 	p.node(&desk.SetPushKey{Public: "two", Sealed: []byte("2")})
 	must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {

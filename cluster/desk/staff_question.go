@@ -9,22 +9,22 @@ import (
 	"time"
 )
 
-// aboutPrefix begins the id of a question about a chat.
-const aboutPrefix = "about-"
+// questionIDPrefix begins the id of a question about a chat.
+const questionIDPrefix = "about-"
 
-// answerTime is how long after a question about a chat a colleague's messages count as answers.
+// answerWindow is how long after a question about a chat a colleague's messages count as answers.
 // Later messages stay private.
-const answerTime = 30 * time.Minute
+const answerWindow = 30 * time.Minute
 
 // QuestionID returns the ID for a message that asks a colleague about a chat. rest must make it
 // unique.
 func QuestionID(chat uint64, rest string) string {
-	return fmt.Sprintf("%s%d-%s", aboutPrefix, chat, rest)
+	return fmt.Sprintf("%s%d-%s", questionIDPrefix, chat, rest)
 }
 
 // AskedAbout returns the chat that a colleague's question is about, or 0 for any other message.
 func (m *Message) AskedAbout() uint64 {
-	id, ours := strings.CutPrefix(m.ID, aboutPrefix)
+	id, ours := strings.CutPrefix(m.ID, questionIDPrefix)
 	chat, _, _ := strings.Cut(id, "-")
 	n, err := strconv.ParseUint(chat, 10, 53)
 	if !ours || err != nil {
@@ -33,15 +33,15 @@ func (m *Message) AskedAbout() uint64 {
 	return n
 }
 
-// noteAnswer copies a colleague's answer to a question about a chat into that chat, as a note.
-// Every message to the asker counts, until the asker writes again or answerTime has passed.
-func (s *state) noteAnswer(m *Message) {
+// addAnswerAsNote copies a colleague's answer to a question about a chat into that chat, as a note.
+// Every message to the asker counts, until the asker writes again or answerWindow has passed.
+func (s *state) addAnswerAsNote(m *Message) {
 	if !s.has(featureTransferNotes) || m.AskedAbout() != 0 || checkText(m.Body, "body") != nil {
 		return
 	}
 
 	q := s.lastMessage(m.To, m.From)
-	if q == nil || q.AskedAbout() == 0 || s.now.Sub(q.At) > answerTime {
+	if q == nil || q.AskedAbout() == 0 || s.now.Sub(q.At) > answerWindow {
 		return
 	}
 

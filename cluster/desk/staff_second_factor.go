@@ -24,8 +24,8 @@ func (f *SecondFactor) key() key     { return staffKey(f.Account) }
 
 // Limits on a second factor.
 const (
-	maxFactorSecret = 1000
-	maxRecovery     = 20
+	maxFactorSecret  = 1000
+	maxRecoveryCodes = 20
 )
 
 // SetSecondFactor turns on or replaces the second factor of the actor's own account.
@@ -46,7 +46,7 @@ func (x *SetSecondFactor) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, "account")
 	case len(x.Secret) == 0 || len(x.Secret) > maxFactorSecret:
 		return Reply{}, refuseField(Invalid, "secret")
-	case len(x.Recovery) > maxRecovery || slices.ContainsFunc(x.Recovery, func(h string) bool { return !hexHash(h) }):
+	case len(x.Recovery) > maxRecoveryCodes || slices.ContainsFunc(x.Recovery, func(h string) bool { return !isHexHash(h) }):
 		return Reply{}, refuseField(Invalid, "recovery")
 	}
 
@@ -88,29 +88,29 @@ const (
 )
 
 const (
-	wrongCodes  = 5
-	wrongMemory = 24 * time.Hour
+	maxWrongCodes   = 5
+	wrongCodeWindow = 24 * time.Hour
 )
 
-// wrong returns the list of failed attempts that applies to a browser. A browser is known if it has
+// failures returns the list of failed attempts that applies to a browser. A browser is known if it has
 // submitted a correct code before.
-func (f *SecondFactor) wrong(known bool) *[]Time {
+func (f *SecondFactor) failures(known bool) *[]Time {
 	if known {
 		return &f.WrongKnown
 	}
 	return &f.Wrong
 }
 
-// wants returns how many codes are required to sign in with a browser.
-func (f *SecondFactor) wants(known bool, now Time) RequiredCodes {
+// requiredCodes returns how many codes are required to sign in with a browser.
+func (f *SecondFactor) requiredCodes(known bool, now Time) RequiredCodes {
 	recent := 0
-	for _, at := range *f.wrong(known) {
-		if now.Sub(at) < wrongMemory {
+	for _, at := range *f.failures(known) {
+		if now.Sub(at) < wrongCodeWindow {
 			recent++
 		}
 	}
 
-	if recent >= wrongCodes {
+	if recent >= maxWrongCodes {
 		return TwoCodes
 	}
 	return OneCode
@@ -144,10 +144,10 @@ func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 
 	wanted := OneCode
 	if x.Count {
-		wanted = f.wants(x.Known, s.now)
+		wanted = f.requiredCodes(x.Known, s.now)
 	}
 
-	accepted := x.use(f, wanted)
+	accepted := x.consume(f, wanted)
 	switch {
 	case !accepted && !x.Count:
 		return Reply{}, refuseField(Over, "code")
@@ -168,17 +168,17 @@ func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 }
 
 func (x *UseSecondFactor) countWrong(s *state, f *SecondFactor) Reply {
-	times := f.wrong(x.Known)
-	*times = append(slices.DeleteFunc(*times, func(at Time) bool { return s.now.Sub(at) >= wrongMemory }), s.now)
+	times := f.failures(x.Known)
+	*times = append(slices.DeleteFunc(*times, func(at Time) bool { return s.now.Sub(at) >= wrongCodeWindow }), s.now)
 	put(s, f)
-	if f.wants(x.Known, s.now) == TwoCodes {
+	if f.requiredCodes(x.Known, s.now) == TwoCodes {
 		return Reply{Value: LastWrongCode}
 	}
 	return Reply{Value: WrongCode}
 }
 
-// use reports whether the codes are accepted, and if so marks them as used in f.
-func (x *UseSecondFactor) use(f *SecondFactor, wanted RequiredCodes) bool {
+// consume reports whether the codes are accepted, and if so marks them as used in f.
+func (x *UseSecondFactor) consume(f *SecondFactor, wanted RequiredCodes) bool {
 	if x.Step != 0 {
 		if x.Step <= f.Step || (wanted == TwoCodes && !x.InARow) {
 			return false
@@ -204,19 +204,19 @@ func (x *UseSecondFactor) use(f *SecondFactor, wanted RequiredCodes) bool {
 // RequiredCodes returns how many codes are required to sign in with a browser. A browser is known
 // if a correct code was typed there before. Nodes only.
 func (r Reader) RequiredCodes(f *SecondFactor, known bool, now Time) RequiredCodes {
-	if !r.may(RunNode) {
+	if !r.require(RunNode) {
 		return OneCode
 	}
 	if !featureCountFailedCodes.enabledAt(FeatureLevel(r.src)) {
 		return OneUncounted
 	}
-	return f.wants(known, now)
+	return f.requiredCodes(known, now)
 }
 
 // SecondFactor returns an account's second factor; nil if it has none. Only for nodes, admins and
 // the account itself.
 func (r Reader) SecondFactor(account string) *SecondFactor {
-	if !r.mayFor(account) {
+	if !r.requireAccount(account) {
 		return nil
 	}
 	return load[SecondFactor](r.src, staffKey(account))

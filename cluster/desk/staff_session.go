@@ -48,7 +48,7 @@ func (x *Session) key() key     { return key("").word(x.ID) }
 
 func (x *Session) entries() []Entry {
 	if x.Ended != 0 {
-		return expiry(x.Ended.Add(keyLife))
+		return expiry(x.Ended.Add(keyTTL))
 	}
 	return []Entry{{byAccount, string(key("").word(x.Account))}, {byNode, string(key("").word(x.Node))}}
 }
@@ -63,9 +63,9 @@ const (
 	Available                       // may be rung
 )
 
-// reach returns how available the session makes its owner at now. Away without a status text counts
+// availability returns how available the session makes its owner at now. Away without a status text counts
 // as available for a while, because desk PCs are idle most of the day.
-func (x *Session) reach(autoAway time.Duration, now Time) Availability {
+func (x *Session) availability(autoAway time.Duration, now Time) Availability {
 	switch {
 	case !x.Live() || x.Show == NoShow || x.Priority < 0:
 		return Unavailable
@@ -82,11 +82,11 @@ func sessionsOf(src Source, account string) []*Session {
 }
 
 // availabilityOf returns the highest availability among an account's sessions.
-func availabilityOf(src Source, account string, clocks *clockTable, now Time) Availability {
+func availabilityOf(src Source, account string, clocks *timeoutTable, now Time) Availability {
 	sessions := sessionsOf(src, account)
 	best := Unavailable
 	for _, x := range sessions {
-		best = max(best, x.reach(clocks[ClockAutoAway], now))
+		best = max(best, x.availability(clocks[ClockAutoAway], now))
 	}
 	return best
 }
@@ -108,9 +108,9 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 	switch {
 	case !p.enabled():
 		return Reply{}, refuse(NotAllowed)
-	case !plain(x.ID, 64) || len(x.ID) < 16:
+	case !isPlainText(x.ID, 64) || len(x.ID) < 16:
 		return Reply{}, refuseField(Invalid, "id")
-	case !plain(x.Resource, 200):
+	case !isPlainText(x.Resource, 200):
 		return Reply{}, refuseField(Invalid, "resource")
 	}
 

@@ -30,7 +30,7 @@ func (a *SignInReport) entries() []Entry {
 // students.
 const (
 	maxSignInReports = 50
-	signInReportLife = 30 * 24 * time.Hour
+	signInReportTTL  = 30 * 24 * time.Hour
 
 	MaxReportedGroups = 300 // in one report
 	MaxReportedClaims = 100
@@ -42,11 +42,11 @@ type ReportSignIn struct{ Report SignInReport }
 
 func (x *ReportSignIn) apply(s *state) (Reply, error) {
 	a := x.Report
-	invalid := func(text string) bool { return !plain(text, MaxReportedText) }
+	invalid := func(text string) bool { return !isPlainText(text, MaxReportedText) }
 	switch {
-	case !plain(a.Issuer, maxIdentity):
+	case !isPlainText(a.Issuer, maxIdentityLen):
 		return Reply{}, refuseField(Invalid, "issuer")
-	case !plain(a.Subject, maxIdentity):
+	case !isPlainText(a.Subject, maxIdentityLen):
 		return Reply{}, refuseField(Invalid, "subject")
 	case a.Account != "" && get[Staff](s, staffKey(a.Account)) == nil:
 		return Reply{}, refuseField(NotFound, "account")
@@ -68,7 +68,7 @@ func (x *ReportSignIn) apply(s *state) (Reply, error) {
 
 // SignInReports lists the sign-in reports, newest first. It requires ManageStaff.
 func (r Reader) SignInReports() []*SignInReport {
-	if !r.may(ManageStaff) {
+	if !r.require(ManageStaff) {
 		return nil
 	}
 	return scan[SignInReport](r.src, Range{Index: byTime, Desc: true})

@@ -11,7 +11,7 @@ import (
 const (
 	MaxStanza   = 60 << 10            // the largest message between staff, in bytes
 	MaxPresence = 8 << 10             // the largest presence, in bytes
-	messageLife = 30 * 24 * time.Hour // how long a message between staff is kept
+	messageTTL  = 30 * 24 * time.Hour // how long a message between staff is kept
 )
 
 // Stanza is the original XML of a message between staff, without the body. It has the same Number
@@ -132,7 +132,7 @@ func (x *LoseSession) apply(s *state) (Reply, error) {
 
 // Presence returns the XML of a session's presence; "" if there is none.
 func (r Reader) Presence(session string) string {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return ""
 	}
 	return loadOr(r.src, &Presence{Session: session}).XML

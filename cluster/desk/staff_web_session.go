@@ -20,8 +20,8 @@ type WebSession struct {
 
 // How long a web session lasts without use, and in total.
 const (
-	webIdle = 12 * time.Hour
-	webMost = 14 * 24 * time.Hour
+	webSessionIdleTimeout = 12 * time.Hour
+	webSessionMaxAge      = 14 * 24 * time.Hour
 )
 
 func webKey(hash string) key       { return key("").word(hash) }
@@ -48,7 +48,7 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 	switch {
 	case !p.enabled():
 		return Reply{}, refuse(NotAllowed)
-	case !hexHash(x.Hash):
+	case !isHexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, "hash")
 	case get[WebSession](s, webKey(x.Hash)) != nil:
 		return Reply{}, refuseField(Exists, "hash")
@@ -58,7 +58,7 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 		Hash:     x.Hash,
 		Account:  x.Account,
 		Opened:   s.now,
-		Expires:  s.now.Add(webIdle),
+		Expires:  s.now.Add(webSessionIdleTimeout),
 		Provider: x.Provider,
 	})
 
@@ -77,12 +77,12 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 // endOldSessions ends the least recently used web sessions of an account that has too many.
 func (s *state) endOldSessions(account string) Reply {
 	found := webSessionsOf(s.tx, account)
-	if len(found) <= maxBrowsers {
+	if len(found) <= maxWebSessions {
 		return Reply{}
 	}
 
 	slices.SortStableFunc(found, func(a, b *WebSession) int { return cmp.Compare(a.Expires, b.Expires) })
-	for _, w := range found[:len(found)-maxBrowsers] {
+	for _, w := range found[:len(found)-maxWebSessions] {
 		s.dropWebSession(w)
 	}
 	return s.webSessionsEnded(account)
@@ -97,7 +97,7 @@ func (x *TouchWebSession) apply(s *state) (Reply, error) {
 	if w == nil || s.now >= w.Expires {
 		return Reply{}, refuseField(NotFound, "session")
 	}
-	w.Expires = min(s.now.Add(webIdle), w.Opened.Add(webMost))
+	w.Expires = min(s.now.Add(webSessionIdleTimeout), w.Opened.Add(webSessionMaxAge))
 	put(s, w)
 	return Reply{}, nil
 }
@@ -179,11 +179,11 @@ func (x *NameBrowser) apply(s *state) (Reply, error) {
 	switch {
 	case w == nil:
 		return Reply{}, refuseField(NotFound, "session")
-	case !plain(x.Name, 100):
+	case !isPlainText(x.Name, 100):
 		return Reply{}, refuseField(Invalid, "name")
 	}
 
-	put(s, &webBrowser{Hash: w.Hash, Name: x.Name, Expires: w.Opened.Add(webMost)})
+	put(s, &webBrowser{Hash: w.Hash, Name: x.Name, Expires: w.Opened.Add(webSessionMaxAge)})
 	return Reply{}, nil
 }
 
@@ -201,7 +201,7 @@ func (s *state) dropWebSession(w *WebSession) {
 // Browser returns the name of a web session's browser; "" if it is unknown. Only for nodes and the
 // session's owner.
 func (r Reader) Browser(w *WebSession) string {
-	if !r.mayFor(w.Account) {
+	if !r.requireAccount(w.Account) {
 		return ""
 	}
 	return loadOr(r.src, &webBrowser{Hash: w.Hash}).Name

@@ -15,14 +15,14 @@ type state struct {
 	env    Envelope
 	now    Time
 	meta   *meta
-	clocks *clockTable
+	clocks *timeoutTable
 
-	tickets map[uint64]*Ticket       // see loadTicket
-	moved   []uint64                 // chats whose wait needs updating; see waiting_move.go
-	changed []AuditEntry             // see auditChanges
-	changes map[string][]AuditChange // by AuditEntry.Of; see noteFacts
-	events  []Event
-	rewinds []func()
+	tickets    map[uint64]*Ticket       // see loadTicket
+	movedChats []uint64                 // chats whose wait needs updating; see waiting_move.go
+	changed    []AuditEntry             // see flushAuditChanges
+	changes    map[string][]AuditChange // by AuditEntry.Of; see trackAuditFields
+	events     []Event
+	undoLog    []func()
 }
 
 // meta holds the desk's counters. It is the only record that isn't part of the set hash, which it
@@ -32,12 +32,12 @@ type meta struct {
 	Number  uint64 // last chat or ticket
 	Message uint64 // last message between staff
 	Epoch   uint64
-	Sum     sum
-	Mark    uint64 // number of digest checks
-	MarkSum sum    // the digest at the last check
-	Last    Time   // time of the last command
-	Mail    uint64 // last MailOut
-	Level   uint64 // feature level
+	Sum     setHash
+	Mark    uint64  // number of digest checks
+	MarkSum setHash // the digest at the last check
+	Last    Time    // time of the last command
+	Mail    uint64  // last MailOut
+	Level   uint64  // feature level
 
 	AuditGone uint64 `since:"4"` // number of audit entries removed by retention
 }
@@ -68,17 +68,17 @@ func (s *state) finish() {
 }
 
 // get reads a record, which the caller may change and put; nil if there is none.
-func get[T any, P pointer[T]](s *state, k key) P {
+func get[T any, P recordPointer[T]](s *state, k key) P {
 	return load[T, P](s.tx, k)
 }
 
 // find reads the records of a range.
-func find[T any, P pointer[T]](s *state, r Range) []P {
+func find[T any, P recordPointer[T]](s *state, r Range) []P {
 	return scan[T, P](s.tx, r)
 }
 
 // put stores a record, updates the set hash, and records how to undo the write.
-func put[T any, P pointer[T]](s *state, r P) {
+func put[T any, P recordPointer[T]](s *state, r P) {
 	dropLater(r, s.meta.Level)
 	if t, ok := any(r).(*Ticket); ok {
 		s.shareTicket(t)
@@ -98,23 +98,23 @@ func put[T any, P pointer[T]](s *state, r P) {
 	}
 
 	previous := P(new(T))
-	if !decoded(s.tx, old, previous) {
+	if !decodeRecord(s.tx, old, previous) {
 		return
 	}
 
-	s.noteFacts(previous, false)
-	s.noteFacts(r, true)
+	s.trackAuditFields(previous, false)
+	s.trackAuditFields(r, true)
 	before := indexEntries(previous)
 	after := indexEntries(r)
-	drop := without(before, after)
-	fresh := without(after, before)
+	drop := withoutEntries(before, after)
+	fresh := withoutEntries(after, before)
 
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, drop, fresh)
 
-	s.rewinds = append(s.rewinds, func() {
+	s.undoLog = append(s.undoLog, func() {
 		s.meta.Sum.subtract(rowHash(t, k, data))
 		s.meta.Sum.add(rowHash(t, k, old))
 		s.tx.Put(t, k, old, fresh, drop)
@@ -122,24 +122,24 @@ func put[T any, P pointer[T]](s *state, r P) {
 }
 
 // add is like put for a key that is known to be new, and skips the lookup.
-func add[T any, P pointer[T]](s *state, r P) {
+func add[T any, P recordPointer[T]](s *state, r P) {
 	dropLater(r, s.meta.Level)
 	t := r.table()
 	k := string(r.key())
-	s.noteFacts(r, true)
+	s.trackAuditFields(r, true)
 	data := encode(nil, r)
 	entries := indexEntries(r)
 
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, nil, entries)
-	s.rewinds = append(s.rewinds, func() {
+	s.undoLog = append(s.undoLog, func() {
 		s.meta.Sum.subtract(rowHash(t, k, data))
 		s.tx.Delete(t, k, entries)
 	})
 }
 
 // remove deletes a record if it exists.
-func remove[T any, P pointer[T]](s *state, r P) {
+func remove[T any, P recordPointer[T]](s *state, r P) {
 	t := r.table()
 	k := string(r.key())
 	old, exists := s.tx.Get(t, k)
@@ -148,27 +148,27 @@ func remove[T any, P pointer[T]](s *state, r P) {
 	}
 
 	previous := P(new(T))
-	if !decoded(s.tx, old, previous) {
+	if !decodeRecord(s.tx, old, previous) {
 		return
 	}
 
-	s.noteFacts(previous, false)
+	s.trackAuditFields(previous, false)
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
 	s.tx.Delete(t, k, indexEntries(previous))
-	s.rewinds = append(s.rewinds, func() {
+	s.undoLog = append(s.undoLog, func() {
 		s.meta.Sum.add(rowHash(t, k, old))
 		s.tx.Put(t, k, old, nil, indexEntries(previous))
 	})
 }
 
-// isOneTooMany reports whether r is new and prefix already has limit records.
-func isOneTooMany[T any, P pointer[T]](s *state, r P, prefix key, limit int) bool {
+// exceedsLimit reports whether r is new and prefix already has limit records.
+func exceedsLimit[T any, P recordPointer[T]](s *state, r P, prefix key, limit int) bool {
 	return get[T, P](s, r.key()) == nil && len(find[T, P](s, Range{Prefix: string(prefix), Limit: limit})) == limit
 }
 
 // putOrRemove stores r if wanted is true, and otherwise deletes it.
-func putOrRemove[T any, P pointer[T]](s *state, r P, wanted bool) {
+func putOrRemove[T any, P recordPointer[T]](s *state, r P, wanted bool) {
 	if wanted {
 		put(s, r)
 	} else {
@@ -177,7 +177,7 @@ func putOrRemove[T any, P pointer[T]](s *state, r P, wanted bool) {
 }
 
 // removeAll deletes the records of a range, and returns how many there were.
-func removeAll[T any, P pointer[T]](s *state, r Range) int {
+func removeAll[T any, P recordPointer[T]](s *state, r Range) int {
 	found := find[T, P](s, r)
 	for _, x := range found {
 		remove(s, x)
@@ -187,10 +187,10 @@ func removeAll[T any, P pointer[T]](s *state, r Range) int {
 
 // undo reverts everything that the command has written, newest first, including events and numbers.
 func (s *state) undo() {
-	for _, rewind := range slices.Backward(s.rewinds) {
+	for _, rewind := range slices.Backward(s.undoLog) {
 		rewind()
 	}
-	s.rewinds = nil
+	s.undoLog = nil
 	s.events = nil
 	m := loadMeta(s.tx)
 	m.Sum = s.meta.Sum
@@ -206,7 +206,7 @@ func (s *state) emit(e Event) Reply {
 	e.At = s.now
 	add(s, &e)
 	s.events = append(s.events, e)
-	s.tellWebhooks(&e)
+	s.notifyWebhooks(&e)
 	return Reply{Seq: e.Seq}
 }
 
@@ -230,8 +230,8 @@ type keyRecord struct {
 
 const keyTable Table = "key"
 
-// keyLife is how long idempotency keys are kept, except those of patrons.
-const keyLife = 24 * time.Hour
+// keyTTL is how long idempotency keys are kept, except those of patrons.
+const keyTTL = 24 * time.Hour
 
 func keyOf(k Key) key                 { return key("").word(k.Kind).word(k.Principal).word(k.ID) }
 func (k *keyRecord) table() Table     { return keyTable }
@@ -259,7 +259,7 @@ func (s *state) recordedReply() (Reply, error, bool) {
 	if r == nil {
 		return Reply{}, nil, false
 	}
-	if string(r.Payload) != string(payload(s.env)) {
+	if string(r.Payload) != string(payloadHash(s.env)) {
 		return Reply{}, refuseField(Conflict, "key"), true
 	}
 
@@ -277,7 +277,7 @@ func (s *state) recordReply(reply Reply, err error) {
 		return
 	}
 
-	r := &keyRecord{Key: s.env.Key, Payload: payload(s.env), Reply: reply}
+	r := &keyRecord{Key: s.env.Key, Payload: payloadHash(s.env), Reply: reply}
 	if refusal, ok := err.(*Error); ok {
 		r.Refusal = *refusal
 	} else if err != nil {
@@ -287,7 +287,7 @@ func (s *state) recordReply(reply Reply, err error) {
 
 	// A patron's key is removed with its chat instead of expiring.
 	if s.env.Key.Kind != KeyPatron || (s.has(featureKeyRetention) && r.Reply.Chat == 0) {
-		r.Expires = s.now.Add(keyLife)
+		r.Expires = s.now.Add(keyTTL)
 	}
 	put(s, r)
 }
@@ -302,7 +302,7 @@ const (
 )
 
 func validKey(k Key) bool {
-	return plain(k.Kind, 16) && plain(k.Principal, 128) && plain(k.ID, 64)
+	return isPlainText(k.Kind, 16) && isPlainText(k.Principal, 128) && isPlainText(k.ID, 64)
 }
 
 // sessionOver reports whether the command is a stanza of a session that has ended. A client that
@@ -320,9 +320,9 @@ func (s *state) sessionOver() bool {
 // them, as its sender sent it.
 type rerouted interface{ asSent() Command }
 
-// payload returns the hash of what the sender asked for, which doesn't depend on the node that
+// payloadHash returns the hash of what the sender asked for, which doesn't depend on the node that
 // proposed it.
-func payload(env Envelope) []byte {
+func payloadHash(env Envelope) []byte {
 	sent := env.Command
 	if r, ok := sent.(rerouted); ok {
 		sent = r.asSent()
@@ -332,6 +332,6 @@ func payload(env Envelope) []byte {
 	h.Write([]byte{byte(env.Actor.Kind)})
 	h.Write([]byte(env.Actor.ID))
 	h.Write([]byte{0})
-	h.Write(encodeFirst(nil, &body{sent}))
+	h.Write(encodeFirst(nil, &encodedCommand{sent}))
 	return h.Sum(nil)
 }

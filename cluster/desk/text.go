@@ -8,21 +8,21 @@ import (
 	"unicode/utf8"
 )
 
-// plain reports whether s is 1 to maxLen bytes of UTF-8 without control characters, and so can be
+// isPlainText reports whether s is 1 to maxLen bytes of UTF-8 without control characters, and so can be
 // part of a key.
-func plain(s string, maxLen int) bool {
+func isPlainText(s string, maxLen int) bool {
 	return s != "" && len(s) <= maxLen && utf8.ValidString(s) && !strings.ContainsFunc(s, isControl)
 }
 
 // isControl reports whether r is an ASCII control character.
 func isControl(r rune) bool { return r < ' ' || r == 0x7f }
 
-// notInText reports whether r is a control character other than tab and newline.
-func notInText(r rune) bool { return isControl(r) && r != '\n' && r != '\t' }
+// forbiddenInText reports whether r is a control character other than tab and newline.
+func forbiddenInText(r rune) bool { return isControl(r) && r != '\n' && r != '\t' }
 
-// name reports whether s is a valid account or department ID: 1 to 64 lower-case letters, digits,
+// validName reports whether s is a valid account or department ID: 1 to 64 lower-case letters, digits,
 // dots, dashes or underscores.
-func name(s string) bool {
+func validName(s string) bool {
 	return s != "" && len(s) <= 64 && onlyOf(s, lowerLetters+digitsOnly+".-_")
 }
 
@@ -50,7 +50,7 @@ func onlyOf(s, set string) bool { return strings.TrimLeft(s, set) == "" }
 // checkText refuses a text that is empty, too long, not UTF-8, or contains control characters other
 // than tab and newline.
 func checkText(s, field string) error {
-	if s == "" || !utf8.ValidString(s) || utf8.RuneCountInString(s) > MaxText || strings.ContainsFunc(s, notInText) {
+	if s == "" || !utf8.ValidString(s) || utf8.RuneCountInString(s) > MaxText || strings.ContainsFunc(s, forbiddenInText) {
 		return refuseField(Invalid, field)
 	}
 	return nil
@@ -58,7 +58,7 @@ func checkText(s, field string) error {
 
 // checkShort validates an optional single-line text of at most maxLen bytes.
 func checkShort(s, field string, maxLen int) error {
-	if s != "" && !plain(s, maxLen) {
+	if s != "" && !isPlainText(s, maxLen) {
 		return refuseField(Invalid, field)
 	}
 	return nil
@@ -80,7 +80,7 @@ func cleanText(s string) string {
 		switch {
 		case r == '\r':
 			return '\n'
-		case notInText(r):
+		case forbiddenInText(r):
 			return -1
 		}
 		return r

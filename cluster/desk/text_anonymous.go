@@ -10,13 +10,13 @@ import (
 )
 
 var (
-	// introduction matches phrases with which people introduce themselves.
-	introduction = regexp.MustCompile(`(?i:\b(?:my name is|me llamo|mi nombre es|je m['’]appelle|mon nom est))\s+\p{L}[\p{L}'’-]*(?:\s+\p{Lu}[\p{L}'’-]*)*[,.!]?`)
+	// introductionPattern matches phrases with which people introduce themselves.
+	introductionPattern = regexp.MustCompile(`(?i:\b(?:my name is|me llamo|mi nombre es|je m['’]appelle|mon nom est))\s+\p{L}[\p{L}'’-]*(?:\s+\p{Lu}[\p{L}'’-]*)*[,.!]?`)
 	// longNumber matches words with four consecutive digits: a card, an account, a postcode.
 	longNumber = regexp.MustCompile(`[\p{L}\p{Nd}]*\p{Nd}{4}[\p{L}\p{Nd}]*`)
 	letterRun  = regexp.MustCompile(`\p{L}+`)
-	// loose matches punctuation after a space, where the word before it was removed.
-	loose = regexp.MustCompile(`\s+([,.;:!?])`)
+	// strayPunctuation matches punctuation after a space, where the word before it was removed.
+	strayPunctuation = regexp.MustCompile(`\s+([,.;:!?])`)
 )
 
 // RemovePersonalData removes personal data from a question: addresses, numbers with four or more
@@ -27,9 +27,9 @@ func RemovePersonalData(text string, names ...string) string {
 		text = strings.ReplaceAll(text, mask, " ")
 	}
 
-	text = personal.ReplaceAllString(text, "0000") // so that longNumber also removes adjacent letters, as in P0123456
+	text = personalPattern.ReplaceAllString(text, "0000") // so that longNumber also removes adjacent letters, as in P0123456
 	text = longNumber.ReplaceAllString(text, " ")
-	text = introduction.ReplaceAllString(text, " ")
+	text = introductionPattern.ReplaceAllString(text, " ")
 	known := strings.FieldsFunc(strings.ToLower(strings.Join(names, " ")), func(r rune) bool { return !unicode.IsLetter(r) })
 
 	text = letterRun.ReplaceAllStringFunc(text, func(w string) string {
@@ -38,5 +38,5 @@ func RemovePersonalData(text string, names ...string) string {
 		}
 		return w
 	})
-	return strings.TrimLeft(loose.ReplaceAllString(cleanLine(text), "$1"), " ,.;:!?")
+	return strings.TrimLeft(strayPunctuation.ReplaceAllString(cleanLine(text), "$1"), " ,.;:!?")
 }

@@ -88,7 +88,7 @@ func (p Person) redact(r record, level uint64, only ...textKind) (found bool) {
 			n := len(*x)
 			switch kind {
 			case textAddress:
-				*x = slices.DeleteFunc(*x, p.is)
+				*x = slices.DeleteFunc(*x, p.hasAddress)
 			case textItem:
 				*x = slices.DeleteFunc(*x, func(item string) bool { return p.redactFrom(&item) })
 			default:
@@ -121,15 +121,15 @@ func (s *state) clearTexts(r record) {
 	})
 }
 
-// record removes everything that identifies a patron from a record whose retention period is over.
-func (m *masking) record(r record) {
+// maskRecord removes everything that identifies a patron from a record whose retention period is over.
+func (m *masker) maskRecord(r record) {
 	v := reflect.ValueOf(r).Elem()
 	shapeOf(v.Type()).eachText(v, m.level, func(kind textKind, v reflect.Value) {
 		switch {
 		case kind == textName, kind == textAddress:
 			v.SetZero()
 		case kind == textWords && v.Kind() == reflect.String:
-			v.SetString(m.text(v.String()))
+			v.SetString(m.maskText(v.String()))
 		}
 	})
 }

@@ -10,41 +10,41 @@ import (
 
 // Building blocks of the patterns below.
 const (
-	yearForm  = `(?:1\d|20)\d\d`
-	dayForm   = `(?:[12]\d|3[01]|0?[1-9])` // or month
-	dateForm  = `(?:` + yearForm + `[-/.]` + dayForm + `[-/.]` + dayForm + `|` + dayForm + `(?:[-/]|\. ?)` + dayForm + `(?:[-/]|\. ?)` + yearForm + `)`
-	clockForm = `(?:[01]?\d|2[0-4])[.:][0-5]\d`
+	yearPattern = `(?:1\d|20)\d\d`
+	dayPattern  = `(?:[12]\d|3[01]|0?[1-9])` // or month
+	datePattern = `(?:` + yearPattern + `[-/.]` + dayPattern + `[-/.]` + dayPattern + `|` + dayPattern + `(?:[-/]|\. ?)` + dayPattern + `(?:[-/]|\. ?)` + yearPattern + `)`
+	timePattern = `(?:[01]?\d|2[0-4])[.:][0-5]\d`
 )
 
 // birthWords matches words that ask for or introduce a date of birth, in the supported languages.
 var birthWords = regexp.MustCompile(`(?i)\b(?:born(?:[^\w-]|$)|birth|d\.?o\.?b\b|geboren|geburt|geb\.|naissance|née? le|nac(?:í|id|imiento)|nasci|doğum|doğdum)|` +
 	`народж|народи[вл]|ميلاد|ولدت|生日|出生`)
 
-// ownerBefore matches text that marks the following number as personal, whatever its format.
-var ownerBefore = regexp.MustCompile(`(?i)(?:\b(?:(?:tele|cell)?phone|tel|tel[eé]fono?|mobile?|cell|handy|fax|whatsapp|(?:call|ring|text|reach) (?:me|us)|card|barcode|` +
+// personalPrefix matches text that marks the following number as personal, whatever its format.
+var personalPrefix = regexp.MustCompile(`(?i)(?:\b(?:(?:tele|cell)?phone|tel|tel[eé]fono?|mobile?|cell|handy|fax|whatsapp|(?:call|ring|text|reach) (?:me|us)|card|barcode|` +
 	`id|account|student|ausweis|matrikel\w*)\b[^\d\n,;]{0,12}|(?:\+\d|\b0\d\d)\d*[ ()/.-]*(?:\d+[ ()/.-]*)?)$`)
 
-var dates = regexp.MustCompile(`\b` + dateForm + `(?:-` + dateForm + `)?`)
+var dates = regexp.MustCompile(`\b` + datePattern + `(?:-` + datePattern + `)?`)
 
-// harmless lists patterns of long numbers that are not personal data. If a pattern has a capture
+// harmlessNumbers lists patterns of long numbers that are not personal data. If a pattern has a capture
 // group, that group is the number.
-var harmless = []struct {
+var harmlessNumbers = []struct {
 	pattern  *regexp.Regexp
 	notAfter *regexp.Regexp                 // must not match the preceding text
 	check    func(number, text string) bool // optional further validation
 }{
 	{regexp.MustCompile(`\b10\.\d{4,9}/[^\s"<>@]+`), nil, nil}, // DOI
 	{regexp.MustCompile(`(?i)\b(?:ISBN|ISSN|ISMN|PMID|PMC|OCLC|LCCN|arXiv)(?:-1[03])?[ :#]*(\d[\d.-]{5,16}[\dX])\b`), nil, nil},
-	{regexp.MustCompile(`\b97[89](?:[ -]?\d){10}\b`), ownerBefore, nil}, // ISBN
-	{regexp.MustCompile(`\b\d(?:[ -]?\d){7,8}[ -]?[\dXx]\b|\b\d{4}-\d{3}[\dXx]\b`), ownerBefore, isISBNOrISSN},
+	{regexp.MustCompile(`\b97[89](?:[ -]?\d){10}\b`), personalPrefix, nil}, // ISBN
+	{regexp.MustCompile(`\b\d(?:[ -]?\d){7,8}[ -]?[\dXx]\b|\b\d{4}-\d{3}[\dXx]\b`), personalPrefix, isISBNOrISSN},
 	{dates, nil, nil},
-	{regexp.MustCompile(`\b` + clockForm + ` ?- ?` + clockForm + `\b|\b\d\d?:[0-5]\d(?::[0-5]\d)?\b`), nil, nil},
+	{regexp.MustCompile(`\b` + timePattern + ` ?- ?` + timePattern + `\b|\b\d\d?:[0-5]\d(?::[0-5]\d)?\b`), nil, nil},
 	{regexp.MustCompile(`\b[A-Z]{1,3} ?\d{1,4}(?:\.\d{1,4})? ?\.[A-Z]\d{1,5}(?: ?\.?[A-Z]\d{1,5})?\b`), nil, nil}, // Library of Congress
-	{regexp.MustCompile(`\b\d{3}\.\d+(?:/\d+)*`), ownerBefore, isDewey},
-	{regexp.MustCompile(`(?i)\b(?:pp?|pages?|p[aá]g\w*|S|Seiten?)\.? ?(\d{1,5} ?- ?\d{1,5})\b`), nil, rises},
-	{regexp.MustCompile(`\b\d{1,4} ?\(\d{1,4}\)[,:] ?(?:\d{1,5}-\d{1,5}\b)?`), ownerBefore, nil}, // volume (issue), pages
-	{regexp.MustCompile(`\b(?:1\d{3}|9\d\d) ?- ?1\d{3}\b`), ownerBefore, rises},                  // pages: no local number begins with 1
-	{regexp.MustCompile(`\(` + yearForm + `\)|\b` + yearForm + `(?:(?: ?[-/] ?| )` + yearForm + `)+\b`), ownerBefore, isYears},
+	{regexp.MustCompile(`\b\d{3}\.\d+(?:/\d+)*`), personalPrefix, isDewey},
+	{regexp.MustCompile(`(?i)\b(?:pp?|pages?|p[aá]g\w*|S|Seiten?)\.? ?(\d{1,5} ?- ?\d{1,5})\b`), nil, isPageRange},
+	{regexp.MustCompile(`\b\d{1,4} ?\(\d{1,4}\)[,:] ?(?:\d{1,5}-\d{1,5}\b)?`), personalPrefix, nil}, // volume (issue), pages
+	{regexp.MustCompile(`\b(?:1\d{3}|9\d\d) ?- ?1\d{3}\b`), personalPrefix, isPageRange},            // pages: no local number begins with 1
+	{regexp.MustCompile(`\(` + yearPattern + `\)|\b` + yearPattern + `(?:(?: ?[-/] ?| )` + yearPattern + `)+\b`), personalPrefix, isYears},
 }
 
 // hideHarmless overwrites non-personal numbers with letters, preserving byte offsets: identifiers
@@ -52,7 +52,7 @@ var harmless = []struct {
 // Ambiguous numbers are left as they are.
 func hideHarmless(text string, withDates bool) string {
 	out := []byte(text)
-	for _, h := range harmless {
+	for _, h := range harmlessNumbers {
 		if h.pattern == dates && !withDates {
 			continue
 		}
@@ -108,8 +108,8 @@ func isDewey(number, text string) bool {
 	return decimals == 5 || decimals == 6 || shelfWords.MatchString(text)
 }
 
-// rises reports whether number is an ascending range of fewer than 500 pages.
-func rises(number, _ string) bool {
+// isPageRange reports whether number is an ascending range of fewer than 500 pages.
+func isPageRange(number, _ string) bool {
 	first, last, _ := strings.Cut(strings.ReplaceAll(number, " ", ""), "-")
 	from, _ := strconv.Atoi(first)
 	to, _ := strconv.Atoi(last)

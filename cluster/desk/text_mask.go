@@ -16,8 +16,8 @@ const (
 	redactedMask = "[redacted]"
 )
 
-// digits is a group of ASCII digits in a text.
-type digits struct{ from, to int }
+// digitSpan is a group of ASCII digits in a text.
+type digitSpan struct{ from, to int }
 
 // maskCards masks the numbers of payment cards in a text, and reports whether there were any. They
 // are 13 to 19 digits with a Luhn check digit (ISO/IEC 7812), in groups separated by a space or
@@ -47,8 +47,8 @@ func maskCards(text string) (string, bool) {
 	return out.String(), true
 }
 
-func digitGroups(text string) []digits {
-	var out []digits
+func digitGroups(text string) []digitSpan {
+	var out []digitSpan
 	for i := 0; i < len(text); i++ {
 		if text[i] < '0' || text[i] > '9' {
 			continue
@@ -57,7 +57,7 @@ func digitGroups(text string) []digits {
 		for i < len(text) && text[i] >= '0' && text[i] <= '9' {
 			i++
 		}
-		out = append(out, digits{from, i})
+		out = append(out, digitSpan{from, i})
 	}
 
 	return out
@@ -65,7 +65,7 @@ func digitGroups(text string) []digits {
 
 // cardFrom returns the last group of the longest card number that starts with group i; -1 if there
 // is none.
-func cardFrom(text string, groups []digits, i int) int {
+func cardFrom(text string, groups []digitSpan, i int) int {
 	number, found := "", -1
 	if first := groups[i]; first.to-first.from < 4 || (first.from > 0 && text[first.from-1] == '+') {
 		return -1
@@ -83,7 +83,7 @@ func cardFrom(text string, groups []digits, i int) int {
 		if len(number) > 19 {
 			break
 		}
-		if issued(number) && luhn(number) {
+		if hasCardPrefix(number) && luhn(number) {
 			found = j
 		}
 	}
@@ -91,8 +91,8 @@ func cardFrom(text string, groups []digits, i int) int {
 	return found
 }
 
-// issued reports whether n has the length and issuer prefix of a payment card number.
-func issued(n string) bool {
+// hasCardPrefix reports whether n has the length and issuer prefix of a payment card number.
+func hasCardPrefix(n string) bool {
 	switch {
 	case len(n) < 13:
 		return false
@@ -120,27 +120,27 @@ func luhn(n string) bool {
 	return sum%10 == 0
 }
 
-// personal matches e-mail addresses and possible telephone or card numbers: digits with the usual
+// personalPattern matches e-mail addresses and possible telephone or card numbers: digits with the usual
 // separators.
-var personal = regexp.MustCompile(`[^\s@<>"(),;:]+@[^\s@<>"(),;:]+\.[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}`)
+var personalPattern = regexp.MustCompile(`[^\s@<>"(),;:]+@[^\s@<>"(),;:]+\.[^\s@<>"(),;:]+|\+?\p{Nd}(?:[ ().\-/]{0,2}\p{Nd}){6,}`)
 
-// masking masks the texts of one chat or ticket, in the order in which they were written.
-type masking struct {
-	level uint64
-	birth bool // birth was mentioned, so any later date may be a date of birth
+// masker masks the texts of one chat or ticket, in the order in which they were written.
+type masker struct {
+	level          uint64
+	birthMentioned bool // birth was mentioned, so any later date may be a date of birth
 }
 
-// text masks email addresses and long numbers. With featureMaskSparesNumbers, it keeps numbers that
+// maskText masks email addresses and long numbers. With featureMaskSparesNumbers, it keeps numbers that
 // are not personal data.
-func (m *masking) text(text string) string {
-	m.birth = m.birth || birthWords.MatchString(text)
-	if !featureMaskSparesNumbers.enabledAt(m.level) || !personal.MatchString(text) {
-		return personal.ReplaceAllString(text, personalMask)
+func (m *masker) maskText(text string) string {
+	m.birthMentioned = m.birthMentioned || birthWords.MatchString(text)
+	if !featureMaskSparesNumbers.enabledAt(m.level) || !personalPattern.MatchString(text) {
+		return personalPattern.ReplaceAllString(text, personalMask)
 	}
 
 	var out strings.Builder
 	done := 0
-	for _, at := range personal.FindAllStringIndex(hideHarmless(text, !m.birth), -1) {
+	for _, at := range personalPattern.FindAllStringIndex(hideHarmless(text, !m.birthMentioned), -1) {
 		out.WriteString(text[done:at[0]] + personalMask)
 		done = at[1]
 	}
@@ -149,17 +149,17 @@ func (m *masking) text(text string) string {
 
 // redactWord replaces every occurrence of w in text, ignoring case.
 func redactWord(text, w string) (string, bool) {
-	return redactApart(text, w, func(rune) bool { return false })
+	return redactDelimited(text, w, func(rune) bool { return false })
 }
 
 // redactWhole is like redactWord but matches whole words only: "Ana" does not match "Canada".
 func redactWhole(text, w string) (string, bool) {
-	return redactApart(text, w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
+	return redactDelimited(text, w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 }
 
-// redactApart replaces the occurrences of a word, except those beside a character that joins them
+// redactDelimited replaces the occurrences of a word, except those beside a character that joins them
 // to a longer one.
-func redactApart(text, w string, joins func(rune) bool) (string, bool) {
+func redactDelimited(text, w string, joins func(rune) bool) (string, bool) {
 	hay := []rune(text)
 	needle := []rune(w)
 	same := func(a, b rune) bool { return unicode.ToLower(a) == unicode.ToLower(b) }

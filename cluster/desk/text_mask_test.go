@@ -42,7 +42,7 @@ func TestCardNumbersAreMasked(t *testing.T) {
 }
 
 // maskPersonal masks a single text, without earlier context.
-func maskPersonal(text string, level uint64) string { return (&masking{level: level}).text(text) }
+func maskPersonal(text string, level uint64) string { return (&masker{level: level}).maskText(text) }
 
 func TestPersonalDataIsMasked(t *testing.T) {
 	for _, c := range []struct{ rule, text, want string }{

@@ -78,17 +78,17 @@ type Ticket struct {
 
 // Limits of a ticket.
 const (
-	MaxBody      = 32 << 10 // bytes of text that an entry holds; the rest is in a blob
-	MaxCc        = 20       // addresses
-	maxLinks     = 50
-	maxRedirects = 8
+	MaxBody             = 32 << 10 // bytes of text that an entry holds; the rest is in a blob
+	MaxCc               = 20       // addresses
+	maxLinks            = 50
+	legacyMaxMergeDepth = 8
 )
 
 // How long a patron's email can reopen a closed ticket, and how long a ticket number in a subject
 // is matched.
 const (
-	reopenTicket = 30 * 24 * time.Hour
-	subjectLife  = 180 * 24 * time.Hour
+	ticketReopenWindow = 30 * 24 * time.Hour
+	subjectMatchWindow = 180 * 24 * time.Hour
 )
 
 const ticketTable Table = "ticket"
@@ -99,7 +99,7 @@ func ticketKey(n uint64) key   { return key("").num(n) }
 
 func (t *Ticket) entries() []Entry {
 	var out []Entry
-	at := func(k key) string { return string(k) + t.place() }
+	at := func(k key) string { return string(k) + t.sortKey() }
 	if t.Merged == 0 {
 		out = append(out, Entry{byTurn, at(key("").word(string(t.List())).word(t.Department))})
 	}
@@ -107,7 +107,7 @@ func (t *Ticket) entries() []Entry {
 		out = append(out, Entry{byAssignee, at(key("").word(t.Assignee).word(string(t.List())))})
 	}
 	if t.Merged == 0 && t.KeptFor != "" {
-		out = append(out, Entry{byAssignee, at(keptKey(t.KeptFor))})
+		out = append(out, Entry{byAssignee, at(coveredKey(t.KeptFor))})
 	}
 
 	if t.Merged == 0 && t.Unread > 0 && t.List() == t.State {
@@ -139,8 +139,8 @@ func (t *Ticket) Since() Time {
 	return cmp.Or(t.LeftAt, t.Updated)
 }
 
-// place returns the sort key of a ticket in lists.
-func (t *Ticket) place() string { return string(key("").num(uint64(t.Since())).num(t.Number)) }
+// sortKey returns the sort key of a ticket in lists.
+func (t *Ticket) sortKey() string { return string(key("").num(uint64(t.Since())).num(t.Number)) }
 
 // Ticket lists that are not states. They are valid values of TicketFilter.State.
 const (
@@ -171,14 +171,14 @@ func (t *Ticket) Recipients() []string {
 }
 
 // HasParticipant reports whether an address takes part in the ticket.
-func (t *Ticket) HasParticipant(addr string) bool { return contains(t.people(), addr) }
+func (t *Ticket) HasParticipant(addr string) bool { return containsAddress(t.participants(), addr) }
 
 // sameAddress reports whether a and b are the same non-empty address. It ignores case, even in the
 // local part, because many mail clients change it.
 func sameAddress(a, b string) bool { return a != "" && strings.EqualFold(a, b) }
 
-// contains reports whether an address is in a list.
-func contains(list []string, addr string) bool {
+// containsAddress reports whether an address is in a list.
+func containsAddress(list []string, addr string) bool {
 	return slices.ContainsFunc(list, func(a string) bool { return sameAddress(a, addr) })
 }
 
@@ -196,7 +196,7 @@ func lower(addr string) string { return strings.ToLower(addr) }
 // addCc adds addresses to the Cc, as long as there is room.
 func (t *Ticket) addCc(addrs []string) {
 	for _, a := range addrs {
-		if len(t.Cc) < MaxCc && a != "" && !contains(t.Recipients(), a) {
+		if len(t.Cc) < MaxCc && a != "" && !containsAddress(t.Recipients(), a) {
 			t.Cc = append(t.Cc, a)
 			t.Listed = withoutAddress(t.Listed, a)
 		}
@@ -255,7 +255,7 @@ func (s *state) resolveTicket(number uint64) *Ticket {
 }
 
 // walkMerges follows a chain of merges to its end. It returns nil for a cycle, which only damaged
-// data has, and before featureOwnership for a chain longer than maxRedirects.
+// data has, and before featureOwnership for a chain longer than legacyMaxMergeDepth.
 func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
 	var visited []uint64
 	for !slices.Contains(visited, number) {
@@ -263,7 +263,7 @@ func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
 		if t == nil || t.Merged == 0 {
 			return t
 		}
-		if len(visited) == maxRedirects && !featureOwnership.enabledAt(level) {
+		if len(visited) == legacyMaxMergeDepth && !featureOwnership.enabledAt(level) {
 			break
 		}
 

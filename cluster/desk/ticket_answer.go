@@ -45,7 +45,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 		return reply, nil
 	}
 
-	if err := s.refuseNews(t, x.Seen, true); err != nil {
+	if err := s.checkNoUnseenEntries(t, x.Seen, true); err != nil {
 		return Reply{}, err
 	}
 
@@ -66,15 +66,15 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	t.markAnswered()
 
 	// A message to a third party doesn't make the ticket pending.
-	forPatron := slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return contains(to, part.Email) })
+	forPatron := slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return containsAddress(to, part.Email) })
 	if forPatron || x.State != TicketPending || !s.has(featureSideConversations) {
-		s.leaveAs(t, x.State)
+		s.setRestingState(t, x.State)
 	}
 	if x.State == TicketClosed && !s.has(featureTicketWaits) {
 		s.releaseAllMail(t)
 	}
 
-	reply, err := s.sendAnswer(t, TicketEntry{By: me, Text: x.Text, HoldUntil: s.now.Add(s.clock(ClockMailHold))}, to)
+	reply, err := s.sendAnswer(t, TicketEntry{By: me, Text: x.Text, HoldUntil: s.now.Add(s.timeout(ClockMailHold))}, to)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -87,8 +87,8 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	return reply, nil
 }
 
-// sameAnswer returns an answer and its copies to other patrons, given any of them.
-func (s *state) sameAnswer(e *TicketEntry) []*TicketEntry {
+// answerCopies returns an answer and its copies to other patrons, given any of them.
+func (s *state) answerCopies(e *TicketEntry) []*TicketEntry {
 	if first := get[TicketEntry](s, entryKey(e.CopyOf.Ticket, e.CopyOf.Entry)); first != nil {
 		e = first
 	}
@@ -141,7 +141,7 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 	var reply Reply
 	var to []string
 	if s.has(featureTicketParts) {
-		for _, c := range s.sameAnswer(e) {
+		for _, c := range s.answerCopies(e) {
 			to = append(to, c.Recipients...)
 			s.withdraw(c)
 			s.revokeAnswer(t, c, nil)
@@ -240,7 +240,7 @@ func (x *AdmitEntry) apply(s *state) (Reply, error) {
 	if !s.has(featureTicketWaits) {
 		return s.legacyAdmitHeldEntry(t, e)
 	}
-	return s.admit(t, e)
+	return s.admitHeldEntry(t, e)
 }
 
 // legacyAdmitHeldEntry applies AdmitEntry before featureTicketWaits.
@@ -262,13 +262,13 @@ func (s *state) legacyAdmitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	}
 
 	reply := s.saveTicket(t, "admitted", "")
-	s.noticeStaff(t, StaffReplied, e.N)
+	s.notifyAssignee(t, StaffReplied, e.N)
 	reply.Entry = e.N
 	return reply, nil
 }
 
-// admit processes a held email as if it had never been held.
-func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
+// admitHeldEntry processes a held email as if it had never been held.
+func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	own := s.loadTicket(e.Ticket)
 	switch {
 	case e.From != FromPatron: // a colleague's answer
@@ -276,14 +276,14 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 		own.Email = e.Email
 		s.recordRequester(own, own.Name, "")
 	case e.JoinsUnticked():
-		own.list([]string{e.Email})
+		own.addListed([]string{e.Email})
 		if !own.HasParticipant(e.Email) {
 			return Reply{}, refuseField(Busy, "cc")
 		}
 		if isGroup(e.Email, e.Others) && !isGroup(e.Email, own.Others) {
 			own.Others = append(slices.Clone(own.Others), OtherAddress{Kind: AddressGroup, Email: e.Email})
 		}
-	case !contains(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
+	case !containsAddress(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
 		return Reply{}, refuseField(Busy, "cc")
 	default:
 		own.addCc([]string{e.Email})
@@ -291,12 +291,12 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 
 	e.Held = NotHeld
 	s.releaseMail(e)
-	s.noteWaits(own, e)
+	s.updateWaits(own, e)
 	put(s, e)
 	put(s, own)
 
 	reply := s.updateState(t).and(s.saveTicket(t, "admitted", ""))
-	s.noticeStaff(own, StaffReplied, e.N)
+	s.notifyAssignee(own, StaffReplied, e.N)
 	reply.Entry = e.N
 	return reply, nil
 }
@@ -305,7 +305,7 @@ func (s *state) admit(t *Ticket, e *TicketEntry) (Reply, error) {
 // resendTo).
 type ResendEntry struct {
 	Ticket, Entry uint64
-	To            []string `since:"5"` // recipients shown to the actor, see checkNamed; empty = no check
+	To            []string `since:"5"` // recipients shown to the actor, see checkRecipientsSeen; empty = no check
 }
 
 func (x *ResendEntry) apply(s *state) (Reply, error) {
@@ -321,7 +321,7 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NeedsEmail)
 	}
 
-	if err := s.checkNamed(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
+	if err := s.checkRecipientsSeen(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
 		return Reply{}, err
 	}
 

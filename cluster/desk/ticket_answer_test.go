@@ -16,7 +16,7 @@ func TestAnAnswerIsRecordedWithItsState(t *testing.T) {
 	key := desk.Key{Kind: desk.KeyWeb, Principal: "w", ID: "1"}
 	var digests [2][]byte
 	for i, state := range []desk.TicketState{"", desk.TicketPending} {
-		s := newShop(t)
+		s := newTestStore(t)
 		n := s.ingest("p@patron.test", "reference")
 		answer := func(state desk.TicketState) (desk.Reply, error) {
 			return s.Do(t.Context(), desk.Request{

@@ -37,7 +37,7 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
 		return Reply{}, refuseField(NotFound, "department")
 	}
-	if err := s.checkHelper(t.Department, x.To, x.Department); err != nil {
+	if err := s.checkTransferTarget(t.Department, x.To, x.Department); err != nil {
 		return Reply{}, err
 	}
 
@@ -51,7 +51,7 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 	if x.Why != "" {
 		reply = s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Why})
 	}
-	return reply.and(s.handOn(t, x.To, x.Department)), nil
+	return reply.and(s.assignByStaff(t, x.To, x.Department)), nil
 }
 
 // moveTicket gives a ticket, and those merged into it, to another library. The caller must then
@@ -61,7 +61,7 @@ func (s *state) moveTicket(t *Ticket, to string) error {
 	switch {
 	case !isLead || (t.Chat != 0 && s.urgent(t.Chat) != nil):
 		return refuseField(NotAllowed, "move")
-	case to == "" || !s.leaves(t.Department, to):
+	case to == "" || !s.leavesLibrary(t.Department, to):
 		return refuseField(Invalid, "move")
 	}
 
@@ -96,7 +96,7 @@ func (s *state) reassign(t *Ticket, to, department string, reason uint64) Reply 
 		}
 
 		e.Value = queue
-		if s.leaves(t.Department, department) {
+		if s.leavesLibrary(t.Department, department) {
 			t.With = department
 		} else {
 			t.Department = department
@@ -111,7 +111,7 @@ func (s *state) reassign(t *Ticket, to, department string, reason uint64) Reply 
 	t.Updated = s.now
 	put(s, t)
 	if to != previous && reason != TicketReturned {
-		s.noticeStaff(t, StaffAssigned, 0)
+		s.notifyAssignee(t, StaffAssigned, 0)
 	}
 	return s.emitTicket(t, e)
 }
@@ -188,7 +188,7 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 		}
 		s.setAnswered(t, x.State == TicketOpen)
 	} else {
-		waits := s.somebodyWaits(t)
+		waits := s.hasWaits(t)
 		switch {
 		case s.hasHeldMail(t):
 			return Reply{}, refuseField(Conflict, "held")
@@ -201,9 +201,9 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 		t.markAnswered()
 	}
 
-	s.leaveAs(t, x.State)
+	s.setRestingState(t, x.State)
 	s.endPostponement(t)
-	s.notSpam(t)
+	s.unmarkSpam(t)
 	reply = reply.and(s.updateState(t))
 	reply.Ticket = t.Number
 	return reply, nil
@@ -243,7 +243,7 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 	}
 
 	for _, tag := range x.Tags {
-		if !plain(tag, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, tag)) {
+		if !isPlainText(tag, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, tag)) {
 			return Reply{}, refuseField(Invalid, "tag")
 		}
 		if !slices.Contains(t.Tags, tag) {
@@ -264,7 +264,7 @@ type SetTicketSubject struct {
 }
 
 func (x *SetTicketSubject) apply(s *state) (Reply, error) {
-	if !plain(x.Subject, maxSubject) {
+	if !isPlainText(x.Subject, maxSubject) {
 		return Reply{}, refuseField(Invalid, "subject")
 	}
 
@@ -296,7 +296,7 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), func(a string) bool { return contains(x.RemoveCc, a) })
+	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), func(a string) bool { return containsAddress(x.RemoveCc, a) })
 	t.addCc(x.AddCc)
 	return s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email)), nil
 }
@@ -336,7 +336,7 @@ func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 		return s.legacyMarkRead(t), nil
 	}
 
-	s.nameRecipients(t, x.Named)
+	s.setDraftRecipients(t, x.Named)
 	return s.markRead(t, cmp.Or(x.Seen, s.meta.Seq)), nil
 }
 

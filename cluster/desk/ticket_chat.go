@@ -110,7 +110,7 @@ func (r Reader) MailedLines(ticket, entry uint64) ([]ChatLine, error) {
 		return nil, err
 	}
 
-	e, err := one[TicketEntry](r, entryKey(ticket, entry), "entry")
+	e, err := readOne[TicketEntry](r, entryKey(ticket, entry), "entry")
 	if err != nil || e.IsQuestionOf(e.Ref) {
 		return nil, err
 	}
@@ -145,7 +145,7 @@ func (s *state) keepsChat(chat *Chat, d *Department) bool {
 		return false
 	}
 	t := ticketOf(s.tx, chat.Number)
-	return t != nil && s.withinTerm(t, d)
+	return t != nil && s.withinRetention(t, d)
 }
 
 // redactTicket applies a chat's redaction (a word, or a whole line) to its ticket. It covers the
@@ -171,7 +171,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 	tickets := []uint64{own.Number}
 	for _, m := range mailed {
 		if line == nil || slices.Contains(m.Lines, line.Line) {
-			s.forgetMail(m)
+			s.removeFinishedMail(m)
 		}
 		tickets = append(tickets, m.Ticket)
 	}
@@ -197,13 +197,13 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 	}
 }
 
-// forgetMail removes the email that carried these lines, unless it is still being delivered.
-func (s *state) forgetMail(m *entryLines) {
+// removeFinishedMail removes the email that carried these lines, unless it is still being delivered.
+func (s *state) removeFinishedMail(m *entryLines) {
 	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 	if e == nil {
 		return
 	}
-	if out := s.mailOut(e.MailID); out != nil && out.over() {
+	if out := s.mailOut(e.MailID); out != nil && out.isFinal() {
 		s.removeMail(out)
 	}
 }

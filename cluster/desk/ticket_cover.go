@@ -18,8 +18,8 @@ const (
 	TicketReturned = 2 // returned to its owner
 )
 
-// keptKey is the byAssignee prefix of the tickets that others are covering for an account.
-func keptKey(account string) key { return key("").word(account).word("kept") }
+// coveredKey is the byAssignee prefix of the tickets that others are covering for an account.
+func coveredKey(account string) key { return key("").word(account).word("kept") }
 
 // MaxAbsence is the longest out-of-office period.
 const MaxAbsence = 366 * 24 * time.Hour
@@ -53,7 +53,7 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 	put(s, duty)
 
 	if back {
-		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(keptKey(me))}) {
+		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(coveredKey(me))}) {
 			s.endCover(s.loadTicket(t.Number))
 		}
 	}
@@ -72,7 +72,7 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 
 // Absence returns an account's out-of-office settings. Until is 0 if it has passed.
 func (r Reader) Absence(account string, now Time) Absence {
-	if !r.may(ReadDirectory) {
+	if !r.require(ReadDirectory) {
 		return Absence{}
 	}
 	duty := loadDuty(r.src, account)
@@ -87,9 +87,9 @@ func (r Reader) KnowsAbsences() bool {
 	return featureAbsences.enabledAt(FeatureLevel(r.src))
 }
 
-// away reports whether p is out of office: either until a date that they set, or because a rota
+// isOutOfOffice reports whether p is out of office: either until a date that they set, or because a rota
 // gives them the day off, no other rota gives them a shift, and they are not on duty anyway.
-func (s *state) away(p *Staff, duty *Duty) bool {
+func (s *state) isOutOfOffice(p *Staff, duty *Duty) bool {
 	if duty.Absence.Until > s.now {
 		return true
 	}
@@ -109,14 +109,14 @@ func (s *state) away(p *Staff, duty *Duty) bool {
 		!slices.ContainsFunc(calendars, func(c *Calendar) bool { return c.hasShift(p.Account, day.Interval) })
 }
 
-// absentee returns an account's out-of-office settings, and whether they are out of office now.
-func (s *state) absentee(account string) (Absence, bool) {
+// absenceOf returns an account's out-of-office settings, and whether they are out of office now.
+func (s *state) absenceOf(account string) (Absence, bool) {
 	p := get[Staff](s, staffKey(account))
 	if p == nil {
 		return Absence{}, false
 	}
 	duty := loadDuty(s.tx, account)
-	return duty.Absence, s.away(p, duty)
+	return duty.Absence, s.isOutOfOffice(p, duty)
 }
 
 // cover reassigns a ticket whose assignee is out of office to their deputy or, if the deputy is
@@ -127,17 +127,17 @@ func (s *state) cover(t *Ticket) {
 		return
 	}
 
-	absence, away := s.absentee(t.Assignee)
+	absence, away := s.absenceOf(t.Assignee)
 	if !away {
 		return
 	}
-	if _, away := s.absentee(t.KeptFor); !away && t.KeptFor != "" && s.mayKeep(t.KeptFor, t) {
+	if _, away := s.absenceOf(t.KeptFor); !away && t.KeptFor != "" && s.mayKeepTicket(t.KeptFor, t) {
 		s.endCover(t)
 		return
 	}
 
 	to := absence.Deputy
-	if _, away := s.absentee(to); away || !s.mayKeep(to, t) || !s.mayAnswer(get[Staff](s, staffKey(to)), t) {
+	if _, away := s.absenceOf(to); away || !s.mayKeepTicket(to, t) || !s.mayAnswer(get[Staff](s, staffKey(to)), t) {
 		to = ""
 	}
 
@@ -149,17 +149,17 @@ func (s *state) cover(t *Ticket) {
 func (s *state) endCover(t *Ticket) {
 	owner := t.KeptFor
 	t.KeptFor = ""
-	if owner != "" && owner != t.Assignee && s.mayKeep(owner, t) {
+	if owner != "" && owner != t.Assignee && s.mayKeepTicket(owner, t) {
 		s.reassign(t, owner, "", TicketReturned)
 	} else if owner != "" {
 		put(s, t)
 	}
 }
 
-// handOn applies a manual assignment. Claiming an unassigned ticket, or unassigning one, keeps its
+// assignByStaff applies a manual assignment. Claiming an unassigned ticket, or unassigning one, keeps its
 // out-of-office owner. If the new assignee has set an absence and the ticket needs a reply, it is
 // covered immediately.
-func (s *state) handOn(t *Ticket, to, department string) Reply {
+func (s *state) assignByStaff(t *Ticket, to, department string) Reply {
 	me := s.staffActor()
 	covers := to == "" || (to == me && t.Assignee == "")
 	changesDepartment := department != "" && department != t.Department
@@ -168,7 +168,7 @@ func (s *state) handOn(t *Ticket, to, department string) Reply {
 	}
 
 	reply := s.assign(t, to, department)
-	if absence, _ := s.absentee(to); absence.Until > s.now && t.WaitingSince != 0 && to != me {
+	if absence, _ := s.absenceOf(to); absence.Until > s.now && t.WaitingSince != 0 && to != me {
 		s.cover(t)
 	}
 	return reply

@@ -78,9 +78,9 @@ func (d *Draft) empty() bool { return len(d.Lines) == 0 && d.Note == "" }
 // saveDraft stores a draft that its owner has edited, and updates the typing indicator.
 func (s *state) saveDraft(t *Ticket, d *Draft) Reply {
 	if d.empty() {
-		s.tellWriting(t, d, 0)
+		s.emitWriting(t, d, 0)
 	} else {
-		s.tellWriting(t, d, writingFor)
+		s.emitWriting(t, d, writingTimeout)
 	}
 	return s.storeDraft(t, d)
 }
@@ -112,16 +112,16 @@ func (s *state) storeDraft(t *Ticket, d *Draft) Reply {
 // How long the typing indicator lasts after a draft change, and after an XMPP "composing" chat
 // state. The latter is longer because clients also report pauses.
 const (
-	writingFor   = 30 * time.Second
-	composingFor = 5 * time.Minute
+	writingTimeout   = 30 * time.Second
+	composingTimeout = 5 * time.Minute
 )
 
-// tellWriting shows colleagues a typing indicator for the given duration, or clears it if that is
+// emitWriting shows colleagues a typing indicator for the given duration, or clears it if that is
 // 0. An active indicator is refreshed before it expires, but not on every call. The caller stores
 // the draft.
-func (s *state) tellWriting(t *Ticket, d *Draft, duration time.Duration) {
+func (s *state) emitWriting(t *Ticket, d *Draft, duration time.Duration) {
 	left := max(0, d.Writing.Sub(s.now))
-	upToDate := duration == left || (duration > 0 && (duration-left).Abs() < writingFor/2)
+	upToDate := duration == left || (duration > 0 && (duration-left).Abs() < writingTimeout/2)
 	if !s.has(featureWebDrafts) || upToDate {
 		return
 	}
@@ -236,8 +236,8 @@ type KeepDraft struct {
 
 // Limits on the number of addresses in Draft.To and the bytes in Draft.Also.
 const (
-	maxNamed = 100
-	maxAlso  = 2000
+	maxDraftRecipients = 100
+	maxDraftAlsoLen    = 2000
 )
 
 func (x *KeepDraft) apply(s *state) (Reply, error) {
@@ -245,8 +245,8 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	to := firstN(addresses(x.To), maxNamed)
-	also := CutBytes(cleanLine(x.Also), maxAlso)
+	to := firstN(validEmails(x.To), maxDraftRecipients)
+	also := CutBytes(cleanLine(x.Also), maxDraftAlsoLen)
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
 		return Reply{}, err
@@ -294,18 +294,18 @@ func (s *state) dropSent(t *Ticket, version uint64, drop func(*Draft)) {
 	}
 }
 
-// nameRecipients records the recipients that were shown to the actor for their draft.
-func (s *state) nameRecipients(t *Ticket, to []string) {
-	if d := get[Draft](s, draftKey(s.staffActor(), t.Number)); d != nil && len(to) > 0 && takePart(s.withMerged(t), to) {
+// setDraftRecipients records the recipients that were shown to the actor for their draft.
+func (s *state) setDraftRecipients(t *Ticket, to []string) {
+	if d := get[Draft](s, draftKey(s.staffActor(), t.Number)); d != nil && len(to) > 0 && allParticipate(s.withMerged(t), to) {
 		d.To = to
 		d.Also = ""
 		put(s, d)
 	}
 }
 
-// addressDrafts gives drafts from before level 5 the default recipients, so that they can be sent
+// migrateDraftRecipients gives drafts from before level 5 the default recipients, so that they can be sent
 // unchanged.
-func (s *state) addressDrafts() {
+func (s *state) migrateDraftRecipients() {
 	for _, d := range find[Draft](s, Range{}) {
 		if t := get[Ticket](s, ticketKey(d.Ticket)); t != nil && len(d.Lines) > 0 {
 			d.To = s.defaultRecipients(t)
@@ -337,7 +337,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 	}
 
 	if s.has(featureExplicitRecipients) && t.Email != "" {
-		if err := s.checkNamed(d.To, s.defaultRecipients(t)); err != nil {
+		if err := s.checkRecipientsSeen(d.To, s.defaultRecipients(t)); err != nil {
 			return Reply{}, err
 		}
 	}
@@ -393,10 +393,10 @@ func (x *SetWriting) apply(s *state) (Reply, error) {
 
 	duration := time.Duration(0)
 	if x.On {
-		duration = composingFor
+		duration = composingTimeout
 	}
 
-	s.tellWriting(t, d, duration)
+	s.emitWriting(t, d, duration)
 	putOrRemove(s, d, x.On || !d.empty())
 	return Reply{Ticket: t.Number}, nil
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // cursor returns the sequence number that a page loaded now would have seen.
-func (s *shop) cursor() (seq uint64) {
+func (s *testStore) cursor() (seq uint64) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) { seq = r.Cursor().Seq })
 	return seq
@@ -24,24 +24,24 @@ func (s *shop) cursor() (seq uint64) {
 func TestUnseenEntriesBlockReply(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, tc := range map[string]struct {
-		news func(s *shop, n uint64)
+		news func(s *testStore, n uint64)
 		want desk.Code
 	}{
-		"nothing": {func(*shop, uint64) {}, ""},
-		"the patron writes": {func(s *shop, n uint64) {
-			s.write(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+		"nothing": {func(*testStore, uint64) {}, ""},
+		"the patron writes": {func(s *testStore, n uint64) {
+			s.receiveMail(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 		}, desk.NewerLine},
-		"a mail is held": {func(s *shop, n uint64) {
-			s.write(bea, desk.AuthFail, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+		"a mail is held": {func(s *testStore, n uint64) {
+			s.receiveMail(bea, desk.AuthFail, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 		}, desk.NewerLine},
-		"a colleague answers":      {func(s *shop, n uint64) { s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Renewed."}) }, desk.NewerLine},
-		"a colleague writes notes": {func(s *shop, n uint64) { s.do(lena, &desk.NoteTicket{Ticket: n, Text: "Don't!"}) }, desk.NewerLine},
-		"a colleague tags it":      {func(s *shop, n uint64) { s.do(lena, &desk.TagTicket{Ticket: n, Tags: []string{"renewals"}}) }, ""},
-		"one's own note":           {func(s *shop, n uint64) { s.do(ana, &desk.NoteTicket{Ticket: n, Text: "hm"}) }, ""},
+		"a colleague answers":      {func(s *testStore, n uint64) { s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Renewed."}) }, desk.NewerLine},
+		"a colleague writes notes": {func(s *testStore, n uint64) { s.do(lena, &desk.NoteTicket{Ticket: n, Text: "Don't!"}) }, desk.NewerLine},
+		"a colleague tags it":      {func(s *testStore, n uint64) { s.do(lena, &desk.TagTicket{Ticket: n, Tags: []string{"renewals"}}) }, ""},
+		"one's own note":           {func(s *testStore, n uint64) { s.do(ana, &desk.NoteTicket{Ticket: n, Text: "hm"}) }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, line := range []bool{false, true} {
-				s := newShop(t)
+				s := newTestStore(t)
 				must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 				n := s.ingest(bea, "reference")
 				answer := func(seen uint64) desk.Command { return &desk.ReplyTicket{Ticket: n, Text: "Renewed.", Seen: seen} }
@@ -71,14 +71,14 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 // answer before theirs goes out. One's own answer counts for a page that is older, on another
 // device, but not where one knows what one has sent.
 func TestConcurrentReplyIsRefused(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
 	seen := s.cursor()
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "From nine to five."})
 	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "From nine.", Seen: seen})
-	s.refused(ana, &desk.ReplyTicket{Ticket: n, Text: "From nine to five.", Seen: seen}, desk.NewerLine)
-	s.refused(ana, &desk.SendDraft{Ticket: n}, desk.NewerLine)
+	s.assertRefused(ana, &desk.ReplyTicket{Ticket: n, Text: "From nine to five.", Seen: seen}, desk.NewerLine)
+	s.assertRefused(ana, &desk.SendDraft{Ticket: n}, desk.NewerLine)
 	s.view(ana, func(r desk.Reader) {
 		if found := r.News(must1(r.Ticket(n)), seen); len(found) != 1 || found[0].Text != "From nine." {
 			t.Errorf("new to ana: %+v", found)
@@ -90,7 +90,7 @@ func TestConcurrentReplyIsRefused(t *testing.T) {
 	seen = s.cursor()
 	s.do(lena, &desk.AddDraftLine{Ticket: n, Text: "At noon"})
 	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Closed at noon.", Seen: seen})
-	s.refused(lena, &desk.ReplyTicket{Ticket: n, Text: "Closed at noon.", Seen: seen}, desk.NewerLine)
+	s.assertRefused(lena, &desk.ReplyTicket{Ticket: n, Text: "Closed at noon.", Seen: seen}, desk.NewerLine)
 	s.do(lena, &desk.SendDraft{Ticket: n})
 }
 
@@ -100,7 +100,7 @@ func TestConcurrentReplyIsRefused(t *testing.T) {
 func TestUnseenEntriesBlockReplyByEmail(t *testing.T) {
 	for name, news := range map[string]func(s *staffShop, n uint64){
 		"the patron writes": func(s *staffShop, n uint64) {
-			s.write("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+			s.receiveMail("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 		},
 		"a colleague answers": func(s *staffShop, n uint64) { s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Until eight."}) },
 	} {
@@ -154,8 +154,8 @@ func TestStaffNoticesAreCombined(t *testing.T) {
 	n := s.ingest("p@patron.test", "reference")
 	s.do(lena, &desk.AssignTicket{Ticket: n, To: "ana"})
 	s.notices()
-	first := s.write("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	s.write("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	first := s.receiveMail("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	s.receiveMail("p@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 
 	s.view(node, func(r desk.Reader) {
 		if all := r.StaffNotices(10); len(all) != 1 || all[0].Entry != first.Entry {
@@ -165,7 +165,7 @@ func TestStaffNoticesAreCombined(t *testing.T) {
 }
 
 // writing lists the staff whom an actor sees typing in a ticket.
-func (s *shop) writing(a desk.Actor, ticket uint64) (out []string) {
+func (s *testStore) writing(a desk.Actor, ticket uint64) (out []string) {
 	s.t.Helper()
 	s.view(a, func(r desk.Reader) {
 		for _, x := range r.Writers(must1(r.Ticket(ticket)), s.Now()) {
@@ -178,7 +178,7 @@ func (s *shop) writing(a desk.Actor, ticket uint64) (out []string) {
 // TestTicketTypingIndicator: colleagues see it from the first letter to the last, on pages and in XMPP
 // clients, and aren't told more often than they have to be.
 func TestTicketTypingIndicator(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
 	expect := func(when string, want ...string) {
@@ -198,7 +198,7 @@ func TestTicketTypingIndicator(t *testing.T) {
 		expect("while she types", "ana")
 	}
 
-	if told := toldOf(t, s.Store, "lena", desk.WritingChanged); len(told) < 5 || len(told) > 9 {
+	if told := eventsSentTo(t, s.Store, "lena", desk.WritingChanged); len(told) < 5 || len(told) > 9 {
 		t.Errorf("two minutes of typing were told %d times", len(told))
 	}
 
@@ -236,12 +236,12 @@ func TestTicketTypingIndicator(t *testing.T) {
 // TestWebDraftIsSaved: a draft is there on every page until it is sent. What was typed elsewhere
 // meanwhile is neither overwritten nor thrown away.
 func TestWebDraftIsSaved(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
 	first := s.do(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea,\n\nyou", Note: "Ask Ben."}).Seq
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "(from the phone)"})
-	s.refused(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea, you can", Version: first}, desk.Conflict)
+	s.assertRefused(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea, you can", Version: first}, desk.Conflict)
 
 	draft := func() *desk.Draft {
 		var d *desk.Draft
@@ -286,5 +286,5 @@ func TestWebDraftIsSaved(t *testing.T) {
 	if d := draft(); d != nil {
 		t.Errorf("when the patron's name is gone: %+v", d)
 	}
-	s.refused(ana, &desk.KeepDraft{Ticket: into, Text: "Dear Bea"}, desk.Over) // on a page that is still open
+	s.assertRefused(ana, &desk.KeepDraft{Ticket: into, Text: "Dear Bea"}, desk.Over) // on a page that is still open
 }

@@ -132,7 +132,7 @@ func (e *TicketEntry) entries() []Entry {
 		out = append(out, Entry{byTime, string(key("").num(uint64(e.At)))})
 	}
 
-	for _, h := range e.files() {
+	for _, h := range e.blobHashes() {
 		out = append(out, hashEntry(h))
 	}
 
@@ -142,8 +142,8 @@ func (e *TicketEntry) entries() []Entry {
 	return out
 }
 
-// files returns the blob hashes of an entry's raw emails.
-func (e *TicketEntry) files() []string {
+// blobHashes returns the blob hashes of an entry's raw emails.
+func (e *TicketEntry) blobHashes() []string {
 	if e.Blob == "" {
 		return e.Variants
 	}
@@ -171,7 +171,7 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 	e.Seq = reply.Seq
 	reply.Entry = e.N
 	if s.has(featureTicketWaits) {
-		s.noteWaits(t, &e)
+		s.updateWaits(t, &e)
 	}
 
 	put(s, &e)

@@ -32,7 +32,7 @@ func (x *AnswerWithFiles) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	files, err := s.toAttach(t, x.Files)
+	files, err := s.filesToAttach(t, x.Files)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -58,14 +58,14 @@ func (s *state) attachFiles(ticket, entry uint64, files []*File) {
 	for _, f := range files {
 		ids = append(ids, f.ID)
 	}
-	for _, e := range s.sameAnswer(get[TicketEntry](s, entryKey(ticket, entry))) {
+	for _, e := range s.answerCopies(get[TicketEntry](s, entryKey(ticket, entry))) {
 		put(s, &attachments{Ticket: e.Ticket, Entry: e.N, Files: ids})
 	}
 }
 
-// toAttach loads the files that are to be sent with an answer: uploads of the actor that weren't
+// filesToAttach loads the files that are to be sent with an answer: uploads of the actor that weren't
 // sent yet, and files of earlier answers in the ticket.
-func (s *state) toAttach(t *Ticket, ids []string) ([]*File, error) {
+func (s *state) filesToAttach(t *Ticket, ids []string) ([]*File, error) {
 	if len(ids) > MaxAttachedFiles {
 		return nil, refuseField(Busy, "attached")
 	}
@@ -77,7 +77,7 @@ func (s *state) toAttach(t *Ticket, ids []string) ([]*File, error) {
 			continue
 		}
 
-		f, err := s.upload(id)
+		f, err := s.ownUpload(id)
 		if err != nil {
 			return nil, err
 		}
@@ -113,7 +113,7 @@ func (s *state) removeAttached(e *TicketEntry) uint64 {
 		return 0
 	}
 
-	for _, c := range s.sameAnswer(e) {
+	for _, c := range s.answerCopies(e) {
 		if c.key() != e.key() && get[attachments](s, c.key()) != nil {
 			remove(s, a)
 			return 0

@@ -12,7 +12,7 @@ import (
 )
 
 // upload uploads a file of the given size and returns its ID.
-func (s *shop) upload(a desk.Actor, name string, size uint64) string {
+func (s *testStore) upload(a desk.Actor, name string, size uint64) string {
 	s.t.Helper()
 	id := desktest.FileID(a.ID, name)
 	s.do(a, &desk.AddFile{File: id, Hash: desktest.FileHash(name), Name: name, Type: "application/pdf", Size: size})
@@ -20,7 +20,7 @@ func (s *shop) upload(a desk.Actor, name string, size uint64) string {
 }
 
 // attached returns the names of an entry's attachments.
-func (s *shop) attached(ticket, entry uint64) (names []string) {
+func (s *testStore) attached(ticket, entry uint64) (names []string) {
 	s.t.Helper()
 	s.view(node, func(r desk.Reader) {
 		found, err := r.Attached(ticket, entry)
@@ -36,7 +36,7 @@ func (s *shop) attached(ticket, entry uint64) (names []string) {
 // TestReplyAttachments: files go with an answer, are kept with it beyond the day of an upload,
 // can be used again after an undo, and are gone with the ticket.
 func TestReplyAttachments(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("p@patron.test", "reference")
 	other := s.ingest("q@patron.test", "reference")

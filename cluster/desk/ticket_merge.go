@@ -66,7 +66,7 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	if t.Number == into.Number {
 		return Reply{}, refuseField(Conflict, "into")
 	}
-	if s.apart(t.Department, into.Department) {
+	if s.inDifferentLibraries(t.Department, into.Department) {
 		return Reply{}, refuseField(Invalid, "merge")
 	}
 
@@ -80,10 +80,10 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	into.Unread += t.Unread
 	into.Parts = append(append(into.Parts, t.Number), t.Parts...)
 	if t.LeftAs == TicketOpen { // staff kept it open
-		s.leaveAs(into, TicketOpen)
+		s.setRestingState(into, TicketOpen)
 	}
 	if !t.Spam { // then the other isn't spam either
-		s.notSpam(into)
+		s.unmarkSpam(into)
 	}
 
 	t.Spam = false

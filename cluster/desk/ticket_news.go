@@ -15,13 +15,13 @@ func newestEntries(src Source, t *Ticket) []*TicketEntry {
 	return scan[TicketEntry](src, Range{Prefix: string(ticketKey(t.Number)), Limit: maxNewEntries, Desc: true})
 }
 
-// news lists the entries after sequence number seen that may affect me's reply, oldest first:
+// unseenEntries lists the entries after sequence number seen that may affect me's reply, oldest first:
 // messages, colleagues' replies and notes, and delivery failures. If own is set, it includes me's
 // own replies.
-func news(src Source, parts []*Ticket, me string, seen uint64, own bool) (out []*TicketEntry) {
+func unseenEntries(src Source, parts []*Ticket, me string, seen uint64, own bool) (out []*TicketEntry) {
 	for _, part := range parts {
 		for _, e := range newestEntries(src, part) {
-			if e.Seq > seen && e.isNews(me, own) {
+			if e.Seq > seen && e.affectsReply(me, own) {
 				out = append(out, e)
 			}
 		}
@@ -31,8 +31,8 @@ func news(src Source, parts []*Ticket, me string, seen uint64, own bool) (out []
 	return out
 }
 
-// isNews reports whether an entry may affect a reply that the account me is writing.
-func (e *TicketEntry) isNews(me string, own bool) bool {
+// affectsReply reports whether an entry may affect a reply that the account me is writing.
+func (e *TicketEntry) affectsReply(me string, own bool) bool {
 	switch {
 	case e.Kind == EntrySystem:
 		return e.What == bounced || e.What == mailFailed || e.What == mailDoubtful
@@ -46,16 +46,18 @@ func (e *TicketEntry) isNews(me string, own bool) bool {
 
 // checkSeen returns NewerLine if the ticket has entries that the actor hasn't seen. The error's
 // Chat and Line are the ticket and number of the newest one.
-func (s *state) checkSeen(t *Ticket, seen uint64) error { return s.refuseNews(t, seen, false) }
+func (s *state) checkSeen(t *Ticket, seen uint64) error {
+	return s.checkNoUnseenEntries(t, seen, false)
+}
 
-// refuseNews is like checkSeen. If own is set, it also fails if the actor has replied from another
+// checkNoUnseenEntries is like checkSeen. If own is set, it also fails if the actor has replied from another
 // page or device.
-func (s *state) refuseNews(t *Ticket, seen uint64, own bool) error {
+func (s *state) checkNoUnseenEntries(t *Ticket, seen uint64, own bool) error {
 	if seen == 0 || !s.has(featureReplyCollisionCheck) {
 		return nil
 	}
 
-	found := news(s.tx, s.withMerged(t), s.staffActor(), seen, own)
+	found := unseenEntries(s.tx, s.withMerged(t), s.staffActor(), seen, own)
 	if len(found) == 0 {
 		return nil
 	}
@@ -67,5 +69,5 @@ func (s *state) refuseNews(t *Ticket, seen uint64, own bool) error {
 // News lists the entries after sequence number seen that may affect the actor's reply, oldest
 // first.
 func (r Reader) News(t *Ticket, seen uint64) []*TicketEntry {
-	return withText(r.src, news(r.src, withMerged(r.src, t), r.who.ID, seen, true))
+	return withText(r.src, unseenEntries(r.src, withMerged(r.src, t), r.who.ID, seen, true))
 }

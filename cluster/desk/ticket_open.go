@@ -10,9 +10,9 @@ import (
 // Rate limits on acknowledgements to one address. The first applies to forms and chats, the others
 // to incoming email.
 const (
-	acksByForm     = 3
-	acksByMailHour = 3
-	acksByMailDay  = 10
+	formAcksPerDay  = 3
+	mailAcksPerHour = 3
+	mailAcksPerDay  = 10
 )
 
 // OpenTicket creates a ticket, manually or from a chat. If the chat has no email address, the
@@ -76,11 +76,11 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 	if x.Subject == "" && x.Text == "" {
 		return Reply{}, refuseField(Invalid, "subject")
 	}
-	if err := s.checkHelper(x.Department, s.staffActor(), ""); err != nil {
+	if err := s.checkTransferTarget(x.Department, s.staffActor(), ""); err != nil {
 		return Reply{}, refuseField(Invalid, "foreign")
 	}
 
-	x, err := x.atHome(s, x.Department)
+	x, err := x.scopedToLibrary(s, x.Department)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -98,23 +98,23 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 		s.addEntry(t, TicketEntry{Kind: EntryPublic, From: FromPatron, By: t.By, Text: x.Text})
 	}
 	if x.Answer == "" {
-		s.acknowledge(t, t.Email, acksByForm, acksByForm)
+		s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
 	}
-	if err := x.begin(s, t); err != nil {
+	if err := x.assignAndAnswer(s, t); err != nil {
 		return Reply{}, err
 	}
 
 	return Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}, nil
 }
 
-// atHome returns a copy of the command that keeps the ticket in the patron's library. origin is the
+// scopedToLibrary returns a copy of the command that keeps the ticket in the patron's library. origin is the
 // department that the patron contacted. A partner library's staff can create a ticket only there,
 // and must leave the reply to its own staff.
-func (x *OpenTicket) atHome(s *state, origin string) (*OpenTicket, error) {
+func (x *OpenTicket) scopedToLibrary(s *state, origin string) (*OpenTicket, error) {
 	scoped := *x
 	me := get[Staff](s, staffKey(s.staffActor()))
 	partner := isPartner(s.tx, me, origin)
-	if partner || (x.Department != "" && s.leaves(origin, x.Department)) {
+	if partner || (x.Department != "" && s.leavesLibrary(origin, x.Department)) {
 		scoped.Department = origin
 	}
 	if !partner && (scoped.Department == "" || !isPartner(s.tx, me, scoped.Department)) {
@@ -128,8 +128,8 @@ func (x *OpenTicket) atHome(s *state, origin string) (*OpenTicket, error) {
 	return &scoped, nil
 }
 
-// begin assigns a new ticket to its creator if requested, and sends the first reply.
-func (x *OpenTicket) begin(s *state, t *Ticket) error {
+// assignAndAnswer assigns a new ticket to its creator if requested, and sends the first reply.
+func (x *OpenTicket) assignAndAnswer(s *state, t *Ticket) error {
 	if by := s.staffActor(); x.For == ForMaker && by != "" {
 		s.assign(t, by, "")
 	}
@@ -151,7 +151,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64) error {
 	if s.has(featureExplicitRecipients) {
 		own := s.loadTicket(original)
 		to = []string{cmp.Or(x.Email, own.Email)}
-		own.list(to)
+		own.addListed(to)
 		put(s, own)
 	}
 
@@ -169,11 +169,11 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := chat.notPractice(); err != nil {
+	if err := chat.checkNotPractice(); err != nil {
 		return Reply{}, err
 	}
 
-	x, err = x.atHome(s, chat.Department)
+	x, err = x.scopedToLibrary(s, chat.Department)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -183,7 +183,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	x.giveContact(s, chat)
+	x.updateContact(s, chat)
 	t := ticketOf(s.tx, chat.Number)
 	reply := Reply{Chat: chat.Number}
 	switch {
@@ -220,14 +220,14 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	default:
 		t = s.newTicketFrom(chat, x.Department, x.Subject, s.staffActor())
 		if x.Answer == "" {
-			s.acknowledge(t, t.Email, acksByForm, acksByForm)
+			s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
 		}
 
 		s.endMissed(chat, s.staffActor())
 		if x.For == "" {
-			s.keepTicket(t, chat, s.staffActor())
+			s.assignToChatOwner(t, chat, s.staffActor())
 		}
-		if err := x.begin(s, t); err != nil {
+		if err := x.assignAndAnswer(s, t); err != nil {
 			return Reply{}, err
 		}
 
@@ -235,7 +235,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 		reply.Entry = t.Entries
 	}
 
-	s.holdAnswer(chat)
+	s.scheduleAnswerMail(chat)
 	if t != nil && x.Text != "" {
 		reply.Entry = s.addEntry(t, TicketEntry{
 			Kind: EntryNote,
@@ -249,8 +249,8 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// giveContact copies the command's name and email address to the chat.
-func (x *OpenTicket) giveContact(s *state, chat *Chat) {
+// updateContact copies the command's name and email address to the chat.
+func (x *OpenTicket) updateContact(s *state, chat *Chat) {
 	if x.Name == "" && x.Email == "" {
 		return
 	}
@@ -295,7 +295,7 @@ func (s *state) endMissed(chat *Chat, by string) {
 // ticketFrom creates the ticket of a chat that has an email address, and acknowledges it.
 func (s *state) ticketFrom(chat *Chat, department, subject, by string) *Ticket {
 	t := s.newTicketFrom(chat, department, subject, by)
-	s.acknowledge(t, t.Email, acksByForm, acksByForm)
+	s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
 	s.endMissed(chat, by)
 	return t
 }
@@ -336,11 +336,11 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 	return t
 }
 
-// keepTicket assigns a chat's ticket to the chat's owner, if they requested it and it stays in the
+// assignToChatOwner assigns a chat's ticket to the chat's owner, if they requested it and it stays in the
 // department. It is not used at sign-out, where tickets are left to colleagues.
-func (s *state) keepTicket(t *Ticket, chat *Chat, by string) {
+func (s *state) assignToChatOwner(t *Ticket, chat *Chat, by string) {
 	requestedByOwner := by != "" && by == chat.Owner
-	if s.has(featureAssignOwnChatTicket) && requestedByOwner && t.Department == chat.Department && s.mayKeep(by, t) {
+	if s.has(featureAssignOwnChatTicket) && requestedByOwner && t.Department == chat.Department && s.mayKeepTicket(by, t) {
 		s.assign(t, by, "")
 	}
 }
@@ -360,7 +360,7 @@ type AskQuestion struct {
 	Files    []MailFile `since:"4"`
 }
 
-func (x *AskQuestion) refers() []string { return []string{x.Blob} }
+func (x *AskQuestion) fileHashes() []string { return []string{x.Blob} }
 
 func (x *AskQuestion) apply(s *state) (Reply, error) {
 	if err := firstError(
@@ -372,15 +372,15 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	invalidFile := func(f MailFile) bool { return !plain(f.Name, maxSubject) || checkShort(f.Type, "", 200) != nil }
+	invalidFile := func(f MailFile) bool { return !isPlainText(f.Name, maxSubject) || checkShort(f.Type, "", 200) != nil }
 	switch {
-	case !plain(x.ID, 64):
+	case !isPlainText(x.ID, 64):
 		return Reply{}, refuseField(Invalid, "id")
 	case x.Email == "":
 		return Reply{}, refuseField(NeedsEmail, "email")
 	case get[Department](s, departmentKey(x.Department)) == nil:
 		return Reply{}, refuseField(NotFound, "department")
-	case x.Blob != "" && !hexHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
+	case x.Blob != "" && !isHexHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
 		slices.ContainsFunc(x.Files, invalidFile):
 		return Reply{}, refuseField(Invalid, "file")
 	}
@@ -401,7 +401,7 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		Files:    x.Files,
 	})
 
-	s.acknowledge(t, t.Email, acksByForm, acksByForm)
+	s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
 	return Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}, nil
 }
 

@@ -10,7 +10,7 @@ import (
 
 // TestChatTicketIsAssignedToChatOwner: unless it goes to another department, or somebody else makes it.
 func TestChatTicketIsAssignedToChatOwner(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ana"))
 	for i, tc := range []struct {

@@ -24,9 +24,9 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 	}
 
 	put(s, p)
-	s.startTimer(DueAddress, chat.Number, s.clock(ClockAddress))
+	s.startTimer(DueAddress, chat.Number, s.timeout(ClockAddress))
 	s.askContact(chat)
-	s.moves(chat)
+	s.markWaitMoved(chat)
 	s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: p.By})
 }
 
@@ -44,7 +44,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 		if s.has(featureTicketWaits) && chat.EndedWaiting() && byPatron { // they want an answer
 			s.promiseMail(chat, false)
 			if target != nil && target.HasParticipant(chat.Email) {
-				s.acknowledge(target, chat.Email, acksByForm, acksByForm)
+				s.acknowledge(target, chat.Email, formAcksPerDay, formAcksPerDay)
 			}
 			if s.has(featureSingleWait) {
 				s.endMissed(chat, "")
@@ -54,7 +54,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 		s.replaceFailedAddress(t, chat.Email)
 	case p != nil:
 		t = s.ticketFrom(chat, p.Department, p.Subject, p.By)
-		s.keepTicket(t, chat, p.By)
+		s.assignToChatOwner(t, chat, p.By)
 	case byPatron && (chat.EndedWaiting() || (chat.State == Ticketed && s.has(featureLateAddressTicket))):
 		// The patron is still waiting for a reply, or may have been contacted through ReachPatron.
 		t = s.ticketFrom(chat, "", "", "")
@@ -67,7 +67,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 // undeliverable address, and resends the failed emails.
 func (s *state) replaceFailedAddress(t *Ticket, email string) {
 	t = s.resolveTicket(t.Number)
-	if t == nil || !contains(t.Failed, t.Email) || sameAddress(t.Email, email) {
+	if t == nil || !containsAddress(t.Failed, t.Email) || sameAddress(t.Email, email) {
 		return
 	}
 
@@ -93,19 +93,19 @@ func (s *state) correctAddress(own *Ticket, chat *Chat, previous string) *Ticket
 	}
 
 	t := s.resolveTicket(own.Number)
-	if t.takesAddress(own, chat.Email) {
+	if t.legacyTakesAddress(own, chat.Email) {
 		s.redirectTicket(t, chat)
 	}
 	return t
 }
 
-// takesAddress is the rule that chatControls replaced. own is the chat's ticket, and t is the ticket
+// legacyTakesAddress is the rule that chatControls replaced. own is the chat's ticket, and t is the ticket
 // that own continues in, or nil.
-func (t *Ticket) takesAddress(own *Ticket, email string) bool {
+func (t *Ticket) legacyTakesAddress(own *Ticket, email string) bool {
 	if t == nil || t.Masked() || !t.HasParticipant(own.Email) || sameAddress(t.Email, email) {
 		return false
 	}
-	return !t.Verified || contains(t.Failed, t.Email)
+	return !t.Verified || containsAddress(t.Failed, t.Email)
 }
 
 // redirectTicket gives a ticket the address of a chat, and resends what went to the old address.
@@ -119,7 +119,7 @@ func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 		if e.Mail == OutNone || e.Mail == OutUndone || e.Aside {
 			continue
 		}
-		if e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, acksByForm, acksByForm) {
+		if e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, formAcksPerDay, formAcksPerDay) {
 			continue
 		}
 

@@ -18,8 +18,8 @@ type Correspondent struct {
 	Since  Time        // when they began to wait for a reply; 0 = not waiting
 }
 
-// people returns the addresses of a ticket's participants: the requester, Cc, then Listed.
-func (t *Ticket) people() []string {
+// participants returns the addresses of a ticket's participants: the requester, Cc, then Listed.
+func (t *Ticket) participants() []string {
 	if t.Email == "" {
 		return t.Listed
 	}
@@ -35,12 +35,12 @@ func (t *Ticket) Ticked() []string {
 	return slices.DeleteFunc(t.Recipients(), func(a string) bool { return isGroup(a, t.Others) })
 }
 
-// offered returns the addresses that staff can select as recipients: the participants, then Others.
+// selectableAddresses returns the addresses that staff can select as recipients: the participants, then Others.
 // It omits web forms' sender addresses, which no one reads.
-func (t *Ticket) offered() []string {
-	all := slices.Clone(t.people())
+func (t *Ticket) selectableAddresses() []string {
+	all := slices.Clone(t.participants())
 	for _, o := range t.Others {
-		if o.Kind != AddressForm && address(o.Email) != "" && !contains(all, o.Email) {
+		if o.Kind != AddressForm && validEmailOrEmpty(o.Email) != "" && !containsAddress(all, o.Email) {
 			all = append(all, o.Email)
 		}
 	}
@@ -49,13 +49,13 @@ func (t *Ticket) offered() []string {
 
 // correspondents returns the correspondents of a set of merged tickets, one per address.
 func correspondents(parts []*Ticket) (out []Correspondent) {
-	next := answeredNext(parts)
+	next := defaultReplyParts(parts)
 	for _, t := range parts {
-		for i, addr := range t.offered() {
+		for i, addr := range t.selectableAddresses() {
 			c := Correspondent{
 				Ticket: t.Number,
 				Email:  addr,
-				Ticked: contains(t.Ticked(), addr) && slices.Contains(next, t),
+				Ticked: containsAddress(t.Ticked(), addr) && slices.Contains(next, t),
 			}
 
 			if i == 0 {
@@ -93,13 +93,13 @@ func correspondents(parts []*Ticket) (out []Correspondent) {
 	return out
 }
 
-// answeredNext returns which of the merged tickets get the next reply by default: those with a
+// defaultReplyParts returns which of the merged tickets get the next reply by default: those with a
 // waiting recipient or, failing that, those answered last. This keeps a reply to one patron from
 // going to the other.
-func answeredNext(parts []*Ticket) []*Ticket {
+func defaultReplyParts(parts []*Ticket) []*Ticket {
 	var waiting, last []*Ticket
 	for _, t := range parts {
-		if slices.ContainsFunc(t.Waiting, func(w Wait) bool { return contains(t.Recipients(), cmp.Or(w.Email, t.Email)) }) {
+		if slices.ContainsFunc(t.Waiting, func(w Wait) bool { return containsAddress(t.Recipients(), cmp.Or(w.Email, t.Email)) }) {
 			waiting = append(waiting, t)
 		}
 		if len(last) > 0 && t.AnsweredAt > last[0].AnsweredAt {
@@ -116,8 +116,8 @@ func answeredNext(parts []*Ticket) []*Ticket {
 	return last
 }
 
-// ticked returns the addresses of the correspondents that are selected by default.
-func ticked(all []Correspondent) (out []string) {
+// selectedAddresses returns the addresses of the correspondents that are selected by default.
+func selectedAddresses(all []Correspondent) (out []string) {
 	for _, c := range all {
 		if c.Ticked {
 			out = append(out, c.Email)
@@ -126,16 +126,16 @@ func ticked(all []Correspondent) (out []string) {
 	return out
 }
 
-// nameOthers adds an email's To and Cc addresses as participants. They become default recipients
+// addMailParticipants adds an email's To and Cc addresses as participants. They become default recipients
 // only if the sender is one and was authenticated. Staff are skipped, so that their emails don't
 // count as patron messages.
-func (s *state) nameOthers(t *Ticket, x *IngestMail) {
+func (s *state) addMailParticipants(t *Ticket, x *IngestMail) {
 	named := s.withoutStaff(x.Cc)
-	if x.Auth == AuthPass && contains(t.Recipients(), x.From) {
+	if x.Auth == AuthPass && containsAddress(t.Recipients(), x.From) {
 		t.addCc(named)
 		return
 	}
-	t.list(named)
+	t.addListed(named)
 }
 
 // withoutStaff returns a copy of addrs without staff addresses.
@@ -143,8 +143,8 @@ func (s *state) withoutStaff(addrs []string) []string {
 	return slices.DeleteFunc(slices.Clone(addrs), func(a string) bool { return s.staffWithAddress(a) != "" })
 }
 
-// list adds participants who get replies only if staff select them.
-func (t *Ticket) list(addrs []string) {
+// addListed adds participants who get replies only if staff select them.
+func (t *Ticket) addListed(addrs []string) {
 	for _, a := range addrs {
 		if len(t.Listed) < MaxCc && a != "" && !t.HasParticipant(a) {
 			t.Listed = append(t.Listed, a)
@@ -152,12 +152,12 @@ func (t *Ticket) list(addrs []string) {
 	}
 }
 
-// tick moves the participants that are in to into Cc, and the rest into Listed. It doesn't affect
+// selectCc moves the participants that are in to into Cc, and the rest into Listed. It doesn't affect
 // the requester.
-func (t *Ticket) tick(to []string) {
+func (t *Ticket) selectCc(to []string) {
 	var cc, listed []string
 	for _, a := range slices.Concat(t.Cc, t.Listed) {
-		if contains(to, a) {
+		if containsAddress(to, a) {
 			cc = append(cc, a)
 		} else {
 			listed = append(listed, a)
@@ -175,7 +175,7 @@ func (r Reader) Correspondents(t *Ticket) []Correspondent {
 
 // AnswerGoesTo returns the default recipients of the next reply.
 func (r Reader) AnswerGoesTo(t *Ticket) []string {
-	return ticked(r.Correspondents(t))
+	return selectedAddresses(r.Correspondents(t))
 }
 
 // withMerged returns a ticket and those that were merged into it.

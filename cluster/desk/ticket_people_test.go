@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// write ingests a patron's email.
-func (s *shop) write(from string, auth desk.AuthState, cc []string, about ...desk.MailCandidate) desk.Reply {
+// receiveMail ingests a patron's email.
+func (s *testStore) receiveMail(from string, auth desk.AuthState, cc []string, about ...desk.MailCandidate) desk.Reply {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{
@@ -34,7 +34,7 @@ func (s *shop) write(from string, auth desk.AuthState, cc []string, about ...des
 
 // people lists a ticket's correspondents. "+" marks default recipients, and "?" those waiting for a
 // reply.
-func (s *shop) people(ticket uint64) (out []string) {
+func (s *testStore) people(ticket uint64) (out []string) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) {
 		for _, c := range r.Correspondents(must1(r.Ticket(ticket))) {
@@ -52,7 +52,7 @@ func (s *shop) people(ticket uint64) (out []string) {
 	return out
 }
 
-func (s *shop) expectPeople(ticket uint64, want ...string) {
+func (s *testStore) expectPeople(ticket uint64, want ...string) {
 	s.t.Helper()
 	if diff := cmp.Diff(want, s.people(ticket)); diff != "" {
 		s.t.Errorf("in ticket %d (-want +got):\n%s", ticket, diff)
@@ -63,21 +63,21 @@ func (s *shop) expectPeople(ticket uint64, want ...string) {
 // they write joins it, also before the library has answered. Whoever has written and isn't answered
 // keeps waiting.
 func TestCcParticipants(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
 	col := "col@patron.test"
 	eve := "eve@patron.test"
 	first := desk.MailCandidate{Kind: desk.ByForeignID, MessageID: "<1@patron.test>"}
-	n := s.write(bea, desk.AuthPass, []string{col}).Ticket
+	n := s.receiveMail(bea, desk.AuthPass, []string{col}).Ticket
 	s.expectPeople(n, "+"+bea+"?", "+"+col)
-	if reply := s.write(col, desk.AuthPass, nil, first); reply.Ticket != n || reply.Value != "entry" {
+	if reply := s.receiveMail(col, desk.AuthPass, nil, first); reply.Ticket != n || reply.Value != "entry" {
 		t.Errorf("the answer to all became %+v", reply)
 	}
 	s.expectPeople(n, "+"+bea+"?", "+"+col+"?")
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "For you alone.", To: []string{bea}})
 	s.expectPeople(n, "+"+bea, col+"?")
-	s.refused(ana, &desk.ReplyTicket{Ticket: n, Text: "So.", To: []string{eve}}, desk.Invalid)
+	s.assertRefused(ana, &desk.ReplyTicket{Ticket: n, Text: "So.", To: []string{eve}}, desk.Invalid)
 	s.view(ana, func(r desk.Reader) {
 		if k := must1(r.Ticket(n)); k.State != desk.TicketOpen {
 			t.Errorf("the ticket is %s while col waits", k.State)
@@ -85,9 +85,9 @@ func TestCcParticipants(t *testing.T) {
 	})
 
 	// Nobody knows who has named eve: she is heard, and gets nothing unless staff tick her.
-	forged := s.write(bea, desk.AuthNone, []string{eve})
+	forged := s.receiveMail(bea, desk.AuthNone, []string{eve})
 	s.expectPeople(forged.Ticket, "+"+bea+"?", eve)
-	reply := s.write(eve, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: fmt.Sprintf("<%d@patron.test>", s.mail)})
+	reply := s.receiveMail(eve, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: fmt.Sprintf("<%d@patron.test>", s.mail)})
 	if reply.Ticket != forged.Ticket {
 		t.Errorf("eve is in ticket %d", reply.Ticket)
 	}
@@ -103,12 +103,12 @@ func TestCcParticipants(t *testing.T) {
 // TestMergedPatronsAreAnsweredApart follows two patrons who ask the same from the merge of their
 // tickets to the day on which they are parted.
 func TestMergedPatronsAreAnsweredApart(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
 	col := "col@patron.test"
-	one := s.write(bea, desk.AuthPass, nil).Ticket
-	two := s.write(col, desk.AuthPass, nil).Ticket
+	one := s.receiveMail(bea, desk.AuthPass, nil).Ticket
+	two := s.receiveMail(col, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.MergeTickets{Ticket: one, Into: two})
 	s.expectPeople(two, "+"+col+"?", "+"+bea+"?")
 
@@ -138,7 +138,7 @@ func TestMergedPatronsAreAnsweredApart(t *testing.T) {
 	s.do(ana, &desk.ReplyTicket{Ticket: two, Text: "From anywhere."})
 
 	// What one of them asks then is answered to them alone.
-	reply := s.write(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: one})
+	reply := s.receiveMail(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: one})
 	if reply.Ticket != one || reply.Value != "entry" {
 		t.Errorf("the reply to the merged number became %+v", reply)
 	}

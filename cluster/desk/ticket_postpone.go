@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// maxPostponed is the longest time for which a ticket can be snoozed.
-const maxPostponed = 366 * 24 * time.Hour
+// maxSnooze is the longest time for which a ticket can be snoozed.
+const maxSnooze = 366 * 24 * time.Hour
 
 // PostponeTicket snoozes a ticket until a given time, or until its patron writes. A zero Until ends
 // the snooze. It fails with NewerLine if the ticket has entries that the actor hasn't seen.
@@ -23,7 +23,7 @@ func (x *PostponeTicket) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if x.Until != 0 && (x.Until <= s.now || x.Until.Sub(s.now) > maxPostponed) {
+	if x.Until != 0 && (x.Until <= s.now || x.Until.Sub(s.now) > maxSnooze) {
 		return Reply{}, refuseField(Invalid, "until")
 	}
 	if err := s.checkSeen(t, x.Seen); err != nil {
@@ -32,7 +32,7 @@ func (x *PostponeTicket) apply(s *state) (Reply, error) {
 
 	s.endPostponement(t)
 	if x.Until != 0 {
-		s.notSpam(t)
+		s.unmarkSpam(t)
 		t.PostponedUntil = x.Until
 		t.PostponedBy = s.staffActor()
 		put(s, postponedTimer(t))
@@ -55,9 +55,9 @@ func (s *state) endPostponement(t *Ticket) {
 	t.Back = false
 }
 
-// bringBack ends a ticket's snooze and sets Back. An unassigned ticket goes to the account that
+// unsnooze ends a ticket's snooze and sets Back. An unassigned ticket goes to the account that
 // snoozed it. The caller stores it.
-func (s *state) bringBack(t *Ticket) {
+func (s *state) unsnooze(t *Ticket) {
 	if p := get[Staff](s, staffKey(t.PostponedBy)); t.Assignee == "" && p != nil && !p.Disabled && s.mayAnswer(p, t) {
 		t.Assignee = p.Account
 	}
@@ -74,11 +74,11 @@ func (s *state) postponedDue(name string) Reply {
 	}
 
 	by := t.PostponedBy
-	s.bringBack(t)
+	s.unsnooze(t)
 	s.cover(t)
 	t.Unread++
-	s.leaveAs(t, TicketOpen)
+	s.setRestingState(t, TicketOpen)
 	s.addEntry(t, TicketEntry{Kind: EntrySystem, From: FromSystem, By: by, What: "back"})
-	s.noticeStaff(t, StaffBack, 0)
+	s.notifyAssignee(t, StaffBack, 0)
 	return s.saveTicket(t, "back", "")
 }

@@ -13,7 +13,7 @@ import (
 const day = 24 * time.Hour
 
 // expectOn checks which tickets are on a list; "" = those that wait for the library.
-func (s *shop) expectOn(list desk.TicketState, want ...uint64) {
+func (s *testStore) expectOn(list desk.TicketState, want ...uint64) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) {
 		if got := numbers(r.Tickets(desk.TicketFilter{State: list, Waiting: list == ""})); !slices.Equal(got, want) {
@@ -25,11 +25,11 @@ func (s *shop) expectOn(list desk.TicketState, want ...uint64) {
 // TestSnoozeTicket: a ticket that was put off is on a list of its own until its day comes, or
 // its patron writes, whichever is first.
 func TestSnoozeTicket(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	n := s.write("bea@patron.test", desk.AuthPass, nil).Ticket
+	n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	for _, until := range []desk.Time{s.Now(), s.Now().Add(400 * day)} {
-		s.refused(ana, &desk.PostponeTicket{Ticket: n, Until: until}, desk.Invalid)
+		s.assertRefused(ana, &desk.PostponeTicket{Ticket: n, Until: until}, desk.Invalid)
 	}
 	putOff := func() {
 		t.Helper()
@@ -52,7 +52,7 @@ func TestSnoozeTicket(t *testing.T) {
 	}
 
 	putOff()
-	s.write("bea@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	s.receiveMail("bea@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	s.expectOn("", n)
 	entries := ticket().Entries
 	must(t, s.Advance(4*day))
@@ -77,10 +77,10 @@ func TestSnoozeTicket(t *testing.T) {
 // TestPostponedThenMerged: whoever waits in a ticket that was put off is on the list after a merge,
 // and after that is undone.
 func TestPostponedThenMerged(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	a := s.write("bea@patron.test", desk.AuthPass, nil).Ticket
-	b := s.write("col@patron.test", desk.AuthPass, nil).Ticket
+	a := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
+	b := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.PostponeTicket{Ticket: a, Until: s.Now().Add(day)})
 	s.do(ana, &desk.PostponeTicket{Ticket: b, Until: s.Now().Add(3 * day)})
 	s.do(ana, &desk.MergeTickets{Ticket: a, Into: b})

@@ -8,9 +8,9 @@ import "slices"
 // sendAnswer, which never adds an address:
 //
 //   - The ticket page shows them as checkboxes (ReplyTicket.To), and the new-ticket form as a field
-//     (OpenTicket.Email). A chat whose patron has left uses that patron's address (answersTo).
+//     (OpenTicket.Email). A chat whose patron has left uses that patron's address (patronReplyAddress).
 //   - XMPP clients and notification emails show the default recipients, which are stored (Draft.To,
-//     MailOut.Named). If the defaults have changed when the reply arrives, checkNamed rejects it
+//     MailOut.Named). If the defaults have changed when the reply arrives, checkRecipientsSeen rejects it
 //     until the author has seen them.
 //   - A resent email goes to its original recipients (resendTo), which its button shows.
 
@@ -30,7 +30,7 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 	}
 
 	parts := s.withMerged(t)
-	if s.has(featureExplicitRecipients) && (len(to) == 0 || !takePart(parts, to)) {
+	if s.has(featureExplicitRecipients) && (len(to) == 0 || !allParticipate(parts, to)) {
 		return Reply{}, refuseField(Invalid, "recipients")
 	}
 
@@ -38,8 +38,8 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 	var copies []EntryRef
 	for _, part := range parts {
 		e := answer
-		for _, a := range part.people() {
-			if contains(to, a) {
+		for _, a := range part.participants() {
+			if containsAddress(to, a) {
 				e.Recipients = append(e.Recipients, a)
 				to = withoutAddress(to, a)
 			}
@@ -50,7 +50,7 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 		}
 
 		e.CopyOf = EntryRef{first.Ticket, first.Entry}
-		e.Aside = !contains(e.Recipients, part.Email)
+		e.Aside = !containsAddress(e.Recipients, part.Email)
 		reply := s.addEntry(part, e)
 		reply.Ticket = part.Number
 		if first.Entry == 0 {
@@ -67,9 +67,9 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 	return first, nil
 }
 
-// checkNamed returns Conflict (Field "recipients") if the actual recipients differ from those shown
+// checkRecipientsSeen returns Conflict (Field "recipients") if the actual recipients differ from those shown
 // to the author.
-func (s *state) checkNamed(named, to []string) error {
+func (s *state) checkRecipientsSeen(named, to []string) error {
 	if s.has(featureExplicitRecipients) && !SameAddresses(named, to) {
 		return refuseField(Conflict, "recipients")
 	}
@@ -79,7 +79,7 @@ func (s *state) checkNamed(named, to []string) error {
 // SameAddresses reports whether two lists have the same addresses, in whatever order.
 func SameAddresses(a, b []string) bool {
 	within := func(some, all []string) bool {
-		return !slices.ContainsFunc(some, func(addr string) bool { return !contains(all, addr) })
+		return !slices.ContainsFunc(some, func(addr string) bool { return !containsAddress(all, addr) })
 	}
 	return within(a, b) && within(b, a)
 }
@@ -89,22 +89,24 @@ func withoutAddress(list []string, addr string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(o string) bool { return sameAddress(addr, o) })
 }
 
-// takePart reports whether every address is a participant of one of the tickets.
-func takePart(parts []*Ticket, addrs []string) bool {
+// allParticipate reports whether every address is a participant of one of the tickets.
+func allParticipate(parts []*Ticket, addrs []string) bool {
 	return !slices.ContainsFunc(addrs, func(a string) bool {
 		return !slices.ContainsFunc(parts, func(part *Ticket) bool { return part.HasParticipant(a) })
 	})
 }
 
 // defaultRecipients returns the addresses that are preselected for the next reply.
-func (s *state) defaultRecipients(t *Ticket) []string { return ticked(correspondents(s.withMerged(t))) }
+func (s *state) defaultRecipients(t *Ticket) []string {
+	return selectedAddresses(correspondents(s.withMerged(t)))
+}
 
 // recipients returns a reply's recipients, and stores the selection as the new default. A reply
 // that doesn't go to the requester leaves the defaults unchanged, so that a third party who is
 // asked for advice doesn't get later replies to the patron.
 func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 	if !s.has(featureExplicitRecipients) {
-		return x.recipientsBefore(s, t)
+		return x.legacyRecipients(s, t)
 	}
 
 	to := x.To
@@ -113,38 +115,38 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 	}
 
 	parts := s.withMerged(t)
-	ticks := slices.DeleteFunc(slices.Clone(x.To), func(a string) bool { return contains(x.Cc, a) })
+	ticks := slices.DeleteFunc(slices.Clone(x.To), func(a string) bool { return containsAddress(x.Cc, a) })
 	for _, part := range parts {
 		before := *part
-		if part.takeOffered(ticks) {
+		if part.acceptSuggestedAddresses(ticks) {
 			s.recordRequester(part, before.Name, before.Email)
 			s.saveTicket(part, "requester", "")
 		}
 	}
 
-	home := parts[max(0, slices.IndexFunc(parts, func(part *Ticket) bool { return contains(to, part.Email) }))]
+	home := parts[max(0, slices.IndexFunc(parts, func(part *Ticket) bool { return containsAddress(to, part.Email) }))]
 	for _, a := range x.Cc {
-		if !takePart(parts, []string{a}) {
-			home.list([]string{a})
+		if !allParticipate(parts, []string{a}) {
+			home.addListed([]string{a})
 		}
 	}
 
-	if !takePart(parts, x.Cc) {
+	if !allParticipate(parts, x.Cc) {
 		return nil, refuseField(Busy, "cc")
 	}
 
 	to = slices.Concat(to, x.Cc)
 	for _, part := range parts {
-		if contains(to, part.Email) {
-			part.tick(to)
+		if containsAddress(to, part.Email) {
+			part.selectCc(to)
 		}
 		put(s, part)
 	}
 	return to, nil
 }
 
-// recipientsBefore determines the recipients before featureExplicitRecipients.
-func (x *ReplyTicket) recipientsBefore(s *state, t *Ticket) ([]string, error) {
+// legacyRecipients determines the recipients before featureExplicitRecipients.
+func (x *ReplyTicket) legacyRecipients(s *state, t *Ticket) ([]string, error) {
 	t.addCc(x.Cc)
 	if !s.has(featureTicketParticipants) {
 		return t.Recipients(), nil
@@ -154,14 +156,14 @@ func (x *ReplyTicket) recipientsBefore(s *state, t *Ticket) ([]string, error) {
 	}
 
 	parts := s.withMerged(t)
-	if !takePart(parts, x.To) {
+	if !allParticipate(parts, x.To) {
 		return nil, refuseField(Invalid, "recipients")
 	}
 
 	to := slices.Concat(x.To, x.Cc)
 	for _, part := range parts {
-		if slices.ContainsFunc(part.people(), func(a string) bool { return contains(to, a) }) {
-			part.tick(to)
+		if slices.ContainsFunc(part.participants(), func(a string) bool { return containsAddress(to, a) }) {
+			part.selectCc(to)
 			put(s, part)
 		}
 	}
@@ -205,7 +207,7 @@ func (t *Ticket) resendTo(e *TicketEntry, level uint64) (out []string) {
 	}
 
 	for _, a := range to {
-		if !contains(out, a) {
+		if !containsAddress(out, a) {
 			out = append(out, a)
 		}
 	}

@@ -16,11 +16,11 @@ import (
 // TestAnswerToAColleagueAlone: the patron gets nothing of it, not when it is sent again either, and
 // still waits.
 func TestAnswerToAColleagueAlone(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
 	law := []string{"law@elsewhere.test"}
-	n := s.write(bea, desk.AuthPass, nil).Ticket
+	n := s.receiveMail(bea, desk.AuthPass, nil).Ticket
 	answer := s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "May we copy this for her?", To: law, Cc: law})
 
 	goesTo := func(when string) {
@@ -39,16 +39,16 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 
 	goesTo("at first")
 	s.do(ana, &desk.UndoReply{Ticket: n, Entry: answer.Entry})
-	s.refused(ana, &desk.SendDraft{Ticket: n}, desk.Conflict) // its text is the draft, and wasn't for the patron
+	s.assertRefused(ana, &desk.SendDraft{Ticket: n}, desk.Conflict) // its text is the draft, and wasn't for the patron
 	s.do(ana, &desk.ResendEntry{Ticket: n, Entry: answer.Entry})
 	goesTo("sent again,")
 }
 
-// office simulates staff who are shown recipients and reply later, through every entry point, while
+// recipientSim simulates staff who are shown recipients and reply later, through every entry point, while
 // the participants change.
-type office struct {
+type recipientSim struct {
 	*staffShop
-	week    *week
+	week    *ticketSim
 	r       *rand.Rand
 	tickets []uint64
 	later   []func()            // answers that somebody has begun
@@ -59,30 +59,30 @@ type office struct {
 
 func pick[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
 
-func (o *office) person() string { return fmt.Sprintf("p%d@patron.test", o.r.IntN(6)) }
+func (o *recipientSim) person() string { return fmt.Sprintf("p%d@patron.test", o.r.IntN(6)) }
 
 // text generates the text of a reply whose author was shown the named recipients.
-func (o *office) text(door string, named []string) string {
+func (o *recipientSim) text(door string, named []string) string {
 	text := fmt.Sprint(door, " ", len(o.named))
 	o.named[text] = named
 	return text
 }
 
-func (o *office) defaults(n uint64) (to []string) {
+func (o *recipientSim) defaults(n uint64) (to []string) {
 	o.view(ana, func(r desk.Reader) { to = r.AnswerGoesTo(must1(r.Ticket(n))) })
 	return to
 }
 
 // change randomly changes a ticket's participants.
-func (o *office) change(n uint64) {
+func (o *recipientSim) change(n uint64) {
 	switch o.r.IntN(7) {
 	case 6:
 		kind := pick(o.r, []desk.AddressKind{desk.AddressReplyTo, desk.AddressForwarded, desk.AddressGroup})
 		o.tickets = append(o.tickets, o.writeWith(o.person(), desk.OtherAddress{Kind: kind, Email: o.person()}).Ticket)
 	case 0:
-		o.tickets = append(o.tickets, o.write(o.person(), desk.AuthPass, []string{o.person()}[:o.r.IntN(2)]).Ticket)
+		o.tickets = append(o.tickets, o.receiveMail(o.person(), desk.AuthPass, []string{o.person()}[:o.r.IntN(2)]).Ticket)
 	case 1:
-		o.write(o.week.on(n).Email, desk.AuthPass, []string{o.person()}, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+		o.receiveMail(o.week.root(n).Email, desk.AuthPass, []string{o.person()}, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	case 2:
 		o.week.try(lena, &desk.SetTicketRequester{
 			Ticket:   n,
@@ -99,7 +99,7 @@ func (o *office) change(n uint64) {
 }
 
 // page replies from the ticket page, selecting some recipients and typing another.
-func (o *office) page(n uint64) func() {
+func (o *recipientSim) page(n uint64) func() {
 	x := desk.ReplyTicket{Ticket: n, State: desk.TicketPending, Cc: []string{o.person()}[:o.r.IntN(2)]}
 	o.view(ana, func(r desk.Reader) {
 		for _, c := range r.Correspondents(must1(r.Ticket(n))) {
@@ -122,9 +122,9 @@ func (o *office) page(n uint64) func() {
 	return func() { o.week.try(ana, &x) }
 }
 
-// chatProgram drafts a reply in an XMPP client. If it is rejected, the author reviews the
+// xmppClient drafts a reply in an XMPP client. If it is rejected, the author reviews the
 // recipients and sends it again.
-func (o *office) chatProgram(n uint64) func() {
+func (o *recipientSim) xmppClient(n uint64) func() {
 	text := o.text("draft", o.defaults(n))
 	o.week.try(lena, &desk.DiscardDraft{Ticket: n})
 	o.week.try(lena, &desk.AddDraftLine{Ticket: n, Text: text})
@@ -144,12 +144,12 @@ func (o *office) chatProgram(n uint64) func() {
 	}
 }
 
-// mailProgram replies to ana's notification email for a ticket.
-func (o *office) mailProgram(n uint64) func() {
+// mailClient replies to ana's notification email for a ticket.
+func (o *recipientSim) mailClient(n uint64) func() {
 	o.notices()
 	o.do(lena, &desk.AssignTicket{Ticket: n})
 	o.do(lena, &desk.AssignTicket{Ticket: n, To: "ana"})
-	t := o.week.on(n)
+	t := o.week.root(n)
 	x := o.answerTo(t.Number)
 	x.Mail.Text = o.text("mail", t.Ticked())
 	x.Answers = []string{fmt.Sprintf("<told.%d@library.example>", o.mail)}
@@ -168,7 +168,7 @@ func (o *office) mailProgram(n uint64) func() {
 }
 
 // resend withdraws a reply and then resends it.
-func (o *office) resend(n uint64) func() {
+func (o *recipientSim) resend(n uint64) func() {
 	if len(o.defaults(n)) == 0 { // it came through a group
 		return func() {}
 	}
@@ -187,7 +187,7 @@ func (o *office) resend(n uint64) func() {
 
 // chat creates a ticket from a chat. The owner replies later, on the ticket form or in the chat
 // after the patron has left.
-func (o *office) chat(uint64) func() {
+func (o *recipientSim) chat(uint64) func() {
 	o.mail++
 	id := fmt.Sprint("p", o.mail)
 	address := o.person()
@@ -231,7 +231,7 @@ func (o *office) chat(uint64) func() {
 	}
 }
 
-func (o *office) compare(door string, named, got []string) {
+func (o *recipientSim) compare(door string, named, got []string) {
 	o.t.Helper()
 	o.doors[door]++
 	if !desk.SameAddresses(named, got) {
@@ -240,7 +240,7 @@ func (o *office) compare(door string, named, got []string) {
 }
 
 // check compares the recipients of each new reply and its copies with those shown to the author.
-func (o *office) check() {
+func (o *recipientSim) check() {
 	o.t.Helper()
 	o.view(node, func(r desk.Reader) {
 		for _, wanted := range r.MailsWanted(1000) {
@@ -266,7 +266,7 @@ func (o *office) check() {
 func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
 	doors := map[string]int{}
 	for seed := range uint64(60) {
-		o := &office{
+		o := &recipientSim{
 			staffShop: newStaffShop(t),
 			r:         rand.New(rand.NewPCG(seed, 46)),
 			named:     map[string][]string{},
@@ -275,15 +275,15 @@ func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
 		}
 
 		must(t, o.Connect("ana"))
-		o.week = &week{shop: o.shop}
-		o.tickets = []uint64{o.write(o.person(), desk.AuthPass, nil).Ticket}
+		o.week = &ticketSim{testStore: o.testStore}
+		o.tickets = []uint64{o.receiveMail(o.person(), desk.AuthPass, nil).Ticket}
 		for range 60 {
 			n := pick(o.r, o.tickets)
 			switch step := o.r.IntN(10); {
 			case step < 4:
 				o.change(n)
 			case step < 7:
-				o.later = append(o.later, pick(o.r, []func(uint64) func(){o.page, o.chatProgram, o.mailProgram, o.resend, o.chat})(n))
+				o.later = append(o.later, pick(o.r, []func(uint64) func(){o.page, o.xmppClient, o.mailClient, o.resend, o.chat})(n))
 			case len(o.later) > 0:
 				i := o.r.IntN(len(o.later))
 				o.later[i]()

@@ -72,7 +72,7 @@ func (r Reader) CheckChatAddress(number uint64, email string) error {
 		return nil
 	}
 
-	if followMerges(r.src, own.Number).takesAddress(own, email) {
+	if followMerges(r.src, own.Number).legacyTakesAddress(own, email) {
 		return refuseField(Conflict, "email")
 	}
 	return nil

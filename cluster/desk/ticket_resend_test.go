@@ -30,7 +30,7 @@ func TestResendEntry(t *testing.T) {
 		"corrected after that merge":       {bea, []desk.Command{&desk.SetTicketRequester{Email: "bea@home.test"}}, []string{"bea@home.test", dee}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newShop(t)
+			s := newTestStore(t)
 			must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 			s.Term = 7
 			n := s.ingest(bea, "reference")

@@ -4,8 +4,8 @@ package desk
 
 import "time"
 
-// spamLife is how long a sender of spam is remembered after their last e-mail.
-const spamLife = 365 * 24 * time.Hour
+// spammerTTL is how long a sender of spam is remembered after their last e-mail.
+const spammerTTL = 365 * 24 * time.Hour
 
 // spammer is an address whose new emails are filed in a ticket marked as spam. Its replies in other
 // threads are not affected.
@@ -41,7 +41,7 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 	}
 
 	if x.Not {
-		s.notSpam(t)
+		s.unmarkSpam(t)
 	} else {
 		t.Spam = true
 		s.endPostponement(t)
@@ -53,8 +53,8 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 	return s.updateState(t).and(s.saveTicket(t, "spam", "")), nil
 }
 
-// notSpam clears a ticket's spam flag and unblocks its sender. The caller calls updateState.
-func (s *state) notSpam(t *Ticket) {
+// unmarkSpam clears a ticket's spam flag and unblocks its sender. The caller calls updateState.
+func (s *state) unmarkSpam(t *Ticket) {
 	if !t.Spam {
 		return
 	}
@@ -72,7 +72,7 @@ func (s *state) spamSender(t *Ticket) *spammer {
 		return nil
 	}
 
-	id := identity(e.Email, e.Others)
+	id := authorAddress(e.Email, e.Others)
 	if id == "" || s.staffWithAddress(e.Email) != "" {
 		return nil
 	}
@@ -82,7 +82,7 @@ func (s *state) spamSender(t *Ticket) *spammer {
 // spamTicket returns the spam ticket for an email from a blocked sender, or nil if the email is not
 // spam.
 func (s *state) spamTicket(x *IngestMail) *Ticket {
-	id := identity(x.From, x.Others)
+	id := authorAddress(x.From, x.Others)
 	m := get[spammer](s, key("").word(id))
 	if m == nil || !s.has(featureSpamSenders) || x.PassedOn {
 		return nil
@@ -123,7 +123,7 @@ func (r Reader) SpamSender(t *Ticket) string {
 		return ""
 	}
 
-	m := load[spammer](r.src, key("").word(identity(e.Email, e.Others)))
+	m := load[spammer](r.src, key("").word(authorAddress(e.Email, e.Others)))
 	if m == nil || m.Ticket != t.Number {
 		return ""
 	}

@@ -12,19 +12,19 @@ import (
 // TestSpam: one command takes a ticket off the list and remembers its sender; one brings everything
 // back that came since. A checked sender isn't taken for one that was forged.
 func TestSpam(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
-	forged := s.write(bea, desk.AuthNone, nil).Ticket
-	thread := s.write("col@patron.test", desk.AuthPass, nil).Ticket
+	forged := s.receiveMail(bea, desk.AuthNone, nil).Ticket
+	thread := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.MarkSpam{Ticket: forged})
 	s.expectOn("", thread)
 	s.expectOn(desk.ListSpam, forged)
-	if again := s.write("Bea@Patron.test", desk.AuthNone, nil); again.Ticket != forged {
+	if again := s.receiveMail("Bea@Patron.test", desk.AuthNone, nil); again.Ticket != forged {
 		t.Errorf("the next one is in ticket %d", again.Ticket)
 	}
 	s.expectOn("", thread)
-	genuine := s.write(bea, desk.AuthPass, nil).Ticket
+	genuine := s.receiveMail(bea, desk.AuthPass, nil).Ticket
 	s.expectOn("", thread, genuine)
 	s.do(ana, &desk.MarkSpam{Ticket: forged, Not: true})
 	s.expectOn("", forged, thread, genuine)
@@ -33,20 +33,20 @@ func TestSpam(t *testing.T) {
 			t.Errorf("back from spam it is %s, with %d unread", k.State, k.Unread)
 		}
 	})
-	if next := s.write(bea, desk.AuthNone, nil).Ticket; next == forged {
+	if next := s.receiveMail(bea, desk.AuthNone, nil).Ticket; next == forged {
 		t.Error("the sender is still taken for a spammer")
 	}
 
 	// Who writes in another thread with the library is heard, whatever their other mails were.
-	other := s.write("col@patron.test", desk.AuthPass, nil).Ticket
+	other := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.MarkSpam{Ticket: other})
-	if reply := s.write("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: thread}); reply.Ticket != thread {
+	if reply := s.receiveMail("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: thread}); reply.Ticket != thread {
 		t.Errorf("their answer is in ticket %d", reply.Ticket)
 	}
 	// Whoever gets an answer is no spammer, and can write back.
 	s.do(ana, &desk.ReplyTicket{Ticket: other, Text: "Sorry, we took you for a robot."})
 	s.expectOn(desk.ListSpam)
-	if next := s.write("col@patron.test", desk.AuthPass, nil).Ticket; next == other {
+	if next := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket; next == other {
 		t.Error("somebody who was answered is still taken for a spammer")
 	}
 }
@@ -54,7 +54,7 @@ func TestSpam(t *testing.T) {
 // TestSpamExemptions: the ticket is spam, but its sender isn't remembered if they are one of the
 // staff or only passed the mail on.
 func TestSpamExemptions(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	staff := ""
 	s.view(node, func(r desk.Reader) { staff = must1(r.StaffMember("ana")).Email })

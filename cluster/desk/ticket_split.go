@@ -30,7 +30,7 @@ func (x *SplitTicket) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Conflict, split)
 	}
 
-	t := s.ticketFor(e, own, root)
+	t := s.newSplitTicket(e, own, root)
 	moved := *e
 	moved.References = nil
 	moved.NewSubject = false
@@ -77,8 +77,8 @@ func (x *SplitTicket) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// ticketFor creates the ticket for entry e of own, whose merge root is root.
-func (s *state) ticketFor(e *TicketEntry, own, root *Ticket) *Ticket {
+// newSplitTicket creates the ticket for entry e of own, whose merge root is root.
+func (s *state) newSplitTicket(e *TicketEntry, own, root *Ticket) *Ticket {
 	t := Ticket{
 		Department: root.Department,
 		With:       root.With,
@@ -97,13 +97,13 @@ func (s *state) ticketFor(e *TicketEntry, own, root *Ticket) *Ticket {
 		t.Subject = cmp.Or(e.Subject, own.Subject)
 	}
 
-	if own.waiter(e.Email) == "" {
+	if own.waitKey(e.Email) == "" {
 		t.Name = cmp.Or(e.Name, own.Name)
 		t.Email = own.Email
 		t.Verified = t.Verified || (own.Verified && e.Held == NotHeld)
 	}
 
-	t.list(s.withoutStaff(e.Cc))
+	t.addListed(s.withoutStaff(e.Cc))
 	return s.newTicket(t)
 }
 
@@ -113,13 +113,13 @@ func (s *state) dropFromWaits(t *Ticket, gone *TicketEntry) {
 	entries := find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))})
 	without := func(waits []Wait) (left []Wait) {
 		for _, w := range waits {
-			if w.Ticket != 0 || w.Email != t.waiter(gone.Email) || gone.N < w.Entry || gone.Seq > w.Last {
+			if w.Ticket != 0 || w.Email != t.waitKey(gone.Email) || gone.N < w.Entry || gone.Seq > w.Last {
 				left = append(left, w)
 				continue
 			}
 
 			rest := slices.DeleteFunc(slices.Clone(entries), func(e *TicketEntry) bool {
-				return !e.asks() || t.waiter(e.Email) != w.Email || e.N < w.Entry || e.Seq > w.Last
+				return !e.needsAnswer() || t.waitKey(e.Email) != w.Email || e.N < w.Entry || e.Seq > w.Last
 			})
 
 			// Unless both are true, the wait also covers other messages, possibly in the ticket's chat.
@@ -159,14 +159,14 @@ func canSplit(src Source, t *Ticket, e *TicketEntry) bool {
 		return false
 	}
 
-	first := scan[TicketEntry](src, Range{Prefix: string(ticketKey(e.Ticket)), Limit: firstEntries})
+	first := scan[TicketEntry](src, Range{Prefix: string(ticketKey(e.Ticket)), Limit: splitScanLimit})
 	return slices.ContainsFunc(first, func(o *TicketEntry) bool {
 		return o.N != e.N && (message(o) || (o.From == FromStaff && o.N < e.N))
 	})
 }
 
-// firstEntries is how many entries canSplit searches for another message.
-const firstEntries = 50
+// splitScanLimit is how many entries canSplit searches for another message.
+const splitScanLimit = 50
 
 // CanSplit reports whether SplitTicket would accept an entry of t's thread.
 func (r Reader) CanSplit(t *Ticket, e *TicketEntry) bool {

@@ -15,11 +15,11 @@ func TestSplit(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, answered := range map[string]bool{"the old question was answered": true, "it wasn't": false} {
 		t.Run(name, func(t *testing.T) {
-			s := newShop(t)
+			s := newTestStore(t)
 			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			first := s.Now()
-			n := s.write(bea, desk.AuthPass, nil).Ticket
-			s.refused(ana, &desk.SplitTicket{Ticket: n, Entry: 1}, desk.Conflict) // it is one already
+			n := s.receiveMail(bea, desk.AuthPass, nil).Ticket
+			s.assertRefused(ana, &desk.SplitTicket{Ticket: n, Entry: 1}, desk.Conflict) // it is one already
 			if answered {
 				s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Here it is.", State: desk.TicketClosed})
 			}
@@ -41,7 +41,7 @@ func TestSplit(t *testing.T) {
 			}).Entry
 
 			must(t, s.Advance(time.Hour))
-			s.refused(dora, &desk.SplitTicket{Ticket: n, Entry: e}, desk.NotFound)
+			s.assertRefused(dora, &desk.SplitTicket{Ticket: n, Entry: e}, desk.NotFound)
 			own := s.do(ana, &desk.SplitTicket{Ticket: n, Entry: e}).Ticket
 			if again := s.do(ana, &desk.SplitTicket{Ticket: n, Entry: e}).Ticket; again != own {
 				t.Errorf("a second press leads to ticket %d", again)
@@ -59,7 +59,7 @@ func TestSplit(t *testing.T) {
 			})
 
 			s.expectPeople(own, "+"+bea+"?")
-			more := s.write(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: "<card@patron.test>"})
+			more := s.receiveMail(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: "<card@patron.test>"})
 			if more.Ticket != own {
 				t.Errorf("what she adds to it is in ticket %d", more.Ticket)
 			}
@@ -70,11 +70,11 @@ func TestSplit(t *testing.T) {
 // TestSplitOfAStranger: somebody who was held in another's ticket gets their own, and learns
 // nothing of the other.
 func TestSplitOfAStranger(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	n := s.write("bea@patron.test", desk.AuthPass, nil).Ticket
+	n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes."})
-	held := s.write("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	held := s.receiveMail("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	own := s.do(ana, &desk.SplitTicket{Ticket: n, Entry: held.Entry}).Ticket
 	s.expectPeople(own, "+col@patron.test?")
 	s.expectPeople(n, "+bea@patron.test")

@@ -17,16 +17,16 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// shop wraps a test store with helpers for ticket tests.
-type shop struct {
+// testStore wraps a test store with helpers for ticket tests.
+type testStore struct {
 	*desktest.Store
 	t    *testing.T
 	mail int
 }
 
-func newShop(t *testing.T) *shop {
+func newTestStore(t *testing.T) *testStore {
 	t.Helper()
-	s := &shop{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewStore(), t: t}
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +34,7 @@ func newShop(t *testing.T) *shop {
 }
 
 // do applies a command that must succeed.
-func (s *shop) do(a desk.Actor, c desk.Command) desk.Reply {
+func (s *testStore) do(a desk.Actor, c desk.Command) desk.Reply {
 	s.t.Helper()
 	reply, err := s.Do(context.Background(), desk.Request{Actor: a, Command: c})
 	if err != nil {
@@ -43,8 +43,8 @@ func (s *shop) do(a desk.Actor, c desk.Command) desk.Reply {
 	return reply
 }
 
-// refused asserts that a command fails with the given code.
-func (s *shop) refused(a desk.Actor, c desk.Command, want desk.Code) {
+// assertRefused asserts that a command fails with the given code.
+func (s *testStore) assertRefused(a desk.Actor, c desk.Command, want desk.Code) {
 	s.t.Helper()
 	_, err := s.Do(context.Background(), desk.Request{Actor: a, Command: c})
 	if !errors.Is(err, &desk.Error{Code: want}) {
@@ -52,7 +52,7 @@ func (s *shop) refused(a desk.Actor, c desk.Command, want desk.Code) {
 	}
 }
 
-func (s *shop) view(a desk.Actor, f func(desk.Reader)) {
+func (s *testStore) view(a desk.Actor, f func(desk.Reader)) {
 	s.t.Helper()
 	if err := s.View(context.Background(), a, func(r desk.Reader) error { f(r); return nil }); err != nil {
 		s.t.Fatal(err)
@@ -60,7 +60,7 @@ func (s *shop) view(a desk.Actor, f func(desk.Reader)) {
 }
 
 // ingest receives an email and returns its ticket.
-func (s *shop) ingest(from, department string) uint64 {
+func (s *testStore) ingest(from, department string) uint64 {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{
@@ -92,7 +92,7 @@ func numbers(list []*desk.Ticket) []uint64 {
 }
 
 func TestTicketLists(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	for i := range 6 {
 		department := "reference"
 		if i == 2 {
@@ -157,7 +157,7 @@ func TestTicketLists(t *testing.T) {
 
 // What staff of another department, patrons and nobody may not read does not exist for them.
 func TestTicketsAreHidden(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	number := s.ingest("bea@example.org", "reference")
 	s.do(ana, &desk.AddDraftLine{Ticket: number, Text: "Dear Bea"})
 	s.do(node, &desk.ComposeMail{Ticket: number, Entry: 2, MessageID: "<t1.2.x@library.example>", Body: []byte("x")})
@@ -216,7 +216,7 @@ func TestTicketsAreHidden(t *testing.T) {
 }
 
 func TestOutgoingMailWaitsForItsTime(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	number := s.ingest("bea@example.org", "reference")
 	entry := s.do(ana, &desk.ReplyTicket{Ticket: number, Text: "So."}).Entry
 	due := func() (ids []uint64) {
@@ -285,7 +285,7 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 // A mail that the front end has tidied is accepted, whatever a stranger put in it, and fits into a
 // command.
 func TestTidyMailsAreAccepted(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	long := strings.Repeat("\x00é\r\n\xff", 40_000)
 	x := &desk.IngestMail{
 		Group:      "help",
@@ -332,7 +332,7 @@ func FuzzTidy(f *testing.F) {
 	f.Add("bea@example.org", "Bea", "Re: renewals", "<a@x>", "How?")
 	f.Add("\xff@\x00", "\u202e", strings.Repeat("s", 2000), "<\n>", "\r\n\x7f\x00")
 	f.Fuzz(func(t *testing.T, from, name, subject, id, text string) {
-		s := newShop(t)
+		s := newTestStore(t)
 		x := &desk.IngestMail{
 			Group:      "help",
 			Department: "reference",
@@ -359,7 +359,7 @@ func FuzzTidy(f *testing.F) {
 // Twenty mails of one sender within ten minutes make twenty tickets; the rest goes into one, and
 // nothing goes out.
 func TestFlood(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	tickets := map[uint64]int{}
 	for range 30 {
 		tickets[s.ingest("robot@example.org", "reference")]++
@@ -385,7 +385,7 @@ func TestFlood(t *testing.T) {
 // A chain of merges is followed for eight steps; beyond, mail opens a ticket of its own rather than
 // getting lost.
 func TestRedirectsAreBounded(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	for range 11 {
 		s.ingest("bea@example.org", "reference")
 		_ = s.Advance(time.Hour)
@@ -418,7 +418,7 @@ func TestRedirectsAreBounded(t *testing.T) {
 }
 
 func TestFAQsAreRead(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	for slug, state := range map[string]desk.FAQState{"a": desk.FAQPublished, "b": desk.FAQDraft} {
 		s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
 			Slug:     slug,
@@ -429,7 +429,7 @@ func TestFAQsAreRead(t *testing.T) {
 		}, New: true})
 	}
 
-	s.refused(lena, &desk.SetFAQ{FAQ: desk.FAQ{
+	s.assertRefused(lena, &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "a",
 		Question: "How?",
 		Answer:   "So.",
@@ -444,7 +444,7 @@ func TestFAQsAreRead(t *testing.T) {
 	}
 
 	s.do(node, &desk.CountFAQMiss{Query: "parking"})
-	s.refused(ana, &desk.CountFAQMiss{Query: "parking"}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.CountFAQMiss{Query: "parking"}, desk.NotAllowed)
 	for _, tc := range []struct {
 		actor desk.Actor
 		want  int
@@ -472,12 +472,12 @@ func TestFAQsAreRead(t *testing.T) {
 }
 
 func TestCanned(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	s.do(lena, &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Good day."}})
 	s.do(lena, &desk.SetCanned{Canned: desk.Canned{Name: "bye", Text: "Good night."}})
 	s.do(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "hello", Text: "Hi!"}})
-	s.refused(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ben", Name: "hello", Text: "Hi!"}}, desk.NotAllowed)
-	s.refused(ana, &desk.DeleteCanned{Name: "bye"}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ben", Name: "hello", Text: "Hi!"}}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.DeleteCanned{Name: "bye"}, desk.NotAllowed)
 
 	texts := func(a desk.Actor, account string) (out []string, err error) {
 		s.view(a, func(r desk.Reader) {
@@ -506,7 +506,7 @@ func TestCanned(t *testing.T) {
 }
 
 func TestWebSessions(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	hash := func(c string) string { return strings.Repeat(c, 64) }
 	phc := "$argon2id$v=19$m=65536,t=3,p=1$c2FsdHNhbHQ$aGFzaA"
 	open := func(h string) bool {
@@ -518,21 +518,21 @@ func TestWebSessions(t *testing.T) {
 		return ok
 	}
 
-	s.refused(ana, &desk.OpenWebSession{Hash: hash("a"), Account: "ana"}, desk.NotAllowed)
-	s.refused(node, &desk.OpenWebSession{Hash: "short", Account: "ana"}, desk.Invalid)
+	s.assertRefused(ana, &desk.OpenWebSession{Hash: hash("a"), Account: "ana"}, desk.NotAllowed)
+	s.assertRefused(node, &desk.OpenWebSession{Hash: "short", Account: "ana"}, desk.Invalid)
 	for _, c := range []string{"a", "b", "c"} {
 		s.do(node, &desk.OpenWebSession{Hash: hash(c), Account: "ana"})
 	}
 
 	s.do(ana, &desk.CloseWebSession{Hash: hash("c")})
-	s.refused(dora, &desk.CloseWebSession{Hash: hash("b")}, desk.NotFound)
+	s.assertRefused(dora, &desk.CloseWebSession{Hash: hash("b")}, desk.NotFound)
 	s.do(ana, &desk.SetWebPassword{Account: "ana", PHC: phc, Keep: hash("a")})
 	if !open(hash("a")) || open(hash("b")) || open(hash("c")) {
 		t.Error("a new password ends all sessions but the one it was set in")
 	}
 
-	s.refused(dora, &desk.SetWebPassword{Account: "ana", PHC: phc}, desk.NotAllowed)
-	s.refused(ana, &desk.SetWebPassword{Account: "ana", PHC: "secret"}, desk.Invalid)
+	s.assertRefused(dora, &desk.SetWebPassword{Account: "ana", PHC: phc}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.SetWebPassword{Account: "ana", PHC: "secret"}, desk.Invalid)
 	s.view(node, func(r desk.Reader) {
 		if p, err := r.WebPassword("ana"); err != nil || p.PHC != phc {
 			t.Errorf("the password: %v, %v", p, err)
@@ -557,7 +557,7 @@ func TestWebSessions(t *testing.T) {
 		t.Error("a session that was idle for 12 hours is open")
 	}
 
-	s.refused(node, &desk.TouchWebSession{Hash: hash("a")}, desk.NotFound)
+	s.assertRefused(node, &desk.TouchWebSession{Hash: hash("a")}, desk.NotFound)
 	s.do(node, &desk.OpenWebSession{Hash: hash("d"), Account: "ana"})
 	if err := s.Admin(&desk.DisableStaff{Account: "ana"}); err != nil {
 		t.Fatal(err)
@@ -566,12 +566,12 @@ func TestWebSessions(t *testing.T) {
 		t.Error("a disabled person is still signed in")
 	}
 
-	s.refused(node, &desk.OpenWebSession{Hash: hash("e"), Account: "ana"}, desk.NotAllowed)
+	s.assertRefused(node, &desk.OpenWebSession{Hash: hash("e"), Account: "ana"}, desk.NotAllowed)
 }
 
 // What tells who asked goes when the ticket's term is over, and not before; what was asked stays.
 func TestRetentionMasksTicket(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	n := s.ingest("mia@example.org", "reference")
 	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Ring 030 1234567 or write to me@library.example."})
 	s.do(lena, &desk.SetTicketSubject{Ticket: n, Subject: "Map for mia@example.org"})

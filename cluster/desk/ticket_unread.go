@@ -56,29 +56,29 @@ func (t *Ticket) AwaitsStaff(who Subject, departments []string) bool {
 // unread tickets of the whole desk.
 func (r Reader) UnreadTickets(limit int) []*Ticket {
 	if r.who.Kind != StaffKind {
-		return scanFor[Ticket](r, ReadAll, Range{Index: byUnread, Limit: limit})
+		return scanAuthorized[Ticket](r, ReadAll, Range{Index: byUnread, Limit: limit})
 	}
 
-	out := r.awaiting(key("").word(r.who.ID), limit)
+	out := r.unreadInRange(key("").word(r.who.ID), limit)
 	if len(r.who.Departments) == 0 {
 		return out
 	}
 
 	for _, d := range scan[Department](r.src, Range{}) {
 		if len(out) < limit && overlap(d.AnsweringDepartments(), r.who.Departments) {
-			out = append(out, r.awaiting(key("").word("").word(d.ID), limit-len(out))...)
+			out = append(out, r.unreadInRange(key("").word("").word(d.ID), limit-len(out))...)
 		}
 	}
 	return out
 }
 
-// awaiting reads a range of the unread tickets, without those that the actor has read.
-func (r Reader) awaiting(prefix key, limit int) (out []*Ticket) {
+// unreadInRange reads a range of the unread tickets, without those that the actor has read.
+func (r Reader) unreadInRange(prefix key, limit int) (out []*Ticket) {
 	for t := range each[Ticket](r.src, Range{Index: byUnread, Prefix: string(prefix)}) {
 		if len(out) >= limit {
 			break
 		}
-		if t.UnreadFor(r.who.ID) > 0 && r.handles(t) {
+		if t.UnreadFor(r.who.ID) > 0 && r.canReadTicket(t) {
 			out = append(out, t)
 		}
 	}

@@ -46,9 +46,9 @@ func (s *state) unanswered(t *Ticket) (waits []Wait, last Time) {
 		if e.isAnswer() {
 			break
 		}
-		if e.asks() {
+		if e.needsAnswer() {
 			last = max(last, e.At)
-			found.wait(Wait{Email: found.waiter(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
+			found.addWait(Wait{Email: found.waitKey(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
 		}
 	}
 
@@ -70,17 +70,17 @@ type overlooked struct{ Ticket uint64 }
 func (o *overlooked) table() Table { return "overlooked" }
 func (o *overlooked) key() key     { return ticketKey(o.Ticket) }
 
-// visitTickets schedules the migration of all tickets, if there are any.
-func (s *state) visitTickets() {
+// startTicketMigration schedules the migration of all tickets, if there are any.
+func (s *state) startTicketMigration() {
 	if scanFirst[Ticket](s.tx, Range{}) != nil {
 		s.startTimer(DueTickets, 0, 0)
 	}
 }
 
-// visitNext migrates the next batch of tickets.
-func (s *state) visitNext() {
+// migrateTicketBatch migrates the next batch of tickets.
+func (s *state) migrateTicketBatch() {
 	w := loadOr(s.tx, &sweep{Of: ticketTable})
-	found := find[Ticket](s, Range{After: w.After, Limit: pieceRecords})
+	found := find[Ticket](s, Range{After: w.After, Limit: batchRecords})
 	for _, t := range found {
 		w.After = string(t.key())
 		if t.State == TicketClosed && !t.Masked() && t.Merged == 0 && s.now.Sub(t.Updated) < recentlyClosed {
@@ -92,7 +92,7 @@ func (s *state) visitNext() {
 		put(s, t)
 	}
 
-	if len(found) == pieceRecords {
+	if len(found) == batchRecords {
 		s.startTimer(DueTickets, 0, 0)
 	} else {
 		w.After = ""
@@ -122,7 +122,7 @@ func (x *DismissOverlooked) apply(s *state) (Reply, error) {
 func (r Reader) Overlooked() (out []*Ticket) {
 	for _, o := range scan[overlooked](r.src, Range{}) {
 		t := load[Ticket](r.src, ticketKey(o.Ticket))
-		if t != nil && t.State == TicketClosed && !t.Masked() && r.handles(t) {
+		if t != nil && t.State == TicketClosed && !t.Masked() && r.canReadTicket(t) {
 			out = append(out, t)
 		}
 	}

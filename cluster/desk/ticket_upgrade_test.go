@@ -14,7 +14,7 @@ import (
 // TestTicketsKeepTheirStatesInAnUpgrade raises the level of a desk with tickets in all states.
 // Closed ones whose patrons wrote last are named once.
 func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	closeIt := func(n uint64) { s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed}) }
 	bea := "bea@patron.test"
@@ -71,7 +71,7 @@ func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
 	named()
 	// What happens next goes by the rule.
 	s.do(ana, &desk.UndoReply{Ticket: pending, Entry: 3})
-	s.refused(ana, &desk.SetTicketState{Ticket: fresh, State: desk.TicketClosed}, desk.Conflict)
+	s.assertRefused(ana, &desk.SetTicketState{Ticket: fresh, State: desk.TicketClosed}, desk.Conflict)
 	s.view(ana, func(r desk.Reader) {
 		if k, err := r.Ticket(pending); err != nil || k.State != desk.TicketOpen {
 			t.Errorf("after the undo it is %s, %v", k.State, err)

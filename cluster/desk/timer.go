@@ -104,7 +104,7 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 	case DueCard:
 		return s.cardDue(d.Name), nil
 	case DueTickets:
-		s.visitNext()
+		s.migrateTicketBatch()
 		return Reply{}, nil
 	}
 

@@ -14,13 +14,13 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// rotting is a store that returns a corrupt record after a number of reads.
-type rotting struct {
+// corruptStore is a store that returns a corrupt record after a number of reads.
+type corruptStore struct {
 	*desktest.Memory
 	sound int // how many are read before it
 }
 
-func (x *rotting) read(data []byte) []byte {
+func (x *corruptStore) read(data []byte) []byte {
 	x.sound--
 	if x.sound == -1 {
 		return []byte{0xff}
@@ -28,7 +28,7 @@ func (x *rotting) read(data []byte) []byte {
 	return data
 }
 
-func (x *rotting) Get(t desk.Table, key string) ([]byte, bool) {
+func (x *corruptStore) Get(t desk.Table, key string) ([]byte, bool) {
 	data, ok := x.Memory.Get(t, key)
 	if !ok {
 		return nil, false
@@ -36,7 +36,7 @@ func (x *rotting) Get(t desk.Table, key string) ([]byte, bool) {
 	return x.read(data), true
 }
 
-func (x *rotting) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
+func (x *corruptStore) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
 		for value, data := range x.Memory.Scan(t, r) {
 			if !yield(value, x.read(data)) {
@@ -49,7 +49,7 @@ func (x *rotting) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 // check asserts that err reflects a failed transaction, and reports whether the corrupt record was
 // read. Reading it need not fail the transaction, because erasure decodes only records that match
 // its search terms.
-func (x *rotting) check(t *rapid.T, what string, err error) bool {
+func (x *corruptStore) check(t *rapid.T, what string, err error) bool {
 	if x.Err() != nil && !errors.Is(err, x.Err()) {
 		t.Fatalf("%s has met a damaged record, and the error is %v", what, err)
 	}
@@ -66,7 +66,7 @@ func TestDamageFailsTheCommand(t *testing.T) {
 		apply(t, m, log[:len(log)-1])
 
 		for sound := 0; ; sound++ {
-			x := &rotting{m.Clone(), sound}
+			x := &corruptStore{m.Clone(), sound}
 			_, _, err := desk.Apply(x, last)
 			if sound == 0 && x.Err() == nil {
 				t.Fatal("the desk's counters are damaged, and nothing has failed")
@@ -90,7 +90,7 @@ func TestDamageFailsTheView(t *testing.T) {
 			args, ok := argumentsFor(method.Type, given)
 			for sound := 0; ok; sound++ {
 				shallow := *m // nothing is written, but a failure stays
-				x := &rotting{&shallow, sound}
+				x := &corruptStore{&shallow, sound}
 				ok = x.check(t, method.Name, desk.View(x, actor, func(r desk.Reader) error {
 					method.Func.Call(append([]reflect.Value{reflect.ValueOf(r)}, args...))
 					return nil
@@ -121,12 +121,12 @@ func argumentsFor(method reflect.Type, given []any) (args []reflect.Value, ok bo
 
 // A patron who asks for the staff gets none, and the View is refused although the function saw no error.
 func TestUnauthorizedReadFailsView(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	err := s.View(t.Context(), desk.PatronActor("a token"), func(r desk.Reader) error {
 		if staff := r.StaffList(); staff != nil {
 			t.Errorf("a patron reads %d members of staff", len(staff))
 		}
 		return nil
 	})
-	refused(t, "the View", err, desk.NotAllowed)
+	assertErrorCode(t, "the View", err, desk.NotAllowed)
 }

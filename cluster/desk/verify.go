@@ -20,7 +20,7 @@ type VerifyReport struct {
 // maxProblems is how many problems a report describes.
 const maxProblems = 100
 
-func (p *VerifyReport) problem(format string, args ...any) {
+func (p *VerifyReport) addProblem(format string, args ...any) {
 	if len(p.Problems) < maxProblems {
 		p.Problems = append(p.Problems, fmt.Sprintf(format, args...))
 		return
@@ -37,7 +37,7 @@ func Verify(src Source) (*VerifyReport, error) {
 	m := loadMeta(src)
 	p.Seq = m.Seq
 	p.Epoch = m.Epoch
-	for _, check := range []func(Source, *meta){p.digest, p.lines, p.events, p.keys, p.audits} {
+	for _, check := range []func(Source, *meta){p.checkDigest, p.checkLines, p.checkEvents, p.checkKeys, p.checkAuditChain} {
 		check(src, m)
 	}
 
@@ -47,9 +47,9 @@ func Verify(src Source) (*VerifyReport, error) {
 	return p, nil
 }
 
-// digest recomputes the digest from all records.
-func (p *VerifyReport) digest(src Source, m *meta) {
-	var total sum
+// checkDigest recomputes the digest from all records.
+func (p *VerifyReport) checkDigest(src Source, m *meta) {
+	var total setHash
 	for _, t := range Tables() {
 		if t.Table == metaTable {
 			continue
@@ -62,12 +62,12 @@ func (p *VerifyReport) digest(src Source, m *meta) {
 
 	p.Digest = total.bytes()
 	if total != m.Sum {
-		p.problem("the records don't add up to the digest that is kept of them")
+		p.addProblem("the records don't add up to the digest that is kept of them")
 	}
 }
 
-// lines checks that each chat has all its lines.
-func (p *VerifyReport) lines(src Source, m *meta) {
+// checkLines checks that each chat has all its lines.
+func (p *VerifyReport) checkLines(src Source, m *meta) {
 	var known uint64
 	for chat := range each[Chat](src, Range{}) {
 		p.Chats++
@@ -75,25 +75,25 @@ func (p *VerifyReport) lines(src Source, m *meta) {
 		for l := range each[Line](src, Range{Prefix: string(chatKey(chat.Number))}) {
 			n++
 			if l.Line != n {
-				p.problem("chat %d: line %d stands where %d should", chat.Number, l.Line, n)
+				p.addProblem("chat %d: line %d stands where %d should", chat.Number, l.Line, n)
 				n = l.Line
 			}
 			if l.Seq <= seq || l.Seq > m.Seq {
-				p.problem("chat %d: line %d has seq %d, after %d", chat.Number, l.Line, l.Seq, seq)
+				p.addProblem("chat %d: line %d has seq %d, after %d", chat.Number, l.Line, l.Seq, seq)
 			}
 
 			seq = l.Seq
 			known++
 			if l.Kind == FileLine && fileOf(src, l.Chat, l.Line) == nil {
-				p.problem("chat %d: line %d tells of a file that has no record", l.Chat, l.Line)
+				p.addProblem("chat %d: line %d tells of a file that has no record", l.Chat, l.Line)
 			}
 		}
 
 		if n != chat.Lines && (n > 0 || !chat.NoStore || !chat.Masked) { // NoStore chats lose their lines
-			p.problem("chat %d: it ends with line %d, not with %d", chat.Number, n, chat.Lines)
+			p.addProblem("chat %d: it ends with line %d, not with %d", chat.Number, n, chat.Lines)
 		}
 		if (chat.State == Claimed) != (chat.Owner != "") && (chat.State == Claimed || chat.State == Waiting) {
-			p.problem("chat %d is %s and its owner is %q", chat.Number, chat.State, chat.Owner)
+			p.addProblem("chat %d is %s and its owner is %q", chat.Number, chat.State, chat.Owner)
 		}
 	}
 
@@ -102,12 +102,12 @@ func (p *VerifyReport) lines(src Source, m *meta) {
 	}
 
 	if p.Lines != known {
-		p.problem("%d lines belong to no chat", p.Lines-known)
+		p.addProblem("%d lines belong to no chat", p.Lines-known)
 	}
 }
 
-// events checks the stored events.
-func (p *VerifyReport) events(src Source, m *meta) {
+// checkEvents checks the stored events.
+func (p *VerifyReport) checkEvents(src Source, m *meta) {
 	var last uint64
 	gaps := m.Epoch - 1 // one for each restore
 	owner := map[uint64]string{}
@@ -119,45 +119,45 @@ func (p *VerifyReport) events(src Source, m *meta) {
 		case e.Seq == last+RestoreGap+1 && gaps > 0:
 			gaps--
 		default:
-			p.problem("event %d follows %d", e.Seq, last)
+			p.addProblem("event %d follows %d", e.Seq, last)
 		}
 
 		last = e.Seq
 		if e.Kind == LinePosted {
-			p.posted(src, e)
+			p.checkLinePosted(src, e)
 			continue
 		}
-		p.owner(owner, e)
+		p.checkOwner(owner, e)
 	}
 
 	if last != m.Seq {
-		p.problem("the events end with %d, not with %d", last, m.Seq)
+		p.addProblem("the events end with %d, not with %d", last, m.Seq)
 	}
 
 	for number, who := range owner {
 		chat := load[Chat](src, chatKey(number))
 		if chat != nil && who != "" && (chat.State != Claimed || chat.Owner != who) {
-			p.problem("chat %d: by its events %s owns it, by its record it is %s and %q does",
+			p.addProblem("chat %d: by its events %s owns it, by its record it is %s and %q does",
 				number, who, chat.State, chat.Owner)
 		}
 	}
 }
 
-// posted compares a LinePosted event with its line.
-func (p *VerifyReport) posted(src Source, e *Event) {
+// checkLinePosted compares a LinePosted event with its line.
+func (p *VerifyReport) checkLinePosted(src Source, e *Event) {
 	l := load[Line](src, lineKey(e.Chat, e.Line))
 	if l != nil && l.Seq != e.Seq {
-		p.problem("chat %d: line %d has seq %d, and its event is %d", e.Chat, e.Line, l.Seq, e.Seq)
+		p.addProblem("chat %d: line %d has seq %d, and its event is %d", e.Chat, e.Line, l.Seq, e.Seq)
 	}
 }
 
-// owner tracks chat owners through the events and reports double claims. Owners from before the
+// checkOwner tracks chat owners through the events and reports double claims. Owners from before the
 // oldest stored event are unknown.
-func (p *VerifyReport) owner(owner map[uint64]string, e *Event) {
+func (p *VerifyReport) checkOwner(owner map[uint64]string, e *Event) {
 	switch e.Kind {
 	case ChatClaimed:
 		if was := owner[e.Chat]; was != "" && was != e.To {
-			p.problem("chat %d: at %d %s claims what %s has", e.Chat, e.Seq, e.Staff, was)
+			p.addProblem("chat %d: at %d %s claims what %s has", e.Chat, e.Seq, e.Staff, was)
 		}
 		owner[e.Chat] = e.Staff
 	case ChatReopened:
@@ -167,8 +167,8 @@ func (p *VerifyReport) owner(owner map[uint64]string, e *Event) {
 	}
 }
 
-// keys compares the replies stored under idempotency keys with the records.
-func (p *VerifyReport) keys(src Source, m *meta) {
+// checkKeys compares the replies stored under idempotency keys with the records.
+func (p *VerifyReport) checkKeys(src Source, m *meta) {
 	lines := map[[2]uint64]bool{}
 	for k := range each[keyRecord](src, Range{}) {
 		p.Keys++
@@ -177,7 +177,7 @@ func (p *VerifyReport) keys(src Source, m *meta) {
 			continue
 		}
 		if r.Seq > m.Seq {
-			p.problem("a key of kind %s was answered with seq %d, after the last one", k.Key.Kind, r.Seq)
+			p.addProblem("a key of kind %s was answered with seq %d, after the last one", k.Key.Kind, r.Seq)
 		}
 		if k.Key.Kind != KeyPatron || r.Line == 0 {
 			continue
@@ -185,16 +185,16 @@ func (p *VerifyReport) keys(src Source, m *meta) {
 
 		at := [2]uint64{r.Chat, r.Line}
 		if lines[at] {
-			p.problem("chat %d: line %d answers two keys of its patron", r.Chat, r.Line)
+			p.addProblem("chat %d: line %d answers two keys of its patron", r.Chat, r.Line)
 		}
 
 		lines[at] = true
-		p.acknowledged(src, r)
+		p.checkAcknowledged(src, r)
 	}
 }
 
-// acknowledged checks that a line exists that was acknowledged to a patron.
-func (p *VerifyReport) acknowledged(src Source, r Reply) {
+// checkAcknowledged checks that a line exists that was acknowledged to a patron.
+func (p *VerifyReport) checkAcknowledged(src Source, r Reply) {
 	l := load[Line](src, lineKey(r.Chat, r.Line))
 	if l != nil && l.Seq == r.Seq {
 		return
@@ -203,9 +203,9 @@ func (p *VerifyReport) acknowledged(src Source, r Reply) {
 	chat := load[Chat](src, chatKey(r.Chat))
 	switch {
 	case l != nil:
-		p.problem("chat %d: line %d was acknowledged with seq %d and has %d", r.Chat, r.Line, r.Seq, l.Seq)
+		p.addProblem("chat %d: line %d was acknowledged with seq %d and has %d", r.Chat, r.Line, r.Seq, l.Seq)
 	case chat != nil && !(chat.NoStore && chat.Masked):
-		p.problem("chat %d: line %d was acknowledged and is missing", r.Chat, r.Line)
+		p.addProblem("chat %d: line %d was acknowledged and is missing", r.Chat, r.Line)
 	}
 }
 

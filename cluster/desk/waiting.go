@@ -11,7 +11,7 @@ import (
 // Invariant: a patron whose last message is unanswered waits in exactly one place that on-duty
 // staff can see. The wait runs from that message until a reply reaches them or is declared
 // unnecessary. This file computes a chat's wait, waiting_move.go moves it between places, and
-// ticket_turn.go tracks waits in tickets.
+// ticket_wait.go tracks waits in tickets.
 //
 //   - While a chat is open, its patron waits in the queue or with its owner.
 //   - When it ends, they wait in its ticket if their address is known, and otherwise on the missed
@@ -60,16 +60,16 @@ func waiterOf(src Source, chat *Chat) Waiter {
 // Waiter returns where the patron of a chat waits for an answer.
 func (r Reader) Waiter(chat *Chat) Waiter { return waiterOf(r.src, chat) }
 
-// waitAnew restarts the wait when a chat changes owner. Unanswered and urgent chats keep their
+// restartWait restarts the wait when a chat changes owner. Unanswered and urgent chats keep their
 // wait, and so their queue position. The caller stores the chat.
-func (s *state) waitAnew(chat *Chat) {
+func (s *state) restartWait(chat *Chat) {
 	if s.has(featureSingleWait) && !lastExchange(s.tx, chat).unanswered(chat) && s.urgent(chat.Number) == nil {
 		chat.Since = s.now
 	}
 }
 
-// waited returns how long the patron of a chat has waited for an answer by now.
-func (s *state) waited(chat *Chat) time.Duration {
+// waitTime returns how long the patron of a chat has waited for an answer by now.
+func (s *state) waitTime(chat *Chat) time.Duration {
 	w := waiterOf(s.tx, chat)
 	if w.Since == 0 {
 		return 0
@@ -143,12 +143,12 @@ func (s *state) answered(chat *Chat) bool {
 // exchange summarises the latest messages between a patron and staff. Only text counts as a reply:
 // a file, note, promise or system line leaves the patron waiting.
 type exchange struct {
-	waits  bool    // the patron's last message is unanswered
-	since  Time    // start of the patron's latest run of messages
-	words  []*Line // patron's lines since the last reply, newest first
-	answer *Line   // the last reply, or nil
-	writer string  // account that last sent text or a file; "" = none
-	open   bool    // the patron wrote after writer did
+	waits   bool    // the patron's last message is unanswered
+	since   Time    // start of the patron's latest run of messages
+	pending []*Line // patron's lines since the last reply, newest first
+	answer  *Line   // the last reply, or nil
+	writer  string  // account that last sent text or a file; "" = none
+	open    bool    // the patron wrote after writer did
 }
 
 // unanswered reports whether the patron is still owed a reply. Text from before a lapsed promise
@@ -157,15 +157,15 @@ func (x exchange) unanswered(chat *Chat) bool {
 	return x.waits || (x.answer != nil && x.answer.At < chat.Lapsed)
 }
 
-// linesAtOnce is how many lines linesBack reads at once. Most exchanges are shorter.
-const linesAtOnce = 16
+// linePageSize is how many lines linesBack reads at once. Most exchanges are shorter.
+const linePageSize = 16
 
-// maxExchange is how many lines lastExchange looks at.
-const maxExchange = 12 * linesAtOnce
+// maxExchangeLines is how many lines lastExchange looks at.
+const maxExchangeLines = 12 * linePageSize
 
 // linesBack yields the lines of a chat, newest first.
 func linesBack(src Source, chat uint64) iter.Seq[*Line] {
-	return each[Line](src, Range{Prefix: string(chatKey(chat)), Limit: linesAtOnce, Desc: true})
+	return each[Line](src, Range{Prefix: string(chatKey(chat)), Limit: linePageSize, Desc: true})
 }
 
 // lastExchange reads a chat backwards to the start of the patron's latest run of messages.
@@ -173,7 +173,7 @@ func lastExchange(src Source, chat *Chat) (x exchange) {
 	n := 0
 	for l := range linesBack(src, chat.Number) {
 		n++
-		if x.add(l, chat.Settled) || n == maxExchange {
+		if x.add(l, chat.Settled) || n == maxExchangeLines {
 			break
 		}
 	}
@@ -197,7 +197,7 @@ func (x *exchange) add(l *Line, settled uint64) (done bool) {
 		x.open = x.open || x.writer == ""
 		if x.answer == nil && l.Seq > settled {
 			x.waits = true
-			x.words = append(x.words, l)
+			x.pending = append(x.pending, l)
 		}
 	default:
 		x.writer = cmp.Or(x.writer, l.By)
@@ -214,10 +214,10 @@ func (l *Line) answers() bool {
 	return l.From == FromStaff && l.Kind == TextLine && l.Text != redactedMask
 }
 
-// firstWord returns the first line that has no answer; nil if there is none.
-func (x *exchange) firstWord() *Line {
-	if len(x.words) == 0 {
+// firstUnanswered returns the first line that has no answer; nil if there is none.
+func (x *exchange) firstUnanswered() *Line {
+	if len(x.pending) == 0 {
 		return nil
 	}
-	return x.words[len(x.words)-1]
+	return x.pending[len(x.pending)-1]
 }

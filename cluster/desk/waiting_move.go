@@ -14,18 +14,18 @@ const (
 	chatDismissed = "chat-dismissed"
 )
 
-// moves marks a chat for moveWaits, because the command may have changed where its patron waits.
-func (s *state) moves(chat *Chat) {
-	if s.has(featureSingleWait) && !slices.Contains(s.moved, chat.Number) {
-		s.moved = append(s.moved, chat.Number)
+// markWaitMoved marks a chat for moveWaits, because the command may have changed where its patron waits.
+func (s *state) markWaitMoved(chat *Chat) {
+	if s.has(featureSingleWait) && !slices.Contains(s.movedChats, chat.Number) {
+		s.movedChats = append(s.movedChats, chat.Number)
 	}
 }
 
 // moveWaits updates the waits of the marked chats. It runs after the command, so that it sees only
 // the final state.
 func (s *state) moveWaits() {
-	for i := 0; i < len(s.moved); i++ {
-		if chat := get[Chat](s, chatKey(s.moved[i])); chat != nil {
+	for i := 0; i < len(s.movedChats); i++ {
+		if chat := get[Chat](s, chatKey(s.movedChats[i])); chat != nil {
 			s.moveWait(chat)
 			s.freeHelpers(chat)
 		}
@@ -80,7 +80,7 @@ func (s *state) followUp(chat *Chat) {
 	// Don't acknowledge an answered chat, whose last line may be just a thank-you, or an urgent
 	// one, whose patron needs a personal reply.
 	if chat.State == Missed && s.urgent(chat.Number) == nil {
-		s.acknowledge(t, t.Email, acksByForm, acksByForm)
+		s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
 	}
 }
 
@@ -108,7 +108,7 @@ func (s *state) giveToTicket(chat *Chat, t *Ticket, x exchange, promise bool) {
 		root.Unread++
 	}
 
-	s.addWords(chat, t, x)
+	s.addUnansweredLines(chat, t, x)
 	s.waitInTicket(chat, t, x, alone && !promise)
 	s.emitTicket(t, Event{
 		Kind:     TicketChanged,
@@ -119,12 +119,12 @@ func (s *state) giveToTicket(chat *Chat, t *Ticket, x exchange, promise bool) {
 	})
 }
 
-// addWords adds a ticket entry for the patron's unanswered lines that no entry covers yet.
-func (s *state) addWords(chat *Chat, t *Ticket, x exchange) {
+// addUnansweredLines adds a ticket entry for the patron's unanswered lines that no entry covers yet.
+func (s *state) addUnansweredLines(chat *Chat, t *Ticket, x exchange) {
 	existing := entryLinesOf(s.tx, chat.Number)
 	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
 	var lines []*Line
-	for _, l := range slices.Backward(x.words) {
+	for _, l := range slices.Backward(x.pending) {
 		if l.Line > 1 && !existing.has(l) {
 			m.Lines = append(m.Lines, l.Line)
 			lines = append(lines, l)
@@ -141,7 +141,7 @@ func (s *state) addWords(chat *Chat, t *Ticket, x exchange) {
 	}
 
 	put(s, m)
-	s.noticeStaff(t, StaffReplied, s.addEntry(t, e).Entry)
+	s.notifyAssignee(t, StaffReplied, s.addEntry(t, e).Entry)
 }
 
 // waitInTicket starts the requester's wait in a chat's ticket, from their unanswered message or
@@ -152,12 +152,12 @@ func (s *state) waitInTicket(chat *Chat, t *Ticket, x exchange, inChat bool) {
 		since = x.since
 	}
 
-	t.wait(Wait{Entry: t.Entries, Last: s.meta.Seq, Since: since})
+	t.addWait(Wait{Entry: t.Entries, Last: s.meta.Seq, Since: since})
 	t.requesterWait().InChat = inChat
 	t.Updated = s.now
 	put(s, t)
 	if root := s.resolveTicket(t.Number); root != nil {
-		s.libraryTurn(root)
+		s.returnToStaff(root)
 	}
 	s.updateState(t)
 }
@@ -167,13 +167,13 @@ func (s *state) waitInTicket(chat *Chat, t *Ticket, x exchange, inChat bool) {
 func (s *state) beginTicket(chat *Chat, t *Ticket) {
 	x := lastExchange(s.tx, chat)
 	if chat.NoStore { // otherwise the ticket shows the whole chat
-		s.addWords(chat, t, x)
+		s.addUnansweredLines(chat, t, x)
 	}
 
 	if t.promised() {
 		s.settleWait(chat)
 	} else {
-		s.leaveAs(t, TicketClosed)
+		s.setRestingState(t, TicketClosed)
 	}
 	s.waitInTicket(chat, t, x, !t.promised())
 }
@@ -195,7 +195,7 @@ func (s *state) promiseMail(chat *Chat, answer bool) {
 	if !t.promised() {
 		t.StandsIn = false
 		t.By = s.staffActor()
-		s.leaveAs(t, TicketOpen)
+		s.setRestingState(t, TicketOpen)
 	}
 
 	s.giveToTicket(chat, t, x, true)
@@ -232,11 +232,11 @@ func (s *state) takeFromTicket(chat *Chat) {
 
 	t.Waiting = slices.DeleteFunc(slices.Clone(t.Waiting), func(w Wait) bool { return w.InChat })
 	put(s, t)
-	if root := s.resolveTicket(t.Number); root != nil && !s.somebodyWaits(root) {
+	if root := s.resolveTicket(t.Number); root != nil && !s.hasWaits(root) {
 		root.markAnswered()
 		s.endPostponement(root)
 		if !root.promised() {
-			s.leaveAs(root, TicketClosed)
+			s.setRestingState(root, TicketClosed)
 		}
 	}
 

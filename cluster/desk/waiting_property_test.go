@@ -30,17 +30,17 @@ type conversation struct {
 	putOff   bool      // staff have put the ticket off, and the patron hasn't written since
 }
 
-// evening simulates random actions by patrons and staff.
-type evening struct {
-	*shop
+// waitSim simulates random actions by patrons and staff.
+type waitSim struct {
+	*testStore
 	r    *rand.Rand
 	all  []*conversation
 	away map[string]desk.Time
 	log  []string
 }
 
-func newEvening(t *testing.T, level, seed uint64) *evening {
-	e := &evening{shop: newShop(t), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
+func newWaitSim(t *testing.T, level, seed uint64) *waitSim {
+	e := &waitSim{testStore: newTestStore(t), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
 	must(t, e.Admin(&desk.RaiseLevel{Level: level}))
 	both := []string{"reference", "digital"}
 	must(t, e.Admin(&desk.SetStaff{Staff: desk.Staff{
@@ -58,7 +58,7 @@ func newEvening(t *testing.T, level, seed uint64) *evening {
 	return e
 }
 
-func (e *evening) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
+func (e *waitSim) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
 	got, err := e.Do(e.t.Context(), desk.Request{Actor: a, Command: c})
 	if _, refused := err.(*desk.Error); err != nil && !refused {
 		e.t.Fatalf("%s: %v", desk.CommandName(c), err)
@@ -70,13 +70,13 @@ func (e *evening) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
 }
 
 // ok is like try, but reports only success.
-func (e *evening) ok(a desk.Actor, c desk.Command) bool {
+func (e *waitSim) ok(a desk.Actor, c desk.Command) bool {
 	_, ok := e.try(a, c)
 	return ok
 }
 
 // records returns the chat of a conversation and its ticket, nil if it has none.
-func (e *evening) records(c *conversation) (chat *desk.Chat, t *desk.Ticket) {
+func (e *waitSim) records(c *conversation) (chat *desk.Chat, t *desk.Ticket) {
 	e.view(node, func(r desk.Reader) {
 		chat, _ = r.Chat(c.chat)
 		t, _ = r.TicketOf(c.chat)
@@ -94,7 +94,7 @@ func earliest(a, b desk.Time) desk.Time {
 	return a
 }
 
-func (e *evening) step() {
+func (e *waitSim) step() {
 	if len(e.all) == 0 || (len(e.all) < 3 && e.r.IntN(10) == 0) {
 		e.open()
 		return
@@ -120,7 +120,7 @@ func (e *evening) step() {
 	must(e.t, e.Advance(time.Second))
 }
 
-func (e *evening) open() {
+func (e *waitSim) open() {
 	name := fmt.Sprint("p", len(e.all))
 	c := &conversation{patron: desk.PatronActor(name), email: name + "@patron.test", said: e.Now()}
 	x := &desk.OpenChat{ID: name, Department: "reference", Question: "Question", Node: "n0"}
@@ -133,7 +133,7 @@ func (e *evening) open() {
 	}
 }
 
-func (e *evening) patronActs(c *conversation, chat *desk.Chat) {
+func (e *waitSim) patronActs(c *conversation, chat *desk.Chat) {
 	switch e.r.IntN(9) {
 	case 0, 1, 2:
 		if e.ok(c.patron, &desk.PostLine{Chat: c.chat, Kind: desk.TextLine, Text: "And?"}) {
@@ -162,7 +162,7 @@ func (e *evening) patronActs(c *conversation, chat *desk.Chat) {
 	}
 }
 
-func (e *evening) staffAct(c *conversation, chat *desk.Chat) {
+func (e *waitSim) staffAct(c *conversation, chat *desk.Chat) {
 	anybody := desk.StaffActor([]string{"ana", "ben", "lena"}[e.r.IntN(3)], "")
 	owner := desk.StaffActor(chat.Owner, "")
 	if chat.State == desk.Waiting {
@@ -203,7 +203,7 @@ func (e *evening) staffAct(c *conversation, chat *desk.Chat) {
 }
 
 // makeTicket creates a ticket from a chat, optionally replying and closing the chat.
-func (e *evening) makeTicket(c *conversation, by desk.Actor) {
+func (e *waitSim) makeTicket(c *conversation, by desk.Actor) {
 	x := &desk.OpenTicket{Chat: c.chat, Close: e.r.IntN(3) == 0, Tags: []string{"renewals"}}
 	if e.r.IntN(2) == 0 {
 		x.Answer = "By e-mail."
@@ -224,7 +224,7 @@ func (e *evening) makeTicket(c *conversation, by desk.Actor) {
 	c.promised = c.promised || got.Value != "pending"
 }
 
-func (e *evening) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) {
+func (e *waitSim) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) {
 	// Whoever deals with a ticket deals with all that waits in it, but not with a chat that goes on.
 	dealtWith := func() {
 		c.owed = 0
@@ -287,7 +287,7 @@ func (e *evening) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) 
 }
 
 // comeAndGo disconnects or reconnects a staff member, or marks them as away.
-func (e *evening) comeAndGo() {
+func (e *waitSim) comeAndGo() {
 	account := []string{"ana", "ben"}[e.r.IntN(2)]
 	switch e.r.IntN(3) {
 	case 0:
@@ -316,7 +316,7 @@ type sighting struct {
 }
 
 // sightings goes through the lists as the lead sees them.
-func (e *evening) sightings() map[uint64][]sighting {
+func (e *waitSim) sightings() map[uint64][]sighting {
 	seen := map[uint64][]sighting{}
 	e.view(lena, func(r desk.Reader) {
 		for _, state := range []desk.ChatState{desk.Waiting, desk.Claimed, desk.Missed} {
@@ -350,8 +350,8 @@ func (c *conversation) catchUp(chat *desk.Chat, t *desk.Ticket) {
 	}
 }
 
-// broken describes a violation of the waiting invariant, or returns "".
-func (e *evening) broken() string {
+// violation describes a violation of the waiting invariant, or returns "".
+func (e *waitSim) violation() string {
 	if i := slices.IndexFunc(e.log, func(l string) bool { return strings.HasPrefix(l, "BROKEN") }); i >= 0 {
 		return e.log[i]
 	}
@@ -386,12 +386,12 @@ func (e *evening) broken() string {
 	return ""
 }
 
-// firstBreak runs a random simulation and describes its first violation of the invariant.
-func firstBreak(t *testing.T, level, seed uint64) string {
-	e := newEvening(t, level, seed)
+// firstViolation runs a random simulation and describes its first violation of the invariant.
+func firstViolation(t *testing.T, level, seed uint64) string {
+	e := newWaitSim(t, level, seed)
 	for range 80 {
 		e.step()
-		if why := e.broken(); why != "" {
+		if why := e.violation(); why != "" {
 			return why + " after\n" + strings.Join(e.log, "\n")
 		}
 	}
@@ -402,7 +402,7 @@ func firstBreak(t *testing.T, level, seed uint64) string {
 // who has the last word is on one list, since that word, and on no second.
 func TestUnansweredPatronWaitsInOnePlace(t *testing.T) {
 	for seed := range uint64(200) {
-		if why := firstBreak(t, desk.Level, seed); why != "" {
+		if why := firstViolation(t, desk.Level, seed); why != "" {
 			t.Fatalf("seed %d: %s", seed, why)
 		}
 	}
@@ -412,7 +412,7 @@ func TestUnansweredPatronWaitsInOnePlace(t *testing.T) {
 // above can fail.
 func TestPatronsGetLostBelowLevel5(t *testing.T) {
 	for seed := range uint64(200) {
-		if why := firstBreak(t, 4, seed); strings.Contains(why, "waits nowhere") {
+		if why := firstViolation(t, 4, seed); strings.Contains(why, "waits nowhere") {
 			t.Logf("seed %d: %s", seed, why)
 			return
 		}

@@ -19,8 +19,8 @@ const miaAddress = "mia@patron.test"
 
 // newShift is a desk of the newest level with Ana, Ben and Lena on duty. Lena is the contact for
 // urgent chats.
-func newShift(t *testing.T) *shop {
-	s := newShop(t)
+func newShift(t *testing.T) *testStore {
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}))
 	for _, account := range []string{"ana", "ben", "lena"} {
@@ -29,8 +29,8 @@ func newShift(t *testing.T) *shop {
 	return s
 }
 
-// opens opens a chat as a patron and returns its number.
-func (s *shop) opens(who desk.Actor, email string) uint64 {
+// openPatronChat opens a chat as a patron and returns its number.
+func (s *testStore) openPatronChat(who desk.Actor, email string) uint64 {
 	s.t.Helper()
 	return s.do(who, &desk.OpenChat{
 		ID:         who.ID,
@@ -41,32 +41,32 @@ func (s *shop) opens(who desk.Actor, email string) uint64 {
 	}).Chat
 }
 
-// says advances the clock by a second, posts a line and returns its time.
-func (s *shop) says(who desk.Actor, chat uint64, text string) desk.Time {
+// postLine advances the clock by a second, posts a line and returns its time.
+func (s *testStore) postLine(who desk.Actor, chat uint64, text string) desk.Time {
 	s.t.Helper()
-	s.pass(time.Second)
+	s.advance(time.Second)
 	s.do(who, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: text})
 	return s.Now()
 }
 
-func (s *shop) pass(d time.Duration) { must(s.t, s.Advance(d)) }
+func (s *testStore) advance(d time.Duration) { must(s.t, s.Advance(d)) }
 
-func (s *shop) closes(who desk.Actor, chat uint64) {
+func (s *testStore) closeChat(who desk.Actor, chat uint64) {
 	s.t.Helper()
 	s.do(who, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
 }
 
-func (s *shop) chatNumber(n uint64) (chat *desk.Chat) {
+func (s *testStore) chatNumber(n uint64) (chat *desk.Chat) {
 	s.view(node, func(r desk.Reader) { chat = must1(r.Chat(n)) })
 	return chat
 }
 
-func (s *shop) ticketNumber(n uint64) (t *desk.Ticket) {
+func (s *testStore) ticketNumber(n uint64) (t *desk.Ticket) {
 	s.view(node, func(r desk.Reader) { t = must1(r.Ticket(n)) })
 	return t
 }
 
-func (s *shop) expectWaiter(chat uint64, want desk.Waiter) {
+func (s *testStore) expectWaiter(chat uint64, want desk.Waiter) {
 	s.t.Helper()
 	s.view(node, func(r desk.Reader) {
 		if got := r.Waiter(must1(r.Chat(chat))); got != want {
@@ -75,7 +75,7 @@ func (s *shop) expectWaiter(chat uint64, want desk.Waiter) {
 	})
 }
 
-func (s *shop) expectMissed(want ...uint64) {
+func (s *testStore) expectMissed(want ...uint64) {
 	s.t.Helper()
 	s.view(ana, func(r desk.Reader) {
 		var got []uint64
@@ -88,8 +88,8 @@ func (s *shop) expectMissed(want ...uint64) {
 	})
 }
 
-// told lists the message types queued for a webhook that subscribes to everything.
-func (s *shop) told() (types []desk.WebhookType) {
+// webhookTypes lists the message types queued for a webhook that subscribes to everything.
+func (s *testStore) webhookTypes() (types []desk.WebhookType) {
 	for {
 		var m *desk.WebhookMessage
 		s.view(node, func(r desk.Reader) {
@@ -120,13 +120,13 @@ func TestLaterChatLinesWaitInTicket(t *testing.T) {
 		s.do(ana, &desk.ClaimChat{Chat: chat})
 		ticket := s.do(ana, &desk.OpenTicket{Chat: chat, Answer: "Like this."}).Ticket
 		s.expectWaiter(chat, desk.Waiter{})
-		since := s.says(mia, chat, "That didn't work.")
-		s.says(mia, chat, "It says blocked.")
+		since := s.postLine(mia, chat, "That didn't work.")
+		s.postLine(mia, chat, "It says blocked.")
 		s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
 		s.expectOn("")
 
-		s.closes(ana, chat)
-		s.pass(time.Hour)
+		s.closeChat(ana, chat)
+		s.advance(time.Hour)
 		s.expectOn("", ticket)
 		s.expectMissed()
 		s.view(ana, func(r desk.Reader) {
@@ -141,11 +141,11 @@ func TestLaterChatLinesWaitInTicket(t *testing.T) {
 
 func TestClosingAnAnsweredChatSaysThatNoAnswerIsNeeded(t *testing.T) {
 	s := newShift(t)
-	chat := s.opens(mia, miaAddress)
+	chat := s.openPatronChat(mia, miaAddress)
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.says(ana, chat, "Online.")
-	since := s.says(mia, chat, "Thanks!")
-	s.closes(ana, chat)
+	s.postLine(ana, chat, "Online.")
+	since := s.postLine(mia, chat, "Thanks!")
+	s.closeChat(ana, chat)
 	s.expectOn("")
 	s.expectMissed()
 	s.do(ana, &desk.UndoChat{Chat: chat})
@@ -155,12 +155,12 @@ func TestClosingAnAnsweredChatSaysThatNoAnswerIsNeeded(t *testing.T) {
 // A line in the chat that goes by e-mail may only say that the answer will follow.
 func TestMailedLineKeepsThePromise(t *testing.T) {
 	s := newShift(t)
-	chat := s.opens(mia, miaAddress)
+	chat := s.openPatronChat(mia, miaAddress)
 	s.do(ana, &desk.ClaimChat{Chat: chat})
 	ticket := s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket
 	s.do(mia, &desk.LeaveChat{Chat: chat})
-	s.says(ana, chat, "I'll write to you tomorrow.")
-	s.pass(5 * time.Minute)
+	s.postLine(ana, chat, "I'll write to you tomorrow.")
+	s.advance(5 * time.Minute)
 	if s.ticketNumber(ticket).AnsweredAt == 0 {
 		t.Fatal("the line wasn't mailed")
 	}
@@ -170,21 +170,21 @@ func TestMailedLineKeepsThePromise(t *testing.T) {
 
 func TestNewOwnerRestartsSilenceTimeout(t *testing.T) {
 	s := newShift(t)
-	chat := s.opens(mia, "")
+	chat := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.says(ana, chat, "Which book?")
-	s.pass(14 * time.Minute)
+	s.postLine(ana, chat, "Which book?")
+	s.advance(14 * time.Minute)
 	s.do(ana, &desk.TransferChat{Chat: chat, To: "ben"})
 	s.do(ben, &desk.AcceptTransfer{Chat: chat})
 	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: s.Now(), For: "ben"})
-	s.pass(14 * time.Minute)
-	s.says(ben, chat, "Are you there?")
-	s.pass(14 * time.Minute)
+	s.advance(14 * time.Minute)
+	s.postLine(ben, chat, "Are you there?")
+	s.advance(14 * time.Minute)
 	if got := s.chatNumber(chat); got.State != desk.Claimed {
 		t.Fatalf("the chat is %s", got.State)
 	}
 
-	s.pass(time.Minute)
+	s.advance(time.Minute)
 	if got := s.chatNumber(chat); got.Ending != desk.EndedSilent {
 		t.Errorf("after 15 minutes the chat is %s", got.State)
 	}
@@ -193,20 +193,20 @@ func TestNewOwnerRestartsSilenceTimeout(t *testing.T) {
 
 func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s := newShift(t)
-	chat := s.opens(mia, "")
+	chat := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.says(ana, chat, "Which book?")
-	since := s.says(mia, chat, "Dune")
+	s.postLine(ana, chat, "Which book?")
+	since := s.postLine(mia, chat, "Dune")
 	s.do(mia, &desk.DetachPatron{Chat: chat, Node: "n0"})
-	s.pass(8 * time.Minute)
+	s.advance(8 * time.Minute)
 	s.do(mia, &desk.AttachPatron{Chat: chat, Node: "n0"})
-	s.pass(time.Hour)
+	s.advance(time.Hour)
 	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
 
 	// Once they have gone the chat ends, and they wait where everybody sees it, until somebody
 	// takes the chat or dismisses it.
 	s.do(mia, &desk.LeaveChat{Chat: chat})
-	s.pass(15 * time.Minute)
+	s.advance(15 * time.Minute)
 	s.expectMissed(chat)
 	s.expectWaiter(chat, desk.Waiter{Place: desk.InMissed, Since: since})
 	s.view(ana, func(r desk.Reader) {
@@ -218,7 +218,7 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s.do(ben, &desk.ClaimChat{Chat: chat})
 	s.expectMissed()
 	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ben"})
-	s.pass(15 * time.Minute)
+	s.advance(15 * time.Minute)
 	s.expectMissed(chat)
 	s.do(ben, &desk.DismissChat{Chat: chat, Why: "She came to the desk."})
 	s.expectMissed()
@@ -235,16 +235,16 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	}}))
 	expectTold := func(want ...desk.WebhookType) {
 		t.Helper()
-		if got := s.told(); !slices.Equal(got, want) {
+		if got := s.webhookTypes(); !slices.Equal(got, want) {
 			t.Errorf("the webhook was told %v, want %v", got, want)
 		}
 	}
 	since := s.Now()
 	noor := desk.PatronActor("noor")
-	chat := s.opens(mia, miaAddress)
-	nameless := s.opens(noor, "")
-	s.pass(time.Minute)
-	s.told()
+	chat := s.openPatronChat(mia, miaAddress)
+	nameless := s.openPatronChat(noor, "")
+	s.advance(time.Minute)
+	s.webhookTypes()
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	s.do(noor, &desk.LeaveChat{Chat: nameless})
 	expectTold(desk.ChatMissedType, desk.TicketOpenedType, desk.ChatMissedType)
@@ -258,7 +258,7 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 		}
 	})
 
-	s.pass(29 * time.Minute)
+	s.advance(29 * time.Minute)
 	s.do(mia, &desk.PatronIsHere{Chat: chat})
 	s.do(noor, &desk.PatronIsHere{Chat: nameless})
 	expectTold(desk.ChatWaitingType, desk.TicketClosedType, desk.ChatWaitingType)
@@ -269,7 +269,7 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	s.expectOn("", ticket)
 	s.do(ana, &desk.ClaimChat{Chat: chat})
 	s.expectOn("")
-	s.closes(ana, chat) // without a word
+	s.closeChat(ana, chat) // without a word
 	s.expectOn("", ticket)
 	if k := s.ticketNumber(ticket); k.State != desk.TicketNew {
 		t.Errorf("the ticket is %s", k.State)
@@ -277,17 +277,17 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 }
 
 func TestWaitsSurviveUpgradeToLevel5(t *testing.T) {
-	s := newShop(t)
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))
 	must(t, s.Connect("ana"))
-	urgent := s.opens(mia, "")
+	urgent := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: urgent})
 	s.do(ana, &desk.MarkUrgent{Chat: urgent})
-	ticket := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	ticket := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.AddDraftLine{Ticket: ticket, Text: "Dear Mia"})
 	must(t, s.Admin(&desk.RaiseLevel{Level: 5}))
 	s.do(ana, &desk.SendDraft{Ticket: ticket})
-	if rung := s.chatNumber(s.opens(desk.PatronActor("next"), "")).Rung; !slices.Contains(rung, "ana") {
+	if rung := s.chatNumber(s.openPatronChat(desk.PatronActor("next"), "")).Rung; !slices.Contains(rung, "ana") {
 		t.Errorf("the next chat has rung for %v", rung)
 	}
 }
@@ -307,10 +307,10 @@ func TestNoStoreChatGetsNoAutomaticTicket(t *testing.T) {
 
 	missed := open(mia)
 	closed := open(desk.PatronActor("noor"))
-	s.pass(time.Minute)
+	s.advance(time.Minute)
 	s.do(mia, &desk.LeaveChat{Chat: missed})
 	s.do(ana, &desk.ClaimChat{Chat: closed})
-	s.closes(ana, closed) // without a word
+	s.closeChat(ana, closed) // without a word
 	s.expectOn("")
 	s.expectMissed(missed, closed)
 }
@@ -318,7 +318,7 @@ func TestNoStoreChatGetsNoAutomaticTicket(t *testing.T) {
 func TestStaffAreRemindedOfMissedChatsInTickets(t *testing.T) {
 	s := newShift(t)
 	reminded := func() (tickets []uint64) {
-		s.pass(time.Hour)
+		s.advance(time.Hour)
 		for b, err := range s.Follow(t.Context(), node, desk.TopicAccount("ben"), desk.Cursor{}) {
 			must(t, err)
 			for _, e := range b.Events {
@@ -332,8 +332,8 @@ func TestStaffAreRemindedOfMissedChatsInTickets(t *testing.T) {
 		return tickets
 	}
 
-	chat := s.opens(mia, miaAddress)
-	s.pass(time.Minute)
+	chat := s.openPatronChat(mia, miaAddress)
+	s.advance(time.Minute)
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	if got := reminded(); !slices.Equal(got, []uint64{1}) {
 		t.Errorf("reminded of %v tickets, want once of one", got)
@@ -347,7 +347,7 @@ func TestStaffAreRemindedOfMissedChatsInTickets(t *testing.T) {
 
 func TestPatronWhoFoundTheAnswerDoesNotWait(t *testing.T) {
 	s := newShift(t)
-	chat := s.opens(mia, miaAddress)
+	chat := s.openPatronChat(mia, miaAddress)
 	s.do(mia, &desk.LeaveChat{Chat: chat, Helped: true})
 	s.expectOn("")
 	s.expectMissed()
@@ -357,10 +357,10 @@ func TestPatronWhoFoundTheAnswerDoesNotWait(t *testing.T) {
 
 func TestPatronMailEndsSnooze(t *testing.T) {
 	s := newShift(t)
-	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(4 * day)})
 	for range 2 {
-		s.write(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+		s.receiveMail(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 		if k := s.ticketNumber(n); !k.Back || k.Assignee != "ana" {
 			t.Errorf("it came back to %q, marked: %v", k.Assignee, k.Back)
 		}
@@ -370,7 +370,7 @@ func TestPatronMailEndsSnooze(t *testing.T) {
 }
 
 func TestOutOfOfficeCover(t *testing.T) {
-	dayOff := func(s *shop) {
+	dayOff := func(s *testStore) {
 		s.do(ana, &desk.SetDuty{})
 		today := desk.Interval{From: s.Now(), To: s.Now().Add(8 * time.Hour)}
 		must(t, s.Admin(&desk.SetCalendar{Calendar: desk.Calendar{
@@ -381,8 +381,8 @@ func TestOutOfOfficeCover(t *testing.T) {
 		}}))
 	}
 
-	away := func(who desk.Actor, d time.Duration, deputy string) func(*shop) {
-		return func(s *shop) {
+	away := func(who desk.Actor, d time.Duration, deputy string) func(*testStore) {
+		return func(s *testStore) {
 			x := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
 			if d != 0 {
 				x.Absence.Until = s.Now().Add(d)
@@ -392,21 +392,21 @@ func TestOutOfOfficeCover(t *testing.T) {
 	}
 
 	for name, tc := range map[string]struct {
-		before []func(*shop)
+		before []func(*testStore)
 		with   string
 	}{
-		"at work":                    {[]func(*shop){away(ana, 0, "ben")}, "ana"},
-		"until a date":               {[]func(*shop){away(ana, day, "ben")}, "ben"},
-		"back since":                 {[]func(*shop){away(ana, day, "ben"), func(s *shop) { s.pass(day) }}, "ana"},
-		"without a deputy":           {[]func(*shop){away(ana, day, "")}, ""},
-		"the deputy is away too":     {[]func(*shop){away(ana, day, "ben"), away(ben, day, "lena")}, ""},
-		"the deputy works elsewhere": {[]func(*shop){away(ana, day, "dora")}, ""},
-		"a day off by the rota":      {[]func(*shop){away(ana, 0, "ben"), dayOff}, "ben"},
-		"on duty on a day off":       {[]func(*shop){dayOff, func(s *shop) { s.do(ana, &desk.SetDuty{On: true}) }}, "ana"},
+		"at work":                    {[]func(*testStore){away(ana, 0, "ben")}, "ana"},
+		"until a date":               {[]func(*testStore){away(ana, day, "ben")}, "ben"},
+		"back since":                 {[]func(*testStore){away(ana, day, "ben"), func(s *testStore) { s.advance(day) }}, "ana"},
+		"without a deputy":           {[]func(*testStore){away(ana, day, "")}, ""},
+		"the deputy is away too":     {[]func(*testStore){away(ana, day, "ben"), away(ben, day, "lena")}, ""},
+		"the deputy works elsewhere": {[]func(*testStore){away(ana, day, "dora")}, ""},
+		"a day off by the rota":      {[]func(*testStore){away(ana, 0, "ben"), dayOff}, "ben"},
+		"on duty on a day off":       {[]func(*testStore){dayOff, func(s *testStore) { s.do(ana, &desk.SetDuty{On: true}) }}, "ana"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newShift(t)
-			n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+			n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 			s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "So.", State: desk.TicketPending})
 			expect := func(when, want string) {
 				t.Helper()
@@ -420,7 +420,7 @@ func TestOutOfOfficeCover(t *testing.T) {
 			}
 
 			expect("while nobody waits", "ana")
-			s.write(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+			s.receiveMail(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 			expect("after the patron's mail", tc.with)
 			answer := s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "We will.", State: desk.TicketPending})
 			expect("after the answer", "ana")
@@ -432,10 +432,10 @@ func TestOutOfOfficeCover(t *testing.T) {
 
 func TestWaitingTicketsMoveWhenTheirOwnerLeaves(t *testing.T) {
 	s := newShift(t)
-	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.AssignTicket{Ticket: n, To: "ana"})
-	s.refused(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now()}}, desk.Invalid)
-	s.refused(ana, &desk.SetAbsence{Absence: desk.Absence{Deputy: "ana"}}, desk.NotFound)
+	s.assertRefused(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now()}}, desk.Invalid)
+	s.assertRefused(ana, &desk.SetAbsence{Absence: desk.Absence{Deputy: "ana"}}, desk.NotFound)
 	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day), Deputy: "ben"}})
 	if k := s.ticketNumber(n); k.Assignee != "ben" {
 		t.Errorf("the ticket is with %q", k.Assignee)
@@ -450,22 +450,22 @@ func TestWaitingTicketsMoveWhenTheirOwnerLeaves(t *testing.T) {
 
 func TestUrgentChatOutlastsSilence(t *testing.T) {
 	s := newShift(t)
-	chat := s.opens(mia, "")
+	chat := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.says(ana, chat, "I'm here.")
-	s.pass(14 * time.Minute)
+	s.postLine(ana, chat, "I'm here.")
+	s.advance(14 * time.Minute)
 	s.do(ana, &desk.MarkUrgent{Chat: chat})
 	s.do(lena, &desk.AnswerUrgent{Chat: chat})
-	s.says(ana, chat, "Take your time.")
-	s.refused(ana, &desk.AskStillThere{Chat: chat}, desk.NotAllowed)
-	s.pass(time.Hour)
+	s.postLine(ana, chat, "Take your time.")
+	s.assertRefused(ana, &desk.AskStillThere{Chat: chat}, desk.NotAllowed)
+	s.advance(time.Hour)
 	s.do(mia, &desk.LeaveChat{Chat: chat})
-	s.pass(time.Hour)
+	s.advance(time.Hour)
 	if got := s.chatNumber(chat); got.State != desk.Claimed || !got.Unrated {
 		t.Errorf("the chat is %s, without a rating: %v", got.State, got.Unrated)
 	}
 
-	s.closes(ana, chat)
+	s.closeChat(ana, chat)
 	for who, want := range map[desk.Actor]bool{ana: true, lena: true, ben: false} {
 		s.view(who, func(r desk.Reader) {
 			if _, err := r.Lines(chat, 0, 0); (err == nil) != want {
@@ -477,7 +477,7 @@ func TestUrgentChatOutlastsSilence(t *testing.T) {
 
 func TestUrgentChatMakesStaffBusy(t *testing.T) {
 	s := newShift(t)
-	urgent := s.opens(mia, "")
+	urgent := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: urgent})
 	s.do(ana, &desk.MarkUrgent{Chat: urgent})
 	s.do(lena, &desk.JoinChat{Chat: urgent})
@@ -491,12 +491,12 @@ func TestUrgentChatMakesStaffBusy(t *testing.T) {
 	}
 	expectBusy(true)
 
-	angry := s.opens(desk.PatronActor("angry"), "")
-	next := s.opens(desk.PatronActor("next"), "")
+	angry := s.openPatronChat(desk.PatronActor("angry"), "")
+	next := s.openPatronChat(desk.PatronActor("next"), "")
 	s.do(ben, &desk.ClaimChat{Chat: angry})
-	s.refused(ben, &desk.TransferChat{Chat: angry, To: "ana"}, desk.Busy)
+	s.assertRefused(ben, &desk.TransferChat{Chat: angry, To: "ana"}, desk.Busy)
 	s.do(ben, &desk.PromiseWait{Chat: angry, Minutes: 1})
-	s.pass(90 * time.Second)
+	s.advance(90 * time.Second)
 	if offer, rung := s.chatNumber(angry).Offer, s.chatNumber(next).Rung; offer.To != "" || !slices.Equal(rung, []string{"ben"}) {
 		t.Errorf("a chat is offered to %q, and another has rung for %v", offer.To, rung)
 	}
@@ -515,10 +515,10 @@ func TestUrgentChatMakesStaffBusy(t *testing.T) {
 
 func TestTicketReturnsToAnOwnerWhoIsBackWhenTheDeputyLeaves(t *testing.T) {
 	s := newShift(t)
-	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.AssignTicket{Ticket: n, To: "ana"})
 	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day), Deputy: "ben"}})
-	s.pass(2 * day)
+	s.advance(2 * day)
 	s.do(ben, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day)}})
 	if k := s.ticketNumber(n); k.Assignee != "ana" || k.KeptFor != "" {
 		t.Errorf("the ticket is with %q, kept for %q", k.Assignee, k.KeptFor)
@@ -527,7 +527,7 @@ func TestTicketReturnsToAnOwnerWhoIsBackWhenTheDeputyLeaves(t *testing.T) {
 
 func TestThirdPartyMailKeepsTicketOpen(t *testing.T) {
 	s := newShift(t)
-	n := s.write(miaAddress, desk.AuthPass, nil).Ticket
+	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "I'll ask Graz.", State: desk.TicketOpen})
 	const graz = "loans@graz.test"
 
@@ -546,7 +546,7 @@ func TestThirdPartyMailKeepsTicketOpen(t *testing.T) {
 
 func TestHelperIsOfferedAnUrgentChatAndLeavesItWithHerShift(t *testing.T) {
 	s := newShift(t)
-	urgent := s.opens(mia, "")
+	urgent := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: urgent})
 	s.do(ana, &desk.MarkUrgent{Chat: urgent})
 	s.do(lena, &desk.JoinChat{Chat: urgent})

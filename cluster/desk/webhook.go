@@ -81,19 +81,19 @@ func (w *Webhook) wants(typ WebhookType, department string) bool {
 // How long delivery is retried. Programs need every event, but stale notifications are useless to
 // people.
 const (
-	webhookProgramLife = 3 * 24 * time.Hour
-	webhookPeopleLife  = time.Hour
+	programWebhookTTL = 3 * 24 * time.Hour
+	chatWebhookTTL    = time.Hour
 )
 
-func (w *Webhook) messageLife() time.Duration {
+func (w *Webhook) messageTTL() time.Duration {
 	if w.Kind == WebhookProgram && !w.Configured {
-		return webhookProgramLife
+		return programWebhookTTL
 	}
-	return webhookPeopleLife
+	return chatWebhookTTL
 }
 
-// webhookPause returns the delay after the nth failed delivery.
-func webhookPause(n uint64) time.Duration {
+// webhookBackoff returns the delay after the nth failed delivery.
+func webhookBackoff(n uint64) time.Duration {
 	pauses := []time.Duration{
 		5 * time.Second, 30 * time.Second,
 		2 * time.Minute, 10 * time.Minute, 30 * time.Minute,
@@ -170,8 +170,8 @@ func webhookType(e *Event) WebhookType {
 // TellsWebhooks reports whether an event may have queued a webhook message.
 func TellsWebhooks(e *Event) bool { return e.Kind == WebhookChanged || webhookType(e) != "" }
 
-// tellWebhooks queues messages about an event for the webhooks that want them.
-func (s *state) tellWebhooks(e *Event) {
+// notifyWebhooks queues messages about an event for the webhooks that want them.
+func (s *state) notifyWebhooks(e *Event) {
 	typ := webhookType(e)
 	if typ == "" || !s.has(featureWebhooks) {
 		return
@@ -179,19 +179,19 @@ func (s *state) tellWebhooks(e *Event) {
 
 	for _, w := range find[Webhook](s, Range{}) {
 		if w.wants(typ, e.Department) {
-			s.queueMessage(w, e, typ)
+			s.queueWebhookMessage(w, e, typ)
 		}
 	}
 }
 
-func (s *state) queueMessage(w *Webhook, e *Event, typ WebhookType) {
+func (s *state) queueWebhookMessage(w *Webhook, e *Event, typ WebhookType) {
 	put(s, &WebhookMessage{
 		Webhook: w.Made,
 		Seq:     e.Seq,
 		Type:    typ,
 		Of:      max(e.Chat, e.Ticket),
 		Next:    s.now,
-		Until:   s.now.Add(w.messageLife()),
+		Until:   s.now.Add(w.messageTTL()),
 	})
 }
 
@@ -206,11 +206,11 @@ func (w *Webhook) check(s *state) error {
 	unknownType := func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }
 
 	switch {
-	case !name(w.ID):
+	case !validName(w.ID):
 		return refuseField(Invalid, "id")
 	case !slices.Contains(kinds, w.Kind):
 		return refuseField(Invalid, "kind")
-	case !plain(w.Host, maxAddress), len(w.Sealed) == 0, len(w.Sealed) > maxWebhookSealed:
+	case !isPlainText(w.Host, maxNodeAddressLen), len(w.Sealed) == 0, len(w.Sealed) > maxWebhookSealed:
 		return refuseField(Invalid, "address")
 	case len(w.Types) == 0 || slices.ContainsFunc(w.Types, unknownType):
 		return refuseField(Invalid, "types")
@@ -246,7 +246,7 @@ func (s *state) addWebhook(w *Webhook) Reply {
 	reply := s.emit(Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID})
 	w.Made = reply.Seq
 	put(s, w)
-	s.auditNew("webhook " + w.ID)
+	s.auditAccessChange("webhook " + w.ID)
 	return reply
 }
 
@@ -268,7 +268,7 @@ func (x *RemoveWebhook) apply(s *state) (Reply, error) {
 func (s *state) removeWebhook(w *Webhook) Reply {
 	remove(s, w)
 	remove(s, &WebhookStatus{ID: w.ID})
-	s.auditNew("webhook " + w.ID)
+	s.auditAccessChange("webhook " + w.ID)
 	return s.emit(Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID})
 }
 
@@ -316,7 +316,7 @@ func (x *TryWebhook) apply(s *state) (Reply, error) {
 	e := Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID}
 	reply := s.emit(e)
 	e.Seq = reply.Seq
-	s.queueMessage(w, &e, WebhookTest)
+	s.queueWebhookMessage(w, &e, WebhookTest)
 	return reply, nil
 }
 
@@ -335,7 +335,7 @@ func (x *ReportWebhook) apply(s *state) (Reply, error) {
 	if x.Term != s.env.Term {
 		return Reply{}, refuseField(Conflict, "term")
 	}
-	if err := checkShort(x.Answer, "answer", maxWhy); err != nil {
+	if err := checkShort(x.Answer, "answer", maxMailErrorLen); err != nil {
 		return Reply{}, err
 	}
 
@@ -371,9 +371,9 @@ func (x *ReportWebhook) apply(s *state) (Reply, error) {
 	}
 
 	m.Tries++
-	m.Next = s.now.Add(webhookPause(m.Tries))
+	m.Next = s.now.Add(webhookBackoff(m.Tries))
 	if m.Next >= m.Until {
-		s.loseMessage(m)
+		s.dropWebhookMessage(m)
 		return Reply{}, nil
 	}
 
@@ -391,8 +391,8 @@ func (s *state) webhookStatus(made uint64) *WebhookStatus {
 	return nil
 }
 
-// loseMessage drops an undelivered message and counts it in WebhookStatus.Lost.
-func (s *state) loseMessage(m *WebhookMessage) {
+// dropWebhookMessage drops an undelivered message and counts it in WebhookStatus.Lost.
+func (s *state) dropWebhookMessage(m *WebhookMessage) {
 	remove(s, m)
 	if x := s.webhookStatus(m.Webhook); x != nil && m.Type != WebhookTest {
 		x.Lost++
@@ -405,17 +405,17 @@ func (s *state) loseMessage(m *WebhookMessage) {
 type WebhookView struct {
 	Webhook
 	Status  WebhookStatus
-	Waiting int  // pending messages, at most webhookAhead
+	Waiting int  // pending messages, at most webhookLookahead
 	Testing bool // one of them is a test, which goes first
 }
 
-// webhookAhead limits how many pending messages are examined. A longer backlog means that the
+// webhookLookahead limits how many pending messages are examined. A longer backlog means that the
 // receiver is failing in general, not rejecting one message.
-const webhookAhead = 200
+const webhookLookahead = 200
 
 // Webhooks lists the webhooks by ID. It requires ManageDesk.
 func (r Reader) Webhooks() (out []WebhookView) {
-	for _, w := range scanFor[Webhook](r, ManageDesk, Range{}) {
+	for _, w := range scanAuthorized[Webhook](r, ManageDesk, Range{}) {
 		out = append(out, r.viewWebhook(w))
 	}
 	return out
@@ -423,7 +423,7 @@ func (r Reader) Webhooks() (out []WebhookView) {
 
 // Webhook returns one webhook. It requires ManageDesk.
 func (r Reader) Webhook(id string) (WebhookView, error) {
-	w, err := oneFor[Webhook](r, ManageDesk, key("").word(id), "webhook")
+	w, err := readOneAuthorized[Webhook](r, ManageDesk, key("").word(id), "webhook")
 	if err != nil {
 		return WebhookView{}, err
 	}
@@ -432,7 +432,7 @@ func (r Reader) Webhook(id string) (WebhookView, error) {
 
 func (r Reader) viewWebhook(w *Webhook) WebhookView {
 	v := WebhookView{Webhook: *w, Status: *loadOr(r.src, &WebhookStatus{ID: w.ID})}
-	for range r.src.Scan(webhookMessageTable, Range{Prefix: string(key("").num(w.Made)), Limit: webhookAhead}) {
+	for range r.src.Scan(webhookMessageTable, Range{Prefix: string(key("").num(w.Made)), Limit: webhookLookahead}) {
 		v.Waiting++
 	}
 	v.Testing = v.Waiting > 0 && r.webhookTest(w) != nil
@@ -453,15 +453,15 @@ func (r Reader) webhookTest(w *Webhook) *WebhookMessage {
 // time of the next attempt, or 0 if nothing is pending. A message in backoff blocks only later ones
 // about the same chat or ticket. Nodes only.
 func (r Reader) WebhookMessage(w *Webhook, now Time) (due *WebhookMessage, event *Event, next Time, err error) {
-	if err := r.can(RunNode, Object{}); err != nil {
+	if err := r.authorize(RunNode, Object{}); err != nil {
 		return nil, nil, 0, err
 	}
 	if test := r.webhookTest(w); test != nil {
-		event, err = one[Event](r, (&Event{Seq: test.Seq}).key(), "event")
+		event, err = readOne[Event](r, (&Event{Seq: test.Seq}).key(), "event")
 		return test, event, 0, err
 	}
 
-	waiting := scan[WebhookMessage](r.src, Range{Prefix: string(key("").num(w.Made)), Limit: webhookAhead})
+	waiting := scan[WebhookMessage](r.src, Range{Prefix: string(key("").num(w.Made)), Limit: webhookLookahead})
 	blocked := map[uint64]bool{}
 	for _, m := range waiting {
 		if m.Of != 0 && blocked[m.Of] {
@@ -476,7 +476,7 @@ func (r Reader) WebhookMessage(w *Webhook, now Time) (due *WebhookMessage, event
 			continue
 		}
 
-		event, err = one[Event](r, (&Event{Seq: m.Seq}).key(), "event")
+		event, err = readOne[Event](r, (&Event{Seq: m.Seq}).key(), "event")
 		return m, event, 0, err
 	}
 

@@ -13,21 +13,21 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// hooked is a desk with a webhook whose responses the test supplies.
-type hooked struct {
-	*shop
+// webhookDesk is a desk with a webhook whose responses the test supplies.
+type webhookDesk struct {
+	*testStore
 	id string
 }
 
-func newHooked(t *testing.T, w desk.Webhook) *hooked {
-	s := newShop(t)
+func newWebhookDesk(t *testing.T, w desk.Webhook) *webhookDesk {
+	s := newTestStore(t)
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	w.Host, w.Sealed = "hooks.example", []byte("sealed")
 	must(t, s.Admin(&desk.AddWebhook{Webhook: w}))
-	return &hooked{s, w.ID}
+	return &webhookDesk{s, w.ID}
 }
 
-func (h *hooked) webhook() (found desk.WebhookView) {
+func (h *webhookDesk) webhook() (found desk.WebhookView) {
 	h.t.Helper()
 	h.view(node, func(r desk.Reader) {
 		for _, w := range r.Webhooks() {
@@ -41,7 +41,7 @@ func (h *hooked) webhook() (found desk.WebhookView) {
 }
 
 // next returns the message that is due; nil if there is none.
-func (h *hooked) next() (m *desk.WebhookMessage, e *desk.Event, later desk.Time) {
+func (h *webhookDesk) next() (m *desk.WebhookMessage, e *desk.Event, later desk.Time) {
 	h.t.Helper()
 	w := h.webhook().Webhook
 	h.view(node, func(r desk.Reader) {
@@ -53,13 +53,13 @@ func (h *hooked) next() (m *desk.WebhookMessage, e *desk.Event, later desk.Time)
 }
 
 // answer reports what the webhook answered to a message.
-func (h *hooked) answer(m *desk.WebhookMessage, taken bool) {
+func (h *webhookDesk) answer(m *desk.WebhookMessage, taken bool) {
 	h.t.Helper()
 	h.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Answer: "500", Taken: taken})
 }
 
-// taken delivers all due messages successfully and returns them.
-func (h *hooked) taken() (out []string) {
+// deliverAll delivers all due messages successfully and returns them.
+func (h *webhookDesk) deliverAll() (out []string) {
 	h.t.Helper()
 	for {
 		m, e, _ := h.next()
@@ -73,7 +73,7 @@ func (h *hooked) taken() (out []string) {
 
 // TestEventsQueueWebhookMessages: each kind of event once, in order, and only what somebody has asked for.
 func TestEventsQueueWebhookMessages(t *testing.T) {
-	h := newHooked(t, desk.Webhook{ID: "all", Kind: desk.WebhookProgram, Types: desk.WebhookTypes()})
+	h := newWebhookDesk(t, desk.Webhook{ID: "all", Kind: desk.WebhookProgram, Types: desk.WebhookTypes()})
 	must(t, h.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
 		ID:         "digital",
 		Kind:       desk.WebhookTeams,
@@ -111,12 +111,12 @@ func TestEventsQueueWebhookMessages(t *testing.T) {
 		fmt.Sprint("ticket.opened ", ticket), fmt.Sprint("ticket.answered ", ticket), fmt.Sprint("ticket.closed ", ticket),
 	}
 
-	if diff := cmp.Diff(want, h.taken()); diff != "" {
+	if diff := cmp.Diff(want, h.deliverAll()); diff != "" {
 		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
 
 	h.id = "digital"
-	if len(h.taken()) != 0 {
+	if len(h.deliverAll()) != 0 {
 		t.Error("a webhook is told of another department")
 	}
 }
@@ -124,7 +124,7 @@ func TestEventsQueueWebhookMessages(t *testing.T) {
 // TestWebhookRetries: with growing pauses, in order for one chat, without holding up
 // the others, until the desk gives up.
 func TestWebhookRetries(t *testing.T) {
-	h := newHooked(t, desk.Webhook{
+	h := newWebhookDesk(t, desk.Webhook{
 		ID:    "counter",
 		Kind:  desk.WebhookProgram,
 		Types: []desk.WebhookType{desk.ChatWaitingType, desk.ChatMissedType},
@@ -143,7 +143,7 @@ func TestWebhookRetries(t *testing.T) {
 
 	first, e, _ := h.next()
 	h.answer(first, false)
-	if got := h.taken(); !slices.Equal(got, []string{fmt.Sprint("chat.waiting ", e.Chat+1), fmt.Sprint("chat.missed ", e.Chat+1)}) {
+	if got := h.deliverAll(); !slices.Equal(got, []string{fmt.Sprint("chat.waiting ", e.Chat+1), fmt.Sprint("chat.missed ", e.Chat+1)}) {
 		t.Errorf("while one waits, the webhook gets %q", got)
 	}
 	if w := h.webhook(); w.Waiting != 2 || w.Status.Since != 0 {
@@ -193,21 +193,21 @@ func TestWebhookRetries(t *testing.T) {
 
 // TestWebhookTest: one message, once, that counts as lost for nobody.
 func TestWebhookTest(t *testing.T) {
-	h := newHooked(t, desk.Webhook{ID: "try", Kind: desk.WebhookSlack, Types: []desk.WebhookType{desk.WebhookAlarm}})
+	h := newWebhookDesk(t, desk.Webhook{ID: "try", Kind: desk.WebhookSlack, Types: []desk.WebhookType{desk.WebhookAlarm}})
 	must(t, h.Admin(&desk.TryWebhook{ID: "try"}))
 	m, _, _ := h.next()
 	if m == nil || m.Type != desk.WebhookTest {
 		t.Fatalf("next message = %+v, want a test message", m)
 	}
 
-	h.refused(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Term: 9}, desk.Conflict)
+	h.assertRefused(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Term: 9}, desk.Conflict)
 	h.answer(m, false)
 	if w := h.webhook(); w.Waiting != 0 || w.Status.Lost != 0 || w.Status.At == 0 {
 		t.Errorf("webhook = %+v, want a recorded attempt and nothing pending or lost", w)
 	}
 
-	h.refused(lena, &desk.TryWebhook{ID: "try"}, desk.NotAllowed)
-	h.refused(lena, &desk.RemoveWebhook{ID: "try"}, desk.NotAllowed)
+	h.assertRefused(lena, &desk.TryWebhook{ID: "try"}, desk.NotAllowed)
+	h.assertRefused(lena, &desk.RemoveWebhook{ID: "try"}, desk.NotAllowed)
 	must(t, h.Admin(&desk.TryWebhook{ID: "try"}))
 	must(t, h.Admin(&desk.RemoveWebhook{ID: "try"}))
 
@@ -227,7 +227,7 @@ func TestWebhookTest(t *testing.T) {
 // TestConfiguredWebhooks: they are those of the configuration, keep what waits for them, and admins
 // can't remove them.
 func TestConfiguredWebhooks(t *testing.T) {
-	h := newHooked(t, desk.Webhook{ID: "own", Kind: desk.WebhookProgram, Types: []desk.WebhookType{desk.WebhookAlarm}})
+	h := newWebhookDesk(t, desk.Webhook{ID: "own", Kind: desk.WebhookProgram, Types: []desk.WebhookType{desk.WebhookAlarm}})
 	configure := func(ids ...string) {
 		x := &desk.ConfigureWebhooks{}
 		for _, id := range ids {

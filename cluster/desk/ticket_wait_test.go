@@ -30,10 +30,10 @@ type reply struct {
 	same          *[]*reply       // with its copies to other patrons
 }
 
-// week simulates random emails, replies, bounces and merges, with an independent model of who has
+// ticketSim simulates random emails, replies, bounces and merges, with an independent model of who has
 // been answered.
-type week struct {
-	*shop
+type ticketSim struct {
+	*testStore
 	r        *rand.Rand
 	messages []*message
 	replies  []*reply
@@ -41,10 +41,12 @@ type week struct {
 	said     []string
 }
 
-func (w *week) patron() string { return []string{"bea", "col", "dee"}[w.r.IntN(3)] + "@patron.test" }
+func (w *ticketSim) patron() string {
+	return []string{"bea", "col", "dee"}[w.r.IntN(3)] + "@patron.test"
+}
 
 // try applies a command that may fail.
-func (w *week) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
+func (w *ticketSim) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
 	w.t.Helper()
 	got, err := w.Do(w.t.Context(), desk.Request{Actor: a, Command: c})
 	var refused *desk.Error
@@ -56,15 +58,15 @@ func (w *week) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
 }
 
 // number picks an existing ticket.
-func (w *week) number() uint64 {
+func (w *ticketSim) number() uint64 {
 	if len(w.messages) == 0 {
 		return 1
 	}
 	return w.messages[w.r.IntN(len(w.messages))].ticket
 }
 
-// on returns a ticket's merge root.
-func (w *week) on(number uint64) (t *desk.Ticket) {
+// root returns a ticket's merge root.
+func (w *ticketSim) root(number uint64) (t *desk.Ticket) {
 	w.view(node, func(r desk.Reader) {
 		var err error
 		t, err = r.Ticket(number)
@@ -75,17 +77,17 @@ func (w *week) on(number uint64) (t *desk.Ticket) {
 	return t
 }
 
-func (w *week) mail() {
-	w.shop.mail++
+func (w *ticketSim) mail() {
+	w.testStore.mail++
 	x := &desk.IngestMail{
 		Group:      "help",
 		Department: "reference",
-		DedupeKey:  fmt.Sprint(w.shop.mail),
+		DedupeKey:  fmt.Sprint(w.testStore.mail),
 		From:       w.patron(),
 		Subject:    "Q",
-		Text:       fmt.Sprint("Question ", w.shop.mail),
-		MessageID:  fmt.Sprintf("<%d@patron.test>", w.shop.mail),
-		BodyHash:   fmt.Sprint(w.shop.mail),
+		Text:       fmt.Sprint("Question ", w.testStore.mail),
+		MessageID:  fmt.Sprintf("<%d@patron.test>", w.testStore.mail),
+		BodyHash:   fmt.Sprint(w.testStore.mail),
 		Kind:       desk.MailHuman,
 		Auth:       desk.AuthPass,
 	}
@@ -110,7 +112,7 @@ func (w *week) mail() {
 	}
 }
 
-func (w *week) entry(ticket, n uint64) (e *desk.TicketEntry) {
+func (w *ticketSim) entry(ticket, n uint64) (e *desk.TicketEntry) {
 	w.view(node, func(r desk.Reader) {
 		var err error
 		e, err = r.Entry(ticket, n)
@@ -123,9 +125,9 @@ func (w *week) entry(ticket, n uint64) (e *desk.TicketEntry) {
 
 // answered records the messages that a reply answers: those of its recipients in all merged
 // tickets.
-func (w *week) answered(got desk.Reply, excuse bool) {
+func (w *ticketSim) answered(got desk.Reply, excuse bool) {
 	first := w.entry(got.Ticket, got.Entry)
-	on := w.on(got.Ticket).Number
+	on := w.root(got.Ticket).Number
 	same := new([]*reply)
 	for _, ref := range append([]desk.EntryRef{{Ticket: got.Ticket, Entry: got.Entry}}, first.Copies...) {
 		e := w.entry(ref.Ticket, ref.Entry)
@@ -138,7 +140,7 @@ func (w *week) answered(got desk.Reply, excuse bool) {
 		}
 
 		for _, m := range w.messages {
-			if w.on(m.ticket).Number == on && (excuse || slices.Contains(e.Recipients, m.from)) {
+			if w.root(m.ticket).Number == on && (excuse || slices.Contains(e.Recipients, m.from)) {
 				x.answers[m.from] = append(x.answers[m.from], m)
 			}
 		}
@@ -149,7 +151,7 @@ func (w *week) answered(got desk.Reply, excuse bool) {
 }
 
 // step performs a random action.
-func (w *week) step() {
+func (w *ticketSim) step() {
 	states := []desk.TicketState{desk.TicketPending, desk.TicketPending, desk.TicketClosed, desk.TicketOpen}
 	switch w.r.IntN(16) {
 	case 0, 1, 2, 3:
@@ -173,7 +175,7 @@ func (w *week) step() {
 			w.answered(got, true)
 		}
 	case 10:
-		w.judge()
+		w.moderate()
 	case 11:
 		_ = w.Advance(time.Duration(w.r.IntN(50)) * time.Hour)
 	case 12:
@@ -197,7 +199,7 @@ func (w *week) step() {
 }
 
 // split moves a message to a new ticket, where replies in the old one don't count.
-func (w *week) split() {
+func (w *ticketSim) split() {
 	if len(w.messages) == 0 {
 		return
 	}
@@ -213,7 +215,7 @@ func (w *week) split() {
 }
 
 // changeReply withdraws or resends a reply.
-func (w *week) changeReply() {
+func (w *ticketSim) changeReply() {
 	if len(w.replies) == 0 {
 		return
 	}
@@ -236,7 +238,7 @@ func (w *week) changeReply() {
 }
 
 // deliver sends a reply, which may fail or bounce for one recipient.
-func (w *week) deliver() {
+func (w *ticketSim) deliver() {
 	if len(w.replies) == 0 {
 		return
 	}
@@ -247,12 +249,12 @@ func (w *week) deliver() {
 		return
 	}
 
-	w.shop.mail++
+	w.testStore.mail++
 	_ = w.Advance(2 * time.Minute)
 	got, ok := w.try(node, &desk.ComposeMail{
 		Ticket:    x.ticket,
 		Entry:     x.entry,
-		MessageID: fmt.Sprintf("<%d@desk.test>", w.shop.mail),
+		MessageID: fmt.Sprintf("<%d@desk.test>", w.testStore.mail),
 		From:      "help@desk.test",
 		Body:      []byte("x"),
 	})
@@ -280,7 +282,7 @@ func (w *week) deliver() {
 		w.try(node, &desk.IngestMail{
 			Group:      "help",
 			Department: "reference",
-			DedupeKey:  fmt.Sprint("b", w.shop.mail),
+			DedupeKey:  fmt.Sprint("b", w.testStore.mail),
 			Kind:       desk.MailBounce,
 			Auth:       desk.AuthNone,
 			Candidates: []desk.MailCandidate{{Kind: desk.ByReport, Mail: got.Mail}},
@@ -293,8 +295,8 @@ func (w *week) deliver() {
 	}
 }
 
-// judge admits or dismisses a held email.
-func (w *week) judge() {
+// moderate admits or dismisses a held email.
+func (w *ticketSim) moderate() {
 	for _, m := range w.messages {
 		if !m.held {
 			continue
@@ -312,14 +314,14 @@ func (w *week) judge() {
 }
 
 // waits reports whether a message is unanswered.
-func (w *week) waits(m *message) bool {
+func (w *ticketSim) waits(m *message) bool {
 	return m.held || !slices.ContainsFunc(w.replies, func(x *reply) bool {
 		return !x.lost[m.from] && slices.Contains(x.answers[m.from], m)
 	})
 }
 
 // check fails the test if a waiting patron's ticket isn't listed.
-func (w *week) check() {
+func (w *ticketSim) check() {
 	w.t.Helper()
 	list := map[uint64]bool{}
 	w.view(ana, func(r desk.Reader) {
@@ -332,7 +334,7 @@ func (w *week) check() {
 	})
 
 	for i, m := range w.messages {
-		on := w.on(m.ticket)
+		on := w.root(m.ticket)
 		aside := on.Spam || (on.PostponedUntil > w.Now() && i < w.putOff[on.Number])
 		if w.waits(m) && !list[on.Number] && !aside {
 			w.t.Fatalf("%s wrote %d.%d and waits, but ticket %d is %s:\n%s", m.from, m.ticket, m.entry, on.Number, on.State, strings.Join(w.said, "\n"))
@@ -345,7 +347,7 @@ func (w *week) check() {
 // of their own.
 func TestNobodyWhoWaitsIsOffTheList(t *testing.T) {
 	for seed := range uint64(150) {
-		w := &week{shop: newShop(t), putOff: map[uint64]int{}, r: rand.New(rand.NewPCG(seed, 32))}
+		w := &ticketSim{testStore: newTestStore(t), putOff: map[uint64]int{}, r: rand.New(rand.NewPCG(seed, 32))}
 		must(t, w.Admin(&desk.RaiseLevel{Level: desk.Level}))
 		for range 60 {
 			w.step()
@@ -423,7 +425,7 @@ func TestTicketStateTransitions(t *testing.T) {
 		}, "pending", ""}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newShop(t)
+			s := newTestStore(t)
 			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			s.ingest(bea, "reference")
 			for i, x := range steps {

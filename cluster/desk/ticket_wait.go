@@ -31,16 +31,16 @@ type Wait struct {
 	InChat bool `since:"5"` // it covers only chat lines, and moves back to the chat if that resumes
 }
 
-// waiter returns the value of Wait.Email for an address.
-func (t *Ticket) waiter(addr string) string {
+// waitKey returns the value of Wait.Email for an address.
+func (t *Ticket) waitKey(addr string) string {
 	if sameAddress(t.Email, addr) {
 		return ""
 	}
 	return lower(addr)
 }
 
-// wait adds a wait, or merges it into the participant's existing one.
-func (t *Ticket) wait(w Wait) {
+// addWait adds a wait, or merges it into the participant's existing one.
+func (t *Ticket) addWait(w Wait) {
 	i := slices.IndexFunc(t.Waiting, func(o Wait) bool { return o.Email == w.Email })
 	if i < 0 {
 		t.Waiting = append(t.Waiting, w)
@@ -62,22 +62,22 @@ func (t *Ticket) requesterWait() *Wait {
 	return nil
 }
 
-// libraryTurn makes sure that available staff see a ticket that needs a reply: it ends any snooze,
+// returnToStaff makes sure that available staff see a ticket that needs a reply: it ends any snooze,
 // and arranges cover if the assignee is out of office. t must be the merge root.
-func (s *state) libraryTurn(t *Ticket) {
+func (s *state) returnToStaff(t *Ticket) {
 	switch {
 	case !s.has(featureSnoozeReturn):
 		s.endPostponement(t)
 	case t.PostponedUntil != 0:
-		s.bringBack(t)
+		s.unsnooze(t)
 	}
-	s.callHome(t)
+	s.recallTicket(t)
 	s.cover(t)
 }
 
-// leaveAs sets the state that a ticket has while no one is waiting. The caller must then call
+// setRestingState sets the state that a ticket has while no one is waiting. The caller must then call
 // updateState or add an entry. Before featureTicketWaits it sets the state directly.
-func (s *state) leaveAs(t *Ticket, resting TicketState) {
+func (s *state) setRestingState(t *Ticket, resting TicketState) {
 	if !s.has(featureTicketWaits) {
 		t.setState(resting, s.now)
 		return
@@ -86,13 +86,13 @@ func (s *state) leaveAs(t *Ticket, resting TicketState) {
 	t.LeftAt = s.now
 }
 
-// asks reports whether an entry is a patron's message that needs a reply.
-func (e *TicketEntry) asks() bool {
+// needsAnswer reports whether an entry is a patron's message that needs a reply.
+func (e *TicketEntry) needsAnswer() bool {
 	return e.From == FromPatron && !e.Auto && e.Held == NotHeld && (e.Kind == EntryPublic || e.Kind == EntryMailIn)
 }
 
-// answered returns the recipients of a staff reply, or nil for other entries.
-func (e *TicketEntry) answered() []string {
+// answerRecipients returns the recipients of a staff reply, or nil for other entries.
+func (e *TicketEntry) answerRecipients() []string {
 	switch {
 	case e.From != FromStaff || e.Held != NotHeld:
 	case e.Kind == EntryPublic:
@@ -109,9 +109,9 @@ const noAnswer = "no-answer"
 // noAnswerUndone replaces noAnswer when staff reopen the ticket.
 const noAnswerUndone = "no-answer-undone"
 
-// noteWaits starts or ends waits for a new entry. The caller stores the entry and its ticket.
-func (s *state) noteWaits(t *Ticket, e *TicketEntry) {
-	to := e.answered()
+// updateWaits starts or ends waits for a new entry. The caller stores the entry and its ticket.
+func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
+	to := e.answerRecipients()
 	root := s.resolveTicket(t.Number)
 	if root == nil {
 		return
@@ -120,23 +120,23 @@ func (s *state) noteWaits(t *Ticket, e *TicketEntry) {
 		root.Parts = append(root.Parts, t.Number)
 		put(s, root)
 	}
-	if e.asks() || (e.Held != NotHeld && !e.Auto) {
-		s.libraryTurn(root)
+	if e.needsAnswer() || (e.Held != NotHeld && !e.Auto) {
+		s.returnToStaff(root)
 	}
 
 	if len(to) > 0 && !e.interim {
 		s.endPostponement(root)
-		s.notSpam(root) // a ticket that staff answer is not spam
+		s.unmarkSpam(root) // a ticket that staff answer is not spam
 	}
 
 	switch {
-	case e.asks():
-		t.wait(Wait{Email: t.waiter(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
+	case e.needsAnswer():
+		t.addWait(Wait{Email: t.waitKey(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
 	case e.What == noAnswer:
 		s.endWaits(t, e, func(string) bool { return true })
 		t.NoAnswer = e.N
 	case len(to) > 0:
-		s.endWaits(t, e, func(addr string) bool { return contains(to, addr) && !e.interim })
+		s.endWaits(t, e, func(addr string) bool { return containsAddress(to, addr) && !e.interim })
 		t.AnsweredAt = e.At
 	}
 }
@@ -185,7 +185,7 @@ func (s *state) restoreAnswer(e *TicketEntry) {
 
 	t := s.resolveTicket(e.Ticket)
 	if t != nil && t.LeftAs == TicketOpen && !s.undelivered(t) {
-		s.leaveAs(t, TicketPending)
+		s.setRestingState(t, TicketPending)
 		put(s, t)
 	}
 	s.updateState(s.loadTicket(e.Ticket))
@@ -208,11 +208,11 @@ func (s *state) revokeAnswer(t *Ticket, e *TicketEntry, missed []string) {
 		s.resumeWaits(e, missed)
 	}
 
-	s.leaveAs(t, TicketOpen)
+	s.setRestingState(t, TicketOpen)
 	if t.Assignee == s.staffActor() && t.Assignee != "" { // they are at work, whatever the rota says
 		s.endPostponement(t)
 	} else {
-		s.libraryTurn(t)
+		s.returnToStaff(t)
 	}
 }
 
@@ -226,12 +226,12 @@ func (s *state) resumeWaits(e *TicketEntry, missed []string) {
 		return ""
 	}
 
-	all := !slices.ContainsFunc(e.Ended, func(w Wait) bool { return contains(missed, address(w)) })
+	all := !slices.ContainsFunc(e.Ended, func(w Wait) bool { return containsAddress(missed, address(w)) })
 	for _, w := range e.Ended {
 		t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket))
-		if t != nil && (all || contains(missed, address(w))) {
+		if t != nil && (all || containsAddress(missed, address(w))) {
 			w.Ticket = 0
-			t.wait(w)
+			t.addWait(w)
 			put(s, t)
 			s.updateState(t) // it may have been unmerged from the entry's ticket
 		}
@@ -250,8 +250,8 @@ func (s *state) withMerged(t *Ticket) []*Ticket {
 	return all
 }
 
-// somebodyWaits reports whether t, or a ticket merged into it, has a waiting participant.
-func (s *state) somebodyWaits(t *Ticket) bool {
+// hasWaits reports whether t, or a ticket merged into it, has a waiting participant.
+func (s *state) hasWaits(t *Ticket) bool {
 	return slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return len(part.Waiting) > 0 })
 }
 
