@@ -26,6 +26,8 @@ func (n *Node) Purge(ctx context.Context) error {
 	n.purging.Lock()
 	defer n.purging.Unlock()
 
+	n.snaps.InvalidateCopies()
+
 	// Every entry under the old key must go, or the key would be kept and could decrypt the others.
 	until := max(n.wal.NewKey(), n.raft.LastIndex())
 	// Raft only takes a snapshot if there is a new entry.

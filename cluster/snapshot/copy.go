@@ -25,6 +25,8 @@ type fullCopy struct {
 	head []byte
 	file *os.File
 	size int64
+
+	generation uint64 // Store.generation before the copy was made
 }
 
 // openCopy returns a copy of the current database, which is newer than the marker, or reuses a
@@ -44,6 +46,7 @@ func (s *Store) openCopy(marker *Marker) (*raft.SnapshotMeta, io.ReadCloser, err
 }
 
 func (s *Store) makeCopy(marker *Marker) (*fullCopy, error) {
+	generation := s.generation.Load()
 	path := s.path("send-" + strconv.FormatUint(s.count.Add(1), 10) + ".db")
 	a, err := s.db.Copy(path)
 	if err != nil {
@@ -71,9 +74,10 @@ func (s *Store) makeCopy(marker *Marker) (*fullCopy, error) {
 	}
 
 	c := &fullCopy{
-		head: wire.AppendSnapshot(nil, wire.Snapshot{Index: a.Index, Term: a.Term, Size: info.Size()}),
-		file: f,
-		size: info.Size(),
+		head:       wire.AppendSnapshot(nil, wire.Snapshot{Index: a.Index, Term: a.Term, Size: info.Size()}),
+		file:       f,
+		size:       info.Size(),
+		generation: generation,
 	}
 
 	c.meta = current.meta(int64(len(c.head)) + c.size)
@@ -101,7 +105,7 @@ func (s *Store) keepSpare(c *fullCopy) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	if s.spare != nil || s.closed {
+	if s.spare != nil || s.closed || c.generation != s.generation.Load() {
 		c.file.Close()
 		return
 	}
@@ -111,6 +115,13 @@ func (s *Store) keepSpare(c *fullCopy) {
 		s.expiry.Stop()
 	}
 	s.expiry = time.AfterFunc(spareTTL, s.dropSpare)
+}
+
+// InvalidateCopies keeps the copies made so far from being reused, because they may contain erased
+// text. Retries to an unreachable node would otherwise keep one cached indefinitely.
+func (s *Store) InvalidateCopies() {
+	s.generation.Add(1)
+	s.dropSpare()
 }
 
 func (s *Store) dropSpare() {

@@ -56,9 +56,10 @@ func (m *Marker) End() uint64 {
 // Store stores the newest marker, in a directory of its own beside the database. It copies the
 // whole database only when another node needs it.
 type Store struct {
-	dir   string
-	db    *store.Store
-	count atomic.Uint64 // for unique file names and IDs
+	dir        string
+	db         *store.Store
+	count      atomic.Uint64 // for unique file names and IDs
+	generation atomic.Uint64 // incremented by InvalidateCopies
 
 	mu     sync.Mutex
 	last   *Marker
