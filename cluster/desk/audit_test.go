@@ -137,12 +137,13 @@ var unaudited = map[string][]desk.Command{
 	},
 }
 
-// TestEachCommandIsAudited: whatever gives somebody rights, or access to what patrons wrote, writes
-// an entry. A new command has to do so here, or to join one of the reasons above.
-func TestEachCommandIsAudited(t *testing.T) {
-	l := newAuditLog(t)
-	hash := func(of string) string { return desktest.FileHash(of) }
-	phc := "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA"
+type auditStep struct {
+	by   desk.Actor
+	do   desk.Command
+	want string // "" = it only prepares the next step
+}
+
+func auditFixtures() (desk.MailAccount, desk.Webhook, desk.Staff, desk.FAQ) {
 	account := desk.MailAccount{
 		ID:       "help",
 		Address:  "help@library.example",
@@ -154,7 +155,6 @@ func TestEachCommandIsAudited(t *testing.T) {
 		Client:   "1",
 	}
 
-	issuer := "https://login.example"
 	webhook := desk.Webhook{
 		ID:     "counter",
 		Kind:   desk.WebhookProgram,
@@ -173,12 +173,18 @@ func TestEachCommandIsAudited(t *testing.T) {
 	}
 
 	faq := desk.FAQ{Slug: "fees", Question: "Are there fees?", Answer: "No.", State: desk.FAQPublished}
+	return account, webhook, ana, faq
+}
+
+// auditSteps returns each audited command with the entry that it must write.
+func auditSteps(now desk.Time) []auditStep {
+	hash := func(of string) string { return desktest.FileHash(of) }
+	phc := "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA"
+	issuer := "https://login.example"
+	account, webhook, ana, faq := auditFixtures()
 	changed := func(of string) string { return "changed " + of }
-	steps := []struct {
-		by   desk.Actor
-		do   desk.Command
-		want string // "" = it only prepares the next one
-	}{
+
+	return []auditStep{
 		{byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}}, changed("department maps")},
 		{byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", Retention: 30}}, changed("term of maps")},
 		{byAdmin, &desk.SetLibrary{Library: desk.Library{
@@ -292,7 +298,7 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAdmin, &desk.Erase{Chat: 2}, "erasure-begun chat"},
 		{byNode, &desk.ContinueErasure{}, "erasure-done chat"},
 
-		{byAdmin, &desk.MakeJoinToken{Hash: hash("token"), Expires: l.s.Now().Add(49 * time.Hour)}, changed("token for a new node")},
+		{byAdmin, &desk.MakeJoinToken{Hash: hash("token"), Expires: now.Add(49 * time.Hour)}, changed("token for a new node")},
 		{byNode, &desk.AdmitNode{
 			Token:   hash("token"),
 			Node:    "n1",
@@ -304,9 +310,14 @@ func TestEachCommandIsAudited(t *testing.T) {
 		{byAdmin, &desk.RemoveNode{Node: "n2"}, changed("node n2")},
 		{byNode, &desk.RecoverDesk{Keep: "n1"}, changed("node n1")},
 	}
+}
 
+// TestEachCommandIsAudited: whatever gives somebody rights, or access to what patrons wrote, writes
+// an entry. A new command has to do so here, or to join one of the reasons above.
+func TestEachCommandIsAudited(t *testing.T) {
+	l := newAuditLog(t)
 	known := map[string]string{}
-	for _, x := range steps {
+	for _, x := range auditSteps(l.s.Now()) {
 		if _, ok := x.do.(*desk.DisableIdle); ok {
 			must(t, l.s.Advance(48*time.Hour))
 		}

@@ -93,32 +93,35 @@ const maxSettingLen = 1000 // bytes
 
 // Settings returns the user-facing settings. `refdesk settings`, the forms on the staff pages and
 // the table in the manual are generated from it.
-func Settings() []SettingInfo {
+func Settings() []SettingInfo { return append(patronSettings(), adminSettings()...) }
+
+// patronSettings returns the settings for patron pages and the routing of chats.
+func patronSettings() []SettingInfo {
 	return []SettingInfo{
 		{
-			Name: NameSetting, Does: "the library's name, on patrons' pages and in e-mails",
+			Name: NameSetting, Does: "the library's name, on patrons' pages and in emails",
 			Kind: TextKind, Most: 200, Example: "Harbour Library", Words: true,
 		},
 		{
-			Name: AddressSetting, Does: "the address that leads to all nodes; links in e-mails and the chat button's code use it",
+			Name: AddressSetting, Does: "the address that leads to all nodes; links in emails and the embed code use it",
 			Kind: TextKind, Most: 300, Example: "https://desk.example", Form: "an address with a host name and nothing behind it",
 			normalize: func(s string) (string, bool) { return CleanAddress(s), ValidAddress(CleanAddress(s)) },
 			Page:      "/nodes", Label: "Address",
-			Hint: "A name that leads to all nodes, by a load balancer or a floating address. Links in e-mails and the chat button’s code use it. Leave it empty if there is none.",
+			Hint: "A name that leads to all nodes, by a load balancer or a floating address. Links in emails and the embed code use it. Leave it empty if there is none.",
 			Set:  "Every node answers at this address within seconds.", Unset: "People reach each node at its own address.",
 		},
 		{
 			Name:  DeadlineSetting,
-			Does:  "seconds after which a chat that nobody has taken rings for everybody, and raises an alarm",
+			Does:  "seconds after which an unclaimed chat rings for all staff and raises an alert",
 			Usual: "60",
 			Kind:  SecondsKind,
 			Least: minDeadline,
 			Most:  maxDeadline,
 			Page:  "/departments",
 			Label: "Deadline in seconds",
-			Hint:  "A chat that nobody has taken by then rings for everybody, and an alarm is raised. A department can have a deadline of its own; 60 is usual.",
-			Set:   "The deadline for taking a chat is set.",
-			Unset: "The deadline for taking a chat is the usual one.",
+			Hint:  "A chat that is still unclaimed by then rings for all staff and raises an alert. The default is 60, and each department can set its own.",
+			Set:   "The deadline for claiming a chat is set.",
+			Unset: "The deadline for claiming a chat is back to the default.",
 		},
 		{
 			Name:      UrgentContactsSetting,
@@ -144,7 +147,7 @@ func Settings() []SettingInfo {
 			Label:     "Departments, in the order in which they are rung",
 			Hint:      "Their short names, one department of each library. Each of these libraries is a partner of all the others, and its privacy page says so.",
 			Set:       "These libraries help each other from now on.",
-			Unset:     "Each library relies only on its departments’ own helpers.",
+			Unset:     "Each library relies only on its departments’ own fallback staff.",
 		},
 		{
 			Name: HelplineSetting, Does: "one line that tells patrons in danger where to turn",
@@ -191,22 +194,28 @@ func Settings() []SettingInfo {
 			Set:       "Bans leave these networks alone: $value.",
 			Unset:     "No campus networks are listed here.",
 		},
+	}
+}
+
+// adminSettings returns the settings for staff accounts, retention and backups.
+func adminSettings() []SettingInfo {
+	return []SettingInfo{
 		{
 			Name:  PushSetting,
-			Does:  "staff can have chats ring in closed browsers; the browsers' makers pass the rings on",
+			Does:  "staff can turn on push notifications, which pass through the browser vendors' servers",
 			Kind:  SwitchKind,
 			Page:  "/devices#alerts",
-			Set:   "Staff can now have chats ring in closed browsers. Each of them decides for themselves, on this page.",
-			Unset: "Closed browsers don’t ring any more.",
+			Set:   "Staff can now turn on push notifications on this page.",
+			Unset: "Push notifications are off.",
 		},
 		{
 			Name:  StaffMailSetting,
-			Does:  "staff can get their tickets by e-mail, and answer from their own mail program",
+			Does:  "staff can get their tickets by email, and answer from their own email client",
 			Kind:  SwitchKind,
 			Page:  "/mail-accounts",
-			Label: "Staff may answer by e-mail",
+			Label: "Staff may answer by email",
 			Set:   "Everybody can switch it on for themselves, on the page “Your account”.",
-			Unset: "Tickets are answered on these pages and in chat programs only.",
+			Unset: "Tickets are answered on these pages and in XMPP clients only.",
 		},
 		{
 			Name:      StaffDomainSetting,
@@ -223,14 +232,14 @@ func Settings() []SettingInfo {
 		},
 		{
 			Name:    SecondFactorSetting,
-			Does:    "who has to have a second step at sign-in",
+			Does:    "who must use two-factor authentication",
 			Kind:    ChoiceKind,
 			Choices: []SettingChoice{{"", "Anybody who wants one"}, {FactorOfAdmins, "All admins"}, {FactorOfEveryone, "Everybody"}},
 			Guards:  true,
 			Page:    "/people",
 			Label:   "Who needs it",
-			Set:     "People who need a second step set it up when they next open a page.",
-			Unset:   "Nobody has to have a second step.",
+			Set:     "Staff who need two-factor authentication will set it up when they next open a page.",
+			Unset:   "Two-factor authentication is optional.",
 		},
 		{
 			Name:   IdleDaysSetting,
