@@ -176,7 +176,7 @@ func (s *mailAccounts) report(ctx context.Context, a *accountWorker) {
 	if *last != x {
 		_, err := s.b.propose(ctx, &x)
 		refusal, ok := errors.AsType[*desk.Error](err)
-		upgradePending := ok && refusal.Field == "version"
+		upgradePending := ok && refusal.Field == desk.FieldVersion
 		if err != nil && !upgradePending {
 			s.b.warn(ctx, "report how a mail account is", err, "account", x.Account)
 			return

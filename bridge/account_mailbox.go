@@ -25,7 +25,7 @@ func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (des
 	case err != nil:
 		return desk.MailboxView{}, err
 	case a.local != nil: // only stored accounts can be confirmed
-		return desk.MailboxView{}, &desk.Error{Code: desk.NotFound, Field: "account"}
+		return desk.MailboxView{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldAccount}
 	case a.IMAP == "":
 		return desk.MailboxView{}, &oauth.Error{Why: "this account has no mailbox to read", Final: true}
 	}

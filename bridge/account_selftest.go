@@ -19,7 +19,7 @@ func (b *Bridge) TestAccount(ctx context.Context, by desk.Actor, id string) erro
 	case err != nil:
 		return err
 	case a.Server == "":
-		return &desk.Error{Code: desk.NotFound, Field: "account"}
+		return &desk.Error{Code: desk.NotFound, Field: desk.FieldAccount}
 	case a.Unconfirmed():
 		return &oauth.Error{Why: "before the test, please confirm that this is the library's mailbox", Final: true}
 	}
@@ -55,7 +55,7 @@ func (b *Bridge) accountForAdmin(ctx context.Context, by desk.Actor, id string) 
 		return a, nil
 	}
 
-	return nil, &desk.Error{Code: desk.NotFound, Field: "account"}
+	return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldAccount}
 }
 
 // ErrNoAccounts means that stored mail accounts are disabled by Config.NoAccounts.

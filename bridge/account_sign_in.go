@@ -79,11 +79,11 @@ func (b *Bridge) mergeSecret(
 	if moved {
 		switch {
 		case a.SignIn == desk.MailPassword && x.Password != "" && typed.Password == "":
-			return x, true, &desk.Error{Code: desk.Invalid, Field: "password"}
+			return x, true, &desk.Error{Code: desk.Invalid, Field: desk.FieldPassword}
 		case a.SignIn == desk.MailPassword && x.IMAPPassword != "" && typed.IMAPPassword == "":
-			return x, true, &desk.Error{Code: desk.Invalid, Field: "imap_password"}
+			return x, true, &desk.Error{Code: desk.Invalid, Field: desk.FieldIMAPPassword}
 		case a.SignIn != desk.MailPassword && x.Client != "" && typed.Client == "":
-			return x, true, &desk.Error{Code: desk.Invalid, Field: "client_secret"}
+			return x, true, &desk.Error{Code: desk.Invalid, Field: desk.FieldClientSecret}
 		}
 		x = mailSecret{}
 	}

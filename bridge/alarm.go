@@ -45,7 +45,7 @@ func departmentName(r desk.Reader, id string) string {
 // alertUrgent sends an urgent chat's call for help to the alert targets and to each emergency
 // contact, and records who was reached. The event repeats until the call is answered.
 func (b *Bridge) alertUrgent(ctx context.Context, e desk.Event) {
-	if e.Value != "marked" && (e.Value != desk.HelpCalled || e.Ref == 0) {
+	if e.Value != desk.ValueMarked && (e.Value != desk.HelpCalled || e.Ref == 0) {
 		return
 	}
 
@@ -79,7 +79,7 @@ func (b *Bridge) alertUrgent(ctx context.Context, e desk.Event) {
 // helpReached records that a call for help was delivered to a recipient.
 func (b *Bridge) helpReached(ctx context.Context, chat uint64, who desk.HelpRecipient) {
 	_, err := b.propose(ctx, &desk.ReportHelp{Chat: chat, Recipient: who})
-	if err != nil && !errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
+	if err != nil && !errors.Is(err, desk.ErrUpgradeRequired) {
 		b.warn(ctx, "report whom a call for help has reached", err, "chat", chat)
 	}
 }

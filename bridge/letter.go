@@ -100,7 +100,7 @@ func (b *Bridge) composeLetter(ctx context.Context, l desk.Letter) (*desk.QueueN
 		Instance:  b.instance,
 	})
 	if err != nil {
-		return nil, &desk.Error{Code: desk.Invalid, Field: "email"}
+		return nil, &desk.Error{Code: desk.Invalid, Field: desk.FieldEmail}
 	}
 
 	return m, nil

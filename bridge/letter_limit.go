@@ -37,7 +37,7 @@ func (b *Bridge) QueueOnce(ctx context.Context, l desk.Letter) error {
 	for n := range maxLettersPerDay {
 		key := desk.Key{Kind: desk.KeyAdmin, Principal: "letters to " + box, ID: strconv.Itoa(n + 1)}
 		_, err = b.store.Do(ctx, desk.Request{Actor: b.node(), Key: key, Command: m})
-		if !errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "key"}) {
+		if !errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldKey}) {
 			return err
 		}
 		if known, err := b.queued(ctx, m.MessageID, key); known || err != nil {
@@ -45,7 +45,7 @@ func (b *Bridge) QueueOnce(ctx context.Context, l desk.Letter) error {
 		}
 	}
 
-	return &desk.Error{Code: desk.Busy, Field: "email"}
+	return &desk.Error{Code: desk.Busy, Field: desk.FieldEmail}
 }
 
 // queued reports whether a letter with the Message-ID exists. If key is set, it first waits until

@@ -104,7 +104,7 @@ func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (curr
 		}
 
 		_, err = b.propose(ctx, c)
-		if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "id"}) {
+		if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldID}) {
 			return "", nil // some nodes are not upgraded yet
 		}
 	}

@@ -30,7 +30,7 @@ func (b *Bridge) Reply(ctx context.Context, mailID uint64, text string) error {
 		return ErrNotCaptured
 	}
 	if strings.TrimSpace(text) == "" || len(text) > desk.MaxBody {
-		return &desk.Error{Code: desk.Invalid, Field: "text"}
+		return &desk.Error{Code: desk.Invalid, Field: desk.FieldText}
 	}
 
 	m, err := read(ctx, b, func(r desk.Reader) (*desk.MailOut, error) { return r.MailOut(mailID) })
@@ -40,7 +40,7 @@ func (b *Bridge) Reply(ctx context.Context, mailID uint64, text string) error {
 
 	readable := m.State == desk.OutSent || m.State == desk.OutDeferred
 	if !readable || len(m.To) == 0 {
-		return &desk.Error{Code: desk.Conflict, Field: "mail"}
+		return &desk.Error{Code: desk.Conflict, Field: desk.FieldMail}
 	}
 
 	body, err := b.body(ctx, m)

@@ -224,7 +224,7 @@ func (s *sender) checkClaim(ctx context.Context, id uint64) error {
 	return s.b.view(ctx, func(r desk.Reader) error {
 		m, err := r.MailOut(id)
 		if err == nil && (m.ClaimTerm != s.term || m.State != desk.OutClaimed) {
-			err = &desk.Error{Code: desk.Conflict, Field: "term"}
+			err = &desk.Error{Code: desk.Conflict, Field: desk.FieldTerm}
 		}
 		return err
 	})

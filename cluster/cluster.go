@@ -219,7 +219,7 @@ func (h host) Applied(e desk.Event) {
 			h.c.erased.Set()
 		}
 	case desk.ChatMasked, desk.TicketChanged, desk.ConversationImported, desk.ConversationGone:
-		expired := e.Value == "masked" || e.Value == "purged"
+		expired := e.Value == desk.ValueMasked || e.Value == desk.ValuePurged
 		if expired || e.Kind == desk.ConversationImported || e.Kind == desk.ConversationGone {
 			h.c.staleLog.Set()
 		}

@@ -28,7 +28,7 @@ func (c *Cluster) continueErasures(l *consensus.Leadership) {
 
 		for inProgress && lifetime.Sleep(l.Context(), erasePause) {
 			reply, ok := c.Consensus.DoOwn(l.Context(), &desk.ContinueErasure{})
-			inProgress = !ok || reply.Value == "more"
+			inProgress = !ok || reply.Value == desk.ResultMore
 			if !ok {
 				lifetime.Sleep(l.Context(), erasureRetryDelay)
 			}

@@ -30,7 +30,7 @@ const (
 // "file") if the command references a file that no node has.
 func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 	if r.Command == nil || len(desk.EncodeCommand(nil, r.Command)) > desk.MaxCommand {
-		return desk.Reply{}, &desk.Error{Code: desk.Invalid, Field: "command"}
+		return desk.Reply{}, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}
 	}
 
 	if files := desk.CommandFiles(r.Command); len(files) > 0 {

@@ -113,7 +113,7 @@ func (n *Node) expire(l *Leadership) {
 	for wait := firstExpireDelay; lifetime.Sleep(l.ctx, wait); wait = expireInterval {
 		for more := true; more && lifetime.Sleep(l.ctx, expirePause); {
 			reply, ok := n.DoOwn(l.ctx, &desk.Expire{})
-			more = ok && reply.Value == "more"
+			more = ok && reply.Value == desk.ResultMore
 		}
 	}
 }

@@ -10,11 +10,11 @@ import (
 )
 
 // diskFull returns the error for a command rejected because the disk is full.
-func diskFull() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: "disk"} }
+func diskFull() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: desk.FieldDisk} }
 
 // olderNodes returns the error for a command that some node's release does not support. It is not
 // stored under the idempotency key.
-func olderNodes() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: "version"} }
+func olderNodes() *desk.Error { return desk.ErrUpgradeRequired }
 
 // NoQuorum returns the error for a command that was not committed in time.
 func NoQuorum() error { return &desk.Error{Code: desk.NoQuorum} }

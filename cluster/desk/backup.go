@@ -26,7 +26,7 @@ type BeginBackup struct {
 
 func (x *BeginBackup) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, "node")
+		return Reply{}, refuseField(Invalid, FieldNode)
 	}
 
 	b := loadOr(s.tx, &BackupStatus{})

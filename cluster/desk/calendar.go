@@ -87,7 +87,7 @@ type SetCalendar struct{ Calendar Calendar }
 func (x *SetCalendar) apply(s *state) (Reply, error) {
 	d := get[Department](s, departmentKey(x.Calendar.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
 	if slices.ContainsFunc(x.Calendar.Open, func(i Interval) bool { return i.From >= i.To }) {
 		return Reply{}, refuseField(Invalid, "open")

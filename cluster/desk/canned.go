@@ -33,9 +33,9 @@ func (x *SetCanned) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if !validName(canned.Name) {
-		return Reply{}, refuseField(Invalid, "name")
+		return Reply{}, refuseField(Invalid, FieldName)
 	}
-	if err := checkText(canned.Text, "text"); err != nil {
+	if err := checkText(canned.Text, FieldText); err != nil {
 		return Reply{}, err
 	}
 
@@ -43,7 +43,7 @@ func (x *SetCanned) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, "owner")
 	}
 	if exceedsLimit(s, &canned, key("").word(canned.Owner), MaxCanned) {
-		return Reply{}, refuseField(Busy, "name")
+		return Reply{}, refuseField(Busy, FieldName)
 	}
 
 	canned.Uses = 0
@@ -123,7 +123,7 @@ func (x *DeleteCanned) apply(s *state) (Reply, error) {
 	case owner != x.Owner && get[Canned](s, (&Canned{Name: x.Name}).key()) != nil: // a desk-wide reply
 		return Reply{}, refuse(NotAllowed)
 	default:
-		return Reply{}, refuseField(NotFound, "name")
+		return Reply{}, refuseField(NotFound, FieldName)
 	}
 
 	remove(s, canned)
@@ -146,5 +146,5 @@ func (x *UseCanned) apply(s *state) (Reply, error) {
 			return Reply{}, nil
 		}
 	}
-	return Reply{}, refuseField(NotFound, "name")
+	return Reply{}, refuseField(NotFound, FieldName)
 }

@@ -46,7 +46,7 @@ type SetCertificateItem struct {
 
 func (x *SetCertificateItem) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Name, maxCertificateName) {
-		return Reply{}, refuseField(Invalid, "name")
+		return Reply{}, refuseField(Invalid, FieldName)
 	}
 	if len(x.Sealed) > maxCertificateItemSize {
 		return Reply{}, refuseField(Invalid, "item")
@@ -79,7 +79,7 @@ type LockCertificate struct {
 
 func (x *LockCertificate) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Name, maxCertificateName) || !isPlainText(x.Holder, 100) {
-		return Reply{}, refuseField(Invalid, "name")
+		return Reply{}, refuseField(Invalid, FieldName)
 	}
 
 	for _, old := range find[certificateLock](s, Range{}) {

@@ -223,7 +223,7 @@ func (s *state) chat(number uint64, action Action) (*Chat, error) {
 	chat, allowed := s.visibleChat(number, action)
 	switch {
 	case chat == nil:
-		return nil, refuseField(NotFound, "chat")
+		return nil, refuseField(NotFound, FieldChat)
 	case !allowed:
 		return nil, refuse(NotAllowed)
 	case action == AnnotateChat && chat.Erased() && s.has(featureOwnership):
@@ -239,7 +239,7 @@ func (s *state) claimedChat(number uint64, action Action) (*Chat, error) {
 	chat, allowed := s.visibleChat(number, action)
 	switch {
 	case chat == nil:
-		return nil, refuseField(NotFound, "chat")
+		return nil, refuseField(NotFound, FieldChat)
 	case chat.State != Claimed:
 		return nil, chat.refuseUnclaimed()
 	case !allowed:
@@ -268,7 +268,7 @@ func (c *Chat) refuseTaken() *Error {
 // refuseUnclaimed returns the error for a chat that has yet to be claimed or has ended.
 func (c *Chat) refuseUnclaimed() *Error {
 	if c.State == Waiting || c.State == Missed {
-		return &Error{Code: NotAllowed, Field: "claim", Chat: c.Number}
+		return &Error{Code: NotAllowed, Field: FieldClaim, Chat: c.Number}
 	}
 	return c.refuseOver()
 }
@@ -363,11 +363,11 @@ func (x *OpenChat) check() error {
 		return err
 	}
 	if !isPlainText(x.ID, 64) {
-		return refuseField(Invalid, "id")
+		return refuseField(Invalid, FieldID)
 	}
 
 	return firstError(
-		checkShort(x.Name, "name", 200), checkEmail(x.Email), checkShort(x.Locale, "locale", 35),
+		checkShort(x.Name, FieldName, 200), checkEmail(x.Email), checkShort(x.Locale, "locale", 35),
 		checkShort(x.PageURL, "page_url", 2000), checkShort(x.PageTitle, "page_title", 300),
 	)
 }
@@ -387,10 +387,10 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
 	if s.staffOf(d).state() == StateClosed {
-		return Reply{}, refuseField(Offline, "department")
+		return Reply{}, refuseField(Offline, FieldDepartment)
 	}
 
 	s.meta.Number++
@@ -465,7 +465,7 @@ func ValidEmail(a string) bool {
 // checkEmail refuses a malformed email address; it may be empty.
 func checkEmail(a string) error {
 	if a != "" && !ValidEmail(a) {
-		return refuseField(Invalid, "email")
+		return refuseField(Invalid, FieldEmail)
 	}
 	return nil
 }

@@ -159,7 +159,7 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 	put(s, m)
 	reply, _ := s.sendAnswer(t, e, to) // answerTicket checked that the patron is a participant
 	if before != t.State && !s.has(featureTicketWaits) {
-		reply = reply.and(s.saveTicket(t, "state", string(t.State)))
+		reply = reply.and(s.saveTicket(t, ValueState, string(t.State)))
 	}
 	return reply
 }

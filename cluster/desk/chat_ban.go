@@ -68,7 +68,7 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkShort(x.Why, "why", 500), chat.checkNotPractice()); err != nil {
+	if err := firstError(checkShort(x.Why, FieldWhy, 500), chat.checkNotPractice()); err != nil {
 		return Reply{}, err
 	}
 
@@ -116,7 +116,7 @@ func (x *BanNetwork) apply(s *state) (Reply, error) {
 
 	chat := get[Chat](s, chatKey(x.Chat))
 	if chat == nil {
-		return Reply{}, refuseField(NotFound, "chat")
+		return Reply{}, refuseField(NotFound, FieldChat)
 	}
 
 	b := cmp.Or(get[Ban](s, banKey(chat.Token).num(chat.Number)), get[Ban](s, banKey(chat.Token)))

@@ -30,9 +30,9 @@ func (s *state) busy(account string) bool {
 func (s *state) checkFree(chat *Chat, account string) error {
 	switch {
 	case !s.connected(account):
-		return &Error{Code: Offline, Field: "to", Staff: account, Chat: chat.Number}
+		return &Error{Code: Offline, Field: FieldTo, Staff: account, Chat: chat.Number}
 	case s.busy(account) && (s.urgent(chat.Number) == nil || !slices.Contains(chat.Helpers(), account)):
-		return &Error{Code: Busy, Field: "to", Staff: account, Chat: chat.Number}
+		return &Error{Code: Busy, Field: FieldTo, Staff: account, Chat: chat.Number}
 	}
 	return nil
 }

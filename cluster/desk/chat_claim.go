@@ -41,7 +41,7 @@ func (x *ClaimChat) apply(s *state) (Reply, error) {
 	}
 
 	if by := chat.Promise.By; chat.State == Waiting && by != "" && by != me && !x.Force {
-		return Reply{}, &Error{Code: Conflict, Field: "promise", Staff: by, At: chat.Promise.Until, Chat: chat.Number}
+		return Reply{}, &Error{Code: Conflict, Field: FieldPromise, Staff: by, At: chat.Promise.Until, Chat: chat.Number}
 	}
 	return s.setOwner(chat, me, ""), nil
 }
@@ -50,7 +50,7 @@ func (x *ClaimChat) apply(s *state) (Reply, error) {
 func (s *state) setOwner(chat *Chat, account, value string) Reply {
 	before := chat.Owner
 	promised := chat.Promise.By
-	if chat.State == Waiting && value != "undo" {
+	if chat.State == Waiting && value != ValueUndo {
 		s.countWait(chat)
 	}
 	if chat.State == Claimed {
@@ -159,7 +159,7 @@ func (x *PartChat) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if !slices.Contains(chat.Helpers(), s.env.Actor.ID) {
-		return Reply{}, refuseField(NotFound, "joined")
+		return Reply{}, refuseField(NotFound, FieldJoined)
 	}
 	return s.partChat(chat, ""), nil
 }

@@ -29,7 +29,7 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: NewerLine, Chat: chat.Number, Line: s.lineNumber(chat, chat.PatronSeq)}
 	}
 	if x.Typing && !x.Force {
-		return Reply{}, &Error{Code: NewerLine, Field: "typing", Chat: chat.Number}
+		return Reply{}, &Error{Code: NewerLine, Field: FieldTyping, Chat: chat.Number}
 	}
 
 	added, _, err := s.tag(chat, x.Tags)
@@ -110,9 +110,9 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 
 	switch {
 	case !isPlainText(x.Why, 500):
-		return Reply{}, refuseField(Invalid, "why")
+		return Reply{}, refuseField(Invalid, FieldWhy)
 	case chat.State != Missed && chat.List() != Missed:
-		return Reply{}, &Error{Code: NotAllowed, Field: "missed", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
 	}
 
 	me := s.env.Actor.ID

@@ -20,7 +20,7 @@ type CorrectLine struct {
 }
 
 func (x *CorrectLine) apply(s *state) (Reply, error) {
-	if err := checkText(x.Text, "text"); err != nil {
+	if err := checkText(x.Text, FieldText); err != nil {
 		return Reply{}, err
 	}
 
@@ -31,7 +31,7 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 
 	l := get[Line](s, lineKey(chat.Number, x.Line))
 	if l == nil || l.By != s.env.Actor.ID || l.From != FromStaff || l.Kind != TextLine {
-		return Reply{}, refuseField(NotFound, "line")
+		return Reply{}, refuseField(NotFound, FieldLine)
 	}
 
 	text, masked := maskCards(x.Text)
@@ -45,7 +45,7 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 	}
 
 	if masked {
-		reply.Value = "masked"
+		reply.Value = ResultMasked
 	}
 	return reply, nil
 }
@@ -89,7 +89,7 @@ func (x *ReplaceMessage) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuse(NotAllowed)
 	}
-	if err := firstError(checkShort(x.ID, "id", 256), checkShort(x.Of, "of", 256)); err != nil {
+	if err := firstError(checkShort(x.ID, FieldID, 256), checkShort(x.Of, "of", 256)); err != nil {
 		return Reply{}, err
 	}
 	if x.ID != "" {
@@ -102,5 +102,5 @@ func (x *ReplaceMessage) apply(s *state) (Reply, error) {
 	}
 
 	remove(s, t)
-	return s.emitTo(me, Event{Kind: TextHeld, Chat: x.Chat, Staff: me, Value: "replaced"}), nil
+	return s.emitTo(me, Event{Kind: TextHeld, Chat: x.Chat, Staff: me, Value: ValueReplaced}), nil
 }

@@ -30,9 +30,9 @@ func (x *HoldText) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NotAllowed)
 	}
 	if len(x.Text) == 0 || len(x.Text) > 32<<10 || !isPlainText(x.Why, 32) {
-		return Reply{}, refuseField(Invalid, "text")
+		return Reply{}, refuseField(Invalid, FieldText)
 	}
-	if err := checkShort(x.ID, "id", 256); err != nil {
+	if err := checkShort(x.ID, FieldID, 256); err != nil {
 		return Reply{}, err
 	}
 	put(s, &HeldText{Account: s.env.Actor.ID, Chat: x.Chat, ID: x.ID, Text: x.Text, At: s.now})
@@ -48,9 +48,9 @@ type SendHeld struct{ Chat uint64 }
 func (x *SendHeld) apply(s *state) (Reply, error) {
 	t := get[HeldText](s, heldKey(s.env.Actor.ID, x.Chat))
 	if t == nil || s.now.Sub(t.At) > s.timeout(ClockHeld) {
-		return Reply{}, refuseField(NotFound, "held")
+		return Reply{}, refuseField(NotFound, FieldHeld)
 	}
-	if err := checkText(t.Text, "text"); err != nil {
+	if err := checkText(t.Text, FieldText); err != nil {
 		return Reply{}, err
 	}
 

@@ -286,7 +286,7 @@ func (x *AnswerUrgent) apply(s *state) (Reply, error) {
 	u := s.urgent(x.Chat)
 	chat := get[Chat](s, chatKey(x.Chat))
 	if u == nil || chat == nil || s.env.Actor.Kind != StaffKind {
-		return Reply{}, &Error{Code: NotFound, Field: "call", Chat: x.Chat}
+		return Reply{}, &Error{Code: NotFound, Field: FieldCall, Chat: x.Chat}
 	}
 
 	c, notified := s.helpCall(u)
@@ -296,13 +296,13 @@ func (x *AnswerUrgent) apply(s *state) (Reply, error) {
 
 	switch {
 	case s.authorize(AnswerHelp, Object{Contacts: contacts, Answered: u.Answered, Called: called}) != nil:
-		return Reply{}, &Error{Code: NotFound, Field: "call", Chat: x.Chat}
+		return Reply{}, &Error{Code: NotFound, Field: FieldCall, Chat: x.Chat}
 	case me == u.By:
-		return Reply{}, &Error{Code: NotAllowed, Field: "call", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotAllowed, Field: FieldCall, Chat: chat.Number}
 	case !c.Open && slices.Contains(u.Answered, me):
 		return Reply{Chat: chat.Number}, nil
 	case !c.Open && last >= 0:
-		return Reply{}, &Error{Code: Conflict, Field: "call", Staff: u.Answered[last], Chat: chat.Number}
+		return Reply{}, &Error{Code: Conflict, Field: FieldCall, Staff: u.Answered[last], Chat: chat.Number}
 	}
 
 	if chat.State == Claimed && !slices.Contains(chat.parties(), me) {
@@ -324,7 +324,7 @@ func (x *ReportHelp) apply(s *state) (Reply, error) {
 	chat := get[Chat](s, chatKey(x.Chat))
 	switch {
 	case chat == nil:
-		return Reply{}, refuseField(NotFound, "chat")
+		return Reply{}, refuseField(NotFound, FieldChat)
 	case !isPlainText(x.Recipient.By, 20) || (x.Recipient.Staff != "" && get[Staff](s, staffKey(x.Recipient.Staff)) == nil):
 		return Reply{}, refuseField(Invalid, "reach")
 	}
@@ -334,7 +334,7 @@ func (x *ReportHelp) apply(s *state) (Reply, error) {
 // HelpCall returns the state of the call for help in a chat, or NotFound. The actor must have made
 // the call or be able to read the chat.
 func (r Reader) HelpCall(chat uint64) (HelpCall, error) {
-	u, err := readOne[UrgentChat](r, chatKey(chat), "urgent")
+	u, err := readOne[UrgentChat](r, chatKey(chat), FieldUrgent)
 	if err != nil {
 		return HelpCall{}, err
 	}

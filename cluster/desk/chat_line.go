@@ -81,7 +81,7 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 	}
 
 	if masked {
-		reply.Value = "masked"
+		reply.Value = ResultMasked
 	}
 	return reply
 }
@@ -100,7 +100,7 @@ type PostLine struct {
 }
 
 func (x *PostLine) apply(s *state) (Reply, error) {
-	if err := firstError(checkText(x.Text, "text"), checkIDs(x.ID, x.Resend)); err != nil {
+	if err := firstError(checkText(x.Text, FieldText), checkIDs(x.ID, x.Resend)); err != nil {
 		return Reply{}, err
 	}
 
@@ -221,7 +221,7 @@ func (r *resend) entries() []Entry       { return []Entry{{byTime, string(key(""
 
 // checkIDs validates a message's client-generated ID and Resend hash. Both may be empty.
 func checkIDs(id, resend string) error {
-	return firstError(checkShort(id, "id", 256), checkShort(resend, "resend", 64))
+	return firstError(checkShort(id, FieldID, 256), checkShort(resend, "resend", 64))
 }
 
 // resentReply returns the reply to the same line if it was posted in a session that has ended.

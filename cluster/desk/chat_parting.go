@@ -40,7 +40,7 @@ func (s *state) handOver(chats []Handover) (reply Reply, err error) {
 	// reconnect.
 	for _, o := range sessionsOf(s.tx, me) {
 		if o.FrontEnd == WebFrontEnd {
-			reply = reply.and(s.endSession(o, "closed"))
+			reply = reply.and(s.endSession(o, ValueClosed))
 		}
 	}
 
@@ -98,7 +98,7 @@ func (s *state) handOverChat(chat *Chat, p Handover) (Reply, error) {
 
 	colleague := get[Staff](s, staffKey(p.To))
 	if !colleague.worksAs(RoleTrainee) || p.To == chat.Owner || s.checkTransferTarget(chat.Department, p.To, "") != nil {
-		return Reply{}, &Error{Code: NotFound, Field: "to", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotFound, Field: FieldTo, Chat: chat.Number}
 	}
 	if err := s.checkFree(chat, p.To); err != nil {
 		return Reply{}, err
@@ -115,7 +115,7 @@ func (s *state) handOverByMail(chat *Chat) (Reply, error) {
 	t := ticketOf(s.tx, chat.Number)
 	switch {
 	case t == nil && chat.Email == "":
-		return Reply{}, &Error{Code: NeedsEmail, Field: "email", Chat: chat.Number}
+		return Reply{}, &Error{Code: NeedsEmail, Field: FieldEmail, Chat: chat.Number}
 	case t == nil:
 		s.ticketFrom(chat, "", "", chat.Owner)
 	default:

@@ -21,12 +21,12 @@ func (x *AttachPatron) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, "node")
+		return Reply{}, refuseField(Invalid, FieldNode)
 	}
 
 	at, over := chat.ended()
 	if chat.Left() {
-		return Reply{}, &Error{Code: Over, Field: "left", At: at, Chat: chat.Number}
+		return Reply{}, &Error{Code: Over, Field: FieldLeft, At: at, Chat: chat.Number}
 	}
 
 	reply := s.attach(chat, x.Node)
@@ -54,7 +54,7 @@ func (s *state) attach(chat *Chat, node string) Reply {
 
 	e := Event{Kind: PatronAttached}
 	if left && s.has(featurePatronEndsChat) {
-		e.Value = "back"
+		e.Value = ValueBack
 	}
 
 	reply := s.emitChat(chat, false, e)
@@ -134,7 +134,7 @@ func (x *LeaveChat) apply(s *state) (Reply, error) {
 		put(s, chat)
 	}
 
-	return s.patronGone(chat, "left"), nil
+	return s.patronGone(chat, ValueLeft), nil
 }
 
 // patronGone handles a patron's departure. A waiting chat ends, as missed if it was unanswered. The
@@ -183,7 +183,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkShort(x.Name, "name", 200), checkEmail(x.Email)); err != nil {
+	if err := firstError(checkShort(x.Name, FieldName, 200), checkEmail(x.Email)); err != nil {
 		return Reply{}, err
 	}
 	if chat.Erased() {
@@ -235,11 +235,11 @@ func (x *MarkSeen) apply(s *state) (Reply, error) {
 	value := ""
 	if x.Seq > chat.Received {
 		chat.Received = x.Seq
-		value = "received"
+		value = ValueReceived
 	}
 	if x.Shown && x.Seq > chat.Shown {
 		chat.Shown = x.Seq
-		value = "shown"
+		value = ValueShown
 	}
 	if value == "" {
 		return Reply{}, nil

@@ -30,13 +30,13 @@ func (x *StartPractice) apply(s *state) (Reply, error) {
 	if err := s.authorize(ReadDirectory, Object{}); err != nil || s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuse(NotAllowed)
 	}
-	if err := firstError(checkText(x.Question, "question"), checkShort(x.Name, "name", 200)); err != nil {
+	if err := firstError(checkText(x.Question, "question"), checkShort(x.Name, FieldName, 200)); err != nil {
 		return Reply{}, err
 	}
 
 	token := practiceTokenPrefix + s.env.Actor.ID
 	if chat := s.resumableChat(token); chat != nil && (chat.State == Waiting || chat.State == Claimed) {
-		return Reply{Chat: chat.Number, Value: "exists"}, nil
+		return Reply{Chat: chat.Number, Value: ResultExists}, nil
 	}
 
 	s.meta.Number++
@@ -101,7 +101,7 @@ func (s *state) ringPractice(chat *Chat) Reply {
 // people.
 func (c *Chat) checkNotPractice() error {
 	if c.Practice() {
-		return &Error{Code: NotAllowed, Field: "practice", Chat: c.Number}
+		return &Error{Code: NotAllowed, Field: FieldPractice, Chat: c.Number}
 	}
 	return nil
 }

@@ -47,7 +47,7 @@ func (x *PromiseWait) apply(s *state) (Reply, error) {
 	case s.env.Actor.Kind != StaffKind:
 		return Reply{}, refuse(NotAllowed)
 	case x.Minutes == 0 || x.Minutes > MaxPromise:
-		return Reply{}, refuseField(Invalid, "minutes")
+		return Reply{}, refuseField(Invalid, FieldMinutes)
 	case over:
 		return Reply{}, &Error{Code: Over, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
 	case chat.State == Claimed && chat.Owner != me:
@@ -55,7 +55,7 @@ func (x *PromiseWait) apply(s *state) (Reply, error) {
 	case chat.State == Waiting && chat.Promise.By != "" && chat.Promise.By != me:
 		return Reply{}, &Error{
 			Code:  Conflict,
-			Field: "promise",
+			Field: FieldPromise,
 			Staff: chat.Promise.By,
 			At:    chat.Promise.Until,
 			Chat:  chat.Number,

@@ -23,7 +23,7 @@ func (x *RateChat) apply(s *state) (Reply, error) {
 	case x.Comment != "" && checkText(x.Comment, "comment") != nil:
 		return Reply{}, refuseField(Invalid, "comment")
 	case chat.Masked || (chat.State != Closed && !endedByPatron):
-		return Reply{}, &Error{Code: NotAllowed, Field: "closed", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
 	}
 
 	chat.Score = x.Score

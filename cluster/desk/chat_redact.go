@@ -28,16 +28,16 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 	case s.env.Actor.Kind == PatronKind:
 		return Reply{}, refuse(NotAllowed)
 	case (x.Line == 0) == (x.Word == ""):
-		return Reply{}, refuseField(Invalid, "line")
+		return Reply{}, refuseField(Invalid, FieldLine)
 	case x.Word != "" && !isPlainText(x.Word, 200):
-		return Reply{}, refuseField(Invalid, "word")
+		return Reply{}, refuseField(Invalid, FieldWord)
 	}
 
 	reply := Reply{Chat: chat.Number}
 	if x.Line != 0 {
 		l := get[Line](s, lineKey(chat.Number, x.Line))
 		if l == nil {
-			return Reply{}, refuseField(NotFound, "line")
+			return Reply{}, refuseField(NotFound, FieldLine)
 		}
 		s.redactTicket(chat, l, "")
 		reply = reply.and(s.redact(chat, l, redactedMask))
@@ -65,7 +65,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 	}
 
 	if !found {
-		return Reply{}, refuseField(NotFound, "word")
+		return Reply{}, refuseField(NotFound, FieldWord)
 	}
 	return reply, nil
 }

@@ -33,7 +33,7 @@ func (x *ReopenChat) apply(s *state) (Reply, error) {
 	case chat.State == Claimed:
 		return Reply{}, chat.refuseTaken()
 	case chat.State != Closed:
-		return Reply{}, &Error{Code: NotAllowed, Field: "closed", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
 	case chat.Masked || s.now.Sub(chat.ClosedAt) >= s.timeout(ClockResumable):
 		return Reply{}, chat.refuseOver()
 	}

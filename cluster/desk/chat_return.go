@@ -4,10 +4,10 @@ package desk
 
 // Reasons for which a chat returned to the queue: the Value of ChatReleased events.
 const (
-	released     = "released"      // by its owner
-	signedOut    = "signed-out"    // its owner has signed out
-	operatorLost = "operator-lost" // its owner is offline, or no longer works at the desk
-	patronBack   = "patron-back"   // it had ended without an owner, and its patron is back
+	released     = "released"        // by its owner
+	signedOut    = "signed-out"      // its owner has signed out
+	operatorLost = ValueOperatorLost // its owner is offline, or no longer works at the desk
+	patronBack   = "patron-back"     // it had ended without an owner, and its patron is back
 )
 
 // requeue returns a claimed chat to the queue, positioned by its age. If first is set, the chat

@@ -344,7 +344,7 @@ func (x *DeclineRing) apply(s *state) (Reply, error) {
 	case chat.State == Claimed:
 		return Reply{}, chat.refuseTaken()
 	case chat.State != Waiting:
-		return Reply{}, &Error{Code: NotAllowed, Field: "waiting", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotAllowed, Field: FieldWaiting, Chat: chat.Number}
 	}
 
 	if slices.Contains(chat.Declined, me) {

@@ -153,7 +153,7 @@ func (x *AskStillThere) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if s.has(featureUrgentStaysOpen) && s.urgent(chat.Number) != nil {
-		return Reply{}, &Error{Code: NotAllowed, Field: "still", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotAllowed, Field: FieldStill, Chat: chat.Number}
 	}
 
 	reply := s.askStillThere(chat)

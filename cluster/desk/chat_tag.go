@@ -38,13 +38,13 @@ func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err
 	d := s.closingRules(chat)
 	for _, t := range tags {
 		if !isPlainText(t, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, t)) {
-			return nil, Reply{}, &Error{Code: Invalid, Field: "tag", Chat: chat.Number}
+			return nil, Reply{}, &Error{Code: Invalid, Field: FieldTag, Chat: chat.Number}
 		}
 		if slices.Contains(chat.Tags, t) {
 			continue
 		}
 		if len(chat.Tags) >= MaxTags {
-			return nil, Reply{}, &Error{Code: Busy, Field: "tag", Chat: chat.Number}
+			return nil, Reply{}, &Error{Code: Busy, Field: FieldTag, Chat: chat.Number}
 		}
 
 		chat.Tags = append(chat.Tags, t)
@@ -69,7 +69,7 @@ func (x *UntagChat) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if !slices.Contains(chat.Tags, x.Tag) {
-		return Reply{}, refuseField(NotFound, "tag")
+		return Reply{}, refuseField(NotFound, FieldTag)
 	}
 
 	chat.Tags = withoutString(chat.Tags, x.Tag)

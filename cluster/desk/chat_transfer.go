@@ -19,11 +19,11 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkShort(x.Why, "why", 500), chat.checkNotPractice()); err != nil {
+	if err := firstError(checkShort(x.Why, FieldWhy, 500), chat.checkNotPractice()); err != nil {
 		return Reply{}, err
 	}
 	if (x.To == "") == (x.Department == "") {
-		return Reply{}, refuseField(Invalid, "to")
+		return Reply{}, refuseField(Invalid, FieldTo)
 	}
 
 	// A colleague who is already in the chat may take it over, whatever their library.
@@ -38,9 +38,9 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 	p := get[Staff](s, staffKey(x.To))
 	switch {
 	case !p.worksAs(RoleTrainee):
-		return Reply{}, refuseField(NotFound, "to")
+		return Reply{}, refuseField(NotFound, FieldTo)
 	case x.To == chat.Owner:
-		return Reply{}, refuseField(Invalid, "to")
+		return Reply{}, refuseField(Invalid, FieldTo)
 	}
 
 	if err := s.checkFree(chat, x.To); err != nil {
@@ -75,11 +75,11 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) 
 	toPartner := s.leavesLibrary(chat.Department, id)
 	switch {
 	case d == nil:
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	case id == chat.Department:
-		return Reply{}, refuseField(Invalid, "department")
+		return Reply{}, refuseField(Invalid, FieldDepartment)
 	case s.staffOf(d).state() == StateClosed, toPartner && s.ownStaffOf(d).state() == StateClosed:
-		return Reply{}, &Error{Code: Offline, Field: "department", Chat: chat.Number}
+		return Reply{}, &Error{Code: Offline, Field: FieldDepartment, Chat: chat.Number}
 	}
 
 	s.addTransferNote(chat, d.Name, why)
@@ -124,7 +124,7 @@ func (x *AcceptTransfer) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	return s.setOwner(chat, s.env.Actor.ID, "transfer"), nil
+	return s.setOwner(chat, s.env.Actor.ID, ValueTransfer), nil
 }
 
 // DeclineTransfer gives an offered chat back to its owner.
@@ -142,7 +142,7 @@ func (x *DeclineTransfer) apply(s *state) (Reply, error) {
 func (s *state) offeredChat(number uint64) (*Chat, error) {
 	chat, allowed := s.visibleChat(number, AnswerOffer)
 	if !allowed {
-		return nil, refuseField(NotFound, "offer")
+		return nil, refuseField(NotFound, FieldOffer)
 	}
 	return chat, nil
 }

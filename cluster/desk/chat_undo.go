@@ -7,9 +7,9 @@ import "slices"
 // Actions that UndoChat can undo, for Undo.What.
 const (
 	undoTag     = "tag"
-	undoRelease = "release"
-	undoClose   = "close"
-	undoAnswer  = "answer"
+	undoRelease = ResultRelease
+	undoClose   = ResultClose
+	undoAnswer  = ResultAnswer
 )
 
 // Undo is the last action on a chat that can be undone.
@@ -39,13 +39,13 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 
 	chat := get[Chat](s, chatKey(x.Chat))
 	if chat == nil || s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuseField(NotFound, "undo")
+		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 
 	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > s.timeout(ClockUndo) {
 		reply, ok := s.undoHeldAnswer(chat)
 		if !ok {
-			return Reply{}, refuseField(NotFound, "undo")
+			return Reply{}, refuseField(NotFound, FieldUndo)
 		}
 		if chat.Undo.What == undoAnswer {
 			chat.Undo = Undo{}
@@ -65,7 +65,7 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		if chat.State != Waiting {
 			return Reply{}, chat.refuseTaken()
 		}
-		reply = s.setOwner(chat, u.By, "undo")
+		reply = s.setOwner(chat, u.By, ValueUndo)
 	case undoClose:
 		switch chat.State {
 		case Missed:

@@ -155,7 +155,7 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return Reply{}, refuse(NotAllowed)
 	}
-	if err := checkShort(x.Why, "why", 500); err != nil {
+	if err := checkShort(x.Why, FieldWhy, 500); err != nil {
 		return Reply{}, err
 	}
 
@@ -177,7 +177,7 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 		u.Involved = was.Involved
 	}
 
-	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: "marked"}
+	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: ValueMarked}
 	e.Audience.Staff = slices.Concat(contacts, u.Answered)
 	reply := s.emitChat(chat, false, e) // before the restriction applies, so the department hears of it
 	s.involve(u, append(chat.parties(), u.By)...)
@@ -198,7 +198,7 @@ func (s *state) keepOpen(chat *Chat) {
 	chat.Unrated = true
 	put(s, chat)
 	if asked {
-		s.emitChat(chat, true, Event{Kind: PatronHere, Value: "withdrawn"})
+		s.emitChat(chat, true, Event{Kind: PatronHere, Value: ValueWithdrawn})
 	}
 }
 
@@ -209,12 +209,12 @@ func (x *SettleUrgent) apply(s *state) (Reply, error) {
 	u := s.urgent(x.Chat)
 	chat := get[Chat](s, chatKey(x.Chat))
 	if u == nil || chat == nil {
-		return Reply{}, &Error{Code: NotFound, Field: "urgent", Chat: x.Chat}
+		return Reply{}, &Error{Code: NotFound, Field: FieldUrgent, Chat: x.Chat}
 	}
 
 	contacts := contactsFor(s.tx, chat.Department)
 	if !slices.Contains(contacts, s.env.Actor.ID) && s.authorize(ManageDesk, Object{}) != nil {
-		return Reply{}, refuseField(NotAllowed, "urgent")
+		return Reply{}, refuseField(NotAllowed, FieldUrgent)
 	}
 
 	c, notified := s.helpCall(u)
@@ -227,7 +227,7 @@ func (x *SettleUrgent) apply(s *state) (Reply, error) {
 		s.startTimer(DuePurge, chat.Number, s.timeout(ClockResumable))
 	}
 
-	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: "settled"}
+	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: ValueSettled}
 	e.Audience.Staff = append(contacts, u.By)
 	if c.Open {
 		e.Audience.Staff = append(e.Audience.Staff, notified...)
@@ -265,9 +265,9 @@ func (r Reader) Urgent(chat uint64) (*UrgentChat, error) {
 		return nil, err
 	}
 	if r.who.Kind == PatronKind {
-		return nil, refuseField(NotFound, "urgent")
+		return nil, refuseField(NotFound, FieldUrgent)
 	}
-	return readOne[UrgentChat](r, chatKey(chat), "urgent")
+	return readOne[UrgentChat](r, chatKey(chat), FieldUrgent)
 }
 
 // CanSettle reports whether the actor may settle urgent chats: a contact or an administrator.

@@ -57,7 +57,7 @@ func (x *SendAddressCode) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkText(x.Text, "text"), checkShort(x.Hash, "hash", 2*sha256.Size)); err != nil {
+	if err := firstError(checkText(x.Text, FieldText), checkShort(x.Hash, FieldHash, 2*sha256.Size)); err != nil {
 		return Reply{}, err
 	}
 	if s.env.Actor.Kind != StaffKind {
@@ -68,7 +68,7 @@ func (x *SendAddressCode) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if chat.Email != x.Email {
-		return Reply{}, &Error{Code: Conflict, Field: "email", Chat: chat.Number}
+		return Reply{}, &Error{Code: Conflict, Field: FieldEmail, Chat: chat.Number}
 	}
 
 	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(CodeLife), Sent: chat.Code.Sent + 1}
@@ -84,11 +84,11 @@ func (c *Chat) TakesCode() error {
 	case over:
 		return &Error{Code: Over, Staff: c.ClosedBy, At: at, Chat: c.Number}
 	case c.Email == "":
-		return &Error{Code: NeedsEmail, Field: "email", Chat: c.Number}
+		return &Error{Code: NeedsEmail, Field: FieldEmail, Chat: c.Number}
 	case c.Verified:
-		return &Error{Code: Exists, Field: "verified", Chat: c.Number}
+		return &Error{Code: Exists, Field: FieldVerified, Chat: c.Number}
 	case c.Code.Sent >= maxAddressCodes:
-		return &Error{Code: Busy, Field: "code", Chat: c.Number}
+		return &Error{Code: Busy, Field: FieldCode, Chat: c.Number}
 	}
 
 	return nil

@@ -88,31 +88,31 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 
 	switch {
 	case !validName(d.ID):
-		return Reply{}, refuseField(Invalid, "id")
+		return Reply{}, refuseField(Invalid, FieldID)
 	case !isPlainText(d.Name, 200):
-		return Reply{}, refuseField(Invalid, "name")
+		return Reply{}, refuseField(Invalid, FieldName)
 	case d.PublicName != "" && !isPlainText(d.PublicName, 200):
-		return Reply{}, refuseField(Invalid, "public_name")
+		return Reply{}, refuseField(Invalid, FieldPublicName)
 	case slices.ContainsFunc(d.Tags, func(t string) bool { return !isPlainText(t, 64) }):
-		return Reply{}, refuseField(Invalid, "tags")
+		return Reply{}, refuseField(Invalid, FieldTags)
 	case !slices.IsSortedFunc(d.Hours, func(a, b Opening) int { return int(a.Weekday) - int(b.Weekday) }),
 		slices.ContainsFunc(d.Hours, func(o Opening) bool { return o.Weekday > 6 || o.From >= o.To || o.To > 1440 }):
-		return Reply{}, refuseField(Invalid, "hours")
+		return Reply{}, refuseField(Invalid, FieldHours)
 	}
 
 	for _, id := range d.AnsweredBy {
 		if id == d.ID || get[Department](s, departmentKey(id)) == nil {
-			return Reply{}, refuseField(NotFound, "answered_by")
+			return Reply{}, refuseField(NotFound, FieldAnsweredBy)
 		}
 	}
 
 	for _, b := range d.Backups {
 		id, isDepartment := strings.CutPrefix(b, "#")
 		if isDepartment && get[Department](s, departmentKey(id)) == nil {
-			return Reply{}, refuseField(NotFound, "backups")
+			return Reply{}, refuseField(NotFound, FieldBackups)
 		}
 		if !isDepartment && get[Staff](s, staffKey(b)) == nil {
-			return Reply{}, refuseField(NotFound, "backups")
+			return Reply{}, refuseField(NotFound, FieldBackups)
 		}
 	}
 
@@ -122,7 +122,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 
 	switch {
 	case d.Retention > MaxRetentionDays:
-		return Reply{}, refuseField(Invalid, "retention")
+		return Reply{}, refuseField(Invalid, FieldRetention)
 	case d.Deadline != 0 && (d.Deadline < minDeadline || d.Deadline > maxDeadline):
 		return Reply{}, refuseField(Invalid, "deadline")
 	case d.AnswerWithin > MaxAnswerWithin:
@@ -132,7 +132,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 	case !validNotice(d.ClosedNotice):
 		return Reply{}, refuseField(Invalid, "closed_notice")
 	case s.has(featureRecordLimits) && exceedsLimit(s, &d, "", MaxDepartments):
-		return Reply{}, refuseField(Busy, "department")
+		return Reply{}, refuseField(Busy, FieldDepartment)
 	}
 
 	if s.has(featureLibraries) {

@@ -22,7 +22,7 @@ func (x *SetSpecialHours) apply(s *state) (Reply, error) {
 	d := get[Department](s, departmentKey(x.Department))
 	switch {
 	case d == nil:
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	case len(x.Text) > MaxSpecialHours || cleanText(x.Text) != x.Text:
 		return Reply{}, refuseField(Invalid, "special")
 	}

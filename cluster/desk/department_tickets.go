@@ -15,7 +15,7 @@ type SetTicketPolicy struct {
 func (x *SetTicketPolicy) apply(s *state) (Reply, error) {
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
 	if err := s.authorize(RunDepartment, Object{Departments: []string{d.ID}}); err != nil {
 		return Reply{}, err

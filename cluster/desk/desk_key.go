@@ -58,7 +58,7 @@ type ReplaceDeskKey struct {
 func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 	switch {
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, "hash")
+		return Reply{}, refuseField(Invalid, FieldHash)
 	case len(x.Cert) > maxKeyPart || len(x.Authority) > maxKeyPart || (len(x.Cert) == 0) != (len(x.Authority) == 0):
 		return Reply{}, refuseField(Invalid, "authority")
 	case len(x.Older) == 0 || len(x.Older) > maxKeyPart:
@@ -66,7 +66,7 @@ func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 	case get[DeskKey](s, key("").word(x.Hash)) != nil:
 		return Reply{}, nil
 	case keyChange(s.tx) != nil:
-		return Reply{}, refuseField(Conflict, "key")
+		return Reply{}, refuseField(Conflict, FieldKey)
 	}
 
 	put(s, &DeskKey{Hash: x.Hash, Cert: x.Cert, Authority: x.Authority, Older: x.Older, Last: x.Last})
@@ -94,12 +94,12 @@ type ConfirmDeskKey struct {
 func (x *ConfirmDeskKey) apply(s *state) (Reply, error) {
 	n := get[Node](s, nodeKey(x.Node))
 	if n == nil || n.Gone {
-		return Reply{}, refuseField(NotFound, "node")
+		return Reply{}, refuseField(NotFound, FieldNode)
 	}
 
 	k := get[DeskKey](s, key("").word(x.Hash))
 	if k == nil {
-		return Reply{}, refuseField(NotFound, "key")
+		return Reply{}, refuseField(NotFound, FieldKey)
 	}
 	if k.Done != 0 {
 		return Reply{}, nil
@@ -151,5 +151,5 @@ func (r Reader) KeyChange() *KeyChange {
 // DeskKey returns the DeskKey with a hash, or NotFound for the key that the desk started with.
 // Nodes only.
 func (r Reader) DeskKey(hash string) (*DeskKey, error) {
-	return readOneAuthorized[DeskKey](r, RunNode, key("").word(hash), "key")
+	return readOneAuthorized[DeskKey](r, RunNode, key("").word(hash), FieldKey)
 }

@@ -126,19 +126,19 @@ func (x *Erase) target(src Source) (uint64, error) {
 		if load[Chat](src, chatKey(x.Chat)) != nil {
 			return x.Chat, nil
 		}
-		return 0, refuseField(NotFound, "chat")
+		return 0, refuseField(NotFound, FieldChat)
 	}
 
 	if x.Ticket != 0 {
 		if t := followMerges(src, x.Ticket); t != nil {
 			return t.Number, nil
 		}
-		return 0, refuseField(NotFound, "ticket")
+		return 0, refuseField(NotFound, FieldTicket)
 	}
 
 	for _, p := range scan[Staff](src, Range{}) {
 		if !p.Disabled && x.Person.hasAddress(p.Email) {
-			return 0, &Error{Code: Conflict, Field: "staff", Staff: p.Account}
+			return 0, &Error{Code: Conflict, Field: FieldStaff, Staff: p.Account}
 		}
 	}
 	return 0, nil

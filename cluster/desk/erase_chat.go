@@ -52,7 +52,7 @@ func (r *eraser) eraseChat(chat *Chat) bool {
 		return false
 	}
 
-	r.emitChat(chat, false, Event{Kind: ChatMasked, Value: "erased"})
+	r.emitChat(chat, false, Event{Kind: ChatMasked, Value: ValueErased})
 	return true
 }
 

@@ -56,7 +56,7 @@ func (*ContinueErasure) apply(s *state) (Reply, error) {
 
 	reply := Reply{Seq: s.meta.Seq}
 	if more || len(pending) > 1 {
-		reply.Value = "more"
+		reply.Value = ResultMore
 	}
 	return reply, nil
 }

@@ -172,7 +172,7 @@ func (r *eraser) scrubTicket(t *Ticket) {
 		t.Waiting = slices.DeleteFunc(t.Waiting, func(w Wait) bool { return w.Email != "" && !t.HasParticipant(w.Email) })
 		putRedacted(r, t)
 		r.updateState(t)
-		r.emitTicket(t, Event{Kind: TicketChanged, Value: "redacted"})
+		r.emitTicket(t, Event{Kind: TicketChanged, Value: ValueRedacted})
 	}
 }
 
@@ -201,7 +201,7 @@ func (r *eraser) scrubEntry(e *TicketEntry) {
 		}
 		r.eraseEntry(e)
 		r.erasure.Tally.Mentions++
-		r.emitTicket(t, Event{Kind: TicketChanged, Value: "redacted"})
+		r.emitTicket(t, Event{Kind: TicketChanged, Value: ValueRedacted})
 		return
 	}
 
@@ -221,7 +221,7 @@ func (r *eraser) scrubEntry(e *TicketEntry) {
 		put(r.state, t)
 	}
 
-	r.emitTicket(t, Event{Kind: TicketChanged, Value: "redacted"})
+	r.emitTicket(t, Event{Kind: TicketChanged, Value: ValueRedacted})
 	// The outgoing email may be MIME-encoded, which hides the terms from the table search.
 	if m := r.mailOut(e.MailID); m != nil && r.has(featureEraseQueuedMail) {
 		r.scrubMail(m)

@@ -112,7 +112,7 @@ func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 	to.Entries++
 	e.Ticket = to.Number
 	e.N = to.Entries
-	e.Seq = r.emitTicket(to, Event{Kind: TicketChanged, Value: "redacted"}).Seq
+	e.Seq = r.emitTicket(to, Event{Kind: TicketChanged, Value: ValueRedacted}).Seq
 	e.Ended = nil
 	e.Copies = nil
 	e.Aside = false

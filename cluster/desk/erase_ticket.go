@@ -10,7 +10,7 @@ func (t *Ticket) Erased() bool {
 }
 
 // refuseErased returns the error for changing an erased chat or ticket.
-func refuseErased() error { return refuseField(Over, "erased") }
+func refuseErased() error { return refuseField(Over, FieldErased) }
 
 // ticketIsEmpty reports whether nothing of a ticket is left to erase. Before featureOwnership,
 // entries could be added to an erased ticket.
@@ -73,7 +73,7 @@ func (r *eraser) eraseTicket(t *Ticket) bool {
 		return false
 	}
 
-	r.emitTicket(t, Event{Kind: TicketChanged, Value: "erased"})
+	r.emitTicket(t, Event{Kind: TicketChanged, Value: ValueErased})
 	return true
 }
 

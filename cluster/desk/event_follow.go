@@ -78,7 +78,7 @@ func topicIndex(src Source, who Subject, topic Topic) (Index, key, error) {
 	case ChatTopic:
 		n, err := strconv.ParseUint(topic.ID, 10, 64)
 		if err != nil {
-			return "", "", refuseField(NotFound, "chat")
+			return "", "", refuseField(NotFound, FieldChat)
 		}
 
 		r := Reader{src: src, who: &who, refused: new(error)}
@@ -88,12 +88,12 @@ func topicIndex(src Source, who Subject, topic Topic) (Index, key, error) {
 		return byChat, key("").num(n), nil
 	case AccountTopic:
 		if !Can(who, OwnAccount, Object{Owner: topic.ID}) {
-			return "", "", refuseField(NotFound, "account")
+			return "", "", refuseField(NotFound, FieldAccount)
 		}
 		return byAccount, key("").word(topic.ID), nil
 	case DepartmentTopic:
 		if !Can(who, ReadChat, Object{Departments: []string{topic.ID}}) {
-			return "", "", refuseField(NotFound, "department")
+			return "", "", refuseField(NotFound, FieldDepartment)
 		}
 		return byDepartment, key("").word(topic.ID), nil
 	}

@@ -67,27 +67,27 @@ func (x *SetFAQ) apply(s *state) (Reply, error) {
 
 	switch {
 	case !validName(faq.Slug):
-		return Reply{}, refuseField(Invalid, "slug")
+		return Reply{}, refuseField(Invalid, FieldSlug)
 	case !isPlainText(faq.Question, 500):
 		return Reply{}, refuseField(Invalid, "question")
 	case bad(faq.Also, 20):
-		return Reply{}, refuseField(Invalid, "also")
+		return Reply{}, refuseField(Invalid, FieldAlso)
 	case bad(faq.Topics, 20):
-		return Reply{}, refuseField(Invalid, "topics")
+		return Reply{}, refuseField(Invalid, FieldTopics)
 	case faq.State != FAQDraft && faq.State != FAQPublished:
-		return Reply{}, refuseField(Invalid, "state")
+		return Reply{}, refuseField(Invalid, FieldState)
 	case moved && faq.Library != "" && get[Library](s, libraryKey(faq.Library)) == nil:
-		return Reply{}, refuseField(NotFound, "library")
+		return Reply{}, refuseField(NotFound, FieldLibrary)
 	}
 
 	if err := firstError(checkBody(faq.Answer, "answer", false), checkShort(faq.Language, "language", 35)); err != nil {
 		return Reply{}, err
 	}
 	if x.New && old != nil {
-		return Reply{}, refuseField(Exists, "slug")
+		return Reply{}, refuseField(Exists, FieldSlug)
 	}
 	if old != nil && faq.Updated != 0 && faq.Updated != old.Updated && s.has(featureFAQVersionCheck) {
-		return Reply{}, &Error{Code: Conflict, Field: "updated", Staff: old.By, At: old.Updated}
+		return Reply{}, &Error{Code: Conflict, Field: FieldUpdated, Staff: old.By, At: old.Updated}
 	}
 
 	old = cmp.Or(old, &FAQ{Made: s.now})
@@ -119,7 +119,7 @@ func (x *DeleteFAQ) apply(s *state) (Reply, error) {
 
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil {
-		return Reply{}, refuseField(NotFound, "slug")
+		return Reply{}, refuseField(NotFound, FieldSlug)
 	}
 	if err := s.authorizeFAQs(faq.Library); err != nil {
 		return Reply{}, err
@@ -157,7 +157,7 @@ type VoteFAQ struct {
 func (x *VoteFAQ) apply(s *state) (Reply, error) {
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil || faq.State != FAQPublished {
-		return Reply{}, refuseField(NotFound, "slug")
+		return Reply{}, refuseField(NotFound, FieldSlug)
 	}
 
 	if x.Up {
@@ -179,7 +179,7 @@ type CountFAQViews struct {
 func (x *CountFAQViews) apply(s *state) (Reply, error) {
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil {
-		return Reply{}, refuseField(NotFound, "slug")
+		return Reply{}, refuseField(NotFound, FieldSlug)
 	}
 	faq.Views += min(x.Views, 1<<20)
 	put(s, faq)
@@ -219,7 +219,7 @@ func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "query")
 	}
 	if x.Library != "" && !validName(x.Library) {
-		return Reply{}, refuseField(Invalid, "library")
+		return Reply{}, refuseField(Invalid, FieldLibrary)
 	}
 
 	m := get[FAQMiss](s, missKey(query))

@@ -34,7 +34,7 @@ type ImportFAQ struct {
 
 func (x *ImportFAQ) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Import, 64) {
-		return Reply{}, refuseField(Invalid, "import")
+		return Reply{}, refuseField(Invalid, FieldImport)
 	}
 
 	b := &faqBefore{Import: x.Import, Slug: x.FAQ.Slug, Left: s.now, By: s.staffActor(), Expires: s.now.Add(ImportUndo)}
@@ -70,13 +70,13 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 
 	all := find[faqBefore](s, Range{Prefix: string(key("").word(x.Import)), Limit: undoBatchSize})
 	if len(all) == 0 || (s.has(featureImportPermissions) && !s.actor().ownsImport(all[0].By)) {
-		return Reply{}, refuseField(NotFound, "import")
+		return Reply{}, refuseField(NotFound, FieldImport)
 	}
 
 	var reply Reply
 	for _, b := range all {
 		if s.has(featureLibraryScope) && !s.actor().ownsImport(b.By) {
-			return Reply{}, refuseField(NotFound, "import")
+			return Reply{}, refuseField(NotFound, FieldImport)
 		}
 
 		remove(s, b)
@@ -85,7 +85,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 		case faq == nil || faq.Updated != b.Left:
 			continue
 		case s.has(featureLibraryScope) && s.authorizeFAQs(faq.Library) != nil: // the actor has left that library
-			return Reply{}, refuseField(NotAllowed, "library")
+			return Reply{}, refuseField(NotAllowed, FieldLibrary)
 		case b.Was.Slug == "":
 			s.removeFAQ(faq)
 		default:
@@ -102,7 +102,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 
 	reply.Value = ""
 	if scanFirst[faqBefore](s.tx, Range{Prefix: string(key("").word(x.Import))}) != nil {
-		reply.Value = "more"
+		reply.Value = ResultMore
 	}
 	return reply, nil
 }

@@ -36,7 +36,7 @@ func (s *state) authorizeFAQs(libraries ...string) error {
 
 	for _, library := range libraries {
 		if s.authorize(WriteFAQ, faqObject(s.tx, library)) != nil {
-			return refuseField(NotAllowed, "library")
+			return refuseField(NotAllowed, FieldLibrary)
 		}
 	}
 	return nil

@@ -76,7 +76,7 @@ type ProposeWording struct {
 
 func (x *ProposeWording) apply(s *state) (Reply, error) {
 	if get[FAQ](s, faqKey(x.Slug)) == nil {
-		return Reply{}, refuseField(NotFound, "slug")
+		return Reply{}, refuseField(NotFound, FieldSlug)
 	}
 
 	chat := get[Chat](s, chatKey(x.Number))
@@ -117,7 +117,7 @@ func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
 	if x.Slug != "" {
 		faq := get[FAQ](s, faqKey(x.Slug))
 		if faq == nil {
-			return nil, refuseField(NotFound, "slug")
+			return nil, refuseField(NotFound, FieldSlug)
 		}
 		if err := s.authorizeFAQs(faq.Library); err != nil {
 			return nil, err
@@ -211,12 +211,12 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 	same := func(other string) bool { return strings.EqualFold(other, x.Text) }
 	switch {
 	case faq == nil:
-		return Reply{}, refuseField(NotFound, "slug")
+		return Reply{}, refuseField(NotFound, FieldSlug)
 	case !isPlainText(x.Text, 500):
-		return Reply{}, refuseField(Invalid, "text")
+		return Reply{}, refuseField(Invalid, FieldText)
 	case same(faq.Question) || slices.ContainsFunc(faq.Also, same):
 	case len(faq.Also) >= MaxWordings:
-		return Reply{}, refuseField(Busy, "also")
+		return Reply{}, refuseField(Busy, FieldAlso)
 	default:
 		w.Text = x.Text
 		faq.Also = append(faq.Also, x.Text)
@@ -261,10 +261,10 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 	w := get[Wording](s, x.Source.key())
 	faq := get[FAQ](s, faqKey(x.Source.Slug))
 	if w == nil || w.State == WordingProposed || !s.mayHandleMiss(w.Libraries) {
-		return Reply{}, refuseField(NotFound, "undo")
+		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 	if s.has(featureLibraryScope) && faq != nil && s.authorizeFAQs(faq.Library) != nil {
-		return Reply{}, refuseField(NotFound, "undo")
+		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 
 	reply := Reply{}

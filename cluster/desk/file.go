@@ -73,11 +73,11 @@ func (f *File) unsent() bool {
 func newFile(id, hash, name, mediaType string, size uint64) (*File, error) {
 	switch {
 	case !validFileID(id):
-		return nil, refuseField(Invalid, "file")
+		return nil, refuseField(Invalid, FieldFile)
 	case !isHexHash(hash):
-		return nil, refuseField(Invalid, "hash")
+		return nil, refuseField(Invalid, FieldHash)
 	case size > MaxFile:
-		return nil, refuseField(Invalid, "size")
+		return nil, refuseField(Invalid, FieldSize)
 	}
 	return &File{ID: id, Hash: hash, Name: FileName(name), Type: fileType(mediaType), Size: size}, nil
 }
@@ -169,9 +169,9 @@ func fileOf(src Source, chat, line uint64) *File {
 // files; see Gone.
 func (r Reader) File(id string) (*File, error) {
 	if !validFileID(id) {
-		return nil, refuseField(NotFound, "file")
+		return nil, refuseField(NotFound, FieldFile)
 	}
-	return readOne[File](r, fileKey(id), "file")
+	return readOne[File](r, fileKey(id), FieldFile)
 }
 
 // ChatFiles lists the files of a chat in the order of their lines, including deleted ones.
@@ -185,11 +185,11 @@ func (r Reader) ChatFiles(chat uint64) ([]*File, error) {
 // LineFile returns the file of a line of the kind FileLine.
 func (r Reader) LineFile(chat, line uint64) (*File, error) {
 	if _, lines, err := r.chat(chat); !lines {
-		return nil, firstError(err, refuseField(NotFound, "file"))
+		return nil, firstError(err, refuseField(NotFound, FieldFile))
 	}
 	f := fileOf(r.src, chat, line)
 	if f == nil {
-		return nil, refuseField(NotFound, "file")
+		return nil, refuseField(NotFound, FieldFile)
 	}
 	return f, nil
 }

@@ -33,11 +33,11 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 		if known.Owner == me && known.Hash == f.Hash {
 			return Reply{}, nil
 		}
-		return Reply{}, refuseField(Exists, "file")
+		return Reply{}, refuseField(Exists, FieldFile)
 	}
 
 	if len(find[File](s, Range{Index: byAccount, Prefix: string(key("").word(me)), Limit: maxUnsentFiles})) == maxUnsentFiles {
-		return Reply{}, refuseField(Busy, "files")
+		return Reply{}, refuseField(Busy, FieldFiles)
 	}
 
 	f.Owner = me
@@ -67,7 +67,7 @@ func (x *ShareFile) apply(s *state) (Reply, error) {
 // ownUpload returns a file that the actor uploaded.
 func (s *state) ownUpload(id string) (*File, error) {
 	if !validFileID(id) || s.env.Actor.Kind != StaffKind {
-		return nil, refuseField(NotFound, "file")
+		return nil, refuseField(NotFound, FieldFile)
 	}
 	if err := s.authorize(MessageStaff, Object{}); err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func (s *state) ownUpload(id string) (*File, error) {
 
 	f := get[File](s, fileKey(id))
 	if f == nil || f.Gone() || f.Owner != s.env.Actor.ID {
-		return nil, refuseField(NotFound, "file")
+		return nil, refuseField(NotFound, FieldFile)
 	}
 	return f, nil
 }
@@ -109,12 +109,12 @@ func (x *PostFile) asSent() Command {
 }
 
 func (x *PostFile) apply(s *state) (Reply, error) {
-	if err := firstError(checkShort(x.ID, "id", 256), checkShort(x.Resend, "resend", 64)); err != nil {
+	if err := firstError(checkShort(x.ID, FieldID, 256), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Reply{}, err
 	}
 
 	if x.Text != "" {
-		if err := checkText(x.Text, "text"); err != nil {
+		if err := checkText(x.Text, FieldText); err != nil {
 			return Reply{}, err
 		}
 	}
@@ -125,7 +125,7 @@ func (x *PostFile) apply(s *state) (Reply, error) {
 			return Reply{}, err
 		}
 		if x.Text != "" {
-			return Reply{}, refuseField(Invalid, "text")
+			return Reply{}, refuseField(Invalid, FieldText)
 		}
 		return s.sendFile(chat, x, func(l Line) (Reply, error) { return s.addPatronLine(chat, l) })
 	}
@@ -201,7 +201,7 @@ func (s *state) fileToSend(x *PostFile) (*File, error) {
 		return nil, err
 	}
 	if get[File](s, f.key()) != nil {
-		return nil, refuseField(Exists, "file")
+		return nil, refuseField(Exists, FieldFile)
 	}
 
 	f.At = s.now
@@ -225,7 +225,7 @@ func (s *state) checkFileLimits(chat *Chat, f *File) error {
 	}
 
 	if count > maxChatFiles || bytes > maxChatFileBytes || (f.Owner == "" && fromPatron > maxPatronFiles) {
-		return refuseField(Busy, "files")
+		return refuseField(Busy, FieldFiles)
 	}
 	return nil
 }

@@ -183,9 +183,9 @@ func (x *SetLineMode) apply(s *state) (Reply, error) {
 
 	l.On = x.Fixed
 	put(s, l)
-	e := Event{Kind: LineModeChanged, Staff: me, Value: "chats", Audience: toStaff(me)}
+	e := Event{Kind: LineModeChanged, Staff: me, Value: ValueChats, Audience: toStaff(me)}
 	if x.Fixed {
-		e.Value = "lines"
+		e.Value = ValueLines
 	}
 	return s.emit(e), nil
 }

@@ -18,12 +18,12 @@ type BeginLines struct {
 
 func (x *BeginLines) apply(s *state) (Reply, error) {
 	if get[Staff](s, staffKey(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 
 	if l := get[FixedLines](s, staffKey(x.Account)); l != nil {
 		if l.On {
-			return Reply{Value: "lines"}, nil
+			return Reply{Value: ResultLines}, nil
 		}
 		return Reply{}, nil
 	}
@@ -34,8 +34,8 @@ func (x *BeginLines) apply(s *state) (Reply, error) {
 	}
 
 	put(s, &FixedLines{Account: x.Account, On: true, Asks: 1})
-	reply := s.emitTo(x.Account, Event{Kind: LineModeChanged, Staff: x.Account, Value: "lines"})
-	reply.Value = "lines"
+	reply := s.emitTo(x.Account, Event{Kind: LineModeChanged, Staff: x.Account, Value: ValueLines})
+	reply.Value = ResultLines
 	return reply, nil
 }
 
@@ -47,7 +47,7 @@ type NoteLineRequest struct {
 
 func (x *NoteLineRequest) apply(s *state) (Reply, error) {
 	if x.Line > FixedLineCount {
-		return Reply{}, refuseField(Invalid, "line")
+		return Reply{}, refuseField(Invalid, FieldLine)
 	}
 	if l := get[FixedLines](s, staffKey(x.Account)); l != nil && l.Asks != x.Line {
 		l.Asks = x.Line

@@ -126,15 +126,15 @@ func (x *SetImport) check() error {
 
 	switch {
 	case !isPlainText(x.ID, 64):
-		return refuseField(Invalid, "import")
+		return refuseField(Invalid, FieldImport)
 	case !slices.Contains(kinds, x.Kind):
 		return refuseField(Invalid, "kind")
 	case !isHexHash(x.File):
-		return refuseField(Invalid, "file")
+		return refuseField(Invalid, FieldFile)
 	case len(x.Columns) > maxImportMappings || slices.ContainsFunc(x.Columns, invalidMapping):
 		return refuseField(Invalid, "columns")
 	case len(x.Departments) > maxImportMappings || slices.ContainsFunc(x.Departments, invalidMapping):
-		return refuseField(Invalid, "departments")
+		return refuseField(Invalid, FieldDepartments)
 	}
 	return nil
 }
@@ -157,11 +157,11 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	i := get[Import](s, importKey(x.ID))
 	switch {
 	case i != nil && s.ownImport(x.ID) == nil:
-		return Reply{}, refuseField(NotFound, "import")
+		return Reply{}, refuseField(NotFound, FieldImport)
 	case i != nil && i.State != ImportReady:
-		return Reply{}, refuseField(Conflict, "import")
+		return Reply{}, refuseField(Conflict, FieldImport)
 	case i == nil && s.unfinishedImports() >= maxUnfinishedImports:
-		return Reply{}, refuseField(Busy, "imports")
+		return Reply{}, refuseField(Busy, FieldImports)
 	case i == nil:
 		i = &Import{ID: x.ID, State: ImportReady, By: s.staffActor()}
 	}
@@ -206,7 +206,7 @@ func (x *BeginImport) apply(s *state) (Reply, error) {
 	i := s.ownImport(x.ID)
 	switch {
 	case i == nil:
-		return Reply{}, refuseField(NotFound, "import")
+		return Reply{}, refuseField(NotFound, FieldImport)
 	case i.Kind != ImportedChats && i.Kind != ImportedTickets:
 		return Reply{}, refuseField(Invalid, "kind")
 	case i.State != ImportReady:
@@ -255,7 +255,7 @@ func (x *ReserveImport) apply(s *state) (Reply, error) {
 func (s *state) runningImport(id string) (*Import, error) {
 	i := get[Import](s, importKey(id))
 	if i == nil || i.State != ImportRunning {
-		return nil, refuseField(NotFound, "import")
+		return nil, refuseField(NotFound, FieldImport)
 	}
 	return i, nil
 }
@@ -308,9 +308,9 @@ func (r Reader) Imports() []*Import {
 
 // Import returns an import that the actor may manage.
 func (r Reader) Import(id string) (*Import, error) {
-	i, err := readOneAuthorized[Import](r, ImportRecords, importKey(id), "import")
+	i, err := readOneAuthorized[Import](r, ImportRecords, importKey(id), FieldImport)
 	if err == nil && !r.who.ownsImport(i.By) {
-		return nil, refuseField(NotFound, "import")
+		return nil, refuseField(NotFound, FieldImport)
 	}
 	return i, err
 }

@@ -52,7 +52,7 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	case x.At >= i.Count || len(x.Said) == 0:
 		return Reply{}, refuseField(Invalid, "at")
 	case d == nil || d.NoStore || d.ID == PracticeDepartment || !s.mayImportInto(i, d):
-		return Reply{}, refuseField(Invalid, "department")
+		return Reply{}, refuseField(Invalid, FieldDepartment)
 	}
 
 	if err := x.check(s, i); err != nil {
@@ -103,14 +103,14 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 		if l.From != FromPatron && l.From != FromStaff && l.From != FromSystem {
 			return refuseField(Invalid, "from")
 		}
-		if err := firstError(checkBody(l.Text, "text", false), s.checkImportedStaff(l.By)); err != nil {
+		if err := firstError(checkBody(l.Text, FieldText, false), s.checkImportedStaff(l.By)); err != nil {
 			return err
 		}
 	}
 
 	for _, t := range x.Tags {
 		if !isPlainText(t, 64) {
-			return refuseField(Invalid, "tags")
+			return refuseField(Invalid, FieldTags)
 		}
 	}
 
@@ -125,8 +125,8 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 	}
 
 	return firstError(
-		checkShort(x.Subject, "subject", maxSubject),
-		checkShort(x.Name, "name", 200),
+		checkShort(x.Subject, FieldSubject, maxSubject),
+		checkShort(x.Name, FieldName, 200),
 		checkEmail(x.Email),
 		s.checkImportedStaff(x.Staff),
 		checkBody(x.Comment, "comment", true),
@@ -138,9 +138,9 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 // an account created with it later would gain access to the conversation.
 func (s *state) checkImportedStaff(who string) error {
 	if validName(who) && get[Staff](s, staffKey(who)) == nil {
-		return refuseField(NotFound, "staff")
+		return refuseField(NotFound, FieldStaff)
 	}
-	return checkShort(who, "staff", 200)
+	return checkShort(who, FieldStaff, 200)
 }
 
 // masked returns the conversation without anything that identifies its patron.

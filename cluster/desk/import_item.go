@@ -54,7 +54,7 @@ type ImportStaff struct {
 
 func (x *ImportStaff) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Import, 64) {
-		return Reply{}, refuseField(Invalid, "import")
+		return Reply{}, refuseField(Invalid, FieldImport)
 	}
 
 	i := &importItem{Import: x.Import, Kind: ImportedStaff, Name: x.Staff.Account}
@@ -79,7 +79,7 @@ type ImportCanned struct {
 
 func (x *ImportCanned) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Import, 64) {
-		return Reply{}, refuseField(Invalid, "import")
+		return Reply{}, refuseField(Invalid, FieldImport)
 	}
 
 	canned := x.Canned
@@ -111,7 +111,7 @@ type UndoImportItems struct{ Import string }
 func (x *UndoImportItems) apply(s *state) (Reply, error) {
 	all := find[importItem](s, Range{Prefix: string(importItemPrefix(x.Import)), Limit: undoBatchSize})
 	if len(all) == 0 {
-		return Reply{}, refuseField(NotFound, "import")
+		return Reply{}, refuseField(NotFound, FieldImport)
 	}
 
 	for _, i := range all {
@@ -119,7 +119,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 			return Reply{}, err
 		}
 		if s.has(featureImportPermissions) && !s.actor().ownsImport(i.By) {
-			return Reply{}, refuseField(NotFound, "import")
+			return Reply{}, refuseField(NotFound, FieldImport)
 		}
 	}
 
@@ -140,7 +140,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 
 	reply.Value = ""
 	if scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) != nil {
-		reply.Value = "more"
+		reply.Value = ResultMore
 	} else if last := all[len(all)-1]; last.Kind == ImportedReplies && !(&Canned{Owner: last.Owner}).personal() {
 		s.auditChange(auditReplies)
 	}

@@ -56,10 +56,10 @@ func (s *state) checkImportTargets(all []Field) error {
 
 		d := get[Department](s, departmentKey(f.Value))
 		if d == nil {
-			return refuseField(NotFound, "department")
+			return refuseField(NotFound, FieldDepartment)
 		}
 		if s.has(featureImportPermissions) && !Can(s.actor(), ImportInto, d.importObject()) {
-			return refuseField(NotAllowed, "department")
+			return refuseField(NotAllowed, FieldDepartment)
 		}
 	}
 	return nil

@@ -17,7 +17,7 @@ func (x *UndoImport) apply(s *state) (Reply, error) {
 	i := s.ownImport(x.ID)
 	switch {
 	case i == nil, i.State == ImportDone && i.Until <= s.now:
-		return Reply{}, refuseField(NotFound, "import")
+		return Reply{}, refuseField(NotFound, FieldImport)
 	case i.State == ImportUndoing:
 		return Reply{}, nil
 	case i.Count == 0:
@@ -41,7 +41,7 @@ type ContinueUndo struct{ ID string }
 func (x *ContinueUndo) apply(s *state) (Reply, error) {
 	i := get[Import](s, importKey(x.ID))
 	if i == nil || i.State != ImportUndoing {
-		return Reply{}, refuseField(NotFound, "import")
+		return Reply{}, refuseField(NotFound, FieldImport)
 	}
 
 	for n := 0; n < undoConversationBatchSize && i.Passed < i.Count; n++ {
@@ -56,7 +56,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 
 	if i.Passed < i.Count {
 		put(s, i)
-		return Reply{Value: "more"}, nil
+		return Reply{Value: ResultMore}, nil
 	}
 
 	if i.Done == 0 {

@@ -28,7 +28,7 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 
 	for _, n := range find[Node](s, Range{}) {
 		if !n.Gone && n.Level < x.Level { // it joined or was rolled back after the leader checked
-			return Reply{}, refuseField(Conflict, "level")
+			return Reply{}, refuseField(Conflict, FieldLevel)
 		}
 	}
 

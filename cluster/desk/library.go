@@ -148,7 +148,7 @@ func (x *SetLibrary) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if exceedsLimit(s, &l, "", MaxLibraries) {
-		return Reply{}, refuseField(Busy, "library")
+		return Reply{}, refuseField(Busy, FieldLibrary)
 	}
 
 	switch {
@@ -184,19 +184,19 @@ func (x *SetLibrary) apply(s *state) (Reply, error) {
 func (l *Library) check(s *state) error {
 	switch {
 	case !validName(l.ID):
-		return refuseField(Invalid, "id")
+		return refuseField(Invalid, FieldID)
 	case !isPlainText(l.Name, 200):
-		return refuseField(Invalid, "name")
+		return refuseField(Invalid, FieldName)
 	case len(l.Departments) == 0:
-		return refuseField(Invalid, "departments")
+		return refuseField(Invalid, FieldDepartments)
 	case l.Color != "" && !validColor(l.Color):
-		return refuseField(Invalid, "color")
+		return refuseField(Invalid, FieldColor)
 	case l.URL != "" && CleanWebAddress(l.URL) != l.URL:
 		return refuseField(Invalid, "url")
 	case l.RingBackup != 0 && (l.RingBackup < minDeadline || l.RingBackup > maxDeadline):
-		return refuseField(Invalid, "ring_backup")
+		return refuseField(Invalid, FieldRingBackup)
 	case l.Card != cleanText(l.Card) || utf8.RuneCountInString(l.Card) > MaxCard:
-		return refuseField(Invalid, "card")
+		return refuseField(Invalid, FieldCard)
 	case l.Helpline != "" && !isPlainText(l.Helpline, maxHelpline):
 		return refuseField(Invalid, "helpline")
 	case l.Synonyms != cleanText(l.Synonyms) || utf8.RuneCountInString(l.Synonyms) > MaxCard:
@@ -209,10 +209,10 @@ func (l *Library) check(s *state) error {
 	for i, id := range l.Departments {
 		d := get[Department](s, departmentKey(id))
 		if d == nil || slices.Contains(l.Departments[:i], id) {
-			return refuseField(NotFound, "department")
+			return refuseField(NotFound, FieldDepartment)
 		}
 		if other := libraryOf(s.tx, id); other != nil && other.ID != l.ID && other.Left == 0 {
-			return refuseField(Exists, "departments")
+			return refuseField(Exists, FieldDepartments)
 		}
 	}
 
@@ -245,7 +245,7 @@ func (s *state) checkTenantScope(d *Department, changed *Library) error {
 		return other != "" && other != own
 	}
 	if own != "" && slices.ContainsFunc(d.AnsweredBy, foreign) {
-		return refuseField(Invalid, "border")
+		return refuseField(Invalid, FieldBorder)
 	}
 	return nil
 }
@@ -266,7 +266,7 @@ type ConfirmCard struct{ Library string }
 func (x *ConfirmCard) apply(s *state) (Reply, error) {
 	l := get[Library](s, libraryKey(x.Library))
 	if l == nil || l.Card == "" {
-		return Reply{}, refuseField(NotFound, "card")
+		return Reply{}, refuseField(NotFound, FieldCard)
 	}
 	if err := s.authorize(RunDepartment, l.object()); err != nil {
 		return Reply{}, err
@@ -291,7 +291,7 @@ func (r Reader) Libraries() []*Library {
 
 // Library returns a library by its id, as Libraries does.
 func (r Reader) Library(id string) (*Library, error) {
-	l, err := readOne[Library](r, libraryKey(id), "library")
+	l, err := readOne[Library](r, libraryKey(id), FieldLibrary)
 	r.hideCard(l)
 	return l, err
 }
@@ -318,7 +318,7 @@ func (r Reader) LibraryName(department string) string {
 func (r Reader) LibraryOfChat(number uint64) (*Library, error) {
 	department := r.departmentOf(number)
 	if department == "" {
-		return nil, refuseField(NotFound, "chat")
+		return nil, refuseField(NotFound, FieldChat)
 	}
 
 	l := libraryOf(r.src, department)

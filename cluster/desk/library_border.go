@@ -155,7 +155,7 @@ func (s *state) checkTransferTarget(from, account, department string) error {
 	b := borderOf(s.tx, from)
 	p := get[Staff](s, staffKey(account))
 	if b.Of(department) == Stranger || (p != nil && b.OfStaff(p) == Stranger) {
-		return refuseField(Invalid, "stranger")
+		return refuseField(Invalid, FieldStranger)
 	}
 	return nil
 }

@@ -20,9 +20,9 @@ func (x *RemoveLibrary) apply(s *state) (Reply, error) {
 	successor := get[Library](s, libraryKey(x.To))
 	switch {
 	case l == nil || (l.Left != 0 && x.To == ""):
-		return Reply{}, refuseField(NotFound, "library")
+		return Reply{}, refuseField(NotFound, FieldLibrary)
 	case x.To != "" && (successor == nil || successor.Left != 0 || successor.ID == l.ID):
-		return Reply{}, refuseField(Invalid, "to")
+		return Reply{}, refuseField(Invalid, FieldTo)
 	}
 
 	remove(s, &Due{Kind: DueCard, Name: l.ID})
@@ -135,7 +135,7 @@ func (r Reader) Holdings(library string) (h Holdings, err error) {
 		return h, err
 	}
 	if !featureLibraryRemoval.enabledAt(FeatureLevel(r.src)) {
-		return h, refuseField(Conflict, "level")
+		return h, refuseField(Conflict, FieldLevel)
 	}
 
 	faqs := scan[FAQ](r.src, Range{})

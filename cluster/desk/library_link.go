@@ -44,10 +44,10 @@ type Typing struct {
 
 func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, "node")
+		return Reply{}, refuseField(Invalid, FieldNode)
 	}
 	if x.Term != 0 && x.Term < s.env.Term {
-		return Reply{}, refuseField(Conflict, "term")
+		return Reply{}, refuseField(Conflict, FieldTerm)
 	}
 
 	was := loadOr(s.tx, &libraryLink{})

@@ -56,7 +56,7 @@ func (s *state) authorizeShared(action Action) error {
 	if o.Departments == nil {
 		return refuse(NotAllowed)
 	}
-	return refuseField(NotAllowed, "shared")
+	return refuseField(NotAllowed, FieldShared)
 }
 
 // CanShared reports whether the actor may perform the action on desk-wide data: WriteFAQ for

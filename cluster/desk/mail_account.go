@@ -163,7 +163,7 @@ func (a *MailAccount) check(s *state) error {
 	configured := a.ID == ConfiguredMail && s.has(featureConfiguredMailRecord)
 	switch {
 	case !validName(a.ID) || (a.ID == ConfiguredMail && !configured):
-		return refuseField(Invalid, "id")
+		return refuseField(Invalid, FieldID)
 	case a.Address == "" && !configured, a.Address != "" && checkEmail(a.Address) != nil:
 		return refuseField(Invalid, "address")
 	case !isPlainText(a.Server, maxNodeAddressLen) && !(configured && a.Server == "" && a.IMAP != ""):
@@ -196,7 +196,7 @@ func (a *MailAccount) check(s *state) error {
 
 	for i, d := range a.Departments {
 		if get[Department](s, departmentKey(d)) == nil || slices.Contains(a.Departments[:i], d) {
-			return refuseField(Invalid, "departments")
+			return refuseField(Invalid, FieldDepartments)
 		}
 	}
 
@@ -208,7 +208,7 @@ func (a *MailAccount) check(s *state) error {
 			return refuseField(Exists, "address")
 		}
 		if slices.ContainsFunc(a.Departments, func(d string) bool { return slices.Contains(other.Departments, d) }) {
-			return refuseField(Exists, "departments")
+			return refuseField(Exists, FieldDepartments)
 		}
 	}
 
@@ -230,20 +230,20 @@ func (x *SetMailAccount) apply(s *state) (Reply, error) {
 
 	was := get[MailAccount](s, a.key())
 	if was == nil && a.ID == ConfiguredMail && s.authorize(RunNode, Object{}) != nil {
-		return Reply{}, refuseField(Invalid, "id")
+		return Reply{}, refuseField(Invalid, FieldID)
 	}
 
 	switch {
 	case len(x.Secret) > maxMailSecret:
 		return Reply{}, refuseField(Invalid, "secret")
 	case was == nil && a.Version != 0:
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	case was != nil && a.Version == 0:
-		return Reply{}, refuseField(Exists, "id")
+		return Reply{}, refuseField(Exists, FieldID)
 	case was != nil && was.Version != a.Version:
-		return Reply{}, refuseField(Conflict, "account")
+		return Reply{}, refuseField(Conflict, FieldAccount)
 	case was == nil && len(find[MailAccount](s, Range{})) >= MaxMailAccounts:
-		return Reply{}, refuseField(Busy, "account")
+		return Reply{}, refuseField(Busy, FieldAccount)
 	}
 
 	a.Version++
@@ -278,9 +278,9 @@ func (x *ConfirmMailbox) apply(s *state) (Reply, error) {
 	a := get[MailAccount](s, key(x.Account))
 	switch {
 	case a == nil:
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	case a.Version != x.Version:
-		return Reply{}, refuseField(Conflict, "account")
+		return Reply{}, refuseField(Conflict, FieldAccount)
 	case !a.Unconfirmed():
 		return Reply{}, nil
 	}
@@ -298,7 +298,7 @@ type RemoveMailAccount struct{ ID string }
 func (x *RemoveMailAccount) apply(s *state) (Reply, error) {
 	a := get[MailAccount](s, key(x.ID))
 	if a == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 
 	remove(s, a)
@@ -320,7 +320,7 @@ type SetMailSecret struct {
 
 func (x *SetMailSecret) apply(s *state) (Reply, error) {
 	if get[MailAccount](s, key(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 	if len(x.Secret) == 0 || len(x.Secret) > maxMailSecret {
 		return Reply{}, refuseField(Invalid, "secret")
@@ -343,7 +343,7 @@ func (r Reader) MailAccounts() []*MailAccount {
 
 // MailAccount returns one mail account. It requires ManageDesk.
 func (r Reader) MailAccount(id string) (*MailAccount, error) {
-	return readOneAuthorized[MailAccount](r, ManageDesk, key(id), "account")
+	return readOneAuthorized[MailAccount](r, ManageDesk, key(id), FieldAccount)
 }
 
 // MailSecret returns the password or the tokens of an account, sealed; NotFound if it has none yet.

@@ -73,7 +73,7 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 		put(s, e)
 	}
 
-	reply := Reply{Ticket: e.Ticket, Entry: e.N, Value: "variant"}
+	reply := Reply{Ticket: e.Ticket, Entry: e.N, Value: ResultVariant}
 	own := s.loadTicket(e.Ticket)
 	if !s.has(featureMailCopies) || own == nil {
 		return reply

@@ -62,7 +62,7 @@ func (x *ConfirmMail) apply(s *state) (Reply, error) {
 
 	m := s.mailOut(e.MailID)
 	if e.Mail != OutDoubtful || m == nil {
-		return Reply{}, refuseField(Conflict, "entry")
+		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 
 	m.SentAt = s.now

@@ -65,7 +65,7 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 		return Reply{Ticket: t.Number, Entry: e.N}, nil
 	}
 	if e.Held == NotHeld {
-		return Reply{}, refuseField(Conflict, "entry")
+		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 
 	e.Held = HeldDismissed
@@ -81,7 +81,7 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 		t.setState(TicketClosed, s.now)
 	}
 
-	reply := s.saveTicket(t, "dismissed", "")
+	reply := s.saveTicket(t, ValueDismissed, "")
 	reply.Entry = e.N
 	return reply, nil
 }

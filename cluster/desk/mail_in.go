@@ -200,7 +200,7 @@ func (x *IngestMail) check() error {
 	case !slices.Equal(x.Others, tidyOthers(x.Others)):
 		return refuseField(Invalid, "others")
 	case len(x.Cc) > MaxCc || len(x.Candidates) > maxCandidates || len(x.Files) > maxFiles || len(x.Reports) > maxReports:
-		return refuseField(Invalid, "size")
+		return refuseField(Invalid, FieldSize)
 	}
 
 	return firstError(
@@ -208,10 +208,10 @@ func (x *IngestMail) check() error {
 		checkEmail(x.From),
 		checkShort(x.FromName, "from_name", 200),
 		checkEmail(x.ReturnPath),
-		checkShort(x.Subject, "subject", maxSubject),
+		checkShort(x.Subject, FieldSubject, maxSubject),
 		checkShort(x.MessageID, "message_id", maxMessageID),
 		checkShort(x.Locale, "locale", 35),
-		checkBody(x.Text, "text", true),
+		checkBody(x.Text, FieldText, true),
 		checkShort(x.Blob, "blob", 64),
 		checkShort(x.BodyHash, "body", 64),
 	)
@@ -240,7 +240,7 @@ func (x *IngestMail) receiveOnce(s *state, receive func() Reply) (Reply, error) 
 		return Reply{Ticket: known.Ticket, Entry: known.Entry, Value: known.Outcome, Again: true}, nil
 	}
 	if get[Department](s, departmentKey(x.Department)) == nil {
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
 
 	in.Mailbox = x.Mailbox

@@ -49,7 +49,7 @@ type QueueNotice struct {
 func (x *QueueNotice) apply(s *state) (Reply, error) {
 	switch {
 	case !isPlainText(x.To, 254):
-		return Reply{}, refuseField(Invalid, "to")
+		return Reply{}, refuseField(Invalid, FieldTo)
 	case checkShort(x.From, "from", 320) != nil:
 		return Reply{}, refuseField(Invalid, "from")
 	case !isPlainText(x.MessageID, maxMessageID):

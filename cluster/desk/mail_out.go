@@ -120,12 +120,12 @@ func (x *ComposeMail) apply(s *state) (Reply, error) {
 	t := get[Ticket](s, ticketKey(x.Ticket))
 	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
 	if t == nil || e == nil {
-		return Reply{}, refuseField(NotFound, "entry")
+		return Reply{}, refuseField(NotFound, FieldEntry)
 	}
 
 	if e.Mail != OutWanted {
 		if e.MailID == 0 {
-			return Reply{}, refuseField(Over, "entry")
+			return Reply{}, refuseField(Over, FieldEntry)
 		}
 		return Reply{Ticket: x.Ticket, Entry: x.Entry, Mail: e.MailID, Value: string(e.Mail)}, nil
 	}

@@ -60,7 +60,7 @@ func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
 
 	s.linkAll(t, m.links)
 	if e.Held != NotHeld {
-		return s.addMailEntry(x, t, e, "held")
+		return s.addMailEntry(x, t, e, ResultHeld)
 	}
 
 	own := t // the addressed patron's own ticket, which may be merged into t
@@ -76,9 +76,9 @@ func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
 		t.markAnswered()
 	}
 
-	reply := s.addMailEntry(x, own, e, "answer")
+	reply := s.addMailEntry(x, own, e, ResultAnswer)
 	if before != t.State && !s.has(featureTicketWaits) {
-		reply = reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Value: "state", To: string(t.State)}))
+		reply = reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Value: ValueState, To: string(t.State)}))
 	}
 	return reply
 }
@@ -113,12 +113,12 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 	switch {
 	case e.Held != NotHeld:
 		e.Aside = s.has(featureSideConversations) && !containsAddress(own.Recipients(), x.From) && s.repliesAside(x, own)
-		return s.addMailEntry(x, own, e, "held"), true
+		return s.addMailEntry(x, own, e, ResultHeld), true
 	case !participant:
 		e.Kind = EntryNote
 		e.From = FromStaff
 		e.By = colleague
-		return s.addMailEntry(x, own, e, "note"), true
+		return s.addMailEntry(x, own, e, ResultNote), true
 	case !e.Auto && t.endedLongAgo(s.now):
 		return Reply{}, false
 	}
@@ -131,7 +131,7 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry, flood bool) Reply {
 	own := s.ownTicketIn(m, x.From) // reload to pick up the new links
 	if e.Auto {
-		return s.addMailEntry(x, own, e, "entry")
+		return s.addMailEntry(x, own, e, ResultEntry)
 	}
 
 	if sameAddress(own.Email, x.From) {
@@ -152,12 +152,12 @@ func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry,
 		own.setState(TicketOpen, s.now)
 	}
 
-	reply := s.addMailEntry(x, own, e, "entry")
+	reply := s.addMailEntry(x, own, e, ResultEntry)
 	if !flood {
 		s.notifyAssignee(own, StaffReplied, reply.Entry)
 	}
 	if reopens {
-		reply = reply.and(s.emitTicket(own, Event{Kind: TicketChanged, Value: "state", To: string(own.State)}))
+		reply = reply.and(s.emitTicket(own, Event{Kind: TicketChanged, Value: ValueState, To: string(own.State)}))
 	}
 	return reply
 }
@@ -170,12 +170,12 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 		e.Held = HeldUnverified
 	}
 	if t := s.spamTicket(x); t != nil && !s.inDifferentLibraries(t.Department, x.Department) {
-		return s.addMailEntry(x, t, e, "spam")
+		return s.addMailEntry(x, t, e, ResultSpam)
 	}
 
 	if flood {
 		if t := s.floodTicket(x.From); t != nil {
-			return s.addMailEntry(x, t, e, "entry")
+			return s.addMailEntry(x, t, e, ResultEntry)
 		}
 	}
 
@@ -192,10 +192,10 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 	}
 
 	s.linkAll(t, append(links, s.ticketsOfSameMail(x)...))
-	reply := s.addMailEntry(x, t, e, "new")
+	reply := s.addMailEntry(x, t, e, ResultNew)
 	s.recordSenderTicket(x, t)
 	if len(t.Links) > 0 {
-		reply.Value = "linked"
+		reply.Value = ResultLinked
 	}
 	if noLoop && !flood && !e.Auto && e.Held == NotHeld && !x.Silent {
 		s.acknowledge(t, cmp.Or(x.ReturnPath, x.From), mailAcksPerHour, mailAcksPerDay)

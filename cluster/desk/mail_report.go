@@ -15,7 +15,7 @@ const bounceAskWindow = 10 * time.Minute
 
 // receiveOwnCopy handles a copy of an email that the desk sent: it proves that the mail went out.
 func (s *state) receiveOwnCopy(x *IngestMail) Reply {
-	reply := Reply{Value: "own"}
+	reply := Reply{Value: ResultOwn}
 	if x.MessageID == "" {
 		return reply
 	}
@@ -48,7 +48,7 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 		if x.Kind == MailBounce {
 			s.setMailState(m, OutFailed)
 		}
-		return Reply{Ticket: t.Number, Value: "report"}
+		return Reply{Ticket: t.Number, Value: ResultReport}
 	}
 
 	var reply Reply
@@ -77,7 +77,7 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 		reply = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
 	}
 
-	reply.Value = "report"
+	reply.Value = ResultReport
 	return reply
 }
 

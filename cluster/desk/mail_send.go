@@ -14,11 +14,11 @@ func (s *state) claimedMail(id, term uint64, states ...MailState) (*MailOut, err
 	m := s.mailOut(id)
 	switch {
 	case m == nil:
-		return nil, refuseField(NotFound, "mail")
+		return nil, refuseField(NotFound, FieldMail)
 	case term != s.env.Term || m.ClaimTerm != term:
-		return nil, refuseField(Conflict, "term")
+		return nil, refuseField(Conflict, FieldTerm)
 	case !slices.Contains(states, m.State):
-		return nil, refuseField(Conflict, "state")
+		return nil, refuseField(Conflict, FieldState)
 	}
 
 	return m, nil
@@ -64,9 +64,9 @@ func (x *ClaimMail) apply(s *state) (Reply, error) {
 	m := s.mailOut(x.ID)
 	switch {
 	case m == nil:
-		return Reply{}, refuseField(NotFound, "mail")
+		return Reply{}, refuseField(NotFound, FieldMail)
 	case x.Term != s.env.Term || m.ClaimTerm > x.Term:
-		return Reply{}, refuseField(Conflict, "term")
+		return Reply{}, refuseField(Conflict, FieldTerm)
 	}
 
 	mine := m.ClaimTerm == x.Term
@@ -90,7 +90,7 @@ func (x *ClaimMail) apply(s *state) (Reply, error) {
 		return m.reply(), nil
 	}
 
-	return Reply{}, refuseField(Conflict, "state")
+	return Reply{}, refuseField(Conflict, FieldState)
 }
 
 // MailDot records that an email was transmitted up to the dot that ends SMTP DATA. From here on it
@@ -120,7 +120,7 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := firstError(checkShort(x.QueueID, "queue_id", 500), checkShort(x.Why, "why", maxMailErrorLen)); err != nil {
+	if err := firstError(checkShort(x.QueueID, "queue_id", 500), checkShort(x.Why, FieldWhy, maxMailErrorLen)); err != nil {
 		return Reply{}, err
 	}
 
@@ -157,11 +157,11 @@ func (x *MailDeferred) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := checkShort(x.Why, "why", maxMailErrorLen); err != nil {
+	if err := checkShort(x.Why, FieldWhy, maxMailErrorLen); err != nil {
 		return Reply{}, err
 	}
 	if slices.ContainsFunc(x.To, func(a string) bool { return !containsAddress(m.To, a) }) {
-		return Reply{}, refuseField(Invalid, "to")
+		return Reply{}, refuseField(Invalid, FieldTo)
 	}
 
 	if len(x.To) > 0 {
@@ -189,7 +189,7 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := checkShort(x.Why, "why", maxMailErrorLen); err != nil {
+	if err := checkShort(x.Why, FieldWhy, maxMailErrorLen); err != nil {
 		return Reply{}, err
 	}
 
@@ -217,7 +217,7 @@ func (x *MailUnsure) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if err := checkShort(x.Why, "why", maxMailErrorLen); err != nil {
+	if err := checkShort(x.Why, FieldWhy, maxMailErrorLen); err != nil {
 		return Reply{}, err
 	}
 

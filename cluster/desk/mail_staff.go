@@ -31,13 +31,13 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 	was := get[StaffMail](s, staffKey(x.Account))
 	switch {
 	case p == nil:
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	case x.On == (was != nil):
 		return Reply{}, nil
 	case !x.On:
 		remove(s, was)
 	case !s.staffMailOn():
-		return Reply{}, refuseField(Conflict, "setting")
+		return Reply{}, refuseField(Conflict, FieldSetting)
 	case p.Disabled || p.Role < RoleOperator:
 		return Reply{}, refuse(NotAllowed)
 	case p.Email == "":

@@ -84,7 +84,7 @@ func (x *IngestStaffMail) files() ([]*File, error) {
 
 		size += f.Size
 		if size > MaxAttachedBytes || len(out) == MaxAttachedFiles {
-			return nil, refuseField(Invalid, "files")
+			return nil, refuseField(Invalid, FieldFiles)
 		}
 		out = append(out, file)
 	}
@@ -100,7 +100,7 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 
 	for _, m := range s.sameMessageID(&x.Mail) { // don't send a duplicate on to the patron
 		if m.From == lower(x.Mail.From) && s.now.Sub(m.At) < duplicateWindow {
-			return Reply{Ticket: m.Ticket, Entry: m.Entry, Value: "variant"}
+			return Reply{Ticket: m.Ticket, Entry: m.Entry, Value: ResultVariant}
 		}
 	}
 
@@ -221,7 +221,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	}
 
 	s.rememberMail(&x.Mail, e.Ticket, e.N)
-	reply.Value = "answer"
+	reply.Value = ResultAnswer
 	return reply
 }
 
@@ -294,7 +294,7 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 	}
 
 	reply := s.addEntry(t, e)
-	reply.Value = "note"
+	reply.Value = ResultNote
 	s.rememberMail(&x.Mail, t.Number, reply.Entry)
 	if why != "" && !e.Auto && e.By != "" && s.allowAutomaticMail(x.Mail.From, maxNotSentPerHour, maxNotSentPerDay) {
 		n := &StaffNotice{Ticket: t.Number, Account: e.By, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}

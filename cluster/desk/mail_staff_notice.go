@@ -114,7 +114,7 @@ func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
 
 	switch p := get[Staff](s, staffKey(n.Account)); {
 	case p.Email != x.To:
-		return Reply{}, refuseField(Conflict, "to")
+		return Reply{}, refuseField(Conflict, FieldTo)
 	case checkShort(x.From, "from", 320) != nil:
 		return Reply{}, refuseField(Invalid, "from")
 	case !isPlainText(x.MessageID, maxMessageID):

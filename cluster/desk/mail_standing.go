@@ -33,7 +33,7 @@ func (x *ReportMailAccount) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "trouble")
 	}
 	if !s.isMailAccount(x.Account) {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 
 	status := loadOr(s.tx, &MailAccountStatus{Account: x.Account})
@@ -108,11 +108,11 @@ type SetMailFindings struct{ Findings MailFindings }
 func (x *SetMailFindings) apply(s *state) (Reply, error) {
 	f := x.Findings
 	if !s.isMailAccount(f.Account) {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 
 	err := firstError(
-		checkShort(f.Why, "why", 1000),
+		checkShort(f.Why, FieldWhy, 1000),
 		checkShort(f.Envelope, "envelope", 320),
 		checkShort(f.From, "from", 320),
 		checkShort(f.AuthServID, "verdicts", 300),
@@ -174,7 +174,7 @@ func (*SetMailObservations) loggedAs() string { return "SetMailLearnt" }
 func (x *SetMailObservations) apply(s *state) (Reply, error) {
 	v := x.Observations
 	if !s.isMailAccount(v.Account) {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 	if err := checkShort(v.Copies, "copies", 1000); err != nil {
 		return Reply{}, err

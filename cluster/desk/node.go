@@ -50,7 +50,7 @@ type NodeUp struct {
 
 func (x *NodeUp) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Node, 64) || !isPlainText(x.Incarnation, 64) {
-		return Reply{}, refuseField(Invalid, "node")
+		return Reply{}, refuseField(Invalid, FieldNode)
 	}
 	if (x.Address != "" && !isPlainText(x.Address, maxNodeAddressLen)) || (x.URL != "" && !isPlainText(x.URL, maxNodeAddressLen)) {
 		return Reply{}, refuseField(Invalid, "address")
@@ -58,7 +58,7 @@ func (x *NodeUp) apply(s *state) (Reply, error) {
 
 	n := loadOr(s.tx, &Node{ID: x.Node})
 	if n.Gone {
-		return Reply{}, refuseField(Over, "node")
+		return Reply{}, refuseField(Over, FieldNode)
 	}
 
 	n.Incarnation = x.Incarnation
@@ -73,7 +73,7 @@ func (x *NodeUp) apply(s *state) (Reply, error) {
 	for _, session := range s.sessionsOn(x.Node) {
 		switch live := slices.Contains(x.Sessions, session.ID); {
 		case !live:
-			reply = reply.and(s.endSession(session, "lost"))
+			reply = reply.and(s.endSession(session, ValueLost))
 		case session.Lost:
 			session.Lost = false
 			put(s, session)

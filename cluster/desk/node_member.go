@@ -27,11 +27,11 @@ type MakeJoinToken struct {
 func (x *MakeJoinToken) apply(s *state) (Reply, error) {
 	switch {
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, "hash")
+		return Reply{}, refuseField(Invalid, FieldHash)
 	case x.Expires <= s.now || x.Expires.Sub(s.now) > maxJoinTokenTTL:
 		return Reply{}, refuseField(Invalid, "expires")
 	case get[joinToken](s, key("").word(x.Hash)) != nil:
-		return Reply{}, refuseField(Exists, "hash")
+		return Reply{}, refuseField(Exists, FieldHash)
 	}
 
 	put(s, &joinToken{Hash: x.Hash, Expires: x.Expires})
@@ -53,17 +53,17 @@ type AdmitNode struct {
 func (x *AdmitNode) apply(s *state) (Reply, error) {
 	switch {
 	case !isHexHash(x.Token):
-		return Reply{}, refuseField(Invalid, "token")
+		return Reply{}, refuseField(Invalid, FieldToken)
 	case !isPlainText(x.Node, 64):
-		return Reply{}, refuseField(Invalid, "node")
+		return Reply{}, refuseField(Invalid, FieldNode)
 	case !isPlainText(x.Address, maxNodeAddressLen):
 		return Reply{}, refuseField(Invalid, "address")
 	case x.URL != "" && !isPlainText(x.URL, maxNodeAddressLen):
 		return Reply{}, refuseField(Invalid, "url")
 	case !isHexHash(x.Key):
-		return Reply{}, refuseField(Invalid, "key")
+		return Reply{}, refuseField(Invalid, FieldKey)
 	case x.Level < s.meta.Level:
-		return Reply{}, refuseField(Invalid, "level")
+		return Reply{}, refuseField(Invalid, FieldLevel)
 	}
 
 	token := get[joinToken](s, key("").word(x.Token))
@@ -71,17 +71,17 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 	isRetry := n != nil && !n.Gone && n.Key == x.Key
 	switch {
 	case token == nil:
-		return Reply{}, refuseField(NotFound, "token")
+		return Reply{}, refuseField(NotFound, FieldToken)
 	case s.now >= token.Expires:
-		return Reply{}, &Error{Code: Over, Field: "token", At: token.Expires}
+		return Reply{}, &Error{Code: Over, Field: FieldToken, At: token.Expires}
 	case token.Node != "" && (token.Node != x.Node || !isRetry):
-		return Reply{}, refuseField(Conflict, "token")
+		return Reply{}, refuseField(Conflict, FieldToken)
 	case n != nil && n.Gone:
-		return Reply{}, refuseField(Over, "node")
+		return Reply{}, refuseField(Over, FieldNode)
 	case n != nil && !isRetry:
-		return Reply{}, refuseField(Exists, "node")
+		return Reply{}, refuseField(Exists, FieldNode)
 	case keyChange(s.tx) != nil: // during key rotation, the node would receive the old key
-		return Reply{}, refuseField(Conflict, "key")
+		return Reply{}, refuseField(Conflict, FieldKey)
 	}
 
 	token.Node = x.Node
@@ -104,10 +104,10 @@ type RemoveNode struct{ Node string }
 
 func (x *RemoveNode) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, "node")
+		return Reply{}, refuseField(Invalid, FieldNode)
 	}
 	if len(withoutString(nodeIDs(s.tx), x.Node)) == 0 {
-		return Reply{}, refuseField(Conflict, "node")
+		return Reply{}, refuseField(Conflict, FieldNode)
 	}
 	s.auditAccessChange("node " + x.Node)
 	return s.dropNode(x.Node), nil
@@ -169,7 +169,7 @@ type RecoverDesk struct{ Keep string }
 
 func (x *RecoverDesk) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Keep, 64) {
-		return Reply{}, refuseField(Invalid, "node")
+		return Reply{}, refuseField(Invalid, FieldNode)
 	}
 
 	var reply Reply

@@ -69,13 +69,13 @@ func (x *SetPatrons) apply(s *state) (Reply, error) {
 	list := &PatronList{Hash: x.Hash, Count: x.Count, Size: x.Size, At: s.now, By: s.env.Actor.ID, Library: library}
 	switch {
 	case x.Hash != "" && !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, "hash")
+		return Reply{}, refuseField(Invalid, FieldHash)
 	case x.Count > MaxPatrons:
 		return Reply{}, refuseField(Invalid, "count")
 	case library != "" && get[Library](s, libraryKey(library)) == nil:
-		return Reply{}, refuseField(NotFound, "library")
+		return Reply{}, refuseField(NotFound, FieldLibrary)
 	case x.Was != "" && (previous == nil || previous.Hash != x.Was):
-		return Reply{}, refuseField(Conflict, "directory")
+		return Reply{}, refuseField(Conflict, FieldDirectory)
 	case x.Hash != "":
 		put(s, list)
 	case previous == nil:
@@ -199,7 +199,7 @@ func (r Reader) PatronLists() ([]*PatronList, error) {
 		return !Can(*r.who, LookUpPatrons, patronsObject(r.src, l.Library, l))
 	})
 	if len(all) == 0 {
-		return nil, refuseField(NotFound, "directory")
+		return nil, refuseField(NotFound, FieldDirectory)
 	}
 	return all, nil
 }
@@ -214,7 +214,7 @@ func (r Reader) PatronList(library string) (*PatronList, error) {
 
 	_, l, o := patronDirectoryFor(r.src, account, library)
 	if err := r.authorize(WritePatrons, o); err != nil || l == nil {
-		return nil, firstError(err, refuseField(NotFound, "directory"))
+		return nil, firstError(err, refuseField(NotFound, FieldDirectory))
 	}
 	return l, nil
 }

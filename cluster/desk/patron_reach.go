@@ -41,8 +41,8 @@ func (x *ReachPatron) apply(s *state) (Reply, error) {
 	if err := firstError(
 		s.authorize(OpenTickets, Object{}),
 		s.authorize(LookUpPatrons, Object{}),
-		checkShort(x.Name, "name", 200),
-		checkShort(x.Text, "text", 200),
+		checkShort(x.Name, FieldName, 200),
+		checkShort(x.Text, FieldText, 200),
 		checkEmail(x.Email),
 	); err != nil {
 		return Reply{}, err
@@ -57,11 +57,11 @@ func (x *ReachPatron) apply(s *state) (Reply, error) {
 	case x.Email == "":
 		return Reply{}, refuse(NeedsEmail)
 	case !chat.Unreached():
-		return Reply{}, &Error{Code: NotAllowed, Field: "missed", Chat: chat.Number}
+		return Reply{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
 	case chat.Email != "":
-		return Reply{}, refuseField(Exists, "email")
+		return Reply{}, refuseField(Exists, FieldEmail)
 	case !s.allowAutomaticMail(x.Email, maxReachMailsPerDay, maxReachMailsPerDay):
-		return Reply{}, refuseField(Busy, "email")
+		return Reply{}, refuseField(Busy, FieldEmail)
 	}
 
 	return x.createTicket(s, chat)

@@ -180,7 +180,7 @@ func (r Reader) Department(id string) (*Department, error) {
 	if id == PracticeDepartment {
 		return practiceDepartment(r.src, *r.who), nil
 	}
-	return readOne[Department](r, departmentKey(id), "department")
+	return readOne[Department](r, departmentKey(id), FieldDepartment)
 }
 
 // readable reports whether the actor may read a chat. If OnlyRung applies to the actor, it also
@@ -217,14 +217,14 @@ func (r Reader) Chat(number uint64) (*Chat, error) {
 
 // chat is like Chat, but also reports whether the actor may read its lines and files.
 func (r Reader) chat(number uint64) (chat *Chat, lines bool, err error) {
-	chat, err = readOne[Chat](r, chatKey(number), "chat")
+	chat, err = readOne[Chat](r, chatKey(number), FieldChat)
 	if err != nil {
 		return nil, false, err
 	}
 
 	ok, lines := r.access(chat)
 	if !ok {
-		return nil, false, refuseField(NotFound, "chat")
+		return nil, false, refuseField(NotFound, FieldChat)
 	}
 	return chat, lines, nil
 }
@@ -304,12 +304,12 @@ func (r Reader) Line(chat, line uint64) (*Line, error) {
 func (r Reader) ChatAndLine(chat, line uint64) (*Chat, *Line, error) {
 	c, lines, err := r.chat(chat)
 	if !lines {
-		return nil, nil, firstError(err, refuseField(NotFound, "line"))
+		return nil, nil, firstError(err, refuseField(NotFound, FieldLine))
 	}
 
-	l, err := readOne[Line](r, lineKey(chat, line), "line")
+	l, err := readOne[Line](r, lineKey(chat, line), FieldLine)
 	if err == nil && l.Kind == NoteLine && r.who.Kind == PatronKind {
-		return nil, nil, refuseField(NotFound, "line")
+		return nil, nil, refuseField(NotFound, FieldLine)
 	}
 	return c, l, err
 }
@@ -336,7 +336,7 @@ func (r Reader) Lines(chat, after uint64, limit int) ([]*Line, error) {
 
 // HeldText returns the actor's text that was held back in a chat, or NotFound.
 func (r Reader) HeldText(chat uint64) (*HeldText, error) {
-	return readOne[HeldText](r, heldKey(r.who.ID, chat), "held")
+	return readOne[HeldText](r, heldKey(r.who.ID, chat), FieldHeld)
 }
 
 // PublicName returns an account's name as patrons see it, or "" if there is no such account. If the
@@ -369,7 +369,7 @@ func (r Reader) PublicName(account string) string {
 
 // StaffMember returns a member of staff.
 func (r Reader) StaffMember(account string) (*Staff, error) {
-	return readOneAuthorized[Staff](r, ReadDirectory, staffKey(account), "account")
+	return readOneAuthorized[Staff](r, ReadDirectory, staffKey(account), FieldAccount)
 }
 
 // StaffList lists all members of staff, sorted by account.

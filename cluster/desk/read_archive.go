@@ -174,7 +174,7 @@ func (r Reader) archivedLines(f *ArchiveFilter) ([]Event, error) {
 	isMine := func(l *Line) bool { return l.By == me }
 	tookPart := slices.Contains(chat.parties(), me) || slices.ContainsFunc(scan[Line](r.src, in), isMine)
 	if !tookPart {
-		return nil, refuseField(NotFound, "chat")
+		return nil, refuseField(NotFound, FieldChat)
 	}
 
 	found := scanArchive(r, f, in, func(l *Line) (Event, bool) {

@@ -24,7 +24,7 @@ func (r Reader) canReadFAQ(faq *FAQ) bool {
 // FAQLibrary returns the library whose FAQ has a slug, even if that is a draft that the actor may
 // not read: all libraries share one namespace of slugs. Staff only.
 func (r Reader) FAQLibrary(slug string) (library string, exists bool) {
-	faq, err := readOneAuthorized[FAQ](r, ReadDirectory, faqKey(slug), "faq")
+	faq, err := readOneAuthorized[FAQ](r, ReadDirectory, faqKey(slug), FieldFAQ)
 	if err != nil {
 		return "", false
 	}
@@ -47,9 +47,9 @@ func (r Reader) FAQPage(fits func(*FAQ) bool, p PageRequest) Page[*FAQ] {
 
 // FAQ returns an FAQ by its slug.
 func (r Reader) FAQ(slug string) (*FAQ, error) {
-	faq, err := readOne[FAQ](r, faqKey(slug), "faq")
+	faq, err := readOne[FAQ](r, faqKey(slug), FieldFAQ)
 	if err == nil && !r.canReadFAQ(faq) {
-		return nil, refuseField(NotFound, "faq")
+		return nil, refuseField(NotFound, FieldFAQ)
 	}
 	return faq, err
 }

@@ -27,9 +27,9 @@ func (r Reader) MailsClaimed() []*MailOut {
 
 // MailOut returns an outgoing email, including its content.
 func (r Reader) MailOut(id uint64) (*MailOut, error) {
-	m, err := readOne[MailOut](r, key("").num(id), "mail")
+	m, err := readOne[MailOut](r, key("").num(id), FieldMail)
 	if err == nil && !r.mayReadMail(m) {
-		return nil, refuseField(NotFound, "mail")
+		return nil, refuseField(NotFound, FieldMail)
 	}
 	return m, err
 }
@@ -43,7 +43,7 @@ func (r Reader) Notice(messageID string) (*MailOut, error) {
 	found := scan[MailOut](r.src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
 	i := slices.IndexFunc(found, func(m *MailOut) bool { return m.Purpose == MailNotice })
 	if i < 0 {
-		return nil, refuseField(NotFound, "mail")
+		return nil, refuseField(NotFound, FieldMail)
 	}
 	return found[i], nil
 }
@@ -73,5 +73,5 @@ func (r Reader) Outbox(p PageRequest) Page[*MailOut] {
 
 // MailIn returns the outcome recorded for a received email, or NotFound. Nodes only.
 func (r Reader) MailIn(group, dedupe string) (*MailIn, error) {
-	return readOneAuthorized[MailIn](r, RunNode, (&MailIn{Group: group, Dedupe: dedupe}).key(), "mail")
+	return readOneAuthorized[MailIn](r, RunNode, (&MailIn{Group: group, Dedupe: dedupe}).key(), FieldMail)
 }

@@ -12,7 +12,7 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 		return nil, nil, err
 	}
 	if !ValidEmail(email) {
-		return nil, nil, refuseField(Invalid, "email")
+		return nil, nil, refuseField(Invalid, FieldEmail)
 	}
 
 	person := Person{Email: email}

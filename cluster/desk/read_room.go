@@ -17,9 +17,9 @@ func (r Reader) Rooms() []DepartmentView {
 // Room returns the room of a department. If it has no Secret, nobody has entered it yet.
 func (r Reader) Room(department string) (*Room, error) {
 	if !featureRooms.enabledAt(FeatureLevel(r.src)) {
-		return nil, refuseField(NotFound, "room")
+		return nil, refuseField(NotFound, FieldRoom)
 	}
-	if _, err := readOne[Department](r, departmentKey(department), "department"); err != nil {
+	if _, err := readOne[Department](r, departmentKey(department), FieldDepartment); err != nil {
 		return nil, err
 	}
 	if err := r.authorize(UseRoom, roomObject(department)); err != nil {

@@ -57,7 +57,7 @@ func (r Reader) Ticket(number uint64) (*Ticket, error) {
 // readableTicket returns t, or NotFound if it is nil or the actor may not read it.
 func (r Reader) readableTicket(t *Ticket) (*Ticket, error) {
 	if t == nil || !r.canReadTicket(t) {
-		return nil, refuseField(NotFound, "ticket")
+		return nil, refuseField(NotFound, FieldTicket)
 	}
 	return t, nil
 }
@@ -228,7 +228,7 @@ func (r Reader) Entry(ticket, n uint64) (*TicketEntry, error) {
 		return nil, err
 	}
 
-	e, err := readOne[TicketEntry](r, entryKey(ticket, n), "entry")
+	e, err := readOne[TicketEntry](r, entryKey(ticket, n), FieldEntry)
 	if err != nil {
 		return nil, err
 	}
@@ -293,7 +293,7 @@ func (r Reader) Entries(ticket, after uint64, limit int) ([]*TicketEntry, error)
 // Draft returns the actor's draft in a ticket, or NotFound if it is missing or empty.
 func (r Reader) Draft(ticket uint64) (*Draft, error) {
 	if r.who.Kind != StaffKind {
-		return nil, refuseField(NotFound, "draft")
+		return nil, refuseField(NotFound, FieldDraft)
 	}
 
 	t, err := r.Ticket(ticket)
@@ -301,9 +301,9 @@ func (r Reader) Draft(ticket uint64) (*Draft, error) {
 		return nil, err
 	}
 
-	d, err := readOne[Draft](r, draftKey(r.who.ID, t.Number), "draft")
+	d, err := readOne[Draft](r, draftKey(r.who.ID, t.Number), FieldDraft)
 	if err == nil && d.empty() {
-		return nil, refuseField(NotFound, "draft")
+		return nil, refuseField(NotFound, FieldDraft)
 	}
 	return d, err
 }

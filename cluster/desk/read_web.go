@@ -4,9 +4,9 @@ package desk
 
 // WebPassword returns an account's password hash, or NotFound if it has none or is disabled. Nodes only.
 func (r Reader) WebPassword(account string) (*WebPassword, error) {
-	w, err := readOneAuthorized[WebPassword](r, RunNode, staffKey(account), "password")
+	w, err := readOneAuthorized[WebPassword](r, RunNode, staffKey(account), FieldPassword)
 	if err == nil && !load[Staff](r.src, staffKey(account)).enabled() {
-		return nil, refuseField(NotFound, "password")
+		return nil, refuseField(NotFound, FieldPassword)
 	}
 	return w, err
 }

@@ -77,7 +77,7 @@ func (r Reader) LastWording() (last *Wording, err error) {
 	}
 
 	if last == nil || r.who.Kind != StaffKind {
-		return nil, refuseField(NotFound, "undo")
+		return nil, refuseField(NotFound, FieldUndo)
 	}
 	return last, nil
 }

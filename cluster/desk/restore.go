@@ -33,7 +33,7 @@ func ResetAfterRestore(tx Tx, id string) error {
 	put(s, &Setting{Name: idSetting, Value: id})
 
 	for _, o := range find[Session](s, Range{Index: byNode}) {
-		s.endSession(o, "lost")
+		s.endSession(o, ValueLost)
 	}
 
 	for _, chat := range find[Chat](s, Range{Index: byNode}) {

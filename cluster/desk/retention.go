@@ -48,7 +48,7 @@ func (x *Expire) apply(s *state) (Reply, error) {
 	}
 
 	if n >= s.expireBatchSize() {
-		return Reply{Value: "more"}, nil
+		return Reply{Value: ResultMore}, nil
 	}
 	return Reply{}, nil
 }
@@ -207,7 +207,7 @@ func (s *state) maskTicket(t *Ticket) int {
 	t.ClosedAt = 0
 	t.Waiting = nil
 	put(s, t)
-	s.emitTicket(t, Event{Kind: TicketChanged, Value: "masked"})
+	s.emitTicket(t, Event{Kind: TicketChanged, Value: ValueMasked})
 	return n
 }
 
@@ -225,7 +225,7 @@ func (s *state) maskChat(chat *Chat) int {
 	}
 
 	n += s.removeFiles(chat.Number) + s.forgetKeys(chat)
-	s.anonymise(chat, "masked")
+	s.anonymise(chat, ValueMasked)
 	return n
 }
 
@@ -239,7 +239,7 @@ func (s *state) purge(chat *Chat) Reply {
 	removeAll[Line](s, Range{Prefix: string(chatKey(chat.Number))})
 	s.removeFiles(chat.Number)
 	s.forgetKeys(chat)
-	return s.anonymise(chat, "purged")
+	return s.anonymise(chat, ValuePurged)
 }
 
 func (s *state) anonymise(chat *Chat, how string) Reply {
@@ -254,7 +254,7 @@ func (s *state) anonymise(chat *Chat, how string) Reply {
 	chat.Code = AddressCode{}
 	chat.Offer = Offer{}
 	chat.Masked = true
-	if how == "purged" {
+	if how == ValuePurged {
 		chat.Comment = ""
 	}
 	if !s.has(featureTextRetention) {

@@ -38,7 +38,7 @@ func (x *Occupant) entries() []Entry {
 // authorizeRoom returns a refusal if the actor may not enter the room of a department.
 func (s *state) authorizeRoom(department string) error {
 	if get[Department](s, departmentKey(department)) == nil {
-		return refuseField(NotFound, "department")
+		return refuseField(NotFound, FieldDepartment)
 	}
 	return s.authorize(UseRoom, roomObject(department))
 }
@@ -66,7 +66,7 @@ func (x *JoinRoom) apply(s *state) (Reply, error) {
 
 	occupant := &Occupant{Department: x.Department, Session: session.ID, Account: session.Account}
 	if exceedsLimit(s, occupant, departmentKey(x.Department), MaxOccupants) {
-		return Reply{}, refuseField(Busy, "room")
+		return Reply{}, refuseField(Busy, FieldRoom)
 	}
 
 	put(s, occupant)
@@ -120,10 +120,10 @@ func (x *SetRoomSubject) apply(s *state) (Reply, error) {
 
 	r := get[Room](s, departmentKey(x.Department))
 	if r == nil {
-		return Reply{}, refuseField(NotFound, "room")
+		return Reply{}, refuseField(NotFound, FieldRoom)
 	}
 	if !utf8.ValidString(x.Subject) || utf8.RuneCountInString(x.Subject) > MaxSubject {
-		return Reply{}, refuseField(Invalid, "subject")
+		return Reply{}, refuseField(Invalid, FieldSubject)
 	}
 
 	r.Subject = x.Subject

@@ -61,10 +61,10 @@ func (s *Shift) check() error {
 	case s.Place != "" && !isPlainText(s.Place, 100):
 		return refuseField(Invalid, "place")
 	case s.From >= 1440 || s.To <= s.From || s.To > maxShiftEndMinute || s.To-s.From > 1440:
-		return refuseField(Invalid, "hours")
+		return refuseField(Invalid, FieldHours)
 	case s.Days > 127 || s.Every == 0 || s.Every > maxShiftInterval || len(s.Except) > MaxExcept,
 		s.First == 0 && (s.Every > 1 || s.Days == 0), s.Last != 0 && s.Last < s.First:
-		return refuseField(Invalid, "days")
+		return refuseField(Invalid, FieldDays)
 	}
 	return nil
 }
@@ -99,12 +99,12 @@ func (x *SetRota) apply(s *state) (Reply, error) {
 
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
 
 	old := loadOr(s.tx, &Rota{Department: d.ID})
 	if old.Version != x.Version {
-		return Reply{}, &Error{Code: Conflict, Field: "edition", Staff: old.By, At: old.At}
+		return Reply{}, &Error{Code: Conflict, Field: FieldEdition, Staff: old.By, At: old.At}
 	}
 	if err := s.checkShifts(x.Shifts); err != nil {
 		return Reply{}, err
@@ -112,7 +112,7 @@ func (x *SetRota) apply(s *state) (Reply, error) {
 
 	r := &Rota{Department: d.ID, Version: old.Version + 1, By: s.staffActor(), At: s.now, Shifts: x.Shifts}
 	if len(encode(nil, r)) > maxRotaSize {
-		return Reply{}, refuseField(Busy, "shifts")
+		return Reply{}, refuseField(Busy, FieldShifts)
 	}
 
 	put(s, r)
@@ -126,7 +126,7 @@ func (x *SetRota) apply(s *state) (Reply, error) {
 
 func (s *state) checkShifts(shifts []Shift) error {
 	if len(shifts) > MaxShifts {
-		return refuseField(Busy, "shifts")
+		return refuseField(Busy, FieldShifts)
 	}
 
 	known := map[string]bool{}
@@ -136,7 +136,7 @@ func (s *state) checkShifts(shifts []Shift) error {
 			return err
 		}
 		if !known[shift.Staff] && get[Staff](s, staffKey(shift.Staff)) == nil {
-			return refuseField(NotFound, "staff")
+			return refuseField(NotFound, FieldStaff)
 		}
 		known[shift.Staff] = true
 	}

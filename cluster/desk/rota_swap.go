@@ -49,7 +49,7 @@ func (x *OfferShift) apply(s *state) (Reply, error) {
 
 	p := get[Staff](s, staffKey(o.To))
 	if !p.worksAs(RoleTrainee) || o.To == o.Give.Staff || !slices.Contains(p.Departments, o.Department) {
-		return Reply{}, refuseField(NotFound, "to")
+		return Reply{}, refuseField(NotFound, FieldTo)
 	}
 	if o.Want != (DatedShift{}) && o.Want.Staff != o.To {
 		return Reply{}, refuseField(Invalid, "want")
@@ -59,7 +59,7 @@ func (x *OfferShift) apply(s *state) (Reply, error) {
 	}
 
 	if was := get[ShiftOffer](s, o.key()); was != nil && was.To != o.To {
-		s.emitShift(was, ShiftAnswered, "withdrawn")
+		s.emitShift(was, ShiftAnswered, ValueWithdrawn)
 	}
 
 	put(s, &o)
@@ -80,13 +80,13 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 	case s.env.Actor.Kind != StaffKind:
 		return Reply{}, refuse(NotAllowed)
 	case o == nil || (me != o.To && (me != o.Give.Staff || x.Take)):
-		return Reply{}, refuseField(NotFound, "offer")
+		return Reply{}, refuseField(NotFound, FieldOffer)
 	case !x.Take:
 		remove(s, o)
 		if me == o.To {
-			return s.emitShift(o, ShiftAnswered, "declined"), nil
+			return s.emitShift(o, ShiftAnswered, ValueDeclined), nil
 		}
-		return s.emitShift(o, ShiftAnswered, "withdrawn"), nil
+		return s.emitShift(o, ShiftAnswered, ValueWithdrawn), nil
 	}
 
 	r, err := s.rotaAfterSwap(o)
@@ -113,7 +113,7 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 		Audience:   Audience{Departments: s.answeringDepartments(o.Department)},
 	})
 
-	reply := s.emitShift(o, ShiftAnswered, "taken")
+	reply := s.emitShift(o, ShiftAnswered, ValueTaken)
 	s.updateDutyOf(o.Department)
 	return reply, nil
 }
@@ -137,7 +137,7 @@ func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 	r := get[Rota](s, departmentKey(o.Department))
 	calendar := get[Calendar](s, departmentKey(o.Department))
 	if r == nil || calendar == nil {
-		return nil, refuseField(NotFound, "shift")
+		return nil, refuseField(NotFound, FieldShift)
 	}
 
 	moved := *calendar
@@ -156,22 +156,22 @@ func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 		case m.shift == DatedShift{}:
 			continue
 		case !r.reassign(m.shift, m.to) || !moved.reassign(m.shift, m.to):
-			return nil, refuseField(NotFound, "shift")
+			return nil, refuseField(NotFound, FieldShift)
 		case m.shift.Interval.From <= s.now:
-			return nil, refuseField(Over, "shift")
+			return nil, refuseField(Over, FieldShift)
 		}
 	}
 
 	for _, t := range []DatedShift{o.Give, o.Want} {
 		for _, account := range []string{o.To, o.Give.Staff} {
 			if t != (DatedShift{}) && moved.overlaps(account, t.Interval) {
-				return nil, &Error{Code: Conflict, Field: "to", Staff: account}
+				return nil, &Error{Code: Conflict, Field: FieldTo, Staff: account}
 			}
 		}
 	}
 
 	if len(r.Shifts) > MaxShifts || len(encode(nil, r)) > maxRotaSize {
-		return nil, refuseField(Busy, "shifts")
+		return nil, refuseField(Busy, FieldShifts)
 	}
 	return r, nil
 }

@@ -33,7 +33,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if !isPlainText(v.Name, 64) || checkShort(v.Value, "value", maxSettingLen) != nil {
-		return Reply{}, refuseField(Invalid, "setting")
+		return Reply{}, refuseField(Invalid, FieldSetting)
 	}
 
 	if clock, ok := strings.CutPrefix(v.Name, ClockPrefix); ok && v.Value != "" {
@@ -68,7 +68,7 @@ func (x *SetSynonyms) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if len(x.Text) > MaxSynonyms || cleanText(x.Text) != x.Text {
-		return Reply{}, refuseField(Invalid, "text")
+		return Reply{}, refuseField(Invalid, FieldText)
 	}
 	s.putSetting(SynonymsSetting, x.Text)
 	return s.emit(Event{Kind: SettingChanged, Staff: s.staffActor(), Value: SynonymsSetting}), nil

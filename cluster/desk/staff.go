@@ -98,24 +98,24 @@ func (x *SetStaff) apply(s *state) (Reply, error) {
 
 	switch {
 	case !validName(p.Account):
-		return Reply{}, refuseField(Invalid, "account")
+		return Reply{}, refuseField(Invalid, FieldAccount)
 	case !isPlainText(p.Name, 100):
-		return Reply{}, refuseField(Invalid, "name")
+		return Reply{}, refuseField(Invalid, FieldName)
 	case !isPlainText(p.PublicName, 100):
-		return Reply{}, refuseField(Invalid, "public_name")
+		return Reply{}, refuseField(Invalid, FieldPublicName)
 	case p.Role < RoleViewer || p.Role > RoleAdmin:
-		return Reply{}, refuseField(Invalid, "role")
+		return Reply{}, refuseField(Invalid, FieldRole)
 	case x.New && old != nil:
-		return Reply{}, refuseField(Exists, "account")
+		return Reply{}, refuseField(Exists, FieldAccount)
 	}
 
-	if err := checkShort(p.Email, "email", 254); err != nil {
+	if err := checkShort(p.Email, FieldEmail, 254); err != nil {
 		return Reply{}, err
 	}
 
 	for _, d := range p.Departments {
 		if get[Department](s, departmentKey(d)) == nil {
-			return Reply{}, refuseField(NotFound, "department")
+			return Reply{}, refuseField(NotFound, FieldDepartment)
 		}
 	}
 	return s.saveStaff(p, old), nil
@@ -140,7 +140,7 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 	if newRole {
 		reply = reply.and(s.accountChanged(p.Account, RoleSet, p.Role.String(), ""))
 	} else if p.Disabled {
-		reply = reply.and(s.endSessions(p.Account, "disabled"))
+		reply = reply.and(s.endSessions(p.Account, ValueDisabled))
 	}
 
 	if s.has(featureSingleAccountLink) && old != nil && p.Disabled {
@@ -169,7 +169,7 @@ func (x *DisableStaff) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NotAllowed)
 	}
 	if p == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 	if s.has(featureStickyDisable) {
 		s.keepDisabled(p.Account)
@@ -193,7 +193,7 @@ func (s *state) disableStaff(p *Staff) Reply {
 	put(s, p)
 	s.auditChange("staff " + p.Account)
 	reply := s.emitStaff(StaffDisabled, p)
-	reply = reply.and(s.endSessions(p.Account, "disabled"))
+	reply = reply.and(s.endSessions(p.Account, ValueDisabled))
 	reply = reply.and(s.unassign(p.Account))
 	return reply.and(s.requeueChatsOf(p.Account))
 }
@@ -225,17 +225,17 @@ func (x *AddDevice) apply(s *state) (Reply, error) {
 
 	switch {
 	case get[Staff](s, staffKey(d.Account)) == nil:
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	case !isPlainText(d.Name, 64):
-		return Reply{}, refuseField(Invalid, "name")
+		return Reply{}, refuseField(Invalid, FieldName)
 	case len(d.Salt) < 8 || len(d.Salt) > 64 || d.Iterations < 4096 || d.Iterations > 1_000_000,
 		len(d.Stored1) != 20, len(d.Server1) != 20, len(d.Stored256) != 32, len(d.Server256) != 32:
 		return Reply{}, refuseField(Invalid, "keys")
 	case get[Device](s, d.key()) != nil:
-		return Reply{}, refuseField(Exists, "name")
+		return Reply{}, refuseField(Exists, FieldName)
 	case s.has(featureRecordLimits) &&
 		len(find[Device](s, Range{Prefix: string(staffKey(d.Account)), Limit: MaxDevices})) == MaxDevices:
-		return Reply{}, refuseField(Busy, "device")
+		return Reply{}, refuseField(Busy, FieldDevice)
 	}
 
 	s.accountChanged(d.Account, DeviceAdded, d.Name, "")
@@ -254,7 +254,7 @@ func (x *RevokeDevice) apply(s *state) (Reply, error) {
 
 	d := get[Device](s, staffKey(x.Account).word(x.Device))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, "device")
+		return Reply{}, refuseField(NotFound, FieldDevice)
 	}
 
 	s.accountChanged(d.Account, DeviceRevoked, d.Name, "")

@@ -60,7 +60,7 @@ type SetStaffAddress struct {
 func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 	p := get[Staff](s, staffKey(x.Account))
 	if p == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 
 	local, domain, ok := strings.Cut(x.Address, "@")
@@ -102,7 +102,7 @@ type AwaitAddress struct{ Account string }
 
 func (x *AwaitAddress) apply(s *state) (Reply, error) {
 	if !get[Staff](s, staffKey(x.Account)).enabled() {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 	if get[StaffAddress](s, staffKey(x.Account)) == nil {
 		put(s, &StaffAddress{Account: x.Account, State: AddressWaiting, Since: s.now})
@@ -123,7 +123,7 @@ func (x *NoteSubscription) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "subscription")
 	}
 	if get[Staff](s, staffKey(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 
 	stored := loadOr(s.tx, &StaffAddress{Account: x.Account})

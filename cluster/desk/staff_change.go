@@ -52,7 +52,7 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 			reply = s.deviceChanged(d)
 		}
 
-		reply = reply.and(s.endSessions(account, "disabled"))
+		reply = reply.and(s.endSessions(account, ValueDisabled))
 		s.operatorLeaves(account)
 		if kind == AccountDisowned && s.has(featureDisownLaterAddresses) {
 			removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
@@ -66,7 +66,7 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 			s.dropLinks(account, "")
 		}
 	case RoleSet:
-		reply = s.endSessions(account, "disabled")
+		reply = s.endSessions(account, ValueDisabled)
 	case IdentitySeparated:
 		reply = s.endWebSessions(account)
 	}

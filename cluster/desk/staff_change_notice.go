@@ -101,7 +101,7 @@ func (x *QueueChangeNotice) apply(s *state) (Reply, error) {
 	case n == nil || uint64(len(n.Changes)) != x.Changes:
 		return Reply{}, refuseField(Over, "notice")
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, "hash")
+		return Reply{}, refuseField(Invalid, FieldHash)
 	}
 
 	remove(s, n)

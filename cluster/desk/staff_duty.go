@@ -80,7 +80,7 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 	case s.env.Actor.Kind != StaffKind || !p.worksAs(RoleTrainee):
 		return Reply{}, refuse(NotAllowed)
 	case x.For < 0 || x.For > maxDutyOverride || (x.For > 0 && x.For < time.Millisecond):
-		return Reply{}, refuseField(Invalid, "for")
+		return Reply{}, refuseField(Invalid, FieldFor)
 	}
 
 	duty := loadDuty(s.tx, me)

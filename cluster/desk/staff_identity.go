@@ -92,7 +92,7 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 	x.updateStaff(s, &p, old == nil)
 	switch {
 	case p.Role == 0 || (x.outsideGroups() && !s.isProtectedAdmin(old)):
-		return Reply{}, refuseField(NotAllowed, "role")
+		return Reply{}, refuseField(NotAllowed, FieldRole)
 	case p.Disabled && !id.Missing: // disabled by an admin
 		return Reply{}, refuse(NotAllowed)
 	}
@@ -138,15 +138,15 @@ func (x *AdmitIdentity) check() error {
 	case !isPlainText(x.Issuer, maxIdentityLen):
 		return refuseField(Invalid, "issuer")
 	case !isPlainText(x.Subject, maxIdentityLen):
-		return refuseField(Invalid, "subject")
+		return refuseField(Invalid, FieldSubject)
 	case !validName(x.Account):
-		return refuseField(Invalid, "account")
+		return refuseField(Invalid, FieldAccount)
 	case x.Name != "" && !isPlainText(x.Name, 100):
-		return refuseField(Invalid, "name")
+		return refuseField(Invalid, FieldName)
 	case x.Role > RoleAdmin:
-		return refuseField(Invalid, "role")
+		return refuseField(Invalid, FieldRole)
 	}
-	return cmp.Or(checkShort(x.Email, "email", 254), checkShort(x.Login, "login", MaxReportedText))
+	return cmp.Or(checkShort(x.Email, FieldEmail, 254), checkShort(x.Login, "login", MaxReportedText))
 }
 
 // find returns the existing or a new identity, and its account, which is nil if it has yet to be
@@ -154,7 +154,7 @@ func (x *AdmitIdentity) check() error {
 func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 	if id := get[Identity](s, identityKey(x.Issuer, x.Subject)); id != nil {
 		if x.Join && id.Account != x.Account {
-			return nil, nil, refuseField(Exists, "identity")
+			return nil, nil, refuseField(Exists, FieldIdentity)
 		}
 		return id, get[Staff](s, staffKey(id.Account)), nil
 	}
@@ -172,7 +172,7 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 	}
 
 	if !allowed || len(identitiesAt(s.tx, x.Account, x.Issuer)) > 0 {
-		return nil, nil, refuseField(Exists, "account")
+		return nil, nil, refuseField(Exists, FieldAccount)
 	}
 	return id, p, nil
 }
@@ -240,7 +240,7 @@ func (*DisableIdentity) loggedAs() string { return "IdentityGone" }
 func (x *DisableIdentity) apply(s *state) (Reply, error) {
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {
-		return Reply{}, refuseField(NotFound, "subject")
+		return Reply{}, refuseField(NotFound, FieldSubject)
 	}
 
 	p := get[Staff](s, staffKey(id.Account))
@@ -248,7 +248,7 @@ func (x *DisableIdentity) apply(s *state) (Reply, error) {
 		return Reply{}, nil
 	}
 	if isLastAdmin(s.tx, p) {
-		return Reply{}, refuseField(Conflict, "role")
+		return Reply{}, refuseField(Conflict, FieldRole)
 	}
 	return s.disableMissingIdentity(id, p), nil
 }
@@ -276,7 +276,7 @@ type RemoveIdentity struct{ Issuer, Subject string }
 func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {
-		return Reply{}, refuseField(NotFound, "identity")
+		return Reply{}, refuseField(NotFound, FieldIdentity)
 	}
 
 	s.auditIdentity(id, false)

@@ -101,7 +101,7 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 	if p != nil && (x.Groups == GroupsWithheld || result == SignInDoubted) {
 		switch {
 		case p.Disabled && id.Missing: // no evidence that they have rejoined a group
-			return Reply{}, refuseField(NotAllowed, "role")
+			return Reply{}, refuseField(NotAllowed, FieldRole)
 		case p.Disabled:
 			return Reply{}, refuse(NotAllowed)
 		}
@@ -109,7 +109,7 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 	}
 
 	reply, err := x.admit(s)
-	if errors.Is(err, refuseField(NotAllowed, "role")) {
+	if errors.Is(err, refuseField(NotAllowed, FieldRole)) {
 		reply = s.leftGroups(id, p, result, others)
 		err = nil
 		reply.Value = NotVouched

@@ -38,7 +38,7 @@ func (x *DisableIdle) apply(s *state) (Reply, error) {
 	}
 
 	if len(idle) > idleBatchSize {
-		reply.Value = "more"
+		reply.Value = ResultMore
 	}
 	return reply, nil
 }

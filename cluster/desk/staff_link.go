@@ -65,13 +65,13 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 
 	switch {
 	case !p.enabled():
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, "hash")
+		return Reply{}, refuseField(Invalid, FieldHash)
 	case !slices.Contains([]LinkKind{LinkInvite, LinkReset, LinkBoard, LinkEnrol}, x.Kind):
 		return Reply{}, refuseField(Invalid, "kind")
 	case get[Link](s, linkKey(x.Hash)) != nil:
-		return Reply{}, refuseField(Exists, "hash")
+		return Reply{}, refuseField(Exists, FieldHash)
 	}
 
 	l := &Link{Hash: x.Hash, Kind: x.Kind, Account: x.Account, By: s.staffActor(), Made: s.now, Expires: x.Expires}
@@ -109,7 +109,7 @@ type UseLink struct {
 
 func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	if !isHexHash(x.Hash) {
-		return Reply{}, refuseField(Invalid, "hash")
+		return Reply{}, refuseField(Invalid, FieldHash)
 	}
 
 	l := get[Link](s, linkKey(x.Hash))

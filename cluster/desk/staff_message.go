@@ -55,7 +55,7 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
 		return Reply{}, err
 	}
 	if !get[Staff](s, staffKey(x.To)).enabled() {
-		return Reply{}, refuseField(NotFound, "to")
+		return Reply{}, refuseField(NotFound, FieldTo)
 	}
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil

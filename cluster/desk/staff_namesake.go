@@ -129,9 +129,9 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 		return s.unlinkNamesake(n, p), nil
 	case n.Joined != 0:
 	case get[Identity](s, id.key()) != nil:
-		return Reply{}, refuseField(Exists, "identity")
+		return Reply{}, refuseField(Exists, FieldIdentity)
 	case len(identitiesAt(s.tx, n.Account, n.Issuer)) > 0:
-		return Reply{}, refuseField(Exists, "account")
+		return Reply{}, refuseField(Exists, FieldAccount)
 	default:
 		s.accountChanged(n.Account, IdentityJoined, n.Issuer, "")
 		put(s, id)

@@ -27,7 +27,7 @@ func (x *SetWebPassword) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if get[Staff](s, staffKey(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 	return s.setPassword(x.Account, x.PHC, PasswordSet, x.Keep)
 }
@@ -35,7 +35,7 @@ func (x *SetWebPassword) apply(s *state) (Reply, error) {
 // setPassword stores a password hash. kind and keep are passed to accountChanged.
 func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (Reply, error) {
 	if !isPlainText(phc, 255) || !strings.HasPrefix(phc, "$argon2id$v=") {
-		return Reply{}, refuseField(Invalid, "password")
+		return Reply{}, refuseField(Invalid, FieldPassword)
 	}
 
 	reply := s.accountChanged(account, kind, "", keep)

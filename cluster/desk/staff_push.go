@@ -49,7 +49,7 @@ type SetPushKey struct {
 
 func (x *SetPushKey) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Public, 200) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed {
-		return Reply{}, refuseField(Invalid, "key")
+		return Reply{}, refuseField(Invalid, FieldKey)
 	}
 	if get[PushKey](s, key("")) == nil {
 		put(s, &PushKey{Public: x.Public, Sealed: x.Sealed})
@@ -106,7 +106,7 @@ func (s *state) pushBrowsersOf(account string) []*PushBrowser {
 
 // PushKey returns the VAPID key pair, or NotFound if there is none yet. Nodes only.
 func (r Reader) PushKey() (*PushKey, error) {
-	return readOneAuthorized[PushKey](r, RunNode, key(""), "key")
+	return readOneAuthorized[PushKey](r, RunNode, key(""), FieldKey)
 }
 
 // PushBrowser returns a push subscription by ID, or NotFound. Nodes only.

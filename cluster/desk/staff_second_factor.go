@@ -43,7 +43,7 @@ func (x *SetSecondFactor) apply(s *state) (Reply, error) {
 
 	switch {
 	case get[Staff](s, staffKey(x.Account)) == nil:
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	case len(x.Secret) == 0 || len(x.Secret) > maxFactorSecret:
 		return Reply{}, refuseField(Invalid, "secret")
 	case len(x.Recovery) > maxRecoveryCodes || slices.ContainsFunc(x.Recovery, func(h string) bool { return !isHexHash(h) }):
@@ -139,7 +139,7 @@ const (
 func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 	f := get[SecondFactor](s, staffKey(x.Account))
 	if f == nil {
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
 
 	wanted := OneCode
@@ -150,7 +150,7 @@ func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 	accepted := x.consume(f, wanted)
 	switch {
 	case !accepted && !x.Count:
-		return Reply{}, refuseField(Over, "code")
+		return Reply{}, refuseField(Over, FieldCode)
 	case !accepted && wanted == TwoCodes: // not counted: guessing two codes is infeasible
 		return Reply{Value: WrongCode}, nil
 	case !accepted:

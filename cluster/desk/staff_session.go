@@ -109,7 +109,7 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 	case !p.enabled():
 		return Reply{}, refuse(NotAllowed)
 	case !isPlainText(x.ID, 64) || len(x.ID) < 16:
-		return Reply{}, refuseField(Invalid, "id")
+		return Reply{}, refuseField(Invalid, FieldID)
 	case !isPlainText(x.Resource, 200):
 		return Reply{}, refuseField(Invalid, "resource")
 	}
@@ -118,7 +118,7 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if get[Session](s, key("").word(x.ID)) != nil {
-		return Reply{}, refuseField(Exists, "id")
+		return Reply{}, refuseField(Exists, FieldID)
 	}
 
 	resource := x.Resource
@@ -128,7 +128,7 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 		case other.Live():
 			resource = x.Resource + "-" + x.ID[:6]
 		default:
-			s.endSession(other, "replaced")
+			s.endSession(other, ValueReplaced)
 		}
 	}
 
@@ -167,13 +167,13 @@ type CloseSession struct {
 func (x *CloseSession) apply(s *state) (Reply, error) {
 	session := get[Session](s, key("").word(x.ID))
 	if session == nil {
-		return Reply{}, refuseField(NotFound, "id")
+		return Reply{}, refuseField(NotFound, FieldID)
 	}
 	if session.Ended != 0 {
 		return Reply{}, nil
 	}
 
-	reply := s.endSession(session, "closed")
+	reply := s.endSession(session, ValueClosed)
 	if x.SignedOff {
 		reply = reply.and(s.operatorLeaves(session.Account))
 		s.signedOff(session.Account)
@@ -193,7 +193,7 @@ func (x *SetShow) apply(s *state) (Reply, error) {
 	session := get[Session](s, key("").word(x.ID))
 	switch {
 	case session == nil || session.Ended != 0:
-		return Reply{}, refuseField(NotFound, "id")
+		return Reply{}, refuseField(NotFound, FieldID)
 	case !slices.Contains([]Show{NoShow, ShowOnline, ShowChat, ShowAway, ShowXA, ShowDND}, x.Show):
 		return Reply{}, refuseField(Invalid, "show")
 	}
@@ -242,7 +242,7 @@ func (s *state) endSession(session *Session, why string) Reply {
 func (s *state) loseSession(session *Session, offline func(account string)) Reply {
 	session.Lost = true
 	put(s, session)
-	reply := s.emitSession(SessionClosed, session, "lost")
+	reply := s.emitSession(SessionClosed, session, ValueLost)
 	offline(session.Account)
 	s.updateDuty(session.Account)
 	return reply

@@ -47,13 +47,13 @@ func (x *ReportSignIn) apply(s *state) (Reply, error) {
 	case !isPlainText(a.Issuer, maxIdentityLen):
 		return Reply{}, refuseField(Invalid, "issuer")
 	case !isPlainText(a.Subject, maxIdentityLen):
-		return Reply{}, refuseField(Invalid, "subject")
+		return Reply{}, refuseField(Invalid, FieldSubject)
 	case a.Account != "" && get[Staff](s, staffKey(a.Account)) == nil:
-		return Reply{}, refuseField(NotFound, "account")
+		return Reply{}, refuseField(NotFound, FieldAccount)
 	case len(a.Claims) > MaxReportedClaims || slices.ContainsFunc(a.Claims, invalid):
 		return Reply{}, refuseField(Invalid, "claims")
 	case len(a.Groups) > MaxReportedGroups || slices.ContainsFunc(a.Groups, invalid):
-		return Reply{}, refuseField(Invalid, "groups")
+		return Reply{}, refuseField(Invalid, FieldGroups)
 	}
 
 	a.At = s.now

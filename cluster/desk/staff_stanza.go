@@ -122,7 +122,7 @@ type LoseSession struct{ ID string }
 func (x *LoseSession) apply(s *state) (Reply, error) {
 	session := get[Session](s, key("").word(x.ID))
 	if session == nil || session.Ended != 0 {
-		return Reply{}, refuseField(NotFound, "id")
+		return Reply{}, refuseField(NotFound, FieldID)
 	}
 	if session.Lost {
 		return Reply{}, nil

@@ -49,9 +49,9 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 	case !p.enabled():
 		return Reply{}, refuse(NotAllowed)
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, "hash")
+		return Reply{}, refuseField(Invalid, FieldHash)
 	case get[WebSession](s, webKey(x.Hash)) != nil:
-		return Reply{}, refuseField(Exists, "hash")
+		return Reply{}, refuseField(Exists, FieldHash)
 	}
 
 	put(s, &WebSession{
@@ -180,7 +180,7 @@ func (x *NameBrowser) apply(s *state) (Reply, error) {
 	case w == nil:
 		return Reply{}, refuseField(NotFound, "session")
 	case !isPlainText(x.Name, 100):
-		return Reply{}, refuseField(Invalid, "name")
+		return Reply{}, refuseField(Invalid, FieldName)
 	}
 
 	put(s, &webBrowser{Hash: w.Hash, Name: x.Name, Expires: w.Opened.Add(webSessionMaxAge)})

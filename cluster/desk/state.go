@@ -252,7 +252,7 @@ func (s *state) recordedReply() (Reply, error, bool) {
 		return Reply{}, nil, false
 	}
 	if !validKey(k) {
-		return Reply{}, refuseField(Invalid, "key"), true
+		return Reply{}, refuseField(Invalid, FieldKey), true
 	}
 
 	r := get[keyRecord](s, keyOf(k))
@@ -260,7 +260,7 @@ func (s *state) recordedReply() (Reply, error, bool) {
 		return Reply{}, nil, false
 	}
 	if string(r.Payload) != string(payloadHash(s.env)) {
-		return Reply{}, refuseField(Conflict, "key"), true
+		return Reply{}, refuseField(Conflict, FieldKey), true
 	}
 
 	reply := r.Reply

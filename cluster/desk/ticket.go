@@ -185,7 +185,7 @@ func containsAddress(list []string, addr string) bool {
 // checkCc returns Invalid if the list contains a malformed address.
 func checkCc(list []string) error {
 	if slices.ContainsFunc(list, func(a string) bool { return !ValidEmail(a) }) {
-		return refuseField(Invalid, "cc")
+		return refuseField(Invalid, FieldCc)
 	}
 	return nil
 }
@@ -325,7 +325,7 @@ func (s *state) ticketForMail(number uint64) *Ticket {
 func (s *state) ticketOrErased(number uint64) (*Ticket, error) {
 	t := s.resolveTicket(number)
 	if t == nil || s.authorize(HandleTicket, ticketObject(s.tx, t)) != nil {
-		return nil, refuseField(NotFound, "ticket")
+		return nil, refuseField(NotFound, FieldTicket)
 	}
 	return t, nil
 }

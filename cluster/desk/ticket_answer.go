@@ -22,13 +22,13 @@ func (x *ReplyTicket) apply(s *state) (Reply, error) { return x.send(s, nil) }
 
 // send applies the command. A non-nil to overrides the selected recipients.
 func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
-	if err := firstError(checkBody(x.Text, "text", false), checkShort(x.Resend, "resend", 64)); err != nil {
+	if err := firstError(checkBody(x.Text, FieldText, false), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Reply{}, err
 	}
 
 	x = x.withState(s)
 	if !slices.Contains(ticketStates(), x.State) || x.State == TicketNew {
-		return Reply{}, refuseField(Invalid, "state")
+		return Reply{}, refuseField(Invalid, FieldState)
 	}
 	if err := checkCc(x.Cc); err != nil {
 		return Reply{}, err
@@ -79,7 +79,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 		return Reply{}, err
 	}
 	if before != t.State && !s.has(featureTicketWaits) {
-		reply = reply.and(s.saveTicket(t, "state", string(t.State)))
+		reply = reply.and(s.saveTicket(t, ValueState, string(t.State)))
 	}
 
 	s.dropSent(t, x.Draft, func(d *Draft) { d.Lines = nil })
@@ -130,12 +130,12 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued) {
-		return Reply{}, refuseField(Over, "entry")
+		return Reply{}, refuseField(Over, FieldEntry)
 	}
 
 	m := s.mailOut(e.MailID)
 	if s.now >= e.HoldUntil || (m != nil && m.State != OutQueued) {
-		return Reply{}, &Error{Code: Over, Field: "entry", At: e.HoldUntil}
+		return Reply{}, &Error{Code: Over, Field: FieldEntry, At: e.HoldUntil}
 	}
 
 	var reply Reply
@@ -168,7 +168,7 @@ func (s *state) legacyUndoReply(t *Ticket, e *TicketEntry) Reply {
 	s.withdraw(e)
 	if t.State == TicketPending {
 		t.setState(TicketOpen, s.now)
-		s.saveTicket(t, "state", string(t.State))
+		s.saveTicket(t, ValueState, string(t.State))
 	}
 	return s.emitMailState(t, e)
 }
@@ -193,7 +193,7 @@ func (s *state) entry(ticket, n uint64) (*Ticket, *TicketEntry, error) {
 
 	e := get[TicketEntry](s, entryKey(ticket, n))
 	if e == nil {
-		return nil, nil, refuseField(NotFound, "entry")
+		return nil, nil, refuseField(NotFound, FieldEntry)
 	}
 	return t, e, nil
 }
@@ -207,7 +207,7 @@ type NoteTicket struct {
 }
 
 func (x *NoteTicket) apply(s *state) (Reply, error) {
-	if err := firstError(checkBody(x.Text, "text", false), checkShort(x.Resend, "resend", 64)); err != nil {
+	if err := firstError(checkBody(x.Text, FieldText, false), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Reply{}, err
 	}
 
@@ -246,7 +246,7 @@ func (x *AdmitEntry) apply(s *state) (Reply, error) {
 // legacyAdmitHeldEntry applies AdmitEntry before featureTicketWaits.
 func (s *state) legacyAdmitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	if !t.HasParticipant(e.Email) && len(t.Cc) >= MaxCc {
-		return Reply{}, refuseField(Busy, "cc")
+		return Reply{}, refuseField(Busy, FieldCc)
 	}
 
 	e.Held = NotHeld
@@ -261,7 +261,7 @@ func (s *state) legacyAdmitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 		t.setState(TicketOpen, s.now)
 	}
 
-	reply := s.saveTicket(t, "admitted", "")
+	reply := s.saveTicket(t, ValueAdmitted, "")
 	s.notifyAssignee(t, StaffReplied, e.N)
 	reply.Entry = e.N
 	return reply, nil
@@ -278,13 +278,13 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	case e.JoinsUnticked():
 		own.addListed([]string{e.Email})
 		if !own.HasParticipant(e.Email) {
-			return Reply{}, refuseField(Busy, "cc")
+			return Reply{}, refuseField(Busy, FieldCc)
 		}
 		if isGroup(e.Email, e.Others) && !isGroup(e.Email, own.Others) {
 			own.Others = append(slices.Clone(own.Others), OtherAddress{Kind: AddressGroup, Email: e.Email})
 		}
 	case !containsAddress(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
-		return Reply{}, refuseField(Busy, "cc")
+		return Reply{}, refuseField(Busy, FieldCc)
 	default:
 		own.addCc([]string{e.Email})
 	}
@@ -295,7 +295,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	put(s, e)
 	put(s, own)
 
-	reply := s.updateState(t).and(s.saveTicket(t, "admitted", ""))
+	reply := s.updateState(t).and(s.saveTicket(t, ValueAdmitted, ""))
 	s.notifyAssignee(own, StaffReplied, e.N)
 	reply.Entry = e.N
 	return reply, nil
@@ -316,7 +316,7 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 
 	switch {
 	case !canResend(s.tx, e, s.meta.Level):
-		return Reply{}, refuseField(Conflict, "entry")
+		return Reply{}, refuseField(Conflict, FieldEntry)
 	case len(s.resendTo(t, e)) == 0:
 		return Reply{}, refuse(NeedsEmail)
 	}

@@ -19,7 +19,7 @@ type AssignTicket struct {
 }
 
 func (x *AssignTicket) apply(s *state) (Reply, error) {
-	if err := checkBody(x.Why, "why", true); err != nil {
+	if err := checkBody(x.Why, FieldWhy, true); err != nil {
 		return Reply{}, err
 	}
 
@@ -30,12 +30,12 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 
 	if x.To != "" {
 		if p := get[Staff](s, staffKey(x.To)); p == nil || p.Disabled || p.Role < RoleOperator {
-			return Reply{}, refuseField(NotFound, "to")
+			return Reply{}, refuseField(NotFound, FieldTo)
 		}
 	}
 
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
 	if err := s.checkTransferTarget(t.Department, x.To, x.Department); err != nil {
 		return Reply{}, err
@@ -60,9 +60,9 @@ func (s *state) moveTicket(t *Ticket, to string) error {
 	isLead := s.authorize(RunDepartment, Object{Departments: []string{t.Department}}) == nil
 	switch {
 	case !isLead || (t.Chat != 0 && s.urgent(t.Chat) != nil):
-		return refuseField(NotAllowed, "move")
+		return refuseField(NotAllowed, FieldMove)
 	case to == "" || !s.leavesLibrary(t.Department, to):
-		return refuseField(Invalid, "move")
+		return refuseField(Invalid, FieldMove)
 	}
 
 	s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: "library of ticket", Ref: t.Number})
@@ -142,7 +142,7 @@ type SetTicketState struct {
 
 func (x *SetTicketState) apply(s *state) (Reply, error) {
 	if !slices.Contains(ticketStates(), x.State) {
-		return Reply{}, refuseField(Invalid, "state")
+		return Reply{}, refuseField(Invalid, FieldState)
 	}
 
 	t, err := s.ticket(x.Ticket)
@@ -166,7 +166,7 @@ func (x *SetTicketState) legacyApply(s *state, t *Ticket) (Reply, error) {
 	}
 
 	t.setState(x.State, s.now)
-	return s.saveTicket(t, "state", string(x.State)), nil
+	return s.saveTicket(t, ValueState, string(x.State)), nil
 }
 
 // applyWithWaits updates the ticket's waits and resting state, from which its state is derived.
@@ -191,9 +191,9 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 		waits := s.hasWaits(t)
 		switch {
 		case s.hasHeldMail(t):
-			return Reply{}, refuseField(Conflict, "held")
+			return Reply{}, refuseField(Conflict, FieldHeld)
 		case waits && !x.NoAnswer:
-			return Reply{}, refuseField(Conflict, "unanswered")
+			return Reply{}, refuseField(Conflict, FieldUnanswered)
 		case waits:
 			reply = s.addSystemEntry(t, noAnswer, "", 0)
 		}
@@ -237,14 +237,14 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 	d := get[Department](s, departmentKey(t.Department))
 	for _, tag := range x.Untag {
 		if !slices.Contains(t.Tags, tag) {
-			return Reply{}, refuseField(NotFound, "tag")
+			return Reply{}, refuseField(NotFound, FieldTag)
 		}
 		t.Tags = withoutString(t.Tags, tag)
 	}
 
 	for _, tag := range x.Tags {
 		if !isPlainText(tag, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, tag)) {
-			return Reply{}, refuseField(Invalid, "tag")
+			return Reply{}, refuseField(Invalid, FieldTag)
 		}
 		if !slices.Contains(t.Tags, tag) {
 			t.Tags = append(t.Tags, tag)
@@ -252,9 +252,9 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 	}
 
 	if len(t.Tags) > MaxTags {
-		return Reply{}, refuseField(Busy, "tag")
+		return Reply{}, refuseField(Busy, FieldTag)
 	}
-	return s.saveTicket(t, "tags", ""), nil
+	return s.saveTicket(t, ValueTags, ""), nil
 }
 
 // SetTicketSubject changes the subject of a ticket.
@@ -265,7 +265,7 @@ type SetTicketSubject struct {
 
 func (x *SetTicketSubject) apply(s *state) (Reply, error) {
 	if !isPlainText(x.Subject, maxSubject) {
-		return Reply{}, refuseField(Invalid, "subject")
+		return Reply{}, refuseField(Invalid, FieldSubject)
 	}
 
 	t, err := s.ticket(x.Ticket)
@@ -274,7 +274,7 @@ func (x *SetTicketSubject) apply(s *state) (Reply, error) {
 	}
 
 	t.Subject = x.Subject
-	return s.saveTicket(t, "subject", ""), nil
+	return s.saveTicket(t, ValueSubject, ""), nil
 }
 
 // SetTicketRequester corrects a ticket's requester and Cc list. An empty Name or Email is left
@@ -287,7 +287,7 @@ type SetTicketRequester struct {
 }
 
 func (x *SetTicketRequester) apply(s *state) (Reply, error) {
-	if err := firstError(checkShort(x.Name, "name", 200), checkEmail(x.Email), checkCc(x.AddCc)); err != nil {
+	if err := firstError(checkShort(x.Name, FieldName, 200), checkEmail(x.Email), checkCc(x.AddCc)); err != nil {
 		return Reply{}, err
 	}
 
@@ -315,7 +315,7 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 	t.Name = name
 	t.Email = email
 	s.recordRequester(t, before.Name, before.Email)
-	return s.saveTicket(t, "requester", "")
+	return s.saveTicket(t, ValueRequester, "")
 }
 
 // MarkTicketRead marks a ticket as read for the actor only.
@@ -349,7 +349,7 @@ func (s *state) legacyMarkRead(t *Ticket) Reply {
 
 	t.Unread = 0
 	put(s, t)
-	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "seen"})
+	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueSeen})
 }
 
 // markRead records how much of a ticket the actor has seen, and notifies their other sessions.
@@ -370,7 +370,7 @@ func (s *state) markRead(t *Ticket, seen uint64) Reply {
 		Ticket:     t.Number,
 		Department: t.Department,
 		Staff:      me,
-		Value:      "seen",
+		Value:      ValueSeen,
 	})
 
 	reply.Ticket = t.Number
@@ -393,7 +393,7 @@ func (s *state) handOverTickets(tickets []TicketHandover) (reply Reply, err erro
 
 		more, err := (&AssignTicket{Ticket: t.Number, To: x.To}).apply(s)
 		if err != nil {
-			return Reply{}, &Error{Code: NotFound, Field: "ticket", Staff: x.To, Chat: t.Number}
+			return Reply{}, &Error{Code: NotFound, Field: FieldTicket, Staff: x.To, Chat: t.Number}
 		}
 		reply = reply.and(more)
 	}

@@ -110,7 +110,7 @@ func (r Reader) MailedLines(ticket, entry uint64) ([]ChatLine, error) {
 		return nil, err
 	}
 
-	e, err := readOne[TicketEntry](r, entryKey(ticket, entry), "entry")
+	e, err := readOne[TicketEntry](r, entryKey(ticket, entry), FieldEntry)
 	if err != nil || e.IsQuestionOf(e.Ref) {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 				put(s, e)
 			}
 		}
-		s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "redacted"})
+		s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueRedacted})
 	}
 }
 

@@ -41,7 +41,7 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NotAllowed)
 	}
 	if a.Until != 0 && (a.Until <= s.now || a.Until.Sub(s.now) > MaxAbsence) {
-		return Reply{}, refuseField(Invalid, "until")
+		return Reply{}, refuseField(Invalid, FieldUntil)
 	}
 	if p := get[Staff](s, staffKey(a.Deputy)); a.Deputy != "" && (!p.worksAs(RoleOperator) || a.Deputy == me) {
 		return Reply{}, refuseField(NotFound, "deputy")

@@ -142,7 +142,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 		return nil, nil, err
 	}
 	if t.Masked() && s.has(featureWebDrafts) { // a stale page could restore removed personal data
-		return nil, nil, refuseField(Over, "ticket")
+		return nil, nil, refuseField(Over, FieldTicket)
 	}
 	return t, s.draft(t, s.env.Actor.ID), nil
 }
@@ -159,7 +159,7 @@ type AddDraftLine struct {
 func (*AddDraftLine) loggedAs() string { return "DraftLine" }
 
 func (x *AddDraftLine) apply(s *state) (Reply, error) {
-	err := firstError(checkText(x.Text, "text"), checkShort(x.Resend, "resend", 64), checkShort(x.ID, "id", 256))
+	err := firstError(checkText(x.Text, FieldText), checkShort(x.Resend, "resend", 64), checkShort(x.ID, FieldID, 256))
 	if err != nil {
 		return Reply{}, err
 	}
@@ -172,7 +172,7 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 		return reply, nil
 	}
 	if !d.add(x.Text) {
-		return Reply{}, refuseField(Busy, "draft")
+		return Reply{}, refuseField(Busy, FieldDraft)
 	}
 
 	if s.has(featureExplicitRecipients) {
@@ -197,7 +197,7 @@ type ChangeDraftLine struct {
 }
 
 func (x *ChangeDraftLine) apply(s *state) (Reply, error) {
-	if err := checkText(x.Text, "text"); err != nil && x.Text != "" {
+	if err := checkText(x.Text, FieldText); err != nil && x.Text != "" {
 		return Reply{}, err
 	}
 
@@ -208,12 +208,12 @@ func (x *ChangeDraftLine) apply(s *state) (Reply, error) {
 
 	switch i := d.LineOf(x.ID); {
 	case i < 0:
-		return Reply{}, refuseField(NotFound, "line")
+		return Reply{}, refuseField(NotFound, FieldLine)
 	case x.Text == "":
 		d.Lines = slices.Delete(slices.Clone(d.Lines), i, i+1)
 		d.IDs = slices.Delete(slices.Clone(d.IDs), i, i+1)
 	case len(d.Text())-len(d.Lines[i])+len(x.Text) > MaxBody:
-		return Reply{}, refuseField(Busy, "draft")
+		return Reply{}, refuseField(Busy, FieldDraft)
 	default:
 		d.Lines = slices.Replace(slices.Clone(d.Lines), i, i+1, x.Text)
 	}
@@ -241,7 +241,7 @@ const (
 )
 
 func (x *KeepDraft) apply(s *state) (Reply, error) {
-	if err := firstError(checkBody(x.Text, "text", true), checkBody(x.Note, "note", true)); err != nil {
+	if err := firstError(checkBody(x.Text, FieldText, true), checkBody(x.Note, "note", true)); err != nil {
 		return Reply{}, err
 	}
 
@@ -263,7 +263,7 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	extendsStored := !d.empty() && strings.Contains(x.Text, d.Text()) && strings.Contains(x.Note, d.Note)
 	switch {
 	case d.Version != x.Version && !extendsStored:
-		return Reply{}, refuseField(Conflict, "draft")
+		return Reply{}, refuseField(Conflict, FieldDraft)
 	case d.Text() == x.Text && d.Note == x.Note && (x.Text == "" || (SameAddresses(d.To, to) && d.Also == also)):
 		return Reply{Seq: d.Version, Ticket: t.Number}, nil
 	}
@@ -330,7 +330,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if len(d.Lines) == 0 {
-		return Reply{}, refuseField(NotFound, "draft")
+		return Reply{}, refuseField(NotFound, FieldDraft)
 	}
 	if err := s.checkSeen(t, d.Seen); err != nil {
 		return Reply{}, err
@@ -367,7 +367,7 @@ func (x *DiscardDraft) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if len(d.Lines) == 0 {
-		return Reply{}, refuseField(NotFound, "draft")
+		return Reply{}, refuseField(NotFound, FieldDraft)
 	}
 
 	if x.Last {

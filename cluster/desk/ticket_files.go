@@ -67,7 +67,7 @@ func (s *state) attachFiles(ticket, entry uint64, files []*File) {
 // sent yet, and files of earlier answers in the ticket.
 func (s *state) filesToAttach(t *Ticket, ids []string) ([]*File, error) {
 	if len(ids) > MaxAttachedFiles {
-		return nil, refuseField(Busy, "attached")
+		return nil, refuseField(Busy, FieldAttached)
 	}
 
 	var out []*File
@@ -82,12 +82,12 @@ func (s *state) filesToAttach(t *Ticket, ids []string) ([]*File, error) {
 			return nil, err
 		}
 		if !f.unsent() && !s.attached(t, id) {
-			return nil, refuseField(NotFound, "file")
+			return nil, refuseField(NotFound, FieldFile)
 		}
 
 		size += f.Size
 		if size > MaxAttachedBytes {
-			return nil, refuseField(Busy, "attached")
+			return nil, refuseField(Busy, FieldAttached)
 		}
 		out = append(out, f)
 	}
@@ -152,7 +152,7 @@ func (r Reader) Attached(ticket, entry uint64) ([]*File, error) {
 func (r Reader) Upload(id string) (*File, error) {
 	f, err := r.File(id)
 	if err != nil || f.Gone() || r.who.Kind != StaffKind || f.Owner != r.who.ID {
-		return nil, refuseField(NotFound, "file")
+		return nil, refuseField(NotFound, FieldFile)
 	}
 	return f, nil
 }

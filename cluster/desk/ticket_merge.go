@@ -25,7 +25,7 @@ func (x *LinkTickets) apply(s *state) (Reply, error) {
 	}
 
 	s.linkBoth(t, other)
-	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "linked", Ref: other.Number}), nil
+	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueLinked, Ref: other.Number}), nil
 }
 
 // linkBoth links two tickets and stores both.
@@ -64,14 +64,14 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if t.Number == into.Number {
-		return Reply{}, refuseField(Conflict, "into")
+		return Reply{}, refuseField(Conflict, FieldInto)
 	}
 	if s.inDifferentLibraries(t.Department, into.Department) {
-		return Reply{}, refuseField(Invalid, "merge")
+		return Reply{}, refuseField(Invalid, FieldMerge)
 	}
 
 	if s.has(featureTicketParts) && len(into.Parts)+1+len(t.Parts) > maxParts {
-		return Reply{}, refuseField(Busy, "parts")
+		return Reply{}, refuseField(Busy, FieldParts)
 	}
 	if sameAddress(t.Email, into.Email) && !s.has(featureTicketParts) {
 		into.addCc(t.Cc)
@@ -94,7 +94,7 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	t.Parts = nil
 
 	s.addSystemEntry(t, merged, "", into.Number)
-	s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "merged", Ref: into.Number})
+	s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueMerged, Ref: into.Number})
 	s.linkBoth(t, into)
 	if s.has(featureTicketParts) {
 		s.moveDrafts(t, into)
@@ -132,7 +132,7 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 
 	t := s.loadTicket(x.Ticket)
 	if t.Merged == 0 {
-		return Reply{}, refuseField(Conflict, "ticket")
+		return Reply{}, refuseField(Conflict, FieldTicket)
 	}
 	if t.Erased() && s.has(featureOwnership) {
 		return Reply{}, refuseErased()
@@ -167,7 +167,7 @@ func (s *state) unmerge(t, root *Ticket) Reply {
 	put(s, root)
 	s.addSystemEntry(root, "unmerged-from", "", t.Number)
 	reply := s.addSystemEntry(t, "unmerged", "", from)
-	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "unmerged", Ref: from}))
+	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueUnmerged, Ref: from}))
 }
 
 // threadParts lists the numbers of t and of all tickets that continue in it, in ascending order.

@@ -63,7 +63,7 @@ func (s *state) checkNoUnseenEntries(t *Ticket, seen uint64, own bool) error {
 	}
 
 	e := found[len(found)-1]
-	return &Error{Code: NewerLine, Field: "entry", Staff: e.By, At: e.At, Chat: e.Ticket, Line: e.N}
+	return &Error{Code: NewerLine, Field: FieldEntry, Staff: e.By, At: e.At, Chat: e.Ticket, Line: e.N}
 }
 
 // News lists the entries after sequence number seen that may affect the actor's reply, oldest

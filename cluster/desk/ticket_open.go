@@ -51,33 +51,33 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 	}
 
 	if err := firstError(
-		checkShort(x.Subject, "subject", maxSubject),
-		checkShort(x.Name, "name", 200),
+		checkShort(x.Subject, FieldSubject, maxSubject),
+		checkShort(x.Name, FieldName, 200),
 		checkEmail(x.Email),
-		checkBody(x.Text, "text", true),
+		checkBody(x.Text, FieldText, true),
 		checkBody(x.Answer, "answer", true),
 	); err != nil {
 		return Reply{}, err
 	}
 
 	if x.For != "" && x.For != ForMaker && x.For != ForDepartment {
-		return Reply{}, refuseField(Invalid, "for")
+		return Reply{}, refuseField(Invalid, FieldFor)
 	}
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
 	if x.Chat != 0 {
 		return x.fromChat(s)
 	}
 	if x.Department == "" {
-		return Reply{}, refuseField(Invalid, "department")
+		return Reply{}, refuseField(Invalid, FieldDepartment)
 	}
 
 	if x.Subject == "" && x.Text == "" {
-		return Reply{}, refuseField(Invalid, "subject")
+		return Reply{}, refuseField(Invalid, FieldSubject)
 	}
 	if err := s.checkTransferTarget(x.Department, s.staffActor(), ""); err != nil {
-		return Reply{}, refuseField(Invalid, "foreign")
+		return Reply{}, refuseField(Invalid, FieldForeign)
 	}
 
 	x, err := x.scopedToLibrary(s, x.Department)
@@ -123,7 +123,7 @@ func (x *OpenTicket) scopedToLibrary(s *state, origin string) (*OpenTicket, erro
 
 	scoped.For = ForDepartment
 	if x.Answer != "" {
-		return nil, refuseField(NotAllowed, "partner")
+		return nil, refuseField(NotAllowed, FieldPartner)
 	}
 	return &scoped, nil
 }
@@ -188,13 +188,13 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	reply := Reply{Chat: chat.Number}
 	switch {
 	case t != nil:
-		reply.Value = "exists"
+		reply.Value = ResultExists
 		s.promiseMail(chat, x.Answer != "")
 		s.endMissed(chat, s.staffActor())
 		original := t.Number
 		t = s.resolveTicket(t.Number)
 		if t == nil {
-			return Reply{}, refuseField(NotFound, "ticket")
+			return Reply{}, refuseField(NotFound, FieldTicket)
 		}
 
 		reply.Ticket = t.Number
@@ -207,15 +207,15 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 
 		if x.Subject != "" && x.Subject != t.Subject {
 			t.Subject = x.Subject
-			s.saveTicket(t, "subject", "")
+			s.saveTicket(t, ValueSubject, "")
 		}
 		if err := x.answer(s, t, original); err != nil {
 			return Reply{}, err
 		}
 	case chat.Email == "" && x.Answer != "":
-		return Reply{}, &Error{Code: NeedsEmail, Field: "email", Chat: chat.Number}
+		return Reply{}, &Error{Code: NeedsEmail, Field: FieldEmail, Chat: chat.Number}
 	case chat.Email == "":
-		reply.Value = "pending"
+		reply.Value = ResultPending
 		s.awaitAddress(chat, x)
 	default:
 		t = s.newTicketFrom(chat, x.Department, x.Subject, s.staffActor())
@@ -276,7 +276,7 @@ func (x *OpenTicket) closeChat(s *state, chat *Chat) (*Chat, error) {
 
 	chat = get[Chat](s, chatKey(x.Chat))
 	if chat == nil {
-		return nil, refuseField(NotFound, "chat")
+		return nil, refuseField(NotFound, FieldChat)
 	}
 	return chat, nil
 }
@@ -365,7 +365,7 @@ func (x *AskQuestion) fileHashes() []string { return []string{x.Blob} }
 func (x *AskQuestion) apply(s *state) (Reply, error) {
 	if err := firstError(
 		checkText(x.Question, "question"),
-		checkShort(x.Name, "name", 200),
+		checkShort(x.Name, FieldName, 200),
 		checkEmail(x.Email),
 		checkShort(x.Locale, "locale", 35),
 	); err != nil {
@@ -375,14 +375,14 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 	invalidFile := func(f MailFile) bool { return !isPlainText(f.Name, maxSubject) || checkShort(f.Type, "", 200) != nil }
 	switch {
 	case !isPlainText(x.ID, 64):
-		return Reply{}, refuseField(Invalid, "id")
+		return Reply{}, refuseField(Invalid, FieldID)
 	case x.Email == "":
-		return Reply{}, refuseField(NeedsEmail, "email")
+		return Reply{}, refuseField(NeedsEmail, FieldEmail)
 	case get[Department](s, departmentKey(x.Department)) == nil:
-		return Reply{}, refuseField(NotFound, "department")
+		return Reply{}, refuseField(NotFound, FieldDepartment)
 	case x.Blob != "" && !isHexHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
 		slices.ContainsFunc(x.Files, invalidFile):
-		return Reply{}, refuseField(Invalid, "file")
+		return Reply{}, refuseField(Invalid, FieldFile)
 	}
 
 	t := s.newTicket(Ticket{

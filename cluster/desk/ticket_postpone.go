@@ -24,7 +24,7 @@ func (x *PostponeTicket) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 	if x.Until != 0 && (x.Until <= s.now || x.Until.Sub(s.now) > maxSnooze) {
-		return Reply{}, refuseField(Invalid, "until")
+		return Reply{}, refuseField(Invalid, FieldUntil)
 	}
 	if err := s.checkSeen(t, x.Seen); err != nil {
 		return Reply{}, err
@@ -37,7 +37,7 @@ func (x *PostponeTicket) apply(s *state) (Reply, error) {
 		t.PostponedBy = s.staffActor()
 		put(s, postponedTimer(t))
 	}
-	return s.updateState(t).and(s.saveTicket(t, "postponed", "")), nil
+	return s.updateState(t).and(s.saveTicket(t, ValuePostponed, "")), nil
 }
 
 // postponedTimer returns the timer that ends a ticket's snooze.
@@ -80,5 +80,5 @@ func (s *state) postponedDue(name string) Reply {
 	s.setRestingState(t, TicketOpen)
 	s.addEntry(t, TicketEntry{Kind: EntrySystem, From: FromSystem, By: by, What: "back"})
 	s.notifyAssignee(t, StaffBack, 0)
-	return s.saveTicket(t, "back", "")
+	return s.saveTicket(t, ValueBack, "")
 }

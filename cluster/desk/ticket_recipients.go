@@ -31,7 +31,7 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 
 	parts := s.withMerged(t)
 	if s.has(featureExplicitRecipients) && (len(to) == 0 || !allParticipate(parts, to)) {
-		return Reply{}, refuseField(Invalid, "recipients")
+		return Reply{}, refuseField(Invalid, FieldRecipients)
 	}
 
 	var first Reply
@@ -71,7 +71,7 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 // to the author.
 func (s *state) checkRecipientsSeen(named, to []string) error {
 	if s.has(featureExplicitRecipients) && !SameAddresses(named, to) {
-		return refuseField(Conflict, "recipients")
+		return refuseField(Conflict, FieldRecipients)
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 		before := *part
 		if part.acceptSuggestedAddresses(ticks) {
 			s.recordRequester(part, before.Name, before.Email)
-			s.saveTicket(part, "requester", "")
+			s.saveTicket(part, ValueRequester, "")
 		}
 	}
 
@@ -132,7 +132,7 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 	}
 
 	if !allParticipate(parts, x.Cc) {
-		return nil, refuseField(Busy, "cc")
+		return nil, refuseField(Busy, FieldCc)
 	}
 
 	to = slices.Concat(to, x.Cc)
@@ -157,7 +157,7 @@ func (x *ReplyTicket) legacyRecipients(s *state, t *Ticket) ([]string, error) {
 
 	parts := s.withMerged(t)
 	if !allParticipate(parts, x.To) {
-		return nil, refuseField(Invalid, "recipients")
+		return nil, refuseField(Invalid, FieldRecipients)
 	}
 
 	to := slices.Concat(x.To, x.Cc)

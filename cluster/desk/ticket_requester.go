@@ -73,7 +73,7 @@ func (r Reader) CheckChatAddress(number uint64, email string) error {
 	}
 
 	if followMerges(r.src, own.Number).legacyTakesAddress(own, email) {
-		return refuseField(Conflict, "email")
+		return refuseField(Conflict, FieldEmail)
 	}
 	return nil
 }

@@ -50,7 +50,7 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 		}
 	}
 
-	return s.updateState(t).and(s.saveTicket(t, "spam", "")), nil
+	return s.updateState(t).and(s.saveTicket(t, ValueSpam, "")), nil
 }
 
 // unmarkSpam clears a ticket's spam flag and unblocks its sender. The caller calls updateState.

@@ -321,7 +321,7 @@ func (s *state) updateState(t *Ticket) Reply {
 
 	t.setState(to, s.now)
 	put(s, t)
-	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: "state", To: string(to)})
+	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueState, To: string(to)})
 }
 
 // Waits lists the waits of a ticket and those merged into it, with Ticket and Email filled in.

@@ -125,7 +125,7 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 	case DuePurge:
 		return s.purge(chat), nil
 	case DueGone:
-		return s.patronGone(chat, "silent"), nil
+		return s.patronGone(chat, ValueSilent), nil
 	case DueTransfer:
 		return s.endOffer(chat, TransferLapsed, ""), nil
 	case DueGrace:

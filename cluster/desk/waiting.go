@@ -123,7 +123,7 @@ func (t *Ticket) promised() bool { return !t.StandsIn || t.AnsweredAt != 0 }
 // PromisedTicket returns the ticket from which the patron of a chat expects an answer, or NotFound.
 func (r Reader) PromisedTicket(chat uint64) (*Ticket, error) {
 	if t := ticketOf(r.src, chat); t == nil || !t.promised() {
-		return nil, refuseField(NotFound, "ticket")
+		return nil, refuseField(NotFound, FieldTicket)
 	}
 	return r.TicketOf(chat)
 }

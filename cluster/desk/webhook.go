@@ -150,13 +150,13 @@ func webhookType(e *Event) WebhookType {
 			return TicketAnsweredType
 		}
 	case TicketChanged:
-		if e.Value == "state" && e.To == string(TicketClosed) {
+		if e.Value == ValueState && e.To == string(TicketClosed) {
 			return TicketClosedType
 		}
 	case AlarmRaised:
 		return ChatUnclaimedType
 	case UrgencyChanged:
-		if e.Value == "marked" || (e.Value == HelpCalled && e.Ref != 0) {
+		if e.Value == ValueMarked || (e.Value == HelpCalled && e.Ref != 0) {
 			return ChatUrgentType
 		}
 	case MailAccountProblem:
@@ -207,7 +207,7 @@ func (w *Webhook) check(s *state) error {
 
 	switch {
 	case !validName(w.ID):
-		return refuseField(Invalid, "id")
+		return refuseField(Invalid, FieldID)
 	case !slices.Contains(kinds, w.Kind):
 		return refuseField(Invalid, "kind")
 	case !isPlainText(w.Host, maxNodeAddressLen), len(w.Sealed) == 0, len(w.Sealed) > maxWebhookSealed:
@@ -215,7 +215,7 @@ func (w *Webhook) check(s *state) error {
 	case len(w.Types) == 0 || slices.ContainsFunc(w.Types, unknownType):
 		return refuseField(Invalid, "types")
 	case w.Department != "" && !w.Configured && get[Department](s, departmentKey(w.Department)) == nil:
-		return refuseField(NotFound, "department")
+		return refuseField(NotFound, FieldDepartment)
 	}
 
 	return nil
@@ -235,7 +235,7 @@ func (x *AddWebhook) apply(s *state) (Reply, error) {
 	all := find[Webhook](s, Range{})
 	switch own := slices.DeleteFunc(all, func(o *Webhook) bool { return o.Configured }); {
 	case get[Webhook](s, w.key()) != nil:
-		return Reply{}, refuseField(Exists, "id")
+		return Reply{}, refuseField(Exists, FieldID)
 	case len(own) >= MaxWebhooks:
 		return Reply{}, refuseField(Busy, "webhook")
 	}
@@ -259,7 +259,7 @@ func (x *RemoveWebhook) apply(s *state) (Reply, error) {
 	case w == nil:
 		return Reply{}, refuseField(NotFound, "webhook")
 	case w.Configured:
-		return Reply{}, refuseField(NotAllowed, "configured")
+		return Reply{}, refuseField(NotAllowed, FieldConfigured)
 	}
 	return s.removeWebhook(w), nil
 }
@@ -333,7 +333,7 @@ type ReportWebhook struct {
 
 func (x *ReportWebhook) apply(s *state) (Reply, error) {
 	if x.Term != s.env.Term {
-		return Reply{}, refuseField(Conflict, "term")
+		return Reply{}, refuseField(Conflict, FieldTerm)
 	}
 	if err := checkShort(x.Answer, "answer", maxMailErrorLen); err != nil {
 		return Reply{}, err

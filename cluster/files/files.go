@@ -216,13 +216,13 @@ func (fs *Files) Scrub(ctx context.Context, pause time.Duration) error {
 func fileError(err error) error {
 	switch {
 	case errors.Is(err, blob.ErrHash):
-		return &desk.Error{Code: desk.Invalid, Field: "hash"}
+		return &desk.Error{Code: desk.Invalid, Field: desk.FieldHash}
 	case errors.Is(err, blob.ErrTooLarge):
-		return &desk.Error{Code: desk.Invalid, Field: "size"}
+		return &desk.Error{Code: desk.Invalid, Field: desk.FieldSize}
 	case errors.Is(err, blob.ErrNotFound):
-		return &desk.Error{Code: desk.NotFound, Field: "file"}
+		return &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	case errors.Is(err, blob.ErrFull):
-		return &desk.Error{Code: desk.Busy, Field: "disk"}
+		return &desk.Error{Code: desk.Busy, Field: desk.FieldDisk}
 	}
 	return err
 }

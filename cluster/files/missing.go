@@ -118,7 +118,7 @@ func (fs *Files) Secure(ctx context.Context, hashes []string) error {
 	for _, hash := range hashes {
 		h, err := blob.ParseHash(hash)
 		if err != nil {
-			return &desk.Error{Code: desk.NotFound, Field: "file"}
+			return &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 		}
 		if err := fs.EnsureLocal(ctx, h); err != nil {
 			return err

@@ -13,10 +13,10 @@ import (
 )
 
 // ErrLeftGroups means that an externally authenticated user is in none of the permitted groups.
-var ErrLeftGroups = &desk.Error{Code: desk.NotAllowed, Field: "groups"}
+var ErrLeftGroups = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldGroups}
 
 // ErrTaken means that an identity's username belongs to an account that it may not be linked to.
-var ErrTaken = &desk.Error{Code: desk.Exists, Field: "account"}
+var ErrTaken = &desk.Error{Code: desk.Exists, Field: desk.FieldAccount}
 
 // Identities maps single sign-on and directory identities to accounts. Sign-in, account linking and
 // directory sync all go through it.
@@ -74,7 +74,7 @@ func (i Identities) Join(ctx context.Context, claims *desk.AdmitIdentity, accoun
 	cmd.Join = true
 	got, err := i.Admit(ctx, &cmd)
 	if err == nil && got != account { // possible below feature level 4
-		return &desk.Error{Code: desk.Exists, Field: "identity"}
+		return &desk.Error{Code: desk.Exists, Field: desk.FieldIdentity}
 	}
 	return err
 }
@@ -104,7 +104,7 @@ func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity)
 	if err == nil && !listed {
 		_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.NoteNamesake{Namesake: n}})
 	}
-	if err == nil || errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) { // older nodes can't record it
+	if err == nil || errors.Is(err, desk.ErrUpgradeRequired) { // older nodes can't record it
 		return ErrTaken
 	}
 

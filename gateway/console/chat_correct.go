@@ -186,6 +186,6 @@ func (cc *commandContext) changeLine(x desk.Command, failure string) Answer {
 func (cc *commandContext) rejectEdit(code desk.Code, why, unsent string) Answer {
 	a := cc.answerf("%s", why)
 	a.Unsent = unsent
-	a.Refused = &desk.Error{Code: code, Field: "line"}
+	a.Refused = &desk.Error{Code: code, Field: desk.FieldLine}
 	return a
 }

@@ -133,15 +133,15 @@ var alertTargetNames = map[string]string{
 // the caller.
 func urgencyText(v eventView) string {
 	switch v.e.Value {
-	case "marked", desk.HelpRepeated, desk.HelpCalled:
+	case desk.ValueMarked, desk.HelpRepeated, desk.HelpCalled:
 		switch {
 		case v.byMe():
 			return callUnansweredText(v)
-		case v.inAudience() && (v.e.Value != "marked" || v.isContact()):
+		case v.inAudience() && (v.e.Value != desk.ValueMarked || v.isContact()):
 			return Call(v.r, desk.HelpCall{
 				Chat: v.e.Chat,
 				By:   v.e.Staff,
-				All:  v.e.Value != "marked",
+				All:  v.e.Value != desk.ValueMarked,
 			}) + v.hint(callHint)
 		}
 	case desk.HelpReported:
@@ -157,7 +157,7 @@ func urgencyText(v eventView) string {
 		case v.inAudience() && !v.byMe():
 			return v.expand("$staff has answered the call for help in chat $chat.")
 		}
-	case "settled":
+	case desk.ValueSettled:
 		if v.inAudience() && !v.byMe() {
 			return v.expand("$staff has resolved chat $chat: it is no longer urgent.")
 		}

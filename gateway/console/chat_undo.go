@@ -11,11 +11,11 @@ import (
 func undoChat(cc *commandContext, inv invocation) Answer {
 	answer := cc.do(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
 	switch answer.Reply.Value {
-	case "release":
+	case desk.ResultRelease:
 		return answer.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(answer.Reply))
-	case "answer":
+	case desk.ResultAnswer:
 		return answer.withText("Your answer was not sent.").withSteps(cc.step("Send it anyway", "send", inv.chat))
-	case "close":
+	case desk.ResultClose:
 		return answer.withText("Chat %d is open again and assigned to you.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	}
 

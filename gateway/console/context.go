@@ -173,7 +173,7 @@ func asRefusal(err error) *desk.Error {
 
 	switch refused.Code {
 	case desk.NoQuorum, desk.Stopping, desk.TooOld:
-		if refused.Field != "version" { // "version" is definite: a node must be upgraded first
+		if refused.Field != desk.FieldVersion { // "version" is definite: a node must be upgraded first
 			return nil
 		}
 	}
@@ -222,14 +222,14 @@ const alreadyHandled = "This arrived twice but was only processed once. Check th
 
 // isKeyConflict reports whether the idempotency key was already used for a different command.
 func isKeyConflict(refused *desk.Error) bool {
-	return refused.Code == desk.Conflict && refused.Field == "key"
+	return refused.Code == desk.Conflict && refused.Field == desk.FieldKey
 }
 
 // notFound returns the answer for a target that doesn't exist or is hidden from the sender.
 func (cc *commandContext) notFound(inv invocation) Answer {
-	field := "chat"
+	field := desk.FieldChat
 	if inv.ticket != 0 {
-		field = "ticket"
+		field = desk.FieldTicket
 	}
 	return cc.explainRefusal(&desk.Error{Code: desk.NotFound, Field: field}, inv.attempt(""))
 }

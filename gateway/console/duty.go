@@ -15,7 +15,7 @@ import (
 
 func startPractice(cc *commandContext, inv invocation) Answer {
 	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Couldn't start a practice chat")
-	if answer.Reply.Value == "exists" {
+	if answer.Reply.Value == desk.ResultExists {
 		return answer.withText("You already have a practice chat: chat %d. When you have finished, close it with any tag.",
 			answer.Reply.Chat)
 	}

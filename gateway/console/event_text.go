@@ -127,7 +127,7 @@ func dutyChangedText(v eventView) string {
 
 // LostOffline reports whether e released a chat because its owner, me, was offline.
 func LostOffline(me string, e desk.Event) bool {
-	return e.Kind == desk.ChatReleased && e.Staff == me && e.Value == "operator-lost"
+	return e.Kind == desk.ChatReleased && e.Staff == me && e.Value == desk.ValueOperatorLost
 }
 
 // lostText tells a chat's former owner what happened to it while they were offline. It uses the

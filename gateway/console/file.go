@@ -172,7 +172,7 @@ func showUploadPage(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("Use this link to send %s in chat %d a file. It expires in %d minutes: %s",
 			patronInSentence(chat), inv.chat, PageLife, cc.opts.Files.Page(cc.me(), inv.chat))
 	case canClaim(chat, ""):
-		refused = &desk.Error{Code: desk.NotAllowed, Field: "claim", Chat: inv.chat}
+		refused = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldClaim, Chat: inv.chat}
 	case chat.State != desk.Claimed:
 		refused = &desk.Error{Code: desk.Over, Staff: chat.ClosedBy, At: chat.ClosedAt, Chat: inv.chat}
 	}

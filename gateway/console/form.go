@@ -59,7 +59,7 @@ func (c *Console) Form(ctx context.Context, actor desk.Actor, place Place, name 
 	case cc.err != nil:
 		return Form{}, cc.err
 	case cmd == nil || !s.offers(cmd):
-		return Form{}, &desk.Error{Code: desk.NotFound, Field: "command"}
+		return Form{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldCommand}
 	}
 
 	f := Form{Title: cmd.label, Instructions: cmp.Or(cmd.intro, wording.Capital(cmd.help)+".")}
@@ -137,7 +137,7 @@ func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[
 func (cc *commandContext) submit(name string, v formValues) Answer {
 	cmd := cc.grammar.lookup(name)
 	if cmd == nil || cmd.hidden {
-		return cc.explainRefusal(&desk.Error{Code: desk.NotFound, Field: "command"}, attempt{})
+		return cc.explainRefusal(&desk.Error{Code: desk.NotFound, Field: desk.FieldCommand}, attempt{})
 	}
 
 	inv := invocation{cmd: cmd, fromForm: true}

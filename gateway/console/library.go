@@ -51,7 +51,7 @@ func correctPartner(cc *commandContext, inv invocation) Answer {
 	chat, d := cc.chat(inv.chat)
 	switch {
 	case chat == nil:
-		notFound := &desk.Error{Code: desk.NotFound, Field: "chat", Chat: inv.chat}
+		notFound := &desk.Error{Code: desk.NotFound, Field: desk.FieldChat, Chat: inv.chat}
 		return cc.explainRefusal(notFound, attempt{failure: "Correction not sent"})
 	case !inv.cmd.appliesToChat(chat, cc.me()):
 		return cc.answerf("Correction not sent: chat %d wasn't answered by another library.", inv.chat)

@@ -122,7 +122,7 @@ func (c *Console) LookUp(
 	case err == nil, ctx.Err() != nil, errors.Is(err, &desk.Error{Code: desk.NotAllowed}):
 		return found, total, "", err
 	case !errors.As(err, &refused):
-	case refused.Code == desk.NotFound && refused.Field == "directory":
+	case refused.Code == desk.NotFound && refused.Field == desk.FieldDirectory:
 		return nil, 0, none, nil
 	case refused.Code == desk.Invalid:
 		return nil, 0, "Type at least two letters.", nil

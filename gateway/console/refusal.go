@@ -77,11 +77,11 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 
 	switch err.Code {
 	case desk.Conflict:
-		if err.Field == "call" {
+		if err.Field == desk.FieldCall {
 			return who + " has already answered", nil
 		}
 
-		if err.Field == "promise" {
+		if err.Field == desk.FieldPromise {
 			until := ""
 			if err.At > now {
 				until = " within " + wording.Duration(err.At.Sub(now))
@@ -90,11 +90,11 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 				a.thenSend("Claim it anyway", "claim!")
 		}
 
-		if err.Field != "key" && a.ticket == 0 {
+		if err.Field != desk.FieldKey && a.ticket == 0 {
 			return a.ownedReason(r, who, now.Sub(err.At)), a.thenSend("Join it", "join")
 		}
 	case desk.Over:
-		if err.Field != "entry" {
+		if err.Field != desk.FieldEntry {
 			return a.endedReason(who, err, now), a.stepsAfterEnd()
 		}
 	case desk.Invalid:
@@ -113,11 +113,11 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 	case desk.NeedsTag:
 		next = a.step("See the tags", "tags")
 	case desk.NotAllowed:
-		if err.Field == "claim" {
+		if err.Field == desk.FieldClaim {
 			next = a.thenSend("Claim it", "claim")
 		}
 	case desk.Busy:
-		if err.Field == "draft" {
+		if err.Field == desk.FieldDraft {
 			next = a.step("Send it", "send")
 		}
 	}
@@ -201,7 +201,7 @@ func (a attempt) newerLineReason(r desk.Reader, err *desk.Error) string {
 	if chat != nil {
 		who = patronInSentence(chat)
 	}
-	if err.Field == "typing" {
+	if err.Field == desk.FieldTyping {
 		return who + " is still typing"
 	}
 	if l, e := r.Line(a.chat, err.Line); e == nil {

@@ -111,7 +111,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	answer, ok := cc.try(inv, x, "No ticket was created")
 	if !ok {
 		answer.Unsent = inv.answer
-		if inv.fromForm && answer.Refused != nil && answer.Refused.Field == "email" {
+		if inv.fromForm && answer.Refused != nil && answer.Refused.Field == desk.FieldEmail {
 			answer.Text = "No ticket was created: " + emailProblem(inv.email)
 			answer.Field = varAddress
 		}
@@ -130,9 +130,9 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	case inv.chat == 0:
 		answer.Ticket = number
 		answer.Text = fmt.Sprintf("You have created ticket %d.%s", number, hint)
-	case answer.Reply.Value == "pending":
+	case answer.Reply.Value == desk.ResultPending:
 		answer.Text = fmt.Sprintf("Chat %d has no email address yet, so the patron is being asked for one. The ticket will be created as soon as they give it, even if you close the chat.", inv.chat)
-	case answer.Reply.Value == "exists":
+	case answer.Reply.Value == desk.ResultExists:
 		subject := ""
 		if x.Subject != "" {
 			subject = fmt.Sprintf(" Its subject is now «%s».", x.Subject)

@@ -110,7 +110,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	case ok:
 	case e != nil && e.Code == desk.NewerLine:
 		return cc.showNewer(inv, answer)
-	case e != nil && e.Code == desk.Conflict && e.Field == "recipients" && d != nil:
+	case e != nil && e.Code == desk.Conflict && e.Field == desk.FieldRecipients && d != nil:
 		answer.Text = fmt.Sprintf("Not sent yet: please check the recipients. Your draft goes to %s.",
 			cc.confirmRecipients(ticket, d))
 		answer.Next = nil
@@ -267,7 +267,7 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	switch {
 	case text == "" || cc.err != nil:
 		return answer
-	case answer.Reply.Value == "pending":
+	case answer.Reply.Value == desk.ResultPending:
 		answer.Unsent = wording.Cut(text, 500)
 		return answer
 	case answer.Refused != nil || ticket == 0:

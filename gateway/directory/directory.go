@@ -106,10 +106,10 @@ func (d *Directory) LookUp(ctx context.Context, actor desk.Actor, text string) (
 
 	text = sheet.Clean(text)
 	if utf8.RuneCountInString(sheet.Key(text)) < 2 || len(text) > maxCell {
-		return nil, 0, &desk.Error{Code: desk.Invalid, Field: "name"}
+		return nil, 0, &desk.Error{Code: desk.Invalid, Field: desk.FieldName}
 	}
 	if ok, _ := d.limits.Take(actor.ID); !ok {
-		return nil, 0, &desk.Error{Code: desk.Busy, Field: "lookups"}
+		return nil, 0, &desk.Error{Code: desk.Busy, Field: desk.FieldLookups}
 	}
 
 	for _, list := range lists {

@@ -113,7 +113,7 @@ func (p *Plan) Apply(ctx context.Context, d *Desk, progress func(done, of int)) 
 		if err == nil {
 			_, err = d.Do(ctx, p.changes[i].command)
 		}
-		if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
+		if errors.Is(err, desk.ErrUpgradeRequired) {
 			usedFallback.Store(true)
 			_, err = d.Do(ctx, p.changes[i].fallback)
 		}

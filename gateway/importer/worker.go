@@ -89,7 +89,7 @@ func (w *Worker) processPending(ctx context.Context) error {
 
 // ignoreGone returns nil if err means that the import no longer exists.
 func ignoreGone(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "import"}) {
+	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldImport}) {
 		return nil
 	}
 	return err
@@ -139,7 +139,7 @@ func (w *Worker) importAll(ctx context.Context, i *desk.Import, f *transcript.Fi
 			return err
 		}
 
-		badReference := refused.Code == desk.NotFound && refused.Field != "import"
+		badReference := refused.Code == desk.NotFound && refused.Field != desk.FieldImport
 		if refused.Code == desk.Invalid || badReference {
 			w.log.DebugContext(ctx, "a conversation is left out", "import", i.ID, "number", n, "err", err)
 			refusals.Add(1)
@@ -178,7 +178,7 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *tran
 			Conversation: c,
 			Said:         lines[stored:end],
 		})
-		if len(c.Cc) > 0 && errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
+		if len(c.Cc) > 0 && errors.Is(err, desk.ErrUpgradeRequired) {
 			// A node runs an older release without Cc support, so retry without it.
 			c.Cc = nil
 			continue

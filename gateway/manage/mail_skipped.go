@@ -23,7 +23,7 @@ func (m Manager) DecideSkippedMail(
 		all := service.Accounts(r)
 		i := slices.IndexFunc(all, func(a *desk.MailAccount) bool { return a.ID == id })
 		if i < 0 {
-			return desk.MailboxState{}, &desk.Error{Code: desk.NotFound, Field: "account"}
+			return desk.MailboxState{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldAccount}
 		}
 		return r.MailboxState(id, all[i].Address), nil
 	})

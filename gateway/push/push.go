@@ -97,7 +97,7 @@ func (s *Sender) Run(ctx context.Context) error {
 // isHelpCall reports whether e starts, widens or repeats a call for help.
 func isHelpCall(e desk.Event) bool {
 	return e.Kind == desk.UrgencyChanged &&
-		(e.Value == "marked" || e.Value == desk.HelpCalled || e.Value == desk.HelpRepeated)
+		(e.Value == desk.ValueMarked || e.Value == desk.HelpCalled || e.Value == desk.HelpRepeated)
 }
 
 // message is the payload that the web UI's service worker receives.

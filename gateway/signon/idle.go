@@ -68,13 +68,13 @@ func (i *Idle) RunOnce(ctx context.Context, now desk.Time) error {
 
 	for due {
 		reply, err := i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: x})
-		if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
+		if errors.Is(err, desk.ErrUpgradeRequired) {
 			return nil // some nodes still run an older release
 		}
 		if err != nil {
 			return fmt.Errorf("disable accounts: %w", err)
 		}
-		due = reply.Value == "more"
+		due = reply.Value == desk.ResultMore
 	}
 
 	return nil

@@ -124,7 +124,7 @@ func problemOf(e *desk.Error) *Problem {
 	case desk.NotAllowed:
 		return NewProblem(http.StatusForbidden, CodeForbidden, "The token does not allow this.")
 	case desk.Conflict, desk.Exists:
-		if e.Field == "key" || e.Field == "id" {
+		if e.Field == desk.FieldKey || e.Field == desk.FieldID {
 			p := NewProblem(http.StatusUnprocessableEntity, CodeReused, "The id was used before with other content.")
 			p.Field = "id"
 			return p

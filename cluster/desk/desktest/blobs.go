@@ -36,7 +36,7 @@ func (b *Blobs) Put(_ context.Context, r io.Reader, limit int64) (hash string, s
 		return "", 0, err
 	}
 	if int64(len(data)) > limit {
-		return "", 0, &desk.Error{Code: desk.Invalid, Field: "size"}
+		return "", 0, &desk.Error{Code: desk.Invalid, Field: desk.FieldSize}
 	}
 
 	sum := sha256.Sum256(data)
@@ -59,7 +59,7 @@ func (b *Blobs) Put(_ context.Context, r io.Reader, limit int64) (hash string, s
 func (b *Blobs) Open(_ context.Context, hash string) (io.ReadSeekCloser, int64, error) {
 	data := b.Get(hash)
 	if data == nil {
-		return nil, 0, &desk.Error{Code: desk.NotFound, Field: "file"}
+		return nil, 0, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	}
 	return OpenFile(data), int64(len(data)), nil
 }

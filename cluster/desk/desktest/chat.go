@@ -167,7 +167,7 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 			return nil
 		case "reads": // STAFF CHAT|TICKET
 			_, err := r.Chat(n)
-			if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "chat"}) {
+			if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldChat}) {
 				_, err = r.Ticket(n)
 			}
 			if err == nil {

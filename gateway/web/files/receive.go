@@ -130,7 +130,7 @@ func (s *Service) storePart(ctx context.Context, p *multipart.Part, u *Upload) e
 	switch {
 	case in.err != nil:
 		return BodyProblem(in.err)
-	case errors.Is(err, &desk.Error{Code: desk.Busy, Field: "disk"}):
+	case errors.Is(err, &desk.Error{Code: desk.Busy, Field: desk.FieldDisk}):
 		return web.Unavailable(time.Minute, "This node has no room for files; try another.")
 	case err != nil:
 		return UploadProblem(err)
@@ -183,9 +183,9 @@ func UploadProblem(err error) error {
 	switch {
 	case errors.Is(err, photo.ErrDamaged):
 		return DamagedPhoto()
-	case errors.Is(err, &desk.Error{Code: desk.Busy, Field: "files"}):
+	case errors.Is(err, &desk.Error{Code: desk.Busy, Field: desk.FieldFiles}):
 		return web.Invalid("files", "This chat has as many files as it may.")
-	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "size"}):
+	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldSize}):
 		return ErrTooLarge
 	}
 	return err

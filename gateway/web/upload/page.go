@@ -100,7 +100,7 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request) error {
 
 // refusalText returns the error message for a rejected file.
 func (s *Service) refusalText(r *http.Request, token pageToken, refused *desk.Error, name string) string {
-	if refused.Code == desk.Conflict && refused.Field == "key" {
+	if refused.Code == desk.Conflict && refused.Field == desk.FieldKey {
 		return "This page has already been used: it only takes one file. " + newPageHint
 	}
 

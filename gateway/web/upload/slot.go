@@ -94,7 +94,7 @@ func (s *Service) put(w http.ResponseWriter, r *http.Request) error {
 		Key:     desk.Key{Kind: desk.KeyWeb, Principal: "upload", ID: rand.Text()},
 		Command: &desk.AddFile{File: sl.file, Hash: hash, Name: sl.name, Type: sl.contentType, Size: uint64(size)},
 	})
-	if errors.Is(err, &desk.Error{Code: desk.Busy, Field: "files"}) {
+	if errors.Is(err, &desk.Error{Code: desk.Busy, Field: desk.FieldFiles}) {
 		return web.Throttled(time.Hour, "Too many files were uploaded and never sent.")
 	}
 	if err != nil {

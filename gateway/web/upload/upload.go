@@ -88,13 +88,13 @@ func New(cfg Config, server *web.Server, fileService *files.Service, store desk.
 func (s *Service) Slot(ctx context.Context, account, name, contentType string, size uint64) (put, get string, err error) {
 	now := s.cfg.Now()
 	if size == 0 || size > desk.MaxFile {
-		return "", "", &desk.Error{Code: desk.Invalid, Field: "size"}
+		return "", "", &desk.Error{Code: desk.Invalid, Field: desk.FieldSize}
 	}
 	if !s.files.Ready(ctx) {
-		return "", "", &desk.Error{Code: desk.Busy, Field: "level", At: desk.At(now.Add(time.Minute))}
+		return "", "", &desk.Error{Code: desk.Busy, Field: desk.FieldLevel, At: desk.At(now.Add(time.Minute))}
 	}
 	if ok, wait := s.slots.Take(account); !ok {
-		return "", "", &desk.Error{Code: desk.Busy, Field: "slots", At: desk.At(now.Add(wait))}
+		return "", "", &desk.Error{Code: desk.Busy, Field: desk.FieldSlots, At: desk.At(now.Add(wait))}
 	}
 
 	sl := slot{

@@ -108,7 +108,7 @@ func (s *Service) authenticate(ctx context.Context, chat, token string) (patron,
 
 	number, err := strconv.ParseUint(chat, 10, 63)
 	if err != nil || strconv.FormatUint(number, 10) != chat {
-		return patron{}, &desk.Error{Code: desk.NotFound, Field: "chat"}
+		return patron{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldChat}
 	}
 
 	p := patron{chat: number, hash: hash, requestStart: time.Now()}

@@ -108,7 +108,7 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 
 	banned, err := s.isBanned(r, body.Department, body.BanMarks)
 	if err == nil && banned { // to a banned patron, the department appears closed
-		err = openChatProblem(body.Department, v, &desk.Error{Code: desk.Offline, Field: "department"})
+		err = openChatProblem(body.Department, v, &desk.Error{Code: desk.Offline, Field: desk.FieldDepartment})
 	}
 	if err != nil {
 		return err

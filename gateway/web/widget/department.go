@@ -129,7 +129,7 @@ func (s *Service) departments(w http.ResponseWriter, r *http.Request) error {
 }
 
 // errNoDepartment means that the department does not exist.
-var errNoDepartment = &desk.Error{Code: desk.NotFound, Field: "department"}
+var errNoDepartment = &desk.Error{Code: desk.NotFound, Field: desk.FieldDepartment}
 
 // department returns the department with the given ID, or errNoDepartment.
 func (s *Service) department(ctx context.Context, id string) (departmentView, error) {

@@ -119,7 +119,7 @@ func byTopic(list []*desk.FAQ) []ui.FAQGroup {
 // publishedFAQ reads a published FAQ.
 func (s *Service) publishedFAQ(ctx context.Context, slug string) (*desk.FAQ, error) {
 	if len(slug) > 64 || strings.ContainsRune(slug, 0) {
-		return nil, &desk.Error{Code: desk.NotFound, Field: "faq"}
+		return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldFAQ}
 	}
 	return desk.Read(ctx, s.store, desk.Actor{}, func(rd desk.Reader) (*desk.FAQ, error) { return rd.FAQ(slug) })
 }

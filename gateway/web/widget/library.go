@@ -65,7 +65,7 @@ func (all departmentViews) forFAQ(q *desk.FAQ, requested string) (departmentView
 
 	own, ok := all.first(func(v departmentView) bool { return v.library() == q.Library })
 	if !ok || v.ID != "" {
-		return v, &desk.Error{Code: desk.NotFound, Field: "faq"}
+		return v, &desk.Error{Code: desk.NotFound, Field: desk.FieldFAQ}
 	}
 	return own, nil
 }

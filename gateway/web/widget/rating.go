@@ -39,7 +39,7 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 	}
 
 	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, c)
-	if errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: "closed"}) {
+	if errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: desk.FieldClosed}) {
 		return web.NewProblem(http.StatusConflict, web.CodeConflict,
 			"A chat can be rated once it was answered and has ended.")
 	}

@@ -223,7 +223,7 @@ func (s *Service) handle(ctx context.Context, e desk.Event) {
 			s.refresh(ctx, r)
 		}
 	case desk.ShowChanged, desk.SessionClosed:
-		closed := e.Kind == desk.SessionClosed && e.Value != "lost"
+		closed := e.Kind == desk.SessionClosed && e.Value != desk.ValueLost
 		unavailable := e.Kind == desk.ShowChanged && e.Value == string(desk.NoShow)
 		for _, r := range s.rooms {
 			if closed || unavailable {
@@ -313,7 +313,7 @@ func toStanzaError(err error) *xmpp.StanzaError {
 	switch {
 	case !ok:
 		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
-	case refused.Code == desk.NotFound && refused.Field == "room":
+	case refused.Code == desk.NotFound && refused.Field == desk.FieldRoom:
 		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "rooms require all nodes to be upgraded"}
 	case refused.Code == desk.NotFound:
 		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "there is no such room; each department has one"}

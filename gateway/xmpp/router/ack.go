@@ -61,7 +61,7 @@ func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
 	}
 
 	_, err := r.doAsNode(ctx, all)
-	if errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}) {
+	if errors.Is(err, desk.ErrUpgradeRequired) {
 		err = nil
 		for _, p := range all.Positions {
 			if _, refused := r.doAsNode(ctx, &p); desk.Undecided(refused) {

@@ -121,9 +121,9 @@ func (m *member) closeStream(e desk.Event) {
 			continue
 		}
 		switch e.Value {
-		case "disabled":
+		case desk.ValueDisabled:
 			c.s.Close(stream.NotAuthorized)
-		case "lost": // this node was presumed dead; it will re-register its sessions
+		case desk.ValueLost: // this node was presumed dead; it will re-register its sessions
 		default:
 			c.s.Close(stream.Conflict)
 		}

@@ -126,7 +126,7 @@ func slotError(err error) *xmpp.StanzaError {
 	switch refused, ok := errors.AsType[*desk.Error](err); {
 	case !ok:
 		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
-	case refused.Code == desk.Invalid && refused.Field == "size":
+	case refused.Code == desk.Invalid && refused.Field == desk.FieldSize:
 		return &xmpp.StanzaError{
 			Condition: stanza.NotAcceptable,
 			Text:      "the maximum file size is " + strconv.Itoa(desk.MaxFile>>20) + " MB",

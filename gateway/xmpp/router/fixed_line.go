@@ -158,7 +158,7 @@ func (m *member) slotModeChanged(ctx context.Context, e desk.Event) {
 	}
 
 	for _, c := range m.allClients() {
-		if c.shared != nil && e.Value == "lines" {
+		if c.shared != nil && e.Value == desk.ValueLines {
 			c.shared.RequestLines()
 		}
 	}

@@ -16,7 +16,7 @@ func (m *member) urgencyChanged(ctx context.Context, e desk.Event) {
 	rung := slices.ContainsFunc(m.allClients(), func(c *client) bool { return c.rings[e.Chat] != "" })
 	text, _ := m.eventText(ctx, e)
 	switch e.Value {
-	case "marked", desk.HelpCalled, desk.HelpRepeated:
+	case desk.ValueMarked, desk.HelpCalled, desk.HelpRepeated:
 		if e.Staff == m.account {
 			break
 		}
@@ -27,7 +27,7 @@ func (m *member) urgencyChanged(ctx context.Context, e desk.Event) {
 			}
 		}
 		return
-	case desk.HelpAnswered, "settled":
+	case desk.HelpAnswered, desk.ValueSettled:
 		switch {
 		case rung && text != "":
 			m.correctRing(e.Chat, text)

@@ -67,7 +67,7 @@ func (c *client) takeReceipts(e desk.Event) []*element.Element {
 			out = append(out, xmpp.Received(l.id))
 			l.receipt = false
 		}
-		if l.displayed && e.Value == "shown" {
+		if l.displayed && e.Value == desk.ValueShown {
 			out = append(out, xmpp.Displayed(l.id))
 			l.displayed = false
 		}

@@ -212,7 +212,7 @@ func (s *Server) manager() manage.Manager {
 func (s *Server) setSetting(ctx context.Context, typed desk.Setting) (string, error) {
 	setting, ok := desk.SettingNamed(typed.Name)
 	if !ok {
-		return "", &desk.Error{Code: desk.NotFound, Field: "setting"}
+		return "", &desk.Error{Code: desk.NotFound, Field: desk.FieldSetting}
 	}
 	return s.manager().SetSetting(ctx, setting, typed.Value)
 }

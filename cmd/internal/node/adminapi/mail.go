@@ -77,7 +77,7 @@ func (s *Server) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 func (s *Server) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
 	secrets := desk.MailSecrets{Password: a.Password, Client: a.ClientSecret}
 	x, err := s.manager().SetMailAccount(ctx, s.Mail, a.MailAccount, secrets)
-	if errors.Is(err, &desk.Error{Code: desk.Exists, Field: "id"}) {
+	if errors.Is(err, &desk.Error{Code: desk.Exists, Field: desk.FieldID}) {
 		return MailResult{}, &ctl.Error{
 			Code: string(desk.Exists),
 			Text: err.Error() + " Give this one another with --id, or change the existing account with refdesk mail set.",

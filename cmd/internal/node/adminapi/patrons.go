@@ -54,7 +54,7 @@ func (s *Server) removePatron(ctx context.Context, a PatronsArgs, report jobs.Re
 	defer cancel()
 	report("the nodes share what is left", 0, 0)
 	removed, err := s.Directory.Remove(ctx, replica.Admin(), a.Name)
-	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "directory"}) {
+	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldDirectory}) {
 		err = errors.New("an import got in first; try again")
 	}
 	return removed, err
@@ -62,7 +62,7 @@ func (s *Server) removePatron(ctx context.Context, a PatronsArgs, report jobs.Re
 
 func (s *Server) listPatrons(ctx context.Context, a PatronsArgs) (PatronsResult, error) {
 	lists, err := s.Directory.Lists(ctx, replica.Admin())
-	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "directory"}) {
+	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldDirectory}) {
 		return PatronsResult{}, nil
 	}
 	if err != nil {

@@ -157,7 +157,7 @@ type PasswordArgs struct{ Account, Password string }
 func (s *Server) setPassword(ctx context.Context, a PasswordArgs) (any, error) {
 	err := s.Store.View(ctx, s.Store.Actor(), func(r desk.Reader) error {
 		if _, err := r.WebPassword(a.Account); err == nil {
-			return &desk.Error{Code: desk.Exists, Field: "password"}
+			return &desk.Error{Code: desk.Exists, Field: desk.FieldPassword}
 		}
 		return nil
 	})

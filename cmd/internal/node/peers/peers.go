@@ -93,20 +93,20 @@ func explainRejection(err error, q peer.JoinRequest) error {
 	}
 
 	switch {
-	case e.Field == "token" && e.Code == desk.NotFound:
+	case e.Field == desk.FieldToken && e.Code == desk.NotFound:
 		return errors.New("the desk knows no such token; make a new one with refdesk token")
-	case e.Field == "token" && e.Code == desk.Over:
+	case e.Field == desk.FieldToken && e.Code == desk.Over:
 		return errors.New("the token has expired; make a new one with refdesk token")
-	case e.Field == "token" && e.Code == desk.Conflict:
+	case e.Field == desk.FieldToken && e.Code == desk.Conflict:
 		return errors.New("the token was used by another machine; make a new one with refdesk token")
-	case e.Field == "node" && e.Code == desk.Over:
+	case e.Field == desk.FieldNode && e.Code == desk.Over:
 		return fmt.Errorf("there was a node %s once, and an id never comes back; choose another", q.Node)
-	case e.Field == "node" && e.Code == desk.Exists:
+	case e.Field == desk.FieldNode && e.Code == desk.Exists:
 		return fmt.Errorf("there is a node %s already; choose another id (if it is one that is lost, refdesk leave --node %s takes it out)",
 			q.Node, q.Node)
-	case e.Field == "key":
+	case e.Field == desk.FieldKey:
 		return errors.New("the desk is changing to a new key; refdesk status says when that is done, then try again")
-	case e.Field == "level":
+	case e.Field == desk.FieldLevel:
 		return errors.New("this program is older than what the desk has turned on; join with the program that the other nodes run")
 	}
 

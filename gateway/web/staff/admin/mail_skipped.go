@@ -40,7 +40,7 @@ func skippedMailOf(rd desk.Reader, accounts ...*desk.MailAccount) []skippedMail 
 func (p *Pages) DecideSkippedMail(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	revision, err := strconv.ParseInt(r.PostFormValue("revision"), 10, 64)
 	if err != nil {
-		return &desk.Error{Code: desk.Invalid, Field: "revision"}
+		return &desk.Error{Code: desk.Invalid, Field: desk.FieldRevision}
 	}
 
 	action := desk.SkippedMailAction(r.PostFormValue("decision"))

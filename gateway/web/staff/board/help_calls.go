@@ -15,7 +15,7 @@ import (
 func (feed *eventFeed) sendHelpCall(ctx context.Context, e desk.Event, replayed bool) error {
 	me := feed.client.who.Account
 	switch e.Value {
-	case "marked", desk.HelpCalled, desk.HelpRepeated:
+	case desk.ValueMarked, desk.HelpCalled, desk.HelpRepeated:
 		if e.Staff == me || !feed.inAudience(e) {
 			break
 		}
@@ -31,7 +31,7 @@ func (feed *eventFeed) sendHelpCall(ctx context.Context, e desk.Event, replayed 
 			return desk.IgnoreHidden(err)
 		}
 		return feed.ringForHelp(ctx, e.Seq, e.Chat, text)
-	case desk.HelpAnswered, "settled":
+	case desk.HelpAnswered, desk.ValueSettled:
 		if !feed.inAudience(e) {
 			break
 		}

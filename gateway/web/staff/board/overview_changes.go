@@ -70,7 +70,7 @@ func (t *changeTracker) markStale(e *desk.Event) {
 	case desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged, desk.LibraryChanged, desk.SettingChanged:
 		*c = staleSet{all: true}
 	case desk.UrgencyChanged:
-		if e.Value == "marked" || e.Value == "settled" {
+		if e.Value == desk.ValueMarked || e.Value == desk.ValueSettled {
 			*c = staleSet{all: true}
 		}
 	case desk.CalendarSet:

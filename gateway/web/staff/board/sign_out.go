@@ -325,7 +325,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 func (b *Board) signOutError(ctx context.Context, refused *desk.Error) form.Mistake {
 	const still = " You are still signed in, and nothing was changed."
 	field := signOutField(refused.Chat)
-	if refused.Field == "ticket" {
+	if refused.Field == desk.FieldTicket {
 		return form.Conflict("That colleague can no longer be assigned tickets. Please choose again."+still, ticketField(refused.Chat))
 	}
 

@@ -183,9 +183,9 @@ func accessDeniedText(e *desk.Error, provider string, person signon.Person) stri
 	switch {
 	case errors.Is(e, account.ErrLeftGroups):
 		return "Your " + provider + " works, but none of its groups has access to this desk. Please ask an admin."
-	case e.Code == desk.NotAllowed && e.Field == "role" && errors.Is(person.Withheld, signon.ErrTooManyGroups):
+	case e.Code == desk.NotAllowed && e.Field == desk.FieldRole && errors.Is(person.Withheld, signon.ErrTooManyGroups):
 		return "Your " + provider + " is in so many groups that it sends none, so the desk can’t see whether you work here. Please tell an admin: " + signon.ManyGroupsRemedy
-	case e.Code == desk.NotAllowed && e.Field == "role":
+	case e.Code == desk.NotAllowed && e.Field == desk.FieldRole:
 		return "Your " + provider + " works, but it hasn’t been given access to this desk yet. Please ask an admin."
 	case e.Code == desk.NotAllowed:
 		return "Your account at this desk is disabled. Please ask an admin."
