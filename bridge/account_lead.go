@@ -175,8 +175,7 @@ func (s *mailAccounts) report(ctx context.Context, a *accountWorker) {
 	x := a.status(*last, s.b.cfg.Now())
 	if *last != x {
 		_, err := s.b.propose(ctx, &x)
-		refusal, ok := errors.AsType[*desk.Error](err)
-		upgradePending := ok && refusal.Field == desk.FieldVersion
+		upgradePending := errors.Is(err, desk.ErrUpgradeRequired)
 		if err != nil && !upgradePending {
 			s.b.warn(ctx, "report how a mail account is", err, "account", x.Account)
 			return

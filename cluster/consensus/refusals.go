@@ -14,7 +14,7 @@ func diskFull() *desk.Error { return &desk.Error{Code: desk.NoQuorum, Field: des
 
 // olderNodes returns the error for a command that some node's release does not support. It is not
 // stored under the idempotency key.
-func olderNodes() *desk.Error { return desk.ErrUpgradeRequired }
+func olderNodes() *desk.Error { return new(*desk.ErrUpgradeRequired) }
 
 // NoQuorum returns the error for a command that was not committed in time.
 func NoQuorum() error { return &desk.Error{Code: desk.NoQuorum} }

@@ -173,7 +173,7 @@ func asRefusal(err error) *desk.Error {
 
 	switch refused.Code {
 	case desk.NoQuorum, desk.Stopping, desk.TooOld:
-		if refused.Field != desk.FieldVersion { // "version" is definite: a node must be upgraded first
+		if !errors.Is(refused, desk.ErrUpgradeRequired) { // that outcome is definite
 			return nil
 		}
 	}

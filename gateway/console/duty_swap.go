@@ -22,10 +22,10 @@ type departmentShift struct {
 	department *desk.Department
 }
 
-func (t departmentShift) key() string { return t.department.ID + "/" + rota.TurnKey(t.DatedShift) }
+func (t departmentShift) key() string { return t.department.ID + "/" + rota.ShiftKey(t.DatedShift) }
 
 func (t departmentShift) String() string {
-	return fmt.Sprintf("%s (%s)", rota.SayTurn(t.department, t.DatedShift), departmentName(t.department, t.department.ID))
+	return fmt.Sprintf("%s (%s)", rota.FormatShift(t.department, t.DatedShift), departmentName(t.department, t.department.ID))
 }
 
 // upcomingShifts returns an account's next shifts in the sender's departments.
@@ -42,7 +42,7 @@ func (s *snapshot) upcomingShifts(r desk.Reader, account string) ([]departmentSh
 			return nil, err
 		}
 
-		for _, t := range rota.Turns(s.depts[id], calendar, all, account, false, s.now) {
+		for _, t := range rota.UpcomingShifts(s.depts[id], calendar, all, account, false, s.now) {
 			out = append(out, departmentShift{t, s.depts[id]})
 		}
 	}
@@ -237,7 +237,7 @@ func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
 // answerOffer accepts, declines or withdraws the offer with a shift key submitted in a form.
 func (cc *commandContext) answerOffer(s *snapshot, word, key string) Answer {
 	for _, o := range get(cc, func(r desk.Reader) []*desk.ShiftOffer { return r.ShiftOffers(s.now) }) {
-		if o.Department+"/"+rota.TurnKey(o.Give) == key && (word == "withdraw") == (o.Give.Staff == s.me) {
+		if o.Department+"/"+rota.ShiftKey(o.Give) == key && (word == "withdraw") == (o.Give.Staff == s.me) {
 			return cc.replyToOffer(s, o, word)
 		}
 	}

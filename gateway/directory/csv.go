@@ -146,7 +146,7 @@ func (t *Table) addRow(row sheet.Row) {
 	if digits := strings.ReplaceAll(p.ID, " ", ""); strings.Trim(digits, "0123456789") == "" {
 		p.ID = digits // digits grouped as printed on the card
 	}
-	if sheet.Shortened(p.ID) {
+	if sheet.IsScientific(p.ID) {
 		t.Note(row.Line,
 			"«%s» is a number that a spreadsheet has shortened; the person is in without it. Format the column as text there, and export it again", p.ID)
 		p.ID = ""

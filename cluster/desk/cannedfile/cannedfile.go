@@ -135,7 +135,7 @@ func Write(w io.Writer, replies []*desk.Canned) error {
 		if canned.Owner != "" {
 			owner = "me"
 		}
-		_ = out.Write([]string{sheet.EscapeFormulas(canned.Name), sheet.Plain(canned.Text), owner})
+		_ = out.Write([]string{sheet.EscapeFormulas(canned.Name), sheet.EscapeFormulas(canned.Text), owner})
 	}
 
 	out.Flush()

@@ -105,7 +105,7 @@ func TestCheckLeavesTheLinkAlone(t *testing.T) {
 	}
 
 	same := func(*config.Component) {}
-	way, err := component.Way(xmpplink.ComponentConfig(cfg(same), func() config.Component { return x }, nil))
+	way, err := component.Fingerprint(xmpplink.ComponentConfig(cfg(same), func() config.Component { return x }, nil))
 	if err != nil {
 		t.Fatal(err)
 	}

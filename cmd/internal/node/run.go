@@ -42,7 +42,7 @@ func Serve(ctx context.Context, cfg config.Config, opts Options, log *slog.Logge
 		}
 		if program, err := os.Executable(); err == nil {
 			n.indexAttachments(program)
-			sheet.ReadApart(program)
+			sheet.UseSandbox(program)
 		}
 		if err := n.Run(ctx); !errors.Is(err, rekey.ErrRestart) {
 			return err

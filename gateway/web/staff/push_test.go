@@ -34,7 +34,7 @@ func (p *fakePush) Key(ctx context.Context) (key string, err error) {
 	return key, err
 }
 
-func (p *fakePush) Allow(_ context.Context, account, _ string, b push.Browser) error {
+func (p *fakePush) Subscribe(_ context.Context, account, _ string, b push.Browser) error {
 	if !strings.HasPrefix(b.Endpoint, "https://") {
 		return push.ErrBrowser
 	}
@@ -42,7 +42,7 @@ func (p *fakePush) Allow(_ context.Context, account, _ string, b push.Browser) e
 	return nil
 }
 
-func (p *fakePush) Forget(_ context.Context, endpoint string) error {
+func (p *fakePush) Unsubscribe(_ context.Context, endpoint string) error {
 	p.got = append(p.got, "no more at "+endpoint)
 	return nil
 }
@@ -62,7 +62,7 @@ func TestPushRequiresAdminOptIn(t *testing.T) {
 	}
 
 	ana.post("/devices/push", "on", "1", "endpoint", "https://push.example/1").assertContains(t, http.StatusForbidden, "An admin can allow them")
-	rosa.postAndFollow("/settings/push", "value", "on").assertContains(t, http.StatusOK, "Staff can now have chats ring in closed browsers")
+	rosa.postAndFollow("/settings/push", "value", "on").assertContains(t, http.StatusOK, "Staff can now turn on push notifications")
 	if page := ana.get("/devices"); !strings.Contains(page.body, `data-key="BKey"`) {
 		t.Error("it isn't offered")
 	}

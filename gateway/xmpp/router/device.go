@@ -82,7 +82,7 @@ func (m *member) linkRestored(ctx context.Context, e desk.Event, to recipients) 
 		return
 	}
 
-	text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return console.LastLine(r, m.account, e) })
+	text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return console.ReconnectText(r, m.account, e) })
 	if text != "" {
 		from := m.chatAddress(ctx, e.Chat, e.Seq)
 		m.deliver(to, e, from, eventID(e.Seq), m.r.markSystem(from, text))

@@ -175,7 +175,7 @@ type UndoArgs struct{ Kind desk.ImportKind }
 
 // undoImport undoes the last import of a kind.
 func (s *Server) undoImport(ctx context.Context, a UndoArgs, report jobs.Reporter) (string, error) {
-	all, err := desk.Get(ctx, s.Store, replica.Admin(), func(r desk.Reader) []importer.Done {
+	all, err := desk.Get(ctx, s.Store, replica.Admin(), func(r desk.Reader) []importer.AppliedImport {
 		return importer.Undoable(r, a.Kind, desk.At(time.Now()))
 	})
 	if err == nil && len(all) == 0 {

@@ -79,7 +79,7 @@ func tryRota(r desk.Reader, a RotaSetArgs) (out rota.Outlook, err error) {
 	if err := r.Try(x, desk.At(time.Now())); err != nil {
 		return out, err
 	}
-	return rota.Look(r, *d, x.Shifts, time.Now())
+	return rota.Preview(r, *d, x.Shifts, time.Now())
 }
 
 func rotaCommand(a RotaSetArgs) (*desk.SetRota, error) {

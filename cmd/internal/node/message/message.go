@@ -36,7 +36,7 @@ func Explain(err error) error {
 	}
 
 	text := wording.Refusal(e, nil)
-	if mistake, ok := errors.AsType[*manage.Mistake](err); ok {
+	if mistake, ok := errors.AsType[*manage.ValidationError](err); ok {
 		text = mistake.Text
 	}
 	if command := listCommands[e.Field]; command != "" && e.Code == desk.NotFound {

@@ -276,7 +276,11 @@ func (r *Rotator) State(ctx context.Context, a Args) (State, error) {
 	if c != nil && c.Hash == a.Hash {
 		return stateOf(c), nil
 	}
-	if !r.keys.HasUsed(a.Hash) { // a follower may not have applied the start of the change yet
+
+	r.keyMu.Lock()
+	used := r.keys.HasUsed(a.Hash)
+	r.keyMu.Unlock()
+	if !used { // a follower may not have applied the start of the change yet
 		return State{Hash: a.Hash}, nil
 	}
 

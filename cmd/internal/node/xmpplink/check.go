@@ -70,7 +70,7 @@ func compareWithLive(ctx context.Context, cfg config.Config, live component.Stat
 	}
 
 	x.Server = cmp.Or(live.Server, x.Server)
-	way, err := component.Way(ComponentConfig(cfg, func() config.Component { return x }, nil))
+	way, err := component.Fingerprint(ComponentConfig(cfg, func() config.Component { return x }, nil))
 	switch {
 	case err != nil:
 		return nil, err

@@ -259,9 +259,9 @@ func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.I
 
 			rows = append(rows, []string{
 				strconv.FormatUint(a.N, 10), a.At.Std().UTC().Format(time.RFC3339),
-				sheet.Plain(a.By), sheet.Plain(a.What), sheet.Plain(a.Of),
-				strconv.FormatUint(a.Ref, 10), strconv.FormatUint(a.Count, 10), sheet.Plain(a.Owner),
-				a.How, sheet.Plain(strings.Join(describeFieldChanges(a), "; ")), since,
+				sheet.EscapeFormulas(a.By), sheet.EscapeFormulas(a.What), sheet.EscapeFormulas(a.Of),
+				strconv.FormatUint(a.Ref, 10), strconv.FormatUint(a.Count, 10), sheet.EscapeFormulas(a.Owner),
+				a.How, sheet.EscapeFormulas(strings.Join(describeFieldChanges(a), "; ")), since,
 			})
 		}
 

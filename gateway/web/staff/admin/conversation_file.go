@@ -102,7 +102,7 @@ func (t *conversationCSV) write(c *conversation) error {
 		row[len(row)-1] = string(rest[:n])
 		rest = rest[n:]
 		for i := range row {
-			row[i] = sheet.Plain(row[i])
+			row[i] = sheet.EscapeFormulas(row[i])
 		}
 
 		if err := t.out.Write(row); err != nil {

@@ -16,11 +16,11 @@ import (
 type Push interface {
 	// Key returns the VAPID public key, or "" if push notifications are disabled.
 	Key(ctx context.Context) (string, error)
-	// Allow stores a subscription for an account. It returns push.ErrBrowser if the subscription is
+	// Subscribe stores a subscription for an account. It returns push.ErrBrowser if the subscription is
 	// invalid.
-	Allow(ctx context.Context, account, session string, b push.Browser) error
-	// Forget deletes the subscription with the given endpoint.
-	Forget(ctx context.Context, endpoint string) error
+	Subscribe(ctx context.Context, account, session string, b push.Browser) error
+	// Unsubscribe deletes the subscription with the given endpoint.
+	Unsubscribe(ctx context.Context, endpoint string) error
 }
 
 // SetPush handles POST /devices/push, which adds or removes this browser's Web Push subscription.
@@ -38,11 +38,11 @@ func (p *Pages) SetPush(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 	switch {
 	case r.PostFormValue("on") == "":
-		err = p.deps.Push.Forget(r.Context(), b.Endpoint)
+		err = p.deps.Push.Unsubscribe(r.Context(), b.Endpoint)
 	case key == "":
 		return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Push notifications are turned off. An admin can allow them.")
 	default:
-		err = p.deps.Push.Allow(r.Context(), who.Account, who.Session, b)
+		err = p.deps.Push.Subscribe(r.Context(), who.Account, who.Session, b)
 	}
 
 	if errors.Is(err, push.ErrBrowser) {

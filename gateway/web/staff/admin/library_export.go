@@ -139,7 +139,7 @@ func writePeople(rd desk.Reader, l *desk.Library, w io.Writer) error {
 		own := slices.DeleteFunc(p.Departments, func(id string) bool { return !slices.Contains(l.Departments, id) })
 		if !p.Disabled {
 			rows = append(rows, []string{
-				p.Account, sheet.Plain(p.Name), sheet.Plain(p.PublicName), sheet.Plain(p.Email),
+				p.Account, sheet.EscapeFormulas(p.Name), sheet.EscapeFormulas(p.PublicName), sheet.EscapeFormulas(p.Email),
 				p.Role.String(), strings.Join(own, ", "),
 			})
 		}

@@ -173,7 +173,7 @@ func (p *Pages) fillWeek(
 	for day := monday; day < monday+7; day++ {
 		row := rotaDay{Name: rota.DateOf(day).Format("Monday 2"), Today: day == today}
 		row.Closed = rota.ClosedOn(*dept, special, day)
-		row.Free = len(shifts) == 0 || day < first || (last != 0 && day > last) || rota.Free(*dept, calendar, day)
+		row.Free = len(shifts) == 0 || day < first || (last != 0 && day > last) || rota.AllOnDuty(*dept, calendar, day)
 		for _, t := range occurrences {
 			if t.Day == day {
 				row.Turns = append(row.Turns, shiftOccurrence{

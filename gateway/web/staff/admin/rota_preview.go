@@ -50,7 +50,7 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 		err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 			dept, err := rd.Department(schedule.Department)
 			if err == nil {
-				out.Outlook, err = rota.Look(rd, *dept, shifts, p.Config.Now())
+				out.Outlook, err = rota.Preview(rd, *dept, shifts, p.Config.Now())
 			}
 			return err
 		})
@@ -155,7 +155,7 @@ func (p *Pages) staffingGaps(rd desk.Reader, dept *desk.Department, shifts []des
 		return nil, nil
 	}
 
-	out, err := rota.Look(rd, *dept, shifts, p.Config.Now())
+	out, err := rota.Preview(rd, *dept, shifts, p.Config.Now())
 	var refused *desk.Error
 	if err != nil && !errors.As(err, &refused) {
 		return nil, nil

@@ -55,11 +55,11 @@ func (p *Pages) readSwaps(
 			continue
 		}
 
-		row := swapRequestRow{Key: rota.TurnKey(o.Give), Mine: o.Give.Staff == who.Account}
-		give := rota.SayTurn(dept, o.Give)
+		row := swapRequestRow{Key: rota.ShiftKey(o.Give), Mine: o.Give.Staff == who.Account}
+		give := rota.FormatShift(dept, o.Give)
 		want := ""
 		if o.Want.Staff != "" {
-			want = rota.SayTurn(dept, o.Want)
+			want = rota.FormatShift(dept, o.Want)
 		}
 
 		switch {
@@ -76,8 +76,8 @@ func (p *Pages) readSwaps(
 		out.Asked = append(out.Asked, row)
 	}
 
-	for _, t := range rota.Turns(dept, calendar, schedule, who.Account, false, now) {
-		out.Own = append(out.Own, form.NewChoice(rota.TurnKey(t), rota.SayTurn(dept, t), false))
+	for _, t := range rota.UpcomingShifts(dept, calendar, schedule, who.Account, false, now) {
+		out.Own = append(out.Own, form.NewChoice(rota.ShiftKey(t), rota.FormatShift(dept, t), false))
 	}
 
 	if len(out.Own) > 0 {
@@ -86,10 +86,10 @@ func (p *Pages) readSwaps(
 		}
 		out.People = people.Only(isColleague).Choices()
 
-		for _, t := range rota.Turns(dept, calendar, schedule, who.Account, true, now) {
+		for _, t := range rota.UpcomingShifts(dept, calendar, schedule, who.Account, true, now) {
 			if len(out.Theirs) < maxColleagueShifts {
-				label := names(t.Staff) + ", " + rota.SayTurn(dept, t)
-				out.Theirs = append(out.Theirs, form.NewChoice(rota.TurnKey(t), label, false))
+				label := names(t.Staff) + ", " + rota.FormatShift(dept, t)
+				out.Theirs = append(out.Theirs, form.NewChoice(rota.ShiftKey(t), label, false))
 			}
 		}
 	}

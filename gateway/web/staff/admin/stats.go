@@ -116,8 +116,8 @@ func (p *Pages) FiguresFile(w http.ResponseWriter, r *http.Request, who *session
 
 	for _, c := range data.Chosen {
 		row := make([]string, len(rows[0])) // pad to the width of the header
-		row[0] = sheet.Plain(c.Field)
-		row[1] = sheet.Plain(c.Value)
+		row[0] = sheet.EscapeFormulas(c.Field)
+		row[1] = sheet.EscapeFormulas(c.Value)
 		row[2] = strconv.Itoa(c.Count)
 		rows = append(rows, row)
 	}
@@ -137,7 +137,7 @@ func tallyCells(by, name string, t *desk.Tally) []string {
 	seconds := formatter(time.Second, 0)
 	hours := formatter(time.Hour, 1)
 	return []string{
-		sheet.Plain(by), sheet.Plain(name), strconv.Itoa(t.Chats), strconv.Itoa(t.Missed),
+		sheet.EscapeFormulas(by), sheet.EscapeFormulas(name), strconv.Itoa(t.Chats), strconv.Itoa(t.Missed),
 		seconds(t.Wait(50)), seconds(t.Wait(80)),
 		strconv.Itoa(t.Tickets), strconv.Itoa(t.Open), hours(t.Age(50)), strconv.Itoa(t.Ratings), meanRating(t),
 	}

@@ -80,11 +80,11 @@ func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *sessi
 		"Answered for partners", "Who answered", "For whom",
 	}}
 	for _, x := range found {
-		row := []string{x.Month, sheet.Plain(x.Name)}
+		row := []string{x.Month, sheet.EscapeFormulas(x.Name)}
 		for _, n := range []int{x.Chats, x.AtHome, x.ByPartners, x.Unanswered(), x.ForPartners} {
 			row = append(row, strconv.Itoa(n))
 		}
-		rows = append(rows, append(row, sheet.Plain(x.From), sheet.Plain(x.To)))
+		rows = append(rows, append(row, sheet.EscapeFormulas(x.From), sheet.EscapeFormulas(x.To)))
 	}
 
 	return csv.NewWriter(w).WriteAll(rows)

@@ -125,7 +125,7 @@ func readSelf(r desk.Reader, account string, now desk.Time) (selfStatus, error) 
 		Shifts:  console.OwnShifts(r, account, now, 2),
 	}
 
-	advice, err := console.NoDepartment(r, account)
+	advice, err := console.NoDepartmentWarning(r, account)
 	if advice != "" {
 		me.Duty = noDepartment
 		me.Until = 0

@@ -56,7 +56,7 @@ func (m Mistake) Err() error {
 // unchanged.
 func (m *Mistake) Take(err error) error {
 	var x validationError
-	var manageErr *manage.Mistake
+	var manageErr *manage.ValidationError
 	switch {
 	case errors.As(err, &x):
 		*m = x.mistake

@@ -57,7 +57,7 @@ func (s *Service) redirectToProvider(w http.ResponseWriter, r *http.Request, sta
 
 	to, attempt, err := provider.Begin(r.Context(), state.Choose)
 	if state.Anew {
-		to += signon.Anew
+		to += signon.ForceLogin
 	}
 	if err != nil {
 		return s.providerFailed(w, r, provider, state, err)
