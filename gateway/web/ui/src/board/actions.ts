@@ -20,6 +20,7 @@ export class Actions {
     for (const b of $("pane-wait").querySelectorAll<HTMLButtonElement>("[value]")) {
       b.addEventListener("click", () => run("wait", { text: [b.value] }));
     }
+    this.show([]);
   }
 
   show(commands: Command[]): void {

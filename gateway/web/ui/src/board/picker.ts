@@ -34,6 +34,8 @@ export class Picker {
     this.filter.dir = "auto";
     this.filter.maxLength = 100;
     this.filter.setAttribute("aria-labelledby", legend.id);
+    this.filter.ariaRequired = String(field.required);
+    this.filter.ariaInvalid = "false"; // or screen readers say "invalid entry" before anything is submitted
     this.note.id = id + "-note";
     this.note.setAttribute("role", "status");
     this.filter.setAttribute("aria-describedby", this.note.id);
