@@ -59,23 +59,6 @@ func (s *Service) Close() error {
 	return s.Index.Close()
 }
 
-// Find implements desk.Finder. Searches with results are counted in the audit log.
-func (s *Service) Find(ctx context.Context, actor desk.Actor, query string, o desk.FindOptions) (desk.Findings, error) {
-	opts := search.Options{After: o.After, Limit: o.Limit}
-	if o.ByDate {
-		opts.Order = search.ByDate
-	}
-	if o.Facets {
-		opts.Facets = []string{"dept", "tag", "staff", "is", "has"}
-	}
-
-	found, err := s.finder.Find(ctx, actor, query, opts)
-	if len(found.Hits) > 0 {
-		s.counts.Add(desk.AuditSearched, actor.ID)
-	}
-	return found, err
-}
-
 // Search implements console.FAQs. Staff also see low-confidence matches.
 func (s *Service) Search(_ context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error) {
 	return s.FAQs.Answer(text, search.FAQOptions{

@@ -3,278 +3,226 @@
 package tickets
 
 import (
-	"cmp"
+	"context"
+	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
 
-// Limits of the search page.
+// Limits of the Transcripts page.
 const (
-	maxQueryBytes = 1000 // longer queries are truncated
-	hitsPerPage   = 20
+	hitsPerPage    = 20
+	maxCursorBytes = 200
 )
 
-// searchData is the template data for the search page.
+// Scope restricts a search to one kind of record. The zero value searches everything.
+type Scope string
+
+// The scopes.
+const (
+	ScopeChats       Scope = "chats"
+	ScopeTickets     Scope = "tickets"
+	ScopeTranscripts Scope = "transcripts" // whole chats, dated by their start; an empty query matches all
+
+	scopeFAQs Scope = "faqs" // shows only the FAQs of an unrestricted search
+)
+
+// ScopedFinder is an optional extension of Deps.Finder. Without it, search results have no tabs.
+type ScopedFinder interface {
+	// FindIn is like Find, restricted to a scope.
+	FindIn(ctx context.Context, actor desk.Actor, scope Scope, query string, o desk.FindOptions) (desk.Findings, error)
+	// Count returns the total, facets and FAQs of a search, without any hits.
+	Count(ctx context.Context, actor desk.Actor, scope Scope, query string) (desk.Findings, error)
+}
+
+// searchData is the template data for the Transcripts page.
 type searchData struct {
-	Query    string
-	ByDate   bool
-	Asked    bool // the query is not empty
-	Here     bool // search is available
-	Found    desk.Findings
-	FAQs     []faqView
-	Hits     []hitView
-	Facets   []ticketFilter
-	Examples []string
-	TipDate  time.Time // a recent date for the search tips
-	Next     string
-	Again    string // URL of the first page
+	Params    searchParams
+	Problem   string // an invalid parameter
+	Available bool   // this node has a search index
+	Found     desk.Findings
+	FAQs      []faqView
+	Hits      []hitView
+	Period    searchFilter
+	Filters   []searchFilter
+	Sort      searchFilter
+	Tabs      []searchChoice
+	Export    string // "" if the user may not export
+	Examples  []string
+	TipDate   time.Time // a recent date for the search tips
+	Range     string    // "1–50 of 548 chats"
+	Next      string
+	First     string // "" on the first page
 }
 
-// hitView is a chat or ticket in the search results.
-type hitView struct {
-	desk.FindHit
-	Link  string
-	Where string
-	When  session.Moment
-	Head  []textSpan
-	Lines []lineView
-}
-
-// faqView is an FAQ in the search results.
-type faqView struct {
-	Slug             string
-	Question, Answer []textSpan
-}
-
-// lineView is a matching line of a search result.
-type lineView struct {
-	When  session.Moment
-	Parts []textSpan
-}
-
-// textSpan is a run of plain text, highlighted if Mark is set. The template escapes it.
-type textSpan struct {
-	Text string
-	Mark bool
-}
-
-// SearchPage handles GET /search?q=…&sort=date&after=….
+// SearchPage handles GET /search, the Transcripts page. Without a query it lists chats, newest
+// first. The list is a search too, so the same permissions and audit log apply.
 func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	q := r.URL.Query()
-	s := searchData{
-		Query:   cleanQuery(q.Get("q")),
-		ByDate:  q.Get("sort") == "date",
-		Here:    p.deps.Finder != nil,
-		TipDate: p.Config.Now().AddDate(0, -2, 0),
+	params, problem := parseSearch(r.URL.Query())
+	now := p.Config.Now().In(p.Config.Zone)
+	data := searchData{
+		Params:    params,
+		Problem:   problem,
+		Available: p.deps.Finder != nil,
+		Period:    params.periodFilter(now),
+		Sort:      params.sortMenu(),
+		TipDate:   now.AddDate(0, -2, 0),
 		Examples: []string{
 			"late fee", `"interlibrary loan"`, "renew* -printing", "tag:renewals last:30d",
 			"is:missed", "has:rating rating:<3", "patron:lima", "scanner last spring",
 		},
 	}
 
-	s.Asked = s.Query != ""
-	if s.Asked && s.Here {
-		if err := p.find(r, who, &s, q.Get("after")); err != nil {
+	if who.Role >= desk.RoleLead {
+		data.Export = params.exportURL()
+	}
+
+	if data.Available {
+		if err := p.find(r.Context(), who.Actor, &data, r.URL.Query()); err != nil {
+			return err
+		}
+		if err := p.readResults(r.Context(), who.Actor, &data); err != nil {
 			return err
 		}
 	}
 
-	title := "Search"
-	if s.Asked {
-		title = wording.FirstWords(s.Query, 60) + ", search"
+	page := session.Page{Title: "Transcripts", Section: "/search", Data: data}
+	if params["q"] != "" {
+		page.Title = wording.FirstWords(params["q"], 60) + ", search"
 	}
-	return p.Render(w, r, who, "search", session.Page{Title: title, Section: "/search", Data: s})
+	return p.Render(w, r, who, "search", page)
 }
 
-// cleanQuery truncates a query, drops invalid UTF-8 and replaces control characters with spaces.
-func cleanQuery(s string) string {
-	s = strings.ToValidUTF8(s, "")
-	s = strings.ToValidUTF8(s[:min(len(s), maxQueryBytes)], "") // truncation may split a rune
-	return strings.TrimSpace(strings.Map(func(c rune) rune {
-		if c < ' ' || c == 0x7f {
-			return ' '
-		}
-		return c
-	}, s))
-}
-
-func (p *Pages) find(r *http.Request, who *session.Identity, s *searchData, after string) error {
-	if len(after) > 200 {
-		after = ""
+// find runs the search for the requested page, and sets the paging links.
+func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, request url.Values) (err error) {
+	params := data.Params
+	opts := desk.FindOptions{ByDate: params["sort"] == "date", Limit: hitsPerPage, Facets: true}
+	noun := "result"
+	if params.scope() == ScopeTranscripts {
+		opts.ByDate = true
+		opts.Limit = session.PageSize
+		noun = "chat"
 	}
 
-	var err error
-	s.Found, err = p.deps.Finder.Find(r.Context(), who.Actor, s.Query, desk.FindOptions{
-		After: after, ByDate: s.ByDate, Limit: hitsPerPage, Facets: after == "",
-	})
+	var skipped uint64 // only for display: the cursor selects the page
+	if after := request.Get("after"); after != "" && len(after) <= maxCursorBytes {
+		opts.After = after
+		skipped, _ = strconv.ParseUint(request.Get("skipped"), 10, 31)
+		data.First = params.url()
+	}
+
+	finder, scoped := p.deps.Finder.(ScopedFinder)
+	switch {
+	case !scoped:
+		data.Found, err = p.deps.Finder.Find(ctx, actor, params.query(), opts)
+	case params.scope() == scopeFAQs:
+		data.Found, err = finder.Count(ctx, actor, "", params.query())
+	default:
+		data.Found, err = finder.FindIn(ctx, actor, params.scope(), params.query(), opts)
+	}
 	if err != nil {
 		return err
 	}
 
-	for _, q := range s.Found.FAQs {
-		s.FAQs = append(s.FAQs, faqView{q.Slug, highlightSpans(q.Question), highlightSpans(q.Answer)})
+	last := skipped + uint64(len(data.Found.Hits))
+	if last > skipped {
+		data.Range = fmt.Sprintf("%d–%d of %s", skipped+1, last, wording.Count(int(data.Found.Total), noun))
+	}
+	if data.Found.Next != "" {
+		data.Next = params.with("after", data.Found.Next).with("skipped", strconv.FormatUint(last, 10)).url()
 	}
 
-	if s.Found.Next != "" {
-		s.Next = s.link(s.Query, s.Found.Next)
+	if !scoped {
+		return nil
 	}
-	if after != "" {
-		s.Again = s.link(s.Query, "")
+	if err := data.widenFacets(ctx, finder, actor); err != nil {
+		return err
 	}
+	return data.countTabs(ctx, finder, actor)
+}
 
-	return p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		departments := session.DepartmentNames(rd.DepartmentNames())
-		for _, h := range s.Found.Hits {
-			s.Hits = append(s.Hits, p.hit(h, departments))
+// widenFacets recounts the facet of each applied filter without that filter, so that its menu still
+// offers the other values.
+func (s *searchData) widenFacets(ctx context.Context, finder ScopedFinder, actor desk.Actor) error {
+	facets := map[string][]desk.FacetCount{}
+	maps.Copy(facets, s.Found.Facets)
+
+	for _, key := range []string{"dept", "staff", "tag"} {
+		if s.Params[key] == "" {
+			continue
 		}
-		s.Facets = s.facets(departments, rd.StaffNames())
+		found, err := finder.Count(ctx, actor, s.Params.scope(), s.Params.with(key, "").query())
+		if err != nil {
+			return err
+		}
+		facets[key] = found.Facets[key]
+	}
+
+	s.Found.Facets = facets
+	return nil
+}
+
+// countTabs builds the tabs above search results.
+func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor desk.Actor) error {
+	if s.Params["q"] == "" {
+		return nil
+	}
+
+	add := func(label string, scope Scope, count int) {
+		tab := s.Params.choice(label, "in", string(scope))
+		tab.Count = wording.Number(count)
+		s.Tabs = append(s.Tabs, tab)
+	}
+
+	var faqs int
+	for _, scope := range []Scope{ScopeChats, ScopeTickets} {
+		found := s.Found
+		if scope != s.Params.scope() {
+			var err error
+			found, err = finder.Count(ctx, actor, scope, s.Params.query())
+			if err != nil {
+				return err
+			}
+			faqs = len(found.FAQs)
+		}
+		add(wording.Capital(string(scope)), scope, int(found.Total))
+	}
+
+	add("FAQs", scopeFAQs, faqs)
+	s.Tabs = append(s.Tabs, s.Params.choice("All", "in", ""))
+	return nil
+}
+
+// readResults converts the findings into rows and filter menus.
+func (p *Pages) readResults(ctx context.Context, actor desk.Actor, data *searchData) error {
+	if scope := data.Params.scope(); scope == "" || scope == scopeFAQs {
+		for _, q := range data.Found.FAQs {
+			data.FAQs = append(data.FAQs, faqView{q.Slug, highlightSpans(q.Question), highlightSpans(q.Answer)})
+		}
+	}
+
+	return p.View(ctx, actor, func(rd desk.Reader) error {
+		departments := session.DepartmentNames(rd.DepartmentNames())
+		staff := rd.StaffNames()
+		for _, h := range data.Found.Hits {
+			data.Hits = append(data.Hits, p.readHit(rd, h, departments, staff))
+		}
+
+		facets := data.Found.Facets
+		data.Filters = []searchFilter{
+			data.Params.filter("Department", "dept", facets["dept"], departments),
+			data.Params.filter("Staff", "staff", facets["staff"], staff),
+			data.Params.filter("Tag", "tag", facets["tag"], strings.TrimSpace),
+			data.Params.statusFilter(),
+		}
 		return nil
 	})
-}
-
-func (p *Pages) hit(h desk.FindHit, names func(string) string) hitView {
-	x := hitView{
-		FindHit: h,
-		Link:    session.ChatURL(h.Number),
-		Where:   names(h.Department),
-		When:    p.Moment(h.At),
-		Head:    highlightSpans(h.Title),
-	}
-
-	if h.Ticket {
-		x.Link = ticketURL(h.Number)
-	}
-	if len(h.Lines) == 0 && strings.TrimSpace(h.Text.Text) != "" {
-		h.Lines = []desk.FindLine{{At: h.At, Text: h.Text}}
-	}
-
-	for _, l := range h.Lines {
-		// Skip lines that repeat the title: some imported tickets have only a subject.
-		if parts := highlightSpans(l.Text); len(parts) > 0 && l.Text.Text != h.Title.Text {
-			v := lineView{When: p.Moment(l.At), Parts: parts}
-			if v.When.Text == x.When.Text {
-				v.When = session.Moment{} // already shown in the result's heading
-			}
-			x.Lines = append(x.Lines, v)
-		}
-	}
-
-	return x
-}
-
-// highlightSpans splits an excerpt at its highlights, ignoring invalid ranges.
-func highlightSpans(t desk.Excerpt) []textSpan {
-	var out []textSpan
-	add := func(s string, mark bool) {
-		if s != "" {
-			out = append(out, textSpan{Text: s, Mark: mark})
-		}
-	}
-
-	at := 0
-	if t.Cut {
-		add("… ", false)
-	}
-
-	for _, m := range t.Marks {
-		inRange := at <= m.Start && m.Start < m.End && m.End <= len(t.Text)
-		if !inRange {
-			continue
-		}
-		splitsRune := !utf8.RuneStart(t.Text[m.Start]) || (m.End < len(t.Text) && !utf8.RuneStart(t.Text[m.End]))
-		if splitsRune {
-			continue
-		}
-
-		add(t.Text[at:m.Start], false)
-		add(t.Text[m.Start:m.End], true)
-		at = m.End
-	}
-
-	add(t.Text[at:], false)
-	if t.More {
-		add(" …", false)
-	}
-	return out
-}
-
-// link returns the search URL for a query and cursor, keeping the sort order.
-func (s *searchData) link(query, after string) string {
-	q := url.Values{"q": {query}}
-	if s.ByDate {
-		q.Set("sort", "date")
-	}
-	if after != "" {
-		q.Set("after", after)
-	}
-	return "/search?" + q.Encode()
-}
-
-// Sorted returns the URL of the current search, sorted by date or by relevance.
-func (s searchData) Sorted(date bool) string {
-	s.ByDate = date
-	return s.link(s.Query, "")
-}
-
-// Try returns the search URL for an example query.
-func (s searchData) Try(query string) string {
-	s.ByDate = false
-	return s.link(query, "")
-}
-
-// facets builds the filters next to the results. Each link toggles a clause in the query.
-func (s *searchData) facets(departments, staff func(string) string) (out []ticketFilter) {
-	for _, f := range []struct{ key, name string }{
-		{"dept", "Department"}, {"tag", "Tag"}, {"staff", "Colleague"}, {"is", "State"}, {"has", "With"},
-	} {
-		x := ticketFilter{Name: f.name}
-		all := s.Found.Facets[f.key]
-		for _, c := range all[:min(len(all), maxFilterValues)] {
-			v := filterValue{Name: c.Value, Count: strconv.FormatUint(c.Docs, 10)}
-			switch f.key {
-			case "dept":
-				v.Name = departments(c.Value)
-			case "staff":
-				v.Name = cmp.Or(staff(c.Value), c.Value)
-			}
-
-			clause := f.key + ":" + c.Value
-			if strings.ContainsRune(c.Value, ' ') {
-				clause = f.key + `:"` + strings.ReplaceAll(c.Value, `"`, "") + `"`
-			}
-
-			toggled := s.Query + " " + clause
-			if rest, found := removeClause(s.Query, clause); found {
-				v.On = true
-				toggled = rest
-			}
-
-			v.Link = s.link(strings.TrimSpace(toggled), "")
-			x.Values = append(x.Values, v)
-		}
-
-		if len(x.Values) > 0 {
-			out = append(out, x)
-		}
-	}
-	return out
-}
-
-// removeClause removes the first occurrence of clause from query.
-func removeClause(query, clause string) (rest string, found bool) {
-	i := strings.Index(" "+query+" ", " "+clause+" ")
-	if i < 0 {
-		return query, false
-	}
-	before := query[:i]
-	after := query[min(len(query), i+len(clause)):]
-	return strings.TrimSpace(strings.TrimSpace(before) + " " + strings.TrimSpace(after)), true
 }

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// searchFilter is a drop-down menu on the Transcripts page.
+type searchFilter struct {
+	Name    string
+	Value   string // label of the current choice
+	Applied bool
+	Choices []searchChoice
+}
+
+// searchChoice is a link in a searchFilter, or a tab.
+type searchChoice struct {
+	Label, URL string
+	Count      string // "" if unknown
+	Current    bool
+}
+
+// filter returns the menu for a parameter: "All", then the values in alphabetical order.
+func (s searchParams) filter(name, key string, values []desk.FacetCount, label func(string) string) searchFilter {
+	var choices []searchChoice
+	for _, v := range values {
+		choice := s.choice(cmp.Or(label(v.Value), v.Value), key, v.Value)
+		if v.Docs > 0 {
+			choice.Count = wording.Number(int(v.Docs))
+		}
+		if v.Value != "" {
+			choices = append(choices, choice)
+		}
+	}
+	slices.SortFunc(choices, func(a, b searchChoice) int { return strings.Compare(a.Label, b.Label) })
+
+	f := searchFilter{Name: name, Value: "All", Choices: slices.Insert(choices, 0, s.choice("All", key, ""))}
+	if s[key] != "" {
+		f.Applied = true
+		f.Value = cmp.Or(label(s[key]), s[key])
+	}
+	return f
+}
+
+func (s searchParams) choice(label, key, value string) searchChoice {
+	return searchChoice{Label: label, URL: s.with(key, value).url(), Current: s[key] == value}
+}
+
+func (s searchParams) statusFilter() searchFilter {
+	var values []desk.FacetCount
+	for status := range statusClauses {
+		values = append(values, desk.FacetCount{Value: status})
+	}
+	return s.filter("Status", "status", values, wording.Capital)
+}
+
+func (s searchParams) sortMenu() searchFilter {
+	f := searchFilter{
+		Name:    "Sort",
+		Value:   "Best match",
+		Choices: []searchChoice{s.choice("Best match", "sort", ""), s.choice("Newest", "sort", "date")},
+	}
+	if s["sort"] == "date" {
+		f.Value = "Newest"
+	}
+	return f
+}
+
+func (s searchParams) periodFilter(today time.Time) searchFilter {
+	f := searchFilter{Value: s["from"] + " to " + s["to"], Applied: s["from"] != "" || s["to"] != ""}
+	switch {
+	case s["to"] == "":
+		f.Value = "Since " + s["from"]
+	case s["from"] == "":
+		f.Value = "Until " + s["to"]
+	}
+
+	daysAgo := func(n int) string { return today.AddDate(0, 0, -n).Format(time.DateOnly) }
+	for _, preset := range []struct{ label, from string }{
+		{"All time", ""},
+		{"Today", daysAgo(0)},
+		{"Last 7 days", daysAgo(6)},
+		{"Last 30 days", daysAgo(29)},
+		{"Last 12 months", daysAgo(364)},
+	} {
+		choice := s.with("to", "").choice(preset.label, "from", preset.from)
+		choice.Current = choice.Current && s["to"] == ""
+		if choice.Current {
+			f.Value = preset.label
+		}
+		f.Choices = append(f.Choices, choice)
+	}
+
+	return f
+}
+
+// exportURL returns the link to the chat export, with the filters that it supports. Without a start
+// date, it asks for the longest period that the export allows.
+func (s searchParams) exportURL() string {
+	return "/chats.csv?" + url.Values{
+		"from":       {cmp.Or(s["from"], "1970-01-01")},
+		"to":         {s["to"]},
+		"department": {s["dept"]},
+		"tag":        {s["tag"]},
+	}.Encode()
+}
