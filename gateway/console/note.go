@@ -39,9 +39,16 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("Note not saved: %s. Please split it.", tooLong)
 	}
 
-	answer := cc.do(inv, cc.noteCommand(inv, text, cc.in.Resend), "Note not saved")
+	saved := cc.proposeOrFail(cc.noteCommand(inv, text, cc.in.Resend), cc.in.Key, inv.attempt("Note not saved"))
+	answer := inv.newAnswer(saved)
 	if inv.chat != 0 {
 		cc.keepUpload(text)
+	}
+
+	if cc.err == nil {
+		if warning := cc.NotifyMentions(cc.ctx, cc.in.Actor, saved, text); warning != "" {
+			return answer.withText("Note saved. %s", warning)
+		}
 	}
 
 	on := ""

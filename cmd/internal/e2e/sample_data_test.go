@@ -69,6 +69,16 @@ func TestDemoSampleData(t *testing.T) {
 		waitForText("/search?q="+url.QueryEscape(query), `aria-label="Order"`) // shown only with hits
 	}
 
+	waitForText("/search", `rel="next"`)
+	waitForText("/search?status=missed&from=2000-01-01&to=2099-01-01", "devolver los libros")
+	waitForText("/search?to=2000-01-01", "No chats match")
+	waitForText("/search?q=survey+map&in=tickets", "Ticket #")
+	for _, path := range []string{"/search", "/search?q=survey+map&in=chats"} {
+		if link := regexp.MustCompile(`/tickets/\d+`).FindString(page(path)); link != "" {
+			t.Errorf("%s: got a link to %s, want only chats", path, link)
+		}
+	}
+
 	// Chats and tickets share one sequence of numbers, so anything added again would leave a gap.
 	before := nextTicketNumber(t, r, "before")
 	r.stop()

@@ -144,7 +144,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	staff := startBrowser(t, r.Staff)
 	staff.signIn(r.operator(t, "ana"))
 	staff.Do(chromedp.Navigate(r.Staff + "/search?q=" + url.QueryEscape("survey map")))
-	for _, want := range []string{"Chat " + number, "Ticket " + ticket} {
+	for _, want := range []string{"Chat #" + number, "Ticket #" + ticket} {
 		staff.wait(want+" is found", `[...document.querySelectorAll(".hit h2")].some((h) => h.textContent.includes(`+quote(want)+`))`)
 	}
 	staff.Do(chromedp.Navigate(r.Staff + "/tickets/" + ticket))
@@ -261,7 +261,7 @@ func TestChatOnTheBoard(t *testing.T) {
 		t.Fatalf("the pane names no chat: %v", err)
 	}
 	staff.Do(chromedp.Navigate(r.Staff + "/search?q=return+book"))
-	staff.wait("the chat is found", `[...document.querySelectorAll(".hit h2")].some((h) => h.textContent.includes(`+quote("Chat "+number)+`))`)
+	staff.wait("the chat is found", `[...document.querySelectorAll(".hit h2")].some((h) => h.textContent.includes(`+quote("Chat #"+number)+`))`)
 }
 
 // signIn fills in the form of the staff pages.

@@ -140,6 +140,7 @@ func BenchmarkYears(b *testing.B) {
 		{"faqs, the last page", "/faqs?from=enp6eg"},
 		{"figures", "/figures"},
 		{"outbox", "/outbox"},
+		{"transcripts", "/search"},
 		{"search, a rare word", "/search?q=quagga17"},
 		{"search, a common word", "/search?q=laptop"},
 	} {

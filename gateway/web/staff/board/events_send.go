@@ -201,6 +201,9 @@ func (feed *eventFeed) sendMessage(ctx context.Context, e desk.Event) error {
 			frame.From = m.From
 			frame.Text = m.Body
 			frame.Chat = m.AskedAbout()
+
+			chat, ticket := console.MentionedIn(m)
+			frame.Link, frame.Label = noticeLink(desk.Event{Chat: chat, Ticket: ticket}, nil)
 		}
 		return err
 	})

@@ -3,6 +3,7 @@
 package tickets
 
 import (
+	"net/url"
 	"strings"
 	"testing"
 
@@ -75,12 +76,13 @@ func FuzzQuery(f *testing.F) {
 			t.Errorf("query = %q, want at most maxQueryBytes and no control characters", q)
 		}
 
-		rest, found := removeClause(q, clause)
-		if !found && rest != q {
-			t.Errorf("%q without %q is %q", q, clause, rest)
+		params, _ := parseSearch(url.Values{"q": {q}, "tag": {clause}})
+		link, err := url.Parse(params.with("tag", "").url())
+		if err != nil {
+			t.Fatal(err)
 		}
-		if found && len(rest) > len(q) {
-			t.Errorf("%q without %q is %q", q, clause, rest)
+		if got, _ := parseSearch(link.Query()); got.query() != q {
+			t.Errorf("query without the tag %q = %q, want %q", clause, got.query(), q)
 		}
 	})
 }

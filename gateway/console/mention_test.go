@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+func TestFindMentions(t *testing.T) {
+	staff := []*desk.Staff{
+		{Account: "b.ito", Name: "Ben Ito"},
+		{Account: "ben", Name: "Ben Carter"},
+		{Account: "zk", Name: "Zoë King"},
+		{Account: "al", Name: "Ana Lima"},
+		{Account: "ar", Name: "Ana Ruiz"},
+		{Account: "cy", Name: "Cy Former", Disabled: true},
+	}
+
+	for _, tc := range []struct {
+		note, want string
+		warnings   int
+	}{
+		{"@Ben, ask @b.ito.", "ben b.ito", 0},
+		{"(@ZOË)\n@zk", "zk", 0},
+		{"ida@ben https://example.org/@ben @benjamin @cy @", "", 0},
+		{"@ana @Ana", "", 1},
+	} {
+		found, warnings := findMentions(tc.note, staff)
+		var accounts []string
+		for _, p := range found {
+			accounts = append(accounts, p.Account)
+		}
+		if got := strings.Join(accounts, " "); got != tc.want || len(warnings) != tc.warnings {
+			t.Errorf("%q: got %q and warnings %q, want %q and %d warnings", tc.note, got, warnings, tc.want, tc.warnings)
+		}
+	}
+}
