@@ -37,7 +37,7 @@ func TestTicketShowsItsChat(t *testing.T) {
 	l.postAsPatron("p1", n, "l2", "Of 1921.")
 	l.do("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "ask Ben"})
 	ana := l.as("ana")
-	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "It goes to the patron.")
+	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "The patron will see this message.")
 
 	l.leave("p1", n, "")
 	ana.get(session.ChatURL(n)).assertContains(t, http.StatusOK, "Gita has left the chat and gave no email address")

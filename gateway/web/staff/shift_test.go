@@ -36,7 +36,7 @@ func TestAChatWithoutScripts(t *testing.T) {
 	p.assertContains(t, http.StatusOK, "Waiting", "Mia", "How do I renew?", "Claim")
 	key := p.value("key")
 	p = ana.postAndFollow(session.ChatURL(n)+"/do/claim", "key", key)
-	p.assertContains(t, http.StatusOK, "is yours", "How do I renew?", "Write to Mia")
+	p.assertContains(t, http.StatusOK, "is yours", "How do I renew?", "Reply to Mia")
 	if l.chat(n).Owner != "ana" {
 		t.Fatal("nothing was claimed")
 	}
@@ -138,7 +138,7 @@ func TestMissedChats(t *testing.T) {
 	}
 	ana.get("/missed?department=digital").assertContains(t, http.StatusOK, "No missed chats")
 
-	ana.postAndFollow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-1").assertContains(t, http.StatusOK, "is yours", "Write to Mia")
+	ana.postAndFollow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-1").assertContains(t, http.StatusOK, "is yours", "Reply to Mia")
 	l.as("lena").postAndFollow(fmt.Sprintf("/missed/%d/claim", one), "key", "claim-key-2").assertContains(t, http.StatusOK, "Ana", "Missed chats")
 
 	ana.postAndFollow(fmt.Sprintf("/missed/%d/ticket", two), "email", "not an address").assertContains(t, http.StatusOK, "is not a valid email address")
@@ -388,12 +388,12 @@ func TestSearchPage(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Tickets.Finder = f })
 	ana := l.as("ana")
 	ana.get("/search").assertContains(t, http.StatusOK, "Try one of these", "late fee", "Search tips")
-	if len(f.asked) != 0 {
-		t.Error("nothing was asked for, and it was looked for")
+	if len(f.asked) != 1 || f.asked[0] != "" || !f.opts[0].ByDate {
+		t.Errorf("got queries %q with options %+v, want one empty query by date", f.asked, f.opts)
 	}
 
-	p := ana.get("/search?q=" + url.QueryEscape(`renwe tag:printing`))
-	p.assertContains(t, http.StatusOK, "Chat 42", "Ticket 57", "Lost card", "No chat or ticket has all of these words. These have some of them:", "this is for “renew”", "opening hours", "printing ×", "Reference")
+	p := ana.get("/search?q=renwe&tag=printing")
+	p.assertContains(t, http.StatusOK, "Chat #42", "Ticket #57", "Lost card", "Showing partial matches.", "this is for “renew”", "opening hours", "Tag printing", "Reference")
 	if strings.Contains(p.body, "<script>alert") || !strings.Contains(p.body, "<mark>renew</mark> the &lt;script&gt;") || strings.Contains(p.body, "Mia <b>") {
 		t.Error("what was found is not inert")
 	}
@@ -401,15 +401,15 @@ func TestSearchPage(t *testing.T) {
 		t.Errorf("a subject that is all that was said is shown %d times", n)
 	}
 
-	for _, want := range []string{`href="/chats/42"`, `href="/tickets/57"`, `href="/faqs/renew"`, "In your account.", "after=cursor-2", "tag%3A%22opening&#43;hours%22", "sort=date"} {
+	for _, want := range []string{`href="/chats/42"`, `href="/tickets/57"`, `href="/faqs/renew"`, "In your account.", "after=cursor-2", "tag=opening&#43;hours", "sort=date"} {
 		if !strings.Contains(p.body, want) && !strings.Contains(p.body, strings.ReplaceAll(want, "&#43;", "+")) {
 			t.Errorf("no %s", want)
 		}
 	}
 
 	ana.get("/search?q=a&sort=date&after=cursor-2").assertContains(t, http.StatusOK, "First page")
-	if o := f.opts[1]; !o.ByDate || o.After != "cursor-2" || o.Facets {
-		t.Errorf("options = %+v, want by date after cursor-2, without facets", o)
+	if o := f.opts[2]; !o.ByDate || o.After != "cursor-2" || !o.Facets {
+		t.Errorf("options = %+v, want by date after cursor-2, with facets", o)
 	}
 
 	f.found = desk.Findings{}

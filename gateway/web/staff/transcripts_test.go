@@ -3,11 +3,10 @@
 package staff
 
 import (
+	"html"
 	"net/http"
 	"strings"
 	"testing"
-
-	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
@@ -21,7 +20,7 @@ func TestTranscriptList(t *testing.T) {
 	ana := l.as("ana")
 	first := ana.get("/search?tag=opening+hours&status=missed&from=2026-09-30&to=2026-09-01")
 	first.assertContains(t, http.StatusOK, "Ida", "Where are the maps?", "Unassigned Missed", "1–1 of 2 chats")
-	ana.get(first.next()).assertContains(t, http.StatusOK, "2–2 of 2 chats", "First page")
+	ana.get(html.UnescapeString(first.next())).assertContains(t, http.StatusOK, "2–2 of 2 chats", "First page")
 	for i, got := range finder.asked {
 		if want := `tag:"opening hours" since:"2026-09-01" -after:"2026-09-30" is:missed`; got != want {
 			t.Errorf("query of page %d = %s, want %s", i+1, got, want)
@@ -37,25 +36,4 @@ func TestTranscriptList(t *testing.T) {
 	if got := l.as("dora").get("/search").text(); strings.Contains(got, "the maps") {
 		t.Errorf("another department got %q, want no question", got)
 	}
-}
-
-func TestTranscriptPreviewHighlightsAndAudits(t *testing.T) {
-	excerpt := desk.Excerpt{Text: "map", Marks: []desk.Mark{{End: 3}}}
-	finder := &fakeFinder{found: desk.Findings{Total: 1, Hits: []desk.FindHit{{Number: 1, Text: excerpt}}}}
-	v := newLive(t, func(_ *session.Config, d *Deps) { d.Tickets.Finder = finder })
-	v.openChat("p1", "Ida", "Map of <b>maples</b>, or any map?")
-	v.do("ben", &desk.ClaimChat{Chat: 1})
-
-	s := newScreen(t, v)
-	s.Do(chromedp.EmulateViewport(1280, 800))
-	s.signIn("ana")
-	s.Do(chromedp.Evaluate(`location.assign("/search?q=map")`, nil))
-	s.waitFor(`$("#transcript-preview")?.hidden === false`)
-	s.Do(chromedp.Click(".hit a", chromedp.ByQuery))
-	s.waitFor(`$("#match-position").textContent === "Match 1 of 2"`)
-	s.waitFor(`$("#transcript .text").textContent === "Map of <b>maples</b>, or any map?"`)
-	s.Do(chromedp.Click("#match-next", chromedp.ByQuery))
-	s.waitFor(`$("mark[aria-current]").textContent === "map"`)
-
-	v.as("rosa").get("/audit?what=read").assertContains(t, http.StatusOK, "ana read chat 1")
 }

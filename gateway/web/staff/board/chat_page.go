@@ -81,7 +81,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 	name := cmp.Or(c.Head.Who, "Guest")
 	title := "Chat " + strconv.FormatUint(n, 10) + ", " + wording.FirstWords(name, 60)
-	return b.Render(w, r, who, "chat", session.Page{Title: title, Data: c})
+	return b.Render(w, r, who, "chat", session.Page{Title: title, Section: "/search", Data: c})
 }
 
 // speaker returns the label for a line's author.

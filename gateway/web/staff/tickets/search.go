@@ -124,7 +124,7 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 	case !scoped:
 		data.Found, err = p.deps.Finder.Find(ctx, actor, params.query(), opts)
 	case params.scope() == scopeFAQs:
-		data.Found, err = finder.Count(ctx, actor, "", params.query())
+		data.Found, err = finder.Count(ctx, actor, "", params["q"])
 	default:
 		data.Found, err = finder.FindIn(ctx, actor, params.scope(), params.query(), opts)
 	}
@@ -194,6 +194,14 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 			faqs = len(found.FAQs)
 		}
 		add(wording.Capital(string(scope)), scope, int(found.Total))
+	}
+
+	if s.Params.query() != s.Params["q"] { // the filters don't apply to FAQs
+		found, err := finder.Count(ctx, actor, "", s.Params["q"])
+		if err != nil {
+			return err
+		}
+		faqs = len(found.FAQs)
 	}
 
 	add("FAQs", scopeFAQs, faqs)

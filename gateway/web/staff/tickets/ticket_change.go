@@ -139,7 +139,13 @@ func (p *Pages) AddNote(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 	note := &desk.NoteTicket{Ticket: n, Text: form.Text(r.PostFormValue("text")), Draft: draftVersion(r)}
-	return p.change(w, r, who, n, note, "Internal note added.")
+	saved, err := p.Submit(r, who, note)
+
+	message := "Internal note added."
+	if err == nil {
+		message = strings.TrimSpace(message + " " + p.Console.NotifyMentions(r.Context(), who.Actor, saved, note.Text))
+	}
+	return p.finish(w, r, n, message, err)
 }
 
 // Assign handles POST /tickets/{ticket}/assign, which sets the assignee, the department or both. An

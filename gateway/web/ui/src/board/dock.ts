@@ -329,7 +329,7 @@ export class Dock {
         if (this.alerts.has(f.chat) && f.by) announce(`${f.by} claimed chat ${f.chat}.`);
         return this.alerts.stop(f.chat);
       case "message":
-        return this.message(f.from ?? "", f.by ?? f.from ?? "", f.text ?? "", f.chat ?? 0);
+        return this.message(f);
       case "told":
         return this.told(f);
       case "typing":
@@ -367,8 +367,11 @@ export class Dock {
   }
 
   /** Shows what a colleague wrote, with a way to answer. */
-  private message(from: string, name: string, text: string, about: number): void {
-    this.notices.add(`${name}: ${text}`, { from, name, ...(about ? { chat: about } : {}) });
+  private message(f: Down & { type: "message" }): void {
+    const from = f.from ?? "";
+    const name = f.by ?? from;
+    const link = f.link ? { link: { path: f.link, label: f.label ?? "Open" } } : {};
+    this.notices.add(`${name}: ${f.text ?? ""}`, { from, name, ...link, ...(f.chat ? { chat: f.chat } : {}) });
   }
 
   private taken(b: Board): void {

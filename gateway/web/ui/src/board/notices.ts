@@ -129,7 +129,7 @@ export class Notices {
     setText($("notices-new"), unread.length ? String(unread.length) : "");
 
     // Routine notifications, which link to a ticket or a list, don't displace a colleague's message.
-    const isPressing = (n: Notice) => !n.link || n.link.path.startsWith("/chats/");
+    const isPressing = (n: Notice) => !!n.from || !n.link || n.link.path.startsWith("/chats/");
     const last = unread.some(isUnreadMessage) ? unread.findLast(isPressing) : unread.at(-1);
     if (last === this.latest) return;
     this.latest = last;

@@ -232,7 +232,7 @@ export type Down =
   | { type: "read"; chat: number; seq: number } // on another page of the person's
   | { type: "ring"; seq: number; chat: number; text: string; urgent?: boolean }
   | { type: "answered"; seq: number; chat: number; by?: string }
-  | { type: "message"; seq: number; by?: string; from?: string; text?: string; chat?: number } // chat: what a colleague's question is about
+  | { type: "message"; seq: number; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
   | { type: "told"; seq: number; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
   | { type: "typing"; chat: number; on?: boolean }
   | { type: "form"; id?: string; chat?: number; form: Form }
