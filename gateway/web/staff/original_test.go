@@ -81,7 +81,8 @@ func TestBrowserOriginal(t *testing.T) {
 	s.open(fmt.Sprintf("/tickets/%d", r.Ticket))
 	s.waitFor(`$(".thread")`)
 	s.checkLayout("held ticket")
-	s.click(`.aside a[href$="/original"]`)
+	s.click(".entry-menu summary")
+	s.click(`.entry-menu a[href$="/original"]`)
 	s.waitFor(`$(".mail-page img") && $(".mail-page img").naturalWidth === 900`)
 	s.checkLayout("original")
 	if !s.evalBool(`$(".mail-page img").getBoundingClientRect().top > $(".mail-page .para").getBoundingClientRect().top && document.documentElement.scrollWidth <= innerWidth`) {

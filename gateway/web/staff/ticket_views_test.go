@@ -57,8 +57,24 @@ func TestReplyCanKeepTicketOpen(t *testing.T) {
 		t.Error("a rejected reply lost its status after sending")
 	}
 
-	ana.postAndFollow(ticketURL(n)+"/reply", fields...).assertContains(t, http.StatusOK, "Status Open")
-	ana.get("/tickets").assertContains(t, http.StatusOK, "All open 1", "Ana: I will get back to you.")
+	ana.postAndFollow(ticketURL(n)+"/reply", fields...).assertContains(t, http.StatusOK, "Status Open", "Reply due tomorrow 10:00")
+	ana.get("/tickets").assertContains(t, http.StatusOK, "Tickets 1", "All open 1", "Ana: I will get back to you.")
+}
+
+func TestCreateTicketForColleague(t *testing.T) {
+	l := newLibrary(t)
+	ana := l.as("ana")
+	fields := []string{"text", "Is there a map?", "department", "reference"}
+
+	ana.get("/tickets/new").assertContains(t, http.StatusOK, "Assigned to Me Unassigned", "Ben")
+	ana.post("/tickets/new", append(fields, "colleague", "Zed")...).
+		assertContains(t, http.StatusUnprocessableEntity, "Zed", "Is there a map?")
+	ana.postAndFollow("/tickets/new", append(fields, "to", "ben")...).
+		assertContains(t, http.StatusOK, "Ticket 1 created.", "Assigned to Ben")
+	ana.postAndFollow("/tickets/new", append(fields, "to", "-")...).
+		assertContains(t, http.StatusOK, "Assigned to Unassigned")
+	ana.postAndFollow("/tickets/new", append(fields, "to", "unknown")...).
+		assertContains(t, http.StatusOK, "could not be assigned", "Assigned to Ana")
 }
 
 func TestTicketHistoryNeedsVerifiedAddress(t *testing.T) {

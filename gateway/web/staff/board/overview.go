@@ -34,7 +34,7 @@ type overviewCache struct {
 	toTag          map[string][]*entry
 	chats          map[uint64]*entry // index of queue and toTag by chat number
 	missed         missedChats
-	tickets        unreadTickets
+	tickets        waitingTickets
 	urgent         map[string]int // number of urgent chats by safeguarding contact
 	people         map[string]*person
 	staff          []*person // sorted by account
@@ -136,7 +136,7 @@ func (o *overview) refresh(ctx context.Context) error {
 		}
 
 		c.allDuty = c.allDuty || o.anyUrgent(c.chats)
-		v.reloadTickets(c.tickets)
+		o.tickets.reload(v.r, c.tickets)
 		return v.reloadDuty(c)
 	})
 	if err != nil {
@@ -152,7 +152,6 @@ func (v overviewReader) loadAll() error {
 	o.overviewCache = overviewCache{
 		toTag:       map[string][]*entry{},
 		chats:       map[uint64]*entry{},
-		tickets:     unreadTickets{},
 		urgent:      map[string]int{},
 		people:      map[string]*person{},
 		departments: map[string]*desk.Department{},
@@ -191,9 +190,7 @@ func (v overviewReader) loadAll() error {
 		}
 	}
 
-	for _, t := range v.r.UnreadTickets(maxUnread) {
-		v.addUnread(t)
-	}
+	v.o.tickets.load(v.r)
 	return v.reloadDuty(staleSet{allDuty: true})
 }
 

@@ -64,35 +64,108 @@ func (m *missedChats) count(who desk.Subject, departments map[string]*desk.Depar
 	return sum
 }
 
-// unreadTickets holds the tickets with unread entries, by number.
-type unreadTickets map[uint64]*desk.Ticket
+// maxWaitingTickets limits how many waiting tickets boards count.
+const maxWaitingTickets = 10_000
 
-// maxUnread limits how many unread tickets boards count.
-const maxUnread = 2000
+// waitingTickets counts the tickets that wait for staff. They are grouped by who may read them, so
+// a user's count takes one permission check per group.
+type waitingTickets struct {
+	byNumber map[uint64]*ticketGroup
+	groups   map[ticketAccess]*ticketGroup
+}
 
-// addUnread records an unread ticket. It skips tickets of urgent chats, which have their own list.
-func (v overviewReader) addUnread(t *desk.Ticket) {
-	if t.Chat == 0 || session.OrNil(v.r.Urgent(t.Chat)) == nil {
-		v.o.tickets[t.Number] = t
+// ticketAccess holds the properties of a ticket that determine who may read it.
+type ticketAccess struct {
+	department, partner, assignee string
+	urgent                        bool
+}
+
+type ticketGroup struct {
+	size     int
+	contacts []string // safeguarding contacts, if the tickets are urgent
+}
+
+// load reads all waiting tickets.
+func (w *waitingTickets) load(r desk.Reader) {
+	*w = waitingTickets{byNumber: map[uint64]*ticketGroup{}, groups: map[ticketAccess]*ticketGroup{}}
+
+	filter := desk.TicketFilter{Waiting: true}
+	for len(w.byNumber) < maxWaitingTickets {
+		batch := r.Tickets(filter)
+		if len(batch) == 0 {
+			return
+		}
+
+		for _, t := range batch {
+			w.add(r, t)
+		}
+		filter.Before = batch[len(batch)-1]
 	}
 }
 
-// reloadTickets updates the unread state of the given tickets.
-func (v overviewReader) reloadTickets(numbers map[uint64]bool) {
+// reload rereads the given tickets. A change to a merged ticket also affects its merge target.
+func (w *waitingTickets) reload(r desk.Reader, numbers map[uint64]bool) {
 	for n := range numbers {
-		delete(v.o.tickets, n)
-		if t := session.OrNil(v.r.Ticket(n)); t != nil && t.Number == n && t.Unread > 0 && len(v.o.tickets) < maxUnread {
-			v.addUnread(t)
+		w.remove(n)
+		if t := session.OrNil(r.Ticket(n)); t != nil {
+			w.remove(t.Number)
+			w.add(r, t)
 		}
 	}
 }
 
-// count returns the number of unread tickets that need who's attention.
-func (u unreadTickets) count(who desk.Subject, departments map[string]*desk.Department) int {
+// add counts t if it is waiting.
+func (w *waitingTickets) add(r desk.Reader, t *desk.Ticket) {
+	waiting := t.List() == desk.TicketNew || t.List() == desk.TicketOpen
+	if !waiting || len(w.byNumber) >= maxWaitingTickets {
+		return
+	}
+
+	access := ticketAccess{department: t.Department, assignee: t.Assignee}
+	if t.With != "" && r.Border(t.Department).Of(t.With) != desk.Stranger {
+		access.partner = t.With
+	}
+	if t.Chat != 0 && session.OrNil(r.Urgent(t.Chat)) != nil {
+		access.urgent = true
+		access.assignee = ""
+	}
+
+	group := w.groups[access]
+	if group == nil {
+		group = &ticketGroup{}
+		if access.urgent {
+			group.contacts = r.ContactsFor(t.Department)
+		}
+		w.groups[access] = group
+	}
+
+	group.size++
+	w.byNumber[t.Number] = group
+}
+
+func (w *waitingTickets) remove(number uint64) {
+	if group := w.byNumber[number]; group != nil {
+		group.size--
+		delete(w.byNumber, number)
+	}
+}
+
+// count returns the number of waiting tickets that who may read.
+func (w *waitingTickets) count(who desk.Subject, departments map[string]*desk.Department) int {
 	total := 0
-	for _, t := range u {
-		if t.AwaitsStaff(who, answeringDepartments(departments[t.Queue()])) {
-			total++
+	for access, group := range w.groups {
+		o := desk.Object{
+			Owner:       access.assignee,
+			Departments: answeringDepartments(departments[access.department]),
+			Urgent:      access.urgent,
+			Contacts:    group.contacts,
+		}
+		if access.partner != "" {
+			o.Departments = append([]string{access.partner}, o.Departments...)
+		}
+
+		if desk.Can(who, desk.ReadTicket, o) {
+			total += group.size
 		}
 	}
 	return total

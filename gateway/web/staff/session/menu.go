@@ -99,7 +99,7 @@ func (s *Service) badgeFor(ctx context.Context, who *Identity, path string) badg
 	case "/missed":
 		return badge{CountID: "missed-chats", Count: s.badgeCount(ctx, who, countMissedChats)}
 	case "/tickets":
-		return badge{CountID: "unread-tickets", Count: s.badgeCount(ctx, who, countUnreadTickets)}
+		return badge{CountID: "unread-tickets", Count: s.badgeCount(ctx, who, countWaitingTickets)}
 	case "/urgent":
 		return badge{CountID: "urgent-chats", CountClass: "count bad", Count: s.badgeCount(ctx, who, countUrgentChats)}
 	case "/outbox":
@@ -108,11 +108,13 @@ func (s *Service) badgeFor(ctx context.Context, who *Identity, path string) badg
 	return badge{}
 }
 
-// maxCounted limits how many unread tickets and missed chats the navigation counts.
+// maxCounted limits how many waiting tickets and missed chats the navigation counts.
 const maxCounted = 100
 
-// countUnreadTickets counts the tickets with entries that the user has not read.
-func countUnreadTickets(rd desk.Reader) int { return len(rd.UnreadTickets(maxCounted)) }
+// countWaitingTickets counts the new and open tickets that the user may read.
+func countWaitingTickets(rd desk.Reader) int {
+	return len(rd.TicketPage(desk.TicketFilter{Waiting: true}, desk.PageRequest{Limit: maxCounted}).Rows)
+}
 
 func countMissedChats(rd desk.Reader) int { return rd.CountMissed(maxCounted) }
 

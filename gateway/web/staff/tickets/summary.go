@@ -42,8 +42,10 @@ func readChannel(rd desk.Reader, t *desk.Ticket) (channel, error) {
 		return channel{"Phone or desk", "phone"}, err
 	case i >= 0 && first[i].Email != "":
 		return channel{"Web form", "form"}, err
+	case t.Email != "": // imported, and continued by email
+		return channel{"Email", "mail"}, err
 	}
-	return channel{"Other", "ticket"}, err // imported or anonymized
+	return channel{"Other", "ticket"}, err
 }
 
 // previewEntries limits how many of a ticket's newest entries are searched for a preview.
@@ -96,6 +98,13 @@ func (p *Pages) readSummary(rd desk.Reader, t *ticketData) (err error) {
 	if err != nil {
 		return err
 	}
+
+	due, err := replyDue(rd, t.Ticket)
+	if err != nil {
+		return err
+	}
+	t.Due = p.Moment(due)
+	t.Overdue = due != 0 && due < p.Now()
 
 	t.History, err = p.readHistory(rd, t)
 	return err

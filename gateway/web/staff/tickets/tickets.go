@@ -261,6 +261,7 @@ type newTicketData struct {
 	desk.OpenTicket
 	Departments []desk.DepartmentView
 	Colleagues  session.Colleagues
+	Assignee    string // the selected account
 	Colleague   string // the assignee's name, if it was typed
 }
 
@@ -272,7 +273,7 @@ func (p *Pages) NewPage(w http.ResponseWriter, r *http.Request, who *session.Ide
 func (p *Pages) showNewTicket(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, x desk.OpenTicket, formErr error,
 ) error {
-	data := newTicketData{OpenTicket: x, Colleague: form.Field(r, "colleague")}
+	data := newTicketData{OpenTicket: x, Assignee: form.Field(r, "to"), Colleague: form.Field(r, "colleague")}
 	page := session.Page{Title: "Create ticket", Section: "/tickets", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "newticket", page, func(rd desk.Reader) error {
 		for _, d := range rd.DepartmentNames() {
@@ -280,11 +281,14 @@ func (p *Pages) showNewTicket(
 				data.Departments = append(data.Departments, d)
 			}
 		}
+
+		data.Colleagues = session.ReadAssignees(rd, x.Department, data.Assignee)
 		return nil
 	})
 }
 
-// Create handles POST /tickets/new.
+// Create handles POST /tickets/new. A ticket for a colleague starts as the creator's, so it stays
+// with them if the assignment is refused.
 func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	cmd := desk.OpenTicket{
 		Department: r.PostFormValue("department"),
@@ -302,6 +306,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		return p.showNewTicket(w, r, who, cmd, err)
 	case to == unassignedValue || r.PostFormValue("shared") != "": // older pages send "shared"
 		cmd.For = desk.ForDepartment
+		to = ""
 	}
 
 	reply, err := p.Submit(r, who, &cmd)
@@ -321,8 +326,22 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if cmd.Answer != "" {
 		message += " " + wording.ReplyQueued(p.mailStalled())
 	}
-	if _, err := session.Read(p.Service, r, who, desk.Reader.Ticket, reply.Ticket); err != nil {
-		return p.Done(w, r, "/tickets", message+" Its department will handle it.")
+
+	finish := p.Done
+	if to != "" && to != who.Account {
+		assign := func(t desk.Ticket) desk.Command { return &desk.AssignTicket{Ticket: t.Number, To: to} }
+		_, refused, err := p.submitEach(r, who, "assign", []desk.Ticket{{Number: reply.Ticket}}, assign)
+		if err != nil {
+			return err
+		}
+		if refused > 0 {
+			finish = p.NotDone
+			message += " It could not be assigned to that colleague."
+		}
 	}
-	return p.Done(w, r, ticketURL(reply.Ticket), message)
+
+	if _, err := session.Read(p.Service, r, who, desk.Reader.Ticket, reply.Ticket); err != nil {
+		return finish(w, r, "/tickets", message+" Its department will handle it.")
+	}
+	return finish(w, r, ticketURL(reply.Ticket), message)
 }
