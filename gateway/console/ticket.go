@@ -70,8 +70,25 @@ func ticketFields(s *formView) []Field {
 		},
 	}
 
+	if len(f.Values) > 0 {
+		assignTo.Options = append(assignTo.Options, assigneeOptions(s, f.Values[0])...)
+	}
+
 	answer := Field{Var: varAnswer, Label: "Reply (optional, sent by email)", Type: TextMulti}
 	return []Field{f, address, subject, assignTo, answer}
+}
+
+// maxAssigneeOptions limits the colleagues listed in the new-ticket form.
+const maxAssigneeOptions = 100
+
+// assigneeOptions lists the sender's colleagues in a department. Each value is "@" and an account.
+func assigneeOptions(s *formView, department string) (options []Option) {
+	for _, p := range s.r.StaffOf(department, maxAssigneeOptions) {
+		if !p.Disabled && p.Role >= desk.RoleOperator && p.Account != s.me {
+			options = append(options, Option{Label: wording.OneLine(p.Name), Value: "@" + p.Account})
+		}
+	}
+	return options
 }
 
 // maxTicketSubject limits the length of a subject derived from the patron's question.
@@ -105,6 +122,11 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 
 	x.Answer = inv.answer
 	x.For = inv.assignTo
+	colleague, forColleague := strings.CutPrefix(string(inv.assignTo), "@")
+	if forColleague {
+		x.For = desk.ForMaker // the sender keeps the ticket if the assignment is refused
+	}
+
 	// Pass on an invalid address from the form, so that it is refused instead of becoming the subject.
 	x.Email = cmp.Or(x.Email, inv.email)
 
@@ -151,7 +173,24 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		}
 	}
 
+	if forColleague {
+		answer.Text += " " + cc.assignNewTicket(number, colleague)
+	}
 	return answer
+}
+
+// assignNewTicket assigns a ticket that was just created, and returns a sentence with the outcome.
+// ticket is 0 if its creation awaits the patron's email address.
+func (cc *commandContext) assignNewTicket(ticket uint64, account string) string {
+	if ticket == 0 {
+		return "It will not be assigned to your colleague automatically: assign it once it exists."
+	}
+
+	_, refused := cc.propose(&desk.AssignTicket{Ticket: ticket, To: account}, cc.deriveKey("assign", account))
+	if refused != nil {
+		return "It could not be assigned: " + wording.Refusal(refused, nil) + "."
+	}
+	return "It is assigned to " + cmp.Or(cc.snapshot().names[account], account) + "."
 }
 
 // emailProblem returns the validation message for a missing or invalid email address in the

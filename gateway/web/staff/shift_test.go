@@ -505,8 +505,8 @@ func TestMailAttachmentDownloads(t *testing.T) {
 	l.as("dora").get(at+"/files/1").assertContains(t, http.StatusNotFound)
 }
 
-// The navigation says how many tickets have something unread for whoever looks.
-func TestUnreadTicketsAreCounted(t *testing.T) {
+// The menu counts the waiting tickets that the user may read, even after they have been read.
+func TestWaitingTicketsAreCounted(t *testing.T) {
 	l := newLibrary(t)
 	ana := l.as("ana")
 	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets Transcripts")
@@ -524,7 +524,9 @@ func TestUnreadTicketsAreCounted(t *testing.T) {
 
 	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets 1 Transcripts")
 	l.as("dora").get("/rota").assertContains(t, http.StatusOK, "Tickets Transcripts")
-	ana.get(fmt.Sprintf("/tickets/%d", reply.Ticket)).assertContains(t, http.StatusOK, "Tickets Transcripts")
+	ana.get(fmt.Sprintf("/tickets/%d", reply.Ticket)).assertContains(t, http.StatusOK, "Tickets 1 Transcripts")
+	l.do("ana", &desk.ReplyTicket{Ticket: reply.Ticket, Text: "Online."})
+	ana.get("/rota").assertContains(t, http.StatusOK, "Tickets Transcripts")
 }
 
 // TestBrowserNotifiesOfTicketReply counts a patron's answer on any page, and tells whose ticket it
@@ -550,7 +552,7 @@ func TestBrowserNotifiesOfTicketReply(t *testing.T) {
 
 	s.waitFor(`$("#unread-tickets").textContent === "1"`)
 	v.do("ana", &desk.AssignTicket{Ticket: reply.Ticket, To: "ana"})
-	v.do("ana", &desk.MarkTicketRead{Ticket: reply.Ticket})
+	v.do("ana", &desk.ReplyTicket{Ticket: reply.Ticket, Text: "Online."})
 	s.waitFor(`$("#unread-tickets").textContent === ""`)
 	hash := strings.Repeat("b", 64)
 

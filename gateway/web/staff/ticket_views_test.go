@@ -77,6 +77,23 @@ func TestCreateTicketForColleague(t *testing.T) {
 		assertContains(t, http.StatusOK, "could not be assigned", "Assigned to Ana")
 }
 
+func TestCreateTicketFromChatForColleague(t *testing.T) {
+	l := newLibrary(t)
+	chat := l.openChat("p1", "Mia", "Is there a map?")
+	l.do("ana", &desk.ClaimChat{Chat: chat})
+
+	ana := l.as("ana")
+	path := "/chats/" + decimal(chat) + "/do/ticket"
+	if p := ana.get(path); !strings.Contains(p.body, `value="@ben"`) {
+		t.Fatalf("the form does not offer Ben: %s", p.text())
+	}
+
+	ana.post(path, "key", "ticket-0123456789", "to", "reference", "address", "mia@example.org", "whose", "@ben")
+	if got := l.readTicket(chat + 1).Assignee; got != "ben" {
+		t.Errorf("assignee = %q, want ben", got)
+	}
+}
+
 func TestTicketHistoryNeedsVerifiedAddress(t *testing.T) {
 	l := newLibrary(t)
 	earlier := l.ingestPatronMail("1", "May I renew?")

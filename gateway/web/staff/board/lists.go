@@ -43,7 +43,7 @@ type summary struct {
 	Me      selfStatus `json:"me"`
 	Missed  int        `json:"missed"`
 	Urgent  int        `json:"urgent"`  // chats with a call for help to the user
-	Tickets int        `json:"tickets"` // tickets with entries that the user has not read
+	Tickets int        `json:"tickets"` // tickets waiting for staff
 	Total   listTotals `json:"total"`
 }
 
