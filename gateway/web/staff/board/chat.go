@@ -193,6 +193,9 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 func (b *Board) commands(ctx context.Context, actor desk.Actor, chat uint64) []command {
 	out := []command{}
 	for _, c := range b.Console.Commands(ctx, actor, consolePlace(chat)) {
+		if c.Name == "mail" { // on the web, Create ticket includes the reply
+			continue
+		}
 		out = append(out, command{Name: c.Name, Label: c.Label})
 	}
 	return out

@@ -6,8 +6,8 @@
 import { $, button } from "../shared/dom";
 import type { Command, Values } from "./wire";
 
-/** Commands that the composer, the patron form, Create ticket or an inline Undo button covers. */
-const covered = "send upload c faq answers name email verify who lookup tags help mail undo".split(" ");
+/** Commands that the composer, the patron form or an inline Undo button covers. */
+const covered = "send upload c faq answers name email verify who lookup tags help undo".split(" ");
 
 export class Actions {
   private readonly buttons = [...document.querySelectorAll<HTMLElement>("#pane :is([data-command], [data-shortcut])")];

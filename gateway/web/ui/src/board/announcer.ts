@@ -5,6 +5,7 @@
 
 /** Lets a focus change be spoken first; it would otherwise interrupt the announcement. */
 const delayMs = 400;
+const dialogDelayMs = 1200;
 const clearMs = 15_000;
 
 const queues = { assertive: [] as string[], polite: [] as string[] };
@@ -19,9 +20,19 @@ export function announce(text: string, priority: keyof typeof queues = "polite")
   if (!flushTimer) flushTimer = window.setTimeout(flush, delayMs);
 }
 
+/**
+ * Call this when a dialog opens or closes. Regions that stop being inert are read like new content,
+ * so they must stay empty until the screen reader has noticed them.
+ */
+export function resetAnnouncer(): void {
+  clear();
+  clearTimeout(flushTimer);
+  flushTimer = window.setTimeout(flush, dialogDelayMs);
+}
+
 /** Empties the live regions, so that old announcements are not read as page content. */
-export function clearAnnouncements(within: ParentNode = document): void {
-  for (const region of within.querySelectorAll("[data-announcer]")) region.textContent = "";
+function clear(): void {
+  for (const region of document.querySelectorAll("[data-announcer]")) region.textContent = "";
 }
 
 function flush(): void {
@@ -37,5 +48,5 @@ function flush(): void {
   }
 
   clearTimeout(clearTimer);
-  clearTimer = window.setTimeout(() => clearAnnouncements(), clearMs);
+  clearTimer = window.setTimeout(clear, clearMs);
 }

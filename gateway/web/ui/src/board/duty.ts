@@ -2,6 +2,7 @@
 
 // Whether chats ring for somebody: the switch in the dock, a sentence if they don't, and a small window for going on or off duty for a set time.
 
+import { announce } from "./announcer";
 import { clock } from "./time";
 import type { Board, Show } from "./wire";
 import { $, button, setText } from "../shared/dom";
@@ -58,7 +59,11 @@ export class Duty {
   take(b: Board, show: Show): void {
     const { duty } = b.me;
     const end = b.me.until > b.now ? "until " + clock(b.me.until) : "";
-    setText($("duty"), (words[duty] ?? "").replace("$", end && " " + end));
+    const status = (words[duty] ?? "").replace("$", end && " " + end);
+    const previous = $("duty").textContent;
+    if (previous && previous !== status) announce(status);
+
+    setText($("duty"), status);
     $("duty").toggleAttribute("data-usual", duty === "on"); // the switch says it
     setText($("duty-end"), end);
     $("duty-usual").hidden = !end;

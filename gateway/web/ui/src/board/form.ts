@@ -2,7 +2,7 @@
 
 // The form of a command in a dialog. The console defines its fields (XEP-0004), so that XMPP clients show the same form.
 
-import { clearAnnouncements } from "./announcer";
+import { resetAnnouncer } from "./announcer";
 import { sendKey } from "./enter";
 import { Picker } from "./picker";
 import type { Answer, Field, Form, Values } from "./wire";
@@ -30,7 +30,7 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
   const dialog = $<HTMLDialogElement>("dock-form");
   dialog.close();
   dialog.querySelector("form")?.remove();
-  clearAnnouncements(dialog);
+  resetAnnouncer();
   $(docked ? "pane" : "dock").append(dialog);
 
   const body = make("form", "fields");
@@ -83,6 +83,7 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
       if (dialog.open && body.isConnected) return; // the event comes late, and is about the form before this one
       dialog.removeEventListener("close", closed);
       body.remove();
+      resetAnnouncer();
       resolve(sent);
     };
     dialog.addEventListener("close", closed);

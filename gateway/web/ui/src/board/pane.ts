@@ -29,7 +29,10 @@ const note = /^\s*(>>[^>\n].*$|[!！](note|n)\s)/i;
 /** Says where a text goes, unless it simply goes to the patron whom the field names. */
 function goesTo(h: Head, text: string): string {
   if (note.test(text)) return "Internal note: only staff see this.";
-  return h.writable ? h.left_text : "This isn’t your chat, so the patron won’t see what you write.";
+  if (h.writable) return h.left_text;
+
+  const active = h.state === "claimed" || h.state === "waiting";
+  return `${active ? "This isn’t your chat" : "This chat has ended"}, so the patron won’t see what you write.`;
 }
 
 export class Pane {
@@ -321,7 +324,10 @@ export class Pane {
   }
 
   private wrote(): void {
+    const hint = $("pane-hint").textContent;
     this.fit();
+    if ($("pane-hint").textContent !== hint) announce($("pane-hint").textContent ?? "");
+
     const text = this.box.value.trimStart();
     const on = text !== "" && !/^[!！>]/.test(text);
     if (on ? Date.now() - this.typed < typingMs : this.typed === 0) return;

@@ -36,9 +36,7 @@ export class Picker {
     this.filter.setAttribute("aria-labelledby", legend.id);
     this.filter.ariaRequired = String(field.required);
     this.filter.ariaInvalid = "false"; // or screen readers say "invalid entry" before anything is submitted
-    this.note.id = id + "-note";
     this.note.setAttribute("role", "status");
-    this.filter.setAttribute("aria-describedby", this.note.id);
     this.choices = field.options.map((o) => {
       const label = make("label", "pick");
       const input = make("input");
