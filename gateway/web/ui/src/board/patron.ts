@@ -240,7 +240,7 @@ export class Patron {
       setText($("patron-said"), "Confirm the details with the patron, then save.");
       (this.email.value && !$("patron-save").hidden ? $("patron-save") : this.email).focus();
     };
-    li.append(said, " ", button("quiet small", "Use", fill, "Fill in the form with " + p.name));
+    li.append(said, " ", button("quiet small", "Use", fill, "Use " + p.name));
     return li;
   }
 
