@@ -121,6 +121,7 @@ func TestBrowserTicketReplyBox(t *testing.T) {
 	s.typeIn("#text", "Dear Mia,")
 	s.click("#mode-note")
 	s.waitFor(`!$("#reply").checkVisibility()`)
+	s.run(`$("#reply .main").click()`) // as its access key would
 	s.typeIn("#note", "Ask the archivist.")
 	s.click("#add-note [type=submit]")
 	s.waitFor(`$(".entry.staff-note")?.textContent.includes("Ask the archivist.") && $("#text").value === "Dear Mia,"`)

@@ -105,6 +105,10 @@ if (note) new KeptDraft(box, note, `/tickets/${$("add-note").dataset["ticket"]}/
 if (box) {
   offerAnswers(box);
   keepFiles();
+  // Access keys also work on hidden buttons, so Alt+S in a note would send the reply's draft.
+  $("reply").addEventListener("click", (e) => {
+    if ($<HTMLInputElement>("mode-note").checked) e.preventDefault();
+  });
   const also = $("reply-cc").closest("details")!;
   also.addEventListener("toggle", () => (also.open ||= $<HTMLInputElement>("reply-cc").value !== "")); // whoever gets the answer stays in sight
   if (document.getElementById("attach")) new TicketFiles($<HTMLFormElement>("reply"), box, `/tickets/${box.dataset["answers"]}/files`);
