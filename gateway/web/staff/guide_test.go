@@ -302,6 +302,7 @@ func (h *hand) shift() {
 	}
 
 	// Assigning the ticket to a colleague.
+	h.do("#pane-back") // hiding the chat makes room for the ticket's side panel
 	h.task("assign a ticket", func() {
 		h.do("#value-with summary")
 		h.do(`#value-with [value=ben]`)
