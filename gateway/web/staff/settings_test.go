@@ -71,6 +71,14 @@ func TestSettingsSearch(t *testing.T) {
 	rosa.get("/settings?q=zebra").assertContains(t, http.StatusOK, "No setting matches these words.")
 }
 
+func TestSettingsReferLeadsToAdmins(t *testing.T) {
+	p := newLibrary(t).as("lena").get("/settings?q=imap")
+	p.assertContains(t, http.StatusOK, "Mail accounts", "Ask an admin")
+	if got := placesOn(p); len(got) != 0 {
+		t.Errorf("links = %v, want none", got)
+	}
+}
+
 // TestBrowserSettings finds a setting while one types, and has the way out in sight in a low window.
 func TestBrowserSettings(t *testing.T) {
 	s := newScreen(t, newLive(t))

@@ -32,7 +32,12 @@ type departmentData struct {
 	Coming     []rota.ComingDay // special days in the next few weeks
 	MostNotice int
 	MayChange  bool // see managesDepartment
+
+	ResponseTarget string // hours
+	Colleague      string // additional fallback staff member, as typed
 }
+
+const invalidResponseTarget = "The response target must be a whole number of hours, up to 1,000."
 
 // Department loads the department named in the request path.
 func (p *Pages) Department(r *http.Request, who *session.Identity) (*desk.Department, error) {
@@ -44,11 +49,12 @@ func (p *Pages) DepartmentPage(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
 ) error {
 	data := departmentData{
-		Department: dept,
-		Tags:       strings.Join(dept.Tags, "\n"),
-		Days:       openingDays(dept.Hours),
-		Retention:  formatNonZero(dept.Retention),
-		Deadline:   formatNonZero(dept.Deadline),
+		Department:     dept,
+		Tags:           strings.Join(dept.Tags, "\n"),
+		Days:           openingDays(dept.Hours),
+		Retention:      formatNonZero(dept.Retention),
+		Deadline:       formatNonZero(dept.Deadline),
+		ResponseTarget: formatNonZero(dept.AnswerWithin),
 	}
 	return p.showDepartment(w, r, who, data, nil)
 }
@@ -60,6 +66,7 @@ func (p *Pages) showDepartment(
 	data.MayChange = managesDepartment(who, dept.ID)
 	data.MostNotice = desk.MaxNotice
 	page := session.Page{Title: dept.Name, Section: "/departments", Data: &data, Err: formErr}
+	page.Scripts = []string{"department.js"}
 
 	return p.Show(w, r, who, "department", page, func(rd desk.Reader) error {
 		if rd.IsPartner(dept.ID) {
@@ -96,11 +103,12 @@ func (p *Pages) SetDepartment(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
 ) error {
 	data := departmentData{
-		Department: dept,
-		Tags:       form.Text(r.PostFormValue("tags")),
-		Special:    form.Text(r.PostFormValue("special")),
-		Retention:  formatNonZero(dept.Retention),
-		Deadline:   strings.TrimSpace(r.PostFormValue("deadline")),
+		Department:     dept,
+		Tags:           form.Text(r.PostFormValue("tags")),
+		Special:        form.Text(r.PostFormValue("special")),
+		Retention:      formatNonZero(dept.Retention),
+		Deadline:       strings.TrimSpace(r.PostFormValue("deadline")),
+		ResponseTarget: formatNonZero(dept.AnswerWithin),
 	}
 	if err := p.changeDepartment(r, who, &data); err != nil {
 		return p.showDepartment(w, r, who, data, err)
@@ -119,31 +127,25 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	dept.Notice = form.Text(r.PostFormValue("notice"))
 	dept.ClosedNotice = form.Text(r.PostFormValue("closed_notice"))
 	data.Days, dept.Hours, formErr = parseOpeningHours(r)
-
-	if who.Admin() { // only admins have these fields
-		data.Retention = strings.TrimSpace(r.PostFormValue("retention"))
-		data.ToDefault = r.PostFormValue("default") != ""
-		dept.AnsweredBy = r.PostForm["answered_by"]
-		dept.Backups = r.PostForm["backups"]
-		dept.Default = dept.Default || data.ToDefault
-		dept.NoStore = r.PostFormValue("no_store") != ""
-		other, err := p.Colleague(r, who, "colleague", "backups", "")
-		if err != nil {
-			return err
-		}
-		if other != "" && !slices.Contains(dept.Backups, other) {
-			dept.Backups = append(dept.Backups, other)
-		}
+	formErr = cmp.Or(formErr, parseTicketPolicy(r, data))
+	if who.Admin() {
+		formErr = cmp.Or(formErr, p.parseAdminFields(r, who, data))
 	}
 
 	fingerprint, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string {
 		return departmentFingerprint(rd, dept.ID)
 	})
-	if p.isStaleForm(r, who, fingerprint) {
-		formErr = form.Stale("this department")
-	}
-	if err := cmp.Or(err, formErr); err != nil {
+	if err != nil {
 		return err
+	}
+
+	// A conflict takes precedence over validation errors: the form is shown again with the current
+	// fingerprint, so this is the only chance to report it.
+	if p.isStaleForm(r, who, fingerprint) {
+		return form.Stale("this department")
+	}
+	if formErr != nil {
+		return formErr
 	}
 
 	dept.Retention = parseNumberField(data.Retention)
@@ -152,12 +154,52 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	return err
 }
 
+// parseTicketPolicy reads the Tickets section. Forms of earlier releases lack it, and leave the
+// policy unchanged.
+func parseTicketPolicy(r *http.Request, d *departmentData) error {
+	if !r.PostForm.Has("within") {
+		return nil
+	}
+
+	d.ResponseTarget = form.Field(r, "within")
+	d.NoQuote = r.PostFormValue("quote") == ""
+
+	hours, ok := form.Number(d.ResponseTarget, desk.MaxAnswerWithin)
+	if !ok {
+		return form.Wrong(invalidResponseTarget, "within").Err()
+	}
+	d.AnswerWithin = hours
+	return nil
+}
+
+// parseAdminFields reads the Routing and Privacy sections, which only admins can edit.
+func (p *Pages) parseAdminFields(r *http.Request, who *session.Identity, data *departmentData) error {
+	data.Retention = strings.TrimSpace(r.PostFormValue("retention"))
+	data.ToDefault = r.PostFormValue("default") != ""
+
+	dept := data.Department
+	dept.AnsweredBy = r.PostForm["answered_by"]
+	dept.Backups = r.PostForm["backups"]
+	dept.Default = dept.Default || data.ToDefault
+	dept.NoStore = r.PostFormValue("no_store") != ""
+
+	account, err := p.Colleague(r, who, "colleague", "backups", "")
+	if err != nil {
+		data.Colleague = form.Field(r, "colleague")
+		return err
+	}
+	if account != "" && !slices.Contains(dept.Backups, account) {
+		dept.Backups = append(dept.Backups, account)
+	}
+	return nil
+}
+
 // managesDepartment reports whether the user is an admin or a lead of the department.
 func managesDepartment(who *session.Identity, department string) bool {
 	return who.Admin() || (who.Lead() && who.Serves(department))
 }
 
-// SetTicketPolicy handles POST /departments/{id}/tickets.
+// SetTicketPolicy handles POST /departments/{id}/tickets, the separate form of earlier releases.
 func (p *Pages) SetTicketPolicy(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
 ) error {
@@ -165,8 +207,7 @@ func (p *Pages) SetTicketPolicy(
 	page := "/departments/" + dept.ID
 	within, ok := form.Number(typed, desk.MaxAnswerWithin)
 	if !ok {
-		message := "Nothing was changed: the time for an answer is a whole number of hours, at most 1,000."
-		return p.NotDone(w, r, page, message)
+		return p.NotDone(w, r, page, "Nothing was changed. "+invalidResponseTarget)
 	}
 
 	cmd := &desk.SetTicketPolicy{
@@ -174,5 +215,5 @@ func (p *Pages) SetTicketPolicy(
 		AnswerWithin: within,
 		NoQuote:      r.PostFormValue("quote") == "",
 	}
-	return p.Perform(w, r, who, cmd, page, "How "+dept.Name+" answers tickets was changed.")
+	return p.Perform(w, r, who, cmd, page, "Ticket settings for "+dept.Name+" were saved.")
 }

@@ -162,7 +162,7 @@ func (p *Pages) showFAQ(
 	q := data.FAQ
 	page := session.Page{Title: "New FAQ", Section: "/faqs", Data: &data, Err: formErr}
 	data.Pictures = data.MayWrite && p.deps.Uploads.Ready(r.Context())
-	if data.Pictures {
+	if data.MayWrite {
 		page.Scripts = []string{"faqeditor.js"}
 	}
 	if q == nil {

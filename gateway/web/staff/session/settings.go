@@ -25,6 +25,7 @@ type settingsLink struct {
 type settingGroup struct {
 	Name   string
 	Places []settingsLink
+	Locked []settingsLink // listed without a link, because only admins can open them
 }
 
 func settingGroups() []settingGroup {
@@ -71,12 +72,22 @@ func (s *Service) SettingsPage(w http.ResponseWriter, r *http.Request, who *Iden
 	return s.Show(w, r, who, "settings", page, func(rd desk.Reader) error {
 		shared := rd.HasLibraries()
 		for _, g := range settingGroups() {
-			g.Places = slices.DeleteFunc(g.Places, func(p settingsLink) bool {
-				unneeded := p.Path == "/libraries" && !shared && !who.Admin()
-				return who.Role < p.minRole || unneeded || !p.matches(data.Query)
-			})
-			if len(g.Places) > 0 {
-				data.Groups = append(data.Groups, g)
+			found := settingGroup{Name: g.Name}
+			for _, link := range g.Places {
+				unneeded := link.Path == "/libraries" && !shared && !who.Admin()
+				if unneeded || !link.matches(data.Query) {
+					continue
+				}
+
+				if who.Role < link.minRole {
+					found.Locked = append(found.Locked, link)
+				} else {
+					found.Places = append(found.Places, link)
+				}
+			}
+
+			if len(found.Places)+len(found.Locked) > 0 {
+				data.Groups = append(data.Groups, found)
 			}
 		}
 

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** A page as it is at the moment; null if it can't be had. Trusted Types forbid DOMParser, but no document that a request brings. */
-export function readPage(url: string): Promise<Document | null> {
+/**
+ * Fetches a page, or posts a form to it. Resolves to null on failure.
+ * It uses XMLHttpRequest because Trusted Types forbid DOMParser.
+ */
+export function readPage(url: string, form?: FormData): Promise<Document | null> {
   return new Promise((done) => {
     const q = new XMLHttpRequest();
-    q.open("GET", url);
+    q.open(form ? "POST" : "GET", url);
     q.responseType = "document";
     q.onload = () => done(q.status === 200 ? q.responseXML : null);
     q.onerror = () => done(null);
-    q.send();
+    q.send(form);
   });
 }

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Pictures for the answer of an FAQ: chosen, pasted or dropped, they are uploaded at once, and the answer gets the Markdown that shows them.
+// The FAQ editor. Chosen, pasted or dropped images are uploaded and inserted as Markdown.
 
 import { newId } from "../shared/api";
 import { $, setText } from "../shared/dom";
 import { fileProblem, isPicture, uploadFile, watchForFiles } from "../shared/file";
+import { watchPreview } from "./faqpreview";
+import { watchToolbar } from "./faqtoolbar";
 
 const faults = { large: "is larger than 10 MB.", empty: "is empty.", failed: "can’t be read." };
 const answer = $<HTMLTextAreaElement>("answer");
-const note = $("picture-note");
 
 /** Puts a text where the cursor is, on a line of its own. */
 function insert(text: string): void {
@@ -20,6 +21,7 @@ function insert(text: string): void {
 }
 
 async function add(file: File): Promise<void> {
+  const note = $("picture-note");
   const wrong = await fileProblem(file);
   if (wrong) return setText(note, `Not added: ${file.name} ${faults[wrong]}`);
   if (!isPicture(file.type)) return setText(note, `Not added: ${file.name} isn’t a picture that browsers can show. Save it as PNG, JPEG, GIF or WebP first.`);
@@ -30,8 +32,11 @@ async function add(file: File): Promise<void> {
   setText(note, "Added. Between the square brackets, describe the picture for people who can’t see it.");
 }
 
+watchToolbar(answer);
+watchPreview(answer);
+
 const form = answer.form;
-if (form) {
+if (form && document.getElementById("picture")) {
   watchForFiles({ button: $("picture"), input: $<HTMLInputElement>("picture-input"), text: answer, over: form, page: true }, (files) => {
     void files.reduce((before, file) => before.then(() => add(file)), Promise.resolve());
   });

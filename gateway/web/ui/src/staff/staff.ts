@@ -4,8 +4,10 @@
 
 import { readPage } from "../shared/page";
 import { watchDropdowns } from "./dropdown";
+import { watchUnsavedForms } from "./unsaved";
 
 watchDropdowns();
+watchUnsavedForms();
 
 // Ask for confirmation before an action that can't be undone.
 document.addEventListener("click", (e) => {

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+
+function serialize(form: HTMLFormElement): string {
+  return JSON.stringify([...new FormData(form)]);
+}
+
+/** Asks for confirmation before a link, a reload or another form discards edits to settings. */
+export function watchUnsavedForms(): void {
+  const selector = 'form[data-unsaved], form[action^="/settings/"]';
+  for (const form of document.querySelectorAll<HTMLFormElement>(selector)) watchForm(form);
+}
+
+function watchForm(form: HTMLFormElement): void {
+  // A form that the server rejected holds unsaved input from the start.
+  const saved = form.querySelector("#wrong") ? null : serialize(form);
+  const isDirty = () => serialize(form) !== saved;
+
+  const note = form.querySelector("[data-unsaved-note]");
+  form.addEventListener("input", () => {
+    const text = isDirty() ? "Unsaved changes" : "";
+    if (note && note.textContent !== text) note.textContent = text;
+  });
+
+  let submitting = false;
+  form.addEventListener("submit", () => {
+    submitting = true;
+  });
+  addEventListener("beforeunload", (event) => {
+    if (!submitting && isDirty()) event.preventDefault();
+    submitting = false;
+  });
+}
