@@ -5,6 +5,8 @@ package staff
 import (
 	"net/http"
 	"testing"
+
+	"refdesk/gateway/web/webtest"
 )
 
 func TestDepartmentSavesAllSections(t *testing.T) {
@@ -75,4 +77,19 @@ func TestBrowserDepartmentForm(t *testing.T) {
 		t.Errorf("saved values = %q, want %q", got, want)
 	}
 	s.waitFor(`$("[name=from6]").value !== "8:15"`)
+}
+
+// TestLooks only sees the first tab.
+func TestBrowserDepartmentTabsAccessible(t *testing.T) {
+	s := newScreen(t, newLive(t))
+	s.Inject(webtest.Axe(t))
+	s.signIn("rosa")
+	s.resize(320, 800)
+	s.open("/departments/reference")
+
+	for _, tab := range []string{"hours", "holidays", "chats", "tickets", "routing", "privacy"} {
+		s.click(`[href="#section-` + tab + `"]`)
+		s.waitFor(`$("[data-section=` + tab + `]").offsetParent`)
+		s.check("department-"+tab, 320)
+	}
 }

@@ -13,9 +13,9 @@ func TestLeadsSetTheTicketPolicy(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
 	const at = "/departments/reference"
-	lena.get(at).assertContains(t, http.StatusOK, "Opening hours until an answer")
-	lena.postAndFollow(at+"/tickets", "within", "soon").assertContains(t, http.StatusOK, "Nothing was changed: the time for an answer is a whole number of hours")
-	lena.postAndFollow(at+"/tickets", "within", " 6 ").assertContains(t, http.StatusOK, "How Reference answers tickets was changed.")
+	lena.get(at).assertContains(t, http.StatusOK, "Response target")
+	lena.postAndFollow(at+"/tickets", "within", "soon").assertContains(t, http.StatusOK, "Nothing was changed. The response target must be a whole number of hours")
+	lena.postAndFollow(at+"/tickets", "within", " 6 ").assertContains(t, http.StatusOK, "Ticket settings for Reference were saved.")
 	if p := lena.get(at); p.value("within") != "6" || p.value("quote") != "1" {
 		t.Errorf("the page shows %q hours", p.value("within"))
 	}

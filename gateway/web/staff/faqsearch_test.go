@@ -96,7 +96,7 @@ func TestAlternativePhrasings(t *testing.T) {
 	}
 	v.postAndFollow("/faqs/wordings/restore", append(here, "query", "keep it longer")...).assertContains(t, http.StatusOK, "on the list again", "Searched for 3 times")
 	v.postAndFollow("/faqs/wordings/dismiss", append(here, "number", decimal(chat))...).assertContains(t, http.StatusOK, "Dismissed.", "Undo")
-	v.postAndFollow("/faqs/wordings/dismiss", append(here, "number", decimal(chat))...).assertContains(t, http.StatusOK, "off the list already")
+	v.postAndFollow("/faqs/wordings/dismiss", append(here, "number", decimal(chat))...).assertContains(t, http.StatusOK, "no longer listed")
 	v.postAndFollow("/faqs/wordings/dismiss", append(here, "query", "keep it longer")...).assertContains(t, http.StatusOK, "Nothing to review")
 	v.get("/faqs").assertContains(t, http.StatusOK, "Searched for 3 times")
 	v.postAndFollow("/faqs/wordings/dismiss?all=1", "back", "https://elsewhere.example/", "slug", "renew", "query", "keep it longer").
@@ -107,10 +107,10 @@ func TestAlternativePhrasings(t *testing.T) {
 		faq.Also = append(faq.Also, fmt.Sprint("wording ", i))
 	}
 	l.do("lena", &desk.SetFAQ{FAQ: faq})
-	v.get("/faqs/renew").assertContains(t, http.StatusOK, "as many other wordings as it can have")
-	v.postAndFollow("/faqs/wordings/add", append(here, "number", decimal(chat), "text", "x")...).assertContains(t, http.StatusOK, "has 10 other wordings already")
+	v.get("/faqs/renew").assertContains(t, http.StatusOK, "the maximum number of phrasings")
+	v.postAndFollow("/faqs/wordings/add", append(here, "number", decimal(chat), "text", "x")...).assertContains(t, http.StatusOK, "already has 10 alternative phrasings")
 	v.submitFAQ("/faqs/renew", "question", "How do I renew?", "answer", "Online.", "state", "published", "also", strings.Join(faq.Also, "\n")+"\nx").
-		assertContains(t, http.StatusUnprocessableEntity, "can have 10 other wordings")
+		assertContains(t, http.StatusUnprocessableEntity, "can have up to 10 alternative phrasings")
 }
 
 // TestFailedSearchesArePaginated: a long list is shown in parts.

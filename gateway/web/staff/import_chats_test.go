@@ -47,14 +47,14 @@ func TestImportChats(t *testing.T) {
 	read := lena.upload("/import/chats", "", "chats.csv", formerChats)
 	page := lena.get(read.location())
 	page.assertContains(t, http.StatusOK, "2 chats from 2020-01-02 to 2026-01-02, 1 row left out.", "Line 6:", "«Colour»", "Where is the atlas?", "Ana Lima: Upstairs.",
-		"Names and addresses", "Reference keeps names and addresses for 90 days. 2 are older, and are imported without them.", "An admin can have Reference keep them longer")
-	lena.get("/import/chats").assertContains(t, http.StatusOK, "chats.csv has been read, and is waiting for you.")
+		"Retention", "Reference keeps names and addresses for 90 days. 2 are older, and are imported without them.", "Ask an admin to extend the retention period of Reference")
+	lena.get("/import/chats").assertContains(t, http.StatusOK, "chats.csv is ready for review.")
 
 	// Her file is nobody else's, but for administrators, and she brings nothing into a department
 	// that isn't hers.
 	leo := l.lead("leo", "digital")
 	leo.get(read.location()).assertContains(t, http.StatusSeeOther)
-	leo.postAndFollow(read.location(), "do", "import", "kind", "chats").assertContains(t, http.StatusOK, "Somebody has imported this file, or discarded it.")
+	leo.postAndFollow(read.location(), "do", "import", "kind", "chats").assertContains(t, http.StatusOK, "This file has already been imported or discarded.")
 	leo.postAndFollow(read.location()+"/undo").assertContains(t, http.StatusOK, "Nothing was undone")
 	if text := leo.get("/import/chats").text(); strings.Contains(text, "chats.csv") {
 		t.Errorf("another lead reads %s", text)
@@ -126,7 +126,7 @@ func TestImportUnknownColumns(t *testing.T) {
 	l := newLibrary(t)
 	lena := l.as("lena")
 	p := lena.previewImport("/import/faqs", "x.csv", "A,B\nMay I bring my dog?,On a lead.\n")
-	p.assertContains(t, http.StatusUnprocessableEntity, "there is no column", "What its columns hold")
+	p.assertContains(t, http.StatusUnprocessableEntity, "there is no column", "Column mapping")
 	told := []string{"heading", "A", "holds", "question", "heading", "B", "holds", "answer"}
 	lena.postAndFollow(p.action(t, ""), append(told, "do", "try")...).assertContains(t, http.StatusOK, "x.csv : 1 new", "May I bring my dog?")
 	lena.post(p.action(t, ""), append(told, "do", "import")...).assertContains(t, http.StatusOK, "x.csv : 1 new")

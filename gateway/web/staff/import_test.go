@@ -50,7 +50,7 @@ func TestImports(t *testing.T) {
 			says: "On the **ground floor**.",
 			file: "Title,Body,Status,Views,Colour\nWhere is the café?,<p>On the <b>ground floor</b>.</p>,Public,9,red\nMay I bring my dog?,On a lead.,Internal,\"1,234\",red\nNothing?,,Public,1,red\n",
 			shows: []string{
-				"1 new, 1 changed, 0 as they were. Nothing was done yet.", "Read as UTF-8.", "«Colour»", "Line 4: «Nothing?» has no answer; left out.",
+				"1 new, 1 changed, 0 as they were. Nothing has been imported yet.", "Read as UTF-8.", "«Colour»", "Line 4: «Nothing?» has no answer; left out.",
 				"Where is the café? changed On the ground floor. published", "May I bring my dog? On a lead. draft",
 			},
 			done:   []string{"1 new, 1 changed", "2 FAQs Lena Vogt ,"},
@@ -62,17 +62,17 @@ func TestImports(t *testing.T) {
 			at:     "/people/nia",
 			says:   "Nia Moss",
 			file:   "First Name,Last Name,Email,Level\nNia,Moss,nia@library.example,Admin\nRosa,Diaz,rosa@library.example,Regular\n",
-			shows:  []string{"1 person new, 1 known already. Nothing was done yet.", "nia Nia Moss nia@library.example lead reference"},
-			done:   []string{"1 person new", "Nobody has been invited yet", "1 person Rosa"},
+			shows:  []string{"1 person new, 1 known already. Nothing has been imported yet.", "nia Nia Moss nia@library.example lead reference"},
+			done:   []string{"1 person new", "No invitations have been sent", "1 person Rosa"},
 			undone: "The import of 1 person is undone.",
 		},
 		"replies": {
 			who:    "lena",
 			path:   "/import/replies",
 			at:     "/replies",
-			says:   "opening-hours yours We open at **nine**.",
+			says:   "opening-hours Personal We open at **nine**.",
 			file:   "Title;Response\nOpening hours;<p>We open at <b>nine</b>.</p>\n;No name\nEmpty;\n=sum;-1 is no formula\n",
-			shows:  []string{"2 new, 0 changed, 0 as they were. Nothing was done yet.", "Line 3: it has no name; left out.", "Line 4: «empty» has no text; left out.", "For everybody"},
+			shows:  []string{"2 new, 0 changed, 0 as they were. Nothing has been imported yet.", "Line 3: it has no name; left out.", "Line 4: «empty» has no text; left out.", "Share with all staff"},
 			done:   []string{"2 new", "2 replies Lena Vogt ,"},
 			undone: "The import of 2 replies is undone.",
 		},
@@ -80,10 +80,10 @@ func TestImports(t *testing.T) {
 			who: "lena", path: "/import/patrons", at: "/import/patrons", says: "2 people are in it, imported",
 			file: "Patrons of 2026\n\nSurname;Forenames;E-Mail;Barcode;Fines\nQuill;Ada;ada@library.example;0021234;3\nMoss;Ben;nowhere;2.1234E+13;0\n;;;77;0\n",
 			shows: []string{
-				"2 people, 1 row left out. 2 new, 0 changed, 0 as they were, 0 gone. Nothing was done yet.", "Ada Quill", "0021234", "«Fines»",
+				"2 people, 1 row left out. 2 new, 0 changed, 0 as they were, 0 gone. Nothing has been imported yet.", "Ada Quill", "0021234", "«Fines»",
 				"Line 5: «nowhere» is no e-mail address; the person is in without it.", "Nobody is in it yet",
 			},
-			done: []string{"The patron directory has 2 people", "To go back, import the earlier file again."},
+			done: []string{"The patron directory has 2 people", "To undo this, import the earlier file again."},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -107,7 +107,7 @@ func TestImports(t *testing.T) {
 			p := v.previewImport(tc.path, "file.csv", tc.file)
 			p.assertContains(t, http.StatusOK, append(tc.shows, "file.csv : ")...)
 			sees(false)
-			v.get(tc.path).assertContains(t, http.StatusOK, "file.csv has been read, and is waiting for you.")
+			v.get(tc.path).assertContains(t, http.StatusOK, "file.csv is ready for review.")
 			v.postAndFollow(p.action(t, ""), "do", "drop")
 			if text := v.get(tc.path).text(); strings.Contains(text, "file.csv") {
 				t.Errorf("the file was discarded: %s", text)
@@ -140,7 +140,7 @@ func TestStagedImportIsBoundToItsKind(t *testing.T) {
 	for _, other := range []string{"patrons", "replies", "chats"} {
 		path := strings.Replace(at, "faqs", other, 1)
 		lena.get(path).assertContains(t, http.StatusSeeOther)
-		lena.postAndFollow(path, "do", "import", "kind", "chats").assertContains(t, http.StatusOK, "Somebody has imported this file, or discarded it.")
+		lena.postAndFollow(path, "do", "import", "kind", "chats").assertContains(t, http.StatusOK, "This file has already been imported or discarded.")
 	}
 
 	lena.get("/import/patrons").assertContains(t, http.StatusOK, "Nobody is in it yet")
@@ -170,13 +170,13 @@ func TestRepliesFromAFile(t *testing.T) {
 	lena := l.as("lena")
 	ana.previewImport("/import/replies", "replies.csv", file).assertContains(t, http.StatusOK, "2 new", "Please choose the file again.")
 	ana.upload("/import/replies", "", "replies.csv", file, "do", "import").assertContains(t, http.StatusOK, "2 new", "2 replies Ana")
-	ana.get("/replies").assertContains(t, http.StatusOK, "opening-hours yours")
+	ana.get("/replies").assertContains(t, http.StatusOK, "opening-hours Personal")
 	ana.upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").assertContains(t, http.StatusForbidden)
 
 	p := lena.previewImport("/import/replies", "x.csv", "A,B\nOpening hours,At ten.\n", "shared", "1")
-	p.assertContains(t, http.StatusUnprocessableEntity, "there is no column for the name", "What its columns hold")
+	p.assertContains(t, http.StatusUnprocessableEntity, "there is no column for the name", "Column mapping")
 	lena.post(p.action(t, ""), "do", "import", "shared", "1", "heading", "A", "holds", "name", "heading", "B", "holds", "text").assertContains(t, http.StatusOK, "1 new")
-	lena.get("/replies").assertContains(t, http.StatusOK, "opening-hours everybody’s At ten.")
+	lena.get("/replies").assertContains(t, http.StatusOK, "opening-hours Shared At ten.")
 	lena.upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").assertContains(t, http.StatusOK, "1 new, 1 changed")
 	if p := l.as("ben").get("/replies.csv"); p.status != http.StatusOK || !strings.Contains(p.body, "opening-hours,We open at **nine**.,everybody\n") || !strings.Contains(p.body, "sum,'-1 is no formula,everybody\n") {
 		t.Errorf("got %d %s, want 200 with both replies", p.status, p.body)

@@ -51,7 +51,7 @@ func (l *library) faq(slug string) *desk.FAQ {
 func TestFAQs(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("lena")
-	v.get("/faqs").assertContains(t, http.StatusOK, "There is no FAQ yet", "Every search has found something so far")
+	v.get("/faqs").assertContains(t, http.StatusOK, "No FAQs yet", "Every search has found something so far")
 	for range 3 {
 		l.do("", &desk.CountFAQMiss{Query: "Café opening"})
 	}
@@ -105,7 +105,7 @@ func TestFAQs(t *testing.T) {
 	v.get("/faqs?show=draft").assertContains(t, http.StatusOK, "1 FAQ", "When is the Café open?")
 	v.get("/faqs?q=COFFEE+tea").assertContains(t, http.StatusOK, "1 FAQ")
 	v.get("/faqs?q=nothing+like+it").assertContains(t, http.StatusOK, "No FAQ matches")
-	v.postAndFollow("/faqs/long/delete").assertContains(t, http.StatusOK, "The FAQ was removed", "1 FAQ ")
+	v.postAndFollow("/faqs/long/delete").assertContains(t, http.StatusOK, "The FAQ was deleted", "1 FAQ ")
 }
 
 func TestFAQPreview(t *testing.T) {
@@ -161,8 +161,8 @@ func TestReplies(t *testing.T) {
 	ana := l.as("ana")
 	lena := l.as("lena")
 	ana.get("/replies").assertContains(t, http.StatusOK, "No saved replies yet")
-	ana.postAndFollow("/replies", "name", "hello", "text", "Hello {name|there},\r\nhow can I help?").assertContains(t, http.StatusOK, "“hello” is saved", "how can I help?", "yours")
-	lena.postAndFollow("/replies", "name", "bye", "text", "Goodbye!", "shared", "1").assertContains(t, http.StatusOK, "everybody’s")
+	ana.postAndFollow("/replies", "name", "hello", "text", "Hello {name|there},\r\nhow can I help?").assertContains(t, http.StatusOK, "“hello” is saved", "how can I help?", "Personal")
+	lena.postAndFollow("/replies", "name", "bye", "text", "Goodbye!", "shared", "1").assertContains(t, http.StatusOK, "Shared")
 	ana.get("/replies").assertContains(t, http.StatusOK, "hello", "bye")
 	ana.post("/replies", "name", "bye", "text", "Bye!", "shared", "1").assertContains(t, http.StatusForbidden, "Your role does not allow this")
 	ana.post("/replies/delete", "name", "bye", "shared", "1").assertContains(t, http.StatusForbidden)
@@ -170,7 +170,7 @@ func TestReplies(t *testing.T) {
 		t.Error("lena reads ana's own reply")
 	}
 
-	ana.get("/replies?edit=hello").assertContains(t, http.StatusOK, "Change “hello”", "Cancel")
+	ana.get("/replies?edit=hello").assertContains(t, http.StatusOK, "Edit “hello”", "Cancel")
 	if p := ana.get("/replies?edit=bye"); strings.Contains(p.text(), "Change “bye”") {
 		t.Error("ana may change everybody's reply")
 	}
@@ -447,7 +447,7 @@ func TestFlash(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("lena")
 	v.postAndFollow("/replies", "name", "hello", "text", "Hello!").assertContains(t, http.StatusOK, "“hello” is saved")
-	if p := v.get("/replies"); strings.Contains(p.text(), "is saved. In a chat") {
+	if p := v.get("/replies"); strings.Contains(p.text(), "” is saved.") {
 		t.Error("the sentence is shown a second time")
 	}
 

@@ -68,7 +68,7 @@ func TestSettingsSearch(t *testing.T) {
 			t.Errorf("%s isn't found", x.Name)
 		}
 	}
-	rosa.get("/settings?q=zebra").assertContains(t, http.StatusOK, "No setting matches these words.")
+	rosa.get("/settings?q=zebra").assertContains(t, http.StatusOK, "No settings match your search.")
 }
 
 func TestSettingsReferLeadsToAdmins(t *testing.T) {

@@ -21,8 +21,8 @@ func TestAnswersByMail(t *testing.T) {
 		t.Error("it is offered though the library doesn't allow it")
 	}
 	ana.postAndFollow("/devices/mail", "on", "1").assertContains(t, http.StatusOK, "Your library has switched this off.")
-	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "Answers by e-mail")
-	rosa.postAndFollow("/settings/staff.mail", "value", "on").assertContains(t, http.StatusOK, "Everybody can switch it on for themselves", "No test has found out yet who checks senders")
+	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "Replying by email")
+	rosa.postAndFollow("/settings/staff.mail", "value", "on").assertContains(t, http.StatusOK, "Everybody can switch it on for themselves", "Sender authentication hasn’t been verified yet")
 	var p desk.Staff
 	l.read(func(r desk.Reader) error {
 		member, err := r.StaffMember("ana")

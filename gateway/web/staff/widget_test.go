@@ -41,7 +41,7 @@ func TestWebsites(t *testing.T) {
 	lena := l.as("lena")
 	lena.get("/widget").assertContains(t, http.StatusOK, "No website is listed yet")
 	p := lena.post("/widget/sites", "site", "our <i>site</i>")
-	p.assertContains(t, http.StatusUnprocessableEntity, "That isn't a website")
+	p.assertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
 	if p.value("site") != "our <i>site</i>" {
 		t.Error("what was typed is gone")
 	}

@@ -42,7 +42,7 @@ func (p *Pages) showCanned(w http.ResponseWriter, r *http.Request, who *session.
 			data.Languages = append(data.Languages, form.Choice{Value: strings.ToLower(l.Tag), Name: l.English})
 		}
 	}
-	page := session.Page{Title: "Replies", Section: "/replies", Data: &data}
+	page := session.Page{Title: "Saved replies", Section: "/replies", Data: &data}
 	return p.Show(w, r, who, "replies", page, func(rd desk.Reader) error {
 		data.Shares = rd.SharesCanned("")
 		all, err := rd.Canned(who.Account)
@@ -90,7 +90,7 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 		case e.Code == desk.Busy:
 			data.Mistake = form.Wrong("There are 500 replies already. Please remove one first.", "name")
 		case e.Field == "name":
-			data.Mistake = form.Wrong("The name is one word that is quick to type: letters a to z, digits, dots, dashes.", "name")
+			data.Mistake = form.Wrong("The name must be one word, using only a to z, digits, dots and dashes.", "name")
 		default:
 			data.Mistake = form.Wrong("Please write the reply, of at most 4,000 characters.", "text")
 		}
@@ -101,7 +101,7 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 	if err != nil {
 		return err
 	}
-	return p.Done(w, r, "/replies", "“"+canned.Name+"” is saved. In a chat, !c "+canned.Name+" sends it.")
+	return p.Done(w, r, "/replies", "“"+canned.Name+"” is saved.")
 }
 
 // DeleteCanned handles POST /replies/delete.

@@ -83,7 +83,7 @@ func (p *Pages) showDepartment(
 		data.AnsweredBy = slices.DeleteFunc(data.AnsweredBy, func(c form.Choice) bool { return c.Value == data.ID })
 		for _, c := range data.AnsweredBy {
 			selected := slices.Contains(dept.Backups, "#"+c.Value)
-			data.Backups = append(data.Backups, form.NewChoice("#"+c.Value, "Everybody of "+c.Name, selected))
+			data.Backups = append(data.Backups, form.NewChoice("#"+c.Value, "All staff in "+c.Name, selected))
 		}
 
 		people := session.ReadColleagues(rd, dept.ID, desk.RoleTrainee, dept.Backups...)

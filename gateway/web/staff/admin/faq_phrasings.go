@@ -187,8 +187,8 @@ func (p *Pages) AddWording(w http.ResponseWriter, r *http.Request, who *session.
 
 // Error messages for exceeding desk.MaxWordings.
 var (
-	phrasingsFullText    = fmt.Sprintf("this FAQ has %d other wordings already. Remove one that hardly differs from another, save, and then add this one.", desk.MaxWordings)
-	tooManyPhrasingsText = fmt.Sprintf("An FAQ can have %d other wordings. Keep those that differ most from one another.", desk.MaxWordings)
+	phrasingsFullText    = fmt.Sprintf("this FAQ already has %d alternative phrasings. Remove one and save before adding another.", desk.MaxWordings)
+	tooManyPhrasingsText = fmt.Sprintf("An FAQ can have up to %d alternative phrasings. Keep the most distinct ones.", desk.MaxWordings)
 )
 
 // DismissWording handles POST /faqs/wordings/dismiss, which dismisses a proposal for one FAQ or,
@@ -205,7 +205,7 @@ func (p *Pages) DismissWording(w http.ResponseWriter, r *http.Request, who *sess
 // finishPhrasingChange redirects to the list, which offers to undo the change.
 func (p *Pages) finishPhrasingChange(w http.ResponseWriter, r *http.Request, err error) error {
 	if session.Refusal(err, desk.NotFound) != nil {
-		message := "That question is off the list already: a colleague was first, or the chat was erased."
+		message := "That question is no longer listed. A colleague handled it, or the chat was erased."
 		return p.NotDone(w, r, faqsPath(r), message)
 	}
 	if err != nil {

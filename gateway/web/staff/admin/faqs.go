@@ -245,7 +245,7 @@ func (p *Pages) showFAQConflict(
 ) error {
 	f.Updated = newFAQForm(current).Updated
 	return p.showFAQ(w, r, who, faqData{FAQ: current, Form: f}, form.Conflict(
-		current.By+" has changed this FAQ in the meantime. Your words are still here: look at the FAQ in another tab, then save again to replace it.", "answer",
+		current.By+" has changed this FAQ in the meantime. Your edits are still here. Review the FAQ in another tab, then save again to overwrite it.", "answer",
 	).Err())
 }
 
@@ -311,7 +311,7 @@ func faqFormError(e *desk.Error) form.Mistake {
 		"slug":     manage.BadShortName,
 		"question": "Please write the question, of at most 500 characters.",
 		"answer":   "Please write an answer, of at most 32,000 characters.",
-		"also":     "Each wording can have at most 500 characters.",
+		"also":     "Each phrasing can have at most 500 characters.",
 		"topics":   "At most 20 lines, of at most 500 characters each.",
 		"language": "A language is a short code such as en or fr.",
 		"library":  "Please choose a library. This one has been removed.",
@@ -323,5 +323,5 @@ func faqFormError(e *desk.Error) form.Mistake {
 // DeleteFAQ handles POST /faqs/{slug}/delete.
 func (p *Pages) DeleteFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	_, err := p.Submit(r, who, &desk.DeleteFAQ{Slug: r.PathValue("slug")})
-	return p.finishDelete(w, r, "/faqs", "The FAQ was removed.", err)
+	return p.finishDelete(w, r, "/faqs", "The FAQ was deleted.", err)
 }

@@ -293,7 +293,7 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 		return err
 	}
 	if i == nil {
-		return p.Done(w, r, k.Path, "Somebody has imported this file, or discarded it.")
+		return p.Done(w, r, k.Path, "This file has already been imported or discarded.")
 	}
 
 	do := r.PostFormValue("do")
@@ -419,7 +419,7 @@ func (p *Pages) UndoImport(w http.ResponseWriter, r *http.Request, who *session.
 
 	_, err = d.Do(r.Context(), &desk.UndoImport{ID: id})
 	if session.Refusal(err, desk.NotFound, desk.NotAllowed) != nil {
-		message := "Nothing was undone. The import is more than a day old, or somebody has undone it already."
+		message := "Nothing was undone. The import is more than a day old, or has already been undone."
 		return p.Done(w, r, k.Path, message)
 	}
 	if err != nil {

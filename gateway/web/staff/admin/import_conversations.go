@@ -120,7 +120,7 @@ func (p *Pages) importRow(i *desk.Import) importRow {
 	row := importRow{ID: i.ID, Name: i.Name, At: p.Moment(i.At), Failed: i.Failed, Passed: i.Done, Count: i.Count}
 	switch i.State {
 	case desk.ImportReady:
-		row.Says = "has been read, and is waiting for you."
+		row.Says = "is ready for review."
 		row.Waits = true
 		row.Undo = "Discard"
 		row.Sure = "Discard this file?"
@@ -140,7 +140,7 @@ func (p *Pages) importRow(i *desk.Import) importRow {
 		row.Says = fmt.Sprintf("was imported: %s, %s left out.", count(i.Done), wording.CountPlain(int(i.Left), "row"))
 		if i.Until > p.Now() {
 			row.Undo = "Undo"
-			row.Sure = "Undo this import? Anything that somebody has worked on since will stay."
+			row.Sure = "Undo this import? Records that staff have worked on since will be kept."
 		}
 	}
 

@@ -87,5 +87,5 @@ func invalidSynonymsText(text string, numbers []int) string {
 	if more := len(numbers) - len(named); more > 0 {
 		named = append(named, fmt.Sprintf("%d more", more))
 	}
-	return "Nothing was saved yet. A line needs at least two words or phrases with an equals sign between them. Please look at " + wording.List(named) + "."
+	return "Nothing was saved yet. A line needs at least two words or phrases with an equals sign between them. Please check " + wording.List(named) + "."
 }

@@ -58,7 +58,7 @@ type languageChoice struct {
 
 // languageChoices returns the language options. The first follows the embedding page's language.
 func languageChoices(chosen string) []languageChoice {
-	automatic := form.Choice{Name: "The page’s own", On: chosen == ""}
+	automatic := form.Choice{Name: "Same as the page", On: chosen == ""}
 	choices := []languageChoice{{automatic, locale.Get(locale.Base).Button["open"]}}
 	for _, l := range locale.All() {
 		choices = append(choices, languageChoice{form.Choice{
@@ -127,7 +127,7 @@ func (p *Pages) showWidget(
 	}
 
 	data.Code = embedCode(data)
-	page := session.Page{Title: "Chat button", Section: "/widget", Data: &data, Err: formErr}
+	page := session.Page{Title: "Widget", Section: "/widget", Data: &data, Err: formErr}
 	if len(data.Departments) > 0 {
 		page.Scripts = []string{"widgetsetup.js"}
 	}
@@ -178,7 +178,7 @@ func (p *Pages) ChangeSites(w http.ResponseWriter, r *http.Request, who *session
 	typed := form.Field(r, "site")
 	site := parseSiteOrigin(typed)
 	if site == "" {
-		mistake := form.Wrong("That isn't a website. Write it like www.library.example.", "site")
+		mistake := form.Wrong("Enter a website such as www.library.example.", "site")
 		return p.showWidget(w, r, who, widgetData{Typed: typed}, mistake.Err())
 	}
 	return p.Perform(w, r, who, &desk.ChangeSites{Add: []string{site}}, "/widget", site+" may show the chat.")

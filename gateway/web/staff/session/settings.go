@@ -31,33 +31,33 @@ type settingGroup struct {
 func settingGroups() []settingGroup {
 	const lead, admin = desk.RoleLead, desk.RoleAdmin
 	return []settingGroup{
-		{"Let patrons reach you", []settingsLink{
-			{"/setup", "Set-up", "What the desk still needs", admin, "setup start checklist install"},
-			{"/departments", "Departments", "Opening hours, holidays, tags, and how long names are kept", lead, "closed time zone notice retention queue answer target sla overdue quote"},
-			{"/widget", "Chat button", "Its look, its code, and the websites that show it", lead, "widget colour color language embed"},
-			{"/mail-accounts", "Mail accounts", "The mailboxes that tickets come from", admin, "e-mail imap smtp microsoft google gmail outlook"},
+		{Name: "Channels", Places: []settingsLink{
+			{"/setup", "Set-up", "Checklist for a new desk", admin, "setup start checklist install"},
+			{"/departments", "Departments", "Opening hours, holidays, tags and retention", lead, "closed time zone notice retention queue answer target sla overdue quote"},
+			{"/widget", "Widget", "Appearance, embed code and allowed websites", lead, "chat button colour color language embed"},
+			{"/mail-accounts", "Mail accounts", "The mailboxes that tickets come from", admin, "email imap smtp microsoft google gmail outlook"},
 		}},
-		{"Decide who works here", []settingsLink{
-			{"/people", "People", "Invitations, roles, and chat programs", admin, "staff users accounts colleagues password xmpp"},
-			{"/people#step", "Signing in", "The second step, and roles by group", admin, "two-factor 2fa single sign-on sso ldap openid"},
-			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card"},
+		{Name: "Staff and access", Places: []settingsLink{
+			{"/people", "Staff", "Invitations, roles and XMPP clients", admin, "people users accounts colleagues password xmpp"},
+			{"/people#step", "Sign-in", "Two-factor authentication and roles by group", admin, "second step 2fa single sign-on sso ldap openid"},
+			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile"},
 		}},
-		{"Keep people safe", []settingsLink{
-			{"/urgent#contacts", "Calls for help", "Who is called, and the helpline for patrons", admin, "urgent safeguarding danger"},
-			{"/bans", "Bans", "Who can’t chat at the moment, and your campus’s networks", lead, "block abuse"},
-			{"/erase", "Erase", "Remove or hand out what the desk has about a patron", admin, "gdpr privacy delete export"},
+		{Name: "Safety and privacy", Places: []settingsLink{
+			{"/urgent#contacts", "Calls for help", "Emergency contacts and the helpline for patrons", admin, "urgent safeguarding danger"},
+			{"/bans", "Bans", "Banned patrons and campus networks", lead, "block abuse"},
+			{"/erase", "Erase patron data", "Erase or export a patron’s personal data", admin, "gdpr privacy delete export"},
 			{"/audit", "Audit log", "Who has read or changed what", admin, "history"},
 		}},
-		{"Bring in what you have", []settingsLink{
+		{Name: "Content and imports", Places: []settingsLink{
 			{"/import/faqs", "Import FAQs", "From a spreadsheet or another system", lead, "csv excel"},
-			{"/synonyms", "Synonyms", "Your library’s own words for things", lead, "search"},
-			{"/import/patrons", "Patron directory", "For looking up who has asked", lead, "import csv excel card"},
-			{"/import/chats", "Import chats and tickets", "The history of the system that you had before", lead, "csv excel libchat transcripts"},
+			{"/synonyms", "Synonyms", "Local terms for the FAQ search", lead, "search"},
+			{"/import/patrons", "Patron directory", "Look up patrons’ contact details", lead, "import csv excel card"},
+			{"/import/chats", "Import chats and tickets", "History from your previous system", lead, "csv excel libchat transcripts"},
 		}},
-		{"Connect and watch the desk", []settingsLink{
-			{"/webhooks", "Webhooks", "Messages to Teams, Slack and other programs", admin, "alarms matrix ntfy api"},
-			{"/devices#alerts", "Closed browsers", "Whether chats may ring in them", admin, "push notifications sound"},
-			{"/nodes", "Nodes", "The desk’s machines, and its address", admin, "cluster servers status backup"},
+		{Name: "Integrations and system", Places: []settingsLink{
+			{"/webhooks", "Webhooks", "Send events to Teams, Slack and other services", admin, "alerts alarms matrix ntfy api"},
+			{"/devices#alerts", "Push notifications", "Notify staff when their browser is closed", admin, "ring sound"},
+			{"/nodes", "Nodes", "Cluster status and public URL", admin, "cluster servers status backup"},
 		}},
 	}
 }

@@ -10,7 +10,7 @@ const sections = [...form.querySelectorAll<HTMLElement>("[data-section]")];
 const tabs = [...$("sections").querySelectorAll("a")];
 
 function hashOf(section: HTMLElement): string {
-  return `#section-${section.dataset["section"]}`;
+  return `#section-${section.getAttribute("data-section")}`;
 }
 
 /** Shows the section for a URL fragment, or the first one. */
@@ -91,7 +91,10 @@ function copyMonday(): void {
 
 showSection(location.hash);
 reveal("[aria-invalid]");
-addEventListener("hashchange", () => showSection(location.hash));
+addEventListener("hashchange", () => {
+  // Skip links change the fragment too.
+  if (!location.hash || location.hash.startsWith("#section-")) showSection(location.hash);
+});
 form.addEventListener("invalid", () => reveal(":invalid"), true);
 
 document.getElementById("copy-hours")?.addEventListener("click", copyMonday);

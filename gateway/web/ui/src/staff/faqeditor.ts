@@ -24,12 +24,12 @@ async function add(file: File): Promise<void> {
   const note = $("picture-note");
   const wrong = await fileProblem(file);
   if (wrong) return setText(note, `Not added: ${file.name} ${faults[wrong]}`);
-  if (!isPicture(file.type)) return setText(note, `Not added: ${file.name} isn’t a picture that browsers can show. Save it as PNG, JPEG, GIF or WebP first.`);
+  if (!isPicture(file.type)) return setText(note, `Not added: ${file.name} isn’t an image that browsers can show. Save it as PNG, JPEG, GIF or WebP first.`);
   setText(note, `Uploading ${file.name} …`);
   const got = await uploadFile<{ text: string }>(["/faqs/pictures/add"], file, newId(), {}, () => undefined, new AbortController().signal);
   if (!got.ok) return setText(note, `Not added: ${file.name}. ${got.problem.detail || "The desk isn’t responding; please try again."}`);
   insert(got.body.text);
-  setText(note, "Added. Between the square brackets, describe the picture for people who can’t see it.");
+  setText(note, "Added. Between the square brackets, describe the image for people who can’t see it.");
 }
 
 watchToolbar(answer);
