@@ -120,7 +120,7 @@ func TestSettings(t *testing.T) {
 	b.WriteString("| name | what it is | takes | default | page |\n| --- | --- | --- | --- | --- |\n")
 	pages := map[string]string{
 		"": "", "/nodes": "*Nodes*", "/departments": "*Departments*", "/libraries": "*Libraries*", "/urgent": "*Urgent*",
-		"/widget": "*Chat button*", "/devices#alerts": "*Your account*",
+		"/widget": "*Widget*", "/devices#alerts": "*Your account*",
 		"/mail-accounts": "*Mail accounts*", "/people": "*People*", "/bans#campus": "*Bans*",
 	}
 
