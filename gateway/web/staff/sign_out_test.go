@@ -76,7 +76,7 @@ func TestEndOfShift(t *testing.T) {
 		t.Error("the page lists the wrong tickets")
 	}
 
-	ana.post("/sign-out/chats", ticketField(toLena), "to:nobody").assertContains(t, http.StatusConflict, "can’t have tickets", "You are still signed in")
+	ana.post("/sign-out/chats", ticketField(toLena), "to:nobody").assertContains(t, http.StatusConflict, "can no longer be assigned tickets", "You are still signed in")
 	ana.postAndFollow("/sign-out/chats", ticketField(stays), "", ticketField(toLena), "to:lena", ticketField(toAll), "department").assertContains(t, http.StatusOK, "You are signed out")
 	for n, want := range map[uint64]string{stays: "ana", toLena: "lena", toAll: "", answered: "ana"} {
 		if got := l.readTicket(n).Assignee; got != want {
