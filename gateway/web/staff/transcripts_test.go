@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
 )
@@ -36,4 +38,25 @@ func TestTranscriptList(t *testing.T) {
 	if got := l.as("dora").get("/search").text(); strings.Contains(got, "the maps") {
 		t.Errorf("another department got %q, want no question", got)
 	}
+}
+
+func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
+	excerpt := desk.Excerpt{Text: "map", Marks: []desk.Mark{{End: 3}}}
+	finder := &fakeFinder{found: desk.Findings{Total: 1, Hits: []desk.FindHit{{Number: 1, Text: excerpt}}}}
+	v := newLive(t, func(_ *session.Config, d *Deps) { d.Tickets.Finder = finder })
+	v.openChat("p1", "Ida", "Map of <b>maples</b>, or any map?")
+	v.do("ben", &desk.ClaimChat{Chat: 1})
+
+	s := newScreen(t, v)
+	s.Do(chromedp.EmulateViewport(1280, 800))
+	s.signIn("ana")
+	s.open("/search?q=map")
+	s.waitFor(`document.readyState === "complete"`)
+	s.click(".hit a")
+	s.waitFor(`$("#match-position").textContent === "Match 1 of 2"`)
+	s.waitFor(`$("#transcript .text").textContent === "Map of <b>maples</b>, or any map?"`)
+	s.click("#match-next")
+	s.waitFor(`$("mark[aria-current]").textContent === "map"`)
+
+	v.as("rosa").get("/audit?what=read").assertContains(t, http.StatusOK, "ana read chat 1")
 }

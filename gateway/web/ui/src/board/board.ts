@@ -3,6 +3,7 @@
 // The script of every staff page with a dock. On the board's own page it also keeps the lists of chats, colleagues and departments.
 
 import { $, make, setText } from "../shared/dom";
+import { watchTranscriptPreview } from "../staff/transcriptpreview";
 import { Chips } from "./chips";
 import { Dock, type Overview } from "./dock";
 import { offerEnter } from "./enter";
@@ -89,5 +90,6 @@ const dock = new Dock(onBoard);
 watchWindow($("dock"));
 dock.start(onBoard ? boardPage() : new Chips(dock.unread, (chat) => dock.toggle(chat)));
 guardClicks((text) => dock.notices.remark(text));
+watchTranscriptPreview();
 const enter = document.querySelector<HTMLInputElement>("#enter-sends");
 if (enter) offerEnter(enter);

@@ -11,7 +11,6 @@ export function watchTranscriptPreview(): void {
   if (!pane) return;
 
   const preview = new Preview();
-  pane.hidden = false;
   for (const link of document.querySelectorAll<HTMLAnchorElement>("a[data-transcript]")) {
     link.addEventListener("click", (e) => {
       const modified = e.ctrlKey || e.metaKey || e.shiftKey || e.altKey;
