@@ -159,7 +159,7 @@ func TestBrowserLineBehindTheDialog(t *testing.T) {
 	s.click("[data-command=close]")
 	s.waitFor(`$("dialog[open] [type=search]") === document.activeElement`)
 	s.press("x")
-	s.waitFor(`$("dialog[open] [role=status]:not(.unseen)").textContent.startsWith("Nothing matches")`)
+	s.waitFor(`$("dialog[open] fieldset .hint").textContent.startsWith("Nothing matches")`)
 	s.checkLayout("no-tag-fits")
 	s.press(kb.Backspace)
 	s.say("ren")

@@ -23,6 +23,7 @@ export class Picker {
   private readonly filter = make("input");
   private readonly note = make("p", "unseen");
   private readonly choices: Choice[];
+  private announceTimer = 0;
   private marked = 0; // among those that fit
 
   constructor(private readonly field: Field, id: string) {
@@ -36,7 +37,6 @@ export class Picker {
     this.filter.setAttribute("aria-labelledby", legend.id);
     this.filter.ariaRequired = String(field.required);
     this.filter.ariaInvalid = "false"; // or screen readers say "invalid entry" before anything is submitted
-    this.note.setAttribute("role", "status");
     this.choices = field.options.map((o) => {
       const label = make("label", "pick");
       const input = make("input");
@@ -76,6 +76,9 @@ export class Picker {
     marked?.label.scrollIntoView({ block: "nearest" });
     const name = marked?.label.textContent?.trim() ?? "";
     setText(this.note, !typed ? "" : marked ? `${fits.length === 1 ? "1 match" : fits.length + " matches"}. Enter ${marked.input.checked ? "removes" : "selects"} ${name}.` : "Nothing matches. Try other letters, or clear the field.");
+    // Wait for a pause in typing, because each key press interrupts the screen reader.
+    clearTimeout(this.announceTimer);
+    this.announceTimer = window.setTimeout(() => this.note.isConnected && announce(this.note.textContent ?? ""), 400);
     this.note.className = typed && !marked ? "hint" : "unseen";
     const wrong = typed ? "Press Enter to select the match, or clear the search." : this.field.required && this.chosen.length === 0 ? "Choose at least one." : "";
     (this.choices.length > 1 ? this.filter : this.choices[0]?.input)?.setCustomValidity(wrong);
