@@ -17,8 +17,16 @@ import (
 // parse parses flags up to the next positional argument.
 func (in *invocation) parse() error {
 	for former, name := range flagAliases {
-		if in.flags.Lookup(name) != nil && in.flags.Lookup(former) == nil {
-			in.flags.Func(former, "", func(s string) error { return in.flags.Set(name, s) })
+		current := in.flags.Lookup(name)
+		if current == nil || in.flags.Lookup(former) != nil {
+			continue
+		}
+
+		set := func(s string) error { return in.flags.Set(name, s) }
+		if b, ok := current.Value.(interface{ IsBoolFlag() bool }); ok && b.IsBoolFlag() {
+			in.flags.BoolFunc(former, "", set)
+		} else {
+			in.flags.Func(former, "", set)
 		}
 	}
 
@@ -45,11 +53,8 @@ type usageError struct{ error }
 
 func usagef(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
 
-// Error formats for an excess argument.
-const (
-	unexpectedArg = "unexpected argument %q"
-	unknownArg    = "what is %q?"
-)
+// unexpectedArg is the default error format for an excess argument.
+const unexpectedArg = "unexpected argument %q"
 
 // arguments returns up to limit positional arguments, parsing flags before, between and after them.
 // excess is the error format for one argument too many.
@@ -83,25 +88,25 @@ func (in *invocation) argument(excess, missing string) (string, error) {
 
 // nameArg returns the argument that names an account, a department or a library.
 func nameArg(in *invocation) (string, error) {
-	return in.argument(in.verb+" takes one name; what is %q?", in.verb+" takes one name")
+	return in.argument(in.verb+" takes one name; unexpected argument %q", in.verb+" takes one name")
 }
 
 // idArg returns the ID of a mail account or webhook, in lower case.
 func idArg(in *invocation) (string, error) {
-	id, err := in.argument(unexpectedArg, "say which one; refdesk "+in.flags.Name()+" list shows them")
+	id, err := in.argument(unexpectedArg, "missing ID; refdesk "+in.flags.Name()+" list shows them")
 	return strings.ToLower(strings.TrimSpace(id)), err
 }
 
 // fileArg returns the optional file argument, or "".
 func fileArg(in *invocation) (string, error) {
-	names, err := in.arguments(1, "one file at a time; unexpected argument %q")
+	names, err := in.arguments(1, "expected one file; unexpected argument %q")
 	return strings.Join(names, ""), err
 }
 
 // dirFlag defines the flag that selects a node on this machine by its data directory.
 func (in *invocation) dirFlag() {
 	in.dir = setup.DataDir()
-	in.flags.Func("dir", "the node's data directory, `DIR` (default: ./data if it holds a desk, otherwise "+setup.ServiceDir+")", func(s string) error {
+	in.flags.Func("dir", "the node's data directory `DIR` (default: ./data if it contains a desk, otherwise "+setup.ServiceDir+")", func(s string) error {
 		in.dir = setup.DataIn(s)
 		return nil
 	})
@@ -110,7 +115,7 @@ func (in *invocation) dirFlag() {
 // configFlag defines -c, the path of the configuration file.
 func (in *invocation) configFlag(usage string) *string {
 	file := setup.ConfigFile()
-	in.flags.Func("c", usage+" (default: ./refdesk.toml if there is one, otherwise that in "+setup.ServiceDir+")", func(s string) error {
+	in.flags.Func("c", usage+" (default: ./refdesk.toml if it exists, otherwise the one in "+setup.ServiceDir+")", func(s string) error {
 		file = s
 		return nil
 	})

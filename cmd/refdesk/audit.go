@@ -21,17 +21,17 @@ const auditPollInterval = time.Second
 
 // runAudit prints the audit log or verifies a saved copy.
 func runAudit(ctx context.Context, in *invocation) error {
-	after := in.flags.Uint64("after", 0, "begin with the entry after this `NUMBER`")
-	follow := in.flags.Bool("follow", false, "keep printing new entries, also after the node has restarted")
-	check := in.flags.String("check", "", "check instead the hashes of the lines in `FILE`; this needs no desk")
-	if _, err := in.arguments(0, unknownArg); err != nil {
+	after := in.flags.Uint64("after", 0, "start after the entry with this `NUMBER`")
+	follow := in.flags.Bool("follow", false, "keep printing new entries, even across node restarts")
+	check := in.flags.String("check", "", "verify the hash chain of an exported `FILE`; does not need a running desk")
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 	if *check == "" {
 		return printAudit(ctx, in, in.dir, *after, *follow)
 	}
 	if *follow || *after != 0 {
-		return usagef("--check reads a whole file, so it takes neither --follow nor --after")
+		return usagef("--check cannot be combined with --follow or --after")
 	}
 
 	file, err := os.Open(*check)
@@ -99,7 +99,7 @@ func checkAudit(r io.Reader, w io.Writer) error {
 				first.N, last.N, last.Hash)
 			return err
 		case err != nil:
-			return fmt.Errorf("what follows entry %d is not a line of refdesk audit: %w", last.N, err)
+			return fmt.Errorf("the line after entry %d is not an audit log entry: %w", last.N, err)
 		}
 
 		err = l.CheckHash()

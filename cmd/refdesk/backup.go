@@ -15,17 +15,17 @@ import (
 
 // runBackup makes a backup of the desk on this machine.
 func runBackup(ctx context.Context, in *invocation) error {
-	key := in.flags.String("key", "", "the desk's key, `FILE` (default: desk.key in the data directory)")
+	key := in.flags.String("key", "", "desk key `FILE` (default: desk.key in the data directory)")
 	keep := in.flags.Int("keep", 0,
-		"for a timer: write a dated backup into TARGET, read it back, and keep only the newest `N`")
-	asJSON := in.flags.Bool("json", false, "print one JSON object")
+		"for scheduled backups: create a dated backup in TARGET, verify it, and keep only the newest `N`")
+	asJSON := in.flags.Bool("json", false, "print the result as JSON")
 	in.quietFlag()
-	name, err := in.argument(unknownArg, "name the directory to write the backup to; it must not exist yet")
+	name, err := in.argument(unexpectedArg, "specify the backup directory; it must not exist yet")
 	if err != nil {
 		return err
 	}
 	if *keep < 0 {
-		return usagef("say how many backups to keep: --keep 14")
+		return usagef("specify how many backups to keep, such as --keep 14")
 	}
 
 	target, err := filepath.Abs(name)
@@ -57,7 +57,7 @@ func runBackup(ctx context.Context, in *invocation) error {
 
 	if len(r.Missing) == 0 {
 		if err := backups.SendReport(ctx, in.dir, backups.Report{Place: target, Size: uint64(r.Bytes)}); err != nil {
-			fmt.Fprintf(in.stderr, "the backup is made, but the desk can't note it: %v\n", err)
+			fmt.Fprintf(in.stderr, "the backup was created, but the desk could not record it: %v\n", err)
 		}
 	}
 	return printBackup(in, name, r, *asJSON)

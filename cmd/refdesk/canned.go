@@ -14,7 +14,7 @@ import (
 )
 
 func cannedImport() importCommand {
-	return importCommand{kind: desk.ImportedReplies, fileHint: "a table (.csv, .xlsx) with a name and a text in each row"}
+	return importCommand{kind: desk.ImportedReplies, fileHint: "a spreadsheet (.csv, .xlsx) with a name and a text in each row"}
 }
 
 // cannedExport writes the shared replies as a table that can be imported.

@@ -30,110 +30,110 @@ type group struct {
 func groups() []group {
 	return []group{
 		{"Getting started", []command{
-			{"demo", "", "try refdesk on this machine, with a made-up library", "--nodes 3", runDemo},
-			{"init", "[DIR]", "create a desk with one node", `desk --name "Willowmere Library" --access local`, runInit},
+			{"demo", "", "try refdesk on this machine, with a fictional library", "--nodes 3", runDemo},
+			{"init", "[DIR]", "create a single-node desk", `desk --name "Willowmere Library" --access local`, runInit},
 			{"serve", "", "run a node", "-c desk/refdesk.toml", runServe},
 			{"status", "", "check the health of the desk and its nodes", "--json", withDir(runStatus)},
 		}},
-		{"People and departments", []command{
+		{"Staff and departments", []command{
 			{name: "staff", summary: "manage staff accounts"},
-			{"staff add", "ACCOUNT", "add a person", `eli --name "Eli Marsh" --email eli@library.example`, withDir(staffAdd)},
-			{"staff set", "ACCOUNT", "change a person's name, role, address or departments", "eli --role lead", withDir(staffSet)},
-			{"staff import", "FILE", "add or change the people in a table", "staff.csv --try", withDir(staffImport().run)},
-			{"staff undo", "", "undo the last import of staff, within a day", "", withDir(staffImport().undo)},
-			{"staff invite", "ACCOUNT", "send a one-time link with which a person chooses a password", "eli", withDir(staffInvite)},
-			{"staff list", "", "list everybody, with their roles, departments and devices", "", withDir(staffList)},
-			{"staff disable", "ACCOUNT", "sign a person out and keep them out; their chats wait again", "eli", withName(nameArg, staffDisable)},
-			{"staff device", "ACCOUNT", "make or revoke the password of a chat program", "eli --name phone", withDir(staffDevice)},
-			{"staff address", "[ACCOUNT]", "show or set a person's address on your own XMPP server", "eli --usual", withDir(staffAddress)},
-			{"staff namesakes", "", "list the people in the directory who have the name of an account", "", withDir(staffNamesakes)},
-			{"staff confirm", "ACCOUNT...", "say that a namesake is the account's owner, and let them in", "eli", withDir(staffDecide(true))},
-			{"staff separate", "ACCOUNT...", "say that a namesake is somebody else, and keep them out", "eli", withDir(staffDecide(false))},
+			{"staff add", "ACCOUNT", "add a staff member", `eli --name "Eli Marsh" --email eli@library.example`, withDir(staffAdd)},
+			{"staff set", "ACCOUNT", "edit a staff member's name, role, email address or departments", "eli --role lead", withDir(staffSet)},
+			{"staff import", "FILE", "add or update staff from a spreadsheet", "staff.csv --dry-run", withDir(staffImport().run)},
+			{"staff undo", "", "undo the last staff import (within 24 hours)", "", withDir(staffImport().undo)},
+			{"staff invite", "ACCOUNT", "send a one-time link for setting a password", "eli", withDir(staffInvite)},
+			{"staff list", "", "list staff with their roles, departments and devices", "", withDir(staffList)},
+			{"staff disable", "ACCOUNT", "disable an account, end its sessions and return its chats to the queue", "eli", withName(nameArg, staffDisable)},
+			{"staff device", "ACCOUNT", "create or revoke a device password for an XMPP client", "eli --name phone", withDir(staffDevice)},
+			{"staff address", "[ACCOUNT]", "show or set a staff member's JID on your own XMPP server", "eli --usual", withDir(staffAddress)},
+			{"staff conflicts", "", "list username conflicts between the directory and existing accounts", "", withDir(staffNamesakes)},
+			{"staff confirm", "ACCOUNT...", "resolve a username conflict by linking the directory user to the account", "eli", withDir(staffDecide(true))},
+			{"staff separate", "ACCOUNT...", "unlink a directory user from the account with the same username", "eli", withDir(staffDecide(false))},
 
 			{name: "dept", summary: "manage departments"},
 			{"dept add", "ID", "add a department", `maps --name "Map Room" --hours "mon-fri 9:00-17:00"`, withDir(deptSet)},
-			{"dept set", "ID", "change a department's name, hours, tags or helpers", "maps --answered-by reference", withDir(deptSet)},
-			{"dept list", "", "list the departments, with their hours and how many patrons wait", "", withDir(deptList)},
+			{"dept set", "ID", "edit a department's name, hours, tags or fallback staff", "maps --answered-by reference", withDir(deptSet)},
+			{"dept list", "", "list departments with their hours and queue lengths", "", withDir(deptList)},
 
-			{name: "rota", summary: "manage who is on duty when"},
-			{"rota import", "FILE", "replace a department's shifts with those of a calendar or a table", "rota.ics --department maps --try", withDir(rotaImport)},
+			{name: "rota", summary: "manage shifts"},
+			{"rota import", "FILE", "replace a department's shifts from a calendar or spreadsheet", "rota.ics --department maps --dry-run", withDir(rotaImport)},
 			{"rota list", "", "list a department's shifts", "--department maps", withDir(rotaList)},
-			{"rota clear", "", "remove a department's shifts, so that everybody is on duty while it is open", "--department maps", withDir(rotaClear)},
+			{"rota clear", "", "remove a department's shifts, so that all its staff are on duty while it is open", "--department maps", withDir(rotaClear)},
 
-			{name: "library", summary: "manage the libraries, if several share the desk"},
-			{"library set", "ID", "add a library, or change one", `north --name "North Library" --departments maps`, withDir(librarySet)},
+			{name: "library", summary: "manage the libraries that share the desk"},
+			{"library set", "ID", "add or edit a library", `north --name "North Library" --departments maps`, withDir(librarySet)},
 			{"library list", "", "list the libraries, with their departments", "", withDir(libraryList)},
-			{"library adopt", "ID", "give a library the FAQs, replies and patron directory that belong to none", "north", withName(nameArg, libraryAdopt)},
-			{"library export", "ID FILE", "write a library's chats, tickets, FAQs, replies, people and files to an archive", "north north.zip", withDir(libraryExport)},
-			{"library remove", "ID", "remove a library; its data stays closed to the others, or goes to one of them", "north --try", withDir(libraryRemove)},
+			{"library adopt", "ID", "assign unowned FAQs, saved replies and the patron directory to a library", "north", withName(nameArg, libraryAdopt)},
+			{"library export", "ID FILE", "export a library's chats, tickets, FAQs, saved replies, staff and files", "north north.zip", withDir(libraryExport)},
+			{"library remove", "ID", "remove a library, and keep its data private or transfer it to another library", "north --dry-run", withDir(libraryRemove)},
 		}},
 		{"Importing and exporting", []command{
 			{name: "faq", summary: "import or export FAQs"},
-			{"faq import", "FILE", "add or change the FAQs in a table or a text file", "faqs.csv --try", withDir(faqImport().run)},
-			{"faq export", "[FILE]", "write all FAQs as text, or as a table if FILE ends in .csv", "faqs.txt", withName(fileArg, faqExport)},
-			{"faq undo", "", "undo the last import of FAQs, within a day", "", withDir(faqImport().undo)},
+			{"faq import", "FILE", "add or update FAQs from a spreadsheet or text file", "faqs.csv --dry-run", withDir(faqImport().run)},
+			{"faq export", "[FILE]", "export all FAQs as text, or as CSV if FILE ends in .csv", "faqs.txt", withName(fileArg, faqExport)},
+			{"faq undo", "", "undo the last FAQ import (within 24 hours)", "", withDir(faqImport().undo)},
 
 			{name: "replies", summary: "import or export saved replies"},
-			{"replies import", "FILE", "add or change the shared replies in a table", "replies.csv --try", withDir(cannedImport().run)},
-			{"replies export", "[FILE]", "write the shared replies as a table", "replies.csv", withName(fileArg, cannedExport)},
-			{"replies undo", "", "undo the last import of replies, within a day", "", withDir(cannedImport().undo)},
+			{"replies import", "FILE", "add or update shared saved replies from a spreadsheet", "replies.csv --dry-run", withDir(cannedImport().run)},
+			{"replies export", "[FILE]", "export shared saved replies as CSV", "replies.csv", withName(fileArg, cannedExport)},
+			{"replies undo", "", "undo the last import of saved replies (within 24 hours)", "", withDir(cannedImport().undo)},
 
 			{name: "chats", summary: "import chats and tickets from another system"},
-			{"chats import", "FILE", "add the chats or tickets in a table", "chats.csv --try", withDir(chatsImport().run)},
-			{"chats undo", "", "undo the last import of chats or tickets, within a day", "", withDir(chatsImport().undo)},
+			{"chats import", "FILE", "import chats or tickets from a spreadsheet", "chats.csv --dry-run", withDir(chatsImport().run)},
+			{"chats undo", "", "undo the last chat or ticket import (within 24 hours)", "", withDir(chatsImport().undo)},
 
-			{name: "patrons", summary: "manage the patron directory, in which staff look people up"},
-			{"patrons import", "FILE", "replace the directory with the people in a table", "patrons.csv --try", withDir(patronsImport().run)},
-			{"patrons list", "[NAME]", "say how large the directory is, or look somebody up", "Ada Quill", withDir(patronsList)},
-			{"patrons remove", "PERSON", "remove somebody, by e-mail address, library ID or full name", "ada@example.org", withDir(patronsRemove)},
+			{name: "patrons", summary: "manage the patron directory"},
+			{"patrons import", "FILE", "replace the patron directory from a spreadsheet", "patrons.csv --dry-run", withDir(patronsImport().run)},
+			{"patrons list", "[NAME]", "show the size of the directory, or look up a patron", "Ada Quill", withDir(patronsList)},
+			{"patrons remove", "PERSON", "remove a patron by email address, library ID or full name", "ada@example.org", withDir(patronsRemove)},
 			{"patrons clear", "", "empty the directory", "", withDir(patronsClear)},
 		}},
-		{"Mail and other programs", []command{
-			{name: "mail", summary: "manage the desk's mailboxes; show how it reads a message"},
-			{"mail list", "", "list the mail accounts, and say whether they work", "", withDir(mailList)},
-			{"mail add", "ADDRESS", "add a mailbox that the desk reads and sends from", "help@library.example --provider google --password-file password", withDir(mailAdd)},
+		{"Email and integrations", []command{
+			{name: "mail", summary: "manage mail accounts and inspect how messages are parsed"},
+			{"mail list", "", "list mail accounts and their status", "", withDir(mailList)},
+			{"mail add", "ADDRESS", "add a mail account for sending and receiving", "help@library.example --provider google --password-file password", withDir(mailAdd)},
 			{"mail set", "ID", "change an account's password, servers or departments", "help --password-file password", withDir(mailSet)},
-			{"mail sign-in", "ID", "sign in at the account's provider, in a browser", "help", withDir(mailSignIn)},
-			{"mail confirm", "ID", "show a mailbox's newest e-mails, and confirm that it is the library's", "help", withName(idArg, mailConfirm)},
-			{"mail test", "ID", "have an account write to itself, to see whether mail goes out and comes back", "help", withName(idArg, mailTest)},
+			{"mail sign-in", "ID", "sign in to the account's provider with OAuth", "help", withDir(mailSignIn)},
+			{"mail confirm", "ID", "show a mailbox's latest emails and confirm that it belongs to the library", "help", withName(idArg, mailConfirm)},
+			{"mail test", "ID", "test sending and receiving with an email from the account to itself", "help", withName(idArg, mailTest)},
 			{"mail import", "ID", "import the emails that status reports as skipped", "help", withName(idArg, mailImport)},
 			{"mail dismiss", "ID", "clear the warning about skipped emails without importing them", "help", withName(idArg, mailDismiss)},
-			{"mail remove", "ID", "remove an account; the mailbox itself stays as it is", "help", withName(idArg, mailRemove)},
-			{"mail parse", "", "show how the desk reads the message on standard input", "< message.eml", withDir(mailParse)},
+			{"mail remove", "ID", "remove a mail account without changing the mailbox", "help", withName(idArg, mailRemove)},
+			{"mail parse", "", "parse a message from standard input and show the result", "< message.eml", withDir(mailParse)},
 
-			{name: "webhook", summary: "tell other programs and channels what happens at the desk"},
-			{"webhook add", "URL", "add an address that is told what happens", "https://ntfy.example/desk --kind ntfy --id phone", withDir(webhookAdd)},
-			{"webhook list", "", "list the webhooks, with their last answers", "", withDir(webhookList)},
+			{name: "webhook", summary: "send events to other applications and chat channels"},
+			{"webhook add", "URL", "add a webhook", "https://ntfy.example/desk --kind ntfy --id phone", withDir(webhookAdd)},
+			{"webhook list", "", "list webhooks with their latest responses", "", withDir(webhookList)},
 			{"webhook test", "ID", "send a test message", "phone", withName(idArg, webhookTest)},
 			{"webhook remove", "ID", "remove a webhook", "phone", withName(idArg, webhookRemove)},
 		}},
 		{"Settings and configuration", []command{
-			{"settings", "[NAME [VALUE]]", `list, explain or change the settings of the whole desk; "" is the default`, "clock.claim_deadline 90", withDir(runSettings)},
-			{"config", "", "print every configuration key, with its default and what it does", "| less", runConfig},
-			{"check", "", "check a configuration for mistakes", "-c desk/refdesk.toml", runCheck},
-			{"reload", "", "have the running node read its configuration again", "", withDir(runReload)},
+			{"settings", "[NAME [VALUE]]", `list, describe or change desk-wide settings; "" restores the default`, "clock.claim_deadline 90", withDir(runSettings)},
+			{"config", "", "print every configuration key with its default and description", "| less", runConfig},
+			{"check", "", "validate a configuration file", "-c desk/refdesk.toml", runCheck},
+			{"reload", "", "reload the running node's configuration", "", withDir(runReload)},
 		}},
 		{"Backups and privacy", []command{
-			{"backup", "TARGET", "save the running desk to a new directory, encrypted", "/backups --keep 14", withDir(runBackup)},
+			{"backup", "TARGET", "write an encrypted backup of the running desk to a new directory", "/backups --keep 14", withDir(runBackup)},
 			{"restore", "BACKUP DIR", "create a new desk from a backup", "/backups/2026-11-25 desk/data --key desk.key", runRestore},
-			{"verify", "[BACKUP]", "check that nothing in a running desk or a backup is damaged or missing", "/backups/2026-11-25 --key desk.key", withDir(runVerify)},
-			{"export", "--person ADDRESS FILE", "export everything the desk has about a person", "--person ada@example.org ada.zip", withDir(runExport)},
-			{"erase", "--chat NUMBER|--ticket NUMBER|--person ADDRESS|--list", "erase a chat, a ticket or a person for good", "--person ada@example.org", withDir(runErase)},
-			{"audit", "", "print the audit log as JSON lines, follow it, or check a copy", "--follow --after 1200", withDir(runAudit)},
-			{"rekey", "", "replace the desk's key, in case somebody has got hold of it", "", withDir(runRekey)},
+			{"verify", "[BACKUP]", "check the integrity of a running desk or a backup", "/backups/2026-11-25 --key desk.key", withDir(runVerify)},
+			{"export", "--person ADDRESS FILE", "export all data about a person", "--person ada@example.org ada.zip", withDir(runExport)},
+			{"erase", "--chat NUMBER|--ticket NUMBER|--person ADDRESS|--list", "permanently erase a chat, a ticket or a person's data", "--person ada@example.org", withDir(runErase)},
+			{"audit", "", "print or follow the audit log as JSON lines, or verify an exported copy", "--follow --after 1200", withDir(runAudit)},
+			{"rekey", "", "rotate the desk key, for example after a compromise", "", withDir(runRekey)},
 		}},
-		{"Several nodes", []command{
-			{"token", "", "print a token that lets one machine join the desk", "", withDir(runToken)},
-			{"join", "TOKEN DIR --id NODE --cluster ADDRESS", "add this machine to the desk as a node", "TOKEN desk --id n1 --cluster :7400 --address n1.desk.example:7400", runJoin},
-			{"leave", "", "remove a node from the desk", "--node n2", withDir(runLeave)},
-			{"recover", "", "carry on with one node after losing a majority for good", "-c desk/refdesk.toml", runRecover},
+		{"Cluster", []command{
+			{"token", "", "print a one-time token for joining the cluster", "", withDir(runToken)},
+			{"join", "TOKEN DIR --id NODE --cluster ADDRESS", "add this machine to the cluster", "TOKEN desk --id n1 --cluster :7400 --address n1.desk.example:7400", runJoin},
+			{"leave", "", "remove a node from the cluster", "--node n2", withDir(runLeave)},
+			{"recover", "", "restart from a single node after a permanent loss of quorum", "-c desk/refdesk.toml", runRecover},
 		}},
-		{"The program itself", []command{
-			{name: "search", summary: "measure the FAQ search"},
-			{"search eval", "DIR", "measure the search against the judged questions in a folder", "questions --json", runSearchEval},
+		{"Other commands", []command{
+			{name: "search", summary: "evaluate the FAQ search"},
+			{"search eval", "DIR", "score the search against the queries and relevance judgments in a directory", "questions --json", runSearchEval},
 			{"completion", "bash|zsh|fish", "print the completion script for a shell", "bash > /etc/bash_completion.d/refdesk", runCompletion},
 			{"man", "", "print the manual page", "| man -l -", runMan},
-			{"version", "", "print the versions of refdesk, Go and the modules", "--licences", runVersion},
+			{"version", "", "print the versions of refdesk, Go and dependencies", "--licences", runVersion},
 		}},
 	}
 }
@@ -141,8 +141,8 @@ func groups() []group {
 // Aliases map command and flag names of earlier releases to the current ones. They keep scripts
 // working and are hidden from the help.
 var (
-	commandAliases = map[string]string{"canned": "replies"}
-	flagAliases    = map[string]string{"backups": "helpers", "ring-backup": "ring-helpers"}
+	commandAliases = map[string]string{"canned": "replies", "staff namesakes": "staff conflicts"}
+	flagAliases    = map[string]string{"backups": "helpers", "ring-backup": "ring-helpers", "try": "dry-run"}
 )
 
 // withDir adds the flag --dir to a command that talks to the node on this machine.
@@ -196,8 +196,11 @@ func lastWords(commands []command) (all []string) {
 // findCommand returns the command that args select, and the remaining arguments. Flags may precede
 // a subcommand. If the subcommand is missing or unknown, it returns the parent, whose run is nil.
 func findCommand(args []string) (c command, rest []string) {
-	if len(args) > 0 && commandAliases[args[0]] != "" {
-		args = slices.Concat([]string{commandAliases[args[0]]}, args[1:])
+	for former, name := range commandAliases {
+		words := strings.Fields(former)
+		if len(args) >= len(words) && slices.Equal(args[:len(words)], words) {
+			args = slices.Concat(strings.Fields(name), args[len(words):])
+		}
 	}
 
 	for c.run == nil && len(args) > 0 {

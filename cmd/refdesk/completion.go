@@ -16,7 +16,7 @@ func runCompletion(_ context.Context, in *invocation) error {
 		return err
 	}
 	if len(names) == 0 || shells[names[0]] == nil {
-		return usagef("name the shell: bash, zsh or fish")
+		return usagef("specify a shell: bash, zsh or fish")
 	}
 
 	shells[names[0]](in.stdout, subcommands(""))

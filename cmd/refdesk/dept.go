@@ -18,23 +18,23 @@ func deptSet(ctx context.Context, in *invocation) error {
 	var d desk.Department
 	f := in.flags
 	overnight := false
-	f.StringVar(&d.Name, "name", "", "its name")
-	f.StringVar(&d.PublicName, "public-name", "", "its name for patrons, if that is another")
-	f.StringVar(&d.TimeZone, "time-zone", "UTC", "time zone of its hours, such as Europe/Dublin")
+	f.StringVar(&d.Name, "name", "", "department name")
+	f.StringVar(&d.PublicName, "public-name", "", "name shown to patrons, if different")
+	f.StringVar(&d.TimeZone, "time-zone", "UTC", "time zone of the opening hours, such as Europe/Dublin")
 
-	f.Func("hours", "opening `HOURS`, such as \"mon-fri 9:00-17:00, sat 10:00-13:00\", always or never; 9:00-5:00 goes on past midnight (default: never)",
+	f.Func("hours", "opening `HOURS`, such as \"mon-fri 9:00-17:00, sat 10:00-13:00\", always or never; 9:00-5:00 runs past midnight (default: never)",
 		func(s string) (err error) {
 			d.Hours, err = rota.ParseHours(s)
 			overnight = slices.ContainsFunc(d.Hours, func(o desk.Opening) bool { return o.From == 0 && o.To < 12*60 })
 			return err
 		})
 
-	in.commasFlag(&d.Tags, "tags", "`TAGS` to choose from, separated by commas (none: any tag is allowed)")
-	in.commasFlag(&d.AnsweredBy, "answered-by", "other `DEPARTMENTS` whose staff also answer here, separated by commas")
+	in.commasFlag(&d.Tags, "tags", "comma-separated `TAGS` to choose from (empty: any tag is allowed)")
+	in.commasFlag(&d.AnsweredBy, "answered-by", "comma-separated `DEPARTMENTS` whose staff also answer this department's chats")
 	in.commasFlag(&d.Backups, "helpers",
-		"who a chat rings for next if nobody takes it: `ACCOUNTS`, and departments as #ID, separated by commas")
+		"fallback staff to ring for unclaimed chats: comma-separated `ACCOUNTS`, or #ID for a department")
 	in.secondsFlag(&d.Deadline, "deadline",
-		"within how many `SECONDS` somebody should take a chat; after that it rings for everybody (0: same as the whole desk)")
+		"`SECONDS` before an unclaimed chat rings for all staff (0: use the desk-wide setting)")
 	f.BoolVar(&d.Default, "default", false, "send patrons here if they haven't chosen a department")
 	id, err := nameArg(in)
 	if err != nil {
@@ -56,10 +56,10 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	fmt.Fprintf(in.stdout, "%s (%s) is open: %s, %s.\n", d.Name, d.ID, rota.FormatHours(d.Hours), d.TimeZone)
 	if overnight {
-		fmt.Fprintln(in.stderr, "These hours go on past midnight. If you meant the afternoon, give them again: 9-17 or 9-5pm.")
+		fmt.Fprintln(in.stderr, "These hours run past midnight. If you meant the afternoon, use 9-17 or 9-5pm.")
 	}
 	if wasDefault && !d.Default {
-		fmt.Fprintln(in.stderr, "Give another department --default: patrons who choose none need one, and so do people who are added without one.")
+		fmt.Fprintln(in.stderr, "Set --default on another department: it is needed for patrons who don't choose one and for staff added without one.")
 	}
 	return nil
 }

@@ -17,18 +17,18 @@ import (
 // for confirmation.
 func runErase(ctx context.Context, in *invocation) error {
 	var a adminapi.EraseArgs
-	in.flags.Uint64Var(&a.Chat, "chat", 0, "erase the chat with this `NUMBER`, and the tickets made of it")
-	in.flags.Uint64Var(&a.Ticket, "ticket", 0, "erase the ticket with this `NUMBER`, and the chat it was made of")
-	in.flags.StringVar(&a.Email, "person", "", "erase everything about the person with this `ADDRESS`")
+	in.flags.Uint64Var(&a.Chat, "chat", 0, "erase the chat with this `NUMBER` and any tickets created from it")
+	in.flags.Uint64Var(&a.Ticket, "ticket", 0, "erase the ticket with this `NUMBER` and the chat it was created from")
+	in.flags.StringVar(&a.Email, "person", "", "erase all data about the person with this email `ADDRESS`")
 	in.flags.StringVar(&a.Name, "name", "",
-		"the person's full `NAME`, to find mentions, and chats and tickets without an address")
-	in.flags.StringVar(&a.Card, "card", "", "the `NUMBER` of their library card, to remove it wherever it appears")
-	yes := in.flags.Bool("yes", false, "don't ask")
+		"the person's full `NAME`, to find mentions, and chats and tickets without an email address")
+	in.flags.StringVar(&a.Card, "card", "", "the person's library card `NUMBER`, to redact wherever it appears")
+	yes := in.flags.Bool("yes", false, "don't ask for confirmation")
 	list := in.flags.Bool("list", false, "list past erasures")
 	asJSON := in.flags.Bool("json", false, "print JSON")
 	in.flags.BoolVar(&a.Wait, "wait", false, "also wait for nodes that are down")
 	in.quietFlag()
-	if _, err := in.arguments(0, unknownArg); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 
@@ -44,15 +44,15 @@ func runErase(ctx context.Context, in *invocation) error {
 		return err
 	}
 	if found.Nothing() {
-		return errors.New("there is nothing to erase: the desk has nothing about it, or it has already been erased")
+		return errors.New("there is nothing to erase: no data matches, or it has already been erased")
 	}
 
 	if !*yes {
 		what := formatTally(found.EraseTally)
 		if found.InLog {
-			what = "what the log still has of a request that was refused, or of something changed since"
+			what = "log entries left by rejected requests or earlier versions of a record"
 		}
-		if !in.confirmed("This removes for good: " + what + ".") {
+		if !in.confirmed("This permanently removes: " + what + ".") {
 			return errors.New("nothing was erased")
 		}
 	}
@@ -79,7 +79,7 @@ func checkEraseTarget(a adminapi.EraseArgs) error {
 	}
 
 	if n != 1 {
-		return usagef("name one thing to erase: --chat NUMBER, --ticket NUMBER or --person ADDRESS")
+		return usagef("specify exactly one of --chat NUMBER, --ticket NUMBER or --person ADDRESS")
 	}
 	return nil
 }
@@ -95,7 +95,7 @@ func formatTally(t adminapi.EraseTally) string {
 		{t.Lines, "message", "messages"},
 		{t.Tickets, "ticket", "tickets"},
 		{t.Entries, "entry in tickets", "entries in tickets"},
-		{t.Mails, "e-mail to the person", "e-mails to the person"},
+		{t.Mails, "email to the person", "emails to the person"},
 		{t.Files, "file", "files"},
 		{t.Mentions, "mention elsewhere", "mentions elsewhere"},
 	} {
@@ -130,17 +130,19 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 		fmt.Fprintf(w, "Waiting for %s: it is erased there before the node serves again.\n", strings.Join(away, ", "))
 	}
 
-	fmt.Fprintf(w, "\nWhat the desk can't erase, so please see to it yourself:\n- backups made before %s\n- the mailboxes on your mail server that the desk reads\n"+
-		"- messages that staff sent each other encrypted: the desk can't read them, and removes them after 30 days\n", r.At.Local().Format("2006-01-02 15:04"))
+	fmt.Fprintf(w, "\nThe desk can't erase the following; please handle them yourself:\n"+
+		"- backups made before %s\n"+
+		"- the mailboxes on your mail server that the desk reads\n"+
+		"- encrypted messages between staff: the desk can't read them, and removes them after 30 days\n", r.At.Local().Format("2006-01-02 15:04"))
 	if r.Delivered > 0 {
-		fmt.Fprintf(w, "- e-mails that were delivered: %d\n", r.Delivered)
+		fmt.Fprintf(w, "- emails that were delivered: %d\n", r.Delivered)
 	}
 	if r.Server != "" {
-		fmt.Fprintf(w, "- what your XMPP server for %s keeps of the staff's chats, in archives and for those who are offline\n",
+		fmt.Fprintf(w, "- archived and offline messages of staff on your XMPP server for %s\n",
 			r.Server)
 	}
 	if len(r.Staff) > 0 {
-		fmt.Fprintf(w, "- what chat programs keep on the devices of %s\n", strings.Join(r.Staff, ", "))
+		fmt.Fprintf(w, "- XMPP client history on the devices of %s\n", strings.Join(r.Staff, ", "))
 	}
 }
 

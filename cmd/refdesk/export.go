@@ -13,14 +13,14 @@ import (
 
 // runExport exports a person's data from the local node.
 func runExport(ctx context.Context, in *invocation) error {
-	person := in.flags.String("person", "", "the person's e-mail `ADDRESS`")
+	person := in.flags.String("person", "", "the person's email `ADDRESS`")
 	in.quietFlag()
-	names, err := in.arguments(1, unknownArg)
+	names, err := in.arguments(1, unexpectedArg)
 	if err != nil {
 		return err
 	}
 	if *person == "" || len(names) == 0 {
-		return usagef("name the person, and the file to write: refdesk export --person ada@library.example ada.zip")
+		return usagef("specify the person and the output file: refdesk export --person ada@library.example ada.zip")
 	}
 
 	r, err := adminapi.ExportPerson(ctx, in.dir, *person, names[0], in.progress.update)
@@ -29,10 +29,10 @@ func runExport(ctx context.Context, in *invocation) error {
 		return err
 	}
 	if r.Chats+r.Tickets+r.Directory == 0 {
-		return errors.New("the desk has no chat and no ticket with that address, and the patron directory doesn't know it")
+		return errors.New("no chat, ticket or patron directory entry has that email address")
 	}
 
-	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Others may be named in them: look through it first.\n",
+	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Review the archive before sharing it: it may name other people.\n",
 		summarizeArchive(in, names[0], r), wording.CountPlain(r.Directory, "row"))
 	return nil
 }

@@ -19,9 +19,9 @@ import (
 func faqImport() importCommand {
 	return importCommand{
 		kind:     desk.ImportedFAQs,
-		fileHint: "a table (.csv, .xlsx), a text file",
+		fileHint: "a spreadsheet (.csv, .xlsx), a text file",
 		flags: func(in *invocation, a *adminapi.ImportArgs) func() error {
-			in.flags.BoolVar(&a.Table, "csv", false, "read the file as a table, whatever it looks like")
+			in.flags.BoolVar(&a.Table, "csv", false, "read the file as CSV instead of detecting its format")
 			return func() error { return nil }
 		},
 	}

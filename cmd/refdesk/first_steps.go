@@ -31,13 +31,13 @@ type firstSteps struct {
 
 // print writes the instructions. Scripts parse the form that is printed without --access.
 func (s firstSteps) print(w io.Writer) {
-	fmt.Fprintf(w, "The desk is made: %s is its configuration.\n\n", s.file)
+	fmt.Fprintf(w, "Desk created. Its configuration is in %s.\n\n", s.file)
 	if s.access == "" {
 		fmt.Fprintf(w, "Start it with\n\n  %s\n\n", startCommand(s.file))
-		fmt.Fprintf(w, "then open this link. It works once, lets you choose the password of %s, and leads on to a list of\nwhat is done and what is missing:\n\n  %s\n",
+		fmt.Fprintf(w, "then open this one-time link to set the password for %s and see the setup checklist:\n\n  %s\n",
 			s.admin, s.link)
 		if u, err := url.Parse(s.link); err == nil {
-			fmt.Fprintf(w, "\nThat list stays at\n\n  %s\n", u.Scheme+"://"+u.Host+"/setup")
+			fmt.Fprintf(w, "\nYou can return to the checklist at\n\n  %s\n", u.Scheme+"://"+u.Host+"/setup")
 		}
 		return
 	}
@@ -56,7 +56,7 @@ func (s firstSteps) print(w io.Writer) {
 	}
 
 	if u, err := url.Parse(s.link); err == nil {
-		fmt.Fprintf(w, "The list of what is done and what is missing stays at %s://%s/setup\n", u.Scheme, u.Host)
+		fmt.Fprintf(w, "You can return to the setup checklist at %s://%s/setup\n", u.Scheme, u.Host)
 	}
 }
 
@@ -72,10 +72,10 @@ func (s firstSteps) dnsStep() string {
 		s.address, _ = netip.ParseAddr(s.proxyIP)
 		to = s.proxyIP
 	case !s.address.IsValid():
-		remark = "\n\nADDRESS is the address at which browsers reach this machine."
+		remark = "\n\nReplace ADDRESS with the IP address at which browsers reach this machine."
 	case s.address.IsPrivate():
 		to = s.address.String()
-		remark = fmt.Sprintf("\n\n%s is this machine's address in your own network. If browsers come from outside, write the public one instead.", to)
+		remark = fmt.Sprintf("\n\n%s is this machine's private IP address. For access from outside your network, use the public one instead.", to)
 	default:
 		to = s.address.String()
 	}
@@ -97,16 +97,16 @@ func (s firstSteps) dnsState() string {
 		return ""
 	}
 
-	lines := []string{"\n\nAt the moment:\n"}
+	lines := []string{"\n\nCurrent DNS status:\n"}
 	for _, n := range s.lookups {
 		state := "couldn't be looked up"
 		switch {
 		case n.Missing:
 			state = "is missing"
 		case slices.Contains(n.Addresses, s.address):
-			state = "is there already"
+			state = "already exists"
 		case len(n.Addresses) > 0:
-			state = "leads to " + n.Addresses[0].String() + "; check that it is right"
+			state = "points to " + n.Addresses[0].String() + "; check that it is right"
 		}
 
 		lines = append(lines, indent(n.Host+" "+state))
@@ -118,28 +118,30 @@ func (s firstSteps) dnsState() string {
 // proxyStep explains how to configure the reverse proxy.
 func (s firstSteps) proxyStep() string {
 	if s.examplesDir == "" {
-		return "Set up the web server. The folder docs/proxy of refdesk has complete files for nginx, Caddy and HAProxy."
+		return "Set up the reverse proxy. refdesk's docs/proxy directory has complete configurations for nginx, Caddy and HAProxy."
 	}
 	if s.proxyIP != "" {
-		return fmt.Sprintf("Set up the web server on %s. These are complete files for nginx, Caddy and HAProxy; have them lead to port %d of this machine:\n\n%s\n\n"+
-			"Let nobody but %[1]s reach that port, because the connection isn't encrypted.", s.proxyIP, portHTTP, indent(s.examplesDir))
+		return fmt.Sprintf("Set up the reverse proxy on %s. These are complete configurations for nginx, Caddy and "+
+			"HAProxy; point yours at port %d of this machine:\n\n%s\n\n"+
+			"Allow only %[1]s to reach that port, because the connection isn't encrypted.", s.proxyIP, portHTTP, indent(s.examplesDir))
 	}
 
 	fill := func(file, to string) string {
 		return indent(fmt.Sprintf(`sed 's/desk\.example/%s/g' %s %s`, s.host, filepath.Join(s.examplesDir, file), to))
 	}
 
-	return "Set up the web server. For nginx, get a certificate for the three names first. Caddy does that by itself.\n\n" +
+	return "Set up the reverse proxy. For nginx, get a certificate for the three host names first. Caddy does that automatically.\n\n" +
 		fill("nginx.conf", ">/etc/nginx/conf.d/refdesk.conf") + "\n" + fill("Caddyfile", ">>/etc/caddy/Caddyfile")
 }
 
 // signInStep explains how to open the one-time link.
 func (s firstSteps) signInStep() string {
-	out := fmt.Sprintf("Open this link. It works once. Choose the password of %s there, and go on to what is left to do.\n\n%s",
+	out := fmt.Sprintf("Open this one-time link to set the password for %s and finish the setup.\n\n%s",
 		s.admin, indent(s.link))
 	switch s.access {
 	case setup.Direct:
-		out += "\n\nThe certificate arrives within about a minute of the start. If the page doesn't open, or the browser warns you, run refdesk status: it says why."
+		out += "\n\nThe certificate is issued about a minute after startup. If the page doesn't open or " +
+			"the browser shows a warning, run refdesk status to see why."
 	case setup.Local:
 		if u, err := url.Parse(s.link); err == nil {
 			out += fmt.Sprintf("\n\nIf your browser is on another computer, run this there first, with this machine's name:\n\n  ssh -L %s:127.0.0.1:%[1]s MACHINE",

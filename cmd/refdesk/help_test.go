@@ -6,6 +6,8 @@ import (
 	"bytes"
 	"context"
 	"encoding/csv"
+	"errors"
+	"flag"
 	"io"
 	"os/exec"
 	"regexp"
@@ -72,7 +74,7 @@ func TestEveryCommandHasHelp(t *testing.T) {
 			}
 		}
 	}
-	for line, flag := range map[string]string{"serve": "-c FILE", "staff add": "--role", "search eval": "--json", "rota list": "--department", "replies import": "--try"} {
+	for line, flag := range map[string]string{"serve": "-c FILE", "staff add": "--role", "search eval": "--json", "rota list": "--department", "replies import": "--dry-run"} {
 		if own := helpFor(t, strings.Fields("help "+line)...); !strings.Contains(own, "\n  "+flag) {
 			t.Errorf("%s has no %s:\n%s", line, flag, own)
 		}
@@ -254,6 +256,39 @@ func TestAliasesWorkButAreHidden(t *testing.T) {
 		}
 		if message := helpFor(t, strings.Fields("help "+tc.command)...); strings.Contains(message, tc.former) || !strings.Contains(message, "--"+tc.name) {
 			t.Errorf("help %s:\n%s", tc.command, message)
+		}
+	}
+}
+
+func TestTryIsAnAliasOfDryRun(t *testing.T) {
+	for _, name := range []string{
+		"staff import", "rota import", "faq import", "replies import", "chats import", "patrons import", "library remove",
+	} {
+		c, _ := findCommand(strings.Fields(name))
+		for arg, want := range map[string]string{"--dry-run": "true", "--try": "true", "--try=false": "false"} {
+			in := newInvocation(c, []string{arg, "north", "-h"}, io.Discard, io.Discard)
+			if err := c.run(t.Context(), in); !errors.Is(err, flag.ErrHelp) {
+				t.Errorf("%s %s: got %v, want %v", name, arg, err, flag.ErrHelp)
+			}
+			if got := in.flags.Lookup("dry-run").Value.String(); got != want {
+				t.Errorf("%s %s: got dry-run = %s, want %s", name, arg, got, want)
+			}
+		}
+
+		if got := helpFor(t, strings.Fields("help "+name)...); strings.Contains(got, "--try") {
+			t.Errorf("help %s shows the alias --try:\n%s", name, got)
+		}
+	}
+}
+
+func TestCommandAliases(t *testing.T) {
+	for former, want := range map[string]string{
+		"canned undo":     "replies undo",
+		"staff namesakes": "staff conflicts",
+	} {
+		got, rest := findCommand(strings.Fields(former + " -h"))
+		if got.name != want || !slices.Equal(rest, []string{"-h"}) {
+			t.Errorf("%s -h: got %q with arguments %q, want %q with -h", former, got.name, rest, want)
 		}
 	}
 }

@@ -35,9 +35,9 @@ type fileFlags struct {
 // error message.
 func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, err error) {
 	var columns []string
-	in.flags.BoolVar(&f.dryRun, "try", false, "change nothing, only show how the file is understood and what would change")
+	in.flags.BoolVar(&f.dryRun, "dry-run", false, "show how the file is parsed and what would change, without importing it")
 	in.listFlag(&columns, "map",
-		"`HEADING=WHAT` says what a column holds if its heading doesn't; HEADING= leaves the column out; may be repeated")
+		"map a column to a field, as `HEADING=FIELD`; HEADING= skips the column; may be repeated")
 	in.quietFlag()
 	f.name, err = fileArg(in)
 	if err != nil {
@@ -49,12 +49,12 @@ func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, 
 		return f, usagef("--map %w", err)
 	}
 	if f.name == "" {
-		return f, usagef("name the file to import: %s, or - for standard input", want)
+		return f, usagef("specify the file to import: %s, or - for standard input", want)
 	}
 	return f, nil
 }
 
-// run imports a file into the desk on this machine. With --try it only shows what would change.
+// run imports a file into the desk on this machine. With --dry-run it only shows what would change.
 func (c importCommand) run(ctx context.Context, in *invocation) error {
 	a := adminapi.ImportArgs{Kind: c.kind}
 	check := func() error { return nil }
@@ -97,7 +97,7 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 	}
 
 	if r.Undo {
-		fmt.Fprintf(in.stdout, " To take it back, within a day: refdesk %s undo.", in.flags.Name())
+		fmt.Fprintf(in.stdout, " To undo the import within 24 hours: refdesk %s undo.", in.flags.Name())
 	}
 
 	fmt.Fprintln(in.stdout)
@@ -123,12 +123,12 @@ func (c importCommand) undo(ctx context.Context, in *invocation) error {
 // chats.
 func explainInterrupt(err error, kind desk.ImportKind) error {
 	if kind == desk.ImportedChats && errors.Is(err, context.Canceled) {
-		return errors.New("the desk carries on with it")
+		return errors.New("the desk continues in the background")
 	}
 	return err
 }
 
-// printReport prints warnings about skipped or adjusted rows. With --try it also prints the
+// printReport prints warnings about skipped or adjusted rows. With --dry-run it also prints the
 // encoding and the column mapping in --map syntax.
 func (in *invocation) printReport(f fileFlags, r sheet.Report) {
 	if f.dryRun && r.Encoding != "" {
@@ -146,7 +146,7 @@ func (in *invocation) printReport(f fileFlags, r sheet.Report) {
 		fmt.Fprintf(in.stderr, "columns: %s\n", strings.Join(known, ", "))
 	}
 	if len(r.Unread) > 0 {
-		fmt.Fprintf(in.stderr, "not read: the columns %q\n", r.Unread)
+		fmt.Fprintf(in.stderr, "ignored columns: %q\n", r.Unread)
 	}
 
 	for _, m := range r.Remarks {
@@ -158,6 +158,6 @@ func (in *invocation) printReport(f fileFlags, r sheet.Report) {
 	}
 
 	if r.More > 0 {
-		fmt.Fprintf(in.stderr, "%s: %d more of the kind\n", f.name, r.More)
+		fmt.Fprintf(in.stderr, "%s: %d more like this\n", f.name, r.More)
 	}
 }

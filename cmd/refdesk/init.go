@@ -19,21 +19,21 @@ import (
 func runInit(ctx context.Context, in *invocation) error {
 	o := setup.InitDefaults()
 	f := in.flags
-	f.StringVar(&o.ID, "id", o.ID, "permanent name of this `node`")
+	f.StringVar(&o.ID, "id", o.ID, "permanent ID of this `node`")
 	f.StringVar(&o.Name, "name", o.Name, "name of the `library`, as patrons see it")
 	f.StringVar(&o.Domain, "domain", o.Domain, "`domain` of staff accounts: NAME@domain")
-	f.StringVar(&o.Access, "access", "", "how browsers reach the desk, `WAY`: direct (it has port 443, and gets a certificate from Let's Encrypt, to whose terms you "+
-		"agree by giving --email), proxy (through a web server in front of it) or local (only from this machine)")
+	f.StringVar(&o.Access, "access", "", "access `MODE`: direct (port 443 with a Let's Encrypt certificate; setting --email accepts "+
+		"their terms), proxy (behind a reverse proxy) or local (this machine only)")
 	f.StringVar(&o.URL, "url", o.URL, "`URL` at which patrons reach the desk (default: this machine, at the port of --http)")
-	f.StringVar(&o.HTTP, "http", o.HTTP, "`address` of the web server")
-	f.StringVar(&o.XMPP, "xmpp", o.XMPP, "`address` of the XMPP server; \"\" turns it off")
+	f.StringVar(&o.HTTP, "http", o.HTTP, "HTTP listen `address`")
+	f.StringVar(&o.XMPP, "xmpp", o.XMPP, "XMPP listen `address`; \"\" disables XMPP")
 	f.StringVar(&o.Cluster, "cluster", "",
-		"`address` at which this node listens for others, such as :7400; to add it later, you have to restart the node")
+		"cluster listen `address`, such as :7400; adding it later requires a restart")
 	f.StringVar(&o.Address, "address", "", "host:port at which other nodes reach this one (default: --cluster)")
 	f.StringVar(&o.Admin, "admin", o.Admin, "`account` of the first admin")
 	f.StringVar(&o.Person, "admin-name", "", "the first admin's `name`; patrons see its first word (default: the account)")
-	f.StringVar(&o.Email, "email", "", "the first admin's e-mail `address`")
-	in.listFlag(&o.Set, "set", "`KEY=VALUE` sets any other configuration key; may be repeated")
+	f.StringVar(&o.Email, "email", "", "the first admin's email `address`")
+	in.listFlag(&o.Set, "set", "set any other configuration key, as `KEY=VALUE`; may be repeated")
 	args, err := in.arguments(1, unexpectedArg)
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func runInit(ctx context.Context, in *invocation) error {
 		args = []string{setup.ServiceDir}
 	}
 	if len(args) != 1 {
-		return usagef("name the directory in which to create the desk")
+		return usagef("specify the directory in which to create the desk")
 	}
 
 	if o.Address == "" && strings.HasPrefix(o.Cluster, ":") {
@@ -81,7 +81,7 @@ func runInit(ctx context.Context, in *invocation) error {
 
 	link, file, err := setup.Init(ctx, o)
 	if err != nil && errors.Is(ctx.Err(), context.Canceled) {
-		return errors.New("interrupted; no desk was made")
+		return errors.New("interrupted; no desk was created")
 	}
 	if err != nil {
 		return err
@@ -120,13 +120,13 @@ func checkAccess(o setup.InitOptions) error {
 	hasHTTPSURL := err == nil && u.Scheme == "https"
 	switch {
 	case !slices.Contains([]string{"", setup.Direct, setup.Proxy, setup.Local}, o.Access):
-		return usagef("--access %s: write %s, %s or %s", o.Access, setup.Direct, setup.Proxy, setup.Local)
+		return usagef("--access %s: must be %s, %s or %s", o.Access, setup.Direct, setup.Proxy, setup.Local)
 	case (o.Access == setup.Direct || o.Access == setup.Proxy) && !hasHTTPSURL:
 		return usagef("--access %s needs --url, such as https://desk.example", o.Access)
 	case o.Access == setup.Direct && o.Email == "":
-		return usagef("--access direct needs --email: your address, by which you agree to the terms of Let's Encrypt")
+		return usagef("--access direct needs --email; by providing your email address, you accept the Let's Encrypt terms")
 	case o.Access == setup.Local && o.URL != "":
-		return usagef("--access local is for this machine alone; leave out --url")
+		return usagef("--access local cannot be combined with --url")
 	}
 
 	return nil

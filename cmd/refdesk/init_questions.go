@@ -38,7 +38,7 @@ const (
 
 // ask prompts for every option that was not given as a flag.
 func (q *initQuestions) ask(ctx context.Context) error {
-	fmt.Fprintf(q.out, "This creates a desk in %s. Press Enter to take the answer in [brackets]. Ctrl-C stops, and leaves nothing behind.\n\n", q.Dir)
+	fmt.Fprintf(q.out, "This creates a desk in %s. Press Enter to accept the default in [brackets]. Ctrl-C cancels without creating anything.\n\n", q.Dir)
 	if !slices.Contains(q.given, "name") {
 		if err := q.askName(ctx); err != nil {
 			return err
@@ -75,7 +75,7 @@ func (q *initQuestions) askName(ctx context.Context) (err error) {
 }
 
 func (q *initQuestions) askAdminName(ctx context.Context) (err error) {
-	fmt.Fprintf(q.out, "\nYou get the first account, %s. When you answer a chat, the patron reads your first name.\n", q.Admin)
+	fmt.Fprintf(q.out, "\nYour account will be %s. Patrons see your first name when you answer a chat.\n", q.Admin)
 	q.Person, err = q.prompter.ask(ctx, "What is your name?", q.Admin, func(s string) (string, string) {
 		if len(s) > maxAdminName {
 			return "", "That is too long. Type your first and last name."
@@ -92,7 +92,7 @@ func (q *initQuestions) askAccess(ctx context.Context) (err error) {
 	fmt.Fprint(q.out, `
 How will browsers reach the desk?
   1  directly, at port 443 of this machine, with a certificate from Let's Encrypt
-  2  through a web server in front of it, such as nginx, Caddy or HAProxy
+  2  through a reverse proxy, such as nginx, Caddy or HAProxy
   3  only from this machine, to try it out
 `)
 
@@ -105,7 +105,7 @@ How will browsers reach the desk?
 	q.Access, err = q.prompter.ask(ctx, "Type 1, 2 or 3:", defaultAnswer, func(s string) (string, string) {
 		i := slices.Index([]string{"1", "2", "3"}, strings.TrimRight(s, ".)"))
 		if i < 0 {
-			return "", fmt.Sprintf("%q isn't one of them.", s)
+			return "", fmt.Sprintf("%q isn't one of the options.", s)
 		}
 		if problem := q.httpsPortProblem(); modes[i] == setup.Direct && problem != "" {
 			return "", problem
@@ -120,15 +120,15 @@ How will browsers reach the desk?
 func (q *initQuestions) httpsPortProblem() string {
 	switch err := q.tryPort(portHTTPS); {
 	case errors.Is(err, syscall.EADDRINUSE):
-		return "Another program has port 443. If it is a web server, choose 2. Otherwise stop it, and choose 1 again."
+		return "Port 443 is in use. If a web server is using it, choose 2. Otherwise stop that process and choose 1 again."
 	case errors.Is(err, fs.ErrPermission):
-		return "You may not open port 443. Press Ctrl-C and put sudo in front of the command, or choose 2 or 3."
+		return "You don't have permission to open port 443. Press Ctrl-C and rerun the command with sudo, or choose 2 or 3."
 	}
 	return ""
 }
 
 func (q *initQuestions) askHost(ctx context.Context) error {
-	fmt.Fprintln(q.out, "\nThe desk needs a name on the web, such as desk.library.example. It needn't exist yet.")
+	fmt.Fprintln(q.out, "\nThe desk needs a host name, such as desk.library.example. It doesn't have to exist in DNS yet.")
 	host, err := q.prompter.ask(ctx, "Which name?", q.host, func(s string) (string, string) {
 		host, problem := parseHost(s)
 		if problem == "" && q.Access == setup.Direct && !q.hasCustomCA() && !config.Public(host) {
@@ -155,7 +155,7 @@ func (q *initQuestions) hasCustomCA() bool {
 // internationalized. It returns a message if the input is invalid.
 func parseHost(s string) (host, problem string) {
 	if s == "" {
-		return "", "Type the name. If you only want to try the desk, press Ctrl-C, start again and choose 3."
+		return "", "Type a host name. If you only want to try the desk, press Ctrl-C, start again and choose 3."
 	}
 	if !strings.Contains(s, "://") {
 		s = "https://" + s
@@ -163,24 +163,24 @@ func parseHost(s string) (host, problem string) {
 
 	u, err := url.Parse(s)
 	if err != nil || u.Port() != "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.User != nil {
-		return "", "Type the name alone, such as desk.library.example."
+		return "", "Type only the host name, such as desk.library.example."
 	}
 
 	name := strings.TrimSuffix(u.Hostname(), ".")
 	if _, err := netip.ParseAddr(name); err == nil {
-		return "", "That is an IP address. The desk needs a name, because its staff pages and files get names below it."
+		return "", "That is an IP address. The desk needs a host name, because staff pages and files are served from subdomains."
 	}
 
 	host, err = idna.Lookup.ToASCII(name)
 	if err != nil || !strings.Contains(host, ".") || !config.IsHost(host) {
-		return "", fmt.Sprintf("%q isn't a full name. Type one such as desk.library.example.", name)
+		return "", fmt.Sprintf("%q isn't a fully qualified host name. Type one such as desk.library.example.", name)
 	}
 	return host, ""
 }
 
 func (q *initQuestions) askProxy(ctx context.Context) (err error) {
 	const here = "this machine"
-	fmt.Fprintln(q.out, "\nOn which machine does the web server run? If it is another one, type its IP address.")
+	fmt.Fprintln(q.out, "\nWhere does the reverse proxy run? If it is on another machine, type that machine's IP address.")
 	q.proxyIP, err = q.prompter.ask(ctx, "Where?", here, func(s string) (string, string) {
 		ip, err := netip.ParseAddr(s)
 		switch {
@@ -205,8 +205,8 @@ func (q *initQuestions) askEmail(ctx context.Context) (err error) {
 		authority = "The certificate authority"
 	}
 
-	fmt.Fprintf(q.out, "\n%s wants an e-mail address. By giving yours, you agree to its terms.\n", authority)
-	q.Email, err = q.prompter.ask(ctx, "Your e-mail address:", q.Email, func(s string) (string, string) {
+	fmt.Fprintf(q.out, "\n%s requires an email address. By providing yours, you agree to its terms.\n", authority)
+	q.Email, err = q.prompter.ask(ctx, "Your email address:", q.Email, func(s string) (string, string) {
 		a, err := mail.ParseAddress(s)
 		if err == nil {
 			_, host, _ := strings.Cut(a.Address, "@")
@@ -214,7 +214,7 @@ func (q *initQuestions) askEmail(ctx context.Context) (err error) {
 				return a.Address, ""
 			}
 		}
-		return "", "Type one address, such as it@library.example."
+		return "", "Type one email address, such as it@library.example."
 	})
 
 	return err

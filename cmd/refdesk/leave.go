@@ -16,7 +16,7 @@ func runLeave(ctx context.Context, in *invocation) error {
 	var a peers.LeaveArgs
 	in.flags.StringVar(&a.Node, "node", "",
 		"`ID` of the node to remove, running or not (default: the one on this machine)")
-	yes := in.flags.Bool("yes", false, "don't ask, even if the node is running")
+	yes := in.flags.Bool("yes", false, "don't ask for confirmation, even if the node is running")
 	in.quietFlag()
 	if _, err := in.arguments(0, "unexpected argument %[1]q; to remove another node: --node %[1]s"); err != nil {
 		return err
@@ -44,9 +44,9 @@ func runLeave(ctx context.Context, in *invocation) error {
 		fmt.Fprintf(in.stdout, "%s is removed for good. Don't start it again; you can remove its directory.\n", r.Node)
 	}
 
-	fmt.Fprintf(in.stdout, "The desk's key is still on that machine. If you can't wipe its disk, give the desk a new key: refdesk rekey.\n")
+	fmt.Fprintf(in.stdout, "The desk's key is still on that machine. If you can't wipe its disk, rotate the key: refdesk rekey.\n")
 	if r.Voters%2 == 0 && r.Voters > 0 {
-		fmt.Fprintf(in.stdout, "%d nodes that vote are left. An even number survives no more failures than %d would.\n",
+		fmt.Fprintf(in.stdout, "%d voting nodes are left. An even number survives no more failures than %d would.\n",
 			r.Voters, r.Voters-1)
 	}
 	return nil
@@ -88,19 +88,19 @@ func leaveWarning(s health.Status, id string) string {
 
 	out := id + " is running"
 	if n.Leader {
-		out += ", and leads the desk"
+		out += " and is the leader"
 	}
 
-	out += ". If it leaves, that is for good: it stops, and everybody connected to it moves to another node."
+	out += ". Removal is permanent: the node stops, and its clients reconnect to another node."
 	if !n.Voter || votes == 0 {
 		return out
 	}
 
 	switch spare := up - (votes/2 + 1); {
 	case spare < 0:
-		out += " Without it, the desk has no majority."
+		out += " Without it, the cluster loses quorum."
 	case spare == 0:
-		out += " After that, no other node may fail."
+		out += " After that, the cluster cannot tolerate a node failure."
 	}
 	return out
 }

@@ -20,21 +20,21 @@ import (
 func librarySet(ctx context.Context, in *invocation) error {
 	var l desk.Library
 	f := in.flags
-	f.StringVar(&l.Name, "name", "", "name, as patrons read it (default: the short name)")
+	f.StringVar(&l.Name, "name", "", "name shown to patrons (default: the short name)")
 	in.commasFlag(&l.Departments, "departments",
-		"its `DEPARTMENTS`, separated by commas (default: the one with the same short name)")
+		"comma-separated `DEPARTMENTS` of the library (default: the one with the same short name)")
 	f.StringVar(&l.Card, "card", "",
-		"`FILE` in Markdown with what staff need to know to answer its patrons: hours, fees, whom to call (-: standard input)")
-	f.StringVar(&l.Color, "color", "", "colour of its pages, such as #7a1f3d (default: the desk's)")
-	f.StringVar(&l.URL, "url", "", "address of its website")
+		"Markdown `FILE` with the library profile for staff: hours, fees, contacts (- for standard input)")
+	f.StringVar(&l.Color, "color", "", "brand colour, such as #7a1f3d (default: the desk's)")
+	f.StringVar(&l.URL, "url", "", "URL of the library's website")
 	f.StringVar(&l.Helpline, "helpline", "",
-		"one line that tells its patrons where to turn when they are in danger (default: the desk's)")
+		"one line of emergency contact information for patrons (default: the desk's)")
 	in.commasFlag(&l.Contacts, "contacts",
-		"`ACCOUNTS` of its own that are called when a patron may be in danger, separated by commas (default: its leads)")
+		"comma-separated `ACCOUNTS` of the library's staff to alert when a patron may be in danger (default: its leads)")
 	f.BoolVar(&l.NamesPartners, "name-partners", false,
-		"show patrons a partner's library after the name: Ana (North Library)")
+		"show patrons which library partner staff belong to, as in Ana (North Library)")
 	in.secondsFlag(&l.RingBackup, "ring-helpers",
-		"for how many `SECONDS` a chat rings at its own library before it rings for the helpers too (0: same as the whole desk)")
+		"`SECONDS` before an unclaimed chat also rings for fallback staff (0: use the desk-wide setting)")
 	id, err := nameArg(in)
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func librarySet(ctx context.Context, in *invocation) error {
 	fmt.Fprintf(in.stdout, "%s (%s) has %s: %s.\n",
 		l.Name, l.ID, wording.CountPlain(len(l.Departments), "department"), wording.List(l.Departments))
 	if i >= 0 && !slices.Equal(oldDepartments, l.Departments) {
-		fmt.Fprintln(in.stderr, "A department takes its chats and tickets along. Those of one that belongs to no library are the whole desk's.")
+		fmt.Fprintln(in.stderr, "Chats and tickets move with their department. If a department has no library, they belong to the whole desk.")
 	}
 	if i < 0 && len(all) == 1 {
 		return offerAdoption(ctx, in, all[0].ID, l.ID)
@@ -85,10 +85,11 @@ func offerAdoption(ctx context.Context, in *invocation, first, second string) er
 		return err
 	}
 
-	notice := "The desk has " + unowned + " from before. Such FAQs and replies reach every library's patrons, and no library sees such a directory."
+	notice := "The desk has " + unowned + " not assigned to a library. Unassigned FAQs and saved replies reach every library's " +
+		"patrons, and no library can see an unassigned directory."
 	a := in.prompter()
 	if a == nil {
-		fmt.Fprintf(in.stderr, "%s If they are one library's: refdesk library adopt %s\n", notice, first)
+		fmt.Fprintf(in.stderr, "%s To assign them: refdesk library adopt %s\n", notice, first)
 		return nil
 	}
 
@@ -119,12 +120,12 @@ func libraryAdopt(ctx context.Context, in *invocation, id string) error {
 
 // libraryExport writes a library's data to an archive.
 func libraryExport(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(2, unknownArg)
+	names, err := in.arguments(2, unexpectedArg)
 	if err != nil {
 		return err
 	}
 	if len(names) < 2 {
-		return usagef("name the library, and the file to write: refdesk library export north north.zip")
+		return usagef("specify the library and the output file: refdesk library export north north.zip")
 	}
 
 	r, err := adminapi.ExportLibrary(ctx, in.dir, names[0], names[1], in.progress.update)
@@ -133,7 +134,7 @@ func libraryExport(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	fmt.Fprintf(in.stdout, "%s, and the library's FAQs, replies, people and card.\n", summarizeArchive(in, names[1], r))
+	fmt.Fprintf(in.stdout, "%s, and the library's FAQs, saved replies, staff and profile.\n", summarizeArchive(in, names[1], r))
 	return nil
 }
 
@@ -147,13 +148,13 @@ func readCard(name string) (string, error) {
 	text, _, err := sheet.Decode(data)
 	text = strings.TrimSpace(text)
 	if err == nil && len([]rune(text)) > desk.MaxCard {
-		err = fmt.Errorf("%s is longer than the %d characters that a card can have", name, desk.MaxCard)
+		err = fmt.Errorf("%s exceeds the limit of %d characters for a library profile", name, desk.MaxCard)
 	}
 	return text, err
 }
 
 func libraryList(ctx context.Context, in *invocation) error {
-	if _, err := in.arguments(0, unknownArg); err != nil {
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 
@@ -193,8 +194,8 @@ func libraryList(ctx context.Context, in *invocation) error {
 func libraryRemove(ctx context.Context, in *invocation) (err error) {
 	var a adminapi.RemovalArgs
 	in.flags.StringVar(&a.To, "to", "",
-		"`ID` of the library that gets its departments, chats, tickets, FAQs and replies (default: they stay closed)")
-	dryRun := in.flags.Bool("try", false, "change nothing, only say what would happen")
+		"`ID` of the library that takes over its departments, chats, tickets, FAQs and saved replies (default: they stay private)")
+	dryRun := in.flags.Bool("dry-run", false, "show what would happen without removing the library")
 	a.ID, err = nameArg(in)
 	if err != nil {
 		return err

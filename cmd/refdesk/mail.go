@@ -55,26 +55,26 @@ func mailAdd(ctx context.Context, in *invocation) error {
 	var a adminapi.MailArgs
 	f := in.flags
 	f.StringVar(&a.ID, "id", "", "short name for the account (default: the address up to the @)")
-	f.StringVar(&a.Provider, "provider", "", "microsoft or google; for any other, give the --server")
-	f.StringVar(&a.Server, "server", "", "the server for sending, `HOST:PORT`")
-	f.StringVar(&a.IMAP, "imap", "", "the server that has the mailbox, `HOST:PORT`")
+	f.StringVar(&a.Provider, "provider", "", "microsoft or google; for other providers, use --server")
+	f.StringVar(&a.Server, "server", "", "SMTP server, as `HOST:PORT`")
+	f.StringVar(&a.IMAP, "imap", "", "IMAP server, as `HOST:PORT`")
 	f.StringVar(&a.TLS, "tls", "",
-		"starttls, tls, or none for a server on this machine (default: what the port stands for)")
+		"encryption: starttls, tls, or none for a server on this machine (default: based on the port)")
 	f.StringVar(&a.User, "user", "",
-		"the name to sign in with (default: the address); at Microsoft, the person who may use a shared mailbox")
-	password := f.String("password-file", "", "a `FILE` whose first line is the password; - is standard input")
-	f.StringVar(&a.Client, "client", "", "the client ID that you got from the provider")
-	f.StringVar(&a.Tenant, "tenant", "", "for Microsoft 365: the ID or domain of your directory")
-	secret := f.String("client-secret-file", "", "a `FILE` whose first line is the client secret; - is standard input")
-	ends := f.String("client-secret-ends", "", "the `DATE` on which the client secret expires, such as 2027-06-30")
-	app := f.Bool("app", false, "your organisation has given the desk access, so nobody needs to sign in")
-	key := f.String("service-account-file", "", "for Google Workspace: the JSON `FILE` with the key of a service account")
-	f.StringVar(&a.AuthURL, "auth-url", "", "where people sign in, for other providers")
-	f.StringVar(&a.TokenURL, "token-url", "", "where to get tokens, for other providers")
-	f.StringVar(&a.DeviceURL, "device-url", "", "where to get codes, for other providers")
+		"username (default: the email address); for a Microsoft shared mailbox, a user who has access to it")
+	password := f.String("password-file", "", "read the password from the first line of `FILE` (- for standard input)")
+	f.StringVar(&a.Client, "client", "", "OAuth client ID")
+	f.StringVar(&a.Tenant, "tenant", "", "Microsoft 365 tenant ID or domain")
+	secret := f.String("client-secret-file", "", "read the OAuth client secret from the first line of `FILE` (- for standard input)")
+	ends := f.String("client-secret-ends", "", "expiry `DATE` of the client secret, such as 2027-06-30")
+	app := f.Bool("app", false, "use application access granted by your organisation instead of a user's sign-in")
+	key := f.String("service-account-file", "", "JSON key `FILE` of a Google Workspace service account")
+	f.StringVar(&a.AuthURL, "auth-url", "", "OAuth authorization endpoint, for other providers")
+	f.StringVar(&a.TokenURL, "token-url", "", "OAuth token endpoint, for other providers")
+	f.StringVar(&a.DeviceURL, "device-url", "", "OAuth device authorization endpoint, for other providers")
 	departments := f.String("departments", "",
-		"departments whose mail it handles, separated by commas (none: all that have no account of their own)")
-	address, err := in.argument(unexpectedArg, "give the mailbox's address")
+		"comma-separated departments that use this account (default: all without their own account)")
+	address, err := in.argument(unexpectedArg, "specify the mailbox's email address")
 	if err != nil {
 		return err
 	}
@@ -93,11 +93,11 @@ func mailAdd(ctx context.Context, in *invocation) error {
 
 	switch {
 	case a.Provider == "" && a.Server == "":
-		return usagef("say where the mailbox is: --provider microsoft, --provider google or --server HOST:PORT")
+		return usagef("specify the mail server: --provider microsoft, --provider google or --server HOST:PORT")
 	case a.Client == "" && *password == "" && *key == "":
-		return usagef("say how the account signs in: --password-file FILE, --client ID or, for Google Workspace, --service-account-file FILE")
+		return usagef("specify the credentials: --password-file FILE, --client ID or, for Google Workspace, --service-account-file FILE")
 	case *key != "" && a.Provider != desk.ProviderGoogle:
-		return usagef("--service-account-file is for --provider google")
+		return usagef("--service-account-file requires --provider google")
 	case *app, *key != "":
 		a.SignIn = desk.MailApp
 	case a.Client != "":
@@ -168,7 +168,7 @@ func readSecret(file string) (string, error) {
 // mailSignIn signs a mail account in with OAuth, in a browser or with a device code.
 func mailSignIn(ctx context.Context, in *invocation) error {
 	device := in.flags.Bool("device-code", false,
-		"sign in by typing a code; Microsoft Entra's default policies block this")
+		"sign in with a device code; Microsoft Entra's default policies block this")
 	browser := in.flags.Bool("browser", false, "sign in to Microsoft in a browser; this is the default in a terminal")
 	id, err := idArg(in)
 	if err != nil {
@@ -202,7 +202,7 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 
 // waitForCode prints an OAuth device code and polls until the user has entered it.
 func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (state adminapi.MailSignedIn, err error) {
-	fmt.Fprintf(in.stdout, "Open %s on any device, type the code %s, and sign in as the mailbox, or as the person who may use it.\n",
+	fmt.Fprintf(in.stdout, "Open %s on any device, type the code %s, and sign in as the mailbox, or as a user who has access to it.\n",
 		code.URL, code.Code)
 	fmt.Fprintln(in.stdout, "If a policy blocks the code (53003 or 530035 at Microsoft), press Ctrl-C and sign in with --browser.")
 
@@ -214,17 +214,17 @@ func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (state
 			return state, err
 		}
 	}
-	return state, errors.New("nobody has typed the code in time; please start again")
+	return state, errors.New("the device code expired; please try again")
 }
 
 // pasteRedirectURL prints the provider's sign-in URL and reads the redirect URL that the user
 // pastes back.
 func pasteRedirectURL(ctx context.Context, in *invocation, page string) (state adminapi.MailSignedIn, err error) {
-	fmt.Fprintf(in.stdout, "Open this address in a browser, and sign in as the mailbox, or as the person who may use it:\n\n%s\n\n", page)
+	fmt.Fprintf(in.stdout, "Open this URL in a browser, and sign in as the mailbox, or as a user who has access to it:\n\n%s\n\n", page)
 	fmt.Fprintf(in.stdout, "If the page rejects the redirect URI, add %s to the application's registration, or try --device-code.\n",
 		desk.PastedRedirect)
 
-	address := in.readLine("Your browser then says that it can't open localhost. Copy the address from its address bar to here: ")
+	address := in.readLine("Your browser will report that it can't open localhost. Paste the URL from its address bar here: ")
 	err = in.call(ctx, "mail pasted", adminapi.MailPasted{Address: address}, &state)
 	return state, err
 }
@@ -240,15 +240,15 @@ func mailConfirm(ctx context.Context, in *invocation, id string) error {
 	if len(view.Newest) == 0 {
 		fmt.Fprintf(in.stdout, "The mailbox %s is empty.\n", view.Address)
 	} else {
-		fmt.Fprintf(in.stdout, "The newest e-mails in %s:\n", view.Address)
+		fmt.Fprintf(in.stdout, "The newest emails in %s:\n", view.Address)
 	}
 
 	for _, subject := range view.Newest {
 		fmt.Fprintln(in.stdout, "- "+cmp.Or(subject, "(no subject)"))
 	}
 
-	if !in.confirmed("The desk will make tickets of new e-mails in this mailbox. Is it the library's?") {
-		return fmt.Errorf("the desk reads nothing there yet; if it is the library's mailbox after all, run refdesk mail confirm %s", id)
+	if !in.confirmed("The desk will create tickets from new emails in this mailbox. Is it the library's?") {
+		return fmt.Errorf("the mailbox won't be read until it is confirmed; if it belongs to the library, run refdesk mail confirm %s", id)
 	}
 	args := adminapi.MailboxConfirmed{ID: id, Version: view.Version}
 	return in.do(ctx, "mail confirm", args, "Confirmed. Next: refdesk mail test "+id)
@@ -263,7 +263,7 @@ func mailTest(ctx context.Context, in *invocation, id string) error {
 		return err
 	}
 
-	fmt.Fprintln(in.stderr, "The desk writes to itself; that takes up to a minute.")
+	fmt.Fprintln(in.stderr, "Sending a test email to the account. This can take up to a minute.")
 	for end := time.Now().Add(mailTestTimeout); time.Now().Before(end); {
 		var all []adminapi.MailResult
 		if err := in.call(ctx, "mail list", nil, &all); err != nil {

@@ -17,17 +17,17 @@ import (
 func mailSet(ctx context.Context, in *invocation) error {
 	var c adminapi.MailChange
 	f := in.flags
-	f.StringVar(&c.Server, "server", "", "the server for sending, `HOST:PORT`")
-	f.StringVar(&c.IMAP, "imap", "", "the server that has the mailbox, `HOST:PORT`")
-	f.StringVar(&c.TLS, "tls", "", "for sending: starttls, tls, or none for a server on this machine")
-	f.StringVar(&c.IMAPTLS, "imap-tls", "", "the same for the mailbox")
-	f.StringVar(&c.User, "user", "", "the name to sign in with")
-	password := f.String("password-file", "", "a `FILE` whose first line is the password; - is standard input")
-	imapPassword := f.String("imap-password-file", "", "a `FILE` with the mailbox's password, if it has its own")
-	secret := f.String("client-secret-file", "", "a `FILE` whose first line is the client secret; - is standard input")
-	ends := f.String("client-secret-ends", "", "the `DATE` on which the client secret expires, such as 2027-06-30")
-	key := f.String("service-account-file", "", "for Google Workspace: the JSON `FILE` with the key of a service account")
-	f.Func("departments", "departments whose mail it handles, a `LIST` separated by commas", func(list string) error {
+	f.StringVar(&c.Server, "server", "", "SMTP server, as `HOST:PORT`")
+	f.StringVar(&c.IMAP, "imap", "", "IMAP server, as `HOST:PORT`")
+	f.StringVar(&c.TLS, "tls", "", "SMTP encryption: starttls, tls, or none for a server on this machine")
+	f.StringVar(&c.IMAPTLS, "imap-tls", "", "IMAP encryption: starttls, tls, or none for a server on this machine")
+	f.StringVar(&c.User, "user", "", "username for the mail server")
+	password := f.String("password-file", "", "read the password from the first line of `FILE` (- for standard input)")
+	imapPassword := f.String("imap-password-file", "", "read the IMAP password from `FILE`, if it differs from the SMTP password")
+	secret := f.String("client-secret-file", "", "read the OAuth client secret from the first line of `FILE` (- for standard input)")
+	ends := f.String("client-secret-ends", "", "expiry `DATE` of the client secret, such as 2027-06-30")
+	key := f.String("service-account-file", "", "JSON key `FILE` of a Google Workspace service account")
+	f.Func("departments", "comma-separated `LIST` of departments that use this account", func(list string) error {
 		departments := append([]string{}, splitCommas(list)...) // never nil: JSON null means unchanged
 		c.Departments = &departments
 		return nil
@@ -58,7 +58,7 @@ func mailSet(ctx context.Context, in *invocation) error {
 		return err
 	}
 	if c == (adminapi.MailChange{}) {
-		return usagef("say what to change, such as --password-file FILE or --server HOST:PORT")
+		return usagef("specify what to change, such as --password-file FILE or --server HOST:PORT")
 	}
 
 	c.ID = id
@@ -82,7 +82,7 @@ func parseSecretEnd(date string) (desk.Time, error) {
 	}
 	day, err := time.Parse(time.DateOnly, date)
 	if err != nil {
-		return 0, usagef("%q isn't a date; write it like 2027-06-30", date)
+		return 0, usagef("%q isn't a date; use YYYY-MM-DD, such as 2027-06-30", date)
 	}
 	return desk.At(day), nil
 }

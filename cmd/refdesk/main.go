@@ -161,11 +161,11 @@ func missingSubcommand(c command, rest []string) error {
 	choices := lastWords(subcommands(c.name))
 	switch {
 	case len(rest) == 0:
-		return usagef("choose what to do: %s", wording.Either(choices))
+		return usagef("missing subcommand: %s", wording.Either(choices))
 	case slices.Contains([]string{"-h", "-help", "--help", "help"}, rest[0]):
 		return flag.ErrHelp
 	case c.name == "":
-		return usagef("there is no command %q", rest[0])
+		return usagef("unknown command %q", rest[0])
 	}
 
 	return usagef("%q isn't one of %s", rest[0], strings.Join(choices, ", "))

@@ -40,7 +40,7 @@ refdesk \- a live\-chat desk for libraries
 .I COMMAND
 .RI [ ARGUMENTS ]
 .SH DESCRIPTION
-Patrons chat from a button on the library's web pages; staff answer from a page in the browser or from any XMPP chat program.
+Patrons chat from a widget on the library's web pages; staff answer in the browser or from any XMPP client.
 .B refdesk demo
 lets you try it on this machine.
 .PP
@@ -68,12 +68,12 @@ refdesk status
 The node's configuration.
 .TP
 .I %[1]s/data
-Everything the desk keeps.
+The data directory.
 .TP
 .I %[1]s/data/desk.key
 The desk's key. Keep a copy elsewhere: backups can't be opened without it.
 .SH EXIT STATUS
-0: done. 1: it could not be done; a sentence on standard error says what to do. 2: the command line is wrong.
+0: success. 1: failure; see standard error for the cause. 2: invalid command line.
 `, setup.ServiceDir)
 }
 

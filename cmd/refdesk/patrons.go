@@ -14,11 +14,11 @@ import (
 
 func patronsImport() importCommand {
 	return importCommand{
-		kind: desk.ImportedPatrons, fileHint: "a table (.csv, .xlsx) whose first row names its columns",
-		afterNote: " Anybody who isn't in this file has been removed. To go back, import the earlier file again.",
+		kind: desk.ImportedPatrons, fileHint: "a spreadsheet (.csv, .xlsx) whose first row names its columns",
+		afterNote: " Patrons who aren't in this file have been removed. To roll back, import the previous file again.",
 		flags: func(in *invocation, a *adminapi.ImportArgs) func() error {
 			in.flags.StringVar(&a.Library, "library", "",
-				"`ID` of the library whose patrons they are, if several share the desk")
+				"`ID` of the patrons' library, if several share the desk")
 			return func() error { return nil }
 		},
 	}
@@ -37,7 +37,7 @@ func formatPatron(p desk.Patron) string {
 
 // patronsList describes the directory, and lists the people who match a name.
 func patronsList(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(6, unknownArg)
+	names, err := in.arguments(6, unexpectedArg)
 	if err != nil {
 		return err
 	}
@@ -71,12 +71,12 @@ func patronsList(ctx context.Context, in *invocation) error {
 
 // patronsRemove removes a person until the next import.
 func patronsRemove(ctx context.Context, in *invocation) error {
-	names, err := in.arguments(6, unknownArg)
+	names, err := in.arguments(6, unexpectedArg)
 	if err != nil {
 		return err
 	}
 	if len(names) == 0 {
-		return usagef("name the person to remove: an e-mail address, a library ID or a full name")
+		return usagef("specify the patron to remove by email address, library ID or full name")
 	}
 
 	removed, err := runJob[int](ctx, in, "patrons remove", adminapi.PatronsArgs{Name: strings.Join(names, " ")})
@@ -92,8 +92,8 @@ func patronsRemove(ctx context.Context, in *invocation) error {
 // patronsClear empties the directory.
 func patronsClear(ctx context.Context, in *invocation) error {
 	library := in.flags.String("library", "",
-		"`ID` of the library whose directory it is, if several share the desk (default: all directories)")
-	if _, err := in.arguments(0, unknownArg); err != nil {
+		"`ID` of the library whose directory to clear (default: all libraries)")
+	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
 	return in.do(ctx, "patrons clear", adminapi.PatronsArgs{Library: *library},

@@ -60,7 +60,7 @@ func (a *prompter) ask(
 
 // confirm prints a warning and returns an error unless the user types "yes".
 func (a *prompter) confirm(ctx context.Context, warning string) error {
-	fmt.Fprintf(a.out, "%s\nType yes to go on: ", warning)
+	fmt.Fprintf(a.out, "%s\nType yes to continue: ", warning)
 	if answer, err := a.readAnswer(ctx); err != nil || answer != "yes" {
 		return errors.New("nothing was changed")
 	}
@@ -104,5 +104,5 @@ func (in *invocation) readLine(question string) string {
 
 // confirmed prints a warning and reports whether the next line of standard input is "yes".
 func (in *invocation) confirmed(warning string) bool {
-	return strings.TrimSpace(in.readLine(warning+" Type yes to go on: ")) == "yes"
+	return strings.TrimSpace(in.readLine(warning+" Type yes to continue: ")) == "yes"
 }

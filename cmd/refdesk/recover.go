@@ -13,7 +13,7 @@ import (
 )
 
 func runRecover(_ context.Context, in *invocation) error {
-	file := in.configFlag("the configuration `FILE` of the node that is to carry on alone; stop it first")
+	file := in.configFlag("configuration `FILE` of the surviving node, which must be stopped")
 	force := in.flags.Bool("force", false, "make the change; without it, recover only shows what would be lost")
 	if err := in.parse(); err != nil {
 		return err
@@ -30,15 +30,17 @@ func runRecover(_ context.Context, in *invocation) error {
 	}
 
 	lost := strings.Join(r.Lost, ", ")
-	fmt.Fprintf(in.stdout, "%s would be the whole desk, and %s would be removed for good.\n", r.ID, lost)
-	fmt.Fprintf(in.stdout, "What they acknowledged and %s had not got yet is lost: messages, tickets, e-mails. %s has the log up to entry %d.\n",
+	fmt.Fprintf(in.stdout, "%s would become the only node, and %s would be removed permanently.\n", r.ID, lost)
+	fmt.Fprintf(in.stdout, "Messages, tickets and emails that they acknowledged but had not replicated to %s would be lost. %s has the log up to entry %d.\n",
 		r.ID, r.ID, r.Last)
-	fmt.Fprintf(in.stdout, "If a majority of the nodes can still be started, start those instead: nothing is lost then.\nIf one of %s runs on, or is started again with its old data, there would be two desks: remove their directories first.\n", lost)
+	fmt.Fprintf(in.stdout, "If a majority of the nodes can still be started, start those instead to avoid data loss.\n"+
+		"If any of %s keeps running or restarts with its old data, there would be two desks (split "+
+		"brain): remove their directories first.\n", lost)
 	if !*force {
-		return errors.New("nothing was changed; add --force to do it")
+		return errors.New("nothing was changed; add --force to proceed")
 	}
 
-	fmt.Fprintf(in.stdout, "\nDone. Start it with %s, then add nodes with refdesk token and refdesk join, under ids that the desk never had.\n",
+	fmt.Fprintf(in.stdout, "\nDone. Start it with %s, then add nodes with refdesk token and refdesk join, using new node IDs.\n",
 		startCommand(*file))
 	return nil
 }

@@ -30,8 +30,8 @@ func runRekey(ctx context.Context, in *invocation) error {
 			"automatically once all nodes run this release and none is on hold; see refdesk status.")
 	}
 
-	fmt.Fprintf(in.stdout, `Put a copy of %s where the desk's key is kept, such as the library's password safe: backups from now on open with it alone.
-Keep the old key there too, as long as you keep backups from before. It is in %s.
+	fmt.Fprintf(in.stdout, `Store a copy of %s somewhere safe, such as the library's password manager: new backups can only be opened with it.
+Keep the old key there too, as long as you keep older backups. It is in %s.
 If the old key was stolen along with a disk or a backup, also replace mail passwords, webhooks and two-factor secrets.
 The manual has the full list: trouble.md, "Somebody may have the desk's key".
 `, filepath.Join(in.dir, keyring.File), old)

@@ -15,7 +15,7 @@ import (
 
 // runReload makes the local node reload its configuration and prints the result.
 func runReload(ctx context.Context, in *invocation) error {
-	file := in.configFlag("the configuration `FILE`, for a service whose node can't be asked")
+	file := in.configFlag("configuration `FILE` to use if the service's node cannot be reached")
 	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}

@@ -13,17 +13,17 @@ import (
 func runRestore(ctx context.Context, in *invocation) error {
 	var o setup.RestoreOptions
 	in.flags.StringVar(&o.Key, "key", "",
-		"the key of the desk that was backed up, `FILE`, or - for the standard input (default: desk.key in DIR)")
+		"key `FILE` of the backed-up desk, or - for standard input (default: desk.key in DIR)")
 	in.flags.StringVar(&o.File, "c", "",
-		"the configuration, `FILE`; created if there is none (default: refdesk.toml beside DIR if that is called data, otherwise in DIR)")
-	in.listFlag(&o.Set, "set", "`KEY=VALUE` changes a key of the restored configuration; may be repeated")
+		"configuration `FILE`, created if missing (default: refdesk.toml next to DIR if DIR is named data, otherwise inside DIR)")
+	in.listFlag(&o.Set, "set", "override a key of the restored configuration, as `KEY=VALUE`; may be repeated")
 	in.quietFlag()
-	names, err := in.arguments(2, unknownArg)
+	names, err := in.arguments(2, unexpectedArg)
 	if err != nil {
 		return err
 	}
 	if len(names) < 2 {
-		return usagef("name the backup, and the empty directory to restore it into")
+		return usagef("specify the backup and an empty directory to restore it into")
 	}
 
 	o.Backup = names[0]
@@ -38,15 +38,15 @@ func runRestore(ctx context.Context, in *invocation) error {
 		o.Dir, r.Manifest.Made.Local().Format("2006-01-02 15:04:05"), r.Manifest.Seq)
 	switch {
 	case r.Written:
-		fmt.Fprintf(in.stdout, "%s is its configuration, as that of %s was; look through it, then start the desk with\n\n  %s\n",
+		fmt.Fprintf(in.stdout, "%s is its configuration, restored from node %s. Review it, then start the desk with\n\n  %s\n",
 			r.File, r.Manifest.Node, startCommand(r.File))
 	case r.File != "":
-		fmt.Fprintf(in.stdout, "%s was there already and stays as it is; desk.dir has to be this directory. Start the desk with\n\n  %s\n",
+		fmt.Fprintf(in.stdout, "%s already exists and was not changed; desk.dir must point to this directory. Start the desk with\n\n  %s\n",
 			r.File, startCommand(r.File))
 	default:
-		fmt.Fprintf(in.stdout, "The backup holds no configuration: write one whose desk.dir is this directory, and start it with refdesk serve.\n")
+		fmt.Fprintf(in.stdout, "The backup contains no configuration. Create one with desk.dir set to this directory, then run refdesk serve.\n")
 	}
 
-	fmt.Fprintf(in.stdout, "\nNever let the old desk run beside it. Other nodes join it as they would any.\n")
+	fmt.Fprintf(in.stdout, "\nNever run the old desk at the same time. Add other nodes with refdesk join as usual.\n")
 	return nil
 }

@@ -17,13 +17,13 @@ import (
 
 // rotaFlag defines --department, which selects the rota.
 func (in *invocation) rotaFlag() *string {
-	return in.flags.String("department", "", "whose rota (default: the desk's default department)")
+	return in.flags.String("department", "", "department that the rota belongs to (default: the desk's default department)")
 }
 
 // namedRota parses a command line that only names a department, and returns that department's rota.
 func (in *invocation) namedRota(ctx context.Context) (adminapi.RotaResult, error) {
 	department := in.rotaFlag()
-	if _, err := in.arguments(0, "unexpected argument %q; name the department with --department"); err != nil {
+	if _, err := in.arguments(0, "unexpected argument %q; specify the department with --department"); err != nil {
 		return adminapi.RotaResult{}, err
 	}
 	return fetchRota(ctx, in, *department)
@@ -64,7 +64,7 @@ func printCoverage(ctx context.Context, in *invocation, current desk.Rota, shift
 func rotaImport(ctx context.Context, in *invocation) error {
 	department := in.rotaFlag()
 	dates := in.datesFlag()
-	f, err := in.importFlags(rota.Names(), "a calendar (.ics), a table (.csv, .xlsx)")
+	f, err := in.importFlags(rota.Names(), "a calendar (.ics), a spreadsheet (.csv, .xlsx)")
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	parsed, err := rota.Import(data, current.Department, current.Staff, time.Now(), order, f.columns)
 	in.printReport(f, parsed.Report)
 	if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
-		return fmt.Errorf("%s: %w; say which with --dates day or --dates month", f.name, err)
+		return fmt.Errorf("%s: %w; specify --dates day or --dates month", f.name, err)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", f.name, err)

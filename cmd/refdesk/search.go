@@ -10,8 +10,8 @@ import (
 )
 
 func runSearchEval(ctx context.Context, in *invocation) error {
-	asJSON := in.flags.Bool("json", false, "print one JSON object")
-	folder, err := in.argument("one folder at a time; what is %q?", "name the folder that holds docs.jsonl, queries.jsonl and qrels.tsv")
+	asJSON := in.flags.Bool("json", false, "print the result as JSON")
+	folder, err := in.argument("expected one directory; unexpected argument %q", "specify the directory that contains docs.jsonl, queries.jsonl and qrels.tsv")
 	if err != nil {
 		return err
 	}

@@ -135,7 +135,7 @@ func stopWithParent(cancel context.CancelCauseFunc) error {
 
 	fd, err := strconv.Atoi(value)
 	if err != nil || fd < 3 {
-		return fmt.Errorf("%s=%q is not a descriptor; unset it", demo.ParentEnv, value)
+		return fmt.Errorf("%s=%q is not a file descriptor; unset it", demo.ParentEnv, value)
 	}
 
 	pipe := os.NewFile(uintptr(fd), "parent")

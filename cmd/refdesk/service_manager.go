@@ -23,7 +23,7 @@ func notifyServing(status string) error {
 
 	c, err := net.DialUnix("unixgram", nil, &net.UnixAddr{Name: name, Net: "unixgram"})
 	if err != nil {
-		return fmt.Errorf("tell the service manager that the node has started: %w", err)
+		return fmt.Errorf("notify the service manager of startup: %w", err)
 	}
 
 	_, err = c.Write([]byte("READY=1\nSTATUS=" + status))

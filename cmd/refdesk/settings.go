@@ -24,7 +24,7 @@ func runSettings(ctx context.Context, in *invocation) error {
 
 	s, ok := desk.SettingNamed(strings.ToLower(args[0]))
 	if !ok {
-		return usagef("there is no setting %q; refdesk settings lists them", args[0])
+		return usagef("unknown setting %q; refdesk settings lists them", args[0])
 	}
 
 	if len(args) == 1 {

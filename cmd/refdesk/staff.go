@@ -16,27 +16,27 @@ import (
 
 func staffImport() importCommand {
 	return importCommand{
-		kind: desk.ImportedStaff, fileHint: "a table (.csv, .xlsx) with a name or an e-mail address in each row",
-		afterNote: " Nobody was invited yet: refdesk staff invite ACCOUNT does it.",
+		kind: desk.ImportedStaff, fileHint: "a spreadsheet (.csv, .xlsx) with a name or an email address in each row",
+		afterNote: " No invitations were sent. To send one: refdesk staff invite ACCOUNT.",
 	}
 }
 
 // staffSet updates the fields of an account that are given as flags.
 func staffSet(ctx context.Context, in *invocation) error {
 	var a adminapi.StaffArgs
-	in.flags.StringVar(&a.Name, "name", "", "full name, as colleagues read it")
-	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons read")
+	in.flags.StringVar(&a.Name, "name", "", "full name, shown to colleagues")
+	in.flags.StringVar(&a.PublicName, "public-name", "", "name shown to patrons")
 	in.flags.StringVar(&a.Role, "role", "", "viewer, trainee, operator, lead or admin")
 
-	in.flags.Func("email", "`ADDRESS` for invitations and links to a new password (\"\": none)", func(s string) error {
+	in.flags.Func("email", "email `ADDRESS` for invitations and password resets (\"\": none)", func(s string) error {
 		a.Email = s
 		a.NoEmail = s == ""
 		return nil
 	})
 
-	in.flags.BoolVar(&a.Enable, "enable", false, "let somebody who is disabled in again")
+	in.flags.BoolVar(&a.Enable, "enable", false, "re-enable a disabled account")
 	in.commasFlag(&a.Departments, "departments",
-		"`DEPARTMENTS` whose chats ring for them, separated by commas (\"\": none)")
+		"comma-separated `DEPARTMENTS` of the staff member (\"\": none)")
 	var err error
 	a.Account, err = nameArg(in)
 	if err != nil {
@@ -58,10 +58,10 @@ func staffSet(ctx context.Context, in *invocation) error {
 
 func staffAdd(ctx context.Context, in *invocation) error {
 	var a adminapi.StaffArgs
-	in.flags.StringVar(&a.Name, "name", "", "full name, as colleagues see it (default: the account)")
-	in.flags.StringVar(&a.PublicName, "public-name", "", "name that patrons see (default: the first word of the name)")
+	in.flags.StringVar(&a.Name, "name", "", "full name, shown to colleagues (default: the username)")
+	in.flags.StringVar(&a.PublicName, "public-name", "", "name shown to patrons (default: the first word of the name)")
 	in.flags.StringVar(&a.Role, "role", "operator", "viewer, trainee, operator, lead or admin")
-	in.flags.StringVar(&a.Email, "email", "", "e-mail address, for invitations")
+	in.flags.StringVar(&a.Email, "email", "", "email address for invitations and password resets")
 	departments := in.flags.String("departments", "",
 		"departments, separated by commas (default: the desk's default department)")
 	var err error
@@ -103,12 +103,12 @@ func staffAdd(ctx context.Context, in *invocation) error {
 // staffAddress shows, links or unlinks an account's JID on the external XMPP server.
 func staffAddress(ctx context.Context, in *invocation) error {
 	var a adminapi.AddressArgs
-	in.flags.StringVar(&a.Address, "xmpp", "", "their `ADDRESS` on your own XMPP server")
-	in.flags.BoolVar(&a.Usual, "usual", false, "they have the account's name at the configured domain")
-	in.flags.BoolVar(&a.Refuse, "none", false, "the account of that name is somebody else's: no chats ring there")
+	in.flags.StringVar(&a.Address, "xmpp", "", "the staff member's `JID` on your own XMPP server")
+	in.flags.BoolVar(&a.Usual, "usual", false, "use the default JID: the username at the configured domain")
+	in.flags.BoolVar(&a.Refuse, "none", false, "don't ring the default JID, because it belongs to another person")
 	in.flags.BoolVar(&a.Everybody, "everybody", false,
-		"everybody has the account's name there, also people who are added later")
-	names, err := in.arguments(1, "address takes one name; what is %q?")
+		"use the default JID for all staff, including those added later")
+	names, err := in.arguments(1, "address takes one name; unexpected argument %q")
 	if err != nil {
 		return err
 	}
@@ -163,9 +163,9 @@ func staffAddress(ctx context.Context, in *invocation) error {
 func staffInvite(ctx context.Context, in *invocation) error {
 	var a adminapi.InviteArgs
 	in.flags.StringVar(&a.Email, "email", "",
-		"the person's own address, which the account keeps from then on (default: the one it has)")
-	in.flags.BoolVar(&a.Reset, "reset", false, "the person has forgotten their password")
-	in.flags.BoolVar(&a.Show, "show", false, "print the link for you to pass on, instead of e-mailing it")
+		"email address to send the link to and save in the account (default: the current one)")
+	in.flags.BoolVar(&a.Reset, "reset", false, "send a password reset link")
+	in.flags.BoolVar(&a.Show, "show", false, "print the link instead of emailing it")
 	var err error
 	a.Account, err = nameArg(in)
 	if err != nil {
@@ -177,7 +177,7 @@ func staffInvite(ctx context.Context, in *invocation) error {
 		return err
 	}
 	if a.Email != "" {
-		fmt.Fprintf(in.stderr, "%s is %s's address from now on; links to a new password go there, too.\n",
+		fmt.Fprintf(in.stderr, "%s is now %s's email address, and will also receive password reset links.\n",
 			a.Email, a.Account)
 	}
 
@@ -185,12 +185,12 @@ func staffInvite(ctx context.Context, in *invocation) error {
 	case a.Show:
 		fmt.Fprintf(in.stdout, "Hand this link over, it works once: %s\n", r.Link)
 	case r.Sent != "" && r.Problem != "":
-		fmt.Fprintf(in.stdout, "An e-mail with a one-time link is waiting for %s, but the desk's mail is at a standstill: %s.\nHere is the same link, to hand over: %s\n",
+		fmt.Fprintf(in.stdout, "An email with a one-time link is queued for %s, but sending has stalled: %s.\nHere is the same link, to hand over: %s\n",
 			r.Sent, r.Problem, r.Link)
 	case r.Sent != "":
-		fmt.Fprintf(in.stdout, "An e-mail with a one-time link is on its way to %s.\nIf it doesn't arrive, the same command with --show prints a link.\n", r.Sent)
+		fmt.Fprintf(in.stdout, "An email with a one-time link is on its way to %s.\nIf it doesn't arrive, the same command with --show prints a link.\n", r.Sent)
 	case r.Unsent != "":
-		fmt.Fprintf(in.stdout, "This desk doesn't send e-mail, so nothing is on its way to %s. Hand this link over, it works once: %s\n",
+		fmt.Fprintf(in.stdout, "This desk doesn't send email, so nothing is on its way to %s. Hand this link over, it works once: %s\n",
 			r.Unsent, r.Link)
 	default:
 		fmt.Fprintf(in.stdout, "%s has no address; hand this link over, it works once: %s\n", a.Account, r.Link)
@@ -249,7 +249,7 @@ func warnIfNoAdmin(ctx context.Context, in *invocation) {
 		return p.Role == desk.RoleAdmin.String() && p.State != "disabled"
 	})
 	if err == nil && !hasAdmin {
-		fmt.Fprintln(in.stderr, "The desk has no admin, so nobody can manage it on its pages. To change that: refdesk staff set ACCOUNT --enable --role admin")
+		fmt.Fprintln(in.stderr, "The desk has no admin, so it can't be managed in the browser. To add one: refdesk staff set ACCOUNT --enable --role admin")
 	}
 }
 

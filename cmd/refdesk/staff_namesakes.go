@@ -46,13 +46,13 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 // same is true and by rejecting them otherwise.
 func staffDecide(same bool) runFunc {
 	return func(ctx context.Context, in *invocation) error {
-		id := in.flags.String("id", "", "the directory's `ID` for the person, if the account has several namesakes")
+		id := in.flags.String("id", "", "the user's directory `ID`, if several directory users conflict with the account")
 		accounts, err := in.arguments(math.MaxInt, unexpectedArg)
 		if err != nil {
 			return err
 		}
 		if len(accounts) == 0 {
-			return usagef("name an account; refdesk staff namesakes lists them")
+			return usagef("specify an account; refdesk staff conflicts lists them")
 		}
 
 		for _, account := range accounts {

@@ -21,7 +21,7 @@ import (
 )
 
 func runStatus(ctx context.Context, in *invocation) error {
-	asJSON := in.flags.Bool("json", false, "print one JSON object")
+	asJSON := in.flags.Bool("json", false, "print the result as JSON")
 	if _, err := in.arguments(0, unexpectedArg); err != nil {
 		return err
 	}
@@ -117,13 +117,13 @@ func explainNotRunning(dir string, notRunning error) error {
 	file := setup.ConfigFor(dir)
 	if _, err := os.Stat(file); err == nil {
 		if _, err := checkFiles(file); err != nil && !strings.HasSuffix(strings.Join(why, ""), err.Error()) {
-			why = append(why, "refdesk check finds: "+err.Error())
+			why = append(why, "refdesk check reports: "+err.Error())
 		}
 	}
 
 	if len(why) == 0 {
 		return notRunning
 	}
-	return fmt.Errorf("%s: no desk is running there.\n%s\nFix that, and start the node again; docs/trouble.md says more",
+	return fmt.Errorf("%s: no desk is running there.\n%s\nFix the problem and restart the node; see docs/trouble.md",
 		dir, strings.Join(why, "\n"))
 }

@@ -20,7 +20,8 @@ func runToken(ctx context.Context, in *invocation) error {
 	}
 
 	fmt.Fprintln(in.stdout, r.Token)
-	fmt.Fprintf(in.stderr, "It lets one machine join, until %s. On that machine: refdesk join TOKEN DIR --id %s --cluster :7400 --address HOST:7400 --url https://HOST\n",
+	fmt.Fprintf(in.stderr, "The token lets one machine join and is valid until %s. On that machine: refdesk join TOKEN "+
+		"DIR --id %s --cluster :7400 --address HOST:7400 --url https://HOST\n",
 		r.Expires.Format("15:04"), r.Next)
 	return nil
 }

@@ -13,11 +13,11 @@ import (
 // runVerify checks the integrity of a running desk or a backup.
 func runVerify(ctx context.Context, in *invocation) error {
 	key := in.flags.String("key", "",
-		"the key of the desk that was backed up, `FILE`, or - for the standard input; without it, only checksums are compared")
-	word := in.flags.String("erased", "", "check instead that `WORD` is nowhere on this node's disk")
-	asJSON := in.flags.Bool("json", false, "print one JSON object")
+		"key `FILE` of the backed-up desk, or - for standard input; without it, only checksums are verified")
+	word := in.flags.String("erased", "", "only check that `WORD` appears nowhere on this node's disk")
+	asJSON := in.flags.Bool("json", false, "print the result as JSON")
 	in.quietFlag()
-	names, err := in.arguments(1, unknownArg)
+	names, err := in.arguments(1, unexpectedArg)
 	if err != nil {
 		return err
 	}
@@ -25,7 +25,7 @@ func runVerify(ctx context.Context, in *invocation) error {
 	var r verify.Result
 	switch {
 	case len(names) > 0 && *word != "":
-		return usagef("--erased only checks a running node; backups keep what was erased after them")
+		return usagef("--erased only checks a running node; erasure does not affect earlier backups")
 	case len(names) > 0:
 		r, err = verify.Backup(ctx, names[0], *key, "", in.progress.update)
 	default:
@@ -49,9 +49,9 @@ func runVerify(ctx context.Context, in *invocation) error {
 	case n == 0:
 		return nil
 	case r.Erased:
-		return fmt.Errorf("the word is still there; places: %d", n)
+		return fmt.Errorf("the word is still there; occurrences: %d", n)
 	default:
-		return fmt.Errorf("the check has failed; objections: %d", n)
+		return fmt.Errorf("verification failed; problems: %d", n)
 	}
 }
 

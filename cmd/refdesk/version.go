@@ -14,7 +14,7 @@ import (
 )
 
 func runVersion(_ context.Context, in *invocation) error {
-	all := in.flags.Bool("licences", false, "print the licences of everything in the program")
+	all := in.flags.Bool("licences", false, "print the licences of refdesk and its dependencies")
 	if err := in.parse(); err != nil {
 		return err
 	}

@@ -19,15 +19,15 @@ func webhookAdd(ctx context.Context, in *invocation) error {
 
 	var a desk.NewWebhook
 	f := in.flags
-	f.StringVar((*string)(&a.Kind), "kind", string(desk.WebhookProgram), "webhook for a program, or teams, slack, ntfy or matrix")
-	f.StringVar(&a.ID, "id", "", "short name for the webhook (default: made of the address)")
+	f.StringVar((*string)(&a.Kind), "kind", string(desk.WebhookProgram), "payload format: webhook (JSON), teams, slack, ntfy or matrix")
+	f.StringVar(&a.ID, "id", "", "short name for the webhook (default: derived from the URL)")
 	events := f.String("events", "",
-		"what it is told, separated by commas: "+strings.Join(known, ", ")+" (default: all for a program, alarm for the others)")
-	f.StringVar(&a.Department, "department", "", "only about this department, `ID`")
-	f.BoolVar(&a.Text, "text", false, "also send what patrons and staff have written")
-	f.StringVar(&a.Room, "room", "", "for Matrix: the room's ID, which begins with !")
-	token := f.String("token-file", "", "for Matrix: a `FILE` whose first line is an access token; - is standard input")
-	address, err := in.argument(unexpectedArg, "give the address that gets the messages, such as https://hooks.example/abc")
+		"comma-separated events to send: "+strings.Join(known, ", ")+" (default: all for --kind webhook, otherwise alarm)")
+	f.StringVar(&a.Department, "department", "", "only send events of the department with this `ID`")
+	f.BoolVar(&a.Text, "text", false, "include the text of patron and staff messages")
+	f.StringVar(&a.Room, "room", "", "Matrix room ID, starting with !")
+	token := f.String("token-file", "", "read the Matrix access token from the first line of `FILE` (- for standard input)")
+	address, err := in.argument(unexpectedArg, "specify the webhook URL, such as https://hooks.example/abc")
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func webhookTest(ctx context.Context, in *invocation, id string) error {
 
 	switch {
 	case result.Answer == "":
-		return fmt.Errorf("there is no answer yet; refdesk webhook list shows it later")
+		return fmt.Errorf("no response yet; check refdesk webhook list later")
 	case !result.Taken:
 		return fmt.Errorf("the test message wasn't accepted: %s", result.Answer)
 	}

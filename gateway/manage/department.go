@@ -19,24 +19,24 @@ import (
 )
 
 // BadShortName is the validation message for an invalid department ID, library ID or FAQ slug.
-const BadShortName = "A short name has 1 to 64 of the letters a to z, digits, dots, dashes and underscores."
+const BadShortName = "A short name must be 1 to 64 characters long, using only a to z, digits, dots, dashes and underscores."
 
-const tooLongNotice = "A text for patrons has at most 1,000 characters."
+const tooLongNotice = "A message for patrons can have at most 1,000 characters."
 
 var departmentMessages = errorMessages{
 	"id":            BadShortName,
-	"name":          "Please give a name, of at most 200 characters.",
-	"public_name":   "The name for patrons has at most 200 characters.",
-	"time_zone":     "There is no time zone of that name. Use one such as Europe/Dublin or America/Toronto.",
-	"tags":          "A tag has at most 64 characters.",
+	"name":          "Enter a name of at most 200 characters.",
+	"public_name":   "The name for patrons can have at most 200 characters.",
+	"time_zone":     "Unknown time zone. Use a name such as Europe/Dublin or America/Toronto.",
+	"tags":          "A tag can have at most 64 characters.",
 	"hours":         "The closing time must be after the opening time.",
-	"special":       "There are too many special days; please remove those that are over.",
-	"retention":     "Please give the number of days to keep names and addresses, up to ten years.",
+	"special":       "There are too many special days. Remove those in the past.",
+	"retention":     "Enter the number of days to keep names and email addresses, up to ten years.",
 	"notice":        tooLongNotice,
 	"closed_notice": tooLongNotice,
-	"deadline":      "The deadline is a number of seconds from 10 to 3,600.",
+	"deadline":      "The deadline must be a number of seconds from 10 to 3,600.",
 	"answered_by":   "Only other departments can answer for this one.",
-	"backups":       "One of the helpers has no account at this desk.",
+	"backups":       "One of the fallback staff has no account at this desk.",
 }
 
 // Department looks up a department by ID or name, ignoring case and a leading "#".
@@ -73,7 +73,7 @@ func (m Manager) departmentIDs(ctx context.Context, field string, input []string
 			}
 		case len(found) > 1:
 			return nil, invalid(field,
-				fmt.Sprintf("%s may be %s or %s. Please write the short name.", name, found[0].ID, found[1].ID))
+				fmt.Sprintf("%s could mean %s or %s. Enter the short name.", name, found[0].ID, found[1].ID))
 		case !slices.Contains(ids, found[0].ID):
 			ids = append(ids, found[0].ID)
 		}
@@ -91,7 +91,7 @@ func (m Manager) AddDepartment(ctx context.Context, d desk.Department) (*desk.De
 	case err != nil:
 		return nil, err
 	case slices.ContainsFunc(all, func(x desk.DepartmentView) bool { return x.ID == d.ID }):
-		return nil, &ValidationError{desk.Exists, "id", "There is a department with that short name already."}
+		return nil, &ValidationError{desk.Exists, "id", "A department with that short name already exists."}
 	}
 
 	d.Default = d.Default || len(all) == 0
@@ -206,7 +206,7 @@ func (m Manager) refreshCalendar(ctx context.Context, department string, seq uin
 }
 
 // RotaChanged is the validation message for a concurrent edit of a rota.
-const RotaChanged = "The rota has changed since you looked at it. Please check whether your change is still needed."
+const RotaChanged = "The rota has changed since you opened it. Please check whether your change is still needed."
 
 // SetRota replaces a rota's shifts and recomputes the calendar. It fails with Conflict if the rota
 // has changed since the user loaded seen.
@@ -217,10 +217,10 @@ func (m Manager) SetRota(ctx context.Context, seen *desk.Rota, shifts []desk.Shi
 		return &ValidationError{desk.Conflict, "rota", RotaChanged}
 	case errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}):
 		return invalid("rota",
-			"A rota needs every node of the desk to run this version. The page Nodes shows which don't yet.")
+			"Rotas require every node to run this version. The Nodes page shows which still need upgrading.")
 	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "days"}):
 		return invalid("first",
-			"These days don't go together: every few weeks needs a first day, and the last can't be before it.")
+			"Check the dates: a shift that repeats every few weeks needs a first day, and the last day can't be before it.")
 	case err != nil:
 		return errorMessages{"staff": "Please choose a staff member."}.explain(err)
 	}

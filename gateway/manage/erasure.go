@@ -17,10 +17,10 @@ type Erasure struct {
 	Person       desk.Person
 }
 
-const tooShortToErase = "That is too short: it would be removed from too many texts. It needs at least four letters or digits."
+const tooShortToErase = "That is too short and would match too much text. Enter at least four letters or digits."
 
 var erasureMessages = errorMessages{
-	"email":  "An address has an @ and no spaces.",
+	"email":  "Enter a valid email address, such as ana@library.example.",
 	"name":   tooShortToErase,
 	"card":   tooShortToErase,
 	"chat":   "There is no chat with that number.",
@@ -38,9 +38,9 @@ func (e Erasure) command() (*desk.Erase, error) {
 	hasPerson := p != (desk.Person{})
 	switch {
 	case !hasNumber && !hasPerson:
-		return nil, invalid("email", "Please give an address, a name, or the number of a chat or a ticket.")
+		return nil, invalid("email", "Enter an email address, a name, or a chat or ticket number.")
 	case hasNumber && hasPerson:
-		return nil, invalid("number", "Please give either a person or a number. They are erased one after the other.")
+		return nil, invalid("number", "Enter either a person or a number. To erase both, do one at a time.")
 	}
 	return &desk.Erase{Chat: e.Chat, Ticket: e.Ticket, Person: p}, nil
 }
@@ -50,8 +50,8 @@ func explainErasure(err error) error {
 		return &ValidationError{
 			Code:  e.Code,
 			Field: "email",
-			Text: "That is the address of " + e.Staff +
-				", who works here. Erase their chats and tickets by number, or disable the account first.",
+			Text: "That email address belongs to " + e.Staff +
+				", who is a staff member. Erase their chats and tickets by number, or disable the account first.",
 		}
 	}
 	return erasureMessages.explain(err)

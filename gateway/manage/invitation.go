@@ -36,7 +36,7 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 		return inv, err
 	}
 	if p.Disabled {
-		return inv, invalid("account", p.Name+" may not sign in. Let them in again first.")
+		return inv, invalid("account", p.Name+" is disabled. Enable the account first.")
 	}
 
 	status, err := m.CheckMail(ctx)

@@ -16,17 +16,18 @@ import (
 
 var libraryMessages = errorMessages{
 	"id":          BadShortName,
-	"name":        "Please write a name, of at most 200 characters.",
+	"name":        "Enter a name of at most 200 characters.",
 	"departments": "Please choose at least one department, and none that belongs to another library.",
-	"border":      "One of these departments is always answered by another library, whose staff could then read everything. Make them its helpers instead.",
-	"url":         "Please copy the address of the website from your browser, such as https://library.example.",
-	"ring_backup": "Please give a number of seconds from 10 to 3,600, or leave it empty.",
-	"card":        "The card has at most 10,000 characters.",
-	"synonyms":    "A library’s own synonyms have at most 10,000 characters.",
+	"border": "One of these departments is always answered by another library, whose staff could then " +
+		"read everything. Make them its fallback staff instead.",
+	"url":         "Enter the website's full URL, such as https://library.example.",
+	"ring_backup": "Enter a number of seconds from 10 to 3,600, or leave it empty.",
+	"card":        "The library profile can have at most 10,000 characters.",
+	"synonyms":    "A library’s own synonyms can have at most 10,000 characters.",
 	"contacts":    "Please choose at most 20 contacts.",
 }
 
-var errLibraryExists = &ValidationError{desk.Exists, "name", "There is a library with that name already."}
+var errLibraryExists = &ValidationError{desk.Exists, "name", "A library with that name already exists."}
 
 // AddLibrary adds a library to a shared desk. Its ID is derived from its name.
 func (m Manager) AddLibrary(ctx context.Context, name string, departments []string) (*desk.Library, error) {
@@ -34,7 +35,7 @@ func (m Manager) AddLibrary(ctx context.Context, name string, departments []stri
 	_, err := read(ctx, m, desk.Reader.Library, id)
 	switch {
 	case id == "":
-		return nil, invalid("name", "Please write a name with letters or digits, of at most 200 characters.")
+		return nil, invalid("name", "Enter a name of at most 200 characters that contains letters or digits.")
 	case err == nil:
 		return nil, errLibraryExists
 	case !hasCode(err, desk.NotFound):
@@ -108,7 +109,7 @@ func (m Manager) library(ctx context.Context, input string) (*desk.Library, erro
 func (m Manager) holdings(ctx context.Context, id string) (desk.Holdings, error) {
 	h, err := read(ctx, m, desk.Reader.Holdings, id)
 	if hasCode(err, desk.Conflict) {
-		err = invalid("library", "That has to wait until every node runs this version of refdesk.")
+		err = invalid("library", "This isn't available until every node runs this version of refdesk.")
 	}
 	return h, err
 }
@@ -148,11 +149,11 @@ func (m Manager) Adopt(ctx context.Context, id string) (summary string, err erro
 
 	h, err := m.holdings(ctx, "")
 	if err != nil || h == (desk.Holdings{}) {
-		return "Every FAQ, reply and patron belongs to a library already.", err
+		return "Every FAQ, saved reply and patron already belongs to a library.", err
 	}
 
 	err = m.withSubkey("adopt").commit(ctx, &desk.SetLibrary{Library: *l, Adopt: true}, libraryMessages)
-	return l.Name + " has got " + listHoldings(h) + ". The other libraries no longer have them.", err
+	return l.Name + " now owns " + listHoldings(h) + ". The other libraries no longer have them.", err
 }
 
 // PlanRemoval is a dry run of RemoveLibrary. It describes the effects for the user.
@@ -176,20 +177,20 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 		wording.Count(len(l.Departments), "department"), wording.List(l.Departments),
 		wording.Count(h.FAQs, "FAQ"), wording.Count(h.Replies, "reply"))
 	plan := []string{
-		"Nobody helps " + l.Name + " any more, and it helps nobody. Open tickets that it shares with a partner go back to their own library.",
-		"Its card and its synonyms are removed.",
+		"All partnerships with " + l.Name + " end. Open tickets shared with a partner return to their own library.",
+		"Its library profile and synonyms are removed.",
 	}
 	switch {
 	case to == "" && l.Left != 0:
 		return nil, invalid("library",
-			l.Name+" has been removed already. What it has left can be handed over to another library.")
+			l.Name+" has already been removed. Its remaining data can be transferred to another library.")
 	case to == "" && !multiTenant:
 		return []string{l.Name + " is the only library. Its " + owned + " become the whole desk’s.", plan[1]}, nil
 	case to == "":
 		plan = append(plan,
-			"Its "+owned+" stay its own, and no other library is offered them. Only its own people and the admins read its chats and tickets, "+
-				"apart from those that a partner has answered.",
-			fmt.Sprintf("It has %s who can still sign in, %s and %s. Disable the accounts when their work is done, and remove its chat button and mailbox.",
+			"Its "+owned+" stay private. Only its own staff and admins can read its chats and tickets, except those "+
+				"that a partner has answered.",
+			fmt.Sprintf("It has %s who can still sign in, %s and %s. Disable the accounts when their work is done, and remove its widget and mailbox.",
 				wording.Count(h.People, "person"), wording.Count(h.Tickets, "open ticket"),
 				wording.Count(h.Urgent, "urgent chat")))
 		if h.Patrons > 0 {
@@ -203,15 +204,15 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 		return nil, err
 	}
 	if successor.ID == l.ID || successor.Left != 0 {
-		return nil, invalid("to", "Please name another library, one that stays.")
+		return nil, invalid("to", "Choose a different library that has not been removed.")
 	}
 
 	return append(plan, fmt.Sprintf("%s gets its %s, with every chat and ticket, and %s.",
 		successor.Name, owned, wording.Count(h.People, "person")),
-		fmt.Sprintf("The contacts of %s read its %s, and anybody who is added to those departments reads the rest.",
+		fmt.Sprintf("The contacts of %s can read its %s, and staff added to those departments can read the rest.",
 			successor.Name, wording.Count(h.Urgent, "urgent chat")),
-		"The FAQs become drafts, so that "+successor.Name+" can look them over before its patrons find them.",
-		"Where "+successor.Name+" has a patron directory, or a reply of the same name, it keeps its own and the other one is removed."), nil
+		"The FAQs become drafts, so that "+successor.Name+" can review them before its patrons find them.",
+		"Where "+successor.Name+" already has a patron directory or a saved reply of the same name, it keeps its own and the duplicate is removed."), nil
 }
 
 // RemoveLibrary removes a library and transfers its data to the library to. If to is "", the data

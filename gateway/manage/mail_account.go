@@ -19,18 +19,18 @@ type MailAccounts interface {
 	SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error
 }
 
-const badMailboxAddress = "Please type the mailbox's whole address, such as help@library.example."
+const badMailboxAddress = "Enter the mailbox's full email address, such as help@library.example."
 
 var mailMessages = errorMessages{
-	"exists departments": "One of these departments has a mail account already.",
-	"exists address":     "There is a mail account with this address already.",
-	"exists id":          "There is a mail account with this address already, or one of the same name.",
+	"exists departments": "One of these departments already has a mail account.",
+	"exists address":     "A mail account with this email address already exists.",
+	"exists id":          "A mail account with this email address or name already exists.",
 	"id":                 badMailboxAddress,
 	"address":            badMailboxAddress,
-	"server":             "Please type the server for sending, with its port: mail.library.example:587.",
-	"imap":               "Please type the server for reading, with its port: mail.library.example:993.",
-	"client":             "Please type the client ID that the provider gave this desk.",
-	"imap_password":      "A server has changed, so please type the password for reading again. The old one is never sent to a new server.",
+	"server":             "Enter the SMTP server and port, such as mail.library.example:587.",
+	"imap":               "Enter the IMAP server and port, such as mail.library.example:993.",
+	"client":             "Enter the OAuth client ID from your provider.",
+	"imap_password":      "A server has changed, so please type the IMAP password again. The old one is never sent to a new server.",
 	"password":           "The server has changed, so please type the password again. The old one is never sent to a new server.",
 	"client_secret":      "The server or the provider has changed, so please type the client secret again. The old one is never sent to a new address.",
 }
@@ -67,7 +67,7 @@ func (m Manager) SetMailAccount(
 	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "account"}) {
 		return nil, &ValidationError{
 			Code: desk.Conflict,
-			Text: "Somebody has changed this account in the meantime. Please reload the page and check it.",
+			Text: "Another admin has changed this account in the meantime. Reload the page and check it.",
 		}
 	}
 	return &a, ExplainMail(err)

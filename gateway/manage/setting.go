@@ -21,7 +21,7 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, input strin
 	switch s.Name {
 	case desk.AddressSetting:
 		if value != "" && egress.HostOf(value) == egress.HostOf(m.URL) {
-			return "", invalid("value", "The staff pages have that name. Write the one that patrons see.")
+			return "", invalid("value", "That host name is used for the staff pages. Enter the one that patrons see.")
 		}
 	case desk.GroupSetting:
 		ids, err := m.departmentIDs(ctx, "value", strings.Fields(value))
@@ -36,7 +36,7 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, input strin
 				return "", err
 			}
 			if p.Disabled {
-				return "", invalid("value", p.Name+" may not sign in, so nobody could call them.")
+				return "", invalid("value", p.Name+" is disabled and can't be alerted.")
 			}
 		}
 	}
@@ -51,7 +51,7 @@ func parseSetting(s desk.SettingInfo, field, input string) (string, error) {
 	case ok:
 		return value, nil
 	case s.Kind == desk.TextKind && len(value) > s.Most:
-		return "", invalid(field, "That is too long. Please write "+s.Bounds()+".")
+		return "", invalid(field, "That is too long. Enter "+s.Bounds()+".")
 	}
-	return "", invalid(field, "That can't be used here. Please write "+s.Bounds()+".")
+	return "", invalid(field, "That value isn't valid. Enter "+s.Bounds()+".")
 }

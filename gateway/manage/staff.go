@@ -41,12 +41,12 @@ func PersonOf(p *desk.Staff) Person {
 const maxChatLimit = 50
 
 var staffMessages = errorMessages{
-	"account":     "An account has 1 to 64 of the letters a to z, digits, dots, dashes and underscores.",
-	"name":        "Please give a name, of at most 100 characters.",
-	"public_name": "Please give the name that patrons read, of at most 100 characters.",
-	"email":       "An e-mail address has an @ and no spaces, like ana@library.example.",
+	"account":     "A username must be 1 to 64 characters long, using only a to z, digits, dots, dashes and underscores.",
+	"name":        "Enter a name of at most 100 characters.",
+	"public_name": "Enter the name shown to patrons, using at most 100 characters.",
+	"email":       "Enter a valid email address, such as ana@library.example.",
 	"role":        "Please choose a role: viewer, trainee, operator, lead or admin.",
-	"limit":       fmt.Sprintf("The number of chats at once can be up to %d. Leave it empty for no limit.", maxChatLimit),
+	"limit":       fmt.Sprintf("The chat limit can be up to %d. Leave it empty for no limit.", maxChatLimit),
 }
 
 // normalizeID trims and lower-cases an account name, department ID or library ID.
@@ -65,7 +65,7 @@ func (m Manager) Staff(ctx context.Context, input string) (*desk.Staff, error) {
 		err = &ValidationError{
 			Code:  desk.NotFound,
 			Field: "account",
-			Text:  fmt.Sprintf("There is no member of staff with the account %.64s.", input),
+			Text:  fmt.Sprintf("There is no staff member with the username %.64s.", input),
 		}
 	}
 	return p, err
@@ -81,7 +81,7 @@ func (m Manager) AddStaff(ctx context.Context, input Person) (*desk.Staff, error
 	err := m.commit(ctx, &desk.SetStaff{Staff: *p, New: true}, staffMessages)
 	switch {
 	case hasCode(err, desk.Exists):
-		err = &ValidationError{desk.Exists, "account", "There is somebody with that account already: " + p.Account + "."}
+		err = &ValidationError{desk.Exists, "account", "That username is already taken: " + p.Account + "."}
 	case hasCode(err, desk.NotAllowed) && len(p.Departments) == 0: // leads may add staff only to their own departments
 		err = invalid("departments", "Please choose a department.")
 	}
@@ -185,8 +185,8 @@ func (m Manager) ConnectStaff(ctx context.Context, p *desk.Staff, domain, input 
 	x := &desk.SetStaffAddress{Account: p.Account}
 	defaultJID := p.Account + "@" + domain
 	msgs := errorMessages{
-		"exists address": "Somebody else has that address.",
-		"address":        "An XMPP address looks like ana@" + domain + ".",
+		"exists address": "Another staff member already uses that JID.",
+		"address":        "Enter a JID such as ana@" + domain + ".",
 	}
 	j, err := xmpp.ParseJID(cmp.Or(strings.TrimSpace(input), defaultJID))
 	if err != nil || j.Localpart() == "" || j.Resourcepart() != "" {
@@ -238,7 +238,7 @@ func (m Manager) AddDevice(ctx context.Context, owner string, d Device) (Device,
 	d.Password = cmp.Or(d.Password, random)
 	return d, m.withoutKey().commit(ctx, &desk.AddDevice{Device: *keys}, errorMessages{
 		"exists name": "There is a device called “" + d.Name + "” already. Give this one another name.",
-		"name":        "The name of a device has at most 64 characters.",
+		"name":        "A device name can have at most 64 characters.",
 	})
 }
 

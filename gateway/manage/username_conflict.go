@@ -11,9 +11,9 @@ import (
 )
 
 var conflictMessages = errorMessages{
-	"exists identity": "That directory account opens another account of this desk. Separate it on that person’s page first.",
-	"exists account":  "Another directory account opens this one already. Separate it on the person’s page first.",
-	"namesake":        "Somebody has decided about this in the meantime.",
+	"exists identity": "That directory account is linked to another staff member. Unlink it on their page first.",
+	"exists account":  "Another directory account is already linked to this staff member. Unlink it on their page first.",
+	"namesake":        "This username conflict has already been resolved.",
 }
 
 // DecideNamesake resolves a username conflict: same states whether the LDAP user and the desk
@@ -30,7 +30,7 @@ func (m Manager) DecideNamesake(ctx context.Context, account, subject string, sa
 		return "", err
 	}
 	if same && n.Joined != 0 && m.isSelf(p) { // the actor may be the LDAP user in question
-		return "", invalid("account", "Please confirm your own account with both passwords, on the page People.")
+		return "", invalid("account", "To link your own account, enter both passwords on the Staff page.")
 	}
 
 	err = m.commit(ctx, &desk.DecideNamesake{Account: n.Account, Subject: n.Subject, Same: same}, conflictMessages)
@@ -38,15 +38,16 @@ func (m Manager) DecideNamesake(ctx context.Context, account, subject string, sa
 	case err != nil:
 		return "", err
 	case same:
-		return fmt.Sprintf("The directory account %s opens the account %s.", n.Login, p.Account), nil
+		return fmt.Sprintf("The directory account %s is now linked to the account %s.", n.Login, p.Account), nil
 	case n.Joined == 0:
-		return fmt.Sprintf("The directory account %s stays out of the account %s. If they work here too, add an account with another name for them.",
+		return fmt.Sprintf("The directory account %s will not be linked to the account %s. If they also work here, add them with a different username.",
 			n.Login, p.Account), nil
 	}
 
-	return fmt.Sprintf("The directory account %s no longer opens the account %s. Its sign-ins and its chat programs’ passwords have ended, and its "+
-		"e-mail address is removed. Please give it back its owner’s name, address and role: it has the role %s. If the owner’s password doesn’t "+
-		"work, send them a link to a new one.", n.Login, p.Account, p.Role), nil
+	return fmt.Sprintf("The directory account %s is no longer linked to the account %s. The account’s sessions and "+
+		"device passwords were revoked, and its email address was removed. Restore the owner’s "+
+		"name, email address and role: it has the role %s. If the owner’s password doesn’t work, "+
+		"send them a password reset link.", n.Login, p.Account, p.Role), nil
 }
 
 // findConflict returns an account's username conflict with the given subject. If subject is "",
@@ -66,11 +67,11 @@ func (m Manager) findConflict(ctx context.Context, account, subject string) (*de
 		return nil, &ValidationError{
 			Code:  desk.NotFound,
 			Field: "namesake",
-			Text:  "No such namesake of " + account + " is listed. Perhaps somebody has decided already.",
+			Text:  "No such username conflict for " + account + " is listed. It may already have been resolved.",
 		}
 	case 1:
 		return found[0], nil
 	}
 
-	return nil, invalid("id", account+" has several namesakes in the directory. Please say which one you mean, by its id.")
+	return nil, invalid("id", account+" conflicts with several directory users. Specify one by ID.")
 }

@@ -21,7 +21,7 @@ type Webhooks interface {
 // have no secret.
 func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWebhook) (id, secret string, err error) {
 	if len(x.Types) == 0 {
-		return "", "", invalid("types", "Tick at least one event for the webhook.")
+		return "", "", invalid("types", "Select at least one event for the webhook.")
 	}
 
 	for i, t := range x.Types {
@@ -50,7 +50,7 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 		err = &ValidationError{
 			Code:  desk.Exists,
 			Field: "id",
-			Text:  "There is a webhook of this name already. Please give the new one another.",
+			Text:  "A webhook with this name already exists. Choose another name.",
 		}
 	default:
 		var events []string
@@ -58,7 +58,7 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 			events = append(events, string(t))
 		}
 		err = errorMessages{
-			"types": "There is no such event. There are " + wording.List(events) + ".",
+			"types": "Unknown event. The available events are " + wording.List(events) + ".",
 			"id":    BadShortName,
 		}.explain(err)
 	}
@@ -73,7 +73,7 @@ func (m Manager) RemoveWebhook(ctx context.Context, id string) error {
 		return &ValidationError{
 			Code:  desk.NotAllowed,
 			Field: "id",
-			Text:  "This webhook comes from the section [alarm] of the configuration. Remove it there.",
+			Text:  "This webhook is defined in the [alarm] section of the configuration. Remove it there.",
 		}
 	}
 	return err

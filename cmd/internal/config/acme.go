@@ -41,24 +41,24 @@ func (c *Config) checkACME(v *validator) {
 	a := c.TLS.ACME
 	const section = "tls.acme."
 	if a.Email == "" {
-		v.require(a == ACME{}, section+"email", "write your address, by which you agree to the authority's terms")
+		v.require(a == ACME{}, section+"email", "required; by providing your email address, you accept the CA's terms")
 		return
 	}
 
 	name, host, ok := strings.Cut(a.Email, "@")
 	v.require(ok && name != "" && !strings.ContainsAny(a.Email, " ,<>") && IsHost(strings.ToLower(host)), section+"email",
-		"write one address, such as it@library.example")
+		"must be one address, such as it@library.example")
 	u, err := url.Parse(a.Directory)
 	v.require(a.Directory == "" || (err == nil && u.Scheme == "https" && u.Host != ""), section+"directory",
-		"write the address that the authority names, such as https://ca.university.example/acme/directory")
+		"must be the CA's ACME directory URL, such as https://ca.university.example/acme/directory")
 	v.require((a.KeyID == "") == (a.KeyFile == ""), section+"eab_key_file",
-		"eab_key_id and eab_key_file belong together")
+		"eab_key_id and eab_key_file must be set together")
 
 	for _, host := range c.Hosts() {
 		_, err := netip.ParseAddr(host)
-		v.require(err != nil, section+"email", "%s is an address; an authority signs names only", host)
+		v.require(err != nil, section+"email", "%s is an IP address; the CA needs a host name", host)
 		v.require(a.Directory != "" || err == nil || Public(host), section+"email",
-			"Let's Encrypt signs no certificate for %s: nobody on the Internet can reach a desk by that name", host)
+			"Let's Encrypt cannot issue a certificate for %s: the name is not reachable from the Internet", host)
 	}
 }
 

@@ -22,7 +22,7 @@ const maxTargets = 50
 // AlarmTargets parses Alarm.Targets.
 func (c *Config) AlarmTargets() ([]target.Target, error) {
 	if n := len(c.Alarm.Targets); n > maxTargets {
-		return nil, fmt.Errorf("these are %d targets; %d are enough", n, maxTargets)
+		return nil, fmt.Errorf("found %d targets; the limit is %d", n, maxTargets)
 	}
 
 	list := make([]target.Target, len(c.Alarm.Targets))

@@ -30,7 +30,7 @@ func (b Backup) LastDue(now time.Time) time.Time {
 
 func (c *Config) checkBackup(v *validator) {
 	_, err := time.Parse("15:04", c.Backup.At)
-	v.require(err == nil, "backup.at", "write a time of day, such as 02:30")
+	v.require(err == nil, "backup.at", "must be a time of day, such as 02:30")
 	v.require(c.Backup.Keep >= 1 && c.Backup.Keep <= maxBackups, "backup.keep",
-		"write how many backups stay, 1 to %d", maxBackups)
+		"must be the number of backups to keep, 1 to %d", maxBackups)
 }

@@ -58,28 +58,29 @@ const MaxName = 200
 func (c *Config) checkDesk(v *validator) {
 	d := c.Desk
 	v.require(strings.TrimSpace(d.Name) != "" && len(d.Name) <= MaxName, "desk.name",
-		"write the library's name, %d bytes at most", MaxName)
-	v.require(IsHost(d.Domain), "desk.domain", "write a host name in small letters, such as desk.example")
-	v.require(d.Dir != "", "desk.dir", "write the folder for the desk's data")
+		"must be the library's name, %d bytes at most", MaxName)
+	v.require(IsHost(d.Domain), "desk.domain", "must be a lowercase host name, such as desk.example")
+	v.require(d.Dir != "", "desk.dir", "must be the path of the data directory")
 }
 
 func (c *Config) checkHTTP(v *validator) {
 	h := c.HTTP
 	v.require(h.Listen != "" || h.TLSListen != "", "http.listen",
-		"give listen or tls_listen an address: no patron could come in")
+		"set listen or tls_listen, or patrons cannot connect")
 	checkHostPort(v, "http.listen", h.Listen, true)
 	checkHostPort(v, "http.tls_listen", h.TLSListen, true)
 	checkHostPort(v, "http.metrics_listen", h.MetricsListen, true)
 	v.require(h.PlainOK || isLocalOnly(h.Listen), "http.listen",
-		"plain HTTP off loopback lets others read along; use tls_listen, or write allow_plain_text_off_loopback = true if a proxy adds TLS")
+		"plain HTTP on a non-loopback address can be intercepted; use tls_listen, or set "+
+			"allow_plain_text_off_loopback = true if a proxy adds TLS")
 	v.require(h.TLSListen == "" || c.TLS.Cert != "", "http.tls_listen", "needs tls.cert and tls.key")
 
 	u, err := url.Parse(h.PublicURL)
 	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https") && IsHost(u.Hostname())
 	isBaseURL := isHTTP && (u.Path == "" || u.Path == "/") && u.RawQuery == "" && u.User == nil
-	v.require(isBaseURL, "http.public_url", "write scheme and host only, such as https://desk.example")
-	v.require(IsHost(h.StaffHost), "http.staff_host", "write a host name")
-	v.require(IsHost(h.FilesHost), "http.files_host", "write a host name")
+	v.require(isBaseURL, "http.public_url", "must be scheme and host only, such as https://desk.example")
+	v.require(IsHost(h.StaffHost), "http.staff_host", "must be a host name")
+	v.require(IsHost(h.FilesHost), "http.files_host", "must be a host name")
 
 	if err == nil {
 		hosts := []string{u.Hostname(), h.StaffHost, h.FilesHost}
@@ -89,14 +90,14 @@ func (c *Config) checkHTTP(v *validator) {
 	}
 
 	for _, s := range h.Sites {
-		v.require(isOrigin(s), "http.sites", "%q is no site; write https://www.library.example", s)
+		v.require(isOrigin(s), "http.sites", "%q is not an origin, such as https://www.library.example", s)
 	}
 
 	checkNetworks(v, "http.trusted_proxies", h.TrustedProxies)
 	checkNetworks(v, "http.campus_networks", h.CampusNetworks)
 	checkNetworks(v, "http.metrics_networks", h.MetricsFrom)
 	v.require(h.CampusLimits >= 1 && h.CampusLimits <= 1000, "http.campus_limits",
-		"write how many times the ordinary limits a campus has, 1 to 1000")
+		"must be a multiplier from 1 to 1000")
 }
 
 func (c *Config) checkXMPP(v *validator) {
@@ -105,44 +106,44 @@ func (c *Config) checkXMPP(v *validator) {
 	checkHostPort(v, "xmpp.tls_listen", x.TLSListen, true)
 	v.require(x.TLSListen == "" || c.TLS.Cert != "", "xmpp.tls_listen", "needs tls.cert and tls.key")
 	v.require(x.Listen == "" || c.TLS.Cert != "" || c.PlainLogin(), "xmpp.listen",
-		"staff would log in without TLS; give tls.cert and tls.key, or write allow_login_without_tls = true")
-	v.require((c.TLS.Cert == "") == (c.TLS.Key == ""), "tls.key", "cert and key belong together")
+		"staff would log in without TLS; set tls.cert and tls.key, or set allow_login_without_tls = true")
+	v.require((c.TLS.Cert == "") == (c.TLS.Key == ""), "tls.key", "cert and key must be set together")
 }
 
 func (c *Config) checkCluster(v *validator) {
 	l := c.Cluster
-	v.require(IsNodeID(l.ID), "cluster.id", "write small letters, digits and hyphens, 32 at most")
+	v.require(IsNodeID(l.ID), "cluster.id", "must be at most 32 lowercase letters, digits and hyphens")
 	v.require(l.Profile == ProfileFast || l.Profile == ProfileSlowDisk, "cluster.profile",
-		"write %q or %q", ProfileFast, ProfileSlowDisk)
+		"must be %q or %q", ProfileFast, ProfileSlowDisk)
 	v.require(l.Reserve >= 16 && l.Reserve <= 1<<20, "cluster.reserve",
-		"write how many MB of the disk stay free, 16 to 1048576")
+		"must be the disk space to keep free in MB, 16 to 1048576")
 	checkHostPort(v, "cluster.listen", l.Listen, true)
 	checkHostPort(v, "cluster.address", l.Address, true)
 	v.require(l.Listen == "" || l.PeerAddress() != "", "cluster.address",
-		"write where the other nodes reach this one: %q is no address that they could call", l.Listen)
+		"must be an address that other nodes can connect to, not %q", l.Listen)
 	v.require((l.CA == "") == (l.Cert == "") && (l.Cert == "") == (l.Key == ""), "cluster.ca",
-		"ca, cert and key belong together; without any the node signs its own certificate, if the desk has an authority")
+		"ca, cert and key must be set together; omit all three to use the desk's own CA, if it has one")
 	if len(l.Peers) == 0 {
 		return
 	}
 
 	_, in := l.Peers[l.ID]
-	v.require(in, "cluster.peers", "%s, this node, has to be among them", l.ID)
-	v.require(l.Listen != "", "cluster.listen", "write the address where the other nodes reach this one")
+	v.require(in, "cluster.peers", "must include this node, %s", l.ID)
+	v.require(l.Listen != "", "cluster.listen", "required for a cluster; set the address to listen on for other nodes")
 	v.require(l.CA != "" && l.Cert != "" && l.Key != "", "cluster.ca", "ca, cert and key are needed between nodes")
 
 	seen := map[string]string{}
 	for _, id := range slices.Sorted(maps.Keys(l.Peers)) {
 		p := l.Peers[id]
 		key := "cluster.peers." + id
-		v.require(IsNodeID(id), key, "write the node's id in small letters, digits and hyphens")
+		v.require(IsNodeID(id), key, "the node ID must consist of lowercase letters, digits and hyphens")
 		checkHostPort(v, key+".address", p.Address, false)
 		other, twice := seen[p.Address]
 		v.require(!twice || p.Address == "", key+".address", "is the address of %s too", other)
 		seen[p.Address] = id
 		u, err := url.Parse(p.URL)
 		v.require(p.URL == "" || (err == nil && u.Host != "" && strings.HasPrefix(u.Scheme, "http")), key+".url",
-			"write where a patron's page reaches this node, such as https://n1.desk.example")
+			"must be this node's public URL, such as https://n1.desk.example")
 	}
 }
 
@@ -154,32 +155,32 @@ func (c *Config) checkLimits(v *validator) {
 		"sockets":          l.Sockets,
 		"rings_per_minute": l.RingsPerMinute,
 	} {
-		v.require(n > 0, "limits."+key, "write a number above 0")
+		v.require(n > 0, "limits."+key, "must be a number above 0")
 	}
 
-	v.require(l.LinesPerSecond > 0, "limits.lines_per_second", "write a number above 0")
+	v.require(l.LinesPerSecond > 0, "limits.lines_per_second", "must be a number above 0")
 	v.require(l.BodyBytes >= 20<<10 && l.BodyBytes <= 64<<10, "limits.body_bytes",
-		"write 20480 to 65536: a whole line has to fit, a command too")
-	v.require(l.StanzaBytes >= 20<<10 && l.StanzaBytes <= 1<<20, "limits.stanza_bytes", "write 20480 to 1048576")
+		"must be 20480 to 65536, to fit a complete message or command")
+	v.require(l.StanzaBytes >= 20<<10 && l.StanzaBytes <= 1<<20, "limits.stanza_bytes", "must be 20480 to 1048576")
 }
 
 func (c *Config) checkClocks(v *validator) {
 	for name, d := range c.Clocks {
-		v.require(d.Duration > 0 && d.Hours() <= 24*366, "clocks."+name, "write a duration above 0 and below a year")
+		v.require(d.Duration > 0 && d.Hours() <= 24*366, "clocks."+name, "must be a duration above 0 and below a year")
 	}
 }
 
 func (c *Config) checkLog(v *validator) {
 	var l slog.Level
 	v.require(l.UnmarshalText([]byte(c.Log.Level)) == nil && !strings.ContainsAny(c.Log.Level, "+-"), "log.level",
-		"write debug, info, warn or error")
-	v.require(c.Log.Format == "text" || c.Log.Format == "json", "log.format", "write text or json")
+		"must be debug, info, warn or error")
+	v.require(c.Log.Format == "text" || c.Log.Format == "json", "log.format", "must be text or json")
 }
 
 // checkHostPort validates a host:port. If optional is true, it also accepts "" and port 0.
 func checkHostPort(v *validator, key, addr string, optional bool) {
 	if addr == "" {
-		v.require(optional, key, "write host:port")
+		v.require(optional, key, "must be host:port")
 		return
 	}
 
@@ -187,14 +188,14 @@ func checkHostPort(v *validator, key, addr string, optional bool) {
 	n, perr := strconv.ParseUint(port, 10, 16)
 	_, ierr := netip.ParseAddr(host)
 	good := err == nil && perr == nil && (host == "" || ierr == nil || IsHost(host))
-	v.require(good && (n > 0 || optional), key, "%q is no address; write host:port, such as 127.0.0.1:8080", addr)
+	v.require(good && (n > 0 || optional), key, "%q is not a valid address; use host:port, such as 127.0.0.1:8080", addr)
 }
 
 func checkNetworks(v *validator, key string, list []string) {
 	for _, s := range list {
 		_, aerr := netip.ParseAddr(s)
 		_, nerr := netip.ParsePrefix(s)
-		v.require(aerr == nil || nerr == nil, key, "%q is no address or network; write 192.0.2.7 or 192.0.2.0/24", s)
+		v.require(aerr == nil || nerr == nil, key, "%q is not an IP address or network, such as 192.0.2.7 or 192.0.2.0/24", s)
 	}
 }
 

@@ -15,8 +15,8 @@ import (
 var sampleLine = regexp.MustCompile(`^([a-z_]+) = ("[^"]*"|\[\]|[^ #]+)( *)(#.*)?$`)
 
 // heading is the first line of a file that Commented writes.
-const heading = "# refdesk: the configuration of one node, with only the keys that were chosen. `refdesk config` prints every key with its default and an\n" +
-	"# explanation. `refdesk check -c FILE` lists every mistake with its line.\n"
+const heading = "# refdesk: the configuration of one node. `refdesk config` prints every key with its default and\n" +
+	"# description. `refdesk check -c FILE` reports errors with their line numbers.\n"
 
 // alwaysWritten returns the keys that Commented writes even at their default values, because admins
 // look for them.
@@ -75,7 +75,7 @@ func (c *Config) Commented() ([]byte, error) {
 		return nil, fmt.Errorf("write the configuration: %w", err)
 	}
 	if !bytes.Equal(read.Encode(), c.Encode()) {
-		return nil, errors.New("the configuration reads otherwise than it was meant")
+		return nil, errors.New("the generated configuration does not parse back to the same values")
 	}
 
 	return []byte(text), nil

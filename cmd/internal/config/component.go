@@ -30,19 +30,19 @@ func (c *Config) checkComponent(v *validator) {
 	const section = "xmpp.component."
 	if x.Server == "" {
 		v.require(x == Component{}, section+"server",
-			"write host:port of your XMPP server's port for components, such as 127.0.0.1:5347")
+			"must be the host:port of your XMPP server's component listener, such as 127.0.0.1:5347")
 		return
 	}
 
 	checkServer(v, section+"server", x.Server)
 	v.require(x.Tunnel || isLocalOnly(x.Server), section+"server",
-		"the link has no encryption of its own, so others could read along on the way to %s; lay a tunnel, use its address here and write protected_by_tunnel = true", x.Server)
+		"the component connection to %s is unencrypted; set up a tunnel, use its address here and set protected_by_tunnel = true", x.Server)
 	v.require(IsHost(c.ChatDomain()), section+"domain",
-		"write a host name in small letters, such as desk.library.example")
+		"must be a lowercase host name, such as desk.library.example")
 	v.require(c.ChatDomain() != c.Desk.Domain && c.ChatDomain() != x.StaffDomain, section+"domain",
-		"the desk needs a domain of its own on that server; %s is that of accounts", c.ChatDomain())
+		"the component needs its own domain; %s is the domain of staff accounts", c.ChatDomain())
 	v.require(IsHost(x.StaffDomain), section+"staff_domain",
-		"write the domain of the staff's accounts on that server, such as library.example")
+		"must be the domain of the staff's accounts on that server, such as library.example")
 	v.require((x.Secret == "") != (x.SecretFile == ""), section+"secret",
-		"write the secret that both know, or the file that holds it (secret_file)")
+		"set the shared secret, or secret_file to read it from a file")
 }

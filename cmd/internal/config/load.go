@@ -33,7 +33,7 @@ func Read(file string, overrides ...string) (c Config, unknown Problems, err err
 		return Config{}, nil, fmt.Errorf("read configuration: %w", err)
 	}
 	if info.Size() > maxFileSize {
-		return Config{}, nil, fmt.Errorf("read configuration %s: larger than 1 MiB, so it is no configuration", file)
+		return Config{}, nil, fmt.Errorf("read configuration %s: larger than 1 MiB", file)
 	}
 
 	data, err := os.ReadFile(file)
@@ -45,7 +45,7 @@ func Read(file string, overrides ...string) (c Config, unknown Problems, err err
 		return Config{}, nil, Problems{{
 			File: file,
 			Line: 1,
-			Text: "the file is empty; put a copy of your configuration there, or make a new desk with refdesk init",
+			Text: "the file is empty; restore your configuration, or create a new desk with refdesk init",
 		}}
 	}
 
@@ -247,7 +247,7 @@ func unknownKey(key string) Problem {
 
 func unknownText(key string) string {
 	if n := nearest(key, Keys()); n != "" {
-		return fmt.Sprintf("there is no such key; did you mean %s?", n)
+		return fmt.Sprintf("unknown key; did you mean %s?", n)
 	}
-	return "there is no such key"
+	return "unknown key"
 }

@@ -45,34 +45,34 @@ func (c *Config) MailDomain() string { return cmp.Or(c.Mail.Domain, c.Desk.Domai
 func (c *Config) checkMail(v *validator) {
 	m := c.Mail
 	v.require(m.Domain == "" || IsHost(m.Domain), "mail.domain",
-		"write a host name in small letters, such as library.example")
+		"must be a lowercase host name, such as library.example")
 	checkHostPort(v, "mail.listen", m.Listen, true)
 	v.require(!m.LMTP || m.Listen != "", "mail.lmtp", "needs mail.listen")
-	v.require(m.MaxSize >= 1 && m.MaxSize <= 500, "mail.max_size", "write a number of megabytes from 1 to 500")
+	v.require(m.MaxSize >= 1 && m.MaxSize <= 500, "mail.max_size", "must be a number of megabytes from 1 to 500")
 	v.require(m.TLS == MailStartTLS || m.TLS == MailTLS || m.TLS == MailPlain, "mail.tls",
-		"write %q, %q or %q", MailStartTLS, MailTLS, MailPlain)
+		"must be %q, %q or %q", MailStartTLS, MailTLS, MailPlain)
 
 	checkServer(v, "mail.server", m.Server)
 	v.require(len(m.DKIMKeys) == 0 || m.Server != "", "mail.dkim_keys", "needs mail.server")
-	v.require(len(m.DKIMKeys) <= 4, "mail.dkim_keys", "name four files at most")
+	v.require(len(m.DKIMKeys) <= 4, "mail.dkim_keys", "must list at most four files")
 	checkServer(v, "mail.imap", m.IMAP)
 	v.require(m.User == "" || m.Server != "", "mail.user", "needs mail.server")
 	v.require((m.User == "") == (m.PasswordFile == ""), "mail.password_file",
-		"user and password_file belong together")
+		"user and password_file must be set together")
 	v.require(m.User == "" || m.TLS != MailPlain || isLocalOnly(m.Server), "mail.tls",
-		"the password would be readable on its way to %s; write starttls or tls", m.Server)
+		"the password would be sent to %s unencrypted; use starttls or tls", m.Server)
 
 	v.require(m.IMAP == "" || (m.IMAPUser != "" && m.IMAPPasswordFile != ""), "mail.imap_user",
 		"mail.imap needs imap_user and imap_password_file")
 	v.require(m.IMAP == "" || m.TLS != MailPlain || isLocalOnly(m.IMAP), "mail.tls",
-		"the password would be readable on its way to %s; write starttls or tls", m.IMAP)
+		"the password would be sent to %s unencrypted; use starttls or tls", m.IMAP)
 	v.require(m.IMAP == "" || (m.IMAPFolder != "" && !strings.ContainsAny(m.IMAPFolder, "\r\n")), "mail.imap_folder",
-		"write the folder's name, such as INBOX")
+		"must be the folder's name, such as INBOX")
 	v.require(len(m.FromName) <= 200 && !strings.ContainsAny(m.FromName, "\r\n@"), "mail.from_name",
-		"write the library's name, 200 bytes at most, without @")
+		"must be the library's name, 200 bytes at most, without @")
 }
 
 // checkServer validates the host:port of a remote server.
 func checkServer(v *validator, key, addr string) {
-	v.require(addr == "" || egress.IsServer(addr), key, "%q is no server; write host:port, such as mail.example:587", addr)
+	v.require(addr == "" || egress.IsServer(addr), key, "%q is not a valid server address; use host:port, such as mail.example:587", addr)
 }

@@ -21,7 +21,7 @@ func (c *Config) checkPorts(v *validator) {
 		{"cluster.listen", c.Cluster.Listen},
 	} {
 		for _, b := range before {
-			v.require(!collide(s.addr, b.addr), s.key, "%s has that port already; choose another one for one of them", b.key)
+			v.require(!collide(s.addr, b.addr), s.key, "%s already uses that port; change one of them", b.key)
 		}
 		before = append(before, s)
 	}

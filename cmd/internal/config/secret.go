@@ -26,7 +26,7 @@ func ReadSecret(key, file string) (string, error) {
 	}
 	content, err := os.ReadFile(file)
 	if err != nil {
-		return "", fmt.Errorf("read the password (%s): %w; put it there, or take the server out of the configuration", key, err)
+		return "", fmt.Errorf("read the password (%s): %w; create the file, or remove the server from the configuration", key, err)
 	}
 	return Secret(content), nil
 }

@@ -22,7 +22,7 @@ func Set(c *Config, override string) error {
 	key = strings.TrimSpace(key)
 	value = strings.TrimSpace(value)
 	if !ok || key == "" {
-		return Problem{Key: override, Text: "write KEY=VALUE, for example clocks.transfer=30s"}
+		return Problem{Key: override, Text: "must be KEY=VALUE, for example clocks.transfer=30s"}
 	}
 
 	leaf := keyType(key)
@@ -101,7 +101,7 @@ func describeType(key string) string {
 	case t == reflect.TypeFor[Duration]():
 		return `a duration such as "20s", "5m" or "1h30m"`
 	case t.Kind() == reflect.String:
-		return "a text in quotes"
+		return "a quoted string"
 	case t.Kind() == reflect.Bool:
 		return "true or false"
 	case t.Kind() == reflect.Int:
@@ -110,7 +110,7 @@ func describeType(key string) string {
 		return "a number"
 	}
 
-	return `a list of texts such as ["a", "b"]`
+	return `a list of strings such as ["a", "b"]`
 }
 
 // literal writes a value of type t as TOML, adding the quotes that a command line tends to lose.

@@ -107,38 +107,38 @@ func (c *Config) checkSignOn(v *validator) {
 	u, err := url.Parse(o.Issuer)
 	secure := err == nil && (u.Scheme == "https" || (u.Scheme == "http" && egress.IsLoopback(u.Hostname())))
 	v.require(o.Issuer == "" || (secure && u.Host != ""), "oidc.issuer",
-		"write the provider's address as it names itself, such as https://login.university.example")
-	v.require(o.Issuer == "" || o.ClientID != "", "oidc.client_id", "write what the provider calls this desk")
-	v.require(o.Issuer == "" || o.Name != "", "oidc.name", "write what people call their accounts there")
-	v.require(o.Issuer == "" || o.Account != "", "oidc.account", "write a claim, such as preferred_username")
+		"must be the provider's issuer URL, such as https://login.university.example")
+	v.require(o.Issuer == "" || o.ClientID != "", "oidc.client_id", "must be the client ID from your provider")
+	v.require(o.Issuer == "" || o.Name != "", "oidc.name", "must be the account name to show on the sign-in button")
+	v.require(o.Issuer == "" || o.Account != "", "oidc.account", "must be a claim, such as preferred_username")
 	v.require(!strings.ContainsAny(o.Domain, "@/ "), "oidc.domain",
-		"write the domain alone, such as library.example")
+		"must be a domain, such as library.example")
 
 	u, err = url.Parse(l.URL)
 	v.require(l.URL == "" || (err == nil && (u.Scheme == "ldaps" || u.Scheme == "ldap") && u.Host != ""), "ldap.url",
-		"write the directory's address, such as ldaps://ldap.university.example")
+		"must be an LDAP URL, such as ldaps://ldap.university.example")
 	v.require(l.URL == "" || l.Base != "", "ldap.base",
-		"write where people are found, such as ou=people,dc=university,dc=example")
+		"must be the search base DN, such as ou=people,dc=university,dc=example")
 	v.require(l.URL == "" || (strings.HasPrefix(l.Filter, "(") && strings.HasSuffix(l.Filter, ")")), "ldap.filter",
-		"write a filter in parentheses, such as (memberOf=cn=library-desk,ou=groups,dc=university,dc=example)")
+		"must be a filter in parentheses, such as (memberOf=cn=library-desk,ou=groups,dc=university,dc=example)")
 	v.require(l.URL == "" || (l.Account != "" && l.Subject != ""), "ldap.account",
-		"account and subject name attributes, such as uid and entryUUID")
+		"account and subject must be attribute names, such as uid and entryUUID")
 	v.require((l.User == "") == (l.PasswordFile == ""), "ldap.password_file",
-		"user and password_file belong together")
+		"user and password_file must be set together")
 	v.require(l.Every >= 1 && l.Every <= 1440, "ldap.every_minutes",
-		"write how many minutes lie between two comparisons, 1 to 1440")
+		"must be the sync interval in minutes, 1 to 1440")
 	v.require(!l.XMPP || l.URL != "", "ldap.xmpp", "needs ldap.url")
 
 	for _, x := range g.Roles {
 		role, group, _ := strings.Cut(x, " ")
 		v.require(desk.ParseRole(role) != 0 && strings.TrimSpace(group) != "", "groups.roles",
-			"%q: write a role and a group, such as \"operator library-desk\"; the roles are viewer, trainee, operator, lead and admin", x)
+			"%q: must be a role and a group, such as \"operator library-desk\"; the roles are viewer, trainee, operator, lead and admin", x)
 	}
 	for _, x := range g.Departments {
 		department, group, _ := strings.Cut(x, " ")
 		v.require(department != "" && strings.TrimSpace(group) != "", "groups.departments",
-			"%q: write a department's id and a group, such as \"reference ref-team\"", x)
+			"%q: must be a department's id and a group, such as \"reference ref-team\"", x)
 	}
 	v.require(g.Others == "" || desk.ParseRole(g.Others) != 0, "groups.others",
-		"%q is no role: viewer, trainee, operator, lead or admin", g.Others)
+		"%q is not a role; use viewer, trainee, operator, lead or admin", g.Others)
 }

@@ -79,7 +79,7 @@ func explainDuplicate(lines [][]byte, line int) string {
 	if head == line {
 		for i := range line - 1 {
 			if m := headerLine.FindSubmatch(lines[i]); m != nil && string(m[1]) == section {
-				return fmt.Sprintf("the section [%s] begins in line %d already; move the keys below this one there, and remove this line", section, i+1)
+				return fmt.Sprintf("the section [%s] is already defined on line %d; move these keys there and remove this line", section, i+1)
 			}
 		}
 		return ""
@@ -92,7 +92,7 @@ func explainDuplicate(lines [][]byte, line int) string {
 
 	for i := head; i < line-1; i++ {
 		if m := valueLine.FindSubmatch(lines[i]); m != nil && bytes.Equal(m[1], key[1]) {
-			return fmt.Sprintf("%s is in line %d already; remove one of the two", key[1], i+1)
+			return fmt.Sprintf("%s is already set on line %d; remove one of the two", key[1], i+1)
 		}
 	}
 	return ""
@@ -125,9 +125,9 @@ func explainBadValue(lines [][]byte, line int) (key, text string) {
 	case value == "" || (t.Kind() == reflect.Slice && strings.ContainsAny(value, `"'`)):
 		return key, "write " + describeType(key)
 	case t.Kind() == reflect.Slice:
-		return key, fmt.Sprintf("each text needs quotes; write %s = %s", m[1], literal(t, strings.Trim(value, "[] ")))
+		return key, fmt.Sprintf("each string needs quotes; write %s = %s", m[1], literal(t, strings.Trim(value, "[] ")))
 	case t.Kind() == reflect.String || t == reflect.TypeFor[Duration]():
-		return key, fmt.Sprintf("the text needs quotes; write %s = %s", m[1], quote(value))
+		return key, fmt.Sprintf("the string needs quotes; write %s = %s", m[1], quote(value))
 	}
 
 	return key, "write " + describeType(key)

@@ -39,13 +39,13 @@ const (
 const UnknownCommand = "unknown-command"
 
 // ErrNotRunning reports that no node is running on the data directory.
-var ErrNotRunning = errors.New("no desk is running there; start it, or name the data directory of one that runs (--dir)")
+var ErrNotRunning = errors.New("no desk is running there; start it, or use --dir to specify a running desk's data directory")
 
 // errForbidden reports that the data directory belongs to another user.
-var errForbidden = errors.New("that desk belongs to another user; put sudo in front, or run this as its owner")
+var errForbidden = errors.New("that desk belongs to another user; use sudo, or run this as its owner")
 
 // errTimeout means that the node accepted the connection but did not respond in time.
-var errTimeout = errors.New("the node is running, but hasn't answered in time; if it stays like that, restart it")
+var errTimeout = errors.New("the node is running, but hasn't answered in time; if this persists, restart it")
 
 // Error is a handler's error as received by the client.
 type Error struct {

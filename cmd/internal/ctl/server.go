@@ -49,7 +49,7 @@ func Listen(dir string, handlers map[string]Handler, log *slog.Logger) (*Server,
 // listen creates the socket under a temporary name, restricts it to its owner, and only then renames it.
 func (p *dataDir) listen() (*net.UnixListener, error) {
 	if c, err := net.DialTimeout("unix", p.join(Name), time.Second); err == nil {
-		return nil, errors.Join(fmt.Errorf("open admin socket: another node answers in %s", p.dir.Name()), c.Close())
+		return nil, errors.Join(fmt.Errorf("open admin socket: another node is running in %s", p.dir.Name()), c.Close())
 	}
 
 	tmp, err := os.MkdirTemp(p.path, ".adm-*") // mode 0700
@@ -123,7 +123,7 @@ func (s *Server) serve(ctx context.Context, c net.Conn) {
 	resp := s.handle(ctx, c)
 	b, err := json.Marshal(resp)
 	if err != nil || len(b) >= maxResponse {
-		b, _ = json.Marshal(response{Error: "the answer is too large for the admin socket", Code: "too-large"})
+		b, _ = json.Marshal(response{Error: "the response is too large for the admin socket", Code: "too-large"})
 	}
 
 	c.SetWriteDeadline(time.Now().Add(writeTimeout))
@@ -140,7 +140,7 @@ func (s *Server) handle(ctx context.Context, r io.Reader) response {
 
 	var req request
 	if err := json.Unmarshal(line, &req); err != nil {
-		return response{Error: "the request is no JSON object", Code: "bad-request"}
+		return response{Error: "the request is not a JSON object", Code: "bad-request"}
 	}
 
 	h, ok := s.handlers[req.Cmd]
@@ -161,7 +161,7 @@ func (s *Server) handle(ctx context.Context, r io.Reader) response {
 
 	b, err := json.Marshal(result)
 	if err != nil {
-		return response{Error: "the answer can't be written as JSON"}
+		return response{Error: "the response cannot be encoded as JSON"}
 	}
 	return response{Result: b}
 }

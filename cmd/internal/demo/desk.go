@@ -60,23 +60,23 @@ func (d Desk) Welcome() string {
 	known := d.Operators[:min(3, len(d.Operators))]
 
 	fmt.Fprintf(&b, "\n%s is ready. Try both sides of a chat, in two windows:\n\n", deskName)
-	fmt.Fprintf(&b, "  1. The librarian's:  %s\n", d.Staff)
+	fmt.Fprintf(&b, "  1. Librarian:  %s\n", d.Staff)
 	fmt.Fprintf(&b, "     Sign in as %s with the password %s, and press Start. That opens the chat.\n\n",
 		first.account(), first.WebPassword)
-	fmt.Fprintf(&b, "  2. The patron's:  %s\n     Press “Chat with us” at the right edge, and ask a question.\n\n", d.HTTP)
-	fmt.Fprintf(&b, "  3. The librarian's page rings. Press Take, and answer.\n\n")
+	fmt.Fprintf(&b, "  2. Patron:  %s\n     Click “Chat with us” at the right edge, and ask a question.\n\n", d.HTTP)
+	fmt.Fprintf(&b, "  3. The librarian's page rings. Click Claim and reply.\n\n")
 	b.WriteString(d.consortiumTour())
 	if d.SampleData {
 		b.WriteString("  The desk has a year of fictional sample data. Open Tickets and reply to “Survey map of 1921”,\n")
-		b.WriteString("  or open Search and try “late fee”.\n\n")
+		b.WriteString("  or open Transcripts and search for “late fee”.\n\n")
 	}
 
-	fmt.Fprintf(&b, "  More people for the staff pages:\n")
+	fmt.Fprintf(&b, "  Other staff accounts:\n")
 	for _, o := range append(known[1:len(known):len(known)], d.Admin) {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.account(), o.WebPassword, o.Role)
 	}
 
-	fmt.Fprintf(&b, "\n  Staff can use any XMPP chat program instead:\n")
+	fmt.Fprintf(&b, "\n  Staff can use any XMPP client instead:\n")
 	for _, o := range known {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.JID, o.Password, o.Role)
 	}
@@ -89,18 +89,18 @@ func (d Desk) Welcome() string {
 	fmt.Fprintf(&b, "     Server %s, port %s, STARTTLS (direct TLS: %s).\n", host, port, d.XMPPS)
 	fmt.Fprintf(&b, "     Trust this certificate authority first: %s\n", d.CA)
 	fmt.Fprintf(&b, "     With Profanity:  /connect %s server %s port %s tls trust\n", first.JID, host, port)
-	fmt.Fprintf(&b, "     A chat rings there too: answer with its number to take it, then write to the patron.\n")
+	fmt.Fprintf(&b, "     Chats ring there too: reply with a chat's number to claim it, then write to the patron.\n")
 	fmt.Fprintf(&b, "     !help lists the commands.\n\n")
-	fmt.Fprintf(&b, "  No mail leaves this machine: the staff pages' outbox shows it, and takes the patron's reply.\n\n")
+	fmt.Fprintf(&b, "  No email leaves this machine. Read it on the Outbox page, where you can also reply as the patron.\n\n")
 
 	if len(d.Nodes) > 1 {
-		fmt.Fprintf(&b, "  Nodes; kill any one and chats go on:\n")
+		fmt.Fprintf(&b, "  Nodes (kill any one to see chats fail over):\n")
 		for _, n := range d.Nodes {
 			fmt.Fprintf(&b, "       %s  pid %-7d %s  XMPP %s\n", n.ID, n.PID, n.HTTP, n.XMPP)
 		}
 		b.WriteString("\n")
 	}
 
-	fmt.Fprintf(&b, "  Everything is kept in %s. Ctrl-C stops the desk.\n\n", d.Dir)
+	fmt.Fprintf(&b, "  Data is stored in %s. Ctrl-C stops the desk.\n\n", d.Dir)
 	return b.String()
 }

@@ -116,7 +116,7 @@ func (n *Node) xmppClientSettings() admin.Connect {
 	}
 	if n.cfg.HTTP.DemoPage {
 		c.Host, _, _ = net.SplitHostPort(n.cfg.XMPP.Listen)
-		c.CA = "This demo signs its certificates itself: trust ca.pem in its directory, or accept the certificate when your program asks."
+		c.CA = "This demo uses its own CA: trust ca.pem in its directory, or accept the certificate when your XMPP client asks."
 	}
 	return c
 }

@@ -58,7 +58,7 @@ func CheckNew(dir string) error {
 		err = unix.Access(ancestor, unix.W_OK)
 	}
 	if err != nil {
-		return fmt.Errorf("nothing can be written to %s (%w); put sudo in front, or choose another directory", ancestor, err)
+		return fmt.Errorf("cannot write to %s (%w); use sudo, or choose another directory", ancestor, err)
 	}
 	return nil
 }
@@ -70,11 +70,11 @@ func checkEmpty(dir string) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
-		return fmt.Errorf("look into %s: %w; choose another directory", dir, err)
+		return fmt.Errorf("read %s: %w; choose another directory", dir, err)
 	case exists(dir, configFile):
-		return fmt.Errorf("%s holds a node already; start it with refdesk serve -c %s, or choose another directory", dir, filepath.Join(dir, configFile))
+		return fmt.Errorf("%s already contains a node; start it with refdesk serve -c %s, or choose another directory", dir, filepath.Join(dir, configFile))
 	case len(files) > 0:
-		return fmt.Errorf("%s is not empty (%s is there); choose another directory", dir, files[0].Name())
+		return fmt.Errorf("%s is not empty (it contains %s); choose another directory", dir, files[0].Name())
 	}
 
 	return nil

@@ -244,7 +244,7 @@ func (o InitOptions) addAdmin(ctx context.Context, dir string, authority cluster
 
 	for _, canned := range NewReplies() {
 		if err := ctl.Call(ctx, dir, "canned set", canned, nil); err != nil {
-			return "", fmt.Errorf("canned reply %s: %w", canned.Name, err)
+			return "", fmt.Errorf("saved reply %s: %w", canned.Name, err)
 		}
 	}
 

@@ -73,7 +73,7 @@ func Join(ctx context.Context, o JoinOptions) (r Joined, err error) {
 	}
 	defer func() {
 		if err != nil && errors.Is(ctx.Err(), context.Canceled) {
-			err = errors.New("interrupted; run it again with the same words, and it goes on")
+			err = errors.New("interrupted; run the same command again to resume")
 		}
 	}()
 	defer func() { err = errors.Join(err, HandOver(dir, ".")) }()
@@ -118,7 +118,7 @@ const silenceTimeout = time.Minute
 
 // catchUp replicates the Raft log and returns the number of voters.
 func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int, err error) {
-	fmt.Fprintf(o.Tell, "%s is admitted; it reads the desk's history now.\n", o.ID)
+	fmt.Fprintf(o.Tell, "%s is admitted and is now replicating the desk's data.\n", o.ID)
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 
@@ -126,7 +126,8 @@ func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int,
 	nodes, err = node.CatchUp(ctx, cfg, slog.New(slog.DiscardHandler), func(applied, last uint64) {
 		p.report(applied, last)
 		if time.Since(p.lastContact) > silenceTimeout {
-			stop(fmt.Errorf("for a minute no node of the desk has reached this machine at %s; open that port between the machines or name another --address, then run it again", o.peerAddress()))
+			stop(fmt.Errorf("no node could reach this machine at %s within a minute; open that port between the "+
+				"machines or use another --address, then try again", o.peerAddress()))
 		}
 	})
 
@@ -134,7 +135,7 @@ func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int,
 		err = why
 	}
 	if errors.Is(err, peers.ErrLeft) {
-		err = fmt.Errorf("%s was taken out of the desk, and an id never comes back; join with a new token, another --id and another directory", o.ID)
+		err = fmt.Errorf("%s was removed from the cluster, and node IDs cannot be reused; join with a new token, another --id and another directory", o.ID)
 	}
 	return nodes, err
 }
@@ -149,10 +150,11 @@ func (o JoinOptions) begin(dir string) (resumed bool, err error) {
 
 	switch {
 	case resumed && previous.ID != want.ID && exists(dir, certFile):
-		return resumed, fmt.Errorf("%s is that of %s, which the desk has admitted; go on with --id %s or, if it was taken out since, empty the directory first", dir, previous.ID, previous.ID)
+		return resumed, fmt.Errorf("%s belongs to node %s, which has already been admitted; resume with --id %s or, if it has "+
+			"since been removed, empty the directory first", dir, previous.ID, previous.ID)
 	case resumed && previous != want: // repeat the join request with the new address
 		if err := os.Remove(filepath.Join(dir, configFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return resumed, fmt.Errorf("write another address: %w", err)
+			return resumed, fmt.Errorf("use another address: %w", err)
 		}
 	case !resumed:
 		if err := checkEmpty(dir); err != nil {
@@ -275,7 +277,7 @@ func (o JoinOptions) requestAny(ctx context.Context, token peers.Token, q peers.
 		last = fmt.Errorf("%s: %w", addr, err)
 	}
 
-	return peers.JoinReply{}, fmt.Errorf("no node of the desk could be asked: %w; open the port between the machines, or make a new token on a node that is up", last)
+	return peers.JoinReply{}, fmt.Errorf("could not reach any node: %w; open the port between the machines, or create a new token on a node that is up", last)
 }
 
 // config returns the configuration file of the new node: what all nodes share, and its own addresses.

@@ -18,7 +18,7 @@ func HandOver(dir string, names ...string) error {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("look who owns %s: %w", dir, err)
+		return fmt.Errorf("find the owner of %s: %w", dir, err)
 	}
 
 	owner, ok := info.Sys().(*syscall.Stat_t)
@@ -28,7 +28,7 @@ func HandOver(dir string, names ...string) error {
 
 	root, err := os.OpenRoot(dir) // don't follow symlinks out of dir
 	if err != nil {
-		return fmt.Errorf("hand %s over to its owner: %w", dir, err)
+		return fmt.Errorf("change the owner of %s: %w", dir, err)
 	}
 	defer root.Close()
 
@@ -48,7 +48,7 @@ func HandOver(dir string, names ...string) error {
 			return root.Lchown(path, int(owner.Uid), int(owner.Gid))
 		})
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("hand %s over to its owner: %w", dir, err)
+			return fmt.Errorf("change the owner of %s: %w", dir, err)
 		}
 	}
 

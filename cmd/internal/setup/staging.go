@@ -38,12 +38,12 @@ func beginStaging(dest string) (*staging, error) {
 	}
 
 	if err != nil {
-		return nil, fmt.Errorf("look into %s: %w; choose another directory", dest, err)
+		return nil, fmt.Errorf("read %s: %w; choose another directory", dest, err)
 	}
 
 	m := &staging{dir: filepath.Join(dest, stagingName), dest: dest, lock: lock}
 	if err := disk.Lock(lock); err != nil {
-		busy := fmt.Errorf("a desk is being made in %s already; wait for it, or choose another directory", dest)
+		busy := fmt.Errorf("a desk is already being created in %s; wait for it, or choose another directory", dest)
 		return nil, errors.Join(busy, lock.Close())
 	}
 
@@ -73,7 +73,7 @@ func (s *staging) clear() error {
 
 	for _, name := range []string{configFile, caFile, certFile, keyFile, serverCertFile, serverKeyFile, stagingName} {
 		if err := os.RemoveAll(filepath.Join(s.dest, name)); err != nil {
-			return fmt.Errorf("take away what an interrupted attempt has left: %w", err)
+			return fmt.Errorf("clean up after an interrupted attempt: %w", err)
 		}
 	}
 	return nil
