@@ -75,11 +75,11 @@ func TestFollowingTheAuditLog(t *testing.T) {
 func TestAuditCheck(t *testing.T) {
 	lines := strings.SplitAfter(auditCopy, "\n")
 	for want, text := range map[string]string{
-		"":                      auditCopy,
-		"doesn't match":         strings.Replace(auditCopy, `"to":"admin"`, `"to":"lead"`, 1),
-		"is followed by":        lines[0] + lines[2],
-		"not a line of refdesk": lines[0] + lines[1][:20],
-		"the file has no ent":   "",
+		"":                       auditCopy,
+		"doesn't match":          strings.Replace(auditCopy, `"to":"admin"`, `"to":"lead"`, 1),
+		"is followed by":         lines[0] + lines[2],
+		"not an audit log entry": lines[0] + lines[1][:20],
+		"the file has no ent":    "",
 	} {
 		if err := checkAudit(strings.NewReader(text), io.Discard); (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("got %v, want %q", err, want)

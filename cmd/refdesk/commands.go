@@ -47,8 +47,8 @@ func groups() []group {
 			{"staff device", "ACCOUNT", "create or revoke a device password for an XMPP client", "eli --name phone", withDir(staffDevice)},
 			{"staff address", "[ACCOUNT]", "show or set a staff member's JID on your own XMPP server", "eli --usual", withDir(staffAddress)},
 			{"staff conflicts", "", "list username conflicts between the directory and existing accounts", "", withDir(staffNamesakes)},
-			{"staff confirm", "ACCOUNT...", "resolve a username conflict by linking the directory user to the account", "eli", withDir(staffDecide(true))},
-			{"staff separate", "ACCOUNT...", "unlink a directory user from the account with the same username", "eli", withDir(staffDecide(false))},
+			{"staff link", "ACCOUNT...", "resolve a username conflict by linking the directory user to the account", "eli", withDir(staffDecide(true))},
+			{"staff unlink", "ACCOUNT...", "unlink a directory user from the account with the same username", "eli", withDir(staffDecide(false))},
 
 			{name: "dept", summary: "manage departments"},
 			{"dept add", "ID", "add a department", `maps --name "Map Room" --hours "mon-fri 9:00-17:00"`, withDir(deptSet)},
@@ -141,8 +141,13 @@ func groups() []group {
 // Aliases map command and flag names of earlier releases to the current ones. They keep scripts
 // working and are hidden from the help.
 var (
-	commandAliases = map[string]string{"canned": "replies", "staff namesakes": "staff conflicts"}
-	flagAliases    = map[string]string{"backups": "helpers", "ring-backup": "ring-helpers", "try": "dry-run"}
+	commandAliases = map[string]string{
+		"canned":          "replies",
+		"staff namesakes": "staff conflicts",
+		"staff confirm":   "staff link",
+		"staff separate":  "staff unlink",
+	}
+	flagAliases = map[string]string{"backups": "helpers", "ring-backup": "ring-helpers", "try": "dry-run"}
 )
 
 // withDir adds the flag --dir to a command that talks to the node on this machine.

@@ -24,7 +24,7 @@ func printHelp(w io.Writer, c command) {
 	case c.run == nil:
 		fmt.Fprintf(w, "Usage: refdesk %s SUBCOMMAND …\n\n%s\n\n", c.name, c.description())
 		for _, sub := range subcommands(c.name) {
-			fmt.Fprintf(w, "  %-8s %s\n  %8s   %s\n", sub.lastWord(), sub.summary, "", sub.exampleLine())
+			fmt.Fprintf(w, "  %-9s %s\n  %9s   %s\n", sub.lastWord(), sub.summary, "", sub.exampleLine())
 		}
 		fmt.Fprintf(w, "\nFor a subcommand's arguments and flags: refdesk help %s SUBCOMMAND\n", c.name)
 	default:

@@ -112,9 +112,9 @@ func TestExamplesParse(t *testing.T) {
 
 func TestUsageErrorsMentionHelp(t *testing.T) {
 	for line, want := range map[string]string{
-		"stuff":          `refdesk: there is no command "stuff"; for help, run refdesk -h`,
-		"help stuff":     `refdesk: there is no command "stuff"; for help, run refdesk -h`,
-		"dept":           `refdesk dept: choose what to do: add, set or list; for help, run refdesk dept -h`,
+		"stuff":          `refdesk: unknown command "stuff"; for help, run refdesk -h`,
+		"help stuff":     `refdesk: unknown command "stuff"; for help, run refdesk -h`,
+		"dept":           `refdesk dept: missing subcommand: add, set or list; for help, run refdesk dept -h`,
 		"help dept drop": `refdesk dept: "drop" isn't one of add, set, list; for help, run refdesk dept -h`,
 		"dept add":       `refdesk dept: add takes one name; for help, run refdesk dept add -h`,
 	} {
@@ -285,6 +285,8 @@ func TestCommandAliases(t *testing.T) {
 	for former, want := range map[string]string{
 		"canned undo":     "replies undo",
 		"staff namesakes": "staff conflicts",
+		"staff confirm":   "staff link",
+		"staff separate":  "staff unlink",
 	} {
 		got, rest := findCommand(strings.Fields(former + " -h"))
 		if got.name != want || !slices.Equal(rest, []string{"-h"}) {

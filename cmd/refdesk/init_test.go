@@ -51,12 +51,12 @@ func TestInitQuestions(t *testing.T) {
 			"directly, with every kind of mistake",
 			"\n\nyes\n1\nhttps://desk.willowmere.org:8443\n192.0.2.7\ndesk\ndesk.lan\nbücherei.de\nnobody\nit@willowmere\nit@willowmere.org\n", nil,
 			setup.InitOptions{Name: "Library", Access: setup.Direct, URL: "https://xn--bcherei-n2a.de", Domain: "xn--bcherei-n2a.de", Email: "it@willowmere.org"},
-			[]string{`"yes" isn't one of them`, "the name alone", "That is an IP address", `"desk" isn't a full name`, "won't issue a certificate for desk.lan", "Type one address"},
+			[]string{`"yes" isn't one of the options`, "only the host name", "That is an IP address", `"desk" isn't a fully qualified host name`, "won't issue a certificate for desk.lan", "Type one email address"},
 		},
 		{
 			"behind a web server that has the port already", "\n\n1\n\n\n\n", syscall.EADDRINUSE,
 			setup.InitOptions{Name: "Library", Access: setup.Proxy, URL: "https://n0.library.example.org", Domain: "n0.library.example.org"},
-			[]string{"[2]", "Another program has port 443", "[this machine]"},
+			[]string{"[2]", "Port 443 is in use", "[this machine]"},
 		},
 		{
 			"behind a web server elsewhere", "\n\n2\ndesk.lan\nproxy\n192.0.2.7\n", nil,
@@ -69,7 +69,7 @@ func TestInitQuestions(t *testing.T) {
 		{
 			"by somebody who isn't root", "\n\n1\n3\n", &os.SyscallError{Syscall: "bind", Err: syscall.EACCES},
 			setup.InitOptions{Name: "Library", Access: setup.Local, Domain: "localhost"},
-			[]string{"[2]", "put sudo in front"},
+			[]string{"[2]", "rerun the command with sudo"},
 		},
 		{"to try it", "\n\n3\n", nil, setup.InitOptions{
 			Name:   "Library",
@@ -124,7 +124,7 @@ func TestInitAccess(t *testing.T) {
 		"--access direct --email it@library.org":         "needs --url",
 		"--access direct --url https://desk.library.org": "needs --email",
 		"--access proxy --url http://desk.library.org":   "needs --url",
-		"--access local --url https://desk.library.org":  "leave out --url",
+		"--access local --url https://desk.library.org":  "cannot be combined with --url",
 		"--access tunnel": "write direct, proxy or local",
 	} {
 		var out, errs bytes.Buffer
@@ -160,23 +160,23 @@ func TestFirstSteps(t *testing.T) {
 	}{
 		{func(s *firstSteps) { s.access = setup.Direct }, []string{
 			"desk.example.        A      192.0.2.7\n", "staff.desk.example.  CNAME  desk.example.\n", "files.desk.example.  CNAME  desk.example.\n",
-			"2. Open port 443", "3. Start the desk", "refdesk serve -c /srv/desk/refdesk.toml", "4. Open this link", "/link/x", "refdesk status",
+			"2. Open port 443", "3. Start the desk", "refdesk serve -c /srv/desk/refdesk.toml", "4. Open this one-time link", "/link/x", "refdesk status",
 		}},
-		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.MustParseAddr("10.0.0.7") }, []string{"A      10.0.0.7\n", "in your own network"}},
+		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.MustParseAddr("10.0.0.7") }, []string{"A      10.0.0.7\n", "private IP address"}},
 		{func(s *firstSteps) {
 			s.access, s.lookups = setup.Direct, []deskurl.Lookup{
 				{Host: "desk.example", Addresses: []netip.Addr{s.address}},
 				{Host: "staff.desk.example", Missing: true},
 				{Host: "files.desk.example", Addresses: []netip.Addr{netip.MustParseAddr("192.0.2.99")}},
 			}
-		}, []string{"desk.example is there already", "staff.desk.example is missing", "files.desk.example leads to 192.0.2.99", "2. Open port 443"}},
-		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.Addr{} }, []string{"A      ADDRESS\n", "ADDRESS is"}},
+		}, []string{"desk.example already exists", "staff.desk.example is missing", "files.desk.example points to 192.0.2.99", "2. Open port 443"}},
+		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.Addr{} }, []string{"A      ADDRESS\n", "Replace ADDRESS"}},
 		{func(s *firstSteps) { s.access = setup.Proxy }, []string{
-			`2. Set up the web server`, `sed 's/desk\.example/desk.example/g' /usr/share/doc/refdesk/docs/proxy/nginx.conf >/etc/nginx/conf.d/refdesk.conf`,
-			"3. Start the desk", "4. Open this link",
+			`2. Set up the reverse proxy`, `sed 's/desk\.example/desk.example/g' /usr/share/doc/refdesk/docs/proxy/nginx.conf >/etc/nginx/conf.d/refdesk.conf`,
+			"3. Start the desk", "4. Open this one-time link",
 		}},
 		{func(s *firstSteps) { s.access, s.proxyIP = setup.Proxy, "2001:db8::7" }, []string{
-			"AAAA   2001:db8::7\n", "2. Set up the web server on 2001:db8::7", "Let nobody but 2001:db8::7", "3. Start",
+			"AAAA   2001:db8::7\n", "2. Set up the reverse proxy on 2001:db8::7", "Allow only 2001:db8::7", "3. Start",
 		}},
 		{func(s *firstSteps) { s.access, s.link = setup.Local, "http://staff.localhost:8080/link/x" }, []string{"1. Start", "2. Open", "ssh -L 8080:127.0.0.1:8080"}},
 	} {

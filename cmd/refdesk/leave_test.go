@@ -41,9 +41,9 @@ func TestLeaveNeedsConfirmation(t *testing.T) {
 		asks       []string
 		goes       bool
 	}{
-		{"n1", "yes\n", []string{"n1 is running, and leads the desk.", "Without it, the desk has no majority."}, true},
+		{"n1", "yes\n", []string{"n1 is running and is the leader.", "Without it, the cluster loses quorum."}, true},
 		{"n1", "y\n", []string{"Type yes"}, false},
-		{"", "\n", []string{"n0 is running. If it leaves, that is for good"}, false},
+		{"", "\n", []string{"n0 is running. Removal is permanent"}, false},
 		{"n1", "", []string{"Type yes"}, false},
 		{"n3", "yes\n", []string{"n3 is running"}, true},
 		{"n2", "", nil, true},
@@ -63,7 +63,7 @@ func TestLeaveNeedsConfirmation(t *testing.T) {
 	}
 
 	status.Nodes[2].Up = true
-	if got := leaveWarning(status, "n1"); !strings.Contains(got, "no other node may fail") {
+	if got := leaveWarning(status, "n1"); !strings.Contains(got, "cannot tolerate a node failure") {
 		t.Errorf("of three that are up: %s", got)
 	}
 }

@@ -38,7 +38,7 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", n.Account, state, n.Name, n.Email, n.Subject)
 	}
 
-	fmt.Fprintln(w, "\nThe same person: refdesk staff confirm ACCOUNT\nSomebody else:   refdesk staff separate ACCOUNT")
+	fmt.Fprintln(w, "\nSame person:      refdesk staff link ACCOUNT\nDifferent person: refdesk staff unlink ACCOUNT")
 	return w.Flush()
 }
 

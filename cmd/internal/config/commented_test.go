@@ -43,7 +43,7 @@ func TestCommentedKeepsNonDefaults(t *testing.T) {
 		t.Errorf("it reads back otherwise: %s", diff)
 	}
 
-	for _, want := range []string{"# this node's permanent name", "`refdesk config`", "\n[clocks]\ntransfer = \"1m30s\""} {
+	for _, want := range []string{"# this node's permanent ID", "`refdesk config`", "\n[clocks]\ntransfer = \"1m30s\""} {
 		if !strings.Contains(string(text), want) {
 			t.Errorf("%q is missing in:\n%s", want, text)
 		}

@@ -114,8 +114,8 @@ level = "loud"
 	}
 
 	for _, part := range []string{
-		"refdesk.toml:3: desk.nmae: there is no such key; did you mean desk.name?",
-		"refdesk.toml:13: clocks.claim_deadlin: there is no such key; did you mean clocks.claim_deadline?",
+		"refdesk.toml:3: desk.nmae: unknown key; did you mean desk.name?",
+		"refdesk.toml:13: clocks.claim_deadlin: unknown key; did you mean clocks.claim_deadline?",
 		`refdesk.toml:11: clocks.transfer: write a duration such as "20s"`,
 	} {
 		if !strings.Contains(err.Error(), part) {

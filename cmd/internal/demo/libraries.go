@@ -175,14 +175,14 @@ func (d Desk) consortiumTour() string {
 	fmt.Fprintf(&b, "  Several libraries share this desk. See how one answers for another in the evening:\n\n")
 	fmt.Fprintf(&b, "  4. A patron of Harbour Library, which is closed at the moment:  %s/chat/harbour\n     Ask what a late book costs.\n\n", d.HTTP)
 	for i, step := range []string{
-		d.Operators[0].account() + "'s page rings at once, without the question. Take the chat: Harbour's card is beside it,\n" +
-			"the reply “fees” is Harbour's, and the patron reads for which library you work.",
-		"Transfer it to Reference, and take it again: it is still Harbour's. Under More, call for help.",
-		"Sign in as omar, who leads Harbour Library. The chat is under Urgent, and Figures say who answered.\n" +
+		d.Operators[0].account() + "'s page rings at once, without the question. Claim the chat: Harbour's profile is beside it,\n" +
+			"the saved reply “fees” is Harbour's, and the patron sees which library you work for.",
+		"Transfer it to Reference, and claim it again: it is still Harbour's. Under More, call for help.",
+		"Sign in as omar, who leads Harbour Library. The chat is under Urgent, and Statistics shows who answered.\n" +
 			"In the chat, under More, send the partner a correction.",
-		"As omar, start a ticket and hand it on: Willowmere is offered, Hillside isn't, and you keep it in sight.\n" +
-			"Under Settings, Libraries are Harbour's contacts, own words and people. Import a patron directory: it is Harbour's alone.",
-		"As " + adminAccount + ", under Libraries, let all help each other: reference harbour hillside.\n" +
+		"As omar, create a ticket and transfer it: Willowmere is offered, Hillside isn't, and you can still see it.\n" +
+			"Settings > Libraries has Harbour's contacts, synonyms and staff. Import a patron directory: it is Harbour's alone.",
+		"As " + adminAccount + ", under Libraries, make all three partners: reference harbour hillside.\n" +
 			"Then open Harbour Library, and see what removing it would do.",
 	} {
 		fmt.Fprintf(&b, "  %d. %s\n\n", 5+i, strings.ReplaceAll(step, "\n", "\n     "))

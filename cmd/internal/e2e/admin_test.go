@@ -64,7 +64,7 @@ func TestAdministration(t *testing.T) {
 		}
 	}
 	says("Map Room", "dept", "set", "maps", "--default")
-	warns("Give another department --default", "dept", "set", "maps", "--default=false")
+	warns("Set --default on another department", "dept", "set", "maps", "--default=false")
 	says("(reference)", "dept", "set", "reference", "--default")
 	refuses("no span of hours", 2, "dept", "set", "maps", "--hours", "sat 10")
 	refuses("no department nowhere", 1, "dept", "set", "nowhere", "--name", "X")
@@ -80,14 +80,14 @@ func TestAdministration(t *testing.T) {
 	}
 
 	says("bea is added", "staff", "add", "bea", "--name", "Bea Ruiz", "--departments", "maps", "--email", "bea@library.test")
-	says("This desk doesn't send e-mail, so nothing is on its way to bea@library.test. Hand this link over, it works once: http", "staff", "invite", "bea")
+	says("This desk doesn't send email, so nothing is on its way to bea@library.test. Hand this link over, it works once: http", "staff", "invite", "bea")
 	says("cy is added", "staff", "add", "cy", "--departments", "maps")
 	link := regexp.MustCompile(`http\S+/link/\S+`).FindString(says("has no address", "staff", "invite", "cy"))
 	if page := get(t, link); !strings.Contains(page, "<form") || !strings.Contains(page, `method="post"`) {
 		t.Errorf("the invitation's page: %.300q", page)
 	}
-	refuses("no member of staff", 1, "staff", "invite", "nobody")
-	warns("cy@library.test is cy's address from now on", "staff", "invite", "cy", "--email", "cy@library.test")
+	refuses("no staff member", 1, "staff", "invite", "nobody")
+	warns("cy@library.test is now cy's email address", "staff", "invite", "cy", "--email", "cy@library.test")
 	says("is in maps", "staff", "set", "cy", "--role", "trainee")
 	says("on its way to cy@library.test", "staff", "invite", "cy")
 	says("is in maps", "staff", "set", "cy", "--email", "")

@@ -75,7 +75,7 @@ func TestCLIErrorsAreOneSentence(t *testing.T) {
 		code int
 		has  string
 	}{
-		"no command":              {nil, 2, ""},
+		"no command":         {nil, 2, ""},
 		"an unknown command":      {[]string{"dmeo"}, 2, "dmeo"},
 		"an unknown flag":         {[]string{"demo", "--nodez", "1"}, 2, "nodez"},
 		"a stray argument":        {[]string{"demo", "now"}, 2, "now"},
@@ -88,7 +88,7 @@ func TestCLIErrorsAreOneSentence(t *testing.T) {
 		"a file that isn't there": {[]string{"serve", "-c", "/nonexistent/refdesk.toml"}, 1, "/nonexistent/refdesk.toml"},
 		"a mistake in the file":   {[]string{"check", "-c", wrong}, 1, ":2: desk.nmae"},
 		"no desk runs there":      {[]string{"staff", "list", "--dir", t.TempDir()}, 1, "no desk is running"},
-		"backup to nowhere":       {[]string{"backup"}, 2, "name the directory"},
+		"backup to nowhere":       {[]string{"backup"}, 2, "specify the backup directory"},
 		"backup of no desk":       {[]string{"backup", "b", "--dir", t.TempDir()}, 1, "desk.key is missing"},
 		"restore without a place": {[]string{"restore", "b"}, 2, "empty directory"},
 		"restore of no backup":    {[]string{"restore", t.TempDir(), "r"}, 1, "is no backup"},

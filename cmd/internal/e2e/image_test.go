@@ -62,7 +62,7 @@ func TestImage(t *testing.T) {
 
 func (im builtImage) oneNode(t *testing.T) {
 	m := im.machine(t, newNetwork(t, 1).hosts[0], "")
-	m.runLine("The desk is made", "docker compose run --rm init")
+	m.runLine("Desk created", "docker compose run --rm init")
 	m.runLine("", "docker compose up -d")
 	m.waitsFor("The last backup is from") // a night that was missed is made up for
 	m.assertChatWorks()
@@ -89,7 +89,7 @@ func (im builtImage) threeNodes(t *testing.T) {
 	for i, h := range newNetwork(t, 3).hosts {
 		m := im.machine(t, h, fmt.Sprint("n", i))
 		if all = append(all, m); i == 0 {
-			m.runLine("The desk is made", "docker compose run --rm init")
+			m.runLine("Desk created", "docker compose run --rm init")
 		} else {
 			said := all[0].runLine("refdesk join", "docker compose exec desk refdesk token")
 			m.words = []string{"TOKEN", regexp.MustCompile(`refdesk-join-\S+`).FindString(said)}

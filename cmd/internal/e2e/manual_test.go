@@ -346,7 +346,7 @@ func (m *manual) firstDay(n0 *machine) {
 	m.t.Helper()
 	m.skip("make package", "TestPackage installs it, on a Debian of its own")
 	m.skip("scp", "the same")
-	n0.assertOutput("leads on to a list of", m.next("refdesk init")+" /var/lib/refdesk") // without a terminal it asks nothing
+	n0.assertOutput("see the setup checklist", m.next("refdesk init")+" /var/lib/refdesk") // without a terminal it asks nothing
 	n0.systemctl(m.next("systemctl enable"))
 	n0.assertOutput("One node is the whole desk", m.next(statusCommand))
 	n0.assertOutput("(reference) is open: mon-sun", m.next("refdesk dept add reference"))
@@ -449,11 +449,11 @@ func (m *manual) movingIn(x *machine) {
 		}
 	}
 	x.assertOutput("1 person new, 0 known already. Nothing was done yet. The first:\nnia: Nia Moss, nia@library.example, lead, reference", m.next("refdesk staff import"))
-	x.assertOutput("1 person new, 0 known already. Nobody was invited yet", m.next("refdesk staff import"))
+	x.assertOutput("1 person new, 0 known already. No invitations were sent", m.next("refdesk staff import"))
 	x.assertOutput("The import of 1 person is undone.", m.next("refdesk staff undo"))
 	m.faqs(x)
 	x.assertOutput("opening-hours: We open at **nine**.", m.next("refdesk replies import"))
-	x.assertOutput("1 new, 0 changed, 0 as they were. To take it back", m.next("refdesk replies import"))
+	x.assertOutput("1 new, 0 changed, 0 as they were. To undo the import", m.next("refdesk replies import"))
 	x.assertOutput("The import of 1 reply is undone.", m.next("refdesk replies undo"))
 	x.assertOutput("saved.csv: 21 replies", m.next("refdesk replies export"))
 	m.rota(x)
@@ -529,7 +529,7 @@ func (m *manual) restore(old *machine, join [3]string, lose func()) *machine {
 
 	n5.die()
 	new.systemctl(m.next("systemctl stop"))
-	new.ends(1, "n5 would be removed for good", m.next("refdesk recover"))
+	new.ends(1, "n5 would be removed permanently", m.next("refdesk recover"))
 	new.assertOutput("Done.", m.next("refdesk recover"))
 	new.systemctl(m.next("systemctl start"))
 	new.until(regexp.MustCompile(`One node is the whole desk`))

@@ -15,7 +15,7 @@ import (
 
 // firstSteps are the addresses and the account in the steps that the demo prints, in their order.
 var firstSteps = regexp.MustCompile(`(?s)1\. .*?(http://\S+)\s+Sign in as (\S+) with the password (\S+), and press Start\..*` +
-	`2\. .*?(http://\S+)\s+Press “Chat with us”.*3\. .*Press Take, and answer`)
+	`2\. .*?(http://\S+)\s+Click “Chat with us”.*3\. .*Click Claim and reply`)
 
 // Whoever does what the demo prints, step by step, has asked and answered a question at the end.
 func TestNewcomer(t *testing.T) {

@@ -99,7 +99,7 @@ func TestServiceDirectory(t *testing.T) {
 	if out, err := as(0, dir, "staff", "list").CombinedOutput(); err != nil || !strings.Contains(string(out), "admin") {
 		t.Errorf("root asks for the staff: %v, %s", err, out)
 	}
-	if out, err := as(serviceUser+1, lib, "staff", "list", "--dir", dir).CombinedOutput(); err == nil || !strings.Contains(string(out), "put sudo in front") {
+	if out, err := as(serviceUser+1, lib, "staff", "list", "--dir", dir).CombinedOutput(); err == nil || !strings.Contains(string(out), "use sudo") {
 		t.Errorf("somebody else asks for the staff: %v, %s", err, out)
 	}
 	_ = node.Process.Signal(syscall.SIGTERM)

@@ -81,7 +81,7 @@ func (s system) reloads() {
 	}
 	put("[log]\nlevel = \"loud\"\n")
 	s.assertFails("Job for refdesk.service failed", "systemctl reload refdesk")
-	s.runLine("log.level: write debug, info, warn or error", "systemctl status --no-pager --full refdesk")
+	s.runLine("log.level: must be debug, info, warn or error", "systemctl status --no-pager --full refdesk")
 	put("[log]\nlevel = \"debug\"\n")
 	s.runLine("", "systemctl reload refdesk")
 	s.runLine("The configuration is the same as before", "refdesk reload")

@@ -67,7 +67,7 @@ func TestInstalled(t *testing.T) {
 	}
 	s := system{t: t, root: root, program: "/opt/desk/bin/refdesk"}
 	base := testenv.Ports(t, 5)
-	s.assertOutput("The desk is made", s.program, "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
+	s.assertOutput("Desk created", s.program, "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
 	s.serve(s.command(s.program, "serve"), addressAt(base))
 }
 
@@ -159,7 +159,7 @@ func TestPackage(t *testing.T) {
 	s.assertOutput("make a desk with refdesk init", install...)
 
 	base := testenv.Ports(t, 5)
-	s.assertOutput("The desk is made", "refdesk", "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
+	s.assertOutput("Desk created", "refdesk", "init", "/var/lib/refdesk", "--http", addressAt(base), "--xmpp", addressAt(base+1))
 	s.serve(s.service("refdesk.service"), addressAt(base))
 	s.assertChatWorks(addressAt(base), addressAt(base+1))
 	if out, err := s.service("refdesk-backup.service").CombinedOutput(); err != nil {

@@ -29,7 +29,7 @@ func TestPackageTroubles(t *testing.T) {
 		}
 	})
 	s.runLine("", "echo 'hosts: files' >>/etc/nsswitch.conf; sed -i '/^hosts:.*dns/d' /etc/nsswitch.conf; echo 127.0.0.1 localhost >/etc/hosts")
-	s.runLine("The desk is made", "refdesk init /var/lib/refdesk --access proxy --url https://desk.willowmere.lan --cluster 127.0.0.1:7400 && cp "+serviceFile+" /good.toml")
+	s.runLine("Desk created", "refdesk init /var/lib/refdesk --access proxy --url https://desk.willowmere.lan --cluster 127.0.0.1:7400 && cp "+serviceFile+" /good.toml")
 	s.trouble("systemctl enable --quiet --now refdesk", "The DNS has no record for desk.willowmere.lan",
 		"echo 127.0.0.1 desk.willowmere.lan staff.desk.willowmere.lan files.desk.willowmere.lan >>/etc/hosts")
 

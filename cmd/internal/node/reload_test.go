@@ -156,7 +156,7 @@ func TestReloadResult(t *testing.T) {
 		var broken error
 		file := cfg.Clone()
 		n.opts.Read = func() (config.Config, config.Problems, error) {
-			return file, config.Problems{{Key: "desk.nam", Text: "there is no such key", Unknown: true}}, broken
+			return file, config.Problems{{Key: "desk.nam", Text: "unknown key", Unknown: true}}, broken
 		}
 
 		file.HTTP.Sites = []string{"https://www.library.example"}
@@ -176,7 +176,7 @@ func TestReloadResult(t *testing.T) {
 			t.Errorf("status says that %q wait for a restart", s.Waiting)
 		}
 
-		broken = errors.New("refdesk.toml:3: write a text in quotes")
+		broken = errors.New("refdesk.toml:3: write a quoted string")
 		if err := ctl.Call(ctx, cfg.Desk.Dir, "reload", nil, &r); err == nil || err.Error() != broken.Error() {
 			t.Errorf("with a broken file: %v", err)
 		}

@@ -77,7 +77,7 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 		status("has an account of their name already: rosa.")
 		signIn("rosa", account.ErrTaken)
 		var outcome string
-		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "opens the account rosa") {
+		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "is now linked to the account rosa") {
 			t.Errorf("confirmed: %q, %v", outcome, err)
 		}
 		signIn("rosa", nil)

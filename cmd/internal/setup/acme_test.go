@@ -346,7 +346,7 @@ func TestNoPublicAuthorityForPrivateNames(t *testing.T) {
 		cfg.Desk.Domain = name
 		cfg.TLS.ACME.Email = "it@library.example"
 		text := cfg.Encode()
-		if _, err := config.Parse("refdesk.toml", text); err == nil || !strings.Contains(err.Error(), "Let's Encrypt signs no certificate for "+name) {
+		if _, err := config.Parse("refdesk.toml", text); err == nil || !strings.Contains(err.Error(), "Let's Encrypt cannot issue a certificate for "+name) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -73,7 +73,7 @@ func TestInterruptedJoin(t *testing.T) {
 				}
 			}
 
-			if _, err := Join(ctx, j); err == nil || !strings.Contains(err.Error(), "run it again with the same words") {
+			if _, err := Join(ctx, j); err == nil || !strings.Contains(err.Error(), "run the same command again") {
 				t.Fatalf("it was not interrupted: %v", err)
 			}
 

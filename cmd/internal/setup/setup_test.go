@@ -59,10 +59,10 @@ func TestInit(t *testing.T) {
 	}
 
 	text, _ := os.ReadFile(file)
-	if !strings.Contains(string(text), "# this node's permanent name") {
+	if !strings.Contains(string(text), "# this node's permanent ID") {
 		t.Error("the configuration has no comments")
 	}
-	if _, _, err := Init(t.Context(), o); err == nil || !strings.Contains(err.Error(), "holds a node already") {
+	if _, _, err := Init(t.Context(), o); err == nil || !strings.Contains(err.Error(), "already contains a node") {
 		t.Errorf("a second time: %v", err)
 	}
 
@@ -80,13 +80,13 @@ func TestInitRefuses(t *testing.T) {
 
 	file := filepath.Join(dir, "thesis.odt")
 	for want, change := range map[string]func(*InitOptions){
-		"is not empty (thesis.odt is there)": func(o *InitOptions) { o.Dir = dir },
-		"choose another":                     func(o *InitOptions) { o.Dir = filepath.Join(file, "desk") },
-		"desk.domain":                        func(o *InitOptions) { o.Domain = "No Domain" },
-		"cluster.id":                         func(o *InitOptions) { o.ID = "N 0" },
-		"cluster.address":                    func(o *InitOptions) { o.Cluster = ":7400" },
-		"there is no such key":               func(o *InitOptions) { o.Set = []string{"desk.nam=x"} },
-		"the account":                        func(o *InitOptions) { o.Admin = "no account" },
+		"is not empty (it contains thesis.odt)": func(o *InitOptions) { o.Dir = dir },
+		"choose another":                        func(o *InitOptions) { o.Dir = filepath.Join(file, "desk") },
+		"desk.domain":                           func(o *InitOptions) { o.Domain = "No Domain" },
+		"cluster.id":                            func(o *InitOptions) { o.ID = "N 0" },
+		"cluster.address":                       func(o *InitOptions) { o.Cluster = ":7400" },
+		"unknown key":                           func(o *InitOptions) { o.Set = []string{"desk.nam=x"} },
+		"the account":                           func(o *InitOptions) { o.Admin = "no account" },
 	} {
 		t.Run(want, func(t *testing.T) {
 			o := options(filepath.Join(t.TempDir(), "desk"))
@@ -210,7 +210,7 @@ func TestJoin(t *testing.T) {
 		"there is a node n0":  func(j *JoinOptions) { j.ID = "n0" },
 		"runs there already":  func(j *JoinOptions) { j.Dir = o.Dir },
 		"cluster.id":          func(j *JoinOptions) { j.ID = "N1" },
-		"no node of the desk": func(j *JoinOptions) {
+		"could not reach any node": func(j *JoinOptions) {
 			x := broken
 			x.Addresses = []string{"127.0.0.1:1"}
 			j.Token, j.Dir = x.String(), filepath.Join(t.TempDir(), "x")
@@ -290,7 +290,7 @@ func TestInitInExistingDirectory(t *testing.T) {
 	if exists(dir, stagingName) || DataIn(dir) != filepath.Join(dir, dataDir) {
 		t.Error("the desk isn't in its place")
 	}
-	if _, _, err := Init(t.Context(), options(dir)); err == nil || !strings.Contains(err.Error(), "holds a node already") {
+	if _, _, err := Init(t.Context(), options(dir)); err == nil || !strings.Contains(err.Error(), "already contains a node") {
 		t.Errorf("a second time: %v", err)
 	}
 }

@@ -16,7 +16,7 @@ func TestDepartmentPublicName(t *testing.T) {
 	rosa := l.as("rosa")
 	for _, c := range []struct{ typed, says, want string }{
 		{" Ask  the library ", "", "Ask the library"},
-		{strings.Repeat("x", 201), "The name for patrons has at most 200 characters.", "Ask the library"},
+		{strings.Repeat("x", 201), "The name for patrons can have at most 200 characters.", "Ask the library"},
 		{"", "", "Reference"},
 	} {
 		if page := rosa.post("/departments/reference", "name", "Reference", "zone", "UTC", "public_name", c.typed); !strings.Contains(page.text(), c.says) {

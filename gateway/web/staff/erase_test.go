@@ -41,14 +41,14 @@ func TestErase(t *testing.T) {
 		form []string
 		says string
 	}{
-		"nothing":            {nil, "Please give an address"},
+		"nothing":            {nil, "Enter an email address"},
 		"both":               {[]string{"email", "ada@patron.example", "number", "1"}, "either a person or a number"},
 		"no number":          {[]string{"number", "one"}, "digits only"},
 		"no such number":     {[]string{"number", "77"}, "no chat or ticket"},
 		"nobody":             {[]string{"email", "eve@patron.example"}, "has nothing about that"},
-		"no address":         {[]string{"email", "ada"}, "has an @"},
+		"no address":         {[]string{"email", "ada"}, "valid email address"},
 		"too short a name":   {[]string{"name", "Ada"}, "too short"},
-		"somebody who works": {[]string{"email", ana.Email}, "who works here"},
+		"somebody who works": {[]string{"email", ana.Email}, "who is a staff member"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			v.post("/erase", c.form...).assertContains(t, http.StatusUnprocessableEntity, c.says)

@@ -66,7 +66,7 @@ func TestTheSecondLibraryAsksWhoseTheFAQsAre(t *testing.T) {
 	lacks(t, rosa.get("/libraries"), "Whose are they?")
 	rosa.postAndFollow("/libraries", "key", "k1", "name", "First", "departments", "reference")
 	rosa.get("/libraries").assertContains(t, http.StatusOK, "The desk has 1 FAQ from before. Whose are they?")
-	rosa.postAndFollow("/libraries", "key", "k2", "name", "Second", "departments", "digital", "whose", "first").assertContains(t, http.StatusOK, "First has got 1 FAQ")
+	rosa.postAndFollow("/libraries", "key", "k2", "name", "Second", "departments", "digital", "whose", "first").assertContains(t, http.StatusOK, "First now owns 1 FAQ")
 	lacks(t, rosa.get("/libraries"), "What belongs to no library")
 }
 
@@ -119,7 +119,7 @@ func TestLibraryExport(t *testing.T) {
 		t.Errorf("its tickets aren't read as tickets: %v", err)
 	}
 
-	rosa.get("/libraries/north/remove").assertContains(t, http.StatusOK, "no other library is offered them", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
+	rosa.get("/libraries/north/remove").assertContains(t, http.StatusOK, "stay private", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
 	rosa.get("/libraries/north/remove?to=east").assertContains(t, http.StatusOK, "The contacts of East Library read its 1 urgent chat", "The FAQs become drafts", "Hand it over to East Library and remove it")
 	rosa.postAndFollow("/libraries/north/remove", "key", "k1").assertContains(t, http.StatusOK, "The library was removed")
 }

@@ -203,7 +203,7 @@ func TestLibrariesPage(t *testing.T) {
 	}
 	rosa.post("/libraries", "name", "Harbour Library", "key", "k0").assertContains(t, http.StatusUnprocessableEntity, "choose at least one department")
 	rosa.postAndFollow("/libraries", "name", "Harbour Library", "departments", "reference", "key", "k1").assertContains(t, http.StatusOK, "Next, write the card")
-	rosa.post("/libraries", "name", "Harbour library", "departments", "digital", "key", "k2").assertContains(t, http.StatusUnprocessableEntity, "There is a library with that name already")
+	rosa.post("/libraries", "name", "Harbour library", "departments", "digital", "key", "k2").assertContains(t, http.StatusUnprocessableEntity, "A library with that name already exists")
 
 	l.makeConsortium()
 	lena := l.as("lena") // leads the reference desk

@@ -124,7 +124,7 @@ func TestMailAccounts(t *testing.T) {
 		t.Errorf("the secret is %q, or on the page", p.typed)
 	}
 	second := append([]string{"server", "mail.library.example:587", "password", "x"}, "address", "second@library.example", "sign_in", "password", "departments", "reference")
-	rosa.post("/mail-accounts/new", second...).assertContains(t, http.StatusUnprocessableEntity, "One of these departments has a mail account already.")
+	rosa.post("/mail-accounts/new", second...).assertContains(t, http.StatusUnprocessableEntity, "One of these departments already has a mail account.")
 
 	to := rosa.post(path + "/sign-in").location()
 	if !strings.HasPrefix(to, "https://login.provider.example/?") {

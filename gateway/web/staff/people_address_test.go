@@ -19,13 +19,13 @@ func TestAddressOnTheLibrarysServer(t *testing.T) {
 	l.as("ana").get("/devices").assertContains(t, http.StatusOK, "ask an admin to connect you")
 	for _, wrong := range []string{"ana", "library.example", "ana@library.example/pc", "a na@library.example"} {
 		p := v.post("/people/ana/address", "address", wrong)
-		p.assertContains(t, http.StatusUnprocessableEntity, "looks like")
+		p.assertContains(t, http.StatusUnprocessableEntity, "Enter a JID such as")
 		if p.value("address") != wrong {
 			t.Errorf("%q is lost", wrong)
 		}
 	}
 	v.postAndFollow("/people/ana/address", "address", "A.Lima@Library.example").assertContains(t, http.StatusOK, "Chats ring for Ana Lima at a.lima@library.example.")
-	v.post("/people/ben/address", "address", "a.lima@library.example").assertContains(t, http.StatusUnprocessableEntity, "Somebody else has that address")
+	v.post("/people/ben/address", "address", "a.lima@library.example").assertContains(t, http.StatusUnprocessableEntity, "already uses that JID")
 	l.doAsAdmin(&desk.NoteSubscription{Account: "ana", Address: "a.lima@library.example", Subscription: desk.Subscribed})
 	v.get("/people/ana").assertContains(t, http.StatusOK, "Chats ring there while they are online")
 	l.as("ana").get("/devices").assertContains(t, http.StatusOK, "a.lima@library.example", "accept the contact request of desk@chat.desk.example")

@@ -20,15 +20,15 @@ func TestAddPerson(t *testing.T) {
 		edit []string
 		says string
 	}{
-		"account taken":            {[]string{"account", "ana"}, "somebody with that account already"},
-		"account with a blank":     {[]string{"account", "a na"}, "An account has"},
-		"account with a slash":     {[]string{"account", "a/b"}, "An account has"},
-		"account that looks alike": {[]string{"account", "аna"}, "An account has"},
-		"no account":               {[]string{"account", ""}, "An account has"},
-		"no name":                  {[]string{"name", " "}, "Please give a name"},
+		"account taken":            {[]string{"account", "ana"}, "username is already taken"},
+		"account with a blank":     {[]string{"account", "a na"}, "A username must be"},
+		"account with a slash":     {[]string{"account", "a/b"}, "A username must be"},
+		"account that looks alike": {[]string{"account", "аna"}, "A username must be"},
+		"no account":               {[]string{"account", ""}, "A username must be"},
+		"no name":                  {[]string{"name", " "}, "Enter a name"},
 		"no role":                  {[]string{"role", "king"}, "Please choose a role"},
 		"no such department":       {[]string{"departments", "cellar"}, "There is no department"},
-		"no address":               {[]string{"email", "nia"}, "has an @"},
+		"no address":               {[]string{"email", "nia"}, "valid email address"},
 		"a limit in words":         {[]string{"limit", "two"}, "can be up to"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -76,14 +76,14 @@ func TestSetPerson(t *testing.T) {
 	v.get("/people/ana").assertContains(t, http.StatusOK, "Ana Lima", "Operator", "Disable account")
 	v.postAndFollow("/people/ana", "name", "Ana Lima-Roe", "public_name", "Ana", "role", "lead", "email", "ana@library.example").
 		assertContains(t, http.StatusOK, "Ana Lima-Roe was changed")
-	v.post("/people/ana", "name", "", "role", "lead").assertContains(t, http.StatusUnprocessableEntity, "Please give a name")
+	v.post("/people/ana", "name", "", "role", "lead").assertContains(t, http.StatusUnprocessableEntity, "Enter a name")
 	v.get("/people").assertContains(t, http.StatusOK, "Ana Lima-Roe ana lead none")
 
 	v.post("/people/rosa", "name", "Rosa", "role", "operator").assertContains(t, http.StatusUnprocessableEntity, "can't remove your own admin role")
 	v.postAndFollow("/people/rosa/disable").assertContains(t, http.StatusOK, "can't disable your own account")
 
 	v.postAndFollow("/people/ana/disable").assertContains(t, http.StatusOK, "can't sign in", "disabled", "Enable account")
-	v.postAndFollow("/people/ana/invite", "kind", "invite").assertContains(t, http.StatusOK, "Let them in again first")
+	v.postAndFollow("/people/ana/invite", "kind", "invite").assertContains(t, http.StatusOK, "Enable the account first")
 	v.postAndFollow("/people/ana", "name", "Ana Lima", "role", "operator").assertContains(t, http.StatusOK, "can sign in again")
 	l.read(func(rd desk.Reader) error {
 		p, err := rd.StaffMember("ana")
@@ -129,8 +129,8 @@ func TestDepartments(t *testing.T) {
 	v := l.as("rosa")
 	v.postAndFollow("/departments", "name", "Maps & Atlases", "id", "").assertContains(t, http.StatusOK, "Maps & Atlases was made", "maps-atlases")
 	v.post("/departments", "name", "Maps & Atlases").assertContains(t, http.StatusUnprocessableEntity, "already")
-	v.post("/departments", "name", "", "id", "x").assertContains(t, http.StatusUnprocessableEntity, "Please give a name")
-	v.post("/departments", "name", "X", "id", "Über uns").assertContains(t, http.StatusUnprocessableEntity, "A short name has")
+	v.post("/departments", "name", "", "id", "x").assertContains(t, http.StatusUnprocessableEntity, "Enter a name")
+	v.post("/departments", "name", "X", "id", "Über uns").assertContains(t, http.StatusUnprocessableEntity, "A short name must be")
 
 	v.postAndFollow("/departments/maps-atlases", "name", "Maps", "tags", "old maps\r\n\r\n  copies ", "untagged", "1", "zone", "Europe/Dublin",
 		"from1", "9:00", "to1", "12.30", "from1", "14", "to1", "24:00", "from6", "10:00", "to6", "11:00",
@@ -174,13 +174,13 @@ func TestDepartments(t *testing.T) {
 		"Monday: hours are typed":     {"from1", "9:00", "to1", "8:00"},
 		"Tuesday: hours are typed":    {"from2", "nine", "to2", "17:00"},
 		"Sunday: hours are typed":     {"from0", "9:00", "to0", ""},
-		"no time zone of that name":   {"zone", "Atlantis/Deep"},
+		"Unknown time zone":           {"zone", "Atlantis/Deep"},
 		"the number of days":          {"retention", "long"},
 		"up to ten years":             {"retention", "900000"},
 		"from 10 to 3,600":            {"deadline", "5"},
 		"There is no department":      {"answered_by", "cellar"},
-		"Please give a name":          {"name", ""},
-		"A tag has at most 64":        {"tags", "01234567890123456789012345678901234567890123456789012345678901234"},
+		"Enter a name":                {"name", ""},
+		"A tag can have at most 64":   {"tags", "01234567890123456789012345678901234567890123456789012345678901234"},
 		"has no account":              {"backups", "nobody"},
 		"Wednesday: hours are typed ": {"from3", "9:60", "to3", "12:00"},
 	} {

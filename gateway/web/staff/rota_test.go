@@ -47,7 +47,7 @@ func TestRotaOnThePage(t *testing.T) {
 	if got := l.free(); got != "ana ben" {
 		t.Errorf("on are %q, want both: the first shift silences nobody", got)
 	}
-	lead.post("/rota/reference", add...).assertContains(t, http.StatusConflict, "The rota has changed since you looked at it")
+	lead.post("/rota/reference", add...).assertContains(t, http.StatusConflict, "The rota has changed since you opened it")
 	l.as("ben").get("/rota/reference").assertContains(t, http.StatusOK, "9:00–12:00", "Ana Lima", "now", "no cover")
 
 	for name, tc := range map[string]struct{ pairs, says string }{
@@ -113,7 +113,7 @@ func TestRotaPreview(t *testing.T) {
 		"Opening hours without cover: Tue 8 Sep 12:00-24:00, Wed 9 Sep all day")
 
 	lead.post("/rota/reference/preview", "edition", "0", "staff", "ana").assertContains(t, http.StatusUnprocessableEntity, "tick the days")
-	lead.post("/rota/reference/preview", "edition", "77", "staff", "ana").assertContains(t, http.StatusUnprocessableEntity, "The rota has changed since you looked at it")
+	lead.post("/rota/reference/preview", "edition", "77", "staff", "ana").assertContains(t, http.StatusUnprocessableEntity, "The rota has changed since you opened it")
 	lead.upload("/rota/reference/preview", "", "rota.csv", "who,days,from,to\nana,mon-sun,0,24\nnobody,mon,9,10\n").
 		assertContains(t, http.StatusOK, "1 added, 0 removed, 0 unchanged. Line 3: «nobody» names nobody of the staff; left out.", "Ana Lima")
 	lead.get("/rota").assertContains(t, http.StatusOK, "all staff during opening hours")

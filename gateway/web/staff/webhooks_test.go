@@ -51,7 +51,7 @@ func TestWebhooksPage(t *testing.T) {
 	rosa := l.as("rosa")
 	rosa.get("/webhooks").assertContains(t, http.StatusOK, "There is none yet", "Add a webhook")
 	rosa.post("/webhooks", "kind", "webhook", "url", "http://library.example", "type", "chat.missed").assertContains(t, http.StatusUnprocessableEntity, "begin with https://")
-	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example").assertContains(t, http.StatusUnprocessableEntity, "Tick at least one event for")
+	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example").assertContains(t, http.StatusUnprocessableEntity, "Select at least one event for")
 	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example", "type", "chat.missed", "department", "reference").
 		assertContains(t, http.StatusOK, "whsec_c2VjcmV0", "isn’t shown again", "Reference: a chat was missed", "not tried")
 	if p := rosa.get("/webhooks"); strings.Contains(p.body, "whsec_") {
