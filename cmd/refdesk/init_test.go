@@ -125,7 +125,7 @@ func TestInitAccess(t *testing.T) {
 		"--access direct --url https://desk.library.org": "needs --email",
 		"--access proxy --url http://desk.library.org":   "needs --url",
 		"--access local --url https://desk.library.org":  "cannot be combined with --url",
-		"--access tunnel": "write direct, proxy or local",
+		"--access tunnel": "must be direct, proxy or local",
 	} {
 		var out, errs bytes.Buffer
 		if code := run(t.Context(), append([]string{"init", filepath.Join(dir, "none")}, strings.Fields(line)...), &out, &errs); code != 2 || !strings.Contains(errs.String(), want) {

@@ -40,5 +40,5 @@ func TestStatusWithoutADesk(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	says(1, "log.level: write debug", "status", "--dir", dir, "--json")
+	says(1, "log.level: must be debug", "status", "--dir", dir, "--json")
 }

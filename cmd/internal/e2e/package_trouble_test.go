@@ -37,7 +37,7 @@ func TestPackageTroubles(t *testing.T) {
 	write := func(lines string) string { return "printf '" + lines + "' >>" + serviceFile + "; " }
 	loud := write(`[log]\nlevel = "loud"\n`)
 	s.trouble(loud+"! systemctl reload refdesk && systemctl show --property=StatusText refdesk | grep log.level", "The last reload was refused", mend+"systemctl reload refdesk")
-	s.trouble(loud+"! systemctl restart refdesk", "log.level: write debug", mend+"systemctl restart refdesk")
+	s.trouble(loud+"! systemctl restart refdesk", "log.level: must be debug", mend+"systemctl restart refdesk")
 	s.trouble("systemctl stop refdesk; chown -R root: /var/lib/refdesk/data; ! systemctl start refdesk", "run chown -R refdesk: /var/lib/refdesk/data",
 		"chown -R refdesk: /var/lib/refdesk/data; systemctl restart refdesk")
 	s.trouble("sed -i 's/127.0.0.1:8080/127.0.0.1:80/' "+serviceFile+"; ! systemctl restart refdesk", "127.0.0.1:80 is in use by another program", mend+"systemctl restart refdesk")

@@ -252,7 +252,7 @@ func TestTrialRestore(t *testing.T) {
 	if err := ctl.Call(t.Context(), tried.Desk.Dir, "mail list", nil, &all); err != nil || len(all) != 1 {
 		t.Errorf("the accounts are %+v, %v", all, err)
 	}
-	if err := ctl.Call(t.Context(), tried.Desk.Dir, "mail test", adminapi.ByID{ID: "help"}, nil); err == nil || !strings.Contains(err.Error(), "mail accounts are disabled") {
+	if err := ctl.Call(t.Context(), tried.Desk.Dir, "mail test", adminapi.ByID{ID: "help"}, nil); err == nil || !strings.Contains(err.Error(), "Mail accounts are disabled") {
 		t.Errorf("a test: %v", err)
 	}
 

@@ -36,7 +36,7 @@ func evaluate(cfg config.Config, leaf *x509.Certificate, chain string, now time.
 
 	switch {
 	case now.After(leaf.NotAfter):
-		s.Problem = fmt.Sprintf("The certificate in %s expired on %s: browsers and chat programs refuse it. Renew it.",
+		s.Problem = fmt.Sprintf("The certificate in %s expired on %s: browsers and XMPP clients refuse it. Renew it.",
 			file, day(leaf.NotAfter))
 	case now.Before(leaf.NotBefore):
 		s.Problem = fmt.Sprintf("The certificate in %s isn't valid before %s. Check whether this machine's clock is right; otherwise use the old one until then.",
@@ -45,7 +45,7 @@ func evaluate(cfg config.Config, leaf *x509.Certificate, chain string, now time.
 		s.Problem = fmt.Sprintf("The certificate in %s is for other names: it lacks %s. Get one that names %s.",
 			file, wording.List(missing), wording.List(cfg.Hosts()))
 	case chain != "":
-		s.Problem = fmt.Sprintf("The certificate in %s comes without its chain, so many browsers and chat programs refuse it. %s",
+		s.Problem = fmt.Sprintf("The certificate in %s comes without its chain, so many browsers and XMPP clients refuse it. %s",
 			file, chain)
 	default:
 		s.Refused = false

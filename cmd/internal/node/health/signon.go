@@ -46,7 +46,7 @@ func (m *Monitor) ldapProblems(ctx context.Context) []problem {
 
 // conflictProblems reports username conflicts that an admin must resolve.
 func conflictProblems(all []*desk.Namesake) (out []problem) {
-	const decide = " Say on the page People whether they are the same person, or see refdesk staff namesakes."
+	const decide = " Resolve the conflict on the Staff page, or see refdesk staff conflicts."
 	var joined, waiting []string
 	for _, n := range all {
 		if n.Joined != 0 {
@@ -58,13 +58,13 @@ func conflictProblems(all []*desk.Namesake) (out []problem) {
 
 	if len(joined) > 0 {
 		out = append(out, problem{
-			title: "A namesake can sign in",
+			title: "A username conflict grants access",
 			text:  "Somebody in the directory can sign in as " + wording.Either(joined) + " just because the name is the same." + decide,
 		})
 	}
 	if len(waiting) > 0 {
 		out = append(out, problem{
-			title: "A namesake is kept out",
+			title: "A username conflict blocks sign-in",
 			text:  "Somebody in the directory is kept out because the desk has an account of their name already: " + wording.List(waiting) + "." + decide,
 		})
 	}
