@@ -156,7 +156,7 @@ func TestRawEmailIsPreserved(t *testing.T) {
 		number := strconv.Itoa(i + 1)
 		r.until("ticket "+number, func() error {
 			staff.Do(chromedp.Navigate(r.Staff + "/tickets/" + number))
-			if !strings.Contains(staff.try(`document.body.innerHTML`), "Show original e-mail") {
+			if !strings.Contains(staff.try(`document.body.innerHTML`), "Show original email") {
 				return errors.New("not yet")
 			}
 			return nil

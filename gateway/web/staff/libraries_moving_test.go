@@ -39,7 +39,7 @@ func TestATicketIsOfferedToPartners(t *testing.T) {
 		t.Errorf("a stranger gets the ticket: %s", p.text())
 	}
 
-	nora.postAndFollow(path+"/assign", "key", "k2", "department", "south").assertContains(t, http.StatusOK, "with South desk")
+	nora.postAndFollow(path+"/assign", "key", "k2", "department", "south").assertContains(t, http.StatusOK, "Assigned to South desk")
 	lacks(t, nora.get(path), `value="north" aria-current`) // so that she can take it back
 }
 
