@@ -198,7 +198,7 @@ func TestDepartments(t *testing.T) {
 func TestClaimDeadline(t *testing.T) {
 	l := newLibrary(t)
 	v := l.as("rosa")
-	v.postAndFollow("/settings/clock.claim_deadline", "value", "90").assertContains(t, http.StatusOK, "The deadline for taking a chat is set")
+	v.postAndFollow("/settings/clock.claim_deadline", "value", "90").assertContains(t, http.StatusOK, "The deadline for claiming a chat is set")
 	if got := v.get("/departments").setting(desk.DeadlineSetting); got != "90" {
 		t.Errorf("deadline = %q, want 90", got)
 	}
