@@ -120,7 +120,7 @@ func TestLibraryExport(t *testing.T) {
 	}
 
 	rosa.get("/libraries/north/remove").assertContains(t, http.StatusOK, "stay private", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
-	rosa.get("/libraries/north/remove?to=east").assertContains(t, http.StatusOK, "The contacts of East Library read its 1 urgent chat", "The FAQs become drafts", "Hand it over to East Library and remove it")
+	rosa.get("/libraries/north/remove?to=east").assertContains(t, http.StatusOK, "The contacts of East Library can read its 1 urgent chat", "The FAQs become drafts", "Hand it over to East Library and remove it")
 	rosa.postAndFollow("/libraries/north/remove", "key", "k1").assertContains(t, http.StatusOK, "The library was removed")
 }
 
