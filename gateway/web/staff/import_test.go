@@ -81,7 +81,7 @@ func TestImports(t *testing.T) {
 			file: "Patrons of 2026\n\nSurname;Forenames;E-Mail;Barcode;Fines\nQuill;Ada;ada@library.example;0021234;3\nMoss;Ben;nowhere;2.1234E+13;0\n;;;77;0\n",
 			shows: []string{
 				"2 people, 1 row left out. 2 new, 0 changed, 0 as they were, 0 gone. Nothing has been imported yet.", "Ada Quill", "0021234", "«Fines»",
-				"Line 5: «nowhere» is no e-mail address; the person is in without it.", "Nobody is in it yet",
+				"Line 5: «nowhere» is no e-mail address; the person is in without it.", "The directory is empty",
 			},
 			done: []string{"The patron directory has 2 people", "To undo this, import the earlier file again."},
 		},
@@ -143,7 +143,7 @@ func TestStagedImportIsBoundToItsKind(t *testing.T) {
 		lena.postAndFollow(path, "do", "import", "kind", "chats").assertContains(t, http.StatusOK, "This file has already been imported or discarded.")
 	}
 
-	lena.get("/import/patrons").assertContains(t, http.StatusOK, "Nobody is in it yet")
+	lena.get("/import/patrons").assertContains(t, http.StatusOK, "The directory is empty")
 	lena.get(at).assertContains(t, http.StatusOK, "1 new")
 }
 
@@ -195,7 +195,7 @@ func TestPatronDirectory(t *testing.T) {
 	lena.previewImport("/import/patrons", "x.csv", "name,email\n").assertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: there is nobody in the file")
 	lena.get("/patrons").assertContains(t, http.StatusSeeOther)
 	lena.get("/import/patrons").assertContains(t, http.StatusOK, "3 people are in it")
-	lena.postAndFollow("/patrons/clear").assertContains(t, http.StatusOK, "The patron directory is empty.", "Nobody is in it yet")
+	lena.postAndFollow("/patrons/clear").assertContains(t, http.StatusOK, "The patron directory is empty.", "The directory is empty")
 }
 
 // TestLibraryColumnIsOfferedOnce: also on a desk that libraries share.

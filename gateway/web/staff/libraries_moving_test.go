@@ -67,7 +67,7 @@ func TestTheSecondLibraryAsksWhoseTheFAQsAre(t *testing.T) {
 	rosa.postAndFollow("/libraries", "key", "k1", "name", "First", "departments", "reference")
 	rosa.get("/libraries").assertContains(t, http.StatusOK, "The desk has 1 FAQ from before. Whose are they?")
 	rosa.postAndFollow("/libraries", "key", "k2", "name", "Second", "departments", "digital", "whose", "first").assertContains(t, http.StatusOK, "First now owns 1 FAQ")
-	lacks(t, rosa.get("/libraries"), "What belongs to no library")
+	lacks(t, rosa.get("/libraries"), "Content without a library")
 }
 
 // A library that leaves takes along what another desk imports, and the administrator reads a plan first.
@@ -120,7 +120,7 @@ func TestLibraryExport(t *testing.T) {
 	}
 
 	rosa.get("/libraries/north/remove").assertContains(t, http.StatusOK, "stay private", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
-	rosa.get("/libraries/north/remove?to=east").assertContains(t, http.StatusOK, "The contacts of East Library can read its 1 urgent chat", "The FAQs become drafts", "Hand it over to East Library and remove it")
+	rosa.get("/libraries/north/remove?to=east").assertContains(t, http.StatusOK, "The contacts of East Library can read its 1 urgent chat", "The FAQs become drafts", "Transfer data to East Library and remove library")
 	rosa.postAndFollow("/libraries/north/remove", "key", "k1").assertContains(t, http.StatusOK, "The library was removed")
 }
 

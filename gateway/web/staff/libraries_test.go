@@ -178,9 +178,9 @@ func TestLeadsWriteFAQsOfTheirLibrary(t *testing.T) {
 	}})
 
 	nora := l.as("nora")
-	nora.postAndFollow("/faqs/new", "question", "How do I renew?", "answer", "Twice.", "library", "north", "state", "published", "key", "k1").assertContains(t, http.StatusOK, "published: patrons find it", "Published for North Library")
+	nora.postAndFollow("/faqs/new", "question", "How do I renew?", "answer", "Twice.", "library", "north", "state", "published", "key", "k1").assertContains(t, http.StatusOK, "The FAQ is published.", "Published for North Library")
 	nora.get("/faqs").assertContains(t, http.StatusOK, "North Library", "all")
-	nora.get("/faqs/how-do-i-renew-north").assertContains(t, http.StatusOK, "For patrons of North Library Who sees it")
+	nora.get("/faqs/how-do-i-renew-north").assertContains(t, http.StatusOK, "For patrons of North Library Status")
 	shared := nora.get("/faqs/how-do-i-renew")
 	shared.assertContains(t, http.StatusOK, "Published for all libraries")
 	if strings.Contains(shared.body, "<textarea") {
@@ -202,12 +202,12 @@ func TestLibrariesPage(t *testing.T) {
 		t.Error("the navigation has libraries that aren't there")
 	}
 	rosa.post("/libraries", "name", "Harbour Library", "key", "k0").assertContains(t, http.StatusUnprocessableEntity, "choose at least one department")
-	rosa.postAndFollow("/libraries", "name", "Harbour Library", "departments", "reference", "key", "k1").assertContains(t, http.StatusOK, "Next, write the card")
+	rosa.postAndFollow("/libraries", "name", "Harbour Library", "departments", "reference", "key", "k1").assertContains(t, http.StatusOK, "Next, write the library profile")
 	rosa.post("/libraries", "name", "Harbour library", "departments", "digital", "key", "k2").assertContains(t, http.StatusUnprocessableEntity, "A library with that name already exists")
 
 	l.makeConsortium()
 	lena := l.as("lena") // leads the reference desk
-	lena.get("/libraries").assertContains(t, http.StatusOK, "Harbour Library", "no card yet")
+	lena.get("/libraries").assertContains(t, http.StatusOK, "Harbour Library", "No profile yet")
 	if strings.Contains(lena.get("/libraries").body, "North Library") {
 		t.Error("Lena's list has a neighbour")
 	}
@@ -279,7 +279,7 @@ func TestPagesRespectTenantScope(t *testing.T) {
 	}
 
 	l.as("sue").get("/synonyms").assertContains(t, http.StatusOK, "ask an admin")
-	l.as("sue").get("/import/patrons").assertContains(t, http.StatusOK, "Nobody is in it yet")
+	l.as("sue").get("/import/patrons").assertContains(t, http.StatusOK, "The directory is empty")
 	l.do("sue", &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: "None."}})
 	if p := l.as("sue").get("/replies"); strings.Count(p.body, `action="/replies/delete"`) != 1 {
 		t.Error("a lead isn't offered to delete her library's reply, and that alone")

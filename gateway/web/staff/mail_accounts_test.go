@@ -117,8 +117,8 @@ func TestMailAccounts(t *testing.T) {
 	rosa.get("/mail-accounts/new?provider=microsoft").assertContains(t, http.StatusOK, "A mailbox at Microsoft 365", "https://staff.desk.example/mail-accounts/signed-in")
 	add := []string{"client_secret", "s3cret", "provider", "microsoft", "address", "Help@library.example", "sign_in", "oauth", "tenant", "library.example", "departments", "reference"}
 	rosa.post("/mail-accounts/new", add...).assertContains(t, http.StatusUnprocessableEntity, "The client id is missing.")
-	rosa.post("/mail-accounts/new", append(add, "client", "x", "ends", "soon")...).assertContains(t, http.StatusUnprocessableEntity, "Dates are typed like 2027-06-30.")
-	rosa.postAndFollow("/mail-accounts/new", append(add, "client", "x", "ends", "2027-06-30")...).assertContains(t, http.StatusOK, "Help@library.example", "Next, somebody who may use this mailbox needs to sign in.")
+	rosa.post("/mail-accounts/new", append(add, "client", "x", "ends", "soon")...).assertContains(t, http.StatusUnprocessableEntity, "Enter a date such as 2027-06-30.")
+	rosa.postAndFollow("/mail-accounts/new", append(add, "client", "x", "ends", "2027-06-30")...).assertContains(t, http.StatusOK, "Help@library.example", "Next, sign in as a user with access to this mailbox.")
 	const path = "/mail-accounts/help-library.example"
 	if len(p.typed) != 1 || p.typed[0] != "s3cret" || strings.Contains(rosa.get(path).body, "s3cret") {
 		t.Errorf("the secret is %q, or on the page", p.typed)
@@ -135,16 +135,16 @@ func TestMailAccounts(t *testing.T) {
 	if p := rosa.get("/mail-accounts/signed-in?state=help-library.example&code=good"); p.location() != path {
 		t.Errorf("signed in leads to %s", p.location())
 	}
-	rosa.get(path).assertContains(t, http.StatusOK, "Signed in. Mail that has waited goes out now.")
+	rosa.get(path).assertContains(t, http.StatusOK, "Signed in. Queued email is being sent.")
 	rosa.post(path+"/sign-in", "by", "code").assertContains(t, http.StatusOK, "ABCD-EFGH", "https://provider.example/device")
 	done := []string{"handle", "help-library.example", "code", "ABCD-EFGH", "url", "javascript:alert(1)"}
-	if page := rosa.post(path+"/sign-in", done...); !strings.Contains(page.text(), "Nobody has typed the code yet.") || strings.Contains(page.body, "javascript:") {
+	if page := rosa.post(path+"/sign-in", done...); !strings.Contains(page.text(), "The code hasn’t been entered yet.") || strings.Contains(page.body, "javascript:") {
 		t.Errorf("the page says %s", page.text())
 	}
 	p.typing = true
 	rosa.postAndFollow(path+"/sign-in", done...).assertContains(t, http.StatusOK, "Signed in.")
 
-	rosa.postAndFollow(path+"/test").assertContains(t, http.StatusOK, "The desk is writing to itself.")
+	rosa.postAndFollow(path+"/test").assertContains(t, http.StatusOK, "Sending a test email.")
 	l.doAsAdmin(&desk.SetMailFindings{Findings: desk.MailFindings{
 		Account:    "help-library.example",
 		Sent:       true,
@@ -154,13 +154,13 @@ func TestMailAccounts(t *testing.T) {
 		AuthServID: desk.NoAuthServID,
 		Advice:     []string{"Ask <b>them</b>."},
 	}})
-	rosa.get(path).assertContains(t, http.StatusOK, "Addresses with a plus arrive no", "Senders are checked by the provider", "Ask <b>them</b>.")
+	rosa.get(path).assertContains(t, http.StatusOK, "Plus addressing no", "Senders are checked by the provider", "Ask <b>them</b>.")
 	l.doAsAdmin(&desk.ReportMailAccount{
 		Account: "help-library.example",
 		Problem: "the provider refuses the sign-in: invalid_grant",
 		Lasting: true,
 	})
-	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "stopped", "The provider refuses the sign-in: invalid_grant. E-mails wait until it works again.")
+	rosa.get("/mail-accounts").assertContains(t, http.StatusOK, "stopped", "The provider refuses the sign-in: invalid_grant. Emails stay queued until it works again.")
 	rosa.postAndFollow(path+"/remove").assertContains(t, http.StatusOK, "The mail account was removed.")
 	rosa.get(path).assertContains(t, http.StatusNotFound)
 	l.as("lena").get("/mail-accounts").assertContains(t, http.StatusForbidden)
@@ -197,7 +197,7 @@ func TestConfiguredMailAccount(t *testing.T) {
 	p := &fakeMailProvider{l: &l}
 	l = newLibrary(t, withProvider(p))
 	rosa := l.as("rosa")
-	rosa.get("/mail-accounts/config").assertContains(t, http.StatusOK, "changed there")
+	rosa.get("/mail-accounts/config").assertContains(t, http.StatusOK, "Edit this account in the [mail] section")
 	rosa.post("/mail-accounts/config", "server", "relay.library.example:25").assertContains(t, http.StatusForbidden)
 	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 
@@ -210,7 +210,7 @@ func TestConfiguredMailAccount(t *testing.T) {
 		SignIn:  desk.MailPassword,
 	}})
 
-	rosa.get("/mail-accounts/config").assertContains(t, http.StatusOK, "Each department then writes from its own address", "Name for reading")
+	rosa.get("/mail-accounts/config").assertContains(t, http.StatusOK, "Each department then writes from its own address", "IMAP username")
 	rosa.postAndFollow("/mail-accounts/config", "address", "", "server", "127.0.0.1:25", "imap", "127.0.0.1:143", "imap_user", "desk", "imap_password", "x").assertContains(t, http.StatusOK, "The account was saved.")
 	l.read(func(rd desk.Reader) error {
 		a, err := rd.MailAccount(desk.ConfiguredMail)
@@ -234,7 +234,7 @@ func TestDefaultMailAccount(t *testing.T) {
 	text := l.as("rosa").get("/mail-accounts").text()
 	_, second, _ := strings.Cut(text, "b@library.example")
 	second, _, _ = strings.Cut(second, "c@library.example")
-	if strings.Count(text, "everybody else") != 1 || !strings.Contains(second, "everybody else") {
+	if strings.Count(text, "All other departments") != 1 || !strings.Contains(second, "All other departments") {
 		t.Errorf("the page says %s", text)
 	}
 }
@@ -250,9 +250,9 @@ func TestConfirmMailbox(t *testing.T) {
 	rosa.postAndFollow("/mail-accounts/new", "provider", "microsoft", "address", "help@library.example", "sign_in", "oauth", "client", "x", "user", "ana@library.example")
 	rosa.get(path).assertContains(t, http.StatusOK, "Is this the library’s mailbox?", "ana@library.example signs in for help@library.example.")
 	p.typing = true
-	rosa.postAndFollow(path+"/sign-in", "handle", "help-library.example").assertContains(t, http.StatusOK, "please confirm that the mailbox is the library’s")
+	rosa.postAndFollow(path+"/sign-in", "handle", "help-library.example").assertContains(t, http.StatusOK, "please confirm that it belongs to the library")
 	page := rosa.post(path + "/mailbox")
-	page.assertContains(t, http.StatusOK, "the newest e-mails in help@library.example", "Renewal <b>please</b>", "(no subject)", "Yes, read this mailbox")
+	page.assertContains(t, http.StatusOK, "the newest emails in help@library.example", "Renewal <b>please</b>", "(no subject)", "Yes, read this mailbox")
 	rosa.post(path+"/mailbox", "edition", "7").assertContains(t, http.StatusConflict)
 	rosa.postAndFollow(path+"/mailbox", "edition", "1").assertContains(t, http.StatusOK, "Confirmed.")
 	if page := rosa.get(path); strings.Contains(page.text(), "Is this the library’s mailbox?") {

@@ -107,14 +107,14 @@ func TestMailThatCanNotBeQueued(t *testing.T) {
 func TestDepartments(t *testing.T) {
 	l := newLibrary(t)
 	lead := l.as("lena")
-	lead.get("/departments").assertContains(t, http.StatusOK, "Reference", "Digital Learning", "60 seconds", "An admin can change")
-	lead.get("/departments/digital").assertContains(t, http.StatusOK, "Its leads and admins can change these settings")
+	lead.get("/departments").assertContains(t, http.StatusOK, "Reference", "Digital Learning", "60 seconds", "Ask an admin to change")
+	lead.get("/departments/digital").assertContains(t, http.StatusOK, "Ask an admin or one of this department’s leads")
 	lead.post("/departments/digital", "name", "Mine", "zone", "Europe/Dublin").assertContains(t, http.StatusForbidden)
 	l.as("ana").post("/departments/reference", "name", "Mine", "zone", "Europe/Dublin").assertContains(t, http.StatusForbidden)
-	lead.get("/departments/reference").assertContains(t, http.StatusOK, "renewals", "Only admins change these")
+	lead.get("/departments/reference").assertContains(t, http.StatusOK, "renewals", "Ask an admin to change these settings")
 	lead.postAndFollow("/departments/reference", "name", "Reference", "tags", "renewals", "zone", "Europe/Dublin", "from1", "9", "to1", "17",
 		"special", "25 Dec", "notice", "Renew in your <b>account</b>.", "no_store", "1", "retention", "1", "backups", "ana").
-		assertContains(t, http.StatusOK, "Reference was changed", "Renew in your <b>account</b>.")
+		assertContains(t, http.StatusOK, "Reference was saved", "Renew in your <b>account</b>.")
 	l.read(func(rd desk.Reader) error {
 		got, err := rd.Department("reference")
 		if got.NoStore || got.Retention != 0 || len(got.Backups) != 0 || got.Notice != "Renew in your <b>account</b>." {
@@ -127,7 +127,7 @@ func TestDepartments(t *testing.T) {
 		t.Fatal(err)
 	}
 	v := l.as("rosa")
-	v.postAndFollow("/departments", "name", "Maps & Atlases", "id", "").assertContains(t, http.StatusOK, "Maps & Atlases was made", "maps-atlases")
+	v.postAndFollow("/departments", "name", "Maps & Atlases", "id", "").assertContains(t, http.StatusOK, "Maps & Atlases was created", "maps-atlases")
 	v.post("/departments", "name", "Maps & Atlases").assertContains(t, http.StatusUnprocessableEntity, "already")
 	v.post("/departments", "name", "", "id", "x").assertContains(t, http.StatusUnprocessableEntity, "Enter a name")
 	v.post("/departments", "name", "X", "id", "Über uns").assertContains(t, http.StatusUnprocessableEntity, "A short name must be")
@@ -135,7 +135,7 @@ func TestDepartments(t *testing.T) {
 	v.postAndFollow("/departments/maps-atlases", "name", "Maps", "tags", "old maps\r\n\r\n  copies ", "untagged", "1", "zone", "Europe/Dublin",
 		"from1", "9:00", "to1", "12.30", "from1", "14", "to1", "24:00", "from6", "10:00", "to6", "11:00",
 		"answered_by", "reference", "backups", "ana", "backups", "#digital", "retention", "30", "deadline", "90", "no_store", "1").
-		assertContains(t, http.StatusOK, "Maps was changed")
+		assertContains(t, http.StatusOK, "Maps was saved")
 	l.read(func(rd desk.Reader) error {
 		got, err := rd.Department("maps-atlases")
 		want := &desk.Department{
@@ -171,9 +171,9 @@ func TestDepartments(t *testing.T) {
 		t.Error("the form does not show what was saved")
 	}
 	for name, c := range map[string][]string{
-		"Monday: hours are typed":     {"from1", "9:00", "to1", "8:00"},
-		"Tuesday: hours are typed":    {"from2", "nine", "to2", "17:00"},
-		"Sunday: hours are typed":     {"from0", "9:00", "to0", ""},
+		"Monday: enter hours":     {"from1", "9:00", "to1", "8:00"},
+		"Tuesday: enter hours":    {"from2", "nine", "to2", "17:00"},
+		"Sunday: enter hours":     {"from0", "9:00", "to0", ""},
 		"Unknown time zone":           {"zone", "Atlantis/Deep"},
 		"the number of days":          {"retention", "long"},
 		"up to ten years":             {"retention", "900000"},
@@ -182,7 +182,7 @@ func TestDepartments(t *testing.T) {
 		"Enter a name":                {"name", ""},
 		"A tag can have at most 64":   {"tags", "01234567890123456789012345678901234567890123456789012345678901234"},
 		"has no account":              {"backups", "nobody"},
-		"Wednesday: hours are typed ": {"from3", "9:60", "to3", "12:00"},
+		"Wednesday: enter hours ": {"from3", "9:60", "to3", "12:00"},
 	} {
 		pairs := append([]string{}, c...)
 		if c[0] != "name" {
@@ -220,7 +220,7 @@ func TestSpecialDays(t *testing.T) {
 	today := l.store.Now().Std().Format("2 Jan")
 	week := []string{"name", "Reference", "zone", "UTC", "from1", "0:00", "to1", "24:00"}
 	at := "/departments/reference"
-	v.postAndFollow(at, append(week, "special", today+" Inventory")...).assertContains(t, http.StatusOK, "Reference was changed", "closed (Inventory)")
+	v.postAndFollow(at, append(week, "special", today+" Inventory")...).assertContains(t, http.StatusOK, "Reference was saved", "closed (Inventory)")
 
 	l.read(func(rd desk.Reader) error {
 		calendar, err := rd.Calendar("reference")
@@ -235,7 +235,7 @@ func TestSpecialDays(t *testing.T) {
 		t.Error("what was wrong has replaced what was there")
 	}
 
-	v.postAndFollow(at, week...).assertContains(t, http.StatusOK, "Reference was changed")
+	v.postAndFollow(at, week...).assertContains(t, http.StatusOK, "Reference was saved")
 	if p := v.get(at); strings.Contains(p.body, "Inventory") {
 		t.Error("the day is still there")
 	}

@@ -106,7 +106,7 @@ func TestLegacyUploadRoute(t *testing.T) {
 	lena := newLibrary(t).as("lena")
 	const file = "Name,Email\nAda Quill,ada@library.example\nBen Moss,ben@library.example\n"
 
-	lena.previewImport("/patrons", "patrons.csv", file).assertContains(t, http.StatusOK, "Nobody is in it yet")
+	lena.previewImport("/patrons", "patrons.csv", file).assertContains(t, http.StatusOK, "The directory is empty")
 
 	lena.upload("/patrons", "", "patrons.csv", file)
 	lena.get("/import/patrons").assertContains(t, http.StatusOK, "2 people are in it")

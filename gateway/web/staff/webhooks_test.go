@@ -49,20 +49,20 @@ func TestWebhooksPage(t *testing.T) {
 	h := &fakeWebhooks{l: &l}
 	l = newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Webhooks = h })
 	rosa := l.as("rosa")
-	rosa.get("/webhooks").assertContains(t, http.StatusOK, "There is none yet", "Add a webhook")
+	rosa.get("/webhooks").assertContains(t, http.StatusOK, "No webhooks yet", "Add a webhook")
 	rosa.post("/webhooks", "kind", "webhook", "url", "http://library.example", "type", "chat.missed").assertContains(t, http.StatusUnprocessableEntity, "begin with https://")
 	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example").assertContains(t, http.StatusUnprocessableEntity, "Select at least one event for")
 	rosa.post("/webhooks", "kind", "webhook", "url", "https://library.example", "type", "chat.missed", "department", "reference").
-		assertContains(t, http.StatusOK, "whsec_c2VjcmV0", "isn’t shown again", "Reference: a chat was missed", "not tried")
+		assertContains(t, http.StatusOK, "whsec_c2VjcmV0", "won’t be shown again", "Reference: a chat was missed", "not tested")
 	if p := rosa.get("/webhooks"); strings.Contains(p.body, "whsec_") {
 		t.Error("the secret is shown again")
 	}
 
 	rosa.postAndFollow("/webhooks", "kind", "teams", "url", "https://teams.example", "type", "alarm").assertContains(t, http.StatusOK, "teams was added", "Microsoft Teams")
 	h.answer = desk.WebhookStatus{Answer: "the target refuses it: 404 Not Found"}
-	rosa.postAndFollow("/webhooks/teams/test").assertContains(t, http.StatusOK, "wasn’t taken", "404 Not Found")
+	rosa.postAndFollow("/webhooks/teams/test").assertContains(t, http.StatusOK, "wasn’t delivered", "404 Not Found")
 	h.answer = desk.WebhookStatus{Answer: "It was taken.", Taken: true}
-	rosa.postAndFollow("/webhooks/teams/test").assertContains(t, http.StatusOK, "The test message to teams was taken")
+	rosa.postAndFollow("/webhooks/teams/test").assertContains(t, http.StatusOK, "The test message to teams was delivered")
 	rosa.postAndFollow("/webhooks/teams/remove").assertContains(t, http.StatusOK, "The webhook teams was removed")
 }
 

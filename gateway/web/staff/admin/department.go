@@ -113,7 +113,7 @@ func (p *Pages) SetDepartment(
 	if err := p.changeDepartment(r, who, &data); err != nil {
 		return p.showDepartment(w, r, who, data, err)
 	}
-	return p.Done(w, r, "/departments/"+dept.ID, dept.Name+" was changed.")
+	return p.Done(w, r, "/departments/"+dept.ID, dept.Name+" was saved.")
 }
 
 // changeDepartment applies the form to a department.

@@ -264,7 +264,7 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 	text := "The FAQ was saved as a draft: only staff see it."
 	if f.Published {
 		x.State = desk.FAQPublished
-		text = "The FAQ is published: patrons find it."
+		text = "The FAQ is published."
 	}
 
 	maxPhrasings := desk.MaxWordings

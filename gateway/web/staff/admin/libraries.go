@@ -115,7 +115,7 @@ func (p *Pages) AddLibrary(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showLibraries(w, r, who, librariesData{Name: form.Field(r, "name")}, err)
 	}
 
-	message := "Its patrons see " + l.Name + " from now on. Next, write the card for the staff who answer them."
+	message := "Its patrons see " + l.Name + " from now on. Next, write the library profile."
 	if adopter := strings.Replace(r.PostFormValue("whose"), "+", l.ID, 1); adopter != "" {
 		adopted, err := p.formManager(r, who).Adopt(r.Context(), adopter)
 		return p.finish(w, r, "/libraries/"+l.ID, adopted+" "+message, err)

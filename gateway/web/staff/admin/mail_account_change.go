@@ -50,12 +50,12 @@ func (p *Pages) saveMailAccount(
 		return p.showMailAccount(w, r, who, data, err)
 	}
 
-	message := "The account was saved. Test it, to see whether mail goes out and comes back."
+	message := "The account was saved. Test it to check sending and receiving."
 	switch {
 	case a.SignIn == desk.MailOAuth && data.New:
-		message = "The account was added. Next, somebody who may use this mailbox needs to sign in."
+		message = "The account was added. Next, sign in as a user with access to this mailbox."
 	case a.SignIn == desk.MailOAuth && a.SendsSecretElsewhere(&previous):
-		message = "The account was saved. Its server or provider has changed, so somebody who may use this mailbox has to sign in again."
+		message = "The account was saved. Its server or provider has changed, so you need to sign in again."
 	}
 	return p.Done(w, r, mailAccountsPath+"/"+a.ID, message)
 }
@@ -102,7 +102,7 @@ func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
 	if f.Ends != "" {
 		day, err := time.Parse(time.DateOnly, f.Ends)
 		if err != nil {
-			return form.Wrong("Dates are typed like 2027-06-30.", "ends").Err()
+			return form.Wrong("Enter a date such as 2027-06-30.", "ends").Err()
 		}
 		f.SecretEnds = desk.At(day)
 	}
@@ -171,11 +171,11 @@ func (p *Pages) finishMailSignIn(w http.ResponseWriter, r *http.Request, who *se
 		return err
 	}
 
-	next := "Test the account, to see whether it comes back."
+	next := "Test the account to check receiving."
 	if a.Unconfirmed() {
-		next = "Before the desk reads any, please confirm that the mailbox is the library’s."
+		next = "Before the desk reads this mailbox, please confirm that it belongs to the library."
 	}
-	return p.Done(w, r, mailAccountsPath+"/"+id, "Signed in. Mail that has waited goes out now. "+next)
+	return p.Done(w, r, mailAccountsPath+"/"+id, "Signed in. Queued email is being sent. "+next)
 }
 
 // MailSignedIn handles GET /mail-accounts/signed-in, the OAuth redirect URI. The state parameter
@@ -184,7 +184,7 @@ func (p *Pages) MailSignedIn(w http.ResponseWriter, r *http.Request, who *sessio
 	q := r.URL.Query()
 	if why := q.Get("error"); why != "" {
 		text, _, _ := strings.Cut(form.Line(q.Get("error_description")), " Trace ID")
-		message := "The provider did not allow it: " + strings.TrimSpace(form.Line(why)+" "+text)
+		message := "The provider denied access: " + strings.TrimSpace(form.Line(why)+" "+text)
 		return p.NotDone(w, r, mailAccountsPath, message)
 	}
 
@@ -220,12 +220,12 @@ func (p *Pages) TestMailAccount(w http.ResponseWriter, r *http.Request, who *ses
 	if err := p.deps.Accounts.TestAccount(r.Context(), who.Actor, id); err != nil {
 		return p.showStoredAccount(w, r, who, mailAccountData{}, err)
 	}
-	message := "The desk is writing to itself. That takes up to a minute; then open this page again."
+	message := "Sending a test email. Reload this page in a minute to see the result."
 	return p.Done(w, r, mailAccountsPath+"/"+id, message)
 }
 
 // RemoveMailAccount handles POST /mail-accounts/{id}/remove.
 func (p *Pages) RemoveMailAccount(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	err := p.formManager(r, who).RemoveMailAccount(r.Context(), r.PathValue("id"))
-	return p.finish(w, r, mailAccountsPath, "The mail account was removed. The mailbox itself stays as it is.", err)
+	return p.finish(w, r, mailAccountsPath, "The mail account was removed. The mailbox itself is not affected.", err)
 }

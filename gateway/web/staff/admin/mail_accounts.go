@@ -78,13 +78,13 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 			}
 
 			if a == general {
-				names = append(names, "everybody else")
+				names = append(names, "All other departments")
 			}
 
 			row := mailAccountRow{
 				ID:      a.ID,
 				Address: mailAccountTitle(a),
-				For:     cmp.Or(strings.Join(names, ", "), "nobody yet: tick a department"),
+				For:     cmp.Or(strings.Join(names, ", "), "None selected"),
 			}
 
 			f := p.describeMailStatus(rd, a, &row)
@@ -126,25 +126,25 @@ func (p *Pages) describeMailStatus(rd desk.Reader, a *desk.MailAccount, row *mai
 
 	switch {
 	case a.Off:
-		set("wait", "off", "It neither sends nor reads. E-mails wait until it is on again.")
+		set("wait", "off", "This account is disabled. Emails stay queued until it is enabled.")
 	case p.deps.Accounts.Testing(a.ID):
-		set("wait", "being tested", "The desk is writing to itself. That takes up to a minute.")
+		set("wait", "being tested", "Sending a test email. This takes up to a minute.")
 	case v.Problem != "" && a.Unconfirmed():
-		set("wait", "waits for you", asSentence(v.Problem))
+		set("wait", "action needed", asSentence(v.Problem))
 	case v.Problem != "":
-		set("bad", "stopped", asSentence(v.Problem)+" E-mails wait until it works again.")
+		set("bad", "stopped", asSentence(v.Problem)+" Emails stay queued until it works again.")
 	case f.At == 0:
-		set("wait", "not tested", "Test it: the desk writes to itself and sees what arrives.")
+		set("wait", "not tested", "Run a test to check sending and receiving.")
 	case !f.Sent || !f.Arrived:
 		set("bad", "test failed", asSentence(f.Why))
 	case len(f.Advice) > 0:
-		set("good", "works", "Mail goes out and comes back. The account's page says what would make it better.")
+		set("good", "works", "Sending and receiving work. See the account’s page for recommendations.")
 	default:
-		set("good", "works", "Mail goes out and comes back.")
+		set("good", "works", "Sending and receiving work.")
 	}
 
 	if observed.Copies != "" && !a.Off {
-		row.Text += " Copies of sent e-mails can’t be put into the mailbox: " + strings.TrimRight(observed.Copies, ".") + "."
+		row.Text += " Copies of sent emails can’t be saved to the mailbox: " + strings.TrimRight(observed.Copies, ".") + "."
 	}
 	return f
 }
@@ -203,12 +203,12 @@ func mailAuthMethods(provider string) []mailAuthMethod {
 		return []mailAuthMethod{
 			{
 				SignIn: desk.MailOAuth,
-				Name:   "Somebody signs in",
-				Needs:  "Somebody who may register applications in Microsoft Entra registers the desk once, and an administrator presses “Grant admin consent” there. Then somebody signs in here who may use the mailbox. An administrator of Exchange turns on authenticated SMTP for that person.",
+				Name:   "User sign-in (OAuth)",
+				Needs:  "Register the desk as an application in Microsoft Entra and have an administrator click “Grant admin consent”. Then sign in here as a user with access to the mailbox. An Exchange administrator must enable authenticated SMTP for that user.",
 			},
 			{
 				SignIn: desk.MailApp,
-				Name:   "Nobody signs in",
+				Name:   "App-only access",
 				Needs:  "An administrator registers the desk in Microsoft Entra, consents to its application permissions, and gives it access to the mailbox in Exchange.",
 			},
 		}
@@ -217,17 +217,17 @@ func mailAuthMethods(provider string) []mailAuthMethod {
 			{
 				SignIn: desk.MailPassword,
 				Name:   "App password",
-				Needs:  "The mailbox needs 2-Step Verification. Then its owner makes an app password at myaccount.google.com/apppasswords. In Google Workspace, an administrator has to allow IMAP for the mailbox.",
+				Needs:  "The mailbox needs 2-Step Verification. Then its owner creates an app password at myaccount.google.com/apppasswords. In Google Workspace, an administrator has to allow IMAP for the mailbox.",
 			},
 			{
 				SignIn: desk.MailOAuth,
-				Name:   "Somebody signs in",
-				Needs:  "Somebody makes an OAuth client in the Google Cloud console, of the type “Desktop app” or “Web application”. Then somebody signs in here with the mailbox’s account.",
+				Name:   "User sign-in (OAuth)",
+				Needs:  "Create an OAuth client in the Google Cloud console, of the type “Desktop app” or “Web application”. Then sign in here with the mailbox’s account.",
 			},
 			{
 				SignIn: desk.MailApp,
 				Name:   "Service account",
-				Needs:  "An administrator of Google Workspace allows the client ID of a service account for the scope https://mail.google.com/ (domain-wide delegation). Nobody signs in, and the desk reads this mailbox only. The key of the service account opens every mailbox of the domain, so keep it safe.",
+				Needs:  "An administrator of Google Workspace allows the client ID of a service account for the scope https://mail.google.com/ (domain-wide delegation). No user sign-in is needed, and the desk reads this mailbox only. The key of the service account opens every mailbox of the domain, so keep it safe.",
 			},
 		}
 	}
@@ -340,14 +340,14 @@ func mailTestResults(f desk.MailFindings) []mailTestResult {
 		return "no. " + asSentence(f.Why)
 	}
 
-	fact := func(x desk.MailFact) string { return [...]string{"not known", "yes", "no"}[x] }
-	out := []mailTestResult{{"Mail goes out", yesOrNo(f.Sent)}}
+	fact := func(x desk.MailFact) string { return [...]string{"unknown", "yes", "no"}[x] }
+	out := []mailTestResult{{"Sending", yesOrNo(f.Sent)}}
 	if !f.Sent {
 		return out
 	}
 
-	out = append(out, mailTestResult{"It comes back", yesOrNo(f.Arrived)},
-		mailTestResult{"Addresses with a plus arrive", fact(f.Plus)},
+	out = append(out, mailTestResult{"Receiving", yesOrNo(f.Arrived)},
+		mailTestResult{"Plus addressing", fact(f.Plus)},
 		mailTestResult{"The provider keeps copies of sent mail", fact(f.Copies)})
 	verifier := f.AuthServID
 	switch verifier {

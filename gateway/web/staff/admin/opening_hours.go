@@ -77,7 +77,7 @@ func parseOpeningHours(r *http.Request) (rows []openingDay, open []desk.Opening,
 
 			a, b, err := rota.ParseTimes(h.From, h.To)
 			if err != nil || b > 24*60 { // spans must not cross midnight
-				formErr = form.Wrong(wd.String()+": hours are typed like 9:00 to 17:30, and 24:00 is midnight. Later hours go into the next day, from 0:00.", "hours").Err()
+				formErr = form.Wrong(wd.String()+": enter hours such as 9:00 to 17:30, with 24:00 for midnight. Put hours after midnight on the next day.", "hours").Err()
 				continue
 			}
 			open = append(open, desk.Opening{Weekday: uint8(wd), From: a, To: b})

@@ -18,17 +18,17 @@ const webhooksPath = "/webhooks"
 var webhookEventLabels = map[desk.WebhookType]string{
 	desk.ChatWaitingType:    "a chat is waiting",
 	desk.ChatMissedType:     "a chat was missed",
-	desk.ChatClosedType:     "a chat is over",
-	desk.TicketOpenedType:   "a ticket has come in",
+	desk.ChatClosedType:     "a chat has ended",
+	desk.TicketOpenedType:   "a ticket was created",
 	desk.TicketAnsweredType: "a ticket was answered",
 	desk.TicketClosedType:   "a ticket was closed",
-	desk.WebhookAlarm:       "alarms: nobody takes a chat, somebody calls for help, the desk needs you",
+	desk.WebhookAlarm:       "alerts: unclaimed chats, calls for help and system problems",
 }
 
 // webhookKinds returns the webhook formats as form options.
 func webhookKinds(chosen string) []form.Choice {
 	return form.Choices(chosen,
-		string(desk.WebhookProgram), "A program",
+		string(desk.WebhookProgram), "Custom application (JSON)",
 		string(desk.WebhookTeams), "Microsoft Teams",
 		string(desk.WebhookSlack), "Slack, Mattermost or Rocket.Chat",
 		string(desk.WebhookNtfy), "ntfy",
@@ -98,7 +98,7 @@ func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) w
 
 	row.Told = strings.Join(events, ", ")
 	if len(events) == len(webhookEventLabels) {
-		row.Told = "any of these happens" // refers to the list in the form below it
+		row.Told = "all events" // refers to the list in the form below it
 	}
 	if x.Department != "" {
 		row.Told = department(x.Department) + ": " + row.Told
@@ -107,7 +107,7 @@ func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) w
 	switch {
 	case x.Status.At == 0:
 		row.State = "wait"
-		row.Word = "not tried"
+		row.Word = "not tested"
 		row.Answer = "Nothing was sent yet."
 	case x.Status.Taken:
 		row.State = "good"
@@ -115,7 +115,7 @@ func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) w
 		row.Answer = "The last message was delivered."
 	default:
 		row.State = "bad"
-		row.Word = "not taken"
+		row.Word = "rejected"
 		row.Answer = asSentence(x.Status.Answer)
 	}
 
@@ -161,12 +161,12 @@ func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session
 	case err != nil:
 		return err
 	case result.Taken:
-		return p.Done(w, r, webhooksPath, "The test message to "+id+" was taken.")
+		return p.Done(w, r, webhooksPath, "The test message to "+id+" was delivered.")
 	case result.Answer == "":
-		return p.NotDone(w, r, webhooksPath, "There is no answer from "+id+" yet. Look at this page again in a minute.")
+		return p.NotDone(w, r, webhooksPath, "There is no response from "+id+" yet. Reload this page in a minute.")
 	}
 
-	return p.NotDone(w, r, webhooksPath, "The test message to "+id+" wasn’t taken. "+asSentence(result.Answer))
+	return p.NotDone(w, r, webhooksPath, "The test message to "+id+" wasn’t delivered. "+asSentence(result.Answer))
 }
 
 // RemoveWebhook handles POST /webhooks/{id}/remove.
