@@ -22,7 +22,7 @@ import (
 
 // Wait records that a participant is waiting for a reply.
 type Wait struct {
-	Ticket uint64 // in TicketEntry.Ended: the wait's ticket, if different from the entry's
+	Ticket uint64 // set only if an entry of another ticket ended this wait (TicketEntry.Ended)
 	Email  string `text:"name"` // in lower case; "" = the requester, whatever their address is
 	Entry  uint64 // their first unanswered entry
 	Last   uint64 // sequence number of their newest message

@@ -88,7 +88,7 @@ func Tick(d time.Duration) <-chan time.Time {
 	return time.After(now.Truncate(d).Add(d).Sub(now))
 }
 
-// Every waits for the next Tick, and returns false if ctx ends earlier.
+// Every sleeps until the next multiple of d (see Tick). It returns false if ctx ends first.
 func Every(ctx context.Context, d time.Duration) bool { return Wait(ctx, Tick(d)) }
 
 // Wait receives from a channel, such as a Flag or a ticker's, and returns false if ctx ends earlier.

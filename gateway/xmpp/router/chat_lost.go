@@ -17,7 +17,8 @@ func (m *member) noteLost(ctx context.Context, e desk.Event) {
 	}
 }
 
-// correctLost updates that notice once the chat has left the queue. A sleeping phone would
+// correctLost corrects the message that told a staff member they had lost a chat, once that chat
+// has left the queue. A sleeping phone would
 // otherwise show stale advice when it resumes.
 func (m *member) correctLost(ctx context.Context, e desk.Event) {
 	lost, advised := m.lost[e.Chat]

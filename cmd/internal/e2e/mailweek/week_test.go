@@ -39,7 +39,7 @@ const (
 type week struct {
 	t       *testing.T
 	desk    *mailtest.Desk
-	gmail   *mailtest.StandIn
+	gmail   *mailtest.FakeServer
 	pages   http.Handler
 	cookies map[string]string
 	sent    []sentByPatron

@@ -19,19 +19,19 @@ import (
 type departmentData struct {
 	form.Mistake
 	*desk.Department
-	Seen       string // see form.Fingerprint
-	Tags       string // one per line
-	Days       []openingDay
-	AnsweredBy []form.Choice
-	Backups    []form.Choice // staff
-	MorePeople bool          // Backups is truncated, so the form also has a text field
-	Retention  string
-	Deadline   string           // seconds
-	ToDefault  bool             // the form makes it the default
-	Special    string           // special opening hours, as typed
-	Coming     []rota.ComingDay // special days in the next few weeks
-	MostNotice int
-	MayChange  bool // see managesDepartment
+	Seen         string // see form.Fingerprint
+	Tags         string // one per line
+	Days         []openingDay
+	AnsweredBy   []form.Choice
+	Backups      []form.Choice // staff
+	MorePeople   bool          // Backups is truncated, so the form also has a text field
+	Retention    string
+	Deadline     string           // seconds
+	ToDefault    bool             // the form makes it the default
+	Special      string           // special opening hours, as typed
+	Coming       []rota.ComingDay // special days in the next few weeks
+	MaxNoticeLen int
+	MayChange    bool // see managesDepartment
 
 	ResponseTarget string // hours
 	Colleague      string // additional fallback staff member, as typed
@@ -64,7 +64,7 @@ func (p *Pages) showDepartment(
 ) error {
 	dept := data.Department
 	data.MayChange = managesDepartment(who, dept.ID)
-	data.MostNotice = desk.MaxNotice
+	data.MaxNoticeLen = desk.MaxNotice
 	page := session.Page{Title: dept.Name, Section: "/departments", Data: &data, Err: formErr}
 	page.Scripts = []string{"department.js"}
 

@@ -53,8 +53,8 @@ func (p *Pages) readXMPPSetup(rd desk.Reader, who *session.Identity) xmppSetupDa
 // browserRow is one of the user's web sessions.
 type browserRow struct {
 	*desk.WebSession
-	Name string
-	Here bool
+	Name      string
+	IsCurrent bool
 }
 
 // deviceData is the template data for the page that shows a new device password, only once.
@@ -115,7 +115,7 @@ func (p *Pages) browsers(rd desk.Reader, who *session.Identity) (out []browserRo
 		}
 
 		row := browserRow{s, cmp.Or(rd.Browser(s), "A browser"), s.Hash == who.Session}
-		if row.Here {
+		if row.IsCurrent {
 			out = slices.Insert(out, 0, row)
 		} else {
 			out = append(out, row)

@@ -13,11 +13,11 @@ import (
 
 // disownData is the template data for the "That wasn't me" page.
 type disownData struct {
-	Account    string
-	Done       bool
-	Moved      bool // the account's email address has changed since the notification
-	Elsewhere  bool // the account signs in through OIDC or LDAP
-	SecondStep bool
+	Account        string
+	Done           bool
+	Moved          bool // the account's email address has changed since the notification
+	ExternalSignIn bool // the account signs in through OIDC or LDAP
+	SecondStep     bool
 }
 
 // Disown handles /link/not-me/{token}, the link in an account change notification. GET only asks
@@ -46,7 +46,7 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 	if err == nil {
 		err = p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 			data.SecondStep = rd.SecondFactor(data.Account) != nil
-			data.Elsewhere = p.usesSSO(rd, data.Account)
+			data.ExternalSignIn = p.usesSSO(rd, data.Account)
 			return nil
 		})
 	}

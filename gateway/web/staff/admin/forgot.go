@@ -40,10 +40,10 @@ type linkRequest struct {
 // forgotData is the template data for the "Forgot your password?" page.
 type forgotData struct {
 	manage.MailStatus
-	Asked     bool
-	Wait      bool   // see linkRequest.bypassThrottle
-	Holds     string // how long the link is valid
-	Elsewhere bool   // OIDC or LDAP is configured
+	Asked          bool
+	Wait           bool   // see linkRequest.bypassThrottle
+	Holds          string // how long the link is valid
+	ExternalSignIn bool   // OIDC or LDAP is configured
 }
 
 // ForgotPage handles GET /forgot.
@@ -62,11 +62,11 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}
 
 	return p.Render(w, r, nil, "forgot", session.Page{Title: title, Data: forgotData{
-		MailStatus: mailStatus,
-		Asked:      q.Has("asked"),
-		Wait:       q.Has("wait"),
-		Holds:      wording.InWords(ttl),
-		Elsewhere:  len(p.issuers()) > 0,
+		MailStatus:     mailStatus,
+		Asked:          q.Has("asked"),
+		Wait:           q.Has("wait"),
+		Holds:          wording.InWords(ttl),
+		ExternalSignIn: len(p.issuers()) > 0,
 	}})
 }
 

@@ -400,7 +400,7 @@ func (p *Pages) importRows(rd desk.Reader, who *session.Identity, k ImportKind) 
 func (p *Pages) UndoImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
 	id := r.PathValue("id")
 	d := p.importDesk(who)
-	all, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []importer.Done {
+	all, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []importer.AppliedImport {
 		return importer.Undoable(rd, k.kind, p.Now())
 	})
 	if err != nil {

@@ -23,7 +23,7 @@ type conversationImportOptions struct {
 	DatesRead   string               // the chosen order: "day" or "month" first
 	Kinds       []form.Choice
 	Departments []departmentMapping
-	Terms       []importer.Term
+	Terms       []importer.RetentionImpact
 	Admin       bool // the user may change retention periods
 }
 

@@ -21,20 +21,20 @@ type personRow struct {
 // peopleData is the template data for the staff list and its creation form.
 type peopleData struct {
 	form.Mistake
-	People      []personRow
-	Find        string // name or account prefix to search for
-	Paging      session.Paging
-	Form        manage.Person
-	Invite      bool // state of the invitation checkbox
-	Roles       []form.Choice
-	Departments []form.Choice
-	Mails       bool   // invitations can be sent by email
-	Provider    string // name of the OIDC provider, if any
-	Problem     string // warning about the provider's group configuration
-	Elsewhere   bool   // OIDC or LDAP is configured
-	Nowhere     bool   // some of the listed staff have no department
-	Default     string // name of the default department
-	Library     externalXMPPSection
+	People         []personRow
+	Find           string // name or account prefix to search for
+	Paging         session.Paging
+	Form           manage.Person
+	Invite         bool // state of the invitation checkbox
+	Roles          []form.Choice
+	Departments    []form.Choice
+	Mails          bool   // invitations can be sent by email
+	Provider       string // name of the OIDC provider, if any
+	Problem        string // warning about the provider's group configuration
+	ExternalSignIn bool   // OIDC or LDAP is configured
+	Nowhere        bool   // some of the listed staff have no department
+	Default        string // name of the default department
+	Library        externalXMPPSection
 
 	Namesakes     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
 	MoreNamesakes int
@@ -73,11 +73,11 @@ func (p *Pages) showPeople(
 	}
 
 	data := peopleData{
-		Form:      f,
-		Find:      form.Line(r.URL.Query().Get("find")),
-		Roles:     roleChoices(f.Role),
-		Mails:     !mailStatus.None,
-		Elsewhere: len(p.issuers()) > 0,
+		Form:           f,
+		Find:           form.Line(r.URL.Query().Get("find")),
+		Roles:          roleChoices(f.Role),
+		Mails:          !mailStatus.None,
+		ExternalSignIn: len(p.issuers()) > 0,
 	}
 
 	data.Invite = formErr == nil || r.PostFormValue("invite") != ""

@@ -16,15 +16,15 @@ import (
 
 // signInsData is the template data for the page listing the groups reported at recent SSO sign-ins.
 type signInsData struct {
-	Elsewhere bool   // OIDC or LDAP is configured
-	Provider  string // name of the OIDC provider, if any
-	Claim     string // name of the groups claim
-	NoGroups  bool   // the provider does not support groups
-	Problem   string
-	Rules     bool // some groups are mapped to roles
-	Groups    []groupRow
-	Example   string // group for the configuration example, preferably an unmapped one
-	SignIns   []signInRow
+	ExternalSignIn bool   // OIDC or LDAP is configured
+	Provider       string // name of the OIDC provider, if any
+	Claim          string // name of the groups claim
+	NoGroups       bool   // the provider does not support groups
+	Problem        string
+	Rules          bool // some groups are mapped to roles
+	Groups         []groupRow
+	Example        string // group for the configuration example, preferably an unmapped one
+	SignIns        []signInRow
 }
 
 // groupRow is a group reported by OIDC or LDAP.
@@ -42,7 +42,7 @@ type signInRow struct {
 
 // SignInsPage handles GET /sign-ins.
 func (p *Pages) SignInsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	data := signInsData{Elsewhere: len(p.issuers()) > 0, Rules: len(p.Rules().Roles) > 0}
+	data := signInsData{ExternalSignIn: len(p.issuers()) > 0, Rules: len(p.Rules().Roles) > 0}
 	page := session.Page{Title: "Groups at sign-in", Section: "/people", Data: &data}
 	return p.Show(w, r, who, "sign_ins", page, func(rd desk.Reader) error {
 		if provider := p.Provider(); provider != nil {

@@ -31,7 +31,7 @@ type statsData struct {
 	Published int
 	Drafts    int
 	Read      []*desk.FAQ     // most viewed published FAQs
-	Vain      []*desk.FAQMiss // searches without a result
+	NoResults []*desk.FAQMiss // searches without a result
 	Feed      feedData        // state of the statistics feed
 }
 
@@ -88,7 +88,7 @@ func (data *statsData) readFAQs(rd desk.Reader) {
 
 	slices.SortStableFunc(data.Read, func(a, b *desk.FAQ) int { return cmp.Compare(b.Views, a.Views) })
 	data.Read = data.Read[:min(len(data.Read), maxPopularFAQs)]
-	data.Vain = rd.FAQMisses(maxMisses)
+	data.NoResults = rd.FAQMisses(maxMisses)
 }
 
 // FiguresFile handles GET /figures.csv, which exports a period's statistics with one row per group.

@@ -7,11 +7,11 @@ import "refdesk/gateway/wording"
 // chart is a bar chart of the number of chats in each group. The lower part of a bar stands for
 // missed chats.
 type chart struct {
-	Bars  []bar
-	Marks []string // labels of the first, the middle and the last bar
+	Bars       []bar
+	AxisLabels []string // labels of the first, the middle and the last bar
 
 	Width, Height int    // in SVG user units
-	Says          string // text summary
+	Summary       string // text summary
 }
 
 // bar is one group's bar. Y coordinates are measured from the top.
@@ -19,7 +19,7 @@ type bar struct {
 	X, Width         int
 	Y, Height        int // of the answered chats
 	MissedY, MissedH int
-	Says             string // label with the counts
+	Summary          string // label with the counts
 }
 
 // The size of a chart. It is stretched to the width of the page.
@@ -46,17 +46,17 @@ func newChart(rows []statsRow) *chart {
 	}
 
 	c := &chart{
-		Width:  chartWidth,
-		Height: chartHeight,
-		Marks:  []string{rows[0].Name},
-		Says:   "Most chats: " + busiest + ", " + wording.Number(maxChats) + ".",
+		Width:      chartWidth,
+		Height:     chartHeight,
+		AxisLabels: []string{rows[0].Name},
+		Summary:    "Most chats: " + busiest + ", " + wording.Number(maxChats) + ".",
 	}
 
 	if missed > 0 {
-		c.Says += " The lower part of a bar was missed."
+		c.Summary += " The lower part of a bar was missed."
 	}
 	if n := len(rows); n > 1 {
-		c.Marks = append(c.Marks, rows[n/2].Name, rows[n-1].Name)
+		c.AxisLabels = append(c.AxisLabels, rows[n/2].Name, rows[n-1].Name)
 	}
 
 	for i, r := range rows {
@@ -72,7 +72,7 @@ func newChart(rows []statsRow) *chart {
 			Height:  all - missed,
 			MissedY: chartHeight - missed,
 			MissedH: missed,
-			Says:    r.Name + ": " + wording.Count(r.Tally.Chats, "chat") + ", " + wording.Number(r.Tally.Missed) + " missed",
+			Summary: r.Name + ": " + wording.Count(r.Tally.Chats, "chat") + ", " + wording.Number(r.Tally.Missed) + " missed",
 		}
 
 		c.Bars = append(c.Bars, b)

@@ -60,11 +60,11 @@ func (statsRow) formatDuration(d time.Duration, ok bool) string {
 	return wording.Duration(d)
 }
 
-// Half returns the median wait.
-func (r statsRow) Half() string { return r.formatDuration(r.Tally.Wait(50)) }
+// MedianWait returns the median wait.
+func (r statsRow) MedianWait() string { return r.formatDuration(r.Tally.Wait(50)) }
 
-// Most returns the 80th percentile wait.
-func (r statsRow) Most() string { return r.formatDuration(r.Tally.Wait(80)) }
+// P80Wait returns the 80th percentile wait.
+func (r statsRow) P80Wait() string { return r.formatDuration(r.Tally.Wait(80)) }
 
 // Age returns the median time that tickets were open.
 func (r statsRow) Age() string { return r.formatDuration(r.Tally.Age(50)) }
