@@ -215,10 +215,10 @@ func (m Manager) SetRota(ctx context.Context, seen *desk.Rota, shifts []desk.Shi
 	switch {
 	case hasCode(err, desk.Conflict):
 		return &ValidationError{desk.Conflict, "rota", RotaChanged}
-	case errors.Is(err, &desk.Error{Code: desk.NoQuorum, Field: "version"}):
+	case errors.Is(err, desk.ErrUpgradeRequired):
 		return invalid("rota",
 			"Rotas require every node to run this version. The Nodes page shows which still need upgrading.")
-	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "days"}):
+	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldDays}):
 		return invalid("first",
 			"Check the dates: a shift that repeats every few weeks needs a first day, and the last day can't be before it.")
 	case err != nil:

@@ -46,7 +46,7 @@ func (e Erasure) command() (*desk.Erase, error) {
 }
 
 func explainErasure(err error) error {
-	if e, ok := errors.AsType[*desk.Error](err); ok && e.Code == desk.Conflict && e.Field == "staff" {
+	if e, ok := errors.AsType[*desk.Error](err); ok && e.Code == desk.Conflict && e.Field == desk.FieldStaff {
 		return &ValidationError{
 			Code:  e.Code,
 			Field: "email",

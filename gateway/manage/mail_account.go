@@ -64,7 +64,7 @@ func (m Manager) SetMailAccount(
 
 	secrets.Client = strings.TrimSpace(secrets.Client)
 	err = service.SetAccount(ctx, m.Actor, a, secrets)
-	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: "account"}) {
+	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldAccount}) {
 		return nil, &ValidationError{
 			Code: desk.Conflict,
 			Text: "Another admin has changed this account in the meantime. Reload the page and check it.",
@@ -99,7 +99,7 @@ func ExplainMail(err error) error {
 	if userErr, ok := errors.AsType[userFacingError](err); ok {
 		return invalid("client", wording.Capital(userErr.Reason())+".")
 	}
-	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "account"}) {
+	if errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldAccount}) {
 		return &ValidationError{desk.NotFound, "mail_account", "There is no such mail account."}
 	}
 	return mailMessages.explain(err)

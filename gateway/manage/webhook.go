@@ -69,7 +69,7 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 // RemoveWebhook removes a webhook.
 func (m Manager) RemoveWebhook(ctx context.Context, id string) error {
 	err := m.commit(ctx, &desk.RemoveWebhook{ID: id}, nil)
-	if errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: "configured"}) {
+	if errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: desk.FieldConfigured}) {
 		return &ValidationError{
 			Code:  desk.NotAllowed,
 			Field: "id",

@@ -89,7 +89,7 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 		switch {
 		case e.Code == desk.Busy:
 			data.Mistake = form.Wrong("There are 500 replies already. Please remove one first.", "name")
-		case e.Field == "name":
+		case e.Field == desk.FieldName:
 			data.Mistake = form.Wrong("The name must be one word, using only a to z, digits, dots and dashes.", "name")
 		default:
 			data.Mistake = form.Wrong("Please write the reply, of at most 4,000 characters.", "text")

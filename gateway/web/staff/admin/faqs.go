@@ -278,12 +278,12 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 	case len(x.Also) > maxPhrasings:
 		err = form.Wrong(tooManyPhrasingsText, "also").Err()
 	case reservedSlug(x.Slug):
-		err = faqFormError(&desk.Error{Code: desk.Exists, Field: "slug"}).Err()
+		err = faqFormError(&desk.Error{Code: desk.Exists, Field: desk.FieldSlug}).Err()
 	default:
 		_, err = p.Submit(r, who, &desk.SetFAQ{FAQ: x, New: old == nil})
 	}
 
-	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == "updated" {
+	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == desk.FieldUpdated {
 		current, err := p.faq(r, who, x.Slug)
 		if err != nil {
 			return err
@@ -303,7 +303,7 @@ func reservedSlug(s string) bool { return slices.Contains([]string{"new", "previ
 
 // faqFormError converts a rejected SetFAQ command to a validation error.
 func faqFormError(e *desk.Error) form.Mistake {
-	if e.Field == "slug" && e.Code == desk.Exists {
+	if e.Field == desk.FieldSlug && e.Code == desk.Exists {
 		return form.Wrong("There is an FAQ with that short name already. Please choose another.", "slug")
 	}
 

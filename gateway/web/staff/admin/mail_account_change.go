@@ -202,7 +202,7 @@ func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *sess
 	if seen := r.PostFormValue("edition"); seen != "" {
 		version, err := strconv.ParseUint(seen, 10, 64)
 		if err != nil {
-			return &desk.Error{Code: desk.Invalid, Field: "edition"}
+			return &desk.Error{Code: desk.Invalid, Field: desk.FieldEdition}
 		}
 
 		const message = "Confirmed. Emails received since the account was added become tickets. Test the account next."

@@ -102,7 +102,7 @@ func (p *Pages) findMailAccount(rd desk.Reader, id string) (*desk.MailAccount, e
 	if i := slices.IndexFunc(all, func(a *desk.MailAccount) bool { return a.ID == id }); i >= 0 {
 		return all[i], nil
 	}
-	return nil, &desk.Error{Code: desk.NotFound, Field: "account"}
+	return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldAccount}
 }
 
 // mailAccountTitle returns the heading of an account. The one in the configuration file may have no address.

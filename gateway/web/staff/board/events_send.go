@@ -35,7 +35,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 				Type:  "seen",
 				Chat:  e.Chat,
 				Seq:   e.Ref,
-				Shown: e.Value == "shown",
+				Shown: e.Value == desk.ValueShown,
 			})
 		}
 		return nil
@@ -54,7 +54,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	case desk.ShowChanged:
 		return feed.sendShow(ctx, e)
 	case desk.SessionClosed:
-		if e.Session == feed.client.session.id && e.Value != "lost" {
+		if e.Session == feed.client.session.id && e.Value != desk.ValueLost {
 			feed.client.board.presence.forget(feed.client.session)
 			feed.client.conn.Close(statusSignInAgain, "session")
 			return errSignIn

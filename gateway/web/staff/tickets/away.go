@@ -95,7 +95,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 	if _, err := p.Submit(r, who, cmd); err != nil {
 		return p.showAway(w, r, who, session.Explain(err, func(e *desk.Error) form.Mistake {
-			if e.Field == "until" {
+			if e.Field == desk.FieldUntil {
 				return form.Wrong(wrongDay, "date")
 			}
 			return form.Wrong("That colleague can’t answer tickets. Choose another deputy.", "deputy")

@@ -130,7 +130,7 @@ func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntr
 		return nil, err
 	}
 	if e.Blob == "" || p.deps.Originals == nil {
-		return nil, &desk.Error{Code: desk.NotFound, Field: "mail"}
+		return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
 
 	p.NoteRead(r.Context(), who, desk.AuditTicket, e.Ticket)
@@ -141,7 +141,7 @@ func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntr
 func attachmentIndex(r *http.Request, e *desk.TicketEntry) (int, error) {
 	n, err := strconv.Atoi(r.PathValue("file"))
 	if err != nil || n < 1 || n > len(e.Files) {
-		return 0, &desk.Error{Code: desk.NotFound, Field: "file"}
+		return 0, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	}
 	return n - 1, nil
 }

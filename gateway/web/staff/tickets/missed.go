@@ -87,14 +87,14 @@ func (p *Pages) ClaimMissed(w http.ResponseWriter, r *http.Request, who *session
 func (p *Pages) OpenTicketOfMissed(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	email := form.Field(r, "email")
 	reply, err := p.Submit(r, who, &desk.OpenTicket{Chat: n, Email: email})
-	if e := session.Refusal(err, desk.Invalid, desk.NeedsEmail); e != nil && e.Field == "email" {
+	if e := session.Refusal(err, desk.Invalid, desk.NeedsEmail); e != nil && e.Field == desk.FieldEmail {
 		message := fmt.Sprintf("No ticket was created: “%s” is not a valid email address.", wording.FirstWords(email, 80))
 		return p.NotDone(w, r, "/missed", message)
 	}
 	if err != nil {
 		return err
 	}
-	if reply.Value == "pending" || reply.Ticket == 0 {
+	if reply.Value == desk.ResultPending || reply.Ticket == 0 {
 		message := fmt.Sprintf("Chat %d has no email address yet. If the patron still has the chat open, they are asked for one, and the ticket is created when they enter it.", n)
 		return p.NotDone(w, r, "/missed", message)
 	}

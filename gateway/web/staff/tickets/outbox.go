@@ -156,7 +156,7 @@ func (p *Pages) showMail(
 func (p *Pages) Mail(r *http.Request, who *session.Identity) (m *desk.MailOut, err error) {
 	id, err := strconv.ParseUint(r.PathValue("mail"), 10, 64)
 	if err != nil {
-		return nil, &desk.Error{Code: desk.NotFound, Field: "mail"}
+		return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
 	return session.Read(p.Service, r, who, desk.Reader.MailOut, id)
 }
@@ -168,7 +168,7 @@ func (p *Pages) mayReply(m *desk.MailOut) bool {
 // ReplyAsPatron handles POST /outbox/{mail}/reply, in the demo only.
 func (p *Pages) ReplyAsPatron(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut) error {
 	if !p.mayReply(m) {
-		return &desk.Error{Code: desk.NotFound, Field: "mail"}
+		return &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
 	if m.State != desk.OutSent { // the page is stale, or the email is still in its undo window
 		return p.showMail(w, r, who, m, mailData{Mistake: form.Conflict("", "")}, nil)

@@ -435,7 +435,7 @@ func (p *Pages) finish(w http.ResponseWriter, r *http.Request, n uint64, text st
 	switch {
 	case err == nil:
 		return p.Done(w, r, returnURL(r, n), text)
-	case e == nil || (e.Code == desk.NotFound && e.Field == "ticket"):
+	case e == nil || (e.Code == desk.NotFound && e.Field == desk.FieldTicket):
 		return err
 	}
 	return p.NotDone(w, r, returnURL(r, n), "Nothing was changed: "+wording.Refusal(e, nil)+".")

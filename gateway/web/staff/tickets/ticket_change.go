@@ -94,7 +94,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 
 	_, err := p.Submit(r, who, c)
 	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.Busy, desk.NotFound, desk.NewerLine)
-	if e != nil && e.Field != "ticket" {
+	if e != nil && e.Field != desk.FieldTicket {
 		typed.Mistake = form.Wrong("Not sent: "+wording.Refusal(e, nil)+".", "")
 		if e.Code == desk.NewerLine {
 			typed.seen = answer.Seen

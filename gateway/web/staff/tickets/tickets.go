@@ -312,7 +312,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	reply, err := p.Submit(r, who, &cmd)
 	if err != nil {
 		return p.showNewTicket(w, r, who, cmd, session.Explain(err, func(e *desk.Error) form.Mistake {
-			if e.Field == "subject" && cmd.Subject == "" {
+			if e.Field == desk.FieldSubject && cmd.Subject == "" {
 				return form.Wrong("Enter a question or a subject.", "")
 			}
 			if e.Code == desk.NeedsEmail {
