@@ -228,8 +228,7 @@ faults: go clients
 	REFDESK_SIM=60s $(GO) test -count=1 -v -timeout 20m ./cluster/sim || failed=1; \
 	echo; cat $$out; rm -f $$out; exit $$failed
 
-# refdesk beside its last release, Prosody and ejabberd: one table from one run and how it stands to the goals, in about an hour and a half;
-# BENCH=-quick in four, BENCH="-parts shift" a part of it, BENCH="-write cluster/DESIGN.md" also puts it there.
+# About 12 minutes. docs/performance.md describes the method and the flags.
 bench: go
 	@.ci/peers
 	$(GO) run ./cmd/internal/bench $(BENCH)

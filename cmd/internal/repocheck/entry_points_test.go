@@ -121,7 +121,7 @@ func TestSettings(t *testing.T) {
 	pages := map[string]string{
 		"": "", "/nodes": "*Nodes*", "/departments": "*Departments*", "/libraries": "*Libraries*", "/urgent": "*Urgent*",
 		"/widget": "*Widget*", "/devices#alerts": "*Your account*",
-		"/mail-accounts": "*Mail accounts*", "/people": "*People*", "/bans#campus": "*Bans*",
+		"/mail-accounts": "*Mail accounts*", "/people": "*Staff*", "/bans#campus": "*Bans*",
 	}
 
 	for _, s := range desk.Settings() {
