@@ -281,7 +281,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 // objectless lists the functions that ask for a right of leads or their staff without saying to
 // what, by the reason.
 var objectless = map[string][]string{
-	"all colleagues can write to each other and upload files": {"SendMessage.apply", "SendStanza.apply", "AddFile.apply", "state.upload"},
+	"all colleagues can write to each other and upload files": {"SendMessage.apply", "SendStanza.apply", "AddFile.apply", "state.ownUpload"},
 	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseCanned.apply", "StartPractice.apply", "NoteAccess.apply", "SetAbsence.apply"},
 	"it checks the rights that the list of commands names":    {"state.run"},
 	"anybody may refer a question to any department":          {"OpenTicket.apply"},
@@ -320,6 +320,10 @@ func TestCommandsNameWhatTheyTouch(t *testing.T) {
 			name := f.Name.Name
 			if f.Recv != nil {
 				name = strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*") + "." + name
+			}
+
+			if isRead := strings.HasPrefix(name, "Reader.") || strings.Contains(types.ExprString(f.Type), "(r Reader"); isRead {
+				continue
 			}
 
 			for n := range ast.Preorder(f) {

@@ -162,7 +162,7 @@ func TestRawEmailIsPreserved(t *testing.T) {
 			return nil
 		})
 		// The desk adds its own trace fields in front.
-		got, err := eval[string](staff, `(() => { const x = new XMLHttpRequest(); x.open("GET", document.querySelector(".aside a").href.replace(/original$/, "mail"), false); x.overrideMimeType("text/plain; charset=x-user-defined"); x.send(); return btoa([...x.responseText].map((c) => String.fromCharCode(c.charCodeAt(0) & 255)).join("")); })()`)
+		got, err := eval[string](staff, `(() => { const x = new XMLHttpRequest(); x.open("GET", document.querySelector("a[href$=original]").href.replace(/original$/, "mail"), false); x.overrideMimeType("text/plain; charset=x-user-defined"); x.send(); return btoa([...x.responseText].map((c) => String.fromCharCode(c.charCodeAt(0) & 255)).join("")); })()`)
 		if err != nil {
 			t.Fatal(err)
 		}

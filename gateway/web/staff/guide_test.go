@@ -157,6 +157,7 @@ func (h *hand) more(command string) {
 // command runs a command of the open chat that has a key of its own.
 func (h *hand) command(name, key string) {
 	h.t.Helper()
+	h.waitFor(`$("#pane-lines").children.length`) // the buttons are in the markup before the chat has loaded
 	h.waitFor(`!$("#pane-do [data-command=` + name + `]").hidden`)
 	switch {
 	case h.keys:
