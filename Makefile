@@ -90,8 +90,8 @@ PARALLEL := $(shell n=$$(nproc 2>/dev/null || echo 4); echo $$((n > 4 ? n : 4)))
 # The timeout per package only catches hangs: a busy machine can be ten times slower than an idle one.
 TIMEOUT := 2h
 
-# These start first, because they take longest.
-LONGEST := ./cmd/internal/e2e ./cluster ./gateway/web/staff ./gateway/web/widget
+# These start first, because they take longest. The fourth slot stays free, so that results appear from the start.
+LONGEST := ./cmd/internal/e2e ./cluster ./gateway/web/staff
 
 # go vet is left to `make lint`.
 GOTESTSUM := $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg

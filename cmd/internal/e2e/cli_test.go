@@ -75,7 +75,7 @@ func TestCLIErrorsAreOneSentence(t *testing.T) {
 		code int
 		has  string
 	}{
-		"no command":         {nil, 2, ""},
+		"no command":              {nil, 2, ""},
 		"an unknown command":      {[]string{"dmeo"}, 2, "dmeo"},
 		"an unknown flag":         {[]string{"demo", "--nodez", "1"}, 2, "nodez"},
 		"a stray argument":        {[]string{"demo", "now"}, 2, "now"},

@@ -167,7 +167,7 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	l := c.library(t, store)
 	l.opens("ben@u.example", "password of ben", "ben")
 	ida := l.as("ida")
-	ida.get("/people").assertContains(t, http.StatusOK, "can sign in as ben just because", "can sign in as ida just because", "That’s me")
+	ida.get("/people").assertContains(t, http.StatusOK, "can sign in as ben only because", "can sign in as ida only because", "That’s me")
 	ida.postAndFollow("/people/ida/namesake", "id", l.subjectOf("ida"), "same", "1").assertContains(t, http.StatusOK, "enter both passwords")
 	ida.post(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", "password of ida").assertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	ida.postAndFollow(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", password).assertContains(t, http.StatusOK, "Accounts linked.")

@@ -171,18 +171,18 @@ func TestDepartments(t *testing.T) {
 		t.Error("the form does not show what was saved")
 	}
 	for name, c := range map[string][]string{
-		"Monday: enter hours":     {"from1", "9:00", "to1", "8:00"},
-		"Tuesday: enter hours":    {"from2", "nine", "to2", "17:00"},
-		"Sunday: enter hours":     {"from0", "9:00", "to0", ""},
-		"Unknown time zone":           {"zone", "Atlantis/Deep"},
-		"the number of days":          {"retention", "long"},
-		"up to ten years":             {"retention", "900000"},
-		"from 10 to 3,600":            {"deadline", "5"},
-		"There is no department":      {"answered_by", "cellar"},
-		"Enter a name":                {"name", ""},
-		"A tag can have at most 64":   {"tags", "01234567890123456789012345678901234567890123456789012345678901234"},
-		"has no account":              {"backups", "nobody"},
-		"Wednesday: enter hours ": {"from3", "9:60", "to3", "12:00"},
+		"Monday: enter hours":       {"from1", "9:00", "to1", "8:00"},
+		"Tuesday: enter hours":      {"from2", "nine", "to2", "17:00"},
+		"Sunday: enter hours":       {"from0", "9:00", "to0", ""},
+		"Unknown time zone":         {"zone", "Atlantis/Deep"},
+		"the number of days":        {"retention", "long"},
+		"up to ten years":           {"retention", "900000"},
+		"from 10 to 3,600":          {"deadline", "5"},
+		"There is no department":    {"answered_by", "cellar"},
+		"Enter a name":              {"name", ""},
+		"A tag can have at most 64": {"tags", "01234567890123456789012345678901234567890123456789012345678901234"},
+		"has no account":            {"backups", "nobody"},
+		"Wednesday: enter hours ":   {"from3", "9:60", "to3", "12:00"},
 	} {
 		pairs := append([]string{}, c...)
 		if c[0] != "name" {
