@@ -25,6 +25,7 @@ func TestSyntaxErrorMessages(t *testing.T) {
 		"[desk]\nname = \"a\"\nname = \"b\"\n":                   "f:3: name is already set on line 2; remove one of the two",
 		"[log]\nlevl = debug\n":                                  "f:2: log.levl: unknown key; did you mean log.level?",
 		"[desk\n":                                                "f:1: expected ']' to close table name",
+
 		"[http]\nlisten = \"127.0.0.1:8080\"\n[xmpp]\nlisten = \"127.0.0.1:8080\"\n": "f:4: xmpp.listen: http.listen already uses that port; change one of them",
 	} {
 		if _, err := Parse("f", []byte(text)); err == nil || err.Error() != want {
