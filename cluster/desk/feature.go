@@ -412,7 +412,7 @@ const (
 	featureFullFollowUp feature = level6
 )
 
-// Level 7 is not released yet, so new features go here.
+// Features of level 7. It also added commands for API keys.
 const (
 	// featureMaskNames makes retention mask the patron's names in text, and keep record numbers in
 	// links.
@@ -510,4 +510,10 @@ const (
 
 	// featureLastingPromises keeps a promised wait running when staff write to the patron.
 	featureLastingPromises feature = level7
+)
+
+// Level 8 is not released yet, so new features go here.
+const (
+	// featureDepartures skips references to accounts and departments that have left.
+	featureDepartures feature = level8
 )

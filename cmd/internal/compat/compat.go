@@ -25,8 +25,9 @@ const (
 	ThirdRelease  = "509f87d764c1a9033cbc70a6938f4a45b3e2a4bd" // 0.3.0
 	FourthRelease = "a89181528610e6792412a1b0f26bf3531a772d82" // 0.4.0
 	FifthRelease  = "57f5b2a3cd77f213a8af8215470e99640f96dc89" // 0.5.0
+	SixthRelease  = "cbf531f78712ce6dfd8bdb0f93f4a67751aeb416" // 0.6.0
 
-	LastRelease = FifthRelease
+	LastRelease = SixthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -43,6 +44,7 @@ func Releases() []Release {
 		{ThirdRelease, 4},
 		{FourthRelease, 5},
 		{FifthRelease, 6},
+		{SixthRelease, 7},
 	}
 }
 
