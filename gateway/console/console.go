@@ -12,6 +12,8 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/readaudit"
+	"refdesk/gateway/internal/ticketops"
 )
 
 // Options are the console's settings; the zero value is usable.
@@ -46,21 +48,21 @@ type Console struct {
 	grammar       *grammar
 	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
 	lists         *lru.Cache[listKey, *numberedList]
-	// auditedReads caches when each read was last audited, to avoid proposing a command for every
-	// repeat. It is only an optimisation: the desk deduplicates audit entries itself.
-	auditedReads *lru.Cache[string, desk.Time]
+	audit         *readaudit.Log
+	tickets       *ticketops.Service
 }
 
 // New creates a console on a store. now is the clock for ages and times in texts.
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
-	auditedReads, _ := lru.New[string, desk.Time](maxAuditedReads)
+	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
 		clock:         now,
 		opts:          opts,
 		lists:         lists,
-		auditedReads:  auditedReads,
+		audit:         audit,
+		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),
 		sharedGrammar: newGrammar(slices.Concat(commands, libraryCommands())),
 	}

@@ -69,14 +69,14 @@ func correctPartner(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("Correction not sent: %s.", tooLong)
 	}
 
-	answer := cc.do(inv, cc.noteCommand(inv, "Sent "+name+" a correction: "+right, ""), "Correction not sent")
+	answer, warning := cc.saveNote(inv, "Sent "+name+" a correction: "+right, "", "Correction not sent")
 	message := &desk.SendMessage{To: chat.Owner, Body: text}
 	if _, refused := cc.propose(message, cc.deriveKey("wrong", chat.Owner)); refused != nil {
 		return cc.explainRefusal(refused, attempt{failure: "The note was saved, but " + name + " wasn't notified"})
 	}
 
 	answer.Text = name + " has been sent your correction, and it is saved as a note. If your library profile was misleading, a lead can update it."
-	return answer.withSteps(cc.step("See the library profile", "profile", inv.chat))
+	return answer.withWarning(warning).withSteps(cc.step("See the library profile", "profile", inv.chat))
 }
 
 // moveTicket permanently moves a ticket to another library, after the sender confirms.

@@ -3,7 +3,6 @@
 package console
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/wording"
 )
@@ -239,14 +239,9 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 
 	inv.chat = l.target
 	inv.ticket = 0
-	x := &desk.ReachPatron{Chat: inv.chat, Name: e.args, Email: e.value}
-	if chat, _ := cc.chat(l.target); chat != nil {
-		email := cc.followUp(chat)
-		x.Subject = email.Subject
-		x.Text = cmp.Or(text, email.Text)
-	}
+	reply, err := cc.ticketOps().ReachPatron(cc.ctx, ticketops.Outreach{Chat: inv.chat, Name: e.args, Email: e.value, Text: text})
 
-	answer, ok := cc.try(inv, x, "Nothing was sent")
+	answer, ok := cc.outcome(inv, reply, err, "Nothing was sent")
 	switch refused := answer.Refused; {
 	case ok:
 		ticket := answer.Reply.Ticket

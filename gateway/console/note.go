@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/wording"
 )
 
@@ -39,7 +40,7 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("Note not saved: %s. Please split it.", tooLong)
 	}
 
-	answer, warning := cc.saveNote(inv, text)
+	answer, warning := cc.saveNote(inv, text, cc.in.Resend, "Note not saved")
 	if warning != "" {
 		return answer.withText("Note saved. %s", warning)
 	}
@@ -55,14 +56,13 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 }
 
 // saveNote adds a note to a chat or ticket, and notifies the colleagues whom it mentions.
-func (cc *commandContext) saveNote(inv invocation, text string) (answer Answer, warning string) {
-	const failure = "Note not saved"
+func (cc *commandContext) saveNote(inv invocation, text, resend, failure string) (answer Answer, warning string) {
 	if inv.ticket != 0 {
-		saved, warning, err := cc.ticketOps().Note(cc.ctx, desk.NoteTicket{Ticket: inv.ticket, Text: text, Resend: cc.in.Resend})
+		saved, warning, err := cc.ticketOps().Note(cc.ctx, ticketops.Note{Ticket: inv.ticket, Text: text, Resend: resend})
 		return cc.outcomeOrFail(inv, saved, err, failure), warning
 	}
 
-	answer = cc.do(inv, cc.noteCommand(inv, text, cc.in.Resend), failure)
+	answer = cc.do(inv, &desk.PostLine{Chat: inv.chat, ID: cc.lineID(), Kind: desk.NoteLine, Text: text, Resend: resend}, failure)
 	cc.keepUpload(text)
 	if cc.err != nil {
 		return answer, ""
@@ -70,12 +70,12 @@ func (cc *commandContext) saveNote(inv invocation, text string) (answer Answer, 
 	return answer, cc.NotifyMentions(cc.ctx, cc.in.Actor, answer.Reply, text)
 }
 
-// noteCommand returns the desk's command for a note on a chat or a ticket.
-func (cc *commandContext) noteCommand(inv invocation, text, resend string) desk.Command {
-	if inv.ticket != 0 {
-		return &desk.NoteTicket{Ticket: inv.ticket, Text: text, Resend: resend}
+// withWarning appends a warning about mentions, which may be empty, to the answer.
+func (a Answer) withWarning(warning string) Answer {
+	if warning != "" {
+		a.Text += " " + warning
 	}
-	return &desk.PostLine{Chat: inv.chat, ID: cc.lineID(), Kind: desk.NoteLine, Text: text, Resend: resend}
+	return a
 }
 
 // askColleagues sends a question to online colleagues. In a chat or ticket it first saves the
@@ -97,8 +97,9 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 	}
 
 	answer := inv.newAnswer(desk.Reply{})
+	warning := ""
 	if inv.number() != 0 {
-		answer = cc.do(inv, cc.noteCommand(inv, "Asked colleagues: "+question, ""), "Question not sent")
+		answer, warning = cc.saveNote(inv, "Asked colleagues: "+question, "", "Question not sent")
 	}
 
 	var asked []string
@@ -114,7 +115,7 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 	if len(asked) > 1 {
 		has = "have"
 	}
-	return answer.withText("%s %s your question.", wording.List(asked), has)
+	return answer.withText("%s %s your question.", wording.List(asked), has).withWarning(warning)
 }
 
 // questionID returns the message ID for a question to a colleague. It encodes the chat number.

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/wording"
 )
 
@@ -57,12 +58,15 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 }
 
 func (cc *commandContext) setContact(inv invocation, name, address string) Answer {
-	var x desk.Command = &desk.SetContact{Chat: inv.chat, Name: name, Email: address}
+	const failure = "Nothing was changed"
+	var answer Answer
 	if inv.ticket != 0 {
-		x = &desk.SetTicketRequester{Ticket: inv.ticket, Name: name, Email: address}
+		reply, err := cc.ticketOps().SetRequester(cc.ctx, ticketops.Requester{Ticket: inv.ticket, Name: name, Email: address})
+		answer = cc.outcomeOrFail(inv, reply, err, failure)
+	} else {
+		answer = cc.do(inv, &desk.SetContact{Chat: inv.chat, Name: name, Email: address}, failure)
 	}
 
-	answer := cc.do(inv, x, "Nothing was changed")
 	if name != "" {
 		return answer.withText("The name is now %s.", name)
 	}
@@ -143,11 +147,15 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 	}
 
 	values := []desk.Field{{Name: f.Name, Value: value}}
-	var x desk.Command = &desk.TagChat{Chat: inv.chat, Fields: values}
+	const failure = "Nothing was set"
+	var answer Answer
 	if inv.ticket != 0 {
-		x = &desk.SetTicketFields{Ticket: inv.ticket, Fields: values}
+		reply, err := cc.ticketOps().SetFields(cc.ctx, inv.ticket, values)
+		answer = cc.outcomeOrFail(inv, reply, err, failure)
+	} else {
+		answer = cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: values}, failure)
 	}
-	return cc.do(inv, x, "Nothing was set").withText("%s is now %s.", f.Name, cmp.Or(value, "empty"))
+	return answer.withText("%s is now %s.", f.Name, cmp.Or(value, "empty"))
 }
 
 // settableFields lists the fields that !set accepts for a ticket, or for a chat in department d,

@@ -121,7 +121,7 @@ func statusField() Field {
 }
 
 // assigneeByDepartment resolves assignByDepartment.
-func (cc *commandContext) assigneeByDepartment(x *desk.OpenTicket) desk.TicketFor {
+func (cc *commandContext) assigneeByDepartment(x *ticketops.NewTicket) desk.TicketFor {
 	if chat, _ := cc.chat(x.Chat); chat != nil && x.Department != "" && x.Department != chat.Department {
 		return desk.ForDepartment
 	}
@@ -242,7 +242,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 }
 
 // hiddenTicketOwner names who answers a new ticket that the sender cannot read.
-func (cc *commandContext) hiddenTicketOwner(x *desk.OpenTicket) string {
+func (cc *commandContext) hiddenTicketOwner(x *ticketops.NewTicket) string {
 	chat, _ := cc.chat(x.Chat)
 	if chat == nil || get(cc, func(r desk.Reader) bool { return r.IsPartner(chat.Department) }) {
 		return "The patron's own library"
@@ -284,8 +284,8 @@ func (cc *commandContext) ticketAddressHint(ticket uint64) string {
 
 // parseTicketArgs parses "[DEPARTMENT] [ADDRESS] [SUBJECT]". In a chat, a department's name without #
 // counts only if no subject follows.
-func (cc *commandContext) parseTicketArgs(inv invocation) (x *desk.OpenTicket, why string) {
-	x = &desk.OpenTicket{Chat: inv.chat}
+func (cc *commandContext) parseTicketArgs(inv invocation) (x *ticketops.NewTicket, why string) {
+	x = &ticketops.NewTicket{Chat: inv.chat}
 	rest := wording.OneLine(inv.args)
 	switch m := matchDepartment(rest, cc.snapshot().deptViews); {
 	case rest == "":
@@ -332,7 +332,11 @@ func (cc *commandContext) setTicketField(inv invocation, field, value string) An
 	const failure = "Nothing was set"
 	switch field {
 	case "subject":
-		return cc.do(inv, &desk.SetTicketSubject{Ticket: inv.ticket, Subject: value}, failure).
+		result, err := cc.ticketOps().SetSubject(cc.ctx, inv.ticket, value)
+		if result.Ticket != nil {
+			value = result.Ticket.Subject
+		}
+		return cc.outcomeOrFail(inv, result.Reply, err, failure).
 			withText("Subject of ticket %d is now %s", inv.ticket, withFullStop(value))
 	case "status", "state":
 		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), failure, "Status of ticket %d is now %s.",
@@ -364,7 +368,7 @@ func (cc *commandContext) showTicket(inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 	if ticket.UnreadFor(cc.me()) > 0 {
-		cc.propose(&desk.MarkTicketRead{Ticket: ticket.Number}, desk.Key{})
+		cc.markTicketRead(ticket.Number, 0)
 	}
 
 	answer := Answer{Ticket: ticket.Number, Open: ticket.Number, Text: cc.snapshot().ticketLine(ticket)}

@@ -11,14 +11,17 @@ import (
 	"refdesk/gateway/internal/ticketops"
 )
 
-// closeTicket tags and closes a ticket. Tagging is idempotent, so it needs no key.
+// closeTicket tags and closes a ticket.
 func closeTicket(cc *commandContext, inv invocation, target *taggable) Answer {
 	found, answer := cc.parseTagArgs(inv, target)
 	if found == nil {
 		return answer
 	}
 	if len(found.tags) > 0 {
-		cc.proposeOrFail(&desk.TagTicket{Ticket: inv.ticket, Tags: found.tags}, desk.Key{}, inv.attempt("Not closed"))
+		result, err := cc.ticketOps().ApplyStep(cc.ctx, "tag", inv.ticket, ticketops.Tag(found.tags, nil))
+		if err != nil {
+			return cc.outcomeOrFail(inv, result.Reply, err, "Not closed")
+		}
 	}
 	return cc.setTicketState(inv, desk.TicketClosed, "Not closed",
 		"Ticket %d is closed. It reopens if the patron replies.", inv.ticket)
@@ -37,7 +40,7 @@ func (cc *commandContext) setTicketState(
 ) Answer {
 	unread, seen := cc.unreadQuestions(inv.ticket)
 	if len(unread) > 0 && (state == desk.TicketClosed || state == desk.TicketPending) {
-		cc.propose(&desk.MarkTicketRead{Ticket: inv.ticket, Seen: seen.Seq}, desk.Key{})
+		cc.markTicketRead(inv.ticket, seen.Seq)
 		again := cc.step("Continue without replying", inv.cmd.name, inv.ticket)
 		again.Command += inv.typedArgs()
 		return cc.answerf("%s yet, because nobody has answered this:\n%s", failure, strings.Join(unread, "\n")).

@@ -80,7 +80,7 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) string {
 	to := cc.replyRecipients(ticket)
 	if !desk.SameAddresses(d.To, to) {
-		cc.propose(&desk.MarkTicketRead{Ticket: ticket.Number, Seen: d.Seen, Named: to}, desk.Key{})
+		cc.markTicketRead(ticket.Number, d.Seen, to...)
 	}
 	return formatRecipients(to)
 }
@@ -174,7 +174,7 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 		return answer
 	}
 
-	cc.propose(&desk.MarkTicketRead{Ticket: inv.ticket, Seen: seen.Seq}, desk.Key{})
+	cc.markTicketRead(inv.ticket, seen.Seq)
 	answer.Text = fmt.Sprintf("Not sent yet, because this arrived while you were writing:\n%s", strings.Join(newer, "\n"))
 	answer.Next = nil
 	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.replyRecipients(ticket)) {

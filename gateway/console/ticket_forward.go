@@ -32,26 +32,12 @@ func looksLikeForward(args string, _ vocabulary) bool {
 	return len(to) > 0
 }
 
-// cutAddresses splits off the email addresses at the start of args, after an optional "to". They must
-// be separated by commas or semicolons, so that a text can start with an address.
+// cutAddresses splits off the email addresses at the start of args, after an optional "to".
 func cutAddresses(args string) (addresses []string, text string) {
 	if first, rest := cutWord(args); normalizeWord(first) == "to" {
 		args = rest
 	}
-
-	for {
-		word, rest := cutWord(args)
-		if !strings.Contains(word, "@") || strings.HasPrefix(word, "@") {
-			return addresses, args
-		}
-		for address := range strings.FieldsFuncSeq(word, func(r rune) bool { return r == ',' || r == ';' }) {
-			addresses = append(addresses, strings.Trim(address, "<>.:"))
-		}
-		if strings.TrimRight(word, ",;") == word {
-			return addresses, rest
-		}
-		args = rest
-	}
+	return ticketops.CutAddresses(args)
 }
 
 func forwardFields(s *formView) []Field {
@@ -85,8 +71,8 @@ func forwardFields(s *formView) []Field {
 }
 
 func readForwardForm(inv *invocation, v formValues) string {
-	addresses := strings.FieldsFunc(v.line(varAddress), func(r rune) bool { return strings.ContainsRune(",; ", r) })
-	inv.args = strings.Join(addresses, ",") + " " + v.text(varText)
+	addresses := ticketops.SplitAddresses(v.line(varAddress))
+	inv.args = strings.Join(addresses, ",") + "\n" + v.text(varText)
 	inv.subject = v.line(varSubject)
 	inv.items = append(inv.items, v.chosen(varInclude)...)
 	return ""

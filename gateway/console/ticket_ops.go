@@ -10,22 +10,14 @@ import (
 	"refdesk/gateway/internal/triage"
 )
 
-// ticketOps returns the ticket operations for the current input.
-func (cc *commandContext) ticketOps() ticketops.Ops {
-	return ticketops.Ops{
-		Store:  cc.store,
-		Actor:  cc.in.Actor,
-		Commit: cc.commitStep,
-		AuditRead: func(ctx context.Context, ticket uint64) {
-			_ = cc.NoteRead(ctx, cc.in.Actor, desk.AuditTicket, ticket) // Options.RetryAudit handles failures
-		},
-		NotifyMentions: cc.NotifyMentions,
-		IsOwnAddress:   cc.IsOwnAddress,
-	}
-}
+// Tickets returns the ticket operations, which the node's other entry points share with the console.
+func (c *Console) Tickets() *ticketops.Service { return c.tickets }
 
-// commitStep implements ticketops.Ops.Commit.
-func (cc *commandContext) commitStep(_ context.Context, step string, c desk.Command) (desk.Reply, error) {
+// ticketOps returns the ticket operations for the current input.
+func (cc *commandContext) ticketOps() ticketops.Ops { return cc.tickets.For(cc.in.Actor, cc) }
+
+// Commit implements ticketops.Request.
+func (cc *commandContext) Commit(_ context.Context, step string, c desk.Command) (desk.Reply, error) {
 	key := cc.in.Key
 	if step != "" {
 		key = cc.deriveKey("ticket", step)
@@ -59,6 +51,16 @@ func (cc *commandContext) outcomeOrFail(inv invocation, reply desk.Reply, err er
 func (cc *commandContext) editTicket(inv invocation, e ticketops.Edit, failure string) Answer {
 	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, e)
 	return cc.outcomeOrFail(inv, result.Reply, err, failure)
+}
+
+// markTicketRead marks a ticket as read up to the event seq seen, and ignores a refusal.
+func (cc *commandContext) markTicketRead(number, seen uint64, named ...string) {
+	if cc.err != nil {
+		return
+	}
+	if err := cc.ticketOps().MarkRead(cc.ctx, number, seen, named...); asRefusal(err) == nil {
+		cc.err = err
+	}
 }
 
 // listedTickets returns the tickets that match each filter in turn, but patrons who may be in danger

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/wording"
 )
 
@@ -42,7 +43,7 @@ func (cc *commandContext) startsWithMention(text string) bool {
 		return false
 	}
 
-	colleagues, ambiguous := findMentions(first, get(cc, desk.Reader.StaffList))
+	colleagues, ambiguous := mention.Find(first, get(cc, desk.Reader.StaffList))
 	return len(colleagues)+len(ambiguous) > 0
 }
 

@@ -47,6 +47,11 @@ func (b *BulkResult) add(number uint64, err error) error {
 
 // Apply makes an edit to a ticket, following merges.
 func (o Ops) Apply(ctx context.Context, number uint64, e Edit) (Result, error) {
+	return o.ApplyStep(ctx, "", number, e)
+}
+
+// ApplyStep is like Apply, for one of several steps of a request.
+func (o Ops) ApplyStep(ctx context.Context, step string, number uint64, e Edit) (Result, error) {
 	// Commit even if the ticket is hidden: the retry of a transfer must get the stored reply.
 	before := &desk.Ticket{Number: number}
 	c, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (desk.Command, error) {
@@ -61,7 +66,7 @@ func (o Ops) Apply(ctx context.Context, number uint64, e Edit) (Result, error) {
 		return Result{}, err
 	}
 
-	return o.commitEdit(ctx, "", e, before, c)
+	return o.commitEdit(ctx, step, e, before, c)
 }
 
 // ApplyAll makes an edit to each ticket, and continues after a refusal. It ignores tickets that the

@@ -3,10 +3,15 @@
 package ticketops
 
 import (
+	"cmp"
 	"context"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/triage"
 )
+
+// NewTicket is a ticket that staff create, manually or from a chat.
+type NewTicket desk.OpenTicket
 
 // Created is the result of Create. Ticket is 0 while a chat's patron is being asked for an email
 // address.
@@ -16,9 +21,10 @@ type Created struct {
 	AssignError *desk.Error // why the assignment was refused, if it was
 }
 
-// Create creates a ticket, manually or from a chat. If the desk refuses x.Assignee, the ticket
+// Create creates a ticket, manually or from a chat. If the desk refuses t.Assignee, the ticket
 // is still created, and stays with the actor.
-func (o Ops) Create(ctx context.Context, x desk.OpenTicket) (Created, error) {
+func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
+	x := desk.OpenTicket(t)
 	if x.Assignee != "" {
 		x.For = desk.ForMaker
 	}
@@ -58,4 +64,26 @@ func (o Ops) Create(ctx context.Context, x desk.OpenTicket) (Created, error) {
 		return created, nil
 	}
 	return created, err
+}
+
+// Outreach is an email that asks a person from the patron directory whether they started a missed chat.
+type Outreach desk.ReachPatron
+
+// ReachPatron creates a ticket for a missed chat and queues its email. An empty subject or text is
+// replaced by the standard one.
+func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
+	standard, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (triage.FollowUp, error) {
+		chat, err := rd.Chat(x.Chat)
+		if err != nil {
+			return triage.FollowUp{}, err
+		}
+		return triage.NewFollowUp(rd, chat), nil
+	})
+	if err != nil {
+		return desk.Reply{}, err
+	}
+
+	x.Subject = cmp.Or(x.Subject, standard.Subject)
+	x.Text = cmp.Or(x.Text, standard.Text)
+	return o.Commit(ctx, "", (*desk.ReachPatron)(&x))
 }

@@ -13,19 +13,10 @@ import (
 	"refdesk/cluster/desk/rota"
 )
 
-// OwnAddressError means that a forward was not sent, because it would come back to the desk. The
-// ticket should be transferred instead.
-type OwnAddressError struct{ Address string }
-
-// Error omits the address, because errors are logged.
-func (*OwnAddressError) Error() string { return "a recipient is one of the desk's own addresses" }
-
 // Forward starts a side conversation with a team outside the desk. The reply's Ticket is its number.
 func (o Ops) Forward(ctx context.Context, x desk.ForwardTicket) (desk.Reply, error) {
-	for _, address := range x.To {
-		if o.IsOwnAddress != nil && o.IsOwnAddress(ctx, address) {
-			return desk.Reply{}, &OwnAddressError{address}
-		}
+	if err := o.checkAddresses(ctx, x.To...); err != nil {
+		return desk.Reply{}, err
 	}
 
 	_, err := o.Get(ctx, x.Ticket, func(rd desk.Reader, t *desk.Ticket) error {

@@ -60,18 +60,3 @@ func (o Ops) checkPatron(ctx context.Context, number uint64) error {
 func (o Ops) Unsend(ctx context.Context, number, entry uint64) (desk.Reply, error) {
 	return o.Commit(ctx, "", &desk.UndoReply{Ticket: number, Entry: entry})
 }
-
-// Note adds an internal note and notifies the colleagues whom it mentions. warning names those who
-// were not notified. files are IDs of the actor's uploads.
-func (o Ops) Note(ctx context.Context, x desk.NoteTicket, files ...string) (saved desk.Reply, warning string, err error) {
-	var command desk.Command = &x
-	if len(files) > 0 {
-		command = &desk.NoteWithFiles{Note: x, Files: files}
-	}
-
-	saved, err = o.Commit(ctx, "", command)
-	if err != nil {
-		return saved, "", err
-	}
-	return saved, o.NotifyMentions(ctx, o.Actor, saved, x.Text), nil
-}

@@ -11,14 +11,17 @@ import (
 	"refdesk/gateway/wording"
 )
 
+// Submission is a ticket from another system.
+type Submission desk.SubmitTicket
+
 // Submit creates a ticket in d for another system. x.Fields may include answers to d's questions
 // for patrons, which are stored as if they came from its web form. attach stores the files, and
 // references them in the question.
 func (o Ops) Submit(
-	ctx context.Context, d *desk.Department, x desk.SubmitTicket, attach func(*desk.AskQuestion) error,
+	ctx context.Context, d *desk.Department, x Submission, attach func(*desk.AskQuestion) error,
 ) (desk.Reply, error) {
-	if x.Form.Email != "" && o.IsOwnAddress != nil && o.IsOwnAddress(ctx, x.Form.Email) {
-		return desk.Reply{}, &OwnAddressError{x.Form.Email}
+	if err := o.checkAddresses(ctx, x.Form.Email); err != nil {
+		return desk.Reply{}, err
 	}
 
 	x.Form.Department = d.ID
@@ -26,12 +29,12 @@ func (o Ops) Submit(
 	if err := attach(&x.Form); err != nil {
 		return desk.Reply{}, err
 	}
-	return o.Commit(ctx, "", &x)
+	return o.Commit(ctx, "", (*desk.SubmitTicket)(&x))
 }
 
 // moveAnswersToForm appends the answers to the text, in the format of desk.AnswerSpan, and leaves
 // only staff fields in x.Fields.
-func moveAnswersToForm(d *desk.Department, x *desk.SubmitTicket) {
+func moveAnswersToForm(d *desk.Department, x *Submission) {
 	var lines string
 	x.Fields = slices.Clone(x.Fields)
 

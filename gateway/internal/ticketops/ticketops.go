@@ -4,9 +4,9 @@
 // bot and the staff API share.
 //
 // The desk validates and authorises every command. This package adds the rules around those
-// commands: read auditing, list order, time zones, operations of several steps, and undo. It knows
-// no transport. Callers parse the input and word the result; refusals are *desk.Error values or the
-// errors declared here.
+// commands: read auditing, mentions, address lists, list order, time zones, operations of several
+// steps, and undo. It knows no transport. Callers parse the input and word the result; refusals are
+// *desk.Error values or the errors declared here.
 package ticketops
 
 import (
@@ -15,26 +15,39 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/readaudit"
 )
+
+// Service holds what all requests on a node share.
+type Service struct {
+	Store        desk.Store
+	audit        *readaudit.Log
+	isOwnAddress func(ctx context.Context, address string) bool
+}
+
+// New returns a Service. isOwnAddress reports whether email to an address comes back to the desk,
+// which only the mail bridge knows. It may be nil.
+func New(store desk.Store, audit *readaudit.Log, isOwnAddress func(context.Context, string) bool) *Service {
+	return &Service{Store: store, audit: audit, isOwnAddress: isOwnAddress}
+}
+
+// Request is a form post, stanza or API call. Each transport has its own idempotency keys.
+type Request interface {
+	// Commit commits a command as the request's actor. An empty step uses the request's idempotency
+	// key. Further commands have distinct steps, from which Commit derives their keys.
+	Commit(ctx context.Context, step string, c desk.Command) (desk.Reply, error)
+}
 
 // Ops runs ticket operations for one request of one actor.
 type Ops struct {
-	Store desk.Viewer
+	*Service
+	Request
 	Actor desk.Actor
+}
 
-	// Commit commits a command as Actor. An empty step uses the request's idempotency key. Further
-	// commands of the same request have distinct steps, from which Commit derives their keys.
-	Commit func(ctx context.Context, step string, c desk.Command) (desk.Reply, error)
-
-	// AuditRead records that Actor has read a ticket. It cannot fail, because reads must work
-	// without a quorum.
-	AuditRead func(ctx context.Context, ticket uint64)
-
-	// NotifyMentions notifies the colleagues named in a saved note. It returns a warning or "".
-	NotifyMentions func(ctx context.Context, author desk.Actor, saved desk.Reply, note string) string
-
-	// IsOwnAddress reports whether email to an address comes back to the desk. It may be nil.
-	IsOwnAddress func(ctx context.Context, address string) bool
+// For returns the operations for a request.
+func (s *Service) For(actor desk.Actor, r Request) Ops {
+	return Ops{Service: s, Request: r, Actor: actor}
 }
 
 // Get returns a ticket, following merges, and records the read in the audit log unless the ticket is
@@ -52,7 +65,7 @@ func (o Ops) Get(ctx context.Context, number uint64, details func(desk.Reader, *
 	}
 
 	if t.Assignee != o.Actor.ID {
-		o.AuditRead(ctx, t.Number)
+		_ = o.audit.Read(ctx, o.Actor, desk.AuditTicket, t.Number) // retried later; reads need no quorum
 	}
 	return t, nil
 }

@@ -84,14 +84,14 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	p.mount()
 
 	api.Mount(api.Config{
-		Server:       deps.Frame,
-		Store:        deps.Store,
-		Node:         s.Node(),
-		URL:          s.URL,
-		Now:          s.Now,
-		Searcher:     deps.APISearch,
-		Files:        deps.APIFiles,
-		IsOwnAddress: s.Console.IsOwnAddress,
+		Server:   deps.Frame,
+		Store:    deps.Store,
+		Node:     s.Node(),
+		URL:      s.URL,
+		Now:      s.Now,
+		Searcher: deps.APISearch,
+		Files:    deps.APIFiles,
+		Tickets:  s.Console.Tickets(),
 	})
 	return p, nil
 }

@@ -92,8 +92,7 @@ func (c *client) noteDrafting(ctx context.Context, ticket uint64, on bool) {
 	ctx, cancel := context.WithTimeout(ctx, draftingTimeout)
 	defer cancel()
 
-	req := desk.Request{Actor: c.actor, Command: &desk.SetWriting{Ticket: ticket, On: on}}
-	if _, err := c.r.store.Do(ctx, req); err != nil {
+	if err := c.r.console.Tickets().SetWriting(ctx, c.actor, ticket, on); err != nil {
 		c.r.log.Debug("failed to record typing in a ticket", "staff", c.m.account, "ticket", ticket, "err", err)
 	}
 }

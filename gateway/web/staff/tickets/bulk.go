@@ -92,8 +92,10 @@ const unassignedValue = "-"
 // DismissOverlooked handles POST /tickets/overlooked, which clears the list of tickets that may
 // have been closed without an answer.
 func (p *Pages) DismissOverlooked(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	message := "List dismissed. The tickets are unchanged."
-	return p.Perform(w, r, who, &desk.DismissOverlooked{}, "/tickets", message)
+	if _, err := p.ops(r, who).DismissOverlooked(r.Context()); err != nil {
+		return err
+	}
+	return p.Done(w, r, "/tickets", "List dismissed. The tickets are unchanged.")
 }
 
 // AssignMany handles POST /tickets/assign, which assigns or unassigns the selected tickets.

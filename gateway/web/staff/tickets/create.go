@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -15,7 +16,7 @@ import (
 // newTicketData is the form for creating a ticket manually, for a phone or walk-in question.
 type newTicketData struct {
 	form.Mistake
-	desk.OpenTicket
+	ticketops.NewTicket
 	Departments []desk.DepartmentView
 	Colleagues  session.Colleagues
 	Assignee    string // the selected account
@@ -34,18 +35,18 @@ type newTicketData struct {
 
 // NewPage handles GET /tickets/new.
 func (p *Pages) NewPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showNewTicket(w, r, who, desk.OpenTicket{Department: firstDepartment(who)}, nil)
+	return p.showNewTicket(w, r, who, ticketops.NewTicket{Department: firstDepartment(who)}, nil)
 }
 
 func (p *Pages) showNewTicket(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, x desk.OpenTicket, formErr error,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, x ticketops.NewTicket, formErr error,
 ) error {
 	data := newTicketData{
-		OpenTicket: x,
-		Assignee:   form.Field(r, "to"),
-		Colleague:  form.Field(r, "colleague"),
-		Also:       form.Field(r, "cc"),
-		Directory:  p.Console.CanLookUp(r.Context(), who.Actor),
+		NewTicket: x,
+		Assignee:  form.Field(r, "to"),
+		Colleague: form.Field(r, "colleague"),
+		Also:      form.Field(r, "cc"),
+		Directory: p.Console.CanLookUp(r.Context(), who.Actor),
 	}
 	storesFiles := p.deps.Files.Ready(r.Context())
 
@@ -75,7 +76,7 @@ func (p *Pages) showNewTicket(
 
 // Create handles POST /tickets/new.
 func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	cmd := desk.OpenTicket{
+	cmd := ticketops.NewTicket{
 		Department: r.PostFormValue("department"),
 		Subject:    form.Field(r, "subject"),
 		Name:       form.Field(r, "name"),
@@ -83,7 +84,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		Text:       form.Text(r.PostFormValue("text")),
 		Answer:     form.Text(r.PostFormValue("answer")),
 		State:      desk.TicketState(r.PostFormValue("state")),
-		Cc:         splitAddresses(form.Field(r, "cc")),
+		Cc:         ticketops.SplitAddresses(form.Field(r, "cc")),
 		Files:      r.PostForm["file"],
 		Formatted:  isFormatted(r),
 		For:        desk.ForMaker,
@@ -123,7 +124,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 }
 
 // explainCreate converts the refusal of a new ticket to a validation error.
-func explainCreate(cmd desk.OpenTicket, err error) error {
+func explainCreate(cmd ticketops.NewTicket, err error) error {
 	return session.Explain(err, func(e *desk.Error) form.Mistake {
 		switch {
 		case e.Field == desk.FieldSubject && cmd.Subject == "":

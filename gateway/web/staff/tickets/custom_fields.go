@@ -55,5 +55,6 @@ func postedFields(r *http.Request) (out []desk.Field) {
 
 // SetFields handles POST /tickets/{ticket}/fields.
 func (p *Pages) SetFields(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	return p.change(w, r, who, n, &desk.SetTicketFields{Ticket: n, Fields: postedFields(r)}, "Field updated.")
+	_, err := p.ops(r, who).SetFields(r.Context(), n, postedFields(r))
+	return p.finish(w, r, n, "Field updated.", err)
 }

@@ -51,7 +51,7 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 	sent, err := p.ops(r, who).Forward(r.Context(), desk.ForwardTicket{
 		Ticket:    n,
-		To:        slices.Concat(splitAddresses(f.To), splitAddresses(f.Cc)),
+		To:        slices.Concat(ticketops.SplitAddresses(f.To), ticketops.SplitAddresses(f.Cc)),
 		Subject:   f.Subject,
 		Include:   f.include,
 		Text:      f.Text,

@@ -3,13 +3,13 @@
 package tickets
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"strconv"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -93,7 +93,7 @@ func (p *Pages) ClaimMissed(w http.ResponseWriter, r *http.Request, who *session
 // OpenTicketOfMissed handles POST /missed/{chat}/ticket, which creates a ticket from a missed chat.
 func (p *Pages) OpenTicketOfMissed(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	email := form.Field(r, "email")
-	reply, err := p.ops(r, who).Create(r.Context(), desk.OpenTicket{Chat: n, Email: email})
+	reply, err := p.ops(r, who).Create(r.Context(), ticketops.NewTicket{Chat: n, Email: email})
 	if e := session.Refusal(err, desk.Invalid, desk.NeedsEmail); e != nil && e.Field == desk.FieldEmail {
 		message := fmt.Sprintf("No ticket was created: “%s” is not a valid email address.", wording.FirstWords(email, 80))
 		return p.NotDone(w, r, "/missed", message)
@@ -180,27 +180,15 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 // ReachPatron handles POST /missed/{chat}/reach. It emails a person found in the directory to ask
 // whether they started the chat.
 func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	var email triage.FollowUp
-	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		chat, err := rd.Chat(n)
-		if err == nil {
-			email = triage.NewFollowUp(rd, chat)
-		}
-		return err
-	})
-	if err != nil {
-		return err
-	}
-
-	cmd := &desk.ReachPatron{
+	cmd := ticketops.Outreach{
 		Chat:    n,
 		Name:    form.Field(r, "name"),
 		Email:   form.Field(r, "email"),
-		Subject: cmp.Or(form.Field(r, "subject"), email.Subject),
-		Text:    cmp.Or(form.Text(r.PostFormValue("text")), email.Text),
+		Subject: form.Field(r, "subject"),
+		Text:    form.Text(r.PostFormValue("text")),
 	}
 
-	reply, err := p.Submit(r, who, cmd)
+	reply, err := p.ops(r, who).ReachPatron(r.Context(), cmd)
 	if e := session.Refusal(err, desk.Busy, desk.Exists, desk.NotAllowed); e != nil && e.Field != "" {
 		reason := wording.Refusal(e, map[string]string{"chat": strconv.FormatUint(n, 10)})
 		return p.NotDone(w, r, "/missed", "Nothing was sent: "+reason+".")

@@ -14,16 +14,19 @@ import (
 
 // ops returns the ticket operations for a request.
 func (p *Pages) ops(r *http.Request, who *session.Identity) ticketops.Ops {
-	return ticketops.Ops{
-		Store: p.Store,
-		Actor: who.Actor,
-		Commit: func(ctx context.Context, step string, c desk.Command) (desk.Reply, error) {
-			return p.Manager(who.Actor, stepKey(r, who, step)).Submit(ctx, c)
-		},
-		AuditRead:      func(ctx context.Context, ticket uint64) { p.NoteRead(ctx, who, desk.AuditTicket, ticket) },
-		NotifyMentions: p.Console.NotifyMentions,
-		IsOwnAddress:   p.Console.IsOwnAddress,
-	}
+	return p.Console.Tickets().For(who.Actor, formPost{p.Service, r, who})
+}
+
+// formPost implements ticketops.Request.
+type formPost struct {
+	service *session.Service
+	r       *http.Request
+	who     *session.Identity
+}
+
+// Commit commits one of the form's commands.
+func (f formPost) Commit(ctx context.Context, step string, c desk.Command) (desk.Reply, error) {
+	return f.service.Manager(f.who.Actor, stepKey(f.r, f.who, step)).Submit(ctx, c)
 }
 
 // stepKey derives the idempotency key for one of a form's commands, so that resubmitting the form is

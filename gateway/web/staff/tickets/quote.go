@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/wording"
 )
 
@@ -78,7 +79,7 @@ func (t *ticketData) firstAudience(rd desk.Reader) (own *desk.Ticket, to []strin
 		own = t.Ticket
 		to = []string{t.Email}
 	}
-	return own, append(to, splitAddresses(t.Also)...)
+	return own, append(to, ticketops.SplitAddresses(t.Also)...)
 }
 
 // formQuote reads the checkbox. One that was merely left checked is no decision, so a recipient who

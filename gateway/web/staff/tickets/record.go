@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -99,7 +100,7 @@ func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *se
 
 	note := form.Field(r, "note")
 	if r.PostFormValue("do") == "ticket" && who.Operator() {
-		return p.showNewTicket(w, r, who, desk.OpenTicket{Department: q.Department, Text: note, Question: q.ID}, nil)
+		return p.showNewTicket(w, r, who, ticketops.NewTicket{Department: q.Department, Text: note, Question: q.ID}, nil)
 	}
 
 	message := "Details saved."

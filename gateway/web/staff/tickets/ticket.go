@@ -4,6 +4,7 @@ package tickets
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"html/template"
 	"net/http"
@@ -246,11 +247,14 @@ func (p *Pages) showTicket(
 func (p *Pages) markRead(r *http.Request, who *session.Identity, t *ticketData) {
 	refresh := session.IsRefresh(r)
 	if t.UnreadFor(who.Account) > 0 || (len(t.News) > 0 && !refresh) {
-		markRead := &desk.MarkTicketRead{Ticket: t.Number, Seen: t.Seen}
+		seen := t.Seen
 		if refresh { // a draft's author must still review the new messages before sending
-			markRead.Seen = cmp.Or(t.Draft.Seen, t.Seen)
+			seen = cmp.Or(t.Draft.Seen, t.Seen)
 		}
-		if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, markRead); err != nil {
+
+		ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitWithin)
+		defer cancel()
+		if err := p.ops(r, who).MarkRead(ctx, t.Number, seen); err != nil {
 			p.Log.DebugContext(r.Context(), "failed to mark ticket as read", "err", err)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,14 +17,6 @@ import (
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
-
-// change commits a command from a ticket form and redirects to the ticket.
-func (p *Pages) change(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, c desk.Command, text string,
-) error {
-	_, err := p.Submit(r, who, c)
-	return p.finish(w, r, n, text, err)
-}
 
 // Reply handles POST /tickets/{ticket}/reply. It queues an email reply and deletes the draft that
 // the reply came from.
@@ -55,7 +46,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	answer := desk.ReplyTicket{
 		Ticket:    n,
 		Text:      typed.Typed,
-		Cc:        splitAddresses(typed.Also),
+		Cc:        ticketops.SplitAddresses(typed.Also),
 		State:     desk.TicketState(typed.After),
 		To:        typed.recipients,
 		Quote:     formQuote(r),
@@ -92,20 +83,7 @@ func formRecipients(r *http.Request) (to []string, explicit bool) {
 	if len(to) == 0 && r.PostFormValue("ticks") == "" {
 		return nil, false
 	}
-	return slices.Concat(to, splitAddresses(form.Field(r, "cc"))), true
-}
-
-// namedAddress matches an address with a display name, as copied from a mail client. Outlook does
-// not quote names that contain a comma.
-var namedAddress = regexp.MustCompile(`(^|[,;\s])(?:"[^"]*"\s*|[^@<>;"]*)<([^<>\s]+)>`)
-
-// splitAddresses splits a list of email addresses at commas, semicolons and whitespace. It drops
-// display names.
-func splitAddresses(list string) []string {
-	list = namedAddress.ReplaceAllString(list, "$1$2")
-	return strings.FieldsFunc(list, func(c rune) bool {
-		return c == ',' || c == ';' || c == ' ' || c == '\n' || c == '\r' || c == '\t'
-	})
+	return slices.Concat(to, ticketops.SplitAddresses(form.Field(r, "cc"))), true
 }
 
 // AddNote handles POST /tickets/{ticket}/note.
@@ -114,7 +92,7 @@ func (p *Pages) AddNote(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 
-	note := desk.NoteTicket{Ticket: n, Text: form.Text(r.PostFormValue("text")), Draft: draftVersion(r)}
+	note := ticketops.Note{Ticket: n, Text: form.Text(r.PostFormValue("text")), Draft: draftVersion(r)}
 	_, warning, err := p.ops(r, who).Note(r.Context(), note, r.PostForm["file"]...)
 	return p.finish(w, r, n, strings.TrimSpace("Internal note added. "+warning), err)
 }
@@ -188,19 +166,20 @@ func (p *Pages) SetTags(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 // SetSubject handles POST /tickets/{ticket}/subject.
 func (p *Pages) SetSubject(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	message := "Subject updated."
-	return p.change(w, r, who, n, &desk.SetTicketSubject{Ticket: n, Subject: form.Field(r, "subject")}, message)
+	_, err := p.ops(r, who).SetSubject(r.Context(), n, form.Field(r, "subject"))
+	return p.finish(w, r, n, "Subject updated.", err)
 }
 
 // SetRequester handles POST /tickets/{ticket}/requester, which edits the patron and the Cc list.
 func (p *Pages) SetRequester(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	return p.change(w, r, who, n, &desk.SetTicketRequester{
+	_, err := p.ops(r, who).SetRequester(r.Context(), ticketops.Requester{
 		Ticket:   n,
 		Name:     form.Field(r, "name"),
 		Email:    form.Field(r, "email"),
-		AddCc:    splitAddresses(r.PostFormValue("cc")),
+		AddCc:    ticketops.SplitAddresses(r.PostFormValue("cc")),
 		RemoveCc: r.PostForm["uncc"],
-	}, "Patron details updated.")
+	})
+	return p.finish(w, r, n, "Patron details updated.", err)
 }
 
 // Merge handles POST /tickets/{ticket}/merge, which merges the ticket into another.
@@ -247,33 +226,34 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 
-	var c desk.Command
+	ops := p.ops(r, who)
+	entry := desk.EntryRef{Ticket: n, Entry: e}
 	text := ""
 	switch r.PathValue("what") {
 	case "admit":
-		c = &desk.AdmitEntry{Ticket: n, Entry: e}
+		_, err = ops.AcceptEmail(r.Context(), entry)
 		text = "Email accepted. Its sender was added to the ticket."
 	case "dismiss":
-		c = &desk.DismissEntry{Ticket: n, Entry: e}
+		_, err = ops.RejectEmail(r.Context(), entry)
 		text = "Email rejected."
 	case "undo":
 		_, err := p.ops(r, who).Unsend(r.Context(), n, e)
 		return p.finish(w, r, n, "Sending cancelled. Your reply is a draft again.", err)
 	case "arrived":
-		c = &desk.ConfirmMail{Ticket: n, Entry: e}
+		_, err = ops.ConfirmDelivery(r.Context(), entry)
 		text = "Marked as delivered."
 	case "resend":
-		c = &desk.ResendEntry{Ticket: n, Entry: e, To: r.PostForm["to"]}
+		_, err = ops.Resend(r.Context(), entry, r.PostForm["to"])
 		text = "Resending the email."
 		if p.mailStalled() {
 			text = wording.ReplyQueued(true)
 		}
 	case "split":
-		reply, err := p.Submit(r, who, &desk.SplitTicket{Ticket: n, Entry: e})
+		reply, err := ops.Split(r.Context(), entry)
 		return p.finish(w, r, cmp.Or(reply.Ticket, n), fmt.Sprintf("Message split into ticket %d.", reply.Ticket), err)
 	default:
 		return &desk.Error{Code: desk.NotFound}
 	}
 
-	return p.change(w, r, who, n, c, text)
+	return p.finish(w, r, n, text, err)
 }

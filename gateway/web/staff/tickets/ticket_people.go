@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -97,13 +98,13 @@ func (t *ticketData) restoreRecipients() {
 	if t.explicitRecipients {
 		for i := range t.Correspondents {
 			c := &t.Correspondents[i]
-			c.Ticked = hasAddress(t.recipients, c.Email) || hasAddress(splitAddresses(t.Also), c.Email)
+			c.Ticked = hasAddress(t.recipients, c.Email) || hasAddress(ticketops.SplitAddresses(t.Also), c.Email)
 		}
 	}
 
 	// Remove addresses that have a checkbox from the Cc field. Otherwise they would get the reply
 	// even when unchecked.
-	t.Also = strings.Join(slices.DeleteFunc(splitAddresses(t.Also), func(a string) bool {
+	t.Also = strings.Join(slices.DeleteFunc(ticketops.SplitAddresses(t.Also), func(a string) bool {
 		return slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool {
 			return strings.EqualFold(a, c.Email)
 		})

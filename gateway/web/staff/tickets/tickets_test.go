@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 )
 
 const letter = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
@@ -107,7 +108,7 @@ func TestSplitAddressesDropsDisplayNames(t *testing.T) {
 		`i@p.test Tom<t@p.test>,<u@p.test>`:         "i@p.test t@p.test u@p.test",
 		`ida; Tom <t@p.test>`:                       "ida t@p.test", // the desk rejects it
 	} {
-		if got := strings.Join(splitAddresses(list), " "); got != want {
+		if got := strings.Join(ticketops.SplitAddresses(list), " "); got != want {
 			t.Errorf("%s: got %q, want %q", list, got, want)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
 )
@@ -46,9 +47,7 @@ type Config struct {
 	Now      func() desk.Time
 	Searcher Searcher
 	Files    FileKeeper
-
-	// IsOwnAddress is as in ticketops.Ops.
-	IsOwnAddress func(ctx context.Context, address string) bool
+	Tickets  *ticketops.Service
 }
 
 type service struct {

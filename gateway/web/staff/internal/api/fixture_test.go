@@ -16,6 +16,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/internal/openapitest"
 )
@@ -42,14 +43,14 @@ func newFixture(t testing.TB) *fixture {
 	server, err := web.New(web.Config{PatronHosts: []string{"desk.example"}, StaffHosts: []string{"staff.example"}})
 	f.must(err)
 	f.service = newService(Config{
-		Server:       server,
-		Store:        f.store,
-		Node:         desk.NodeActor("n0"),
-		URL:          func() string { return "https://staff.example" },
-		Now:          f.store.Now,
-		Searcher:     f,
-		Files:        f,
-		IsOwnAddress: func(_ context.Context, address string) bool { return address == "help@desk.example" },
+		Server:   server,
+		Store:    f.store,
+		Node:     desk.NodeActor("n0"),
+		URL:      func() string { return "https://staff.example" },
+		Now:      f.store.Now,
+		Searcher: f,
+		Files:    f,
+		Tickets:  ticketops.New(f.store, nil, func(_ context.Context, address string) bool { return address == "help@desk.example" }),
 	})
 	f.mount()
 

@@ -45,6 +45,17 @@ type ticketCreated struct {
 	Acknowledged bool   `json:"acknowledged"`
 }
 
+// keyedCall implements ticketops.Request for operations of one step.
+type keyedCall struct {
+	call *call
+	id   string
+}
+
+// Commit commits the call's command under its Idempotency-Key.
+func (k keyedCall) Commit(ctx context.Context, _ string, command desk.Command) (desk.Reply, error) {
+	return k.call.commit(ctx, k.id, command)
+}
+
 // createTicket handles POST /tickets.
 func (c *call) createTicket() error {
 	id, err := c.idempotencyID()
@@ -81,14 +92,7 @@ func (c *call) createTicket() error {
 		return web.Throttled(wait, "An API key can create 60 tickets a minute.")
 	}
 
-	ops := ticketops.Ops{
-		Store:        c.Store,
-		Actor:        c.key.Actor(),
-		IsOwnAddress: c.IsOwnAddress,
-		Commit: func(ctx context.Context, _ string, command desk.Command) (desk.Reply, error) {
-			return c.commit(ctx, id, command) // Submit has only one step
-		},
-	}
+	ops := c.Tickets.For(c.key.Actor(), keyedCall{c, id})
 	reply, err := ops.Submit(c.r.Context(), d, x, func(q *desk.AskQuestion) error { return c.attach(q, uploads) })
 	if err != nil {
 		return err
@@ -104,18 +108,16 @@ func (c *call) createTicket() error {
 
 // command cleans and validates the request. The desk does not store refusals made here under the
 // idempotency key.
-func (t *ticketRequest) command(d *desk.Department) (x desk.SubmitTicket, err error) {
-	x = desk.SubmitTicket{
-		Form: desk.AskQuestion{
-			Question: strings.TrimSpace(input.CleanText(t.Text)),
-			Name:     input.CleanLine(t.Name),
-			Email:    strings.TrimSpace(t.Email),
-			Locale:   input.CleanLine(t.Locale),
-		},
+func (t *ticketRequest) command(d *desk.Department) (x ticketops.Submission, err error) {
+	x = ticketops.Submission{
 		Subject:     input.CleanLine(t.Subject),
 		Assignee:    strings.ToLower(strings.TrimSpace(t.Assignee)),
 		Acknowledge: t.Acknowledge,
 	}
+	x.Form.Question = strings.TrimSpace(input.CleanText(t.Text))
+	x.Form.Name = input.CleanLine(t.Name)
+	x.Form.Email = strings.TrimSpace(t.Email)
+	x.Form.Locale = input.CleanLine(t.Locale)
 
 	switch form := x.Form; {
 	case input.IsBlank(form.Question), len(form.Question) > desk.MaxBody:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package console
+package mention
 
 import (
 	"strings"
@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestFindMentions(t *testing.T) {
+func TestFind(t *testing.T) {
 	staff := []*desk.Staff{
 		{Account: "b.ito", Name: "Ben Ito"},
 		{Account: "ben", Name: "Ben Carter"},
@@ -28,7 +28,7 @@ func TestFindMentions(t *testing.T) {
 		{"ida@ben https://example.org/@ben @benjamin @cy @", "", 0},
 		{"@ana @Ana", "", 1},
 	} {
-		found, warnings := findMentions(tc.note, staff)
+		found, warnings := Find(tc.note, staff)
 		var accounts []string
 		for _, p := range found {
 			accounts = append(accounts, p.Account)

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package mention notifies the colleagues who are named as @name in an internal note.
+package mention
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// maxMentions limits how many colleagues one note notifies.
+const maxMentions = 10
+
+// mentionID is the format of a mention's message ID: the chat, the ticket and a unique suffix.
+const mentionID = "mention-%d-%d-%s"
+
+// mentionRE matches @name, but not inside an email address or URL.
+var mentionRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
+
+// Notify sends a direct message to each colleague who is named as @name in a note and may
+// read it. saved is the reply to the command that stored the note. Repeating the call sends nothing
+// new. It returns a warning for the author if a colleague was not notified, and "" otherwise.
+//
+// The message does not quote the note, because a copy would survive redaction and erasure.
+func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk.Reply, note string) string {
+	if !mentionRE.MatchString(note) {
+		return ""
+	}
+
+	staff, err := desk.Get(ctx, store, author, desk.Reader.StaffList)
+	if err != nil {
+		return "Your colleagues could not be notified."
+	}
+
+	colleagues, warnings := Find(note, staff)
+	colleagues = slices.DeleteFunc(colleagues, func(p *desk.Staff) bool { return p.Account == author.ID })
+	if len(colleagues) > maxMentions {
+		colleagues = colleagues[:maxMentions]
+		warnings = append(warnings, fmt.Sprintf("Only the first %d colleagues were notified.", maxMentions))
+	}
+
+	for _, p := range colleagues {
+		err := send(ctx, store, author, p.Account, saved)
+		switch {
+		case desk.IgnoreHidden(err) != nil:
+			warnings = append(warnings, wording.OneLine(p.PublicName)+" could not be notified.")
+		case err != nil:
+			warnings = append(warnings, wording.OneLine(p.PublicName)+" can’t read this note and was not notified.")
+		}
+	}
+
+	return strings.Join(warnings, " ")
+}
+
+// Find returns the staff that a note mentions, and a warning for each ambiguous name. Other
+// words after an @, such as social media handles, are ignored.
+func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []string) {
+	seen := map[string]bool{}
+	for _, match := range mentionRE.FindAllStringSubmatch(note, -1) {
+		name := strings.ToLower(strings.TrimRight(match[1], ".-"))
+		if seen[name] {
+			continue
+		}
+		seen[name] = true
+
+		switch named := mentionCandidates(name, staff); {
+		case len(named) > 1:
+			warnings = append(warnings, fmt.Sprintf(
+				"@%s matches several colleagues, so none was notified. Use a username, such as @%s.",
+				name, named[0].Account))
+		case len(named) == 1 && !slices.Contains(found, named[0]):
+			found = append(found, named[0])
+		}
+	}
+
+	return found, warnings
+}
+
+// mentionCandidates returns the account with this username, or else all with this first or public
+// name.
+func mentionCandidates(name string, staff []*desk.Staff) (found []*desk.Staff) {
+	for _, p := range staff {
+		first, _, _ := strings.Cut(p.Name, " ")
+		switch {
+		case p.Disabled:
+		case p.Account == name:
+			return []*desk.Staff{p}
+		case strings.EqualFold(first, name), strings.EqualFold(p.PublicName, name):
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+func send(ctx context.Context, store desk.Store, author desk.Actor, to string, saved desk.Reply) error {
+	var place string
+	err := store.View(ctx, desk.StaffActor(to, ""), func(r desk.Reader) (err error) {
+		if saved.Entry != 0 {
+			place = fmt.Sprint("ticket ", saved.Ticket)
+			_, err = r.Entry(saved.Ticket, saved.Entry)
+		} else {
+			place = fmt.Sprint("chat ", saved.Chat)
+			_, err = r.Line(saved.Chat, saved.Line)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+
+	unique := fmt.Sprintf("%.12x", sha256.Sum256(fmt.Append(nil, saved.Seq, " ", to)))
+	id := fmt.Sprintf(mentionID, saved.Chat, saved.Ticket, unique)
+	_, err = store.Do(ctx, desk.Request{
+		Actor:   author,
+		Key:     desk.Key{Kind: desk.KeySession, Principal: author.ID, ID: id},
+		Command: &desk.SendMessage{To: to, ID: id, Body: "I mentioned you in a note on " + place + "."},
+	})
+	return err
+}
+
+// Target returns the chat or ticket that a message from Notify refers to. Both are 0
+// for any other message.
+func Target(m *desk.Message) (chat, ticket uint64) {
+	if _, err := fmt.Sscanf(m.ID, mentionID, &chat, &ticket, new(string)); err != nil {
+		return 0, 0
+	}
+	return chat, ticket
+}

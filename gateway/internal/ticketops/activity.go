@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package ticketops
+
+import (
+	"context"
+
+	"refdesk/cluster/desk"
+)
+
+// MarkRead records that the actor has seen a ticket up to the event seq seen, and was shown the named
+// recipients. It is idempotent, so it leaves the request's key to other commands.
+func (o Ops) MarkRead(ctx context.Context, number, seen uint64, named ...string) error {
+	reply, err := o.Store.Do(ctx, desk.Request{Actor: o.Actor, Command: &desk.MarkTicketRead{Ticket: number, Seen: seen, Named: named}})
+	if err == nil {
+		_ = o.Store.WaitApplied(ctx, reply.Seq) // for the unread counts; it is committed either way
+	}
+	return err
+}
+
+// SetWriting shows colleagues whether an actor is typing in a ticket.
+func (s *Service) SetWriting(ctx context.Context, actor desk.Actor, number uint64, on bool) error {
+	_, err := s.Store.Do(ctx, desk.Request{Actor: actor, Command: &desk.SetWriting{Ticket: number, On: on}})
+	return err
+}
+
+// DismissOverlooked clears the list of tickets that may have been closed without an answer.
+func (o Ops) DismissOverlooked(ctx context.Context) (desk.Reply, error) {
+	return o.Commit(ctx, "", &desk.DismissOverlooked{})
+}

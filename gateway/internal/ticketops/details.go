@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package ticketops
+
+import (
+	"context"
+
+	"refdesk/cluster/desk"
+)
+
+// SetSubject renames a ticket.
+func (o Ops) SetSubject(ctx context.Context, number uint64, subject string) (Result, error) {
+	return o.commitEdit(ctx, "", Edit{}, &desk.Ticket{Number: number}, &desk.SetTicketSubject{Ticket: number, Subject: subject})
+}
+
+// SetFields sets custom fields of a ticket.
+func (o Ops) SetFields(ctx context.Context, number uint64, fields []desk.Field) (desk.Reply, error) {
+	return o.Commit(ctx, "", &desk.SetTicketFields{Ticket: number, Fields: fields})
+}
+
+// Requester is a correction of a ticket's patron and Cc list.
+type Requester desk.SetTicketRequester
+
+// SetRequester corrects a ticket's patron and Cc list.
+func (o Ops) SetRequester(ctx context.Context, x Requester) (desk.Reply, error) {
+	return o.Commit(ctx, "", (*desk.SetTicketRequester)(&x))
+}
