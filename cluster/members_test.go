@@ -155,6 +155,25 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 	}
 }
 
+func TestLeaveSucceedsIfRemovalOvertakesReply(t *testing.T) {
+	t.Parallel()
+	d := startGrowable(t, 2, nil)
+	d.grow("n1")
+	leader := d.leader()
+	id := d.other(leader)
+	members := d.nodes[id].Members
+
+	result := make(chan error, 1)
+	go func() { result <- members.Leave(t.Context(), admin(), id) }()
+	for len(result) == 0 {
+		members.Removed(leader) // ignored until the node has asked to leave
+	}
+
+	if err := <-result; err != nil {
+		t.Errorf("Leave = %v, want nil", err)
+	}
+}
+
 func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 	t.Parallel()
 	d := startGrowable(t, 4, nil)

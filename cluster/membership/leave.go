@@ -5,6 +5,7 @@ package membership
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -89,6 +90,11 @@ func (m *Members) Leave(ctx context.Context, actor desk.Actor, id string) error 
 		Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "leave", ID: rand.Text()},
 		Command: &desk.RemoveNode{Node: id},
 	})
+
+	// The removal can stop this node before the leader's reply arrives.
+	if id == m.cfg.ID && m.life.HasFailed() && errors.Is(m.life.Err(), ErrLeft) {
+		return nil
+	}
 	if firstRequest && err != nil {
 		m.leaveRequested.Store(false)
 	}
