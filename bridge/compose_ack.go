@@ -15,10 +15,11 @@ import (
 )
 
 // answerDue returns when a ticket reaches its department's response target. It returns the zero
-// time if that is unknown or has passed; the acknowledgement is then sent without a date.
+// time if that is unknown or has passed, or if no staff would answer. The acknowledgement is then sent
+// without a date.
 func (b *Bridge) answerDue(r desk.Reader, t *desk.Ticket) time.Time {
 	d, err := r.Department(t.Department)
-	if err != nil {
+	if err != nil || (t.Assignee == "" && !r.HasQueueStaff(d)) {
 		return time.Time{}
 	}
 

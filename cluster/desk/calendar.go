@@ -131,7 +131,12 @@ func earliestAfter(a, b, now Time) Time {
 	return a
 }
 
-// Calendar returns a department's calendar, an empty one if it has none yet.
+// Calendar returns a department's calendar, an empty one if it has none yet. It leaves out skipped
+// shifts; see SkipsShifts.
 func (r Reader) Calendar(department string) (*Calendar, error) {
-	return readDepartmentRecord(r, department, &Calendar{Department: department})
+	c, err := readDepartmentRecord(r, department, &Calendar{Department: department})
+	if err != nil {
+		return nil, err
+	}
+	return new(r.withoutSkippedShifts(*c)), nil
 }

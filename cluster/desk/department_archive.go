@@ -44,7 +44,7 @@ func (x *ArchiveDepartment) apply(s *state) (Reply, error) {
 	case !x.Archived: // unarchiving has no preconditions
 	case d.Default:
 		return Reply{}, refuseField(Conflict, DepartmentIsDefault)
-	case successorOf(s.tx, d.ID) == d.ID:
+	case successorOf(s.tx, d.ID) == d.ID && takesQuestions(s.tx, s.meta.Level, d.ID):
 		return Reply{}, refuseField(Conflict, DepartmentIsLast)
 	case hasOpenWork(s.tx, d.ID):
 		return Reply{}, refuseField(Conflict, DepartmentHasOpenWork)
@@ -52,6 +52,10 @@ func (x *ArchiveDepartment) apply(s *state) (Reply, error) {
 
 	d.Archived = x.Archived
 	put(s, d)
+	if s.has(featureDepartures) {
+		s.updateDutyOf(d.ID)
+	}
+
 	s.auditChange("department " + d.ID)
 	return s.emitDepartment(d), nil
 }
@@ -70,7 +74,7 @@ func hasOpenWork(src Source, id string) bool {
 		}
 	}
 
-	for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed} {
+	for _, list := range unfinishedLists() {
 		prefix := key("").word(string(list)).word(id)
 		if scanFirst[Ticket](src, Range{Index: byTurn, Prefix: string(prefix)}) != nil {
 			return true
@@ -140,6 +144,7 @@ func (x *DeleteDepartment) apply(s *state) (Reply, error) {
 	owned := Range{Prefix: string(d.key())}
 	removeAll[Calendar](s, owned)
 	removeAll[Rota](s, owned)
+	removeAll[formerMember](s, owned)
 	removeAll[RotaGrace](s, owned)
 	removeAll[ShiftOffer](s, owned)
 	removeAll[Room](s, owned)

@@ -286,6 +286,8 @@ func (x *ImportConversation) storeTicket(s *state, number, seq uint64) bool {
 		t.addCc(x.Cc)
 		if t.State == TicketClosed {
 			t.ClosedAt = x.Ended
+		} else if s.has(featureDepartures) && s.assigneeDeparted(t) {
+			t.Assignee = ""
 		}
 	}
 

@@ -54,7 +54,7 @@ func (x *RemoveLibrary) apply(s *state) (Reply, error) {
 
 	put(s, removed)
 	s.dropPatrons(get[PatronList](s, patronListKey(l.ID)))
-	for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed} {
+	for _, list := range unfinishedLists() {
 		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(key("").word(string(list)))}) {
 			s.recallTicket(t)
 		}
@@ -151,7 +151,7 @@ func (r Reader) Holdings(library string) (h Holdings, err error) {
 	people := scan[Staff](r.src, Range{})
 	h.People = len(slices.DeleteFunc(people, func(p *Staff) bool { return p.Disabled || !l.Employs(p) }))
 	for _, id := range l.Departments {
-		for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed} {
+		for _, list := range unfinishedLists() {
 			prefix := key("").word(string(list)).word(id)
 			for range r.src.Scan(ticketTable, Range{Index: byTurn, Prefix: string(prefix)}) {
 				h.Tickets++

@@ -70,6 +70,10 @@ var recordTypes = []recordType{
 		holds: "staff accounts: name, role, email address", until: untilDesk, why: "transcripts show who answered",
 	},
 	{
+		zero:  &formerMember{},
+		holds: "the departments that staff have left", until: "they rejoin", why: "form routes skip them",
+	},
+	{
 		zero:  &Device{},
 		holds: "hashed device passwords", until: "they are revoked", why: "staff sign in with them",
 	},

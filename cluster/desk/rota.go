@@ -154,7 +154,7 @@ func (s *state) shiftBegins(account string, at Time) bool {
 	}
 
 	return slices.ContainsFunc(p.Departments, func(id string) bool {
-		calendar := get[Calendar](s, departmentKey(id))
+		calendar := dutyCalendar(s.tx, id)
 		if calendar == nil || calendar.On(account, at-1) {
 			return false
 		}

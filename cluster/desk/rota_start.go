@@ -246,6 +246,7 @@ func (r Reader) PreviewCalendar(calendar Calendar, now Time) (CalendarTransition
 	}
 
 	transition.On = departmentStaffAt(calendarOverlay{r.src, &transition.Calendar}, d, clocks, now).onShift
+	transition.Calendar = r.withoutSkippedShifts(transition.Calendar)
 	return transition, nil
 }
 

@@ -48,7 +48,7 @@ func (x *OfferShift) apply(s *state) (Reply, error) {
 	}
 
 	p := get[Staff](s, staffKey(o.To))
-	if !p.worksAs(RoleTrainee) || o.To == o.Give.Staff || !slices.Contains(p.Departments, o.Department) {
+	if !p.worksIn(o.Department, RoleTrainee) || o.To == o.Give.Staff {
 		return Reply{}, refuseField(NotFound, FieldTo)
 	}
 	if o.Want != (DatedShift{}) && o.Want.Staff != o.To {
@@ -155,6 +155,8 @@ func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 		switch {
 		case m.shift == DatedShift{}:
 			continue
+		case s.has(featureDepartures) && !get[Staff](s, staffKey(m.to)).worksIn(o.Department, RoleTrainee):
+			return nil, refuseField(NotFound, FieldTo)
 		case !r.reassign(m.shift, m.to) || !moved.reassign(m.shift, m.to):
 			return nil, refuseField(NotFound, FieldShift)
 		case m.shift.Interval.From <= s.now:

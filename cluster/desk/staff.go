@@ -151,6 +151,8 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 		reply = reply.and(s.unassign(p.Account))
 	}
 
+	s.membershipsChanged(&p, old)
+
 	switch {
 	case !s.has(featureRequeueOnAccessLoss):
 	case p.Disabled || (newRole && p.Role < RoleTrainee):

@@ -113,7 +113,7 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 // change that.
 func onShift(src Source, p *Staff, duty *Duty, now Time) (on bool, next Time) {
 	for _, id := range p.Departments {
-		calendar := load[Calendar](src, departmentKey(id))
+		calendar := dutyCalendar(src, id)
 		on = on || duty.on(calendar, now)
 		if calendar != nil {
 			next = earliestAfter(next, calendar.nextChange(p.Account, now), now)
@@ -126,7 +126,7 @@ func onShift(src Source, p *Staff, duty *Duty, now Time) (on bool, next Time) {
 func shiftDepartments(src Source, p *Staff, now Time) (on []string) {
 	duty := loadDuty(src, p.Account)
 	for _, id := range p.Departments {
-		if duty.on(load[Calendar](src, departmentKey(id)), now) {
+		if duty.on(dutyCalendar(src, id), now) {
 			on = append(on, id)
 		}
 	}

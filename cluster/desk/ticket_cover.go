@@ -100,7 +100,7 @@ func (s *state) isOutOfOffice(p *Staff, duty *Duty) bool {
 	var day *RotaDay
 	var calendars []*Calendar
 	for _, id := range p.Departments {
-		if c := get[Calendar](s, departmentKey(id)); c != nil {
+		if c := dutyCalendar(s.tx, id); c != nil {
 			calendars = append(calendars, c)
 			if d := c.dayAt(s.now); d != nil && slices.Contains(d.Off, p.Account) {
 				day = d
@@ -157,7 +157,7 @@ func (s *state) reassignOrphaned(t *Ticket) {
 	}
 
 	assignee := t.Assignee
-	if assignee != "" && !get[Staff](s, staffKey(assignee)).worksAs(RoleOperator) {
+	if s.assigneeDeparted(t) {
 		assignee = ""
 	}
 

@@ -477,7 +477,7 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldID)
 	case x.Email == "" && !form.EmailOptional:
 		return Reply{}, refuseField(NeedsEmail, FieldEmail)
-	case get[Department](s, departmentKey(x.Department)) == nil:
+	case get[Department](s, departmentKey(x.Department)) == nil, !takesQuestions(s.tx, s.meta.Level, x.Department):
 		return Reply{}, refuseField(NotFound, FieldDepartment)
 	case x.Blob != "" && !isHexHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
 		slices.ContainsFunc(x.Files, invalidFile):

@@ -67,7 +67,7 @@ func (s *state) checkRoutes(d *Department) error {
 			case old != nil && slices.Contains(old.Routes, r):
 			case r.Department != "" && !s.canRouteTo(d.ID, r.Department):
 				return refuseField(Invalid, FieldRouteDepartment)
-			case r.Assignee != "" && !s.canRouteToStaff(d.ID, r.Assignee):
+			case r.Assignee != "" && !s.canRouteToStaff(cmp.Or(r.Department, d.ID), r.Assignee):
 				return refuseField(Invalid, FieldRouteAssignee)
 			case r.Tag != "" && !s.canRouteWithTag(cmp.Or(r.Department, d.ID), r.Tag):
 				return refuseField(Invalid, FieldRouteTag)
@@ -89,6 +89,9 @@ func (s *state) canRouteTo(from, to string) bool {
 }
 
 func (s *state) canRouteToStaff(department, account string) bool {
+	if s.hasLeft(account, department) {
+		return false
+	}
 	return s.mayKeepTicket(account, &Ticket{Department: department}) && s.checkAssignee(account, department) == nil
 }
 

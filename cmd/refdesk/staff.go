@@ -50,6 +50,9 @@ func staffSet(ctx context.Context, in *invocation) error {
 
 	fmt.Fprintf(in.stdout, "%s (%s, %s) is in %s.\n", p.Name, p.Account, p.Role,
 		cmp.Or(wording.List(p.Departments), "no department, so no chats ring for them"))
+	if p.Effects != "" {
+		fmt.Fprintln(in.stderr, p.Effects)
+	}
 	if a.Role != "" {
 		warnIfNoAdmin(ctx, in)
 	}
@@ -245,10 +248,14 @@ func staffList(ctx context.Context, in *invocation) error {
 }
 
 func staffDisable(ctx context.Context, in *invocation, account string) error {
-	if err := in.call(ctx, "staff disable", adminapi.StaffArgs{Account: account}, nil); err != nil {
+	var p adminapi.StaffResult
+	if err := in.call(ctx, "staff disable", adminapi.StaffArgs{Account: account}, &p); err != nil {
 		return err
 	}
 	fmt.Fprintf(in.stdout, "%s is disabled; their sessions have ended and their chats are back in the queue.\n", account)
+	if p.Effects != "" {
+		fmt.Fprintln(in.stderr, p.Effects)
+	}
 	warnIfNoAdmin(ctx, in)
 	return nil
 }

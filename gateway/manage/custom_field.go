@@ -38,7 +38,7 @@ var fieldMessages = errorMessages{
 	"fields": fmt.Sprintf("A department can have up to %d staff fields and %d pre-chat questions.",
 		desk.MaxStaffFields, desk.MaxFormQuestions),
 	desk.FieldRouteDepartment: "An option can only route tickets to an active department of the same library.",
-	desk.FieldRouteAssignee:   "An option's assignee must be the username of an active operator, lead or admin of this library.",
+	desk.FieldRouteAssignee:   "An option's assignee must be the username of an active operator, lead or admin of this library, who has not left the department.",
 	desk.FieldRouteTag:        "An option's tag must be one that the receiving department allows, of at most 64 characters.",
 }
 

@@ -5,8 +5,10 @@ package manage
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // departmentInUse explains why a department cannot be archived or deleted.
@@ -34,13 +36,18 @@ func (m Manager) ArchiveDepartment(ctx context.Context, name string) (string, er
 		return "", err
 	}
 
-	successor, err := desk.Read(ctx, m.Store, m.Actor, func(r desk.Reader) (*desk.Department, error) {
-		return r.Department(r.IntakeDepartment(d.ID))
+	return desk.Read(ctx, m.Store, m.Actor, func(r desk.Reader) (string, error) {
+		successor, err := r.Department(r.IntakeDepartment(d.ID))
+		if err != nil {
+			return "", err
+		}
+
+		intake := "New questions go to " + successor.Name + ". "
+		if !r.TakesQuestions(d.ID) {
+			intake = "Email and texts still become tickets until you remove its mail account and SMS number. "
+		}
+		return strings.TrimSpace(d.Name + " is archived. " + intake + wording.Departure(r.DepartmentDeparture(d))), nil
 	})
-	if err != nil {
-		return "", err
-	}
-	return d.Name + " is archived. New questions go to " + successor.Name + ".", nil
 }
 
 // UnarchiveDepartment makes a department active again and returns a confirmation for the user.

@@ -190,6 +190,7 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 		plan = append(plan,
 			"Its "+owned+" stay private. Only its own staff and admins can read its chats and tickets, except those "+
 				"that a partner has answered.",
+			"Its forms stop taking questions. Email and texts still become tickets.",
 			fmt.Sprintf("It has %s who can still sign in, %s and %s. Disable the accounts when their work is done, and remove its widget and mailbox.",
 				wording.Count(h.People, "person"), wording.Count(h.Tickets, "open ticket"),
 				wording.Count(h.Urgent, "urgent chat")))

@@ -91,22 +91,42 @@ func (m Manager) AddStaff(ctx context.Context, input Person) (*desk.Staff, error
 // ChangeStaff calls edit with a staff member's current values, then validates and stores the
 // result.
 func (m Manager) ChangeStaff(ctx context.Context, account string, edit func(*Person)) (*desk.Staff, error) {
+	p, _, err := m.ChangeStaffWithEffects(ctx, account, edit)
+	return p, err
+}
+
+// ChangeStaffWithEffects is like ChangeStaff, and also describes the tickets, shifts and routes that
+// the change affects. The description may be empty.
+func (m Manager) ChangeStaffWithEffects(ctx context.Context, account string, edit func(*Person)) (*desk.Staff, string, error) {
 	before, err := m.Staff(ctx, account)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 
 	p := *before
 	input := PersonOf(before)
 	edit(&input)
 	if err := m.fillStaff(ctx, &p, input); err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	if m.isSelf(before) && p.Role != before.Role {
-		return nil, invalid("role", "You can't remove your own admin role. Another admin can.")
+		return nil, "", invalid("role", "You can't remove your own admin role. Another admin can.")
 	}
 
-	return &p, m.commit(ctx, &desk.SetStaff{Staff: p}, staffMessages)
+	effects, err := m.staffEffects(ctx, &p)
+	if err != nil {
+		return nil, "", err
+	}
+	return &p, effects, m.commit(ctx, &desk.SetStaff{Staff: p}, staffMessages)
+}
+
+// DisableEffects describes what disabling an account would affect. The description may be empty.
+func (m Manager) DisableEffects(ctx context.Context, account string) (string, error) {
+	return m.staffEffects(ctx, &desk.Staff{Account: normalizeID(account), Disabled: true})
+}
+
+func (m Manager) staffEffects(ctx context.Context, next *desk.Staff) (string, error) {
+	return desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) string { return wording.Departure(r.StaffDeparture(next)) })
 }
 
 // fillStaff normalises input into p and performs the validation that the desk doesn't. An unchanged

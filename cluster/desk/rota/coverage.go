@@ -85,7 +85,7 @@ func expandRange(rd desk.Reader, department string, first, last desk.Day) (*desk
 	transition := slices.DeleteFunc(slices.Clone(stored.Shifts), func(s desk.ShiftInterval) bool { return s.Staff != "" })
 	out.Shifts = slices.Concat([]desk.ShiftInterval{{}}, transition, hoursOutsideRota(schedule.Shifts, zone, out.Open))
 
-	occurrences, err := OpenOccurrences(d, special, schedule.Shifts, first, last)
+	occurrences, err := WorkedOccurrences(rd, d, schedule.Shifts, first, last)
 	for _, o := range occurrences {
 		span := desk.Interval{From: desk.At(o.From), To: desk.At(o.To)}
 		out.Shifts = append(out.Shifts, desk.ShiftInterval{Staff: o.Staff, Interval: span})

@@ -39,7 +39,7 @@ func Feed(r desk.Reader, account, name, host string, now time.Time) (string, err
 		}
 
 		today := Today(*d, now)
-		occurrences, err := OpenOccurrences(*d, SpecialOf(r, d.ID), all.Shifts, today-feedBefore, today+feedAfter)
+		occurrences, err := WorkedOccurrences(r, *d, all.Shifts, today-feedBefore, today+feedAfter)
 		if err != nil {
 			continue // unknown time zone; the rota page reports it
 		}

@@ -116,3 +116,11 @@ func utcOffsetOf(t time.Time) time.Duration {
 	_, seconds := t.Zone()
 	return time.Duration(seconds) * time.Second
 }
+
+// WorkedOccurrences is like OpenOccurrences with the department's stored special hours, but leaves out
+// the shifts of staff who have left. See desk.Reader.SkipsShifts.
+func WorkedOccurrences(rd desk.Reader, d desk.Department, shifts []desk.Shift, first, last desk.Day) ([]Occurrence, error) {
+	skips := rd.SkipsShifts(d.ID)
+	all, err := OpenOccurrences(d, SpecialOf(rd, d.ID), shifts, first, last)
+	return slices.DeleteFunc(all, func(o Occurrence) bool { return skips(o.Staff) }), err
+}

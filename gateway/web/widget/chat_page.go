@@ -26,6 +26,9 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 	if v.ID == "" {
 		return errNoDepartment
 	}
+	if v.removed && v.State != string(desk.StateOnline) && v.State != string(desk.StateAway) {
+		return errLibraryRemoved // a closed chat would offer the form
+	}
 
 	parameters, err := s.allowedURLParams(r.Context())
 	if err != nil {

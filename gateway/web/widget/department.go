@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web"
 )
 
 // departmentView is one entry of GET /departments.
@@ -36,6 +37,7 @@ type departmentView struct {
 
 	staffName     string
 	isDefault     bool
+	removed       bool     // see desk.Reader.TakesQuestions
 	replaces      []string // IDs of archived departments whose links lead here
 	spareCapacity bool
 	widget        desk.Widget
@@ -92,6 +94,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				Fields:     preChatFields(rd, f.ID),
 				staffName:  f.Name,
 				isDefault:  f.Default,
+				removed:    !rd.TakesQuestions(f.ID),
 
 				spareCapacity: f.SpareCapacity,
 				widget:        rd.Widget(f.ID),
@@ -226,3 +229,6 @@ func badge(v departmentView) string {
 		`<text x="28" y="18.5" font-family="system-ui,sans-serif" font-size="13" fill="#fff">%s</text></svg>`+"\n",
 		width, text, colour, text)
 }
+
+// errLibraryRemoved is shown instead of the forms of a library that has been removed.
+var errLibraryRemoved = web.NewProblem(http.StatusGone, "removed", "Please see the library's website for ways to contact it.")

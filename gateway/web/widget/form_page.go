@@ -26,6 +26,9 @@ func (s *Service) formPage(w http.ResponseWriter, r *http.Request) error {
 	if !found {
 		return errNoDepartment
 	}
+	if v.removed {
+		return errLibraryRemoved
+	}
 
 	link := parseFormLink(r.URL.RawQuery)
 	p, err := s.newFormPage(withQuery(r, link), v, prefill(v, link))

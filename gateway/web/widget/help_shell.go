@@ -42,7 +42,7 @@ func (s *Service) helpFrame(r *http.Request, v departmentView) (ui.Frame, error)
 	}
 
 	f.Help = ui.HelpShell{Params: params, Notice: v.Notice}
-	if contact.ID == "" {
+	if contact.ID == "" || contact.removed {
 		return f, nil
 	}
 
@@ -75,7 +75,8 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 		panel.Chat = hours.status(v)
 	}
 
-	if d.AnswerWithin == 0 { // only a target that the library has chosen is promised
+	// Promise only a target that the library has chosen, and that it has staff to meet.
+	if d.AnswerWithin == 0 || !rd.HasQueueStaff(d) {
 		return panel, nil
 	}
 

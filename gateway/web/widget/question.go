@@ -169,6 +169,9 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if v.removed {
+		return errLibraryRemoved
+	}
 	if err := readForm(r); err != nil {
 		return err
 	}

@@ -71,6 +71,9 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if v.removed {
+		return errLibraryRemoved
+	}
 
 	// Browsers send "null" for sites with a no-referrer policy.
 	if origin := r.Header.Get("Origin"); origin != "" && origin != "null" && !s.server.OriginAllowed(r, origin) {

@@ -36,6 +36,7 @@ type StaffResult struct {
 	Devices             []string
 	Address             string `json:",omitempty"` // linked JID on the external XMPP server
 	Waits               bool   `json:",omitempty"` // a request to link a JID is pending
+	Effects             string `json:",omitempty"` // what "staff set" or "staff disable" affected
 }
 
 // DeviceArgs are the arguments of "staff device".
@@ -124,7 +125,7 @@ func (s *Server) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 
 // setStaff updates an account with the non-empty fields of a.
 func (s *Server) setStaff(ctx context.Context, a StaffArgs) (StaffResult, error) {
-	p, err := s.manager().ChangeStaff(ctx, a.Account, func(p *manage.Person) {
+	p, effects, err := s.manager().ChangeStaffWithEffects(ctx, a.Account, func(p *manage.Person) {
 		p.Name = cmp.Or(a.Name, p.Name)
 		p.PublicName = cmp.Or(a.PublicName, p.PublicName)
 		p.Email = cmp.Or(a.Email, p.Email)
@@ -141,12 +142,17 @@ func (s *Server) setStaff(ctx context.Context, a StaffArgs) (StaffResult, error)
 		return StaffResult{}, err
 	}
 
-	return StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}, nil
+	return StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments, Effects: effects}, nil
 }
 
-func (s *Server) disableStaff(ctx context.Context, a StaffArgs) (any, error) {
-	_, err := s.manager().DisableStaff(ctx, a.Account)
-	return nil, err
+func (s *Server) disableStaff(ctx context.Context, a StaffArgs) (StaffResult, error) {
+	effects, err := s.manager().DisableEffects(ctx, a.Account)
+	if err != nil {
+		return StaffResult{}, err
+	}
+
+	_, err = s.manager().DisableStaff(ctx, a.Account)
+	return StaffResult{Effects: effects}, err
 }
 
 // PasswordArgs are the arguments of "staff password".

@@ -45,6 +45,7 @@ func (m *Monitor) problems(ctx context.Context, s cluster.Status, members []memb
 		m.deskTimeProblems(ctx),
 		m.sharedURLProblems(),
 		m.referenceProblems(ctx),
+		m.queueProblems(ctx),
 		m.mailProblems(ctx),
 		m.mailQueueProblems(ctx),
 		m.alertMailProblems(),

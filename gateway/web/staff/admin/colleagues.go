@@ -5,6 +5,7 @@ package admin
 import (
 	"net/http"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/manage"
@@ -80,7 +81,7 @@ func (p *Pages) showColleagues(
 // SetColleague handles POST /libraries/{id}/people/{account}.
 func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	f := parsePersonForm(r)
-	member, err := p.formManager(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *manage.Person) {
+	member, effects, err := p.formManager(r, who).ChangeStaffWithEffects(r.Context(), r.PathValue("account"), func(x *manage.Person) {
 		f.Disabled = x.Disabled
 		*x = f
 	})
@@ -92,7 +93,7 @@ func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *sessio
 		return p.showColleagues(w, r, who, l, colleaguesData{Form: f}, err)
 	}
 
-	return p.Done(w, r, "/libraries/"+l.ID+"/people", member.Name+" was updated.")
+	return p.Done(w, r, "/libraries/"+l.ID+"/people", strings.TrimSpace(member.Name+" was updated. "+effects))
 }
 
 // DisableColleague handles POST /libraries/{id}/people/{account}/disable.

@@ -5,11 +5,13 @@ package admin
 import (
 	"net/http"
 	"net/url"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 type personData struct {
@@ -21,7 +23,8 @@ type personData struct {
 	Departments []form.Choice
 	Self        bool
 	State       string
-	SecondStep  bool // two-factor authentication is enabled
+	Departure   string // what disabling the account would affect
+	SecondStep  bool   // two-factor authentication is enabled
 	Mails       bool
 	Link        string // invitation or reset link, shown once
 	Why         string // why the link is shown, instead of only mailed
@@ -64,6 +67,7 @@ func (p *Pages) showPerson(
 		data.Library = p.externalXMPPAccount(rd, account)
 		data.Departments = departmentChoices(rd.DepartmentNames(), data.Form.Departments...)
 		data.State = p.accountState(rd, member)
+		data.Departure = wording.Departure(rd.StaffDeparture(&desk.Staff{Account: account, Disabled: true}))
 		data.SecondStep = rd.SecondFactor(account) != nil
 		p.readIdentities(rd, member, &data)
 		return nil
@@ -84,12 +88,12 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 		return p.showPerson(w, r, who, member.Account, personData{}, formErr)
 	}
 
-	changed, err := p.formManager(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })
+	changed, effects, err := p.formManager(r, who).ChangeStaffWithEffects(r.Context(), member.Account, func(x *manage.Person) { *x = f })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}
 
-	text := changed.Name + " was updated."
+	text := strings.TrimSpace(changed.Name + " was updated. " + effects)
 	if member.Disabled {
 		text = changed.Name + " can sign in again, and their device passwords work again."
 	}
@@ -102,7 +106,13 @@ func (p *Pages) DisablePerson(w http.ResponseWriter, r *http.Request, who *sessi
 }
 
 func (p *Pages) disable(w http.ResponseWriter, r *http.Request, who *session.Identity, page string) error {
-	previous, err := p.formManager(r, who).DisableStaff(r.Context(), r.PathValue("account"))
+	manager := p.formManager(r, who)
+	effects, err := manager.DisableEffects(r.Context(), r.PathValue("account"))
+	if err != nil {
+		return err
+	}
+
+	previous, err := manager.DisableStaff(r.Context(), r.PathValue("account"))
 	switch {
 	case err != nil:
 		return p.NothingChanged(w, r, page, err)
@@ -110,7 +120,7 @@ func (p *Pages) disable(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.Done(w, r, page, previous.Name+" can’t sign in until an admin enables the account.")
 	}
 	message := previous.Name + " is signed out everywhere and can't sign in. Their chats are back in the queue."
-	return p.Done(w, r, page, message)
+	return p.Done(w, r, page, strings.TrimSpace(message+" "+effects))
 }
 
 // InvitePerson handles POST /people/{account}/invite: a link for the first sign-in, or, with

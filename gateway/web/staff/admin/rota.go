@@ -16,6 +16,7 @@ import (
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // rotaData is the template data for one week of a department's rota. Leads also get the list of
@@ -31,6 +32,7 @@ type rotaData struct {
 	Week        *rotaWeek // set in weekView
 	NewOn       time.Time // the date of the New shift panel, if it is open
 	Shifts      []shiftRow
+	Skipped     string         // see skippedStaff
 	Paging      session.Paging // of the shifts
 	Version     uint64
 	Form        shiftForm
@@ -128,6 +130,7 @@ func (p *Pages) showRota(
 		if data.MayChange {
 			data.fillShifts(schedule.Shifts, names, rota.Today(*dept, p.Config.Now()))
 			data.Shifts, data.Paging = session.Paginate(r, "/rota/"+dept.ID, "page", data.Shifts, session.PageSize)
+			data.Skipped = skippedStaff(rd, schedule, rota.Today(*dept, p.Config.Now()))
 			data.fillForm(schedule.Shifts, dept.ID, people)
 		} else {
 			data.NewOn = time.Time{}
@@ -202,6 +205,22 @@ func (data *rotaData) fillShifts(shifts []desk.Shift, names func(string) string,
 	slices.SortStableFunc(data.Shifts, func(a, b shiftRow) int {
 		return cmp.Or(boolToInt(a.Over)-boolToInt(b.Over), strings.Compare(a.Who, b.Who))
 	})
+}
+
+// skippedStaff names the staff whose current or future shifts give no cover, because they have left.
+func skippedStaff(rd desk.Reader, schedule *desk.Rota, today desk.Day) string {
+	skips := rd.SkipsShifts(schedule.Department)
+	nameOf := rd.StaffNames()
+
+	var names []string
+	for _, shift := range schedule.Shifts {
+		if skips(shift.Staff) && (shift.Last == 0 || shift.Last >= today) {
+			names = append(names, nameOf(shift.Staff))
+		}
+	}
+
+	slices.Sort(names)
+	return wording.List(slices.Compact(names))
 }
 
 var isoDateRE = regexp.MustCompile(`\d{4}-\d\d-\d\d`)

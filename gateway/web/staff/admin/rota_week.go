@@ -61,7 +61,7 @@ func (data *rotaData) readWeek(
 ) (*rotaWeek, error) {
 	now = now.In(rota.Zone(&dept))
 	dept.TimeZone = now.Location().String() // UTC if the zone is unknown
-	occurrences, err := rota.OpenOccurrences(dept, rota.SpecialOf(rd, dept.ID), shifts, monday-1, monday+6)
+	occurrences, err := rota.WorkedOccurrences(rd, dept, shifts, monday-1, monday+6)
 	if err != nil {
 		return nil, err
 	}

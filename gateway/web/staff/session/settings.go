@@ -77,12 +77,18 @@ func (s *Service) SettingsPage(w http.ResponseWriter, r *http.Request, who *Iden
 		Query    string
 		Groups   []settingGroup
 		Unclosed []settingsLink // departments that have yet to choose when tickets are closed
+
+		Unstaffed []string // warnings about departments whose tickets no one answers
 	}{Query: r.URL.Query().Get("q")}
 	page := Page{Title: "Settings", Section: SettingsPath, Data: &data}
 	return s.Show(w, r, who, "settings", page, func(rd desk.Reader) error {
 		for _, x := range rd.UnclosedTickets() {
 			path := "/departments/" + x.Department + "#section-privacy"
 			data.Unclosed = append(data.Unclosed, settingsLink{Path: path, About: wording.UnclosedTickets(x)})
+		}
+
+		for _, x := range rd.UnstaffedQueues() {
+			data.Unstaffed = append(data.Unstaffed, wording.UnstaffedQueue(x))
 		}
 
 		shared := rd.HasLibraries()

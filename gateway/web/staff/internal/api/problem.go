@@ -23,7 +23,7 @@ const (
 // refusals maps the desk's Error.Field to a problem with the request's own field name.
 var refusals = map[string]*web.Problem{
 	desk.FieldDepartment: web.Invalid("department", "There is no such department."),
-	desk.FieldArchived:   web.Invalid("department", "The department is archived."),
+	desk.FieldArchived:   web.Invalid("department", "The department is archived, or its library was removed."),
 	desk.FieldTo:         web.Invalid("assignee", badAssignee),
 	desk.FieldStranger:   web.Invalid("assignee", badAssignee),
 	desk.FieldTag: web.Invalid("tags", fmt.Sprintf(

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// An account departs when it is disabled, demoted or removed from a department. A department departs
+// when it is archived or its library is removed. All of these can be reversed, so settings that name
+// the subject are kept, and skipped while it is away. Only work in progress is taken from it.
+
+// formerMember records that an account was removed from a department. It tells a person who has left
+// from an outside specialist, whom a form route may name on purpose.
+type formerMember struct {
+	Department string
+	Account    string
+}
+
+func (m *formerMember) table() Table { return "former-member" }
+func (m *formerMember) key() key     { return departmentKey(m.Department).word(m.Account) }
+
+// worksIn reports whether p is an enabled member of a department, with at least minRole.
+func (p *Staff) worksIn(department string, minRole Role) bool {
+	return p.worksAs(minRole) && slices.Contains(p.Departments, department)
+}
+
+// membershipsChanged records the departments that p has left or rejoined, and takes back the tickets
+// of libraries for which they may no longer work. old is nil for a new account.
+func (s *state) membershipsChanged(p, old *Staff) {
+	if !s.has(featureDepartures) || old == nil {
+		return
+	}
+	if p.Role == old.Role && slices.Equal(p.Departments, old.Departments) {
+		return
+	}
+
+	for _, id := range slices.Concat(old.Departments, p.Departments) {
+		putOrRemove(s, &formerMember{Department: id, Account: p.Account}, !slices.Contains(p.Departments, id))
+	}
+	s.unassignDeparted(byAssignee, staffKey(p.Account))
+}
+
+// hasLeft reports whether an account used to answer a department's questions, and no longer does.
+func (s *state) hasLeft(account, department string) bool {
+	answering := s.answeringDepartments(department)
+	if overlap(answering, loadOr(s.tx, &Staff{Account: account}).Departments) {
+		return false
+	}
+
+	return slices.ContainsFunc(answering, func(id string) bool {
+		m := formerMember{Department: id, Account: account}
+		return get[formerMember](s, m.key()) != nil
+	})
+}
+
+// assigneeDeparted reports whether a ticket's assignee could not be given it today.
+func (s *state) assigneeDeparted(t *Ticket) bool {
+	if s.has(featureDepartures) {
+		return s.checkAssignee(t.Assignee, t.Department) != nil
+	}
+	return t.Assignee != "" && !get[Staff](s, staffKey(t.Assignee)).worksAs(RoleOperator)
+}
+
+// unfinishedLists returns the lists of the tickets that are not closed.
+func unfinishedLists() []TicketState {
+	return []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed}
+}
+
+// unassignDeparted unassigns unfinished tickets whose assignee has departed. It searches an index in
+// which the ticket's list follows prefix.
+func (s *state) unassignDeparted(index Index, prefix key) {
+	for _, list := range unfinishedLists() {
+		for _, t := range find[Ticket](s, Range{Index: index, Prefix: string(prefix.word(string(list)))}) {
+			if s.assigneeDeparted(t) {
+				s.assign(t, "", "")
+			}
+		}
+	}
+}
+
+// inRemovedLibrary reports whether a department's library was removed without a successor.
+func inRemovedLibrary(src Source, department string) bool {
+	l := libraryOf(src, department)
+	return l != nil && l.Left != 0
+}
+
+// takesQuestions reports whether forms and the API accept questions for a department or its
+// successor. Email and texts are always filed, because their senders would not see a refusal.
+func takesQuestions(src Source, level uint64, department string) bool {
+	if !featureDepartures.enabledAt(level) {
+		return true
+	}
+	return !inRemovedLibrary(src, department) && !isArchived(src, intakeDepartment(src, department))
+}
+
+// TakesQuestions reports whether forms accept questions for a department or its successor.
+func (r Reader) TakesQuestions(department string) bool {
+	return takesQuestions(r.src, FeatureLevel(r.src), department)
+}
+
+// rotaPaused reports whether a department is archived, and answers for no active one.
+func rotaPaused(src Source, department string) bool {
+	if !isArchived(src, department) || !featureDepartures.enabledAt(FeatureLevel(src)) {
+		return false
+	}
+
+	return !anyMention(src, department, func(d *Department) bool {
+		return !d.Archived && slices.Contains(d.AnsweredBy, department)
+	})
+}
+
+// dutyCalendar returns the calendar that puts a department's members on duty, or nil if it has none
+// yet. It is empty while the rota is paused.
+func dutyCalendar(src Source, department string) *Calendar {
+	if rotaPaused(src, department) {
+		return &Calendar{Department: department}
+	}
+	return load[Calendar](src, departmentKey(department))
+}
+
+// SkipsShifts returns a function that reports whether an account's shifts in a department are
+// skipped, because its chats would not ring for them.
+func (r Reader) SkipsShifts(department string) func(account string) bool {
+	working := map[string]bool{"": true} // a shift without an account is for all members
+	if r.require(ReadDirectory) && !rotaPaused(r.src, department) {
+		for _, p := range membersOf(r.src, department) {
+			working[p.Account] = p.worksAs(RoleTrainee)
+		}
+	}
+	return func(account string) bool { return !working[account] }
+}
+
+// withoutSkippedShifts returns a copy of c that has only the shifts that someone will work.
+func (r Reader) withoutSkippedShifts(c Calendar) Calendar {
+	if len(c.Shifts) == 0 {
+		return c
+	}
+
+	skips := r.SkipsShifts(c.Department)
+	c.Shifts = slices.DeleteFunc(slices.Clone(c.Shifts), func(x ShiftInterval) bool { return skips(x.Staff) })
+	if len(c.Shifts) == 0 {
+		c.Shifts = []ShiftInterval{{}} // without any shift, all members would be on duty
+	}
+	return c
+}
