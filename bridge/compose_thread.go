@@ -37,14 +37,51 @@ func (t *thread) chooseSubject(r desk.Reader) (subject, error) {
 		s.text = t.ticket.Subject
 	}
 
+	if e := t.answeredEmail(); e != nil && e.N > 1 && e.Subject != "" && t.seenByRecipients(e) {
+		return subject{text: e.Subject, reply: true, numbered: r.NumbersSubjects() && !strings.Contains(e.Subject, "[#")}, nil
+	}
+
 	mails, err := r.TicketMails(t.ticket.Number)
 	for _, m := range mails {
 		// The acknowledgement of an email may have had the generic subject.
-		if m.Entry < t.entry.N && (m.Purpose == desk.MailAnswer || !t.startedByEmail()) {
+		if m.Entry < t.entry.N && (m.Purpose == desk.MailAnswer || !t.startedByEmail()) && t.maySeeSubject(m.Entry) {
 			s.previous = m
 		}
 	}
 	return s, err
+}
+
+// answeredEmail returns the latest email that a recipient of a reply wrote, or nil. Its subject may
+// carry the case number of another help desk.
+func (t *thread) answeredEmail() *desk.TicketEntry {
+	if t.entry.Purpose != desk.MailAnswer {
+		return nil
+	}
+
+	for _, e := range slices.Backward(t.before) {
+		byPerson := e.Kind == desk.EntryMailIn && e.From == desk.FromPatron && !e.Auto && e.Held == desk.NotHeld
+		if byPerson && t.entry.KnownTo(e.Email) && !slices.Contains(e.Problems, desk.ProblemWrongSide) {
+			return e
+		}
+	}
+	return nil
+}
+
+func (t *thread) seenByRecipients(e *desk.TicketEntry) bool {
+	return !slices.ContainsFunc(t.entry.Recipients, func(addr string) bool { return !e.KnownTo(addr) })
+}
+
+// maySeeSubject reports whether the recipients may see the subject of the outgoing entry n: either they
+// got it, or it cannot have been taken from a later email than the ticket's first.
+func (t *thread) maySeeSubject(n uint64) bool {
+	mayBeTaken := false
+	for _, e := range t.before {
+		if e.N == n {
+			return !mayBeTaken || t.seenByRecipients(e)
+		}
+		mayBeTaken = mayBeTaken || (e.Kind == desk.EntryMailIn && e.N > 1)
+	}
+	return false
 }
 
 // maxHeaderBytes is how much of a large outgoing email is read to find its subject.

@@ -184,3 +184,25 @@ func TestAsideSharesNoQuoteOrReference(t *testing.T) {
 	r.ingestDraft(shared)
 	assertQuote(t, r.emailFor(both), "As I told you both.")
 }
+
+func TestReplyTakesTheSubjectOfTheEmailThatItAnswers(t *testing.T) {
+	r := newRig(t)
+	n := r.ingestDraft(r.incoming(patronAddress, "May I?", nil)).Ticket
+	forwarded := r.emailFor(&desk.ForwardTicket{Ticket: n, To: []string{expertAddress}, Text: "May she?"})
+	answered := r.emailFor(&desk.ReplyTicket{Ticket: n, Text: "I have asked."})
+
+	for from, sent := range map[string]*mail.Message{expertAddress: forwarded, patronAddress: answered} {
+		response := r.incoming(from, "Which account is it?", sent)
+		response.Subject = "[campus.test #4471] Access [#99]"
+		response.Reply = false
+		raw := append([]byte("Precedence: bulk\r\n"), r.encode(response)...)
+		got, err := r.b.inbox.Receive(t.Context(), envelope(), bytes.NewReader(raw))
+		if err != nil {
+			t.Fatal(err)
+		}
+		assertSubject(t, r.emailFor(&desk.ReplyTicket{Ticket: got.Ticket, Text: "This one."}), "Re: "+response.Subject)
+	}
+
+	withNewcomer := &desk.ReplyTicket{Ticket: n, Text: "Adding a tutor.", Cc: []string{"tutor@patron.test"}}
+	assertSubject(t, r.emailFor(withNewcomer), "Re: Journal access")
+}

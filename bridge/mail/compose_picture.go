@@ -3,8 +3,14 @@
 package mail
 
 import (
+	"bytes"
 	"fmt"
+	"image"
+	_ "image/gif" // these three register embeddableTypes with image.DecodeConfig
+	_ "image/jpeg"
+	_ "image/png"
 	"slices"
+	"strings"
 )
 
 // embeddableTypes are the image formats that all common email clients display.
@@ -33,6 +39,24 @@ func (d Draft) splitFiles() (embedded, attached []File) {
 	return embedded, attached
 }
 
+// maxPictureWidth is the width in pixels at which a large picture is shown.
+const maxPictureWidth = 600
+
+// withPictureWidths gives embedded pictures a width attribute. Classic Outlook ignores max-width, and
+// would show a screenshot at its full size.
+func withPictureWidths(html string, pictures []File) string {
+	for _, f := range pictures {
+		width := maxPictureWidth
+		if size, _, err := image.DecodeConfig(bytes.NewReader(f.Data)); err == nil {
+			width = min(width, size.Width)
+		}
+
+		src := `src="cid:` + f.contentID + `"`
+		html = strings.ReplaceAll(html, src, fmt.Sprintf(`%s width="%d"`, src, width))
+	}
+	return html
+}
+
 // related writes the body and, as multipart/related (RFC 2387), any pictures embedded in it.
 func (w *composer) related(d Draft, pictures []File) {
 	if len(pictures) == 0 {
@@ -40,6 +64,7 @@ func (w *composer) related(d Draft, pictures []File) {
 		return
 	}
 
+	d.HTML = withPictureWidths(d.HTML, pictures)
 	boundary := "related" + d.Boundary
 	w.field("Content-Type", "multipart/related; type=\"multipart/alternative\";\r\n boundary=\""+boundary+`"`)
 	w.b.WriteString("\r\n--" + boundary + "\r\n")

@@ -4,6 +4,8 @@ package mail
 
 import (
 	"bytes"
+	"image"
+	"image/png"
 	"strings"
 	"testing"
 	"time"
@@ -32,10 +34,22 @@ func TestComposeEmbedsPictures(t *testing.T) {
 	if len(m.Attachments) != 2 || !m.Attachments[0].Inline || m.Attachments[1].Inline {
 		t.Fatalf("got attachments %+v, want an inline picture and a file", m.Attachments)
 	}
-	if want := `"cid:` + m.Attachments[0].ContentID + `"`; !strings.Contains(m.HTML, want) {
+	if want := `"cid:` + m.Attachments[0].ContentID + `" width="600"`; !strings.Contains(m.HTML, want) {
 		t.Errorf("got HTML %q, want it to contain %s", m.HTML, want)
 	}
 	if got := m.RemotePictures(); got != 1 {
 		t.Errorf("got %d remote pictures, want 1", got)
+	}
+}
+
+func TestPicturesAreShrunkButNeverEnlarged(t *testing.T) {
+	for width, want := range map[int]string{48: `width="48"`, 2560: `width="600"`} {
+		var data bytes.Buffer
+		if err := png.Encode(&data, image.NewGray(image.Rect(0, 0, width, 1))); err != nil {
+			t.Fatal(err)
+		}
+		if got := withPictureWidths(`<img src="cid:1">`, []File{{Data: data.Bytes(), contentID: "1"}}); !strings.Contains(got, want) {
+			t.Errorf("picture of %d pixels = %s, want %s", width, got, want)
+		}
 	}
 }
