@@ -101,6 +101,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.ConfirmMail{}, &desk.SetTicketFields{}, &desk.NoteWithFiles{},
 	},
 	"only its author sees it": {
+		&desk.AddToDraft{}, &desk.KeepForwardDraft{}, &desk.KeepNewTicketDraft{},
 		&desk.AddDraftLine{}, &desk.SendDraft{}, &desk.DiscardDraft{}, &desk.KeepDraft{}, &desk.SetWriting{}, &desk.MarkTicketRead{}, &desk.DismissOverlooked{},
 		&desk.AddFile{}, &desk.SetAccountData{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetLineMode{}, &desk.BeginLines{}, &desk.NoteLineRequest{},
 	},

@@ -124,6 +124,8 @@ func commandList() []commandGroup {
 		{level7, ManageDesk, []Command{&ConfirmTime{}}},
 		{level7, RunNode, []Command{&JumpTime{}, &SetPushDevice{}, &RemovePushDevice{}}},
 		{level7, RunNode, []Command{&FailComposition{}}},
+
+		{level8, varies, []Command{&AddToDraft{}, &KeepForwardDraft{}, &KeepNewTicketDraft{}}},
 	}
 }
 

@@ -103,6 +103,10 @@ func searches(level uint64) []tableSearch {
 		all = append(all, searchEach(100, true, (*eraser).scrubFAQProposal))
 	}
 
+	if featureWholeDrafts.enabledAt(level) {
+		all = append(all, searchEach(100, true, (*eraser).scrubSendUndo), searchEach(100, false, (*eraser).scrubNewTicketDraft))
+	}
+
 	return all
 }
 
@@ -307,7 +311,7 @@ func (r *eraser) scrubHeldText(t *HeldText) {
 
 func (r *eraser) scrubDraft(d *Draft) {
 	if t := get[Ticket](r.state, ticketKey(d.Ticket)); t != nil && t.Erased() {
-		remove(r.state, d)
+		r.removeDraft(d)
 		return
 	}
 	if r.redact(d) {

@@ -144,6 +144,8 @@ var notTexts = strings.Fields(`
 	faq.Question faq.Answer faq.Topics faq-before.Was.Question faq-before.Was.Answer faq-before.Was.Topics
 	.OldID .OldURL faq.Copied.URL faq-before.Was.Copied.URL
 
+	draft.ShownIn draft.NoteFiles draft.Options.Files draft.Forward.Files draft.Forward.Include
+	new-ticket-draft.Fields.Name new-ticket-draft.Files send-undo.Form.Files send-undo.Form.Include
 	chat.Offer.To chat.Fields.Name chat.Undo.What message.From message.To room.Secret room-message.From
 	event.To event.Audience.Departments import.Columns.Value import.Departments.Value account-data.Namespace account-data.Item
 	entry.Problems entry.What entry.Recipients mail-in mail-out.From mail-out.To mail-out.QueueID mail-id.Group

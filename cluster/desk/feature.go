@@ -516,4 +516,11 @@ const (
 const (
 	// featureDepartures skips references to accounts and departments that have left.
 	featureDepartures feature = level8
+
+	// featureWholeDrafts stores everything in the reply box with its draft, and makes UndoReply restore
+	// the ticket.
+	featureWholeDrafts feature = level8
+
+	// featureForwardAnswers lets a forward include the answers to a form.
+	featureForwardAnswers feature = level8
 )

@@ -69,7 +69,10 @@ func deliveryOf(src Source, e *TicketEntry) MailState {
 func (r Reader) CanResend(e *TicketEntry) bool { return canResend(r.src, e, FeatureLevel(r.src)) }
 
 func canResend(src Source, e *TicketEntry, level uint64) bool {
-	if e.Mail == OutFailed || e.Mail == OutUndone || e.Mail == OutDoubtful {
+	if e.Mail == OutUndone {
+		return !featureWholeDrafts.enabledAt(level) // its files have returned to the draft
+	}
+	if e.Mail == OutFailed || e.Mail == OutDoubtful {
 		return true
 	}
 	return featureDeliveryStates.enabledAt(level) && deliveryOf(src, e) == OutCaptured

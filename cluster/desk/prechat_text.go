@@ -64,6 +64,23 @@ func (a AnswerSpan) fields(text string) (fields []Field) {
 	return fields
 }
 
+// split returns each answer in text with its label. The further lines of an answer are indented.
+func (a AnswerSpan) split(text string) (answers []string) {
+	lines := strings.Split(text, "\n")
+	if a.Line+a.Count > uint64(len(lines)) {
+		return nil
+	}
+
+	for _, line := range lines[a.Line : a.Line+a.Count] {
+		if strings.HasPrefix(line, " ") && len(answers) > 0 {
+			answers[len(answers)-1] += "\n" + line
+		} else if line != "" {
+			answers = append(answers, line)
+		}
+	}
+	return answers
+}
+
 // removeFrom returns text without the answers and the blank line before them.
 func (a AnswerSpan) removeFrom(text string) string {
 	if a.Count == 0 {

@@ -154,6 +154,7 @@ func (c *erasureCounter) addMentions() {
 	countMentions(c, func(e *TicketEntry) (uint64, record) { return e.Ticket, e })
 	countMentions(c, func(f *File) (uint64, record) { return f.Chat, f })
 	countMentions(c, func(d *Draft) (uint64, record) { return d.Ticket, d })
+	countMentions(c, func(d *NewTicketDraft) (uint64, record) { return 0, d })
 	countMentions(c, func(p *FAQProposal) (uint64, record) { return p.Number, p })
 	countMentions(c, func(m *Message) (uint64, record) { return 0, m })
 	countMentions(c, func(d *AccountData) (uint64, record) { return 0, d })

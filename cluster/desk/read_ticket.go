@@ -326,7 +326,7 @@ func (r Reader) Drafts(limit int) (out []*Draft) {
 	}
 
 	for d := range each[Draft](r.src, Range{Prefix: string(staffKey(r.who.ID))}) {
-		if d.empty() {
+		if !d.HasContent() {
 			continue
 		}
 		out = append(out, d)

@@ -53,12 +53,16 @@ func (s *state) forgetThread(e *TicketEntry) (n int) {
 	return n
 }
 
-// forgetDrafts removes all drafts in a ticket.
+// forgetDrafts removes all drafts in a ticket, and what was kept to undo its replies.
 func (s *state) forgetDrafts(t *Ticket) {
 	if !s.has(featureTextRetention) {
 		return
 	}
-	removeAll[Draft](s, Range{Index: byChat, Prefix: string(ticketKey(t.Number))})
+
+	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(t.key())}) {
+		s.removeDraft(d)
+	}
+	removeAll[sendUndo](s, Range{Prefix: string(t.key())})
 }
 
 // expireTexts removes the text of chats and tickets that ended years ago. It keeps the fields

@@ -215,6 +215,8 @@ func ticketOperations(account string) []operation {
 		can("mark a reply as delivered", &desk.ConfirmMail{Ticket: aTicket, Entry: 3}, doubtful...),
 		can("write a draft on the ticket's page", &desk.KeepDraft{Ticket: aTicket, Text: "Yes."}),
 		can("write a draft in an XMPP client", drafted.do),
+		can("add text or files to their draft", &desk.AddToDraft{Ticket: aTicket, Text: "Yes."}),
+		can("draft a forward", &desk.KeepForwardDraft{Ticket: aTicket, Draft: desk.ForwardDraft{Text: "Can you check?"}}),
 		can("correct their draft", &desk.ChangeDraftLine{Ticket: aTicket, ID: "1", Text: "No."}, drafted),
 		can("send their draft", &desk.SendDraft{Ticket: aTicket}, drafted),
 		can("discard their draft", &desk.DiscardDraft{Ticket: aTicket}, drafted),
@@ -494,6 +496,7 @@ func ownOperations(account string) []operation {
 	offered := setupCommand{staffOf("olga"), &desk.TransferChat{Chat: olgasChat, To: account}}
 	return []operation{
 		can("go online and offline", &desk.SetDuty{On: true}),
+		can("draft a new ticket", &desk.KeepNewTicketDraft{Fields: []desk.Field{{Name: "text", Value: "May I renew?"}}}),
 		can("set out-of-office dates and a deputy", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add(time.Hour)}}),
 		can("hand their chats and tickets over at the end of a shift", &desk.EndShift{}),
 		can("accept a chat that a colleague offers them", &desk.AcceptTransfer{Chat: olgasChat}, offered),

@@ -21,7 +21,12 @@ type ReplyTicket struct {
 	Formatted bool `since:"7"` // as TicketEntry.Formatted
 }
 
-func (x *ReplyTicket) apply(s *state) (Reply, error) { return x.send(s, nil) }
+func (x *ReplyTicket) apply(s *state) (Reply, error) {
+	undo := s.beginSend(x.Ticket, x.State, x.Cc)
+	reply, err := x.send(s, nil)
+	s.finishSend(undo, reply)
+	return reply, err
+}
 
 // send applies the command. A non-nil to overrides the selected recipients.
 func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
@@ -93,7 +98,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 		reply = reply.and(s.saveTicket(t, ValueState, string(t.State)))
 	}
 
-	s.dropSent(t, x.Draft, func(d *Draft) { d.Lines = nil })
+	s.dropSent(t, x.Draft, s.clearReply)
 	s.recordResend(x.Resend, reply)
 	return reply, nil
 }
@@ -132,7 +137,9 @@ func (x *ReplyTicket) withState(s *state) *ReplyTicket {
 	return &filled
 }
 
-// UndoReply withdraws an answer while its mail is held. Its text is added to the actor's draft.
+// UndoReply withdraws an answer while its mail is held. It returns to its author's draft, and the
+// ticket gets back the values that it had before (see ticket_undo.go). The reply's Value may be
+// UndoneForward, UndoneJoined or UndonePartly.
 type UndoReply struct{ Ticket, Entry uint64 }
 
 func (x *UndoReply) apply(s *state) (Reply, error) {
@@ -149,6 +156,15 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: Over, Field: FieldEntry, At: e.HoldUntil}
 	}
 
+	if s.has(featureWholeDrafts) {
+		return s.undoSend(t, e), nil
+	}
+	return s.legacyUndoSend(t, e), nil
+}
+
+// legacyUndoSend withdraws a reply before featureWholeDrafts. It opens the ticket, and adds the text
+// to the actor's draft.
+func (s *state) legacyUndoSend(t *Ticket, e *TicketEntry) Reply {
 	var reply Reply
 	var to []string
 	if s.has(featureTicketParts) {
@@ -172,7 +188,7 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 
 	reply.Ticket = t.Number
 	reply.Entry = e.N
-	return reply, nil
+	return reply
 }
 
 // legacyUndoReply withdraws a reply before featureTicketParts, when replies had no copies.
@@ -234,7 +250,7 @@ func (x *NoteTicket) apply(s *state) (Reply, error) {
 	}
 
 	reply := s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Text})
-	s.dropSent(t, x.Draft, func(d *Draft) { d.Note = "" })
+	s.dropSent(t, x.Draft, (*Draft).clearNote)
 	s.recordResend(x.Resend, reply)
 	return reply, nil
 }

@@ -340,6 +340,7 @@ type MarkTicketRead struct {
 	Ticket uint64
 	Seen   uint64   `since:"4"` // as SetTicketState.Seen; 0 = all of it
 	Named  []string `since:"5"` // recipients shown to the actor for their draft; empty = unchanged
+	Draft  uint64   `since:"8"` // the Draft.Version whose files and choices were shown with them
 }
 
 func (*MarkTicketRead) loggedAs() string { return "SeeTicket" }
@@ -353,7 +354,7 @@ func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 		return s.legacyMarkRead(t), nil
 	}
 
-	s.setDraftRecipients(t, x.Named)
+	s.confirmDraft(t, x.Named, x.Draft)
 	return s.markRead(t, cmp.Or(x.Seen, s.meta.Seq)), nil
 }
 

@@ -26,6 +26,11 @@ type Draft struct {
 	IDs     []string `since:"5"`              // XMPP message IDs, parallel to a prefix of Lines; "" = none
 
 	Formatted bool `since:"7"` // as TicketEntry.Formatted
+
+	Options   ReplyOptions `since:"8"`
+	ShownIn   []string     `since:"8"` // XMPP sessions that have listed the current Options
+	NoteFiles []string     `since:"8"` // IDs of the owner's uploads
+	Forward   ForwardDraft `since:"8"`
 }
 
 func draftKey(account string, ticket uint64) key { return key("").word(account).num(ticket) }
@@ -74,12 +79,17 @@ func (s *state) draft(t *Ticket, account string) *Draft {
 	return loadOr(s.tx, &Draft{Account: account, Ticket: t.Number, Seen: s.meta.Seq})
 }
 
-// empty reports whether nothing was written.
-func (d *Draft) empty() bool { return len(d.Lines) == 0 && d.Note == "" }
+// empty reports whether there is nothing to store.
+func (d *Draft) empty() bool { return d.boxesEmpty() && d.Forward.Empty() }
+
+// boxesEmpty reports whether the reply and note boxes are untouched.
+func (d *Draft) boxesEmpty() bool {
+	return !d.HasReply() && !d.HasNote() && d.Options.equal(ReplyOptions{})
+}
 
 // saveDraft stores a draft that its owner has edited, and updates the typing indicator.
 func (s *state) saveDraft(t *Ticket, d *Draft) Reply {
-	if d.empty() {
+	if !d.HasReply() && !d.HasNote() {
 		s.emitWriting(t, d, 0)
 	} else {
 		s.emitWriting(t, d, writingTimeout)
@@ -89,7 +99,26 @@ func (s *state) saveDraft(t *Ticket, d *Draft) Reply {
 
 // storeDraft stores a changed draft, or removes an empty one, and notifies its owner's clients.
 func (s *state) storeDraft(t *Ticket, d *Draft) Reply {
-	reply := s.emitTo(d.Account, Event{
+	reply := s.emitDraftChanged(t, d)
+	if d.empty() {
+		remove(s, d)
+	} else {
+		d.At = s.now
+		d.Formatted = d.Formatted && len(d.Lines) > 0
+		d.Version = reply.Seq
+		if d.boxesEmpty() {
+			d.Version = 0
+		}
+		put(s, d)
+	}
+
+	reply.Ticket = t.Number
+	reply.Line = uint64(len(d.Lines))
+	return reply
+}
+
+func (s *state) emitDraftChanged(t *Ticket, d *Draft) Reply {
+	return s.emitTo(d.Account, Event{
 		Kind:       DraftChanged,
 		Ticket:     t.Number,
 		Department: t.Department,
@@ -97,19 +126,6 @@ func (s *state) storeDraft(t *Ticket, d *Draft) Reply {
 		N:          uint64(len(d.Lines)),
 		Session:    s.env.Actor.Session,
 	})
-
-	if d.empty() {
-		remove(s, d)
-	} else {
-		d.At = s.now
-		d.Formatted = d.Formatted && len(d.Lines) > 0
-		d.Version = reply.Seq
-		put(s, d)
-	}
-
-	reply.Ticket = t.Number
-	reply.Line = uint64(len(d.Lines))
-	return reply
 }
 
 // How long the typing indicator lasts after a draft change, and after an XMPP "composing" chat
@@ -151,7 +167,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 }
 
 // AddDraftLine appends a line to the actor's draft. The reply's Line is the new line count. It
-// resets Draft.To to the default recipients, which the front end must show if they changed.
+// sets Draft.To to Reader.DraftGoesTo, which the front end must show if that changes it.
 type AddDraftLine struct {
 	Ticket uint64
 	Text   string
@@ -174,13 +190,16 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
+	s.startReply(d)
 	if !d.add(x.Text) {
 		return Reply{}, refuseField(Busy, FieldDraft)
 	}
 
 	if s.has(featureExplicitRecipients) {
-		d.To = s.defaultRecipients(t)
-		d.Also = ""
+		if !d.Options.Chosen {
+			d.To = s.defaultRecipients(t)
+			d.Also = ""
+		}
 		if x.ID != "" {
 			d.IDs = slices.Concat(d.IDs, make([]string, len(d.Lines)-1-len(d.IDs)), []string{x.ID})
 		}
@@ -224,8 +243,8 @@ func (x *ChangeDraftLine) apply(s *state) (Reply, error) {
 	return s.saveDraft(t, d), nil
 }
 
-// KeepDraft saves a draft from the browser, making it available on all the actor's devices. If Text
-// and Note are both empty, it discards the draft. It fails with Conflict (Field "draft") if that
+// KeepDraft saves a draft from the browser, making it available on all the actor's devices. If it
+// has nothing in it, it discards the draft. It fails with Conflict (Field "draft") if that
 // would overwrite changes made elsewhere. The reply's Seq is the new Draft.Version.
 type KeepDraft struct {
 	Ticket  uint64
@@ -237,6 +256,9 @@ type KeepDraft struct {
 	Also    string   `since:"5"` // Draft.Also
 
 	Formatted bool `since:"7"` // as TicketEntry.Formatted
+
+	Options   ReplyOptions `since:"8"`
+	NoteFiles []string     `since:"8"`
 }
 
 // Limits on the number of addresses in Draft.To and the bytes in Draft.Also.
@@ -257,7 +279,9 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if len(to) == 0 && s.has(featureExplicitRecipients) {
+	options := s.cleanOptions(x.Options)
+	noteFiles := s.ownUploads(x.NoteFiles)
+	if len(to) == 0 && !options.Chosen && s.has(featureExplicitRecipients) {
 		to = d.To
 		if len(d.Lines) == 0 {
 			to = s.defaultRecipients(t)
@@ -265,11 +289,14 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	}
 
 	// A page that is unloading may save again before it learns the version of its previous save.
-	extendsStored := !d.empty() && strings.Contains(x.Text, d.Text()) && strings.Contains(x.Note, d.Note)
+	extendsStored := !d.boxesEmpty() && strings.Contains(x.Text, d.Text()) && strings.Contains(x.Note, d.Note) &&
+		includesFiles(options.Files, d.Options.Files) && includesFiles(noteFiles, d.NoteFiles)
+	sameContent := d.Text() == x.Text && d.Note == x.Note && d.Options.equal(options) && slices.Equal(d.NoteFiles, noteFiles)
+	sameHeader := SameAddresses(d.To, to) && d.Also == also && d.Formatted == x.Formatted
 	switch {
 	case d.Version != x.Version && !extendsStored:
 		return Reply{}, refuseField(Conflict, FieldDraft)
-	case d.Text() == x.Text && d.Note == x.Note && (x.Text == "" || (SameAddresses(d.To, to) && d.Also == also && d.Formatted == x.Formatted)):
+	case sameContent && (sameHeader || (x.Text == "" && !options.Chosen)):
 		return Reply{Seq: d.Version, Ticket: t.Number}, nil
 	}
 
@@ -279,12 +306,19 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	d.To = to
 	d.Also = also
 	d.Formatted = x.Formatted
+	d.Options = options
+	d.ShownIn = nil
+	d.NoteFiles = noteFiles
 	if x.Text != "" {
 		d.Lines = strings.Split(x.Text, "\n")
 	}
 
 	d.Seen = cmp.Or(x.Seen, d.Seen)
-	return s.saveDraft(t, d), nil
+	reply := s.saveDraft(t, d)
+	if s.has(featureWholeDrafts) && d.boxesEmpty() {
+		reply.Seq = 0
+	}
+	return reply, nil
 }
 
 // dropSent calls drop to clear the sent part of the actor's draft. It does nothing if the draft no
@@ -300,9 +334,18 @@ func (s *state) dropSent(t *Ticket, version uint64, drop func(*Draft)) {
 	}
 }
 
-// setDraftRecipients records the recipients that were shown to the actor for their draft.
-func (s *state) setDraftRecipients(t *Ticket, to []string) {
-	if d := get[Draft](s, draftKey(s.staffActor(), t.Number)); d != nil && len(to) > 0 && allParticipate(s.withMerged(t), to) {
+// confirmDraft records the recipients that were shown to the actor for their draft. If the draft has
+// the given version, its options were shown too.
+func (s *state) confirmDraft(t *Ticket, to []string, version uint64) {
+	d := get[Draft](s, draftKey(s.staffActor(), t.Number))
+	switch {
+	case d == nil || len(to) == 0:
+	case version != 0 && version == d.Version && SameAddresses(to, d.recipients(s.withMerged(t))):
+		d.To = to
+		d.Options.Files = s.ownUploads(d.Options.Files)
+		d.ShownIn = firstN(append([]string{s.env.Actor.Session}, d.ShownIn...), maxShownIn)
+		put(s, d)
+	case !d.Options.Chosen && allParticipate(s.withMerged(t), to):
 		d.To = to
 		d.Also = ""
 		put(s, d)
@@ -320,9 +363,9 @@ func (s *state) migrateDraftRecipients() {
 	}
 }
 
-// SendDraft sends the actor's draft to the default recipients. It fails with NewerLine if the
+// SendDraft sends the actor's draft to Reader.DraftGoesTo. It fails with NewerLine if the
 // ticket has entries that the actor hasn't seen, and with Conflict if they were shown other
-// recipients. MarkTicketRead acknowledges either.
+// recipients, or this session has not shown the draft's options. MarkTicketRead acknowledges either.
 type SendDraft struct {
 	Ticket uint64
 	State  TicketState // as ReplyTicket.State
@@ -344,15 +387,30 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 	}
 
 	if s.has(featureExplicitRecipients) && t.Email != "" {
-		if err := s.checkRecipientsSeen(d.To, s.defaultRecipients(t)); err != nil {
+		if err := s.checkRecipientsSeen(d.To, d.recipients(s.withMerged(t))); err != nil {
 			return Reply{}, err
 		}
 	}
 
-	answer := &ReplyTicket{Ticket: t.Number, Text: d.Text(), State: x.State, Quote: x.Quote, Formatted: d.Formatted}
-	d.Lines = nil
+	if d.NeedsReview(s.env.Actor.Session) {
+		return Reply{}, refuseField(Conflict, FieldRecipients)
+	}
+
+	send := AnswerWithFiles{Files: d.Options.Files, Answer: ReplyTicket{
+		Ticket:    t.Number,
+		Text:      d.Text(),
+		Cc:        d.Options.Cc,
+		State:     cmp.Or(x.State, d.Options.State),
+		Quote:     cmp.Or(x.Quote, d.Options.Quote),
+		Formatted: d.Formatted,
+	}}
+	if d.Options.Chosen {
+		send.Answer.To = d.To
+	}
+
+	s.clearReply(d)
 	s.saveDraft(t, d)
-	return answer.apply(s)
+	return send.apply(s)
 }
 
 // DiscardDraft deletes the reply in the actor's draft, or only its last line if Last is set. If the
@@ -373,14 +431,15 @@ func (x *DiscardDraft) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if len(d.Lines) == 0 {
+	if !d.HasReply() {
 		return Reply{}, refuseField(NotFound, FieldDraft)
 	}
 
-	if x.Last {
+	if x.Last && len(d.Lines) > 0 {
 		d.Lines = d.Lines[:len(d.Lines)-1]
-	} else {
-		d.Lines = nil
+	}
+	if !x.Last || len(d.Lines) == 0 {
+		s.clearReply(d)
 	}
 	return s.saveDraft(t, d), nil
 }

@@ -78,7 +78,7 @@ func TestReplyAttachments(t *testing.T) {
 	s.do(ana, &desk.ShareFile{File: form}) // its address was sent to a colleague, too
 	must(t, s.Advance(100*24*time.Hour))
 	s.do(node, &desk.Expire{})
-	if got := s.attached(n, reply.Entry); len(got) != 2 {
+	if got := s.attached(n, again.Entry); len(got) != 1 {
 		t.Errorf("attached after a time: %v", got)
 	}
 	s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed})

@@ -26,6 +26,9 @@ const (
 	ForwardFailed  = "forward-failed"
 )
 
+// ForwardUndone is the What of the entry that records that a forward was unsent and removed.
+const ForwardUndone = "forward-undone"
+
 // Values of [Error.Field] about forwards.
 const (
 	FieldForward       = "forward"        // Conflict: not possible on a forward; Busy: see MaxForwards
@@ -49,6 +52,7 @@ type ForwardTicket struct {
 	Files     []string // as AnswerWithFiles.Files
 	AsDraft   bool     // save Text, which may be empty, as the actor's draft instead of sending it
 	Resend    string   // as PostLine.Resend
+	Draft     uint64   `since:"8"` // ForwardDraft.Version of the form being sent; 0 = none
 }
 
 // ForwardSubject returns the default subject for forwarding a ticket.
@@ -95,6 +99,8 @@ func (x *ForwardTicket) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	undo := s.beginSend(host.Number, "", nil)
+	undo.Form = x.takeForm(s, host)
 	if me := s.staffActor(); host.Assignee == "" && me != "" && !host.StaysOpenAfterReply(me) {
 		s.assign(host, me, "")
 	}
@@ -106,6 +112,7 @@ func (x *ForwardTicket) apply(s *state) (Reply, error) {
 
 	reply, err := x.write(s, forward)
 	if err == nil {
+		s.finishSend(undo, reply)
 		s.recordResend(x.Resend, reply)
 	}
 	return reply, err

@@ -32,10 +32,12 @@ const (
 	ItemTranscript ForwardItemKind = "transcript" // of the chat that the ticket came from
 	ItemFile       ForwardItemKind = "file"
 	ItemPatron     ForwardItemKind = "patron" // the requester's name and email address
+	ItemAnswer     ForwardItemKind = "answer" // one field of a form, with its label
+	ItemLink       ForwardItemKind = "link"   // the page that a form was opened from, without secrets
 )
 
 // ForwardItem is something that a forward can include. Notes, held and automatic emails, unsent
-// replies, pre-chat answers and other forwards never are.
+// replies and other forwards never are.
 type ForwardItem struct {
 	ID     string
 	Kind   ForwardItemKind
@@ -46,6 +48,7 @@ type ForwardItem struct {
 	Email  string // its author's address, if it is a patron's or a third party's
 	Text   string
 	File   CopiedFile
+	InChat bool // a message that the transcript has too
 }
 
 // ForwardItems lists what a forward of t can include: for each merged ticket, its patron, its chat,
@@ -68,13 +71,26 @@ func forwardItems(src Source, host *Ticket) (items []ForwardItem) {
 		}
 
 		items = append(items, chatItems(src, t)...)
-		for _, e := range slices.Backward(withText(src, newestEntries(src, t))) {
+		for _, e := range slices.Backward(forwardableEntries(src, t)) {
 			if e.needsAnswer() || (e.isReply() && e.CopyOf.Ticket == 0) {
 				items = append(items, entryItems(src, t, e)...)
 			}
 		}
 	}
 	return items
+}
+
+// forwardableEntries returns a ticket's newest entries, newest first, and its question however old.
+func forwardableEntries(src Source, t *Ticket) []*TicketEntry {
+	entries := newestEntries(src, t)
+	if !featureForwardAnswers.enabledAt(FeatureLevel(src)) {
+		return withText(src, entries) // this leaves a chat's answers in the text of its question
+	}
+
+	if question := load[TicketEntry](src, entryKey(t.Number, 1)); question != nil && entries[len(entries)-1].N > 1 {
+		entries = append(entries, question)
+	}
+	return entries
 }
 
 // entryItems returns the items for a message and its files.
@@ -87,6 +103,7 @@ func entryItems(src Source, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 		From:   e.From,
 		By:     e.By,
 		Text:   messageBody(src, e),
+		InChat: t.Chat != 0 && e.Ref == t.Chat,
 	}
 	if e.From == FromPatron {
 		message.Email = cmp.Or(e.Email, t.Email)
@@ -94,6 +111,7 @@ func entryItems(src Source, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 	if message.Text != "" {
 		items = append(items, message)
 	}
+	items = append(items, answerItems(src, t, e, message)...)
 
 	for i, f := range e.Files {
 		if e.Blob != "" && f.Size > 0 {
@@ -105,6 +123,37 @@ func entryItems(src Source, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 		if f := load[File](src, fileKey(id)); f != nil && !f.Gone() {
 			items = append(items, message.fileItem(uint64(len(e.Files)+i+1), f.copied()))
 		}
+	}
+	return items
+}
+
+// formLinkPrefix starts the line in which the question form stores the page that it was opened from.
+const formLinkPrefix = "Link: "
+
+// answerItems returns an item for each field that a form appended to a message.
+func answerItems(src Source, t *Ticket, e *TicketEntry, message ForwardItem) (items []ForwardItem) {
+	if !featureForwardAnswers.enabledAt(FeatureLevel(src)) {
+		return nil
+	}
+
+	answers := e.Answers.split(e.Text)
+	if question := load[Line](src, lineKey(t.Chat, 1)); question != nil && e.IsQuestionOf(t.Chat) {
+		answers = question.Answers.split(question.Text)
+	}
+
+	for i, answer := range answers {
+		item := message
+		item.ID = fmt.Sprintf("%s-answer-%d", message.ID, i+1)
+		item.Kind = ItemAnswer
+		item.InChat = false
+		item.Text = answer
+		if link, ok := strings.CutPrefix(answer, formLinkPrefix); ok {
+			m := &masker{level: FeatureLevel(src)}
+			m.learnTicket(src, t)
+			item.Kind = ItemLink
+			item.Text = formLinkPrefix + m.maskText(link)
+		}
+		items = append(items, item)
 	}
 	return items
 }
@@ -201,6 +250,8 @@ func copyForwardItems(items []ForwardItem, utcOffset time.Duration) (TicketEntry
 			sections = append(sections, "Chat, "+date+"\n"+item.Text)
 		case ItemMessage:
 			sections = append(sections, roleName(item.From)+", "+date+"\n"+item.Text)
+		case ItemAnswer, ItemLink:
+			sections = append(sections, item.Text)
 		case ItemFile:
 			e.Copied = append(e.Copied, item.File)
 			size += item.File.Size

@@ -111,10 +111,14 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 func (s *state) moveDrafts(t, into *Ticket) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(ticketKey(t.Number))}) {
 		to := s.draft(into, d.Account)
-		if d.Text() != "" && !to.addFor(d.Text(), d.To) {
+		if s.has(featureWholeDrafts) {
+			to.joinReply(d)
+		} else if d.Text() != "" && !to.addFor(d.Text(), d.To) {
 			continue
 		}
 
+		to.Forward.join(d.Forward)
+		to.NoteFiles = joinFiles(to.NoteFiles, d.NoteFiles)
 		to.Note = strings.TrimSpace(to.Note + "\n" + d.Note)
 		to.Formatted = to.Formatted || d.Formatted
 		to.Seen = min(to.Seen, d.Seen)

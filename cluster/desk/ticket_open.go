@@ -197,6 +197,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64) error {
 		return nil
 	}
 
+	undo := s.beginSend(t.Number, x.State, append([]string{x.Email}, x.Cc...))
 	var to []string
 	if s.has(featureExplicitRecipients) {
 		own := s.loadTicket(original)
@@ -218,6 +219,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64) error {
 
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Answer, State: cmp.Or(x.State, TicketPending), Formatted: x.Formatted}
 	reply, err := answer.send(s, to)
+	s.finishSend(undo, reply)
 	if err == nil && len(files) > 0 {
 		s.attachUploads(reply, files)
 	}

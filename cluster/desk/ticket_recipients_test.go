@@ -40,6 +40,9 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	goesTo("at first")
 	s.do(ana, &desk.UndoReply{Ticket: n, Entry: answer.Entry})
 	s.assertRefused(ana, &desk.SendDraft{Ticket: n}, desk.Conflict) // its text is the draft, and wasn't for the patron
+	s.do(ana, &desk.MarkTicketRead{Ticket: n, Named: law, Draft: s.storedDraft(n).Version})
+	answer = s.do(ana, &desk.SendDraft{Ticket: n})
+	s.do(node, &desk.FailComposition{Ticket: n, Entry: answer.Entry})
 	s.do(ana, &desk.ResendEntry{Ticket: n, Entry: answer.Entry})
 	goesTo("sent again,")
 }
@@ -167,14 +170,14 @@ func (o *recipientSim) mailClient(n uint64) func() {
 	return func() { o.week.try(node, x) }
 }
 
-// resend withdraws a reply and then resends it.
+// resend lets a reply fail and then resends it.
 func (o *recipientSim) resend(n uint64) func() {
 	if len(o.defaults(n)) == 0 { // it came through a group
 		return func() {}
 	}
 
 	answer := o.do(ana, &desk.ReplyTicket{Ticket: n, Text: "stopped", State: desk.TicketPending})
-	o.do(ana, &desk.UndoReply{Ticket: answer.Ticket, Entry: answer.Entry})
+	o.do(node, &desk.FailComposition{Ticket: answer.Ticket, Entry: answer.Entry})
 	x := &desk.ResendEntry{Ticket: answer.Ticket, Entry: answer.Entry}
 	o.view(ana, func(r desk.Reader) { x.To = must1(r.ResendGoesTo(must1(r.Entry(x.Ticket, x.Entry)))) })
 

@@ -43,14 +43,19 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 	if x.Not {
 		s.unmarkSpam(t)
 	} else {
-		t.Spam = true
-		s.endPostponement(t)
-		if m := s.spamSender(t); m != nil {
-			put(s, m)
-		}
+		s.markSpam(t)
 	}
 
 	return s.updateState(t).and(s.saveTicket(t, ValueSpam, "")), nil
+}
+
+// markSpam sets a ticket's spam flag and blocks its sender. The caller calls updateState.
+func (s *state) markSpam(t *Ticket) {
+	t.Spam = true
+	s.endPostponement(t)
+	if m := s.spamSender(t); m != nil {
+		put(s, m)
+	}
 }
 
 // unmarkSpam clears a ticket's spam flag and unblocks its sender. The caller calls updateState.

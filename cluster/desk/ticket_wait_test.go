@@ -386,7 +386,7 @@ func TestTicketStateTransitions(t *testing.T) {
 	}
 
 	for name, steps := range map[string][]step{
-		"an answer that closed it is taken back": {{answer("closed"), "closed", ""}, {&desk.UndoReply{Ticket: 1, Entry: 3}, "open", ""}},
+		"an answer that closed it is taken back": {{answer("closed"), "closed", ""}, {&desk.UndoReply{Ticket: 1, Entry: 3}, "new", ""}},
 		"they only said thank you": {
 			{answer("pending"), "pending", ""},
 			{mail(bea, desk.AuthPass), "open", ""},

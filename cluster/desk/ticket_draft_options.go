@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strings"
+)
+
+// ReplyOptions are the parts of a draft reply that only the browser can set.
+type ReplyOptions struct {
+	Files  []string // IDs of the owner's uploads
+	Chosen bool     // Draft.To is the owner's own selection; if it is empty, they have yet to make it
+	Cc     []string `text:"address"` // the addresses in Draft.Also, which may be invalid
+	Quote  QuoteChoice
+	State  TicketState // "" = TicketPending
+}
+
+// maxShownIn limits Draft.ShownIn.
+const maxShownIn = 5
+
+func (o ReplyOptions) equal(other ReplyOptions) bool {
+	return slices.Equal(encode(nil, &o), encode(nil, &other))
+}
+
+// cleanOptions drops what cannot be stored. Saving a draft should not fail, so the rest is validated
+// when it is sent.
+func (s *state) cleanOptions(o ReplyOptions) ReplyOptions {
+	o.Files = s.ownUploads(o.Files)
+	o.Cc = slices.Clone(firstN(o.Cc, maxDraftRecipients))
+	for i, address := range o.Cc {
+		o.Cc[i] = CutBytes(cleanLine(address), maxDraftAlsoLen)
+	}
+
+	o.Chosen = o.Chosen || len(o.Cc) > 0
+	o.State = draftState(o.State)
+	return o
+}
+
+// draftState returns the value of ReplyOptions.State for a status.
+func draftState(status TicketState) TicketState {
+	if status == TicketOpen || status == TicketClosed {
+		return status
+	}
+	return ""
+}
+
+// HasWholeDrafts reports whether the desk's feature level stores ReplyOptions, ForwardDraft and
+// NewTicketDraft.
+func (r Reader) HasWholeDrafts() bool { return featureWholeDrafts.enabledAt(FeatureLevel(r.src)) }
+
+// HasReply reports whether the reply has text or files.
+func (d *Draft) HasReply() bool { return len(d.Lines) > 0 || len(d.Options.Files) > 0 }
+
+// HasNote reports whether the note has text or files.
+func (d *Draft) HasNote() bool { return d.Note != "" || len(d.NoteFiles) > 0 }
+
+// HasContent reports whether the draft holds more than choices for a reply that is not written yet.
+func (d *Draft) HasContent() bool { return d.HasReply() || d.HasNote() || !d.Forward.Empty() }
+
+// NeedsReview reports whether the reply has options that an XMPP session must show before it sends.
+func (d *Draft) NeedsReview(session string) bool {
+	o := d.Options
+	unusual := len(o.Files) > 0 || o.Chosen || o.Quote.Entry != (EntryRef{}) || o.State == TicketClosed
+	return unusual && !slices.Contains(d.ShownIn, session)
+}
+
+// DraftGoesTo returns the addresses to which SendDraft sends a draft: those that its owner chose,
+// unless they have left the ticket, or else the defaults.
+func (r Reader) DraftGoesTo(t *Ticket, d *Draft) []string { return d.recipients(withMerged(r.src, t)) }
+
+func (d *Draft) recipients(parts []*Ticket) []string {
+	chosen := slices.DeleteFunc(slices.Clone(d.To), func(a string) bool {
+		return !isSelectable(parts, a) && !containsAddress(d.Options.Cc, a)
+	})
+	if !d.Options.Chosen || len(chosen) == 0 {
+		chosen = selectedAddresses(correspondents(parts))
+	}
+
+	for _, a := range d.Options.Cc {
+		if !containsAddress(chosen, a) {
+			chosen = append(chosen, a)
+		}
+	}
+	return chosen
+}
+
+// isSelectable reports whether the reply box has a checkbox for an address.
+func isSelectable(parts []*Ticket, address string) bool {
+	return slices.ContainsFunc(parts, func(t *Ticket) bool { return containsAddress(t.selectableAddresses(), address) })
+}
+
+// clearReply empties the reply box.
+func (s *state) clearReply(d *Draft) {
+	d.Lines = nil
+	if s.has(featureWholeDrafts) {
+		d.To = nil
+		d.Also = ""
+		d.Options = ReplyOptions{}
+		d.ShownIn = nil
+	}
+}
+
+func (d *Draft) clearNote() {
+	d.Note = ""
+	d.NoteFiles = nil
+}
+
+// startReply prepares a draft for text from an XMPP client. A new reply does not inherit the choices
+// that were left in an empty reply box.
+func (s *state) startReply(d *Draft) {
+	if s.has(featureWholeDrafts) && !d.HasReply() {
+		s.clearReply(d)
+	}
+}
+
+// joinReply appends another draft's reply. If the two have different recipients, the owner must choose
+// again. The text may exceed MaxBody, so that none is lost; it then has to be shortened.
+func (d *Draft) joinReply(other *Draft) {
+	switch {
+	case !other.HasReply():
+		return
+	case !d.HasReply():
+		d.To = other.To
+		d.Also = other.Also
+		d.Options = other.Options
+	case !SameAddresses(d.To, other.To):
+		d.To = nil
+		d.Also = ""
+		d.Options = ReplyOptions{Files: d.Options.Files, Chosen: true}
+	}
+
+	d.dropIDs()
+	d.Lines = slices.Concat(d.Lines, other.Lines)
+	d.Formatted = d.Formatted || other.Formatted
+	d.Options.Files = joinFiles(d.Options.Files, other.Options.Files)
+	d.ShownIn = nil
+}
+
+// AddToDraft appends a paragraph, uploads or both to the actor's draft reply.
+type AddToDraft struct {
+	Ticket uint64
+	Text   string
+	Files  []string
+}
+
+func (x *AddToDraft) apply(s *state) (Reply, error) {
+	t, d, err := s.actorDraft(x.Ticket)
+	if err := firstError(err, checkBody(x.Text, FieldText, len(x.Files) > 0)); err != nil {
+		return Reply{}, err
+	}
+
+	if !d.HasReply() {
+		d.Seen = s.meta.Seq
+	}
+	if !d.HasReply() && !d.Options.Chosen {
+		d.To = s.defaultRecipients(t)
+	}
+
+	text := x.Text
+	if len(d.Lines) > 0 {
+		text = "\n" + text
+	}
+	if strings.TrimSpace(text) != "" && !d.add(text) {
+		return Reply{}, refuseField(Busy, FieldDraft)
+	}
+
+	d.Options.Files = joinFiles(s.ownUploads(d.Options.Files), x.Files)
+	if _, err := s.filesToAttach(t, d.Options.Files); err != nil {
+		return Reply{}, err
+	}
+
+	d.ShownIn = nil
+	return s.saveDraft(t, d), nil
+}

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Values of Reply.Value for UndoReply.
+const (
+	UndoneForward = "forward" // the forward was removed; the reply's Ticket is its host, which has the form
+	UndoneJoined  = "joined"  // the author had started another draft, which now has both
+	UndonePartly  = "partly"  // the ticket has changed since, and those changes were kept
+)
+
+// sendUndo holds what UndoReply needs besides the entry. The text, files and subject are not repeated
+// here, so redacting the entry is enough.
+type sendUndo struct {
+	Ticket, Entry uint64
+	Seq           uint64 // of the last event before the reply
+	Expires       Time
+
+	State TicketState  // as ReplyOptions.State
+	Cc    []string     `text:"address"` // the recipients that the author typed
+	Form  ForwardDraft // To, Cc and Include, if the reply started a forward
+
+	// The host, the tickets merged into it and, for a message in an existing forward, that forward.
+	Tickets []sendEffect
+}
+
+// sendEffect is what sending a reply did to one ticket.
+type sendEffect struct {
+	Number        uint64
+	Before, After ticketValues
+}
+
+func (u *sendUndo) table() Table     { return "send-undo" }
+func (u *sendUndo) key() key         { return entryKey(u.Ticket, u.Entry) }
+func (u *sendUndo) entries() []Entry { return expiry(u.Expires) }
+
+// beginSend notes the values that a reply in a ticket may change. finishSend stores them.
+func (s *state) beginSend(number uint64, status TicketState, typed []string) *sendUndo {
+	u := &sendUndo{Seq: s.meta.Seq, State: draftState(status), Cc: validEmails(typed)}
+	if !s.has(featureWholeDrafts) || s.resolveTicket(number) == nil {
+		return u
+	}
+
+	t := s.resolveTicket(number)
+	affected := s.withMerged(s.host(t))
+	if t.Parent != 0 {
+		affected = append(affected, t)
+	}
+	for _, part := range affected {
+		u.Tickets = append(u.Tickets, sendEffect{Number: part.Number, Before: valuesOf(part)})
+	}
+	return u
+}
+
+// finishSend stores the undo record if the command has added a reply that can be withdrawn.
+func (s *state) finishSend(u *sendUndo, sent Reply) {
+	e := get[TicketEntry](s, entryKey(sent.Ticket, sent.Entry))
+	if len(u.Tickets) == 0 || e == nil || e.Seq <= u.Seq || e.HoldUntil <= s.now {
+		return
+	}
+
+	u.Ticket = e.Ticket
+	u.Entry = e.N
+	u.Expires = e.HoldUntil
+	for i, effect := range u.Tickets {
+		u.Tickets[i].After = valuesOf(s.loadTicket(effect.Number))
+	}
+	put(s, u)
+}
+
+// host is like hostOf, but uses the command's ticket cache. t must be a merge root or a forward.
+func (s *state) host(t *Ticket) *Ticket { return cmp.Or(s.resolveTicket(t.Parent), t) }
+
+// undoSend withdraws a reply in t, which is a merge root or a forward.
+func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
+	copies := s.answerCopies(e)
+	u := loadOr(s.tx, &sendUndo{Ticket: copies[0].Ticket, Entry: copies[0].N})
+	remove(s, u)
+	for _, c := range copies {
+		s.withdraw(c)
+		s.emitMailState(t, c)
+	}
+
+	reply := Reply{Ticket: t.Number, Entry: e.N}
+	if !s.restoreTickets(t, u, copies) {
+		reply.Value = UndonePartly
+	}
+
+	if author := cmp.Or(e.By, s.staffActor()); author != "" {
+		d := s.draft(t, author)
+		if d.HasReply() {
+			reply.Value = UndoneJoined
+		} else {
+			d.Seen = copies[0].Seq
+		}
+		d.joinReply(s.draftFrom(t, u, copies))
+		reply.Line = s.saveDraft(t, d).Line
+	}
+
+	if !u.Form.Empty() && s.forwardIsUnused(t) {
+		s.removeForward(t, u.Form)
+		reply = Reply{Ticket: s.host(t).Number, Value: UndoneForward}
+	}
+
+	reply.Seq = s.meta.Seq
+	return reply
+}
+
+// draftFrom turns a withdrawn reply into a draft. The ticket must have been restored.
+func (s *state) draftFrom(t *Ticket, u *sendUndo, copies []*TicketEntry) *Draft {
+	e := withText(s.tx, copies)[0]
+	d := &Draft{Lines: []string{e.Text}, Formatted: e.Formatted}
+	d.Options = ReplyOptions{Files: s.detachFiles(copies), Quote: e.Quote, State: u.State}
+
+	for _, c := range copies {
+		d.To = append(d.To, c.Recipients...)
+	}
+	for _, a := range d.To {
+		if containsAddress(u.Cc, a) && !isSelectable(s.withMerged(t), a) {
+			d.Options.Cc = append(d.Options.Cc, a)
+		}
+	}
+
+	d.Also = strings.Join(d.Options.Cc, ", ")
+	d.Options.Chosen = !SameAddresses(d.To, s.defaultRecipients(t))
+	return d
+}
+
+// restoreTickets reverses a withdrawn reply's effects. It reports whether nothing else has happened to
+// the tickets since.
+func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (untouched bool) {
+	host := s.host(t)
+	later := s.laterMessages(host, copies[0].Seq)
+	regrouped := s.regroupedSince(host, u)
+	untouched = len(later) == 0 && !regrouped
+
+	// The waits resume first, or the ticket would briefly count as answered in its old state.
+	current := make([]ticketValues, len(u.Tickets))
+	for i, effect := range u.Tickets {
+		current[i] = valuesOf(s.loadTicket(effect.Number))
+		untouched = untouched && current[i].equal(effect.After)
+	}
+	for _, c := range copies {
+		s.resumeWaits(c, nil)
+	}
+
+	for i, effect := range u.Tickets {
+		part := s.loadTicket(effect.Number)
+		if part.Masked() {
+			continue
+		}
+
+		values := current[i]
+		values.revertAddresses(effect, later)
+		if !regrouped {
+			values.revertHandling(effect, later)
+		}
+		s.setTicketValues(part, values)
+	}
+	s.passOnToLaterReplies(u, later)
+
+	for _, c := range copies {
+		root := s.host(s.resolveTicket(c.Ticket))
+		if regrouped {
+			s.revokeAnswer(root, nil, nil)
+		}
+		s.updateState(root)
+	}
+	return untouched
+}
+
+// regroupedSince reports whether a ticket was merged, unmerged or split after a reply. It is also true
+// for a reply without an undo record, since nothing is known about it.
+func (s *state) regroupedSince(host *Ticket, u *sendUndo) bool {
+	if len(u.Tickets) == 0 || u.Tickets[0].Number != host.Number {
+		return true
+	}
+
+	regroups := func(e *TicketEntry) bool {
+		if e.What == split { // it has taken the place of an older entry
+			return loadOr(s.tx, &TicketEntry{Ticket: e.Ref, N: 1}).Seq > u.Seq
+		}
+		return e.Seq > u.Seq && slices.Contains([]string{merged, mergedFrom, "unmerged-from"}, e.What)
+	}
+	return slices.ContainsFunc(s.withMerged(host), func(part *Ticket) bool {
+		return slices.ContainsFunc(newestEntries(s.tx, part), regroups)
+	})
+}
+
+// laterMessages lists the messages, delivery failures and "no answer needed" entries of a thread and
+// its forwards after seq, oldest first. It leaves out withdrawn replies.
+func (s *state) laterMessages(host *Ticket, seq uint64) (later []*TicketEntry) {
+	for _, part := range s.withForwards(host) {
+		for _, e := range newestEntries(s.tx, part) {
+			counts := e.affectsReply("", true) || e.Purpose == MailAnswer || e.What == noAnswer
+			if counts && e.Seq > seq && e.Kind != EntryNote && e.Mail != OutUndone {
+				later = append(later, e)
+			}
+		}
+	}
+
+	slices.SortFunc(later, func(a, b *TicketEntry) int { return cmp.Compare(a.Seq, b.Seq) })
+	return later
+}
+
+// passOnToLaterReplies makes the replies after a withdrawn one take its place. They end the waits that
+// it had ended, and undoing them as well restores the values from before it.
+func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry) {
+	for _, e := range later {
+		t := s.loadTicket(e.Ticket)
+		delivers := e.Mail != OutFailed && e.Mail != OutDoubtful
+		if to := e.answerRecipients(); len(to) > 0 && delivers && t.Parent == 0 && !s.resolveTicket(t.Number).StaysOpenAfterReply(e.By) {
+			s.endWaits(t, e, func(addr string) bool { return containsAddress(to, addr) && !containsAddress(t.Failed, addr) })
+			put(s, e)
+		}
+
+		u := get[sendUndo](s, e.key())
+		if u == nil {
+			continue
+		}
+
+		between := slices.DeleteFunc(slices.Clone(later), func(o *TicketEntry) bool { return o.Seq > u.Seq })
+		for i := range u.Tickets {
+			for _, effect := range undone.Tickets {
+				if next := &u.Tickets[i]; next.Number == effect.Number {
+					next.Before.revertAddresses(effect, between)
+					next.Before.revertHandling(effect, between)
+					next.After.revertAddresses(effect, later)
+				}
+			}
+		}
+		put(s, u)
+	}
+}
+
+// scrubSendUndo removes the values of erased tickets from an undo record, and the person from the rest.
+func (r *eraser) scrubSendUndo(u *sendUndo) {
+	erased := func(number uint64) bool { return loadOr(r.tx, &Ticket{Number: number}).Erased() }
+	u.Tickets = slices.DeleteFunc(u.Tickets, func(effect sendEffect) bool { return erased(effect.Number) })
+	r.redact(u)
+	putOrRemove(r.state, u, !erased(u.Ticket))
+}

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// ticketValues are the fields of a ticket that sending a reply can change, apart from its waits. Fields
+// that make sense only together are grouped, and restored as one.
+type ticketValues struct {
+	Owner      ownerValues
+	Status     statusValues
+	Snooze     snoozeValues
+	Spam       bool
+	AnsweredAt Time
+	Unread     uint64
+	ReadMarks  []ReadMark
+
+	Requester requesterValues
+	Others    []OtherAddress
+	Cc        []string `text:"address"`
+	Listed    []string `text:"address"`
+}
+
+type ownerValues struct{ Assignee, KeptFor, HandedOverBy, Department, With string }
+
+type statusValues struct {
+	LeftAs   TicketState
+	LeftAt   Time
+	NoAnswer uint64
+}
+
+type snoozeValues struct {
+	Until Time
+	By    string
+	Back  bool
+}
+
+type requesterValues struct {
+	Name     string `text:"name"`
+	Email    string `text:"name"`
+	Verified bool
+}
+
+func valuesOf(t *Ticket) ticketValues {
+	return ticketValues{
+		Owner:      ownerValues{t.Assignee, t.KeptFor, t.HandedOverBy, t.Department, t.With},
+		Status:     statusValues{t.LeftAs, t.LeftAt, t.NoAnswer},
+		Snooze:     snoozeValues{t.PostponedUntil, t.PostponedBy, t.Back},
+		Spam:       t.Spam,
+		AnsweredAt: t.AnsweredAt,
+		Unread:     t.Unread,
+		ReadMarks:  slices.Clone(t.ReadMarks),
+		Requester:  requesterValues{t.Name, t.Email, t.Verified},
+		Others:     slices.Clone(t.Others),
+		Cc:         slices.Clone(t.Cc),
+		Listed:     slices.Clone(t.Listed),
+	}
+}
+
+// equal ignores who has read the ticket.
+func (v ticketValues) equal(other ticketValues) bool {
+	v.ReadMarks = other.ReadMarks
+	return slices.Equal(encode(nil, &v), encode(nil, &other))
+}
+
+// revert sets a value back, unless it has changed again.
+func revert[T comparable](value *T, before, after T) {
+	if *value == after {
+		*value = before
+	}
+}
+
+// revertHandling undoes a reply's effect on a ticket's assignee and list. later are the messages since.
+func (v *ticketValues) revertHandling(effect sendEffect, later []*TicketEntry) {
+	before, after := effect.Before, effect.After
+	staffWrote := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff })
+	answered := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff && e.Ticket == effect.Number })
+	undisturbed := len(later) == 0 && v.Owner == after.Owner && v.Status == after.Status && v.Snooze == after.Snooze && v.Spam == after.Spam
+
+	if !staffWrote && v.Snooze.Until == after.Snooze.Until { // either would have assigned it too
+		revert(&v.Owner, before.Owner, after.Owner)
+	}
+	if answered {
+		return
+	}
+
+	revert(&v.AnsweredAt, before.AnsweredAt, after.AnsweredAt)
+	if before.Unread > after.Unread {
+		v.Unread += before.Unread
+		v.ReadMarks = before.ReadMarks
+	}
+
+	// A ticket with news is never put back out of sight.
+	if undisturbed || before.Status.LeftAs == TicketOpen {
+		revert(&v.Status, before.Status, after.Status)
+	}
+	if undisturbed {
+		v.Snooze = before.Snooze
+		v.Spam = before.Spam
+	}
+}
+
+// addressRole is the part that an address plays in a ticket.
+type addressRole int
+
+const (
+	addressAbsent addressRole = iota
+	addressListed
+	addressOnCc
+	addressOfRequester
+)
+
+func (v *ticketValues) roleOf(address string) addressRole {
+	switch {
+	case sameAddress(v.Requester.Email, address):
+		return addressOfRequester
+	case containsAddress(v.Cc, address):
+		return addressOnCc
+	case containsAddress(v.Listed, address):
+		return addressListed
+	}
+	return addressAbsent
+}
+
+// revertAddresses undoes a reply's effect on a ticket's participants, address by address. One that is on
+// a later incoming email keeps its role. One that got a later reply remains a participant, so that it
+// can respond, but is no default recipient.
+func (v *ticketValues) revertAddresses(effect sendEffect, later []*TicketEntry) {
+	before, after := effect.Before, effect.After
+	usedBy := func(from From, address string) bool {
+		return slices.ContainsFunc(later, func(e *TicketEntry) bool {
+			return e.Ticket == effect.Number && e.From == from && e.KnownTo(address)
+		})
+	}
+
+	current := *v
+	replaced := before.Requester != after.Requester && ValidEmail(before.Requester.Email)
+	if replaced && v.Requester == after.Requester && !usedBy(FromPatron, v.Requester.Email) && !usedBy(FromStaff, v.Requester.Email) {
+		v.Requester = before.Requester
+		v.Others = before.Others
+	}
+
+	v.Cc = nil
+	v.Listed = nil
+	for _, address := range slices.Concat(before.Cc, before.Listed, current.Cc, current.Listed) {
+		role := current.roleOf(address)
+		if before.roleOf(address) != addressOfRequester && !usedBy(FromPatron, address) {
+			revert(&role, before.roleOf(address), after.roleOf(address))
+		}
+		if usedBy(FromStaff, address) && current.roleOf(address) != addressAbsent {
+			role = max(role, addressListed)
+		}
+
+		switch {
+		case v.roleOf(address) != addressAbsent:
+		case role == addressOnCc:
+			v.Cc = append(v.Cc, address)
+		case role == addressListed:
+			v.Listed = append(v.Listed, address)
+		}
+	}
+}
+
+// setTicketValues stores values in a ticket, along with the timer and the block that they imply. The caller
+// calls updateState.
+func (s *state) setTicketValues(t *Ticket, v ticketValues) {
+	was := valuesOf(t)
+	t.LeftAs = v.Status.LeftAs
+	t.LeftAt = v.Status.LeftAt
+	t.NoAnswer = v.Status.NoAnswer
+	t.AnsweredAt = v.AnsweredAt
+	t.Unread = v.Unread
+	t.ReadMarks = v.ReadMarks
+
+	t.Name = v.Requester.Name
+	t.Email = v.Requester.Email
+	t.Verified = v.Requester.Verified
+	t.Others = v.Others
+	t.Cc = v.Cc
+	t.Listed = v.Listed
+
+	s.setTicketOwner(t, v.Owner)
+	s.setSnooze(t, v.Snooze)
+	if v.Spam && !t.Spam {
+		s.markSpam(t)
+	}
+
+	put(s, t)
+	s.recordRequester(t, was.Requester.Name, was.Requester.Email)
+}
+
+func (s *state) setTicketOwner(t *Ticket, v ownerValues) {
+	if t.Parent != 0 {
+		return
+	}
+
+	t.KeptFor = v.KeptFor
+	t.HandedOverBy = v.HandedOverBy
+	t.With = v.With
+	if t.Assignee != v.Assignee && (v.Assignee == "" || get[Staff](s, staffKey(v.Assignee)).worksAs(RoleOperator)) {
+		t.Assignee = v.Assignee
+		s.emitTicket(t, Event{Kind: TicketAssigned, Staff: s.staffActor(), To: v.Assignee})
+	}
+}
+
+func (s *state) setSnooze(t *Ticket, v snoozeValues) {
+	s.endPostponement(t)
+	t.PostponedUntil = v.Until
+	t.PostponedBy = v.By
+	t.Back = v.Back
+	if v.Until != 0 {
+		put(s, postponedTimer(t))
+	}
+}
