@@ -40,8 +40,10 @@ func TestRedactionRemovesSentEmailWithQuotation(t *testing.T) {
 	s.do(ana, &desk.RedactLine{Chat: chat, Line: 2})
 
 	s.view(node, func(r desk.Reader) {
-		if got := must1(r.TicketMails(answer.Ticket)); len(got) > 0 {
-			t.Errorf("got %d stored emails, want none", len(got))
+		for _, m := range must1(r.TicketMails(answer.Ticket)) {
+			if len(m.Body) > 0 {
+				t.Errorf("got a stored email with body %q, want only its envelope", m.Body)
+			}
 		}
 	})
 }

@@ -255,6 +255,7 @@ func (r *eraser) scrubEntry(e *TicketEntry) {
 func (r *eraser) scrubMail(m *MailOut) {
 	if m.isFinal() {
 		r.eraseMail(m)
+		r.keepEnvelope(m, slices.DeleteFunc(m.To, r.work.Person.hasAddress))
 		return
 	}
 

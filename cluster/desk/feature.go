@@ -523,4 +523,13 @@ const (
 
 	// featureForwardAnswers lets a forward include the answers to a form.
 	featureForwardAnswers feature = level8
+
+	// featureOpenReasons keeps a ticket's reasons for staying open apart; see ticket_open_reason.go.
+	featureOpenReasons feature = level8
+
+	// featureMergeKeepsWork keeps the assignee of a merged ticket, and keeps its patron answerable.
+	featureMergeKeepsWork feature = level8
+
+	// featureLateFailures reports the failure of a reply whose stored email or SMS number is gone.
+	featureLateFailures feature = level8
 )

@@ -139,6 +139,27 @@ func (s *state) reportedMail(x *IngestMail) *MailOut {
 	return nil
 }
 
+// keepEnvelope stores a sent reply that was just deleted again, without its content, so that a bounce
+// from one of the addresses in to still reopens the ticket.
+func (s *state) keepEnvelope(m *MailOut, to []string) {
+	if !s.has(featureLateFailures) || m.Purpose != MailAnswer || m.Delivery() != OutSent || len(to) == 0 {
+		return
+	}
+
+	put(s, &MailOut{
+		ID:       m.ID,
+		Ticket:   m.Ticket,
+		Entry:    m.Entry,
+		Purpose:  m.Purpose,
+		To:       to,
+		Date:     m.Date,
+		State:    m.State,
+		QueuedAt: m.QueuedAt,
+		SentAt:   m.SentAt,
+		Redacted: true,
+	})
+}
+
 // lastMailed finds the email for a report that identifies only a ticket: the newest sent to a
 // reported address, or else the newest of all, because after forwarding a report names a different
 // address.
@@ -173,10 +194,10 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 	case m.Purpose != MailAnswer:
 	case s.missedOnlyCc(m, to):
 		if what == mailDoubtful { // staff must still confirm or resend it
-			s.revokeAnswer(t, nil, nil)
+			s.replyFailed(t, &TicketEntry{Ticket: m.Ticket, N: m.Entry}, nil) // no wait resumes
 		}
 	case s.has(featureTicketWaits):
-		s.revokeAnswer(t, get[TicketEntry](s, entryKey(m.Ticket, m.Entry)), to)
+		s.replyFailed(t, get[TicketEntry](s, entryKey(m.Ticket, m.Entry)), to)
 	case t.State == TicketPending:
 		t.setState(TicketOpen, s.now)
 	}
@@ -200,7 +221,8 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 // NotDelivered reports whether a ticket is open because a reply failed, and has been neither resent
 // nor followed by another reply.
 func (r Reader) NotDelivered(t *Ticket) bool {
-	if t.LeftAs != TicketOpen || t.Spam {
+	undelivered := func(part *Ticket) bool { return part.isOpenFor(ReasonUndelivered) }
+	if t.Spam || (t.LeftAs != TicketOpen && !slices.ContainsFunc(withMerged(r.src, t), undelivered)) {
 		return false
 	}
 

@@ -84,6 +84,7 @@ func TestQuestionFiguresSurviveUpgradeAndRetention(t *testing.T) {
 			}
 		}
 		must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.TextYearsSetting, Value: "1"}}))
+		s.deliverReplies()
 		expire(100)
 		must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 		expire(300)

@@ -170,9 +170,15 @@ func nextExpired[T any, P recordPointer[T]](s *state, d *Department, end func(P)
 	return out
 }
 
-// keepsTicket reports whether a ticket is kept beyond its retention period, because it belongs to
-// an urgent chat or was merged into a ticket that is still retained.
+// keepsTicket reports whether a ticket is kept beyond its retention period, because it has
+// unfinished work, belongs to an urgent chat or was merged into a ticket that is still retained.
 func (s *state) keepsTicket(t *Ticket, d *Department) bool {
+	// Its forwards are masked with it, and an unmerge may have left them in another thread.
+	unfinished := func(number uint64) bool { return s.unfinished(s.hostTicket(number)) }
+	if s.has(featureOpenReasons) && (unfinished(t.Number) || slices.ContainsFunc(t.Forwards, unfinished)) {
+		return true
+	}
+
 	return (t.Chat != 0 && s.urgent(t.Chat) != nil) || (t.Merged != 0 && s.has(featureTicketParts) && s.withinRetention(t, d))
 }
 
@@ -180,6 +186,9 @@ func (s *state) keepsTicket(t *Ticket, d *Department) bool {
 // retention period.
 func (s *state) withinRetention(t *Ticket, d *Department) bool {
 	root := s.resolveTicket(t.Number)
+	if s.unfinished(root) {
+		return true
+	}
 	return root != nil && (root.State != TicketClosed || (root.ClosedAt != 0 && s.now.Sub(root.ClosedAt) < d.RetentionPeriod()))
 }
 

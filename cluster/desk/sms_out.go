@@ -231,7 +231,7 @@ func (s *state) setSMSState(m *SMSOut, to MailState) Reply {
 	case e.Purpose != MailAnswer || t.Masked():
 	case to == OutFailed || to == OutDoubtful:
 		t.Unread++
-		s.revokeAnswer(t, e, nil)
+		s.replyFailed(t, e, nil)
 		s.updateState(t)
 	case wasInDoubt:
 		s.restoreAnswer(e)

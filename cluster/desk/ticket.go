@@ -53,12 +53,13 @@ type Ticket struct {
 	Acked      bool   // an acknowledgement was sent
 
 	// State is derived from these fields; see updateState.
-	Waiting      []Wait      `since:"4"` // participants who are waiting for a reply
-	WaitingSince Time        `since:"4"` // when it, or a merged ticket, began to wait for staff; 0 = not waiting
-	AnsweredAt   Time        `since:"4"` // last staff reply; 0 = none
-	LeftAs       TicketState `since:"4"` // resting state, used while no one waits; "" for tickets from before level 4
-	LeftAt       Time        `since:"4"`
-	NoAnswer     uint64      `since:"4"` // number of the latest "no answer needed" entry
+	Waiting      []Wait       `since:"4"` // participants who are waiting for a reply
+	WaitingSince Time         `since:"4"` // when it, or a merged ticket, began to wait for staff; 0 = not waiting
+	AnsweredAt   Time         `since:"4"` // last staff reply; 0 = none
+	LeftAs       TicketState  `since:"4"` // resting state, used while no one waits; "" for tickets from before level 4
+	LeftAt       Time         `since:"4"`
+	NoAnswer     uint64       `since:"4"` // number of the latest "no answer needed" entry
+	OpenFor      []OpenReason `since:"8"`
 
 	PostponedUntil Time   `since:"4"` // end of the snooze; 0 = not snoozed
 	PostponedBy    string `since:"4"` // account

@@ -90,6 +90,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 
 	answer := TicketEntry{By: me, Text: x.Text, Quote: x.Quote, HoldUntil: s.now.Add(s.timeout(ClockMailHold))}
 	answer.Formatted = x.Formatted
+	answer.closes = x.State == TicketClosed && t.Parent == 0
 	reply, err := s.sendAnswer(t, answer, to)
 	if err != nil {
 		return Reply{}, err
@@ -207,6 +208,7 @@ func (s *state) withdraw(e *TicketEntry) {
 		s.removeMail(m)
 	}
 	s.dropSMS(e)
+	s.revertReasons(e)
 	e.Mail = OutUndone
 	e.MailID = 0
 	put(s, e)
@@ -355,11 +357,20 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NeedsEmail)
 	}
 
+	if t.BySMS() && s.has(featureLateFailures) {
+		if err := checkSMS(s.tx, t, ""); err != nil {
+			return Reply{}, err
+		}
+	}
 	if err := s.checkForwardRecipients(t, s.resendTo(t, e)); err != nil {
 		return Reply{}, err
 	}
 	if err := s.checkRecipientsSeen(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
 		return Reply{}, err
+	}
+
+	if t.Parent != 0 && s.has(featureOpenReasons) {
+		s.addReason(ReasonAwaitsTeam, e)
 	}
 
 	reply := s.sendAgain(t, e)

@@ -82,7 +82,7 @@ func (s *state) closeAnswered() (more bool) {
 		}
 
 		var batch []dueTicket
-		for due := range ticketsToClose(s.tx, d, s.now) {
+		for due := range s.ticketsToClose(d) {
 			batch = append(batch, due)
 			if len(batch) == batchChats {
 				break
@@ -109,6 +109,10 @@ type dueTicket struct {
 // retention period.
 func (s *state) autoClose(due dueTicket) {
 	t := s.loadTicket(due.number)
+	if s.reopenUnresolved(t) {
+		return
+	}
+
 	s.setRestingState(t, TicketClosed)
 	s.addSystemEntry(t, AutoClosed, "", 0)
 
@@ -121,24 +125,24 @@ func (s *state) autoClose(due dueTicket) {
 // ticketsToClose yields a department's tickets that are due to be closed, oldest first. Tickets with
 // a wait, a held email or a snooze are not on the pending list. Imported tickets are left alone while
 // their import can be undone, because undoing skips tickets that have changed.
-func ticketsToClose(src Source, d *Department, now Time) iter.Seq[dueTicket] {
+func (s *state) ticketsToClose(d *Department) iter.Seq[dueTicket] {
 	period := time.Duration(d.CloseAfter) * 24 * time.Hour
 	return func(yield func(dueTicket) bool) {
-		undoable := slices.DeleteFunc(scan[Import](src, Range{}), func(i *Import) bool {
-			return i.Until != 0 && i.Until <= now
+		undoable := slices.DeleteFunc(find[Import](s, Range{}), func(i *Import) bool {
+			return i.Until != 0 && i.Until <= s.now
 		})
 
-		for t := range each[Ticket](src, pendingTickets(d.ID)) {
-			if now.Sub(t.Since()) < period {
+		for t := range each[Ticket](s.tx, pendingTickets(d.ID)) {
+			if s.now.Sub(t.Since()) < period {
 				return
 			}
 			if slices.ContainsFunc(undoable, func(i *Import) bool { return i.contains(t.Number) }) {
 				continue
 			}
 
-			sentAt, allSent := lastReplySent(src, t, d)
+			sentAt, allSent := s.lastReplySent(t, d)
 			due := max(t.Since(), sentAt).Add(period)
-			if allSent && due <= now && !yield(dueTicket{t.Number, max(due, t.Updated, d.CloseAfterSince)}) {
+			if allSent && due <= s.now && !yield(dueTicket{t.Number, max(due, t.Updated, d.CloseAfterSince)}) {
 				return
 			}
 		}
@@ -150,9 +154,78 @@ func pendingTickets(department string) Range {
 	return Range{Index: byTurn, Prefix: string(prefix), Limit: batchRecords}
 }
 
+// reopenUnresolved returns a ticket to staff if a forward has no answer or a reply never arrived, and
+// reports whether it did. Only a person closes such a ticket.
+func (s *state) reopenUnresolved(t *Ticket) bool {
+	if !s.has(featureOpenReasons) {
+		return false
+	}
+
+	for _, forward := range forwardsOf(s.tx, s.withMerged(t)...) {
+		if e := unansweredMessage(s.tx, forward); e != nil {
+			s.addReason(ReasonAwaitsTeam, e)
+		}
+	}
+
+	replies := s.replies(t)
+	for _, e := range replies {
+		if (e.Mail == OutFailed || e.Mail == OutDoubtful) && !s.replaced(e, replies) {
+			s.addReason(ReasonUndelivered, e)
+		}
+	}
+
+	if s.waitingSince(t) == 0 {
+		return false
+	}
+
+	t.Unread++
+	s.returnToStaff(t)
+	s.updateState(t)
+	return true
+}
+
+// replies returns the replies in a ticket and those merged into it.
+func (s *state) replies(t *Ticket) (replies []*TicketEntry) {
+	for _, part := range s.withMerged(t) {
+		for e := range each[TicketEntry](s.tx, Range{Prefix: string(part.key())}) {
+			if len(e.answerRecipients()) > 0 {
+				replies = append(replies, e)
+			}
+		}
+	}
+	return replies
+}
+
+// replaced reports whether a later reply was sent in place of one that did not arrive.
+func (s *state) replaced(failed *TicketEntry, replies []*TicketEntry) bool {
+	return slices.ContainsFunc(replies, func(e *TicketEntry) bool {
+		sent := e.Mail == OutNone || deliveryOf(s.tx, e) == OutSent // OutNone: from a colleague's mail client
+		return sent && e.Seq > failed.Seq && e.replaces(failed)
+	})
+}
+
 // lastReplySent returns when the last reply in a ticket or its merged tickets was sent. allSent is
+// false if a reply is still in the outbox, or if an early release stored it as sent without sending it.
+func (s *state) lastReplySent(t *Ticket, d *Department) (at Time, allSent bool) {
+	if !s.has(featureOpenReasons) {
+		return legacyLastReplySent(s.tx, t, d)
+	}
+
+	replies := s.replies(t)
+	for _, e := range replies {
+		if deliveryOf(s.tx, e) == OutCaptured && e.At < d.CloseAfterSince && !s.replaced(e, replies) {
+			return 0, false
+		}
+		if e.Mail != OutUndone {
+			at = max(at, e.At, loadOr(s.tx, &MailOut{ID: e.MailID}).SentAt)
+		}
+	}
+	return at, !s.unfinished(t)
+}
+
+// legacyLastReplySent is lastReplySent before featureOpenReasons. allSent is
 // false if a reply is still in the outbox, or has failed and was not followed by one that was sent.
-func lastReplySent(src Source, t *Ticket, d *Department) (at Time, allSent bool) {
+func legacyLastReplySent(src Source, t *Ticket, d *Department) (at Time, allSent bool) {
 	for _, part := range withMerged(src, t) {
 		superseded := false
 		for e := range each[TicketEntry](src, Range{Prefix: string(part.key()), Desc: true}) {

@@ -31,6 +31,18 @@ func (s *testStore) queueReply(ticket uint64) desk.Reply {
 	return s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Online.", State: desk.TicketPending})
 }
 
+// deliverReplies sends the replies that have not been composed yet. Retention waits for them.
+func (s *testStore) deliverReplies() {
+	s.t.Helper()
+	var wanted []*desk.TicketEntry
+	s.view(node, func(r desk.Reader) { wanted = r.MailsWanted(0) })
+	for _, e := range wanted {
+		if e.Purpose == desk.MailAnswer {
+			s.deliver(desk.Reply{Ticket: e.Ticket, Entry: e.N})
+		}
+	}
+}
+
 // newAnsweredTicket creates a ticket that is answered after an hour.
 func (s *testStore) newAnsweredTicket() uint64 {
 	s.t.Helper()

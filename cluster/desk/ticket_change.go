@@ -199,6 +199,7 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 		}
 
 		t.markAnswered()
+		s.endReasons(t.Number, everyReason)
 	}
 
 	s.setRestingState(t, x.State)

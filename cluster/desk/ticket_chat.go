@@ -221,5 +221,6 @@ func (s *state) removeFinishedMail(m *entryLines) {
 	}
 	if out := s.mailOut(e.MailID); out != nil && out.isFinal() {
 		s.removeMail(out)
+		s.keepEnvelope(out, out.To)
 	}
 }

@@ -2,7 +2,10 @@
 
 package desk
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // This file defines how a ticket's patron is reached. Recipients, waits and ownership work on
 // addresses, which are email addresses or phone numbers. A ticket never has both.
@@ -40,10 +43,17 @@ func checkReachable(src Source, t *Ticket, text string) *Error {
 	switch {
 	case t.BySMS():
 		return checkSMS(src, t, text)
-	case t.Email == "":
+	case t.Email == "" && !hasOtherRecipients(src, t):
 		return refuse(NeedsEmail)
 	}
 	return nil
+}
+
+// hasOtherRecipients reports whether a ticket without an address can still be answered, because it
+// has other participants or a merged ticket does.
+func hasOtherRecipients(src Source, t *Ticket) bool {
+	return featureMergeKeepsWork.enabledAt(FeatureLevel(src)) &&
+		slices.ContainsFunc(withMerged(src, t), func(part *Ticket) bool { return len(part.participants()) > 0 })
 }
 
 // Unreachable returns the error that any reply to the ticket would get, or nil.

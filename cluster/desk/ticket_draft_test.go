@@ -278,6 +278,7 @@ func TestWebDraftIsSaved(t *testing.T) {
 	})
 
 	s.do(lena, &desk.SetTicketState{Ticket: into, State: desk.TicketClosed, NoAnswer: true})
+	s.deliverReplies()
 	must(t, s.Advance(400*24*time.Hour))
 	for range 3 {
 		s.do(node, &desk.Expire{})

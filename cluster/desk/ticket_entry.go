@@ -109,7 +109,10 @@ type TicketEntry struct {
 
 	Target string `since:"7"` // the account or department of a hand-over; see AssignedToStaff
 
+	Settled []OpenReason `since:"8"` // reasons that this reply ended; they return if it is withdrawn
+
 	interim bool // not stored: this reply ends no wait
+	closes  bool // not stored: its author chose to close the ticket
 }
 
 // EntryRef names an entry of a ticket.

@@ -82,6 +82,7 @@ func TestReplyAttachments(t *testing.T) {
 		t.Errorf("attached after a time: %v", got)
 	}
 	s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed})
+	s.deliverReplies()
 	must(t, s.Advance(100*24*time.Hour))
 	s.do(node, &desk.Expire{})
 	s.view(ana, func(r desk.Reader) {

@@ -144,6 +144,7 @@ func TestHeldMailInForwardKeepsParentOpen(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	parent := s.newAnsweredTicket()
 	child := s.forwardAll(parent).Ticket
+	s.receiveMail(serviceDesk, desk.AuthPass, nil, tokenOfTicket(child))
 	held := s.receiveMail("technician@uni.test", desk.AuthPass, nil, tokenOfTicket(child))
 
 	s.queueReply(parent)
@@ -167,6 +168,7 @@ func TestForwardIsExportedMaskedAndErasedWithItsParent(t *testing.T) {
 		"ticket": func(s *testStore, n uint64) { erase(s, &desk.Erase{Ticket: n}) },
 		"retention": func(s *testStore, n uint64) {
 			s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed, NoAnswer: true})
+			s.deliverReplies()
 			s.expireAfterDays(desk.DefaultRetentionDays + 1)
 		},
 	} {

@@ -83,6 +83,7 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	s.carryValues(t, into)
 	into.Unread += t.Unread
 	into.Parts = append(append(into.Parts, t.Number), t.Parts...)
+	s.carryWork(t, into)
 	if t.LeftAs == TicketOpen { // staff kept it open
 		s.setRestingState(into, TicketOpen)
 	}
@@ -105,6 +106,33 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	}
 
 	return s.addSystemEntry(into, mergedFrom, "", t.Number), nil
+}
+
+// carryWork keeps a ticket that is being merged on a list. An unassigned target gets its assignee,
+// unless that would give them access to it. Merging ends a snooze, so a snoozed ticket is opened.
+func (s *state) carryWork(t, into *Ticket) {
+	if !s.has(featureMergeKeepsWork) {
+		return
+	}
+
+	for _, ticket := range []*Ticket{t, into} {
+		if ticket.PostponedUntil != 0 {
+			s.keepTicketOpen(ticket)
+		}
+	}
+
+	mayKeep := func(account string) bool {
+		return s.mayKeepTicket(account, into) && s.mayAnswer(get[Staff](s, staffKey(account)), into)
+	}
+	if into.Assignee != "" {
+		return
+	}
+	if into.KeptFor == "" && mayKeep(t.KeptFor) {
+		into.KeptFor = t.KeptFor
+	}
+	if mayKeep(t.Assignee) {
+		s.assign(into, t.Assignee, "")
+	}
 }
 
 // moveDrafts moves a ticket's drafts to its merge target.
@@ -154,6 +182,10 @@ func (s *state) unmerge(t, root *Ticket) Reply {
 	if t.AnsweredAt > t.ClosedAt {
 		t.LeftAs = root.LeftAs
 		t.LeftAt = root.LeftAt
+	}
+
+	if s.has(featureMergeKeepsWork) && isArchived(s.tx, t.Department) {
+		t.Department = root.Department // whose staff have been reading it
 	}
 
 	s.withdrawValues(t)

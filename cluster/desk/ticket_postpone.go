@@ -67,6 +67,9 @@ func (s *state) unsnooze(t *Ticket) {
 	}
 	s.endPostponement(t)
 	t.Back = true
+	if s.has(featureOpenReasons) {
+		s.keepTicketOpen(t) // even if what ended the snooze is dealt with
+	}
 }
 
 // postponedDue handles the end of a snooze. The ticket reopens regardless of who wrote last.

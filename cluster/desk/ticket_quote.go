@@ -218,6 +218,7 @@ func (s *state) removeSentReplies(ticket uint64) {
 	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(ticketKey(ticket))}) {
 		if m.Purpose == MailAnswer && m.isFinal() {
 			s.removeMail(m)
+			s.keepEnvelope(m, m.To)
 		}
 	}
 }

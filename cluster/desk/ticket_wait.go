@@ -10,8 +10,8 @@ import (
 // A ticket's state is derived from its other fields, and only updateState sets it:
 //
 //   - TicketNew, TicketOpen: staff have to act. A participant is waiting for a reply
-//     (Ticket.Waiting), an email is held, or staff keep the ticket open (Ticket.LeftAs is
-//     TicketOpen).
+//     (Ticket.Waiting), an email is held, there is an OpenReason, or staff keep the ticket open
+//     (Ticket.LeftAs is TicketOpen).
 //   - TicketPending, TicketClosed: no one is waiting, so the ticket is in the resting state that
 //     staff chose (Ticket.LeftAs).
 //
@@ -136,7 +136,10 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 		s.keepTicketOpen(root)
 	}
 	if len(to) > 0 && !e.interim {
-		s.endPostponement(root)
+		if e.closes || root.PostponedUntil == 0 || !s.has(featureOpenReasons) {
+			s.endPostponement(root)
+		}
+		s.settleReasons(e)
 		s.unmarkSpam(root) // a ticket that staff answer is not spam
 	}
 
@@ -195,7 +198,9 @@ func (s *state) restoreAnswer(e *TicketEntry) {
 	}
 
 	t := s.resolveTicket(e.Ticket)
-	if t != nil && t.LeftAs == TicketOpen && !s.undelivered(t) {
+	if s.has(featureOpenReasons) {
+		s.endReasons(e.Ticket, func(r OpenReason) bool { return r.Kind == ReasonUndelivered && r.causedBy(e) })
+	} else if t != nil && t.LeftAs == TicketOpen && !s.undelivered(t) {
 		s.setRestingState(t, TicketPending)
 		put(s, t)
 	}
@@ -209,6 +214,20 @@ func (s *state) undelivered(t *Ticket) bool {
 			return e.Purpose == MailAnswer && (e.Mail == OutFailed || e.Mail == OutDoubtful)
 		})
 	})
+}
+
+// replyFailed reopens a ticket because a reply may not have reached the addresses in missed (nil =
+// all). The status that staff chose applies again once it is resent. t must be the merge root. The
+// caller calls updateState.
+func (s *state) replyFailed(t *Ticket, e *TicketEntry, missed []string) {
+	if e == nil || !s.has(featureOpenReasons) {
+		s.revokeAnswer(t, e, missed)
+		return
+	}
+
+	s.addReason(ReasonUndelivered, e)
+	s.resumeWaits(e, missed)
+	s.returnToStaff(t)
 }
 
 // revokeAnswer reopens a ticket after a reply was withdrawn or did not reach the addresses in
@@ -291,8 +310,15 @@ func (s *state) waitingSince(t *Ticket) (since Time) {
 		}
 	}
 
-	if since == 0 && t.LeftAs == TicketOpen {
-		return t.LeftAt
+	if since != 0 {
+		return since
+	}
+
+	if t.LeftAs == TicketOpen {
+		earlier(t.LeftAt)
+	}
+	for _, r := range openReasons(s.tx, s.withMerged(t)) {
+		earlier(r.Since)
 	}
 	return since
 }

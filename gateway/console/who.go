@@ -84,7 +84,7 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 	}
 
 	contact := "No email address yet, so it can't be answered."
-	if ticket.Address() != "" {
+	if ticket.Address() != "" || len(cc.replyRecipients(ticket)) > 0 {
 		how := "not verified"
 		if ticket.Verified {
 			how = "verified"
@@ -98,6 +98,9 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 	}
 
 	out := []string{s.ticketLine(ticket), contact, opened + ", last updated " + wording.Ago(s.now, ticket.Updated) + "."}
+	if teams := get(cc, func(r desk.Reader) string { return wording.AwaitedTeams(r, ticket) }); teams != "" {
+		out = append(out, "Waiting for "+teams+".")
+	}
 	if len(ticket.Tags) > 0 {
 		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")
 	}

@@ -92,6 +92,7 @@ func (p *Pages) readHistory(rd desk.Reader, t *ticketData) (history []pastView, 
 // readSummary loads the status, channel, due time and history for a ticket's side panel.
 func (p *Pages) readSummary(rd desk.Reader, t *ticketData) (err error) {
 	t.StatusLabel = statusLabels[t.Ticket.List()]
+	t.Awaited = wording.AwaitedTeams(rd, t.Ticket)
 	t.Channel = readChannel(rd, t.Ticket)
 
 	due, err := triage.ReplyDue(rd, t.Ticket)

@@ -30,6 +30,7 @@ type ticketData struct {
 	Paging  session.Paging // Back has later entries, On earlier ones
 
 	StatusLabel string
+	Awaited     string // see wording.AwaitedTeams
 	Channel     channel
 	Due         session.Moment // see replyDue
 	Overdue     bool

@@ -78,9 +78,10 @@ type ticketRow struct {
 	HasDraft bool
 	Danger   bool // see triage.TicketInDanger
 	Writers  writersView
-	Held     int  // number of held emails awaiting review
-	Bounced  bool // a reply was not delivered
-	Answered bool // marked as spam, although staff have replied to the address before
+	Held     int    // number of held emails awaiting review
+	Bounced  bool   // a reply was not delivered
+	Awaited  string // see wording.AwaitedTeams
+	Answered bool   // marked as spam, although staff have replied to the address before
 }
 
 // ticketsData is the template data for the ticket list.
@@ -182,6 +183,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Keeper:   absentOwnerName(rd, t.Ticket),
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Bounced:  rd.NotDelivered(t.Ticket),
+			Awaited:  wording.AwaitedTeams(rd, t.Ticket),
 			Status:   statusLabels[t.List()],
 			Preview:  readPreview(rd, t.Ticket),
 		}
