@@ -31,7 +31,7 @@ var alertTargetsJob = lifetime.Job{
 	Grace:  5 * time.Minute,
 }
 
-// composeBatch runs one pass of a job that composes an email for each item of a queue.
+// composeBatch runs one pass of a job that handles each item of a queue.
 func composeBatch[T any](ctx context.Context, b *Bridge, job lifetime.Job, queue func(desk.Reader, int) []T, compose func(T) error) {
 	list := func(limit int) ([]T, error) {
 		return desk.Get(ctx, b.store, b.node(), func(r desk.Reader) []T { return queue(r, limit) })

@@ -99,7 +99,7 @@ func (s *sender) handle(ctx context.Context, e desk.Event) {
 		s.b.webhooks.wake.Set()
 	}
 	switch e.Kind {
-	case desk.MailQueued, desk.MailStateChanged:
+	case desk.MailQueued, desk.MailStateChanged, desk.ContentRemoved, desk.ErasureDone:
 		s.wake.Set()
 	case desk.AlarmRaised:
 		s.wg.Go(func() { s.b.alertUnclaimed(ctx, e) })
@@ -121,6 +121,7 @@ func (s *sender) runOnce(ctx context.Context) {
 	s.resumeClaimed(ctx)
 	s.sendDue(ctx)
 	s.pruneRefusals(ctx)
+	s.b.saveAttachments(ctx)
 }
 
 // inFlight reports whether a message is being sent, or its report is not committed yet.

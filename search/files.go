@@ -160,7 +160,9 @@ func attachments(r desk.Reader, doc pendingDoc) (out []fileRef, err error) {
 			continue
 		}
 		for i, x := range e.Files {
-			out = append(out, fileRef{x.Name, x.Type, x.Size, e.Blob, i})
+			if from := e.FileSource(i); from.Hash != "" {
+				out = append(out, fileRef{x.Name, x.Type, x.Size, from.Hash, int(from.Part) - 1})
+			}
 		}
 	}
 
@@ -238,7 +240,7 @@ func (b *batch) addLineFile(r desk.Reader, l *desk.Line, d *Doc) (string, error)
 
 // addAttachments calls addFiles if the entry has attachments. Their names are indexed immediately.
 func (b *batch) addAttachments(e *desk.TicketEntry, d *Doc) (string, error) {
-	if len(e.Files) == 0 || e.Blob == "" {
+	if len(e.Files) == 0 || (e.Blob == "" && len(e.Saved) == 0) {
 		return "", nil
 	}
 

@@ -87,7 +87,7 @@ func customAuditFields(kind string, fields []ClosingField) (facts []auditField) 
 	var names []string
 	for _, f := range fields {
 		names = append(names, f.Name)
-		definition := append([]string{fmt.Sprint(f.Required, f.Multiline, f.Routes), f.Label}, f.Choices...)
+		definition := append([]string{fmt.Sprint(f.Required, f.Multiline, f.Routes) + string(f.HoldsName), f.Label}, f.Choices...)
 		facts = append(facts, hiddenField(kind+" "+f.Name, definition...))
 	}
 	return append(facts, shownField(kind+"s", strings.Join(names, ", ")))

@@ -99,6 +99,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.DismissEntry{}, &desk.ResendEntry{}, &desk.AssignTicket{}, &desk.SetTicketState{}, &desk.TagTicket{}, &desk.SetTicketSubject{},
 		&desk.SetTicketRequester{}, &desk.LinkTickets{}, &desk.MergeTickets{}, &desk.UnmergeTicket{}, &desk.SplitTicket{}, &desk.PostponeTicket{}, &desk.MarkSpam{},
 		&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.ConfirmMail{}, &desk.SetTicketFields{}, &desk.NoteWithFiles{},
+		&desk.RedactTicket{}, &desk.SaveAttachments{},
 	},
 	"only its author sees it": {
 		&desk.AddToDraft{}, &desk.KeepForwardDraft{}, &desk.KeepNewTicketDraft{},

@@ -2,7 +2,11 @@
 
 package desk
 
-import "strings"
+import (
+	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
+)
 
 // RedactLine permanently removes a line, or a word wherever it occurs in the chat's lines, file
 // names and free-text fields. Exactly one of Line and Word is set. A removed line takes its file
@@ -33,6 +37,11 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldWord)
 	}
 
+	return x.redactIn(s, chat)
+}
+
+// redactIn runs a valid and authorized command.
+func (x *RedactLine) redactIn(s *state, chat *Chat) (Reply, error) {
 	reply := Reply{Chat: chat.Number}
 	if x.Line != 0 {
 		l := get[Line](s, lineKey(chat.Number, x.Line))
@@ -51,7 +60,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 	s.redactFAQProposals(chat, nil, x.Word)
 	found := false
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
-		if text, ok := redactWord(l.Text, x.Word); ok {
+		if text, ok := mask.RedactWord(l.Text, x.Word); ok {
 			reply = reply.and(s.redact(chat, l, text))
 			s.redactFile(l, text)
 			found = true
@@ -59,8 +68,8 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 	}
 
 	var name, comment bool
-	chat.Name, name = redactWord(chat.Name, x.Word)
-	chat.Comment, comment = redactWord(chat.Comment, x.Word)
+	chat.Name, name = mask.RedactWord(chat.Name, x.Word)
+	chat.Comment, comment = mask.RedactWord(chat.Comment, x.Word)
 	if redactNames(chat.OtherNames, x.Word) || name || comment {
 		put(s, chat)
 		reply = s.emitChat(chat, false, Event{Kind: ContactChanged})
@@ -92,7 +101,7 @@ func (s *state) redactFields(department string, values []Field, word string) (fo
 	d := get[Department](s, departmentKey(department))
 	for i, v := range values {
 		_, chosen := d.Choice(v)
-		if text, ok := redactWord(v.Value, word); ok && !chosen {
+		if text, ok := mask.RedactWord(v.Value, word); ok && !chosen {
 			values[i].Value = text
 			found = true
 		}

@@ -6,9 +6,9 @@ import (
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/hex"
-	"strings"
 	"time"
-	"unicode"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // AddressCode is a verification code emailed to a patron. Typing it into the chat verifies their
@@ -98,7 +98,7 @@ func (c *Chat) TakesCode() error {
 // checkAddressCode checks a patron's line against the pending verification code. The caller stores the
 // chat.
 func (s *state) checkAddressCode(chat *Chat, text string) {
-	code := digitsOf(text)
+	code := mask.Digits(text)
 	if chat.Code.Hash == "" || len(code) != CodeDigits {
 		return
 	}
@@ -124,18 +124,3 @@ func (s *state) checkAddressCode(chat *Chat, text string) {
 // AddressVerified is the Value of the ContactChanged event after the patron has written the code
 // that was sent to their address.
 const AddressVerified = "verified"
-
-// digitsOf extracts the digits of any script from a text, as ASCII. Patrons write "123 456" or
-// "it's １２３４５６".
-func digitsOf(text string) string {
-	return strings.Map(func(r rune) rune {
-		if !unicode.IsDigit(r) {
-			return -1
-		}
-		zero := r // Unicode encodes each script's ten digits contiguously
-		for unicode.IsDigit(zero - 1) {
-			zero--
-		}
-		return '0' + (r-zero)%10
-	}, text)
-}

@@ -126,6 +126,8 @@ func commandList() []commandGroup {
 		{level7, RunNode, []Command{&FailComposition{}}},
 
 		{level8, varies, []Command{&AddToDraft{}, &KeepForwardDraft{}, &KeepNewTicketDraft{}}},
+		{level8, varies, []Command{&RedactTicket{}}},
+		{level8, RunNode, []Command{&SaveAttachments{}}},
 	}
 }
 

@@ -35,6 +35,8 @@ type ClosingField struct {
 	// they are resolved through this list. SetCustomField maintains it.
 	Former []FormerChoice `since:"6"`
 
+	HoldsName NameChoice `since:"8"`
+
 	// For questions to patrons only.
 	Multiline bool          `since:"7"` // free text keeps its line breaks
 	Routes    []OptionRoute `since:"7"`
@@ -145,7 +147,7 @@ func (s *state) checkFields(d *Department) error {
 	for i, f := range all {
 		badName := !validName(f.Name) || fieldIndex(all, f.Name) != i
 		badChoices := len(f.Choices) > MaxChoices || slices.ContainsFunc(f.Choices, invalidLabel)
-		if badName || badChoices || invalidLabel(f.Title()) || len(f.Former) > maxFormerChoices {
+		if badName || badChoices || invalidLabel(f.Title()) || len(f.Former) > maxFormerChoices || !f.HoldsName.valid() {
 			return refuseField(Invalid, "fields")
 		}
 	}

@@ -104,7 +104,11 @@ func (r *eraser) emptyChat(chat *Chat) {
 	}
 
 	for _, t := range find[Ticket](r.state, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
-		r.enqueue(t.Number)
+		if r.work.Person.sparesChatTicket(r.tx, t) {
+			r.withdrawChat(chat, t)
+		} else {
+			r.enqueue(t.Number)
+		}
 	}
 }
 

@@ -4,9 +4,6 @@ package desk
 
 import "slices"
 
-// erasedMask replaces a text that was erased.
-const erasedMask = "[erased]"
-
 // erasing holds the remaining work of an erasure. It is the only record that identifies the person,
 // and is deleted when the erasure finishes.
 type erasing struct {
@@ -138,8 +135,12 @@ func (x *ConfirmErasure) apply(s *state) (Reply, error) {
 }
 
 // PendingErasure returns the newest erasure for which a node still has to clear its disk; 0 if
-// there is none.
+// there is none, or if original emails cannot be deleted yet because they await SaveAttachments.
 func PendingErasure(src Source, node string) (newest uint64) {
+	if scanFirst[discardedMail](src, Range{}) != nil {
+		return 0
+	}
+
 	for e := range each[Erasure](src, Range{}) {
 		if e.PendingOn(node) {
 			newest = e.ID

@@ -2,7 +2,10 @@
 
 package desk
 
-import "testing"
+import (
+	"regexp"
+	"testing"
+)
 
 func TestErasureIgnoresSpacing(t *testing.T) {
 	for p, marked := range map[Person]string{
@@ -17,12 +20,16 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 			t.Errorf("%v: got %v, want it accepted", p, err)
 		}
 
-		assertMasks(t, func(text string) string {
-			if p.recordFilter(Level)(encode(nil, &Line{Text: text})) {
-				p.redactFrom(&text, Level)
+		marks := regexp.MustCompile(`(?s)«(.*?)»`)
+		for _, level := range []uint64{level7, Level} {
+			got := marks.ReplaceAllString(marked, "$1")
+			if p.recordFilter(level)(encode(nil, &Line{Text: got})) {
+				p.redactFrom(&got, level)
 			}
-			return text
-		}, redactedMask, marked)
+			if want := marks.ReplaceAllString(marked, redactedMask); got != want {
+				t.Errorf("level %d: got %q, want %q", level, got, want)
+			}
+		}
 	}
 
 	for _, p := range []Person{{Name: "王"}, {Name: "Ann"}, {Card: "1 - 2"}, {Card: "----"}} {

@@ -47,7 +47,7 @@ func (x tableSearch) xmlEscaped() tableSearch {
 }
 
 // searches returns the table searches of an erasure in order, starting with those that find the
-// person's own chats and tickets. The library's own content (FAQs, shared replies, departments,
+// person's own chats and tickets. The library's own content (finished FAQs, shared replies, departments,
 // staff) is left alone. New levels may only append, because an unfinished erasure stores its index
 // in this list.
 func searches(level uint64) []tableSearch {
@@ -70,7 +70,7 @@ func searches(level uint64) []tableSearch {
 	if featureEraseWordingsAndStanzas.enabledAt(level) {
 		all = append(all,
 			searchEach(100, false, (*eraser).scrubFAQ),
-			searchEach(1000, false, func(r *eraser, w *Wording) { remove(r.state, w) }),
+			searchEach(1000, false, (*eraser).removeWording),
 			redactingSearch[Stanza](200),
 			redactingSearch[Presence](200),
 			redactingSearch[RoomMessage](200),
@@ -107,6 +107,13 @@ func searches(level uint64) []tableSearch {
 		all = append(all, searchEach(100, true, (*eraser).scrubSendUndo), searchEach(100, false, (*eraser).scrubNewTicketDraft))
 	}
 
+	if featureEraseAlone.enabledAt(level) {
+		all = append(all,
+			searchEach(200, true, (*eraser).scrubWording),
+			searchEach(100, false, (*eraser).scrubDraftFAQ),
+		)
+	}
+
 	return all
 }
 
@@ -114,7 +121,7 @@ func searches(level uint64) []tableSearch {
 func (r *eraser) searchPage() bool {
 	all := searches(r.meta.Level)
 	for r.work.Table < uint64(len(all)) {
-		if next := all[r.work.Table]; next.always || len(next.person(r.work.Person).lowerWords()) > 0 {
+		if next := all[r.work.Table]; next.always || len(next.person(r.work.Person).Words()) > 0 {
 			break
 		}
 		r.work.Table++
@@ -152,7 +159,7 @@ func (r *eraser) searchPage() bool {
 }
 
 // redact removes the person from a record's texts, and reports whether it mentioned them.
-func (r *eraser) redact(x record) bool { return r.person.redact(x, r.meta.Level) }
+func (r *eraser) redact(x record) bool { return r.person.redactMentions(r.tx, x, r.meta.Level) }
 
 // putRedacted stores a redacted record and counts it in Tally.Mentions.
 func putRedacted[T any, P recordPointer[T]](r *eraser, x P) {
@@ -172,7 +179,7 @@ func (r *eraser) scrubChat(chat *Chat) {
 }
 
 func (r *eraser) scrubTicket(t *Ticket) {
-	if r.person.owns(t.Name, t.Address()) && !t.Erased() {
+	if r.person.selectsTicket(r.tx, t) && !t.Erased() {
 		r.enqueue(t.Number)
 		return
 	}
@@ -181,7 +188,8 @@ func (r *eraser) scrubTicket(t *Ticket) {
 	}
 
 	subject := t.Subject
-	if r.redact(t) {
+	left := r.has(featureEraseAlone) && r.person.leaveTicket(t)
+	if r.redact(t) || left {
 		t.Waiting = slices.DeleteFunc(t.Waiting, func(w Wait) bool { return w.Email != "" && !t.HasParticipant(w.Email) })
 		putRedacted(r, t)
 		r.updateState(t)
@@ -202,43 +210,9 @@ func (r *eraser) scrubLine(l *Line) {
 	r.emitChat(chat, l.Kind != NoteLine, Event{Kind: LineRedacted, Line: l.Line, Ref: l.Seq})
 }
 
-// scrubEntry erases the person's entries in another patron's ticket, and redacts the person from other
-// entries. A redacted entry's original email is deleted, since it mentions them too.
-func (r *eraser) scrubEntry(e *TicketEntry) {
-	p := r.work.Person
-	t := get[Ticket](r.state, ticketKey(e.Ticket))
-	if t == nil {
-		return
-	}
-
-	if e.What == ForwardCopy && containsAddress(e.Cc, p.Email) { // replies may quote their message
-		r.enqueue(t.Number)
-		return
-	}
-	if p.hasAddress(e.Email) || (r.has(featureOwnership) && p.ownsEntry(e)) {
-		if m := r.mailOut(e.MailID); m != nil && r.has(featureOwnership) {
-			r.eraseMail(m)
-		}
-		r.eraseEntry(e)
-		r.erasure.Tally.Mentions++
-		r.emitTicket(t, Event{Kind: TicketChanged, Value: ValueRedacted})
-		return
-	}
-
-	if !r.redact(e) {
-		return
-	}
-
-	files := e.blobHashes()
-	r.erasure.Tally.Files += e.originalMailCount()
-	e.Blob = ""
-	e.BlobSize = 0
-	e.Files = nil
-	e.Copied = nil
-	e.Variants = nil
-	putRedacted(r, e)
-	r.releaseFiles(files...)
-	if p.redactFromEnd(&t.Subject) {
+// entryRedacted updates the subject and the outgoing email after an entry has lost a mention.
+func (r *eraser) entryRedacted(t *Ticket, e *TicketEntry) {
+	if r.work.Person.redactFromEnd(&t.Subject) {
 		put(r.state, t)
 		r.redactMail(t)
 	}
@@ -317,16 +291,6 @@ func (r *eraser) scrubDraft(d *Draft) {
 	}
 	if r.redact(d) {
 		putRedacted(r, d)
-	}
-}
-
-// scrubFAQ removes the alternative phrasings that mention the person. They come from patrons'
-// questions, and staff may have overlooked a name.
-func (r *eraser) scrubFAQ(faq *FAQ) {
-	if r.redact(faq) {
-		faq.Updated = r.now // so that saving a stale edit form can't restore them
-		putRedacted(r, faq)
-		r.emit(Event{Kind: FAQChanged, Value: faq.Slug})
 	}
 }
 

@@ -38,19 +38,6 @@ func erasedWith(src Source, t *Ticket, person Person) (numbers []uint64) {
 	return numbers
 }
 
-// legacyErasedWith is erasedWith before featureOwnership. It finds only direct merges in t.Links.
-func legacyErasedWith(src Source, t *Ticket) (numbers []uint64) {
-	if t.Erased() {
-		return nil
-	}
-	for _, n := range t.Links {
-		if part := load[Ticket](src, ticketKey(n)); part != nil && part.Merged == t.Number {
-			numbers = append(numbers, n)
-		}
-	}
-	return numbers
-}
-
 // closeThread removes everything that could reopen a ticket that is about to be erased. Other
 // patrons' tickets that were merged into it become separate again, so that staff can answer them.
 func (r *eraser) closeThread(t *Ticket) {

@@ -3,10 +3,12 @@
 package desk
 
 import (
-	"bytes"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // Person holds the search terms that identify a person to erase. At least one field is set.
@@ -44,7 +46,7 @@ func searchTermLen(term string, isCard bool, level uint64) (n int) {
 		switch {
 		case unicode.In(r, unicode.Han, unicode.Hangul, unicode.Hiragana, unicode.Katakana):
 			n += 2
-		case !isCard || !isNumberSeparator(r):
+		case !isCard || !mask.IsNumberSeparator(r):
 			n++
 		}
 	}
@@ -72,29 +74,39 @@ func (p Person) xmlEscaped() (out Person) {
 // hasAddress reports whether an address is the person's.
 func (p Person) hasAddress(addr string) bool { return sameAddress(addr, p.Email) || p.HasPhone(addr) }
 
-// lowerWords returns the search terms in lower case, for matching against encoded records.
-func (p Person) lowerWords() [][]byte {
-	var out [][]byte
-	for _, w := range p.Words() {
-		out = append(out, bytes.ToLower([]byte(w)))
+// matcher returns the matcher for the person's mentions at a feature level.
+func (p Person) matcher(level uint64) mask.Person {
+	return mask.Person{
+		Email:     p.Email,
+		Name:      p.Name,
+		Card:      p.Card,
+		Phones:    PhoneSpellings(p.Phone),
+		ExactName: !featureEraseAlone.enabledAt(level),
 	}
-	return out
+}
+
+// recordFilter returns a function that reports whether an encoded record may mention the person.
+func (p Person) recordFilter(level uint64) func(data []byte) bool {
+	if !featureEraseAnySpacing.enabledAt(level) {
+		return mask.LegacyFilter(p.Words())
+	}
+	return p.matcher(level).Filter()
 }
 
 // redactFrom removes the person's address, number and name from a text, and reports whether it
 // contained any of them.
-func (p Person) redactFrom(text *string, level uint64) bool {
-	if featureEraseAnySpacing.enabledAt(level) {
-		mentions := p.findMentions(*text)
-		*text = replaceSpans(*text, mentions, redactedMask)
-		return len(mentions) > 0
-	}
-
-	found := false
-	for _, w := range p.Words() {
-		if out, ok := redactWhole(*text, w); ok {
-			*text = out
-			found = true
+func (p Person) redactFrom(text *string, level uint64) (found bool) {
+	switch {
+	case featureEraseAlone.enabledAt(level):
+		*text, found = p.matcher(level).Redact(*text)
+	case featureEraseAnySpacing.enabledAt(level):
+		*text, found = p.matcher(level).LegacyRedact(*text)
+	default:
+		for _, w := range p.Words() {
+			if out, ok := mask.LegacyRedactWord(*text, w); ok {
+				*text = out
+				found = true
+			}
 		}
 	}
 	return found
@@ -102,16 +114,41 @@ func (p Person) redactFrom(text *string, level uint64) bool {
 
 // redactFromEnd redacts a partial search term at the end of a text truncated by firstWords, and
 // reports whether there was one.
-func (p Person) redactFromEnd(text *string) bool {
-	start, cut := strings.CutSuffix(*text, "…")
-	for _, w := range p.Words() {
-		for n := len(w) - 1; cut && n >= minSearchTermLen; n-- {
-			if i := len(start) - n; i >= 0 && strings.EqualFold(start[i:], w[:n]) {
-				*text = start[:i] + redactedMask
-				return true
-			}
-		}
+func (p Person) redactFromEnd(text *string) (found bool) {
+	*text, found = mask.RedactTruncated(*text, p.Words()...)
+	return found
+}
+
+// redactMentions removes the person from a record, and reports whether it mentioned them. Where the
+// patron's or sender's name differs from theirs only in accents, that spelling is kept.
+func (p Person) redactMentions(src Source, x record, level uint64) bool {
+	matcher := p.matcher(level)
+	if p.Name == "" || matcher.ExactName || !slices.ContainsFunc(namesOn(src, x), matcher.NearlyNamed) {
+		return p.redact(x, level)
 	}
 
-	return false
+	matcher.ExactName = true
+	return p.redactWith(x, level, nil, func(text *string) (found bool) {
+		*text, found = matcher.Redact(*text)
+		return found
+	})
+}
+
+// namesOn returns the names of a record's sender and of its conversation's patron, if it has them.
+func namesOn(src Source, x record) []string {
+	switch x := x.(type) {
+	case *Chat:
+		return []string{x.Name}
+	case *Line:
+		return namesOn(src, loadOr(src, &Chat{Number: x.Chat}))
+	case *File:
+		return namesOn(src, loadOr(src, &Chat{Number: x.Chat}))
+	case *Ticket:
+		return []string{x.Name, hostOf(src, x).Name}
+	case *TicketEntry:
+		return append(namesOn(src, loadOr(src, &Ticket{Number: x.Ticket})), x.Name)
+	case *Draft:
+		return namesOn(src, loadOr(src, &Ticket{Number: x.Ticket}))
+	}
+	return nil
 }

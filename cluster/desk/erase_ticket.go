@@ -31,7 +31,7 @@ func ticketIsEmpty(src Source, t *Ticket) bool {
 // done.
 func (r *eraser) eraseTicket(t *Ticket) bool {
 	if !r.work.Begun {
-		parts := append(erasedWith(r.tx, t, r.work.Person), t.Forwards...)
+		parts := append(erasedWith(r.tx, t, r.work.Person), erasedForwards(r.tx, t)...)
 		if !ticketIsEmpty(r.tx, t) {
 			r.emptyTicket(t)
 		}
@@ -83,6 +83,9 @@ func (r *eraser) emptyTicket(t *Ticket) {
 		r.shareTicket(t)
 		r.inferWaits(t)
 		r.closeThread(t)
+	}
+	if r.has(featureEraseAlone) {
+		r.withdrawTicket(t)
 	}
 
 	r.erasure.addStaff(t.Assignee, t.By)

@@ -100,6 +100,7 @@ const (
 	LineRedacted         EventKind = "line-redacted"     // Chat Line Ref = seq of the line: its text was replaced; Value "" or Corrected
 	FileGone             EventKind = "file-gone"         // Value = hash: no record refers to the file, and the nodes remove it
 	ChatMasked           EventKind = "chat-masked"       // Chat; Value = what was removed, see above
+	ContentRemoved       EventKind = "content-removed"   // a ticket lost text or an original email, and the nodes clear their disks
 	ErasureBegun         EventKind = "erasure-begun"     // Ref = number of the erasure
 	ErasureDone          EventKind = "erasure-done"      // Ref: the records are gone; the nodes still have to clear their disks
 	ErasureConfirmed     EventKind = "erasure-confirmed" // Ref Node: that node has cleared its disk

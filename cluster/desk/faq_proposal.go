@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 const (
@@ -136,8 +138,8 @@ func (s *state) redactFAQProposals(chat *Chat, line *Line, word string) (reply R
 		switch p := get[FAQProposal](s, key("").num(number)); {
 		case p == nil:
 		case line == nil:
-			p.Question, _ = redactWord(p.Question, word)
-			p.Answer, _ = redactWord(p.Answer, word)
+			p.Question, _ = mask.RedactWord(p.Question, word)
+			p.Answer, _ = mask.RedactWord(p.Answer, word)
 			put(s, p)
 		case line.Kind == TextLine && line.At <= p.At:
 			remove(s, p)

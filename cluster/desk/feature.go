@@ -514,6 +514,19 @@ const (
 
 // Level 8 is not released yet, so new features go here.
 const (
+	// featureEraseAlone makes an erasure keep other people's attachments, tickets and answers to
+	// forwards. It finds names whatever their accents, and covers approved phrasings and draft FAQs.
+	featureEraseAlone feature = level8
+
+	// featureMaskRelatedNames masks the names from tickets that were split off or unmerged.
+	featureMaskRelatedNames feature = level8
+
+	// featureNameFields adds ClosingField.HoldsName.
+	featureNameFields feature = level8
+
+	// featureTicketRedaction adds RedactTicket.
+	featureTicketRedaction feature = level8
+
 	// featureDepartures skips references to accounts and departments that have left.
 	featureDepartures feature = level8
 

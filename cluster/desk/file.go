@@ -5,6 +5,8 @@ package desk
 import (
 	"strings"
 	"time"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // Limits on files in chats. Attachments of incoming emails are part of the mail.
@@ -94,10 +96,10 @@ func validFileID(id string) bool {
 // element, removes control characters and bidi controls (which make "gpj.exe" look like "exe.jpg"),
 // replaces reserved characters, and masks card numbers. Long names are truncated to 120 bytes,
 // keeping the extension.
-func FileName(name string) string { return cleanFileName(name, maskCommonCards) }
+func FileName(name string) string { return cleanFileName(name, mask.Cards) }
 
 // cleanFileName is FileName with a given rule for card numbers.
-func cleanFileName(name string, mask func(string) (string, bool)) string {
+func cleanFileName(name string, maskCards func(string) (string, bool)) string {
 	name = cleanLine(name)
 	name = name[strings.LastIndexAny(name, `/\`)+1:]
 	name = strings.Map(func(r rune) rune {
@@ -111,7 +113,7 @@ func cleanFileName(name string, mask func(string) (string, bool)) string {
 		return r
 	}, name)
 
-	name, _ = mask(name)
+	name, _ = maskCards(name)
 	name = strings.Trim(name, ". ")
 	if len(name) > maxFileName {
 		ext := ""

@@ -66,7 +66,7 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 
 	ended := x.Ended
 	if x.Ended != 0 && s.now.Sub(x.Ended) >= d.RetentionPeriod() {
-		x = x.masked(s.meta.Level)
+		x = x.masked(d, s.meta.Level)
 	}
 
 	number := i.First + x.At
@@ -152,11 +152,11 @@ func (s *state) checkImportedStaff(who string) error {
 }
 
 // masked returns the conversation without anything that identifies its patron.
-func (x *ImportConversation) masked(level uint64) *ImportConversation {
+func (x *ImportConversation) masked(d *Department, level uint64) *ImportConversation {
 	m := *x
 	mask := masker{level: level}
-	mask.names.add(x.Name)
-	mask.learnFields(x.Fields)
+	mask.LearnNames(x.Name)
+	mask.learnFields(d, x.Fields)
 	mask.learnNumbers(x.Subject, FromPatron)
 	for _, l := range x.Said {
 		mask.learnNumbers(l.Text, l.From)

@@ -68,7 +68,7 @@ func (x *IngestMail) duplicates(m *mailID, e *TicketEntry) bool {
 // addCopy stores a duplicate email with the first copy's entry. If the first came through a list or
 // was unauthenticated, a more trustworthy copy upgrades the entry.
 func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
-	if x.Blob != "" && len(e.Variants) < maxVariants {
+	if x.Blob != "" && !e.OriginalGone && len(e.Variants) < maxVariants {
 		e.Variants = append(e.Variants, x.Blob)
 		put(s, e)
 	}

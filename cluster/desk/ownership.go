@@ -11,6 +11,7 @@ import (
 // through a chat all use it.
 //
 //   - A chat or ticket belongs to its requester (Person.owns). Merging never changes that.
+//   - A forward belongs to the patron of its parent, not to its recipients.
 //   - In another patron's ticket, a person owns the messages that they wrote and the answers that
 //     were sent only to them (Person.ownsEntry).
 //   - After a merge, a ticket can store entries that belong to the other patron: all their mail
@@ -34,7 +35,7 @@ func (p Person) owns(name, email string) bool {
 // belongs to the patron of its chat.
 func (p Person) ownsTicket(src Source, t *Ticket) bool {
 	if p.owns(t.Name, t.Address()) {
-		return true
+		return t.Parent == 0
 	}
 	if t.Email != "" || t.Erased() {
 		return false

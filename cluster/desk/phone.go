@@ -6,7 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // Lengths of phone numbers, in digits.
@@ -20,7 +21,7 @@ const (
 // international. It never guesses a country.
 func ParsePhone(text string) (number string, ok bool) {
 	number = strings.Map(func(r rune) rune {
-		if isPhoneSeparator(r) {
+		if mask.IsPhoneSeparator(r) {
 			return -1
 		}
 		return r
@@ -39,10 +40,6 @@ func ParsePhone(text string) (number string, ok bool) {
 
 // PhoneDigits returns a result of ParsePhone without its plus sign.
 func PhoneDigits(number string) string { return strings.TrimPrefix(number, "+") }
-
-func isPhoneSeparator(r rune) bool {
-	return unicode.IsSpace(r) || unicode.In(r, unicode.Pd, unicode.Cf) || strings.ContainsRune("()./", r)
-}
 
 // isPersonalPhone reports whether s is a parsed number, and neither a short code nor a sender name.
 func isPersonalPhone(s string) bool {

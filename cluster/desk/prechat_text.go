@@ -15,6 +15,10 @@ import (
 type AnswerSpan struct {
 	Line  uint64 // index of the first answer's line, from 0
 	Count uint64 // 0 = no answers
+
+	// NameLines has bit i set if line i of the span answers a field with NameYes. It still applies
+	// after the field is relabelled or the conversation is transferred.
+	NameLines uint64 `since:"8"`
 }
 
 // locateAnswers finds the fields in a new question. They are its last fieldLines lines, after a blank
@@ -24,14 +28,14 @@ func (s *state) locateAnswers(department, text string, fieldLines uint64) Answer
 		return AnswerSpan{}
 	}
 
+	d := loadOr(s.tx, &Department{ID: department})
 	lines := strings.Split(text, "\n")
 	if total := uint64(len(lines)); fieldLines != 0 && fieldLines < total-1 && lines[total-fieldLines-1] == "" {
-		return AnswerSpan{Line: total - fieldLines, Count: fieldLines}
+		return AnswerSpan{Line: total - fieldLines, Count: fieldLines}.withNames(d, text)
 	}
 
-	questions := loadOr(s.tx, &Department{ID: department}).Questions
 	isAnswer := func(line string) bool {
-		return slices.ContainsFunc(questions, func(q ClosingField) bool { return strings.HasPrefix(line, q.Title()+": ") })
+		return slices.ContainsFunc(d.Questions, func(q ClosingField) bool { return strings.HasPrefix(line, q.Title()+": ") })
 	}
 
 	for first := len(lines) - 1; first > 1; first-- {
@@ -43,20 +47,25 @@ func (s *state) locateAnswers(department, text string, fieldLines uint64) Answer
 		for end < len(lines) && isAnswer(lines[end]) {
 			end++
 		}
-		return AnswerSpan{Line: uint64(first), Count: uint64(end - first)}
+		return AnswerSpan{Line: uint64(first), Count: uint64(end - first)}.withNames(d, text)
 	}
 	return AnswerSpan{}
 }
 
-// fields returns the appended fields of text, named by their labels.
-func (a AnswerSpan) fields(text string) (fields []Field) {
+// lines returns the lines of text that the span covers.
+func (a AnswerSpan) lines(text string) []string {
 	if a.Count == 0 {
 		return nil
 	}
 
 	lines := strings.Split(text, "\n")
 	end := min(int(a.Line+a.Count), len(lines))
-	for _, line := range lines[min(int(a.Line), end):end] {
+	return lines[min(int(a.Line), end):end]
+}
+
+// fields returns the appended fields of text, named by their labels.
+func (a AnswerSpan) fields(text string) (fields []Field) {
+	for _, line := range a.lines(text) {
 		if label, value, ok := strings.Cut(line, ": "); ok {
 			fields = append(fields, Field{Name: label, Value: value})
 		}

@@ -2,6 +2,11 @@
 
 package desk
 
+import (
+	"maps"
+	"slices"
+)
+
 // Erasures lists the erasures, newest first, at most limit (0 = all).
 func (r Reader) Erasures(limit int) []*Erasure {
 	return scanAuthorized[Erasure](r, EraseRecords, Range{Limit: limit, Desc: true})
@@ -20,18 +25,45 @@ func (r Reader) Erasure(id uint64) (*Erasure, error) {
 	return readOneAuthorized[Erasure](r, EraseRecords, erasureKey(id), "erasure")
 }
 
-// CountErasure returns what an erasure would remove now. For a person, it reads all records.
+// ErasurePlan describes what an erasure would do now.
+type ErasurePlan struct {
+	Tally  ErasureTally
+	Review ErasureReview
+}
+
+// ErasureReview lists what the erasure of a person keeps, although it may concern them.
+type ErasureReview struct {
+	Files       []EntryFile // attached by others to messages that mention or may quote the person
+	NearMatches []NearMatch
+	Tickets     []uint64 // created from the person's chats, but with another email address
+	FAQs        []string // slugs of the FAQs whose question or answer mentions them
+}
+
+// NearMatch is a chat or ticket whose patron's name differs from the person's only in accents.
+type NearMatch struct {
+	Kind   ErasureKind
+	Number uint64
+	Name   string
+}
+
+// CountErasure returns the tally of PlanErasure.
 func (r Reader) CountErasure(x *Erase) (ErasureTally, error) {
+	plan, err := r.PlanErasure(x)
+	return plan.Tally, err
+}
+
+// PlanErasure returns what an erasure would remove and keep. For a person, it reads all records.
+func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 	if err := r.authorize(EraseRecords, Object{}); err != nil {
-		return ErasureTally{}, err
+		return ErasurePlan{}, err
 	}
 	if _, err := x.kind(FeatureLevel(r.src)); err != nil {
-		return ErasureTally{}, err
+		return ErasurePlan{}, err
 	}
 
 	number, err := x.target(r.src)
 	if err != nil {
-		return ErasureTally{}, err
+		return ErasurePlan{}, err
 	}
 
 	c := &erasureCounter{src: r.src, person: x.Person, seen: map[uint64]bool{}}
@@ -40,7 +72,11 @@ func (r Reader) CountErasure(x *Erase) (ErasureTally, error) {
 	} else {
 		c.addPerson()
 	}
-	return c.tally, nil
+
+	if featureEraseAlone.enabledAt(FeatureLevel(r.src)) {
+		c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
+	}
+	return ErasurePlan{c.tally, c.review}, nil
 }
 
 // CountErasedUploads returns how many files an erasure would discard that were uploaded for an
@@ -67,6 +103,7 @@ type erasureCounter struct {
 	person Person
 	seen   map[uint64]bool // chats and tickets already counted
 	tally  ErasureTally
+	review ErasureReview
 }
 
 // add counts a chat or ticket and the records erased with it.
@@ -104,12 +141,16 @@ func (c *erasureCounter) addChat(chat *Chat) {
 	}
 
 	for _, t := range scan[Ticket](c.src, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
-		c.add(t.Number)
+		if c.person.sparesChatTicket(c.src, t) {
+			c.review.Tickets = append(c.review.Tickets, t.Number)
+		} else {
+			c.add(t.Number)
+		}
 	}
 }
 
 func (c *erasureCounter) addTicket(t *Ticket) {
-	for _, n := range append(erasedWith(c.src, t, c.person), t.Forwards...) {
+	for _, n := range append(erasedWith(c.src, t, c.person), erasedForwards(c.src, t)...) {
 		c.add(n)
 	}
 	if ticketIsEmpty(c.src, t) {
@@ -118,8 +159,7 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 
 	c.tally.Tickets++
 	for e := range each[TicketEntry](c.src, Range{Prefix: string(ticketKey(t.Number))}) {
-		c.tally.Entries++
-		c.tally.Files += e.originalMailCount()
+		c.addEntry(e)
 	}
 	for _, m := range scan[MailOut](c.src, Range{Index: byChat, Prefix: string(key("").num(t.Number))}) {
 		c.tally.countMail(m)
@@ -129,20 +169,85 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 	}
 }
 
+func (c *erasureCounter) addEntry(e *TicketEntry) {
+	c.tally.Entries++
+	c.tally.Files += e.originalMailCount() + uint64(len(loadOr(c.src, &attachments{Ticket: e.Ticket, Entry: e.N}).Files))
+}
+
 // addPerson counts the person's own chats and tickets, then mentions in other records.
 func (c *erasureCounter) addPerson() {
+	matcher := c.person.matcher(Level)
+	var near []NearMatch
+
 	for chat := range each[Chat](c.src, Range{}) {
 		if c.person.owns(chat.Name, chat.Email) {
 			c.add(chat.Number)
+		} else if matcher.NearlyNamed(chat.Name) {
+			near = append(near, NearMatch{EraseChat, chat.Number, chat.Name})
 		}
 	}
 
 	for t := range each[Ticket](c.src, Range{}) {
-		if c.person.owns(t.Name, t.Address()) {
+		if c.person.selectsTicket(c.src, t) {
 			c.add(t.Number)
+		} else if matcher.NearlyNamed(t.Name) {
+			near = append(near, NearMatch{EraseTicket, t.Number, t.Name})
 		}
 	}
+
+	c.review.NearMatches = slices.DeleteFunc(near, func(m NearMatch) bool { return c.seen[m.Number] })
 	c.addMentions()
+}
+
+// addSharedEntries counts the person's messages and mentions in other patrons' tickets, and lists the
+// files that are kept there.
+func (c *erasureCounter) addSharedEntries(level uint64) {
+	mayMention := c.person.recordFilter(level)
+	var quotedIn uint64 // the ticket whose later emails may quote the person
+
+	for e := range each[TicketEntry](c.src, Range{}) {
+		if c.seen[e.Ticket] {
+			continue
+		}
+		if c.person.ownsEntry(e) {
+			c.addEntry(e)
+			quotedIn = e.Ticket
+			continue
+		}
+
+		text := e.Text
+		mentioned := mayMention(encode(nil, e)) && c.person.leaveEntry(c.src, e, level)
+		if mentioned {
+			c.tally.Mentions++
+		}
+		if e.Text != text || (mentioned && e.What == ForwardCopy) {
+			quotedIn = e.Ticket
+		}
+		if !mentioned && e.Ticket != quotedIn {
+			continue
+		}
+
+		for _, f := range entryFiles(c.src, e) {
+			if f.container && e.Text != text {
+				c.tally.Files++
+			} else {
+				c.review.Files = append(c.review.Files, f)
+			}
+		}
+	}
+}
+
+// addFAQs counts the drafts that mention the person, and lists the other FAQs that do.
+func (c *erasureCounter) addFAQs(level uint64) {
+	for faq := range each[FAQ](c.src, Range{}) {
+		switch {
+		case !c.person.redactFAQ(faq, level):
+		case faq.State == FAQDraft && featureEraseAlone.enabledAt(level):
+			c.tally.Mentions++
+		default:
+			c.review.FAQs = append(c.review.FAQs, faq.Slug)
+		}
+	}
 }
 
 // addMentions counts other people's records that mention the person.
@@ -151,13 +256,19 @@ func (c *erasureCounter) addMentions() {
 	countMentions(c, func(chat *Chat) (uint64, record) { return chat.Number, chat })
 	countMentions(c, func(t *Ticket) (uint64, record) { return t.Number, t })
 	countMentions(c, func(l *Line) (uint64, record) { return l.Chat, l })
-	countMentions(c, func(e *TicketEntry) (uint64, record) { return e.Ticket, e })
 	countMentions(c, func(f *File) (uint64, record) { return f.Chat, f })
 	countMentions(c, func(d *Draft) (uint64, record) { return d.Ticket, d })
 	countMentions(c, func(d *NewTicketDraft) (uint64, record) { return 0, d })
 	countMentions(c, func(p *FAQProposal) (uint64, record) { return p.Number, p })
 	countMentions(c, func(m *Message) (uint64, record) { return 0, m })
 	countMentions(c, func(d *AccountData) (uint64, record) { return 0, d })
+
+	c.addFAQs(level)
+	if featureEraseAlone.enabledAt(level) {
+		c.addSharedEntries(level)
+	} else {
+		countMentions(c, func(e *TicketEntry) (uint64, record) { return e.Ticket, e })
+	}
 
 	if featureEraseWordingsAndStanzas.enabledAt(level) {
 		countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
@@ -179,9 +290,16 @@ func (c *erasureCounter) addMentions() {
 // record's chat or ticket, and the data to search. Records of chats and tickets that were already
 // counted are skipped.
 func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (of uint64, x record)) {
-	mentions := c.person.recordFilter(FeatureLevel(c.src))
+	level := FeatureLevel(c.src)
+	mentions := c.person.recordFilter(level)
 	for r := range each[T, P](c.src, Range{}) {
-		if of, x := part(r); !c.seen[of] && mentions(encode(nil, x)) {
+		of, x := part(r)
+		if c.seen[of] || !mentions(encode(nil, x)) {
+			continue
+		}
+
+		nearMatch := slices.ContainsFunc(namesOn(c.src, x), c.person.matcher(level).NearlyNamed)
+		if !nearMatch || c.person.redactMentions(c.src, x, level) {
 			c.tally.Mentions++
 		}
 	}

@@ -267,7 +267,7 @@ func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] 
 		for t := range countedTickets(r.src, f) {
 			x := TicketFigure{Ticket: t.Number, Department: t.Department, Opened: t.Opened}
 			if t.State == TicketClosed {
-				x.ClosedAt = cmp.Or(t.ClosedAt, t.WasClosedAt, t.Updated) // masking clears ClosedAt
+				x.ClosedAt = t.EndTime()
 			}
 			if t.FirstReply != 0 && (t.State == TicketPending || t.State == TicketClosed) {
 				x.LastReply = t.AnsweredAt

@@ -140,7 +140,9 @@ func (r Reader) phrasingOf(chat *Chat, lines []*Line, last uint64) string {
 		staff = append(staff, l.By)
 	}
 
-	names := append([]string{chat.Name}, chat.OtherNames...)
+	d := load[Department](r.src, departmentKey(chat.Department))
+	first := loadOr(r.src, &Line{Chat: chat.Number, Line: 1})
+	names := slices.Concat([]string{chat.Name}, chat.OtherNames, d.namesIn(chat.Fields), first.Answers.names(d, first.Text))
 	for _, account := range unique(staff) {
 		names = append(names, cmp.Or(r.PublicName(account), account)) // imports name people without an account
 	}
@@ -157,7 +159,11 @@ func (r Reader) askedInTicket(w *Wording) string {
 	if err != nil || t.Masked() {
 		return ""
 	}
-	return CleanPhrasing(questionIn(e.Body()), t.Name, e.Name)
+
+	d := load[Department](r.src, departmentKey(t.Department))
+	first := loadOr(r.src, &TicketEntry{Ticket: e.Ticket, N: 1})
+	names := slices.Concat([]string{t.Name, e.Name}, t.OtherNames, d.namesIn(t.Fields), first.Answers.names(d, first.Text))
+	return CleanPhrasing(questionIn(e.Body()), names...)
 }
 
 // maxQuestion is the length of the longest proposed wording, in code points.

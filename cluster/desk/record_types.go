@@ -262,6 +262,12 @@ var recordTypes = []recordType{
 		patrons: KeptMail,
 	},
 	{
+		zero:  &discardedMail{},
+		holds: "hashes of original emails that a redaction or erasure is deleting",
+		until: "their attachments have been saved, usually within seconds",
+		why:   "other people's attachments are not lost",
+	},
+	{
 		zero:  &heldMail{},
 		holds: "emails held for review", until: "staff review it, or the ticket is anonymised",
 		why: "its sender may be forged", patrons: KeptMail,

@@ -217,6 +217,7 @@ func (s *state) maskTicket(t *Ticket) int {
 		e.BlobSize = 0
 		e.Variants = nil
 		e.Files = nil
+		e.Saved = nil
 		e.Copied = nil
 		if e.requesterAddresses() != nil {
 			e.Text = ""

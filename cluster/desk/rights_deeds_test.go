@@ -225,6 +225,7 @@ func ticketOperations(account string) []operation {
 		can("add a note with attachments", &desk.NoteWithFiles{
 			Note: desk.NoteTicket{Ticket: aTicket, Text: "See the scan."}, Files: []string{upload(account).File},
 		}, setupCommand{me, upload(account)}),
+		can("redact text or an attachment in a ticket", &desk.RedactTicket{Ticket: aTicket, Entry: 1}),
 		can("forward a ticket to a team outside the desk", &desk.ForwardTicket{
 			Ticket: aTicket, To: []string{"it@uni.example"}, Text: "Can you check?",
 		}),
@@ -582,6 +583,7 @@ func notForStaff() []reserved {
 			&desk.FireTimer{}, &desk.NodeUp{}, &desk.NodeDown{}, &desk.AdmitNode{}, &desk.RecoverDesk{}, &desk.RaiseLevel{}, &desk.CheckDigest{},
 			&desk.ConfirmDeskKey{}, &desk.BeginBackup{}, &desk.ReportBackup{}, &desk.SetCertificateItem{}, &desk.LockCertificate{}, &desk.UnlockCertificate{},
 			&desk.ResealSecret{}, &desk.SetAlertTargets{}, &desk.JumpTime{}, &desk.FailComposition{},
+			&desk.SaveAttachments{},
 		}},
 	}
 }

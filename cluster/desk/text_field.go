@@ -75,7 +75,21 @@ func (s *shape) eachText(v reflect.Value, level uint64, f func(textKind, reflect
 
 // redact removes the person from all texts in a record, or only from some kinds, and reports
 // whether they were mentioned.
-func (p Person) redact(r record, level uint64, only ...textKind) (found bool) {
+func (p Person) redact(r record, level uint64, only ...textKind) bool {
+	return p.redactWith(r, level, only, func(text *string) bool { return p.redactFrom(text, level) })
+}
+
+// rewriteWords applies rewrite to the free text in a record, and reports whether any of it changed.
+func (s *state) rewriteWords(r record, rewrite func(string) string) bool {
+	return Person{}.redactWith(r, s.meta.Level, []textKind{textWords}, func(text *string) bool {
+		before := *text
+		*text = rewrite(before)
+		return *text != before
+	})
+}
+
+// redactWith is like redact, with a given function for each text.
+func (p Person) redactWith(r record, level uint64, only []textKind, redact func(*string) bool) (found bool) {
 	v := reflect.ValueOf(r).Elem()
 	shapeOf(v.Type()).eachText(v, level, func(kind textKind, v reflect.Value) {
 		if len(only) > 0 && !slices.Contains(only, kind) {
@@ -83,24 +97,24 @@ func (p Person) redact(r record, level uint64, only ...textKind) (found bool) {
 		}
 		switch x := v.Addr().Interface().(type) {
 		case *string:
-			found = (kind != textAddress && p.redactFrom(x, level)) || found
+			found = (kind != textAddress && redact(x)) || found
 		case *[]string:
 			n := len(*x)
 			switch kind {
 			case textAddress:
 				*x = slices.DeleteFunc(*x, p.hasAddress)
 			case textItem:
-				*x = slices.DeleteFunc(*x, func(item string) bool { return p.redactFrom(&item, level) })
+				*x = slices.DeleteFunc(*x, func(item string) bool { return redact(&item) })
 			default:
 				for i := range *x {
-					found = p.redactFrom(&(*x)[i], level) || found
+					found = redact(&(*x)[i]) || found
 				}
 			}
 
 			found = found || len(*x) < n
 		case *[]byte:
 			text := string(*x)
-			if utf8.Valid(*x) && p.redactFrom(&text, level) {
+			if utf8.Valid(*x) && redact(&text) {
 				*x = []byte(text)
 				found = true
 			}

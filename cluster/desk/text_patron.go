@@ -3,9 +3,10 @@
 package desk
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // This file collects what a conversation reveals about its patron, so that a masker can find it in
@@ -33,7 +34,8 @@ func (s *state) chatMasker(chat *Chat) *masker {
 // ticketMasker returns the masker for a ticket. It exchanges names with merged tickets, since one
 // reply can address them all.
 func (s *state) ticketMasker(t *Ticket) *masker {
-	m := &masker{level: s.meta.Level, birthMentioned: birthWords.MatchString(t.Subject)}
+	m := &masker{level: s.meta.Level}
+	m.LearnContext(t.Subject)
 	if !s.has(featureMaskNames) {
 		return m
 	}
@@ -52,7 +54,22 @@ func (s *state) ticketMasker(t *Ticket) *masker {
 	}
 
 	s.passOnNames(merged, t.Name, slices.Concat(t.OtherNames, m.fieldNames))
+	if s.has(featureMaskRelatedNames) {
+		s.exchangeNames(m, t)
+	}
 	return m
+}
+
+// exchangeNames shares names between t and the tickets that it was ever merged with or split from.
+// Replies and forwards stay behind when a message moves, and still name its author.
+func (s *state) exchangeNames(m *masker, t *Ticket) {
+	related := relatedTickets(s.tx, hostOf(s.tx, t))[1:]
+	if t.Parent == 0 {
+		s.passOnNames(related, t.Name, slices.Concat(t.OtherNames, m.fieldNames, m.senderNames))
+	}
+	for _, other := range related {
+		m.learnTicket(s.tx, other)
+	}
 }
 
 // mergedWith returns the other tickets of t's thread.
@@ -97,7 +114,7 @@ func (s *state) renamePatron(chat *Chat, name string) {
 // redactNames removes a word from a list of names, and reports whether any had it.
 func redactNames(names []string, word string) (found bool) {
 	for i, name := range names {
-		if redacted, ok := redactWord(name, word); ok {
+		if redacted, ok := mask.RedactWord(name, word); ok {
 			names[i] = redacted
 			found = true
 		}
@@ -117,115 +134,64 @@ func (s *state) passOnNames(related []*Ticket, name string, others []string) {
 }
 
 func (m *masker) learnNames(name string, others []string) {
-	m.names.add(name)
-	for _, other := range others {
-		m.names.add(other)
-	}
+	m.LearnNames(name)
+	m.LearnNames(others...)
 }
 
 func (m *masker) learnChat(src Source, chat *Chat) {
 	m.learnNames(chat.Name, chat.OtherNames)
-	m.learnFields(chat.Fields)
+	d := load[Department](src, departmentKey(chat.Department))
+	m.learnFields(d, chat.Fields)
 	for l := range each[Line](src, Range{Prefix: string(chatKey(chat.Number))}) {
 		m.learnNumbers(l.Text, l.From)
-		m.learnFields(l.Answers.fields(l.Text))
+		m.learnAnswers(d, l.Answers, l.Text)
 	}
 }
 
 func (m *masker) learnTicket(src Source, t *Ticket) {
 	m.learnNames(t.Name, t.OtherNames)
-	m.learnFields(t.Fields)
+	d := load[Department](src, departmentKey(t.Department))
+	m.learnFields(d, t.Fields)
 	m.learnNumbers(t.Subject, FromPatron)
 
 	for e := range each[TicketEntry](src, Range{Prefix: string(ticketKey(t.Number))}) {
 		m.learnNumbers(e.Text, e.From)
-		m.learnFields(e.Answers.fields(e.Text))
+		m.learnAnswers(d, e.Answers, e.Text)
 		if e.From == FromPatron && !e.Auto {
-			m.names.add(e.Name)
+			m.learnSender(e.Name)
 		}
 		for _, other := range e.Others {
 			if other.Kind != AddressForm && other.Kind != AddressGroup {
-				m.names.add(other.Name)
+				m.learnSender(other.Name)
 			}
 		}
 	}
 }
 
-// nameField matches the name or label of a field that holds a person's name.
-var nameField = regexp.MustCompile(`(?i)^(?:your|patron|full|first|last|given|family|preferred|sur)?[ _-]?name$`)
+func (m *masker) learnSender(name string) {
+	m.LearnNames(name)
+	m.senderNames = append(m.senderNames, name)
+}
 
-func (m *masker) learnFields(fields []Field) {
-	for _, f := range fields {
+// learnFields learns from the values of a department's fields. d may be nil.
+func (m *masker) learnFields(d *Department, values []Field) {
+	m.learnValues(values, d.namesIn(values))
+}
+
+// learnAnswers learns from the fields that are appended to a question.
+func (m *masker) learnAnswers(d *Department, answers AnswerSpan, text string) {
+	m.learnValues(answers.fields(text), answers.names(d, text))
+}
+
+func (m *masker) learnValues(values []Field, names []string) {
+	for _, f := range values {
 		m.learnNumbers(strings.ReplaceAll(f.Name, "_", " ")+": "+f.Value, FromPatron)
-		if nameField.MatchString(f.Name) {
-			m.names.add(f.Value)
-			m.fieldNames = append(m.fieldNames, f.Value)
-		}
 	}
+	m.LearnNames(names...)
+	m.fieldNames = append(m.fieldNames, names...)
 }
 
-// Lengths of the numbers that learnNumbers collects, in digits.
-const (
-	minUnlabelledNumber = 7
-	maxOwnNumber        = 24
-)
-
-var (
-	groupedNumber = regexp.MustCompile(`\d(?:[ ().-]{0,2}\d){4,}`)
-
-	// These match the text before a person's number, and before that of a record.
-	ownNumberLabel = regexp.MustCompile(`(?i)(?:\b(?:card|(?:my|library|patron|student|user) (?:id|number|barcode)|phone|mobile|` +
-		`tarjeta|carte|cartão|kart)\b|ausweis|证号|證號|卡号|卡號)[^\d\n,;?]{0,16}$`)
-	recordNumberLabel = regexp.MustCompile(`(?i)\b(?:record|item|book|article|guide|bib|mms|jstor|accession|document)\b[^\d\n,;.?]{0,16}$`)
-
-	// recordNumber matches item barcodes and Alma record IDs.
-	recordNumber = regexp.MustCompile(`^(?:3\d{13}|99\d{10,})$`)
-)
-
-// learnNumbers collects the numbers outside links that may be the patron's own: those labelled as a
-// card or phone number, and the long ones that the patron wrote, unless they identify a record.
-func (m *masker) learnNumbers(text string, from From) {
-	text = plainSeparators(text).text
-	if !groupedNumber.MatchString(text) {
-		return
-	}
-	if m.numbers == nil {
-		m.numbers = map[string]bool{}
-	}
-
-	prose := hideHarmless(hideSpans(text, findLinks(text)), true)
-	for _, number := range findSpans(groupedNumber, prose) {
-		digits := digitsOf(number.of(prose))
-		label := number.before(prose)
-		isRecord := recordNumberLabel.MatchString(label) || recordNumber.MatchString(digits)
-		if ownNumberLabel.MatchString(label) || (from == FromPatron && len(digits) >= minUnlabelledNumber && !isRecord) {
-			m.numbers[digits] = true
-		}
-	}
-}
-
-// findOwnNumbers returns the occurrences of the patron's numbers, however their digits are grouped.
-func (m *masker) findOwnNumbers(text string) (found []span) {
-	if len(m.numbers) == 0 {
-		return nil
-	}
-
-	groups := digitGroups(text)
-	for i, first := range groups {
-		digits := ""
-		for j := i; j < len(groups) && len(digits) < maxOwnNumber; j++ {
-			if j > i && !onlyOf(text[groups[j-1].to:groups[j].from], " +-.") {
-				break
-			}
-
-			digits += groups[j].of(text)
-			if m.numbers[digits] {
-				found = append(found, span{first.from, groups[j].to})
-			}
-		}
-	}
-	return found
-}
+func (m *masker) learnNumbers(text string, from From) { m.LearnNumbers(text, from == FromPatron) }
 
 // MasksNames reports whether the desk's feature level lets retention mask names in text.
 func (r Reader) MasksNames() bool { return featureMaskNames.enabledAt(FeatureLevel(r.src)) }

@@ -107,3 +107,24 @@ func TestRetentionMasksNamesFromAppendedFields(t *testing.T) {
 	assertWordsStored(t, s, false, "Okafor", "Kiran")
 	assertWordsStored(t, s, true, "Try Geology, Ms [masked]", "Hold it for [masked]", "Call [masked]")
 }
+
+func TestFieldAuthorDecidesWhatIsAName(t *testing.T) {
+	s := newFieldStore(t)
+	setField := func(name, label string, choice desk.NameChoice) {
+		field := desk.ClosingField{Name: name, Label: label, HoldsName: choice}
+		s.do(byAdmin, &desk.SetCustomField{Department: "north", PreChat: true, Field: field})
+	}
+	setField("a", "Nachname", desk.NameYes)
+	setField("b", "Name", desk.NameNo)
+
+	ticket := s.do(desk.PatronActor("token"), &desk.AskQuestion{
+		ID: "1", Department: "north", Email: "reader@patron.test", FieldLines: 3,
+		Question: "Mueller and Tova need Scopus\n\nNachname: Müller\nName: Scopus\nWho is with you?: Tova",
+	}).Ticket
+	setField("a", "Familienname", desk.NameYes)
+	setField("c", "Who is with you?", desk.NameYes)
+
+	s.do(byAdmin, &desk.SetTicketState{Ticket: ticket, State: desk.TicketClosed, NoAnswer: true})
+	passRetentionPeriod(t, s)
+	assertWordsStored(t, s, true, "[masked] and [masked] need Scopus")
+}

@@ -100,6 +100,8 @@ type Ticket struct {
 	Parent   uint64   `since:"7"` // set if this is a forward; see ticket_forward.go
 	Forwards []uint64 `since:"7"` // its forwards, and any others that include its messages
 
+	SubjectFrom uint64 `since:"8"` // for a forward, the ticket whose subject it was offered
+
 	Fields   []Field `since:"6"` // values of custom fields
 	Question string  `since:"6"` // ID of the RecordedQuestion that it follows up
 
@@ -178,6 +180,14 @@ func (t *Ticket) Since() Time {
 		return cmp.Or(t.WaitingSince, t.Updated)
 	}
 	return cmp.Or(t.LeftAt, t.Updated)
+}
+
+// EndTime returns when the ticket was closed, even after retention has masked it; 0 = it is not closed.
+func (t *Ticket) EndTime() Time {
+	if t.Masked() {
+		return cmp.Or(t.WasClosedAt, t.Updated)
+	}
+	return t.ClosedAt
 }
 
 // sortKey returns the sort key of a ticket in lists.

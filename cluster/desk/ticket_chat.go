@@ -2,7 +2,11 @@
 
 package desk
 
-import "slices"
+import (
+	"slices"
+
+	"refdesk/cluster/desk/internal/mask"
+)
 
 // entryLines lists the chat lines that a ticket entry shows in place of its own text: either
 // replies emailed to a patron who had left, or the patron's unanswered lines when the chat ended.
@@ -155,7 +159,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 	redact := func(text string) (string, bool) {
 		switch {
 		case line == nil:
-			return redactWord(text, word)
+			return mask.RedactWord(text, word)
 		case line.Line == 1 && text != "" && (text == line.Text || text == firstWords(line.Text)):
 			return redactedMask, true
 		case line.Line == 1 && s.has(featureRedactQuotations) && line.hasExcerpt(text):

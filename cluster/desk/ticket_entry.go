@@ -104,6 +104,10 @@ type TicketEntry struct {
 	Quote  QuoteChoice  `since:"7"` // for a reply
 	Copied []CopiedFile `since:"7"` // see ForwardCopy
 
+	// Set once a redaction or erasure has deleted the original email; see ticket_original.go.
+	OriginalGone bool         `since:"8"`
+	Saved        []FileSource `since:"8"` // parallel to Files
+
 	Formatted      bool   `since:"7"` // Text has markup for bold, links and lists; otherwise it is literal
 	RemotePictures uint64 `since:"7"` // IngestMail.RemotePictures
 
@@ -155,14 +159,14 @@ func (e *TicketEntry) entries() []Entry {
 	return out
 }
 
-// blobHashes returns the blob hashes of an entry's raw emails, or of the files that it copied.
+// blobHashes returns the blob hashes of an entry's raw emails, or of the files that it copied or saved.
 func (e *TicketEntry) blobHashes() []string {
-	if len(e.Copied) > 0 {
+	if sources := e.fileReferences(); len(sources) > 0 {
 		var hashes []string
-		for _, f := range e.Copied {
+		for _, f := range sources {
 			hashes = append(hashes, f.Hash)
 		}
-		return unique(hashes)
+		return withoutString(unique(hashes), "")
 	}
 	if e.Blob == "" {
 		return e.Variants

@@ -135,6 +135,7 @@ func (x *ForwardTicket) create(s *state, host *Ticket, items []ForwardItem) (*Ti
 		Acked:  true,
 	}
 	forward.Subject, _ = s.maskLiveCards(cmp.Or(x.Subject, ForwardSubject(host)))
+	forward.SubjectFrom = host.Number
 	forward.addCc(x.To[1:])
 	forward.followHost(s.tx)
 

@@ -114,9 +114,8 @@ func entryItems(src Source, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 	items = append(items, answerItems(src, t, e, message)...)
 
 	for i, f := range e.Files {
-		if e.Blob != "" && f.Size > 0 {
-			part := uint64(i + 1)
-			items = append(items, message.fileItem(part, CopiedFile{FileName(f.Name), f.Type, f.Size, e.Blob, part}))
+		if from := e.FileSource(i); from.Hash != "" && f.Size > 0 {
+			items = append(items, message.fileItem(uint64(i+1), CopiedFile{FileName(f.Name), f.Type, f.Size, from.Hash, from.Part}))
 		}
 	}
 	for i, id := range loadOr(src, &attachments{Ticket: e.Ticket, Entry: e.N}).Files {

@@ -5,6 +5,8 @@ package desk
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // hostOf returns the ticket that shows a forward: its parent, after following merges. For any other
@@ -127,11 +129,11 @@ func (s *state) redactForwards(t *Ticket, line *Line, word string) {
 	redact := func(text string) (string, bool) {
 		switch {
 		case line == nil:
-			return redactWord(text, word)
+			return mask.RedactWord(text, word)
 		case line.hasExcerpt(strings.TrimPrefix(text, "Fwd: ")), text == "Fwd: "+firstWords(line.Text):
 			return redactedMask, true
 		}
-		return redactWord(text, line.Body())
+		return mask.RedactWord(text, line.Body())
 	}
 
 	for _, number := range t.Forwards {

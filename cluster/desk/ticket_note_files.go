@@ -2,6 +2,8 @@
 
 package desk
 
+import "slices"
+
 // NoteWithFiles is like NoteTicket, but attaches files as AnswerWithFiles does. They are never emailed.
 type NoteWithFiles struct {
 	Note  NoteTicket
@@ -28,3 +30,26 @@ func (x *NoteWithFiles) apply(s *state) (Reply, error) {
 
 // HasRichMessages reports whether the desk's feature level allows formatted replies and NoteWithFiles.
 func (r Reader) HasRichMessages() bool { return featureRichMessages.enabledAt(FeatureLevel(r.src)) }
+
+// IsNoteFile reports whether a file is attached to an internal note and was never sent. Knowing its ID
+// is then not enough: it is for those who may read the ticket, through Attached.
+func (r Reader) IsNoteFile(f *File) (inNote bool) {
+	if f.Chat != 0 || f.Expires != 0 || f.Gone() {
+		return false
+	}
+
+	// The table has no index by file, but retention keeps it small.
+	for a := range each[attachments](r.src, Range{}) {
+		if !slices.Contains(a.Files, f.ID) {
+			continue
+		}
+
+		switch e := loadOr(r.src, &TicketEntry{Ticket: a.Ticket, N: a.Entry}); {
+		case e.Kind == EntryNote:
+			inNote = true
+		case e.Mail != OutUndone:
+			return false
+		}
+	}
+	return inNote
+}

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // QuoteChoice is what the author of a reply decided about its quote. The zero value leaves it to
@@ -206,7 +208,7 @@ func (s *state) redactQuotes(t *Ticket, line *Line, word string) {
 
 	changes := line != nil && line.Line == 1
 	if line == nil {
-		_, changes = redactWord(question.Text, word)
+		_, changes = mask.RedactWord(question.Text, word)
 	}
 	if changes {
 		s.removeSentReplies(t.Number)

@@ -16,6 +16,9 @@ type SplitTicket struct{ Ticket, Entry uint64 }
 // split is the What of the system entry that replaces a moved message. Its Ref is the new ticket.
 const split = "split"
 
+// splitFrom is the What of the system entry in the new ticket. Its Ref is the old one.
+const splitFrom = "split-from"
+
 func (x *SplitTicket) apply(s *state) (Reply, error) {
 	root, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
@@ -72,7 +75,7 @@ func (x *SplitTicket) apply(s *state) (Reply, error) {
 		}
 	}
 
-	s.addSystemEntry(t, "split-from", "", root.Number)
+	s.addSystemEntry(t, splitFrom, "", root.Number)
 	reply.Seq = s.meta.Seq
 	return reply, nil
 }

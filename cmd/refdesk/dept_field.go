@@ -50,6 +50,13 @@ func deptField(ctx context.Context, in *invocation) error {
 		c.Multiline = &multiline
 		return err
 	})
+	f.Func("holds-name", "whether retention masks the value as a person's name; `CHOICE` is yes, no or auto", func(s string) error {
+		c.HoldsName = new(desk.NameChoice(strings.ToLower(s)))
+		if *c.HoldsName == "auto" {
+			*c.HoldsName = desk.NameByLabel
+		}
+		return nil
+	})
 
 	var route desk.OptionRoute
 	f.StringVar(&route.Option, "route", "", "replace what choosing `OPTION` does to a ticket with --to, --assign and --tag")

@@ -43,6 +43,10 @@ func runErase(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
+	if len(found.Kept) > 0 {
+		fmt.Fprintf(in.stderr, "The following are kept. Review them, and redact or erase any that concern this person:\n- %s\n",
+			strings.Join(found.Kept, "\n- "))
+	}
 	if found.Nothing() {
 		return errors.New("there is nothing to erase: no data matches, or it has already been erased")
 	}

@@ -3,6 +3,8 @@
 package main
 
 import (
+	"cmp"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cmd/internal/node/adminapi"
@@ -56,7 +58,8 @@ func fieldJSON(f desk.ClosingField) object {
 		"options":  nonNil(f.Choices),
 		"required": f.Required,
 
-		"multiline": f.Multiline,
+		"holds_name": cmp.Or(f.HoldsName, "auto"),
+		"multiline":  f.Multiline,
 		"routes": jsonList(f.Routes, func(r desk.OptionRoute) object {
 			return object{"option": r.Option, "department": r.Department, "assignee": r.Assignee, "tag": r.Tag}
 		}),

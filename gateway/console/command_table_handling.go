@@ -115,8 +115,8 @@ var handlingCommands = []command{
 		topic:         topicChats,
 		args:          "WORD|last",
 		label:         "Redact",
-		help:          "permanently removes a word or message from a chat",
-		longHelp:      "The text is also removed from the patron's window, search results and the archive. This can't be undone. If the last message isn't yours, the bot asks which one you mean.",
+		help:          "permanently removes a word or message from a chat or ticket",
+		longHelp:      "The text is also removed from the patron's window, search results and the archive. This can't be undone. If the last message isn't yours, the bot asks which one you mean. In a ticket, !redact last lists the latest messages and attachments to choose from. Copies in mailboxes remain.",
 		minRole:       desk.RoleTrainee,
 		prose:         asVerbOrNoun,
 		scope:         scopeChat,
@@ -126,6 +126,11 @@ var handlingCommands = []command{
 		fields:        redactFields,
 		readForm:      readRedact,
 		run:           redactChat,
+		ticket: ticketCommand{
+			help:   "permanently removes a word, message or attachment from a ticket",
+			fields: redactTicketFields,
+			run:    redactTicket,
+		},
 	},
 	{
 		name:          "undo",

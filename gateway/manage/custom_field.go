@@ -30,6 +30,7 @@ type FieldChange struct {
 	Position uint64 // from 1; 0 = unchanged
 	Remove   bool
 
+	HoldsName *desk.NameChoice
 	Multiline *bool
 	Routes    []desk.OptionRoute // each replaces the route of its option, named as after Renamed
 }
@@ -53,6 +54,10 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 		return nil, err
 	}
 
+	if err := m.checkNameChoice(ctx, c.HoldsName); err != nil {
+		return nil, err
+	}
+
 	commands, err := c.commands(d)
 	if err != nil {
 		return nil, err
@@ -69,6 +74,22 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 		m = m.withSubkey("next")
 	}
 	return read(ctx, m, desk.Reader.Department, d.ID)
+}
+
+// checkNameChoice refuses a choice that is unknown, or that the desk could not store. choice may be nil.
+func (m Manager) checkNameChoice(ctx context.Context, choice *desk.NameChoice) error {
+	if choice == nil || *choice == desk.NameByLabel {
+		return nil
+	}
+	if *choice != desk.NameYes && *choice != desk.NameNo {
+		return invalid("holds_name", "Choose whether the field holds a name: yes, no or auto.")
+	}
+
+	supported, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasNameFields)
+	if err == nil && !supported {
+		return invalid("holds_name", "Fields can be marked as names once the desk has been upgraded to feature level 8.")
+	}
+	return err
 }
 
 func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
@@ -92,6 +113,10 @@ func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
 		f = desk.ReadScale()
 	case !exists:
 		f = desk.ClosingField{Name: newFieldName(d, c.Name), Label: c.Name}
+	}
+
+	if c.HoldsName != nil {
+		f.HoldsName = *c.HoldsName
 	}
 
 	set := &desk.SetCustomField{Department: d.ID, Field: f, PreChat: isQuestion || c.PreChat}

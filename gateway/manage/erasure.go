@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"strconv"
 
 	"refdesk/cluster/desk"
@@ -67,16 +68,8 @@ func explainErasure(err error) error {
 func (m Manager) CountErasure(
 	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
 ) (t desk.ErasureTally, inLog bool, err error) {
-	x, err := e.command()
-	if err != nil {
-		return t, false, err
-	}
-
-	t, err = read(ctx, m, desk.Reader.CountErasure, x)
-	if err == nil && t.Records() == 0 && logContains != nil {
-		inLog, err = logContains(ctx, x.Person.Words()...)
-	}
-	return t, inLog, explainErasure(err)
+	p, err := m.PreviewErasure(ctx, e, logContains)
+	return p.Tally, p.InLog, err
 }
 
 // ErasurePreview describes what an erasure would delete.
@@ -94,18 +87,61 @@ func (p ErasurePreview) Empty() bool { return p.Tally.Records() == 0 && !p.InLog
 func (m Manager) PreviewErasure(
 	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
 ) (p ErasurePreview, err error) {
+	p, _, err = m.ReviewErasure(ctx, e, logContains)
+	return p, err
+}
+
+// KeptItem is something that an erasure keeps, although it may concern the person.
+type KeptItem struct {
+	Text string
+	Path string // of its staff page
+}
+
+// ReviewErasure is like PreviewErasure, but also lists what an admin should review.
+func (m Manager) ReviewErasure(
+	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
+) (p ErasurePreview, kept []KeptItem, err error) {
 	x, err := e.command()
 	if err != nil {
-		return p, err
+		return p, nil, err
 	}
 
-	p.Tally, p.InLog, err = m.CountErasure(ctx, e, logContains)
+	plan, err := read(ctx, m, desk.Reader.PlanErasure, x)
+	if err == nil && plan.Tally.Records() == 0 && logContains != nil {
+		p.InLog, err = logContains(ctx, x.Person.Words()...)
+	}
 	if err != nil {
-		return p, err
+		return p, nil, explainErasure(err)
 	}
 
+	p.Tally = plan.Tally
 	p.Uploads, err = read(ctx, m, desk.Reader.CountErasedUploads, x)
-	return p, err
+	return p, keptItems(plan.Review), err
+}
+
+func keptItems(review desk.ErasureReview) (kept []KeptItem) {
+	for _, m := range review.NearMatches {
+		kept = append(kept, KeptItem{
+			Text: fmt.Sprintf("Similar name: %s, in %s %d", m.Name, m.Kind, m.Number),
+			Path: fmt.Sprintf("/%ss/%d", m.Kind, m.Number),
+		})
+	}
+	for _, number := range review.Tickets {
+		kept = append(kept, KeptItem{
+			Text: fmt.Sprintf("Created from their chat, but with another email address: ticket %d", number),
+			Path: fmt.Sprintf("/tickets/%d", number),
+		})
+	}
+	for _, f := range review.Files {
+		kept = append(kept, KeptItem{
+			Text: fmt.Sprintf("Sent by someone else: %s, in ticket %d", f.Name, f.Entry.Ticket),
+			Path: fmt.Sprintf("/tickets/%d#e-%[1]d-%d", f.Entry.Ticket, f.Entry.Entry),
+		})
+	}
+	for _, slug := range review.FAQs {
+		kept = append(kept, KeptItem{Text: "Mentions them: FAQ " + slug, Path: "/faqs/" + slug})
+	}
+	return kept
 }
 
 // DescribeErasedUploads describes n uploaded import files for a confirmation. It returns "" for none.

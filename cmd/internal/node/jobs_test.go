@@ -39,6 +39,7 @@ func TestJobsReportToTheNode(t *testing.T) {
 	withLatestLevel(t, config.Default(), func(_ context.Context, n *Node, _ config.Config) {
 		for _, name := range []string{
 			"timers", "calendars", "erasure", "purge", "membership", "file sync", "file inventory", "file deletion",
+			"deletion of original emails",
 			"mail composition", "ticket notifications", "account notifications", "alert targets", "imports", "practice chats",
 			"inactive accounts", "FAQ suggestions", "resealing", "key rotation", "configuration sync", "certificate renewal", "ACME renewal",
 		} {

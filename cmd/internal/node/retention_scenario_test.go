@@ -34,7 +34,7 @@ func scenarios() []scenario {
 	}}
 
 	all := slices.Concat(chatScenarios(), missedChatScenarios(), notKeptScenarios(), ticketScenarios(), smsScenarios(), openWorkScenarios())
-	return append(all, ban)
+	return append(slices.Concat(all, nameScenarios()), ban)
 }
 
 func chatScenarios() []scenario {

@@ -56,6 +56,7 @@ func TestRetentionLeavesNoMarker(t *testing.T) {
 	d.advance((desk.DefaultCloseAfter + 2) * day)
 	d.assertGone(retained, notKeptButListed)
 	d.assertPhonesGone()
+	d.assertClosedTicketsEnded()
 	runStage(func(s scenario) func(*patron) { return s.afterRetention })
 	d.assertConsistent()
 

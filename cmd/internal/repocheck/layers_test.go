@@ -22,7 +22,7 @@ type layer struct {
 // layers returns the layers, lowest first. Both the import check and the diagram use it.
 func layers() []layer {
 	return []layer{
-		{"the domain; standard library only", []string{"cluster/desk"}},
+		{"the domain; standard library only", []string{"cluster/desk", "cluster/desk/internal/mask"}},
 		{"system utilities: disk, goroutines, child processes, outbound requests", []string{
 			"cluster/disk", "cluster/lifetime", "cluster/confined", "cluster/egress", "cluster/processors",
 		}},
@@ -133,8 +133,8 @@ func TestImports(t *testing.T) {
 				to, own := strings.CutPrefix(i, module)
 				if !own {
 					domain, _, _ := strings.Cut(i, "/")
-					if p.path() == "cluster/desk" && !inTest && strings.Contains(domain, ".") {
-						t.Errorf("cluster/desk imports %s; the domain is standard library only", i)
+					if layerOf(p.path()) == 0 && !inTest && strings.Contains(domain, ".") {
+						t.Errorf("%s imports %s; the domain is standard library only", p.path(), i)
 					}
 					continue
 				}

@@ -234,8 +234,8 @@ func TicketHeader(rd desk.Reader, t *desk.Ticket) *Conversation {
 		Spam:       t.Spam,
 		Messages:   []Message{},
 	}
-	if t.ClosedAt != 0 {
-		c.Ended = t.ClosedAt.Std().UTC()
+	if ended := t.EndTime(); ended != 0 {
+		c.Ended = ended.Std().UTC()
 	}
 	return c
 }
@@ -247,6 +247,12 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 		name := fmt.Sprintf("ticket-%d-%d", e.Ticket, e.N)
 		if e.Blob != "" {
 			c.attached = append(c.attached, archiveFile{e.Blob, "mails/" + name + ".eml"})
+		}
+		for i, f := range e.Saved {
+			if f.Hash != "" && f.Part == 0 {
+				path := fmt.Sprintf("mails/%s-%d-%s", name, i+1, desk.FileName(e.Files[i].Name))
+				c.attached = append(c.attached, archiveFile{f.Hash, path})
+			}
 		}
 
 		files, err := rd.Attached(e.Ticket, e.N)

@@ -28,7 +28,7 @@ func PictureReader(ctx context.Context, rd desk.Reader, blobs desk.Blobs) func(i
 	}
 }
 
-// writeFAQProposals adds the proposals from a person's own chats and tickets, if there are any.
+// writeFAQProposals adds any proposals and approved phrasings from a person's own chats and tickets.
 func (x Exporter) writeFAQProposals(ctx context.Context, actor desk.Actor, z *zip.Writer, email string, numbers []uint64) error {
 	type exported struct {
 		Number   uint64    `json:"number"`
@@ -37,17 +37,26 @@ func (x Exporter) writeFAQProposals(ctx context.Context, actor desk.Actor, z *zi
 		At       time.Time `json:"at"`
 	}
 
+	var phrasings []string
 	all, err := desk.Get(ctx, x.Store, actor, func(rd desk.Reader) (all []exported) {
+		var own []uint64
 		for _, number := range numbers {
 			if t, err := rd.TicketItself(number); err == nil && !desk.SameAddress(t.Email, email) && !desk.PersonAt(email).HasPhone(t.Phone) {
 				continue // another patron's ticket
 			}
+
+			own = append(own, number)
 			if p, _ := rd.FAQProposal(number); p != nil {
 				all = append(all, exported{number, p.Question, p.Answer, p.At.Std()})
 			}
 		}
+
+		phrasings = rd.ApprovedPhrasings(own)
 		return all
 	})
+	if err == nil && len(phrasings) > 0 {
+		err = writeJSON(z, "faq-phrasings.json", phrasings)
+	}
 	if err != nil || len(all) == 0 {
 		return err
 	}

@@ -22,7 +22,7 @@ const sendTimeout = 10 * time.Minute
 func (s *Service) writeFile(w http.ResponseWriter, r *http.Request) error {
 	f, err := s.findFile(r.Context(), r.PathValue("id"))
 	switch {
-	case desk.IsNotFound(err), err == nil && f.StaffOnly:
+	case desk.IsNotFound(err):
 		return web.NewProblem(http.StatusNotFound, web.CodeNotFound,
 			"There is no file at this address. Check that you copied the whole link.")
 	case err != nil:
@@ -76,10 +76,14 @@ func (s *Service) Send(w http.ResponseWriter, r *http.Request, f *desk.File) err
 	return nil
 }
 
-// findFile reads a file's record. Clients fetch an image as soon as they get its URL, possibly from
+// findFile reads a public file's record. Clients fetch an image as soon as they get its URL, possibly from
 // a node that is ahead of this one.
 func (s *Service) findFile(ctx context.Context, id string) (*desk.File, error) {
 	return desk.ReadLatest(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (*desk.File, error) {
-		return rd.File(id)
+		f, err := rd.File(id)
+		if err == nil && (f.StaffOnly || rd.IsNoteFile(f)) {
+			return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
+		}
+		return f, err
 	})
 }

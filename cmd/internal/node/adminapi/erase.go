@@ -52,10 +52,14 @@ type ErasePreview struct {
 	InLog bool `json:"in_log"`
 	// Uploads describes the uploaded import files that would be discarded, if there are any.
 	Uploads string `json:"uploads,omitempty"`
+	// Kept describes what would stay although it may concern the person.
+	Kept []string `json:"kept,omitempty"`
 }
 
 // Nothing reports whether there is nothing to erase.
-func (p ErasePreview) Nothing() bool { return p == ErasePreview{} }
+func (p ErasePreview) Nothing() bool {
+	return p.EraseTally == EraseTally{} && !p.InLog && p.Uploads == ""
+}
 
 // ErasedNode is a node's progress with an erasure.
 type ErasedNode struct {
@@ -96,8 +100,13 @@ func (r ErasureResult) Waiting() (up, away []string) {
 // countErasure counts what an erasure would delete.
 func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Reporter) (ErasePreview, error) {
 	report("scan the records", 0, 0)
-	p, err := s.manager().PreviewErasure(ctx, a.erasure(), s.Store.LogHolds)
-	return ErasePreview{EraseTally(p.Tally), p.InLog, manage.DescribeErasedUploads(p.Uploads)}, err
+	p, kept, err := s.manager().ReviewErasure(ctx, a.erasure(), s.Store.LogHolds)
+
+	preview := ErasePreview{EraseTally: EraseTally(p.Tally), InLog: p.InLog, Uploads: manage.DescribeErasedUploads(p.Uploads)}
+	for _, item := range kept {
+		preview.Kept = append(preview.Kept, item.Text)
+	}
+	return preview, err
 }
 
 // startErasure commits an erasure and starts a job that waits for the nodes to confirm it.

@@ -166,6 +166,10 @@ func parseFieldForm(r *http.Request, change *manage.FieldChange) fieldForm {
 	change.Required = &typed.Required
 	typed.Multiline = r.PostFormValue("multiline") != ""
 	change.Multiline = &typed.Multiline
+	if r.PostForm.Has("holds_name") {
+		typed.HoldsName = desk.NameChoice(r.PostFormValue("holds_name"))
+		change.HoldsName = &typed.HoldsName
+	}
 	change.Options = &options
 	change.Renamed = typed.Options
 	return typed

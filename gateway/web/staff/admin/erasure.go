@@ -38,6 +38,7 @@ type confirmEraseData struct {
 	Records uint64 // 0 if the data remains only in the Raft log or in uploads
 	InLog   bool
 	Uploads string
+	Kept    []manage.KeptItem
 	Server  string // domain of the library's own XMPP server, if any
 }
 
@@ -45,6 +46,7 @@ type confirmEraseData struct {
 type eraseRequest struct {
 	Form eraseForm
 	What manage.Erasure
+	Kept []manage.KeptItem
 	manage.ErasurePreview
 }
 
@@ -103,7 +105,7 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 
 	m := p.formManager(r, who)
 	e.What = manage.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
-	e.ErasurePreview, err = m.PreviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
+	e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	if session.Refusal(err, desk.NotFound) != nil {
 		e.What = manage.Erasure{Ticket: n}
 		e.ErasurePreview, err = m.PreviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
@@ -112,7 +114,7 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 	switch {
 	case session.Refusal(err, desk.NotFound) != nil:
 		err = form.Wrong("There is no chat or ticket with that number.", "number").Err()
-	case err == nil && e.Empty():
+	case err == nil && e.Empty() && len(e.Kept) == 0:
 		err = form.Wrong("No matching data was found. It may already have been erased.", "email").Err()
 	}
 	return e, err
@@ -135,6 +137,7 @@ func (p *Pages) showConfirmErase(
 		Counts:  formatTally(e.Tally),
 		Records: e.Tally.Records(),
 		InLog:   e.InLog,
+		Kept:    e.Kept,
 		Uploads: manage.DescribeErasedUploads(e.Uploads),
 		Server:  p.deps.Connect.Library,
 	}

@@ -61,7 +61,7 @@ func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, _ *session.Id
 	name := cmp.Or(safeFileName(e.Files[n].Name), fmt.Sprintf("ticket-%d-%d-%d", e.Ticket, e.N, n+1))
 	setDownloadHeaders(w, name, "application/octet-stream") // the sender's content type is untrusted
 	w.Header().Set("Content-Length", strconv.FormatUint(e.Files[n].Size, 10))
-	p.logStreamError(r, p.deps.Originals.Attachment(r.Context(), e.Blob, n, w))
+	p.logStreamError(r, p.writeAttachment(r.Context(), e.FileSource(n), w))
 	return nil
 }
 
@@ -73,7 +73,9 @@ func (p *Pages) attachments(e *desk.TicketEntry) (out []attachmentView) {
 		switch {
 		case f.Size == 0 && isTruncated(e):
 			a.Bytes = "unavailable: the email is too large"
-		case e.Blob != "" && p.deps.Originals != nil:
+		case e.OriginalGone && e.FileSource(i).Hash == "":
+			a.Bytes = "removed"
+		case e.FileSource(i).Hash != "" && p.deps.Originals != nil:
 			a.Link = fmt.Sprintf("/tickets/%d/entries/%d/files/%d", e.Ticket, e.N, i+1)
 		}
 
@@ -111,7 +113,7 @@ func safeFileName(name string) string {
 }
 
 // Mailed loads the entry named in the request path and audits the read. It returns NotFound unless
-// the entry has a stored original email.
+// the entry has a stored original email, or the path names an attachment that was saved from it.
 func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntry, error) {
 	ticket, err := form.PathNumber(r, "ticket")
 	if err != nil {
@@ -129,7 +131,9 @@ func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntr
 	if err != nil {
 		return nil, err
 	}
-	if e.Blob == "" || p.deps.Originals == nil {
+
+	savedFile := len(e.Saved) > 0 && r.PathValue("file") != ""
+	if (e.Blob == "" && !savedFile) || p.deps.Originals == nil {
 		return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
 
@@ -140,7 +144,7 @@ func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntr
 // attachmentIndex returns the zero-based index of the attachment named in the request path.
 func attachmentIndex(r *http.Request, e *desk.TicketEntry) (int, error) {
 	n, err := strconv.Atoi(r.PathValue("file"))
-	if err != nil || n < 1 || n > len(e.Files) {
+	if err != nil || n < 1 || n > len(e.Files) || e.FileSource(n-1).Hash == "" {
 		return 0, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	}
 	return n - 1, nil

@@ -74,7 +74,7 @@ func (p *Pages) Picture(w http.ResponseWriter, r *http.Request, _ *session.Ident
 	}
 
 	out := &imageWriter{w: w}
-	err = p.deps.Originals.Attachment(r.Context(), e.Blob, n, out)
+	err = p.writeAttachment(r.Context(), e.FileSource(n), out)
 	if !out.started { // missing, or not an image
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	}

@@ -120,6 +120,7 @@ type entryView struct {
 	Note        bool
 	System      bool
 	CanSplit    bool
+	CanRedact   bool
 	Repeated    bool               // the page already shows this reply, sent to another patron
 	Opens       uint64             // the ticket that a system entry links to
 	Names       []otherAddressView // other addresses mentioned in the email
@@ -338,6 +339,7 @@ func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.Ticke
 		}
 
 		x.CanSplit = rd.CanSplit(t.Ticket, e)
+		x.CanRedact = rd.RedactsTickets() && e.Redactable()
 		x.render(t.Spam)
 		x.Repeated = e.Repeats(entries)
 		t.Entries = append(t.Entries, x)

@@ -3,6 +3,7 @@
 package tickets
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -27,7 +28,11 @@ func (p *Pages) addTranscriptAndFiles(rd desk.Reader, x *entryView) error {
 			return err
 		}
 		for _, f := range found {
-			x.Attached = append(x.Attached, *p.chatFile(f))
+			view := *p.chatFile(f)
+			if x.Note {
+				view.Link = fmt.Sprintf("/tickets/%d/entries/%d/uploads/%s", x.Ticket, x.N, f.ID)
+			}
+			x.Attached = append(x.Attached, view)
 		}
 	}
 

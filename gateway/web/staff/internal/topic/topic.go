@@ -24,6 +24,7 @@ var templates = map[string][]string{
 
 	"staff/tickets":                 {"tickets", "ticket", "original"},
 	"staff/tickets#create-a-ticket": {"newticket"},
+	"staff/tickets#redact":          {"redact"},
 	"staff/tickets#out-of-office":   {"away"},
 	"staff/mail#delivery-states":    {"outbox", "mail"},
 	"staff/recording-questions":     {"record"},

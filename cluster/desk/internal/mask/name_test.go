@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"regexp"
@@ -22,8 +22,8 @@ func assertMasks(t *testing.T, f func(string) string, mask, marked string) {
 	}
 }
 
-func maskerFor(name string) *masker {
-	m := &masker{level: Level}
+func maskerFor(name string) *Masker {
+	m := &Masker{}
 	m.names.add(name)
 	return m
 }
@@ -63,7 +63,7 @@ func TestNamesAreMasked(t *testing.T) {
 		"He An": {"He is writing an essay.", "Hello «An», or «He An»"},
 	} {
 		for _, text := range texts {
-			assertMasks(t, maskerFor(name).maskText, personalMask, text)
+			assertMasks(t, maskerFor(name).Mask, Personal, text)
 		}
 	}
 }
@@ -78,7 +78,7 @@ func TestAnyDistinctNameIsMasked(t *testing.T) {
 		after := separator.Draw(t, "after") + "shelf"
 		text := before + recase(rapid.SampledFrom(parts).Draw(t, "part")) + after
 
-		if got, want := maskerFor(strings.Join(parts, " ")).maskText(text), before+personalMask+after; got != want {
+		if got, want := maskerFor(strings.Join(parts, " ")).Mask(text), before+Personal+after; got != want {
 			t.Fatalf("got %q, want %q", got, want)
 		}
 	})
@@ -89,12 +89,13 @@ func FuzzPatronMasking(f *testing.F) {
 	f.Add("王先生 card 12-345…", "王")
 	f.Fuzz(func(t *testing.T, text, name string) {
 		m := maskerFor(name)
-		m.learnNumbers(text, FromPatron)
-		withoutCards, _ := maskCommonCards(text)
-		erased := text
-		Person{Name: name, Card: name}.redactFrom(&erased, Level)
+		m.LearnNumbers(text, true)
+		withoutCards, _ := Cards(text)
+		erased, _ := Person{Name: name, Card: name}.Redact(text)
+		question := CleanQuestion(text, true, []string{name})
+		unquoted := ReplaceQuotations(text, name, Erased)
 
-		for _, got := range []string{m.maskText(text), withoutCards, erased} {
+		for _, got := range []string{m.Mask(text), withoutCards, erased, question, unquoted} {
 			if utf8.ValidString(text) && !utf8.ValidString(got) {
 				t.Fatalf("%q became invalid UTF-8: %q", text, got)
 			}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"regexp"
@@ -26,6 +26,9 @@ type nameSet struct {
 	pairs    map[[2]string]bool      // parts of one name, in their order
 	prefixes map[string]bool         // beginnings of distinct parts
 	unspaced []string                // names in scripts without spaces, matched as substrings
+
+	// sparesCompounds keeps a word that only joins short or common parts, as "atlas" does for At Las.
+	sparesCompounds bool
 }
 
 // nameWord is a word in a text.
@@ -67,8 +70,14 @@ func (n *nameSet) add(name string) {
 
 	name = nameSuffix.ReplaceAllString(hideMasks(name), "")
 	n.addUnspaced(name)
-	n.addSpelling(name)
-	n.addSpelling(alternativeSpelling.Replace(name))
+	for _, spelling := range spellings(name) {
+		n.addSpelling(spelling)
+	}
+}
+
+// spellings returns a name as given, and as it is typed on other keyboards.
+func spellings(name string) []string {
+	return slices.Compact([]string{name, alternativeSpelling.Replace(name)})
 }
 
 func (n *nameSet) addSpelling(name string) {
@@ -95,7 +104,8 @@ func (n *nameSet) addSpelling(name string) {
 		earlier = append(earlier, w.folded)
 	}
 
-	if len(earlier) > 1 { // as in a username
+	distinct := slices.ContainsFunc(earlier, func(part string) bool { return n.parts[part] == distinctPart })
+	if len(earlier) > 1 && (distinct || !n.sparesCompounds) { // as in a username
 		joined := strings.Join(earlier, "")
 		n.addPart(joined, classifyNamePart(joined))
 	}
@@ -146,17 +156,10 @@ func (n *nameSet) addUnspaced(name string) {
 
 func (n *nameSet) findUnspaced(text string) (found []span) {
 	for _, part := range n.unspaced {
-		for from := 0; ; {
-			i := strings.Index(text[from:], part)
-			if i < 0 {
-				break
-			}
-
-			match := span{from + i, from + i + len(part)}
+		for _, match := range findSubstring(text, part) {
 			if utf8.RuneCountInString(part) > 1 || honorificAfter.MatchString(match.after(text)) {
 				found = append(found, match)
 			}
-			from = match.to
 		}
 	}
 	return found

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"regexp"
@@ -95,7 +95,7 @@ var (
 )
 
 // findInLink returns the personal data and tokens in a decoded URL. Record numbers aren't included.
-func (m *masker) findInLink(link string) []span {
+func (m *Masker) findInLink(link string) []span {
 	found := findSpans(credentialsPattern, link)
 	link = hideSpans(link, found) // or they would form an email address with the host
 

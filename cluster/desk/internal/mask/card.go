@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"regexp"
@@ -10,26 +10,10 @@ import (
 	"unicode/utf8"
 )
 
-// maskLiveCards masks payment card numbers in a text that is about to be stored, unless an admin
-// has turned that off. It reports whether it masked any, and so does the command's Reply.CardMasked.
-func (s *state) maskLiveCards(text string) (string, bool) {
-	if !s.has(featureCommonCardsOnly) {
-		return maskCards(text)
-	}
-
+// Cards masks the numbers that findCards finds, and reports whether there were any.
+func Cards(text string) (string, bool) {
 	cards := findCards(text)
-	if len(cards) == 0 || settingOf(s.tx, KeepCardsSetting) == SettingOn {
-		return text, false
-	}
-
-	s.cardMasked = true
-	return replaceSpans(text, cards, cardMask), true
-}
-
-// maskCommonCards masks the numbers that findCards finds, and reports whether there were any.
-func maskCommonCards(text string) (string, bool) {
-	cards := findCards(text)
-	return replaceSpans(text, cards, cardMask), len(cards) > 0
+	return replaceSpans(text, cards, Card), len(cards) > 0
 }
 
 // cardGroupings lists the lengths of the digit groups in which card numbers are written, longest first.
@@ -78,12 +62,12 @@ func cardAt(text string, groups []span, lengths []int) (card span, ok bool) {
 	card = span{groups[0].from, groups[len(lengths)-1].to}
 	previous := lastRune(text[:card.from])
 	inIdentifier := len(lengths) == 1 && unicode.Is(unicode.Latin, previous)
-	digits := digitsOf(card.of(text))
+	digits := Digits(card.of(text))
 	return card, previous != '+' && !inIdentifier && hasCommonIssuer(digits) && luhn(digits)
 }
 
 func separatesCardGroups(gap string) bool {
-	return utf8.RuneCountInString(gap) <= 3 && strings.TrimFunc(gap, isNumberSeparator) == ""
+	return utf8.RuneCountInString(gap) <= 3 && strings.TrimFunc(gap, IsNumberSeparator) == ""
 }
 
 // hasCommonIssuer reports whether a number of 15, 16 or 19 digits belongs to a major card network.
@@ -104,4 +88,20 @@ func hasCommonIssuer(n string) bool {
 		return visa || mastercard || discover || jcb || unionPay
 	}
 	return visa || unionPay
+}
+
+func luhn(n string) bool {
+	sum := 0
+	for i := range n {
+		d := int(n[len(n)-1-i] - '0')
+		if i%2 == 1 {
+			d *= 2
+			if d > 9 {
+				d -= 9
+			}
+		}
+		sum += d
+	}
+
+	return sum%10 == 0
 }

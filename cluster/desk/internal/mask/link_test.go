@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"testing"
@@ -10,9 +10,9 @@ import (
 
 func TestMaskingInLinks(t *testing.T) {
 	m := maskerFor("Tova")
-	m.learnNumbers("My card is 7700 123 456, or try 88001234. I want record 5512345 and 39015012345678.", FromPatron)
-	m.learnNumbers("Try 6612345.", FromStaff)
-	m.learnFields([]Field{{Name: "library_card", Value: "A40417"}})
+	m.LearnNumbers("My card is 7700 123 456, or try 88001234. I want record 5512345 and 39015012345678.", true)
+	m.LearnNumbers("Try 6612345.", false)
+	m.LearnNumbers("library card: A40417", true)
 
 	for _, text := range []string{
 		"https://find.example/permalink/01X/alma990012345670101, or call «555\u00a0010\u00a09911»",
@@ -35,7 +35,7 @@ func TestMaskingInLinks(t *testing.T) {
 		"https://wa.me/«15550109911» https://a.example/?n=«%2B15550109911»",
 		"«kim@mail.example/5550109911», A«40417»",
 	} {
-		assertMasks(t, m.maskText, personalMask, text)
+		assertMasks(t, m.Mask, Personal, text)
 	}
 }
 
@@ -44,10 +44,10 @@ func TestAnyRecordNumberInLinkSurvives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := "See " + link.Draw(t, "link") + "."
 		m := maskerFor("Alma")
-		m.learnNumbers(text, FromPatron)
+		m.LearnNumbers(text, true)
 
-		live, _ := maskCommonCards(text)
-		if got := m.maskText(live); got != text {
+		live, _ := Cards(text)
+		if got := m.Mask(live); got != text {
 			t.Fatalf("got %q, want %q", got, text)
 		}
 	})

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"regexp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // This file holds the vocabulary of name masking. Apply depends on it, so changing it after a
@@ -115,6 +116,9 @@ var baseLetters = func() map[rune]rune {
 func foldName(word string) string {
 	word = strings.ReplaceAll(strings.ToLower(word), "ß", "ss")
 	return strings.Map(func(r rune) rune {
+		if r < utf8.RuneSelf {
+			return r
+		}
 		if base, ok := baseLetters[r]; ok {
 			return base
 		}
@@ -123,4 +127,20 @@ func foldName(word string) string {
 		}
 		return r
 	}, word)
+}
+
+// foldPhrase is foldName for several words. It also ignores the style of apostrophes.
+func foldPhrase(text string) string { return strings.ReplaceAll(foldName(text), "’", "'") }
+
+// foldText is foldPhrase with the offsets that trace matches back to the original.
+func foldText(text string) decodedText {
+	var folded strings.Builder
+	offsets := make([]int, 0, len(text)+1)
+	for i, r := range text {
+		folded.WriteString(foldPhrase(string(r)))
+		for len(offsets) < folded.Len() {
+			offsets = append(offsets, i)
+		}
+	}
+	return decodedText{folded.String(), append(offsets, len(text))}
 }

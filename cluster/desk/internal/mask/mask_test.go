@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"strings"
@@ -33,7 +33,7 @@ func TestCardNumbersAreMasked(t *testing.T) {
 		{"nothing", "", ""},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
-			got, masked := maskCards(c.text)
+			got, masked := LegacyCards(c.text)
 			if got != c.want || masked != (c.want != c.text) {
 				t.Errorf("%q gives %q (%v), want %q", c.text, got, masked, c.want)
 			}
@@ -42,7 +42,7 @@ func TestCardNumbersAreMasked(t *testing.T) {
 }
 
 // maskPersonal masks a single text, without earlier context.
-func maskPersonal(text string, level uint64) string { return (&masker{level: level}).maskText(text) }
+func maskPersonal(text string) string { return new(Masker).Mask(text) }
 
 func TestPersonalDataIsMasked(t *testing.T) {
 	for _, c := range []struct{ rule, text, want string }{
@@ -57,7 +57,7 @@ func TestPersonalDataIsMasked(t *testing.T) {
 		{"an at-sign alone stays", "we meet @ the desk", "we meet @ the desk"},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
-			if got := maskPersonal(c.text, Level); got != c.want {
+			if got := maskPersonal(c.text); got != c.want {
 				t.Errorf("%q gives %q, want %q", c.text, got, c.want)
 			}
 		})
@@ -73,11 +73,11 @@ func TestNumbersThatIdentifyNobodyStay(t *testing.T) {
 		"940.3 1914-1918 KEE", "823.9120924 WOO", "shelved at 616.8914", "PS3545.I345 2003", "DA566.4 .T39 1914-1918", "Per 05 1990-1999",
 		"born-digital since 2026-04-14", "Biblioteca Nacional, 14.04.2026",
 	} {
-		if got := maskPersonal(text, Level); got != text {
+		if got := maskPersonal(text); got != text {
 			t.Errorf("%q gives %q", text, got)
 		}
 	}
-	if got := maskPersonal("1914-1918", level4); got != personalMask {
+	if got := LegacyNumbers("1914-1918"); got != Personal {
 		t.Errorf("before level 5: %q", got)
 	}
 }
@@ -106,7 +106,7 @@ func TestNumbersThatOnlyLookHarmlessAreMasked(t *testing.T) {
 		"ISBN 9781853260414 01632 960111":   "ISBN 9781853260414 [masked]",
 		"ISSN 0028-0836, card 212340000123": "ISSN 0028-0836, card [masked]",
 	} {
-		if got := maskPersonal(text, Level); got != want {
+		if got := maskPersonal(text); got != want {
 			t.Errorf("%q gives %q, want %q", text, got, want)
 		}
 	}
@@ -117,8 +117,8 @@ func TestPhoneAndCardNumbersAreAlwaysMasked(t *testing.T) {
 	number := rapid.StringMatching(`\+[1-9]\d \d{2,4} \d{4}[ -]\d{4}|0[1-9]\d{1,3}[ /-]\d{3,4} ?\d{4}|[2-9]\d\d-\d{3}-\d{4}|[2-8]\d\d-\d{4}|2\d{13}|\d{7,12}|0\d( \d\d){4}`)
 	rapid.Check(t, func(t *rapid.T) {
 		before := rapid.SampledFrom([]string{"", "it is ", "due 2026-04-14, ", "1914-1918 and "}).Draw(t, "before")
-		if text := before + number.Draw(t, "number"); maskPersonal(text, Level) != before+personalMask {
-			t.Fatalf("%q gives %q", text, maskPersonal(text, Level))
+		if text := before + number.Draw(t, "number"); maskPersonal(text) != before+Personal {
+			t.Fatalf("%q gives %q", text, maskPersonal(text))
 		}
 	})
 }
@@ -131,7 +131,7 @@ func TestRedactWordReplacesAllOccurrences(t *testing.T) {
 		{"nothing here", "word", "nothing here"},
 		{"", "word", ""},
 	} {
-		if got, found := redactWord(c.text, c.word); got != c.want || found != (c.want != c.text) {
+		if got, found := RedactWord(c.text, c.word); got != c.want || found != (c.want != c.text) {
 			t.Errorf("%q in %q gives %q (%v), want %q", c.word, c.text, got, found, c.want)
 		}
 	}
@@ -142,11 +142,11 @@ func FuzzMasks(f *testing.F) {
 	f.Add("a@b.example +44 (0)1225 555-0199", "a")
 	f.Add("٠١٢٣٤٥٦٧٨٩ \xff4111111111111111", "\xff")
 	f.Fuzz(func(t *testing.T, text, w string) {
-		once, masked := maskCards(text)
+		once, masked := LegacyCards(text)
 		if len(once) > len(text) {
 			t.Fatalf("%q grew to %q", text, once)
 		}
-		if again, more := maskCards(once); more || again != once {
+		if again, more := LegacyCards(once); more || again != once {
 			t.Fatalf("%q is masked again to %q", once, again)
 		}
 		if !masked && once != text {
@@ -156,12 +156,12 @@ func FuzzMasks(f *testing.F) {
 		if utf8.ValidString(text) && !utf8.ValidString(once) {
 			t.Fatalf("%q is no longer UTF-8", once)
 		}
-		if got := maskPersonal(text, level4); strings.Contains(text, personalMask) == false && maskPersonal(got, level4) != got {
-			t.Fatalf("%q is masked again to %q", got, maskPersonal(got, level4))
+		if got := LegacyNumbers(text); strings.Contains(text, Personal) == false && LegacyNumbers(got) != got {
+			t.Fatalf("%q is masked again to %q", got, LegacyNumbers(got))
 		}
 
 		if w != "" && utf8.ValidString(text) && utf8.ValidString(w) {
-			if got, found := redactWord(text, w); !found && got != text {
+			if got, found := RedactWord(text, w); !found && got != text {
 				t.Fatalf("%q became %q", text, got)
 			}
 		}

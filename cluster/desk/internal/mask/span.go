@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package desk
+package mask
 
 import (
 	"cmp"
@@ -22,6 +22,20 @@ func findSpans(pattern *regexp.Regexp, text string) (spans []span) {
 		spans = append(spans, span{m[len(m)-2], m[len(m)-1]})
 	}
 	return spans
+}
+
+// findSubstring returns the occurrences of part that do not overlap.
+func findSubstring(text, part string) (found []span) {
+	for from := 0; part != ""; {
+		i := strings.Index(text[from:], part)
+		if i < 0 {
+			break
+		}
+
+		found = append(found, span{from + i, from + i + len(part)})
+		from += i + len(part)
+	}
+	return found
 }
 
 // replaceSpans replaces each span with mask. Overlapping spans share one mask. It sorts spans.
@@ -116,8 +130,8 @@ func isWordRune(r rune) bool {
 	return (unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r)) && !isUnspaced(r)
 }
 
-// isNumberSeparator reports whether r is a space or hyphen that may group the digits of a number.
-func isNumberSeparator(r rune) bool { return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Cf) }
+// IsNumberSeparator reports whether r is a space or hyphen that may group the digits of a number.
+func IsNumberSeparator(r rune) bool { return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Cf) }
 
 func firstRune(s string) rune {
 	r, _ := utf8.DecodeRuneInString(s)

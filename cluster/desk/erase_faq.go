@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// scrubFAQ removes the alternative phrasings that mention the person. They come from patrons'
+// questions, and staff may have overlooked a name.
+func (r *eraser) scrubFAQ(faq *FAQ) {
+	if r.redact(faq) {
+		r.saveRedactedFAQ(faq)
+	}
+}
+
+func (r *eraser) saveRedactedFAQ(faq *FAQ) {
+	faq.Updated = r.now // so that saving a stale edit form can't restore the text
+	putRedacted(r, faq)
+	r.emit(Event{Kind: FAQChanged, Value: faq.Slug})
+}
+
+// scrubWording removes a wording that came from an erased chat or ticket.
+func (r *eraser) scrubWording(w *Wording) {
+	if loadOr(r.tx, &Chat{Number: w.Number}).Erased() || loadOr(r.tx, &Ticket{Number: w.Number}).Erased() {
+		r.removeWording(w)
+	}
+}
+
+// removeWording deletes a wording, and the phrasing or unedited draft that was made from it.
+func (r *eraser) removeWording(w *Wording) {
+	remove(r.state, w)
+
+	onlyReplacedMention := r.person.redactFrom(&w.Replaced, r.meta.Level)
+	if w.State != WordingAdded || onlyReplacedMention || !r.has(featureEraseAlone) {
+		return
+	}
+
+	w.Replaced = "" // it may be the person's too, so it is not restored
+	r.revertFAQ(get[FAQ](r.state, faqKey(w.Target())), w)
+	for _, later := range find[Wording](r.state, wordingsIn(WordingAdded)) {
+		if later.Replaced == w.Text {
+			later.Replaced = ""
+			put(r.state, later)
+		}
+	}
+}
+
+// scrubDraftFAQ removes the person from a draft, which may have begun as a patron's question.
+func (r *eraser) scrubDraftFAQ(faq *FAQ) {
+	if faq.State == FAQDraft && r.person.redactFAQ(faq, r.meta.Level) {
+		r.saveRedactedFAQ(faq)
+	}
+}
+
+// redactFAQ removes the person from a question and its answer, and reports whether they were mentioned.
+func (p Person) redactFAQ(faq *FAQ, level uint64) bool {
+	inQuestion := p.redactFrom(&faq.Question, level)
+	return p.redactFrom(&faq.Answer, level) || inQuestion
+}
+
+// ApprovedPhrasings lists the phrasings and questions of FAQs that were taken from some chats and
+// tickets. It requires the right to erase.
+func (r Reader) ApprovedPhrasings(numbers []uint64) (texts []string) {
+	for _, w := range scanAuthorized[Wording](r, EraseRecords, wordingsIn(WordingAdded)) {
+		if !slices.Contains(numbers, w.Number) {
+			continue
+		}
+
+		texts = append(texts, w.Text)
+		if faq := load[FAQ](r.src, faqKey(w.Target())); faq != nil && w.Draft && faq.Updated == w.Settled {
+			texts = append(texts, faq.Question)
+		}
+	}
+	return withoutString(texts, "")
+}

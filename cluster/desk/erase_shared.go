@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strings"
+)
+
+// This file removes a person from the tickets and forwards that they share with others, and keeps
+// what those others sent. ownership.go defines what is whose.
+
+// selectsTicket reports whether a search for the person erases all of t.
+func (p Person) selectsTicket(src Source, t *Ticket) bool {
+	return p.owns(t.Name, t.Address()) && (t.Parent == 0 || !featureEraseAlone.enabledAt(FeatureLevel(src)))
+}
+
+// sparesChatTicket reports whether the ticket of an erased chat stays, because it is another person's.
+func (p Person) sparesChatTicket(src Source, t *Ticket) bool {
+	isAnothers := p != Person{} && t.Email != "" && !p.ownsTicket(src, t)
+	return isAnothers && featureEraseAlone.enabledAt(FeatureLevel(src))
+}
+
+// erasedForwards lists the forwards that are erased together with t.
+func erasedForwards(src Source, t *Ticket) (numbers []uint64) {
+	if !featureEraseAlone.enabledAt(FeatureLevel(src)) {
+		return t.Forwards
+	}
+
+	for _, forward := range forwardsOf(src, t) {
+		numbers = append(numbers, forward.Number)
+	}
+	return numbers
+}
+
+// withdrawTicket removes what other tickets and their forwards have taken from t, which is about to
+// be erased.
+func (r *eraser) withdrawTicket(t *Ticket) {
+	if t.Parent != 0 {
+		return
+	}
+
+	if moved := get[TicketEntry](r.state, entryKey(t.Number, 1)); moved != nil && t.SplitFrom != 0 {
+		r.removeCopiesOf(moved, erasedMask, false)
+	}
+
+	for _, forward := range r.copyHolders(t.Number) {
+		if forward.Parent == 0 || forward.Parent == t.Number {
+			continue
+		}
+
+		unrecorded := forward.SubjectFrom == 0 && strings.Contains(forward.Subject, t.Subject)
+		if forward.SubjectFrom == t.Number || unrecorded {
+			r.replaceSubject(forward, "Fwd: "+erasedMask)
+		}
+		if slices.Contains(t.Forwards, forward.Number) {
+			r.clearForwardCopy(forward)
+		}
+	}
+}
+
+// withdrawChat removes what another person's ticket has taken from a chat that is being erased.
+func (r *eraser) withdrawChat(chat *Chat, t *Ticket) {
+	if question := get[Line](r.state, lineKey(chat.Number, 1)); question != nil {
+		r.redactDerivedSubjects(&TicketEntry{Ticket: t.Number, Text: question.Body()})
+		r.redactTicket(chat, question, "")
+	}
+
+	r.removeFromThread(r.loadTicket(t.Number), func(e *TicketEntry) bool {
+		if e.Kind == EntryPublic && e.Ref == chat.Number {
+			e.Text = erasedMask
+			e.Name = ""
+		}
+		return true // any email may quote the chat
+	})
+	for _, number := range t.Forwards {
+		r.clearForwardCopy(r.loadTicket(number))
+	}
+}
+
+// clearForwardCopy erases all that a forward included. Other people's part of it is still in their
+// tickets.
+func (r *eraser) clearForwardCopy(forward *Ticket) {
+	r.removeFromThread(forward, func(e *TicketEntry) bool {
+		if e.What == ForwardCopy {
+			e.Text = erasedMask
+			e.Copied = nil
+			e.Cc = nil
+		}
+		return true
+	})
+}
+
+// leaveTicket removes the person from those contacts of another's ticket that are not lists of
+// addresses, and reports whether they were there. The next recipient takes over a forward.
+func (p Person) leaveTicket(t *Ticket) bool {
+	found := p.leaveOthers(&t.Others)
+	if t.Parent == 0 || !p.hasAddress(t.Email) {
+		return found
+	}
+
+	t.Name = ""
+	t.Email = ""
+	t.Verified = false
+	if len(t.Cc) > 0 {
+		t.Email = t.Cc[0]
+		t.Cc = t.Cc[1:]
+	}
+	return true
+}
+
+func (p Person) leaveOthers(others *[]OtherAddress) bool {
+	n := len(*others)
+	*others = slices.DeleteFunc(*others, func(o OtherAddress) bool { return p.hasAddress(o.Email) })
+	return len(*others) < n
+}
+
+// leaveEntry removes the person from another's entry, and reports whether it mentioned them.
+func (p Person) leaveEntry(src Source, e *TicketEntry, level uint64) bool {
+	listed := p.leaveOthers(&e.Others)
+	return p.redactMentions(src, e, level) || listed
+}
+
+// scrubEntry erases an entry of the person's in another patron's ticket, or redacts them from another's
+// entry. That entry's original email mentions them too, so only its attachments are kept.
+func (r *eraser) scrubEntry(found *TicketEntry) {
+	if !r.has(featureEraseAlone) {
+		r.legacyScrubEntry(found)
+		return
+	}
+
+	e := get[TicketEntry](r.state, found.key()) // scrubbing an earlier entry may have changed it
+	t := r.loadTicket(e.Ticket)
+	text := e.Text
+
+	switch {
+	case t == nil:
+	case r.person.ownsEntry(e):
+		r.eraseOwnEntry(e)
+	case e.What == ForwardCopy && containsAddress(e.Cc, r.person.Email) && !strings.Contains(text, erasedMask):
+		r.clearForwardCopy(t) // it has something of theirs that was not recognised
+		r.erasure.Tally.Mentions++
+	case r.person.leaveEntry(r.tx, e, r.meta.Level):
+		r.discardOriginal(e)
+		if e.Text != text {
+			r.removeContainers(e, len(e.Files))
+		}
+		r.erasure.Tally.Mentions++
+		r.entryRedacted(t, e)
+
+		if e.Text != text { // later emails may quote it
+			r.removeFromThread(t, func(other *TicketEntry) bool { return other.N == e.N })
+		}
+	}
+}
+
+func (r *eraser) eraseOwnEntry(e *TicketEntry) {
+	if m := r.mailOut(e.MailID); m != nil {
+		r.eraseMail(m)
+	}
+
+	r.erasure.Tally.Entries++
+	r.erasure.Tally.Files += e.originalMailCount()
+	r.removeCopiesOf(e, erasedMask, false)
+	r.eraseEntry(get[TicketEntry](r.state, e.key()))
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package mask
+
+import "testing"
+
+func TestWholeNamesMatchWhateverTheirAccents(t *testing.T) {
+	for name, marked := range map[string]string{
+		"José Núñez":  "«Jose Nunez», «JOSÉ\nNÚÑEZ», «Jose\u0301 Nun\u0303ez», not José, Nunez or Jose Nunezco",
+		"Zoe Andre":   "«Zoë Andre\u0301».",
+		"Jörg Weiß":   "«Joerg Weiss» or «Jorg WEISS»",
+		"Ann O'Brien": "«Ann O’Brien», «ann obrien»",
+		"राम शर्मा":   "«राम शर्मा» की किताब, रमा शर्मा",
+		"王小明":         "我是«王小明»，不是小明",
+	} {
+		p := Person{Name: name}
+		assertMasks(t, func(text string) string {
+			if p.Filter()([]byte("\xc3" + text)) {
+				text, _ = p.Redact(text)
+			}
+			return text
+		}, Redacted, marked)
+	}
+}
+
+func TestAddressDoesNotMatchWithinAnother(t *testing.T) {
+	assertMasks(t, func(text string) string {
+		text, _ = Person{Email: "ann@uni.edu"}.Redact(text)
+		return text
+	}, Redacted, "Ask «ann@uni.edu».Not jo.ann@uni.edu or ann@uni.edu.au")
+}
+
+func TestQuestionsLoseOnlyNames(t *testing.T) {
+	for _, c := range []struct{ name, text, want string }{
+		{"José Núñez", "Can Jose Nunez renew?", "Can renew?"},
+		{"Student", "Can a student book the piano room?", "Can a student book the piano room?"},
+		{"Will Page", "Will you scan a page?", "Will you scan a page?"},
+		{"王小明", "王小明可以续借吗", "可以续借吗"},
+		{"", "卡号4711可以续借吗", "卡号 可以续借吗"},
+		{"राम कुमार", "राम: क्या मैं किताब ले सकता हूँ?", "क्या मैं किताब ले सकता हूँ?"},
+	} {
+		if got := CleanQuestion(c.text, true, []string{c.name}); got != c.want {
+			t.Errorf("%q from %q: got %q, want %q", c.text, c.name, got, c.want)
+		}
+	}
+}
+
+func TestQuotationsAreFoundAfterRewrapping(t *testing.T) {
+	assertMasks(t, func(text string) string {
+		return ReplaceQuotations(text, "> Which PIN?\nIt is 4711,\nI think.", Redacted)
+	}, Redacted, ">> Which PIN?\n> «It is»\n> «4711, I think.»\n>\nI think.\n> hin")
+}

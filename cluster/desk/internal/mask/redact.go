@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package mask
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// RedactWord replaces every occurrence of w in text, ignoring case.
+func RedactWord(text, w string) (string, bool) {
+	return redactDelimited(text, w, func(rune) bool { return false })
+}
+
+// redactDelimited replaces the occurrences of a word, except those beside a character that joins them
+// to a longer one.
+func redactDelimited(text, w string, joins func(rune) bool) (string, bool) {
+	hay := []rune(text)
+	needle := []rune(w)
+	same := func(a, b rune) bool { return unicode.ToLower(a) == unicode.ToLower(b) }
+	var out []rune
+	found := false
+
+	for i := 0; i < len(hay); {
+		end := min(i+len(needle), len(hay))
+		insideWord := (i > 0 && joins(hay[i-1])) || (end < len(hay) && joins(hay[end]))
+		if insideWord || !slices.EqualFunc(hay[i:end], needle, same) {
+			out = append(out, hay[i])
+			i++
+			continue
+		}
+
+		out = append(out, []rune(Redacted)...)
+		i = end
+		found = true
+	}
+
+	return string(out), found
+}
+
+// minTruncatedLen is the length in bytes from which the beginning of a term is recognised.
+const minTruncatedLen = 4
+
+// RedactTruncated redacts the beginning of a term at the end of a text that was shortened with "…",
+// and reports whether there was one.
+func RedactTruncated(text string, terms ...string) (string, bool) {
+	start, cut := strings.CutSuffix(text, "…")
+	for _, term := range terms {
+		for n := len(term) - 1; cut && n >= minTruncatedLen; n-- {
+			if i := len(start) - n; i >= 0 && strings.EqualFold(start[i:], term[:n]) {
+				return start[:i] + Redacted, true
+			}
+		}
+	}
+	return text, false
+}
+
+// ReplaceCopies replaces each verbatim copy of a message that fills whole lines of a text.
+func ReplaceCopies(text, message, replacement string) string {
+	copies := slices.DeleteFunc(findSubstring(text, message), func(s span) bool {
+		startsLine := s.from == 0 || text[s.from-1] == '\n'
+		endsLine := s.to == len(text) || text[s.to] == '\n'
+		return !startsLine || !endsLine
+	})
+	return replaceSpans(text, copies, replacement)
+}
+
+// ReplaceQuotations replaces the lines of a text that quote a message with ">", however they were
+// wrapped. What the message itself quotes is another person's text, and is kept.
+func ReplaceQuotations(text, message, replacement string) string {
+	if !strings.Contains(text, ">") {
+		return text
+	}
+
+	isQuoted := func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), ">") }
+	padded := func(s string) string { return " " + strings.Join(strings.Fields(s), " ") + " " }
+	own := padded(strings.Join(slices.DeleteFunc(strings.Split(message, "\n"), isQuoted), " "))
+
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		quoted := strings.TrimLeft(line, "> \t")
+		if isQuoted(line) && quoted != "" && strings.Contains(own, padded(quoted)) {
+			lines[i] = strings.TrimSuffix(line, quoted) + replacement
+		}
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+
+	"refdesk/cluster/desk/internal/mask"
+)
+
+// This file finds and removes the copies of a ticket's content, for both redaction and erasure.
+
+// relatedTickets returns t, followed by the tickets that were ever merged with it or split from it,
+// directly or through others.
+func relatedTickets(src Source, t *Ticket) []*Ticket {
+	all := []*Ticket{t}
+	for i := 0; i < len(all) && len(t.Links) > 0; i++ {
+		for _, e := range scan[TicketEntry](src, Range{Prefix: string(all[i].key())}) {
+			relates := slices.Contains([]string{merged, mergedFrom, split, splitFrom}, e.What)
+			if !relates || slices.ContainsFunc(all, func(known *Ticket) bool { return known.Number == e.Ref }) {
+				continue
+			}
+			if other := load[Ticket](src, ticketKey(e.Ref)); other != nil {
+				all = append(all, other)
+			}
+		}
+	}
+	return all
+}
+
+// copyHolders returns the tickets and forwards that may repeat a ticket's content, including itself.
+// Staff reach only those that they may change.
+func (s *state) copyHolders(ticket uint64) (holders []*Ticket) {
+	related := relatedTickets(s.tx, hostOf(s.tx, s.loadTicket(ticket)))
+	for _, t := range append(related, forwardsOf(s.tx, related...)...) {
+		if _, err := s.ticketOrErased(t.Number); err == nil || s.env.Actor.Kind == NodeKind {
+			holders = append(holders, s.loadTicket(t.Number))
+		}
+	}
+	return holders
+}
+
+// removeFromThread calls change for each entry of t. change reports whether the entry had the content
+// that is being removed. From the first such entry on, the original emails are discarded, because
+// they quote earlier messages in parts that entries omit. It reports whether there was such an entry.
+func (s *state) removeFromThread(t *Ticket, change func(*TicketEntry) bool) (found bool) {
+	for _, e := range find[TicketEntry](s, Range{Prefix: string(t.key())}) {
+		text := e.Text
+		hashes := e.blobHashes()
+		found = change(e) || found
+		if !found {
+			continue
+		}
+
+		s.discardOriginal(e)
+		if e.Text != text {
+			s.removeContainers(e, len(e.Files))
+		}
+		if e.What == ForwardCopy {
+			s.releaseFiles(hashes...)
+		}
+	}
+
+	if found {
+		s.contentChanged(t)
+	}
+	return found
+}
+
+// contentChanged updates the outgoing emails and the search index of a ticket that has lost content.
+// An email that no recipient can have received yet is composed again.
+func (s *state) contentChanged(t *Ticket) {
+	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(t.key())}) {
+		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
+		unsent := (m.State == OutQueued || m.State == OutDeferred) && !m.Resent
+		if e == nil || e.MailID != m.ID || !unsent || !SameAddresses(m.To, e.Recipients) {
+			continue
+		}
+
+		s.clearResendCount(m.ID)
+		s.removeMail(m)
+		e.Mail = OutWanted
+		e.MailID = 0
+		put(s, e)
+		s.emitMailState(t, e)
+	}
+
+	s.redactMail(t)
+	s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueRedacted})
+}
+
+// removeCopiedFiles removes files of a ticket from the forwards that include them.
+func (s *state) removeCopiedFiles(ticket uint64, sources ...FileSource) {
+	for _, t := range s.copyHolders(ticket) {
+		for _, e := range find[TicketEntry](s, Range{Prefix: string(t.key())}) {
+			hashes := e.blobHashes()
+			n := len(e.Copied)
+			e.Copied = slices.DeleteFunc(e.Copied, func(f CopiedFile) bool { return slices.Contains(sources, f.source()) })
+			if len(e.Copied) < n {
+				put(s, e)
+				s.releaseFiles(hashes...)
+				s.contentChanged(t)
+			}
+		}
+	}
+}
+
+// removeCopiesOf removes a message and its files from forwards, and its quotations from later messages
+// and drafts. With pasted, it also removes copies that are not marked as quotations. It discards the
+// message's original email, so the caller must reload the entry.
+func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted bool) {
+	var sources []FileSource
+	for _, f := range entryFiles(s.tx, message) {
+		sources = append(sources, f.source)
+	}
+	s.removeCopiedFiles(message.Ticket, sources...)
+
+	body := messageBody(s.tx, message)
+	sections := forwardedTexts(s.tx, message)
+	rewrite := func(text string) string {
+		if pasted {
+			text = mask.ReplaceCopies(text, body, replacement)
+		}
+		return mask.ReplaceQuotations(text, body, replacement)
+	}
+
+	for _, t := range s.copyHolders(message.Ticket) {
+		s.rewriteDrafts(t, rewrite)
+		s.removeFromThread(t, func(e *TicketEntry) bool {
+			text := e.Text
+			switch {
+			case e.key() == message.key(), e.What == split && e.Ref == message.Ticket:
+				return true
+			case e.At < message.At:
+			case e.What == ForwardCopy:
+				for _, section := range sections {
+					e.Text = mask.ReplaceCopies(e.Text, section, replacement)
+				}
+				e.Text = rewrite(e.Text)
+			case e.From == FromPatron: // equal words from another person are not a copy
+				e.Text = mask.ReplaceQuotations(text, body, replacement)
+			default:
+				e.Text = rewrite(text)
+			}
+			return e.Text != text
+		})
+	}
+}
+
+// forwardedTexts returns the sections that a forward may have copied from a message.
+func forwardedTexts(src Source, message *TicketEntry) (texts []string) {
+	for _, item := range entryItems(src, loadOr(src, &Ticket{Number: message.Ticket}), message) {
+		texts = append(texts, item.Text)
+	}
+	return texts
+}
+
+// rewriteDrafts applies rewrite to all drafts in a ticket. They get a new version, so that an open page
+// cannot save the old text again unnoticed.
+func (s *state) rewriteDrafts(t *Ticket, rewrite func(string) string) {
+	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(t.key())}) {
+		form := d.Forward
+		if s.rewriteWords(d, rewrite) {
+			s.storeDraft(t, d)
+		}
+		if d.Forward.Text != form.Text || d.Forward.Subject != form.Subject {
+			s.storeForwardDraft(t, d)
+		}
+	}
+}
+
+// uploadsIn returns the files that staff have attached to a ticket's entries and drafts.
+func (s *state) uploadsIn(t *Ticket) (files []*File) {
+	var ids []string
+	for _, a := range find[attachments](s, Range{Prefix: string(t.key())}) {
+		ids = append(ids, a.Files...)
+	}
+	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(t.key())}) {
+		ids = append(ids, d.files()...)
+	}
+
+	for _, id := range unique(ids) {
+		if f := get[File](s, fileKey(id)); f != nil && !f.Gone() {
+			files = append(files, f)
+		}
+	}
+	return files
+}
+
+// EntryFile is an attachment of a ticket entry.
+type EntryFile struct {
+	Entry EntryRef
+	N     uint64 // from 1: the email's attachments, then the uploads by staff
+	Name  string
+	Size  uint64
+
+	source    FileSource
+	container bool
+}
+
+// EntryFiles lists the attachments of an entry that are still stored.
+func (r Reader) EntryFiles(e *TicketEntry) []EntryFile { return entryFiles(r.src, e) }
+
+func entryFiles(src Source, e *TicketEntry) (files []EntryFile) {
+	ref := EntryRef{e.Ticket, e.N}
+	for i, f := range e.Files {
+		if source := e.FileSource(i); source.Hash != "" {
+			files = append(files, EntryFile{
+				Entry: ref, N: uint64(i + 1), Name: FileName(f.Name), Size: f.Size, source: source, container: f.isContainer(),
+			})
+		}
+	}
+
+	for i, id := range loadOr(src, &attachments{Ticket: e.Ticket, Entry: e.N}).Files {
+		if f := load[File](src, fileKey(id)); f != nil && !f.Gone() {
+			files = append(files, EntryFile{
+				Entry: ref, N: uint64(len(e.Files) + i + 1), Name: f.Name, Size: f.Size, source: FileSource{Hash: f.Hash},
+			})
+		}
+	}
+	return files
+}

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
+)
+
+// RedactTicket permanently removes a word, a message or an attachment from a ticket, together with
+// its copies in original emails, quotations, forwards, drafts and the ticket's chat. Exactly one of
+// Word and Entry is set. A word that doesn't occur is NotFound (Field "word").
+type RedactTicket struct {
+	Ticket uint64
+	Word   string
+
+	Entry    uint64 // of Ticket itself, even if that was merged
+	File     uint64 // only this attachment; see EntryFile.N
+	Original bool   // only the original email, which may have text that the entry omits
+}
+
+// RedactsTickets reports whether the desk's feature level includes RedactTicket.
+func (r Reader) RedactsTickets() bool { return featureTicketRedaction.enabledAt(FeatureLevel(r.src)) }
+
+// Redactable reports whether an entry is a message that has not been removed as a whole.
+func (e *TicketEntry) Redactable() bool {
+	isMessage := e.N != 0 && e.Kind != EntrySystem && e.Kind != EntryMailOut
+	hasFiles := slices.ContainsFunc(e.Files, func(f MailFile) bool { return f.Size > 0 })
+	return isMessage && (hasFiles || (e.Text != redactedMask && e.Text != erasedMask))
+}
+
+func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
+	root, err := s.ticketOrErased(x.Ticket)
+	switch {
+	case err != nil:
+	case root.Erased():
+		err = refuseErased()
+	case (x.Entry == 0) == (x.Word == ""):
+		err = refuseField(Invalid, FieldEntry)
+	case x.Word != "":
+		err = x.redactWord(s)
+	default:
+		reply, err = x.redactEntry(s)
+	}
+	if err != nil {
+		return Reply{}, err
+	}
+
+	reply.Ticket = hostOf(s.tx, root).Number
+	reply.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
+	return reply, nil
+}
+
+func (x *RedactTicket) redactWord(s *state) error {
+	if !isPlainText(x.Word, 200) || strings.TrimSpace(x.Word) == "" {
+		return refuseField(Invalid, FieldWord)
+	}
+
+	found := false
+	holders := s.copyHolders(x.Ticket)
+	for _, t := range holders {
+		found = s.redactWordIn(t, x.Word) || found
+	}
+
+	for _, t := range holders {
+		chat := get[Chat](s, chatKey(t.Chat))
+		if chat == nil {
+			continue
+		}
+		if _, missing := (&RedactLine{Word: x.Word}).redactIn(s, chat); missing == nil {
+			s.removeFromThread(s.loadTicket(t.Number), func(*TicketEntry) bool { return true }) // any email may quote the chat
+			found = true
+		}
+	}
+
+	if !found {
+		return refuseField(NotFound, FieldWord)
+	}
+	return nil
+}
+
+// redactWordIn removes a word from one ticket or forward, and reports whether it occurred.
+func (s *state) redactWordIn(t *Ticket, word string) (found bool) {
+	rewrite := func(text string) string {
+		text, whole := mask.RedactWord(text, word)
+		text, truncated := mask.RedactTruncated(text, word)
+		found = found || whole || truncated
+		return text
+	}
+
+	t.Subject = rewrite(t.Subject)
+	t.Name = rewrite(t.Name)
+	for _, f := range s.uploadsIn(t) {
+		s.rewriteWords(f, rewrite)
+		put(s, f)
+	}
+	inHeaders := found // then any email may have it
+
+	found = redactNames(t.OtherNames, word) || found
+	found = s.redactFields(t.Department, t.Fields, word) || found
+	put(s, t)
+
+	s.rewriteDrafts(t, rewrite)
+	if p := get[FAQProposal](s, t.key()); p != nil && s.rewriteWords(p, rewrite) {
+		put(s, p)
+	}
+
+	inThread := s.removeFromThread(t, func(e *TicketEntry) bool {
+		name := e.Name
+		e.Name = rewrite(name)
+		return s.rewriteWords(e, rewrite) || e.Name != name || inHeaders
+	})
+	if found && !inThread {
+		s.contentChanged(t)
+	}
+	return found
+}
+
+func (x *RedactTicket) redactEntry(s *state) (reply Reply, err error) {
+	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
+	if e == nil || e.Kind == EntrySystem || e.Kind == EntryMailOut {
+		return Reply{}, refuseField(NotFound, FieldEntry)
+	}
+
+	switch {
+	case x.File != 0:
+		files := entryFiles(s.tx, e)
+		i := slices.IndexFunc(files, func(f EntryFile) bool { return f.N == x.File })
+		if i < 0 {
+			return Reply{}, refuseField(NotFound, FieldFile)
+		}
+		s.redactAttachment(e, files[i])
+	case x.Original:
+		s.discardOriginal(e)
+	default:
+		reply = s.dropProposalsAfter(e)
+		err = s.redactMessage(e)
+	}
+
+	for _, c := range s.answerCopies(e) {
+		s.contentChanged(s.loadTicket(c.Ticket))
+	}
+	return reply, err
+}
+
+// redactAttachment removes a file of an entry, and the copies that staff have attached elsewhere.
+func (s *state) redactAttachment(e *TicketEntry, f EntryFile) {
+	s.discardOriginal(e)
+	if int(f.N) <= len(e.Files) {
+		s.removeMailFile(e, int(f.N-1))
+		s.removeContainers(e, int(f.N-1))
+	}
+
+	for _, t := range s.copyHolders(e.Ticket) {
+		for _, upload := range s.uploadsIn(t) {
+			// A file has no hash of its own while it is a part of an email.
+			extracted := f.source.Part != 0 && upload.Name == f.Name && upload.Size == f.Size
+			if source := (FileSource{Hash: upload.Hash}); source == f.source || extracted {
+				s.removeCopiedFiles(t.Number, source)
+				s.removeFile(upload)
+				s.contentChanged(t)
+			}
+		}
+	}
+}
+
+// redactMessage removes the text and files of an entry, and the chat lines that it shows.
+func (s *state) redactMessage(e *TicketEntry) error {
+	s.redactDerivedSubjects(e)
+	s.removeCopiesOf(e, redactedMask, true)
+
+	for _, l := range linesOfEntry(s.tx, e) {
+		if _, err := (&RedactLine{Line: l.Line}).redactIn(s, get[Chat](s, chatKey(l.Chat))); err != nil {
+			return err
+		}
+	}
+
+	for _, c := range s.answerCopies(get[TicketEntry](s, e.key())) {
+		for _, f := range entryFiles(s.tx, c) {
+			s.redactAttachment(c, f)
+		}
+
+		c.Text = redactedMask
+		c.Answers = AnswerSpan{}
+		c.Truncated = false
+		c.Files = nil
+		c.Saved = nil
+		s.discardOriginal(c)
+	}
+	return nil
+}
+
+// redactDerivedSubjects redacts a subject that was taken from the beginning of a message.
+func (s *state) redactDerivedSubjects(message *TicketEntry) {
+	subject := firstWords(messageBody(s.tx, message))
+	if s.loadTicket(message.Ticket).Subject != subject {
+		return
+	}
+
+	for _, t := range s.copyHolders(message.Ticket) {
+		if strings.TrimPrefix(t.Subject, "Fwd: ") == subject {
+			s.replaceSubject(t, redactedMask)
+		}
+	}
+}
+
+// replaceSubject removes a ticket's subject, which all its emails repeat.
+func (s *state) replaceSubject(t *Ticket, subject string) {
+	t.Subject = subject
+	put(s, t)
+	s.removeFromThread(t, func(e *TicketEntry) bool {
+		e.Subject = ""
+		e.NewSubject = false
+		return true
+	})
+}
+
+// dropProposalsAfter deletes the FAQ proposals that may have an edited copy of a message.
+func (s *state) dropProposalsAfter(message *TicketEntry) (reply Reply) {
+	for _, t := range s.copyHolders(message.Ticket) {
+		if p := get[FAQProposal](s, t.key()); p != nil && message.At <= p.At {
+			remove(s, p)
+			reply = Reply{Value: ResultProposalDeleted, Staff: p.By}
+		}
+	}
+	return reply
+}

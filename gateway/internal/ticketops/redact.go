@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package ticketops
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// RedactionProblem says why nothing was redacted, in a sentence for staff.
+type RedactionProblem string
+
+func (p RedactionProblem) Error() string { return string(p) }
+
+// RedactionItem is a message, attachment or original email that can be redacted.
+type RedactionItem struct {
+	ID       string
+	Entry    *desk.TicketEntry
+	File     string // its name, if the item is an attachment
+	Original bool
+}
+
+// redactionID is the format of RedactionItem.ID: ticket, entry, file, and whether it is the original.
+const redactionID = "%d-%d-%d-%t"
+
+// RedactionItems lists what can be redacted of an entry: all of it, each attachment, and the original.
+func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem) {
+	id := func(file uint64, original bool) string {
+		return fmt.Sprintf(redactionID, e.Ticket, e.N, file, original)
+	}
+
+	if e.Redactable() {
+		items = append(items, RedactionItem{ID: id(0, false), Entry: e})
+	}
+	for _, f := range rd.EntryFiles(e) {
+		items = append(items, RedactionItem{ID: id(f.N, false), Entry: e, File: f.Name})
+	}
+	if e.Blob != "" && e.Kind != desk.EntrySystem {
+		items = append(items, RedactionItem{ID: id(0, true), Entry: e, Original: true})
+	}
+	return items
+}
+
+// Redact permanently removes either a word from a ticket, or the RedactionItem with an ID. Mistakes in
+// the input are a RedactionProblem.
+func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string) (desk.Reply, error) {
+	x := &desk.RedactTicket{Ticket: ticket, Word: strings.TrimSpace(word)}
+	if (x.Word == "") == (item == "") {
+		return desk.Reply{}, RedactionProblem("Either enter the text to redact, or choose a message or attachment.")
+	}
+	if item != "" {
+		if _, err := fmt.Sscanf(item, redactionID, &x.Ticket, &x.Entry, &x.File, &x.Original); err != nil {
+			return desk.Reply{}, RedactionProblem("Choose a message or attachment from the list.")
+		}
+	}
+
+	reply, err := o.Commit(ctx, "", x)
+	switch {
+	case errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldWord}):
+		err = RedactionProblem("No message contains that text. If it is inside an attachment or original email, redact that instead.")
+	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldWord}):
+		err = RedactionProblem("That text is too long. Enter a few words, or redact the whole message.")
+	case errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}):
+		err = RedactionProblem("That attachment has already been removed.")
+	case errors.Is(err, desk.ErrUpgradeRequired):
+		err = RedactionProblem("Tickets can be redacted once the desk has been upgraded to feature level 8.")
+	}
+	return reply, err
+}
