@@ -46,9 +46,13 @@ var digestHeadings = map[desk.QueueReason]string{
 	desk.QueueOverdue:    "Ticket %d is overdue in %s",
 	desk.QueueAssigned:   "New ticket %d for you in %s",
 	desk.QueueWaiting:    "Ticket %d is waiting in %s",
+
+	desk.QueueOwnAssigned: "Ticket %d was assigned to you in %s",
+	desk.QueueOwnMessage:  "New message on your ticket %d in %s",
+	desk.QueueOwnWaiting:  "Your ticket %d is waiting in %s",
 }
 
-// writeDigests queues the emails about unassigned tickets.
+// writeDigests queues the emails for queue subscribers and team addresses.
 func (b *Bridge) writeDigests(ctx context.Context) {
 	due := func(r desk.Reader, limit int) []desk.DueDigest { return r.DigestsDue(desk.At(b.cfg.Now()), limit) }
 	composeBatch(ctx, b, digestJob, due, func(d desk.DueDigest) error {

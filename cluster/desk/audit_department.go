@@ -35,6 +35,8 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				shownField("tickets only", x.TicketsOnly),
 				hiddenField("team email address", x.TeamEmail),
 				shownField("email address optional", x.EmailOptional),
+				shownField("form turned off", x.NoForm),
+				shownField("acknowledges only verified addresses", x.NoUnverifiedAck),
 				hiddenField("form texts", x.FormTitle+"\n", x.FormPrompt),
 			},
 			hoursAuditFields(x.Hours),

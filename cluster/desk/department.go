@@ -57,6 +57,9 @@ type Department struct {
 	EmailOptional bool   `since:"7"` // AskQuestion needs no email address
 	FormTitle     string `since:"7"` // "" = a translated default
 	FormPrompt    string `since:"7"` // label of the message; "" = a translated default
+
+	NoForm          bool `since:"8"` // the hosted form is neither shown nor accepted
+	NoUnverifiedAck bool `since:"8"` // only verified addresses get an acknowledgement
 }
 
 // PatronName returns the name shown to patrons: PublicName, or Name if that is empty.

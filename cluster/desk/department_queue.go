@@ -20,6 +20,10 @@ func (d *Department) HasQueueSettings() bool {
 	return d.TicketsOnly || d.EmailOptional || d.TeamEmail != "" || d.FormTitle != "" || d.FormPrompt != ""
 }
 
+// HasFormSwitches reports whether the desk's feature level includes Department.NoForm and
+// NoUnverifiedAck.
+func (r Reader) HasFormSwitches() bool { return featureFormSwitches.enabledAt(FeatureLevel(r.src)) }
+
 func (s *state) checkQueueSettings(d *Department) error {
 	invalid := func(label string) bool {
 		return checkShort(label, "", utf8.UTFMax*maxFormLabel) != nil || utf8.RuneCountInString(label) > maxFormLabel

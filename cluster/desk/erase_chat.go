@@ -151,6 +151,6 @@ func (r *eraser) choiceFields(chat *Chat) (out []Field) {
 func (r *eraser) forgetSender(addr string) {
 	if addr != "" {
 		remove(r.state, &sender{Email: lower(addr)})
-		remove(r.state, &spammer{Email: lower(addr)})
+		removeAll[spammer](r.state, blocksOf(addr))
 	}
 }

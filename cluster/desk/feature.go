@@ -527,6 +527,22 @@ const (
 	// featureTicketRedaction adds RedactTicket.
 	featureTicketRedaction feature = level8
 
+	// featureScopedSpam limits a spam block to one department, blocks senders on its form, and lets
+	// retention delete the text of spam.
+	featureScopedSpam feature = level8
+
+	// featureStaffMailUnbudgeted keeps what staff send out of the limits on automatic email.
+	featureStaffMailUnbudgeted feature = level8
+
+	// featureFormSwitches adds Department.NoForm and NoUnverifiedAck.
+	featureFormSwitches feature = level8
+
+	// featureOwnTicketNotices extends queue subscriptions to the subscriber's own tickets.
+	featureOwnTicketNotices feature = level8
+
+	// featureMaskNewSubjects masks card numbers when a ticket is renamed.
+	featureMaskNewSubjects feature = level8
+
 	// featureDepartures skips references to accounts and departments that have left.
 	featureDepartures feature = level8
 

@@ -31,7 +31,7 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 
 	for _, m := range s.sameMessageID(x) {
 		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
-		if e != nil && s.now.Sub(m.At) < duplicateWindow && x.duplicates(m, e) {
+		if e != nil && s.now.Sub(m.At) < duplicateWindow && x.duplicates(m, e) && !s.isSpamElsewhere(e.Ticket, x.Department) {
 			return e
 		}
 	}

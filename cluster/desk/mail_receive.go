@@ -21,6 +21,10 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 		return s.receiveColleague(x, m)
 	}
 
+	if m.ticket != nil && x.Kind == MailHuman && s.isSpamElsewhere(m.ticket.Number, x.Department) {
+		m.ticket = nil
+	}
+
 	if m.ticket != nil {
 		if reply, held := s.holdOnParent(x, m.ticket); held {
 			return reply
@@ -34,7 +38,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 			redirected.Department = m.ticket.Department
 			x = &redirected
 		}
-	} else if first := s.repeatedQuestion(x); first != nil {
+	} else if first := s.repeatedQuestion(x); first != nil && !s.isSpamElsewhere(first.Ticket, x.Department) {
 		return s.addCopy(x, first)
 	}
 
@@ -182,7 +186,7 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 	}
 
 	if flood {
-		if t := s.floodTicket(x.From); t != nil {
+		if t := s.floodTicket(x.From); t != nil && !s.isSpamElsewhere(t.Number, x.Department) {
 			return s.addMailEntry(x, t, e, ResultEntry)
 		}
 	}

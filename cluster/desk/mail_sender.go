@@ -26,6 +26,8 @@ type sender struct {
 	Acks  []Time
 	Flood uint64 // the ticket that holds the flood
 	Last  Time
+
+	StaffMails []Time `since:"8"` // see allowStaffMail
 }
 
 type sentMail struct {
@@ -104,6 +106,24 @@ func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
 	return true
 }
 
+// allowStaffMail is like allowAutomaticMail, for email that staff have written. It counts separately
+// and has no desk-wide budget, so that strangers cannot use up its limit.
+func (s *state) allowStaffMail(email string, daily int) bool {
+	if !s.has(featureStaffMailUnbudgeted) {
+		return s.allowAutomaticMail(email, daily, daily)
+	}
+
+	rec := s.sender(email)
+	rec.StaffMails = slices.DeleteFunc(slices.Clone(rec.StaffMails), func(at Time) bool { return s.now.Sub(at) >= senderTTL })
+	if len(rec.StaffMails) >= daily {
+		return false
+	}
+
+	rec.StaffMails = append(rec.StaffMails, s.now)
+	put(s, rec)
+	return true
+}
+
 // The keys of the sender records that count automatic mail to all addresses together.
 const (
 	defaultBudgetKey = "*"
@@ -131,7 +151,9 @@ func (r Reader) AutomaticMailLimited(now Time) bool {
 // takeAutomaticMailBudget takes one automatic email from the desk-wide hourly budget, and reports whether
 // there was any left. Per-address limits don't stop forged senders, who are all different.
 func (s *state) takeAutomaticMailBudget() bool {
-	if !s.has(featureAckLimit) {
+	_, staffByEmail := s.env.Command.(*IngestStaffMail)
+	causedByStaff := staffByEmail || s.staffActor() != ""
+	if !s.has(featureAckLimit) || (causedByStaff && s.has(featureStaffMailUnbudgeted)) {
 		return true
 	}
 

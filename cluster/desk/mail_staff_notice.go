@@ -84,8 +84,12 @@ func (s *state) noticeApplies(n *StaffNotice) bool {
 		return true
 	}
 
-	subscribed := s.staffMailOn() && get[StaffMail](s, staffKey(n.Account)) != nil
-	return subscribed && !t.Masked() && !t.Spam && t.Assignee == n.Account && s.mayAnswer(p, t)
+	return s.answersByEmail(n.Account) && !t.Masked() && !t.Spam && t.Assignee == n.Account && s.mayAnswer(p, t)
+}
+
+// answersByEmail reports whether an account gets its tickets as emails that it can reply to.
+func (s *state) answersByEmail(account string) bool {
+	return s.staffMailOn() && get[StaffMail](s, staffKey(account)) != nil
 }
 
 // StaffNotices lists the staff notifications that have yet to be composed. Nodes only.

@@ -73,7 +73,7 @@ func (x *ReachPatron) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
 	case chat.Email != "":
 		return Reply{}, refuseField(Exists, FieldEmail)
-	case !s.allowAutomaticMail(x.Email, maxReachMailsPerDay, maxReachMailsPerDay):
+	case !s.allowStaffMail(x.Email, maxReachMailsPerDay):
 		return Reply{}, refuseField(Busy, FieldEmail)
 	}
 

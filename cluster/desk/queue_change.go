@@ -20,6 +20,11 @@ const (
 	QueueOverdue    QueueReason = "overdue"
 	QueueAssigned   QueueReason = "assigned" // on arrival, for example by an OptionRoute
 	QueueWaiting    QueueReason = "waiting"  // see recomposeDigest
+
+	// Reasons that concern the recipient's own ticket, like QueueAssigned.
+	QueueOwnAssigned QueueReason = "assigned to you"
+	QueueOwnMessage  QueueReason = "new message"
+	QueueOwnWaiting  QueueReason = "waiting for you" // for any other reason, such as the end of a snooze
 )
 
 // needsStaff reports whether a ticket is on the New or Open list.
@@ -49,7 +54,8 @@ func (s *state) trackTicket(number uint64) {
 	}
 }
 
-// updateQueues runs after each command, and handles the tickets that have entered or left a queue.
+// updateQueues runs after each command, and handles the tickets that have entered or left a queue,
+// or have news for their assignee.
 func (s *state) updateQueues() {
 	for _, c := range s.ticketChanges {
 		t := get[Ticket](s, ticketKey(c.number))
@@ -69,7 +75,11 @@ func (s *state) updateQueues() {
 		case c.before == nil && t.needsStaff():
 			assigned := StaffNotice{Ticket: t.Number, Account: t.Assignee, Kind: StaffAssigned}
 			if get[StaffNotice](s, assigned.key()) == nil { // otherwise the assignee gets that email
-				s.notifyQueue(t, QueueAssigned)
+				s.notifySubscribedAssignee(t, QueueAssigned)
+			}
+		case s.has(featureOwnTicketNotices) && s.queuePolicy == queueNotify && t.needsStaff() && t.Assignee != "":
+			if reason := c.ownReason(t); reason != "" && !s.answersByEmail(t.Assignee) {
+				s.notifySubscribedAssignee(t, reason)
 			}
 		}
 	}
@@ -85,6 +95,25 @@ func (c ticketChange) reason(t *Ticket) QueueReason {
 		return QueueUnassigned
 	}
 	return QueueReopened
+}
+
+// ownReason returns what the assignee of an existing ticket that needs staff is told, or "".
+func (c ticketChange) ownReason(t *Ticket) QueueReason {
+	switch {
+	case c.before.Assignee != t.Assignee:
+		return QueueOwnAssigned
+	case t.Back && !c.before.Back:
+		return QueueOwnWaiting
+	case t.Unread > c.before.Unread:
+		return QueueOwnMessage
+	case !c.before.needsStaff():
+		return QueueOwnWaiting
+	}
+	return ""
+}
+
+func (r QueueReason) isForAssignee() bool {
+	return r == QueueAssigned || r == QueueOwnAssigned || r == QueueOwnMessage || r == QueueOwnWaiting
 }
 
 // queuePolicy says which notifications the tickets that a command puts in a queue will cause.

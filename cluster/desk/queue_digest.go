@@ -49,6 +49,13 @@ func (s *state) notifyQueue(t *Ticket, reason QueueReason) {
 	}
 }
 
+// notifySubscribedAssignee adds a ticket to its assignee's digest, unless they are the actor.
+func (s *state) notifySubscribedAssignee(t *Ticket, reason QueueReason) {
+	if t.Assignee != s.staffActor() {
+		s.addToDigest(QueueRecipient{Account: t.Assignee}, t, reason)
+	}
+}
+
 // recomposeDigest deletes an unsent queue notification, and adds its tickets to the next one.
 func (s *state) recomposeDigest(m *MailOut) {
 	s.removeMail(m)
@@ -56,11 +63,16 @@ func (s *state) recomposeDigest(m *MailOut) {
 	for _, number := range m.Tickets {
 		t := loadOr(s.tx, &Ticket{Number: number})
 		reason := QueueWaiting
-		if t.Assignee != "" {
+		recipients := queueRecipients(s.tx, t.Queue())
+		switch {
+		case t.Assignee != "" && s.has(featureOwnTicketNotices):
+			reason = QueueOwnWaiting
+			recipients = []QueueRecipient{{Account: t.Assignee}}
+		case t.Assignee != "":
 			reason = QueueAssigned
 		}
 
-		for _, to := range queueRecipients(s.tx, t.Queue()) {
+		for _, to := range recipients {
 			if slices.Contains(m.To, to.address(s.tx)) {
 				s.addToDigest(to, t, reason)
 			}
@@ -93,7 +105,7 @@ func (to QueueRecipient) needsNotice(src Source, t *Ticket, reason QueueReason) 
 	if !t.needsStaff() || t.Erased() || to.address(src) == "" || !to.follows(src, t) {
 		return false
 	}
-	if reason == QueueAssigned {
+	if reason.isForAssignee() {
 		return to.Account != "" && t.Assignee == to.Account
 	}
 	return t.Assignee == ""

@@ -5,6 +5,7 @@ package desk
 import "slices"
 
 // queueSubscription records that a staff member is emailed about a department's unassigned tickets.
+// Any subscription also covers their own tickets, in all departments.
 type queueSubscription struct {
 	Department string
 	Account    string
@@ -97,8 +98,14 @@ func (to QueueRecipient) follows(src Source, t *Ticket) bool {
 		return to.Team == t.Queue() && !ticketObject(src, t).Urgent
 	}
 
+	subscribed := isSubscribed(src, t.Queue(), to.Account)
+	if !subscribed && t.Assignee == to.Account && featureOwnTicketNotices.enabledAt(FeatureLevel(src)) {
+		isOwn := func(q *queueSubscription) bool { return q.Account == to.Account }
+		subscribed = slices.ContainsFunc(scan[queueSubscription](src, Range{}), isOwn)
+	}
+
 	who := subjectOf(src, StaffActor(to.Account, ""))
-	return isSubscribed(src, t.Queue(), to.Account) && Can(who, ReadTicket, ticketObject(src, t))
+	return subscribed && Can(who, ReadTicket, ticketObject(src, t))
 }
 
 // queueRecipients lists a department's subscribers and its team address.

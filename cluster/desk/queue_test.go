@@ -276,3 +276,45 @@ func TestTicketsOnlyTakesNoChats(t *testing.T) {
 	s.assertRefused(desk.PatronActor("other"), &desk.OpenChat{ID: "1", Department: "digital", Question: "Hi"}, desk.Offline)
 	s.assertRefused(ana, &desk.TransferChat{Chat: chat, Department: "digital"}, desk.Offline)
 }
+
+func TestSubscriptionCoversOwnTickets(t *testing.T) {
+	s := newQueueStore(t)
+	n := s.ingest("mia@patron.test", "reference")
+	patronReplies := func() {
+		s.receiveMail("mia@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	}
+
+	s.do(byBen, &desk.AssignTicket{Ticket: n, To: "ana"})
+	s.do(byAdmin, &desk.AssignTicket{Ticket: s.ingest("noor@patron.test", "digital"), To: "ana"})
+	s.expectDigests("ana 1 assigned to you", "ana 2 assigned to you")
+
+	patronReplies()
+	s.expectDigests("ana 1 new message")
+
+	patronReplies()
+	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketPending})
+	s.do(ana, &desk.AssignTicket{Ticket: s.ingest("ida@patron.test", "reference"), To: "ana"})
+	s.expectDigests()
+
+	patronReplies()
+	s.expectDigests("ana 1 new message")
+
+	s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(day)})
+	s.advance(day)
+	s.expectDigests("ana 1 waiting for you")
+
+	s.do(byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
+	s.do(ana, &desk.SetStaffMail{Account: "ana", On: true})
+	patronReplies()
+	s.expectDigests()
+	s.view(node, func(r desk.Reader) {
+		if got := r.StaffNotices(10); len(got) != 1 {
+			t.Errorf("answering by email: got %d notices, want 1", len(got))
+		}
+	})
+
+	s.do(ana, &desk.SetStaffMail{Account: "ana"})
+	s.do(ana, &desk.SetQueueSubscriptions{Account: "ana"})
+	patronReplies()
+	s.expectDigests()
+}

@@ -255,9 +255,9 @@ var recordTypes = []recordType{
 	{
 		zero:    &spammer{},
 		indexes: []Index{byTime},
-		expire:  expireBy(byTime, func(_ *state, m *spammer) Time { return m.Last.Add(spammerTTL) }),
+		expire:  expireBy(byTime, func(_ *state, m *spammer) Time { return m.ends() }),
 		holds:   "senders marked as spam",
-		until:   "staff undo it, or the retention period has passed since the last email; at most a year",
+		until:   "staff undo it, or the retention period has passed since the last message; at most a year, or 30 days on a form",
 		why:     "staff only need to mark a sender once",
 		patrons: KeptMail,
 	},

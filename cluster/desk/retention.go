@@ -119,7 +119,7 @@ func (s *state) expireConversations() int {
 	if s.closeAnswered() {
 		return s.expireBatchSize()
 	}
-	return s.maskExpired() + s.expireTexts() + s.sweepOld()
+	return s.maskExpired() + s.expireTexts() + s.sweepOld() + s.sweepOldSpam()
 }
 
 // maskExpired masks a limited number of chats and tickets. It returns how many records it changed.
@@ -244,6 +244,7 @@ func (s *state) maskTicket(t *Ticket) int {
 	t.Waiting = nil
 	put(s, t)
 	s.emitTicket(t, Event{Kind: TicketChanged, Value: ValueMasked})
+	s.deleteSpamText(t)
 	return n
 }
 

@@ -82,11 +82,7 @@ func (s *state) expireTexts() int {
 	}
 
 	updatedAt := func(t *Ticket) Time { return t.Updated }
-	entries, more := removeTexts(s, updatedAt, func(e *TicketEntry) uint64 { return e.Seq }, func(t *Ticket) Event {
-		t.Entries = 0
-		t.Subject = "–"
-		return Event{Ticket: t.Number, Department: t.Department}
-	})
+	entries, more := removeTexts(s, updatedAt, entrySeq, clearTicketText)
 	if more {
 		return s.expireBatchSize()
 	}
@@ -107,19 +103,32 @@ func removeTexts[C, L any, PC recordPointer[C], PL recordPointer[L]](
 			return n, false
 		}
 
-		var seqs []uint64
-		for _, l := range find[L, PL](s, Range{Prefix: string(c.key())}) {
-			seqs = append(seqs, seq(l))
-			remove(s, l)
-		}
-
-		gone := clear(c)
-		put(s, c)
-		s.emitGone(gone, seqs)
-		n += len(seqs) + 1
+		n += removeText(s, c, seq, clear)
 	}
 
 	return n, len(found) == s.maskBatchSize()
+}
+
+// removeText is removeTexts for one chat or ticket.
+func removeText[C, L any, PC recordPointer[C], PL recordPointer[L]](s *state, c PC, seq func(PL) uint64, clear func(PC) Event) int {
+	var seqs []uint64
+	for _, l := range find[L, PL](s, Range{Prefix: string(c.key())}) {
+		seqs = append(seqs, seq(l))
+		remove(s, l)
+	}
+
+	gone := clear(c)
+	put(s, c)
+	s.emitGone(gone, seqs)
+	return len(seqs) + 1
+}
+
+func entrySeq(e *TicketEntry) uint64 { return e.Seq }
+
+func clearTicketText(t *Ticket) Event {
+	t.Entries = 0
+	t.Subject = "–"
+	return Event{Ticket: t.Number, Department: t.Department}
 }
 
 // emitGone tells the search index which lines to remove, with an event for each run of consecutive seqs.

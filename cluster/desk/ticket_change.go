@@ -282,9 +282,20 @@ func (x *SetTicketSubject) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	t.Subject = x.Subject
+	t.Subject = s.maskNewSubject(x.Subject)
 	return s.saveTicket(t, ValueSubject, ""), nil
 }
+
+// maskNewSubject masks card numbers in a subject that staff give to an existing or pending ticket.
+func (s *state) maskNewSubject(subject string) string {
+	if s.has(featureMaskNewSubjects) {
+		subject, _ = s.maskLiveCards(subject)
+	}
+	return subject
+}
+
+// FieldOwnAddress is the Error.Field for a patron or recipient whose email would come back to the desk.
+const FieldOwnAddress = "own_address"
 
 // SetTicketRequester corrects a ticket's requester and Cc list. An empty Name or Email is left
 // unchanged. Use ResendEntry to resend emails that failed.

@@ -238,7 +238,8 @@ func (s *state) emitMailState(t *Ticket, e *TicketEntry) Reply {
 
 // acknowledge requests an automatic acknowledgement, subject to the rate limits on automatic email.
 func (s *state) acknowledge(t *Ticket, to string, hourly, daily int) {
-	if t.Acked || to == "" || !s.allowAutomaticMail(to, hourly, daily) {
+	turnedOff := !t.Verified && loadOr(s.tx, &Department{ID: t.Department}).NoUnverifiedAck
+	if t.Acked || to == "" || turnedOff || !s.allowAutomaticMail(to, hourly, daily) {
 		return
 	}
 	t.Acked = true

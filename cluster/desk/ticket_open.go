@@ -287,7 +287,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 		}
 
 		if x.Subject != "" && x.Subject != t.Subject {
-			t.Subject = x.Subject
+			t.Subject = s.maskNewSubject(x.Subject)
 			s.saveTicket(t, ValueSubject, "")
 		}
 		if err := x.answer(s, t, original); err != nil {
@@ -486,8 +486,13 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldFile)
 	}
 
-	t := x.open(s, "")
-	s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
+	t := s.fileBlockedPost(x, form)
+	if t == nil {
+		t = x.open(s, "")
+		if !form.NoUnverifiedAck { // even if the ticket was routed to another department
+			s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
+		}
+	}
 
 	reply := Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}
 	if t.Department != form.ID {
@@ -514,7 +519,18 @@ func (x *AskQuestion) open(s *state, assignee string) *Ticket {
 
 	t.Unread = 1
 	t.Fields = answers
-	s.addEntry(t, TicketEntry{
+	s.addEntry(t, x.entry(s, form))
+
+	if assignee != "" {
+		s.assign(t, assignee, "")
+		s.cover(t)
+	}
+	return t
+}
+
+// entry returns the ticket entry for a question that was asked on a department's form.
+func (x *AskQuestion) entry(s *state, form *Department) TicketEntry {
+	return TicketEntry{
 		Kind:     EntryPublic,
 		From:     FromPatron,
 		Name:     x.Name,
@@ -524,13 +540,7 @@ func (x *AskQuestion) open(s *state, assignee string) *Ticket {
 		Blob:     x.Blob,
 		BlobSize: x.BlobSize,
 		Files:    x.Files,
-	})
-
-	if assignee != "" {
-		s.assign(t, assignee, "")
-		s.cover(t)
 	}
-	return t
 }
 
 // TakesQuestionFiles reports whether the desk's feature level includes AskQuestion.Files.

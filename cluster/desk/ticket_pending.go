@@ -26,7 +26,7 @@ func (p *PendingTicket) key() key     { return key("").num(p.Chat) }
 
 // awaitAddress asks the patron for an address, and stores the ticket that is to be opened then.
 func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
-	p := &PendingTicket{Chat: chat.Number, Department: x.Department, Subject: x.Subject, By: s.staffActor(), At: s.now}
+	p := &PendingTicket{Chat: chat.Number, Department: x.Department, Subject: s.maskNewSubject(x.Subject), By: s.staffActor(), At: s.now}
 	if was := get[PendingTicket](s, p.key()); was != nil && p.Subject == "" {
 		p.Subject = was.Subject
 	}
@@ -166,7 +166,7 @@ func (t *Ticket) legacyTakesAddress(own *Ticket, email string) bool {
 // redirectTicket gives a ticket the address of a chat, and resends what went to the old address.
 func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 	s.setRequester(t, t.Name, chat.Email)
-	if !s.allowAutomaticMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay, correctionsPerDay) {
+	if !s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
 		return
 	}
 

@@ -2,26 +2,13 @@
 
 package desk
 
-import "time"
+import (
+	"cmp"
+)
 
-// spammerTTL is how long a sender of spam is remembered after their last email, at most.
-const spammerTTL = 365 * 24 * time.Hour
-
-// spammer is an address whose new emails are filed in a ticket marked as spam. Its replies in other
-// threads are not affected.
-type spammer struct {
-	Email   string // lower case
-	Checked bool   // the spam was authenticated; if not, authenticated mail is exempt
-	Ticket  uint64
-	Last    Time // time of its last email
-}
-
-func (m *spammer) table() Table     { return "spammer" }
-func (m *spammer) key() key         { return key("").word(m.Email) }
-func (m *spammer) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(m.Last)))}} }
-
-// MarkSpam marks a ticket as spam, and files its sender's future emails there. If Not is set, it
-// undoes both, and the ticket returns with everything received meanwhile.
+// MarkSpam marks a ticket as spam, and files there what its sender later sends to the same
+// department. If Not is set, it undoes both, and the ticket returns with everything received
+// meanwhile.
 type MarkSpam struct {
 	Ticket uint64
 	Not    bool
@@ -53,9 +40,7 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 func (s *state) markSpam(t *Ticket) {
 	t.Spam = true
 	s.endPostponement(t)
-	if m := s.spamSender(t); m != nil {
-		put(s, m)
-	}
+	s.blockSender(t)
 }
 
 // unmarkSpam clears a ticket's spam flag and unblocks its sender. The caller calls updateState.
@@ -64,88 +49,45 @@ func (s *state) unmarkSpam(t *Ticket) {
 		return
 	}
 	t.Spam = false
-	if m := s.spamSender(t); m != nil {
-		remove(s, m)
-	}
+	s.unblockSender(t)
 }
 
-// forgetSpammer unblocks the sender whose emails are filed in a ticket that is being masked. Each of
-// their emails restarts its retention period, so they have been silent for that long.
-func (s *state) forgetSpammer(t *Ticket) {
-	if !s.has(featureSpammerRetention) {
+// isSpamElsewhere reports whether another department than this one has marked a ticket as spam.
+// Email to this department must not be filed there, because its staff would never see it.
+func (s *state) isSpamElsewhere(number uint64, department string) bool {
+	if !s.has(featureScopedSpam) {
+		return false
+	}
+	t := s.resolveTicket(number)
+	return t != nil && t.Spam && t.Department != intakeDepartment(s.tx, department)
+}
+
+// deleteSpamText deletes the entries and subject of a masked ticket if it is spam, or belongs to a
+// ticket that is.
+func (s *state) deleteSpamText(t *Ticket) {
+	if !s.has(featureScopedSpam) || !t.Masked() || t.Erased() || t.Entries == 0 {
 		return
 	}
-	if m := s.spamSender(t); m != nil && loadOr(s.tx, m).Ticket == t.Number {
-		remove(s, m)
+	if !t.Spam && t.Parent == 0 && t.Merged == 0 {
+		return
+	}
+
+	if root := s.resolveTicket(cmp.Or(t.Parent, t.Number)); root != nil && root.Spam {
+		removeText(s, t, entrySeq, clearTicketText)
 	}
 }
 
-// spamSender returns the sender to block if t is spam: the author of its first email. It returns
-// nil if that email was forwarded or came from staff.
-func (s *state) spamSender(t *Ticket) *spammer {
-	e := get[TicketEntry](s, entryKey(t.Number, 1))
-	if e == nil || e.Kind != EntryMailIn || e.From != FromPatron || e.PassedOn {
-		return nil
+// sweepOldSpam deletes the text of spam that was masked before featureScopedSpam. It returns the
+// number of records read.
+func (s *state) sweepOldSpam() int {
+	if !s.has(featureScopedSpam) {
+		return 0
 	}
 
-	id := authorAddress(e.Email, e.Others)
-	if id == "" || s.staffWithAddress(e.Email) != "" {
-		return nil
-	}
-	return &spammer{Email: id, Checked: e.Auth == AuthPass && id == lower(e.Email), Ticket: t.Number, Last: s.now}
-}
-
-// spamTicket returns the spam ticket for an email from a blocked sender, or nil if the email is not
-// spam.
-func (s *state) spamTicket(x *IngestMail) *Ticket {
-	id := authorAddress(x.From, x.Others)
-	m := get[spammer](s, key("").word(id))
-	if m == nil || !s.has(featureSpamSenders) || x.PassedOn {
-		return nil
-	}
-
-	// Forged spam must not block the address's real owner.
-	fromRealOwner := !m.Checked && x.Auth == AuthPass && id == lower(x.From)
-	if fromRealOwner || s.staffWithAddress(x.From) != "" {
-		return nil
-	}
-
-	t := s.resolveTicket(m.Ticket)
-	switch {
-	case t == nil || t.Masked():
-		t = s.newTicket(Ticket{
-			Department: x.Department,
-			Subject:    x.Subject,
-			Name:       x.FromName,
-			Email:      x.From,
-			Others:     x.Others,
-			Spam:       true,
-		})
-		m.Ticket = t.Number
-	case !t.Spam: // merged into a ticket that isn't spam
-		return nil
-	}
-
-	t.ClosedAt = s.now // restart the retention period
-	m.Last = s.now
-	put(s, m)
-	return t
-}
-
-// SpamSender returns the blocked address whose emails are filed in a spam ticket, or "".
-func (r Reader) SpamSender(t *Ticket) string {
-	if t.Spam && t.BySMS() {
-		return t.Phone
-	}
-
-	e := load[TicketEntry](r.src, entryKey(t.Number, 1))
-	if e == nil || !t.Spam {
-		return ""
-	}
-
-	m := load[spammer](r.src, key("").word(authorAddress(e.Email, e.Others)))
-	if m == nil || m.Ticket != t.Number {
-		return ""
-	}
-	return m.Email
+	return sweepRecords(s, "spam-text", func(t *Ticket) (expired bool) {
+		if get[lateAddition](s, key("").num(t.Number)) == nil { // otherwise it will be masked again
+			s.deleteSpamText(t)
+		}
+		return false
+	})
 }

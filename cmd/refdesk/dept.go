@@ -60,6 +60,8 @@ func deptSet(ctx context.Context, in *invocation) error {
 	f.StringVar(&d.TeamEmail, "team-email", "", "email `ADDRESS` that gets the numbers of unassigned tickets")
 	f.Uint64Var(&d.AnswerWithin, "response-target", 0, "opening `HOURS` until a ticket is overdue (0: one working day)")
 	f.BoolVar(&d.EmailOptional, "email-optional", false, "accept forms without an email address")
+	f.BoolVar(&d.NoForm, "no-form", false, "turn off the question form")
+	f.BoolVar(&d.NoUnverifiedAck, "no-unverified-ack", false, "send acknowledgements only to verified addresses")
 	f.StringVar(&d.FormTitle, "form-title", "", "`HEADING` of the question form")
 	f.StringVar(&d.FormPrompt, "form-prompt", "", "`LABEL` of the question form's message box")
 	f.BoolVar(&d.Default, "default", false, "send patrons here if they haven't chosen a department")
@@ -98,7 +100,9 @@ func deptSet(ctx context.Context, in *invocation) error {
 		return skipExisting(*ifNotExists, id, err)
 	}
 
-	if d.TicketsOnly {
+	if d.TicketsOnly && d.NoForm {
+		fmt.Fprintf(in.stdout, "%s (%s) takes tickets only. Its form is turned off.\n", d.Name, d.ID)
+	} else if d.TicketsOnly {
 		fmt.Fprintf(in.stdout, "%s (%s) takes tickets only. Its form is at /form/%s.\n", d.Name, d.ID, d.ID)
 	} else {
 		fmt.Fprintf(in.stdout, "%s (%s) is open: %s, %s.\n", d.Name, d.ID, rota.FormatHours(d.Hours), d.TimeZone)

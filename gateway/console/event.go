@@ -218,7 +218,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.TicketOpened: firstText(
 		textIf("Chat $chat is now ticket $ticket: $subject.", eventView.fromOwnChat, not(eventView.alreadyConfirmed)),
 		textWithHintIf("New ticket $about – $queue$channel.", " To open it, reply with its number.",
-			not(eventView.byMe), eventView.unassigned),
+			not(eventView.byMe), eventView.unassigned, not(eventView.spam)),
 	),
 	desk.TicketAssigned: firstText(
 		textIf("Ticket $about is yours again.", hasN(desk.TicketReturned), eventView.toMe, eventView.ownTicket),

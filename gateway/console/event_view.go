@@ -255,6 +255,8 @@ func (v eventView) patronReplied() bool {
 	return v.e.N != 1 && !v.byMe() && v.e.Entry > 1 && incoming && v.isResponsible()
 }
 
+func (v eventView) spam() bool { return v.ticket != nil && v.ticket.Spam }
+
 // incomingText reports whether a patron's text opened the ticket or was added to it.
 func (v eventView) incomingText() bool {
 	added := v.e.Kind == desk.EntryAdded && v.e.Value == string(desk.EntryPublic)

@@ -431,5 +431,7 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("Not assigned: no colleague or department is called %s.", echoInput(m.word))
 	}
 
-	return cc.editTicket(inv, ticketops.Assign(x), "Not assigned").withText("Ticket %d is now %s.", inv.ticket, whose)
+	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, ticketops.Assign(x))
+	answer := cc.outcomeOrFail(inv, result.Reply, err, "Not assigned")
+	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).withWarning(result.Warning)
 }

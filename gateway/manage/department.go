@@ -167,6 +167,14 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		}
 	}
 
+	hasSwitches, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasFormSwitches)
+	if err != nil {
+		return nil, err
+	}
+	if (d.NoForm || d.NoUnverifiedAck) && !hasSwitches {
+		return nil, invalid("form", "The form and acknowledgements can be turned off once the desk has been upgraded to feature level 8.")
+	}
+
 	d.Backups = slices.Clone(d.Backups)
 	for i, b := range d.Backups {
 		d.Backups[i] = normalizeID(b)

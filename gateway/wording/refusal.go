@@ -194,6 +194,7 @@ var refusals = []refusalTemplate{
 	{desk.Invalid, fields{desk.FieldWhy}, "the reason must be one line of at most 500 bytes"},
 	{desk.Invalid, fields{desk.FieldTag}, "that is not one of the department's tags"},
 	{desk.Invalid, fields{desk.FieldEmail}, "that is not an email address"},
+	{desk.Invalid, fields{desk.FieldOwnAddress}, "one of this desk’s own email addresses can’t be the patron’s or on Cc"},
 	{desk.Invalid, fields{desk.FieldUntil}, "choose a day after today, within a year"},
 	{desk.Invalid, fields{desk.FieldRecipients}, "no recipient is selected, or a selected recipient is no longer on the ticket; please check the recipients on the ticket's page"},
 	{desk.Invalid, fields{desk.FieldCc}, "one of the Cc addresses is not a valid email address"},

@@ -24,11 +24,19 @@ var entryPoints = map[string]string{
 	"cmd/refdesk/":       "the command line",
 	"cmd/internal/node/": "the command line",
 	"gateway/console/":   "XMPP clients",
+	"gateway/xmpp/":      "XMPP clients",
 	"gateway/manage/":    "gateway/manage",
 }
 
-// allowedDuplicates lists the files that may build a command that another entry point or
-// gateway/manage also builds, with the reason.
+// operationOwners maps packages of shared operations to the commands that no entry point may build.
+// The patterns cover future commands too.
+var operationOwners = map[string]*regexp.Regexp{
+	"gateway/internal/ticketops": regexp.MustCompile(
+		`Ticket|Entry|Draft|Reply|Forward|WithFiles|Spam|^(ReachPatron|ConfirmMail|SetWriting|DismissOverlooked)$`),
+}
+
+// allowedDuplicates lists the files that may build a command that another entry point, gateway/manage
+// or one of operationOwners also builds, with the reason.
 var allowedDuplicates = map[string]string{
 	"cmd/internal/node/configsync/configsync.go SetSetting":      "replicates already validated configuration changes",
 	"cmd/internal/node/configsync/sites.go ChangeSites":          "likewise",
@@ -40,6 +48,19 @@ var allowedDuplicates = map[string]string{
 	"cmd/internal/node/adminapi/patrons.go NoteAccess":           "likewise",
 	"cmd/refdesk/rota.go SetRota":                                "it carries the shifts to the node, which gives them to Manager.SetRota",
 	"gateway/web/staff/admin/figures_feed.go SetSetting":         "a secret that only this page generates",
+
+	"gateway/web/staff/admin/department.go SetTicketPolicy": "it changes a department, not a ticket",
+
+	"gateway/web/staff/tickets/ticket_draft.go KeepDraft":     "not moved to ticketops yet",
+	"gateway/web/staff/tickets/forward.go ForwardTicket":      "not moved to ticketops yet",
+	"gateway/web/staff/tickets/forward.go DiscardDraft":       "not moved to ticketops yet",
+	"gateway/web/staff/tickets/ticket_change.go ReplyTicket":  "not moved to ticketops yet",
+	"gateway/web/staff/tickets/ticket_change.go DiscardDraft": "not moved to ticketops yet",
+	"gateway/console/ticket_correct.go ChangeDraftLine":       "not moved to ticketops yet",
+	"gateway/console/ticket_draft.go AddDraftLine":            "not moved to ticketops yet",
+	"gateway/console/ticket_draft.go SendDraft":               "not moved to ticketops yet",
+	"gateway/console/ticket_draft.go DiscardDraft":            "not moved to ticketops yet",
+	"gateway/console/ticket_forward.go ForwardTicket":         "not moved to ticketops yet",
 }
 
 // commandBuilders maps each log command to the entry point files that construct it.
@@ -91,8 +112,9 @@ func entryPointOf(file string) string {
 	return ""
 }
 
-// A command built by the CLI or gateway/manage must not be built by any other entry point. The web
-// pages and XMPP clients may share the chat and ticket commands, which the domain validates fully.
+// A command built by the CLI or gateway/manage must not be built by any other entry point, and one
+// of operationOwners by none. The web pages and XMPP clients may share the chat commands, which the
+// domain validates fully.
 func TestAdminOperationsAreNotDuplicated(t *testing.T) {
 	unused := maps.Clone(allowedDuplicates)
 	for command, in := range commandBuilders(t) {
@@ -104,6 +126,11 @@ func TestAdminOperationsAreNotDuplicated(t *testing.T) {
 			}
 		}
 
+		for owner, owns := range operationOwners {
+			if len(by) > 0 && owns.MatchString(command) {
+				t.Errorf("desk.%s is built in %s; move it to %s", command, strings.Join(in, " and "), owner)
+			}
+		}
 		if len(by) > 1 && (by["the command line"] || by["gateway/manage"]) {
 			t.Errorf("desk.%s is built in %s; move it to a manage.Manager method that every entry point calls",
 				command, strings.Join(in, " and "))

@@ -34,6 +34,7 @@ func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk
 		return ""
 	}
 
+	_ = store.WaitApplied(ctx, saved.Seq) // if this fails, so do the reads below
 	staff, err := desk.Get(ctx, store, author, desk.Reader.StaffList)
 	if err != nil {
 		return "Your colleagues could not be notified."

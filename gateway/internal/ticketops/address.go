@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/desk"
 )
 
 // OwnAddressError means that an address was rejected, because email to it would come back to the
@@ -15,6 +17,11 @@ type OwnAddressError struct{ Address string }
 
 // Error omits the address, because errors are logged.
 func (*OwnAddressError) Error() string { return "a recipient is one of the desk's own addresses" }
+
+// Unwrap returns a refusal, for entry points that have no more specific message.
+func (*OwnAddressError) Unwrap() error {
+	return &desk.Error{Code: desk.Invalid, Field: desk.FieldOwnAddress}
+}
 
 // checkAddresses returns an *OwnAddressError for the first of the desk's own addresses.
 func (s *Service) checkAddresses(ctx context.Context, addresses ...string) error {

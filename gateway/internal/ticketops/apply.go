@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/mention"
 )
 
 // MaxBulk is the largest number of tickets in one bulk action. Callers limit their selection to it.
@@ -18,6 +19,8 @@ type Result struct {
 	Reply  desk.Reply
 	Ticket *desk.Ticket // after the change; nil if the actor can no longer read it
 	Change Change
+
+	Warning string // names the mentioned colleagues who were not notified
 }
 
 // BulkResult is the result of a change to several tickets.
@@ -109,7 +112,7 @@ func (o Ops) commitEdit(ctx context.Context, step string, e Edit, before *desk.T
 	}
 
 	after, err := o.find(ctx, before.Number)
-	result := Result{Reply: reply, Ticket: after}
+	result := Result{Reply: reply, Ticket: after, Warning: mention.Notify(ctx, o.Store, o.Actor, reply, e.note)}
 	if after != nil && e.action != "" {
 		item := changedTicket{number: before.Number, before: valuesOf(before), after: Fingerprint(after)}
 		result.Change = Change{Action: e.action, tag: e.tag, items: []changedTicket{item}}

@@ -24,6 +24,10 @@ type Created struct {
 // Create creates a ticket, manually or from a chat. If the desk refuses t.Assignee, the ticket
 // is still created, and stays with the actor.
 func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
+	if err := o.checkAddresses(ctx, append([]string{t.Email}, t.Cc...)...); err != nil {
+		return Created{}, err
+	}
+
 	x := desk.OpenTicket(t)
 	if x.Assignee != "" {
 		x.For = desk.ForMaker
@@ -72,6 +76,10 @@ type Outreach desk.ReachPatron
 // ReachPatron creates a ticket for a missed chat and queues its email. An empty subject or text is
 // replaced by the standard one.
 func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
+	if err := o.checkAddresses(ctx, x.Email); err != nil {
+		return desk.Reply{}, err
+	}
+
 	standard, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (triage.FollowUp, error) {
 		chat, err := rd.Chat(x.Chat)
 		if err != nil {

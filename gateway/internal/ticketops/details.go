@@ -23,5 +23,17 @@ type Requester desk.SetTicketRequester
 
 // SetRequester corrects a ticket's patron and Cc list.
 func (o Ops) SetRequester(ctx context.Context, x Requester) (desk.Reply, error) {
+	t, err := o.find(ctx, x.Ticket)
+	if err != nil {
+		return desk.Reply{}, err
+	}
+
+	added := x.AddCc
+	if t == nil || !desk.SameAddress(t.Email, x.Email) { // forms repeat an unchanged address
+		added = append([]string{x.Email}, added...)
+	}
+	if err := o.checkAddresses(ctx, added...); err != nil {
+		return desk.Reply{}, err
+	}
 	return o.Commit(ctx, "", (*desk.SetTicketRequester)(&x))
 }

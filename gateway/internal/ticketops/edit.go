@@ -4,6 +4,7 @@ package ticketops
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -17,6 +18,7 @@ import (
 type Edit struct {
 	action Action // "" if it cannot be undone
 	tag    string
+	note   string // the internal note that the command adds, if any
 
 	// plan returns the command for a ticket, and whether it would change the ticket.
 	plan func(rd desk.Reader, t *desk.Ticket) (c desk.Command, changes bool)
@@ -32,7 +34,7 @@ type Assignment struct {
 
 // Assign assigns tickets to a staff member, a department or both.
 func Assign(a Assignment) Edit {
-	return Edit{action: Assigned, plan: func(_ desk.Reader, t *desk.Ticket) (desk.Command, bool) {
+	return Edit{action: Assigned, note: a.Why, plan: func(_ desk.Reader, t *desk.Ticket) (desk.Command, bool) {
 		changesDepartment := a.Department != "" && a.Department != t.Queue()
 		onlyDepartment := a.Department != "" && a.To == ""
 		changesAssignee := !onlyDepartment && a.To != t.Assignee
@@ -54,9 +56,13 @@ func SetStatus(status desk.TicketState, noAnswer bool, seen uint64) Edit {
 	}}
 }
 
-// Tag adds and removes tags. It can be undone if it names exactly one.
+// Tag adds and removes tags, ignoring letter case. It can be undone if it names exactly one.
 func Tag(add, remove []string) Edit {
-	e := Edit{plan: func(_ desk.Reader, t *desk.Ticket) (desk.Command, bool) {
+	e := Edit{plan: func(rd desk.Reader, t *desk.Ticket) (desk.Command, bool) {
+		allowed := readDepartment(rd, t.Department).Tags
+		add := spellTags(add, slices.Concat(allowed, t.Tags))
+		remove := spellTags(remove, slices.Concat(t.Tags, allowed))
+
 		adds := slices.ContainsFunc(add, func(tag string) bool { return !slices.Contains(t.Tags, tag) })
 		removes := slices.ContainsFunc(remove, func(tag string) bool { return slices.Contains(t.Tags, tag) })
 		return &desk.TagTicket{Ticket: t.Number, Tags: add, Untag: remove}, adds || removes
@@ -71,6 +77,21 @@ func Tag(add, remove []string) Edit {
 		e.tag = remove[0]
 	}
 	return e
+}
+
+// spellTags gives tags the letter case that they have in known, or else at their first occurrence.
+func spellTags(tags, known []string) (spelled []string) {
+	for _, tag := range tags {
+		i := slices.IndexFunc(known, func(k string) bool { return strings.EqualFold(k, tag) })
+		if i >= 0 && !slices.Contains(known, tag) {
+			tag = known[i]
+		}
+		if i < 0 && len(spelled) < desk.MaxTags { // the desk rejects a longer list
+			known = append(slices.Clip(known), tag)
+		}
+		spelled = append(spelled, tag)
+	}
+	return spelled
 }
 
 // SetSpam sets or clears the spam flag.

@@ -25,6 +25,7 @@ func (o Ops) Submit(
 	}
 
 	x.Form.Department = d.ID
+	x.Tags = spellTags(x.Tags, d.Tags)
 	moveAnswersToForm(d, &x)
 	if err := attach(&x.Form); err != nil {
 		return desk.Reply{}, err

@@ -31,7 +31,9 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 		return err
 	case t == nil:
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldTicket}
-	case c.tag != "" || item.after == "" || item.after == Fingerprint(t):
+	case c.Action == Tagged || c.Action == Untagged:
+		return o.undoTag(ctx, c, item.number)
+	case item.after == "" || item.after == Fingerprint(t):
 	case t.Number == item.number && c.encodeValues(valuesOf(t)) == c.encodeValues(item.before):
 		return nil // already undone
 	default:
@@ -50,6 +52,16 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 	return nil
 }
 
+func (o Ops) undoTag(ctx context.Context, c Change, number uint64) error {
+	opposite := Tag(nil, []string{c.tag})
+	if c.Action == Untagged {
+		opposite = Tag([]string{c.tag}, nil)
+	}
+
+	_, err := o.ApplyStep(ctx, fmt.Sprintf("%d-0", number), number, opposite)
+	return err
+}
+
 // reverse returns the command that undoes the change to one ticket, followed by those that undo its
 // side effects.
 func (c Change) reverse(item changedTicket, seen uint64) (commands []desk.Command) {
@@ -58,10 +70,6 @@ func (c Change) reverse(item changedTicket, seen uint64) (commands []desk.Comman
 	switch c.Action {
 	case Merged:
 		return []desk.Command{&desk.UnmergeTicket{Ticket: n}}
-	case Tagged:
-		return []desk.Command{&desk.TagTicket{Ticket: n, Untag: []string{c.tag}}}
-	case Untagged:
-		return []desk.Command{&desk.TagTicket{Ticket: n, Tags: []string{c.tag}}}
 	case MarkedNotSpam:
 		return []desk.Command{&desk.MarkSpam{Ticket: n, Seen: seen}}
 	case MarkedSpam:

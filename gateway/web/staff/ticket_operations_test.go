@@ -89,6 +89,14 @@ var ticketOperations = []struct {
 		undo: true,
 	},
 	{
+		name: "tag in other letter case",
+		page: []string{"tags", "tag", "Renewals"},
+		bulk: []string{"tag", "tag", "RENEWALS"},
+		bot:  []string{"!tag Renewals"},
+		want: "#1 reference unassigned new renewals",
+		undo: true,
+	},
+	{
 		name: "close",
 		page: []string{"state", "state", "closed", "no-answer", "1"},
 		bulk: []string{"close", "no-answer", "1"},

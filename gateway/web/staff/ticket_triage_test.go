@@ -91,7 +91,7 @@ func TestSpamButtons(t *testing.T) {
 	m := l.openTicket("Poster", "b@example.org")
 	ana := l.as("ana")
 	at := ticketURL(n)
-	ana.postAndFollow(at+"/spam", "key", "spam-00001").assertContains(t, http.StatusOK, "Marked as spam. New email from", "is filed here too.", "Not spam")
+	ana.postAndFollow(at+"/spam", "key", "spam-00001").assertContains(t, http.StatusOK, "Marked as spam. New email to this department from", "is filed here too.", "Not spam")
 	if ana.shows("", "A question") || !ana.shows("spam", "A question") {
 		t.Error("spam is on the wrong list")
 	}

@@ -17,6 +17,7 @@ type FormPage struct {
 	Subject, Link, Message, Files, Email, Name FormInput
 
 	Before, After []FormInput // the questions above and below Message
+	Extra         []FormInput // values from a link or another site's form, as checkboxes
 	Kept          []FormInput // the files of a rejected form, as checkboxes
 	MaxFiles      int
 	Error         string // why the form was not sent

@@ -191,7 +191,9 @@ func openChatProblem(department string, v departmentView, err error) error {
 		p.NextOpen = v.NextOpen
 		if v.State == string(desk.StateTickets) {
 			p.Detail = "This department answers by email. Send the question with its form."
-			p.Form = formPath + v.ID
+			if !v.form.off {
+				p.Form = formPath + v.ID
+			}
 		}
 		return p
 	}

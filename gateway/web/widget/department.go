@@ -48,6 +48,7 @@ type departmentView struct {
 type formSettings struct {
 	title, prompt string
 	emailOptional bool
+	off           bool
 	upgraded      bool // see desk.Reader.HasTicketQueues
 }
 
@@ -61,6 +62,7 @@ func readFormSettings(rd desk.Reader, department string) formSettings {
 		title:         d.FormTitle,
 		prompt:        d.FormPrompt,
 		emailOptional: d.EmailOptional,
+		off:           d.NoForm,
 		upgraded:      rd.HasTicketQueues(),
 	}
 }

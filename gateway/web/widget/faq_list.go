@@ -91,7 +91,9 @@ func (s *Service) fillSearch(r *http.Request, p *ui.FAQsPage, library string) er
 	p.Help.Query = p.Query
 	ask := &p.Help.Ask
 	ask.Heading = p.T["centre.other"]
-	ask.Form = contactURL(p.Frame, formPath+ask.Department)
+	if ask.Form != "" {
+		ask.Form = contactURL(p.Frame, formPath+ask.Department)
+	}
 	if ask.Chat != nil {
 		ask.Chat.URL = contactURL(p.Frame, chatPath(ask.Department))
 	}

@@ -33,7 +33,7 @@ func (s *Service) writeFormError(
 	}
 
 	inputs := []*ui.FormInput{&p.Subject, &p.Link, &p.Message, &p.Email, &p.Name}
-	for _, questions := range [][]ui.FormInput{p.Before, p.After} {
+	for _, questions := range [][]ui.FormInput{p.Before, p.After, p.Extra} {
 		for i := range questions {
 			inputs = append(inputs, &questions[i])
 		}

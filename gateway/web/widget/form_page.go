@@ -9,11 +9,14 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web"
 	"refdesk/gateway/web/ui"
 )
 
 // hostedParam in the query marks a post from the hosted form, as opposed to a library's own.
 const hostedParam = "hosted"
+
+var errFormOff error = web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This department has turned off its form.")
 
 // formPage handles GET /form/{department}, the hosted question form.
 func (s *Service) formPage(w http.ResponseWriter, r *http.Request) error {
@@ -28,6 +31,9 @@ func (s *Service) formPage(w http.ResponseWriter, r *http.Request) error {
 	}
 	if v.removed {
 		return errLibraryRemoved
+	}
+	if v.form.off {
+		return errFormOff
 	}
 
 	link := parseFormLink(r.URL.RawQuery)
@@ -100,6 +106,7 @@ func (s *Service) soonerPanel(r *http.Request, v departmentView, panel ui.AskPan
 }
 
 // fillInputs adds the controls. The department's leading required questions go above the message.
+// Anyone can write the labels of other fields, so those never become inputs to type into.
 func fillInputs(p *ui.FormPage, v departmentView, q *questionRequest) {
 	input := func(name, label, value string, limit int) ui.FormInput {
 		return ui.FormInput{ID: name, Name: name, Label: label, Value: cleanText(value), Max: limit}
@@ -127,9 +134,14 @@ func fillInputs(p *ui.FormPage, v departmentView, q *questionRequest) {
 		in.Choices = f.Choices
 		in.Required = f.Required
 		in.Multiline = f.Multiline
-		if f.Required && len(p.After) == 0 {
+		switch {
+		case i >= len(v.Fields):
+			if !isBlank(in.Value) {
+				p.Extra = append(p.Extra, in)
+			}
+		case f.Required && len(p.After) == 0:
 			p.Before = append(p.Before, in)
-		} else {
+		default:
 			p.After = append(p.After, in)
 		}
 	}

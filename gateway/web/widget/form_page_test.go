@@ -211,3 +211,36 @@ func TestHelpCentrePromisesReplyOnlyWithTarget(t *testing.T) {
 	h.changeReference(func(d *desk.Department) { d.AnswerWithin = 8 })
 	assertFormPage(t, h.call(get, "/faq", "", nil), 200, promise)
 }
+
+func TestLinkCannotAddInputsToHostedForm(t *testing.T) {
+	h := newQueueDesk(t)
+	for name, page := range map[string]httpResult{
+		"link":          h.call(get, "/form/reference?field.Library+password=...&field.PIN=+", "", nil),
+		"rejected post": h.postHosted(textPart("Library password", "..."), textPart("PIN", " ")),
+	} {
+		body := string(page.body)
+		if !strings.Contains(body, `<input type="checkbox" value="..." checked id="field-3" name="field.Library password"`) {
+			t.Errorf("%s: got no checkbox for the value, want one", name)
+		}
+		if !strings.Contains(body, ">Added by the web page:<") || strings.Contains(body, `name="field.PIN"`) {
+			t.Errorf("%s: got an empty field or no heading, want only values, under their source", name)
+		}
+	}
+}
+
+func TestFormTurnedOff(t *testing.T) {
+	h := newQueueDesk(t)
+	assertFormPage(t, h.call(get, "/faq", "", nil), 200, "/form/reference")
+	h.changeReference(func(d *desk.Department) { d.NoForm = true })
+
+	assertFormPage(t, h.call(get, "/form/reference", "", nil), 404)
+	assertFormPage(t, h.postHosted(validHostedForm), 404)
+	if got := h.listTickets("reference"); len(got) != 0 {
+		t.Errorf("got tickets %q, want none", got)
+	}
+	for _, path := range []string{"/faq", "/faq?q=maps", "/chat/reference"} {
+		if got := h.call(get, path, "", nil); strings.Contains(string(got.body), "/form/") {
+			t.Errorf("%s: got a link to the form, want none", path)
+		}
+	}
+}

@@ -74,6 +74,9 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	if v.removed {
 		return errLibraryRemoved
 	}
+	if v.form.off {
+		return errFormOff
+	}
 
 	// Browsers send "null" for sites with a no-referrer policy.
 	if origin := r.Header.Get("Origin"); origin != "" && origin != "null" && !s.server.OriginAllowed(r, origin) {

@@ -42,6 +42,8 @@ type departmentData struct {
 	HasQueues      bool   // see desk.Reader.HasTicketQueues
 	Unclosed       string // warning about answered tickets that never expire
 	Colleague      string // additional fallback staff member, as typed
+
+	HasFormSwitches bool // see desk.Reader.HasFormSwitches
 }
 
 const invalidResponseTarget = "The response target must be a whole number of hours, up to 1,000."
@@ -81,6 +83,7 @@ func (p *Pages) showDepartment(
 			return session.PageNotFound()
 		}
 
+		data.HasFormSwitches = rd.HasFormSwitches()
 		data.HasQueues = rd.HasTicketQueues()
 		data.CanAutoClose = rd.ClosesAnsweredTickets()
 		for _, x := range rd.UnclosedTickets() {

@@ -31,6 +31,11 @@ func parseQueueSettings(r *http.Request, d *desk.Department) {
 	d.TeamEmail = form.Field(r, desk.FieldTeamEmail)
 	d.FormTitle = form.Field(r, desk.FieldFormTitle)
 	d.FormPrompt = form.Field(r, desk.FieldFormPrompt)
+
+	if r.PostForm.Has("form_switches") {
+		d.NoForm = r.PostFormValue("form") == ""
+		d.NoUnverifiedAck = r.PostFormValue("acknowledge_unverified") == ""
+	}
 }
 
 // routeTargets are the departments and staff to which a department's questions can route tickets.

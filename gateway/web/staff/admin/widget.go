@@ -30,6 +30,7 @@ type widgetData struct {
 	Library     string // name in the chat's header
 	Heading     string // the chat's heading if Text is empty
 	LogoURL     template.URL
+	NoForm      bool // see desk.Department
 	CanSave     bool
 	HasContact  bool // contact details can be saved
 	Departments []form.Choice
@@ -91,6 +92,7 @@ func (data *widgetData) load(rd desk.Reader, department string) {
 	data.Library = rd.LibraryName(department)
 	if d, err := rd.Department(department); err == nil {
 		data.Heading = d.PatronName()
+		data.NoForm = d.NoForm
 	}
 
 	// The staff pages' CSP does not allow images from the patron host.

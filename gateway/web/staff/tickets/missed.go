@@ -98,6 +98,9 @@ func (p *Pages) OpenTicketOfMissed(w http.ResponseWriter, r *http.Request, who *
 		message := fmt.Sprintf("No ticket was created: “%s” is not a valid email address.", wording.FirstWords(email, 80))
 		return p.NotDone(w, r, "/missed", message)
 	}
+	if e := session.Refusal(err, desk.Invalid); e != nil {
+		return p.NotDone(w, r, "/missed", "No ticket was created: "+wording.Refusal(e, nil)+".")
+	}
 	if err != nil {
 		return err
 	}
@@ -189,7 +192,7 @@ func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	reply, err := p.ops(r, who).ReachPatron(r.Context(), cmd)
-	if e := session.Refusal(err, desk.Busy, desk.Exists, desk.NotAllowed); e != nil && e.Field != "" {
+	if e := session.Refusal(err, desk.Busy, desk.Exists, desk.NotAllowed, desk.Invalid); e != nil && e.Field != "" {
 		reason := wording.Refusal(e, map[string]string{"chat": strconv.FormatUint(n, 10)})
 		return p.NotDone(w, r, "/missed", "Nothing was sent: "+reason+".")
 	}

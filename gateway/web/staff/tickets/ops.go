@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/ticketops"
@@ -48,7 +49,7 @@ func (p *Pages) edit(
 	case err != nil:
 		return p.finish(w, r, n, text, err)
 	case result.Ticket == nil:
-		return p.Done(w, r, "/tickets", fmt.Sprintf("Ticket %d was transferred.", n))
+		return p.Done(w, r, "/tickets", strings.TrimSpace(fmt.Sprintf("Ticket %d was transferred. %s", n, result.Warning)))
 	}
-	return p.Done(w, r, withUndo(returnURL(r, n), result.Change), text)
+	return p.Done(w, r, withUndo(returnURL(r, n), result.Change), strings.TrimSpace(text+" "+result.Warning))
 }

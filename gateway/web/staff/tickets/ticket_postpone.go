@@ -29,6 +29,9 @@ type offListView struct {
 	Tomorrow string // YYYY-MM-DD
 	Spammer  string // sender whose new email is filed in this spam ticket, if any
 	Answered bool   // marked as spam, although staff have replied to the address before
+
+	FormSpammer  string // address whose form posts are filed in this spam ticket, if any
+	FormBlockEnd string
 }
 
 func (p *Pages) readOffList(rd desk.Reader, t *ticketData) {
@@ -40,6 +43,10 @@ func (p *Pages) readOffList(rd desk.Reader, t *ticketData) {
 	if t.Spam {
 		x.Spammer = rd.SpamSender(t.Ticket)
 		x.Answered = rd.AnsweredElsewhere(t.Ticket)
+
+		address, until := rd.FormBlock(t.Ticket, p.Now())
+		x.FormSpammer = address
+		x.FormBlockEnd = p.formatDate(rd, until, longDateLayout)
 	}
 }
 
