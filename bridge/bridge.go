@@ -114,6 +114,8 @@ type Bridge struct {
 	shared        atomic.Bool // see Config
 	accounts      *mailAccounts
 	testTransport func() outbox.Transport // replaces the SMTP client in tests
+
+	extractor mail.Extractor // for attachments of stored emails
 }
 
 // New returns a Bridge. The caller must call Run.

@@ -58,6 +58,6 @@ func (b *Bridge) readCopiedFile(ctx context.Context, f desk.CopiedFile) ([]byte,
 	}
 
 	var data bytes.Buffer
-	err := mail.Extract(ctx, open, int(f.Part-1), &data)
+	err := b.extractor.Extract(ctx, f.Hash, open, int(f.Part-1), &data)
 	return data.Bytes(), err
 }

@@ -90,9 +90,12 @@ func (x *staffMail) chooseFiles() {
 // storeFiles puts the files that go to the patron on a majority of the nodes.
 func (ib *Inbox) storeFiles(ctx context.Context, x *staffMail, s *spool) error {
 	open := func() (io.ReadCloser, error) { return io.NopCloser(s.reader()), nil }
+	var attachments mail.Extractor
+	defer attachments.Clear()
+
 	for _, i := range x.files {
 		var data bytes.Buffer
-		if err := mail.Extract(ctx, open, i, &data); err != nil {
+		if err := attachments.Extract(ctx, "", open, i, &data); err != nil {
 			return fmt.Errorf("read reply attachment: %w", err)
 		}
 

@@ -89,7 +89,7 @@ func (ps *parser) addNested() {
 }
 
 // Extract writes the content of Message.Attachments[file] to w. It calls open twice for a nested
-// attachment, which needs a second pass.
+// attachment, which needs a second pass. Use an Extractor for several attachments.
 func Extract(ctx context.Context, open func() (io.ReadCloser, error), file int, w io.Writer) error {
 	pass := func(in, at int) (*Message, error) {
 		r, err := open()
@@ -105,7 +105,7 @@ func Extract(ctx context.Context, open func() (io.ReadCloser, error), file int, 
 	switch {
 	case err != nil:
 	case file < 0 || file >= len(m.Attachments):
-		err = fmt.Errorf("the message has %d attachments, not %d", len(m.Attachments), file+1)
+		err = noSuchAttachment(len(m.Attachments), file)
 	case m.Attachments[file].In > 0:
 		_, err = pass(m.Attachments[file].In, m.Attachments[file].At)
 	}
@@ -113,15 +113,24 @@ func Extract(ctx context.Context, open func() (io.ReadCloser, error), file int, 
 	return err
 }
 
+func noSuchAttachment(count, file int) error {
+	return fmt.Errorf("the message has %d attachments, not %d", count, file+1)
+}
+
 // extraction selects an attachment to copy out during parsing.
 type extraction struct {
 	in, at int // as in Attachment
 	to     io.Writer
 	err    error // first write error, hidden from the parser
+
+	all *unpacked // if set, it gets every attachment instead
 }
 
 // writer returns x for the selected attachment and io.Discard for any other.
 func (x *extraction) writer(in, at int) io.Writer {
+	if x != nil && x.all != nil {
+		return x.all.writer(in, at)
+	}
 	if x == nil || x.in != in || x.at != at {
 		return io.Discard
 	}

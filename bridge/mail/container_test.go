@@ -92,12 +92,20 @@ func TestContainers(t *testing.T) {
 	}
 
 	open := func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(raw)), nil }
+	var extractor Extractor
+	defer extractor.Clear()
+
 	for i, w := range want {
 		a := m.Attachments[i]
 		var b bytes.Buffer
 		err := Extract(t.Context(), open, i, &b)
 		if err != nil || a.Name != w.name || a.In != w.in || a.Flagged != w.flagged || int(a.Size) != b.Len() || (w.content != "" && b.String() != w.content) {
 			t.Errorf("%d: %+v with %q, %v; want %+v", i, a, b.String(), err, w)
+		}
+
+		var kept bytes.Buffer
+		if err := extractor.Extract(t.Context(), "", open, i, &kept); err != nil || kept.String() != b.String() {
+			t.Errorf("%d: Extractor got %q, %v, want %q", i, &kept, err, &b)
 		}
 	}
 

@@ -14,7 +14,7 @@ import (
 // use is bounded regardless of the message size.
 func Parse(ctx context.Context, r io.Reader) *Message { return parseAndExtract(ctx, r, nil) }
 
-// parseAndExtract is like Parse, but also copies out one attachment if want is not nil.
+// parseAndExtract is like Parse, but also copies out attachments if want is not nil.
 func parseAndExtract(ctx context.Context, r io.Reader, want *extraction) *Message {
 	ctx, cancel := context.WithTimeout(ctx, parseTimeout)
 	defer cancel()

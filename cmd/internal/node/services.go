@@ -172,7 +172,7 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 // indexAttachments enables indexing of file contents, which are extracted by running program as a
 // child process (see offline.RunConfined). It must be called before Run.
 func (n *Node) indexAttachments(program string) {
-	n.search.Follower.ReadFiles(mailadapter.Originals{Blobs: n.store.Files}, extract.Process{Program: program}.Text)
+	n.search.Follower.ReadFiles(&mailadapter.Originals{Blobs: n.store.Files}, extract.Process{Program: program}.Text)
 }
 
 // faqLink returns the URL of an FAQ's page.

@@ -15,10 +15,13 @@ import (
 )
 
 // Originals gives access to tickets' emails as they were received.
-type Originals struct{ desk.Blobs }
+type Originals struct {
+	desk.Blobs
+	attachments mail.Extractor
+}
 
 // Read implements tickets.Originals.
-func (o Originals) Read(ctx context.Context, hash string, picture func(file int) string) ([]tickets.MailView, error) {
+func (o *Originals) Read(ctx context.Context, hash string, picture func(file int) string) ([]tickets.MailView, error) {
 	raw, _, err := o.Open(ctx, hash)
 	if err != nil {
 		return nil, err
@@ -95,8 +98,8 @@ func FormatAddresses(all []mail.Address) string {
 }
 
 // Attachment implements tickets.Originals.
-func (o Originals) Attachment(ctx context.Context, hash string, file int, w io.Writer) error {
-	return mail.Extract(ctx, func() (io.ReadCloser, error) {
+func (o *Originals) Attachment(ctx context.Context, hash string, file int, w io.Writer) error {
+	return o.attachments.Extract(ctx, hash, func() (io.ReadCloser, error) {
 		f, _, err := o.Open(ctx, hash)
 		return f, err
 	}, file, w)
