@@ -93,6 +93,7 @@ func (r *eraser) emptyTicket(t *Ticket) {
 		r.forgetSender(a)
 	}
 	r.forgetSpammer(t) // the blocked address may be a Reply-To, which is not a participant
+	r.forgetMailIDs(t)
 
 	r.withdrawValues(t)
 	choices := r.choiceValues(t.Department, t.Fields)

@@ -561,4 +561,7 @@ const (
 
 	// featureLateFailures reports the failure of a reply whose stored email or SMS number is gone.
 	featureLateFailures feature = level8
+
+	// featureMailIDRetention removes all of a ticket's threading records when it is masked.
+	featureMailIDRetention feature = level8
 )

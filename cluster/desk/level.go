@@ -65,6 +65,9 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	if enables(featureAutoClose) {
 		s.enableAutoCloseIfUnused()
 	}
+	if enables(featureOpenReasons) {
+		s.migrateForwards()
+	}
 	if enables(featureDepartures) {
 		s.unassignDeparted(byTurn, "")
 	}

@@ -2,9 +2,7 @@
 
 package desk
 
-import (
-	"slices"
-)
+import "slices"
 
 // MailKind is the kind of an incoming mail, as the mail front end classified it.
 type MailKind string
@@ -305,3 +303,5 @@ const mailIDTable Table = "mail-id"
 func mailIDKey(id, group string) key { return key("").word(id).word(group) }
 func (m *mailID) table() Table       { return mailIDTable }
 func (m *mailID) key() key           { return mailIDKey(m.MessageID, m.Group) }
+
+func (m *mailID) entries() []Entry { return []Entry{{byChat, string(ticketKey(m.Ticket))}} }

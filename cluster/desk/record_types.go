@@ -242,7 +242,7 @@ var recordTypes = []recordType{
 		why: "rereading a mailbox creates no duplicates",
 	},
 	{
-		zero:  &mailID{},
+		zero: &mailID{}, indexes: []Index{byChat},
 		holds: "the ticket and sender of each email", until: "the ticket is anonymised",
 		why: "replies are threaded into the right ticket", patrons: KeptMail,
 	},

@@ -203,6 +203,7 @@ func (s *state) maskTicket(t *Ticket) int {
 	entries := find[TicketEntry](s, Range{Prefix: string(key("").num(t.Number))})
 	s.releaseAllMail(t)
 	s.forgetDrafts(t)
+	s.forgetMailIDs(t)
 	s.forgetSpammer(t)
 	s.summarizeTicket(t)
 	mask := s.ticketMasker(t)

@@ -53,6 +53,14 @@ func (s *state) forgetThread(e *TicketEntry) (n int) {
 	return n
 }
 
+// forgetMailIDs removes the threading records of a ticket, which hold their senders' addresses. No entry
+// has the Message-ID of a repeated question or of an email to a staff reply address.
+func (s *state) forgetMailIDs(t *Ticket) {
+	if s.has(featureMailIDRetention) {
+		removeAll[mailID](s, Range{Index: byChat, Prefix: string(t.key())})
+	}
+}
+
 // forgetDrafts removes all drafts in a ticket, and what was kept to undo its replies.
 func (s *state) forgetDrafts(t *Ticket) {
 	if !s.has(featureTextRetention) {
@@ -173,7 +181,11 @@ func (s *state) sweepOld() int {
 		return k.Reply.Chat != 0 && (chat == nil || chat.Masked)
 	})
 
-	return n + sweepRecords(s, mailIDTable, func(m *mailID) bool {
+	cursor := mailIDTable
+	if s.has(featureMailIDRetention) {
+		cursor = "mail-id-again" // for those that masking missed without forgetMailIDs
+	}
+	return n + sweepRecords(s, cursor, func(m *mailID) bool {
 		t := get[Ticket](s, ticketKey(m.Ticket))
 		return t == nil || t.Masked()
 	})

@@ -161,11 +161,7 @@ func (s *state) reopenUnresolved(t *Ticket) bool {
 		return false
 	}
 
-	for _, forward := range forwardsOf(s.tx, s.withMerged(t)...) {
-		if e := unansweredMessage(s.tx, forward); e != nil {
-			s.addReason(ReasonAwaitsTeam, e)
-		}
-	}
+	s.awaitSilentTeams(t)
 
 	replies := s.replies(t)
 	for _, e := range replies {

@@ -386,7 +386,8 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if s.has(featureExplicitRecipients) && t.Email != "" {
+	emailed := t.Email != "" || (!t.BySMS() && hasOtherRecipients(s.tx, t))
+	if s.has(featureExplicitRecipients) && emailed {
 		if err := s.checkRecipientsSeen(d.To, d.recipients(s.withMerged(t))); err != nil {
 			return Reply{}, err
 		}

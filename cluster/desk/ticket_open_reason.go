@@ -133,6 +133,29 @@ func (s *state) updateForwardReasons(what string, e *TicketEntry) {
 	}
 }
 
+// awaitSilentTeams makes a merge root wait for its unanswered forwards, and reports whether it has any.
+// The caller calls updateState.
+func (s *state) awaitSilentTeams(t *Ticket) (found bool) {
+	for _, forward := range forwardsOf(s.tx, s.withMerged(t)...) {
+		if e := unansweredMessage(s.tx, forward); e != nil {
+			s.addReason(ReasonAwaitsTeam, e)
+			found = true
+		}
+	}
+	return found
+}
+
+// migrateForwards opens the tickets that have an unanswered forward at an upgrade, unless they are closed.
+func (s *state) migrateForwards() {
+	for _, list := range unfinishedLists() {
+		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(key("").word(string(list)))}) {
+			if s.awaitSilentTeams(t) {
+				s.updateState(t)
+			}
+		}
+	}
+}
+
 // unansweredMessage returns the last message of a forward if staff wrote it, and otherwise nil.
 func unansweredMessage(src Source, forward *Ticket) *TicketEntry {
 	for e := range each[TicketEntry](src, Range{Prefix: string(forward.key()), Desc: true}) {

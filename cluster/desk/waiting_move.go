@@ -267,9 +267,14 @@ func (s *state) takeFromTicket(chat *Chat) {
 	put(s, t)
 	if root := s.resolveTicket(t.Number); root != nil && !s.hasWaits(root) {
 		root.markAnswered()
-		s.endPostponement(root)
-		if !root.promised() {
-			s.setRestingState(root, TicketClosed)
+
+		// Any other ticket may be snoozed or open for a reason unrelated to this chat.
+		onlyPlaceholder := !root.promised() && len(root.Parts) == 0
+		if onlyPlaceholder || !s.has(featureOpenReasons) {
+			s.endPostponement(root)
+			if !root.promised() {
+				s.setRestingState(root, TicketClosed)
+			}
 		}
 	}
 

@@ -133,14 +133,15 @@ func (m *Memory) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	}
 }
 
-// rowsInRange returns the index rows of r in scan order, ignoring r.Limit.
+// rowsInRange returns the index rows of r in scan order. There may be more than r.Limit.
 func (m *Memory) rowsInRange(t desk.Table, r desk.Range) []indexRow {
 	rows := *m.indexes[t][r.Index]
 	first, _ := slices.BinarySearchFunc(rows, indexRow{value: r.Prefix}, compareRows)
 
 	var out []indexRow
 	for _, x := range rows[first:] {
-		if !strings.HasPrefix(x.value, r.Prefix) {
+		full := !r.Desc && r.Limit > 0 && len(out) == r.Limit
+		if full || !strings.HasPrefix(x.value, r.Prefix) {
 			break
 		}
 		beyond := r.After == "" || (!r.Desc && x.value > r.After) || (r.Desc && x.value < r.After)
