@@ -25,6 +25,7 @@ Developing (docs/development/contributing.md):
 Occasional checks:
   make vulns             Look for known vulnerabilities in dependencies
   make other-day         Run the tests with the clock set to another day
+  make simulate          Check the product's promises in HISTORIES random histories, starting at SEED
   make fuzz              Run each fuzz target for FUZZTIME
   make proof             Run the longest tests, and check every page in every state
   make e2e-clients       Test every supported XMPP client, and update the compatibility table
@@ -59,6 +60,8 @@ endef
 GO       := $(firstword $(shell command -v go 2>/dev/null) $(wildcard /usr/local/go/bin/go) go)
 TOOL     := $(GO) tool -modfile=.tools/go.mod
 FUZZTIME ?= 10s
+HISTORIES ?= 20000
+SEED     ?= 0
 VULNDB   ?= https://vuln.go.dev
 FAULTS   ?= all:2
 CLIENTS  ?= all
@@ -100,7 +103,7 @@ TESTFLAGS := -vet=off $(STRIP) -p $(PARALLEL) -parallel $(PARALLEL) -shuffle=on 
 SOURCES := bridge cluster cmd docs gateway search
 
 .PHONY: run help dev build install package image image-test engine package-test test quick test-integration test-race other-day \
-        lint format apidiff vulns fuzz e2e e2e-clients e2e-desktop proof faults bench bench-years microbench table pictures \
+        lint format apidiff vulns simulate fuzz e2e e2e-clients e2e-desktop proof faults bench bench-years microbench table pictures \
         generate fresh check go clients
 
 run: build
@@ -193,6 +196,10 @@ vulns: go
 	@out=$$($(TOOL) govulncheck -db $(VULNDB) -mode binary bin/refdesk-scanned 2>&1); code=$$?; \
 	case "$$out" in *"fetching vulnerabilities"*) out="not looked for known vulnerabilities: $(VULNDB) can't be reached"; [ "$$CI" = true ] || code=0;; esac; \
 	echo "$$out"; exit $$code
+
+# See docs/development/simulation.md. The heap is tiny, so collecting it less often saves much of the time.
+simulate: go
+	GOGC=1000 $(GO) test -count=1 -v -timeout 0 -run 'TestPromises$$' ./cmd/internal/desksim -histories $(HISTORIES) -seed $(SEED)
 
 # Every fuzz target, for FUZZTIME each. The corpora in testdata run with the ordinary tests.
 fuzz: go

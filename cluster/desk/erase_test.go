@@ -197,7 +197,7 @@ func TestErasureLeavesNoMentions(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
 		var log []desk.Envelope
-		for _, env := range append(twoChatLog(), envelopes(t)...) {
+		for _, env := range envelopes(t) {
 			env.Request = withMentions(env.Request)
 			log = append(log, env)
 		}

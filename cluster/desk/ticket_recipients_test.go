@@ -3,6 +3,7 @@
 package desk_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -51,7 +52,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 // the participants change.
 type recipientSim struct {
 	*staffShop
-	week    *ticketSim
+	said    []string // the commands so far
 	r       *rand.Rand
 	tickets []uint64
 	later   []func()            // answers that somebody has begun
@@ -61,6 +62,41 @@ type recipientSim struct {
 }
 
 func pick[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
+
+// try applies a command that may fail.
+func (o *recipientSim) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
+	o.t.Helper()
+	got, err := o.Do(o.t.Context(), desk.Request{Actor: a, Command: c})
+	var refused *desk.Error
+	if err != nil && !errors.As(err, &refused) {
+		o.t.Fatalf("command %s returned %v, want nil or a *desk.Error", desk.CommandName(c), err)
+	}
+	o.said = append(o.said, fmt.Sprintf("%s %+v → %+v %v", desk.CommandName(c), c, got, err))
+	return got, err == nil
+}
+
+// root returns a ticket's merge root.
+func (o *recipientSim) root(number uint64) (t *desk.Ticket) {
+	o.view(node, func(r desk.Reader) {
+		var err error
+		t, err = r.Ticket(number)
+		if err != nil {
+			o.t.Fatal(err)
+		}
+	})
+	return t
+}
+
+func (o *recipientSim) entry(ticket, n uint64) (e *desk.TicketEntry) {
+	o.view(node, func(r desk.Reader) {
+		var err error
+		e, err = r.Entry(ticket, n)
+		if err != nil {
+			o.t.Fatalf("reading ticket %d, entry %d: %v\nsteps:\n%s", ticket, n, err, strings.Join(o.said, "\n"))
+		}
+	})
+	return e
+}
 
 func (o *recipientSim) person() string { return fmt.Sprintf("p%d@patron.test", o.r.IntN(6)) }
 
@@ -85,19 +121,19 @@ func (o *recipientSim) change(n uint64) {
 	case 0:
 		o.tickets = append(o.tickets, o.receiveMail(o.person(), desk.AuthPass, []string{o.person()}[:o.r.IntN(2)]).Ticket)
 	case 1:
-		o.receiveMail(o.week.root(n).Email, desk.AuthPass, []string{o.person()}, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+		o.receiveMail(o.root(n).Email, desk.AuthPass, []string{o.person()}, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	case 2:
-		o.week.try(lena, &desk.SetTicketRequester{
+		o.try(lena, &desk.SetTicketRequester{
 			Ticket:   n,
 			AddCc:    []string{o.person()},
 			RemoveCc: []string{o.person()},
 		})
 	case 3:
-		o.week.try(lena, &desk.SetTicketRequester{Ticket: n, Email: o.person()})
+		o.try(lena, &desk.SetTicketRequester{Ticket: n, Email: o.person()})
 	case 4:
-		o.week.try(lena, &desk.MergeTickets{Ticket: n, Into: pick(o.r, o.tickets)})
+		o.try(lena, &desk.MergeTickets{Ticket: n, Into: pick(o.r, o.tickets)})
 	case 5:
-		o.week.try(lena, &desk.UnmergeTicket{Ticket: n})
+		o.try(lena, &desk.UnmergeTicket{Ticket: n})
 	}
 }
 
@@ -118,30 +154,30 @@ func (o *recipientSim) page(n uint64) func() {
 	}
 	if o.r.IntN(2) == 0 {
 		x.Text = o.text("files", x.To)
-		return func() { o.week.try(ana, &desk.AnswerWithFiles{Answer: x}) }
+		return func() { o.try(ana, &desk.AnswerWithFiles{Answer: x}) }
 	}
 
 	x.Text = o.text("page", x.To)
-	return func() { o.week.try(ana, &x) }
+	return func() { o.try(ana, &x) }
 }
 
 // xmppClient drafts a reply in an XMPP client. If it is rejected, the author reviews the
 // recipients and sends it again.
 func (o *recipientSim) xmppClient(n uint64) func() {
 	text := o.text("draft", o.defaults(n))
-	o.week.try(lena, &desk.DiscardDraft{Ticket: n})
-	o.week.try(lena, &desk.AddDraftLine{Ticket: n, Text: text})
+	o.try(lena, &desk.DiscardDraft{Ticket: n})
+	o.try(lena, &desk.AddDraftLine{Ticket: n, Text: text})
 	return func() {
-		o.week.try(lena, &desk.MarkTicketRead{Ticket: n})
+		o.try(lena, &desk.MarkTicketRead{Ticket: n})
 		var d *desk.Draft
 		o.view(lena, func(r desk.Reader) { d, _ = r.Draft(n) })
 		if d == nil || d.Text() != text {
 			return
 		}
 
-		if _, ok := o.week.try(lena, &desk.SendDraft{Ticket: n}); !ok && len(o.defaults(n)) > 0 { // a group is chosen on the page
+		if _, ok := o.try(lena, &desk.SendDraft{Ticket: n}); !ok && len(o.defaults(n)) > 0 { // a group is chosen on the page
 			o.named[text] = o.defaults(n)
-			o.week.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text]})
+			o.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text]})
 			o.do(lena, &desk.SendDraft{Ticket: n})
 		}
 	}
@@ -152,7 +188,7 @@ func (o *recipientSim) mailClient(n uint64) func() {
 	o.notices()
 	o.do(lena, &desk.AssignTicket{Ticket: n})
 	o.do(lena, &desk.AssignTicket{Ticket: n, To: "ana"})
-	t := o.week.root(n)
+	t := o.root(n)
 	x := o.answerTo(t.Number)
 	x.Mail.Text = o.text("mail", t.Ticked())
 	x.Answers = []string{fmt.Sprintf("<told.%d@library.example>", o.mail)}
@@ -167,7 +203,7 @@ func (o *recipientSim) mailClient(n uint64) func() {
 
 	o.view(node, func(r desk.Reader) { told.Notice = *r.StaffNotices(1)[0] })
 	o.do(node, told)
-	return func() { o.week.try(node, x) }
+	return func() { o.try(node, x) }
 }
 
 // resend lets a reply fail and then resends it.
@@ -182,8 +218,8 @@ func (o *recipientSim) resend(n uint64) func() {
 	o.view(ana, func(r desk.Reader) { x.To = must1(r.ResendGoesTo(must1(r.Entry(x.Ticket, x.Entry)))) })
 
 	return func() {
-		if _, ok := o.week.try(ana, x); ok {
-			o.compare("resend", x.To, o.week.entry(x.Ticket, x.Entry).Recipients)
+		if _, ok := o.try(ana, x); ok {
+			o.compare("resend", x.To, o.entry(x.Ticket, x.Entry).Recipients)
 		}
 	}
 }
@@ -196,7 +232,7 @@ func (o *recipientSim) chat(uint64) func() {
 	address := o.person()
 	patron := desk.PatronActor(id)
 
-	opened, ok := o.week.try(patron, &desk.OpenChat{
+	opened, ok := o.try(patron, &desk.OpenChat{
 		ID:         id,
 		Department: "reference",
 		Question:   "Scans?",
@@ -204,7 +240,7 @@ func (o *recipientSim) chat(uint64) func() {
 		Node:       "n0",
 	})
 	if ok {
-		_, ok = o.week.try(ana, &desk.ClaimChat{Chat: opened.Chat})
+		_, ok = o.try(ana, &desk.ClaimChat{Chat: opened.Chat})
 	}
 
 	if !ok { // everybody is busy
@@ -219,18 +255,18 @@ func (o *recipientSim) chat(uint64) func() {
 	if o.r.IntN(2) == 0 {
 		x := &desk.OpenTicket{Chat: number, Email: address, Answer: o.text("form", []string{address})}
 		return func() {
-			o.week.try(ana, x)
-			o.week.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
+			o.try(ana, x)
+			o.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
 		}
 	}
 
 	return func() {
-		o.week.try(patron, &desk.LeaveChat{Chat: number})
+		o.try(patron, &desk.LeaveChat{Chat: number})
 		to := ""
 		o.view(ana, func(r desk.Reader) { _, to, _, _ = r.RepliesByMail(number) })
-		o.week.try(ana, &desk.PostLine{Chat: number, Text: o.text("chat", []string{to})})
+		o.try(ana, &desk.PostLine{Chat: number, Text: o.text("chat", []string{to})})
 		must(o.t, o.Advance(2*time.Minute))
-		o.week.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
+		o.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
 	}
 }
 
@@ -238,7 +274,7 @@ func (o *recipientSim) compare(door string, named, got []string) {
 	o.t.Helper()
 	o.doors[door]++
 	if !desk.SameAddresses(named, got) {
-		o.t.Fatalf("%s: %v were named, and %v get it:\n%s", door, named, got, strings.Join(o.week.said, "\n"))
+		o.t.Fatalf("%s: %v were named, and %v get it:\n%s", door, named, got, strings.Join(o.said, "\n"))
 	}
 }
 
@@ -278,7 +314,7 @@ func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
 		}
 
 		must(t, o.Connect("ana"))
-		o.week = &ticketSim{testStore: o.testStore}
+
 		o.tickets = []uint64{o.receiveMail(o.person(), desk.AuthPass, nil).Ticket}
 		for range 60 {
 			n := pick(o.r, o.tickets)

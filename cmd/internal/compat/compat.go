@@ -9,10 +9,10 @@
 //	go test ./cmd/internal/compat -run MixedNodes
 //
 // and add -logs 200 for a longer search. The logs are random, so they seldom reach size limits or
-// values that no generator (gen_*_test.go) produces. If new behaviour depends on a particular
+// values that no generator in package desksim produces. If new behaviour depends on a particular
 // value, add it to a generator.
 //
-// After a release, add it to Releases, write generators for its new commands and fields, and add
+// After a release, add it to Releases, check that the generators set its new fields, and add
 // its new routes to cmd/internal/node/testdata/released_routes.txt. Name it in .ci/apidiff too.
 package compat
 

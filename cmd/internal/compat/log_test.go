@@ -3,43 +3,41 @@
 package compat
 
 import (
-	"bytes"
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
+	"refdesk/cmd/internal/desksim"
 )
 
-// logEntry is a Raft log entry and what the current code made of it. Only the exported fields are
-// sent to the probe, which has its own copies of the types in this file.
+// logLength is the number of generated commands in a log.
+const logLength = 600
+
+// logEntry is a Raft log entry as the probe gets it. The probe has its own copies of the types in this file.
 type logEntry struct {
 	Term uint64
 	Data []byte
-
-	envelope  desk.Envelope
-	level     uint64 // the feature level before the entry was applied
-	result    result
-	effective bool // the command was accepted and changed the state
 }
 
-func (e logEntry) String() string {
-	env := e.envelope
-	return fmt.Sprintf("%s at level %d by %v with key %v: %.1000s",
-		desk.CommandName(env.Command), e.level, env.Actor, env.Key, fmt.Sprintf("%+v", env.Command))
+func probeInput(log []desksim.Entry) (entries []logEntry) {
+	for _, e := range log {
+		entries = append(entries, logEntry{e.Envelope.Term, e.Data})
+	}
+	return entries
 }
+
+var metaRow = desksim.Row{Table: "meta", Key: "desk"}
 
 // result is the encoded reply to a command and the rows it wrote. A deleted row has no data.
 type result struct {
 	Reply  []byte
-	Writes map[rowID][]byte
+	Writes map[desksim.Row][]byte
 }
 
 // record decodes a written row, or says why there is no record.
-func (r result) record(t *testing.T, row rowID) any {
+func (r result) record(t *testing.T, row desksim.Row) any {
 	data, written := r.Writes[row]
 	if !written {
 		return "not written"
@@ -68,31 +66,8 @@ func decodeOutcome(t *testing.T, data []byte) outcome {
 	return outcome{reply, refusal}
 }
 
-type rowID struct {
-	Table desk.Table
-	Key   string
-}
-
-var metaRow = rowID{"meta", "desk"}
-
-func sortedRows(writes map[rowID][]byte) []rowID {
-	return slices.SortedFunc(maps.Keys(writes), func(a, b rowID) int {
+func sortedRows(writes map[desksim.Row][]byte) []desksim.Row {
+	return slices.SortedFunc(maps.Keys(writes), func(a, b desksim.Row) int {
 		return cmp.Or(cmp.Compare(a.Table, b.Table), cmp.Compare(a.Key, b.Key))
 	})
-}
-
-// recorder is a desk.Tx that notes the last value written to each row.
-type recorder struct {
-	*desktest.Memory
-	writes map[rowID][]byte
-}
-
-func (r recorder) Put(t desk.Table, key string, data []byte, drop, add []desk.Entry) {
-	r.writes[rowID{t, key}] = bytes.Clone(data)
-	r.Memory.Put(t, key, data, drop, add)
-}
-
-func (r recorder) Delete(t desk.Table, key string, drop []desk.Entry) {
-	r.writes[rowID{t, key}] = nil
-	r.Memory.Delete(t, key, drop)
 }

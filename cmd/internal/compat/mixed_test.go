@@ -15,12 +15,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cmd/internal/desksim"
 )
 
-var logCount = flag.Uint64("logs", 16, "number of random logs that TestMixedNodesAgree applies per release")
+var logCount = flag.Uint64("logs", 30, "number of random logs that TestMixedNodesAgree applies per release")
 
 // The last release gets more logs: it has the most commands, and most desks upgrade from it.
-const lastReleaseFactor = 5
+const lastReleaseFactor = 4
 
 // TestMixedNodesAgree models a rolling upgrade, in which old and new nodes apply the same log. At
 // every feature level that a release supports, the current code must store the same records and
@@ -33,16 +34,16 @@ func TestMixedNodesAgree(t *testing.T) {
 		}
 
 		for seed := range logs {
-			log := simulate(t, seed, release.Level)
+			log := desksim.Log(seed, release.Level, logLength)
 			var want []result
-			p.call(t, "replay", log, &want)
+			p.call(t, "replay", probeInput(log), &want)
 
 			for i, entry := range log {
 				if i == len(want) {
 					t.Fatalf("seed %d: the release stops at %s", seed, entry)
 				}
 				if diff := diffResult(t, release, entry, want[i]); diff != "" {
-					t.Fatalf("seed %d, entry %d: %s\n(-release +current):\n%s", seed, i, entry, diff)
+					t.Fatalf("seed %d, entry %d at level %d: %s\n(-release +current):\n%s", seed, i, entry.Level, entry, diff)
 				}
 			}
 		}
@@ -69,12 +70,12 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 	}
 
 	for seed := uint64(0); seed < *logCount*lastReleaseFactor && len(missing) > 0; seed++ {
-		for _, entry := range simulate(t, seed, level) {
-			name := desk.CommandName(entry.envelope.Command)
-			if entry.effective {
+		for _, entry := range desksim.Log(seed, level, logLength) {
+			name := desk.CommandName(entry.Envelope.Command)
+			if entry.Effective {
 				delete(missing, name)
 			} else if missing[name] != "" {
-				missing[name] = fmt.Sprintf("its last result was %+v", decodeOutcome(t, entry.result.Reply))
+				missing[name] = "the last attempt was " + entry.String()
 			}
 		}
 	}
@@ -85,8 +86,8 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 }
 
 // diffResult compares the result of a log entry with a release's. It returns "" if they agree.
-func diffResult(t *testing.T, release Release, entry logEntry, want result) string {
-	got := entry.result
+func diffResult(t *testing.T, release Release, entry desksim.Entry, want result) string {
+	got := result{desk.EncodeReply(nil, entry.Reply, entry.Refusal), entry.Writes}
 	var diff strings.Builder
 
 	if !bytes.Equal(got.Reply, want.Reply) {
@@ -95,7 +96,7 @@ func diffResult(t *testing.T, release Release, entry logEntry, want result) stri
 
 		// Releases before 0.4.0 fill in other fields of the replies to a node's own commands.
 		// The node reads only Value.
-		if release.Level < 5 && entry.envelope.Actor.Kind == desk.NodeKind {
+		if release.Level < 5 && entry.Envelope.Actor.Kind == desk.NodeKind {
 			gotOutcome.Reply = desk.Reply{Value: gotOutcome.Reply.Value}
 			wantOutcome.Reply = desk.Reply{Value: wantOutcome.Reply.Value}
 		}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"html"
@@ -98,7 +98,7 @@ func (s *simulation) xmppGenerators() []generator {
 			return &desk.OpenLibraryLink{
 				Node:  s.node(),
 				Lost:  maybe(s, s.now.Add(-time.Minute)),
-				Typed: someOf(s, desk.Typing{Chat: s.chat(), At: s.now}),
+				Typed: someOf(s, desk.Typing{Chat: optional[desk.Chat](s, nil).Number, At: s.now}),
 				Term:  maybe(s, s.term),
 			}
 		}},

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"cmp"
@@ -15,7 +15,7 @@ func (s *simulation) messageID() string { return "<" + s.newID() + "@mail.exampl
 
 func (s *simulation) mailFiles() []desk.MailFile {
 	return rarely(s, []desk.MailFile{{
-		Name:    s.name() + ".pdf",
+		Name:    s.fileName(),
 		Type:    "application/pdf",
 		Size:    100,
 		Flagged: s.flip(),
@@ -33,7 +33,7 @@ func (s *simulation) incoming() *desk.IngestMail {
 	other := desk.OtherAddress{
 		Kind: oneOf(s,
 			desk.AddressReplyTo, desk.AddressInText, desk.AddressForwarded, desk.AddressForm, desk.AddressGroup),
-		Email: s.email(),
+		Email: s.otherEmail(),
 		Name:  s.name(),
 	}
 
@@ -68,6 +68,9 @@ func (s *simulation) incoming() *desk.IngestMail {
 		Others:     rarely(s, []desk.OtherAddress{other}),
 		NewSubject: s.chance(15),
 		Inline:     s.chance(10),
+
+		RemotePictures: rarely(s, s.upTo(3)),
+		NoQueueNotice:  s.chance(10),
 	}
 }
 
@@ -84,14 +87,18 @@ func (s *simulation) followUp() desk.Command {
 	}
 
 	mail := s.incoming()
-	mail.From = cmp.Or(maybe(s, ticket.Email), mail.From)
+	if s.flip() && ticket.Email != "" {
+		mail.From = ticket.Email
+		mail.FromName = personAt(ticket.Email).name
+		mail.ReturnPath = ""
+	}
 	mail.Candidates = append(maybe(s, someOf(s, candidates...)), oneOf(s, candidates...))
 	return mail
 }
 
-// report returns a DSN, another report, or the desk's own copy of an email it sent.
-func (s *simulation) report() desk.Command {
-	sent := pickAny[desk.MailOut](s)
+// deliveryReport returns a DSN, another report, or the desk's own copy of an email it sent.
+func (s *simulation) deliveryReport() desk.Command {
+	sent := pick(s, func(m *desk.MailOut) bool { return s.untidy || m.State == desk.OutSent })
 
 	mail := s.incoming()
 	mail.Kind = oneOf(s,
@@ -102,7 +109,10 @@ func (s *simulation) report() desk.Command {
 		Entry:  maybe(s, sent.Entry),
 		Mail:   maybe(s, sent.ID),
 	}}
-	for _, address := range oneOf(s, sent.To, sent.To, s.emails()) {
+	if !s.untidy {
+		mail.Candidates = []desk.MailCandidate{{Kind: desk.ByReport, Mail: sent.ID}}
+	}
+	for _, address := range oneOf(s, sent.To, sent.To, ifUntidy(s, s.emails(), nil)) {
 		mail.Reports = append(mail.Reports, desk.MailReport{
 			Address: address,
 			Status:  oneOf(s, "5.1.1", "5.7.1", "4.2.2"),
@@ -132,7 +142,7 @@ func (s *simulation) mailGenerators() []generator {
 		// Receiving
 		{3, byNode, func() desk.Command { return s.incoming() }},
 		{8, byNode, s.followUp},
-		{3, byNode, s.report},
+		{3, byNode, s.deliveryReport},
 		{2, byNode, func() desk.Command {
 			member := pickAny[desk.StaffMail](s)
 			notice := optional(s, func(m *desk.MailOut) bool { return m.Purpose == desk.MailStaff })
@@ -145,7 +155,7 @@ func (s *simulation) mailGenerators() []generator {
 				Proven:  s.chance(90),
 				Note:    s.chance(15),
 				Wrong:   rarely(s, desk.NotSentQuote),
-				Files:   someOf(s, desk.StaffFile{ID: s.newID(), Hash: s.hash(), Name: "map.png", Size: 100}),
+				Files:   someOf(s, desk.StaffFile{ID: s.newID(), Hash: s.hash(), Name: s.fileName(), Size: 100}),
 				Answers: someOf(s, notice.MessageID),
 			}
 		}},
@@ -155,18 +165,16 @@ func (s *simulation) mailGenerators() []generator {
 		{1, byNode, func() desk.Command { return s.notice(s.email()) }},
 		{6, byNode, func() desk.Command {
 			entry := s.outgoingEntry(desk.OutWanted)
-			compose := &desk.ComposeMail{
-				Ticket:    entry.Ticket,
-				Entry:     entry.N,
-				MessageID: s.messageID(),
-				Date:      s.now,
-				From:      staffEmail("help"),
-				Blob:      rarely(s, s.hash()),
-			}
-			if compose.Blob == "" {
-				compose.Body = []byte("Subject: Renewals\r\n\r\n" + entry.Text)
+			compose := s.compose(&entry)
+			if s.untidy && s.chance(12) {
+				compose.Body = nil
+				compose.Blob = s.hash()
 			}
 			return compose
+		}},
+		{1, byNode, func() desk.Command {
+			entry := s.outgoingEntry(desk.OutWanted)
+			return &desk.FailComposition{Ticket: entry.Ticket, Entry: entry.N, From: staffEmail("help"), Why: "attachment lost"}
 		}},
 		{2, byNode, func() desk.Command {
 			notice := pickAny[desk.StaffNotice](s)
@@ -178,11 +186,18 @@ func (s *simulation) mailGenerators() []generator {
 				Date:      s.now,
 				Body:      []byte(s.text()),
 				Seen:      s.seq(),
-				Named:     s.emails(),
+				Named:     ifUntidy(s, s.emails(), s.storedTicket(notice.Ticket).Ticked()),
 			}
 		}},
 
 		// Sending
+		{1, byNode, func() desk.Command {
+			mail := s.outgoing(desk.OutClaimed, desk.OutDot, desk.OutUnsure)
+			if !s.noTarget {
+				s.term++ // a new leader takes over
+			}
+			return &desk.ClaimMail{ID: mail.ID, Term: s.term}
+		}},
 		{5, byNode, func() desk.Command {
 			return &desk.ClaimMail{ID: s.outgoing(desk.OutQueued, desk.OutDeferred).ID, Term: s.term}
 		}},
@@ -200,7 +215,7 @@ func (s *simulation) mailGenerators() []generator {
 			return &desk.MailSent{
 				ID:      mail.ID,
 				Term:    s.term,
-				QueueID: oneOf(s, s.id(), desk.CapturedQueueID),
+				QueueID: oneOf(s, s.id(), ifUntidy(s, desk.CapturedQueueID, "")),
 				Refused: someOf(s, mail.To...),
 				Why:     maybe(s, "550 no such user"),
 			}
@@ -220,7 +235,7 @@ func (s *simulation) mailGenerators() []generator {
 			return &desk.MailFailed{
 				ID:   s.claimedMail(desk.OutClaimed, desk.OutDot).ID,
 				Term: s.term,
-				Why:  oneOf(s, "550 "+s.email(), desk.MailExpiredReason),
+				Why:  oneOf(s, "550 "+s.email(), ifUntidy(s, desk.MailExpiredReason, "554 rejected")),
 				Hard: s.flip(),
 			}
 		}},

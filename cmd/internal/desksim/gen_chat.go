@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -14,7 +15,7 @@ const addressCode = "482913"
 
 // chatWhere picks a chat and makes its patron the actor of a patron's command.
 func (s *simulation) chatWhere(match func(*desk.Chat) bool) desk.Chat {
-	chat := pick(s, match)
+	chat := pick(s, func(c *desk.Chat) bool { return match(c) && (s.untidy || !c.Practice()) })
 	s.patron = chat.Token
 	return chat
 }
@@ -59,6 +60,15 @@ func (s *simulation) upload() string {
 	return file.ID
 }
 
+// newUpload has the acting staff member upload a file, and returns a list with its ID.
+func (s *simulation) newUpload() []string {
+	file := &desk.AddFile{File: s.newID(), Hash: s.newHash(), Name: s.fileName(), Type: "application/pdf", Size: 100}
+	if !s.noTarget {
+		s.do(s.actor(byStaff), file)
+	}
+	return []string{file.File}
+}
+
 func (s *simulation) closingFields() []desk.Field {
 	return rarely(s, []desk.Field{{Name: "effort", Value: s.id()}})
 }
@@ -71,19 +81,23 @@ func (s *simulation) patronGenerators() []generator {
 			}
 			var answers [desk.MaxPreChatQuestions]desk.Field
 			copy(answers[:], s.preChatAnswers())
+			var moreAnswers [desk.MaxFormQuestions - desk.MaxPreChatQuestions]desk.Field
+			copy(moreAnswers[:], rarely(s, s.preChatAnswers()))
 			return &desk.OpenChat{
-				ID:         s.newID(),
-				Department: s.department(),
-				Question:   s.question(),
-				Answers:    answers,
-				Invited:    s.chance(20),
-				Name:       maybe(s, s.name()),
-				Email:      maybe(s, s.email()),
-				Locale:     s.locale(),
-				PageURL:    maybe(s, "https://library.example/?q=Ada"),
-				PageTitle:  maybe(s, s.subject()),
-				Node:       s.node(),
-				NoStore:    s.chance(8),
+				ID:          s.newID(),
+				Department:  s.department(),
+				Question:    s.question(),
+				Answers:     answers,
+				Invited:     s.chance(20),
+				MoreAnswers: moreAnswers,
+				FieldLines:  ifUntidy(s, rarely(s, s.upTo(2)), 0),
+				Name:        maybe(s, s.name()),
+				Email:       maybe(s, s.email()),
+				Locale:      s.locale(),
+				PageURL:     maybe(s, "https://library.example/?q="+s.personalValue("Ada")),
+				PageTitle:   maybe(s, s.subject()),
+				Node:        s.node(),
+				NoStore:     s.chance(8),
 			}
 		}},
 		{8, byPatron, func() desk.Command {
@@ -95,7 +109,7 @@ func (s *simulation) patronGenerators() []generator {
 				ID:   s.id(),
 				File: s.newID(),
 				Hash: s.hash(),
-				Name: s.name() + ".pdf",
+				Name: s.fileName(),
 				Type: "application/pdf",
 				Size: 100,
 			}
@@ -131,7 +145,7 @@ func (s *simulation) chatGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command { return &desk.DeclineRing{Chat: s.chat(desk.Waiting)} }},
 		{2, byStaff, func() desk.Command {
-			return &desk.PromiseWait{Chat: s.chat(desk.Waiting, desk.Claimed), Minutes: s.upTo(3)}
+			return &desk.PromiseWait{Chat: s.chat(desk.Waiting, desk.Claimed), Minutes: s.upTo(3), Text: maybe(s, "One moment.")}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.ReleaseChat{Chat: s.chatAs(owner)} }},
 		{1, byStaff, func() desk.Command {
@@ -146,7 +160,7 @@ func (s *simulation) chatGenerators() []generator {
 				Text:    oneOf(s, "", s.subject(), s.text()),
 			}
 		}},
-		{1, byStaff, func() desk.Command { return &desk.StartPractice{Name: s.name(), Question: s.text()} }},
+		{1, byStaff, func() desk.Command { return &desk.StartPractice{Name: "Pat", Question: "Can I renew?"} }},
 
 		// Messages
 		{8, byStaff, func() desk.Command {
@@ -193,7 +207,7 @@ func (s *simulation) chatGenerators() []generator {
 			return &desk.AddFile{
 				File: s.newID(),
 				Hash: s.hash(),
-				Name: "map.png",
+				Name: s.fileName(),
 				Type: "Image/PNG; x=y",
 				Size: 100,
 			}
@@ -227,7 +241,7 @@ func (s *simulation) chatGenerators() []generator {
 		{1, byStaff, func() desk.Command {
 			return &desk.BanPatron{Chat: s.chatAs(owner), Why: maybe(s, s.subject())}
 		}},
-		{1, byNode, func() desk.Command {
+		{8, byNode, func() desk.Command {
 			return &desk.BanNetwork{Chat: pickAny[desk.Ban](s).Chat, Mark: maybe(s, s.id())}
 		}},
 		{1, byLead, func() desk.Command { return &desk.LiftBan{Chat: pickAny[desk.Ban](s).Chat} }},
@@ -240,7 +254,7 @@ func (s *simulation) handoverGenerators() []generator {
 			return &desk.JoinChat{Chat: s.chat(desk.Claimed), Watch: s.flip()}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.PartChat{Chat: s.chatAs(participant)} }},
-		{4, byStaff, func() desk.Command {
+		{8, byStaff, func() desk.Command {
 			return &desk.TransferChat{Chat: s.chatAs(owner), To: s.anyAccount(), Why: maybe(s, s.subject())}
 		}},
 		{1, byStaff, func() desk.Command {
@@ -250,12 +264,12 @@ func (s *simulation) handoverGenerators() []generator {
 				Why:        maybe(s, s.subject()),
 			}
 		}},
-		{4, byStaff, func() desk.Command { return &desk.AcceptTransfer{Chat: s.chatAs(transferTarget)} }},
-		{2, byStaff, func() desk.Command { return &desk.DeclineTransfer{Chat: s.chatAs(transferTarget)} }},
-		{1, byStaff, func() desk.Command {
+		{10, byStaff, func() desk.Command { return &desk.AcceptTransfer{Chat: s.chatAs(transferTarget)} }},
+		{10, byStaff, func() desk.Command { return &desk.DeclineTransfer{Chat: s.chatAs(transferTarget)} }},
+		{2, byStaff, func() desk.Command {
 			return &desk.MarkUrgent{Chat: s.chat(), Why: maybe(s, s.subject())}
 		}},
-		{1, byLead, func() desk.Command { return &desk.AnswerUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
+		{5, byLead, func() desk.Command { return &desk.AnswerUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
 		{1, byLead, func() desk.Command { return &desk.SettleUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
 		{1, byNode, func() desk.Command {
 			return &desk.ReportHelp{
@@ -299,9 +313,32 @@ func (s *simulation) closingGenerators() []generator {
 				Got:        maybe(s, s.seq()),
 				Force:      s.flip(),
 				Answer:     rarely(s, s.text()),
+				State:      rarely(s, s.ticketState()),
 				For:        oneOf(s, "", desk.ForMaker, desk.ForDepartment),
 			}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.OpenTicket{Chat: s.chat(), Text: maybe(s, s.text())} }},
+	}
+}
+
+func (s *simulation) wrapUpGenerators() []generator {
+	return []generator{
+		action(3, func() { // the owner answers, and the patron falls silent
+			chat := s.chatAs(owner)
+			if !s.noTarget {
+				s.do(s.actor(byStaff), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: s.text()})
+				s.wait(16 * time.Minute)
+			}
+		}),
+		{5, byStaff, func() desk.Command {
+			chat := s.chatWhere((*desk.Chat).NeedsWrapUp)
+			s.account = chat.Owner
+			return &desk.FollowUpChat{Chat: chat.Number, Tags: s.tags()}
+		}},
+		{5, byStaff, func() desk.Command {
+			chat := s.chatWhere(func(c *desk.Chat) bool { return c.Promise.Until != 0 && c.Owner != "" })
+			s.account = chat.Owner
+			return &desk.EndPromise{Chat: chat.Number}
+		}},
 	}
 }

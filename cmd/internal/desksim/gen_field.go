@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import "refdesk/cluster/desk"
 
@@ -8,7 +8,7 @@ func (s *simulation) fieldName() string { return oneOf(s, "effort", "year", "car
 
 // preChatAnswers answers the pre-chat questions that setCustomField creates.
 func (s *simulation) preChatAnswers() []desk.Field {
-	return someOf(s, desk.Field{Name: "year", Value: s.id()}, desk.Field{Name: "card", Value: "21234000567890"})
+	return someOf(s, desk.Field{Name: "year", Value: s.id()}, desk.Field{Name: "card", Value: s.personalValue("21234000567890")})
 }
 
 // question returns an opening question, to which the widget may have appended pre-chat answers.
@@ -21,10 +21,12 @@ func (s *simulation) setCustomField() desk.Command {
 	return &desk.SetCustomField{
 		Department: s.department(),
 		Field: desk.ClosingField{
-			Name:     name,
-			Label:    rarely(s, "Level"),
-			Choices:  oneOf(s, nil, []string{"one", "two"}, []string{"one", "three"}),
-			Required: s.chance(10),
+			Name:      name,
+			Label:     rarely(s, "Level"),
+			Choices:   oneOf(s, nil, []string{"one", "two"}, []string{"one", "three"}),
+			Required:  s.chance(10),
+			Multiline: s.chance(10),
+			Levels:    rarely(s, []desk.OptionLevel{{Option: "one", Level: 2}}),
 		},
 		PreChat: name != "effort",
 		Renamed: rarely(s, []desk.FormerChoice{{Was: "two", Now: "three"}}),
@@ -41,7 +43,7 @@ func (s *simulation) customFieldGenerators() []generator {
 			return &desk.MoveCustomField{Department: s.department(), Name: s.fieldName(), Index: s.upTo(3) - 1}
 		}},
 		{2, byStaff, func() desk.Command {
-			field := desk.Field{Name: s.fieldName(), Value: oneOf(s, "", s.id(), s.text())}
+			field := desk.Field{Name: s.fieldName(), Value: oneOf(s, "", s.id(), s.personalValue(s.text()))}
 			return &desk.SetTicketFields{Ticket: s.ticket(), Fields: []desk.Field{field}}
 		}},
 	}

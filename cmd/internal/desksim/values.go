@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -47,50 +46,10 @@ func maybe[T any](s *simulation, value T) T {
 // rarely returns value one time in eight, and otherwise the zero value.
 func rarely[T any](s *simulation, value T) T { return maybe(s, maybe(s, maybe(s, value))) }
 
-// matching returns the stored records of type T that satisfy match, oldest first.
-func matching[T any](s *simulation, match func(*T) bool) []*T {
-	var found []*T
-	for _, row := range s.records[s.tables[reflect.TypeFor[*T]()]] {
-		if record := row.record.(*T); match == nil || match(record) {
-			found = append(found, record)
-		}
-	}
-	return found
-}
-
-// pick returns a stored record that satisfies match, or now and then any record of the type. It
-// prefers recent ones, so that one chat or ticket sees a long sequence of commands. If there is
-// none, it sets s.noTarget and returns the zero value.
-func pick[T any](s *simulation, match func(*T) bool) T {
-	if s.chance(5) {
-		match = nil
-	}
-
-	found := matching(s, match)
-	if len(found) == 0 {
-		s.noTarget = true
-		return *new(T)
-	}
-	if s.chance(70) {
-		found = found[max(0, len(found)-3):]
-	}
-	return *oneOf(s, found...)
-}
-
-func pickAny[T any](s *simulation) T { return pick[T](s, nil) }
-
-// optional is like pick, for a record that the command can do without.
-func optional[T any](s *simulation, match func(*T) bool) T {
-	noTarget := s.noTarget
-	record := pick(s, match)
-	s.noTarget = noTarget
-	return record
-}
-
 // newID returns a unique ID that is valid for sessions, files and tokens.
 func (s *simulation) newID() string {
 	s.lastID++
-	return fmt.Sprintf("%032x", s.lastID)
+	return fmt.Sprintf("%04d%04d%024d", s.step, s.lastID, 0)
 }
 
 func (s *simulation) newHash() string { return desktest.FileHash(s.newID()) }
@@ -99,12 +58,8 @@ func (s *simulation) newHash() string { return desktest.FileHash(s.newID()) }
 func (s *simulation) id() string   { return oneOf(s, "one", "two", "three") }
 func (s *simulation) hash() string { return desktest.FileHash(s.id()) }
 
-func (s *simulation) blob() []byte   { return []byte(s.id()) }
-func (s *simulation) node() string   { return oneOf(s, "n0", "n0", "n1") }
-func (s *simulation) tags() []string { return someOf(s, "renewals", "printing", "Ada Byron") }
-func (s *simulation) name() string {
-	return oneOf(s, "Ada Byron", "Ada", "Zoë O'Neill", "Byron, Ada", "李明华")
-}
+func (s *simulation) blob() []byte      { return []byte(s.id()) }
+func (s *simulation) node() string      { return oneOf(s, "n0", "n0", "n1") }
 func (s *simulation) locale() string    { return oneOf(s, "", "en", "de") }
 func (s *simulation) libraryID() string { return maybe(s, optional[desk.Library](s, nil).ID) }
 
@@ -115,31 +70,21 @@ func (s *simulation) department() string {
 	return oneOf(s, departments...)
 }
 
-func (s *simulation) anyAccount() string {
-	if s.chance(65) {
-		return oneOf(s, "ana", "ana", "ben", "lena")
-	}
-	return oneOf(s, matching[desk.Staff](s, nil)...).Account
-}
-
 func staffEmail(account string) string { return account + "@library.example" }
 
-func (s *simulation) email() string {
-	if s.chance(80) {
-		return oneOf(s, "ada@patron.example", "zoe@patron.example", "li@other.example")
-	}
-	return oneOf(s,
-		"Ada@Patron.example", "ada+books@patron.example", "noreply@forms.example", staffEmail("ben"), staffEmail("help"))
-}
-
-func (s *simulation) emails() []string { return someOf(s, s.email(), s.email()) }
-
 func (s *simulation) subject() string {
+	if !s.untidy {
+		return "About " + s.marker(textMarker)
+	}
 	return oneOf(s, "Renewals", "Re: Renewals", "Fwd: Renewals", "A book for Ada Byron", "Öffnungszeiten")
 }
 
-// text returns a message. Many contain something that masking, redaction or erasure looks for.
+// text returns a message. In an untidy log, many contain something that masking, redaction or erasure looks for.
 func (s *simulation) text() string {
+	if !s.untidy {
+		return s.marker(textMarker) + maybe(s, "?")
+	}
+
 	return oneOf(s,
 		"Can I renew my books?",
 		"Thanks!",
@@ -159,4 +104,20 @@ func (s *simulation) text() string {
 func (s *simulation) seq() uint64 {
 	last := desk.CurrentCursor(s.state).Seq
 	return last - min(last, rarely(s, s.upTo(100)))
+}
+
+// ifUntidy chooses between a value for untidy logs and one whose effect the model can predict.
+func ifUntidy[T any](s *simulation, untidy, tidy T) T {
+	if s.untidy {
+		return untidy
+	}
+	return tidy
+}
+
+func (s *simulation) tags() []string {
+	return someOf(s, "renewals", "printing", ifUntidy(s, "Ada Byron", "maps"))
+}
+
+func (s *simulation) anyAccount() string {
+	return oneOf(s, "ana", "ana", "ben", "lena", pickAny[desk.Staff](s).Account, pickAny[desk.Staff](s).Account)
 }

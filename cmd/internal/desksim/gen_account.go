@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"cmp"
@@ -32,12 +32,12 @@ func (s *simulation) staffMember() desk.Staff {
 	account := s.targetAccount()
 	return desk.Staff{
 		Account:     account,
-		Name:        s.name(),
+		Name:        ifUntidy(s, s.name(), "Sam Example"),
 		PublicName:  account,
 		Role:        s.role(),
 		Departments: oneOf(s, departments[:1], someOf(s, departments...)),
 		Disabled:    s.chance(10),
-		Email:       oneOf(s, "", staffEmail(account), s.email()),
+		Email:       oneOf(s, "", staffEmail(account), ifUntidy(s, s.email(), staffEmail("sam"))),
 		Limit:       maybe(s, s.upTo(3)),
 	}
 }
@@ -57,24 +57,15 @@ func (s *simulation) accountGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command { return &desk.SetStaffMail{Account: s.account, On: s.flip()} }},
 
+		{1, byStaff, func() desk.Command {
+			return &desk.SetProfile{Account: s.account, PublicName: s.id(), Signature: maybe(s, "Your library")}
+		}},
+
 		// Credentials
 		{2, byStaff, func() desk.Command {
 			return &desk.SetAccountData{Namespace: desk.CalendarNamespace, Item: s.id(), Data: s.blob()}
 		}},
-		{2, byStaff, func() desk.Command {
-			return &desk.AddDevice{
-				Device: desk.Device{
-					Account:    s.account,
-					Name:       s.id(),
-					Salt:       make([]byte, 16),
-					Iterations: 4096,
-					Stored1:    make([]byte, 20),
-					Server1:    make([]byte, 20),
-					Stored256:  make([]byte, 32),
-					Server256:  make([]byte, 32),
-				},
-			}
-		}},
+		{2, byStaff, s.addDevice},
 		{1, byStaff, func() desk.Command { return &desk.RevokeDevice{Account: s.account, Device: s.id()} }},
 		{2, byStaff, func() desk.Command {
 			return &desk.SetWebPassword{
@@ -228,8 +219,8 @@ func (s *simulation) identityGenerators() []generator {
 					Subject: s.id(),
 					Issuer:  ldapIssuer,
 					Login:   s.account,
-					Name:    s.name(),
-					Email:   s.email(),
+					Name:    ifUntidy(s, s.name(), "Sam Example"),
+					Email:   ifUntidy(s, s.email(), staffEmail("sam")),
 				},
 				Gone: s.chance(20),
 			}
@@ -237,6 +228,47 @@ func (s *simulation) identityGenerators() []generator {
 		{2, byAdmin, func() desk.Command {
 			namesake := pickAny[desk.Namesake](s)
 			return &desk.DecideNamesake{Account: namesake.Account, Subject: namesake.Subject, Same: s.flip()}
+		}},
+	}
+}
+
+func (s *simulation) addDevice() desk.Command {
+	return &desk.AddDevice{
+		Device: desk.Device{
+			Account:    s.account,
+			Name:       s.id(),
+			Salt:       make([]byte, 16),
+			Iterations: 4096,
+			Stored1:    make([]byte, 20),
+			Server1:    make([]byte, 20),
+			Stored256:  make([]byte, 32),
+			Server256:  make([]byte, 32),
+		},
+	}
+}
+
+func (s *simulation) pushDeviceGenerators() []generator {
+	const service = "push.example"
+
+	return []generator{
+		{2, byStaff, s.addDevice},
+		{2, byAdmin, func() desk.Command {
+			return &desk.SetSetting{Setting: oneOf(s,
+				desk.Setting{Name: desk.XMPPPushSetting, Value: "on"}, desk.Setting{Name: desk.PushDomainsSetting, Value: service})}
+		}},
+		{3, byNode, func() desk.Command {
+			device := pickAny[desk.Device](s)
+			return &desk.OpenSession{
+				ID: s.newID(), Account: device.Account, FrontEnd: "xmpp", Node: "n0", Resource: "phone", Device: device.Name,
+			}
+		}},
+		{3, byNode, func() desk.Command {
+			session := pick(s, func(o *desk.Session) bool { return o.Device != "" && o.Ended == 0 })
+			return &desk.SetPushDevice{Session: session.ID, Domain: service, Sealed: s.blob()}
+		}},
+		{1, byNode, func() desk.Command {
+			device := pickAny[desk.PushDevice](s)
+			return &desk.RemovePushDevice{Account: device.Account, Device: device.Device, Sealed: device.Sealed}
 		}},
 	}
 }

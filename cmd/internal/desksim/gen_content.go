@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"cmp"
@@ -13,15 +13,19 @@ func (s *simulation) faq() desk.FAQ {
 	slug := s.id()
 	stored := optional(s, func(f *desk.FAQ) bool { return f.Slug == slug })
 	return desk.FAQ{
-		Slug:     slug,
-		Question: s.subject(),
-		Answer:   s.text(),
-		Also:     someOf(s, s.subject()),
-		Topics:   s.tags(),
-		Language: s.locale(),
-		State:    oneOf(s, desk.FAQDraft, desk.FAQPublished),
-		Updated:  maybe(s, stored.Updated),
-		Library:  s.libraryID(),
+		Slug:      slug,
+		Question:  s.subject(),
+		Answer:    s.text(),
+		Also:      someOf(s, s.subject()),
+		Topics:    s.tags(),
+		Language:  s.locale(),
+		State:     oneOf(s, desk.FAQDraft, desk.FAQPublished),
+		Updated:   maybe(s, stored.Updated),
+		Owner:     rarely(s, s.account),
+		ReviewDue: rarely(s, s.now.Add(day)),
+		OldID:     rarely(s, s.id()),
+		OldURL:    rarely(s, "https://old.example/faq/"+slug),
+		Library:   s.libraryID(),
 	}
 }
 
@@ -39,7 +43,9 @@ func (s *simulation) wordingSource() desk.WordingSource {
 
 func (s *simulation) faqGenerators() []generator {
 	return []generator{
-		{3, byLead, func() desk.Command { return &desk.SetFAQ{FAQ: s.faq(), New: s.flip()} }},
+		{3, byLead, func() desk.Command {
+			return &desk.SetFAQ{FAQ: s.faq(), New: s.flip(), Proposal: maybe(s, optional[desk.FAQProposal](s, nil).Number)}
+		}},
 		{1, byLead, func() desk.Command { return &desk.DeleteFAQ{Slug: s.id()} }},
 		{1, byPatron, func() desk.Command { return &desk.VoteFAQ{Slug: s.id(), Up: s.flip()} }},
 		{1, byNode, func() desk.Command { return &desk.CountFAQViews{Slug: s.id(), Views: s.upTo(5)} }},
@@ -47,10 +53,17 @@ func (s *simulation) faqGenerators() []generator {
 			return &desk.CountFAQMiss{Query: oneOf(s, s.subject(), s.text()), Library: s.libraryID()}
 		}},
 		{2, byNode, func() desk.Command {
-			return &desk.ProposeWording{Slug: s.id(), Number: oneOf(s, s.chat(), s.ticket()), Entry: 1}
+			return &desk.ProposeWording{Slug: s.id(), Number: oneOf(s, optional[desk.Chat](s, nil).Number, s.ticket()), Entry: 1}
 		}},
 		{2, byLead, func() desk.Command {
-			return &desk.AddWording{Source: s.wordingSource(), Text: s.subject()}
+			return &desk.AddWording{
+				Source:  s.wordingSource(),
+				Text:    s.subject(),
+				To:      rarely(s, s.id()),
+				Replace: rarely(s, s.subject()),
+				Draft:   s.chance(15),
+				Library: rarely(s, s.libraryID()),
+			}
 		}},
 		{1, byLead, func() desk.Command { return &desk.DismissWording{Source: s.wordingSource()} }},
 		{2, byLead, func() desk.Command { return &desk.RestoreWording{Source: s.wordingSource()} }},
@@ -89,6 +102,7 @@ func (s *simulation) importConversation() desk.Command {
 		Cc:         s.emails(),
 		Fields:     s.preChatAnswers(),
 		FollowUp:   s.flip(),
+		Refs:       someOf[desk.SourceRef](s, 1, 2),
 	}
 	if running.Kind == desk.ImportedTickets {
 		conversation.State = s.ticketState()
@@ -105,7 +119,7 @@ func (s *simulation) importConversation() desk.Command {
 		Import:       running.ID,
 		At:           s.upTo(running.Count) - 1,
 		After:        rarely(s, s.upTo(2)),
-		Last:         s.chance(80),
+		Last:         !s.untidy || s.chance(80),
 		Conversation: conversation,
 		Said:         lines[:s.upTo(2)],
 	}
@@ -155,7 +169,32 @@ func (s *simulation) importGenerators() []generator {
 				Failed: rarely(s, "unreadable"),
 			}
 		}},
-		{1, byLead, func() desk.Command { return &desk.UndoImport{ID: pickAny[desk.Import](s).ID} }},
+		{2, byLead, func() desk.Command {
+			return &desk.UndoImport{ID: pick(s, func(i *desk.Import) bool { return i.Count > 0 || s.untidy }).ID}
+		}},
 		{3, byNode, func() desk.Command { return &desk.ContinueUndo{ID: s.importIn(desk.ImportUndoing).ID} }},
+	}
+}
+
+func (s *simulation) faqUpkeepGenerators() []generator {
+	return []generator{
+		{2, byLead, func() desk.Command {
+			return &desk.SetFAQReview{Slug: pickAny[desk.FAQ](s).Slug, Owner: maybe(s, s.account), Due: maybe(s, s.now.Add(day))}
+		}},
+		{2, byStaff, func() desk.Command {
+			return &desk.ProposeFAQ{Number: s.ticket(), Question: s.subject(), Answer: s.text()}
+		}},
+		{1, byLead, func() desk.Command { return &desk.DiscardFAQProposal{Number: pickAny[desk.FAQProposal](s).Number} }},
+		{1, byLead, func() desk.Command { return &desk.StartFAQScan{Library: s.libraryID()} }},
+		{2, byNode, func() desk.Command {
+			scan := pickAny[desk.FAQScan](s)
+			return &desk.ReportFAQScan{
+				Library:   scan.Library,
+				Number:    scan.Number,
+				Percent:   oneOf[uint64](s, 50, 100),
+				Questions: someOf(s, desk.MinedQuestion{Chat: optional[desk.Chat](s, nil).Number, Line: 1, Count: 3}),
+				Truncated: s.flip(),
+			}
+		}},
 	}
 }

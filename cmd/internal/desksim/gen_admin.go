@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"slices"
@@ -56,6 +56,16 @@ func (s *simulation) setDepartment() desk.Command {
 			RetiredFields: rarely(s, []desk.ClosingField{{Name: "card"}}),
 			Locations:     someOf(s, "Lobby", "Annex"),
 			Archived:      s.chance(5),
+			CloseAfter:    rarely(s, s.upTo(desk.DefaultCloseAfter)),
+			NeverClose:    s.chance(10),
+			TicketsOnly:   s.chance(10),
+			TeamEmail:     rarely(s, staffEmail("team")),
+			EmailOptional: s.flip(),
+			FormTitle:     rarely(s, "Ask us"),
+			FormPrompt:    rarely(s, "Your question"),
+
+			ReferenceTopics:   rarely(s, []string{"renewals"}),
+			DirectionalTopics: rarely(s, []string{"printing"}),
 		},
 	}
 }
@@ -98,6 +108,8 @@ func (s *simulation) setWidget() desk.Command {
 			Locale:     s.locale(),
 			Invite:     maybe(s, s.upTo(60)),
 			InviteText: maybe(s, "Need help?"),
+			Email:      rarely(s, staffEmail("help")),
+			Phone:      rarely(s, libraryPhone),
 		},
 		Logo:       maybe(s, s.blob()),
 		RemoveLogo: s.flip(),
@@ -153,9 +165,10 @@ func (s *simulation) retentionGenerators() []generator {
 		{2, byAdmin, func() desk.Command {
 			return &desk.Erase{
 				Person: desk.Person{
-					Email: maybe(s, s.email()),
+					Email: oneOf(s, "", s.email(), s.email()),
 					Name:  maybe(s, s.name()),
 					Card:  rarely(s, "21234000567890"),
+					Phone: rarely(s, s.person.phone),
 				},
 			}
 		}},
@@ -167,7 +180,7 @@ func (s *simulation) retentionGenerators() []generator {
 			return &desk.ConfirmErasure{Node: s.node(), Erasure: pickAny[desk.Erasure](s).ID}
 		}},
 		{1, byNode, func() desk.Command { return &desk.ForgetFiles{Hashes: []string{s.hash()}} }},
-		{8, byNode, func() desk.Command { return &desk.Expire{} }},
+		{2, byNode, func() desk.Command { return &desk.Expire{} }},
 	}
 }
 
@@ -293,6 +306,7 @@ func (s *simulation) resealSecret() desk.Command {
 		{Kind: desk.SecretPushKey, Old: optional[desk.PushKey](s, nil).Sealed},
 		{Kind: desk.SecretPushBrowser, ID: browser.ID, Old: browser.Sealed},
 	}...)
+	s.noTarget = len(command.Old) == 0
 	command.New = slices.Clone(command.Old)
 	slices.Reverse(command.New)
 	return &command
@@ -317,7 +331,7 @@ func (s *simulation) clusterGenerators() []generator {
 			up := &desk.NodeUp{
 				Node:        s.node(),
 				Incarnation: s.id(),
-				Chats:       someOf(s, s.chat()),
+				Chats:       someOf(s, optional[desk.Chat](s, nil).Number),
 				URL:         maybe(s, "https://node.example"),
 				Level:       s.maxLevel,
 			}
@@ -335,8 +349,14 @@ func (s *simulation) clusterGenerators() []generator {
 		{1, byNode, func() desk.Command { return desk.NextDigestCheck(s.state) }},
 		{1, byNode, func() desk.Command { return &desk.FireTimer{Due: pickAny[desk.Due](s)} }},
 
+		// Time
+		{1, byNode, func() desk.Command {
+			return &desk.JumpTime{From: s.now.Add(oneOf(s, -6*day, -time.Hour, ifUntidy(s, time.Hour, 0)))}
+		}},
+		{1, byAdmin, func() desk.Command { return &desk.ConfirmTime{Time: s.now.Add(-maybe(s, time.Hour))} }},
+
 		// Keys and certificates
-		{2, byNode, s.resealSecret},
+		{12, byNode, s.resealSecret},
 		{1, byNode, func() desk.Command {
 			return &desk.SetAlertTargets{Targets: desk.AlertTargets{Node: s.node(), Sealed: maybe(s, s.blob())}}
 		}},

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import (
 	"cmp"
@@ -10,7 +10,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func (s *simulation) ticket() uint64 { return pickAny[desk.Ticket](s).Number }
+// ticket picks a ticket, and often makes its assignee the actor.
+func (s *simulation) ticket() uint64 {
+	t := pick(s, func(t *desk.Ticket) bool { return t.Parent == 0 })
+	s.account = cmp.Or(maybe(s, t.Assignee), s.account)
+	return t.Number
+}
+
+func (s *simulation) quoteChoice(ticket uint64) desk.QuoteChoice {
+	return rarely(s, desk.QuoteChoice{Omit: s.flip(), Entry: entryRef(ticket, 1)})
+}
 
 func (s *simulation) ticketState() desk.TicketState {
 	return oneOf(s, desk.TicketOpen, desk.TicketPending, desk.TicketClosed)
@@ -35,21 +44,43 @@ func (s *simulation) draft() desk.Draft {
 func (s *simulation) reply() *desk.ReplyTicket {
 	ticket := pickAny[desk.Ticket](s)
 	return &desk.ReplyTicket{
-		Ticket: ticket.Number,
-		Text:   s.text(),
-		Cc:     rarely(s, s.emails()),
-		State:  oneOf(s, "", desk.TicketPending, s.ticketState(), s.ticketState()),
-		Resend: rarely(s, s.id()),
-		To:     oneOf(s, nil, ticket.Ticked(), s.emails()),
-		Seen:   maybe(s, s.seq()),
-		Draft:  rarely(s, s.upTo(2)),
+		Ticket:    ticket.Number,
+		Text:      s.text(),
+		Cc:        rarely(s, s.emails()),
+		State:     oneOf(s, "", desk.TicketPending, s.ticketState(), s.ticketState()),
+		Resend:    rarely(s, s.id()),
+		To:        oneOf(s, nil, ticket.Ticked(), s.emails()),
+		Seen:      maybe(s, s.seq()),
+		Draft:     rarely(s, s.upTo(2)),
+		Quote:     s.quoteChoice(ticket.Number),
+		Formatted: s.chance(20),
 	}
+}
+
+func (s *simulation) askQuestion() *desk.AskQuestion {
+	question := &desk.AskQuestion{
+		ID:         s.id(),
+		Department: s.department(),
+		Question:   s.question(),
+		Answers:    s.preChatAnswers(),
+		Name:       maybe(s, s.name()),
+		Email:      oneOf(s, "", s.email(), s.email(), s.email()),
+		Subject:    rarely(s, s.subject()),
+		FieldLines: ifUntidy(s, rarely(s, s.upTo(2)), 0),
+		Locale:     s.locale(),
+		Files:      s.mailFiles(),
+	}
+	if len(question.Files) > 0 {
+		question.Blob = s.hash()
+		question.BlobSize = 100
+	}
+	return question
 }
 
 func (s *simulation) ticketGenerators() []generator {
 	return []generator{
 		{2, byStaff, func() desk.Command {
-			return &desk.OpenTicket{
+			open := &desk.OpenTicket{
 				Question:   maybe(s, optional[desk.RecordedQuestion](s, nil).ID),
 				Assignee:   rarely(s, s.anyAccount()),
 				Department: s.department(),
@@ -60,30 +91,21 @@ func (s *simulation) ticketGenerators() []generator {
 				Tags:       s.tags(),
 				Answer:     maybe(s, s.text()),
 				For:        oneOf(s, "", desk.ForMaker, desk.ForDepartment),
+				State:      maybe(s, s.ticketState()),
+				Formatted:  s.chance(20),
 			}
+			if open.Answer != "" && s.chance(30) {
+				open.Cc = s.emails()
+				open.Files = s.newUpload()
+			}
+			return open
 		}},
-		{2, byPatron, func() desk.Command {
-			question := &desk.AskQuestion{
-				ID:         s.id(),
-				Department: s.department(),
-				Question:   s.question(),
-				Answers:    s.preChatAnswers(),
-				Name:       maybe(s, s.name()),
-				Email:      s.email(),
-				Locale:     s.locale(),
-				Files:      s.mailFiles(),
-			}
-			if len(question.Files) > 0 {
-				question.Blob = s.hash()
-				question.BlobSize = 100
-			}
-			return question
-		}},
+		{2, byPatron, func() desk.Command { return s.askQuestion() }},
 
 		// Entries
 		{5, byStaff, func() desk.Command { return s.reply() }},
 		{1, byStaff, func() desk.Command {
-			return &desk.AnswerWithFiles{Answer: *s.reply(), Files: []string{s.upload()}}
+			return &desk.AnswerWithFiles{Answer: *s.reply(), Files: s.newUpload()}
 		}},
 		{1, byStaff, func() desk.Command {
 			return &desk.NoteTicket{
@@ -107,8 +129,7 @@ func (s *simulation) ticketGenerators() []generator {
 			return &desk.DismissEntry{Ticket: entry.Ticket, Entry: entry.N}
 		}},
 		{1, byStaff, func() desk.Command {
-			entry := pick(s, func(e *desk.TicketEntry) bool { return e.From == desk.FromPatron && e.N > 1 })
-			return &desk.SplitTicket{Ticket: entry.Ticket, Entry: entry.N}
+			return &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: s.ticket(), Text: s.text()}, Files: s.newUpload()}
 		}},
 
 		// Drafts
@@ -125,17 +146,19 @@ func (s *simulation) ticketGenerators() []generator {
 		}},
 		{2, byStaff, func() desk.Command {
 			return &desk.KeepDraft{
-				Ticket:  s.ticket(),
-				Text:    maybe(s, s.text()),
-				Note:    maybe(s, s.text()),
-				Version: rarely(s, s.upTo(2)),
-				Seen:    s.seq(),
-				To:      s.emails(),
-				Also:    rarely(s, s.email()),
+				Ticket:    s.ticket(),
+				Text:      maybe(s, s.text()),
+				Note:      maybe(s, s.text()),
+				Version:   rarely(s, s.upTo(2)),
+				Seen:      s.seq(),
+				To:        s.emails(),
+				Also:      rarely(s, s.email()),
+				Formatted: s.chance(20),
 			}
 		}},
 		{2, byStaff, func() desk.Command {
-			return &desk.SendDraft{Ticket: s.draft().Ticket, State: maybe(s, s.ticketState())}
+			ticket := s.draft().Ticket
+			return &desk.SendDraft{Ticket: ticket, State: maybe(s, s.ticketState()), Quote: s.quoteChoice(ticket)}
 		}},
 		{1, byStaff, func() desk.Command {
 			return &desk.DiscardDraft{Ticket: s.draft().Ticket, Last: s.flip()}
@@ -184,7 +207,7 @@ func (s *simulation) triageGenerators() []generator {
 		{2, byStaff, func() desk.Command {
 			return &desk.PostponeTicket{
 				Ticket: s.ticket(),
-				Until:  oneOf(s, 0, s.now.Add(time.Minute), s.now.Add(day)),
+				Until:  oneOf(s, 0, s.now.Add(time.Minute), s.now.Add(day), s.now.Add(200*day)),
 				Seen:   maybe(s, s.seq()),
 			}
 		}},
@@ -192,14 +215,9 @@ func (s *simulation) triageGenerators() []generator {
 			return &desk.MarkSpam{Ticket: s.ticket(), Not: s.flip(), Seen: maybe(s, s.seq())}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.LinkTickets{Ticket: s.ticket(), Other: s.ticket()} }},
-		{2, byStaff, func() desk.Command { return &desk.MergeTickets{Ticket: s.ticket(), Into: s.ticket()} }},
+
 		{1, byStaff, func() desk.Command {
-			return &desk.UnmergeTicket{
-				Ticket: pick(s, func(t *desk.Ticket) bool { return t.Merged != 0 }).Number,
-			}
-		}},
-		{5, byStaff, func() desk.Command {
-			s.noTarget = len(s.records["overlooked"]) == 0
+			s.noTarget = len(s.reader().Overlooked()) == 0
 			return &desk.DismissOverlooked{}
 		}},
 		{1, byStaff, func() desk.Command {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package compat
+package desksim
 
 import "refdesk/cluster/desk"
 
@@ -22,7 +22,10 @@ func (s *simulation) importedQuestion() desk.RecordedQuestion {
 		ID:           oneOf(s, s.id(), s.newID()),
 		At:           s.now.Add(-oneOf(s, day, 400*day)),
 		Channel:      s.channel(),
-		Tag:          oneOf(s, "", "renewals", s.name()),
+		Tag:          oneOf(s, "", "renewals", ifUntidy(s, s.name(), "printing")),
+		Refs:         someOf[desk.SourceRef](s, 1, 2),
+		Linked:       s.chance(20),
+		Cells:        someOf[uint32](s, 1, 2),
 		Location:     maybe(s, "Annex"),
 		Fields:       details.Fields,
 		Spent:        details.Spent,

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import (
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+// teams are the outside recipients of forwards.
+var teams = []string{"it@campus.example", "support@vendor.example"}
+
+func (s *simulation) forward() desk.Ticket {
+	return pick(s, func(t *desk.Ticket) bool { return t.Parent != 0 })
+}
+
+func (s *simulation) forwardTicket() desk.Command {
+	forward := &desk.ForwardTicket{
+		Ticket:    s.ticket(),
+		To:        oneOf(s, teams[:1], teams[:1], teams[1:], teams, []string{s.email()}),
+		Subject:   rarely(s, s.subject()),
+		UTCOffset: rarely(s, time.Hour),
+		Text:      s.text(),
+		Formatted: s.chance(10),
+		AsDraft:   s.chance(10),
+		Resend:    rarely(s, s.id()),
+	}
+	if s.chance(10) {
+		forward.Files = s.newUpload()
+	}
+
+	percent := oneOf(s, 0, 50, 100, 100)
+	for _, item := range s.reader().ForwardItems(s.thread(forward.Ticket)) {
+		if s.chance(percent) {
+			forward.Include = append(forward.Include, item.ID)
+		}
+	}
+	return forward
+}
+
+func (s *simulation) forwardGenerators() []generator {
+	return []generator{
+		{4, byStaff, s.forwardTicket},
+		{3, byNode, func() desk.Command { return s.participantMail(s.forward()) }},
+		{1, byStaff, func() desk.Command {
+			return &desk.ReplyTicket{Ticket: s.forward().Number, Text: s.text(), State: desk.TicketPending}
+		}},
+	}
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import "refdesk/cluster/desk"
+
+// updateChats adds a debt for each line from a patron, and applies the decisions about chats.
+func (m *model) updateChats(o outcome) {
+	settle := func(chat uint64) {
+		m.settle(func(d *debt) bool { return d.kind == chatQuestion && d.at.Ticket == chat })
+	}
+
+	_, imported := o.Command.(*desk.ImportConversation)
+	for before, line := range written[desk.Line](o) {
+		switch {
+		case before.Chat != 0, imported, m.s.storedChat(line.Chat).Practice():
+		case line.From == desk.FromPatron:
+			m.add(chatQuestion, entryRef(line.Chat, line.Line))
+		case line.From == desk.FromStaff && line.Kind == desk.TextLine && !line.Holding:
+			settle(line.Chat)
+		}
+	}
+
+	// A ticket that only stood in for a chat is done when the chat resumes or is dismissed.
+	for before, e := range written[desk.TicketEntry](o) {
+		t := m.s.storedTicket(e.Ticket)
+		if before.N == 0 && t.StandsIn && (e.What == "back-in-chat" || e.What == "chat-dismissed") {
+			m.settle(func(d *debt) bool { return d.at.Ticket == t.Number && (d.kind == snooze || d.kind == keptOpen) })
+		}
+	}
+
+	switch x := o.Command.(type) {
+	case *desk.DismissChat:
+		settle(x.Chat)
+	case *desk.BanPatron:
+		settle(x.Chat)
+	case *desk.ReachPatron:
+		settle(x.Chat)
+	case *desk.LeaveChat:
+		if x.Helped {
+			settle(x.Chat)
+		}
+	case *desk.CloseChat:
+		if m.staffWroteIn(x.Chat) {
+			settle(x.Chat)
+		}
+	case *desk.TagChat:
+		if o.reply.Value == desk.ResultWrapUp {
+			settle(x.Chat)
+		}
+	case *desk.Expire: // a missed chat without an address cannot be answered, and expires like any other
+		for _, chat := range written[desk.Chat](o) {
+			if chat.Masked && m.s.ticketOfChat(chat.Number).Number == 0 {
+				settle(chat.Number)
+			}
+		}
+	}
+}
+
+func (m *model) staffWroteIn(chat uint64) bool {
+	return len(matching(m.s, func(l *desk.Line) bool {
+		return l.Chat == chat && l.From == desk.FromStaff && l.Kind != desk.NoteLine && !l.Holding
+	})) > 0
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import (
+	"cmp"
+	"slices"
+
+	"refdesk/cluster/desk"
+)
+
+// reply is a message from staff to a patron or team.
+type reply struct {
+	at     desk.EntryRef
+	first  desk.EntryRef // shared by its copies for the patrons of merged tickets
+	to     []string
+	undone bool
+	missed []string // the recipients that it did not reach
+}
+
+func (m *model) replyAt(at desk.EntryRef) *reply {
+	for _, r := range m.replies {
+		if r.at == at {
+			return r
+		}
+	}
+	return &reply{}
+}
+
+// chosenState returns the status that a command's author chose for the ticket.
+func chosenState(command desk.Command) desk.TicketState {
+	switch x := command.(type) {
+	case *desk.ReplyTicket:
+		return x.State
+	case *desk.AnswerWithFiles:
+		return x.Answer.State
+	case *desk.SendDraft:
+		return x.State
+	case *desk.OpenTicket:
+		return x.State
+	}
+	return ""
+}
+
+func (m *model) updateReplies(o outcome) {
+	for before, e := range written[desk.TicketEntry](o) {
+		accepted := e.Held == desk.NotHeld && (before.N == 0 || isHeld(before))
+		switch {
+		case !accepted || e.From != desk.FromStaff:
+		case e.Purpose == desk.MailAnswer:
+			m.addReply(e, e.Recipients, chosenState(o.Command))
+		case e.Kind == desk.EntryMailIn && len(e.Cc) > 0: // from a colleague's mail client
+			m.addReply(e, e.Cc, "")
+		case m.s.storedTicket(e.Ticket).Parent != 0 && !e.Auto: // a colleague is on the team
+			m.addMessage(entryRef(e.Ticket, e.N))
+		}
+
+		if before.N != 0 && before.Mail != e.Mail && (e.Mail == desk.OutWanted || before.Mail == desk.OutDoubtful && e.Mail == desk.OutSent) {
+			m.replyAt(entryRef(e.Ticket, e.N)).missed = nil // it is resent or confirmed
+		}
+	}
+
+	m.updateDelivery(o)
+}
+
+// addReply records a reply as an answer to the debts that it deals with.
+func (m *model) addReply(e *desk.TicketEntry, to []string, state desk.TicketState) {
+	at := entryRef(e.Ticket, e.N)
+	r := &reply{at: at, first: cmp.Or(e.CopyOf, at), to: to}
+	m.replies = append(m.replies, r)
+
+	if m.s.storedTicket(e.Ticket).Parent != 0 {
+		if !m.inSpam(e.Ticket) {
+			m.add(silentTeam, at).cause = r
+		}
+		return
+	}
+
+	for _, d := range m.debts {
+		if !m.inThread(d, e.Ticket) {
+			continue
+		}
+
+		switch d.kind {
+		case ticketQuestion, chatQuestion:
+			if address := m.addressOf(d); hasAddress(to, address) {
+				d.answers = append(d.answers, answer{r, address})
+			}
+		case teamReply, keptOpen:
+			d.answers = append(d.answers, answer{reply: r})
+		case silentTeam, snooze:
+			if state == desk.TicketClosed {
+				d.answers = append(d.answers, answer{reply: r})
+			}
+		}
+	}
+
+	if state == desk.TicketOpen && !m.inSpam(e.Ticket) {
+		m.add(keptOpen, entryRef(m.s.thread(e.Ticket).Number, 0)).cause = r
+	}
+}
+
+// updateDelivery records what staff and servers do to replies.
+func (m *model) updateDelivery(o outcome) {
+	miss := func(mail uint64, addresses []string) {
+		if r := m.mails[mail]; r != nil {
+			r.missed = append(r.missed, addresses...)
+		}
+	}
+
+	switch x := o.Command.(type) {
+	case *desk.UndoReply:
+		m.undo(m.replyAt(entryRef(x.Ticket, x.Entry)).first)
+	case *desk.ResendEntry:
+		r := m.replyAt(entryRef(x.Ticket, x.Entry))
+		r.undone = false
+		r.missed = nil
+	case *desk.ComposeMail:
+		m.mails[o.reply.Mail] = m.replyAt(entryRef(x.Ticket, x.Entry))
+	case *desk.FailComposition:
+		r := m.replyAt(entryRef(x.Ticket, x.Entry))
+		r.missed = slices.Clone(r.to)
+	case *desk.MailSent:
+		miss(x.ID, x.Refused)
+	case *desk.MailFailed:
+		miss(x.ID, m.s.storedMail(x.ID).To)
+	case *desk.ClaimMail:
+		if o.reply.Value == string(desk.OutDoubtful) {
+			miss(x.ID, m.s.storedMail(x.ID).To)
+		}
+	case *desk.IngestMail:
+		for _, report := range x.Reports {
+			if x.Kind == desk.MailBounce {
+				miss(x.Candidates[0].Mail, []string{report.Address})
+			}
+		}
+	}
+
+	for _, text := range written[desk.SMSOut](o) {
+		if text.State == desk.OutFailed || text.State == desk.OutDoubtful {
+			r := m.replyAt(entryRef(text.Ref.Ticket, text.Ref.Entry))
+			r.missed = slices.Clone(r.to)
+		}
+	}
+}
+
+func (m *model) undo(first desk.EntryRef) {
+	for _, r := range m.replies {
+		if r.first == first {
+			r.undone = true
+			m.settle(func(d *debt) bool { return d.cause == r })
+		}
+	}
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+// plantedBugs has a bug for each promise. A bug makes the desk apply something other than the command
+// that the model sees.
+var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
+	// Tagging a ticket closes it.
+	"Listed": func(_ *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.TagTicket); ok {
+			return &desk.SetTicketState{Ticket: x.Ticket, State: desk.TicketClosed, NoAnswer: true}
+		}
+		return command
+	},
+
+	// Replies do not find a ticket that was merged.
+	"Answerable": func(s *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.ReplyTicket); ok && s.storedTicket(x.Ticket).Merged != 0 {
+			x.Ticket = 0
+		}
+		return command
+	},
+
+	// STOP is not recognised.
+	"Sent": func(_ *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.IngestSMS); ok && x.Text == "STOP" {
+			x.Text = "Stop it"
+		}
+		return command
+	},
+
+	// A reply ignores the selected recipients.
+	"Right party": func(s *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.ReplyTicket); ok {
+			x.Cc = append(x.Cc, s.storedTicket(x.Ticket).Cc...)
+		}
+		return command
+	},
+
+	// The patron's address is copied to a field that retention keeps.
+	"Expires": func(_ *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.AskQuestion); ok {
+			x.Locale = x.Email
+		}
+		return command
+	},
+
+	// A form route assigns to someone who has moved to another department.
+	"No stale reference": func(s *simulation, command desk.Command) desk.Command {
+		if _, ok := command.(*desk.AskQuestion); ok {
+			for key := range s.state.Scan("former-member", desk.Range{}) {
+				s.state.Delete("former-member", key, nil)
+			}
+		}
+		return command
+	},
+}
+
+func TestPlantedBugs(t *testing.T) {
+	const maxShrunkSteps = 12
+
+	for name := range promises {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			if plantedBugs[name] == nil {
+				t.Fatal("this promise has no planted bug")
+			}
+
+			for seed := range uint64(searchLimit) {
+				h := &history{seed: seed, level: desk.Level, bug: plantedBugs[name]}
+				s := h.generate()
+				if s.failure == nil || s.failure.promise != name {
+					continue
+				}
+
+				t.Logf("seed %d: %s", seed, h.shrink(s).report())
+				if len(h.steps) > maxShrunkSteps {
+					t.Errorf("got %d steps after shrinking, want at most %d", len(h.steps), maxShrunkSteps)
+				}
+
+				h.bug = nil
+				if s := h.replay(h.steps); s.failure != nil {
+					t.Errorf("it also fails without the bug: %s", s.report())
+				}
+				return
+			}
+			t.Errorf("%d histories did not find the bug", searchLimit)
+		})
+	}
+}

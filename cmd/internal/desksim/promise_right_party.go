@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"refdesk/cluster/desk"
+)
+
+// rightParty checks that text and files reach only the recipients that staff chose, and that notes reach
+// none. It searches every outgoing message for markers.
+type rightParty struct {
+	s        *simulation
+	audience map[string][]string // by marker: the addresses that may get it
+	notes    map[string]bool     // markers
+	included map[uint64]string   // by forward: what staff chose to include
+	pending  grant               // what the current command allows, if it is accepted
+}
+
+// grant is a decision to send some content to some addresses.
+type grant struct {
+	content string
+	to      []string
+}
+
+func newRightParty(s *simulation) promise {
+	return &rightParty{s: s, audience: map[string][]string{}, notes: map[string]bool{}, included: map[uint64]string{}}
+}
+
+// before notes the content and recipients that a command's author was shown.
+func (p *rightParty) before(request desk.Request) {
+	s := p.s
+	p.pending = grant{}
+
+	switch x := request.Command.(type) {
+	case *desk.ReplyTicket:
+		p.pending = p.replyGrant(x, nil)
+	case *desk.AnswerWithFiles:
+		p.pending = p.replyGrant(&x.Answer, x.Files)
+	case *desk.SendDraft:
+		if draft, err := s.state.Reader(request.Actor).Draft(x.Ticket); err == nil {
+			p.pending = p.replyGrant(&desk.ReplyTicket{Ticket: x.Ticket, Text: draft.Text(), To: draft.To}, draft.Options.Files)
+			p.pending.to = append(p.pending.to, s.storedTicket(x.Ticket).Phone) // a text has no choice of recipient
+		}
+	case *desk.OpenTicket:
+		to := x.Email
+		if x.Chat != 0 {
+			to = cmp.Or(to, s.ticketOfChat(x.Chat).Email, s.storedChat(x.Chat).Email)
+		}
+		p.pending = grant{x.Answer + p.fileNames(x.Files), append([]string{to}, x.Cc...)}
+	case *desk.ForwardTicket:
+		p.pending = grant{x.Text + p.fileNames(x.Files) + p.forwardItems(x), x.To}
+	case *desk.ReachPatron:
+		p.pending = grant{x.Text, []string{x.Email}}
+	case *desk.IngestStaffMail:
+		p.pending = grant{fmt.Sprint(x.Mail.Text, x.Files), s.storedTicket(x.Ticket).Ticked()}
+	case *desk.ResendEntry:
+		at := entryRef(x.Ticket, x.Entry)
+		to, _ := s.reader().ResendGoesTo(s.storedEntry(at)) // the button shows them
+		p.pending = grant{s.content(at), to}
+	case *desk.FireTimer:
+		if x.Due.Kind == desk.DueAnswer {
+			p.pending = p.chatGrant(x.Due.Chat)
+		}
+	case *desk.SetContact:
+		p.pending = p.correctionGrant(x)
+	}
+}
+
+func (p *rightParty) replyGrant(x *desk.ReplyTicket, files []string) grant {
+	to := x.To
+	if t, err := p.s.reader().Ticket(x.Ticket); err == nil && len(to) == 0 {
+		to = p.s.reader().AnswerGoesTo(t)
+	}
+	return grant{x.Text + p.fileNames(files) + p.included[x.Ticket], slices.Concat(to, x.Cc)}
+}
+
+// chatGrant lets the patron of a chat get by email what staff wrote there.
+func (p *rightParty) chatGrant(chat uint64) grant {
+	g := grant{to: []string{p.s.storedChat(chat).Email, p.s.ticketOfChat(chat).Email}}
+	for _, line := range matching(p.s, func(l *desk.Line) bool { return l.Chat == chat }) {
+		g.content += " " + line.Text
+	}
+	return g
+}
+
+// correctionGrant lets a chat's corrected address get the replies to its patron.
+func (p *rightParty) correctionGrant(x *desk.SetContact) grant {
+	g := grant{to: []string{x.Email}}
+	own := p.s.ticketOfChat(x.Chat)
+	for _, r := range p.s.model.replies {
+		if r.at.Ticket == own.Number && !p.s.storedEntry(r.at).Aside {
+			g.content += " " + p.s.content(r.at)
+		}
+	}
+	return g
+}
+
+func (p *rightParty) fileNames(ids []string) (names string) {
+	for _, f := range matching(p.s, func(f *desk.File) bool { return slices.Contains(ids, f.ID) }) {
+		names += " " + f.Name
+	}
+	return names
+}
+
+func (p *rightParty) forwardItems(x *desk.ForwardTicket) (content string) {
+	for _, item := range p.s.reader().ForwardItems(p.s.thread(x.Ticket)) {
+		if slices.Contains(x.Include, item.ID) {
+			content += " " + item.Text + " " + item.File.Name
+		}
+	}
+	return content
+}
+
+func (p *rightParty) after(o outcome) {
+	s := p.s
+	for _, marker := range markersIn(p.pending.content) {
+		p.audience[marker] = append(p.audience[marker], p.pending.to...)
+	}
+	for _, marker := range markersIn(p.noteIn(o.Command)) {
+		p.notes[marker] = true
+	}
+
+	switch x := o.Command.(type) {
+	case *desk.ForwardTicket:
+		p.included[o.reply.Ticket] = " " + p.pending.content
+	case *desk.ComposeMail:
+		p.checkMessage(string(x.Body), s.storedMail(o.reply.Mail).To)
+	case *desk.ClaimSMS:
+		if o.reply.Value == string(desk.OutClaimed) {
+			p.checkMessage(s.content(entryRef(x.Ref.Ticket, x.Ref.Entry)), []string{s.storedTicket(x.Ref.Ticket).Phone})
+		}
+	}
+}
+
+// noteIn returns the part of a command that is only for staff.
+func (p *rightParty) noteIn(command desk.Command) string {
+	switch x := command.(type) {
+	case *desk.NoteTicket:
+		return x.Text
+	case *desk.NoteWithFiles:
+		return x.Note.Text + p.fileNames(x.Files)
+	case *desk.KeepDraft:
+		return x.Note
+	case *desk.AssignTicket:
+		return x.Why
+	case *desk.TransferChat:
+		return x.Why
+	case *desk.IngestStaffMail:
+		if x.Note {
+			return x.Mail.Text
+		}
+	case *desk.PostLine:
+		if x.Kind == desk.NoteLine {
+			return x.Text
+		}
+	}
+	return ""
+}
+
+func (p *rightParty) checkMessage(content string, to []string) {
+	for _, marker := range markersIn(content) {
+		for _, address := range to {
+			p.s.reached["Right party"]++
+			if p.notes[marker] || !hasAddress(p.audience[marker], address) {
+				p.s.fail("Right party", "%s goes to %s, but was meant for %v", marker, address, p.audience[marker])
+			}
+		}
+	}
+}
+
+// check reads each chat as its patron.
+func (p *rightParty) check(at phase) {
+	if at != queuesDrained {
+		return
+	}
+
+	for _, chat := range matching[desk.Chat](p.s, nil) {
+		lines, _ := p.s.state.Reader(desk.PatronActor(chat.Token)).Lines(chat.Number, 0, 0) // refused = nothing is shown
+		for _, line := range lines {
+			if slices.ContainsFunc(markersIn(line.Text), func(marker string) bool { return p.notes[marker] }) {
+				p.s.fail("Right party", "the patron of chat %d can read the note %q", chat.Number, line.Text)
+			}
+		}
+	}
+}

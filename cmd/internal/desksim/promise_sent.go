@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import (
+	"slices"
+
+	"refdesk/cluster/desk"
+)
+
+// sent checks that a reply leaves once or is shown as failed, and that nothing leaves after Undo or STOP.
+type sent struct {
+	noHooks
+	s       *simulation
+	left    map[desk.EntryRef]int // how often a reply has left
+	repeats map[desk.EntryRef]int // how often a person has asked for it again
+	stopped map[string]bool       // by phone
+}
+
+func newSent(s *simulation) promise {
+	return &sent{s: s, left: map[desk.EntryRef]int{}, repeats: map[desk.EntryRef]int{}, stopped: map[string]bool{}}
+}
+
+func (p *sent) after(o outcome) {
+	switch x := o.Command.(type) {
+	case *desk.MailSent:
+		if r := p.s.model.mails[x.ID]; r != nil && r.at.Ticket != 0 {
+			p.leave(r.at)
+		}
+	case *desk.ClaimSMS:
+		if o.reply.Value == string(desk.OutClaimed) {
+			p.leaveBySMS(entryRef(x.Ref.Ticket, x.Ref.Entry))
+		}
+	case *desk.ReportSMS:
+		if x.State == desk.OutDeferred { // the gateway did not take it
+			p.left[entryRef(x.Ref.Ticket, x.Ref.Entry)]--
+		}
+	case *desk.ConfirmMail:
+		at := entryRef(x.Ticket, x.Entry)
+		p.left[at] = max(p.left[at], 1)
+	case *desk.IngestSMS:
+		p.receiveKeyword(x)
+	case *desk.ResendEntry:
+		p.repeats[entryRef(x.Ticket, x.Entry)]++
+	case *desk.SetContact: // a corrected address gets the earlier replies
+		for _, e := range written[desk.TicketEntry](o) {
+			p.repeats[entryRef(e.Ticket, e.N)]++
+		}
+	}
+}
+
+func (p *sent) receiveKeyword(x *desk.IngestSMS) {
+	switch x.Text {
+	case "STOP":
+		p.stopped[x.Phone] = true
+	case "START":
+		delete(p.stopped, x.Phone)
+	}
+}
+
+func (p *sent) leaveBySMS(at desk.EntryRef) {
+	p.leave(at)
+	if p.stopped[p.s.storedTicket(at.Ticket).Phone] {
+		p.s.fail("Sent", "text %v leaves after STOP", at)
+	}
+}
+
+func (p *sent) leave(at desk.EntryRef) {
+	p.s.reached["Sent"]++
+	p.left[at]++
+
+	if p.s.model.replyAt(at).undone {
+		p.s.fail("Sent", "reply %v leaves after Undo", at)
+	}
+	if p.left[at] > 1+p.repeats[at] {
+		p.s.fail("Sent", "reply %v leaves %d times", at, p.left[at])
+	}
+}
+
+func (p *sent) check(at phase) {
+	if at != queuesDrained {
+		return
+	}
+
+	for _, r := range p.s.model.replies {
+		e := p.s.storedEntry(r.at)
+		switch {
+		case r.undone, e.Kind == desk.EntryMailIn, p.s.ticketErased(r.at.Ticket):
+		case e.Mail == desk.OutFailed, e.Mail == desk.OutDoubtful:
+		case e.Mail == desk.OutSent && p.left[r.at] > 0:
+		case e.N == 0 && (p.left[r.at] > 0 || len(r.missed) > 0): // its text has expired
+		case e.Mail == desk.OutUndone && !slices.ContainsFunc(r.to, func(a string) bool { return !p.s.model.erasedPeople[a] }):
+		default:
+			p.s.fail("Sent", "reply %v has left %d times, and is shown as %q", r.at, p.left[r.at], e.Mail)
+		}
+	}
+}

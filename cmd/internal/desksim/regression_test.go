@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+// script is a history that is written by hand, usually from a shrunk failure.
+type script struct {
+	*simulation
+	t *testing.T
+}
+
+var ana = desk.StaffActor("ana", "")
+
+// newScript returns a desk at a feature level, whose promises are checked after each command.
+func newScript(t *testing.T, level uint64) script {
+	s := newSimulation(0, desk.Level)
+	s.setUp(level)
+	s.watchPromises()
+	return script{s, t}
+}
+
+func (s script) must(actor desk.Actor, command desk.Command) desk.Reply {
+	s.t.Helper()
+	s.step++
+	reply, refusal := s.do(actor, command)
+	if refusal != nil {
+		s.t.Fatalf("%s: %v", typeName(command), refusal)
+	}
+
+	s.wait(time.Second)
+	s.endStep()
+	return reply
+}
+
+func (s script) ask(from person, cc ...string) uint64 {
+	mail := s.plainMail(from, 0)
+	mail.Cc = cc
+	return s.must(nodeActor, mail).Ticket
+}
+
+// answer sends and delivers a reply.
+func (s script) answer(ticket uint64, state desk.TicketState) *desk.TicketEntry {
+	reply := s.must(ana, &desk.ReplyTicket{Ticket: ticket, Text: s.text(), State: state})
+	s.deliverAll()
+	return s.storedEntry(entryRef(reply.Ticket, reply.Entry))
+}
+
+func (s script) askTeam(ticket uint64) uint64 {
+	return s.must(ana, &desk.ForwardTicket{Ticket: ticket, To: teams[:1], Text: s.text()}).Ticket
+}
+
+// expect checks what the promises leave open.
+func (s script) expect(what string, got, want any) {
+	if got != want {
+		s.fail("Script", "%s: got %v, want %v", what, got, want)
+	}
+}
+
+var ada, zoe = people[0], people[1]
+
+// fixedAtLevel8 are sequences that break a promise at level 7.
+var fixedAtLevel8 = map[string]func(s script){
+	"forward to a silent team": func(s script) {
+		n := s.ask(ada)
+		s.askTeam(n)
+		s.answer(n, desk.TicketPending)
+	},
+	"forward, then Waiting for patron by hand": func(s script) {
+		n := s.ask(ada)
+		s.answer(n, desk.TicketOpen)
+		s.askTeam(n)
+		s.must(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketPending})
+		s.expect("status", s.thread(n).State, desk.TicketPending)
+	},
+	"snooze, then reply": func(s script) {
+		n := s.ask(ada)
+		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(20 * day)})
+		s.answer(n, desk.TicketPending)
+	},
+	"snooze, then merge": func(s script) {
+		n, into := s.ask(ada), s.ask(zoe)
+		s.answer(n, desk.TicketPending)
+		s.answer(into, desk.TicketPending)
+		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(20 * day)})
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+	},
+	"snooze beyond retention": func(s script) {
+		n := s.ask(ada)
+		s.answer(n, desk.TicketClosed)
+		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(200 * day)})
+		s.pass(100 * day)
+	},
+	"reply as Open, bounce, resend": func(s script) {
+		e := s.answer(s.ask(ada), desk.TicketOpen)
+		s.must(nodeActor, s.bounce(e, ada.email))
+		s.must(ana, &desk.ResendEntry{Ticket: e.Ticket, Entry: e.N})
+	},
+	"merge into a ticket without an address": func(s script) {
+		into := s.must(ana, &desk.OpenTicket{Department: departments[0], Subject: s.subject()}).Ticket
+		s.must(ana, &desk.MergeTickets{Ticket: s.ask(ada), Into: into})
+	},
+	"merge into an unassigned ticket": func(s script) {
+		n, into := s.ask(ada), s.ask(zoe)
+		s.answer(n, desk.TicketOpen)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		s.expect("assignee", s.thread(n).Assignee, ana.ID)
+	},
+	"merge, archive, move the staff, unmerge": func(s script) {
+		mail := s.plainMail(ada, 0)
+		mail.Department = "music"
+		n := s.must(nodeActor, mail).Ticket
+		s.must(cliActor, &desk.MergeTickets{Ticket: n, Into: s.ask(zoe)})
+		s.dissolveMusic()
+		s.must(ana, &desk.UnmergeTicket{Ticket: n})
+		s.expect("department", s.thread(n).Department, departments[0])
+	},
+	"reply, merge, bounce, reply again": func(s script) {
+		n, into := s.ask(ada), s.ask(ada)
+		e := s.answer(n, desk.TicketPending)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		s.must(nodeActor, s.bounce(e, ada.email))
+		s.answer(into, desk.TicketPending)
+		s.pass(15 * day)
+		s.expect("status", s.thread(n).State, desk.TicketClosed)
+	},
+	"erase a Cc, then the reply bounces": func(s script) {
+		e := s.answer(s.ask(ada, zoe.email), desk.TicketClosed)
+		s.must(cliActor, &desk.Erase{Person: desk.Person{Email: zoe.email}})
+		s.must(nodeActor, s.bounce(e, ada.email))
+	},
+	"a team replies while merged, then unmerge": func(s script) {
+		n, into := s.ask(ada), s.ask(zoe)
+		forward := s.askTeam(n)
+		s.answer(n, desk.TicketClosed)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		s.must(nodeActor, s.plainMail(personAt(teams[0]), forward))
+		s.must(ana, &desk.UnmergeTicket{Ticket: n})
+	},
+	"a question arrives twice": func(s script) {
+		s.pass(time.Hour) // the one-time sweeps finish
+		mail := s.plainMail(ada, 0)
+		again := *mail
+		again.MessageID = s.messageID()
+		again.DedupeKey = s.newHash()
+		s.must(nodeActor, mail)
+		s.must(nodeActor, &again)
+	},
+	"no mail account for 90 days": func(s script) {
+		s.must(ana, &desk.ReplyTicket{Ticket: s.ask(ada), Text: s.text(), State: desk.TicketClosed})
+		for _, e := range s.reader().MailsWanted(0) {
+			s.must(nodeActor, s.compose(e))
+		}
+		s.pass(100 * day)
+	},
+	"remove the SMS number, then resend": func(s script) {
+		n := s.must(nodeActor, s.incomingSMS(ada, s.text())).Ticket
+		reply := s.must(cliActor, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketPending})
+		s.must(cliActor, &desk.RemoveSMSNumber{Number: libraryPhone})
+		s.do(cliActor, &desk.ResendEntry{Ticket: n, Entry: reply.Entry})
+	},
+}
+
+func (s script) dissolveMusic() {
+	s.must(cliActor, &desk.ArchiveDepartment{ID: "music", Archived: true})
+	s.must(cliActor, s.changeStaff("dora", func(p *desk.Staff) { p.Departments = departments[:1] }))
+}
+
+// TestRegressions also runs each sequence at the level that has the defect, which shows that the
+// promises detect it.
+func TestRegressions(t *testing.T) {
+	for name, play := range fixedAtLevel8 {
+		t.Run(name, func(t *testing.T) {
+			run := func(level uint64) script {
+				s := newScript(t, level)
+				play(s)
+				s.finish()
+				return s
+			}
+
+			if s := run(desk.Level); s.failure != nil {
+				t.Error(s.report())
+			}
+			if s := run(7); s.failure == nil {
+				t.Error("got no failure at level 7, want one")
+			}
+		})
+	}
+}
+
+// An archived department's tickets are not shown to its successor, so admins have to be told.
+func TestBounceInDissolvedDepartmentWarnsAdmins(t *testing.T) {
+	s := newScript(t, desk.Level)
+	mail := s.plainMail(ada, 0)
+	mail.Department = "music"
+	n := s.must(nodeActor, mail).Ticket
+	reply := s.must(cliActor, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketClosed})
+	s.deliverAll()
+	s.dissolveMusic()
+
+	s.must(nodeActor, s.bounce(s.storedEntry(entryRef(n, reply.Entry)), ada.email))
+	want := []desk.UnstaffedQueue{{Department: "music", Name: "music", Waiting: 1}}
+	if got := s.reader().UnstaffedQueues(); !slices.Equal(got, want) {
+		t.Errorf("got warnings %v, want %v", got, want)
+	}
+}
+
+func TestSilentForwardFromBeforeUpgradeComesBack(t *testing.T) {
+	s := newScript(t, 7)
+	n := s.ask(ada)
+	s.askTeam(n)
+	s.answer(n, desk.TicketPending)
+	s.must(nodeActor, &desk.RaiseLevel{Level: desk.Level})
+
+	if got := s.thread(n); got.State != desk.TicketOpen || len(s.reader().AwaitedForwards(got)) != 1 {
+		t.Errorf("got status %q, want an open ticket that waits for its forward", got.State)
+	}
+}
