@@ -61,10 +61,11 @@ func (cc *commandContext) draftLine(ids []string) (id string, line int) {
 
 func (cc *commandContext) changeDraft(id, text string) Answer {
 	ticket := cc.in.Place.Ticket
-	reply := cc.proposeOrFail(&desk.ChangeDraftLine{Ticket: ticket, ID: id, Text: text}, cc.in.Key, attempt{
-		ticket:  ticket,
-		failure: "Your draft still has the old text",
-	})
+	reply, err := cc.ticketOps().ChangeDraftLine(cc.ctx, ticket, id, text)
+	if refused := asRefusal(err); refused != nil {
+		cc.err = refused
+		cc.failed = attempt{ticket: ticket, failure: "Your draft still has the old text"}
+	}
 	return Answer{Ticket: ticket, Reply: reply}
 }
 

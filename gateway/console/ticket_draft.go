@@ -24,13 +24,14 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], ticket: ticket}
 	_, before := cc.draft(ticket)
-	answer, ok := cc.try(inv, &desk.AddDraftLine{
+	reply, err := cc.ticketOps().AddDraftLine(cc.ctx, "", ticketops.DraftLine{
 		Ticket: ticket,
 		Text:   text,
 		Resend: cc.in.Resend,
 		ID:     cc.lineID(),
-	}, "Not added to the draft")
+	})
 
+	answer, ok := cc.outcome(inv, reply, err, "Not added to the draft")
 	answer.Command = ""
 	if ok {
 		cc.keepUpload(text)
@@ -50,11 +51,7 @@ func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draf
 		return ""
 	}
 
-	to := d.To
-	if len(to) == 0 { // older feature levels don't store a draft's recipients
-		to = cc.replyRecipients(ticket)
-	}
-	return " It goes to " + formatRecipients(to) + "." + addressWarnings(ticket)
+	return " It goes to " + formatRecipients(cc.draftRecipients(ticket)) + "." + addressWarnings(ticket)
 }
 
 // draftReply appends text to the sender's draft or, without text, shows the draft.
@@ -75,21 +72,41 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 		cc.step("Send it", "send", inv.ticket), cc.step("Remove the last line", "undo", inv.ticket))
 }
 
-// confirmRecipients formats the draft's current recipients and records that the sender has seen
-// them.
+// confirmRecipients formats the draft's current recipients, followed by what else was chosen for it in
+// the browser, and records that the sender has seen them.
 func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) string {
-	to := cc.replyRecipients(ticket)
-	if !desk.SameAddresses(d.To, to) {
-		cc.markTicketRead(ticket.Number, d.Seen, to...)
+	to := cc.draftRecipients(ticket)
+	if !desk.SameAddresses(d.To, to) || d.NeedsReview(cc.in.Actor.Session) {
+		_ = cc.ticketOps().ConfirmDraft(cc.ctx, d, to) // after a refusal, !send asks again
 	}
-	return formatRecipients(to)
+
+	var extras []string
+	for _, id := range d.Options.Files {
+		if f := find(cc, func(r desk.Reader) (*desk.File, error) { return r.Upload(id) }); f != nil {
+			extras = append(extras, "the file "+inline(f.Name, 120))
+		}
+	}
+	if d.Options.Quote.Entry.Entry != 0 {
+		extras = append(extras, "a quote of their message")
+	}
+	if d.Options.State == desk.TicketClosed {
+		extras = append(extras, "the status Closed")
+	}
+
+	if len(extras) == 0 {
+		return formatRecipients(to)
+	}
+	return formatRecipients(to) + ", with " + wording.List(extras)
 }
 
-// draft reads a ticket and the sender's draft for it. Either may be nil.
+// draft reads a ticket and the sender's draft for it, if that has the text of a reply. Either may be nil.
 func (cc *commandContext) draft(number uint64) (ticket *desk.Ticket, d *desk.Draft) {
 	ticket, _ = cc.ticket(number)
 	if ticket != nil {
 		d = find(cc, func(r desk.Reader) (*desk.Draft, error) { return r.Draft(number) })
+	}
+	if d != nil && len(d.Lines) == 0 {
+		return ticket, nil
 	}
 	return ticket, d
 }
@@ -109,8 +126,11 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		return answer
 	}
 
-	to := cc.replyRecipients(ticket)
-	reply, err := cc.ticketOps().SendDraft(cc.ctx, desk.SendDraft{Ticket: inv.ticket, Quote: desk.QuoteChoice{Omit: options.noQuote}})
+	to := cc.draftRecipients(ticket)
+	reply, err := cc.ticketOps().SendDraft(cc.ctx, inv.ticket, options.noQuote)
+	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
+		return cc.answerf("Not sent: %s is one of this desk's own addresses. Please remove it on the staff pages.", inline(own.Address, 254))
+	}
 	if errors.Is(err, ticketops.ErrDoubtfulPatron) {
 		return cc.answerf("Not sent: someone else may be posing as %s. Please check the email on the staff pages first.",
 			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply afterwards", "send", inv.ticket))
@@ -177,15 +197,20 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 	cc.markTicketRead(inv.ticket, seen.Seq)
 	answer.Text = fmt.Sprintf("Not sent yet, because this arrived while you were writing:\n%s", strings.Join(newer, "\n"))
 	answer.Next = nil
-	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.replyRecipients(ticket)) {
+	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.draftRecipients(ticket)) {
 		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "."
 	}
 	return answer.withSteps(cc.step("Send your reply anyway", "send", inv.ticket))
 }
 
-// replyRecipients returns the email addresses that will receive the ticket's next reply.
-func (cc *commandContext) replyRecipients(ticket *desk.Ticket) []string {
-	return get(cc, func(r desk.Reader) []string { return r.AnswerGoesTo(ticket) })
+// draftRecipients returns the addresses that will receive the sender's next reply in a ticket.
+func (cc *commandContext) draftRecipients(ticket *desk.Ticket) []string {
+	return get(cc, func(r desk.Reader) []string {
+		if d, err := r.Draft(ticket.Number); err == nil {
+			return r.DraftGoesTo(ticket, d)
+		}
+		return r.AnswerGoesTo(ticket)
+	})
 }
 
 // firstLine returns the first line of a text, in quotes.
@@ -250,7 +275,10 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 
 	reply, err := cc.ticketOps().Unsend(cc.ctx, inv.ticket, held)
 	answer := cc.outcomeOrFail(inv, reply, err, "Couldn't unsend")
-	return answer.withText("Your %s was not sent. It is back in your draft.", noun).
+	if reply.Value == desk.UndoneForward {
+		return answer.withText("Your forward was not sent. It is a draft again on the staff page of ticket %d.", reply.Ticket)
+	}
+	return answer.withText("Your %s was not sent. It is back in your draft.%s", noun, wording.UndoneDetail(reply)).
 		withSteps(cc.step("See it", "reply", inv.ticket))
 }
 
@@ -258,7 +286,8 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 // line may be a whole unsent email.
 func (cc *commandContext) undoDraft(inv invocation) Answer {
 	_, d := cc.draft(inv.ticket)
-	answer := cc.do(inv, &desk.DiscardDraft{Ticket: inv.ticket, Last: true}, "Nothing to undo")
+	reply, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
+	answer := cc.outcomeOrFail(inv, reply, err, "Nothing to undo")
 	answer.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
 		wording.Count(int(answer.Reply.Line), "line"))
 	if d != nil && len(d.Lines) > 0 {
@@ -289,8 +318,8 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	}
 
 	_, before := cc.draft(ticket)
-	x := &desk.AddDraftLine{Ticket: ticket, Text: text}
-	if _, refused := cc.propose(x, cc.deriveKey("draft", fmt.Sprint(ticket))); refused != nil {
+	_, err := cc.ticketOps().AddDraftLine(cc.ctx, "draft", ticketops.DraftLine{Ticket: ticket, Text: text})
+	if refused := asRefusal(err); refused != nil {
 		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Draft not saved"})
 	}
 

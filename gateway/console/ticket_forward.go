@@ -54,11 +54,7 @@ func forwardFields(s *formView) []Field {
 
 	include := Field{Var: varInclude, Label: "Include", Type: ListMulti}
 	for _, option := range ticketops.ForwardOptions(s.r, s.ticket, desk.EntryRef{}) {
-		label := inline(option.Label, 80)
-		if option.Kind == desk.ItemMessage {
-			label += ": " + firstLine(option.Text, 40)
-		}
-		include.Options = append(include.Options, Option{Label: label, Value: option.ID})
+		include.Options = append(include.Options, Option{Label: forwardOptionLabel(option), Value: option.ID})
 		if option.Selected {
 			include.Values = append(include.Values, option.ID)
 		}
@@ -92,7 +88,7 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"))
 	}
 
-	x := desk.ForwardTicket{
+	x := ticketops.Forward{
 		Ticket:  ticket.Number,
 		To:      to,
 		Subject: inv.subject,
@@ -101,8 +97,11 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 		AsDraft: true,
 		Resend:  cc.in.Resend,
 	}
+	options := get(cc, func(r desk.Reader) []ticketops.ForwardOption {
+		return ticketops.ForwardOptions(r, ticket, desk.EntryRef{})
+	})
 	if !inv.fromForm {
-		x.Include = get(cc, func(r desk.Reader) []string { return preselectedItems(r, ticket) })
+		x.Include = ticketops.SelectedItems(options)
 	}
 
 	reply, err := cc.ticketOps().Forward(cc.ctx, x)
@@ -122,19 +121,42 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 		answer.Text += ": open " + jidLink(cc.opts.TicketAddress(reply.Ticket)) + " to write there"
 	}
 	answer.Text += fmt.Sprintf(". What you type in ticket %d is still for the patron.", ticket.Number)
+	answer.Text += includedItemsText(options, x.Include)
 	if x.Text == "" {
 		return answer
 	}
 	return answer.withSteps(cc.step("Send it", "send", reply.Ticket))
 }
 
-func preselectedItems(r desk.Reader, ticket *desk.Ticket) (ids []string) {
-	for _, option := range ticketops.ForwardOptions(r, ticket, desk.EntryRef{}) {
-		if option.Selected {
-			ids = append(ids, option.ID)
+func forwardOptionLabel(option ticketops.ForwardOption) string {
+	label := inline(option.Label, 80)
+	if option.Kind == desk.ItemMessage {
+		label += ": " + firstLine(option.Text, 40)
+	}
+	return label
+}
+
+// includedItemsText lists what a new forward includes, and counts the answers and files left out.
+func includedItemsText(options []ticketops.ForwardOption, ids []string) string {
+	var included []string
+	omitted := 0
+	for _, option := range options {
+		switch {
+		case slices.Contains(ids, option.ID):
+			included = append(included, forwardOptionLabel(option))
+		case option.Kind != desk.ItemPatron && !option.InChat:
+			omitted++
 		}
 	}
-	return ids
+
+	text := "\nIt includes nothing from the ticket."
+	if len(included) > 0 {
+		text = "\nIt includes: " + strings.Join(included, "; ") + "."
+	}
+	if omitted > 0 {
+		text += " The Forward form offers " + wording.Count(omitted, "more item") + "."
+	}
+	return text
 }
 
 // forwardCopyText describes what a forward includes. text is the copy's text, shortened.
@@ -192,7 +214,7 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 	case side != nil && !options.toPatron:
 		confirm := cc.step("Send it to the patron", "send", inv.ticket).withArgs(strings.TrimSpace("patron " + inv.args))
 		return cc.answerf("Not sent yet: the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
-			inline(side.Email, 254), formatRecipients(cc.replyRecipients(ticket))).withSteps(confirm), false
+			inline(side.Email, 254), formatRecipients(cc.draftRecipients(ticket))).withSteps(confirm), false
 	}
 	return Answer{}, true
 }

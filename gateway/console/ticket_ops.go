@@ -54,11 +54,11 @@ func (cc *commandContext) editTicket(inv invocation, e ticketops.Edit, failure s
 }
 
 // markTicketRead marks a ticket as read up to the event seq seen, and ignores a refusal.
-func (cc *commandContext) markTicketRead(number, seen uint64, named ...string) {
+func (cc *commandContext) markTicketRead(number, seen uint64) {
 	if cc.err != nil {
 		return
 	}
-	if err := cc.ticketOps().MarkRead(cc.ctx, number, seen, named...); asRefusal(err) == nil {
+	if err := cc.ticketOps().MarkRead(cc.ctx, number, seen); asRefusal(err) == nil {
 		cc.err = err
 	}
 }

@@ -84,12 +84,12 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 	}
 
 	contact := "No email address yet, so it can't be answered."
-	if ticket.Address() != "" || len(cc.replyRecipients(ticket)) > 0 {
+	if ticket.Address() != "" || len(cc.draftRecipients(ticket)) > 0 {
 		how := "not verified"
 		if ticket.Verified {
 			how = "verified"
 		}
-		contact = fmt.Sprintf("Replies go to %s; the address is %s.", formatRecipients(cc.replyRecipients(ticket)), how)
+		contact = fmt.Sprintf("Replies go to %s; the address is %s.", formatRecipients(cc.draftRecipients(ticket)), how)
 	}
 
 	opened := "Opened " + wording.Ago(s.now, ticket.Opened)

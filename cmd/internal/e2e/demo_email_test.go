@@ -44,7 +44,7 @@ func TestBrowserDemoEmailWalkthrough(t *testing.T) {
 	})()`, chromedp.EvalAwaitPromise))
 	staff.wait("the picture is attached", find("#attached [name=file]"))
 	click("#reply .main")
-	staff.wait("the reply has left", find(".entry.staff")+`?.textContent.includes("In the Outbox") && !`+find(".sending"))
+	staff.wait("the reply has left", find(".entry.staff")+`?.textContent.includes("In the Outbox") && !`+find("#undo"))
 
 	staff.Do(chromedp.Navigate(r.Staff + "/outbox"))
 	click("tbody a")

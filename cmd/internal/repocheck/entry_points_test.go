@@ -50,17 +50,6 @@ var allowedDuplicates = map[string]string{
 	"gateway/web/staff/admin/figures_feed.go SetSetting":         "a secret that only this page generates",
 
 	"gateway/web/staff/admin/department.go SetTicketPolicy": "it changes a department, not a ticket",
-
-	"gateway/web/staff/tickets/ticket_draft.go KeepDraft":     "not moved to ticketops yet",
-	"gateway/web/staff/tickets/forward.go ForwardTicket":      "not moved to ticketops yet",
-	"gateway/web/staff/tickets/forward.go DiscardDraft":       "not moved to ticketops yet",
-	"gateway/web/staff/tickets/ticket_change.go ReplyTicket":  "not moved to ticketops yet",
-	"gateway/web/staff/tickets/ticket_change.go DiscardDraft": "not moved to ticketops yet",
-	"gateway/console/ticket_correct.go ChangeDraftLine":       "not moved to ticketops yet",
-	"gateway/console/ticket_draft.go AddDraftLine":            "not moved to ticketops yet",
-	"gateway/console/ticket_draft.go SendDraft":               "not moved to ticketops yet",
-	"gateway/console/ticket_draft.go DiscardDraft":            "not moved to ticketops yet",
-	"gateway/console/ticket_forward.go ForwardTicket":         "not moved to ticketops yet",
 }
 
 // commandBuilders maps each log command to the entry point files that construct it.

@@ -8,10 +8,10 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// MarkRead records that the actor has seen a ticket up to the event seq seen, and was shown the named
-// recipients. It is idempotent, so it leaves the request's key to other commands.
-func (o Ops) MarkRead(ctx context.Context, number, seen uint64, named ...string) error {
-	reply, err := o.Store.Do(ctx, desk.Request{Actor: o.Actor, Command: &desk.MarkTicketRead{Ticket: number, Seen: seen, Named: named}})
+// MarkRead records that the actor has seen a ticket up to the event seq seen. It is idempotent, so
+// it leaves the request's key to other commands.
+func (o Ops) MarkRead(ctx context.Context, number, seen uint64) error {
+	reply, err := o.Store.Do(ctx, desk.Request{Actor: o.Actor, Command: &desk.MarkTicketRead{Ticket: number, Seen: seen}})
 	if err == nil {
 		_ = o.Store.WaitApplied(ctx, reply.Seq) // for the unread counts; it is committed either way
 	}

@@ -6,15 +6,17 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 )
 
+// Forward is the first message of a forward, with what it includes.
+type Forward desk.ForwardTicket
+
 // Forward starts a side conversation with a team outside the desk. The reply's Ticket is its number.
-func (o Ops) Forward(ctx context.Context, x desk.ForwardTicket) (desk.Reply, error) {
+func (o Ops) Forward(ctx context.Context, x Forward) (desk.Reply, error) {
 	if err := o.checkAddresses(ctx, x.To...); err != nil {
 		return desk.Reply{}, err
 	}
@@ -30,7 +32,7 @@ func (o Ops) Forward(ctx context.Context, x desk.ForwardTicket) (desk.Reply, err
 	if err != nil {
 		return desk.Reply{}, err
 	}
-	return o.Commit(ctx, "", &x)
+	return o.Commit(ctx, "", (*desk.ForwardTicket)(&x))
 }
 
 // ForwardSubject returns the default subject. That of a confidential ticket is withheld, because it
@@ -40,64 +42,4 @@ func ForwardSubject(rd desk.Reader, t *desk.Ticket) string {
 		return fmt.Sprintf("Ticket %d", t.Number)
 	}
 	return desk.ForwardSubject(t)
-}
-
-// ForwardOption is an item that a forward can include, as forms show it.
-type ForwardOption struct {
-	desk.ForwardItem
-	Label    string
-	Selected bool
-}
-
-// ForwardOptions lists what a forward of t can include. It preselects one message and its files:
-// the given one or, by default, the patron's latest unless it is confidential.
-func ForwardOptions(rd desk.Reader, t *desk.Ticket, message desk.EntryRef) (options []ForwardOption) {
-	items := rd.ForwardItems(t)
-	if message.Entry == 0 && !rd.Confidential(t) {
-		for _, item := range items {
-			if item.Source.Ticket == t.Number && item.From == desk.FromPatron && !fromThirdParty(t, item) {
-				message = item.Source
-			}
-		}
-	}
-
-	var patrons []ForwardOption
-	for _, item := range items {
-		option := ForwardOption{ForwardItem: item, Label: forwardLabel(rd, t, item)}
-		option.Selected = message.Entry != 0 && item.Source == message
-		if item.Kind == desk.ItemPatron {
-			patrons = append(patrons, option)
-		} else {
-			options = append(options, option)
-		}
-	}
-	return slices.Concat(options, patrons)
-}
-
-// fromThirdParty reports whether an item's author is neither staff nor the requester of t.
-func fromThirdParty(t *desk.Ticket, item desk.ForwardItem) bool {
-	isQuestion := item.Source == desk.EntryRef{Ticket: t.Number, Entry: 1}
-	return item.Email != "" && !isQuestion && !desk.SameAddress(item.Email, t.Email)
-}
-
-func forwardLabel(rd desk.Reader, t *desk.Ticket, item desk.ForwardItem) string {
-	switch {
-	case item.Kind == desk.ItemFile:
-		return item.File.Name
-	case item.Kind == desk.ItemTranscript:
-		return "Chat transcript"
-	case item.Kind == desk.ItemPatron && item.Source.Ticket == t.Number:
-		return "Patron’s name and address"
-	case item.Kind == desk.ItemPatron:
-		return item.Text
-	case item.From == desk.FromStaff && item.By != "":
-		return "Reply by " + rd.PublicName(item.By)
-	case item.From == desk.FromStaff:
-		return "Reply"
-	case fromThirdParty(t, item):
-		return "Message from " + item.Email
-	case item.Source.Entry == 1:
-		return "Question"
-	}
-	return "Patron’s message"
 }

@@ -14,34 +14,45 @@ import (
 // from a held email.
 var ErrDoubtfulPatron = errors.New("the patron is known only from a held email")
 
+// Message is the text, recipients and options of a Reply.
+type Message desk.ReplyTicket
+
 // Reply is an email reply. An empty State means desk.TicketPending.
 type Reply struct {
-	desk.ReplyTicket
+	Message
 	Files     []string // IDs of the actor's uploads
 	Confirmed bool     // send despite ErrDoubtfulPatron
 }
 
 // Reply queues an email reply.
 func (o Ops) Reply(ctx context.Context, x Reply) (desk.Reply, error) {
+	if err := o.checkAddresses(ctx, x.Cc...); err != nil {
+		return desk.Reply{}, err
+	}
 	if !x.Confirmed {
 		if err := o.checkPatron(ctx, x.Ticket); err != nil {
 			return desk.Reply{}, err
 		}
 	}
 
-	x.State = cmp.Or(x.State, desk.TicketPending)
+	answer := desk.ReplyTicket(x.Message)
+	answer.State = cmp.Or(x.State, desk.TicketPending)
 	if len(x.Files) > 0 {
-		return o.Commit(ctx, "", &desk.AnswerWithFiles{Answer: x.ReplyTicket, Files: x.Files})
+		return o.Commit(ctx, "", &desk.AnswerWithFiles{Answer: answer, Files: x.Files})
 	}
-	return o.Commit(ctx, "", &x.ReplyTicket)
+	return o.Commit(ctx, "", &answer)
 }
 
-// SendDraft is like Reply, with the text and recipients of the actor's stored draft.
-func (o Ops) SendDraft(ctx context.Context, x desk.SendDraft) (desk.Reply, error) {
-	if err := o.checkPatron(ctx, x.Ticket); err != nil {
+// SendDraft is like Reply, for the actor's stored draft.
+func (o Ops) SendDraft(ctx context.Context, number uint64, omitQuote bool) (desk.Reply, error) {
+	d, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (*desk.Draft, error) { return rd.Draft(number) })
+	if err == nil {
+		err = o.checkAddresses(ctx, d.Options.Cc...)
+	}
+	if err := cmp.Or(desk.IgnoreHidden(err), o.checkPatron(ctx, number)); err != nil {
 		return desk.Reply{}, err
 	}
-	return o.Commit(ctx, "", &x)
+	return o.Commit(ctx, "", &desk.SendDraft{Ticket: number, Quote: desk.QuoteChoice{Omit: omitQuote}})
 }
 
 // checkPatron returns ErrDoubtfulPatron if it applies. It leaves access checks to the command.
@@ -56,7 +67,7 @@ func (o Ops) checkPatron(ctx context.Context, number uint64) error {
 	return desk.IgnoreHidden(err)
 }
 
-// Unsend withdraws a reply during its undo period. Its text returns to the actor's draft.
+// Unsend withdraws a reply during its undo period. It returns to its author's draft.
 func (o Ops) Unsend(ctx context.Context, number, entry uint64) (desk.Reply, error) {
 	return o.Commit(ctx, "", &desk.UndoReply{Ticket: number, Entry: entry})
 }

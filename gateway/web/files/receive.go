@@ -10,7 +10,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"io"
-	"mime/multipart"
 	"net/http"
 	"time"
 
@@ -104,17 +103,23 @@ func (s *Service) readParts(ctx context.Context, parts *Parts) (u Upload, err er
 			if u.Hash != "" {
 				return u, web.Invalid("file", "One file at a time.")
 			}
-			if err := parts.ReadFile(func() error { return s.storePart(ctx, p, &u) }); err != nil {
+			if err := parts.ReadFile(func() error { return s.storeFile(ctx, PartName(p), p, &u) }); err != nil {
 				return u, err
 			}
 		}
 	}
 }
 
-// storePart stores the file of a part on a majority of the nodes. The file is streamed, never held
+// Store is like Receive, for a file that does not come from a request.
+func (s *Service) Store(ctx context.Context, name string, content io.Reader) (u Upload, err error) {
+	err = s.storeFile(ctx, desk.FileName(name), content, &u)
+	return u, err
+}
+
+// storeFile stores a file on a majority of the nodes. The file is streamed, never held
 // in memory.
-func (s *Service) storePart(ctx context.Context, p *multipart.Part, u *Upload) error {
-	in := &errorReader{r: p}
+func (s *Service) storeFile(ctx context.Context, name string, content io.Reader, u *Upload) error {
+	in := &errorReader{r: content}
 	file := bufio.NewReaderSize(in, sniffLen)
 	head, err := file.Peek(sniffLen)
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -124,7 +129,7 @@ func (s *Service) storePart(ctx context.Context, p *multipart.Part, u *Upload) e
 		return web.Invalid("file", "The file is empty.")
 	}
 
-	u.Name = PartName(p)
+	u.Name = name
 	u.Type = TypeOf(head, u.Name)
 	hash, size, err := PutPhoto(ctx, s.blobs, file)
 	switch {

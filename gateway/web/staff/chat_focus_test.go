@@ -158,7 +158,7 @@ func TestBrowserChatChangesHands(t *testing.T) {
 // A file dropped on the ticket page is attached to the ticket. Only a drop on the docked chat goes to
 // that chat.
 func TestBrowserFileForTheTicket(t *testing.T) {
-	v := newLive(t, signed)
+	v := newLive(t)
 	n := v.openChat("p1", "Mia", "Where is the map room?")
 	v.do("ana", &desk.ClaimChat{Chat: n})
 	k := v.openTicket("Is there a map?", "jo@patron.example")

@@ -83,7 +83,7 @@ func TestBrowserTestRing(t *testing.T) {
 
 // At 1280 px a docked chat sits beside the ticket, also after a reload. On a phone it starts hidden.
 func TestBrowserChatBesideATicket(t *testing.T) {
-	v := newLive(t, signed, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
+	v := newLive(t, func(_ *session.Config, d *Deps) { d.Board.SessionGrace = time.Minute })
 	n := v.openTicket("Is there a map?", "mia@patron.example")
 	chat := v.openChat("p1", "Jo", "Do you have a scanner?")
 	v.do("ana", &desk.ClaimChat{Chat: chat})

@@ -77,8 +77,13 @@ func newLibrary(t testing.TB, edit ...func(*session.Config, *Deps)) *library {
 // upgradedLibrary is like newLibrary, for a store with data from an older feature level.
 func upgradedLibrary(t testing.TB, store *desktest.Store, edit ...func(*session.Config, *Deps)) *library {
 	t.Helper()
+	return libraryAtLevel(t, store, desk.Level, edit...)
+}
+
+func libraryAtLevel(t testing.TB, store *desktest.Store, level uint64, edit ...func(*session.Config, *Deps)) *library {
+	t.Helper()
 	l := &library{t: t, store: store}
-	l.doAsAdmin(&desk.RaiseLevel{Level: desk.Level})
+	l.doAsAdmin(&desk.RaiseLevel{Level: level})
 	for _, p := range []desk.Staff{
 		{
 			Account:     "tia",

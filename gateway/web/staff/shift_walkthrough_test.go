@@ -211,7 +211,7 @@ func TestBrowserGuide(t *testing.T) {
 				Name:       "Mia",
 			}}}}
 
-			v := newLive(t, signed, withRecords, func(_ *session.Config, d *Deps) { d.Tickets.Finder, d.Board.SessionGrace = found, time.Minute })
+			v := newLive(t, withRecords, func(_ *session.Config, d *Deps) { d.Tickets.Finder, d.Board.SessionGrace = found, time.Minute })
 			s := newScreen(t, v)
 			s.Inject(cannedAnswers)
 			s.Do(chromedp.EmulateViewport(1280, 800))

@@ -68,7 +68,7 @@ func TestNewTicketWithFilesAndCc(t *testing.T) {
 }
 
 func TestBrowserNewTicket(t *testing.T) {
-	v := newLive(t, signed, withRecords)
+	v := newLive(t, withRecords)
 	v.do("lena", &desk.SetCanned{Canned: desk.Canned{Name: "map", Text: "Dear {name}, the map is attached."}})
 	v.openTicket("Do you have the tithe maps for the northern parishes?", "mia@example.org")
 	s := newScreen(t, v)

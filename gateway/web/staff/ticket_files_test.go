@@ -10,18 +10,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/webtest"
 )
-
-// signer signs with a library of the tests.
-type signer struct{}
-
-func (signer) Signature(r desk.Reader, account, _ string) (string, error) {
-	return r.PublicName(account) + "\nWillow Library", nil
-}
-
-func signed(_ *session.Config, d *Deps) { d.Tickets.Signer = signer{} }
 
 // attachedTo are the names of the files of a ticket's answers.
 func (l *library) attachedTo(n uint64) (names []string) {
@@ -46,7 +36,7 @@ func (l *library) attachedTo(n uint64) (names []string) {
 // Without JavaScript, a file can be attached to a reply, and stays attached after Undo or a validation
 // error.
 func TestTicketFilesWithoutScripts(t *testing.T) {
-	l := newLibrary(t, signed)
+	l := newLibrary(t)
 	n := l.openTicket("Is there a map?", "mia@example.org")
 	ana := l.as("ana")
 	at := ticketURL(n)
@@ -55,13 +45,13 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 		t.Fatalf("got %d %s, want 303", p.status, p.text())
 	}
 
-	again := ana.upload(at+"/files", "file-key-1", "map.pdf", "%PDF-1.7")
-	if again.location() != p.location() {
+	ana.upload(at+"/files", "file-key-1", "map.pdf", "%PDF-1.7")
+	p = ana.get(at)
+	if strings.Count(p.body, "data-file=") != 1 {
 		t.Error("an upload that is sent again becomes another file")
 	}
 
-	p = ana.get(strings.TrimSuffix(p.location(), "#head-reply"))
-	p.assertContains(t, http.StatusOK, "Attached: map.pdf", "map.pdf 1 kB", "Ana Willow Library")
+	p.assertContains(t, http.StatusOK, "Attached: map.pdf", "map.pdf 1 kB")
 	file := p.value("file")
 	ana.postAndFollow(at+"/reply", "key", "reply-key-01", "text", "Here it is.", "file", file).assertContains(t, http.StatusOK, "Here it is.", "map.pdf")
 	e := l.entries(n)
@@ -82,7 +72,7 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 	ana.post(at+"/reply", "key", "reply-key-02", "text", "Words that took long", "cc", "nonsense", "file", file).
 		assertContains(t, http.StatusUnprocessableEntity, "Words that took long", "Cc addresses", "map.pdf")
 	ana.post(at+"/reply", "key", "reply-key-03", "text", "x", "file", url.PathEscape("no such file")).assertContains(t, http.StatusUnprocessableEntity, "Not sent: the file is no longer available.")
-	if got := l.attachedTo(n); len(got) != 1 || got[0] != "undone map.pdf" {
+	if got := l.attachedTo(n); len(got) != 0 {
 		t.Errorf("attached: %q", got)
 	}
 	l.as("dora").upload(at+"/files", "file-key-2", "map.pdf", "%PDF-1.7").assertContains(t, http.StatusNotFound)
@@ -90,22 +80,23 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 
 // Attachments can be chosen, pasted and removed. Sending waits for uploads in progress.
 func TestBrowserTicketFiles(t *testing.T) {
-	v := newLive(t, signed)
+	v := newLive(t)
 	n := v.openTicket("Is there a map?", "mia@patron.example")
 	s := newScreen(t, v)
 	s.Inject(webtest.Axe(t))
 	s.signIn("ana")
 	s.open(ticketURL(n))
 	s.click("#open-reply")
-	s.waitFor(`$("#attach") && $(".signature").innerText.includes("Willow Library")`)
+	s.waitFor(`$("#attach")`)
 	s.run(`$("#attach-input").files = ` + webtest.Files("map.pdf", "%PDF-1.7", "old map.pdf", "%PDF-1.7 old") + `.files, $("#attach-input").dispatchEvent(new Event("change"))`)
 	s.waitFor(`all("#attached input[name=file]").length === 2`)
 	s.click(`#attached [aria-label="Remove old map.pdf"]`)
 	s.run(`$("#attach-input").files = ` + webtest.Files("empty.txt", "") + `.files, $("#attach-input").dispatchEvent(new Event("change"))`)
-	s.waitFor(`$("#attach-note").textContent === "Not attached: empty.txt is empty."`)
+	s.waitFor(`$(".failed [role=alert]")?.textContent === "Not attached: empty.txt is empty."`)
 	s.run(`$("#text").focus()`)
 	s.press("Here it is.")
 	s.checkBothWidths("ticket files")
+	s.click(".failed button")
 
 	s.run(`(() => {
 		const data = ` + webtest.Files("plan.png", string(webtest.Picture(8))) + `;

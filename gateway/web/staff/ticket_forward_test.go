@@ -58,7 +58,7 @@ func TestForwardForm(t *testing.T) {
 	forward := n + 1
 	ana.get(ticketURL(forward)).assertContains(t, http.StatusOK, "She sounded upset.", "Forwarded to "+serviceDesk)
 	ana.postAndFollow(ticketURL(forward)+"/entries/2/undo").
-		assertContains(t, http.StatusOK, "Unsent forward", "Send to "+serviceDesk, "This email includes")
+		assertContains(t, http.StatusOK, "A forward was cancelled", "Your forward is a draft again", "Can you check?")
 }
 
 func TestForwardShowsThatTheTeamCopiedThePatron(t *testing.T) {
@@ -109,12 +109,14 @@ func TestUntickingThePatronStartsAForward(t *testing.T) {
 	typed := []string{"ticks", "1", "forwards", ana.get(ticketURL(n)).value("forwards"), "cc", serviceDesk, "text", "Is she a leaver?"}
 
 	ana.post(ticketURL(n)+"/kept", typed...)
-	ana.post(ticketURL(n)+"/reply", typed...).assertContains(t, http.StatusOK, "Not sent yet", "Is she a leaver?")
+	typed = append(typed, "draft", ana.get(ticketURL(n)).value("draft"))
+	form := ana.postAndFollow(ticketURL(n)+"/reply", typed...)
+	form.assertContains(t, http.StatusOK, "Not sent yet", "Is she a leaver?")
 	if e := l.newestEntry(n); e.Purpose == desk.MailAnswer {
 		t.Errorf("got a reply to %v, want none", e.Recipients)
 	}
 
-	ana.post(ticketURL(n)+"/forward", "to", serviceDesk, "text", "Is she a leaver?", "from-reply", "1")
+	ana.post(ticketURL(n)+"/forward", "to", serviceDesk, "text", "Is she a leaver?", "draft", form.value("draft"))
 	if strings.Contains(ana.get(ticketURL(n)).body, "leaver?</textarea>") {
 		t.Error("the forward's text is still in the reply box")
 	}

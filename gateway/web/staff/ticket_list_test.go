@@ -104,7 +104,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 	for _, keys := range []bool{false, true} {
 		t.Run(map[bool]string{false: "mouse", true: "keyboard"}[keys], func(t *testing.T) {
 			t.Parallel()
-			v := newLive(t, signed)
+			v := newLive(t)
 			first := v.openTicket("May I renew?", "a@example.org")
 			thanks := v.openTicket("Thank you!", "b@example.org")
 			last := v.openTicket("Is there a map?", "c@example.org")

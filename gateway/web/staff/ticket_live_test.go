@@ -74,7 +74,7 @@ func (s *screen) pastePicture(field string) {
 }
 
 func TestBrowserFormatsAndUnsendsAReply(t *testing.T) {
-	v := newLive(t, signed, withPictures)
+	v := newLive(t, withPictures)
 	n := v.ingestPicturedMail(desk.AuthPass)
 	forward := v.do("ana", &desk.ForwardTicket{Ticket: n, To: []string{serviceDesk}, Text: "Could you check her account?"})
 	v.advanceClock(2 * time.Minute)
@@ -103,13 +103,13 @@ func TestBrowserFormatsAndUnsendsAReply(t *testing.T) {
 	s.waitFor(`$(".staff-note .letter img") && $("#formatted").checked`)
 
 	s.click("#reply .main")
-	s.waitFor(`$(".entry.staff .letter strong") && ` + inWindow + `($(".sending button"))`)
+	s.waitFor(`$(".entry.staff .letter strong") && ` + inWindow + `($("#undo"))`)
 	s.checkLayout("ticket-sending")
 	if got, want := v.attachedTo(n), []string{" screenshot-1.png"}; !slices.Equal(got, want) {
 		t.Errorf("got attachments %q, want only the note's, %q", got, want)
 	}
 
-	s.click(".sending button")
+	s.click("#undo")
 	s.waitFor(`$("#text").value.startsWith("**Sign out**") && $("#reply-preview strong")`)
 	s.click("#formatted")
 	s.click("#reply .main")
@@ -159,7 +159,7 @@ func TestBrowserConfirmationEndsWithTheUndoPeriod(t *testing.T) {
 	s.open(ticketURL(n) + "?write=reply")
 	s.typeIn("#text", "Yes.")
 	s.click("#reply .main")
-	s.waitFor(`$("main > .flash") && $(".sending button")`)
+	s.waitFor(`$("main > .flash") && $("#undo")`)
 
 	v.advanceClock(2 * time.Minute)
 	v.do("lena", &desk.NoteTicket{Ticket: n, Text: "She phoned too."})

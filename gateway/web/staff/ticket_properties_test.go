@@ -91,14 +91,14 @@ func TestMergeNamesTargetTicket(t *testing.T) {
 	}
 }
 
-// After a reply is undone, its added recipient appears as a checkbox and not also in the Cc field.
+// After a reply is undone, its added recipient is back in the Cc field, and has no checkbox.
 func TestRecipientIsListedOnce(t *testing.T) {
 	l := newLibrary(t)
 	n := l.openTicket("May I renew?", "mia@example.org")
 	ana := l.as("ana")
 	ana.post(ticketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?")
 	p := ana.postAndFollow(fmt.Sprintf("%s/entries/%d/undo", ticketURL(n), len(l.entries(n))), "key", "undo-key-1")
-	if !strings.Contains(p.body, `value="law@elsewhere.test" checked`) || p.value("cc") != "" {
+	if strings.Contains(p.body, `name="to" value="law@`) || p.value("cc") != "law@elsewhere.test" {
 		t.Errorf("the field has %q, and the page says %s", p.value("cc"), p.text())
 	}
 }
@@ -133,7 +133,7 @@ func TestUndoDoesNotCloseUnansweredTicket(t *testing.T) {
 // Ticket property menus restore focus, and a change can be undone by keyboard without losing an
 // attachment. Enter in the reason field selects no assignee.
 func TestBrowserTicketValues(t *testing.T) {
-	v := newLive(t, signed)
+	v := newLive(t)
 	n := v.openTicket("Is there a map?", "mia@patron.example")
 	s := newScreen(t, v)
 	s.signIn("ana")

@@ -66,7 +66,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	}
 
 	p := ana.postAndFollow(ticketURL(n) + "/entries/" + decimal(answer.N) + "/undo")
-	p.assertContains(t, http.StatusOK, "Resend to law@elsewhere.test")
+	p.assertContains(t, http.StatusOK, "A reply was cancelled before sending.")
 	forColleague("after an undo", p)
 }
 

@@ -37,6 +37,7 @@ type Page struct {
 type Undo struct {
 	Path   string
 	Fields map[string]string
+	Label  string // of its button; "" = Undo
 }
 
 // takeFormError moves a validation error from Err into Data, and returns any other error.

@@ -25,12 +25,14 @@ type newTicketData struct {
 	Directory   bool   // a patron directory is available
 
 	// The reply box, as in ticketData.
-	Rich      bool
-	HasCc     bool
-	Also      string
-	Files     bool
-	Chosen    []uploadView
-	Signature string
+	Rich   bool
+	HasCc  bool
+	Also   string
+	Files  bool
+	Chosen []uploadView
+
+	WholeDrafts bool
+	Version     desk.Time // changes when the stored form does; 0 = there is none
 }
 
 // NewPage handles GET /tickets/new.
@@ -51,7 +53,12 @@ func (p *Pages) showNewTicket(
 	storesFiles := p.deps.Files.Ready(r.Context())
 
 	page := session.Page{Title: "Create ticket", Section: "/tickets", Scripts: []string{"newticket.js"}, Data: &data, Err: formErr}
-	return p.Show(w, r, who, "newticket", page, func(rd desk.Reader) (err error) {
+	return p.Show(w, r, who, "newticket", page, func(rd desk.Reader) error {
+		data.WholeDrafts = rd.HasWholeDrafts()
+		if d := rd.NewTicketDraft(); d != nil && r.Method == http.MethodGet {
+			data.restore(d)
+		}
+
 		for _, d := range rd.DepartmentNames() {
 			if d.Archived {
 				continue
@@ -62,15 +69,12 @@ func (p *Pages) showNewTicket(
 		}
 
 		data.HasState = rd.SetsNewTicketState()
-		data.Colleagues = session.ReadAssignees(rd, x.Department, data.Assignee)
+		data.Colleagues = session.ReadAssignees(rd, data.Department, data.Assignee)
 		data.Rich = rd.HasRichMessages()
 		data.HasCc = rd.TakesFullFirstReply()
 		data.Files = storesFiles && rd.TakesFullFirstReply()
-		data.Chosen = p.readUploads(rd, x.Files)
-		if p.deps.Signer != nil {
-			data.Signature, err = p.deps.Signer.Signature(rd, who.Account, x.Department)
-		}
-		return err
+		data.Chosen = p.readUploads(rd, data.NewTicket.Files)
+		return nil
 	})
 }
 
@@ -106,8 +110,16 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		return p.showNewTicket(w, r, who, cmd, explainCreate(cmd, err))
 	}
 
+	if draftVersion(r) != 0 {
+		if err := p.ops(r, who).SaveNewTicket(r.Context(), nil, nil); err != nil {
+			return err
+		}
+	}
+
+	page := ticketURL(reply.Ticket)
 	message := fmt.Sprintf("Ticket %d created.", reply.Ticket)
 	if cmd.Answer != "" {
+		page = afterSend(page)
 		message += " " + wording.ReplyQueued(p.mailStalled())
 	}
 
@@ -120,7 +132,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if _, err := session.Read(p.Service, r, who, desk.Reader.Ticket, reply.Ticket); err != nil {
 		return finish(w, r, "/tickets", message+" Its department will handle it.")
 	}
-	return finish(w, r, ticketURL(reply.Ticket), message)
+	return finish(w, r, page, message)
 }
 
 // explainCreate converts the refusal of a new ticket to a validation error.

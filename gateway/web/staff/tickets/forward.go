@@ -17,19 +17,56 @@ import (
 
 // forwardForm is the form that starts a forward. It takes the place of the reply box.
 type forwardForm struct {
-	To, Cc, Subject, Text string
-	Options               []forwardOption
-	FromReply             bool // Text comes from the reply box, whose draft is discarded on sending
-	OfferTransfer         bool // a recipient is one of the desk's own addresses
-
-	submitted bool
-	include   []string // if submitted
+	desk.ForwardDraft
+	Options       []forwardOption
+	FromReply     bool // it comes from the reply box
+	OfferTransfer bool // a recipient is one of the desk's own addresses
 }
 
 type forwardOption struct {
 	ticketops.ForwardOption
-	Time    session.Moment
-	Preview string
+	Time session.Moment
+}
+
+// fromReply is the value of forwardParam after a reply has become a forward.
+const fromReply = "reply"
+
+func postedForward(r *http.Request) desk.ForwardDraft {
+	return desk.ForwardDraft{
+		To:        form.Field(r, "to"),
+		Cc:        form.Field(r, "cc"),
+		Subject:   form.Field(r, "subject"),
+		Text:      form.Text(r.PostFormValue("text")),
+		Formatted: isFormatted(r),
+		Files:     r.PostForm["file"],
+		Include:   r.PostForm["include"],
+		Version:   draftVersion(r),
+	}
+}
+
+// KeepForward handles POST /tickets/{ticket}/forward/kept, which is KeepDraft for the Forward form. The
+// Discard button posts an empty form.
+func (p *Pages) KeepForward(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	if !isFormAuthor(r, who) {
+		return wrongAuthorProblem()
+	}
+
+	version, err := p.ops(r, who).SaveForward(r.Context(), n, postedForward(r))
+	if r.PostForm.Has("discard") {
+		return p.finish(w, r, n, "Forward discarded.", err)
+	}
+
+	response := draftResponse{Version: version}
+	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == desk.FieldDraft {
+		response, err = desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) draftResponse {
+			stored := readDraft(rd, n).Forward
+			return draftResponse{Newer: true, Version: stored.Version, Text: stored.Text, Files: p.readUploads(rd, stored.Files)}
+		})
+	}
+	if err != nil {
+		return err
+	}
+	return session.WriteJSON(w, response)
 }
 
 // Forward handles POST /tickets/{ticket}/forward.
@@ -38,25 +75,18 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 
-	f := &forwardForm{
-		To:        form.Field(r, "to"),
-		Cc:        form.Field(r, "cc"),
-		Subject:   form.Field(r, "subject"),
-		Text:      form.Text(r.PostFormValue("text")),
-		FromReply: r.PostFormValue("from-reply") != "",
-		submitted: true,
-		include:   r.PostForm["include"],
-	}
-	typed := replyForm{Forward: f, Formatted: isFormatted(r), files: r.PostForm["file"]}
+	f := &forwardForm{ForwardDraft: postedForward(r), FromReply: r.PostFormValue("from-reply") != ""}
+	typed := replyForm{Forward: f}
 
-	sent, err := p.ops(r, who).Forward(r.Context(), desk.ForwardTicket{
+	_, err := p.ops(r, who).Forward(r.Context(), ticketops.Forward{
 		Ticket:    n,
 		To:        slices.Concat(ticketops.SplitAddresses(f.To), ticketops.SplitAddresses(f.Cc)),
 		Subject:   f.Subject,
-		Include:   f.include,
+		Include:   f.Include,
 		Text:      f.Text,
-		Files:     typed.files,
-		Formatted: typed.Formatted,
+		Files:     f.Files,
+		Formatted: f.Formatted,
+		Draft:     f.Version,
 	})
 
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
@@ -73,7 +103,7 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 
 	if f.FromReply {
-		if _, err := p.ops(r, who).Commit(r.Context(), "draft", &desk.DiscardDraft{Ticket: n}); desk.IgnoreHidden(err) != nil {
+		if _, err := p.ops(r, who).DiscardDraft(r.Context(), n); desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}
@@ -82,42 +112,70 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	if p.mailStalled() {
 		status = wording.QueuedWithoutAccount
 	}
-	return p.Done(w, r, fmt.Sprintf("%s#forward-%d", returnURL(r, n), sent.Ticket), "Your forward is "+status+". The patron won’t see it.")
+	return p.Done(w, r, afterSend(returnURL(r, n)), "Your forward is "+status+". The patron won’t see it.")
 }
 
-// forwardInstead returns a prefilled forward if a reply goes only to newly typed addresses, and
-// otherwise nil. Forms without the "forwards" field still send such a reply as an aside.
-func forwardInstead(r *http.Request, typed replyForm) *forwardForm {
-	if r.PostFormValue("forwards") == "" || len(r.PostForm["to"]) > 0 || typed.Also == "" {
+// startsForward reports whether a reply goes only to newly typed addresses. Forms without the
+// "forwards" field still send such a reply as an aside.
+func startsForward(r *http.Request, typed replyForm) bool {
+	return r.PostFormValue("forwards") != "" && len(r.PostForm["to"]) == 0 && typed.Also != ""
+}
+
+// forwardInstead moves a reply to the Forward form.
+func (p *Pages) forwardInstead(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, typed replyForm) error {
+	ops := p.ops(r, who)
+	f := desk.ForwardDraft{To: typed.Also, Text: typed.Typed, Formatted: typed.Formatted, Files: typed.files}
+	whole := false
+	_, err := ops.Get(r.Context(), n, func(rd desk.Reader, t *desk.Ticket) error {
+		f.Subject = ticketops.ForwardSubject(rd, t)
+		f.Include = ticketops.SelectedItems(ticketops.ForwardOptions(rd, t, desk.EntryRef{}))
+		whole = rd.HasWholeDrafts()
 		return nil
+	})
+	if err != nil {
+		return err
 	}
-	return &forwardForm{To: typed.Also, Text: typed.Typed, FromReply: true}
+	if !whole {
+		return p.showTicket(w, r, who, n, replyForm{Forward: &forwardForm{ForwardDraft: f, FromReply: true}})
+	}
+
+	if err := ops.MoveReplyToForward(r.Context(), n, draftVersion(r), f); err != nil {
+		return p.finish(w, r, n, "", err)
+	}
+	return session.Redirect(w, r, withParam(returnURL(r, n), forwardParam, fromReply))
 }
 
-// readForwardForm completes the submitted form, or creates one if the URL asks for it.
+// wantsForwardForm reports whether the URL asks for the form, or the user's only draft is a forward.
+func (t *ticketData) wantsForwardForm(r *http.Request) bool {
+	query := r.URL.Query()
+	onlyDraft := !t.Draft.Forward.Empty() && t.openBox(r) == "none" && !query.Has(writeParam)
+	return t.CanForward && (query.Has(forwardParam) || onlyDraft)
+}
+
+// readForwardForm completes the submitted form, or fills one from the draft or the defaults.
 func (p *Pages) readForwardForm(rd desk.Reader, r *http.Request, t *ticketData) {
-	if t.Forward == nil && t.CanForward && r.URL.Query().Has(forwardParam) {
-		t.Forward = &forwardForm{}
-		t.Chosen = nil // those belong to the reply
-	}
-	f := t.Forward
-	if f == nil {
+	if t.Forward == nil && !t.wantsForwardForm(r) {
 		return
 	}
 
-	if !f.submitted {
-		f.Subject = ticketops.ForwardSubject(rd, t.Ticket)
+	requested := r.URL.Query().Get(forwardParam)
+	options := ticketops.ForwardOptions(rd, t.Ticket, parseEntryRef(requested))
+	switch {
+	case t.Forward != nil:
+	case t.Draft.Forward.Empty():
+		t.Forward = &forwardForm{}
+		t.Forward.Subject = ticketops.ForwardSubject(rd, t.Ticket)
+		t.Forward.Include = ticketops.SelectedItems(options)
+	default:
+		t.Forward = &forwardForm{ForwardDraft: t.Draft.Forward, FromReply: requested == fromReply}
 	}
 
-	for _, option := range ticketops.ForwardOptions(rd, t.Ticket, parseEntryRef(r.URL.Query().Get(forwardParam))) {
-		if f.submitted {
-			option.Selected = slices.Contains(f.include, option.ID)
-		}
-		f.Options = append(f.Options, forwardOption{
-			ForwardOption: option,
-			Time:          p.MomentFor(rd, t.Department, option.At),
-			Preview:       wording.FirstWords(option.Text, previewRunes),
-		})
+	f := t.Forward
+	t.Formatted = f.Formatted
+	t.Chosen = p.readUploads(rd, f.Files)
+	for _, option := range options {
+		option.Selected = slices.Contains(f.Include, option.ID)
+		f.Options = append(f.Options, forwardOption{option, p.MomentFor(rd, t.Department, option.At)})
 	}
 }
 

@@ -97,7 +97,6 @@ func (p *Pages) readForwards(
 	}
 	t.page = *page
 	t.CanForward = rd.CanForward(t.Ticket)
-	p.readForwardForm(rd, r, t)
 
 	for _, forward := range rd.Forwards(t.Ticket) {
 		card, err := p.readCard(rd, t, forward, who.Account)
@@ -109,7 +108,7 @@ func (p *Pages) readForwards(
 		open := r.URL.Query().Get(sideParam) == fmt.Sprint(forward.Number)
 		if forward.Number == requested {
 			card.Data.replyForm = typed
-			open = open || typed.Error != "" || len(typed.files) > 0 || card.Data.Draft.Text() != ""
+			open = open || typed.Error != "" || len(typed.files) > 0 || card.Data.Draft.HasReply()
 		}
 		if open && !forward.Masked() {
 			t.OpenCard = card
@@ -118,9 +117,11 @@ func (p *Pages) readForwards(
 	t.placeCards()
 
 	if t.OpenCard == nil {
-		return nil
+		p.readForwardForm(rd, r, t)
+	} else {
+		p.readReplyBox(rd, t.OpenCard.Data)
 	}
-	return p.readReplyBox(rd, r, who, t.OpenCard.Data)
+	return nil
 }
 
 // readCard loads a forward with all its messages.
@@ -133,7 +134,7 @@ func (p *Pages) readCard(rd desk.Reader, host *ticketData, forward *desk.Ticket,
 	t := &ticketData{Ticket: forward, Seen: host.Seen, Files: host.Files, Departments: host.Departments}
 	t.page = host.page
 	t.Spam = host.Spam
-	t.Draft = cmp.Or(session.OrNil(rd.Draft(forward.Number)), &desk.Draft{})
+	t.Draft = readDraft(rd, forward.Number)
 	t.UnsentCopy = rd.UnsentCopy(forward, forward.Entries+1)
 	p.readPeople(rd, t, me)
 	p.readDelivery(rd, t)

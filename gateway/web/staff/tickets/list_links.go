@@ -66,8 +66,8 @@ func originList(r *http.Request) (l ticketList, position int, ok bool) {
 	return parseList(list), max(0, position), true
 }
 
-// returnURL returns the ticket URL to redirect to after a form submission. It preserves the draft's
-// attachments, which the page's script submits as "attached".
+// returnURL returns the ticket URL to redirect to after a form submission. It preserves the
+// attachments that pages of earlier releases submit as "attached".
 func returnURL(r *http.Request, n uint64) string {
 	return returnURLWithFiles(r, n, r.PostForm["attached"])
 }

@@ -34,7 +34,7 @@ var quoteCautions = map[desk.QuoteCaution]string{
 func (*quoteView) UnseenText() string { return quoteCautions[desk.QuoteUnseen] }
 
 // readQuote returns the checkbox for the selected recipients, or nil if there is nothing to quote.
-func readQuote(rd desk.Reader, r *http.Request, t *ticketData) *quoteView {
+func readQuote(rd desk.Reader, t *ticketData) *quoteView {
 	own, to := t.firstAudience(rd)
 	q := rd.ProposeQuote(own, to)
 	if q == nil {
@@ -58,8 +58,7 @@ func readQuote(rd desk.Reader, r *http.Request, t *ticketData) *quoteView {
 		view.Readers = strings.ToLower(strings.Join(readers, " "))
 	}
 
-	submitted := formQuote(r)
-	view.Checked = !submitted.Omit && (view.Checked || submitted.Entry == q.Entry)
+	view.Checked = !t.quote.Omit && (view.Checked || t.quote.Entry == q.Entry)
 	return view
 }
 

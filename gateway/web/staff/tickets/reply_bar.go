@@ -5,9 +5,9 @@ package tickets
 import (
 	"cmp"
 	"net/http"
+	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/wording"
 )
 
 // writeParam is the query parameter that opens the box "reply" or "note", or collapses both with "none".
@@ -25,7 +25,7 @@ func (t *ticketData) openBox(r *http.Request) string {
 		return requested
 	case t.Error != "", t.Draft.Text() != "", len(t.Chosen) > 0:
 		return "reply"
-	case t.Draft.Note != "":
+	case t.Draft.HasNote():
 		return "note"
 	}
 	return "none"
@@ -47,30 +47,35 @@ func (t *ticketData) recipientName(address string) string {
 	return address
 }
 
-// sendingView is a reply that can still be unsent.
-type sendingView struct {
-	desk.EntryRef
-	To           string
-	Milliseconds int64 // until it is too late
-}
+// readReplyBox loads what the reply box of a ticket or forward shows: a rejected reply, or the draft.
+func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
+	t.Rich = rd.HasRichMessages()
+	t.WholeDrafts = rd.HasWholeDrafts()
+	t.Doubtful = t.doubtfulPatron || rd.DoubtfulPatron(t.Ticket, doubtfulScanLimit)
+	t.DefaultTo = strings.Join(rd.AnswerGoesTo(t.Ticket), " ")
 
-// sending lists the replies of a ticket and its forwards that can still be unsent.
-func (t *ticketData) sending(now desk.Time) (replies []sendingView) {
-	for _, e := range t.Entries {
-		if !e.CanUndo {
-			continue
+	if side := rd.SideMessage(t.Ticket); side != nil { // the reply could be meant for either
+		t.SideAuthor = side.Email
+		t.DefaultTo = ""
+		for i := range t.Correspondents {
+			t.Correspondents[i].Ticked = false
 		}
-
-		var names []string
-		for _, address := range e.Recipients {
-			names = append(names, t.recipientName(address))
-		}
-		ref := desk.EntryRef{Ticket: e.Ticket, Entry: e.N}
-		replies = append(replies, sendingView{ref, wording.List(names), e.HoldUntil.Sub(now).Milliseconds()})
+	}
+	if t.SideAuthor == "" || t.explicitRecipients || t.Draft.Options.Chosen {
+		t.restoreRecipients()
 	}
 
-	for _, card := range t.Cards {
-		replies = append(replies, card.Data.sending(now)...)
+	if t.Error == "" {
+		t.Formatted = t.Draft.Formatted
+		t.After = string(t.Draft.Options.State)
+		t.quote = t.Draft.Options.Quote
 	}
-	return replies
+	if t.Error == "" && t.WholeDrafts { // at earlier feature levels, the URL lists them
+		t.files = t.Draft.Options.Files
+	}
+
+	t.Chosen = p.readUploads(rd, t.files)
+	t.NoteFiles = p.readUploads(rd, t.Draft.NoteFiles)
+	t.Quote = readQuote(rd, t)
+	p.readNewEntries(rd, t)
 }

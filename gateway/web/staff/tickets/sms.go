@@ -25,7 +25,6 @@ func (p *Pages) adaptToSMS(rd desk.Reader, t *ticketData) {
 		t.SMS.Blocked = wording.Capital(wording.Refusal(err, nil)) + "."
 	}
 	if t.Forward == nil { // a forward is an email
-		t.Signature = ""
 		t.Quote = nil
 		t.Rich = false
 		t.MailStalled = false
@@ -33,7 +32,7 @@ func (p *Pages) adaptToSMS(rd desk.Reader, t *ticketData) {
 
 	for i := range t.Entries {
 		x := &t.Entries[i]
-		if x.Kind != desk.EntryPublic && x.Kind != desk.EntryMailOut {
+		if x.undone || (x.Kind != desk.EntryPublic && x.Kind != desk.EntryMailOut) {
 			continue
 		}
 

@@ -57,10 +57,12 @@ type ticketData struct {
 	MorePeople     bool     // People is truncated, so the form also has a text field
 	AllTags        []string // tags that can still be added
 	CustomFields   []fieldView
-	FreeTags       bool   // the department allows arbitrary tags
-	Signature      string // appended to the user's replies
-	Files          bool   // file uploads are available
+	FreeTags       bool // the department allows arbitrary tags
+	Files          bool // file uploads are available
 	Chosen         []uploadView
+	NoteFiles      []uploadView
+	WholeDrafts    bool     // see desk.Reader.HasWholeDrafts
+	DefaultTo      string   // the recipients that are ticked without a draft, separated by spaces
 	Undeliverable  []string // see desk.Reader.Undeliverable
 	MailStalled    bool     // no mail account can send
 	Quote          *quoteView
@@ -68,7 +70,6 @@ type ticketData struct {
 	SideAuthor     string   // see desk.Reader.SideMessage
 	Rich           bool     // see desk.Reader.HasRichMessages
 	OpenBox        string   // see openBox
-	Sending        []sendingView
 	forwardsData
 	replyForm
 }
@@ -85,7 +86,8 @@ type replyForm struct {
 	recipients         []string // selected email addresses
 	seen               uint64   // event seq of the submitted page, set if newer entries exist
 	files              []string // attachment IDs
-	doubtfulPatron     bool     // rejected because the patron is known only from a held email
+	quote              desk.QuoteChoice
+	doubtfulPatron     bool // rejected because the patron is known only from a held email
 }
 
 // doubtfulScanLimit limits the entries that DoubtfulPatron examines when the page is rendered.
@@ -113,6 +115,9 @@ type entryView struct {
 	Look        string // CSS class for Mail: good, wait or bad
 	What        string // description of a system entry
 	CanUndo     bool
+	UndoMillis  int64 // how much longer CanUndo holds
+	CanUse      bool  // it offers Use in reply
+	undone      bool  // see undoneView
 	Resend      bool
 	ResendTo    []string // recipients of a resend
 	Doubt       bool     // delivery is unknown and needs staff confirmation
@@ -218,9 +223,7 @@ func (p *Pages) showTicket(
 		if forward == 0 {
 			t.replyForm = typed
 		}
-		if err := p.readReplyBox(rd, r, who, t); err != nil {
-			return err
-		}
+		p.readReplyBox(rd, t)
 		err = p.readForwards(rd, r, who, t, forward, typed)
 		if ticket.BySMS() {
 			p.adaptToSMS(rd, t)
@@ -233,7 +236,6 @@ func (p *Pages) showTicket(
 
 	collapseRead(t.Entries, t.Paging.Back.URL == "", t.UnreadFor(who.Account))
 	t.OpenBox = t.openBox(r)
-	t.Sending = t.sending(p.Now())
 	p.markRead(r, who, t)
 
 	return p.Render(w, r, who, "ticket", session.Page{
@@ -241,7 +243,7 @@ func (p *Pages) showTicket(
 		Section: "/tickets",
 		Scripts: []string{"ticket.js"},
 		Data:    t,
-		Undo:    undoForm(r, t.Seen, "values", ticketops.Fingerprint(t.Ticket)),
+		Undo:    cmp.Or(undoForm(r, t.Seen, "values", ticketops.Fingerprint(t.Ticket)), t.undoSendForm(r, who.Account)),
 	})
 }
 
@@ -263,37 +265,6 @@ func (p *Pages) markRead(r *http.Request, who *session.Identity, t *ticketData) 
 	for _, card := range t.Cards {
 		p.markRead(r, who, card.Data)
 	}
-}
-
-// readReplyBox loads what the reply box of a ticket or forward shows.
-func (p *Pages) readReplyBox(rd desk.Reader, r *http.Request, who *session.Identity, t *ticketData) (err error) {
-	if p.deps.Signer != nil {
-		t.Signature, err = p.deps.Signer.Signature(rd, who.Account, t.Department)
-		if err != nil {
-			return err
-		}
-	}
-
-	if side := rd.SideMessage(t.Ticket); side != nil { // the reply could be meant for either
-		t.SideAuthor = side.Email
-		for i := range t.Correspondents {
-			t.Correspondents[i].Ticked = false
-		}
-	}
-
-	t.Doubtful = t.doubtfulPatron || rd.DoubtfulPatron(t.Ticket, doubtfulScanLimit)
-	if t.SideAuthor == "" || t.explicitRecipients { // an autosaved draft may have the default recipients
-		t.restoreRecipients()
-	}
-
-	t.Rich = rd.HasRichMessages()
-	if t.Error == "" && t.Forward == nil && !r.URL.Query().Has(forwardParam) {
-		t.Formatted = t.Draft.Formatted
-	}
-
-	t.Quote = readQuote(rd, r, t)
-	p.readNewEntries(rd, t)
-	return p.readReplyAttachments(rd, who, t)
 }
 
 // readTicket loads the page of a ticket that was requested as number n.
@@ -325,6 +296,13 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 // readEntries fills in the thread from entries, which are sorted newest first.
 func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.TicketEntry) error {
 	for _, e := range slices.Backward(entries) {
+		if e.Mail == desk.OutUndone && e.Purpose == desk.MailAnswer && e.Ref == 0 {
+			if !e.Repeats(entries) {
+				t.Entries = append(t.Entries, p.undoneView(rd, t, e))
+			}
+			continue
+		}
+
 		x := p.entryView(rd, t, e)
 		if err := p.addTranscriptAndFiles(rd, &x); err != nil {
 			return err
@@ -379,7 +357,7 @@ func (p *Pages) readFormOptions(rd desk.Reader, t *ticketData) {
 		})
 	}
 
-	t.Draft = cmp.Or(session.OrNil(rd.Draft(t.Number)), &desk.Draft{})
+	t.Draft = readDraft(rd, t.Number)
 	staff := session.ReadAssignees(rd, t.Department, t.Assignee)
 	t.MorePeople = staff.More
 	for _, member := range staff.People {
@@ -474,6 +452,8 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 
 	queued := e.Mail == desk.OutWanted || e.Mail == desk.OutQueued
 	view.CanUndo = e.Purpose == desk.MailAnswer && queued && p.Now() < e.HoldUntil
+	view.UndoMillis = e.HoldUntil.Sub(p.Now()).Milliseconds()
+	view.CanUse = usableInReply(rd, t.Ticket, e)
 	view.Doubt = e.Mail == desk.OutDoubtful
 	view.Resend = rd.CanResend(e)
 	if delivery == desk.OutCaptured && p.capturesMail() { // expected in the demo
@@ -514,6 +494,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		"sent-again":       "An email was resent because its delivery was unconfirmed.",
 
 		desk.AutoClosed:         "Closed automatically, because the patron did not write again.",
+		desk.ForwardUndone:      "A forward was cancelled before sending.",
 		desk.SMSOptedOut:        "The patron opted out of texts.",
 		desk.SMSOptedIn:         "The patron opted in again.",
 		desk.RequesterChanged:   "The patron’s email address was changed.",

@@ -31,6 +31,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		After:     r.PostFormValue("state"),
 		files:     r.PostForm["file"],
 		Formatted: isFormatted(r),
+		quote:     formQuote(r),
 	}
 
 	typed.recipients, typed.explicitRecipients = formRecipients(r)
@@ -39,27 +40,32 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showTicket(w, r, who, n, typed)
 	}
 
-	if f := forwardInstead(r, typed); f != nil {
-		return p.showTicket(w, r, who, n, replyForm{Forward: f, Formatted: typed.Formatted, files: typed.files})
+	if startsForward(r, typed) {
+		return p.forwardInstead(w, r, who, n, typed)
 	}
 
-	answer := desk.ReplyTicket{
+	answer := ticketops.Message{
 		Ticket:    n,
 		Text:      typed.Typed,
 		Cc:        ticketops.SplitAddresses(typed.Also),
 		State:     desk.TicketState(typed.After),
 		To:        typed.recipients,
-		Quote:     formQuote(r),
+		Quote:     typed.quote,
 		Seen:      seenSeq(r),
 		Draft:     draftVersion(r),
 		Formatted: typed.Formatted,
 	}
 
 	confirmed := r.PostFormValue("sure") != ""
-	_, err := p.ops(r, who).Reply(r.Context(), ticketops.Reply{ReplyTicket: answer, Files: typed.files, Confirmed: confirmed})
+	_, err := p.ops(r, who).Reply(r.Context(), ticketops.Reply{Message: answer, Files: typed.files, Confirmed: confirmed})
 	if errors.Is(err, ticketops.ErrDoubtfulPatron) {
 		typed.doubtfulPatron = true
 		typed.Mistake = form.Wrong("Not sent: the sender isn’t verified. If the address is right, tick “Send to this address anyway”.", "")
+		return p.showTicket(w, r, who, n, typed)
+	}
+
+	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
+		typed.Mistake = form.Wrong("Not sent: "+own.Address+" is one of this desk’s own addresses.", "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 
@@ -73,7 +79,10 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showTicket(w, r, who, n, typed)
 	}
 
-	return p.finish(w, r, n, wording.ReplyQueued(p.replyStalled(r, who, n))+" You have a moment to undo it.", err)
+	if err != nil {
+		return p.finish(w, r, n, "", err)
+	}
+	return p.Done(w, r, afterSend(returnURL(r, n)), wording.ReplyQueued(p.replyStalled(r, who, n)))
 }
 
 // formRecipients returns the reply form's checked recipients and Cc addresses. explicit is false if
@@ -210,7 +219,7 @@ func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Ident
 // DropDraft handles POST /tickets/{ticket}/draft, which discards the user's draft.
 func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	const message = "Draft discarded."
-	reply, err := p.Submit(r, who, &desk.DiscardDraft{Ticket: n})
+	reply, err := p.ops(r, who).DiscardDraft(r.Context(), n)
 	if err == nil && reply.Ticket == 0 { // the ticket is another department's
 		return p.Done(w, r, "/tickets", message)
 	}
@@ -218,7 +227,7 @@ func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.I
 }
 
 // ChangeEntry handles POST /tickets/{ticket}/entries/{entry}/{what}, which admits, dismisses,
-// unsends, confirms, resends or splits off an entry. {ticket} is the entry's original ticket, even
+// unsends, confirms, resends, copies or splits off an entry. {ticket} is the entry's original ticket, even
 // after a merge.
 func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	e, err := form.PathNumber(r, "entry")
@@ -237,8 +246,9 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 		_, err = ops.RejectEmail(r.Context(), entry)
 		text = "Email rejected."
 	case "undo":
-		_, err := p.ops(r, who).Unsend(r.Context(), n, e)
-		return p.finish(w, r, n, "Sending cancelled. Your reply is a draft again.", err)
+		return p.undoSend(w, r, who, entry)
+	case "use":
+		return p.useInReply(w, r, who, entry)
 	case "arrived":
 		_, err = ops.ConfirmDelivery(r.Context(), entry)
 		text = "Marked as delivered."

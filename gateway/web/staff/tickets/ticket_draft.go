@@ -3,12 +3,14 @@
 package tickets
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
 	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -21,6 +23,10 @@ type draftResponse struct {
 	Text    string `json:"text"`
 	Note    string `json:"note"`
 	Newer   bool   `json:"newer"` // conflict: this is a newer draft from another page or device
+
+	// The files of a newer draft.
+	Files     []uploadView `json:"files,omitempty"`
+	NoteFiles []uploadView `json:"noteFiles,omitempty"`
 }
 
 // wrongAuthorMessage is shown if a form is submitted after a different user has signed in to the
@@ -33,46 +39,73 @@ func isFormAuthor(r *http.Request, who *session.Identity) bool {
 	return by == "" || by == who.Account
 }
 
+// wrongAuthorProblem is the response to an autosave after a different user has signed in.
+func wrongAuthorProblem() error {
+	return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Another user has signed in to this browser.")
+}
+
+// readDraft returns the user's draft in a ticket, or an empty one.
+func readDraft(rd desk.Reader, n uint64) *desk.Draft {
+	return cmp.Or(session.OrNil(rd.Draft(n)), &desk.Draft{})
+}
+
 // KeepDraft handles POST /tickets/{ticket}/kept, which autosaves the user's draft. On a version
 // conflict it responds with the stored draft.
 func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if !isFormAuthor(r, who) {
-		return web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Another user has signed in to this browser.")
+		return wrongAuthorProblem()
 	}
 
-	cmd := &desk.KeepDraft{
-		Ticket:  n,
-		Text:    form.Text(r.PostFormValue("text")),
-		Note:    form.Text(r.PostFormValue("note")),
-		Version: draftVersion(r),
-		Seen:    seenSeq(r),
-		Also:    form.Field(r, "cc"),
-	}
-
-	cmd.Formatted = isFormatted(r)
-	cmd.To, _ = formRecipients(r)
-	reply, err := p.Do(r.Context(), who.Actor, desk.Key{}, cmd)
-	response := draftResponse{Newer: session.Refusal(err, desk.Conflict) != nil}
-	switch {
-	case response.Newer:
-		d, err := session.Optional(session.Read(p.Service, r, who, desk.Reader.Draft, n))
+	d := postedReply(r)
+	if r.PostForm.Has("only-note") { // the page has no reply box
+		stored, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) *desk.Draft { return readDraft(rd, n) })
 		if err != nil {
 			return err
 		}
-		if d != nil {
-			response.Version = d.Version
-			response.Text = d.Text()
-			response.Note = d.Note
-		}
-	case err != nil:
-		return err
-	case cmd.Text+cmd.Note != "": // an empty draft is not stored
-		response.Version = reply.Seq
-		response.Text = cmd.Text
-		response.Note = cmd.Note
+		d = ticketops.Draft{Text: stored.Text(), To: stored.To, Also: stored.Also, Formatted: stored.Formatted, Options: stored.Options}
 	}
 
+	d.Ticket = n
+	d.Note = form.Text(r.PostFormValue("note"))
+	d.NoteFiles = r.PostForm["note-file"]
+	d.Version = draftVersion(r)
+	d.Seen = seenSeq(r)
+
+	version, err := p.ops(r, who).SaveDraft(r.Context(), d)
+	response := draftResponse{Version: version, Text: d.Text, Note: d.Note}
+	if session.Refusal(err, desk.Conflict) != nil {
+		response, err = desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) draftResponse {
+			stored := readDraft(rd, n)
+			return draftResponse{
+				Newer:     true,
+				Version:   stored.Version,
+				Text:      stored.Text(),
+				Note:      stored.Note,
+				Files:     p.readUploads(rd, stored.Options.Files),
+				NoteFiles: p.readUploads(rd, stored.NoteFiles),
+			}
+		})
+	}
+	if err != nil {
+		return err
+	}
 	return session.WriteJSON(w, response)
+}
+
+// postedReply reads the reply box for an autosave. Only what differs from the page's defaults counts as
+// the user's choice.
+func postedReply(r *http.Request) ticketops.Draft {
+	d := ticketops.Draft{Text: form.Text(r.PostFormValue("text")), Also: form.Field(r, "cc"), Formatted: isFormatted(r)}
+	d.To, _ = formRecipients(r)
+	d.Options.Files = r.PostForm["file"]
+	d.Options.State = desk.TicketState(r.PostFormValue("state"))
+
+	defaults := ticketops.SplitAddresses(r.PostFormValue("to-default"))
+	d.Options.Chosen = r.PostForm.Has("to-default") && !desk.SameAddresses(d.To, defaults)
+	if quote := formQuote(r); !quote.Omit || r.PostFormValue("quote-default") == "on" {
+		d.Options.Quote = quote
+	}
+	return d
 }
 
 // draftVersion returns the draft version that the form is based on, or 0 if there was no draft.
@@ -82,12 +115,12 @@ func draftVersion(r *http.Request) uint64 {
 }
 
 // newEntryRunes limits the preview of a new entry shown next to an unsent reply.
-const newEntryRunes = 2000
+const newEntryRunes = 300
 
 // readNewEntries loads the entries added since the user started the current reply.
 func (p *Pages) readNewEntries(rd desk.Reader, t *ticketData) {
 	since := t.seen
-	if since == 0 && t.Draft.Text() != "" {
+	if since == 0 && t.Draft.HasReply() {
 		since = t.Draft.Seen
 	}
 	if since == 0 {

@@ -55,11 +55,20 @@ func (p *Pages) AttachFile(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 
-	if session.WantsPage(r) {
-		to := returnURLWithFiles(r, n, append(r.URL.Query()["file"], f.ID)) + "#head-reply"
-		return p.Done(w, r, to, "Attached: "+f.Name+". It will be sent with your reply.")
+	if !session.WantsPage(r) {
+		return session.WriteJSON(w, p.uploadView(f))
 	}
-	return session.WriteJSON(w, p.uploadView(f))
+
+	whole, err := desk.Get(r.Context(), p.Store, who.Actor, desk.Reader.HasWholeDrafts)
+	files := append(r.URL.Query()["file"], f.ID)
+	if whole {
+		err = p.ops(r, who).AddToDraft(r.Context(), "", n, "", files...)
+		files = nil
+	}
+	if err != nil {
+		return p.finish(w, r, n, "", err)
+	}
+	return p.Done(w, r, returnURLWithFiles(r, n, files)+"#head-reply", "Attached: "+f.Name+". It will be sent with your reply.")
 }
 
 // receiveUpload stores the request's file until it is sent or expires.
@@ -68,7 +77,10 @@ func (p *Pages) receiveUpload(r *http.Request, who *session.Identity) (*desk.Fil
 	if err != nil {
 		return nil, err
 	}
+	return p.keepUpload(r, who, up)
+}
 
+func (p *Pages) keepUpload(r *http.Request, who *session.Identity, up files.Upload) (*desk.File, error) {
 	keep := up.Keep(who.Session)
 	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, keep); err != nil {
 		return nil, files.UploadProblem(err)
@@ -76,36 +88,12 @@ func (p *Pages) receiveUpload(r *http.Request, who *session.Identity) (*desk.Fil
 	return &desk.File{ID: keep.File, Hash: up.Hash, Name: up.Name, Type: up.Type, Size: up.Size}, nil
 }
 
-// readReplyAttachments loads the reply's uploads and, after an undo, the attachments of the unsent
-// reply.
-func (p *Pages) readReplyAttachments(rd desk.Reader, who *session.Identity, t *ticketData) error {
-	for _, e := range t.Entries {
-		if t.Draft.Text() == "" || t.Error != "" || e.By != who.Account || e.Purpose != desk.MailAnswer {
-			continue
-		}
-
-		t.Chosen = nil
-		if e.TicketEntry.Mail != desk.OutUndone {
-			continue
-		}
-
-		found, err := rd.Attached(e.Ticket, e.N)
-		if err != nil {
-			return err
-		}
-
-		for _, f := range found {
-			t.Chosen = append(t.Chosen, p.uploadView(f))
-		}
-	}
-
-	t.Chosen = append(t.Chosen, p.readUploads(rd, t.files)...)
-	return nil
-}
+// maxShownUploads is more than an email can have, because drafts may be joined.
+const maxShownUploads = 5 * desk.MaxAttachedFiles
 
 // readUploads returns those of the user's uploads that still exist.
 func (p *Pages) readUploads(rd desk.Reader, ids []string) (uploads []uploadView) {
-	for _, id := range ids[:min(len(ids), desk.MaxAttachedFiles)] {
+	for _, id := range ids[:min(len(ids), maxShownUploads)] {
 		if f := session.OrNil(rd.Upload(id)); f != nil {
 			uploads = append(uploads, p.uploadView(f))
 		}

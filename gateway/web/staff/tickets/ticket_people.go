@@ -87,10 +87,10 @@ func (p *Pages) Unmerge(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 // restoreRecipients restores the recipient selection of a rejected reply or a draft.
 func (t *ticketData) restoreRecipients() {
-	if d := t.Draft; !t.explicitRecipients && d.Text() != "" {
+	if d := t.Draft; !t.explicitRecipients && (d.HasReply() || d.Options.Chosen) {
 		t.recipients = d.To
 		t.Also = d.Also
-		t.explicitRecipients = d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool {
+		t.explicitRecipients = d.Options.Chosen || d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool {
 			return hasAddress(d.To, c.Email)
 		})
 	}

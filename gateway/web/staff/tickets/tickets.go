@@ -26,7 +26,7 @@ type Deps struct {
 	Replier   Replier        // demo only
 	Finder    desk.Finder    // nil: search is unavailable
 	Files     *files.Service // stores and serves files
-	Signer    Signer         // nil: no signature preview
+	Signer    Signer         // unused; kept for compatibility
 
 	MailStalled func() bool // reports that no mail account can send
 
@@ -178,7 +178,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Late:     t.Late,
 			New:      t.UnreadFor(data.reader),
 			Held:     rd.HeldIn(t.Ticket),
-			HasDraft: session.OrNil(rd.Draft(t.Number)) != nil,
+			HasDraft: readDraft(rd, t.Number).HasContent(),
 			Writers:  p.readWriters(rd, t.Ticket),
 			Keeper:   absentOwnerName(rd, t.Ticket),
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
@@ -210,8 +210,8 @@ func readDrafts(rd desk.Reader) (rows []draftRow, more bool) {
 	for _, x := range drafts[:min(len(drafts), maxListedDrafts)] {
 		row := draftRow{
 			Ticket: x.Ticket,
-			Text:   cmp.Or(x.Text(), x.Note),
-			Note:   x.Text() == "",
+			Text:   cmp.Or(x.Text(), x.Note, x.Forward.Text, "(no text yet)"),
+			Note:   !x.HasReply() && x.HasNote(),
 			Lost:   session.OrNil(rd.Ticket(x.Ticket)) == nil,
 		}
 		if !row.Lost {

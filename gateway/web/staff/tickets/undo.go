@@ -18,9 +18,14 @@ func withUndo(page string, change ticketops.Change) string {
 		return page
 	}
 
+	return withParam(page, "undo", change.String())
+}
+
+// withParam returns page with a query parameter set.
+func withParam(page, name, value string) string {
 	link, _ := url.Parse(page) // built or validated by this package
 	q := link.Query()
-	q.Set("undo", change.String())
+	q.Set(name, value)
 	link.RawQuery = q.Encode()
 	return link.String()
 }

@@ -21,7 +21,7 @@ function show(box: string): void {
   $("reply-state").textContent = hasContent("reply") ? "Draft" : "Reply";
   $("note-state").hidden = !hasContent("add-note");
 
-  if (box === "none") document.getElementById(`open-${previous}`)?.focus();
+  if (box === "none") $(previous === "note" ? "open-note" : "open-reply").focus();
   else document.querySelector<HTMLElement>(box === "note" ? "#note" : "#text, .composer #email")?.focus();
 }
 

@@ -7,7 +7,7 @@ import { $, button, make, setText } from "../shared/dom";
 import { fileProblem, formatSize, maxFile, uploadFile, uploadProgress, watchForFiles } from "../shared/file";
 import { missingPictures, placePicture, removePicture } from "./pictures";
 
-interface Uploaded {
+export interface Uploaded {
   file: string; // its id
   name: string;
   url: string;
@@ -16,31 +16,103 @@ interface Uploaded {
 
 const faults = { large: "is too large. All files together can be up to 10 MB.", empty: "is empty.", failed: "can’t be read." };
 
+function renderedUpload(li: HTMLElement): Uploaded {
+  const { file = "", name = "", url = "", size } = li.dataset;
+  return { file, name, url, size: Number(size) };
+}
+
 export class TicketFiles {
   private busy = 0;
   private waiting = false; // the answer goes out once all files are there
+  private uploads: Promise<unknown> = Promise.resolve();
+  private readonly stored = new Map<Element, Uploaded>();
   private readonly list: HTMLElement;
   private readonly sizes = new Map<Element, number>();
 
   /** prefix is that of the IDs of the form's file controls. */
   constructor(private readonly form: HTMLFormElement, private readonly text: HTMLTextAreaElement, private readonly path: string, private readonly prefix = "") {
     this.list = $(prefix + "attached");
-    this.say(missingPictures(text, this.list));
+    const rendered = [...this.list.querySelectorAll("li")].map(renderedUpload);
+    this.list.replaceChildren();
+    this.restore(rendered);
     watchForFiles({ button: $(prefix + "attach"), input: $<HTMLInputElement>(prefix + "attach-input"), text, over: form, page: true }, (files, pasted) => {
       for (const file of files) {
         this.busy++;
-        void this.add(pasted ? placePicture(text, this.list, file) : file).finally(() => this.settled());
+        const upload = this.add(pasted ? placePicture(text, this.list, file) : file).finally(() => this.settled());
+        this.uploads = Promise.all([this.uploads, upload]);
       }
     });
     form.addEventListener("submit", (e) => {
+      const failure = this.list.querySelector<HTMLElement>(".failed button");
+      if (failure) {
+        e.preventDefault();
+        this.say("Not sent, because a file is missing.");
+        return failure.focus();
+      }
       if (this.busy === 0) return;
       e.preventDefault();
       this.waiting = true;
       this.say("Your message will be sent when the uploads finish.");
     });
+    this.say(missingPictures(text, this.list));
   }
 
-  private say(text: string): void {
+  get uploading(): boolean {
+    return this.busy > 0;
+  }
+
+  /** Waits for the uploads in progress, and reports whether they succeeded. */
+  async whenIdle(): Promise<boolean> {
+    if (!this.uploading) return true;
+    await this.uploads;
+    return !this.list.querySelector(".failed");
+  }
+
+  /** Adds files that are already uploaded. */
+  restore(files: Uploaded[]): void {
+    for (const f of files) {
+      if ([...this.stored.values()].some((other: Uploaded): boolean => other.file === f.file)) continue;
+      this.show(this.list.appendChild(make("li")), f);
+    }
+  }
+
+  /** Removes all files, and returns those that were uploaded. */
+  clear(): Uploaded[] {
+    const files = [...this.stored.values()];
+    this.waiting = false;
+    for (const remove of this.list.querySelectorAll("button")) remove.click();
+    return files;
+  }
+
+  private show(li: HTMLElement, f: Uploaded): void {
+    this.stored.set(li, f);
+    this.sizes.set(li, f.size);
+    li.replaceChildren(this.attached(f, () => this.remove(li, f.name)));
+  }
+
+  private remove(li: HTMLElement, name: string): void {
+    li.remove();
+    removePicture(this.text, name);
+    this.sizes.delete(li);
+    this.stored.delete(li);
+    this.say("");
+    this.text.focus();
+    this.form.dispatchEvent(new Event("change"));
+  }
+
+  /** Shows why a file is missing. The form cannot be sent until the user has dismissed that. */
+  private fail(text: string): void {
+    this.waiting = false;
+    const li = make("li", "failed");
+    const reason = make("span", "", text);
+    reason.setAttribute("role", "alert");
+    li.append(reason, " ", button("quiet small", "Leave it out", () => this.remove(li, "")));
+    this.list.append(li);
+    this.say("");
+  }
+
+  private say(text: string, visible = true): void {
+    $(this.prefix + "attach-note").classList.toggle("unseen", !visible);
     setText($(this.prefix + "attach-note"), text);
   }
 
@@ -48,18 +120,14 @@ export class TicketFiles {
     const wrong = await fileProblem(file);
     const sum = [...this.sizes.values()].reduce((a, b) => a + b, file.size);
     if (wrong || sum > maxFile) {
-      this.waiting = false;
       removePicture(this.text, file.name);
-      return this.say(`Not attached: ${file.name} ${faults[wrong || "large"]}`);
+      return this.fail(`Not attached: ${file.name} ${faults[wrong || "large"]}`);
     }
     const abort = new AbortController();
     const li = make("li");
     const drop = () => {
       abort.abort();
-      li.remove();
-      removePicture(this.text, file.name);
-      this.sizes.delete(li);
-      this.text.focus();
+      this.remove(li, file.name);
     };
     const says = { sending: "Uploading " + file.name, cancel: "Don’t attach " + file.name };
     const row = uploadProgress({ url: "", name: file.name, type: file.type, size: file.size }, says, drop);
@@ -72,12 +140,12 @@ export class TicketFiles {
     };
     const got = await uploadFile<Uploaded>([this.path], file, newId(), {}, progress, abort.signal);
     if (got.ok && li.isConnected) {
-      li.replaceChildren(this.attached(got.body, drop));
-      this.say(got.body.name + " is attached.");
+      this.show(li, got.body);
+      this.say(got.body.name + " is attached.", false);
+      this.form.dispatchEvent(new Event("change"));
     } else if (!abort.signal.aborted) {
       drop();
-      this.waiting = false;
-      this.say(`Not attached: ${file.name}. ${(!got.ok && got.problem.detail) || "The desk isn’t responding; please try again."}`);
+      this.fail(`Not attached: ${file.name}. ${(!got.ok && got.problem.detail) || "The desk isn’t responding; please try again."}`);
     }
   }
 
@@ -94,12 +162,13 @@ export class TicketFiles {
     id.type = "hidden";
     id.name = "file";
     id.value = f.file;
-    const link = make("a", "", f.name);
+    const link = make("a", "cut", f.name);
+    link.title = f.name;
     link.href = f.url;
     link.target = "_blank";
     link.rel = "noopener noreferrer";
     link.dir = "auto";
-    row.append(id, link, " ", make("small", "", formatSize(f.size, "en")), " ", button("quiet small", "Remove", drop, "Remove " + f.name));
+    row.append(id, link, " ", make("small", "", formatSize(f.size, "en")), " ", button("button bare small", "×", drop, "Remove " + f.name));
     return row;
   }
 }

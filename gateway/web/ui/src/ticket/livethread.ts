@@ -4,18 +4,11 @@
 
 import { $, make, setText } from "../shared/dom";
 import { hasDraft } from "./boxes";
+import { updateUndo } from "./focus";
 import { announceTicket, keepCurrent } from "./live";
 import { morphParts } from "./morph";
 
-const parts = [
-  "main h1",
-  ".ticket-actions",
-  "#warnings",
-  "#messages > div",
-  "#sending",
-  "main .values",
-  "#unread-tickets",
-];
+const parts = ["main h1", ".ticket-actions", "#warnings", "#messages > div", "main .values", "#unread-tickets"];
 
 /** A reader within this many pixels of the thread's end follows new messages. */
 const nearEnd = 48;
@@ -96,12 +89,6 @@ export class LiveThread {
     const known = new Set(entries(document).map((entry: HTMLElement): string => entry.id));
     const following = this.atEnd();
 
-    // Once a reply has left, the thread shows its outcome, which "on its way" may contradict.
-    const sending = "[data-undo-ms]";
-    if (document.querySelector(sending) && !page.querySelector(sending)) {
-      document.querySelector("main > p.flash:not(.bad)")?.remove();
-    }
-
     const fromTop = this.messages.scrollHeight + this.messages.scrollTop;
 
     this.fetched = fresh?.ticketsSeen ?? this.fetched;
@@ -147,6 +134,7 @@ export class LiveThread {
 
   /** Refetches when an undo period ends, since there is no event if the email stays queued. */
   private expireUndo(): void {
+    updateUndo();
     clearTimeout(this.undoTimer);
     const rows = [...document.querySelectorAll<HTMLElement>("[data-undo-ms]")];
     const delay = Math.min(...rows.map((row: HTMLElement): number => Number(row.dataset.undoMs)));

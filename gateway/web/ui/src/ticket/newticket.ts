@@ -4,9 +4,9 @@
 
 import type { Proposal } from "../shared/answers";
 import { $, button, composing, make, setText } from "../shared/dom";
-import { TicketFiles } from "./files";
+import { Autosave, formContent, storesEverything } from "./autosave";
 import { offerFormatting } from "./formatting";
-import { keepCcVisible, offerAnswers } from "./replybox";
+import { keepCcVisible, offerAnswers, setUpBox } from "./replybox";
 
 interface Person {
   name: string;
@@ -61,6 +61,7 @@ function personItem(person: Person): HTMLElement {
     $("lookup-list").replaceChildren();
     setText($("lookup-note"), "");
     $("email").focus();
+    form.dispatchEvent(new Event("change"));
   });
 
   const details = [person.email || "no email address", person.card, person.group].filter(Boolean);
@@ -96,9 +97,9 @@ const reply: HTMLTextAreaElement = $("answer");
 offerAnswers(reply).load = loadAnswers;
 keepCcVisible();
 offerFormatting(reply);
-reply.addEventListener("keydown", (e) => {
-  if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) form.requestSubmit();
-});
 
-if (document.getElementById("attach")) new TicketFiles(form, reply, "/tickets/new/files");
+const boxes = [setUpBox(reply, "/tickets/new/files")];
+if (storesEverything()) {
+  new Autosave({ path: "/tickets/new/kept", boxes, content: (): URLSearchParams => formContent(form) });
+}
 if (document.getElementById("lookup")) offerLookUp($("lookup-q"));

@@ -39,5 +39,5 @@ export function missingPictures(field: HTMLTextAreaElement, list: HTMLElement): 
   const missing = [...field.value.matchAll(/\[picture: ([^\]\n]+)\]/g)]
     .map((match: RegExpMatchArray): string => match[1] ?? "")
     .filter((name: string): boolean => !list.textContent?.includes(name));
-  return missing.length > 0 ? `Not attached: ${missing.join(", ")}. Drafts don’t keep files, so paste again.` : "";
+  return missing.length > 0 ? `Not attached: ${missing.join(", ")}. Paste again, or delete the placeholder.` : "";
 }

@@ -5,6 +5,27 @@
 import { AnswerSearch, type Proposal, source } from "../shared/answers";
 import { $, button, composing, isEscape, make } from "../shared/dom";
 import { staffFAQItem } from "../shared/stafffaq";
+import type { Box } from "./autosave";
+import { TicketFiles } from "./files";
+import { keepPastedLinks } from "./paste";
+
+/** Sets up a text field's uploads, pasting and Ctrl+Enter. prefix is that of the IDs of its file controls. */
+export function setUpBox(text: HTMLTextAreaElement, uploadPath: string, prefix = ""): Box {
+  const form = text.form as HTMLFormElement;
+  const files = document.getElementById(`${prefix}attach`) ? new TicketFiles(form, text, uploadPath, prefix) : null;
+
+  keepPastedLinks(text);
+  text.addEventListener("keydown", (e: KeyboardEvent): void => {
+    if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) form.requestSubmit();
+  });
+  return { form, text, files };
+}
+
+/** Tells the picker's style how much room there is above the box. */
+function measureRoom(box: HTMLElement): void {
+  const top = box.closest(".column, main")?.getBoundingClientRect().top ?? 0;
+  box.style.setProperty("--room", `${box.getBoundingClientRect().top - Math.max(0, top)}px`);
+}
 
 /** Puts a text where the cursor is, on lines of its own. The browser's own undo takes it back. */
 function insert(field: HTMLTextAreaElement, text: string): void {
@@ -24,7 +45,12 @@ export function offerAnswers(field: HTMLTextAreaElement): AnswerSearch {
   const buttons = [replies, $("pick-faq")];
   let opener: HTMLElement | null = null;
 
+  const box = field.closest(".composer") as HTMLElement;
+  new ResizeObserver((): void => measureRoom(box)).observe(box);
+  field.addEventListener("pointerdown", (): void => show(false));
+
   const show = (visible: boolean, by: HTMLElement | null = null): void => {
+    measureRoom(box);
     opener = by;
     panel.hidden = !visible;
     for (const b of buttons) b.setAttribute("aria-expanded", String(b === by));

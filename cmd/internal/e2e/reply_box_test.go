@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package e2e
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"refdesk/cluster/testenv"
+	"refdesk/gateway/web/webtest"
+)
+
+// Every word, file and address in a replyWalk is a unique marker, so a message is described by its
+// markers in sorted order.
+var replyMarker = regexp.MustCompile(`word\d+|file\d+\.txt|\w+@walk\.example`)
+
+const walkPatron = "mia@walk.example"
+
+func markersIn(text string) string {
+	return strings.Join(slices.Sorted(slices.Values(replyMarker.FindAllString(text, -1))), " ")
+}
+
+// shownReply is a script for the recipients, text and files that are visible in the reply box.
+const shownReply = `[...document.querySelectorAll("#text, #reply-cc, #attached .attached a, #reply .pick:has(:checked) .addr")]
+	.filter((e) => e.checkVisibility() && e.getBoundingClientRect().bottom <= innerHeight)
+	.map((e) => e.value ?? e.textContent).join(" ")`
+
+// replyWalk uses a ticket's reply box at random.
+type replyWalk struct {
+	*browser
+	random *rand.Rand
+	url    string
+	step   int
+
+	box  []string // the markers that the box should show
+	sent []string // what was on screen at each Send that was not undone
+}
+
+func (w *replyWalk) do(script string) {
+	w.t.Helper()
+	if _, err := eval[bool](w.browser, "("+script+", true)"); err != nil {
+		w.t.Fatalf("%s: %v", script, err)
+	}
+}
+
+// navigate runs a script that leaves the page, and waits for the next.
+func (w *replyWalk) navigate(script string) {
+	w.t.Helper()
+	w.do("window.left = true, " + script)
+	w.wait("the next page", `!window.left && document.readyState === "complete" && !document.querySelector("[data-catching-up]")`)
+}
+
+// shown opens the box, and returns its markers once they are as expected.
+func (w *replyWalk) shown() (got string) {
+	w.t.Helper()
+	if w.try(`$("ticket").dataset.box`) == "none" {
+		w.do(`$("open-reply").click()`)
+	}
+
+	want := markersIn(strings.Join(w.box, " "))
+	if err := poll(func() error {
+		got = markersIn(w.try(shownReply))
+		if got != want {
+			return fmt.Errorf("the box shows %q, want %q", got, want)
+		}
+		return nil
+	}); err != nil {
+		w.t.Fatalf("step %d: %v", w.step, err)
+	}
+	return got
+}
+
+func (w *replyWalk) add(format string) string {
+	marker := fmt.Sprintf(format, w.step)
+	w.box = append(w.box, marker)
+	return marker
+}
+
+// take removes a random marker with a prefix from the expected ones. It returns "" if there is none.
+func (w *replyWalk) take(prefix string) string {
+	for _, i := range w.random.Perm(len(w.box)) {
+		if marker := w.box[i]; strings.HasPrefix(marker, prefix) {
+			w.box = slices.Delete(w.box, i, i+1)
+			return marker
+		}
+	}
+	return ""
+}
+
+func (w *replyWalk) send() (shown string) {
+	w.typeInto("text", " "+w.add("word%d")+" ")
+	shown = w.shown()
+	w.navigate(`document.querySelector("#reply .main").click()`)
+	w.wait("Undo send has the focus", `document.activeElement === $("undo")`)
+	return shown
+}
+
+// act performs an action, and reports whether it was possible.
+func (w *replyWalk) act(action string) bool {
+	switch action {
+	case "type":
+		w.typeInto("text", " "+w.add("word%d")+" ")
+	case "attach":
+		name := w.add("file%d.txt")
+		w.do(`$("attach-input").files = ` + webtest.Files(name, name) + `.files, $("attach-input").dispatchEvent(new Event("change"))`)
+	case "remove file":
+		name := w.take("file")
+		if name == "" {
+			return false
+		}
+		w.do(`document.querySelector("[aria-label='Remove ` + name + `']").click()`)
+	case "add Cc":
+		w.do(`$("reply-cc").closest("details").open = true`)
+		w.typeInto("reply-cc", " "+w.add("cc%d@walk.example")+" ")
+	case "remove Cc":
+		address := w.take("cc")
+		if address == "" {
+			return false
+		}
+		w.do(fmt.Sprintf(`document.querySelector("[name=to][value='%s']")?.click(),
+			$("reply-cc").value = $("reply-cc").value.replace(%[1]q, ""), $("reply-cc").dispatchEvent(new Event("input", {bubbles: true}))`, address))
+	case "tag":
+		w.navigate(`document.querySelector("#value-tags button[name$=tag]").click()`)
+	case "reload":
+		w.navigate(`location.reload()`)
+	case "leave":
+		w.navigate(`$("back-to-list").click()`)
+		w.navigate(fmt.Sprintf(`location.href = %q`, w.url))
+	case "undo":
+		w.send()
+		w.navigate(`$("undo").click()`)
+	case "send":
+		w.sent = append(w.sent, w.send())
+		w.box = slices.DeleteFunc(w.box, func(marker string) bool { return !strings.Contains(marker, "@") })
+	}
+	return true
+}
+
+// delivered waits until the Outbox has sent the replies, and returns their markers.
+func (w *replyWalk) delivered() (emails []string) {
+	w.wait("the replies have left", `[...document.querySelectorAll(".entry.staff .state")].every((e) => e.textContent.includes("In the Outbox"))`)
+	w.navigate(`location.href = "/outbox"`)
+
+	for link := range strings.FieldsSeq(w.try(`[...document.querySelectorAll("tbody th a")].map((a) => a.href).join(" ")`)) {
+		w.Do(chromedp.Navigate(link))
+		email := w.try(`document.querySelector("main .facts").innerText + " " + document.querySelector("main .letter")?.textContent.split("\n\n")[0]`)
+		if markers := markersIn(email); markers != "" && markers != walkPatron { // the latter is the acknowledgement
+			emails = append(emails, markers)
+		}
+	}
+	return emails
+}
+
+func TestBrowserReplyBoxSendsWhatItShows(t *testing.T) {
+	testenv.Integration(t)
+	r := start(t, 1)
+	w := &replyWalk{browser: startBrowser(t, r.Staff), random: rand.New(rand.NewPCG(1, 2)), box: []string{walkPatron}}
+	w.signIn(r.operator(t, "ana"))
+	w.wait("Start is shown", `$("start")`)
+
+	w.Do(chromedp.EmulateViewport(1366, 700), chromedp.Navigate(r.Staff+"/tickets/new"))
+	w.typeInto("text", "May I renew?")
+	w.typeInto("email", walkPatron)
+	w.navigate(`$("new-ticket").requestSubmit()`)
+	w.url = w.try(`location.href`)
+
+	actions := []string{"type", "attach", "attach", "remove file", "add Cc", "remove Cc", "tag", "reload", "leave", "undo", "send"}
+	done := map[string]int{}
+	for w.step = range 100 {
+		w.shown()
+		if action := actions[w.random.IntN(len(actions))]; w.act(action) {
+			t.Log(w.step, action)
+			done[action]++
+		}
+	}
+
+	for _, action := range actions {
+		if done[action] < 3 {
+			t.Errorf("%s happened %d times, want at least 3", action, done[action])
+		}
+	}
+	if got, want := slices.Sorted(slices.Values(w.delivered())), slices.Sorted(slices.Values(w.sent)); !slices.Equal(got, want) {
+		t.Errorf("emails:\n got %q\nwant %q", got, want)
+	}
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package ticketops
+
+import (
+	"context"
+
+	"refdesk/cluster/desk"
+)
+
+// Draft is the content of a ticket's reply and note boxes.
+type Draft desk.KeepDraft
+
+// SaveDraft stores a draft, and returns its new version, or 0 if there was nothing to store.
+func (o Ops) SaveDraft(ctx context.Context, d Draft) (version uint64, err error) {
+	d.Options.Cc = SplitAddresses(d.Also)
+	reply, err := o.Commit(ctx, "", (*desk.KeepDraft)(&d))
+	if err != nil || d.Text != "" || d.Note != "" {
+		return reply.Seq, err
+	}
+
+	whole, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.HasWholeDrafts)
+	if !whole {
+		return 0, err
+	}
+	return reply.Seq, nil
+}
+
+// DraftLine is a message from an XMPP client that continues a draft.
+type DraftLine desk.AddDraftLine
+
+// AddDraftLine appends a line to the actor's draft. step is as for Commit.
+func (o Ops) AddDraftLine(ctx context.Context, step string, line DraftLine) (desk.Reply, error) {
+	return o.Commit(ctx, step, (*desk.AddDraftLine)(&line))
+}
+
+// ChangeDraftLine replaces the line with a message ID, or removes it if text is empty.
+func (o Ops) ChangeDraftLine(ctx context.Context, number uint64, id, text string) (desk.Reply, error) {
+	return o.Commit(ctx, "", &desk.ChangeDraftLine{Ticket: number, ID: id, Text: text})
+}
+
+// RemoveDraftLine removes the last line of the actor's draft.
+func (o Ops) RemoveDraftLine(ctx context.Context, number uint64) (desk.Reply, error) {
+	return o.Commit(ctx, "", &desk.DiscardDraft{Ticket: number, Last: true})
+}
+
+// DiscardDraft deletes the actor's draft reply.
+func (o Ops) DiscardDraft(ctx context.Context, number uint64) (desk.Reply, error) {
+	return o.Commit(ctx, "draft", &desk.DiscardDraft{Ticket: number})
+}
+
+// AddToDraft appends a paragraph and uploads to the actor's draft reply. step is as for Commit.
+func (o Ops) AddToDraft(ctx context.Context, step string, number uint64, text string, files ...string) error {
+	_, err := o.Commit(ctx, step, &desk.AddToDraft{Ticket: number, Text: text, Files: files})
+	return err
+}
+
+// ConfirmDraft records that the actor's session has shown a draft's options and the recipients to.
+func (o Ops) ConfirmDraft(ctx context.Context, d *desk.Draft, to []string) error {
+	_, err := o.Commit(ctx, "confirm", &desk.MarkTicketRead{Ticket: d.Ticket, Seen: d.Seen, Named: to, Draft: d.Version})
+	return err
+}
+
+// SaveForward stores the Forward form, and returns its new version.
+func (o Ops) SaveForward(ctx context.Context, number uint64, f desk.ForwardDraft) (version uint64, err error) {
+	reply, err := o.Commit(ctx, "", &desk.KeepForwardDraft{Ticket: number, Draft: f})
+	return reply.Seq, err
+}
+
+// MoveReplyToForward replaces the draft reply that has a version with the Forward form f.
+func (o Ops) MoveReplyToForward(ctx context.Context, number, version uint64, f desk.ForwardDraft) error {
+	_, err := o.Commit(ctx, "", &desk.KeepForwardDraft{Ticket: number, Draft: f, FromReply: true, ReplyVersion: version})
+	return err
+}
+
+// SaveNewTicket stores the Create ticket form, or discards it if there are no fields and files.
+func (o Ops) SaveNewTicket(ctx context.Context, fields []desk.Field, files []string) error {
+	_, err := o.Commit(ctx, "draft", &desk.KeepNewTicketDraft{Fields: fields, Files: files})
+	return err
+}

@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Stores a page's unsent message on the desk while it is edited, and before the page is left.
+
+import { kept } from "../board/kept";
+import { setText } from "../shared/dom";
+import { readPage } from "../shared/page";
+import type { TicketFiles, Uploaded } from "./files";
+
+/** The response to a save. If newer is set, nothing was saved, and this is the draft from another window. */
+export interface Stored {
+  version: number;
+  newer: boolean;
+  text: string;
+  note: string;
+  files?: Uploaded[];
+  noteFiles?: Uploaded[];
+}
+
+/** A text field with its attachments. */
+export interface Box {
+  form: HTMLFormElement;
+  text: HTMLTextAreaElement;
+  files: TicketFiles | null;
+}
+
+export interface DraftSource {
+  path: string;
+  boxes: Box[];
+  /** Returns everything that is to be stored. */
+  content(): URLSearchParams;
+  /** Adds another window's draft to the boxes. */
+  join?(stored: Stored): void;
+}
+
+// The first letter is saved soon, because it shows colleagues who is writing.
+const firstDelayMs = 300;
+const nextDelayMs = 2000;
+
+/** Browsers finish sending a request of up to 64 KiB after the page is closed. */
+const maxKeepaliveBytes = 60_000;
+
+/** The failures that also prevent sending, by HTTP status. */
+const faults: Record<number, string> = {
+  0: "The desk can’t be reached. Your text is still here. Please try again in a moment.",
+  401: "You are signed out. Sign in again in a new tab. Your text stays here.",
+  403: "Another user has signed in to this browser, so your text can’t be saved or sent.",
+};
+
+/** The hidden fields that describe the page, not the message. */
+const pageFields = ["by", "draft", "seen"];
+
+/** Returns the message in a form. */
+export function formContent(form: HTMLFormElement): URLSearchParams {
+  const content = new URLSearchParams();
+  for (const [name, value] of new FormData(form)) {
+    if (name !== "key" && !pageFields.includes(name)) content.append(name, String(value));
+  }
+  return content;
+}
+
+/** Puts a text before that of a box, unless one contains the other, and adds files. */
+export function joinInto(box: Box, text: string, files: Uploaded[] = []): void {
+  if (text.includes(box.text.value)) box.text.value = text;
+  else if (!box.text.value.includes(text)) box.text.value = `${text}\n\n${box.text.value}`;
+  box.files?.restore(files);
+}
+
+/** Reports whether the desk's feature level stores files, forwards and new tickets. */
+export function storesEverything(): boolean {
+  return document.querySelector("[data-whole-drafts]") !== null;
+}
+
+function versionIn(page: Document): string | undefined {
+  return page.querySelector<HTMLInputElement>("main input[name=draft]")?.value;
+}
+
+function warn(text: string): void {
+  for (const line of document.querySelectorAll<HTMLElement>("#draft-note, #note-note")) setText(line, text);
+}
+
+function showState(text: string): void {
+  for (const label of document.querySelectorAll(".draft-state")) label.textContent = text;
+}
+
+export class Autosave {
+  private saved: string;
+  private timer = 0;
+  private lastSave = 0;
+  private queue: Promise<void> = Promise.resolve();
+  private pending = 0;
+  private fault = "";
+  private joins = 0;
+  private edited = false;
+  private holding = false;
+  private released = false;
+  private finished = false; // a form that sends or discards the draft is on its way
+
+  constructor(private readonly source: DraftSource) {
+    this.saved = String(source.content());
+    for (const { form } of source.boxes) {
+      form.autocomplete = "off"; // the stored draft is newer than what the browser remembers
+      form.addEventListener("input", (): void => this.schedule());
+      form.addEventListener("change", (): void => void this.save());
+    }
+
+    document.addEventListener("submit", (e: SubmitEvent): void => this.submitted(e));
+    document.addEventListener("click", (e: MouseEvent): void => this.clicked(e));
+    document.addEventListener("visibilitychange", (): void => void (document.hidden && this.save()));
+    addEventListener("beforeunload", (e: BeforeUnloadEvent): void => {
+      if (!this.finished && this.wouldLoseWork()) e.preventDefault();
+    });
+    addEventListener("pagehide", (): void => this.left());
+    addEventListener("pageshow", (e: PageTransitionEvent): void => {
+      if (e.persisted) location.reload();
+    });
+    if (kept.read("saving") === source.path) void this.catchUp();
+  }
+
+  private get changed(): boolean {
+    return String(this.source.content()) !== this.saved;
+  }
+
+  private get uploading(): boolean {
+    return this.source.boxes.some((box: Box): boolean => box.files?.uploading === true);
+  }
+
+  private get hasUnstoredFiles(): boolean {
+    return !storesEverything() && document.querySelector(".uploads [name=file]") !== null;
+  }
+
+  private wouldLoseWork(): boolean {
+    return this.uploading || this.hasUnstoredFiles || (this.changed && this.fault !== "");
+  }
+
+  private schedule(): void {
+    this.finished = false;
+    if (!this.changed) return;
+
+    this.edited = true;
+    showState("");
+    const delay = Date.now() - this.lastSave > nextDelayMs ? firstDelayMs : nextDelayMs;
+    this.timer ||= window.setTimeout((): void => void this.save(), delay);
+  }
+
+  /** Saves after any earlier save, whose version it needs. */
+  private save(): Promise<void> {
+    clearTimeout(this.timer);
+    this.timer = 0;
+    this.lastSave = Date.now();
+    this.queue = this.queue.then((): Promise<void> => this.post());
+    return this.queue;
+  }
+
+  private async post(): Promise<void> {
+    if (!this.changed || this.finished) return;
+
+    const body = this.source.content();
+    const content = String(body);
+    const page = new FormData(this.source.boxes[0]?.form);
+    for (const name of pageFields) body.set(name, String(page.get(name) ?? ""));
+
+    this.edited = true;
+    this.pending++;
+    showState("");
+    const keepalive = content.length < maxKeepaliveBytes;
+    const request = { method: "POST", body, keepalive, headers: { Accept: "application/json" } };
+    const response = await fetch(this.source.path, request).catch((): null => null);
+    const stored: Stored | null = response?.ok ? await response.json().catch((): null => null) : null;
+    this.pending--;
+
+    const fault = stored ? "" : (faults[response?.status ?? 0] ?? "Your draft could not be saved. It may be too long.");
+    if (fault !== this.fault) warn(fault);
+    this.fault = fault;
+    if (stored) this.accept(stored, content);
+  }
+
+  private accept(stored: Stored, content: string): void {
+    for (const field of document.querySelectorAll<HTMLInputElement>("main input[name=draft]")) {
+      field.value = String(stored.version);
+    }
+    this.saved = stored.newer ? "" : content;
+
+    if (stored.newer) this.join(stored);
+    if (this.changed) this.schedule();
+    else if (stored.version !== 0) showState(this.hasUnstoredFiles ? "Text saved, files not" : "Draft saved");
+  }
+
+  private join(stored: Stored): void {
+    if (!stored.text && !stored.note && !stored.files && !stored.noteFiles) {
+      warn("You sent or discarded this draft in another window. This text is a new draft.");
+      return;
+    }
+
+    this.joins++;
+    this.source.join?.(stored);
+    warn("You also edited this draft in another window. Both versions are shown, so check the recipients and files.");
+  }
+
+  private submitted(e: SubmitEvent): void {
+    const form = e.target as HTMLFormElement;
+    if (!form.closest("main")) return;
+
+    this.hold(e, (): void => form.requestSubmit(e.submitter));
+    if (!e.defaultPrevented && form.querySelector("[name=draft]")) this.finished = true;
+  }
+
+  private clicked(e: MouseEvent): void {
+    const link = (e.target as Element).closest<HTMLAnchorElement>("a[href]:not([target])");
+    const newTab = e.ctrlKey || e.metaKey || e.shiftKey;
+    if (link && !newTab && !this.fault) this.hold(e, (): void => link.click());
+  }
+
+  /**
+   * Delays a navigation until the desk has the draft, so that the next page shows it. The navigation is
+   * dropped if saving fails, or brings in text that the user has not seen.
+   */
+  private hold(e: Event, resume: () => void): void {
+    if (e.defaultPrevented || this.released || !(this.changed || this.pending > 0 || this.uploading)) return;
+    e.preventDefault();
+    if (this.holding) return;
+
+    this.holding = true;
+    void this.flush().then((ready: boolean): void => {
+      this.holding = false;
+      this.released = true;
+      if (ready) resume();
+      this.released = false;
+    });
+  }
+
+  private async flush(): Promise<boolean> {
+    const joins = this.joins;
+    const uploaded = await Promise.all(this.source.boxes.map((box: Box) => box.files?.whenIdle()));
+    await this.save();
+    return !uploaded.includes(false) && joins === this.joins && !Object.values(faults).includes(this.fault);
+  }
+
+  private left(): void {
+    if (this.finished || !(this.changed || this.pending > 0)) return;
+    kept.write("saving", this.source.path);
+    void this.post();
+  }
+
+  /** A reload fetches the new page before the old one has saved, so this looks out for that save. */
+  private async catchUp(): Promise<void> {
+    const main = document.querySelector("main");
+    main?.setAttribute("data-catching-up", "");
+
+    for (const delay of [100, 400, 1500]) {
+      await new Promise((resolve) => setTimeout(resolve, delay));
+      const page = await readPage(location.href, undefined, { "Refdesk-Refresh": "1" });
+      if (!page || this.edited || this.finished || this.uploading) break;
+      if (versionIn(page) === versionIn(document)) continue;
+
+      kept.write("saving", "");
+      location.reload();
+      return;
+    }
+
+    kept.write("saving", "");
+    main?.removeAttribute("data-catching-up");
+  }
+}

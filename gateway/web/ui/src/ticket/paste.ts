@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Pasting from a web page or a document. The browser's plain text has neither links nor list numbers.
+
+const blocks = "div, li, tr, dt, dd, section, article, figure, header, footer";
+const paragraphs = "p, h1, h2, h3, h4, h5, h6, blockquote, pre, table, dl, ol, ul";
+const romanDigits: [number, string][] = [
+  [10, "x"],
+  [9, "ix"],
+  [5, "v"],
+  [4, "iv"],
+  [1, "i"],
+];
+
+function roman(n: number): string {
+  const digit = romanDigits.find(([value]: [number, string]): boolean => value <= n);
+  return digit ? digit[1] + roman(n - digit[0]) : "";
+}
+
+/** Returns the bullet or number that the page shows before a list item. */
+function marker(item: Element): string {
+  const list = item.closest("ol, ul");
+  if (!(list instanceof HTMLOListElement)) return "-";
+
+  const items = [...list.querySelectorAll("li")].filter((li: Element): boolean => li.closest("ol, ul") === list);
+  const step = list.reversed ? -1 : 1;
+  let n = (list.reversed && !list.hasAttribute("start") ? items.length : list.start) - step;
+  for (const li of items) {
+    n = li.hasAttribute("value") ? li.value : n + step;
+    if (li === item) break;
+  }
+
+  const styles: Record<string, string> = n >= 1 && n <= 26 ? { a: (n + 9).toString(36), i: roman(n) } : {};
+  const label = styles[list.type.toLowerCase()] ?? String(n);
+  return `${list.type === list.type.toUpperCase() ? label.toUpperCase() : label}.`;
+}
+
+/** Writes a link as markup in a formatted reply, and otherwise with its URL after its text. */
+function linkText(label: string, href: string, formatted: boolean): string {
+  const url = href.replace(/[\s<>"]/g, encodeURIComponent);
+  const target = url.replace(/^mailto:/i, "");
+  const bare = (text: string): string => text.replace(/^https?:\/\/|\/$/gi, "");
+
+  if (bare(label) === bare(target)) return target;
+  if (!formatted || /[[\]\n]/.test(label)) return `${label} <${target}>`;
+  return `[${label}](${url.replaceAll("(", "%28").replaceAll(")", "%29")})`;
+}
+
+class TextWriter {
+  text = "";
+  private breaks = 0; // line breaks before the next word
+  private prefix = ""; // a list marker that waits for its item's first word
+
+  constructor(private readonly formatted: boolean) {}
+
+  visit(node: Node, depth: number): void {
+    if (node instanceof Text) this.write(node.data, node.parentElement?.closest("pre") !== null);
+    if (!(node instanceof Element) || node.matches("script, style, title, [hidden]")) return;
+
+    const paragraphBreaks = depth > 0 ? 1 : 2;
+    const breaks = node.matches(paragraphs) ? paragraphBreaks : Number(node.matches(blocks));
+    this.breaks = node.matches("br") ? this.breaks + 1 : Math.max(this.breaks, breaks);
+    if (node.matches("li")) this.prefix = `${"  ".repeat(Math.max(0, depth - 1))}${marker(node)} `;
+    if (node.matches(":is(td, th):not(:first-child)")) this.text += "\t";
+
+    const href = node.matches("a") ? (node.getAttribute("href")?.trim() ?? "") : "";
+    if (/^(https?:\/\/|mailto:)/i.test(href)) this.writeLink(node, href);
+    else for (const child of node.childNodes) this.visit(child, depth + Number(node.matches("ol, ul")));
+
+    if (node.matches("li")) this.prefix = "";
+    this.breaks = Math.max(this.breaks, breaks);
+  }
+
+  private writeLink(link: Element, href: string): void {
+    const inner = new TextWriter(this.formatted);
+    for (const child of link.childNodes) inner.visit(child, 1);
+    const label = inner.text.trim() || link.querySelector("img")?.alt;
+    if (!label) return;
+
+    const space = (pattern: RegExp): string => (pattern.test(link.textContent ?? "") ? " " : "");
+    this.write(space(/^\s/) + linkText(label, href, this.formatted) + space(/\s$/), false);
+  }
+
+  private write(data: string, preformatted: boolean): void {
+    let words = preformatted ? data : data.replace(/\s+/g, " ");
+    if (!preformatted && (this.breaks > 0 || this.text.slice(-1).trim() === "")) words = words.trimStart();
+    if (!words) return;
+
+    if (this.text && this.breaks > 0) this.text = this.text.trimEnd() + "\n".repeat(this.breaks);
+    this.text += this.prefix + words;
+    this.breaks = 0;
+    this.prefix = "";
+  }
+}
+
+interface HTMLPolicy {
+  createHTML(html: string): string;
+}
+
+interface TrustedTypes {
+  createPolicy(name: string, rules: HTMLPolicy): HTMLPolicy;
+}
+
+/** Parses HTML into a document that runs and loads nothing. Its nodes are only read, and must never enter the page. */
+function parseInert(html: string): Document {
+  const { trustedTypes } = window as { trustedTypes?: TrustedTypes };
+  const policy = trustedTypes?.createPolicy("refdesk-paste", { createHTML: (): string => html });
+  return new DOMParser().parseFromString(policy?.createHTML(html) ?? html, "text/html");
+}
+
+/** Makes a field keep the links and lists of pasted HTML. Other pastes are left to the browser. */
+export function keepPastedLinks(field: HTMLTextAreaElement): void {
+  field.addEventListener("paste", (e: ClipboardEvent): void => {
+    const html = e.clipboardData?.getData("text/html");
+    const onlyURL = /^https?:\/\/\S+$/.test(e.clipboardData?.getData("text/plain") ?? "");
+    if (!html || onlyURL || e.defaultPrevented) return;
+
+    const { body } = parseInert(html);
+    if (!body.querySelector("a[href], li")) return;
+
+    const writer = new TextWriter(Boolean(field.form?.querySelector("#formatted:checked")));
+    writer.visit(body, 0);
+    if (!writer.text) return;
+
+    e.preventDefault();
+    if (document.execCommand("insertText", false, writer.text)) return; // the browser can undo this one
+    field.setRangeText(writer.text, field.selectionStart, field.selectionEnd, "end");
+    field.dispatchEvent(new Event("input", { bubbles: true }));
+  });
+}
