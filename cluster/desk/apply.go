@@ -37,6 +37,7 @@ func (s *state) apply() (Reply, error) {
 	reply, err := s.runUnlessPaused()
 	if err == nil {
 		reply.CardMasked = s.cardMasked
+		s.endLapseOnActivity()
 		s.moveWaits()
 		s.updateQueues()
 		s.flushAuditChanges()

@@ -53,17 +53,22 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 		return s.wrapUpAsAnswered(chat, added), nil
 	}
 
-	me := s.env.Actor.ID
 	s.recordUndo(chat, undoClose, added)
+	return s.closeChat(chat), nil
+}
+
+// closeChat ends a claimed chat on the actor's request.
+func (s *state) closeChat(chat *Chat) Reply {
+	me := s.env.Actor.ID
 	if !s.answered(chat) && chat.MissedAt == 0 && !chat.Practice() { // closed without an answer counts as missed
-		return s.markUnanswered(chat, me), nil
+		return s.markUnanswered(chat, me)
 	}
 
 	s.endChat(chat, Closed, me)
 	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me})
 	s.scheduleAnswerMail(chat)
 	s.ringIfFreed(chat.Owner)
-	return reply, nil
+	return reply
 }
 
 // closableChat loads a chat that the actor owns or has to wrap up.

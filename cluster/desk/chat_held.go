@@ -9,8 +9,8 @@ import (
 
 // HeldText is a message that was not delivered, for example because it looked like a mistyped
 // command. Its author can still send it. Each account has at most one current text per chat. The
-// texts that it displaced are numbered and can be sent only by number, so that repeating a request
-// to send the current one never sends an abandoned one.
+// author's next line or held text displaces it. Displaced texts are numbered and can be sent only by
+// number, so that a request to send the current one never sends an abandoned one.
 type HeldText struct {
 	Account string
 	Chat    uint64
@@ -68,6 +68,26 @@ func (s *state) displaceHeld(next *HeldText) {
 	put(s, &earlier)
 }
 
+// displaceHeldByLine leaves the author of a new staff line without a current held text.
+func (s *state) displaceHeldByLine(l *Line) {
+	if l.From != FromStaff || !s.has(featureLinesDisplaceHeld) {
+		return
+	}
+
+	held := get[HeldText](s, heldKey(l.By, l.Chat))
+	if held == nil {
+		return
+	}
+
+	file, isFile := s.env.Command.(*PostFile)
+	sentAsFile := isFile && file.ID != "" && file.ID == held.ID
+	if !sentAsFile {
+		s.displaceHeld(&HeldText{Account: l.By, Chat: l.Chat})
+	}
+	remove(s, held)
+	s.emitTo(l.By, Event{Kind: TextHeld, Chat: l.Chat, Staff: l.By, Value: ValueReplaced})
+}
+
 // HoldText stores the actor's current HeldText for a chat.
 type HoldText struct {
 	Chat uint64
@@ -122,13 +142,8 @@ func (x *SendHeld) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	reply, err := s.addStaffLine(&PostLine{Chat: x.Chat, ID: t.ID, Text: t.Text, Holding: x.Holding})
-	if err != nil {
-		return Reply{}, err
-	}
-
 	remove(s, t)
-	return reply, nil
+	return s.addStaffLine(&PostLine{Chat: x.Chat, ID: t.ID, Text: t.Text, Holding: x.Holding})
 }
 
 // heldDropped is the Value of the TextHeld event for a discarded text.

@@ -54,6 +54,8 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 	l.Chat = chat.Number
 	l.Line = chat.Lines
 	l.At = s.now
+	s.displaceHeldByLine(&l)
+
 	text, masked := s.maskLiveCards(l.Text)
 	l.Text = text
 	l.CardMasked = masked

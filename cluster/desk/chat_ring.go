@@ -12,7 +12,7 @@ import (
 // then for them again, then for the backups too. At the deadline it raises an alert and rings for
 // everyone on shift, even if away, busy or at their limit. It never rings for staff who are !off,
 // have declined, or are in an urgent chat. Escalation pauses while the patron is disconnected or a
-// colleague has promised to claim the chat.
+// colleague has promised to claim the chat. After the last step, free staff get reminders.
 type ringStep uint8
 
 // The steps that follow the first ring.
@@ -21,6 +21,9 @@ const (
 	stepBackup
 	stepDeadline
 )
+
+// reminderDelays are the intervals between reminders. The last one repeats.
+var reminderDelays = []time.Duration{time.Minute, 2 * time.Minute, 4 * time.Minute, 8 * time.Minute, 15 * time.Minute}
 
 // escalationStep is a step with its delay after the first ring.
 type escalationStep struct {
@@ -88,6 +91,7 @@ func (s *state) alarmIfUnstaffed(chat *Chat) {
 	s.stopTimers(chat.Number, DueRing)
 	chat.Step = uint64(len(s.escalation(d)))
 	put(s, chat)
+	s.scheduleEscalation(chat, d)
 	s.raiseAlarm(chat)
 }
 
@@ -108,6 +112,10 @@ func (s *state) ringableDepartment(chat *Chat) *Department {
 func (s *state) scheduleEscalation(chat *Chat, d *Department) {
 	steps := s.escalation(d)
 	if chat.Step >= uint64(len(steps)) {
+		if s.has(featureRingReminders) {
+			sent := int(chat.Step) - len(steps)
+			s.startTimer(DueRing, chat.Number, reminderDelays[min(sent, len(reminderDelays)-1)])
+		}
 		return
 	}
 
@@ -127,32 +135,64 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 
 	steps := s.escalation(d)
 	if chat.Step >= uint64(len(steps)) {
-		return Reply{}
+		return s.remind(chat, d)
 	}
 
 	staff := s.staffOf(d)
 	step := steps[chat.Step].step
 	chat.Step++
+
+	var unresponsive []string
 	switch step {
 	case stepRepeat:
 		reply = s.ringAccounts(chat, staff.free)
 	case stepBackup:
 		reply = s.ringAccounts(chat, slices.Concat(staff.free, s.nextBackups(chat)))
 	case stepDeadline:
+		unresponsive = chat.withoutDeclined(chat.Rung)
 		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(staff.onShift, s.busy), s.backups(chat)))
 		reply = s.raiseAlarm(chat)
 	}
 
 	s.scheduleEscalation(chat, d)
 	s.updateUnattendedChat(chat, map[string]bool{})
+
+	if len(unresponsive) > 0 && s.has(featureStrictStandby) {
+		for _, account := range unresponsive {
+			s.lapseStandby(account, chat.Number)
+		}
+		*chat = *get[Chat](s, chat.key()) // it may have become unattended
+	}
 	return reply
+}
+
+// remind rings the free staff and backups again after the escalation has ended. Reminders stop in an
+// unattended chat, whose escalation restarts when staff return.
+func (s *state) remind(chat *Chat, d *Department) Reply {
+	if !s.has(featureRingReminders) || chat.Unattended || chat.Practice() {
+		return Reply{}
+	}
+
+	chat.Step++
+	put(s, chat)
+	s.scheduleEscalation(chat, d)
+
+	to := chat.withoutDeclined(slices.Concat(s.staffOf(d).free, s.backups(chat)))
+	if len(to) == 0 {
+		return Reply{}
+	}
+	return s.ringAccounts(chat, to)
+}
+
+// withoutDeclined returns a copy of accounts without those that have declined the chat.
+func (c *Chat) withoutDeclined(accounts []string) []string {
+	return slices.DeleteFunc(slices.Clone(accounts), func(a string) bool { return slices.Contains(c.Declined, a) })
 }
 
 // ringAccounts rings the accounts that haven't declined. If there are none, or no client
 // acknowledges the ring, the backups are rung early.
 func (s *state) ringAccounts(chat *Chat, accounts []string) Reply {
-	declined := func(a string) bool { return slices.Contains(chat.Declined, a) }
-	to := unique(slices.DeleteFunc(slices.Clone(accounts), declined))
+	to := unique(chat.withoutDeclined(accounts))
 	chat.Rings++
 	chat.Heard = nil
 	chat.Rung = unique(append(chat.Rung, to...))
@@ -354,8 +394,7 @@ func (x *DeclineRing) apply(s *state) (Reply, error) {
 	chat.Declined = unique(append(chat.Declined, me))
 	put(s, chat)
 	reply := s.emitChat(chat, false, Event{Kind: RingDeclined, Staff: me, Audience: toStaff(me)})
-	left := slices.DeleteFunc(slices.Clone(chat.Rung), func(a string) bool { return slices.Contains(chat.Declined, a) })
-	if len(left) == 0 {
+	if len(chat.withoutDeclined(chat.Rung)) == 0 {
 		s.ringBackups(chat)
 	}
 	return reply, nil

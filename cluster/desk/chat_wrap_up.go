@@ -134,6 +134,7 @@ func (s *state) endWrapUps(account string) {
 
 // FollowUpChat records the owner's decision that a chat to wrap up still needs an answer. It reopens
 // the chat's ticket, whose number is then in the reply. A chat without one moves to the missed list.
+// It also ends an open chat that is Deserted.
 type FollowUpChat struct {
 	Chat uint64
 	Tags []string
@@ -144,11 +145,17 @@ func (x *FollowUpChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if !s.actorWrapsUp(chat) {
+
+	early := s.has(featureEarlyFollowUp) && chat.Deserted() && chat.Owner == s.staffActor()
+	if !early && !s.actorWrapsUp(chat) {
 		return Reply{}, &Error{Code: NotAllowed, Field: FieldWrapUp, Chat: chat.Number}
 	}
 	if _, _, err := s.tag(chat, x.Tags); err != nil {
 		return Reply{}, err
+	}
+
+	if early {
+		return s.closeForFollowUp(chat), nil
 	}
 
 	s.moveToMissed(chat)
@@ -157,4 +164,22 @@ func (x *FollowUpChat) apply(s *state) (Reply, error) {
 	reply := s.saveWrapUp(chat, chat.Owner)
 	reply.Ticket = s.ownTicket(chat).number()
 	return reply, nil
+}
+
+// Deserted reports whether a chat is still claimed although its patron is not connected.
+func (c *Chat) Deserted() bool { return c.State == Claimed && len(c.Attached) == 0 && !c.Practice() }
+
+// HasEarlyFollowUp reports whether the desk's feature level allows FollowUpChat in a Deserted chat.
+func (r Reader) HasEarlyFollowUp() bool { return featureEarlyFollowUp.enabledAt(FeatureLevel(r.src)) }
+
+// closeForFollowUp ends a claimed chat with an answer owed, which moves its question to a ticket or to
+// the missed list.
+func (s *state) closeForFollowUp(chat *Chat) Reply {
+	s.oweAnswer(chat)
+	reply := s.closeChat(chat)
+	s.moveWait(chat) // now, so that the reply can name the ticket
+
+	reply.Seq = s.meta.Seq
+	reply.Ticket = s.ownTicket(chat).number()
+	return reply
 }

@@ -325,13 +325,20 @@ func (st *staffing) add(src Source, m *Staff, calendar *Calendar, clocks *timeou
 		return
 	}
 
-	availability := availabilityOf(src, m.Account, clocks, now)
+	duty := loadDuty(src, m.Account)
+	sessions := sessionsOf(src, m.Account)
+	availability := duty.availability(src, sessions, clocks, now)
 	if availability == Unavailable {
 		return
 	}
 
+	onlyAsleep := !slices.ContainsFunc(sessions, (*Session).receivesRings)
+	if onlyAsleep && !duty.allowsStandby(src, calendar, now) { // the shift is in another department
+		return
+	}
+
 	st.connected = append(st.connected, m.Account)
-	if !loadDuty(src, m.Account).on(calendar, now) {
+	if !duty.on(calendar, now) {
 		return
 	}
 

@@ -564,4 +564,17 @@ const (
 
 	// featureMailIDRetention removes all of a ticket's threading records when it is masked.
 	featureMailIDRetention feature = level8
+
+	// featureStrictStandby counts sleeping devices only in a rota shift or a timed !on, and only until
+	// a chat goes unclaimed.
+	featureStrictStandby feature = level8
+	// featureRingReminders keeps an unclaimed chat ringing after its deadline.
+	featureRingReminders feature = level8
+	// featureLinesDisplaceHeld numbers a held text once its author writes something else in the chat.
+	featureLinesDisplaceHeld feature = level8
+	// featureEarlyFollowUp lets FollowUpChat end a chat whose patron has left.
+	featureEarlyFollowUp feature = level8
+	// featureSMSIntake orders texts by the gateway's time, joins the forms of a phone number, and
+	// ignores all symbols around a keyword.
+	featureSMSIntake feature = level8
 )

@@ -17,6 +17,8 @@ func (r Reader) pushRecipients(e Event) []string {
 		if err == nil && line.From == FromPatron {
 			return e.Audience.Staff
 		}
+	case WakeMissed:
+		return []string{e.Staff}
 	case MessageSent:
 		if m := load[Message](r.src, key("").num(e.Ref)); m != nil && m.Body != "" {
 			return []string{e.To}
@@ -38,6 +40,8 @@ func (r Reader) PushDevicesFor(e Event) (asleep, awake []*PushDevice) {
 		switch {
 		case e.IsHelpCall():
 			wanted = r.wantsPush(d.Account, e.At, r.calledForHelp(e.Chat, e.At))
+		case e.Kind == WakeMissed:
+			wanted = wanted && loadDuty(r.src, d.Account).Lapsed
 		case e.Kind == ChatRang && d.Standby.Missed: // it may have a signal again
 			wanted = wanted || r.wantsPush(d.Account, e.At, r.answersChat(e.Chat, e.At))
 		}
@@ -60,12 +64,7 @@ func (r Reader) PushBrowsersFor(e Event) (asleep, awake []*PushBrowser) {
 		return nil, nil
 	}
 
-	recipients := r.pushRecipients(e)
-	if e.Kind == WakeMissed {
-		recipients = []string{e.Staff}
-	}
-
-	for _, account := range recipients {
+	for _, account := range r.pushRecipients(e) {
 		if canBeCalled(r.src, account) {
 			awake = append(awake, pushBrowsersOf(r.src, account)...)
 		} else {

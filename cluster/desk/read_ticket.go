@@ -264,6 +264,9 @@ func (r Reader) Thread(t *Ticket, p PageRequest) Page[*TicketEntry] {
 
 	found := l.page(r.src, p)
 	withText(r.src, found.Rows)
+	if t.BySMS() {
+		sortTexts(found.Rows)
+	}
 	return found
 }
 

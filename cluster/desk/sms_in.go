@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 )
 
 const (
@@ -17,12 +16,6 @@ const (
 	smsReceiptTTL = 30 * 24 * time.Hour
 	// smsActiveWindow is how long a staff reply suppresses the automatic reply.
 	smsActiveWindow = time.Hour
-)
-
-// Values of TicketEntry.What for a patron's STOP and START.
-const (
-	SMSOptedOut = "sms-opted-out"
-	SMSOptedIn  = "sms-opted-in"
 )
 
 // ProblemMedia in TicketEntry.Problems means that part of a text could not be downloaded or decoded.
@@ -39,19 +32,6 @@ func (m *smsReceipt) table() Table     { return "sms-receipt" }
 func (m *smsReceipt) key() key         { return smsNumberKey(m.Number).word(m.ID) }
 func (m *smsReceipt) entries() []Entry { return expiry(m.Expires) }
 
-// smsOptOut records that a phone must not be texted from one of the library's numbers.
-type smsOptOut struct {
-	PhoneHash string
-	At        Time
-}
-
-func (o *smsOptOut) table() Table { return "sms-opt-out" }
-func (o *smsOptOut) key() key     { return key("").word(o.PhoneHash) }
-
-func optOutOf(src Source, t *Ticket) *smsOptOut {
-	return load[smsOptOut](src, key("").word(t.PhoneHash))
-}
-
 // IngestSMS files an incoming text. A repeated ID changes nothing, and has the Value ResultExists.
 type IngestSMS struct {
 	Number    string // the library's
@@ -65,7 +45,13 @@ type IngestSMS struct {
 	BlobSize   uint64
 	Files      []MailFile
 	Incomplete bool // see ProblemMedia
+
+	Aliases      []PhoneAlias `since:"8"`
+	Confirmation string       `since:"8"` // what to text the sender if this text opts them out; "" = nothing
 }
+
+// PhoneAlias is another form of a sender's number, under which earlier texts may have been filed.
+type PhoneAlias struct{ Phone, Hash string }
 
 func (x *IngestSMS) fileHashes() []string { return []string{x.Blob} }
 
@@ -77,6 +63,8 @@ func (x *IngestSMS) check() error {
 		return refuseField(Invalid, FieldPhone)
 	case x.Blob != "" && !isHexHash(x.Blob), len(x.Files) > maxFiles:
 		return refuseField(Invalid, FieldFile)
+	case SMSLength(x.Confirmation) > MaxSMSLength:
+		return refuseField(Invalid, FieldSMSLength)
 	}
 	return checkBody(cleanText(x.Text), FieldText, true)
 }
@@ -99,6 +87,10 @@ func (x *IngestSMS) apply(s *state) (Reply, error) {
 	n.LastReceived = s.now
 	put(s, n)
 
+	for _, alias := range x.Aliases {
+		s.adoptAlias(x, alias)
+	}
+
 	e := x.entry()
 	t := s.ticketForSMS(n, x.Phone)
 	if t == nil {
@@ -118,7 +110,15 @@ func (x *IngestSMS) apply(s *state) (Reply, error) {
 	reply := s.addEntry(t, e)
 	s.notifyAssignee(t, StaffReplied, reply.Entry)
 
-	s.applySMSKeyword(t, e.Text, cmp.Or(x.Sent, s.now))
+	switch sent := cmp.Or(x.Sent, s.now); parseSMSKeyword(e.Text, s.meta.Level) {
+	case smsStop:
+		if s.optOut(t, sent) && n.Settings.Gateway == SMSKannel { // Twilio confirms by itself
+			s.confirmOptOut(t, x.Confirmation)
+		}
+	case smsStart:
+		s.optIn(t, sent)
+	}
+
 	s.sendClosedReply(t, n)
 	reply.Seq = s.meta.Seq
 	return reply, nil
@@ -129,6 +129,7 @@ func (x *IngestSMS) entry() TicketEntry {
 		Kind:     EntryPublic,
 		From:     FromPatron,
 		Text:     strings.TrimSpace(cleanText(x.Text)),
+		Sent:     x.Sent,
 		Blob:     x.Blob,
 		BlobSize: x.BlobSize,
 		Files:    x.Files,
@@ -137,6 +138,29 @@ func (x *IngestSMS) entry() TicketEntry {
 		e.Problems = []string{ProblemMedia}
 	}
 	return e
+}
+
+// adoptAlias moves an alias's opt-out and tickets to the sender's normalised number, so that one STOP
+// or START applies to all of them.
+func (s *state) adoptAlias(x *IngestSMS, alias PhoneAlias) {
+	if !isPersonalPhone(alias.Phone) || !isHexHash(alias.Hash) {
+		return
+	}
+
+	if old := get[smsOptOut](s, key("").word(alias.Hash)); old != nil {
+		remove(s, old)
+		current := loadOr(s.tx, &smsOptOut{PhoneHash: x.PhoneHash})
+		current.At = max(current.At, old.At)
+		put(s, current)
+	}
+
+	for _, found := range find[Ticket](s, ticketsOfPhone(alias.Phone)) {
+		if t := s.loadTicket(found.Number); t.PhoneHash == alias.Hash {
+			t.Phone = x.Phone
+			t.PhoneHash = x.PhoneHash
+			put(s, t)
+		}
+	}
 }
 
 // ticketForSMS returns the ticket that a text joins: the one with the latest message within
@@ -183,34 +207,31 @@ func lastSMSTime(src Source, t *Ticket, after Time) Time {
 	return last
 }
 
-// applySMSKeyword opts the patron out or in if the whole text is one of the carriers' keywords. The
-// text still waits for staff, because "Cancel" may be about a hold.
-func (s *state) applySMSKeyword(t *Ticket, text string, sent Time) {
-	word := strings.ToUpper(strings.Map(func(r rune) rune {
-		if unicode.IsSpace(r) || strings.ContainsRune(`.!-"“”`, r) {
-			return -1
-		}
-		return r
-	}, text))
-
-	switch word {
-	case "STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "REVOKE", "OPTOUT":
-		s.optOut(t, sent)
-	case "START", "UNSTOP", "YES":
-		if o := optOutOf(s.tx, t); o != nil && sent >= o.At { // a retried text may predate the STOP
-			remove(s, o)
-			s.addSystemEntry(t, SMSOptedIn, "", 0)
+// textsFrom returns a phone's recent texts to one of the library's numbers.
+func textsFrom(src Source, number, phone string) (texts []*TicketEntry) {
+	for _, t := range scan[Ticket](src, ticketsOfPhone(phone)) {
+		if t.Via.Number == number {
+			texts = append(texts, newestEntries(src, t)...)
 		}
 	}
+	return slices.DeleteFunc(texts, func(e *TicketEntry) bool { return e.From != FromPatron })
 }
 
-func (s *state) optOut(t *Ticket, at Time) {
-	if o := optOutOf(s.tx, t); o != nil {
-		at = max(at, o.At)
-	} else {
-		s.addSystemEntry(t, SMSOptedOut, "", 0)
+// WrittenAt returns when an entry was written, which is before At for a text that arrived late.
+func (e *TicketEntry) WrittenAt() Time { return min(cmp.Or(e.Sent, e.At), e.At) }
+
+// sortTexts orders the entries of an SMS ticket, newest first, by when they were written. No text
+// moves past an entry by staff, because it would then look answered.
+func sortTexts(entries []*TicketEntry) {
+	start := 0
+	for end := range len(entries) + 1 {
+		if end == len(entries) || entries[end].From == FromStaff {
+			slices.SortStableFunc(entries[start:end], func(a, b *TicketEntry) int {
+				return cmp.Compare(b.WrittenAt(), a.WrittenAt())
+			})
+			start = end + 1
+		}
 	}
-	put(s, &smsOptOut{PhoneHash: t.PhoneHash, At: at})
 }
 
 // sendClosedReply sends a ticket's one automatic reply if its department is closed.
@@ -230,7 +251,11 @@ func (s *state) sendClosedReply(t *Ticket, n *SMSNumber) {
 	}
 
 	t.Acked = true
-	s.addEntry(t, TicketEntry{
+	s.sendAutomaticSMS(t, text)
+}
+
+func (s *state) sendAutomaticSMS(t *Ticket, text string) Reply {
+	return s.addEntry(t, TicketEntry{
 		Kind: EntryMailOut, From: FromSystem, Text: text, Recipients: t.Recipients(), Mail: OutWanted, Purpose: MailAck,
 	})
 }
@@ -253,3 +278,14 @@ func closedReplyText(reply, helpline string) string {
 func (r Reader) SMSIngested(number, id string) bool {
 	return r.require(RunNode) && load[smsReceipt](r.src, smsNumberKey(number).word(id)) != nil
 }
+
+// TextsFrom returns a phone's recent texts to one of the library's numbers. Nodes only.
+func (r Reader) TextsFrom(number, phone string) []*TicketEntry {
+	if !r.require(RunNode) {
+		return nil
+	}
+	return textsFrom(r.src, number, phone)
+}
+
+// HasPhoneAliases reports whether the desk's feature level includes IngestSMS.Aliases.
+func (r Reader) HasPhoneAliases() bool { return featureSMSIntake.enabledAt(FeatureLevel(r.src)) }

@@ -70,6 +70,8 @@ type SMSNumber struct {
 	SentThatDay  uint64 // on the UTC day of LastSent
 	Problem      string // why carriers reject its texts; cleared by the next delivery
 	LostAfter    Time   // a restore lost the texts received after this; 0 = none
+
+	Recent []SMSRef `since:"8"` // the last texts submitted since its settings changed; see Reader.SMSFault
 }
 
 func smsNumberKey(number string) key { return key("").word(PhoneDigits(number)) }
@@ -158,6 +160,7 @@ func (x *SetSMSNumber) apply(s *state) (Reply, error) {
 	n.Settings = x.Settings
 	n.Sealed = x.Sealed
 	n.Problem = ""
+	n.Recent = nil
 	put(s, n)
 	return s.smsNumberChanged(n), nil
 }

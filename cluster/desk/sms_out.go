@@ -30,6 +30,10 @@ type SMSOut struct {
 	GatewayID string
 	Why       string // the gateway's reason for a delay or failure
 	Refusal   string // if the desk itself gave up, the Field of an Invalid error
+
+	AtGateway      bool `since:"8"` // see ReportSMS
+	Explained      bool `since:"8"` // see ReportSMS
+	ConfirmsOptOut bool `since:"8"` // it is sent although the patron has opted out
 }
 
 func (m *SMSOut) table() Table { return "sms-out" }
@@ -49,6 +53,11 @@ func (m *SMSOut) unsent() bool { return m.State == OutQueued || m.State == OutDe
 
 // Expired reports whether an unsent text has waited too long.
 func (m *SMSOut) Expired(now Time) bool { return m.unsent() && now.Sub(m.QueuedAt) >= smsQueueTTL }
+
+// WaitsAtGateway reports whether a claimed text is in the gateway's own queue, and may stay there.
+func (m *SMSOut) WaitsAtGateway(now Time) bool {
+	return m.AtGateway && now.Sub(m.QueuedAt) < smsQueueTTL
+}
 
 // SMSLength returns the length of a text as gateways count it, in UTF-16 code units.
 func SMSLength(text string) int { return len(utf16.Encode([]rune(text))) }
@@ -121,7 +130,11 @@ func (x *ClaimSMS) apply(s *state) (Reply, error) {
 	}
 
 	t := s.loadTicket(m.Ref.Ticket)
-	if err := checkSMS(s.tx, t, ""); err != nil {
+	switch err := checkSMS(s.tx, t, ""); {
+	case m.ConfirmsOptOut && err == nil: // the patron has opted in again
+		return s.setSMSState(m, OutUndone), nil
+	case m.ConfirmsOptOut && err.Field == FieldSMSOptOut && smsNumberOf(s.tx, t) != nil:
+	case err != nil:
 		return s.refuseSMS(m, err.Field), nil
 	}
 	if m.Expired(s.now) {
@@ -149,6 +162,7 @@ func (s *state) countSMS(n *SMSNumber, m *SMSOut) bool {
 
 	n.SentThatDay = sent + 1
 	n.LastSent = s.now
+	n.Recent = append(n.Recent[max(0, len(n.Recent)+1-maxRecentSMS):], m.Ref)
 	put(s, n)
 	return true
 }
@@ -164,6 +178,12 @@ type ReportSMS struct {
 	Why       string // never has patron data
 	OptedOut  bool   // the gateway knows of a STOP
 	Blocked   bool   // the failure affects all texts from the number
+
+	// AtGateway, with OutSent, means that the gateway has queued the text because it cannot reach the
+	// carrier. The text stays claimed, since the desk can neither recall nor repeat it.
+	AtGateway bool `since:"8"`
+	// Explained, with OutFailed, means that the reason blames this phone or text.
+	Explained bool `since:"8"`
 }
 
 // Changes reports whether the report is news for a text.
@@ -199,7 +219,26 @@ func (x *ReportSMS) apply(s *state) (Reply, error) {
 
 	m.GatewayID = cmp.Or(x.GatewayID, m.GatewayID)
 	m.Why = x.Why
+	m.Explained = x.Explained
+	if x.AtGateway && m.State == OutClaimed {
+		m.AtGateway = true
+		put(s, m)
+		return s.emitSMSDelay(m), nil
+	}
 	return s.setSMSState(m, x.State), nil
+}
+
+// emitSMSDelay tells the author of a text that it has not left the gateway.
+func (s *state) emitSMSDelay(m *SMSOut) Reply {
+	t := s.resolveTicket(m.Ref.Ticket)
+	e := get[TicketEntry](s, m.key())
+	if t == nil || e == nil {
+		return Reply{}
+	}
+
+	e.Mail = OutDeferred
+	put(s, e)
+	return s.emitMailState(t, e)
 }
 
 func (s *state) refuseSMS(m *SMSOut, field string) Reply {
@@ -211,6 +250,7 @@ func (s *state) refuseSMS(m *SMSOut, field string) Reply {
 // the ticket.
 func (s *state) setSMSState(m *SMSOut, to MailState) Reply {
 	m.State = to
+	m.AtGateway = false
 	put(s, m)
 
 	reply := Reply{Value: string(to)}

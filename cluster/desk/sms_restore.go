@@ -21,8 +21,6 @@ func (n *SMSNumber) mayHaveLostStop(src Source, phone string) bool {
 		return false
 	}
 
-	isLaterText := func(e *TicketEntry) bool { return e.From == FromPatron && e.At > n.LostAfter }
-	return !slices.ContainsFunc(scan[Ticket](src, ticketsOfPhone(phone)), func(t *Ticket) bool {
-		return t.Via.Number == n.Settings.Number && slices.ContainsFunc(newestEntries(src, t), isLaterText)
-	})
+	isLater := func(e *TicketEntry) bool { return e.At > n.LostAfter }
+	return !slices.ContainsFunc(textsFrom(src, n.Settings.Number, phone), isLater)
 }

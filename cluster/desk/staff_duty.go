@@ -28,6 +28,8 @@ type Duty struct {
 
 	Absence Absence      `since:"5"`
 	Standby Availability `since:"7"` // of the sleeping devices, regardless of shifts
+	Timed   bool         `since:"8"` // the override was given with a duration
+	Lapsed  bool         `since:"8"` // devices with push do not count; see lapseStandby
 }
 
 func (d *Duty) table() Table { return "duty" }
@@ -87,6 +89,8 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 	duty := loadDuty(s.tx, me)
 	duty.Word = DutyOff
 	duty.Until = 0
+	duty.Timed = x.For > 0
+	duty.Lapsed = false
 	if x.On {
 		duty.Word = ""
 		on, _ := onShift(s.tx, p, duty, s.now)
@@ -137,16 +141,14 @@ func shiftDepartments(src Source, p *Staff, now Time) (on []string) {
 // time passes.
 func dutyAt(src Source, p *Staff, duty *Duty, clocks *timeoutTable, now Time) (DutyState, Time) {
 	sessions := sessionsOf(src, p.Account)
-	best := duty.standbyAt(src, now)
+	best := duty.availability(src, sessions, clocks, now)
 	next := earliestAfter(0, duty.Until, now)
 	if duty.Standby != Unavailable {
 		next = earliestAfter(next, duty.Absence.Until, now)
 	}
 
 	for _, o := range sessions {
-		availability := o.availability(clocks[ClockAutoAway], now)
-		best = max(best, availability)
-		if availability == Available && o.Show == ShowAway {
+		if o.availability(clocks[ClockAutoAway], now) == Available && o.Show == ShowAway {
 			next = earliestAfter(next, o.Changed.Add(clocks[ClockAutoAway]), now)
 		}
 	}
@@ -207,7 +209,7 @@ func (s *state) updateDuty(account string) DutyState {
 	duty.Since = s.now
 	if current == DutyGone {
 		put(s, duty)
-		if wasAsleep { // there may be no session event to announce the change
+		if wasAsleep || duty.Lapsed { // there may be no session event to announce the change
 			s.emitTo(account, Event{Kind: DutyChanged, Staff: account, Value: string(current)})
 		}
 		return current

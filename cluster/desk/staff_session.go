@@ -86,17 +86,39 @@ func sessionsOf(src Source, account string) []*Session {
 	return scan[Session](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
 }
 
-// availabilityOf returns the highest availability among an account's sessions and sleeping devices.
+// declinesChats reports whether the user has chosen a status that asks not to be rung. XMPP clients
+// set "away" by themselves, so it counts only on the staff pages.
+func (x *Session) declinesChats() bool {
+	return x.receivesRings() && (x.Show == ShowDND || (x.Show == ShowAway && x.FrontEnd == WebFrontEnd))
+}
+
+// availabilityOf returns an account's availability at now.
 func availabilityOf(src Source, account string, clocks *timeoutTable, now Time) Availability {
-	sessions := sessionsOf(src, account)
+	return loadDuty(src, account).availability(src, sessionsOf(src, account), clocks, now)
+}
+
+// availability returns the highest availability among the account's sessions or, if it has none, its
+// sleeping devices. A client with push connects by itself, so its session neither ends a lapse nor
+// overrules "do not disturb".
+func (d *Duty) availability(src Source, sessions []*Session, clocks *timeoutTable, now Time) Availability {
+	declines := slices.ContainsFunc(sessions, (*Session).declinesChats) && hasStrictStandby(src)
+
 	best := Unavailable
 	for _, x := range sessions {
-		best = max(best, x.availability(clocks[ClockAutoAway], now))
+		availability := x.availability(clocks[ClockAutoAway], now)
+		switch {
+		case d.Lapsed && x.hasPush(src):
+			availability = Unavailable
+		case declines && x.hasPush(src):
+			availability = min(availability, Away)
+		}
+		best = max(best, availability)
 	}
-	if best == Available {
+
+	if best == Available || (best == Away && hasStrictStandby(src)) {
 		return best
 	}
-	return max(best, loadDuty(src, account).standbyAt(src, now))
+	return max(best, d.standbyAt(src, now))
 }
 
 // OpenSession opens a session for a member of staff. The reply's Value is its resource: if a live
@@ -225,6 +247,9 @@ func (x *SetShow) apply(s *state) (Reply, error) {
 	session.Lost = false
 	put(s, session)
 	s.resetStandby(session)
+	if session.receivesRings() && !session.hasPush(s.tx) {
+		s.endLapse(session.Account)
+	}
 	if x.Show == NoShow { // unavailable presence leaves all rooms (RFC 6121 §4.6.3)
 		s.leaveRooms(session)
 	}

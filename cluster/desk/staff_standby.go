@@ -4,12 +4,12 @@ package desk
 
 import "slices"
 
-// A disconnected device that is registered for push is on standby. During its owner's shifts it
-// keeps the availability of its last presence, until it fails to wake for a ring. Duty.Standby
-// caches the best availability among an account's sleeping devices.
+// A disconnected device that is registered for push is on standby. During its owner's rota shift or
+// timed !on it keeps the availability of its last presence, until it fails to wake for a ring or a
+// chat goes unclaimed. Duty.Standby caches the best availability among an account's sleeping devices.
 
 // WakeMissed is the event for an account (Staff) that is no longer available, because none of its
-// devices woke for a ring (Ref = the chat).
+// devices woke for a ring, or its standby lapsed (Ref = the chat).
 const WakeMissed EventKind = "wake-missed"
 
 // Standby is the state of a push registration.
@@ -84,7 +84,7 @@ func (s *state) standbyOf(account string) Availability {
 // standbyAt returns the availability that the account's sleeping devices give it at now.
 func (d *Duty) standbyAt(src Source, now Time) Availability {
 	outOfOffice := d.Absence.Until > now && d.override(now) != DutyOn
-	if d.Standby == Unavailable || outOfOffice {
+	if d.Standby == Unavailable || d.Lapsed || outOfOffice {
 		return Unavailable
 	}
 
@@ -92,10 +92,24 @@ func (d *Duty) standbyAt(src Source, now Time) Availability {
 	if !p.worksAs(RoleTrainee) {
 		return Unavailable
 	}
-	if on, _ := onShift(src, p, d, now); !on {
-		return Unavailable
+
+	for _, id := range p.Departments {
+		calendar := load[Calendar](src, departmentKey(id))
+		if d.on(calendar, now) && d.allowsStandby(src, calendar, now) {
+			return d.Standby
+		}
 	}
-	return d.Standby
+	return Unavailable
+}
+
+func hasStrictStandby(src Source) bool { return featureStrictStandby.enabledAt(FeatureLevel(src)) }
+
+// allowsStandby reports whether sleeping devices may count in the department with this calendar, which
+// may be nil. Opening hours are not enough, because they do not say who is working.
+func (d *Duty) allowsStandby(src Source, calendar *Calendar, now Time) bool {
+	timed := d.Timed && d.override(now) == DutyOn
+	onRota := calendar != nil && calendar.hasShift(d.Account, Interval{From: now, To: now + 1})
+	return timed || onRota || !hasStrictStandby(src)
 }
 
 // refreshStandby updates the account's duty state and chats after its registrations have changed.
@@ -215,7 +229,8 @@ func (s *state) wakeDue(account string) Reply {
 
 	s.scheduleWake(account)
 	s.refreshStandby(account)
-	if missedChat == 0 || availabilityOf(s.tx, account, s.timeoutTable(), s.now) != Unavailable {
+	alreadyTold := loadDuty(s.tx, account).Lapsed
+	if missedChat == 0 || alreadyTold || availabilityOf(s.tx, account, s.timeoutTable(), s.now) != Unavailable {
 		return Reply{}
 	}
 	return s.emitTo(account, Event{Kind: WakeMissed, Staff: account, Ref: missedChat})

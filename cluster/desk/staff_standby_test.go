@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 )
 
 // standbyDesk is a pushDesk on which Ben uses a phone, with either kind of push.
@@ -31,6 +32,7 @@ func newStandbyDesk(t *testing.T, frontEnd string) *standbyDesk {
 	if frontEnd != desk.WebFrontEnd {
 		p.node(&desk.SetPushDevice{Session: p.session(), Domain: "push.example", Sealed: []byte("x")})
 	}
+	p.as("ben", &desk.SetDuty{On: true, For: 24 * time.Hour})
 	p.sleep()
 	p.assertDuty("asleep", desk.DutyOn)
 	return p
@@ -84,6 +86,85 @@ func (p *standbyDesk) assertDuty(when string, want desk.DutyState) {
 	})
 }
 
+// putOnRota replaces Ben's timed !on with a shift.
+func (p *standbyDesk) putOnRota() {
+	day := desk.Interval{From: p.s.Now(), To: p.s.Now().Add(24 * time.Hour)}
+	must(p.t, p.s.Admin(&desk.SetCalendar{Calendar: desk.Calendar{
+		Department: "reference",
+		Open:       []desk.Interval{day},
+		Shifts:     []desk.ShiftInterval{{Staff: "ben", Interval: day}},
+	}}))
+	p.as("ben", &desk.SetDuty{On: true})
+	p.assertDuty("on the rota", desk.DutyOn)
+}
+
+func TestStandbyNeedsShiftOrTimedOn(t *testing.T) {
+	withEachPhone(t, func(t *testing.T, p *standbyDesk) {
+		p.as("ben", &desk.SetDuty{On: true})
+		p.assertDuty("in opening hours", desk.DutyGone)
+
+		must(t, p.s.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference"}}))
+		p.as("ben", &desk.SetDuty{On: true})
+		p.assertDuty("after !on outside them", desk.DutyGone)
+	})
+}
+
+func TestStandbyLapsesAlthoughPhoneReconnects(t *testing.T) {
+	for _, staysConnected := range []bool{false, true} {
+		p := newStandbyDesk(t, "xmpp")
+		p.as("ana", &desk.SetDuty{})
+		chat := p.openChat()
+		p.advance(50 * time.Second)
+		p.wake(desk.ShowOnline)
+		if !staysConnected {
+			p.sleep()
+		}
+
+		p.advance(10 * time.Second)
+		p.assertDuty("at the deadline", desk.DutyGone)
+		p.wake(desk.ShowOnline)
+		p.assertDuty("after reconnecting", desk.DutyGone)
+		if !p.chat(chat).Unattended {
+			t.Error("the patron was not told that no staff are left")
+		}
+
+		p.as("ben", &desk.SetDuty{On: true, For: time.Hour})
+		p.assertDuty("after !on 1h", desk.DutyOn)
+	}
+}
+
+func TestLiveSessionOverrulesPhone(t *testing.T) {
+	p := newStandbyDesk(t, "xmpp")
+	must(t, p.s.Connect("ben"))
+	p.openChat()
+	p.advance(time.Minute)
+	p.assertDuty("at the PC after an unclaimed chat", desk.DutyOn)
+
+	p.wake(desk.ShowOnline)
+	p.as("ben", &desk.SetShow{ID: desktest.SessionID("ben"), Show: desk.ShowDND})
+	p.assertDuty("do not disturb, phone connected", desk.DutyAway)
+	p.sleep()
+	p.assertDuty("do not disturb, phone asleep", desk.DutyAway)
+}
+
+func TestUnclaimedChatRemindsAtGrowingIntervals(t *testing.T) {
+	p := &standbyDesk{pushDesk: newPushDesk(t)}
+	chat := p.openChat()
+	p.advance(time.Minute)
+
+	var minutes []int
+	for minute := 2; minute <= 50; minute++ {
+		before := p.chat(chat).Rings
+		p.advance(time.Minute)
+		if p.chat(chat).Rings > before {
+			minutes = append(minutes, minute)
+		}
+	}
+	if got, want := fmt.Sprint(minutes), "[2 4 8 16 31 46]"; got != want {
+		t.Errorf("got reminders in minutes %s, want %s", got, want)
+	}
+}
+
 func TestStandbyLastsUntilMissedRing(t *testing.T) {
 	withEachPhone(t, func(t *testing.T, p *standbyDesk) {
 		p.as("ana", &desk.SetDuty{})
@@ -99,8 +180,9 @@ func TestStandbyLastsUntilMissedRing(t *testing.T) {
 		}
 
 		p.wake(desk.ShowOnline)
+		p.as("ben", &desk.ClaimChat{Chat: chat})
 		p.sleep()
-		p.assertDuty("after connecting again", desk.DutyOn)
+		p.assertDuty("after claiming it", desk.DutyOn)
 	})
 }
 
@@ -147,6 +229,7 @@ func TestStandbyEnds(t *testing.T) {
 			p.as("ben", &desk.CloseWebSession{Hash: hash("c"), Leaves: true})
 		},
 		"out of office": func(p *standbyDesk) {
+			p.putOnRota()
 			p.as("ben", &desk.SetAbsence{Absence: desk.Absence{Until: p.s.Now().Add(48 * time.Hour)}})
 		},
 		"offline": func(p *standbyDesk) {

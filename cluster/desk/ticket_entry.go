@@ -115,6 +115,8 @@ type TicketEntry struct {
 
 	Settled []OpenReason `since:"8"` // reasons that this reply ended; they return if it is withdrawn
 
+	Sent Time `since:"8"` // IngestSMS.Sent; see WrittenAt
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

@@ -196,11 +196,11 @@ func TestUnsentAnswerIsNotJoinedToOtherHeldText(t *testing.T) {
 
 	sent := s.do(ana, &desk.SendHeld{Chat: chat})
 	s.view(ana, func(r desk.Reader) {
-		if got, want := must1(r.Line(chat, sent.Line)).Text, "Sign in.\nClick Renew."; got != want {
+		if got, want := must1(r.Line(chat, sent.Line)).Text, "Click Renew."; got != want {
 			t.Errorf("sent %q, want %q", got, want)
 		}
-		if got := r.EarlierHeldTexts(chat, s.Now()); len(got) != 1 || got[0].Text != "She never pays" {
-			t.Errorf("got earlier texts %v, want the one held first", got)
+		if got := r.EarlierHeldTexts(chat, s.Now()); len(got) != 2 || got[0].Text != "She never pays" {
+			t.Errorf("got earlier texts %v, want the two held first", got)
 		}
 	})
 }
