@@ -11,17 +11,11 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
+	"refdesk/cluster/desk"
 )
 
-// An account has a problem if its server refuses mail to refusalRunLength different recipients in a
-// row, or refuses one message for maxRefusalAge.
-const (
-	refusalRunLength = 3
-	maxRefusalAge    = 30 * time.Minute
-)
-
-// refusalProblem starts the description of such a problem. A new leader recognises it in the stored
-// status.
+// refusalProblem starts the description of an account that is at fault (see desk.RefusalRunLength). A
+// new leader recognises it in the stored status.
 const refusalProblem = "outgoing messages keep being refused"
 
 // refusal is a queued message that the server has not accepted.
@@ -78,7 +72,7 @@ func (t *refusalTracker) refused(id uint64, attempt refusal) {
 		}
 	}
 
-	if len(recipients) >= refusalRunLength {
+	if len(recipients) >= desk.RefusalRunLength {
 		for _, r := range append(run, current) {
 			r.inRun = true
 		}
@@ -149,7 +143,7 @@ func (t *refusalTracker) problem(account string, now time.Time) accountProblem {
 	var latest refusal
 	for _, id := range t.ids() {
 		r := t.get(id)
-		overdue := !r.explained && now.Sub(r.since) >= maxRefusalAge
+		overdue := !r.explained && now.Sub(r.since) >= desk.MaxRefusalAge
 		if r.account == account && (r.inRun || overdue) && r.order > latest.order {
 			latest = r
 		}

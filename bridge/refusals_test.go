@@ -28,8 +28,8 @@ func TestRefusalsAreJudgedByOutcome(t *testing.T) {
 		{"-a@x.test -b@y.test +ana@staff.desk.test -c@z.test", 0, true},
 		{run + " +d@w.test", 0, true},
 		{run + " +d@y.test", time.Hour, false},
-		{"-a@x.test", maxRefusalAge, true},
-		{"?a@x.test", maxRefusalAge, false},
+		{"-a@x.test", desk.MaxRefusalAge, true},
+		{"?a@x.test", desk.MaxRefusalAge, false},
 		{"?a@x.test ?b@y.test ?c@z.test", 0, true},
 		{"?a@x.test ?b@y.test ?c@z.test +d@w.test", 0, false},
 	} {

@@ -121,7 +121,7 @@ func groups() []group {
 			},
 			{"sms list", "", "list the numbers and their use today", "", withDir(smsList)},
 			{"sms set", "NUMBER", "change a number and show its gateway configuration", "+12025550100 --daily-cap 1000", withDir(smsSet)},
-			{"sms test", "NUMBER", "check the connection to the gateway", "+12025550100", withName(phoneArg, smsTest)},
+			{"sms test", "NUMBER", "check the gateway, and optionally send a text", "+12025550100 --to +12025550143", withDir(smsTest)},
 			{"sms remove", "NUMBER", "disconnect a number", "+12025550100", withName(phoneArg, smsRemove)},
 			{name: "webhook", summary: "send events to other applications and chat channels"},
 			{"webhook add", "URL", "add a webhook", "https://ntfy.example/desk --kind ntfy --id phone", withDir(webhookAdd)},

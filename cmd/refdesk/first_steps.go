@@ -132,7 +132,9 @@ func (s firstSteps) proxyStep() string {
 
 	return "Set up the reverse proxy. For nginx, get a certificate for the three host names first. Caddy does that automatically.\n\n" +
 		fill("nginx.conf", ">/etc/nginx/conf.d/refdesk.conf") + "\n" + indent("nginx -t && systemctl reload nginx") + "\n\n" +
-		fill("Caddyfile", ">>/etc/caddy/Caddyfile") + "\n" + indent("systemctl reload caddy")
+		fill("Caddyfile", "| cat - /etc/caddy/Caddyfile >/etc/caddy/Caddyfile.new") + "\n" +
+		indent("mv /etc/caddy/Caddyfile.new /etc/caddy/Caddyfile && systemctl reload caddy") + "\n\n" +
+		"If your Caddyfile already had a block of global options, merge it into the new one at the top."
 }
 
 // signInStep explains how to open the one-time link.

@@ -85,9 +85,15 @@ func smsList(ctx context.Context, in *invocation) error {
 	})
 }
 
-func smsTest(ctx context.Context, in *invocation, number string) error {
+func smsTest(ctx context.Context, in *invocation) (err error) {
+	var x adminapi.SMSTestArgs
+	in.flags.StringVar(&x.To, "to", "", "also send a test text to this `PHONE`")
+	if x.ID, err = phoneArg(in); err != nil {
+		return err
+	}
+
 	var result string
-	if err := in.call(ctx, "sms test", adminapi.ByID{ID: number}, &result); err != nil {
+	if err := in.call(ctx, "sms test", x, &result); err != nil {
 		return err
 	}
 

@@ -24,6 +24,10 @@ func SMSDelivery(m *desk.SMSOut) string {
 		why = Refusal(&desk.Error{Code: desk.Invalid, Field: m.Refusal}, nil)
 	}
 
+	if m.AtGateway {
+		return "Queued: " + why
+	}
+
 	switch m.State {
 	case desk.OutSent:
 		return "Sent"
@@ -53,11 +57,20 @@ func SMSProblem(n *desk.SMSNumber, now desk.Time) string {
 	return ""
 }
 
-// SMSWarning is like SMSProblem, but also reports a gateway that holds up the queue. Health checks
+// SMSWarning is like SMSFailure, but also reports a gateway that holds up the queue. Health checks
 // learn of that from the sending job instead.
 func SMSWarning(r desk.Reader, n *desk.SMSNumber, now desk.Time) string {
 	if why := r.SMSDelay(n.Settings.Number); why != "" {
 		return "Its texts are waiting: " + why + "."
 	}
-	return SMSProblem(n, now)
+	return SMSFailure(r, n, now)
+}
+
+// SMSFailure is like SMSProblem, but also judges the number by the outcomes of its recent texts.
+func SMSFailure(r desk.Reader, n *desk.SMSNumber, now desk.Time) string {
+	problem := SMSProblem(n, now)
+	if why := r.SMSFault(n, now); why != "" && problem == "" {
+		return "Its texts are not getting through: " + why + "."
+	}
+	return problem
 }

@@ -17,7 +17,7 @@ import (
 type gateway interface {
 	// Instructions returns the configuration that an admin has to give the gateway.
 	Instructions() string
-	// Check verifies the credentials without sending a text.
+	// Check verifies the credentials and configuration without sending a text.
 	Check(ctx context.Context) error
 	// Send submits a text once. The gateway's delivery reports will name ref.
 	Send(ctx context.Context, to, text, ref string) desk.ReportSMS
@@ -26,6 +26,8 @@ type gateway interface {
 	// List returns the texts since a time, newest first. An empty from or to matches any number. It
 	// returns errors.ErrUnsupported if the gateway keeps no list.
 	List(ctx context.Context, from, to string, since time.Time) ([]message, error)
+	// Fetch returns the text with an ID, or errors.ErrUnsupported.
+	Fetch(ctx context.Context, id string) (message, error)
 	// Media downloads the attachments of an incoming text. It may return some along with an error.
 	Media(ctx context.Context, id string) ([]mail.File, error)
 }
@@ -59,11 +61,15 @@ type account struct {
 	client  *http.Client
 }
 
-// withoutArchive implements List and Media for gateways that store nothing.
+// withoutArchive implements List, Fetch and Media for gateways that store nothing.
 type withoutArchive struct{}
 
 func (withoutArchive) List(context.Context, string, string, time.Time) ([]message, error) {
 	return nil, errors.ErrUnsupported
+}
+
+func (withoutArchive) Fetch(context.Context, string) (message, error) {
+	return message{}, errors.ErrUnsupported
 }
 
 func (withoutArchive) Media(context.Context, string) ([]mail.File, error) {

@@ -4,14 +4,19 @@ package sms
 
 import (
 	"bytes"
+	"context"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 	"unicode/utf8"
 
+	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
 )
@@ -50,6 +55,52 @@ func TestSendOutcomes(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestTwilioCheck(t *testing.T) {
+	const good = `"capabilities": {"sms": true}, "sms_url": "https://desk.example/sms/1#rc=5"`
+	for fields, want := range map[string]string{
+		good:                                    "<nil>",
+		good + `, "sms_method": "GET"`:          "webhook",
+		good + `, "sms_application_sid": "AP1"`: "webhook",
+		`"capabilities": {"sms": true}`:         "webhook",
+		`"capabilities": {"sms": false}`:        "can't send",
+	} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			fmt.Fprintf(w, `{"incoming_phone_numbers": [{%s}]}`, fields)
+		}))
+		t.Cleanup(server.Close)
+
+		settings := desk.SMSSettings{Number: "+1", URL: server.URL}
+		g := twilio{account{SMSSettings: settings, webhook: "https://desk.example/sms/1", client: server.Client()}}
+		if got := fmt.Sprint(g.Check(t.Context())); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", fields, got, want)
+		}
+	}
+}
+
+// laggingMedia is a gateway whose picture appears at a time.
+type laggingMedia struct {
+	demo
+	ready time.Time
+}
+
+func (g laggingMedia) Media(context.Context, string) ([]mail.File, error) {
+	if time.Now().Before(g.ready) {
+		return nil, statusError(http.StatusNotFound)
+	}
+	return []mail.File{{}}, nil
+}
+
+func TestDownloadWaitsForPictures(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &Service{cfg: Config{Log: slog.New(slog.DiscardHandler)}}
+		for lag, want := range map[time.Duration]int{8 * time.Second: 1, time.Minute: 0} {
+			if got := s.download(t.Context(), laggingMedia{ready: time.Now().Add(lag)}, message{Media: 1}); len(got) != want {
+				t.Errorf("with a lag of %v: got %d files, want %d", lag, len(got), want)
+			}
+		}
+	})
 }
 
 func TestMediaHosts(t *testing.T) {

@@ -38,6 +38,7 @@ password = "PASSWORD"
 max-messages = 25
 concatenation = true
 
+# Kannel sends no SNI. Behind Caddy, set default_sni to this URL's host.
 group = sms-service
 keyword = default
 catch-all = true
@@ -91,6 +92,8 @@ func (k kannel) Send(ctx context.Context, to, text, ref string) desk.ReportSMS {
 	switch {
 	case err != nil:
 		return failedRequest(err)
+	case resp.status == http.StatusAccepted && bytes.HasPrefix(resp.body, []byte("3:")): // "Queued for later delivery"
+		return desk.ReportSMS{State: desk.OutSent, AtGateway: true, Why: "Kannel has no connection to the carrier"}
 	case resp.status == http.StatusAccepted:
 		return desk.ReportSMS{State: desk.OutSent}
 	case resp.status == http.StatusForbidden && bytes.HasPrefix(resp.body, []byte("Not routable")):
@@ -104,11 +107,11 @@ func (k kannel) Send(ctx context.Context, to, text, ref string) desk.ReportSMS {
 // kannelReports maps the types of delivery reports to outcomes.
 var kannelReports = map[string]desk.ReportSMS{
 	"1":  {State: desk.OutDelivered},
-	"2":  {State: desk.OutFailed, Why: "the phone was unreachable"},
+	"2":  {State: desk.OutFailed, Why: "the phone was unreachable", Explained: true},
 	"4":  {State: desk.OutSent},
 	"8":  {State: desk.OutSent},
 	"16": {State: desk.OutFailed, Why: "the carrier rejected it"},
-	"34": {State: desk.OutFailed, Why: "it expired at the carrier"},
+	"34": {State: desk.OutFailed, Why: "it expired at the carrier", Explained: true},
 }
 
 func (k kannel) Parse(r *http.Request) (message, error) {

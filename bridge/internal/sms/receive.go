@@ -4,9 +4,6 @@ package sms
 
 import (
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -16,6 +13,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/lifetime"
 )
 
@@ -23,8 +21,12 @@ import (
 const (
 	receiveTimeout = 14 * time.Second
 	mediaTimeout   = 9 * time.Second
-	mediaAttempts  = 3
+	mediaInterval  = time.Second
+	fetchTimeout   = 2 * time.Second
 )
+
+// languageSample is how many of a patron's texts are used to detect their language.
+const languageSample = 5
 
 // refFormat is the form of a desk.SMSRef in URLs.
 const refFormat = "%d-%d-%d"
@@ -71,7 +73,7 @@ func (s *Service) receive(ctx context.Context, r *http.Request) error {
 	}
 
 	// Kannel posts the texts for all its numbers to one URL.
-	addressed, err := s.number(ctx, m.To)
+	addressed, err := s.number(ctx, normalizePhone(senderOf(m.To), n.Settings.Number))
 	if desk.IgnoreNotFound(err) != nil {
 		return err
 	}
@@ -101,18 +103,26 @@ func (s *Service) receiveReport(ctx context.Context, n *desk.SMSNumber, ref stri
 
 // ingest commits an incoming text, unless that has been done before.
 func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m message) (desk.Reply, error) {
-	x := &desk.IngestSMS{Number: n.Settings.Number, ID: m.ID, Phone: senderOf(m), Text: m.Text}
-	known, err := desk.Get(ctx, s.store, s.actor, func(r desk.Reader) bool { return r.SMSIngested(x.Number, x.ID) })
+	x := &desk.IngestSMS{Number: n.Settings.Number, ID: m.ID, Phone: senderOf(m.From), Text: m.Text}
+	known, err := desk.Get(ctx, s.store, s.actor, func(r desk.Reader) bool {
+		if r.SMSIngested(x.Number, x.ID) {
+			return true
+		}
+
+		if r.HasPhoneAliases() { // without them, a normalised number would lose its opt-out
+			x.Phone, x.Aliases = s.identify(x.Phone, x.Number)
+		}
+		if desk.IsSMSStop(x.Text) {
+			x.Confirmation = optOutConfirmation(r.TextsFrom(x.Number, x.Phone))
+		}
+		return false
+	})
 	if err != nil || known {
 		return desk.Reply{}, err
 	}
 
-	mac := hmac.New(sha256.New, s.cfg.HashKey)
-	fmt.Fprintf(mac, "sms %s %s", desk.PhoneDigits(x.Number), desk.PhoneDigits(x.Phone))
-	x.PhoneHash = hex.EncodeToString(mac.Sum(nil))
-	if !m.At.IsZero() {
-		x.Sent = desk.At(m.At)
-	}
+	x.PhoneHash = s.phoneHash(x.Phone, x.Number)
+	x.Sent = sentAt(ctx, g, m)
 
 	files := s.download(ctx, g, m)
 	x.Incomplete = len(files) < m.Media
@@ -124,12 +134,35 @@ func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m me
 	return s.commit(ctx, x)
 }
 
+// sentAt returns when the gateway received a text, or 0. Twilio's webhooks do not say.
+func sentAt(ctx context.Context, g gateway, m message) desk.Time {
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+
+	if m.At.IsZero() {
+		m, _ = g.Fetch(ctx, m.ID) // a failure must not hold up the text
+	}
+	if m.At.IsZero() {
+		return 0
+	}
+	return desk.At(m.At)
+}
+
+// optOutConfirmation returns the answer to a STOP, in the language of the sender's earlier texts.
+func optOutConfirmation(earlier []*desk.TicketEntry) string {
+	var text strings.Builder
+	for _, e := range earlier[:min(len(earlier), languageSample)] {
+		text.WriteString(e.Text + "\n")
+	}
+	return locale.Get(locale.ForPatron("", text.String())).Mail["sms.stopped"]
+}
+
 // senderOf returns the sender's number, or else their name in a form that is no email address.
-func senderOf(m message) string {
-	if number, ok := desk.ParsePhone(m.From); ok {
+func senderOf(from string) string {
+	if number, ok := desk.ParsePhone(from); ok {
 		return number
 	}
-	return desk.CutBytes(strings.ToValidUTF8(strings.ReplaceAll(m.From, "@", " at "), "?"), 64)
+	return desk.CutBytes(strings.ToValidUTF8(strings.ReplaceAll(from, "@", " at "), "?"), 64)
 }
 
 // download returns as many of a text's attachments as it can get. A failure must not hold up the text.
@@ -137,20 +170,19 @@ func (s *Service) download(ctx context.Context, g gateway, m message) (files []m
 	ctx, cancel := context.WithTimeout(ctx, mediaTimeout)
 	defer cancel()
 
-	for attempt := range mediaAttempts {
-		if len(files) >= m.Media || !lifetime.Sleep(ctx, time.Duration(attempt)*time.Second/2) {
+	for len(files) < m.Media {
+		got, err := g.Media(ctx, m.ID)
+		if len(got) > len(files) {
+			files = got
+		}
+		if len(files) >= m.Media || errors.Is(err, errors.ErrUnsupported) {
 			break
 		}
 
-		got, err := g.Media(ctx, m.ID)
-		if errors.Is(err, errors.ErrUnsupported) {
-			break
-		}
-		if err != nil {
+		// Twilio may announce a picture seconds before it can serve it.
+		if errors.Is(err, errMediaLimit) || !lifetime.Sleep(ctx, mediaInterval) {
 			s.cfg.Log.WarnContext(ctx, "failed to download a text's attachment", "err", err)
-		}
-		if len(got) > len(files) {
-			files = got
+			break
 		}
 	}
 	return files

@@ -59,6 +59,7 @@ func (s *Service) sendQueue(ctx context.Context, number string) error {
 			_, errClaim := s.commit(ctx, &desk.ClaimSMS{Ref: m.Ref, Tries: m.Tries})
 			err = cmp.Or(err, errClaim)
 		case err != nil:
+		case m.WaitsAtGateway(now):
 		case m.State == desk.OutClaimed && now.Sub(m.ClaimedAt) >= settleTime:
 			err = s.reconcile(ctx, g, m)
 		case m.State != desk.OutClaimed && now >= m.QueuedAt:
@@ -112,7 +113,7 @@ func (s *Service) send(term context.Context, g gateway, m *desk.SMSOut) error {
 	m.Tries++
 
 	if desk.SMSLength(text.Text) > desk.MaxSMSLength {
-		return s.report(ctx, m, desk.ReportSMS{State: desk.OutFailed, Why: "it is too long with its file links"})
+		return s.report(ctx, m, desk.ReportSMS{State: desk.OutFailed, Why: "it is too long with its file links", Explained: true})
 	}
 
 	outcome := g.Send(ctx, text.To, text.Text, fmt.Sprintf(refFormat, m.Ref.Ticket, m.Ref.Entry, m.Ref.Seq))
@@ -169,5 +170,5 @@ func (s *Service) reconcile(ctx context.Context, g gateway, m *desk.SMSOut) erro
 	if absent && m.Tries <= 1 {
 		return s.report(ctx, m, desk.ReportSMS{State: desk.OutDeferred, Why: "the gateway did not receive it"})
 	}
-	return s.report(ctx, m, desk.ReportSMS{State: desk.OutDoubtful})
+	return s.report(ctx, m, desk.ReportSMS{State: desk.OutDoubtful, Why: m.Why})
 }

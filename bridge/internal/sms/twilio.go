@@ -49,17 +49,48 @@ func (t twilio) get(ctx context.Context, address string, result any) error {
 	return err
 }
 
+// twilioNumber is an IncomingPhoneNumber resource.
+type twilioNumber struct {
+	Capabilities struct{ SMS bool }
+
+	URL         string `json:"sms_url"`
+	Method      string `json:"sms_method"`
+	Application string `json:"sms_application_sid"`
+}
+
 func (t twilio) Check(ctx context.Context) error {
 	var found struct {
-		Numbers []struct{} `json:"incoming_phone_numbers"`
+		Numbers []twilioNumber `json:"incoming_phone_numbers"`
 	}
 	err := t.get(ctx, t.resource("/IncomingPhoneNumbers.json?PhoneNumber="+url.QueryEscape(t.Number)), &found)
 
 	isShortCode := !strings.HasPrefix(t.Number, "+") // those are not on this list
-	if err == nil && len(found.Numbers) == 0 && !isShortCode {
+	switch {
+	case err != nil || isShortCode:
+		return err
+	case len(found.Numbers) == 0:
 		return errors.New("the Twilio account does not have this number")
 	}
-	return err
+	return t.checkNumber(found.Numbers[0])
+}
+
+func (t twilio) checkNumber(n twilioNumber) error {
+	address, _, _ := strings.Cut(n.URL, "#")
+	switch {
+	case !n.Capabilities.SMS:
+		return errors.New("this Twilio number can't send or receive texts")
+	case n.Application != "" || address != t.webhook || n.Method == http.MethodGet:
+		return errors.New("the number's webhook at Twilio must be HTTP POST to " + t.webhook + twilioRetries)
+	}
+	return nil
+}
+
+func (t twilio) Fetch(ctx context.Context, id string) (message, error) {
+	var found twilioMessage
+	if err := t.get(ctx, t.resource("/Messages/"+url.PathEscape(id)+".json"), &found); err != nil {
+		return message{}, err
+	}
+	return found.message()
 }
 
 // twilioMessage is a Message resource.
@@ -98,11 +129,11 @@ var twilioFailures = map[int]desk.ReportSMS{
 	21408: {Why: "the account may not text this country"},
 	21606: {Why: "the library's number can't send texts", Blocked: true},
 	21608: {Why: "a trial account can text only verified numbers", Blocked: true},
-	21610: {Why: "the patron has opted out", OptedOut: true},
+	21610: {Why: "the patron has opted out", OptedOut: true, Explained: true},
 	30002: {Why: "the account is suspended", Blocked: true},
-	30003: {Why: "the phone was unreachable"},
-	30005: {Why: "the number is not in use"},
-	30006: {Why: "the number can't receive texts"},
+	30003: {Why: "the phone was unreachable", Explained: true},
+	30005: {Why: "the number is not in use", Explained: true},
+	30006: {Why: "the number can't receive texts", Explained: true},
 	30007: {Why: "it was filtered as spam"},
 	30032: {Why: "the library's toll-free number is not verified", Blocked: true},
 	30034: {Why: "the library's number is not registered for A2P 10DLC", Blocked: true},

@@ -22,6 +22,8 @@ const (
 	maxMediaRedirects = 3
 )
 
+var errMediaLimit = errors.New("the attachments exceed the limits")
+
 // Media builds its URLs from the message's SID, and ignores those in the webhook.
 func (t twilio) Media(ctx context.Context, id string) (files []mail.File, err error) {
 	var list struct {
@@ -44,7 +46,7 @@ func (t twilio) Media(ctx context.Context, id string) (files []mail.File, err er
 
 		size += len(data)
 		if i == maxMedia || size > desk.MaxAttachedBytes {
-			return files, errors.New("the attachments exceed the limits")
+			return files, errMediaLimit
 		}
 
 		mediaType, _, _ := mime.ParseMediaType(item.Type)

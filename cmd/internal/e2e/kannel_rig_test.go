@@ -81,18 +81,24 @@ func (k *kannel) start(printed string) {
 
 	k.run("bearerbox", file, k.port+1)
 	k.run("smsbox", file, k.port+3)
-	k.smsc = k.dial(k.port + 2)
+	k.connectCarrier()
+}
+
+// connectCarrier brings the fake SMSC online.
+func (k *kannel) connectCarrier() {
+	smsc := k.dial(k.port + 2)
+	k.smsc = smsc
 
 	var wg sync.WaitGroup
 	wg.Go(func() {
-		for lines := bufio.NewScanner(k.smsc); lines.Scan(); {
+		for lines := bufio.NewScanner(smsc); lines.Scan(); {
 			k.mu.Lock()
 			k.lines = append(k.lines, lines.Text())
 			k.mu.Unlock()
 		}
 	})
 	k.t.Cleanup(func() {
-		_ = k.smsc.Close()
+		_ = smsc.Close()
 		wg.Wait()
 	})
 }

@@ -29,7 +29,7 @@ func balancers() []balancer {
 	return []balancer{
 		{"caddy", "Caddyfile.nodes", func(text, at string) string {
 			text = strings.NewReplacer("desk.example, staff.desk.example, files.desk.example", "http://"+at, "interval 2s", "interval 50ms").Replace(text)
-			return "{\n\tadmin off\n}\n" + text
+			return strings.Replace(text, "\n{\n", "\n{\n\tadmin off\n", 1)
 		}, []string{"run", "--adapter", "caddyfile", "--config"}},
 		{"haproxy", "haproxy.cfg", func(text, at string) string {
 			return strings.NewReplacer("bind :443 ssl crt /etc/haproxy/desk.example.pem alpn h2,http/1.1", "bind "+at, "    bind :80\n", "",

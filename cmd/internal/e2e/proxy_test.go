@@ -55,13 +55,14 @@ func proxies() []proxy {
 			_, httpsPort, _ := net.SplitHostPort(p.https)
 			_, httpPort, _ := net.SplitHostPort(p.http)
 			text = strings.NewReplacer("127.0.0.1:8080", p.desk, "\treverse_proxy", "\tbind 127.0.0.1\n\ttls "+p.cert+" "+p.key+"\n\treverse_proxy").Replace(text)
-			return "{\n\tadmin off\n\thttps_port " + httpsPort + "\n\thttp_port " + httpPort + "\n}\n" + text, []string{"run", "--adapter", "caddyfile", "--config"}
+			text = strings.Replace(text, "\n{\n", "\n{\n\tadmin off\n\thttps_port "+httpsPort+"\n\thttp_port "+httpPort+"\n", 1)
+			return text, []string{"run", "--adapter", "caddyfile", "--config"}
 		}},
 	}
 }
 
-// start runs the proxy until the test ends, and returns a client for which the desk's public names lead to it.
-func (p proxy) start(t *testing.T, to proxied, ca string) *webClient {
+// serve runs the proxy until the test ends.
+func (p proxy) serve(t *testing.T, to proxied) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(moduleRoot, "docs/proxy", p.file))
 	if err != nil {
@@ -74,6 +75,22 @@ func (p proxy) start(t *testing.T, to proxied, ca string) *webClient {
 		t.Fatal(err)
 	}
 	runServer(t, folder, p.program, append(args, file)...)
+	if err := poll(func() error {
+		conn, err := net.Dial("tcp", to.https)
+		if err == nil {
+			err = conn.Close()
+		}
+		return err
+	}); err != nil {
+		t.Fatalf("%s doesn't listen: %v", p.program, err)
+	}
+}
+
+// start runs the proxy until the test ends, and returns a client for which the desk's public names lead to it.
+func (p proxy) start(t *testing.T, to proxied, ca string) *webClient {
+	t.Helper()
+	p.serve(t, to)
+
 	roots := x509.NewCertPool()
 	if pem, err := os.ReadFile(ca); err != nil || !roots.AppendCertsFromPEM(pem) {
 		t.Fatalf("no CA certificate loaded from %s (read error: %v)", ca, err)
@@ -84,15 +101,6 @@ func (p proxy) start(t *testing.T, to proxied, ca string) *webClient {
 			return new(net.Dialer).DialContext(ctx, network, to.https)
 		},
 		TLSClientConfig: &tls.Config{RootCAs: roots},
-	}
-	if err := poll(func() error {
-		conn, err := net.Dial("tcp", to.https)
-		if err == nil {
-			err = conn.Close()
-		}
-		return err
-	}); err != nil {
-		t.Fatalf("%s doesn't listen: %v", p.program, err)
 	}
 	return c
 }

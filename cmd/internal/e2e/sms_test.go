@@ -13,11 +13,13 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 
+	"refdesk/bridge/mailtest"
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
 )
@@ -109,6 +111,61 @@ func TestKannelUnderLeaderKill(t *testing.T) {
 	}
 }
 
+// Kannel's TLS client sends no SNI, and it accepts texts while it has no carrier.
+func TestKannelBehindCaddy(t *testing.T) {
+	const phone, adminPhone = "+12025550150", "+12025550151"
+	k := newKannel(t)
+	mailtest.Need(t, "caddy")
+	d := &textingDesk{runningDemo: start(t, 1, "--set", "clocks.mail_hold=1s"), staff: newWebClient(t)}
+	d.staff.signIn(d.Nodes[0], d.operator(t, "lena"))
+	k.start(regexp.MustCompile(`http://[^/]+`).ReplaceAllString(d.addKannel(k.sendURL()), d.startCaddy(t)))
+
+	k.text(phone, "Open on Sunday?")
+	d.ticketOf(phone)
+	sendTest := []string{"sms", "test", libraryPhone, "--to", adminPhone, "--dir", d.data(0)}
+	d.mustRun(sendTest...)
+	testenv.Eventually(t, "the test text has arrived", func() bool { return k.received(adminPhone, false) != "" })
+
+	const problem = "Kannel has no connection to the carrier"
+	inStatus := func() bool {
+		_, out, _ := refdesk(t, "status", "--dir", d.data(0))
+		return strings.Contains(strings.Join(strings.Fields(out), " "), problem)
+	}
+
+	_ = k.smsc.Close()
+	testenv.Eventually(t, "sms test fails", func() bool {
+		code, _, message := refdesk(t, sendTest...)
+		return code != 0 && strings.Contains(message, problem)
+	})
+	d.reply(phone, "From ten.")
+	d.waitOnTicket(phone, "Queued: "+problem)
+	testenv.Eventually(t, "status reports it", inStatus)
+
+	k.connectCarrier()
+	d.waitOnTicket(phone, ">Delivered<")
+	testenv.Eventually(t, "the reply has arrived once", func() bool { return k.received(phone, false) == "From ten." })
+	testenv.Eventually(t, "status has recovered", func() bool { return !inStatus() })
+}
+
+// startCaddy runs the documented Caddyfile for the host name localhost, and returns its URL.
+func (d *textingDesk) startCaddy(t *testing.T) string {
+	// Caddy issues the certificate, because one that names 127.0.0.1 would match without SNI.
+	to := proxied{https: testenv.FreeAddr(t), http: testenv.FreeAddr(t), desk: d.Nodes[0].HTTP, cert: "internal"}
+
+	documented := proxies()[slices.IndexFunc(proxies(), func(p proxy) bool { return p.program == "caddy" })]
+	local := documented
+	local.run = func(text, folder string, p proxied) (string, []string) {
+		hosts := strings.NewReplacer(", staff.desk.example, files.desk.example", "", "desk.example", "localhost")
+		text = strings.Replace(hosts.Replace(text), "\n{\n", "\n{\n\tskip_install_trust\n", 1)
+		return documented.run(text, folder, p)
+	}
+
+	local.serve(t, to)
+	return "https://" + strings.Replace(to.https, "127.0.0.1", "localhost", 1)
+}
+
+const optOutConfirmation = "You will get no more texts from the library. To get our replies again, text START."
+
 func TestKannelOptOutSurvivesRekeying(t *testing.T) {
 	const phone = "+12025550150"
 	k := newKannel(t)
@@ -116,8 +173,9 @@ func TestKannelOptOutSurvivesRekeying(t *testing.T) {
 	d.staff.signIn(d.Nodes[0], d.operator(t, "lena"))
 	k.start(d.addKannel(k.sendURL()))
 
-	k.text(phone, "STOP")
+	k.text(phone[2:], "Cancel 🙏") // in national form
 	d.waitOnTicket(phone, "has opted out")
+	testenv.Eventually(t, "the opt-out is confirmed", func() bool { return k.received(phone, false) == optOutConfirmation })
 	d.mustRun("erase", "--person", phone, "--yes", "--dir", d.data(0))
 	d.mustRun("rekey", "--dir", d.data(0))
 	d.waitReady(0)
@@ -128,7 +186,7 @@ func TestKannelOptOutSurvivesRekeying(t *testing.T) {
 	k.text(phone, "START")
 	d.waitOnTicket(phone, "opted in again")
 	d.reply(phone, "Welcome back")
-	testenv.Eventually(t, "the reply has arrived", func() bool { return k.received(phone, false) == "Welcome back" })
+	testenv.Eventually(t, "the reply has arrived", func() bool { return k.received(phone, false) == optOutConfirmation+"Welcome back" })
 }
 
 func TestFailingSMSGatewayShowsOnEveryNode(t *testing.T) {

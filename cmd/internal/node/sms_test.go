@@ -127,6 +127,21 @@ func TestTwilioConversation(t *testing.T) {
 	}
 }
 
+func TestTwilioLateStopAndUnknownError(t *testing.T) {
+	d := newTwilioDesk(t)
+	stop := d.twilio.add(twilioText{Created: time.Now().Add(-time.Minute).Format(time.RFC1123Z)})
+	ticket := d.textLibrary(patronPhone, "START", "")
+	d.send(d.twilioRequest(d.twilio.webhook, url.Values{"MessageSid": {stop.SID}, "From": {patronPhone}, "Body": {"STOP"}}))
+
+	d.as("admin", &desk.ReplyTicket{Ticket: ticket, Text: "Welcome"})
+	d.advance(time.Minute)
+	d.waitOnStaffPage("/tickets/1", ">Sent<")
+
+	d.send(d.twilioRequest(d.twilio.withBody("Welcome")[0].callback, url.Values{"MessageStatus": {"failed"}, "ErrorCode": {"30037"}}))
+	d.advance(desk.MaxRefusalAge)
+	d.waitInStatus("Twilio error 30037")
+}
+
 func TestSMSAlertsStaffOnDuty(t *testing.T) {
 	d := newTwilioDesk(t)
 	d.connect("ana")

@@ -4,6 +4,7 @@ package node_test
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha1"
 	"encoding/base64"
@@ -88,7 +89,12 @@ func (f *fakeTwilio) handler() http.Handler {
 	api("POST", "/Messages.json", f.create)
 	api("GET", "/Messages.json", f.list)
 	api("GET", "/IncomingPhoneNumbers.json", func(w http.ResponseWriter, _ *http.Request) {
-		fmt.Fprint(w, `{"incoming_phone_numbers": [{}]}`)
+		fmt.Fprintf(w, `{"incoming_phone_numbers": [{"capabilities": {"sms": true}, "sms_url": %q}]}`, f.webhook)
+	})
+	api("GET", "/Messages/{file}", func(w http.ResponseWriter, r *http.Request) {
+		for _, m := range f.find(func(m twilioText) bool { return m.SID+".json" == r.PathValue("file") }) {
+			_ = json.NewEncoder(w).Encode(m)
+		}
 	})
 	api("GET", "/Messages/{sid}/Media.json", func(w http.ResponseWriter, _ *http.Request) {
 		fmt.Fprint(w, `{"media_list": [{"sid": "ME1", "content_type": "image/png"}]}`)
@@ -107,7 +113,7 @@ func (f *fakeTwilio) add(m twilioText) twilioText {
 	defer f.mu.Unlock()
 
 	m.SID = fmt.Sprintf("SM%032d", len(f.messages))
-	m.Created = time.Now().Format(time.RFC1123Z)
+	m.Created = cmp.Or(m.Created, time.Now().Format(time.RFC1123Z))
 	f.messages = slices.Insert(f.messages, 0, m)
 	return m
 }

@@ -4,6 +4,7 @@ package adminapi
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -62,8 +63,26 @@ func (s *Server) setSMS(ctx context.Context, x SMSArgs) (string, error) {
 	return s.Mail.SMS().Instructions(n), nil
 }
 
-func (s *Server) testSMS(ctx context.Context, a ByID) (string, error) {
-	return s.manager().TestSMSNumber(ctx, s.Mail.SMS(), a.ID)
+// SMSTestArgs are the arguments of "sms test".
+type SMSTestArgs struct {
+	ByID
+	To string // a phone that gets a test text; "" = none
+}
+
+func (s *Server) testSMS(ctx context.Context, a SMSTestArgs) (string, error) {
+	result, err := s.manager().TestSMSNumber(ctx, s.Mail.SMS(), a.ID)
+	if err != nil || a.To == "" {
+		return result, err
+	}
+
+	delivered, err := s.Mail.SMS().SendTest(ctx, a.ID, a.To)
+	switch {
+	case err != nil:
+		return "", fmt.Errorf("the test text did not go out: %w", err)
+	case delivered:
+		return "The test text was delivered. To test receiving, answer it.", nil
+	}
+	return "The gateway accepted the test text. Check that it arrives, and answer it to test receiving.", nil
 }
 
 func (s *Server) removeSMS(ctx context.Context, a ByID) (any, error) {

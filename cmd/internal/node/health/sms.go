@@ -10,14 +10,17 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// smsProblems reports numbers that are capped or blocked. An unreachable gateway is a failing job.
-func (m *Monitor) smsProblems(ctx context.Context, now time.Time) (out []problem) {
-	numbers, _ := desk.Get(ctx, m.Store, m.Store.Actor(), desk.Reader.SMSNumbers) // other checks report a failing store
-	for _, n := range numbers {
-		if why := wording.SMSProblem(n, desk.At(now)); why != "" {
-			title := "The SMS number " + n.Settings.Number + " can't send"
-			out = append(out, problem{title: title, text: title + ". " + why})
+// smsProblems reports numbers that are capped or whose texts fail. An unreachable gateway is a failing job.
+func (m *Monitor) smsProblems(ctx context.Context, now time.Time) []problem {
+	// Other checks report a failing store.
+	problems, _ := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) (out []problem) {
+		for _, n := range r.SMSNumbers() {
+			if why := wording.SMSFailure(r, n, desk.At(now)); why != "" {
+				title := "The SMS number " + n.Settings.Number + " can't send"
+				out = append(out, problem{title: title, text: title + ". " + why})
+			}
 		}
-	}
-	return out
+		return out
+	})
+	return problems
 }
