@@ -94,7 +94,7 @@ func (d *Duty) standbyAt(src Source, now Time) Availability {
 	}
 
 	for _, id := range p.Departments {
-		calendar := load[Calendar](src, departmentKey(id))
+		calendar := dutyCalendar(src, id)
 		if d.on(calendar, now) && d.allowsStandby(src, calendar, now) {
 			return d.Standby
 		}

@@ -16,22 +16,20 @@ import (
 // cardCommand shows a library's profile, which briefs the staff who answer its patrons. It exists
 // only on desks shared by several libraries.
 var cardCommand = command{
-	name:          "profile",
-	node:          "card",
-	topic:         topicPatrons,
-	args:          "[confirm]",
-	label:         "Library profile",
-	help:          "shows the profile of the patron's library: hours, fees and contacts",
-	longHelp:      "Send the bot !profile 42 for the profile of that chat's library, or just !profile for your own. Leads can confirm that the profile is up to date: !profile confirm.",
-	minRole:       desk.RoleTrainee,
-	looksLikeArgs: func(args string, _ vocabulary) bool { return isNumber(args) || normalizeWord(args) == "confirm" },
-	prose:         anyOtherText,
-	scope:         scopeEither,
-	number:        anyNumber,
-	menuRank:      28,
-	botMenuRank:   9,
-	run:           showCard,
-	ticket:        ticketCommand{run: showCard},
+	name:        "profile",
+	node:        "card",
+	topic:       topicPatrons,
+	args:        "[confirm]",
+	label:       "Library profile",
+	help:        "shows the profile of the patron's library: hours, fees and contacts",
+	longHelp:    "Send the bot !profile 42 for the profile of that chat's library, or just !profile for your own. Leads can confirm that the profile is up to date: !profile confirm.",
+	minRole:     desk.RoleTrainee,
+	scope:       scopeEither,
+	number:      anyNumber,
+	menuRank:    28,
+	botMenuRank: 9,
+	run:         showCard,
+	ticket:      ticketCommand{run: showCard},
 }
 
 func showCard(cc *commandContext, inv invocation) Answer {

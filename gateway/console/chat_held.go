@@ -19,12 +19,6 @@ func parseHeldNumber(args string) (n uint64, ok bool) {
 	return uint64(number), ok && normalizeWord(word) == "held"
 }
 
-func looksLikeSendArgs(args string, _ vocabulary) bool {
-	_, isHeld := parseHeldNumber(args)
-	_, isOption := parseSendOptions(args)
-	return isHeld || isOption
-}
-
 func (cc *commandContext) earlierHeld(chat uint64) []*desk.HeldText {
 	return get(cc, func(r desk.Reader) []*desk.HeldText { return r.EarlierHeldTexts(chat, cc.now) })
 }

@@ -217,8 +217,12 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 
 	answer, ok := cc.try(inv, x, "")
 	switch {
-	case ok:
+	case ok && text == "": // a retransmission
 		return answer.withText("Sent.")
+	case ok:
+		return answer.withText("Sent: «%s»", inline(text, 200))
+	case held == nil && n == 0 && len(cc.earlierHeld(inv.chat)) > 0:
+		return cc.withEarlierHeld(answer.withText("Nothing was sent: your last message is not held."), inv.chat)
 	case held == nil && len(cc.earlierHeld(inv.chat)) > 0:
 		return cc.withEarlierHeld(answer.withText("Nothing was sent: that message is no longer held."), inv.chat)
 	case answer.Refused != nil && answer.Refused.Code != desk.NotFound && text != "":

@@ -36,9 +36,9 @@ var (
 	quotedNoteCommandRE = regexp.MustCompile(`(?im)^> (!n(ote)?\s|>>)`)
 )
 
-// ShowsNote reports whether an answer from the console contains the text of an internal note.
+// ShowsNote reports whether an answer from the console contains an internal note or a staff-only FAQ.
 func ShowsNote(text string) bool {
-	return strings.Contains(text, noteMarker) || transcriptNoteRE.MatchString(text)
+	return strings.Contains(text, noteMarker) || transcriptNoteRE.MatchString(text) || quotesStaffFAQ(text)
 }
 
 // parseInput classifies the input's body. It marks text as held if it replies to a message that the
@@ -71,7 +71,7 @@ func (cc *commandContext) replyHoldReason() string {
 	followsNote := slices.ContainsFunc(lines, func(l *desk.Line) bool {
 		return l.Kind == desk.NoteLine && l.Seq < target.Seq
 	})
-	quoted := quotesNote(target.FullBody) || quotedNoteCommandRE.MatchString(target.FullBody)
+	quoted := quotesStaffText(target.FullBody) || quotedNoteCommandRE.MatchString(target.FullBody)
 	if target.Note || followsNote || quoted || cc.isTicketNote(target.Seq) {
 		return holdNoteReply
 	}

@@ -19,6 +19,11 @@ func isUndecided(chat *desk.Chat, me string) bool {
 	return mustWrapUp(chat, me) && chat.FollowUp == desk.InWrapUp
 }
 
+// canFollowUp also accepts an open chat without its patron, which !followup ends.
+func canFollowUp(chat *desk.Chat, me string) bool {
+	return isUndecided(chat, me) || (chat.Deserted() && chat.Owner == me)
+}
+
 func canClose(chat *desk.Chat, me string) bool { return isOwner(chat, me) || isUndecided(chat, me) }
 
 // marksAnswered reports whether cmd is !close in a chat that has already ended.

@@ -53,17 +53,11 @@ type command struct {
 	readOnly     bool // changes nothing, so it runs even if delayed
 	allowDelayed bool // runs even if delayed, because only staff see the result
 
-	// Argument syntax. If the "!" is missing, text that looksLikeArgs accepts is always held. Other
-	// text after the name of a command with arguments is held too, unless prose accepts it. See
-	// guard.go.
-	prose            func(phrase) bool
-	looksLikeArgs    func(args string, v vocabulary) bool
-	needsArgs        bool   // the bare name, without "!", is text for the patron
-	freeText         bool   // any text is a valid argument
-	multiline        bool   // the argument may span several lines
-	numberInText     bool   // at the bot, a leading number that matches no chat is part of the text
-	proseAlias       string // alias that is ordinary text if capitalised, unless a filter follows: "Search JSTOR"
-	textIfFollowedBy string // word after the name that makes it ordinary text: "Note that …"
+	// Argument syntax.
+	needsArgs    bool // it does nothing without arguments
+	freeText     bool // any text is a valid argument
+	multiline    bool // the argument may span several lines
+	numberInText bool // at the bot, a leading number that matches no chat is part of the text
 
 	// The chats that the command applies to. At the bot, the number may be omitted if implied
 	// matches exactly one chat.

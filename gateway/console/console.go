@@ -87,6 +87,9 @@ func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 		return cc.finish(cc.rejectSlotInput(why))
 	}
 
+	list, _ := c.lists.Peek(listKey{cc.me(), cc.in.Place})
+	defer cc.dropHeldList(list)
+
 	p := cc.parseInput()
 	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote
 	if in.Pasted && !cc.atBot() && looksLikeCommand {
@@ -170,10 +173,7 @@ func (cc *commandContext) answer(p parsedInput) Answer {
 // looks like a command, and "" if it can be posted.
 func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body string) (why string, err error) {
 	cc := c.newContext(ctx, Input{Actor: actor, Body: normalizeBody(body)})
-	p := cc.grammar.parse(cc.in.Body, false, false)
-	if p.kind == kindAmbiguous && (p.cmd == nil || p.args != "") { // a bare command name leaks nothing
-		p = cc.disambiguate(p)
-	}
+	p := cc.disambiguate(cc.grammar.parse(cc.in.Body, false, false))
 
 	const instead = "Send it to the bot, or type it in the chat's own window."
 	switch {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/triage"
 )
 
@@ -18,6 +19,18 @@ func TicketWarning(r desk.Reader, t *desk.Ticket) string {
 		return DangerPrefix
 	}
 	return ""
+}
+
+// LineWarning returns the warning that follows a patron's message if it suggests that they are in
+// danger, or "". There is none once staff have called for help.
+func LineWarning(r desk.Reader, l *desk.Line) string {
+	if l.From != desk.FromPatron || l.Kind != desk.TextLine || !danger.InText(l.Text) {
+		return ""
+	}
+	if _, err := r.Urgent(l.Chat); err == nil {
+		return ""
+	}
+	return DangerPrefix + "please read that message carefully. To call for help without the patron knowing: !urgent"
 }
 
 // warnsOfDanger reports whether the event asks staff to attend to a patron who may be in danger.

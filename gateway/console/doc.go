@@ -29,8 +29,7 @@
 // late or is too long is held: the desk stores it (desk.HoldText) and the sender is asked what to
 // do. Text typed in a ticket goes into the sender's draft, and only !send emails it.
 //
-// A message that starts with a command's name is held unless the command's prose rule accepts it,
-// so a new command is guarded by default (see guard.go).
+// guard.go has the rule for a line that starts with a command's name but lacks the "!".
 //
 // Each call proposes at most one command with the stanza's idempotency key. Holding a refused line
 // uses no key, and messages to several colleagues use derived keys.

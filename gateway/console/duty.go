@@ -102,6 +102,9 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 		return "You aren't on the rota now: no chats ring for you." + unattendedText(r) + openChatsText(r, me)
 	}
 
+	if r.StandbyLapsed() {
+		return "You are offline, because a chat rang on your phone and was not claimed. To go back online: !on."
+	}
 	return "You are offline: you have no XMPP client or staff page open."
 }
 

@@ -269,6 +269,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			eventView.ownMail, hasValue(string(desk.OutDeferred))),
 	),
 
+	desk.WakeMissed:   standbyLapsedText,
 	desk.DutyChanged:  dutyChangedText,
 	desk.ShiftOffered: shiftOfferedText,
 	desk.ShiftAnswered: firstText(

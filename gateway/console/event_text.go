@@ -115,6 +115,14 @@ func missedListText(v eventView) string {
 	return missedDangerWarning(v.r) + strings.Join(parts, " ")
 }
 
+func standbyLapsedText(v eventView) string {
+	if !v.byMe() || !v.r.StandbyLapsed() {
+		return ""
+	}
+	return v.expand("Chat $ref was not claimed in time, so your phone no longer keeps you online.") +
+		v.hint(" To go back online: !on, or !on 2h outside a rota shift.")
+}
+
 func dutyChangedText(v eventView) string {
 	if !v.byMe() {
 		return ""
@@ -124,6 +132,10 @@ func dutyChangedText(v eventView) string {
 	}
 
 	state := desk.DutyState(v.e.Value)
+	if state == desk.DutyGone && v.r.StandbyLapsed() {
+		return "" // see standbyLapsedText
+	}
+
 	text := dutyText(v.r, v.me, state, desk.Time(v.e.Ref), v.e.At)
 	if back, ok := dutySteps[state]; ok {
 		text += v.hint(" " + back.String())

@@ -4,6 +4,7 @@ package console
 
 import (
 	"context"
+	"regexp"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -17,6 +18,14 @@ type staffFAQs interface {
 }
 
 const staffOnlyMark = "[Staff only] "
+
+// staffOnlyMarkRE matches staffOnlyMark, even if quoting has rewrapped it.
+var staffOnlyMarkRE = regexp.MustCompile(`\[Staff[\s>]+only\]`)
+
+func quotesStaffFAQ(text string) bool { return staffOnlyMarkRE.MatchString(text) }
+
+// quotesStaffText reports whether text quotes a note or a staff-only FAQ.
+func quotesStaffText(text string) bool { return quotesNote(text) || quotesStaffFAQ(text) }
 
 // faqLabel returns a search hit's question for a list.
 func faqLabel(h desk.FAQHit) string {

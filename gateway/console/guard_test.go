@@ -3,7 +3,6 @@
 package console
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,65 +11,18 @@ import (
 	"refdesk/gateway/wording"
 )
 
-var (
-	// helpExampleRE matches from a !command in a help text to the end of its clause.
-	helpExampleRE = regexp.MustCompile(`![a-z](?:[^!.,;()]|\.\w)*`)
-
-	// helpProseRE matches the words with which help texts continue after an example.
-	helpProseRE = regexp.MustCompile(` (or|and|to|for|on its|there|adds|picks|moves|sends|previews|lists|uses|searches|stops|sets|clears|cancels|leaves|shows|removes|asks|then)( .*|$)`)
-)
-
-// helpExamples returns a command's examples and its synopses with sample values, without "!".
-func helpExamples(cmd *command) (out []string) {
-	for _, clause := range helpExampleRE.FindAllString(cmd.longHelp, -1) {
-		out = append(out, helpProseRE.ReplaceAllString(strings.TrimSpace(clause[1:]), ""))
-	}
-
-	values := strings.NewReplacer("[", "", "]", "", "42", "1", "TAGS", "renewals", "TAG", "renewals",
-		"WHO", "ben", "COLLEAGUE", "ben", "DEPARTMENT", "digital", "EMAIL", "mia@example.org", "MINUTES", "3",
-		"NAME", "greeting", "NUMBER", "1", "COMMAND", "close", "DAY", "friday", "WORDS", "late fees",
-		"REASON", "very rude", "QUESTION", "where is the key", "TEXT", "found the map", "CORRECTION", "we close at 5", "N", "3")
-	for _, atBot := range []bool{false, true} {
-		synopsis, _, _ := strings.Cut(cmd.usage(atBot)[1:], "|")
-		out = append(out, values.Replace(synopsis))
-	}
-	return out
-}
-
-func TestHelpExamplesWithoutBangAreHeld(t *testing.T) {
-	s, c := newClaimedDesk(t)
-	c.grammar = c.sharedGrammar
-
-	n := 0
-	for _, cmd := range c.grammar.table {
-		for _, example := range helpExamples(&cmd) {
-			if named := c.grammar.byName[example]; named != nil && named.needsArgs {
-				continue // a cross-reference
-			}
-
-			for _, body := range []string{example, wording.Capital(example), wording.Capital(example) + ".", "Thanks! !" + example} {
-				n++
-				if a := handle(t, c, chatInput("sally", body, n)); !a.Held {
-					t.Errorf("%q: got posted %v and %q, want it held", body, a.Posted, a.Text)
-				}
-				s.expireHeld("sally")
-			}
-		}
-	}
-}
-
 func TestPhoneKeyboardDoesNotLeakCommands(t *testing.T) {
 	s, c := newClaimedDesk(t)
 	n := 0
 	for _, typed := range []string{
 		"urgent she says she will hurt herself", "urgent the man at PC 4 has a knife", "urgent this is about self-harm",
 		"note she owes fines", "note the account is blocked", "note that she owes fines", "note: that account is blocked",
-		"n owes fines", "ban the same troll as yesterday", "dismiss a prank", "ticket the account is in arrears",
+		"n owes fines", "ban the same troll as yesterday", "dismiss a prank", "ticket patron is in arrears",
 		"ask the scanner is broken who can fix it", "ask about the fines on this account", "ask this guy keeps swearing",
 		"ask how do I waive a fine", "ask the account looks hacked, any ideas", "ask it looks like fraud",
-		"transfer ben is better with rude people", "transfer bob rude and abusive", "transfer to bob abusive caller",
-		"assign bob fraud or theft", "record phone complaint is about fines", "search her fines",
-		"close renewals", "name Mia Okafor", "lookup Ada Quill", "email mia@example.org", "redact 4711", "off 30 min",
+		"transfer ben is better with rude people", "transfer to digital abusive caller", "wrong we close at 5",
+		"assign ben fraud or theft", "note that this user has been warned", "search her fines",
+		"close renewals", "lookup Ada Quill", "email mia@example.org", "redact 4711", "off 2h",
 	} {
 		for _, body := range []string{typed, wording.Capital(typed), wording.Capital(typed) + ". "} {
 			n++
@@ -85,11 +37,9 @@ func TestPhoneKeyboardDoesNotLeakCommands(t *testing.T) {
 func TestPrivateRemarksAreHeld(t *testing.T) {
 	s, c := newClaimedDesk(t)
 	for i, body := range []string{
-		"Note that Mia already owes 40 pounds.", "note that mia's card is blocked", "Search Mia overdue",
+		"Note that Mia already owes 40 pounds.", "note that mia's card is blocked",
 		"Ask for Mia to be blocked.", "Lookup the account for Mia",
-		"Transfer this one to Ben, very rude.", "Assign it to digital", "Handover my chats to Ben.",
-		"close timewaster", "Close as spam.", "tag complaint, abusive", "Close this, he is gone",
-		"Release this one, she is awful", "urgent questions about overdose",
+		"Close, he is gone", "One moment.\nNote the account is blocked", "urgent questions about overdose",
 		"urgnet she will hurt herself", "noet he is lying", "(note: she owes fines)", "note.she owes fines",
 		"One moment.\nurgent he mentions pills", "@ben can you take this one", "@Ben, the troll is back",
 	} {
@@ -104,7 +54,7 @@ func TestNewCommandIsGuardedByDefault(t *testing.T) {
 	_, c := newClaimedDesk(t)
 	c.grammar = newGrammar(append(slices.Clone(commands), command{name: "flag", args: "REASON"}))
 
-	for i, body := range []string{"flag", "flag abusive", "Flag the account for fraud.", "Bye !flag"} {
+	for i, body := range []string{"flag", "flag 2", "Flag this patron for fraud.", "Bye !flag"} {
 		if a := handle(t, c, chatInput("sally", body, i)); !a.Held {
 			t.Errorf("%q: got %+v, want it held", body, a)
 		}
@@ -158,5 +108,49 @@ func TestTicketHitShowsSubjectOnce(t *testing.T) {
 		if got := hitEntry(hit, 0).label; strings.Count(got, subject) != 1 {
 			t.Errorf("got %q, want the subject once", got)
 		}
+	}
+}
+
+func TestBareSendDoesNotDeliverAbandonedRemark(t *testing.T) {
+	const remark = "note this user has been warned"
+	for _, next := range []string{"Let me check.", "!" + remark} {
+		s, c := newClaimedDesk(t)
+		s.admin(&desk.RaiseLevel{Level: desk.Level})
+		handle(t, c, chatInput("sally", remark, 1))
+		handle(t, c, chatInput("sally", next, 2))
+
+		a := handle(t, c, chatInput("sally", "!send", 3))
+		if slices.Contains(s.staffTexts(1), remark) || len(a.Next) != 1 || a.Next[0].Command != "!send held 1" {
+			t.Fatalf("after %q: got %+v, want the remark listed and not sent", next, a)
+		}
+
+		a = handle(t, c, chatInput("sally", "!send held 1", 4))
+		if !slices.Contains(s.staffTexts(1), remark) || !strings.Contains(a.Text, remark) {
+			t.Errorf("after %q: got %+v, want the remark sent and quoted", next, a)
+		}
+	}
+}
+
+func TestQuotedStaffFAQIsHeld(t *testing.T) {
+	_, c := newClaimedDesk(t)
+	for i, body := range []string{"> [Desk] [Staff only] Door code?\n> 4711\nTry this", "> [Staff\n> only] 4711\nHere"} {
+		if a := handle(t, c, chatInput("sally", body, i)); !a.Held || !ShowsNote(body) {
+			t.Errorf("%q: got %+v, want it held", body, a)
+		}
+	}
+}
+
+func TestReleaseInTicketOnlyAddsToDraft(t *testing.T) {
+	s, c := newClaimedDesk(t)
+	addTicket3(s)
+
+	var a Answer
+	for i, body := range []string{"note she owes fines", "Hello", "!1", "Note that we close at 5.", "!1", "!1", "!reply"} {
+		in := chatInput("sally", body, i)
+		in.Place = Place{Ticket: 3}
+		a = handle(t, c, in)
+	}
+	if want := ":\nHello\nNote that we close at 5."; !strings.HasSuffix(a.Text, want) || s.countMails(3) != 0 {
+		t.Errorf("got %q and %d emails, want the unsent draft %q", a.Text, s.countMails(3), want)
 	}
 }

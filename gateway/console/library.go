@@ -22,7 +22,6 @@ func libraryCommands() []command {
 			help:      "sends a correction to the partner who answered your patron",
 			longHelp:  "They get a direct message from you, and it is saved as a note in the chat.",
 			minRole:   desk.RoleOperator,
-			prose:     followedBy("link sorry", "window", "chat"),
 			scope:     scopeChat,
 			needsArgs: true,
 			appliesTo: func(chat *desk.Chat, me string) bool {
@@ -38,7 +37,6 @@ func libraryCommands() []command {
 			label:     "Move a ticket to another library",
 			help:      "moves a ticket to a partner if the patron asked the wrong library",
 			minRole:   desk.RoleLead,
-			prose:     asVerbOrNoun,
 			scope:     scopeChat,
 			needsArgs: true,
 			fields:    staticFields(textField("The partner's department", true)),

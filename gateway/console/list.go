@@ -26,6 +26,7 @@ const (
 	lineList                      // lines of a chat
 	ticketList                    // tickets, picked by their own numbers
 	hitList                       // search results
+	heldList                      // a text that was kept out of a draft
 )
 
 // listEntry is one item of a numbered list.

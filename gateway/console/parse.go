@@ -5,7 +5,6 @@ package console
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
 )
 
 // inputKind classifies a message body.
@@ -19,7 +18,7 @@ const (
 	kindPick                       // !N
 	kindMenu                       // a bare !
 	kindHeld                       // probably a mistyped command; see holdReason
-	kindAmbiguous                  // maybe a command without "!"; disambiguate makes it kindHeld or kindText
+	kindAmbiguous                  // a bare number; disambiguate makes it kindHeld or kindText
 )
 
 // The reasons for holding a text, also used as desk.HoldText.Why.
@@ -47,15 +46,13 @@ const (
 type parsedInput struct {
 	kind       inputKind
 	text       string   // the text to send to the patron; "" at the bot
-	cmd        *command // set for kindCommand and kindAmbiguous
+	cmd        *command // set for kindCommand
 	args       string   // the text after the command name
 	chat       uint64   // at the bot: the chat named before the command, "42 tag renewals"
 	bareNumber bool     // at the bot: nothing but a number
-	number     int      // set for kindPick, and for a bare number (kindAmbiguous with nil cmd)
+	number     int      // set for kindPick and kindAmbiguous
 	holdReason string   // set for kindHeld
 	word       string   // the actual or suspected command name
-	typedName  string   // for kindAmbiguous: the command name as typed
-	sentence   bool     // for kindAmbiguous: the command name starts an ordinary sentence
 	weak       bool     // held only as a precaution: the text may merely mention a command
 }
 
@@ -87,11 +84,11 @@ func (g *grammar) known(word string) bool {
 	return g.byName[word] != nil || slices.Contains(reservedWords, word)
 }
 
-// parse classifies a message body without reading desk state. If the result depends on that state,
-// it returns kindAmbiguous.
+// parse classifies a message body without reading desk state. Text for the patron must
+// then pass disambiguate.
 func (g *grammar) parse(body string, bot, reply bool) parsedInput {
 	p := g.classify(body, bot, reply)
-	if !bot && p.kind != kindPick && quotesNote(p.text) {
+	if !bot && p.kind != kindPick && quotesStaffText(p.text) {
 		return parsedInput{kind: kindHeld, text: p.text, holdReason: holdQuotedNote}
 	}
 
@@ -203,70 +200,20 @@ func (g *grammar) parsePlain(body, trimmed string, reply bool) parsedInput {
 		return g.parseSlash(body, after)
 	}
 
-	tok, rest := g.cutName(trimmed)
+	tok, rest := cutWord(trimmed)
 	word := normalizeWord(tok)
 	if n, ok := parseNumber(word); ok && rest == "" {
 		return parsedInput{kind: kindAmbiguous, text: body, number: n}
 	}
 
-	ambiguous := func(cmd *command, word, rest string) parsedInput {
-		return parsedInput{kind: kindAmbiguous, text: body, cmd: cmd, args: rest, word: word, typedName: tok}
-	}
-
 	bare := strings.ReplaceAll(word, "!", "")
-	stripped := strings.TrimLeft(bare, bangTypos)
-	cmd := g.byName[word]
-	switch {
-	case stripped == "": // "1 note he …": a mistyped "!" followed by a space
-		next, more := cutWord(rest)
-		if cmd := g.byName[normalizeWord(next)]; cmd != nil && utf8.RuneCountInString(bare) == 1 {
-			p := ambiguous(cmd, cmd.name, more)
-			p.typedName = next
-			return p
+	name := strings.TrimLeft(bare, bangTypos)
+	if wrongKey := name != bare; wrongKey { // "1note", ".close"
+		if name, _, _ = strings.Cut(name, ":"); g.known(name) {
+			return parsedInput{kind: kindHeld, text: body, holdReason: holdMissingBang, word: name}
 		}
-	case bare != word && g.byName[bare] != nil: // "note! he …", but "Wait! I have it."
-		return ambiguous(g.byName[bare], bare, rest)
-	case stripped != bare && g.byName[stripped] != nil: // "1note", ".close"
-		return ambiguous(g.byName[stripped], stripped, rest)
-	case stripped != bare && slices.Contains(reservedWords, stripped):
-		return parsedInput{kind: kindHeld, text: body, holdReason: holdMissingBang, word: stripped}
-	case cmd != nil:
-		p := ambiguous(cmd, cmd.name, rest)
-		p.sentence = cmd.startsSentence(tok, rest)
-		if cmd.freeText && strings.HasSuffix(tok, ":") && rest != "" {
-			p.kind = kindHeld
-			p.holdReason = holdMissingBang
-		}
-		return p
 	}
-
 	return parsedInput{kind: kindText, text: body}
-}
-
-// cutName is like cutWord, but also splits a command name from text that follows without a space,
-// as in "note:she is upset".
-func (g *grammar) cutName(text string) (tok, rest string) {
-	tok, rest = cutWord(text)
-	i := strings.IndexAny(tok, ":,;!")
-	if i < 2 || g.byName[normalizeWord(tok[:i])] == nil || plainWord(tok[i:]) == "" { // "C:" is a drive
-		return tok, rest
-	}
-	return tok[:i+1], text[i+1:]
-}
-
-// startsSentence reports whether the command name is the start of an ordinary sentence, as in "Note
-// that we close at 5".
-func (cmd *command) startsSentence(tok, rest string) bool {
-	if strings.HasSuffix(tok, ":") || (phrase{rest: rest}).mentions(thirdPerson...) {
-		return false
-	}
-
-	word := normalizeWord(tok)
-	next, _ := cutWord(rest)
-	if word == cmd.proseAlias {
-		return isCapitalised(tok) && !strings.Contains(next, ":")
-	}
-	return cmd.textIfFollowedBy != "" && word == cmd.name && normalizeWord(next) == cmd.textIfFollowedBy
 }
 
 // parseQuote parses a body that starts with ">". A single line ">>text" is a note; a quotation without

@@ -109,12 +109,7 @@ func addSeeds(f *testing.F) {
 func FuzzParse(f *testing.F) {
 	addSeeds(f)
 	g := newGrammar(commands)
-	v := vocabulary{
-		tags:       []string{"renewals", "opening hours"},
-		recipients: []string{"ben", "ben okoro"},
-		isCommand:  g.known,
-		waiting:    map[uint64]bool{2: true},
-	}
+	tags := []string{"renewals", "opening hours"}
 
 	f.Fuzz(func(t *testing.T, body string, reply bool) {
 		body = normalizeBody(body)
@@ -129,14 +124,13 @@ func FuzzParse(f *testing.F) {
 			t.Errorf("%q is held and doesn't say why", body)
 		}
 
-		if p.cmd != nil {
-			p.cmd.plausibleArgs(p.args, v)
-		}
+		_, rest := cutLeadingWord(body)
+		startsWithArgument(rest, tags)
 		if q := g.parse(body, true, reply); q.kind == kindText && q.text != "" {
 			t.Errorf("%q at the bot became text", body)
 		}
 
-		splitTags(p.args, v.tags, func(n int) (string, bool) { return "renewals", n == 1 })
+		splitTags(p.args, tags, func(n int) (string, bool) { return "renewals", n == 1 })
 		splitFreeTags(p.args, nil)
 		matchRecipient(p.args, []*desk.Staff{{Account: "ben", Name: "Ben Okoro"}}, []desk.DepartmentView{{ID: "digital", Name: "Digital Learning"}})
 	})

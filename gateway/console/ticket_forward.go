@@ -24,14 +24,6 @@ func (c *Console) IsOwnAddress(ctx context.Context, address string) bool {
 	return c.opts.IsOwnAddress != nil && c.opts.IsOwnAddress(ctx, address)
 }
 
-func looksLikeForward(args string, _ vocabulary) bool {
-	if first, rest := cutWord(args); isNumber(first) {
-		args = rest
-	}
-	to, _ := cutAddresses(args)
-	return len(to) > 0
-}
-
 // cutAddresses splits off the email addresses at the start of args, after an optional "to".
 func cutAddresses(args string) (addresses []string, text string) {
 	if first, rest := cutWord(args); normalizeWord(first) == "to" {

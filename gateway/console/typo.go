@@ -20,18 +20,16 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 	}
 
 	escaped := strings.HasPrefix(p.text, "!")
-	isDraft := cc.in.Place.Ticket != 0 // it reaches nobody without !send
-	if p.kind != kindText || escaped || isDraft {
+	if p.kind != kindText || escaped {
 		return p
 	}
-
-	word, found := cc.grammar.findRemark(p.text)
-	if !found && cc.startsWithMention(p.text) {
-		word = "note"
-		found = true
+	if held, ok := cc.guard(p.text); ok {
+		return held
 	}
-	if found {
-		return parsedInput{kind: kindHeld, text: p.text, holdReason: holdMissingBang, word: word, weak: true}
+
+	isDraft := cc.in.Place.Ticket != 0 // it reaches nobody without !send
+	if !isDraft && cc.startsWithMention(p.text) {
+		return parsedInput{kind: kindHeld, text: p.text, holdReason: holdMissingBang, word: "note", weak: true}
 	}
 	return p
 }
@@ -62,64 +60,21 @@ func (cc *commandContext) patronNameWords() []string {
 
 // resolveAmbiguous turns kindAmbiguous into kindHeld or kindText.
 func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
-	typed := phrase{name: p.typedName, rest: p.args, here: cc.in.Place.number(), patron: cc.patronNameWords()}
-	v := cc.vocabulary()
-	l := cc.currentList()
-	p.kind = kindText
-	switch {
-	case p.sentence && !typed.isAboutPatron():
-	case p.cmd == nil && l != nil && l.has(p.number):
-		p.kind = kindHeld
+	number := uint64(p.number)
+	claimable := get(cc, func(r desk.Reader) bool {
+		return slices.ContainsFunc(chatsIn(r, desk.Waiting, desk.Missed), func(c *desk.Chat) bool { return c.Number == number })
+	})
+
+	p.kind = kindHeld
+	switch l := cc.currentList(); {
+	case l != nil && l.kind != heldList && l.has(p.number):
 		p.holdReason = holdListNumber
-	case p.cmd == nil && uint64(p.number) != cc.in.Place.number() && v.waiting[uint64(p.number)]:
-		p.kind = kindHeld
+	case claimable && number != cc.in.Place.number():
 		p.holdReason = holdChatNumber
-	case p.cmd != nil && p.cmd.plausibleArgs(p.args, v):
-		p.kind = kindHeld
-		p.holdReason = holdMissingBang
-	case p.cmd != nil && !p.cmd.isProse(typed):
-		p.kind = kindHeld
-		p.holdReason = holdMissingBang
-		p.weak = true
+	default:
+		p.kind = kindText
 	}
-
 	return p
-}
-
-// vocabulary loads the valid command arguments for the current chat or ticket.
-func (cc *commandContext) vocabulary() vocabulary {
-	v := vocabulary{isCommand: cc.grammar.known, waiting: map[uint64]bool{}}
-	if g := cc.taggable(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket}); g != nil {
-		v.tags = slices.Concat(g.applied, g.allowed)
-		v.anyTag = len(g.allowed) == 0
-	}
-	cc.view(func(r desk.Reader) error { return v.read(r, cc.me(), cc.now) })
-	return v
-}
-
-// read loads the parts of the vocabulary that don't depend on the chat or ticket.
-func (v *vocabulary) read(r desk.Reader, me string, now desk.Time) error {
-	for _, p := range r.StaffList() {
-		v.recipients = append(v.recipients, namesOf(p)...)
-	}
-
-	for _, d := range r.Departments(now) {
-		v.recipients = append(v.recipients, d.ID, foldName(d.Name))
-	}
-
-	replies, err := r.Canned(me)
-	if desk.IgnoreHidden(err) != nil {
-		return err
-	}
-
-	for _, canned := range replies {
-		v.canned = append(v.canned, canned.Name)
-	}
-
-	for _, chat := range chatsIn(r, desk.Waiting, desk.Missed) {
-		v.waiting[chat.Number] = true
-	}
-	return nil
 }
 
 // explainTypo returns a clause that explains why p looks like a mistyped command, and suggested
@@ -137,7 +92,14 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 			[]Step{asText}
 	case holdQuote:
 		return "is this a quotation or a note?", []Step{asText, cc.formStep("Write a note", "note", 0, "TEXT")}
+	case holdMissingBang:
+		if !cc.grammar.known(p.word) { // only a consortium has !wrong
+			return "it begins like a remark for colleagues.", []Step{asText}
+		}
 	case holdQuotedNote:
+		if quotesStaffFAQ(p.text) {
+			return "your text quotes an FAQ that only staff see.", []Step{asText}
+		}
 		return quotedNoteReason, []Step{asText}
 	case holdNoteReply:
 		return replyReasons[p.holdReason], []Step{cc.formStep("Write a note", "note", 0, "TEXT"), asText}
@@ -178,10 +140,31 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 	return a.withSteps(next...)
 }
 
-// refuseTypo rejects a suspected mistyped command in a ticket. Only chats can hold text.
+// refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
+// !send would email the draft.
 func (cc *commandContext) refuseTypo(p parsedInput) Answer {
-	why, next := cc.explainTypo(p, cc.formStep("Add it anyway", "reply", 0, "TEXT"))
+	release := Step{Label: "Add it anyway", Command: "!1"}
+	if p.holdReason == holdListNumber { // the current list is still needed
+		release.Command = fmt.Sprint("!reply ", p.number)
+	} else {
+		cc.withList(&numberedList{
+			kind:    heldList,
+			target:  cc.in.Place.Ticket,
+			entries: []listEntry{{command: "reply", args: p.text}},
+		}, Answer{})
+	}
+
+	why, next := cc.explainTypo(p, release)
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
+}
+
+// dropHeldList forgets a text that refuseTypo kept before the current message, so that a later "!1"
+// cannot add an abandoned remark.
+func (cc *commandContext) dropHeldList(before *numberedList) {
+	key := listKey{cc.me(), cc.in.Place}
+	if l, ok := cc.lists.Peek(key); ok && l == before && l.kind == heldList && cc.err == nil {
+		cc.lists.Remove(key)
+	}
 }
 
 // withBang prefixes a command name with "!", except for ">>".

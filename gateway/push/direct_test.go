@@ -35,6 +35,7 @@ func (p *fixture) sleepingBrowser() *fakeService {
 		p.t.Fatal(err)
 	}
 
+	p.do(desk.StaffActor("ben", id), &desk.SetDuty{On: true, For: time.Hour})
 	p.do(p.s.node, &desk.CloseSession{ID: id})
 	return service
 }

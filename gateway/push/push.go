@@ -36,7 +36,6 @@ const (
 	sendTimeout     = 10 * time.Second
 	messageTTL      = time.Minute      // the push service drops undelivered messages after this
 	minRingInterval = 10 * time.Second // minimum time between notifications for one chat
-	maxConcurrency  = 8                // concurrent requests to push services
 )
 
 // Config configures a Sender.
@@ -58,7 +57,6 @@ type Sender struct {
 	client *http.Client
 
 	lastRing map[uint64]desk.Time // by chat number; accessed only by ring
-	sem      chan struct{}
 	wg       sync.WaitGroup
 	failures failureLog
 }
@@ -73,7 +71,6 @@ func New(cfg Config, store desk.Store, leader desk.Leader) *Sender {
 		node:     desk.NodeActor(cfg.Node),
 		client:   egress.NewClient(sendTimeout, func(netip.Addr) bool { return cfg.Near }),
 		lastRing: map[uint64]desk.Time{},
-		sem:      make(chan struct{}, maxConcurrency),
 	}
 }
 
@@ -151,7 +148,8 @@ func (s *Sender) callForHelp(ctx context.Context, e desk.Event) {
 	s.push(ctx, e, desk.Reader.PushesForHelp, m)
 }
 
-// push sends m asynchronously to the subscriptions that recipients selects for e.
+// push sends m asynchronously to the subscriptions that recipients selects for e. Requests share no
+// queue, so that a slow service delays only its own.
 func (s *Sender) push(
 	ctx context.Context, e desk.Event, recipients func(desk.Reader, uint64, desk.Time) []*desk.PushBrowser, m message,
 ) {
@@ -173,9 +171,6 @@ func (s *Sender) push(
 
 	for _, b := range browsers {
 		s.wg.Go(func() {
-			s.sem <- struct{}{}
-			defer func() { <-s.sem }()
-
 			err := s.send(ctx, key, b, m)
 			if ctx.Err() != nil {
 				return

@@ -73,7 +73,7 @@ func (s *XMPPSender) handle(ctx context.Context, e desk.Event) {
 		s.failures.reset()
 	case e.Kind == desk.DeviceChanged:
 		s.forgetIfRevoked(ctx, desk.PushDevice{Account: e.Staff, Device: e.Value})
-	case e.Kind == desk.ChatRang, e.Kind == desk.TransferOffered, e.Kind == desk.MessageSent,
+	case e.Kind == desk.ChatRang, e.Kind == desk.TransferOffered, e.Kind == desk.MessageSent, e.Kind == desk.WakeMissed,
 		mayBeFromPatron(e), e.IsHelpCall():
 		s.notify(ctx, e)
 	}
@@ -137,15 +137,18 @@ func (s *XMPPSender) takeBatch(domain string) []*desk.PushDevice {
 	return batch
 }
 
-// drain sends a domain's queued notifications, one stream at a time.
+// drain sends a domain's queued notifications. It does not wait for responses, so that a slow one
+// delays no other device. batchInterval and streamTimeout limit the number of open streams.
 func (s *XMPPSender) drain(ctx context.Context, domain string) {
 	for batch := s.takeBatch(domain); len(batch) > 0; batch = s.takeBatch(domain) {
-		results, _ := s.publish(ctx, domain, batch)
-		for i, d := range batch {
-			if ctx.Err() == nil {
-				s.settle(ctx, d, results[i])
+		s.wg.Go(func() {
+			results, _ := s.publish(ctx, domain, batch)
+			for i, d := range batch {
+				if ctx.Err() == nil {
+					s.settle(ctx, d, results[i])
+				}
 			}
-		}
+		})
 		lifetime.Sleep(ctx, batchInterval)
 	}
 }

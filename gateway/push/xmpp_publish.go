@@ -104,14 +104,22 @@ func notification(enable *element.Element) s2s.Request {
 // settle records the outcome of a notification, and deletes a registration that its service no
 // longer knows.
 func (s *XMPPSender) settle(ctx context.Context, d *desk.PushDevice, err error) {
-	if errors.Is(err, s2s.Refusal{Condition: stanza.ItemNotFound}) || errors.Is(err, s2s.Refusal{Condition: stanza.Gone}) {
-		err = errors.Join(err, s.remove(ctx, d))
+	if refusal, ok := errors.AsType[s2s.Refusal](err); ok && isDeadToken(refusal) {
+		s.cfg.Log.Info("removing a push registration that its service rejects", "staff", d.Account, "device", d.Device, "err", err)
+		err = s.remove(ctx, d)
 	}
 	if err != nil {
 		err = fmt.Errorf("%s: %w", d.Domain, err)
 		s.cfg.Log.Warn("XMPP push notification failed", "staff", d.Account, "device", d.Device, "err", err)
 	}
 	s.failures.record(d.ID(), d.Account, err, time.Now())
+}
+
+// isDeadToken reports whether a registration will never work again. Monal's service says so with
+// policy-violation, which other servers use, as a temporary error, for rate limits.
+func isDeadToken(r s2s.Refusal) bool {
+	conditions := []stanza.Condition{stanza.ItemNotFound, stanza.Gone, stanza.PolicyViolation}
+	return !r.Temporary && slices.Contains(conditions, r.Condition)
 }
 
 // Problem describes delivery failures for an admin, or returns "" if there are none.

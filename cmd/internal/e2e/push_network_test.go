@@ -189,7 +189,12 @@ func connectPushService(t *testing.T, domain string) *pushService {
 			s.mu.Unlock()
 
 			rest := "type='result'>"
-			if publishedNode(iq) == "blocked" {
+			switch publishedNode(iq) {
+			case "slow":
+				continue
+			case "dead":
+				rest = "type='error'><error type='cancel'><policy-violation xmlns='urn:ietf:params:xml:ns:xmpp-stanzas'/></error>"
+			case "blocked":
 				rest = "type='error'><error type='cancel'><forbidden xmlns='urn:ietf:params:xml:ns:xmpp-stanzas'/></error>"
 			}
 			fmt.Fprintf(conn, "<iq from='%s' to='%s' id='%s' %s</iq>", domain, iq.Attr("from"), iq.Attr("id"), rest)

@@ -57,7 +57,7 @@ func (g *pushRig) awaitPushLevel() {
 	testenv.Eventually(g.t, "the desk has reached a feature level with push", func() bool {
 		var status struct{ Level uint64 }
 		out, _ := testenv.Command(g.program, "status", "--json", "--dir", g.nodes[0].dir).Output()
-		return json.Unmarshal(out, &status) == nil && status.Level >= 7
+		return json.Unmarshal(out, &status) == nil && status.Level >= 8
 	})
 }
 
@@ -117,6 +117,60 @@ func (p pushPhone) await(pattern string) {
 	}
 }
 
+func (p pushPhone) goOnline() {
+	p.T.Helper()
+	p.Send(xmpptest.Message(pushBot, "on", "!on 2h"))
+	p.await("You are online for")
+}
+
+// Ana's phone behaves like Monal: it answers a notification by connecting, with nobody looking.
+func TestUnattendedPhoneClosesChat(t *testing.T) {
+	requireCapabilities(t, "netns")
+	requireProsody(t)
+	program := isolateNetwork(t)
+	if program == "" {
+		return
+	}
+
+	g := newPushRig(t, program)
+	g.admin("settings", "xmpp.push", "on")
+	sleep := func(phone pushPhone, node string) {
+		phone.enable("bidi.push.test", node, "result")
+		_ = phone.Conn.Close()
+	}
+
+	ana := g.signIn("ana")
+	ana.goOnline()
+	sleep(ana, "slow")
+	if err := newPatron([]string{"http://localhost:8080"}, 0).open(t.Context(), "maps", "Where is the atlas?"); err != nil {
+		t.Fatal(err)
+	}
+	g.bidi.await(t, "slow")
+
+	t.Log("a dead token is removed while the service has yet to answer about Ana")
+	ben := g.signIn("ben")
+	sleep(ben, "dead")
+	ana = g.signIn("ana")
+	ana.enable("bidi.push.test", "awake", "result")
+	ana.Send(xmpptest.Message("ben@desk.test", "direct", "Lunch?"))
+	g.bidi.await(t, "dead")
+	g.awaitOutput("has no device", "push", "test", "ben")
+	out, _ := testenv.Command(g.program, "status", "--dir", g.nodes[0].dir).CombinedOutput()
+	if strings.Contains(string(out), "policy-violation") {
+		t.Errorf("got status %s, want no problem with the dead token", out)
+	}
+
+	t.Log("at the deadline she is told, and connecting again does not bring her back")
+	ana.await("Chat 1 was not claimed in time")
+	sleep(ana, "lapsed")
+	ana = g.signIn("ana")
+	ana.Send(xmpptest.Message(pushBot, "status", "!status"))
+	ana.await("(?s)You are offline, because a chat rang.*Maps.*closed")
+
+	ana.goOnline()
+	ana.await("(?s)^desk@.*atlas")
+}
+
 // Each step registers another node, so that a late notification cannot satisfy the next step.
 func TestXMPPPushThroughProsody(t *testing.T) {
 	requireCapabilities(t, "netns")
@@ -131,6 +185,7 @@ func TestXMPPPushThroughProsody(t *testing.T) {
 	checkPushSetup(g, ana)
 
 	t.Log("a ring wakes the only librarian, who claims the chat")
+	ana.goOnline()
 	ana.enable("bidi.push.test", "ring", "result")
 	_ = ana.Conn.Close()
 	patron := newPatron([]string{"http://localhost:8080"}, 0)
@@ -150,6 +205,7 @@ func TestXMPPPushThroughProsody(t *testing.T) {
 
 	t.Log("a transfer wakes a colleague, through a service without XEP-0288")
 	ben := g.signIn("ben")
+	ben.goOnline()
 	ben.enable("oneway.push.test", "transfer", "result")
 	_ = ben.Conn.Close()
 	ana.Send(xmpptest.Message("c1@chat.desk.test", "transfer", "!transfer ben"))

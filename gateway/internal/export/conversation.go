@@ -273,7 +273,7 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 
 func entryMessage(e *desk.TicketEntry) Message {
 	m := Message{
-		At:   e.At.Std().UTC(),
+		At:   e.WrittenAt().Std().UTC(),
 		From: e.From,
 		By:   cmp.Or(e.By, e.Email),
 		Kind: string(e.Kind),

@@ -116,6 +116,49 @@ func TestBrowserWrapUpInOpenedChat(t *testing.T) {
 	s.checkLayout("wrap-up-chat-page")
 }
 
+func TestBrowserWrapUpAsSoonAsPatronLeaves(t *testing.T) {
+	v := newLive(t)
+	s := newScreen(t, v)
+	s.signIn("ana")
+	for i, name := range []string{"Sofia Nguyen", "Elif Kaur", "Jo"} {
+		patron := fmt.Sprint("p", i+1)
+		n := v.openChat(patron, name, "Are renewals possible by phone?")
+		v.do("ana", &desk.ClaimChat{Chat: n})
+		v.do("ana", &desk.PostLine{Chat: n, Text: "Yes, on weekdays."})
+	}
+	v.doAsPatron("p2", &desk.SetContact{Chat: 2, Email: "elif@patron.test"})
+
+	s.waitFor(`all("#list-mine li").length === 3`)
+	s.click(`#list-mine [data-chat="1"]`)
+	s.waitFor(`$("#pane-name").textContent === "Sofia Nguyen" && $("#pane-wrap-up").hidden`)
+	for n := range uint64(3) {
+		v.doAsPatron(fmt.Sprint("p", n+1), &desk.LeaveChat{Chat: n + 1})
+	}
+	s.waitFor(`!$("#pane-wrap-up").hidden`)
+	s.checkLayout("wrap-up-left")
+	s.run(`$("#pane-follow-up").click()`)
+	s.waitFor(`document.body.textContent.includes("Chat 1 is listed under Missed chats")`)
+
+	s.open("/sign-out/chats")
+	s.waitFor(`all("#wrap-up li").length === 2`)
+	s.checkLayout("wrap-up-left-end-shift")
+	s.click("#wrap-up-2 [value=followup]")
+	s.waitFor(`!$("#hand-over-2") && $("#told").textContent.includes("continues in ticket 4")`)
+	s.click("#wrap-up-3 [data-tag=renewals]")
+	s.click("#wrap-up-3 [value=close]")
+	s.waitFor(`!$("#hand-over-3")`)
+
+	v.read(func(r desk.Reader) error {
+		if missed := r.MissedPage("", desk.PageRequest{Limit: 5}).Rows; len(missed) != 1 || missed[0].Number != 1 {
+			t.Errorf("got missed chats %+v, want chat 1", missed)
+		}
+		return nil
+	})
+	if v.readTicket(4).WaitingSince == 0 {
+		t.Error("ticket 4 does not wait for a reply")
+	}
+}
+
 func TestWrapUpOnChatPage(t *testing.T) {
 	v := newLive(t)
 	v.endUndecidedChats()

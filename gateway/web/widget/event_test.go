@@ -87,8 +87,8 @@ func TestWaitEvents(t *testing.T) {
 
 	want := []string{
 		"wait: Está tardando más de lo normal. late",
-		"wait: Una persona de la biblioteca te atenderá en un minuto. min=1",
-		"wait: Una persona de la biblioteca te atenderá en unos 3 minutos. min=3",
+		"wait: Danos un minuto, por favor. min=1",
+		"wait: Danos unos 3 minutos, por favor. min=3",
 		"wait: Lo sentimos, está tardando más de lo previsto. late",
 	}
 

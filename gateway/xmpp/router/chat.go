@@ -52,6 +52,9 @@ func (m *member) deliverLine(ctx context.Context, e desk.Event, to recipients) {
 	case fileURL == "":
 		for _, c := range to.clients {
 			m.deliver(to.only(c), e, from, id, c.lineText(from, l))
+			if l.warning != "" {
+				c.send(c.eventMessage(to, e, from, id+"-danger", m.r.markSystem(from, l.warning)))
+			}
 			if l.emailOffer != "" {
 				c.send(c.eventMessage(to, e, from, id+"-email", m.r.markSystem(from, l.emailOffer)))
 			}
@@ -71,6 +74,7 @@ type renderedLine struct {
 	named   string // text, with the name in front if it is the patron's; see speakerTracker
 	fileURL string // empty if there is no attachment
 
+	warning    string // follows a message that suggests danger
 	emailOffer string // follows a message in which the patron typed an email address
 
 	noStore bool // the patron opted out of storing the chat
@@ -89,6 +93,7 @@ func (m *member) lineOf(r desk.Reader, e desk.Event) (renderedLine, error) {
 		out.named = console.WithPatronName(chat, out.text)
 	}
 
+	out.warning = console.LineWarning(r, l)
 	if l.From == desk.FromPatron && len(triage.EmailsIn(l.Text)) > 0 {
 		out.emailOffer = console.EmailOffer(r, chat)
 	}

@@ -253,3 +253,16 @@ func TestNoStoreChatsCarryHint(t *testing.T) {
 		}
 	}
 }
+
+func TestDangerWarningInClaimedChat(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana := h.online("ana", 0)
+	p := h.openChat("p1", "Where are the maps?")
+	ana.write(bot, "1")
+	ana.receive(bot, "Chat 1 is yours")
+
+	h.say(p, 1, "I want to kill myself")
+	ana.receive(c1, "May be in danger")
+	ana.write(c1, "!")
+	ana.receive(c1, "!urgent –")
+}

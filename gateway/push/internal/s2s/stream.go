@@ -28,7 +28,10 @@ type Request struct {
 }
 
 // Refusal is a stanza error. It omits the server's text, which may repeat secrets from the request.
-type Refusal struct{ Condition stanza.Condition }
+type Refusal struct {
+	Condition stanza.Condition
+	Temporary bool // its type is "wait"
+}
 
 func (r Refusal) Error() string { return fmt.Sprintf("the service refused it (%.40s)", r.Condition) }
 
@@ -91,11 +94,11 @@ func refusalOf(iq *element.Element) Refusal {
 	for stanzaErr := range iq.Named(iq.Space, "error") {
 		for child := range stanzaErr.Elements() {
 			if child.Space == stanza.NSError && child.Local != "text" {
-				return Refusal{stanza.Condition(child.Local)}
+				return Refusal{Condition: stanza.Condition(child.Local), Temporary: stanzaErr.Attr("type") == "wait"}
 			}
 		}
 	}
-	return Refusal{stanza.UndefinedCondition}
+	return Refusal{Condition: stanza.UndefinedCondition}
 }
 
 // closeAndWait ends the stream and waits for the server to end its own (RFC 6120 §4.4).

@@ -230,6 +230,9 @@ func (b *Board) commands(ctx context.Context, actor desk.Actor, chat uint64) []c
 		if c.Name == "mail" { // on the web, Create ticket includes the reply
 			continue
 		}
+		if c.Name == "followup" && !b.offersWrapUp(ctx, actor, chat) {
+			continue
+		}
 		out = append(out, command{Name: c.Name, Label: c.Label})
 	}
 	return out

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -22,6 +23,7 @@ func TestNewPageContinuesStandby(t *testing.T) {
 	s.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: id, Account: "ana"})
 	s.do(desk.NodeActor("n0"), &desk.SetPushBrowser{ID: id, Account: "ana", Session: id, Sealed: []byte("x")})
 
+	s.do(desk.StaffActor("ana", ""), &desk.SetDuty{On: true, For: time.Hour})
 	s.leave(s.one, s.open(s.one, desk.ShowOnline))
 	if got := s.duty(); got != desk.DutyOn {
 		t.Errorf("with the page closed: got %q, want on", got)

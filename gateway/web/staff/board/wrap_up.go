@@ -4,6 +4,7 @@ package board
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -18,7 +19,7 @@ type wrapUpList struct {
 	Total int
 }
 
-// wrapUpRow is an ended chat that awaits its owner's decision.
+// wrapUpRow is a chat that awaits its owner's decision, because it has ended or its patron has left.
 type wrapUpRow struct {
 	*desk.Chat
 	Question, Last string
@@ -35,6 +36,12 @@ type wrapUpRow struct {
 // readWrapUps reads an account's chats to wrap up, with patrons in danger first.
 func (b *Board) readWrapUps(rd desk.Reader, account string) wrapUpList {
 	chats := rd.ChatsToWrapUp(account)
+	for _, chat := range rd.Chats(desk.ChatFilter{Owner: account}) {
+		if wrapsUpEarly(rd, chat) {
+			chats = append(chats, chat)
+		}
+	}
+
 	list := wrapUpList{Total: len(chats)}
 
 	// The newest are kept, because an upgraded desk may have years of chats that only lack a tag.
@@ -46,17 +53,33 @@ func (b *Board) readWrapUps(rd desk.Reader, account string) wrapUpList {
 	return list
 }
 
+// wrapsUpEarly reports whether an open chat's patron has left, rather than briefly lost the connection.
+func wrapsUpEarly(rd desk.Reader, chat *desk.Chat) bool {
+	left, _, _, _ := rd.RepliesByMail(chat.Number)
+	return left && chat.Deserted() && rd.HasEarlyFollowUp()
+}
+
+// offersWrapUp reports whether a chat shows the Answered and Needs follow-up buttons.
+func (b *Board) offersWrapUp(ctx context.Context, actor desk.Actor, number uint64) bool {
+	offers, _ := desk.Get(ctx, b.Store, actor, func(rd desk.Reader) bool {
+		chat, err := rd.Chat(number)
+		return err == nil && (chat.NeedsWrapUp() || wrapsUpEarly(rd, chat))
+	})
+	return offers
+}
+
 func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {
+	ended := cmp.Or(chat.ClosedAt, chat.Detached)
 	row := wrapUpRow{
 		Chat:     chat,
 		Question: excerpt(rd.Question(chat)),
 		Last:     lastMessage(rd, chat),
 		Reason:   "Timed out",
-		Ended:    b.MomentFor(rd, chat.Department, chat.ClosedAt),
+		Ended:    b.MomentFor(rd, chat.Department, ended),
 		Danger:   triage.ChatInDanger(rd, chat),
 		TagOnly:  !rd.HasWrapUp(),
 	}
-	if chat.Detached != 0 && chat.Detached <= chat.ClosedAt {
+	if chat.Detached != 0 && chat.Detached <= ended {
 		row.Reason = "Patron left"
 	}
 

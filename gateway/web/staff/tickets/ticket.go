@@ -379,7 +379,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	delivery := rd.Delivery(e)
 	view := entryView{
 		TicketEntry: e,
-		Time:        p.MomentFor(rd, t.Department, e.At),
+		Time:        p.MomentFor(rd, t.Department, e.WrittenAt()),
 		Look:        mailColour(delivery),
 		Mail:        p.deliveryText(delivery),
 		Staff:       e.From == desk.FromStaff,

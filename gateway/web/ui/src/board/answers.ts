@@ -90,7 +90,7 @@ export class Answers {
     }
     const b = button("button suggested", "", () => this.take(p));
     const label = make("span", "cut", p.kind === "faq" ? "Insert FAQ: " : "Insert reply: ");
-    label.append(make("bdi", "", p.title));
+    label.append(make("bdi", "", p.kind === "faq" ? p.title : p.text));
     b.append(icon(p.kind === "faq" ? "faq" : "bolt"), label);
     b.title = p.text;
     li.append(b);

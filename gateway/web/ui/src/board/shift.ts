@@ -35,7 +35,8 @@ export class ShiftSummary {
 
   take(b: Board): void {
     setText($("shift-status"), headings[b.me.duty] ?? "You are offline");
-    const wanted = JSON.stringify([b.urgent, b.missed, b.tickets, b.me.shifts, b.total?.to_tag, b.to_tag]);
+    const gone: number[] = b.mine.filter((row) => row.gone).map((row) => row.chat);
+    const wanted = JSON.stringify([b.urgent, b.missed, b.tickets, b.me.shifts, b.total?.to_tag, b.to_tag, gone]);
     if (wanted !== this.wanted) this.shown = ""; // an undo may restore the old values before the next refresh
     this.wanted = wanted;
   }

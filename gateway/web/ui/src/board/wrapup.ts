@@ -45,6 +45,7 @@ async function decide(dock: Dock, form: HTMLFormElement, command: string): Promi
   const steps = command === "close" ? [{ label: "Undo", text: `!undo ${chat}` }] : [];
   dock.notices.add(answer.text ?? "", { steps });
   removeRow(form);
+  document.getElementById(`hand-over-${chat}`)?.remove(); // End shift also lists a chat that was still open
 
   if (answer.steps?.some((step) => step.form === "ticket")) {
     const created = await dock.fillIn(chat, "ticket");
