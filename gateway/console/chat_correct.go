@@ -124,7 +124,7 @@ func notTextReason(p parsedInput) string {
 	case p.kind == kindEmpty:
 		return "your new text is empty."
 	case p.holdReason == holdQuotedNote:
-		return quotedNoteReason
+		return quotationReason(p.text)
 	case replyReasons[p.holdReason] != "":
 		return replyReasons[p.holdReason]
 	}

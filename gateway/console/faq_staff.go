@@ -27,6 +27,14 @@ func quotesStaffFAQ(text string) bool { return staffOnlyMarkRE.MatchString(text)
 // quotesStaffText reports whether text quotes a note or a staff-only FAQ.
 func quotesStaffText(text string) bool { return quotesNote(text) || quotesStaffFAQ(text) }
 
+// quotationReason explains why a text that quotesStaffText is not sent.
+func quotationReason(text string) string {
+	if quotesStaffFAQ(text) {
+		return "your text quotes an FAQ that only staff see."
+	}
+	return quotedNoteReason
+}
+
 // faqLabel returns a search hit's question for a list.
 func faqLabel(h desk.FAQHit) string {
 	if h.StaffOnly {

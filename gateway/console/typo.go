@@ -97,10 +97,7 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 			return "it begins like a remark for colleagues.", []Step{asText}
 		}
 	case holdQuotedNote:
-		if quotesStaffFAQ(p.text) {
-			return "your text quotes an FAQ that only staff see.", []Step{asText}
-		}
-		return quotedNoteReason, []Step{asText}
+		return quotationReason(p.text), []Step{asText}
 	case holdNoteReply:
 		return replyReasons[p.holdReason], []Step{cc.formStep("Write a note", "note", 0, "TEXT"), asText}
 	case holdStaleReply:

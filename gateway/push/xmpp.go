@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/cipher"
 	"crypto/tls"
+	"errors"
 	"log/slog"
 	"maps"
 	"net/netip"
@@ -137,18 +138,30 @@ func (s *XMPPSender) takeBatch(domain string) []*desk.PushDevice {
 	return batch
 }
 
-// drain sends a domain's queued notifications. It does not wait for responses, so that a slow one
-// delays no other device. batchInterval and streamTimeout limit the number of open streams.
+// errSuperseded means that a notification was sent, but its response was not awaited.
+var errSuperseded = errors.New("the service had not responded when the next notification was due")
+
+// drain sends a domain's queued notifications. It uses one stream at a time, because a server may
+// respond on any of the desk's streams.
 func (s *XMPPSender) drain(ctx context.Context, domain string) {
 	for batch := s.takeBatch(domain); len(batch) > 0; batch = s.takeBatch(domain) {
-		s.wg.Go(func() {
-			results, _ := s.publish(ctx, domain, batch)
-			for i, d := range batch {
-				if ctx.Err() == nil {
-					s.settle(ctx, d, results[i])
-				}
+		results, _ := s.publish(ctx, domain, batch)
+		for i, d := range batch {
+			if ctx.Err() == nil && !errors.Is(results[i], errSuperseded) {
+				s.settle(ctx, d, results[i])
 			}
-		})
+		}
 		lifetime.Sleep(ctx, batchInterval)
 	}
+}
+
+// awaitNextBatch waits at least batchInterval for a domain to have queued notifications. It returns
+// false if ctx ends first.
+func (s *XMPPSender) awaitNextBatch(ctx context.Context, domain string) (queued bool) {
+	for !queued && lifetime.Sleep(ctx, batchInterval) {
+		s.mu.Lock()
+		queued = len(s.queues[domain]) > 0
+		s.mu.Unlock()
+	}
+	return queued
 }

@@ -84,7 +84,22 @@ func (s *XMPPSender) publish(ctx context.Context, domain string, devices []*desk
 		indexes = append(indexes, i)
 	}
 
-	for i, err := range stream.Exchange(requests) {
+	// A slow response must not delay the next ring, which therefore ends the stream.
+	superseded := make(chan bool)
+	go func() {
+		queued := s.awaitNextBatch(ctx, domain)
+		cancel()
+		superseded <- queued
+	}()
+
+	outcomes := stream.Exchange(requests)
+	cancel()
+	cutShort := <-superseded
+
+	for i, err := range outcomes {
+		if _, refused := errors.AsType[s2s.Refusal](err); err != nil && !refused && cutShort {
+			err = errSuperseded
+		}
 		results[indexes[i]] = explain(err)
 	}
 	return results, stream.Bidirectional

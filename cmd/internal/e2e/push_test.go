@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"path/filepath"
 	"regexp"
@@ -142,7 +143,8 @@ func TestUnattendedPhoneClosesChat(t *testing.T) {
 	ana := g.signIn("ana")
 	ana.goOnline()
 	sleep(ana, "slow")
-	if err := newPatron([]string{"http://localhost:8080"}, 0).open(t.Context(), "maps", "Where is the atlas?"); err != nil {
+	patron := newPatron([]string{"http://localhost:8080"}, 0)
+	if err := patron.open(t.Context(), "maps", "Where is the atlas?"); err != nil {
 		t.Fatal(err)
 	}
 	g.bidi.await(t, "slow")
@@ -154,21 +156,41 @@ func TestUnattendedPhoneClosesChat(t *testing.T) {
 	ana.enable("bidi.push.test", "awake", "result")
 	ana.Send(xmpptest.Message("ben@desk.test", "direct", "Lunch?"))
 	g.bidi.await(t, "dead")
+
+	t.Log("chat closes at the deadline")
+	sleep(ana, "asleep")
+	testenv.Eventually(t, "the patron is told", func() bool {
+		events, _ := patron.history(t.Context(), "http://localhost:8080")
+		return strings.Contains(fmt.Sprint(events), "closed for now")
+	})
 	g.awaitOutput("has no device", "push", "test", "ben")
 	out, _ := testenv.Command(g.program, "status", "--dir", g.nodes[0].dir).CombinedOutput()
-	if strings.Contains(string(out), "policy-violation") {
-		t.Errorf("got status %s, want no problem with the dead token", out)
+	if strings.Contains(string(out), "push notifications") {
+		t.Errorf("got status %s, want no problem with the dead token or the slow response", out)
 	}
 
-	t.Log("at the deadline she is told, and connecting again does not bring her back")
-	ana.await("Chat 1 was not claimed in time")
-	sleep(ana, "lapsed")
-	ana = g.signIn("ana")
-	ana.Send(xmpptest.Message(pushBot, "status", "!status"))
-	ana.await("(?s)You are offline, because a chat rang.*Maps.*closed")
+	t.Log("she is told when her device connects again, which does not bring her back")
+	client := xmpptest.StartProfanity(t, xmpptest.Login{
+		JID: "ana@desk.test", Password: g.passwords["ana"], Addr: addressAt(5222), CA: writePushFile(t, "ca.pem", string(g.cert.PEM)),
+	})
+	client.WaitMessage(pushBot, "Chat 1 was not claimed in time")
+	client.Say(pushBot, "!status")
+	client.WaitMessage(pushBot, "You are offline, because a chat rang")
+	client.Say(pushBot, "1")
+	t.Log(client.WaitMessage(pushBot, "You are online"))
 
-	ana.goOnline()
-	ana.await("(?s)^desk@.*atlas")
+	t.Log("a bare !send does not deliver an abandoned remark")
+	const chat = "c1@chat.desk.test"
+	for _, step := range [][2]string{
+		{"Note that this user has been warned", "Not sent"},
+		{"Find the green button", "green button"},
+		{"!send", "!send held 1"},
+		{"!send held 1", "Sent: «Note that this user has been warned»"},
+	} {
+		client.Say(chat, step[0])
+		client.WaitMessage(chat, step[1])
+	}
+	t.Log(client.Log(chat))
 }
 
 // Each step registers another node, so that a late notification cannot satisfy the next step.

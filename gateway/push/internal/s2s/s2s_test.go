@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -30,7 +31,8 @@ func serveScript(conn net.Conn, cfg *tls.Config, script []string) {
 			}
 		}
 
-		_, _ = io.WriteString(conn, script[1])
+		id := regexp.MustCompile(`id='\w+'`).FindString(seen)
+		_, _ = io.WriteString(conn, strings.Replace(script[1], "id='ID'", id, 1))
 		if strings.HasPrefix(script[1], "<proceed") {
 			conn = tls.Server(conn, cfg)
 		}
@@ -69,9 +71,9 @@ func TestExchange(t *testing.T) {
 		certName string
 		want     string
 	}{
-		"accepted":        {answer(bidi, " <iq type='error' id='9'/> <iq type='result' id='0'/>"), "push.example", "<nil>"},
+		"accepted":        {answer(bidi, " <iq type='error' id='9'/> <iq type='result' id='ID'/>"), "push.example", "<nil>"},
 		"one-way":         {answer("", "</stream:stream>"), "push.example", "<nil>"},
-		"refused":         {answer(bidi, "<iq type='error' id='0'/>"), "push.example", "refused it"},
+		"refused":         {answer(bidi, "<iq type='error' id='ID'/>"), "push.example", "refused it"},
 		"unanswered":      {answer(bidi, "</stream:stream>"), "push.example", "no response"},
 		"too large":       {answer(bidi, "<iq>"+strings.Repeat("x", 2*maxInput)), "push.example", errTooLarge.Error()},
 		"only dialback":   {secure(dialback), "push.example", errNoExternal.Error()},

@@ -3,10 +3,10 @@
 package s2s
 
 import (
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 
 	"mellium.im/xmpp"
 	"mellium.im/xmpp/stanza"
@@ -41,7 +41,7 @@ func (s *Stream) Exchange(requests []Request) []error {
 	var out []byte
 	pending := map[string]int{} // by stanza ID: the request's index
 	for i, r := range requests {
-		id := strconv.Itoa(i)
+		id := rand.Text() // a late response to an earlier stream may arrive on this one
 		pending[id] = i
 		iq := element.New(stanza.NSServer, "iq").Set("type", "set").Set("id", id)
 		iq.Set("from", s.session.LocalAddr().String()).Set("to", r.To).Add(r.Payload)
