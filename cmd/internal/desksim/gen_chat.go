@@ -331,7 +331,7 @@ func (s *simulation) wrapUpGenerators() []generator {
 			}
 		}),
 		{5, byStaff, func() desk.Command {
-			chat := s.chatWhere((*desk.Chat).NeedsWrapUp)
+			chat := s.chatWhere(func(c *desk.Chat) bool { return c.NeedsWrapUp() || c.Deserted() })
 			s.account = chat.Owner
 			return &desk.FollowUpChat{Chat: chat.Number, Tags: s.tags()}
 		}},

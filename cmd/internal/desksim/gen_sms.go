@@ -27,12 +27,17 @@ func (s *simulation) setSMSNumber() desk.Command {
 }
 
 func (s *simulation) incomingSMS(from person, text string) *desk.IngestSMS {
+	national := "0" + from.phone[min(3, len(from.phone)):]
 	return &desk.IngestSMS{
 		Number:    libraryPhone,
 		ID:        s.newID(),
 		Phone:     from.phone,
 		PhoneHash: desktest.FileHash(from.phone),
 		Text:      text,
+		Sent:      s.now,
+
+		Aliases:      []desk.PhoneAlias{{Phone: national, Hash: desktest.FileHash(national)}},
+		Confirmation: "Text START to get replies again.",
 	}
 }
 
@@ -74,6 +79,8 @@ func (s *simulation) smsGenerators() []generator {
 				GatewayID: maybe(s, s.newID()),
 				Why:       maybe(s, "carrier error"),
 				OptedOut:  state == desk.OutFailed && s.chance(20),
+				Explained: state == desk.OutFailed && s.chance(50),
+				AtGateway: state == desk.OutSent && s.chance(30),
 				Blocked:   state == desk.OutFailed && s.chance(20),
 			}
 		}},

@@ -15,10 +15,18 @@ type sent struct {
 	left    map[desk.EntryRef]int // how often a reply has left
 	repeats map[desk.EntryRef]int // how often a person has asked for it again
 	stopped map[string]bool       // by phone
+
+	confirmations map[desk.EntryRef]bool // the texts that may follow a STOP
 }
 
 func newSent(s *simulation) promise {
-	return &sent{s: s, left: map[desk.EntryRef]int{}, repeats: map[desk.EntryRef]int{}, stopped: map[string]bool{}}
+	return &sent{
+		s:             s,
+		left:          map[desk.EntryRef]int{},
+		repeats:       map[desk.EntryRef]int{},
+		stopped:       map[string]bool{},
+		confirmations: map[desk.EntryRef]bool{},
+	}
 }
 
 func (p *sent) after(o outcome) {
@@ -39,12 +47,28 @@ func (p *sent) after(o outcome) {
 		at := entryRef(x.Ticket, x.Entry)
 		p.left[at] = max(p.left[at], 1)
 	case *desk.IngestSMS:
+		p.allowConfirmation(x, o)
 		p.receiveKeyword(x)
 	case *desk.ResendEntry:
 		p.repeats[entryRef(x.Ticket, x.Entry)]++
 	case *desk.SetContact: // a corrected address gets the earlier replies
 		for _, e := range written[desk.TicketEntry](o) {
 			p.repeats[entryRef(e.Ticket, e.N)]++
+		}
+	}
+}
+
+// allowConfirmation exempts one text if x opts a patron out of a Kannel number.
+func (p *sent) allowConfirmation(x *desk.IngestSMS, o outcome) {
+	n, err := p.s.reader().SMSNumber(x.Number)
+	if err != nil || n.Settings.Gateway != desk.SMSKannel || x.Text != "STOP" || p.stopped[x.Phone] {
+		return
+	}
+
+	for _, m := range written[desk.SMSOut](o) {
+		if m.ConfirmsOptOut {
+			p.confirmations[entryRef(m.Ref.Ticket, m.Ref.Entry)] = true
+			return
 		}
 	}
 }
@@ -60,7 +84,7 @@ func (p *sent) receiveKeyword(x *desk.IngestSMS) {
 
 func (p *sent) leaveBySMS(at desk.EntryRef) {
 	p.leave(at)
-	if p.stopped[p.s.storedTicket(at.Ticket).Phone] {
+	if p.stopped[p.s.storedTicket(at.Ticket).Phone] && !p.confirmations[at] {
 		p.s.fail("Sent", "text %v leaves after STOP", at)
 	}
 }
