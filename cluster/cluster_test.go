@@ -67,7 +67,7 @@ func TestRefusedCommands(t *testing.T) {
 	d := startDesk(t, 1, nil)
 	for what, r := range map[string]desk.Request{
 		"none":      {Actor: admin()},
-		"too large": {Actor: admin(), Command: &desk.SetSetting{Setting: desk.Setting{Name: "x", Value: strings.Repeat("x", desk.MaxCommand)}}},
+		"too large": {Actor: admin(), Command: &desk.SetSetting{Setting: desk.Setting{Name: "x", Value: strings.Repeat("x", desk.MaxLargeCommand)}}},
 	} {
 		if _, err := d.nodes["n0"].Do(context.Background(), r); !consensus.HasCode(err, desk.Invalid) {
 			t.Errorf("%s: got %v, want Invalid", what, err)

@@ -77,6 +77,15 @@ func TestReserveOnOneNode(t *testing.T) {
 	if _, err := c.Do(context.Background(), desk.Request{Actor: admin(), Command: &desk.DisableStaff{Account: "nobody"}}); !desk.IsNotFound(err) {
 		t.Errorf("disabling somebody isn't looked at: %v", err)
 	}
+	for _, command := range []desk.Command{
+		&desk.AdmitIdentity{}, &desk.UseSecondFactor{}, &desk.UseLink{}, &desk.DisableIdentity{},
+		&desk.SetSetting{Setting: desk.Setting{Name: desk.CampusOnlySetting}},
+	} {
+		_, err := c.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: command})
+		if e, ok := err.(*desk.Error); ok && e.Field == desk.FieldDisk {
+			t.Errorf("%T = %v, want it to be exempt from the reserve", command, err)
+		}
+	}
 	if !d.hasSetting("n0", "before") || d.hasSetting("n0", "during") {
 		t.Error("what is there can't be read")
 	}

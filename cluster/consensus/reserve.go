@@ -94,20 +94,27 @@ func (r *diskReserve) lastOffer() time.Time { return time.Unix(0, r.offered.Load
 
 // blockedByReserve reports whether a full disk blocks the command, and whether the caller should
 // retry because a leadership transfer is in progress. These commands are exempt:
-//   - node status and staff sessions, without which staff could not even read
+//   - node status, sign-in and staff sessions, without which staff could not even read
 //   - deletions, which free space
-//   - DisableStaff, which is urgent
+//   - disabling an account, which is urgent
 func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 	if !n.reserve.full.Load() {
 		return false, false
 	}
 
-	switch command.(type) {
+	switch c := command.(type) {
 	case *desk.NodeUp, *desk.NodeDown, *desk.Expire, *desk.ConfirmTime,
 		*desk.OpenWebSession, *desk.TouchWebSession, *desk.CloseWebSession,
 		*desk.OpenSession, *desk.SetShow, *desk.CloseSession,
-		*desk.Erase, *desk.ContinueErasure, *desk.ConfirmErasure, *desk.ForgetFiles, *desk.DisableStaff:
+		*desk.Erase, *desk.ContinueErasure, *desk.ConfirmErasure, *desk.ForgetFiles,
+		*desk.AdmitIdentity, *desk.NoteNamesake, *desk.MakeLink, *desk.UseLink,
+		*desk.SetSecondFactor, *desk.UseSecondFactor,
+		*desk.DisableStaff, *desk.DisableIdentity, *desk.DisableIdle:
 		return false, false
+	case *desk.SetSetting:
+		if c.Setting.Name == desk.CampusOnlySetting {
+			return false, false
+		}
 	}
 	return true, n.port != nil && time.Since(n.reserve.lastOffer()) < HandOverTime
 }

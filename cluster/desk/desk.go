@@ -59,5 +59,16 @@ func (t Time) Sub(u Time) time.Duration { return time.Duration(t-u) * time.Milli
 // MaxText is the longest line, note or question, in Unicode code points.
 const MaxText = 4000
 
-// MaxCommand is the size of the largest encoded command, in bytes. Larger ones don't enter the log.
-const MaxCommand = 64 << 10
+// Size limits of an encoded command, in bytes. Larger ones don't enter the log.
+const (
+	MaxCommand      = 64 << 10  // fits at every feature level
+	MaxLargeCommand = 128 << 10 // from level 8; older nodes can't read frames of this size
+)
+
+// CommandLimit returns the size limit of an encoded command at a feature level.
+func CommandLimit(level uint64) int {
+	if featureLargeCommands.enabledAt(level) {
+		return MaxLargeCommand
+	}
+	return MaxCommand
+}

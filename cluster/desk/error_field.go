@@ -22,6 +22,8 @@ const (
 	FieldClosed       = "closed"
 	FieldCode         = "code"
 	FieldColor        = "color"
+	FieldCampusAdmin  = "campus_admin"
+	FieldCampusOnly   = "campus_only"
 	FieldCommand      = "command"
 	FieldConfigured   = "configured"
 	FieldDays         = "days"

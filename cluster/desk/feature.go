@@ -577,4 +577,24 @@ const (
 	// featureSMSIntake orders texts by the gateway's time, joins the forms of a phone number, and
 	// ignores all symbols around a keyword.
 	featureSMSIntake feature = level8
+
+	// featureAccountMatching links a new identity by verified email address or invitation, and treats
+	// other resemblances to an account as conflicts.
+	featureAccountMatching feature = level8
+
+	// featureStrictLeavers refuses sign-ins whose groups are in doubt, and applies idle expiry to all
+	// linked accounts, counted from the last admitted sign-in.
+	featureStrictLeavers feature = level8
+
+	// featureCampusOnly adds CampusOnlySetting.
+	featureCampusOnly feature = level8
+
+	// featureKeySaved makes a key rotation clear KeySavedSetting.
+	featureKeySaved feature = level8
+
+	// featureMailRelay adds MailAccount.Relay.
+	featureMailRelay feature = level8
+
+	// featureLargeCommands raises the size limit of a command to MaxLargeCommand.
+	featureLargeCommands feature = level8
 )

@@ -62,6 +62,9 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	if enables(featureTicketQueues) {
 		s.watchQueuedTickets()
 	}
+	if enables(featureStrictLeavers) {
+		s.migrateIdlePeriods()
+	}
 	if enables(featureAutoClose) {
 		s.enableAutoCloseIfUnused()
 	}

@@ -50,7 +50,15 @@ type MailAccount struct {
 
 	// Typed lists the servers and URLs that were only entered on a web page; see typedServers.
 	Typed []string `since:"5" json:",omitempty"`
+
+	// Relay is an SMTP host:port that sends instead of Server. It never gets the mailbox's credentials.
+	Relay     string `since:"8" json:",omitempty"`
+	RelayTLS  string `since:"8" json:",omitempty"`
+	RelayUser string `since:"8" json:",omitempty"` // "" = the relay needs no authentication
 }
+
+// HasMailRelays reports whether the feature level allows MailAccount.Relay.
+func (r Reader) HasMailRelays() bool { return featureMailRelay.enabledAt(FeatureLevel(r.src)) }
 
 // MailboxUser returns the IMAP login name. For Microsoft this is always Address: it opens the named
 // mailbox regardless of who owns the access token, so a delegate's name would open their private
@@ -180,6 +188,9 @@ func (a *MailAccount) check(s *state) error {
 		{"imap", a.IMAP},
 		{"imap_tls", a.IMAPTLS},
 		{"folder", a.Folder},
+		{"relay", a.Relay},
+		{"relay_tls", a.RelayTLS},
+		{"relay_user", a.RelayUser},
 		{"user", a.User},
 		{"imap_user", a.IMAPUser},
 		{"source", a.Source},
@@ -379,6 +390,9 @@ func (a *MailAccount) Complete() {
 	}
 	a.TLS = cmp.Or(a.TLS, defaultTLSMode(a.Server))
 	a.IMAPTLS = cmp.Or(a.IMAPTLS, defaultTLSMode(a.IMAP))
+	if a.Relay != "" {
+		a.RelayTLS = cmp.Or(a.RelayTLS, defaultTLSMode(a.Relay))
+	}
 }
 
 // defaultTLSMode returns the default TLS mode for a server: implicit TLS on ports 465 and 993, otherwise

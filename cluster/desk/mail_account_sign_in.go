@@ -12,7 +12,7 @@ import (
 
 // MailSecrets holds the plaintext credentials entered for a mail account. An empty field keeps the
 // stored value.
-type MailSecrets struct{ Password, IMAPPassword, Client string }
+type MailSecrets struct{ Password, IMAPPassword, Client, RelayPassword string }
 
 // MailCode is a pending OAuth device authorization (RFC 8628). The user enters Code at URL, while
 // the desk polls with Handle.

@@ -13,7 +13,7 @@ import (
 
 // servers returns the hosts and URLs that the account connects to.
 func (a *MailAccount) servers() []string {
-	return slices.DeleteFunc([]string{a.Server, a.IMAP, a.TokenURL, a.DeviceURL}, func(s string) bool { return s == "" })
+	return slices.DeleteFunc([]string{a.Server, a.IMAP, a.Relay, a.TokenURL, a.DeviceURL}, func(s string) bool { return s == "" })
 }
 
 // typedServers returns the servers of a new or changed account that are restricted to public

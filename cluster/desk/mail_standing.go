@@ -83,6 +83,21 @@ type MailFindings struct {
 	AuthServID    string   // the provider's authserv-id in Authentication-Results, or NoAuthServID; "" = unknown
 	Hosts         []string // domains of the provider's servers
 	Advice        []string // changes to request from the mail administrators
+
+	// Readable says whether the mailbox could be opened although no test email was sent.
+	Readable MailFact `since:"8"`
+}
+
+// Receives returns the result for receiving: whether the test email arrived or, if none was sent,
+// whether the mailbox could be opened.
+func (x *MailFindings) Receives() MailFact {
+	switch {
+	case x.Arrived:
+		return MailFactYes
+	case x.Sent:
+		return MailFactNo
+	}
+	return x.Readable
 }
 
 // NoAuthServID marks a provider that omits the authserv-id from Authentication-Results, such as
@@ -123,7 +138,7 @@ func (x *SetMailFindings) apply(s *state) (Reply, error) {
 
 	badItem := func(a string) bool { return checkShort(a, "advice", 1000) != nil }
 	badList := func(list []string) bool { return len(list) > 20 || slices.ContainsFunc(list, badItem) }
-	if badList(f.Advice) || badList(f.Hosts) || f.Plus > MailFactNo || f.Copies > MailFactNo {
+	if badList(f.Advice) || badList(f.Hosts) || f.Plus > MailFactNo || f.Copies > MailFactNo || f.Readable > MailFactNo {
 		return Reply{}, refuseField(Invalid, "advice")
 	}
 

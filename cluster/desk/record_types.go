@@ -392,10 +392,11 @@ var recordTypes = []recordType{
 		why:     "staff use single sign-on",
 	},
 	{
-		zero:  &Namesake{},
-		holds: "names and email addresses of LDAP users with a username conflict, visible to admins only",
-		until: "an admin links the accounts, or the user leaves the directory before an admin decides",
-		why:   "account takeover is prevented",
+		zero:   &Namesake{},
+		expire: ifEnabled(featureAccountMatching, expireConflicts),
+		holds:  "names and email addresses of LDAP and single sign-on users who conflict with an account, visible to admins only",
+		until:  "an admin links the accounts; if undecided, the user leaves the directory or makes no single sign-on for 30 days",
+		why:    "account takeover is prevented",
 	},
 	{
 		zero:    &SignInReport{},

@@ -47,6 +47,12 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, v.Name)
 	}
 
+	if v.Name == CampusOnlySetting && v.Value == SettingOn && s.has(featureCampusOnly) && !campusOnly(s.tx) {
+		if err := s.startCampusOnly(); err != nil {
+			return Reply{}, err
+		}
+	}
+
 	s.putSetting(v.Name, v.Value)
 	s.pushSettingChanged(v.Name)
 

@@ -29,10 +29,12 @@ const (
 	TrustInternalSetting  = "mail.trust-internal"
 	StaffDomainSetting    = "staff.xmpp-domain"
 	SecondFactorSetting   = "sign-in.second-factor"
+	CampusOnlySetting     = "sign-in.campus-only"
 	IdleDaysSetting       = "sign-in.idle-days"
 	TextYearsSetting      = "texts.years"
 	KeepCardsSetting      = "texts.keep-card-numbers"
 	StaffFiguresSetting   = "statistics.per-person"
+	KeySavedSetting       = "backup.key-saved"
 	BackupWatchSetting    = "backup.watch"
 )
 
@@ -282,6 +284,17 @@ func adminSettings() []SettingInfo {
 			Unset:   "Two-factor authentication is optional.",
 		},
 		{
+			Name:   CampusOnlySetting,
+			Does:   "staff sign in only through single sign-on or LDAP; device passwords keep working",
+			Kind:   SwitchKind,
+			Words:  true, // earlier releases audit no value for it, and replicas must agree
+			Guards: true,
+			Page:   "/people",
+			Label:  "Campus sign-in only",
+			Set:    "Local passwords no longer sign staff in.",
+			Unset:  "Staff can also sign in with a local password.",
+		},
+		{
 			Name:   IdleDaysSetting,
 			Does:   "days without a sign-in after which a single sign-on account is disabled; a new desk has " + strconv.Itoa(DefaultIdleDays),
 			Kind:   NumberKind,
@@ -293,6 +306,15 @@ func adminSettings() []SettingInfo {
 			Hint:   "Leave empty to never disable accounts.",
 			Set:    "Single sign-on accounts are disabled after $value days without a sign-in.",
 			Unset:  "Inactive single sign-on accounts stay enabled.",
+		},
+		{
+			Name:  KeySavedSetting,
+			Does:  "an admin has stored the desk key outside the server; rotating the key turns this off",
+			Kind:  SwitchKind,
+			Words: true, // earlier releases audit no value for it, and replicas must agree
+			Page:  "/setup",
+			Set:   "Store the desk key again whenever you rotate it.",
+			Unset: "The checklist will ask you to save the desk key.",
 		},
 		{
 			Name:  StaffFiguresSetting,

@@ -20,6 +20,9 @@ type Identity struct {
 	Came   Time         `since:"4"` // time of the last sign-in at the issuer, admitted or not; 0 = unknown
 	Ended  SignInResult `since:"4"` // result of that sign-in
 	Login  string       `since:"4"` // username at the issuer
+
+	Refused  bool `since:"8"` // the last sign-in was refused because of its groups
+	IdleFrom Time `since:"8"` // start of the idle period; 0 = DisableIdle has yet to start it
 }
 
 func identityKey(issuer, subject string) key { return key("").word(issuer).word(subject) }
@@ -44,7 +47,7 @@ func identitiesAt(src Source, account, issuer string) []*Identity {
 const maxIdentityLen = 500
 
 // AdmitIdentity creates or updates an account from an issuer's claims about its owner. An existing
-// account is linked to the identity only if mayLink allows it and it has no other identity at that
+// account is linked to the identity only if match allows it and it has no other identity at that
 // issuer. Once linked, the subject alone identifies the account. The reply's Staff is the account.
 type AdmitIdentity struct {
 	Issuer, Subject string
@@ -65,11 +68,21 @@ type AdmitIdentity struct {
 	// Join links the identity to Account at its owner's request. It fails with Exists (Field
 	// "identity") if the identity belongs to another account.
 	Join bool `since:"4"`
+
+	// EmailVerified allows linking to the unused account that has Email; see accountByEmail.
+	EmailVerified bool `since:"8"`
+	// UnverifiedEmail is an address that the provider marks as unverified. It only reveals conflicts.
+	UnverifiedEmail string `since:"8"`
+	// Invitation is the hash of an invitation link to redeem. The identity is linked to its account.
+	Invitation string `since:"8"`
 }
 
 func (x *AdmitIdentity) apply(s *state) (Reply, error) {
 	if err := x.check(); err != nil {
 		return Reply{}, err
+	}
+	if x.Invitation != "" {
+		return x.acceptInvitation(s)
 	}
 	if x.SignIn {
 		return x.signIn(s)
@@ -115,6 +128,10 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		}
 	}
 
+	if get[Identity](s, id.key()) == nil {
+		s.dropSettledConflicts(id)
+	}
+
 	put(s, id)
 	if n := get[Namesake](s, namesakeKey(id.Account, id.Subject)); n != nil && IsDirectory(id.Issuer) &&
 		(n.Joined == 0 || (x.Join && old.Role >= RoleAdmin)) { // an admin has confirmed their own account
@@ -143,6 +160,8 @@ func (x *AdmitIdentity) check() error {
 		return refuseField(Invalid, FieldAccount)
 	case x.Name != "" && !isPlainText(x.Name, 100):
 		return refuseField(Invalid, FieldName)
+	case x.Invitation != "" && !isHexHash(x.Invitation):
+		return refuseField(Invalid, FieldHash)
 	case x.Role > RoleAdmin:
 		return refuseField(Invalid, FieldRole)
 	}
@@ -159,11 +178,12 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 		return id, get[Staff](s, staffKey(id.Account)), nil
 	}
 
-	p := get[Staff](s, staffKey(x.Account))
-	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: x.Account, ByHand: p != nil}
-	allowed := p == nil || x.Owner || x.Join
-	if p != nil && s.has(featureUsernameConflicts) {
-		allowed = x.mayLink(s.tx, p)
+	account, allowed := x.match(s.tx)
+	p := get[Staff](s, staffKey(account))
+	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: account, ByHand: p != nil}
+	if !s.has(featureUsernameConflicts) {
+		allowed = p == nil || x.Owner || x.Join
+	} else if p != nil {
 		before := directoryIdentities(s.tx, p.Account, x.Subject)
 		if len(before) > 0 && IsDirectory(x.Issuer) { // the directory's URL has changed
 			id.ByHand = before[0].ByHand
@@ -171,7 +191,7 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 		}
 	}
 
-	if !allowed || len(identitiesAt(s.tx, x.Account, x.Issuer)) > 0 {
+	if !allowed || len(identitiesAt(s.tx, account, x.Issuer)) > 0 {
 		return nil, nil, refuseField(Exists, FieldAccount)
 	}
 	return id, p, nil
@@ -214,13 +234,17 @@ func (s *state) isProtectedAdmin(p *Staff) bool {
 }
 
 // isLastAdmin reports whether p is the only admin who can sign in to the staff pages. Admins who were
-// only invited, or have only a device password, don't count.
+// only invited, or have only a device password, don't count. Nor do local passwords while
+// CampusOnlySetting is on.
 func isLastAdmin(src Source, p *Staff) bool {
 	if p.Role < RoleAdmin {
 		return false
 	}
 	return !slices.ContainsFunc(administrators(src), func(account string) bool {
 		signsIn := load[WebPassword](src, staffKey(account)) != nil || len(identitiesOf(src, account)) > 0
+		if campusOnly(src) {
+			signsIn = slices.ContainsFunc(identitiesOf(src, account), (*Identity).admits)
+		}
 		return account != p.Account && (signsIn || !featureLastAdminSignsIn.enabledAt(FeatureLevel(src)))
 	})
 }
@@ -256,6 +280,7 @@ func (x *DisableIdentity) apply(s *state) (Reply, error) {
 // disableMissingIdentity disables an account whose issuer no longer lists or admits its owner.
 func (s *state) disableMissingIdentity(id *Identity, p *Staff) Reply {
 	id.Missing = true
+	id.IdleFrom = 0 // if an admin enables the account, a new idle period starts
 	put(s, id)
 	return s.disableStaff(p)
 }
@@ -270,7 +295,8 @@ func (s *state) auditIdentity(id *Identity, own bool) {
 	s.audit(AuditEntry{By: by, What: AuditChanged, Of: "sign-in of " + id.Account})
 }
 
-// RemoveIdentity unlinks an identity from its account. For a directory, see unlinkNamesake.
+// RemoveIdentity unlinks an identity from its account. For a directory, see unlinkNamesake. While
+// CampusOnlySetting is on, it fails with Conflict for the last admin.
 type RemoveIdentity struct{ Issuer, Subject string }
 
 func (x *RemoveIdentity) apply(s *state) (Reply, error) {
@@ -279,9 +305,20 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldIdentity)
 	}
 
+	p := get[Staff](s, staffKey(id.Account))
+	if campusOnly(s.tx) && p.enabled() && isLastAdmin(s.tx, p) {
+		return Reply{}, refuseField(Conflict, FieldCampusAdmin)
+	}
+
 	s.auditIdentity(id, false)
-	if p := get[Staff](s, staffKey(id.Account)); s.has(featureUsernameConflicts) && p != nil && IsDirectory(id.Issuer) {
+	if s.has(featureUsernameConflicts) && p != nil && IsDirectory(id.Issuer) {
 		return s.unlinkNamesake(s.namesakeOf(id, p), p), nil
+	}
+
+	if s.has(featureAccountMatching) && p != nil { // or the email address could link them again
+		n := s.namesakeOf(id, p)
+		n.Separated = true
+		put(s, n)
 	}
 
 	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")

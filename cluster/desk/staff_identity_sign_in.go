@@ -28,7 +28,7 @@ const (
 	SignInListed                           // the issuer sent the user's groups
 	SignInOutside                          // none of the groups is allowed
 	SignInGroupsAbsent                     // no groups were sent, and the user lost their permissions
-	SignInDoubted                          // no groups were sent for others either, so permissions were kept
+	SignInDoubted                          // no groups were sent for others either, so the account is unchanged
 )
 
 // lacksGroups reports whether the user signed in without the groups that they had before.
@@ -46,7 +46,7 @@ const (
 )
 
 // signIn decides whether to admit a user who has authenticated at an issuer. A user who has left
-// the allowed groups is disabled, unless the issuer does not send groups at all.
+// the allowed groups is disabled. If the issuer may have stopped sending groups, they are only refused.
 func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
 	others := recentSignIns(s.tx, x.Issuer, s.now)
 	others = slices.DeleteFunc(others, func(i *Identity) bool { return i.Subject == x.Subject })
@@ -71,6 +71,13 @@ func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	id.Came = s.now
 	id.Ended = result
+	if s.has(featureStrictLeavers) {
+		id.Refused = reply.Value == NotVouched
+		if !id.Refused {
+			id.IdleFrom = s.now
+		}
+	}
+
 	put(s, id)
 	return reply, nil
 }
@@ -104,6 +111,8 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 			return Reply{}, refuseField(NotAllowed, FieldRole)
 		case p.Disabled:
 			return Reply{}, refuse(NotAllowed)
+		case s.has(featureStrictLeavers) && result == SignInDoubted && x.outsideGroups() && !s.isProtectedAdmin(p):
+			return Reply{Value: NotVouched}, nil
 		}
 		return Reply{Seq: s.meta.Seq, Staff: id.Account}, nil
 	}
@@ -198,4 +207,21 @@ func (r Reader) GroupsProblem(issuer string, now Time) (t GroupsProblem, disable
 		}
 	}
 	return t, disabled
+}
+
+// RefusedAccounts lists the accounts that are still enabled although an issuer's groups recently
+// refused their owners. It requires ManageStaff.
+func (r Reader) RefusedAccounts(issuer string, now Time) (accounts []string) {
+	if !r.require(ManageStaff) {
+		return nil
+	}
+
+	for _, id := range recentSignIns(r.src, issuer, now) {
+		if id.Refused && !id.Missing && load[Staff](r.src, staffKey(id.Account)).enabled() {
+			accounts = append(accounts, id.Account)
+		}
+	}
+
+	slices.Sort(accounts)
+	return accounts
 }

@@ -165,7 +165,7 @@ func TestSignInWithUnknownGroups(t *testing.T) {
 	}
 }
 
-// TestProviderThatStopsNamingGroups: one at the most loses anything by it, and an admin reads so.
+// TestProviderThatStopsNamingGroups: at most one account is changed, and an admin reads so.
 func TestProviderThatStopsNamingGroups(t *testing.T) {
 	people := []string{"maya", "nia", "otto", "zoe"}
 	for name, others := range map[string]desk.Role{"nobody else": 0, "others look on": desk.RoleViewer} {
@@ -192,9 +192,9 @@ func TestProviderThatStopsNamingGroups(t *testing.T) {
 			}
 
 			for range 2 {
-				for i, who := range people {
+				for _, who := range people {
 					in, err := p.signIn(who, others, desk.GroupsAbsent)
-					if wants := i > 0 || others != 0; in != wants {
+					if wants := others != 0; in != wants {
 						t.Errorf("%s: in %v, %v", who, in, err)
 					}
 				}
@@ -320,13 +320,13 @@ func TestIdleAccounts(t *testing.T) {
 
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "90"}}))
 	look(true)
-	p.assertAccounts("on", "maya disabled, nia operator, old operator, rosa admin, ana operator, dora operator, ", "maya", "nia", "old", "rosa", "ana", "dora")
+	p.assertAccounts("on", "maya disabled, nia operator, old operator, rosa admin, ana disabled, dora operator, ", "maya", "nia", "old", "rosa", "ana", "dora")
 	days(85)
 	look(false, "nia", "old")
 	days(6)
 	look(true)
 	look(false)
-	p.assertAccounts("91 days later", "nia disabled, old disabled, rosa admin, ana operator, dora operator, ", "nia", "old", "rosa", "ana", "dora")
+	p.assertAccounts("91 days later", "nia disabled, old disabled, rosa admin, ana disabled, dora operator, ", "nia", "old", "rosa", "ana", "dora")
 	if in, err := p.signIn("nia", operator, desk.GroupsListed); !in || err != nil {
 		t.Errorf("nia is back: %v, %v", in, err)
 	}

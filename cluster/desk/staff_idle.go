@@ -29,8 +29,8 @@ func (x *DisableIdle) apply(s *state) (Reply, error) {
 	idle, _ := x.find(s.tx, s.now, 10)
 	var reply Reply
 	for _, id := range idle[:min(len(idle), idleBatchSize)] {
-		if id.Came == 0 {
-			id.Came = s.now
+		if start := id.idleStart(s.meta.Level); *start == 0 {
+			*start = s.now
 			put(s, id)
 		} else if p := get[Staff](s, staffKey(id.Account)); !isLastAdmin(s.tx, p) { // always keep one admin
 			reply = reply.and(s.disableMissingIdentity(id, p))
@@ -52,8 +52,11 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 	}
 
 	maxIdle = time.Duration(days) * 24 * time.Hour
+	level := FeatureLevel(src)
 	for id := range each[Identity](src, Range{Prefix: string(key("").word(x.Issuer))}) {
-		if id.Missing || id.ByHand || (id.Came != 0 && now.Sub(id.Came) < maxIdle/10*tenths) {
+		exempt := (id.Missing || id.ByHand) && !featureStrictLeavers.enabledAt(level)
+		start := *id.idleStart(level)
+		if exempt || (start != 0 && now.Sub(start) < maxIdle/10*tenths) {
 			continue
 		}
 		if p := load[Staff](src, staffKey(id.Account)); p.enabled() && !x.inDirectory(src, id.Account) && !isLastAdmin(src, p) {
@@ -62,6 +65,25 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 	}
 
 	return found, maxIdle
+}
+
+// idleStart returns the field that holds the start of the idle period at a feature level.
+func (i *Identity) idleStart(level uint64) *Time {
+	if featureStrictLeavers.enabledAt(level) {
+		return &i.IdleFrom
+	}
+	return &i.Came
+}
+
+// migrateIdlePeriods carries over the idle periods that are running. For accounts that were exempt,
+// the next DisableIdle starts one.
+func (s *state) migrateIdlePeriods() {
+	for _, id := range find[Identity](s, Range{}) {
+		if !id.Missing && !id.ByHand {
+			id.IdleFrom = id.Came
+			put(s, id)
+		}
+	}
 }
 
 // inDirectory reports whether the directory still lists an account.
@@ -94,8 +116,9 @@ func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
 	found, maxIdle := x.find(r.src, now, 9)
 	for _, id := range found {
 		p := load[Staff](r.src, staffKey(id.Account))
-		if id.Came != 0 && now.Sub(id.Came) < maxIdle {
-			out = append(out, IdleSoon{p, id.Came.Add(maxIdle)})
+		start := *id.idleStart(FeatureLevel(r.src))
+		if start != 0 && now.Sub(start) < maxIdle {
+			out = append(out, IdleSoon{p, start.Add(maxIdle)})
 		}
 	}
 	return out

@@ -31,15 +31,18 @@ func (x *AdmitIdentity) mayLink(src Source, p *Staff) bool {
 	return len(joined) > 0 || byName
 }
 
-// MayJoin reports whether x's identity already has an account, or may create or link to x.Account.
-// Nodes only.
+// MayJoin reports whether x's identity already has an account, or may create or link to one. Nodes
+// only.
 func (r Reader) MayJoin(x *AdmitIdentity) bool {
 	if !r.require(RunNode) {
 		return false
 	}
-	id := load[Identity](r.src, identityKey(x.Issuer, x.Subject))
-	p := load[Staff](r.src, staffKey(x.Account))
-	return id != nil || p == nil || x.mayLink(r.src, p)
+	if x.Invitation != "" || load[Identity](r.src, identityKey(x.Issuer, x.Subject)) != nil {
+		return true
+	}
+
+	_, allowed := x.match(r.src)
+	return allowed
 }
 
 // IsDirectory reports whether an issuer is an LDAP directory. Directory usernames are assigned
@@ -54,14 +57,17 @@ func directoryIdentities(src Source, account, subject string) []*Identity {
 	})
 }
 
-// Namesake is a username conflict: a directory entry with the same username as an account, which
-// may or may not belong to the same person.
+// Namesake is a conflict: a user of a directory or provider who resembles an account, usually by
+// username or email address, and may or may not be its owner.
 type Namesake struct {
 	Account, Subject   string
 	Issuer             string
-	Login, Name, Email string // from the directory
+	Login, Name, Email string // from the issuer
 	Joined             Time   // when it was linked without confirmation; 0 = not linked
 	Separated          bool   // an admin decided that it is a different person
+
+	Unverified bool `since:"8"` // the provider has not verified Email
+	Expires    Time `since:"8"` // when an undecided conflict is dropped; 0 for a directory, whose sync does that
 }
 
 func namesakeKey(account, subject string) key { return staffKey(account).word(subject) }
@@ -71,6 +77,12 @@ func (n *Namesake) key() key     { return namesakeKey(n.Account, n.Subject) }
 
 // Waits reports whether the entry cannot sign in until the account's owner or an admin links it.
 func (n *Namesake) Waits() bool { return n.Joined == 0 && !n.Separated }
+
+// AppliesTo reports whether the conflict concerns one of the configured issuers. A directory's
+// conflicts outlast a change of its URL.
+func (n *Namesake) AppliesTo(issuers []string) bool {
+	return slices.Contains(issuers, n.Issuer) || (IsDirectory(n.Issuer) && slices.ContainsFunc(issuers, IsDirectory))
+}
 
 // NoteNamesake records a username conflict, or removes it if Gone is set. It does not change
 // entries that are Joined or Separated.
@@ -95,12 +107,18 @@ func (x *NoteNamesake) apply(s *state) (Reply, error) {
 	}
 
 	switch old := get[Namesake](s, n.key()); {
-	case !n.Waits() || !IsDirectory(n.Issuer):
+	case !n.Waits() || (!IsDirectory(n.Issuer) && !s.has(featureAccountMatching)):
 		return Reply{}, refuseField(Invalid, "namesake")
+	case old != nil && old.Separated && !IsDirectory(old.Issuer) && !IsDirectory(n.Issuer):
+		old.Issuer = n.Issuer // if the admin reconsiders, the link must be to the current issuer
+		put(s, old)
 	case old != nil && !old.Waits():
 	case x.Gone:
 		remove(s, &n)
 	case get[Identity](s, identityKey(n.Issuer, n.Subject)) == nil:
+		if !IsDirectory(n.Issuer) {
+			n.Expires = s.now.Add(providerConflictTTL)
+		}
 		put(s, &n)
 	}
 
@@ -133,7 +151,11 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 	case len(identitiesAt(s.tx, n.Account, n.Issuer)) > 0:
 		return Reply{}, refuseField(Exists, FieldAccount)
 	default:
+		if s.has(featureAccountMatching) && !s.hasUsedAccount(n.Account) {
+			s.dropLinks(n.Account, "") // the invitation may have gone to another person
+		}
 		s.accountChanged(n.Account, IdentityJoined, n.Issuer, "")
+		s.dropSettledConflicts(id)
 		put(s, id)
 	}
 
@@ -152,7 +174,7 @@ func (s *state) unlinkNamesake(n *Namesake, p *Staff) Reply {
 	n.Joined = 0
 	n.Separated = true
 	put(s, n)
-	if len(joined) == 0 {
+	if len(joined) == 0 || !IsDirectory(n.Issuer) {
 		return Reply{}
 	}
 
@@ -175,7 +197,7 @@ func (s *state) unlinkNamesake(n *Namesake, p *Staff) Reply {
 	return s.saveStaff(*p, p).and(s.accountChanged(n.Account, AccountDisowned, "", ""))
 }
 
-// namesakeOf returns the stored Namesake for a directory identity, or a new one.
+// namesakeOf returns the stored Namesake for an identity, or a new one.
 func (s *state) namesakeOf(id *Identity, p *Staff) *Namesake {
 	return cmp.Or(get[Namesake](s, namesakeKey(id.Account, id.Subject)),
 		&Namesake{

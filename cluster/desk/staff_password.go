@@ -34,6 +34,9 @@ func (x *SetWebPassword) apply(s *state) (Reply, error) {
 
 // setPassword stores a password hash. kind and keep are passed to accountChanged.
 func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (Reply, error) {
+	if campusOnly(s.tx) {
+		return Reply{}, refuseField(NotAllowed, FieldCampusOnly)
+	}
 	if !isPlainText(phc, 255) || !strings.HasPrefix(phc, "$argon2id$v=") {
 		return Reply{}, refuseField(Invalid, FieldPassword)
 	}

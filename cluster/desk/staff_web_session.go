@@ -48,6 +48,8 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 	switch {
 	case !p.enabled():
 		return Reply{}, refuse(NotAllowed)
+	case !x.Provider && x.Way != ByDirectory && campusOnly(s.tx):
+		return Reply{}, refuseField(NotAllowed, FieldCampusOnly)
 	case !isHexHash(x.Hash):
 		return Reply{}, refuseField(Invalid, FieldHash)
 	case get[WebSession](s, webKey(x.Hash)) != nil:

@@ -30,8 +30,9 @@ type Job struct {
 	Grace time.Duration
 }
 
-// Report records the outcome of one run in the registry of ctx (see WithJobs), and logs a failure
-// unless log is nil. err must not contain patron data, since it is sent to the alert targets.
+// Report records the outcome of one run in the registry of ctx (see WithJobs), and logs a failure or
+// a recovery unless log is nil. err must not contain patron data, since it is sent to the alert
+// targets.
 //
 // ctx must last for as long as the job runs on this node. The record is dropped when it ends, so
 // that a former leader does not keep reporting the leader's jobs.
@@ -44,7 +45,12 @@ func (j Job) Report(ctx context.Context, log *slog.Logger, err error) {
 	if jobs := JobsOf(ctx); jobs != nil {
 		shouldLog = jobs.record(j, ctx.Done(), err, time.Now())
 	}
-	if shouldLog && log != nil {
+
+	switch {
+	case !shouldLog || log == nil:
+	case err == nil:
+		log.InfoContext(ctx, "background job recovered", "job", j.Name)
+	default:
 		log.WarnContext(ctx, "background job failed", "job", j.Name, "err", err)
 	}
 }

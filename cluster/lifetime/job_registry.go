@@ -67,9 +67,11 @@ func (js *Jobs) record(job Job, ended <-chan struct{}, err error, now time.Time)
 	}
 
 	if err == nil {
+		failureLogged := !r.logged.IsZero()
 		r.clearFailures()
+		r.logged = time.Time{}
 		r.LastSuccess = now
-		return false
+		return failureLogged
 	}
 
 	repeated := r.Err != nil && r.Err.Error() == err.Error()

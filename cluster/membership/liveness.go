@@ -196,6 +196,8 @@ func (m *Members) watchNodes(l *consensus.Leadership) {
 	if m.port == nil {
 		return
 	}
+
+	wasDown := map[string]bool{}
 	for lifetime.Every(l.Context(), pingInterval/2) {
 		var nodes []*desk.Node
 		var timeout time.Duration
@@ -209,10 +211,16 @@ func (m *Members) watchNodes(l *consensus.Leadership) {
 		}
 
 		for _, n := range nodes {
+			if wasDown[n.ID] && !n.Down && n.ID != m.cfg.ID && m.tracker.silence(n.ID, time.Now()) < timeout {
+				m.log.Info("peer is responding again", "node", n.ID)
+			}
+			wasDown[n.ID] = n.Down
+
 			if n.ID == m.cfg.ID || n.Down || m.tracker.silence(n.ID, time.Now()) < timeout {
 				continue
 			}
 			m.log.Warn("peer is not responding", "node", n.ID, "for", timeout.String())
+			wasDown[n.ID] = true
 			m.node.DoOwn(l.Context(), &desk.NodeDown{Node: n.ID, Incarnation: n.Incarnation})
 		}
 	}

@@ -16,6 +16,8 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+
+	"refdesk/cluster/desk"
 )
 
 // Kind says what a frame carries.
@@ -39,16 +41,21 @@ const Version = 1
 const (
 	headerSize   = 8
 	checksumSize = 4
+
+	envelopeOverhead = 16 << 10 // room for the actor and the idempotency key of a command
 )
 
-// MaxPayload limits a frame's payload, in bytes. It fits the largest command with its envelope.
-// Only StanzaKind and AnswerKind frames may be larger.
+// MaxPayload limits a frame's payload, in bytes. Only frames that carry a stanza or a command may be
+// larger.
 const MaxPayload = 80 << 10
 
 // maxPayload returns the largest payload of a frame of this kind.
 func (k Kind) maxPayload() uint32 {
-	if k == StanzaKind || k == AnswerKind {
+	switch k {
+	case StanzaKind, AnswerKind:
 		return MaxStanza + 2*binary.MaxVarintLen64
+	case EnvelopeKind, RequestKind:
+		return desk.MaxLargeCommand + envelopeOverhead
 	}
 	return MaxPayload
 }

@@ -225,7 +225,7 @@ func TestLargestStanza(t *testing.T) {
 // The largest command fits into a frame.
 func TestLargestCommandFits(t *testing.T) {
 	r := request()
-	r.Command = &desk.PostLine{Text: strings.Repeat("x", desk.MaxCommand)}
+	r.Command = &desk.PostLine{Text: strings.Repeat("x", desk.MaxLargeCommand)}
 	frame := AppendRequest(nil, Request{Request: r})
 	if _, _, _, err := Split(frame); err != nil {
 		t.Errorf("%d bytes: %v", len(frame), err)

@@ -312,3 +312,11 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestImportLargestFile(t *testing.T) {
+	file := "who,days,from,to\nana,mon,9:00,12:00\n"
+	file += strings.Repeat(" ", 512<<10-len(file))
+	if _, err := Import([]byte(file), reference(""), sampleStaff(), thursday, Unsure, nil); err != nil {
+		t.Errorf("importing 512 KiB = %v, want nil", err)
+	}
+}
