@@ -221,8 +221,15 @@ func (a *mailAccount) smtp() outbox.Config {
 	}
 
 	c.User = a.user()
+	auth := a.credentials(protoSMTP, c.User)
+	if a.Relay != "" {
+		c.Server = a.server(a.Relay, a.RelayTLS)
+		c.User = a.RelayUser
+		auth = a.relayCredentials
+	}
+
 	if c.User != "" { // some relays need no authentication
-		c.Auth = a.credentials(protoSMTP, c.User)
+		c.Auth = auth
 	}
 	return c
 }

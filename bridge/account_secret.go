@@ -16,6 +16,7 @@ type mailSecret struct {
 	IMAPPassword string       `json:"imap_password,omitempty"` // defaults to Password
 	Client       string       `json:"client,omitempty"`        // the client secret, or the key of a service account
 	Tokens       oauth.Tokens `json:"tokens,omitzero"`
+	Relay        relaySecret  `json:"relay,omitzero"`
 }
 
 func secretPurpose(account string) string { return desk.SecretMailAccount.AdditionalData(account) }

@@ -140,11 +140,21 @@ func (s *mailAccounts) testOne(ctx context.Context, id string) {
 		x.Bounce = "bounce+selftest@" + s.b.cfg.Domain
 	}
 
+	if a.Relay != "" {
+		x.Provider = "" // its SPF record does not cover the relay
+	}
+
 	x.SMTP.EnvelopeFrom = ""
 	x.SMTP.From = ""
 	found := selftest.Run(ctx, x)
 	if ctx.Err() != nil {
 		return
+	}
+
+	// The probes passed through the relay, so their hops don't show which servers are the provider's.
+	if a.Relay != "" {
+		found.AuthServID = a.findings.AuthServID
+		found.Hosts = a.findings.Hosts
 	}
 	if _, err := s.b.propose(ctx, &desk.SetMailFindings{Findings: found}); err != nil {
 		s.b.warn(ctx, "keep what the test of a mail account found", err, "account", id)

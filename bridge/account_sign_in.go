@@ -33,7 +33,17 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 		}
 	}
 
+	if err := b.checkRelaySupported(ctx, &a); err != nil {
+		return err
+	}
+
 	x, moved, err := b.mergeSecret(ctx, a, typed)
+	if err != nil {
+		return err
+	}
+
+	oldRelay := x.Relay
+	x.Relay, err = oldRelay.update(&a, typed.RelayPassword)
 	if err != nil {
 		return err
 	}
@@ -45,7 +55,7 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 	}
 
 	c := &desk.SetMailAccount{Account: a}
-	if typed != (desk.MailSecrets{}) || a.Version == 0 || moved {
+	if typed != (desk.MailSecrets{}) || a.Version == 0 || moved || x.Relay != oldRelay {
 		c.Secret, err = b.seal(secretPurpose(a.ID), x)
 		if err != nil {
 			return err
@@ -85,7 +95,7 @@ func (b *Bridge) mergeSecret(
 		case a.SignIn != desk.MailPassword && x.Client != "" && typed.Client == "":
 			return x, true, &desk.Error{Code: desk.Invalid, Field: desk.FieldClientSecret}
 		}
-		x = mailSecret{}
+		x = mailSecret{Relay: x.Relay}
 	}
 
 	x.Password = cmp.Or(typed.Password, x.Password)

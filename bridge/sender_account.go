@@ -38,7 +38,8 @@ type sendAccount struct {
 
 // savesSent reports whether the desk must save sent messages itself, because the provider does not.
 func (b *Bridge) savesSent(from string) bool {
-	return b.accounts.forAddress(from).findings.Copies == desk.MailFactNo
+	a := b.accounts.forAddress(from)
+	return a.findings.Copies == desk.MailFactNo || a.Relay != ""
 }
 
 // connection returns a new transport for the account.

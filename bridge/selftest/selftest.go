@@ -85,6 +85,7 @@ func Run(ctx context.Context, a Account) desk.MailFindings {
 	if !plain.accepted {
 		f.Why = failureReason(plain.err)
 		f.Advice = append(refusedAdvice(a, f.Why), domainAdvice(ctx, a, nil)...)
+		a.checkReadable(ctx, &f)
 		return f
 	}
 
@@ -179,6 +180,24 @@ func (a Account) probeMessage(id, from, to string) []byte {
 		"No reply is needed, and you can delete it.",
 		"",
 	}, "\r\n"))
+}
+
+// checkReadable records whether the mailbox opens, for a test that could send no probe.
+func (a Account) checkReadable(ctx context.Context, f *desk.MailFindings) {
+	if a.IMAP.Address == "" {
+		return
+	}
+
+	box, err := inbox.Open(ctx, a.IMAP)
+	if err == nil {
+		defer box.Close()
+		_, err = box.Look([]string{a.newMessageID()}) // Exchange accepts the login even without access
+	}
+
+	f.Readable = fact(err == nil)
+	if err != nil {
+		f.Advice = append(f.Advice, "The mailbox can't be read either: "+mailserver.OneLine(err.Error())+".")
+	}
 }
 
 // checkMailbox waits for the probes, tries moving the ordinary one, and deletes them all. It
@@ -296,6 +315,9 @@ func domain(address string) string {
 func refusedAdvice(a Account, why string) []string {
 	if strings.Contains(why, "not owned by user") || strings.Contains(why, "SendAsDenied") {
 		return []string{fmt.Sprintf("Ask the mail administrators to let %s send as %s.", cmp.Or(a.SMTP.User, "this account"), a.Address)}
+	}
+	if strings.Contains(why, "SmtpClientAuthentication") {
+		return []string{"If your organisation forbids SMTP AUTH, send through its relay: refdesk mail set " + a.ID + " --relay HOST:PORT"}
 	}
 	return nil
 }
