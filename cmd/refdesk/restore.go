@@ -49,11 +49,28 @@ func runRestore(ctx context.Context, in *invocation) error {
 		fmt.Fprintf(in.stdout, "The backup contains no configuration. Create one with desk.dir set to this directory, then run refdesk serve.\n")
 	}
 
-	if o.Trial {
+	printRestoreWarnings(in, r)
+	if o.Trial || r.Trial {
 		fmt.Fprintln(in.stdout, "\nThis is a trial restore. Start it without the real desk's REFDESK_ variables.")
 		return nil
 	}
 
 	fmt.Fprintf(in.stdout, "\nNever run the old desk at the same time. Add other nodes with refdesk join as usual.\n")
+	fmt.Fprintln(in.stdout, "This copy will use the real mailboxes. If you are only testing the backup, don't start it: restore again with --trial.")
 	return nil
+}
+
+// printRestoreWarnings names the files that a backup does not contain.
+func printRestoreWarnings(in *invocation, r setup.Restored) {
+	if len(r.Missing) > 0 {
+		fmt.Fprintln(in.stdout, "\nThese files are missing. Before you start the desk, copy them here or correct their paths:")
+	}
+	for _, f := range r.Missing {
+		fmt.Fprintf(in.stdout, "  %s (%s)\n", f.Path, f.Key)
+	}
+
+	if r.SelfSigned {
+		fmt.Fprintln(in.stdout, "\nThe desk has a new self-signed certificate. If the old desk had a trusted one, set tls.cert and tls.key,\n"+
+			"because browsers that have visited it will refuse this one (HSTS).")
+	}
 }

@@ -35,6 +35,11 @@ type Restored struct {
 	backups.RestoreResult
 	File    string // path of the configuration; "" if neither the backup nor the disk has one
 	Written bool   // false if File already existed
+
+	// These describe the configuration if it was Written.
+	Trial      bool
+	SelfSigned bool          // browsers get a new certificate from the desk's own CA
+	Missing    []config.File // files that it names, but that are not on this machine
 }
 
 // ConfigFor returns the configuration path for a data directory: next to it if it is named "data",
@@ -79,7 +84,7 @@ func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (R
 
 		r.File = o.File
 		r.Written = true
-		return o.configure(dir, a, text, urls)
+		return o.configure(&r, dir, a, text, urls)
 	}, onProgress)
 
 	home := filepath.Dir(ConfigFor(dir))
@@ -87,15 +92,19 @@ func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (R
 		HandOver(home, filepath.Base(dir), configFile, caFile, serverCertFile, serverKeyFile), HandOver(dir, "."))
 }
 
+// isTrial reports whether this is a trial restore. Clearing mail.server also selects one, as in earlier
+// releases.
+func (o RestoreOptions) isTrial() bool { return o.Trial || slices.Contains(o.Set, "mail.server=") }
+
 // overrides returns the configuration overrides. A trial restore must not touch the original desk's
-// mailboxes, alert channels, XMPP server, ACME account or backups. Clearing mail.server also selects
-// a trial, as in earlier releases.
+// mailboxes, alert channels, XMPP server, ACME account or backups.
 func (o RestoreOptions) overrides() []string {
-	if !o.Trial && !slices.Contains(o.Set, "mail.server=") {
+	if !o.isTrial() {
 		return o.Set
 	}
 
 	return append([]string{
+		"desk.trial=true",
 		"mail.server=", "mail.user=", "mail.password_file=", "mail.dkim_keys=",
 		"mail.imap=", "mail.imap_user=", "mail.imap_password_file=", "mail.accounts=false",
 		"alarm.targets=", "backup.dir=",
@@ -106,16 +115,17 @@ func (o RestoreOptions) overrides() []string {
 	}, o.Set...)
 }
 
-// configure writes the configuration, the server certificate and the CA certificate. If the desk's
-// CA is replaced later, that file is the only record of who issued the server certificate.
-func (o RestoreOptions) configure(dir string, a *clusterca.Authority, text string, urls []string) error {
+// configure writes the configuration and describes it in r. It also writes a server certificate and
+// that of its CA. If the desk's CA is replaced later, that file is the only record of the issuer.
+func (o RestoreOptions) configure(r *Restored, dir string, a *clusterca.Authority, text string, urls []string) error {
 	configDir := filepath.Dir(o.File)
 	relDataDir, err := filepath.Rel(configDir, dir)
 	if err != nil {
 		relDataDir = dir
 	}
 
-	set := append([]string{"desk.dir=" + relDataDir, "tls.cert=" + serverCertFile, "tls.key=" + serverKeyFile}, o.overrides()...)
+	cert, key := o.certificatePaths(text)
+	set := append([]string{"desk.dir=" + relDataDir, "tls.cert=" + cert, "tls.key=" + key}, o.overrides()...)
 	// Ignore unknown keys, since the backup may come from another release.
 	c, _, err := config.ParseKnown("the configuration in the backup", []byte(text), set...)
 	if err != nil {
@@ -135,9 +145,14 @@ func (o RestoreOptions) configure(dir string, a *clusterca.Authority, text strin
 	if err := os.MkdirAll(configDir, 0o755); err != nil {
 		return fmt.Errorf("create directory: %w; choose another", err)
 	}
-	if _, err := saveCertificates(configDir, a, c); err != nil {
-		return err
+	if !hasForeignCertificate(configDir) {
+		if _, err := saveCertificates(configDir, a, c); err != nil {
+			return err
+		}
+		r.SelfSigned = c.TLS.Cert == serverCertFile && c.HTTP.TLSListen != "" && c.TLS.ACME.Email == ""
 	}
 
+	r.Trial = c.Desk.Trial
+	r.Missing = missingFiles(configDir, c)
 	return save(o.File, written, 0o600)
 }

@@ -275,8 +275,8 @@ xmpp.component = {server = "127.0.0.1:5347", secret = "s", staff_domain = "libra
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := config.Differences(&cfg, new(config.Default())); len(got) != 1 || got[0] != "mail.accounts" {
-			t.Errorf("%+v: got non-default keys %v, want only mail.accounts", o, got)
+		if got := config.Differences(&cfg, new(config.Default())); strings.Join(got, " ") != "desk.trial mail.accounts" {
+			t.Errorf("%+v: got non-default keys %v, want only desk.trial and mail.accounts", o, got)
 		}
 	}
 }

@@ -5,12 +5,11 @@ package configsync
 import "refdesk/cmd/internal/config"
 
 // Standalone converts a configuration to that of a single-node desk, for a backup. It omits the
-// certificate paths.
+// paths of the cluster's certificates.
 func Standalone(cfg config.Config) config.Config {
 	c := cfg.Clone()
 	l := cfg.Cluster
 	c.Desk.Dir = config.Default().Desk.Dir
-	c.TLS = config.TLS{ACME: cfg.TLS.ACME}
 
 	c.Cluster = config.Cluster{
 		ID:      l.ID,
@@ -34,11 +33,12 @@ func Standalone(cfg config.Config) config.Config {
 }
 
 // Shared returns the TOML configuration for a joining node: Standalone without the listen
-// addresses.
+// addresses and the server certificate.
 func Shared(cfg config.Config) string {
 	c := Standalone(cfg)
 	own := config.Default()
 	c.Cluster = own.Cluster
+	c.TLS = config.TLS{ACME: cfg.TLS.ACME}
 	c.XMPP = own.XMPP
 	c.XMPP.Component = cfg.XMPP.Component
 	c.HTTP.Listen = own.HTTP.Listen
