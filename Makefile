@@ -30,6 +30,7 @@ Occasional checks:
   make proof             Run the longest tests, and check every page in every state
   make e2e-clients       Test every supported XMPP client, and update the compatibility table
   make e2e-desktop       The same for desktop clients, on virtual screens (root)
+  make e2e-sso           Fetch and start Keycloak, and test single sign-on against it (Java 17, Maven)
   make faults            Kill, partition and starve the nodes of a cluster (root)
   make package-test      Install, upgrade and roll back the Debian package on fresh systems (root)
   make image-test        Test the container image on up to three nodes (root, buildah, Compose 2)
@@ -52,6 +53,7 @@ Variables:
   AUTHORITIES  A PEM file of the CAs that the image trusts (default: this machine's)
   FAULTS       Faults by part of their name, with rounds or a duration: FAULTS="power:10,partition:2m"
   CLIENTS      Clients for make e2e-clients by part of their name, such as CLIENTS=mcabber
+  KEYCLOAK     The version of Keycloak for make e2e-sso
   DAY          The time for make other-day, such as DAY="2028-02-29 23:58" (default: random)
   BENCH        Flags for make bench, such as BENCH=-quick
   VULNDB       The database for make vulns
@@ -65,6 +67,7 @@ SEED     ?= 0
 VULNDB   ?= https://vuln.go.dev
 FAULTS   ?= all:2
 CLIENTS  ?= all
+KEYCLOAK ?= 26.4.0
 DAY      ?=
 PACKAGES ?= $(LONGEST) ./...
 ARGS     ?=
@@ -103,7 +106,7 @@ TESTFLAGS := -vet=off $(STRIP) -p $(PARALLEL) -parallel $(PARALLEL) -shuffle=on 
 SOURCES := bridge cluster cmd docs gateway search
 
 .PHONY: run help dev build install package image image-test engine package-test test quick test-integration test-race other-day \
-        lint format apidiff vulns simulate fuzz e2e e2e-clients e2e-desktop proof faults bench bench-years microbench table pictures \
+        lint format apidiff vulns simulate fuzz e2e e2e-clients e2e-desktop e2e-sso proof faults bench bench-years microbench table pictures \
         generate fresh check go clients
 
 run: build
@@ -220,6 +223,16 @@ e2e-clients: go
 e2e-desktop: go
 	@.ci/clients gajim dino-im pidgin psi-plus xvfb openbox xdotool xclip imagemagick
 	REFDESK_CLIENTS=desktop $(GO) test -count=1 -v -timeout 20m -parallel 3 -run 'TestClients$$|TestGajimFailover' ./cmd/internal/e2e
+
+e2e-sso: go bin/keycloak-$(KEYCLOAK)
+	REFDESK_KEYCLOAK=$(abspath bin/keycloak-$(KEYCLOAK)) $(GO) test -count=1 -v -timeout 30m -run 'TestCampusSignIn' ./cmd/internal/e2e
+
+bin/keycloak-$(KEYCLOAK):
+	@command -v mvn >/dev/null || { echo "make e2e-sso needs Java 17 or newer, and Maven: apt-get install maven" >&2; exit 1; }
+	mvn --quiet --batch-mode dependency:copy -Dartifact=org.keycloak:keycloak-quarkus-dist:$(KEYCLOAK):tar.gz -DoutputDirectory=$(abspath $@).partial
+	tar -C $@.partial -xzf $@.partial/*.tar.gz
+	mv $@.partial/$(@F) $@
+	rm -r $@.partial
 
 # What takes longer than half a minute by its nature: ten rounds of kill -9 on one node and on three, a thousand mails in and out while
 # the leader is killed fifty times, a mail server that answers after 90 s, a desk that grows to five nodes, and what has to leave the

@@ -83,12 +83,15 @@ func staffJSON(p adminapi.StaffResult) object {
 
 func conflictJSON(n *desk.Namesake) object {
 	return object{
-		"account":     n.Account,
-		"name":        n.Name,
-		"email":       n.Email,
-		"id":          n.Subject,
-		"unlinked":    n.Separated,
-		"can_sign_in": !n.Separated && n.Joined != 0,
+		"account":          n.Account,
+		"name":             n.Name,
+		"email":            n.Email,
+		"id":               n.Subject,
+		"username":         n.Login,
+		"issuer":           n.Issuer,
+		"email_unverified": n.Unverified,
+		"unlinked":         n.Separated,
+		"can_sign_in":      !n.Separated && n.Joined != 0,
 	}
 }
 

@@ -74,6 +74,7 @@ func mailAdd(ctx context.Context, in *invocation) error {
 	f.StringVar(&a.DeviceURL, "device-url", "", "OAuth device authorization endpoint, for other providers")
 	departments := f.String("departments", "",
 		"comma-separated departments that use this account (default: all without their own account)")
+	relay := newRelayFlags(f)
 	ifNotExists := in.ifNotExistsFlag()
 	address, err := in.argument(unexpectedArg, "specify the mailbox's email address")
 	if err != nil {
@@ -130,9 +131,21 @@ func mailAdd(ctx context.Context, in *invocation) error {
 		}
 	}
 
+	a.Relay = *cmp.Or(relay.server, new(""))
+	a.RelayUser = *cmp.Or(relay.user, new(""))
+	a.RelayTLS = relay.tls
+	a.RelayPassword, err = relay.read()
+	if err != nil {
+		return err
+	}
+
 	var added adminapi.MailResult
 	if err := in.call(ctx, "mail add", a, &added); err != nil {
 		return err
+	}
+
+	if a.SignIn != desk.MailPassword && a.Provider != "" && a.Server != "" && a.Relay == "" {
+		warnOfTokenServer(in, a.Server)
 	}
 
 	a.ID = added.ID
@@ -143,6 +156,36 @@ func mailAdd(ctx context.Context, in *invocation) error {
 
 	fmt.Fprintf(in.stdout, "%s is the mail account %s. Next: %s\n", a.Address, a.ID, next)
 	return nil
+}
+
+// mailAccountID returns the ID of the account that an argument names by ID or by email address.
+func mailAccountID(ctx context.Context, in *invocation, name string) (string, error) {
+	if !strings.Contains(name, "@") {
+		return name, nil
+	}
+
+	var accounts []adminapi.MailResult
+	if err := in.call(ctx, "mail list", nil, &accounts); err != nil {
+		return "", err
+	}
+
+	for _, a := range accounts {
+		if strings.EqualFold(a.Address, name) {
+			return a.ID, nil
+		}
+	}
+	return name, nil // the node reports that there is no such account
+}
+
+// withMailAccount returns a command whose only argument is a mail account.
+func withMailAccount(run func(ctx context.Context, in *invocation, id string) error) runFunc {
+	return withName(idArg, func(ctx context.Context, in *invocation, name string) error {
+		id, err := mailAccountID(ctx, in, name)
+		if err != nil {
+			return err
+		}
+		return run(ctx, in, id)
+	})
 }
 
 // checkMailboxIsNew returns errAlreadyExists if an account has this address. Comparing IDs would not
@@ -194,6 +237,11 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 		"sign in with a device code; Microsoft Entra's default policies block this")
 	browser := in.flags.Bool("browser", false, "sign in to Microsoft in a browser; this is the default in a terminal")
 	id, err := idArg(in)
+	if err != nil {
+		return err
+	}
+
+	id, err = mailAccountID(ctx, in, id)
 	if err != nil {
 		return err
 	}
@@ -286,6 +334,12 @@ func mailTest(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
+
+	id, err = mailAccountID(ctx, in, id)
+	if err != nil {
+		return err
+	}
+
 	if *flag == "" {
 		return mailSelfTest(ctx, in, id)
 	}
@@ -343,7 +397,7 @@ func printMailTest(w io.Writer, a adminapi.MailResult) error {
 	}
 
 	fmt.Fprintf(w, "Sending works: %s\nReceiving works: %s\nPlus addressing works: %s\nThe provider keeps copies of sent mail: %s\n",
-		yesNo(a.Out), yesNo(a.Back), cmp.Or(a.Plus, "unknown"), cmp.Or(a.Copies, "unknown"))
+		yesNo(a.Out), cmp.Or(a.Receives, "unknown"), cmp.Or(a.Plus, "unknown"), cmp.Or(a.Copies, "unknown"))
 	for _, s := range a.Advice {
 		fmt.Fprintln(w, "- "+s)
 	}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/adminapi"
 )
 
@@ -32,16 +31,24 @@ func mailSet(ctx context.Context, in *invocation) error {
 		c.Departments = &departments
 		return nil
 	})
+	relay := newRelayFlags(f)
 	id, err := idArg(in)
 	if err != nil {
 		return err
 	}
 
-	modes := []string{"", config.MailStartTLS, config.MailTLS, config.MailPlain}
-	if !slices.Contains(modes, c.TLS) || !slices.Contains(modes, c.IMAPTLS) {
+	if !slices.Contains(mailTLSModes, c.TLS) || !slices.Contains(mailTLSModes, c.IMAPTLS) {
 		return usagef("--tls and --imap-tls take starttls, tls or none")
 	}
 	c.SecretEnds, err = parseSecretEnd(*ends)
+	if err != nil {
+		return err
+	}
+
+	c.Relay = relay.server
+	c.RelayUser = relay.user
+	c.RelayTLS = relay.tls
+	c.Secrets.RelayPassword, err = relay.read()
 	if err != nil {
 		return err
 	}
@@ -61,17 +68,25 @@ func mailSet(ctx context.Context, in *invocation) error {
 		return usagef("specify what to change, such as --password-file FILE or --server HOST:PORT")
 	}
 
-	c.ID = id
+	c.ID, err = mailAccountID(ctx, in, id)
+	if err != nil {
+		return err
+	}
+
 	var changed adminapi.MailChanged
 	if err := in.call(ctx, "mail set", c, &changed); err != nil {
 		return err
+	}
+
+	if changed.TokenServer {
+		warnOfTokenServer(in, c.Server)
 	}
 
 	next := "test"
 	if changed.SignedOut {
 		next = "sign-in"
 	}
-	fmt.Fprintf(in.stdout, "Changed the mail account %s. Next: refdesk mail %s %s\n", id, next, id)
+	fmt.Fprintf(in.stdout, "Changed the mail account %s. Next: refdesk mail %s %s\n", c.ID, next, c.ID)
 	return nil
 }
 

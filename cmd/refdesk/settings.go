@@ -17,6 +17,7 @@ import (
 // runSettings lists the settings of the desk on this machine, explains one, or changes it.
 func runSettings(ctx context.Context, in *invocation) error {
 	asJSON := in.jsonFlag()
+	yes := in.flags.Bool("yes", false, "turn on "+desk.CampusOnlySetting+" even if that locks staff out")
 	args, err := in.arguments(2, "unexpected argument %q; put a value with spaces in quotes")
 	if err != nil {
 		return err
@@ -30,7 +31,7 @@ func runSettings(ctx context.Context, in *invocation) error {
 		return err
 	}
 	if len(args) == 2 {
-		return changeSetting(ctx, in, s, args[1], *asJSON)
+		return changeSetting(ctx, in, s, args[1], *asJSON, *yes)
 	}
 
 	stored, err := storedSetting(ctx, in, s)
@@ -80,7 +81,7 @@ func newSettingView(s desk.SettingInfo, stored string) settingView {
 }
 
 // changeSetting stores a value, unless the setting already has it.
-func changeSetting(ctx context.Context, in *invocation, s desk.SettingInfo, input string, asJSON bool) error {
+func changeSetting(ctx context.Context, in *invocation, s desk.SettingInfo, input string, asJSON, confirmed bool) error {
 	// Invalid free text is not a usage error; the node rejects it with a reason.
 	wanted, valid := s.Parse(input)
 	if !valid && s.Kind != desk.TextKind {
@@ -94,6 +95,11 @@ func changeSetting(ctx context.Context, in *invocation, s desk.SettingInfo, inpu
 
 	v := newSettingView(s, stored)
 	v.Changed = new(!valid || wanted != stored)
+	if *v.Changed && s.Name == desk.CampusOnlySetting && wanted == desk.SettingOn && !confirmed {
+		if err := checkLockOut(ctx, in); err != nil {
+			return err
+		}
+	}
 	if *v.Changed {
 		if err := in.call(ctx, "setting set", desk.Setting{Name: s.Name, Value: input}, &v.Value); err != nil {
 			return err
@@ -106,6 +112,21 @@ func changeSetting(ctx context.Context, in *invocation, s desk.SettingInfo, inpu
 	}
 	fmt.Fprintf(in.stdout, "%s is %s\n", v.Name, v.Value)
 	return nil
+}
+
+// checkLockOut returns an error that lists the staff whom desk.CampusOnlySetting would lock out.
+func checkLockOut(ctx context.Context, in *invocation) error {
+	var staff []*desk.Staff
+	if err := in.call(ctx, "campus preview", nil, &staff); err != nil || len(staff) == 0 {
+		return err
+	}
+
+	var names []string
+	for _, p := range staff {
+		names = append(names, fmt.Sprintf("%s (%s)", p.Name, p.Account))
+	}
+	return fmt.Errorf("nothing was changed, because this would lock out %s; link their campus accounts first, or add --yes",
+		strings.Join(names, ", "))
 }
 
 func storedSetting(ctx context.Context, in *invocation, s desk.SettingInfo) (string, error) {

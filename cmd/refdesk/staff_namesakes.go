@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -11,7 +12,7 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// staffNamesakes lists username conflicts: LDAP users who share a name with an account but are not
+// staffNamesakes lists conflicts: LDAP and single sign-on users who resemble an account but are not
 // confirmed as its owner.
 func staffNamesakes(ctx context.Context, in *invocation) error {
 	asJSON := in.jsonFlag()
@@ -39,18 +40,23 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 		} else if n.Joined != 0 {
 			state = "can sign in"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", n.Account, state, n.Name, n.Email, n.Subject)
+
+		email := n.Email
+		if n.Unverified && email != "" {
+			email += " (not verified)"
+		}
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", n.Account, state, cmp.Or(n.Name, n.Login), email, n.Subject)
 	}
 
 	fmt.Fprintln(w, "\nSame person:      refdesk staff link ACCOUNT\nDifferent person: refdesk staff unlink ACCOUNT")
 	return w.Flush()
 }
 
-// staffDecide returns the command that resolves username conflicts, by linking the LDAP user if
+// staffDecide returns the command that resolves username conflicts, by linking the user if
 // same is true and by rejecting them otherwise.
 func staffDecide(same bool) runFunc {
 	return func(ctx context.Context, in *invocation) error {
-		id := in.flags.String("id", "", "the user's directory `ID`, if several directory users conflict with the account")
+		id := in.flags.String("id", "", "the user's `ID` in refdesk staff conflicts, if several users conflict with the account")
 		accounts, err := in.arguments(math.MaxInt, unexpectedArg)
 		if err != nil {
 			return err

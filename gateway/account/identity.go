@@ -3,7 +3,6 @@
 package account
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -15,7 +14,7 @@ import (
 // ErrLeftGroups means that an externally authenticated user is in none of the permitted groups.
 var ErrLeftGroups = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldGroups}
 
-// ErrTaken means that an identity's username belongs to an account that it may not be linked to.
+// ErrTaken means that an identity resembles an account that it may not be linked to.
 var ErrTaken = &desk.Error{Code: desk.Exists, Field: desk.FieldAccount}
 
 // Identities maps single sign-on and directory identities to accounts. Sign-in, account linking and
@@ -26,8 +25,8 @@ type Identities struct {
 }
 
 // Admit commits an issuer's claims about a user and returns their account. desk.Reader.MayJoin
-// decides whether they may use an existing account. If a directory user may not, the username
-// conflict is recorded for admins.
+// decides whether they may use an existing account. If they may not, the conflict is recorded for
+// admins.
 func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (account string, err error) {
 	cmd := *claims
 	directory := desk.IsDirectory(claims.Issuer)
@@ -53,7 +52,7 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 	}
 
 	switch {
-	case errors.Is(err, ErrTaken) && directory && !cmd.Join:
+	case errors.Is(err, ErrTaken) && !cmd.Join && cmd.Invitation == "":
 		return "", i.recordConflict(ctx, &cmd)
 	case err != nil:
 		return "", err
@@ -79,30 +78,25 @@ func (i Identities) Join(ctx context.Context, claims *desk.AdmitIdentity, accoun
 	return err
 }
 
-// recordConflict records a directory user's username conflict and returns ErrTaken. It records
+// recordConflict records a user's conflicts with existing accounts and returns ErrTaken. It records
 // nothing if their groups exclude them anyway.
 func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity) error {
 	if cmd.Managed && cmd.Role == 0 {
 		return ErrLeftGroups
 	}
 
-	n := desk.Namesake{
-		Account: cmd.Account,
-		Subject: cmd.Subject,
-		Issuer:  cmd.Issuer,
-		Login:   cmp.Or(cmd.Login, cmd.Account),
-		Name:    cmd.Name,
-		Email:   cmd.Email,
-	}
-
-	all, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) []*desk.Namesake {
-		return r.Namesakes(cmd.Account)
+	conflicts, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) []desk.Namesake {
+		// Every sync finds a directory's conflicts again, so skip those that are unchanged.
+		return slices.DeleteFunc(r.Conflicts(cmd), func(n desk.Namesake) bool {
+			return desk.IsDirectory(n.Issuer) && slices.ContainsFunc(r.Namesakes(n.Account), func(o *desk.Namesake) bool {
+				return *o == n || (o.Subject == n.Subject && !o.Waits())
+			})
+		})
 	})
-	listed := slices.ContainsFunc(all, func(o *desk.Namesake) bool {
-		return *o == n || (o.Subject == n.Subject && !o.Waits())
-	})
-	if err == nil && !listed {
-		_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.NoteNamesake{Namesake: n}})
+	for _, n := range conflicts {
+		if err == nil {
+			_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.NoteNamesake{Namesake: n}})
+		}
 	}
 	if err == nil || errors.Is(err, desk.ErrUpgradeRequired) { // older nodes can't record it
 		return ErrTaken

@@ -39,6 +39,15 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 		return inv, invalid("account", p.Name+" is disabled. Enable the account first.")
 	}
 
+	campusOnly, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.CampusOnly)
+	if err != nil {
+		return inv, err
+	}
+	if campusOnly && kind == desk.LinkReset {
+		return inv, invalid("account", "This desk accepts only campus sign-in, so a new password would not work. "+
+			"Send an invitation instead, or run refdesk settings "+desk.CampusOnlySetting+" off.")
+	}
+
 	status, err := m.CheckMail(ctx)
 	if err != nil {
 		return inv, err
@@ -96,7 +105,7 @@ func linkEmail(kind desk.LinkKind, p *desk.Staff, library, link string, ttl time
 	n.Subject = "Your help desk account at " + library
 	n.Text = "Hello " + p.Name + ",\n\n" +
 		"You have been added to the help desk staff at " + library + ".\n\n" +
-		"Choose a password on this page. Then you can start right away, in your browser or in your own XMPP client. " +
+		"Set up your sign-in on this page. Then you can start right away, in your browser or in your own XMPP client. " +
 		"The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" + link + "\n\n" +
 		"Your username is " + p.Account +
 		". This email contains no password, and we will never ask you for one by email.\n"

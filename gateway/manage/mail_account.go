@@ -29,6 +29,9 @@ var mailMessages = errorMessages{
 	"address":            badMailboxAddress,
 	"server":             "Enter the SMTP server and port, such as mail.library.example:587.",
 	"imap":               "Enter the IMAP server and port, such as mail.library.example:993.",
+	"relay":              "Enter the relay and its port, such as relay.university.example:25.",
+	"relay_user":         "Enter the relay and its username, or leave the relay password empty.",
+	"relay_password":     "Enter the password for this relay. The old one is never sent to a new server.",
 	"client":             "Enter the OAuth client ID from your provider.",
 	"imap_password":      "A server has changed, so please type the IMAP password again. The old one is never sent to a new server.",
 	"password":           "The server has changed, so please type the password again. The old one is never sent to a new server.",
@@ -53,6 +56,12 @@ func (m Manager) SetMailAccount(
 	slices.Sort(a.Departments)
 	a.Server = strings.TrimSpace(a.Server)
 	a.IMAP = strings.TrimSpace(a.IMAP)
+	a.Relay = strings.TrimSpace(a.Relay)
+	a.RelayUser = strings.TrimSpace(a.RelayUser)
+	if a.Relay == "" {
+		a.RelayTLS = ""
+		a.RelayUser = ""
+	}
 	a.Complete()
 
 	switch {
@@ -60,6 +69,10 @@ func (m Manager) SetMailAccount(
 		return nil, mailMessages.invalid("server")
 	case a.IMAP != "" && !egress.IsServer(a.IMAP):
 		return nil, mailMessages.invalid("imap")
+	case a.Relay != "" && !egress.IsServer(a.Relay):
+		return nil, mailMessages.invalid("relay")
+	case a.RelayUser == "" && secrets.RelayPassword != "":
+		return nil, mailMessages.invalid("relay_user")
 	}
 
 	secrets.Client = strings.TrimSpace(secrets.Client)

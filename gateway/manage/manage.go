@@ -30,6 +30,7 @@ type Manager struct {
 	URL        string                                    // base URL of the web UI, without trailing slash
 	Mailer     Mailer                                    // nil if the desk can't send email
 	MailStatus func(context.Context) (MailStatus, error) // nil assumes that delivery works
+	Issuers    []string                                  // the configured OIDC provider and LDAP directory
 }
 
 // Do commits a command and waits until this node has applied it. A timeout is reported as NoQuorum.

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
+	"refdesk/gateway/wording"
 )
 
 // SetSetting validates and stores one of desk.Settings. It returns the formatted value, which is ""
@@ -22,6 +23,12 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, input strin
 	case desk.AddressSetting:
 		if value != "" && egress.HostOf(value) == egress.HostOf(m.URL) {
 			return "", invalid("value", "That host name is used for the staff pages. Enter the one that patrons see.")
+		}
+	case desk.CampusOnlySetting:
+		if value == desk.SettingOn {
+			if _, err := m.PreviewCampusOnly(ctx); err != nil {
+				return "", err
+			}
 		}
 	case desk.GroupSetting:
 		ids, err := m.departmentIDs(ctx, "value", strings.Fields(value))
@@ -42,6 +49,21 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, input strin
 	}
 
 	return s.Format(value), m.commit(ctx, &desk.SetSetting{Setting: desk.Setting{Name: s.Name, Value: value}}, nil)
+}
+
+// PreviewCampusOnly returns the staff whom desk.CampusOnlySetting would lock out, or the reason why
+// it can't be turned on.
+func (m Manager) PreviewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {
+	campus, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) desk.CampusSignIn { return r.CampusSignIn(m.Issuers) })
+	switch {
+	case err != nil:
+		return nil, err
+	case !campus.Supported:
+		return nil, desk.ErrUpgradeRequired
+	case !campus.HasAdmin:
+		return nil, invalid("value", wording.RefusalSentence(&desk.Error{Code: desk.Invalid, Field: desk.FieldCampusAdmin}))
+	}
+	return campus.LockedOut, nil
 }
 
 // parseSetting converts user input to a setting's stored form. Validation errors refer to field.

@@ -11,13 +11,13 @@ import (
 )
 
 var conflictMessages = errorMessages{
-	"exists identity": "That directory account is linked to another staff member. Unlink it on their page first.",
-	"exists account":  "Another directory account is already linked to this staff member. Unlink it on their page first.",
+	"exists identity": "That campus account is linked to another staff member. Unlink it on their page first.",
+	"exists account":  "Another campus account is already linked to this staff member. Unlink it on their page first.",
 	"namesake":        "This username conflict has already been resolved.",
 }
 
-// DecideNamesake resolves a username conflict: same states whether the LDAP user and the desk
-// account of the same name are one person. subject is the user's directory ID, and may be "" if the
+// DecideNamesake resolves a conflict: same states whether the LDAP or single sign-on user and the
+// account's owner are one person. subject is the user's ID at the issuer, and may be "" if the
 // account has only one conflict. It returns a description of the outcome.
 func (m Manager) DecideNamesake(ctx context.Context, account, subject string, same bool) (outcome string, err error) {
 	p, err := m.Staff(ctx, account)
@@ -33,15 +33,20 @@ func (m Manager) DecideNamesake(ctx context.Context, account, subject string, sa
 		return "", invalid("account", "To link your own account, enter both passwords on the Staff page.")
 	}
 
+	user := "single sign-on account " + n.Login
+	if desk.IsDirectory(n.Issuer) {
+		user = "directory account " + n.Login
+	}
+
 	err = m.commit(ctx, &desk.DecideNamesake{Account: n.Account, Subject: n.Subject, Same: same}, conflictMessages)
 	switch {
 	case err != nil:
 		return "", err
 	case same:
-		return fmt.Sprintf("The directory account %s is now linked to the account %s.", n.Login, p.Account), nil
+		return fmt.Sprintf("The %s is now linked to the account %s.", user, p.Account), nil
 	case n.Joined == 0:
-		return fmt.Sprintf("The directory account %s will not be linked to the account %s. If they also work here, add them with a different username.",
-			n.Login, p.Account), nil
+		return fmt.Sprintf("The %s will not be linked to the account %s. If they also work here and their username is taken, add them with a different username.",
+			user, p.Account), nil
 	}
 
 	return fmt.Sprintf("The directory account %s is no longer linked to the account %s. The account’s sessions and "+
@@ -73,5 +78,5 @@ func (m Manager) findConflict(ctx context.Context, account, subject string) (*de
 		return found[0], nil
 	}
 
-	return nil, invalid("id", account+" conflicts with several directory users. Specify one by ID.")
+	return nil, invalid("id", account+" conflicts with several users. Specify one by ID.")
 }

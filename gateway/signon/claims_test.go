@@ -92,7 +92,7 @@ func completeSignIn(t *testing.T, o *OIDC) Person {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if u, err := url.Parse(page); err != nil || u.Query().Get("prompt") != "select_account" {
+	if u, err := url.Parse(page); err != nil || u.Query().Get("prompt") != "login" {
 		t.Errorf("nobody is asked whose account it is: %s, %v", page, err)
 	}
 

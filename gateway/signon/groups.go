@@ -119,11 +119,12 @@ func (o *OIDC) GroupsProblem(r desk.Reader, rules Rules, now desk.Time) string {
 	}
 
 	problem, disabled := r.GroupsProblem(o.Issuer(), now)
+	refused := o.refusedAccounts(r, now)
 	if problem == desk.GroupsOK {
-		return o.tooManyGroups(r)
+		return strings.TrimSpace(o.tooManyGroups(r) + refused)
 	}
 
-	advice := fmt.Sprintf("Staff sign in with their %s, but the provider has stopped sending their groups. They keep their current permissions in the meantime. Configure the provider to send the claim “%s” to this desk.",
+	advice := fmt.Sprintf("The last people who signed in with their %s had no groups. Either they have left, or the provider has stopped sending their groups: check that it sends the claim “%s” to this desk.",
 		o.Name(), o.cfg.Groups)
 	if problem == desk.GroupsRenamed {
 		advice = fmt.Sprintf("The last people who signed in with their %s are not in any group that has access. If the groups were renamed, update groups.roles in the configuration.", o.Name())
@@ -131,7 +132,18 @@ func (o *OIDC) GroupsProblem(r desk.Reader, rules Rules, now desk.Time) string {
 	if len(disabled) > 0 {
 		advice += fmt.Sprintf(" Disabled as a result: %s. An admin can re-enable them.", wording.List(disabled))
 	}
-	return advice
+	return advice + refused
+}
+
+// refusedAccounts returns sentences to append about the accounts that are enabled although their
+// owners were refused, or "" if there are none.
+func (o *OIDC) refusedAccounts(r desk.Reader, now desk.Time) string {
+	accounts := r.RefusedAccounts(o.Issuer(), now)
+	if len(accounts) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" Refused at sign-in for lack of a group, but still enabled: %s. Disable those who have left, because their open sessions and XMPP clients still work.",
+		wording.List(accounts))
 }
 
 // ManyGroupsRemedy tells admins which provider setting avoids ErrTooManyGroups.

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -65,7 +66,7 @@ type Attempt struct{ State, Nonce, Verifier string }
 
 // Begin starts a sign-in and returns the authorization URL. If selectAccount is set, the provider
 // prompts for an account even if it has a session, which matters on shared computers.
-func (o *OIDC) Begin(ctx context.Context, selectAccount bool) (url string, a Attempt, err error) {
+func (o *OIDC) Begin(ctx context.Context, selectAccount bool) (authURL string, a Attempt, err error) {
 	provider, c, err := o.discover(ctx)
 	if err != nil {
 		return "", a, err
@@ -74,7 +75,7 @@ func (o *OIDC) Begin(ctx context.Context, selectAccount bool) (url string, a Att
 	a = Attempt{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier()}
 	options := []oauth2.AuthCodeOption{oidc.Nonce(a.Nonce), oauth2.S256ChallengeOption(a.Verifier)}
 	if selectAccount {
-		options = append(options, oauth2.SetAuthURLParam("prompt", selectAccountPrompt(provider)))
+		options = append(options, oauth2.SetAuthURLParam("prompt", selectAccountPrompt(o.cfg.Issuer, provider)))
 	}
 	if o.cfg.Domain != "" {
 		options = append(options, oauth2.SetAuthURLParam("hd", o.cfg.Domain))
@@ -109,20 +110,24 @@ func authFreshness(id *oidc.IDToken, claims map[string]any) Asked {
 	return AskedNow
 }
 
-// selectAccountPrompt returns the prompt parameter that lets the user switch accounts. Microsoft
-// and Google support select_account without advertising it. Keycloak advertises its prompts and
-// lacks it, so it gets login instead.
-func selectAccountPrompt(provider *oidc.Provider) string {
+// chooserHosts are the providers that support prompt=select_account without advertising it.
+var chooserHosts = []string{"login.microsoftonline.com", "accounts.google.com"}
+
+// selectAccountPrompt returns the prompt parameter that lets the user switch accounts. A provider
+// may ignore select_account and sign the previous user in again, so the default is login.
+func selectAccountPrompt(issuer string, provider *oidc.Provider) string {
 	const selectAccount = "select_account"
+	if u, err := url.Parse(issuer); err == nil && slices.Contains(chooserHosts, u.Host) {
+		return selectAccount
+	}
+
 	var metadata struct {
 		Prompts []string `json:"prompt_values_supported"`
 	}
-
-	err := provider.Claims(&metadata)
-	if err == nil && !slices.Contains(metadata.Prompts, selectAccount) && slices.Contains(metadata.Prompts, "login") {
-		return "login"
+	if provider.Claims(&metadata) == nil && slices.Contains(metadata.Prompts, selectAccount) {
+		return selectAccount
 	}
-	return selectAccount
+	return "login"
 }
 
 // ErrOtherDomain means that the user's account is outside OIDCConfig.Domain.
@@ -161,18 +166,14 @@ func (o *OIDC) Finish(ctx context.Context, a Attempt, code string) (Person, erro
 
 	// Many providers return these claims only from the UserInfo endpoint.
 	var userInfoErr error
-	if claims[o.cfg.Account] == nil || claims["name"] == nil || lookupClaim(claims, o.cfg.Groups) == nil {
+	if claims[o.cfg.Account] == nil || claims["name"] == nil || claims["email"] == nil || lookupClaim(claims, o.cfg.Groups) == nil {
 		var more map[string]any
 		more, userInfoErr = userInfo(ctx, provider, c.TokenSource(ctx, token), id.Subject)
 		if userInfoErr != nil {
 			userInfoErr = fmt.Errorf("fetch userinfo from %s: %w", o.cfg.Issuer, userInfoErr)
 		}
 
-		for k, v := range more {
-			if claims[k] == nil {
-				claims[k] = v
-			}
-		}
+		mergeUserInfo(claims, more)
 	}
 
 	if domain, _ := claims["hd"].(string); o.cfg.Domain != "" && !strings.EqualFold(domain, o.cfg.Domain) {
@@ -207,6 +208,24 @@ func userInfo(
 	return claims, err
 }
 
+// mergeUserInfo adds the claims that the ID token lacks. email_verified applies only to the address
+// that came with it.
+func mergeUserInfo(claims, info map[string]any) {
+	tokenEmail, _ := claims["email"].(string)
+	infoEmail, _ := info["email"].(string)
+	if tokenEmail == "" {
+		delete(claims, "email_verified")
+	} else if infoEmail != "" && !strings.EqualFold(tokenEmail, infoEmail) {
+		delete(info, "email_verified")
+	}
+
+	for k, v := range info {
+		if claims[k] == nil {
+			claims[k] = v
+		}
+	}
+}
+
 func (o *OIDC) person(subject string, claims map[string]any) Person {
 	text := func(names ...string) string {
 		for _, n := range names {
@@ -227,6 +246,9 @@ func (o *OIDC) person(subject string, claims map[string]any) Person {
 
 	if emailTrusted(claims["email_verified"]) {
 		p.Email = text("email")
+		p.EmailVerified = claims["email_verified"] != nil
+	} else {
+		p.UnverifiedEmail = text("email")
 	}
 
 	p.Groups, p.Answer, p.Withheld = parseGroupsClaim(claims, o.cfg.Groups)

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
+
+	"refdesk/cluster/desk"
 )
 
 // TestAuthFreshness: a provider that lets somebody through on an earlier sign-in hasn't asked them.
@@ -24,6 +26,44 @@ func TestEmailVerifiedClaim(t *testing.T) {
 		p := NewOIDC(OIDCConfig{}).person("1", map[string]any{"email": "maya@u.example", "email_verified": claim})
 		if got := p.Email != ""; got != want {
 			t.Errorf("email_verified = %#v: address accepted = %t, want %t", claim, got, want)
+		}
+	}
+}
+
+func TestOnlyVerifiedEmailLinks(t *testing.T) {
+	type claims = map[string]any
+	const address = "maya@u.example"
+	for name, c := range map[string]struct {
+		token, info claims
+		want        bool
+	}{
+		"verified":                 {claims{"email": address, "email_verified": true}, nil, true},
+		"verified in UserInfo":     {claims{"email": address}, claims{"email": address, "email_verified": "true"}, true},
+		"no claim":                 {claims{"email": address}, nil, false},
+		"unverified":               {claims{"email": address, "email_verified": false}, nil, false},
+		"another address verified": {claims{"email": address}, claims{"email": "x@u.example", "email_verified": true}, false},
+		"groups withheld":          {claims{"email": address, "email_verified": true, "hasgroups": true}, nil, false},
+	} {
+		if c.token["hasgroups"] == nil {
+			c.token["groups"] = "desk"
+		}
+		mergeUserInfo(c.token, c.info)
+
+		rules := Rules{Roles: map[string]desk.Role{"desk": desk.RoleOperator}}
+		if got := rules.SignIn("", NewOIDC(OIDCConfig{}).person("1", c.token)).EmailVerified; got != c.want {
+			t.Errorf("%s: EmailVerified = %t, want %t", name, got, c.want)
+		}
+	}
+}
+
+func TestSelectAccountPrompt(t *testing.T) {
+	for issuer, want := range map[string]string{
+		"https://login.microsoftonline.com/tenant/v2.0": "select_account",
+		"https://accounts.google.com":                   "select_account",
+		"https://login.university.example/realms/staff": "login",
+	} {
+		if got := selectAccountPrompt(issuer, &oidc.Provider{}); got != want {
+			t.Errorf("prompt for %s = %s, want %s", issuer, got, want)
 		}
 	}
 }

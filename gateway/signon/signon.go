@@ -23,6 +23,20 @@ type Person struct {
 	Answer      desk.GroupsClaim // whether Groups is complete
 	Withheld    error            // the cause, if Answer is desk.GroupsWithheld
 	Asked       Asked
+
+	EmailVerified   bool   // the provider states that it has verified Email
+	UnverifiedEmail string // set instead of Email if the provider states the opposite
+}
+
+// Issuers lists the issuers of a provider, which may be nil, and a directory, which may be "".
+func Issuers(provider *OIDC, directory string) (issuers []string) {
+	if provider != nil {
+		issuers = append(issuers, provider.Issuer())
+	}
+	if directory != "" {
+		issuers = append(issuers, directory)
+	}
+	return issuers
 }
 
 // Rules maps groups to roles and departments. If Roles is empty, admins assign roles in the desk
@@ -64,6 +78,11 @@ func (r Rules) SignIn(issuer string, p Person) *desk.AdmitIdentity {
 	x.SignIn = true
 	x.Groups = p.Answer
 	x.Login = oneLine(p.Login, 100)
+	x.UnverifiedEmail = oneLine(p.UnverifiedEmail, 254)
+
+	// Withheld groups might be ones that refuse the user, so an admin has to link the account.
+	mayBeRefused := len(r.Roles) > 0 && x.Role == 0
+	x.EmailVerified = p.EmailVerified && !mayBeRefused
 	return x
 }
 

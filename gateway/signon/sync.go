@@ -195,12 +195,17 @@ func (s *Sync) dropStaleConflicts(ctx context.Context, people []*desk.AdmitIdent
 		return err
 	}
 
-	listed, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) []*desk.Namesake { return r.Namesakes("") })
-	for _, n := range listed {
-		inDirectory := slices.ContainsFunc(people, func(x *desk.AdmitIdentity) bool {
-			return x.Subject == n.Subject && x.Account == n.Account
+	stale, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) []*desk.Namesake {
+		return slices.DeleteFunc(r.Namesakes(""), func(n *desk.Namesake) bool {
+			sameAccount := func(c desk.Namesake) bool { return c.Account == n.Account }
+			current := known[n.Subject] == nil && slices.ContainsFunc(people, func(x *desk.AdmitIdentity) bool {
+				return x.Subject == n.Subject && slices.ContainsFunc(r.Conflicts(x), sameAccount)
+			})
+			return current || !n.Waits() || !desk.IsDirectory(n.Issuer)
 		})
-		if err == nil && n.Waits() && (!inDirectory || known[n.Subject] != nil) {
+	})
+	for _, n := range stale {
+		if err == nil {
 			err = s.do(ctx, &desk.NoteNamesake{Namesake: *n, Gone: true})
 		}
 	}

@@ -109,6 +109,7 @@ func (s *Server) logRequest(rw *responseWriter, r *http.Request, took time.Durat
 
 	level := slog.LevelDebug
 	switch {
+	case rw.status == http.StatusServiceUnavailable && r.URL.Path == "/readyz": // an answer, not a failure
 	case rw.status >= 500 && rw.status != http.StatusNotImplemented:
 		level = slog.LevelWarn
 	case rw.status >= 400:

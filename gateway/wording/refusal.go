@@ -75,6 +75,8 @@ var refusals = []refusalTemplate{
 	{desk.Conflict, fields{desk.FieldForward}, "this is a forward, so please do that in the patron’s ticket"},
 	{desk.Busy, fields{desk.FieldForward}, "this ticket can’t have any more forwards; please write in an existing one"},
 	{desk.Invalid, fields{desk.FieldForwardPatron}, "a forward can’t go to the patron or to a Cc recipient of their ticket"},
+	{desk.Conflict, fields{desk.FieldCampusAdmin}, "this is the last admin with campus sign-in; turn off “Campus sign-in only” first"},
+	{desk.NotAllowed, fields{desk.FieldCampusOnly}, "this desk accepts only campus sign-in, so local passwords and reset links don’t work"},
 	{desk.NotFound, fields{desk.FieldForwardItem}, "a selected message or file is no longer in the ticket"},
 	{desk.Busy, fields{desk.FieldForwardItem}, "the selected messages are too long for one forward; please select fewer"},
 
@@ -114,6 +116,8 @@ var refusals = []refusalTemplate{
 	{desk.NotAllowed, nil, "$role can't do that here"},
 	{desk.NotAllowed, nil, "your role does not allow this; an admin can change it on the Staff page"},
 
+	{desk.Invalid, fields{desk.FieldCommand}, "that is too large to save; please make it smaller"},
+	{desk.Invalid, fields{desk.FieldCampusAdmin}, "an admin must first sign in through single sign-on or LDAP"},
 	{desk.Invalid, fields{desk.FieldAsked}, "the time must be in the past two years"},
 	{desk.Invalid, fields{desk.FieldLocation}, "that is not one of the department's locations"},
 	{desk.Invalid, fields{desk.FieldFreeText}, "free text can't be stored on recorded questions, or after the retention period"},

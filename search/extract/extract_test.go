@@ -203,3 +203,13 @@ func FuzzText(f *testing.F) {
 		}
 	})
 }
+
+// The values are those of docs/reference/limits.md.
+func TestDocumentedLimits(t *testing.T) {
+	for size, want := range map[int]int{256 << 10: 256, 256<<10 + 1: 256, 16 << 20: 256, 16<<20 + 1: 0} {
+		text, _ := Text("thesis.txt", "text/plain", []byte(strings.Repeat("x", size)))
+		if got := (len(text) + 1023) >> 10; got != want {
+			t.Errorf("text from a file of %d bytes = %d KB, want %d", size, got, want)
+		}
+	}
+}

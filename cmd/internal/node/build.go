@@ -78,6 +78,7 @@ func (n *Node) buildChat() error {
 	n.widget = widget.New(widget.Config{
 		Node:     n.cfg.Cluster.ID,
 		Demo:     n.cfg.HTTP.DemoPage,
+		Trial:    n.cfg.Desk.Trial,
 		Titles:   n.cfg.HTTP.PageTitles,
 		Limits:   widgetLimits(n.cfg),
 		Files:    n.files,
@@ -201,6 +202,7 @@ func (n *Node) buildMonitor(metrics *prometheus.Registry) {
 func (n *Node) buildAdmin() {
 	n.peers = &peers.Service{Store: n.store, CA: n.ca, DeskKey: n.keys.Current, Config: n.cfg, Sites: n.sites}
 	n.admin = &adminapi.Server{
+		Issuers:     n.sso.Issuers,
 		Store:       n.store,
 		Config:      n.cfg,
 		BuiltinXMPP: n.xmpp != nil,

@@ -54,7 +54,7 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 			t.Helper()
 			s, err := n.monitor.Status(ctx)
 			got := strings.Join(s.Problems, "\n")
-			if err != nil || !strings.Contains(got, want) || (want == "" && strings.Contains(got, "directory")) {
+			if err != nil || !strings.Contains(got, want) || (want == "" && strings.Contains(got, "conflict")) {
 				t.Errorf("the status says %q, want %q; %v", got, want, err)
 			}
 		}
@@ -74,7 +74,7 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 		if err := (&signon.Sync{Gate: n.sso.Gate()}).RunOnce(ctx); err != nil {
 			t.Fatal(err)
 		}
-		status("their username is already taken: rosa.")
+		status("their username or email address is already taken: rosa.")
 		signIn("rosa", account.ErrTaken)
 		var outcome string
 		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "is now linked to the account rosa") {

@@ -59,7 +59,7 @@ func TestLinkAccounts(t *testing.T) {
 	ana := u.as("ana")
 	ana.get("/devices").assertContains(t, http.StatusOK, "Link your university account")
 	sent := ana.get(session.JoinPath)
-	if !strings.Contains(sent.location(), "prompt=select_account") {
+	if !strings.Contains(sent.location(), "prompt=login") {
 		t.Errorf("nobody is asked whose account it is: %s", sent.location())
 	}
 	form := u.authenticate(ana, sent)
@@ -137,6 +137,10 @@ func TestSharedComputer(t *testing.T) {
 		t.Errorf("a provider that can't ask: %d %s", p.status, p.location())
 	}
 
+	_, state, _ = strings.Cut(v.get("/sign-in/provider").location(), "&state=")
+	v.get(session.CallbackPath+"?error=temporarily_unavailable&state="+state).assertContains(t, http.StatusUnprocessableEntity, "Please try again")
+	asks(true)
+
 	u.authenticate(v, v.get("/sign-in/provider"))
 	asks(false)
 }
@@ -155,7 +159,7 @@ func TestTooManyGroups(t *testing.T) {
 	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "No sign-ins yet")
 	u.claims = many
 	u.authenticate(v, v.get("/sign-in/provider")).assertContains(t, http.StatusUnprocessableEntity, "the desk can’t see whether you work here", "Groups assigned to the application")
-	if sent := v.get("/sign-in/provider"); !strings.Contains(sent.location(), "prompt=select_account") {
+	if sent := v.get("/sign-in/provider"); !strings.Contains(sent.location(), "prompt=login") {
 		t.Errorf("whoever isn't let in can't choose another account: %s", sent.location())
 	}
 	rosa.get("/sign-ins").assertContains(t, http.StatusOK, "Unknown user (access denied)", "too many to be sent")

@@ -172,7 +172,7 @@ func TestOIDCReauthentication(t *testing.T) {
 	}
 	u.authenticate(v, v.get("/sign-in/provider"))
 	v.post("/devices", "client", "gajim").assertContains(t, http.StatusOK, "shown only once") // they have just typed their password there
-	v.postAndFollow("/password", "old", "x", "password", password, "again", password).assertContains(t, http.StatusOK, "doesn’t store a password for you")
+	v.postAndFollow("/password", "old", "x", "password", password, "again", password).assertContains(t, http.StatusOK, "don’t sign in with a local password")
 	u.advanceClock(time.Hour)
 
 	p := anew(v.post("/devices", "client", "dino", "name", "Laptop"))

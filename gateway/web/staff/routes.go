@@ -62,6 +62,7 @@ func (p *Pages) publicRoutes() []publicRoute {
 		{Route{get, "/link/{token}", anybody, a.LinkPage}, web.SmallBody, web.PageRate()},
 		{Route{post, "/link/{token}", anybody, form(a.UseLink)}, web.SmallBody, web.PageRate()},
 		{Route{get, session.WaitLinkPath + "{token}", anybody, s.SignInByLink}, web.SmallBody, web.PageRate()},
+		{Route{get, "/link/provider/{token}", anybody, a.AcceptAtProvider}, web.SmallBody, web.PageRate()},
 		{Route{get, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
 		{Route{post, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
 		{Route{get, "/figures/{token}/{file}", anybody, a.FiguresFeed}, web.SmallBody, web.LowRate()},

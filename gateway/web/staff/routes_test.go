@@ -48,6 +48,7 @@ var pageRights = []pageRight{
 	{"GET /link/{token}", anybody, nothing},
 	{"POST /link/{token}", anybody, nothing},
 	{"GET /link/sign-in/{token}", anybody, nothing},
+	{"GET /link/provider/{token}", anybody, nothing},
 	{"GET /link/not-me/{token}", anybody, nothing},
 	{"POST /link/not-me/{token}", anybody, nothing},
 	{"GET /confirm/provider", viewer, nothing},

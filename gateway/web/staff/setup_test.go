@@ -16,18 +16,18 @@ import (
 
 func TestSetupPage(t *testing.T) {
 	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Admin.Cluster = cluster3{}; d.Tickets.Replier = nil })
-	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "5 of 7 steps left", "No department has opening hours yet.")
+	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "6 of 8 steps left", "No department has opening hours yet.")
 
 	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC", Hours: rota.Always()}})
 	l.as("rosa").get("/setup").assertContains(t, http.StatusOK,
-		"4 of 7 steps left", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No email has been sent recently", "Add the library’s website",
+		"5 of 8 steps left", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No email has been sent recently", "Add the library’s website",
 		"You are not in a department", "See whether its machine is on")
 
 	mail, _ := l.queueReply("Is the café open?", "Yes.", letterBody)
 	l.deliverMail(mail)
 	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "but none has arrived recently")
 	l.ingestForgedMail("1")
-	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "3 of 7 steps left", "Email is being sent and received.")
+	l.as("rosa").get("/setup").assertContains(t, http.StatusOK, "4 of 8 steps left", "Email is being sent and received.")
 }
 
 // The certificate instructions need only a reload if the desk already serves HTTPS.

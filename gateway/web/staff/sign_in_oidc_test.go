@@ -63,7 +63,7 @@ func TestProvider(t *testing.T) {
 		p := v.get("/sign-in/provider?next=%2Fdevices")
 		return v.get(session.CallbackPath + "?" + signontest.SignIn(t, p.location(), callback, "test-user@127.0.0.1", signontest.Password).Encode())
 	}
-	const taken = "an account with your name here already"
+	const taken = "an account with your name or email address here already"
 	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "test-user",
 		Name:       "Tess",

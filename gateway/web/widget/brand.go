@@ -39,6 +39,10 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 		b.Color = cmp.Or(l.Color, b.Color)
 	}
 
+	if s.cfg.Trial {
+		b.Name = s.server.Pages().Texts(locale)["trial"] + " · " + b.Name
+	}
+
 	b.Color = cmp.Or(v.widget.Color, b.Color)
 	b.Logo = v.logoPath()
 	return s.server.Pages().Frame(b, locale, pageURL), err

@@ -61,6 +61,7 @@ type Hints interface {
 type Config struct {
 	Node   string // this node's id
 	Demo   bool   // show the page of the demo's library at /
+	Trial  bool   // label the pages as those of a trial copy
 	Titles bool   // record the titles of referring pages
 	Limits Limits
 	Files  *files.Service // stores and serves files

@@ -142,6 +142,15 @@ func attrs(n int) string {
 	return b.String()
 }
 
+func TestDefaultStanzaSize(t *testing.T) {
+	for size, want := range map[int]bool{256 << 10: true, 256<<10 + 1: false} {
+		stanza := "<a>" + strings.Repeat("x", size-len("<a></a>")) + "</a>"
+		if _, err := Parse([]byte(stanza), Limits{}); (err == nil) != want {
+			t.Errorf("stanza of %d bytes: got %v, want accepted = %t", size, err, want)
+		}
+	}
+}
+
 func TestReaderAtItsLimits(t *testing.T) {
 	l := Limits{Bytes: 100, Depth: 3, Attrs: 2, Elements: 4}
 	fits := []string{

@@ -53,6 +53,7 @@ type Server struct {
 	Rotator     *rekey.Rotator
 	CA          *clusterca.Keeper
 	Peers       *peers.Service
+	Issuers     func() []string // see manage.Manager.Issuers
 	Reload      func(context.Context) (Reloaded, error)
 
 	PictureClient *http.Client // see importer.Desk.Web
@@ -103,6 +104,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"rota set":         handle(s.setRota),
 		"rota try":         view(s, s.tryRota),
 		"setting set":      handle(s.setSetting),
+		"campus preview":   withoutArgs(s.previewCampusOnly),
 		"setting get":      view(s, getSetting),
 		"faq add":          handle(s.addFAQ),
 		"faq list":         handle(s.listFAQs),
@@ -224,6 +226,7 @@ func (s *Server) manager() manage.Manager {
 		Key:        desk.Key{Kind: desk.KeyAdmin, Principal: "command"},
 		Within:     replica.AdminTimeout,
 		Now:        s.Store.Now,
+		Issuers:    s.Issuers(),
 		URL:        s.Web.StaffURL(deskurl.Staff(s.Config)),
 		Mailer:     mailadapter.Mailer{Bridge: s.Mail},
 		MailStatus: mailadapter.Mailer{Bridge: s.Mail}.Status,

@@ -19,6 +19,7 @@ import (
 type MailArgs struct {
 	desk.MailAccount
 	Password, ClientSecret string // optional
+	RelayPassword          string `json:",omitempty"`
 }
 
 // MailResult is a row of "mail list".
@@ -37,6 +38,8 @@ type MailResult struct {
 	Plus        string    `json:"plus"`   // "yes", "no" or ""
 	Copies      string    `json:"copies"` // "yes", "no" or ""
 	Advice      []string  `json:"advice"`
+	Receives    string    `json:"receives"` // "yes", "no" or ""; unlike Back, it does not depend on Out
+	Relay       string    `json:"relay,omitempty"`
 }
 
 // formatFact formats a finding of a mail account test.
@@ -63,6 +66,8 @@ func (s *Server) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 			Plus:        formatFact(f.Plus),
 			Copies:      formatFact(f.Copies),
 			Advice:      f.Advice,
+			Receives:    formatFact(f.Receives()),
+			Relay:       a.Relay,
 		}
 
 		if f.At != 0 {
@@ -75,7 +80,7 @@ func (s *Server) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 }
 
 func (s *Server) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
-	secrets := desk.MailSecrets{Password: a.Password, Client: a.ClientSecret}
+	secrets := desk.MailSecrets{Password: a.Password, Client: a.ClientSecret, RelayPassword: a.RelayPassword}
 	x, err := s.manager().SetMailAccount(ctx, s.Mail, a.MailAccount, secrets)
 	if errors.Is(err, &desk.Error{Code: desk.Exists, Field: desk.FieldID}) {
 		return MailResult{}, &ctl.Error{

@@ -27,11 +27,15 @@ type MailChange struct {
 	SecretEnds   desk.Time
 	Departments  *[]string
 	Secrets      desk.MailSecrets
+
+	Relay, RelayUser *string `json:",omitempty"` // "" removes them
+	RelayTLS         string  `json:",omitempty"`
 }
 
 // MailChanged is the result of "mail set".
 type MailChanged struct {
-	SignedOut bool // the OAuth tokens were discarded because a server changed
+	SignedOut   bool // the OAuth tokens were discarded because a server changed
+	TokenServer bool // the new SMTP server will receive OAuth tokens
 }
 
 func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error) {
@@ -46,7 +50,7 @@ func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error)
 	}
 
 	changed, err := s.manager().SetMailAccount(ctx, s.Mail, c.applyTo(*old), c.Secrets)
-	for _, field := range []string{"password", "imap_password", "client_secret"} {
+	for _, field := range []string{"password", "imap_password", "client_secret", "relay_password"} {
 		if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: field}) {
 			flag := "--" + strings.ReplaceAll(field, "_", "-") + "-file"
 			return MailChanged{}, &ctl.Error{Code: string(desk.Invalid), Text: err.Error() + " Use " + flag + "."}
@@ -55,7 +59,10 @@ func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error)
 	if err != nil {
 		return MailChanged{}, err
 	}
-	return MailChanged{SignedOut: old.SignIn == desk.MailOAuth && changed.SendsSecretElsewhere(old)}, nil
+	return MailChanged{
+		SignedOut:   old.SignIn == desk.MailOAuth && changed.SendsSecretElsewhere(old),
+		TokenServer: old.SignIn != desk.MailPassword && changed.Server != old.Server && changed.Relay == "",
+	}, nil
 }
 
 // checkSecrets rejects a secret that the account would never use.
@@ -63,7 +70,7 @@ func (c MailChange) checkSecrets(method desk.MailSignIn) error {
 	hasPassword := c.Secrets.Password != "" || c.Secrets.IMAPPassword != ""
 	switch {
 	case hasPassword && method != desk.MailPassword:
-		return &ctl.Error{Code: string(desk.Invalid), Text: "This account signs in with OAuth, so it has no password."}
+		return &ctl.Error{Code: string(desk.Invalid), Text: "This account signs in with OAuth, so it has no password. For a relay, use --relay-password-file."}
 	case c.Secrets.Client != "" && method == desk.MailPassword:
 		return &ctl.Error{Code: string(desk.Invalid), Text: "This account signs in with a password. Use --password-file."}
 	}
@@ -84,8 +91,20 @@ func (c MailChange) applyTo(a desk.MailAccount) desk.MailAccount {
 		a.Departments = *c.Departments
 	}
 
+	named := []string{server, imap}
+	if c.Relay != nil {
+		relay := strings.TrimSpace(*c.Relay)
+		named = append(named, relay)
+		a.RelayTLS = tlsAfterMove(a.RelayTLS, a.Relay, relay)
+		a.Relay = relay
+	}
+	a.RelayTLS = cmp.Or(c.RelayTLS, a.RelayTLS)
+	if c.RelayUser != nil {
+		a.RelayUser = *c.RelayUser
+	}
+
 	// Only a server that is named on the command line may be in a private network.
-	a.Typed = slices.DeleteFunc(slices.Clone(a.Typed), func(s string) bool { return s == server || s == imap })
+	a.Typed = slices.DeleteFunc(slices.Clone(a.Typed), func(s string) bool { return slices.Contains(named, s) })
 	return a
 }
 

@@ -235,3 +235,7 @@ func (s *Server) listNamesakes(ctx context.Context, _ struct{}) ([]*desk.Namesak
 func (s *Server) decideNamesake(ctx context.Context, a NamesakeArgs) (string, error) {
 	return s.manager().DecideNamesake(ctx, a.Account, a.Subject, a.Same)
 }
+
+func (s *Server) previewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {
+	return s.manager().PreviewCampusOnly(ctx)
+}

@@ -52,6 +52,7 @@ func (m *Monitor) problems(ctx context.Context, s cluster.Status, members []memb
 		m.backupProblems(ctx, members, deskNow),
 		m.oidcProblems(ctx, deskNow),
 		m.ldapProblems(ctx),
+		m.accountProblems(ctx),
 		m.webhookProblems(ctx, deskNow),
 		m.smsProblems(ctx, deskNow),
 		m.apiKeyProblems(ctx, deskNow),

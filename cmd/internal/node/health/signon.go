@@ -4,6 +4,7 @@ package health
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -29,19 +30,34 @@ func (m *Monitor) oidcProblems(ctx context.Context, now time.Time) (out []proble
 	return out
 }
 
-// ldapProblems reports an unusable LDAP server and unresolved username conflicts.
+// ldapProblems reports an unusable LDAP server.
 func (m *Monitor) ldapProblems(ctx context.Context) []problem {
 	directory := m.SSO.LDAP()
 	if directory == nil {
 		return nil
 	}
 
-	out := nonEmpty(problem{title: "LDAP sign-in is failing", text: directory.Problem(ctx)})
-	all, err := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) []*desk.Namesake { return r.Namesakes("") })
+	return nonEmpty(problem{title: "LDAP sign-in is failing", text: directory.Problem(ctx)})
+}
+
+// accountProblems reports unresolved conflicts, and a desk to which no admin can sign in.
+func (m *Monitor) accountProblems(ctx context.Context) (out []problem) {
+	issuers := m.SSO.Issuers()
+	err := m.Store.View(ctx, m.Store.Actor(), func(r desk.Reader) error {
+		out = conflictProblems(slices.DeleteFunc(r.Namesakes(""), func(n *desk.Namesake) bool { return !n.AppliesTo(issuers) }))
+		if r.CampusOnly() && !r.CampusSignIn(issuers).HasAdmin {
+			out = append(out, problem{
+				title: "No admin has campus sign-in",
+				text: "Only campus sign-in is allowed, but no admin has signed in with the configured provider or directory. " +
+					"To allow passwords again, run refdesk settings " + desk.CampusOnlySetting + " off.",
+			})
+		}
+		return nil
+	})
 	if err != nil {
-		m.Log.Debug("failed to check username conflicts", "err", err)
+		m.Log.Debug("failed to check staff accounts", "err", err)
 	}
-	return append(out, conflictProblems(all)...)
+	return out
 }
 
 // conflictProblems reports username conflicts that an admin must resolve.
@@ -65,7 +81,7 @@ func conflictProblems(all []*desk.Namesake) (out []problem) {
 	if len(waiting) > 0 {
 		out = append(out, problem{
 			title: "A username conflict blocks sign-in",
-			text:  "A directory user can't sign in because their username is already taken: " + wording.List(waiting) + "." + decide,
+			text:  "A campus user can't sign in because their username or email address is already taken: " + wording.List(slices.Compact(waiting)) + "." + decide,
 		})
 	}
 	return out

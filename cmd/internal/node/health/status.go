@@ -84,7 +84,8 @@ type Status struct {
 	UnlistedPush []UnlistedPush `json:"unlisted_push,omitempty"`
 	// Nodes is this node's view of all members, ordered by ID.
 	Nodes []NodeStatus `json:"nodes"`
-	Full  bool         `json:"full,omitempty"` // free space is below cluster.reserve, so writes are rejected
+	Full  bool         `json:"full,omitempty"`  // free space is below cluster.reserve, so writes are rejected
+	Trial bool         `json:"trial,omitempty"` // the desk is a trial copy
 	Error string       `json:"error,omitempty"`
 
 	details []problem // the details behind Problems
@@ -146,6 +147,10 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 
 	now := time.Now()
 	r.Quorum, r.Summary = describeQuorum(s, members, now)
+	if m.Config.Desk.Trial {
+		r.Trial = true
+		r.Summary += " This is a trial copy, restored from a backup (desk.trial)."
+	}
 	if reason := m.Store.LevelBlocked(members, desk.Level); reason != "" {
 		r.Summary += " New features are disabled " + reason + "."
 	}

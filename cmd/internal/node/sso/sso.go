@@ -171,3 +171,6 @@ func (s *Service) LDAPIssuer() string {
 	}
 	return ""
 }
+
+// Issuers returns the configured OIDC and LDAP issuers.
+func (s *Service) Issuers() []string { return signon.Issuers(s.OIDC(), s.LDAPIssuer()) }

@@ -72,6 +72,7 @@ func (p *Pages) Manager(actor desk.Actor) manage.Manager {
 	m := p.Service.Manager(actor, desk.Key{})
 	m.URL = p.URL()
 	m.Mailer = p.deps.Mailer
+	m.Issuers = p.issuers()
 	m.MailStatus = p.deps.MailStatus
 	return m
 }

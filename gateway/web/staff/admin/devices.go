@@ -162,7 +162,7 @@ func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *sess
 		return err
 	}
 	if !proof.Own { // a local password would keep working after their SSO account is removed
-		return p.NotDone(w, r, "/devices", "This desk doesn’t store a password for you, so it can’t change it.")
+		return p.NotDone(w, r, "/devices", "You don’t sign in with a local password, so there is none to change.")
 	}
 
 	phc, err := session.NewPassword(r)

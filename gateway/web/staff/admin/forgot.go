@@ -11,6 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
 	"refdesk/gateway/manage"
+	"refdesk/gateway/signon"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -53,7 +54,16 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 		return err
 	}
 
+	campusOnly, err := p.CampusOnly(r.Context())
+	if err != nil {
+		return err
+	}
+
 	q := r.URL.Query()
+	if campusOnly && !q.Has("wait") {
+		return p.NotDone(w, r, "/sign-in", "This desk accepts only campus sign-in. Please reset your password through your institution.")
+	}
+
 	title := "Reset your password"
 	ttl := manage.ResetLife
 	if q.Has("wait") {
@@ -135,7 +145,7 @@ func (p *Pages) linkKindFor(ctx context.Context, account string) (kind desk.Link
 		if err != nil || member.Disabled || member.Email == "" {
 			return err
 		}
-		if p.usesSSO(rd, account) {
+		if rd.CampusOnly() || p.usesSSO(rd, account) {
 			return nil
 		}
 
@@ -165,12 +175,4 @@ func (p *Pages) usesSSO(rd desk.Reader, account string) bool {
 }
 
 // issuers returns the configured OIDC and LDAP issuers.
-func (p *Pages) issuers() (out []string) {
-	if provider := p.Provider(); provider != nil {
-		out = append(out, provider.Issuer())
-	}
-	if directory := p.Directory(); directory != "" {
-		out = append(out, directory)
-	}
-	return out
-}
+func (p *Pages) issuers() []string { return signon.Issuers(p.Provider(), p.Directory()) }

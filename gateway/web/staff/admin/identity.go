@@ -63,10 +63,11 @@ func (p *Pages) SeparateIdentity(
 		"That account no longer signs "+member.Name+" in. If they have no password for this desk, send them a password reset link.")
 }
 
-// usernameConflictRow is an LDAP user whose username matches a local account.
+// usernameConflictRow is an LDAP or single sign-on user who may own a local account.
 type usernameConflictRow struct {
 	*desk.Namesake
-	Owner string // the name of the account's owner
+	Owner     string // the name of the account's owner
+	Directory bool
 }
 
 // maxUsernameConflicts limits the conflicts shown on the People page.
@@ -75,15 +76,13 @@ const maxUsernameConflicts = 5
 // usernameConflicts returns the conflicts of one account, or of all if account is "". Identities
 // that are already linked come first.
 func (p *Pages) usernameConflicts(rd desk.Reader, account string) (rows []usernameConflictRow) {
-	if p.Directory() == "" {
-		return nil
-	}
-
 	all := rd.Namesakes(account)
 	slices.SortStableFunc(all, func(a, b *desk.Namesake) int { return cmp.Compare(b.Joined, a.Joined) })
 	name := rd.StaffNames()
 	for _, n := range all {
-		rows = append(rows, usernameConflictRow{n, name(n.Account)})
+		if n.AppliesTo(p.issuers()) {
+			rows = append(rows, usernameConflictRow{n, name(n.Account), desk.IsDirectory(n.Issuer)})
+		}
 	}
 	return rows
 }
@@ -97,7 +96,7 @@ func (p *Pages) readUnresolvedConflicts(rd desk.Reader, data *peopleData) {
 }
 
 // DecideNamesake handles POST /people/{account}/namesake, which resolves a username conflict.
-// "same" confirms that the LDAP user owns the account.
+// "same" confirms that the user owns the account.
 func (p *Pages) DecideNamesake(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	account := r.PathValue("account")
 	same := r.PostFormValue("same") != ""

@@ -40,9 +40,10 @@ func (p *Pages) saveMailAccount(
 	var a *desk.MailAccount
 	if err == nil {
 		a, err = p.formManager(r, who).SetMailAccount(r.Context(), p.deps.Accounts, data.Form.MailAccount, desk.MailSecrets{
-			Password:     r.PostFormValue("password"),
-			IMAPPassword: r.PostFormValue("imap_password"),
-			Client:       r.PostFormValue("client_secret"),
+			Password:      r.PostFormValue("password"),
+			IMAPPassword:  r.PostFormValue("imap_password"),
+			Client:        r.PostFormValue("client_secret"),
+			RelayPassword: r.PostFormValue("relay_password"),
 		})
 	}
 
@@ -64,6 +65,7 @@ func (p *Pages) saveMailAccount(
 func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
 	server := f.Server
 	imap := f.IMAP
+	relay := f.Relay
 	for name, to := range map[string]*string{
 		"address":    &f.Address,
 		"server":     &f.Server,
@@ -76,6 +78,8 @@ func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
 		"token_url":  &f.TokenURL,
 		"device_url": &f.DeviceURL,
 		"folder":     &f.Folder,
+		"relay":      &f.Relay,
+		"relay_user": &f.RelayUser,
 	} {
 		if _, present := r.PostForm[name]; present {
 			*to = form.Field(r, name)
@@ -90,6 +94,9 @@ func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
 	}
 	if f.Server != server { // derive the TLS mode from the new port
 		f.TLS = ""
+	}
+	if f.Relay != relay {
+		f.RelayTLS = ""
 	}
 	if f.IMAP != imap {
 		f.IMAPTLS = ""

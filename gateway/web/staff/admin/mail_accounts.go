@@ -343,7 +343,7 @@ func mailTestResults(f desk.MailFindings) []mailTestResult {
 	fact := func(x desk.MailFact) string { return [...]string{"unknown", "yes", "no"}[x] }
 	out := []mailTestResult{{"Sending", yesOrNo(f.Sent)}}
 	if !f.Sent {
-		return out
+		return append(out, mailTestResult{"Receiving", fact(f.Receives())})
 	}
 
 	out = append(out, mailTestResult{"Receiving", yesOrNo(f.Arrived)},

@@ -21,6 +21,9 @@ type linkData struct {
 	Expires       session.Moment
 	Devices       string // names of the devices that a new password would revoke
 	Insecure      *session.Insecure
+	Provider      string // name of the OIDC provider, if it can accept the invitation
+	Token         string
+	CampusOnly    bool   // no password can be set
 	landingPage   string // redirect target after accepting an invitation
 }
 
@@ -32,6 +35,19 @@ func (p *Pages) LinkPage(w http.ResponseWriter, r *http.Request, _ *session.Iden
 		return err
 	}
 	return p.showLink(w, r, data, nil)
+}
+
+// AcceptAtProvider handles GET /link/provider/{token}, which accepts an invitation through single
+// sign-on. The link is consumed only once the provider has authenticated the user.
+func (p *Pages) AcceptAtProvider(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+	data, err := p.readLink(r)
+	if err != nil {
+		return err
+	}
+	if data.Provider == "" {
+		return session.PageNotFound()
+	}
+	return p.AcceptInvitation(w, r, data.Token, data.landingPage)
 }
 
 func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, data *linkData, formErr error) error {
@@ -57,11 +73,14 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 	var member *desk.Staff
 	var devices []*desk.Device
 	var zone *time.Location
+	var linksIdentity, campusOnly bool
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 		var err error
 		l, err = rd.Link(hash)
 		if err == nil {
 			zone = p.Zone(rd, "")
+			linksIdentity = rd.LinksIdentity(l)
+			campusOnly = rd.CampusOnly()
 			devices = rd.DevicesEndedBy(l)
 			member, err = rd.StaffMember(l.Account)
 		}
@@ -76,7 +95,7 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 	case member.Disabled || (l.Kind != desk.LinkInvite && l.Kind != desk.LinkReset && l.Kind != desk.LinkBoard):
 		return nil, session.NotFound("This link doesn't work.")
 	case l.Used != 0:
-		return nil, session.NotFound("This link was used " + p.MomentIn(zone, l.Used).Text + ". If that was you, sign in with the password that you chose; if not, ask an admin for a new link at once.")
+		return nil, session.NotFound("This link was used " + p.MomentIn(zone, l.Used).Text + ". If that was you, sign in as usual; if not, ask an admin for a new link at once.")
 	case p.Now() >= l.Expires:
 		return nil, session.NotFound("This link was valid until " + p.MomentIn(zone, l.Expires).Text +
 			". Ask an admin for a new one.")
@@ -93,9 +112,14 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 		Name:        member.Name,
 		Expires:     p.MomentIn(zone, l.Expires),
 		Devices:     wording.List(names),
+		Token:       r.PathValue("token"),
+		CampusOnly:  campusOnly,
 		landingPage: "/welcome",
 	}
 
+	if provider := p.Provider(); provider != nil && linksIdentity {
+		data.Provider = provider.Name()
+	}
 	if member.Role >= desk.RoleAdmin && len(member.Departments) == 0 { // an admin who answers no chats
 		data.landingPage = "/setup"
 	}

@@ -35,6 +35,7 @@ type peopleData struct {
 	Nowhere        bool   // some of the listed staff have no department
 	Default        string // name of the default department
 	Library        externalXMPPSection
+	Campus         desk.CampusSignIn
 
 	Namesakes     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
 	MoreNamesakes int
@@ -88,6 +89,10 @@ func (p *Pages) showPeople(
 		if provider := p.Provider(); provider != nil {
 			data.Provider = provider.Name()
 			data.Problem = provider.GroupsProblem(rd, p.Rules(), p.Now())
+		}
+
+		if data.ExternalSignIn || rd.CampusOnly() {
+			data.Campus = rd.CampusSignIn(p.issuers())
 		}
 
 		p.readUnresolvedConflicts(rd, &data)

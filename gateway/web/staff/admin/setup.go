@@ -27,6 +27,8 @@ type setupTask struct {
 	Later bool   // the task is optional
 	Topic Topic  // problems with this topic mark the task as not done
 	Start bool   // Lines need a restart
+
+	Setting string // a switch with which the admin confirms the task
 }
 
 // setupData is the template data for the setup checklist.
@@ -60,6 +62,11 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 		data.Chat = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + defaultOrFirstDepartment(departments)
 		data.Needed = p.requiredTasks(rd, len(people), mail, status)
 		data.Later = p.optionalTasks(rd, status)
+		if signIn := p.signInTask(rd); signIn.Later {
+			data.Later = slices.Insert(data.Later, 0, signIn)
+		} else {
+			data.Needed = append(data.Needed, signIn)
+		}
 
 		for i := range data.Needed {
 			t := &data.Needed[i]
@@ -122,7 +129,46 @@ func (p *Pages) requiredTasks(
 			Text:  cmp.Or(status.Backup, "Backups are off. Choose a directory on another disk that the service can write to."),
 			Lines: either(status.Backup == "", "[backup]\ndir = \"/var/backups/refdesk\"", ""),
 		},
+		deskKeyTask(rd),
 	}
+}
+
+// deskKeyTask is done when an admin confirms it, because the desk can't see where the key is kept.
+func deskKeyTask(rd desk.Reader) setupTask {
+	saved := rd.Setting(desk.KeySavedSetting) != ""
+	return setupTask{
+		Name:    "A copy of the desk key",
+		Done:    saved,
+		Setting: desk.KeySavedSetting,
+		Text: either(saved, "An admin has confirmed that the key is stored safely.",
+			"No backup can be restored without the desk key. In the server’s data directory, run “base64 desk.key”, and store the result in your password manager."),
+	}
+}
+
+// signInTask is required once single sign-on or LDAP is configured, and done when an admin has used it.
+func (p *Pages) signInTask(rd desk.Reader) setupTask {
+	t := setupTask{Name: "Campus sign-in", Path: "/people#campus-h", Page: "Staff"}
+	if len(p.issuers()) == 0 {
+		t.Later = true
+		t.Text = "Staff use local passwords. To let them use their university accounts, connect single sign-on or LDAP before you invite them."
+		t.Path = "/help/operations/authentication"
+		t.Page = "Single sign-on and LDAP"
+		return t
+	}
+
+	campus := rd.CampusSignIn(p.issuers())
+	t.Done = campus.HasAdmin
+	switch {
+	case !campus.HasAdmin:
+		t.Text = "No admin has signed in with a campus account yet. Link yours to check that it works."
+		t.Path = "/devices#section-sign-in"
+		t.Page = "Your account"
+	case campus.On:
+		t.Text = "Staff sign in only with their campus accounts."
+	default:
+		t.Text = "It works. So do local passwords, until you turn on “Campus sign-in only”."
+	}
+	return t
 }
 
 // optionalTasks returns the recommended tasks that can wait.

@@ -52,8 +52,16 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showWidget(w, r, who, widgetData{}, err)
 	}
 
+	_, err = p.Submit(r, who, cmd)
+	if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}) {
+		err = form.Wrong("Until the upgrade of all nodes is complete, the logo can be up to 60 KB.", "logo").Err()
+	}
+	if err != nil {
+		return p.showWidget(w, r, who, widgetData{}, err)
+	}
+
 	const saved = "Saved. To update the button and the invitation on your website, paste the embed code again."
-	return p.Perform(w, r, who, cmd, "/widget?department="+url.QueryEscape(department), saved)
+	return p.Done(w, r, "/widget?department="+url.QueryEscape(department), saved)
 }
 
 // applyWidgetOptions copies the valid options in values to w, and returns a validation error for the

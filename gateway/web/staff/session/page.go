@@ -58,6 +58,7 @@ type layoutData struct {
 	Page
 	Template   string
 	InSettings bool // the page is a subpage of Settings
+	Trial      bool // see Config.Trial
 	Who        *Identity
 	Nav        []navGroup
 	Flash      *flash
@@ -90,6 +91,7 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 	}
 
 	v := layoutData{Page: p, Template: name, Who: who, Key: rand.Text(), Flash: s.takeFlash(w, r)}
+	v.Trial = s.Config.Trial
 	v.MomentFor = s.momentFormatter(r.Context())
 	v.Moment = func(t desk.Time) (Moment, error) { return v.MomentFor("", t) }
 

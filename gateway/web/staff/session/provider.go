@@ -38,6 +38,8 @@ type oidcState struct {
 	Join   string // local account to link; "" for a sign-in
 	Choose bool   // the account chooser was requested
 
+	Invitation string // token of the invitation that the user is accepting
+
 	Anew    bool   // the flow is a reauthentication
 	Waiting string // sealed pendingForm to resume afterwards
 }
@@ -46,6 +48,12 @@ type oidcState struct {
 func (s *Service) StartProviderSignIn(w http.ResponseWriter, r *http.Request, _ *Identity) error {
 	state := oidcState{Next: OwnPath(r.URL.Query().Get("next")), Choose: s.cookie(r, selectAccountCookie) != ""}
 	return s.redirectToProvider(w, r, state)
+}
+
+// AcceptInvitation redirects to the provider, to link the user's identity to the account of an
+// invitation. The provider must prompt, because a colleague may still be signed in there.
+func (s *Service) AcceptInvitation(w http.ResponseWriter, r *http.Request, token, next string) error {
+	return s.redirectToProvider(w, r, oidcState{Next: next, Invitation: token, Choose: true})
 }
 
 // redirectToProvider starts an OIDC flow.
@@ -86,12 +94,13 @@ func (s *Service) FinishProviderSignIn(w http.ResponseWriter, r *http.Request, w
 	case state.State == "" || q.Get("state") != state.State:
 		message := "That took too long, or began in another window. Please sign in again."
 		return s.showOIDCError(w, r, oidcState{}, message)
-	case q.Get("code") == "" && state.Choose && q.Get("error") != "access_denied":
-		// The provider does not support the account chooser, so retry without it.
+	case q.Get("error") == "invalid_request" && state.Choose && state.Invitation == "":
+		// The provider rejects the prompt parameter, so retry without it. After any other error, such
+		// as an expired login form, that would sign the previous user in again.
 		state.Choose = false
 		return s.redirectToProvider(w, r, state)
 	case q.Get("code") == "":
-		message := "You didn’t sign in with your " + provider.Name() + ". Please try again, or use a local account."
+		message := "You didn’t sign in with your " + provider.Name() + ". Please try again."
 		return s.showOIDCError(w, r, state, message)
 	}
 
@@ -110,16 +119,15 @@ func (s *Service) FinishProviderSignIn(w http.ResponseWriter, r *http.Request, w
 	if state.Join != "" {
 		return s.offerToLink(w, r, who, state, person)
 	}
-	return s.admitPerson(w, r, who, state.Next, person)
+	return s.admitPerson(w, r, who, state, person)
 }
 
 // admitPerson starts a session for a user authenticated by the provider, if the sign-in rules allow
 // it.
 func (s *Service) admitPerson(
-	w http.ResponseWriter, r *http.Request, who *Identity, next string, person signon.Person,
+	w http.ResponseWriter, r *http.Request, who *Identity, state oidcState, person signon.Person,
 ) error {
 	provider := s.Provider()
-	state := oidcState{Next: next}
 	if person.Withheld != nil {
 		s.Log.WarnContext(r.Context(), "the provider sent no groups for this user; permissions unchanged", "err", person.Withheld)
 	}
@@ -127,7 +135,9 @@ func (s *Service) admitPerson(
 	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitWithin)
 	defer cancel()
 
-	name, err := s.identities().Admit(ctx, s.Rules().SignIn(provider.Issuer(), person))
+	claims := s.Rules().SignIn(provider.Issuer(), person)
+	claims.Invitation = account.HashToken(state.Invitation)
+	name, err := s.identities().Admit(ctx, claims)
 	// Best-effort: the report only feeds a list shown to admins.
 	if err := signon.Report(r.Context(), s.Store, s.Config.Node, provider.Issuer(), name, person); err != nil {
 		s.Log.DebugContext(r.Context(), "failed to record sign-in groups", "err", err)
@@ -135,10 +145,16 @@ func (s *Service) admitPerson(
 
 	if e := account.Refused(err); e != nil {
 		s.Log.InfoContext(r.Context(), "OIDC user denied access", "err", e)
-		s.Accounts.CountRefusal(s.Rules().SignIn(provider.Issuer(), person).Account)
+		s.Accounts.CountRefusal(claims.Account)
+		if state.Invitation != "" {
+			return s.denyAccess(w, r, state, linkRefusalText(e, provider.Name()))
+		}
 		return s.denyAccess(w, r, state, accessDeniedText(e, provider.Name(), person))
 	}
 
+	if state.Invitation != "" && Refusal(err, desk.Over, desk.NotFound) != nil {
+		return s.showOIDCError(w, r, state, "Nothing was linked.") // the invitation's page says why
+	}
 	if err != nil {
 		return OrNoQuorum(err)
 	}
@@ -162,7 +178,7 @@ func (s *Service) admitPerson(
 		s.Say(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your permissions are unchanged. Please tell an admin: "+signon.ManyGroupsRemedy)
 	}
 
-	return Redirect(w, r, next)
+	return Redirect(w, r, state.Next)
 }
 
 func (s *Service) identities() account.Identities {
@@ -190,7 +206,7 @@ func accessDeniedText(e *desk.Error, provider string, person signon.Person) stri
 	case e.Code == desk.NotAllowed:
 		return "Your account at this desk is disabled. Please ask an admin."
 	case e.Code == desk.Exists:
-		return "There is an account with your name here already. If it is yours, sign in with its password, and link the two under Your account. If not, please ask an admin."
+		return "There is an account with your name or email address here already. If it is yours, open your invitation or ask an admin to link the two. If you can sign in to it, you can also link them under Your account."
 	}
 	return "The desk can’t create an account from what your " + provider + " says. Please ask an admin."
 }
@@ -203,7 +219,7 @@ func (s *Service) providerFailed(
 		return err
 	}
 	s.Log.WarnContext(r.Context(), "OIDC sign-in failed", "err", err)
-	message := "Signing in with your " + provider.Name() + " doesn’t work at the moment. Please try again in a few minutes, or use a local account."
+	message := "Signing in with your " + provider.Name() + " doesn’t work at the moment. Please try again in a few minutes, and tell an admin if it goes on."
 	return s.showOIDCError(w, r, state, message)
 }
 
@@ -214,9 +230,12 @@ func (s *Service) denyAccess(w http.ResponseWriter, r *http.Request, state oidcS
 	return s.showOIDCError(w, r, state, text)
 }
 
-// showOIDCError shows text on the sign-in page or, for linking and reauthentication, on the page
-// where the flow started.
+// showOIDCError shows text on the sign-in page or, for invitations, linking and reauthentication,
+// on the page where the flow started.
 func (s *Service) showOIDCError(w http.ResponseWriter, r *http.Request, state oidcState, text string) error {
+	if account.HashToken(state.Invitation) != "" {
+		return s.NotDone(w, r, "/link/"+state.Invitation, text)
+	}
 	if state.Join != "" || state.Anew {
 		return s.NotDone(w, r, state.Next, text)
 	}

@@ -50,16 +50,14 @@ func (s *Service) ProofForm(r *http.Request, who *Identity, c account.Change, fi
 	f.Two = wanted == desk.TwoCodes
 	f.Link = ProofPath + "?next=" + url.QueryEscape(currentPage(r))
 	err = s.View(r.Context(), s.Node(), func(rd desk.Reader) error {
-		password, err := Optional(rd.WebPassword(who.Account))
-		f.Own = password != nil
+		f.Own = hasLocalPassword(rd, who.Account)
 		if f.Own || s.IdentityInDirectory(rd, who.Account) != nil {
 			f.Field = field
 		}
 		if s.IdentityAtProvider(rd, who.Account) != nil {
 			f.Provider = s.Provider().Name()
 		}
-
-		return err
+		return nil
 	})
 
 	return f, err

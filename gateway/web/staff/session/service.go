@@ -28,10 +28,11 @@ import (
 
 // Config configures the staff pages. The zero values of the optional fields are usable.
 type Config struct {
-	Node string         // this node's id
-	URL  string         // base URL without a trailing slash, also used in email links
-	Demo bool           // enable demo-only features
-	Zone *time.Location // overrides the departments' time zones for display; usually nil
+	Node  string         // this node's id
+	URL   string         // base URL without a trailing slash, also used in email links
+	Demo  bool           // enable demo-only features
+	Trial bool           // label the pages as those of a trial copy
+	Zone  *time.Location // overrides the departments' time zones for display; usually nil
 
 	CommitWithin time.Duration    // commit timeout; 0 means 5 s
 	Now          func() time.Time // nil means time.Now

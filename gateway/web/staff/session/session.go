@@ -211,8 +211,7 @@ func (s *Service) SignOut(w http.ResponseWriter, r *http.Request, who *Identity)
 	if who != nil {
 		return s.EndSession(w, r, who, &desk.CloseWebSession{Hash: who.Session}, SignedOut)
 	}
-	s.setCookie(w, r, sessionCookie, "", -1)
-	return s.Done(w, r, "/sign-in", SignedOut)
+	return s.forgetSession(w, r, SignedOut)
 }
 
 // SignedOut is the flash message after signing out.
@@ -226,6 +225,11 @@ func (s *Service) EndSession(
 	if _, err := s.Do(r.Context(), who.Actor, desk.Key{}, c); err != nil {
 		return err
 	}
+	return s.forgetSession(w, r, text)
+}
+
+// forgetSession deletes the session cookie, and makes the provider prompt at the next sign-in.
+func (s *Service) forgetSession(w http.ResponseWriter, r *http.Request, text string) error {
 	s.setCookie(w, r, sessionCookie, "", -1)
 	if s.Provider() != nil {
 		s.setCookie(w, r, selectAccountCookie, "1", selectAccountMaxAge)

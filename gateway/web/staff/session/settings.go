@@ -45,7 +45,7 @@ func settingGroups() []settingGroup {
 		}},
 		{Name: "Staff and access", Places: []settingsLink{
 			{"/people", "Staff", "Invitations, roles and XMPP clients", admin, "people users accounts colleagues password xmpp"},
-			{"/people#step", "Sign-in", "Two-factor authentication and roles by group", admin, "second step 2fa single sign-on sso ldap openid"},
+			{"/people#step", "Sign-in", "Two-factor authentication, campus sign-in and roles by group", admin, "second step 2fa single sign-on sso ldap openid"},
 			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile"},
 		}},
 		{Name: "Safety and privacy", Places: []settingsLink{

@@ -25,6 +25,9 @@ type signInData struct {
 	Link     string // token of a link that bypasses sign-in throttling
 	Provider string // name of the OIDC provider, if any
 	Insecure *Insecure
+
+	CampusOnly bool // local passwords are off
+	Directory  bool // LDAP is configured
 }
 
 // Insecure is shown in place of a password form if the connection isn't encrypted.
@@ -71,12 +74,29 @@ func (s *Service) SignInByLink(w http.ResponseWriter, r *http.Request, _ *Identi
 	return s.showSignIn(w, r, data, nil)
 }
 
-func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signInData, err error) error {
+func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signInData, formErr error) (err error) {
+	data.CampusOnly, err = s.CampusOnly(r.Context())
+	if err != nil {
+		return err
+	}
+
+	data.Directory = s.Directory() != ""
 	data.Insecure = s.Insecure(r)
 	if provider := s.Provider(); provider != nil {
 		data.Provider = provider.Name()
 	}
-	return s.Render(w, r, nil, "sign_in", Page{Title: "Sign in", Data: &data, Err: err})
+	return s.Render(w, r, nil, "sign_in", Page{Title: "Sign in", Data: &data, Err: formErr})
+}
+
+// CampusOnly reports whether desk.CampusOnlySetting is in force.
+func (s *Service) CampusOnly(ctx context.Context) (bool, error) {
+	return desk.Get(ctx, s, s.Node(), desk.Reader.CampusOnly)
+}
+
+// hasLocalPassword reports whether an account has a local password that can sign it in.
+func hasLocalPassword(rd desk.Reader, account string) bool {
+	_, err := rd.WebPassword(account)
+	return err == nil && !rd.CampusOnly()
 }
 
 // SignIn handles POST /sign-in. An unknown username and a wrong password get the same response.
@@ -90,6 +110,9 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 	name, method, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
 	if err != nil {
 		wrong := form.Wrong("That username or password isn't right. Try again, or reset your password below.", "password")
+		if campusOnly, _ := s.CampusOnly(r.Context()); campusOnly { // showSignIn reports a read error
+			wrong = form.Wrong("That username or password isn't right. This desk accepts only campus sign-in.", "password")
+		}
 		return s.showSignIn(w, r, data, s.authError(w, r, err, wrong))
 	}
 	if err := s.closePreviousSession(r, who); err != nil {
@@ -143,13 +166,21 @@ func (s *Service) checkPassword(r *http.Request, name, password string) (account
 	})
 }
 
+// unusableHash matches no password. Unlike a missing hash, it still keeps out a directory user who
+// merely has the same username.
+const unusableHash = "unusable"
+
 // passwords implements account.WebStore.
 type passwords struct{ s *Service }
 
 // WebPassword implements account.WebStore.
 func (p passwords) WebPassword(ctx context.Context, name string) (hash string, err error) {
 	x, err := desk.Read(ctx, p.s, p.s.Node(), func(rd desk.Reader) (*desk.WebPassword, error) {
-		return rd.WebPassword(name)
+		x, err := rd.WebPassword(name)
+		if err == nil && rd.CampusOnly() {
+			return &desk.WebPassword{PHC: unusableHash}, nil
+		}
+		return x, err
 	})
 	switch {
 	case Refusal(err, desk.NotFound) != nil:

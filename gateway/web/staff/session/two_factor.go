@@ -109,7 +109,7 @@ func (s *Service) mustEnrol(rd desk.Reader, session *desk.WebSession, p *desk.St
 		return false
 	}
 
-	if _, err := rd.WebPassword(p.Account); Refusal(err, desk.NotFound) != nil {
+	if !hasLocalPassword(rd, p.Account) {
 		if listed := s.IdentityInDirectory(rd, p.Account); session.Provider || listed == nil {
 			return false
 		}
