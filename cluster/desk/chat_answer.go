@@ -163,7 +163,7 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 	}
 
 	if chat.NoStore { // the lines will be deleted
-		e.Text = textOf(lines)
+		e.Text = bodyOf(s.tx, lines)
 	}
 
 	put(s, m)

@@ -597,4 +597,8 @@ const (
 
 	// featureLargeCommands raises the size limit of a command to MaxLargeCommand.
 	featureLargeCommands feature = level8
+
+	// featureCopyRetention keeps file names out of copied chat lines, and removes drafts with their
+	// imported tickets. Retention would find neither.
+	featureCopyRetention feature = level8
 )

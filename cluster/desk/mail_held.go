@@ -79,7 +79,7 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	s.releaseMail(e)
 	switch {
 	case s.has(featureTicketWaits):
-		if t.AnsweredAt == 0 && !s.hasWaits(t) {
+		if s.hasOnlyHeldMail(t) {
 			s.setRestingState(t, TicketClosed)
 		}
 		s.updateState(t)
@@ -90,6 +90,15 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	reply := s.saveTicket(t, ValueDismissed, "")
 	reply.Entry = e.N
 	return reply, nil
+}
+
+// hasOnlyHeldMail reports whether a ticket was opened by a held email, and has no question or reply.
+func (s *state) hasOnlyHeldMail(t *Ticket) bool {
+	openedOtherwise := func(part *Ticket) bool { return loadOr(s.tx, &TicketEntry{Ticket: part.Number, N: 1}).Held == NotHeld }
+	if s.has(featureOpenReasons) && slices.ContainsFunc(s.withMerged(t), openedOtherwise) {
+		return false
+	}
+	return t.AnsweredAt == 0 && !s.hasWaits(t)
 }
 
 // Doubtful reports whether all email from the ticket's requester is held as unverified, so that a

@@ -111,11 +111,15 @@ func (l *Line) Body() string { return l.Answers.removeFrom(l.Text) }
 // Body is like Line.Body.
 func (e *TicketEntry) Body() string { return e.Answers.removeFrom(e.Text) }
 
-// bodyOf is like textOf, but leaves out the appended fields.
-func bodyOf(lines []*Line) string {
+// bodyOf is like textOf, but leaves out the appended fields and the names of files, which retention
+// could not recognise in a copy.
+func bodyOf(src Source, lines []*Line) string {
 	bodies := make([]string, len(lines))
 	for i, l := range lines {
 		bodies[i] = l.Body()
+		if l.Kind == FileLine && featureCopyRetention.enabledAt(FeatureLevel(src)) {
+			bodies[i] = "[file]"
+		}
 	}
 	return strings.Join(bodies, "\n")
 }
@@ -130,6 +134,6 @@ func (e *TicketEntry) dropAnswers(src Source) {
 	e.Text = e.Body()
 	e.Answers = AnswerSpan{}
 	if lines := linesOfEntry(src, e); len(lines) > 0 {
-		e.Text = bodyOf(lines)
+		e.Text = bodyOf(src, lines)
 	}
 }

@@ -179,6 +179,12 @@ func (s *state) keepsTicket(t *Ticket, d *Department) bool {
 		return true
 	}
 
+	if chat := get[Chat](s, chatKey(t.Chat)); chat != nil && s.has(featureOpenReasons) {
+		if _, over := chat.ended(); !over { // its patron may come to wait in the ticket again
+			return true
+		}
+	}
+
 	return (t.Chat != 0 && s.urgent(t.Chat) != nil) || (t.Merged != 0 && s.has(featureTicketParts) && s.withinRetention(t, d))
 }
 

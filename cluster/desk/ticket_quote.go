@@ -129,7 +129,7 @@ func withoutLinks(text string) string {
 func messageBody(src Source, e *TicketEntry) string {
 	text := e.Body()
 	if lines := linesOfEntry(src, e); len(lines) > 0 {
-		text = bodyOf(lines)
+		text = bodyOf(src, lines)
 	}
 	if e.Truncated {
 		text += " […]"

@@ -155,7 +155,7 @@ func (s *state) addUnansweredLines(chat *Chat, t *Ticket, x exchange) {
 
 	e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number}
 	if chat.NoStore { // its lines will be purged
-		e.Text = CutBytes(bodyOf(lines), MaxBody)
+		e.Text = CutBytes(bodyOf(s.tx, lines), MaxBody)
 	}
 
 	put(s, m)

@@ -189,6 +189,9 @@ func (m *model) decide(o outcome) {
 			m.add(snooze, entryRef(m.s.thread(x.Ticket).Number, 0))
 		}
 	case *desk.DismissEntry:
+		m.settle(func(d *debt) bool {
+			return d.kind == keptOpen && m.inThread(d, x.Ticket) && m.s.storedEntry(entryRef(d.at.Ticket, 1)).Held != desk.NotHeld
+		})
 		m.settle(func(d *debt) bool { return d.at == entryRef(x.Ticket, x.Entry) })
 	case *desk.AdmitEntry:
 		m.settle(func(d *debt) bool { return d.at == entryRef(x.Ticket, x.Entry) })

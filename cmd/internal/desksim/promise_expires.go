@@ -25,6 +25,13 @@ func (p *expires) after(o outcome) {
 		return
 	}
 
+	for before, e := range written[desk.TicketEntry](o) {
+		unsent := slices.Contains([]desk.MailState{desk.OutWanted, desk.OutQueued, desk.OutDeferred, desk.OutUnsure}, before.Mail)
+		if unsent && e.Purpose == desk.MailAnswer && p.s.storedTicket(e.Ticket).Masked() {
+			p.s.fail("Expires", "ticket %d is anonymised before reply %d has left", e.Ticket, e.N)
+		}
+	}
+
 	for before, t := range written[desk.Ticket](o) {
 		if before.Masked() || !t.Masked() {
 			continue

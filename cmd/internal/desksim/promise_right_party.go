@@ -120,7 +120,7 @@ func (p *rightParty) after(o outcome) {
 	for _, marker := range markersIn(p.pending.content) {
 		p.audience[marker] = append(p.audience[marker], p.pending.to...)
 	}
-	for _, marker := range markersIn(p.noteIn(o.Command)) {
+	for _, marker := range markersIn(p.noteIn(o)) {
 		p.notes[marker] = true
 	}
 
@@ -137,8 +137,8 @@ func (p *rightParty) after(o outcome) {
 }
 
 // noteIn returns the part of a command that is only for staff.
-func (p *rightParty) noteIn(command desk.Command) string {
-	switch x := command.(type) {
+func (p *rightParty) noteIn(o outcome) string {
+	switch x := o.Command.(type) {
 	case *desk.NoteTicket:
 		return x.Text
 	case *desk.NoteWithFiles:
@@ -150,7 +150,7 @@ func (p *rightParty) noteIn(command desk.Command) string {
 	case *desk.TransferChat:
 		return x.Why
 	case *desk.IngestStaffMail:
-		if x.Note {
+		if x.Note && !p.s.ticketErased(x.Ticket) { // otherwise it is an ordinary email
 			return x.Mail.Text
 		}
 	case *desk.PostLine:

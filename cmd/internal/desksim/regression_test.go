@@ -152,6 +152,25 @@ var fixedAtLevel8 = map[string]func(s script){
 		s.must(nodeActor, mail)
 		s.must(nodeActor, &again)
 	},
+	"dismiss a stranger's email in a ticket that staff opened": func(s script) {
+		n := s.must(ana, &desk.OpenTicket{Department: departments[0], Subject: s.subject(), Email: ada.email}).Ticket
+		held := s.must(nodeActor, s.plainMail(zoe, n))
+		s.must(ana, &desk.DismissEntry{Ticket: n, Entry: held.Entry})
+		s.expect("status", s.thread(n).State, desk.TicketNew)
+	},
+	"a file in an unstored chat that has a ticket": func(s script) {
+		patron := desk.PatronActor("patron")
+		open := &desk.OpenChat{ID: "1", Department: departments[0], Question: s.text(), Email: ada.email, Node: "n0", NoStore: true}
+		chat := s.must(patron, open).Chat
+		s.must(patron, &desk.PostFile{Chat: chat, ID: "2", File: s.newID(), Hash: s.hash(), Name: s.fileName(), Size: 100})
+		s.must(ana, &desk.OpenTicket{Chat: chat})
+	},
+	"spam in another department": func(s script) {
+		s.must(ana, &desk.MarkSpam{Ticket: s.ask(ada)})
+		mail := s.plainMail(ada, 0)
+		mail.Department = "music"
+		s.must(nodeActor, mail)
+	},
 	"no mail account for 90 days": func(s script) {
 		s.must(ana, &desk.ReplyTicket{Ticket: s.ask(ada), Text: s.text(), State: desk.TicketClosed})
 		for _, e := range s.reader().MailsWanted(0) {
