@@ -191,9 +191,7 @@ func openChatProblem(department string, v departmentView, err error) error {
 		p.NextOpen = v.NextOpen
 		if v.State == string(desk.StateTickets) {
 			p.Detail = "This department answers by email. Send the question with its form."
-			if !v.form.off {
-				p.Form = formPath + v.ID
-			}
+			p.Form = v.questionPath()
 		}
 		return p
 	}

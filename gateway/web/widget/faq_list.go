@@ -91,8 +91,8 @@ func (s *Service) fillSearch(r *http.Request, p *ui.FAQsPage, library string) er
 	p.Help.Query = p.Query
 	ask := &p.Help.Ask
 	ask.Heading = p.T["centre.other"]
-	if ask.Form != "" {
-		ask.Form = contactURL(p.Frame, formPath+ask.Department)
+	if path, _, _ := strings.Cut(ask.Form, "?"); path != "" {
+		ask.Form = contactURL(p.Frame, path)
 	}
 	if ask.Chat != nil {
 		ask.Chat.URL = contactURL(p.Frame, chatPath(ask.Department))

@@ -18,6 +18,14 @@ const hostedParam = "hosted"
 
 var errFormOff error = web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This department has turned off its form.")
 
+// questionPath returns where patrons leave a question: the form or, if that is off, the chat page.
+func (v departmentView) questionPath() string {
+	if v.form.off {
+		return chatPath(v.ID)
+	}
+	return formPath + v.ID
+}
+
 // formPage handles GET /form/{department}, the hosted question form.
 func (s *Service) formPage(w http.ResponseWriter, r *http.Request) error {
 	all, err := s.departmentViews(r.Context())

@@ -235,6 +235,7 @@ func TestFormTurnedOff(t *testing.T) {
 
 	assertFormPage(t, h.call(get, "/form/reference", "", nil), 404)
 	assertFormPage(t, h.postHosted(validHostedForm), 404)
+	assertFormPage(t, h.call(get, "/faq?q=maps", "", nil), 200, "/chat/reference?q=maps")
 	if got := h.listTickets("reference"); len(got) != 0 {
 		t.Errorf("got tickets %q, want none", got)
 	}

@@ -65,13 +65,11 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 		Department: d.ID,
 		Heading:    f.T["faq.ask"],
 		SMS:        ui.SMSNumber(v.SMS),
+		Form:       contactURL(f, v.questionPath()),
 		Email:      v.widget.Email,
 		Phone:      v.widget.Phone,
 	}
 
-	if !d.NoForm {
-		panel.Form = contactURL(f, formPath+d.ID)
-	}
 	if offersChat(d) {
 		hours := chatHours{frame: f, language: s.server.Pages().Language(f.Locale), department: d, special: special, now: now}
 		panel.Chat = hours.status(v)
