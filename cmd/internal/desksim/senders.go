@@ -85,7 +85,7 @@ func (s *simulation) failDelivery() {
 		return
 	}
 
-	for s.storedMail(id).State == desk.OutClaimed {
+	for range 3 { // then the desk gives up
 		s.asNode(&desk.MailDot{ID: id, Term: s.term})
 		s.asNode(&desk.MailUnsure{ID: id, Term: s.term, Why: "connection lost"})
 		s.asNode(&desk.ClaimMail{ID: id, Term: s.term, Again: true})
