@@ -25,6 +25,7 @@ func (s *simulation) setCustomField() desk.Command {
 			Label:     rarely(s, "Level"),
 			Choices:   oneOf(s, nil, []string{"one", "two"}, []string{"one", "three"}),
 			Required:  s.chance(10),
+			HoldsName: maybe(s, oneOf(s, desk.NameYes, desk.NameNo)),
 			Multiline: s.chance(10),
 			Levels:    rarely(s, []desk.OptionLevel{{Option: "one", Level: 2}}),
 		},

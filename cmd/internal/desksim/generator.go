@@ -61,6 +61,7 @@ func (s *simulation) features() []feature {
 		{25, s.smsGenerators()},
 		{30, s.departureGenerators()},
 		{25, s.retentionGenerators()},
+		{20, s.erasureGenerators()},
 		{10, s.shiftGenerators()},
 		{15, s.libraryGenerators()},
 		{15, s.customFieldGenerators()},

@@ -244,6 +244,9 @@ func (m *model) erased(d *debt) bool {
 	if d.kind == chatQuestion {
 		return m.s.storedChat(d.at.Ticket).Erased() || m.ticketOf(d).Erased()
 	}
+	if d.kind == silentTeam && len(m.s.storedEntry(d.at).Recipients) == 0 { // all who were asked are erased
+		return true
+	}
 	return m.s.ticketErased(d.at.Ticket)
 }
 

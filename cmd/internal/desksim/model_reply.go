@@ -47,6 +47,7 @@ func (m *model) updateReplies(o outcome) {
 		accepted := e.Held == desk.NotHeld && (before.N == 0 || isHeld(before))
 		switch {
 		case !accepted || e.From != desk.FromStaff:
+		case before.N == 0 && e.Mail == desk.OutSent && typeName(o.Command) == "ContinueErasure": // moved, not sent again
 		case e.Purpose == desk.MailAnswer:
 			m.addReply(e, e.Recipients, chosenState(o.Command))
 		case e.Kind == desk.EntryMailIn && len(e.Cc) > 0: // from a colleague's mail client

@@ -51,6 +51,24 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 		return command
 	},
 
+	// Erasing a person on Cc erases the ticket instead.
+	erasedAlonePromise: func(s *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.Erase); ok {
+			if shared := matching(s, func(t *desk.Ticket) bool { return hasAddress(t.Cc, x.Person.Email) }); len(shared) > 0 {
+				return &desk.Erase{Ticket: shared[0].Number}
+			}
+		}
+		return command
+	},
+
+	// Redacting a message deletes only its original email.
+	"Redacted": func(_ *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.RedactTicket); ok {
+			x.Original = true
+		}
+		return command
+	},
+
 	// A form route assigns to someone who has moved to another department.
 	"No stale reference": func(s *simulation, command desk.Command) desk.Command {
 		if _, ok := command.(*desk.AskQuestion); ok {

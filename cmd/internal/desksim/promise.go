@@ -41,6 +41,8 @@ var promises = map[string]func(*simulation) promise{
 	"Sent":               newSent,
 	"Right party":        newRightParty,
 	"Expires":            func(s *simulation) promise { return &expires{s: s} },
+	erasedAlonePromise:   func(s *simulation) promise { return &erasedAlone{s: s} },
+	"Redacted":           func(s *simulation) promise { return &redacted{s: s} },
 	"No stale reference": newNoStaleReference,
 }
 

@@ -3,6 +3,7 @@
 package desksim
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -56,6 +57,11 @@ func (s script) askTeam(ticket uint64) uint64 {
 	return s.must(ana, &desk.ForwardTicket{Ticket: ticket, To: teams[:1], Text: s.text()}).Ticket
 }
 
+func (s script) forwardMessage(at desk.EntryRef) {
+	item := fmt.Sprintf("message-%d-%d", at.Ticket, at.Entry)
+	s.must(ana, &desk.ForwardTicket{Ticket: at.Ticket, To: teams[:1], Text: s.text(), Include: []string{item}})
+}
+
 // expect checks what the promises leave open.
 func (s script) expect(what string, got, want any) {
 	if got != want {
@@ -78,6 +84,30 @@ var fixedAtLevel8 = map[string]func(s script){
 		s.askTeam(n)
 		s.must(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketPending})
 		s.expect("status", s.thread(n).State, desk.TicketPending)
+	},
+	"merge, forward, erase the target's patron": func(s script) {
+		n, into := s.ask(ada), s.ask(zoe)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		s.forwardMessage(entryRef(n, 1))
+		s.must(cliActor, &desk.Erase{Person: desk.Person{Email: zoe.email}})
+	},
+	"forward a Cc's message, then split it off": func(s script) {
+		n := s.ask(ada, zoe.email)
+		entry := s.must(nodeActor, s.plainMail(zoe, n)).Entry
+		s.forwardMessage(entryRef(n, entry))
+		s.must(ana, &desk.SplitTicket{Ticket: n, Entry: entry})
+	},
+	"erase a Cc of an email with an attachment": func(s script) {
+		mail := s.plainMail(ada, 0)
+		mail.Cc = []string{zoe.email}
+		mail.Files = []desk.MailFile{{Name: s.fileName(), Size: 100}}
+		s.must(nodeActor, mail)
+		s.must(cliActor, &desk.Erase{Person: desk.Person{Email: zoe.email}})
+	},
+	"erase a forward's first recipient": func(s script) {
+		forward := s.must(ana, &desk.ForwardTicket{Ticket: s.ask(ada), To: teams, Text: s.text()}).Ticket
+		s.must(nodeActor, s.plainMail(personAt(teams[1]), forward))
+		s.must(cliActor, &desk.Erase{Person: desk.Person{Email: teams[0]}})
 	},
 	"snooze, then reply": func(s script) {
 		n := s.ask(ada)
