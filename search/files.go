@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -100,7 +101,8 @@ func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
 	}
 
 	dirty[doc.number] = true
-	files, err := desk.Read(ctx, f.store, f.node, func(r desk.Reader) ([]fileRef, error) { return list(r, doc) })
+	listFiles := func(r desk.Reader) ([]fileRef, error) { return list(r, doc) }
+	files, err := desk.Read(ctx, f.store, f.node, listFiles)
 	if desk.IgnoreHidden(err) != nil {
 		return err
 	}
@@ -119,7 +121,20 @@ func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
 	f.indexMu.Lock()
 	defer f.indexMu.Unlock()
 
-	b.fileText = f.fileTextLookup(ctx, doc.id, text.String())
+	// A file may have been redacted meanwhile, so its text counts only if the files are unchanged in
+	// the snapshot that is indexed.
+	b.fileText = func(r desk.Reader, id, body string) (string, bool, error) {
+		if id != doc.id {
+			return f.indexedFileText(ctx)(r, id, body)
+		}
+
+		current, err := listFiles(r)
+		if !slices.Equal(current, files) {
+			f.filesPending.Set()
+			return "", false, err
+		}
+		return text.String(), true, err
+	}
 	defer f.notifyWaiters()
 	return f.applyBatch(ctx, b, 0)
 }
@@ -197,14 +212,10 @@ func (f *Follower) load(ctx context.Context, x fileRef, w io.Writer) error {
 	return errors.Join(err, r.Close())
 }
 
-// fileTextLookup returns a function for batch.fileText. It yields text for document id, and
-// previously indexed file text for other documents. If a document's body has changed, its file text
-// counts as unknown and is extracted again.
-func (f *Follower) fileTextLookup(ctx context.Context, id, text string) func(string, string) (string, bool, error) {
-	return func(docID, body string) (string, bool, error) {
-		if docID == id {
-			return text, true, nil
-		}
+// indexedFileText returns a function for batch.fileText that yields previously indexed text. If a
+// document's body has changed, its file text counts as unknown and is extracted again.
+func (f *Follower) indexedFileText(ctx context.Context) func(desk.Reader, string, string) (string, bool, error) {
+	return func(_ desk.Reader, docID, body string) (string, bool, error) {
 		kept, err := f.index.storedText(ctx, docID)
 		files, known := strings.CutPrefix(kept, body+fileSeparator)
 		return files, known && err == nil, err
@@ -213,9 +224,9 @@ func (f *Follower) fileTextLookup(ctx context.Context, id, text string) func(str
 
 // addFiles appends the extracted file text to d and returns it. If the text is not available yet,
 // it flags d as Unread.
-func (b *batch) addFiles(d *Doc) (string, error) {
+func (b *batch) addFiles(r desk.Reader, d *Doc) (string, error) {
 	if b.fileText != nil {
-		text, known, err := b.fileText(d.ID, d.Text)
+		text, known, err := b.fileText(r, d.ID, d.Text)
 		if err != nil || known {
 			d.Text += fileSeparator + text
 			return text, err
@@ -235,22 +246,28 @@ func (b *batch) addLineFile(r desk.Reader, l *desk.Line, d *Doc) (string, error)
 	if err != nil || file.Gone() {
 		return "", desk.IgnoreHidden(err)
 	}
-	return b.addFiles(d)
+	return b.addFiles(r, d)
 }
 
 // addAttachments calls addFiles if the entry has attachments. Their names are indexed immediately.
-func (b *batch) addAttachments(e *desk.TicketEntry, d *Doc) (string, error) {
+func (b *batch) addAttachments(r desk.Reader, e *desk.TicketEntry, d *Doc, namesOnly bool) (string, error) {
 	if len(e.Files) == 0 || (e.Blob == "" && len(e.Saved) == 0) {
 		return "", nil
 	}
 
 	var names strings.Builder
-	for _, x := range e.Files {
-		names.WriteString("\n" + x.Name)
+	for i, x := range e.Files {
+		if e.FileSource(i).Hash != "" {
+			names.WriteString("\n" + x.Name)
+		}
 	}
 
 	d.Text += names.String()
-	text, err := b.addFiles(d)
+	if namesOnly {
+		return names.String(), nil
+	}
+
+	text, err := b.addFiles(r, d)
 	return names.String() + "\n" + text, err
 }
 

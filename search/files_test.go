@@ -25,6 +25,8 @@ type fakeFiles struct {
 	mu    sync.Mutex
 	files map[string]string
 	read  int
+
+	onRead func() // called while an attachment is read; may be nil
 }
 
 func (s *fakeFiles) put(hash, text string) {
@@ -54,6 +56,9 @@ func (s *fakeFiles) Attachment(ctx context.Context, hash string, file int, w io.
 	r, _, err := s.Open(ctx, fmt.Sprint(hash, file))
 	if err == nil {
 		_, err = io.Copy(w, r)
+	}
+	if s.onRead != nil {
+		s.onRead()
 	}
 	return err
 }
@@ -195,6 +200,32 @@ func TestRemovedFileIsPurged(t *testing.T) {
 			f.waitForFiles()
 			f.assertFound("ana", []uint64{1}, "xylophonist77")
 			f.assertPurged(remove)
+		})
+	}
+}
+
+func TestAttachmentRedactedDuringExtractionIsNotIndexed(t *testing.T) {
+	for name, x := range map[string]*desk.RedactTicket{
+		"file": {Ticket: 1, Entry: 1, File: 1},
+		"word": {Ticket: 1, Word: "swordfish"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newTestDesk(t)
+			hash := strings.Repeat("a", 64)
+			f.do(admin, &desk.RaiseLevel{Level: desk.Level})
+			f.files.onRead = sync.OnceFunc(func() { f.do(ana, x) })
+			f.files.put(hash+"0", "swordfish telescopes")
+			f.do(desk.NodeActor("n0"), &desk.IngestMail{
+				Group: "help", Department: "reference", From: "ida@b.example", Text: "Password swordfish",
+				Kind: desk.MailHuman, Auth: desk.AuthPass, Blob: hash, DedupeKey: hash,
+				Files: []desk.MailFile{{Name: "login.txt", Type: "text/plain", Size: 20}},
+			})
+
+			f.waitForFiles()
+			f.assertFound("ana", []uint64{1}, "password")
+			if got := f.find("ana", "telescopes"); len(got) > 0 {
+				t.Errorf("found the attachment's text in %v, want nothing", got)
+			}
 		})
 	}
 }

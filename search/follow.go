@@ -313,7 +313,7 @@ type batch struct {
 	deleted []string
 
 	// fileText returns a document's extracted file text, given its ID and body. It may be nil.
-	fileText func(id, body string) (text string, known bool, err error)
+	fileText func(r desk.Reader, id, body string) (text string, known bool, err error)
 }
 
 func newBatch(events []desk.Event) *batch {
@@ -367,7 +367,7 @@ func (f *Follower) indexEvents(ctx context.Context, events desk.Batch) error {
 	defer f.indexMu.Unlock()
 
 	b := newBatch(events.Events)
-	b.fileText = f.fileTextLookup(ctx, "", "")
+	b.fileText = f.indexedFileText(ctx)
 	if b.faqs {
 		if err := f.reloadFAQs(ctx); err != nil {
 			return err
@@ -536,10 +536,11 @@ func (b *batch) addTicket(r desk.Reader, number uint64) error {
 
 	whole := ticketDoc(t, entries)
 	files := make([]string, len(entries))
+	redacted := t.Redacted(entries) // see anyRedacted
 	for i, e := range entries {
 		d := entryDoc(t, e)
 		d.hint = whole.hint
-		files[i], err = b.addAttachments(e, &d)
+		files[i], err = b.addAttachments(r, e, &d, redacted)
 		if err != nil {
 			return err
 		}

@@ -31,6 +31,12 @@ func (e *TicketEntry) Redactable() bool {
 	return isMessage && (hasFiles || (e.Text != redactedMask && e.Text != erasedMask))
 }
 
+// Redacted reports whether text was removed from the ticket's subject or from one of the entries.
+func (t *Ticket) Redacted(entries []*TicketEntry) bool {
+	inEntry := func(e *TicketEntry) bool { return strings.Contains(e.Text, redactedMask) }
+	return strings.Contains(t.Subject, redactedMask) || slices.ContainsFunc(entries, inEntry)
+}
+
 func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
 	root, err := s.ticketOrErased(x.Ticket)
 	switch {

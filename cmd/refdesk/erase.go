@@ -59,6 +59,9 @@ func runErase(ctx context.Context, in *invocation) error {
 		if found.Uploads != "" {
 			what += ". It discards " + found.Uploads
 		}
+		if found.Mentions > 0 {
+			what += ". Other people's original emails are deleted if they may mention the person"
+		}
 		if !in.confirmed("This permanently removes: " + what + ".") {
 			return errors.New("nothing was erased")
 		}

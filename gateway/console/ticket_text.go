@@ -180,7 +180,10 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		}
 	}
 
-	for _, f := range e.Files {
+	for i, f := range e.Files {
+		if i < len(e.Saved) && e.Saved[i].Hash == "" {
+			continue // redacted
+		}
 		text += fmt.Sprintf("\n[file: %s, on the staff pages]", inline(f.Name, 120))
 	}
 
