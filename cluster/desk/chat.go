@@ -382,6 +382,7 @@ type OpenChat struct {
 	Invited bool `since:"6"` // see Chat.Invited
 
 	FieldLines uint64 `since:"7"` // how many lines at the end of Question are fields; see AnswerSpan
+	ExtraLines uint64 `since:"8"` // see AnswerSpan.Extra
 
 	MoreAnswers [MaxFormQuestions - MaxPreChatQuestions]Field `since:"7"` // continues Answers
 }
@@ -417,7 +418,7 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 	}
 
 	question := Line{From: FromPatron, Kind: TextLine, ID: x.ID, Text: x.Question}
-	question.Answers = s.locateAnswers(x.Department, x.Question, x.FieldLines)
+	question.Answers = s.locateAnswers(x.Department, x.Question, x.FieldLines, x.ExtraLines)
 	if chat := s.resumableChat(token); chat != nil {
 		s.attach(chat, x.Node)
 		return s.addPatronLine(chat, question)

@@ -45,6 +45,8 @@ type FAQ struct {
 	OldID  string          `since:"7"`
 	OldURL string          `since:"7"`
 	Copied []CopiedPicture `since:"7"`
+
+	DraftReason DraftReason `since:"8"` // set by Apply; see Withdrawn
 }
 
 func faqKey(slug string) key { return key("").word(slug) }
@@ -61,7 +63,10 @@ type SetFAQ struct {
 	Proposal uint64 `since:"7"` // FAQProposal.Number of the proposal that the FAQ replaces
 }
 
-func (x *SetFAQ) apply(s *state) (Reply, error) {
+func (x *SetFAQ) apply(s *state) (Reply, error) { return x.save(s, draftWithdrawn) }
+
+// save stores the FAQ. reason is recorded if that turns an existing FAQ into a draft.
+func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	faq := x.FAQ
 	old := s.visibleFAQ(faq.Slug)
 	libraries := []string{faq.Library}
@@ -120,6 +125,7 @@ func (x *SetFAQ) apply(s *state) (Reply, error) {
 
 	s.scheduleFAQReview(old, &faq)
 	faq.keepOrigin(old)
+	faq.DraftReason = s.draftReason(old, faq.State, reason)
 	faq.Up = old.Up
 	faq.Down = old.Down
 	faq.Views = old.Views

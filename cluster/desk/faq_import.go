@@ -42,7 +42,7 @@ func (x *ImportFAQ) apply(s *state) (Reply, error) {
 		b.Was = *old
 	}
 
-	reply, err := (&SetFAQ{FAQ: x.FAQ}).apply(s)
+	reply, err := (&SetFAQ{FAQ: x.FAQ}).save(s, draftUnpublished)
 	if err != nil {
 		return reply, err
 	}

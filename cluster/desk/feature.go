@@ -601,4 +601,7 @@ const (
 	// featureCopyRetention keeps file names out of copied chat lines, and removes drafts with their
 	// imported tickets. Retention would find neither.
 	featureCopyRetention feature = level8
+
+	// featureFAQWithdrawals records whether staff turned an FAQ into a draft.
+	featureFAQWithdrawals feature = level8
 )

@@ -87,3 +87,15 @@ func sharingRef[T any, P recordPointer[T]](src Source, refs []SourceRef, at Time
 	}
 	return found
 }
+
+// FirstImportedWith returns the lowest number of a chat or ticket that was imported into c's
+// department with c's start time and ref, or 0. It requires the permission to import there.
+func (r Reader) FirstImportedWith(c *Conversation, ref SourceRef) (number uint64) {
+	for _, o := range joinableOrigins(r.src, *r.who, []SourceRef{ref}, c.Opened, c.Department) {
+		same := o.Opened == c.Opened && o.Department == c.Department
+		if same && (number == 0 || o.Number < number) {
+			number = o.Number
+		}
+	}
+	return number
+}

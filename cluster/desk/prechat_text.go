@@ -19,11 +19,13 @@ type AnswerSpan struct {
 	// NameLines has bit i set if line i of the span answers a field with NameYes. It still applies
 	// after the field is relabelled or the conversation is transferred.
 	NameLines uint64 `since:"8"`
+
+	Extra uint64 `since:"8"` // how many of its last lines are extra fields, not pre-chat answers
 }
 
 // locateAnswers finds the fields in a new question. They are its last fieldLines lines, after a blank
 // one. Without that count, only the department's pre-chat questions are recognised, by their labels.
-func (s *state) locateAnswers(department, text string, fieldLines uint64) AnswerSpan {
+func (s *state) locateAnswers(department, text string, fieldLines, extraLines uint64) AnswerSpan {
 	if !s.has(featureCustomFields) || !strings.Contains(text, "\n\n") {
 		return AnswerSpan{}
 	}
@@ -31,7 +33,7 @@ func (s *state) locateAnswers(department, text string, fieldLines uint64) Answer
 	d := loadOr(s.tx, &Department{ID: department})
 	lines := strings.Split(text, "\n")
 	if total := uint64(len(lines)); fieldLines != 0 && fieldLines < total-1 && lines[total-fieldLines-1] == "" {
-		return AnswerSpan{Line: total - fieldLines, Count: fieldLines}.withNames(d, text)
+		return AnswerSpan{Line: total - fieldLines, Count: fieldLines, Extra: min(extraLines, fieldLines)}.withNames(d, text)
 	}
 
 	isAnswer := func(line string) bool {
@@ -102,6 +104,13 @@ func (a AnswerSpan) removeFrom(text string) string {
 		return text
 	}
 	return strings.Join(slices.Delete(lines, int(a.Line)-1, end), "\n")
+}
+
+// KeepExtraFields returns text with its extra fields, but without the answers to pre-chat questions.
+// For a text from before level 8, which does not tell them apart, it removes both.
+func (a AnswerSpan) KeepExtraFields(text string) string {
+	a.Count -= a.Extra
+	return a.removeFrom(text)
 }
 
 // Body returns the text without the appended fields, for subjects, previews and searches

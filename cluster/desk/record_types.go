@@ -667,7 +667,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &importOrigin{}, indexes: []Index{bySource},
-		holds: "hashes of the IDs that imported chats and tickets had in the previous system",
+		holds: "hashes of the IDs that imported chats and tickets had in the previous system, and checksums that recognise a repeated import",
 		until: untilDesk, why: "related exports can be imported later",
 	},
 	{

@@ -452,6 +452,8 @@ type AskQuestion struct {
 	Answers    []Field `since:"6"` // to the pre-chat questions
 	FieldLines uint64  `since:"7"` // as OpenChat.FieldLines
 	Subject    string  `since:"7"` // "" = the question's first words
+
+	ExtraLines uint64 `since:"8"` // see AnswerSpan.Extra
 }
 
 func (x *AskQuestion) fileHashes() []string { return []string{x.Blob} }
@@ -536,7 +538,7 @@ func (x *AskQuestion) entry(s *state, form *Department) TicketEntry {
 		Name:     x.Name,
 		Email:    x.Email,
 		Text:     x.Question,
-		Answers:  s.locateAnswers(form.ID, x.Question, x.FieldLines),
+		Answers:  s.locateAnswers(form.ID, x.Question, x.FieldLines, x.ExtraLines),
 		Blob:     x.Blob,
 		BlobSize: x.BlobSize,
 		Files:    x.Files,

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+// DraftReason says why an FAQ is a draft. It is empty for a draft that was last saved before
+// featureFAQWithdrawals.
+type DraftReason string
+
+const (
+	draftUnpublished DraftReason = "unpublished" // it was created as a draft, or an import made it one
+	draftWithdrawn   DraftReason = "withdrawn"   // staff made it one
+)
+
+// Withdrawn reports whether staff turned the FAQ into a draft. If the reason was not recorded, it
+// assumes so for a draft that a staff member has changed since its creation.
+func (f *FAQ) Withdrawn() bool {
+	if f.DraftReason != "" {
+		return f.DraftReason == draftWithdrawn
+	}
+	return f.State == FAQDraft && f.By != "" && f.Updated != f.Made
+}
+
+// draftReason returns the DraftReason of an FAQ that is saved in state to. old has no slug if the FAQ
+// is new.
+func (s *state) draftReason(old *FAQ, to FAQState, ifChanged DraftReason) DraftReason {
+	switch {
+	case to != FAQDraft, !s.has(featureFAQWithdrawals):
+		return ""
+	case old.Withdrawn():
+		return draftWithdrawn
+	case old.Slug == "", old.State == FAQDraft:
+		return draftUnpublished
+	}
+	return ifChanged
+}
+
+// RecordsFAQWithdrawals reports whether the feature level stores FAQ.DraftReason.
+func (r Reader) RecordsFAQWithdrawals() bool {
+	return featureFAQWithdrawals.enabledAt(FeatureLevel(r.src))
+}
