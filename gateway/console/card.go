@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/wording"
 )
 
@@ -77,7 +78,7 @@ func (cc *commandContext) cardText(l *desk.Library) string {
 		head = fmt.Sprintf("%s. This profile may be out of date: it was last confirmed on %s.",
 			l.Name, confirmed.Format(time.DateOnly))
 	}
-	return head + "\n" + markdownToText(l.Card)
+	return head + "\n" + markdown.Text(l.Card, "")
 }
 
 // withCard extends the answer to claiming a partner library's chat with that library's name and a

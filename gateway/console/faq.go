@@ -5,12 +5,10 @@ package console
 import (
 	"context"
 	"fmt"
-	"html"
-	"regexp"
-	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/wording"
 )
 
@@ -196,30 +194,6 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 	return cc.publish(inv, text)
 }
 
-var (
-	mdLink   = regexp.MustCompile(`!?\[([^\[\]\n]*)\]\(\s*<?((?:[^\s()<>]|\([^\s()<>]*\))+)>?(?:\s+"[^"\n]*")?\s*\)`)
-	mdAuto   = regexp.MustCompile(`<((?:https?://|mailto:)[^\s<>]+)>`)
-	mdStrong = regexp.MustCompile(`(\*\*|__)(\S(?:[^*_\n]*?\S)?)(?:\*\*|__)`)
-	mdEm     = regexp.MustCompile(`(^|[\s(])[*_](\S(?:[^*_\n]*?\S)?)[*_]([\s).,;:!?]|$)`)
-	mdCode   = regexp.MustCompile("`([^`\n]+)`")
-	mdHead   = regexp.MustCompile(`^ {0,3}#{1,6}\s+`)
-	mdBullet = regexp.MustCompile(`^(\s*)[*+]\s+`)
-	mdEscape = regexp.MustCompile("`[^`\n]+`|" + `\\[[:punct:]]`) // also matches code spans, to skip them
-	mdEntity = regexp.MustCompile(`&#?\w+;`)
-)
-
-// escapeToEntity rewrites a backslash escape as a character reference, which no markup pattern matches.
-func escapeToEntity(match string) string {
-	if match[0] == '`' {
-		return strings.ReplaceAll(match, "&", "&amp;")
-	}
-	return "&#" + strconv.Itoa(int(match[1])) + ";"
-}
-
-func decodeEntities(text string) string {
-	return mdEntity.ReplaceAllStringFunc(text, html.UnescapeString)
-}
-
 // faqLink returns the URL of an FAQ's public page, or "" if it has none.
 func (cc *commandContext) faqLink(slug string) string {
 	if cc.opts.FAQLink == nil {
@@ -229,56 +203,6 @@ func (cc *commandContext) faqLink(slug string) string {
 }
 
 // faqAnswerText converts an FAQ answer to plain text, followed by the link to its page, if any.
-func faqAnswerText(markdown, link string) string {
-	if base, _, ok := strings.Cut(link, "/faq/"); ok { // links between FAQs are relative
-		markdown = strings.ReplaceAll(markdown, "](/faq/", "]("+base+"/faq/")
-	}
-
-	text := markdownToText(markdown)
-	if link != "" {
-		text += "\n" + link
-	}
-	return text
-}
-
-// markdownToText converts Markdown to plain text, keeping link URLs and dropping uploaded images.
-func markdownToText(markdown string) string {
-	var out []string
-	inCode := false
-	for line := range strings.SplitSeq(markdown, "\n") {
-		if fence := strings.TrimSpace(line); strings.HasPrefix(fence, "```") || strings.HasPrefix(fence, "~~~") {
-			inCode = !inCode
-			continue
-		}
-
-		if inCode {
-			line = strings.ReplaceAll(line, "&", "&amp;")
-		} else {
-			line = mdEscape.ReplaceAllStringFunc(line, escapeToEntity)
-		}
-
-		line = mdHead.ReplaceAllString(strings.TrimRight(line, " \t\r"), "")
-		line = mdBullet.ReplaceAllString(line, "$1- ")
-		line = mdLink.ReplaceAllStringFunc(line, func(l string) string {
-			m := mdLink.FindStringSubmatch(l)
-			if strings.HasPrefix(m[2], desk.PictureScheme) {
-				return ""
-			}
-			label := decodeEntities(m[1])
-			if "mailto:"+label == m[2] {
-				return m[1]
-			}
-			if label == "" || label == decodeEntities(m[2]) {
-				return m[2]
-			}
-			return m[1] + " (" + m[2] + ")"
-		})
-
-		line = mdAuto.ReplaceAllString(line, "$1")
-		line = mdStrong.ReplaceAllString(line, "$2")
-		line = mdEm.ReplaceAllString(line, "$1$2$3")
-		out = append(out, decodeEntities(mdCode.ReplaceAllString(line, "$1")))
-	}
-
-	return strings.TrimSpace(strings.Join(out, "\n"))
+func faqAnswerText(answer, link string) string {
+	return strings.TrimSpace(markdown.Text(answer, link) + "\n" + link)
 }

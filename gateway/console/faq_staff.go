@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/wording"
 )
 
@@ -62,7 +63,7 @@ func (cc *commandContext) withStaffFAQs(hits []desk.FAQHit, number uint64, text 
 
 // showStaffFAQ shows a staff-only FAQ, whatever the action. No command sends one.
 func (cc *commandContext) showStaffFAQ(inv invocation, q *desk.FAQ, action string) Answer {
-	text := staffOnlyMark + wording.OneLine(q.Question) + "\n" + wording.Cut(markdownToText(q.Answer), maxAnswerLen)
+	text := staffOnlyMark + wording.OneLine(q.Question) + "\n" + wording.Cut(markdown.Text(q.Answer, ""), maxAnswerLen)
 	if inv.number() != 0 && action != "show" {
 		return cc.answerf("Nothing was sent: that FAQ is for staff only.\n%s", text)
 	}

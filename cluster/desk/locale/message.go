@@ -20,6 +20,11 @@ func MessageText(text string, formatted bool) string {
 	return text
 }
 
+// MessageMarkdown returns a message as Markdown for an FAQ, escaped so that it reads the same.
+func MessageMarkdown(text string, formatted bool) string {
+	return richtext.Markdown(richtext.Message{Text: text, Formatted: formatted})
+}
+
 // TextPart is a run of plain text or a URL.
 type TextPart = richtext.Part
 

@@ -29,6 +29,8 @@ var linkCases = map[string]string{
 	"见https://w.test/图书馆，或（https://w.test/b）。":      "https://w.test/图书馆 https://w.test/b",
 	"「https://w.test/a」です":                          "https://w.test/a",
 	"https://w.test/a، Https://w.test/b\u00a0?":     "https://w.test/a Https://w.test/b",
+	"<https://w.test/9:8<69::A-4>3.0;2-0>":          "https://w.test/9:8<69::A-4>3.0;2-0",
+	"https://w.test/a<https://w.test/b>x":           "https://w.test/a https://w.test/b",
 	"https://... javascript:alert(1)":               "",
 }
 

@@ -41,7 +41,6 @@ type Pages struct {
 	layout    *template.Template // layout of staff pages
 	staff     sync.Map           // name → *template.Template, see staffPage
 	languages *locale.Set
-	markdown  renderer
 	assets    map[string]asset  // by URL path
 	names     map[string]string // plain name ("chat.js") to URL path
 }
@@ -53,7 +52,7 @@ var parseOnce = sync.OnceValues(parse)
 
 // parse loads the locales, assets and templates.
 func parse() (*Pages, error) {
-	p := &Pages{names: make(map[string]string), markdown: newRenderer()}
+	p := &Pages{names: make(map[string]string)}
 	var err error
 	p.languages, err = locale.Load(locale.Files)
 	if err != nil {

@@ -12,6 +12,8 @@ import (
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/strikethrough"
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/table"
 	"golang.org/x/net/html"
+
+	"refdesk/cluster/desk/internal/richtext"
 )
 
 // maxBrackets bounds the conversion time: the converter rescans the remaining text at every "[".
@@ -70,7 +72,7 @@ func separateBlocks(parent *html.Node) (hasBlock bool) {
 	return true
 }
 
-var bareAddress = regexp.MustCompile(`https?://(?:[^\s\x{a0}<>"()]|\([^\s()]*\))*(?:[\w/=]|\([^\s()]*\))|[\w.+-]+@[\w.-]+\.\w+`)
+var bareAddress = regexp.MustCompile(richtext.URLPattern + `|[\w.+-]+@[\w.-]+\.\w+`)
 
 // linkify turns bare URLs and email addresses into links if Markdown's escapes would break them.
 func linkify(parent *html.Node) {
@@ -85,7 +87,7 @@ func linkify(parent *html.Node) {
 		end := 0
 		for _, m := range bareAddress.FindAllStringIndex(n.Data, maxBrackets) {
 			address := n.Data[m[0]:m[1]]
-			if !strings.ContainsAny(address, "_*~[|") {
+			if !strings.ContainsAny(address, "_*~[|<") {
 				continue
 			}
 

@@ -23,11 +23,17 @@ const (
 	urlStop = `\s\p{Z}<>"()\[\]“”„«»…、。〈-】〔-〛！（），．：；？،؛؟`
 	// urlGroup is a balanced pair of brackets, as in "Emma_(novel)".
 	urlGroup = `\((?:[^` + urlStop + `]|\([^` + urlStop + `]*\))*\)|\[[^` + urlStop + `]*\]`
+	// urlSegment is the part of an older DOI (a SICI) in angle brackets, such as <693::AID-XYZ4>. Unlike
+	// a bracketed URL or email address, it has no slash or @, and it never ends a URL.
+	urlSegment = `<[\w-]*:[^/@` + urlStop + `]*>`
 )
 
+// URLPattern is the regular expression for a URL in text. It has no capturing groups.
+const URLPattern = `(?i:https?)://(?:[^` + urlStop + `]|` + urlGroup + `|` + urlSegment + `)*` +
+	`(?:[^` + urlStop + `'’.,;:!?]|` + urlGroup + `)`
+
 var (
-	urlPattern = regexp.MustCompile(`(?i)https?://(?:[^` + urlStop + `]|` + urlGroup + `)*` +
-		`(?:[^` + urlStop + `'’.,;:!?]|` + urlGroup + `)`)
+	urlPattern   = regexp.MustCompile(URLPattern)
 	openingQuote = regexp.MustCompile(`(?:^|[\s(=:])'`)
 )
 

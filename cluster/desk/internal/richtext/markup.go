@@ -10,14 +10,14 @@ import (
 
 const (
 	boldMarkup = `\*\*([^\s*](?:[^*]|\*[^*])*\*?)\*\*`
-	linkMarkup = `\[([^\[\]\n]+)\]\(((?:(?i:https?)://|mailto:)(?:[^\s()<>]|` + urlGroup + `)+)\)`
+	linkMarkup = `\[([^\[\]\n]+)\]\(((?:(?i:https?)://|mailto:)(?:[^\s()<>]|` + urlGroup + `|` + urlSegment + `)+)\)`
 )
 
 var (
 	boldPattern = regexp.MustCompile(boldMarkup)
 
 	// markupPattern also consumes bare URLs, whose asterisks and brackets are not markup.
-	markupPattern = regexp.MustCompile(boldMarkup + `|` + linkMarkup + `|` + urlPattern.String())
+	markupPattern = regexp.MustCompile(boldMarkup + `|` + linkMarkup + `|` + URLPattern)
 )
 
 // span is a run of literal text, bold text or a link.

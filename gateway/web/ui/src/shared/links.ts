@@ -4,10 +4,11 @@
 
 const stop = '\\s<>"()\\[\\]“”„«»…、。〈-】〔-〛！（），．：；？،؛؟';
 const group = `\\((?:[^${stop}]|\\([^${stop}]*\\))*\\)|\\[[^${stop}]*\\]`;
+const segment = `<[\\w-]*:[^/@${stop}]*>`;
 
 /** Returns each URL with its offset. A final apostrophe is included unless the text uses single quotes. */
 export function findLinks(text: string): RegExpExecArray[] {
   const apostrophe = /(?:^|[\s(=:])'/.test(text) ? "" : "'?";
-  const url = `https?://(?:[^${stop}]|${group})*(?:[^${stop}'’.,;:!?]|${group})${apostrophe}`;
+  const url = `https?://(?:[^${stop}]|${group}|${segment})*(?:[^${stop}'’.,;:!?]|${group})${apostrophe}`;
   return [...text.matchAll(new RegExp(url, "gi"))];
 }

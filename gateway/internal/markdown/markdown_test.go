@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package markdown
+
+import (
+	"cmp"
+	"html"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"pgregory.net/rapid"
+
+	"refdesk/cluster/desk/locale"
+)
+
+func TestSearchSyntaxSurvives(t *testing.T) {
+	for _, source := range []string{
+		"wom*n OR behavio*r", "An asterisk (*) as in educat*.", `Type "*" after "nurs*"`, "*.pdf or scan*", "5~10 or 15~20",
+	} {
+		if got := Text(source, ""); got != source {
+			t.Errorf("got %q, want %q", got, source)
+		}
+	}
+}
+
+func TestBareURLs(t *testing.T) {
+	const base = "https://cat.test/"
+	for _, tc := range []struct{ source, path, text string }{
+		{"@C__Rb1__Sharps__O", "C__Rb1__Sharps__O", ""},
+		{"@(SICI)49:8<693::AID-X4>3.0.CO;2-0", "(SICI)49:8%3C693::AID-X4%3E3.0.CO;2-0", ""},
+		{"See “@?f=a|b&p=2”.", "?f=a%7Cb&p=2", ""},
+		{"*Try* @?q=nurs*", "?q=nurs*", "Try @?q=nurs*"},
+		{"**See @a.**", "a", "See @a."},
+		{"<@a>", "a", "@a"},
+		{"&lt;@a\\_b&gt;", "a_b", "<@a_b>"},
+		{"a|b\n-|-\n@x|@y", "y", "a | b\n@x | @y"},
+		{"[it](@C__R__S), *12*(3)", "C__R__S", "it (@C__R__S), 12(3)"},
+	} {
+		source := strings.ReplaceAll(tc.source, "@", base)
+		if got := html.UnescapeString(HTML(source, "")); !strings.Contains(got, `href="`+base+tc.path+`"`) {
+			t.Errorf("HTML of %q = %s, want a link to %s", source, got, tc.path)
+		}
+		if got, want := Text(source, ""), strings.ReplaceAll(cmp.Or(tc.text, tc.source), "@", base); got != want {
+			t.Errorf("text of %q = %q, want %q", source, got, want)
+		}
+	}
+}
+
+func TestFromCell(t *testing.T) {
+	for _, tc := range []struct {
+		cell, want string
+		doubtful   bool
+	}{
+		{`Add \\print01\colour or C:\_new\*.pdf.`, `Add \\print01\colour or C:\_new\*.pdf.`, false},
+		{"**Add** `\\\\a\\b` or cat\\*", `Add \\a\b or cat*`, false},
+		{"* one\n* two", "- one\n- two", false},
+		{"*Harps/ AND tun*", "Harps/ AND tun", true},
+		{"# of loans: 5", "of loans: 5", true},
+	} {
+		source, doubtful := FromCell(tc.cell)
+		if got := Text(source, ""); got != tc.want || doubtful != tc.doubtful {
+			t.Errorf("%q: got %q, doubtful %t; want %q, %t", tc.cell, got, doubtful, tc.want, tc.doubtful)
+		}
+	}
+}
+
+func TestMessageReadsTheSameAsFAQ(t *testing.T) {
+	piece := rapid.SampledFrom([]string{
+		"a", "b_c", " ", "\n", "\n\n", "*", "_", `\`, "`", "~", "#", "- ", "+", "=", "1. ", "3) ", ">", "<b>", "[", "]", "(", ")", ":",
+		"|", "&lt;", "!", " https://cat.test/a__b__?q=c* ",
+	})
+
+	rapid.Check(t, func(t *rapid.T) {
+		message := strings.Join(rapid.SliceOfN(piece, 1, 15).Draw(t, "pieces"), "")
+		source := locale.MessageMarkdown(message, false)
+		if got := Text(source, ""); !slices.Equal(strings.Fields(got), strings.Fields(message)) {
+			t.Fatalf("%q reads %q, want %q", source, got, message)
+		}
+	})
+}
+
+func FuzzText(f *testing.F) {
+	f.Add("> 1. **https://a.test/*b** \\\\c\\d\n\n|http://|[e](/f)|\n|-|-|")
+	f.Fuzz(func(t *testing.T, cell string) {
+		source, _ := FromCell(cell)
+		if got := Text(source, "https://desk.test/faq/a"); utf8.ValidString(cell) && !utf8.ValidString(got) {
+			t.Errorf("%q becomes invalid UTF-8: %q", cell, got)
+		}
+	})
+}
