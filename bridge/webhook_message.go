@@ -114,7 +114,7 @@ func (b *Bridge) describeChat(
 
 	line, err := r.Line(e.Chat, 1)
 	if err == nil {
-		m.Data.Text = excerpt(line.Body())
+		m.Data.Text = quotedText(hook, line.Text, line.Answers)
 	}
 	return true, err
 }
@@ -166,7 +166,7 @@ func (b *Bridge) describeTicket(
 
 	entry, err := r.Entry(e.Ticket, n)
 	if err == nil {
-		m.Data.Text = excerpt(entry.Body())
+		m.Data.Text = quotedText(hook, entry.Text, entry.Answers)
 	}
 	return true, desk.IgnoreNotFound(err)
 }
@@ -182,6 +182,15 @@ func mayQuote(r desk.Reader, hook *desk.Webhook, chat *desk.Chat) (bool, error) 
 	}
 	_, err := r.Urgent(chat.Number)
 	return err != nil, desk.IgnoreNotFound(err)
+}
+
+// quotedText returns the part of a message that a webhook receives. No webhook gets the answers to
+// pre-chat questions, and only JSON webhooks get the extra fields of a form or page.
+func quotedText(hook *desk.Webhook, text string, fields desk.AnswerSpan) string {
+	if hook.Kind != desk.WebhookProgram {
+		fields.Extra = 0
+	}
+	return excerpt(fields.KeepExtraFields(text))
 }
 
 // excerpt truncates s to maxQuote code points.

@@ -39,7 +39,7 @@ func groups() []group {
 			{name: "staff", summary: "manage staff accounts"},
 			{"staff add", "ACCOUNT", "add a staff member", `eli --name "Eli Marsh" --email eli@library.example`, withDir(staffAdd)},
 			{"staff set", "ACCOUNT", "edit a staff member's name, role, email address or departments", "eli --role lead", withDir(staffSet)},
-			{"staff import", "FILE", "add or update staff from a spreadsheet", "staff.csv --dry-run", withDir(staffImport().run)},
+			{"staff import", "FILE", "add staff from a spreadsheet; existing accounts are not changed", "staff.csv --dry-run", withDir(staffImport().run)},
 			{"staff undo", "", "undo the last staff import (within 24 hours)", "", withDir(staffImport().undo)},
 			{"staff invite", "ACCOUNT", "send a one-time link for setting a password", "eli", withDir(staffInvite)},
 			{"staff list", "", "list staff with their roles, departments and devices", "", withDir(staffList)},

@@ -29,6 +29,7 @@ type fileFlags struct {
 	name    string
 	dryRun  bool
 	noInput bool
+	strict  bool
 	saveAs  string // where to write the mapping
 	names   sheet.Names
 	mapping *importMapping
@@ -45,7 +46,8 @@ func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, 
 	saved := in.flags.String("mapping", "", "load the column and value mapping from `FILE`")
 	in.flags.StringVar(&f.saveAs, "save-mapping", "", "save the column and value mapping to `FILE`")
 	in.flags.BoolVar(&f.noInput, "no-input", false, "don't ask about columns and values, even in a terminal")
-	in.quietFlag()
+	in.flags.BoolVar(&f.strict, "strict", false, "fail without changing anything if a column or value is not mapped")
+	in.flags.BoolVar(&in.progress.quiet, "quiet", false, "don't show progress or ask questions")
 	f.name, err = fileArg(in)
 	if err != nil {
 		return f, err
@@ -101,7 +103,7 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 
 	r, err := send(f.mapping.given(), f.dryRun)
 	if err != nil {
-		in.printValues(r.Report)
+		in.printReport(f, r.Report)
 		return fmt.Errorf("%s: %w", f.name, f.withMappingHint(explainInterrupt(err, c.kind), r.Report))
 	}
 
@@ -174,10 +176,10 @@ func (in *invocation) printReport(f fileFlags, r sheet.Report) {
 		fmt.Fprintf(in.stderr, "ignored columns: %q\n", r.Unread)
 	}
 
-	if f.dryRun || r.Unmapped() > 0 {
+	if f.dryRun || r.OpenChoices() > 0 {
 		in.printValues(r)
 	}
-	if n := r.Unmapped(); n > 0 {
+	if n := r.OpenChoices(); n > 0 {
 		fmt.Fprintf(in.stderr, "values not mapped: %d; %s\n", n, valueHint)
 	}
 

@@ -119,6 +119,27 @@ func (m *importMapping) check(r sheet.Report) error {
 	return nil
 }
 
+// checkComplete returns an error that names the columns and values without a choice, if there are any.
+func (m *importMapping) checkComplete(r sheet.Report) error {
+	var flags []string
+	for _, heading := range r.UnmappedColumns(m.given()) {
+		flags = append(flags, fmt.Sprintf("--map %q", heading+"="))
+	}
+	for _, c := range r.Values {
+		for _, v := range c.Values {
+			if v.NeedsChoice() {
+				flags = append(flags, fmt.Sprintf("--value %q", c.Heading+"="+v.Text+"="+v.Choice))
+			}
+		}
+	}
+
+	if len(flags) == 0 {
+		return nil
+	}
+	return fmt.Errorf("nothing was changed, because --strict needs every column and value to be mapped; "+
+		"map these, or add them as they are to accept the defaults: %s", strings.Join(flags, " "))
+}
+
 // unused describes the choices that apply to no row, such as those for a mistyped value.
 func (m *importMapping) unused(r sheet.Report) (out []string) {
 	left := m.given()
@@ -149,7 +170,7 @@ func (m *importMapping) save(name string, r sheet.Report) error {
 	}
 	for _, c := range r.Values {
 		for _, v := range c.Values {
-			if !v.Mapped() {
+			if v.NeedsChoice() {
 				m.setValue(c.Heading, v.Text, "")
 			}
 		}
@@ -188,7 +209,7 @@ func (in *invocation) printValues(r sheet.Report) {
 
 func unmappedNote(v *sheet.Value) string {
 	switch {
-	case v.Mapped():
+	case !v.NeedsChoice():
 		return ""
 	case v.Suggestion != "":
 		return " (not mapped; perhaps " + v.Suggestion + ")"

@@ -5,6 +5,7 @@ package main
 import (
 	"bufio"
 	"io"
+	"maps"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -46,5 +47,26 @@ func TestMappingPromptAndFile(t *testing.T) {
 		if m, table := read(file, nil, []string{mistyped}); m.check(table.Report) == nil {
 			t.Errorf("%s: got no error", mistyped)
 		}
+	}
+}
+
+func TestColumnsAreAskedAboutOnce(t *testing.T) {
+	m, _ := newImportMapping(faqfile.Names(), "", nil, nil)
+	var out strings.Builder
+	prompt := &prompter{in: bufio.NewReader(strings.NewReader("Aera=topics\narea=topics\n")), out: &out}
+
+	for _, wantQuestion := range []bool{true, false} {
+		table, err := faqfile.ReadTable(strings.NewReader("Question,Answer,Area,Tier\nA?,a,Maps,East\nB?,b,Fees,West\n"), m.given())
+		if strictErr := m.checkComplete(table.Report); (strictErr != nil) != wantQuestion {
+			t.Errorf("--strict: got %v, want an error: %t", strictErr, wantQuestion)
+		}
+
+		asked, err := prompt.askColumns(t.Context(), fileFlags{names: faqfile.Names(), mapping: m}, table.Report, err)
+		if err != nil || asked != wantQuestion {
+			t.Fatalf("asked = %t, %v, want %t\n%s", asked, err, wantQuestion, &out)
+		}
+	}
+	if want := map[string]string{"Area": "topics", "Tier": ""}; !maps.Equal(m.Columns, want) {
+		t.Errorf("columns = %q, want %q", m.Columns, want)
 	}
 }

@@ -18,10 +18,10 @@ type previewFunc func(sheet.Given) (sheet.Report, error)
 // and leaves errors in the file for the import to report.
 func (in *invocation) settleMapping(ctx context.Context, f fileFlags, preview previewFunc) error {
 	prompt := in.prompter()
-	if f.noInput || f.name == "-" {
+	if f.noInput || in.progress.quiet || f.name == "-" {
 		prompt = nil
 	}
-	if prompt == nil && f.saveAs == "" && len(f.mapping.Values) == 0 {
+	if prompt == nil && !f.strict && f.saveAs == "" && len(f.mapping.Values) == 0 {
 		return nil
 	}
 
@@ -41,6 +41,9 @@ func (in *invocation) settleMapping(ctx context.Context, f fileFlags, preview pr
 		if f.saveAs != "" {
 			fmt.Fprintf(in.stderr, "%s was not saved\n", f.saveAs)
 		}
+		if f.strict { // the error may be temporary, and the import must not run unchecked
+			return fmt.Errorf("%s: %w", f.name, f.withMappingHint(fileErr, report))
+		}
 		return nil
 	}
 	if err := f.mapping.check(report); err != nil {
@@ -50,69 +53,91 @@ func (in *invocation) settleMapping(ctx context.Context, f fileFlags, preview pr
 		fmt.Fprintf(in.stderr, "choices that apply to no row: %q\n", unused)
 	}
 
-	if prompt != nil && report.Unmapped() > 0 {
+	if prompt != nil && report.OpenChoices() > 0 {
 		in.printValues(report)
 		if err := prompt.askValues(ctx, f.mapping, report); err != nil {
 			return err
 		}
 	}
 
-	if f.saveAs == "" {
-		return nil
+	if f.saveAs != "" {
+		if err := f.mapping.save(f.saveAs, report); err != nil {
+			return err
+		}
 	}
-	return f.mapping.save(f.saveAs, report)
+	if f.strict {
+		return f.mapping.checkComplete(report)
+	}
+	return nil
 }
 
-// askColumns asks one question about the columns, if there is any, and reports whether the mapping
-// changed.
+// askColumns asks one question about all unrecognised columns, and reports whether the mapping changed.
 func (a *prompter) askColumns(ctx context.Context, f fileFlags, r sheet.Report, fileErr error) (changed bool, err error) {
-	if len(r.Undecided) > 0 {
-		return true, a.chooseColumn(ctx, f.mapping, r.Undecided[0])
-	}
-	if fileErr == nil || len(r.Unread) == 0 || len(r.Values) > 0 || strings.Contains(fileErr.Error(), "--dates") {
+	given := f.mapping.given()
+	headings := r.UnmappedColumns(given)
+	lacksField := fileErr != nil && len(r.Values) == 0
+	worthAsking := lacksField || f.strict || r.NeedsColumnReview(given)
+	if len(headings) == 0 || !worthAsking || (fileErr != nil && strings.Contains(fileErr.Error(), "--dates")) {
 		return false, nil
 	}
 
-	fmt.Fprintf(a.out, "%s: %s\nThe fields are: %s\n", f.name, fileErr, fieldList(f.names))
-	for _, heading := range r.Unread {
-		field, err := a.ask(ctx, fmt.Sprintf("Field for %q?", heading), "ignore", func(answer string) (string, string) {
-			if answer == "ignore" {
-				return "", ""
-			}
-			if err := f.mapping.setColumn(heading+"="+answer, f.names); err != nil {
-				return "", err.Error()
-			}
-			return answer, ""
-		})
-		if err != nil {
-			return false, err
+	if lacksField {
+		fmt.Fprintf(a.out, "%s: %s\n", f.name, fileErr)
+	}
+	fmt.Fprintln(a.out, "These columns are not recognised:")
+	for _, heading := range headings {
+		fmt.Fprintf(a.out, "  %q%s\n", heading, columnHint(r.MayHold(heading)))
+	}
+	fmt.Fprintln(a.out, "The fields are:", fieldList(f.names))
+
+	choices, err := a.askColumnChoices(ctx, f.names, headings)
+	if err != nil {
+		return false, err
+	}
+
+	// While a required field is missing, the importer has not examined the columns for restrictions.
+	for _, heading := range headings {
+		if field, ok := choices[sheet.Key(heading)]; ok || !lacksField {
+			f.mapping.Columns[heading] = field
+			changed = true
 		}
-		changed = changed || field != ""
 	}
 	return changed, nil
 }
 
-func (a *prompter) chooseColumn(ctx context.Context, m *importMapping, q sheet.ColumnQuestion) error {
-	question := fmt.Sprintf("Which column holds the field %q: %s?", q.Field, strings.Join(q.Headings, ", "))
-	if q.Field == sheet.GroupField {
-		question = fmt.Sprintf("Which column restricts access: %s?", strings.Join(q.Headings, ", "))
+func columnHint(field string) string {
+	switch field {
+	case "":
+		return ""
+	case sheet.GroupField:
+		return " (if it restricts access, map it to group)"
 	}
+	return " (perhaps " + field + ")"
+}
 
-	chosen, err := a.ask(ctx, question, "none", func(answer string) (string, string) {
-		key := sheet.Key(answer)
-		if key != "none" && !slices.ContainsFunc(q.Headings, func(h string) bool { return sheet.Key(h) == key }) {
-			return "", "Type one of the headings, or none."
+// askColumnChoices reads the fields for any of the headings from one line.
+func (a *prompter) askColumnChoices(ctx context.Context, names sheet.Names, headings []string) (choices sheet.Given, err error) {
+	const question = "Which do you need? Type HEADING=FIELD, with semicolons between several."
+
+	_, err = a.ask(ctx, question, "none", func(answer string) (string, string) {
+		if strings.EqualFold(answer, "none") {
+			return "", ""
 		}
-		return key, ""
+
+		typed, err := names.Given(strings.Split(strings.Trim(answer, "; "), ";"))
+		if err != nil {
+			return "", err.Error()
+		}
+		for key := range typed {
+			if !slices.ContainsFunc(headings, func(heading string) bool { return sheet.Key(heading) == key }) {
+				return "", "Use the headings listed above, or type none."
+			}
+		}
+
+		choices = typed
+		return "", ""
 	})
-
-	for _, heading := range q.Headings {
-		m.Columns[heading] = ""
-		if sheet.Key(heading) == chosen {
-			m.Columns[heading] = q.Field
-		}
-	}
-	return err
+	return choices, err
 }
 
 // askValues asks for each unmapped value, and records the answers in m and r.
@@ -121,7 +146,7 @@ func (a *prompter) askValues(ctx context.Context, m *importMapping, r sheet.Repo
 
 	for _, c := range r.Values {
 		for _, v := range c.Values {
-			if v.Mapped() {
+			if !v.NeedsChoice() {
 				continue
 			}
 

@@ -86,7 +86,7 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	order := map[string]rota.DateOrder{"": rota.Unsure, "day": rota.DayFirst, "month": rota.MonthFirst}[*dates]
 	var parsed rota.Imported
 	read := func(given sheet.Given) (_ sheet.Report, err error) {
-		options := rota.ImportOptions{Order: order, Given: given, Current: current.Rota.Shifts}
+		options := rota.ImportOptions{Order: order, Given: given}
 		parsed, err = rota.ImportWith(data, current.Department, current.Staff, time.Now(), options)
 		if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
 			err = fmt.Errorf("%w; specify --dates day or --dates month", err)

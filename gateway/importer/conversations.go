@@ -59,10 +59,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		for n := range min(count, previewRows) {
 			p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
 		}
-		if overlapsEarlierImport(r, t) {
-			p.Note(0, "some of these %s were imported before, and importing them again counts them twice; "+
-				"remove their rows, or undo one of the imports", t.Kind)
-		}
+		p.noteRepeats(r, t)
 
 		open, older, err = p.Conversations.countByRetention(r, f.At)
 		return err
@@ -74,8 +71,14 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	p.describe = func(p *Plan) string {
 		s := fmt.Sprintf("%s from %s to %s, %s skipped.",
 			wording.CountPlain(count, noun), day(first), day(last), wording.CountPlain(p.Skipped, "row"))
-		if open > 0 {
-			s += fmt.Sprintf(" Still open, and waiting for staff after the import: %d.", open)
+		if p.Same > 0 {
+			s += fmt.Sprintf(" Imported before, and not added again: %d.", p.Same)
+		}
+		if open > t.Pending {
+			s += fmt.Sprintf(" Still open, and waiting for staff after the import: %d.", open-t.Pending)
+		}
+		if t.Pending > 0 {
+			s += fmt.Sprintf(" Waiting for the patron: %d.", t.Pending)
 		}
 		if older > 0 {
 			s += fmt.Sprintf(" Past the retention period, so imported without names and email addresses: %d.", older)
@@ -94,20 +97,6 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		return d.Begin(ctx, &f.Import)
 	}
 	return p, err
-}
-
-// overlapsEarlierImport looks up the first and last conversation, and a sample of those between.
-func overlapsEarlierImport(r desk.Reader, t *transcript.File) bool {
-	const maxSamples = 50
-
-	samples := min(t.Len(), maxSamples)
-	for i := range samples {
-		c, _ := t.At(i * (t.Len() - 1) / max(samples-1, 1))
-		if r.WasImported(t.Kind, &c) {
-			return true
-		}
-	}
-	return false
 }
 
 // Keep saves an import's file reference and settings. They expire after a day unless the import is

@@ -4,14 +4,14 @@ package importer
 
 import (
 	"context"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/internal/faqops"
+	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/wording"
 )
 
@@ -23,7 +23,7 @@ var faqAccess = map[desk.FAQState]string{
 	desk.FAQDraft:     "draft",
 }
 
-// planFAQs plans an FAQ import, matching existing FAQs by slug.
+// planFAQs plans an FAQ import. An existing FAQ changes only in the fields that the file has.
 func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	isSpreadsheet := slices.Contains([]string{".csv", ".tsv", ".xlsx", ".xls", ".ods"},
 		strings.ToLower(filepath.Ext(f.Name)))
@@ -39,33 +39,26 @@ func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	}
 
 	return p, d.view(ctx, func(r desk.Reader) error {
-		libraries := readFAQLibraries(r)
+		var rows []*faqRow
 		var faqs []*desk.FAQ
-		for _, q := range t.FAQs {
-			held := t.Held[q.Slug] && !f.Review
-			if err := libraries.assign(r, &q); err != nil {
-				p.Skip(0, "%s", err)
-				continue
+		for _, row := range p.matchFAQs(r, t) {
+			p.convertPlainAnswer(row)
+			if row.stored == nil || p.mergeFAQ(r, row) {
+				rows = append(rows, row)
+				faqs = append(faqs, &row.FAQ)
 			}
-			if held && isPublished(r, q.Slug) { // the column may be harmless
-				p.Skip(0, "«%.80s» stays published with its current text until its group is mapped", q.Question)
-				continue
-			}
-
-			p.keepStored(r, &q)
-			faqs = append(faqs, &q)
 		}
 
 		p.copying = f.CopyPictures && d.Web != nil && r.HasFAQWorkflow()
 		links := faqfile.NewLinks(slices.Concat(r.FAQsFor(0), faqs))
-		for _, q := range faqs {
+		for _, q := range rows {
 			var remaining []string
-			q.Answer, remaining = links.Rewrite(q)
+			q.Answer, remaining = links.Rewrite(&q.FAQ)
 			for _, link := range remaining {
 				p.Note(0, "«%.80s» still links to the old site: %.300s", q.Question, link)
 			}
 
-			if err := p.addFAQ(r, f.ID, *q); err != nil {
+			if err := p.addFAQ(r, f.ID, q.FAQ, q.stored); err != nil {
 				return err
 			}
 		}
@@ -80,37 +73,22 @@ func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	})
 }
 
-func isPublished(r desk.Reader, slug string) bool {
-	q, err := r.FAQ(slug)
-	return err == nil && q.State == desk.FAQPublished
-}
-
-// keepStored carries over what a file cannot change in an existing FAQ. That includes being staff
-// only, since a file without a status column would publish it.
-func (p *Plan) keepStored(r desk.Reader, q *desk.FAQ) {
-	old, err := r.FAQ(q.Slug)
-	if err != nil {
+// convertPlainAnswer makes sure that an answer in plain text loses no characters unnoticed.
+func (p *Plan) convertPlainAnswer(row *faqRow) {
+	if !row.source.Plain {
 		return
 	}
 
-	q.Owner = old.Owner
-	q.ReviewDue = old.ReviewDue
-	q.Copied = old.Copied
-	if q.OldID == "" && q.OldURL == "" {
-		q.OldID = old.OldID
-		q.OldURL = old.OldURL
-	}
-
-	if old.State == desk.FAQStaffOnly {
-		if q.State == desk.FAQPublished {
-			p.Note(0, "«%.80s» stays staff only; to publish it, edit it on its page", q.Question)
-		}
-		q.State = old.State
+	answer, doubtful := markdown.FromCell(row.Answer)
+	row.Answer = answer
+	if doubtful {
+		p.Note(row.source.Line, "some characters in the answer to «%.80s» are read as Markdown; check its page, "+
+			"and put a backslash before any that are missing", row.Question)
 	}
 }
 
-// addFAQ plans the import of one FAQ.
-func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ) error {
+// addFAQ plans the import of one FAQ. old is nil if it is new.
+func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ) error {
 	if q.State == desk.FAQPublished && q.OldID+q.OldURL != "" {
 		p.Redirects++
 	}
@@ -128,80 +106,19 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ) error {
 	remote := reuseCopies(&q)
 	p.Pictures = append(p.Pictures, remote...)
 
-	old, err := r.FAQ(q.Slug)
-	isNew := desk.IsNotFound(err)
-	if err != nil && !isNew {
-		return err
-	}
-
+	isNew := old == nil
 	copies := p.copying && len(remote) > 0
 	if !isNew && !copies && faqfile.Same(*old, q) {
 		p.Same++
 		return nil
 	}
 
-	c := change{
-		name:     q.Question,
-		isNew:    isNew,
-		access:   faqAccess[q.State],
-		command:  &desk.ImportFAQ{Import: importID, FAQ: q},
-		fallback: &desk.SetFAQ{FAQ: q, New: isNew},
-		pictures: pictures,
+	c := change{name: q.Question, isNew: isNew, access: faqAccess[q.State], pictures: pictures}
+	c.command, c.fallback = faqops.ImportCommands(importID, q, isNew)
+
+	row := Row{ID: q.Slug, Cells: []string{q.Question, wording.FirstWords(q.Answer, previewTextLen), string(q.State)}}
+	if !isNew {
+		row.Overwrites = overwritten(old, &q)
 	}
-	cells := []string{q.Question, wording.FirstWords(q.Answer, previewTextLen), string(q.State)}
-	return p.add(r, c, Row{ID: q.Slug, Cells: cells})
-}
-
-// faqLibraries assigns imported FAQs to the libraries of a shared desk.
-type faqLibraries struct {
-	ids       map[string]string // library ID by sheet.Key of its ID or name; nil if there are no libraries
-	defaultID string            // library for FAQs that name none; "" (shared) if the actor may write shared FAQs
-}
-
-func readFAQLibraries(r desk.Reader) (l faqLibraries) {
-	all := r.Libraries()
-	if len(all) == 0 {
-		return l
-	}
-
-	l.ids = map[string]string{"all": "", "": ""}
-	shared := r.WritesFAQs("")
-	for _, x := range all {
-		l.ids[sheet.Key(x.ID)] = x.ID
-		l.ids[sheet.Key(x.Name)] = x.ID
-		if r.WritesFAQs(x.ID) && !shared && l.defaultID == "" {
-			l.defaultID = x.ID
-		}
-	}
-
-	return l
-}
-
-// assign sets q.Library. An existing FAQ keeps its library unless the file names one. If the slug
-// belongs to another library's FAQ or a shared one, q gets a library-specific slug instead of
-// overwriting it.
-func (l *faqLibraries) assign(r desk.Reader, q *desk.FAQ) error {
-	if l.ids == nil {
-		q.Library = ""
-		return nil
-	}
-
-	library, known := l.ids[sheet.Key(q.Library)]
-	if !known {
-		return fmt.Errorf("«%.80s» is for the library «%.80s», which the desk doesn't have", q.Question, q.Library)
-	}
-
-	q.Library = library
-	owner, exists := r.FAQLibrary(q.Slug)
-	if library == "" {
-		q.Library = l.defaultID
-		if exists && r.WritesFAQs(owner) {
-			q.Library = owner
-		}
-	}
-
-	if exists && owner != q.Library && q.Library != "" {
-		q.Slug = faqfile.SlugFor(q.Library, q.Slug)
-	}
-	return nil
+	return p.add(r, c, row)
 }

@@ -28,6 +28,7 @@ import (
 	"refdesk/cluster/desk/stafffile"
 	"refdesk/cluster/desk/transcript"
 	"refdesk/gateway/directory"
+	"refdesk/gateway/internal/faqops"
 )
 
 // Kind describes one kind of import.
@@ -53,7 +54,7 @@ func KindOf(k desk.ImportKind) Kind {
 			MaxFile: faqfile.MaxFile,
 			Heads:   []string{"Question", "Answer", "Status"},
 			plan:    planFAQs,
-			undo:    func(id string) desk.Command { return &desk.UndoFAQImport{Import: id} },
+			undo:    faqops.UndoImportCommand,
 		}
 	case desk.ImportedReplies:
 		return Kind{

@@ -42,15 +42,17 @@ func TestMapping(t *testing.T) {
 	}{
 		{faqs, "Question,Answer\nKites?,a", "", "a|published"},
 		{faqs, "Question,Answer,Author\nKites?,a,Ida\nSafe?,b,Tom", "", "a|published Safe?|b|published"},
-		{faqs, sites, "", "a|draft Safe?|b|draft"},
+		{faqs, sites, "", "a|published Safe?|b|draft"},
 		{faqs, "Question,Answer,Status,Site\nKites?,a,Published,Web\nSafe?,b,Published,Intranet", "Site=group", "b|draft"},
 		{faqs, "Question,Answer,Status,Site\nKites?,a,Published,Web\nSafe?,b,Published,Intranet", "", "b|draft"},
 		{faqs, "Question,Answer,Status,Wing\nKites?,a,Published,East\nSafe?,b,Published,West", "", "a|published Safe?|b|published"},
 		{faqs, "Question,Answer,Status,Where\nKites?,a,Published,Web\nSafe?,b,Published,Staff portal", "", "b|draft"},
-		{faqs, "Question,Answer,Status,Where\nKites?,a,Published,Web\nSafe?,b,Published,Our private wiki", "", "b|draft"},
+		{faqs, "Question,Answer,Status,Where\nKites?,a,Published,Web\nSafe?,b,Published,Private wiki", "", "b|draft"},
 		{faqs, "Question,Answer,Status,Group\nKites?,a,Public,Ask us\nMaps?,b,Public,Archives", "", "a|published Maps?|b|published"},
-		{faqs, "Question,Answer,Area\nKites?,a,Borrowing\nMaps?,b,Research\nSafe?,c,Cellar", "", "a|published Maps?|b|published Safe?|c|draft"},
-		{faqs, "Question,Answer,For\nKites?,a,Lobby\nSafe?,b,Technology", "", "b|draft"},
+		{faqs, "Question,Answer,Area\nKites?,a,Borrowing\nMaps?,b,Research\nSafe?,c,Cellar", "", "a|published Maps?|b|published Safe?|c|published"},
+		{faqs, "Question,Answer,For\nKites?,a,Lobby\nSafe?,b,Technology", "For=Lobby=published", "a|published Safe?|b|draft"},
+		{faqs, "Question,Answer,Location\nSafe?,b,Intranet", "", "b|draft"},
+		{faqs, "Question,Answer,Area\nKites?,a,Staff picks\nRooms?,b,Private study", "", "a|published Rooms?|b|published"},
 		{faqs, sites, "Site=web=published Site=Intranet=staff-only", "a|published Safe?|b|staff-only"},
 		{faqs, "Question,Answer,Status\nKites?,a,Public", "Status=Public=drfat", "a|draft"},
 		{faqs, "Question,Answer,Group\nSafe?,b,Back", "Group=Back=draft", "b|draft"},
@@ -87,29 +89,14 @@ func TestMapping(t *testing.T) {
 	}
 }
 
-func TestRepeatedImportKeepsPublishedGroups(t *testing.T) {
-	const file = "Question,Answer,Tier\nKites?,a,East\nDrums?,b,West\n"
-	d := newQuestionDesk(t)
-	p, err := planMapped(t, d, desk.ImportedFAQs, file, "Tier=")
-	if err == nil {
-		err = p.Apply(t.Context(), d, func(int, int) {})
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	p, err = planMapped(t, d, desk.ImportedFAQs, file+"Bats?,c,East\nOwls?,d,East\nSafe?,e,Cellar\n")
-	if err != nil || p.Same != 2 || p.Access() != "Visibility: 1 draft, 2 public FAQs." {
-		t.Errorf("got %s %s, %v, want only the new group as a draft", p.Summary(), p.Access(), err)
-	}
-}
-
 func TestGuessedValuesGetAWarning(t *testing.T) {
 	d := newQuestionDesk(t)
 	for _, tc := range []struct{ heading, cell, want string }{
 		{"Method", "Not in person", "«Not in person» counts as Desk"},
 		{"Method", "Call number help", "«Call number help» counts as Phone"},
 		{"Method", "Walk-up", ""},
+		{"Method", "Virtual", "«Virtual» counts as Video"},
+		{"Method,Subject", "Phone,Maps", `may hold the field "topic"`},
 		{"Method,Duration", "Phone,1:30", "read as hours and minutes"},
 		{"Method,Duration", "Phone,0:01:30", ""},
 		{"Method,Duration (mm:ss)", "Phone,1:30", ""},
@@ -139,7 +126,7 @@ func TestRepeatedImportWithStatusKeepsFAQsPublished(t *testing.T) {
 		old, edited, want string
 		skipped           int
 	}{
-		{"Bats?", "Owls?,c,Published,East\nBats?", "[[Owls? c published]]", 0},
+		{"Bats?", "Owls?,c,Published,East\nBats?", "[[Owls? c draft]]", 0},
 		{"old,Published,West", "secret,Published,Cellar", "[]", 1},
 		{"old,Published,West", "old,Draft,West", "[[Drums? old draft]]", 0},
 	} {

@@ -43,6 +43,8 @@ type Row struct {
 	ID      string   // account name, FAQ slug or saved reply name
 	Cells   []string // see Kind.Heads
 	Changed bool     // the item exists and would be updated
+
+	Overwrites []string // FAQs only: the stored values that would be replaced
 }
 
 const (
@@ -96,7 +98,7 @@ func (p *Plan) add(r desk.Reader, c change, row Row) error {
 // is false for any other error.
 func itemRefusal(err error) (reason string, ok bool) {
 	e, ok := errors.AsType[*desk.Error](err)
-	if ok && slices.Contains([]desk.Code{desk.Invalid, desk.Exists, desk.NotFound, desk.Busy}, e.Code) {
+	if ok && slices.Contains([]desk.Code{desk.Invalid, desk.Exists, desk.NotFound, desk.Busy, desk.Conflict}, e.Code) {
 		return wording.Refusal(e, nil), true
 	}
 	return "", false

@@ -15,14 +15,14 @@ import (
 // import or because the file is the desk's own export. f.questions must be sorted by time.
 func (f *questionFile) newQuestions(r desk.Reader) (fresh []desk.RecordedQuestion) {
 	earlier := earlierQuestions{byKey: map[string][]*desk.RecordedQuestion{}, taken: map[string]bool{}}
-	var unknown []*desk.RecordedQuestion
+	var unknown []*fileQuestion
 	for i := range f.questions {
 		q := &f.questions[i]
 		if old := f.storedByID(r, q); old != nil {
 			earlier.taken[old.ID] = true
 			f.noteDuplicate(old, &q.RecordedQuestion)
 		} else {
-			unknown = append(unknown, &q.RecordedQuestion)
+			unknown = append(unknown, q)
 		}
 	}
 	if len(unknown) == 0 {
@@ -37,7 +37,7 @@ func (f *questionFile) newQuestions(r desk.Reader) (fresh []desk.RecordedQuestio
 
 	seen := map[string]bool{}
 	for _, q := range unknown {
-		for _, old := range r.JoinedQuestions(f.department.ID, q) {
+		for _, old := range r.JoinedQuestions(f.department.ID, &q.RecordedQuestion) {
 			// With its link ignored, a row can still be imported as a question of its own.
 			if old.Linked == q.Linked && !seen[old.ID] {
 				seen[old.ID] = true
@@ -50,20 +50,24 @@ func (f *questionFile) newQuestions(r desk.Reader) (fresh []desk.RecordedQuestio
 	if !f.namesChannel {
 		unknown = f.dropDuplicates(unknown, earlier.takeIgnoringChannel)
 	}
+	if earlier.hasLegacy {
+		unknown = f.dropDuplicates(unknown, func(q *fileQuestion) *desk.RecordedQuestion {
+			return earlier.takeLegacy(q, f.hasTimeOfDay(q.At))
+		})
+	}
+
 	for _, q := range unknown {
-		fresh = append(fresh, *q)
+		fresh = append(fresh, q.RecordedQuestion)
 	}
 	return fresh
 }
 
 // dropDuplicates removes the questions for which take finds a stored one.
-func (f *questionFile) dropDuplicates(
-	all []*desk.RecordedQuestion, take func(*desk.RecordedQuestion) *desk.RecordedQuestion,
-) []*desk.RecordedQuestion {
-	return slices.DeleteFunc(all, func(q *desk.RecordedQuestion) bool {
+func (f *questionFile) dropDuplicates(all []*fileQuestion, take func(*fileQuestion) *desk.RecordedQuestion) []*fileQuestion {
+	return slices.DeleteFunc(all, func(q *fileQuestion) bool {
 		old := take(q)
 		if old != nil {
-			f.noteDuplicate(old, q)
+			f.noteDuplicate(old, &q.RecordedQuestion)
 		}
 		return old != nil
 	})
@@ -141,6 +145,7 @@ type earlierQuestions struct {
 	comparisons []comparison
 	byKey       map[string][]*desk.RecordedQuestion
 	taken       map[string]bool // by ID
+	hasLegacy   bool
 }
 
 // add indexes a stored question. cells are those of any row in the file.
@@ -158,7 +163,8 @@ func (e *earlierQuestions) add(old *desk.RecordedQuestion, cells []uint32) {
 		keys = append(keys, editedKey(old), anyChannel+editedKey(atDesk(old)))
 	}
 	if len(old.Cells) == 0 { // from a release that did not detect channels by content
-		keys = append(keys, anyChannel+c.key(old))
+		keys = append(keys, anyChannel+c.key(old), legacyKey+c.key(old))
+		e.hasLegacy = true
 	}
 	for _, key := range keys {
 		e.byKey[key] = append(e.byKey[key], old)
@@ -166,14 +172,14 @@ func (e *earlierQuestions) add(old *desk.RecordedQuestion, cells []uint32) {
 }
 
 // take returns a stored question that is the same as q and has not been taken, or nil.
-func (e *earlierQuestions) take(q *desk.RecordedQuestion) *desk.RecordedQuestion {
-	return e.takeByKey("", q)
+func (e *earlierQuestions) take(q *fileQuestion) *desk.RecordedQuestion {
+	return e.takeByKey("", &q.RecordedQuestion)
 }
 
 // takeIgnoringChannel is like take for a file without a channel heading. The earlier import may have
 // decided differently whether one of its columns holds channels.
-func (e *earlierQuestions) takeIgnoringChannel(q *desk.RecordedQuestion) *desk.RecordedQuestion {
-	return e.takeByKey(anyChannel, atDesk(q))
+func (e *earlierQuestions) takeIgnoringChannel(q *fileQuestion) *desk.RecordedQuestion {
+	return e.takeByKey(anyChannel, atDesk(&q.RecordedQuestion))
 }
 
 // anyChannel is the prefix of the keys for takeIgnoringChannel.

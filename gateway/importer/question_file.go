@@ -71,6 +71,7 @@ type questionFile struct {
 type fileQuestion struct {
 	desk.RecordedQuestion
 	sourceID string
+	legacy   legacyValues
 }
 
 func newQuestionFile(i *desk.Import, d *desk.Department, staff []*desk.Staff) *questionFile {

@@ -161,13 +161,3 @@ func TestJoinedRowsAreRecognisedInAnotherFormat(t *testing.T) {
 		t.Errorf("got %q, want no new question", p.Summary())
 	}
 }
-
-func TestRepeatedConversationsAreReported(t *testing.T) {
-	d := deskWithExports(t, []desk.ImportKind{desk.ImportedChats})
-	for kind, want := range map[desk.ImportKind]bool{desk.ImportedChats: true, desk.ImportedTickets: false} {
-		p, err := planMapped(t, d, kind, linkedExports[kind])
-		if got := strings.Contains(fmt.Sprint(p.Remarks), "imported before"); err != nil || got != want {
-			t.Errorf("%s: got %v, %v, want a warning: %t", kind, p.Remarks, err, want)
-		}
-	}
-}

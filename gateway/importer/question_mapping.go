@@ -37,6 +37,7 @@ func detectQuestionColumns(t *sheet.Table) {
 
 	t.DetectByContent("spent", hasTimeUnit)
 	t.DetectCategory("channel", isChannelName, func(cell string) bool { return len(channelsIn(cell)) > 0 })
+	t.AskAboutCategory("topic", sheet.NewVocabulary("question answer details name initials"))
 }
 
 // isChannelName reports whether a cell names a channel and nothing else, unlike "phone charger".
@@ -103,10 +104,13 @@ var channelTarget = func() sheet.Target {
 func (f *questionFile) channel(row sheet.Row) desk.Channel {
 	v := f.values.MapField(channelTarget, row, "channel", func(_, cell string) sheet.Guess {
 		all := channelsIn(cell)
-		if len(all) == 0 {
-			return sheet.Guess{}
+		if len(all) > 0 {
+			return sheet.Sure(string(all[0]))
 		}
-		return sheet.Sure(string(all[0]))
+		if channel := legacyChannel(cell); channel != desk.ChannelOther {
+			return sheet.Assume(string(channel))
+		}
+		return sheet.Guess{}
 	})
 	if v == nil {
 		heading := ""
@@ -192,7 +196,7 @@ func (f *questionFile) topic(row sheet.Row) string {
 // guessTopic matches a known topic, ignoring numbering and the words of the heading: under "Question
 // type", "1 - Directional question" is Directional.
 func (f *questionFile) guessTopic(heading, cell string) sheet.Guess {
-	if known := matchOption(f.department.Topics(), cell); known != "" {
+	if known := sheet.MatchOption(f.department.Topics(), cell); known != "" {
 		return sheet.Sure(known)
 	}
 	if strings.ContainsAny(cell, ";|") {

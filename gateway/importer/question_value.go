@@ -18,18 +18,9 @@ func (f *questionFile) category(row sheet.Row, column string, known []string) st
 	folded := sheet.Fold(cell)
 	seen := f.categories[column]
 	if _, ok := seen[folded]; !ok {
-		seen[folded] = cmp.Or(matchOption(known, cell), desk.CutBytes(cell, 64))
+		seen[folded] = cmp.Or(sheet.MatchOption(known, cell), desk.CutBytes(cell, 64))
 	}
 	return seen[folded]
-}
-
-// matchOption returns the option that equals text, ignoring case and accents, or "".
-func matchOption(options []string, text string) string {
-	text = sheet.Fold(text)
-	if i := slices.IndexFunc(options, func(option string) bool { return sheet.Fold(option) == text }); i >= 0 {
-		return options[i]
-	}
-	return ""
 }
 
 // fields returns a row's values for the department's multiple-choice fields.
@@ -39,7 +30,7 @@ func (f *questionFile) fields(row sheet.Row) (out []desk.Field) {
 
 	for _, field := range f.department.AllFields() {
 		cell := cmp.Or(row.Cell(customColumn+field.Name), combined[field.Name])
-		option := matchOption(field.Choices, cell)
+		option := sheet.MatchOption(field.Choices, cell)
 		if scale != nil && field.Name == scale.Name && cell == "" {
 			cell = strings.TrimLeft(digits.FindString(row.Cell("read")), "0") // 0 means unrated
 			if i := slices.IndexFunc(field.Choices, func(c string) bool { return digits.FindString(c) == cell }); i >= 0 {

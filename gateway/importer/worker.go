@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -164,9 +165,17 @@ func (w *Worker) importAll(ctx context.Context, i *desk.Import, f *transcript.Fi
 // maxChunkBytes limits the text in one command. Longer conversations are split across several.
 const maxChunkBytes = desk.MaxCommand * 2 / 3
 
-// importConversation imports conversation n, resuming after any lines that are already stored.
+// importConversation imports conversation n, resuming after any lines that are already stored. It
+// skips one that an earlier import has added.
 func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *transcript.File, n int) error {
 	c, lines := f.At(n)
+	ref := contentRef(f.Kind, &c, lines)
+	first, err := desk.Get(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) uint64 { return r.FirstImportedWith(&c, ref) })
+	if err != nil || (first != 0 && first < i.First) {
+		return err
+	}
+
+	c.Refs = slices.Insert(c.Refs, 0, ref)
 	stored, err := w.countLines(ctx, i, n)
 	if err != nil {
 		return err

@@ -42,8 +42,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 
 	if text, _, err := sheet.Decode(start[:len(start)&^1]); !table && err == nil && isQuestion(strings.TrimSpace(text)) {
 		t := &Table{}
-		t.FAQs, t.Encoding, err = readText(b)
-		return t, err
+		return t, t.readText(b)
 	}
 
 	t, err := readTable(b, o)
@@ -63,25 +62,29 @@ func Same(a, b desk.FAQ) bool {
 
 // ReadText parses the text format. Errors include the line number.
 func ReadText(r io.Reader) ([]desk.FAQ, error) {
-	out, _, err := readText(r)
-	return out, err
+	var t Table
+	if err := t.readText(r); err != nil {
+		return nil, err
+	}
+	return t.FAQs, nil
 }
 
-func readText(r io.Reader) (out []desk.FAQ, encoding string, err error) {
+func (t *Table) readText(r io.Reader) error {
 	data, err := tableKind(nil).ReadAll(r)
 	if err != nil {
-		return nil, "", err
+		return err
 	}
 
 	text, encoding, err := sheet.Decode(data)
 	if err != nil {
-		return nil, "", err
+		return err
 	}
 
+	t.Encoding = encoding
 	slugs := map[string]string{} // slug → question
 	var faq *desk.FAQ
 	inMetadata := false
-	startLine := 0
+	var source Source
 	var answer strings.Builder
 
 	finish := func() error {
@@ -91,15 +94,19 @@ func readText(r io.Reader) (out []desk.FAQ, encoding string, err error) {
 
 		faq.Answer = strings.TrimSpace(answer.String())
 		answer.Reset()
+		source.HasSlug = faq.Slug != ""
 		faq.Slug = cmp.Or(faq.Slug, Slug(faq.Question))
-		out = append(out, *faq)
+		source.Name = faq.Slug
+		t.FAQs = append(t.FAQs, *faq)
+		t.Sources = append(t.Sources, source)
+
 		if err := validate(faq); err != nil {
-			return fmt.Errorf("line %d: %w", startLine, err)
+			return fmt.Errorf("line %d: %w", source.Line, err)
 		}
 		if other, taken := slugs[faq.Slug]; taken {
 			return fmt.Errorf(
 				"line %d: «%.80s» and «%.80s» would have the same page, %s; give one of them a slug of its own",
-				startLine, other, faq.Question, faq.Slug)
+				source.Line, other, faq.Question, faq.Slug)
 		}
 
 		slugs[faq.Slug] = faq.Question
@@ -112,7 +119,7 @@ func readText(r io.Reader) (out []desk.FAQ, encoding string, err error) {
 		line = strings.TrimRight(line, "\n")
 		if isQuestion(line) {
 			if err := finish(); err != nil {
-				return nil, "", err
+				return err
 			}
 			if line[1] != ' ' { // a pasted no-break space; normalize the rest of the line too
 				line = sheet.Clean(line)
@@ -120,26 +127,25 @@ func readText(r io.Reader) (out []desk.FAQ, encoding string, err error) {
 
 			faq = &desk.FAQ{Question: strings.TrimSpace(line[1:]), State: desk.FAQPublished}
 			inMetadata = true
-			startLine = n
+			source = Source{Line: n}
 			continue
 		}
 
 		if faq == nil {
 			if strings.TrimSpace(line) != "" {
-				return nil, "", fmt.Errorf("line %d: expected a question first, such as \"# How many books can I borrow?\"", n)
+				return fmt.Errorf("line %d: expected a question first, such as \"# How many books can I borrow?\"", n)
 			}
 			continue
 		}
 
-		inMetadata = inMetadata && parseMetadata(faq, line)
+		inMetadata = inMetadata && parseMetadata(faq, &source, line)
 		if !inMetadata {
 			answer.WriteString(unescapeLine(line))
 			answer.WriteByte('\n')
 		}
 	}
 
-	err = finish()
-	return out, encoding, err
+	return finish()
 }
 
 // isQuestion reports whether a line is a heading. It accepts a no-break space after the #, as
@@ -150,21 +156,25 @@ func isQuestion(line string) bool {
 
 // parseMetadata applies a "name: value" line to faq and reports whether the name is known, ignoring
 // case.
-func parseMetadata(faq *desk.FAQ, line string) bool {
+func parseMetadata(faq *desk.FAQ, source *Source, line string) bool {
 	name, value, _ := strings.Cut(line, ":")
 	value = strings.TrimSpace(value)
 	switch strings.ToLower(strings.TrimSpace(name)) {
 	case "also":
+		source.HasAlso = true
 		faq.Also = splitList(value, ";")
 	case "topics":
+		source.HasTopics = true
 		faq.Topics = splitList(value, ";")
 	case "slug":
 		faq.Slug = value
 	case "language":
+		source.HasLanguage = true
 		faq.Language = value
 	case "library":
 		faq.Library = value
 	case "state":
+		source.HasState = true
 		if isStaffOnly(value) {
 			faq.State = desk.FAQStaffOnly
 		} else if faq.State != desk.FAQDraft && faq.State != desk.FAQStaffOnly {
@@ -174,11 +184,13 @@ func parseMetadata(faq *desk.FAQ, line string) bool {
 		if !draftStates.Has(value) && !restrictedLabels.Has(value) {
 			return false
 		}
+		source.HasState = true
 		faq.State = desk.FAQDraft
 	case "draft", "internal", "private":
 		if yes, _ := sheet.Bool(value); !yes {
 			return false
 		}
+		source.HasState = true
 		faq.State = desk.FAQDraft
 	default:
 		return false

@@ -15,11 +15,13 @@ import (
 // Options configures ReadWith.
 type Options struct {
 	Given  sheet.Given
-	Table  bool                                               // parse as a table instead of detecting the format
-	Review bool                                               // the user sees the mapping before importing
-	Staff  []*desk.Staff                                      // possible owners
-	Topics sheet.Vocabulary                                   // those of departments and published FAQs
-	Stored func(question, answer string) (public, known bool) // looks up an FAQ; nil without a desk
+	Table  bool          // parse as a table instead of detecting the format
+	Review bool          // the user sees the mapping before importing
+	Staff  []*desk.Staff // possible owners
+
+	// Topics and Stored have no effect, and are kept for compatibility.
+	Topics sheet.Vocabulary
+	Stored func(question, answer string) (public, known bool)
 }
 
 const (
@@ -37,13 +39,11 @@ var visibilities = sheet.Target{Name: "Visibility", Options: []sheet.Option{
 // mapper maps the values that decide on an FAQ's visibility and owner.
 type mapper struct {
 	visibility
-	values   *sheet.Mapper
-	report   *sheet.Report
-	owners   *sheet.People
-	accepted map[string]bool             // groups whose FAQs are mostly published already, by sheet.ValueKey
-	topics   map[string]sheet.Vocabulary // see knownTopics
-	trial    bool                        // groups are ignored
-	allRows  bool                        // no column gives a status
+	values  *sheet.Mapper
+	report  *sheet.Report
+	owners  *sheet.People
+	trial   bool // groups are ignored
+	allRows bool // no column gives a status
 }
 
 // newMapper completes the table's column mapping, and initialises report.
@@ -65,24 +65,15 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 		Review:    o.Review,
 		HasStatus: rows.Has("state", "public", "draft"),
 		Allows:    publicStates.Has,
-		Telltale:  mentionsAudience,
+		Restricts: isInternalSite,
 		Grants: func(row sheet.Row) bool {
-			state, _ := m.stateOf(row, row.Cell("question"))
-			return state == desk.FAQPublished
+			return m.stateOf(row, row.Cell("question")).state == desk.FAQPublished
 		},
-	}
-	if o.Stored != nil {
-		check.HasAccess = func(row sheet.Row) (has, known bool) {
-			faq := new(Table).parseRow(row, isWordPressExport(rows.Heads))
-			return o.Stored(faq.Question, faq.Answer)
-		}
 	}
 	if rows.Has("question") && rows.Has("answer", "short answer") {
 		rows.DetectGroups(check)
 	}
 
-	m.accepted = rows.AcceptedGroups(check)
-	m.topics = knownTopics(rows, o.Topics)
 	m.trial = false
 
 	*report = rows.Report()
@@ -93,24 +84,6 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 		explainGroups(report, o.Given)
 	}
 	return m
-}
-
-// knownTopics returns the desk's topics under the heading of each group column whose values are mostly
-// among them. Such a column names subjects, not audiences. One match may be chance, and is not enough.
-func knownTopics(rows *sheet.Table, topics sheet.Vocabulary) map[string]sheet.Vocabulary {
-	byHeading := map[string]sheet.Vocabulary{}
-	for heading, values := range rows.GroupValues() {
-		known := 0
-		for v := range values {
-			if topics[v] {
-				known++
-			}
-		}
-		if known > 1 && 2*known > len(values) {
-			byHeading[heading] = topics
-		}
-	}
-	return byHeading
 }
 
 // explainGroups warns about each group column that the user did not choose.
@@ -128,13 +101,20 @@ func explainGroups(report *sheet.Report, given sheet.Given) {
 	}
 }
 
+// rowState is what a row says about its FAQ's visibility.
+type rowState struct {
+	state    desk.FAQState
+	explicit bool // a status, a restriction or the user's choice gives the state
+	held     bool // it is a draft only because one of its values is not mapped
+}
+
 // stateOf returns FAQPublished only if all of a row's values are mapped to it. Staff only takes
-// precedence over draft, since a draft is meant to be published later. undecided means that only
-// unmapped groups make the row a draft.
-func (m *mapper) stateOf(row sheet.Row, question string) (_ desk.FAQState, undecided bool) {
+// precedence over draft, since a draft is meant to be published later.
+func (m *mapper) stateOf(row sheet.Row, question string) rowState {
 	m.values.StartRow(row.Line, question)
 	state := asPublished
-	restricted := false
+	stated := map[string]bool{} // by option
+	unmapped := false
 	apply := func(field, heading, text string) {
 		if m.trial && field == sheet.GroupField {
 			return
@@ -146,8 +126,10 @@ func (m *mapper) stateOf(row sheet.Row, question string) (_ desk.FAQState, undec
 		}
 		if state != asStaffOnly && v.Choice != asPublished {
 			state = v.Choice
-			restricted = restricted || field != sheet.GroupField || v.Mapped()
 		}
+
+		stated[v.Choice] = stated[v.Choice] || isExplicit(field, v)
+		unmapped = unmapped || (!v.Mapped() && heading != sheet.AllRows)
 	}
 
 	for _, field := range []string{"state", "draft", "public", "visible from", "visible until", "label", sheet.GroupField} {
@@ -171,7 +153,13 @@ func (m *mapper) stateOf(row sheet.Row, question string) (_ desk.FAQState, undec
 	if m.allRows {
 		apply("", sheet.AllRows, "")
 	}
-	return desk.FAQState(state), state == asDraft && !restricted
+	return rowState{state: desk.FAQState(state), explicit: stated[state], held: unmapped && !stated[state]}
+}
+
+// isExplicit reports whether a value states a visibility. The mere absence of a restriction does not.
+func isExplicit(field string, v *sheet.Value) bool {
+	isStatus := v.Text != "" && slices.Contains([]string{"state", "public", "draft"}, field)
+	return v.Chosen || isStatus || (v.Mapped() && v.Choice != asPublished)
 }
 
 // isCollection reports whether a column of topics holds LibAnswers' groups. Each is a separate site,
@@ -246,9 +234,11 @@ func (m *mapper) guess(field, heading, text string) sheet.Guess {
 	case "visible until":
 		return publishIf(text != pastDate && text != unclearDate)
 	case "label":
-		if text == "" || publicStates.Has(text) || hasRestrictedLabel(text) {
-			return publishIf(!hasRestrictedLabel(text))
+		restricted := hasRestrictedLabel(text) || isInternalSite(text)
+		if restricted || text == "" || publicStates.Has(text) {
+			return publishIf(!restricted)
 		}
+		return sheet.Assume(asPublished)
 	default: // all rows
 		if len(m.report.Unread) == 0 {
 			return sheet.Sure(asPublished)
@@ -266,14 +256,12 @@ func (m *mapper) guessStatus(field, heading, text string) sheet.Guess {
 	switch {
 	case isStaffOnly(text):
 		return sheet.Sure(asStaffOnly)
-	case text == "" && field == sheet.GroupField && !m.accepted[sheet.ValueKey(heading, text)]:
+	case text == "" && field == sheet.GroupField:
 		return sheet.Suggest(asPublished)
 	case text == "":
 		return sheet.Likely(asPublished)
 	case known:
 		return publishIf(public)
-	case m.accepted[sheet.ValueKey(heading, text)], m.topics[heading].Has(text):
-		return sheet.Likely(asPublished)
 	case telltaleStates.HasWord(text):
 		return sheet.Suggest(asPublished)
 	}

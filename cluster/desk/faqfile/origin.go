@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/internal/richtext"
 	"refdesk/cluster/desk/sheet"
 )
 
@@ -116,6 +117,21 @@ func pageKey(u *url.URL) string {
 	return hostOf(u) + strings.ToLower(strings.TrimRight(u.Path, "/")) + "?" + query.Encode()
 }
 
+// OldPage identifies an FAQ's page in the previous system, however its URL is written. It returns ""
+// if the FAQ has no old URL.
+func OldPage(faq *desk.FAQ) string {
+	u, err := url.Parse(faq.OldURL)
+	if err != nil || faq.OldURL == "" {
+		return faq.OldURL
+	}
+
+	// Some systems append the title to the ID, so the URL changes with the question.
+	if m := articleID.FindStringSubmatchIndex(u.Path); m != nil {
+		u.Path = u.Path[:m[3]]
+	}
+	return pageKey(u)
+}
+
 // minGlobalID is the length from which an ID identifies an FAQ whose old host is unknown.
 const minGlobalID = 5
 
@@ -134,7 +150,7 @@ func (l *Links) find(u *url.URL) *desk.FAQ {
 var linkPattern = regexp.MustCompile(`(!?\[(?:\\.|!\[[^\]]*\]\([^)]*\)|[^\[\]\\])*\]\()` + destination + `((?:\s+"[^"\n]*")?\))` +
 	`|(?m:^)( {0,3}\[[^\]\n]+\]: *)(\S+)` +
 	`|<(https?://[^\s<>]+)>` +
-	`|((?i:https?)://[^\s<>()\[\]]*[^\s<>()\[\].,;:!?'"*])`)
+	`|(` + richtext.URLPattern + `)`)
 
 const destination = `<?((?:\\.|[^\s()<>]|\([^\s()<>]*\))+)>?`
 
@@ -158,7 +174,8 @@ func (l *Links) Rewrite(faq *desk.FAQ) (answer string, remaining []string) {
 
 	answer = linkPattern.ReplaceAllStringFunc(faq.Answer, func(match string) string {
 		m := linkPattern.FindStringSubmatch(match)
-		link := unescapeURL(m[2] + m[5] + m[6] + m[7])
+		bare := strings.TrimRight(m[7], "*.") // without the end of an emphasis
+		link := unescapeURL(m[2] + m[5] + m[6] + bare)
 		u, err := base.Parse(link)
 		if err != nil || match[0] == '!' || strings.HasPrefix(link, "#") {
 			return match
@@ -180,7 +197,7 @@ func (l *Links) Rewrite(faq *desk.FAQ) (answer string, remaining []string) {
 		case m[1] != "" && !showsURL:
 			return m[1] + page + m[3]
 		}
-		return "[" + markupPattern.ReplaceAllString(title, `\$0`) + "](" + page + ")"
+		return "[" + markupPattern.ReplaceAllString(title, `\$0`) + "](" + page + ")" + m[7][len(bare):]
 	})
 	return answer, remaining
 }

@@ -3,8 +3,10 @@
 package faqfile
 
 import (
+	"fmt"
 	"net/url"
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -12,6 +14,8 @@ import (
 	"golang.org/x/text/runes"
 	"golang.org/x/text/transform"
 	"golang.org/x/text/unicode/norm"
+
+	"refdesk/cluster/desk"
 )
 
 // validSlug matches the slugs that the desk accepts.
@@ -83,4 +87,40 @@ func Slug(question string) string {
 	}
 
 	return strings.TrimPrefix(out, "-")
+}
+
+// fileSlugs makes the slugs within one table unique, and detects repeated rows.
+type fileSlugs struct {
+	questions map[string]string // by assigned slug
+	suffixes  map[string]int    // the last number appended to a slug
+	seen      map[rowIdentity]bool
+}
+
+type rowIdentity struct{ slug, id, url, question, library string }
+
+func newFileSlugs() *fileSlugs {
+	return &fileSlugs{questions: map[string]string{}, suffixes: map[string]int{}, seen: map[rowIdentity]bool{}}
+}
+
+// assign numbers faq.Slug if an earlier row has it, or fails if nothing tells the two rows apart.
+// given means that the file names the slug, so only another ID or URL makes a different FAQ.
+func (s *fileSlugs) assign(faq *desk.FAQ, given bool) error {
+	base := faq.Slug
+	byOrigin := rowIdentity{slug: base, id: faq.OldID, url: faq.OldURL}
+	byQuestion := byOrigin
+	byQuestion.question = faq.Question
+	byQuestion.library = faq.Library
+	if s.seen[byQuestion] || (given && s.seen[byOrigin]) {
+		return fmt.Errorf("«%.80s» has the same short name as «%.80s»", faq.Question, s.questions[base])
+	}
+
+	for s.questions[faq.Slug] != "" {
+		s.suffixes[base] = max(s.suffixes[base]+1, 2)
+		faq.Slug = SlugFor(strconv.Itoa(s.suffixes[base]), base)
+	}
+
+	s.seen[byOrigin] = true
+	s.seen[byQuestion] = true
+	s.questions[faq.Slug] = faq.Question
+	return nil
 }

@@ -3,6 +3,7 @@
 package faqfile
 
 import (
+	"cmp"
 	"encoding/csv"
 	"fmt"
 	"io"
@@ -87,8 +88,20 @@ type Table struct {
 	sheet.Report
 	FAQs []desk.FAQ
 
-	// Held has the slugs of the FAQs that are drafts only because their group is not mapped.
+	// Held has the slugs of the FAQs that are drafts only because a value is not mapped.
 	Held map[string]bool
+
+	Sources []Source // one for each of FAQs
+}
+
+// Source describes how a file gives an FAQ.
+type Source struct {
+	Line  int
+	Name  string // the slug before it was numbered to make it unique within the file
+	Plain bool   // the answer is neither HTML nor known to be Markdown
+
+	// These report which optional fields the file has. The FAQ has defaults for the others.
+	HasSlug, HasAlso, HasTopics, HasLanguage, HasState bool
 }
 
 // ReadTable parses a table with one FAQ per row. HTML answers become Markdown, and list cells are
@@ -131,9 +144,7 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 	}
 
 	shortcodes := isWordPressExport(rows.Heads)
-	slugs := map[string]string{}     // slug → question
-	libraries := map[string]string{} // slug → library; two libraries may have the same question
-	last := map[string]int{}         // slug → last numeric suffix used to make it unique
+	slugs := newFileSlugs()
 
 	for {
 		row, ok := rows.Next()
@@ -146,34 +157,33 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 		}
 
 		faq := t.parseRow(row, shortcodes)
-		state, undecided := m.stateOf(row, faq.Question)
-		faq.State = state
+		visibility := m.stateOf(row, faq.Question)
+		faq.State = visibility.state
 		faq.Owner = m.owners.Account(m.values, row, "owner")
-		given := faq.Slug != ""
-		if !given {
-			faq.Slug = Slug(faq.Question)
+		source := Source{
+			Line:        row.Line,
+			Name:        cmp.Or(faq.Slug, Slug(faq.Question)),
+			Plain:       !m.ownExport && strings.HasSuffix(faq.Answer, row.Text("answer")) && !IsHTML(row.Text("short answer")),
+			HasSlug:     faq.Slug != "",
+			HasAlso:     rows.Has("also"),
+			HasTopics:   rows.Has("topics"),
+			HasLanguage: rows.Has("language"),
+			HasState:    visibility.explicit,
 		}
-		if err := validate(&faq); err != nil {
+
+		faq.Slug = source.Name
+		err := validate(&faq)
+		if err == nil {
+			err = slugs.assign(&faq, source.HasSlug)
+		}
+		if err != nil {
 			t.Skip(row.Line, "%s", err)
 			continue
 		}
 
-		other, taken := slugs[faq.Slug]
-		sameFAQ := other == faq.Question && libraries[faq.Slug] == faq.Library
-		if taken && (given || sameFAQ) {
-			t.Skip(row.Line, "«%.80s» has the same short name as «%.80s»", faq.Question, other)
-			continue
-		}
-
-		for slug := faq.Slug; slugs[faq.Slug] != ""; {
-			last[slug] = max(last[slug]+1, 2)
-			faq.Slug = fmt.Sprint(slug, "-", last[slug])
-		}
-
-		slugs[faq.Slug] = faq.Question
-		libraries[faq.Slug] = faq.Library
-		t.Held[faq.Slug] = undecided
+		t.Held[faq.Slug] = visibility.held
 		t.FAQs = append(t.FAQs, faq)
+		t.Sources = append(t.Sources, source)
 	}
 }
 

@@ -39,8 +39,7 @@ var (
 	// telltaleStates show that a column is about visibility, whatever its heading.
 	telltaleStates = sheet.NewVocabulary("public published everyone offentlich veroffentlicht publie toutlemonde toutpublic publicado publico")
 
-	// staffAudiences suggest the same, but can also be the subject of a public FAQ.
-	staffAudiences = sheet.NewVocabulary("staff intranet")
+	internalSite = regexp.MustCompile(`^(?:library)?intranet(?:only)?$|^(?:staff|internal|private|employee)(?:(?:web)?site|portal|wiki)$`)
 
 	restrictedHeading = regexp.MustCompile(`draft|intern(?:al|e$|o|$)|priv(?:at|e|ad)|hid(?:e|den)|restrict|protected|` +
 		`only|segment|archiv|delet|trash|login|(?:un|not|non)publi|entwurf|brouillon|borrador|nichtoff`)
@@ -104,11 +103,9 @@ func detectVisibility(rows *sheet.Table) visibility {
 
 func isStaffOnly(status string) bool { return sheet.Key(status) == "staffonly" }
 
-// mentionsAudience reports whether any word of a category, such as "Internal site", is about access.
-// It only makes the category's column need a choice, so a false positive publishes nothing.
-func mentionsAudience(category string) bool {
-	return telltaleStates.HasWord(category) || restrictedLabels.HasWord(category) || staffAudiences.HasWord(category)
-}
+// isInternalSite reports whether a whole value names a site that patrons cannot read. It does not apply
+// to topics, because such a site can be the subject of a public FAQ.
+func isInternalSite(cell string) bool { return internalSite.MatchString(sheet.Key(cell)) }
 
 func hasRestrictedLabel(cell string) bool {
 	return slices.ContainsFunc(splitList(cell, ",;|>/()\n"), func(label string) bool {

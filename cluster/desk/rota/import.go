@@ -26,8 +26,6 @@ type Imported struct {
 	sheet.Report // remarks are sorted by line
 	Shifts       []desk.Shift
 	Over         int // number of past shifts that were skipped
-
-	lines []int // the line of each shift
 }
 
 // Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's
@@ -47,10 +45,11 @@ type ImportOptions struct {
 	Order   DateOrder
 	Given   sheet.Given
 	Review  bool         // the user sees the mapping before importing
-	Current []desk.Shift // the rota that an unattended import replaces
+	Current []desk.Shift // has no effect; kept for compatibility
 }
 
-func importFile(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, o ImportOptions) (Imported, error) {
+// ImportWith is Import with further options.
+func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, o ImportOptions) (Imported, error) {
 	if len(data) > MaxFile {
 		return Imported{}, fmt.Errorf("the file is larger than %d KiB; export fewer weeks", MaxFile>>10)
 	}
@@ -63,6 +62,7 @@ func importFile(data []byte, d desk.Department, staff []*desk.Staff, now time.Ti
 	imp := &importer{
 		order:  o.Order,
 		given:  o.Given,
+		review: o.Review,
 		zone:   zone,
 		now:    now,
 		today:  desk.DayOf(now.In(zone)),
@@ -111,6 +111,7 @@ var foldedLine = regexp.MustCompile("\r?\n[ \t]")
 type importer struct {
 	order       DateOrder // for dates in a table
 	given       sheet.Given
+	review      bool
 	zone        *time.Location
 	now         time.Time
 	today       desk.Day
@@ -122,7 +123,6 @@ type importer struct {
 	warned      map[string]bool
 	values      *sheet.Mapper
 	people      sheet.Target
-	usualKinds  map[string]bool
 	out         Imported
 }
 
@@ -156,7 +156,6 @@ func (imp *importer) add(line int, accounts []string, place string, shifts []des
 		for _, account := range accounts {
 			shift.Staff = account
 			imp.out.Shifts = append(imp.out.Shifts, shift)
-			imp.out.lines = append(imp.out.lines, line)
 		}
 	}
 }

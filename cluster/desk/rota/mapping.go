@@ -58,6 +58,8 @@ func (imp *importer) mapStaff(e entry) (staff []*desk.Staff, warning string, err
 
 	v := imp.values.Map(imp.people, e.heading, text, func() sheet.Guess { return imp.guessStaff(e, err) })
 	switch {
+	case !imp.review && !imp.values.HasChoice(e.heading, text):
+		return staff, warning, err
 	case v.Chosen && v.Choice == noShift:
 		return nil, "", fmt.Errorf("«%s» is mapped to no shift", truncate(text))
 	case v.Choice == noShift:
@@ -82,7 +84,7 @@ func (imp *importer) mapStaff(e entry) (staff []*desk.Staff, warning string, err
 	return staff, "", nil
 }
 
-// guessStaff preselects a shift only if the title is understood. err is the result of assign.
+// guessStaff is sure of a shift only if the title is understood. err is the result of assign.
 func (imp *importer) guessStaff(e entry, err error) sheet.Guess {
 	switch {
 	case err != nil && checkLabel(e.title) != nil:
@@ -92,18 +94,20 @@ func (imp *importer) guessStaff(e entry, err error) sheet.Guess {
 	}
 
 	t, _ := imp.staff.parseTitle(e.title, e.place).substitute()
-	onlyAName := e.address != "" && len(t.names) == 0            // in a spelling that the desk doesn't know
+	identified := e.address != "" && len(e.byAddress) > 0        // however the name is spelled
 	labelled := len(t.names) > 0 && !hasUnknownWords(t.gaps[1:]) // "Rare books: Ana"
 
 	switch {
-	case !hasUnknownWords(t.gaps), onlyAName && !isWhereabouts(e.title):
+	case !hasUnknownWords(t.gaps):
 		return sheet.Sure(asNamed)
 	case isWhereabouts(e.title), endsWithWhereabouts(e.title):
-		return sheet.Guess{}
+		return sheet.Assume(asNamed)
+	case identified:
+		return sheet.Sure(asNamed)
 	case labelled, namesDuty(e.title):
 		return sheet.Likely(asNamed)
 	}
-	return sheet.Suggest(asNamed)
+	return sheet.Assume(asNamed)
 }
 
 func hasUnknownWords(gaps []string) bool { return strings.Trim(strings.Join(gaps, ""), "| ") != "" }
@@ -144,6 +148,8 @@ func (imp *importer) mapKinds(row sheet.Row, name string) (err error) {
 			case err != nil:
 			case v.Choice == isShift && absent && !v.Chosen:
 				imp.out.Note(row.Line, "the note «%s» may cancel this shift; if so, map it to no shift", truncate(cell))
+			case v.Choice == isShift && v.NeedsChoice():
+				imp.warnOnce(row.Line, assumedShift(heading, cell))
 			case v.Choice == isShift:
 			case !v.Mapped():
 				err = fmt.Errorf("«%s» in the column «%s» is not mapped to a shift", truncate(cell), truncate(heading))
@@ -160,38 +166,19 @@ func (imp *importer) mapKinds(row sheet.Row, name string) (err error) {
 func (imp *importer) guessKind(field, heading, cell string, absent bool) sheet.Guess {
 	switch {
 	case absent && field == "notes" && !isLabel(cell):
-		return sheet.Likely(isShift)
+		return sheet.Assume(isShift)
 	case absent:
 		return sheet.Sure(noShift)
 	case field == "absent", field == "show as", !hasUnknownWords(imp.staff.parseTitle(cell, "").gaps):
 		return sheet.Sure(isShift)
-	case isWhereabouts(cell):
-		return sheet.Guess{}
-	case field != "status", namesDuty(cell), imp.usualKinds[sheet.ValueKey(heading, cell)]:
-		return sheet.Likely(isShift)
+	case isWhereabouts(cell), field == "status" && !namesDuty(cell):
+		return sheet.Assume(isShift)
 	}
-	return sheet.Suggest(isShift)
+	return sheet.Likely(isShift)
 }
 
-// usualKinds returns the ValueKey of each status that most rows have, not counting known absences.
-// In a rota, that is the ordinary shift.
-func usualKinds(rows []sheet.Row) map[string]bool {
-	counts := map[[2]string]int{}
-	totals := map[string]int{}
-	for _, row := range rows {
-		for heading, cell := range row.Cells("status") {
-			if checkLabel(cell) == nil {
-				counts[[2]string{heading, sheet.Fold(cell)}]++
-				totals[heading]++
-			}
-		}
-	}
-
-	usual := map[string]bool{}
-	for value, n := range counts {
-		usual[sheet.ValueKey(value[0], value[1])] = 2*n > totals[value[0]]
-	}
-	return usual
+func assumedShift(heading, value string) string {
+	return fmt.Sprintf("«%s» under «%s» counts as a shift; if it is an absence, map it to no shift", truncate(value), truncate(heading))
 }
 
 // mapCategories is mapKinds for an event.
@@ -203,6 +190,8 @@ func (imp *importer) mapCategories(e *event) (err error) {
 		v := imp.values.Map(shiftKinds, heading, text, func() sheet.Guess { return imp.guessKind("", heading, text, absence != nil) })
 		if v.Choice == noShift {
 			err = cmp.Or(absence, fmt.Errorf("the category «%s» is not mapped to a shift", truncate(text)))
+		} else if v.NeedsChoice() {
+			imp.warnOnce(e.line, assumedShift(heading, text))
 		}
 	}
 	return err

@@ -7,10 +7,13 @@ import (
 	"testing"
 	"time"
 
+	"pgregory.net/rapid"
+
+	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
 )
 
-func TestUnknownValuesNeedMapping(t *testing.T) {
+func TestUnknownValuesNeedMappingInReview(t *testing.T) {
 	for _, tc := range []struct{ file, heading, value, option string }{
 		{"who,days,from,to\nAna Lima at ALA,mon,9,13", "who", "Ana Lima at ALA", asNamed},
 		{"who,Rostered,from,to\nOwl,2027-01-18,9,13", "who", "Owl", "ana"},
@@ -21,7 +24,7 @@ func TestUnknownValuesNeedMapping(t *testing.T) {
 	} {
 		for _, option := range []string{"", tc.option} {
 			given := sheet.Given{sheet.ValueKey(tc.heading, tc.value): option}
-			got := formatResult(Import([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, Unsure, given))
+			got := formatResult(ImportWith([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given, Review: true}))
 			if strings.HasPrefix(got, "ana:") != (option != "") {
 				t.Errorf("%s as %q: got %swant a shift only if it is mapped", tc.value, option, got)
 			}
@@ -36,28 +39,50 @@ func TestLongTextIsNotADate(t *testing.T) {
 	}
 }
 
-func TestRepeatedImportKeepsKnownKinds(t *testing.T) {
-	before, _ := Import([]byte("who,days,from,to\nana,mon,9,13"), reference("UTC"), sampleStaff(), thursday, Unsure, nil)
-	const file = "who,days,from,to,Type\nana,mon,9,13,Hatch\nzoe,tue,9,13,Hatch\nana,wed,9,13,Retreat\nzoe,wed,9,13,Retreat"
+func TestScriptHoldsBackOnlyAbsences(t *testing.T) {
+	const file = "who,days,from,to,Type\nana,mon,9,13,Primary\nzoe,mon,9,13,Backup\nana,tue,9,13,Annual leave"
 
-	got, err := ImportWith([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Current: before.Shifts})
-	if len(got.Shifts) != 2 || got.Unmapped() != 1 {
-		t.Errorf("got %swant only the two Hatch shifts", formatResult(got, err))
-	}
-	if text := formatResult(got, err); !strings.Contains(text, "«Hatch» counts as a shift") {
-		t.Errorf("got %swant a warning about Hatch", text)
+	got, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, nil)
+	text := formatResult(got, err)
+	if len(got.Shifts) != 2 || got.OpenChoices() != 1 || !strings.Contains(text, "«Primary» under «Type» counts as a shift") {
+		t.Errorf("got %swant both Monday shifts and a warning about Primary", text)
 	}
 }
 
-func TestRepeatedImportDoesNotAcceptAbsenceBesideShift(t *testing.T) {
-	const file = "who,days,from,to,Type\nana,mon,9,13,Desk\nzoe,fri,9,13,Desk\nana,mon,9,13,Retreat\nzoe,wed,9,13,Retreat"
+func TestEmailAddressIdentifiesPerson(t *testing.T) {
+	staff := sampleStaff()
+	staff[0].Email = "lima@library.test"
+	file := []byte("who,email,days,from,to\nAna Marie Lima,LIMA@library.test,mon,9,13")
 
-	var o ImportOptions
-	for run := range 2 {
-		got, err := ImportWith([]byte(file), reference("UTC"), sampleStaff(), thursday, o)
-		if len(got.Shifts) != 2 {
-			t.Errorf("run %d: got %swant only the two Desk shifts", run, formatResult(got, err))
-		}
-		o.Current = got.Shifts
+	got, err := ImportWith(file, reference("UTC"), staff, thursday, ImportOptions{Review: true})
+	if len(got.Shifts) != 1 || got.OpenChoices() != 0 {
+		t.Errorf("got %swant one shift without a question", formatResult(got, err))
 	}
+}
+
+// An import replaces the rota, so its result must depend on neither the rota nor the file's other rows.
+func TestImportingAgainGivesTheSameShifts(t *testing.T) {
+	const headings = "who,days,from,to,Type\n"
+	row := rapid.StringMatching(`(ana|zoe),(mon|tue),9,1[34],(Primary|Backup|Hatch|Sick|)\n`)
+
+	rapid.Check(t, func(t *rapid.T) {
+		read := func(rows string, current []desk.Shift) []desk.Shift {
+			got, err := ImportWith([]byte(headings+rows), reference("UTC"), sampleStaff(), thursday, ImportOptions{Current: current})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return got.Shifts
+		}
+
+		rows := append(rapid.SliceOfN(row, 0, 5).Draw(t, "rows"), "ana,fri,9,13,Primary\n")
+		var first []desk.Shift
+		for _, r := range rows {
+			first = append(first, read(r, nil)...)
+		}
+
+		added, removed := Changes(first, read(strings.Join(rows, ""), first[1:]))
+		if len(added)+len(removed) > 0 {
+			t.Fatalf("got %v added and %v removed, want no change", added, removed)
+		}
+	})
 }

@@ -129,7 +129,6 @@ func (imp *importer) importTable(data []byte) error {
 		}
 	}
 
-	imp.usualKinds = usualKinds(rows)
 	for _, row := range rows {
 		if !row.Whole {
 			imp.out.Skip(row.Line, "the row has quotation marks that don't match")

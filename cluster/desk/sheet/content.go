@@ -125,6 +125,23 @@ func (t *Table) DetectCategory(field string, names, mentions func(cell string) b
 	}
 }
 
+// AskAboutCategory makes the report ask whether an unrecognised column of short labels holds a field
+// that has no column. It skips notes and the given headings. Call it before Report.
+func (t *Table) AskAboutCategory(field string, except Vocabulary) {
+	if t.Has(field) {
+		return
+	}
+
+	columns := t.columnsWith(func(_ Row, cell string) bool {
+		category, ok := categoryOf(cell)
+		return ok && isWord(category)
+	})
+	columns = slices.DeleteFunc(columns, func(i int) bool { return noteWords.HasWord(t.Heads[i]) || except.Has(t.Heads[i]) })
+	if len(columns) > 0 {
+		t.ask(field, columns)
+	}
+}
+
 var emailCell = regexp.MustCompile(`^[^\s@<>,;:"()]+@[^\s@<>,;:"()]+\.\pL+$`)
 
 // DetectEmail is DetectByContent for the field "email", and reports whether it mapped a column. It

@@ -87,3 +87,58 @@ func formatCategories(values []string) string {
 	}
 	return strings.Join(labels, ", ")
 }
+
+// AcceptedGroups returns the ValueKey of each group in which most of the known rows have access. At
+// least a quarter of a group's rows must be known. Rows that another column restricts are not counted.
+//
+// Deprecated: Importers do not guess what a group means. Map its values instead.
+func (t *Table) AcceptedGroups(check GroupCheck) map[string]bool {
+	if check.HasAccess == nil || !t.Has(GroupField) {
+		return nil
+	}
+
+	rows := map[string]int{}
+	balance := map[string]int{}
+	majority := map[string]bool{}
+	for row := range t.Peek() {
+		if !check.Grants(row) {
+			continue
+		}
+
+		has, known := check.HasAccess(row)
+		for heading, cell := range row.Cells(GroupField) {
+			key := ValueKey(heading, cell)
+			rows[key]++
+			if has {
+				balance[key]++
+			} else if known {
+				balance[key]--
+			}
+			majority[key] = 4*balance[key] >= rows[key]
+		}
+	}
+	return majority
+}
+
+// GroupValues returns the distinct non-empty values of each group column, by heading. They are
+// normalized with Key.
+//
+// Deprecated: Importers do not guess what a group means. Map its values instead.
+func (t *Table) GroupValues() map[string]Vocabulary {
+	if !t.Has(GroupField) {
+		return nil
+	}
+
+	values := map[string]Vocabulary{}
+	for row := range t.Peek() {
+		for heading, cell := range row.Cells(GroupField) {
+			if values[heading] == nil {
+				values[heading] = Vocabulary{}
+			}
+			if cell != "" {
+				values[heading][Key(valueText(cell))] = true
+			}
+		}
+	}
+	return values
+}

@@ -37,6 +37,7 @@ func (t Target) Find(name string) (Option, bool) {
 type Guess struct {
 	option       string
 	sure, likely bool
+	assumed      bool
 }
 
 // Sure preselects an option.
@@ -44,6 +45,9 @@ func Sure(option string) Guess { return Guess{option: option, sure: true} }
 
 // Likely preselects an option in unattended imports, and only suggests it in a review.
 func Likely(option string) Guess { return Guess{option: option, likely: true} }
+
+// Assume is Likely for a value that the importer doesn't know, so the value still needs a choice.
+func Assume(option string) Guess { return Guess{option: option, likely: true, assumed: true} }
 
 // Suggest offers an option, but leaves the value unmapped.
 func Suggest(option string) Guess { return Guess{option: option} }
@@ -63,6 +67,7 @@ type Value struct {
 	Choice     string   // ID of the option that applies
 	Chosen     bool     // the user made the choice
 	Preset     string   // ID of the preselected option, if any
+	Assumed    bool     // Preset comes from Assume
 	Suggestion string   // ID of a suggested option, if any
 	Rows       []Remark `json:"-"` // line and label of the first MaxListedRows rows
 }
@@ -130,7 +135,7 @@ type Mapper struct {
 type mappedColumn struct {
 	*ValueColumn
 	byText map[string]*Value
-	listed map[bool]int // by Value.Mapped
+	listed map[bool]int // by Value.NeedsChoice
 }
 
 // NewMapper returns a Mapper. review means that the user sees the mapping before importing.
@@ -194,6 +199,7 @@ func (m *Mapper) decide(c *mappedColumn, text string, guess Guess) *Value {
 			name, text, c.Heading)
 	case guess.sure, guess.likely && !m.review:
 		v.Preset = guess.option
+		v.Assumed = guess.assumed
 		v.Choice = guess.option
 	default:
 		v.Suggestion = guess.option
@@ -210,26 +216,14 @@ func (m *Mapper) decide(c *mappedColumn, text string, guess Guess) *Value {
 // values reveals the next ones.
 func (m *Mapper) list(c *mappedColumn, v *Value) {
 	if !v.Chosen {
-		if c.listed[v.Mapped()] == maxColumnValues || m.listed == maxFileValues {
+		if c.listed[v.NeedsChoice()] == maxColumnValues || m.listed == maxFileValues {
 			c.Unlisted++
 			return
 		}
-		c.listed[v.Mapped()]++
+		c.listed[v.NeedsChoice()]++
 		m.listed++
 	}
 
 	c.byText[Fold(v.Text)] = v
 	c.Values = append(c.Values, v)
-}
-
-// Unmapped returns the number of listed values that get the safe outcome for want of a choice.
-func (r *Report) Unmapped() (n int) {
-	for _, c := range r.Values {
-		for _, v := range c.Values {
-			if !v.Mapped() {
-				n++
-			}
-		}
-	}
-	return n
 }

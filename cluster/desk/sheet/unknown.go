@@ -19,7 +19,8 @@ const (
 )
 
 var (
-	// descriptiveWords mark a heading as being about something other than access.
+	// descriptiveWords mark a heading as being about something other than access. They only save
+	// questions and never decide on a row, so the list need not grow.
 	descriptiveWords = NewVocabulary("author owner editor creator reviewer manager supervisor contact by name names " +
 		"initials title job position salutation prefix suffix gender pronouns birthday birth " +
 		"dob phone telephone mobile fax extension ext email mail address addresses street " +

@@ -4,7 +4,9 @@ package stafffile
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -40,15 +42,27 @@ var (
 type mapper struct {
 	*sheet.Mapper
 	departments []desk.DepartmentView
-	accepted    map[string]bool // groups whose members mostly have accounts, by sheet.ValueKey
-	trial       bool            // groups are ignored
+	trial       bool // groups are ignored
 }
 
 // access returns a row's role, or an error if any column denies it an account.
 func (m mapper) access(row sheet.Row, name string) (desk.Role, error) {
 	m.StartRow(row.Line, name)
 	role, err := m.role(row, name)
-	return role, cmp.Or(m.markers(row, name), m.status(row, name), err)
+	return role, firmest(m.markers(row, name), m.status(row, name), err)
+}
+
+// errUnmapped marks a denial for want of a choice, as opposed to one that the file states.
+var errUnmapped = errors.New("not mapped")
+
+// firmest returns the first denial that the file states, or else the first of any kind.
+func firmest(denials ...error) error {
+	for _, err := range denials {
+		if err != nil && !errors.Is(err, errUnmapped) {
+			return err
+		}
+	}
+	return cmp.Or(denials...)
 }
 
 // markers maps the labels within names and addresses, such as "(left)".
@@ -80,7 +94,7 @@ func (m mapper) status(row sheet.Row, name string) (err error) {
 		}
 		for heading, cell := range row.Cells(field) {
 			v := m.Map(statuses, heading, cell, func() sheet.Guess { return m.guessStatus(field, heading, cell) })
-			err = cmp.Or(err, denial(v, name, heading, "is not marked as active"))
+			err = firmest(err, denial(v, name, heading, "is not marked as active"))
 		}
 	}
 	return err
@@ -88,24 +102,19 @@ func (m mapper) status(row sheet.Row, name string) (err error) {
 
 func (m mapper) guessStatus(field, heading, cell string) sheet.Guess {
 	yes, isFlag := sheet.Bool(cell)
-	// A leaver often still has an account, which is no reason to give one to other leavers.
-	accepted := m.accepted[sheet.ValueKey(heading, cell)] && !isDeniedLabel(cell) && !mentionsLeaving(cell)
-
 	switch {
-	case accepted && cell != "" && !describesStaff(cell):
-		return sheet.Likely(active)
+	case field == "label" && hasLeft(cell):
+		return sheet.Sure(noAccount)
 	case field == sheet.GroupField && isFlag: // the heading may be negative
 		return sheet.Guess{}
 	case field == "status" && cell == "":
 		return sheet.Likely(active)
 	case field == "label" && cell != "" && !isDeniedLabel(cell) && !describesStaff(cell):
-		if mentionsLeaving(cell) {
-			return sheet.Guess{}
-		}
-		return sheet.Likely(active)
+		return sheet.Assume(active)
 	case allowsAccess(field, heading, cell):
 		return sheet.Sure(active)
-	case field == "blocked", field == "expires", field == "unit", isFlag && !yes, isDeniedLabel(cell):
+	case field == "blocked", field == "expires", field == "unit", isFlag && !yes, isDeniedLabel(cell),
+		sheet.Key(heading) == "useraccountcontrol":
 		return sheet.Sure(noAccount)
 	}
 	return sheet.Guess{}
@@ -117,9 +126,9 @@ func denial(v *sheet.Value, name, heading, reason string) error {
 	case v.Choice != noAccount:
 		return nil
 	case heading == sheet.AllRows:
-		return fmt.Errorf("%s has no role; choose one for all rows", name)
+		return fmt.Errorf("the role of %s is %w; choose one for all rows", name, errUnmapped)
 	case !v.Mapped():
-		return fmt.Errorf("%s gets no account, because «%.60s» in the column «%.60s» is not mapped", name, v.Text, heading)
+		return fmt.Errorf("%s gets no account, because «%.60s» in the column «%.60s» is %w", name, v.Text, heading, errUnmapped)
 	}
 	return fmt.Errorf("%s %s («%.60s» is «%.60s»)", name, reason, heading, v.Text)
 }
@@ -208,32 +217,23 @@ func (m mapper) guessDepartment(name string) sheet.Guess {
 	return sheet.Guess{}
 }
 
-// detectGroups finds further columns that may decide on access, and returns the accepted groups.
-func detectGroups(rows *sheet.Table, o Options, stored func(desk.Staff) (enabled, known bool)) map[string]bool {
+// detectGroups finds further columns that may decide on access.
+func detectGroups(rows *sheet.Table, o Options) {
 	trial := mapper{Mapper: sheet.NewMapper(&sheet.Report{}, o.Given, false), trial: true}
-	check := sheet.GroupCheck{
+	rows.DetectGroups(sheet.GroupCheck{
 		Review:    o.Review,
 		HasStatus: rows.Has("blocked", "active", "status"),
 		Lenient:   true,
 		Harmless:  sheet.NewVocabulary("site"), // a workplace, unlike an FAQ's site
 		Allows:    describesStaff,
-		Telltale:  mentionsLeaving,
+		Restricts: hasLeft,
 		Grants: func(row sheet.Row) bool {
 			return trial.status(row, "") == nil && !isNotStaff(row.Cell("role"))
 		},
-	}
-	if len(o.Staff) > 0 {
-		check.HasAccess = func(row sheet.Row) (has, known bool) {
-			p, _ := parseStaff(row) // an invalid row matches no account
-			return stored(p)
-		}
-	}
-
-	rows.DetectGroups(check)
-	return rows.AcceptedGroups(check)
+	})
 }
 
-// mentionsLeaving reports whether a short label reads like the heading of a leaving date.
-func mentionsLeaving(cell string) bool {
-	return len(sheet.Words(cell)) <= 2 && leavingHeading.MatchString(sheet.Key(cell))
-}
+var endedEmployment = regexp.MustCompile(`^(?:employment|appointment|account|access|contract)(?:ended|expired)$`)
+
+// hasLeft reports whether a whole value says that the person's employment is over.
+func hasLeft(cell string) bool { return endedEmployment.MatchString(sheet.Key(cell)) }

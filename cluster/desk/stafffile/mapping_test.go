@@ -3,6 +3,7 @@
 package stafffile
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -23,8 +24,8 @@ func TestValueMapping(t *testing.T) {
 		{jobs, "tia lead, rex operator", Options{Given: sheet.Given{head: "lead"}}},
 		{jobs, "rex operator", Options{Given: sheet.Given{head: "admin"}}},
 		{"Name,Notes\nTia,\nRex,contract ended", "tia operator", Options{}},
-		{"Name,HR\nTia,current\nRex,moved on", "tia operator", Options{Staff: existing}},
-		{"Name,Cohort\nIda,Red\nTia,Red\nRex,Blue", "tia operator", Options{Staff: existing}},
+		{"Name,HR\nTia,current\nRex,moved on", "tia operator, rex operator", Options{Staff: existing}},
+		{"Name,Cohort\nIda,Red\nTia,Red\nRex,Blue", "tia operator, rex operator", Options{Staff: existing}},
 		{"Name,Reach\nIda,ida@l.example\nTia,tia.m@l.example", "tia.m operator", Options{Staff: existing}},
 		{"Name,Notes\nIda,contract ended\nTia,\nRex,contract ended", "tia operator", Options{Staff: existing}},
 		{"Name,Role,Cohort\nIda,Agent,Red\nTia,Agent,Red\nRex,Agent,Blue", "", Options{Staff: existing, Review: true}},
@@ -64,5 +65,16 @@ func TestReviewAsksAboutGroupsWithoutNameColumn(t *testing.T) {
 	table, err := ReadWith(strings.NewReader(file), Options{Review: true})
 	if table.Unmapped() != 2 || table.Skipped != 2 {
 		t.Errorf("got %d unmapped values, %d skipped rows, %v, want 2 of each", table.Unmapped(), table.Skipped, err)
+	}
+}
+
+func TestInactivePeopleWithAccessAreNamed(t *testing.T) {
+	const file = "Name,Status,Role\nIda,Suspended,Agent\nRex,Suspended,Agent\nTia,Active,Wizard\nUma,Suspended,Agent"
+	staff := []*desk.Staff{{Account: "ida", Name: "Ida"}, {Account: "rex", Name: "Rex", Disabled: true}, {Account: "tia", Name: "Tia"}}
+
+	table, _ := Read(strings.NewReader(file), nil, nil, staff)
+	got := fmt.Sprint(table.Remarks)
+	if strings.Count(got, "still has access") != 1 || !strings.Contains(got, "staff disable ida") {
+		t.Errorf("got %s, want only Ida to be named as still having access", got)
 	}
 }

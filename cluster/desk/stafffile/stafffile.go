@@ -109,33 +109,36 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 
 	taken := map[string]bool{}
 	added := map[string]*desk.Staff{}
-	disabled := map[string]bool{}
-	withoutEmail := map[string]string{} // name → username
+	existing := map[string]*desk.Staff{} // by username and by email address
+	withoutEmail := map[string]string{}  // name → username
 	for _, p := range o.Staff {
 		if p.Email == "" {
 			withoutEmail[p.Name] = p.Account
 		}
 		for _, key := range []string{p.Account, strings.ToLower(p.Email)} {
 			taken[key] = true
-			disabled[key] = p.Disabled
+			existing[key] = p
 		}
 	}
 
 	delete(taken, "")
+	delete(existing, "")
 
 	// An earlier import may have ignored a column that is now recognised by its content, or mapped.
 	if !rows.DetectEmail() && !slices.Contains(slices.Collect(maps.Values(o.Given)), "email") {
 		clear(withoutEmail)
 	}
-	identity := func(p desk.Staff) string { return cmp.Or(withoutEmail[p.Name], p.Email, p.Account) }
+	identity := func(p desk.Staff) string {
+		if existing[p.Email] != nil {
+			return p.Email
+		}
+		return cmp.Or(withoutEmail[p.Name], p.Email, p.Account)
+	}
 
 	rows.Detect(detectAccessColumn)
 	m := mapper{departments: o.Departments}
 	if rows.Has("name", "last", "account", "email") {
-		m.accepted = detectGroups(rows, o, func(p desk.Staff) (enabled, known bool) {
-			key := identity(p)
-			return taken[key] && !disabled[key], taken[key]
-		})
+		detectGroups(rows, o)
 	}
 
 	t := &Table{Report: rows.Report()}
@@ -156,6 +159,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 		if err == nil {
 			p.Role, err = m.access(row, p.Name)
 			p.Departments = m.memberships(row)
+			t.noteRemainingAccess(row, existing[identity(p)], err)
 		}
 
 		switch key := identity(p); {
@@ -169,7 +173,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 			}
 		case taken[key]:
 			t.Known++
-			if disabled[key] {
+			if s := existing[key]; s != nil && s.Disabled {
 				t.Note(row.Line, "%s already has a disabled account, which stays disabled", p.Name)
 			}
 		case len(t.People) == maxPeople:
@@ -196,6 +200,16 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 		return t, t.Nothing("the file has no people to import")
 	}
 	return t, nil
+}
+
+// noteRemainingAccess warns if a row denies access to a person whose account is enabled. stored is nil
+// if the person has no account.
+func (t *Table) noteRemainingAccess(row sheet.Row, stored *desk.Staff, denied error) {
+	inactive := denied != nil && !errors.Is(denied, errUnmapped)
+	if inactive && stored != nil && !stored.Disabled {
+		t.Note(row.Line, "%s is not active staff in the file, but still has access; an import disables no accounts, "+
+			"so use the Staff page or refdesk staff disable %s", stored.Name, stored.Account)
+	}
 }
 
 // validAccount matches a username that needs no conversion.

@@ -61,31 +61,30 @@ func matchAnswer(fields []desk.ClosingField, heading, cell string) (found []desk
 			return sheet.Key(s) == sheet.Key(field.Title()) || sheet.Key(s) == sheet.Key(field.Name)
 		}
 		if isLabel(heading) {
-			return matchOption(&field, cell)
+			return fieldValue(&field, cell)
 		}
 		for i, r := range cell {
 			if r == ':' && isLabel(cell[:i]) {
-				return matchOption(&field, strings.TrimLeft(cell[i:], ": "))
+				return fieldValue(&field, strings.TrimLeft(cell[i:], ": "))
 			}
 		}
 
 		if !field.IsReadScale() {
-			found = append(found, matchOption(&field, cell)...)
+			found = append(found, fieldValue(&field, cell)...)
 		}
 	}
 	return found
 }
 
-// matchOption returns the value that selects a field's current or former option, if text names one.
-func matchOption(field *desk.ClosingField, text string) []desk.Field {
+// fieldValue returns the value that selects a field's current or former option, if text names one.
+func fieldValue(field *desk.ClosingField, text string) []desk.Field {
 	options := slices.Clone(field.Choices)
 	for _, c := range field.Former {
 		options = append(options, c.Was)
 	}
 
-	text = sheet.Fold(text)
-	if i := slices.IndexFunc(options, func(option string) bool { return sheet.Fold(option) == text }); i >= 0 {
-		return []desk.Field{{Name: field.Name, Value: options[i]}}
+	if option := sheet.MatchOption(options, text); option != "" {
+		return []desk.Field{{Name: field.Name, Value: option}}
 	}
 	return nil
 }

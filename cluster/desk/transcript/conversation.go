@@ -106,7 +106,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	if c.ticket {
 		notes = append(notes, c.Comment) // tickets have no rating comment
 		c.Subject = desk.CutBytes(sheet.Clean(cmp.Or(subject, c.messages[0].text)), maxSubject)
-		c.State, _ = ticketState(row.Cell("state"))
+		c.State = f.stateOf(c, row)
 	}
 	for _, note := range notes {
 		if note != "" {

@@ -13,35 +13,6 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-var ticketStates = map[desk.TicketState]sheet.Vocabulary{
-	desk.TicketNew: sheet.NewVocabulary("new neu nuevo nueva nouveau unclaimed unassigned"),
-	desk.TicketOpen: sheet.NewVocabulary("open reopened inprogress processing claimed assigned active waitingreply overdue " +
-		"unresolved offen inbearbeitung zugewiesen ouvert encours attribue abierto abierta " +
-		"encurso enproceso enprogreso asignado"),
-	desk.TicketPending: sheet.NewVocabulary("pending waiting onhold hold stalled replied answered wartend warten ausstehend " +
-		"angehalten enattente enpause pendiente enespera"),
-	desk.TicketClosed: sheet.NewVocabulary("closed resolved solved done completed archived deleted removed rejected merged spam " +
-		"geschlossen erfolgreichgeschlossen erfolglosgeschlossen abgeschlossen erledigt " +
-		"gelost zusammengefasst ferme clos cloture resolu cerrado cerrada resuelto resuelta " +
-		"resueltas"),
-}
-
-// ticketState maps another system's status to a ticket state by its longest known beginning, as in
-// "En cours (Attribué)" or "pending reminder". Empty and unknown values mean closed.
-func ticketState(status string) (state desk.TicketState, known bool) {
-	const maxWords = 3
-
-	words := sheet.Words(status)
-	for n := min(len(words), maxWords); n > 0; n-- {
-		for state, names := range ticketStates {
-			if names[strings.Join(words[:n], "")] {
-				return state, true
-			}
-		}
-	}
-	return desk.TicketClosed, len(words) == 0
-}
-
 // mailbox matches an email address with an optional display name.
 var mailbox = regexp.MustCompile(`(?:("[^"]*"|[^,;<>"@]*?)\s*<)?([^\s@<>,;:"()]+@[^\s@<>,;:"()]+)>?`)
 

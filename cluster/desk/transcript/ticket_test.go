@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/sheet"
 )
 
 func TestExportsOfOtherSystems(t *testing.T) {
@@ -26,7 +29,7 @@ tickets 26-03-04 16:45:00 reference "Bo" bo@patron.test with  open "Atlas" [] 0
   16:45:00 patron : "Atlas"
 tickets 26-03-05 08:00:00 reference ""  with  for 0s closed "Fees" [] 0
   08:00:00 patron : "Fees"
-line 4: the status «Escalated» is unknown, so its tickets are imported as closed; change it to «open» if they are not
+line 4: the status «Escalated» is unknown, so its tickets are imported as closed; map it to open if they are not
 `, nil,
 		},
 		"Request Tracker": {
@@ -35,7 +38,7 @@ line 4: the status «Escalated» is unknown, so its tickets are imported as clos
 				"8\tVPN\tstalled\tGeneral\tNobody in particular\tbo@patron.test\t\tNot set\tTue Mar 03 09:00:00 2026\tNot set\n",
 			`tickets 26-03-02 14:00:00 maps "Fenn, Ida" ida@patron.test with ana for 24h0m0s closed "\"Emma\" is lost" [] 0
   14:00:00 patron : "\"Emma\" is lost"
-tickets 26-03-03 09:00:00 reference "" bo@patron.test with  pending "VPN" [] 0
+tickets 26-03-03 09:00:00 reference "" bo@patron.test with  open "VPN" [] 0
   09:00:00 patron : "VPN"
 `,
 			[]string{"bo@patron.test", "cy@patron.test"},
@@ -68,6 +71,33 @@ tickets 26-03-03 10:00:00 reference "Bo"  with  open "Fees" [] 0
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, tc.want)
 		} else if c, _ := f.At(0); !slices.Equal(c.Cc, tc.cc) {
 			t.Errorf("%s: copies to %q", name, c.Cc)
+		}
+	}
+}
+
+func TestTicketStatus(t *testing.T) {
+	o := options()
+	o.Columns = sheet.Given{sheet.ValueKey("Status", "Parked"): "pending"}
+
+	for cells, want := range map[string]desk.TicketState{
+		"Waiting for support,":            desk.TicketOpen,
+		"On-hold,Soon.":                   desk.TicketOpen,
+		"Pending vendor,Soon.":            desk.TicketOpen,
+		"Awaiting customer service,Soon.": desk.TicketOpen,
+		"Replied by customer,Which?":      desk.TicketOpen,
+		"Pending,":                        desk.TicketOpen,
+		"Pending,Which?":                  desk.TicketPending,
+		"Awaiting patron's reply,":        desk.TicketPending,
+		"En attente du client,Lequel ?":   desk.TicketPending,
+		"Parked,":                         desk.TicketPending,
+		"Closed by customer,":             desk.TicketClosed,
+	} {
+		f, err := Read(strings.NewReader("Date,Subject,Status,Answer\n2026-03-02,Maps,"+cells), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c, _ := f.At(0); c.State != want || (f.Pending == 1) != (want == desk.TicketPending) {
+			t.Errorf("%s: got %s, %d pending, want %s", cells, c.State, f.Pending, want)
 		}
 	}
 }

@@ -49,6 +49,7 @@ type File struct {
 	sheet.Report
 	Kind        desk.ImportKind
 	Departments []Department
+	Pending     int // tickets that wait for the patron
 
 	opts   Options
 	table  *sheet.Table
@@ -216,7 +217,7 @@ func (f *File) scan(rows []rowGroup) error {
 	}
 
 	departments := map[string]*Department{}
-	unknown := map[string]bool{}
+	statuses := sheet.NewMapper(&f.Report, f.opts.Columns, false)
 	var guessed []rowGroup
 	for _, g := range rows {
 		if f.rowPerMessage {
@@ -272,10 +273,11 @@ func (f *File) scan(rows []rowGroup) error {
 			}
 		}
 
-		state := row.Cell("state")
-		if _, known := ticketState(state); c.ticket && !known && !unknown[state] {
-			unknown[state] = true
-			f.Note(row.Line, "the status «%.60s» is unknown, so its tickets are imported as closed; change it to «open» if they are not", state)
+		if c.ticket {
+			f.listStatus(statuses, row)
+		}
+		if c.State == desk.TicketPending {
+			f.Pending++
 		}
 
 		f.groups = append(f.groups, g)

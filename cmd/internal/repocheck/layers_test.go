@@ -33,6 +33,7 @@ func layers() []layer {
 			"cluster/desk/internal/richtext", "docs",
 		}},
 		{"pure helpers for the domain and the front ends", []string{
+			"gateway/internal/faqops", "gateway/internal/markdown",
 			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console",
 			"gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail",
 			"bridge/webhook/target", "search/query", "gateway/internal/triage", "gateway/internal/ticketops",

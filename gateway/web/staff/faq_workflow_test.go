@@ -109,12 +109,12 @@ func TestProposeFAQFromChat(t *testing.T) {
 	chat := l.openChat("p", "Mira Quill", "Can I book the kiln?")
 	l.do("ana", &desk.ClaimChat{Chat: chat})
 	l.do("ana", &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: "Zanzibar"})
-	l.do("ana", &desk.PostLine{Chat: chat, Text: "Yes, Mira Quill, on Mondays."})
+	l.do("ana", &desk.PostLine{Chat: chat, Text: "Yes, Mira Quill, on Mondays. Try *kiln*."})
 
 	ana := l.as("ana")
 	path := "/faq-proposals/" + decimal(chat)
 	form := ana.get(path)
-	form.assertContains(t, http.StatusOK, "on Mondays")
+	form.assertContains(t, http.StatusOK, `on Mondays. Try \*kiln\*.`)
 	if form.value("question") != "Can I book the kiln?" || strings.Contains(form.body, "Quill") || strings.Contains(form.body, "Zanzibar") {
 		t.Errorf("got %s, want the question without the name or the note", form.text())
 	}

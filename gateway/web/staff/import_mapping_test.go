@@ -92,3 +92,11 @@ func TestBrowserRotaPreviewKeepsFile(t *testing.T) {
 	})()`)
 	s.waitFor(`$("#holds-0") !== null && $("#file").files.length === 1`)
 }
+
+func TestPreviewAsksAboutColumnsAndShowsOverwrites(t *testing.T) {
+	lena := newLibrary(t).as("lena")
+	lena.upload("/import/faqs", "", "f.csv", "Question,Answer\nKites?,No.\n", "do", "import")
+
+	at := lena.upload("/import/faqs", "", "f.csv", "Question,Answer,Shelf\nKites?,Yes.,East\n").location()
+	lena.get(at).assertContains(t, http.StatusOK, "this unrecognised column? «Shelf»", "Overwrites the answer «No.»", "Import 1, publish 1")
+}

@@ -72,6 +72,7 @@ func (o *openRequest) command(fields []chatField, parameters []string) (patron, 
 	c.Email, errs[2] = shortText("email", o.Email, 254)
 	c.Locale, errs[3] = shortText("locale", o.Locale, 35)
 	c.Question, c.FieldLines, errs[4] = withAllFields(c.Question, c.Locale, fields, o.Fields, o.PageFields)
+	c.ExtraLines = extraLines(c.FieldLines, fields, o.Fields)
 	return patron{hash: hash, requestStart: time.Now()}, c, cmp.Or(errs[:]...)
 }
 

@@ -136,6 +136,15 @@ func appendFields(
 	return text, uint64(strings.Count(appended, "\n") + 1), nil
 }
 
+// extraLines returns how many of a question's fieldLines follow the answers to the department's fields.
+func extraLines(fieldLines uint64, fields []chatField, answers map[string]string) uint64 {
+	for _, f := range fields {
+		answer := fieldLine(f.Label, f.clean(answers[f.Name]))
+		fieldLines -= min(fieldLines, uint64(strings.Count(answer, "\n")))
+	}
+	return fieldLines
+}
+
 func hasField(fields []chatField, name string) bool {
 	return slices.ContainsFunc(fields, func(f chatField) bool { return f.Name == name })
 }

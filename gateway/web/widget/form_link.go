@@ -6,8 +6,9 @@ import (
 	"cmp"
 	"maps"
 	"net/url"
-	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/sheet"
 )
 
 // parseFormLink parses the query of a link to the hosted form. Catalogue templates often fail to
@@ -58,9 +59,8 @@ func prefill(v departmentView, link url.Values) *questionRequest {
 	})
 
 	for _, f := range v.Fields {
-		matches := func(option string) bool { return strings.EqualFold(option, cleanLine(q.Fields[f.Name])) }
-		if i := slices.IndexFunc(f.Choices, matches); i >= 0 {
-			q.Fields[f.Name] = f.Choices[i]
+		if option := sheet.MatchOption(f.Choices, q.Fields[f.Name]); option != "" {
+			q.Fields[f.Name] = option
 		}
 	}
 	return q

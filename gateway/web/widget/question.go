@@ -88,6 +88,7 @@ func (q *questionRequest) addFields(c *desk.AskQuestion, v departmentView) (err 
 
 	lines += fieldLine("Link", referrer)
 	c.Question, c.FieldLines, err = appendFields(c.Question, lines, c.Locale, q.PageFields, fits)
+	c.ExtraLines = extraLines(c.FieldLines, v.Fields, q.Fields)
 	return err
 }
 

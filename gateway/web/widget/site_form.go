@@ -169,8 +169,8 @@ func questionOf(v departmentView, form url.Values) *questionRequest {
 		Locale:     form.Get("lang"),
 		Fields:     map[string]string{},
 
-		subject:       form.Get("subject"),
-		referrer:      form.Get("referrer"),
+		subject:       joinValues(form["subject"]),
+		referrer:      joinValues(form["referrer"]),
 		emailOptional: v.form.emailOptional,
 	}
 
@@ -184,6 +184,11 @@ func questionOf(v departmentView, form url.Values) *questionRequest {
 		}
 	}
 	return q
+}
+
+// joinValues joins the non-blank values of inputs that share a name, such as checkboxes.
+func joinValues(values []string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(values), isBlank), ", ")
 }
 
 // contentID derives an idempotency key from the question's content, so a double submit creates one

@@ -30,7 +30,7 @@ const maxPageBytes = 256 << 10
 
 // addFAQ creates an FAQ.
 func (s *Server) addFAQ(ctx context.Context, q desk.FAQ) (any, error) {
-	return nil, s.Store.DoAsAdmin(ctx, &desk.SetFAQ{FAQ: q, New: true})
+	return nil, s.manager().AddFAQ(ctx, q)
 }
 
 // listFAQs returns a page of the FAQs.

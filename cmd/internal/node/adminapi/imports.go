@@ -139,6 +139,9 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 			p.Note(0, "the picture %.300s is still on the old service; --copy-pictures copies it", picture)
 		}
 	}
+	if err == nil && a.Try {
+		noteOverwrites(p)
+	}
 	if err != nil || a.Try {
 		return importResult(p), err
 	}
@@ -159,6 +162,15 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 	}
 
 	return importResult(p), err
+}
+
+// noteOverwrites lists the stored values that an import would replace.
+func noteOverwrites(p *importer.Plan) {
+	for _, row := range p.RowsWith("") {
+		if len(row.Overwrites) > 0 {
+			p.Note(0, "«%.80s» overwrites the %s", row.Cells[0], strings.Join(row.Overwrites, ", "))
+		}
+	}
 }
 
 // importDesk returns an import target that acts as the local admin.

@@ -9,14 +9,12 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
-
-// errStaysStaffOnly refuses to widen the audience of a staff-only FAQ that the user may not have read.
-var errStaysStaffOnly = errors.New("staff-only FAQ in a bulk change of visibility")
 
 // ChangeFAQs handles POST /faqs/bulk/change. do is an action, followed by ":" and its value if it has
 // one. The form also has the parameters of the list to return to.
@@ -41,7 +39,7 @@ func (p *Pages) ChangeFAQs(w http.ResponseWriter, r *http.Request, who *session.
 		switch {
 		case err == nil:
 			changed++
-		case errors.Is(err, errStaysStaffOnly):
+		case errors.Is(err, faqops.ErrStaysStaffOnly):
 			reasons = append(reasons, "Staff-only FAQs may hold passwords, so change their visibility on their own pages.")
 		case refusal != nil && refusal.Code == desk.Invalid:
 			reasons = append(reasons, faqFormError(refusal).Error)
@@ -68,32 +66,19 @@ func (p *Pages) changeFAQ(r *http.Request, who *session.Identity, slug string, n
 		return err
 	}
 
-	edit := &desk.SetFAQ{FAQ: *stored}
-	manager := p.Manager(who.Actor)
+	ops := faqops.Ops{Commit: p.Manager(who.Actor).Do}
 	action, value, _ := strings.Cut(form.Field(r, "do"), ":")
-	isTopic := func(topic string) bool { return strings.EqualFold(topic, value) }
-
 	switch action {
 	case "reviewed":
-		return manager.SetFAQReview(r.Context(), slug, stored.Owner, nextReview)
+		return ops.SetReview(r.Context(), slug, stored.Owner, nextReview)
 	case "owner":
-		return manager.SetFAQReview(r.Context(), slug, value, stored.ReviewDue)
+		return ops.SetReview(r.Context(), slug, value, stored.ReviewDue)
 	case "state":
-		edit.FAQ.State = desk.FAQState(value)
-		if stored.State == desk.FAQStaffOnly && edit.FAQ.State != stored.State {
-			return errStaysStaffOnly
-		}
+		return ops.SetState(r.Context(), stored, desk.FAQState(value))
 	case "topic":
-		if slices.ContainsFunc(stored.Topics, isTopic) {
-			return nil
-		}
-		edit.FAQ.Topics = append(slices.Clone(stored.Topics), value)
+		return ops.AddTopic(r.Context(), stored, value)
 	case "no-topics":
-		edit.FAQ.Topics = nil
-	default:
-		return web.BadRequest("Choose what to change.")
+		return ops.Save(r.Context(), stored, faqops.Patch{Topics: new([]string)})
 	}
-
-	_, err = manager.Do(r.Context(), edit)
-	return err
+	return web.BadRequest("Choose what to change.")
 }

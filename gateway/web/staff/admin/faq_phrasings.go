@@ -172,7 +172,7 @@ func faqsPath(r *http.Request) string {
 // AddWording handles POST /faqs/wordings/add, which adds an alternative phrasing to an FAQ.
 func (p *Pages) AddWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	from := parsePhrasingSource(r)
-	_, err := p.Submit(r, who, &desk.AddWording{Source: from, Text: form.Line(r.PostFormValue("text"))})
+	err := p.faqOps(r, who).AddPhrasing(r.Context(), from, from.Slug, form.Field(r, "text"), "")
 	switch e := session.Refusal(err, desk.Busy, desk.Invalid); {
 	case e == nil:
 		return p.finishPhrasingChange(w, r, err)
@@ -196,7 +196,7 @@ func (p *Pages) DismissWording(w http.ResponseWriter, r *http.Request, who *sess
 	if r.URL.Query().Get("all") != "" {
 		from.Slug = ""
 	}
-	_, err := p.Submit(r, who, &desk.DismissWording{Source: from})
+	err := p.faqOps(r, who).DismissSuggestion(r.Context(), from)
 	return p.finishPhrasingChange(w, r, err)
 }
 
@@ -215,6 +215,6 @@ func (p *Pages) finishPhrasingChange(w http.ResponseWriter, r *http.Request, err
 
 // RestoreWording handles POST /faqs/wordings/restore, which undoes AddWording or DismissWording.
 func (p *Pages) RestoreWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	_, err := p.Submit(r, who, &desk.RestoreWording{Source: parsePhrasingSource(r)})
+	err := p.faqOps(r, who).RestoreSuggestion(r.Context(), parsePhrasingSource(r))
 	return p.finishDelete(w, r, faqsPath(r), "Undone: the question is on the list again.", err)
 }

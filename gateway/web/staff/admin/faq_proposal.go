@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -89,8 +90,13 @@ func (data *proposalData) prefill(rd desk.Reader) error {
 
 	question, replies, err := read(rd)
 	data.Question = desk.CutBytes(wording.OneLine(rd.MaskPatron(data.Number, question)), 500)
-	data.Answer = rd.MaskPatron(data.Number, strings.Join(replies, "\n\n"))
+	data.Answer = strings.Join(replies, "\n\n")
 	return err
+}
+
+// replyMarkdown converts a reply to part of an answer. It masks first, since escapes could hide a name.
+func (data *proposalData) replyMarkdown(rd desk.Reader, text string, formatted bool) string {
+	return locale.MessageMarkdown(rd.MaskPatron(data.Number, text), formatted)
 }
 
 func (data *proposalData) readChat(rd desk.Reader) (question string, replies []string, err error) {
@@ -108,7 +114,7 @@ func (data *proposalData) readChat(rd desk.Reader) (question string, replies []s
 	lines, err := rd.Lines(chat.Number, 0, maxProposalMessages)
 	for _, l := range lines {
 		if l.Kind == desk.TextLine && l.From == desk.FromStaff && !l.Redacted {
-			replies = append(replies, l.Body())
+			replies = append(replies, data.replyMarkdown(rd, l.Body(), false))
 		}
 	}
 	return question, replies, err
@@ -127,7 +133,7 @@ func (data *proposalData) readTicket(rd desk.Reader) (question string, replies [
 	entries, err := rd.Entries(t.Number, 0, maxProposalMessages)
 	for _, e := range entries {
 		if e.Kind == desk.EntryPublic && e.From == desk.FromStaff {
-			replies = append(replies, e.Body())
+			replies = append(replies, data.replyMarkdown(rd, e.Body(), e.Formatted))
 		}
 	}
 	return t.Subject, replies, err
@@ -140,12 +146,12 @@ func (p *Pages) ProposeFAQ(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 	if r.PostFormValue("discard") != "" {
-		_, err := p.Submit(r, who, &desk.DiscardFAQProposal{Number: number})
+		err := p.faqOps(r, who).DiscardProposal(r.Context(), number)
 		return p.finishDelete(w, r, draftsPath, "The proposal was discarded.", err)
 	}
 
-	cmd := &desk.ProposeFAQ{Number: number, Question: form.Field(r, "question"), Answer: form.Text(r.PostFormValue("answer"))}
-	if _, err := p.Submit(r, who, cmd); err != nil {
+	err = p.faqOps(r, who).Propose(r.Context(), number, form.Field(r, "question"), form.Text(r.PostFormValue("answer")))
+	if err != nil {
 		return p.showProposal(w, r, who, session.Explain(err, proposalError, desk.Invalid, desk.Exists, desk.Busy, desk.Over))
 	}
 	return p.Done(w, r, draftsPath, "Your draft is waiting here for a lead to review it.")

@@ -6,12 +6,12 @@ import (
 	"cmp"
 	"html/template"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -234,10 +234,13 @@ func (p *Pages) PreviewFAQ(w http.ResponseWriter, r *http.Request, who *session.
 func (p *Pages) AddFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f := parseFAQForm(r)
 	if f.Slug == "" {
-		f.Slug = faqfile.Slug(f.Question)
-		if other, err := p.faq(r, who, f.Slug); err == nil && f.Library != "" && other.Library != f.Library {
-			f.Slug = faqfile.SlugFor(f.Library, f.Slug)
+		slug, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string {
+			return faqops.NewSlugs(rd).ForLibrary(f.Library, faqfile.Slug(f.Question))
+		})
+		if err != nil {
+			return err
 		}
+		f.Slug = slug
 	}
 	return p.putFAQ(w, r, who, f, nil)
 }
@@ -269,48 +272,46 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 	}
 
 	due, validDate := parseReviewDate(f.Review, old, zone)
-	x := desk.FAQ{
-		Slug:      f.Slug,
-		Question:  f.Question,
-		Answer:    f.Answer,
-		Also:      form.Lines(f.Also),
-		Topics:    form.Lines(f.Topics),
-		Language:  f.Language,
-		Library:   f.Library,
-		State:     desk.FAQDraft,
-		Owner:     f.Owner,
-		ReviewDue: due,
+	patch := faqops.Patch{
+		Question:  &f.Question,
+		Answer:    &f.Answer,
+		Also:      new(form.Lines(f.Also)),
+		Topics:    new(form.Lines(f.Topics)),
+		Language:  &f.Language,
+		Library:   &f.Library,
+		State:     new(desk.FAQDraft),
+		Owner:     &f.Owner,
+		ReviewDue: &due,
 	}
 
 	text := "The FAQ was saved as a draft: only staff see it."
 	switch f.State {
 	case desk.FAQStaffOnly:
-		x.State = f.State
+		patch.State = &f.State
 		text = "The FAQ was saved for staff only."
 	case desk.FAQPublished:
-		x.State = f.State
+		patch.State = &f.State
 		text = "The FAQ is published."
 	}
 
 	maxPhrasings := desk.MaxWordings
 	if old != nil {
-		x.Updated = old.Updated
 		maxPhrasings = max(maxPhrasings, len(old.Also))
 	}
 
 	switch {
 	case !validDate:
 		err = form.Wrong("Enter the review date as year-month-day, or leave it empty.", "review").Err()
-	case len(x.Also) > maxPhrasings:
+	case len(*patch.Also) > maxPhrasings:
 		err = form.Wrong(tooManyPhrasingsText, "also").Err()
-	case reservedSlug(x.Slug):
-		err = faqFormError(&desk.Error{Code: desk.Exists, Field: desk.FieldSlug}).Err()
+	case old == nil:
+		err = p.faqOps(r, who).Create(r.Context(), patch.Apply(desk.FAQ{Slug: f.Slug}), f.Proposal)
 	default:
-		_, err = p.Submit(r, who, &desk.SetFAQ{FAQ: x, New: old == nil, Proposal: f.Proposal})
+		err = p.faqOps(r, who).Save(r.Context(), old, patch)
 	}
 
 	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == desk.FieldUpdated {
-		current, err := p.faq(r, who, x.Slug)
+		current, err := p.faq(r, who, f.Slug)
 		if err != nil {
 			return err
 		}
@@ -321,11 +322,13 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		err = session.Explain(err, faqFormError, desk.Invalid, desk.Exists, desk.NotFound)
 		return p.showFAQ(w, r, who, faqData{FAQ: old, Form: f}, err)
 	}
-	return p.Done(w, r, "/faqs/"+x.Slug, text)
+	return p.Done(w, r, "/faqs/"+f.Slug, text)
 }
 
-// reservedSlug reports whether a slug would collide with another route under /faqs.
-func reservedSlug(s string) bool { return slices.Contains([]string{"new", "preview", "import"}, s) }
+// faqOps returns the FAQ operations of the user, with the form's idempotency key.
+func (p *Pages) faqOps(r *http.Request, who *session.Identity) faqops.Ops {
+	return faqops.Ops{Commit: p.Service.Manager(who.Actor, who.Key(r.PostFormValue("key"))).Submit}
+}
 
 // faqFormError converts a rejected SetFAQ command to a validation error.
 func faqFormError(e *desk.Error) form.Mistake {
@@ -350,6 +353,6 @@ func faqFormError(e *desk.Error) form.Mistake {
 
 // DeleteFAQ handles POST /faqs/{slug}/delete.
 func (p *Pages) DeleteFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	_, err := p.Submit(r, who, &desk.DeleteFAQ{Slug: r.PathValue("slug")})
+	err := p.faqOps(r, who).Delete(r.Context(), r.PathValue("slug"))
 	return p.finishDelete(w, r, "/faqs", "The FAQ was deleted.", err)
 }

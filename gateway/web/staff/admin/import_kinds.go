@@ -53,7 +53,7 @@ func ImportKinds() []ImportKind {
 			Title:    "Import FAQs",
 			Back:     "/faqs",
 			BackName: "FAQs",
-			Lead:     "FAQs with the same short name are updated. Nothing is deleted.",
+			Lead:     "Existing FAQs are updated only from the columns that the file has. Nothing is deleted.",
 			File:     "File with questions and answers",
 			Hint:     "A spreadsheet (.csv, .xlsx) with a question and an answer in each row, as LibAnswers, Zendesk and WordPress export it. Up to 16 MB.",
 			Link:     "/faqs/",

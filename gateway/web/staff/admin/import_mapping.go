@@ -24,6 +24,8 @@ type mappingForm struct {
 	Unmapped int
 	Hidden   []desk.Field // choices for values that are not listed at present
 	RowsPath string       // the page that lists a value's rows; "" if there is none
+
+	Unrecognised []string // headings of the ignored columns to ask about
 }
 
 // columnChoice maps a column of the file to a field.
@@ -52,15 +54,17 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field)
 	m := &mappingForm{Unmapped: report.Unmapped()}
 	options := append([]string{"", "Ignore"}, fields...)
 	given := sheet.GivenFrom(choices)
+	if report.NeedsColumnReview(given) {
+		m.Unrecognised = report.UnmappedColumns(given)
+	}
+
 	for _, c := range report.Columns {
 		column := columnChoice{Heading: c.Heading, Examples: report.Examples[c.Heading], Choices: form.Choices(c.Holds, options...)}
 		_, chosen := given[sheet.Key(c.Heading)]
 		column.Undecided = c.Holds == "" && !chosen
 
-		for _, q := range report.Undecided {
-			if i := slices.Index(fields, q.Field); i >= 0 && slices.Contains(q.Headings, c.Heading) {
-				column.Maybe = fields[i+1]
-			}
+		if i := slices.Index(fields, report.MayHold(c.Heading)); i >= 0 {
+			column.Maybe = fields[i+1]
 		}
 		m.Columns = append(m.Columns, column)
 	}
@@ -163,7 +167,7 @@ func newImportReview(r *http.Request, data *importData) *importReview {
 
 	v.Count = plan.New + plan.Changed
 	if c := plan.Conversations; c != nil {
-		v.Count = 0
+		v.Count = -plan.Same
 		for _, d := range c.Departments {
 			v.Count += len(d.Ended)
 		}

@@ -3,12 +3,12 @@
 package admin
 
 import (
-	"cmp"
+	"errors"
 	"net/http"
-	"strconv"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -16,16 +16,12 @@ import (
 // ReviewSuggestion handles POST /faq-suggestions. It adds the phrasing, starts a draft or dismisses
 // the suggestion, and goes on to the next one.
 func (p *Pages) ReviewSuggestion(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	command, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) desk.Command { return reviewCommand(rd, r) })
-	if err != nil {
-		return err
-	}
-	if command == nil {
+	err := p.settleSuggestion(r, who)
+	if errors.Is(err, desk.ErrUpgradeRequired) {
 		return p.showSuggestions(w, r, who, "Until the desk’s upgrade is complete, please do this on the FAQ’s own page.")
 	}
 
 	next := suggestionURL(r, r.PostFormValue("next"))
-	_, err = p.Submit(r, who, command)
 	switch e := session.Refusal(err, desk.Busy, desk.Invalid, desk.NotFound); {
 	case err == nil:
 		return session.Redirect(w, r, next+"&undo=1")
@@ -43,51 +39,46 @@ func (p *Pages) ReviewSuggestion(w http.ResponseWriter, r *http.Request, who *se
 	return err
 }
 
-// reviewCommand returns the command for the submitted form, or nil if the desk's feature level does
-// not support it.
-func reviewCommand(rd desk.Reader, r *http.Request) desk.Command {
+// settleSuggestion carries out the submitted form.
+func (p *Pages) settleSuggestion(r *http.Request, who *session.Identity) error {
+	ops := p.faqOps(r, who)
 	source := parsePhrasingSource(r)
 	action := r.PostFormValue("do")
 	if action == "dismiss" {
-		return &desk.DismissWording{Source: source}
+		return ops.DismissSuggestion(r.Context(), source)
 	}
 
-	target := r.PostFormValue("faq")
-	add := &desk.AddWording{Source: source, Text: form.Field(r, "text"), Replace: r.PostFormValue("replace-" + target)}
-	switch {
-	case action == "draft" || target == "":
-		add.Draft = true
-		add.To = unusedSlug(rd, add.Text)
-		add.Library = r.PostFormValue("library")
-	case source.Query != "":
-		add.Source.Slug = target
-	case target != source.Slug:
-		add.To = target
-	}
+	text := form.Field(r, "text")
+	library := r.PostFormValue("library")
+	slug := r.PostFormValue("faq")
+	replace := r.PostFormValue("replace-" + slug)
+	draft := action == "draft" || slug == ""
+	otherFAQ := source.Query == "" && slug != source.Slug
 
-	if !rd.HasFAQScans() && (add.To != "" || add.Replace != "") {
-		return nil
-	}
-	return add
-}
-
-// unusedSlug derives a slug from a question, and numbers it if it is taken.
-func unusedSlug(rd desk.Reader, question string) string {
-	base := cmp.Or(faqfile.Slug(question), "faq")
-	slug := base
-	for n := 2; ; n++ {
-		if _, taken := rd.FAQLibrary(slug); !taken && !reservedSlug(slug) {
-			return slug
+	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+		if !rd.HasFAQScans() && (draft || otherFAQ || replace != "") {
+			return desk.ErrUpgradeRequired
 		}
-		slug = faqfile.SlugFor(strconv.Itoa(n), base)
+		if draft {
+			slug = faqops.NewSlugs(rd).Claim(library, faqfile.Slug(text))
+		}
+		return nil
+	})
+	if err != nil {
+		return err
 	}
+
+	if draft {
+		return ops.StartDraft(r.Context(), source, library, slug, text)
+	}
+	return ops.AddPhrasing(r.Context(), source, slug, text, replace)
 }
 
 // UndoSuggestion handles POST /faq-suggestions/undo, and returns to the restored suggestion.
 func (p *Pages) UndoSuggestion(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	source := parsePhrasingSource(r)
 	back := suggestionURL(r, suggestionID(source))
-	_, err := p.Submit(r, who, &desk.RestoreWording{Source: source})
+	err := p.faqOps(r, who).RestoreSuggestion(r.Context(), source)
 	if session.Refusal(err, desk.NotFound) != nil {
 		return p.NotDone(w, r, back, "That can no longer be undone.")
 	}

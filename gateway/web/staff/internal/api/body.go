@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/sheet"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/internal/input"
 )
@@ -57,20 +58,15 @@ func checkLength(field, value string, maxRunes int) error {
 	return nil
 }
 
-// matchOption returns the option that value names, ignoring case and spacing. An empty value
-// selects none.
-func matchOption(field, value string, options []string) (string, error) {
+// requireOption returns the option that value names, or a validation error. An empty value selects
+// none.
+func requireOption(field, value string, options []string) (string, error) {
 	value = input.CleanLine(value)
-	if value == "" || slices.Contains(options, value) {
-		return value, nil
+	option := sheet.MatchOption(options, value)
+	if option == "" && value != "" {
+		return "", web.Invalid(field, fmt.Sprintf("The department's options are %q.", options))
 	}
-
-	for _, option := range options {
-		if strings.EqualFold(option, value) {
-			return option, nil
-		}
-	}
-	return "", web.Invalid(field, fmt.Sprintf("The department's options are %q.", options))
+	return option, nil
 }
 
 // customFields resolves a request's fields against the department's, sorted by name. It drops empty
@@ -89,7 +85,7 @@ func customFields(known []desk.ClosingField, values map[string]string) (out []de
 
 		value := strings.TrimSpace(input.CleanText(values[name]))
 		if options := known[i].Choices; len(options) > 0 {
-			if value, err = matchOption("fields."+name, value, options); err != nil {
+			if value, err = requireOption("fields."+name, value, options); err != nil {
 				return nil, err
 			}
 		}

@@ -51,8 +51,8 @@ func (q *questionRequest) command(d *desk.Department) (*desk.RecordQuestion, err
 
 	multipleChoice := slices.DeleteFunc(d.EditableFields(), func(f desk.ClosingField) bool { return len(f.Choices) == 0 })
 	var errs [3]error
-	x.Tag, errs[0] = matchOption("topic", q.Topic, d.Topics())
-	x.Location, errs[1] = matchOption("location", q.Location, d.Locations)
+	x.Tag, errs[0] = requireOption("topic", q.Topic, d.Topics())
+	x.Location, errs[1] = requireOption("location", q.Location, d.Locations)
 	x.Fields, errs[2] = customFields(multipleChoice, q.Fields)
 	return x, cmp.Or(errs[:]...)
 }
