@@ -40,8 +40,7 @@ var operationOwners = map[string]*regexp.Regexp{
 var allowedDuplicates = map[string]string{
 	"cmd/internal/node/configsync/configsync.go SetSetting":      "replicates already validated configuration changes",
 	"cmd/internal/node/configsync/sites.go ChangeSites":          "likewise",
-	"cmd/internal/node/adminapi/faqs.go SetFAQ":                  "seed data for init and the demo; not reachable from the CLI",
-	"cmd/internal/node/adminapi/faqs.go SetCanned":               "likewise",
+	"cmd/internal/node/adminapi/faqs.go SetCanned":               "seed data for init and the demo; not reachable from the CLI",
 	"cmd/internal/node/adminapi/staff.go SetWebPassword":         "likewise",
 	"cmd/internal/node/adminapi/sample_forward.go ForwardTicket": "likewise",
 	"cmd/internal/node/adminapi/export.go NoteAccess":            "each entry point audits its own reads",

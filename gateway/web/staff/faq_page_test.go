@@ -77,6 +77,8 @@ func TestFAQs(t *testing.T) {
 		By:       "lena",
 		Made:     l.store.Now(),
 		Updated:  l.store.Now(),
+
+		DraftReason: "unpublished",
 	}
 
 	if d := cmp.Diff(want, l.faq(want.Slug)); d != "" {

@@ -53,7 +53,7 @@ func TestImports(t *testing.T) {
 			file: "Title,Body,Status,Views,Colour\nWhere is the café?,<p>On the <b>ground floor</b>.</p>,Public,9,red\nMay I bring my dog?,On a lead.,Internal,\"1,234\",red\nNothing?,,Public,1,red\n",
 			shows: []string{
 				"1 new, 1 changed, 0 unchanged. Nothing has been imported yet.", "Read as UTF-8.", "«Colour»", "Line 4: «Nothing?» has no answer; skipped.",
-				"Where is the café? changed On the ground floor. published", "May I bring my dog? On a lead. draft",
+				"Where is the café? changed Overwrites the answer", "On the ground floor. published", "May I bring my dog? On a lead. draft",
 				"Visibility: 1 draft, 1 public FAQ.", "«Body» as Answer",
 			},
 			done:   []string{"1 new, 1 changed", "2 FAQs Lena Vogt ,"},

@@ -292,8 +292,8 @@ func TestFAQPages(t *testing.T) {
 	}
 
 	for _, path := range []string{"/faq/secret", "/faq/nowhere", "/faq/" + strings.Repeat("x", 200), "/faq/%00"} {
-		if a := h.call("GET", path, "", nil); a.status != 404 {
-			t.Errorf("GET %s = %d, want 404", path, a.status)
+		if a := h.call("GET", path, "", nil); a.status != 404 || !strings.Contains(string(a.body), `role="search"`) {
+			t.Errorf("GET %s = %d, %s; want 404 with the search", path, a.status, a.body)
 		}
 	}
 }
