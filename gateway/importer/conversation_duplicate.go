@@ -26,33 +26,42 @@ func contentRef(kind desk.ImportKind, c *desk.Conversation, lines []desk.Importe
 	return desk.SourceRef(binary.BigEndian.Uint64(sum[:]))
 }
 
-// noteRepeats counts the conversations that the Worker will skip as imported before, and warns about
-// those that have only the ID of an earlier one. Parsing a large file again is slow, so it does that
-// only if a sample shows an overlap.
-func (p *Plan) noteRepeats(r desk.Reader, t *transcript.File) {
+// repeats counts the conversations of a file that were imported before.
+type repeats struct {
+	same          int // the Worker skips these
+	open, pending int // of those, the unfinished ones, and the ones that wait for the patron
+	changed       int // only the ID and start time match
+}
+
+// findRepeats counts a file's repeats. Parsing a large file again is slow, so it does that only if a
+// sample shows an overlap.
+func findRepeats(r desk.Reader, t *transcript.File) repeats {
 	const maxSamples = 50
 
-	if same, changed := countRepeats(r, t, min(t.Len(), maxSamples)); same+changed == 0 {
-		return
+	if countRepeats(r, t, min(t.Len(), maxSamples)) == (repeats{}) {
+		return repeats{}
 	}
-
-	same, changed := countRepeats(r, t, t.Len())
-	p.Same = same
-	if changed > 0 {
-		p.Note(0, "%d of these %s were imported before, with other text or by an earlier release, and importing them again "+
-			"counts them twice; remove their rows, or undo one of the imports", changed, t.Kind)
-	}
+	return countRepeats(r, t, t.Len())
 }
 
 // countRepeats looks up evenly spaced conversations, including the first and the last.
-func countRepeats(r desk.Reader, t *transcript.File, samples int) (same, changed int) {
+func countRepeats(r desk.Reader, t *transcript.File, samples int) (n repeats) {
 	for i := range samples {
 		c, lines := t.At(i * (t.Len() - 1) / max(samples-1, 1))
-		if r.FirstImportedWith(&c, contentRef(t.Kind, &c, lines)) != 0 {
-			same++
-		} else if r.WasImported(t.Kind, &c) {
-			changed++
+		if r.FirstImportedWith(&c, contentRef(t.Kind, &c, lines)) == 0 {
+			if r.WasImported(t.Kind, &c) {
+				n.changed++
+			}
+			continue
+		}
+
+		n.same++
+		if c.Ended == 0 {
+			n.open++
+		}
+		if c.State == desk.TicketPending {
+			n.pending++
 		}
 	}
-	return same, changed
+	return n
 }

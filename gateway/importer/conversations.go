@@ -54,16 +54,25 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	noun := strings.TrimSuffix(string(t.Kind), "s")
 	open := 0
 	older := 0
+	var repeated repeats
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
 		for n := range min(count, previewRows) {
 			p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
 		}
-		p.noteRepeats(r, t)
 
+		repeated = findRepeats(r, t)
 		open, older, err = p.Conversations.countByRetention(r, f.At)
 		return err
 	})
+
+	p.Same = repeated.same
+	open -= repeated.open
+	pending := t.Pending - repeated.pending
+	if repeated.changed > 0 {
+		p.Note(0, "%d of these %s were imported before, with other text or by an earlier release, and importing them again "+
+			"counts them twice; remove their rows, or undo one of the imports", repeated.changed, t.Kind)
+	}
 
 	first, _ := t.At(0)
 	last, _ := t.At(count - 1)
@@ -74,11 +83,11 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		if p.Same > 0 {
 			s += fmt.Sprintf(" Imported before, and not added again: %d.", p.Same)
 		}
-		if open > t.Pending {
-			s += fmt.Sprintf(" Still open, and waiting for staff after the import: %d.", open-t.Pending)
+		if open > pending {
+			s += fmt.Sprintf(" Still open, and waiting for staff after the import: %d.", open-pending)
 		}
-		if t.Pending > 0 {
-			s += fmt.Sprintf(" Waiting for the patron: %d.", t.Pending)
+		if pending > 0 {
+			s += fmt.Sprintf(" Waiting for the patron: %d.", pending)
 		}
 		if older > 0 {
 			s += fmt.Sprintf(" Past the retention period, so imported without names and email addresses: %d.", older)

@@ -46,6 +46,8 @@ func (p *Plan) mergeFAQ(r desk.Reader, row *faqRow) bool {
 	case row.held && stored.State == desk.FAQPublished && changes: // the new text may be restricted
 		p.Skip(line, "«%.80s» stays published with its current text until its group is mapped", row.Question)
 		return false
+	case row.State == desk.FAQDraft && patch.State == nil && stored.State == desk.FAQPublished && changes:
+		p.Note(line, "«%.80s» stays published, with the file's text; the default of Draft applies only to new FAQs", row.Question)
 	case row.State != desk.FAQPublished:
 	case errors.Is(refusal, faqops.ErrStaysStaffOnly):
 		p.Note(line, "«%.80s» stays staff only; to publish it, edit it on its page", row.Question)

@@ -188,7 +188,7 @@ func TestImportingAgainKeepsEdits(t *testing.T) {
 			d.editOutsideFile(t, has)
 			want := d.contents()
 			p := d.importFile(kind, file)
-			if !reflect.DeepEqual(d.contents(), want) || p.Same == 0 {
+			if !reflect.DeepEqual(d.contents(), want) || p.Same == 0 || strings.Contains(p.Summary(), "waiting") {
 				t.Fatalf("second import: got %s %v, want no change\n%s", p.Summary(), p.Rows, file)
 			}
 		}))

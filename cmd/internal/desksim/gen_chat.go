@@ -91,6 +91,7 @@ func (s *simulation) patronGenerators() []generator {
 				Invited:     s.chance(20),
 				MoreAnswers: moreAnswers,
 				FieldLines:  ifUntidy(s, rarely(s, s.upTo(2)), 0),
+				ExtraLines:  ifUntidy(s, rarely(s, s.upTo(2)), 0),
 				Name:        maybe(s, s.name()),
 				Email:       maybe(s, s.email()),
 				Locale:      s.locale(),

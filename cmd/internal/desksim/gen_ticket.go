@@ -67,6 +67,7 @@ func (s *simulation) askQuestion() *desk.AskQuestion {
 		Email:      oneOf(s, "", s.email(), s.email(), s.email()),
 		Subject:    rarely(s, s.subject()),
 		FieldLines: ifUntidy(s, rarely(s, s.upTo(2)), 0),
+		ExtraLines: ifUntidy(s, rarely(s, s.upTo(2)), 0),
 		Locale:     s.locale(),
 		Files:      s.mailFiles(),
 	}

@@ -18,19 +18,21 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// entryPoints maps the directories that handle admin input to the interface they implement.
+// entryPoints maps the path prefixes of the files that handle admin input to the interface they implement.
 var entryPoints = map[string]string{
-	"gateway/web/staff/": "the pages",
-	"cmd/refdesk/":       "the command line",
-	"cmd/internal/node/": "the command line",
-	"gateway/console/":   "XMPP clients",
-	"gateway/xmpp/":      "XMPP clients",
-	"gateway/manage/":    "gateway/manage",
+	"gateway/web/staff/":   "the pages",
+	"cmd/refdesk/":         "the command line",
+	"cmd/internal/node/":   "the command line",
+	"gateway/console/":     "XMPP clients",
+	"gateway/xmpp/":        "XMPP clients",
+	"gateway/importer/faq": "the FAQ importer",
+	"gateway/manage/":      "gateway/manage",
 }
 
 // operationOwners maps packages of shared operations to the commands that no entry point may build.
 // The patterns cover future commands too.
 var operationOwners = map[string]*regexp.Regexp{
+	"gateway/internal/faqops": regexp.MustCompile(`^(Set|Delete|Import|Undo|Propose|Discard)FAQ|^(Add|Dismiss|Restore)Wording$`),
 	"gateway/internal/ticketops": regexp.MustCompile(
 		`Ticket|Entry|Draft|Reply|Forward|WithFiles|Spam|^(ReachPatron|ConfirmMail|SetWriting|DismissOverlooked)$`),
 }

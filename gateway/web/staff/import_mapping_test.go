@@ -98,5 +98,5 @@ func TestPreviewAsksAboutColumnsAndShowsOverwrites(t *testing.T) {
 	lena.upload("/import/faqs", "", "f.csv", "Question,Answer\nKites?,No.\n", "do", "import")
 
 	at := lena.upload("/import/faqs", "", "f.csv", "Question,Answer,Shelf\nKites?,Yes.,East\n").location()
-	lena.get(at).assertContains(t, http.StatusOK, "this unrecognised column?", "Overwrites the answer «No.»", "Import 1, publish 1")
+	lena.get(at).assertContains(t, http.StatusOK, "this unrecognised column?", "Overwrites the answer «No.»", "stays published")
 }
