@@ -57,6 +57,7 @@ func (s *simulation) features() []feature {
 		{50, s.triageGenerators()},
 		{40, s.mergeGenerators()},
 		{40, s.forwardGenerators()},
+		{40, s.replyBoxGenerators()},
 		{30, s.mailGenerators()},
 		{25, s.smsGenerators()},
 		{30, s.departureGenerators()},

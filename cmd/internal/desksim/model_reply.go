@@ -28,14 +28,14 @@ func (m *model) replyAt(at desk.EntryRef) *reply {
 }
 
 // chosenState returns the status that a command's author chose for the ticket.
-func chosenState(command desk.Command) desk.TicketState {
-	switch x := command.(type) {
+func chosenState(o outcome) desk.TicketState {
+	switch x := o.Command.(type) {
 	case *desk.ReplyTicket:
 		return x.State
 	case *desk.AnswerWithFiles:
 		return x.Answer.State
 	case *desk.SendDraft:
-		return x.State
+		return cmp.Or(x.State, draftBefore(o).Options.State)
 	case *desk.OpenTicket:
 		return x.State
 	}
@@ -49,7 +49,7 @@ func (m *model) updateReplies(o outcome) {
 		case !accepted || e.From != desk.FromStaff:
 		case before.N == 0 && e.Mail == desk.OutSent && typeName(o.Command) == "ContinueErasure": // moved, not sent again
 		case e.Purpose == desk.MailAnswer:
-			m.addReply(e, e.Recipients, chosenState(o.Command))
+			m.addReply(e, e.Recipients, chosenState(o))
 		case e.Kind == desk.EntryMailIn && len(e.Cc) > 0: // from a colleague's mail client
 			m.addReply(e, e.Cc, "")
 		case m.s.storedTicket(e.Ticket).Parent != 0 && !e.Auto: // a colleague is on the team

@@ -43,6 +43,18 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 		return command
 	},
 
+	// Undo forgets the ticket's earlier values.
+	"Undone": func(s *simulation, command desk.Command) desk.Command {
+		if _, ok := command.(*desk.UndoReply); ok {
+			for key, data := range s.state.Scan("send-undo", desk.Range{}) {
+				entries, _ := desk.Entries("send-undo", data) // the desk wrote it
+				s.state.Delete("send-undo", key, entries)
+				break
+			}
+		}
+		return command
+	},
+
 	// The patron's address is copied to a field that retention keeps.
 	"Expires": func(_ *simulation, command desk.Command) desk.Command {
 		if x, ok := command.(*desk.AskQuestion); ok {

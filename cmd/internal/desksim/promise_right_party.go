@@ -144,7 +144,7 @@ func (p *rightParty) noteIn(o outcome) string {
 	case *desk.NoteWithFiles:
 		return x.Note.Text + p.fileNames(x.Files)
 	case *desk.KeepDraft:
-		return x.Note
+		return x.Note + p.fileNames(x.NoteFiles)
 	case *desk.AssignTicket:
 		return x.Why
 	case *desk.TransferChat:

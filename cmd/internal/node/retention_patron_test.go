@@ -246,6 +246,9 @@ func (p *patron) answerTicket() {
 	if p.lifetime != openWork { // proposals expire even if the ticket stays open
 		p.proposeFAQ(p.ticket)
 	}
+	p.as("admin", &desk.KeepForwardDraft{Ticket: p.ticket, Draft: desk.ForwardDraft{
+		To: p.address("Forward form"), Text: p.word("Forward form text"), Files: p.upload("Forward form attachment"),
+	}})
 	p.as("ben", &desk.KeepDraft{
 		Ticket: p.ticket, Text: p.word("draft"), Note: p.word("draft note"), Also: p.address("draft Cc"),
 	})
