@@ -43,12 +43,12 @@ func (u *sendUndo) entries() []Entry { return expiry(u.Expires) }
 // beginSend notes the values that a reply in a ticket may change. finishSend stores them.
 func (s *state) beginSend(number uint64, status TicketState, typed []string) *sendUndo {
 	u := &sendUndo{Seq: s.meta.Seq, State: draftState(status), Cc: validEmails(typed)}
-	if !s.has(featureWholeDrafts) || s.resolveTicket(number) == nil {
+	if !s.has(featureWholeDrafts) || s.hostTicket(number) == nil {
 		return u
 	}
 
 	t := s.resolveTicket(number)
-	affected := s.withMerged(s.host(t))
+	affected := s.withMerged(s.hostTicket(t.Number))
 	if t.Parent != 0 {
 		affected = append(affected, t)
 	}
@@ -73,9 +73,6 @@ func (s *state) finishSend(u *sendUndo, sent Reply) {
 	}
 	put(s, u)
 }
-
-// host is like hostOf, but uses the command's ticket cache. t must be a merge root or a forward.
-func (s *state) host(t *Ticket) *Ticket { return cmp.Or(s.resolveTicket(t.Parent), t) }
 
 // undoSend withdraws a reply in t, which is a merge root or a forward.
 func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
@@ -105,7 +102,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 
 	if !u.Form.Empty() && s.forwardIsUnused(t) {
 		s.removeForward(t, u.Form)
-		reply = Reply{Ticket: s.host(t).Number, Value: UndoneForward}
+		reply = Reply{Ticket: s.hostTicket(t.Number).Number, Value: UndoneForward}
 	}
 
 	reply.Seq = s.meta.Seq
@@ -135,12 +132,12 @@ func (s *state) draftFrom(t *Ticket, u *sendUndo, copies []*TicketEntry) *Draft 
 // restoreTickets reverses a withdrawn reply's effects. It reports whether nothing else has happened to
 // the tickets since.
 func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (untouched bool) {
-	host := s.host(t)
+	host := s.hostTicket(t.Number)
 	later := s.laterMessages(host, copies[0].Seq)
 	regrouped := s.regroupedSince(host, u)
 	untouched = len(later) == 0 && !regrouped
 
-	// The waits resume first, or the ticket would briefly count as answered in its old state.
+	// Resuming the waits may change these values, which must not look like a colleague's change.
 	current := make([]ticketValues, len(u.Tickets))
 	for i, effect := range u.Tickets {
 		current[i] = valuesOf(s.loadTicket(effect.Number))
@@ -166,7 +163,7 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 	s.passOnToLaterReplies(u, later)
 
 	for _, c := range copies {
-		root := s.host(s.resolveTicket(c.Ticket))
+		root := s.hostTicket(c.Ticket)
 		if regrouped {
 			s.revokeAnswer(root, nil, nil)
 		}

@@ -161,16 +161,13 @@ func (v *ticketValues) revertAddresses(effect sendEffect, later []*TicketEntry) 
 	}
 }
 
-// setTicketValues stores values in a ticket, along with the timer and the block that they imply. The caller
-// calls updateState.
+// setTicketValues stores values in a ticket, along with the timer and the block that they imply.
 func (s *state) setTicketValues(t *Ticket, v ticketValues) {
 	was := valuesOf(t)
 	t.LeftAs = v.Status.LeftAs
 	t.LeftAt = v.Status.LeftAt
 	t.NoAnswer = v.Status.NoAnswer
 	t.AnsweredAt = v.AnsweredAt
-	t.Unread = v.Unread
-	t.ReadMarks = v.ReadMarks
 
 	t.Name = v.Requester.Name
 	t.Email = v.Requester.Email
@@ -187,6 +184,12 @@ func (s *state) setTicketValues(t *Ticket, v ticketValues) {
 
 	put(s, t)
 	s.recordRequester(t, was.Requester.Name, was.Requester.Email)
+	s.updateState(t)
+
+	// These come last, because closing a ticket marks it as read.
+	t.Unread = v.Unread
+	t.ReadMarks = v.ReadMarks
+	put(s, t)
 }
 
 func (s *state) setTicketOwner(t *Ticket, v ownerValues) {

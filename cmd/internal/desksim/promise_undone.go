@@ -65,9 +65,19 @@ func withoutHistory(t desk.Ticket) desk.Ticket {
 	t.Updated = 0
 	t.ClosedAt = 0
 	t.OtherNames = nil
-	t.Channel = "" // derived on first use
+
+	// These are derived from the entries on first use.
+	t.Channel = ""
+	t.FirstReply = 0
 
 	t.Waiting = slices.SortedFunc(slices.Values(t.Waiting), func(a, b desk.Wait) int { return strings.Compare(a.Email, b.Email) })
+	for i := range t.Waiting {
+		t.Waiting[i].InChat = false // a resumed wait stays with the ticket
+	}
+	t.OpenFor = slices.SortedFunc(slices.Values(t.OpenFor), func(a, b desk.OpenReason) int {
+		return cmp.Or(cmp.Compare(a.Cause.Entry, b.Cause.Entry), cmp.Compare(a.Kind, b.Kind))
+	})
+
 	if t.Parent != 0 { // a forward's copies of these may be stale
 		t.Assignee = ""
 		t.Department = ""
@@ -104,7 +114,13 @@ func (p *undone) checkDraft(send outcome) {
 	switch x := send.Command.(type) {
 	case *desk.SendDraft:
 		if *x == (desk.SendDraft{Ticket: x.Ticket}) {
-			p.compare(boxOf(p.s.ownDraft(send.Actor, x.Ticket)), boxOf(draftBefore(send)))
+			want := boxOf(draftBefore(send))
+			got := boxOf(p.s.ownDraft(send.Actor, x.Ticket))
+			if p.s.thread(x.Ticket).BySMS() { // its box has neither choice
+				want.Formatted = got.Formatted
+				want.To = got.To
+			}
+			p.compare(got, want)
 		}
 	case *desk.ForwardTicket:
 		form := p.s.ownDraft(send.Actor, x.Ticket).Forward

@@ -114,6 +114,7 @@ func (w *replyWalk) act(action string) bool {
 		if name == "" {
 			return false
 		}
+		w.wait("the draft is saved", `document.querySelector(".draft-state").textContent`)
 		w.do(`document.querySelector("[aria-label='Remove ` + name + `']").click()`)
 	case "add Cc":
 		w.do(`$("reply-cc").closest("details").open = true`)

@@ -108,9 +108,12 @@ export class Autosave {
     document.addEventListener("click", (e: MouseEvent): void => this.clicked(e));
     document.addEventListener("visibilitychange", (): void => void (document.hidden && this.save()));
     addEventListener("beforeunload", (e: BeforeUnloadEvent): void => {
+      if (this.noteUnsaved()) void this.save();
       if (!this.finished && this.wouldLoseWork()) e.preventDefault();
     });
-    addEventListener("pagehide", (): void => this.left());
+    addEventListener("pagehide", (): void => {
+      if (this.noteUnsaved()) void this.post(); // there is no time to queue
+    });
     addEventListener("pageshow", (e: PageTransitionEvent): void => {
       if (e.persisted) location.reload();
     });
@@ -236,10 +239,11 @@ export class Autosave {
     return !uploaded.includes(false) && joins === this.joins && !Object.values(faults).includes(this.fault);
   }
 
-  private left(): void {
-    if (this.finished || !(this.changed || this.pending > 0)) return;
-    kept.write("saving", this.source.path);
-    void this.post();
+  /** Reports whether the page is being left before its last save, and tells the next page so. */
+  private noteUnsaved(): boolean {
+    const unsaved = !this.finished && (this.changed || this.pending > 0);
+    if (unsaved) kept.write("saving", this.source.path);
+    return unsaved;
   }
 
   /** A reload fetches the new page before the old one has saved, so this looks out for that save. */
@@ -247,14 +251,13 @@ export class Autosave {
     const main = document.querySelector("main");
     main?.setAttribute("data-catching-up", "");
 
-    for (const delay of [100, 400, 1500]) {
+    for (const delay of [100, 400, 1500, 3000]) {
       await new Promise((resolve) => setTimeout(resolve, delay));
       const page = await readPage(location.href, undefined, { "Refdesk-Refresh": "1" });
       if (!page || this.edited || this.finished || this.uploading) break;
       if (versionIn(page) === versionIn(document)) continue;
 
-      kept.write("saving", "");
-      location.reload();
+      location.reload(); // the next page looks again, because two saves may have been on their way
       return;
     }
 
