@@ -598,8 +598,8 @@ const (
 	// featureLargeCommands raises the size limit of a command to MaxLargeCommand.
 	featureLargeCommands feature = level8
 
-	// featureCopyRetention keeps file names out of copied chat lines, and removes drafts with their
-	// imported tickets. Retention would find neither.
+	// featureCopyRetention keeps file names out of copied chat lines, removes drafts with their
+	// imported tickets, and refuses to split off erased messages. Retention would miss all three.
 	featureCopyRetention feature = level8
 
 	// featureFAQWithdrawals records whether staff turned an FAQ into a draft.

@@ -187,6 +187,9 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 			t.NoAnswer = 0
 		}
 		s.setAnswered(t, x.State == TicketOpen)
+		if s.has(featureOpenReasons) {
+			s.awaitSilentTeams(t) // closing it may have been a mistake
+		}
 	} else {
 		waits := s.hasWaits(t)
 		switch {

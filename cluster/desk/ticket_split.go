@@ -162,6 +162,10 @@ func canSplit(src Source, t *Ticket, e *TicketEntry) bool {
 		return false
 	}
 
+	if e.Text == erasedMask && featureCopyRetention.enabledAt(FeatureLevel(src)) {
+		return false // with that subject, the new ticket would pass for erased and never expire
+	}
+
 	first := scan[TicketEntry](src, Range{Prefix: string(ticketKey(e.Ticket)), Limit: splitScanLimit})
 	return slices.ContainsFunc(first, func(o *TicketEntry) bool {
 		return o.N != e.N && (message(o) || (o.From == FromStaff && o.N < e.N))

@@ -14,7 +14,7 @@ func (m *model) updateChats(o outcome) {
 	for before, line := range written[desk.Line](o) {
 		switch {
 		case before.Chat != 0, imported, m.s.storedChat(line.Chat).Practice():
-		case line.From == desk.FromPatron:
+		case line.From == desk.FromPatron && !m.inSpam(m.s.ticketOfChat(line.Chat).Number):
 			m.add(chatQuestion, entryRef(line.Chat, line.Line))
 		case line.From == desk.FromStaff && line.Kind == desk.TextLine && !line.Holding:
 			settle(line.Chat)

@@ -109,6 +109,13 @@ var fixedAtLevel8 = map[string]func(s script){
 		s.must(nodeActor, s.plainMail(personAt(teams[1]), forward))
 		s.must(cliActor, &desk.Erase{Person: desk.Person{Email: teams[0]}})
 	},
+	"forward, close by mistake, reopen": func(s script) {
+		n := s.ask(ada)
+		s.askTeam(n)
+		s.answer(n, desk.TicketClosed)
+		s.must(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketOpen})
+		s.expect("awaited forwards", len(s.reader().AwaitedForwards(s.thread(n))), 1)
+	},
 	"snooze, then reply": func(s script) {
 		n := s.ask(ada)
 		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(20 * day)})

@@ -61,6 +61,9 @@ const maxListedDrafts = 5
 // previewRunes is the length of the preview of a draft or message.
 const previewRunes = 140
 
+// maxAwaitedLength keeps the "Waiting for" badge from crowding out a row's subject.
+const maxAwaitedLength = 30
+
 // ticketRow is a ticket as the list shows it.
 type ticketRow struct {
 	*desk.Ticket
@@ -183,7 +186,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Keeper:   absentOwnerName(rd, t.Ticket),
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Bounced:  rd.NotDelivered(t.Ticket),
-			Awaited:  wording.AwaitedTeams(rd, t.Ticket),
+			Awaited:  wording.Cut(wording.AwaitedTeams(rd, t.Ticket), maxAwaitedLength),
 			Status:   statusLabels[t.List()],
 			Preview:  readPreview(rd, t.Ticket),
 		}
