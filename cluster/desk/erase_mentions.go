@@ -271,6 +271,12 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 		m.Body = nil
 	}
 
+	if r.has(featureEraseAlone) {
+		m.Named = slices.DeleteFunc(m.Named, r.work.Person.hasAddress)
+		m.Redacted = true // its content goes once delivery has ended
+		put(r.state, m)
+	}
+
 	found = r.work.Person.redactFrom(&m.LastError, r.meta.Level) || found
 	if found {
 		putRedacted(r, m)

@@ -161,6 +161,7 @@ func (r *eraser) eraseOwnEntry(e *TicketEntry) {
 
 	r.erasure.Tally.Entries++
 	r.erasure.Tally.Files += e.originalMailCount()
+	r.redactDerivedSubjects(e)
 	r.removeCopiesOf(e, erasedMask, false)
 	r.eraseEntry(get[TicketEntry](r.state, e.key()))
 }

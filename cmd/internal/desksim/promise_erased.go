@@ -112,7 +112,16 @@ func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, exported bo
 
 	// After a merge, a reply that another patron received too may move to that patron's ticket.
 	shared := e.From == desk.FromStaff && len(t.Links) > 0 && len(e.Recipients)+len(e.Cc) > 1
-	if !exported || !shared {
+
+	// A third party's message goes with the person's ticket. After a merge the export withholds it, because
+	// it may be about the other patron.
+	otherPatrons := matching(s, func(other *desk.Ticket) bool {
+		return other.Parent == 0 && other.Email != email && s.thread(other.Number) == s.thread(t.Number) &&
+			(other.Email == e.Email || hasAddress(e.Recipients, other.Email)) && other.Email != ""
+	})
+	withheld := inOwnTicket && !exported && len(t.Links) > 0 && len(otherPatrons) == 0
+
+	if !withheld && (!exported || !shared) {
 		p.expect(s.markersOf(e), exported)
 	}
 
