@@ -51,6 +51,8 @@ func (p *patron) erase() {
 // headers of what they have.
 var notExported = []string{
 	"held message", "draft", "draft note", "draft Cc", "draft of a forward", "added Cc", "third party on Cc", "forward subject",
+	"parsed draft Cc", "Forward form", "Forward form Cc", "Forward form subject", "Forward form text",
+	"Forward form attachment", "Forward form attachment name",
 }
 
 func (p *patron) assertExported() {

@@ -247,10 +247,12 @@ func (p *patron) answerTicket() {
 		p.proposeFAQ(p.ticket)
 	}
 	p.as("admin", &desk.KeepForwardDraft{Ticket: p.ticket, Draft: desk.ForwardDraft{
-		To: p.address("Forward form"), Text: p.word("Forward form text"), Files: p.upload("Forward form attachment"),
+		To: p.address("Forward form"), Cc: p.address("Forward form Cc"), Subject: p.word("Forward form subject"),
+		Text: p.word("Forward form text"), Files: p.upload("Forward form attachment"),
 	}})
 	p.as("ben", &desk.KeepDraft{
 		Ticket: p.ticket, Text: p.word("draft"), Note: p.word("draft note"), Also: p.address("draft Cc"),
+		Options: desk.ReplyOptions{Cc: []string{p.address("parsed draft Cc")}},
 	})
 }
 
