@@ -240,6 +240,7 @@ bin/keycloak-$(KEYCLOAK):
 proof: go clients
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 -run 'TestLooks|TestBrowser' ./gateway/web/staff
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 -run 'TestLooks|TestBrowserAccessible' ./gateway/web/widget
+	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -run 'TestImportSizeLimits' ./cmd/internal/node
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 ./cmd/internal/e2e
 
 # Real processes first, then several nodes in one process. Whatever this machine can't do is skipped, by name.

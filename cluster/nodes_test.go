@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"sync"
 	"testing"
@@ -19,7 +20,9 @@ import (
 // that it is back.
 func TestNodeDownAndUp(t *testing.T) {
 	t.Parallel()
+	var log syncBuffer
 	d := startDesk(t, 3, func(c *Config) {
+		c.Log = slog.New(slog.NewTextHandler(&log, nil))
 		c.Live = func() ([]string, []uint64) { return []string{desktest.SessionID("ana")}, nil }
 	})
 
@@ -68,6 +71,7 @@ func TestNodeDownAndUp(t *testing.T) {
 
 	d.open(away)
 	d.waitReady()
+	d.waitUntil("the recovery is logged", func() bool { return log.has("peer is responding again") })
 	after, lost := node()
 	if after.Down || after.Incarnation == before.Incarnation {
 		t.Errorf("after it came back: %+v, before it went: %+v", after, before)

@@ -59,7 +59,7 @@ func (l *Listener) Run(ctx context.Context, socket net.Listener) error {
 	s.Domain = l.inbox.cfg.Domain
 	s.LMTP = l.lmtp
 	s.TLSConfig = l.TLS
-	s.MaxMessageBytes = l.inbox.cfg.MaxSize
+	s.MaxMessageBytes = l.inbox.cfg.MaxSize + 1 // go-smtp rejects DATA that reaches this size
 	s.MaxLineLength = maxLine
 	s.MaxRecipients = maxRecipients
 	s.ReadTimeout = readTimeout

@@ -66,7 +66,7 @@ func (h *headerLines) add(line []byte) bool {
 	}
 
 	h.size += len(line)
-	if h.size > h.limit || len(h.fields)+len(h.junk) > maxFields {
+	if h.size > h.limit || len(h.fields)+len(h.junk) >= maxFields {
 		h.overflow = true
 		return true
 	}

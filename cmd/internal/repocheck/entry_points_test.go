@@ -139,7 +139,7 @@ func TestSettings(t *testing.T) {
 	pages := map[string]string{
 		"": "", "/nodes": "**Nodes**", "/departments": "**Departments**", "/libraries": "**Libraries**", "/urgent": "**Calls for help**",
 		"/widget": "**Widget**", "/figures": "**Statistics**", "/devices#alerts": "**Your account**",
-		"/mail-accounts": "**Mail accounts**", "/people": "**Staff**", "/bans#campus": "**Bans**", "/erase": "**Erase patron data**",
+		"/mail-accounts": "**Mail accounts**", "/people": "**Staff**", "/setup": "**Set-up**", "/bans#campus": "**Bans**", "/erase": "**Erase patron data**",
 	}
 
 	for _, s := range desk.Settings() {
