@@ -69,14 +69,14 @@ func TestBrowserKeepsEarlierHeldMessages(t *testing.T) {
 	s.checkLayout("held-earlier")
 
 	s.click("#held-earlier button")
-	s.waitFor(`$("#held-earlier").children.length === 2 && $("#pane-lines").textContent.includes("The first")`)
+	s.waitFor(`$("#held-earlier").children.length === 3 && $("#held").hidden && $("#pane-lines").textContent.includes("The first")`)
 	s.click("#held-earlier button:nth-child(2)")
-	s.waitFor(`$("#held-earlier").children.length === 1 && $("#pane-text").value === "The second"`)
+	s.waitFor(`$("#held-earlier").children.length === 2 && $("#pane-text").value === "The second"`)
 
 	ana := v.as("ana")
 	ana.get(session.ChatURL(leo)).assertContains(t, http.StatusOK, "The third", "The fourth")
 	ana.postAndFollow(session.ChatURL(leo)+"/drop", "held", "3").assertContains(t, http.StatusOK, "The fourth")
-	s.waitFor(`$("#held-earlier").hidden && !$("#held").hidden`)
+	s.waitFor(`$("#held-earlier").children.length === 1`)
 }
 
 // The patron panel never shows another chat's patron, even if loading fails, and keeps unsaved edits

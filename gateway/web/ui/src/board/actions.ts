@@ -28,11 +28,12 @@ export class Actions {
     if (this.shown === names.join()) return;
     this.shown = names.join();
 
-    // In a chat to wrap up, Answered replaces Close chat.
+    // In an ended chat to wrap up, Answered replaces Close chat.
     const undecided = names.includes("followup");
+    const ended: boolean = undecided && !names.includes("release");
     $("pane-wrap-up").hidden = !undecided;
     for (const b of this.buttons) {
-      b.hidden = !names.includes(commandOf(b)) || (undecided && b.dataset.command === "close");
+      b.hidden = !names.includes(commandOf(b)) || (ended && b.dataset.command === "close");
     }
 
     // Any other command goes to the end of the menu, with the server's label.
