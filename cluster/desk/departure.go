@@ -7,6 +7,16 @@ import "slices"
 // An account departs when it is disabled, demoted or removed from a department. A department departs
 // when it is archived or its library is removed. All of these can be reversed, so settings that name
 // the subject are kept, and skipped while it is away. Only work in progress is taken from it.
+//
+// Every stored field that names an account or a department declares its rule in a struct tag.
+// TestReferencesHaveDepartureRules in the simulation fails for a field without one.
+//
+//	departure:"history"   records what happened, and directs no new work
+//	departure:"own"       identifies the subject's own record, which is unused while it is away
+//	departure:"skip"      is kept, and whatever uses it checks who can work today
+//	departure:"release"   is cleared in unfinished work, which returns to its queue or owner
+//	departure:"redirect"  leads to the department's successor; see intakeDepartment
+//	departure:"warn"      is kept, and admins are warned if work is stranded; see UnstaffedQueues
 
 // formerMember records that an account was removed from a department. It tells a person who has left
 // from an outside specialist, whom a form route may name on purpose.
