@@ -543,6 +543,9 @@ const (
 	// featureMaskNewSubjects masks card numbers when a ticket is renamed.
 	featureMaskNewSubjects feature = level8
 
+	// featureScopedFloods keeps a sender's floods and repeated questions out of other libraries' tickets.
+	featureScopedFloods feature = level8
+
 	// featureDepartures skips references to accounts and departments that have left.
 	featureDepartures feature = level8
 

@@ -38,11 +38,20 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 			redirected.Department = m.ticket.Department
 			x = &redirected
 		}
-	} else if first := s.repeatedQuestion(x); first != nil && !s.isSpamElsewhere(first.Ticket, x.Department) {
+	} else if first := s.repeatedQuestion(x); first != nil && s.mayCollect(first.Ticket, x.Department) {
 		return s.addCopy(x, first)
 	}
 
 	return s.openFromMail(x, m.links, flood, noLoop)
+}
+
+// mayCollect reports whether a separate email to a department may be filed in an existing ticket, as a
+// repeat or as part of a flood.
+func (s *state) mayCollect(ticket uint64, department string) bool {
+	if s.has(featureScopedFloods) && s.inDifferentLibraries(s.loadTicket(ticket).Department, department) {
+		return false
+	}
+	return !s.isSpamElsewhere(ticket, department)
 }
 
 // receiveColleague files an email that staff sent to a patron from one of the desk's mailboxes with
@@ -186,7 +195,7 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 	}
 
 	if flood {
-		if t := s.floodTicket(x.From); t != nil && !s.isSpamElsewhere(t.Number, x.Department) {
+		if t := s.floodTicket(x.From); t != nil && s.mayCollect(t.Number, x.Department) {
 			return s.addMailEntry(x, t, e, ResultEntry)
 		}
 	}
