@@ -46,7 +46,7 @@ type APIKey struct {
 	Name        string
 	Hash        string // hex SHA-256 of the secret
 	Scopes      []string
-	Departments []string // none = all, including future ones
+	Departments []string `departure:"redirect"` // none = all, including future ones
 	Created     Time
 	Expires     Time
 	LastUsed    Time // 0 = never

@@ -15,14 +15,14 @@ import (
 type AuditEntry struct {
 	N      uint64 // 1, 2, …
 	At     Time
-	By     string // account or API key; "" = an admin using the CLI
+	By     string `departure:"history"` // account or API key; "" = an admin using the CLI
 	What   string // "erasure-begun", "erasure-done", or one of the constants such as AuditChanged
 	Of     string // the target's kind and name, such as "staff ana", or the sign-in method
 	Ref    uint64 // the target's number
 	Count  uint64 // records removed, retention days, or occurrences (see AuditCount)
 	Before []byte // SHA-256 of the previous entry; empty for the first
 
-	Owner string `since:"4"` // owner of the chat or ticket that was read; "" = unassigned
+	Owner string `since:"4" departure:"history"` // owner of the chat or ticket that was read; "" = unassigned
 
 	How     string        `since:"5"` // for AuditChanged: AuditAdded, AuditRemoved or ""
 	Changes []AuditChange `since:"5"`

@@ -15,8 +15,8 @@ import (
 // AuditChange is a change to one field. An empty value means unset.
 type AuditChange struct {
 	Field    string
-	From, To string
-	Hidden   bool // the values are free text, an address or a secret, and are omitted
+	From, To string `departure:"history"`
+	Hidden   bool   // the values are free text, an address or a secret, and are omitted
 }
 
 // Values of AuditEntry.How.

@@ -9,7 +9,7 @@ import "time"
 type AuditCount struct {
 	Since, Until Time
 	What         string // AuditRefused, AuditSearched or AuditFetched
-	Account      string // "" = no account
+	Account      string `departure:"history"` // "" = no account
 	Count        uint64
 }
 

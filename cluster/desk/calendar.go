@@ -12,7 +12,7 @@ func (i Interval) Contains(t Time) bool { return i.From <= t && t < i.To }
 
 // Calendar holds a department's opening hours and shifts for the next weeks, as UTC intervals.
 type Calendar struct {
-	Department string
+	Department string `departure:"own"`
 	Open       []Interval
 	Shifts     []ShiftInterval // none = everyone is on shift while the department is open
 
@@ -23,12 +23,12 @@ type Calendar struct {
 // that day's, because messages that arrive in between are answered on that day.
 type RotaDay struct {
 	Interval
-	Off []string // accounts that are on the rota on other days
+	Off []string `departure:"skip"` // accounts that are on the rota on other days
 }
 
 // ShiftInterval is one person's time on the rota.
 type ShiftInterval struct {
-	Staff string // "" = everyone in the department, where the rota doesn't apply
+	Staff string `departure:"skip"` // "" = everyone in the department, where the rota doesn't apply
 	Interval
 }
 

@@ -11,7 +11,7 @@ import (
 // are filled in when it is sent. A name with a language suffix, such as greeting.es, marks a
 // translation of the reply without the suffix.
 type Canned struct {
-	Owner string // account; "" = shared by the whole desk, "#id" = shared within a library
+	Owner string `departure:"own"` // account; "" = shared by the whole desk, "#id" = shared within a library
 	Name  string
 	Text  string
 	Uses  uint64 `since:"4"` // how often it was used

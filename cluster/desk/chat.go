@@ -39,13 +39,13 @@ type Chat struct {
 	Number     uint64
 	ID         string // client-generated UUID
 	Token      string // hex SHA-256 of the patron's token
-	Department string
+	Department string `departure:"history"`
 	State      ChatState
-	Owner      string   // account; "" unless claimed (or closed: who closed it)
-	Joined     []string // accounts that can write in it too
-	Watching   []string // accounts that only read
-	Name       string   `text:"name"`    // as the patron gave it, unverified
-	Email      string   `text:"address"` // as the patron gave it, unverified
+	Owner      string   `departure:"release"` // account; "" unless claimed (or closed: who closed it)
+	Joined     []string `departure:"history"` // accounts that can write in it too
+	Watching   []string `departure:"history"` // accounts that only read
+	Name       string   `text:"name"`         // as the patron gave it, unverified
+	Email      string   `text:"address"`      // as the patron gave it, unverified
 	Locale     string
 	PageURL    string   `text:"name"`
 	PageTitle  string   `text:"name"`
@@ -55,7 +55,7 @@ type Chat struct {
 	Queued     Time // queue sort key, earliest first: Since, unless a transfer changed it
 	ClaimedAt  Time
 	ClosedAt   Time
-	ClosedBy   string
+	ClosedBy   string `departure:"history"`
 	MissedAt   Time
 	Lines      uint64 // number of the last line
 	PatronSeq  uint64 // seq of the patron's last line
@@ -70,9 +70,9 @@ type Chat struct {
 
 	Since        Time     // start of the patron's current or most recent wait; see Waiter
 	Step         uint64   // escalation steps done so far
-	Rung         []string // accounts it has rung for since it began to wait
-	Heard        []string // accounts in Rung whose client acknowledged the latest ring
-	Declined     []string // accounts in Rung that declined
+	Rung         []string `departure:"history"` // accounts it has rung for since it began to wait
+	Heard        []string `departure:"history"` // accounts in Rung whose client acknowledged the latest ring
+	Declined     []string `departure:"history"` // accounts in Rung that declined
 	Silent       uint64   // stage of the patron's silence; the chat counts against the owner's limit only at 0
 	Ending       Ending
 	ToTag        bool // closed without a tag before featureWrapUp; see NeedsWrapUp
@@ -96,7 +96,7 @@ type Chat struct {
 	Unrated  bool   `since:"5"` // the patron isn't asked for a rating
 
 	// With is the partner department to which a waiting chat was transferred. It rings there first.
-	With string `since:"5"`
+	With string `since:"5" departure:"history"`
 
 	// Unattended is set once a waiting patron was notified that no staff are on duty.
 	Unattended bool `since:"5"`
@@ -128,8 +128,8 @@ type Chat struct {
 
 // Offer is a transfer offered to a colleague. An empty To means none.
 type Offer struct {
-	To  string
-	By  string
+	To  string `departure:"release"`
+	By  string `departure:"history"`
 	At  Time
 	Why string `text:"words"`
 

@@ -14,12 +14,12 @@ import (
 type Ban struct {
 	Mark  string
 	Chat  uint64
-	By    string // account
+	By    string `departure:"history"` // account
 	Until Time
 
 	// Department is the chat's department; see banObject. It is empty in bans from before level 5,
 	// which apply to the whole desk and to the patron's whole network.
-	Department string `since:"5"`
+	Department string `since:"5" departure:"history"`
 	// Reach is the scope last reported to By in a BanSettled event. Only the browser's record has
 	// it.
 	Reach string `since:"5"`

@@ -65,7 +65,7 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 // Correction maps the ID of an XEP-0308 correction to that of the original message. In a later
 // correction or retraction, some XMPP clients refer to the original and others to the correction.
 type Correction struct {
-	Account string
+	Account string `departure:"own"`
 	Chat    uint64 // chat or ticket number
 	Hash    string // of the correction's id
 	ID      string // client-generated ID of the original message

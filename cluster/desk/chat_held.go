@@ -12,7 +12,7 @@ import (
 // author's next line or held text displaces it. Displaced texts are numbered and can be sent only by
 // number, so that a request to send the current one never sends an abandoned one.
 type HeldText struct {
-	Account string
+	Account string `departure:"own"`
 	Chat    uint64
 	ID      string
 	Text    string `text:"words"`

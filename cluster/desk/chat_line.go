@@ -29,7 +29,7 @@ type Line struct {
 	Seq  uint64 // seq of its LinePosted event
 	At   Time
 	From From
-	By   string // account, for staff lines
+	By   string `departure:"history"` // account, for staff lines
 	Kind LineKind
 	ID   string // client-generated ID
 	Text string `text:"words"`
@@ -242,7 +242,7 @@ func (s *state) reopenChat(chat *Chat) Reply {
 // resend remembers a line by its content, so that a client that repeats it after a broken
 // connection doesn't post it twice.
 type resend struct {
-	Account string
+	Account string `departure:"own"`
 	Hash    string
 	Session string
 	Reply   Reply

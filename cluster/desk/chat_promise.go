@@ -11,7 +11,7 @@ import (
 // Promise is a commitment that staff will attend to a patron by a certain time. It moves with the
 // chat: it has no holder while the chat is back in the queue, and the next owner inherits it.
 type Promise struct {
-	By       string // account; "" = no holder, or no promise
+	By       string `departure:"history"` // account; "" = no holder, or no promise
 	Until    Time   // 0 = there is no promise
 	Reminded bool
 	Replied  bool `since:"7"` // staff have replied since, so it ends without an apology

@@ -15,7 +15,7 @@ const (
 
 // Undo is the last action on a chat that can be undone.
 type Undo struct {
-	By   string
+	By   string `departure:"history"`
 	What string
 	At   Time
 	Tags []string `text:"item,4"` // the tags that it added

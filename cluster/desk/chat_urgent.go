@@ -15,12 +15,12 @@ import (
 // queue.
 type UrgentChat struct {
 	Chat uint64
-	Why  string `text:"words"` // as staff described it
-	By   string // account
+	Why  string `text:"words"`        // as staff described it
+	By   string `departure:"history"` // account
 	At   Time
 
-	Answered []string `since:"4"` // accounts, in the order in which they answered
-	Involved []string `since:"5"` // accounts that called for help or have taken part since
+	Answered []string `since:"4" departure:"history"` // accounts, in the order in which they answered
+	Involved []string `since:"5" departure:"history"` // accounts that called for help or have taken part since
 }
 
 func (u *UrgentChat) table() Table { return "urgent" }

@@ -23,7 +23,7 @@ type waitCounts [len(waitBuckets) + 1]uint64
 // waitHour is a department's wait histogram for one hour. Hours without waits have no record, so
 // the days that have records are the department's open days.
 type waitHour struct {
-	Department string
+	Department string `departure:"history"`
 	Hour       uint64 // since the epoch
 	Counts     waitCounts
 }
@@ -39,7 +39,7 @@ type firstWait struct {
 
 	// When and where the wait ended, which identifies the waitHour that counts it.
 	At         Time   `since:"6"`
-	Department string `since:"6"`
+	Department string `since:"6" departure:"history"`
 }
 
 func (w *firstWait) table() Table { return "first-wait" }

@@ -12,15 +12,15 @@ import (
 
 // Department is a part of the library that answers chats and tickets.
 type Department struct {
-	ID         string   // slug
+	ID         string   `departure:"own"` // slug
 	Name       string   // shown to staff
-	AnsweredBy []string // departments whose staff answer here too
+	AnsweredBy []string `departure:"skip"` // departments whose staff answer here too
 	Tags       []string // allowed tags; none = any
 	Untagged   bool     // chats can be closed without a tag
 	TimeZone   string   // IANA name, for opening hours and the rota
 	Hours      []Opening
 	Default    bool           // see ensureOneDefault
-	Backups    []string       // fallback for unclaimed chats: accounts, and departments as "#id"
+	Backups    []string       `departure:"skip"` // fallback for unclaimed chats: accounts, and departments as "#id"
 	Fields     []ClosingField // custom fields that staff fill in
 	Retention  uint64         // days after a chat's end until names and addresses are masked; 0 = 90
 	NoStore    bool           // lines live until 30 minutes after the chat's end, and are never indexed

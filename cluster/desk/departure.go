@@ -21,8 +21,8 @@ import "slices"
 // formerMember records that an account was removed from a department. It tells a person who has left
 // from an outside specialist, whom a form route may name on purpose.
 type formerMember struct {
-	Department string
-	Account    string
+	Department string `departure:"history"`
+	Account    string `departure:"history"`
 }
 
 func (m *formerMember) table() Table { return "former-member" }

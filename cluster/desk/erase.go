@@ -37,11 +37,11 @@ type Erasure struct {
 	ID     uint64
 	Kind   ErasureKind
 	Number uint64 // of the chat or the ticket
-	By     string // account; "" = an admin using the CLI
+	By     string `departure:"history"` // account; "" = an admin using the CLI
 	At     Time
 	Done   Time // when the last record was erased; 0 = in progress
 	Tally  ErasureTally
-	Staff  []string     // accounts whose clients had received erased lines
+	Staff  []string     `departure:"history"` // accounts whose clients had received erased lines
 	Nodes  []ErasedNode // the cluster's members at Done
 }
 

@@ -31,7 +31,7 @@ const (
 type Error struct {
 	Code  Code
 	Field string // the part of the command that is wrong
-	Staff string // account of a colleague who is involved
+	Staff string `departure:"history"` // account of a colleague who is involved
 	At    Time   // time of the conflicting action
 	Chat  uint64 // the chat, if it isn't the one in the command
 	Line  uint64 // number of the line

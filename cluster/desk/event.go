@@ -125,8 +125,8 @@ const (
 // Audience lists who may see an event. It is fixed when the event is emitted.
 type Audience struct {
 	Patron      bool     // the patron of Event.Chat
-	Staff       []string // accounts
-	Departments []string // everyone in these departments
+	Staff       []string `departure:"history"` // accounts
+	Departments []string `departure:"history"` // everyone in these departments
 }
 
 // Event is a committed change. It never contains message text; subscribers look that up by Chat and
@@ -137,12 +137,12 @@ type Event struct {
 	Kind       EventKind
 	Chat       uint64
 	Line       uint64
-	Department string
-	Staff      string
-	To         string
+	Department string `departure:"history"`
+	Staff      string `departure:"history"`
+	To         string `departure:"history"`
 	Session    string
 	Node       string
-	Value      string
+	Value      string `departure:"history"`
 	Ref        uint64
 	N          uint64
 	Audience   Audience

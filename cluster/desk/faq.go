@@ -28,7 +28,7 @@ type FAQ struct {
 	Topics   []string
 	Language string // BCP 47; "" = the desk's language
 	State    FAQState
-	By       string // who changed it last
+	By       string `departure:"history"` // who changed it last
 	Made     Time
 	Updated  Time
 	Up       uint64 // "helpful" votes
@@ -37,9 +37,9 @@ type FAQ struct {
 
 	Library string `since:"4"` // the owning library; "" = shared
 
-	Owner     string `since:"7"` // the account that keeps it up to date; "" = none
-	ReviewDue Time   `since:"7"` // 0 = not set
-	Reminded  bool   `since:"7"` // the review reminder was requested; set by Apply
+	Owner     string `since:"7" departure:"skip"` // the account that keeps it up to date; "" = none
+	ReviewDue Time   `since:"7"`                  // 0 = not set
+	Reminded  bool   `since:"7"`                  // the review reminder was requested; set by Apply
 
 	// Its origin in the system that it was imported from.
 	OldID  string          `since:"7"`

@@ -15,9 +15,9 @@ const undoBatchSize = 200
 type faqBefore struct {
 	Import  string
 	Slug    string
-	Was     FAQ  // zero if the FAQ didn't exist
-	Left    Time // FAQ.Updated after the import
-	By      string
+	Was     FAQ    // zero if the FAQ didn't exist
+	Left    Time   // FAQ.Updated after the import
+	By      string `departure:"history"`
 	Expires Time
 }
 

@@ -28,7 +28,7 @@ type FAQProposal struct {
 	Number   uint64 // of the chat or ticket
 	Question string `text:"words"`
 	Answer   string `text:"words"`
-	By       string
+	By       string `departure:"history"`
 	At       Time
 }
 

@@ -36,7 +36,7 @@ type Wording struct {
 	Last    Time
 	State   WordingState
 	Text    string // the wording added to the FAQ
-	By      string // who added or dismissed it
+	By      string `departure:"history"` // who added or dismissed it
 	At      Time   // when it was proposed
 	Settled Time   // when it was added or dismissed
 

@@ -34,7 +34,7 @@ type File struct {
 	Name    string `text:"words"` // the sender's file name, sanitised by FileName
 	Type    string // media type from the sender, without parameters
 	Size    uint64 // bytes
-	Owner   string // account that uploaded it; "" = the patron
+	Owner   string `departure:"history"` // account that uploaded it; "" = the patron
 	Chat    uint64 // 0 = not sent in a chat
 	Line    uint64 // its line in the chat
 	At      Time

@@ -17,7 +17,7 @@ const (
 // FixedLines holds a staff member's chat slots: a few fixed JIDs that successive chats reuse,
 // instead of one JID per chat.
 type FixedLines struct {
-	Account string
+	Account string    `departure:"own"`
 	On      bool      // newly claimed chats get a slot
 	Uses    []LineUse // in chronological order
 

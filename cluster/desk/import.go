@@ -54,7 +54,7 @@ type Import struct {
 	Departments []Field // maps the file's departments to the desk's; the name "" is the fallback
 	DayFirst    bool    // how to read ambiguous dates
 	MonthFirst  bool
-	By          string // account that uploaded the file; "" = an administrator
+	By          string `departure:"history"` // account that uploaded the file; "" = an administrator
 	At          Time
 	State       ImportState
 	First       uint64 // number of the first conversation

@@ -11,11 +11,11 @@ import (
 type importItem struct {
 	Import  string
 	Kind    ImportKind // ImportedStaff or ImportedReplies
-	Owner   string     // owner of the reply; "" = shared
-	Name    string     // account of the person, or name of the reply
+	Owner   string     `departure:"history"` // owner of the reply; "" = shared
+	Name    string     `departure:"history"` // account of the person, or name of the reply
 	Was     string     // text of the reply before; "" = it didn't exist
 	Left    []byte     // SHA-256 of the record after the import
-	By      string
+	By      string     `departure:"history"`
 	At      Time
 	Expires Time
 }

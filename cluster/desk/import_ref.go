@@ -50,7 +50,7 @@ func (r Reader) JoinsImports() bool { return featureImportJoins.enabledAt(Featur
 type importOrigin struct {
 	Number     uint64
 	Ticket     bool
-	Department string // that it was imported into
+	Department string `departure:"history"` // that it was imported into
 	Opened     Time
 	Refs       []SourceRef
 }

@@ -17,21 +17,21 @@ import (
 type Library struct {
 	ID          string   // slug
 	Name        string   // shown to patrons
-	Departments []string // each belongs to one library at most
+	Departments []string `departure:"skip"` // each belongs to one library at most
 	Color       string   // for patron pages, such as "#7a1f3d"; "" = the desk's colour
 	URL         string   // its website, as CleanWebAddress returns it; "" = none
 	RingBackup  uint64   // seconds; overrides ClockRingBackup unless 0
 
 	Card          string // the library profile for staff, in Markdown: hours, fees, guest access, contacts
 	CardConfirmed Time   // when the profile was last edited or confirmed; 0 = no profile
-	CardBy        string // the account that did so; "" = an admin using the CLI
+	CardBy        string `departure:"history"` // the account that did so; "" = an admin using the CLI
 
 	Helpline string `since:"5"` // crisis helpline for its patrons; "" = HelplineSetting
 
-	Contacts      []string `since:"5"` // its contacts for urgent chats; see contactsFor
-	Synonyms      string   `since:"5"` // in addition to the desk's; same format as SetSynonyms
-	NamesPartners bool     `since:"5"` // show patrons which library a partner works for
-	Left          Time     `since:"5"` // when it was removed; the record stays for isolation and statistics
+	Contacts      []string `since:"5" departure:"skip"` // its contacts for urgent chats; see contactsFor
+	Synonyms      string   `since:"5"`                  // in addition to the desk's; same format as SetSynonyms
+	NamesPartners bool     `since:"5"`                  // show patrons which library a partner works for
+	Left          Time     `since:"5"`                  // when it was removed; the record stays for isolation and statistics
 }
 
 // The limits of a library.

@@ -27,7 +27,7 @@ const (
 type MailAccount struct {
 	ID          string   // immutable slug
 	Address     string   // the From address; at Microsoft also the mailbox to read
-	Departments []string // departments served; empty = all that have no account of their own
+	Departments []string `departure:"redirect"` // departments served; empty = all that have no account of their own
 	Provider    string   // ProviderMicrosoft or ProviderGoogle; "" = another server
 	Server      string   // SMTP host:port
 	TLS         string   // "starttls", "tls" or "none"

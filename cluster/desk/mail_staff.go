@@ -6,7 +6,7 @@ package desk
 // reply addresses. Turning the option off and on again changes it, so that replies to earlier
 // notifications no longer reach patrons.
 type StaffMail struct {
-	Account string
+	Account string `departure:"own"`
 	Number  uint64
 	At      Time
 }

@@ -20,10 +20,10 @@ const (
 // StaffNotice is a staff notification that the leader's bridge has yet to compose.
 type StaffNotice struct {
 	Ticket  uint64
-	Account string
+	Account string `departure:"own"`
 	Kind    StaffNoticeKind
 	Entry   uint64 // the first patron message covered, or the note for a refused reply; 0 = none
-	By      string // the account that assigned the ticket
+	By      string `departure:"history"` // the account that assigned the ticket
 	Why     NotSentReason
 	At      Time
 	Seen    uint64 `since:"4"` // for NotSentNewer: the last seq that they had seen

@@ -39,7 +39,7 @@ type PatronList struct {
 	Count uint64 // number of people
 	Size  uint64 // bytes
 	At    Time   // when it was imported
-	By    string // account, or the administrator's name
+	By    string `departure:"history"` // account, or the administrator's name
 
 	Library string `since:"5"` // owning library; "" = the whole desk
 }

@@ -140,7 +140,7 @@ func (x *IngestMail) queuePolicy(src Source) queuePolicy {
 
 // overdueWatch is a ticket in a queue that has not been reported as overdue yet.
 type overdueWatch struct {
-	Department string
+	Department string `departure:"own"`
 	Ticket     uint64
 }
 

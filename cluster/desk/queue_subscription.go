@@ -7,8 +7,8 @@ import "slices"
 // queueSubscription records that a staff member is emailed about a department's unassigned tickets.
 // Any subscription also covers their own tickets, in all departments.
 type queueSubscription struct {
-	Department string
-	Account    string
+	Department string `departure:"skip"`
+	Account    string `departure:"skip"`
 }
 
 func (q *queueSubscription) table() Table { return "queue-subscription" }
@@ -78,8 +78,8 @@ func (r Reader) QueueChoices(account string) (choices []QueueChoice) {
 
 // QueueRecipient receives queue notifications. Exactly one field is set.
 type QueueRecipient struct {
-	Account string
-	Team    string // the department whose TeamEmail it is
+	Account string `departure:"own"`
+	Team    string `departure:"own"` // the department whose TeamEmail it is
 }
 
 func (to QueueRecipient) key() key { return departmentKey(to.Team).word(to.Account) }

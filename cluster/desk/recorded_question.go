@@ -81,15 +81,15 @@ const (
 // or by phone. It holds no patron data and no free text, and is kept indefinitely.
 type RecordedQuestion struct {
 	ID           string
-	Department   string
-	At           Time // when it was asked
+	Department   string `departure:"history"`
+	At           Time   // when it was asked
 	Channel      Channel
 	Tag          string  `text:"words"` // its topic; "" = none
 	Location     string  `text:"words"` // "" = none
 	Fields       []Field // multiple-choice fields only
 	Spent        TimeSpent
 	Consultation bool   // an appointment, as opposed to a reference transaction
-	By           string // account; "" = unknown
+	By           string `departure:"history"` // account; "" = unknown
 	Recorded     Time
 	Ticket       uint64 // the ticket that follows it up, if any
 	Import       string // the import that added it, if any

@@ -19,9 +19,9 @@ const auditQuestions = "recorded questions"
 // QuestionImport is an import of recorded questions that can still be undone.
 type QuestionImport struct {
 	ID         string
-	Department string
+	Department string `departure:"history"`
 	Count      uint64
-	By         string // account; "" = an administrator
+	By         string `departure:"history"` // account; "" = an administrator
 	At         Time
 	Expires    Time
 }

@@ -12,10 +12,10 @@ const (
 
 // Room is a department's group chat (MUC) for staff. The record is created on the first join.
 type Room struct {
-	Department string
+	Department string `departure:"own"`
 	Secret     []byte // key for deriving occupant IDs
 	Subject    string `text:"words"`
-	By         string // account that set the subject; "" = never set
+	By         string `departure:"history"` // account that set the subject; "" = never set
 	At         Time   // when the subject was set
 }
 
@@ -24,9 +24,9 @@ func (x *Room) key() key     { return departmentKey(x.Department) }
 
 // Occupant is a session in a room. It leaves when the session ends.
 type Occupant struct {
-	Department string
+	Department string `departure:"own"`
 	Session    string
-	Account    string
+	Account    string `departure:"own"`
 }
 
 func (x *Occupant) table() Table { return "occupant" }

@@ -4,10 +4,10 @@ package desk
 
 // RoomMessage is a message by a member of staff in the room of a department.
 type RoomMessage struct {
-	Department string
+	Department string `departure:"history"`
 	Seq        uint64 // sequence number of its event
 	At         Time
-	From       string // account
+	From       string `departure:"history"` // account
 	ID         string // message ID chosen by the client
 	Body       string `text:"words"`
 	XML        string `text:"words"` // the message without its body, as the sender's XMPP client wrote it

@@ -24,7 +24,7 @@ func (d Day) week() Day { return (d + 3) / 7 }
 
 // Shift is a recurring or single entry of a department's rota, in the department's time zone.
 type Shift struct {
-	Staff  string
+	Staff  string `departure:"skip"`
 	Place  string // where, such as "Booking desk"; may be ""
 	Days   uint8  // weekdays, bit 0 = Sunday; 0 = repeat by days, counted from First
 	Every  uint16 // interval in weeks, or in days if Days is 0; at least 1
@@ -73,9 +73,9 @@ func (s *Shift) check() error {
 // It applies from the day of its first shift to that of its last. Outside that range, or if it has
 // no shifts, all of the department's staff are on shift during opening hours.
 type Rota struct {
-	Department string
+	Department string `departure:"own"`
 	Version    uint64 // number of changes
-	By         string // who changed it last; "" = the administrator
+	By         string `departure:"history"` // who changed it last; "" = the administrator
 	At         Time
 	Shifts     []Shift
 }

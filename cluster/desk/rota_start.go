@@ -23,8 +23,8 @@ const maxGrace = 24 * time.Hour
 // RotaGrace lists the staff who stay on duty without a shift after a department's first rota has
 // begun, and for how long.
 type RotaGrace struct {
-	Department string
-	Staff      []string
+	Department string   `departure:"own"`
+	Staff      []string `departure:"skip"`
 	Interval
 }
 

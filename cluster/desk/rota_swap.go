@@ -7,7 +7,7 @@ import "slices"
 // DatedShift is one occurrence of a shift. From is in minutes after midnight, and Interval is the
 // absolute time. Package rota computes them.
 type DatedShift struct {
-	Staff string
+	Staff string `departure:"skip"`
 	Day   Day
 	From  uint16
 	Interval
@@ -15,9 +15,9 @@ type DatedShift struct {
 
 // ShiftOffer asks a colleague to take a shift. It lapses when the shift begins.
 type ShiftOffer struct {
-	Department string
+	Department string `departure:"own"`
 	Give       DatedShift
-	To         string     // account
+	To         string     `departure:"skip"` // account
 	Want       DatedShift // the colleague's shift in return; Staff "" = none
 }
 

@@ -10,7 +10,10 @@ import (
 )
 
 // Setting is a desk-wide setting. The names are in setting_table.go.
-type Setting struct{ Name, Value string }
+type Setting struct {
+	Name  string
+	Value string `departure:"skip"`
+}
 
 func (x *Setting) table() Table { return "setting" }
 func (x *Setting) key() key     { return key(x.Name) }

@@ -51,7 +51,7 @@ type SMSSettings struct {
 	Number     string // as ParsePhone returns it
 	Display    string // as patrons see it
 	Gateway    SMSGateway
-	Department string
+	Department string `departure:"redirect"`
 	URL        string // of the gateway's API; "" = Twilio's
 	User       string // Twilio's account SID, or Kannel's sendsms user
 	DailyCap   uint64 // outgoing texts per UTC day
@@ -91,7 +91,10 @@ func (n *SMSNumber) SentToday(now Time) uint64 {
 func (n *SMSNumber) CapReached(now Time) bool { return n.SentToday(now) >= n.Settings.DailyCap }
 
 // SMSRoute is the number that a patron texted, and the department that it belonged to then.
-type SMSRoute struct{ Number, Department string }
+type SMSRoute struct {
+	Number     string
+	Department string `departure:"history"`
+}
 
 // smsNumberOf returns the number that carries a ticket's texts. It returns nil if the number was
 // removed or now belongs to another library, which would get the patron's answers.

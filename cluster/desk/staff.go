@@ -36,11 +36,11 @@ func ParseRole(word string) Role {
 
 // Staff is a member of staff.
 type Staff struct {
-	Account     string // username; the localpart of their JID
+	Account     string `departure:"own"` // username; the localpart of their JID
 	Name        string // shown to colleagues
 	PublicName  string // shown to patrons
 	Role        Role
-	Departments []string
+	Departments []string `departure:"skip"`
 	Disabled    bool
 	Email       string
 	Limit       uint64 // maximum concurrent chats, excluding those of silent patrons; 0 = no limit
@@ -206,7 +206,7 @@ func (s *state) disableStaff(p *Staff) Reply {
 
 // Device is a device password. It holds the keys that SCRAM needs (RFC 5802), never the password itself.
 type Device struct {
-	Account    string
+	Account    string `departure:"own"`
 	Name       string
 	Salt       []byte // one salt for all devices of an account, so that SCRAM can try each
 	Iterations uint32

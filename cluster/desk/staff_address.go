@@ -35,7 +35,7 @@ const (
 
 // StaffAddress is a staff member's JID on the library's own XMPP server.
 type StaffAddress struct {
-	Account      string
+	Account      string `departure:"own"`
 	Address      string // bare JID; "" = the username at the configured domain
 	Subscription Subscription
 

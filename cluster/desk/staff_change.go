@@ -30,7 +30,7 @@ const CalendarNamespace = "urn:refdesk:calendar"
 type AccountChange struct {
 	Kind  ChangeKind
 	Value string
-	By    string // account that made it; "" = the CLI, a link, a provider or a directory
+	By    string `departure:"history"` // account that made it; "" = the CLI, a link, a provider or a directory
 	At    Time
 }
 

@@ -12,7 +12,7 @@ import (
 // ChangeNotice notifies an account's owner of changes to it. It is pending until the leader's mail
 // bridge composes the email, and then backs that email's "That wasn't me" link.
 type ChangeNotice struct {
-	Account string
+	Account string `departure:"own"`
 	To      string // email address
 	Hash    string // hex SHA-256 of the link's token; "" while pending
 	Changes []AccountChange

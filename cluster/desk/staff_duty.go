@@ -19,7 +19,7 @@ const (
 
 // Duty holds a staff member's manual override and current duty state.
 type Duty struct {
-	Account string
+	Account string    `departure:"own"`
 	Word    DutyState // override: DutyOn, DutyOff, or "" to follow the calendar
 	Until   Time      // when the override expires; 0 = at their next !on or !off
 	State   DutyState // "" = never connected

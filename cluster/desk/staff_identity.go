@@ -13,13 +13,13 @@ import (
 type Identity struct {
 	Issuer  string // URL of the provider or directory
 	Subject string // the issuer's id for the person, which never changes and is never reused
-	Account string
-	Missing bool // the account was disabled because the issuer no longer lists or admits its owner
+	Account string `departure:"own"`
+	Missing bool   // the account was disabled because the issuer no longer lists or admits its owner
 
-	ByHand bool         `since:"4"` // an admin created the account, and no group has given it a role
-	Came   Time         `since:"4"` // time of the last sign-in at the issuer, admitted or not; 0 = unknown
-	Ended  SignInResult `since:"4"` // result of that sign-in
-	Login  string       `since:"4"` // username at the issuer
+	ByHand bool         `since:"4"`                 // an admin created the account, and no group has given it a role
+	Came   Time         `since:"4"`                 // time of the last sign-in at the issuer, admitted or not; 0 = unknown
+	Ended  SignInResult `since:"4"`                 // result of that sign-in
+	Login  string       `since:"4" departure:"own"` // username at the issuer
 
 	Refused  bool `since:"8"` // the last sign-in was refused because of its groups
 	IdleFrom Time `since:"8"` // start of the idle period; 0 = DisableIdle has yet to start it

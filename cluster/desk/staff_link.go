@@ -23,8 +23,8 @@ const (
 type Link struct {
 	Hash    string // hex SHA-256 of the token
 	Kind    LinkKind
-	Account string
-	By      string // account that created it; "" = the account itself or the administrator
+	Account string `departure:"own"`
+	By      string `departure:"history"` // account that created it; "" = the account itself or the administrator
 	Made    Time
 	Expires Time
 	Used    Time // 0 = not yet

@@ -7,8 +7,8 @@ type Message struct {
 	Number uint64
 	Seq    uint64
 	At     Time
-	From   string // account
-	To     string // account
+	From   string `departure:"history"` // account
+	To     string `departure:"history"` // account
 	ID     string // message ID chosen by the client
 	Body   string `text:"words"`
 }
@@ -83,7 +83,7 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
 // AccountData is something that an XMPP client stores on its server: roster, private XML, vCard,
 // PEP item, blocklist.
 type AccountData struct {
-	Account   string
+	Account   string `departure:"own"`
 	Namespace string
 	Item      string
 	Data      []byte `text:"words"`
@@ -136,7 +136,7 @@ func (x *SetAccountData) apply(s *state) (Reply, error) {
 // position is an account's read cursor: the highest event sequence number that any of its clients
 // has acknowledged.
 type position struct {
-	Account string
+	Account string `departure:"own"`
 	Seq     uint64
 }
 

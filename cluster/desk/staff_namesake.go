@@ -60,11 +60,14 @@ func directoryIdentities(src Source, account, subject string) []*Identity {
 // Namesake is a conflict: a user of a directory or provider who resembles an account, usually by
 // username or email address, and may or may not be its owner.
 type Namesake struct {
-	Account, Subject   string
-	Issuer             string
-	Login, Name, Email string // from the issuer
-	Joined             Time   // when it was linked without confirmation; 0 = not linked
-	Separated          bool   // an admin decided that it is a different person
+	Account   string `departure:"own"`
+	Subject   string
+	Issuer    string
+	Login     string `departure:"own"` // from the issuer
+	Name      string // from the issuer
+	Email     string // from the issuer
+	Joined    Time   // when it was linked without confirmation; 0 = not linked
+	Separated bool   // an admin decided that it is a different person
 
 	Unverified bool `since:"8"` // the provider has not verified Email
 	Expires    Time `since:"8"` // when an undecided conflict is dropped; 0 for a directory, whose sync does that

@@ -7,7 +7,7 @@ import "strings"
 // WebPassword is an account's password for the staff pages, as an argon2id hash in PHC format. XMPP
 // uses device passwords instead.
 type WebPassword struct {
-	Account string
+	Account string `departure:"own"`
 	PHC     string
 	Changed Time
 }

@@ -13,7 +13,7 @@ const FieldSignature = "signature"
 // staffSignature is a staff member's own email signature. It is not part of Staff, which admins,
 // imports and identity providers replace as a whole.
 type staffSignature struct {
-	Account string
+	Account string `departure:"own"`
 	Text    string
 }
 

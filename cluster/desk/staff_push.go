@@ -21,7 +21,7 @@ func (k *PushKey) key() key     { return key("") }
 // PushBrowser is a Web Push subscription, through which chats ring in a closed browser.
 type PushBrowser struct {
 	ID      string // hex SHA-256 of the push endpoint URL
-	Account string
+	Account string `departure:"own"`
 	Session string // hash of the web session in which it was last seen
 	Sealed  []byte // endpoint and browser keys, sealed with a key derived from the desk key
 	Expires Time   // extended whenever the browser loads a staff page

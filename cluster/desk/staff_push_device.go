@@ -20,7 +20,7 @@ const defaultPushDomains = "eu.prod.push.monal-im.org"
 
 // PushDevice is an XMPP client's push registration. A device password has at most one.
 type PushDevice struct {
-	Account string
+	Account string `departure:"own"`
 	Device  string // name of the device password
 	Domain  string // of the push service
 	Sealed  []byte // the service's JID, node and publish options

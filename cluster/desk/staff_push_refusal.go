@@ -14,7 +14,7 @@ const pushRefusalTTL = 7 * 24 * time.Hour
 
 // PushRefusal records that a device last asked for a push service that is not allowed.
 type PushRefusal struct {
-	Account string
+	Account string `departure:"own"`
 	Device  string
 	Domain  string
 	Expires Time

@@ -9,7 +9,7 @@ import (
 
 // SecondFactor holds an account's TOTP (RFC 6238) credentials for the staff pages.
 type SecondFactor struct {
-	Account  string
+	Account  string   `departure:"own"`
 	Secret   []byte   // sealed; the front ends decrypt it
 	Recovery []string // hashes of the unused recovery codes
 	Step     uint64   // last TOTP time step used; codes up to and including it are rejected

@@ -26,7 +26,7 @@ const WebFrontEnd = "web"
 // Session is a connection of a member of staff: an XMPP stream or a staff page.
 type Session struct {
 	ID       string
-	Account  string
+	Account  string `departure:"own"`
 	FrontEnd string // "xmpp" or WebFrontEnd
 	Node     string
 	Resource string

@@ -12,7 +12,7 @@ import (
 type SignInReport struct {
 	Issuer, Subject string
 	At              Time
-	Account         string   // "" = not admitted
+	Account         string   `departure:"history"` // "" = not admitted
 	Claims          []string // names of the claims received
 	Groups          []string
 	More            uint64      // number of groups omitted from Groups because of the limit

@@ -11,7 +11,7 @@ import (
 // WebSession is a sign-in to the staff pages. The desk only stores the hash of its cookie.
 type WebSession struct {
 	Hash    string // hex SHA-256 of the cookie
-	Account string
+	Account string `departure:"own"`
 	Opened  Time
 	Expires Time // extended by use
 

@@ -45,7 +45,7 @@ func NodeActor(id string) Actor { return Actor{Kind: NodeKind, ID: id} }
 // Commands with the zero Key aren't recorded.
 type Key struct {
 	Kind      string // "patron", "stanza", "web", "mail", "admin"
-	Principal string // token hash; stream-management id; web session; mailbox group; admin run
+	Principal string `departure:"history"` // token hash; stream-management id; web session; mailbox group; admin run
 	ID        string // the sender's own id, at most 64 bytes; for stanzas StanzaID(n)
 }
 
@@ -79,9 +79,9 @@ type Reply struct {
 	Chat   uint64 // the chat concerned
 	Line   uint64 // number of the line within its chat
 	At     Time   // when the command was first applied
-	Value  string // command-specific, e.g. a session's resource, or "masked" for a removed card number
-	Staff  string // the colleague concerned, such as the one a transfer was offered to
-	Again  bool   `desk:"-"` // replayed for a repeated idempotency key; nothing was applied
+	Value  string `departure:"history"` // command-specific, e.g. a session's resource, or "masked" for a removed card number
+	Staff  string `departure:"history"` // the colleague concerned, such as the one a transfer was offered to
+	Again  bool   `desk:"-"`            // replayed for a repeated idempotency key; nothing was applied
 	Opened bool   // OpenChat only: a new chat was opened instead of continuing one
 	Ticket uint64 // the ticket concerned
 	Entry  uint64 // number of the entry within its ticket

@@ -28,7 +28,7 @@ func ticketStates() []TicketState {
 // Ticket is a question that is answered by email or SMS. Tickets and chats share one number sequence.
 type Ticket struct {
 	Number     uint64
-	Department string
+	Department string `departure:"warn"`
 	State      TicketState
 	Subject    string         `text:"words"`
 	Name       string         `text:"name"`    // requester's name, as given
@@ -38,13 +38,13 @@ type Ticket struct {
 	Listed     []string       `text:"address" since:"4"` // participants who get replies only if selected
 	Others     []OtherAddress `since:"5"`                // other addresses in the requester's emails; staff can select them
 	Locale     string
-	Assignee   string   // account
+	Assignee   string   `departure:"release"` // account
 	Chat       uint64   // the chat it came from
 	Tags       []string `text:"item,4"`
 	Merged     uint64   // the ticket that this one was merged into
 	Links      []uint64 // related tickets
-	Failed     []string `text:"address"` // addresses that mail could not be delivered to
-	By         string   // account that opened it for the patron
+	Failed     []string `text:"address"`      // addresses that mail could not be delivered to
+	By         string   `departure:"history"` // account that opened it for the patron
 	Opened     Time
 	Updated    Time   // last entry or change
 	ClosedAt   Time   // reset to 0 when retention masks the ticket
@@ -61,19 +61,19 @@ type Ticket struct {
 	NoAnswer     uint64       `since:"4"` // number of the latest "no answer needed" entry
 	OpenFor      []OpenReason `since:"8"`
 
-	PostponedUntil Time   `since:"4"` // end of the snooze; 0 = not snoozed
-	PostponedBy    string `since:"4"` // account
-	Back           bool   `since:"4"` // returned from a snooze and not handled since
+	PostponedUntil Time   `since:"4"`                  // end of the snooze; 0 = not snoozed
+	PostponedBy    string `since:"4" departure:"skip"` // account
+	Back           bool   `since:"4"`                  // returned from a snooze and not handled since
 	Spam           bool   `since:"4"`
 
-	KeptFor  string `since:"5"` // out-of-office owner for whom Assignee or the department is covering
-	StandsIn bool   `since:"5"` // created automatically, while the patron may still return to the chat; see promised
-	Missed   bool   `since:"6"` // its chat had ended without an answer
+	KeptFor  string `since:"5" departure:"skip"` // out-of-office owner for whom Assignee or the department is covering
+	StandsIn bool   `since:"5"`                  // created automatically, while the patron may still return to the chat; see promised
+	Missed   bool   `since:"6"`                  // its chat had ended without an answer
 
-	With string `since:"5"` // partner department asked to answer it, with the same access as Department
+	With string `since:"5" departure:"warn"` // partner department asked to answer it, with the same access as Department
 
-	HandedOverBy   string `since:"7"` // account whose replies leave it open; see ticket_hand_over.go
-	HandedOverFrom string `since:"7"` // its queue before the last hand-over
+	HandedOverBy   string `since:"7" departure:"history"` // account whose replies leave it open; see ticket_hand_over.go
+	HandedOverFrom string `since:"7" departure:"history"` // its queue before the last hand-over
 
 	// Kept for statistics; see ticketSummary.
 	Channel     Channel `since:"6"`

@@ -27,7 +27,7 @@ const MaxAbsence = 366 * 24 * time.Hour
 // Absence holds a staff member's out-of-office settings.
 type Absence struct {
 	Until  Time   // return date; 0 = not set
-	Deputy string // account that covers for them, also on rota days off; "" = their department
+	Deputy string `departure:"skip"` // account that covers for them, also on rota days off; "" = their department
 }
 
 // SetAbsence sets the actor's return date and deputy. Tickets that need a reply are reassigned

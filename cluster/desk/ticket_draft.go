@@ -13,7 +13,7 @@ import (
 // There is at most one per account and ticket. It is private, but colleagues see that its owner is
 // writing. It has no text while they type the first line in an XMPP client.
 type Draft struct {
-	Account string
+	Account string `departure:"own"`
 	Ticket  uint64
 	Lines   []string `text:"words"`
 	At      Time     // of the last change

@@ -12,7 +12,7 @@ const (
 
 // NewTicketDraft is an account's unfinished Create ticket form.
 type NewTicketDraft struct {
-	Account string
+	Account string   `departure:"own"`
 	Fields  []Field  // by the form's own names
 	Files   []string // IDs of the account's uploads
 	Expires Time

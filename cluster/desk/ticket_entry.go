@@ -66,9 +66,9 @@ type TicketEntry struct {
 	At         Time
 	Kind       EntryKind
 	From       From
-	By         string // account, when staff wrote or typed it
-	Name       string `text:"name"`    // sender's display name; untrusted
-	Email      string `text:"address"` // sender's address
+	By         string `departure:"history"` // account, when staff wrote or typed it
+	Name       string `text:"name"`         // sender's display name; untrusted
+	Email      string `text:"address"`      // sender's address
 	Text       string `text:"words"`
 	Truncated  bool   // the rest of the text is in Blob
 	Blob       string // hash of the raw email
@@ -111,7 +111,7 @@ type TicketEntry struct {
 	Formatted      bool   `since:"7"` // Text has markup for bold, links and lists; otherwise it is literal
 	RemotePictures uint64 `since:"7"` // IngestMail.RemotePictures
 
-	Target string `since:"7"` // the account or department of a hand-over; see AssignedToStaff
+	Target string `since:"7" departure:"history"` // the account or department of a hand-over; see AssignedToStaff
 
 	Settled []OpenReason `since:"8"` // reasons that this reply ended; they return if it is withdrawn
 

@@ -10,15 +10,15 @@ import (
 // PendingTicket is a ticket that will be opened when the patron of a chat gives an address.
 type PendingTicket struct {
 	Chat       uint64
-	Department string // "" = the chat's
+	Department string `departure:"redirect"` // "" = the chat's
 	Subject    string `text:"words"`
-	By         string // account
+	By         string `departure:"history"` // account
 	At         Time
 
 	For      TicketFor `since:"6"`
-	Assignee string    `since:"6"` // account; overrides For
-	Lapsed   bool      `since:"6"` // the widget no longer asks for the address, but staff can still add it
-	Waived   bool      `since:"6"` // staff have dismissed the chat or followed it up in another way
+	Assignee string    `since:"6" departure:"skip"` // account; overrides For
+	Lapsed   bool      `since:"6"`                  // the widget no longer asks for the address, but staff can still add it
+	Waived   bool      `since:"6"`                  // staff have dismissed the chat or followed it up in another way
 }
 
 func (p *PendingTicket) table() Table { return "pending-ticket" }

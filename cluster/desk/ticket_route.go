@@ -22,8 +22,8 @@ const (
 // change nothing.
 type OptionRoute struct {
 	Option     string
-	Department string // in the same library
-	Assignee   string // account
+	Department string `departure:"skip"` // in the same library
+	Assignee   string `departure:"skip"` // account
 	Tag        string
 }
 

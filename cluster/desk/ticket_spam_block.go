@@ -20,8 +20,8 @@ type spammer struct {
 	Ticket  uint64
 	Last    Time // spammerTTL before the block ends; for email, the time of the last one
 
-	Department string `since:"8"` // "" in older blocks, which apply to the department of Ticket
-	Form       bool   `since:"8"` // it blocks form posts instead of email
+	Department string `since:"8" departure:"own"` // "" in older blocks, which apply to the department of Ticket
+	Form       bool   `since:"8"`                 // it blocks form posts instead of email
 }
 
 func (m *spammer) table() Table     { return "spammer" }

@@ -21,7 +21,13 @@ type ticketValues struct {
 	Listed    []string `text:"address"`
 }
 
-type ownerValues struct{ Assignee, KeptFor, HandedOverBy, Department, With string }
+type ownerValues struct {
+	Assignee     string `departure:"release"`
+	KeptFor      string `departure:"release"`
+	HandedOverBy string `departure:"history"`
+	Department   string `departure:"history"`
+	With         string `departure:"history"`
+}
 
 type statusValues struct {
 	LeftAs   TicketState
@@ -31,7 +37,7 @@ type statusValues struct {
 
 type snoozeValues struct {
 	Until Time
-	By    string
+	By    string `departure:"history"`
 	Back  bool
 }
 

@@ -11,7 +11,7 @@ func (t *Ticket) unreadEntry() key {
 
 // ReadMark records how many of a ticket's unread entries an account has seen.
 type ReadMark struct {
-	Account string
+	Account string `departure:"history"`
 	Unread  uint64 // Ticket.Unread at the time of reading
 }
 

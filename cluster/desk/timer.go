@@ -45,7 +45,7 @@ type Due struct {
 	Kind DueKind
 	Chat uint64
 	At   Time
-	Name string // subject of a timer that is not for a chat
+	Name string `departure:"own"` // subject of a timer that is not for a chat
 }
 
 func dueKey(kind DueKind, chat uint64) key { return key("").word(string(kind)).num(chat) }

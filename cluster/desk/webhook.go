@@ -63,7 +63,7 @@ type Webhook struct {
 	Host       string        // host of the URL; the full URL is secret
 	Sealed     []byte        // URL and signing secret, sealed with a key derived from the desk key
 	Types      []WebhookType // subscribed types
-	Department string        // "" = all
+	Department string        `departure:"own"` // "" = all
 	Text       bool          // messages include patrons' text
 	Configured bool          // defined in the leader's configuration file
 	Made       uint64        // seq of its creation; keeps its messages from a later webhook with the same ID

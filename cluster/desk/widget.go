@@ -21,7 +21,7 @@ const (
 // Widget holds a department's choices on the Widget page. The patron pages use Text, Color,
 // Logo and the contact details. The other fields only go into the embed code.
 type Widget struct {
-	Department string
+	Department string `departure:"own"`
 	Text       string // button text and chat heading; "" = the defaults
 	Color      string // such as "#7a1f3d"; "" = the library's or the desk's
 	Left       bool   // the button is on the left
@@ -66,7 +66,7 @@ func (w *Widget) Validate() error {
 
 // widgetLogo is separate from Widget, so that rendering a page does not load the image.
 type widgetLogo struct {
-	Department string
+	Department string `departure:"own"`
 	Image      []byte
 }
 
