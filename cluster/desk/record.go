@@ -70,6 +70,7 @@ const (
 	byUnread     Index = "unread"     // assignee, department, number; only unread tickets
 	byEnd        Index = "ended"      // department, end time; only records not yet masked
 	byTexts      Index = "texts"      // end time; only masked records that still have text
+	byFile       Index = "file"       // ID of an attached File
 	byReference  Index = "reference"  // Message-ID that an email references
 )
 

@@ -504,6 +504,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:    &attachments{},
+		indexes: []Index{byFile},
 		holds:   "names of reply attachments",
 		until:   "the ticket is anonymised",
 		why:     "staff and patrons can open them",

@@ -19,6 +19,13 @@ type attachments struct {
 func (a *attachments) table() Table { return "attachment" }
 func (a *attachments) key() key     { return entryKey(a.Ticket, a.Entry) }
 
+func (a *attachments) entries() (out []Entry) {
+	for _, id := range unique(slices.Clone(a.Files)) {
+		out = append(out, Entry{byFile, string(fileKey(id))})
+	}
+	return out
+}
+
 // AnswerWithFiles is like ReplyTicket, but attaches files that the actor uploaded with AddFile. It
 // fails with Busy (Field "attached") if they exceed the limits.
 type AnswerWithFiles struct {

@@ -2,8 +2,6 @@
 
 package desk
 
-import "slices"
-
 // NoteWithFiles is like NoteTicket, but attaches files as AnswerWithFiles does. They are never emailed.
 type NoteWithFiles struct {
 	Note  NoteTicket
@@ -38,12 +36,7 @@ func (r Reader) IsNoteFile(f *File) (inNote bool) {
 		return false
 	}
 
-	// The table has no index by file, but retention keeps it small.
-	for a := range each[attachments](r.src, Range{}) {
-		if !slices.Contains(a.Files, f.ID) {
-			continue
-		}
-
+	for a := range each[attachments](r.src, Range{Index: byFile, Prefix: string(f.key())}) {
 		switch e := loadOr(r.src, &TicketEntry{Ticket: a.Ticket, N: a.Entry}); {
 		case e.Kind == EntryNote:
 			inNote = true
