@@ -72,7 +72,7 @@ func (s *simulation) askQuestion() *desk.AskQuestion {
 		Files:      s.mailFiles(),
 	}
 	if len(question.Files) > 0 {
-		question.Blob = s.hash()
+		question.Blob = ifUntidy(s, s.hash(), s.newHash())
 		question.BlobSize = 100
 	}
 	return question

@@ -66,6 +66,9 @@ func withoutHistory(t desk.Ticket) desk.Ticket {
 	t.ClosedAt = 0
 	t.OtherNames = nil
 
+	// Making a listed participant the requester leaves a duplicate, which has no effect.
+	t.Listed = slices.DeleteFunc(slices.Clone(t.Listed), func(address string) bool { return address == t.Email })
+
 	// These are derived from the entries on first use.
 	t.Channel = ""
 	t.FirstReply = 0
