@@ -295,6 +295,17 @@ func (r *eraser) scrubDraft(d *Draft) {
 		r.removeDraft(d)
 		return
 	}
+
+	// A merge can leave a reply to the person in another patron's ticket.
+	toOthers := slices.ContainsFunc(d.To, func(address string) bool {
+		return address != redactedMask && !r.work.Person.hasAddress(address)
+	})
+	onlyToPerson := r.has(featureEraseAlone) && len(d.To) > 0 && !toOthers
+	if onlyToPerson {
+		r.clearReply(d)
+		r.storeDraft(loadOr(r.tx, &Ticket{Number: d.Ticket}), d)
+	}
+
 	if r.redact(d) {
 		putRedacted(r, d)
 	}

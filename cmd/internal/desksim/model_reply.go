@@ -90,7 +90,8 @@ func (m *model) addReply(e *desk.TicketEntry, to []string, state desk.TicketStat
 		case teamReply, keptOpen:
 			d.answers = append(d.answers, answer{reply: r})
 		case silentTeam, snooze:
-			if state == desk.TicketClosed {
+			// Undo does not bring back a snooze once another reply has chosen a status.
+			if state == desk.TicketClosed || (d.kind == snooze && !d.owed()) {
 				d.answers = append(d.answers, answer{reply: r})
 			}
 		}

@@ -65,6 +65,8 @@ func (p *rightParty) before(request desk.Request) {
 		if x.Due.Kind == desk.DueAnswer {
 			p.pending = p.chatGrant(x.Due.Chat)
 		}
+	case *desk.CorrectLine: // the line's email may not have been composed yet
+		p.pending = grant{x.Text, p.chatGrant(x.Chat).to}
 	case *desk.SetContact:
 		p.pending = p.correctionGrant(x)
 	}
