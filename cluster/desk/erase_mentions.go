@@ -188,9 +188,13 @@ func (r *eraser) scrubTicket(t *Ticket) {
 	}
 
 	subject := t.Subject
+	waits := slices.Clone(t.Waiting)
 	left := r.has(featureEraseAlone) && r.person.leaveTicket(t)
 	if r.redact(t) || left {
-		t.Waiting = slices.DeleteFunc(t.Waiting, func(w Wait) bool { return w.Email != "" && !t.HasParticipant(w.Email) })
+		t.Waiting = slices.DeleteFunc(t.Waiting, func(w Wait) bool {
+			isAnothers := r.has(featureEraseAlone) && slices.Contains(waits, w) // redaction left it unchanged
+			return w.Email != "" && !t.HasParticipant(w.Email) && !isAnothers
+		})
 		putRedacted(r, t)
 		r.updateState(t)
 		r.emitTicket(t, Event{Kind: TicketChanged, Value: ValueRedacted})

@@ -44,6 +44,7 @@ func (r *eraser) withdrawTicket(t *Ticket) {
 		r.removeCopiesOf(moved, erasedMask, false)
 	}
 
+	r.withdrawUnsentReplies(t)
 	for _, forward := range r.copyHolders(t.Number) {
 		if forward.Parent == 0 || forward.Parent == t.Number {
 			continue
@@ -56,6 +57,21 @@ func (r *eraser) withdrawTicket(t *Ticket) {
 		if slices.Contains(t.Forwards, forward.Number) {
 			r.clearForwardCopy(forward)
 		}
+	}
+}
+
+// withdrawUnsentReplies erases the drafts that repeat a note of t. A reply by email that could not be
+// sent is kept as both, and a merge moves the draft to another ticket.
+func (r *eraser) withdrawUnsentReplies(t *Ticket) {
+	for _, other := range relatedTickets(r.tx, t)[1:] {
+		r.rewriteDrafts(other, func(text string) string {
+			for e := range each[TicketEntry](r.tx, Range{Prefix: string(t.key())}) {
+				if e.Kind == EntryNote && text != "" && e.Text == text {
+					return erasedMask
+				}
+			}
+			return text
+		})
 	}
 }
 

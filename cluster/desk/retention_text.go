@@ -181,6 +181,10 @@ func (s *state) sweepOld() int {
 		return k.Reply.Chat != 0 && (chat == nil || chat.Masked)
 	})
 
+	if s.has(featureCopyRetention) { // undoing an import used to leave drafts behind
+		n += sweepRecords(s, new(Draft).table(), func(d *Draft) bool { return get[Ticket](s, ticketKey(d.Ticket)) == nil })
+	}
+
 	cursor := mailIDTable
 	if s.has(featureMailIDRetention) {
 		cursor = "mail-id-again" // for those that masking missed without forgetMailIDs

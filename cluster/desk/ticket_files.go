@@ -44,7 +44,13 @@ func (x *AnswerWithFiles) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	// A reply with a new upload is no duplicate, and must not add its files to an earlier one.
 	answer := x.Answer
+	_, repeated := s.resentReply(answer.Resend)
+	if repeated && s.has(featureWholeDrafts) && slices.ContainsFunc(files, func(f *File) bool { return f.Expires != 0 }) {
+		answer.Resend = ""
+	}
+
 	reply, err := answer.apply(s)
 	if err != nil || len(files) == 0 {
 		return reply, err

@@ -121,6 +121,10 @@ func (s *state) carryWork(t, into *Ticket) {
 		}
 	}
 
+	if t.State != TicketClosed && into.LeftAs == TicketClosed { // no one has decided to stop waiting
+		s.awaitSilentTeams(t)
+	}
+
 	mayKeep := func(account string) bool {
 		return s.mayKeepTicket(account, into) && s.mayAnswer(get[Staff](s, staffKey(account)), into)
 	}

@@ -176,6 +176,7 @@ func (s *state) redactAttachment(e *TicketEntry, f EntryFile) {
 func (s *state) redactMessage(e *TicketEntry) error {
 	s.redactDerivedSubjects(e)
 	s.removeCopiesOf(e, redactedMask, true)
+	s.redactUndoneVersions(e)
 
 	for _, l := range linesOfEntry(s.tx, e) {
 		if _, err := (&RedactLine{Line: l.Line}).redactIn(s, get[Chat](s, chatKey(l.Chat))); err != nil {
@@ -196,6 +197,20 @@ func (s *state) redactMessage(e *TicketEntry) error {
 		s.discardOriginal(c)
 	}
 	return nil
+}
+
+// redactUndoneVersions empties the replies that a message's author withdrew before it. They may be
+// earlier versions of it, and the thread does not show them, so staff cannot redact them separately.
+func (s *state) redactUndoneVersions(message *TicketEntry) {
+	for _, t := range s.copyHolders(message.Ticket) {
+		for _, e := range find[TicketEntry](s, Range{Prefix: string(t.key())}) {
+			if message.From == FromStaff && e.Mail == OutUndone && e.By == message.By && e.Seq < message.Seq {
+				e.Text = redactedMask
+				put(s, e)
+				s.contentChanged(t)
+			}
+		}
+	}
 }
 
 // redactDerivedSubjects redacts a subject that was taken from the beginning of a message.

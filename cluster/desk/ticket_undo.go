@@ -167,6 +167,10 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 		if regrouped {
 			s.revokeAnswer(root, nil, nil)
 		}
+		if own := s.loadTicket(c.Ticket); regrouped && own.Merged != 0 { // it must stay open after an unmerge too
+			s.setRestingState(own, TicketOpen)
+			put(s, own)
+		}
 		s.updateState(root)
 	}
 	return untouched

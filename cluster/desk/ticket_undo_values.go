@@ -13,6 +13,7 @@ type ticketValues struct {
 	Spam       bool
 	AnsweredAt Time
 	Unread     uint64
+	Waits      uint64 // how many participants are waiting; only compared, never restored
 	ReadMarks  []ReadMark
 
 	Requester requesterValues
@@ -54,6 +55,7 @@ func valuesOf(t *Ticket) ticketValues {
 		Snooze:     snoozeValues{t.PostponedUntil, t.PostponedBy, t.Back},
 		Spam:       t.Spam,
 		AnsweredAt: t.AnsweredAt,
+		Waits:      uint64(len(t.Waiting)),
 		Unread:     t.Unread,
 		ReadMarks:  slices.Clone(t.ReadMarks),
 		Requester:  requesterValues{t.Name, t.Email, t.Verified},
@@ -81,7 +83,8 @@ func (v *ticketValues) revertHandling(effect sendEffect, later []*TicketEntry) {
 	before, after := effect.Before, effect.After
 	staffWrote := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff })
 	answered := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff && e.Ticket == effect.Number })
-	undisturbed := len(later) == 0 && v.Owner == after.Owner && v.Status == after.Status && v.Snooze == after.Snooze && v.Spam == after.Spam
+	hasNews := len(later) > 0 || v.Waits > after.Waits // an older held email may have been admitted
+	undisturbed := !hasNews && v.Owner == after.Owner && v.Status == after.Status && v.Snooze == after.Snooze && v.Spam == after.Spam
 
 	if !staffWrote && v.Snooze.Until == after.Snooze.Until { // either would have assigned it too
 		revert(&v.Owner, before.Owner, after.Owner)

@@ -259,7 +259,10 @@ func (s *state) resumeWaits(e *TicketEntry, missed []string) {
 	all := !slices.ContainsFunc(e.Ended, func(w Wait) bool { return containsAddress(missed, address(w)) })
 	for _, w := range e.Ended {
 		t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket))
-		if t != nil && (all || containsAddress(missed, address(w))) {
+		if t == nil || (t.Erased() && s.has(featureEraseAlone)) {
+			continue
+		}
+		if all || containsAddress(missed, address(w)) {
 			w.Ticket = 0
 			t.addWait(w)
 			put(s, t)

@@ -15,6 +15,7 @@ type reply struct {
 	first  desk.EntryRef // shared by its copies for the patrons of merged tickets
 	to     []string
 	undone bool
+	direct bool     // a colleague sent it with a mail client
 	missed []string // the recipients that it did not reach
 }
 
@@ -67,7 +68,7 @@ func (m *model) updateReplies(o outcome) {
 // addReply records a reply as an answer to the debts that it deals with.
 func (m *model) addReply(e *desk.TicketEntry, to []string, state desk.TicketState) {
 	at := entryRef(e.Ticket, e.N)
-	r := &reply{at: at, first: cmp.Or(e.CopyOf, at), to: to}
+	r := &reply{at: at, first: cmp.Or(e.CopyOf, at), to: to, direct: e.Kind == desk.EntryMailIn}
 	m.replies = append(m.replies, r)
 
 	if m.s.storedTicket(e.Ticket).Parent != 0 {
@@ -117,6 +118,7 @@ func (m *model) updateDelivery(o outcome) {
 		r := m.replyAt(entryRef(x.Ticket, x.Entry))
 		r.undone = false
 		r.missed = nil
+		m.answerEarlierQuestions(r)
 	case *desk.ComposeMail:
 		m.mails[o.reply.Mail] = m.replyAt(entryRef(x.Ticket, x.Entry))
 	case *desk.FailComposition:
@@ -151,6 +153,16 @@ func (m *model) undo(first desk.EntryRef) {
 		if r.first == first {
 			r.undone = true
 			m.settle(func(d *debt) bool { return d.cause == r })
+		}
+	}
+}
+
+// answerEarlierQuestions lets a resent reply answer the messages that were still held when it was written.
+func (m *model) answerEarlierQuestions(r *reply) {
+	for _, d := range m.debts {
+		earlier := d.at.Ticket == r.at.Ticket && d.at.Entry < r.at.Entry
+		if address := m.addressOf(d); d.kind == ticketQuestion && earlier && hasAddress(r.to, address) {
+			d.answers = append(d.answers, answer{r, address})
 		}
 	}
 }

@@ -82,6 +82,12 @@ func (p *listed) adminsWarned(d *debt) bool {
 		return true
 	}
 
+	// An urgent chat falls back to the admins. The CLI warns when it disables the last of them.
+	admins := matching(p.s, func(a *desk.Staff) bool { return a.Role == desk.RoleAdmin && !a.Disabled })
+	if p.s.isUrgent(d.at.Ticket) && len(admins) == 0 {
+		return true
+	}
+
 	chat := p.s.storedChat(d.at.Ticket)
 	return chat.List() == desk.Missed && warned(chat.Department)
 }

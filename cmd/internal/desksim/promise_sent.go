@@ -109,7 +109,7 @@ func (p *sent) check(at phase) {
 	for _, r := range p.s.model.replies {
 		e := p.s.storedEntry(r.at)
 		switch {
-		case r.undone, e.Kind == desk.EntryMailIn, p.s.ticketErased(r.at.Ticket):
+		case r.undone, r.direct, p.s.ticketErased(r.at.Ticket):
 		case e.Mail == desk.OutFailed, e.Mail == desk.OutDoubtful:
 		case e.Mail == desk.OutSent && p.left[r.at] > 0:
 		case e.N == 0 && (p.left[r.at] > 0 || len(r.missed) > 0): // its text has expired

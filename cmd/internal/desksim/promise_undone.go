@@ -33,6 +33,8 @@ func (p *undone) after(o outcome) {
 		if p.s.reader().HasWholeDrafts() {
 			p.send = &o
 		}
+	case *desk.RedactTicket: // Undo must not bring the text back
+		p.send = nil
 	case *desk.UndoReply:
 		if send != nil && send.reply.Ticket == x.Ticket && send.reply.Entry == x.Entry {
 			p.s.reached["Undone"]++
@@ -50,7 +52,11 @@ func (p *undone) checkTickets(send, undo outcome) {
 			switch {
 			case checked[after.Number]:
 			case before.Number != 0:
-				p.compare(withoutHistory(*now), withoutHistory(*before))
+				want := withoutHistory(*before)
+				if owner := p.s.storedStaff(want.Assignee); now.Assignee == "" && (owner.Disabled || owner.Role < desk.RoleOperator) {
+					want.Assignee = "" // a closed ticket does not return to someone who has left
+				}
+				p.compare(withoutHistory(*now), want)
 			case now.Email != "" || now.Entries != 0:
 				p.s.fail("Undone", "forward %d remains", now.Number)
 			}
@@ -65,9 +71,14 @@ func withoutHistory(t desk.Ticket) desk.Ticket {
 	t.Updated = 0
 	t.ClosedAt = 0
 	t.OtherNames = nil
+	if t.Unread == 0 {
+		t.ReadMarks = nil
+	}
 
-	// Making a listed participant the requester leaves a duplicate, which has no effect.
-	t.Listed = slices.DeleteFunc(slices.Clone(t.Listed), func(address string) bool { return address == t.Email })
+	// Making a participant the requester leaves a duplicate, which has no effect.
+	isRequester := func(address string) bool { return address == t.Email }
+	t.Listed = slices.DeleteFunc(slices.Clone(t.Listed), isRequester)
+	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), isRequester)
 
 	// These are derived from the entries on first use.
 	t.Channel = ""

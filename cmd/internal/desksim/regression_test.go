@@ -116,6 +116,39 @@ var fixedAtLevel8 = map[string]func(s script){
 		s.must(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketOpen})
 		s.expect("awaited forwards", len(s.reader().AwaitedForwards(s.thread(n))), 1)
 	},
+	"remove a waiting Cc, then erase another Cc": func(s script) {
+		n := s.ask(ada, zoe.email, people[2].email)
+		s.must(nodeActor, s.plainMail(zoe, n))
+		s.must(ana, &desk.SetTicketRequester{Ticket: n, RemoveCc: []string{zoe.email}})
+		s.must(cliActor, &desk.Erase{Person: desk.Person{Email: people[2].email}})
+		s.answer(n, desk.TicketPending)
+	},
+	"close with a reply, merge, undo, unmerge": func(s script) {
+		n, into := s.ask(ada), s.ask(zoe)
+		s.answer(n, desk.TicketOpen)
+		entry := s.must(ana, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketClosed}).Entry
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		s.must(ana, &desk.UndoReply{Ticket: n, Entry: entry})
+		s.must(ana, &desk.UnmergeTicket{Ticket: n})
+	},
+	"merge a ticket with a silent team into a closed one": func(s script) {
+		n, into := s.ask(ada), s.ask(zoe)
+		s.answer(into, desk.TicketClosed)
+		s.askTeam(n)
+		s.must(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketPending, NoAnswer: true})
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+	},
+	"merge, reply, unmerge, erase, bounce": func(s script) {
+		n, into := s.ask(ada), s.ask(ada)
+		s.answer(into, desk.TicketPending)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		reply := s.answer(into, desk.TicketPending)
+		s.must(ana, &desk.UnmergeTicket{Ticket: n})
+
+		s.must(cliActor, &desk.Erase{Ticket: n})
+		s.must(nodeActor, s.bounce(reply, ada.email))
+		s.expect("erased", s.storedTicket(n).Erased(), true)
+	},
 	"snooze, then reply": func(s script) {
 		n := s.ask(ada)
 		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(20 * day)})
@@ -276,5 +309,15 @@ func TestSilentForwardFromBeforeUpgradeComesBack(t *testing.T) {
 
 	if got := s.thread(n); got.State != desk.TicketOpen || len(s.reader().AwaitedForwards(got)) != 1 {
 		t.Errorf("got status %q, want an open ticket that waits for its forward", got.State)
+	}
+}
+
+func TestRedactionCoversUndoneVersions(t *testing.T) {
+	s := newScript(t, desk.Level)
+	reply := &desk.ReplyTicket{Ticket: s.ask(ada), Text: s.text()}
+	s.must(ana, &desk.UndoReply{Ticket: reply.Ticket, Entry: s.must(ana, reply).Entry})
+	s.must(cliActor, &desk.RedactTicket{Ticket: reply.Ticket, Entry: s.must(ana, reply).Entry})
+	if s.failure != nil {
+		t.Error(s.report())
 	}
 }
