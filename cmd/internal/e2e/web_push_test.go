@@ -18,6 +18,7 @@ import (
 
 	"github.com/coder/websocket"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
 )
@@ -98,6 +99,12 @@ func TestWebPushKeepsChatOpen(t *testing.T) {
 	g.admin("dept", "add", "maps", "--name", "Maps", "--hours", "mon-sun 0:00-24:00")
 	g.admin("staff", "add", "ana", "--departments", "maps")
 	if err := ctl.Call(t.Context(), g.nodes[0].dir, "staff password", map[string]string{"Account": "ana", "Password": password}, nil); err != nil {
+		t.Fatal(err)
+	}
+
+	// A sleeping browser counts only during a shift.
+	rota := &desk.SetRota{Department: "maps", Shifts: []desk.Shift{{Staff: "ana", Days: 127, Every: 1, To: 24 * 60}}}
+	if err := ctl.Call(t.Context(), g.nodes[0].dir, "rota set", map[string][]byte{"Command": desk.EncodeCommand(nil, rota)}, nil); err != nil {
 		t.Fatal(err)
 	}
 
