@@ -17,7 +17,6 @@ const erasedAlonePromise = "Erased alone"
 // erasedAlone checks that the erasure of an email address removes all of that person and nothing of
 // another, and that their export had exactly what was removed.
 type erasedAlone struct {
-	noHooks
 	s *simulation
 
 	// What must be true once the current erasure has finished.

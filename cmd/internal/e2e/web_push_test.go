@@ -18,7 +18,7 @@ import (
 
 	"github.com/coder/websocket"
 
-	"refdesk/cluster/desk"
+	domain "refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/ctl"
 )
@@ -103,8 +103,8 @@ func TestWebPushKeepsChatOpen(t *testing.T) {
 	}
 
 	// A sleeping browser counts only during a shift.
-	rota := &desk.SetRota{Department: "maps", Shifts: []desk.Shift{{Staff: "ana", Days: 127, Every: 1, To: 24 * 60}}}
-	if err := ctl.Call(t.Context(), g.nodes[0].dir, "rota set", map[string][]byte{"Command": desk.EncodeCommand(nil, rota)}, nil); err != nil {
+	rota := &domain.SetRota{Department: "maps", Shifts: []domain.Shift{{Staff: "ana", Days: 127, Every: 1, To: 24 * 60}}}
+	if err := ctl.Call(t.Context(), g.nodes[0].dir, "rota set", map[string][]byte{"Command": domain.EncodeCommand(nil, rota)}, nil); err != nil {
 		t.Fatal(err)
 	}
 
