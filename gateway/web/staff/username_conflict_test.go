@@ -95,7 +95,7 @@ func TestUsernameConflicts(t *testing.T) {
 	}
 	c := newCampus(t, store, signon.Rules{Default: desk.RoleOperator}, "rosa", "ana", "lena", "dora", "tia", "zoe")
 	l := c.library(t, store)
-	l.opens("rosa@u.example", "password of rosa", "").assertContains(t, http.StatusUnprocessableEntity, "There is an account with your name here already")
+	l.opens("rosa@u.example", "password of rosa", "").assertContains(t, http.StatusUnprocessableEntity, "There is an account with your name or email address here already")
 	l.opens("rosa", "password of rosa", "").assertContains(t, http.StatusUnprocessableEntity, "isn't right")
 	c.compare(t)
 	l.opens("dora", "password of dora", "dora") // nobody had used it
