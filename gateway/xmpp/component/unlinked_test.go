@@ -72,6 +72,10 @@ func TestUnlinkedAccountIsRejected(t *testing.T) {
 		}
 	}
 	s.readUntil("refusal", seen(refused("first")))
+	if !told {
+		// The notice is sent in the background, so it can come before or after the refusal.
+		s.readUntil("notice that names the admin", seen(func(*element.Element) bool { return told }))
+	}
 	h.await("she waits", func(r desk.Reader) (bool, error) {
 		x := r.StaffAddress("mia", xmpptest.LibraryDomain)
 		return x.State == desk.AddressWaiting && x.Since != 0, nil
@@ -82,9 +86,6 @@ func TestUnlinkedAccountIsRejected(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.readUntil("request to mia", seen(request(mia)))
-	if !told {
-		t.Error("nobody told her whom to ask")
-	}
 	s.sendPresence(mia+"/pc", "")
 	h.awaitAvailability("mia", desk.Available)
 }
