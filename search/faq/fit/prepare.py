@@ -14,8 +14,6 @@ from pathlib import Path
 import openpyxl
 import yaml
 
-ROOT = Path(__file__).resolve().parents[3]
-
 # Model-written text to put around a question, as patrons do.
 WRAPPERS = [
     "Hi there, quick question. {}? Thanks!",
@@ -90,12 +88,12 @@ def hint3(source, name):
 
 
 def demo(name):
-    directory = ROOT / "cmd/internal/demo"
-    faqs = re.findall(r"^# (.+)\nalso: (.+)\ntopics: .+\n((?:(?!# ).*\n)+)", (directory / "faqs.md").read_text(), re.M)
+    directory = Path(__file__).parent / "demo"
+    faqs = re.findall(r"^# (.+)\nalso: (.+)\ntopics: .+\n((?:(?!# ).*\n)+)", (directory / "faqs.txt").read_text(), re.M)
     docs = [{"id": title, "title": title, "also": also.split("; "), "body": body} for title, also, body in faqs]
 
     queries, answer = [], None
-    for kind, text in re.findall(r"^([^#:\n]+): (.+)", (directory / "testdata" / name).read_text(), re.M):
+    for kind, text in re.findall(r"^([^#:\n]+): (.+)", (directory / name).read_text(), re.M):
         if kind == "F":
             answer = text
         else:

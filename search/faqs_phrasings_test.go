@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package demo
+package search
 
 import (
 	"slices"
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/search"
 	"refdesk/search/faq"
 )
 
@@ -15,36 +14,25 @@ import (
 // was asked, and asks those of the other, which was written apart from it. It prints how much that
 // helps, and fails where it has stopped to.
 func TestWordingsHelpOthers(t *testing.T) {
-	all, err := faqs()
-	if err != nil {
-		t.Fatal(err)
-	}
-
 	learnt := map[string][]string{}
-	for _, q := range questions(t, "questions.txt") {
+	for _, q := range demoQuestions(t, "questions.txt") {
 		learnt[q.answer] = append(learnt[q.answer], desk.RemovePersonalData(q.text))
 	}
 
-	ask := func(file string, also func(q desk.FAQ) []string) (first, shown, none float64) {
-		var entries []faq.Entry
-		for _, q := range all {
-			entries = append(entries, faq.Entry{
-				ID:       q.Question,
-				Question: q.Question,
-				Also:     also(q),
-				Answer:   q.Answer,
-				Language: q.Language,
-			})
+	ask := func(file string, also func(q faq.Entry) []string) (first, shown, none float64) {
+		entries := demoFAQs(t)
+		for i, e := range entries {
+			entries[i].Also = also(e)
 		}
 
-		f := search.NewFAQs(nil)
+		f := NewFAQs(nil)
 		f.Set(entries)
-		return judge(f, questions(t, file), "", "")
+		return judgeFAQs(f, demoQuestions(t, file), "", "")
 	}
 
-	first, shown, none := ask("questions_blind.txt", func(q desk.FAQ) []string { return q.Also })
+	first, shown, none := ask("questions_blind.txt", func(q faq.Entry) []string { return q.Also })
 	t.Logf("before: right first %.1f %%, and shown %.1f %%; \"no good answer\" where there is none %.1f %%", first, shown, none)
-	withLearnt := func(q desk.FAQ) []string {
+	withLearnt := func(q faq.Entry) []string {
 		also := slices.Concat(q.Also, learnt[q.Question])
 		return also[:min(len(also), max(len(q.Also), desk.MaxWordings))]
 	}

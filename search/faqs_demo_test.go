@@ -1,22 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package demo
+package search
 
 import (
 	"os"
 	"strings"
 	"testing"
 
-	"refdesk/search"
+	"refdesk/cluster/desk/faqfile"
 	"refdesk/search/faq"
 )
 
-// question is one that patrons may type, with the FAQ that answers it, "-" if none does.
-type question struct{ text, answer string }
-
-func questions(t *testing.T, file string) (out []question) {
+// demoFAQs returns the frozen copy of the demo's FAQs, with their questions as IDs.
+func demoFAQs(t *testing.T) (entries []faq.Entry) {
 	t.Helper()
-	text, err := os.ReadFile("testdata/" + file)
+	text, err := os.ReadFile("faq/fit/demo/faqs.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, err := faqfile.ReadText(strings.NewReader(string(text)))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, q := range all {
+		entries = append(entries, faq.Entry{ID: q.Question, Question: q.Question, Also: q.Also, Answer: q.Answer, Language: "en"})
+	}
+	return entries
+}
+
+// demoQuestion is one that patrons may type, with the FAQ that answers it, "-" if none does.
+type demoQuestion struct{ text, answer string }
+
+func demoQuestions(t *testing.T, file string) (out []demoQuestion) {
+	t.Helper()
+	text, err := os.ReadFile("faq/fit/demo/" + file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,20 +47,20 @@ func questions(t *testing.T, file string) (out []question) {
 		case kind == "F":
 			answer = rest
 		default:
-			out = append(out, question{rest, answer})
+			out = append(out, demoQuestion{rest, answer})
 		}
 	}
 
 	return out
 }
 
-// judge asks questions, with something before and after each, and says in percent how often the
+// judgeFAQs asks questions, with something before and after each, and says in percent how often the
 // right FAQ comes first, how often it is shown to patrons too, and how often there is "no good
 // answer" where there is none.
-func judge(f *search.FAQs, all []question, before, after string) (first, shown, none float64) {
+func judgeFAQs(f *FAQs, all []demoQuestion, before, after string) (first, shown, none float64) {
 	var answerable, unanswerable float64
 	for _, q := range all {
-		a := f.Answer(before+q.text+after, search.FAQOptions{})
+		a := f.Answer(before+q.text+after, FAQOptions{})
 		if q.answer == "-" {
 			unanswerable++
 			if !a.Good {
@@ -67,24 +85,8 @@ func judge(f *search.FAQs, all []question, before, after string) (first, shown, 
 // inside polite sentences. It prints how often the right FAQ comes first and is shown, and fails
 // where a figure has fallen clearly.
 func TestQuestionsFindTheirFAQ(t *testing.T) {
-	all, err := faqs()
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	var entries []faq.Entry
-	for _, q := range all {
-		entries = append(entries, faq.Entry{
-			ID:       q.Question,
-			Question: q.Question,
-			Also:     q.Also,
-			Answer:   q.Answer,
-			Language: q.Language,
-		})
-	}
-
-	f := search.NewFAQs(nil)
-	f.Set(entries)
+	f := NewFAQs(nil)
+	f.Set(demoFAQs(t))
 	for _, tc := range []struct {
 		name, before, after string
 		first, shown, none  float64 // in percent, at least
@@ -103,7 +105,7 @@ func TestQuestionsFindTheirFAQ(t *testing.T) {
 				file = "questions_blind.txt"
 			}
 
-			first, shown, none := judge(f, questions(t, file), tc.before, tc.after)
+			first, shown, none := judgeFAQs(f, demoQuestions(t, file), tc.before, tc.after)
 			t.Logf("right first %.1f %%, and shown %.1f %%; \"no good answer\" where there is none %.1f %%", first, shown, none)
 			if first < tc.first || shown < tc.shown || none < tc.none {
 				t.Errorf("want at least %.0f, %.0f and %.0f %%", tc.first, tc.shown, tc.none)
