@@ -37,6 +37,8 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				shownField("email address optional", x.EmailOptional),
 				shownField("form turned off", x.NoForm),
 				shownField("acknowledges only verified addresses", x.NoUnverifiedAck),
+				hiddenField("outage notice", x.OutageNotice),
+				hiddenField("partner service", x.PartnerLabel, x.PartnerURL),
 				hiddenField("form texts", x.FormTitle+"\n", x.FormPrompt),
 			},
 			hoursAuditFields(x.Hours),

@@ -60,6 +60,12 @@ type Department struct {
 
 	NoForm          bool `since:"8"` // the hosted form is neither shown nor accepted
 	NoUnverifiedAck bool `since:"8"` // only verified addresses get an acknowledgement
+
+	OutageNotice string `since:"8"` // shown in every state, before Notice or ClosedNotice
+
+	// An outside service that patrons are offered when no one here can chat. Both are set, or neither.
+	PartnerLabel string `since:"8"`
+	PartnerURL   string `since:"8"`
 }
 
 // PatronName returns the name shown to patrons: PublicName, or Name if that is empty.
@@ -145,7 +151,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		}
 	}
 
-	if err := firstError(s.checkFields(&d), s.checkQueueSettings(&d)); err != nil {
+	if err := firstError(s.checkFields(&d), s.checkQueueSettings(&d), d.checkPartnerService()); err != nil {
 		return Reply{}, err
 	}
 
@@ -164,6 +170,8 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "answer_within")
 	case !validNotice(d.Notice):
 		return Reply{}, refuseField(Invalid, "notice")
+	case !validNotice(d.OutageNotice):
+		return Reply{}, refuseField(Invalid, FieldOutageNotice)
 	case !validNotice(d.ClosedNotice):
 		return Reply{}, refuseField(Invalid, "closed_notice")
 	case s.has(featureRecordLimits) && exceedsLimit(s, &d, "", MaxDepartments):
@@ -226,6 +234,20 @@ func (s *state) authorizeDepartment(d *Department) error {
 
 // MaxNotice is the longest notice of a department, in characters.
 const MaxNotice = 1000
+
+// FieldOutageNotice is the [Error.Field] for Department.OutageNotice.
+const FieldOutageNotice = "outage_notice"
+
+// HasOutageNotices reports whether the desk's feature level includes Department.OutageNotice.
+func (r Reader) HasOutageNotices() bool { return featureOutageNotices.enabledAt(FeatureLevel(r.src)) }
+
+// withOutageNotice puts the department's outage notice on a line before another notice.
+func (d *Department) withOutageNotice(notice string) string {
+	if d.OutageNotice == "" || notice == "" {
+		return d.OutageNotice + notice
+	}
+	return d.OutageNotice + "\n" + notice
+}
 
 func validNotice(text string) bool {
 	return text == cleanText(text) && utf8.RuneCountInString(text) <= MaxNotice

@@ -12,8 +12,12 @@ const (
 	FieldFormPrompt  = "form_prompt"
 )
 
-// maxFormLabel is the longest Department.FormTitle and FormPrompt, in characters.
-const maxFormLabel = 100
+// maxPatronLabel is the longest Department.FormTitle, FormPrompt and PartnerLabel, in characters.
+const maxPatronLabel = 100
+
+func validPatronLabel(label string) bool {
+	return checkShort(label, "", utf8.UTFMax*maxPatronLabel) == nil && utf8.RuneCountInString(label) <= maxPatronLabel
+}
 
 // HasQueueSettings reports whether d uses a setting that requires Reader.HasTicketQueues.
 func (d *Department) HasQueueSettings() bool {
@@ -25,18 +29,15 @@ func (d *Department) HasQueueSettings() bool {
 func (r Reader) HasFormSwitches() bool { return featureFormSwitches.enabledAt(FeatureLevel(r.src)) }
 
 func (s *state) checkQueueSettings(d *Department) error {
-	invalid := func(label string) bool {
-		return checkShort(label, "", utf8.UTFMax*maxFormLabel) != nil || utf8.RuneCountInString(label) > maxFormLabel
-	}
 	hasChats := func(state ChatState) bool { return scanFirst[Chat](s.tx, chatsIn(state, d.ID)) != nil }
 	endsChat := d.TicketsOnly && !loadOr(s.tx, &Department{ID: d.ID}).TicketsOnly
 
 	switch {
 	case checkEmail(d.TeamEmail) != nil:
 		return refuseField(Invalid, FieldTeamEmail)
-	case invalid(d.FormTitle):
+	case !validPatronLabel(d.FormTitle):
 		return refuseField(Invalid, FieldFormTitle)
-	case invalid(d.FormPrompt):
+	case !validPatronLabel(d.FormPrompt):
 		return refuseField(Invalid, FieldFormPrompt)
 	case endsChat && (hasChats(Waiting) || hasChats(Claimed)):
 		return refuseField(Invalid, FieldTicketsOnly)

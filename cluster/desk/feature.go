@@ -537,6 +537,15 @@ const (
 	// featureFormSwitches adds Department.NoForm and NoUnverifiedAck.
 	featureFormSwitches feature = level8
 
+	// featurePartnerServices adds Department.PartnerLabel and PartnerURL.
+	featurePartnerServices feature = level8
+
+	// featureOutageNotices adds Department.OutageNotice.
+	featureOutageNotices feature = level8
+
+	// featureAlwaysMaskedNames records that a desk has no conversations from before featureMaskNames.
+	featureAlwaysMaskedNames feature = level8
+
 	// featureOwnTicketNotices extends queue subscriptions to the subscriber's own tickets.
 	featureOwnTicketNotices feature = level8
 

@@ -2,6 +2,8 @@
 
 package desk
 
+import "slices"
+
 // Conversation is a chat or ticket from another system, with its original times.
 type Conversation struct {
 	Department string
@@ -23,6 +25,14 @@ type Conversation struct {
 	FollowUp bool    `since:"6"` // list an unclaimed chat under Missed chats
 
 	Refs []SourceRef `since:"7"`
+
+	Channel Channel `since:"8"` // of a ticket: one of ImportableChannels, or "" for ChannelImported
+	Helped  bool    `since:"8"` // of an unclaimed chat: an FAQ answered it
+}
+
+// ImportableChannels returns the channels that an imported ticket can have.
+func ImportableChannels() []Channel {
+	return []Channel{ChannelChat, ChannelEmail, ChannelForm, ChannelSMS}
 }
 
 // ImportedLine is a line of a Conversation.
@@ -130,6 +140,9 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 
 	if x.Score > 5 {
 		return refuseField(Invalid, "score")
+	}
+	if x.Channel != "" && !slices.Contains(ImportableChannels(), x.Channel) {
+		return refuseField(Invalid, "channel")
 	}
 
 	return firstError(
@@ -255,8 +268,9 @@ func (x *ImportConversation) newChat(s *state, number uint64, ended Time) *Chat 
 	if x.Claimed == 0 { // never claimed
 		chat.State = Dismissed
 		chat.MissedAt = chat.ClosedAt
+		chat.Helped = x.Helped
 	}
-	if x.FollowUp && x.Claimed == 0 && !chat.Masked {
+	if x.FollowUp && x.Claimed == 0 && !chat.Masked && !chat.Helped {
 		chat.State = Missed
 		chat.ClosedAt = 0
 	}
@@ -281,6 +295,7 @@ func (x *ImportConversation) storeTicket(s *state, number, seq uint64) bool {
 			Updated:    x.Opened,
 			Fields:     s.choiceValues(x.Department, x.Fields),
 			Acked:      true,
+			Channel:    x.Channel,
 		}
 
 		t.addCc(x.Cc)

@@ -68,6 +68,9 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	if enables(featureAutoClose) {
 		s.enableAutoCloseIfUnused()
 	}
+	if enables(featureAlwaysMaskedNames) {
+		s.meta.AlwaysMaskedNames = s.meta.Number == 0
+	}
 	if enables(featureOpenReasons) {
 		s.migrateForwards()
 	}

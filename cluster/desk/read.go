@@ -154,7 +154,7 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 	staff := departmentStaffAt(r.src, d, clocks, now)
 	v.State = staff.state()
 	v.Waiting = len(r.queue(Waiting, d.ID))
-	v.Notice = d.Notice
+	v.Notice = d.withOutageNotice(d.Notice)
 	v.SpareCapacity = staff.open && len(staff.free) > 0 && v.Waiting == 0
 	v.TicketsOnly = d.TicketsOnly
 	if d.TicketsOnly {
@@ -166,7 +166,7 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 		v.Unattended = !s.staffed(&Chat{Department: d.ID}, d)
 	}
 	if v.State == StateClosed || v.Unattended {
-		v.Notice = d.ClosedNotice
+		v.Notice = d.withOutageNotice(d.ClosedNotice)
 	}
 
 	if v.State == StateClosed && !staff.open && !d.Archived {

@@ -46,6 +46,8 @@ type meta struct {
 	Level   uint64  // feature level
 
 	AuditGone uint64 `since:"4"` // number of audit entries removed by retention
+
+	AlwaysMaskedNames bool `since:"8"` // see Reader.AlwaysMaskedNames
 }
 
 const metaTable Table = "meta"

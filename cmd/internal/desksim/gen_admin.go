@@ -32,6 +32,12 @@ func (s *simulation) setDepartment() desk.Command {
 		Choices:  maybe(s, []string{"one", "two"}),
 		Required: s.chance(20),
 	}
+	var partnerURL string
+	partnerLabel := rarely(s, "Night Owl")
+	if partnerLabel != "" {
+		partnerURL = "https://owl.example/chat"
+	}
+
 	return &desk.SetDepartment{
 		Department: desk.Department{
 			ID:              oneOf(s, departments...),
@@ -50,6 +56,9 @@ func (s *simulation) setDepartment() desk.Command {
 			Deadline:        maybe[uint64](s, 30),
 			Notice:          rarely(s, "Welcome"),
 			ClosedNotice:    rarely(s, "Closed"),
+			OutageNotice:    rarely(s, "The catalogue is down"),
+			PartnerLabel:    partnerLabel,
+			PartnerURL:      partnerURL,
 			AnswerWithin:    rarely(s, s.upTo(8)),
 			NoQuote:         s.chance(20),
 			Questions:       someOf(s, desk.ClosingField{Name: "year", Choices: []string{"one", "two"}}),

@@ -102,6 +102,8 @@ func (s *simulation) importConversation() desk.Command {
 		Cc:         s.emails(),
 		Fields:     s.preChatAnswers(),
 		FollowUp:   s.flip(),
+		Channel:    maybe(s, oneOf(s, desk.ImportableChannels()...)),
+		Helped:     s.chance(10),
 		Refs:       someOf[desk.SourceRef](s, 1, 2),
 	}
 	if running.Kind == desk.ImportedTickets {
