@@ -73,7 +73,7 @@ func TestActiveDirectory(t *testing.T) {
 			Nested:   nested,
 		})
 	}
-	// This is the filter that docs/operations/authentication.md recommends.
+	// This is the filter that docs/operations/ldap.md recommends.
 	documented := "(&(objectClass=user)(!(userAccountControl:1.2.840.113556.1.4.803:=2))(memberOf:1.2.840.113556.1.4.1941:=" + library + "))"
 	rules := Rules{Roles: map[string]desk.Role{library: desk.RoleOperator, "desk team": desk.RoleLead}}
 

@@ -9,21 +9,24 @@ import (
 	"testing"
 )
 
-// TestSignInExamples: each example of docs/operations/authentication.md is a configuration, with groups that give
-// roles or a role for others.
+// Each example in the sign-in guides must be a valid configuration that gives some users a role.
 func TestSignInExamples(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/operations/authentication.md")
-	if err != nil {
-		t.Fatal(err)
-	}
+	var examples [][][]byte
+	for name, want := range map[string]int{"authentication.md": 4, "ldap.md": 2} {
+		page, err := os.ReadFile("../../../docs/operations/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
 
-	examples := regexp.MustCompile("(?s)```toml\n(.*?)```").FindAllSubmatch(page, -1)
-	if len(examples) < 5 {
-		t.Errorf("%d examples", len(examples))
+		found := regexp.MustCompile("(?s)```toml\n(.*?)```").FindAllSubmatch(page, -1)
+		if len(found) < want {
+			t.Errorf("%s has %d examples, want at least %d", name, len(found), want)
+		}
+		examples = append(examples, found...)
 	}
 
 	for _, x := range examples {
-		c, err := Parse("authentication.md", x[1])
+		c, err := Parse("example", x[1])
 		if err != nil {
 			t.Errorf("parsing the example: %v\n%s", err, x[1])
 			continue

@@ -21,10 +21,10 @@ import (
 	"refdesk/gateway/signon/signontest"
 )
 
-// TestDocumentedLDAPConfig runs a node with the example in docs/operations/authentication.md. Only the
+// TestDocumentedLDAPConfig runs a node with the example in docs/operations/ldap.md. Only the
 // university's name and address are the test's.
 func TestDocumentedLDAPConfig(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/operations/authentication.md")
+	page, err := os.ReadFile("../../../docs/operations/ldap.md")
 	if err != nil {
 		t.Fatal(err)
 	}
