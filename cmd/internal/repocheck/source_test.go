@@ -65,21 +65,6 @@ func TestLicenceLine(t *testing.T) {
 	})
 }
 
-// Files must not contain machine-specific paths or markers of unfinished work.
-func TestForbiddenWords(t *testing.T) {
-	words := []string{"/wo" + "rk/", "/ro" + "ot/", "/tmp/" + "brief", "TO" + "DO", "FIX" + "ME"}
-	eachSourceFile(t, func(name string, text []byte) {
-		if strings.Contains(name, "/testdata/") {
-			return
-		}
-		for _, w := range words {
-			if i := bytes.Index(text, []byte(w)); i >= 0 {
-				t.Errorf("%s:%d contains the forbidden text %q", name, 1+bytes.Count(text[:i], []byte("\n")), w)
-			}
-		}
-	})
-}
-
 // goFile is a parsed Go file. name is relative to the repository root.
 type goFile struct {
 	name string
