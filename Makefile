@@ -97,7 +97,7 @@ PARALLEL := $(shell n=$$(nproc 2>/dev/null || echo 4); echo $$((n > 4 ? n : 4)))
 TEST_TIMEOUT ?= 2h
 
 # These start first, because they take longest. The fourth slot stays free, so that results appear from the start.
-LONGEST := ./cmd/internal/e2e ./cluster ./gateway/web/staff
+LONGEST := ./cmd/internal/e2e ./cluster ./gateway/web/staff/board
 
 # go vet is left to `make lint`.
 GOTESTSUM := $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg
@@ -174,9 +174,10 @@ other-day: go clients
 	REFDESK_TEST_CLOCK=$$((then - now)) GOFLAGS="$$($(GO) env GOFLAGS) '-overlay=$(abspath bin/shifted-clock/overlay.json)'" \
 		$(GOTESTSUM) -- $(TESTFLAGS) $(PACKAGES)
 
+# Browser tests are left to make test-integration: the socket tests reach the same server code in a fraction of the time.
 test-race: go clients
 	@command -v gcc >/dev/null || { echo "make test-race needs a C compiler for the race detector: apt-get install gcc libc6-dev" >&2; exit 1; }
-	@$(GOTESTSUM) --raw-command -- env CGO_ENABLED=1 $(GO) test -json -race $(TESTFLAGS) $(RACE)
+	@$(GOTESTSUM) --raw-command -- env CGO_ENABLED=1 $(GO) test -json -race -skip '^Test(Browser|Firefox)' $(TESTFLAGS) $(RACE)
 
 lint: go
 	$(GO) vet ./...
@@ -238,7 +239,7 @@ bin/keycloak-$(KEYCLOAK):
 # the leader is killed fifty times, a mail server that answers after 90 s, a desk that grows to five nodes, and what has to leave the
 # disks when the patron directory is cleared. First every page and state, with every rule, at every width and in forced colours.
 proof: go clients
-	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 -run 'TestLooks|TestBrowser' ./gateway/web/staff
+	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -p 1 -parallel 2 -run 'TestLooks|TestBrowser' ./gateway/web/staff/...
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 -run 'TestLooks|TestBrowserAccessible' ./gateway/web/widget
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -run 'TestImportSizeLimits' ./cmd/internal/node
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 ./cmd/internal/e2e

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"fmt"
@@ -13,6 +13,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/console"
 	"refdesk/gateway/directory"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -34,7 +36,7 @@ inherited    rw -- -w  r- -- --  rw -- rw  rw -- --  -- -- --  rw -- rw  rw -- r
 // consortium is a desk of three libraries with a record of each kind at North. Each record has the
 // word "secret" and its kind.
 type consortium struct {
-	*library
+	*stafftest.Library
 	console              *console.Console
 	chat, urgent, ticket uint64
 }
@@ -42,48 +44,48 @@ type consortium struct {
 // moments lead from a chat that rings at North to each row of borderTable.
 var moments = map[string]func(c *consortium){
 	"ringing": func(*consortium) {},
-	"at-home": func(c *consortium) { c.do("nils", &desk.ClaimChat{Chat: c.chat}) },
+	"at-home": func(c *consortium) { c.Do("nils", &desk.ClaimChat{Chat: c.chat}) },
 	"transferred": func(c *consortium) {
-		c.do("sam", &desk.ClaimChat{Chat: c.chat})
-		c.do("sam", &desk.TransferChat{Chat: c.chat, Department: "south"})
-		c.do("sue", &desk.ClaimChat{Chat: c.chat})
+		c.Do("sam", &desk.ClaimChat{Chat: c.chat})
+		c.Do("sam", &desk.TransferChat{Chat: c.chat, Department: "south"})
+		c.Do("sue", &desk.ClaimChat{Chat: c.chat})
 	},
 	"handed-over": (*consortium).handOver,
 	"moved": func(c *consortium) {
 		c.handOver()
-		c.do("nora", &desk.AssignTicket{Ticket: c.ticket, Department: "south", Move: true})
+		c.Do("nora", &desk.AssignTicket{Ticket: c.ticket, Department: "south", Move: true})
 	},
-	"removed":   func(c *consortium) { c.handOver(); c.doAsAdmin(&desk.RemoveLibrary{ID: "north"}) },
-	"inherited": func(c *consortium) { c.handOver(); c.doAsAdmin(&desk.RemoveLibrary{ID: "north", To: "east"}) },
+	"removed":   func(c *consortium) { c.handOver(); c.DoAsAdmin(&desk.RemoveLibrary{ID: "north"}) },
+	"inherited": func(c *consortium) { c.handOver(); c.DoAsAdmin(&desk.RemoveLibrary{ID: "north", To: "east"}) },
 }
 
 func (c *consortium) handOver() {
-	c.do("nils", &desk.ClaimChat{Chat: c.chat})
-	c.do("nils", &desk.AssignTicket{Ticket: c.ticket, Department: "south"})
+	c.Do("nils", &desk.ClaimChat{Chat: c.chat})
+	c.Do("nils", &desk.AssignTicket{Ticket: c.ticket, Department: "south"})
 }
 
 func newConsortium(t *testing.T) *consortium {
 	t.Helper()
 	var people *directory.Directory
-	c := &consortium{library: newLibrary(t, func(_ *session.Config, deps *Deps) { people, _ = deps.Admin.Patrons.(*directory.Directory) })}
-	c.makeConsortium()
-	c.console = console.New(c.store, c.store.Now, console.Options{Directory: people})
+	c := &consortium{Library: stafftest.NewLibrary(t, func(_ *session.Config, deps *staff.Deps) { people, _ = deps.Admin.Patrons.(*directory.Directory) })}
+	c.MakeConsortium()
+	c.console = console.New(c.Store, c.Store.Now, console.Options{Directory: people})
 
 	for _, account := range []string{"nils", "sam", "sue", "emil"} {
-		if err := c.store.Connect(account); err != nil {
+		if err := c.Store.Connect(account); err != nil {
 			t.Fatal(err)
 		}
 	}
 
-	c.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "sue emil"}})
-	c.do("nora", &desk.SetLibrary{Library: desk.Library{
+	c.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "sue emil"}})
+	c.Do("nora", &desk.SetLibrary{Library: desk.Library{
 		ID:          "north",
 		Name:        "North Library",
 		Departments: []string{"north"},
 		Card:        "secretcard",
 	}})
 
-	c.do("nora", &desk.SetFAQ{FAQ: desk.FAQ{
+	c.Do("nora", &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "fees",
 		Question: "Fees?",
 		Answer:   "secretfaq",
@@ -91,8 +93,8 @@ func newConsortium(t *testing.T) *consortium {
 		Library:  "north",
 	}})
 
-	c.do("nora", &desk.SetCanned{Canned: desk.Canned{Name: "guest", Text: "secretreply"}})
-	c.do("nora", &desk.SetDepartment{Department: desk.Department{
+	c.Do("nora", &desk.SetCanned{Canned: desk.Canned{Name: "guest", Text: "secretreply"}})
+	c.Do("nora", &desk.SetDepartment{Department: desk.Department{
 		ID:           "north",
 		Name:         "North desk",
 		Untagged:     true,
@@ -105,19 +107,19 @@ func newConsortium(t *testing.T) *consortium {
 		t.Fatal(err)
 	}
 
-	c.urgent = c.doAsPatron("u", &desk.OpenChat{
+	c.urgent = c.DoAsPatron("u", &desk.OpenChat{
 		ID:         "u",
 		Department: "north",
 		Question:   "secreturgent",
 		Node:       "n0",
 	}).Chat
 
-	c.do("nils", &desk.ClaimChat{Chat: c.urgent})
-	c.do("nils", &desk.MarkUrgent{Chat: c.urgent, Why: "secreturgent"})
-	c.do("nora", &desk.AnswerUrgent{Chat: c.urgent})
-	c.do("nils", &desk.CloseChat{Chat: c.urgent, Force: true})
+	c.Do("nils", &desk.ClaimChat{Chat: c.urgent})
+	c.Do("nils", &desk.MarkUrgent{Chat: c.urgent, Why: "secreturgent"})
+	c.Do("nora", &desk.AnswerUrgent{Chat: c.urgent})
+	c.Do("nils", &desk.CloseChat{Chat: c.urgent, Force: true})
 
-	c.ticket = c.do("", &desk.AskQuestion{
+	c.ticket = c.Do("", &desk.AskQuestion{
 		ID:         "q",
 		Department: "north",
 		Question:   "secretticket",
@@ -125,11 +127,11 @@ func newConsortium(t *testing.T) *consortium {
 		Email:      "secretticket@patron.test",
 	}).Ticket
 
-	c.chat = c.doAsPatron("c", &desk.OpenChat{
+	c.chat = c.DoAsPatron("c", &desk.OpenChat{
 		ID: "c", Department: "north", Question: "secretchat", Name: "secretchat", PageURL: "https://north.example/secretchat", PageTitle: "secretchat", Node: "n0",
 	}).Chat
 
-	c.doAsPatron("c", &desk.PostFile{
+	c.DoAsPatron("c", &desk.PostFile{
 		Chat: c.chat,
 		ID:   "f",
 		File: strings.Repeat("f", 22),
@@ -138,14 +140,14 @@ func newConsortium(t *testing.T) *consortium {
 		Size: 1,
 	})
 
-	c.do("nils", &desk.DeclineRing{Chat: c.chat}) // so that it rings for South
+	c.Do("nils", &desk.DeclineRing{Chat: c.chat}) // so that it rings for South
 	return c
 }
 
 // states describes each kind of record, so that a change shows.
 func (c *consortium) states() map[string]string {
 	out := map[string]string{}
-	c.read(func(rd desk.Reader) error {
+	c.Read(func(rd desk.Reader) error {
 		say := func(kind string) func(any, error) {
 			return func(x any, err error) { out[kind] += fmt.Sprintf("%+v %v\n", x, err) }
 		}
@@ -182,11 +184,11 @@ func (c *consortium) states() map[string]string {
 func (c *consortium) pagesOf(account, method string) (shown string) {
 	form := []string{
 		"name", "guest", "shared", "1", "text", "x", "question", "x?", "answer", "x", "account", "new", "role", "operator", "state", "closed", "subject", "x",
-		"why", "x", "email", "x@patron.test", "ticket", decimal(c.ticket), "chat", decimal(c.chat), "card", "x", "own", "1", "within", "9", "library", "north",
+		"why", "x", "email", "x@patron.test", "ticket", stafftest.Decimal(c.ticket), "chat", stafftest.Decimal(c.chat), "card", "x", "own", "1", "within", "9", "library", "north",
 	}
 
 	asked := map[string]bool{}
-	for _, rt := range c.pages.routes() {
+	for _, rt := range c.Pages.Routes() {
 		for i, id := range []string{"north", "south", "east"} {
 			chat := []uint64{c.chat, c.urgent}[i%2]
 			if !strings.Contains(rt.Path, "{account}") { // a colleague is tried by way of each library
@@ -194,7 +196,7 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 			}
 
 			path := strings.NewReplacer(
-				"{$}", "", "{slug}", "fees", "{id}", id, "{account}", "nils", "{chat}", decimal(chat), "{ticket}", decimal(c.ticket), "{entry}", "1",
+				"{$}", "", "{slug}", "fees", "{id}", id, "{account}", "nils", "{chat}", stafftest.Decimal(chat), "{ticket}", stafftest.Decimal(c.ticket), "{entry}", "1",
 				"{file}", "1", "{what}", "resend", "{command}", "note", "{token}", "x", "{mail}", "1",
 			).Replace(rt.Path)
 			if rt.Method != method || asked[path] || strings.HasPrefix(path, "/sign-out") {
@@ -202,16 +204,16 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 			}
 
 			asked[path] = true
-			var p page
-			if v := c.as(account); method == get {
-				p = v.get(path + "?chat=" + decimal(c.chat))
+			var p stafftest.Page
+			if v := c.As(account); method == http.MethodGet {
+				p = v.Get(path + "?chat=" + stafftest.Decimal(c.chat))
 			} else {
-				p = v.post(path, form...)
+				p = v.Post(path, form...)
 			}
 
-			shown += p.body
-			if p.status >= http.StatusInternalServerError {
-				c.t.Errorf("%s %s: status = %d, want below 500", method, path, p.status)
+			shown += p.Body
+			if p.Status >= http.StatusInternalServerError {
+				c.T.Errorf("%s %s: status = %d, want below 500", method, path, p.Status)
 			}
 		}
 	}
@@ -223,7 +225,7 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 func (c *consortium) commands() (names []string) {
 	for _, account := range []string{"nora", "nils", "sue"} {
 		for _, place := range []console.Place{{}, {Chat: c.chat}, {Chat: c.urgent}, {Ticket: c.ticket}} {
-			for _, x := range c.console.Commands(c.t.Context(), desk.StaffActor(account, ""), place) {
+			for _, x := range c.console.Commands(c.T.Context(), desk.StaffActor(account, ""), place) {
 				names = append(names, x.Name)
 			}
 		}
@@ -236,14 +238,14 @@ func (c *consortium) commands() (names []string) {
 // typed types commands at the bot, about each record, and returns the answers.
 func (c *consortium) typed(account string, commands []string, args ...string) (shown string) {
 	for _, name := range commands {
-		for _, about := range []string{decimal(c.chat), decimal(c.urgent), decimal(c.ticket), ""} {
+		for _, about := range []string{stafftest.Decimal(c.chat), stafftest.Decimal(c.urgent), stafftest.Decimal(c.ticket), ""} {
 			for _, arg := range args {
-				a, err := c.console.Handle(c.t.Context(), console.Input{
+				a, err := c.console.Handle(c.T.Context(), console.Input{
 					Actor: desk.StaffActor(account, desktest.SessionID(account)), Body: strings.Join(strings.Fields("!"+name+" "+about+" "+arg), " "),
 				})
 				shown += fmt.Sprintln(a.Text, a.Choices)
 				if err != nil {
-					c.t.Errorf("command !%s %s %s failed: %v", name, about, arg, err)
+					c.T.Errorf("command !%s %s %s failed: %v", name, about, arg, err)
 				}
 			}
 		}
@@ -265,8 +267,8 @@ func TestTenantIsolation(t *testing.T) {
 				moments[cells[0]](c)
 				before := c.states()
 				commands := c.commands()
-				seen := c.pagesOf(account, get) + c.typed(account, []string{"history", "who", "card", "c", "queue"}, "") + c.typed(account, []string{"lookup"}, "Quill")
-				everything := c.pagesOf(account, post) + c.typed(account, commands, "", "x", "#east")
+				seen := c.pagesOf(account, http.MethodGet) + c.typed(account, []string{"history", "who", "card", "c", "queue"}, "") + c.typed(account, []string{"lookup"}, "Quill")
+				everything := c.pagesOf(account, http.MethodPost) + c.typed(account, commands, "", "x", "#east")
 				after := c.states()
 
 				for i, kind := range kinds {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"archive/zip"
@@ -13,12 +13,13 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/transcript"
 	"refdesk/gateway/importer"
+	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
-func lacks(t *testing.T, p page, words ...string) {
+func lacks(t *testing.T, p stafftest.Page, words ...string) {
 	t.Helper()
 	for _, w := range words {
-		if strings.Contains(p.body, w) {
+		if strings.Contains(p.Body, w) {
 			t.Errorf("the page has %q", w)
 		}
 	}
@@ -28,70 +29,70 @@ func lacks(t *testing.T, p page, words ...string) {
 // it is.
 func TestATicketIsOfferedToPartners(t *testing.T) {
 	c := newConsortium(t)
-	nora := c.as("nora")
-	path := ticketURL(c.ticket)
-	nora.get(path).assertContains(t, http.StatusOK, "South desk", "Sam of South")
-	lacks(t, nora.get(path), "East desk", "Eve of East")
-	lacks(t, nora.get("/departments"), "East desk")
-	lacks(t, nora.get("/tickets/new"), "East desk")
-	nora.post("/tickets/new", "key", "k0", "department", "east", "subject", "Maps").assertContains(t, http.StatusUnprocessableEntity, "a library that yours doesn")
-	lacks(t, c.as("sue").get("/widget"), "North desk")
-	if p := nora.postAndFollow(path+"/assign", "key", "k1", "to", "eve"); !strings.Contains(p.text(), "t a partner") {
-		t.Errorf("a stranger gets the ticket: %s", p.text())
+	nora := c.As("nora")
+	path := stafftest.TicketURL(c.ticket)
+	nora.Get(path).AssertContains(t, http.StatusOK, "South desk", "Sam of South")
+	lacks(t, nora.Get(path), "East desk", "Eve of East")
+	lacks(t, nora.Get("/departments"), "East desk")
+	lacks(t, nora.Get("/tickets/new"), "East desk")
+	nora.Post("/tickets/new", "key", "k0", "department", "east", "subject", "Maps").AssertContains(t, http.StatusUnprocessableEntity, "a library that yours doesn")
+	lacks(t, c.As("sue").Get("/widget"), "North desk")
+	if p := nora.PostAndFollow(path+"/assign", "key", "k1", "to", "eve"); !strings.Contains(p.Text(), "t a partner") {
+		t.Errorf("a stranger gets the ticket: %s", p.Text())
 	}
 
-	nora.postAndFollow(path+"/assign", "key", "k2", "department", "south").assertContains(t, http.StatusOK, "Assigned to South desk")
-	lacks(t, nora.get(path), `value="north" aria-current`) // so that she can take it back
+	nora.PostAndFollow(path+"/assign", "key", "k2", "department", "south").AssertContains(t, http.StatusOK, "Assigned to South desk")
+	lacks(t, nora.Get(path), `value="north" aria-current`) // so that she can take it back
 }
 
 func TestLeadsManageTheirStaff(t *testing.T) {
 	c := newConsortium(t)
-	nora := c.as("nora")
+	nora := c.As("nora")
 	path := "/libraries/north/people/nils"
-	nora.get(path).assertContains(t, http.StatusOK, "Edit nils", "Disable this account")
-	nora.postAndFollow(path, "key", "k1", "name", "Nils Berg", "role", "lead", "departments", "north").assertContains(t, http.StatusOK, "Nils Berg was updated")
-	nora.get("/libraries/north/people/sam").assertContains(t, http.StatusNotFound)
-	nora.postAndFollow(path+"/disable", "key", "k2").assertContains(t, http.StatusOK, "Nils Berg is signed out everywhere")
+	nora.Get(path).AssertContains(t, http.StatusOK, "Edit nils", "Disable this account")
+	nora.PostAndFollow(path, "key", "k1", "name", "Nils Berg", "role", "lead", "departments", "north").AssertContains(t, http.StatusOK, "Nils Berg was updated")
+	nora.Get("/libraries/north/people/sam").AssertContains(t, http.StatusNotFound)
+	nora.PostAndFollow(path+"/disable", "key", "k2").AssertContains(t, http.StatusOK, "Nils Berg is signed out everywhere")
 }
 
 func TestTheSecondLibraryAsksWhoseTheFAQsAre(t *testing.T) {
-	l := newLibrary(t)
-	l.doAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
+	l := stafftest.NewLibrary(t)
+	l.DoAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "print",
 		Question: "Printing?",
 		Answer:   "Mail it.",
 		State:    desk.FAQPublished,
 	}})
 
-	rosa := l.as("rosa")
-	lacks(t, rosa.get("/libraries"), "Choose their owner.")
-	rosa.postAndFollow("/libraries", "key", "k1", "name", "First", "departments", "reference")
-	rosa.get("/libraries").assertContains(t, http.StatusOK, "The desk has 1 FAQ without a library. Choose their owner.")
-	rosa.postAndFollow("/libraries", "key", "k2", "name", "Second", "departments", "digital", "whose", "first").assertContains(t, http.StatusOK, "First now owns 1 FAQ")
-	lacks(t, rosa.get("/libraries"), "Content without a library")
+	rosa := l.As("rosa")
+	lacks(t, rosa.Get("/libraries"), "Choose their owner.")
+	rosa.PostAndFollow("/libraries", "key", "k1", "name", "First", "departments", "reference")
+	rosa.Get("/libraries").AssertContains(t, http.StatusOK, "The desk has 1 FAQ without a library. Choose their owner.")
+	rosa.PostAndFollow("/libraries", "key", "k2", "name", "Second", "departments", "digital", "whose", "first").AssertContains(t, http.StatusOK, "First now owns 1 FAQ")
+	lacks(t, rosa.Get("/libraries"), "Content without a library")
 }
 
 // Another desk can read a library's export, and removing the library shows the consequences first.
 func TestLibraryExport(t *testing.T) {
 	c := newConsortium(t)
-	c.do("", &desk.AskQuestion{ID: "s", Department: "south", Question: "Southern?", Email: "s@patron.test"})
-	c.do("nils", &desk.ClaimChat{Chat: c.chat})
-	c.do("nils", &desk.CloseChat{Chat: c.chat, Force: true})
-	rosa := c.as("rosa")
-	body := rosa.get("/libraries/north/export.zip").body
+	c.Do("", &desk.AskQuestion{ID: "s", Department: "south", Question: "Southern?", Email: "s@patron.test"})
+	c.Do("nils", &desk.ClaimChat{Chat: c.chat})
+	c.Do("nils", &desk.CloseChat{Chat: c.chat, Force: true})
+	rosa := c.As("rosa")
+	body := rosa.Get("/libraries/north/export.zip").Body
 	z, err := zip.NewReader(strings.NewReader(body), int64(len(body)))
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	other := newLibrary(t)
+	other := stafftest.NewLibrary(t)
 	admin := desk.Actor{Kind: desk.AdminKind}
-	other.doAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk"}})
+	other.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk"}})
 	d := &importer.Desk{
-		Store: other.store,
+		Store: other.Store,
 		Actor: admin,
 		Do: func(ctx context.Context, x desk.Command) (desk.Reply, error) {
-			return other.store.Do(ctx, desk.Request{Actor: admin, Command: x})
+			return other.Store.Do(ctx, desk.Request{Actor: admin, Command: x})
 		},
 	}
 
@@ -106,7 +107,7 @@ func TestLibraryExport(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		plan, err := d.Read(t.Context(), want.kind, &importer.File{Body: f, Import: desk.Import{Name: name, At: c.store.Now()}})
+		plan, err := d.Read(t.Context(), want.kind, &importer.File{Body: f, Import: desk.Import{Name: name, At: c.Store.Now()}})
 		if err != nil || len(plan.Rows) != want.rows || plan.Skipped > 0 {
 			t.Errorf("%s is read as %+v, %v", name, plan, err)
 		}
@@ -116,20 +117,20 @@ func TestLibraryExport(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if f, err := transcript.Read(tickets, transcript.Options{Zone: time.UTC, Now: c.store.Now().Std()}); err != nil || f.Kind != desk.ImportedTickets {
+	if f, err := transcript.Read(tickets, transcript.Options{Zone: time.UTC, Now: c.Store.Now().Std()}); err != nil || f.Kind != desk.ImportedTickets {
 		t.Errorf("its tickets aren't read as tickets: %v", err)
 	}
 
-	rosa.get("/libraries/north/remove").assertContains(t, http.StatusOK, "stay private", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
-	rosa.get("/libraries/north/remove?to=east").assertContains(t, http.StatusOK, "The contacts of East Library can read its 1 urgent chat", "The FAQs become drafts", "Transfer data to East Library and remove library")
-	rosa.postAndFollow("/libraries/north/remove", "key", "k1").assertContains(t, http.StatusOK, "The library was removed")
+	rosa.Get("/libraries/north/remove").AssertContains(t, http.StatusOK, "stay private", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
+	rosa.Get("/libraries/north/remove?to=east").AssertContains(t, http.StatusOK, "The contacts of East Library can read its 1 urgent chat", "The FAQs become drafts", "Transfer data to East Library and remove library")
+	rosa.PostAndFollow("/libraries/north/remove", "key", "k1").AssertContains(t, http.StatusOK, "The library was removed")
 }
 
 // FAQs transferred from a removed library become drafts, so that they are reviewed before patrons see
 // them.
 func TestInheritedFAQsAreDrafts(t *testing.T) {
 	c := newConsortium(t)
-	c.doAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
+	c.DoAsAdmin(&desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "north-fees",
 		Question: "Are there fees?",
 		Answer:   "No.",
@@ -137,8 +138,8 @@ func TestInheritedFAQsAreDrafts(t *testing.T) {
 		Library:  "north",
 	}})
 
-	c.doAsAdmin(&desk.RemoveLibrary{ID: "north", To: "east"})
-	c.read(func(rd desk.Reader) error {
+	c.DoAsAdmin(&desk.RemoveLibrary{ID: "north", To: "east"})
+	c.Read(func(rd desk.Reader) error {
 		faq, err := rd.FAQ("north-fees")
 		if err == nil && (faq.Library != "east" || faq.State != desk.FAQDraft) {
 			t.Errorf("it is %s, of %s", faq.State, faq.Library)

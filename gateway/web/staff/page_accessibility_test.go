@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"fmt"
-	"net/http/httptest"
-	"os"
-	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -15,50 +11,11 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/webtest"
 )
-
-// browser is one headless Chromium. Tests with it are skipped where there is none, unless CI is true.
-type browser struct {
-	*webtest.Browser
-	t    *testing.T
-	base string
-}
-
-func (l *library) browse(t *testing.T) *browser {
-	t.Helper()
-	srv := httptest.NewServer(l.frame.Handler())
-	t.Cleanup(func() {
-		srv.CloseClientConnections()
-		srv.Close()
-	})
-	_, port, _ := strings.Cut(strings.TrimPrefix(srv.URL, "http://"), ":")
-	return &browser{webtest.Start(t), t, "http://staff.localhost:" + port}
-}
-
-func (b *browser) open(path string) {
-	b.t.Helper()
-	b.Do(chromedp.Navigate(b.base + path))
-}
-
-// evalStrings evaluates a JavaScript expression that returns an array of strings.
-func (b *browser) evalStrings(expr string) []string {
-	b.t.Helper()
-	got, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[]string](expr, chromedp.EvalAwaitPromise))
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return got
-}
-
-// signIn fills in the form with the keyboard.
-func (b *browser) signIn(account string) {
-	b.t.Helper()
-	b.open("/sign-in")
-	b.Do(chromedp.Focus("#username")) // a page that nobody looks at may not have given it the focus by itself
-	b.Do(chromedp.KeyEvent(account+"\t"+password+"\r"), chromedp.WaitNotPresent("#username"), chromedp.WaitVisible(".brand"))
-}
 
 const tooSmall = `[...document.querySelectorAll("a, button, input:not([type=hidden]), select")].filter((e) => {
 	const r = e.getBoundingClientRect();
@@ -66,16 +23,16 @@ const tooSmall = `[...document.querySelectorAll("a, button, input:not([type=hidd
 }).map((e) => e.outerHTML.slice(0, 90))`
 
 // furnished is a library on an ordinary day.
-func furnished(t *testing.T) (l *library, invitation string) {
-	l = newLibrary(t, func(c *session.Config, d *Deps) {
+func furnished(t *testing.T) (l *stafftest.Library, invitation string) {
+	l = stafftest.NewLibrary(t, func(c *session.Config, d *staff.Deps) {
 		c.Demo = true
-		d.Admin.Cluster = cluster3{}
+		d.Admin.Cluster = stafftest.ThreeNodes{}
 		d.Admin.Connect.Library = "library.example"
 	})
 
-	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
-	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
-	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
+	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:         "reference",
 		Name:       "Reference",
 		Default:    true,
@@ -86,7 +43,7 @@ func furnished(t *testing.T) (l *library, invitation string) {
 		Hours:      []desk.Opening{{Weekday: 1, From: 540, To: 1020}, {Weekday: 2, From: 540, To: 750}, {Weekday: 2, From: 840, To: 1200}},
 	}})
 
-	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+	l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 		Account:     "otto",
 		Name:        "Otto Quill",
 		PublicName:  "Otto",
@@ -95,24 +52,24 @@ func furnished(t *testing.T) (l *library, invitation string) {
 		Departments: []string{"reference", "digital"},
 	}})
 
-	l.doAsAdmin(&desk.DisableStaff{Account: "otto"})
-	l.doAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
+	l.DoAsAdmin(&desk.DisableStaff{Account: "otto"})
+	l.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
 		{Staff: "ana", Place: "Booking desk", Days: 62, Every: 1, From: 540, To: 780},
 		{
 			Staff:  "ben",
 			Place:  "remote",
 			Days:   42,
 			Every:  1,
-			First:  desk.DayOf(l.store.Now().Std()) - 30,
+			First:  desk.DayOf(l.Store.Now().Std()) - 30,
 			From:   780,
 			To:     1020,
-			Except: []desk.Day{desk.DayOf(l.store.Now().Std()) + 2},
+			Except: []desk.Day{desk.DayOf(l.Store.Now().Std()) + 2},
 		},
 		{
 			Staff: "lena",
 			Every: 1,
-			First: desk.DayOf(l.store.Now().Std()) + 5,
-			Last:  desk.DayOf(l.store.Now().Std()) + 5,
+			First: desk.DayOf(l.Store.Now().Std()) + 5,
+			Last:  desk.DayOf(l.Store.Now().Std()) + 5,
 			From:  600,
 			To:    720,
 		},
@@ -127,61 +84,61 @@ func furnished(t *testing.T) (l *library, invitation string) {
 		if i == 1 {
 			state = desk.FAQDraft
 		}
-		l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
+		l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
 			Slug: q[0], Question: q[1], State: state, Topics: []string{"Borrowing", "Everyday"},
 			Answer: "**Twenty** at a time, for four weeks.\n\n- Renew on the [catalogue](https://library.example)\n- or ask us\n\n## Longer?\n\nAsk at the desk.",
 		}})
 	}
 
-	l.do("", &desk.VoteFAQ{Slug: "how-many-books-can-i-borrow", Up: true})
+	l.Do("", &desk.VoteFAQ{Slug: "how-many-books-can-i-borrow", Up: true})
 	for range 4 {
-		l.do("", &desk.CountFAQMiss{Query: "3d printer"})
+		l.Do("", &desk.CountFAQMiss{Query: "3d printer"})
 	}
 
-	l.do("", &desk.CountFAQMiss{Query: "a rather long question about inter-library loans from abroad and their fees"})
-	l.do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Hello {name|there}, thank you for waiting. How can I help?"}})
-	l.do("rosa", &desk.SetCanned{Canned: desk.Canned{
+	l.Do("", &desk.CountFAQMiss{Query: "a rather long question about inter-library loans from abroad and their fees"})
+	l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Hello {name|there}, thank you for waiting. How can I help?"}})
+	l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{
 		Owner: "rosa",
 		Name:  "hours",
 		Text:  "We are open from nine to five on weekdays.\nOn Saturdays until one.",
 	}})
 
-	l.do("rosa", &desk.ImportCanned{Import: "a", Canned: desk.Canned{Name: "atlas", Text: "The atlases are on the second floor."}})
-	l.do("rosa", &desk.ImportStaff{Import: "b", Staff: desk.Staff{
+	l.Do("rosa", &desk.ImportCanned{Import: "a", Canned: desk.Canned{Name: "atlas", Text: "The atlases are on the second floor."}})
+	l.Do("rosa", &desk.ImportStaff{Import: "b", Staff: desk.Staff{
 		Account:    "uma",
 		Name:       "Uma Reed",
 		PublicName: "Uma",
 		Role:       desk.RoleOperator,
 	}})
 
-	l.do("", &desk.AwaitAddress{Account: "ben"})
-	l.queueReply("Is the café open on Sundays?", "Yes.", letterBody)
-	l.do("", &desk.QueueNotice{
+	l.Do("", &desk.AwaitAddress{Account: "ben"})
+	l.QueueReply("Is the café open on Sundays?", "Yes.", stafftest.LetterBody)
+	l.Do("", &desk.QueueNotice{
 		To:        "nia@library.example",
 		MessageID: "<n1@library.example>",
 		Body:      []byte("From: Willow Library <help@library.example>\r\nSubject: Your account at the desk of Willow Library\r\n\r\nHello Nia,\r\n\r\nthis page lets you choose a password and begin.\r\n"),
 	})
 
-	l.do("rosa", &desk.AssignTicket{Ticket: l.ingestPatronMail("waits", "Have you old maps of the harbour?"), To: "rosa"})
-	l.do("lena", &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditTicket, Ref: 1})
-	l.do("lena", &desk.ChangeSites{Add: []string{"https://www.library.example"}})
-	l.as("rosa").post("/devices", "client", "gajim", "name", "Gajim at the reference desk")
-	l.erased()
-	l.former()
-	l.makeConsortium()
-	link, err := l.invite(l.pages.service.Node(), "ben", desk.LinkInvite)
+	l.Do("rosa", &desk.AssignTicket{Ticket: l.IngestPatronMail("waits", "Have you old maps of the harbour?"), To: "rosa"})
+	l.Do("lena", &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditTicket, Ref: 1})
+	l.Do("lena", &desk.ChangeSites{Add: []string{"https://www.library.example"}})
+	l.As("rosa").Post("/devices", "client", "gajim", "name", "Gajim at the reference desk")
+	addErasure(l)
+	addImports(l)
+	l.MakeConsortium()
+	link, err := l.Invite(l.Service.Node(), "ben", desk.LinkInvite)
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	return l, strings.TrimPrefix(link, l.pages.service.Config.URL)
+	return l, strings.TrimPrefix(link, l.Service.Config.URL)
 }
 
-// erased has two people ask, one of whom is erased while a node is away.
-func (l *library) erased() {
-	l.t.Helper()
+// addErasure has two people ask, one of whom is erased while a node is away.
+func addErasure(l *stafftest.Library) {
+	l.T.Helper()
 	for _, name := range []string{"ada", "bea"} {
-		l.do("", &desk.AskQuestion{
+		l.Do("", &desk.AskQuestion{
 			ID:         name,
 			Department: "reference",
 			Question:   "Is the hall warm?",
@@ -190,27 +147,27 @@ func (l *library) erased() {
 		})
 	}
 
-	l.do("", &desk.NodeUp{Node: "n0", Incarnation: "one"})
-	l.do("", &desk.NodeUp{Node: "n1", Incarnation: "one"})
-	l.do("", &desk.NodeDown{Node: "n1", Incarnation: "one"})
-	l.do("", &desk.Erase{Person: desk.Person{Email: "ada@patron.example"}})
-	l.do("", &desk.ContinueErasure{})
-	l.do("", &desk.ConfirmErasure{Node: "n0", Erasure: 1})
+	l.Do("", &desk.NodeUp{Node: "n0", Incarnation: "one"})
+	l.Do("", &desk.NodeUp{Node: "n1", Incarnation: "one"})
+	l.Do("", &desk.NodeDown{Node: "n1", Incarnation: "one"})
+	l.Do("", &desk.Erase{Person: desk.Person{Email: "ada@patron.example"}})
+	l.Do("", &desk.ContinueErasure{})
+	l.Do("", &desk.ConfirmErasure{Node: "n0", Erasure: 1})
 }
 
-// former has a file with chats that waits to be looked at, and another one that is being brought in.
-func (l *library) former() {
-	l.t.Helper()
-	l.do("rosa", &desk.SetImport{
+// addImports has a file with chats that waits to be looked at, and another one that is being brought in.
+func addImports(l *stafftest.Library) {
+	l.T.Helper()
+	l.Do("rosa", &desk.SetImport{
 		ID:   "a",
 		Kind: desk.ImportedTickets,
 		Name: "tickets-2025.csv",
 		File: desktest.FileHash("a"),
 	})
 
-	l.do("rosa", &desk.BeginImport{ID: "a"})
-	l.do("", &desk.ReserveImport{ID: "a", Count: 3, Left: 2})
-	l.do("", &desk.ImportConversation{
+	l.Do("rosa", &desk.BeginImport{ID: "a"})
+	l.Do("", &desk.ReserveImport{ID: "a", Count: 3, Left: 2})
+	l.Do("", &desk.ImportConversation{
 		Import: "a",
 		Last:   true,
 		Conversation: desk.Conversation{
@@ -223,7 +180,7 @@ func (l *library) former() {
 		Said: []desk.ImportedLine{{At: 1, From: desk.FromPatron, Text: "Atlas?"}},
 	})
 
-	l.as("rosa").upload("/import/chats", "", "chats.csv", formerChats)
+	l.As("rosa").Upload("/import/chats", "", "chats.csv", stafftest.LibAnswersChats)
 }
 
 // TestLooks checks staff pages for axe violations, overflow, layout shifts and small targets. It uses
@@ -248,14 +205,14 @@ func TestLooks(t *testing.T) {
 		for _, paths := range groups {
 			t.Run(paths[0], func(t *testing.T) {
 				t.Parallel()
-				b := l.browse(t)
+				b := l.Browse(t)
 				b.Inject(axe)
 				if account != "" {
-					b.signIn(account)
+					b.SignIn(account)
 				}
 
 				for _, path := range paths {
-					b.checkPage(path, strings.Replace(path, invitation, "/invitation", 1))
+					checkPage(b, path, strings.Replace(path, invitation, "/invitation", 1))
 				}
 			})
 		}
@@ -263,14 +220,14 @@ func TestLooks(t *testing.T) {
 }
 
 // checkPage checks a page in a narrow and a wide window.
-func (b *browser) checkPage(path, name string) {
-	b.t.Helper()
+func checkPage(b *stafftest.Browser, path, name string) {
+	b.T.Helper()
 	if path == "menu" {
-		b.open("/faqs")
+		b.Open("/faqs")
 	} else if strings.HasPrefix(path, "/import/chats/") {
-		b.open("/import/chats")
+		b.Open("/import/chats")
 	} else {
-		b.open(path)
+		b.Open(path)
 	}
 
 	b.Steady(name)
@@ -295,27 +252,9 @@ func (b *browser) checkPage(path, name string) {
 		}
 
 		b.Tidy(fmt.Sprintf("%s, %d wide", name, width))
-		accessible(fmt.Sprintf("%s, %d wide", name, width), func(scheme string) { b.screenshot(fmt.Sprintf("%s_%s_%d", name, scheme, width)) })
-		for _, e := range b.evalStrings(tooSmall) {
-			b.t.Errorf("%s, %d wide: too small: %s", name, width, e)
+		accessible(fmt.Sprintf("%s, %d wide", name, width), func(scheme string) { b.Screenshot(fmt.Sprintf("%s_%s_%d", name, scheme, width)) })
+		for _, e := range b.EvalStrings(tooSmall) {
+			b.T.Errorf("%s, %d wide: too small: %s", name, width, e)
 		}
-	}
-}
-
-// screenshot captures the whole page.
-func (b *browser) screenshot(name string) {
-	b.t.Helper()
-	dir := os.Getenv("REFDESK_SHOTS")
-	if dir == "" {
-		return
-	}
-
-	picture, err := chromedp.Run(b.Ctx, chromedp.FullScreenshot(100))
-	if err == nil {
-		name = strings.Trim(regexp.MustCompile(`[^a-z0-9]+`).ReplaceAllString(name, "_"), "_")
-		err = os.WriteFile(filepath.Join(dir, name+".png"), picture, 0o600)
-	}
-	if err != nil {
-		b.t.Fatal(err)
 	}
 }

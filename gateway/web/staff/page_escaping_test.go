@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"net/http"
@@ -11,6 +11,8 @@ import (
 	"golang.org/x/net/html"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -18,9 +20,9 @@ import (
 const hostile = `"></script><script>alert(1)</script>'<img src=x onerror=alert(2)>{{.}}</textarea></title> javascript:alert(3)`
 
 // furnish fills the desk with one value wherever strangers or colleagues write.
-func furnish(t *testing.T, value string) *library {
-	l := newLibrary(t, func(c *session.Config, _ *Deps) { c.Demo = true })
-	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+func furnish(t *testing.T, value string) *stafftest.Library {
+	l := stafftest.NewLibrary(t, func(c *session.Config, _ *staff.Deps) { c.Demo = true })
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:       "reference",
 		Name:     value,
 		Tags:     []string{value[:20]},
@@ -28,14 +30,14 @@ func furnish(t *testing.T, value string) *library {
 		TimeZone: "UTC",
 	}})
 
-	l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:         "digital",
 		Name:       value,
 		AnsweredBy: []string{"reference"},
 		TimeZone:   value,
 	}})
 
-	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+	l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 		Account:     "ben",
 		Name:        value[:90],
 		PublicName:  value[:90],
@@ -44,7 +46,7 @@ func furnish(t *testing.T, value string) *library {
 		Departments: []string{"digital"},
 	}})
 
-	l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+	l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 		Account:     "rosa",
 		Name:        value[:90],
 		PublicName:  value[:90],
@@ -53,7 +55,7 @@ func furnish(t *testing.T, value string) *library {
 		Departments: []string{"reference"},
 	}})
 
-	l.do("rosa", &desk.SetFAQ{FAQ: desk.FAQ{
+	l.Do("rosa", &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "a",
 		Question: value,
 		Answer:   "x\n\n`" + value + "`",
@@ -63,9 +65,9 @@ func furnish(t *testing.T, value string) *library {
 		State:    desk.FAQPublished,
 	}})
 
-	l.do("", &desk.CountFAQMiss{Query: value[:100]})
-	l.do("rosa", &desk.SetCanned{Canned: desk.Canned{Owner: "rosa", Name: "own", Text: value}})
-	l.queueReply(value, value, "From: "+value+"\r\nSubject: "+value+"\r\nContent-Disposition: inline\r\n\r\n"+value+"\r\n")
+	l.Do("", &desk.CountFAQMiss{Query: value[:100]})
+	l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{Owner: "rosa", Name: "own", Text: value}})
+	l.QueueReply(value, value, "From: "+value+"\r\nSubject: "+value+"\r\nContent-Disposition: inline\r\n\r\n"+value+"\r\n")
 	return l
 }
 
@@ -99,50 +101,50 @@ func TestHostileValuesAreInert(t *testing.T) {
 	harmless := strings.Repeat("harmless words ", 12)[:len(hostile)]
 	a := furnish(t, harmless)
 	b := furnish(t, hostile)
-	va := a.as("rosa")
-	vb := b.as("rosa")
+	va := a.As("rosa")
+	vb := b.As("rosa")
 
-	look := func(name string, f func(v *visitor, value string) page) {
+	look := func(name string, f func(v *stafftest.Visitor, value string) stafftest.Page) {
 		t.Helper()
 		pa := f(va, harmless)
 		pb := f(vb, hostile)
-		if pa.status != pb.status || pa.status >= 500 {
-			t.Errorf("%s: %d and %d", name, pa.status, pb.status)
+		if pa.Status != pb.Status || pa.Status >= 500 {
+			t.Errorf("%s: %d and %d", name, pa.Status, pb.Status)
 		}
-		if d := cmp.Diff(markup(pa.body), markup(pb.body)); d != "" {
+		if d := cmp.Diff(markup(pa.Body), markup(pb.Body)); d != "" {
 			t.Errorf("%s: other markup:\n%s", name, d)
 		}
-		if strings.Contains(pb.body, "<script>alert") || strings.Contains(pb.body, " style=") {
+		if strings.Contains(pb.Body, "<script>alert") || strings.Contains(pb.Body, " style=") {
 			t.Errorf("%s: inline script or style", name)
 		}
 	}
 
 	for _, path := range []string{"/people", "/people/ben", "/departments", "/departments/reference", "/departments/digital", "/rota", "/rota/digital", "/faqs", "/faqs/a", "/faqs/new", "/replies", "/replies?edit=own", "/outbox", "/outbox/1", "/devices", "/welcome", "/nothing", "/tickets", "/tickets/1", "/missed", "/board"} {
-		look(path, func(v *visitor, _ string) page { return v.get(path) })
+		look(path, func(v *stafftest.Visitor, _ string) stafftest.Page { return v.Get(path) })
 	}
 
 	form := []string{"account", "name", "public_name", "email", "role", "limit", "question", "answer", "also", "topics", "slug", "language", "text", "tags", "zone", "from1", "to1", "retention", "deadline", "client", "id", "username", "next", "staff", "place", "date", "first", "except"}
 	for _, path := range []string{"/people", "/people/ben", "/departments", "/settings/push", "/departments/reference", "/rota/reference", "/faqs/preview", "/faqs/new", "/faqs/a", "/replies", "/devices", "/outbox/1/reply"} {
-		look("POST "+path, func(v *visitor, value string) page {
+		look("POST "+path, func(v *stafftest.Visitor, value string) stafftest.Page {
 			var pairs []string
 			for _, f := range form {
 				pairs = append(pairs, f, value)
 			}
 
-			p := v.post(path, pairs...)
-			if p.status == http.StatusSeeOther {
-				p = v.get(p.location()) // the sentence that tells what was done
+			p := v.Post(path, pairs...)
+			if p.Status == http.StatusSeeOther {
+				p = v.Get(p.Location()) // the sentence that tells what was done
 			}
 			return p
 		})
 	}
 
-	va.cookies, vb.cookies = map[string]*http.Cookie{}, map[string]*http.Cookie{}
-	look("signing in", func(v *visitor, value string) page {
-		return v.post("/sign-in", "username", value, "password", value, "next", value)
+	va.Cookies, vb.Cookies = map[string]*http.Cookie{}, map[string]*http.Cookie{}
+	look("signing in", func(v *stafftest.Visitor, value string) stafftest.Page {
+		return v.Post("/sign-in", "username", value, "password", value, "next", value)
 	})
 
-	look("the wish where to go", func(v *visitor, value string) page {
-		return v.get("/sign-in?next=/" + strings.ReplaceAll(value, " ", "+"))
+	look("the wish where to go", func(v *stafftest.Visitor, value string) stafftest.Page {
+		return v.Get("/sign-in?next=/" + strings.ReplaceAll(value, " ", "+"))
 	})
 }

@@ -1,47 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
 func TestBrowserAccountTabs(t *testing.T) {
-	s := newScreen(t, newLive(t))
-	s.signIn("ana")
+	s := stafftest.NewScreen(t, stafftest.NewLive(t))
+	s.SignIn("ana")
 	const shown = `all("[data-section]:not([hidden])").map((e) => e.dataset.section).join()`
-	s.open("/devices#alerts")
-	s.waitFor(shown + ` === "notifications"`)
+	s.Open("/devices#alerts")
+	s.WaitFor(shown + ` === "notifications"`)
 
-	s.click(`[href="#section-clients"]`)
-	s.waitFor(shown + ` === "clients"`)
-	s.click(`[action="/devices/lines"] button`)
-	s.waitFor(`$(".flash") && ` + shown + ` === "clients"`)
+	s.Click(`[href="#section-clients"]`)
+	s.WaitFor(shown + ` === "clients"`)
+	s.Click(`[action="/devices/lines"] button`)
+	s.WaitFor(`$(".flash") && ` + shown + ` === "clients"`)
 }
 
 func TestBrowserEndShiftNeedsAShift(t *testing.T) {
-	v := newLive(t)
-	s := newScreen(t, v)
-	s.signIn("ana")
-	s.resize(1280, 800)
-	s.waitFor(`$("#dock").dataset.status === "off" && !$("#end-shift").offsetWidth`)
+	v := stafftest.NewLive(t)
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Resize(1280, 800)
+	s.WaitFor(`$("#dock").dataset.status === "off" && !$("#end-shift").offsetWidth`)
 
-	v.do("ana", &desk.ClaimChat{Chat: v.openChat("p1", "Mia", "Hello?")})
-	s.waitFor(`$("#end-shift").offsetWidth`)
+	v.Do("ana", &desk.ClaimChat{Chat: v.OpenChat("p1", "Mia", "Hello?")})
+	s.WaitFor(`$("#end-shift").offsetWidth`)
 }
 
 func TestBrowserSubpageFrame(t *testing.T) {
-	s := newScreen(t, newLive(t))
-	s.signIn("rosa")
-	s.resize(1280, 500)
-	s.open("/people/ana")
+	s := stafftest.NewScreen(t, stafftest.NewLive(t))
+	s.SignIn("rosa")
+	s.Resize(1280, 500)
+	s.Open("/people/ana")
 	const title = `$(".page-title").innerText.replace(/\s+/g, " ")`
-	s.waitFor(title + ` === "Settings Staff Ana Lima" && $("h1").offsetWidth === 1`)
-	s.waitFor(`$(".save-bar .main").getBoundingClientRect().bottom <= innerHeight`)
-	s.waitFor(`$("#duty").textContent.includes("not in a department") && !$("#duty").offsetWidth`)
+	s.WaitFor(title + ` === "Settings Staff Ana Lima" && $("h1").offsetWidth === 1`)
+	s.WaitFor(`$(".save-bar .main").getBoundingClientRect().bottom <= innerHeight`)
+	s.WaitFor(`$("#duty").textContent.includes("not in a department") && !$("#duty").offsetWidth`)
 
-	s.resize(390, 800)
-	s.waitFor(title + ` === "Staff" && $("h1").offsetWidth > 1`)
+	s.Resize(390, 800)
+	s.WaitFor(title + ` === "Staff" && $("h1").offsetWidth > 1`)
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"context"
@@ -16,6 +16,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/webtest"
 )
@@ -57,58 +59,58 @@ func (c countedSource) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte
 // row once and also works backwards.
 func TestLongListsArePaginated(t *testing.T) {
 	store := &counted{}
-	l := newLibrary(t, func(_ *session.Config, d *Deps) {
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) {
 		store.Store, _ = d.Store.(*desktest.Store)
 		d.Store = store
 	})
 
-	l.doAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "rosa"}})
-	thread := l.openTicket("Is it open?", "mia@example.org")
+	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "rosa"}})
+	thread := l.OpenTicket("Is it open?", "mia@example.org")
 	fill := func(from, to int) {
 		for i := from; i < to; i++ {
 			if i%3 != 0 { // some come at the same moment
-				if err := l.store.Advance(time.Millisecond); err != nil {
+				if err := l.Store.Advance(time.Millisecond); err != nil {
 					t.Fatal(err)
 				}
 			}
 
-			l.do("ana", &desk.NoteTicket{Ticket: thread, Text: fmt.Sprintf("note-%d.", i)})
-			l.do("rosa", &desk.AddDraftLine{Ticket: l.openTicket(fmt.Sprintf("Question-%d.", i), ""), Text: "Dear"})
-			l.do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
+			l.Do("ana", &desk.NoteTicket{Ticket: thread, Text: fmt.Sprintf("note-%d.", i)})
+			l.Do("rosa", &desk.AddDraftLine{Ticket: l.OpenTicket(fmt.Sprintf("Question-%d.", i), ""), Text: "Dear"})
+			l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
 				Slug:     fmt.Sprint("q", i),
 				Question: fmt.Sprintf("FAQ-%d.", i),
 				Answer:   "Yes.",
 				State:    desk.FAQPublished,
 			}})
 
-			l.do("", &desk.QueueNotice{
+			l.Do("", &desk.QueueNotice{
 				To:        "a@b.example",
 				MessageID: fmt.Sprintf("<%d@b.example>", i),
 				Body:      []byte(fmt.Sprintf("Subject: Notice-%d.\r\n\r\nx", i)),
 			})
 
-			l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+			l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 				Account:    fmt.Sprint("staff", i),
 				Name:       fmt.Sprintf("Name-%d.", i),
 				PublicName: "N",
 				Role:       desk.RoleViewer,
 			}, New: true})
 
-			l.do("ana", &desk.MarkUrgent{Chat: l.openChat(fmt.Sprint("w", i), fmt.Sprintf("Waiting-%d.", i), "Hello?"), Why: "Help"})
-			l.doAsAdmin(&desk.Erase{Ticket: l.openTicket("Gone", "")})
-			l.openMissedChat(fmt.Sprint("p", i), fmt.Sprintf("Patron-%d.", i), "Hello?")
+			l.Do("ana", &desk.MarkUrgent{Chat: l.OpenChat(fmt.Sprint("w", i), fmt.Sprintf("Waiting-%d.", i), "Hello?"), Why: "Help"})
+			l.DoAsAdmin(&desk.Erase{Ticket: l.OpenTicket("Gone", "")})
+			l.OpenMissedChat(fmt.Sprint("p", i), fmt.Sprintf("Patron-%d.", i), "Hello?")
 		}
 	}
 
-	rosa, lists := l.as("rosa"), map[string]string{
-		ticketURL(thread): `note-\d+\.`, "/tickets": `Question-\d+\.`, "/faqs": `FAQ-\d+\.`, "/outbox": `Notice-\d+\.`, "/people": `Name-\d+\.`,
+	rosa, lists := l.As("rosa"), map[string]string{
+		stafftest.TicketURL(thread): `note-\d+\.`, "/tickets": `Question-\d+\.`, "/faqs": `FAQ-\d+\.`, "/outbox": `Notice-\d+\.`, "/people": `Name-\d+\.`,
 		"/missed": `Patron-\d+\.`, "/chats?list=waiting": `Waiting-\d+\.`, "/urgent": `Waiting-\d+\.`, "/erase": `"/erase/\d+"`,
 		"/departments": `Maps-\d+\.`, "/replies": `Reply-\d+\.`, "/rota/reference?view=shifts": `Place-\d+\.`,
 	}
 
 	read := func(path string) int {
 		store.reads = 0
-		rosa.get(path).assertContains(t, http.StatusOK)
+		rosa.Get(path).AssertContains(t, http.StatusOK)
 		return store.reads
 	}
 
@@ -127,11 +129,11 @@ func TestLongListsArePaginated(t *testing.T) {
 			To:    600,
 		})
 
-		l.doAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: fmt.Sprint("d", i), Name: fmt.Sprintf("Maps-%d.", i)}})
-		l.do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: fmt.Sprint("reply", i), Text: fmt.Sprintf("Reply-%d.", i)}})
+		l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: fmt.Sprint("d", i), Name: fmt.Sprintf("Maps-%d.", i)}})
+		l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: fmt.Sprint("reply", i), Text: fmt.Sprintf("Reply-%d.", i)}})
 	}
 
-	l.doAsAdmin(&desk.SetRota{Department: "reference", Shifts: shifts})
+	l.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: shifts})
 	fill(0, few)
 	reads := map[string]int{}
 	for path, mark := range lists {
@@ -141,8 +143,8 @@ func TestLongListsArePaginated(t *testing.T) {
 		pages := 0
 		last := ""
 
-		for at := path; at != ""; at = rosa.get(at).next() {
-			found := items.FindAllString(rosa.get(at).body, -1)
+		for at := path; at != ""; at = rosa.Get(at).Next() {
+			found := items.FindAllString(rosa.Get(at).Body, -1)
 			slices.Sort(found)
 			found = slices.Compact(found)
 			if len(found) == 0 || len(found) > 50 {
@@ -162,7 +164,7 @@ func TestLongListsArePaginated(t *testing.T) {
 			t.Errorf("%s: all pages together have %d items", path, len(seen))
 		}
 
-		for at := last; at != ""; at = rosa.get(at).previous() {
+		for at := last; at != ""; at = rosa.Get(at).Previous() {
 			pages--
 		}
 
@@ -171,11 +173,11 @@ func TestLongListsArePaginated(t *testing.T) {
 		}
 	}
 
-	rosa.get("/people?from="+base64.RawURLEncoding.EncodeToString([]byte("zoe\x00"))).assertContains(t, http.StatusOK, "Name-99.", "Previous") // past the end
+	rosa.Get("/people?from="+base64.RawURLEncoding.EncodeToString([]byte("zoe\x00"))).AssertContains(t, http.StatusOK, "Name-99.", "Previous") // past the end
 	fill(few, many)
-	rosa.get("/board").assertContains(t, http.StatusOK, fmt.Sprintf("Show all %d", many))
+	rosa.Get("/board").AssertContains(t, http.StatusOK, fmt.Sprintf("Show all %d", many))
 	for path := range lists {
-		for _, at := range []string{path, rosa.get(path).next()} {
+		for _, at := range []string{path, rosa.Get(path).Next()} {
 			most := reads[path] + reads[path]/4
 			if path == "/tickets" { // its filters count as many tickets as this, and no more
 				most += 3 * 500
@@ -193,22 +195,6 @@ func TestLongListsArePaginated(t *testing.T) {
 	}
 }
 
-// next returns the URL of a list's next page, or "" on the last one.
-func (p page) next() string { return p.link(`rel="next"`) }
-
-func (p page) previous() string { return p.link(`rel="prev"`) }
-
-// link returns the URL of the first link with the attribute.
-func (p page) link(attribute string) string {
-	before, _, ok := strings.Cut(p.body, attribute)
-	if !ok {
-		return ""
-	}
-	_, link, _ := strings.Cut(before[strings.LastIndex(before, "<a "):], `href="`)
-	link, _, _ = strings.Cut(link, `"`)
-	return strings.ReplaceAll(link, "&amp;", "&")
-}
-
 // Paginated lists pass the layout and accessibility checks.
 func TestBrowserLongLists(t *testing.T) {
 	if !webtest.Thorough() {
@@ -216,27 +202,27 @@ func TestBrowserLongLists(t *testing.T) {
 	}
 
 	axe := webtest.Axe(t)
-	l := newLibrary(t)
-	n := l.openTicket("Is it open?", "mia@example.org")
+	l := stafftest.NewLibrary(t)
+	n := l.OpenTicket("Is it open?", "mia@example.org")
 	for i := range 110 {
-		l.do("ana", &desk.NoteTicket{Ticket: n, Text: "She called again."})
-		l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		l.Do("ana", &desk.NoteTicket{Ticket: n, Text: "She called again."})
+		l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 			Account:    fmt.Sprint("staff", i),
 			Name:       fmt.Sprint("Nia Moss ", i),
 			PublicName: "Nia",
 			Role:       desk.RoleOperator,
 		}, New: true})
 
-		l.openMissedChat(fmt.Sprint("p", i), "Mia", "Is the library open on Sundays?")
-		l.openChat(fmt.Sprint("w", i), "Jo", "Where can I print?")
-		l.openTicket("May I keep the book?", "jo@example.org")
+		l.OpenMissedChat(fmt.Sprint("p", i), "Mia", "Is the library open on Sundays?")
+		l.OpenChat(fmt.Sprint("w", i), "Jo", "Where can I print?")
+		l.OpenTicket("May I keep the book?", "jo@example.org")
 	}
 
-	b := l.browse(t)
-	rosa := l.as("rosa")
+	b := l.Browse(t)
+	rosa := l.As("rosa")
 	b.Inject(axe)
-	b.signIn("rosa")
-	for _, path := range []string{rosa.get("/people").next(), rosa.get("/tickets").next(), ticketURL(n), "/chats"} {
-		b.checkPage(path, strings.Split(path, "?")[0])
+	b.SignIn("rosa")
+	for _, path := range []string{rosa.Get("/people").Next(), rosa.Get("/tickets").Next(), stafftest.TicketURL(n), "/chats"} {
+		checkPage(b, path, strings.Split(path, "?")[0])
 	}
 }

@@ -1,31 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
-// routes returns the rows of both route tables.
-func (p *Pages) routes() []Route {
-	var all []Route
-	for _, rt := range p.publicRoutes() {
-		all = append(all, rt.Route)
-	}
-	return append(all, p.signedInRoutes()...)
-}
-
 func TestPublicRoutesRejectLargeBodies(t *testing.T) {
-	l := newLibrary(t)
+	l := stafftest.NewLibrary(t)
 	fields := []string{"a", strings.Repeat("x", 30<<10), "b", strings.Repeat("x", 30<<10), "c", strings.Repeat("x", 5<<10)}
 
-	for _, rt := range l.pages.routes() {
-		if rt.Least != anybody || rt.Method != post {
+	for _, rt := range l.Pages.Routes() {
+		if rt.Least != anybody || rt.Method != http.MethodPost {
 			continue
 		}
-		if got := l.visit().post(rt.Path, fields...).status; got != http.StatusRequestEntityTooLarge {
+		if got := l.Visit().Post(rt.Path, fields...).Status; got != http.StatusRequestEntityTooLarge {
 			t.Errorf("POST %s: got %d, want 413", rt.Path, got)
 		}
 	}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"fmt"
@@ -9,22 +9,24 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
 
 func TestLongPeriodIsExportedOrRejected(t *testing.T) {
-	l := newLibrary(t)
-	l.openChat("p1", "Mia", "Where are the maps?")
-	l.openTicket("Where are the maps?", "nora@example.org")
-	rosa := l.as("rosa")
+	l := stafftest.NewLibrary(t)
+	l.OpenChat("p1", "Mia", "Where are the maps?")
+	l.OpenTicket("Where are the maps?", "nora@example.org")
+	rosa := l.As("rosa")
 
 	for _, period := range []string{"?from=2000-01-01&to=2099-12-31", "?from=0001-01-01&to=9999-12-31", "?from=1970-01-01"} {
 		for _, file := range []string{"/chats.json", "/chats.csv", "/tickets.json", "/tickets.csv"} {
-			rosa.get(file+period).assertContains(t, http.StatusOK, "Where are the maps?")
+			rosa.Get(file+period).AssertContains(t, http.StatusOK, "Where are the maps?")
 		}
-		rosa.get("/record/export.csv"+period).assertContains(t, http.StatusOK, "Channel")
+		rosa.Get("/record/export.csv"+period).AssertContains(t, http.StatusOK, "Channel")
 		for _, file := range []string{"/figures.csv", "/figures/libraries.csv"} {
-			rosa.get(file+period).assertContains(t, http.StatusBadRequest, "10 years at most")
+			rosa.Get(file+period).AssertContains(t, http.StatusBadRequest, "10 years at most")
 		}
 	}
 }
@@ -32,11 +34,11 @@ func TestLongPeriodIsExportedOrRejected(t *testing.T) {
 func TestAuditExportIsComplete(t *testing.T) {
 	const want = 2001 // three batches
 
-	l := newLibrary(t)
+	l := stafftest.NewLibrary(t)
 	for range want {
-		l.do("lena", &desk.NoteAccess{What: desk.AuditExported, Of: "figures"})
+		l.Do("lena", &desk.NoteAccess{What: desk.AuditExported, Of: "figures"})
 	}
-	if got := strings.Count(l.as("rosa").get("/audit.csv").body, ",lena,exported,"); got != want {
+	if got := strings.Count(l.As("rosa").Get("/audit.csv").Body, ",lena,exported,"); got != want {
 		t.Errorf("got %d rows, want %d", got, want)
 	}
 }
@@ -46,37 +48,37 @@ func TestSearchPageSaysWhatItOmits(t *testing.T) {
 	for i := range 53 {
 		tags = append(tags, desk.FacetCount{Value: fmt.Sprint("tag", i), Docs: 1})
 	}
-	finder := &fakeFinder{found: desk.Findings{Facets: map[string][]desk.FacetCount{"tag": tags}}}
-	l := newLibrary(t, func(_ *session.Config, d *Deps) { d.Tickets.Finder = finder })
+	finder := &stafftest.FakeFinder{Found: desk.Findings{Facets: map[string][]desk.FacetCount{"tag": tags}}}
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = finder })
 
-	l.as("ana").get("/search?q="+strings.Repeat("a", 1001)).assertContains(t, http.StatusOK, "3 more are not listed", "its end was ignored")
+	l.As("ana").Get("/search?q="+strings.Repeat("a", 1001)).AssertContains(t, http.StatusOK, "3 more are not listed", "its end was ignored")
 }
 
 func TestTicketFilterOffersEveryValue(t *testing.T) {
-	l := newLibrary(t)
+	l := stafftest.NewLibrary(t)
 	for i := range 14 {
 		account := fmt.Sprint("user", i)
-		l.doAsAdmin(&desk.SetStaff{Staff: desk.Staff{
+		l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 			Account: account, Name: account, PublicName: account, Role: desk.RoleOperator, Departments: []string{"reference"},
 		}})
-		l.do("lena", &desk.AssignTicket{Ticket: l.openTicket("Where?", account+"@example.org"), To: account})
+		l.Do("lena", &desk.AssignTicket{Ticket: l.OpenTicket("Where?", account+"@example.org"), To: account})
 	}
 
-	p := l.as("lena").get("/tickets")
-	p.assertContains(t, http.StatusOK, "2 more")
-	if got := strings.Count(p.body, "whose=user"); got != 14 {
+	p := l.As("lena").Get("/tickets")
+	p.AssertContains(t, http.StatusOK, "2 more")
+	if got := strings.Count(p.Body, "whose=user"); got != 14 {
 		t.Errorf("got %d assignees in the filter, want 14", got)
 	}
 }
 
 func TestLongChatCanBeReadWhole(t *testing.T) {
-	l := newLibrary(t)
-	chat := l.openChat("p1", "Mia", "Where are the maps?")
+	l := stafftest.NewLibrary(t)
+	chat := l.OpenChat("p1", "Mia", "Where are the maps?")
 	for i := range 510 {
-		l.doAsPatron("p1", &desk.PostLine{Chat: chat, ID: fmt.Sprint("m", i), Text: fmt.Sprintf("Message %d.", i)})
+		l.DoAsPatron("p1", &desk.PostLine{Chat: chat, ID: fmt.Sprint("m", i), Text: fmt.Sprintf("Message %d.", i)})
 	}
 
-	lena := l.as("lena")
-	lena.get(fmt.Sprint("/chats/", chat)).assertContains(t, http.StatusOK, "earlier messages are not shown", "Show all")
-	lena.get(fmt.Sprint("/chats/", chat, "?all=1")).assertContains(t, http.StatusOK, "Message 0.", "Message 509.")
+	lena := l.As("lena")
+	lena.Get(fmt.Sprint("/chats/", chat)).AssertContains(t, http.StatusOK, "earlier messages are not shown", "Show all")
+	lena.Get(fmt.Sprint("/chats/", chat, "?all=1")).AssertContains(t, http.StatusOK, "Message 0.", "Message 509.")
 }

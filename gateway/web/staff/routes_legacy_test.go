@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"net/http"
@@ -11,6 +11,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -31,13 +33,13 @@ var legacyRights = []pageRight{
 	{"POST /patrons", lead, nothing},
 }
 
-func withXMPPDomain(_ *session.Config, d *Deps) { d.Admin.Connect.Library = "library.example" }
+func withXMPPDomain(_ *session.Config, d *staff.Deps) { d.Admin.Connect.Library = "library.example" }
 
-func (l *library) assertSetting(name, want string) {
-	l.t.Helper()
-	l.read(func(r desk.Reader) error {
+func assertSetting(l *stafftest.Library, name, want string) {
+	l.T.Helper()
+	l.Read(func(r desk.Reader) error {
 		if got := r.Setting(name); got != want {
-			l.t.Errorf("setting %s: got %q, want %q", name, got, want)
+			l.T.Errorf("setting %s: got %q, want %q", name, got, want)
 		}
 		return nil
 	})
@@ -48,8 +50,8 @@ func TestLegacySettingRoutes(t *testing.T) {
 		saved   = http.StatusSeeOther
 		invalid = http.StatusUnprocessableEntity
 	)
-	l := newLibrary(t, withXMPPDomain)
-	rosa := l.as("rosa")
+	l := stafftest.NewLibrary(t, withXMPPDomain)
+	rosa := l.As("rosa")
 
 	for _, step := range []struct {
 		path, fields  string
@@ -74,10 +76,10 @@ func TestLegacySettingRoutes(t *testing.T) {
 		{"/second-step/rule", "idle 30", saved, desk.IdleDaysSetting, "30"},
 		{"/second-step/rule", "rule admins", saved, desk.SecondFactorSetting, desk.FactorOfAdmins},
 	} {
-		if got := rosa.post(step.path, strings.Fields(step.fields)...).status; got != step.status {
+		if got := rosa.Post(step.path, strings.Fields(step.fields)...).Status; got != step.status {
 			t.Errorf("POST %s with %q: got status %d, want %d", step.path, step.fields, got, step.status)
 		}
-		l.assertSetting(step.setting, step.want)
+		assertSetting(l, step.setting, step.want)
 	}
 }
 
@@ -86,43 +88,43 @@ func TestLegacySettingRoutesRequireReauthentication(t *testing.T) {
 		{"/staff-xmpp", "same", desk.StaffDomainSetting, "library.example"},
 		{"/second-step/rule", "rule", desk.SecondFactorSetting, desk.FactorOfAdmins},
 	} {
-		l := newLibrary(t, withXMPPDomain)
-		rosa := l.as("rosa")
-		l.advanceClock(account.ProofLife + time.Second)
+		l := stafftest.NewLibrary(t, withXMPPDomain)
+		rosa := l.As("rosa")
+		l.AdvanceClock(account.ProofLife + time.Second)
 
-		prompt := rosa.post(tc.path, tc.field, tc.value)
+		prompt := rosa.Post(tc.path, tc.field, tc.value)
 		action := "/settings/" + tc.setting
-		if prompt.status != http.StatusForbidden || !strings.Contains(prompt.body, `action="`+action+`"`) {
-			t.Fatalf("POST %s: got %d %s, want 403 and a form for %s", tc.path, prompt.status, prompt.body, action)
+		if prompt.Status != http.StatusForbidden || !strings.Contains(prompt.Body, `action="`+action+`"`) {
+			t.Fatalf("POST %s: got %d %s, want 403 and a form for %s", tc.path, prompt.Status, prompt.Body, action)
 		}
-		l.assertSetting(tc.setting, "")
+		assertSetting(l, tc.setting, "")
 
-		rosa.post(action, "waiting", prompt.value("waiting"), "confirm", password)
-		l.assertSetting(tc.setting, tc.value)
+		rosa.Post(action, "waiting", prompt.Value("waiting"), "confirm", stafftest.Password)
+		assertSetting(l, tc.setting, tc.value)
 	}
 }
 
 func TestLegacyUploadRoute(t *testing.T) {
-	lena := newLibrary(t).as("lena")
+	lena := stafftest.NewLibrary(t).As("lena")
 	const file = "Name,Email\nAda Quill,ada@library.example\nBen Moss,ben@library.example\n"
 
-	lena.previewImport("/patrons", "patrons.csv", file).assertContains(t, http.StatusOK, "The directory is empty")
+	lena.PreviewImport("/patrons", "patrons.csv", file).AssertContains(t, http.StatusOK, "The directory is empty")
 
-	lena.upload("/patrons", "", "patrons.csv", file)
-	lena.get("/import/patrons").assertContains(t, http.StatusOK, "2 people are in it")
+	lena.Upload("/patrons", "", "patrons.csv", file)
+	lena.Get("/import/patrons").AssertContains(t, http.StatusOK, "2 people are in it")
 }
 
 func TestLegacyUndoRoutes(t *testing.T) {
-	rosa := newLibrary(t).as("rosa")
+	rosa := stafftest.NewLibrary(t).As("rosa")
 
 	for _, tc := range []struct{ upload, page, file string }{
 		{"/replies/import", "/import/replies", "Title,Response\nHours,We open at nine.\n"},
 		{"/import/faqs", "/import/faqs", "Question,Answer\nIs there a café?,Yes.\n"},
 		{"/import/people", "/import/people", "Name,Email\nNia Moss,nia@library.example\n"},
 	} {
-		rosa.upload(tc.upload, "", "file.csv", tc.file, "do", "import")
-		id := path.Base(path.Dir(rosa.get(tc.page).action(t, "/undo")))
+		rosa.Upload(tc.upload, "", "file.csv", tc.file, "do", "import")
+		id := path.Base(path.Dir(rosa.Get(tc.page).Action(t, "/undo")))
 
-		rosa.postAndFollow(tc.upload+"/undo", "import", id).assertContains(t, http.StatusOK, "The import of 1", "was undone")
+		rosa.PostAndFollow(tc.upload+"/undo", "import", id).AssertContains(t, http.StatusOK, "The import of 1", "was undone")
 	}
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"net/http"
@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -29,7 +31,15 @@ type pageRight struct {
 	does  effect
 }
 
-const admins = desk.RoleAdmin
+// Short names for the tables of permissions.
+const (
+	anybody  = session.Anybody
+	viewer   = desk.RoleViewer
+	trainee  = desk.RoleTrainee
+	operator = desk.RoleOperator
+	lead     = desk.RoleLead
+	admins   = desk.RoleAdmin
+)
 
 // pageRights says once more, apart from the table of routes, whose each page is. In a foreign
 // department no page reads or changes anything for anybody but an admin.
@@ -295,7 +305,7 @@ func importRights() (out []pageRight) {
 // insufficient role gets 403 or a redirect to sign in.
 func TestEachRouteForEachRole(t *testing.T) {
 	rights := slices.Concat(pageRights, importRights(), legacyRights)
-	for _, rt := range newLibrary(t).pages.routes() {
+	for _, rt := range stafftest.NewLibrary(t).Pages.Routes() {
 		name := rt.Method + " " + rt.Path
 		i := slices.IndexFunc(rights, func(r pageRight) bool { return r.route == name })
 		if i < 0 {
@@ -322,34 +332,34 @@ func TestEachRouteForEachRole(t *testing.T) {
 // tryRoute asks for a page about what is in a department, as nobody and as each role, from the
 // lowest. Whoever is below the page's role or below serves, the lowest role that has to do with the
 // department, must neither see nor change anything. It returns what the page does for the others.
-func tryRoute(t *testing.T, rt Route, right pageRight, department string, serves desk.Role) effect {
-	l := newLibrary(t)
-	d := fillDepartment(l, department)
+func tryRoute(t *testing.T, rt staff.Route, right pageRight, department string, serves desk.Role) effect {
+	l := stafftest.NewLibrary(t)
+	d := stafftest.FillDepartment(l, department)
 	does := nothing
 	for role := session.Anybody; role <= admins; role++ {
-		v := l.visit()
+		v := l.Visit()
 		if role != session.Anybody {
-			v = l.as(accountsByRole()[role])
+			v = l.As(stafftest.AccountsByRole()[role])
 		}
 
-		before := d.state()
-		p := d.ask(v, rt)
+		before := state(d)
+		p := requestRoute(d, v, rt)
 		got := nothing
-		if strings.Contains(strings.ToLower(p.body), d.word) {
+		if strings.Contains(strings.ToLower(p.Body), d.Word) {
 			got = reads
-		} else if d.state() != before {
+		} else if state(d) != before {
 			got = changes
 		}
 
-		signIn := p.status == http.StatusSeeOther && strings.HasPrefix(p.location(), "/sign-in")
-		signsOut := rt.Method == post && strings.HasPrefix(rt.Path, "/sign-out")
+		signIn := p.Status == http.StatusSeeOther && strings.HasPrefix(p.Location(), "/sign-in")
+		signsOut := rt.Method == http.MethodPost && strings.HasPrefix(rt.Path, "/sign-out")
 		switch {
 		case role == session.Anybody && right.least > role && !signIn:
-			t.Errorf("signed out: %d %s", p.status, p.text())
+			t.Errorf("signed out: %d %s", p.Status, p.Text())
 		case role != session.Anybody && right.least > role:
-			p.assertContains(t, http.StatusForbidden, "Your role does not allow this")
-		case right.least <= role && (signIn != signsOut || p.status >= http.StatusInternalServerError || (p.status == http.StatusForbidden && role >= serves)):
-			t.Errorf("refused to a %s: %d %s %s", role, p.status, p.location(), p.text())
+			p.AssertContains(t, http.StatusForbidden, "Your role does not allow this")
+		case right.least <= role && (signIn != signsOut || p.Status >= http.StatusInternalServerError || (p.Status == http.StatusForbidden && role >= serves)):
+			t.Errorf("refused to a %s: %d %s %s", role, p.Status, p.Location(), p.Text())
 		}
 
 		if got != nothing && (role < right.least || role < serves) {
@@ -378,15 +388,15 @@ func TestReadsAreAudited(t *testing.T) {
 		listed = append(listed, routes...)
 	}
 
-	for _, rt := range newLibrary(t).pages.routes() {
-		found := &fakeFinder{}
-		l := newLibrary(t, func(_ *session.Config, deps *Deps) { deps.Tickets.Finder = found })
-		d := fillDepartment(l, "reference")
-		found.found = desk.Findings{Total: 1, Hits: []desk.FindHit{{Ticket: true, Number: d.ticket, Name: d.word}}}
-		d.waiting = d.claimed // chats that wait are everybody's
-		before := d.auditCount("rosa")
-		shows := strings.Contains(strings.ToLower(d.ask(l.as("rosa"), rt).body), d.word)
-		noted := d.auditCount("rosa") > before
+	for _, rt := range stafftest.NewLibrary(t).Pages.Routes() {
+		found := &stafftest.FakeFinder{}
+		l := stafftest.NewLibrary(t, func(_ *session.Config, deps *staff.Deps) { deps.Tickets.Finder = found })
+		d := stafftest.FillDepartment(l, "reference")
+		found.Found = desk.Findings{Total: 1, Hits: []desk.FindHit{{Ticket: true, Number: d.Ticket, Name: d.Word}}}
+		d.Waiting = d.Claimed // chats that wait are everybody's
+		before := d.AuditCount("rosa")
+		shows := strings.Contains(strings.ToLower(requestRoute(d, l.As("rosa"), rt).Body), d.Word)
+		noted := d.AuditCount("rosa") > before
 		name := rt.Method + " " + rt.Path
 
 		switch known := slices.Contains(listed, name); {
@@ -399,12 +409,12 @@ func TestReadsAreAudited(t *testing.T) {
 }
 
 func TestUnknownPathsAreNotFound(t *testing.T) {
-	l := newLibrary(t)
+	l := stafftest.NewLibrary(t)
 	for _, path := range []string{"/nothing", "/people/", "/people/nobody", "/faqs/none", "/outbox/x", "/outbox/99", "/departments/none", "/link/", "/../etc/passwd", "/api/v1/departments"} {
-		p := l.as("rosa").get(path)
-		if p.status != http.StatusNotFound && p.status != http.StatusTemporaryRedirect && p.status != http.StatusMovedPermanently {
-			t.Errorf("%s: status = %d, want 404 or a redirect", path, p.status)
+		p := l.As("rosa").Get(path)
+		if p.Status != http.StatusNotFound && p.Status != http.StatusTemporaryRedirect && p.Status != http.StatusMovedPermanently {
+			t.Errorf("%s: status = %d, want 404 or a redirect", path, p.Status)
 		}
 	}
-	l.visit().get("/nothing").assertContains(t, http.StatusNotFound, "There is no page at this URL", "Sign in")
+	l.Visit().Get("/nothing").AssertContains(t, http.StatusNotFound, "There is no page at this URL", "Sign in")
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package staff
+package staff_test
 
 import (
 	"fmt"
@@ -10,33 +10,34 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/board"
+	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
 // frameRight says what a frame on the board's socket does with a chat of one's own department that waits.
 type frameRight struct {
 	frame string
-	with  obj // besides the chat
+	with  stafftest.Object // besides the chat
 	does  effect
 }
 
 // frameRights has each type of frame. Everybody from a trainee on may send them all; in a foreign
 // department no frame reads or changes anything for anybody but an admin.
 var frameRights = []frameRight{
-	{"decline", obj{}, nothing}, // it rings on for the others
-	{"drop", obj{}, nothing},
-	{"duty", obj{"on": true}, nothing},
-	{"form", obj{"command": "claim"}, nothing},
-	{"got", obj{"seq": 1 << 40}, nothing},
-	{"moved", obj{"seq": 1}, nothing},
-	{"open", obj{}, reads},
-	{"ping", obj{}, nothing},
-	{"run", obj{"command": "claim", "values": obj{}}, changes},
-	{"say", obj{"text": "Hello"}, nothing}, // it isn't theirs yet
-	{"show", obj{"show": "online"}, nothing},
-	{"shut", obj{}, nothing},
-	{"tell", obj{"to": "ben", "text": "Lunch?"}, nothing},
-	{"typing", obj{"on": true}, nothing},
-	{"used", obj{"text": "hours"}, nothing},
+	{"decline", stafftest.Object{}, nothing}, // it rings on for the others
+	{"drop", stafftest.Object{}, nothing},
+	{"duty", stafftest.Object{"on": true}, nothing},
+	{"form", stafftest.Object{"command": "claim"}, nothing},
+	{"got", stafftest.Object{"seq": 1 << 40}, nothing},
+	{"moved", stafftest.Object{"seq": 1}, nothing},
+	{"open", stafftest.Object{}, reads},
+	{"ping", stafftest.Object{}, nothing},
+	{"run", stafftest.Object{"command": "claim", "values": stafftest.Object{}}, changes},
+	{"say", stafftest.Object{"text": "Hello"}, nothing}, // it isn't theirs yet
+	{"show", stafftest.Object{"show": "online"}, nothing},
+	{"shut", stafftest.Object{}, nothing},
+	{"tell", stafftest.Object{"to": "ben", "text": "Lunch?"}, nothing},
+	{"typing", stafftest.Object{"on": true}, nothing},
+	{"used", stafftest.Object{"text": "hours"}, nothing},
 }
 
 // Every socket frame type is checked for every role, on chats inside and outside the user's
@@ -73,28 +74,28 @@ func TestEachFrameForEachRole(t *testing.T) {
 // tryFrame sends a frame about the waiting chat of a department, and returns what that does.
 func tryFrame(t *testing.T, right frameRight, role desk.Role, department string) effect {
 	t.Helper()
-	v := newLive(t)
-	d := fillDepartment(v.library, department)
-	b := v.openBoard(v.session(accountsByRole()[role]), obj{"show": "online"})
-	b.send(obj{"type": "ping"})
-	b.waitFor("pong")
-	b.past = nil
-	before := d.state()
-	f := obj{"type": right.frame, "id": "frame-0001", "chat": d.waiting}
+	v := stafftest.NewLive(t)
+	d := stafftest.FillDepartment(v.Library, department)
+	b := v.OpenBoard(v.Session(stafftest.AccountsByRole()[role]), stafftest.Object{"show": "online"})
+	b.Send(stafftest.Object{"type": "ping"})
+	b.WaitFor("pong")
+	b.Past = nil
+	before := state(d)
+	f := stafftest.Object{"type": right.frame, "id": "frame-0001", "chat": d.Waiting}
 	for k, x := range right.with {
 		f[k] = x
 	}
 
-	b.send(f)
-	b.send(obj{"type": "ping"}) // frames are taken in order
+	b.Send(f)
+	b.Send(stafftest.Object{"type": "ping"}) // frames are taken in order
 	for pongs := 1; ; {
-		got, err := b.frame()
+		got, err := b.Frame()
 		if err != nil {
 			t.Fatal(err)
 		}
 
 		if kind := got["type"]; kind == "chat" || kind == "line" || kind == "answer" || kind == "form" {
-			if strings.Contains(fmt.Sprint(got), d.word) {
+			if strings.Contains(fmt.Sprint(got), d.Word) {
 				return reads
 			}
 		} else if kind == "pong" {
@@ -106,7 +107,7 @@ func tryFrame(t *testing.T, right frameRight, role desk.Role, department string)
 		}
 	}
 
-	if d.state() != before {
+	if state(d) != before {
 		return changes
 	}
 	return nothing

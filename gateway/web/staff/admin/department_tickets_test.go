@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import (
+	"net/http"
+	"testing"
+
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+// Leads can set their department's ticket policy, but operators cannot.
+func TestLeadsSetTheTicketPolicy(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	lena := l.As("lena")
+	const at = "/departments/reference"
+	lena.Get(at).AssertContains(t, http.StatusOK, "Response target")
+	lena.PostAndFollow(at+"/tickets", "within", "soon").AssertContains(t, http.StatusOK, "Nothing was changed. The response target must be a whole number of hours")
+	lena.PostAndFollow(at+"/tickets", "within", " 6 ").AssertContains(t, http.StatusOK, "Ticket settings for Reference were saved.")
+	if p := lena.Get(at); p.Value("within") != "6" || p.Value("quote") != "1" {
+		t.Errorf("the page shows %q hours", p.Value("within"))
+	}
+
+	l.As("ana").Post(at+"/tickets", "within", "1").AssertContains(t, http.StatusForbidden)
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"testing"
+
+	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/webtest"
+)
+
+// Leads can upload an image for an FAQ. Other file types and uploads by operators are rejected.
+func TestPictureInAnAnswer(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	lena := l.As("lena")
+	p := lena.Upload("/faqs/pictures/add", "picture-key-1", "Floor_plan [1].png", string(webtest.Picture(20)))
+	var got struct{ Text string }
+	if err := json.Unmarshal([]byte(p.Body), &got); err != nil || !strings.HasPrefix(got.Text, "![Floor plan 1](picture:") {
+		t.Fatalf("got %d %s, want the image's Markdown", p.Status, p.Body)
+	}
+
+	lena.PostAndFollow("/faqs/new", "question", "Where are the maps?", "answer", "Here:\n\n"+got.Text, "state", "published").AssertContains(t, http.StatusOK, "Where are the maps?")
+	if p := l.As("ana").Get("/faqs/where-are-the-maps"); !strings.Contains(p.Body, `alt="Floor plan 1"`) || !strings.Contains(p.Body, "/f/") {
+		t.Errorf("colleagues read %s", p.Body)
+	}
+	if p := lena.Upload("/faqs/pictures/add", "picture-key-2", "plan.pdf", "%PDF-1.7"); p.Status != http.StatusUnprocessableEntity || !strings.Contains(p.Body, "PNG, JPEG") {
+		t.Errorf("a PDF: %d %s", p.Status, p.Body)
+	}
+	if p := l.As("ana").Upload("/faqs/pictures/add", "picture-key-3", "a.png", string(webtest.Picture(20))); p.Status != http.StatusForbidden {
+		t.Errorf("an operator: %d", p.Status)
+	}
+}
+
+// Dropping an image on the FAQ editor uploads it and inserts its Markdown.
+func TestBrowserPictureInAnAnswer(t *testing.T) {
+	b := stafftest.NewScreen(t, stafftest.NewLive(t))
+	b.SignIn("lena")
+	b.Open("/faqs/new")
+	b.Run(`(async () => {
+		const canvas = document.createElement("canvas");
+		canvas.width = canvas.height = 40;
+		canvas.getContext("2d").fillRect(0, 0, 40, 40);
+		const data = new DataTransfer();
+		data.items.add(new File([await new Promise((f) => canvas.toBlob(f))], "opening_hours.png", {type: "image/png"}));
+		$("#answer").value = "See here:";
+		$("#answer").setSelectionRange(9, 9);
+		$("#answer").dispatchEvent(new DragEvent("drop", {dataTransfer: data, bubbles: true, cancelable: true}));
+	})()`)
+
+	b.WaitFor(`$("#answer").value.startsWith("See here:\n\n![opening hours](picture:")`)
+	b.WaitFor(`$("#picture-note").textContent.startsWith("Added.")`)
+}

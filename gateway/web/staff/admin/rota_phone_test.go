@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import (
+	"testing"
+	"time"
+
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+func TestBrowserRotaStartsAtTodayOnPhones(t *testing.T) {
+	v := stafftest.NewLive(t)
+	for v.Store.Now().Std().Weekday() != time.Wednesday {
+		v.AdvanceClock(24 * time.Hour)
+	}
+
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Resize(390, 400)
+	s.Open("/rota/reference")
+	s.WaitFor(`$(".calendar").scrollTop > 0 && Math.abs($(".calendar").scrollTop - $(".calendar .current").offsetTop) < 2`)
+}

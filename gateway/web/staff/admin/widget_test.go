@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/staff/session"
+)
+
+// onSite is a library whose desk patrons reach at an address of its own.
+func onSite(t *testing.T) *stafftest.Library {
+	return stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.ChatURL = "https://chat.desk.example" })
+}
+
+func TestWidgetCode(t *testing.T) {
+	l := onSite(t)
+	for query, want := range map[string]string{
+		"":                                   `data-department="reference" async`,
+		"?department=digital&side=left":      `data-department="digital" data-side="left" async`,
+		"?color=%23FFCC00&language=fr":       `data-department="reference" data-color="#ffcc00" data-locale="fr" async`,
+		"?offset=90&language=fr":             `data-department="reference" data-offset="90" data-locale="fr" async></script> <noscript><a href="https://chat.desk.example/chat/reference?lang=fr">Discuter avec nous</a></noscript>`,
+		"?offset=-5":                         `data-department="reference" async`,
+		"?color=red&side=%22%3E&department=": `data-department="reference" async`,
+		"?department=%22%3E%3Cb%3E":          `data-department="reference" async`,
+	} {
+		p := l.As("lena").Get("/widget" + query)
+		if code := `<script src="https://chat.desk.example/widget.js" ` + want; p.Status != http.StatusOK || !strings.Contains(p.Text(), code) {
+			t.Errorf("%s: %d, no %s", query, p.Status, code)
+		}
+	}
+}
+
+func TestSaveWidget(t *testing.T) {
+	l := onSite(t)
+	lena := l.As("lena")
+	lena.PostAndFollow("/widget", "department", "reference", "text", ` Ask  "us" `, "color", "#7A1F3D", "invite", "30").
+		AssertContains(t, http.StatusOK, "Saved.")
+	l.As("rosa").Get("/widget").AssertContains(t, http.StatusOK,
+		`data-color="#7a1f3d" data-invite="30" async`,
+		`/inline.js" data-department="reference" async`,
+		`/faq.js" data-department="reference" data-color="#7a1f3d" async`)
+	const escaped = "data-text=&#34;Ask &amp;#34;us&amp;#34;&#34;" // for the attribute, then for this page
+	if got := lena.Get("/widget").Body; !strings.Contains(got, escaped) {
+		t.Errorf("page = %s, want it to contain %s", got, escaped)
+	}
+	lena.Get("/widget?department=digital").AssertContains(t, http.StatusOK, `widget.js" data-department="digital" async`)
+
+	p := lena.Post("/widget", "department", "reference", "text", "Help", "invite", "soon")
+	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter up to 3600 seconds", `data-text="Help"`)
+	l.As("ana").Post("/widget", "department", "reference").AssertContains(t, http.StatusForbidden)
+}
+
+func TestWidgetLogo(t *testing.T) {
+	lena := onSite(t).As("lena")
+	upload := func(content string) stafftest.Page {
+		return lena.Upload("/widget", "", "logo.gif", content, "department", "reference")
+	}
+	assertLogo := func(want bool) {
+		t.Helper()
+		if got := strings.Contains(lena.Get("/widget").Body, "data:image/gif;base64,"); got != want {
+			t.Errorf("logo shown = %t, want %t", got, want)
+		}
+	}
+
+	upload("<svg></svg>").AssertContains(t, http.StatusUnprocessableEntity, "must be a PNG")
+	upload("GIF89a"+strings.Repeat("x", 100<<10)).AssertContains(t, http.StatusUnprocessableEntity, "can be up to 100 KB")
+	assertLogo(false)
+	upload("GIF89a…").AssertContains(t, http.StatusSeeOther)
+	assertLogo(true)
+	lena.Post("/widget", "department", "reference", "remove_logo", "1")
+	assertLogo(false)
+}
+
+// Leads manage the websites that may embed the widget. Their input is normalised to an origin.
+func TestWebsites(t *testing.T) {
+	l := onSite(t)
+	lena := l.As("lena")
+	lena.Get("/widget").AssertContains(t, http.StatusOK, "No website is listed yet")
+	p := lena.Post("/widget/sites", "site", "our <i>site</i>")
+	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
+	if p.Value("site") != "our <i>site</i>" {
+		t.Error("what was typed is gone")
+	}
+
+	for typed, want := range map[string]string{
+		"WWW.Library.example/catalogue?q=x": "https://www.library.example", "bücherei.example": "https://xn--bcherei-n2a.example",
+		"http://bücherei.example:8080/x": "http://xn--bcherei-n2a.example:8080",
+	} {
+		lena.PostAndFollow("/widget/sites", "site", typed).AssertContains(t, http.StatusOK, want+" may show the chat.")
+	}
+
+	lena.PostAndFollow("/widget/sites", "remove", "https://www.library.example").AssertContains(t, http.StatusOK, "https://www.library.example no longer shows the chat.")
+	p = lena.Get("/widget")
+	if strings.Contains(p.Text(), "www.library.example") || !strings.Contains(p.Text(), "https://xn--bcherei-n2a.example") {
+		t.Errorf("the page says %s", p.Text())
+	}
+	l.As("ana").Post("/widget/sites", "site", "library.example").AssertContains(t, http.StatusForbidden)
+}
+
+// The Widget page lists each rejected origin once, and omits the null origin.
+func TestWidgetRefused(t *testing.T) {
+	l := onSite(t)
+	if p := l.As("rosa").Get("/widget"); strings.Contains(p.Body, "aren’t listed") {
+		t.Error("somebody has tried before anybody did")
+	}
+
+	for _, origin := range []string{"https://new.library.example", "null", "https://new.library.example"} {
+		r := httptest.NewRequest(http.MethodGet, "http://desk.example/api/v1/departments", nil)
+		r.Header.Set("Origin", origin)
+		l.Frame.Handler().ServeHTTP(httptest.NewRecorder(), r)
+	}
+
+	if p := l.As("rosa").Get("/widget"); strings.Count(p.Text(), "new.library.example") != 1 || strings.Contains(p.Body, "null") {
+		t.Errorf("the page says %s", p.Body)
+	}
+}
+
+func TestBrowserWidget(t *testing.T) {
+	l := onSite(t)
+	b := l.Browse(t)
+	b.SignIn("lena")
+	b.Open("/widget")
+
+	const seen = `(() => {
+		const button = document.querySelector("#preview > div").shadowRoot.querySelector(".edge");
+		const at = button.getBoundingClientRect(), site = document.querySelector("#preview").getBoundingClientRect(), style = getComputedStyle(button);
+		return [button.textContent, style.backgroundColor, style.color, String(at.left - site.left < site.right - at.right), ...document.querySelector("#code").textContent.split("widget.js")[1].split("\n")];
+	})()`
+
+	choose := func(field, value string) {
+		b.EvalStrings(`(() => { const e = document.querySelector("#` + field + `"); e.value = "` + value + `"; e.dispatchEvent(new Event("input", {bubbles: true})); return [] })()`)
+	}
+
+	if got, want := b.EvalStrings(seen), []string{"Chat with us", "rgb(29, 92, 99)", "rgb(255, 255, 255)", "false", `" data-department="reference" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference">Chat with us</a></noscript>`}; !slices.Equal(got, want) {
+		t.Errorf("embed code = %q, want %q", got, want)
+	}
+
+	choose("color", "#ffcc00")
+	choose("side", "left")
+	choose("offset", "90")
+	choose("language", "es")
+	if got, want := b.EvalStrings(seen), []string{"Chatea con nosotros", "rgb(255, 204, 0)", "rgb(0, 0, 0)", "true", `" data-department="reference" data-color="#ffcc00" data-side="left" data-offset="90" data-locale="es" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference?lang=es">Chatea con nosotros</a></noscript>`}; !slices.Equal(got, want) {
+		t.Errorf("embed code = %q, want %q", got, want)
+	}
+	b.Screenshot("widget chosen")
+}
+
+func TestPagesColor(t *testing.T) {
+	l := onSite(t)
+	rosa := l.As("rosa")
+	if p := l.As("lena").Get("/widget"); strings.Contains(p.Body, "/settings/pages.color") {
+		t.Error("a lead is offered what only admins may do")
+	}
+	rosa.PostAndFollow("/settings/pages.color", "value", "#7A1F3D").AssertContains(t, http.StatusOK, "now use your colour", `data-color="#7a1f3d"`)
+	rosa.PostAndFollow("/settings/pages.color", "value", "#7A1F3D", "usual", "1").AssertContains(t, http.StatusOK, "default colour")
+	rosa.PostAndFollow("/settings/pages.color", "value", "url(evil)").AssertContains(t, http.StatusOK, "Nothing was changed")
+}
+
+// The URL parameters to keep can be entered as a list of names or as a pasted query string.
+func TestPageParameters(t *testing.T) {
+	l := onSite(t)
+	rosa := l.As("rosa")
+	if p := l.As("lena").Get("/widget"); strings.Contains(p.Body, "/settings/pages.parameters") {
+		t.Error("a lead is offered what only admins may do")
+	}
+
+	for typed, kept := range map[string]string{"docid": "docid", " docid,vid ": "docid vid", "?docid=alma99&vid=1": "docid vid", "“id”": "id"} {
+		p := rosa.PostAndFollow("/settings/pages.parameters", "value", typed)
+		p.AssertContains(t, http.StatusOK, "with these parameters: "+kept+".")
+		if !strings.Contains(p.Body, `id="pages.parameters" name="value" value="`+kept+`"`) {
+			t.Errorf("%s: the field doesn't have %q", typed, kept)
+		}
+	}
+	rosa.PostAndFollow("/settings/pages.parameters", "value", "").AssertContains(t, http.StatusOK, "without parameters")
+}

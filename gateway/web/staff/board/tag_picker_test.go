@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+// Typing filters the tag picker, ignoring accents, and a space selects nothing. Practice chats use the
+// same picker.
+func TestBrowserTagsByTyping(t *testing.T) {
+	v := stafftest.NewLive(t)
+	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+		Tags:    []string{"card and account", "Éditions anciennes", "local history", "local newspapers", "printing", "renewals"},
+	}})
+	n := v.OpenChat("p1", "Mia", "Who built the bridge?")
+	v.Do("ana", &desk.ClaimChat{Chat: n})
+	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Anna Quill, in 1921."})
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Click("#list-mine .chat-row")
+	s.Click("[data-command=close]")
+	const chosen = `all("dialog[open] .picks :checked").map((e) => e.value).join()`
+	const marked = `$("dialog[open] .marked") && $("dialog[open] .marked").textContent.trim()`
+	s.WaitFor(`$("dialog[open]") && document.activeElement === $("dialog[open] input[type=search]")`)
+	s.Press("local ")
+	s.WaitFor(marked + ` === "local history" && ` + chosen + ` === ""`)
+	s.CheckLayout("tags")
+	s.Press(kb.ArrowDown)
+	s.WaitFor(marked + ` === "local newspapers"`)
+	s.Press("history")
+	s.WaitFor(marked + ` === "local history"`)
+	s.Enter()
+	s.WaitFor(chosen + ` === "local history" && $("dialog[open] input[type=search]").value === ""`)
+	s.Press("editions")
+	s.WaitFor(marked + ` === "Éditions anciennes"`)
+	for range "editions" {
+		s.Press(kb.Backspace)
+	}
+	s.Enter()
+	s.WaitFor(`!$("dialog[open]") && $("#pane-facts").textContent.includes("closed")`)
+	if chat := v.Chat(n); !slices.Equal(chat.Tags, []string{"local history"}) {
+		t.Errorf("the chat is tagged %v", chat.Tags)
+	}
+
+	s.Do(chromedp.KeyEvent(kb.Escape))
+	s.Click("#practise")
+	s.WaitFor(`$("[accesskey=t]")`)
+	s.Click("[accesskey=t]")
+	s.WaitFor(`$("#pane-title").textContent.includes("Robin")`)
+	s.Click("[data-command=close]")
+	s.WaitFor(`all("dialog[open] .picks .pick").length === 6 && document.activeElement === $("dialog[open] input[type=search]")`)
+}

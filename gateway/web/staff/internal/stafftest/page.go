@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package stafftest
+
+import (
+	"errors"
+	"io"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/html"
+)
+
+// Page is a recorded HTTP response.
+type Page struct {
+	Status int
+	Header http.Header
+	Body   string
+}
+
+func (p Page) Location() string { return p.Header.Get("Location") }
+
+// Text returns the page's text without markup, with whitespace collapsed.
+func (p Page) Text() string {
+	var b strings.Builder
+	skip := 0
+	z := html.NewTokenizer(strings.NewReader(p.Body))
+	for {
+		switch z.Next() {
+		case html.ErrorToken:
+			if !errors.Is(z.Err(), io.EOF) {
+				return z.Err().Error()
+			}
+			return strings.Join(strings.Fields(b.String()), " ")
+		case html.StartTagToken:
+			if n, _ := z.TagName(); string(n) == "head" || string(n) == "script" {
+				skip++
+			}
+		case html.EndTagToken:
+			if n, _ := z.TagName(); string(n) == "head" || string(n) == "script" {
+				skip--
+			}
+			b.WriteByte(' ')
+		case html.TextToken:
+			if skip == 0 {
+				b.Write(z.Text())
+				b.WriteByte(' ')
+			}
+		}
+	}
+}
+
+// AssertContains fails the test unless the page has the status and contains all the strings.
+func (p Page) AssertContains(t testing.TB, status int, words ...string) {
+	t.Helper()
+	if p.Status != status {
+		t.Errorf("status %d, want %d: %s", p.Status, status, p.Text())
+	}
+
+	text := html.UnescapeString(p.Text())
+	for _, w := range words {
+		if !strings.Contains(text, w) {
+			t.Errorf("the page does not say %q:\n%s", w, text)
+		}
+	}
+}
+
+// Value is the value of the form's field with a name, "" if there is none.
+func (p Page) Value(name string) string {
+	for z := html.NewTokenizer(strings.NewReader(p.Body)); ; {
+		switch z.Next() {
+		case html.ErrorToken:
+			return ""
+		case html.StartTagToken, html.SelfClosingTagToken:
+			t := z.Token()
+			attr := map[string]string{}
+			for _, a := range t.Attr {
+				attr[a.Key] = a.Val
+			}
+			if t.Data == "input" && attr["name"] == name {
+				return attr["value"]
+			}
+		}
+	}
+}
+
+// Setting returns what the form of a setting shows.
+func (p Page) Setting(name string) string {
+	_, p.Body, _ = strings.Cut(p.Body, `action="/settings/`+name+`"`)
+	return p.Value("value")
+}
+
+var formActions = regexp.MustCompile(`action="(/import/[^"]+)"`)
+
+// Action returns the form action that ends with the given suffix.
+func (p Page) Action(t *testing.T, end string) string {
+	t.Helper()
+	for _, m := range formActions.FindAllStringSubmatch(p.Body, -1) {
+		if strings.HasSuffix(m[1], end) {
+			return m[1]
+		}
+	}
+	t.Fatalf("no form leads to …%s:\n%s", end, p.Text())
+	return ""
+}
+
+// Next returns the URL of a list's next page, or "" on the last one.
+func (p Page) Next() string { return p.Link(`rel="next"`) }
+
+func (p Page) Previous() string { return p.Link(`rel="prev"`) }
+
+// Link returns the URL of the first link with the attribute.
+func (p Page) Link(attribute string) string {
+	before, _, ok := strings.Cut(p.Body, attribute)
+	if !ok {
+		return ""
+	}
+	_, link, _ := strings.Cut(before[strings.LastIndex(before, "<a "):], `href="`)
+	link, _, _ = strings.Cut(link, `"`)
+	return strings.ReplaceAll(link, "&amp;", "&")
+}
+
+// HasField reports whether the page has the named form field.
+func (p Page) HasField(field string) bool { return strings.Contains(p.Body, `name="`+field+`"`) }
+
+// LinkTo is the address of the first link with these words in it.
+func (p Page) LinkTo(words string) string {
+	for _, m := range regexp.MustCompile(`(?s)<a [^>]*href="([^"]*)"[^>]*>(.*?)</a>`).FindAllStringSubmatch(p.Body, -1) {
+		if text := strings.Join(strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(m[2], " ")), " "); strings.HasPrefix(text, words) {
+			return strings.ReplaceAll(m[1], "&amp;", "&")
+		}
+	}
+	return ""
+}
+
+// InOrder fails the test unless a page has some words, one after the other.
+func (p Page) InOrder(t *testing.T, words ...string) {
+	t.Helper()
+	rest := p.Text()
+	for _, w := range words {
+		var found bool
+		_, rest, found = strings.Cut(rest, w)
+		if !found {
+			t.Fatalf("%q isn't where it belongs among %q:\n%s", w, words, p.Text())
+		}
+	}
+}

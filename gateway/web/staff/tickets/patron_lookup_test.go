@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+// If a missed chat has only a name, staff can find it in the directory and email that person to ask
+// whether they tried to chat.
+func TestMissedPatronIsLookedUp(t *testing.T) {
+	l := stafftest.NewLibrary(t, stafftest.WithDirectory)
+	l.DoAsAdmin(&desk.RaiseLevel{Level: 2})
+	n := l.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
+	other := l.OpenMissedChat("p2", "", "Hello?")
+	ana := l.As("ana")
+	page := fmt.Sprintf("/missed/%d/lookup", n)
+	ana.Get("/missed").AssertContains(t, http.StatusOK, "Look up Mia")
+	p := ana.Get(page)
+	p.AssertContains(t, http.StatusOK, "2 people match", "Mia Lindqvist", "mia@example.org", "01 234", "0042", "Mia Moss", "no email address", "Someone with your name")
+	if got := strings.Count(p.Body, "Send email"); got != 1 {
+		t.Errorf("%d people can be written to", got)
+	}
+	p = ana.Get(page + "?q=evil")
+	p.AssertContains(t, http.StatusOK, "One person matches", "=cmd() <b>Evil</b>")
+	if strings.Contains(p.Body, "<b>Evil") {
+		t.Error("a name is an element")
+	}
+	for query, want := range map[string]string{
+		"x": "two letters", "everybody": "Too many lookups", "none": "no patron directory yet", "zebra": "Nobody in the patron directory matches “zebra”",
+	} {
+		ana.Get(page+"?q="+query).AssertContains(t, http.StatusOK, want)
+	}
+	ana.Get(fmt.Sprintf("/missed/%d/lookup", other)).AssertContains(t, http.StatusOK, "Look up")
+
+	reach := fmt.Sprintf("/missed/%d/reach", n)
+	ana.PostAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-1").
+		AssertContains(t, http.StatusOK, "Mia Lindqvist will be asked by email whether they tried to chat", "Did you try to chat with us?", fmt.Sprintf("Chat %d was missed", n))
+	if s := l.Chat(n).State; s != desk.Ticketed {
+		t.Errorf("state = %s, want %s", s, desk.Ticketed)
+	}
+	ana.PostAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-2").AssertContains(t, http.StatusOK, "Nothing was sent", "Missed chats")
+	ana.Get(page).AssertContains(t, http.StatusConflict, "already ended")
+	l.As("tia").Get(page).AssertContains(t, http.StatusForbidden)
+}
+
+func TestNobodyIsLookedUpWithoutADirectory(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	n := l.OpenMissedChat("p1", "Mia", "Hello?")
+	l.As("ana").Get(fmt.Sprintf("/missed/%d/lookup", n)).AssertContains(t, http.StatusOK, "no patron directory yet")
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/staff/session"
+)
+
+// proposals answers every question alike, and remembers them.
+type proposals struct{ asked []string }
+
+func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
+	p.asked = append(p.asked, fmt.Sprint(who.ID, number, question))
+	if question == "none" {
+		return nil, nil
+	}
+
+	return []desk.Proposal{
+		{Kind: desk.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
+		{
+			Kind:   desk.ProposedAnswer,
+			Title:  "Can I renew an atlas?",
+			Text:   "It renews <by> itself.",
+			Number: 7,
+			By:     "ben",
+			At:     desk.At(time.Date(2026, 3, 9, 10, 0, 0, 0, time.UTC)),
+		},
+		{Kind: desk.ProposedReply, Title: "hello", Text: "Hello{name|}, this is {me}."},
+	}, nil
+}
+
+func TestSuggestedAnswers(t *testing.T) {
+	p := &proposals{}
+	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {
+		d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{Answers: p})
+	})
+
+	ana := l.As("ana")
+	got := ana.Get("/answers?chat=7&q=%20renew%3F")
+	want := `{"answers":[` +
+		`{"kind":"faq","title":"How do I renew a book?","text":"Sign in to My account.","from":"","at":"","url":"/faqs/renew"},` +
+		`{"kind":"answer","title":"Can I renew an atlas?","text":"It renews \u003cby\u003e itself.","from":"Ben, March 2026","at":"2026-03-09T10:00:00Z","url":"/chats/7"},` +
+		`{"kind":"reply","title":"hello","text":"Hello, this is Ana.","from":"","at":"","url":"/replies"}]}` + "\n"
+	if got.Status != http.StatusOK || got.Body != want || p.asked[0] != "ana7renew?" {
+		t.Errorf("asked %q, got %d %s, want %s", p.asked, got.Status, got.Body, want)
+	}
+	if got := ana.Get("/answers?chat=7&q=none"); got.Body != `{"answers":[]}`+"\n" {
+		t.Errorf("without an answer: %s", got.Body)
+	}
+
+	for _, query := range []string{"", "chat=x", "chat=-1", "q=%20"} {
+		ana.Get("/answers?"+query).AssertContains(t, http.StatusBadRequest, "chat number or a question")
+	}
+	l.As("vera").Get("/answers?chat=7").AssertContains(t, http.StatusForbidden)
+}

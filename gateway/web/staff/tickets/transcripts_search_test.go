@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/staff/session"
+)
+
+func TestSearchPage(t *testing.T) {
+	text := `renew the <script>alert(1)</script> book`
+	f := &stafftest.FakeFinder{Found: desk.Findings{
+		Total: 3, Relaxed: true, Next: "cursor-2", Remarks: []string{"So this is for “renew”."},
+		FAQs: []desk.FAQHit{{
+			Slug:     "renew",
+			Question: desk.Excerpt{Text: "How do I renew?"},
+			Answer:   desk.Excerpt{Text: "In your account."},
+		}},
+		Hits: []desk.FindHit{
+			{
+				Number:     42,
+				State:      "closed",
+				Department: "reference",
+				Name:       "Mia <b>",
+				At:         desk.At(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
+				Lines: []desk.FindLine{{Text: desk.Excerpt{
+					Text:  text,
+					Marks: []desk.Mark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}},
+					Cut:   true,
+					More:  true,
+				}}},
+			},
+			{
+				Ticket:     true,
+				Number:     57,
+				State:      "open",
+				Department: "reference",
+				Title:      desk.Excerpt{Text: "Lost card"},
+				Lines:      []desk.FindLine{{Text: desk.Excerpt{Text: "Lost card"}}},
+			},
+		},
+		Facets: map[string][]desk.FacetCount{"tag": {{Value: "opening hours", Docs: 4}, {Value: "printing", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
+	}}
+
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = f })
+	ana := l.As("ana")
+	ana.Get("/search").AssertContains(t, http.StatusOK, "Try one of these", "late fee", "Search tips")
+	if len(f.Asked) != 1 || f.Asked[0] != "" || !f.Opts[0].ByDate {
+		t.Errorf("got queries %q with options %+v, want one empty query by date", f.Asked, f.Opts)
+	}
+
+	p := ana.Get("/search?q=renwe&tag=printing")
+	p.AssertContains(t, http.StatusOK, "Chat #42", "Ticket #57", "Lost card", "Showing partial matches.", "this is for “renew”", "opening hours", "Tag printing", "Reference")
+	if strings.Contains(p.Body, "<script>alert") || !strings.Contains(p.Body, "<mark>renew</mark> the &lt;script&gt;") || strings.Contains(p.Body, "Mia <b>") {
+		t.Error("what was found is not inert")
+	}
+	if n := strings.Count(p.Body, "Lost card"); n != 1 {
+		t.Errorf("a subject that is all that was said is shown %d times", n)
+	}
+
+	for _, want := range []string{`href="/chats/42"`, `href="/tickets/57"`, `href="/faqs/renew"`, "In your account.", "after=cursor-2", "tag=opening&#43;hours", "sort=date"} {
+		if !strings.Contains(p.Body, want) && !strings.Contains(p.Body, strings.ReplaceAll(want, "&#43;", "+")) {
+			t.Errorf("no %s", want)
+		}
+	}
+
+	ana.Get("/search?q=a&sort=date&after=cursor-2").AssertContains(t, http.StatusOK, "First page")
+	if o := f.Opts[2]; !o.ByDate || o.After != "cursor-2" || !o.Facets {
+		t.Errorf("options = %+v, want by date after cursor-2, with facets", o)
+	}
+
+	f.Found = desk.Findings{}
+	for _, q := range []string{"\x00\xff", `"`, "((((", "/x/", "fee:", "tag:", strings.Repeat("word ", 5000), "\u202e<x>", "-", "*"} {
+		p := ana.Get("/search?q=" + url.QueryEscape(q))
+		if p.Status != http.StatusOK {
+			t.Errorf("search for %.20q = %d, want 200", q, p.Status)
+		}
+	}
+
+	for _, q := range f.Asked {
+		if len(q) > 1000 {
+			t.Errorf("a query of %d bytes", len(q))
+		}
+	}
+	stafftest.NewLibrary(t).As("ana").Get("/search?q=x").AssertContains(t, http.StatusOK, "has no search")
+}
