@@ -167,20 +167,5 @@ func (x *UseCanned) apply(s *state) (Reply, error) {
 	return Reply{}, refuseField(NotFound, FieldName)
 }
 
-// flagSuppliedHoldingReplies flags the holding replies that earlier versions gave a new desk,
-// unless staff have rewritten them.
-func (s *state) flagSuppliedHoldingReplies() {
-	for _, supplied := range []Canned{
-		{Name: "moment", Text: "One moment"},
-		{Name: "team", Text: "I’ll ask my colleagues"},
-		{Name: "by-email", Text: "I need a bit more time"},
-	} {
-		if canned := get[Canned](s, supplied.key()); canned != nil && strings.Contains(canned.Text, supplied.Text) {
-			canned.Holding = true
-			put(s, canned)
-		}
-	}
-}
-
 // HasHoldingReplies reports whether the desk's feature level includes Canned.Holding.
 func (r Reader) HasHoldingReplies() bool { return featureLastingWaits.enabledAt(FeatureLevel(r.src)) }

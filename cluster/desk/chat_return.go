@@ -102,33 +102,6 @@ func (s *state) endAnswered(chat *Chat) Reply {
 	return reply
 }
 
-// legacyContinueByMail moves the patron's unanswered message into the chat's ticket, for a reply by
-// email. With featureSingleWait, moveWaits does this instead.
-func (s *state) legacyContinueByMail(chat *Chat) {
-	t := answerTicket(s.tx, chat)
-	if t == nil && chat.Email == "" {
-		return
-	}
-
-	if t == nil {
-		// Send no acknowledgement: the patron may only have said thank you.
-		t = s.newTicketFrom(chat, "", "", "")
-		t.Unread = 1
-		put(s, t)
-		return
-	}
-
-	t = s.resolveTicket(t.Number)
-	if t == nil {
-		return
-	}
-
-	t.Unread++
-	t.addWait(Wait{Last: s.meta.Seq, Since: s.now}) // their message is in the chat
-	t.Updated = s.now
-	s.updateState(t)
-}
-
 // requeueEnded returns an ended chat to the queue because its patron is back.
 func (s *state) requeueEnded(chat *Chat) Reply {
 	var reply Reply

@@ -107,10 +107,3 @@ func (s *state) untag(chat *Chat, tags []string) (reply Reply) {
 	}
 	return reply
 }
-
-// updateToTag is the rule before featureWrapUp: a closed chat without a tag is listed for its owner.
-// The caller stores the chat.
-func (s *state) updateToTag(chat *Chat) {
-	d := get[Department](s, departmentKey(chat.Department))
-	chat.ToTag = !s.has(featureWrapUp) && chat.State == Closed && len(chat.Tags) == 0 && d != nil && !d.Untagged
-}

@@ -25,15 +25,6 @@ func (s *state) ensureOneDefault(d *Department) {
 	d.Default = d.Default || alone
 }
 
-// makeOnlyDepartmentDefault makes a department the default if it is the only one and there is no default yet.
-func (s *state) makeOnlyDepartmentDefault() {
-	if all := find[Department](s, Range{}); len(all) == 1 && !all[0].Default {
-		all[0].Default = true
-		put(s, all[0])
-		s.emitDepartment(all[0])
-	}
-}
-
 func (s *state) emitDepartment(d *Department) Reply {
 	return s.emit(Event{
 		Kind:       DepartmentChanged,

@@ -130,21 +130,11 @@ func (r *eraser) endErased(chat *Chat) {
 
 // choiceFields returns the closing fields whose value was chosen from a list. They are used in
 // statistics and hold no personal data.
-func (r *eraser) choiceFields(chat *Chat) (out []Field) {
+func (r *eraser) choiceFields(chat *Chat) []Field {
 	if r.has(featureCustomFields) {
 		return r.choiceValues(chat.Department, chat.Fields)
 	}
-
-	d := get[Department](r.state, departmentKey(chat.Department))
-	for _, f := range chat.Fields {
-		for i := 0; d != nil && i < len(d.Fields); i++ {
-			if d.Fields[i].Name == f.Name && len(d.Fields[i].Choices) > 0 {
-				out = append(out, f)
-			}
-		}
-	}
-
-	return out
+	return r.legacyChoiceFields(chat)
 }
 
 // forgetSender removes the rate-limit and spam records of an email address.

@@ -82,25 +82,6 @@ func (s *state) emitLinkRestored(chat *Chat, x *OpenLibraryLink, restored Time) 
 	return s.emit(e)
 }
 
-// legacyChatActive reports whether a chat was active when the link broke. Before
-// featureComponentLinkBreaks, only active chats get LinkRestored. newest is the chat's last line,
-// and answer its last staff line or nil.
-func (s *state) legacyChatActive(x *OpenLibraryLink, newest, answer *Line, restored Time) bool {
-	var typed Time
-	for _, t := range x.Typed {
-		if t.Chat == newest.Chat && (answer == nil || t.At > answer.At) {
-			typed = max(typed, t.At)
-		}
-	}
-
-	if s.now.Sub(restored) < legacySameBreakWindow {
-		return max(typed, newest.At) > restored
-	}
-
-	idle := min(x.Lost, s.now).Sub(newest.At)
-	return typed != 0 || idle < legacyActiveWindow || (newest.From == FromPatron && idle < legacyUnansweredWindow)
-}
-
 // linkLost reports whether the command came over the component link through a node that no longer
 // holds it. Such a command could be a duplicate: staff were shown which lines arrived, and resend
 // the rest.

@@ -38,16 +38,6 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 	return nil
 }
 
-// legacyFirstCopy is firstCopy before featureMailCopies. It searches only the same mailbox group and
-// does not compare the text.
-func (s *state) legacyFirstCopy(x *IngestMail) *TicketEntry {
-	m := get[mailID](s, mailIDKey(x.MessageID, x.Group))
-	if m == nil || m.From != lower(x.From) || s.now.Sub(m.At) >= duplicateWindow {
-		return nil
-	}
-	return get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
-}
-
 // duplicates reports whether x duplicates an earlier email with the same Message-ID. Some senders reuse
 // one Message-ID for every email, so the text must match too. From may differ if a mailing list
 // rewrote it.

@@ -119,25 +119,6 @@ func (s *state) movePatrons(l *PatronList, to string) {
 	put(s, l)
 }
 
-// migratePatronDirectory assigns a directory from before level 5 to the first library that employs its
-// importer, unless one library covers the whole desk.
-func (s *state) migratePatronDirectory() {
-	l := get[PatronList](s, patronListKey(""))
-	all := find[Library](s, Range{})
-
-	// The stored feature level is still the old one here, so test for a single tenant directly.
-	unowned := departmentsOutside(s.tx, all)
-	singleTenant := len(all) == 1 && len(unowned) == 0
-	if l == nil || singleTenant {
-		return
-	}
-
-	p := get[Staff](s, staffKey(l.By))
-	if i := slices.IndexFunc(all, func(library *Library) bool { return p != nil && library.Employs(p) }); i >= 0 {
-		s.movePatrons(l, all[i].ID)
-	}
-}
-
 // patronDirectoryFor returns the library whose directory an account would replace, that directory (or
 // nil), and its Object for Can. If named is empty, the default is the account's own library. For
 // admins, and on a desk without tenant isolation, it is the desk-wide directory.
@@ -173,23 +154,6 @@ func patronsObject(src Source, library string, l *PatronList) Object {
 		return faqObject(src, library)
 	}
 	return Object{}
-}
-
-// legacyPatronsObject is the rule before featureLibraryScope: the directory belongs to the
-// libraries that employ its importer.
-func legacyPatronsObject(src Source, all []*Library, l *PatronList) (o Object) {
-	if l == nil {
-		return o
-	}
-
-	p := load[Staff](src, staffKey(l.By))
-	o.Departments = []string{}
-	for _, library := range all {
-		if p != nil && library.Employs(p) {
-			o.Departments = append(o.Departments, library.Departments...)
-		}
-	}
-	return o
 }
 
 // PatronLists returns the patron directories in which the actor may look people up; NotFound if

@@ -147,27 +147,6 @@ type overdueWatch struct {
 func (w *overdueWatch) table() Table { return "overdue-watch" }
 func (w *overdueWatch) key() key     { return departmentKey(w.Department).num(w.Ticket) }
 
-// watchQueuedTickets gives the tickets that are queued at an upgrade their overdue reminder. As
-// always, imported and restored tickets get none.
-func (s *state) watchQueuedTickets() {
-	var lastRestored uint64
-	for _, fork := range Forks(s.tx) {
-		lastRestored = max(lastRestored, fork.Number)
-	}
-	imports := find[Import](s, Range{})
-
-	for _, list := range []TicketState{TicketNew, TicketOpen} {
-		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(key("").word(string(list)))}) {
-			imported := slices.ContainsFunc(imports, func(i *Import) bool {
-				return i.Kind == ImportedTickets && t.Number >= i.First && t.Number < i.First+i.Count
-			})
-			if queue := t.queuedIn(); queue != "" && !imported && t.Number > lastRestored {
-				put(s, &overdueWatch{Department: queue, Ticket: t.Number})
-			}
-		}
-	}
-}
-
 // WatchedTickets lists the tickets in a department's queue that have not been reported as overdue.
 // It is empty if the department has no one to notify. Nodes only.
 func (r Reader) WatchedTickets(department string) (tickets []*Ticket) {

@@ -103,37 +103,3 @@ func (s *state) maskAddition(a *lateAddition) (changed int, done bool) {
 	}
 	return 0, true
 }
-
-// findOldAdditions searches the next batch of chats and tickets for additions from before
-// featureLateRetention, and for NoStore chats that were masked instead of purged. Their retention
-// period starts now. It returns the number of records read.
-func (s *state) findOldAdditions() int {
-	pastRetention := func(department string, end, at Time) bool {
-		return at.Sub(end) >= loadOr(s.tx, &Department{ID: department}).RetentionPeriod()
-	}
-
-	n := sweepRecords(s, "chat-additions", func(chat *Chat) (expired bool) {
-		if !chat.Masked {
-			return false
-		}
-
-		last := get[Line](s, lineKey(chat.Number, chat.Lines))
-		lateLine := last != nil && (chat.NoStore || pastRetention(chat.Department, chat.Opened, last.At))
-		if lateLine || chat.Name != "" || chat.Email != "" {
-			s.addOldAddition(chat.Number)
-		}
-		return false
-	})
-
-	return n + sweepRecords(s, "ticket-additions", func(t *Ticket) (expired bool) {
-		named := t.Name != "" || t.Email != "" || len(t.Cc) > 0
-		if t.Masked() && t.WasClosedAt == 0 && (named || pastRetention(t.Department, t.Opened, t.Updated)) {
-			s.addOldAddition(t.Number)
-		}
-		return false
-	})
-}
-
-func (s *state) addOldAddition(number uint64) {
-	put(s, loadOr(s.tx, &lateAddition{Number: number, At: s.now}))
-}

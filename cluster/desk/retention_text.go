@@ -166,35 +166,6 @@ type sweep struct {
 func (w *sweep) table() Table { return "sweep" }
 func (w *sweep) key() key     { return key("").word(string(w.Of)) }
 
-// sweepOld removes the idempotency keys and email threading records of chats and tickets that were
-// masked before level 3. It returns the number of records read.
-func (s *state) sweepOld() int {
-	if !s.has(featureTextRetention) {
-		return 0
-	}
-
-	n := sweepRecords(s, keyTable, func(k *keyRecord) bool {
-		if k.Key.Kind != KeyPatron {
-			return false
-		}
-		chat := get[Chat](s, chatKey(k.Reply.Chat))
-		return k.Reply.Chat != 0 && (chat == nil || chat.Masked)
-	})
-
-	if s.has(featureCopyRetention) { // undoing an import used to leave drafts behind
-		n += sweepRecords(s, new(Draft).table(), func(d *Draft) bool { return get[Ticket](s, ticketKey(d.Ticket)) == nil })
-	}
-
-	cursor := mailIDTable
-	if s.has(featureMailIDRetention) {
-		cursor = "mail-id-again" // for those that masking missed without forgetMailIDs
-	}
-	return n + sweepRecords(s, cursor, func(m *mailID) bool {
-		t := get[Ticket](s, ticketKey(m.Ticket))
-		return t == nil || t.Masked()
-	})
-}
-
 func sweepRecords[T any, P recordPointer[T]](s *state, of Table, expired func(P) bool) int {
 	w := loadOr(s.tx, &sweep{Of: of})
 	if w.Done {

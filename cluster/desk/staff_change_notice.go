@@ -168,10 +168,7 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 // that an intruder cannot use their own link to disable the owner's.
 func (s *state) revokeNotices(p *Staff, used *ChangeNotice) {
 	if !s.has(featureDisownLaterAddresses) {
-		removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(used.To))})
-		if !strings.EqualFold(p.Email, used.To) {
-			removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
-		}
+		s.legacyRevokeNotices(p, used)
 		return
 	}
 

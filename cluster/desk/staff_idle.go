@@ -75,17 +75,6 @@ func (i *Identity) idleStart(level uint64) *Time {
 	return &i.Came
 }
 
-// migrateIdlePeriods carries over the idle periods that are running. For accounts that were exempt,
-// the next DisableIdle starts one.
-func (s *state) migrateIdlePeriods() {
-	for _, id := range find[Identity](s, Range{}) {
-		if !id.Missing && !id.ByHand {
-			id.IdleFrom = id.Came
-			put(s, id)
-		}
-	}
-}
-
 // inDirectory reports whether the directory still lists an account.
 func (x *DisableIdle) inDirectory(src Source, account string) bool {
 	present := func(i *Identity) bool { return !i.Missing }

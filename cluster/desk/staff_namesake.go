@@ -213,46 +213,6 @@ func (s *state) namesakeOf(id *Identity, p *Staff) *Namesake {
 		})
 }
 
-// migrateNamesakes records a conflict for each account that was linked by username below level 5
-// although it seems to have had an owner. The accounts stay linked until an admin decides.
-func (s *state) migrateNamesakes() {
-	all := slices.DeleteFunc(find[Identity](s, Range{}), func(i *Identity) bool { return !IsDirectory(i.Issuer) })
-	if len(all) == 0 {
-		return
-	}
-
-	// At level 4, the audit log records each time that a node links an existing account.
-	joins := map[string][]Time{}
-	for a := range each[AuditEntry](s.tx, Range{Index: byAccount, Prefix: string(key("").word(""))}) {
-		if account, ok := strings.CutPrefix(a.Of, "sign-in of "); ok {
-			joins[account] = append(joins[account], a.At)
-		}
-	}
-
-	for _, id := range all {
-		accountKey := staffKey(id.Account)
-		p := get[Staff](s, accountKey)
-		since := s.now
-		owned := get[WebPassword](s, accountKey) != nil
-		addresses := directoryIdentities(s.tx, id.Account, id.Subject)
-
-		// Fewer audited links than URLs mean that the directory created the account itself.
-		if at := joins[id.Account]; p != nil && len(at) >= len(addresses) {
-			since = at[0]
-			predatesLink := func(d *Device) bool { return d.Created <= since }
-			owned = owned || p.Role >= RoleAdmin || get[StaffAddress](s, accountKey) != nil ||
-				len(identitiesOf(s.tx, id.Account)) > len(addresses) ||
-				slices.ContainsFunc(find[Device](s, Range{Prefix: string(accountKey)}), predatesLink)
-		}
-
-		if p != nil && owned {
-			n := s.namesakeOf(id, p)
-			n.Joined = since
-			put(s, n)
-		}
-	}
-}
-
 // Namesakes lists an account's username conflicts, or all of them if account is empty. It requires
 // ManageStaff.
 func (r Reader) Namesakes(account string) []*Namesake {

@@ -163,45 +163,6 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 	return s.legacyUndoSend(t, e), nil
 }
 
-// legacyUndoSend withdraws a reply before featureWholeDrafts. It opens the ticket, and adds the text
-// to the actor's draft.
-func (s *state) legacyUndoSend(t *Ticket, e *TicketEntry) Reply {
-	var reply Reply
-	var to []string
-	if s.has(featureTicketParts) {
-		for _, c := range s.answerCopies(e) {
-			to = append(to, c.Recipients...)
-			s.withdraw(c)
-			s.revokeAnswer(t, c, nil)
-			reply = s.emitMailState(t, c)
-		}
-		s.updateState(t)
-	} else {
-		reply = s.legacyUndoReply(t, e)
-	}
-
-	if me := s.staffActor(); me != "" {
-		if d := s.draft(t, me); d.addFor(e.Text, to) {
-			d.Formatted = d.Formatted || e.Formatted
-			reply = s.saveDraft(t, d)
-		}
-	}
-
-	reply.Ticket = t.Number
-	reply.Entry = e.N
-	return reply
-}
-
-// legacyUndoReply withdraws a reply before featureTicketParts, when replies had no copies.
-func (s *state) legacyUndoReply(t *Ticket, e *TicketEntry) Reply {
-	s.withdraw(e)
-	if t.State == TicketPending {
-		t.setState(TicketOpen, s.now)
-		s.saveTicket(t, ValueState, string(t.State))
-	}
-	return s.emitMailState(t, e)
-}
-
 // withdraw cancels the mail of an answer that hasn't been sent.
 func (s *state) withdraw(e *TicketEntry) {
 	if m := s.mailOut(e.MailID); m != nil {
@@ -273,30 +234,6 @@ func (x *AdmitEntry) apply(s *state) (Reply, error) {
 		return s.legacyAdmitHeldEntry(t, e)
 	}
 	return s.admitHeldEntry(t, e)
-}
-
-// legacyAdmitHeldEntry applies AdmitEntry before featureTicketWaits.
-func (s *state) legacyAdmitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
-	if !t.HasParticipant(e.Email) && len(t.Cc) >= MaxCc {
-		return Reply{}, refuseField(Busy, FieldCc)
-	}
-
-	e.Held = NotHeld
-	put(s, e)
-	s.releaseMail(e)
-	if t.Email == "" {
-		t.Email = e.Email
-	}
-
-	t.addCc([]string{e.Email})
-	if t.State == TicketPending || t.State == TicketClosed {
-		t.setState(TicketOpen, s.now)
-	}
-
-	reply := s.saveTicket(t, ValueAdmitted, "")
-	s.notifyAssignee(t, StaffReplied, e.N)
-	reply.Entry = e.N
-	return reply, nil
 }
 
 // admitHeldEntry processes a held email as if it had never been held.

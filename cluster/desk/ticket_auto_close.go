@@ -60,20 +60,6 @@ func (s *state) completeClosePolicy(d *Department) {
 	}
 }
 
-// enableAutoCloseIfUnused gives the default policy to the departments of a desk without chats or
-// tickets. A new desk can get its first departments before its feature level has been raised.
-func (s *state) enableAutoCloseIfUnused() {
-	if s.meta.Number != 0 {
-		return
-	}
-
-	for _, d := range find[Department](s, Range{}) {
-		d.SetCloseAfter(DefaultCloseAfter)
-		d.CloseAfterSince = s.now
-		put(s, d)
-	}
-}
-
 // closeAnswered closes the next batch of answered tickets, and reports whether there may be more.
 func (s *state) closeAnswered() (more bool) {
 	for _, d := range find[Department](s, Range{}) {
@@ -217,38 +203,6 @@ func (s *state) lastReplySent(t *Ticket, d *Department) (at Time, allSent bool) 
 		}
 	}
 	return at, !s.unfinished(t)
-}
-
-// legacyLastReplySent is lastReplySent before featureOpenReasons. allSent is
-// false if a reply is still in the outbox, or has failed and was not followed by one that was sent.
-func legacyLastReplySent(src Source, t *Ticket, d *Department) (at Time, allSent bool) {
-	for _, part := range withMerged(src, t) {
-		superseded := false
-		for e := range each[TicketEntry](src, Range{Prefix: string(part.key()), Desc: true}) {
-			if len(e.answerRecipients()) == 0 {
-				continue
-			}
-
-			delivery := deliveryOf(src, e)
-			if delivery == OutCaptured && e.At >= d.CloseAfterSince {
-				delivery = OutSent // only the demo still captures mail
-			}
-
-			switch delivery {
-			case OutUndone:
-			case OutSent, OutNone: // OutNone: sent from a colleague's mail client
-				at = max(at, e.At, loadOr(src, &MailOut{ID: e.MailID}).SentAt)
-				superseded = superseded || !e.Aside
-			case OutFailed, OutDoubtful, OutCaptured, OutExpired:
-				if !superseded {
-					return 0, false
-				}
-			default:
-				return 0, false
-			}
-		}
-	}
-	return at, true
 }
 
 // UnclosedTickets counts the answered tickets of a department that does not close them.

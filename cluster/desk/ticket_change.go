@@ -155,20 +155,6 @@ func (x *SetTicketState) apply(s *state) (Reply, error) {
 	return x.applyWithWaits(s, t)
 }
 
-// legacyApply sets the state directly, as before featureTicketWaits.
-func (x *SetTicketState) legacyApply(s *state, t *Ticket) (Reply, error) {
-	if x.State == TicketClosed {
-		s.releaseAllMail(t)
-	}
-
-	if t.State == x.State {
-		return Reply{Ticket: t.Number}, nil
-	}
-
-	t.setState(x.State, s.now)
-	return s.saveTicket(t, ValueState, string(x.State)), nil
-}
-
 // applyWithWaits updates the ticket's waits and resting state, from which its state is derived.
 func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	if t.State == x.State {
@@ -371,18 +357,6 @@ func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 
 	s.confirmDraft(t, x.Named, x.Draft)
 	return s.markRead(t, cmp.Or(x.Seen, s.meta.Seq)), nil
-}
-
-// legacyMarkRead is the rule before featurePerStaffUnread: it marks the ticket as read for all
-// staff, unless it is assigned to a colleague.
-func (s *state) legacyMarkRead(t *Ticket) Reply {
-	if t.Unread == 0 || (t.Assignee != "" && t.Assignee != s.env.Actor.ID) {
-		return Reply{Ticket: t.Number}
-	}
-
-	t.Unread = 0
-	put(s, t)
-	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueSeen})
 }
 
 // markRead records how much of a ticket the actor has seen, and notifies their other sessions.

@@ -352,17 +352,6 @@ func (s *state) confirmDraft(t *Ticket, to []string, version uint64) {
 	}
 }
 
-// migrateDraftRecipients gives drafts from before level 5 the default recipients, so that they can be sent
-// unchanged.
-func (s *state) migrateDraftRecipients() {
-	for _, d := range find[Draft](s, Range{}) {
-		if t := get[Ticket](s, ticketKey(d.Ticket)); t != nil && len(d.Lines) > 0 {
-			d.To = s.defaultRecipients(t)
-			put(s, d)
-		}
-	}
-}
-
 // SendDraft sends the actor's draft to Reader.DraftGoesTo. It fails with NewerLine if the
 // ticket has entries that the actor hasn't seen, and with Conflict if they were shown other
 // recipients, or this session has not shown the draft's options. MarkTicketRead acknowledges either.

@@ -249,3 +249,6 @@ func (s *state) acknowledge(t *Ticket, to string, hourly, daily int) {
 		Kind: EntryMailOut, From: FromSystem, Recipients: []string{to}, Mail: OutWanted, Purpose: MailAck,
 	})
 }
+
+// maxPastEntries limits how far back a command searches a ticket's entries.
+const maxPastEntries = 200

@@ -145,17 +145,6 @@ func (s *state) awaitSilentTeams(t *Ticket) (found bool) {
 	return found
 }
 
-// migrateForwards opens the tickets that have an unanswered forward at an upgrade, unless they are closed.
-func (s *state) migrateForwards() {
-	for _, list := range unfinishedLists() {
-		for _, t := range find[Ticket](s, Range{Index: byTurn, Prefix: string(key("").word(string(list)))}) {
-			if s.awaitSilentTeams(t) {
-				s.updateState(t)
-			}
-		}
-	}
-}
-
 // unansweredMessage returns the last message of a forward if staff wrote it, and otherwise nil.
 func unansweredMessage(src Source, forward *Ticket) *TicketEntry {
 	for e := range each[TicketEntry](src, Range{Prefix: string(forward.key()), Desc: true}) {

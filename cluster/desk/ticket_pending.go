@@ -118,49 +118,20 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 	return Reply{Seq: s.meta.Seq, Ticket: t.number()}
 }
 
-// replaceFailedAddress is the rule before featureAddressCorrection: it replaces only an
-// undeliverable address, and resends the failed emails.
-func (s *state) replaceFailedAddress(t *Ticket, email string) {
-	t = s.resolveTicket(t.Number)
-	if t == nil || !containsAddress(t.Failed, t.Email) || sameAddress(t.Email, email) {
-		return
-	}
-
-	s.setRequester(t, t.Name, email)
-	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
-		if e.Mail == OutFailed {
-			s.sendAgain(t, e)
-		}
-	}
-}
-
 // correctionsPerDay limits how often address corrections in one chat cause emails to be resent,
 // since anyone can type any address.
 const correctionsPerDay = 3
 
 // correctAddress passes a chat's new address on to its ticket, if that is allowed. It returns the
-// ticket concerned: the chat's own or, before featureOwnership, the one that it was merged into.
+// ticket concerned.
 func (s *state) correctAddress(own *Ticket, chat *Chat, previous string) *Ticket {
-	if s.has(featureOwnership) {
-		t := s.loadTicket(own.Number)
-		s.applyChatAddress(t, chat, previous)
-		return t
+	if !s.has(featureOwnership) {
+		return s.legacyCorrectAddress(own, chat)
 	}
 
-	t := s.resolveTicket(own.Number)
-	if t.legacyTakesAddress(own, chat.Email) {
-		s.redirectTicket(t, chat)
-	}
+	t := s.loadTicket(own.Number)
+	s.applyChatAddress(t, chat, previous)
 	return t
-}
-
-// legacyTakesAddress is the rule that chatControls replaced. own is the chat's ticket, and t is the ticket
-// that own continues in, or nil.
-func (t *Ticket) legacyTakesAddress(own *Ticket, email string) bool {
-	if t == nil || t.Masked() || !t.HasParticipant(own.Email) || sameAddress(t.Email, email) {
-		return false
-	}
-	return !t.Verified || containsAddress(t.Failed, t.Email)
 }
 
 // redirectTicket gives a ticket the address of a chat, and resends what went to the old address.

@@ -149,31 +149,6 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 	return to, nil
 }
 
-// legacyRecipients determines the recipients before featureExplicitRecipients.
-func (x *ReplyTicket) legacyRecipients(s *state, t *Ticket) ([]string, error) {
-	t.addCc(x.Cc)
-	if !s.has(featureTicketParticipants) {
-		return t.Recipients(), nil
-	}
-	if len(x.To) == 0 {
-		return append(s.defaultRecipients(t), x.Cc...), nil
-	}
-
-	parts := s.withMerged(t)
-	if !allParticipate(parts, x.To) {
-		return nil, refuseField(Invalid, FieldRecipients)
-	}
-
-	to := slices.Concat(x.To, x.Cc)
-	for _, part := range parts {
-		if slices.ContainsFunc(part.participants(), func(a string) bool { return containsAddress(to, a) }) {
-			part.selectCc(to)
-			put(s, part)
-		}
-	}
-	return to, nil
-}
-
 // resendTo returns the recipients for resending an entry's email. t is the merge root.
 func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
 	if !s.has(featureResendKeepsRecipients) {
@@ -187,18 +162,6 @@ func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
 		}
 	}
 	return t.resendTo(e, s.meta.Level)
-}
-
-// legacyResendTo is the rule before featureResendKeepsRecipients: it uses the ticket's current
-// recipients.
-func (t *Ticket) legacyResendTo(e *TicketEntry) []string {
-	switch {
-	case t.Email == "":
-		return nil
-	case e.Purpose == MailAck:
-		return []string{t.Email}
-	}
-	return t.Recipients()
 }
 
 // resendTo returns the original recipients of one of t's own entries, with the requester's address

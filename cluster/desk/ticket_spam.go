@@ -2,9 +2,7 @@
 
 package desk
 
-import (
-	"cmp"
-)
+import "cmp"
 
 // MarkSpam marks a ticket as spam, and files there what its sender later sends to the same
 // department. If Not is set, it undoes both, and the ticket returns with everything received
@@ -75,19 +73,4 @@ func (s *state) deleteSpamText(t *Ticket) {
 	if root := s.resolveTicket(cmp.Or(t.Parent, t.Number)); root != nil && root.Spam {
 		removeText(s, t, entrySeq, clearTicketText)
 	}
-}
-
-// sweepOldSpam deletes the text of spam that was masked before featureScopedSpam. It returns the
-// number of records read.
-func (s *state) sweepOldSpam() int {
-	if !s.has(featureScopedSpam) {
-		return 0
-	}
-
-	return sweepRecords(s, "spam-text", func(t *Ticket) (expired bool) {
-		if get[lateAddition](s, key("").num(t.Number)) == nil { // otherwise it will be masked again
-			s.deleteSpamText(t)
-		}
-		return false
-	})
 }

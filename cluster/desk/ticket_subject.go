@@ -5,14 +5,6 @@ package desk
 // SubjectNumberSetting adds [#n] to the subject of replies to email.
 const SubjectNumberSetting = "mail.subject-number"
 
-// keepSubjectNumbers turns SubjectNumberSetting on for a desk that is in use, because mail filters
-// may rely on the number.
-func (s *state) keepSubjectNumbers() {
-	if s.meta.Number != 0 {
-		s.putSetting(SubjectNumberSetting, SettingOn)
-	}
-}
-
 // NumbersSubjects reports whether replies to email get [#n] in their subject.
 func (r Reader) NumbersSubjects() bool {
 	return !featurePlainSubjects.enabledAt(FeatureLevel(r.src)) || settingOf(r.src, SubjectNumberSetting) == SettingOn

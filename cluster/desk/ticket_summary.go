@@ -111,19 +111,3 @@ func (s *state) summarizeUnsent(e *TicketEntry) {
 		put(s, t)
 	}
 }
-
-// summarizeOldTickets summarizes the next batch of tickets from before featureStatistics, and
-// reports whether there may be more.
-func (s *state) summarizeOldTickets() (more bool) {
-	if !s.has(featureStatistics) {
-		return false
-	}
-
-	const cursor = "ticket-summary" // migrateTicketBatch has the one that is named after the table
-	n := sweepRecords(s, cursor, func(t *Ticket) (expired bool) {
-		s.summarizeTicket(t)
-		put(s, t)
-		return false
-	})
-	return n == batchRecords
-}

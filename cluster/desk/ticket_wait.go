@@ -207,15 +207,6 @@ func (s *state) restoreAnswer(e *TicketEntry) {
 	s.updateState(s.loadTicket(e.Ticket))
 }
 
-// undelivered reports whether one of a ticket's newest answers did not arrive.
-func (s *state) undelivered(t *Ticket) bool {
-	return slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool {
-		return slices.ContainsFunc(newestEntries(s.tx, part), func(e *TicketEntry) bool {
-			return e.Purpose == MailAnswer && (e.Mail == OutFailed || e.Mail == OutDoubtful)
-		})
-	})
-}
-
 // replyFailed reopens a ticket because a reply may not have reached the addresses in missed (nil =
 // all). The status that staff chose applies again once it is resent. t must be the merge root. The
 // caller calls updateState.

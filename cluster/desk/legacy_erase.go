@@ -53,3 +53,17 @@ func legacyErasedWith(src Source, t *Ticket) (numbers []uint64) {
 	}
 	return numbers
 }
+
+// legacyChoiceFields is choiceFields before featureCustomFields.
+func (r *eraser) legacyChoiceFields(chat *Chat) (out []Field) {
+	d := get[Department](r.state, departmentKey(chat.Department))
+	for _, f := range chat.Fields {
+		for i := 0; d != nil && i < len(d.Fields); i++ {
+			if d.Fields[i].Name == f.Name && len(d.Fields[i].Choices) > 0 {
+				out = append(out, f)
+			}
+		}
+	}
+
+	return out
+}

@@ -12,9 +12,6 @@ import (
 // complete. No ticket changes state. Recently closed tickets whose patron wrote last are listed as
 // overlooked.
 
-// maxPastEntries limits how many entries are searched to infer waits.
-const maxPastEntries = 200
-
 // inferWaits fills in the waits of a ticket from before level 4.
 func (s *state) inferWaits(t *Ticket) {
 	if t.LeftAs != "" || !s.has(featureTicketWaits) {

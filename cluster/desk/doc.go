@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package desk is the domain of a chat desk: its records, everything that can happen to them, and
+// who may do it. It imports only the standard library and its own internal/mask.
+//
+// A [Command] is a proposed change, such as ClaimChat. The cluster appends it to its replicated
+// log, in an [Envelope] that names the [Actor] and carries the leader's time. Every node then calls
+// [Apply] for every entry of the log, in the same order. Apply checks the actor's permissions ([Can]),
+// changes records, and returns a [Reply] or a refusal, which is an *[Error].
+//
+// The desk's data are records: a [Chat], a [Line], a [Ticket], a member of [Staff]. [Tables] lists
+// their types and indexes. An [Event] is a record too: it describes a change and its audience, but
+// never contains message text. Apply reads and writes records through a [Tx], a transaction of the
+// node's store.
+//
+// Other packages don't see transactions. They use a [Store]: Do proposes a command, View
+// reads, Follow yields the events of a [Topic] as they are applied. Within View, a [Reader] answers
+// queries on one consistent state, limited to what its actor may read.
+//
+// # Determinism
+//
+// Nodes that have applied the same log must hold the same records, byte for byte; [CheckDigest]
+// stops a node that doesn't. Apply therefore uses no clock, no randomness, no goroutines and no
+// I/O. Its only time is the envelope's, and anything random or looked up elsewhere comes with the
+// command.
+//
+// During an upgrade, nodes of two versions apply the same log. A change in what Apply does with an
+// existing command must therefore wait for a higher feature level ([Level]), which the desk reaches
+// once every node supports it. The same is true of a new field: it is tagged with its level and empty
+// below it.
+//
+// # Files
+//
+// A file's prefix names its subject:
+//
+//	apply, command, state, tx      applying a command
+//	codec, record, key, digest     encoding, tables and checksums
+//	event, store, watch, read      what front ends subscribe to and read
+//	rights, audit, api             permissions, the audit log and the staff API
+//	chat, waiting, fixed_line      chats, who waits for a reply, and chat slots
+//	ticket, queue                  tickets, and notifications about unassigned ones
+//	mail, mailbox, sms, webhook    incoming and outgoing messages
+//	file                           uploads and attachments
+//	faq, canned                    FAQs and saved replies
+//	staff, rota, calendar, room    accounts, sign-in, availability and group chats
+//	department, library            departments, and libraries that share a desk
+//	departure                      references to accounts and departments that have left
+//	custom_field, widget, setting  configuration by leads and admins
+//	recorded_question              desk and phone questions for statistics
+//	patron                         the patron directory, and contacting a patron
+//	import                         imports and their undo
+//	retention, erase, ownership    removing patron data
+//	text                           validating and masking text
+//	clock, timer, time             timeouts, deadlines and clock jumps
+//	node, desk, backup, restore    the installation and its nodes
+//	level, feature                 feature levels
+//	legacy                         rules of earlier feature levels, and migrations from them
+//
+// The legacy files must keep their behaviour, because nodes still apply log entries of those levels.
+package desk
