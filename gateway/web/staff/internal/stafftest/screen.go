@@ -62,7 +62,7 @@ func (s *Screen) WaitFor(expr string) {
 		return
 	}
 	text, _ := chromedp.Run(s.Ctx, chromedp.Evaluate[string]("document.body ? document.body.innerText : ''"))
-	s.T.Fatalf("never: %s (%v)\n%s", expr, err, text)
+	s.T.Fatalf("timed out waiting for %s: %v\n%s", expr, err, text)
 }
 
 func (s *Screen) EvalBool(expr string) bool {
@@ -94,7 +94,7 @@ func (s *Screen) Click(selector string) {
 	s.T.Helper()
 	s.WaitFor("$(" + strconv.Quote(selector) + ")")
 	for missed := true; missed; missed, _ = chromedp.Run(s.Ctx, chromedp.Evaluate[bool]("window.missed === true")) { // a page that is left says nothing
-		s.Click(selector)
+		s.Browser.Click(selector)
 	}
 }
 
