@@ -17,7 +17,8 @@ type Brand struct {
 	Color string // such as "#7a1f3d"; "" selects the default
 	Logo  string // path of the logo, "" if there is none
 
-	Helpline string // crisis helpline; "" shows nothing
+	Helpline     string // crisis helpline; "" shows nothing
+	HelplineLang string // see Frame.LangOf
 }
 
 // Style returns the path of the style sheet with the library's colour, "" if it has none.

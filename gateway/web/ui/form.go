@@ -2,13 +2,17 @@
 
 package ui
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // FormPage ("form") is a department's hosted question form, or the confirmation after sending it.
 type FormPage struct {
 	Frame
 	Department string // slug
 	Title      string
+	TitleLang  string // see Frame.LangOf
 	URL        string // of the empty form
 	Action     string
 	Embedded   bool
@@ -25,9 +29,20 @@ type FormPage struct {
 	Number string // of the ticket, once sent
 }
 
+// Invalid returns the inputs that have an error, in the page's order.
+func (p FormPage) Invalid() []FormInput {
+	inputs := slices.Concat(
+		[]FormInput{p.Subject, p.Link}, p.Extra, p.Before,
+		[]FormInput{p.Message}, p.After,
+		[]FormInput{p.Files, p.Email, p.Name},
+	)
+	return slices.DeleteFunc(inputs, func(in FormInput) bool { return in.Error == "" })
+}
+
 // FormInput is one control of a FormPage.
 type FormInput struct {
 	ID, Name, Label, Value string
+	Lang                   string // of Label and Choices; see Frame.LangOf
 	Choices                []string
 	Required, Multiline    bool
 	Max                    int // characters
@@ -44,7 +59,7 @@ func (in FormInput) Radio() bool { return len(in.Choices) > 0 && len(in.Choices)
 func (p FormPage) ScriptTexts() Texts {
 	texts := Texts{}
 	for key, text := range p.T {
-		if strings.HasPrefix(key, "form.") || key == "dir" || key == "lang" {
+		if strings.HasPrefix(key, "form.") || strings.HasPrefix(key, "ask.") || key == "dir" || key == "lang" {
 			texts[key] = text
 		}
 	}

@@ -23,6 +23,9 @@ type Frame struct {
 	Languages languageMenu
 	Help      HelpShell // set on the pages of the help centre
 
+	// ContentLang is the language in which the library usually writes, or "" if it is unknown.
+	ContentLang string
+
 	language *locale.Language
 }
 
@@ -178,6 +181,8 @@ type FAQsPage struct {
 	Topics     []FAQGroup // shown as tiles
 	TopicCount int        // including those not in Topics
 	Untagged   bool       // some FAQs cannot be reached through a topic
+
+	HeadingLang string // see Frame.LangOf
 }
 
 // Results returns the heading of a search.

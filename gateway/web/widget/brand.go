@@ -32,6 +32,9 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 		b.Color = r.Setting(desk.ColorSetting)
 		return nil
 	})
+	if err != nil {
+		return ui.Frame{}, err
+	}
 
 	if l := v.Library; l != nil {
 		b.Name = l.Name
@@ -45,7 +48,11 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 
 	b.Color = cmp.Or(v.widget.Color, b.Color)
 	b.Logo = v.logoPath()
-	return s.server.Pages().Frame(b, locale, pageURL), err
+
+	f := s.server.Pages().Frame(b, locale, pageURL)
+	f.ContentLang, err = s.contentLanguage(ctx, v)
+	f.Brand.HelplineLang = f.LangOf(b.Helpline)
+	return f, err
 }
 
 // logoPath returns the path of the department's logo, or "" if it has none. The path contains the

@@ -48,3 +48,29 @@ func TestBrowserInlineChatFitsIntoPage(t *testing.T) {
 		return b.isTrue(`scrollY > 0`)
 	})
 }
+
+func TestBrowserKeepsOneEmbedPerContainer(t *testing.T) {
+	t.Parallel()
+	site := newWebsite(t, true)
+	site.pages["/"] = plainPage + `<div id="a"></div><div id="b"></div>`
+	b := newBrowser(t)
+
+	for _, script := range []string{"/inline.js", "/faq.js"} {
+		add := func(container, department string) {
+			b.run(`window.added = Object.assign(d.createElement("script"), {src: "` + site.urls[0] + script + `", onload: () => added.ran = true}),
+				added.dataset.department = "` + department + `", $("` + container + `").append(added)`)
+			b.until(`added.ran`)
+		}
+
+		b.Navigate(site.url)
+		add("#a", "reference")
+		b.run(`window.first = $("#a div")`)
+		add("#a", "reference")
+		b.until(`d.querySelectorAll("#a div").length === 1 && first.isConnected`)
+
+		b.run(`d.querySelectorAll("#a script").forEach((s) => s.remove())`)
+		add("#a", "digital")
+		add("#b", "digital")
+		b.until(`d.querySelectorAll("#a div").length === 1 && !first.isConnected && $("#b div")`)
+	}
+}

@@ -113,6 +113,7 @@ func (s *Service) fillListing(p *ui.FAQsPage, list []*desk.FAQ, query url.Values
 			return &desk.Error{Code: desk.NotFound, Field: desk.FieldFAQ}
 		}
 		p.Heading = topics[i].Topic
+		p.HeadingLang = p.LangOf(p.Heading)
 		p.Found = s.topicLinks(list, topic)
 		p.Help.Ask.Heading = p.T["centre.other"]
 		canonical = []string{"topic", p.Heading}

@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"strings"
 
-	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/ui"
@@ -70,7 +69,7 @@ func inputError(t ui.Texts, in ui.FormInput) string {
 	blank := isBlank(in.Value)
 	switch {
 	case in.Value == "" && !in.Required:
-	case in.Name == "email" && !desk.ValidEmail(in.Value):
+	case in.Name == "email" && !completeEmail(in.Value):
 		return t["need.address"]
 	case len(in.Choices) > 0 && !slices.Contains(in.Choices, in.Value):
 		return t.Fill("form.choose", "name", in.Label)

@@ -76,6 +76,7 @@ func (s *Service) newFormPage(r *http.Request, v departmentView, q *questionRequ
 		Frame:      frame,
 		Department: v.ID,
 		Title:      cmp.Or(v.form.title, frame.T.Fill("form.title", "name", v.title())),
+		TitleLang:  frame.LangOf(v.form.title),
 		URL:        self,
 		Action:     self + "&" + hostedParam + "=1",
 		Embedded:   embedded,
@@ -126,6 +127,7 @@ func fillInputs(p *ui.FormPage, v departmentView, q *questionRequest) {
 	p.Files = input(fileField, p.T["form.files"], "", 0)
 
 	p.Message = input("question", cmp.Or(v.form.prompt, p.T["question"]), q.Question, desk.MaxText)
+	p.Message.Lang = p.LangOf(v.form.prompt)
 	p.Message.Required = true
 	p.Message.Multiline = true
 
@@ -139,6 +141,7 @@ func fillInputs(p *ui.FormPage, v departmentView, q *questionRequest) {
 
 		in := input(fieldPrefix+f.Name, f.Label, f.clean(q.Fields[f.Name]), maxFieldValueLen)
 		in.ID = "field-" + strconv.Itoa(i)
+		in.Lang = p.LangOf(f.Label)
 		in.Choices = f.Choices
 		in.Required = f.Required
 		in.Multiline = f.Multiline

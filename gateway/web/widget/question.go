@@ -8,6 +8,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -31,6 +32,7 @@ type questionRequest struct {
 	// Only forms set these.
 	subject, referrer string
 	emailOptional     bool
+	hosted            bool // sent from the hosted form, where the patron can correct a typo
 }
 
 // Limits of a question, in code points.
@@ -65,7 +67,17 @@ func (q *questionRequest) command(v departmentView) (*desk.AskQuestion, error) {
 	if c.Email != "" && !desk.ValidEmail(c.Email) {
 		return nil, web.Invalid("email", "This is not an email address.")
 	}
+	if c.Email != "" && q.hosted && !completeEmail(c.Email) {
+		return nil, web.Invalid("email", "This email address is incomplete.")
+	}
 	return c, q.addFields(c, v)
+}
+
+// completeEmail is like desk.ValidEmail, but also rejects domains such as "mail" and "mail.".
+func completeEmail(address string) bool {
+	_, domain, _ := strings.Cut(address, "@")
+	labels := strings.Split(domain, ".")
+	return desk.ValidEmail(address) && len(labels) > 1 && !slices.Contains(labels, "")
 }
 
 // addFields sets c's subject, and appends the fields and the link, which retention deletes.

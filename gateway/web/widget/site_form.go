@@ -97,6 +97,7 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 
 	form := posted.values
 	q := questionOf(v, form)
+	q.hosted = hosted
 	q.Locale = cmp.Or(q.Locale, s.server.Locale(r))
 
 	var reply desk.Reply

@@ -3,6 +3,7 @@
 // The field in which the patron writes messages.
 
 import { $, codePoints, composing, maxText, setText } from "../shared/dom";
+import { focusInFrame } from "./framefocus";
 import { count, t } from "./texts";
 
 const typingMs = 4000; // while the patron types the desk is told once in this time
@@ -45,7 +46,7 @@ export class Composer {
   }
 
   focus(): void {
-    this.field.focus();
+    focusInFrame(this.field);
   }
 
   /** Puts a text into the field, as on the page before. */

@@ -14,11 +14,13 @@ export class ContactForm {
 
   constructor(
     signal: AbortSignal,
+    known: string, // the address from the start form, if any
     private readonly keep: (email: string) => Promise<unknown>,
     private readonly submit: (email: string) => Promise<boolean>,
     private readonly onChange: () => void,
   ) {
     this.reset();
+    this.field.value = known;
     setText($("contact-note"), "");
     $("contact").addEventListener("submit", (e) => (e.preventDefault(), this.confirmAddress()), { signal });
     clearErrorOnInput(this.field, $("contact-note"), signal);

@@ -6,6 +6,7 @@
 import { banMarks } from "./banmarks";
 import { call, newId, newToken, retryable } from "../shared/api";
 import { $, codePoints, holdsFocus, looksCutShort, looksLikeEmail, maxText, setText, showAddress, withLinks } from "../shared/dom";
+import { focusInFrame } from "./framefocus";
 import { FAQSuggestions } from "./faqsuggestions";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
@@ -102,8 +103,8 @@ export class StartForm {
 
   focus(): void {
     if (!this.active) this.awaitsFocus = true;
-    else if (!$("asked").hidden) $("asked").focus();
-    else $("question").focus();
+    else if (!$("asked").hidden) focusInFrame($("asked"));
+    else focusInFrame($("question"));
   }
 
   /** Whether the form has the focus, or would have it if it were shown. */

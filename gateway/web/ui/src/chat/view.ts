@@ -5,6 +5,7 @@
 import { banMarks } from "./banmarks";
 import { newId } from "../shared/api";
 import { $, holdsFocus, setText, showAddress } from "../shared/dom";
+import { focusInFrame } from "./framefocus";
 import { Actions } from "./actions";
 import { Announcer } from "./announcer";
 import { Attention } from "./attention";
@@ -101,6 +102,7 @@ export class ChatView {
     this.uploads = setup.files ? this.newUploads() : null;
     this.contactForm = new ContactForm(
       signal,
+      saved.opening.email ?? "",
       (email) => this.connection.post("contact", { email }),
       (email) => this.giveAddress(email),
       () => this.render(),
@@ -180,7 +182,7 @@ export class ChatView {
 
   focus(): void {
     if (this.composer.enabled) this.composer.focus();
-    else $("log").focus();
+    else focusInFrame($("log"));
   }
 
   /** Whether the patron can write in the chat. */

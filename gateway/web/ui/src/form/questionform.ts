@@ -3,26 +3,43 @@
 // Enhances the hosted question form, which also works without scripts.
 
 import { count, t } from "../chat/texts";
-import { $, codePoints, setText } from "../shared/dom";
+import { $, codePoints } from "../shared/dom";
 import { enhanceAttachments } from "./attachments";
+import { followErrorLink, send, setError } from "./outcome";
+import { reveal } from "./reveal";
 import { suggestFAQs } from "./suggestions";
 
-/** Reports text that is too long before it is sent. */
-function checkLength(input: HTMLInputElement): void {
-  const max = Number(input.getAttribute("data-max"));
-  const name = input.getAttribute("data-label") ?? "";
+/** Explains that a field's text is too long, or returns "". */
+function lengthError(input: HTMLInputElement): string {
+  const max = Number(input.dataset.max);
+  const name = input.dataset.label ?? "";
   const sent = input.type !== "checkbox" || input.checked;
-  const error = sent && codePoints(input.value) > max ? t("form.long", { name, max: count(max) }) : "";
-
-  input.setCustomValidity(error);
-  input.setAttribute("aria-invalid", String(error !== ""));
-  setText($(`${input.id}-error`), error);
+  return sent && codePoints(input.value) > max ? t("form.long", { name, max: count(max) }) : "";
 }
 
-for (const input of document.querySelectorAll<HTMLInputElement>("#form [data-max]")) {
-  input.addEventListener("input", () => checkLength(input));
-  if (!input.hasAttribute("aria-invalid")) checkLength(input);
+function enhance(form: HTMLFormElement): void {
+  const inputs = [...form.querySelectorAll<HTMLInputElement>("[data-max]")];
+  for (const input of inputs) {
+    input.addEventListener("input", (): void => setError(input, lengthError(input)));
+    if (!input.hasAttribute("aria-invalid")) setError(input, lengthError(input));
+  }
+  for (const group of form.querySelectorAll("[role=radiogroup]")) {
+    group.addEventListener("input", (): void => setError(group, ""));
+  }
+
+  form.addEventListener("click", followErrorLink);
+  form.addEventListener("submit", (event: SubmitEvent): void => {
+    event.preventDefault();
+    const tooLong = inputs.find(lengthError);
+    if (tooLong) reveal(tooLong);
+    else void send(form);
+  });
+
+  suggestFAQs($("subject"), $("question"));
+  if (document.getElementById("attachments")) enhanceAttachments();
 }
 
-suggestFAQs($("subject"), $("question"));
-if (document.getElementById("attachments")) enhanceAttachments();
+if (document.getElementById("form")) enhance($("form"));
+
+// The page can be the response to a library's own form, or to one sent before this script ran.
+if (!$("outcome").hidden) reveal($("outcome"));

@@ -4,6 +4,7 @@
 // lives in a shadow root and stores nothing. Where scripts don't run the page has no such field.
 
 import type { search } from "../../../../../cluster/desk/locale/en.json";
+import { embedOnce } from "./container";
 import { choose, type Languages } from "./language";
 import { takesWhite } from "./launcher";
 import { option, warnMisspelt } from "./options";
@@ -171,7 +172,7 @@ function start(script: HTMLScriptElement): void {
     timer = window.setTimeout(() => void search(field.value.trim()), pauseMs);
   });
   if (department) field.addEventListener("input", () => void checkDepartment(origin, department), { once: true });
-  script.before(host);
+  embedOnce(script, "refdesk-search", [department, tag], () => host);
 }
 
 const script = document.currentScript;

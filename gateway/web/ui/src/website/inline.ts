@@ -6,6 +6,7 @@
 import type { button } from "../../../../../cluster/desk/locale/en.json";
 import type { HostMessage } from "../chat/hostpage";
 import { make } from "../shared/dom";
+import { type Embed, embedOnce } from "./container";
 import { choose, type Languages } from "./language";
 import { arrival, handOver } from "./links";
 import { remember, wasInvited } from "./memory";
@@ -22,7 +23,7 @@ const fallbackMs = 4000;
 const floatingButton = () => document.querySelector('[id^="refdesk:"]');
 
 class InlineChat {
-  readonly element = make("div", "refdesk-inline");
+  readonly element: HTMLElement & Embed = make("div");
   private readonly frame = make("iframe");
   private readonly fallback = make("a");
   private readonly badge = makeTitleBadge();
@@ -96,7 +97,7 @@ class InlineChat {
   private sendState(): void {
     if (!this.ready) return;
 
-    const [ofScript, ofPage] = rawOption(this.script, "fields");
+    const [ofScript, ofPage] = rawOption(this.element.refdesk?.script ?? this.script, "fields");
     this.send(this.visible ? "shown" : "hidden", {
       url: location.href,
       title: this.badge.title(),
@@ -155,25 +156,10 @@ class InlineChat {
   }
 }
 
-/**
- * Removes the chats in a restored copy of the page, as Turbo and htmx make on Back. No script
- * controls them. A copy lacks the property that start sets, because only attributes are cloned.
- */
-function removeCopies(): void {
-  for (const element of document.querySelectorAll(".refdesk-inline[data-refdesk]")) {
-    if (!("refdeskLive" in element)) element.remove();
-  }
-}
-
 function start(script: HTMLScriptElement): void {
   warnMisspelt(script);
-  removeCopies();
-
-  const { element } = new InlineChat(script);
-  element.toggleAttribute("data-refdesk", true);
-  Object.assign(element, { refdeskLive: true });
-  if (document.body.contains(script)) script.before(element);
-  else document.body.append(element);
+  const options = [option(script, "department"), choose(languages, option(script, "locale")).tag];
+  embedOnce(script, "refdesk-inline", options, (): Embed => new InlineChat(script).element);
 }
 
 const script = document.currentScript;

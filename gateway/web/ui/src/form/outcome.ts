@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Sends the form without leaving the page. In a frame, a new page is not announced by screen readers,
+// and an error page would replace what the patron has written.
+
+import { t } from "../chat/texts";
+import { $, setText } from "../shared/dom";
+import { readPage } from "../shared/page";
+import { reveal } from "./reveal";
+
+/** Shows the error of a field or radio group, or clears it if the text is empty. */
+export function setError(field: Element, text: string): void {
+  field.setAttribute("aria-invalid", String(text !== ""));
+  setText($(`${field.id}-error`), text);
+}
+
+/** Shows the server's error summary, or a general error if its response had none. */
+function showErrors(received: HTMLElement | null | undefined): void {
+  // A new element is announced even if the previous summary still has the focus.
+  $("outcome").replaceWith(received ?? $("outcome").cloneNode(true));
+  if (!received) {
+    setText($("error-title"), t("ask.failed"));
+    $("error-list").replaceChildren();
+  }
+
+  // IDs in the response can differ, because unticked values are not sent.
+  const links = [...$("error-list").querySelectorAll("a")];
+  for (const field of $("form").querySelectorAll("[id][name]")) {
+    const link = links.find((a: HTMLElement): boolean => a.dataset.name === field.getAttribute("name"));
+    link?.setAttribute("href", `#${field.id}`);
+    setError(field, link?.textContent ?? "");
+  }
+  $("outcome").hidden = false;
+}
+
+/** Posts the form, and shows the confirmation or the errors. The server does the validation. */
+export async function send(form: HTMLFormElement): Promise<void> {
+  const button = $("send");
+  if (button.hasAttribute("aria-disabled")) return;
+
+  button.setAttribute("aria-disabled", "true"); // a disabled button would lose the focus
+  setText(button, t("ask.sending"));
+  const page = await readPage(form.action, new FormData(form), {}, true);
+  button.removeAttribute("aria-disabled");
+  setText(button, t("form.send"));
+
+  const outcome = page?.getElementById("outcome");
+  if (page && outcome?.matches(".help-sent")) {
+    document.title = page.title;
+    $("outcome").remove();
+    form.before(outcome);
+    outcome.focus(); // before the focused button disappears
+    form.hidden = true;
+    form.reset(); // or the browser would restore the question for a shared computer's next user
+  } else {
+    showErrors(outcome);
+  }
+  reveal($("outcome"));
+}
+
+/** Handles a click on a link in the error summary. A fragment would not scroll the library's page. */
+export function followErrorLink(event: MouseEvent): void {
+  const link = event.target;
+  if (!(link instanceof HTMLAnchorElement) || !link.closest("#error-list")) return;
+
+  event.preventDefault();
+  const field = $(link.hash === "#file" ? "choose" : link.hash.slice(1));
+  reveal(field.querySelector("input") ?? field);
+}

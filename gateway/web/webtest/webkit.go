@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package webtest
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"strconv"
+	"testing"
+	"time"
+
+	"refdesk/cluster/testenv"
+)
+
+// WebKit is a window of WebKitGTK, which shares its engine with Safari, driven by WebDriver
+// (https://w3c.github.io/webdriver/). It is not safe for concurrent use.
+type WebKit struct {
+	t   testing.TB
+	url string // base URL of commands
+}
+
+// StartWebKit opens a window of 1280 × 650 pixels on a private display, until the test ends.
+func StartWebKit(t testing.TB) *WebKit {
+	t.Helper()
+	testenv.Integration(t)
+	testenv.NeedRealClock(t)
+	for _, program := range []string{"WebKitWebDriver", "Xvfb"} {
+		if _, err := exec.LookPath(program); err != nil {
+			testenv.Missing(t, program+" is not installed")
+		}
+	}
+
+	port := strconv.Itoa(testenv.Ports(t, 1))
+	driver := testenv.Command("WebKitWebDriver", "--host=127.0.0.1", "--port="+port)
+	driver.Env = []string{
+		"PATH=" + os.Getenv("PATH"),
+		"HOME=" + t.TempDir(),
+		"DISPLAY=" + startDisplay(t),
+		"LANG=C.UTF-8",
+
+		// Use no desktop services, graphics drivers or media plugins, even if they are installed.
+		"DBUS_SESSION_BUS_ADDRESS=disabled:",
+		"NO_AT_BRIDGE=1",
+		"GSETTINGS_BACKEND=memory",
+		"GIO_USE_PROXY_RESOLVER=dummy",
+		"GST_PLUGIN_SYSTEM_PATH=",
+		"WEBKIT_DISABLE_COMPOSITING_MODE=1",
+		"WEBKIT_DISABLE_DMABUF_RENDERER=1",
+	}
+	t.Cleanup(func() { _ = driver.Wait() }) // runs after the process group is killed
+	testenv.StartGroup(t, driver)
+
+	b := &WebKit{t: t, url: "http://127.0.0.1:" + port + "/session"}
+	capabilities := object{"alwaysMatch": object{"timeouts": object{"script": testenv.Patience.Milliseconds()}}}
+	var session struct{ SessionID string }
+	if err := testenv.Poll(func() error { return b.call("", object{"capabilities": capabilities}, &session) }); err != nil {
+		t.Fatalf("start WebKit: %v", err)
+	}
+
+	b.url += "/" + session.SessionID
+	b.mustCall("/window/rect", object{"width": 1280, "height": 650}, nil)
+	return b
+}
+
+// startDisplay starts an X server on a free display, and returns its name once it is ready.
+func startDisplay(t testing.TB) string {
+	t.Helper()
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = reader.Close() })
+
+	server := testenv.Command("Xvfb", "-displayfd", "3", "-screen", "0", "1280x650x24", "-nolisten", "tcp", "-noreset")
+	server.ExtraFiles = []*os.File{writer}
+	t.Cleanup(func() { _ = server.Wait() })
+	testenv.StartGroup(t, server)
+	_ = writer.Close()
+
+	var number string
+	_ = reader.SetReadDeadline(time.Now().Add(testenv.Patience))
+	if _, err := fmt.Fscanln(reader, &number); err != nil {
+		t.Fatalf("start Xvfb: %v", err)
+	}
+	return ":" + number
+}
+
+// call posts a command and decodes its value into out, which may be nil.
+func (b *WebKit) call(path string, params object, out any) error {
+	ctx, cancel := context.WithTimeout(b.t.Context(), testenv.Patience)
+	defer cancel()
+
+	body, err := json.Marshal(params)
+	if err != nil {
+		return err
+	}
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, b.url+path, bytes.NewReader(body))
+	if err != nil {
+		return err
+	}
+	request.Close = true // a POST is not retried if a reused connection turns out to be closed
+
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+
+	var result struct{ Value json.RawMessage }
+	switch err := json.NewDecoder(response.Body).Decode(&result); {
+	case err != nil:
+		return err
+	case response.StatusCode != http.StatusOK:
+		return fmt.Errorf("%s: %s", response.Status, result.Value)
+	case out == nil:
+		return nil
+	}
+	return json.Unmarshal(result.Value, out)
+}
+
+func (b *WebKit) mustCall(path string, params object, out any) {
+	b.t.Helper()
+	if err := b.call(path, params, out); err != nil {
+		b.t.Fatalf("WebKit: %s: %v", path, err)
+	}
+}
+
+func (b *WebKit) evaluate(expr string, out any) error {
+	return b.call("/execute/sync", object{"script": "return (" + expr + ")", "args": []any{}}, out)
+}
+
+// Navigate loads url.
+func (b *WebKit) Navigate(url string) {
+	b.t.Helper()
+	b.mustCall("/url", object{"url": url}, nil)
+}
+
+// Click clicks with the mouse on the element that an expression returns.
+func (b *WebKit) Click(expr string) {
+	b.t.Helper()
+	var box struct{ X, Y, Width, Height float64 }
+	if err := b.evaluate("("+expr+").getBoundingClientRect().toJSON()", &box); err != nil {
+		b.t.Fatal(err)
+	}
+
+	b.act("pointer",
+		object{"type": "pointerMove", "x": int(box.X + box.Width/2), "y": int(box.Y + box.Height/2)},
+		object{"type": "pointerDown", "button": 0}, object{"type": "pointerUp", "button": 0})
+}
+
+// webDriverKeys has WebDriver's codes for Tab and Enter.
+var webDriverKeys = map[rune]rune{'\t': '\ue004', '\r': '\ue006'}
+
+// Type presses keys, wherever the focus is. "\t" is Tab, and "\r" is Enter.
+func (b *WebKit) Type(keys string) {
+	b.t.Helper()
+	var actions []object
+	for _, key := range keys {
+		if code, ok := webDriverKeys[key]; ok {
+			key = code
+		}
+		actions = append(actions, object{"type": "keyDown", "value": string(key)}, object{"type": "keyUp", "value": string(key)})
+	}
+	b.act("key", actions...)
+}
+
+func (b *WebKit) act(device string, actions ...object) {
+	b.t.Helper()
+	b.mustCall("/actions", object{"actions": []object{{"type": device, "id": device, "actions": actions}}}, nil)
+}
+
+// Until waits until a JavaScript expression is true, and returns the last failure on timeout.
+func (b *WebKit) Until(expr string) error {
+	return testenv.Poll(func() error { return b.checkTrue(expr) })
+}
+
+// UntilInFrame is like Until, but evaluates expr in the iframe that the expression frame returns.
+func (b *WebKit) UntilInFrame(frame, expr string) error {
+	return testenv.Poll(func() error {
+		var element object
+		if err := b.evaluate(frame, &element); err != nil {
+			return err
+		}
+		if err := b.call("/frame", object{"id": element}, nil); err != nil {
+			return err
+		}
+		return errors.Join(b.checkTrue(expr), b.call("/frame", object{"id": nil}, nil))
+	})
+}
+
+func (b *WebKit) checkTrue(expr string) error {
+	var is bool
+	err := b.evaluate("Boolean("+expr+")", &is)
+	if err == nil && !is {
+		return errors.New("not true")
+	}
+	return err
+}
