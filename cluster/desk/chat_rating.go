@@ -31,3 +31,19 @@ func (x *RateChat) apply(s *state) (Reply, error) {
 	put(s, chat)
 	return s.emitChat(chat, true, Event{Kind: ChatRated, N: x.Score}), nil
 }
+
+// RatingDepartment returns the department whose per-person statistics include the chat's rating. It
+// returns "" for an unrated chat, and for one that a partner library answered.
+func (c *Chat) RatingDepartment() string {
+	if c.Score == 0 || c.Partner != "" {
+		return ""
+	}
+	return c.Department
+}
+
+// SeesRating reports whether a chat has a rating that pages and search may show to the actor. A
+// transcript names who answered, so its rating is a per-person statistic.
+func (r Reader) SeesRating(chat *Chat) bool {
+	department := chat.RatingDepartment()
+	return department != "" && r.SeesStaffFigures(department)
+}

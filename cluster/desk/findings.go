@@ -40,13 +40,24 @@ type FindHit struct {
 	At          Time
 	Title, Text Excerpt    // from the best-matching part
 	Lines       []FindLine // the best matches, in chronological order
+	Details     []FindLine // matches outside the messages, such as in a custom field or a Cc address
 }
 
 // FindLine is a line or an entry that matches.
 type FindLine struct {
 	At   Time
 	Text Excerpt
+	Role string // a From, or one of the roles below; "" for a detail
+	By   string // account, if staff wrote it
+	Name string // the sender of an email, or the label of a detail
 }
+
+// Values of FindLine.Role.
+const (
+	FoundInNote    = "note"
+	FoundInForward = "forward"
+	FoundInRating  = "rating"
+)
 
 // FAQHit is a matching FAQ.
 type FAQHit struct {

@@ -2,7 +2,11 @@
 
 package desk
 
-import "refdesk/cluster/desk/internal/mask"
+import (
+	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
+)
 
 // Replacements for removed text.
 const (
@@ -10,6 +14,9 @@ const (
 	redactedMask = mask.Redacted
 	erasedMask   = mask.Erased
 )
+
+// HasRedaction reports whether a redaction or an erasure has removed a part of text.
+func HasRedaction(text string) bool { return strings.Contains(text, redactedMask) }
 
 // masker masks the texts of one chat or ticket by the rules of a feature level. text_patron.go
 // teaches it about the patron.

@@ -202,15 +202,7 @@ func readTicket(rd desk.Reader, number uint64) (*Conversation, error) {
 		return nil, err
 	}
 
-	var entries []*desk.TicketEntry
-	for part, more := (desk.PageRequest{Limit: 200}), true; more; more = part.From != "" {
-		found := rd.Thread(t, part)
-		entries = append(entries, found.Rows...)
-		part.From = found.After
-	}
-	slices.Reverse(entries) // Thread returns the newest entry first
-
-	return ticketConversation(rd, t, rd.WithForwardNotes(entries))
+	return ticketConversation(rd, t, rd.WholeThread(t))
 }
 
 // TicketHeader converts a ticket without its messages.
