@@ -11,7 +11,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
-	"refdesk/search/faq"
 )
 
 // Miner runs the scans that leads request with desk.StartFAQScan. It finds the questions that past
@@ -30,9 +29,6 @@ const (
 	minerPollInterval = 2 * time.Second
 	minerRetryDelay   = time.Minute
 	minerBatchSize    = 200 // chats per read transaction
-
-	// answeredConfidence is the confidence from which an FAQ needs no phrasing for a question.
-	answeredConfidence = 0.95
 )
 
 var minerJob = lifetime.Job{
@@ -168,12 +164,7 @@ func (s *chatScan) result(ctx context.Context, number uint64) *desk.ReportFAQSca
 	return report
 }
 
-// worthReviewing reports whether a question could improve the FAQs. One that was asked only once
-// needs a close FAQ.
+// worthReviewing reports whether a question is new to the leads, and search suggests no FAQ for it.
 func (s *chatScan) worthReviewing(g *questionGroup) bool {
-	if g.reviewed {
-		return false
-	}
-	confidence := s.FAQs.Answer(g.text, FAQOptions{Limit: 1, Libraries: []string{s.library}}).Confidence
-	return confidence < answeredConfidence && (g.Count > 1 || confidence >= faq.Possible)
+	return !g.reviewed && !s.FAQs.Answer(g.text, FAQOptions{Limit: 1, Libraries: []string{s.library}}).Good
 }

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/search/analysis"
+	"refdesk/search/faq"
 )
 
 func TestMinerListsFrequentQuestions(t *testing.T) {
@@ -44,13 +45,15 @@ func TestMinerListsFrequentQuestions(t *testing.T) {
 		return f.converse(&desk.OpenChat{ID: fmt.Sprint(chats), Name: name, Question: question}, append(lines, "ana: Yes.")...)
 	}
 
+	f.faqs.Set([]faq.Entry{{ID: "renew", Question: "How do I renew a book?", Answer: "In your account."}})
 	assertScan()
-	chat("Mia", "Mia here. Do you have lockers?")
+	chat("Mia", "Do you have lockers? Thanks, Mia")
 	chat("", "hello", "ana: How can I help?", "are there any lockers here please")
 	chat("", "Hello! Have you got any lockers?")
 	chat("", "Is the moon made of cheese?")
 	for range 2 {
 		chat("Zed Quill", "Ana, can Quill see the 1921 census?")
+		chat("", "can I renew my loans online")
 		chat("Excluded", "Where is the chaplain?")
 		urgent := chat("", "Where is the nurse?")
 		f.do(ana, &desk.MarkUrgent{Chat: urgent})
@@ -58,11 +61,11 @@ func TestMinerListsFrequentQuestions(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	all := assertScan("3 Do you have lockers?", "2 can see the 1921 census?")
+	all := assertScan("3 Do you have lockers?", "2 can see the 1921 census?", "1 Is the moon made of cheese?")
 
 	f.do(lena, &desk.DismissWording{Source: all[0].WordingSource})
-	chat("", "do u have lockers")
-	assertScan("2 can see the 1921 census?")
+	chat("", "Do you have any lockers?")
+	assertScan("2 can see the 1921 census?", "1 Is the moon made of cheese?")
 }
 
 func TestQuestionGroupsAreBounded(t *testing.T) {

@@ -161,7 +161,7 @@ func assertStrings(t *testing.T, what string, got []string, want ...string) {
 // tells who asked, and can be added, dismissed and restored.
 func TestQuestionsBecomeWordings(t *testing.T) {
 	s, chat := newWordingFixture(t)
-	const proposal = "renew: Can keep her books until 9 a.m. on Friday?"
+	const proposal = "renew: My card is. Can keep her books until 9 a.m. on Friday?"
 	assertStrings(t, "the FAQ's", s.proposed(lena, "renew"), proposal)
 	assertStrings(t, "all", s.proposed(lena, ""), proposal)
 	assertStrings(t, "another FAQ's", s.proposed(lena, "borrow"))
@@ -259,7 +259,7 @@ func TestTicketsBecomeWordings(t *testing.T) {
 	}).Ticket
 
 	s.do(node, &desk.ProposeWording{Slug: "renew", Number: ticket, Entry: 1})
-	if got := s.proposed(lena, "renew"); len(got) != 2 || got[0] != "renew: May I extend it?" {
+	if got := s.proposed(lena, "renew"); len(got) != 2 || got[0] != "renew: Dear Sirs, here. May I extend it?" {
 		t.Errorf("proposed: %q", got)
 	}
 

@@ -5,9 +5,6 @@ package desk
 import (
 	"cmp"
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 )
 
 // ProposedWording is a question that staff answered with an FAQ, proposed as an alternative
@@ -146,7 +143,7 @@ func (r Reader) phrasingOf(chat *Chat, lines []*Line, last uint64) string {
 	for _, account := range unique(staff) {
 		names = append(names, cmp.Or(r.PublicName(account), account)) // imports name people without an account
 	}
-	return CleanPhrasing(questionIn(text), names...)
+	return phrasingFrom(text, names)
 }
 
 func (r Reader) askedInTicket(w *Wording) string {
@@ -163,61 +160,5 @@ func (r Reader) askedInTicket(w *Wording) string {
 	d := load[Department](r.src, departmentKey(t.Department))
 	first := loadOr(r.src, &TicketEntry{Ticket: e.Ticket, N: 1})
 	names := slices.Concat([]string{t.Name, e.Name}, t.OtherNames, d.namesIn(t.Fields), first.Answers.names(d, first.Text))
-	return CleanPhrasing(questionIn(e.Body()), names...)
-}
-
-// maxQuestion is the length of the longest proposed wording, in code points.
-const maxQuestion = 200
-
-// questionIn returns the sentences of a text that end with a question mark, or the whole text if
-// they have no subject, as in "My card is blocked. Can you help?".
-func questionIn(text string) string {
-	var asked []string
-	for line := range strings.Lines(text) {
-		begin := 0
-		words := strings.Fields(line)
-		for i, w := range words {
-			if endsQuestion(w) {
-				asked = append(asked, words[begin:i+1]...)
-			}
-			if endsSentence(w) {
-				begin = i + 1
-			}
-		}
-	}
-
-	if !slices.ContainsFunc(asked, namesSubject) {
-		asked = strings.Fields(text)
-	}
-
-	n := 0
-	for i, w := range asked {
-		n += utf8.RuneCountInString(w) + 1
-		if n > maxQuestion+1 {
-			return strings.Join(asked[:i], " ")
-		}
-	}
-	return strings.Join(asked, " ")
-}
-
-// endsSentence reports whether a word ends a sentence. The dots of abbreviations don't: "9 a.m.",
-// "no. 5".
-func endsSentence(w string) bool {
-	if rest, stop := strings.CutSuffix(w, "."); stop {
-		return len(rest) > 3 && !strings.Contains(rest, ".")
-	}
-	return endsQuestion(w) || strings.HasSuffix(w, "!")
-}
-
-func endsQuestion(w string) bool { return strings.TrimRight(w, "?？؟") != w }
-
-// requestWords are the words of English questions that only ask for attention or advice.
-var requestWords = strings.Fields(`
-	a advice any anybody anyone are ask can could do hello help hey hi how i idea ideas is it me now please
-	possible question should somebody someone that there this what why with would you
-`)
-
-func namesSubject(w string) bool {
-	w = strings.ToLower(strings.TrimFunc(w, unicode.IsPunct))
-	return w != "" && !slices.Contains(requestWords, w)
+	return phrasingFrom(e.Body(), names)
 }

@@ -25,7 +25,7 @@ func addSuggestions(l *stafftest.Library) (answered, mined uint64) {
 	l.Do("lena", &desk.SetFAQ{FAQ: full})
 	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished}})
 
-	answered = l.OpenChat("p1", "Mia Lindqvist", "Hello! Mia here. May I keep it another month?")
+	answered = l.OpenChat("p1", "Mia Lindqvist", "May I keep it another month? Thanks, Mia")
 	mined = l.OpenChat("p2", "Tom", "Is there a maximum?")
 	l.Do("", &desk.ProposeWording{Slug: "renew", Number: answered, Entry: 1})
 	l.Do("", &desk.CountFAQMiss{Query: "lockers"})

@@ -121,12 +121,12 @@ func (v *suggestionView) readTicket(rd desk.Reader) {
 }
 
 // readTargets lists the closest published FAQs that the user may edit. It selects the first result of
-// v.Search, or else the given FAQ, or else the best match if that is close.
+// v.Search, or else the given FAQ, or else the best match if it is likely to be the answer.
 func (p *Pages) readTargets(rd desk.Reader, v *suggestionView, selected string) {
 	libraries := []string{v.Library}
-	matches, _ := p.deps.FAQSearch.Likely(v.Text, libraries, maxSuggestedFAQs)
+	matches, likely := p.deps.FAQSearch.Likely(v.Text, libraries, maxSuggestedFAQs)
 	foundNow := ""
-	if len(matches) > 0 {
+	if likely && len(matches) > 0 {
 		foundNow = matches[0]
 	}
 	if selected == "" {
