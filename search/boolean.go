@@ -112,7 +112,7 @@ func (s *searcher) excludeConversations() {
 
 	for _, m := range s.sets {
 		for _, words := range s.plan.excluded {
-			for doc := range roaring.Values(docsWithAll(words, m.index)) {
+			for doc := range roaring.Values(s.visibleWithAll(words, m.segmentReader)) {
 				kept.Remove(m.cols.chats[doc])
 			}
 		}
@@ -133,7 +133,7 @@ func (s *searcher) excludeConversations() {
 
 // removeWithPhrase removes from chats the numbers of those that contain ph in a document of sg.
 func (s *searcher) removeWithPhrase(chats *roaring.Bitmap, sg *segmentReader, ph *phrase) {
-	for doc := range roaring.Values(docsWithAll(ph.words, sg.index)) {
+	for doc := range roaring.Values(s.visibleWithAll(ph.words, sg)) {
 		chat := sg.cols.chats[doc]
 		if chats.Contains(chat) && !s.snap.aborted() && slices.ContainsFunc(s.storedTokens(sg, doc), ph.occursIn) {
 			chats.Remove(chat)

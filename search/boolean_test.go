@@ -66,8 +66,8 @@ func TestFullNameKeepsOperators(t *testing.T) {
 func TestNamedNumberRanksFirst(t *testing.T) {
 	x := open(t)
 	x.add(
-		ticketDoc(&desk.Ticket{Number: 11, Name: "Ida Mae Berry", Subject: "Atlas"}, nil),
-		ticketDoc(&desk.Ticket{Number: 12, Subject: "Room 11"}, []*desk.TicketEntry{{Text: "11 people at 11"}}),
+		threadWith(&desk.Ticket{Number: 11, Name: "Ida Mae Berry", Subject: "Atlas"}).ticketDoc(),
+		threadWith(&desk.Ticket{Number: 12, Subject: "Room 11"}, &desk.TicketEntry{Text: "11 people at 11"}).ticketDoc(),
 	)
 
 	for _, q := range []string{"#11", "11", "[#11]"} {
@@ -75,4 +75,8 @@ func TestNamedNumberRanksFirst(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", q, got, want)
 		}
 	}
+}
+
+func threadWith(t *desk.Ticket, entries ...*desk.TicketEntry) *thread {
+	return &thread{root: t, parts: []*desk.Ticket{t}, entries: entries}
 }

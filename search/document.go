@@ -45,13 +45,19 @@ type Doc struct {
 	Bare   bool     // index Text without storing it, so no excerpts or phrase matches
 	Unread bool     // the text of its files has not been extracted yet
 
-	hint languageHint
+	hint    languageHint
+	author  author
+	details []detail // only for a whole chat or ticket
+	keys    []string // further terms of keyField, which no filter of a query can name
 }
 
 // fieldNames lists the scored fields. fieldWeights holds their boosts.
-var fieldNames = [...]string{"title", "people", "text"}
+var fieldNames = [...]string{"title", "people", "text", "details"}
 
-var fieldWeights = [...]float64{3, 3, 1}
+var fieldWeights = [...]float64{3, 3, 1, 0.5}
+
+// detailsField is the position of "details" in fieldNames.
+const detailsField = 3
 
 const (
 	nFields   = len(fieldNames) * int(analysis.Scripts)
@@ -81,11 +87,14 @@ func (x *Index) convert(d Doc) *document.Document {
 
 	// Fields are analysed in the order added. The scored fields go first, because wordField and
 	// colField depend on their words and lengths.
-	for name, values := range [...][]string{{d.Title}, d.People, {d.Text}} {
+	for name, values := range [...][]string{{d.Title}, d.People, {d.Text}, detailTexts(d.details)} {
 		for _, s := range scriptsIn(values) {
 			at := fieldOf(name, s)
 			doc.AddField(newField(fieldName(at), index.IndexField, func(f *field) {
-				a.addTerms(f, values, s)
+				words := a.addTerms(f, values, s)
+				if name != detailsField { // a search without details must not be corrected to their words
+					a.words = append(a.words, words...)
+				}
 				a.lengths[at] = f.length
 			}))
 		}
@@ -101,7 +110,7 @@ func (x *Index) convert(d Doc) *document.Document {
 
 // filterTerms returns the keyField terms of a document.
 func filterTerms(d Doc) []string {
-	keys := []string{keyTerm("kind", string(d.Kind))}
+	keys := append([]string{keyTerm("kind", string(d.Kind))}, d.keys...)
 	for key, values := range map[string][]string{
 		"dept":   {d.Dept},
 		"staff":  d.Staff,
@@ -128,7 +137,7 @@ func filterTerms(d Doc) []string {
 }
 
 // patronKeys returns the values for the patron: filter: each full name or email address, and its
-// individual words.
+// individual words. A phone number also has its local forms.
 func patronKeys(names []string) (out []string) {
 	for _, n := range names {
 		words := analysis.Words(n)
@@ -136,6 +145,7 @@ func patronKeys(names []string) (out []string) {
 		if len(words) > 1 {
 			out = append(out, words...)
 		}
+		out = append(out, localForms(phoneDigits(n))...)
 	}
 
 	slices.Sort(out)
@@ -226,8 +236,9 @@ func (f *field) addVariant(term string) {
 	}
 }
 
-// addTerms indexes the tokens of texts that belong to script.
-func (a *docAnalysis) addTerms(f *field, texts []string, script analysis.Script) {
+// addTerms indexes the tokens of texts that belong to script. It returns the words that suit
+// spelling correction.
+func (a *docAnalysis) addTerms(f *field, texts []string, script analysis.Script) (words []string) {
 	for _, v := range texts {
 		tokens := a.tokens(v)
 		if len(f.freqs) == 0 {
@@ -244,7 +255,7 @@ func (a *docAnalysis) addTerms(f *field, texts []string, script analysis.Script)
 				f.length++
 			}
 			if !t.Stop && t.Script == analysis.Latin && !strings.ContainsAny(t.Word, "0123456789") {
-				a.words = append(a.words, t.Written(v))
+				words = append(words, t.Written(v))
 			}
 
 			known := f.freqs[t.Term]
@@ -269,9 +280,10 @@ func (a *docAnalysis) addTerms(f *field, texts []string, script analysis.Script)
 					f.addVariant(compound)
 				}
 			}
-			for _, n := range analysis.Numbers(v) {
+			for _, n := range indexedNumbers(v) {
 				f.addVariant(n.Term)
 			}
 		}
 	}
+	return words
 }

@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/search/analysis"
 )
 
 // highlight is an occurrence of a query term in a text.
@@ -44,7 +43,7 @@ func excerpt(a analyzer, queryTerms map[string]bool, text string, size int) desk
 		}
 	}
 
-	for _, n := range analysis.Numbers(head) {
+	for _, n := range indexedNumbers(head) {
 		add(n.Start, n.End, n.Term)
 	}
 

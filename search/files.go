@@ -139,12 +139,13 @@ func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
 	return f.applyBatch(ctx, b, 0)
 }
 
-// fileRef identifies a chat upload or an email attachment.
+// fileRef identifies an upload or an email attachment.
 type fileRef struct {
 	name, mediaType string
 	size            uint64
 	hash            string // blob hash of the file, or of the enclosing email
-	attachment      int    // index within the email; -1 for a chat upload
+	attachment      int    // index within the email; -1 if the blob is the file itself
+	upload          bool   // it has a desk.File record
 }
 
 // lineFile returns the file of a chat's line, if it still exists.
@@ -160,7 +161,7 @@ func lineFile(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
 			return nil, err
 		}
 		if lineID(l.Seq) == doc.id && !x.Gone() {
-			return []fileRef{{x.Name, x.Type, x.Size, x.Hash, -1}}, nil
+			return []fileRef{uploadRef(x)}, nil
 		}
 	}
 
@@ -168,20 +169,49 @@ func lineFile(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
 }
 
 // attachments returns the files of a ticket's entry.
-func attachments(r desk.Reader, doc pendingDoc) (out []fileRef, err error) {
-	entries, err := r.Entries(doc.number, 0, 0)
-	for _, e := range r.WithForwardNotes(entries) {
-		if entryID(e.Seq) != doc.id {
-			continue
-		}
-		for i, x := range e.Files {
-			if from := e.FileSource(i); from.Hash != "" {
-				out = append(out, fileRef{x.Name, x.Type, x.Size, from.Hash, int(from.Part) - 1})
-			}
-		}
+func attachments(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
+	t, err := r.Ticket(doc.number)
+	if err != nil {
+		return nil, err
 	}
 
-	return out, err
+	for _, e := range r.WholeThread(t) {
+		if entryID(e.Seq) == doc.id {
+			return entryFiles(r, e), nil
+		}
+	}
+	return nil, nil
+}
+
+// entryFiles returns the stored files of an entry: those of its email, then those that staff attached.
+func entryFiles(r desk.Reader, e *desk.TicketEntry) (out []fileRef) {
+	for i, x := range e.Files {
+		if from := e.FileSource(i); from.Hash != "" {
+			out = append(out, fileRef{name: x.Name, mediaType: x.Type, size: x.Size, hash: from.Hash, attachment: int(from.Part) - 1})
+		}
+	}
+	if e.Kind == desk.EntrySystem {
+		return out
+	}
+
+	uploads, _ := r.Attached(e.Ticket, e.N) // r has read the entry, so it may read these
+	for _, x := range uploads {
+		out = append(out, uploadRef(x))
+	}
+	return out
+}
+
+func uploadRef(f *desk.File) fileRef {
+	return fileRef{name: f.Name, mediaType: f.Type, size: f.Size, hash: f.Hash, attachment: -1, upload: true}
+}
+
+// fileNames returns the names of files, each after a line break.
+func fileNames(files []fileRef) string {
+	var names strings.Builder
+	for _, f := range files {
+		names.WriteString("\n" + f.name)
+	}
+	return names.String()
 }
 
 func (f *Follower) textOf(ctx context.Context, x fileRef) (string, error) {
@@ -250,25 +280,15 @@ func (b *batch) addLineFile(r desk.Reader, l *desk.Line, d *Doc) (string, error)
 }
 
 // addAttachments calls addFiles if the entry has attachments. Their names are indexed immediately.
-func (b *batch) addAttachments(r desk.Reader, e *desk.TicketEntry, d *Doc, namesOnly bool) (string, error) {
-	if len(e.Files) == 0 || (e.Blob == "" && len(e.Saved) == 0) {
-		return "", nil
-	}
-
-	var names strings.Builder
-	for i, x := range e.Files {
-		if e.FileSource(i).Hash != "" {
-			names.WriteString("\n" + x.Name)
-		}
-	}
-
-	d.Text += names.String()
-	if namesOnly {
-		return names.String(), nil
+func (b *batch) addAttachments(r desk.Reader, files []fileRef, d *Doc, namesOnly bool) (string, error) {
+	names := fileNames(files)
+	d.Text += names
+	if namesOnly || len(files) == 0 {
+		return names, nil
 	}
 
 	text, err := b.addFiles(r, d)
-	return names.String() + "\n" + text, err
+	return names + "\n" + text, err
 }
 
 // withFiles appends file texts to a chat or ticket document, skipping any that would exceed the

@@ -48,17 +48,18 @@ func (f *Finder) Find(
 	var directory nameDirectory
 	var libraries []string
 	allowed, err := desk.Read(ctx, f.store, actor, func(r desk.Reader) (bool, error) {
-		depts, partner, err := searchableDepartments(r, actor)
-		noAccess := depts != nil && len(depts) == 0 && !partner
-		if err != nil || noAccess {
+		depts, member, err := searchableDepartments(r, actor)
+		if err != nil || (depts != nil && member == nil) {
 			return false, err
 		}
 
 		opts.Depts = depts
+		opts.ratedIn = ratedDepartments(r, actor)
 		opts.Group = true
 		opts.Related = true
-		if partner {
-			opts.Staff = actor.ID
+		if member != nil {
+			opts.Staff = member.Account
+			opts.memberOf = member.Departments
 		}
 
 		directory = readNames(r)
@@ -79,6 +80,7 @@ func (f *Finder) Find(
 		q.AnyOf[i].Filters = directory.resolve(group.Filters)
 	}
 
+	page.Remarks = append(page.Remarks, ratingRemarks(q, opts)...)
 	if f.follower.Building() {
 		page.Remarks = append(page.Remarks, "The search index is being built, so results may be incomplete.")
 	}
@@ -164,6 +166,7 @@ func (f *Finder) addLines(ctx context.Context, hits []Hit, q query.Query, opts O
 
 	res, err := f.index.Search(ctx, q, Options{
 		Mode: Any, Group: true, Kinds: []Kind{Line, Entry}, Limit: len(noExcerpt), Depts: opts.Depts, Staff: opts.Staff,
+		memberOf: opts.memberOf, ratedIn: opts.ratedIn,
 	})
 
 	for _, h := range res.Hits {
@@ -209,41 +212,43 @@ func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Qu
 }
 
 // searchableDepartments returns the departments that the actor may search: nil means all, and an
-// empty slice none, as for trainees. partner is true if the actor may have answered other
-// libraries' patrons, in which case those chats are searchable too.
-func searchableDepartments(r desk.Reader, actor desk.Actor) (out []string, partner bool, err error) {
+// empty slice none, as for trainees. member is set if the actor is limited to some departments, and
+// can also search the conversations elsewhere that they take part in.
+func searchableDepartments(r desk.Reader, actor desk.Actor) (out []string, member *desk.Staff, err error) {
 	if actor.Kind == desk.NodeKind || actor.Kind == desk.AdminKind {
-		return nil, false, nil
+		return nil, nil, nil
 	}
 
 	out = []string{}
 	p, err := r.StaffMember(actor.ID)
 	if err != nil || p.Disabled || p.Role < desk.RoleOperator {
-		return out, false, desk.IgnoreHidden(err)
+		return out, nil, desk.IgnoreHidden(err)
 	}
 	if p.Role == desk.RoleAdmin {
-		return nil, false, nil
+		return nil, nil, nil
 	}
 
 	isMember := func(id string) bool { return slices.Contains(p.Departments, id) }
 	for _, v := range r.Departments(0) {
 		d, err := r.Department(v.ID)
 		if err != nil {
-			return out, false, err
+			return out, nil, err
 		}
 		if slices.ContainsFunc(d.AnsweringDepartments(), isMember) {
 			out = append(out, d.ID)
 		}
 	}
 
-	return out, len(r.Libraries()) > 0, nil
+	return out, p, nil
 }
 
 // resolveHit loads the chat or ticket behind a hit, subject to r's permissions.
 func resolveHit(r desk.Reader, h Hit) (desk.FindHit, error) {
-	x := desk.FindHit{Number: h.Chat, At: desk.At(h.Time), Title: h.Title, Text: h.Text}
+	x := desk.FindHit{Number: h.Chat, At: desk.At(h.Time), Title: h.Title, Text: h.Text, Details: h.Details}
 	for _, l := range h.Lines {
-		x.Lines = append(x.Lines, desk.FindLine{At: desk.At(l.Time), Text: l.Text})
+		x.Lines = append(x.Lines, desk.FindLine{
+			At: desk.At(l.Time), Text: l.Text, Role: l.Role, By: l.By, Name: l.Name,
+		})
 	}
 
 	if h.Kind == Entry || h.Kind == Ticket {

@@ -88,7 +88,7 @@ func TestShortMessagesUseTheConversationsLanguage(t *testing.T) {
 	}{
 		"no hint":         {lineDoc(&desk.Chat{}, &desk.Line{}), "en"},
 		"chat locale":     {lineDoc(&desk.Chat{Locale: "fr-CA"}, &desk.Line{}), "fr"},
-		"ticket locale":   {entryDoc(&desk.Ticket{Locale: "tr"}, &desk.TicketEntry{}), "tr"},
+		"ticket locale":   {threadWith(&desk.Ticket{Locale: "tr"}).entryDoc(&desk.TicketEntry{}), "tr"},
 		"earlier message": {chatDoc(&desk.Chat{}, []*desk.Line{question}), "fr"},
 	} {
 		tc.doc.Text = "printer"

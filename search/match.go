@@ -90,7 +90,7 @@ func (s *searcher) computeSets(matchAny bool) (nonEmpty bool) {
 		}
 
 		constrained := len(p.phrases)+len(p.excluded)+len(p.filters)+len(p.anyOf) > 0
-		scoped := s.opts.Kinds != nil || s.opts.Depts != nil
+		scoped := s.opts.Kinds != nil || s.opts.Depts != nil || s.opts.hidesComments()
 		m.narrowed = !matchAny || constrained || scoped
 
 		for _, ph := range p.phrases {
@@ -126,8 +126,13 @@ func (s *searcher) applyScope(m *matches) {
 		m.set.And(m.docsWithValue("kind", kinds...))
 	}
 	if s.opts.Depts != nil && !m.set.IsEmpty() {
-		m.set.And(roaring.Or(m.docsWithValue("dept", s.opts.Depts...), m.docsWithValue("staff", s.opts.Staff)))
+		m.set.And(roaring.FastOr(
+			m.docsWithValue("dept", s.opts.Depts...),
+			m.docsWithValue("staff", s.opts.Staff),
+			m.docsWithValue(partnerKey, s.opts.memberOf...),
+		))
 	}
+	m.set.AndNot(s.hiddenComments(m.segmentReader))
 }
 
 // applyFilters restricts m by the query's filters. Repeated dept, staff, patron and id filters are
@@ -159,11 +164,11 @@ func (s *searcher) evalFilter(m *matches, f query.Filter) *roaring.Bitmap {
 	case query.During, query.Since, query.Before, query.After, query.Last:
 		return m.between(f.Span(s.opts.Now, s.opts.Zone))
 	case query.ID:
-		return roaring.Or(m.docsWithID(f.Value), m.inChat(f.Value))
+		return roaring.FastOr(m.docsWithID(f.Value), m.inChat(f.Value), m.docsWithValue(aliasKey, strings.TrimPrefix(f.Value, "#")))
 	case query.Rating:
-		return m.docsWithValue("rating", ratings(f)...)
+		return s.withVisibleRating(m.segmentReader, m.docsWithValue("rating", ratings(f)...))
 	case query.Patron:
-		return m.docsWithValue("patron", strings.Join(analysis.Words(f.Value), " "))
+		return m.docsWithValue("patron", strings.Join(analysis.Words(f.Value), " "), phoneDigits(f.Value))
 	case query.Has:
 		if f.Value == "rating" {
 			return s.evalFilter(m, query.Filter{Key: query.Rating, Op: ">=", Value: "1"})

@@ -31,7 +31,8 @@ func readNames(r desk.Reader) (out nameDirectory) {
 	return out
 }
 
-// parse is like query.Parse, but accepts an unquoted full name after staff: or dept:.
+// parse is like query.Parse, but accepts an unquoted full name after staff: or dept:, and an
+// unquoted phone number after patron:.
 func (d nameDirectory) parse(text string) query.Query {
 	for _, n := range d {
 		whole := string(n.key) + ":" + strings.ToLower(n.names[0])
@@ -42,7 +43,7 @@ func (d nameDirectory) parse(text string) query.Query {
 			text = pattern.ReplaceAllString(text, string(n.key)+":"+n.id+"${1}")
 		}
 	}
-	return query.Parse(text)
+	return query.Parse(quotePhoneFilters(text))
 }
 
 // resolve adds an ID filter for every staff member or department whose name matches a filter's

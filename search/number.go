@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/RoaringBitmap/roaring/v2"
+
 	"refdesk/search/analysis"
 	"refdesk/search/query"
 )
@@ -61,8 +63,13 @@ func namedNumbers(clauses []query.Clause) (numbers []uint32) {
 // boostNamed ranks the chats and tickets that the query names above those that mention the number.
 func (s *searcher) boostNamed(all []scoredDoc) {
 	for _, number := range s.plan.numbers {
+		var aliased []*roaring.Bitmap
+		for _, sg := range s.snap.segments {
+			aliased = append(aliased, sg.docsWithValue(aliasKey, formatNumber(uint64(number))))
+		}
+
 		for i, f := range all {
-			if s.snap.segments[f.segment].cols.chats[f.doc] == number {
+			if s.snap.segments[f.segment].cols.chats[f.doc] == number || aliased[f.segment].Contains(f.doc) {
 				all[i].score += 2 * exactBonus
 			}
 		}

@@ -46,6 +46,8 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		Kinds: []Kind{Chat, Line},
 		Depts: append([]string{}, x.Departments...), // nil would mean all
 		Zone:  x.Zone,
+
+		messagesOnly: true,
 	}
 	if x.Tickets {
 		opts.Kinds = []Kind{Ticket, Entry}

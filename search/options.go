@@ -36,6 +36,10 @@ type Options struct {
 	Timeout time.Duration // default 2 s; on expiry the result is Partial
 
 	period *desk.OpenedFilter // if set, only conversations opened within its From and To
+
+	memberOf     []string // also include the tickets that a partner has asked these departments to answer
+	ratedIn      []string // departments whose ratings the user may see; nil means all
+	messagesOnly bool     // ignore details and rating comments, as the staff API does
 }
 
 const (
@@ -92,4 +96,7 @@ type Hit struct {
 	Title desk.Excerpt
 	Text  desk.Excerpt
 	Lines []Hit // with Group, the best lines in chronological order
+
+	Role, By, Name string          // who wrote Text; see desk.FindLine
+	Details        []desk.FindLine // see desk.FindHit
 }

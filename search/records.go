@@ -18,6 +18,9 @@ func lineID(seq uint64) string      { return fmt.Sprintf("l%016x", seq) }
 func entryID(seq uint64) string     { return fmt.Sprintf("e%016x", seq) }
 func chatID(number uint64) string   { return fmt.Sprintf("c%016x", number) }
 func ticketID(number uint64) string { return fmt.Sprintf("t%016x", number) }
+func commentID(chat uint64) string  { return fmt.Sprintf("r%016x", chat) }
+
+func formatNumber(n uint64) string { return strconv.FormatUint(n, 10) }
 
 // isValues returns the values of the is: filter that match a chat.
 func isValues(chat *desk.Chat) []string {
@@ -37,13 +40,10 @@ func isValues(chat *desk.Chat) []string {
 	return []string{"open"}
 }
 
-// hasValues returns the values of the has: filter that match a chat.
+// hasValues returns the values of the has: filter that match a chat, except for its rating.
 func hasValues(chat *desk.Chat) (out []string) {
 	if chat.Email != "" {
 		out = append(out, "email")
-	}
-	if chat.Score > 0 {
-		out = append(out, "rating")
 	}
 	return out
 }
@@ -66,7 +66,7 @@ func nameVariants(names ...string) (out []string) {
 }
 
 func chatMetadata(chat *desk.Chat) Doc {
-	return Doc{
+	d := Doc{
 		Chat:   chat.Number,
 		Dept:   chat.Department,
 		Staff:  slices.Concat([]string{chat.Owner}, chat.Joined, chat.Watching),
@@ -77,6 +77,10 @@ func chatMetadata(chat *desk.Chat) Doc {
 		Rating: int(chat.Score),
 		hint:   languageHint{locale: chat.Locale},
 	}
+	if department := chat.RatingDepartment(); department != "" {
+		d.keys = []string{keyTerm(ratedKey, department)}
+	}
+	return d
 }
 
 func lineDoc(chat *desk.Chat, l *desk.Line) Doc {
@@ -89,11 +93,12 @@ func lineDoc(chat *desk.Chat, l *desk.Line) Doc {
 
 	switch l.Kind {
 	case desk.NoteLine:
-		d.Role = "note"
+		d.Role = desk.FoundInNote
 	case desk.FileLine:
 		d.Has = append(d.Has, "file")
 	}
 
+	d.author = author{role: d.Role, account: l.By}
 	return d
 }
 
@@ -105,7 +110,7 @@ func chatDoc(chat *desk.Chat, lines []*desk.Line) Doc {
 	d.Kind = Chat
 	d.Time = chat.Opened.Std()
 	d.Bare = true
-	d.People = slices.Concat(d.Patron, []string{strconv.FormatUint(chat.Number, 10)})
+	d.People = slices.Concat(d.Patron, []string{formatNumber(chat.Number)})
 
 	if slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Kind == desk.FileLine }) {
 		d.Has = append(d.Has, "file")
@@ -132,70 +137,4 @@ func joinTexts[T any](all []T, textOf func(T) string) string {
 	}
 
 	return b.String()
-}
-
-func ticketMetadata(t *desk.Ticket) Doc {
-	d := Doc{
-		Chat:   t.Number,
-		Dept:   t.Department,
-		Patron: append(nameVariants(t.Name, t.Email), desk.PhoneSpellings(t.Phone)...),
-		Tags:   t.Tags,
-		Is:     []string{"ticket", "open"},
-		Has:    []string{"email"},
-		hint:   languageHint{locale: t.Locale},
-	}
-
-	if t.State == desk.TicketClosed {
-		d.Is[1] = "closed"
-	}
-
-	if t.BySMS() {
-		d.Is = append(d.Is, "sms")
-	}
-
-	d.Staff = []string{t.Assignee}
-	if t.Email == "" {
-		d.Has = nil
-	}
-	return d
-}
-
-func entryDoc(t *desk.Ticket, e *desk.TicketEntry) Doc {
-	d := ticketMetadata(t)
-	d.ID = entryID(e.Seq)
-	d.Kind = Entry
-	d.Time = e.At.Std()
-	d.Text = e.Text
-	d.Role = string(e.From)
-
-	if e.Kind == desk.EntryNote {
-		d.Role = "note"
-	}
-	if len(e.Files) > 0 {
-		d.Has = append(d.Has, "file")
-	}
-
-	return d
-}
-
-func ticketDoc(t *desk.Ticket, entries []*desk.TicketEntry) Doc {
-	d := ticketMetadata(t)
-	d.ID = ticketID(t.Number)
-	d.Kind = Ticket
-	d.Time = t.Opened.Std()
-	d.Title = t.Subject
-	d.Bare = true
-	d.People = slices.Concat(d.Patron, []string{strconv.FormatUint(t.Number, 10)})
-
-	if slices.ContainsFunc(entries, func(e *desk.TicketEntry) bool { return len(e.Files) > 0 }) {
-		d.Has = append(d.Has, "file")
-	}
-	d.Text = joinTexts(entries, func(e *desk.TicketEntry) string { return e.Text })
-
-	for _, e := range entries {
-		if e.From == desk.FromPatron {
-			d.hint.addPatronText(e.Text)
-		}
-	}
-	return d
 }

@@ -49,6 +49,10 @@ type searcher struct {
 // run executes q. If the search is aborted, it returns only the parts of the result that are
 // complete.
 func (s *searcher) run(q query.Query) (res Result) {
+	if s.opts.messagesOnly {
+		s.snap.ignoreDetails()
+	}
+
 	p := s.index.plan(s.snap, q)
 	s.plan = p.plan
 	res.Truncated = slices.Compact(slices.Sorted(slices.Values(p.truncated)))
@@ -242,7 +246,10 @@ func (s *searcher) addLine(h *Hit, f scoredDoc) {
 	if len(h.Lines) >= linesPerChat {
 		return
 	}
-	if l := s.hit(f); l.Kind != Chat {
+
+	l := s.hit(f)
+	h.Details = append(h.Details, l.Details...)
+	if l.Kind != Chat {
 		h.Lines = append(h.Lines, l)
 	}
 }
@@ -259,6 +266,11 @@ func (s *searcher) hit(f scoredDoc) Hit {
 		Score: f.score,
 		Title: excerpt(a, s.plan.highlights, d.title, len(d.title)),
 		Text:  excerpt(a, s.plan.highlights, d.text, excerptSize),
+
+		Role:    d.author.role,
+		By:      d.author.account,
+		Name:    d.author.name,
+		Details: matchingDetails(a, s.plan.highlights, d.details),
 	}
 
 	if f.time != 0 {

@@ -4,9 +4,14 @@ package search
 
 import "encoding/binary"
 
-// storedField holds a document's kind, languages, title, text and people as length-prefixed
-// strings.
+// storedField holds a storedDoc as length-prefixed strings: seven fixed ones, then a label and a
+// text for each detail. People are stored as details without a label.
 const storedField = "doc"
+
+const storedFixed = 7
+
+// author identifies who wrote a document's text, as desk.FindLine does.
+type author struct{ role, account, name string }
 
 func pack(d Doc, languages string) []byte {
 	text := d.Text
@@ -14,8 +19,16 @@ func pack(d Doc, languages string) []byte {
 		text = ""
 	}
 
+	all := []string{string(d.Kind), languages, d.Title, text, d.author.role, d.author.account, d.author.name}
+	for _, person := range d.People {
+		all = append(all, "", person)
+	}
+	for _, x := range d.details {
+		all = append(all, x.label, x.text)
+	}
+
 	var b []byte
-	for _, s := range append([]string{string(d.Kind), languages, d.Title, text}, d.People...) {
+	for _, s := range all {
 		b = binary.AppendUvarint(b, uint64(len(s)))
 		b = append(b, s...)
 	}
@@ -28,6 +41,8 @@ type storedDoc struct {
 	languages   string // see analyzer.codes
 	title, text string
 	people      []string
+	author      author
+	details     []detail
 }
 
 // unpack decodes the output of pack, stopping at the first corrupt length.
@@ -42,8 +57,17 @@ func unpack(b []byte) storedDoc {
 		b = b[w+int(n):]
 	}
 
-	if len(all) < 4 {
+	if len(all) < storedFixed {
 		return storedDoc{}
 	}
-	return storedDoc{kind: Kind(all[0]), languages: all[1], title: all[2], text: all[3], people: all[4:]}
+
+	d := storedDoc{kind: Kind(all[0]), languages: all[1], title: all[2], text: all[3], author: author{all[4], all[5], all[6]}}
+	for rest := all[storedFixed:]; len(rest) >= 2; rest = rest[2:] {
+		if rest[0] == "" {
+			d.people = append(d.people, rest[1])
+		} else {
+			d.details = append(d.details, detail{rest[0], rest[1]})
+		}
+	}
+	return d
 }

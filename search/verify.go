@@ -42,6 +42,9 @@ func (p *plan) hasPhrases() bool {
 func (s *searcher) storedTokens(sg *segmentReader, doc uint32) (texts [][]analysis.Token) {
 	d := sg.stored(doc)
 	values := append([]string{d.title, d.text}, d.people...)
+	if !s.opts.messagesOnly {
+		values = append(values, detailTexts(d.details)...)
+	}
 	if whole := analysis.Unbroken(d.text); whole != d.text {
 		values = append(values, whole)
 	}

@@ -138,7 +138,7 @@ func hitEntry(h desk.FindHit, now desk.Time) listEntry {
 
 // excerpt returns the first non-empty snippet of a search result, or else its title.
 func excerpt(h desk.FindHit) string {
-	for _, l := range append([]desk.FindLine{{Text: h.Text}}, h.Lines...) {
+	for _, l := range slices.Concat([]desk.FindLine{{Text: h.Text}}, h.Lines, h.Details) {
 		if t := strings.Join(strings.Fields(l.Text.Text), " "); t != "" {
 			return t
 		}

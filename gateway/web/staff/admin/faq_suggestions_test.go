@@ -6,12 +6,15 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -69,6 +72,28 @@ func TestReviewSuggestions(t *testing.T) {
 	v.PostAndFollow(path+"/scan").AssertContains(t, http.StatusOK, "Reading past chats: 0%")
 	l.Do("", &desk.ReportFAQScan{Number: 2, Percent: 100, Truncated: true})
 	v.Get(path).AssertContains(t, http.StatusOK, "1 of 2", "The limit of 500 questions was reached")
+}
+
+// confidentFAQSearch takes its matches for likely answers.
+type confidentFAQSearch struct{ faqSearch }
+
+func (s confidentFAQSearch) Likely(string, []string, int) ([]string, bool) { return s.slugs, true }
+
+func TestSuggestionPreselectsOnlyLikelyFAQ(t *testing.T) {
+	for _, likely := range []bool{false, true} {
+		l := stafftest.NewLibrary(t, withFAQSearch("renew"), func(_ *session.Config, d *staff.Deps) {
+			if likely {
+				d.Admin.FAQSearch = confidentFAQSearch{faqSearch{[]string{"renew"}}}
+			}
+		})
+		addSuggestions(l)
+
+		page := l.As("lena").Get("/faq-suggestions?source=chats")
+		page.AssertContains(t, http.StatusOK, "How do I renew?")
+		if got := strings.Contains(page.Body, `value="renew" checked`); got != likely {
+			t.Errorf("preselected: got %v, want %v", got, likely)
+		}
+	}
 }
 
 func TestBrowserSuggestionsByKeyboard(t *testing.T) {

@@ -43,6 +43,11 @@ type statsData struct {
 	Feed      feedData     // state of the statistics feed
 }
 
+// RatingsLink returns the URL of a search for the selected chats that match a rating filter.
+func (data *statsData) RatingsLink(filter string) string {
+	return data.Link("/search", "q", filter, "in", "chats", "sort", "date", "dept", data.Department, "department", "", "compare", "")
+}
+
 // departmentStatusRow is a department's current status.
 type departmentStatusRow struct {
 	desk.DepartmentView

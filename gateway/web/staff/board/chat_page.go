@@ -31,6 +31,9 @@ type chatData struct {
 	Files  bool   // file uploads are available
 
 	Department string // ID, for the time zone
+
+	Score   uint64 // the patron's rating; 0 if there is none that the user may see
+	Comment string
 }
 
 // chatLine is a line as the page shows it.
@@ -58,6 +61,10 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 		if chat := session.OrNil(rd.Chat(n)); chat != nil {
 			c.Department = chat.Department
+			if rd.SeesRating(chat) {
+				c.Score = chat.Score
+				c.Comment = chat.Comment
+			}
 		}
 
 		lines, err := b.readLines(rd, n, 0, limit, who.Account)

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -64,6 +65,11 @@ type searchData struct {
 	First     string // "" on the first page
 }
 
+// HasChats reports whether any result can be previewed.
+func (s searchData) HasChats() bool {
+	return slices.ContainsFunc(s.Hits, func(h hitView) bool { return !h.Ticket })
+}
+
 // SearchPage handles GET /search, the Transcripts page. Without a query it lists chats, newest
 // first. The list is a search too, so the same permissions and audit log apply.
 func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
@@ -84,7 +90,7 @@ func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.
 		TipDate:   now.AddDate(0, -2, 0),
 		Examples: []string{
 			"late fee", `"interlibrary loan"`, "renew* -printing", "tag:renewals last:30d",
-			"is:missed", "has:rating rating:<3", "patron:lima", "scanner last spring",
+			"is:missed", "is:ticket has:file", "patron:lima", "scanner last spring",
 		},
 	}
 
@@ -183,6 +189,7 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 		return nil
 	}
 
+	s.Tabs = []searchChoice{s.Params.choice("All", "in", "")}
 	add := func(label string, scope Scope, count int) {
 		tab := s.Params.choice(label, "in", string(scope))
 		tab.Count = wording.Number(count)
@@ -212,7 +219,6 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 	}
 
 	add("FAQs", scopeFAQs, faqs)
-	s.Tabs = append(s.Tabs, s.Params.choice("All", "in", ""))
 	return nil
 }
 

@@ -5,6 +5,7 @@ package tickets
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -19,19 +20,27 @@ const questionRunes = 140
 // hitView is a chat or ticket in the transcript list or the search results.
 type hitView struct {
 	desk.FindHit
-	Link   string
-	Where  string
-	When   session.Moment
-	Head   []textSpan
-	Lines  [][]textSpan
-	Status string
-	Colour string // CSS class of the status badge
+	Link    string
+	Where   string
+	When    session.Moment
+	Head    []textSpan
+	Lines   []hitLine
+	Status  string
+	Colour  string // CSS class of the status badge
+	Owner   string
+	Channel string // of a ticket
 
 	// The remaining fields are only set for chats.
 	Question string
 	Summary  string
-	Owner    string
+	Rating   *hitLine // nil unless the user may see one
 	Tags     []string
+}
+
+// hitLine is an excerpt, with its author or the name of its field.
+type hitLine struct {
+	Label string
+	Text  []textSpan
 }
 
 // faqView is an FAQ in the search results.
@@ -58,29 +67,96 @@ func (p *Pages) readHit(rd desk.Reader, h desk.FindHit, departments, staff func(
 	}
 	view.When.Text = wording.Capital(view.When.Text)
 
-	if len(h.Lines) == 0 && strings.TrimSpace(h.Text.Text) != "" {
-		h.Lines = []desk.FindLine{{Text: h.Text}}
-	}
-	for _, l := range h.Lines {
-		// Skip lines that repeat the title: some imported tickets have only a subject.
-		if spans := highlightSpans(l.Text); len(spans) > 0 && l.Text.Text != h.Title.Text {
-			view.Lines = append(view.Lines, spans)
-		}
-	}
-
 	if h.Ticket {
 		view.Link = ticketURL(h.Number)
-	} else if chat := session.OrNil(rd.Chat(h.Number)); chat != nil {
-		view.Status, view.Colour = transcriptStatus(chat)
-		view.Summary = transcriptSummary(chat)
-		view.Owner = cmp.Or(staff(chat.Owner), chat.Owner)
-		view.Tags = chat.Tags
-		if question := rd.Question(chat); question != nil {
-			view.Question = wording.FirstWords(question.Body(), questionRunes)
-		}
+		view.readTicket(rd)
+	} else {
+		view.readChat(rd)
 	}
 
+	view.Owner = cmp.Or(staff(view.Owner), view.Owner)
+	view.addExcerpts(staff)
 	return view
+}
+
+func (v *hitView) readTicket(rd desk.Reader) {
+	t := session.OrNil(rd.Ticket(v.Number))
+	if t == nil {
+		return
+	}
+
+	v.Name = cmp.Or(t.Name, t.Address())
+	v.Owner = t.Assignee
+	v.Status = statusLabels[t.List()]
+	v.Channel = readChannel(rd, t).Name
+
+	// The hit has a title only if the ticket as a whole was the best match.
+	if v.Title.Text == "" {
+		v.Title.Text = t.Subject
+		v.Head = highlightSpans(v.Title)
+	}
+}
+
+func (v *hitView) readChat(rd desk.Reader) {
+	chat := session.OrNil(rd.Chat(v.Number))
+	if chat == nil {
+		return
+	}
+
+	v.Status, v.Colour = transcriptStatus(chat)
+	v.Summary = transcriptSummary(chat)
+	v.Owner = chat.Owner
+	v.Tags = chat.Tags
+	if question := rd.Question(chat); question != nil {
+		v.Question = wording.FirstWords(question.Body(), questionRunes)
+	}
+
+	if rd.SeesRating(chat) {
+		comment := desk.Excerpt{Text: wording.FirstWords(chat.Comment, questionRunes)}
+		v.Rating = &hitLine{fmt.Sprintf("Rated %d/5", chat.Score), highlightSpans(comment)}
+	}
+}
+
+// addExcerpts fills in Lines with the matching messages and details.
+func (v *hitView) addExcerpts(staff func(string) string) {
+	found := v.FindHit.Lines
+	if len(found) == 0 {
+		found = []desk.FindLine{{Text: v.Text}}
+	}
+
+	for _, l := range slices.Concat(found, v.Details) {
+		switch {
+		case strings.TrimSpace(l.Text.Text) == "":
+		case l.Role == desk.FoundInRating:
+			if v.Rating != nil {
+				v.Rating.Text = highlightSpans(l.Text)
+			}
+		case l.Text.Text == v.Title.Text: // a short question is its own subject
+			v.Head = highlightSpans(l.Text)
+		default:
+			v.Lines = append(v.Lines, hitLine{excerptLabel(l, v.Name, staff), highlightSpans(l.Text)})
+		}
+	}
+}
+
+// excerptLabel returns who wrote an excerpt, or the name of its field.
+func excerptLabel(l desk.FindLine, patron string, staff func(string) string) string {
+	author := cmp.Or(l.Name, "Staff")
+	if l.By != "" {
+		author = cmp.Or(staff(l.By), l.By)
+	}
+
+	switch l.Role {
+	case string(desk.FromPatron):
+		return cmp.Or(l.Name, patron, "Patron")
+	case string(desk.FromStaff):
+		return author
+	case string(desk.FromSystem):
+		return "Desk"
+	case desk.FoundInNote, desk.FoundInForward:
+		return author + " (" + l.Role + ")"
+	}
+	return l.Name
 }
 
 // transcriptStatus returns the label and CSS class of a chat's status badge.
@@ -96,7 +172,7 @@ func transcriptStatus(chat *desk.Chat) (label, colour string) {
 	return "Missed", "warm"
 }
 
-// transcriptSummary returns a chat's duration, length and rating: "6 min · 5 messages · rated 5/5".
+// transcriptSummary returns a chat's duration and length: "6 min · 5 messages".
 func transcriptSummary(chat *desk.Chat) string {
 	ended := chat.MissedAt
 	if chat.State == desk.Closed {
@@ -108,9 +184,6 @@ func transcriptSummary(chat *desk.Chat) string {
 		parts = append(parts, wording.Roughly(ended.Sub(chat.Opened)))
 	}
 	parts = append(parts, wording.Count(int(chat.Lines), "message"))
-	if chat.Score > 0 {
-		parts = append(parts, fmt.Sprintf("rated %d/5", chat.Score))
-	}
 	return strings.Join(parts, " · ")
 }
 

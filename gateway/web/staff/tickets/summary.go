@@ -73,6 +73,9 @@ func readPreview(rd desk.Reader, t *desk.Ticket) string {
 // readHistory returns the patron's other conversations, except those listed as also open. As in a
 // chat, it requires a verified address. Shared senders such as web forms have no history.
 func (p *Pages) readHistory(rd desk.Reader, t *ticketData) (history []pastView, err error) {
+	if t.BySMS() {
+		return p.readTextHistory(rd, t), nil
+	}
 	if !desk.SameAddress(t.Identity(), t.Email) {
 		return nil, nil
 	}
@@ -81,12 +84,36 @@ func (p *Pages) readHistory(rd desk.Reader, t *ticketData) (history []pastView, 
 	patron := &desk.Chat{Number: cmp.Or(t.Chat, t.Number), Email: t.Email, Verified: t.Verified}
 	past, err := console.ReadPast(rd, patron)
 	for _, e := range past.List {
-		listed := slices.ContainsFunc(t.AlsoOpen, func(o otherTicket) bool { return o.Number == e.Ticket })
-		if !listed && e.Ticket != t.Number && !slices.Contains(t.Parts, e.Ticket) {
+		if !t.shows(e.Ticket) {
 			history = append(history, p.pastView(e, p.Zone(rd, t.Department)))
 		}
 	}
 	return history, err
+}
+
+// maxTextHistory limits the tickets read for the history of a phone number. The page links to a
+// search for all of them.
+const maxTextHistory = 10
+
+// readTextHistory returns the other tickets from the number of an SMS ticket, newest first.
+func (p *Pages) readTextHistory(rd desk.Reader, t *ticketData) (history []pastView) {
+	if t.Phone == "" {
+		return nil
+	}
+
+	for _, o := range rd.Tickets(desk.TicketFilter{Email: t.Phone, Limit: maxTextHistory}) {
+		if o.Merged == 0 && !t.shows(o.Number) {
+			past := console.PastConversation{Ticket: o.Number, Subject: o.Subject, At: o.Opened}
+			history = append(history, p.pastView(past, p.Zone(rd, t.Department)))
+		}
+	}
+	return history
+}
+
+// shows reports whether a ticket is in the thread, or listed as also open.
+func (t *ticketData) shows(number uint64) bool {
+	listed := slices.ContainsFunc(t.AlsoOpen, func(o otherTicket) bool { return o.Number == number })
+	return listed || number == t.Number || slices.Contains(t.Parts, number)
 }
 
 // readSummary loads the status, channel, due time and history for a ticket's side panel.
