@@ -55,6 +55,7 @@ func TestUnwritableBackupDirectory(t *testing.T) {
 			t.Fatal(err)
 		}
 		testenv.Eventually(t, "it is forgotten", func() bool { return !strings.Contains(problemsOf(ctx, n), "backup") })
+		testenv.WaitJobSucceeds(t, n.store.Jobs(), "backup scheduling")
 	})
 }
 

@@ -40,7 +40,8 @@ type Scheduler struct {
 	Started       time.Time             // when the node started
 	Log           *slog.Logger
 
-	unwritable atomic.Value // string; see DirProblem
+	unwritable atomic.Value   // string; see DirProblem
+	tried      *config.Config // configuration of this node's last attempt; only Run uses it
 }
 
 // DirProblem explains why the backup directory was not writable at the last check, or returns "".
@@ -49,44 +50,60 @@ func (s *Scheduler) DirProblem() string {
 	return text
 }
 
+// schedulingJob covers starting a backup and recording its outcome. The outcome itself is stored
+// in desk.BackupStatus, so that it survives a restart and every node can report it.
+var schedulingJob = lifetime.Job{
+	Name:   "backup scheduling",
+	Impact: "Nightly backups may not be made or recorded. Run refdesk backup meanwhile.",
+}
+
 // Run makes a backup every night if a directory is configured, and catches up on a missed night.
 // The follower with the lowest ID goes first, because the leader handles all chat traffic.
 func (s *Scheduler) Run(ctx context.Context) error {
 	began := time.Now()
-	var tried *config.Config // configuration of this node's last attempt
 	for lifetime.Every(ctx, pollInterval) {
-		file := s.CurrentConfig()
-		cfg := file.Backup
-		if s.checkDir(cfg.Dir) {
-			tried = nil
-		}
+		schedulingJob.Report(ctx, s.Log, s.backUpIfDue(ctx, time.Since(began)))
+	}
+	return nil
+}
 
-		b, watched, err := s.storedStatus(ctx)
-		if err == nil && !watched {
-			continue
-		}
-
-		members, errMembers := s.Store.Members.List(ctx)
-		if err = errors.Join(err, errMembers); err != nil {
-			s.Log.Warn("check whether a backup is due", "err", err)
-			continue
-		}
-
-		now := s.Store.Now()
-		opened := now.Add(-time.Since(began))
-		due := cfg.LastDue(now)
-		if cfg.Dir != "" && shouldRun(b, s.Store.NodeID, members, due, opened, now, tried != file) {
-			tried = file
-			s.backUpNow(ctx, cfg, b)
-			continue
-		}
-
-		if old := describeStale(b, s.Started, now); old != "" && b.Problem == "" {
-			_, _ = s.Store.DoAsNode(ctx, &desk.ReportBackup{Begun: b.Begun, Problem: old}) // another node may have reported it
-		}
+// backUpIfDue makes a backup if it is this node's turn, and otherwise records an overdue one.
+func (s *Scheduler) backUpIfDue(ctx context.Context, uptime time.Duration) error {
+	file := s.CurrentConfig()
+	cfg := file.Backup
+	if s.checkDir(cfg.Dir) {
+		s.tried = nil
 	}
 
-	return nil
+	b, watched, err := s.storedStatus(ctx)
+	if err != nil || !watched {
+		return err
+	}
+
+	members, err := s.Store.Members.List(ctx)
+	if err != nil {
+		return err
+	}
+
+	now := s.Store.Now()
+	if cfg.Dir != "" && shouldRun(b, s.Store.NodeID, members, cfg.LastDue(now), now.Add(-uptime), now, s.tried != file) {
+		s.tried = file
+		return s.backUpNow(ctx, cfg, b)
+	}
+
+	if old := describeStale(b, s.Started, now); old != "" && b.Problem == "" {
+		_, err = s.Store.DoAsNode(ctx, &desk.ReportBackup{Begun: b.Begun, Problem: old})
+	}
+	return ignoreExpected(err)
+}
+
+// ignoreExpected returns nil if another node was first, or if backups wait for an upgrade, which
+// Status reports. Otherwise it returns err.
+func ignoreExpected(err error) error {
+	if errors.Is(err, &desk.Error{Code: desk.Conflict}) || errors.Is(err, desk.ErrUpgradeRequired) {
+		return nil
+	}
+	return err
 }
 
 // checkDir records whether the backup directory is writable, so that a problem shows before the
@@ -228,16 +245,16 @@ func (s *Scheduler) Status(ctx context.Context, members []membership.Member, now
 }
 
 // backUpNow makes a backup unless another node was first.
-func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.BackupStatus) {
+func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.BackupStatus) error {
 	reply, err := s.Store.DoAsNode(ctx, &desk.BeginBackup{Node: s.Store.NodeID, Last: last.Begun})
 	if err != nil {
-		return // another node was first, or there is no quorum; Run retries
+		return ignoreExpected(err)
 	}
 
 	job := newNightlyJob(cfg, s.Dir, "", last.Size, s.ReserveMB, s.Log, func(string, int64, int64) {})
 	r, err := job.run(ctx)
 	if ctx.Err() != nil {
-		return // shutting down; this node or another will start over
+		return nil // shutting down; this node or another will start over
 	}
 	if err != nil {
 		r.Problem = wording.FirstWords(message.Explain(err).Error(), 900)
@@ -249,8 +266,10 @@ func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.
 	r.Begun = reply.At
 	for {
 		_, err := s.Store.DoAsNode(ctx, &r)
-		if err == nil || errors.Is(err, &desk.Error{Code: desk.Conflict}) || !lifetime.Sleep(ctx, pollInterval) {
-			return
+		err = ignoreExpected(err)
+		schedulingJob.Report(ctx, s.Log, err)
+		if err == nil || !lifetime.Sleep(ctx, pollInterval) {
+			return nil
 		}
 	}
 }

@@ -128,7 +128,7 @@ func (m *Manager) EnableACME(
 	}
 
 	m.acme = o
-	m.refresh(time.Now())
+	_ = m.refresh(time.Now()) // Run retries, and reports failures
 	return nil
 }
 

@@ -38,7 +38,6 @@ type Manager struct {
 	cfg         config.Config    // file paths and required host names
 	filePair    *tls.Certificate // loaded from the files
 	fileStats   [2]os.FileInfo   // of the certificate and key files when they were loaded
-	stale       bool             // the files changed but are unusable, which has been logged
 	chainAdvice string           // result of missingChain for filePair
 	selfIssued  bool             // filePair was issued by the cluster CA
 	warnedAt    time.Time        // when a problem was last logged
@@ -142,7 +141,6 @@ func (m *Manager) load(files config.TLS, now time.Time) error {
 		m.selfIssued = issuedByClusterCA(m.cfg, pair.Leaf)
 	}
 
-	m.stale = false
 	m.choose(now)
 	return nil
 }
@@ -171,31 +169,28 @@ func sameFile(a, b os.FileInfo) bool {
 	return os.SameFile(a, b) && a.ModTime().Equal(b.ModTime()) && a.Size() == b.Size()
 }
 
+var loadJob = lifetime.Job{
+	Name:   "certificate loading",
+	Impact: "The previous TLS certificate stays in use, but the node may not start again. Check tls.cert and tls.key.",
+	Grace:  time.Minute, // a renewal replaces the certificate and the key one after the other
+}
+
 // Run polls for a new certificate until ctx is done.
 func (m *Manager) Run(ctx context.Context) error {
 	for ok := true; ok; ok = lifetime.Every(ctx, pollInterval) {
-		m.refresh(time.Now())
+		loadJob.Report(ctx, m.log, m.refresh(time.Now()))
 	}
 	return nil
 }
 
-// refresh loads a new certificate if there is one, and logs problems. It keeps the old certificate
-// while the files are unusable.
-func (m *Manager) refresh(now time.Time) {
+// refresh loads a new certificate if there is one, and logs problems with the one in use. It keeps
+// the old certificate while the files are unusable.
+func (m *Manager) refresh(now time.Time) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 
 	before := m.pair.Load()
-	if err := m.acme.refresh(); err != nil {
-		m.log.Warn("failed to read the stored TLS certificate", "err", err)
-	}
-
-	err := m.load(m.cfg.TLS, now)
-	if err != nil && !m.stale {
-		m.stale = true
-		m.log.Warn("the changed certificate files are invalid; keeping the old certificate and retrying",
-			"err", err)
-	}
+	err := errors.Join(m.acme.refresh(), m.load(m.cfg.TLS, now))
 	if leaf := m.pair.Load().Leaf; m.pair.Load() != before {
 		m.log.Info("loaded new TLS certificate",
 			"issuer", leaf.Issuer.String(), "ends", leaf.NotAfter.UTC().Format(time.DateOnly))
@@ -207,6 +202,7 @@ func (m *Manager) refresh(now time.Time) {
 		m.warnedAt = now
 		m.log.Warn("the TLS certificate needs attention", "why", s.Problem)
 	}
+	return err
 }
 
 // updateState recomputes the State. The caller must hold mu.

@@ -3,6 +3,7 @@
 package certs
 
 import (
+	"context"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -10,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/lifetime"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/nodetest"
 )
@@ -101,8 +104,8 @@ func TestCheckCertificate(t *testing.T) {
 	}
 }
 
-// A new certificate counts from the next connections on; one that is half written doesn't, and the
-// log says so once.
+// A new certificate counts from the next connections on; one that is half written doesn't, and is
+// reported as a failing job.
 func TestChangedFilesAreReloaded(t *testing.T) {
 	dir := t.TempDir()
 	cfg := config.Default()
@@ -137,9 +140,18 @@ func TestChangedFilesAreReloaded(t *testing.T) {
 		t.Fatal(err)
 	}
 	shows(old)
+
+	var jobs lifetime.Jobs
+	ctx, stop := context.WithCancel(lifetime.WithJobs(t.Context(), &jobs))
+	done := make(chan error, 1)
+	go func() { done <- c.Run(ctx) }()
+	testenv.WaitJobFails(t, &jobs, "certificate loading", "cert.key")
+	stop()
+	<-done
+
 	nodetest.WriteFile(t, cfg.TLS.Key, renewed.KeyPEM(t))
 	shows(renewed)
-	if n := strings.Count(log.String(), "files are invalid"); n != 1 || strings.Count(log.String(), "new TLS certificate") != 1 {
+	if n := strings.Count(log.String(), "new TLS certificate"); n != 1 {
 		t.Errorf("the log says it %d times:\n%s", n, log.String())
 	}
 

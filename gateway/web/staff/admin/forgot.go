@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -102,15 +103,11 @@ func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}
 }
 
-// MailLinks sends the queued links. Failures are only logged; the page explains what to do if no
-// email arrives.
+// MailLinks sends the queued links. Failures go to the node's status and not to the requester; the
+// page explains what to do if no email arrives.
 func (p *Pages) MailLinks(ctx context.Context) {
 	for range len(p.linkRequests) {
-		req := <-p.linkRequests
-		if err := desk.IgnoreHidden(p.mailLink(ctx, req)); err != nil && ctx.Err() == nil {
-			// Do not log the username, which may be a mistyped password.
-			p.Log.ErrorContext(ctx, "failed to email sign-in link", "err", err)
-		}
+		p.reportSignInMail(ctx, p.mailLink(ctx, <-p.linkRequests))
 	}
 }
 
@@ -118,16 +115,18 @@ func (p *Pages) mailLink(ctx context.Context, req linkRequest) error {
 	// If email cannot be sent, a new link would only invalidate one that an admin passed on by
 	// hand.
 	if mailStatus, err := p.mailStatus(ctx); err != nil || mailStatus.None {
-		return err
+		return cmp.Or(err, errNothingToSend)
 	}
 	if req.bypassThrottle {
 		return p.mailBypassLink(ctx, req.name)
 	}
 
 	kind, err := p.linkKindFor(ctx, req.name)
-	if err == nil && kind != "" {
-		_, err = p.Manager(p.Node()).Invite(ctx, req.name, kind, true)
+	if err != nil || kind == "" {
+		return cmp.Or(err, errNothingToSend)
 	}
+
+	_, err = p.Manager(p.Node()).Invite(ctx, req.name, kind, true)
 	return err
 }
 

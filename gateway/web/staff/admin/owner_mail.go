@@ -3,9 +3,11 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -17,65 +19,78 @@ import (
 	"refdesk/gateway/wording"
 )
 
+var signInMailJob = lifetime.Job{
+	Name: "sign-in emails",
+	Impact: "A password reset link or a warning about failed sign-ins was not sent. " +
+		"To check that they work again, request a reset link on this node's sign-in page.",
+}
+
+// errNothingToSend means that an account needs no email, or cannot get one.
+var errNothingToSend = errors.New("no email to send")
+
+// reportSignInMail reports the outcome of queuing a sign-in email. Anyone can name an unknown account
+// or reach a recipient's daily limit, so neither counts as a failure or a success. The report does
+// not include the username, which may be a mistyped password.
+func (p *Pages) reportSignInMail(ctx context.Context, err error) {
+	unknown := err != nil && desk.IgnoreHidden(err) == nil
+	switch {
+	case unknown || errors.Is(err, errNothingToSend):
+	case session.Refusal(err, desk.Busy) != nil:
+		p.Log.WarnContext(ctx, "sign-in email not sent: the daily limit is reached")
+	default:
+		signInMailJob.Report(ctx, p.Log, err)
+	}
+}
+
 // MailOwners sends the email triggered by unauthenticated requests, until ctx is done: requested
 // links, and warnings about guessed passwords or two-factor codes (account.Service.Guessed and
 // CodesGuessed).
 func (p *Pages) MailOwners(ctx context.Context) {
 	for {
-		var owner string
-		var err error
 		select {
 		case <-ctx.Done():
 			return
 		case <-lifetime.Tick(linkInterval):
 			p.MailLinks(ctx)
-		case owner = <-p.Accounts.Guessed():
+		case owner := <-p.Accounts.Guessed():
 			p.Log.WarnContext(ctx, "someone tries passwords", "staff", owner)
-			err = p.mailOwner(ctx, owner, desk.Letter{
+			err := p.mailOwner(ctx, owner, desk.Letter{
 				Subject: "Someone is trying to sign in as you",
 				Text: "Today, several wrong passwords were entered for {account}, in a browser that you haven't used before.\n\n" +
 					"If that was you, you can ignore this email. If it wasn't, nobody got in, and each further attempt is delayed for longer. " +
 					"If you use this password anywhere else, please choose a new one here:\n\n{page}\n\n" +
 					"You can still sign in where you usually do. In another browser, this link skips the delay. It works for {life}:\n\n{link}\n",
 			})
-		case owner = <-p.Accounts.CodesGuessed():
+			p.reportSignInMail(ctx, err)
+		case owner := <-p.Accounts.CodesGuessed():
 			p.Log.WarnContext(ctx, "someone who has the password tries codes", "staff", owner)
-			err = p.mailOwner(ctx, owner, desk.Letter{
+			err := p.mailOwner(ctx, owner, desk.Letter{
 				Subject: "Someone knows your password",
 				Text: "Today, someone entered the correct password for {account}, and then several wrong codes.\n\n" +
 					"If that was you, you can ignore this email. If it wasn't, nobody got in, but someone knows your password. Please choose a new one here. " +
 					"When you sign in, enter two consecutive codes from your authenticator app:\n\n{page}\n",
 			})
-		}
-
-		if err != nil && ctx.Err() == nil {
-			p.Log.WarnContext(ctx, "failed to email warning about failed sign-ins", "staff", owner, "err", err)
+			p.reportSignInMail(ctx, err)
 		}
 	}
 }
 
-// mailBypassLink emails a link that bypasses sign-in throttling, at most once an hour. Hitting the
-// recipient's daily limit is not an error, since an earlier link still works.
+// mailBypassLink emails a link that bypasses sign-in throttling, at most once an hour.
 func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
 	dedupKey := sha256.Sum256(fmt.Append(nil, "wait ", owner, " ", p.Config.Now().Truncate(time.Hour).Unix()))
-	err := p.mailOwner(ctx, owner, desk.Letter{
+	return p.mailOwner(ctx, owner, desk.Letter{
 		Subject: "Sign in without waiting", ID: fmt.Sprintf("%x", dedupKey[:16]),
 		Text: "Someone, hopefully you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
 			"Use this link to sign in right away with your usual password. The link works for {life}:\n\n{link}\n\n" +
 			"If it wasn't you, you can ignore this email: the link is useless without your password.\n",
 	})
-	if session.Refusal(err, desk.Busy) != nil {
-		return nil
-	}
-
-	return err
 }
 
 // mailOwner expands the {placeholders} in a letter and sends it to the account's owner.
 func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter) error {
 	member, library, err := p.Manager(p.Node()).Addressee(ctx, owner)
 	if err != nil || p.deps.Mailer == nil || member.Email == "" || member.Disabled {
-		return err
+		return cmp.Or(err, errNothingToSend)
 	}
 
 	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
