@@ -11,15 +11,12 @@ import (
 )
 
 // DangerPrefix starts every notification about a waiting patron who may be in danger.
-const DangerPrefix = triage.DangerLabel + ": "
+const DangerPrefix = danger.Prefix
 
 // TicketWarning returns DangerPrefix if a ticket's patron may be in danger, and otherwise "".
-func TicketWarning(r desk.Reader, t *desk.Ticket) string {
-	if triage.TicketInDanger(r, t) {
-		return DangerPrefix
-	}
-	return ""
-}
+//
+// Deprecated: Use [danger.TicketWarning].
+func TicketWarning(r desk.Reader, t *desk.Ticket) string { return danger.TicketWarning(r, t) }
 
 // LineWarning returns the warning that follows a patron's message if it suggests that they are in
 // danger, or "". There is none once staff have called for help.
@@ -37,14 +34,14 @@ func LineWarning(r desk.Reader, l *desk.Line) string {
 func (v eventView) warnsOfDanger() bool {
 	switch v.e.Kind {
 	case desk.ChatMissed, desk.ChatReleased, desk.AlarmRaised, desk.TransferOffered:
-		return v.chat != nil && triage.ChatInDanger(v.r, v.chat)
+		return v.chat != nil && danger.FlagsChat(v.r, v.chat)
 	case desk.ChatClosed:
-		return v.missed() && triage.ChatInDanger(v.r, v.chat)
+		return v.missed() && danger.FlagsChat(v.r, v.chat)
 	case desk.TicketChanged:
 		returns := v.e.Value == desk.TicketTookOver || v.e.Value == desk.ValueBack
-		return returns && v.ticket != nil && triage.TicketInDanger(v.r, v.ticket)
+		return returns && v.ticket != nil && danger.FlagsTicket(v.r, v.ticket)
 	case desk.TicketOpened, desk.TicketAssigned, desk.EntryAdded:
-		return v.ticket != nil && triage.TicketInDanger(v.r, v.ticket)
+		return v.ticket != nil && danger.FlagsTicket(v.r, v.ticket)
 	}
 	return false
 }

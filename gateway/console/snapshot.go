@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/wording"
 )
@@ -95,7 +96,7 @@ func (s *snapshot) read(r desk.Reader) (err error) {
 	for _, chat := range s.chats {
 		s.waitingSince[chat.Number] = r.Waiter(chat).Since
 		if chat.State == desk.Waiting || isActiveParticipant(chat, s.me) || isOffered(chat, s.me) || mustWrapUp(chat, s.me) {
-			s.danger[chat.Number] = triage.ChatInDanger(r, chat)
+			s.danger[chat.Number] = danger.FlagsChat(r, chat)
 		}
 	}
 	s.chats = triage.DangerFirst(s.chats, s.inDanger)
@@ -119,7 +120,7 @@ func (s *snapshot) inDanger(chat *desk.Chat) bool { return s.danger[chat.Number]
 // dangerNote returns the warning for the line of a chat or ticket in a list, or "".
 func (s *snapshot) dangerNote(number uint64) string {
 	if s.danger[number] {
-		return " – " + triage.DangerLabel
+		return " – " + danger.Label
 	}
 	return ""
 }

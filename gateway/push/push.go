@@ -27,7 +27,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/wording"
 )
 
@@ -125,7 +125,7 @@ func (s *Sender) ring(ctx context.Context, e desk.Event) {
 
 	inDanger, _ := desk.Get(ctx, s.store, s.node, func(r desk.Reader) bool {
 		chat, err := r.Chat(e.Chat)
-		return err == nil && triage.ChatInDanger(r, chat)
+		return err == nil && danger.FlagsChat(r, chat)
 	})
 	if inDanger {
 		m.Body += ": the patron may be in danger"

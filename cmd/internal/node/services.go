@@ -23,7 +23,7 @@ import (
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/listeners"
 	"refdesk/cmd/internal/node/mailadapter"
-	"refdesk/gateway/console"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/upload"
@@ -146,7 +146,7 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		Forks:         n.store.Forks,
 		Now:           n.store.Now,
 		Alarms:        alarms,
-		TicketWarning: console.TicketWarning,
+		TicketWarning: danger.TicketWarning,
 		Board:         func() string { return n.web.StaffURL(deskurl.Staff(n.cfg)) + "/board" },
 		InnerNetworks: func() []netip.Prefix { return configsync.Prefixes(n.currentConfig().Alarm.Networks) },
 		PublicURL:     func() string { return n.web.PatronURL(n.cfg.HTTP.PublicURL) },

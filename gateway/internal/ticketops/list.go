@@ -27,7 +27,7 @@ type Row struct {
 	*desk.Ticket
 	Waited time.Duration // within the department's opening hours
 	Late   bool          // past the department's response target
-	Danger bool          // see triage.TicketInDanger
+	Danger bool          // see danger.FlagsTicket
 }
 
 // List returns a page of tickets, and the store's page for its cursors.

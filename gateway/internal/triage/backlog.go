@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 )
 
 // Backlog identifies the conversations that belong on the first page of a list, however long the
@@ -43,11 +44,11 @@ func ScanBacklog(r desk.Reader) Backlog {
 }
 
 func (b Backlog) classifyChat(r desk.Reader, chat *desk.Chat) {
-	b.dangerChats.set(chat.Number, chat.List() == desk.Missed && ChatInDanger(r, chat))
+	b.dangerChats.set(chat.Number, chat.List() == desk.Missed && danger.FlagsChat(r, chat))
 }
 
 func (b Backlog) classifyTicket(r desk.Reader, t *desk.Ticket) {
-	b.dangerTickets.set(t.Number, TicketInDanger(r, t))
+	b.dangerTickets.set(t.Number, danger.FlagsTicket(r, t))
 	b.missedTickets.set(t.Number, t.UnansweredMissedChat())
 }
 
@@ -83,7 +84,7 @@ func (b Backlog) updated(r desk.Reader, events []desk.Event) Backlog {
 
 // TicketsInDanger returns the waiting tickets whose patrons may be in danger, oldest first.
 func (b Backlog) TicketsInDanger(r desk.Reader) []*desk.Ticket {
-	return loadWaiting(r, b.dangerTickets, func(t *desk.Ticket) bool { return TicketInDanger(r, t) })
+	return loadWaiting(r, b.dangerTickets, func(t *desk.Ticket) bool { return danger.FlagsTicket(r, t) })
 }
 
 // loadWaiting returns those of the tickets that are readable, still waiting and match, oldest first.

@@ -10,33 +10,7 @@ import (
 	"iter"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
 )
-
-// DangerLabel marks a patron in lists and notifications.
-const DangerLabel = "May be in danger"
-
-// ChatInDanger reports whether staff have called for help in a chat, or its patron has written that
-// they are in danger. Messages hidden from the reader do not count.
-func ChatInDanger(r desk.Reader, chat *desk.Chat) bool {
-	found, _ := danger.InChat(r, chat)
-	return found || isUrgent(r, chat.Number)
-}
-
-// TicketInDanger is like ChatInDanger for a ticket and its chat, as long as the patron is waiting.
-func TicketInDanger(r desk.Reader, t *desk.Ticket) bool {
-	if t.WaitingSince == 0 || t.Spam {
-		return false
-	}
-
-	found, _ := danger.InTicket(r, t)
-	return found || (t.Chat != 0 && isUrgent(r, t.Chat))
-}
-
-func isUrgent(r desk.Reader, chat uint64) bool {
-	_, err := r.Urgent(chat)
-	return err == nil
-}
 
 // DangerFirst returns the items in danger followed by the others, each in their original order.
 func DangerFirst[T any](items []T, inDanger func(T) bool) []T {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/wording"
 )
 
@@ -57,7 +58,7 @@ func (b Backlog) missedInDanger(r desk.Reader, department string) (out []Missed)
 			continue
 		}
 
-		if chat.List() == desk.Missed && ChatInDanger(r, chat) {
+		if chat.List() == desk.Missed && danger.FlagsChat(r, chat) {
 			out = append(out, newMissed(r, r.MissedChat(chat), chat))
 		}
 	}
@@ -70,7 +71,7 @@ func newMissed(r desk.Reader, row desk.MissedChat, chat *desk.Chat) Missed {
 			row.First = wording.FirstWords(opening.Body(), 120)
 		}
 	}
-	return Missed{MissedChat: row, Chat: chat, Danger: ChatInDanger(r, chat)}
+	return Missed{MissedChat: row, Chat: chat, Danger: danger.FlagsChat(r, chat)}
 }
 
 func readMissed(r desk.Reader, rows []desk.MissedChat) (out []Missed) {
@@ -94,7 +95,7 @@ func (b Backlog) readFollowUps(r desk.Reader, department string) (out []Missed) 
 		return t.UnansweredMissedChat() && (department == "" || t.Department == department)
 	})
 	for i, t := range tickets {
-		inDanger := b.dangerTickets[t.Number] && TicketInDanger(r, t)
+		inDanger := b.dangerTickets[t.Number] && danger.FlagsTicket(r, t)
 		if i >= maxTicketRows && !inDanger {
 			continue
 		}

@@ -12,7 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/xmpp"
 )
 
@@ -47,8 +47,8 @@ func (m *member) ringText(r desk.Reader, number uint64) (string, error) {
 	}
 
 	text := console.RingLine(chat, d, first, m.r.now())
-	if triage.ChatInDanger(r, chat) {
-		text = console.DangerPrefix + text
+	if danger.FlagsChat(r, chat) {
+		text = danger.Prefix + text
 	}
 	return text, nil
 }
@@ -64,7 +64,7 @@ func (m *member) ring(to []*client, chat uint64, id, text string) {
 	now := m.r.now()
 	m.recentRings = slices.DeleteFunc(m.recentRings, func(t desk.Time) bool { return now.Sub(t) > ringWindow })
 	limit := m.r.cfg.Rings
-	if strings.HasPrefix(text, console.DangerPrefix) {
+	if strings.HasPrefix(text, danger.Prefix) {
 		limit *= 2 // a reserve that ordinary rings cannot use up
 	}
 	if len(m.recentRings) >= limit {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -41,7 +42,7 @@ func (b *Board) ChatsPage(w http.ResponseWriter, r *http.Request, who *session.I
 	return b.Show(w, r, who, "chats", page, func(rd desk.Reader) error {
 		found := rd.ChatPage(f, session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/chats", found, "Earlier", "Later")
-		inDanger := func(chat *desk.Chat) bool { return triage.ChatInDanger(rd, chat) }
+		inDanger := func(chat *desk.Chat) bool { return danger.FlagsChat(rd, chat) }
 		for _, chat := range triage.DangerFirst(found.Rows, inDanger) {
 			e, err := readEntry(rd, chat, session.OrNil(rd.Department(chat.Department)))
 			if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -276,7 +277,7 @@ func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event) error {
 			}
 
 			frame.Text = text
-			frame.Danger = strings.HasPrefix(text, console.DangerPrefix)
+			frame.Danger = strings.HasPrefix(text, danger.Prefix)
 			frame.Alert = frame.Alert || console.RingsFor(r, feed.client.who.Account, e)
 			frame.While = noticeWhile(e, chat)
 			frame.Link, frame.Label = noticeLink(e, chat)

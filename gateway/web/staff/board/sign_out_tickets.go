@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -45,7 +46,7 @@ func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Ide
 	}
 
 	found := slices.Collect(triage.WaitingTickets(rd, desk.TicketFilter{Assignee: who.Account}))
-	found = triage.DangerFirst(found, func(t *desk.Ticket) bool { return triage.TicketInDanger(rd, t) })
+	found = triage.DangerFirst(found, func(t *desk.Ticket) bool { return danger.FlagsTicket(rd, t) })
 	more = max(0, len(found)-maxSignOutTickets)
 	for _, t := range found[:len(found)-more] {
 		chosen := r.PostFormValue(ticketField(t.Number))

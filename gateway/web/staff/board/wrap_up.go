@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/session"
 )
@@ -76,7 +77,7 @@ func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {
 		Last:     lastMessage(rd, chat),
 		Reason:   "Timed out",
 		Ended:    b.MomentFor(rd, chat.Department, ended),
-		Danger:   triage.ChatInDanger(rd, chat),
+		Danger:   danger.FlagsChat(rd, chat),
 		TagOnly:  !rd.HasWrapUp(),
 	}
 	if chat.Detached != 0 && chat.Detached <= ended {

@@ -8,8 +8,8 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -58,7 +58,7 @@ func readCloseConfirmation(rd desk.Reader, q url.Values) closeConfirmation {
 	c := closeConfirmation{Seen: q.Get(seenParam)}
 	for _, n := range parseSelection(q[unansweredParam]) {
 		if t := session.OrNil(rd.Ticket(n)); t != nil && t.State != desk.TicketClosed {
-			c.Tickets = append(c.Tickets, ticketRow{Ticket: t, Preview: readPreview(rd, t), Danger: triage.TicketInDanger(rd, t)})
+			c.Tickets = append(c.Tickets, ticketRow{Ticket: t, Preview: readPreview(rd, t), Danger: danger.FlagsTicket(rd, t)})
 		}
 	}
 	return c

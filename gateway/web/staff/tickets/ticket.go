@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -51,7 +51,7 @@ type ticketData struct {
 	Doubtful       bool        // the patron is known only from a held email
 	Unchecked      bool        // the patron's last email did not pass sender authentication
 	Keeper         string      // see absentOwnerName
-	Danger         bool        // see triage.TicketInDanger
+	Danger         bool        // see danger.FlagsTicket
 	Departments    []desk.DepartmentView
 	People         []assigneeOption
 	MorePeople     bool     // People is truncated, so the form also has a text field
@@ -282,7 +282,7 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 		return nil, err
 	}
 
-	t.Danger = triage.TicketInDanger(rd, ticket)
+	t.Danger = danger.FlagsTicket(rd, ticket)
 
 	t.Unanswered = len(rd.Waits(ticket)) > 0
 	t.Seen = rd.Cursor().Seq

@@ -13,6 +13,7 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
@@ -79,7 +80,7 @@ type ticketRow struct {
 	Late     bool   // past the response target
 	New      uint64 // number of unread entries
 	HasDraft bool
-	Danger   bool // see triage.TicketInDanger
+	Danger   bool // see danger.FlagsTicket
 	Writers  writersView
 	Held     int    // number of held emails awaiting review
 	Bounced  bool   // a reply was not delivered
@@ -195,7 +196,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 		}
 
 		x.Channel = readChannel(rd, t.Ticket)
-		x.Danger = triage.TicketInDanger(rd, t.Ticket)
+		x.Danger = danger.FlagsTicket(rd, t.Ticket)
 
 		data.Open = data.Open || t.State != desk.TicketClosed || t.Spam
 		data.Rows = append(data.Rows, x)
