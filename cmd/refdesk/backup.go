@@ -74,6 +74,6 @@ func printBackup(in *invocation, dir string, r backups.Result, asJSON bool) erro
 	}
 
 	fmt.Fprintf(in.stdout, "The desk as of event %d is in %s: %s, %d files. You need desk.key to restore it; keep a copy of the key elsewhere.\n",
-		r.Manifest.Seq, dir, wording.SizeOnDisk(uint64(r.Bytes)), r.Manifest.Files)
+		r.Manifest.Seq, dir, wording.Size(uint64(r.Bytes)), r.Manifest.Files)
 	return nil
 }

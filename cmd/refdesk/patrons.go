@@ -57,7 +57,7 @@ func patronsList(ctx context.Context, in *invocation) error {
 		fmt.Fprintln(in.stdout, "There is no patron directory; import one with refdesk patrons import FILE.csv.")
 	case args.Name == "":
 		fmt.Fprintf(in.stdout, "%s, %s, imported %s by %s\n",
-			wording.CountPlain(int(r.Count), "person"), wording.SizeOnDisk(uint64(r.Size)),
+			wording.CountPlain(int(r.Count), "person"), wording.Size(uint64(r.Size)),
 			r.At.Std().Local().Format("2006-01-02 15:04"), r.By)
 	case r.Total == 0:
 		fmt.Fprintf(in.stdout, "no matches among %s\n", wording.CountPlain(int(r.Count), "person"))

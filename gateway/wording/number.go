@@ -36,7 +36,7 @@ func plural(n int, noun string) string {
 	return noun + "s"
 }
 
-// Size formats a file size for chat messages: "1 byte", "312 bytes", "13 kB", "1.2 MB".
+// Size formats a file size: "1 byte", "312 bytes", "13 kB", "1.2 MB".
 func Size(n uint64) string {
 	switch {
 	case n < 1000:
@@ -45,33 +45,6 @@ func Size(n uint64) string {
 		return fmt.Sprintf("%d kB", (n+500)/1000)
 	}
 	return fmt.Sprintf("%.1f MB", float64(n)/1e6)
-}
-
-// SizeOnPage is like Size, with a minimum of "1 kB". The web UI uses it for a chat's files.
-func SizeOnPage(n uint64) string {
-	if n < 999_500 {
-		return fmt.Sprintf("%.0f kB", max(float64(n)/1e3, 1))
-	}
-	return Size(n)
-}
-
-// SizeOfMail formats the size of an email attachment in whole units: "312 bytes", "13 kB", "12 MB".
-func SizeOfMail(n uint64) string {
-	switch {
-	case n < 10_000:
-		return fmt.Sprintf("%d bytes", n)
-	case n < 10_000_000:
-		return fmt.Sprintf("%d kB", n/1000)
-	}
-	return fmt.Sprintf("%d MB", n/1_000_000)
-}
-
-// SizeOnDisk formats a size in binary units, for the CLI: "13 KB", "1.2 MB".
-func SizeOnDisk(n uint64) string {
-	if n < 1<<20 {
-		return fmt.Sprintf("%d KB", (n+1023)>>10)
-	}
-	return fmt.Sprintf("%.1f MB", float64(n)/(1<<20))
 }
 
 // Space formats disk space in gigabytes: "12.3 GB".

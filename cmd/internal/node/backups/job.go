@@ -129,7 +129,7 @@ func checkSpace(dir, dataDir string, size, reserve uint64) error {
 	}
 	if uint64(free) < size+size/8+reserve {
 		return fmt.Errorf("%s has %s left, which is not enough for another backup of %s; free up space",
-			dir, wording.Space(uint64(free)), wording.SizeOnDisk(size))
+			dir, wording.Space(uint64(free)), wording.Size(size))
 	}
 	return nil
 }

@@ -24,7 +24,7 @@ type file struct {
 }
 
 // HumanSize formats the file's size for display.
-func (f *file) HumanSize() string { return wording.SizeOnPage(f.Size) }
+func (f *file) HumanSize() string { return wording.Size(f.Size) }
 
 // fileOf reads the file of a line, or returns nil if it was deleted.
 func (b *Board) fileOf(r desk.Reader, l *desk.Line) (*file, error) {

@@ -32,7 +32,7 @@ func TestFileForm(t *testing.T) {
 
 	ana.Upload("/chats/1/files", "key-00001", "map.pdf", "%PDF-1.7") // pressed twice
 	p := ana.Get("/chats/1")
-	p.AssertContains(t, http.StatusOK, "Sent: map.pdf", "map.pdf 1 kB", "Send a file to Mia")
+	p.AssertContains(t, http.StatusOK, "Sent: map.pdf", "map.pdf 8 bytes", "Send a file to Mia")
 	if n := strings.Count(p.Body, `<a class="file" href="https://files.localhost/f/`); n != 1 {
 		t.Errorf("%d files on the page", n)
 	}

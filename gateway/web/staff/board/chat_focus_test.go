@@ -182,7 +182,7 @@ func TestBrowserFileForTheTicket(t *testing.T) {
 	s.WaitFor(`all("#pane-files li").length === 1`)
 	s.Click("#pane-send")
 	s.WaitFor(`all("#attached input[name=file]").length === 2 && all("#pane-lines .mine a.file").length === 1`)
-	if got := s.Text(`$("#pane-lines .mine a.file").textContent`); got != "for Mia.pdf 1 kB" {
+	if got := s.Text(`$("#pane-lines .mine a.file").textContent`); got != "for Mia.pdf 8 bytes" {
 		t.Errorf("Mia has got %q", got)
 	}
 }

@@ -68,7 +68,7 @@ func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, _ *session.Id
 // attachments returns an email's attachments with their download links.
 func (p *Pages) attachments(e *desk.TicketEntry) (out []attachmentView) {
 	for i, f := range e.Files {
-		a := attachmentView{MailFile: f, Bytes: wording.SizeOfMail(f.Size)}
+		a := attachmentView{MailFile: f, Bytes: wording.Size(f.Size)}
 		a.Name = cmp.Or(safeFileName(f.Name), "unnamed")
 		switch {
 		case f.Size == 0 && isTruncated(e):

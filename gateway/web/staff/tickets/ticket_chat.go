@@ -122,6 +122,6 @@ func (p *Pages) chatFile(f *desk.File) *attachmentView {
 	return &attachmentView{
 		MailFile: desk.MailFile{Name: f.Name, Type: f.Type, Size: f.Size},
 		Link:     p.deps.Files.URL(f),
-		Bytes:    wording.SizeOnPage(f.Size),
+		Bytes:    wording.Size(f.Size),
 	}
 }

@@ -39,7 +39,7 @@ func (p *Pages) uploadView(f *desk.File) uploadView {
 		Name:  f.Name,
 		Link:  p.deps.Files.URL(f),
 		Size:  f.Size,
-		Bytes: wording.SizeOnPage(f.Size),
+		Bytes: wording.Size(f.Size),
 	}
 }
 

@@ -52,7 +52,7 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 		t.Error("an upload that is sent again becomes another file")
 	}
 
-	p.AssertContains(t, http.StatusOK, "Attached: map.pdf", "map.pdf 1 kB")
+	p.AssertContains(t, http.StatusOK, "Attached: map.pdf", "map.pdf 8 bytes")
 	file := p.Value("file")
 	ana.PostAndFollow(at+"/reply", "key", "reply-key-01", "text", "Here it is.", "file", file).AssertContains(t, http.StatusOK, "Here it is.", "map.pdf")
 	e := l.Entries(n)

@@ -23,10 +23,12 @@ export function isPicture(type: string): boolean {
   return pictures.includes(type);
 }
 
-/** Formats the size of a file for a language: 20 kB. */
+/** Formats the size of a file for a language, as wording.Size does in Go: 312 bytes, 20 kB, 2.5 MB. */
 export function formatSize(bytes: number, locale?: string): string {
-  const [n, unit] = bytes < 999500 ? [Math.max(bytes / 1e3, 1), "kilobyte"] : [bytes / 1e6, "megabyte"];
-  return new Intl.NumberFormat(locale, { style: "unit", unit, unitDisplay: "short", maximumFractionDigits: unit === "megabyte" ? 1 : 0 }).format(n);
+  if (bytes < 1000) return bytes.toLocaleString(locale, { style: "unit", unit: "byte", unitDisplay: "long" });
+
+  const [n, unit, digits] = bytes < 999500 ? [bytes / 1e3, "kilobyte", 0] : [bytes / 1e6, "megabyte", 1];
+  return n.toLocaleString(locale, { style: "unit", unit, minimumFractionDigits: digits, maximumFractionDigits: digits });
 }
 
 /** Reports whether a file may tell where it was taken: the desk takes the place out of other photos. */
