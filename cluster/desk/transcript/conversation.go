@@ -84,6 +84,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	c.readAnswers(row, f.opts.Fields[c.Department])
 	c.Refs = f.sourceRefs(row)
 	c.FollowUp, _ = sheet.Bool(row.Cell("follow up"))
+	c.Helped, _ = sheet.Bool(row.Cell("helped"))
 	c.Tags = parseTags(row.Text("tags"))
 	c.Score = parseRating(row.Cell("rating"), f.heading("rating"))
 	if !f.rowPerMessage || textColumn(f.table) != "comment" {
@@ -107,6 +108,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 		notes = append(notes, c.Comment) // tickets have no rating comment
 		c.Subject = desk.CutBytes(sheet.Clean(cmp.Or(subject, c.messages[0].text)), maxSubject)
 		c.State = f.stateOf(c, row)
+		c.readChannel(row.Cell("channel"))
 	}
 	for _, note := range notes {
 		if note != "" {

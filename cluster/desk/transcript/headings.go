@@ -85,6 +85,8 @@ func Names() sheet.Names {
 		"tags":      "tags tag labels topics etiquettes etiquetas | helptopic category kategorie categorie categoria",
 		"fields":    "closingfields",
 		"follow up": "listasmissed",
+		"helped":    "answeredbyfaq",
+		"channel":   "originalchannel",
 		"rating":    "rating score stars ratingoutof satisfaction bewertung valoracion",
 		"comment":   "comment ratingcomment feedback kommentar commentaire comentario",
 		"note":      "note notes internalnote internalnotes notiz notizen noteinterne nota notas",

@@ -68,6 +68,16 @@ func (c *conversation) readPatron(row sheet.Row) (contact string) {
 	return contact
 }
 
+// readChannel sets how a ticket reached the other system, if the cell says so.
+func (c *conversation) readChannel(cell string) {
+	channel := desk.Channel(strings.TrimPrefix(sheet.Key(cell), "web")) // as in "Web form"
+	if slices.Contains(desk.ImportableChannels(), channel) {
+		c.Channel = channel
+	} else if cell != "" {
+		c.warn("the channel is not chat, email, form or SMS, so the ticket is listed as imported")
+	}
+}
+
 // parseAssignee returns the assignee named in a cell, or "" if unassigned. It understands Request
 // Tracker's "account (Name)".
 func (f *File) parseAssignee(cell string) string {

@@ -170,6 +170,8 @@ func ImportKinds() []ImportKind {
 				"linked", "Number of its ticket or chat",
 				"transactions", "Numbers of its transactions",
 				"follow up", "List as missed",
+				"helped", "Answered by FAQ",
+				"channel", "Original channel",
 				"rating", "Rating",
 				"comment", "Rating comment",
 				"note", "Internal note",
