@@ -76,7 +76,32 @@ func (d Desk) Welcome() string {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.account(), o.WebPassword, o.Role)
 	}
 
-	fmt.Fprintf(&b, "\n  Staff can use any XMPP client instead:\n")
+	b.WriteString("\n" + d.xmppTour(known))
+	fmt.Fprintf(&b, "  To try email, open %s/outbox and click “Email the library”,\n", d.Staff)
+	fmt.Fprintf(&b, "  or write to help@%s through the SMTP server at %s.\n", d.Domain, d.SMTP)
+	fmt.Fprintf(&b, "  No email leaves this machine. Read it on the Outbox page, where you can also reply as the patron.\n\n")
+
+	if len(d.Nodes) > 1 {
+		fmt.Fprintf(&b, "  Nodes (kill any one to see chats fail over):\n")
+		for _, n := range d.Nodes {
+			fmt.Fprintf(&b, "       %s  pid %-7d %s%s\n", n.ID, n.PID, n.HTTP, xmppAddresses(n.XMPP, ""))
+		}
+		b.WriteString("     If you kill the node that you are using, point your browser or XMPP client at another one.\n")
+		b.WriteString("\n")
+	}
+
+	fmt.Fprintf(&b, "  Data is stored in %s. Ctrl-C stops the desk.\n\n", d.Dir)
+	return b.String()
+}
+
+// xmppTour says how the given operators connect an XMPP client, or returns "" if XMPP is disabled.
+func (d Desk) xmppTour(known []Operator) string {
+	if d.XMPP == "" {
+		return ""
+	}
+
+	var b strings.Builder
+	fmt.Fprintf(&b, "  Staff can use any XMPP client instead:\n")
 	for _, o := range known {
 		fmt.Fprintf(&b, "       %-18s password %s   (%s)\n", o.JID, o.Password, o.Role)
 	}
@@ -86,24 +111,10 @@ func (d Desk) Welcome() string {
 	}
 
 	host, port, _ := strings.Cut(d.XMPP, ":")
-	fmt.Fprintf(&b, "     Server %s, port %s, STARTTLS (direct TLS: %s).\n", host, port, d.XMPPS)
+	fmt.Fprintf(&b, "     Server %s, port %s, STARTTLS%s.\n", host, port, directTLSNote(d.XMPPS))
 	fmt.Fprintf(&b, "     Trust this certificate authority first: %s\n", d.CA)
-	fmt.Fprintf(&b, "     With Profanity:  /connect %s server %s port %s tls trust\n", first.JID, host, port)
+	fmt.Fprintf(&b, "     With Profanity:  /connect %s server %s port %s tls trust\n", known[0].JID, host, port)
 	fmt.Fprintf(&b, "     Chats ring there too: reply with a chat's number to claim it, then write to the patron.\n")
 	fmt.Fprintf(&b, "     !help lists the commands.\n\n")
-	fmt.Fprintf(&b, "  To try email, open %s/outbox and click “Email the library”,\n", d.Staff)
-	fmt.Fprintf(&b, "  or write to help@%s through the SMTP server at %s.\n", d.Domain, d.SMTP)
-	fmt.Fprintf(&b, "  No email leaves this machine. Read it on the Outbox page, where you can also reply as the patron.\n\n")
-
-	if len(d.Nodes) > 1 {
-		fmt.Fprintf(&b, "  Nodes (kill any one to see chats fail over):\n")
-		for _, n := range d.Nodes {
-			fmt.Fprintf(&b, "       %s  pid %-7d %s  XMPP %s\n", n.ID, n.PID, n.HTTP, n.XMPP)
-		}
-		b.WriteString("     If you kill the node that you are using, point your browser or XMPP client at another one.\n")
-		b.WriteString("\n")
-	}
-
-	fmt.Fprintf(&b, "  Data is stored in %s. Ctrl-C stops the desk.\n\n", d.Dir)
 	return b.String()
 }

@@ -29,6 +29,6 @@ func (r *runningNodes) reportExit(id string) {
 
 	fmt.Fprintf(r.out, "  Node %s has stopped. The desk works while most nodes are up. Reconnect to:\n", id)
 	for _, n := range r.nodes {
-		fmt.Fprintf(r.out, "       %s  %s  XMPP %s (direct TLS: %s)\n", n.id, browserURL("http", n.http, "staff"), n.xmpp, n.xmpps)
+		fmt.Fprintf(r.out, "       %s  %s%s\n", n.id, browserURL("http", n.http, "staff"), xmppAddresses(n.xmpp, n.xmpps))
 	}
 }

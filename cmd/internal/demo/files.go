@@ -178,6 +178,11 @@ func (p *plan) assignAddresses() error {
 			{"xmpps", o.XMPPS, &m.xmpps},
 			{"smtp", o.SMTP, &m.smtp},
 		} {
+			disabled := (a.to == &m.xmpp || a.to == &m.xmpps) && (o.XMPP == "" || a.base == "")
+			if disabled {
+				continue
+			}
+
 			host, port, err := net.SplitHostPort(a.base)
 			if err != nil {
 				return fmt.Errorf("--%s %q: want HOST:PORT", a.flag, a.base)
@@ -194,6 +199,21 @@ func (p *plan) assignAddresses() error {
 	}
 
 	return nil
+}
+
+// xmppAddresses describes a node's XMPP listeners for a list of nodes, or returns "" if it has none.
+func xmppAddresses(startTLS, directTLS string) string {
+	if startTLS == "" {
+		return ""
+	}
+	return "  XMPP " + startTLS + directTLSNote(directTLS)
+}
+
+func directTLSNote(address string) string {
+	if address == "" {
+		return ""
+	}
+	return " (direct TLS: " + address + ")"
 }
 
 // data returns the node's data directory.

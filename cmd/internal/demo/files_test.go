@@ -4,6 +4,7 @@ package demo
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -27,5 +28,22 @@ func TestNodeAddressesAreDistinct(t *testing.T) {
 	second := addresses()
 	if len(slices.Compact(slices.Sorted(slices.Values(first)))) != o.Nodes || !slices.Equal(first, second) {
 		t.Errorf("at the first start %q, at the second %q", first, second)
+	}
+}
+
+func TestEmptyAddressDisablesXMPP(t *testing.T) {
+	o := Defaults()
+	o.Dir = t.TempDir()
+	o.XMPP = ""
+	p, err := prepare(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if got := p.config(0).XMPP; got.Listen != "" || got.TLSListen != "" {
+		t.Errorf("XMPP listeners = %q and %q, want none", got.Listen, got.TLSListen)
+	}
+	if got := p.desk().Welcome(); strings.Contains(got, "XMPP client") {
+		t.Errorf("got %s, want no instructions for XMPP clients", got)
 	}
 }

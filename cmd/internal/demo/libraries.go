@@ -39,8 +39,8 @@ func partners(n int, now time.Time) []partner {
 				Color:         "#7a1f3d",
 				NamesPartners: true,
 				Synonyms:      "Quay = reading room",
-				Card: "## Fees\n\nA late book costs 30 cents a day, at most 6 euros. Nobody under 18 pays.\n\n## Guests’ sign-in\n\n" +
-					"Guests get a code for the computers at the front desk, with any identity card. It can’t be sent.\n\n## Whom to call\n\nOmar Haddad, on weekdays from 9 to 5.",
+				Card: "## Fees\n\nLate fees are 30p per day, up to £6. Under-18s are exempt.\n\n## Guest logins\n\n" +
+					"Guests can collect a computer code from the front desk with photo ID. We can’t send codes.\n\n## Contacts\n\nOmar Haddad, on weekdays from 9 to 5.",
 			},
 			department: desk.Department{
 				ID:       "harbour",
@@ -54,14 +54,14 @@ func partners(n int, now time.Time) []partner {
 				{Account: "omar", Name: "Omar Haddad", PublicName: "Omar", Role: "lead"},
 			},
 			faqs: "# How do I renew a book at Harbour Library?\nalso: extend a loan; renewal\nslug: renew-harbour\n\n" +
-				"Twice, for two weeks each: call the front desk, or come by. It can’t be done online yet.\n\n" +
-				"# Where is the reading room?\nslug: reading-room-harbour\n\nOn the first floor, facing the water.\n",
-			fees: "At Harbour Library a late book costs 30 cents a day. Nobody under 18 pays.",
+				"Call or visit the front desk, as we don’t offer online renewals yet. You can renew twice, for two weeks each time.\n\n" +
+				"# Where is the reading room?\nslug: reading-room-harbour\n\nIt is on the first floor, overlooking the harbour.\n",
+			fees: "Late fees at Harbour Library are 30p per day. Under-18s are exempt.",
 		},
 		{
 			library: desk.Library{
 				ID: "hillside", Name: "Hillside Library", Departments: []string{"hillside"}, Color: "#3b5a1e",
-				Card: "## Fees\n\nNone, for anybody.\n\n## Whom to call\n\nHana Sato, any day until 8 in the evening.",
+				Card: "## Fees\n\nWe don’t charge any fees.\n\n## Contacts\n\nHana Sato, any day until 8 in the evening.",
 			},
 			department: desk.Department{
 				ID:       "hillside",
@@ -73,8 +73,9 @@ func partners(n int, now time.Time) []partner {
 			people: []adminapi.StaffArgs{
 				{Account: "hana", Name: "Hana Sato", PublicName: "Hana", Role: "lead"},
 			},
-			faqs: "# How do I renew a book at Hillside Library?\nalso: extend a loan; renewal\nslug: renew-hillside\n\nYou needn’t: keep it until somebody else asks for it.\n",
-			fees: "Hillside Library has no fees at all.",
+			faqs: "# How do I renew a book at Hillside Library?\nalso: extend a loan; renewal\nslug: renew-hillside\n\n" +
+				"There’s no need to renew. You can keep a book until another reader requests it.\n",
+			fees: "Hillside Library doesn’t charge any fees.",
 		},
 	}
 	return all[:max(0, n-1)]
@@ -87,9 +88,9 @@ const homeID = "willowmere"
 func scopeFAQ(q *desk.FAQ) {
 	switch {
 	case q.Question == "Who reads my chat?":
-		q.Answer = strings.Replace(q.Answer, "The staff of the library, nobody else.",
-			"The staff of your library. If they are busy or off duty, a colleague at a partner library may answer. "+
-				"Partners read a chat only once they have taken it; before that they see just its language and how long you have waited.", 1)
+		q.Answer = strings.Replace(q.Answer, "Only library staff can read your chat.",
+			"Your library’s staff can read your chat. If they are busy or off duty, a colleague at a partner library may answer. "+
+				"Until they accept your chat, they see only its language and how long you have waited.", 1)
 	case !slices.Contains(q.Topics, "referencing"):
 		q.Library = homeID
 	}
@@ -131,7 +132,7 @@ func (s *seeder) addLibraries(others []partner) {
 	home := desk.Library{
 		ID:   homeID,
 		Name: deskName,
-		Card: "## Fees\n\nA late book costs 20 cents a day, at most 5 euros.\n\n## Whom to call\n\nLena Vogt.",
+		Card: "## Fees\n\nLate fees are 20p per day, up to £10 per book.\n\n## Contacts\n\nLena Vogt.",
 	}
 
 	for _, d := range departments() {
@@ -148,7 +149,7 @@ func (s *seeder) addLibraries(others []partner) {
 		s.call("library "+l.ID, "library set", l, nil)
 	}
 
-	for _, x := range append(others, partner{library: home, fees: "At Willowmere a late book costs 20 cents a day."}) {
+	for _, x := range append(others, partner{library: home, fees: "Late fees at Willowmere are 20p per day."}) {
 		s.call("replies of "+x.library.ID, "canned set", desk.Canned{Name: "fees", Text: x.fees}, nil)
 		s.call("replies of "+x.library.ID, "library adopt", x.library.ID, nil)
 	}

@@ -35,6 +35,7 @@ func (p *plan) addSampleData(ctx context.Context) error {
 		{"chats", func(s *seeder) error { return s.importHistory(desk.ImportedChats, sample.Chats) }},
 		{"tickets", func(s *seeder) error { return s.importHistory(desk.ImportedTickets, sample.Tickets) }},
 		{"emails", p.sendSampleEmails},
+		{"text messages", sendSampleTexts},
 		{"forward", p.addSampleForward},
 		{"FAQ suggestions", p.addSampleSuggestions},
 		{"missed chats", func(s *seeder) error { return s.importHistory(desk.ImportedChats, sample.MissedChats) }},
@@ -201,4 +202,15 @@ func (p *plan) sendSampleEmails(*seeder) error {
 		}
 	}
 	return nil
+}
+
+// sendSampleTexts texts the demo's number from numbers that are reserved for fiction.
+func sendSampleTexts(s *seeder) error {
+	for _, sms := range []adminapi.SampleSMSArgs{
+		{From: "+12025550117", Text: "Hi, I think I left my calculator in group room 4 yesterday. Has anyone handed it in?"},
+		{From: "+12025550168", Text: "can you keep my copy of Wolf Hall until sat? can't get in before then"},
+	} {
+		s.call("send a text", "sample sms", sms, nil)
+	}
+	return s.err
 }

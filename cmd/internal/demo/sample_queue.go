@@ -34,7 +34,7 @@ func addSampleQueue(s *seeder) error {
 		EmailOptional: true,
 		FormTitle:     "Report a problem with an e-resource",
 		FormPrompt:    "Tell us what happened",
-		Notice:        "Newspaper Archive is unavailable off campus. The supplier is working on it, so there’s no need to report it.",
+		OutageNotice:  "Newspaper Archive is unavailable off campus. The supplier is working on it, so there’s no need to report it.",
 	}, nil)
 
 	routes := []desk.OptionRoute{

@@ -45,6 +45,12 @@ func TestDemoSampleData(t *testing.T) {
 	}
 
 	waitForText("/tickets", "Survey map of 1921")
+	for _, channel := range []string{"Chat", "Email", "Web form", "SMS"} {
+		waitForText("/tickets", ">"+channel+"<")
+	}
+	if got := page("/tickets"); strings.Contains(got, "Imported") {
+		t.Errorf("got %s, want no imported tickets", got)
+	}
 	waitForText("/search?q=leaver&in=tickets", "Nneka Okafor") // the reply to a forward leads to its parent
 	waitForText("/missed", "devolver los libros")
 	waitForText("/missed", "waited 4 min")

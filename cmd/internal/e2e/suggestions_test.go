@@ -30,6 +30,9 @@ func checkSampleSuggestions(t *testing.T, r *runningDemo) {
 	page := nodeURL(r.Nodes[0], "staff.localhost", "/faq-suggestions")
 	waitForText(page+"?source=chats", "Past chats · asked")
 	waitForText(page+"?source=searches", "Unanswered search · 11 times")
+	if got := strings.Count(string(lead.get(page+"?source=chats")), "Past chats · asked"); got > 5 {
+		t.Errorf("got %d suggestions from past chats, want at most 5", got)
+	}
 
 	res, err := lead.client.PostForm(page, url.Values{"query": {"laminating"}, "text": {"laminating"}, "faq": {"can-i-scan-here"}})
 	if err != nil {

@@ -42,6 +42,7 @@ type script struct {
 
 	Rating  int // set only if the patron leaves unhappy
 	Comment string
+	FAQ     bool // an FAQ answers the question
 }
 
 type generator struct {
@@ -64,7 +65,7 @@ func Chats(now time.Time) ([]byte, error) {
 	g := &generator{rand: rand.New(rand.NewPCG(1, 2)), words: file.Words, names: patronNames()}
 	rows := [][]string{{
 		"chat id", "department", "name", "email", "page", "staff", "wait", "duration", "tags", "rating", "feedback",
-		"closing fields", "date", "author", "private", "message",
+		"closing fields", "answered by FAQ", "date", "author", "private", "message",
 	}}
 
 	// Scripts are dealt like cards, so each one occurs in every season.
@@ -115,7 +116,8 @@ func (g *generator) chat(id int, opened time.Time, s script) [][]string {
 	wait := min(300, 5+int(g.rand.ExpFloat64()*35))
 
 	fields := "patron-type: " + g.patronType()
-	if missed := g.chance(6); missed {
+	helped := s.FAQ && g.chance(35)
+	if unclaimed := helped || g.chance(6); unclaimed {
 		lines = lines[:1]
 		wait += 90
 		staff = ""
@@ -130,6 +132,7 @@ func (g *generator) chat(id int, opened time.Time, s script) [][]string {
 	common := []string{
 		strconv.Itoa(id), cmp.Or(s.Department, Department), name, email, page, staff,
 		strconv.Itoa(wait), strconv.Itoa(wait), s.Tag, strconv.Itoa(rating), g.expand(comment, chosen), fields,
+		strconv.FormatBool(helped),
 	}
 
 	var rows [][]string

@@ -17,7 +17,7 @@ import (
 var ticketsTOML string
 
 type ticket struct {
-	Subject, Patron, Status, Tag, Assignee, Department string
+	Subject, Patron, Channel, Status, Tag, Assignee, Department string
 
 	Messages []struct {
 		DaysAgo int `toml:"days_ago"`
@@ -38,7 +38,7 @@ func Tickets(now time.Time) ([]byte, error) {
 	g := &generator{rand: rand.New(rand.NewPCG(5, 6))}
 	rows := [][]string{{
 		"ticket id", "department", "subject", "name", "email", "status", "assignee", "tags",
-		"date", "author", "private", "message", "closing fields",
+		"date", "author", "private", "message", "closing fields", "original channel",
 	}}
 	for i, t := range file.Tickets {
 		fields := ""
@@ -51,6 +51,7 @@ func Tickets(now time.Time) ([]byte, error) {
 			rows = append(rows, []string{
 				strconv.Itoa(i + 1), cmp.Or(t.Department, Department), t.Subject, t.Patron, emailOf(t.Patron),
 				t.Status, t.Assignee, t.Tag, sent.Format(time.RFC3339), m.Author, strconv.FormatBool(m.Note), m.Text, fields,
+				t.Channel,
 			})
 		}
 	}

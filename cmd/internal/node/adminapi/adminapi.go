@@ -100,6 +100,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"sample faq":       handle(s.sampleFAQUsage),
 		"sample forward":   handle(s.addSampleForward),
 		"sample phrasing":  handle(s.addSampleSuggestions),
+		"sample sms":       handle(s.addSampleSMS),
 		"rota get":         handle(s.getRota),
 		"rota set":         handle(s.setRota),
 		"rota try":         view(s, s.tryRota),

@@ -5,6 +5,7 @@ package adminapi
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -15,9 +16,10 @@ type SampleSuggestionsArgs struct {
 	Library  string            // whose pages were searched, and whose chats to scan
 	Searches map[string]int    // unanswered searches and their counts
 	Answered map[string]string // FAQ slugs, by words from the question of a recent chat
+	Frequent [][]string        // questions without an FAQ, each as the words of its variants
 }
 
-// sampleChatsRead is how many of the newest chats are compared with SampleSuggestionsArgs.Answered.
+// sampleChatsRead is how many of the newest chats are compared with SampleSuggestionsArgs.
 const sampleChatsRead = 300
 
 // addSampleSuggestions fills the FAQs' Suggestions view. It makes up searches, so only the demo
@@ -44,7 +46,40 @@ func (s *Server) addSampleSuggestions(ctx context.Context, a SampleSuggestionsAr
 		}
 	}
 
-	return desk.Reply{}, s.manager().ScanPastChats(ctx, a.Library)
+	return desk.Reply{}, s.reportSampleScan(ctx, a)
+}
+
+// reportSampleScan starts a scan of past chats and finishes it with a.Frequent. A real scan would
+// list hundreds of variants of the few scripts from which the sample chats are generated.
+func (s *Server) reportSampleScan(ctx context.Context, a SampleSuggestionsArgs) error {
+	questions, err := desk.Get(ctx, s.Store, s.Store.Actor(), a.frequentQuestions)
+	if err != nil {
+		return err
+	}
+	if err := s.manager().ScanPastChats(ctx, a.Library); err != nil {
+		return err
+	}
+
+	// If a lead has scanned before, this report is ignored and the real scan runs.
+	report := &desk.ReportFAQScan{Library: a.Library, Number: 1, Percent: 100, Questions: questions}
+	_, err = s.Store.Do(ctx, desk.Request{Actor: s.Store.Actor(), Command: report})
+	return err
+}
+
+// frequentQuestions counts the answered chats for each item of Frequent. The newest is its example.
+func (a SampleSuggestionsArgs) frequentQuestions(r desk.Reader) []desk.MinedQuestion {
+	found := make([]desk.MinedQuestion, len(a.Frequent))
+	for _, chat := range slices.Backward(r.ChatsBefore(0, sampleChatsRead)) {
+		for line, text := range r.OpeningQuestions(chat) {
+			inText := func(words string) bool { return strings.Contains(text, words) }
+			for i, variants := range a.Frequent {
+				if chat.Answered && slices.ContainsFunc(variants, inText) {
+					found[i] = desk.MinedQuestion{Chat: chat.Number, Line: line, Count: found[i].Count + 1}
+				}
+			}
+		}
+	}
+	return slices.DeleteFunc(found, func(q desk.MinedQuestion) bool { return q.Count == 0 })
 }
 
 // proposals proposes the newest matching chat for each item of Answered.
