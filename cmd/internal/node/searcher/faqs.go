@@ -85,6 +85,9 @@ func (f PatronFAQs) Answer(
 		Language:  lang,
 		Libraries: []string{library},
 	}, faq.Likely)
+	if !slices.ContainsFunc(answers.Hits, isRelevant) {
+		return nil, false, nil
+	}
 
 	for _, h := range answers.Hits {
 		hits = append(hits, widget.FAQHit{
@@ -98,4 +101,13 @@ func (f PatronFAQs) Answer(
 	}
 
 	return hits, answers.Good, nil
+}
+
+// chanceScore is the confidence that even random letters can reach, because every text is closer in
+// meaning to some FAQs than to others.
+const chanceScore = 0.1
+
+// isRelevant reports whether a hit shares a word with the query, or is closer than by chance.
+func isRelevant(h desk.FAQHit) bool {
+	return h.Score >= chanceScore || len(h.Question.Marks) > 0 || len(h.Answer.Marks) > 0
 }

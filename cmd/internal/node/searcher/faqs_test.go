@@ -24,6 +24,9 @@ func TestSearchListsThreeClosest(t *testing.T) {
 	}{
 		{"printing", 3, true},
 		{"how do I apply for a green passport", 3, false},
+		{"asdfgh", 0, false},
+		{"xyzzy plugh", 0, false},
+		{"12345", 0, false},
 	} {
 		hits, good, err := PatronFAQs{&Service{FAQs: faqs}}.Answer(t.Context(), tc.text, "en", "", 20)
 		if err != nil || len(hits) != tc.hits || good != tc.good {
