@@ -64,6 +64,9 @@ func deptSet(ctx context.Context, in *invocation) error {
 	f.BoolVar(&d.NoUnverifiedAck, "no-unverified-ack", false, "send acknowledgements only to verified addresses")
 	f.StringVar(&d.FormTitle, "form-title", "", "`HEADING` of the question form")
 	f.StringVar(&d.FormPrompt, "form-prompt", "", "`LABEL` of the question form's message box")
+	f.StringVar(&d.OutageNotice, "outage-notice", "", "`TEXT` shown to patrons whether chat is open or closed")
+	f.StringVar(&d.PartnerLabel, "partner-label", "", "`LABEL` of a partner service, offered when chat is closed or no one answers")
+	f.StringVar(&d.PartnerURL, "partner-url", "", "`URL` of the partner service")
 	f.BoolVar(&d.Default, "default", false, "send patrons here if they haven't chosen a department")
 	ifNotExists := new(false)
 	if in.verb == "add" {

@@ -49,6 +49,9 @@ func departmentJSON(d adminapi.DepartmentResult) object {
 		"email_optional":    d.EmailOptional,
 		"no_form":           d.NoForm,
 		"no_unverified_ack": d.NoUnverifiedAck,
+		"outage_notice":     d.OutageNotice,
+		"partner_label":     d.PartnerLabel,
+		"partner_url":       d.PartnerURL,
 		"require_tag":       !d.Untagged,
 	}
 }

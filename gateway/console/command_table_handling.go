@@ -77,7 +77,7 @@ var handlingCommands = []command{
 		help:  "closes your chat and bans the patron from chatting for 24 hours",
 		intro: "This closes the chat and bans the patron from chatting for 24 hours.",
 		longHelp: "Use this for abusive patrons. The ban applies at this library to their browser and, unless many people share it, their IP address. " +
-			"They see chat as closed, but can still leave a question by email. REASON is saved as a note. To lift the ban: !unban.",
+			"They see chat as closed, but can still send a question by email. REASON is saved as a note. To lift the ban: !unban.",
 		minRole:   desk.RoleOperator,
 		scope:     scopeChat,
 		number:    strictNumber,

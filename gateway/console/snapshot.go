@@ -287,7 +287,11 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 	if ticket.With != "" {
 		line += " – referred to " + inline(s.departmentName(ticket.With), 40)
 	}
-	if ticket.KeptFor != "" && ticket.KeptFor != ticket.Assignee {
+	switch {
+	case ticket.KeptFor == "" || ticket.KeptFor == ticket.Assignee:
+	case ticket.Assignee == "":
+		line += " – " + s.publicName(ticket.KeptFor) + " is away"
+	default:
 		line += " – covering for " + s.publicName(ticket.KeptFor)
 	}
 

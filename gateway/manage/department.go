@@ -45,6 +45,10 @@ var departmentMessages = errorMessages{
 	"answered_by":   "Only other departments can answer for this one.",
 	"backups":       "One of the fallback staff has no account at this desk.",
 
+	desk.FieldOutageNotice: tooLongNotice,
+	desk.FieldPartnerLabel: "Enter a label of at most 100 characters for the partner service, or clear its link.",
+	desk.FieldPartnerURL:   "Enter the partner service's link, such as https://chat.example.org/ask, or clear its label.",
+
 	desk.FieldTicketsOnly: "The department still has live chats. Make it tickets only once they have ended.",
 	desk.FieldTeamEmail:   "Enter one email address for the team, such as eresources@library.example.",
 	desk.FieldFormTitle:   "The form's heading can have at most 100 characters.",
@@ -173,6 +177,12 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 	}
 	if (d.NoForm || d.NoUnverifiedAck) && !hasSwitches {
 		return nil, invalid("form", "The form and acknowledgements can be turned off once the desk has been upgraded to feature level 8.")
+	}
+
+	normalizePartnerService(&d)
+	d.OutageNotice = strings.TrimSpace(d.OutageNotice)
+	if err := m.Store.View(ctx, m.Actor, func(r desk.Reader) error { return checkPartnerAndOutageLevel(r, &d) }); err != nil {
+		return nil, err
 	}
 
 	d.Backups = slices.Clone(d.Backups)

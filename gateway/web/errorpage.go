@@ -19,8 +19,21 @@ func (s *Server) Locale(r *http.Request) string {
 	return s.pages.Locale(r.URL.Query().Get("lang"), r.Header.Get("Accept-Language"))
 }
 
+// SetMissingPage sets the function that renders 404 and 410 pages on the patron host. If it fails,
+// it must have written nothing, and the plain error page is sent. Call it before Handler or Run.
+func (s *Server) SetMissingPage(write func(http.ResponseWriter, *http.Request, *Problem) error) {
+	s.missingPage = write
+}
+
 // writeErrorPage renders p as an HTML page.
 func (s *Server) writeErrorPage(w http.ResponseWriter, r *http.Request, p *Problem) {
+	missing := p.Status == http.StatusNotFound || p.Status == http.StatusGone
+	if missing && s.missingPage != nil && s.kindOf(r.Host) == patronHost {
+		if err := s.missingPage(w, r, p); err == nil {
+			return
+		}
+	}
+
 	var buf bytes.Buffer
 	page := ui.ErrorPage{Frame: s.pages.Frame(ui.Brand{}, s.Locale(r), nil), Code: p.Code, Detail: p.Detail}
 	if err := s.pages.Render(&buf, "notice", page); err != nil {

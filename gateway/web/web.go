@@ -88,6 +88,8 @@ type Server struct {
 	muxes map[hostKind]*Mux
 	large map[string]BodyLimit // by pattern; see Large
 
+	missingPage func(http.ResponseWriter, *http.Request, *Problem) error // see SetMissingPage
+
 	stopping context.Context // ends when the server begins to shut down
 	stop     context.CancelFunc
 	streams  sync.WaitGroup

@@ -80,7 +80,7 @@ func (r *Report) fieldRankings() (all []*Table) {
 	for _, title := range titles {
 		f := fields[title]
 		options := slices.Concat(f.options, byVolume(f.counts)) // removed options come last
-		t := newRanking("field-"+title, "By "+title, title, options, f.counts, sum(f.counts))
+		t := newRanking("field-"+title, fieldHeading(title), title, options, f.counts, sum(f.counts))
 		if blank := f.questions - sum(f.counts); blank > 0 {
 			t.Note = wording.Number(blank) + " not set"
 		}
@@ -90,6 +90,15 @@ func (r *Report) fieldRankings() (all []*Table) {
 		all = append(all, t)
 	}
 	return all
+}
+
+// fieldHeading returns the heading of a custom field's table. Leads write the label, which may be a
+// question or an instruction, so it is not made part of a phrase.
+func fieldHeading(label string) string {
+	if label == desk.ReadScale().Title() {
+		return "By " + label
+	}
+	return wording.Capital(label)
 }
 
 // describeReadLevels adds a short description to each level of the READ scale.

@@ -7,6 +7,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"refdesk/cluster/desk"
 )
 
 // HelpShell is the data of the help centre's page shell, whose parts are in templates/help.html.
@@ -17,6 +19,7 @@ type HelpShell struct {
 	Query     string     // text of the search box
 	Notice    string
 	Ask       AskPanel
+	NoWidget  bool // the URL may hold a secret, which a chat started on this page would record
 }
 
 // URL returns a link to path with Params and the given name-value pairs.
@@ -35,11 +38,25 @@ type AskPanel struct {
 	Heading    string
 	Chat       *ChatStatus
 	Form       string // URL of the question form
-	ReplyBy    string // when a question sent now is due, such as "13:00 tomorrow"
+	ReplyBy    string // when a question sent now is due, from Frame.Due
 	Email      string
 	Phone      string
 	SMS        SMSNumber
+	Partner    PartnerService
 }
+
+// PartnerService is a link to an outside service, such as a co-operative's chat. The zero value
+// means none.
+type PartnerService struct{ Label, URL string }
+
+// Shown reports whether the panel has anything to offer.
+func (p AskPanel) Shown() bool {
+	hasContact := p.Form != "" || p.Email != "" || p.Phone != "" || p.SMS != ""
+	return p.Department != "" && (hasContact || p.Chat != nil || p.OffersPartner())
+}
+
+// OffersPartner reports whether the panel links to the partner service.
+func (p AskPanel) OffersPartner() bool { return p.Partner.URL != "" && !p.ChatOpen() }
 
 // ChatOpen reports whether the panel offers a chat.
 func (p AskPanel) ChatOpen() bool { return p.Chat != nil && p.Chat.Open }
@@ -86,4 +103,28 @@ func (f Frame) When(at, now time.Time) string {
 		return f.T.Fill("centre.tomorrow", "time", clock)
 	}
 	return f.T.Fill("centre.date", "time", clock, "date", f.language.Date(f.Locale, at))
+}
+
+// Due formats a reply time in its own zone. It gives the time of day only for the next few hours,
+// and otherwise the day: "13:00", "tomorrow", "Monday" or a date.
+func (f Frame) Due(at, now time.Time) string {
+	const (
+		soon = 6 * time.Hour
+		step = 15 * time.Minute // rounded up, since it is an aim
+	)
+	if at.Sub(now) <= soon {
+		rounded := at.Truncate(time.Minute).Add(step - time.Minute).Truncate(step)
+		return f.T.Fill("due.time", "time", f.language.Time(f.Locale, rounded))
+	}
+
+	at = at.Add(-time.Second) // midnight belongs to the day that it ends
+	switch days := desk.DayOf(at) - desk.DayOf(now.In(at.Location())); {
+	case days == 0:
+		return f.T["due.today"]
+	case days == 1:
+		return f.T["due.tomorrow"]
+	case days < 7:
+		return f.T["on."+strings.ToLower(at.Weekday().String())]
+	}
+	return f.T.Fill("due.date", "date", f.language.Date(f.Locale, at))
 }

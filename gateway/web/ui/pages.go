@@ -75,6 +75,7 @@ type ChatPage struct {
 	Notice      string    // department's notice, shown before the patron asks
 	SMS         SMSNumber // offered while the department is closed
 	Form        AskForm
+	Partner     PartnerService
 }
 
 // Window returns the label of the link that opens the chat in a separate window.
@@ -109,6 +110,24 @@ type ErrorPage struct {
 
 // Title returns the heading.
 func (d ErrorPage) Title() string { return cmp.Or(d.T["notice."+d.Code], d.T["notice.other"]) }
+
+// Advice returns a translated sentence to show instead of Detail, or "". Detail is more specific,
+// so English pages keep it unless it is meant for API clients.
+func (d ErrorPage) Advice() string {
+	if d.T["lang"] == "en" && d.Code != "unavailable" {
+		return ""
+	}
+
+	switch d.Code {
+	case "not-found", "wrong-host":
+		return d.T["advice.link"]
+	case "gone":
+		return d.T["advice.file"]
+	case "throttled", "unavailable", "internal":
+		return d.T["advice.retry"]
+	}
+	return ""
+}
 
 // AskField is a department's custom field on the question form.
 type AskField struct {
@@ -178,6 +197,7 @@ type FAQsPage struct {
 	Ask        string // path of the page where a question can be asked
 
 	Heading    string     // "" on the home page
+	Advice     string     // what to do about a missing page
 	Topics     []FAQGroup // shown as tiles
 	TopicCount int        // including those not in Topics
 	Untagged   bool       // some FAQs cannot be reached through a topic

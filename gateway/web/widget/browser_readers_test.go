@@ -26,7 +26,7 @@ func TestBrowserOffDuty(t *testing.T) {
 	h.as("ana", &desk.SetDuty{})
 	b := newBrowser(t)
 	b.Do(chromedp.EmulateViewport(390, 844), chromedp.Navigate(h.urls[0]+"/chat/reference"))
-	b.until(`$("#availability").textContent.startsWith("Nobody is on duty right now. Leave your question") && $("#email").required && $("#no-address").checkVisibility() && ` + kept)
+	b.until(`$("#availability").textContent.startsWith("Nobody is on duty right now. Send us your question") && $("#email").required && $("#no-address").checkVisibility() && ` + kept)
 	b.screenshot("off duty 390")
 	h.as("ana", &desk.SetDuty{On: true})
 	b.until(`$("#availability").textContent.startsWith("Library staff are here") && !$("#email").required && $("#no-address").hidden && ` + kept)

@@ -26,7 +26,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 	if v.ID == "" {
 		return errNoDepartment
 	}
-	if v.removed && v.State != string(desk.StateOnline) && v.State != string(desk.StateAway) {
+	if v.unreachable() {
 		return errLibraryRemoved // a closed chat would offer the form
 	}
 
@@ -61,6 +61,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Lang:        frame.Locale,
 		WaitSeconds: v.WaitSeconds,
 		Notice:      v.Notice,
+		Partner:     v.partner,
 		SMS:         ui.SMSNumber(v.SMS),
 		Form:        s.newForm(v, &questionRequest{Question: cleanLine(strings.ToValidUTF8(r.URL.Query().Get("q"), ""))}),
 	}
@@ -69,6 +70,11 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		p.NextOpen = v.NextOpen.Format(time.RFC3339)
 	}
 	return s.writePage(w, http.StatusOK, "chat", p)
+}
+
+// unreachable reports whether the department takes neither questions nor, at the moment, chats.
+func (v departmentView) unreachable() bool {
+	return v.removed && v.State != string(desk.StateOnline) && v.State != string(desk.StateAway)
 }
 
 // home handles GET /: the demo's library, or the list of departments.
@@ -80,7 +86,11 @@ func (s *Service) home(w http.ResponseWriter, r *http.Request) error {
 
 	var departments []ui.DepartmentLink
 	for _, v := range views {
-		departments = append(departments, ui.DepartmentLink{Department: v.ID, Name: v.title(), TicketsOnly: v.State == string(desk.StateTickets)})
+		if v.unreachable() {
+			continue
+		}
+		linksToForm := v.State == string(desk.StateTickets) && !v.form.off
+		departments = append(departments, ui.DepartmentLink{Department: v.ID, Name: v.title(), TicketsOnly: linksToForm})
 	}
 
 	if s.cfg.Demo {
@@ -114,6 +124,7 @@ func (s *Service) writePage(w http.ResponseWriter, status int, name string, data
 		h.Set("Cache-Control", "no-cache")
 	}
 
+	w.Header().Set("X-DNS-Prefetch-Control", "off") // linked sites learn nothing before a click
 	writeResponse(w, status, "text/html; charset=utf-8", buf.Bytes())
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/ui"
 )
 
 // departmentView is one entry of GET /departments.
@@ -42,6 +43,7 @@ type departmentView struct {
 	spareCapacity bool
 	widget        desk.Widget
 	form          formSettings
+	partner       ui.PartnerService
 }
 
 // formSettings are the settings of a department's hosted form.
@@ -65,6 +67,14 @@ func readFormSettings(rd desk.Reader, department string) formSettings {
 		off:           d.NoForm,
 		upgraded:      rd.HasTicketQueues(),
 	}
+}
+
+func readPartnerService(rd desk.Reader, department string) ui.PartnerService {
+	d, err := rd.Department(department)
+	if err != nil {
+		return ui.PartnerService{}
+	}
+	return ui.PartnerService{Label: d.PartnerLabel, URL: d.PartnerURL}
 }
 
 const departmentsTTL = time.Second
@@ -101,6 +111,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				spareCapacity: f.SpareCapacity,
 				widget:        rd.Widget(f.ID),
 				form:          readFormSettings(rd, f.ID),
+				partner:       readPartnerService(rd, f.ID),
 			}
 
 			if f.State != desk.StateClosed {

@@ -35,7 +35,7 @@ func TestFAQSearchWhileIndexing(t *testing.T) {
 	}
 
 	page := string(h.call("GET", "/faq?q=maps", "", nil).body)
-	if !strings.Contains(page, "being updated") || strings.Contains(page, "find a good answer") {
+	if !strings.Contains(page, "being updated") || strings.Contains(page, "Nothing matched") {
 		t.Errorf("got %s, want only the notice that the search is being updated", page)
 	}
 }

@@ -278,7 +278,7 @@ func TestFAQPages(t *testing.T) {
 	if other := page("/faq?q=heures&lang=es"); !strings.Contains(other, `<span lang="fr"`) || !strings.Contains(other, `<span class="in-language">français</span>`) {
 		t.Errorf("in another language, not marked: %s", other)
 	}
-	if none := page("/faq?q=bicycles"); !strings.Contains(none, "find a good answer to “bicycles”") {
+	if none := page("/faq?q=bicycles"); !strings.Contains(none, "Nothing matched “bicycles”") {
 		t.Errorf("none: %s", none)
 	}
 

@@ -96,6 +96,10 @@ func (s *Service) newFormPage(r *http.Request, v departmentView, q *questionRequ
 func (s *Service) soonerPanel(r *http.Request, v departmentView, panel ui.AskPanel) (ui.AskPanel, error) {
 	panel.Form = ""
 	panel.Email = ""
+	panel.SMS = ""
+	if !panel.ChatOpen() {
+		panel.Chat = nil
+	}
 	if v.State != string(desk.StateTickets) {
 		return panel, nil
 	}

@@ -134,7 +134,7 @@ func TestHostedFormAcceptsTenFullAnswers(t *testing.T) {
 	})
 
 	for range 2 {
-		assertFormPage(t, h.postHosted(body, filePart("a.txt", 3), filePart("b.txt", 5)), 200, "#1<", "we can’t reply")
+		assertFormPage(t, h.postHosted(body, filePart("a.txt", 3), filePart("b.txt", 5)), 200, "number 1<", "we can’t reply")
 	}
 	want += "\nLink: " + recordURL + " [a.txt 3] [b.txt 5]"
 	if got := h.listTickets("reference"); len(got) != 1 || !strings.HasSuffix(got[0], want) {
@@ -196,7 +196,7 @@ func TestBrowserHostedForm(t *testing.T) {
 	}
 
 	b.Navigate(h.urls[0] + "/chat/reference")
-	b.until(`$("#availability").textContent.startsWith("Leave your question") && $("#other-way").hidden && $("#email").required`)
+	b.until(`$("#availability").textContent.startsWith("Send us your question") && $("#other-way").hidden && $("#email").required`)
 }
 
 func TestHelpCentrePromisesReplyOnlyWithTarget(t *testing.T) {

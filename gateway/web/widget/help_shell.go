@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
@@ -68,6 +67,7 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 		Form:       contactURL(f, v.questionPath()),
 		Email:      v.widget.Email,
 		Phone:      v.widget.Phone,
+		Partner:    v.partner,
 	}
 
 	if offersChat(d) {
@@ -82,8 +82,7 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 
 	due, err := rota.ReplyDue(*d, special, desk.At(now))
 	if err == nil && due.After(now) && !s.cfg.Mailer.Stalled() {
-		const step = 15 * time.Minute // rounded up, since it is an aim
-		panel.ReplyBy = f.When(due.Truncate(time.Minute).Add(step-time.Minute).Truncate(step), now)
+		panel.ReplyBy = f.Due(due, now)
 	}
 	return panel, nil
 }

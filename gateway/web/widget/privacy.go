@@ -66,16 +66,13 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 
-	masksNames, err := desk.Get(r.Context(), s.store, desk.Actor{}, desk.Reader.MasksNames)
+	names, err := desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) string {
+		return describeNameMasking(rd, texts)
+	})
 	if err != nil {
 		return err
 	}
-
-	inText := "kept.name.stays"
-	if masksNames {
-		inText = "kept.name"
-	}
-	p.Kept = append(p.Kept, texts.Fill(inText), texts.Fill("kept.rest"))
+	p.Kept = append(p.Kept, names, texts.Fill("kept.rest"))
 
 	partners, err := s.partners(r.Context(), selected.ID)
 	if err != nil {
@@ -98,6 +95,17 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	return s.writePage(w, http.StatusOK, "privacy", p)
+}
+
+// describeNameMasking says what happens to a patron's name in the text of messages.
+func describeNameMasking(rd desk.Reader, texts ui.Texts) string {
+	switch {
+	case rd.AlwaysMaskedNames():
+		return texts.Fill("kept.name")
+	case rd.MasksNames():
+		return texts.Fill("kept.name") + " " + texts.Fill("kept.name.older")
+	}
+	return texts.Fill("kept.name.stays")
 }
 
 // partners names the other libraries whose staff may answer the chats of a department, "" if there

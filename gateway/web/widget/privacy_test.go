@@ -38,7 +38,8 @@ func TestPrivacyPage(t *testing.T) {
 }
 
 func TestPrivacyPageSaysWhatRemains(t *testing.T) {
-	h := newTestDesk(t, options{})
+	h := newTestDesk(t, options{level: 7})
+	h.as("ana", &desk.OpenTicket{Department: "reference", Text: "From before the upgrade"})
 	if err := h.store.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}

@@ -34,6 +34,8 @@ type route struct {
 
 // mount registers the route tables on the patron host.
 func (s *Service) mount() {
+	s.server.SetMissingPage(s.missingPage)
+
 	mux := s.server.Patron()
 	for _, rt := range s.apiRoutes() {
 		mux.Mount(web.Public(apiPath+rt.path, rt.body, rt.rate, s.serve(rt.methods)))

@@ -44,6 +44,8 @@ type departmentData struct {
 	Colleague      string // additional fallback staff member, as typed
 
 	HasFormSwitches bool // see desk.Reader.HasFormSwitches
+	HasOutageNotice bool // see desk.Reader.HasOutageNotices
+	HasPartner      bool // see desk.Reader.HasPartnerServices
 }
 
 const invalidResponseTarget = "The response target must be a whole number of hours, up to 1,000."
@@ -84,6 +86,8 @@ func (p *Pages) showDepartment(
 		}
 
 		data.HasFormSwitches = rd.HasFormSwitches()
+		data.HasOutageNotice = rd.HasOutageNotices()
+		data.HasPartner = rd.HasPartnerServices()
 		data.HasQueues = rd.HasTicketQueues()
 		data.CanAutoClose = rd.ClosesAnsweredTickets()
 		for _, x := range rd.UnclosedTickets() {
@@ -147,6 +151,13 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	dept.Untagged = r.PostFormValue("untagged") != ""
 	dept.Notice = form.Text(r.PostFormValue("notice"))
 	dept.ClosedNotice = form.Text(r.PostFormValue("closed_notice"))
+	if r.PostForm.Has(desk.FieldOutageNotice) {
+		dept.OutageNotice = form.Text(r.PostFormValue(desk.FieldOutageNotice))
+	}
+	if r.PostForm.Has(desk.FieldPartnerURL) {
+		dept.PartnerLabel = r.PostFormValue(desk.FieldPartnerLabel)
+		dept.PartnerURL = r.PostFormValue(desk.FieldPartnerURL)
+	}
 	if r.PostForm.Has("locations") {
 		dept.Locations = form.Lines(r.PostFormValue("locations"))
 	}

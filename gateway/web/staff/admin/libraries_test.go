@@ -83,7 +83,7 @@ func TestLeadsConfirmLibraryProfile(t *testing.T) {
 	}
 
 	nora := l.As("nora")
-	nora.Get(path).AssertContains(t, http.StatusOK, "Is it all still true?")
+	nora.Get(path).AssertContains(t, http.StatusOK, "Is it still up to date?")
 	nora.PostAndFollow("/libraries/north/confirm", "key", "k1").AssertContains(t, http.StatusOK, "The library profile is marked as up to date")
 	l.Read(func(r desk.Reader) error {
 		north, err := r.Library("north")

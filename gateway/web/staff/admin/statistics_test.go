@@ -62,7 +62,7 @@ func TestStatisticsOverTime(t *testing.T) {
 	l.OpenTicket("secret ticket", "nora@example.org")
 	v := l.As("vera")
 	v.Get("/figures").AssertContains(t, http.StatusOK,
-		"Questions per day", "Questions by weekday and hour", "Mon 7 Sep", "=1+1", "By READ score 1 not set", "Untagged 2 100%")
+		"Questions per day", "Questions by weekday and hour", "Mon 7 Sep", "=1+1", "READ score 1 not set", "Untagged 2 100%")
 	v.Get("/figures?from=2026-01-01&to=2026-12-31").AssertContains(t, http.StatusOK, "Questions per month", "September 2026")
 	v.Get("/figures?from=2025-01-01&to=2025-01-31").AssertContains(t, http.StatusOK, "No questions in this period")
 	v.Get("/figures?from=1900-01-01&to=2026-12-31").AssertContains(t, http.StatusOK, "10 years at most", "September 2026")

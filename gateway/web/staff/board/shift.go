@@ -70,7 +70,7 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 		data.OnDuty = b.readOnDuty(rd, who.Departments)
 
 		for _, id := range who.Departments {
-			if d := session.OrNil(rd.Department(id)); d != nil && !d.Archived && d.Notice != "" {
+			if d := session.OrNil(rd.Department(id)); d != nil && !d.Archived && (d.Notice != "" || d.OutageNotice != "") {
 				data.Notices = append(data.Notices, d)
 			}
 		}

@@ -36,7 +36,7 @@ func settingGroups() []settingGroup {
 			{"/setup", "Set-up", "Checklist for a new desk", admin, "setup start checklist install"},
 			{
 				"/departments", "Departments", "Opening hours, holidays, tags, custom fields and retention", lead,
-				"closed time zone notice queue answer response target sla overdue quote " +
+				"closed time zone notice outage partner service co-operative queue answer response target sla overdue quote " +
 					"read scale pre-chat questions topics locations routing fallback close answered tickets automatically",
 			},
 			{"/widget", "Widget", "Appearance, embed code and allowed websites", lead, "chat button colour color language embed logo invitation proactive inline libguides"},
@@ -52,7 +52,7 @@ func settingGroups() []settingGroup {
 			{"/urgent#contacts", "Calls for help", "Safeguarding contacts and the helpline for patrons", admin, "urgent emergency danger"},
 			{"/bans", "Bans", "Banned patrons and campus networks", lead, "block abuse"},
 			{"/erase", "Erase patron data", "Permanently delete a patron’s personal data", admin, "gdpr privacy delete export payment credit card mask barcode"},
-			{"/figures#per-person", "Per-person statistics", "Whether leads see figures for each staff member", admin, "reports"},
+			{"/figures#per-person", "Per-person statistics", "Whether leads see statistics for each staff member", admin, "reports"},
 			{"/audit", "Audit log", "Who has read or changed what", admin, "history"},
 		}},
 		{Name: "Content and imports", Places: []settingsLink{

@@ -45,6 +45,14 @@ export function unattended(m: ChatModel): boolean {
   return m.phase === "waiting" && m.unattended;
 }
 
+/** Reports whether the patron has waited in vain, so that the partner service is worth offering. */
+export function waitedInVain(m: ChatModel, c: Course): boolean {
+  if (c.lost || c.answeredByFAQ) return false;
+  if (c.left) return c.leftUnanswered;
+  if (m.phase === "waiting") return m.late || m.unattended;
+  return m.phase === "missed" || (m.phase === "ticketed" && !m.answered);
+}
+
 /** Reports whether the chat ended through inactivity. Other automatic endings cannot be reopened. */
 function timedOut(m: ChatModel): boolean {
   return m.phase === "closed" && m.endedSilent && m.writableUntil !== "";

@@ -21,7 +21,7 @@ import { MessageList } from "./messagelist";
 import { ChatModel, type Message, type Note } from "./model";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
-import { newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, wantsAddress } from "./sentences";
+import { newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
 import type { OtherTabs } from "./tabs";
 import { clockInSentence, type Key, setup, t } from "./texts";
 import { TranscriptForm } from "./transcriptform";
@@ -454,6 +454,7 @@ export class ChatView {
     this.contactForm.show(wanted);
     if (!over || c.lost || wanted) this.transcriptForm.clear(); // one field for an address at a time
     helpline.because("unanswered", !m.answered && (wanted || said.given !== ""));
+    document.getElementById("partner-unanswered")?.toggleAttribute("hidden", !waitedInVain(m, c));
     if (!over) this.rateable = undefined;
     this.ratingForm.show((phase === "closed" || phase === "left") && m.answered && this.asksForRating(), m.rated);
     this.actions.show({

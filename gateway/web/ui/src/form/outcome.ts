@@ -42,7 +42,7 @@ export async function send(form: HTMLFormElement): Promise<void> {
   setText(button, t("ask.sending"));
   const page = await readPage(form.action, new FormData(form), {}, true);
   button.removeAttribute("aria-disabled");
-  setText(button, t("form.send"));
+  setText(button, t("ask.send"));
 
   const outcome = page?.getElementById("outcome");
   if (page && outcome?.matches(".help-sent")) {

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package manage
+
+import (
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// normalizePartnerService trims the label and link. A link without a scheme gets https.
+func normalizePartnerService(d *desk.Department) {
+	d.PartnerLabel = wording.OneLine(d.PartnerLabel)
+	d.PartnerURL = strings.TrimSpace(d.PartnerURL)
+
+	if host, _, _ := strings.Cut(d.PartnerURL, "/"); strings.Contains(host, ".") {
+		d.PartnerURL = "https://" + d.PartnerURL
+	}
+}
+
+// checkPartnerAndOutageLevel rejects a partner service or outage notice that the desk cannot store yet.
+func checkPartnerAndOutageLevel(r desk.Reader, d *desk.Department) error {
+	const later = " available once the desk has been upgraded to feature level 8."
+	switch {
+	case (d.PartnerLabel != "" || d.PartnerURL != "") && !r.HasPartnerServices():
+		return invalid(desk.FieldPartnerURL, "Partner services are"+later)
+	case d.OutageNotice != "" && !r.HasOutageNotices():
+		return invalid(desk.FieldOutageNotice, "Outage notices are"+later)
+	}
+	return nil
+}
