@@ -114,7 +114,6 @@ func (t *thread) details(r desk.Reader) ([]detail, error) {
 func (l *detailList) addHeaders(e *desk.TicketEntry) {
 	l.add("From", e.Name, e.Email)
 	l.add("To", e.Recipients...)
-	l.add("Cc", e.Cc...)
 	for _, other := range e.Others {
 		l.add("Contact", other.Name, other.Email)
 	}

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/RoaringBitmap/roaring/v2"
@@ -265,7 +266,7 @@ func (s *searcher) hit(f scoredDoc) Hit {
 		Chat:  uint64(sg.cols.chats[f.doc]),
 		Score: f.score,
 		Title: excerpt(a, s.plan.highlights, d.title, len(d.title)),
-		Text:  excerpt(a, s.plan.highlights, d.text, excerptSize),
+		Text:  excerpt(a, s.plan.highlights, strings.ReplaceAll(d.text, fileSeparator, "\n"), excerptSize),
 
 		Role:    d.author.role,
 		By:      d.author.account,

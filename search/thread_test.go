@@ -3,6 +3,7 @@
 package search
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"testing"
@@ -179,6 +180,24 @@ func TestRatingsFollowPerPersonStatistics(t *testing.T) {
 
 	td.do(patron, &desk.RateChat{Chat: 1, Score: 4})
 	td.assertFound("lena", nil, "brusque")
+}
+
+func TestPartnersRatingIsNotSearchable(t *testing.T) {
+	td := newTestDesk(t)
+	if err := errors.Join(td.Consortium(), td.Connect("sam")); err != nil {
+		t.Fatal(err)
+	}
+	td.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffFiguresSetting, Value: desk.SettingOn}})
+
+	sam := desk.StaffActor("sam", "")
+	chat := td.do(patron, &desk.OpenChat{ID: "1", Department: "north", Question: "atlas", Node: "n0"}).Chat
+	td.do(sam, &desk.ClaimChat{Chat: chat})
+	td.do(sam, &desk.PostLine{Chat: chat, Text: "Upstairs."})
+	td.do(sam, &desk.CloseChat{Chat: chat, Force: true})
+	td.do(patron, &desk.RateChat{Chat: chat, Score: 2, Comment: "brusque"})
+
+	td.assertFound("nora", []uint64{chat}, "staff:sam")
+	td.assertFound("nora", nil, "rating:2", "brusque")
 }
 
 func TestPhoneNumberSpellings(t *testing.T) {

@@ -17,6 +17,8 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/keyring"
+	"refdesk/cmd/internal/node/mailadapter"
+	"refdesk/search/extract"
 )
 
 // Until it is carried away an archive lies where the node's next start takes it, and nothing is
@@ -72,4 +74,12 @@ func TestExportOfAPerson(t *testing.T) {
 			t.Errorf("it left %v, %v", left, err)
 		}
 	})
+}
+
+// IndexAttachmentsInProcess is like indexAttachments, for a binary that cannot be the child process.
+func (n *Node) IndexAttachmentsInProcess() {
+	text := func(_ context.Context, name, mediaType string, file []byte) (string, error) {
+		return extract.Text(name, mediaType, file)
+	}
+	n.search.Follower.ReadFiles(&mailadapter.Originals{Blobs: n.store.Files}, text)
 }

@@ -49,6 +49,8 @@ type agingDesk struct {
 	scenario string // the running one, for failure messages
 	markers  []marker
 	covered  map[string]bool // record fields that have held a marker
+
+	indexesFiles bool // from the next start
 }
 
 func newAgingDesk(t *testing.T, settings ...string) *agingDesk {
@@ -129,6 +131,9 @@ func (d *agingDesk) start() {
 	log := slog.New(slog.NewTextHandler(d.t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 	n, err := node.OpenAhead(d.cfg, d.ahead, log)
 	d.must(err)
+	if d.indexesFiles {
+		n.IndexAttachmentsInProcess()
+	}
 
 	ctx, cancel := context.WithCancel(d.t.Context())
 	ended := make(chan error, 1)

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
@@ -37,7 +38,7 @@ func TestSearchFindsWhatPagesShow(t *testing.T) {
 		t.Helper()
 		for _, u := range []*searchUser{lead, operator, archivist} {
 			if err := testenv.Poll(u.compareSearchWithPages); err != nil { // files are indexed in the background
-				t.Fatalf("%s, as %s:\n%v", step, u.account, err)
+				t.Errorf("%s, as %s:\n%v", step, u.account, err)
 			}
 		}
 	}
@@ -52,6 +53,8 @@ func TestSearchFindsWhatPagesShow(t *testing.T) {
 	mailer.sendEmail()
 	mailer.answerTicket()
 	mailer.forwardEverything()
+	d.indexesFiles = true
+	d.advance(5 * time.Minute) // past the undo period
 	d.waitForDelivery()
 	mailer.receiveForwardReplies()
 	mailer.sendEmail()
@@ -124,18 +127,27 @@ func (u *searchUser) pages() map[string]string {
 			pages[fmt.Sprint("/chats/", chat.Number)] = ""
 		}
 		for _, ticket := range r.Tickets(desk.TicketFilter{}) {
-			pages[fmt.Sprint("/tickets/", ticket.Number)] = ""
+			for _, part := range r.ThreadTickets(ticket) { // a merged subject is not shown, but must be found
+				pages[fmt.Sprint("/tickets/", ticket.Number)] += part.Subject
+			}
 		}
 		return nil
 	}))
 
 	for path := range pages {
-		pages[path] = strings.ToLower(u.page(path, nil))
+		body := u.page(path, nil)
+		for _, link := range forwardReplyLink.FindAllStringSubmatch(body, -1) { // it lists the forward's Cc
+			body += u.page(html.UnescapeString(link[1]), nil)
+		}
+		pages[path] = strings.ToLower(pages[path] + body)
 	}
 	return pages
 }
 
-var hitLink = regexp.MustCompile(`<a href="(/(?:chats|tickets)/\d+)"`)
+var (
+	forwardReplyLink = regexp.MustCompile(`href="(/tickets/\d+\?side=\d+)`)
+	hitLink          = regexp.MustCompile(`<a href="(/(?:chats|tickets)/\d+)"`)
+)
 
 func (u *searchUser) compareSearchWithPages() (err error) {
 	pages := u.pages()
