@@ -77,6 +77,9 @@ func (t *thread) details(r desk.Reader) ([]detail, error) {
 	for _, part := range t.parts {
 		l.add(fmt.Sprintf("Merged ticket #%d", part.Number), part.Subject, part.Name, part.Address())
 		l.add("Cc", slices.Concat(part.Cc, part.Listed)...)
+		for _, other := range part.Others { // they stay if their email is split off
+			l.add("Contact", other.Email)
+		}
 	}
 	for _, forward := range t.forwards {
 		l.add("Forwarded to", slices.Concat([]string{forward.Name}, forward.Recipients(), forward.Listed)...)

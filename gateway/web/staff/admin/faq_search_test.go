@@ -72,7 +72,7 @@ func TestAlternativePhrasings(t *testing.T) {
 	v := l.As("lena")
 	v.Get("/faq-suggestions").AssertContains(t, http.StatusOK, "When staff answer with an FAQ, the patron’s question appears here")
 	v.Get("/faqs/renew").AssertContains(t, http.StatusOK, "Questions that staff answer with this FAQ appear here")
-	chat := l.OpenChat("p1", "Mia Lindqvist", "Hello! Mia here. May I have the book for another month?")
+	chat := l.OpenChat("p1", "Mia Lindqvist", "May I have the book for another month? Thanks, Mia")
 	l.Do("", &desk.ProposeWording{Slug: "renew", Number: chat, Entry: 1})
 	for range 3 {
 		l.Do("", &desk.CountFAQMiss{Query: "keep it longer"})
@@ -165,7 +165,7 @@ func TestBrowserFAQPages(t *testing.T) {
 	v.Do("", &desk.CountFAQMiss{Query: "can i keep it longer"})
 	v.Do("", &desk.ProposeWording{
 		Slug:   "renew",
-		Number: v.OpenChat("p1", "Mia Lindqvist", "Hello! Mia here. May I have the book for another month?"),
+		Number: v.OpenChat("p1", "Mia Lindqvist", "May I have the book for another month? Thanks, Mia"),
 		Entry:  1,
 	})
 
