@@ -17,3 +17,11 @@ func (f Frame) LangOf(text string) string {
 	}
 	return tag
 }
+
+// foreignLanguage is like Frame.LangOf for a message on the staff pages, which are in English.
+func foreignLanguage(text string) string {
+	if tag := locale.Detect(text); tag != locale.Base {
+		return tag
+	}
+	return ""
+}

@@ -12,7 +12,10 @@ const staffDir = "templates/staff"
 
 // staffLayout parses the staff layout and the shared partials (*.part.html).
 func (p *Pages) staffLayout() (*template.Template, error) {
-	funcs := template.FuncMap{"asset": p.asset, "dict": dict, "invalid": invalid, "icon": icon, "avatar": avatar}
+	funcs := template.FuncMap{
+		"asset": p.asset, "dict": dict, "invalid": invalid, "icon": icon, "avatar": avatar,
+		"foreignLanguage": foreignLanguage,
+	}
 	return template.New("").Funcs(funcs).ParseFS(files, staffDir+"/layout.html", staffDir+"/*.part.html")
 }
 

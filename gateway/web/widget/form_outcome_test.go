@@ -10,7 +10,9 @@ import (
 )
 
 // crossSiteDesk returns a URL of the desk that is on another site, not just another origin.
-func (w *website) crossSiteDesk() string { return strings.Replace(w.urls[0], "127.0.0.1", "localhost", 1) }
+func (w *website) crossSiteDesk() string {
+	return strings.Replace(w.urls[0], "127.0.0.1", "localhost", 1)
+}
 
 // focusOn returns an expression that is true if an element has the focus.
 func focusOn(selector string) string { return `document.activeElement.matches("` + selector + `")` }

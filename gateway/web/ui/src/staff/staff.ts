@@ -3,6 +3,7 @@
 // Conveniences of the staff's pages, which all work without scripts.
 
 import { readPage } from "../shared/page";
+import { announceResults } from "./announce";
 import { watchDropdowns } from "./dropdown";
 import { watchSections } from "./sections";
 import { watchMappings } from "./mapping";
@@ -13,6 +14,7 @@ import { addZonePicker } from "./zonepicker";
 
 document.querySelectorAll<HTMLInputElement>("input#zone").forEach(addZonePicker);
 document.querySelectorAll<HTMLElement>("[data-sections]").forEach(watchSections);
+announceResults();
 watchDropdowns();
 watchMappings();
 watchSelection();

@@ -69,17 +69,24 @@ export class LiveThread {
 
     this.notice.addEventListener("click", (): void => {
       this.reveal();
-      this.messages.focus();
+      this.messages.focus({ preventScroll: true });
     });
-    this.messages.addEventListener("scroll", (): void => {
-      if (this.firstUnseen && this.atEnd()) this.caughtUp();
-    });
+    for (const scroller of [this.messages, document]) {
+      scroller.addEventListener("scroll", (): void => {
+        if (this.firstUnseen && this.atEnd()) this.caughtUp();
+      });
+    }
     this.expireUndo();
   }
 
-  /** The pane's direction is reversed, so scrollTop is 0 at the end and negative above it. */
+  /**
+   * The pane's direction is reversed, so scrollTop is 0 at the end and negative above it. In a short
+   * window the page scrolls instead.
+   */
   private atEnd(): boolean {
-    return this.messages.offsetHeight > 0 && this.messages.scrollTop > -nearEnd;
+    const { height, bottom } = this.messages.getBoundingClientRect();
+    const endInWindow = height > 0 && bottom > nearEnd && bottom < innerHeight + nearEnd;
+    return endInWindow && this.messages.scrollTop > -nearEnd;
   }
 
   private show(page: Document): boolean {
@@ -114,6 +121,7 @@ export class LiveThread {
   private reveal(): void {
     const top = this.firstUnseen?.getBoundingClientRect().top;
     if (top !== undefined) this.messages.scrollTop += top - this.messages.getBoundingClientRect().top;
+    this.firstUnseen?.scrollIntoView({ block: "nearest" });
     this.caughtUp();
   }
 
