@@ -3,6 +3,7 @@
 package staff_test
 
 import (
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -29,11 +30,13 @@ func TestShiftLinksNameTheirDay(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	daily := desk.Shift{Staff: "ana", Days: 127, Every: 1, From: 540, To: 780}
 	l.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{daily}})
-	l.As("ana").Get("/rota/reference").AssertContains(t, 200, `<span class="unseen">, Wednesday `)
+	l.As("ana").Get("/rota/reference").AssertContains(t, 200, ", Wednesday 9 September")
 }
 
 func TestTicketMessagesKeepTheirLanguage(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenTicket("Hola, ¿cómo puedo renovar un libro?", "mia@patron.example")
-	l.As("ana").Get(stafftest.TicketURL(n)).AssertContains(t, 200, `lang="es">`)
+	if page := l.As("ana").Get(stafftest.TicketURL(n)); !strings.Contains(page.Body, `lang="es">`) {
+		t.Error(`got a Spanish message without a language, want lang="es"`)
+	}
 }

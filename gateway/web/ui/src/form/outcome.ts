@@ -49,6 +49,7 @@ export async function send(form: HTMLFormElement): Promise<void> {
     document.title = page.title;
     $("outcome").remove();
     form.before(outcome);
+    getSelection()?.removeAllRanges(); // Orca reports a caret that disappears as a selection
     outcome.focus(); // before the focused button disappears
     form.hidden = true;
     form.reset(); // or the browser would restore the question for a shared computer's next user

@@ -2,9 +2,11 @@
 
 import { make } from "../shared/dom";
 
+const isWebKit: boolean = navigator.vendor.startsWith("Apple");
+
 /** Focuses an element and scrolls to it, also in the page around the frame. */
 export function reveal(element: HTMLElement): void {
-  if (window.parent !== window) scrollWithCaret(element);
+  if (isWebKit && window.parent !== window) scrollWithCaret(element);
   element.focus();
   element.scrollIntoView({ block: "center" }); // clear of a site's sticky header
 }
