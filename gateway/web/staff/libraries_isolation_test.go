@@ -283,7 +283,7 @@ func TestTenantIsolation(t *testing.T) {
 					}
 					if string(got) != want {
 						_, after, _ := strings.Cut(seen+everything, word)
-						t.Errorf("%s: %s, and the table says %s. After its word: %.200q", kind, got, want, after)
+						t.Errorf("access to %s = %s, want %s; text after its marker: %.200q", kind, got, want, after)
 					}
 				}
 			})

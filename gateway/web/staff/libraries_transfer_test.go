@@ -20,7 +20,7 @@ func lacks(t *testing.T, p stafftest.Page, words ...string) {
 	t.Helper()
 	for _, w := range words {
 		if strings.Contains(p.Body, w) {
-			t.Errorf("the page has %q", w)
+			t.Errorf("the page reveals %q", w)
 		}
 	}
 }
@@ -38,7 +38,7 @@ func TestATicketIsOfferedToPartners(t *testing.T) {
 	nora.Post("/tickets/new", "key", "k0", "department", "east", "subject", "Maps").AssertContains(t, http.StatusUnprocessableEntity, "a library that yours doesn")
 	lacks(t, c.As("sue").Get("/widget"), "North desk")
 	if p := nora.PostAndFollow(path+"/assign", "key", "k1", "to", "eve"); !strings.Contains(p.Text(), "t a partner") {
-		t.Errorf("a stranger gets the ticket: %s", p.Text())
+		t.Errorf("assigning to a non-partner was not refused: %s", p.Text())
 	}
 
 	nora.PostAndFollow(path+"/assign", "key", "k2", "department", "south").AssertContains(t, http.StatusOK, "Assigned to South desk")
@@ -109,7 +109,7 @@ func TestLibraryExport(t *testing.T) {
 		}
 		plan, err := d.Read(t.Context(), want.kind, &importer.File{Body: f, Import: desk.Import{Name: name, At: c.Store.Now()}})
 		if err != nil || len(plan.Rows) != want.rows || plan.Skipped > 0 {
-			t.Errorf("%s is read as %+v, %v", name, plan, err)
+			t.Errorf("reimporting %s: got %+v, %v; want every row", name, plan, err)
 		}
 	}
 
@@ -118,7 +118,7 @@ func TestLibraryExport(t *testing.T) {
 		t.Fatal(err)
 	}
 	if f, err := transcript.Read(tickets, transcript.Options{Zone: time.UTC, Now: c.Store.Now().Std()}); err != nil || f.Kind != desk.ImportedTickets {
-		t.Errorf("its tickets aren't read as tickets: %v", err)
+		t.Errorf("the exported tickets cannot be imported as tickets: %v", err)
 	}
 
 	rosa.Get("/libraries/north/remove").AssertContains(t, http.StatusOK, "stay private", "1 open ticket and 1 urgent chat", "directory of 1 person is removed")
@@ -142,7 +142,7 @@ func TestInheritedFAQsAreDrafts(t *testing.T) {
 	c.Read(func(rd desk.Reader) error {
 		faq, err := rd.FAQ("north-fees")
 		if err == nil && (faq.Library != "east" || faq.State != desk.FAQDraft) {
-			t.Errorf("it is %s, of %s", faq.State, faq.Library)
+			t.Errorf("the FAQ is %s in library %s, want a draft in east", faq.State, faq.Library)
 		}
 		return err
 	})

@@ -109,10 +109,10 @@ func TestHostileValuesAreInert(t *testing.T) {
 		pa := f(va, harmless)
 		pb := f(vb, hostile)
 		if pa.Status != pb.Status || pa.Status >= 500 {
-			t.Errorf("%s: %d and %d", name, pa.Status, pb.Status)
+			t.Errorf("%s: status = %d with plain values and %d with hostile ones, want equal and below 500", name, pa.Status, pb.Status)
 		}
 		if d := cmp.Diff(markup(pa.Body), markup(pb.Body)); d != "" {
-			t.Errorf("%s: other markup:\n%s", name, d)
+			t.Errorf("%s: hostile values changed the markup:\n%s", name, d)
 		}
 		if strings.Contains(pb.Body, "<script>alert") || strings.Contains(pb.Body, " style=") {
 			t.Errorf("%s: inline script or style", name)

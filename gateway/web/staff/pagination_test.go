@@ -161,7 +161,7 @@ func TestLongListsArePaginated(t *testing.T) {
 		}
 
 		if len(seen) < few {
-			t.Errorf("%s: all pages together have %d items", path, len(seen))
+			t.Errorf("%s: the pages list only %d items in total", path, len(seen))
 		}
 
 		for at := last; at != ""; at = rosa.Get(at).Previous() {
@@ -169,7 +169,7 @@ func TestLongListsArePaginated(t *testing.T) {
 		}
 
 		if pages != 0 {
-			t.Errorf("%s: the way back is %d pages shorter", path, pages)
+			t.Errorf("%s: paging backwards visits %d fewer pages than paging forwards", path, pages)
 		}
 	}
 
@@ -187,7 +187,7 @@ func TestLongListsArePaginated(t *testing.T) {
 			}
 
 			if n := read(at); n > most {
-				t.Errorf("%s: %d records are read, of the short list %d", at, n, reads[path])
+				t.Errorf("%s: read %d records, want about as many as for the short list (%d)", at, n, reads[path])
 			} else {
 				t.Logf("%s: %d records, of the short list %d", at, n, reads[path])
 			}

@@ -55,8 +55,8 @@ func requestRoute(f *stafftest.DepartmentData, v *stafftest.Visitor, rt staff.Ro
 	return v.Post(routePath(f, rt.Path), routeForm(f, rt.Path)...)
 }
 
-// state describes what can be changed about the department: its chats, its ticket and itself.
-func state(f *stafftest.DepartmentData) string {
+// departmentState serialises a department with its chats and tickets, to detect changes.
+func departmentState(f *stafftest.DepartmentData) string {
 	f.Library.T.Helper()
 	var out strings.Builder
 	f.Library.Read(func(rd desk.Reader) error {

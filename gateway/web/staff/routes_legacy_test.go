@@ -18,19 +18,19 @@ import (
 
 // legacyRights are the rows of the legacy routes for TestEachRouteForEachRole.
 var legacyRights = []pageRight{
-	{"POST /departments/clock", admins, nothing},
-	{"POST /devices/push/allow", admins, nothing},
-	{"POST /nodes/address", admins, nothing},
-	{"POST /second-step/rule", admins, nothing},
-	{"POST /staff-mail", admins, nothing},
-	{"POST /staff-xmpp", admins, nothing},
-	{"POST /widget/color", admins, nothing},
-	{"POST /widget/parameters", admins, nothing},
-	{"POST /import/faqs/undo", lead, nothing},
-	{"POST /import/people/undo", admins, nothing},
-	{"POST /replies/import", trainee, nothing},
-	{"POST /replies/import/undo", trainee, nothing},
-	{"POST /patrons", lead, nothing},
+	{route: "POST /departments/clock", least: admins, does: nothing},
+	{route: "POST /devices/push/allow", least: admins, does: nothing},
+	{route: "POST /nodes/address", least: admins, does: nothing},
+	{route: "POST /second-step/rule", least: admins, does: nothing},
+	{route: "POST /staff-mail", least: admins, does: nothing},
+	{route: "POST /staff-xmpp", least: admins, does: nothing},
+	{route: "POST /widget/color", least: admins, does: nothing},
+	{route: "POST /widget/parameters", least: admins, does: nothing},
+	{route: "POST /import/faqs/undo", least: lead, does: nothing},
+	{route: "POST /import/people/undo", least: admins, does: nothing},
+	{route: "POST /replies/import", least: trainee, does: nothing},
+	{route: "POST /replies/import/undo", least: trainee, does: nothing},
+	{route: "POST /patrons", least: lead, does: nothing},
 }
 
 func withXMPPDomain(_ *session.Config, d *staff.Deps) { d.Admin.Connect.Library = "library.example" }
@@ -58,23 +58,47 @@ func TestLegacySettingRoutes(t *testing.T) {
 		status        int
 		setting, want string
 	}{
-		{"/departments/clock", "deadline 90", saved, desk.DeadlineSetting, "1m30s"},
-		{"/departments/clock", "deadline 5", invalid, desk.DeadlineSetting, "1m30s"},
-		{"/departments/clock", "deadline 0", saved, desk.DeadlineSetting, ""},
-		{"/devices/push/allow", "on 1", saved, desk.PushSetting, "on"},
-		{"/devices/push/allow", "", saved, desk.PushSetting, ""},
-		{"/nodes/address", "address https://ask.example", saved, desk.AddressSetting, "https://ask.example"},
-		{"/nodes/address", "address https://staff.desk.example", invalid, desk.AddressSetting, "https://ask.example"},
-		{"/nodes/address", "", saved, desk.AddressSetting, ""},
-		{"/staff-mail", "on 1", saved, desk.StaffMailSetting, "on"},
-		{"/staff-mail", "", saved, desk.StaffMailSetting, ""},
-		{"/staff-xmpp", "same 1", saved, desk.StaffDomainSetting, "library.example"},
-		{"/staff-xmpp", "", saved, desk.StaffDomainSetting, ""},
-		{"/widget/color", "color #7A1F3D", saved, desk.ColorSetting, "#7a1f3d"},
-		{"/widget/color", "color #7A1F3D own 1", saved, desk.ColorSetting, ""},
-		{"/widget/parameters", "parameters docid,vid", saved, desk.ParametersSetting, "docid vid"},
-		{"/second-step/rule", "idle 30", saved, desk.IdleDaysSetting, "30"},
-		{"/second-step/rule", "rule admins", saved, desk.SecondFactorSetting, desk.FactorOfAdmins},
+		{path: "/departments/clock", fields: "deadline 90", status: saved, setting: desk.DeadlineSetting, want: "1m30s"},
+		{path: "/departments/clock", fields: "deadline 5", status: invalid, setting: desk.DeadlineSetting, want: "1m30s"},
+		{path: "/departments/clock", fields: "deadline 0", status: saved, setting: desk.DeadlineSetting, want: ""},
+		{path: "/devices/push/allow", fields: "on 1", status: saved, setting: desk.PushSetting, want: "on"},
+		{path: "/devices/push/allow", status: saved, setting: desk.PushSetting, want: ""},
+		{
+			path:    "/nodes/address",
+			fields:  "address https://ask.example",
+			status:  saved,
+			setting: desk.AddressSetting,
+			want:    "https://ask.example",
+		},
+		{
+			path:    "/nodes/address",
+			fields:  "address https://staff.desk.example",
+			status:  invalid,
+			setting: desk.AddressSetting,
+			want:    "https://ask.example",
+		},
+		{path: "/nodes/address", status: saved, setting: desk.AddressSetting, want: ""},
+		{path: "/staff-mail", fields: "on 1", status: saved, setting: desk.StaffMailSetting, want: "on"},
+		{path: "/staff-mail", status: saved, setting: desk.StaffMailSetting, want: ""},
+		{path: "/staff-xmpp", fields: "same 1", status: saved, setting: desk.StaffDomainSetting, want: "library.example"},
+		{path: "/staff-xmpp", status: saved, setting: desk.StaffDomainSetting, want: ""},
+		{path: "/widget/color", fields: "color #7A1F3D", status: saved, setting: desk.ColorSetting, want: "#7a1f3d"},
+		{path: "/widget/color", fields: "color #7A1F3D own 1", status: saved, setting: desk.ColorSetting, want: ""},
+		{
+			path:    "/widget/parameters",
+			fields:  "parameters docid,vid",
+			status:  saved,
+			setting: desk.ParametersSetting,
+			want:    "docid vid",
+		},
+		{path: "/second-step/rule", fields: "idle 30", status: saved, setting: desk.IdleDaysSetting, want: "30"},
+		{
+			path:    "/second-step/rule",
+			fields:  "rule admins",
+			status:  saved,
+			setting: desk.SecondFactorSetting,
+			want:    desk.FactorOfAdmins,
+		},
 	} {
 		if got := rosa.Post(step.path, strings.Fields(step.fields)...).Status; got != step.status {
 			t.Errorf("POST %s with %q: got status %d, want %d", step.path, step.fields, got, step.status)
@@ -85,8 +109,8 @@ func TestLegacySettingRoutes(t *testing.T) {
 
 func TestLegacySettingRoutesRequireReauthentication(t *testing.T) {
 	for _, tc := range []struct{ path, field, setting, value string }{
-		{"/staff-xmpp", "same", desk.StaffDomainSetting, "library.example"},
-		{"/second-step/rule", "rule", desk.SecondFactorSetting, desk.FactorOfAdmins},
+		{path: "/staff-xmpp", field: "same", setting: desk.StaffDomainSetting, value: "library.example"},
+		{path: "/second-step/rule", field: "rule", setting: desk.SecondFactorSetting, value: desk.FactorOfAdmins},
 	} {
 		l := stafftest.NewLibrary(t, withXMPPDomain)
 		rosa := l.As("rosa")

@@ -309,7 +309,7 @@ func TestEachRouteForEachRole(t *testing.T) {
 		name := rt.Method + " " + rt.Path
 		i := slices.IndexFunc(rights, func(r pageRight) bool { return r.route == name })
 		if i < 0 {
-			t.Errorf("%s is not in the test's table", name)
+			t.Errorf("route %s is missing from pageRights", name)
 			continue
 		}
 
@@ -318,14 +318,14 @@ func TestEachRouteForEachRole(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if got := tryRoute(t, rt, right, "reference", viewer); got != right.does {
-				t.Errorf("in one's own department it %s; the table says that it %s", got, right.does)
+				t.Errorf("in the user's own department, the route %s; want: %s", got, right.does)
 			}
 			tryRoute(t, rt, right, "digital", admins)
 		})
 	}
 
 	for _, r := range rights {
-		t.Errorf("%s is not a page", r.route)
+		t.Errorf("pageRights lists the unknown route %s", r.route)
 	}
 }
 
@@ -342,12 +342,12 @@ func tryRoute(t *testing.T, rt staff.Route, right pageRight, department string, 
 			v = l.As(stafftest.AccountsByRole()[role])
 		}
 
-		before := state(d)
+		before := departmentState(d)
 		p := requestRoute(d, v, rt)
 		got := nothing
 		if strings.Contains(strings.ToLower(p.Body), d.Word) {
 			got = reads
-		} else if state(d) != before {
+		} else if departmentState(d) != before {
 			got = changes
 		}
 
@@ -355,15 +355,15 @@ func tryRoute(t *testing.T, rt staff.Route, right pageRight, department string, 
 		signsOut := rt.Method == http.MethodPost && strings.HasPrefix(rt.Path, "/sign-out")
 		switch {
 		case role == session.Anybody && right.least > role && !signIn:
-			t.Errorf("signed out: %d %s", p.Status, p.Text())
+			t.Errorf("signed out: got %d %s, want a redirect to sign in", p.Status, p.Text())
 		case role != session.Anybody && right.least > role:
 			p.AssertContains(t, http.StatusForbidden, "Your role does not allow this")
 		case right.least <= role && (signIn != signsOut || p.Status >= http.StatusInternalServerError || (p.Status == http.StatusForbidden && role >= serves)):
-			t.Errorf("refused to a %s: %d %s %s", role, p.Status, p.Location(), p.Text())
+			t.Errorf("role %s was refused: %d %s %s", role, p.Status, p.Location(), p.Text())
 		}
 
 		if got != nothing && (role < right.least || role < serves) {
-			t.Errorf("for a %q of another department or without the right, it %s %s", role, got, department)
+			t.Errorf("for role %q without permission, the route %s (department %s)", role, got, department)
 		}
 		if got != nothing {
 			does = got
@@ -401,9 +401,9 @@ func TestReadsAreAudited(t *testing.T) {
 
 		switch known := slices.Contains(listed, name); {
 		case shows && !noted && !known:
-			t.Errorf("%s shows what patrons wrote, and the audit log doesn't say to whom", name)
+			t.Errorf("%s shows patron data without an audit entry", name)
 		case known && (noted || !shows):
-			t.Errorf("%s needs no reason: it shows %v, noted %v", name, shows, noted)
+			t.Errorf("%s needs no exemption: shows patron data = %v, audited = %v", name, shows, noted)
 		}
 	}
 }

@@ -111,7 +111,7 @@ func workShift(h *stafftest.User) {
 	// support from a colleague.
 	mia := v.OpenChat("p1", "Mia", "How do I renew a book?")
 	h.WaitFor(`$("#ring").textContent.includes("Mia")`)
-	h.EndTask("take and answer a chat", func() {
+	h.Task("take and answer a chat", func() {
 		h.Activate("[accesskey=t]")
 		h.WaitFor(`document.activeElement === $("#pane-text")`)
 		h.Write("#pane-text", "Good morning, Mia.")
@@ -129,7 +129,7 @@ func workShift(h *stafftest.User) {
 	h.WaitFor(`$("#pane-files li") && document.activeElement === $("#pane-text")`)
 	sendLine(h)
 	h.WaitFor(`$("#pane-lines .mine a.file")`)
-	h.EndTask("answer with an FAQ", func() {
+	h.Task("answer with an FAQ", func() {
 		h.Activate("#hand-list button")
 		sendLine(h)
 	})
@@ -137,13 +137,13 @@ func workShift(h *stafftest.User) {
 	h.Write("dialog[open] input", "Can you take one more?")
 	h.Activate("dialog[open] .main")
 	h.WaitFor(`!$("dialog[open]")`)
-	h.EndTask("close with a tag", func() {
+	h.Task("close with a tag", func() {
 		runCommand(h, "close", "c")
 		pickTag(h, "ren", "renewals")
 		h.WaitFor(`$("#pane-facts").textContent.includes("closed")`)
 	})
 	if c := v.Chat(mia); c.State != desk.Closed || len(c.Tags) != 1 || c.Email != "mia@patron.example" {
-		t.Errorf("the first chat: %s %v %s", c.State, c.Tags, c.Email)
+		t.Errorf("first chat = %s, %v, %s; want closed, one tag and Mia's email address", c.State, c.Tags, c.Email)
 	}
 
 	// A ticket of what can't be answered at once: the patron gives an address first. Then the chat
@@ -158,7 +158,7 @@ func workShift(h *stafftest.User) {
 	h.Write("#patron-email", "jo@patron.example")
 	h.Activate("#patron-save")
 	h.WaitFor(`$("#patron-said").textContent === "Saved."`)
-	h.EndTask("ticket with an answer", func() {
+	h.Task("ticket with an answer", func() {
 		runCommand(h, "ticket", "k")
 		h.WaitFor(`[...$("dialog[open]").querySelectorAll("input")].map((e) => e.value).join() === "jo@patron.example,Have you a map of 1921?"`) // the desk knows it
 		h.Write("dialog[open] textarea", "We have found it: it is in the map room.")
@@ -172,12 +172,12 @@ func workShift(h *stafftest.User) {
 	pickTag(h, "printi", "printing")
 	h.WaitFor(`$("#pane-facts").textContent.includes("closed")`)
 	if c := v.Chat(jo); c.State != desk.Closed || len(c.Tags) != 1 {
-		t.Errorf("the second chat: %s %v", c.State, c.Tags)
+		t.Errorf("second chat = %s, %v; want closed and one tag", c.State, c.Tags)
 	}
 
 	// Assigning the ticket to a colleague.
 	h.Activate("#pane-back") // hiding the chat makes room for the ticket's side panel
-	h.EndTask("assign a ticket", func() {
+	h.Task("assign a ticket", func() {
 		h.Activate("#value-with summary")
 		h.Activate(`#value-with [value=ben]`)
 	})

@@ -23,21 +23,21 @@ type frameRight struct {
 // frameRights has each type of frame. Everybody from a trainee on may send them all; in a foreign
 // department no frame reads or changes anything for anybody but an admin.
 var frameRights = []frameRight{
-	{"decline", stafftest.Object{}, nothing}, // it rings on for the others
-	{"drop", stafftest.Object{}, nothing},
-	{"duty", stafftest.Object{"on": true}, nothing},
-	{"form", stafftest.Object{"command": "claim"}, nothing},
-	{"got", stafftest.Object{"seq": 1 << 40}, nothing},
-	{"moved", stafftest.Object{"seq": 1}, nothing},
-	{"open", stafftest.Object{}, reads},
-	{"ping", stafftest.Object{}, nothing},
-	{"run", stafftest.Object{"command": "claim", "values": stafftest.Object{}}, changes},
-	{"say", stafftest.Object{"text": "Hello"}, nothing}, // it isn't theirs yet
-	{"show", stafftest.Object{"show": "online"}, nothing},
-	{"shut", stafftest.Object{}, nothing},
-	{"tell", stafftest.Object{"to": "ben", "text": "Lunch?"}, nothing},
-	{"typing", stafftest.Object{"on": true}, nothing},
-	{"used", stafftest.Object{"text": "hours"}, nothing},
+	{frame: "decline", with: stafftest.Object{}, does: nothing}, // it rings on for the others
+	{frame: "drop", with: stafftest.Object{}, does: nothing},
+	{frame: "duty", with: stafftest.Object{"on": true}, does: nothing},
+	{frame: "form", with: stafftest.Object{"command": "claim"}, does: nothing},
+	{frame: "got", with: stafftest.Object{"seq": 1 << 40}, does: nothing},
+	{frame: "moved", with: stafftest.Object{"seq": 1}, does: nothing},
+	{frame: "open", with: stafftest.Object{}, does: reads},
+	{frame: "ping", with: stafftest.Object{}, does: nothing},
+	{frame: "run", with: stafftest.Object{"command": "claim", "values": stafftest.Object{}}, does: changes},
+	{frame: "say", with: stafftest.Object{"text": "Hello"}, does: nothing}, // it isn't theirs yet
+	{frame: "show", with: stafftest.Object{"show": "online"}, does: nothing},
+	{frame: "shut", with: stafftest.Object{}, does: nothing},
+	{frame: "tell", with: stafftest.Object{"to": "ben", "text": "Lunch?"}, does: nothing},
+	{frame: "typing", with: stafftest.Object{"on": true}, does: nothing},
+	{frame: "used", with: stafftest.Object{"text": "hours"}, does: nothing},
 }
 
 // Every socket frame type is checked for every role, on chats inside and outside the user's
@@ -47,7 +47,7 @@ func TestEachFrameForEachRole(t *testing.T) {
 	for _, kind := range board.FrameTypes() {
 		i := slices.IndexFunc(rights, func(r frameRight) bool { return r.frame == kind })
 		if i < 0 {
-			t.Errorf("the frame %s is not in the test's table", kind)
+			t.Errorf("frame %s is missing from frameRights", kind)
 			continue
 		}
 
@@ -67,7 +67,7 @@ func TestEachFrameForEachRole(t *testing.T) {
 	}
 
 	for _, r := range rights {
-		t.Errorf("there is no frame %s", r.frame)
+		t.Errorf("frameRights lists the unknown frame %s", r.frame)
 	}
 }
 
@@ -80,7 +80,7 @@ func tryFrame(t *testing.T, right frameRight, role desk.Role, department string)
 	b.Send(stafftest.Object{"type": "ping"})
 	b.WaitFor("pong")
 	b.Past = nil
-	before := state(d)
+	before := departmentState(d)
 	f := stafftest.Object{"type": right.frame, "id": "frame-0001", "chat": d.Waiting}
 	for k, x := range right.with {
 		f[k] = x
@@ -107,7 +107,7 @@ func tryFrame(t *testing.T, right frameRight, role desk.Role, department string)
 		}
 	}
 
-	if state(d) != before {
+	if departmentState(d) != before {
 		return changes
 	}
 	return nothing

@@ -70,7 +70,7 @@ func TestInvitation(t *testing.T) {
 	l.Visit().Get(link).AssertContains(t, http.StatusNotFound, "This link was used")
 	l.Visit().Post(link, "password", "nine loud reading rooms", "again", "nine loud reading rooms").AssertContains(t, http.StatusNotFound, "This link was used")
 	if p := l.Visit().Post("/sign-in", "username", "nia", "password", "eight loud reading rooms"); p.Status != http.StatusSeeOther {
-		t.Errorf("signing in with the new password: %d", p.Status)
+		t.Errorf("sign-in with the new password: status = %d, want 303", p.Status)
 	}
 }
 
@@ -105,10 +105,10 @@ func TestInvalidOneTimeLinks(t *testing.T) {
 	p := l.Visit().Get(path(third))
 	p.AssertContains(t, http.StatusNotFound, "doesn't work")
 	if strings.Contains(p.Text(), "Ana") {
-		t.Error("it says whose it was")
+		t.Error("the page for an invalid link reveals the account's name")
 	}
 	if _, err := l.Invite(desk.StaffActor("lena", "s"), "ben", desk.LinkInvite); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
-		t.Errorf("an invitation by a lead: %v", err)
+		t.Errorf("invitation by a lead: error = %v, want NotAllowed", err)
 	}
 }
 
@@ -175,7 +175,7 @@ func TestInvitationWhenMailIsStalled(t *testing.T) {
 	p = v.Post("/people/rosa/invite", "kind", "reset")
 	p.AssertContains(t, http.StatusOK, "is waiting to be emailed to rosa@library.example", "the mail server refuses the password")
 	if len(l.Mails) != 1 || linkIn(t, l.Mails[0].Text) != linkIn(t, p.Text()) {
-		t.Errorf("the mail that waits has another link: %+v", l.Mails)
+		t.Errorf("queued emails = %+v, want one with the link shown on the page", l.Mails)
 	}
 	l.Visit().Get("/forgot").AssertContains(t, http.StatusOK, "currently delayed", "Send me a link")
 	l.Visit().PostAndFollow("/forgot", "username", "nobody").AssertContains(t, http.StatusOK, "If there is such an account", "currently delayed")
@@ -204,7 +204,7 @@ func TestPasswordReset(t *testing.T) {
 	v.PostAndFollow(link, "password", "eight loud reading rooms", "again", "eight loud reading rooms")
 	v.Get("/devices").AssertContains(t, http.StatusOK, "Rosa Diaz")
 	if p := old.Get("/devices"); p.Status != http.StatusSeeOther {
-		t.Error("a browser that was signed in before still is")
+		t.Error("an earlier session survived the password reset")
 	}
 
 	for range 20 {
@@ -213,7 +213,7 @@ func TestPasswordReset(t *testing.T) {
 			return
 		}
 	}
-	t.Error("one network may ask without end")
+	t.Error("reset requests from one network are not rate-limited")
 }
 
 func TestDevices(t *testing.T) {
@@ -225,11 +225,11 @@ func TestDevices(t *testing.T) {
 	p.AssertContains(t, http.StatusOK, "shown only once", "ana@desk.example", "xmpp.desk.example", "5222", "5223", "desk@chat.desk.example", "Advanced Settings")
 	secret := form.FindString(p.Text())
 	if !l.CanAuthenticate("ana", secret) {
-		t.Fatalf("%q does not sign in", secret)
+		t.Fatalf("device password %q was rejected", secret)
 	}
 
 	if p := v.Get("/devices"); form.MatchString(p.Text()) || !strings.Contains(p.Text(), "Gajim at home") {
-		t.Error("the list shows the password, or not the device")
+		t.Error("the list shows the password or omits the device")
 	}
 
 	v.Post("/devices", "client", "dino", "name", "Gajim at home").AssertContains(t, http.StatusUnprocessableEntity, "already")
@@ -237,13 +237,13 @@ func TestDevices(t *testing.T) {
 	v.Post("/devices", "client", "dino").AssertContains(t, http.StatusOK, "Password for Dino")
 	l.As("ben").PostAndFollow("/devices/revoke", "name", "Gajim at home")
 	if !l.CanAuthenticate("ana", secret) {
-		t.Error("ben took ana's password back")
+		t.Error("Ben revoked Ana's device password")
 	}
 
 	v.PostAndFollow("/devices/revoke", "name", "Gajim at home").AssertContains(t, http.StatusOK, "no longer works")
 	v.PostAndFollow("/devices/revoke", "name", "Gajim at home")
 	if l.CanAuthenticate("ana", secret) {
-		t.Error("a password that was taken back signs in")
+		t.Error("a revoked device password is still accepted")
 	}
 }
 
@@ -261,7 +261,7 @@ func TestPassword(t *testing.T) {
 	}
 
 	if p := l.Visit().Post("/sign-in", "username", "ana", "password", next); p.Status != http.StatusSeeOther {
-		t.Errorf("the new password: %d", p.Status)
+		t.Errorf("sign-in with the new password: status = %d, want 303", p.Status)
 	}
 
 	third := l.As("ana")
@@ -271,7 +271,7 @@ func TestPassword(t *testing.T) {
 	after := v.PostAndFollow("/sessions/end", "id", before.Value("id"))
 	after.AssertContains(t, http.StatusOK, "That browser is signed out")
 	if others(after) != others(before)-1 {
-		t.Errorf("of %d other browsers %d are left", others(before), others(after))
+		t.Errorf("other sessions went from %d to %d, want one fewer", others(before), others(after))
 	}
 
 	v.PostAndFollow("/sessions/end").AssertContains(t, http.StatusOK, "your only active session")
@@ -298,7 +298,7 @@ func TestOldSessionNeedsReauthentication(t *testing.T) {
 	const next = "eight loud reading rooms"
 	v.PostAndFollow("/password", "old", stafftest.Password, "password", next, "again", next, "devices", "all").AssertContains(t, http.StatusOK, "all XMPP clients were signed out", "No XMPP clients yet")
 	if l.CanAuthenticate("ana", secret) {
-		t.Error("a chat program still signs in")
+		t.Error("the old device password is still accepted")
 	}
 }
 

@@ -27,7 +27,7 @@ func TestEachClientHasSettings(t *testing.T) {
 		s2 := s
 		s2.Host, s2.TLS = "", 0
 		if strings.Contains(strings.Join(c.Steps(s2), "\n"), "127.0.0.1") {
-			t.Errorf("%s keeps a host", c.ID)
+			t.Errorf("the instructions for %s still name the host", c.ID)
 		}
 	}
 
@@ -38,7 +38,7 @@ func TestEachClientHasSettings(t *testing.T) {
 	}
 
 	if xmppClientByID("<script>").ID != "other" {
-		t.Error("an unknown client")
+		t.Error("an unknown client ID does not fall back to the generic client")
 	}
 }
 

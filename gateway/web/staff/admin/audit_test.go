@@ -33,7 +33,7 @@ func TestAuditLog(t *testing.T) {
 	rosa.Get("/audit?by=rosa").AssertContains(t, http.StatusOK, "changed ben’s account", "role: from operator to lead", "downloaded the statistics")
 	for path, want := range map[string]bool{"/audit": false, "/audit?what=all": true, "/audit?what=sign-in": true} {
 		if strings.Contains(rosa.Get(path).Text(), "rosa signed in") != want {
-			t.Errorf("%s shows sign-ins: %t", path, !want)
+			t.Errorf("%s shows sign-ins = %t, want %t", path, !want, want)
 		}
 	}
 
@@ -44,7 +44,7 @@ func TestAuditLog(t *testing.T) {
 	rosa.Get("/audit?of=2").AssertContains(t, http.StatusOK, "No entries match")
 	rosa.Get("/audit?by=nobody").AssertContains(t, http.StatusOK, "No entries match")
 	if p := rosa.Get("/audit.csv?what=exported"); p.Status != http.StatusOK || !strings.Contains(p.Body, ",rosa,exported,audit log,0,0,") {
-		t.Errorf("the file: %d %s", p.Status, p.Body)
+		t.Errorf("audit export = %d %s, want 200 and an entry for the export itself", p.Status, p.Body)
 	}
 	l.As("lena").Get("/audit").AssertContains(t, http.StatusForbidden)
 }
@@ -72,7 +72,7 @@ func TestBoardReadsAreAudited(t *testing.T) {
 		return f["chat"] == float64(waits) && f["head"].(stafftest.Object)["state"] == "claimed"
 	})
 	if n := d.AuditCount("lena"); n != 1 {
-		t.Errorf("%d entries before she has read anything of ben's", n)
+		t.Errorf("got %d audit entries before Lena read Ben's chat, want 1", n)
 	}
 	lena.Send(stafftest.Object{"type": "open", "chat": waits})
 	v.Eventually("looking again is noted", func() bool { return d.AuditCount("lena") == 2 })

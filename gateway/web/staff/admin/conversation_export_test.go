@@ -40,7 +40,7 @@ func TestConversationExport(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(rows) != 3 || rows[1][0] != rows[2][0] || rows[1][7] != "'=Mia" || rows[2][7] != "" {
-		t.Fatalf("%d rows: %.300q", len(rows), rows)
+		t.Fatalf("got %d rows: %.300q; want a header and two rows of one chat, with the name escaped", len(rows), rows)
 	}
 	said := rows[1][16] + rows[2][16]
 	for _, want := range []string{"=Mia: Do you lend\n    telescopes?\n", "ana: We do!\n"} {
@@ -62,10 +62,10 @@ func TestConversationExport(t *testing.T) {
 	}
 	if len(tickets) != 1 || tickets[0].Number != ticket || tickets[0].Email != "nora@example.org" || len(tickets[0].Messages) == 0 ||
 		tickets[0].Messages[0].From != "patron" || tickets[0].Messages[0].Text != "Late fee" {
-		t.Errorf("tickets: %+v", tickets)
+		t.Errorf("exported tickets = %+v, want one that starts with the patron's question", tickets)
 	}
 	if p := v.Get("/tickets.json?from=2020-01-01&to=2020-01-31"); p.Status != http.StatusOK || p.Body != "[]\n" {
-		t.Errorf("of an empty month: %d %q", p.Status, p.Body)
+		t.Errorf("export of an empty month = %d %q, want 200 and an empty array", p.Status, p.Body)
 	}
 	l.As("rosa").Get("/audit?what=exported").AssertContains(t, http.StatusOK, "lena", "downloaded the chats", "downloaded the tickets")
 }
@@ -93,7 +93,7 @@ func TestConversationExportSpansBatches(t *testing.T) {
 
 	for i, x := range tickets[1:] {
 		if x.Number <= tickets[i].Number {
-			t.Fatalf("ticket %d stands after %d", x.Number, tickets[i].Number)
+			t.Fatalf("ticket %d follows ticket %d, want ascending order", x.Number, tickets[i].Number)
 		}
 	}
 }
@@ -128,7 +128,7 @@ func TestExportOmitsNoStoreChats(t *testing.T) {
 		t.Helper()
 		for _, path := range []string{"/chats.csv", "/chats.json"} {
 			if p := lena.Get(path); !strings.Contains(p.Body, "atlas") || strings.Contains(p.Body, "private") {
-				t.Errorf("%s, %s has %s", when, path, p.Body)
+				t.Errorf("%s: %s = %s, want only the stored chat", when, path, p.Body)
 			}
 		}
 
@@ -141,7 +141,7 @@ func TestExportOmitsNoStoreChats(t *testing.T) {
 			chat.Verified = true
 			past, err := console.ReadPast(rd, chat)
 			if len(past.List) != 0 {
-				t.Errorf("%s, it is in the patron's past: %+v", when, past.List)
+				t.Errorf("%s: patron history = %+v, want none", when, past.List)
 			}
 			return err
 		})
@@ -153,7 +153,7 @@ func TestExportOmitsNoStoreChats(t *testing.T) {
 		}
 
 		if tally, err := x.Write(t.Context(), desk.StaffActor("rosa", ""), "zyta@patron.test", io.Discard); err != nil || tally.Chats != 2 {
-			t.Errorf("%s, the desk has %+v about her, %v", when, tally, err)
+			t.Errorf("%s: patron export = %+v, %v; want 2 chats", when, tally, err)
 		}
 	}
 

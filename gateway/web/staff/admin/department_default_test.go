@@ -32,12 +32,12 @@ func TestDefaultDepartment(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		otto, err := rd.StaffMember("otto")
 		if err == nil && !slices.Equal(otto.Departments, []string{"digital"}) {
-			t.Errorf("Otto is in %q", otto.Departments)
+			t.Errorf("Otto's departments = %q, want only digital", otto.Departments)
 		}
 		return err
 	})
 	if p := rosa.Get("/people"); strings.Contains(p.Text(), "Some staff are not") {
-		t.Error("somebody is still in none")
+		t.Error("the page still warns of staff without a department")
 	}
 
 	// None is the default one: the page asks for it.
@@ -45,7 +45,7 @@ func TestDefaultDepartment(t *testing.T) {
 	rosa.Get("/departments").AssertContains(t, http.StatusOK, "Which is the default department?")
 	rosa.PostAndFollow("/default-department", "id", "nowhere").AssertContains(t, http.StatusOK, "Nothing was changed")
 	if p := rosa.PostAndFollow("/default-department", "id", "reference"); !strings.Contains(p.Text(), "Reference is the default department.") || strings.Contains(p.Text(), "Which is") {
-		t.Errorf("chosen: %s", p.Text())
+		t.Errorf("the page does not confirm the default department: %s", p.Text())
 	}
 }
 

@@ -26,7 +26,7 @@ func TestDepartmentPublicName(t *testing.T) {
 		l.Read(func(rd desk.Reader) error {
 			d, err := rd.Department("reference")
 			if err == nil && d.PatronName() != c.want {
-				t.Errorf("after %q patrons read %q", c.typed, d.PatronName())
+				t.Errorf("public name after entering %q = %q, want %q", c.typed, d.PatronName(), c.want)
 			}
 			return err
 		})

@@ -18,7 +18,7 @@ func TestLeadsSetTheTicketPolicy(t *testing.T) {
 	lena.PostAndFollow(at+"/tickets", "within", "soon").AssertContains(t, http.StatusOK, "Nothing was changed. The response target must be a whole number of hours")
 	lena.PostAndFollow(at+"/tickets", "within", " 6 ").AssertContains(t, http.StatusOK, "Ticket settings for Reference were saved.")
 	if p := lena.Get(at); p.Value("within") != "6" || p.Value("quote") != "1" {
-		t.Errorf("the page shows %q hours", p.Value("within"))
+		t.Errorf("response target = %q hours, want 6, with quoting enabled", p.Value("within"))
 	}
 
 	l.As("ana").Post(at+"/tickets", "within", "1").AssertContains(t, http.StatusForbidden)

@@ -27,7 +27,7 @@ func TestDepartments(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		got, err := rd.Department("reference")
 		if got.NoStore || got.Retention != 0 || len(got.Backups) != 0 || got.Notice != "Renew in your <b>account</b>." {
-			t.Errorf("a lead made the department %+v", got)
+			t.Errorf("department after a lead's edit = %+v, want the new notice and no change to admin-only fields", got)
 		}
 		return err
 	})
@@ -70,7 +70,7 @@ func TestDepartments(t *testing.T) {
 
 		for _, x := range rd.Departments(l.Store.Now()) { // it is Monday, 11:00 in Dublin
 			if x.ID == "maps-atlases" && x.State != desk.StateOnline {
-				t.Errorf("the opening hours did not reach the calendar: %s", x.State)
+				t.Errorf("department state during opening hours = %s, want online", x.State)
 			}
 		}
 
@@ -137,19 +137,19 @@ func TestSpecialDays(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		calendar, err := rd.Calendar("reference")
 		if calendar.OpenAt(l.Store.Now()) {
-			t.Error("the department is open on a day on which it is closed")
+			t.Error("the department is open on a closure day")
 		}
 		return err
 	})
 
 	v.Post(at, append(week, "special", "Christmas")...).AssertContains(t, http.StatusUnprocessableEntity, "line 1", "write 25 Dec 2026")
 	if p := v.Get(at); !strings.Contains(p.Body, today+" Inventory</textarea>") {
-		t.Error("what was wrong has replaced what was there")
+		t.Error("invalid input replaced the saved special days")
 	}
 
 	v.PostAndFollow(at, week...).AssertContains(t, http.StatusOK, "Reference was saved")
 	if p := v.Get(at); strings.Contains(p.Body, "Inventory") {
-		t.Error("the day is still there")
+		t.Error("the deleted special day is still listed")
 	}
 }
 

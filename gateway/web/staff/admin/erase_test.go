@@ -77,6 +77,6 @@ func TestErase(t *testing.T) {
 	v.PostAndFollow("/erase/now", "email", "grace@patron.example", "records", "0", "password", stafftest.Password).AssertContains(t, http.StatusOK, "Erasure 2")
 	p = v.Get("/erase")
 	if strings.Contains(p.Body, "ada@") || !strings.Contains(p.Body, "a person") {
-		t.Errorf("the list of erasures: %s", p.Body)
+		t.Errorf("the list of erasures is not anonymous: %s", p.Body)
 	}
 }

@@ -18,12 +18,12 @@ func TestBrowserFAQEditor(t *testing.T) {
 		formats []string
 		want    string
 	}{
-		{"Renew ", []string{"bold"}, "**Renew** "},
-		{"Renew", []string{"bold", "italic", "bold"}, "*Renew*"},
-		{"Fees", []string{"heading"}, "# Fees"},
-		{"- one\n- two\n", []string{"numbers"}, "1. one\n2. two\n"},
-		{"- one\n- two", []string{"bullets"}, "one\ntwo"},
-		{"Catalogue", []string{"link"}, "[Catalogue](https://)"},
+		{text: "Renew ", formats: []string{"bold"}, want: "**Renew** "},
+		{text: "Renew", formats: []string{"bold", "italic", "bold"}, want: "*Renew*"},
+		{text: "Fees", formats: []string{"heading"}, want: "# Fees"},
+		{text: "- one\n- two\n", formats: []string{"numbers"}, want: "1. one\n2. two\n"},
+		{text: "- one\n- two", formats: []string{"bullets"}, want: "one\ntwo"},
+		{text: "Catalogue", formats: []string{"link"}, want: "[Catalogue](https://)"},
 	} {
 		s.TypeIn("#answer", tc.text)
 		s.Run(`$("#answer").select()`)

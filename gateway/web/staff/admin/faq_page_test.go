@@ -59,7 +59,7 @@ func TestFAQs(t *testing.T) {
 
 	v.Get("/faq-suggestions").AssertContains(t, http.StatusOK, "café opening", "Start a new FAQ")
 	if p := v.Get("/faqs/new?question=caf%C3%A9+opening"); p.Value("question") != "café opening" {
-		t.Errorf("question %q", p.Value("question"))
+		t.Errorf("prefilled question = %q, want the one in the URL", p.Value("question"))
 	}
 
 	p := submitFAQ(v, "/faqs/new", "key", "k1", "question", "When is the Café open?", "answer", "From **9**.\r\n\r\n- daily", "also", "coffee?\r\n\r\ntea?", "topics", "Building", "state", "draft")
@@ -88,7 +88,7 @@ func TestFAQs(t *testing.T) {
 
 	l.As("ana").Get("/faqs/when-is-the-cafe-open").AssertContains(t, http.StatusOK, "From 9 .", "daily")
 	if p := l.As("ana").Get("/faqs/when-is-the-cafe-open"); strings.Contains(p.Body, "<textarea") || !strings.Contains(p.Body, "<strong>9</strong>") {
-		t.Error("an operator gets a form, or no answer")
+		t.Error("an operator sees the editor, or does not see the answer")
 	}
 
 	submitFAQ(v, "/faqs/new", "question", "When is the cafe open", "answer", "x").AssertContains(t, http.StatusUnprocessableEntity, "short name already")
@@ -101,7 +101,7 @@ func TestFAQs(t *testing.T) {
 
 	long := strings.Repeat("ä", 15<<10) // 30 KiB: a form that encodes each byte as three would not get through
 	if p := submitFAQ(v, "/faqs/new", "question", "Long?", "answer", long, "state", "published"); p.Status != http.StatusSeeOther || readFAQ(l, "long").Answer != long {
-		t.Errorf("a long answer: %d %s", p.Status, p.Text())
+		t.Errorf("saving a long answer: got %d %s, want 303 and the whole answer stored", p.Status, p.Text())
 	}
 
 	submitFAQ(v, "/faqs/new", "question", "Longer?", "answer", strings.Repeat("a", desk.MaxBody+1)).AssertContains(t, http.StatusUnprocessableEntity, "up to 32,000")
@@ -122,7 +122,7 @@ func TestFAQPreview(t *testing.T) {
 		t.Errorf("preview = %s, want sanitized HTML", shown)
 	}
 	if !strings.Contains(html.UnescapeString(p.Body), bad+"</textarea>") || p.Value("question") != "May I?" {
-		t.Error("what was typed is lost")
+		t.Error("the rejected form lost its input")
 	}
 
 	l.Read(func(rd desk.Reader) error {
@@ -149,11 +149,11 @@ func TestFAQEditConflict(t *testing.T) {
 	p := submitFAQ(v, "/faqs/borrow", "updated", updated, "question", "How long?", "answer", "Six weeks.", "state", "published")
 	p.AssertContains(t, http.StatusConflict, "rosa has changed this FAQ in the meantime", "Six weeks.")
 	if readFAQ(l, "borrow").Answer != "Five weeks." {
-		t.Error("it was replaced all the same")
+		t.Error("a conflicting edit overwrote the answer")
 	}
 
 	p = submitFAQ(v, "/faqs/borrow", "updated", p.Value("updated"), "question", "How long?", "answer", "Six weeks.", "state", "published")
 	if p.Status != http.StatusSeeOther || readFAQ(l, "borrow").Answer != "Six weeks." {
-		t.Errorf("the second time: %d", p.Status)
+		t.Errorf("resubmitting after the conflict: status = %d, want 303 and the new answer stored", p.Status)
 	}
 }

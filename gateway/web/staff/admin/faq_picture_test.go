@@ -24,13 +24,13 @@ func TestPictureInAnAnswer(t *testing.T) {
 
 	lena.PostAndFollow("/faqs/new", "question", "Where are the maps?", "answer", "Here:\n\n"+got.Text, "state", "published").AssertContains(t, http.StatusOK, "Where are the maps?")
 	if p := l.As("ana").Get("/faqs/where-are-the-maps"); !strings.Contains(p.Body, `alt="Floor plan 1"`) || !strings.Contains(p.Body, "/f/") {
-		t.Errorf("colleagues read %s", p.Body)
+		t.Errorf("the FAQ page lacks the picture: %s", p.Body)
 	}
 	if p := lena.Upload("/faqs/pictures/add", "picture-key-2", "plan.pdf", "%PDF-1.7"); p.Status != http.StatusUnprocessableEntity || !strings.Contains(p.Body, "PNG, JPEG") {
-		t.Errorf("a PDF: %d %s", p.Status, p.Body)
+		t.Errorf("PDF upload: got %d %s, want 422 and the accepted formats", p.Status, p.Body)
 	}
 	if p := l.As("ana").Upload("/faqs/pictures/add", "picture-key-3", "a.png", string(webtest.Picture(20))); p.Status != http.StatusForbidden {
-		t.Errorf("an operator: %d", p.Status)
+		t.Errorf("upload by an operator: status = %d, want 403", p.Status)
 	}
 }
 

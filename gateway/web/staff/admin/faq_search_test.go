@@ -79,18 +79,18 @@ func TestAlternativePhrasings(t *testing.T) {
 	}
 	v.Get("/faq-suggestions").AssertContains(t, http.StatusOK, "Chat #"+stafftest.Decimal(chat), "How do I renew?", "Unanswered search · 3 times")
 	if got := v.Get("/faqs/renew").Value("text"); got != "May I have the book for another month?" {
-		t.Errorf("proposed is %q", got)
+		t.Errorf("proposed phrasing = %q, want the patron's question", got)
 	}
 	v.Get("/faqs/renew").AssertContains(t, http.StatusOK, "Asked in chat "+stafftest.Decimal(chat), "Searched for 3 times")
 	if p := l.As("ana").Get("/faqs/renew"); strings.Contains(p.Body, "another month") {
-		t.Error("an operator is asked to sort questions")
+		t.Error("an operator sees proposed phrasings")
 	}
 
 	here := []string{"back", "/faqs/renew", "slug", "renew"}
 	v.PostAndFollow("/faqs/wordings/add", append(here, "query", "keep it longer", "text", " keep a book  longer ")...).
 		AssertContains(t, http.StatusOK, "Added to “How do I renew?”: keep a book longer", "Undo")
 	if also := readFAQ(l, "renew").Also; len(also) != 1 || also[0] != "keep a book longer" {
-		t.Errorf("wordings: %q", also)
+		t.Errorf("alternative phrasings = %q, want only the added one", also)
 	}
 	if p := v.Get("/faq-suggestions"); strings.Contains(p.Text(), "Unanswered search ·") {
 		t.Error("the search is still on the list")
@@ -136,7 +136,7 @@ func TestFailedSearchesArePaginated(t *testing.T) {
 
 	v := l.As("lena")
 	if p := v.Get("/faq-suggestions"); countSearches(p.Text()) != 50 {
-		t.Errorf("the first page: %s", p.Text())
+		t.Errorf("the first page does not list 50 searches: %s", p.Text())
 	}
 
 	more := regexp.MustCompile(`href="([^"]+)"><svg[^>]*><use[^>]*></svg>More suggestions`).FindStringSubmatch(v.Get("/faq-suggestions").Body)

@@ -46,12 +46,12 @@ func TestLinkRequestDoesNotRevealAccounts(t *testing.T) {
 		}
 
 		if store.uses > 0 || len(l.Mails) > 0 || len(answers) != 1 {
-			t.Errorf("%s: %d uses of the desk, %d mails, answers %v", path, store.uses, len(l.Mails), answers)
+			t.Errorf("%s: got %d store calls, %d emails and responses %v; want no calls, no emails and identical responses", path, store.uses, len(l.Mails), answers)
 		}
 
 		l.Admin.MailLinks(t.Context())
 		if len(l.Mails) != 1 || l.Mails[0].To != "rosa@library.example" {
-			t.Errorf("%s: mails %+v", path, l.Mails)
+			t.Errorf("%s: emails = %+v, want one to Rosa", path, l.Mails)
 		}
 	}
 }
@@ -90,7 +90,7 @@ func TestThrottleBypassLink(t *testing.T) {
 
 		holdUp("ana")
 		if status := signIn("ana", stafftest.Password, token); status != http.StatusTooManyRequests {
-			t.Errorf("as somebody else: %d", status)
+			t.Errorf("sign-in with another account's link: status = %d, want 429", status)
 		}
 
 		l.AdvanceClock(account.WaitLinkLife)

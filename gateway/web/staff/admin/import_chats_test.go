@@ -50,10 +50,10 @@ func TestImportChats(t *testing.T) {
 	leo.PostAndFollow(read.Location(), "do", "import", "kind", "chats").AssertContains(t, http.StatusOK, "This file has already been imported or discarded.")
 	leo.PostAndFollow(read.Location()+"/undo").AssertContains(t, http.StatusOK, "Nothing was undone")
 	if text := leo.Get("/import/chats").Text(); strings.Contains(text, "chats.csv") {
-		t.Errorf("another lead reads %s", text)
+		t.Errorf("another lead sees the import: %s", text)
 	}
 	if strings.Contains(page.Body, "Digital Learning") {
-		t.Error("a lead is offered a department of others")
+		t.Error("a lead is offered a department that they do not belong to")
 	}
 	mapped := []string{"do", "try", "kind", "chats", "heading", "Colour", "holds", "tags", "from", "Maps", "department", "digital"}
 	lena.Post(read.Location(), mapped...).AssertContains(t, http.StatusForbidden)
@@ -81,7 +81,7 @@ func TestImportChats(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		found := rd.ChatsByEmail("mia@patron.test", 5)
 		if len(found) != 0 {
-			t.Errorf("still there: %+v", found)
+			t.Errorf("imported records after undo = %+v, want none", found)
 		}
 		return nil
 	})
@@ -126,7 +126,7 @@ func TestImportUnknownColumns(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		all := rd.Imports()
 		if len(all) != 0 {
-			t.Errorf("its file is kept: %+v", all[0])
+			t.Errorf("the import's file was not deleted: %+v", all[0])
 		}
 		return nil
 	})

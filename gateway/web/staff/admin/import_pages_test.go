@@ -79,7 +79,7 @@ func TestImports(t *testing.T) {
 			sees := func(want bool) {
 				t.Helper()
 				if got := strings.Contains(v.Get(tc.at).Text(), tc.says); got != want {
-					t.Errorf("%s says %q: %t", tc.at, tc.says, got)
+					t.Errorf("%s contains %q = %t, want %t", tc.at, tc.says, got, want)
 				}
 			}
 
@@ -89,14 +89,14 @@ func TestImports(t *testing.T) {
 			v.Get(tc.path).AssertContains(t, http.StatusOK, "file.csv is ready for review.")
 			v.PostAndFollow(p.Action(t, ""), "do", "drop")
 			if text := v.Get(tc.path).Text(); strings.Contains(text, "file.csv") {
-				t.Errorf("the file was discarded: %s", text)
+				t.Errorf("the discarded file is still listed: %s", text)
 			}
 
 			done := v.Post(v.PreviewImport(tc.path, "file.csv", tc.file).Action(t, ""), "do", "import")
 			done.AssertContains(t, http.StatusOK, tc.done...)
 			sees(true)
 			if strings.Contains(v.Get(tc.path).Text(), "file.csv") {
-				t.Error("the desk still keeps the file")
+				t.Error("the import file is still listed")
 			}
 			if tc.undone == "" {
 				return
@@ -133,7 +133,7 @@ func TestImportedFAQs(t *testing.T) {
 	lena.Get("/faqs").AssertContains(t, http.StatusOK, "Import")
 	lena.Upload("/import/faqs", "", "faqs.csv", "Title,Body,Views\nMay I bring my dog?,On a lead.,\"1,234\"\n", "do", "import").AssertContains(t, http.StatusOK, "1 new")
 	if dog := readFAQ(l, "may-i-bring-my-dog"); dog.Views != 1234 {
-		t.Errorf("read %d times", dog.Views)
+		t.Errorf("imported view count = %d, want 1234", dog.Views)
 	}
 
 	lena.PreviewImport("/import/faqs", "x.csv", "question,answer\nHow?,So.\n\""+strings.Repeat("x", 100<<10)+"\",A\n").AssertContains(t, http.StatusOK, "How?")
@@ -187,7 +187,7 @@ func TestLibraryColumnIsOfferedOnce(t *testing.T) {
 
 	p := l.As("rosa").PreviewImport("/import/faqs", "x.csv", "question,answer\nHow?,So.\n")
 	if n := strings.Count(p.Body, `<option value="library"`); n != 2 {
-		t.Errorf("it is offered %d times for two columns", n)
+		t.Errorf("the library field is offered %d times, want once for each of 2 columns", n)
 	}
 }
 

@@ -18,13 +18,13 @@ func TestColumnNames(t *testing.T) {
 		for i := 0; i < len(k.columns); i += 2 {
 			c := k.columns[i]
 			if _, ok := names[c]; !ok || offered[c] {
-				t.Errorf("%s: %q is offered twice, or can't be read", k.Path, c)
+				t.Errorf("%s: field %q is offered twice or is unknown to the parser", k.Path, c)
 			}
 			offered[c] = true
 		}
 
 		if len(offered) != len(names) {
-			t.Errorf("%s: %d of %d are offered", k.Path, len(offered), len(names))
+			t.Errorf("%s: %d fields are offered, want %d", k.Path, len(offered), len(names))
 		}
 	}
 }

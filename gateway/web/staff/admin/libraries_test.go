@@ -74,12 +74,12 @@ func TestLeadsConfirmLibraryProfile(t *testing.T) {
 	path := "/libraries/north/card"
 	l.As("sam").Get(path).AssertContains(t, http.StatusOK, "North Library", "Fees: none.", "Last confirmed")
 	if p := l.As("sam").Get(path); strings.Contains(p.Body, "confirm it") {
-		t.Error("Sam can confirm a neighbour's card")
+		t.Error("Sam is offered to confirm another library's profile")
 	}
 
 	l.As("eve").Get(path).AssertContains(t, http.StatusNotFound)
 	if p := l.As("sue").Post("/libraries/north/confirm"); p.Status != http.StatusForbidden {
-		t.Errorf("Sue confirms a neighbour's card: %d", p.Status)
+		t.Errorf("confirming another library's profile: status = %d, want 403", p.Status)
 	}
 
 	nora := l.As("nora")
@@ -88,7 +88,7 @@ func TestLeadsConfirmLibraryProfile(t *testing.T) {
 	l.Read(func(r desk.Reader) error {
 		north, err := r.Library("north")
 		if err == nil && north.CardBy != "nora" {
-			t.Errorf("confirmed by %q", north.CardBy)
+			t.Errorf("profile confirmed by %q, want nora", north.CardBy)
 		}
 		return err
 	})
@@ -117,7 +117,7 @@ func TestChatGrantsAccessToLibraryProfile(t *testing.T) {
 	l.Do("nils", &desk.TransferChat{Chat: chat, To: "eve"})
 	l.Do("eve", &desk.AcceptTransfer{Chat: chat})
 	if p := l.As("eve").Get("/chats/" + stafftest.Decimal(chat)); !strings.Contains(p.Body, `href="`+card+`"`) {
-		t.Errorf("the chat's page doesn't lead to the card: %s", p.Text())
+		t.Errorf("the chat page does not link to the library profile: %s", p.Text())
 	}
 
 	l.As("eve").Get(card).AssertContains(t, http.StatusOK, "Fees: none.")
@@ -143,7 +143,7 @@ func TestLibraryStatistics(t *testing.T) {
 	l.As("rosa").Get("/figures").AssertContains(t, http.StatusOK, "Cooperative coverage")
 	for _, a := range []string{"sue", "nils"} {
 		if strings.Contains(l.As(a).Get("/figures").Body, "Cooperative coverage") {
-			t.Errorf("%s reads the figures of North", a)
+			t.Errorf("%s sees North's statistics", a)
 		}
 	}
 }
@@ -167,10 +167,10 @@ func TestLeadsWriteFAQsOfTheirLibrary(t *testing.T) {
 	shared := nora.Get("/faqs/how-do-i-renew")
 	shared.AssertContains(t, http.StatusOK, "Published for all libraries")
 	if strings.Contains(shared.Body, "<textarea") {
-		t.Error("Nora can write what all share")
+		t.Error("Nora can edit a shared FAQ")
 	}
 	if strings.Contains(l.As("sue").Get("/faqs").Body, "how-do-i-renew-north") {
-		t.Error("Sue's list has a neighbour's FAQ")
+		t.Error("Sue's list includes another library's FAQ")
 	}
 }
 
@@ -181,7 +181,7 @@ func TestLibrariesPage(t *testing.T) {
 	rosa.Get("/departments").AssertContains(t, http.StatusOK, "Do several libraries share this desk?")
 	rosa.Get("/libraries").AssertContains(t, http.StatusOK, "If this desk is for one library, you can ignore this page")
 	if strings.Contains(rosa.Get("/figures").Body, `href="/libraries"`) {
-		t.Error("the navigation has libraries that aren't there")
+		t.Error("the menu links to Libraries on a desk without libraries")
 	}
 	rosa.Post("/libraries", "name", "Harbour Library", "key", "k0").AssertContains(t, http.StatusUnprocessableEntity, "choose at least one department")
 	rosa.PostAndFollow("/libraries", "name", "Harbour Library", "departments", "reference", "key", "k1").AssertContains(t, http.StatusOK, "Next, write the library profile")
@@ -191,7 +191,7 @@ func TestLibrariesPage(t *testing.T) {
 	lena := l.As("lena") // leads the reference desk
 	lena.Get("/libraries").AssertContains(t, http.StatusOK, "Harbour Library", "No profile yet")
 	if strings.Contains(lena.Get("/libraries").Body, "North Library") {
-		t.Error("Lena's list has a neighbour")
+		t.Error("Lena's list includes another library")
 	}
 	lena.Get("/libraries/north").AssertContains(t, http.StatusForbidden)
 	l.Do("", &desk.ChangeSites{Add: []string{"https://www.harbour.example"}})
@@ -200,7 +200,7 @@ func TestLibrariesPage(t *testing.T) {
 		t.Error("Rosa can't remove a website")
 	}
 	if p := lena.Get("/widget"); !strings.Contains(p.Body, "ask an admin to add or remove one") || strings.Contains(p.Body, button) {
-		t.Error("Lena is offered to remove a website that may be a neighbour's")
+		t.Error("Lena is offered to remove a website that may belong to another library")
 	}
 	change := []string{"card", "Fees: none.", "url", "WWW.harbour.example", "ring", "30", "color", "#7A1F3D", "name", "Mine", "key"}
 	lena.Post("/libraries/harbour-library", "ring", "soon", "key", "k3").AssertContains(t, http.StatusUnprocessableEntity, "a number of seconds")
@@ -208,15 +208,15 @@ func TestLibrariesPage(t *testing.T) {
 	l.Read(func(r desk.Reader) error {
 		x, err := r.Library("harbour-library")
 		if err == nil && (x.Name != "Harbour Library" || x.Card != "Fees: none." || x.URL != "https://www.harbour.example" || x.RingBackup != 30 || x.Color != "#7a1f3d") {
-			t.Errorf("saved: %+v", x)
+			t.Errorf("saved library = %+v, want the submitted values", x)
 		}
 		return err
 	})
 	if p := lena.Post("/libraries/north", append(change, "k5")...); p.Status != http.StatusForbidden {
-		t.Errorf("Lena changes a neighbour: %d", p.Status)
+		t.Errorf("editing another library: status = %d, want 403", p.Status)
 	}
 	if p := lena.Get("/widget?department=reference"); p.Value("color") != "#7a1f3d" {
-		t.Errorf("the library's chat button is %s", p.Value("color"))
+		t.Errorf("widget colour = %s, want #7a1f3d", p.Value("color"))
 	}
 	rosa.PostAndFollow("/libraries/harbour-library/remove", "key", "k6").AssertContains(t, http.StatusOK, "Its departments are still there")
 }
@@ -237,7 +237,7 @@ func TestSingleLibraryHidesConsortiumFeatures(t *testing.T) {
 		p := rosa.Get(path)
 		for _, word := range []string{"Cooperative coverage", "For patrons of", "All libraries", "all libraries", `name="library"`, "/libraries/", `data-label="Library"`} {
 			if p.Status != http.StatusOK || strings.Contains(p.Body, word) {
-				t.Errorf("%s (%d) says %q", path, p.Status, word)
+				t.Errorf("%s: status = %d, want 200 and a page without %q", path, p.Status, word)
 			}
 		}
 	}
@@ -256,7 +256,7 @@ func TestPagesRespectTenantScope(t *testing.T) {
 		"/synonyms": `action="/synonyms"`, "/widget": `action="/widget/sites"`, "/replies": `action="/replies/delete"`, "/import/patrons": `action="/patrons/clear"`,
 	} {
 		if p := l.As("sue").Get(path); p.Status != http.StatusOK || strings.Contains(p.Body, offer) {
-			t.Errorf("%s answers a lead with %d, or offers %s", path, p.Status, offer)
+			t.Errorf("%s as a lead: status = %d, want 200 and a page without %s", path, p.Status, offer)
 		}
 	}
 
@@ -264,6 +264,6 @@ func TestPagesRespectTenantScope(t *testing.T) {
 	l.As("sue").Get("/import/patrons").AssertContains(t, http.StatusOK, "The directory is empty")
 	l.Do("sue", &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: "None."}})
 	if p := l.As("sue").Get("/replies"); strings.Count(p.Body, `action="/replies/delete"`) != 1 {
-		t.Error("a lead isn't offered to delete her library's reply, and that alone")
+		t.Error("a lead must be offered to delete only her own library's saved reply")
 	}
 }

@@ -31,25 +31,25 @@ func TestMailAccounts(t *testing.T) {
 	rosa.PostAndFollow("/mail-accounts/new", append(add, "client", "x", "ends", "2027-06-30")...).AssertContains(t, http.StatusOK, "Help@library.example", "Next, sign in as a user with access to this mailbox.")
 	const path = "/mail-accounts/help-library.example"
 	if len(p.Typed) != 1 || p.Typed[0] != "s3cret" || strings.Contains(rosa.Get(path).Body, "s3cret") {
-		t.Errorf("the secret is %q, or on the page", p.Typed)
+		t.Errorf("submitted secrets = %q, want s3cret once, and never on the page", p.Typed)
 	}
 	second := append([]string{"server", "mail.library.example:587", "password", "x"}, "address", "second@library.example", "sign_in", "password", "departments", "reference")
 	rosa.Post("/mail-accounts/new", second...).AssertContains(t, http.StatusUnprocessableEntity, "One of these departments already has a mail account.")
 
 	to := rosa.Post(path + "/sign-in").Location()
 	if !strings.HasPrefix(to, "https://login.provider.example/?") {
-		t.Errorf("signing in leads to %s", to)
+		t.Errorf("sign-in redirects to %s, want the provider", to)
 	}
 	rosa.Get("/mail-accounts/signed-in?state=help-library.example&code=bad")
 	rosa.Get("/mail-accounts").AssertContains(t, http.StatusOK, "This sign-in is over")
 	if p := rosa.Get("/mail-accounts/signed-in?state=help-library.example&code=good"); p.Location() != path {
-		t.Errorf("signed in leads to %s", p.Location())
+		t.Errorf("the OAuth callback redirects to %s, want the account's page", p.Location())
 	}
 	rosa.Get(path).AssertContains(t, http.StatusOK, "Signed in. Queued email is being sent.")
 	rosa.Post(path+"/sign-in", "by", "code").AssertContains(t, http.StatusOK, "ABCD-EFGH", "https://provider.example/device")
 	done := []string{"handle", "help-library.example", "code", "ABCD-EFGH", "url", "javascript:alert(1)"}
 	if page := rosa.Post(path+"/sign-in", done...); !strings.Contains(page.Text(), "The code hasn’t been entered yet.") || strings.Contains(page.Body, "javascript:") {
-		t.Errorf("the page says %s", page.Text())
+		t.Errorf("the page does not report the pending code, or has a javascript: URL: %s", page.Text())
 	}
 	p.Typing = true
 	rosa.PostAndFollow(path+"/sign-in", done...).AssertContains(t, http.StatusOK, "Signed in.")
@@ -87,7 +87,7 @@ func TestMailAccounts(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		a, err := rd.MailAccount("own")
 		if err == nil && (a.TLS != "none" || a.User != "desk") {
-			t.Errorf("the account is %+v", a)
+			t.Errorf("account = %+v, want TLS none and user desk", a)
 		}
 		return err
 	})
@@ -96,7 +96,7 @@ func TestMailAccounts(t *testing.T) {
 	moved := []string{"address", "own@library.example", "server", "mail.elsewhere.example:587"}
 	rosa.Post("/mail-accounts/own", moved...).AssertContains(t, http.StatusUnprocessableEntity, "please type the password again")
 	if page := rosa.Post("/mail-accounts/own", moved...); !strings.Contains(page.Body, `value="mail.elsewhere.example:587"`) {
-		t.Error("the server has to be typed again, too")
+		t.Error("the rejected form lost the server name")
 	}
 	rosa.PostAndFollow("/mail-accounts/own", append(moved, "password", "new")...).AssertContains(t, http.StatusOK, "The account was saved.")
 }
@@ -125,7 +125,7 @@ func TestConfiguredMailAccount(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		a, err := rd.MailAccount(desk.ConfiguredMail)
 		if err == nil && (a.IMAPUser != "desk" || a.TLS != "none") {
-			t.Errorf("the account is %+v", a)
+			t.Errorf("account = %+v, want TLS none and IMAP user desk", a)
 		}
 		return err
 	})
@@ -145,7 +145,7 @@ func TestDefaultMailAccount(t *testing.T) {
 	_, second, _ := strings.Cut(text, "b@library.example")
 	second, _, _ = strings.Cut(second, "c@library.example")
 	if strings.Count(text, "All other departments") != 1 || !strings.Contains(second, "All other departments") {
-		t.Errorf("the page says %s", text)
+		t.Errorf("the second account is not the only default: %s", text)
 	}
 }
 
@@ -166,7 +166,7 @@ func TestConfirmMailbox(t *testing.T) {
 	rosa.Post(path+"/mailbox", "edition", "7").AssertContains(t, http.StatusConflict)
 	rosa.PostAndFollow(path+"/mailbox", "edition", "1").AssertContains(t, http.StatusOK, "Confirmed.")
 	if page := rosa.Get(path); strings.Contains(page.Text(), "Is this the library’s mailbox?") {
-		t.Error("it is asked again")
+		t.Error("the page still asks to confirm the mailbox")
 	}
 }
 

@@ -25,7 +25,7 @@ func TestNodesPage(t *testing.T) {
 		"See whether its machine is on", "The last backup is from 2 March",
 	} {
 		if !strings.Contains(p.Body, want) {
-			t.Errorf("the page doesn't say %q", want)
+			t.Errorf("the page does not contain %q", want)
 		}
 	}
 }
@@ -38,13 +38,13 @@ func TestSetDeskAddress(t *testing.T) {
 		p := rosa.Post("/settings/desk.url", "value", typed)
 		p.AssertContains(t, http.StatusUnprocessableEntity, "Nothing was changed", why)
 		if p.Value("value") != typed {
-			t.Errorf("%s isn't in the field any more", typed)
+			t.Errorf("the rejected form lost the value %s", typed)
 		}
 	}
 
 	for typed, want := range map[string]string{"Chat.Library.Example/": "https://chat.library.example", "": ""} {
 		if p := rosa.Post("/settings/desk.url", "value", typed); p.Status != http.StatusSeeOther {
-			t.Fatalf("%q: status %d, %s", typed, p.Status, p.Text())
+			t.Fatalf("saving %q: got %d %s, want 303", typed, p.Status, p.Text())
 		}
 		l.Read(func(r desk.Reader) error {
 			got := r.Setting(desk.AddressSetting)
@@ -56,6 +56,6 @@ func TestSetDeskAddress(t *testing.T) {
 	}
 
 	if p := l.As("ana").Post("/settings/desk.url", "value", "https://other.example"); p.Status != http.StatusForbidden {
-		t.Errorf("an operator got %d", p.Status)
+		t.Errorf("change by an operator: status = %d, want 403", p.Status)
 	}
 }

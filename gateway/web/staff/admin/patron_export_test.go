@@ -88,16 +88,16 @@ func TestPersonExport(t *testing.T) {
 
 	for _, word := range []string{"I am Ada", "A question of Ada", "picture of Ada", `"Last": "Quill"`} {
 		if !strings.Contains(all, word) {
-			t.Errorf("it lacks %q", word)
+			t.Errorf("the export lacks %q", word)
 		}
 	}
 
 	if strings.Contains(all, "Bea") {
-		t.Error("it has somebody else's")
+		t.Error("the export includes another patron's data")
 	}
 
 	_, err = admin.Export{Store: l.Store, Files: files, Patrons: people}.Write(t.Context(), desk.StaffActor("lena", ""), "ada@patron.test", io.Discard)
 	if err == nil {
-		t.Error("a lead may take it out")
+		t.Error("a lead can export a patron's data")
 	}
 }

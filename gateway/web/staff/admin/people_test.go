@@ -41,7 +41,7 @@ func TestAddPerson(t *testing.T) {
 			p := v.Post("/people", pairs...)
 			p.AssertContains(t, http.StatusUnprocessableEntity, c.says)
 			if c.edit[0] != "name" && p.Value("name") != "Nia Berg" {
-				t.Error("what was typed is lost")
+				t.Error("the rejected form lost its input")
 			}
 		})
 	}
@@ -66,7 +66,7 @@ func TestAddPerson(t *testing.T) {
 	})
 
 	if len(l.Mails) != 0 {
-		t.Error("an invitation that nobody asked for")
+		t.Error("an invitation was sent without being requested")
 	}
 }
 

@@ -28,13 +28,13 @@ func TestPushRequiresAdminOptIn(t *testing.T) {
 	ana := l.As("ana")
 	rosa := l.As("rosa")
 	if page := ana.Get("/devices"); strings.Contains(page.Body, `id="closed"`) || strings.Contains(page.Body, "closed browsers ring") {
-		t.Error("it is offered before an admin has allowed it")
+		t.Error("push notifications are offered before an admin enabled them")
 	}
 
 	ana.Post("/devices/push", "on", "1", "endpoint", "https://push.example/1").AssertContains(t, http.StatusForbidden, "An admin can allow them")
 	rosa.PostAndFollow("/settings/push", "value", "on").AssertContains(t, http.StatusOK, "Staff can now turn on push notifications")
 	if page := ana.Get("/devices"); !strings.Contains(page.Body, `data-key="BKey"`) {
-		t.Error("it isn't offered")
+		t.Error("push notifications are not offered after an admin enabled them")
 	}
 
 	ana.Post("/devices/push", "on", "1", "endpoint", "https://push.example/1").AssertContains(t, http.StatusNoContent)

@@ -21,12 +21,12 @@ func TestReplies(t *testing.T) {
 	ana.Post("/replies", "name", "bye", "text", "Bye!", "shared", "1").AssertContains(t, http.StatusForbidden, "Your role does not allow this")
 	ana.Post("/replies/delete", "name", "bye", "shared", "1").AssertContains(t, http.StatusForbidden)
 	if p := lena.Get("/replies"); strings.Contains(p.Text(), "how can I help?") {
-		t.Error("lena reads ana's own reply")
+		t.Error("Lena sees Ana's personal saved reply")
 	}
 
 	ana.Get("/replies?edit=hello").AssertContains(t, http.StatusOK, "hello Personal Type /hello", "Save Cancel")
 	if p := ana.Get("/replies?edit=bye"); strings.Contains(p.Text(), "Save Cancel") {
-		t.Error("ana may change everybody's reply")
+		t.Error("Ana can edit a shared saved reply")
 	}
 
 	ana.Post("/replies", "name", "Two words", "text", "x").AssertContains(t, http.StatusUnprocessableEntity, "one word")

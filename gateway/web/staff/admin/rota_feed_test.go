@@ -36,7 +36,7 @@ func TestCalendarFeed(t *testing.T) {
 		p.AssertContains(t, http.StatusOK, "It is shown only once")
 		found := address.FindStringSubmatch(p.Body)
 		if found == nil {
-			t.Fatalf("no address: %s", p.Text())
+			t.Fatalf("the page shows no feed URL: %s", p.Text())
 		}
 		return found[1]
 	}
@@ -46,7 +46,7 @@ func TestCalendarFeed(t *testing.T) {
 	p := program.Get(first)
 	if got := strings.Count(p.Body, "BEGIN:VEVENT"); p.Status != http.StatusOK || got != 11 || !strings.Contains(p.Body, "DTSTART:20260907T090000Z") ||
 		!strings.Contains(p.Body, `LOCATION:Booking desk\, level 1`) || strings.Contains(p.Body, "ben") {
-		t.Errorf("%d, %d shifts:\n%s", p.Status, got, p.Body)
+		t.Errorf("the feed does not list exactly Ana's shifts (status %d, %d shifts):\n%s", p.Status, got, p.Body)
 	}
 
 	second := made()
@@ -54,7 +54,7 @@ func TestCalendarFeed(t *testing.T) {
 	program.Get(strings.Replace(second, "/ana/", "/ben/", 1)).AssertContains(t, http.StatusNotFound, "no longer works")
 	program.Get(strings.Replace(second, "/ana/", "/nobody/", 1)).AssertContains(t, http.StatusNotFound, "no longer works")
 	if p := program.Get(second); p.Status != http.StatusOK {
-		t.Errorf("the new address: %d", p.Status)
+		t.Errorf("new feed URL: status = %d, want 200", p.Status)
 	}
 
 	ana.Get("/rota?view=feed").AssertContains(t, http.StatusOK, "Your calendar link is active")

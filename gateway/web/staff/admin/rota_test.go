@@ -39,7 +39,7 @@ func TestRotaOnThePage(t *testing.T) {
 		}
 	}
 	if got := availableStaff(l); got != "ana ben" {
-		t.Fatalf("without a rota on are %q", got)
+		t.Fatalf("available staff without a rota = %q, want ana and ben", got)
 	}
 	l.As("vera").Get("/rota").AssertContains(t, http.StatusOK, "7–13 September 2026", "All staff 0:00–24:00")
 	lead := l.As("lena")
@@ -72,7 +72,7 @@ func TestRotaOnThePage(t *testing.T) {
 
 	p := lead.Get("/rota/reference?edit=0")
 	if p.Value("place") != "Booking desk" || p.Value("from") != "9:00" {
-		t.Error("the form does not show the shift that is changed")
+		t.Error("the form does not show the shift being edited")
 	}
 	lead.PostAndFollow("/rota/reference", "edition", "1", "index", "0", "staff", "ben", "date", "2026-09-07", "from", "9:00", "to", "17:00").
 		AssertContains(t, http.StatusOK, "Shift saved: Mon 7 Sep 2026 9:00–17:00.")
@@ -171,7 +171,7 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 		ana.PostAndFollow("/rota/reference/swap", "do", "ask", "shift", mine, "with", "ben").AssertContains(t, http.StatusOK, "You have asked Ben to take your shift")
 		answers.PostAndFollow("/rota/reference/swap", "do", do, "shift", mine)
 		if p := ben.Get("/rota"); strings.Contains(p.Text(), "asks you") {
-			t.Errorf("after %s, the request is still there", do)
+			t.Errorf("the swap request is still shown after %s", do)
 		}
 	}
 
@@ -181,7 +181,7 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 	ana.Post("/rota/reference/swap", "do", "yes", "shift", mine).AssertContains(t, http.StatusUnprocessableEntity, "Nothing has changed: that request was withdrawn or has already been answered.")
 	ben.PostAndFollow("/rota/reference/swap", "do", "yes", "shift", mine).AssertContains(t, http.StatusOK, "is now yours", "You 9:00–13:00 No cover 13:00–24:00 Wed 9 No cover 0:00–9:00 Ana Lima")
 	if p := l.As("vera").Get("/rota"); strings.Contains(p.Text(), "Swap shifts") {
-		t.Error("somebody without shifts may swap them")
+		t.Error("a user without shifts is offered to swap shifts")
 	}
 }
 

@@ -33,7 +33,7 @@ func TestSettings(t *testing.T) {
 		for _, place := range placesOn(v.Get("/settings")) {
 			path, part, _ := strings.Cut(place, "#")
 			if p := v.Get(path); p.Status != http.StatusOK || (part != "" && part != "alerts" && !strings.Contains(p.Body, `id="`+part+`"`)) {
-				t.Errorf("%s follows %s: %d", account, place, p.Status)
+				t.Errorf("%s opens %s: status = %d, want 200 and the link's anchor", account, place, p.Status)
 			}
 		}
 	}
@@ -43,7 +43,7 @@ func TestSettings(t *testing.T) {
 	for _, path := range []string{"/departments", "/libraries", "/widget", "/bans", "/people", "/mail-accounts", "/webhooks", "/nodes", "/erase", "/audit", "/setup"} {
 		body := rosa.Get(path).Body
 		if !slices.Contains(all, path) || !strings.Contains(body, `<a href="/settings" aria-current="page">`) || !strings.Contains(body, `<a class="crumb" href="/settings">`) {
-			t.Errorf("%s isn't among the settings", path)
+			t.Errorf("%s is not listed under Settings, or does not link back to it", path)
 		}
 	}
 
@@ -66,7 +66,7 @@ func TestSettingsSearch(t *testing.T) {
 
 	for _, x := range desk.Settings() {
 		if path, _, _ := strings.Cut(x.Page, "#"); path != "" && !slices.ContainsFunc(find(x.Name), func(p string) bool { return strings.HasPrefix(p, path) }) {
-			t.Errorf("%s isn't found", x.Name)
+			t.Errorf("the settings search does not find %s", x.Name)
 		}
 	}
 	rosa.Get("/settings?q=zebra").AssertContains(t, http.StatusOK, "No settings match your search.")

@@ -24,7 +24,7 @@ func TestAddressOnTheLibrarysServer(t *testing.T) {
 		p := v.Post("/people/ana/address", "address", wrong)
 		p.AssertContains(t, http.StatusUnprocessableEntity, "Enter a JID such as")
 		if p.Value("address") != wrong {
-			t.Errorf("%q is lost", wrong)
+			t.Errorf("the rejected form lost the JID %q", wrong)
 		}
 	}
 	v.PostAndFollow("/people/ana/address", "address", "A.Lima@Library.example").AssertContains(t, http.StatusOK, "Chats ring for Ana Lima at a.lima@library.example.")
@@ -42,7 +42,7 @@ func TestAddressOnTheLibrarysServer(t *testing.T) {
 	v.PostAndFollow("/people/ben/address").AssertContains(t, http.StatusOK, "Chats ring for Ben Okoro at ben@library.example.")
 	v.PostAndFollow("/people/lena/address", "refuse", "1").AssertContains(t, http.StatusOK, "Chats for Lena Vogt don’t go to", "isn’t their account")
 	if p := v.Get("/people"); strings.Contains(p.Text(), "would like to get chats") {
-		t.Error("somebody is still waiting")
+		t.Error("the page still lists a pending request")
 	}
 	v.PostAndFollow("/settings/staff.xmpp-domain", "value", "library.example").AssertContains(t, http.StatusOK, "All staff are linked")
 	v.Get("/people/tia").AssertContains(t, http.StatusOK, "yet to accept")

@@ -54,7 +54,7 @@ func TestStaleForms(t *testing.T) {
 			t.Fatalf("%s: got %d %s, want 303", c.path, p.Status, p.Text())
 		}
 		if strings.Contains(save(one, first).Text(), "Someone else has changed") {
-			t.Errorf("%s takes a double click for somebody else's change", c.path)
+			t.Errorf("%s reports a double submission as an edit conflict", c.path)
 		}
 
 		late := save(other, second)

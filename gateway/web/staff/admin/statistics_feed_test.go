@@ -46,7 +46,7 @@ func TestStatisticsFeed(t *testing.T) {
 		p.AssertContains(t, http.StatusOK, "It is shown only once")
 		found := address.FindStringSubmatch(p.Body)
 		if found == nil {
-			t.Fatalf("no address: %s", p.Text())
+			t.Fatalf("the page shows no feed URL: %s", p.Text())
 		}
 		return found[1]
 	}
@@ -76,12 +76,12 @@ func TestStatisticsFeed(t *testing.T) {
 		var objects []map[string]any
 		p = program.Get(first + strings.Replace(file, ".csv", ".json", 1))
 		if err := json.Unmarshal([]byte(p.Body), &objects); err != nil || len(objects) != 1 || objects[0]["date"] != "2026-09-07" {
-			t.Errorf("%s as JSON: %v, %s", file, err, p.Body)
+			t.Errorf("%s as JSON: got %v, %s; want one object for 2026-09-07", file, err, p.Body)
 		}
 	}
 
 	if p := program.Get(first + "days.csv?from=2026-09-08&to=2026-09-09"); p.Status != http.StatusOK || strings.Count(p.Body, "\n") != 1 {
-		t.Errorf("days without chats: %d\n%s", p.Status, p.Body)
+		t.Errorf("days without chats: status = %d, want 200 and only a header:\n%s", p.Status, p.Body)
 	}
 
 	program.Get(first+"days.csv?from=soon").AssertContains(t, http.StatusBadRequest, "A date looks like this")
@@ -89,7 +89,7 @@ func TestStatisticsFeed(t *testing.T) {
 	second := made()
 	program.Get(first+"days.csv").AssertContains(t, http.StatusNotFound, "no longer works")
 	if p := program.Get(second + "days.csv"); p.Status != http.StatusOK {
-		t.Errorf("the new address: %d", p.Status)
+		t.Errorf("new feed URL: status = %d, want 200", p.Status)
 	}
 
 	rosa.PostAndFollow("/figures/address", "do", "end").AssertContains(t, http.StatusOK, "no longer works")

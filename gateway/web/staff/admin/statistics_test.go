@@ -41,7 +41,7 @@ func TestViewerSeesStatistics(t *testing.T) {
 
 	for _, word := range []string{"secret", "Mia", "nora@", "Unsaid", "3d printer"} {
 		if strings.Contains(p.Body, word) {
-			t.Errorf("the page says %q", word)
+			t.Errorf("the page reveals %q", word)
 		}
 	}
 }
@@ -78,7 +78,7 @@ func TestStatisticsOverTime(t *testing.T) {
 	}
 
 	if strings.Contains(p.Body, "secret") || strings.Contains(p.Body, "Mia") {
-		t.Error("the file has a patron's words")
+		t.Error("the export contains patron data")
 	}
 }
 

@@ -32,7 +32,7 @@ func TestWidgetCode(t *testing.T) {
 	} {
 		p := l.As("lena").Get("/widget" + query)
 		if code := `<script src="https://chat.desk.example/widget.js" ` + want; p.Status != http.StatusOK || !strings.Contains(p.Text(), code) {
-			t.Errorf("%s: %d, no %s", query, p.Status, code)
+			t.Errorf("%s: status = %d, want 200 and the embed code %s", query, p.Status, code)
 		}
 	}
 }
@@ -86,7 +86,7 @@ func TestWebsites(t *testing.T) {
 	p := lena.Post("/widget/sites", "site", "our <i>site</i>")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
 	if p.Value("site") != "our <i>site</i>" {
-		t.Error("what was typed is gone")
+		t.Error("the rejected form lost its input")
 	}
 
 	for typed, want := range map[string]string{
@@ -99,7 +99,7 @@ func TestWebsites(t *testing.T) {
 	lena.PostAndFollow("/widget/sites", "remove", "https://www.library.example").AssertContains(t, http.StatusOK, "https://www.library.example no longer shows the chat.")
 	p = lena.Get("/widget")
 	if strings.Contains(p.Text(), "www.library.example") || !strings.Contains(p.Text(), "https://xn--bcherei-n2a.example") {
-		t.Errorf("the page says %s", p.Text())
+		t.Errorf("the page lists the removed website or omits the remaining one: %s", p.Text())
 	}
 	l.As("ana").Post("/widget/sites", "site", "library.example").AssertContains(t, http.StatusForbidden)
 }
@@ -108,7 +108,7 @@ func TestWebsites(t *testing.T) {
 func TestWidgetRefused(t *testing.T) {
 	l := onSite(t)
 	if p := l.As("rosa").Get("/widget"); strings.Contains(p.Body, "aren’t listed") {
-		t.Error("somebody has tried before anybody did")
+		t.Error("the page reports unlisted websites before any was refused")
 	}
 
 	for _, origin := range []string{"https://new.library.example", "null", "https://new.library.example"} {
@@ -118,7 +118,7 @@ func TestWidgetRefused(t *testing.T) {
 	}
 
 	if p := l.As("rosa").Get("/widget"); strings.Count(p.Text(), "new.library.example") != 1 || strings.Contains(p.Body, "null") {
-		t.Errorf("the page says %s", p.Body)
+		t.Errorf("the page does not list the refused website exactly once: %s", p.Body)
 	}
 }
 
@@ -156,7 +156,7 @@ func TestPagesColor(t *testing.T) {
 	l := onSite(t)
 	rosa := l.As("rosa")
 	if p := l.As("lena").Get("/widget"); strings.Contains(p.Body, "/settings/pages.color") {
-		t.Error("a lead is offered what only admins may do")
+		t.Error("a lead is offered an admin-only setting")
 	}
 	rosa.PostAndFollow("/settings/pages.color", "value", "#7A1F3D").AssertContains(t, http.StatusOK, "now use your colour", `data-color="#7a1f3d"`)
 	rosa.PostAndFollow("/settings/pages.color", "value", "#7A1F3D", "usual", "1").AssertContains(t, http.StatusOK, "default colour")
@@ -168,14 +168,14 @@ func TestPageParameters(t *testing.T) {
 	l := onSite(t)
 	rosa := l.As("rosa")
 	if p := l.As("lena").Get("/widget"); strings.Contains(p.Body, "/settings/pages.parameters") {
-		t.Error("a lead is offered what only admins may do")
+		t.Error("a lead is offered an admin-only setting")
 	}
 
 	for typed, kept := range map[string]string{"docid": "docid", " docid,vid ": "docid vid", "?docid=alma99&vid=1": "docid vid", "“id”": "id"} {
 		p := rosa.PostAndFollow("/settings/pages.parameters", "value", typed)
 		p.AssertContains(t, http.StatusOK, "with these parameters: "+kept+".")
 		if !strings.Contains(p.Body, `id="pages.parameters" name="value" value="`+kept+`"`) {
-			t.Errorf("%s: the field doesn't have %q", typed, kept)
+			t.Errorf("after entering %s, the field does not contain %q", typed, kept)
 		}
 	}
 	rosa.PostAndFollow("/settings/pages.parameters", "value", "").AssertContains(t, http.StatusOK, "without parameters")

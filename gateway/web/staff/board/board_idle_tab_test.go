@@ -109,11 +109,11 @@ func TestIdlePageLosesItsSession(t *testing.T) {
 		}
 		time.Sleep(119 * time.Second)
 		if !there() {
-			t.Fatal("a page that answers once a minute counts as gone")
+			t.Fatal("a page that responds once a minute lost its session")
 		}
 		time.Sleep(2 * time.Second)
 		if there() {
-			t.Fatal("a page that has said nothing for two minutes still counts")
+			t.Fatal("a page that was silent for two minutes kept its session")
 		}
 		v.PostAsPatron("p1", chat, "l2", "Are you there?")
 
@@ -121,19 +121,19 @@ func TestIdlePageLosesItsSession(t *testing.T) {
 		}
 		openIdleBoard(v, token, stafftest.Object{"show": "online", "answers": true})
 		if !there() || v.Chat(chat).Owner != "ana" {
-			t.Error("she isn't back")
+			t.Error("Ana did not regain her session and chat")
 		}
 		if err := v.Store.Advance(10 * time.Minute); err != nil {
 			t.Fatal(err)
 		}
 		if !there() || v.Chat(chat).Owner != "ana" {
-			t.Error("the clocks of a lost connection go on")
+			t.Error("the disconnection timeouts kept running after Ana returned")
 		}
 
 		openIdleBoard(v, v.Session("lena"), stafftest.Object{"show": "online"}) // of an earlier release: it has no reason to speak while it hears something
 		time.Sleep(time.Hour)
 		if len(v.SessionsOf("lena")) != 1 {
-			t.Error("a page that hasn't promised to answer counts as gone")
+			t.Error("a page without heartbeat support lost its session")
 		}
 	})
 }

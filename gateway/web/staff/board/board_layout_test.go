@@ -46,28 +46,28 @@ func TestBrowserChatIsListedOnce(t *testing.T) {
 	wilhelmina := v.OpenChat("p2", "Wilhelmina Featherstonehaugh", "Hello?")
 	s.WaitFor(`all("#list-waiting .rings").length === 2 && $("[accesskey=t]").closest("li")?.dataset.chat === "` + stafftest.Decimal(priya) + `"`)
 	if s.Text(places) != before {
-		t.Error("the person's own chats have moved")
+		t.Error("the user's own chats moved in the list")
 	}
 	if s.EvalBool(`$("#ring button") || $("#ring").offsetWidth > 1`) || !s.EvalBool(`$("#ring").textContent.includes("Priya")`) {
-		t.Error("the dock shows the ring a second time, or screen readers don't hear it")
+		t.Error("the dock repeats the ring visibly, or hides it from screen readers")
 	}
 	const seen = `.filter((e) => e.checkVisibility({visibilityProperty: true}) && !e.closest(".unseen, .skip, #nav, #pane-log") && e.offsetWidth > 1)`
 	t.Log("to press:", s.Text(`all("a, button, summary, input, textarea")`+seen+`.length`), "· px for the conversation:", s.Text(`$("#pane-log").offsetHeight`))
 	if !s.EvalBool(`all("a, button, summary, input, textarea")` + seen + `.length <= 29 && $("#pane-log").offsetHeight >= 570`) {
-		t.Error("the board is crowded")
+		t.Error("the page has more than 29 controls, or the chat log is under 570 px high")
 	}
 	if got := s.Text(`all("#pane-do > button, #pane-do summary")` + seen + `.map((e) => e.textContent).join()`); got != "Transfer,Create ticket,Close chat,More actions" {
-		t.Errorf("the head has %s", got)
+		t.Errorf("chat header buttons = %s, want Transfer, Create ticket, Close chat and More actions", got)
 	}
 	if !s.EvalBool(`all("#list-mine .chat-row, #list-waiting li:last-child .chat-row").every((e) => e.offsetHeight < 64)`) {
-		t.Error("a chat has more than two lines")
+		t.Error("a chat row is more than two lines high")
 	}
 	s.CheckLayout("board-busy")
 
 	s.Click("#list-waiting .not-now")
 	s.WaitFor(`all("#list-waiting .rings").length === 1 && $("[accesskey=t]").closest("li")?.dataset.chat === "` + stafftest.Decimal(wilhelmina) + `"`)
 	if chat := v.Chat(priya); !slices.Contains(chat.Declined, "ana") {
-		t.Errorf("Priya's chat is declined by %v", chat.Declined)
+		t.Errorf("Priya's chat was declined by %v, want ana", chat.Declined)
 	}
 
 	// Where its row is out of sight, the dock rings, and covers nothing of the open chat.
@@ -104,13 +104,13 @@ func TestBrowserClickOnMovedRow(t *testing.T) {
 	s.WaitFor(`all("#list-waiting .take").length === 2`)
 	s.Run(`now += 299, press()`)
 	if !s.EvalBool(`pressed.matches(".take") && pressed.closest("li").textContent.includes("Jo")`) {
-		t.Fatalf("the click was on %s", s.Text(`pressed.outerHTML`))
+		t.Fatalf("the click hit %s, want Jo's Claim button", s.Text(`pressed.outerHTML`))
 	}
 
 	s.Run(`$("#ask-text").value = "status", $("#ask").requestSubmit()`) // the desk answers in order
 	s.WaitFor(`$("#told li")`)
 	if c := v.Chat(second); c.State != desk.Waiting {
-		t.Errorf("the chat that has moved under the pointer is %s, with %s", c.State, c.Owner)
+		t.Errorf("the chat that moved under the pointer is %s with owner %q, want waiting", c.State, c.Owner)
 	}
 
 	s.Run(`$("#notices").hidePopover(), now += 1, press()`)
@@ -130,7 +130,7 @@ func TestBrowserChatShortcuts(t *testing.T) {
 	}
 
 	if s.EvalBool(`$("#colleagues").offsetWidth || $("#ask").offsetWidth`) {
-		t.Error("colleagues stand beside the chat")
+		t.Error("the list of colleagues is visible beside the chat")
 	}
 
 	h.PressAccessKey("w")
@@ -151,7 +151,7 @@ func TestBrowserCommandDialogTexts(t *testing.T) {
 		s.Run(`$("[data-command=` + command + `]").click()`)
 		s.WaitFor(`$("dialog[open] form")`)
 		if got := s.Text(`$("dialog[open]").innerText.match(/\b[A-Z]{3,}\b|![a-z]+/) ?? ""`); got != "" {
-			t.Errorf("the dialog of %s says %q", command, got)
+			t.Errorf("the %s dialog contains bot syntax: %q", command, got)
 		}
 		s.CheckLayout("dialog " + command)
 		s.Press(kb.Escape)
@@ -188,7 +188,7 @@ func TestBrowserComposerShowsAudience(t *testing.T) {
 		})
 
 		if want := map[bool]string{true: "Internal note: only staff see this."}[last.Kind == desk.NoteLine]; said != want {
-			t.Errorf("%q is a line of kind %v, and the field said %q", text, last.Kind, said)
+			t.Errorf("%q was posted as kind %v, which contradicts the composer's label %q", text, last.Kind, said)
 		}
 	}
 
@@ -218,7 +218,7 @@ func TestBrowserCallForHelpBanner(t *testing.T) {
 		}
 
 		if got := s.Text(`$("#call p").innerText`); !strings.Contains(got, "chat "+stafftest.Decimal(gita)) || !strings.Contains(got, why) {
-			t.Errorf("on %s the call reads %q", path, got)
+			t.Errorf("call for help on %s = %q, want the chat number and the reason", path, got)
 		}
 		s.CheckLayout("call " + path[1:])
 	}
@@ -237,7 +237,7 @@ func TestBrowserNotificationBell(t *testing.T) {
 	v.OpenBoard(v.Session("lena"), stafftest.Object{"show": "online"}).Send(stafftest.Object{"type": "tell", "id": "tell-0001", "to": "ana", "text": "Where is the key?"})
 	s.WaitFor(`$("#told-colleagues").textContent.includes("Where is the key?") && $("#told-desk").textContent.includes("missed chat")`)
 	if s.EvalBool(`$("#told").textContent.includes("claimed")`) {
-		t.Error("the bell says that a chat was taken")
+		t.Error("the notifications include a claimed chat")
 	}
 
 	s.Click("[popovertarget=notices]")

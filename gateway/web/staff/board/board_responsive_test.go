@@ -118,7 +118,7 @@ func TestBrowserZoom(t *testing.T) {
 
 	// Lines of one sender stand under one name, and those of one minute over one time.
 	if got := s.Text(`all("#pane-lines li.patron").slice(-2).map((li) => li.querySelector(".by").offsetWidth > 1 ? "name" : "no name").join()`); got != "name,no name" {
-		t.Errorf("two lines of one sender have %s", got)
+		t.Errorf("consecutive lines of one sender show %s, want the name only on the first", got)
 	}
 }
 
@@ -141,7 +141,7 @@ func TestBrowserOnAPhone(t *testing.T) {
 	fingers := func(where string) {
 		t.Helper()
 		if got := s.Text(small + `.join("\n")`); got != "" {
-			t.Errorf("%s: too small for a finger:\n%s", where, got)
+			t.Errorf("%s: touch targets are too small:\n%s", where, got)
 		}
 		s.Screenshot("phone-" + where)
 	}

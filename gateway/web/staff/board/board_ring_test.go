@@ -42,7 +42,7 @@ func TestBrowserRingsWithoutTheBrowsersHelp(t *testing.T) {
 			s.WaitFor(`all("#alert-results li").length === 3`)
 			if !s.EvalBool(`all("#alert-results .bad").length === 2 && $("#alert-results").innerText.includes("Sound: this browser blocks it.") &&
 				$("#alert-results").innerText.includes("Desktop notification: this browser shows none for an open page")`) {
-				t.Errorf("it says %q", s.Text(`$("#alert-results").innerText`))
+				t.Errorf("test ring result = %q, want a note that desktop notifications are unsupported", s.Text(`$("#alert-results").innerText`))
 			}
 
 			s.Run(`$("#alert-results").scrollIntoView({block: "center"})`)

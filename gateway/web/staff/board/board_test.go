@@ -18,7 +18,7 @@ func TestPagePath(t *testing.T) {
 		"https://ana:secret@library.example/": "", "data:text/html,x": "",
 	} {
 		if got := webURL(raw); got != want {
-			t.Errorf("webURL %q: %q", raw, got)
+			t.Errorf("webURL(%q) = %q, want %q", raw, got, want)
 		}
 	}
 }

@@ -38,7 +38,7 @@ func TestBrowserBoardAlone(t *testing.T) {
 	s.Click("[accesskey=t]")
 	s.WaitFor(`$("#pane-title").textContent === "1 Mia" && all("#pane-lines li:not(.claimed)").length === 1 && document.activeElement === $("#pane-text")`)
 	if got := s.Text(`$("#pane-lines .text").textContent`); got != "how do i renew a <b>book</b>?" {
-		t.Errorf("the question reads %q", got)
+		t.Errorf("displayed question = %q, want its markup as text", got)
 	}
 	s.WaitFor(`$("#ring").textContent === "" && !document.title.includes("waiting")`)
 
@@ -72,7 +72,7 @@ func TestBrowserBoardAlone(t *testing.T) {
 	s.WaitFor(`$("#pane-facts").textContent.includes("closed")`)
 	c := v.Chat(1)
 	if c.State != desk.Closed || !slices.Equal(c.Tags, []string{"renewals"}) || c.Owner != "ana" {
-		t.Errorf("the chat is %s, %v, with %s", c.State, c.Tags, c.Owner)
+		t.Errorf("chat state, tags and owner = %s, %v, %s; want closed, [renewals], ana", c.State, c.Tags, c.Owner)
 	}
 	want := []string{"patron: how do i renew a <b>book</b>?", "staff: On your account page.", "patron: Thanks!"}
 	if got := v.Transcript(1); !slices.Equal(got, want) {
@@ -188,7 +188,7 @@ func TestBrowserDock(t *testing.T) {
 		t.Errorf("sent lines = %q, want %q", got, want)
 	}
 	if chat := v.Chat(second); chat.State != desk.Waiting || !slices.Contains(chat.Declined, "ana") {
-		t.Errorf("the second chat is %s, declined by %v", chat.State, chat.Declined)
+		t.Errorf("the second chat is %s and declined by %v, want waiting and declined by ana", chat.State, chat.Declined)
 	}
 	if got := v.SessionsOf("ana"); len(got) != 1 || got[0].Show != desk.ShowOnline {
 		t.Errorf("sessions = %v, want one online session", got)
@@ -209,7 +209,7 @@ func TestBrowserColleagues(t *testing.T) {
 	s.Press("Coffee?")
 	s.Run(`$("dialog[open] form").requestSubmit()`)
 	if m := lena.WaitFor("message"); m["text"] != "Coffee?" || m["from"] != "ana" {
-		t.Errorf("lena reads %v", m)
+		t.Errorf("Lena received %v, want Ana's message", m)
 	}
 
 	s.WaitFor(`$("#told").textContent.includes("You to Lena: Coffee?") && document.activeElement.dataset.to === "lena"`)
@@ -320,17 +320,17 @@ func shift(v *stafftest.Live) []struct{ name, path, ready string } {
 
 	v.OpenTicket("Lost my card", "a@example.org")
 	return []struct{ name, path, ready string }{
-		{"board", "/board", `$("#lists").dataset.live && all("#figures li").length > 0`},
-		{"chat", session.ChatURL(other), `$(".transcript")`},
-		{"form", session.ChatURL(mine) + "/do/close", `$("form.fields")`},
-		{"missed", "/missed", `$(".missed")`},
-		{"lookup", fmt.Sprintf("/missed/%d/lookup", missed), `$("main li.card")`},
-		{"tickets", "/tickets", `$("table")`},
-		{"away", "/away", `$("form.fields")`},
-		{"new-ticket", "/tickets/new", `$("form.fields")`},
-		{"ticket", stafftest.TicketURL(k), `$(".thread")`},
-		{"search-empty", "/search", `$(".examples")`},
-		{"search", "/search?q=scanner", `$(".hit")`},
+		{name: "board", path: "/board", ready: `$("#lists").dataset.live && all("#figures li").length > 0`},
+		{name: "chat", path: session.ChatURL(other), ready: `$(".transcript")`},
+		{name: "form", path: session.ChatURL(mine) + "/do/close", ready: `$("form.fields")`},
+		{name: "missed", path: "/missed", ready: `$(".missed")`},
+		{name: "lookup", path: fmt.Sprintf("/missed/%d/lookup", missed), ready: `$("main li.card")`},
+		{name: "tickets", path: "/tickets", ready: `$("table")`},
+		{name: "away", path: "/away", ready: `$("form.fields")`},
+		{name: "new-ticket", path: "/tickets/new", ready: `$("form.fields")`},
+		{name: "ticket", path: stafftest.TicketURL(k), ready: `$(".thread")`},
+		{name: "search-empty", path: "/search", ready: `$(".examples")`},
+		{name: "search", path: "/search?q=scanner", ready: `$(".hit")`},
 	}
 }
 

@@ -57,7 +57,7 @@ func TestDiffOmitsUnchangedRows(t *testing.T) {
 	same := *old
 	same.Now, same.Waiting = 2, []*row{{Chat: 1}, two, three}
 	if c := diffBoards(old, &same); c != nil {
-		t.Errorf("nothing has changed: %+v", c)
+		t.Errorf("diff of equal boards = %+v, want nil", c)
 	}
 
 	next := same
@@ -75,6 +75,6 @@ func TestDiffOmitsUnchangedRows(t *testing.T) {
 	counted := same
 	counted.Missed = 1
 	if c := diffBoards(old, &counted); c == nil || c.Missed != 1 || c.Waiting != nil {
-		t.Errorf("one more is missed: %+v", c)
+		t.Errorf("diff after a missed chat = %+v, want only the new count", c)
 	}
 }

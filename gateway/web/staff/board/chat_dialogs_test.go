@@ -29,7 +29,7 @@ func assertTypingReachesComposer(s *stafftest.Screen, after string) {
 	s.T.Helper()
 	typeKeys(s, "HELLO")
 	if got := s.Text(`$("#pane-text").value`); got != "HELLO" {
-		s.T.Errorf("after %s the field has %q, and the focus is on %s", after, got, s.Text(`document.activeElement.outerHTML.slice(0, 80)`))
+		s.T.Errorf("composer after %s = %q, want HELLO; the focus is on %s", after, got, s.Text(`document.activeElement.outerHTML.slice(0, 80)`))
 	}
 	s.Run(`$("#pane-text").value = ""`)
 }
@@ -61,7 +61,7 @@ func TestBrowserFocusGoesToTheField(t *testing.T) {
 	v.PostAsPatron("p1", n, "l3", "Are you there?")
 	s.WaitFor(`$("#pane-lines").textContent.includes("Are you there?")`)
 	if s.EvalBool(`document.activeElement === $("#pane-text")`) {
-		t.Error("the cursor has come back by itself")
+		t.Error("the focus returned to the composer without user action")
 	}
 }
 
@@ -101,7 +101,7 @@ func TestBrowserTakingLeavesTheOpenChat(t *testing.T) {
 	s.Say("Sam, I am glad you wrote.")
 	s.WaitFor(`!$("#held").hidden && $("#pane-lines .told.bad").textContent.includes("Sam in chat ` + stafftest.Decimal(sam) + `")`)
 	if got := v.Transcript(chats[0]); len(got) != 1 {
-		t.Errorf("Mia has %q", got)
+		t.Errorf("Mia's transcript = %q, want only her question", got)
 	}
 
 	s.Run(`window.send = WebSocket.prototype.send, WebSocket.prototype.send = function (f) { window.late ??= f.includes('"claim"') ? () => send.call(this, f) : null }`)
@@ -133,7 +133,7 @@ func TestBrowserRefusedFormStaysOpen(t *testing.T) {
 	s.Say("mia@patron.example")
 	s.WaitFor(`!$("dialog[open]") && $("#pane-lines").textContent.includes("Your answer is on its way") && !$("#pane-lines .told.bad")`)
 	if got := v.Chat(chats[0]).Email; got != "mia@patron.example" {
-		t.Errorf("the address is %q", got)
+		t.Errorf("email address = %q, want mia@patron.example", got)
 	}
 }
 
@@ -145,7 +145,7 @@ func TestRefusedFormComesBack(t *testing.T) {
 	p := l.As("ana").Post(fmt.Sprintf("/chats/%d/do/ticket", n), "key", "ticket-0123456789", "to", "reference", "answer", "It is on shelf 12.")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "No ticket was created", "address")
 	if !strings.Contains(p.Body, "It is on shelf 12.</textarea>") {
-		t.Error("the answer is gone from the form")
+		t.Error("the rejected form lost the reply")
 	}
 }
 
@@ -178,7 +178,7 @@ func TestBrowserLineBehindTheDialog(t *testing.T) {
 	s.Enter()
 	s.WaitFor(`$("#pane-facts").textContent.includes("closed")`)
 	if got := v.Chat(chats[0]).Tags; !slices.Equal(got, []string{"renewals"}) {
-		t.Errorf("the chat is tagged %q", got)
+		t.Errorf("tags = %q, want [renewals]", got)
 	}
 }
 

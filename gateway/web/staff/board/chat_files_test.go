@@ -34,7 +34,7 @@ func TestFileForm(t *testing.T) {
 	p := ana.Get("/chats/1")
 	p.AssertContains(t, http.StatusOK, "Sent: map.pdf", "map.pdf 8 bytes", "Send a file to Mia")
 	if n := strings.Count(p.Body, `<a class="file" href="https://files.localhost/f/`); n != 1 {
-		t.Errorf("%d files on the page", n)
+		t.Errorf("the page links to %d files, want 1", n)
 	}
 
 	l.As("lena").Upload("/chats/1/files", "key-00002", "b.pdf", "%PDF-1.7").AssertContains(t, http.StatusConflict, "Not sent: b.pdf; a colleague has this chat.")
@@ -63,7 +63,7 @@ func TestBrowserBoardFiles(t *testing.T) {
 	s.Click(`#pane-files li:last-child button`)
 	s.WaitFor(`all("#pane-files li").length === 2`)
 	if got := v.Transcript(n); len(got) != 1 {
-		t.Errorf("sent before anybody pressed Send: %q", got)
+		t.Errorf("transcript before Send = %q, want only the question", got)
 	}
 	other := v.OpenChat("p2", "Jo", "Hello?")
 	s.Click(`#list-waiting [data-chat="` + stafftest.Decimal(other) + `"]`)

@@ -37,7 +37,7 @@ func TestBrowserCursorStaysOutOfTheChat(t *testing.T) {
 		s.WaitFor(restored)
 		s.Press("not for Mia")
 		if s.EvalBool(`$("#pane-text").value !== "" || document.activeElement === $("#pane-text")`) {
-			t.Errorf("%s: the cursor is in the chat's field", where)
+			t.Errorf("%s: the composer took the focus or the typed text", where)
 		}
 		s.Enter()
 	}
@@ -119,7 +119,7 @@ func TestBrowserTakenWhileWriting(t *testing.T) {
 	slowly("p3", "Kim", func() {})
 	s.WaitFor(`$("#pane-title").textContent.includes("Kim") && document.activeElement === $("#pane-text")`) // who waits for it gets it
 	if got := v.Transcript(mia); got[len(got)-1] != "staff: On the second floor." || len(v.Transcript(jo)) != 1 {
-		t.Errorf("Mia has %q, Jo %q", got, v.Transcript(jo))
+		t.Errorf("Mia's transcript = %q, Jo's = %q; want the reply only in Mia's", got, v.Transcript(jo))
 	}
 }
 
@@ -143,7 +143,7 @@ func TestBrowserChatChangesHands(t *testing.T) {
 	v.PostAsPatron("p1", first, "l2", "Hello?")
 	s.WaitFor(`all("#pane-lines li.patron").length === 2`)
 	if s.EvalBool(`document.activeElement === $("#pane-text")`) {
-		t.Error("the cursor has moved into the field of a chat that has come over")
+		t.Error("a transferred chat took the focus")
 	}
 
 	s.Click(`#list-others [data-chat="` + stafftest.Decimal(second) + `"]`)
@@ -155,7 +155,7 @@ func TestBrowserChatChangesHands(t *testing.T) {
 	s.Press(" on his way")
 	s.Enter()
 	if !s.EvalBool(`$("#pane").hidden && document.activeElement === $("#dock")`) {
-		t.Errorf("the next key press has opened %s", s.Text(`$("#pane-title").textContent`))
+		t.Errorf("the next key press opened %s, want no chat opened", s.Text(`$("#pane-title").textContent`))
 	}
 }
 
@@ -183,7 +183,7 @@ func TestBrowserFileForTheTicket(t *testing.T) {
 	s.Click("#pane-send")
 	s.WaitFor(`all("#attached input[name=file]").length === 2 && all("#pane-lines .mine a.file").length === 1`)
 	if got := s.Text(`$("#pane-lines .mine a.file").textContent`); got != "for Mia.pdf 8 bytes" {
-		t.Errorf("Mia has got %q", got)
+		t.Errorf("Mia received %q, want the file meant for her", got)
 	}
 }
 

@@ -29,7 +29,7 @@ func TestAChatWithoutScripts(t *testing.T) {
 	p = ana.PostAndFollow(session.ChatURL(n)+"/do/claim", "key", key)
 	p.AssertContains(t, http.StatusOK, "is yours", "How do I renew?", "Reply to Mia")
 	if l.Chat(n).Owner != "ana" {
-		t.Fatal("nothing was claimed")
+		t.Fatal("Ana does not own the chat after claiming it")
 	}
 
 	say := func(text string) stafftest.Page {

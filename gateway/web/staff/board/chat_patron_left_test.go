@@ -53,7 +53,7 @@ func TestTicketShowsItsChat(t *testing.T) {
 	p.AssertContains(t, http.StatusOK, "Assigned to Ana", "Have you a map of Willowmere?", "Of which year?", "Of 1921.", "Note by Ana", "ask Ben", "It is on shelf 12.", "map.pdf", "To gita@example.org")
 	for _, once := range []string{"It is on shelf 12.", "Of 1921.", `href="https://files.localhost/f/`} {
 		if c := strings.Count(p.Body, once); c != 1 {
-			t.Errorf("%q stands there %d times", once, c)
+			t.Errorf("%q appears %d times, want once", once, c)
 		}
 	}
 	// Who answers the ticket may read the chat's lines there, though the chat is another department's.
@@ -61,7 +61,7 @@ func TestTicketShowsItsChat(t *testing.T) {
 	l.As("dora").Get("/tickets/2").AssertContains(t, http.StatusOK, "Of 1921.")
 	l.Do("ana", &desk.RedactLine{Chat: n, Word: "Willowmere"})
 	if p := l.As("dora").Get("/tickets/2"); strings.Contains(p.Body, "Willowmere") {
-		t.Error("the ticket still has a word that was taken out of the chat")
+		t.Error("the ticket still shows text that was redacted from the chat")
 	}
 }
 
@@ -109,7 +109,7 @@ func TestBrowserAnswerToAPatronWhoHasLeft(t *testing.T) {
 	s.Open("/tickets/2")
 	s.WaitFor(`$(".thread") && $(".thread").textContent.includes("Thank you!")`)
 	if got := s.Text(`$(".thread").innerText`); strings.Contains(got, "shelf 21") || !strings.Contains(got, "shelf 12") || !strings.Contains(got, "Willowmere") {
-		t.Errorf("the ticket shows %s", got)
+		t.Errorf("ticket thread = %s, want the question and only the corrected reply", got)
 	}
 	s.CheckLayout("ticket")
 }

@@ -50,7 +50,7 @@ func TestBrowserHeldTextEnds(t *testing.T) {
 		s.WaitFor(`$("#held").hidden && $("#pane-text").value === "` + left + `"`)
 		_, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.StaffActor("ana", ""), Command: &desk.SendHeld{Chat: leo}})
 		if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
-			t.Errorf("after %s, sending it: %v", button, err)
+			t.Errorf("sending the held text after %s: error = %v, want NotFound", button, err)
 		}
 	}
 

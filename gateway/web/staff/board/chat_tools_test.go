@@ -85,7 +85,7 @@ func TestBrowserUndo(t *testing.T) {
 	s.Click(".told-do")
 	s.WaitFor(`!$("[data-command=close]").hidden && !$(".told-do")`)
 	if chat := v.Chat(n); chat.State != desk.Claimed || chat.Owner != "ana" {
-		t.Errorf("the chat is %s, with %s", chat.State, chat.Owner)
+		t.Errorf("the chat is %s with owner %q, want claimed by ana", chat.State, chat.Owner)
 	}
 
 	s.WaitFor(`all("#pane-lines .told button").some((b) => /^\d+ earlier events$/.test(b.textContent))`)
@@ -124,7 +124,7 @@ func TestBrowserLeft(t *testing.T) {
 	leaveChat(v.Library, "p2", other, "")
 	s.WaitFor(`$("#pane-lines .told") && $("#pane-lines").textContent.includes("To unsend it: !undo")`)
 	if s.EvalBool(`$(".told-do")`) {
-		t.Error("a patron's name has a button")
+		t.Error("a patron's name was rendered as an action button")
 	}
 }
 
@@ -157,7 +157,7 @@ func TestBrowserPatron(t *testing.T) {
 	s.Click("#patron-save")
 	s.WaitFor(`$("#patron-said").textContent === "Saved." && $("#pane-title").textContent === "1 Mia Lindqvist"`)
 	if chat := v.Chat(n); chat.Name != "Mia Lindqvist" || chat.Email != "mia@example.org" {
-		t.Errorf("noted: %s, %s", chat.Name, chat.Email)
+		t.Errorf("saved contact = %s, %s; want Mia Lindqvist, mia@example.org", chat.Name, chat.Email)
 	}
 
 	if got := v.Transcript(n); !slices.Contains(got, "note: Library card: 0042") {
@@ -235,7 +235,7 @@ func TestBrowserHelp(t *testing.T) {
 
 	s.WaitFor(`$("#told").textContent.includes("You to Ana: The second")`)
 	if got := v.Transcript(n); strings.HasPrefix(got[len(got)-1], "staff") {
-		t.Errorf("the patron reads it: %q", got)
+		t.Errorf("the request for help was sent to the patron: %q", got)
 	}
 }
 
@@ -256,7 +256,7 @@ func TestBrowserColleagueMessageIsNotTruncated(t *testing.T) {
 	s.Run(`$("dialog[open] input").value = "Where is the key?"`)
 	s.Click("dialog[open] .main")
 	if m := lena.WaitFor("message"); m["chat"] != float64(n) {
-		t.Errorf("lena is asked %v", m)
+		t.Errorf("Lena received %v, want a message about the chat", m)
 	}
 
 	s.WaitFor(`$("#pane-lines").textContent.includes("your question.")`)

@@ -79,7 +79,7 @@ func TestBrowserPromise(t *testing.T) {
 	lena.Send(stafftest.Object{"type": "run", "id": "accept-01", "chat": mia, "command": "accept", "values": stafftest.Object{}})
 	lena.Answer("accept-01")
 	if chat := v.Chat(mia); chat.Owner != "lena" {
-		t.Errorf("the chat is with %s", chat.Owner)
+		t.Errorf("chat owner = %s, want lena", chat.Owner)
 	}
 }
 
@@ -129,7 +129,7 @@ func TestBrowserTransferReason(t *testing.T) {
 	s.Open("/rota/reference")
 	s.WaitFor(`all(".calendar section").length === 7`)
 	if got := s.Text(`all(".calendar ul")[2].textContent.trim()`); got != "Closed" {
-		t.Errorf("on the staff day it says %q", got)
+		t.Errorf("calendar entry for the staff day = %q, want Closed", got)
 	}
 }
 
@@ -152,16 +152,16 @@ func TestExpiredPromise(t *testing.T) {
 	}
 
 	if w := waits(); w.Since != 0 {
-		t.Errorf("he waits within the promised time: %v", w)
+		t.Errorf("wait within the promised time = %v, want none", w)
 	}
 
 	v.AdvanceClock(90 * time.Second)
 	if w := waits(); w.Since != v.Chat(n).Opened || w.For != "ana" {
-		t.Errorf("after the promised time: %v", w)
+		t.Errorf("wait after the promised time = %v, want one for ana since the chat opened", w)
 	}
 
 	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes, on shelf 12."})
 	if w := waits(); w.Since != 0 {
-		t.Errorf("he waits after the answer: %v", w)
+		t.Errorf("wait after the reply = %v, want none", w)
 	}
 }

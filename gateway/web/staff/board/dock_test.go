@@ -43,7 +43,7 @@ func TestBrowserDutyForATime(t *testing.T) {
 	s.Click("#duty-on-until")
 	s.WaitFor(`$("#duty").textContent.startsWith("You are online until")`)
 	if now := v.Store.Now(); v.SessionsOf("ana")[0].Show != desk.ShowOnline {
-		t.Errorf("at %v she isn't online", now)
+		t.Errorf("Ana is not online at %v", now)
 	}
 
 	s.Click("#duty-open")
@@ -63,7 +63,7 @@ func TestBrowserTestRing(t *testing.T) {
 	s.Click("#alert-test")
 	s.WaitFor(`all("#alert-results li").length === 3 && document.title.startsWith("(1) Test ring") && Number(document.documentElement.dataset.rang) > 0`)
 	if got := s.Text(`$("#alert-results").innerText`); !s.EvalBool(`$("#alert-results").innerText.includes("Sound: played.") && $("#alert-results .bad").innerText.includes("this browser blocks it. Click the icon")`) {
-		t.Errorf("it says %q", got)
+		t.Errorf("test ring result = %q, want sound played and notifications blocked", got)
 	}
 
 	s.CheckBothWidths("test ring")

@@ -56,14 +56,14 @@ func TestFormsArePreservedWithoutQuorum(t *testing.T) {
 	}
 
 	if p := ana.Post("/password", "old", "x y", "password", "a secret that mustn't stand there", "again", "x"); strings.Contains(p.Body, "a secret") {
-		t.Error("a password stands in the page")
+		t.Error("the page echoes a password")
 	}
 
 	l.Store.Refuse(nil)
 	first := ana.Post("/tickets/new", fields...)
 	second := ana.Post("/tickets/new", fields...)
 	if first.Status != http.StatusSeeOther || first.Location() != second.Location() {
-		t.Errorf("sent again: %d to %s, and once more to %s", first.Status, first.Location(), second.Location())
+		t.Errorf("resubmission: got %d to %s, then a redirect to %s; want 303 to the same URL", first.Status, first.Location(), second.Location())
 	}
 }
 

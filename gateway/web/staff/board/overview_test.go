@@ -78,7 +78,7 @@ func TestOverviewKeepsUp(t *testing.T) {
 					t.Fatal(err)
 				}
 				if diff := cmp.Diff(want, got, cmp.AllowUnexported(board{}, summary{})); diff != "" {
-					t.Fatalf("%s's board (-read anew +kept):\n%s", account, diff)
+					t.Fatalf("%s's board (-fresh +cached):\n%s", account, diff)
 				}
 			}
 		}
@@ -126,13 +126,13 @@ func TestListsAreSortedByPriority(t *testing.T) {
 		queued, waits desk.Time
 		danger        bool
 	}{
-		{desk.Waiting, 20, 20, false},
-		{desk.Waiting, 10, 40, false}, // back in the queue, where it keeps its place
-		{desk.Waiting, 30, 30, true},
-		{desk.Claimed, 1, 0, true}, // answered
-		{desk.Claimed, 2, 60, false},
-		{desk.Claimed, 3, 50, false},
-		{desk.Claimed, 4, 70, true},
+		{state: desk.Waiting, queued: 20, waits: 20},
+		{state: desk.Waiting, queued: 10, waits: 40}, // back in the queue, where it keeps its place
+		{state: desk.Waiting, queued: 30, waits: 30, danger: true},
+		{state: desk.Claimed, queued: 1, waits: 0, danger: true}, // answered
+		{state: desk.Claimed, queued: 2, waits: 60},
+		{state: desk.Claimed, queued: 3, waits: 50},
+		{state: desk.Claimed, queued: 4, waits: 70, danger: true},
 	} {
 		chat := &desk.Chat{Number: uint64(number), State: x.state, Queued: x.queued}
 		queue = insertSorted(queue, &entry{chat: chat, base: &row{Waits: x.waits, Danger: x.danger}}, byPriority)

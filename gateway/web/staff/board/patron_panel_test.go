@@ -45,13 +45,13 @@ func TestPatronBesideTheChat(t *testing.T) {
 	}
 
 	if n != 2 {
-		t.Fatalf("the chat is %d", n)
+		t.Fatalf("chat number = %d, want 2", n)
 	}
 	if x := read(""); x.Name != "Mia" || x.Email != "mia@example.org" || x.Verified || !x.Before || len(x.Past) != 0 || len(x.People) != 0 {
 		t.Errorf("patron = %+v, want Mia, unverified and without history", x)
 	}
 	if x := read("?q=mia"); len(x.People) != 2 || x.People[0].Card != "0042" || x.Trouble != "" {
-		t.Errorf("looked up: %+v", x)
+		t.Errorf("lookup result = %+v, want two patrons, the first with card 0042", x)
 	}
 
 	// Answered mails verify the address of both tickets.
@@ -73,7 +73,7 @@ func TestPatronBesideTheChat(t *testing.T) {
 	}
 
 	if x := read(""); !x.Verified || x.Before || len(x.Past) != 2 || x.Past[1].Ticket != old || x.Past[0].Chat != before || !x.Past[0].Typed || x.Past[0].Subject != "Is the café open?" {
-		t.Errorf("verified: %+v", x)
+		t.Errorf("panel of a verified patron = %+v, want the earlier chat and ticket", x)
 	}
 	l.As("tia").Get("/chats/2/patron").AssertContains(t, http.StatusNotFound)
 }

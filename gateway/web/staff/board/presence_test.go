@@ -95,7 +95,7 @@ func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
 		t.Helper()
 		s.wait(4 * time.Minute)
 		if chat := s.chat(); s.duty() != desk.DutyOn || chat.LostAt != 0 || chat.Owner != "ana" {
-			t.Fatalf("%s: she is %s, the chat %s of %q, lost at %d", where, s.duty(), chat.State, chat.Owner, chat.LostAt)
+			t.Fatalf("%s: duty = %s, chat = %s, owner = %q, LostAt = %d; want Ana on duty with her chat", where, s.duty(), chat.State, chat.Owner, chat.LostAt)
 		}
 	}
 	tickets := s.open(s.one, desk.NoShow)
@@ -107,20 +107,20 @@ func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
 
 	s.leave(s.two, faqs)
 	if s.duty() != desk.DutyGone || s.chat().LostAt == 0 {
-		t.Errorf("without a page she is %s", s.duty())
+		t.Errorf("duty without an open page = %s, want gone, with the chat marked as lost", s.duty())
 	}
 	s.wait(61 * time.Second)
 	if !s.chat().Told {
-		t.Error("the patron is not told")
+		t.Error("the patron was not told of the disconnection")
 	}
 	back := s.open(s.one, desk.NoShow) // a page that remembers nothing
 	if chat := s.chat(); chat.LostAt != 0 || chat.Told {
-		t.Error("she is back, and her chat is still taken for lost")
+		t.Error("the chat is still marked as lost after Ana reconnected")
 	}
 	s.leave(s.one, back)
 	s.wait(4 * time.Minute)
 	if chat := s.chat(); chat.State != desk.Waiting {
-		t.Errorf("the chat is %s; it ought to ring again", chat.State)
+		t.Errorf("chat state = %s, want waiting", chat.State)
 	}
 }
 
@@ -143,7 +143,7 @@ func TestAvailabilityAppliesToAllPages(t *testing.T) {
 
 	s.open(s.two, desk.ShowOnline) // it was cut off when she went off
 	if got := s.duty(); got != desk.DutyGone {
-		t.Errorf("a page that remembers otherwise has put her %s", got)
+		t.Errorf("duty after a stale page connected = %s, want gone", got)
 	}
 	s.leave(s.one, here)
 }

@@ -38,20 +38,20 @@ func TestSignOutWithChats(t *testing.T) {
 	ana.Post("/sign-out/chats", "chat-1", "to:lena", "chat-2", "mail", "chat-3", "queue").
 		AssertContains(t, http.StatusConflict, "Lena has just gone offline", "You are still signed in")
 	if chat := l.Chat(two); chat.State != desk.Claimed || chat.Owner != "ana" {
-		t.Errorf("nothing was to change: %s with %s", chat.State, chat.Owner)
+		t.Errorf("the chat is %s with owner %q, want still claimed by ana", chat.State, chat.Owner)
 	}
 	ana.PostAndFollow("/sign-out/chats", "chat-1", "to:ben", "chat-2", "mail", "chat-3", "queue").AssertContains(t, http.StatusOK, "You are signed out")
 	if chat := l.Chat(one); chat.State != desk.Waiting || len(chat.Rung) != 1 || chat.Rung[0] != "ben" {
-		t.Errorf("the first is %s and rings for %q", chat.State, chat.Rung)
+		t.Errorf("the first chat is %s and rings for %q, want waiting and ringing for ben", chat.State, chat.Rung)
 	}
 	if chat := l.Chat(two); chat.State != desk.Closed || chat.MissedAt != 0 {
-		t.Errorf("the second is %s", chat.State)
+		t.Errorf("the second chat is %s, want closed and not missed", chat.State)
 	}
 	if chat := l.Chat(three); chat.State != desk.Waiting || chat.Since != chat.Opened {
-		t.Errorf("the third is %s since %d", chat.State, chat.Since)
+		t.Errorf("the third chat is %s since %d, want waiting since it opened", chat.State, chat.Since)
 	}
 	if p := ana.Get("/board"); p.Status != http.StatusSeeOther {
-		t.Errorf("still signed in: %d", p.Status)
+		t.Errorf("after sign-out: status = %d, want 303", p.Status)
 	}
 }
 
@@ -108,7 +108,7 @@ func TestBrowserSignOut(t *testing.T) {
 	s.Run(`$("#chat-2").value = "mail", $("#chat-2").form.requestSubmit()`)
 	s.WaitFor(`location.pathname === "/sign-in" && document.body.textContent.includes("You are signed out")`)
 	if chat := v.Chat(n); chat.State != desk.Waiting {
-		t.Errorf("the first is %s", chat.State)
+		t.Errorf("chat state = %s, want waiting", chat.State)
 	}
 	// Whoever signs in again at once is rung.
 	s.SignIn("ana")
@@ -127,6 +127,6 @@ func TestBrowserHandOverAndStay(t *testing.T) {
 	s.Click("[name=stay]")
 	s.WaitFor(`location.pathname === "/board" && $(".flash").textContent.includes("You are still signed in.") && $("#duty").textContent.startsWith("You are off")`)
 	if chat := v.Chat(chats[0]); chat.State != desk.Waiting || !slices.Equal(chat.Rung, []string{"ben"}) || v.ReadTicket(k).Assignee != "lena" {
-		t.Errorf("the chat is %s and rings for %v; the ticket is with %q", chat.State, chat.Rung, v.ReadTicket(k).Assignee)
+		t.Errorf("chat state = %s, ringing for %v, ticket assignee = %q; want waiting, [ben], lena", chat.State, chat.Rung, v.ReadTicket(k).Assignee)
 	}
 }

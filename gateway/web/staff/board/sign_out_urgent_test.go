@@ -46,7 +46,7 @@ func TestBrowserUrgentChatAtTheEndOfAShift(t *testing.T) {
 	lena.WaitFor(`$("#list-waiting .rings") && /Help requested/.test($("#list-waiting .chat-row").innerText) && $("#list-waiting .when").textContent === "3 min"`)
 	lena.CheckLayout("urgent-in-the-queue")
 	if got := v.Chat(n).Rung; !slices.Equal(got, []string{"lena"}) {
-		t.Errorf("it rings for %q", got)
+		t.Errorf("the chat rings for %q, want lena", got)
 	}
 }
 
@@ -61,7 +61,7 @@ func TestBrowserHelperSignsOut(t *testing.T) {
 	rosa.PostAndFollow("/sign-out/chats").AssertContains(t, http.StatusOK, "You are signed out")
 	s.WaitFor(`$("#latest").textContent.startsWith("Rosa has ended their shift")`)
 	if got := v.Chat(chats[1]).Watching; len(got) != 0 {
-		t.Errorf("the chat is still read by %q", got)
+		t.Errorf("chat watchers = %q, want none", got)
 	}
 }
 
@@ -78,6 +78,6 @@ func TestBrowserAlarmEndsWithTheWait(t *testing.T) {
 	v.Do("ben", &desk.ClaimChat{Chat: n})
 	s.WaitFor(`$("#list-others li") && $("#latest").textContent === ""`)
 	if !strings.Contains(s.Text(`$("#told").textContent`), alarm) {
-		t.Error("the bell doesn't keep it")
+		t.Error("the alert is missing from the notifications")
 	}
 }

@@ -37,7 +37,7 @@ func TestBoardAlone(t *testing.T) {
 	n := v.OpenChat("p1", "Mia", "how do i renew a book?")
 	ring := ana.WaitFor("ring", stafftest.Has("chat", float64(n)))
 	if text := fmt.Sprint(ring["text"]); !strings.Contains(text, "Mia") || !strings.Contains(text, "renew a book") {
-		t.Errorf("the ring says %q", text)
+		t.Errorf("ring text = %q, want the patron's name and question", text)
 	}
 	ana.WaitFor("board", func(f stafftest.Object) bool {
 		w := f["board"].(stafftest.Object)["waiting"].([]any)
@@ -70,14 +70,14 @@ func TestBoardAlone(t *testing.T) {
 	ana.Send(stafftest.Object{"type": "form", "id": "form-0001", "chat": n, "command": "close"})
 	form := ana.WaitFor("form", stafftest.Has("id", "form-0001"))["form"].(stafftest.Object)
 	if form["title"] != "Close chat" || len(form["fields"].([]any)) == 0 {
-		t.Errorf("form: %v", form)
+		t.Errorf("form = %v, want Close chat with its fields", form)
 	}
 	ana.Send(stafftest.Object{"type": "run", "id": "close-0001", "chat": n, "command": "close", "values": stafftest.Object{"tags": []string{"renewals"}}})
 	if a := ana.Answer("close-0001"); a["refused"] != nil {
 		t.Errorf("answer = %v, want no refusal", a)
 	}
 	if c := v.Chat(n); c.State != desk.Closed || !slices.Equal(c.Tags, []string{"renewals"}) {
-		t.Errorf("the chat is %s with the tags %v", c.State, c.Tags)
+		t.Errorf("the chat is %s with tags %v, want closed with [renewals]", c.State, c.Tags)
 	}
 	want := []string{"patron: how do i renew a book?", "patron: It is due today.", "staff: On your account page."}
 	if diff := cmp.Diff(want, v.Transcript(n)); diff != "" {
@@ -114,9 +114,9 @@ func TestTwoRaceForAClaim(t *testing.T) {
 		for account, a := range answers {
 			switch {
 			case account == owner && a["refused"] != nil:
-				t.Errorf("%s has %d and was told %v", account, n, a)
+				t.Errorf("%s won chat %d but got the refusal %v", account, n, a)
 			case account != owner && (a["refused"] != "conflict" || !strings.Contains(fmt.Sprint(a["text"]), map[string]string{"ana": "Ana", "lena": "Lena"}[owner])):
-				t.Errorf("%s lost %d to %s and was told %v", account, n, owner, a)
+				t.Errorf("%s lost chat %d to %s and got %v, want a conflict that names the winner", account, n, owner, a)
 			}
 		}
 
@@ -154,14 +154,14 @@ func TestResumeAfterDisconnect(t *testing.T) {
 		case "line":
 			got = append(got, fmt.Sprint(f["line"].(stafftest.Object)["text"]))
 		case "ring":
-			t.Errorf("it rings for what is over: %v", f)
+			t.Errorf("got a ring for a chat that is no longer waiting: %v", f)
 		}
 	}
 	if diff := cmp.Diff([]string{"during the cut", "and once more"}, got); diff != "" {
 		t.Errorf("lines (-want +got):\n%s", diff)
 	}
 	if all := v.SessionsOf("ana"); len(all) != 1 || all[0].ID != session {
-		t.Errorf("the session did not last: %v", all)
+		t.Errorf("sessions after resuming = %v, want only the original one", all)
 	}
 }
 
@@ -188,7 +188,7 @@ func TestResumeKeepsANewRing(t *testing.T) {
 	again.WaitFor("ring", func(f stafftest.Object) bool { return f["chat"] == float64(last) })
 	for _, f := range again.Past {
 		if f["type"] == "answered" {
-			t.Errorf("a chat that is waiting stops ringing: %v", f)
+			t.Errorf("a waiting chat stopped ringing: %v", f)
 		}
 	}
 }
@@ -245,7 +245,7 @@ func TestMistypedCommandsAreNotPosted(t *testing.T) {
 	}
 
 	if a := say("say-00000", "before the claim"); a["refused"] != "not-allowed" || a["held"] != true {
-		t.Errorf("before the claim: %v", a)
+		t.Errorf("response before the claim = %v, want not-allowed with the text held", a)
 	}
 
 	v.Do("ana", &desk.ClaimChat{Chat: n})
@@ -269,7 +269,7 @@ func TestMistypedCommandsAreNotPosted(t *testing.T) {
 	b.Send(stafftest.Object{"type": "run", "id": "send-0001", "chat": n, "command": "send", "values": stafftest.Object{}})
 	b.Answer("send-0001")
 	if got := v.Transcript(n); got[len(got)-1] != "staff: !colse" {
-		t.Errorf("lines: %v", got)
+		t.Errorf("transcript = %v, want it to end with the literal !colse", got)
 	}
 }
 
@@ -293,7 +293,7 @@ func TestACloseWaitsForTheNewestLine(t *testing.T) {
 	b.Send(stafftest.Object{"type": "got", "chat": n, "seq": line["seq"]})
 	b.Send(stafftest.Object{"type": "run", "id": "close-0002", "chat": n, "command": "close", "values": stafftest.Object{"tags": []string{"printing"}}})
 	if a := b.Answer("close-0002"); a["refused"] != nil {
-		t.Errorf("close again: %v", a)
+		t.Errorf("the second close was refused: %v", a)
 	}
 }
 
@@ -346,7 +346,7 @@ func TestShowMakesAvailable(t *testing.T) {
 	b.Send(stafftest.Object{"type": "show", "show": "online"})
 	v.Eventually("online", func() bool { return duty() == desk.DutyOn })
 	if live := v.Pages.Live(); len(live) != 1 || live[0] != v.SessionsOf("ana")[0].ID {
-		t.Errorf("live sessions: %v", live)
+		t.Errorf("live sessions = %v, want only Ana's", live)
 	}
 
 	_ = b.Conn.CloseNow()
@@ -360,7 +360,7 @@ func TestTwoPagesOfOnePerson(t *testing.T) {
 	board.WaitFor("ready")
 	other := v.OpenBoard(v.Session("ana"), stafftest.Object{"page": "another-page-01", "show": "off"})
 	if f := other.WaitFor("ready"); f["show"] != "online" {
-		t.Errorf("the second page is told %v", f)
+		t.Errorf("the second page's ready frame = %v, want online", f)
 	}
 	if all := v.SessionsOf("ana"); len(all) != 1 || all[0].Show != desk.ShowOnline {
 		t.Errorf("sessions = %v, want one online session", all)
@@ -443,7 +443,7 @@ func TestWhoMayOpenASocket(t *testing.T) {
 		conn, resp, err := v.Dial(c.token, edit)
 		if err == nil {
 			_ = conn.CloseNow()
-			t.Errorf("%s: it opened", name)
+			t.Errorf("%s: the socket opened, want a refusal", name)
 		} else if !strings.HasPrefix(dialStatus(err, resp), c.want) {
 			t.Errorf("%s: got %s, want %s", name, dialStatus(err, resp), c.want)
 		}
@@ -456,7 +456,7 @@ func TestWhoMayOpenASocket(t *testing.T) {
 
 	b := &stafftest.BoardClient{T: t, Conn: conn}
 	if got := b.WaitForClose(); got != websocket.StatusPolicyViolation {
-		t.Errorf("another subprotocol: %v", got)
+		t.Errorf("close code for an unknown subprotocol = %v, want policy violation", got)
 	}
 	v.OpenBoard(v.Session("tia"), nil).WaitFor("ready") // a trainee may
 }
@@ -513,7 +513,7 @@ func TestBadFrames(t *testing.T) {
 
 		b := &stafftest.BoardClient{T: t, Conn: conn}
 		if got := b.WaitForClose(); got == websocket.StatusNormalClosure || len(b.Past) == 0 || b.Past[0]["type"] != "error" {
-			t.Errorf("%s: %v after %v", name, got, b.Past)
+			t.Errorf("%s: closed with %v after %v, want an error frame and an abnormal closure", name, got, b.Past)
 		}
 		cancel()
 	}
@@ -537,7 +537,7 @@ func TestBadFrames(t *testing.T) {
 			return f["type"] == "error" || a["refused"] != nil
 		})
 		if !bad {
-			t.Errorf("%d: %v was taken; %v", i, f, b.Past)
+			t.Errorf("case %d: invalid frame %v was accepted; received %v", i, f, b.Past)
 		}
 
 		b.Past = nil
@@ -547,7 +547,7 @@ func TestBadFrames(t *testing.T) {
 	b.WaitFor("gone", stafftest.Has("chat", 4711.0))
 	b.Send(stafftest.Object{"type": "say", "id": "say-00001", "chat": n, "text": strings.Repeat("x", 64<<10)})
 	if got := b.WaitForClose(); got != websocket.StatusMessageTooBig {
-		t.Errorf("a frame that is too large: %v", got)
+		t.Errorf("close code for an oversized frame = %v, want message too big", got)
 	}
 	if diff := cmp.Diff([]string{"patron: Hello?"}, v.Transcript(n)); diff != "" {
 		t.Errorf("lines (-want +got):\n%s", diff)
@@ -565,7 +565,7 @@ func TestSocketRateLimit(t *testing.T) {
 
 	f := b.WaitFor("error", stafftest.Has("code", "throttled"))
 	if f["id"] == nil || f["retry_after"] != 1.0 {
-		t.Errorf("throttled: %v", f)
+		t.Errorf("throttling frame = %v, want an ID and retry_after 1", f)
 	}
 }
 
@@ -580,18 +580,18 @@ func TestNoAnswerBeforeTheCommit(t *testing.T) {
 	b.Send(stafftest.Object{"type": "say", "id": "say-00001", "chat": n, "text": "Hello."})
 	<-g.came
 	if got := v.Transcript(n); len(got) != 1 {
-		t.Errorf("it is in already: %v", got)
+		t.Errorf("transcript before the commit = %v, want only the question", got)
 	}
 
 	for _, f := range b.Past {
 		if f["type"] == "answer" {
-			t.Errorf("before the commit: %v", f)
+			t.Errorf("got a response before the commit: %v", f)
 		}
 	}
 
 	close(g.gate)
 	if a := b.Answer("say-00001"); a["posted"] != true || len(v.Transcript(n)) != 2 {
-		t.Errorf("after the commit: %v", a)
+		t.Errorf("response after the commit = %v, want the line posted once", a)
 	}
 }
 
@@ -605,7 +605,7 @@ func TestWithoutQuorum(t *testing.T) {
 	b.Send(stafftest.Object{"type": "say", "id": "say-00001", "chat": n, "text": "Hello."})
 	f := b.WaitFor("error", stafftest.Has("id", "say-00001"))
 	if f["code"] != "unavailable" || f["retry_after"] != 1.0 {
-		t.Errorf("without quorum: %v", f)
+		t.Errorf("frame without quorum = %v, want unavailable and retry_after 1", f)
 	}
 
 	v.Store.Refuse(nil)
@@ -629,12 +629,12 @@ func TestBoardKeepsMarkupAsText(t *testing.T) {
 	p := v.As("ana").Get("/board")
 	p.AssertContains(t, http.StatusOK, "onerror=alert(1)")
 	if strings.Contains(p.Body, "<img") {
-		t.Error("the page has the stranger's element")
+		t.Error("the page does not escape the patron's markup")
 	}
 
 	p = v.As("ana").Get(session.ChatURL(n))
 	if strings.Contains(p.Body, "<img") || !strings.Contains(p.Body, "&lt;img") {
-		t.Error("the chat's page has the stranger's element")
+		t.Error("the chat page does not escape the patron's markup")
 	}
 }
 
@@ -652,7 +652,7 @@ func TestColleaguesWriteAndAnswer(t *testing.T) {
 
 	m := ana.WaitFor("message")
 	if m["by"] != "Lena" || m["from"] != "lena" || m["text"] != "Coffee?" {
-		t.Errorf("ana reads %v", m)
+		t.Errorf("Ana received %v, want Lena's message", m)
 	}
 
 	for range 2 {

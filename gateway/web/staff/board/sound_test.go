@@ -74,7 +74,7 @@ func TestFirefoxWarnsOfBlockedSound(t *testing.T) {
 	waitFor := func(expr string) {
 		t.Helper()
 		if err := tab.Until(stafftest.ScriptPrefix + "(" + expr + ")})()"); err != nil {
-			t.Fatalf("never: %s (%v)", expr, err)
+			t.Fatalf("timed out waiting for %s: %v", expr, err)
 		}
 	}
 	click := func(selector string) { tab.Click("document.querySelector(" + strconv.Quote(selector) + ")") }

@@ -52,7 +52,7 @@ func TestBrowserTagsByTyping(t *testing.T) {
 	s.Enter()
 	s.WaitFor(`!$("dialog[open]") && $("#pane-facts").textContent.includes("closed")`)
 	if chat := v.Chat(n); !slices.Equal(chat.Tags, []string{"local history"}) {
-		t.Errorf("the chat is tagged %v", chat.Tags)
+		t.Errorf("tags = %v, want [local history]", chat.Tags)
 	}
 
 	s.Do(chromedp.KeyEvent(kb.Escape))

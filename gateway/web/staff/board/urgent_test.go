@@ -53,7 +53,7 @@ func TestBrowserUrgentChat(t *testing.T) {
 	ana.WaitFor(`$("#pane-lines").textContent.includes("Chat 1: the call has reached Rosa (staff page).")`)
 	ana.CheckLayout("urgent")
 	if lena.EvalBool(`$("#call").textContent !== ""`) {
-		t.Error("Lena is called before the contact has had time to answer")
+		t.Error("Lena was called before the urgent contact's timeout")
 	}
 
 	pass(25 * time.Second)
@@ -78,7 +78,7 @@ func TestBrowserUrgentChat(t *testing.T) {
 	}
 	v.As("ben").Get(session.ChatURL(n)).AssertContains(t, http.StatusNotFound)
 	if p := v.As("ben").Get("/urgent"); strings.Contains(p.Body, "harming") {
-		t.Error("ben reads of it on the page")
+		t.Error("Ben sees the urgent chat's text")
 	}
 	v.As("rosa").Get("/urgent").AssertContains(t, http.StatusOK, "Gita", "talks of harming herself", "called by Ana", "answered by Lena")
 	v.As("rosa").Get("/audit?what=answered").AssertContains(t, http.StatusOK, "lena answered the call for help in chat 1")

@@ -37,7 +37,7 @@ func TestTicketShowsNewerLinesBelowTheAnswer(t *testing.T) {
 	p := ana.Get(stafftest.TicketURL(n))
 	p.InOrder(t, "How do I renew?", "In your account.", "in chat #1", "It says blocked.", "What now?")
 	if strings.Count(p.Text(), "It says blocked.") != 1 {
-		t.Errorf("a line stands twice:\n%s", p.Text())
+		t.Errorf("the line does not appear exactly once:\n%s", p.Text())
 	}
 }
 
@@ -97,7 +97,7 @@ func TestBrowserNoAnswerNeededIsUndone(t *testing.T) {
 	s.Run(`$("[accesskey=z]").click()`)
 	s.WaitFor(`$("[name=no-answer]") && !$("#no-answer")`)
 	if got := v.ReadTicket(n); got.State != desk.TicketNew || len(got.Waiting) != 1 {
-		t.Errorf("the ticket is %s, and %d wait in it", got.State, len(got.Waiting))
+		t.Errorf("the ticket is %s with %d waiting, want new with 1", got.State, len(got.Waiting))
 	}
 }
 
@@ -116,13 +116,13 @@ func TestOutOfOffice(t *testing.T) {
 	ben.Get(stafftest.TicketURL(n)).AssertContains(t, http.StatusOK, "Assigned to Ben Okoro, covering for Ana Lima")
 	l.Do("ben", &desk.ReplyTicket{Ticket: n, Text: "I'll call at two.", State: desk.TicketPending})
 	if p := ben.Get(stafftest.TicketURL(n)); !strings.Contains(p.Body, "<bdi>Ana Lima</bdi><svg") {
-		t.Errorf("the ticket isn't with Ana again: %s", p.Text())
+		t.Errorf("the ticket was not reassigned to Ana: %s", p.Text())
 	}
 
 	l.IngestPatronMail("3", "Has it come?", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	ana.PostAndFollow("/away", "key", "away-0003", "date", "2026-09-21", "deputy", "ben", "back-now", "1").AssertContains(t, http.StatusOK, "Welcome back!")
 	if got := l.ReadTicket(n); got.Assignee != "ana" {
-		t.Errorf("the ticket is with %q", got.Assignee)
+		t.Errorf("assignee = %q, want ana", got.Assignee)
 	}
 }
 

@@ -62,7 +62,7 @@ func TestLinkAccounts(t *testing.T) {
 	ana.Get("/devices").AssertContains(t, http.StatusOK, "Link your university account")
 	sent := ana.Get(session.JoinPath)
 	if !strings.Contains(sent.Location(), "prompt=login") {
-		t.Errorf("nobody is asked whose account it is: %s", sent.Location())
+		t.Errorf("redirect for linking = %s, want prompt=login", sent.Location())
 	}
 	form := u.authenticate(ana, sent)
 	form.AssertContains(t, http.StatusOK, "Are both of these yours?", "At this desk Ana Lima (ana)", "The university account Maya Ito", "maya.ito@university.example")
@@ -82,7 +82,7 @@ func TestLinkAccounts(t *testing.T) {
 
 	v := u.Visit()
 	if p := u.authenticate(v, v.Get("/sign-in/provider?next=%2Fdevices")); p.Status != http.StatusSeeOther {
-		t.Errorf("signing in at the university: %d %s", p.Status, p.Text())
+		t.Errorf("OIDC sign-in: got %d %s, want 303", p.Status, p.Text())
 	}
 	v.Get("/devices").AssertContains(t, http.StatusOK, "ana@desk.example")
 
@@ -93,7 +93,7 @@ func TestLinkAccounts(t *testing.T) {
 	rosa.Get("/people/ana").AssertContains(t, http.StatusOK, "maya.ito@university.example is linked to this account")
 	rosa.PostAndFollow("/people/ana/separate").AssertContains(t, http.StatusOK, "no longer signs Maya Ito in") // names come from the university
 	if p := v.Get("/devices"); p.Status != http.StatusSeeOther {
-		t.Errorf("the browser that the university account had opened: %d", p.Status)
+		t.Errorf("OIDC session after unlinking: status = %d, want 303", p.Status)
 	}
 
 	// Whoever signs out on the way joins nothing.
@@ -127,7 +127,7 @@ func TestSharedComputer(t *testing.T) {
 	old := u.Visit()
 	old.Cookies["__Host-refdesk"] = before
 	if p := old.Get("/devices"); p.Status != http.StatusSeeOther {
-		t.Errorf("the earlier sign-in is still open: %d", p.Status)
+		t.Errorf("earlier session: status = %d, want 303", p.Status)
 	}
 
 	v.Post("/sign-out")
@@ -136,7 +136,7 @@ func TestSharedComputer(t *testing.T) {
 	state := again.Location()[strings.Index(again.Location(), "&state=")+len("&state="):]
 	state, _, _ = strings.Cut(state, "&")
 	if p := v.Get(session.CallbackPath + "?error=invalid_request&state=" + state); strings.Contains(p.Location(), "prompt=") || p.Status != http.StatusSeeOther {
-		t.Errorf("a provider that can't ask: %d %s", p.Status, p.Location())
+		t.Errorf("after the provider rejected the prompt: got %d to %s, want 303 without a prompt", p.Status, p.Location())
 	}
 
 	_, state, _ = strings.Cut(v.Get("/sign-in/provider").Location(), "&state=")
@@ -162,7 +162,7 @@ func TestTooManyGroups(t *testing.T) {
 	u.claims = many
 	u.authenticate(v, v.Get("/sign-in/provider")).AssertContains(t, http.StatusUnprocessableEntity, "the desk can’t see whether you work here", "Groups assigned to the application")
 	if sent := v.Get("/sign-in/provider"); !strings.Contains(sent.Location(), "prompt=login") {
-		t.Errorf("whoever isn't let in can't choose another account: %s", sent.Location())
+		t.Errorf("redirect after a refused sign-in = %s, want prompt=login", sent.Location())
 	}
 	rosa.Get("/sign-ins").AssertContains(t, http.StatusOK, "Unknown user (access denied)", "too many to be sent")
 
@@ -209,7 +209,7 @@ func TestTwoFactorForLDAPUsers(t *testing.T) {
 	u.Do("", &desk.AdmitIdentity{Issuer: directory, Subject: "1", Account: "test-user2", Join: true})
 	v.Get("/devices").AssertContains(t, http.StatusOK, "test-user2")
 	if p := u.As("test-user2").Get("/devices"); p.Location() != "/second-step" {
-		t.Errorf("with the directory's password: %d %s", p.Status, p.Location())
+		t.Errorf("LDAP user: got %d to %s, want a redirect to /second-step", p.Status, p.Location())
 	}
 }
 
@@ -223,6 +223,6 @@ func TestKeepingSomebodyOut(t *testing.T) {
 	rosa.Get("/people/ana").AssertContains(t, http.StatusOK, "They can sign in again if your institution still lists them")
 	rosa.PostAndFollow("/people/ana/disable").AssertContains(t, http.StatusOK, "Ana Lima can’t sign in until an admin enables the account")
 	if p := rosa.Get("/people/ana"); strings.Contains(p.Text(), "Keep disabled") {
-		t.Error("it can be done twice")
+		t.Error("Keep disabled is still offered after it was used")
 	}
 }

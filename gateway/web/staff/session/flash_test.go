@@ -15,7 +15,7 @@ func TestFlash(t *testing.T) {
 	v := l.As("lena")
 	v.PostAndFollow("/replies", "name", "hello", "text", "Hello!").AssertContains(t, http.StatusOK, "“hello” is saved")
 	if p := v.Get("/replies"); strings.Contains(p.Text(), "” is saved.") {
-		t.Error("the sentence is shown a second time")
+		t.Error("the flash message is shown twice")
 	}
 
 	for _, bad := range []string{"", "!", "Kw", "LTxzY3JpcHQ-", strings.Repeat("QUFB", 400), "_w"} {

@@ -71,12 +71,12 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 			for i, proof := range [][]string{nil, typed, code, slices.Concat([]string{"confirm", "wrong", "old", "wrong"}, code)} {
 				before := storeDigest(l)
 				if p := v.Post(path, slices.Concat(form, proof)...); p.Status < http.StatusForbidden || storeDigest(l) != before {
-					t.Errorf("proof %d is taken: %d %s", i, p.Status, p.Text())
+					t.Errorf("insufficient credentials %d were accepted: %d %s", i, p.Status, p.Text())
 				}
 			}
 
 			if p := v.Post(path, slices.Concat(form, typed, code)...); p.Status >= http.StatusBadRequest {
-				t.Errorf("with all proof: %d %s", p.Status, p.Text())
+				t.Errorf("complete credentials were rejected: %d %s", p.Status, p.Text())
 			}
 		})
 	}
@@ -124,7 +124,7 @@ func TestFormResumesAfterReauthentication(t *testing.T) {
 	l.AdvanceClock(time.Minute)
 	ask()
 	if p := v.Post("/devices", "waiting", waiting, "confirm", stafftest.Password); p.Status != http.StatusSeeOther {
-		t.Errorf("an old form: %d %s", p.Status, p.Text())
+		t.Errorf("expired form: got %d %s, want 303", p.Status, p.Text())
 	}
 }
 
@@ -152,12 +152,12 @@ func TestOIDCReauthentication(t *testing.T) {
 		t.Helper()
 		link := regexp.MustCompile(`href="(` + session.ProofPath + `[^"]*)"`).FindStringSubmatch(p.Body)
 		if link == nil {
-			t.Fatalf("no way to the provider: %s", p.Text())
+			t.Fatalf("the page has no link to the provider: %s", p.Text())
 		}
 
 		sent := v.Get(html.UnescapeString(link[1]))
 		if !strings.Contains(sent.Location(), "prompt=login&max_age=0") {
-			t.Errorf("the provider needn't ask: %s", sent.Location())
+			t.Errorf("redirect = %s, want prompt=login and max_age=0", sent.Location())
 		}
 
 		p = u.authenticate(v, sent)
@@ -198,7 +198,7 @@ func TestNewPasswordByLink(t *testing.T) {
 	v.Get("/link/"+token).AssertContains(t, http.StatusOK, "removes the passwords of your XMPP clients: “Dino” and “Gajim”")
 	v.PostAndFollow("/link/"+token, "password", stafftest.Password+"!", "again", stafftest.Password+"!").AssertContains(t, http.StatusOK, "need new passwords: “Dino” and “Gajim”")
 	if l.CanAuthenticate("ana", secret) {
-		t.Error("an old chat program still signs in")
+		t.Error("the old device password is still accepted")
 	}
 }
 
@@ -215,19 +215,19 @@ func TestThatWasNotMe(t *testing.T) {
 	}})
 
 	if p := thief.Get(fmt.Sprint("/outbox/", mail.Mail)); strings.Contains(p.Body, token) || !strings.Contains(p.Body, "/link/…") {
-		t.Errorf("the outbox shows: %s", p.Text())
+		t.Errorf("the Outbox does not mask the link's token: %s", p.Text())
 	}
 
 	v := l.Visit()
 	before := storeDigest(l)
 	v.Get(link).AssertContains(t, http.StatusOK, "rosa", "That wasn’t me")
 	if storeDigest(l) != before {
-		t.Error("opening the link has changed something")
+		t.Error("a GET request for the link changed the store")
 	}
 
 	v.Post(link).AssertContains(t, http.StatusOK, "Signed out everywhere", "Choose a new password", "Tell an admin")
 	if thief.Get("/devices").Status != http.StatusSeeOther || l.CanAuthenticate("rosa", secret) {
-		t.Error("the thief is still in")
+		t.Error("the stolen session or device password still works")
 	}
 
 	for _, typed := range []string{stafftest.Password, "locked"} {

@@ -51,6 +51,6 @@ func TestSignInOnFollower(t *testing.T) {
 		t.Fatalf("sign-in status = %d, want 303", p.Status)
 	}
 	if p := v.Get("/board"); p.Status != http.StatusOK {
-		t.Errorf("the next page: %d, to %s", p.Status, p.Location())
+		t.Errorf("first page after sign-in: got %d to %s, want 200", p.Status, p.Location())
 	}
 }

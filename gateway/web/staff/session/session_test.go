@@ -28,7 +28,7 @@ func FuzzOwnPath(f *testing.F) {
 	f.Fuzz(func(t *testing.T, s string) {
 		got := OwnPath(s)
 		if !strings.HasPrefix(got, "/") || strings.HasPrefix(got, "//") || strings.ContainsAny(got, "\\\r\n") {
-			t.Errorf("%q leads to %q", s, got)
+			t.Errorf("redirect target for %q = %q, want a local path", s, got)
 		}
 	})
 }

@@ -39,7 +39,7 @@ func TestProvider(t *testing.T) {
 		t.Helper()
 		p := v.Get("/sign-in/provider?next=%2Fdevices")
 		if p.Status != http.StatusSeeOther || !strings.HasPrefix(p.Location(), deps.Provider().Issuer()) {
-			t.Fatalf("on the way: %d %s", p.Status, p.Location())
+			t.Fatalf("got %d to %s, want 303 to the provider", p.Status, p.Location())
 		}
 		return session.CallbackPath + "?" + signontest.SignIn(t, p.Location(), callback, signontest.User, signontest.Password).Encode()
 	}
@@ -51,7 +51,7 @@ func TestProvider(t *testing.T) {
 	way := back(v)
 	l.Visit().Get(way).AssertContains(t, http.StatusUnprocessableEntity, "began in another window") // a link that somebody was sent
 	if p := v.Get(way); p.Status != http.StatusSeeOther || p.Location() != "/devices" {
-		t.Fatalf("signed in: %d %s %s", p.Status, p.Location(), p.Text())
+		t.Fatalf("callback: got %d to %s, want 303 to /devices: %s", p.Status, p.Location(), p.Text())
 	}
 	v.Get("/devices").AssertContains(t, http.StatusOK, "trainee", "test-user2@desk.example")
 	v.Get(way).AssertContains(t, http.StatusUnprocessableEntity, "sign in again")
@@ -124,7 +124,7 @@ func TestLeavingAtTheProvider(t *testing.T) {
 
 	said, failed = nil, errors.New("the database is down")
 	if p := comes(l.Visit()); p.Status != http.StatusSeeOther {
-		t.Errorf("a question that failed: %d %s", p.Status, p.Text())
+		t.Errorf("sign-in after a failed group lookup: got %d %s, want 303", p.Status, p.Text())
 	}
 	v.Get("/devices").AssertContains(t, http.StatusOK, "lead")
 
@@ -132,13 +132,13 @@ func TestLeavingAtTheProvider(t *testing.T) {
 	failed = nil
 	comes(l.Visit()).AssertContains(t, http.StatusUnprocessableEntity, "none of its groups has access to this desk")
 	if p := v.Get("/devices"); p.Status != http.StatusSeeOther {
-		t.Errorf("the browser in which they were signed in: %d", p.Status)
+		t.Errorf("session after leaving the group: status = %d, want 303", p.Status)
 	}
 	l.As("rosa").Get("/people").AssertContains(t, http.StatusOK, "test-user2 lead Reference disabled", "signed in with their university account for a while")
 	forgets("test-user2", 0)
 	said = map[string]any{"groups": []string{"library-desk"}}
 	if p := comes(v); p.Status != http.StatusSeeOther {
-		t.Errorf("back in the group: %d %s", p.Status, p.Text())
+		t.Errorf("sign-in after rejoining the group: got %d %s, want 303", p.Status, p.Text())
 	}
 
 	// An admin may still hand them a link.
@@ -155,7 +155,7 @@ func TestDaysWithoutASignIn(t *testing.T) {
 
 	v := l.As("rosa")
 	if got := v.Get("/people").Setting(desk.IdleDaysSetting); got != "" {
-		t.Errorf("on a desk from before it is on: %q", got)
+		t.Errorf("inactivity limit on an upgraded desk = %q, want none", got)
 	}
 
 	v.PostAndFollow("/settings/sign-in.idle-days", "value", "30").AssertContains(t, http.StatusOK, "Single sign-on accounts are disabled after 30 days without a sign-in")
@@ -178,6 +178,6 @@ func TestDaysWithoutASignIn(t *testing.T) {
 	}
 
 	if len(l.Mails) != 2 || l.Mails[0].ID == "" || l.Mails[0].ID != l.Mails[1].ID || !strings.Contains(l.Mails[0].Text, "16 September 2026") {
-		t.Errorf("warned by %+v", l.Mails)
+		t.Errorf("warnings = %+v, want two with the same ID and the deadline", l.Mails)
 	}
 }

@@ -20,7 +20,7 @@ func TestSignIn(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.Visit()
 	if p := v.Get("/devices"); p.Status != http.StatusSeeOther || p.Location() != "/sign-in?next=%2Fdevices" {
-		t.Fatalf("signed out: %d to %q", p.Status, p.Location())
+		t.Fatalf("signed out: got %d to %q, want 303 to the sign-in page", p.Status, p.Location())
 	}
 
 	v.Get("/sign-in?next=%2Fdevices").AssertContains(t, http.StatusOK, "Sign in", "Forgot your password?")
@@ -53,14 +53,14 @@ func TestSignIn(t *testing.T) {
 
 	v.Get("/devices").AssertContains(t, http.StatusOK, "Ana Lima", "ana@desk.example")
 	if p := v.Get("/sign-in"); p.Status != http.StatusSeeOther || p.Location() != "/" {
-		t.Errorf("the sign-in page, signed in: %d %q", p.Status, p.Location())
+		t.Errorf("sign-in page while signed in: got %d to %q, want 303 to /", p.Status, p.Location())
 	}
 
 	old := v.Cookies["__Host-refdesk"]
 	v.PostAndFollow("/sign-out").AssertContains(t, http.StatusOK, "You are signed out.")
 	v.Cookies["__Host-refdesk"] = old
 	if p := v.Get("/devices"); p.Status != http.StatusSeeOther {
-		t.Errorf("the old cookie still opens: %d", p.Status)
+		t.Errorf("old cookie: status = %d, want 303", p.Status)
 	}
 	v.PostAndFollow("/sign-out").AssertContains(t, http.StatusOK, "You are signed out.")
 }
@@ -80,13 +80,13 @@ func TestCookies(t *testing.T) {
 		name, base, remote, forwarded string
 		want                          string // the cookie's name, "" = no password is taken
 	}{
-		{"over TLS", "https://staff.desk.example", "192.0.2.7:1", "", "__Host-refdesk"},
-		{"plain within this machine", "http://staff.localhost:8080", "127.0.0.1:1", "", "refdesk-staff"},
-		{"TLS within this machine", "https://staff.localhost:8443", "127.0.0.1:1", "", "__Host-refdesk"},
-		{"plain from elsewhere", "http://staff.desk.example", "192.0.2.7:1", "", ""},
-		{"plain from this machine to a public name", "http://staff.desk.example", "127.0.0.1:1", "", ""},
-		{"a local name from elsewhere", "http://staff.localhost", "192.0.2.7:1", "", ""},
-		{"a proxy that nobody trusts", "http://staff.desk.example", "192.0.2.7:1", "https", ""},
+		{name: "over TLS", base: "https://staff.desk.example", remote: "192.0.2.7:1", want: "__Host-refdesk"},
+		{name: "plain within this machine", base: "http://staff.localhost:8080", remote: "127.0.0.1:1", want: "refdesk-staff"},
+		{name: "TLS within this machine", base: "https://staff.localhost:8443", remote: "127.0.0.1:1", want: "__Host-refdesk"},
+		{name: "plain from elsewhere", base: "http://staff.desk.example", remote: "192.0.2.7:1", want: ""},
+		{name: "plain from this machine to a public name", base: "http://staff.desk.example", remote: "127.0.0.1:1", want: ""},
+		{name: "a local name from elsewhere", base: "http://staff.localhost", remote: "192.0.2.7:1", want: ""},
+		{name: "a proxy that nobody trusts", base: "http://staff.desk.example", remote: "192.0.2.7:1", forwarded: "https", want: ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v := l.Visit()
@@ -106,7 +106,7 @@ func TestCookies(t *testing.T) {
 				p.AssertContains(t, http.StatusOK, "This connection is not encrypted", "https://staff.desk.example")
 				v.Post("/sign-in", "username", "ana", "password", stafftest.Password).AssertContains(t, http.StatusForbidden, "not encrypted")
 				if missing := strings.Contains(p.Body, "trusted_proxies = "); missing != (c.forwarded != "" || strings.HasPrefix(c.remote, "127.")) {
-					t.Errorf("the proxy's line: %v", missing)
+					t.Errorf("trusted_proxies hint shown = %v, want the opposite", missing)
 				}
 				if len(v.Cookies) != 0 {
 					t.Errorf("cookies = %v, want none", v.Cookies)
@@ -144,7 +144,7 @@ func TestSessionEnds(t *testing.T) {
 
 	advance(7 * time.Hour)
 	if !in(ana) || in(ben) {
-		t.Error("twelve hours count from the last use")
+		t.Error("sessions do not expire twelve hours after their last use")
 	}
 
 	advance(13 * time.Hour)
@@ -173,7 +173,7 @@ func TestRoleChangeEndsSession(t *testing.T) {
 	}})
 
 	if p := v.Get("/people"); p.Status != http.StatusSeeOther {
-		t.Errorf("still signed in: %d", p.Status)
+		t.Errorf("after the role change: status = %d, want 303", p.Status)
 	}
 	l.As("rosa").Get("/people").AssertContains(t, http.StatusForbidden, "Your role does not allow this")
 }
@@ -198,7 +198,7 @@ func TestSignInThrottling(t *testing.T) {
 
 		wg.Wait()
 		if time.Since(begun) < 10*time.Second {
-			t.Error("48 wrong passwords took no time")
+			t.Error("48 wrong passwords were not throttled")
 		}
 
 		p := stafftest.Page{}
@@ -218,12 +218,12 @@ func TestSignInThrottling(t *testing.T) {
 
 		p.AssertContains(t, http.StatusTooManyRequests, "Please wait a minute")
 		if p.Header.Get("Retry-After") == "" {
-			t.Error("no Retry-After")
+			t.Error("the response has no Retry-After header")
 		}
 
 		time.Sleep(20 * time.Minute) // within the bubble
 		if p := l.Visit().Post("/sign-in", "username", "ana", "password", stafftest.Password); p.Status != http.StatusSeeOther {
-			t.Errorf("the right password later: %d %s", p.Status, p.Text())
+			t.Errorf("correct password after the delay: got %d %s, want 303", p.Status, p.Text())
 		}
 	})
 }
@@ -241,7 +241,7 @@ func TestCrossOrigin(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		p, err := rd.StaffMember("ana")
 		if p.Disabled {
-			t.Error("ana was disabled")
+			t.Error("a cross-origin request disabled Ana")
 		}
 		return err
 	})
@@ -249,7 +249,7 @@ func TestCrossOrigin(t *testing.T) {
 	r := httptest.NewRequest(http.MethodPost, v.Base+"/people/ana/disable", nil)
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	if p := v.Send(r); p.Status != http.StatusSeeOther {
-		t.Errorf("our own form: %d", p.Status)
+		t.Errorf("same-origin form: status = %d, want 303", p.Status)
 	}
 }
 
@@ -260,7 +260,7 @@ func TestHeaders(t *testing.T) {
 			h := v.Get(path).Header
 			csp := h.Get("Content-Security-Policy")
 			if !strings.Contains(csp, "frame-ancestors 'none'") || !strings.Contains(csp, "script-src 'self'") || strings.Contains(csp, "unsafe") {
-				t.Errorf("%s: policy %q", path, csp)
+				t.Errorf("%s: CSP = %q, want no framing and only same-origin scripts", path, csp)
 			}
 			if h.Get("Cross-Origin-Opener-Policy") != "same-origin" || h.Get("Cache-Control") != "no-store" || h.Get("Referrer-Policy") != "same-origin" {
 				t.Errorf("%s: headers = %v, want same-origin policies and no-store", path, h)
@@ -293,7 +293,7 @@ func TestNoQuorum(t *testing.T) {
 	p := v.Post("/people/ana/disable")
 	p.AssertContains(t, http.StatusServiceUnavailable, "temporarily unavailable")
 	if p.Header.Get("Retry-After") == "" {
-		t.Error("no Retry-After")
+		t.Error("the response has no Retry-After header")
 	}
 
 	l.Visit().Post("/sign-in", "username", "ana", "password", stafftest.Password).AssertContains(t, http.StatusServiceUnavailable, "temporarily unavailable")
@@ -321,13 +321,17 @@ func TestBadForms(t *testing.T) {
 		kind, body string
 		status     int
 	}{
-		"JSON":                  {"application/json", `{}`, http.StatusUnsupportedMediaType},
-		"no type":               {"", "", http.StatusUnsupportedMediaType},
-		"broken escapes":        {"application/x-www-form-urlencoded", "a=%zz", http.StatusBadRequest},
-		"no boundary":           {"multipart/form-data", "x", http.StatusBadRequest},
-		"broken parts":          {"multipart/form-data; boundary=x", "--x\r\nno header", http.StatusBadRequest},
-		"more than is taken":    {"application/x-www-form-urlencoded", "text=" + strings.Repeat("a", 70<<10), http.StatusRequestEntityTooLarge},
-		"a form without fields": {"application/x-www-form-urlencoded", "", http.StatusUnprocessableEntity},
+		"JSON":           {kind: "application/json", body: `{}`, status: http.StatusUnsupportedMediaType},
+		"no type":        {kind: "", status: http.StatusUnsupportedMediaType},
+		"broken escapes": {kind: "application/x-www-form-urlencoded", body: "a=%zz", status: http.StatusBadRequest},
+		"no boundary":    {kind: "multipart/form-data", body: "x", status: http.StatusBadRequest},
+		"broken parts":   {kind: "multipart/form-data; boundary=x", body: "--x\r\nno header", status: http.StatusBadRequest},
+		"more than is taken": {
+			kind:   "application/x-www-form-urlencoded",
+			body:   "text=" + strings.Repeat("a", 70<<10),
+			status: http.StatusRequestEntityTooLarge,
+		},
+		"a form without fields": {kind: "application/x-www-form-urlencoded", status: http.StatusUnprocessableEntity},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := httptest.NewRequest(http.MethodPost, v.Base+"/replies", strings.NewReader(c.body))

@@ -35,7 +35,7 @@ func enrol(v *stafftest.Visitor) (secret string, recovery []string) {
 	p := v.Get("/second-step")
 	secret = strings.ReplaceAll(regexp.MustCompile(`<code id="key"[^>]*>([A-Z2-7 ]+)</code>`).FindStringSubmatch(p.Body)[1], " ", "")
 	if !strings.Contains(p.Body, `src="data:image/png;base64,`) {
-		v.Library.T.Error("there is nothing to scan")
+		v.Library.T.Error("the page has no QR code")
 	}
 
 	sealed := p.Value("secret")
@@ -51,7 +51,7 @@ func TestTwoFactor(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	secret, recovery := enrol(l.As("ana"))
 	if len(recovery) != 10 {
-		t.Fatalf("recovery codes: %q", recovery)
+		t.Fatalf("recovery codes = %q, want 10", recovery)
 	}
 	signIn := func(code string) stafftest.Page {
 		t.Helper()
@@ -59,17 +59,17 @@ func TestTwoFactor(t *testing.T) {
 		p := v.Post("/sign-in", "username", "ana", "password", stafftest.Password, "next", "/devices")
 		p.AssertContains(t, http.StatusOK, "Two-factor authentication Enter")
 		if v.Get("/devices").Status != http.StatusSeeOther {
-			t.Error("the password alone signs in")
+			t.Error("sign-in succeeded without the second factor")
 		}
 		return v.Post("/sign-in/code", "pass", p.Value("pass"), "next", p.Value("next"), "code", code)
 	}
 	signIn(codeAt(l, secret, 0)).AssertContains(t, http.StatusUnprocessableEntity, "used before") // to turn it on
 	next := codeAt(l, secret, 30*time.Second)
 	if p := signIn(next[:3] + " " + next[3:]); p.Status != http.StatusSeeOther || p.Location() != "/devices" {
-		t.Errorf("the app's code: %d %s", p.Status, p.Text())
+		t.Errorf("sign-in with a TOTP code: got %d %s, want 303 to /devices", p.Status, p.Text())
 	}
 	if p := signIn(" " + strings.ToUpper(recovery[3])); p.Status != http.StatusSeeOther {
-		t.Errorf("a recovery code: %d %s", p.Status, p.Text())
+		t.Errorf("sign-in with a recovery code: got %d %s, want 303", p.Status, p.Text())
 	}
 	signIn(recovery[3]).AssertContains(t, http.StatusUnprocessableEntity, "isn’t right")
 
@@ -88,7 +88,7 @@ func TestTwoFactor(t *testing.T) {
 	// Whoever has lost everything asks an admin.
 	l.As("rosa").PostAndFollow("/people/ana/second-step").AssertContains(t, http.StatusOK, "only a password")
 	if p := l.Visit().Post("/sign-in", "username", "ana", "password", renewed); p.Status != http.StatusSeeOther {
-		t.Errorf("afterwards: %d", p.Status)
+		t.Errorf("sign-in after two-factor authentication was removed: status = %d, want 303", p.Status)
 	}
 }
 
@@ -101,7 +101,7 @@ func TestTwoFactorRequiredForAdmins(t *testing.T) {
 	rosa.Post("/settings/sign-in.second-factor", "value", desk.FactorOfAdmins)
 	rosa.Get("/second-step").AssertContains(t, http.StatusOK, "requires two-factor authentication")
 	if p := rosa.Get("/people"); p.Location() != "/second-step" {
-		t.Errorf("an admin without one: %d %s", p.Status, p.Location())
+		t.Errorf("admin without a second factor: got %d to %s, want /second-step", p.Status, p.Location())
 	}
 
 	ana.Get("/devices").AssertContains(t, http.StatusOK, "Set up two-factor authentication")
@@ -148,7 +148,7 @@ func TestGuessedCodes(t *testing.T) {
 	later(time.Minute)
 	home := l.Visit() // where ana always signs in
 	if !in(home, "code", codeAt(l, secret, 0)) {
-		t.Fatal("ana can't sign in")
+		t.Fatal("a valid code was rejected")
 	}
 
 	later(time.Minute)
@@ -160,17 +160,17 @@ func TestGuessedCodes(t *testing.T) {
 			code = fmt.Sprintf("aaaa-%04d", i)
 		}
 		if in(v, "code", code) {
-			t.Fatalf("code %d was guessed", i)
+			t.Fatalf("wrong code %d was accepted", i)
 		}
 	}
 
 	thief := l.Visit()
 	thief.Remote = "203.0.113.9:1234"
 	if in(thief, "code", codeAt(l, secret, 0)) || in(thief, "code", recovery[0]) {
-		t.Error("after 30 wrong codes the next one is taken")
+		t.Error("a single code was accepted after 30 wrong ones")
 	}
 	if !in(home, "code", codeAt(l, secret, 0)) {
-		t.Error("ana can't sign in where she always does")
+		t.Error("a valid code was rejected in a known browser")
 	}
 
 	away := l.Visit()
@@ -178,22 +178,22 @@ func TestGuessedCodes(t *testing.T) {
 	later(time.Minute)
 	first := codeAt(l, secret, 0)
 	if in(away, "code", first, "code2", first) || in(away, "code", "000000", "code2", first) {
-		t.Error("two codes that don't follow each other are taken")
+		t.Error("two non-consecutive codes were accepted")
 	}
 
 	later(30 * time.Second)
 	if !in(away, "code", first, "code2", codeAt(l, secret, 0)) {
-		t.Error("ana can't sign in elsewhere with two codes")
+		t.Error("two consecutive codes were rejected in a new browser")
 	}
 	if lost := l.Visit(); in(lost, "code", recovery[1], "code2", "aaaa-aaaa") || !in(lost, "code", recovery[1], "code2", strings.ToUpper(recovery[2])) {
-		t.Error("ana can't sign in without her phone")
+		t.Error("sign-in by recovery code must take exactly two valid codes")
 	}
 	if !in(away, "code", codeAt(l, secret, 30*time.Second)) {
-		t.Error("a browser in which she has typed right codes isn't known")
+		t.Error("a browser was not remembered after valid codes")
 	}
 
 	if n := len(l.Service.Accounts.CodesGuessed()); n != 1 {
-		t.Errorf("ana is to be told %d times", n)
+		t.Errorf("got %d pending warnings, want 1", n)
 	}
 
 	ctx, stop := context.WithCancel(t.Context())
@@ -204,7 +204,7 @@ func TestGuessedCodes(t *testing.T) {
 	}()
 
 	if n := <-told; n.To != "ana@library.example" || !strings.Contains(n.Text, "someone knows your password") {
-		t.Errorf("ana was told %+v", n)
+		t.Errorf("warning = %+v, want an email to Ana about her password", n)
 	}
 
 	stop()
@@ -228,6 +228,6 @@ func TestQRCodeSurvivesValidationError(t *testing.T) {
 	first := ana.Get("/second-step")
 	again := ana.Post("/second-step", "secret", first.Value("secret"), "code", "000000")
 	if want := picture.FindString(first.Body); want == "" || picture.FindString(again.Body) != want {
-		t.Error("there is another code to scan")
+		t.Error("the QR code is missing or changed after a validation error")
 	}
 }

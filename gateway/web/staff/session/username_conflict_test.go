@@ -75,7 +75,7 @@ func assertSignsInAs(l *stafftest.Library, name, password, account string) staff
 	v := l.Visit()
 	p := v.Post("/sign-in", "username", name, "password", password)
 	if own := v.Get("/devices"); (own.Status == http.StatusOK) != (account != "") || (account != "" && !strings.Contains(own.Text(), account+"@desk.example")) {
-		l.T.Errorf("%s with %q should open %q: %d %s", name, password, account, p.Status, p.Text())
+		l.T.Errorf("sign-in as %s with %q: want account %q, got %d %s", name, password, account, p.Status, p.Text())
 	}
 	return p
 }
@@ -126,7 +126,7 @@ func TestUsernameConflicts(t *testing.T) {
 	}
 	c.compare(t)
 	if p := rosa.Get("/people"); strings.Contains(p.Text(), "Directory user") {
-		t.Errorf("somebody is still listed: %s", p.Text())
+		t.Errorf("a username conflict is still listed: %s", p.Text())
 	}
 	rosa.Get("/people/zoe").AssertContains(t, http.StatusOK, "Their directory account")
 	rosa.PostAndFollow("/people/zoe/separate", "directory", "1").AssertContains(t, http.StatusOK, "an admin marked them as a different person")
@@ -178,6 +178,6 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	assertSignsInAs(l, "ben@u.example", "password of ben", "")
 	assertSignsInAs(l, "ben", stafftest.Password, "ben")
 	if p := ida.Get("/people"); strings.Contains(p.Text(), "Directory user") {
-		t.Errorf("somebody is still listed: %s", p.Text())
+		t.Errorf("a username conflict is still listed: %s", p.Text())
 	}
 }

@@ -83,7 +83,7 @@ func TestMailAttachmentDownloads(t *testing.T) {
 
 	ana.Get(at+"/original").AssertContains(t, http.StatusOK, "A plan", "From: a mail", "Forwarded: (no subject)", "older", "One remote image was blocked", "Download email")
 	if p := ana.Get(at + "/original"); !strings.Contains(p.Body, `<img src="`+at+`/pictures/1"`) {
-		t.Error("the picture isn't in its place")
+		t.Error("the original email lacks its inline picture")
 	}
 
 	for _, path := range []string{"/files/0", "/files/3", "/files/x", "/pictures/0", "/pictures/1", "/pictures/3"} { // the first file is no picture

@@ -55,11 +55,11 @@ func TestHeldMail(t *testing.T) {
 	ana.Get(at).AssertContains(t, http.StatusOK, "this email may be forged", "The sender isn’t verified", "Reject")
 	ana.Post(at+"/reply", "text", "Here it is.").AssertContains(t, http.StatusUnprocessableEntity, "Not sent: the sender isn’t verified", "Here it is.")
 	if len(l.Entries(n)) != 1 {
-		t.Error("an answer went out without a question")
+		t.Error("the reply was sent without confirmation")
 	}
 	ana.Post(at+"/reply", "text", "No.", "sure", "1")
 	if len(l.Entries(n)) != 2 {
-		t.Error("who is sure can't answer")
+		t.Error("the confirmed reply was not sent")
 	}
 
 	k := l.OpenTicket("Is the library open?", "mara@patron.example")
@@ -71,6 +71,6 @@ func TestHeldMail(t *testing.T) {
 	ana.Post(fmt.Sprintf("/tickets/%d/entries/%d/dismiss", k, e))
 	ana.Get(fmt.Sprintf("/tickets/%d", k)).AssertContains(t, http.StatusOK, "Staff rejected this email")
 	if p := ana.Get("/tickets"); strings.Contains(p.Text(), list) {
-		t.Error("a closed ticket stays in the list though its mail was judged")
+		t.Error("a closed ticket is still listed after its held email was reviewed")
 	}
 }

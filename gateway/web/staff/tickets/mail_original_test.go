@@ -87,6 +87,6 @@ func TestBrowserOriginal(t *testing.T) {
 	s.WaitFor(`$(".mail-page img") && $(".mail-page img").naturalWidth === 900`)
 	s.CheckLayout("original")
 	if !s.EvalBool(`$(".mail-page img").getBoundingClientRect().top > $(".mail-page .para").getBoundingClientRect().top && document.documentElement.scrollWidth <= innerWidth`) {
-		t.Error("the picture isn't in its place, or the page is too wide")
+		t.Error("the picture is not below the text, or the page scrolls horizontally")
 	}
 }

@@ -169,13 +169,13 @@ func TestOfflineWarningOnlyAfterGoingOffline(t *testing.T) {
 		command  desk.Command
 		warnings int
 	}{
-		{"session opens offline", &desk.SetShow{ID: id, Show: desk.NoShow}, 0},
-		{"online", &desk.SetShow{ID: id, Show: desk.ShowOnline}, 0},
-		{"offline", &desk.SetShow{ID: id, Show: desk.NoShow}, 1},
-		{"still offline", &desk.SetShow{ID: id, Show: desk.NoShow}, 0},
-		{"online again", &desk.SetShow{ID: id, Show: desk.ShowOnline}, 0},
-		{"off duty", &desk.SetDuty{}, 1},
-		{"offline while off duty", &desk.SetShow{ID: id, Show: desk.NoShow}, 0},
+		{name: "session opens offline", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 0},
+		{name: "online", command: &desk.SetShow{ID: id, Show: desk.ShowOnline}, warnings: 0},
+		{name: "offline", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 1},
+		{name: "still offline", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 0},
+		{name: "online again", command: &desk.SetShow{ID: id, Show: desk.ShowOnline}, warnings: 0},
+		{name: "off duty", command: &desk.SetDuty{}, warnings: 1},
+		{name: "offline while off duty", command: &desk.SetShow{ID: id, Show: desk.NoShow}, warnings: 0},
 	} {
 		b.Past = nil
 		v.Do("ana", step.command)

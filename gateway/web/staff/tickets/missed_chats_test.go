@@ -23,7 +23,7 @@ func TestMissedChats(t *testing.T) {
 	p := ana.Get("/missed")
 	p.AssertContains(t, http.StatusOK, "Mia", "<b>maps</b>?", "no email address", "Reply in chat", "Create ticket", "waited")
 	if strings.Contains(p.Body, "<b>maps") {
-		t.Error("the question is an element")
+		t.Error("the question's markup is not escaped")
 	}
 	ana.Get("/missed?department=digital").AssertContains(t, http.StatusOK, "No missed chats")
 
@@ -45,9 +45,9 @@ func TestMissedChats(t *testing.T) {
 	p = ana.Get("/missed")
 	p.AssertContains(t, http.StatusOK, "!!!", "claimed by Ana", "unanswered ticket") // no reply has reached these two
 	if strings.Contains(p.Body, fmt.Sprintf(`id="m-%d"`, three)) {
-		t.Errorf("the list is %s", p.Text())
+		t.Errorf("the third chat is still listed: %s", p.Text())
 	}
 	if p := l.As("dora").Post(fmt.Sprintf("/missed/%d/dismiss", four), "why", "not mine"); l.Chat(four).State != desk.Missed {
-		t.Errorf("another department took it off: %d", p.Status)
+		t.Errorf("staff of another department dismissed the chat (status %d)", p.Status)
 	}
 }

@@ -54,11 +54,11 @@ func TestOutbox(t *testing.T) {
 
 	v.Post(path+"/reply", "text", " ").AssertContains(t, http.StatusUnprocessableEntity, "Enter the patron’s reply")
 	if p := v.Post(path+"/reply", "text", "Thank you!\r\nPat"); p.Location() != "/tickets/"+stafftest.Decimal(ticket) || len(l.PatronReplies) != 1 || l.PatronReplies[0] != stafftest.Decimal(id)+" Thank you!\nPat" {
-		t.Errorf("%d %q, answered %q", p.Status, p.Location(), l.PatronReplies)
+		t.Errorf("got %d to %q with patron replies %q, want one reply and a redirect to the ticket", p.Status, p.Location(), l.PatronReplies)
 	}
 	l.As("dora").Get(path).AssertContains(t, http.StatusNotFound)
 	if p := l.As("dora").Get("/outbox"); strings.Contains(p.Text(), "pat@patron.example") {
-		t.Error("dora, of another department, sees the mail")
+		t.Error("Dora sees another department's email")
 	}
 	l.As("dora").Post(path+"/reply", "text", "x").AssertContains(t, http.StatusNotFound)
 }
@@ -68,12 +68,12 @@ func TestReplyAsPatronIsForTheDemo(t *testing.T) {
 	id, _ := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
 	v := l.As("ana")
 	if p := v.Get("/outbox/" + stafftest.Decimal(id)); strings.Contains(p.Text(), "Reply as the patron") {
-		t.Error("offered outside the demo")
+		t.Error("replying as the patron is offered outside the demo")
 	}
 
 	v.Post("/outbox/"+stafftest.Decimal(id)+"/reply", "text", "x").AssertContains(t, http.StatusNotFound)
 	if len(l.PatronReplies) != 0 {
-		t.Error("answered outside the demo")
+		t.Error("replying as the patron works outside the demo")
 	}
 }
 
@@ -105,7 +105,7 @@ func TestOutboxPages(t *testing.T) {
 	v := l.As("rosa")
 	p := v.Get("/outbox")
 	if strings.Count(p.Body, `"/outbox/`) != 50 || p.Next() == "" {
-		t.Errorf("first page: %s", p.Text())
+		t.Errorf("the first page does not have 50 emails and a Next link: %s", p.Text())
 	}
 
 	v.Get(p.Next()).AssertContains(t, http.StatusOK, "No 3", "No 1", "Newer")

@@ -25,12 +25,12 @@ func TestMissedPatronIsLookedUp(t *testing.T) {
 	p := ana.Get(page)
 	p.AssertContains(t, http.StatusOK, "2 people match", "Mia Lindqvist", "mia@example.org", "01 234", "0042", "Mia Moss", "no email address", "Someone with your name")
 	if got := strings.Count(p.Body, "Send email"); got != 1 {
-		t.Errorf("%d people can be written to", got)
+		t.Errorf("got %d Send email buttons, want 1", got)
 	}
 	p = ana.Get(page + "?q=evil")
 	p.AssertContains(t, http.StatusOK, "One person matches", "=cmd() <b>Evil</b>")
 	if strings.Contains(p.Body, "<b>Evil") {
-		t.Error("a name is an element")
+		t.Error("a name's markup is not escaped")
 	}
 	for query, want := range map[string]string{
 		"x": "two letters", "everybody": "Too many lookups", "none": "no patron directory yet", "zebra": "Nobody in the patron directory matches “zebra”",

@@ -19,7 +19,7 @@ func TestAnswersByMail(t *testing.T) {
 	ana := l.As("ana")
 	rosa := l.As("rosa")
 	if p := ana.Get("/devices"); strings.Contains(p.Text(), "Tickets by email") {
-		t.Error("it is offered though the library doesn't allow it")
+		t.Error("replying by email is offered although it is disabled")
 	}
 	ana.PostAndFollow("/devices/mail", "on", "1").AssertContains(t, http.StatusOK, "Your library has switched this off.")
 	rosa.Get("/mail-accounts").AssertContains(t, http.StatusOK, "Replying by email")
@@ -87,7 +87,7 @@ func TestFormRetryAfterNotFound(t *testing.T) {
 	}
 
 	if next := l.OpenTicket("And tomorrow?", "mara@patron.example"); next != n+1 {
-		t.Fatalf("the next ticket is %d", next)
+		t.Fatalf("next ticket number = %d, want no ticket created in between", next)
 	}
 
 	before := len(l.Entries(n + 1))

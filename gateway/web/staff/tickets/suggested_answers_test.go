@@ -55,7 +55,7 @@ func TestSuggestedAnswers(t *testing.T) {
 		t.Errorf("asked %q, got %d %s, want %s", p.asked, got.Status, got.Body, want)
 	}
 	if got := ana.Get("/answers?chat=7&q=none"); got.Body != `{"answers":[]}`+"\n" {
-		t.Errorf("without an answer: %s", got.Body)
+		t.Errorf("response without matches = %s, want an empty list", got.Body)
 	}
 
 	for _, query := range []string{"", "chat=x", "chat=-1", "q=%20"} {

@@ -31,10 +31,16 @@ func TestLongThreadsAreFolded(t *testing.T) {
 		unseen uint64
 		open   []int
 	}{
-		{"the last two", long, true, 0, []int{2, 3, 8, 9}},
-		{"what is new", long, true, 3, []int{2, 3, 4, 6, 8, 9}},
-		{"an earlier page, which was asked for", long, false, 0, []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9}},
-		{"unanswered messages", []entryView{long[0], long[1], long[4], long[6]}, true, 0, []int{2, 3}},
+		{rule: "the last two", all: long, newest: true, unseen: 0, open: []int{2, 3, 8, 9}},
+		{rule: "what is new", all: long, newest: true, unseen: 3, open: []int{2, 3, 4, 6, 8, 9}},
+		{rule: "an earlier page, which was asked for", all: long, unseen: 0, open: []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9}},
+		{
+			rule:   "unanswered messages",
+			all:    []entryView{long[0], long[1], long[4], long[6]},
+			newest: true,
+			unseen: 0,
+			open:   []int{2, 3},
+		},
 	} {
 		all := slices.Clone(tc.all)
 		open := []int(nil)
@@ -65,13 +71,13 @@ func TestPicturesInTheThread(t *testing.T) {
 	x.render(false)
 	got := x.Pictures
 	if len(got) != 1 || got[0].Link != "/tickets/7/entries/2/pictures/2" {
-		t.Errorf("the thread shows %+v", got)
+		t.Errorf("pictures = %+v, want only picture 2", got)
 	}
 
 	x.TicketEntry.Held = desk.HeldUnverified
 	x.Pictures = nil
 	x.render(false)
 	if len(x.Pictures) != 0 {
-		t.Error("a mail on hold shows pictures")
+		t.Error("a held email shows pictures")
 	}
 }

@@ -56,7 +56,11 @@ func TestMergeOffersPatronsOtherTickets(t *testing.T) {
 	for _, c := range []struct {
 		from, into uint64
 		want       bool
-	}{{1, 1, false}, {1, 2, true}, {1, closed, true}, {1, stranger, false}, {unverified, 2, true}, {unverified, closed, false}} {
+	}{{from: 1, into: 1, want: false}, {from: 1, into: 2, want: true}, {from: 1, into: closed, want: true}, {from: 1, into: stranger, want: false}, {from: unverified, into: 2, want: true}, {
+		from: unverified,
+		into: closed,
+		want: false,
+	}} {
 		if got := strings.Contains(ana.Get(stafftest.TicketURL(c.from)).Body, `name="into" value="`+stafftest.Decimal(c.into)+`"`); got != c.want {
 			t.Errorf("ticket %d offers %d: got %v, want %v", c.from, c.into, got, c.want)
 		}

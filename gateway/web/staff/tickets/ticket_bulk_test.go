@@ -42,7 +42,7 @@ func TestBulkCloseAndUndo(t *testing.T) {
 	p := v.PostAndFollow("/tickets/restore", "key", "restore-0123456789", "undo", list.Value("undo"))
 	p.AssertContains(t, http.StatusOK, "2 tickets restored.", "Lost my card", "Waiting for patron 1")
 	if want := []desk.TicketState{desk.TicketNew, desk.TicketPending, desk.TicketNew}; !slices.Equal(l.TicketStates(a, b, c), want) {
-		t.Errorf("taken back: %v", l.TicketStates(a, b, c))
+		t.Errorf("statuses after undo = %v, want %v", l.TicketStates(a, b, c), want)
 	}
 }
 
@@ -53,7 +53,7 @@ func TestBulkChecksPermissions(t *testing.T) {
 	l.As("dora").PostAndFollow("/tickets/close", "key", "close-01234567", "ticket", stafftest.Decimal(a)).AssertContains(t, http.StatusOK, "Nothing was selected")
 	l.As("dora").PostAndFollow("/tickets/restore", "key", "close-12345678", "undo", "closed:"+stafftest.Decimal(a)+".open").AssertContains(t, http.StatusOK, "Nothing was changed")
 	if got := l.TicketStates(a); got[0] != desk.TicketNew {
-		t.Errorf("the ticket is %s", got[0])
+		t.Errorf("ticket status = %s, want new", got[0])
 	}
 }
 
@@ -88,7 +88,7 @@ func TestBulkAssignAndTag(t *testing.T) {
 
 		v.PostAndFollow("/tickets/restore", "key", "back-key-"+what, "undo", list.Value("undo")).AssertContains(t, http.StatusOK, "restored")
 		if got := now(); !slices.Equal(got, []string{"lena ", " printing"}) {
-			t.Errorf("%s undone: %q", what, got)
+			t.Errorf("assignees and tags after undoing %s = %q, want the original ones", what, got)
 		}
 	}
 

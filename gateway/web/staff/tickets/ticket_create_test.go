@@ -32,7 +32,7 @@ func TestNewTicketWithItsAnswer(t *testing.T) {
 		}
 
 		if whose["Can I scan here?"] != "ana" || whose["Is there a map?"] != "" || len(whose) != 2 {
-			t.Errorf("tickets and whose they are: %v", whose)
+			t.Errorf("assignees by subject = %v, want one ticket for ana and one unassigned", whose)
 		}
 		return nil
 	})

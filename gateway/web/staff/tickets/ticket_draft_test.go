@@ -44,7 +44,7 @@ func TestNewEntriesRequireResubmittingReply(t *testing.T) {
 			p = postReply(ana, n, p, "Renewed.")
 			p.AssertContains(t, http.StatusUnprocessableEntity, "Not sent yet: there is new activity on this ticket.", "Renewed.")
 			if i := strings.Index(p.Text(), "Not sent yet"); !strings.Contains(p.Text()[i:], tc.says) {
-				t.Error("the new message doesn't stand beside the answer")
+				t.Error("the new message is not shown beside the unsent reply")
 			}
 
 			assertReplySent(ana, t, n, p, "Renewed.")
@@ -57,11 +57,11 @@ func postReply(v *stafftest.Visitor, n uint64, p stafftest.Page, text string) st
 	return v.Post(stafftest.TicketURL(n)+"/reply", "key", p.Value("key"), "by", p.Value("by"), "seen", p.Value("seen"), "draft", p.Value("draft"), "text", text)
 }
 
-// assertReplySent is answers if the answer has to go out.
+// assertReplySent posts a reply and fails the test unless it is accepted.
 func assertReplySent(v *stafftest.Visitor, t *testing.T, n uint64, p stafftest.Page, text string) {
 	t.Helper()
 	if p := postReply(v, n, p, text); p.Status != http.StatusSeeOther {
-		t.Errorf("%q isn't sent: %d %s", text, p.Status, p.Text())
+		t.Errorf("sending %q: got %d %s, want 303", text, p.Status, p.Text())
 	}
 }
 
@@ -81,19 +81,19 @@ func TestDraftsGoWithTheirWriter(t *testing.T) {
 	lena := l.As("lena")
 	keep(lena).AssertContains(t, http.StatusForbidden, "Another user has signed in to this browser.")
 	if p := postReply(lena, n, p, "Dear Mia, I will"); p.Status != http.StatusSeeOther || len(l.Entries(n)) != 2 {
-		t.Errorf("lena sends what ana wrote: %d, %d entries", p.Status, len(l.Entries(n)))
+		t.Errorf("Lena's reply with Ana's text: got status %d and %d entries, want 303 and 2", p.Status, len(l.Entries(n)))
 	}
 
 	l.IngestPatronMail("2", "Do NOT renew!", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	ana.Get(at).AssertContains(t, http.StatusOK, "New since you started your draft:", "Dear Mia, I will")
 	if strings.Contains(ana.Get(at).Text(), "since you started") {
-		t.Error("what she has read is new for ever")
+		t.Error("a message that Ana has read is still marked as new")
 	}
 
 	l.Do("lena", &desk.AssignTicket{Ticket: n, Department: "digital"})
 	ana.Get("/tickets").AssertContains(t, http.StatusOK, "has moved to another department", "Dear Mia, I will")
 	if p := ana.PostAndFollow(at + "/draft"); p.Status != http.StatusOK || strings.Contains(p.Text(), "Dear Mia") {
-		t.Errorf("thrown away: %d %s", p.Status, p.Text())
+		t.Errorf("after discarding: got %d %s, want 200 and no draft", p.Status, p.Text())
 	}
 }
 
@@ -182,7 +182,7 @@ func TestBrowserKeepsDrafts(t *testing.T) {
 	s.Run(`$("#reply").requestSubmit()`)
 	s.WaitFor(`document.body.textContent.includes("Your answer is on its way") && $("#text").value === ""`)
 	if all := v.Entries(n); all[len(all)-1].By != "ana" || all[len(all)-1].Text != "Dear Mia, yes." {
-		t.Errorf("sent: %+v", all[len(all)-1])
+		t.Errorf("last entry = %+v, want Ana's reply", all[len(all)-1])
 	}
 	s.Do(chromedp.NavigateBack())
 	s.WaitFor(`document.readyState === "complete" && $("#text") && $("#text").value === ""`)

@@ -49,7 +49,7 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 	ana.Upload(at+"/files", "file-key-1", "map.pdf", "%PDF-1.7")
 	p = ana.Get(at)
 	if strings.Count(p.Body, "data-file=") != 1 {
-		t.Error("an upload that is sent again becomes another file")
+		t.Error("a retried upload did not leave exactly one file")
 	}
 
 	p.AssertContains(t, http.StatusOK, "Attached: map.pdf", "map.pdf 8 bytes")
@@ -74,7 +74,7 @@ func TestTicketFilesWithoutScripts(t *testing.T) {
 		AssertContains(t, http.StatusUnprocessableEntity, "Words that took long", "Cc addresses", "map.pdf")
 	ana.Post(at+"/reply", "key", "reply-key-03", "text", "x", "file", url.PathEscape("no such file")).AssertContains(t, http.StatusUnprocessableEntity, "Not sent: the file is no longer available.")
 	if got := attachedTo(l, n); len(got) != 0 {
-		t.Errorf("attached: %q", got)
+		t.Errorf("attachments = %q, want none", got)
 	}
 	l.As("dora").Upload(at+"/files", "file-key-2", "map.pdf", "%PDF-1.7").AssertContains(t, http.StatusNotFound)
 }

@@ -42,6 +42,6 @@ func TestTicketLists(t *testing.T) {
 	}
 
 	if seen != 50+5+1 {
-		t.Errorf("%d rows on all pages", seen)
+		t.Errorf("got %d rows on all pages, want 56", seen)
 	}
 }

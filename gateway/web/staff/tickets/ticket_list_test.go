@@ -64,7 +64,7 @@ func TestListOfTickets(t *testing.T) {
 	p := order("/tickets", first, second, third)
 	p.AssertContains(t, http.StatusOK, "All open 3", "7 days Overdue", "Overdue 1", "Unassigned 2", "Ben Okoro 1", "renewals 1")
 	if n := strings.Count(p.Body, `class="overdue"`); n != 1 {
-		t.Errorf("%d tickets are overdue", n)
+		t.Errorf("got %d overdue tickets, want 1", n)
 	}
 	order(p.LinkTo("Overdue"), first)
 	order(p.LinkTo("Ben"), second)
@@ -76,7 +76,7 @@ func TestListOfTickets(t *testing.T) {
 	p = ana.Get(ana.Get("/tickets?whose=nobody").LinkTo("Lost card"))
 	p.AssertContains(t, http.StatusOK, fmt.Sprintf("Next: #%d Parking", third))
 	if back := p.Link(`accesskey="b"`); back != fmt.Sprintf("/tickets?whose=nobody#t-%d", first) {
-		t.Errorf("back leads to %s", back)
+		t.Errorf("back link = %s, want the ticket's row in the unassigned list", back)
 	}
 	l.Do("ana", &desk.ReplyTicket{Ticket: first, Text: "Here it is."})
 	p = ana.Get(ana.Get("/tickets").LinkTo("Scanner"))
@@ -105,7 +105,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 			s.Open("/tickets")
 			h := &stafftest.User{Screen: s, Keyboard: keys}
 
-			h.EndTask("answer and go on", func() {
+			h.Task("answer and go on", func() {
 				h.Activate("tbody a")
 				h.Activate("#open-reply")
 				h.Write("#text", "Yes, until May.")
@@ -121,7 +121,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 				h.WaitFor(`$("h1").textContent.includes("Thank you!")`)
 			})
 
-			h.EndTask("no answer needed", func() {
+			h.Task("no answer needed", func() {
 				h.Activate("#needs-none")
 				h.WaitFor(`$(".flash")`)
 				h.Activate("[rel=next]")
@@ -131,7 +131,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 			h.Activate("#back-to-list")
 			h.WaitFor(`all("tbody tr").length === 1`)
 			if got := v.TicketStates(first, thanks, last); !slices.Equal(got, []desk.TicketState{desk.TicketPending, desk.TicketClosed, desk.TicketNew}) {
-				t.Errorf("the tickets are %v", got)
+				t.Errorf("ticket statuses = %v, want pending, closed, new", got)
 			}
 
 			for _, task := range h.Tasks {
@@ -171,9 +171,9 @@ func TestOverlookedTickets(t *testing.T) {
 	ana := l.As("ana")
 	ana.Get("/tickets").AssertContains(t, http.StatusOK, "their patrons wrote last", "1 May I renew?")
 	if p := ana.PostAndFollow("/tickets/overlooked"); strings.Contains(p.Text(), "wrote last") {
-		t.Error("the list stays")
+		t.Error("overlooked tickets are still listed after dismissal")
 	}
 	if got := l.TicketStates(1); got[0] != desk.TicketClosed {
-		t.Errorf("the ticket is %v", got)
+		t.Errorf("ticket status = %v, want closed", got)
 	}
 }

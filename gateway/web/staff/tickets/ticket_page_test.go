@@ -22,12 +22,12 @@ func TestManualTicket(t *testing.T) {
 	p := ana.PostAndFollow("/tickets/new", "department", "reference", "text", "Is the <i>archive</i> open?\r\nOn Sunday?", "name", "Mia", "key", "ticket-key-1")
 	p.AssertContains(t, http.StatusOK, "Is the <i>archive</i> open?", "new", "Add the patron’s email address to reply")
 	if strings.Contains(p.Body, "<i>archive") {
-		t.Error("the question is an element")
+		t.Error("the question's markup is not escaped")
 	}
 
 	n := uint64(1)
 	if got := l.Entries(n)[0].Text; got != "Is the <i>archive</i> open?\nOn Sunday?" {
-		t.Errorf("text %q", got)
+		t.Errorf("stored question = %q, want the submitted text", got)
 	}
 
 	at := stafftest.TicketURL(n)
@@ -52,7 +52,7 @@ func TestManualTicket(t *testing.T) {
 	ana.Get("/tickets").AssertContains(t, http.StatusOK, "You have a draft in #1", "Draft")
 	ana.PostAndFollow(at+"/reply", "text", "Yes, until five.", "draft", ana.Get(at).Value("draft"), "state", "closed").AssertContains(t, http.StatusOK, "Yes, until five.", "Status Closed")
 	if p := ana.Get(at); strings.Contains(p.Text(), "Draft, not sent yet") {
-		t.Error("the draft stays")
+		t.Error("the draft is still shown")
 	}
 
 	ana.PostAndFollow(at+"/state", "state", "open").AssertContains(t, http.StatusOK, "Status changed to Open")
@@ -65,7 +65,7 @@ func TestManualTicket(t *testing.T) {
 	ana.PostAndFollow(at+"/assign", "to", "ben", "department", "reference", "why", "he knows").AssertContains(t, http.StatusOK, "Assigned to Ben", "he knows")
 	ticket := l.ReadTicket(n)
 	if !slices.Equal(ticket.Tags, []string{"opening hours"}) || !slices.Equal(ticket.Cc, []string{"tutor@example.org"}) || ticket.Assignee != "ben" {
-		t.Errorf("ticket: %+v", ticket)
+		t.Errorf("ticket = %+v, want the submitted tag, Cc and assignee", ticket)
 	}
 
 	ana.PostAndFollow(at+"/assign", "to", "", "department", "digital").AssertContains(t, http.StatusOK, "was transferred", "Tickets")
@@ -98,7 +98,7 @@ func TestAHeldMail(t *testing.T) {
 	p := ana.Get(stafftest.TicketURL(n))
 	p.AssertContains(t, http.StatusOK, "Sender not verified", "Send me her address", "Accept email")
 	if strings.Contains(p.Body, "<script>alert") || strings.Contains(p.Body, "bill<b>") || strings.Contains(p.Body, "<i>could") {
-		t.Error("a stranger's words became elements")
+		t.Error("the held email's markup is not escaped")
 	}
 
 	p.AssertContains(t, http.StatusOK, "bill<b>.exe", "may be executable")
@@ -112,7 +112,7 @@ func TestAHeldMail(t *testing.T) {
 	p = ana.PostAndFollow(fmt.Sprintf("%s/entries/%d/admit", stafftest.TicketURL(n), held.N))
 	p.AssertContains(t, http.StatusOK, "was added to the ticket")
 	if ticket := l.ReadTicket(n); !ticket.HasParticipant("someone@evil.example") || strings.Contains(p.Text(), "Sender not verified") {
-		t.Errorf("ticket: %+v", ticket)
+		t.Errorf("ticket = %+v, want the accepted sender as a participant, and no warning", ticket)
 	}
 }
 

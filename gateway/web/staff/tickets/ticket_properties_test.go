@@ -53,12 +53,12 @@ func TestTicketValuesAreUndone(t *testing.T) {
 			before := valuesOf(l, n)
 			p := rosa.PostAndFollow(stafftest.TicketURL(n)+"/"+change[0], "key", fmt.Sprint("change-key-", tickets), change[1], change[2])
 			if valuesOf(l, n) == before {
-				t.Errorf("%s, %v: nothing has changed", state, change)
+				t.Errorf("%s ticket: change %v had no effect", state, change)
 			}
 
 			postUndo(rosa, p, fmt.Sprint("undo-key-", tickets)).AssertContains(t, http.StatusOK, "Change undone.")
 			if got := valuesOf(l, n); got != before {
-				t.Errorf("%s, %v and back: %s, was %s", state, change, got, before)
+				t.Errorf("%s ticket after undoing %v = %s, want %s", state, change, got, before)
 			}
 		}
 	}
@@ -88,7 +88,7 @@ func TestMergeNamesTargetTicket(t *testing.T) {
 	p.AssertContains(t, http.StatusOK, "Ticket 1 was merged into this one, “Room 3”, from")
 	postUndo(ana, p, "undo-key-1").AssertContains(t, http.StatusOK, "Change undone.")
 	if got := l.ReadTicket(n); got.Number != n || got.Merged != 0 {
-		t.Errorf("ticket %d leads to %d", n, got.Number)
+		t.Errorf("ticket %d was merged into %d, want no merge", n, got.Number)
 	}
 }
 
@@ -100,7 +100,7 @@ func TestRecipientIsListedOnce(t *testing.T) {
 	ana.Post(stafftest.TicketURL(n)+"/reply", "ticks", "1", "cc", "law@elsewhere.test", "text", "What do you say?")
 	p := ana.PostAndFollow(fmt.Sprintf("%s/entries/%d/undo", stafftest.TicketURL(n), len(l.Entries(n))), "key", "undo-key-1")
 	if strings.Contains(p.Body, `name="to" value="law@`) || p.Value("cc") != "law@elsewhere.test" {
-		t.Errorf("the field has %q, and the page says %s", p.Value("cc"), p.Text())
+		t.Errorf("Cc = %q, want law@elsewhere.test there and not among the other recipients: %s", p.Value("cc"), p.Text())
 	}
 }
 
@@ -127,7 +127,7 @@ func TestUndoDoesNotCloseUnansweredTicket(t *testing.T) {
 
 	postUndo(ana, p, "undo-key-1").AssertContains(t, http.StatusOK, "That can’t be undone any more", "And the other book?")
 	if got := l.ReadTicket(n); got.WaitingSince == 0 {
-		t.Errorf("the ticket is %s, and nobody waits", got.State)
+		t.Errorf("the ticket is %s and no longer awaits a reply", got.State)
 	}
 }
 

@@ -22,23 +22,23 @@ func TestRepliesGoToSelectedRecipients(t *testing.T) {
 	ana.PostAndFollow(stafftest.TicketURL(one)+"/merge", "into", stafftest.Decimal(two)).AssertContains(t, http.StatusOK, "Each gets a separate email", "a@example.org from ticket 1 waiting for a reply")
 	ana.Post(stafftest.TicketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.").AssertContains(t, http.StatusUnprocessableEntity, "select at least one recipient", "From anywhere.")
 	if got := l.Entries(one); got[len(got)-1].Purpose == desk.MailAnswer {
-		t.Error("an answer went out although nobody was ticked")
+		t.Error("a reply was sent although no recipient was selected")
 	}
 
 	ana.PostAndFollow(stafftest.TicketURL(two)+"/reply", "ticks", "1", "text", "From anywhere.", "to", "a@example.org", "to", "b@example.org").
 		AssertContains(t, http.StatusOK, "From anywhere.", "The same reply was sent to the patron of ticket 1.")
 	for n, want := range map[uint64]string{one: "a@example.org", two: "b@example.org"} {
 		if i := slices.IndexFunc(l.Entries(n), func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer }); i < 0 {
-			t.Errorf("%s has no answer", want)
+			t.Errorf("%s got no reply", want)
 		} else if got := l.Entries(n)[i].Recipients; !slices.Equal(got, []string{want}) {
-			t.Errorf("in ticket %d it goes to %v", n, got)
+			t.Errorf("recipients in ticket %d = %v, want %s", n, got, want)
 		}
 	}
 
 	p := ana.PostAndFollow(stafftest.TicketURL(one) + "/unmerge")
 	p.AssertContains(t, http.StatusOK, "Ticket unmerged.", "May I renew?", "From anywhere.")
 	if strings.Contains(p.Text(), "b@example.org") {
-		t.Error("the other patron is still there")
+		t.Error("the ticket still shows the other patron")
 	}
 }
 
@@ -51,7 +51,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	forColleague := func(when string, p stafftest.Page) {
 		t.Helper()
 		if strings.Contains(p.Body, `value="a@example.org" checked`) || !strings.Contains(p.Body, "law@elsewhere.test") {
-			t.Errorf("%s the form is for the patron, or not for the colleague", when)
+			t.Errorf("%s, the form selects the patron or omits the colleague", when)
 		}
 	}
 
@@ -63,7 +63,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 	all := l.Entries(n)
 	answer := all[len(all)-1]
 	if !slices.Equal(answer.Recipients, []string{"law@elsewhere.test"}) {
-		t.Errorf("it goes to %v", answer.Recipients)
+		t.Errorf("recipients = %v, want only law@elsewhere.test", answer.Recipients)
 	}
 
 	p := ana.PostAndFollow(stafftest.TicketURL(n) + "/entries/" + stafftest.Decimal(answer.N) + "/undo")
@@ -103,7 +103,7 @@ func TestOtherAddressesAndNewSubjects(t *testing.T) {
 	p := ana.Get(stafftest.TicketURL(n))
 	p.AssertContains(t, http.StatusOK, "Reply to mara@patron.test", "probably an unmonitored address", "mara@patron.test the email’s Reply-To address")
 	if strings.Contains(p.Body, `name="ticket" value="`+stafftest.Decimal(other)+`" checked`) {
-		t.Error("“Never mind” would close somebody else's ticket")
+		t.Error("“Never mind” would close another patron's ticket")
 	}
 
 	ana.PostAndFollow(stafftest.TicketURL(n)+"/reply", "ticks", "1", "to", "mara@patron.test", "text", "Try again.").AssertContains(t, http.StatusOK, "To mara@patron.test", "Status Waiting for patron")
@@ -180,12 +180,12 @@ func TestReplyFromANewAddress(t *testing.T) {
 			ana := l.As("ana")
 			p := ana.Get(stafftest.TicketURL(n))
 			if !strings.Contains(p.Body, tc.dialog) || strings.Contains(p.Text(), "wasn’t for the patron") != (tc.to != "a@example.org") {
-				t.Errorf("the page doesn't say what taking it in does: %s", p.Text())
+				t.Errorf("the page does not explain what accepting the email does: %s", p.Text())
 			}
 
 			p = ana.PostAndFollow(stafftest.TicketURL(n) + "/entries/" + stafftest.Decimal(held) + "/admit")
 			if got := strings.Contains(p.Body, `value="`+from+`" checked`); got != (tc.dialog == ticked) || !l.ReadTicket(n).HasParticipant(from) {
-				t.Errorf("ticked %v in %+v", got, l.ReadTicket(n))
+				t.Errorf("sender preselected = %v in %+v, want a participant who is selected as the dialog said", got, l.ReadTicket(n))
 			}
 		})
 	}
@@ -226,7 +226,7 @@ func TestBounceIsMarked(t *testing.T) {
 
 		l.Do("ana", &desk.SetTicketState{Ticket: n, State: desk.TicketOpen})
 		if p := ana.Get("/tickets").Text(); strings.Contains(p, "Not delivered") || !strings.Contains(p, "May I renew?") {
-			t.Errorf("sent again %v: %s", again, p)
+			t.Errorf("resent = %v: the list omits the ticket or still marks the bounce: %s", again, p)
 		}
 	}
 }

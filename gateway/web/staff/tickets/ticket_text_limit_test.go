@@ -24,7 +24,7 @@ func TestLongTexts(t *testing.T) {
 
 	for _, e := range entries[len(entries)-2:] {
 		if e.Text != strings.TrimSpace(russian) {
-			t.Errorf("%s: %d bytes of %d", e.Kind, len(e.Text), len(russian))
+			t.Errorf("%s: stored %d bytes, want all %d apart from surrounding space", e.Kind, len(e.Text), len(russian))
 		}
 	}
 
@@ -32,7 +32,7 @@ func TestLongTexts(t *testing.T) {
 		p := ana.Post(stafftest.TicketURL(n)+"/note", "key", "long-0003", "text", text)
 		p.AssertContains(t, http.StatusRequestEntityTooLarge, "This text is too long.", "16,000 in Greek or Russian", "Your text has been kept.", "Send again")
 		if !strings.Contains(p.Body, strings.TrimSpace(text)) {
-			t.Errorf("%s: the text doesn't come back", name)
+			t.Errorf("%s: the rejected form lost its text", name)
 		}
 	}
 

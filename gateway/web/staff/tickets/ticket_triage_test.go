@@ -46,12 +46,12 @@ func TestCloseAllSkipsUnreadTickets(t *testing.T) {
 
 	ana.Get(stafftest.TicketURL(a)).AssertContains(t, http.StatusOK, "not read yet")
 	if ticked() {
-		t.Error("a ticket that nobody has read is ticked")
+		t.Error("an unread ticket is preselected")
 	}
 
 	ana.Get(stafftest.TicketURL(b))
 	if !ticked() {
-		t.Error("a ticket that was read isn't ticked")
+		t.Error("a read ticket is not preselected")
 	}
 }
 
@@ -73,7 +73,7 @@ func TestSnooze(t *testing.T) {
 	ana.PostAndFollow(at+"/postpone", "key", "later-0002", "until", "2026-09-10").
 		AssertContains(t, http.StatusOK, "Snoozed until Thursday, 10 September", "Snoozed until 10 Sep 07:00", "Snoozed by Ana Lima.")
 	if listsTicket(ana, "", "A question") || !listsTicket(ana, "postponed", "A question") {
-		t.Error("it is on the wrong list")
+		t.Error("the snoozed ticket is on the wrong list")
 	}
 	ana.PostAndFollow(at+"/postpone", "key", "later-0003", "date", "2026-09-12").AssertContains(t, http.StatusOK, "Snoozed until Monday, 14 September") // closed on Saturdays
 	ana.PostAndFollow(at+"/postpone", "key", "later-0004", "back-now", "1").AssertContains(t, http.StatusOK, "Ticket unsnoozed.")
@@ -97,7 +97,7 @@ func TestSpamButtons(t *testing.T) {
 		t.Error("spam is on the wrong list")
 	}
 	if next := l.IngestPatronMail("2", "Buy more!"); next != n {
-		t.Errorf("the next one is ticket %d", next)
+		t.Errorf("the sender's next email went to ticket %d, want the spam ticket", next)
 	}
 
 	ana.Get("/tickets").AssertContains(t, http.StatusOK, "Spam 1 1 new")

@@ -29,7 +29,7 @@ func TestNoAnswerNeeded(t *testing.T) {
 	p.AssertContains(t, http.StatusOK, "there is a new message that you haven't seen yet", "One more thing.")
 	excuse(p.Value("seen")).AssertContains(t, http.StatusOK, "Ticket closed without a reply.", "is marked “No reply needed”", "Undo")
 	if got := l.ReadTicket(n); got.State != desk.TicketClosed {
-		t.Errorf("the ticket is %s", got.State)
+		t.Errorf("ticket status = %v, want closed", got.State)
 	}
 	ana.Get("/tickets?state=closed").AssertContains(t, http.StatusOK, "No reply needed")
 }
@@ -43,12 +43,12 @@ func TestUnreadStateIsPerUser(t *testing.T) {
 	ana.Get("/tickets").AssertContains(t, http.StatusOK, "1 new")
 	ana.Get(stafftest.TicketURL(n))
 	if p := ana.Get("/tickets"); strings.Contains(p.Text(), "1 new") {
-		t.Error("it is new for who has looked")
+		t.Error("the ticket is still unread for a user who opened it")
 	}
 
 	ben.Get("/tickets").AssertContains(t, http.StatusOK, "1 new")
 	l.Do("ana", &desk.ReplyTicket{Ticket: n, Text: "Hello."})
 	if p := ben.Get("/tickets"); strings.Contains(p.Text(), "1 new") {
-		t.Error("it is new although somebody has answered")
+		t.Error("the ticket is still unread after a colleague replied")
 	}
 }

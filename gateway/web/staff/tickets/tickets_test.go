@@ -18,13 +18,24 @@ const letter = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: p
 
 func TestMailText(t *testing.T) {
 	for name, c := range map[string]struct{ body, from, text, attached string }{
-		"plain":              {"From: a\r\nSubject: s\r\n\r\nHello\r\nyou\r\n", "a", "Hello\nyou", ""},
-		"two kinds":          {letter, "Willow Library <help@library.example>", "Dear Pat, the café is open.\n\n<script>alert(1)</script>", ""},
-		"no mail at all":     {"garbage", "", "garbage", ""},
-		"nothing":            {"", "", "", ""},
-		"base64":             {"Content-Type: text/plain\r\nContent-Transfer-Encoding: base64\r\n\r\nSGVsbG8=\r\n", "", "Hello", ""},
-		"HTML alone":         {"Content-Type: text/html\r\n\r\n<p>Hello", "", "Content-Type: text/html\n\n<p>Hello", ""},
-		"with an attachment": {"Content-Type: multipart/mixed; boundary=x\r\n\r\n--x\r\n\r\nHello\r\n--x\r\nContent-Disposition: attachment; filename=\"a b.pdf\"\r\n\r\n%PDF\r\n--x--", "", "Hello", "a b.pdf"},
+		"plain": {body: "From: a\r\nSubject: s\r\n\r\nHello\r\nyou\r\n", from: "a", text: "Hello\nyou"},
+		"two kinds": {
+			body: letter,
+			from: "Willow Library <help@library.example>",
+			text: "Dear Pat, the café is open.\n\n<script>alert(1)</script>",
+		},
+		"no mail at all": {body: "garbage", text: "garbage"},
+		"nothing":        {body: ""},
+		"base64": {
+			body: "Content-Type: text/plain\r\nContent-Transfer-Encoding: base64\r\n\r\nSGVsbG8=\r\n",
+			text: "Hello",
+		},
+		"HTML alone": {body: "Content-Type: text/html\r\n\r\n<p>Hello", text: "Content-Type: text/html\n\n<p>Hello"},
+		"with an attachment": {
+			body:     "Content-Type: multipart/mixed; boundary=x\r\n\r\n--x\r\n\r\nHello\r\n--x\r\nContent-Disposition: attachment; filename=\"a b.pdf\"\r\n\r\n%PDF\r\n--x--",
+			text:     "Hello",
+			attached: "a b.pdf",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			from, text, attached := mailText([]byte(c.body))

@@ -60,15 +60,15 @@ func TestSearchPage(t *testing.T) {
 	p := ana.Get("/search?q=renwe&tag=printing")
 	p.AssertContains(t, http.StatusOK, "Chat #42", "Ticket #57", "Lost card", "Showing partial matches.", "this is for “renew”", "opening hours", "Tag printing", "Reference")
 	if strings.Contains(p.Body, "<script>alert") || !strings.Contains(p.Body, "<mark>renew</mark> the &lt;script&gt;") || strings.Contains(p.Body, "Mia <b>") {
-		t.Error("what was found is not inert")
+		t.Error("the search results are not escaped and highlighted")
 	}
 	if n := strings.Count(p.Body, "Lost card"); n != 1 {
-		t.Errorf("a subject that is all that was said is shown %d times", n)
+		t.Errorf("a subject that equals the text is shown %d times, want once", n)
 	}
 
 	for _, want := range []string{`href="/chats/42"`, `href="/tickets/57"`, `href="/faqs/renew"`, "In your account.", "after=cursor-2", "tag=opening&#43;hours", "sort=date"} {
 		if !strings.Contains(p.Body, want) && !strings.Contains(p.Body, strings.ReplaceAll(want, "&#43;", "+")) {
-			t.Errorf("no %s", want)
+			t.Errorf("the page does not contain %s", want)
 		}
 	}
 
@@ -87,7 +87,7 @@ func TestSearchPage(t *testing.T) {
 
 	for _, q := range f.Asked {
 		if len(q) > 1000 {
-			t.Errorf("a query of %d bytes", len(q))
+			t.Errorf("the query has %d bytes, want at most 1000", len(q))
 		}
 	}
 	stafftest.NewLibrary(t).As("ana").Get("/search?q=x").AssertContains(t, http.StatusOK, "has no search")

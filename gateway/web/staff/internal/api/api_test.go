@@ -299,7 +299,7 @@ func FuzzRequests(f *testing.F) {
 		api := newFixture(t)
 		for _, request := range []string{"POST /tickets", "POST /recorded-questions", "GET /tickets?" + query} {
 			if got := api.send("all", request, body); got.status >= 500 {
-				t.Errorf("%s: got %s", request, got.body)
+				t.Errorf("%s: server error: %s", request, got.body)
 			}
 		}
 	})

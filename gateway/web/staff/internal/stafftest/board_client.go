@@ -24,6 +24,7 @@ type BoardClient struct {
 	board Object           // as it has come until now
 }
 
+// Object is a decoded JSON object.
 type Object = map[string]any
 
 // Dial opens a socket without sending hello.
@@ -71,6 +72,7 @@ func (v *Live) OpenBoard(token string, hello Object) *BoardClient {
 	}
 }
 
+// Send writes a frame.
 func (b *BoardClient) Send(f Object) {
 	b.T.Helper()
 	data, err := json.Marshal(f)
@@ -169,7 +171,7 @@ func (b *BoardClient) WaitFor(kind string, fits ...func(Object) bool) Object {
 	for {
 		f, err := b.Frame()
 		if err != nil {
-			b.T.Fatalf("no %s: %v; before: %v", kind, err, b.Past)
+			b.T.Fatalf("waiting for a %s frame: %v; received so far: %v", kind, err, b.Past)
 		}
 		if ok(f) {
 			return f
@@ -178,7 +180,7 @@ func (b *BoardClient) WaitFor(kind string, fits ...func(Object) bool) Object {
 	}
 }
 
-// Answer reads the answer to a request.
+// Answer waits for the response to a request.
 func (b *BoardClient) Answer(id string) Object {
 	b.T.Helper()
 	f := b.WaitFor("answer", func(f Object) bool { return f["id"] == id })
@@ -192,7 +194,7 @@ func (b *BoardClient) WaitForClose() websocket.StatusCode {
 	for {
 		f, err := b.Frame()
 		if errors.Is(err, context.DeadlineExceeded) {
-			b.T.Fatal("the socket stays open")
+			b.T.Fatal("the socket was not closed")
 		}
 		if err != nil {
 			return websocket.CloseStatus(err)
@@ -201,6 +203,7 @@ func (b *BoardClient) WaitForClose() websocket.StatusCode {
 	}
 }
 
+// Has returns a WaitFor condition that matches frames in which key equals want.
 func Has(key string, want any) func(Object) bool {
 	return func(f Object) bool { return f[key] == want }
 }

@@ -15,13 +15,14 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// Browser is one headless Chromium. Tests with it are skipped where there is none, unless CI is true.
+// Browser is a Chromium tab on a Library, without live boards. Most tests use Screen.
 type Browser struct {
 	*webtest.Browser
 	T    *testing.T
 	base string
 }
 
+// Browse serves the library over HTTP and opens a tab.
 func (l *Library) Browse(t *testing.T) *Browser {
 	t.Helper()
 	srv := httptest.NewServer(l.Frame.Handler())
@@ -33,6 +34,7 @@ func (l *Library) Browse(t *testing.T) *Browser {
 	return &Browser{webtest.Start(t), t, "http://staff.localhost:" + port}
 }
 
+// Open navigates to a path on the staff host.
 func (b *Browser) Open(path string) {
 	b.T.Helper()
 	b.Do(chromedp.Navigate(b.base + path))

@@ -81,7 +81,8 @@ func (v *Library) SessionsOf(account string) (out []*desk.Session) {
 	return out
 }
 
-// LibAnswersChats are two chats as LibAnswers exports them, one of them older than a department keeps names.
+// LibAnswersChats is a LibAnswers export with two chats, one of them past the retention period for
+// names.
 const LibAnswersChats = `ID,Name,Contact Info,Department,Answerer,Timestamp,Duration (seconds),Initial Question,Transcript,Colour
 1,Mia,mia@patron.test,Reference,Ana Lima,2026-01-02 10:00:00,60,,"10:00:00 - Mia: Where is the atlas?
 10:00:20 - Ana: Upstairs.",red

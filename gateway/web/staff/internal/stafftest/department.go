@@ -6,8 +6,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// DepartmentData is a department with one of everything that pages are about. What its patrons are
-// called and wrote contains a word that occurs nowhere else.
+// DepartmentData is a department with one record of each kind. Its patrons' names and messages
+// contain Word, which occurs nowhere else.
 type DepartmentData struct {
 	Library    *Library
 	Department string
@@ -19,8 +19,8 @@ type DepartmentData struct {
 	Question                 uint64 // a ticket that is nobody's yet
 }
 
-// FillDepartment fills a department of the library: "reference", which everybody in the cast
-// serves, or "digital", in which only dora works.
+// FillDepartment adds the records to "reference", which most staff belong to, or to "digital", which
+// has only Dora.
 func FillDepartment(l *Library, department string) *DepartmentData {
 	l.T.Helper()
 	f := &DepartmentData{Library: l, Department: department, Staff: "ben", Word: "zyta" + department}
@@ -101,4 +101,5 @@ func (f *DepartmentData) AuditCount(account string) int {
 	return n
 }
 
+// ReferenceFields is the path of the reference department's custom fields.
 const ReferenceFields = "/departments/reference/fields"

@@ -118,7 +118,7 @@ func (p *FakeMailProvider) TestAccount(_ context.Context, _ desk.Actor, id strin
 
 func (p *FakeMailProvider) Testing(string) bool { return false }
 
-// mailError is what the mail service has against something, in words for people.
+// mailError is a mail service error with a message for users.
 type mailError string
 
 func (r mailError) Error() string { return string(r) }

@@ -83,12 +83,13 @@ func (w *fakeHints) SetPatronTyping(chat uint64, on bool) {
 	}
 }
 
-// ThreeNodes is a desk of three, of which one is away.
+// ThreeNodes is a fake cluster of three nodes, one of which is down.
 type ThreeNodes struct{}
 
+// CertificateWarning is the expiry warning that ThreeNodes reports.
 const CertificateWarning = "The certificate in /etc/letsencrypt/live/desk.example/fullchain.pem ends on 3 May 2027, in 12 days. Renew it; the desk loads the new one automatically."
 
-// LogHolds is what the log has of somebody whose question was refused.
+// LogHolds reports that the Raft log mentions one patron, whose question was refused.
 func (ThreeNodes) LogHolds(_ context.Context, words ...string) (bool, error) {
 	return slices.Contains(words, "grace@patron.example"), nil
 }
@@ -116,7 +117,7 @@ func (ThreeNodes) Nodes(context.Context) (admin.ClusterStatus, error) {
 	}, nil
 }
 
-// FakeDirectory are a patron directory in which everybody fits whose name holds the text.
+// FakeDirectory is a patron directory that matches substrings of names.
 type FakeDirectory []desk.Patron
 
 func (r FakeDirectory) LookUp(_ context.Context, _ desk.Actor, text string) (found []desk.Patron, total int, err error) {
@@ -137,6 +138,7 @@ func (r FakeDirectory) LookUp(_ context.Context, _ desk.Actor, text string) (fou
 	return found, len(found), nil
 }
 
+// WithDirectory configures a library with a FakeDirectory.
 func WithDirectory(cfg *session.Config, d *staff.Deps) {
 	d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{Directory: FakeDirectory{
 		{Last: "Lindqvist", First: "Mia", Email: "mia@example.org", Phone: "01 234", ID: "0042", Group: "student"},

@@ -22,9 +22,10 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
+// Password is the web password of the accounts in AccountsByRole.
 const Password = "seven quiet reading rooms"
 
-// Hashed is the hash of password, made once.
+// Hashed returns the cached hash of Password.
 var Hashed = sync.OnceValues(func() (string, error) { return account.HashWebPassword(Password) })
 
 // Library is the test fixture: desktest's desk with the staff pages, plus a trainee, a viewer and
@@ -48,6 +49,8 @@ func AccountsByRole() map[desk.Role]string {
 	}
 }
 
+// NewLibrary creates the fixture. The edit functions may change the pages' configuration and
+// dependencies.
 func NewLibrary(t testing.TB, edit ...func(*session.Config, *staff.Deps)) *Library {
 	t.Helper()
 	store := desktest.NewStore()
@@ -57,12 +60,13 @@ func NewLibrary(t testing.TB, edit ...func(*session.Config, *staff.Deps)) *Libra
 	return UpgradedLibrary(t, store, edit...)
 }
 
-// UpgradedLibrary is like newLibrary, for a store with data from an older feature level.
+// UpgradedLibrary is like NewLibrary, for a store with data from an older feature level.
 func UpgradedLibrary(t testing.TB, store *desktest.Store, edit ...func(*session.Config, *staff.Deps)) *Library {
 	t.Helper()
 	return LibraryAtLevel(t, store, desk.Level, edit...)
 }
 
+// LibraryAtLevel is like UpgradedLibrary, but raises the store only to the given feature level.
 func LibraryAtLevel(t testing.TB, store *desktest.Store, level uint64, edit ...func(*session.Config, *staff.Deps)) *Library {
 	t.Helper()
 	l := &Library{T: t, Store: store}
@@ -158,7 +162,7 @@ func partOf[T any](pages *staff.Pages, name string) T {
 	return reflect.NewAt(field.Type().Elem(), field.UnsafePointer()).Interface().(T)
 }
 
-// Decimal writes a number for a form.
+// Decimal formats a number for a form or URL.
 func Decimal(n uint64) string { return strconv.FormatUint(n, 10) }
 
 // DoAsAdmin commits a command as the admin.
@@ -192,7 +196,7 @@ func (l *Library) Read(f func(desk.Reader) error) {
 	}
 }
 
-// Invite has a one-time link mailed, and returns it.
+// Invite emails a one-time link and returns it.
 func (l *Library) Invite(by desk.Actor, account string, kind desk.LinkKind) (string, error) {
 	x, err := l.Admin.Manager(by).Invite(l.T.Context(), account, kind, true)
 	return x.Link, err

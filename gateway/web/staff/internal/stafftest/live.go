@@ -33,6 +33,7 @@ type Live struct {
 	Work   sync.WaitGroup
 }
 
+// NewLive starts a Live that runs until the test ends.
 func NewLive(t testing.TB, edit ...func(*session.Config, *staff.Deps)) *Live {
 	t.Helper()
 	srv := httptest.NewUnstartedServer(nil)
@@ -41,7 +42,7 @@ func NewLive(t testing.TB, edit ...func(*session.Config, *staff.Deps)) *Live {
 	}, edit...)
 }
 
-// NewLiveOn is newLive on a server that is reached by dial.
+// NewLiveOn is like NewLive, on a server that clients reach through dial.
 func NewLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (net.Conn, error), edit ...func(*session.Config, *staff.Deps)) *Live {
 	t.Helper()
 	v := &Live{Server: srv, Blobs: new(desktest.Blobs), Hints: &fakeHints{subs: map[chan bool]uint64{}}}

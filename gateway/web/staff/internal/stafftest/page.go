@@ -20,6 +20,7 @@ type Page struct {
 	Body   string
 }
 
+// Location returns the redirect target.
 func (p Page) Location() string { return p.Header.Get("Location") }
 
 // Text returns the page's text without markup, with whitespace collapsed.
@@ -62,12 +63,12 @@ func (p Page) AssertContains(t testing.TB, status int, words ...string) {
 	text := html.UnescapeString(p.Text())
 	for _, w := range words {
 		if !strings.Contains(text, w) {
-			t.Errorf("the page does not say %q:\n%s", w, text)
+			t.Errorf("the page does not contain %q:\n%s", w, text)
 		}
 	}
 }
 
-// Value is the value of the form's field with a name, "" if there is none.
+// Value returns the value of the named input, or "" if there is none.
 func (p Page) Value(name string) string {
 	for z := html.NewTokenizer(strings.NewReader(p.Body)); ; {
 		switch z.Next() {
@@ -86,7 +87,7 @@ func (p Page) Value(name string) string {
 	}
 }
 
-// Setting returns what the form of a setting shows.
+// Setting returns the value in a setting's form.
 func (p Page) Setting(name string) string {
 	_, p.Body, _ = strings.Cut(p.Body, `action="/settings/`+name+`"`)
 	return p.Value("value")
@@ -102,13 +103,14 @@ func (p Page) Action(t *testing.T, end string) string {
 			return m[1]
 		}
 	}
-	t.Fatalf("no form leads to …%s:\n%s", end, p.Text())
+	t.Fatalf("no form action ends with %s:\n%s", end, p.Text())
 	return ""
 }
 
 // Next returns the URL of a list's next page, or "" on the last one.
 func (p Page) Next() string { return p.Link(`rel="next"`) }
 
+// Previous returns the URL of a list's previous page, or "" on the first one.
 func (p Page) Previous() string { return p.Link(`rel="prev"`) }
 
 // Link returns the URL of the first link with the attribute.
@@ -125,7 +127,7 @@ func (p Page) Link(attribute string) string {
 // HasField reports whether the page has the named form field.
 func (p Page) HasField(field string) bool { return strings.Contains(p.Body, `name="`+field+`"`) }
 
-// LinkTo is the address of the first link with these words in it.
+// LinkTo returns the URL of the first link whose text starts with words.
 func (p Page) LinkTo(words string) string {
 	for _, m := range regexp.MustCompile(`(?s)<a [^>]*href="([^"]*)"[^>]*>(.*?)</a>`).FindAllStringSubmatch(p.Body, -1) {
 		if text := strings.Join(strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(m[2], " ")), " "); strings.HasPrefix(text, words) {
@@ -135,7 +137,7 @@ func (p Page) LinkTo(words string) string {
 	return ""
 }
 
-// InOrder fails the test unless a page has some words, one after the other.
+// InOrder fails the test unless the page contains the strings in this order.
 func (p Page) InOrder(t *testing.T, words ...string) {
 	t.Helper()
 	rest := p.Text()
@@ -143,7 +145,7 @@ func (p Page) InOrder(t *testing.T, words ...string) {
 		var found bool
 		_, rest, found = strings.Cut(rest, w)
 		if !found {
-			t.Fatalf("%q isn't where it belongs among %q:\n%s", w, words, p.Text())
+			t.Fatalf("%q is missing or out of order, want %q:\n%s", w, words, p.Text())
 		}
 	}
 }

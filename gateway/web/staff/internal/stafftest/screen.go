@@ -21,8 +21,7 @@ import (
 
 var shots = flag.String("shots", os.Getenv("REFDESK_SHOTS"), "write screenshots of the pages of a shift into this folder")
 
-// Screen is one headless Chromium at the staff's pages. Tests with it are skipped where there is
-// none, unless CI is true.
+// Screen is a Chromium tab on the staff pages of a Live.
 type Screen struct {
 	*webtest.Browser
 	T    *testing.T
@@ -30,6 +29,7 @@ type Screen struct {
 	Name string // of the screenshots
 }
 
+// NewScreen opens a tab. Without Chromium it skips the test, or fails it if CI=true.
 func NewScreen(t *testing.T, v *Live) *Screen {
 	t.Helper()
 	s := &Screen{Browser: webtest.Start(t), T: t, Live: v}
@@ -46,12 +46,13 @@ func NewScreen(t *testing.T, v *Live) *Screen {
 	return s
 }
 
-// UseRealAudio subjects later pages to the browser's autoplay policy, which newScreen hides.
+// UseRealAudio subjects later pages to the browser's autoplay policy, which NewScreen hides.
 func (s *Screen) UseRealAudio() {
 	s.T.Helper()
 	s.Inject(`window.AudioContext = Object.getPrototypeOf(AudioContext)`)
 }
 
+// ScriptPrefix opens a JavaScript function that defines $ and all. Append an expression and "})()".
 const ScriptPrefix = `(() => { const $ = (s) => document.querySelector(s), all = (s) => [...document.querySelectorAll(s)]; return `
 
 // WaitFor waits until a JavaScript expression is true. The expression may use $ and all.
@@ -65,6 +66,7 @@ func (s *Screen) WaitFor(expr string) {
 	s.T.Fatalf("timed out waiting for %s: %v\n%s", expr, err, text)
 }
 
+// EvalBool reports whether a JavaScript expression is truthy.
 func (s *Screen) EvalBool(expr string) bool {
 	s.T.Helper()
 	ok, err := chromedp.Run(s.Ctx, chromedp.Evaluate[bool](ScriptPrefix+"!!("+expr+")})()"))
@@ -74,11 +76,13 @@ func (s *Screen) EvalBool(expr string) bool {
 	return ok
 }
 
+// Run evaluates a JavaScript expression for its side effects.
 func (s *Screen) Run(expr string) {
 	s.T.Helper()
 	s.Do(chromedp.Evaluate[chromedp.Void](ScriptPrefix + "(" + expr + ", 1)})()"))
 }
 
+// Text evaluates a JavaScript expression as a string.
 func (s *Screen) Text(expr string) string {
 	s.T.Helper()
 	out, err := chromedp.Run(s.Ctx, chromedp.Evaluate[string](ScriptPrefix+"String("+expr+")})()"))
@@ -115,6 +119,7 @@ func (s *Screen) Choose(command string) {
 	s.Click(button)
 }
 
+// Press sends keys to the focused element.
 func (s *Screen) Press(keys string) {
 	s.T.Helper()
 	s.Do(chromedp.KeyEvent(keys))
@@ -153,6 +158,7 @@ func (s *Screen) Say(text string) {
 	s.Enter()
 }
 
+// Open navigates to a path on the staff host.
 func (s *Screen) Open(path string) {
 	s.T.Helper()
 	port := s.Live.Server.URL[strings.LastIndexByte(s.Live.Server.URL, ':')+1:]
@@ -225,15 +231,17 @@ func (s *Screen) Check(state string, width int64) {
 	})
 }
 
-// InWindow is a function of the page: whether an element is in sight, whole, and nothing lies over it.
+// InWindow is a JavaScript function that reports whether an element is fully visible and not
+// covered.
 const InWindow = `((e) => { const r = e.getBoundingClientRect(); return r.width > 1 && r.top >= 0 && r.bottom <= innerHeight && e.contains(document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2)) })`
 
+// WaitForAnnouncement waits until text is announced to screen readers.
 func (s *Screen) WaitForAnnouncement(text string) {
 	s.T.Helper()
 	s.WaitFor(fmt.Sprintf(`spoken.split(%q).length === 2`, text))
 }
 
-// CannedAnswers stands in for the search: it knows two answers, and one of them for "hours".
+// CannedAnswers is a script that fakes /answers with two results, one of which matches "hours".
 const CannedAnswers = `const real = window.fetch; window.fetch = (url, ...more) => {
 	if (!String(url).startsWith("/answers?")) return real(url, ...more);
 	const all = [
@@ -256,6 +264,7 @@ func (s *Screen) CheckBothWidths(state string) {
 	}
 }
 
+// Attach selects files for upload, given as pairs of name and content.
 func (s *Screen) Attach(namesAndContents ...string) {
 	s.T.Helper()
 	s.Run(`$("#attach-input").files = ` + webtest.Files(namesAndContents...) + `.files, $("#attach-input").dispatchEvent(new Event("change"))`)
@@ -268,7 +277,7 @@ func (s *Screen) WaitInView(state, selector string) {
 	s.Screenshot("laptop-" + state)
 }
 
-// TypeIn writes a text into a field, as a keyboard does.
+// TypeIn types text into a field.
 func (s *Screen) TypeIn(field, text string) {
 	s.T.Helper()
 	s.WaitFor("$(" + strconv.Quote(field) + ")")

@@ -8,6 +8,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
+// TicketURL returns the path of a ticket's page.
 func TicketURL(n uint64) string { return "/tickets/" + Decimal(n) }
 
 // OpenTicket creates a ticket manually.
@@ -26,6 +27,7 @@ func (l *Library) Entries(n uint64) (out []*desk.TicketEntry) {
 	return out
 }
 
+// ReadTicket reads a ticket as the node.
 func (l *Library) ReadTicket(n uint64) (ticket *desk.Ticket) {
 	l.T.Helper()
 	l.Read(func(rd desk.Reader) (err error) {
@@ -65,6 +67,7 @@ func (l *Library) ClaimMail(mail uint64) {
 	l.Do("", &desk.ClaimMail{ID: mail, Term: 7})
 }
 
+// LetterBody is a sample outgoing email.
 const LetterBody = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
 	"Subject: =?utf-8?q?Re:_caf=C3=A9_=5B#1=5D?=\r\nMIME-Version: 1.0\r\nContent-Type: multipart/alternative; boundary=b12345678\r\n\r\n" +
 	"--b12345678\r\nContent-Type: text/plain; charset=utf-8; format=flowed\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n" +
@@ -94,7 +97,7 @@ func (l *Library) QueueReply(subject, text, body string) (mail, ticket uint64) {
 	return c.Mail, r.Ticket
 }
 
-// TicketStates are the states of tickets by number.
+// TicketStates returns the states of the given tickets.
 func (l *Library) TicketStates(numbers ...uint64) (out []desk.TicketState) {
 	l.T.Helper()
 	l.Read(func(rd desk.Reader) error {
@@ -111,6 +114,7 @@ func (l *Library) TicketStates(numbers ...uint64) (out []desk.TicketState) {
 	return out
 }
 
+// NewestEntry returns a ticket's last entry.
 func (l *Library) NewestEntry(ticket uint64) *desk.TicketEntry {
 	entries := l.Entries(ticket)
 	return entries[len(entries)-1]

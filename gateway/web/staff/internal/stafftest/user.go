@@ -15,8 +15,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// User works on the pages as a person does: with the mouse alone or with the keyboard alone, but
-// for the words that are written. It counts clicks or keys.
+// User operates a Screen with only the mouse or only the keyboard, and counts clicks or key presses.
+// Typing text is not counted.
 type User struct {
 	*Screen
 	Keyboard bool
@@ -29,9 +29,8 @@ type User struct {
 const tabbable = `[...(document.querySelector("dialog[open]") || document).querySelectorAll("a[href], button, input, select, textarea, summary, [tabindex='0']")].filter((e) =>
 	!e.disabled && e.tabIndex >= 0 && e.checkVisibility({visibilityProperty: true}) && (e.type !== "radio" || e.checked))`
 
-// tabDistance counts how many elements of tabbable the focus is from the first that a selector finds.
-// Chromium also stops at what scrolls, which the list lacks: the focus is between two of its
-// elements then.
+// tabDistance computes how many tab stops lie between the focus and a selector's first match.
+// Chromium also stops at scrollable elements, which tabbable omits.
 const tabDistance = `(() => {
 	const all = %s, had = document.activeElement, to = all.indexOf(document.querySelector(%s));
 	if (all.includes(had)) return to - all.indexOf(had);
@@ -109,7 +108,7 @@ func (h *User) PressAccessKey(key string) {
 	}))
 }
 
-// Write writes words into a field. The words themselves are not counted.
+// Write types text into a field.
 func (h *User) Write(selector, words string) {
 	h.T.Helper()
 	h.WaitFor("$(" + strconv.Quote(selector) + ")")
@@ -127,8 +126,8 @@ func (h *User) Write(selector, words string) {
 	h.Press(words)
 }
 
-// EndTask counts what f does.
-func (h *User) EndTask(name string, f func()) {
+// Task runs f and records how many actions it took.
+func (h *User) Task(name string, f func()) {
 	h.T.Helper()
 	h.Actions, h.began = 0, time.Now()
 	f()

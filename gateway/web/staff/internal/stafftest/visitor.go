@@ -60,12 +60,13 @@ func (v *Visitor) PostAndFollow(path string, pairs ...string) Page {
 	v.Library.T.Helper()
 	p := v.Post(path, pairs...)
 	if p.Status != http.StatusSeeOther {
-		v.Library.T.Fatalf("POST %s: %d\n%s", path, p.Status, p.Text())
+		v.Library.T.Fatalf("POST %s: status = %d, want 303\n%s", path, p.Status, p.Text())
 	}
 	at, _, _ := strings.Cut(p.Location(), "#")
 	return v.Get(at)
 }
 
+// Send handles a request with the visitor's cookies.
 func (v *Visitor) Send(r *http.Request) Page {
 	r.RemoteAddr = v.Remote
 	r.Header.Set("Accept", v.Accept)
@@ -87,7 +88,7 @@ func (v *Visitor) Send(r *http.Request) Page {
 	return Page{resp.StatusCode, resp.Header, w.Body.String()}
 }
 
-// Upload sends a file with a form: pairs of name and value beside it.
+// Upload posts a file, with further fields as pairs of name and value.
 func (v *Visitor) Upload(path, key, name, content string, pairs ...string) Page {
 	v.Library.T.Helper()
 	var body bytes.Buffer
