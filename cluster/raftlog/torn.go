@@ -42,19 +42,21 @@ func tornBytes(dir string, w raft.LogStore, last uint64) (int, error) {
 		return 0, err
 	}
 
-	data, err := os.ReadFile(files[len(files)-1]) // segment names sort by first index
-	if err != nil {
-		return 0, fmt.Errorf("read the end of the log: %w", err)
-	}
-
 	var l raft.Log
 	if err := w.GetLog(last, &l); err != nil || len(l.Data) == 0 {
 		return 0, nil // Check reports unreadable entries
 	}
 
-	i := bytes.LastIndex(data, l.Data)
+	data, err := os.ReadFile(files[len(files)-1]) // segment names sort by first index
+	if err != nil {
+		return 0, fmt.Errorf("read the end of the log: %w", err)
+	}
+
+	// Most of a segment is preallocated zeros. The entry itself may end with some.
+	written := len(bytes.TrimRight(data, "\x00"))
+	i := bytes.LastIndex(data[:min(len(data), written+len(l.Data))], l.Data)
 	if i < 0 {
 		return 0, nil
 	}
-	return max(0, len(bytes.TrimRight(data, "\x00"))-i-len(l.Data)-maxTrailerSize), nil
+	return max(0, written-i-len(l.Data)-maxTrailerSize), nil
 }

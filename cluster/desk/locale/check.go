@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/feature/plural"
 	"golang.org/x/text/language"
 )
 
@@ -101,8 +102,9 @@ func (l *Language) missingForms(group string, texts Texts, key string, pluralize
 // usesPluralForm reports whether the language uses form for any number up to 200, the range that
 // patrons see.
 func (l *Language) usesPluralForm(form string) bool {
+	tag := language.Make(l.Tag)
 	for n := range 201 {
-		if pluralFormOf(l.Tag, n) == form {
+		if plural.Cardinal.MatchPlural(tag, n, 0, 0, 0, 0) == pluralForms[form] {
 			return true
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/pelletier/go-toml/v2"
 
@@ -49,8 +50,8 @@ func Set(c *Config, override string) error {
 // Keys returns all configuration keys, sorted. Peer keys have "ID" in place of the node ID.
 func Keys() []string { return slices.Sorted(maps.Keys(keyTypes())) }
 
-// keyTypes maps each dotted key to the type of its value.
-func keyTypes() map[string]reflect.Type {
+// keyTypes maps each dotted key to the type of its value. Callers must not modify the map.
+var keyTypes = sync.OnceValue(func() map[string]reflect.Type {
 	m := map[string]reflect.Type{}
 	var walk func(prefix string, t reflect.Type)
 	walk = func(prefix string, t reflect.Type) {
@@ -73,7 +74,7 @@ func keyTypes() map[string]reflect.Type {
 
 	walk("", reflect.TypeFor[Config]())
 	return m
-}
+})
 
 // keyType returns the type of the value at a dotted key, or nil if there is no such key.
 func keyType(key string) reflect.Type {

@@ -11,14 +11,16 @@ import (
 	"net/http"
 	"path"
 	"strings"
+	"sync"
 	"time"
 )
 
 // asset is a static file, ready to be served.
 type asset struct {
-	data, gzipped []byte
-	mime, etag    string
-	hashed        bool // the name changes with the content
+	data       []byte
+	gzipped    func() []byte // compresses on first use
+	mime, etag string
+	hashed     bool // the name changes with the content
 }
 
 // mediaTypes are the types of assets by extension.
@@ -34,15 +36,21 @@ func newAsset(name string, data []byte, hashed bool) asset {
 	sum := sha256.Sum256(data)
 	a := asset{data: data, hashed: hashed, etag: base64.RawURLEncoding.EncodeToString(sum[:12])}
 	a.mime = cmp.Or(mediaTypes[path.Ext(name)], "application/octet-stream")
+	a.gzipped = sync.OnceValue(func() []byte { return compress(data) })
+	return a
+}
+
+// compress returns data in gzip format, or nil if that is no smaller.
+func compress(data []byte) []byte {
 	var buf bytes.Buffer
 
 	// The level is valid, and writing to memory doesn't fail.
 	z, _ := gzip.NewWriterLevel(&buf, gzip.BestCompression)
 	_, _ = z.Write(data)
 	if z.Close() == nil && buf.Len() < len(data) {
-		a.gzipped = buf.Bytes()
+		return buf.Bytes()
 	}
-	return a
+	return nil
 }
 
 // Assets serves scripts and styles. Files with a hash in their name may be cached for a year, the
@@ -78,9 +86,9 @@ func (p *Pages) Assets() http.Handler {
 		data := a.data
 		tag := a.etag
 		h.Add("Vary", "Accept-Encoding")
-		if a.gzipped != nil && strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
+		if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && a.gzipped() != nil {
 			h.Set("Content-Encoding", "gzip")
-			data = a.gzipped
+			data = a.gzipped()
 			tag = a.etag + "-gz"
 		}
 
