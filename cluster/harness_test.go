@@ -12,6 +12,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 	"time"
 
@@ -19,6 +20,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/peer"
+	"refdesk/cluster/store"
 	"refdesk/cluster/testenv"
 )
 
@@ -111,6 +113,7 @@ func startDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 	t.Helper()
 	d := newDesk(t, n, tune)
 	for _, id := range d.ids {
+		seedDatabase(t, filepath.Join(d.dir, id))
 		d.open(id)
 	}
 	d.waitReady()
@@ -319,4 +322,39 @@ func (d *testDesk) countSettingChanges(id string) map[string]int {
 	}
 
 	return out
+}
+
+// emptyDatabase returns the contents of a database that has the schema and no records.
+var emptyDatabase = sync.OnceValues(func() ([]byte, error) {
+	dir, err := os.MkdirTemp("", "refdesk-empty-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+
+	s, err := store.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Close(); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(filepath.Join(dir, store.File))
+})
+
+// seedDatabase copies an empty database into a new node's directory. Creating the schema for every
+// node would take a third of this package's CPU time.
+func seedDatabase(t testing.TB, dir string) {
+	t.Helper()
+	data, err := emptyDatabase()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, store.File), data, 0o600); err != nil {
+		t.Fatal(err)
+	}
 }

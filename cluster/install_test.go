@@ -14,6 +14,7 @@ import (
 
 	"refdesk/cluster/snapshot"
 	"refdesk/cluster/store"
+	"refdesk/cluster/testenv"
 )
 
 // installing is a node's directory while a copy is being installed, and what stands around it.
@@ -62,6 +63,7 @@ func (x *installing) dropLog() {
 // A node that is killed at any step of the installation of a copy has afterwards what it had before
 // or what the copy has, whole, and goes on. It never goes back.
 func TestInstallInterruptedAtEachStep(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const before, copied = 1, 31
 	for _, tc := range []struct {

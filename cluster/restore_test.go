@@ -23,6 +23,7 @@ import (
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
+	"refdesk/cluster/testenv"
 )
 
 func deskKey() []byte { return bytes.Repeat([]byte{7}, 32) }
@@ -222,6 +223,7 @@ func (d *testDesk) assertVerifies(id string) {
 
 // A restore that ends after any step isn't taken for a desk, and can be done again.
 func TestInterruptedRestore(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	d.do("n0", reference())

@@ -16,6 +16,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 func (r *rig) take(m string) desk.Reply {
@@ -360,6 +361,7 @@ func (g *gauge) Put(_ context.Context, r io.Reader, _ int64) (hash string, size 
 
 // A 40 MB message is spooled to disk instead of being held in memory.
 func TestLargeMail(t *testing.T) {
+	testenv.Long(t)
 	r := newRig(t)
 	g := &gauge{}
 	r.inbox.blobs = g // the tests' own blobs are memory

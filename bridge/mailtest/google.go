@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 )
@@ -37,10 +38,13 @@ const (
 	serviceClient = "104567890123456789012"
 )
 
+// serviceKey is shared by all fakes, because generating an RSA key is slow.
+var serviceKey = sync.OnceValues(func() (*rsa.PrivateKey, error) { return rsa.GenerateKey(rand.Reader, 2048) })
+
 // StartGoogle starts the fake, with a client registered as a desktop application.
 func StartGoogle(t testing.TB) *Google {
 	t.Helper()
-	key, err := rsa.GenerateKey(rand.Reader, 2048)
+	key, err := serviceKey()
 	check(t, err)
 	g := &Google{identity: newIdentity(t), key: key}
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // decisionSim follows one chat. Its model never looks at a message: the question is open from each
@@ -87,8 +88,8 @@ func (e *decisionSim) listed() bool {
 }
 
 // firstLostQuestion returns the steps after which a question left every list undecided, or "".
-func firstLostQuestion(t *testing.T, level uint64) string {
-	for seed := range uint64(400) {
+func firstLostQuestion(t *testing.T, level, seeds uint64) string {
+	for seed := range seeds {
 		e := &decisionSim{waitSim: newWaitSim(t, level, seed), open: true}
 		opening := &desk.OpenChat{ID: "1", Department: "reference", Question: e.text(), Node: "n0", NoStore: seed%5 == 0}
 		if seed%2 == 0 {
@@ -108,10 +109,10 @@ func firstLostQuestion(t *testing.T, level uint64) string {
 }
 
 func TestQuestionStaysListedUntilAPersonDecides(t *testing.T) {
-	if steps := firstLostQuestion(t, desk.Level); steps != "" {
+	if steps := firstLostQuestion(t, desk.Level, testenv.Size[uint64](40, 400)); steps != "" {
 		t.Fatalf("the question is on no list after\n%s", steps)
 	}
-	if firstLostQuestion(t, 6) == "" {
+	if firstLostQuestion(t, 6, 400) == "" {
 		t.Error("the simulation loses no question at level 6, so it proves nothing")
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // TestAnswerToAColleagueAlone: the patron gets nothing of it, not when it is sent again either, and
@@ -304,7 +305,7 @@ func (o *recipientSim) check() {
 // TestAnswersReachThoseWhoWereNamed sends random answers through every door.
 func TestAnswersReachThoseWhoWereNamed(t *testing.T) {
 	doors := map[string]int{}
-	for seed := range uint64(60) {
+	for seed := range testenv.Size[uint64](20, 60) {
 		o := &recipientSim{
 			staffShop: newStaffShop(t),
 			r:         rand.New(rand.NewPCG(seed, 46)),

@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // conversation is an independent model of one patron's chat and its ticket.
@@ -443,7 +444,7 @@ func firstViolation(t *testing.T, level, seed uint64) string {
 // After every step of random chats, transfers, tickets, mails, absences and closings, each patron
 // who has the last word is on one list, since that word, and on no second.
 func TestUnansweredPatronWaitsInOnePlace(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range testenv.Size[uint64](20, 200) {
 		if why := firstViolation(t, desk.Level, seed); why != "" {
 			t.Fatalf("seed %d: %s", seed, why)
 		}

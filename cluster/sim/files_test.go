@@ -17,6 +17,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/store"
+	"refdesk/cluster/testenv"
 )
 
 // contents is how many files there are in a run: few, so that the same one is sent while it is
@@ -26,6 +27,7 @@ const contents = 40
 // Whatever goes wrong, as long as it ends: a file that a record refers to is on a majority, in the
 // end on every node, and nothing else is.
 func TestFilesUnderFaults(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	s := seed()
 	t.Logf("seed %d: go test ./cluster/sim -run TestFilesUnderFaults -sim.seed %d", s, s)

@@ -16,6 +16,7 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 var seedFlag = flag.Uint64("sim.seed", 0, "draw the faults from this seed instead of a new one")
@@ -63,6 +64,9 @@ func TestFaults(t *testing.T) {
 		}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			if tc.name != "three nodes" {
+				testenv.Long(t)
+			}
 			t.Parallel()
 			s := seed()
 			t.Logf("seed %d: go test ./cluster/sim -run 'TestFaults/%s' -sim.seed %d", s, tc.name, s)
@@ -184,6 +188,7 @@ func (c *workload) waitProgress() {
 // A leader whose disk hangs gives up after five seconds and is replaced, though its disk never
 // comes back.
 func TestHangingLeaderIsReplaced(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
 	c := startWorkload(w, 4, 1)
@@ -207,6 +212,7 @@ func TestHangingLeaderIsReplaced(t *testing.T) {
 
 // A disk that fails ends its node, and the others go on.
 func TestFailingLeaderIsReplaced(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	w := newWorld(t, 3, seed(), nil)
 	c := startWorkload(w, 4, 1)

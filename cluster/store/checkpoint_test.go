@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // During a checkpoint a power cut can leave the log as it was synced, and any of the pages written
@@ -93,6 +94,7 @@ func TestPowerCutDuringCheckpoint(t *testing.T) {
 
 // Checkpoints run while others write and read, so that it doesn't grow with what is written.
 func TestCheckpointsWhileOthersWrite(t *testing.T) {
+	testenv.Long(t)
 	s := open(t, t.TempDir())
 	ctx, stop := context.WithCancel(context.Background())
 	read := make(chan error, 1)

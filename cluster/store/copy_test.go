@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 func TestCopyAndInstall(t *testing.T) {
@@ -119,7 +120,7 @@ func TestCopyAndInstallUnderLoad(t *testing.T) {
 		})
 	}
 
-	for round := range uint64(20) {
+	for round := range testenv.Size[uint64](3, 20) {
 		for i := range uint64(20) {
 			tx := begin(t, from)
 			value := []byte{byte(round), byte(i)}

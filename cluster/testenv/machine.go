@@ -38,3 +38,21 @@ func Integration(t testing.TB) {
 		t.Skip("integration test")
 	}
 }
+
+// Long marks a test that needs only Go, but takes seconds of CPU time. Like Integration, it leaves
+// the test to `make test-integration`.
+func Long(t testing.TB) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("long test")
+	}
+}
+
+// Size returns short under -short, and full otherwise. Use it for the number of rounds or the
+// amount of data in a test.
+func Size[T any](short, full T) T {
+	if testing.Short() {
+		return short
+	}
+	return full
+}

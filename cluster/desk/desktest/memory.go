@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"sort"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -125,32 +126,35 @@ func (m *Memory) drop(t desk.Table, x desk.Index, r indexRow) {
 // Scan yields the records of a range.
 func (m *Memory) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
-		for i, x := range m.rowsInRange(t, r) {
-			if m.err != nil || (r.Limit > 0 && i == r.Limit) || !yield(x.value, m.rows[t][x.key]) {
+		for _, x := range m.rowsInRange(t, r) {
+			if m.err != nil || !yield(x.value, m.rows[t][x.key]) {
 				return
 			}
 		}
 	}
 }
 
-// rowsInRange returns the index rows of r in scan order. There may be more than r.Limit.
+// rowsInRange returns a copy of the index rows of r, in scan order.
 func (m *Memory) rowsInRange(t desk.Table, r desk.Range) []indexRow {
 	rows := *m.indexes[t][r.Index]
-	first, _ := slices.BinarySearchFunc(rows, indexRow{value: r.Prefix}, compareRows)
+	rows = rows[sort.Search(len(rows), func(i int) bool { return rows[i].value >= r.Prefix }):]
+	rows = rows[:sort.Search(len(rows), func(i int) bool { return !strings.HasPrefix(rows[i].value, r.Prefix) })]
 
-	var out []indexRow
-	for _, x := range rows[first:] {
-		full := !r.Desc && r.Limit > 0 && len(out) == r.Limit
-		if full || !strings.HasPrefix(x.value, r.Prefix) {
-			break
-		}
-		beyond := r.After == "" || (!r.Desc && x.value > r.After) || (r.Desc && x.value < r.After)
-		if beyond {
-			out = append(out, x)
-		}
+	if r.After != "" && r.Desc {
+		rows = rows[:sort.Search(len(rows), func(i int) bool { return rows[i].value >= r.After })]
+	} else if r.After != "" {
+		rows = rows[sort.Search(len(rows), func(i int) bool { return rows[i].value > r.After }):]
 	}
-	if r.Desc {
-		slices.Reverse(out)
+
+	n := len(rows)
+	if r.Limit > 0 {
+		n = min(n, r.Limit)
 	}
-	return out
+	if !r.Desc {
+		return slices.Clone(rows[:n])
+	}
+
+	rows = slices.Clone(rows[len(rows)-n:])
+	slices.Reverse(rows)
+	return rows
 }

@@ -4,7 +4,9 @@ package sheet
 
 import (
 	"archive/zip"
+	"bufio"
 	"bytes"
+	"compress/flate"
 	"fmt"
 	"io"
 	"os"
@@ -16,6 +18,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"refdesk/cluster/confined"
+	"refdesk/cluster/testenv"
 )
 
 // TestMain is the program that reads workbooks, too.
@@ -38,6 +41,7 @@ func rawWorkbook(t testing.TB, rows, texts func(io.Writer)) []byte {
 
 	var file bytes.Buffer
 	z := zip.NewWriter(&file)
+	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) { return flate.NewWriter(w, flate.BestSpeed) })
 	for _, part := range []struct {
 		name, root string
 		inner      func(io.Writer)
@@ -77,15 +81,18 @@ func enableSandbox(t testing.TB) {
 
 func repeat(text string, n int) func(io.Writer) {
 	return func(w io.Writer) {
+		buffered := bufio.NewWriter(w)
 		for range n {
-			_, _ = io.WriteString(w, text)
+			_, _ = buffered.WriteString(text)
 		}
+		_ = buffered.Flush()
 	}
 }
 
 // A small workbook can say that it holds any amount of text, cells, rows or parts. It is refused in
 // a sentence, and this process takes no more memory than for the longest table that there may be.
 func TestWorkbookZipBomb(t *testing.T) {
+	testenv.Long(t)
 	enableSandbox(t)
 	long := strings.Repeat("x", 32_000)
 	for name, tc := range map[string]struct {

@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/desksim"
 )
 
@@ -58,6 +59,8 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 	if level != desk.Level-1 {
 		t.Fatalf("level of the last release: got %d, want %d; update Releases", level, desk.Level-1)
 	}
+
+	testenv.Long(t)
 
 	// TestGolden in package desk keeps this list of released commands complete.
 	golden, err := os.ReadFile(repository + "/cluster/desk/testdata/commands.txt")

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // plantedBugs has a bug for each promise. A bug makes the desk apply something other than the command
@@ -93,6 +94,7 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 }
 
 func TestPlantedBugs(t *testing.T) {
+	testenv.Long(t)
 	const maxShrunkSteps = 12
 
 	for name := range promises {

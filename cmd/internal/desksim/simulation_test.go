@@ -4,6 +4,7 @@ package desksim
 
 import (
 	"bytes"
+	"cmp"
 	"flag"
 	"maps"
 	"os"
@@ -16,13 +17,16 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 var (
-	histories = flag.Uint64("histories", 150, "number of histories that TestPromises runs")
+	histories = flag.Uint64("histories", 0, "number of histories that TestPromises runs (default 150, or 25 with -short)")
 	firstSeed = flag.Uint64("seed", 0, "seed of the first history")
 	testLevel = flag.Uint64("level", desk.Level, "feature level at which TestPromises checks the promises")
 )
+
+func historyCount() uint64 { return cmp.Or(*histories, testenv.Size[uint64](25, 150)) }
 
 // TestPromises runs random histories. It shrinks and reports the first failure of each kind.
 func TestPromises(t *testing.T) {
@@ -32,7 +36,7 @@ func TestPromises(t *testing.T) {
 
 	for range runtime.GOMAXPROCS(0) {
 		workers.Go(func() {
-			for n := next.Add(1); n <= *histories; n = next.Add(1) {
+			for n := next.Add(1); n <= historyCount(); n = next.Add(1) {
 				h := newHistory(*firstSeed+n-1, *testLevel)
 				s := h.generate()
 				commands.Add(uint64(len(s.log)))
@@ -51,7 +55,7 @@ func TestPromises(t *testing.T) {
 	}
 
 	workers.Wait()
-	t.Logf("%d histories from seed %d, with %d commands: %d failed", *histories, *firstSeed, commands.Load(), failed.Load())
+	t.Logf("%d histories from seed %d, with %d commands: %d failed", historyCount(), *firstSeed, commands.Load(), failed.Load())
 }
 
 // searchLimit bounds the tests that run histories until they have found what they look for.
@@ -102,6 +106,7 @@ func requireGenerators(t *testing.T) {
 func TestEverythingIsReached(t *testing.T) {
 	t.Parallel()
 	requireGenerators(t)
+	testenv.Long(t)
 
 	missing := slices.AppendSeq(commandNames(t), maps.Keys(promises))
 	attempts := map[string]Entry{}
@@ -113,7 +118,7 @@ func TestEverythingIsReached(t *testing.T) {
 		for _, entry := range s.log {
 			attempts[typeName(entry.Envelope.Command)] = entry
 		}
-		if seed+1 == *histories {
+		if seed+1 == historyCount() {
 			t.Logf("not reached by the histories of TestPromises: %v", missing)
 		}
 	}

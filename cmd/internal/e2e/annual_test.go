@@ -6,9 +6,12 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 func TestAnnualSummaryAfterMigration(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 	lena := newWebClient(t)

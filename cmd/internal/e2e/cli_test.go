@@ -124,6 +124,7 @@ func TestEveryCommandHasHelp(t *testing.T) {
 
 // The demo locks its directory while it runs, and reuses its accounts after a restart.
 func TestDirectoryIsKept(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 	first := r.desk
@@ -148,6 +149,7 @@ func TestDirectoryIsKept(t *testing.T) {
 }
 
 func TestDamagedDataIsRefused(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 	r.stop()

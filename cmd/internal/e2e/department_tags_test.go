@@ -7,9 +7,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 func TestDepartmentRequiresTagOnceItHasTags(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 

@@ -20,6 +20,7 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -145,8 +146,12 @@ func (s *webClient) upload(r *runningDemo, address, token, id, name string, cont
 	return status, got
 }
 
-func TestFilesOnOneNode(t *testing.T)    { files(t, 1) }
-func TestFilesOnThreeNodes(t *testing.T) { files(t, 3) }
+func TestFilesOnOneNode(t *testing.T) { files(t, 1) }
+
+func TestFilesOnThreeNodes(t *testing.T) {
+	testenv.Long(t)
+	files(t, 3)
+}
 
 var fileLink = regexp.MustCompile(`<a class="file" href="([^"]+)"`)
 

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // runOnFirstNode runs a CLI command that must succeed, and returns its output.
@@ -71,6 +73,7 @@ func TestCardMaskingInEmail(t *testing.T) {
 }
 
 func TestImportMaskingAndErasure(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const heading = "Chat ID,Name,Answerer,Timestamp,Initial Question,Transcript\n"
 	r := start(t, 1)

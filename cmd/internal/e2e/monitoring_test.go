@@ -53,6 +53,7 @@ func (r *runningDemo) logged(i int, text string) func() error {
 // Status and metrics report scheduled backups. A lost quorum also shows in /readyz, the log and
 // alerts, and its recovery is announced.
 func TestMonitoring(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	backups := t.TempDir()
 	hook, told := alarmHook(t)

@@ -22,6 +22,7 @@ import (
 
 	"github.com/google/renameio/v2"
 
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/node/clusterca"
 )
 
@@ -82,6 +83,7 @@ func (r *runningDemo) hangUp(i int, old, replacement string) {
 // A node picks up a renewed certificate automatically and reloads its configuration on SIGHUP, without
 // dropping connections.
 func TestReloadWithoutDowntime(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 	r.stop()

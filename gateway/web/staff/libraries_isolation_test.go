@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/console"
 	"refdesk/gateway/directory"
 	"refdesk/gateway/web/staff"
@@ -181,7 +182,8 @@ func (c *consortium) states() map[string]string {
 }
 
 // pagesOf asks for every page with a method, about each record, and returns what they show.
-func (c *consortium) pagesOf(account, method string) (shown string) {
+func (c *consortium) pagesOf(account, method string) string {
+	var shown strings.Builder
 	form := []string{
 		"name", "guest", "shared", "1", "text", "x", "question", "x?", "answer", "x", "account", "new", "role", "operator", "state", "closed", "subject", "x",
 		"why", "x", "email", "x@patron.test", "ticket", stafftest.Decimal(c.ticket), "chat", stafftest.Decimal(c.chat), "card", "x", "own", "1", "within", "9", "library", "north",
@@ -189,6 +191,10 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 
 	asked := map[string]bool{}
 	for _, rt := range c.Pages.Routes() {
+		if rt.Method != method {
+			continue
+		}
+
 		for i, id := range []string{"north", "south", "east"} {
 			chat := []uint64{c.chat, c.urgent}[i%2]
 			if !strings.Contains(rt.Path, "{account}") { // a colleague is tried by way of each library
@@ -199,7 +205,7 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 				"{$}", "", "{slug}", "fees", "{id}", id, "{account}", "nils", "{chat}", stafftest.Decimal(chat), "{ticket}", stafftest.Decimal(c.ticket), "{entry}", "1",
 				"{file}", "1", "{what}", "resend", "{command}", "note", "{token}", "x", "{mail}", "1",
 			).Replace(rt.Path)
-			if rt.Method != method || asked[path] || strings.HasPrefix(path, "/sign-out") {
+			if asked[path] || strings.HasPrefix(path, "/sign-out") {
 				continue
 			}
 
@@ -211,14 +217,14 @@ func (c *consortium) pagesOf(account, method string) (shown string) {
 				p = v.Post(path, form...)
 			}
 
-			shown += p.Body
+			shown.WriteString(p.Body)
 			if p.Status >= http.StatusInternalServerError {
 				c.T.Errorf("%s %s: status = %d, want below 500", method, path, p.Status)
 			}
 		}
 	}
 
-	return shown
+	return shown.String()
 }
 
 // commands lists the commands that anybody is offered anywhere.
@@ -236,21 +242,22 @@ func (c *consortium) commands() (names []string) {
 }
 
 // typed types commands at the bot, about each record, and returns the answers.
-func (c *consortium) typed(account string, commands []string, args ...string) (shown string) {
+func (c *consortium) typed(account string, commands []string, args ...string) string {
+	var shown strings.Builder
 	for _, name := range commands {
 		for _, about := range []string{stafftest.Decimal(c.chat), stafftest.Decimal(c.urgent), stafftest.Decimal(c.ticket), ""} {
 			for _, arg := range args {
 				a, err := c.console.Handle(c.T.Context(), console.Input{
 					Actor: desk.StaffActor(account, desktest.SessionID(account)), Body: strings.Join(strings.Fields("!"+name+" "+about+" "+arg), " "),
 				})
-				shown += fmt.Sprintln(a.Text, a.Choices)
+				fmt.Fprintln(&shown, a.Text, a.Choices)
 				if err != nil {
 					c.T.Errorf("command !%s %s %s failed: %v", name, about, arg, err)
 				}
 			}
 		}
 	}
-	return shown
+	return shown.String()
 }
 
 // Staff of the home library, a partner and an unrelated library try every page and command. Their
@@ -262,6 +269,9 @@ func TestTenantIsolation(t *testing.T) {
 		cells := strings.Fields(row)
 		for side, account := range []string{"nora", "sue", "emil"} {
 			t.Run(cells[0]+"/"+account, func(t *testing.T) {
+				if cells[0] != "transferred" {
+					testenv.Long(t)
+				}
 				t.Parallel()
 				c := newConsortium(t)
 				moments[cells[0]](c)

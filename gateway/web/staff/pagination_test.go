@@ -16,6 +16,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
@@ -114,7 +115,8 @@ func TestLongListsArePaginated(t *testing.T) {
 		return store.reads
 	}
 
-	const few, many = 120, 2000
+	const few = 120
+	many := testenv.Size(300, 2000)
 	var shifts []desk.Shift
 	for i := range few { // these have bounds
 		day := desk.DayOf(store.Now().Std()) + 100
