@@ -157,6 +157,8 @@ package-test: package
 		apt-get install -y -qq --no-install-recommends mmdebstrap systemd-container curl >/dev/null
 	REFDESK_PACKAGE=$$(ls $(abspath dist)/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/e2e
 
+# Collecting garbage less often speeds up the compiler, the linker and the tests. make test-integration keeps the default.
+test: export GOGC ?= 300
 test: go
 	@echo "Compiling and running the tests that need only Go. make test-integration runs those that are skipped here."
 	@$(GOTESTSUM) --hide-summary=skipped -- -short $(TESTFLAGS) $(PACKAGES)

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
@@ -90,6 +91,7 @@ func flagsFit(chat *desk.Chat) bool {
 }
 
 func TestTimersAndFlagsFitTheirChats(t *testing.T) {
+	testenv.Long(t)
 	timers := 0
 	for seed, log := range propertyLogs() {
 		s := newSimulation(0, desk.Level)

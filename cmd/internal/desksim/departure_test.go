@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // departureRules are the values of the departure tag; see departure.go in package desk.
@@ -20,7 +21,7 @@ var referenceNames = []string{"Account", "Assignee", "By", "Department", "Depart
 
 // notReferences are fields that only look like references, by name or by their simulated values.
 var notReferences = []string{
-	"Department.Name", "Staff.Name", "Staff.PublicName", "Identity.Subject",
+	"Department.Name", "Staff.Name", "Staff.PublicName", "Identity.Subject", "Namesake.Subject",
 	"MailAccount.ID", "MailAccount.User", "MailAccount.RelayUser", "MailIn.Group", "mailID.Group",
 	"MailSecret.Account", "MailAccountStatus.Account", "MailFindings.Account", "MailObservations.Account",
 }
@@ -70,6 +71,7 @@ func storedReferences(t *testing.T, table desk.Table, data []byte) []reference {
 // TestReferencesHaveDepartureRules finds references in the records of random logs. Each needs a rule,
 // and disabling or archiving must not delete those that are to be skipped.
 func TestReferencesHaveDepartureRules(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	rules := map[string]string{}
 	kept := 0

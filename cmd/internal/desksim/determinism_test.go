@@ -15,6 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // propertyLogs returns the logs that the properties of Apply are tested with, one for each feature.
@@ -57,6 +58,7 @@ func TestSameLogSameRecords(t *testing.T) {
 }
 
 func TestRepeatsChangeNothing(t *testing.T) {
+	testenv.Long(t)
 	accepted := 0
 	for seed, log := range propertyLogs() {
 		state := desktest.NewMemory()
@@ -90,6 +92,7 @@ func TestRepeatsChangeNothing(t *testing.T) {
 }
 
 func TestRefusalsChangeNothing(t *testing.T) {
+	testenv.Long(t)
 	refused := 0
 	for seed, log := range propertyLogs() {
 		rows := map[Row][]byte{}

@@ -10,10 +10,12 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 )
 
 func TestImportSizeLimits(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 

@@ -7,9 +7,12 @@ import (
 	"testing"
 
 	"github.com/emersion/go-smtp"
+
+	"refdesk/cluster/testenv"
 )
 
 func TestIncomingMailSizeLimit(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 

@@ -195,6 +195,7 @@ func TestPatronSizeLimits(t *testing.T) {
 }
 
 func TestStaffSizeLimits(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t, "clocks.mail_hold=1s")
 	d.setUpLibrary()
 	p := d.newPatron(openWork)

@@ -67,7 +67,7 @@ func commandBuilders(t *testing.T) map[string][]string {
 
 	builders := map[string][]string{}
 	eachSourceFile(t, func(name string, text []byte) {
-		if entryPointOf(name) == "" || filepath.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+		if entryPointOf(name) == "" || !isProductionGo(name) || slices.Contains(testOnly(), filepath.Dir(name)) {
 			return
 		}
 

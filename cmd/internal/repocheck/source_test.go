@@ -72,8 +72,15 @@ type goFile struct {
 	tree *ast.File
 }
 
+// parsedFiles caches the result of goFiles. The tests of this package do not run in parallel.
+var parsedFiles []goFile
+
 func goFiles(t *testing.T) []goFile {
 	t.Helper()
+	if parsedFiles != nil {
+		return parsedFiles
+	}
+
 	var all []goFile
 	eachSourceFile(t, func(name string, text []byte) {
 		if path.Ext(name) != ".go" || strings.Contains(name, "/testdata/") {
@@ -89,6 +96,7 @@ func goFiles(t *testing.T) []goFile {
 		all = append(all, goFile{filepath.ToSlash(name), set, tree})
 	})
 
+	parsedFiles = all
 	return all
 }
 

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 // eachTestLine calls f for every line of the tests and test helper packages, except testenv.
@@ -41,7 +43,7 @@ func TestTestsLeaveNoProcess(t *testing.T) {
 func TestNoUnexplainedTimeouts(t *testing.T) {
 	timed := regexp.MustCompile(`(time\.(After|AfterFunc|NewTimer|Sleep)|(With|Dial)Timeout|(Deadline\(|(deadline|end|limit) :?= )time\.Now\(\)\.Add)\(.*time\.(Millisecond|Second|Minute)`)
 	eachTestLine(t, func(file string, text []byte, n int, line string) {
-		unexplained := timed.MatchString(line) && !strings.Contains(line, " // ")
+		unexplained := strings.Contains(line, "time.") && timed.MatchString(line) && !strings.Contains(line, " // ")
 		if unexplained && !bytes.Contains(text, []byte(`"testing/synctest"`)) {
 			t.Errorf("%s:%d: wait for an event within testenv.Patience, or justify the duration in a comment on this line", file, n)
 		}
