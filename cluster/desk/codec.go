@@ -36,6 +36,10 @@ const minSinceLevel = level4
 
 // encode appends the encoding of what v points to.
 func encode(dst []byte, v any) []byte {
+	if dst == nil {
+		dst = make([]byte, 0, 128) // growing to this size would take five allocations
+	}
+
 	x := reflect.ValueOf(v).Elem()
 	s := shapeOf(x.Type())
 	layout := s.layout(x)

@@ -344,6 +344,6 @@ func payloadHash(env Envelope) []byte {
 	h.Write([]byte{byte(env.Actor.Kind)})
 	h.Write([]byte(env.Actor.ID))
 	h.Write([]byte{0})
-	h.Write(encodeFirst(nil, &encodedCommand{sent}))
+	h.Write(encodeFirst(make([]byte, 0, 256), &encodedCommand{sent}))
 	return h.Sum(nil)
 }

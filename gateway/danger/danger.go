@@ -140,10 +140,14 @@ func (l language) pattern(phrases ...string) string {
 	return " " + either + " "
 }
 
+// apostrophes removes the characters that are typed as an apostrophe.
+var apostrophes = strings.NewReplacer("'", "", "’", "", "‘", "", "´", "", "`", "", "ʼ", "")
+
 // normalize folds text into words surrounded by single spaces, with a "." at each clause boundary.
 func normalize(text string) string {
 	var b strings.Builder
-	for _, r := range fold(strings.NewReplacer("'", "", "’", "", "‘", "", "´", "", "`", "", "ʼ", "").Replace(text)) {
+	b.Grow(len(text))
+	for _, r := range fold(apostrophes.Replace(text)) {
 		switch {
 		case unicode.IsLetter(r), unicode.IsDigit(r):
 			b.WriteRune(r)
@@ -163,6 +167,7 @@ var letterVariants = strings.NewReplacer("ß", "s", "ı", "i", "ة", "ه", "ى",
 // fold lower-cases text, strips accents and collapses repeated letters.
 func fold(text string) string {
 	var b strings.Builder
+	b.Grow(len(text))
 	var last rune
 	for _, r := range norm.NFKD.String(letterVariants.Replace(strings.ToLower(text))) {
 		if unicode.In(r, unicode.Mn, unicode.Cf) || (r == last && unicode.IsLetter(r)) {

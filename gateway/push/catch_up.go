@@ -11,8 +11,20 @@ import (
 
 // watch passes a term's events to handle. It begins with the patrons' messages that staff have not
 // acknowledged, because the previous leader may have died before it pushed them.
-func watch(ctx context.Context, store desk.Store, node desk.Actor, term desk.Term, log *slog.Logger, handle func(desk.Event)) error {
+//
+// While the named setting is off, it skips chat messages, so that they cost no store read.
+func watch(
+	ctx context.Context, store desk.Store, node desk.Actor, term desk.Term, setting string, log *slog.Logger,
+	handle func(desk.Event),
+) error {
+	var disabled bool
+	readSetting := func() {
+		value, err := desk.Get(ctx, store, node, func(r desk.Reader) string { return r.Setting(setting) })
+		disabled = err == nil && value == ""
+	}
+
 	catchUp := func(at desk.Cursor, _ bool) {
+		readSetting()
 		events, err := desk.Get(ctx, store, node, func(r desk.Reader) []desk.Event { return unacknowledgedMessages(r, at.Seq) })
 		if err != nil && ctx.Err() == nil {
 			log.Warn("unacknowledged messages could not be read", "err", err)
@@ -24,6 +36,12 @@ func watch(ctx context.Context, store desk.Store, node desk.Actor, term desk.Ter
 
 	return desk.Watch(ctx, store, node, &term.Start, catchUp, func(b desk.Batch) {
 		for _, e := range b.Events {
+			if e.Kind == desk.SettingChanged {
+				readSetting()
+			}
+			if disabled && e.Kind == desk.LinePosted {
+				continue
+			}
 			handle(e)
 		}
 	})

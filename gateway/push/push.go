@@ -82,7 +82,7 @@ func (s *Sender) Run(ctx context.Context) error {
 	return s.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
 		defer s.failures.reset() // only the next leader can tell whether they continue
 
-		return watch(ctx, s.store, s.node, term, s.cfg.Log, func(e desk.Event) {
+		return watch(ctx, s.store, s.node, term, desk.PushSetting, s.cfg.Log, func(e desk.Event) {
 			switch m, direct := directMessage(e); {
 			case direct:
 				s.pushDirect(ctx, e, m)

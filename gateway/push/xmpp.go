@@ -64,7 +64,7 @@ func (s *XMPPSender) Run(ctx context.Context) error {
 		defer s.failures.reset()
 		defer s.wg.Wait()
 
-		return watch(ctx, s.store, s.node, term, s.cfg.Log, func(e desk.Event) { s.handle(ctx, e) })
+		return watch(ctx, s.store, s.node, term, desk.XMPPPushSetting, s.cfg.Log, func(e desk.Event) { s.handle(ctx, e) })
 	})
 }
 
