@@ -614,6 +614,9 @@ const (
 	// imported tickets, and refuses to split off erased messages. Retention would miss all three.
 	featureCopyRetention feature = level8
 
+	// featureLoneSubjects makes retention delete the subject of a ticket without entries.
+	featureLoneSubjects feature = level8
+
 	// featureFAQWithdrawals records whether staff turned an FAQ into a draft.
 	featureFAQWithdrawals feature = level8
 )

@@ -83,8 +83,8 @@ func (s *state) addOldAddition(number uint64) {
 	put(s, loadOr(s.tx, &lateAddition{Number: number, At: s.now}))
 }
 
-// sweepOldSpam deletes the text of spam that was masked before featureScopedSpam. It returns the
-// number of records read.
+// sweepOldSpam deletes the text of spam, and lone subjects, that were masked before level 8. It
+// returns the number of records read.
 func (s *state) sweepOldSpam() int {
 	if !s.has(featureScopedSpam) {
 		return 0
@@ -93,6 +93,7 @@ func (s *state) sweepOldSpam() int {
 	return sweepRecords(s, "spam-text", func(t *Ticket) (expired bool) {
 		if get[lateAddition](s, key("").num(t.Number)) == nil { // otherwise it will be masked again
 			s.deleteSpamText(t)
+			s.deleteLoneSubject(t)
 		}
 		return false
 	})

@@ -200,12 +200,17 @@ func TestLeadsAreRemindedOfTheCard(t *testing.T) {
 		s.view(node, func(r desk.Reader) { all = r.StaffNotices(9) })
 		for _, n := range all {
 			accounts = append(accounts, n.Account+" "+n.Library)
-			s.do(node, &desk.QueueStaffNotice{
+			queued := s.do(node, &desk.QueueStaffNotice{
 				Notice:    *n,
 				To:        "nora@north.example",
 				From:      "north@desk.example",
 				MessageID: fmt.Sprint(n.At),
 				Body:      []byte("x"),
+			})
+			s.view(node, func(r desk.Reader) {
+				if got := must1(r.MailOut(queued.Mail)).Purpose; got != desk.MailNotice {
+					t.Errorf("got purpose %v, want a notice, which belongs to no ticket", got)
+				}
 			})
 		}
 

@@ -4,6 +4,7 @@ package desk_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -69,6 +70,11 @@ func TestBounceToTheReplyAddress(t *testing.T) {
 				k := must1(r.Ticket(n))
 				if waits := tc.want[0] == "+"+bea+"?"; waits != (k.State == desk.TicketOpen && k.WaitingSince == asked) {
 					t.Errorf("the ticket is %s, and has waited since %d", k.State, k.WaitingSince)
+				}
+
+				hard := len(tc.reports) > 0 && tc.reports[0].Hard
+				if got := slices.Contains(k.Failed, bea); got != hard {
+					t.Errorf("address marked as undeliverable: got %v, want %v", got, hard)
 				}
 			})
 		})

@@ -133,9 +133,12 @@ func removeText[C, L any, PC recordPointer[C], PL recordPointer[L]](s *state, c 
 
 func entrySeq(e *TicketEntry) uint64 { return e.Seq }
 
+// expiredSubject is the subject of a ticket whose text was removed.
+const expiredSubject = "–"
+
 func clearTicketText(t *Ticket) Event {
 	t.Entries = 0
-	t.Subject = "–"
+	t.Subject = expiredSubject
 	return Event{Ticket: t.Number, Department: t.Department}
 }
 
@@ -187,4 +190,16 @@ func sweepRecords[T any, P recordPointer[T]](s *state, of Table, expired func(P)
 
 	put(s, w)
 	return len(found)
+}
+
+// deleteLoneSubject deletes the subject of a masked ticket that has no entries. Such a ticket is not
+// in the index that expireTexts reads, so its subject would otherwise stay for ever.
+func (s *state) deleteLoneSubject(t *Ticket) {
+	alone := t.Entries == 0 && t.Subject != expiredSubject
+	if s.has(featureLoneSubjects) && alone && t.Masked() && !t.Erased() {
+		gone := clearTicketText(t)
+		gone.Kind = ConversationGone
+		put(s, t)
+		s.emit(gone)
+	}
 }

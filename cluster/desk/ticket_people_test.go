@@ -188,3 +188,27 @@ func TestCcLimitIsReported(t *testing.T) {
 	s.assertRefused(ana, &desk.SetTicketRequester{Ticket: n, AddCc: cc[:1]}, desk.Busy)
 	s.do(ana, &desk.SetTicketRequester{Ticket: n, AddCc: cc[:1], RemoveCc: cc[1:2]})
 }
+
+func TestTicketFromMailingListHasNoDefaultRecipients(t *testing.T) {
+	const list = "faculty@patron.test"
+	ticket := desk.Ticket{
+		Email:  list,
+		Cc:     []string{"col@patron.test"},
+		Others: []desk.OtherAddress{{Email: list, Kind: desk.AddressGroup}},
+	}
+	if got := ticket.Ticked(); len(got) != 0 {
+		t.Errorf("got default recipients %q, want none", got)
+	}
+}
+
+func TestMergedTicketDefaultsToPatronAnsweredLast(t *testing.T) {
+	s := newTestStore(t)
+	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	first := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
+	second := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
+	s.deliver(s.queueReply(first))
+	s.deliver(s.queueReply(second))
+
+	s.do(ana, &desk.MergeTickets{Ticket: second, Into: first})
+	s.expectPeople(first, "bea@patron.test", "+col@patron.test")
+}
