@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"refdesk/cluster/testenv"
 )
 
 // eachTestLine calls f for every line of the tests and test helper packages, except testenv.
