@@ -91,6 +91,11 @@ type Config struct {
 	// Problem describes a local problem that needs an admin's attention, for display on all nodes.
 	// It must not block. Optional.
 	Problem func() string
+	// SearchModel returns the state of this node's search model, for display on all nodes. It must not
+	// block.
+	SearchModel func() string
+	// StaticDir names a subdirectory of Dir that has none of the desk's data. Holds skips it.
+	StaticDir string
 	// Version is the release that this node runs, for display on all nodes.
 	Version string
 	// Forget removes erased data from the front ends' own storage, such as the search index. It is
@@ -220,6 +225,7 @@ func (c *Config) membership(level uint64, beforeReady func() bool) membership.Co
 		Live:        c.Live,
 		Changed:     c.Changed,
 		Problem:     c.Problem,
+		SearchModel: c.SearchModel,
 		Version:     c.Version,
 		Hold:        c.Hold,
 		BeforeReady: beforeReady,

@@ -152,6 +152,8 @@ func (c *Cluster) searchFiles(ctx context.Context, word string, add func(string)
 			return err
 		case ctx.Err() != nil:
 			return ctx.Err()
+		case e.IsDir() && c.cfg.StaticDir != "" && path == filepath.Join(dir, c.cfg.StaticDir):
+			return fs.SkipDir
 		case !e.Type().IsRegular():
 			return nil
 		}

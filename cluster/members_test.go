@@ -88,6 +88,8 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 		trouble := "look after " + c.ID
 		c.Problem = func() string { return trouble }
 		c.Version = "version of " + c.ID
+		model := "model of " + c.ID
+		c.SearchModel = func() string { return model }
 	})
 	for i := range 40 {
 		d.do("n0", setting(fmt.Sprint("before", i), "x"))
@@ -115,6 +117,7 @@ func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
 	}
 
 	testenv.Eventually(t, "n2 knows the version of n0", func() bool { return d.member("n2", "n0").Version == "version of n0" })
+	testenv.Eventually(t, "n2 knows the search model of n0", func() bool { return d.member("n2", "n0").SearchModel == "model of n0" })
 
 	// Two go again, the first of them the one that leads.
 	for range 2 {

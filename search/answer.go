@@ -78,9 +78,13 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 		}
 	}
 
-	var out []desk.Proposal
+	libraries, err := desk.Get(ctx, a.finder.store, actor, func(r desk.Reader) []string { return r.FAQLibraries(number) })
+	if err != nil {
+		return nil, err
+	}
+
+	out := a.faqs.propose(question, libraries) // outside a transaction, since it may wait for the model
 	err = a.finder.store.View(ctx, actor, func(r desk.Reader) error {
-		out = a.faqs.propose(question, r.FAQLibraries(number))
 		canned, err := a.replies.propose(r, actor.ID, number, a.faqs, question)
 		if err != nil {
 			return err

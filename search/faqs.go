@@ -10,8 +10,10 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lifetime"
 	"refdesk/search/analysis"
 	"refdesk/search/faq"
+	"refdesk/search/internal/minilm"
 )
 
 // FAQs is an in-memory search over the published FAQs. The Follower reloads it at startup and
@@ -21,6 +23,9 @@ type FAQs struct {
 	plain     func(markdown string) string
 	current   atomic.Pointer[faqSet]
 	synonyms  atomic.Pointer[synonyms]
+
+	worker      atomic.Pointer[minilm.Worker] // nil unless a Model is loaded
+	needVectors lifetime.Flag                 // wakes the Model
 }
 
 // faqSet is an immutable snapshot of the FAQs with their index.
@@ -48,7 +53,7 @@ func NewFAQs(plain func(markdown string) string) *FAQs {
 		plain = func(markdown string) string { return markdown }
 	}
 
-	f := &FAQs{plain: plain}
+	f := &FAQs{plain: plain, needVectors: lifetime.NewFlag()}
 	f.synonyms.Store(&synonyms{})
 	for _, tag := range DefaultLanguages() {
 		f.languages = append(f.languages, analysis.NewLanguage(tag))
@@ -73,6 +78,7 @@ func (f *FAQs) Set(entries []faq.Entry) {
 		set.public.addFrom(e.Answer)
 	}
 	f.current.Store(set)
+	f.needVectors.Set()
 }
 
 // publishedFAQs returns index entries for all published FAQs.
@@ -99,6 +105,9 @@ func (f *FAQs) search(x *faq.Index, text string, o faq.Options) faq.Answer {
 	if len(o.Libraries) == 1 {
 		o.Synonyms = slices.Concat(s.byLibrary[o.Libraries[0]], s.shared)
 	}
+	if worker := f.worker.Load(); worker != nil && o.Encoder == nil {
+		o.Encoder = worker.Query
+	}
 	return x.Search(f.withoutOwnName(desk.CutBytes(text, faq.MaxText), o.Libraries...), o)
 }
 
@@ -122,7 +131,10 @@ type FAQOptions struct {
 
 // Answer searches the FAQs with a free-text question of at least two characters. It returns weak
 // hits too, which are the closest matches. Suggest hits unprompted only if Good is set.
-func (f *FAQs) Answer(text string, o FAQOptions) Answer {
+func (f *FAQs) Answer(text string, o FAQOptions) Answer { return f.answer(text, o, nil) }
+
+// answer implements Answer. If encode is not nil, it replaces the encoder for waiting users.
+func (f *FAQs) answer(text string, o FAQOptions, encode faq.Encoder) Answer {
 	if utf8.RuneCountInString(strings.TrimSpace(text)) < 2 {
 		return Answer{}
 	}
@@ -134,6 +146,7 @@ func (f *FAQs) Answer(text string, o FAQOptions) Answer {
 		Fill:      o.Fill,
 		Language:  o.Language,
 		Libraries: o.Libraries,
+		Encoder:   encode,
 	})
 
 	var out Answer

@@ -152,7 +152,7 @@ func (s *chatScan) readChat(r desk.Reader, chat *desk.Chat) error {
 func (s *chatScan) result(ctx context.Context, number uint64) *desk.ReportFAQScan {
 	report := &desk.ReportFAQScan{Library: s.library, Number: number, Percent: 100}
 	for _, g := range s.groups.ranked() {
-		if ctx.Err() != nil || !s.worthReviewing(g) {
+		if ctx.Err() != nil || !s.worthReviewing(ctx, g) {
 			continue
 		}
 		if len(report.Questions) == desk.MaxMinedQuestions {
@@ -165,6 +165,7 @@ func (s *chatScan) result(ctx context.Context, number uint64) *desk.ReportFAQSca
 }
 
 // worthReviewing reports whether a question is new to the leads, and search suggests no FAQ for it.
-func (s *chatScan) worthReviewing(g *questionGroup) bool {
-	return !g.reviewed && !s.FAQs.Answer(g.text, FAQOptions{Limit: 1, Libraries: []string{s.library}}).Good
+func (s *chatScan) worthReviewing(ctx context.Context, g *questionGroup) bool {
+	o := FAQOptions{Limit: 1, Libraries: []string{s.library}}
+	return !g.reviewed && !s.FAQs.answer(g.text, o, s.FAQs.backgroundEncoder(ctx)).Good
 }

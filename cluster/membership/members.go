@@ -48,6 +48,8 @@ type Config struct {
 	Changed func()
 	// Problem describes a local problem that needs an admin's attention, or returns "".
 	Problem func() string
+	// SearchModel returns the state of this node's search model. It must not block. May be nil.
+	SearchModel func() string
 	// Version is the release that this node runs, and Hold whether it keeps the feature level down.
 	Version string
 	Hold    bool
@@ -274,6 +276,8 @@ type Member struct {
 	Problem  string        // see Config.Problem
 	Version  string        // see Config.Version; "" = unknown
 	Hold     bool          // see Config.Hold
+
+	SearchModel string // see Config.SearchModel; "" = unknown
 }
 
 // List returns the desk's nodes as this one knows them, by id. It needs no majority.
@@ -324,6 +328,7 @@ func (m *Members) List(ctx context.Context) ([]Member, error) {
 		x.Hold = runs.Hold
 		if x.Up {
 			x.Behind = m.progress.behind(id, now)
+			x.SearchModel = runs.SearchModel
 			furthest = max(furthest, s.applied)
 		}
 		out = append(out, x)

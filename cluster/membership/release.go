@@ -15,13 +15,20 @@ const releaseKind = "release"
 
 // release describes the software that a node runs.
 type release struct {
-	Version string `json:"version"`
-	Hold    bool   `json:"hold"`
+	Version     string `json:"version"`
+	Hold        bool   `json:"hold"`
+	SearchModel string `json:"search_model,omitempty"`
 
 	received time.Time
 }
 
-func (m *Members) ownRelease() release { return release{Version: m.cfg.Version, Hold: m.cfg.Hold} }
+func (m *Members) ownRelease() release {
+	r := release{Version: m.cfg.Version, Hold: m.cfg.Hold}
+	if m.cfg.SearchModel != nil {
+		r.SearchModel = m.cfg.SearchModel()
+	}
+	return r
+}
 
 func (m *Members) announceRelease() error {
 	data, err := json.Marshal(m.ownRelease())

@@ -158,8 +158,9 @@ func groups() []group {
 			{"recover", "", "restart from a single node after a permanent loss of quorum", "-c desk/refdesk.toml", withDir(runRecover)},
 		}},
 		{"Other commands", []command{
-			{name: "search", summary: "evaluate the FAQ search"},
+			{name: "search", summary: "evaluate the FAQ search, or install its model"},
 			{"search eval", "DIR", "score the search against the queries and relevance judgments in a directory", "questions --json", runSearchEval},
+			{"search model", "install|remove", "install or remove the optional model that improves FAQ suggestions", "install", withDir(runSearchModel)},
 			{"completion", "bash|zsh|fish", "print the completion script for a shell", "bash > /etc/bash_completion.d/refdesk", runCompletion},
 			{"man", "", "print the manual page", "| man -l -", runMan},
 			{"version", "", "print the versions of refdesk, Go and dependencies", "--licences", runVersion},

@@ -36,7 +36,8 @@ func (in *invocation) quietFlag() {
 }
 
 func (p *progress) update(step string, done, total int64) {
-	if p.quiet || (step == p.step && time.Since(p.last) < 250*time.Millisecond) {
+	finished := total > 0 && done == total
+	if p.quiet || (step == p.step && !finished && time.Since(p.last) < 250*time.Millisecond) {
 		return
 	}
 	if step != p.step {

@@ -102,6 +102,7 @@ func printStatus(in *invocation, s health.Status) error {
 	if s.Backup != nil {
 		fmt.Fprintln(in.stdout, s.Backup.Summary)
 	}
+	fmt.Fprintln(in.stdout, s.SearchModelSummary())
 
 	fmt.Fprintf(in.stdout, "Asked: %s. Leader: %s. Term %d, feature level %d, event %d of epoch %d, refdesk %s.\n\n",
 		s.ID, cmp.Or(s.Leader, "nobody"), s.Term, s.Level, s.Seq, s.Epoch, s.Version)

@@ -2,18 +2,19 @@
 
 // Package faq finds the FAQ that answers a question in a patron's own words.
 //
-// An Index is immutable and held in memory. FAQs are few and rarely change, so callers rebuild it
+// An Index holds a fixed set of FAQs in memory. They are few and rarely change, so callers rebuild it
 // after each change. It is separate from the chat index so that chat content can neither affect the
 // ranking nor leak through it.
 //
 // Candidates are retrieved by embedding similarity (package meaning) and BM25. The best are then
 // compared word by word, and a regression over these features estimates the probability that each
-// answers the question.
+// answers the question. An optional sentence encoder refines that estimate; see Index.Embed.
 package faq
 
 import (
 	"maps"
 	"slices"
+	"sync/atomic"
 
 	"refdesk/search/analysis"
 	"refdesk/search/meaning"
@@ -38,6 +39,8 @@ type Index struct {
 	meanLength [numFields]float64 // mean length of each field
 	counts     map[string]int     // how often each folded word occurs
 	spelling   *analysis.Vocabulary
+
+	encodings atomic.Pointer[[]encoding] // by entry; nil for those not in English
 }
 
 // The fields of an entry.
@@ -49,9 +52,8 @@ const (
 
 // document is the indexed form of an Entry.
 type document struct {
-	id          string
+	source      Entry
 	language    string // BCP 47; "" if unknown
-	library     string
 	length      [numFields]float64
 	terms       []*term             // distinct terms
 	properNouns []meaning.Direction // proper nouns in the question, such as "Law Library"
@@ -143,7 +145,7 @@ func (x *Index) add(e Entry) {
 	}
 
 	emb := newEmbedder(l, all)
-	d := document{id: e.ID, language: tag, library: e.Library}
+	d := document{source: e, language: tag}
 	var whole meaning.Vector
 	for f := range numFields {
 		var field meaning.Vector

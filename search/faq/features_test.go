@@ -4,7 +4,9 @@ package faq
 
 import (
 	"bytes"
+	"encoding/gob"
 	"encoding/json"
+	"errors"
 	"flag"
 	"os"
 	"path/filepath"
@@ -26,7 +28,7 @@ func TestSimilarityWeightsAreNonNegative(t *testing.T) {
 }
 
 // TestExportFeatures writes features.json into each collection, for fit/fit.py. The file maps query
-// IDs to their candidates' features.
+// IDs to their candidates' features, followed by those for reranking if it applies.
 func TestExportFeatures(t *testing.T) {
 	if *collections == "" {
 		t.Skip("no -collections")
@@ -36,25 +38,37 @@ func TestExportFeatures(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
+	model := loadModel(t)
 	for _, dir := range dirs {
-		exportFeatures(t, filepath.Join(*collections, dir.Name()))
+		exportFeatures(t, model, filepath.Join(*collections, dir.Name()))
 	}
 }
 
-func exportFeatures(t *testing.T, dir string) {
+func exportFeatures(t *testing.T, model Encoder, dir string) {
 	t.Helper()
 	var entries []Entry
 	for _, d := range readCollectionFile(t, filepath.Join(dir, "docs.jsonl")) {
 		entries = append(entries, Entry{ID: d.ID, Question: d.Title, Also: d.Also, Answer: d.Body})
 	}
 
+	encode := cacheVectors(t, model, filepath.Join(dir, "vectors.gob"))
 	x := New(entries, languages())
-	byQuery := map[string]map[string]features{}
+	x.Embed(encode)
+
+	byQuery := map[string]map[string][]float64{}
 	for _, query := range readCollectionFile(t, filepath.Join(dir, "queries.jsonl")) {
 		l, _ := analysis.GuessLanguage(x.languages, query.Text)
-		byQuery[query.ID] = map[string]features{}
-		for _, c := range x.compareCandidates(x.parseQuestion(l, query.Text, false), &Options{}) {
-			byQuery[query.ID][x.entries[c.entry].id] = c.features
+		q := x.parseQuestion(l, query.Text, false)
+		x.encodeQuestions([]*question{q}, encode)
+
+		byQuery[query.ID] = map[string][]float64{}
+		for _, c := range x.compareCandidates(q, &Options{}) {
+			row := c.features[:]
+			if f := c.reranked; f != nil {
+				row = append(row, f.cosine, f.gap, f.lead)
+			}
+			byQuery[query.ID][x.entries[c.entry].source.ID] = row
 		}
 	}
 
@@ -64,6 +78,33 @@ func exportFeatures(t *testing.T, dir string) {
 	}
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// cacheVectors returns an encoder that keeps the model's results in a file between runs.
+func cacheVectors(t *testing.T, model Encoder, file string) Encoder {
+	cache := map[string][]float32{}
+	if data, err := os.ReadFile(file); err == nil {
+		if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&cache); err != nil {
+			t.Fatalf("decoding %s: %v", file, err)
+		}
+	}
+
+	t.Cleanup(func() {
+		var data bytes.Buffer
+		if err := errors.Join(gob.NewEncoder(&data).Encode(cache), os.WriteFile(file, data.Bytes(), 0o600)); err != nil {
+			t.Error(err)
+		}
+	})
+
+	return func(texts []string) (vectors [][]float32) {
+		for _, text := range texts {
+			if cache[text] == nil {
+				cache[text] = model([]string{text})[0]
+			}
+			vectors = append(vectors, cache[text])
+		}
+		return vectors
 	}
 }
 

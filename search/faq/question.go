@@ -31,9 +31,14 @@ type question struct {
 	familiarity float64
 	sentences   []sentence
 	words       []*queryWord // distinct words, by descending weight
+
+	text     string // with corrected spelling and the last word completed
+	english  bool
+	encoding encoding // nil without the sentence encoder
 }
 
 type sentence struct {
+	text      string // corrected like question.text
 	direction meaning.Direction
 	topics    meaning.Topics
 	weight    float64
@@ -55,14 +60,17 @@ type queryWord struct {
 func (x *Index) parseQuestion(l *analysis.Language, text string, typing bool) *question {
 	emb := newEmbedder(l, text)
 	all := Sentences(text)
-	q := &question{}
+	q := &question{english: emb.table.English()}
 	known := map[string]*queryWord{}
 	corrections := 0
 	var whole meaning.Vector
+	var correctedSentences []replacement
+	offset := 0
 
 	for i, s := range all {
 		words := emb.embed(s)
 		var sentenceWords []*queryWord
+		var replacements []replacement
 		for j := range words {
 			w := &words[j]
 			var alternatives []word
@@ -76,6 +84,7 @@ func (x *Index) parseQuestion(l *analysis.Language, text string, typing bool) *q
 			}
 
 			if len(alternatives) > 0 {
+				replacements = append(replacements, replacement{w.Start, w.End, alternatives[0].Word})
 				w.vector = meaning.Vector{}
 				w.Stop = alternatives[0].Stop
 				total := sum(alternatives)
@@ -91,11 +100,17 @@ func (x *Index) parseQuestion(l *analysis.Language, text string, typing bool) *q
 			sentenceWords = append(sentenceWords, known[w.Word])
 		}
 
+		corrected := replaceSpans(s, replacements)
+		start := offset + strings.Index(text[offset:], s)
+		offset = start + len(s)
+		correctedSentences = append(correctedSentences, replacement{start, offset, corrected})
+
 		v := sum(words)
-		q.sentences = append(q.sentences, sentence{direction: v.Direction(), weight: v.Length(), words: sentenceWords})
+		q.sentences = append(q.sentences, sentence{text: corrected, direction: v.Direction(), weight: v.Length(), words: sentenceWords})
 		whole.Add(&v, 1)
 	}
 
+	q.text = replaceSpans(text, correctedSentences)
 	q.embedding = whole.Direction()
 	q.topics, q.familiarity = q.embedding.Topics()
 

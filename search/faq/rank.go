@@ -63,11 +63,14 @@ func (f *features) score() float64 {
 type candidate struct {
 	entry    int
 	features features
+	reranked *rerankFeatures // nil without the sentence encoder
 	bm25     float64
 	score    float64 // log-odds that it answers the question
 }
 
-func (c *candidate) confidence() float64 { return 1 / (1 + math.Exp(-c.score)) }
+func (c *candidate) confidence() float64 { return probability(c.score) }
+
+func probability(logOdds float64) float64 { return 1 / (1 + math.Exp(-logOdds)) }
 
 func byScore(a, b candidate) int {
 	return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.entry, b.entry))
@@ -76,7 +79,7 @@ func byScore(a, b candidate) int {
 // scoreCandidates retrieves and scores the candidates for q. It drops unrelated ones, except as
 // o.Fill requires.
 func (x *Index) scoreCandidates(q *question, o *Options) []candidate {
-	unrelated := func(c candidate) bool { return c.bm25 == 0 && c.confidence() < minConfidence }
+	unrelated := func(c candidate) bool { return c.bm25 == 0 && probability(c.features.score()) < minConfidence }
 	all := x.compareCandidates(q, o)
 	slices.SortFunc(all, byScore)
 	if !o.Fill || len(all) == 0 || unrelated(all[0]) {
@@ -113,6 +116,7 @@ func (x *Index) compareCandidates(q *question, o *Options) []candidate {
 		all[i].score = f.score()
 	}
 
+	x.rerank(q, all)
 	return all
 }
 
@@ -154,7 +158,7 @@ func (x *Index) candidates(q *question, o *Options) (all []candidate) {
 	bm25 := x.bm25(q)
 	bestBM25 := math.SmallestNonzeroFloat64
 	for i := range x.entries {
-		if d := &x.entries[i]; o.includes(d.library) {
+		if d := &x.entries[i]; o.includes(d.source.Library) {
 			cosine := q.embedding.Cosine(&d.embedding)
 			bestBM25 = max(bestBM25, bm25[i])
 			for _, s := range q.sentences {

@@ -42,6 +42,9 @@ type Options struct {
 
 	Libraries []string // include these libraries' FAQs as well as the shared ones
 	Synonyms  analysis.Synonyms
+
+	// Encoder improves the ranking of English questions once the index is Embedded. It may be nil.
+	Encoder Encoder
 }
 
 // includes reports whether the search covers the FAQs of library.
@@ -58,10 +61,15 @@ func (x *Index) Search(text string, o Options) Answer {
 		preferred = slices.Insert(preferred, 0, l.Code)
 	}
 
+	var variants []*question
+	for i, text := range x.expandSynonyms(l, text, o.Synonyms) {
+		variants = append(variants, x.parseQuestion(l, text, o.Typing && i == 0))
+	}
+	x.encodeQuestions(variants, o.Encoder)
+
 	a := Answer{Terms: map[string]bool{}}
 	var found []candidate
-	for i, text := range x.expandSynonyms(l, text, o.Synonyms) {
-		q := x.parseQuestion(l, text, o.Typing && i == 0)
+	for _, q := range variants {
 		if len(q.words) > 0 {
 			found = append(found, x.scoreCandidates(q, &o)...)
 		}
@@ -84,7 +92,7 @@ func (x *Index) Search(text string, o Options) Answer {
 	})
 	found = x.orderByLanguage(found, preferred)
 	for _, c := range found[:min(len(found), cmp.Or(o.Limit, 20))] {
-		a.Matches = append(a.Matches, Match{x.entries[c.entry].id, x.entries[c.entry].language, c.confidence()})
+		a.Matches = append(a.Matches, Match{x.entries[c.entry].source.ID, x.entries[c.entry].language, c.confidence()})
 	}
 	return a
 }

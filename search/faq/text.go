@@ -40,6 +40,25 @@ func Sentences(text string) (out []string) {
 	return out
 }
 
+// replacement is the new text for a range of bytes.
+type replacement struct {
+	start, end int
+	text       string
+}
+
+// replaceSpans applies replacements, which must be in order. It skips overlapping ones.
+func replaceSpans(text string, replacements []replacement) string {
+	var out strings.Builder
+	copied := 0
+	for _, r := range replacements {
+		if r.start >= copied {
+			out.WriteString(text[copied:r.start] + r.text)
+			copied = r.end
+		}
+	}
+	return out.String() + text[copied:]
+}
+
 // word is a token with its embedding.
 type word struct {
 	analysis.Token

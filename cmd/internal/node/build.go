@@ -186,6 +186,7 @@ func (n *Node) buildMonitor(metrics *prometheus.Registry) {
 		SSO:           n.sso,
 		PushProblem:   n.pushProblem,
 		SearchErr:     n.search.Follower.Err,
+		ModelErr:      n.search.Model.Err,
 		Notify:        n.opts.Serving,
 		Log:           n.log,
 	}
@@ -215,6 +216,7 @@ func (n *Node) buildAdmin() {
 		Monitor:     n.monitor,
 		Backups:     n.backups,
 		Verifier:    &verify.Verifier{Store: n.store, Index: n.search.Index},
+		ReloadModel: n.search.Model.Reload,
 		Rotator:     n.rotator,
 		CA:          n.ca,
 		Peers:       n.peers,

@@ -24,6 +24,7 @@ import (
 	"refdesk/cmd/internal/node/listeners"
 	"refdesk/cmd/internal/node/relay"
 	"refdesk/cmd/internal/node/replica"
+	"refdesk/cmd/internal/node/searcher"
 	"refdesk/cmd/internal/node/xmpplink"
 	"refdesk/gateway/xmpp/router"
 )
@@ -44,6 +45,8 @@ func (n *Node) openCluster() error {
 	cc.Forget = n.purgeIndex
 	cc.DeskKey = func(hash string) []byte { return keyring.PendingByHash(n.cfg.Desk.Dir, hash) }
 	cc.Problem = n.problemsForPeers
+	cc.SearchModel = n.searchModelState
+	cc.StaticDir = searcher.ModelDir // the model's vocabulary has common names
 
 	// A single node can become the leader before Open returns.
 	opened := make(chan struct{})
@@ -188,6 +191,13 @@ func (n *Node) problemsForPeers() string {
 		return ""
 	}
 	return n.monitor.LocalReport()
+}
+
+func (n *Node) searchModelState() string {
+	if !n.isBuilt() {
+		return ""
+	}
+	return string(n.search.Model.State())
 }
 
 // live returns the sessions and chats connected to this node.

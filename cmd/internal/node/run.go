@@ -111,6 +111,7 @@ func (n *Node) run(ctx context.Context, failed chan<- error) error {
 	// The indexer starts first, so that erased data leaves the index before the services open.
 	index := newGroup(context.WithoutCancel(ctx), stop)
 	index.run("search", n.search.Follower.Run)
+	index.run("search model", n.search.Model.Run)
 
 	front := newGroup(ctx, stop)
 	front.run("admin socket", n.ctl.Run)

@@ -43,7 +43,7 @@ func layers() []layer {
 			"cluster", "cluster/membership", "cluster/files", "cluster/consensus", "cluster/raftlog",
 			"cluster/snapshot", "cluster/store", "cluster/peer", "cluster/blob", "cluster/backup",
 			"cluster/seal", "cluster/sim", "gateway/xmpp", "search/analysis", "search/faq", "search/meaning",
-			"search/extract", "bridge/mailserver",
+			"search/extract", "search/internal/minilm", "bridge/mailserver",
 		}},
 		{"the front ends", []string{
 			"gateway", "gateway/limit", "gateway/account", "gateway/directory", "gateway/importer",

@@ -271,6 +271,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/faq-suggestions/scan", lead, form(a.ScanPastChats)},
 		{get, "/synonyms", lead, a.SynonymsPage},
 		{post, "/synonyms", lead, form(a.SetSynonyms)},
+		{get, "/search-model", lead, a.SearchModelPage},
 		{get, "/departments", lead, a.DepartmentsPage},
 		{post, "/departments", admin, form(a.AddDepartment)},
 		{post, "/default-department", admin, form(a.SetDefaultDepartment)},

@@ -198,6 +198,7 @@ var pageRights = []pageRight{
 	{"POST /faq-suggestions/scan", lead, nothing},
 	{"GET /synonyms", lead, nothing},
 	{"POST /synonyms", lead, nothing},
+	{"GET /search-model", lead, nothing},
 	{"GET /departments", lead, nothing},
 	{"POST /departments", admins, nothing},
 	{"POST /default-department", admins, nothing},

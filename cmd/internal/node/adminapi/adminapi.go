@@ -55,6 +55,7 @@ type Server struct {
 	Peers       *peers.Service
 	Issuers     func() []string // see manage.Manager.Issuers
 	Reload      func(context.Context) (Reloaded, error)
+	ReloadModel func() error // see search.Model.Reload
 
 	PictureClient *http.Client // see importer.Desk.Web
 
@@ -70,6 +71,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 	return map[string]ctl.Handler{
 		"status":           withoutArgs(s.Monitor.FullStatus),
 		"reload":           withoutArgs(s.Reload),
+		"search model":     withoutArgs(s.reloadModel),
 		"clock":            withoutArgs(s.clockStatus),
 		"clock confirm":    withoutArgs(s.confirmClock),
 		"backup":           handle(s.startBackup),
@@ -195,6 +197,8 @@ func withoutArgs[R any](f func(context.Context) (R, error)) ctl.Handler {
 func (s *Server) componentStatus(context.Context) (component.Status, error) {
 	return s.Link.Status(), nil
 }
+
+func (s *Server) reloadModel(context.Context) (struct{}, error) { return struct{}{}, s.ReloadModel() }
 
 // viaManager returns a handler that passes its arguments straight to a method of manage.Manager.
 func viaManager[A, R any](s *Server, method func(manage.Manager, context.Context, A) (R, error)) ctl.Handler {

@@ -82,6 +82,7 @@ func (m *Monitor) localProblems(now time.Time) []problem {
 		m.backupDirProblems(),
 		jobProblems(m.Store.NodeID, m.Store.Jobs().Status(now)),
 		searchProblems(m.Store.NodeID, m.SearchErr()),
+		searchModelProblems(m.Store.NodeID, m.ModelErr()),
 		nonEmpty(problem{title: "Push notifications are failing", text: m.PushProblem(now), local: true}),
 	)
 }

@@ -48,6 +48,7 @@ type Monitor struct {
 	Link          *xmpplink.Link
 	SSO           *sso.Service
 	SearchErr     func() error               // why the search index cannot be written, or nil
+	ModelErr      func() error               // why the search model cannot be loaded, or nil
 	PushProblem   func(now time.Time) string // describes failing push notifications, if any
 	Notify        func(status string)        // sets the service manager's status line
 	Log           *slog.Logger
@@ -105,6 +106,8 @@ type NodeStatus struct {
 	DiskFree uint64 `json:"disk_free"` // bytes; 0 = unknown
 	Version  string `json:"version"`   // "" = unknown
 	Hold     bool   `json:"hold"`      // the node keeps the feature level down
+
+	SearchModel string `json:"search_model"` // a search.ModelState; "" = unknown
 }
 
 // Status returns this node's status and its view of the cluster. It works without a quorum.
@@ -134,6 +137,8 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 			DiskFree: member.DiskFree,
 			Version:  member.Version,
 			Hold:     member.Hold,
+
+			SearchModel: member.SearchModel,
 		}
 
 		if member.Silent < 0 {
@@ -217,7 +222,7 @@ func (v ClusterView) Nodes(ctx context.Context) (admin.ClusterStatus, error) {
 		out.Nodes = append(out.Nodes, admin.NodeRow{
 			ID: x.ID, Address: x.Address, URL: x.URL, Voter: x.Voter, Leader: x.Leader, Up: x.Up,
 			Silent: time.Duration(x.Silent) * time.Millisecond, Lag: x.Lag, Level: x.Level, DiskFree: x.DiskFree,
-			Version: x.Version, Hold: x.Hold,
+			Version: x.Version, Hold: x.Hold, SearchModel: x.SearchModel,
 		})
 	}
 	return out, err

@@ -21,6 +21,7 @@ import (
 type Service struct {
 	Index    *search.Index
 	FAQs     *search.FAQs
+	Model    *search.Model
 	Follower *search.Follower
 	finder   *search.Finder
 	Answers  *search.Answers
@@ -45,6 +46,7 @@ func Open(store *replica.Store, dir string, counts *auditcount.Counter, log *slo
 	return &Service{
 		Index:    x,
 		FAQs:     faqs,
+		Model:    search.NewModel(filepath.Join(dir, ModelDir), faqs),
 		Follower: f,
 		finder:   finder,
 		Answers:  search.NewAnswers(finder, faqs),

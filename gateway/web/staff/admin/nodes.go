@@ -73,6 +73,7 @@ type NodeRow struct {
 	DiskFree         uint64 // bytes; 0 = unknown
 	Version          string // "" = unknown
 	Hold             bool   // the node keeps the feature level down
+	SearchModel      string // state of the search model; "" = unknown
 }
 
 // nodeView is a NodeRow formatted for display.

@@ -58,6 +58,7 @@ func settingGroups() []settingGroup {
 		{Name: "Content and imports", Places: []settingsLink{
 			{"/import/faqs", "Import FAQs", "From a spreadsheet or another system", lead, "csv excel"},
 			{"/synonyms", "Synonyms", "Local terms for the FAQ search", lead, "search"},
+			{"/search-model", "Search model", "Better FAQ suggestions for English questions", lead, "minilm ranking"},
 			{"/import/patrons", "Patron directory", "Look up patrons’ contact details", lead, "import csv excel card"},
 			{"/import/chats", "Import chats and tickets", "History from your previous system", lead, "csv excel libchat transcripts"},
 			{"/import/questions", "Import recorded questions", "Past desk and phone statistics", lead, "libanswers reference analytics"},

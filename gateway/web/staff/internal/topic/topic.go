@@ -57,6 +57,7 @@ var templates = map[string][]string{
 	"operations/clustering":                       {"nodes"},
 	"operations/configuration#desk-wide-settings": {"setting"},
 	"operations/installation":                     {"setup"},
+	"operations/search-model":                     {"search_model"},
 	"reference/staff-api":                         {"api-keys"},
 }
 
