@@ -60,7 +60,7 @@ func tryRequest(r *http.Request) error {
 	defer response.Body.Close()
 
 	body, _ := io.ReadAll(response.Body)
-	if _, main, isPage := bytes.Cut(body, []byte(`role="alert"`)); isPage {
+	if _, main, isPage := bytes.Cut(body, []byte(`id="error-title"`)); isPage {
 		body = main
 	}
 

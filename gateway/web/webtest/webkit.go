@@ -141,19 +141,6 @@ func (b *WebKit) Navigate(url string) {
 	b.mustCall("/url", object{"url": url}, nil)
 }
 
-// Click clicks with the mouse on the element that an expression returns.
-func (b *WebKit) Click(expr string) {
-	b.t.Helper()
-	var box struct{ X, Y, Width, Height float64 }
-	if err := b.evaluate("("+expr+").getBoundingClientRect().toJSON()", &box); err != nil {
-		b.t.Fatal(err)
-	}
-
-	b.act("pointer",
-		object{"type": "pointerMove", "x": int(box.X + box.Width/2), "y": int(box.Y + box.Height/2)},
-		object{"type": "pointerDown", "button": 0}, object{"type": "pointerUp", "button": 0})
-}
-
 // webDriverKeys has WebDriver's codes for Tab and Enter.
 var webDriverKeys = map[rune]rune{'\t': '\ue004', '\r': '\ue006'}
 
@@ -167,12 +154,7 @@ func (b *WebKit) Type(keys string) {
 		}
 		actions = append(actions, object{"type": "keyDown", "value": string(key)}, object{"type": "keyUp", "value": string(key)})
 	}
-	b.act("key", actions...)
-}
-
-func (b *WebKit) act(device string, actions ...object) {
-	b.t.Helper()
-	b.mustCall("/actions", object{"actions": []object{{"type": device, "id": device, "actions": actions}}}, nil)
+	b.mustCall("/actions", object{"actions": []object{{"type": "key", "id": "keyboard", "actions": actions}}}, nil)
 }
 
 // Until waits until a JavaScript expression is true, and returns the last failure on timeout.

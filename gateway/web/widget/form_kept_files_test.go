@@ -85,8 +85,8 @@ func TestBrowserHostedFormKeepsFiles(t *testing.T) {
 		$("#question").value = " ";
 	})()`)
 
-	b.Click(`#form [type=submit]`)
-	b.until(`$("#form [role=alert]") !== null && $("#file")?.files.length === 2`)
+	b.run(`window.oldPage = true, $("#form").submit()`) // loads a new page, as a library's own form does
+	b.until(`!window.oldPage && $("#file")?.files.length === 2`)
 	b.Accessible("hosted form with kept files")
 	b.run(`(() => {
 		$(".help-file button").click();

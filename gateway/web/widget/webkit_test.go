@@ -34,6 +34,12 @@ func (b webKit) press(keys string) {
 	b.Type(keys)
 }
 
+// pressButton clicks the chat button from a script, which does not depend on where the button is.
+func (b webKit) pressButton() {
+	b.t.Helper()
+	b.until(`button && (button.click(), true)`)
+}
+
 func TestWebKitCrossSiteChat(t *testing.T) {
 	t.Parallel()
 	b := webKit{webtest.StartWebKit(t), t}
@@ -42,8 +48,7 @@ func TestWebKitCrossSiteChat(t *testing.T) {
 		<script src="` + site.crossSiteDesk() + `/widget.js"></script>`
 
 	b.Navigate(site.url)
-	b.until(`button`)
-	b.Click(in + `button})()`)
+	b.pressButton()
 	b.until(`window.ended`) // the frame has loaded, and has no chat yet
 	b.inChat(focusOn("#question"))
 	b.press("old maps")
@@ -57,11 +62,11 @@ func TestWebKitCrossSiteChat(t *testing.T) {
 	b.inChat(`$(".line.staff .text")?.textContent === "Upstairs."`)
 
 	// On the site's next page, the chat continues in a frame that the patron has not used yet.
-	b.Click(in + `button})()`)
+	b.pressButton()
 	b.until(`button.ariaExpanded === "false"`)
 	b.Navigate(site.url + "/?next")
 	b.until(`window.started`)
-	b.Click(in + `button})()`)
+	b.pressButton()
 	b.inChat(focusOn("#text"))
 	b.press("thanks\r")
 	b.inChat(`[...document.querySelectorAll(".line.patron .text")].map((e) => e.textContent).join() === "old maps,thanks"`)
