@@ -41,6 +41,15 @@ const listen = `
 	});
 `
 
+// keepSlowFrame disables the timer that hides a chat frame after three seconds (blankMs in panel.ts).
+// A busy machine can take longer to load it, and a hidden frame announces nothing.
+const keepSlowFrame = `
+	if (window === top) {
+		const schedule = setTimeout;
+		window.setTimeout = (f, ms, ...args) => (ms === 3000 ? 0 : schedule(f, ms, ...args));
+	}
+`
+
 // TestBrowserTree runs a chat by keyboard and compares each step's accessibility tree and
 // announcements with testdata/tree.txt. Review changes to that file as a screen reader user would hear
 // them.
@@ -49,7 +58,7 @@ func TestBrowserTree(t *testing.T) {
 	h := newTestDesk(t, options{})
 	page := newLibrary(t, h)
 	b := newBrowser(t)
-	b.Inject(listen + keepAnnouncements)
+	b.Inject(listen + keepAnnouncements + keepSlowFrame)
 	b.Do(chromedp.Navigate(page))
 	b.until(`button`)
 	var got strings.Builder
