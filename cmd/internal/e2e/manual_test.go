@@ -430,6 +430,7 @@ func (m *manual) people(x *machine) {
 	x.assertOutput("Map Room (maps)", m.next("refdesk dept add maps"))
 	x.assertOutput("Map Room (maps)", m.next("refdesk dept set maps"))
 	x.assertOutput("reference (default)", m.next("refdesk dept list"))
+	x.assertOutput("(reference)", m.next("refdesk dept set reference --partner-label"))
 	x.assertOutput("eli is added", m.next("refdesk staff add eli"))
 	x.assertOutput("", m.next("refdesk staff invite eli"))
 	x.assertOutput("Eli Marsh (eli, operator) is in", m.next("refdesk staff set eli"))
