@@ -213,7 +213,7 @@ func TestBrowserOwnLanguage(t *testing.T) {
 	b.press("Merhaba")
 	b.run(`$("p.languages a").click()`)
 	b.until(`$("#start-button")?.textContent === "Sohbeti başlat" && $("#question").value === "Merhaba" && !$("p.languages") && d.activeElement === $("#question")`)
-	if _, _, page := site.page(0, "/faq/none?lang=tr"); !strings.Contains(page, "Bu sayfayı bulamadık") {
+	if _, _, page := site.page(0, "/faq/none?lang=tr"); !strings.Contains(page, "Bu sayfayı bulamıyoruz") {
 		t.Errorf("a page that isn't there: %s", page)
 	}
 }
