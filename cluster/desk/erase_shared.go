@@ -145,12 +145,20 @@ func (r *eraser) scrubEntry(found *TicketEntry) {
 		return
 	}
 
+	t := r.loadTicket(found.Ticket)
+	if t == nil {
+		return
+	}
+
+	// inferWaits may have copied the address from an entry since the tickets were searched.
+	if slices.ContainsFunc(t.Waiting, func(w Wait) bool { return r.person.hasAddress(w.Email) }) {
+		r.scrubTicket(t)
+	}
+
 	e := get[TicketEntry](r.state, found.key()) // scrubbing an earlier entry may have changed it
-	t := r.loadTicket(e.Ticket)
 	text := e.Text
 
 	switch {
-	case t == nil:
 	case r.person.ownsEntry(e):
 		r.eraseOwnEntry(e)
 	case e.What == ForwardCopy && containsAddress(e.Cc, r.person.Email) && !strings.Contains(text, erasedMask):

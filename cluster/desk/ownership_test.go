@@ -501,3 +501,21 @@ func TestErasureSeparatesOtherPatronsTicket(t *testing.T) {
 		d.do(ana, &desk.ReplyTicket{Ticket: his, Text: "Yes."})
 	}
 }
+
+// A ticket from before level 4 gets its waits when it is first loaded, which may be in the middle of
+// an erasure.
+func TestErasureRemovesInferredWait(t *testing.T) {
+	d := newPatronDesk(t, 3)
+	first := d.mail(brunoPatron, "My question.", 0).Ticket
+	second := d.mail(brunoPatron, "And one for Alice.", first)
+	n := d.do(ana, &desk.SplitTicket{Ticket: first, Entry: second.Entry}).Ticket
+	d.do(ana, &desk.SetTicketRequester{Ticket: n, Email: alicePatron})
+	d.raise(desk.Level)
+
+	d.erase(desk.Erase{Person: desk.Person{Email: brunoPatron}})
+
+	d.assertGone(brunoPatron)
+	if ticket, _ := d.ticket(n); ticket.State != desk.TicketNew || ticket.Email != alicePatron {
+		t.Errorf("got a %s ticket of %q, want Alice's new ticket", ticket.State, ticket.Email)
+	}
+}
