@@ -8,6 +8,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -33,6 +34,7 @@ func (b *Bridge) composePending(ctx context.Context) {
 
 // thread holds the ticket data needed to compose a message.
 type thread struct {
+	seq     uint64 // the cursor at which it was read
 	ticket  *desk.Ticket
 	entry   *desk.TicketEntry
 	before  []*desk.TicketEntry // earlier entries of the ticket
@@ -53,12 +55,25 @@ type thread struct {
 	ownSignature string      // the author's; "" = the default
 }
 
-// compose builds the message for an entry and commits its bytes.
+// compose builds the message for an entry and commits its bytes. It starts again if the ticket is
+// redacted meanwhile.
 func (b *Bridge) compose(ctx context.Context, e *desk.TicketEntry) error {
-	t, err := read(ctx, b, func(r desk.Reader) (*thread, error) { return b.readThread(r, e) })
-	if err != nil {
-		return err
+	for {
+		t, err := read(ctx, b, func(r desk.Reader) (*thread, error) { return b.readThread(r, e.Ticket, e.N) })
+		if err != nil || t.entry.Mail != desk.OutWanted {
+			return err
+		}
+
+		err = b.composeThread(ctx, t)
+		if !errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldEntry}) {
+			return err
+		}
 	}
+}
+
+// composeThread renders and commits the message for t.entry.
+func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
+	e := t.entry
 	if err := b.continueSubject(ctx, &t.subject); err != nil {
 		return err
 	}
@@ -69,6 +84,7 @@ func (b *Bridge) compose(ctx context.Context, e *desk.TicketEntry) error {
 		MessageID: b.keys.MessageID(e.Ticket, e.N, b.cfg.Domain),
 		Date:      desk.At(b.cfg.Now()),
 		From:      t.address,
+		Seq:       t.seq,
 	}
 
 	t.files, err = b.attachments(ctx, e)
@@ -124,11 +140,15 @@ func (b *Bridge) attachments(ctx context.Context, e *desk.TicketEntry) (out []ma
 	return out, nil
 }
 
-// readThread loads the data needed to compose the message for e.
-func (b *Bridge) readThread(r desk.Reader, e *desk.TicketEntry) (*thread, error) {
+// readThread loads the data needed to compose the message for entry n of a ticket.
+func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 	const limit = 300 // older entries would only add to References
-	t := &thread{entry: e}
-	var err error
+	e, err := r.Entry(ticket, n)
+	if err != nil {
+		return nil, err
+	}
+
+	t := &thread{seq: r.Cursor().Seq, entry: e}
 	// Do not follow merges: the target may be another patron's ticket.
 	t.ticket, err = r.TicketItself(e.Ticket)
 	if err != nil {

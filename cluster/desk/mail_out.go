@@ -108,6 +108,10 @@ type ComposeMail struct {
 	From      string
 	Body      []byte // the message, if it fits MaxMail
 	Blob      string // otherwise its hash, once a majority of the nodes has it
+
+	// Seq is the cursor at which the ticket was read; 0 = unknown. If the ticket has been redacted
+	// since, the command is refused with Conflict, and the email must be rendered again.
+	Seq uint64 `since:"8"`
 }
 
 func (x *ComposeMail) fileHashes() []string { return []string{x.Blob} }
@@ -133,6 +137,10 @@ func (x *ComposeMail) apply(s *state) (Reply, error) {
 			return Reply{}, refuseField(Over, FieldEntry)
 		}
 		return Reply{Ticket: x.Ticket, Entry: x.Entry, Mail: e.MailID, Value: string(e.Mail)}, nil
+	}
+
+	if x.Seq != 0 && redactedSince(s.tx, x.Ticket, x.Seq) {
+		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 
 	m := s.queueMail(MailOut{

@@ -41,3 +41,14 @@ func (s *state) putMail(m *MailOut) {
 	put(s, m)
 	s.releaseFiles(blob)
 }
+
+// redactedSince reports whether a ticket has lost text since the event with a sequence number.
+func redactedSince(src Source, ticket, seq uint64) bool {
+	prefix := ticketKey(ticket)
+	for e := range each[Event](src, Range{Index: byChat, Prefix: string(prefix), After: string(prefix.num(seq))}) {
+		if e.Seq > seq && e.Kind == TicketChanged && e.Value == ValueRedacted {
+			return true
+		}
+	}
+	return false
+}
