@@ -23,6 +23,9 @@ type Identity struct {
 
 	Refused  bool `since:"8"` // the last sign-in was refused because of its groups
 	IdleFrom Time `since:"8"` // start of the idle period; 0 = DisableIdle has yet to start it
+
+	// ReplacedFrom is like IdleFrom, and applies instead once the desk uses another provider.
+	ReplacedFrom Time `since:"8"`
 }
 
 func identityKey(issuer, subject string) key { return key("").word(issuer).word(subject) }
@@ -281,6 +284,7 @@ func (x *DisableIdentity) apply(s *state) (Reply, error) {
 func (s *state) disableMissingIdentity(id *Identity, p *Staff) Reply {
 	id.Missing = true
 	id.IdleFrom = 0 // if an admin enables the account, a new idle period starts
+	id.ReplacedFrom = 0
 	put(s, id)
 	return s.disableStaff(p)
 }

@@ -208,6 +208,33 @@ func TestIdleExemptionEndsWithUpgrade(t *testing.T) {
 	p.assertAccounts("91 days after the upgrade", "ana disabled, ben operator, ", "ana", "ben")
 }
 
+func TestIdleExpiryAfterProviderChange(t *testing.T) {
+	p := newProvider(t, "rosa")
+	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "90"}}))
+	link := func(account, issuer string) {
+		p.assertAdmitted(account, operator, func(x *desk.AdmitIdentity) { x.Issuer, x.Join = issuer, true })
+	}
+	link("ana", "https://old.example")
+	link("ben", "https://old.example")
+	link("lena", "ldaps://ldap.u.example")
+
+	p.expireIdleAfter(200) // the first check with the new provider
+	p.expireIdleAfter(85)
+	link("ben", university)
+	p.read(func(r desk.Reader) {
+		if got := r.IdleSoon(&desk.DisableIdle{Issuer: university}, p.s.Now()); len(got) != 1 || got[0].Account != "ana" {
+			t.Errorf("staff to warn = %v, want ana", got)
+		}
+	})
+
+	p.expireIdleAfter(6)
+	p.assertAccounts("91 days after the change", "ana disabled, ben operator, lena operator, ", "ana", "ben", "lena")
+
+	must(t, p.s.Admin(importedStaff("ana", operator)))
+	p.expireIdleAfter(1)
+	p.assertAccounts("enabled by an admin", "ana operator, ", "ana")
+}
+
 func TestCampusOnly(t *testing.T) {
 	p := newProvider(t, "rosa")
 	assertRefused := func(c desk.Command, code desk.Code, field string) {

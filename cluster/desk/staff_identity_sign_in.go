@@ -75,6 +75,7 @@ func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
 		id.Refused = reply.Value == NotVouched
 		if !id.Refused {
 			id.IdleFrom = s.now
+			id.ReplacedFrom = 0
 		}
 	}
 

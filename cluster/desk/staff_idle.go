@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -29,7 +30,7 @@ func (x *DisableIdle) apply(s *state) (Reply, error) {
 	idle, _ := x.find(s.tx, s.now, 10)
 	var reply Reply
 	for _, id := range idle[:min(len(idle), idleBatchSize)] {
-		if start := id.idleStart(s.meta.Level); *start == 0 {
+		if start := x.idleStart(id, s.meta.Level); *start == 0 {
 			*start = s.now
 			put(s, id)
 		} else if p := get[Staff](s, staffKey(id.Account)); !isLastAdmin(s.tx, p) { // always keep one admin
@@ -53,9 +54,9 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 
 	maxIdle = time.Duration(days) * 24 * time.Hour
 	level := FeatureLevel(src)
-	for id := range each[Identity](src, Range{Prefix: string(key("").word(x.Issuer))}) {
+	for _, id := range x.identities(src) {
 		exempt := (id.Missing || id.ByHand) && !featureStrictLeavers.enabledAt(level)
-		start := *id.idleStart(level)
+		start := *x.idleStart(id, level)
 		if exempt || (start != 0 && now.Sub(start) < maxIdle/10*tenths) {
 			continue
 		}
@@ -67,12 +68,40 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 	return found, maxIdle
 }
 
-// idleStart returns the field that holds the start of the idle period at a feature level.
-func (i *Identity) idleStart(level uint64) *Time {
-	if featureStrictLeavers.enabledAt(level) {
-		return &i.IdleFrom
+// identities lists the identities that can expire: those at the provider and, for an account that has
+// none there, the most recently used one at a former provider.
+func (x *DisableIdle) identities(src Source) []*Identity {
+	found := scan[Identity](src, Range{Prefix: string(key("").word(x.Issuer))})
+	if !featureStrictLeavers.enabledAt(FeatureLevel(src)) {
+		return found
 	}
-	return &i.Came
+
+	covered := map[string]bool{}
+	for _, id := range found {
+		covered[id.Account] = true
+	}
+
+	all := scan[Identity](src, Range{})
+	slices.SortStableFunc(all, func(a, b *Identity) int { return cmp.Compare(b.Came, a.Came) })
+	for _, id := range all {
+		if !IsDirectory(id.Issuer) && !covered[id.Account] {
+			covered[id.Account] = true
+			found = append(found, id)
+		}
+	}
+	return found
+}
+
+// idleStart returns the field that holds the start of an identity's idle period at a feature level.
+// A change of provider starts a whole new period, so that no account is disabled without warning.
+func (x *DisableIdle) idleStart(id *Identity, level uint64) *Time {
+	switch {
+	case !featureStrictLeavers.enabledAt(level):
+		return &id.Came
+	case id.Issuer != x.Issuer:
+		return &id.ReplacedFrom
+	}
+	return &id.IdleFrom
 }
 
 // inDirectory reports whether the directory still lists an account.
@@ -105,7 +134,7 @@ func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
 	found, maxIdle := x.find(r.src, now, 9)
 	for _, id := range found {
 		p := load[Staff](r.src, staffKey(id.Account))
-		start := *id.idleStart(FeatureLevel(r.src))
+		start := *x.idleStart(id, FeatureLevel(r.src))
 		if start != 0 && now.Sub(start) < maxIdle {
 			out = append(out, IdleSoon{p, start.Add(maxIdle)})
 		}
