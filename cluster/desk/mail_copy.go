@@ -31,7 +31,13 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 
 	for _, m := range s.sameMessageID(x) {
 		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
-		if e != nil && s.now.Sub(m.At) < duplicateWindow && x.duplicates(m, e) && !s.isSpamElsewhere(e.Ticket, x.Department) {
+		if e == nil || s.now.Sub(m.At) >= duplicateWindow || !x.duplicates(m, e) || s.isSpamElsewhere(e.Ticket, x.Department) {
+			continue
+		}
+
+		// Each library gets its own ticket for a new question, because it may not see the other's.
+		askedElsewhere := e.N == 1 && m.Group != x.Group
+		if !askedElsewhere || s.mayCollect(e.Ticket, x.Department) {
 			return e
 		}
 	}

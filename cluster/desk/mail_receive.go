@@ -45,8 +45,8 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 	return s.openFromMail(x, m.links, flood, noLoop)
 }
 
-// mayCollect reports whether a separate email to a department may be filed in an existing ticket, as a
-// repeat or as part of a flood.
+// mayCollect reports whether an email to a department may be filed in an existing ticket, as a copy, as
+// a repeat or as part of a flood.
 func (s *state) mayCollect(ticket uint64, department string) bool {
 	if s.has(featureScopedFloods) && s.inDifferentLibraries(s.loadTicket(ticket).Department, department) {
 		return false

@@ -37,3 +37,25 @@ func TestRepeatedQuestionReachesEachLibrary(t *testing.T) {
 		t.Errorf("tickets = %v, want %v", got, want)
 	}
 }
+
+func TestOneEmailReachesEachLibrary(t *testing.T) {
+	s := newConsortium(t)
+	deliver := func(id, department string, about ...desk.MailCandidate) desk.Reply {
+		return s.do(node, &desk.IngestMail{
+			Group: department, Department: department, DedupeKey: id, Kind: desk.MailHuman, Auth: desk.AuthPass,
+			From: miaAddress, Subject: "Atlas", Text: id, BodyHash: id, MessageID: id, Candidates: about,
+		})
+	}
+
+	north := deliver("question", "north").Ticket
+	if got := s.ticketNumber(deliver("question", "east").Ticket).Department; got != "east" {
+		t.Errorf("department of the second library's ticket = %q, want east", got)
+	}
+
+	// A reply belongs to its ticket, and appears there once.
+	thread := desk.MailCandidate{Kind: desk.ByToken, Ticket: north}
+	want := deliver("reply", "north", thread)
+	if got := deliver("reply", "east", thread); got.Ticket != north || got.Entry != want.Entry {
+		t.Errorf("copy of a reply = %+v, want entry %d of ticket %d", got, want.Entry, north)
+	}
+}
