@@ -88,7 +88,8 @@ func (s *state) askStillThere(chat *Chat) Reply {
 // other ended chat.
 func (s *state) endSilent(chat *Chat) Reply {
 	owner := chat.Owner
-	if !s.answered(chat) && chat.MissedAt == 0 {
+	practice := chat.Practice() && s.has(featureSilentPractice)
+	if !s.answered(chat) && chat.MissedAt == 0 && !practice {
 		return s.markUnanswered(chat, "")
 	}
 

@@ -552,7 +552,8 @@ const (
 	// featureMaskNewSubjects masks card numbers when a ticket is renamed.
 	featureMaskNewSubjects feature = level8
 
-	// featureScopedFloods keeps a sender's floods and repeated questions out of other libraries' tickets.
+	// featureScopedFloods keeps a sender's floods, and repeats and copies of a question, out of other
+	// libraries' tickets.
 	featureScopedFloods feature = level8
 
 	// featureDepartures skips references to accounts and departments that have left.
@@ -616,6 +617,10 @@ const (
 
 	// featureLoneSubjects makes retention delete the subject of a ticket without entries.
 	featureLoneSubjects feature = level8
+
+	// featureSilentPractice closes an unanswered practice chat that times out. As a missed chat, it would
+	// never be purged.
+	featureSilentPractice feature = level8
 
 	// featureFAQWithdrawals records whether staff turned an FAQ into a draft.
 	featureFAQWithdrawals feature = level8

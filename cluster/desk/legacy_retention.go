@@ -83,9 +83,9 @@ func (s *state) addOldAddition(number uint64) {
 	put(s, loadOr(s.tx, &lateAddition{Number: number, At: s.now}))
 }
 
-// sweepOldSpam deletes the text of spam, and lone subjects, that were masked before level 8. It
-// returns the number of records read.
-func (s *state) sweepOldSpam() int {
+// sweepOldTicketText deletes text that tickets kept if they were masked before level 8: all the text
+// of spam, and the subject of a ticket without entries. It returns the number of records read.
+func (s *state) sweepOldTicketText() int {
 	if !s.has(featureScopedSpam) {
 		return 0
 	}

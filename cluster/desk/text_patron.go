@@ -196,6 +196,6 @@ func (m *masker) learnNumbers(text string, from From) { m.LearnNumbers(text, fro
 // MasksNames reports whether the desk's feature level lets retention mask names in text.
 func (r Reader) MasksNames() bool { return featureMaskNames.enabledAt(FeatureLevel(r.src)) }
 
-// AlwaysMaskedNames reports whether MasksNames is known to have applied to all of the desk's
-// conversations. It is false for a desk that had any before feature level 8.
+// AlwaysMaskedNames reports whether retention has masked names since the desk's first conversation. It
+// is false for a desk that had conversations before feature level 8, because that was not recorded.
 func (r Reader) AlwaysMaskedNames() bool { return loadMeta(r.src).AlwaysMaskedNames }
