@@ -10,14 +10,14 @@ import (
 
 // batch collects the records that events have touched, and the resulting index changes.
 type batch struct {
-	lines     map[[2]uint64]bool // chat, line
-	chats     map[uint64]bool    // reindexed with all their lines
-	tickets   map[uint64]bool    // reindexed with all their entries
-	ticketsOf map[uint64]bool    // chats whose tickets must be reindexed, because they show the lines
-	chatsOf   []uint64           // tickets whose chats must be reindexed, because they share custom fields
-	hostsOf   []uint64           // tickets that have lost their text, which another ticket may have shown
-	uploads   bool               // a file that staff attached may have been redacted
-	faqs      bool               // an FAQ or the synonyms were changed
+	lines     map[uint64][]uint64 // new lines, by chat
+	chats     map[uint64]bool     // reindexed with all their lines
+	tickets   map[uint64]bool     // reindexed with all their entries
+	ticketsOf map[uint64]bool     // chats whose tickets must be reindexed, because they show the lines
+	chatsOf   []uint64            // tickets whose chats must be reindexed, because they share custom fields
+	hostsOf   []uint64            // tickets that have lost their text, which another ticket may have shown
+	uploads   bool                // a file that staff attached may have been redacted
+	faqs      bool                // an FAQ or the synonyms were changed
 
 	docs    []Doc
 	deleted []string
@@ -27,12 +27,12 @@ type batch struct {
 }
 
 func newBatch(events []desk.Event) *batch {
-	b := &batch{lines: map[[2]uint64]bool{}, chats: map[uint64]bool{}, tickets: map[uint64]bool{}, ticketsOf: map[uint64]bool{}}
+	b := &batch{lines: map[uint64][]uint64{}, chats: map[uint64]bool{}, tickets: map[uint64]bool{}, ticketsOf: map[uint64]bool{}}
 	for _, e := range events {
 		b.faqs = b.faqs || changesFAQs(e)
 		switch e.Kind {
 		case desk.LinePosted:
-			b.lines[[2]uint64{e.Chat, e.Line}] = true
+			b.lines[e.Chat] = append(b.lines[e.Chat], e.Line)
 			b.ticketsOf[e.Chat] = true
 		case desk.LineRedacted, desk.ChatMasked, desk.ChatOpened, desk.ChatClosed, desk.ChatMissed,
 			desk.ChatReopened, desk.ChatDismissed, desk.WrapUpChanged, desk.ChatClaimed, desk.ChatTransferred,
@@ -95,11 +95,11 @@ func (b *batch) load(r desk.Reader) error {
 		}
 	}
 
-	for at := range b.lines {
-		if b.chats[at[0]] {
+	for chat, lines := range b.lines {
+		if b.chats[chat] {
 			continue
 		}
-		if err := b.addLine(r, at[0], at[1]); desk.IgnoreHidden(err) != nil {
+		if err := b.addLines(r, chat, slices.Min(lines), slices.Max(lines)); desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}
@@ -210,20 +210,25 @@ func anyRedacted(chat *desk.Chat, lines []*desk.Line) bool {
 	return chat.Redacted() || slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Redacted })
 }
 
-func (b *batch) addLine(r desk.Reader, chat, line uint64) error {
-	c, l, err := r.ChatAndLine(chat, line)
-	if err != nil || c.NoStore || c.Erased() {
+// addLines adds the documents of a chat's lines from first to last.
+func (b *batch) addLines(r desk.Reader, number, first, last uint64) error {
+	chat, err := r.Chat(number)
+	if err != nil || chat.NoStore || chat.Erased() {
 		return err
 	}
-	if urgent, err := isUrgent(r, chat); urgent || err != nil {
+	if urgent, err := isUrgent(r, number); urgent || err != nil {
 		return err
-	}
-	if l.Kind == desk.FileLine {
-		return b.addChat(r, chat) // earlier redactions decide whether the file is indexed
 	}
 
-	b.docs = append(b.docs, lineDoc(c, l))
-	return nil
+	lines, err := r.Lines(number, first-1, int(last-first+1))
+	if slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Kind == desk.FileLine }) {
+		return b.addChat(r, number) // earlier redactions decide whether a file is indexed
+	}
+
+	for _, l := range lines {
+		b.docs = append(b.docs, lineDoc(chat, l))
+	}
+	return err
 }
 
 // addTicket adds the documents of a ticket's thread.

@@ -349,6 +349,10 @@ func (s *shape) readSlice(r *reader, v reflect.Value) {
 	}
 
 	v.SetZero()
+	if n == 0 {
+		return
+	}
+
 	v.Grow(int(n))
 	v.SetLen(int(n))
 	v.SetCap(int(n)) // so that appends to copies of a record don't share a backing array

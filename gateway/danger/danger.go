@@ -28,7 +28,8 @@ func InText(text string) bool {
 	p := loadPatterns()
 	text = wording.Cut(text, desk.MaxText)
 	words := normalize(text)
-	if quotationRE.MatchString(text) && p.titleCues.match(words) { // the quotation is probably a title
+	hasQuotation := strings.ContainsAny(text, openingQuotes) && quotationRE.MatchString(text)
+	if hasQuotation && p.titleCues.match(words) { // the quotation is probably a title
 		words = normalize(quotationRE.ReplaceAllString(text, " title "))
 	}
 	return p.alarming.match(words) && p.alarming.match(p.harmless().ReplaceAllStringFunc(words, blankOut))
@@ -97,6 +98,9 @@ func isExcerpt(subject string, messages []string) bool {
 	start := strings.TrimRight(subject, " …")
 	return slices.ContainsFunc(messages, func(m string) bool { return strings.HasPrefix(wording.OneLine(m), start) })
 }
+
+// openingQuotes has the characters with which a match of quotationRE can begin.
+const openingQuotes = `"“„«《「'‘`
 
 var quotationRE = regexp.MustCompile(`["“„«《「][^"“”«»《》「」\n]+["”“»》」]|\B['‘][^.!?\n]+?['’]\B`)
 

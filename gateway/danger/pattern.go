@@ -13,7 +13,8 @@ import (
 // pattern is a lazily compiled regular expression with a substring prefilter. Every node checks
 // every patron message, and running all the expressions would cost more than storing the message.
 type pattern struct {
-	literals []string // every match contains one of these
+	literals []string  // every match contains one of these
+	pairs    []pairSet // of each literal
 	compiled func() *regexp.Regexp
 }
 
@@ -23,7 +24,12 @@ func newPattern(expr string) pattern {
 	if err != nil {
 		panic(err)
 	}
-	return pattern{requiredLiterals(tree), lazyRegexp(expr)}
+
+	p := pattern{literals: requiredLiterals(tree), compiled: lazyRegexp(expr)}
+	for _, literal := range p.literals {
+		p.pairs = append(p.pairs, pairsOf(literal))
+	}
+	return p
 }
 
 func lazyRegexp(expr string) func() *regexp.Regexp {
@@ -62,8 +68,34 @@ func minLen(all []string) int {
 type anyPattern []pattern
 
 func (all anyPattern) match(text string) bool {
-	contained := func(literal string) bool { return strings.Contains(text, literal) }
-	return slices.ContainsFunc(all, func(p pattern) bool {
-		return slices.ContainsFunc(p.literals, contained) && p.compiled().MatchString(text)
-	})
+	pairs := pairsOf(text)
+	for _, p := range all {
+		if p.mayMatch(text, pairs) && p.compiled().MatchString(text) {
+			return true
+		}
+	}
+	return false
 }
+
+func (p pattern) mayMatch(text string, pairs pairSet) bool {
+	for i, literalPairs := range p.pairs {
+		if pairs.includes(literalPairs) && strings.Contains(text, p.literals[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// pairSet is a 128-bit Bloom filter of a string's adjacent byte pairs. It rules out most literals
+// without searching the text for them.
+type pairSet [2]uint64
+
+func pairsOf(s string) (set pairSet) {
+	for i := 1; i < len(s); i++ {
+		bit := (s[i-1]*31 + s[i]) % 128
+		set[bit/64] |= 1 << (bit % 64)
+	}
+	return set
+}
+
+func (s pairSet) includes(other pairSet) bool { return other[0]&^s[0] == 0 && other[1]&^s[1] == 0 }

@@ -29,3 +29,9 @@ func TestAnOrdinaryQuestionCompilesNothing(t *testing.T) {
 		}
 	}
 }
+
+func BenchmarkOrdinaryMessage(b *testing.B) {
+	for b.Loop() {
+		InText("How many books can I borrow, and for how long?")
+	}
+}
