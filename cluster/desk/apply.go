@@ -13,7 +13,10 @@ import "fmt"
 // The events are already stored; they are returned for callers that count them.
 func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
 	s := &state{tx: tx, env: env, now: env.Stamp, meta: loadMeta(tx)}
-	reply, err := s.apply()
+
+	var reply Reply
+	var err error
+	stopOnFailure(tx, func() { reply, err = s.apply() })
 	if failure := tx.Err(); failure != nil {
 		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), failure)
 	}

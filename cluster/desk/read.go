@@ -57,7 +57,9 @@ type Reader struct {
 // precedence over f's result, since f saw only empty results.
 func View(src Source, actor Actor, f func(Reader) error) error {
 	r := Reader{src: src, who: new(subjectOf(src, actor)), refused: new(error)}
-	err := f(r)
+
+	var err error
+	stopOnFailure(src, func() { err = f(r) })
 	return cmp.Or(src.Err(), *r.refused, err)
 }
 

@@ -2,7 +2,10 @@
 
 package desk
 
-import "iter"
+import (
+	"iter"
+	"runtime"
+)
 
 // Table is the name of a record type's table. Tables lists them all.
 type Table string
@@ -44,6 +47,22 @@ type Source interface {
 	Fail(err error)
 	// Err returns why the transaction has failed; nil if it hasn't.
 	Err() error
+}
+
+// stopOnFailure calls f, and recovers from a runtime panic if src has failed. Reads then find nothing,
+// even records that the code knows to exist, and the caller should report the cause from src.Err.
+func stopOnFailure(src Source, f func()) {
+	defer func() {
+		if src.Err() == nil {
+			return
+		}
+
+		p := recover()
+		if _, isRuntime := p.(runtime.Error); p != nil && !isRuntime {
+			panic(p)
+		}
+	}()
+	f()
 }
 
 // Tx is the transaction in which Apply works. If a write fails, so does the whole transaction, and

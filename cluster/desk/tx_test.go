@@ -130,3 +130,22 @@ func TestUnauthorizedReadFailsView(t *testing.T) {
 	})
 	assertErrorCode(t, "the View", err, desk.NotAllowed)
 }
+
+// After a failed read, a record that was found a moment ago is missing.
+func TestViewReportsDamageInsteadOfPanicking(t *testing.T) {
+	s := desktest.NewStore()
+	must(t, s.Library())
+
+	damage := errors.New("damaged")
+	_ = s.Read(func(src desk.Source) error {
+		err := desk.View(src, node, func(r desk.Reader) error {
+			src.Fail(damage)
+			d, _ := r.Department("reference")
+			return errors.New(d.Name)
+		})
+		if !errors.Is(err, damage) {
+			t.Errorf("View = %v, want %v", err, damage)
+		}
+		return nil
+	})
+}
