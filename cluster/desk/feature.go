@@ -618,6 +618,9 @@ const (
 	// featureLoneSubjects makes retention delete the subject of a ticket without entries.
 	featureLoneSubjects feature = level8
 
+	// featureMaskPhonesLikeISSNs masks phone numbers that happen to begin with a valid ISSN.
+	featureMaskPhonesLikeISSNs feature = level8
+
 	// featureSilentPractice closes an unanswered practice chat that times out. As a missed chat, it would
 	// never be purged.
 	featureSilentPractice feature = level8

@@ -29,8 +29,10 @@ type masker struct {
 
 func (m *masker) maskText(text string) string {
 	switch {
-	case featureMaskNames.enabledAt(m.level):
+	case featureMaskPhonesLikeISSNs.enabledAt(m.level):
 		return m.Mask(text)
+	case featureMaskNames.enabledAt(m.level):
+		return m.LegacyMaskWithNames(text)
 	case featureMaskSparesNumbers.enabledAt(m.level):
 		return m.LegacyMask(text)
 	}

@@ -4,6 +4,7 @@ package mask
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -100,6 +101,16 @@ var (
 	bookWords  = regexp.MustCompile(`(?i)IS[BS]N`)
 	shelfWords = regexp.MustCompile(`(?i:shel[fv]|call n|class ?mark|dewey|signatur|cote)|\d\.[\d/]+ ?(?:[A-Z]{3}\b|[A-Z]\d)`)
 )
+
+var issnWithMoreDigits = regexp.MustCompile(`(?:^|[^\w/=.-])(0\d{3}-\d{4}(?: \d{2,6})+)\b`)
+
+// findPhonesLikeISSNs returns the phone numbers whose first two groups isISBNOrISSN may take for an
+// ISSN, such as 0251-0391 4400.
+func findPhonesLikeISSNs(text string) []span {
+	return slices.DeleteFunc(findSpans(issnWithMoreDigits, text), func(number span) bool {
+		return continuesRight.MatchString(text[number.to:]) || bookWords.MatchString(number.before(text))
+	})
+}
 
 // isDewey distinguishes a Dewey class such as 823.912 from phone numbers such as 555.0101 or
 // 555.123 4567.

@@ -26,6 +26,9 @@ func (m *Masker) LegacyMask(text string) string {
 	return replaceSpans(text, findSpans(personalPattern, hideHarmless(text, !m.birthMentioned)), Personal)
 }
 
+// LegacyMaskWithNames is Mask before featureMaskPhonesLikeISSNs.
+func (m *Masker) LegacyMaskWithNames(text string) string { return m.replace(text, m.findPersonal) }
+
 // LegacyRedact is Redact before featureEraseAlone. Accents must match, and an email address also
 // matches within a longer one.
 func (p Person) LegacyRedact(text string) (string, bool) {

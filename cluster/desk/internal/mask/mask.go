@@ -48,9 +48,14 @@ func (m *Masker) LearnContext(text string) {
 
 // Mask replaces names, email addresses, personal numbers and the private parts of links.
 func (m *Masker) Mask(text string) string {
+	return m.replace(text, func(plain string) []span { return append(m.findPersonal(plain), findPhonesLikeISSNs(plain)...) })
+}
+
+// replace masks what find returns for the text with plain separators.
+func (m *Masker) replace(text string, find func(plain string) []span) string {
 	m.LearnContext(text)
 	plain := plainSeparators(text)
-	return replaceSpans(text, plain.original(m.findPersonal(plain.text), 0), Personal)
+	return replaceSpans(text, plain.original(find(plain.text), 0), Personal)
 }
 
 // findPersonal returns the personal data in a text. Links have their own rules, because their long

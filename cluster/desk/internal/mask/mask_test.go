@@ -71,7 +71,7 @@ func TestNumbersThatIdentifyNobodyStay(t *testing.T) {
 		"due 2026-04-14", "my card expired on 14.04.2026", "04/14/2026 10:30", "2026-04-14T10:30:00", "14.04.26 10:30", "1.4.2026-3.4.2026", "open 9.00-17.00",
 		"pp. 2345-2367", "1123-1145", "998-1012", "Science 171(4356), 737-738", "2019;12(3):2123-2145", "1914-1918", "2019/2020", "2018 2019 2020", "Orwell 1984 (1949)",
 		"940.3 1914-1918 KEE", "823.9120924 WOO", "shelved at 616.8914", "PS3545.I345 2003", "DA566.4 .T39 1914-1918", "Per 05 1990-1999",
-		"born-digital since 2026-04-14", "Biblioteca Nacional, 14.04.2026",
+		"born-digital since 2026-04-14", "Biblioteca Nacional, 14.04.2026", "0028-0836 0036-8075", "ISSN 0028-0836 2019",
 	} {
 		if got := maskPersonal(text); got != text {
 			t.Errorf("%q gives %q", text, got)
@@ -94,6 +94,7 @@ func TestNumbersThatOnlyLookHarmlessAreMasked(t *testing.T) {
 		"555-0101, 555.0101":                "[masked], [masked]",
 		"555.123.4567 or 555.123 4567":      "[masked] or [masked]",
 		"06.12.20.26.11":                    "[masked]",
+		"0251-0391 0000":                    "[masked]",
 		"030 1914-1918":                     "[masked]",
 		"+49 30 1998 2004":                  "[masked]",
 		"(020) 1998 2004":                   "([masked]",
