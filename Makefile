@@ -44,6 +44,7 @@ Variables:
   ARGS         Flags for the demo, such as ARGS="--nodes 3"
   PACKAGES     Packages to test, such as PACKAGES=./bridge/...
   RACE         Packages for make test-race (./... takes half an hour)
+  RAPID_SEED   The seed of the property tests (default 1; 0 picks a new one)
   CI           If true, a test fails instead of being skipped when a program is missing
   PREFIX       Where make install puts files (default /usr/local); DESTDIR is prepended
   ARCH         GOARCH values for make package, such as ARCH="amd64 arm64"
@@ -95,6 +96,9 @@ PARALLEL := $(shell n=$$(nproc 2>/dev/null || echo 4); echo $$((n > 4 ? n : 4)))
 
 # The timeout per package only catches hangs: a busy machine can be ten times slower than an idle one.
 TEST_TIMEOUT ?= 2h
+
+# Property tests use a fixed seed, so that a commit passes or fails in the same way everywhere. The weekly workflow tries new ones.
+export RAPID_SEED ?= 1
 
 # These start first, because they take longest. The fourth slot stays free, so that results appear from the start.
 LONGEST := ./cmd/internal/e2e ./cluster ./gateway/web/staff/board

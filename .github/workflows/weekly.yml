@@ -24,6 +24,18 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make faults
 
+  new-seeds:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    container:
+      image: golang:1.26-bookworm
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make test RAPID_SEED=0 RAPID_CHECKS=5000
+
   vulns:
     runs-on: ubuntu-latest
     timeout-minutes: 20
