@@ -251,11 +251,27 @@ func (r *eraser) scrubMail(m *MailOut) {
 		return
 	}
 
-	if e := get[TicketEntry](r.state, entryKey(m.Ticket, m.Entry)); e != nil && e.MailID == m.ID {
-		e.Mail = OutUndone
-		put(r.state, e)
-	}
+	r.cancelMail(m)
+}
+
+// cancelMail deletes an unsent email whose only remaining recipient was the person. It counts as sent
+// if an earlier attempt reached other recipients.
+func (r *eraser) cancelMail(m *MailOut) {
 	r.eraseMail(m)
+	e := get[TicketEntry](r.state, entryKey(m.Ticket, m.Entry))
+	if e == nil || e.MailID != m.ID {
+		return
+	}
+
+	e.Mail = OutUndone
+	reached := slices.DeleteFunc(slices.Clone(e.Recipients), r.work.Person.hasAddress)
+	if len(reached) > 0 && r.has(featureEraseAlone) {
+		e.Mail = OutSent
+		m.State = OutSent
+		m.SentAt = r.now
+		r.keepEnvelope(m, reached)
+	}
+	put(r.state, e)
 }
 
 // scrubUnsentMail handles an unsent email to other recipients that mentions the person, by
@@ -268,7 +284,11 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 	switch {
 	case own && (m.State == OutQueued || m.State == OutDeferred) && len(m.To) == len(e.Recipients):
 		r.eraseMail(m)
-		r.rewriteMail(t, e)
+		if r.has(featureEraseAlone) {
+			r.composeAgain(t, e)
+		} else {
+			r.rewriteMail(t, e)
+		}
 		return
 	case m.State == OutDoubtful: // a resend composes the body again
 		found = found || len(m.Body) > 0

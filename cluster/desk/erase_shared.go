@@ -44,7 +44,7 @@ func (r *eraser) withdrawTicket(t *Ticket) {
 		r.removeCopiesOf(moved, erasedMask, false)
 	}
 
-	r.withdrawUnsentReplies(t)
+	r.withdrawFromDrafts(t)
 	for _, forward := range r.copyHolders(t.Number) {
 		if forward.Parent == 0 || forward.Parent == t.Number {
 			continue
@@ -60,13 +60,17 @@ func (r *eraser) withdrawTicket(t *Ticket) {
 	}
 }
 
-// withdrawUnsentReplies erases the drafts that repeat a note of t. A reply by email that could not be
-// sent is kept as both, and a merge moves the draft to another ticket.
-func (r *eraser) withdrawUnsentReplies(t *Ticket) {
+// withdrawFromDrafts erases what drafts have taken from t before a merge moved them to another ticket:
+// its subject, an undone reply, or a reply by email that could not be sent and was kept as a note.
+func (r *eraser) withdrawFromDrafts(t *Ticket) {
 	for _, other := range relatedTickets(r.tx, t)[1:] {
 		r.rewriteDrafts(other, func(text string) string {
+			if text == ForwardSubject(t) {
+				return ForwardSubject(other)
+			}
+
 			for e := range each[TicketEntry](r.tx, Range{Prefix: string(t.key())}) {
-				if e.Kind == EntryNote && text != "" && e.Text == text {
+				if (e.Kind == EntryNote || e.Mail == OutUndone) && text != "" && e.Text == text {
 					return erasedMask
 				}
 			}
@@ -188,4 +192,5 @@ func (r *eraser) eraseOwnEntry(e *TicketEntry) {
 	r.redactDerivedSubjects(e)
 	r.removeCopiesOf(e, erasedMask, false)
 	r.eraseEntry(get[TicketEntry](r.state, e.key()))
+	r.updateState(r.loadTicket(e.Ticket)) // a held email no longer keeps the ticket open
 }

@@ -572,7 +572,8 @@ const (
 	// featureMergeKeepsWork keeps the assignee of a merged ticket, and keeps its patron answerable.
 	featureMergeKeepsWork feature = level8
 
-	// featureLateFailures reports the failure of a reply whose stored email or SMS number is gone.
+	// featureLateFailures reports the failure of a reply whose stored email or SMS number is gone, or
+	// whose ticket has a new requester.
 	featureLateFailures feature = level8
 
 	// featureMailIDRetention removes all of a ticket's threading records when it is masked.
@@ -620,6 +621,9 @@ const (
 
 	// featureMaskPhonesLikeISSNs masks phone numbers that happen to begin with a valid ISSN.
 	featureMaskPhonesLikeISSNs feature = level8
+
+	// featureCloseAfterImportUndo closes answered tickets that remain after a running import was undone.
+	featureCloseAfterImportUndo feature = level8
 
 	// featureSilentPractice closes an unanswered practice chat that times out. As a missed chat, it would
 	// never be purged.

@@ -167,3 +167,12 @@ func (s *state) migrateForwards() {
 		}
 	}
 }
+
+// failOrphanedTexts fails the texts that were queued after their SMS number had been removed.
+func (s *state) failOrphanedTexts() {
+	for _, m := range find[SMSOut](s, Range{Index: byState}) {
+		if get[SMSNumber](s, smsNumberKey(m.Number)) == nil {
+			s.refuseSMS(m, FieldSMSNumber)
+		}
+	}
+}

@@ -74,6 +74,9 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	if enables(featureOpenReasons) {
 		s.migrateForwards()
 	}
+	if enables(featureLateFailures) {
+		s.failOrphanedTexts()
+	}
 	if enables(featureDepartures) {
 		s.unassignDeparted(byTurn, "")
 	}

@@ -22,6 +22,9 @@ func (s *state) missedOnlyCc(m *MailOut, missed []string) bool {
 	}
 
 	cc := withoutAddress(e.Recipients, t.Email)
+	if s.has(featureLateFailures) { // the requester may have changed since it was sent
+		cc = withoutAddress(cc, e.Recipients[0])
+	}
 	for _, w := range e.Ended {
 		if w.Email != "" {
 			cc = withoutAddress(cc, w.Email)

@@ -115,7 +115,8 @@ func (s *state) ticketsToClose(d *Department) iter.Seq[dueTicket] {
 	period := time.Duration(d.CloseAfter) * 24 * time.Hour
 	return func(yield func(dueTicket) bool) {
 		undoable := slices.DeleteFunc(find[Import](s, Range{}), func(i *Import) bool {
-			return i.Until != 0 && i.Until <= s.now
+			partlyUndone := i.State == ImportDone && i.Until == 0 // before it had finished
+			return (i.Until != 0 && i.Until <= s.now) || (partlyUndone && s.has(featureCloseAfterImportUndo))
 		})
 
 		for t := range each[Ticket](s.tx, pendingTickets(d.ID)) {

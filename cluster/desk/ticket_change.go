@@ -166,12 +166,7 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 
 	var reply Reply
 	if x.State == TicketNew || x.State == TicketOpen {
-		if e := get[TicketEntry](s, entryKey(t.Number, t.NoAnswer)); e != nil && t.NoAnswer != 0 {
-			s.resumeWaits(e, nil)
-			e.What = noAnswerUndone
-			put(s, e)
-			t.NoAnswer = 0
-		}
+		s.undoNoAnswer(t, 0)
 		s.setAnswered(t, x.State == TicketOpen)
 		if s.has(featureOpenReasons) {
 			s.awaitSilentTeams(t) // closing it may have been a mistake
@@ -197,6 +192,20 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	reply = reply.and(s.updateState(t))
 	reply.Ticket = t.Number
 	return reply, nil
+}
+
+// undoNoAnswer resumes the waits that "no answer needed" ended, if that was chosen after the event with
+// a sequence number. The caller calls updateState.
+func (s *state) undoNoAnswer(t *Ticket, after uint64) {
+	e := get[TicketEntry](s, entryKey(t.Number, t.NoAnswer))
+	if e == nil || t.NoAnswer == 0 || e.Seq < after {
+		return
+	}
+
+	s.resumeWaits(e, nil)
+	e.What = noAnswerUndone
+	put(s, e)
+	t.NoAnswer = 0
 }
 
 // setAnswered sets whether a ticket that waits for staff is TicketOpen (true) or TicketNew.

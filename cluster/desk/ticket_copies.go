@@ -79,14 +79,20 @@ func (s *state) contentChanged(t *Ticket) {
 
 		s.clearResendCount(m.ID)
 		s.removeMail(m)
-		e.Mail = OutWanted
-		e.MailID = 0
-		put(s, e)
-		s.emitMailState(t, e)
+		s.composeAgain(t, e)
 	}
 
 	s.redactMail(t)
 	s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueRedacted})
+}
+
+// composeAgain requests a replacement for an entry's deleted email. Unlike a resend, it keeps the
+// recipients even if the ticket has a new requester, because staff have not confirmed any others.
+func (s *state) composeAgain(t *Ticket, e *TicketEntry) {
+	e.Mail = OutWanted
+	e.MailID = 0
+	put(s, e)
+	s.emitMailState(t, e)
 }
 
 // removeCopiedFiles removes files of a ticket from the forwards that include them.

@@ -224,6 +224,13 @@ func (s *state) redactDerivedSubjects(message *TicketEntry) {
 		if strings.TrimPrefix(t.Subject, "Fwd: ") == subject {
 			s.replaceSubject(t, redactedMask)
 		}
+
+		s.rewriteDrafts(t, func(text string) string {
+			if text == ForwardSubject(&Ticket{Subject: subject}) {
+				return ForwardSubject(t)
+			}
+			return text
+		})
 	}
 }
 

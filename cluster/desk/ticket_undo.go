@@ -160,10 +160,13 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 		}
 		s.setTicketValues(part, values)
 	}
-	s.passOnToLaterReplies(u, later)
+	s.passOnToLaterReplies(u, later, regrouped)
 
 	for _, c := range copies {
 		root := s.hostTicket(c.Ticket)
+		if t.Parent == 0 && !root.Spam && !root.Masked() {
+			s.undoNoAnswer(root, c.Seq) // that decision assumed that the patron would get this reply
+		}
 		if regrouped {
 			s.revokeAnswer(root, nil, nil)
 		}
@@ -211,12 +214,13 @@ func (s *state) laterMessages(host *Ticket, seq uint64) (later []*TicketEntry) {
 }
 
 // passOnToLaterReplies makes the replies after a withdrawn one take its place. They end the waits that
-// it had ended, and undoing them as well restores the values from before it.
-func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry) {
+// it had ended, and undoing them as well restores the values from before it. After a merge or split they
+// end no waits, because they may have been written about another question.
+func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry, regrouped bool) {
 	for _, e := range later {
 		t := s.loadTicket(e.Ticket)
-		delivers := e.Mail != OutFailed && e.Mail != OutDoubtful
-		if to := e.answerRecipients(); len(to) > 0 && delivers && t.Parent == 0 && !s.resolveTicket(t.Number).StaysOpenAfterReply(e.By) {
+		answers := !regrouped && e.Mail != OutFailed && e.Mail != OutDoubtful
+		if to := e.answerRecipients(); len(to) > 0 && answers && t.Parent == 0 && !s.resolveTicket(t.Number).StaysOpenAfterReply(e.By) {
 			s.endWaits(t, e, func(addr string) bool { return containsAddress(to, addr) && !containsAddress(t.Failed, addr) })
 			put(s, e)
 		}

@@ -4,6 +4,7 @@ package desksim
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -48,7 +49,7 @@ func (m *model) updateReplies(o outcome) {
 		accepted := e.Held == desk.NotHeld && (before.N == 0 || isHeld(before))
 		switch {
 		case !accepted || e.From != desk.FromStaff:
-		case before.N == 0 && e.Mail == desk.OutSent && typeName(o.Command) == "ContinueErasure": // moved, not sent again
+		case before.N == 0 && (e.Mail == desk.OutSent || e.Mail == desk.OutUndone) && typeName(o.Command) == "ContinueErasure": // moved, not sent again
 		case e.Purpose == desk.MailAnswer:
 			m.addReply(e, e.Recipients, chosenState(o))
 		case e.Kind == desk.EntryMailIn && len(e.Cc) > 0: // from a colleague's mail client
@@ -121,6 +122,8 @@ func (m *model) updateDelivery(o outcome) {
 		m.answerEarlierQuestions(r)
 	case *desk.ComposeMail:
 		m.mails[o.reply.Mail] = m.replyAt(entryRef(x.Ticket, x.Entry))
+	case *desk.RaiseLevel: // the previous level erased envelopes too, so their bounces open new tickets
+		maps.DeleteFunc(m.mails, func(id uint64, _ *reply) bool { return m.s.storedMail(id).ID == 0 })
 	case *desk.FailComposition:
 		r := m.replyAt(entryRef(x.Ticket, x.Entry))
 		r.missed = slices.Clone(r.to)

@@ -129,6 +129,10 @@ func (p *rightParty) after(o outcome) {
 	switch x := o.Command.(type) {
 	case *desk.ForwardTicket:
 		p.included[o.reply.Ticket] = " " + p.pending.content
+	case *desk.PostFile: // its owner chose to send it, even if it is also in the draft of a note
+		for _, marker := range markersIn(p.fileNames([]string{x.File, x.Upload})) {
+			delete(p.notes, marker)
+		}
 	case *desk.ComposeMail:
 		p.checkMessage(string(x.Body), s.storedMail(o.reply.Mail).To)
 	case *desk.ClaimSMS:

@@ -12,9 +12,10 @@ import (
 type sent struct {
 	noHooks
 	s       *simulation
-	left    map[desk.EntryRef]int // how often a reply has left
-	repeats map[desk.EntryRef]int // how often a person has asked for it again
-	stopped map[string]bool       // by phone
+	left    map[desk.EntryRef]int  // how often a reply has left
+	repeats map[desk.EntryRef]int  // how often a person has asked for it again
+	partly  map[desk.EntryRef]bool // it has reached some of its recipients
+	stopped map[string]bool        // by phone
 
 	confirmations map[desk.EntryRef]bool // the texts that may follow a STOP
 }
@@ -24,6 +25,7 @@ func newSent(s *simulation) promise {
 		s:             s,
 		left:          map[desk.EntryRef]int{},
 		repeats:       map[desk.EntryRef]int{},
+		partly:        map[desk.EntryRef]bool{},
 		stopped:       map[string]bool{},
 		confirmations: map[desk.EntryRef]bool{},
 	}
@@ -34,6 +36,10 @@ func (p *sent) after(o outcome) {
 	case *desk.MailSent:
 		if r := p.s.model.mails[x.ID]; r != nil && r.at.Ticket != 0 {
 			p.leave(r.at)
+		}
+	case *desk.MailDeferred:
+		if r := p.s.model.mails[x.ID]; r != nil && len(x.To) > 0 && slices.ContainsFunc(r.to, func(a string) bool { return !hasAddress(x.To, a) }) {
+			p.partly[r.at] = true
 		}
 	case *desk.ClaimSMS:
 		if o.reply.Value == string(desk.OutClaimed) {
@@ -112,6 +118,7 @@ func (p *sent) check(at phase) {
 		case r.undone, r.direct, p.s.ticketErased(r.at.Ticket):
 		case e.Mail == desk.OutFailed, e.Mail == desk.OutDoubtful:
 		case e.Mail == desk.OutSent && p.left[r.at] > 0:
+		case e.Mail == desk.OutSent && p.partly[r.at] && slices.ContainsFunc(r.to, func(a string) bool { return p.s.model.erasedPeople[a] }):
 		case e.N == 0 && (p.left[r.at] > 0 || len(r.missed) > 0): // its text has expired
 		case e.Mail == desk.OutUndone && !slices.ContainsFunc(r.to, func(a string) bool { return !p.s.model.erasedPeople[a] }):
 		default:

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desksim
+
+import (
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+func (s script) erase(p person) {
+	s.must(cliActor, &desk.Erase{Person: desk.Person{Email: p.email}})
+}
+
+// queueReply sends a reply that stays in the outbox.
+func (s script) queueReply(ticket uint64) *desk.TicketEntry {
+	reply := s.must(ana, &desk.ReplyTicket{Ticket: ticket, Text: s.text(), State: desk.TicketPending})
+	return s.storedEntry(entryRef(reply.Ticket, reply.Entry))
+}
+
+func (s script) undo(e *desk.TicketEntry) { s.must(ana, &desk.UndoReply{Ticket: e.Ticket, Entry: e.N}) }
+
+// draftForward leaves a filled forward form, with the ticket's subject.
+func (s script) draftForward(ticket uint64) { s.undo(s.storedEntry(entryRef(s.askTeam(ticket), 2))) }
+
+// interruptions are sequences in which something happens while a reply, forward or import is unfinished.
+var interruptions = map[string]func(s script){
+	"change the requester, then erase a Cc of a queued reply": func(s script) {
+		n := s.ask(ada, zoe.email)
+		s.must(nodeActor, s.compose(s.queueReply(n)))
+		s.must(ana, &desk.SetTicketRequester{Ticket: n, Email: people[2].email})
+		s.erase(zoe)
+	},
+	"erase the last recipient of a partly delivered reply": func(s script) {
+		e := s.queueReply(s.ask(ada, zoe.email))
+		id := s.must(nodeActor, s.compose(e)).Mail
+		s.wait(2 * time.Minute)
+		s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term})
+		s.must(nodeActor, &desk.MailDeferred{ID: id, Term: s.term, At: s.now.Add(time.Hour), To: []string{zoe.email}})
+		s.erase(zoe)
+		s.expect("delivery", s.storedEntry(entryRef(e.Ticket, e.N)).Mail, desk.OutSent)
+	},
+	"make a Cc the requester, then bounce": func(s script) {
+		n := s.ask(ada, zoe.email)
+		e := s.answer(n, desk.TicketClosed)
+		s.must(ana, &desk.SetTicketRequester{Ticket: n, Email: zoe.email})
+		s.must(nodeActor, s.bounce(e, ada.email))
+	},
+	"erase the sender of a held email": func(s script) {
+		n := s.ask(ada)
+		s.answer(n, desk.TicketPending)
+		s.must(nodeActor, s.plainMail(zoe, n))
+		s.erase(zoe)
+		s.expect("status", s.thread(n).State, desk.TicketPending)
+	},
+	"undo the first reply of a ticket that was then closed": func(s script) {
+		first := s.must(ana, &desk.OpenTicket{Department: "reference", Email: ada.email, Text: s.text(), Answer: s.text(), For: "department"})
+		s.must(cliActor, &desk.SetTicketState{Ticket: first.Ticket, State: desk.TicketClosed, NoAnswer: true})
+		s.undo(s.storedEntry(entryRef(first.Ticket, first.Entry)))
+	},
+	"undo a reply after merging two questions of another patron": func(s script) {
+		n, answered, waiting := s.ask(ada), s.ask(zoe), s.ask(zoe)
+		e := s.queueReply(n)
+		s.queueReply(answered)
+		s.must(ana, &desk.MergeTickets{Ticket: answered, Into: n})
+		s.must(ana, &desk.MergeTickets{Ticket: waiting, Into: n})
+		s.undo(e)
+		s.expect("waits", len(s.storedTicket(waiting).Waiting), 1)
+	},
+	"draft a forward, merge, erase": func(s script) {
+		n := s.ask(ada)
+		s.draftForward(n)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: s.ask(zoe)})
+		s.erase(ada)
+	},
+	"draft a forward, then redact the source of its subject": func(s script) {
+		n := s.must(ana, &desk.OpenTicket{Department: "reference", Email: ada.email, Text: s.text()}).Ticket
+		s.draftForward(n)
+		s.must(cliActor, &desk.RedactTicket{Ticket: n, Entry: 1})
+	},
+	"join undone replies to two patrons, then erase one": func(s script) {
+		n, into := s.ask(ada), s.ask(zoe)
+		toAda, toZoe := s.queueReply(n), s.queueReply(into)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		s.undo(toZoe)
+		s.undo(toAda)
+		s.erase(ada)
+	},
+	"answer a ticket, then undo its running import": func(s script) {
+		lena := desk.StaffActor("lena", "")
+		s.must(lena, &desk.SetImport{ID: "one", Kind: desk.ImportedTickets, Name: "export.csv", File: s.newHash()})
+		s.must(lena, &desk.BeginImport{ID: "one"})
+		s.must(nodeActor, &desk.ReserveImport{ID: "one", Count: 2})
+		opened := s.now.Add(-day)
+		s.must(nodeActor, &desk.ImportConversation{
+			Import:       "one",
+			Last:         true,
+			Conversation: desk.Conversation{Department: "reference", Opened: opened, State: desk.TicketOpen, Email: ada.email},
+			Said:         []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}},
+		})
+		s.answer(1, desk.TicketPending)
+		s.must(lena, &desk.UndoImport{ID: "one"})
+	},
+}
+
+func TestInterruptions(t *testing.T) {
+	for name, play := range interruptions {
+		t.Run(name, func(t *testing.T) {
+			s := newScript(t, desk.Level)
+			play(s)
+			s.finish()
+			if s.failure != nil {
+				t.Error(s.report())
+			}
+		})
+	}
+}
+
+func TestUpgradeFailsTextsOfRemovedNumber(t *testing.T) {
+	s := newScript(t, 7)
+	fixedAtLevel8["remove the SMS number, then resend"](s)
+	s.must(nodeActor, &desk.RaiseLevel{Level: desk.Level})
+	s.finish()
+	if s.failure != nil {
+		t.Error(s.report())
+	}
+}
