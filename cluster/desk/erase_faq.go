@@ -20,7 +20,7 @@ func (r *eraser) saveRedactedFAQ(faq *FAQ) {
 
 // scrubWording removes a wording that came from an erased chat or ticket.
 func (r *eraser) scrubWording(w *Wording) {
-	if loadOr(r.tx, &Chat{Number: w.Number}).Erased() || loadOr(r.tx, &Ticket{Number: w.Number}).Erased() {
+	if isErased(r.tx, w.Number) {
 		r.removeWording(w)
 	}
 }

@@ -9,6 +9,11 @@ func (t *Ticket) Erased() bool {
 	return t.Masked() && t.Subject == erasedMask && t.Name == "" && t.Email == ""
 }
 
+// isErased reports whether the chat or ticket with a number was erased.
+func isErased(src Source, number uint64) bool {
+	return loadOr(src, &Chat{Number: number}).Erased() || loadOr(src, &Ticket{Number: number}).Erased()
+}
+
 // refuseErased returns the error for changing an erased chat or ticket.
 func refuseErased() error { return refuseField(Over, FieldErased) }
 

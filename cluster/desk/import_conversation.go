@@ -80,6 +80,10 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	}
 
 	number := i.First + x.At
+	if x.After > 0 && s.has(featureEraseAlone) && isErased(s.tx, number) {
+		return Reply{}, nil // it was erased after its first lines were imported
+	}
+
 	e := Event{Kind: ConversationImported, Department: d.ID, Ref: s.meta.Seq + 1, N: uint64(len(x.Said))}
 	var stored bool
 	if i.Kind == ImportedTickets {

@@ -100,7 +100,8 @@ func (v *ticketValues) revertHandling(effect sendEffect, later []*TicketEntry) {
 	}
 
 	// A ticket with news is never put back out of sight.
-	if undisturbed || before.Status.LeftAs == TicketOpen {
+	closedByReply := after.Status.LeftAs == TicketClosed && before.Status.LeftAs != TicketClosed
+	if undisturbed || closedByReply || before.Status.LeftAs == TicketOpen {
 		revert(&v.Status, before.Status, after.Status)
 	}
 	if undisturbed {

@@ -24,6 +24,7 @@ type erasedAlone struct {
 	gone      []string // markers and the address
 	goneFiles []string // hashes
 	kept      []string // markers
+	optional  []string // markers that may go or stay
 }
 
 // markersOf returns the markers in a message and in the names of its files that can be opened.
@@ -62,7 +63,9 @@ func (p *erasedAlone) before(request desk.Request) {
 	p.expectSubjects(email)
 
 	// A reply to merged tickets has a copy for each patron.
-	p.gone = slices.DeleteFunc(p.gone, func(marker string) bool { return slices.Contains(p.kept, marker) })
+	p.gone = slices.DeleteFunc(p.gone, func(marker string) bool {
+		return slices.Contains(p.kept, marker) || slices.Contains(p.optional, marker)
+	})
 	if x.Person != (desk.Person{Email: email}) {
 		p.kept = nil // a name or phone number selects more than the export
 	}
@@ -110,7 +113,8 @@ func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, exported bo
 	}
 
 	// After a merge, a reply that another patron received too may move to that patron's ticket.
-	shared := e.From == desk.FromStaff && len(t.Links) > 0 && len(e.Recipients)+len(e.Cc) > 1
+	toOthers := len(e.Recipients)+len(e.Cc) > 1 || (e.CopyOf.Ticket != 0 && !hasAddress(e.Recipients, email))
+	shared := e.From == desk.FromStaff && len(t.Links) > 0 && toOthers
 
 	// A third party's message goes with the person's ticket. After a merge the export withholds it, because
 	// it may be about the other patron.
@@ -120,6 +124,9 @@ func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, exported bo
 	})
 	withheld := inOwnTicket && !exported && len(t.Links) > 0 && len(otherPatrons) == 0
 
+	if shared && e.CopyOf.Ticket != 0 {
+		p.optional = append(p.optional, s.markersOf(e)...)
+	}
 	if !withheld && (!exported || !shared) {
 		p.expect(s.markersOf(e), exported)
 	}

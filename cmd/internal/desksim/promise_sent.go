@@ -120,7 +120,7 @@ func (p *sent) check(at phase) {
 		case e.Mail == desk.OutSent && p.left[r.at] > 0:
 		case e.Mail == desk.OutSent && p.partly[r.at] && slices.ContainsFunc(r.to, func(a string) bool { return p.s.model.erasedPeople[a] }):
 		case e.N == 0 && (p.left[r.at] > 0 || len(r.missed) > 0): // its text has expired
-		case e.Mail == desk.OutUndone && !slices.ContainsFunc(r.to, func(a string) bool { return !p.s.model.erasedPeople[a] }):
+		case (e.Mail == desk.OutUndone || e.N == 0) && !slices.ContainsFunc(r.to, func(a string) bool { return !p.s.model.erasedPeople[a] }):
 		default:
 			p.s.fail("Sent", "reply %v has left %d times, and is shown as %q", r.at, p.left[r.at], e.Mail)
 		}

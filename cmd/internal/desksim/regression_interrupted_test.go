@@ -68,6 +68,27 @@ var interruptions = map[string]func(s script){
 		s.undo(e)
 		s.expect("waits", len(s.storedTicket(waiting).Waiting), 1)
 	},
+	"undo two replies after an earlier one has bounced": func(s script) {
+		n := s.ask(ada)
+		first := s.answer(n, desk.TicketOpen)
+		second := s.queueReply(n)
+		third := s.must(ana, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketClosed})
+		s.must(nodeActor, s.bounce(first, ada.email))
+		s.undo(s.storedEntry(entryRef(n, third.Entry)))
+		s.undo(second)
+		s.must(ana, &desk.ResendEntry{Ticket: n, Entry: first.N})
+	},
+	"erase a chat that is partly imported": func(s script) {
+		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedChats, Name: "export.csv", File: s.newHash()})
+		s.must(cliActor, &desk.BeginImport{ID: "one"})
+		s.must(nodeActor, &desk.ReserveImport{ID: "one", Count: 1})
+		opened := s.now.Add(-day)
+		chat := desk.Conversation{Department: "reference", Opened: opened, Ended: opened}
+		lines := []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}}
+		s.must(nodeActor, &desk.ImportConversation{Import: "one", Conversation: chat, Said: lines})
+		s.must(cliActor, &desk.Erase{Chat: 1})
+		s.must(nodeActor, &desk.ImportConversation{Import: "one", After: 1, Last: true, Conversation: chat, Said: lines})
+	},
 	"draft a forward, merge, erase": func(s script) {
 		n := s.ask(ada)
 		s.draftForward(n)
