@@ -28,7 +28,7 @@ func TestRedactionWhileComposing(t *testing.T) {
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "I cannot sign in.")
 	r.b.composePending(t.Context())
 
-	// The redaction comes when the first reply is rendered, and the second is only listed.
+	// Redact after the first email is rendered but before it is committed. The second is in the same batch.
 	entries := []uint64{r.answer(ticket, "Your password is quillwort."), r.answer(ticket, "Did the password quillwort work?")}
 	r.b.store = interruptedStore{r.b.store, sync.OnceFunc(func() {
 		r.desk.Staff("ana", &desk.RedactTicket{Ticket: ticket, Word: "quillwort"})

@@ -210,7 +210,7 @@ func anyRedacted(chat *desk.Chat, lines []*desk.Line) bool {
 	return chat.Redacted() || slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Redacted })
 }
 
-// addLines adds the documents of a chat's lines from first to last.
+// addLines adds a document for each line of a chat numbered first to last, inclusive.
 func (b *batch) addLines(r desk.Reader, number, first, last uint64) error {
 	chat, err := r.Chat(number)
 	if err != nil || chat.NoStore || chat.Erased() {

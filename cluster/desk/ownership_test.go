@@ -502,8 +502,8 @@ func TestErasureSeparatesOtherPatronsTicket(t *testing.T) {
 	}
 }
 
-// A ticket from before level 4 gets its waits when it is first loaded, which may be in the middle of
-// an erasure.
+// Loading a ticket from before feature level 4 migrates it, which copies senders' addresses into
+// Ticket.Waiting. That can happen after an erasure has searched the tickets.
 func TestErasureRemovesInferredWait(t *testing.T) {
 	d := newPatronDesk(t, 3)
 	first := d.mail(brunoPatron, "My question.", 0).Ticket

@@ -24,7 +24,7 @@ type Identity struct {
 	Refused  bool `since:"8"` // the last sign-in was refused because of its groups
 	IdleFrom Time `since:"8"` // start of the idle period; 0 = DisableIdle has yet to start it
 
-	// ReplacedFrom is like IdleFrom, and applies instead once the desk uses another provider.
+	// ReplacedFrom is the start of the idle period if Issuer is no longer the configured provider.
 	ReplacedFrom Time `since:"8"`
 }
 

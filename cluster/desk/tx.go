@@ -49,8 +49,8 @@ type Source interface {
 	Err() error
 }
 
-// stopOnFailure calls f, and recovers from a runtime panic if src has failed. Reads then find nothing,
-// even records that the code knows to exist, and the caller should report the cause from src.Err.
+// stopOnFailure calls f, and recovers from a runtime panic if src.Err is set. After a storage error,
+// every record loads as nil, which f may dereference. The caller must return src.Err.
 func stopOnFailure(src Source, f func()) {
 	defer func() {
 		if src.Err() == nil {

@@ -24,7 +24,8 @@ func (s script) undo(e *desk.TicketEntry) { s.must(ana, &desk.UndoReply{Ticket: 
 // draftForward leaves a filled forward form, with the ticket's subject.
 func (s script) draftForward(ticket uint64) { s.undo(s.storedEntry(entryRef(s.askTeam(ticket), 2))) }
 
-// interruptions are sequences in which something happens while a reply, forward or import is unfinished.
+// interruptions are regression scripts in which an erasure, merge, undo or bounce affects an unfinished
+// reply, forward or import.
 var interruptions = map[string]func(s script){
 	"change the requester, then erase a Cc of a queued reply": func(s script) {
 		n := s.ask(ada, zoe.email)
