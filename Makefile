@@ -81,10 +81,10 @@ KEY_FILE := $(abspath $(patsubst ~/%,$(HOME)/%,$(SIGN_KEY)))
 RACE     ?= ./cluster/peer ./cluster/blob ./gateway ./gateway/account ./gateway/web/staff/board ./gateway/xmpp/c2s \
             ./gateway/xmpp/router ./bridge ./bridge/inbox ./bridge/outbox ./cmd/internal/ctl
 
-# The binary needs no C library and does not depend on the build directory. Tests, tools and linters use the same two settings, so that
-# every package is compiled once for all of them.
+# The binary needs no C library and does not depend on the build directory. The compiler skips the debug information that the linker
+# would strip. Tests, tools and linters use the same settings, so that every package is compiled once for all of them.
 export CGO_ENABLED := 0
-export GOFLAGS     := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath
+export GOFLAGS     := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath -gcflags=all=-dwarf=false
 export PATH        := $(if $(shell command -v go),,/usr/local/go/bin:)$(PATH)
 
 # Stripping leaves stack traces and profiles intact. It also halves the time to link a test.
