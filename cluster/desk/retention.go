@@ -56,7 +56,7 @@ func (x *Expire) apply(s *state) (Reply, error) {
 // expireBy returns a function that removes expired records, oldest first. The index has to sort
 // them by time; end returns when a record expires.
 func expireBy[T any, P recordPointer[T]](index Index, end func(*state, P) Time) func(*state) int {
-	return expireWith(index, end, remove[T, P])
+	return expireWith(index, end, func(s *state, r P) { remove(s, r) })
 }
 
 // expireWith is like expireBy with a custom remove function.

@@ -4,6 +4,7 @@ package desk
 
 import (
 	"crypto/sha256"
+	"reflect"
 	"slices"
 	"time"
 )
@@ -87,9 +88,9 @@ func find[T any, P recordPointer[T]](s *state, r Range) []P {
 }
 
 // put stores a record, updates the set hash, and records how to undo the write.
-func put[T any, P recordPointer[T]](s *state, r P) {
+func put(s *state, r record) {
 	dropLater(r, s.meta.Level)
-	if t, ok := any(r).(*Ticket); ok {
+	if t, ok := r.(*Ticket); ok {
 		s.shareTicket(t)
 		s.trackTicket(t.Number)
 	}
@@ -107,7 +108,7 @@ func put[T any, P recordPointer[T]](s *state, r P) {
 		return
 	}
 
-	previous := P(new(T))
+	previous := newRecordLike(r)
 	if !decodeRecord(s.tx, old, previous) {
 		return
 	}
@@ -133,7 +134,7 @@ func put[T any, P recordPointer[T]](s *state, r P) {
 }
 
 // add is like put for a key that is known to be new, and skips the lookup.
-func add[T any, P recordPointer[T]](s *state, r P) {
+func add(s *state, r record) {
 	dropLater(r, s.meta.Level)
 	t := r.table()
 	k := string(r.key())
@@ -150,7 +151,7 @@ func add[T any, P recordPointer[T]](s *state, r P) {
 }
 
 // remove deletes a record if it exists.
-func remove[T any, P recordPointer[T]](s *state, r P) {
+func remove(s *state, r record) {
 	t := r.table()
 	k := string(r.key())
 	old, exists := s.tx.Get(t, k)
@@ -158,7 +159,7 @@ func remove[T any, P recordPointer[T]](s *state, r P) {
 		return
 	}
 
-	previous := P(new(T))
+	previous := newRecordLike(r)
 	if !decodeRecord(s.tx, old, previous) {
 		return
 	}
@@ -173,13 +174,19 @@ func remove[T any, P recordPointer[T]](s *state, r P) {
 	})
 }
 
+// newRecordLike returns an empty record of the same type as r. Using reflection here keeps put and
+// remove from being generic, which would compile them once for each record type.
+func newRecordLike(r record) record {
+	return reflect.New(reflect.TypeOf(r).Elem()).Interface().(record)
+}
+
 // exceedsLimit reports whether r is new and prefix already has limit records.
 func exceedsLimit[T any, P recordPointer[T]](s *state, r P, prefix key, limit int) bool {
 	return get[T, P](s, r.key()) == nil && len(find[T, P](s, Range{Prefix: string(prefix), Limit: limit})) == limit
 }
 
 // putOrRemove stores r if wanted is true, and otherwise deletes it.
-func putOrRemove[T any, P recordPointer[T]](s *state, r P, wanted bool) {
+func putOrRemove(s *state, r record, wanted bool) {
 	if wanted {
 		put(s, r)
 	} else {
