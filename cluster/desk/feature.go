@@ -512,7 +512,7 @@ const (
 	featureLastingPromises feature = level7
 )
 
-// Level 8 is not released yet, so new features go here.
+// Features of level 8. It also added commands for drafts, attachments and redaction in tickets.
 const (
 	// featureEraseAlone makes an erasure keep other people's attachments, tickets and answers to
 	// forwards. It finds names whatever their accents, and covers approved phrasings and draft FAQs.
@@ -631,4 +631,8 @@ const (
 
 	// featureFAQWithdrawals records whether staff turned an FAQ into a draft.
 	featureFAQWithdrawals feature = level8
+)
+
+// Level 9 is not released yet, so new features go here.
+const (
 )
