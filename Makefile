@@ -124,9 +124,13 @@ dev: go
 	$(GO) build -tags dev -o bin/refdesk-dev ./cmd/refdesk
 	@exec bin/refdesk-dev demo --sample-data $(ARGS)
 
+# Collecting garbage less often speeds up the compiler, the linker, the linters and the tests. It does not change the binary. The demo and
+# make test-integration keep the default.
+build test lint apidiff: export GOGC ?= 400
+
 build: go
-	@[ -e bin/refdesk ] || echo "The first build downloads and compiles the dependencies, which takes a few minutes."
-	$(RELEASE) -o bin/refdesk ./cmd/refdesk
+	@[ -e bin/refdesk ] || echo "The first build takes about five minutes on two cores. It lists each package that it compiles."
+	$(RELEASE) $(if $(wildcard bin/refdesk),,-v) -o bin/refdesk ./cmd/refdesk
 
 PACKAGING := cmd/internal/packaging
 
@@ -161,8 +165,6 @@ package-test: package
 		apt-get install -y -qq --no-install-recommends mmdebstrap systemd-container curl >/dev/null
 	REFDESK_PACKAGE=$$(ls $(abspath dist)/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/e2e
 
-# Collecting garbage less often speeds up the compiler, the linker and the tests. make test-integration keeps the default.
-test: export GOGC ?= 300
 test: go
 	@echo "Compiling and running the tests that need only Go. make test-integration runs those that are skipped here."
 	@$(GOTESTSUM) --hide-summary=skipped -- -short $(TESTFLAGS) $(PACKAGES)

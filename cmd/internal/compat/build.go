@@ -96,9 +96,10 @@ func substituteRaft(source string) error {
 	return run("go", "-C", source, "list", "-mod=mod", "-deps", "./cmd/refdesk")
 }
 
-// Compile builds a main package of a source tree, such as ./cmd/refdesk, as a static binary.
+// Compile builds a main package of a source tree, such as ./cmd/refdesk, as a static binary. It
+// uses the same compiler flags as the Makefile, so that the dependencies are already in the cache.
 func Compile(source, pkg, binary string) error {
-	return run("go", "-C", source, "build", "-trimpath", "-o", binary, pkg)
+	return run("go", "-C", source, "build", "-trimpath", "-gcflags=all=-dwarf=false", "-o", binary, pkg)
 }
 
 // run runs a build step. It replaces the caller's GOFLAGS, because flags such as -race or -overlay

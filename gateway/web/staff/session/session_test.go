@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package session
+package session_test
 
 import (
 	"strings"
 	"testing"
+
+	"refdesk/gateway/web/staff/session"
 )
 
 func TestOwnPath(t *testing.T) {
@@ -14,7 +16,7 @@ func TestOwnPath(t *testing.T) {
 		"evil.example": "/", "/a\r\nSet-Cookie: x": "/", "/" + strings.Repeat("a", 600): "/", "http:/devices": "/",
 		"/\t/evil.example": "/",
 	} {
-		if got := OwnPath(next); got != want {
+		if got := session.OwnPath(next); got != want {
 			t.Errorf("%q: %q, want %q", next, got, want)
 		}
 	}
@@ -26,7 +28,7 @@ func FuzzOwnPath(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		got := OwnPath(s)
+		got := session.OwnPath(s)
 		if !strings.HasPrefix(got, "/") || strings.HasPrefix(got, "//") || strings.ContainsAny(got, "\\\r\n") {
 			t.Errorf("redirect target for %q = %q, want a local path", s, got)
 		}
