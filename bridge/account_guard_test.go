@@ -50,7 +50,6 @@ func TestWebEnteredServersHaveSSRFProtection(t *testing.T) {
 			}
 
 			r.newBridge()
-			r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 			r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{
 				Account:    "rosa",
 				Name:       "Rosa",

@@ -55,7 +55,6 @@ func rejectingIMAP(t *testing.T) (addr string, asked <-chan string) {
 // admin confirms it.
 func TestSharedMailboxNeedsConfirmation(t *testing.T) {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	m := mailtest.StartMicrosoft(t)
 	addr, asked := rejectingIMAP(t)
 

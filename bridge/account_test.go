@@ -252,7 +252,6 @@ func TestAuthorizationCodeFlow(t *testing.T) {
 // never reach a different host.
 func TestChangedAddressAsksForTheSecret(t *testing.T) {
 	r := &serverRig{rig: newRig(t)}
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	set := func(a desk.MailAccount, typed desk.MailSecrets) error {
 		return r.b.SetAccount(t.Context(), boss, a, typed)
 	}

@@ -13,7 +13,6 @@ import (
 
 func TestAcknowledgementGivesDueDate(t *testing.T) {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 
 	// Around the clock, 72 opening hours are three days.
 	d := desk.Department{ID: "reference", Name: "Reference", TimeZone: "UTC", AnswerWithin: 72}

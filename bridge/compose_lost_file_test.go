@@ -12,7 +12,6 @@ import (
 
 func TestLostAttachmentFailsReply(t *testing.T) {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 
 	const plan = "floor plan"

@@ -12,7 +12,6 @@ import (
 // A reply to merged tickets goes to each patron separately and does not mention the other.
 func TestMergedPatronsDoNotSeeEachOther(t *testing.T) {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	one := r.desk.Ask("Alice", "alice@patron.test", "May Alice renew?")
 	two := r.desk.Ask("Bert", "bert@patron.test", "May Bert renew?")
 	r.desk.Staff("ana", &desk.MergeTickets{Ticket: one, Into: two})

@@ -13,7 +13,6 @@ import (
 // A department's NoQuote policy omits the patron's message from replies.
 func TestADepartmentMayLeaveTheQuestionOut(t *testing.T) {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
 	r.b.composePending(t.Context())
 	ack, _ := r.parsed(ticket, 2)

@@ -24,7 +24,6 @@ func (s interruptedStore) Do(ctx context.Context, r desk.Request) (desk.Reply, e
 
 func TestRedactionWhileComposing(t *testing.T) {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "I cannot sign in.")
 	r.b.composePending(t.Context())
 

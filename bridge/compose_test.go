@@ -284,7 +284,6 @@ func TestAnswerWrittenInAChat(t *testing.T) {
 
 	gita := desk.PatronActor("gita")
 	ana := desk.StaffActor("ana", "session")
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	now := desk.At(r.desk.Now())
 	r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: now.Add(-time.Hour), To: now.Add(time.Hour)}}}})
 	if err := r.desk.Connect("ana"); err != nil {
@@ -337,7 +336,6 @@ func TestAnswerWrittenInAChat(t *testing.T) {
 // An attachment keeps its name, type and exact bytes in the outgoing email.
 func TestAnswerWithFiles(t *testing.T) {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "Have you a map?")
 	plan := strings.Repeat("%PDF-1.7\r\n\x00\xff", 9000)
 	hash, size, err := r.blobs.Put(t.Context(), strings.NewReader(plan), int64(len(plan)))
@@ -376,7 +374,6 @@ func TestAnswerWithFiles(t *testing.T) {
 func TestFollowUpKeepsSubject(t *testing.T) {
 	for subject, want := range map[string]string{"We missed you": "We missed you", "": "Your question to"} {
 		r := newRig(t)
-		r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 		chat := r.claimed()
 		r.desk.Staff("ana", &desk.CloseChat{Chat: chat, Tags: []string{"printing"}, Force: true})
 		ticket := r.desk.Staff("ana", &desk.ReachPatron{

@@ -29,7 +29,6 @@ func newOffice(t *testing.T) *office {
 	o.exchange.Authenticate(o.identity.Authenticate)
 	o.cfg.TLS = o.exchange.Trust
 	o.newBridge()
-	o.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 
 	err := o.b.SetAccount(t.Context(), boss, desk.MailAccount{
 		ID:        "help",

@@ -17,7 +17,6 @@ import (
 
 func newQueueRig(t *testing.T) *rig {
 	r := newRig(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	r.desk.Admin(&desk.SetDepartment{Department: desk.Department{
 		ID: "reference", Name: "Reference", Default: true, Hours: rota.Always(), AnswerWithin: 1, TeamEmail: "team@staff.test",
 	}})

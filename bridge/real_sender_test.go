@@ -60,7 +60,6 @@ func TestStrictPostfix(t *testing.T) {
 // can contain private links.
 func TestCopiesInSent(t *testing.T) {
 	r := newReal(t)
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	_, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.SetMailFindings{Findings: desk.MailFindings{
 		Account: desk.ConfiguredMail, Sent: true, Arrived: true, Copies: desk.MailFactNo,
 	}}})

@@ -59,7 +59,6 @@ func TestShutdownDoesNotWaitForServer(t *testing.T) {
 func TestMailsThatNobodyAnswersFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		r.desk.Admin(&desk.RaiseLevel{Level: 3})
 		never := step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "no answer"}}
 		s := r.script(slices.Repeat([]step{never}, 20)...)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")

@@ -371,7 +371,6 @@ func TestMissedWebhookSaysWhetherAnFAQHelped(t *testing.T) {
 	r := newHookRig(t)
 	l := newListener(t)
 	r.hook(l, desk.NewWebhook{Types: []desk.WebhookType{desk.ChatMissedType}})
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
 	r.claimed() // opens the department
 	r.run()
 

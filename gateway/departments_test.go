@@ -29,7 +29,7 @@ func (s *hookedStore) View(ctx context.Context, actor desk.Actor, f func(desk.Re
 
 func TestDepartmentChangeDuringSubscribe(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := &hookedStore{Store: desktest.NewStore()}
+		store := &hookedStore{Store: desktest.NewCurrentStore()}
 		h := startDeskOn(t, store.Store, store)
 
 		store.afterView.Store(new(func() { h.moveDoraToReference(t) }))
@@ -41,7 +41,7 @@ func TestDepartmentChangeDuringSubscribe(t *testing.T) {
 
 func TestDepartmentChangeDuringGap(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := &gapStore{Store: desktest.NewStore(), remind: make(chan struct{})}
+		store := &gapStore{Store: desktest.NewCurrentStore(), remind: make(chan struct{})}
 		h := startDeskOn(t, store.Store, store)
 		dora, _ := h.subscribe(t, "dora")
 

@@ -45,7 +45,7 @@ type testDesk struct {
 
 func startDesk(t *testing.T) *testDesk {
 	t.Helper()
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	return startDeskOn(t, store, store)
 }
 
@@ -173,7 +173,7 @@ func TestSubscriptionFollowsDepartmentChange(t *testing.T) {
 // anew, and it goes on.
 func TestMissedEventsAreReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := &gapStore{Store: desktest.NewStore(), remind: make(chan struct{})}
+		h := &gapStore{Store: desktest.NewCurrentStore(), remind: make(chan struct{})}
 		if err := h.Library(); err != nil {
 			t.Fatal(err)
 		}

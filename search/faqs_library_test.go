@@ -42,7 +42,7 @@ func TestAnswersAreScopedToLibrary(t *testing.T) {
 }
 
 func TestALibraryHasItsOwnSynonyms(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	f := NewFAQs(nil)
 	err := errors.Join(
 		s.Consortium(),

@@ -212,7 +212,6 @@ func TestAttachmentRedactedDuringExtractionIsNotIndexed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newTestDesk(t)
 			hash := strings.Repeat("a", 64)
-			f.do(admin, &desk.RaiseLevel{Level: desk.Level})
 			f.files.onRead = sync.OnceFunc(func() { f.do(ana, x) })
 			f.files.put(hash+"0", "swordfish telescopes")
 			f.do(desk.NodeActor("n0"), &desk.IngestMail{

@@ -36,7 +36,7 @@ type testDesk struct {
 
 func newTestDesk(t *testing.T) *testDesk {
 	t.Helper()
-	f := &testDesk{Store: desktest.NewStore(), t: t, dir: t.TempDir(), files: &fakeFiles{files: map[string]string{}}}
+	f := &testDesk{Store: desktest.NewCurrentStore(), t: t, dir: t.TempDir(), files: &fakeFiles{files: map[string]string{}}}
 	if err := f.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -198,7 +198,6 @@ func TestFindEnforcesPermissions(t *testing.T) {
 // from a count that there is one.
 func TestUrgentChatsAreFoundOnceSettled(t *testing.T) {
 	f := newTestDesk(t)
-	f.do(admin, &desk.RaiseLevel{Level: desk.Level})
 	f.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}})
 	f.chat()
 	f.do(ana, &desk.OpenTicket{Chat: 1, Subject: "Atlas of Kent"})

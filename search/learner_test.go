@@ -18,7 +18,7 @@ import (
 // TestLearnerProposesPhrasings: whichever client an answer comes from, the patron's
 // question before it is proposed.
 func TestLearnerProposesPhrasings(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	do := func(a desk.Actor, c desk.Command) desk.Reply {
 		t.Helper()
 		reply, err := store.Do(t.Context(), desk.Request{Actor: a, Command: c})
@@ -113,7 +113,7 @@ func TestLearnerProposesPhrasings(t *testing.T) {
 // one pause.
 func TestLearnerKeepsUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		store := desktest.NewStore()
+		store := desktest.NewCurrentStore()
 		do := func(a desk.Actor, c desk.Command) desk.Reply {
 			reply, err := store.Do(t.Context(), desk.Request{Actor: a, Command: c})
 			if err != nil {

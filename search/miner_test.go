@@ -14,9 +14,6 @@ import (
 
 func TestMinerListsFrequentQuestions(t *testing.T) {
 	f := newTestDesk(t)
-	if err := f.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
-		t.Fatal(err)
-	}
 
 	lena := desk.StaffActor("lena", "")
 	miner := &Miner{FAQs: f.faqs, Store: f.Store, Node: "n0", Exclude: func(_ desk.Reader, c *desk.Chat) (bool, error) {

@@ -10,7 +10,7 @@ import (
 )
 
 func TestStaffFAQSearchStaysInItsLibrary(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	if err := store.Consortium(); err != nil {
 		t.Fatal(err)
 	}

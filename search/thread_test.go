@@ -15,7 +15,6 @@ import (
 
 func newCurrentDesk(t *testing.T) *testDesk {
 	td := newTestDesk(t)
-	td.do(admin, &desk.RaiseLevel{Level: desk.Level})
 	return td
 }
 

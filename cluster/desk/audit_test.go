@@ -30,10 +30,9 @@ var (
 
 func newAuditLog(t *testing.T) *auditLog {
 	t.Helper()
-	l := &auditLog{t, desktest.NewStore()}
+	l := &auditLog{t, desktest.NewCurrentStore()}
 	must(t, l.s.Library())
 	must(t, l.s.Connect("lena"))
-	must(t, l.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	return l
 }
 

@@ -14,7 +14,7 @@ import (
 // One node makes the backup, whoever else wants to; the last good one is remembered, and a trouble
 // is told once.
 func TestNightlyBackups(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:    "rosa",

@@ -13,7 +13,7 @@ import (
 
 // TestRecordLimits: what is read whole has a bound, from feature level 3 on.
 func TestRecordLimits(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(2)
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func TestRecordLimits(t *testing.T) {
 			}
 		}
 	}
-	if err := s.Admin(&desk.RaiseLevel{Level: 3}); err != nil {
+	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
 	for what, c := range map[string]desk.Command{"device": device(1000), "department": department(1000)} {

@@ -13,7 +13,7 @@ import (
 // What one node keeps for the certificate all have, one of them at a time orders it, and nobody
 // else reads it.
 func TestSharedCertificateStorage(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) error {

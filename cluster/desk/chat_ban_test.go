@@ -85,8 +85,7 @@ func TestBanIsScopedToLibrary(t *testing.T) {
 
 // A ban from before level 5 counts everywhere until its day is over, and its library's leads see it.
 func TestLegacyBanExpires(t *testing.T) {
-	s := newTestStore(t)
-	s.do(byAdmin, &desk.RaiseLevel{Level: 4})
+	s := newStoreAtLevel(t, 4)
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
 	connect(t, s, "ana")
 	lifted := s.ban(ana, "reference", "p1", "first network")

@@ -15,11 +15,10 @@ import (
 // staff have many chats.
 func TestOpeningAChatReadsNoOtherChats(t *testing.T) {
 	m := desktest.NewMemory()
-	for _, env := range desktest.LibraryLog() {
+	for _, env := range desktest.CurrentLibraryLog() {
 		mustApply(t, m, env.Actor, env.Command)
 	}
 
-	mustApply(t, m, desk.Actor{Kind: desk.AdminKind, ID: "test"}, &desk.RaiseLevel{Level: desk.Level})
 	mustApply(t, m, node, &desk.OpenSession{
 		ID:       "the-session-of-ana",
 		Account:  "ana",

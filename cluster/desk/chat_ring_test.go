@@ -15,7 +15,7 @@ import (
 // ringTimes returns when chat 1 rang and when its alert was raised, relative to its opening.
 func ringTimes(t *testing.T, clocks map[string]string) (at []time.Duration, alarm time.Duration) {
 	t.Helper()
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	for name, value := range clocks {
@@ -71,7 +71,7 @@ func TestEscalationSortsStepsByTimeout(t *testing.T) {
 }
 
 func TestABackupMustExist(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	for _, c := range []struct {
 		backups []string
@@ -90,7 +90,7 @@ func TestABackupMustExist(t *testing.T) {
 
 // A node may confirm a ring for a session; a colleague may not.
 func TestRingReceivedAuthorization(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	_, err := do(t, s, desk.Request{

@@ -12,7 +12,7 @@ import (
 )
 
 func TestTransferredChatIsFirstInQueue(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	must(t, s.Connect("dora"))

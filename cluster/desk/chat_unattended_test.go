@@ -70,8 +70,7 @@ func TestUnattended(t *testing.T) {
 		{"put back by the last one", []step{as("ana", &desk.ClaimChat{Chat: 1}), off, as("ana", &desk.ReleaseChat{Chat: 1})}, "-, -, unattended"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s := desktest.NewStore()
-			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+			s := desktest.NewCurrentStore()
 			must(t, s.Library())
 			must(t, s.Connect("ana"))
 

@@ -21,9 +21,8 @@ type verificationFixture struct {
 }
 
 func startVerifying(t *testing.T) *verificationFixture {
-	v := &verificationFixture{t: t, s: desktest.NewStore(), patron: desk.PatronActor("p1"), ana: desk.StaffActor("ana", "x")}
+	v := &verificationFixture{t: t, s: desktest.NewCurrentStore(), patron: desk.PatronActor("p1"), ana: desk.StaffActor("ana", "x")}
 	must(t, v.s.Library())
-	must(t, v.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, v.s.Connect("ana"))
 	reply, err := do(t, v.s, desk.Request{Actor: v.patron, Command: &desk.OpenChat{
 		ID: "1", Department: "reference", Question: "Hello?", Email: "mia@example.org", Node: "n0",

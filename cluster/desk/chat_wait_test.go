@@ -55,7 +55,7 @@ func TestWaitEstimateIs80thPercentile(t *testing.T) {
 	} {
 		t.Run(c.rule, func(t *testing.T) {
 			for _, missed := range []bool{false, true} {
-				s := desktest.NewStore()
+				s := desktest.NewCurrentStore()
 				must(t, s.Library())
 				must(t, s.Connect("ana"))
 				for i, wait := range c.waits {
@@ -71,7 +71,7 @@ func TestWaitEstimateIs80thPercentile(t *testing.T) {
 }
 
 func TestWaitEstimatePrefersSameHourOfWeek(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	n := 0
@@ -106,7 +106,7 @@ func TestWaitEstimatePrefersSameHourOfWeek(t *testing.T) {
 }
 
 func TestWaitEstimateIgnoresOldSamples(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	for i := range 20 {

@@ -95,8 +95,7 @@ func TestUndecidedChatMovesToMissedAfterADay(t *testing.T) {
 }
 
 func TestChatsThatEndedBeforeLevel7StayAsTheyAre(t *testing.T) {
-	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 6}))
+	s := newStoreAtLevel(t, 6)
 	must(t, s.Connect("ana"))
 	chat := s.greetedChat("")
 	s.advance(time.Hour)

@@ -17,8 +17,7 @@ func plainDepartment(id string) *desk.SetDepartment {
 // newAnnexStore returns a desk with the departments main (the default), annex and annex2.
 func newAnnexStore(t *testing.T) *desktest.Store {
 	t.Helper()
-	s := desktest.NewStore()
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	s := desktest.NewCurrentStore()
 	for _, id := range []string{"main", "annex", "annex2"} {
 		must(t, s.Admin(plainDepartment(id)))
 	}

@@ -36,8 +36,7 @@ func TestOneDepartmentIsTheDefault(t *testing.T) {
 			t.Errorf("%s: %q, want %q", when, got, want)
 		}
 	}
-	s := desktest.NewStore()
-	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))
+	s := desktest.NewCurrentStore()
 	set(s, "reference", false)
 	is(s, "the first", "reference")
 	set(s, "reference", false)
@@ -48,23 +47,22 @@ func TestOneDepartmentIsTheDefault(t *testing.T) {
 	is(s, "another that is chosen", "archive")
 
 	// Desks that have departments already.
-	one := desktest.NewStore()
-	two := desktest.NewStore()
+	one := desktest.NewStoreAt(3)
+	two := desktest.NewStoreAt(3)
 	set(one, "reference", false)
 	set(two, "reference", false)
 	set(two, "archive", false)
 	is(one, "below the level")
-	must(t, one.Admin(&desk.RaiseLevel{Level: 4}))
-	must(t, two.Admin(&desk.RaiseLevel{Level: 4}))
+	must(t, one.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	must(t, two.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	is(one, "an only one, with the level", "reference")
 	is(two, "two, with the level: somebody has to choose")
 }
 
 // TestProviderStaffWithoutDepartments lets somebody in whose groups say nothing of departments.
 func TestProviderStaffWithoutDepartments(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))
 	admit := func() {
 		t.Helper()
 		_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.AdmitIdentity{

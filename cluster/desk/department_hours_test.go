@@ -12,7 +12,7 @@ import (
 )
 
 func TestSetSpecialHours(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	rosa := desk.Actor{Kind: desk.AdminKind, ID: "test"}
 	for _, tc := range []struct {

@@ -12,7 +12,7 @@ import (
 // Leads change how their own departments work. Who else answers, how long things are kept, and all
 // other departments are up to admins.
 func TestLeadsRunTheirDepartments(t *testing.T) {
-	s := newTestStore(t)
+	s := newStoreAtLevel(t, 3)
 	read := func(id string) desk.Department {
 		var d *desk.Department
 		s.view(node, func(r desk.Reader) { d = must1(r.Department(id)) })

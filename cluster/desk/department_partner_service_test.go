@@ -11,7 +11,6 @@ import (
 
 func TestPartnerServiceValidation(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	set := func(label, link string) desk.Command {
 		return s.departmentChange("reference", func(d *desk.Department) {
 			d.PartnerLabel = label

@@ -12,7 +12,6 @@ import (
 // changes.
 func TestTicketPolicy(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	var before desk.Department
 	read := func() (d desk.Department) {
 		s.view(node, func(r desk.Reader) {

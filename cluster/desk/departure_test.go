@@ -124,7 +124,7 @@ func TestRemovedLibraryTakesNoFormQuestions(t *testing.T) {
 
 func TestImportedOpenTicketNeedsActiveOwner(t *testing.T) {
 	for _, level := range []uint64{7, desk.Level} {
-		s := &testStore{Store: desktest.NewStore(), t: t}
+		s := &testStore{Store: desktest.NewStoreAt(level), t: t}
 		if err := s.ConsortiumAt(level); err != nil {
 			t.Fatal(err)
 		}

@@ -12,9 +12,8 @@ import (
 )
 
 func TestDeskAddress(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	for typed, want := range map[string]string{
 		" Desk.Example/ ": "https://desk.example", "http://desk.localhost:8080": "http://desk.localhost:8080", "https://xn--bcher-kva.example": "https://xn--bcher-kva.example",
 		"": "", "off": "https://off",

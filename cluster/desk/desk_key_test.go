@@ -16,7 +16,7 @@ import (
 // TestKeyRotationIsSequential: none before all have it, the one that is named last after all
 // others, and only then does the new authority count.
 func TestKeyRotationIsSequential(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	for _, n := range []string{"n0", "n1", "n2", "n3"} {
 		must(t, s.Admin(nodeUp(n, desk.Level)))
@@ -96,7 +96,7 @@ func TestKeyRotationIsSequential(t *testing.T) {
 
 // TestRemovingPendingNodeEndsKeyRotation: nobody waits for a node that is gone.
 func TestRemovingPendingNodeEndsKeyRotation(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	hash := strings.Repeat("ab", 32)
 	for _, n := range []string{"n0", "n1"} {

@@ -11,8 +11,7 @@ import (
 )
 
 func TestRenamedReadOptionsKeepLevels(t *testing.T) {
-	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 6}))
+	s := newStoreAtLevel(t, 6)
 	field := desk.ReadScale()
 	must(t, s.Admin(&desk.SetCustomField{Department: "reference", Field: field}))
 

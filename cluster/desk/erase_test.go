@@ -237,7 +237,7 @@ func TestErasureLeavesNoMentions(t *testing.T) {
 // A person with very many chats is erased in many small steps, and what is told before is what is done.
 func TestErasureRunsInBatches(t *testing.T) {
 	const many = 600
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 
@@ -313,9 +313,8 @@ func finishErasures(t *testing.T, s *desktest.Store, word string) {
 // A mail to somebody else that speaks of the person, and that hasn't left yet, is written anew from
 // what its entry says by then, even if its bytes are encoded.
 func TestErasureRecomposesQueuedMail(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	asked, err := do(t, s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.AskQuestion{
 		ID: "q", Department: "reference", Question: "Who has the map?", Email: "ida@b.example",
 	}})
@@ -346,10 +345,9 @@ func TestErasureRecomposesQueuedMail(t *testing.T) {
 
 // XML has its own way to write an apostrophe.
 func TestErasedNameInMarkup(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	_, err := do(t, s, desk.Request{Actor: desk.StaffActor("ana", desktest.SessionID("ana")), Command: &desk.SendStanza{
 		To: "ben", Body: "Call him", XML: "<contact name='Xyzzy O&apos;Hara'/>",
 	}})
@@ -362,10 +360,9 @@ func TestErasedNameInMarkup(t *testing.T) {
 // An erasure that is under way when the desk reaches another level goes on where it was, and looks
 // at what came with the level.
 func TestErasureResumesAfterLevelRaise(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(3)
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
 
 	for i := range 300 {
@@ -397,9 +394,8 @@ func TestErasureResumesAfterLevelRaise(t *testing.T) {
 // A mail that waits to go to somebody who is erased meanwhile doesn't go, whoever the ticket
 // belongs to by then.
 func TestErasureCancelsMailToPerson(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	ask := &desk.AskQuestion{
 		ID:         "q",
 		Department: "reference",

@@ -15,7 +15,7 @@ import (
 // TestAnImportOfFAQsCanBeUndone: new FAQs go, changed ones are as before, and what somebody has
 // changed since stays.
 func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	lena := desk.StaffActor("lena", "")
 	as := func(who desk.Actor, c desk.Command) (desk.Reply, error) {

@@ -13,7 +13,6 @@ import (
 // can be undone.
 func TestPicturesOfFAQs(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	plan := s.upload(lena, "plan.png", 100)
 	unused := s.upload(lena, "unused.png", 100)
 

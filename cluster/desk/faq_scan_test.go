@@ -10,7 +10,6 @@ import (
 
 func TestMinedQuestionsFollowTheirChat(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 7}))
 	must(t, s.Admin(&desk.SetStaff{Staff: employee("dirk", desk.RoleLead, "digital"), New: true}))
 	must(t, s.Connect("ana"))
 	dirk := desk.StaffActor("dirk", "")

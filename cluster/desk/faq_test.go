@@ -15,7 +15,7 @@ import (
 // TestSetFAQRejectsStaleVersion: from level 3 on nobody overwrites a change that they
 // haven't seen.
 func TestSetFAQRejectsStaleVersion(t *testing.T) {
-	s := newTestStore(t)
+	s := newStoreAtLevel(t, 2)
 	version := func() (at desk.Time) {
 		s.view(ana, func(r desk.Reader) {
 			faq, err := r.FAQ("a")
@@ -37,7 +37,7 @@ func TestSetFAQRejectsStaleVersion(t *testing.T) {
 	first := version()
 	must(t, set("Two.", first))
 	must(t, set("Three.", first)) // all nodes have to know the rule
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
+	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	second := version()
 	var refused *desk.Error
 	if err := set("Four.", first); !errors.As(err, &refused) || refused.Code != desk.Conflict || refused.Staff != "lena" || refused.At != second {
@@ -52,7 +52,6 @@ func TestSetFAQRejectsStaleVersion(t *testing.T) {
 // overlooked in one.
 func TestErasureReadsWordings(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "a",
 		Question: "How do I renew?",
@@ -84,7 +83,6 @@ func TestErasureReadsWordings(t *testing.T) {
 func newWordingFixture(t *testing.T) (s *testStore, chat uint64) {
 	t.Helper()
 	s = newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Connect("ana"))
 
 	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{

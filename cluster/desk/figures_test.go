@@ -14,7 +14,6 @@ import (
 // first wait among them, and who may read none of them sees the figures too.
 func TestFigures(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Connect("ana"))
 	must(t, s.Connect("ben"))
 	must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{

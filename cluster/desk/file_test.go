@@ -157,12 +157,6 @@ func TestPostFileIsIdempotent(t *testing.T) {
 func TestFileReleasedWithLastReference(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := library(t)
-		if _, err := step(t, m, desk.Envelope{Stamp: desktest.Start, Request: desk.Request{
-			Actor: desk.Actor{Kind: desk.AdminKind, ID: "test"}, Command: &desk.RaiseLevel{Level: 2},
-		}}); err != nil {
-			t.Fatal(err)
-		}
-
 		names := []string{"a.pdf", "b.pdf", "c.pdf"}
 		for _, env := range envelopes(t) {
 			before := map[string]bool{}

@@ -16,7 +16,7 @@ import (
 // TestAnImportOfPeopleCanBeUndone: who was added goes, so that a better file can be read, but for
 // whom somebody has changed, and who has a password, a device or a shift.
 func TestAnImportOfPeopleCanBeUndone(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	person := func(account string) desk.Staff {
 		return desk.Staff{
@@ -87,9 +87,8 @@ func undoItems(t *testing.T, s *desktest.Store, who desk.Actor) (steps int) {
 // TestAnImportOfRepliesCanBeUndone: new ones go, changed ones say what they said before, and what
 // somebody has changed since stays. The audit log tells of both.
 func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	lena := desk.StaffActor("lena", "")
 	as := func(who desk.Actor, c desk.Command) error {
 		_, err := do(t, s, desk.Request{Actor: who, Command: c})

@@ -110,7 +110,7 @@ func (f *importFixture) chats(from, to int) string {
 }
 
 func newImportFixture(t *testing.T) *importFixture {
-	f := &importFixture{t, desktest.NewStore()}
+	f := &importFixture{t, desktest.NewCurrentStore()}
 	must(t, f.s.Library())
 	must(t, f.s.Connect("ana"))
 	return f
@@ -296,7 +296,6 @@ func TestImportValidation(t *testing.T) {
 // TestErasureDropsUnstartedImports: they may speak of the person. An import that has begun goes on.
 func TestErasureDropsUnstartedImports(t *testing.T) {
 	f := newImportFixture(t)
-	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	f.begin("begun", desk.ImportedChats, 1)
 	_, err := f.as(lead, &desk.SetImport{ID: "waits", Kind: desk.ImportedChats, File: desktest.FileHash("waits")})
 	must(t, err)
@@ -311,7 +310,6 @@ func TestErasureDropsUnstartedImports(t *testing.T) {
 // them back.
 func TestAuditedImports(t *testing.T) {
 	f := newImportFixture(t)
-	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	count := 0
 	audited := func() (out []string) {
 		must(t, f.s.View(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "test"}, func(r desk.Reader) error {
@@ -344,7 +342,6 @@ func TestAuditedImports(t *testing.T) {
 // departments for which whoever has it done may write.
 func TestImportPermissions(t *testing.T) {
 	f := newImportFixture(t)
-	must(t, f.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, f.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:     "leo",
 		Name:        "Leo",

@@ -15,7 +15,7 @@ import (
 // After a break, staff learn in each chat where something may be lost which of their lines the
 // patron has: once, and nowhere else.
 func TestLibraryLink(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
@@ -92,9 +92,8 @@ func TestLibraryLink(t *testing.T) {
 // Who is connected with the library's own server gets fixed lines, unless they have chosen, or use
 // the desk's own server.
 func TestBeginLines(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ben"))
 	node := desk.NodeActor("n0")
 	_, err := s.Do(t.Context(), desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.SetLineMode{Fixed: true}})

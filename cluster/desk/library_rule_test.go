@@ -233,7 +233,7 @@ func TestALibraryChoosesWhatPatronsRead(t *testing.T) {
 // At level 4 a transfer moves a chat and a removal shares the replies, as in the logs of the
 // releases. When the level rises, the directory becomes that of its importer's library.
 func TestTenantIsolationRequiresLevel5(t *testing.T) {
-	s := &testStore{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewStoreAt(4), t: t}
 	must(t, s.ConsortiumAt(4))
 	connect(t, s, "nils", "eve")
 	chat := s.openNorthChat("p1")

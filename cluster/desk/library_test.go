@@ -17,7 +17,7 @@ import (
 // newConsortium is a desk that three libraries share, see desktest.Store.Consortium.
 func newConsortium(t *testing.T) *testStore {
 	t.Helper()
-	s := &testStore{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewCurrentStore(), t: t}
 	must(t, s.Consortium())
 	return s
 }
@@ -117,7 +117,6 @@ func TestALeadNeedsNoAdmin(t *testing.T) {
 
 	// Elsewhere people are up to the administrators.
 	other := newTestStore(t)
-	must(t, other.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	other.assertRefused(lena, with(paul, func(p *desk.Staff) { p.Departments = []string{"reference"} }), desk.NotAllowed)
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 func TestMailAccounts(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:    "rosa",
@@ -169,8 +169,7 @@ func TestMailSecretClearedOnServerChange(t *testing.T) {
 		"a name to sign in with": {own, func(a *desk.MailAccount) { a.User = "desk" }, true},
 		"a tenant":               {provided, func(a *desk.MailAccount) { a.Tenant = "library.example" }, true},
 	} {
-		s := desktest.NewStore()
-		must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+		s := desktest.NewCurrentStore()
 		must(t, s.Admin(&desk.SetMailAccount{Account: tc.from, Secret: []byte("sealed")}))
 		a := tc.from
 		a.Version = 1
@@ -190,8 +189,7 @@ func TestMailSecretClearedOnServerChange(t *testing.T) {
 // A mailbox at Microsoft for which a person signs in is read once somebody has recognised it, and
 // again after it has become another one.
 func TestConfirmMailbox(t *testing.T) {
-	s := desktest.NewStore()
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	s := desktest.NewCurrentStore()
 	shared := desk.MailAccount{
 		ID:       "help",
 		Address:  "help@library.example",
@@ -263,7 +261,7 @@ func TestConfirmMailbox(t *testing.T) {
 // The account of the nodes' configuration is made by a node, and changed like the others. Its
 // departments write from their own addresses.
 func TestConfiguredMailAccount(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(3)
 	own := desk.MailAccount{
 		ID:       desk.ConfiguredMail,
 		Server:   "127.0.0.1:25",

@@ -11,8 +11,7 @@ import (
 )
 
 func TestTypedMailServers(t *testing.T) {
-	l := &auditLog{t, desktest.NewStore()}
-	must(t, l.s.Admin(&desk.RaiseLevel{Level: 4}))
+	l := &auditLog{t, desktest.NewStoreAt(4)}
 	must(t, l.s.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "rosa",
 		Name:       "Rosa",

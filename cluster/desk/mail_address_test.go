@@ -44,7 +44,6 @@ func TestOfferedAddress(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			n := s.writeWith(office, desk.OtherAddress{Kind: desk.AddressForwarded, Email: mara, Name: "Mara"}).Ticket
 			s.expectPeople(n, "+"+office+"?", mara)
 			tc.answer.Ticket = n
@@ -65,7 +64,6 @@ func TestOfferedAddress(t *testing.T) {
 // their answers.
 func TestSharedAddressIsNoIdentity(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	const service = "hello@service.test"
 	of := func(addr string) uint64 {
 		return s.writeWith(service, desk.OtherAddress{Kind: desk.AddressReplyTo, Email: addr}).Ticket

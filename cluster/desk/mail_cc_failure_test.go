@@ -38,8 +38,7 @@ func TestFailedCcKeepsPatronAnswered(t *testing.T) {
 		"Cc refused at level 6":      {6, []desk.Command{sent(cc)}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: tc.level}))
+			s := newStoreAtLevel(t, tc.level)
 			s.Term = 7
 			node := desk.NodeActor("n0")
 			n := s.ingest(patron, "reference")

@@ -52,7 +52,6 @@ func TestCopiesAreOneTicket(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			var got [2]desk.Reply
 			for i, x := range []desk.IngestMail{tc.first, tc.second} {
 				x.Department, x.BodyHash, x.DedupeKey = x.Group, strings.ReplaceAll(x.Text, "\n", " "), fmt.Sprint(i)
@@ -76,7 +75,6 @@ func TestCopiesAreOneTicket(t *testing.T) {
 // short answer in two threads is two answers.
 func TestRepeatedQuestion(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	ask := func(group, text string, about ...desk.MailCandidate) uint64 {
 		t.Helper()
 		s.mail++
@@ -119,7 +117,6 @@ func TestRepeatedQuestion(t *testing.T) {
 // same, and the mail stays held.
 func TestCopyOfHeldMailInAFullTicket(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	mail := desk.IngestMail{
 		Group:      "reference",
 		Department: "reference",

@@ -22,7 +22,7 @@ func notice() *desk.QueueNotice {
 // TestNotice: a mail without a ticket goes the way of every other mail, is read by those who manage
 // staff, and is forgotten when what it may open holds no more.
 func TestNotice(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := errors.Join(s.Library(), s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account: "root", Name: "Root", PublicName: "Root", Role: desk.RoleAdmin,
 	}})); err != nil {
@@ -134,7 +134,7 @@ func TestNotice(t *testing.T) {
 }
 
 func TestNoticeRefusals(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	for field, edit := range map[string]func(*desk.QueueNotice){
 		"to":         func(x *desk.QueueNotice) { x.To = "a\r\nBcc: b" },
 		"from":       func(x *desk.QueueNotice) { x.From = strings.Repeat("a", 400) },

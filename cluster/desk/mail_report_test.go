@@ -48,7 +48,6 @@ func TestBounceToTheReplyAddress(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			asked := s.Now()
 			n := s.receiveMail(bea, desk.AuthPass, []string{col}).Ticket
 			s.deliver(s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes.", State: desk.TicketClosed}))

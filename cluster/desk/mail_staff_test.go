@@ -24,7 +24,6 @@ const anasAddress = "ana@staff.example"
 func newStaffShop(t *testing.T) *staffShop {
 	t.Helper()
 	s := &staffShop{testStore: newTestStore(t)}
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:     "ana",
 		Name:        "Ana Lima",

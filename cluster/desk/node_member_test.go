@@ -26,7 +26,7 @@ func nodeUp(node string, level uint64) *desk.NodeUp {
 }
 
 func TestRemovingNodes(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Admin(nodeUp("n0", 1)))
 	assertErrorCode(t, "the last node stays", s.Admin(&desk.RemoveNode{Node: "n0"}), desk.Conflict)
@@ -70,7 +70,7 @@ func TestRemovingNodes(t *testing.T) {
 }
 
 func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(0)
 	must(t, s.Library())
 	must(t, s.Admin(nodeUp("n0", 2)))
 	must(t, s.Admin(nodeUp("n1", 1)))
@@ -95,7 +95,7 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 }
 
 func TestClusterCAIsSetOnce(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k")}))
 	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k2")}))
@@ -118,7 +118,7 @@ func TestClusterCAIsSetOnce(t *testing.T) {
 }
 
 func TestRecoveringRaisesTheEpoch(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	for _, n := range []string{"n0", "n1", "n2"} {
 		must(t, s.Admin(nodeUp(n, 1)))

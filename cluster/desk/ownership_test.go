@@ -32,9 +32,8 @@ type patronDesk struct {
 }
 
 func newPatronDesk(t rapid.TB, level uint64) *patronDesk {
-	d := &patronDesk{Store: desktest.NewStore(), t: t}
+	d := &patronDesk{Store: desktest.NewStoreAt(level), t: t}
 	d.check(d.Library())
-	d.raise(level)
 	d.check(d.Connect("ana"))
 	return d
 }

@@ -18,15 +18,10 @@ import (
 // library is the state that every property starts from.
 func library(t *rapid.T) *desktest.Memory {
 	m := desktest.NewMemory()
-	for i, env := range desktest.LibraryLog() {
+	for i, env := range desktest.CurrentLibraryLog() {
 		if _, _, err := desk.Apply(m, env); err != nil {
 			t.Fatalf("library command %d: %v", i, err)
 		}
-	}
-
-	level := desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "test"}, Command: &desk.RaiseLevel{Level: desk.Level}}
-	if _, _, err := desk.Apply(m, desk.Envelope{Request: level, Stamp: desktest.Start}); err != nil {
-		t.Fatal(err)
 	}
 	return m
 }

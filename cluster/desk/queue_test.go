@@ -116,8 +116,7 @@ func (s *testStore) importOpenTicket() {
 }
 
 func TestUpgradeWatchesQueuedTickets(t *testing.T) {
-	s := newTestStore(t)
-	s.do(byAdmin, &desk.RaiseLevel{Level: 6})
+	s := newStoreAtLevel(t, 6)
 	s.ingest("restored@patron.test", "reference")
 	must(t, s.Read(func(src desk.Source) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
 
@@ -256,7 +255,7 @@ func TestOptionRoutes(t *testing.T) {
 }
 
 func TestRoutesStayInTheLibrary(t *testing.T) {
-	s := &testStore{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewCurrentStore(), t: t}
 	must(t, s.Library())
 	must(t, s.Consortium())
 	s.do(byAdmin, routedQuestion("north", "a", desk.OptionRoute{Department: "north"}))

@@ -36,8 +36,7 @@ func describeQuestions(t *testing.T, s *testStore) (lines []string) {
 
 func TestQuestionFiguresSurviveUpgradeAndRetention(t *testing.T) {
 	for _, level := range []uint64{3, 5, desk.Level} {
-		s := newTestStore(t)
-		must(t, s.Admin(&desk.RaiseLevel{Level: level}))
+		s := newStoreAtLevel(t, level)
 		must(t, s.Connect("ana"))
 		node := desk.NodeActor("n0")
 
@@ -102,7 +101,6 @@ func TestQuestionFiguresSurviveUpgradeAndRetention(t *testing.T) {
 
 func TestQuestionFiguresOfImportsPastRetention(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	f := &importFixture{t, s.Store}
 	for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
 		f.begin(string(kind), kind, 1)
@@ -118,8 +116,7 @@ func TestQuestionFiguresOfImportsPastRetention(t *testing.T) {
 // The estimate needs ten waits. Level 5 counted each claim, so five chats were enough.
 func TestWaitEstimateCountsReclaimedChatOnce(t *testing.T) {
 	for level, want := range map[uint64]int{5: 5, desk.Level: 10} {
-		s := newTestStore(t)
-		must(t, s.Admin(&desk.RaiseLevel{Level: level}))
+		s := newStoreAtLevel(t, level)
 		must(t, s.Connect("ana"))
 
 		got := 0

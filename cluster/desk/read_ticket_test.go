@@ -15,7 +15,6 @@ import (
 // mails move a ticket.
 func TestTicketsSortByLongestWait(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	later := func() { must(t, s.Advance(time.Hour)) }
 	one := s.ingest("bea@patron.test", "reference")
 	later()

@@ -11,7 +11,7 @@ import (
 
 // A trial says what the command would be told, and leaves nothing behind.
 func TestTry(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	lena := desk.StaffActor("lena", "")
 	ana := desk.StaffActor("ana", "")

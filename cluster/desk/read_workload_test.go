@@ -14,7 +14,7 @@ import (
 )
 
 func TestWorkload(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	node := desk.NodeActor("n0")

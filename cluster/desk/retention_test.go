@@ -16,7 +16,7 @@ import (
 // Each Expire masks a bounded number; the leader goes on while there are more, and nothing is forgotten.
 func TestChatsAreMaskedInBatches(t *testing.T) {
 	const many = 120
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(2)
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 

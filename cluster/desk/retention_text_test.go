@@ -17,9 +17,8 @@ import (
 // has the patron's address or name, whatever they did. Years later nothing of what was said is
 // left, and the figures are as before.
 func TestRetentionRemovesAllPatronData(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ana"))
 	ada := desk.PatronActor("token-of-ada")
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))

@@ -60,7 +60,7 @@ type setupCommand struct {
 // newRightsDesk sets up three libraries, or for library "" the same departments without any.
 func newRightsDesk(t *testing.T, library string) *rightsDesk {
 	t.Helper()
-	s := &testStore{Store: desktest.NewStore(), t: t}
+	s := &testStore{Store: desktest.NewStoreAt(4), t: t}
 	must(t, s.ConsortiumAt(4)) // where a removal leaves nothing behind
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
 	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})

@@ -40,9 +40,8 @@ func roomOf(t *testing.T, s *desktest.Store, account string) (in, said []string,
 // The room of a department is for those who serve it and for admins, and what is said there goes
 // after a month.
 func TestTheRoomOfADepartment(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	as := func(account string, c desk.Command) error {
 		t.Helper()
 		_, err := do(t, s, desk.Request{Actor: desk.StaffActor(account, desktest.SessionID(account)), Command: c})

@@ -29,7 +29,7 @@ func staffOnShift(t *testing.T, s *desktest.Store) string {
 // TestDisconnectEndsRotaGrace loses a connection while somebody stays on without a shift: for a moment,
 // then for longer.
 func TestDisconnectEndsRotaGrace(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	admin := func(commands ...desk.Command) {
 		t.Helper()
 		for _, c := range commands {
@@ -43,7 +43,6 @@ func TestDisconnectEndsRotaGrace(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	admin(&desk.RaiseLevel{Level: desk.Level})
 	for _, who := range []string{"ana", "ben"} {
 		if err := s.Connect(who); err != nil {
 			t.Fatal(err)

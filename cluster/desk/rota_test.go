@@ -12,7 +12,7 @@ import (
 )
 
 func TestSetRota(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	good := desk.Shift{Staff: "ana", Place: "Booking desk", Days: 1 << 1, Every: 1, First: 20000, From: 540, To: 780}
 	with := func(change func(*desk.Shift)) []desk.Shift {

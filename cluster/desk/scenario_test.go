@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/desk"
 )
 
-func TestScenarios(t *testing.T) { desktest.RunScenarios(t, "testdata/scenarios") }
+func TestScenarios(t *testing.T) { desktest.RunScenariosAt(t, "testdata/scenarios", desk.Level) }

@@ -10,9 +10,8 @@ import (
 )
 
 func TestResealSecretComparesAndSwaps(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.SetCertificateItem{Name: "item", Sealed: []byte("one")}))
 	reseal := func(kind desk.SecretKind, id, from, to string) error {
 		return s.Admin(&desk.ResealSecret{Kind: kind, ID: id, Old: []byte(from), New: []byte(to)})

@@ -57,7 +57,6 @@ func FuzzCleanSite(f *testing.F) {
 // Leads list the websites. Changes from several sides at once don't undo each other.
 func TestChangeSites(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	is := func(want ...string) {
 		t.Helper()
 		s.view(ana, func(r desk.Reader) {

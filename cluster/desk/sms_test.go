@@ -32,7 +32,7 @@ type smsDesk struct {
 }
 
 func newSMSDesk(t *testing.T) smsDesk {
-	d := smsDesk{t, desktest.NewStore()}
+	d := smsDesk{t, desktest.NewCurrentStore()}
 	must(t, d.store.Consortium())
 	d.do(addSMSNumber("north"))
 	return d

@@ -11,7 +11,7 @@ import (
 )
 
 func TestStaffAddresses(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	admin := desk.Actor{Kind: desk.AdminKind, ID: "local"}
 	node := desk.NodeActor("n0")
@@ -79,7 +79,7 @@ func TestStaffAddresses(t *testing.T) {
 // them; a new name is somebody's only once an admin says so.
 func TestAdminsLinkStaffJIDs(t *testing.T) {
 	const domain = "library.example"
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(3)
 	must(t, s.Library())
 	admin := desk.Actor{Kind: desk.AdminKind, ID: "local"}
 	node := desk.NodeActor("n0")
@@ -98,7 +98,6 @@ func TestAdminsLinkStaffJIDs(t *testing.T) {
 			return nil
 		}))
 	}
-	do(admin, &desk.RaiseLevel{Level: 3})
 	state("ben", desk.AddressConnected)
 	do(node, &desk.NoteSubscription{Account: "ana", Subscription: desk.Subscribed})
 	do(admin, &desk.RaiseLevel{Level: desk.Level})

@@ -30,9 +30,8 @@ type accountDesk struct {
 const anaMail = "ana@library.example"
 
 func newAccountDesk(t rapid.TB, level uint64) *accountDesk {
-	o := &accountDesk{t: t, s: desktest.NewStore()}
+	o := &accountDesk{t: t, s: desktest.NewStoreAt(level)}
 	o.must(o.s.Library())
-	o.must(o.s.Admin(&desk.RaiseLevel{Level: level}))
 	o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:    "rosa",
 		Name:       "Rosa",

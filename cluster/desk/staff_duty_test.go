@@ -43,7 +43,7 @@ func TestReconnectKeepsDutyState(t *testing.T) {
 		{"back after an hour", time.Hour, []string{"duty-changed on 0", "chat-rang  0", "duty-changed on 0", "missed-list  1", "chat-rang  0"}},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
-			s := desktest.NewStore()
+			s := desktest.NewCurrentStore()
 			must(t, s.Library())
 			must(t, s.Connect("ana"))
 			must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.ring_repeat", Value: "10h"}}))
@@ -94,7 +94,7 @@ func trimRing(told string) string {
 }
 
 func TestSetDutyValidation(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account: "vera", Name: "Vera", PublicName: "Vera", Role: desk.RoleViewer, Departments: []string{"reference"},

@@ -185,9 +185,8 @@ func (p *provider) expireIdleAfter(days time.Duration) {
 }
 
 func TestIdleExemptionEndsWithUpgrade(t *testing.T) {
-	p := &provider{t: t, s: desktest.NewStore()}
+	p := &provider{t: t, s: desktest.NewStoreAt(7)}
 	must(t, p.s.Library())
-	must(t, p.s.Admin(&desk.RaiseLevel{Level: 7}))
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "90"}}))
 	p.assertAdmitted("ana", 0, func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false })
 	p.expireIdleAfter(200)

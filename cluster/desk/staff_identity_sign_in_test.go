@@ -21,9 +21,8 @@ type provider struct {
 
 func newProvider(t *testing.T, admins ...string) *provider {
 	t.Helper()
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	for _, a := range admins {
 		must(t, s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: a, Name: a, PublicName: a, Role: desk.RoleAdmin}}))
 		must(t, s.Admin(&desk.SetWebPassword{Account: a, PHC: anyPassword}))

@@ -24,9 +24,8 @@ func member(t *testing.T, s *desktest.Store, account string) (p *desk.Staff) {
 }
 
 func TestIdentities(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	admit := func(x desk.AdmitIdentity) (string, error) {
 		t.Helper()
 		x.Issuer = university

@@ -35,9 +35,8 @@ func TestOldLinksAreRevoked(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := desktest.NewStore()
+			s := desktest.NewCurrentStore()
 			must(t, s.Library())
-			must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 			must(t, s.Admin(&desk.MakeLink{Hash: old, Kind: desk.LinkInvite, Account: "ana"}))
 			must(t, then(s))
 

@@ -59,7 +59,7 @@ func assertNamesakes(t *testing.T, s *desktest.Store, want string) {
 // TestAccountsThatADirectoryTookOver are found when the level rises, go on working, and are
 // confirmed or separated.
 func TestAccountsThatADirectoryTookOver(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(4)
 	must(t, s.Library())
 	run := func(commands ...desk.Command) {
 		t.Helper()
@@ -144,7 +144,7 @@ func TestAnAccountThatIsMeantForAnother(t *testing.T) {
 		"imported with another address":                  {"sue@it.example", desk.RoleLead, false, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := desktest.NewStore()
+			s := desktest.NewCurrentStore()
 			link := desktest.FileHash("link")
 			sue := desk.Staff{
 				Account:    "sue",

@@ -21,9 +21,8 @@ type pushDesk struct {
 }
 
 func newPushDesk(t *testing.T) *pushDesk {
-	p := &pushDesk{t, desktest.NewStore()}
+	p := &pushDesk{t, desktest.NewCurrentStore()}
 	must(t, p.s.Library())
-	must(t, p.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting, Value: "on"}}))
 	must(t, p.s.Connect("ana"))
 	p.signIn("ben", "b")

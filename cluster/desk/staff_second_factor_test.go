@@ -15,9 +15,8 @@ import (
 // TestWrongCodes: they count by the account. After a few, one right code opens nothing any more,
 // and two always do.
 func TestWrongCodes(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	recovery := func(c string) string { return strings.Repeat(c, 64) }
 
 	must(t, s.Admin(&desk.SetSecondFactor{
@@ -97,9 +96,8 @@ func TestWrongCodes(t *testing.T) {
 
 // TestWrongCodesBelowLevel4: nodes of the earlier release refuse a wrong one.
 func TestWrongCodesBelowLevel4(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewStoreAt(3)
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 	must(t, s.Admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x"), Step: 10}))
 
 	for range 7 {

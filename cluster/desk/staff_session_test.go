@@ -32,7 +32,7 @@ func must(t *testing.T, err error) {
 // claimed is a library with ana connected and chat 1 claimed by her.
 func claimed(t *testing.T) *desktest.Store {
 	t.Helper()
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	_, err := do(t, s, desk.Request{
@@ -47,7 +47,7 @@ func claimed(t *testing.T) *desktest.Store {
 }
 
 func TestOpenIsIdempotentAcrossNodes(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	open := func(node string) desk.Reply {
@@ -100,7 +100,7 @@ func TestALineResentInANewSessionIsNotDoubled(t *testing.T) {
 }
 
 func TestResourceOfALivingSessionIsKept(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	open := func(id, node string) string {
 		reply, err := do(t, s, desk.Request{
@@ -134,7 +134,7 @@ func TestResourceOfALivingSessionIsKept(t *testing.T) {
 }
 
 func TestSetTimeoutSetting(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: "clock.patron_gone", Value: "10s"}}))
@@ -166,7 +166,6 @@ func TestSetTimeoutSetting(t *testing.T) {
 func TestNodeDownRequeuesChats(t *testing.T) {
 	for name, back := range map[string]bool{"she stays away": false, "she is back elsewhere": true} {
 		s := claimed(t)
-		must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 		must(t, s.Connect("ben"))
 		must(t, s.Admin(&desk.NodeUp{
 			Node:        "n0",

@@ -14,9 +14,8 @@ import (
 // What staff write to each other is kept for a month, and what their clients say of themselves as
 // long as they are connected.
 func TestStaffMessagesExpire(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ana"))
 	ana := desktest.SessionID("ana")
 	must(t, s.Admin(&desk.SetPresence{ID: ana, Show: desk.ShowOnline, XML: "<status>Upstairs</status>"}))

@@ -12,7 +12,7 @@ import (
 )
 
 func TestSetSynonyms(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	lena := desk.StaffActor("lena", "s")
 	most := strings.Repeat("é", desk.MaxSynonyms/2)

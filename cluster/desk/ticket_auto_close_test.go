@@ -19,12 +19,6 @@ func (s *testStore) expireAfterDays(days int) {
 	}
 }
 
-func newStoreAtLevel(t *testing.T, level uint64) *testStore {
-	t.Helper()
-	s := newTestStore(t)
-	s.do(byAdmin, &desk.RaiseLevel{Level: level})
-	return s
-}
 
 func (s *testStore) queueReply(ticket uint64) desk.Reply {
 	s.t.Helper()

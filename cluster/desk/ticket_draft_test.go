@@ -42,7 +42,6 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			for _, line := range []bool{false, true} {
 				s := newTestStore(t)
-				must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 				n := s.ingest(bea, "reference")
 				answer := func(seen uint64) desk.Command { return &desk.ReplyTicket{Ticket: n, Text: "Renewed.", Seen: seen} }
 				if line {
@@ -72,7 +71,6 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 // device, but not where one knows what one has sent.
 func TestConcurrentReplyIsRefused(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
 	seen := s.cursor()
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "From nine to five."})
@@ -179,7 +177,6 @@ func (s *testStore) writing(a desk.Actor, ticket uint64) (out []string) {
 // clients, and aren't told more often than they have to be.
 func TestTicketTypingIndicator(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
 	expect := func(when string, want ...string) {
 		t.Helper()
@@ -237,7 +234,6 @@ func TestTicketTypingIndicator(t *testing.T) {
 // meanwhile is neither overwritten nor thrown away.
 func TestWebDraftIsSaved(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("bea@patron.test", "reference")
 	first := s.do(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea,\n\nyou", Note: "Ask Ben."}).Seq
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "(from the phone)"})

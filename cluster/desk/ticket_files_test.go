@@ -37,7 +37,6 @@ func (s *testStore) attached(ticket, entry uint64) (names []string) {
 // can be used again after an undo, and are gone with the ticket.
 func TestReplyAttachments(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.ingest("p@patron.test", "reference")
 	other := s.ingest("q@patron.test", "reference")
 	plan := s.upload(ana, "plan.pdf", 6<<20)

@@ -32,8 +32,7 @@ func TestMergeCarriesTagsAndFields(t *testing.T) {
 		"level 6":               {6, bea, []desk.Command{merge}, "[fees] []"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: tc.level}))
+			s := newStoreAtLevel(t, tc.level)
 			must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{
 				ID: "reference", Name: "Reference", Default: true,
 				Fields: []desk.ClosingField{{Name: "group", Choices: []string{"Student", "Staff"}}, {Name: "card"}},

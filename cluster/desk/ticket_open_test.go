@@ -50,9 +50,8 @@ func TestOpenTicketWithReply(t *testing.T) {
 		{"of a chat, without an address", desk.OpenTicket{Chat: 1, Answer: "On the first floor."}, "", "", nil, &desk.Error{Code: desk.NeedsEmail}},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
-			s := desktest.NewStore()
+			s := desktest.NewCurrentStore()
 			must(t, s.Library())
-			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			must(t, s.Connect("ana"))
 			ana := desk.StaffActor("ana", "x")
 

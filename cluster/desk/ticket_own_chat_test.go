@@ -11,7 +11,6 @@ import (
 // TestChatTicketIsAssignedToChatOwner: unless it goes to another department, or somebody else makes it.
 func TestChatTicketIsAssignedToChatOwner(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Connect("ana"))
 	for i, tc := range []struct {
 		by         desk.Actor

@@ -64,7 +64,6 @@ func (s *testStore) expectPeople(ticket uint64, want ...string) {
 // keeps waiting.
 func TestCcParticipants(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
 	col := "col@patron.test"
 	eve := "eve@patron.test"
@@ -104,7 +103,6 @@ func TestCcParticipants(t *testing.T) {
 // tickets to the day on which they are parted.
 func TestMergedPatronsAreAnsweredApart(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
 	col := "col@patron.test"
 	one := s.receiveMail(bea, desk.AuthPass, nil).Ticket
@@ -203,7 +201,6 @@ func TestTicketFromMailingListHasNoDefaultRecipients(t *testing.T) {
 
 func TestMergedTicketDefaultsToPatronAnsweredLast(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	first := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	second := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
 	s.deliver(s.queueReply(first))

@@ -26,7 +26,6 @@ func (s *testStore) expectOn(list desk.TicketState, want ...uint64) {
 // its patron writes, whichever is first.
 func TestSnoozeTicket(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	for _, until := range []desk.Time{s.Now(), s.Now().Add(400 * day)} {
 		s.assertRefused(ana, &desk.PostponeTicket{Ticket: n, Until: until}, desk.Invalid)
@@ -78,7 +77,6 @@ func TestSnoozeTicket(t *testing.T) {
 // and after that is undone.
 func TestPostponedThenMerged(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	a := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	b := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.PostponeTicket{Ticket: a, Until: s.Now().Add(day)})

@@ -19,7 +19,6 @@ import (
 // still waits.
 func TestAnswerToAColleagueAlone(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
 	law := []string{"law@elsewhere.test"}
 	n := s.receiveMail(bea, desk.AuthPass, nil).Ticket

@@ -31,7 +31,6 @@ func TestResendEntry(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
 			s.Term = 7
 			n := s.ingest(bea, "reference")
 			e := s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes", Cc: []string{dee}}).Entry

@@ -13,7 +13,6 @@ import (
 // back that came since. A checked sender isn't taken for one that was forged.
 func TestSpam(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	bea := "bea@patron.test"
 	forged := s.receiveMail(bea, desk.AuthNone, nil).Ticket
 	thread := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
@@ -55,7 +54,6 @@ func TestSpam(t *testing.T) {
 // staff or only passed the mail on.
 func TestSpamExemptions(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	staff := ""
 	s.view(node, func(r desk.Reader) { staff = must1(r.StaffMember("ana")).Email })
 

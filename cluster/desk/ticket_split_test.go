@@ -16,7 +16,6 @@ func TestSplit(t *testing.T) {
 	for name, answered := range map[string]bool{"the old question was answered": true, "it wasn't": false} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			first := s.Now()
 			n := s.receiveMail(bea, desk.AuthPass, nil).Ticket
 			s.assertRefused(ana, &desk.SplitTicket{Ticket: n, Entry: 1}, desk.Conflict) // it is one already
@@ -71,7 +70,6 @@ func TestSplit(t *testing.T) {
 // nothing of the other.
 func TestSplitOfAStranger(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Yes."})
 	held := s.receiveMail("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})

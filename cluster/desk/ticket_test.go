@@ -28,7 +28,13 @@ type testStore struct {
 
 func newTestStore(t *testing.T) *testStore {
 	t.Helper()
-	s := &testStore{Store: desktest.NewStore(), t: t}
+	return newStoreAtLevel(t, desk.Level)
+}
+
+// newStoreAtLevel is like newTestStore, for tests of an old release or an upgrade.
+func newStoreAtLevel(t *testing.T, level uint64) *testStore {
+	t.Helper()
+	s := &testStore{Store: desktest.NewStoreAt(level), t: t}
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}

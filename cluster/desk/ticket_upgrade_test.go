@@ -14,8 +14,7 @@ import (
 // TestTicketsKeepTheirStatesInAnUpgrade raises the level of a desk with tickets in all states.
 // Closed ones whose patrons wrote last are named once.
 func TestTicketsKeepTheirStatesInAnUpgrade(t *testing.T) {
-	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 3}))
+	s := newStoreAtLevel(t, 3)
 	closeIt := func(n uint64) { s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed}) }
 	bea := "bea@patron.test"
 	long := s.ingest(bea, "reference")

@@ -83,7 +83,6 @@ func TestTicketStateTransitions(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
-			must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 			s.ingest(bea, "reference")
 			for i, x := range steps {
 				must(t, s.Advance(time.Second))

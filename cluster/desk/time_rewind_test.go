@@ -11,7 +11,6 @@ import (
 
 func TestRewindMovesDelaysButNotDates(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	jump := func(by time.Duration) {
 		from := s.Now()
 		must(t, s.Advance(by))

@@ -133,7 +133,7 @@ func TestUnauthorizedReadFailsView(t *testing.T) {
 
 // After a failed read, a record that was found a moment ago is missing.
 func TestViewReportsDamageInsteadOfPanicking(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 
 	damage := errors.New("damaged")

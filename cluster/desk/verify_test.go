@@ -49,7 +49,7 @@ func TestVerifyAcceptsReachableStates(t *testing.T) {
 // A renewed desk knows of no connection, and of everything else.
 func TestRestoreEndsConnections(t *testing.T) {
 	m := desktest.NewMemory()
-	for _, env := range desktest.LibraryLog() {
+	for _, env := range desktest.CurrentLibraryLog() {
 		if _, _, err := desk.Apply(m, env); err != nil {
 			t.Fatal(err)
 		}
@@ -132,7 +132,7 @@ func TestVerifyFindsProblems(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			m := desktest.NewMemory()
-			for _, env := range desktest.LibraryLog() {
+			for _, env := range desktest.CurrentLibraryLog() {
 				if _, _, err := desk.Apply(m, env); err != nil {
 					t.Fatal(err)
 				}

@@ -55,7 +55,6 @@ func TestUpgradeFlagsSuppliedHoldingReplies(t *testing.T) {
 	s := newTestStore(t)
 	must(t, s.Admin(&desk.SetCanned{Canned: desk.Canned{Name: "moment", Text: "One moment, please. I’ll have a look."}}))
 	must(t, s.Admin(&desk.SetCanned{Canned: desk.Canned{Name: "team", Text: "Our team is on floor 2."}}))
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 
 	s.view(ana, func(r desk.Reader) {
 		for _, canned := range must1(r.Canned("ana")) {

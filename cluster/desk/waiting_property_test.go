@@ -52,8 +52,7 @@ type waitSim struct {
 }
 
 func newWaitSim(t *testing.T, level, seed uint64) *waitSim {
-	e := &waitSim{testStore: newTestStore(t), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
-	must(t, e.Admin(&desk.RaiseLevel{Level: level}))
+	e := &waitSim{testStore: newStoreAtLevel(t, level), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
 	both := []string{"reference", "digital"}
 	must(t, e.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:     "lena",

@@ -21,7 +21,6 @@ const miaAddress = "mia@patron.test"
 // urgent chats.
 func newShift(t *testing.T) *testStore {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}))
 	for _, account := range []string{"ana", "ben", "lena"} {
 		must(t, s.Connect(account))
@@ -277,8 +276,7 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 }
 
 func TestWaitsSurviveUpgradeToLevel5(t *testing.T) {
-	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 4}))
+	s := newStoreAtLevel(t, 4)
 	must(t, s.Connect("ana"))
 	urgent := s.openPatronChat(mia, "")
 	s.do(ana, &desk.ClaimChat{Chat: urgent})

@@ -21,7 +21,6 @@ type webhookDesk struct {
 
 func newWebhookDesk(t *testing.T, w desk.Webhook) *webhookDesk {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	w.Host, w.Sealed = "hooks.example", []byte("sealed")
 	must(t, s.Admin(&desk.AddWebhook{Webhook: w}))
 	return &webhookDesk{s, w.ID}

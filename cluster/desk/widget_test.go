@@ -11,7 +11,6 @@ import (
 
 func TestSetWidgetLogo(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	w := desk.Widget{Department: "reference", Text: "Ask a librarian", Logo: "ignored"}
 
 	for _, step := range []struct {
@@ -40,7 +39,6 @@ func TestSetWidgetLogo(t *testing.T) {
 
 func TestSetWidgetValidation(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 
 	for _, x := range []desk.SetWidget{
 		{Widget: desk.Widget{Text: strings.Repeat("é", desk.MaxWidgetText+1)}},

@@ -42,7 +42,7 @@ func TestExamine(t *testing.T) {
 		return r
 	}
 
-	for _, env := range desktest.LibraryLog() {
+	for _, env := range desktest.CurrentLibraryLog() {
 		do(env.Actor, env.Command)
 	}
 

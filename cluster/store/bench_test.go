@@ -22,7 +22,7 @@ func BenchmarkApply(b *testing.B) {
 			defer s.Close()
 
 			tx := begin(b, s)
-			log := desktest.LibraryLog()
+			log := desktest.CurrentLibraryLog()
 			patron := desk.PatronActor("p1")
 			admin := log[0].Actor
 
@@ -82,7 +82,7 @@ func BenchmarkView(b *testing.B) {
 	defer s.Close()
 
 	tx := begin(b, s)
-	for _, env := range desktest.LibraryLog() {
+	for _, env := range desktest.CurrentLibraryLog() {
 		if _, _, err := desk.Apply(tx, env); err != nil {
 			b.Fatal(err)
 		}

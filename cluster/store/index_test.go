@@ -19,7 +19,7 @@ func populate(t *testing.T, s *Store) uint64 {
 	t.Helper()
 	tx := begin(t, s)
 	patron := desk.PatronActor("p1")
-	log := desktest.LibraryLog()
+	log := desktest.CurrentLibraryLog()
 
 	for _, r := range []desk.Request{
 		{Actor: desk.NodeActor("n0"), Command: &desk.OpenSession{

@@ -138,7 +138,7 @@ func TestSameDigestAsMemory(t *testing.T) {
 		defer s.Close()
 
 		m := desktest.NewMemory()
-		log := desktest.LibraryLog()
+		log := desktest.CurrentLibraryLog()
 		for range rapid.IntRange(1, 30).Draw(rt, "length") {
 			log = append(log, desk.Envelope{Request: desktest.DrawRequest(rt), Stamp: desktest.Start})
 		}

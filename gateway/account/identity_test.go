@@ -64,7 +64,7 @@ func TestIdentityLinkingRules(t *testing.T) {
 	)
 
 	rapid.Check(t, func(t *rapid.T) {
-		s := desktest.NewStore()
+		s := desktest.NewStoreAt(4)
 		level := rapid.SampledFrom([]uint64{4, desk.Level, desk.Level}).Draw(t, "level")
 		if err := errors.Join(s.Library(), s.Admin(&desk.RaiseLevel{Level: level})); err != nil {
 			t.Fatal(err)

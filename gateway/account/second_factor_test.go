@@ -41,7 +41,7 @@ func (x factors) Use(ctx context.Context, c *desk.UseSecondFactor) (desk.Reply, 
 func TestSecondFactorDuringGuessing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, _ := newService(t)
-		store := factors{desktest.NewStore()}
+		store := factors{desktest.NewCurrentStore()}
 		for _, err := range []error{store.Library(), store.Admin(&desk.RaiseLevel{Level: desk.Level})} {
 			if err != nil {
 				t.Fatal(err)

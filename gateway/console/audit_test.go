@@ -32,11 +32,8 @@ func (c *countingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, err
 // TestReadAuditOnBusyDay has colleagues look into every chat of a shift, and again and again: what
 // the audit log costs stays a small part of what the chats cost.
 func TestReadAuditOnBusyDay(t *testing.T) {
-	s := &countingStore{Store: desktest.NewStore()}
+	s := &countingStore{Store: desktest.NewCurrentStore()}
 	if err := s.Library(); err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Connect("ana"); err != nil {

@@ -15,7 +15,7 @@ import (
 // A partner who has taken a chat of another library learns whose patron it is, and reads its card
 // there. The third library's people don't.
 func TestLibraryCard(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Consortium(); err != nil {
 		t.Fatal(err)
 	}

@@ -93,8 +93,8 @@ func TestDelayedDuplicateIsNotHeld(t *testing.T) {
 	handle(t, c, chatInput("sally", "Hello", 1))
 	in := chatInput("sally", "Hello", 2) // after a fresh session: another key, the same id
 	in.ID = "m1"
-	in.Delayed = s.now
-	s.now = s.now.Add(10 * time.Minute)
+	in.Delayed = s.Now()
+	s.Jump(10 * time.Minute)
 	if a := handle(t, c, in); !a.Posted || a.Text != "" {
 		t.Errorf("answer %+v", a)
 	}
@@ -106,20 +106,21 @@ func TestDelayedDuplicateIsNotHeld(t *testing.T) {
 func TestUnknownOutcomeIsError(t *testing.T) {
 	for _, code := range []desk.Code{desk.NoQuorum, desk.Stopping} {
 		s, c := newClaimedDesk(t)
-		s.refusal = &desk.Error{Code: code}
+		refusal := &desk.Error{Code: code}
+s.Refuse(refusal)
 		for _, body := range []string{"hello", "!foo", "!close renewals", "!note x", "!send", "!1 x"} {
-			if a, err := c.Handle(context.Background(), chatInput("sally", body, 1)); !errors.Is(err, s.refusal) || !cmp.Equal(a, Answer{}) {
-				t.Errorf("%s: got %+v, %v, want an empty answer and %v", body, a, err, s.refusal)
+			if a, err := c.Handle(context.Background(), chatInput("sally", body, 1)); !errors.Is(err, refusal) || !cmp.Equal(a, Answer{}) {
+				t.Errorf("%s: got %+v, %v, want an empty answer and %v", body, a, err, refusal)
 			}
 		}
 
-		if _, err := c.Submit(context.Background(), chatInput("sally", "", 1), "release", nil); !errors.Is(err, s.refusal) {
+		if _, err := c.Submit(context.Background(), chatInput("sally", "", 1), "release", nil); !errors.Is(err, refusal) {
 			t.Error(err)
 		}
 	}
 
 	s, c := newClaimedDesk(t)
-	s.refusal = &desk.Error{Code: desk.NoQuorum, Field: "version"} // this is decided: some node is too old
+	s.Refuse(&desk.Error{Code: desk.NoQuorum, Field: "version"}) // this is decided: some node is too old
 	if a, err := c.Handle(context.Background(), chatInput("sally", "!mode lines", 1)); err != nil || !strings.Contains(a.Text, "requires all nodes to be upgraded") {
 		t.Errorf("got %+v, %v, want a hint to upgrade all nodes", a, err)
 	}
@@ -190,14 +191,14 @@ func refusalText(r desk.Reader, err *desk.Error, in Input, now desk.Time) string
 
 func TestRefusalQuotesUnsentText(t *testing.T) {
 	s, _ := newClaimedDesk(t)
-	conflict := &desk.Error{Code: desk.Conflict, Staff: "sally", At: s.now, Chat: 1}
+	conflict := &desk.Error{Code: desk.Conflict, Staff: "sally", At: s.Now(), Chat: 1}
 	for _, c := range []struct{ body, want string }{
 		{"hello", "Not sent: Sally is answering chat 1. Your text: «hello». To join it: !join. To send your message afterwards: !send."},
 		{"!!hello", "Not sent: Sally is answering chat 1. Your text: «!hello». To join it: !join. To send your message afterwards: !send."},
 		{"!close", "Sally is answering chat 1. To join it: !join."},
 	} {
 		s.read(staff("ben"), func(r desk.Reader) error {
-			if got := refusalText(r, conflict, chatInput("ben", c.body, 1), s.now.Add(400*time.Millisecond)); got != c.want {
+			if got := refusalText(r, conflict, chatInput("ben", c.body, 1), s.Now().Add(400*time.Millisecond)); got != c.want {
 				t.Errorf("%s:\n%s\nwant\n%s", c.body, got, c.want)
 			}
 			return nil
@@ -218,8 +219,8 @@ func TestEveryRefusalHasMessage(t *testing.T) {
 					Code:  code,
 					Field: field,
 					Staff: "sally",
-					At:    s.now,
-				}, chatInput("ben", "!close", 1), s.now)
+					At:    s.Now(),
+				}, chatInput("ben", "!close", 1), s.Now())
 				if !strings.HasSuffix(text, ".") || strings.Contains(text, "desk:") || text[:1] != strings.ToUpper(text[:1]) {
 					t.Errorf("%s %s: got %q, want a complete sentence", code, field, text)
 				}

@@ -22,7 +22,7 @@ func TestRemovingMessageReportsDeletedProposal(t *testing.T) {
 		"retraction":  {"nils", true, "The FAQ that you proposed from this chat was deleted"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := desktest.NewStore()
+			s := desktest.NewCurrentStore()
 			do := func(actor desk.Actor, x desk.Command) error {
 				_, err := s.Do(t.Context(), desk.Request{Actor: actor, Command: x})
 				return err

@@ -48,7 +48,7 @@ func newClaimedDesk(t *testing.T) (*deskStore, *Console) {
 	s.mustDo(staff("sally"), &desk.TagChat{Chat: 1, Tags: []string{"printers"}})
 	s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "greeting", Text: "Good morning{name|}!"}})
 	s.openChat("Noor", desk.OpenChat{Department: "reference", Question: "Hello?"})
-	return s, New(s, func() desk.Time { return s.now }, Options{})
+	return s, New(s, s.Now, Options{})
 }
 
 // chat returns the stored record of a chat.
@@ -132,7 +132,7 @@ func TestMistypedCommandsNeverReachPatron(t *testing.T) {
 func (s *deskStore) expireHeld(account string) {
 	s.t.Helper()
 	s.mustDo(staff(account), &desk.HoldText{Chat: 1, Text: "forget", Why: "slip"})
-	s.now = s.now.Add(11 * 60e9)
+	s.Jump(11 * 60e9)
 }
 
 func TestOrdinarySentencesArriveByteForByte(t *testing.T) {

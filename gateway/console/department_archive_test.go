@@ -13,7 +13,7 @@ import (
 )
 
 func TestArchivedDepartmentIsNotListed(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := errors.Join(
 		s.Library(),
 		s.Admin(&desk.RaiseLevel{Level: desk.Level}),

@@ -34,18 +34,18 @@ func withRota(t *testing.T, s *deskStore) {
 			Every:  1,
 			From:   20 * 60,
 			To:     24 * 60,
-			Except: []desk.Day{desk.DayOf(s.now.Std()) + 9},
+			Except: []desk.Day{desk.DayOf(s.Now().Std()) + 9},
 		},
 	}
 
 	s.admin(&desk.SetRota{Department: "reference", Shifts: shifts})
 	// The clocks of Dublin are an hour ahead of UTC.
-	calendar := desk.Calendar{Department: "reference", Open: []desk.Interval{{From: s.now.Add(-day), To: s.now.Add(56 * day)}}}
-	midnight := s.now.Add(-11 * time.Hour)
+	calendar := desk.Calendar{Department: "reference", Open: []desk.Interval{{From: s.Now().Add(-day), To: s.Now().Add(56 * day)}}}
+	midnight := s.Now().Add(-11 * time.Hour)
 
 	for n := desk.Day(0); n < 56; n++ {
 		for _, shift := range shifts {
-			if shift.On(desk.DayOf(s.now.Std()) + n) {
+			if shift.On(desk.DayOf(s.Now().Std()) + n) {
 				at := midnight.Add(time.Duration(n) * day)
 				calendar.Shifts = append(calendar.Shifts, desk.ShiftInterval{Staff: shift.Staff, Interval: desk.Interval{
 					From: at.Add(time.Duration(shift.From) * time.Minute), To: at.Add(time.Duration(shift.To) * time.Minute),
@@ -71,12 +71,12 @@ func TestRotaText(t *testing.T) {
 	ask("sally", "rota", "Reference – online: you – not on the rota: Ben – next: Ben, 17:00")
 	ask("sally", "rota", "Your shifts: 09:00–17:00 Reference, Wed 20:00–24:00 Reference (Booking desk), 14 Sep 09:00–17:00 Reference, 21 Sep")
 	w.s.read(staff("sally"), func(r desk.Reader) error {
-		e := desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on", At: w.s.now}
+		e := desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on", At: w.s.Now()}
 		if got, _ := EventLine(r, "sally", e); got != "You are online for Reference until 17:00: chats ring for you." {
 			t.Errorf("coming on shift is told as %q", got)
 		}
 
-		e.At = w.s.now.Add(2*24*time.Hour + 10*time.Hour)
+		e.At = w.s.Now().Add(2*24*time.Hour + 10*time.Hour)
 		if got, _ := EventLine(r, "sally", e); got != "You are online for Reference until 24:00: chats ring for you." {
 			t.Errorf("a shift until midnight is told as %q", got)
 		}
@@ -88,7 +88,6 @@ func TestRotaText(t *testing.T) {
 
 func TestShiftsAreSwapped(t *testing.T) {
 	w := newScriptRunner(t)
-	w.s.admin(&desk.RaiseLevel{Level: desk.Level})
 	withRota(t, w.s)
 	ask := func(who, what, want string) {
 		t.Helper()
@@ -169,7 +168,7 @@ func TestNoDepartmentWarning(t *testing.T) {
 		}
 
 		w.s.read(staff("otto"), func(r desk.Reader) error {
-			if got, _ := EventLine(r, "otto", desk.Event{Kind: desk.DutyChanged, Staff: "otto", Value: "off-shift", At: w.s.now}); got != want {
+			if got, _ := EventLine(r, "otto", desk.Event{Kind: desk.DutyChanged, Staff: "otto", Value: "off-shift", At: w.s.Now()}); got != want {
 				t.Errorf("coming online: %q", got)
 			}
 			return nil

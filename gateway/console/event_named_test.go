@@ -16,7 +16,7 @@ import (
 // not read an event, there is no sentence for them.
 func TestMayTellHasNoFalseNegatives(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := desktest.NewStore()
+		s := desktest.NewCurrentStore()
 		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}

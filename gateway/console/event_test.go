@@ -440,7 +440,6 @@ func TestEventLineWithAnonymousPatron(t *testing.T) {
 func TestBanScopeText(t *testing.T) {
 	for mark, want := range map[string]string{"": "browser only, because many people share their network", "home": "browser and IP address"} {
 		s, _ := newClaimedDesk(t)
-		s.mustDo(desk.NodeActor("n0"), &desk.RaiseLevel{Level: desk.Level})
 		s.mustDo(staff("sally"), &desk.BanPatron{Chat: 1})
 		s.mustDo(desk.NodeActor("n0"), &desk.BanNetwork{Chat: 1, Mark: mark})
 		all := s.events(0)

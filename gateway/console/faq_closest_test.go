@@ -15,7 +15,7 @@ type buildingFAQs struct{ fakeFAQs }
 func (buildingFAQs) Building() bool { return true }
 
 func TestFAQSearchWithoutLikelyAnswer(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}

@@ -27,7 +27,7 @@ func (perLibraryFAQs) Search(_ context.Context, _, _ string, libraries []string,
 // A partner finds the FAQs of the patron's library in its chats, and their own elsewhere. Those
 // never reach the patron by mistake.
 func TestPartnersSendTheRightFAQ(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	err := errors.Join(s.Consortium(), s.Connect("nils"), s.Connect("sam"))
 	for _, l := range []string{"north", "south"} {
 		err = errors.Join(err, s.Admin(&desk.SetFAQ{FAQ: desk.FAQ{

@@ -20,7 +20,7 @@ func (fakeStaffFAQs) StaffFAQs(context.Context, desk.Actor, uint64, string) ([]d
 }
 
 func TestStaffOnlyFAQIsShownButNeverSent(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	faq := desk.FAQ{Slug: "safe", Question: "Safe?", Answer: "Zanzibar", State: desk.FAQStaffOnly, Library: "north"}
 	err := errors.Join(s.Consortium(), s.Connect("nils"), s.Admin(&desk.SetFAQ{FAQ: faq}))
 

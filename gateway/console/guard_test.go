@@ -115,7 +115,6 @@ func TestBareSendDoesNotDeliverAbandonedRemark(t *testing.T) {
 	const remark = "note this user has been warned"
 	for _, next := range []string{"Let me check.", "!" + remark} {
 		s, c := newClaimedDesk(t)
-		s.admin(&desk.RaiseLevel{Level: desk.Level})
 		handle(t, c, chatInput("sally", remark, 1))
 		handle(t, c, chatInput("sally", next, 2))
 

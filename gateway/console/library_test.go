@@ -14,7 +14,7 @@ import (
 // An evening in chat programs: the partner answers with the patron's library's words, is told what
 // was wrong, and a ticket moves on purpose.
 func TestCommandsAcrossLibraries(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := errors.Join(s.Consortium(), s.Connect("sam"), s.Connect("sue"), s.Connect("eve")); err != nil {
 		t.Fatal(err)
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 func TestSendWithoutMailAccountSaysQueued(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}

@@ -96,7 +96,7 @@ func TestMatchRecipient(t *testing.T) {
 }
 
 func TestTheListsAreBounded(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}

@@ -139,7 +139,7 @@ func FuzzParse(f *testing.F) {
 func FuzzHandle(f *testing.F) {
 	addSeeds(f)
 	f.Fuzz(func(t *testing.T, body string, reply bool) {
-		s := desktest.NewStore()
+		s := desktest.NewCurrentStore()
 		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}

@@ -11,7 +11,7 @@ import (
 )
 
 func TestSenderIsToldOfMaskedCard(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}

@@ -4,9 +4,7 @@ package console
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"iter"
 	"maps"
 	"testing"
 	"time"
@@ -19,24 +17,24 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// deskStore is an in-memory desk.Store with a manual clock. It records the requests it receives.
+// deskStore adds the console tests' helpers to a desktest.Store, and records the requests it receives.
 type deskStore struct {
+	*desktest.Store
 	t       testing.TB
-	state   *desktest.Memory
-	now     desk.Time
-	refusal error          // what Do answers instead, if set
 	done    []desk.Request // what was proposed
 	opened  map[string]int // how many sessions each account has opened
 }
 
-func newDeskStore(t testing.TB) *deskStore {
-	return &deskStore{t: t, state: desktest.NewMemory(), now: desktest.Start, opened: map[string]int{}}
+func newDeskStore(t testing.TB) *deskStore { return newDeskStoreAt(t, desk.Level) }
+
+func newDeskStoreAt(t testing.TB, level uint64) *deskStore {
+	return &deskStore{Store: desktest.NewStoreAt(level), t: t, opened: map[string]int{}}
 }
 
 // clone returns an independent copy of the store, and a console for it.
 func (s *deskStore) clone(t *testing.T) (*deskStore, *Console) {
-	c := &deskStore{t: t, state: s.state.Clone(), now: s.now, opened: maps.Clone(s.opened)}
-	return c, New(c, func() desk.Time { return c.now }, Options{Codes: fakeCodes{c}})
+	c := &deskStore{Store: s.Clone(), t: t, opened: maps.Clone(s.opened)}
+	return c, New(c, c.Now, Options{Codes: fakeCodes{c}})
 }
 
 // fakeCodes implements AddressCodes with a fixed code and sends no email.
@@ -58,42 +56,18 @@ func (c fakeCodes) SendCode(ctx context.Context, actor desk.Actor, number uint64
 }
 
 func (s *deskStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
-	if err := ctx.Err(); err != nil {
-		return desk.Reply{}, err
-	}
-	if s.refusal != nil {
-		return desk.Reply{}, s.refusal
-	}
-
 	s.done = append(s.done, r)
-	env, err := desk.DecodeEnvelope(desk.EncodeEnvelope(nil, desk.Envelope{Request: r, Stamp: s.now}))
-	if err != nil {
-		return desk.Reply{}, err
-	}
-
-	reply, _, err := desk.Apply(s.state, env)
-	return reply, err
+	return s.Store.Do(ctx, r)
 }
-
-func (s *deskStore) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
-	if err := ctx.Err(); err != nil {
-		return err
-	}
-	return desk.View(s.state, actor, f)
-}
-
-func (s *deskStore) Follow(context.Context, desk.Actor, desk.Topic, desk.Cursor) iter.Seq2[desk.Batch, error] {
-	return func(yield func(desk.Batch, error) bool) {
-		yield(desk.Batch{}, errors.New("the console follows nothing"))
-	}
-}
-
-func (s *deskStore) WaitApplied(ctx context.Context, _ uint64) error { return ctx.Err() }
 
 // events returns the events after the given sequence number.
 func (s *deskStore) events(after uint64) []desk.Event {
 	s.t.Helper()
-	b, err := desk.EventsAfter(s.state, desk.NodeActor("n0"), desk.TopicAll(), desk.Cursor{Seq: after}, 1000)
+	var b desk.Batch
+	err := s.Read(func(src desk.Source) (err error) {
+		b, err = desk.EventsAfter(src, desk.NodeActor("n0"), desk.TopicAll(), desk.Cursor{Seq: after}, 1000)
+		return err
+	})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -103,15 +77,8 @@ func (s *deskStore) events(after uint64) []desk.Event {
 // advance moves the clock forward and fires the timers that become due.
 func (s *deskStore) advance(d time.Duration) {
 	s.t.Helper()
-	end := s.now.Add(d)
-	for {
-		due := desk.NextDue(s.state, 1)
-		if len(due) == 0 || due[0].At > end {
-			s.now = end
-			return
-		}
-		s.now = max(s.now, due[0].At)
-		s.mustDo(desk.NodeActor("n0"), &desk.FireTimer{Due: due[0]})
+	if err := s.Advance(d); err != nil {
+		s.t.Fatal(err)
 	}
 }
 

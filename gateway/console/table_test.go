@@ -203,7 +203,6 @@ var posts = []struct {
 		rest:   "it@uni.example Any idea?",
 		values: map[string][]string{"address": {"it@uni.example"}, "text": {"Any idea?"}},
 		ticket: true,
-		before: func(s *deskStore) { s.admin(&desk.RaiseLevel{Level: desk.Level}) },
 	},
 	{name: "send", typed: "!send", ticket: true, before: addDraft},
 	{name: "undo", typed: "!undo", ticket: true, before: addDraft},
@@ -280,7 +279,6 @@ var posts = []struct {
 }
 
 func replyDuringWait(s *deskStore) {
-	s.admin(&desk.RaiseLevel{Level: desk.Level})
 	s.mustDo(staff("sally"), &desk.PromiseWait{Chat: 1, Minutes: 5})
 	s.mustDo(staff("sally"), &desk.PostLine{Chat: 1, Text: "Found it."})
 }
@@ -448,7 +446,7 @@ func TestEveryOfferedCommandHasAForm(t *testing.T) {
 }
 
 func TestHandleMayBeCalledConcurrently(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -494,7 +492,7 @@ func TestLegacyCommandNamesWork(t *testing.T) {
 
 func TestForPagesOmitsJIDs(t *testing.T) {
 	s, _ := newClaimedDesk(t)
-	c := New(s, func() desk.Time { return s.now }, (&scriptRunner{s: s}).options())
+	c := New(s, s.Now, (&scriptRunner{s: s}).options())
 	for _, tc := range []struct {
 		c    *Console
 		want bool

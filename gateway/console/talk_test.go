@@ -36,7 +36,8 @@ import (
 //	sally uploads form.pdf              then {sally/form.pdf} stands for its address
 //	mail 3 from ADDRESS: text           a patron's mail to ticket 3; "held mail" from somebody new; "mail of 3 goes|fails"
 //
-// A "desk full" has closing fields, a canned reply, FAQs and a search, too.
+// A "desk full" has closing fields, a canned reply, FAQs and a search, too. A "desk level=N" starts at an
+// old feature level, and "desk level N" in a talk upgrades it.
 //
 // Below each stands who was told what: "reads" is the answer, "is told" an event, "gets" a line, "is rung" a ring.
 // go test -rewrite writes the files.
@@ -46,7 +47,9 @@ func TestTalks(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "desk":
-				w = newScriptRunner(t)
+level := uint64(desk.Level)
+d.MaybeScanArgs(t, "level", &level)
+w = newScriptRunnerAt(t, level)
 				if d.HasArg("full") {
 					w.addFixtures()
 				}
@@ -78,11 +81,13 @@ type scriptRunner struct {
 	about map[string]*desk.OpenChat // what is known of patrons before they ask
 }
 
-func newScriptRunner(t *testing.T) *scriptRunner {
-	s := newDeskStore(t)
+func newScriptRunner(t *testing.T) *scriptRunner { return newScriptRunnerAt(t, desk.Level) }
+
+func newScriptRunnerAt(t *testing.T, level uint64) *scriptRunner {
+	s := newDeskStoreAt(t, level)
 	s.populate()
 	w := &scriptRunner{t: t, s: s, about: map[string]*desk.OpenChat{}}
-	w.c = New(s, func() desk.Time { return s.now }, w.options())
+	w.c = New(s, s.Now, w.options())
 	if all := s.events(0); len(all) > 0 {
 		w.seq = all[len(all)-1].Seq
 	}
@@ -194,14 +199,14 @@ func (sr *scriptRunner) addFixtures() {
 	o.Find = fakeFinder{[]desk.FindHit{
 		{
 			Number: 1,
-			At:     sr.s.now.Add(-time.Hour),
+			At:     sr.s.Now().Add(-time.Hour),
 			Name:   "Mia – Reference",
 			Text:   desk.Excerpt{Text: "how do I renew a book?"},
 		},
 		{
 			Ticket: true,
 			Number: 2,
-			At:     sr.s.now.Add(-48 * time.Hour),
+			At:     sr.s.Now().Add(-48 * time.Hour),
 			Name:   "Mia – Reference",
 			Text:   desk.Excerpt{Text: "old maps"},
 		},
@@ -218,7 +223,7 @@ func (sr *scriptRunner) addFixtures() {
 			Text:   "An atlas renews by itself.",
 			Number: 7,
 			By:     "sally",
-			At:     sr.s.now.Add(-72 * time.Hour),
+			At:     sr.s.Now().Add(-72 * time.Hour),
 		},
 		{Kind: desk.ProposedReply, Title: "greeting", Text: "Good morning{name|}, this is {me}."},
 	}
@@ -229,7 +234,7 @@ func (sr *scriptRunner) addFixtures() {
 		{Last: "Smith", First: "<b>\u202eAnn\n2  Bob", Email: "ann@example.org", ID: "77"},
 	}
 
-	sr.c = New(sr.s, func() desk.Time { return sr.s.now }, o)
+	sr.c = New(sr.s, sr.s.Now, o)
 	sr.skipEvents()
 }
 
@@ -282,9 +287,9 @@ func (sr *scriptRunner) runLine(line string) {
 			sr.s.mustDo(desk.NodeActor("n0"), &desk.ReportHelp{Chat: chat, Recipient: reach})
 		}
 	} else if line == "no quorum" {
-		sr.s.refusal = &desk.Error{Code: desk.NoQuorum}
+		sr.s.Refuse(&desk.Error{Code: desk.NoQuorum})
 	} else if line == "quorum" {
-		sr.s.refusal = nil
+		sr.s.Refuse(nil)
 	} else if m := uploadLine.FindStringSubmatch(line); m != nil {
 		sr.s.mustDo(staff(m[1]), &desk.AddFile{
 			File: uploadID(m[1], m[2]),
@@ -419,7 +424,7 @@ func (sr *scriptRunner) input(account string, at Place, options string) Input {
 			if err != nil {
 				sr.t.Fatal(err)
 			}
-			in.Delayed = sr.s.now.Add(-d)
+			in.Delayed = sr.s.Now().Add(-d)
 		default:
 			sr.t.Fatalf("unknown option %q", o)
 		}
@@ -548,7 +553,7 @@ func (sr *scriptRunner) runRequest(account string, at Place, verb, rest string) 
 			all, err := r.Lines(chat.Number, 0, 0)
 			text := RosterName(chat, d, account, Names(r))
 			if verb == "intro" {
-				text = Intro(chat, d, all, Names(r), sr.s.now)
+				text = Intro(chat, d, all, Names(r), sr.s.Now())
 			}
 
 			fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(text, "\n", "\n  | "))
@@ -649,17 +654,21 @@ func (sr *scriptRunner) printEvents() {
 			sr.printPatronLine(e)
 		}
 
+var told []string
 		sr.s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
 			for _, p := range r.StaffList() {
-				reach := r.Availability(p.Account, sr.s.now)
+				reach := r.Availability(p.Account, sr.s.Now())
 				named := slices.Contains(e.Audience.Staff, p.Account)
 				served := slices.ContainsFunc(e.Audience.Departments, func(d string) bool { return slices.Contains(p.Departments, d) })
 				if reach != desk.Unavailable && (named || served) {
-					sr.printEventFor(p.Account, e, named)
+					told = append(told, p.Account)
 				}
 			}
 			return nil
 		})
+		for _, account := range told {
+			sr.printEventFor(account, e, slices.Contains(e.Audience.Staff, account))
+		}
 	}
 }
 
@@ -679,7 +688,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			}
 
 			l, err := r.Line(e.Chat, 1)
-			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, RingLine(chat, d, l, sr.s.now))
+			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, RingLine(chat, d, l, sr.s.Now()))
 			return err
 		case e.Kind == desk.LinePosted && named && e.Staff != account:
 			l, err := r.Line(e.Chat, e.Line)

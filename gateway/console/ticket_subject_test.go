@@ -11,7 +11,6 @@ import (
 
 func TestSuggestedSubjectOmitsPreChatAnswers(t *testing.T) {
 	s, c := newClaimedDesk(t)
-	s.admin(&desk.RaiseLevel{Level: desk.Level})
 	s.admin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: desk.ClosingField{Name: "login"}})
 	chat := s.openChat("Ida", desk.OpenChat{Department: "reference", Question: "Hello,\nany maps?\n\nlogin: iwells"})
 	s.mustDo(staff("sally"), &desk.ClaimChat{Chat: chat})

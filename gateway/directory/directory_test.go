@@ -36,14 +36,13 @@ func (s *memBlobs) Open(ctx context.Context, hash string) (io.ReadSeekCloser, in
 
 func newDesk(t *testing.T) (*Directory, *memBlobs) {
 	t.Helper()
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
 
 	admin := desk.Actor{Kind: desk.AdminKind, ID: "test"}
 	for _, c := range []desk.Command{
-		&desk.RaiseLevel{Level: 2},
 		&desk.SetStaff{New: true, Staff: desk.Staff{
 			Account:     "tia",
 			Name:        "Tia",

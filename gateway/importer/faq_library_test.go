@@ -15,7 +15,7 @@ import (
 // A file from one library never changes what a neighbour's patrons read, not even where both ask
 // the same.
 func TestEachLibraryImportsItsOwnFAQs(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Consortium(); err != nil {
 		t.Fatal(err)
 	}

@@ -32,9 +32,6 @@ func TestPicturesSurviveExportAndImport(t *testing.T) {
 
 	s := newStore(t)
 	blobs := &desktest.Blobs{}
-	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
-		t.Fatal(err)
-	}
 	admin := desk.Actor{Kind: desk.AdminKind}
 	d := &Desk{Store: s, Actor: admin, Files: blobs, Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
 		return s.Do(ctx, desk.Request{Actor: admin, Command: c})

@@ -70,11 +70,8 @@ func TestApplyMatchesPlan(t *testing.T) {
 }
 
 func assertApplyMatchesPlan(t *rapid.T, kind desk.ImportKind, text string) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
 

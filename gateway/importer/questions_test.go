@@ -26,7 +26,7 @@ const transactions = `Id,Date,Time,Question,Answer,Entered By,Location,Communica
 `
 
 func newQuestionDesk(t *testing.T) *Desk {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	patronType := desk.ClosingField{Name: "who", Label: "Patron type", Choices: []string{"Student"}}
 	for _, err := range []error{
 		s.Consortium(),

@@ -77,7 +77,7 @@ func readImport(t *testing.T, s *desktest.Store, id string) (i *desk.Import) {
 
 func newStore(t *testing.T) *desktest.Store {
 	t.Helper()
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -212,8 +212,8 @@ func TestTicketPreview(t *testing.T) {
 func TestImportAnsweredByFAQNeedsLevel8(t *testing.T) {
 	const file = "Timestamp,Question,Answered by FAQ\n2026-01-05 10:00,How do I print?,yes\n"
 	for level, want := range map[uint64]bool{7: false, 8: true} {
-		s := newStore(t)
-		if err := s.Admin(&desk.RaiseLevel{Level: level}); err != nil {
+		s := desktest.NewStoreAt(level)
+		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}
 

@@ -14,8 +14,8 @@ import (
 )
 
 func newManager(t *testing.T, level uint64) Manager {
-	store := desktest.NewStore()
-	if err := errors.Join(store.Library(), store.Admin(&desk.RaiseLevel{Level: level})); err != nil {
+	store := desktest.NewStoreAt(level)
+	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
 	return Manager{

@@ -17,11 +17,8 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // TestPatronAnswers practises a whole chat: each answer brings the next line, once, although two
 // nodes play the patron.
 func TestPatronAnswers(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
 

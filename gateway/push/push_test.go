@@ -166,7 +166,7 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T, near bool) *fixture {
-	p := &fixture{desktest.NewStore(), t, nil}
+	p := &fixture{desktest.NewCurrentStore(), t, nil}
 	block, err := aes.NewCipher(make([]byte, 32))
 	if err != nil {
 		t.Fatal(err)

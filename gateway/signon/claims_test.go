@@ -134,7 +134,7 @@ func TestGoogleHostedDomain(t *testing.T) {
 // TestReport: what came is recorded in a form that the desk takes, and not again for every message
 // of a program.
 func TestReport(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	for _, err := range []error{store.Library(), store.Admin(&desk.RaiseLevel{Level: desk.Level})} {
 		if err != nil {
 			t.Fatal(err)

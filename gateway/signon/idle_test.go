@@ -15,7 +15,7 @@ import (
 
 // TestIdle: people are warned, then disabled, and the desk writes nothing while nobody is due.
 func TestIdle(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	for _, err := range []error{
 		store.Library(), store.Admin(&desk.RaiseLevel{Level: desk.Level}),
 		store.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "30"}}),

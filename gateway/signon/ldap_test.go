@@ -70,8 +70,8 @@ func TestDirectory(t *testing.T) {
 		}
 	})
 
-	store := desktest.NewStore()
-	for _, err := range []error{store.Library(), store.Admin(&desk.RaiseLevel{Level: 3})} {
+	store := desktest.NewCurrentStore()
+	for _, err := range []error{store.Library(), store.Admin(&desk.RaiseLevel{Level: desk.Level})} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -181,7 +181,7 @@ func TestDirectory(t *testing.T) {
 // the one who can sign in keeps the role.
 func TestSyncKeepsLastAdmin(t *testing.T) {
 	d := signontest.StartDirectory(t)
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	it := "cn=it," + signontest.Suffix
 	maya := d.Person("maya", "Maya")
 	nia := d.Person("nia", "Nia")

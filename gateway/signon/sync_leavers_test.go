@@ -64,7 +64,7 @@ func TestSyncDisablesLeavers(t *testing.T) {
 			if c.config != nil {
 				c.config(&client.cfg)
 			}
-			store := desktest.NewStore()
+			store := desktest.NewCurrentStore()
 			s := &Sync{Gate: &Gate{
 				Directory: func() *LDAP { return client },
 				Rules:     func() Rules { return Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}} },

@@ -76,6 +76,15 @@ func LibraryLog() []desk.Envelope {
 	return log
 }
 
+// CurrentLibraryLog is like LibraryLog, but first raises the feature level to the current one. It is
+// for tests that call desk.Apply themselves; a cluster raises its own level.
+func CurrentLibraryLog() []desk.Envelope {
+	log := LibraryLog()
+	raise := log[0]
+	raise.Command = &desk.RaiseLevel{Level: desk.Level}
+	return append([]desk.Envelope{raise}, log...)
+}
+
 // SumOf recomputes from scratch the set hash that desk.Digest maintains incrementally.
 func SumOf(m *Memory) []byte {
 	var total [4]uint64

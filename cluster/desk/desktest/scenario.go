@@ -15,7 +15,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// RunScenarios runs the datadriven scenario files in dir. A scenario has one action per line:
+// RunScenariosAt runs the datadriven scenario files in dir at a feature level, normally desk.Level.
+// A scenario has one action per line:
 //
 //	say
 //	ana: connect
@@ -28,14 +29,19 @@ import (
 //
 // The output shows each reply and the events that it caused. "look N" prints a ticket, and "term N"
 // sets the Raft term. The "library" directive resets the store to the Store.Library fixture.
+// "library level=N" starts at an old feature level, and "desk: level N" upgrades from there.
 // Run go test -rewrite to update the expected output.
-func RunScenarios(t *testing.T, dir string) {
+func RunScenariosAt(t *testing.T, dir string, level uint64) {
 	datadriven.Walk(t, dir, func(t *testing.T, path string) {
-		s := &scenario{store: NewStore()}
+		s := &scenario{store: NewStoreAt(level)}
+s.newEvents(t)
+
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "library":
-				s = &scenario{store: NewStore()}
+				start := level
+d.MaybeScanArgs(t, "level", &start)
+s = &scenario{store: NewStoreAt(start)}
 				if err := s.store.Library(); err != nil {
 					d.Fatalf(t, "library: %v", err)
 				}

@@ -25,12 +25,13 @@ type Store struct {
 	refusal   error         // if set, Do fails with it
 	Term      uint64        // Raft term; do not set it concurrently with other calls
 	wallClock func() time.Time
+	minLevel uint64 // the feature level that the store started at
 }
 
 // NewLiveStore returns an empty store that stamps commands with strictly increasing times from now.
-// Use NewStore to control timers with Advance.
+// The caller must raise its feature level. Use NewCurrentStore to control timers with Advance.
 func NewLiveStore(now func() time.Time) *Store {
-	s := NewStore()
+	s := NewStoreAt(0)
 	s.wallClock = now
 	return s
 }
@@ -43,11 +44,32 @@ func (s *Store) BeginTerm() desk.Term {
 	return desk.Term{Number: s.Term, Start: desk.CurrentCursor(s.state)}
 }
 
-// NewStore returns an empty store with a fake clock set to Start.
-func NewStore() *Store {
-	s := &Store{state: NewMemory(), changed: make(chan struct{})}
+// NewCurrentStore returns an empty store at the current feature level, with a fake clock set to Start.
+func NewCurrentStore() *Store { return NewStoreAt(desk.Level) }
+
+// NewStoreAt is like NewCurrentStore, for tests of an old release or an upgrade. The store refuses
+// RaiseLevel with a lower level, which would leave a test running other rules than it names.
+func NewStoreAt(level uint64) *Store {
+	s := &Store{state: NewMemory(), changed: make(chan struct{}), minLevel: level}
 	s.now.Store(int64(Start))
+	if level == 0 {
+		return s
+	}
+
+	if err := s.Admin(&desk.RaiseLevel{Level: level}); err != nil {
+		panic(err) // an empty desk has no node that could object
+	}
 	return s
+}
+
+// Clone returns an independent store with the same records and time.
+func (s *Store) Clone() *Store {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	c := &Store{state: s.state.Clone(), changed: make(chan struct{}), Term: s.Term, wallClock: s.wallClock, minLevel: s.minLevel}
+	c.now.Store(s.now.Load())
+	return c
 }
 
 // Start is the initial time of a Store's fake clock: Monday, 7 September 2026, 10:00 UTC.
@@ -55,6 +77,9 @@ var Start = desk.At(time.Date(2026, 9, 7, 10, 0, 0, 0, time.UTC))
 
 // Now returns the store's current time.
 func (s *Store) Now() desk.Time { return desk.Time(s.now.Load()) }
+
+// Jump moves the clock forward by d without firing timers.
+func (s *Store) Jump(d time.Duration) { s.now.Store(int64(s.Now().Add(d))) }
 
 // Advance moves the clock forward by d, firing each timer at its due time.
 func (s *Store) Advance(d time.Duration) error {
@@ -106,6 +131,9 @@ func (s *Store) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 }
 
 func (s *Store) do(r desk.Request) (desk.Reply, error) {
+	if x, ok := r.Command.(*desk.RaiseLevel); ok && x.Level < s.minLevel {
+		return desk.Reply{}, fmt.Errorf("the store started at level %d; use NewStoreAt(%d)", s.minLevel, x.Level)
+	}
 	if s.wallClock != nil {
 		s.now.Store(int64(max(s.Now()+1, desk.At(s.wallClock()))))
 	}

@@ -22,7 +22,7 @@ type swapFixture struct {
 
 func newSwapFixture(t *testing.T) *swapFixture {
 	t.Helper()
-	s := &swapFixture{t, desktest.NewStore(), desk.Department{
+	s := &swapFixture{t, desktest.NewCurrentStore(), desk.Department{
 		ID:       "reference",
 		Name:     "Reference",
 		TimeZone: "Europe/Dublin",

@@ -14,7 +14,7 @@ import (
 // TestOutlook looks at rotas before they are there: on a Monday at ten, in a department that opens
 // from nine to five.
 func TestOutlook(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}

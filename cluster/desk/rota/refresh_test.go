@@ -15,7 +15,7 @@ import (
 // newStore returns an always-open desk with the given rota, at 10:00 on a Monday.
 func newStore(t *testing.T, shifts ...desk.Shift) *desktest.Store {
 	t.Helper()
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}

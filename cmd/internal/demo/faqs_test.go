@@ -19,7 +19,7 @@ func TestDemoFAQsAreValid(t *testing.T) {
 		t.Errorf("%d questions", len(all))
 	}
 
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	for _, q := range all {
 		if err := s.Admin(&desk.SetFAQ{FAQ: q, New: true}); err != nil {
 			t.Errorf("saving FAQ %s: %v", q.Slug, err)

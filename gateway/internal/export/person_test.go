@@ -28,9 +28,8 @@ func TestExportAfterMerge(t *testing.T) {
 		}
 	}
 
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	check(store.Library())
-	check(store.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	blobs := new(desktest.Blobs)
 	hash, size, err := blobs.Put(t.Context(), strings.NewReader("a scan"), 100)
 	check(err)

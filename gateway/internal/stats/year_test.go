@@ -37,7 +37,6 @@ func fillYears(b *testing.B, s *store.Store, chats int) {
 			b.Fatalf("command %T failed: %v", c, err)
 		}
 	}
-	apply(admin, &desk.RaiseLevel{Level: desk.Level})
 	apply(admin, &desk.SetDepartment{Department: desk.Department{
 		ID: "reference", Name: "Reference", Retention: 3650, Fields: []desk.ClosingField{desk.ReadScale()},
 	}})

@@ -32,7 +32,7 @@ type fixture struct {
 
 func newFixture(t *testing.T) *fixture {
 	t.Helper()
-	s := &fixture{t: t, store: desktest.NewStore(), blobs: new(desktest.Blobs)}
+	s := &fixture{t: t, store: desktest.NewCurrentStore(), blobs: new(desktest.Blobs)}
 	err := s.store.Library()
 	if err == nil {
 		err = s.store.Connect("ana")

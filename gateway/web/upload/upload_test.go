@@ -33,7 +33,7 @@ type testDesk struct {
 
 func newTestDesk(t *testing.T) *testDesk {
 	t.Helper()
-	h := &testDesk{Store: desktest.NewStore(), t: t, blobs: new(desktest.Blobs), now: desktest.Start.Std()}
+	h := &testDesk{Store: desktest.NewCurrentStore(), t: t, blobs: new(desktest.Blobs), now: desktest.Start.Std()}
 	if err := errors.Join(h.Library(), h.Connect("ana")); err != nil {
 		t.Fatal(err)
 	}

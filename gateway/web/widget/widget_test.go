@@ -64,7 +64,7 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 	t.Helper()
 	h := &testDesk{
 		t:        t,
-		store:    desktest.NewStore(),
+		store:    desktest.NewStoreAt(cmp.Or(o.level, desk.Level)),
 		hints:    &localHints{},
 		post:     &fakeMailer{},
 		blobs:    new(desktest.Blobs),
@@ -77,9 +77,6 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		t.Fatal(err)
 	}
 	if err := h.store.Connect("ana"); err != nil {
-		t.Fatal(err)
-	}
-	if err := h.store.Admin(&desk.RaiseLevel{Level: cmp.Or(o.level, desk.Level)}); err != nil {
 		t.Fatal(err)
 	}
 

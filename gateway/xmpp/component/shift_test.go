@@ -68,7 +68,7 @@ func startLinked(t testing.TB, lib *xmpptest.Library, change ...func(*component.
 // newLinked returns a linkedDesk without any nodes.
 func newLinked(t testing.TB, lib *xmpptest.Library) *linkedDesk {
 	t.Helper()
-	h := &linkedDesk{Store: desktest.NewStore(), t: t, wire: newProxy(t, lib.Component)}
+	h := &linkedDesk{Store: desktest.NewCurrentStore(), t: t, wire: newProxy(t, lib.Component)}
 	t.Cleanup(h.wire.close)
 	if err := errors.Join(h.Library(), h.Admin(&desk.RaiseLevel{Level: desk.Level})); err != nil {
 		t.Fatal(err)

@@ -100,11 +100,8 @@ type testDesk struct {
 
 func newTestDesk(t testing.TB, nodes int) *testDesk {
 	t.Helper()
-	h := &testDesk{Store: desktest.NewStore(), t: t, typed: &typingLog{ch: make(chan struct{}, 1)}, after: time.After}
+	h := &testDesk{Store: desktest.NewCurrentStore(), t: t, typed: &typingLog{ch: make(chan struct{}, 1)}, after: time.After}
 	if err := h.Library(); err != nil {
-		t.Fatal(err)
-	}
-	if err := h.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 		t.Fatal(err)
 	}
 

@@ -110,9 +110,8 @@ func (w *lineWorld) must(err error) {
 }
 
 func newLineWorld(t *rapid.T) *lineWorld {
-	w := &lineWorld{Store: desktest.NewStore(), t: t, chosen: map[string]bool{}}
+	w := &lineWorld{Store: desktest.NewCurrentStore(), t: t, chosen: map[string]bool{}}
 	w.must(w.Library())
-	w.must(w.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	w.settle()
 
 	r, err := New(Config{

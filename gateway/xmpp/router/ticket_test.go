@@ -277,9 +277,6 @@ func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 // log, as after opening its page.
 func TestReadingTicketIsAudited(t *testing.T) {
 	h := newTestDesk(t, 1)
-	if err := h.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
-		t.Fatal(err)
-	}
 
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)

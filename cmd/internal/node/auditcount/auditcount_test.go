@@ -26,7 +26,7 @@ func (s *recordingStore) Do(_ context.Context, r desk.Request) (desk.Reply, erro
 // TestGuessesCostOneCommand: names that are nobody's never reach the log, and all others go in one
 // command.
 func TestFailedSignInsAreBatched(t *testing.T) {
-	s := &recordingStore{Store: desktest.NewStore()}
+	s := &recordingStore{Store: desktest.NewCurrentStore()}
 	ana := desk.Staff{
 		Account:    "ana",
 		Name:       "Ana",

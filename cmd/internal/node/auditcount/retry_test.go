@@ -18,7 +18,7 @@ import (
 
 func TestFailedAuditWriteIsReportedAndRetried(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := desktest.NewStore()
+		s := desktest.NewCurrentStore()
 		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}

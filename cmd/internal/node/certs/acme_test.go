@@ -55,7 +55,7 @@ func newTestACME(t *testing.T, s *desktest.Store, node string) *acmeManager {
 // The authority may ask any node: what one was told another one answers. Nothing of it is readable
 // in the records.
 func TestAnyNodeAnswersChallenge(t *testing.T) {
-	s := desktest.NewStore()
+	s := desktest.NewCurrentStore()
 	one := newTestACME(t, s, "n0")
 	other := newTestACME(t, s, "n1")
 	question := acme.Challenge{
@@ -150,7 +150,7 @@ func TestOrderIsDue(t *testing.T) {
 
 // As long as a node keeps the desk from what an order needs, the desk says so, and which node it is.
 func TestOrderWaitsForFeatureLevel(t *testing.T) {
-	o := newTestACME(t, desktest.NewStore(), "n0")
+	o := newTestACME(t, desktest.NewCurrentStore(), "n0")
 	self := config.Config{Cluster: config.Cluster{ID: "n0", Hold: true}}
 	nodes := []membership.Member{{ID: "n0", Level: 2}, {ID: "n1", Level: 3}, {ID: "n2"}}
 	o.nodes = func(context.Context) ([]membership.Member, error) { return nodes, nil }
@@ -191,7 +191,7 @@ func TestNoDefaultDirectory(t *testing.T) {
 }
 
 func TestExplainFailedOrder(t *testing.T) {
-	o := newTestACME(t, desktest.NewStore(), "n0").client()
+	o := newTestACME(t, desktest.NewCurrentStore(), "n0").client()
 	about := acme.Authorization{Identifier: acme.Identifier{Type: "dns", Value: "desk.test"}}
 	for want, err := range map[string]error{
 		"can't be reached: order: no route": errors.New("no route."),
@@ -233,7 +233,7 @@ func TestARIRenewalWindow(t *testing.T) {
 	}))
 	defer srv.Close()
 
-	o := newTestACME(t, desktest.NewStore(), "n0")
+	o := newTestACME(t, desktest.NewCurrentStore(), "n0")
 	ca := filepath.Join(t.TempDir(), "ca.pem")
 	nodetest.WriteFile(t, ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: srv.Certificate().Raw}))
 	if err := o.configure(config.ACME{Email: "it@library.test", Directory: srv.URL + "/dir", CA: ca}); err != nil {

@@ -15,7 +15,7 @@ import (
 )
 
 func TestChooseOrderer(t *testing.T) {
-	storage := newTestACME(t, desktest.NewStore(), "n0").storage
+	storage := newTestACME(t, desktest.NewCurrentStore(), "n0").storage
 	members := []membership.Member{{ID: "down"}, {ID: "a", Up: true}, {ID: "b", Up: true}, {ID: "leader", Up: true, Leads: true}}
 
 	for _, step := range []struct {
@@ -42,7 +42,7 @@ func TestChooseOrderer(t *testing.T) {
 }
 
 func TestOverdueRenewalIsReportedWithoutAFailedOrder(t *testing.T) {
-	m := newTestACME(t, desktest.NewStore(), "n0")
+	m := newTestACME(t, desktest.NewCurrentStore(), "n0")
 	issued := nodetest.Noon()
 	leaf := &x509.Certificate{NotBefore: issued, NotAfter: issued.AddDate(0, 0, 90)}
 	m.state.Store(&acmeState{pair: &tls.Certificate{Leaf: leaf}})

@@ -19,7 +19,7 @@ func TestSealingFollowsKeyChanges(t *testing.T) {
 	third := bytes.Repeat([]byte{'c'}, KeySize)
 	keys := NewSealer(Ring{Current: third, Older: [][]byte{second, first}})
 	box := keys.Box(desk.SecretWebhook)
-	store := desktest.NewStore()
+	store := desktest.NewStoreAt(4)
 	oldest := box.Seal(nil, nil, []byte("secret"), nil)
 
 	for _, step := range []struct {

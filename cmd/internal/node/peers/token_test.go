@@ -65,7 +65,7 @@ func FuzzParseToken(f *testing.F) {
 func TestTokenWithClockSkew(t *testing.T) {
 	for name, apart := range map[string]time.Duration{"the same": 0, "an hour ahead": time.Hour, "two hours behind": -2 * time.Hour, "days ahead": 72 * time.Hour} {
 		t.Run(name, func(t *testing.T) {
-			s := desktest.NewStore()
+			s := desktest.NewCurrentStore()
 			secret, err := newSecret(t.Context(), s, time.UnixMilli(int64(s.Now())).Add(apart))
 			if err == nil {
 				err = s.Advance(tokenTTL - time.Minute)

@@ -21,10 +21,7 @@ import (
 
 func TestResealFailureIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := desktest.NewStore()
-		if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
-			t.Fatal(err)
-		}
+		s := desktest.NewCurrentStore()
 
 		oldKey := make([]byte, keyring.KeySize)
 		box := keyring.NewSealer(keyring.Ring{Current: oldKey}).Box(desk.SecretWebhook)

@@ -127,7 +127,6 @@ func TestClaimDeadline(t *testing.T) {
 
 func TestSpecialDays(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	v := l.As("rosa")
 	today := l.Store.Now().Std().Format("2 Jan")
 	week := []string{"name", "Reference", "zone", "UTC", "from1", "0:00", "to1", "24:00"}

@@ -16,7 +16,6 @@ const faqsBySite = "Question,Answer,Site,Author\nKites?,Yes.,Web,bokoro\nSafe?,1
 
 func TestImportValueMapping(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	lena := l.As("lena")
 	at := lena.Upload("/import/faqs", "", "f.csv", faqsBySite).Location()
 	intranet := sheet.ValueKey("Site", "Intranet")
@@ -69,7 +68,6 @@ func TestRotaValueMapping(t *testing.T) {
 
 func TestBrowserImportMapping(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	at := v.As("lena").Upload("/import/faqs", "", "f.csv", faqsBySite).Location()
 
 	s := stafftest.NewScreen(t, v)

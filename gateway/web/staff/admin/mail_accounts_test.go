@@ -154,7 +154,6 @@ func TestConfirmMailbox(t *testing.T) {
 	var l *stafftest.Library
 	p := &stafftest.FakeMailProvider{L: &l}
 	l = stafftest.NewLibrary(t, withProvider(p))
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	rosa := l.As("rosa")
 	const path = "/mail-accounts/help-library.example"
 	rosa.PostAndFollow("/mail-accounts/new", "provider", "microsoft", "address", "help@library.example", "sign_in", "oauth", "client", "x", "user", "ana@library.example")
@@ -210,7 +209,6 @@ func TestBrowserMailAccounts(t *testing.T) {
 		s.CheckLayout("mail-account-google-" + way)
 	}
 
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	l.DoAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
 		ID:       "shared",
 		Address:  "info@library.example",

@@ -14,12 +14,11 @@ import (
 )
 
 func TestUpgradedDeskIsAskedToCloseAnsweredTickets(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewStoreAt(6)
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
 	old := &stafftest.Library{T: t, Store: store}
-	old.DoAsAdmin(&desk.RaiseLevel{Level: 6})
 	old.DoAsAdmin(&desk.OpenTicket{Department: "reference", Email: "mia@patron.test", Text: "Open today?", Answer: "Yes."})
 
 	const warning = "in 1 answered ticket indefinitely"

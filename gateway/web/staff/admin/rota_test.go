@@ -26,7 +26,6 @@ func availableStaff(l *stafftest.Library) string {
 
 func TestRotaOnThePage(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
 		Name:    "Reference",
@@ -95,7 +94,6 @@ func TestRotaOnThePage(t *testing.T) {
 // The rota preview shows who would be on duty and any uncovered hours, without saving.
 func TestRotaPreview(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
 		Name:    "Reference",
@@ -126,7 +124,6 @@ func TestRotaPreview(t *testing.T) {
 // The rota preview updates as the form is filled in.
 func TestBrowserRotaPreview(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
 		Name:    "Reference",
@@ -150,7 +147,6 @@ func TestBrowserRotaPreview(t *testing.T) {
 // A shift swap takes effect only when the colleague accepts. It can be declined or withdrawn.
 func TestShiftsAreSwappedOnThePage(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
 		Name:    "Reference",
@@ -243,7 +239,6 @@ func TestBrowserBoardTellsOfShifts(t *testing.T) {
 // The rota shows a holiday as closed instead of listing its recurring shifts.
 func TestRotaOnAClosedDay(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
 		ID:      "reference",
 		Name:    "Reference",

@@ -31,7 +31,6 @@ func TestStalePersonForm(t *testing.T) {
 // Stale department and library forms warn before overwriting a newer change, and keep the typed text.
 func TestStaleForms(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	v := l.As("rosa")
 	v.PostAndFollow("/libraries", "name", "Harbour", "departments", "digital")
 

@@ -20,7 +20,7 @@ import (
 // account.
 func TestOverviewKeepsUp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := desktest.NewStore()
+		s := desktest.NewCurrentStore()
 		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}

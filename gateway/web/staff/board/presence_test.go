@@ -20,7 +20,7 @@ type presenceFixture struct {
 
 func newPresenceFixture(t *testing.T) *presenceFixture {
 	t.Helper()
-	s := &presenceFixture{T: t, store: desktest.NewStore()}
+	s := &presenceFixture{T: t, store: desktest.NewCurrentStore()}
 	s.one, s.two = newPresence("n0", s.store, 0), newPresence("n1", s.store, 0)
 	if err := s.store.Library(); err != nil {
 		t.Fatal(err)

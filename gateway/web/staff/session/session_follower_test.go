@@ -40,7 +40,7 @@ func (f *follower) View(ctx context.Context, actor desk.Actor, read func(desk.Re
 // A new session is recognised immediately, even on a lagging follower.
 func TestSignInOnFollower(t *testing.T) {
 	t.Parallel()
-	before := desktest.NewStore()
+	before := desktest.NewCurrentStore()
 	if err := before.Library(); err != nil {
 		t.Fatal(err)
 	}

@@ -91,7 +91,7 @@ func subjectOf(l *stafftest.Library, account string) (subject string) {
 // An LDAP user whose username matches an account in use cannot sign in until its owner or an admin
 // links the two.
 func TestUsernameConflicts(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -143,7 +143,7 @@ func TestUsernameConflicts(t *testing.T) {
 // Accounts that an earlier release linked by username keep working until an admin decides. Confirming
 // your own link needs both passwords.
 func TestUsernameConflictsAfterUpgrade(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewStoreAt(4)
 	c := newCampus(t, store, signon.Rules{}, "ida", "ben")
 	phc, errHash := stafftest.Hashed()
 	people, errPeople := c.Gate.Directory().People(t.Context())

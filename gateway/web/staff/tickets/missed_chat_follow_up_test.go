@@ -32,7 +32,6 @@ func TestMissedListStartsWithDanger(t *testing.T) {
 // Patrons in danger are listed first, even if their records are beyond the first read batch.
 func TestDangerComesFirstInLargeBacklog(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	for i := range 510 {
 		l.OpenMissedChat(fmt.Sprint("p", i), "Mia", "Where can I print?")
 		l.OpenTicket("Where can I print?", fmt.Sprintf("p%d@uni.example", i))
@@ -103,7 +102,6 @@ func TestEndShiftShowsWhoIsWaiting(t *testing.T) {
 
 func TestMissedChatStaysListedUntilTicketIsAnswered(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	n := l.OpenMissedChat("p1", "Mia", "Is it in? I am mia@uni.example.")
 	ana := l.As("ana")
 	ana.Get("/missed").AssertContains(t, http.StatusOK, "no email address", "Use this email and create ticket")
@@ -117,7 +115,6 @@ func TestMissedChatStaysListedUntilTicketIsAnswered(t *testing.T) {
 
 func TestFollowUpEmailIsEditable(t *testing.T) {
 	l := stafftest.NewLibrary(t, stafftest.WithDirectory)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	n := l.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
 	ana := l.As("ana")
 	ana.Get(fmt.Sprintf("/missed/%d/lookup", n)).AssertContains(t, http.StatusOK, "Someone with your name")
@@ -132,7 +129,6 @@ func TestFollowUpEmailIsEditable(t *testing.T) {
 
 func TestBrowserHoldingReplyAndTypedEmail(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	v.As("ana").PostAndFollow("/replies", "name", "stacks", "text", "Off to the stacks, {name}!", "holding", "1")
 	n := v.OpenChat("p1", "Mia", "Is it in? I am mia@uni.example.")
 	v.Do("ana", &desk.ClaimChat{Chat: n})

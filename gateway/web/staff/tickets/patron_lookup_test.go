@@ -16,7 +16,6 @@ import (
 // whether they tried to chat.
 func TestMissedPatronIsLookedUp(t *testing.T) {
 	l := stafftest.NewLibrary(t, stafftest.WithDirectory)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: 2})
 	n := l.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
 	other := l.OpenMissedChat("p2", "", "Hello?")
 	ana := l.As("ana")

@@ -90,7 +90,7 @@ func TestUseInReplyAndSendFromTheBot(t *testing.T) {
 }
 
 func TestReplyBoxAtFeatureLevel7(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewStoreAt(7)
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,6 @@ func rows(p stafftest.Page) (out []string) {
 // over to the Next and Back links.
 func TestListOfTickets(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	l.Do("lena", &desk.SetTicketPolicy{Department: "reference", AnswerWithin: 16})
 	later := func(d time.Duration) {
 		t.Helper()
@@ -143,7 +142,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 
 // After an upgrade, closed tickets whose patron wrote last are listed until staff dismiss the notice.
 func TestOverlookedTickets(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewStoreAt(3)
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}

@@ -35,7 +35,7 @@ type fixture struct {
 }
 
 func newFixture(t testing.TB) *fixture {
-	f := &fixture{t: t, store: desktest.NewStore()}
+	f := &fixture{t: t, store: desktest.NewCurrentStore()}
 	f.must(f.store.Consortium())
 	f.must(f.store.Connect("nils"))
 	f.must(f.store.Connect("sam"))

@@ -53,7 +53,7 @@ func AccountsByRole() map[desk.Role]string {
 // dependencies.
 func NewLibrary(t testing.TB, edit ...func(*session.Config, *staff.Deps)) *Library {
 	t.Helper()
-	store := desktest.NewStore()
+	store := desktest.NewCurrentStore()
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
