@@ -39,42 +39,68 @@ func (d *Department) namesIn(values []Field) (names []string) {
 	return names
 }
 
-// nameChoiceFor returns the choice for the question that a "Label: value" line answers. d may be nil.
-func (d *Department) nameChoiceFor(line string) NameChoice {
-	if d == nil {
-		return NameByLabel
-	}
-
-	for _, f := range slices.Concat(d.Questions, d.RetiredFields) {
-		if strings.HasPrefix(line, f.Title()+": ") {
-			return f.HoldsName
-		}
-	}
-	return NameByLabel
-}
-
 // withNames returns the span with NameLines set for a new question.
-func (a AnswerSpan) withNames(d *Department, text string) AnswerSpan {
+func (a AnswerSpan) withNames(d *Department, text string, level uint64) AnswerSpan {
+	if !featureAnyAnswerLabel.enabledAt(level) {
+		return a.legacyWithNames(d, text)
+	}
+
 	for i, line := range a.lines(text) {
-		if d.nameChoiceFor(line) == NameYes {
+		if parseLabelled(d, line).choice == NameYes {
 			a.NameLines |= 1 << i
 		}
 	}
 	return a
 }
 
-// names returns the answers in text that are names. d may be nil.
-func (a AnswerSpan) names(d *Department, text string) (names []string) {
+// parse returns the appended fields of text, named by their labels, and those values that are names.
+// d may be nil.
+func (a AnswerSpan) parse(src Source, d *Department, text string) (fields []Field, names []string) {
+	if a.Count == 0 {
+		return nil, nil
+	}
+	if !featureAnyAnswerLabel.enabledAt(FeatureLevel(src)) {
+		return a.legacyFields(text), a.legacyNames(d, text)
+	}
+
+	isName := false
 	for i, line := range a.lines(text) {
-		label, value, isAnswer := strings.Cut(line, ": ")
-		switch choice := d.nameChoiceFor(line); {
-		case !isAnswer, choice == NameNo:
-		case choice == NameYes, a.NameLines&(1<<i) != 0:
-			parts := strings.Split(line, ": ") // the label may contain a colon too
-			names = append(names, parts[len(parts)-1])
-		case nameField.MatchString(label):
-			names = append(names, value)
+		answer := parseLabelled(d, line)
+		if answer.Name != "" {
+			fields = append(fields, answer.Field)
+		}
+
+		switch marked := a.NameLines&(1<<i) != 0; {
+		case line == "", answer.choice == NameNo:
+			isName = false
+		case answer.known:
+			isName = marked || answer.choice == NameYes || nameField.MatchString(answer.Name)
+		case marked, asksForNameElsewhere(src, line):
+			isName = true
+			for _, start := range valueStarts(line) { // the label may contain punctuation too
+				answer.Value = line[start:]
+			}
+		case answer.Name == "", strings.HasPrefix(line, " "): // the previous answer continues
+		default:
+			isName = nameField.MatchString(answer.Name)
+		}
+
+		if isName {
+			names = append(names, strings.TrimSpace(answer.Value))
 		}
 	}
+	return fields, names
+}
+
+// asksForNameElsewhere reports whether a line answers any department's question for a name. Level 8 left
+// some lines out of NameLines, and the conversation may have been transferred since.
+func asksForNameElsewhere(src Source, line string) bool {
+	asks := func(d *Department) bool { return parseLabelled(d, line).choice == NameYes }
+	return slices.ContainsFunc(scan[Department](src, Range{}), asks)
+}
+
+// names returns the answers in text that are names. d may be nil.
+func (a AnswerSpan) names(src Source, d *Department, text string) []string {
+	_, names := a.parse(src, d, text)
 	return names
 }

@@ -143,7 +143,6 @@ func TestRecordQuestionRefusesInvalidInput(t *testing.T) {
 
 func TestRecordedQuestionsAreDepartmentHistory(t *testing.T) {
 	s := newTestStore(t)
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
 
 	record := &desk.RecordQuestion{Department: "maps", Channel: desk.ChannelDesk}

@@ -20,9 +20,11 @@ func TestSetSpecialHours(t *testing.T) {
 		by                     desk.Actor
 		want                   error
 	}{
-		{"a lead", "reference", "25 Dec", desk.StaffActor("lena", "s"), &desk.Error{Code: desk.NotAllowed}},
+		{"an operator", "reference", "25 Dec", desk.StaffActor("ana", "s"), &desk.Error{Code: desk.NotAllowed}},
+		{"another department's lead", "digital", "25 Dec", desk.StaffActor("lena", "s"), &desk.Error{Code: desk.NotAllowed}},
 		{"no such department", "cellar", "25 Dec", rosa, &desk.Error{Code: desk.NotFound, Field: "department"}},
 		{"too long", "reference", strings.Repeat("x", desk.MaxSpecialHours+1), rosa, &desk.Error{Code: desk.Invalid, Field: "special"}},
+		{"its lead", "reference", "25 Dec", desk.StaffActor("lena", "s"), nil},
 		{"an admin", "reference", "25 Dec\n26 Dec\n", rosa, nil},
 		{"no days any more", "reference", "", rosa, nil},
 	} {

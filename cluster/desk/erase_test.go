@@ -256,6 +256,8 @@ func TestErasureRunsInBatches(t *testing.T) {
 		must(t, err)
 		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: reply.Chat}})
 		must(t, err)
+		_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.DismissChat{Chat: reply.Chat, Why: "resolved"}})
+		must(t, err)
 	}
 
 	what := &desk.Erase{Person: desk.Person{Email: "Xyzzy@B.example"}}
@@ -265,7 +267,9 @@ func TestErasureRunsInBatches(t *testing.T) {
 		return err
 	}))
 
-	if want := (desk.ErasureTally{Chats: many * 2 / 3, Lines: many * 2 / 3}); told != want {
+	// Each chat and its ticket have the question and the dismissal. Three tickets were acknowledged.
+	const own = many * 2 / 3
+	if want := (desk.ErasureTally{Chats: own, Lines: 2 * own, Tickets: own, Entries: 2*own + 3}); told != want {
 		t.Errorf("told %+v, want %+v", told, want)
 	}
 

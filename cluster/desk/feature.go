@@ -635,4 +635,12 @@ const (
 
 // Level 9 is not released yet, so new features go here.
 const (
+	// featureUndoReach makes UndoReply reverse all of a ReachPatron.
+	featureUndoReach feature = level9
+
+	// featureAnyAnswerLabel lets masking read the answers whose label is not followed by a colon.
+	featureAnyAnswerLabel feature = level9
+
+	// featureConfirmLooseStops confirms the opt-outs that Twilio may not recognise.
+	featureConfirmLooseStops feature = level9
 )

@@ -5,8 +5,6 @@ package desk
 import (
 	"strings"
 	"time"
-
-	"refdesk/cluster/desk/internal/mask"
 )
 
 // Limits on files in chats. Attachments of incoming emails are part of the mail.
@@ -90,43 +88,6 @@ func (s *state) newFile(id, hash, name, mediaType string, size uint64) (*File, e
 // dashes and underscores.
 func validFileID(id string) bool {
 	return len(id) >= 22 && len(id) <= 64 && onlyOf(id, letters+digitsOnly+"-_")
-}
-
-// FileName makes a file name safe to display and to save on any system. It keeps only the last path
-// element, removes control characters and bidi controls (which make "gpj.exe" look like "exe.jpg"),
-// replaces reserved characters, and masks card numbers. Long names are truncated to 120 bytes,
-// keeping the extension.
-func FileName(name string) string { return cleanFileName(name, mask.Cards) }
-
-// cleanFileName is FileName with a given rule for card numbers.
-func cleanFileName(name string, maskCards func(string) (string, bool)) string {
-	name = cleanLine(name)
-	name = name[strings.LastIndexAny(name, `/\`)+1:]
-	name = strings.Map(func(r rune) rune {
-		switch {
-		case r == 0x061c, r == 0x200e, r == 0x200f, r == 0xfeff,
-			r >= 0x202a && r <= 0x202e, r >= 0x2066 && r <= 0x2069, r >= 0x80 && r < 0xa0:
-			return -1
-		case strings.ContainsRune(`<>:"|?*`, r):
-			return '_'
-		}
-		return r
-	}, name)
-
-	name, _ = maskCards(name)
-	name = strings.Trim(name, ". ")
-	if len(name) > maxFileName {
-		ext := ""
-		if i := strings.LastIndexByte(name, '.'); i >= 0 && len(name)-i <= 16 {
-			ext = name[i:]
-		}
-		name = strings.TrimRight(CutBytes(name, maxFileName-len(ext)), ". ") + ext
-	}
-
-	if name == "" {
-		return "file"
-	}
-	return name
 }
 
 // fileType returns a media type without its parameters (RFC 6838 §4.2), or application/octet-stream

@@ -18,6 +18,9 @@ func TestFileNames(t *testing.T) {
 	for _, c := range []struct{ rule, name, want string }{
 		{"a name stays", "Plan 2 – été.PDF", "Plan 2 – été.PDF"},
 		{"a path goes", `/etc/../C:\x\y.txt`, "y.txt"},
+		{"a Windows path goes", `C:\x\y.doc`, "y.doc"},
+		{"a slash in a name is replaced", `Fees 3/2025 A\B.pdf`, "Fees 3_2025 A_B.pdf"},
+		{"invisible characters go, joiners stay", "a\u200bb\u200cc.txt", "ab\u200cc.txt"},
 		{"a path alone is no name", "../..", "file"},
 		{"nothing is no name", " \x00\r\n", "file"},
 		{"what turns the writing goes", "invoice\u202egpj.exe", "invoicegpj.exe"},

@@ -13,7 +13,7 @@ import (
 )
 
 // After a break, staff learn in each chat where something may be lost which of their lines the
-// patron has: once, and nowhere else.
+// patron has: after every break, and nowhere else.
 func TestLibraryLink(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -79,14 +79,14 @@ func TestLibraryLink(t *testing.T) {
 	check("it broke", fmt.Sprintf("1:%d", answered), "2:2", "3:0")
 	do(n1, &desk.CloseLibraryLink{Node: "n1"}) // late
 	do(n0, &desk.OpenLibraryLink{Node: "n0", Lost: s.Now(), Typed: typed})
-	check("it broke again at once")
+	check("it broke again at once", fmt.Sprintf("1:%d", answered), "2:2", "3:0")
 	must(t, s.Advance(time.Second))
 	renewed := says(ana, 1, "I renewed it.")
 	do(n1, &desk.OpenLibraryLink{Node: "n1", Lost: s.Now()})
-	check("and again, after an answer", fmt.Sprintf("1:%d", renewed))
+	check("and again, after an answer", fmt.Sprintf("1:%d", renewed), "2:2", "3:0")
 	must(t, s.Advance(20*time.Minute))
 	do(n0, &desk.OpenLibraryLink{Node: "n0", Lost: s.Now()})
-	check("after a quiet time")
+	check("after a quiet time, only where a patron waits", "3:0")
 }
 
 // Who is connected with the library's own server gets fixed lines, unless they have chosen, or use

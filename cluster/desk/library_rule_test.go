@@ -255,7 +255,6 @@ func TestTenantIsolationRequiresLevel5(t *testing.T) {
 // What a desk had before stays in everybody's reach beside one library, and is given to one on purpose.
 func TestDeskWideData(t *testing.T) {
 	s := newTestStore(t)
-	s.do(node, &desk.RaiseLevel{Level: desk.Level})
 	s.do(byAdmin, &desk.SetPatrons{Hash: hash("a"), Count: 1, Size: 1})
 	s.do(byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
 

@@ -48,7 +48,7 @@ func TestMailAccounts(t *testing.T) {
 	refused(do(desk.StaffActor("lena", "s"), &desk.SetMailAccount{Account: good}), desk.NotAllowed, "")
 	must(t, do(boss, &desk.SetMailAccount{Account: good, Secret: []byte("sealed")}))
 	for field, change := range map[string]func(*desk.MailAccount){
-		"id":          func(a *desk.MailAccount) { a.ID = desk.ConfiguredMail },
+		"id":          func(a *desk.MailAccount) { a.ID = "no id" },
 		"address":     func(a *desk.MailAccount) { a.Address = "nobody" },
 		"server":      func(a *desk.MailAccount) { a.Server = "" },
 		"sign_in":     func(a *desk.MailAccount) { a.SignIn = "" },

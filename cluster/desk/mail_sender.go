@@ -106,6 +106,15 @@ func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
 	return true
 }
 
+// refundStaffMail reverses the allowStaffMail call that was made at a time.
+func (s *state) refundStaffMail(email string, at Time) {
+	rec := s.sender(email)
+	if i := slices.Index(rec.StaffMails, at); i >= 0 {
+		rec.StaffMails = slices.Delete(slices.Clone(rec.StaffMails), i, i+1)
+		put(s, rec)
+	}
+}
+
 // allowStaffMail is like allowAutomaticMail, for email that staff have written. It counts separately
 // and has no desk-wide budget, so that strangers cannot use up its limit.
 func (s *state) allowStaffMail(email string, daily int) bool {

@@ -37,6 +37,8 @@ type ReachPatron struct {
 	Text  string `since:"4"` // email body; "" = ReachText
 
 	Subject string `since:"6"` // "" = Text, which must then be one short line
+
+	Standard bool `since:"9"` // staff did not edit Text, so UndoReply keeps no draft of it
 }
 
 // SendsFullFollowUps reports whether the desk's feature level includes ReachPatron.Subject.
@@ -102,6 +104,7 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 
 	s.addSystemEntry(t, "reached", "", chat.Number)
 	s.setRestingState(t, TicketPending)
+	undo := s.beginSend(t.Number, TicketPending, nil)
 	mail, err := s.sendAnswer(t, TicketEntry{
 		By:        me,
 		Text:      text,
@@ -111,8 +114,13 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 		return Reply{}, err
 	}
 
+	undo.Reach = s.beginReach(chat, x.Standard)
 	s.endMissed(chat, me)
 	s.settleWait(chat)
+	if s.has(featureUndoReach) {
+		undo.Reach.SettledAfter = chat.Settled
+		s.finishSend(undo, mail)
+	}
 
 	name := x.Name
 	if s.has(featureLateRetention) {

@@ -8,7 +8,7 @@ import (
 )
 
 // AnswerSpan locates the fields that the widget appends to the patron's question as paragraphs of
-// "Label: value" lines: answers to pre-chat questions and, from level 7, extra fields from forms, the
+// Labelled lines: answers to pre-chat questions and, from level 7, extra fields from forms, the
 // API and the embedding page. They often identify the patron, so retention
 // deletes them. The span is stored because labels can change, and counts lines instead of bytes so
 // that it survives redaction.
@@ -33,7 +33,7 @@ func (s *state) locateAnswers(department, text string, fieldLines, extraLines ui
 	d := loadOr(s.tx, &Department{ID: department})
 	lines := strings.Split(text, "\n")
 	if total := uint64(len(lines)); fieldLines != 0 && fieldLines < total-1 && lines[total-fieldLines-1] == "" {
-		return AnswerSpan{Line: total - fieldLines, Count: fieldLines, Extra: min(extraLines, fieldLines)}.withNames(d, text)
+		return AnswerSpan{Line: total - fieldLines, Count: fieldLines, Extra: min(extraLines, fieldLines)}.withNames(d, text, s.meta.Level)
 	}
 
 	isAnswer := func(line string) bool {
@@ -49,7 +49,7 @@ func (s *state) locateAnswers(department, text string, fieldLines, extraLines ui
 		for end < len(lines) && isAnswer(lines[end]) {
 			end++
 		}
-		return AnswerSpan{Line: uint64(first), Count: uint64(end - first)}.withNames(d, text)
+		return AnswerSpan{Line: uint64(first), Count: uint64(end - first)}.withNames(d, text, s.meta.Level)
 	}
 	return AnswerSpan{}
 }
@@ -63,16 +63,6 @@ func (a AnswerSpan) lines(text string) []string {
 	lines := strings.Split(text, "\n")
 	end := min(int(a.Line+a.Count), len(lines))
 	return lines[min(int(a.Line), end):end]
-}
-
-// fields returns the appended fields of text, named by their labels.
-func (a AnswerSpan) fields(text string) (fields []Field) {
-	for _, line := range a.lines(text) {
-		if label, value, ok := strings.Cut(line, ": "); ok {
-			fields = append(fields, Field{Name: label, Value: value})
-		}
-	}
-	return fields
 }
 
 // split returns each answer in text with its label. The further lines of an answer are indented.

@@ -139,7 +139,7 @@ func (r Reader) phrasingOf(chat *Chat, lines []*Line, last uint64) string {
 
 	d := load[Department](r.src, departmentKey(chat.Department))
 	first := loadOr(r.src, &Line{Chat: chat.Number, Line: 1})
-	names := slices.Concat([]string{chat.Name}, chat.OtherNames, d.namesIn(chat.Fields), first.Answers.names(d, first.Text))
+	names := slices.Concat([]string{chat.Name}, chat.OtherNames, d.namesIn(chat.Fields), first.Answers.names(r.src, d, first.Text))
 	for _, account := range unique(staff) {
 		names = append(names, cmp.Or(r.PublicName(account), account)) // imports name people without an account
 	}
@@ -159,6 +159,6 @@ func (r Reader) askedInTicket(w *Wording) string {
 
 	d := load[Department](r.src, departmentKey(t.Department))
 	first := loadOr(r.src, &TicketEntry{Ticket: e.Ticket, N: 1})
-	names := slices.Concat([]string{t.Name, e.Name}, t.OtherNames, d.namesIn(t.Fields), first.Answers.names(d, first.Text))
+	names := slices.Concat([]string{t.Name, e.Name}, t.OtherNames, d.namesIn(t.Fields), first.Answers.names(r.src, d, first.Text))
 	return phrasingFrom(e.Body(), names)
 }

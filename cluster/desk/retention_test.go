@@ -115,8 +115,7 @@ func TestADateOfBirthThatWasAskedForIsMasked(t *testing.T) {
 // at a feature level.
 func maskedAt(t *testing.T, level uint64) (said string) {
 	t.Helper()
-	s := claimed(t)
-	must(t, s.Admin(&desk.RaiseLevel{Level: level}))
+	s := claimedAt(t, level)
 	ana := desk.StaffActor("ana", "x")
 	for _, text := range []string{"It was due on 14.04.2026.", "What is your date of birth?", "One moment.", "14.03.1999", "ISBN 9781853260414"} {
 		_, err := do(t, s, desk.Request{Actor: ana, Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: text}})

@@ -5,8 +5,8 @@ package desk_test
 import (
 	"testing"
 
-	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 )
 
 func TestScenarios(t *testing.T) { desktest.RunScenariosAt(t, "testdata/scenarios", desk.Level) }

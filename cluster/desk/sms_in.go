@@ -112,7 +112,7 @@ func (x *IngestSMS) apply(s *state) (Reply, error) {
 
 	switch sent := cmp.Or(x.Sent, s.now); parseSMSKeyword(e.Text, s.meta.Level) {
 	case smsStop:
-		if s.optOut(t, sent) && n.Settings.Gateway == SMSKannel { // Twilio confirms by itself
+		if s.optOut(t, sent) && !s.gatewayConfirms(n, e.Text) {
 			s.confirmOptOut(t, x.Confirmation)
 		}
 	case smsStart:

@@ -48,7 +48,11 @@ func parseSMSKeyword(text string, level uint64) smsKeyword {
 		}
 		return r
 	}, text))
+	return exactSMSKeyword(word)
+}
 
+// exactSMSKeyword returns the meaning of a word in capitals.
+func exactSMSKeyword(word string) smsKeyword {
 	switch word {
 	case "STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "REVOKE", "OPTOUT":
 		return smsStop
@@ -89,6 +93,13 @@ func (s *state) optIn(t *Ticket, at Time) {
 		remove(s, o)
 		s.addSystemEntry(t, SMSOptedIn, "", 0)
 	}
+}
+
+// gatewayConfirms reports whether a number's gateway answers a STOP by itself. Twilio can be relied on
+// only for the bare keyword.
+func (s *state) gatewayConfirms(n *SMSNumber, stop string) bool {
+	loose := s.has(featureConfirmLooseStops) && exactSMSKeyword(strings.ToUpper(stop)) != smsStop
+	return n.Settings.Gateway != SMSKannel && !loose
 }
 
 // confirmOptOut queues the one text that may follow a STOP.

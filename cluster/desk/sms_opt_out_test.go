@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 )
 
 // receiveLate ingests a text that the gateway received some time ago.
@@ -30,6 +31,28 @@ func TestOptOutIsConfirmedOnce(t *testing.T) {
 			t.Fatalf("%q: got %d texts, want one", stop, len(queue))
 		}
 		d.assertEqual(stop, d.claim(queue[0].Ref), desk.OutClaimed)
+	}
+}
+
+func TestTwilioOptOutIsConfirmedOnlyIfLoose(t *testing.T) {
+	for stop, want := range map[string]int{"STOP": 0, " Cancel\n": 0, "Cancel?": 1, "opt out": 1, "Stop.": 1} {
+		d := smsDesk{t, desktest.NewCurrentStore()}
+		must(t, d.store.Consortium())
+		number := addSMSNumber("north")
+		number.Settings.Gateway = desk.SMSTwilio
+		d.do(number)
+
+		d.receiveLate(stop, 0)
+		d.receiveLate(stop, 0)
+		d.assertEqual(stop, len(d.queue()), want)
+
+		for _, m := range d.queue() {
+			d.claim(m.Ref)
+			blocked := &desk.ReportSMS{Ref: m.Ref, Number: libraryPhone, State: desk.OutFailed, OptedOut: true}
+			d.assertEqual("blocked confirmation", d.do(blocked).Value, desk.OutUndone)
+			d.assertEqual("repeated report", d.do(blocked).Value, "")
+		}
+		d.assertRefused(&desk.ReplyTicket{Ticket: 1, Text: "At 9."}, desk.FieldSMSOptOut)
 	}
 }
 

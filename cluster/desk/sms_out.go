@@ -34,6 +34,7 @@ type SMSOut struct {
 	AtGateway      bool `since:"8"` // see ReportSMS
 	Explained      bool `since:"8"` // see ReportSMS
 	ConfirmsOptOut bool `since:"8"` // it is sent although the patron has opted out
+	Redundant      bool `since:"9"` // with OutUndone: the gateway had recognised the opt-out itself
 }
 
 func (m *SMSOut) table() Table { return "sms-out" }
@@ -194,7 +195,7 @@ func (x *ReportSMS) Changes(m *SMSOut) bool {
 	case OutSent:
 		return m.State == OutClaimed || m.State == OutDeferred || m.State == OutDoubtful
 	case OutDelivered, OutFailed:
-		return m.State != x.State && m.State != OutFailed && m.State != OutQueued
+		return m.State != x.State && m.State != OutFailed && m.State != OutQueued && !m.Redundant
 	}
 	return false
 }
@@ -218,6 +219,11 @@ func (x *ReportSMS) apply(s *state) (Reply, error) {
 	}
 
 	m.GatewayID = cmp.Or(x.GatewayID, m.GatewayID)
+	if x.OptedOut && m.ConfirmsOptOut && s.has(featureConfirmLooseStops) {
+		m.Redundant = true
+		return s.setSMSState(m, OutUndone), nil
+	}
+
 	m.Why = x.Why
 	m.Explained = x.Explained
 	if x.AtGateway && m.State == OutClaimed {

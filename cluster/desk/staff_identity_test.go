@@ -60,7 +60,7 @@ func TestIdentities(t *testing.T) {
 	wants("somebody else with her name", got, err, &desk.Error{Code: desk.Exists, Field: "account"})
 	got, err = admit(desk.AdmitIdentity{Subject: "3", Account: "ana", Role: desk.RoleOperator})
 	wants("somebody who calls themselves ana", got, err, &desk.Error{Code: desk.Exists, Field: "account"})
-	got, err = admit(desk.AdmitIdentity{Subject: "3", Account: "ana", Owner: true})
+	got, err = admit(desk.AdmitIdentity{Subject: "3", Account: "ana", Join: true})
 	if err != nil || got != "ana" {
 		t.Errorf("an account from before: %q, %v", got, err)
 	}
@@ -89,7 +89,7 @@ func TestIdentities(t *testing.T) {
 		PublicName: "Rosa",
 		Role:       desk.RoleAdmin,
 	}}))
-	_, err = admit(desk.AdmitIdentity{Subject: "4", Account: "rosa", Role: desk.RoleViewer, Owner: true, Managed: true})
+	_, err = admit(desk.AdmitIdentity{Subject: "4", Account: "rosa", Role: desk.RoleViewer, Join: true, Managed: true})
 	if err != nil || member(t, s, "rosa").Role != desk.RoleAdmin {
 		t.Errorf("the only admin has lost her role: %v", err)
 	}

@@ -144,7 +144,7 @@ func (m *masker) learnChat(src Source, chat *Chat) {
 	m.learnFields(d, chat.Fields)
 	for l := range each[Line](src, Range{Prefix: string(chatKey(chat.Number))}) {
 		m.learnNumbers(l.Text, l.From)
-		m.learnAnswers(d, l.Answers, l.Text)
+		m.learnAnswers(src, d, l.Answers, l.Text)
 	}
 }
 
@@ -156,7 +156,7 @@ func (m *masker) learnTicket(src Source, t *Ticket) {
 
 	for e := range each[TicketEntry](src, Range{Prefix: string(ticketKey(t.Number))}) {
 		m.learnNumbers(e.Text, e.From)
-		m.learnAnswers(d, e.Answers, e.Text)
+		m.learnAnswers(src, d, e.Answers, e.Text)
 		if e.From == FromPatron && !e.Auto {
 			m.learnSender(e.Name)
 		}
@@ -179,8 +179,8 @@ func (m *masker) learnFields(d *Department, values []Field) {
 }
 
 // learnAnswers learns from the fields that are appended to a question.
-func (m *masker) learnAnswers(d *Department, answers AnswerSpan, text string) {
-	m.learnValues(answers.fields(text), answers.names(d, text))
+func (m *masker) learnAnswers(src Source, d *Department, answers AnswerSpan, text string) {
+	m.learnValues(answers.parse(src, d, text))
 }
 
 func (m *masker) learnValues(values []Field, names []string) {

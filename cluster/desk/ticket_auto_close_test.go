@@ -19,7 +19,6 @@ func (s *testStore) expireAfterDays(days int) {
 	}
 }
 
-
 func (s *testStore) queueReply(ticket uint64) desk.Reply {
 	s.t.Helper()
 	return s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Online.", State: desk.TicketPending})

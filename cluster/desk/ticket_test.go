@@ -111,7 +111,7 @@ func TestTicketLists(t *testing.T) {
 	}
 
 	s.do(ana, &desk.AssignTicket{Ticket: 2, To: "ana"})
-	s.do(ana, &desk.SetTicketState{Ticket: 4, State: desk.TicketClosed})
+	s.do(ana, &desk.SetTicketState{Ticket: 4, State: desk.TicketClosed, NoAnswer: true})
 	s.do(dora, &desk.AssignTicket{Ticket: 3, To: "ben"})
 	_ = s.Advance(time.Minute)
 	s.do(ana, &desk.NoteTicket{Ticket: 1, Text: "hm"})
@@ -123,19 +123,19 @@ func TestTicketLists(t *testing.T) {
 		filter desk.TicketFilter
 		want   []uint64
 	}{
-		{"of one's departments, the last changed first; merged ones not", ana, desk.TicketFilter{}, []uint64{5, 1, 4, 2}},
+		{"of one's departments, the latest change of status first; merged ones not", ana, desk.TicketFilter{}, []uint64{4, 5, 2, 1}},
 		{"assigned ones of other departments too", desk.StaffActor("ben", ""), desk.TicketFilter{Assignee: "ben"}, []uint64{3}},
-		{"those that aren't closed", ana, desk.TicketFilter{Open: true}, []uint64{5, 1, 2}},
+		{"those that aren't closed", ana, desk.TicketFilter{Open: true}, []uint64{5, 2, 1}},
 		{"of one state", ana, desk.TicketFilter{State: desk.TicketClosed}, []uint64{4}},
 		{"nobody's", ana, desk.TicketFilter{Unassigned: true, Open: true}, []uint64{5, 1}},
 		{"somebody's", ana, desk.TicketFilter{Assignee: "ana"}, []uint64{2}},
 		{"of one address, the newest first, whatever its case", ana, desk.TicketFilter{Email: "P1@Example.org"}, []uint64{2}},
 		{"of a foreign department: none", ana, desk.TicketFilter{Department: "digital"}, nil},
 		{"of the department's own staff", dora, desk.TicketFilter{}, []uint64{3}},
-		{"all for nodes", node, desk.TicketFilter{}, []uint64{5, 1, 4, 3, 2}},
+		{"all for nodes", node, desk.TicketFilter{}, []uint64{4, 5, 3, 2, 1}},
 		{"nothing for patrons", desk.PatronActor("p1"), desk.TicketFilter{}, nil},
 		{"nothing for nobody", desk.Actor{}, desk.TicketFilter{}, nil},
-		{"a page", ana, desk.TicketFilter{Limit: 2}, []uint64{5, 1}},
+		{"a page", ana, desk.TicketFilter{Limit: 2}, []uint64{4, 5}},
 	} {
 		s.view(tc.actor, func(r desk.Reader) {
 			got := r.Tickets(tc.filter)
@@ -157,7 +157,7 @@ func TestTicketLists(t *testing.T) {
 			all = append(all, page[0].Number)
 		}
 
-		if diff := cmp.Diff([]uint64{5, 1, 4, 2}, all); diff != "" {
+		if diff := cmp.Diff([]uint64{4, 5, 2, 1}, all); diff != "" {
 			t.Errorf("page by page:\n%s", diff)
 		}
 	})
@@ -391,9 +391,8 @@ func TestFlood(t *testing.T) {
 	}
 }
 
-// A chain of merges is followed for eight steps; beyond, mail opens a ticket of its own rather than
-// getting lost.
-func TestRedirectsAreBounded(t *testing.T) {
+// A reply to any ticket in a long chain of merges stays with that ticket.
+func TestReplyToLongMergeChain(t *testing.T) {
 	s := newTestStore(t)
 	for range 11 {
 		s.ingest("bea@example.org", "reference")
@@ -418,11 +417,10 @@ func TestRedirectsAreBounded(t *testing.T) {
 		})
 	}
 
-	if got := reply(3); got.Ticket != 11 {
-		t.Errorf("eight steps lead to ticket %d, want 11", got.Ticket)
-	}
-	if got := reply(1); got.Ticket != 12 || got.Value != "new" {
-		t.Errorf("ten steps lead to ticket %d (%s), want a new one", got.Ticket, got.Value)
+	for _, ticket := range []uint64{3, 1} {
+		if got := reply(ticket); got.Ticket != ticket || got.Value != "entry" {
+			t.Errorf("got ticket %d (%s), want an entry in %d", got.Ticket, got.Value, ticket)
+		}
 	}
 }
 
@@ -582,9 +580,9 @@ func TestWebSessions(t *testing.T) {
 func TestRetentionMasksTicket(t *testing.T) {
 	s := newTestStore(t)
 	n := s.ingest("mia@example.org", "reference")
-	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Ring 030 1234567 or write to me@library.example."})
+	s.do(lena, &desk.NoteTicket{Ticket: n, Text: "Ring 030 1234567 or write to me@library.example."})
 	s.do(lena, &desk.SetTicketSubject{Ticket: n, Subject: "Map for mia@example.org"})
-	s.do(lena, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed})
+	s.do(lena, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed, NoAnswer: true})
 
 	look := func(when string, masked bool) {
 		t.Helper()

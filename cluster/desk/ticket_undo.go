@@ -13,6 +13,7 @@ const (
 	UndoneForward = "forward" // the forward was removed; the reply's Ticket is its host, which has the form
 	UndoneJoined  = "joined"  // the author had started another draft, which now has both
 	UndonePartly  = "partly"  // the ticket has changed since, and those changes were kept
+	UndoneReach   = "reach"   // it was the standard email of ReachPatron, so there is no draft
 )
 
 // sendUndo holds what UndoReply needs besides the entry. The text, files and subject are not repeated
@@ -28,6 +29,8 @@ type sendUndo struct {
 
 	// The host, the tickets merged into it and, for a message in an existing forward, that forward.
 	Tickets []sendEffect
+
+	Reach reachUndo `since:"9"` // if ReachPatron sent it
 }
 
 // sendEffect is what sending a reply did to one ticket.
@@ -89,7 +92,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 		reply.Value = UndonePartly
 	}
 
-	if author := cmp.Or(e.By, s.staffActor()); author != "" {
+	if author := cmp.Or(e.By, s.staffActor()); author != "" && !u.Reach.Standard {
 		d := s.draft(t, author)
 		if d.HasReply() {
 			reply.Value = UndoneJoined
@@ -100,6 +103,12 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 		reply.Line = s.saveDraft(t, d).Line
 	}
 
+	if u.Reach.Chat != 0 {
+		reply.Chat = s.undoReach(u, copies[0])
+	}
+	if u.Reach.Standard {
+		reply.Value = UndoneReach
+	}
 	if !u.Form.Empty() && s.forwardIsUnused(t) {
 		s.removeForward(t, u.Form)
 		reply = Reply{Ticket: s.hostTicket(t.Number).Number, Value: UndoneForward}

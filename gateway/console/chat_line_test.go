@@ -107,7 +107,7 @@ func TestUnknownOutcomeIsError(t *testing.T) {
 	for _, code := range []desk.Code{desk.NoQuorum, desk.Stopping} {
 		s, c := newClaimedDesk(t)
 		refusal := &desk.Error{Code: code}
-s.Refuse(refusal)
+		s.Refuse(refusal)
 		for _, body := range []string{"hello", "!foo", "!close renewals", "!note x", "!send", "!1 x"} {
 			if a, err := c.Handle(context.Background(), chatInput("sally", body, 1)); !errors.Is(err, refusal) || !cmp.Equal(a, Answer{}) {
 				t.Errorf("%s: got %+v, %v, want an empty answer and %v", body, a, err, refusal)

@@ -131,7 +131,8 @@ func (r commandCheck) assertFormWorks() {
 	}
 
 	for _, x := range f.Fields {
-		if x.Var == varChat || x.Type == Fixed || x.Type == Boolean || strings.HasPrefix(x.Var, varField) || x.Var == varAssignTo || x.Var == varAnswer {
+		notAnArgument := x.Var == varAssignTo || x.Var == varAnswer || x.Var == varStatus
+		if x.Var == varChat || x.Type == Fixed || x.Type == Boolean || strings.HasPrefix(x.Var, varField) || notAnArgument {
 			continue
 		}
 

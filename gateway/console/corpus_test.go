@@ -100,6 +100,9 @@ func TestMistypedCommandsNeverReachPatron(t *testing.T) {
 			if got := s.staffTexts(1)[said:]; len(got) > 0 || a.Posted {
 				t.Fatalf("the patron got %q", got)
 			}
+			if strings.HasPrefix(body, "!urgent ") { // a valid call for help, after which no rating is requested
+				before.Unrated = true
+			}
 			if diff := cmp.Diff(before, s.chat(1)) + cmp.Diff(waiting, s.chat(2)); diff != "" {
 				t.Errorf("it did something:\n%s", diff)
 			}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 )
 
 // withRota gives the reference desk a rota, on a Monday at ten (eleven in Dublin): Sally until
@@ -41,7 +42,7 @@ func withRota(t *testing.T, s *deskStore) {
 	s.admin(&desk.SetRota{Department: "reference", Shifts: shifts})
 	// The clocks of Dublin are an hour ahead of UTC.
 	calendar := desk.Calendar{Department: "reference", Open: []desk.Interval{{From: s.Now().Add(-day), To: s.Now().Add(56 * day)}}}
-	midnight := s.Now().Add(-11 * time.Hour)
+	midnight := desktest.Start.Add(-11 * time.Hour)
 
 	for n := desk.Day(0); n < 56; n++ {
 		for _, shift := range shifts {
@@ -59,7 +60,15 @@ func withRota(t *testing.T, s *deskStore) {
 
 func TestRotaText(t *testing.T) {
 	w := newScriptRunner(t)
+
+	// Staff who are online when the first rota begins would stay on duty for a day.
+	w.s.disconnect("sally")
+	w.s.disconnect("ben")
+	w.s.advance(10 * time.Minute)
 	withRota(t, w.s)
+	w.s.connect("sally")
+	w.s.connect("ben")
+
 	ask := func(who, what, want string) {
 		t.Helper()
 		a, err := w.c.Handle(t.Context(), Input{Actor: staff(who), Body: what})

@@ -138,7 +138,7 @@ func (c *Console) LookUp(
 // chat, where the patron can't confirm it.
 func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []desk.Patron, total int) Answer {
 	write := cc.step("Email the first to ask whether it was them", "lookup", inv.number()).withArgs("1 write")
-	missed := chat != nil && chat.Unreached()
+	missed := chat != nil && (chat.Unreached() || chat.FollowUp == desk.InTicket)
 	hasEmail := missed && chat.Email != ""
 	l := &numberedList{kind: patronList, target: inv.number()}
 
@@ -241,6 +241,9 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 	inv.ticket = 0
 	reply, err := cc.ticketOps().ReachPatron(cc.ctx, ticketops.Outreach{Chat: inv.chat, Name: e.args, Email: e.value, Text: text})
 
+	chat, _ := cc.chat(inv.chat)
+	waitsInTicket := chat != nil && chat.FollowUp == desk.InTicket
+
 	answer, ok := cc.outcome(inv, reply, err, "Nothing was sent")
 	switch refused := answer.Refused; {
 	case ok:
@@ -248,7 +251,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 		answer.Text = fmt.Sprintf("%s will get an email asking whether it was them. Their reply will go to ticket %d.",
 			e.args, ticket)
 		return answer.withSteps(cc.step("Cancel the email within a minute", "undo", ticket))
-	case refused != nil && refused.Code == desk.Exists:
+	case refused != nil && (refused.Code == desk.Exists || (refused.Field == desk.FieldMissed && waitsInTicket)):
 		answer.Text = fmt.Sprintf("Nothing was sent: the patron in chat %d has left an email address.", inv.chat)
 		answer.Next = []Step{cc.step("Reply by email", "ticket", inv.chat)}
 	}

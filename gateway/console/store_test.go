@@ -20,9 +20,9 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // deskStore adds the console tests' helpers to a desktest.Store, and records the requests it receives.
 type deskStore struct {
 	*desktest.Store
-	t       testing.TB
-	done    []desk.Request // what was proposed
-	opened  map[string]int // how many sessions each account has opened
+	t      testing.TB
+	done   []desk.Request // what was proposed
+	opened map[string]int // how many sessions each account has opened
 }
 
 func newDeskStore(t testing.TB) *deskStore { return newDeskStoreAt(t, desk.Level) }

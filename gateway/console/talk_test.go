@@ -47,9 +47,9 @@ func TestTalks(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "desk":
-level := uint64(desk.Level)
-d.MaybeScanArgs(t, "level", &level)
-w = newScriptRunnerAt(t, level)
+				level := uint64(desk.Level)
+				d.MaybeScanArgs(t, "level", &level)
+				w = newScriptRunnerAt(t, level)
 				if d.HasArg("full") {
 					w.addFixtures()
 				}
@@ -654,7 +654,7 @@ func (sr *scriptRunner) printEvents() {
 			sr.printPatronLine(e)
 		}
 
-var told []string
+		var told []string
 		sr.s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
 			for _, p := range r.StaffList() {
 				reach := r.Availability(p.Account, sr.s.Now())

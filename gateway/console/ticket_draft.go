@@ -278,6 +278,13 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	if reply.Value == desk.UndoneForward {
 		return answer.withText("Your forward was not sent. It is a draft again on the staff page of ticket %d.", reply.Ticket)
 	}
+	if reply.Value == desk.UndoneReach {
+		answer = answer.withText("Your email was not sent.%s", wording.UndoneDetail(reply))
+		if reply.Chat != 0 {
+			answer = answer.withSteps(cc.step("Look up the patron", "lookup", reply.Chat))
+		}
+		return answer
+	}
 	return answer.withText("Your %s was not sent. It is back in your draft.%s", noun, wording.UndoneDetail(reply)).
 		withSteps(cc.step("See it", "reply", inv.ticket))
 }

@@ -27,6 +27,9 @@ func SMSDelivery(m *desk.SMSOut) string {
 	if m.AtGateway {
 		return "Queued: " + why
 	}
+	if m.Redundant {
+		return "Not needed: the gateway confirms this opt-out itself"
+	}
 
 	switch m.State {
 	case desk.OutSent:

@@ -2,15 +2,23 @@
 
 package wording
 
-import "refdesk/cluster/desk"
+import (
+	"fmt"
+
+	"refdesk/cluster/desk"
+)
 
 // UndoneDetail returns what staff should check after desk.UndoReply, with a leading space, or "".
-func UndoneDetail(undone desk.Reply) string {
+func UndoneDetail(undone desk.Reply) (detail string) {
 	switch undone.Value {
 	case desk.UndoneJoined:
-		return " It was joined with your newer draft, so check the recipients and files."
+		detail = " It was joined with your newer draft, so check the recipients and files."
 	case desk.UndonePartly:
-		return " The ticket has changed in the meantime, and those changes were kept."
+		detail = " The ticket has changed in the meantime, and those changes were kept."
 	}
-	return ""
+
+	if undone.Chat != 0 {
+		detail += fmt.Sprintf(" Chat %d needs follow-up again.", undone.Chat)
+	}
+	return detail
 }

@@ -34,14 +34,14 @@ import (
 func RunScenariosAt(t *testing.T, dir string, level uint64) {
 	datadriven.Walk(t, dir, func(t *testing.T, path string) {
 		s := &scenario{store: NewStoreAt(level)}
-s.newEvents(t)
+		s.newEvents(t)
 
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "library":
 				start := level
-d.MaybeScanArgs(t, "level", &start)
-s = &scenario{store: NewStoreAt(start)}
+				d.MaybeScanArgs(t, "level", &start)
+				s = &scenario{store: NewStoreAt(start)}
 				if err := s.store.Library(); err != nil {
 					d.Fatalf(t, "library: %v", err)
 				}

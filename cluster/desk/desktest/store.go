@@ -25,7 +25,7 @@ type Store struct {
 	refusal   error         // if set, Do fails with it
 	Term      uint64        // Raft term; do not set it concurrently with other calls
 	wallClock func() time.Time
-	minLevel uint64 // the feature level that the store started at
+	minLevel  uint64 // the feature level that the store started at
 }
 
 // NewLiveStore returns an empty store that stamps commands with strictly increasing times from now.

@@ -37,6 +37,7 @@ func (a action) ticketVerbs() verbs {
 		"drop-draft":  &desk.DiscardDraft{Ticket: a.n, Last: a.text == "last"},
 
 		"assign":     &desk.AssignTicket{Ticket: a.n, To: to, Department: department},
+		"state!":     &desk.SetTicketState{Ticket: a.n, State: desk.TicketState(a.text), NoAnswer: true},
 		"state":      &desk.SetTicketState{Ticket: a.n, State: desk.TicketState(a.text)},
 		"ticket-tag": &desk.TagTicket{Ticket: a.n, Tags: splitList(a.text)},
 		"subject":    &desk.SetTicketSubject{Ticket: a.n, Subject: a.text},

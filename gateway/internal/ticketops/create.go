@@ -5,6 +5,7 @@ package ticketops
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/triage"
@@ -80,11 +81,13 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
 		return desk.Reply{}, err
 	}
 
+	var undoable bool
 	standard, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (triage.FollowUp, error) {
 		chat, err := rd.Chat(x.Chat)
 		if err != nil {
 			return triage.FollowUp{}, err
 		}
+		undoable = rd.UndoesFollowUps()
 		return triage.NewFollowUp(rd, chat), nil
 	})
 	if err != nil {
@@ -93,5 +96,6 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
 
 	x.Subject = cmp.Or(x.Subject, standard.Subject)
 	x.Text = cmp.Or(x.Text, standard.Text)
+	x.Standard = undoable && strings.TrimSpace(x.Text) == strings.TrimSpace(standard.Text)
 	return o.Commit(ctx, "", (*desk.ReachPatron)(&x))
 }

@@ -4,6 +4,7 @@ package widget
 
 import (
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 )
@@ -39,5 +40,33 @@ func assertAnswerLocated(t *testing.T, o options, label string) {
 	})
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+func TestRetentionMasksNameFromForm(t *testing.T) {
+	for _, label := range []string{"Child", "Child:", "Who is the book for?"} {
+		h := newTestDesk(t, options{})
+		child := desk.ClosingField{Name: "child", Label: label, HoldsName: desk.NameYes, Multiline: true}
+		if err := h.store.Admin(&desk.SetCustomField{Department: "digital", PreChat: true, Field: child}); err != nil {
+			t.Fatal(err)
+		}
+		h.forgetDepartments()
+
+		h.call("POST", "/api/v1/questions", "", obj{
+			"id": "a1", "department": "digital", "email": "ida@example.org",
+			"question": "Maps for Tova or Kiran?", "fields": obj{"child": "Tova\nKiran"},
+		})
+		h.as("dora", &desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true})
+		h.store.Jump(100 * 24 * time.Hour)
+		if err := h.store.Admin(&desk.Expire{}); err != nil {
+			t.Fatal(err)
+		}
+
+		e, err := desk.Read(t.Context(), h.store, desk.NodeActor("test"), func(rd desk.Reader) (*desk.TicketEntry, error) {
+			return rd.Entry(1, 1)
+		})
+		if want := "Maps for [masked] or [masked]?"; err != nil || e.Text != want {
+			t.Errorf("%q: got %+v, %v, want the text %q", label, e, err, want)
+		}
 	}
 }

@@ -40,6 +40,9 @@ func TestPrivacyPage(t *testing.T) {
 func TestPrivacyPageSaysWhatRemains(t *testing.T) {
 	h := newTestDesk(t, options{level: 7})
 	h.as("ana", &desk.OpenTicket{Department: "reference", Text: "From before the upgrade"})
+	if err := h.store.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
+		t.Fatal(err)
+	}
 
 	page := string(h.call("GET", "/privacy", "", nil).body)
 	for _, want := range []string{"we also remove it from the messages", "may still have it", "The rest of the text stays"} {

@@ -47,6 +47,9 @@ func TestMissedPatronIsLookedUp(t *testing.T) {
 	ana.PostAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-2").AssertContains(t, http.StatusOK, "Nothing was sent", "Missed chats")
 	ana.Get(page).AssertContains(t, http.StatusConflict, "already ended")
 	l.As("tia").Get(page).AssertContains(t, http.StatusForbidden)
+
+	ana.PostAndFollow(fmt.Sprintf("/tickets/%d/entries/2/undo", other+1)).AssertContains(t, http.StatusOK, "needs follow-up again", "2 people match")
+	ana.Get("/missed").AssertContains(t, http.StatusOK, "Look up Mia")
 }
 
 func TestNobodyIsLookedUpWithoutADirectory(t *testing.T) {

@@ -54,6 +54,11 @@ func (p *Pages) undoSend(w http.ResponseWriter, r *http.Request, who *session.Id
 		case undone.Value == desk.UndoneForward && !d.Forward.Empty():
 			page = withParam(page, forwardParam, "new")
 			text = "Sending cancelled. Your forward is a draft again."
+		case undone.Value == desk.UndoneReach:
+			text = "Sending cancelled." + wording.UndoneDetail(undone)
+			if undone.Chat != 0 {
+				page = fmt.Sprintf("/missed/%d/lookup", undone.Chat)
+			}
 		case !rd.HasWholeDrafts():
 			text = "Sending cancelled. Your reply is a draft again, without any files."
 		case e != nil && e.By == who.Account:
