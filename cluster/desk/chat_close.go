@@ -114,33 +114,3 @@ func (s *state) lineNumber(chat *Chat, seq uint64) uint64 {
 	}
 	return 0
 }
-
-// DismissChat marks a missed chat as needing no follow-up.
-type DismissChat struct {
-	Chat uint64
-	Why  string
-}
-
-func (x *DismissChat) apply(s *state) (Reply, error) {
-	chat, err := s.chat(x.Chat, AnnotateChat)
-	if err != nil {
-		return Reply{}, err
-	}
-
-	switch {
-	case !isPlainText(x.Why, 500):
-		return Reply{}, refuseField(Invalid, FieldWhy)
-	case chat.State != Missed && chat.List() != Missed:
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
-	}
-
-	me := s.env.Actor.ID
-	if chat.State == Missed {
-		s.endChat(chat, Dismissed, me)
-	}
-
-	s.settleWait(chat)
-	reply := s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
-	put(s, chat)
-	return reply.and(s.emitChat(chat, false, Event{Kind: ChatDismissed, Staff: me})), nil
-}

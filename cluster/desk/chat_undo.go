@@ -11,6 +11,7 @@ const (
 	undoClose   = ResultClose
 	undoAnswer  = ResultAnswer
 	undoWrapUp  = ResultWrapUp
+	undoDismiss = ResultDismiss
 )
 
 // Undo is the last action on a chat that can be undone.
@@ -19,6 +20,8 @@ type Undo struct {
 	What string
 	At   Time
 	Tags []string `text:"item,4"` // the tags that it added
+
+	Wait DismissedWait `since:"9"`
 }
 
 // recordUndo records what the actor did, so that UndoChat can undo it. The caller stores the chat.
@@ -28,10 +31,24 @@ func (s *state) recordUndo(chat *Chat, what string, tags []string) {
 	}
 }
 
-// UndoChat undoes the actor's last tag, release or close of a chat, or withdraws what they wrote to
-// a patron who has left as long as the mail is held. The reply's Value says which: "tag",
-// "release", "close", "wrap-up" or "answer". A release can't be undone once a colleague has claimed
-// the chat.
+// undoClock returns the timeout for undoing an action. A wrong dismissal is often noticed only at the
+// end of the list.
+func undoClock(what string) Clock {
+	if what == undoDismiss {
+		return ClockResumable
+	}
+	return ClockUndo
+}
+
+// UndoDeadline returns the time until which the action in Chat.Undo can be undone.
+func (r Reader) UndoDeadline(chat *Chat) Time {
+	return chat.Undo.At.Add(r.Clock(undoClock(chat.Undo.What)))
+}
+
+// UndoChat undoes the actor's last tag, release, close or dismissal of a chat, or withdraws what they
+// wrote to a patron who has left as long as the mail is held. The reply's Value says which: "tag",
+// "release", "close", "wrap-up", "dismiss" or "answer". A release can't be undone once a colleague
+// has claimed the chat.
 type UndoChat struct{ Chat uint64 }
 
 func (x *UndoChat) apply(s *state) (Reply, error) {
@@ -44,7 +61,7 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 
-	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > s.timeout(ClockUndo) {
+	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > s.timeout(undoClock(chat.Undo.What)) {
 		reply, ok := s.undoHeldAnswer(chat)
 		if !ok {
 			return Reply{}, refuseField(NotFound, FieldUndo)
@@ -85,6 +102,11 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 	case undoWrapUp:
 		s.untag(chat, u.Tags)
 		reply = s.restoreWrapUp(chat)
+	case undoDismiss:
+		var err error
+		if reply, err = s.restoreMissed(chat, u.Wait); err != nil {
+			return Reply{}, err
+		}
 	default:
 		reply = s.untag(chat, u.Tags)
 		s.updateToTag(chat)

@@ -643,4 +643,7 @@ const (
 
 	// featureConfirmLooseStops confirms the opt-outs that Twilio may not recognise.
 	featureConfirmLooseStops feature = level9
+
+	// featureUndoDismiss lets UndoChat return a dismissed chat to the missed list.
+	featureUndoDismiss feature = level9
 )

@@ -162,6 +162,10 @@ func (s *state) addressOverdue(chat *Chat) Reply {
 	if p == nil {
 		return Reply{}
 	}
+	if s.has(featureUndoDismiss) && p.Lapsed && p.Waived { // see keepLapsedTicket
+		remove(s, p)
+		return Reply{}
+	}
 
 	p.Lapsed = true
 	putOrRemove(s, p, s.owesTicket(chat))

@@ -238,6 +238,10 @@ func (s *state) settleWait(chat *Chat) {
 		s.waivePendingTicket(chat)
 	}
 
+	if chat.Undo.What == undoDismiss { // the chat has been followed up since
+		chat.Undo = Undo{}
+	}
+
 	chat.Owed = false
 	chat.Undecided = false
 	if chat.FollowUp == InMissed || chat.FollowUp == InWrapUp {

@@ -32,6 +32,10 @@ func (m *model) updateChats(o outcome) {
 	switch x := o.Command.(type) {
 	case *desk.DismissChat:
 		settle(x.Chat)
+	case *desk.UndoChat:
+		if o.reply.Value == desk.ResultDismiss && !m.inSpam(m.s.ticketOfChat(x.Chat).Number) {
+			m.add(chatQuestion, entryRef(x.Chat, 1))
+		}
 	case *desk.BanPatron:
 		settle(x.Chat)
 	case *desk.ReachPatron:
