@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -114,7 +115,7 @@ func (cc *commandContext) proposeHelp(inv invocation) []desk.Proposal {
 	return []desk.Proposal{{Kind: desk.ProposedHelp, Title: "Call for help", Text: text}}
 }
 
-// maxAnswerLen limits the characters shown when a suggested answer is picked from the list.
+// maxAnswerLen limits the characters shown when an FAQ or saved reply is picked from the list.
 const maxAnswerLen = 3000
 
 // listAnswers lists the suggested answers to a question. Picking an entry shows its text.
@@ -156,16 +157,26 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 			l.entries = append(l.entries, staffFAQEntry(p))
 			continue
 		}
-		l.entries = append(l.entries, listEntry{label: proposalLabel(p, cc.now), text: wording.Cut(p.Text, maxAnswerLen)})
+		l.entries = append(l.entries, proposalEntry(p, cc.now))
 	}
 	return cc.withList(l, intro)
 }
 
-// proposalLabel formats a suggested answer as a list entry.
-func proposalLabel(p desk.Proposal, now desk.Time) string {
-	what := map[desk.ProposalKind]string{desk.ProposedFAQ: "FAQ", desk.ProposedReply: "saved reply"}[p.Kind]
+// proposalEntry formats a suggested answer as a list entry. An earlier answer may hold details of
+// its own patron, so it is labelled, and shown either whole or not at all.
+func proposalEntry(p desk.Proposal, now desk.Time) listEntry {
+	title := inline(p.Title, 120)
 	if p.Kind == desk.ProposedAnswer {
-		what = fmt.Sprintf("%s, %s", p.By, wording.Ago(now, p.At))
+		origin := fmt.Sprintf("to another patron by %s, %s", cmp.Or(p.By, "staff"), wording.Ago(now, p.At))
+		return listEntry{
+			label: fmt.Sprintf("%s (written %s)", title, origin),
+			text:  fmt.Sprintf("Written %s. Check it for their details before you use it:\n%s", origin, p.Text),
+		}
 	}
-	return fmt.Sprintf("%s (%s): %s", inline(p.Title, 120), what, quoted(p.Text, 160))
+
+	what := map[desk.ProposalKind]string{desk.ProposedFAQ: "FAQ", desk.ProposedReply: "saved reply"}[p.Kind]
+	return listEntry{
+		label: fmt.Sprintf("%s (%s): %s", title, what, quoted(p.Text, 160)),
+		text:  wording.Cut(p.Text, maxAnswerLen),
+	}
 }

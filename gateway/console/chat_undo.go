@@ -6,8 +6,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// undoChat undoes the sender's last tag, release or close, or cancels an email reply that is still
-// waiting to be sent.
+// undoChat undoes the sender's last tag, release, close or dismissal, or cancels an email reply that
+// is still waiting to be sent.
 func undoChat(cc *commandContext, inv invocation) Answer {
 	answer := cc.do(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
 	switch answer.Reply.Value {
@@ -17,6 +17,8 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 		return answer.withText("Your answer was not sent.").withSteps(cc.step("Send it anyway", "send", inv.chat))
 	case desk.ResultWrapUp:
 		return answer.withText("Chat %d is no longer marked as answered.", inv.chat)
+	case desk.ResultDismiss:
+		return answer.withText("Chat %d is back under Missed chats.", inv.chat)
 	case desk.ResultClose:
 		return answer.withText("Chat %d is open again and assigned to you.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	}

@@ -215,6 +215,7 @@ var lifecycleCommands = []command{
 		args:      "REASON",
 		label:     "Dismiss missed chat",
 		help:      "dismisses a missed chat and saves the reason as a note",
+		longHelp:  "For half an hour, !undo with the chat's number brings it back.",
 		intro:     "The chat is removed from Missed chats, and your reason is saved as a note.",
 		minRole:   desk.RoleOperator,
 		scope:     scopeChat,
