@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Suggestions: FAQs, colleagues' earlier answers and canned replies that fit what the patron has asked. The best stands inside the
-// field, all of them in a list that typing filters. One click puts an answer into the field; nothing is sent unseen.
+// Suggestions: FAQs, colleagues' earlier answers and canned replies that fit what the patron has asked. The best FAQ or saved
+// reply stands inside the field, all of them in a list that typing filters. Nothing is sent unseen.
 // If the patron writes that they are in danger, the call for help stands in the field instead.
 
 import { AnswerSearch, findAnswers, type Proposal, source } from "../shared/answers";
 import { $, button, composing, isEscape, make } from "../shared/dom";
 import { staffFAQItem } from "../shared/stafffaq";
+import { earlierAnswerItem } from "../staff/earlieranswer";
 import { icon } from "../staff/icon";
 import type { Chat } from "./chat";
 
@@ -52,7 +53,8 @@ export class Answers {
     if (asked === this.asked) return;
     this.asked = asked;
     if (!open || !line) return;
-    void findAnswers(c.number).then((found) => {
+    void findAnswers(c.number).then((all) => {
+      const found = all?.filter((p) => p.kind !== "answer");
       if (found && asked === this.asked) this.hand.replaceChildren(...found.slice(0, found[0]?.kind === "help" ? 2 : 1).map((p) => this.chip(p)));
     });
   }
@@ -61,6 +63,7 @@ export class Answers {
     this.from = from;
     this.unfold(true);
     this.query.value = "";
+    this.search.clear();
     this.query.focus();
     void this.search.find();
   }
@@ -99,6 +102,7 @@ export class Answers {
 
   private item(p: Proposal): HTMLLIElement {
     if (p.kind === "staff-faq") return staffFAQItem(p, "choice");
+    if (p.kind === "answer") return earlierAnswerItem(p, () => this.take(p));
     const li = make("li");
     const b = button("choice", "", () => this.take(p));
     const title = make("strong", "", p.title);

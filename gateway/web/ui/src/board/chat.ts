@@ -45,6 +45,11 @@ export class Chat {
     return this.lines.at(-1)?.n ?? 0;
   }
 
+  /** What was entered in the Create ticket form and not submitted. */
+  get ticketDraft(): string {
+    return Object.values(this.filled.get("ticket") ?? {}).flat().filter(Boolean).join(" · ");
+  }
+
   /** Adds or replaces a line; true if it is new. */
   take(l: Line): boolean {
     if (l.mine && l.id) this.drafts = this.drafts.filter((d) => d.id !== l.id);

@@ -13,13 +13,14 @@ import { BoardConnection } from "./connection";
 import { Duty } from "./duty";
 import { redirectAccessKey, rememberExpanded, restoreAccessKey, startsExpanded } from "./expanded";
 import { keepFocus, waiting } from "./focus";
-import { fill } from "./form";
+import { fill, formHasText } from "./form";
 import { kept } from "./kept";
 import { mayAsk } from "./notification";
 import { type Notice, Notices } from "./notices";
 import { Pane } from "./pane";
 import { Tabs } from "./tabs";
 import { drawTurns } from "./turn";
+import { listUnsent, warnBeforeClosing } from "./unsent";
 import type { Answer, Board, Down, Line, Row, Show, Values } from "./wire";
 import { Writers } from "./writers";
 import { $, isEscape, make, setText } from "../shared/dom";
@@ -276,10 +277,12 @@ export class Dock {
 
   /** Chats that are no longer on any list need not be followed. */
   private shutOld(): void {
-    for (const n of this.chats.keys()) {
+    for (const [n, c] of this.chats) {
       if (n !== this.pane.number && this.board && !this.row(n)) {
         this.link.tell({ type: "shut", chat: n });
         this.chats.delete(n);
+        const unsent = [c.text.trim(), c.ticketDraft].filter(Boolean).join(" · ");
+        if (unsent) this.notices.add(`Not sent in chat ${n}: “${unsent}”`);
       }
     }
   }
@@ -450,6 +453,7 @@ export class Dock {
     }
     for (const n of [...this.unread.keys()]) if (!this.row(n)) this.read(n);
     this.shutOld();
+    listUnsent(this.unsentTexts().filter(([n]) => this.row(n)));
     if (first) {
       const own = b.mine.find((r) => location.pathname === "/chats/" + r.chat)?.chat; // its page doesn't show what is new
       const n = own ?? Number(kept.read("chat"));
@@ -540,8 +544,9 @@ export class Dock {
       this.read(this.pane.number);
       this.tabs.read(this.pane.number);
     });
-    // What was typed goes along to the next page; files can't.
-    addEventListener("beforeunload", (e) => [...this.chats.values()].some((c) => c.files.length) && e.preventDefault());
+    // What was typed goes along to the next page; files and forms can't.
+    addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => c.files.length || c.ticketDraft)) && e.preventDefault());
+    warnBeforeClosing(() => this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
     addEventListener("pagehide", () => {
       this.save();
       keepAwake(false); // reconnecting acquires the lock again
@@ -549,15 +554,21 @@ export class Dock {
     });
   }
 
-  private save(): void {
+  /** Returns the text in each chat's reply box. */
+  private unsentTexts(): State["texts"] {
     this.pane.keep();
+    const written = [...this.chats.values()].filter((c) => c.text);
+    return [...this.texts, ...written.map((c): [number, string] => [c.number, c.text])];
+  }
+
+  private save(): void {
     const all = [...this.chats.values()];
     const state: State = {
       epoch: this.link.epoch,
       after: this.link.after,
       unread: [...this.unread],
       newest: [...this.newest],
-      texts: [...this.texts, ...all.filter((c) => c.text).map((c): [number, string] => [c.number, c.text])],
+      texts: this.unsentTexts(),
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): [number, string, string] => [c.number, d.id, d.text])),
       notices: this.notices.list,
     };

@@ -7,6 +7,7 @@ import { sendKey } from "./enter";
 import { Picker } from "./picker";
 import type { Answer, Field, Form, Values } from "./wire";
 import { $, button, isEscape, make } from "../shared/dom";
+import { setUpTextBox } from "../textbox/textbox";
 
 let count = 0;
 
@@ -21,12 +22,17 @@ export function closeDockedForm(): void {
   $("pane").querySelector("dialog")?.close();
 }
 
+/** Reports whether the user has written in a text box of the open form. */
+export function formHasText(): boolean {
+  return [...$("dock-form").querySelectorAll("textarea")].some((box) => box.value.trim() !== "" && box.value !== box.defaultValue);
+}
+
 /**
  * Shows a form until it is accepted or cancelled. Resolves with the last answer, or null if nothing
  * was sent. typed holds earlier input, and is updated as the user types. A docked form opens
  * inside the chat pane and is not modal, so the conversation can be scrolled and copied from.
  */
-export function fill(form: Form, send: (values: Values) => Promise<Answer>, typed: Values = {}, docked = false): Promise<Answer | null> {
+export function fill(form: Form & { warning?: string }, send: (values: Values) => Promise<Answer>, typed: Values = {}, docked = false): Promise<Answer | null> {
   const dialog = $<HTMLDialogElement>("dock-form");
   dialog.close();
   dialog.querySelector("form")?.remove();
@@ -39,6 +45,7 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
   title.id = "form-title";
   body.append(title);
   if (form.instructions && !selfExplanatory.includes(form.command)) body.append(make("p", "hint", form.instructions));
+  if (form.warning) body.append(make("p", "remark warn", form.warning));
   const reads = form.fields.map((f) => {
     const [element, read] = asked({ ...f, values: typed[f.var] ?? f.values });
     element.addEventListener("input", () => {
@@ -58,6 +65,11 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
     if (docked && isEscape(e)) {
       e.stopPropagation();
       return dialog.close();
+    }
+    if (isEscape(e) && formHasText()) {
+      e.preventDefault();
+      e.stopPropagation();
+      if (confirm("Discard what you have written?")) dialog.close();
     }
     if (form.command !== "tell" || !(e.target instanceof HTMLTextAreaElement) || !sendKey(e)) return; // a message is sent as in a chat
     e.preventDefault();
@@ -134,8 +146,11 @@ function asked(f: Field): [HTMLElement, () => string[]] {
   input.id = id;
   input.required = f.required;
   input.dir = "auto";
-  input.value = f.values.join("\n");
-  if (input instanceof HTMLTextAreaElement) input.rows = 4;
+  input.defaultValue = f.values.join("\n");
+  if (input instanceof HTMLTextAreaElement) {
+    input.rows = 4;
+    setUpTextBox(input);
+  }
   box.append(input);
   return [box, () => (input.value ? [input.value] : [])];
 }

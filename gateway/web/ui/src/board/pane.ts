@@ -20,6 +20,7 @@ import { dayAndTime } from "./time";
 import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Line, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
+import { insertBlock, setUpTextBox } from "../textbox/textbox";
 
 const typingMs = 4000;
 const hintMs = 60_000; // fallback; the server ends the typing indicator after clocks.typing
@@ -56,7 +57,7 @@ export class Pane {
       this.home();
       void this.step({ label: "", text: `!send held ${n}` });
     },
-    edit: (text) => this.prepend(text),
+    edit: (text) => this.put(text, 0),
     discard: (n) => {
       this.home();
       if (this.chat) void this.link.ask({ type: "drop", chat: this.chat.number, held: n });
@@ -66,6 +67,7 @@ export class Pane {
   private readonly answers: Answers;
   private readonly patron: Patron;
   private readonly box = $<HTMLTextAreaElement>("pane-text");
+  private readonly history = setUpTextBox(this.box);
 
   constructor(
     private readonly link: BoardConnection,
@@ -107,7 +109,7 @@ export class Pane {
     if (other) {
       closeDockedForm();
       this.lines.clear();
-      this.box.value = c.text;
+      this.history.load(c.text, c);
       this.fit();
     }
     $("pane").hidden = false;
@@ -237,12 +239,16 @@ export class Pane {
     const typed = c.filled.get(command) ?? {};
     if (docked) c.filled.set(command, typed);
 
+    const leaves = ["close", "transfer", "release"].includes(command);
+    const warning = leaves && c.ticketDraft ? "You started a ticket for this chat, but haven’t created it." : "";
+
     this.covered++;
     const form = own ?? (await this.link.form(c.number, command));
     let answer: Answer | null = null;
     if (typeof form === "string") c.say(form, true);
     else if (docked) answer = c === this.chat ? await fill(form, send, typed, true) : null;
     else if (own) answer = await fill(own, send);
+    else if (warning) answer = await fill({ ...form, warning }, send, typed);
     else answer = await (form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden") ? fill(form, send, typed) : send({}));
     this.covered--;
     if (answer) this.answered(c, answer, still);
@@ -264,6 +270,7 @@ export class Pane {
     const c = this.chat;
     const bar = $("pane-wrap-up");
     if (!c || bar.ariaBusy) return;
+    if (command === "close" && c.ticketDraft) return this.run(command);
 
     this.home();
     const still = waiting();
@@ -312,12 +319,12 @@ export class Pane {
     const chosen = /^\s*[!！]/.test(text) ? [] : [...c.files];
     if (!text.trim()) return this.files?.send(c, chosen);
     if (this.files && c.head?.writable && /^\s*[!！]upload\s*$/i.test(text)) {
-      this.box.value = "";
+      this.history.load("", c);
       this.fit();
       this.files.button.click();
       return;
     }
-    this.box.value = "";
+    this.history.load("", c);
     this.fit();
     this.types(false);
     this.lines.follow();
@@ -333,8 +340,10 @@ export class Pane {
     c.drafts = c.drafts.filter((d) => d.id !== id);
     const gone = a.refused !== undefined && a.command === undefined && !a.posted;
     if (gone && this.chat === c && this.box.value === "") {
-      this.box.value = text; // give back the text that was not sent
+      this.history.load(text, c); // give back the text that was not sent
       this.fit();
+    } else if (gone && this.chat !== c) {
+      c.text ||= text;
     }
     // The line is committed, so it is shown at once. Its event will come later.
     if (a.posted && a.line && !c.lines.some((l) => l.n === a.line)) {
@@ -344,24 +353,17 @@ export class Pane {
     return a.posted === true && !a.note;
   }
 
-  /** Puts a text into the field, behind what stands there. */
-  private put(text: string): void {
-    const had = this.box.value.replace(/\s+$/, "");
-    this.box.value = had ? had + "\n" + text : text;
-    this.wrote();
+  /** Inserts a text into the field, by default behind what stands there. */
+  private put(text: string, at = this.box.value.length): void {
     this.box.focus();
-    this.box.setSelectionRange(this.box.value.length, this.box.value.length);
+    this.box.setSelectionRange(at, at);
+    insertBlock(this.box, text, "\n");
   }
 
   /** Takes a held text back into the box. */
   private edit(): void {
-    this.prepend(this.chat?.head?.held ?? "");
+    this.put(this.chat?.head?.held ?? "", 0);
     this.drop();
-  }
-
-  private prepend(text: string): void {
-    this.box.value = this.box.value ? text + "\n" + this.box.value : text;
-    this.fit();
   }
 
   /** Ends the held text, here at once and by way of the desk everywhere else. */

@@ -10,6 +10,7 @@ import { kept } from "./kept";
 import { LibraryCard } from "./librarycard";
 import type { Values } from "./wire";
 import { $, button, isEscape, make, setText } from "../shared/dom";
+import { UndoHistory } from "../textbox/undo";
 
 interface Person {
   name: string;
@@ -52,6 +53,7 @@ export class Patron {
   private readonly name = $<HTMLInputElement>("patron-name");
   private readonly email = $<HTMLInputElement>("patron-email");
   private readonly card = $<HTMLInputElement>("patron-card");
+  private readonly histories = fields.map((f) => new UndoHistory(this[f]));
   private readonly home = new LibraryCard();
   private readonly wide = matchMedia("(width >= 75rem)");
 
@@ -120,7 +122,8 @@ export class Patron {
   private clear(): void {
     this.known = null;
     this.edit(false);
-    for (const f of fields) Object.assign(this[f], { value: "", readOnly: true });
+    for (const f of fields) this[f].readOnly = true;
+    for (const history of this.histories) history.load("");
     for (const id of ["patron-state", "patron-said", "patron-people", "patron-past"]) $(id).replaceChildren();
     for (const id of ["patron-save", "patron-find", "patron-verify", "patron-past-head"]) $(id).hidden = true;
     this.home.show("");

@@ -53,6 +53,14 @@ export class AnswerSearch {
     });
   }
 
+  /** Empties the list and drops pending results, which have the current patron's details filled in. */
+  clear(): void {
+    clearTimeout(this.pause);
+    this.turn++;
+    this.list.replaceChildren();
+    setText(this.note, "");
+  }
+
   async find(): Promise<void> {
     const turn = ++this.turn;
     const q = this.query.value.trim();

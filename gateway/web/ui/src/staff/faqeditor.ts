@@ -5,20 +5,12 @@
 import { newId } from "../shared/api";
 import { $, setText } from "../shared/dom";
 import { fileProblem, isPicture, uploadFile, watchForFiles } from "../shared/file";
+import { insertBlock } from "../textbox/textbox";
 import { watchPreview } from "./faqpreview";
 import { watchToolbar } from "./faqtoolbar";
 
 const faults = { large: "is larger than 10 MB.", empty: "is empty.", failed: "can’t be read." };
 const answer = $<HTMLTextAreaElement>("answer");
-
-/** Puts a text where the cursor is, on a line of its own. */
-function insert(text: string): void {
-  const before = answer.value.slice(0, answer.selectionStart);
-  const after = answer.value.slice(answer.selectionEnd);
-  const own = (before === "" || before.endsWith("\n") ? "" : "\n\n") + text + (after === "" || after.startsWith("\n") ? "" : "\n\n");
-  answer.setRangeText(own, answer.selectionStart, answer.selectionEnd, "end");
-  answer.dispatchEvent(new Event("input", { bubbles: true }));
-}
 
 async function add(file: File): Promise<void> {
   const note = $("picture-note");
@@ -28,7 +20,7 @@ async function add(file: File): Promise<void> {
   setText(note, `Uploading ${file.name} …`);
   const got = await uploadFile<{ text: string }>(["/faqs/pictures/add"], file, newId(), {}, () => undefined, new AbortController().signal);
   if (!got.ok) return setText(note, `Not added: ${file.name}. ${got.problem.detail || "The desk isn’t responding; please try again."}`);
-  insert(got.body.text);
+  insertBlock(answer, got.body.text);
   setText(note, "Added. Between the square brackets, describe the image for people who can’t see it.");
 }
 

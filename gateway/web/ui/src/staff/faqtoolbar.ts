@@ -2,16 +2,14 @@
 
 // The Markdown formatting buttons of the FAQ editor.
 
+import { replaceRange } from "../textbox/textbox";
+
 const blockMarker = /^(#{1,6}|[-*+]|\d+\.) +/;
 
-/** Replaces a range. Unlike setRangeText, execCommand preserves the browser's undo history. */
+/** Replaces a range, and takes the focus back from the toolbar. */
 function replace(field: HTMLTextAreaElement, start: number, end: number, text: string): void {
   field.focus();
-  field.setSelectionRange(start, end);
-  if (document.execCommand("insertText", false, text)) return;
-
-  field.setRangeText(text, start, end, "end");
-  field.dispatchEvent(new Event("input", { bubbles: true }));
+  replaceRange(field, text, start, end);
 }
 
 /** Returns the selection without surrounding whitespace, which would break Markdown emphasis. */

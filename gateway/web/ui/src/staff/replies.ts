@@ -3,10 +3,7 @@
 // The Saved replies page. Without scripts, the editor shows a text box for every language.
 
 import { readPage } from "../shared/page";
-
-function notifyInput(box: HTMLTextAreaElement): void {
-  box.dispatchEvent(new Event("input", { bubbles: true }));
-}
+import { replaceRange } from "../textbox/textbox";
 
 /** Moves languages between the Add language menu and the editor. Saving deletes the empty ones. */
 function watchLanguages(menu: HTMLElement): void {
@@ -28,8 +25,7 @@ function watchLanguages(menu: HTMLElement): void {
       box.focus();
     });
     row.querySelector("button")?.addEventListener("click", () => {
-      box.value = "";
-      notifyInput(box);
+      replaceRange(box, "", 0, box.value.length);
       show(false);
       menu.querySelector("summary")?.focus();
     });
@@ -47,9 +43,8 @@ function watchPlaceholders(defaultBox: HTMLTextAreaElement): void {
   for (const choice of document.querySelectorAll<HTMLButtonElement>("#placeholders button")) {
     choice.addEventListener("click", () => {
       const box = focused.closest("[hidden]") ? defaultBox : focused;
-      box.setRangeText(choice.value, box.selectionStart, box.selectionEnd, "end");
       box.focus();
-      notifyInput(box);
+      replaceRange(box, choice.value);
     });
   }
 }

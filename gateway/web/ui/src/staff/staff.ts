@@ -3,6 +3,7 @@
 // Conveniences of the staff's pages, which all work without scripts.
 
 import { readPage } from "../shared/page";
+import { setUpTextBoxes } from "../textbox/textbox";
 import { announceResults } from "./announce";
 import { watchDropdowns } from "./dropdown";
 import { watchSections } from "./sections";
@@ -15,6 +16,7 @@ import { addZonePicker } from "./zonepicker";
 document.querySelectorAll<HTMLInputElement>("input#zone").forEach(addZonePicker);
 document.querySelectorAll<HTMLElement>("[data-sections]").forEach(watchSections);
 announceResults();
+setUpTextBoxes();
 watchDropdowns();
 watchMappings();
 watchSelection();

@@ -4,10 +4,20 @@ function serialize(form: HTMLFormElement): string {
   return JSON.stringify([...new FormData(form)]);
 }
 
-/** Asks for confirmation before a link, a reload or another form discards edits to settings. */
+/** Asks for confirmation before a link, a reload or another form discards edits to settings or a text box. */
 export function watchUnsavedForms(): void {
   const selector = 'form[data-unsaved], form[action^="/settings/"]';
-  for (const form of document.querySelectorAll<HTMLFormElement>(selector)) watchForm(form);
+  for (const form of document.forms) {
+    if (form.matches(selector)) watchForm(form);
+    else if (form.querySelector("[data-text-box]")) warnOnLeave(form, (): boolean => hasUnsavedText(form));
+  }
+}
+
+function hasUnsavedText(form: HTMLFormElement): boolean {
+  const rejected = document.getElementById("wrong") !== null;
+  return [...form.querySelectorAll("textarea")].some(
+    (box: HTMLTextAreaElement): boolean => box.value.trim() !== "" && (rejected || box.value !== box.defaultValue),
+  );
 }
 
 function watchForm(form: HTMLFormElement): void {
@@ -22,6 +32,10 @@ function watchForm(form: HTMLFormElement): void {
     if (note && note.textContent !== text) note.textContent = text;
   });
 
+  warnOnLeave(form, isDirty);
+}
+
+function warnOnLeave(form: HTMLFormElement, isDirty: () => boolean): void {
   let submitting = false;
   form.addEventListener("submit", () => {
     submitting = true;

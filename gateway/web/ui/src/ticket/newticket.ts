@@ -4,6 +4,7 @@
 
 import type { Proposal } from "../shared/answers";
 import { $, button, composing, make, setText } from "../shared/dom";
+import { setUpTextBox } from "../textbox/textbox";
 import { Autosave, formContent, storesEverything } from "./autosave";
 import { offerFormatting } from "./formatting";
 import { keepCcVisible, offerAnswers, setUpBox } from "./replybox";
@@ -96,6 +97,7 @@ const reply: HTMLTextAreaElement = $("answer");
 
 offerAnswers(reply).load = loadAnswers;
 keepCcVisible();
+setUpTextBox($("text"));
 offerFormatting(reply);
 
 const boxes = [setUpBox(reply, "/tickets/new/files")];

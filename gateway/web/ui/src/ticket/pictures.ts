@@ -3,14 +3,10 @@
 // A pasted picture is attached, and a placeholder in the text marks where it appears.
 
 import { isPicture } from "../shared/file";
+import { replaceRange } from "../textbox/textbox";
 
 function placeholder(name: string): string {
   return `[picture: ${name}]`;
-}
-
-function replace(field: HTMLTextAreaElement, text: string, start: number, end: number): void {
-  field.setRangeText(text, start, end, text ? "end" : "preserve");
-  field.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
 /** Inserts a picture's placeholder, and returns it under a unique name. Browsers call every screenshot image.png. */
@@ -24,14 +20,14 @@ export function placePicture(field: HTMLTextAreaElement, list: HTMLElement, file
   const name = `screenshot-${number}.${file.type.replace("image/", "").replace("jpeg", "jpg")}`;
   const before = field.value.slice(0, field.selectionEnd);
   const gap = before === "" || before.endsWith("\n") ? "" : "\n";
-  replace(field, `${gap}${placeholder(name)}\n`, field.selectionEnd, field.selectionEnd);
+  replaceRange(field, `${gap}${placeholder(name)}\n`, field.selectionEnd, field.selectionEnd);
   return new File([file], name, { type: file.type });
 }
 
 /** Removes the placeholder of a file that is no longer attached. */
 export function removePicture(field: HTMLTextAreaElement, name: string): void {
   const start = field.value.indexOf(placeholder(name));
-  if (start >= 0) replace(field, "", start, start + placeholder(name).length);
+  if (start >= 0) replaceRange(field, "", start, start + placeholder(name).length);
 }
 
 /** Returns a warning if a restored draft refers to pictures that it no longer has, and otherwise "". */

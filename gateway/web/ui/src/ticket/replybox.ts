@@ -5,16 +5,17 @@
 import { AnswerSearch, type Proposal, source } from "../shared/answers";
 import { $, button, composing, isEscape, make } from "../shared/dom";
 import { staffFAQItem } from "../shared/stafffaq";
+import { earlierAnswerItem } from "../staff/earlieranswer";
+import { insertBlock, setUpTextBox } from "../textbox/textbox";
 import type { Box } from "./autosave";
 import { TicketFiles } from "./files";
-import { keepPastedLinks } from "./paste";
 
 /** Sets up a text field's uploads, pasting and Ctrl+Enter. prefix is that of the IDs of its file controls. */
 export function setUpBox(text: HTMLTextAreaElement, uploadPath: string, prefix = ""): Box {
   const form = text.form as HTMLFormElement;
   const files = document.getElementById(`${prefix}attach`) ? new TicketFiles(form, text, uploadPath, prefix) : null;
 
-  keepPastedLinks(text);
+  setUpTextBox(text, (): boolean => form.querySelector("#formatted:checked") !== null);
   text.addEventListener("keydown", (e: KeyboardEvent): void => {
     if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) form.requestSubmit();
   });
@@ -25,15 +26,6 @@ export function setUpBox(text: HTMLTextAreaElement, uploadPath: string, prefix =
 function measureRoom(box: HTMLElement): void {
   const top = box.closest(".column, main")?.getBoundingClientRect().top ?? 0;
   box.style.setProperty("--room", `${box.getBoundingClientRect().top - Math.max(0, top)}px`);
-}
-
-/** Puts a text where the cursor is, on lines of its own. The browser's own undo takes it back. */
-function insert(field: HTMLTextAreaElement, text: string): void {
-  field.focus();
-  const before = field.value.slice(0, field.selectionStart);
-  const gap = before === "" || before.endsWith("\n") ? "" : "\n\n";
-  if (!document.execCommand("insertText", false, gap + text))
-    field.setRangeText(gap + text, field.selectionStart, field.selectionEnd, "end");
 }
 
 /** Sets up the picker. Each button lists its own kind of answer, and a search covers all kinds. */
@@ -58,17 +50,20 @@ export function offerAnswers(field: HTMLTextAreaElement): AnswerSearch {
     if (!visible) return;
 
     query.value = "";
-    list.replaceChildren();
+    search.clear();
     void search.find();
   };
 
   const item = (p: Proposal): HTMLElement => {
     if (p.kind === "staff-faq") return staffFAQItem(p, "choice");
 
-    const use = button("choice", p.title || "Insert", () => {
+    const insert = (): void => {
       show(false);
-      insert(field, p.text);
-    });
+      insertBlock(field, p.text);
+    };
+    if (p.kind === "answer") return earlierAnswerItem(p, insert);
+
+    const use = button("choice", p.title || "Insert", insert);
     use.title = p.text;
     use.append(" ", make("small", "", source(p)), make("span", "preview cut", p.text.slice(0, 200)));
 

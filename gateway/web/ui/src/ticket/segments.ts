@@ -3,6 +3,7 @@
 // The segment counter of an SMS reply. Carriers charge for each segment.
 
 import { $, setText } from "../shared/dom";
+import { replaceRange } from "../textbox/textbox";
 
 // The default alphabet of 3GPP TS 23.038. Characters of its extension table count twice.
 const gsmText = /^[\n\r -_a-~£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà€]*$/;
@@ -61,8 +62,7 @@ export function showSegments(form: HTMLFormElement, field: HTMLTextAreaElement):
   };
 
   offer.addEventListener("click", () => {
-    field.value = simplify(field.value);
-    field.dispatchEvent(new Event("input", { bubbles: true }));
+    replaceRange(field, simplify(field.value), 0, field.value.length);
     field.focus();
   });
 

@@ -2,8 +2,18 @@
 
 // Pasting from a web page or a document. The browser's plain text has neither links nor list numbers.
 
+import { Appearance, inherited, isHidden } from "./appearance";
+
 const blocks = "div, li, tr, dt, dd, section, article, figure, header, footer";
 const paragraphs = "p, h1, h2, h3, h4, h5, h6, blockquote, pre, table, dl, ol, ul";
+const listTypes: Record<string, string> = {
+  "lower-alpha": "a",
+  "lower-latin": "a",
+  "upper-alpha": "A",
+  "upper-latin": "A",
+  "lower-roman": "i",
+  "upper-roman": "I",
+};
 const romanDigits: [number, string][] = [
   [10, "x"],
   [9, "ix"],
@@ -22,7 +32,9 @@ function marker(item: Element): string {
   const list = item.closest("ol, ul");
   if (!(list instanceof HTMLOListElement)) return "-";
 
-  const items = [...list.querySelectorAll("li")].filter((li: Element): boolean => li.closest("ol, ul") === list);
+  const items = [...list.querySelectorAll("li")].filter(
+    (li: Element): boolean => li.closest("ol, ul") === list && !isHidden(li),
+  );
   const step = list.reversed ? -1 : 1;
   let n = (list.reversed && !list.hasAttribute("start") ? items.length : list.start) - step;
   for (const li of items) {
@@ -31,11 +43,12 @@ function marker(item: Element): string {
   }
 
   const styles: Record<string, string> = n >= 1 && n <= 26 ? { a: (n + 9).toString(36), i: roman(n) } : {};
-  const label = styles[list.type.toLowerCase()] ?? String(n);
-  return `${list.type === list.type.toUpperCase() ? label.toUpperCase() : label}.`;
+  const type = list.type || (listTypes[inherited(item, "list-style|list-style-type")] ?? "");
+  const label = styles[type.toLowerCase()] ?? String(n);
+  return `${type === type.toUpperCase() ? label.toUpperCase() : label}.`;
 }
 
-/** Writes a link as markup in a formatted reply, and otherwise with its URL after its text. */
+/** Writes a link as markup in formatted text, and otherwise with its URL after its text. */
 function linkText(label: string, href: string, formatted: boolean): string {
   const url = href.replace(/[\s<>"]/g, encodeURIComponent);
   const target = url.replace(/^mailto:/i, "");
@@ -48,15 +61,35 @@ function linkText(label: string, href: string, formatted: boolean): string {
 
 class TextWriter {
   text = "";
+  droppedHidden = false;
   private breaks = 0; // line breaks before the next word
   private prefix = ""; // a list marker that waits for its item's first word
 
-  constructor(private readonly formatted: boolean) {}
+  constructor(
+    private readonly formatted: boolean,
+    private readonly appearance: Appearance,
+  ) {}
 
   visit(node: Node, depth: number): void {
-    if (node instanceof Text) this.write(node.data, node.parentElement?.closest("pre") !== null);
-    if (!(node instanceof Element) || node.matches("script, style, title, [hidden]")) return;
+    if (node instanceof Text && this.appearance.shows(node)) this.writeText(node);
+    else if (node instanceof Element && !isHidden(node)) this.writeElement(node, depth);
+    else if (!(node instanceof Comment) && node.nodeName !== "STYLE" && node.textContent?.trim())
+      this.droppedHidden = true;
+  }
 
+  private writeText(node: Text): void {
+    if (!this.appearance.keepsLines(node)) {
+      this.write(node.data, false);
+      return;
+    }
+
+    for (const part of node.data.split(/(\n+)/)) {
+      if (part.startsWith("\n")) this.breaks = Math.max(this.breaks, part.length);
+      else this.write(part, true);
+    }
+  }
+
+  private writeElement(node: Element, depth: number): void {
     const paragraphBreaks = depth > 0 ? 1 : 2;
     const breaks = node.matches(paragraphs) ? paragraphBreaks : Number(node.matches(blocks));
     this.breaks = node.matches("br") ? this.breaks + 1 : Math.max(this.breaks, breaks);
@@ -72,7 +105,7 @@ class TextWriter {
   }
 
   private writeLink(link: Element, href: string): void {
-    const inner = new TextWriter(this.formatted);
+    const inner = new TextWriter(this.formatted, this.appearance);
     for (const child of link.childNodes) inner.visit(child, 1);
     const label = inner.text.trim() || link.querySelector("img")?.alt;
     if (!label) return;
@@ -108,23 +141,18 @@ function parseInert(html: string): Document {
   return new DOMParser().parseFromString(policy?.createHTML(html) ?? html, "text/html");
 }
 
-/** Makes a field keep the links and lists of pasted HTML. Other pastes are left to the browser. */
-export function keepPastedLinks(field: HTMLTextAreaElement): void {
-  field.addEventListener("paste", (e: ClipboardEvent): void => {
-    const html = e.clipboardData?.getData("text/html");
-    const onlyURL = /^https?:\/\/\S+$/.test(e.clipboardData?.getData("text/plain") ?? "");
-    if (!html || onlyURL || e.defaultPrevented) return;
+/** Converts pasted HTML that has links, lists or hidden text. It returns null for other pastes, which are left to the browser. */
+export function pastedText(clipboard: DataTransfer, formatted: boolean): string | null {
+  const html = clipboard.getData("text/html");
+  const plain = clipboard.getData("text/plain").replaceAll("\r\n", "\n").replaceAll("\u00a0", " ");
+  const onlyURL = /^https?:\/\/\S+$/.test(plain);
+  const onlyFiles = plain === "" && clipboard.files.length > 0;
+  if (!html || onlyURL || onlyFiles) return null;
 
-    const { body } = parseInert(html);
-    if (!body.querySelector("a[href], li")) return;
+  const { body } = parseInert(html);
+  const writer = new TextWriter(formatted, new Appearance(plain));
+  writer.visit(body, 0);
 
-    const writer = new TextWriter(Boolean(field.form?.querySelector("#formatted:checked")));
-    writer.visit(body, 0);
-    if (!writer.text) return;
-
-    e.preventDefault();
-    if (document.execCommand("insertText", false, writer.text)) return; // the browser can undo this one
-    field.setRangeText(writer.text, field.selectionStart, field.selectionEnd, "end");
-    field.dispatchEvent(new Event("input", { bubbles: true }));
-  });
+  const differs = writer.droppedHidden || body.querySelector("a[href], li") !== null;
+  return differs && writer.text ? writer.text : null;
 }

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// How copied HTML looked on its page. Chromium and office programs put the styles inline. Firefox does
+// not, so the clipboard's plain text serves as a second source.
+
+const neverShown = "script, style, title, template, noscript, [hidden]";
+const screenReaderOnly = ".sr-only, .visually-hidden, .screen-reader-text, .unseen";
+const zero = /^0(\.0+)?[a-z%]*$/;
+
+/** Returns an inline style. The Content Security Policy leaves Element.style empty. name is a pattern. */
+function style(element: Element, name: string): string {
+  const declarations = element.getAttribute("style")?.toLowerCase() ?? "";
+  const found = [...declarations.matchAll(new RegExp(`(?:^|;)\\s*(?:${name})\\s*:([^;!]*)`, "g"))];
+  return found.at(-1)?.[1]?.trim() ?? "";
+}
+
+/** Returns an inline style of an element, or else of its nearest ancestor that has it. */
+export function inherited(element: Element | null, name: string): string {
+  if (!element) return "";
+
+  const own = style(element, name);
+  return own && own !== "inherit" ? own : inherited(element.parentElement, name);
+}
+
+/** Reports whether an element and all its content were invisible. */
+export function isHidden(element: Element): boolean {
+  const tiny = (name: string): boolean => zero.test(style(element, name)) || style(element, name) === "1px";
+  const collapsed = style(element, "overflow") === "hidden" && ["width", "height", "max-height"].some(tiny);
+  const clipped = /^(rect\(([01](px)?[, ]*){4}\)|inset\((50|100)%\))$/.test(style(element, "clip|clip-path"));
+  const offScreen = ["left", "top", "text-indent"].some(
+    (name: string): boolean => Number.parseFloat(style(element, name)) <= -999,
+  );
+  const removed = style(element, "display") === "none" || style(element, "mso-hide") === "all";
+  const transparent = zero.test(style(element, "opacity"));
+
+  return (
+    collapsed || clipped || offScreen || removed || transparent || element.matches(`${neverShown}, ${screenReaderOnly}`)
+  );
+}
+
+function letters(text: string): string {
+  return text
+    .normalize("NFKD")
+    .toUpperCase()
+    .replace(/[^\p{L}\p{N}]/gu, "");
+}
+
+export class Appearance {
+  private readonly letters: string;
+
+  /** plain is the clipboard's plain text, or "" if it has none. */
+  constructor(private readonly plain: string) {
+    this.letters = letters(plain);
+  }
+
+  shows(text: Text): boolean {
+    const parent = text.parentElement;
+    if (/hidden|collapse/.test(inherited(parent, "visibility")) || zero.test(inherited(parent, "font-size")))
+      return false;
+    return this.plain === "" || this.letters.includes(letters(text.data));
+  }
+
+  /** Reports whether the line breaks in a text were displayed, as opposed to formatting the HTML source. */
+  keepsLines(text: Text): boolean {
+    const parent = text.parentElement;
+    if (parent?.closest("pre") || /^(pre|break-spaces)/.test(inherited(parent, "white-space|white-space-collapse")))
+      return true;
+
+    const copiedWithBreaks = (node: Node | null): boolean => {
+      const content = node?.textContent?.replaceAll("\u00a0", " ").trim() ?? "";
+      return content.includes("\n") && this.plain.includes(content);
+    };
+    return text.data.includes("\n") && (copiedWithBreaks(text) || copiedWithBreaks(parent));
+  }
+}
