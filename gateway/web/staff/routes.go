@@ -149,6 +149,7 @@ func (p *Pages) questionRoutes() []Route {
 		// Missed chats
 		{get, "/missed", operator, t.MissedPage},
 		{post, "/missed/dismiss", operator, form(t.DismissMany)},
+		{post, "/missed/restore", operator, form(t.RestoreMissed)},
 		{post, "/missed/{chat}/claim", operator, chat(t.ClaimMissed)},
 		{post, "/missed/{chat}/ticket", operator, chat(t.OpenTicketOfMissed)},
 		{get, "/missed/{chat}/lookup", operator, chat(t.LookUpPage)},

@@ -102,6 +102,7 @@ var pageRights = []pageRight{
 	{route: "POST /libraries/{id}/confirm", least: lead, does: nothing},
 	{route: "GET /missed", least: operator, does: reads},
 	{route: "POST /missed/dismiss", least: operator, does: changes},
+	{route: "POST /missed/restore", least: operator, does: nothing},
 	{route: "POST /missed/{chat}/claim", least: operator, does: changes},
 	{route: "POST /missed/{chat}/ticket", least: operator, does: changes},
 	{route: "GET /missed/{chat}/lookup", least: operator, does: reads},

@@ -58,6 +58,7 @@ func TestSettingsSearch(t *testing.T) {
 	find := func(words string) []string { return placesOn(rosa.Get("/settings?q=" + url.QueryEscape(words))) }
 	for words, want := range map[string]string{
 		"Holidays": "/departments", "opening hours": "/departments", "two factor": "/people#step", "GDPR": "/erase", "helpline": "/urgent#contacts", "teams": "/webhooks",
+		"patron directory": "/import/faqs",
 	} {
 		if got := find(words); !slices.Equal(got, []string{want}) {
 			t.Errorf("search for %q = %v, want only %s", words, got, want)
@@ -85,6 +86,16 @@ func TestBrowserSettings(t *testing.T) {
 	s := stafftest.NewScreen(t, stafftest.NewLive(t))
 	s.SignIn("rosa")
 	s.Click(`#nav a[href="/settings"]`)
+	s.WaitFor(`all("#groups [href^='/import']").length === 1 && !$("[href='/webhooks']").checkVisibility()`)
+	s.CheckLayout("settings")
+	s.Click("#groups [href^='/import']")
+	s.Click(".tabs [href='/import/patrons']")
+	s.WaitFor(`$(".tabs [aria-current]").textContent === "Patron directory"`)
+	s.CheckLayout("import-tabs")
+
+	s.Open("/settings?q=slack")
+	s.WaitFor(`$("[href='/webhooks']").checkVisibility()`)
+	s.Open("/settings")
 	s.Click("#q")
 	s.Press("holid")
 	s.WaitFor(`all("#groups a").map((a) => a.pathname).join() === "/departments" && document.activeElement === $("#q")`)

@@ -23,7 +23,7 @@ import (
 type chatData struct {
 	Head   *chatState
 	First  []command // the most common commands
-	More   []command // all others
+	More   []command // the rest of the menu
 	Lines  []chatLine
 	Waited string
 	Got    uint64 // seq of the last line on the page
@@ -34,6 +34,8 @@ type chatData struct {
 
 	Score   uint64 // the patron's rating; 0 if there is none that the user may see
 	Comment string
+
+	undoable bool // the last action can still be undone
 }
 
 // chatLine is a line as the page shows it.
@@ -41,9 +43,6 @@ type chatLine struct {
 	line
 	Who string
 }
-
-// primaryCommands are shown first on the chat page.
-var primaryCommands = []string{"claim", "accept", "decline", "close", "tag", "note", "transfer", "ticket", "faq"}
 
 // ChatPage handles GET /chats/{chat}: the transcript of a chat, with its commands.
 func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
@@ -61,6 +60,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 		if chat := session.OrNil(rd.Chat(n)); chat != nil {
 			c.Department = chat.Department
+			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			if rd.SeesRating(chat) {
 				c.Score = chat.Score
 				c.Comment = chat.Comment
@@ -87,13 +87,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 	c.Files = b.deps.Files.Ready(r.Context())
 	c.Head.Commands = b.commands(r.Context(), who.Actor, n)
-	for _, x := range c.Head.Commands {
-		if slices.Contains(primaryCommands, x.Name) {
-			c.First = append(c.First, x)
-		} else {
-			c.More = append(c.More, x)
-		}
-	}
+	c.fillMenu()
 
 	if c.Head.State == string(desk.Waiting) {
 		c.Waited = wording.Roughly(b.Now().Sub(c.Head.Waits))

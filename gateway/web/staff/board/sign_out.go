@@ -37,6 +37,7 @@ type signOutData struct {
 	Helping []*desk.Chat // urgent chats of colleagues
 	Alone   bool         // no colleague is available to take over
 	WrapUp  wrapUpList
+	Drafts  []unsentDraft
 	Tickets []signOutTicket
 	More    int // tickets that aren't listed
 }
@@ -46,6 +47,7 @@ type signOutChat struct {
 	Number     uint64
 	Who, Where string
 	Text       string
+	Note       string         // the hand-over note of a rejected form
 	Promised   session.Moment // promised response time; zero if none
 	Danger     bool           // its patron has written that they are in danger
 	Waiting    bool           // its patron is waiting for an answer
@@ -141,6 +143,7 @@ func (b *Board) showSignOutChats(w http.ResponseWriter, r *http.Request, who *se
 	page := session.Page{Title: "End shift", Data: &data, Err: formErr}
 	return b.Show(w, r, who, "sign_out", page, func(rd desk.Reader) error {
 		data.Tickets, data.More = b.signOutTickets(r, rd, who)
+		data.Drafts = b.unsentDrafts(rd, who, chats)
 		data.WrapUp = b.readWrapUps(rd, who.Account)
 		targets, err := b.handoverTargets(rd, who)
 		if err != nil {
@@ -202,6 +205,7 @@ func (b *Board) signOutChoices(
 		Who:     chat.Name,
 		Where:   e.own.Department,
 		Text:    e.own.Text,
+		Note:    r.PostFormValue(notePrefix + signOutField(chat.Number)),
 		Danger:  e.own.Danger,
 		Waiting: e.own.Waits != 0,
 	}
@@ -288,11 +292,19 @@ func withHelpers(rd desk.Reader, chat *desk.Chat, targets []form.Choice) []form.
 }
 
 // SignOutWithChats handles POST /sign-out/chats. It hands over the user's chats and tickets, and
-// signs the user out unless "stay" is set. The operation is atomic.
+// signs the user out unless "stay" is set. The hand-over is atomic, but its notes are saved first.
 func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	chats, _, err := b.ownChats(r.Context(), who)
 	if err != nil {
 		return err
+	}
+
+	notesSaved, refusedNote, err := b.saveHandoverNotes(r, who)
+	if err != nil {
+		return err
+	}
+	if refusedNote.Error != "" {
+		return b.showSignOutChats(w, r, who, refusedNote.Err())
 	}
 
 	cmd := &desk.CloseWebSession{Hash: who.Session, Leaves: true}
@@ -316,14 +328,18 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	}
 
 	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) {
-		return b.showSignOutChats(w, r, who, b.signOutError(r.Context(), refused).Err())
+		return b.showSignOutChats(w, r, who, b.signOutError(r.Context(), refused, notesSaved).Err())
 	}
 	return err
 }
 
 // signOutError converts a rejected handover into a form error.
-func (b *Board) signOutError(ctx context.Context, refused *desk.Error) form.Mistake {
-	const still = " You are still signed in, and nothing was changed."
+func (b *Board) signOutError(ctx context.Context, refused *desk.Error, notesSaved bool) form.Mistake {
+	still := " You are still signed in, and nothing was changed."
+	if notesSaved {
+		still = " You are still signed in. Your notes were saved, but nothing was handed over."
+	}
+
 	field := signOutField(refused.Chat)
 	if refused.Field == desk.FieldTicket {
 		return form.Conflict("That colleague can no longer be assigned tickets. Please choose again."+still, ticketField(refused.Chat))

@@ -31,6 +31,7 @@ type signOutTicket struct {
 	*desk.Ticket
 	Waits      session.Moment // when the patron began waiting for an answer
 	Where      string
+	Note       string // the hand-over note of a rejected form
 	Colleagues []form.Choice
 	ToAll      bool // toDepartment is selected
 }
@@ -51,6 +52,7 @@ func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Ide
 	for _, t := range found[:len(found)-more] {
 		chosen := r.PostFormValue(ticketField(t.Number))
 		x := signOutTicket{Ticket: t, Waits: b.MomentFor(rd, t.Department, t.Since()), Where: t.Department, ToAll: chosen == toDepartment}
+		x.Note = r.PostFormValue(notePrefix + x.FormField())
 		if d := session.OrNil(rd.Department(t.Department)); d != nil {
 			x.Where = d.Name
 		}

@@ -59,6 +59,10 @@ func TestBrowserWarnsOfBlockedSound(t *testing.T) {
 			`($("#sound").getBoundingClientRect(), $("main").getBoundingClientRect())`)
 		s.Check("sound blocked", width)
 	}
+	for _, height := range []int64{600, 700} {
+		s.Resize(1366, height)
+		s.WaitInView("muted-"+strconv.FormatInt(height, 10), "#nav a, #sound")
+	}
 	if s.EvalBool(soundPlayed) {
 		t.Error("the ring was played without a gesture")
 	}

@@ -27,6 +27,8 @@ type settingGroup struct {
 	Name   string
 	Places []settingsLink
 	Locked []settingsLink // listed without a link, because only admins can open them
+
+	Collapsed bool // few libraries need it
 }
 
 func settingGroups() []settingGroup {
@@ -46,27 +48,27 @@ func settingGroups() []settingGroup {
 		{Name: "Staff and access", Places: []settingsLink{
 			{"/people", "Staff", "Invitations, roles and XMPP clients", admin, "people users accounts colleagues password xmpp"},
 			{"/people#step", "Sign-in", "Two-factor authentication, campus sign-in and roles by group", admin, "second step 2fa single sign-on sso ldap openid"},
-			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile"},
+			{"/devices#alerts", "Push notifications", "Notify staff when their browser is closed", admin, "ring sound"},
 		}},
 		{Name: "Safety and privacy", Places: []settingsLink{
 			{"/urgent#contacts", "Calls for help", "Safeguarding contacts and the helpline for patrons", admin, "urgent emergency danger"},
 			{"/bans", "Bans", "Banned patrons and campus networks", lead, "block abuse"},
 			{"/erase", "Erase patron data", "Permanently delete a patron’s personal data", admin, "gdpr privacy delete export payment credit card mask barcode"},
-			{"/figures#per-person", "Per-person statistics", "Whether leads see statistics for each staff member", admin, "reports"},
 			{"/audit", "Audit log", "Who has read or changed what", admin, "history"},
 		}},
-		{Name: "Content and imports", Places: []settingsLink{
-			{"/import/faqs", "Import FAQs", "From a spreadsheet or another system", lead, "csv excel"},
+		{Name: "Content", Places: []settingsLink{
+			{
+				"/import/faqs", "Import", "FAQs, the patron directory, chats and tickets, and recorded questions", lead,
+				"csv excel spreadsheet look up patrons card history libchat transcripts libanswers reference analytics",
+			},
 			{"/synonyms", "Synonyms", "Local terms for the FAQ search", lead, "search"},
-			{"/search-model", "Search model", "Better FAQ suggestions for English questions", lead, "minilm ranking"},
-			{"/import/patrons", "Patron directory", "Look up patrons’ contact details", lead, "import csv excel card"},
-			{"/import/chats", "Import chats and tickets", "History from your previous system", lead, "csv excel libchat transcripts"},
-			{"/import/questions", "Import recorded questions", "Past desk and phone statistics", lead, "libanswers reference analytics"},
 		}},
-		{Name: "Integrations and system", Places: []settingsLink{
+		{Name: "Advanced", Collapsed: true, Places: []settingsLink{
+			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile"},
+			{"/figures#per-person", "Per-person statistics", "Whether leads see statistics for each staff member", admin, "reports"},
+			{"/search-model", "Search model", "Better FAQ suggestions for English questions", lead, "minilm ranking"},
 			{"/webhooks", "Webhooks", "Send events to Teams, Slack and other services", admin, "alerts alarms matrix ntfy api"},
 			{"/api-keys", "API keys", "Let your own systems create and read tickets", admin, "token integration rest openapi"},
-			{"/devices#alerts", "Push notifications", "Notify staff when their browser is closed", admin, "ring sound"},
 			{"/nodes", "Nodes", "Cluster status and public URL", admin, "cluster servers status backup"},
 		}},
 	}
@@ -94,7 +96,7 @@ func (s *Service) SettingsPage(w http.ResponseWriter, r *http.Request, who *Iden
 
 		shared := rd.HasLibraries()
 		for _, g := range settingGroups() {
-			found := settingGroup{Name: g.Name}
+			found := settingGroup{Name: g.Name, Collapsed: g.Collapsed && data.Query == ""}
 			for _, link := range g.Places {
 				unneeded := link.Path == "/libraries" && !shared && !who.Admin()
 				if unneeded || !link.matches(data.Query) {

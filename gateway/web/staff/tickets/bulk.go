@@ -67,7 +67,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 		return p.NotDone(w, r, "/missed", "Nothing was changed: enter a reason for dismissing them.")
 	}
 
-	refused := 0
+	var dismissed []uint64
 	for _, n := range numbers {
 		rejected, err := p.submitOne(r, who, n, &desk.DismissChat{Chat: n, Why: why})
 		if session.Refusal(err, desk.Invalid) != nil {
@@ -76,12 +76,12 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 		if err != nil {
 			return err
 		}
-		if rejected {
-			refused++
+		if !rejected {
+			dismissed = append(dismissed, n)
 		}
 	}
 
-	return p.finishBulk(w, r, "/missed", len(numbers)-refused, refused, "chat",
+	return p.finishBulk(w, r, p.afterDismissal(r, dismissed...), len(dismissed), len(numbers)-len(dismissed), "chat",
 		"dismissed, with your reason saved as a note", conflictReason)
 }
 

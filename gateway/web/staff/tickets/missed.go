@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -56,6 +57,7 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 		Department  string
 		Paging      session.Paging
 		Directory   bool // a patron directory is available
+		Undoable    bool // a dismissal can be undone
 	}{Department: department, Directory: p.Console.CanLookUp(r.Context(), who.Actor)}
 
 	backlog, err := p.backlog.Get(r.Context(), p.Store, p.Node())
@@ -64,7 +66,12 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	page := session.Page{Title: "Missed chats", Section: "/missed", Data: &data}
+	if chats := r.URL.Query().Get("undo"); chats != "" {
+		page.Undo = &session.Undo{Path: "/missed/restore", Fields: map[string]string{"chats": chats}}
+	}
+
 	return p.Show(w, r, who, "missed", page, func(rd desk.Reader) error {
+		data.Undoable = rd.HasUndoDismiss()
 		data.Departments = rd.DepartmentNames()
 		found := backlog.MissedPage(rd, department, session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/missed", found, "Earlier", "Later")
@@ -122,7 +129,47 @@ func (p *Pages) DismissMissed(w http.ResponseWriter, r *http.Request, who *sessi
 	if a.Refused != nil || a.Reply.Seq == 0 {
 		return p.NotDone(w, r, "/missed", a.OnPage())
 	}
-	return p.Done(w, r, "/missed", a.OnPage())
+	return p.Done(w, r, p.afterDismissal(r, n), fmt.Sprintf("Chat %d is dismissed.", n))
+}
+
+// afterDismissal returns the URL of the missed list, with Undo for the chats if that is available.
+func (p *Pages) afterDismissal(r *http.Request, chats ...uint64) string {
+	undoable, err := desk.Get(r.Context(), p.Store, p.Node(), desk.Reader.HasUndoDismiss)
+	if err != nil || !undoable || len(chats) == 0 {
+		return "/missed"
+	}
+
+	numbers := make([]string, len(chats))
+	for i, n := range chats {
+		numbers[i] = strconv.FormatUint(n, 10)
+	}
+	return withParam("/missed", "undo", strings.Join(numbers, " "))
+}
+
+// RestoreMissed handles POST /missed/restore, which undoes the user's dismissal of some chats.
+func (p *Pages) RestoreMissed(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	numbers := parseSelection(strings.Fields(r.PostFormValue("chats")))
+	restored := 0
+	for _, n := range numbers {
+		chat, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) *desk.Chat { return session.OrNil(rd.Chat(n)) })
+		if err != nil {
+			return err
+		}
+		if chat == nil || chat.Undo.What != desk.ResultDismiss { // UndoChat would undo something else
+			continue
+		}
+
+		refused, err := p.submitOne(r, who, n, &desk.UndoChat{Chat: n})
+		if err != nil {
+			return err
+		}
+		if !refused {
+			restored++
+		}
+	}
+
+	return p.finishBulk(w, r, "/missed", restored, len(numbers)-restored, "chat", "restored",
+		"dismissed too long ago, or changed in the meantime")
 }
 
 // lookUpData is the template data for finding a missed chat's patron in the directory.

@@ -30,4 +30,14 @@ func TestBrowserTicketAnswers(t *testing.T) {
 	s.Click("#at-hand-list button")
 	s.WaitFor(`$("#text").value === "Dear Mia,\n\nOn your account page, under Loans." && document.activeElement === $("#text")`)
 	s.CheckLayout("ticket answers")
+
+	// Enter opens an earlier answer instead of inserting it.
+	s.Click("#pick-faq")
+	s.Press("hours")
+	s.WaitFor(`all("#at-hand-list li").length === 1`)
+	s.Enter()
+	s.WaitFor(`/Written to another patron.*at the door/s.test($("#at-hand-list").innerText) && $("#text").value.endsWith("Loans.")`)
+	s.CheckLayout("ticket-earlier-answer")
+	s.Click("#at-hand-list button")
+	s.WaitFor(`$("#text").value.endsWith("at the door.")`)
 }

@@ -132,7 +132,7 @@ func TestBrowserWriting(t *testing.T) {
 	list.Open("/tickets")
 	list.WaitFor(said + `"Ana is writing…"`)
 	ana.Open("/tickets")
-	ana.WaitFor(`document.body.textContent.includes("You have a draft in ") && ` + said + `""`)
+	ana.WaitFor(`$("#ticket-list").textContent.includes("Draft") && ` + said + `""`)
 	ana.Open(stafftest.TicketURL(n))
 	ana.WaitFor(`$("#text") && $("#text").value === "Dear Mia"`)
 	ana.TypeIn("#text", "Dear Mia, yes.")

@@ -176,3 +176,16 @@ func TestOverlookedTickets(t *testing.T) {
 		t.Errorf("ticket status = %v, want closed", got)
 	}
 }
+
+func TestDraftBannerOmitsOpenTickets(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	n := l.OpenTicket("Is it open?", "mia@patron.example")
+	ana := l.As("ana")
+	ana.Post(stafftest.TicketURL(n)+"/kept", "text", "Dear Mia")
+	if got := ana.Get("/tickets").Text(); strings.Contains(got, "You have a draft") {
+		t.Errorf("list = %q, want no banner for an open ticket", got)
+	}
+
+	l.Do("lena", &desk.ReplyTicket{Ticket: n, Text: "Until five."})
+	ana.Get("/tickets").AssertContains(t, http.StatusOK, "You have a draft in #1")
+}

@@ -49,7 +49,7 @@ func TestManualTicket(t *testing.T) {
 	}
 
 	ana.PostAndFollow(fmt.Sprintf("%s/entries/%d/undo", at, l.Entries(n)[e].N)).AssertContains(t, http.StatusOK, "cancelled", "Draft, not sent yet", "Yes, until four.")
-	ana.Get("/tickets").AssertContains(t, http.StatusOK, "You have a draft in #1", "Draft")
+	ana.Get("/tickets").AssertContains(t, http.StatusOK, "Draft")
 	ana.PostAndFollow(at+"/reply", "text", "Yes, until five.", "draft", ana.Get(at).Value("draft"), "state", "closed").AssertContains(t, http.StatusOK, "Yes, until five.", "Status Closed")
 	if p := ana.Get(at); strings.Contains(p.Text(), "Draft, not sent yet") {
 		t.Error("the draft is still shown")

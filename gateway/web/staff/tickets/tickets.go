@@ -208,9 +208,15 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 	return nil
 }
 
-// readDrafts returns up to maxListedDrafts of the user's drafts, and whether there are more.
+// readDrafts returns up to maxListedDrafts of the user's drafts, and whether there are more. It
+// leaves out those in open tickets, which are marked in Mine and All open.
 func readDrafts(rd desk.Reader) (rows []draftRow, more bool) {
-	drafts := rd.Drafts(maxListedDrafts + 1)
+	open := desk.TicketFilter{Waiting: true}
+	drafts := slices.DeleteFunc(rd.Drafts(0), func(d *desk.Draft) bool {
+		t := session.OrNil(rd.Ticket(d.Ticket))
+		return t != nil && t.Parent == 0 && open.Matches(t)
+	})
+
 	for _, x := range drafts[:min(len(drafts), maxListedDrafts)] {
 		row := draftRow{
 			Ticket: x.Ticket,

@@ -158,9 +158,12 @@ func (s *Screen) Say(text string) {
 	s.Enter()
 }
 
-// Open navigates to a path on the staff host.
+// Open navigates to a path on the staff host. Like a link, it is not held up by unsent chat text.
 func (s *Screen) Open(path string) {
 	s.T.Helper()
+	// This fails harmlessly if the page is already unloading.
+	_ = chromedp.Do(s.Ctx, chromedp.Evaluate[chromedp.Void](`window.navigation?.dispatchEvent(new Event("navigate"))`))
+
 	port := s.Live.Server.URL[strings.LastIndexByte(s.Live.Server.URL, ':')+1:]
 	s.Do(chromedp.Navigate("http://staff.localhost:" + port + path))
 }
