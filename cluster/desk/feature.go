@@ -646,4 +646,10 @@ const (
 
 	// featureUndoDismiss lets UndoChat return a dismissed chat to the missed list.
 	featureUndoDismiss feature = level9
+
+	// featureAnswerCheck asks staff before it closes a ticket with a forward or a holding reply.
+	featureAnswerCheck feature = level9
+
+	// featureCurrentDrafts refuses to send or save a superseded version of a draft.
+	featureCurrentDrafts feature = level9
 )

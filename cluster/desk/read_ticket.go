@@ -20,6 +20,7 @@ type TicketFilter struct {
 	Tag        string
 	Until      Time    // only tickets that entered their state at or before this time
 	Held       bool    // with Open or Waiting: include closed tickets with held mail (see HeldMail)
+	Checks     bool    // with Waiting: include the tickets on ListAnswerCheck
 	Before     *Ticket // start after this ticket, the last of the previous page
 	Limit      int     // 0 = 100
 }
@@ -96,7 +97,7 @@ func (r Reader) PendingTicket(chat uint64) (*PendingTicket, error) {
 // Matches reports whether a ticket passes the filter. It ignores Email, Held, Before and Limit.
 func (f *TicketFilter) Matches(t *Ticket) bool {
 	list := t.List()
-	return (f.State == "" || f.State == list) &&
+	return (f.State == "" || f.State == list || (f.State == ListAnswerCheck && t.AsksIfAnswered())) &&
 		(!f.Open || (list == t.State && t.State != TicketClosed)) &&
 		(f.Department == "" || f.Department == t.Department) &&
 		(f.Assignee == "" || f.Assignee == t.Assignee) &&
@@ -104,7 +105,7 @@ func (f *TicketFilter) Matches(t *Ticket) bool {
 		(!f.Missed || t.UnansweredMissedChat()) &&
 		(f.Tag == "" || slices.Contains(t.Tags, f.Tag)) &&
 		(f.Until == 0 || t.Since() <= f.Until) &&
-		(!f.Waiting || list == TicketNew || list == TicketOpen)
+		(!f.Waiting || list == TicketNew || list == TicketOpen || (f.Checks && t.AsksIfAnswered()))
 }
 
 // lists returns the ticket lists that can contain matches.
@@ -112,6 +113,8 @@ func (f *TicketFilter) lists() []TicketState {
 	switch {
 	case f.State != "":
 		return []TicketState{f.State}
+	case f.Waiting && f.Checks:
+		return []TicketState{TicketNew, TicketOpen, ListAnswerCheck}
 	case f.Waiting:
 		return []TicketState{TicketNew, TicketOpen}
 	case f.Open:

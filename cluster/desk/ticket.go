@@ -61,6 +61,8 @@ type Ticket struct {
 	NoAnswer     uint64       `since:"4"` // number of the latest "no answer needed" entry
 	OpenFor      []OpenReason `since:"8"`
 
+	Check AnswerCheck `since:"9"`
+
 	PostponedUntil Time   `since:"4"`                  // end of the snooze; 0 = not snoozed
 	PostponedBy    string `since:"4" departure:"skip"` // account
 	Back           bool   `since:"4"`                  // returned from a snooze and not handled since
@@ -146,6 +148,13 @@ func (t *Ticket) entries() []Entry {
 	}
 	if t.Merged == 0 && t.KeptFor != "" {
 		out = append(out, Entry{byAssignee, at(coveredKey(t.KeptFor))})
+	}
+
+	if t.AsksIfAnswered() {
+		out = append(out, Entry{byTurn, at(key("").word(string(ListAnswerCheck)).word(t.Department))})
+	}
+	if t.AsksIfAnswered() && t.Assignee != "" {
+		out = append(out, Entry{byAssignee, at(key("").word(t.Assignee).word(string(ListAnswerCheck)))})
 	}
 
 	if t.Merged == 0 && t.Unread > 0 && t.List() == t.State {

@@ -6,7 +6,7 @@ import "slices"
 
 // ReplyTicket emails a reply to a ticket's patron. The email is held briefly, so that UndoReply can
 // withdraw it. An unassigned ticket is assigned to the author. It fails with NewerLine if the
-// ticket has entries that the author hasn't seen.
+// ticket has entries that the author hasn't seen, and with Conflict (Field "draft") if Draft is superseded.
 type ReplyTicket struct {
 	Ticket uint64
 	Text   string
@@ -60,6 +60,10 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 		return Reply{}, err
 	}
 
+	if err := s.checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
+		return Reply{}, err
+	}
+
 	if to == nil {
 		to, err = x.recipients(s, t)
 		if err != nil {
@@ -90,6 +94,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 
 	answer := TicketEntry{By: me, Text: x.Text, Quote: x.Quote, HoldUntil: s.now.Add(s.timeout(ClockMailHold))}
 	answer.Formatted = x.Formatted
+	answer.Holding = s.has(featureAnswerCheck) && containsHoldingReply(s.tx, t, me, x.Text)
 	answer.closes = x.State == TicketClosed && t.Parent == 0
 	reply, err := s.sendAnswer(t, answer, to)
 	if err != nil {
@@ -211,6 +216,9 @@ func (x *NoteTicket) apply(s *state) (Reply, error) {
 	}
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
+	}
+	if err := s.checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
+		return Reply{}, err
 	}
 
 	reply := s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Text})

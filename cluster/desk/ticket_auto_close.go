@@ -89,13 +89,18 @@ func (s *state) closeAnswered() (more bool) {
 type dueTicket struct {
 	number uint64
 	since  Time // the earliest time at which it could have been closed
+	asked  bool // staff have not responded to its AnswerCheck
 }
 
 // autoClose closes a ticket as of the time when it became due, so that downtime does not extend its
-// retention period.
+// retention period. It may reopen the ticket or start an AnswerCheck instead.
 func (s *state) autoClose(due dueTicket) {
 	t := s.loadTicket(due.number)
 	if s.reopenUnresolved(t) {
+		return
+	}
+	if !due.asked && s.mayOweAnswer(t) {
+		s.startAnswerCheck(t, due.since)
 		return
 	}
 
@@ -129,7 +134,13 @@ func (s *state) ticketsToClose(d *Department) iter.Seq[dueTicket] {
 
 			sentAt, allSent := s.lastReplySent(t, d)
 			due := max(t.Since(), sentAt).Add(period)
-			if allSent && due <= s.now && !yield(dueTicket{t.Number, max(due, t.Updated, d.CloseAfterSince)}) {
+			next := dueTicket{number: t.Number, since: max(due, t.Updated, d.CloseAfterSince)}
+			if t.AsksIfAnswered() && sentAt < t.Check.Due { // a merge may have brought a later reply
+				due = t.Check.At.Add(period)
+				next = dueTicket{number: t.Number, since: t.Check.Due, asked: true}
+			}
+
+			if allSent && due <= s.now && !yield(next) {
 				return
 			}
 		}

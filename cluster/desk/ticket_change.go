@@ -138,6 +138,8 @@ type SetTicketState struct {
 	State    TicketState
 	NoAnswer bool   `since:"4"` // no reply is needed: end all waits
 	Seen     uint64 `since:"4"` // seq up to which the actor has seen the ticket; 0 = unknown
+
+	ResumeCheck bool `since:"9"` // with TicketPending: this undoes the change that ended an AnswerCheck
 }
 
 func (x *SetTicketState) apply(s *state) (Reply, error) {
@@ -187,6 +189,10 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	}
 
 	s.setRestingState(t, x.State)
+	if x.ResumeCheck && x.State == TicketPending && t.Check.At != 0 {
+		t.LeftAt = t.Check.LeftAt
+	}
+
 	s.endPostponement(t)
 	s.unmarkSpam(t)
 	reply = reply.and(s.updateState(t))

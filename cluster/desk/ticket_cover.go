@@ -65,7 +65,7 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 		return Reply{Seq: s.meta.Seq, Staff: me}, nil
 	}
 
-	for _, list := range []TicketState{TicketNew, TicketOpen} {
+	for _, list := range []TicketState{TicketNew, TicketOpen, ListAnswerCheck} {
 		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(key("").word(me).word(string(list)))}) {
 			s.cover(s.loadTicket(t.Number))
 		}

@@ -31,6 +31,9 @@ type Draft struct {
 	ShownIn   []string     `since:"8"` // XMPP sessions that have listed the current Options
 	NoteFiles []string     `since:"8"` // IDs of the owner's uploads
 	Forward   ForwardDraft `since:"8"`
+
+	NoteMissingFile bool   `since:"9"` // as ReplyOptions.MissingFile
+	Page            uint64 `since:"9"` // the KeepDraft.Page that saved this version, or 0
 }
 
 func draftKey(account string, ticket uint64) key { return key("").word(account).num(ticket) }
@@ -105,6 +108,7 @@ func (s *state) storeDraft(t *Ticket, d *Draft) Reply {
 	} else {
 		d.At = s.now
 		d.Formatted = d.Formatted && len(d.Lines) > 0
+		d.Page = 0
 		d.Version = reply.Seq
 		if d.boxesEmpty() {
 			d.Version = 0
@@ -259,6 +263,9 @@ type KeepDraft struct {
 
 	Options   ReplyOptions `since:"8"`
 	NoteFiles []string     `since:"8"`
+
+	NoteMissingFile bool   `since:"9"`
+	Page            uint64 `since:"9"` // random ID of the page load; 0 = unknown
 }
 
 // Limits on the number of addresses in Draft.To and the bytes in Draft.Also.
@@ -288,10 +295,11 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 		}
 	}
 
-	// A page that is unloading may save again before it learns the version of its previous save.
 	extendsStored := !d.boxesEmpty() && strings.Contains(x.Text, d.Text()) && strings.Contains(x.Note, d.Note) &&
-		includesFiles(options.Files, d.Options.Files) && includesFiles(noteFiles, d.NoteFiles)
-	sameContent := d.Text() == x.Text && d.Note == x.Note && d.Options.equal(options) && slices.Equal(d.NoteFiles, noteFiles)
+		includesFiles(options.Files, d.Options.Files) && includesFiles(noteFiles, d.NoteFiles) &&
+		s.mayExtendDraft(x.Version, x.Page, d.Page)
+	sameContent := d.Text() == x.Text && d.Note == x.Note && d.Options.equal(options) && slices.Equal(d.NoteFiles, noteFiles) &&
+		d.NoteMissingFile == x.NoteMissingFile
 	sameHeader := SameAddresses(d.To, to) && d.Also == also && d.Formatted == x.Formatted
 	switch {
 	case d.Version != x.Version && !extendsStored:
@@ -309,6 +317,7 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	d.Options = options
 	d.ShownIn = nil
 	d.NoteFiles = noteFiles
+	d.NoteMissingFile = x.NoteMissingFile
 	if x.Text != "" {
 		d.Lines = strings.Split(x.Text, "\n")
 	}
@@ -317,6 +326,9 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	reply := s.saveDraft(t, d)
 	if s.has(featureWholeDrafts) && d.boxesEmpty() {
 		reply.Seq = 0
+	} else if x.Page != 0 {
+		d.Page = x.Page
+		put(s, d)
 	}
 	return reply, nil
 }

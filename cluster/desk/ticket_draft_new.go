@@ -16,6 +16,15 @@ type NewTicketDraft struct {
 	Fields  []Field  // by the form's own names
 	Files   []string // IDs of the account's uploads
 	Expires Time
+	Page    uint64 `since:"9"` // as Draft.Page
+}
+
+// Version changes whenever the form is saved.
+func (d *NewTicketDraft) Version() uint64 { return uint64(d.Expires) }
+
+// newTicketDraft returns the actor's form, or an empty one.
+func (s *state) newTicketDraft() *NewTicketDraft {
+	return loadOr(s.tx, &NewTicketDraft{Account: s.staffActor()})
 }
 
 func (d *NewTicketDraft) table() Table     { return "new-ticket-draft" }
@@ -23,9 +32,14 @@ func (d *NewTicketDraft) key() key         { return staffKey(d.Account) }
 func (d *NewTicketDraft) entries() []Entry { return expiry(d.Expires) }
 
 // KeepNewTicketDraft replaces the actor's NewTicketDraft. Without fields and files it discards it.
+// From level 9, the reply's Line is the new version.
 type KeepNewTicketDraft struct {
 	Fields []Field
 	Files  []string
+
+	// If Page is set, it fails with Conflict (Field "draft") if another page has superseded Version.
+	Version uint64 `since:"9"`
+	Page    uint64 `since:"9"` // as in KeepDraft
 }
 
 func (x *KeepNewTicketDraft) apply(s *state) (Reply, error) {
@@ -42,9 +56,21 @@ func (x *KeepNewTicketDraft) apply(s *state) (Reply, error) {
 		}
 	}
 
+	stored := s.newTicketDraft()
+	if x.Page != 0 && x.Page != stored.Page && x.Version != stored.Version() {
+		return Reply{}, refuseField(Conflict, FieldDraft)
+	}
+
 	d := &NewTicketDraft{Account: me, Fields: x.Fields, Files: s.ownUploads(x.Files), Expires: s.now.Add(newTicketDraftTTL)}
+	var reply Reply
+	if s.has(featureCurrentDrafts) {
+		d.Page = x.Page
+		d.Expires = max(d.Expires, stored.Expires+1)
+		reply.Line = d.Version()
+	}
+
 	putOrRemove(s, d, len(d.Fields) > 0 || len(d.Files) > 0)
-	return Reply{}, nil
+	return reply, nil
 }
 
 // NewTicketDraft returns the actor's unfinished Create ticket form, or nil.

@@ -14,6 +14,8 @@ type ReplyOptions struct {
 	Cc     []string `text:"address"` // the addresses in Draft.Also, which may be invalid
 	Quote  QuoteChoice
 	State  TicketState // "" = TicketPending
+
+	MissingFile bool `since:"9"` // a file could not be attached, and the owner has not chosen to leave it out
 }
 
 // maxShownIn limits Draft.ShownIn.
@@ -50,10 +52,12 @@ func draftState(status TicketState) TicketState {
 func (r Reader) HasWholeDrafts() bool { return featureWholeDrafts.enabledAt(FeatureLevel(r.src)) }
 
 // HasReply reports whether the reply has text or files.
-func (d *Draft) HasReply() bool { return len(d.Lines) > 0 || len(d.Options.Files) > 0 }
+func (d *Draft) HasReply() bool {
+	return len(d.Lines) > 0 || len(d.Options.Files) > 0 || d.Options.MissingFile
+}
 
 // HasNote reports whether the note has text or files.
-func (d *Draft) HasNote() bool { return d.Note != "" || len(d.NoteFiles) > 0 }
+func (d *Draft) HasNote() bool { return d.Note != "" || len(d.NoteFiles) > 0 || d.NoteMissingFile }
 
 // HasContent reports whether the draft holds more than choices for a reply that is not written yet.
 func (d *Draft) HasContent() bool { return d.HasReply() || d.HasNote() || !d.Forward.Empty() }
@@ -61,7 +65,7 @@ func (d *Draft) HasContent() bool { return d.HasReply() || d.HasNote() || !d.For
 // NeedsReview reports whether the reply has options that an XMPP session must show before it sends.
 func (d *Draft) NeedsReview(session string) bool {
 	o := d.Options
-	unusual := len(o.Files) > 0 || o.Chosen || o.Quote.Entry != (EntryRef{}) || o.State == TicketClosed
+	unusual := len(o.Files) > 0 || o.MissingFile || o.Chosen || o.Quote.Entry != (EntryRef{}) || o.State == TicketClosed
 	return unusual && !slices.Contains(d.ShownIn, session)
 }
 
@@ -104,6 +108,7 @@ func (s *state) clearReply(d *Draft) {
 func (d *Draft) clearNote() {
 	d.Note = ""
 	d.NoteFiles = nil
+	d.NoteMissingFile = false
 }
 
 // startReply prepares a draft for text from an XMPP client. A new reply does not inherit the choices
@@ -127,13 +132,14 @@ func (d *Draft) joinReply(other *Draft) {
 	case !SameAddresses(d.To, other.To):
 		d.To = nil
 		d.Also = ""
-		d.Options = ReplyOptions{Files: d.Options.Files, Chosen: true}
+		d.Options = ReplyOptions{Files: d.Options.Files, MissingFile: d.Options.MissingFile, Chosen: true}
 	}
 
 	d.dropIDs()
 	d.Lines = slices.Concat(d.Lines, other.Lines)
 	d.Formatted = d.Formatted || other.Formatted
 	d.Options.Files = joinFiles(d.Options.Files, other.Options.Files)
+	d.Options.MissingFile = d.Options.MissingFile || other.Options.MissingFile
 	d.ShownIn = nil
 }
 

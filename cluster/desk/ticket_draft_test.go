@@ -249,7 +249,8 @@ func TestWebDraftIsSaved(t *testing.T) {
 		t.Errorf("kept: %+v", d)
 	}
 
-	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Dear Bea", Draft: first})
+	s.assertRefused(ana, &desk.ReplyTicket{Ticket: n, Text: "Dear Bea", Draft: first}, desk.Conflict)
+	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Dear Bea"})
 	if d := draft(); d == nil {
 		t.Error("what was typed elsewhere went with the answer")
 	}

@@ -117,6 +117,8 @@ type TicketEntry struct {
 
 	Sent Time `since:"8"` // IngestSMS.Sent; see WrittenAt
 
+	Holding bool `since:"9"` // this reply contains a holding reply; see Canned.Holding
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

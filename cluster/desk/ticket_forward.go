@@ -93,6 +93,9 @@ func (x *ForwardTicket) apply(s *state) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
+	if err := s.checkDraftVersion(x.Draft, s.draft(host, s.staffActor()).Forward.Version); err != nil {
+		return Reply{}, err
+	}
 
 	items, err := selectForwardItems(s.tx, host, x.Include)
 	if err != nil {

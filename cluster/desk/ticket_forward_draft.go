@@ -18,6 +18,9 @@ type ForwardDraft struct {
 	Files     []string // IDs of the owner's uploads
 	Include   []string // as ForwardTicket.Include
 	Version   uint64   // 0 = there is no draft
+
+	MissingFile bool   `since:"9"` // as in ReplyOptions
+	Page        uint64 `since:"9"` // as in KeepDraft
 }
 
 // maxForwardItems limits ForwardDraft.Include.
@@ -25,7 +28,7 @@ const maxForwardItems = 1000
 
 // Empty reports whether the form has no recipient, text or file.
 func (f ForwardDraft) Empty() bool {
-	return f.To == "" && f.Cc == "" && f.Text == "" && len(f.Files) == 0
+	return f.To == "" && f.Cc == "" && f.Text == "" && len(f.Files) == 0 && !f.MissingFile
 }
 
 // join adds another draft's text and files. If the two have different recipients, the owner must enter
@@ -45,6 +48,8 @@ func (f *ForwardDraft) join(other ForwardDraft) {
 	f.Text = strings.TrimSpace(f.Text + "\n\n" + other.Text)
 	f.Formatted = f.Formatted || other.Formatted
 	f.Files = joinFiles(f.Files, other.Files)
+	f.MissingFile = f.MissingFile || other.MissingFile
+	f.Page = 0
 	f.Version++
 }
 
@@ -55,7 +60,7 @@ type KeepForwardDraft struct {
 	Draft  ForwardDraft
 
 	// FromReply says that Draft comes from the reply box, so it is added to any stored form. The draft
-	// reply is discarded if it still has ReplyVersion.
+	// reply is discarded. ReplyVersion is as ReplyTicket.Draft.
 	FromReply    bool
 	ReplyVersion uint64
 }
@@ -68,6 +73,9 @@ func (x *KeepForwardDraft) apply(s *state) (Reply, error) {
 	if t.Parent != 0 {
 		return Reply{}, refuseField(Conflict, FieldForward)
 	}
+	if err := s.checkDraftVersion(x.ReplyVersion, d.Version); err != nil {
+		return Reply{}, err
+	}
 
 	f := x.Draft
 	if len(f.Include) > maxForwardItems || slices.ContainsFunc(f.Include, func(id string) bool { return !isPlainText(id, 100) }) {
@@ -79,7 +87,8 @@ func (x *KeepForwardDraft) apply(s *state) (Reply, error) {
 	f.Files = s.ownUploads(f.Files)
 
 	stored := d.Forward
-	extendsStored := !stored.Empty() && strings.Contains(f.Text, stored.Text) && includesFiles(f.Files, stored.Files)
+	extendsStored := !stored.Empty() && strings.Contains(f.Text, stored.Text) && includesFiles(f.Files, stored.Files) &&
+		s.mayExtendDraft(f.Version, f.Page, stored.Page)
 	switch {
 	case x.FromReply:
 		d.Forward.join(f)
@@ -133,6 +142,7 @@ func (s *state) removeForward(forward *Ticket, form ForwardDraft) {
 			form.Text = d.Text()
 			form.Formatted = d.Formatted
 			form.Files = d.Options.Files
+			form.MissingFile = d.Options.MissingFile
 
 			to := s.draft(host, d.Account)
 			to.Forward.join(form)

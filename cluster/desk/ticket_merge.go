@@ -123,6 +123,9 @@ func (s *state) carryWork(t, into *Ticket) {
 
 	if t.State != TicketClosed && into.LeftAs == TicketClosed { // no one has decided to stop waiting
 		s.awaitSilentTeams(t)
+		if t.State == TicketPending && s.mayOweAnswer(t) {
+			s.setRestingState(into, TicketPending)
+		}
 	}
 
 	mayKeep := func(account string) bool {
@@ -151,6 +154,7 @@ func (s *state) moveDrafts(t, into *Ticket) {
 
 		to.Forward.join(d.Forward)
 		to.NoteFiles = joinFiles(to.NoteFiles, d.NoteFiles)
+		to.NoteMissingFile = to.NoteMissingFile || d.NoteMissingFile
 		to.Note = strings.TrimSpace(to.Note + "\n" + d.Note)
 		to.Formatted = to.Formatted || d.Formatted
 		to.Seen = min(to.Seen, d.Seen)

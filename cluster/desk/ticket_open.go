@@ -47,6 +47,8 @@ type OpenTicket struct {
 	// Cc and Files require an Answer.
 	Cc    []string `since:"7"`
 	Files []string `since:"7"` // as AnswerWithFiles.Files
+
+	Draft uint64 `since:"9"` // NewTicketDraft.Version of the form being sent, which must be current; 0 = none
 }
 
 // FieldAnswer is the Error.Field for an invalid or missing OpenTicket.Answer.
@@ -63,6 +65,10 @@ const (
 )
 
 func (x *OpenTicket) apply(s *state) (Reply, error) {
+	if err := s.checkDraftVersion(x.Draft, s.newTicketDraft().Version()); err != nil {
+		return Reply{}, err
+	}
+
 	if err := s.authorize(OpenTickets, Object{}); err != nil {
 		return Reply{}, err
 	}

@@ -330,7 +330,7 @@ func (s *state) updateState(t *Ticket) Reply {
 	}
 
 	t.WaitingSince = s.waitingSince(t)
-	if t.WaitingSince == 0 {
+	if t.WaitingSince == 0 && !t.AsksIfAnswered() {
 		t.HandedOverBy = ""
 		s.endCover(t)
 	} else {

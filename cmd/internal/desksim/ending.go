@@ -88,7 +88,7 @@ func (s *simulation) closeListedWork() {
 	for _, t := range s.reader().Tickets(desk.TicketFilter{State: desk.ListPostponed}) {
 		s.do(admin, &desk.PostponeTicket{Ticket: t.Number})
 	}
-	for _, t := range s.reader().Tickets(desk.TicketFilter{Waiting: true}) {
+	for _, t := range s.reader().Tickets(desk.TicketFilter{Waiting: true, Checks: true}) {
 		s.do(admin, &desk.SetTicketState{Ticket: t.Number, State: desk.TicketClosed, NoAnswer: true})
 	}
 }

@@ -22,6 +22,9 @@ func (s *simulation) fillReplyBox() *desk.KeepDraft {
 	x := &desk.KeepDraft{Ticket: s.ticket(), Text: s.text(), Formatted: s.chance(20)}
 	x.Version = s.ownDraft(s.actor(byStaff), x.Ticket).Version
 	x.Options = desk.ReplyOptions{Chosen: true, Cc: maybe(s, s.emails()), Quote: s.quoteChoice(x.Ticket), State: s.ticketState()}
+	x.Options.MissingFile = s.chance(10)
+	x.NoteMissingFile = s.chance(10)
+	x.Page = s.upTo(2)
 	x.Also = strings.Join(x.Options.Cc, ", ")
 
 	x.To = slices.Clone(x.Options.Cc)
@@ -75,12 +78,14 @@ func (s *simulation) replyBoxGenerators() []generator {
 		{1, byStaff, func() desk.Command {
 			x := &desk.KeepForwardDraft{Ticket: s.ticket(), FromReply: s.flip()}
 			x.Draft = desk.ForwardDraft{To: oneOf(s, teams...), Subject: s.subject(), Text: s.text(), Files: s.newUpload()}
+			x.Draft.MissingFile = s.chance(10)
+			x.Draft.Page = s.upTo(2)
 			x.ReplyVersion = maybe(s, s.ownDraft(s.actor(byStaff), x.Ticket).Version)
 			return x
 		}},
 		{1, byStaff, func() desk.Command {
 			fields := []desk.Field{{Name: "name", Value: s.name()}, {Name: "email", Value: s.email()}, {Name: "text", Value: s.text()}}
-			return &desk.KeepNewTicketDraft{Fields: fields, Files: s.newUpload()}
+			return &desk.KeepNewTicketDraft{Fields: fields, Files: s.newUpload(), Version: rarely(s, s.upTo(2)), Page: maybe(s, s.upTo(2))}
 		}},
 	}
 }

@@ -83,6 +83,7 @@ func (s *simulation) ticketGenerators() []generator {
 		{2, byStaff, func() desk.Command {
 			open := &desk.OpenTicket{
 				Question:   maybe(s, optional[desk.RecordedQuestion](s, nil).ID),
+				Draft:      rarely(s, s.upTo(2)),
 				Assignee:   rarely(s, s.anyAccount()),
 				Department: s.department(),
 				Subject:    maybe(s, s.subject()),
@@ -181,10 +182,11 @@ func (s *simulation) triageGenerators() []generator {
 		}},
 		{3, byStaff, func() desk.Command {
 			return &desk.SetTicketState{
-				Ticket:   s.ticket(),
-				State:    s.ticketState(),
-				NoAnswer: s.flip(),
-				Seen:     maybe(s, s.seq()),
+				Ticket:      s.ticket(),
+				State:       s.ticketState(),
+				NoAnswer:    s.flip(),
+				ResumeCheck: s.chance(10),
+				Seen:        maybe(s, s.seq()),
 			}
 		}},
 		{1, byStaff, func() desk.Command {
