@@ -240,6 +240,9 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			hasValue(desk.TicketTookOver), eventView.inheritsChat),
 		textIf("Ticket $about is back on your list. It was snoozed until today.",
 			eventView.ownTicketByOther, hasValue("back")),
+		textWithHintIf("Ticket $about is due to close. Was this answered?",
+			" If so: !close $ticket. To keep it open: !reopen $ticket.",
+			hasValue(desk.ValueAnswerCheck), eventView.isResponsible),
 		textIf("Ticket $ticket has been merged into $ref.", eventView.ownTicketByOther, hasValue("merged")),
 		// A state change caused by the patron's email needs no separate message.
 		textIf("$staff has set ticket $ticket to $state.",

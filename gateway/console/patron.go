@@ -71,7 +71,7 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 		return answer.withText("The name is now %s.", name)
 	}
 
-	answer.Text = "The email address is now " + address + " (not verified)."
+	answer.Text = "The email address is now " + address + " (not verified)." + incompleteAddressNotice(address)
 	if ticket := answer.Reply.Ticket; ticket != 0 && inv.chat != 0 {
 		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
 	}

@@ -126,7 +126,11 @@ func listTickets(cc *commandContext, inv invocation) Answer {
 	switch {
 	case word == "" || word == "mine":
 		f.Unassigned = true
-		filters = append(filters, desk.TicketFilter{Open: true, Assignee: s.me, Limit: f.Limit})
+		filters = []desk.TicketFilter{
+			{State: desk.ListAnswerCheck, Assignee: s.me, Limit: f.Limit}, // being old, they would be cut off
+			{Open: true, Assignee: s.me, Limit: f.Limit},
+			{State: desk.ListAnswerCheck, Unassigned: true, Limit: f.Limit},
+		}
 	case word == "all":
 	case word == "closed":
 		f.Open = false

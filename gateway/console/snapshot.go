@@ -276,6 +276,10 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 	line := fmt.Sprintf("%d %s – %s – %s",
 		ticket.Number, ticketPatronName(ticket), inline(s.departmentName(ticket.Department), 40), ticket.State)
 	line += s.dangerNote(ticket.Number)
+	if ticket.AsksIfAnswered() {
+		line += " – was this answered?"
+	}
+
 	switch ticket.Assignee {
 	case "":
 		line += " – unassigned"

@@ -235,6 +235,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		}
 	}
 
+	answer.Text += incompleteAddressNotice(x.Email)
 	if forColleague {
 		answer.Text += " " + cc.newAssigneeNotice(created, colleague)
 	}

@@ -93,10 +93,14 @@ func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) 
 		extras = append(extras, "the status Closed")
 	}
 
-	if len(extras) == 0 {
-		return formatRecipients(to)
+	text := formatRecipients(to)
+	if len(extras) > 0 {
+		text += ", with " + wording.List(extras)
 	}
-	return formatRecipients(to) + ", with " + wording.List(extras)
+	if d.Options.MissingFile {
+		text += ", without a file that could not be attached"
+	}
+	return text
 }
 
 // draft reads a ticket and the sender's draft for it, if that has the text of a reply. Either may be nil.
@@ -167,7 +171,9 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		}
 		preview += ","
 	}
-	return answer.withText("Your %s to %s%s%s", wording.MessageNoun(ticket), formatRecipients(to), preview, status)
+
+	answer = answer.withText("Your %s to %s%s%s", wording.MessageNoun(ticket), formatRecipients(to), preview, status)
+	return cc.withStatusAfterReply(answer, inv.ticket)
 }
 
 // showNewer shows the ticket entries that arrived after the draft was started. Sending the draft

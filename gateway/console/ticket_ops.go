@@ -4,6 +4,7 @@ package console
 
 import (
 	"context"
+	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/ticketops"
@@ -76,7 +77,9 @@ func (cc *commandContext) listedTickets(s *snapshot, filters ...desk.TicketFilte
 
 			for _, row := range rows {
 				s.danger[row.Number] = row.Danger
-				found = append(found, row.Ticket)
+				if !slices.ContainsFunc(found, func(t *desk.Ticket) bool { return t.Number == row.Number }) {
+					found = append(found, row.Ticket)
+				}
 			}
 		}
 		return nil

@@ -49,6 +49,14 @@ func addressWarnings(ticket *desk.Ticket) (text string) {
 	return text
 }
 
+// incompleteAddressNotice returns a sentence if a typed address looks incomplete, and otherwise "".
+func incompleteAddressNotice(address string) string {
+	if !wording.IncompleteAddress(address) {
+		return ""
+	}
+	return " Please check " + inline(address, 254) + ": this address looks incomplete."
+}
+
 func ticketPatronName(ticket *desk.Ticket) string {
 	return cmp.Or(inline(ticket.Name, 40), inline(ticket.Address(), 60), "Guest")
 }
@@ -89,6 +97,9 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 	out = append(out, "Replies go to "+formatRecipients(v.To)+"."+addressWarnings(ticket))
 	if ticket.Parent != 0 {
 		out = append(out, "The patron does not see this conversation. Subject: "+inline(ticket.Subject, 200))
+	}
+	if ticket.AsksIfAnswered() {
+		out = append(out, answerCheckHint)
 	}
 	if len(ticket.Forwards) > 0 {
 		out = append(out, forwardsLine(ticket.Forwards))

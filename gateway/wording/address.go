@@ -2,7 +2,19 @@
 
 package wording
 
-import "refdesk/cluster/desk"
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// IncompleteAddress reports whether an email address has a domain such as "mail" or "mail.".
+func IncompleteAddress(addr string) bool {
+	_, domain, isEmail := strings.Cut(addr, "@")
+	labels := strings.Split(domain, ".")
+	return isEmail && (len(labels) == 1 || slices.Contains(labels, ""))
+}
 
 // AddressWarning explains why a reply to an email address may not reach the patron, or returns "".
 func AddressWarning(addr string, kind desk.AddressKind) string {
@@ -13,6 +25,8 @@ func AddressWarning(addr string, kind desk.AddressKind) string {
 		return "a web form, probably unmonitored"
 	case kind == desk.AddressGroup:
 		return "a group: all its members get the reply"
+	case IncompleteAddress(addr):
+		return "this address looks incomplete"
 	}
 	return ""
 }

@@ -20,3 +20,20 @@ func AwaitedTeams(r desk.Reader, t *desk.Ticket) string {
 	}
 	return strings.Join(names, ", ")
 }
+
+// StatusAfterReply returns a sentence about where a reply has left a ticket, or "" for a forward.
+func StatusAfterReply(r desk.Reader, t *desk.Ticket) string {
+	switch teams := AwaitedTeams(r, t); {
+	case t.Parent != 0:
+		return ""
+	case t.List() == desk.ListPostponed:
+		return "The ticket stays snoozed."
+	case t.State == desk.TicketClosed:
+		return "The ticket is closed."
+	case t.State == desk.TicketPending:
+		return "The ticket counts as answered."
+	case teams != "":
+		return "The ticket stays open, waiting for " + teams + "."
+	}
+	return "The ticket stays open."
+}

@@ -72,6 +72,7 @@ const noQuorumText = "the cluster is temporarily unavailable, so this may not ha
 
 // refusals is searched in order, so specific templates must precede general ones.
 var refusals = []refusalTemplate{
+	{desk.Conflict, fields{desk.FieldDraft}, "the draft was changed in another window"},
 	{desk.Conflict, fields{desk.FieldForward}, "this is a forward, so please do that in the patron’s ticket"},
 	{desk.Busy, fields{desk.FieldForward}, "this ticket can’t have any more forwards; please write in an existing one"},
 	{desk.Invalid, fields{desk.FieldForwardPatron}, "a forward can’t go to the patron or to a Cc recipient of their ticket"},

@@ -34,9 +34,12 @@ const shownReply = `[...document.querySelectorAll("#text, #reply-cc, #attached .
 // replyWalk uses a ticket's reply box at random.
 type replyWalk struct {
 	*browser
-	random *rand.Rand
-	url    string
-	step   int
+	other   *browser // a second tab of the same user
+	random  *rand.Rand
+	url     string
+	step    int
+	markers int
+	done    map[string]int // how often each action happened
 
 	box  []string // the markers that the box should show
 	sent []string // what was on screen at each Send that was not undone
@@ -77,7 +80,8 @@ func (w *replyWalk) shown() (got string) {
 }
 
 func (w *replyWalk) add(format string) string {
-	marker := fmt.Sprintf(format, w.step)
+	w.markers++
+	marker := fmt.Sprintf(format, w.markers)
 	w.box = append(w.box, marker)
 	return marker
 }
@@ -97,8 +101,26 @@ func (w *replyWalk) send() (shown string) {
 	w.typeInto("text", " "+w.add("word%d")+" ")
 	shown = w.shown()
 	w.navigate(`document.querySelector("#reply .main").click()`)
-	w.wait("Undo send has the focus", `document.activeElement === $("undo")`)
+	w.wait("the confirmation has the focus", `document.activeElement === $("undo-what")`)
 	return shown
+}
+
+// supersede changes the draft in the other tab, and returns to this one, which is now out of date.
+func (w *replyWalk) supersede() {
+	const saved = `document.querySelector(".draft-state").textContent === "Draft saved"`
+	w.act("type")
+	w.wait("the draft is saved", saved)
+
+	w.browser, w.other = w.other, w.browser
+	w.navigate(fmt.Sprintf(`location.href = %q`, w.url))
+	for _, action := range []string{"remove file", "remove Cc", "attach", "type"} {
+		w.shown()
+		if w.act(action) {
+			w.done[action+" in the other tab"]++
+		}
+	}
+	w.wait("the other tab has saved", saved)
+	w.browser, w.other = w.other, w.browser
 }
 
 // act performs an action, and reports whether it was possible.
@@ -133,6 +155,15 @@ func (w *replyWalk) act(action string) bool {
 	case "leave":
 		w.navigate(`$("back-to-list").click()`)
 		w.navigate(fmt.Sprintf(`location.href = %q`, w.url))
+	case "type in older tab":
+		w.supersede()
+		w.act("type")
+	case "send in older tab":
+		w.supersede()
+		w.navigate(`document.querySelector("#reply .main").click()`)
+		w.wait("Send is refused", `$("wrong").textContent.includes("another window")`)
+		w.shown()
+		w.act("send")
 	case "undo":
 		w.send()
 		w.navigate(`$("undo").click()`)
@@ -162,28 +193,36 @@ func TestBrowserReplyBoxSendsWhatItShows(t *testing.T) {
 	testenv.Integration(t)
 	r := start(t, 1)
 	w := &replyWalk{browser: startBrowser(t, r.Staff), random: rand.New(rand.NewPCG(1, 2)), box: []string{walkPatron}}
-	w.signIn(r.operator(t, "ana"))
-	w.wait("Start is shown", `$("start")`)
+	w.other = startBrowser(t, r.Staff)
+	ana := r.operator(t, "ana")
+	for _, tab := range []*browser{w.browser, w.other} {
+		tab.signIn(ana)
+		tab.wait("Start is shown", `$("start")`)
+		tab.Do(chromedp.EmulateViewport(1366, 700))
+	}
 
-	w.Do(chromedp.EmulateViewport(1366, 700), chromedp.Navigate(r.Staff+"/tickets/new"))
+	w.Do(chromedp.Navigate(r.Staff + "/tickets/new"))
 	w.typeInto("text", "May I renew?")
 	w.typeInto("email", walkPatron)
 	w.navigate(`$("new-ticket").requestSubmit()`)
 	w.url = w.try(`location.href`)
 
-	actions := []string{"type", "attach", "attach", "remove file", "add Cc", "remove Cc", "tag", "reload", "leave", "undo", "send"}
-	done := map[string]int{}
+	actions := []string{
+		"type", "attach", "attach", "remove file", "add Cc", "add Cc", "remove Cc", "tag", "reload", "leave", "undo", "send",
+		"type in older tab", "send in older tab",
+	}
+	w.done = map[string]int{}
 	for w.step = range 100 {
 		w.shown()
 		if action := actions[w.random.IntN(len(actions))]; w.act(action) {
 			t.Log(w.step, action)
-			done[action]++
+			w.done[action]++
 		}
 	}
 
-	for _, action := range actions {
-		if done[action] < 3 {
-			t.Errorf("%s happened %d times, want at least 3", action, done[action])
+	for _, action := range append(actions, "remove file in the other tab", "remove Cc in the other tab") {
+		if w.done[action] < 3 {
+			t.Errorf("%s happened %d times, want at least 3", action, w.done[action])
 		}
 	}
 	if got, want := slices.Sorted(slices.Values(w.delivered())), slices.Sorted(slices.Values(w.sent)); !slices.Equal(got, want) {

@@ -56,6 +56,7 @@ type values struct {
 	status     desk.TicketState
 	snooze     desk.Time
 	spam       bool
+	check      bool // see desk.Ticket.AsksIfAnswered
 }
 
 func valuesOf(t *desk.Ticket) values {
@@ -66,6 +67,7 @@ func valuesOf(t *desk.Ticket) values {
 		status:     t.State,
 		snooze:     t.PostponedUntil,
 		spam:       t.Spam,
+		check:      t.AsksIfAnswered(),
 	}
 }
 
@@ -112,6 +114,9 @@ func (c Change) encodeValues(v values) string {
 	if v.spam {
 		status = string(v.status) + "/spam"
 	}
+	if v.check {
+		status = string(v.status) + "/check"
+	}
 
 	switch {
 	case c.Action == Assigned && (v.resting() || v.snooze != 0 || v.spam):
@@ -137,6 +142,7 @@ func (c Change) decodeValues(text string) (v values) {
 	v.status = desk.TicketState(status)
 	v.snooze = desk.Time(snooze)
 	v.spam = detail == "spam"
+	v.check = detail == "check"
 	return v
 }
 

@@ -73,8 +73,12 @@ func (o Ops) MoveReplyToForward(ctx context.Context, number, version uint64, f d
 	return err
 }
 
-// SaveNewTicket stores the Create ticket form, or discards it if there are no fields and files.
-func (o Ops) SaveNewTicket(ctx context.Context, fields []desk.Field, files []string) error {
-	_, err := o.Commit(ctx, "draft", &desk.KeepNewTicketDraft{Fields: fields, Files: files})
-	return err
+// NewTicketDraft is the content of the Create ticket form.
+type NewTicketDraft desk.KeepNewTicketDraft
+
+// SaveNewTicket stores the Create ticket form, or discards it if there are no fields and files. It
+// returns the new version, or 0 if the desk's feature level has none.
+func (o Ops) SaveNewTicket(ctx context.Context, d NewTicketDraft) (version uint64, err error) {
+	reply, err := o.Commit(ctx, "draft", (*desk.KeepNewTicketDraft)(&d))
+	return reply.Line, err
 }

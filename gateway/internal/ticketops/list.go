@@ -113,7 +113,7 @@ func measureWaits(rd desk.Reader, rows []Row, now desk.Time) error {
 
 		for _, row := range rows {
 			row.Waited = open.Since(row.Since())
-			row.Late = row.Waited > rota.ResponseTarget(d)
+			row.Late = row.Waited > rota.ResponseTarget(d) && !row.AsksIfAnswered()
 		}
 	}
 	return nil

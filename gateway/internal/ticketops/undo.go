@@ -77,10 +77,10 @@ func (c Change) reverse(item changedTicket, seen uint64) (commands []desk.Comman
 	case Assigned:
 		commands = append(commands, &desk.AssignTicket{Ticket: n, To: before.assignee, Department: before.department})
 		if before.resting() && !before.spam { // a hand-over opened it
-			commands = append(commands, &desk.SetTicketState{Ticket: n, State: before.status, Seen: seen})
+			commands = append(commands, &desk.SetTicketState{Ticket: n, State: before.status, Seen: seen, ResumeCheck: before.check})
 		}
 	case Closed, StatusChanged:
-		status := &desk.SetTicketState{Ticket: n, State: before.status}
+		status := &desk.SetTicketState{Ticket: n, State: before.status, ResumeCheck: before.check}
 		if before.resting() { // no patron was waiting, and Seen ensures that none has written since
 			status.NoAnswer = seen != 0
 			status.Seen = seen

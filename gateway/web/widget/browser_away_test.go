@@ -28,6 +28,8 @@ func TestBrowserUnattended(t *testing.T) {
 	b.until(`$("#status").textContent === "A member of library staff will be with you." && $("#contact").hidden`)
 	h.as("ana", &desk.SetDuty{})
 	b.until(closed)
+	b.run(`$("#contact-email").value = "mia@gmail", $("#contact").requestSubmit()`)
+	b.until(`$("#contact-note").textContent.startsWith("Is this address complete?") && $("#contact-check").hidden`)
 	b.run(`$("#contact-email").value = "mia@example.org", $("#contact").requestSubmit(), $("#contact-yes").click()`)
 	b.until(`$("#after-text").textContent.startsWith("We’ll reply by email. Your question is number")`)
 }

@@ -81,7 +81,7 @@ func TestBrowserWithoutScripts(t *testing.T) {
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/digital"))
 	b.until(`$("#ask-question")`)
 	h.advance(3 * time.Second)
-	b.run(`($("#ask-question").value = "Old <b>maps</b>?", $("#ask-email").value = "a@", $(".ask").noValidate = true, $("#ask-field-0").value = "Law", $(".ask button").click())`)
+	b.run(`($("#ask-question").value = "Old <b>maps</b>?", $("#ask-email").value = "a@gmail", $("#ask-field-0").value = "Law", $(".ask button").click())`)
 	b.until(`$("#ask-error") && $("#ask-question").value === "Old <b>maps</b>?" && $("#ask-field-0").value === "Law"`)
 	at("error")
 	b.run(`($("#ask-email").value = "noor@example.org", $(".ask button").click())`)

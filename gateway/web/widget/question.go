@@ -8,7 +8,6 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -32,7 +31,7 @@ type questionRequest struct {
 	// Only forms set these.
 	subject, referrer string
 	emailOptional     bool
-	hosted            bool // sent from the hosted form, where the patron can correct a typo
+	hosted            bool // sent from one of the desk's own forms, where the patron can correct a typo
 }
 
 // Limits of a question, in code points.
@@ -75,9 +74,7 @@ func (q *questionRequest) command(v departmentView) (*desk.AskQuestion, error) {
 
 // completeEmail is like desk.ValidEmail, but also rejects domains such as "mail" and "mail.".
 func completeEmail(address string) bool {
-	_, domain, _ := strings.Cut(address, "@")
-	labels := strings.Split(domain, ".")
-	return desk.ValidEmail(address) && len(labels) > 1 && !slices.Contains(labels, "")
+	return desk.ValidEmail(address) && !wording.IncompleteAddress(address)
 }
 
 // addFields sets c's subject, and appends the fields and the link, which retention deletes.
@@ -199,6 +196,7 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 		Name:       form.Get("name"),
 		Locale:     locale,
 		Fields:     map[string]string{},
+		hosted:     form.Has(hostedParam),
 	}
 
 	for name := range form {

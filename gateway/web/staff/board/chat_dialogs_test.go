@@ -130,6 +130,9 @@ func TestBrowserRefusedFormStaysOpen(t *testing.T) {
 	s.Say("mia at patron")
 	s.WaitFor(asks + ` && $("dialog[open] .error").textContent.includes("mia at patron")`)
 	s.Run(`document.activeElement.value = ""`)
+	s.Say("mia@gmail")
+	s.WaitFor(`$("dialog[open] .address-warning")`)
+	s.Run(`document.activeElement.value = ""`)
 	s.Say("mia@patron.example")
 	s.WaitFor(`!$("dialog[open]") && $("#pane-lines").textContent.includes("Your answer is on its way") && !$("#pane-lines .told.bad")`)
 	if got := v.Chat(chats[0]).Email; got != "mia@patron.example" {

@@ -90,7 +90,7 @@ type ticketGroup struct {
 func (w *waitingTickets) load(r desk.Reader) {
 	*w = waitingTickets{byNumber: map[uint64]*ticketGroup{}, groups: map[ticketAccess]*ticketGroup{}}
 
-	filter := desk.TicketFilter{Waiting: true}
+	filter := desk.TicketFilter{Waiting: true, Checks: true}
 	for len(w.byNumber) < maxWaitingTickets {
 		batch := r.Tickets(filter)
 		if len(batch) == 0 {
@@ -117,7 +117,7 @@ func (w *waitingTickets) reload(r desk.Reader, numbers map[uint64]bool) {
 
 // add counts t if it is waiting.
 func (w *waitingTickets) add(r desk.Reader, t *desk.Ticket) {
-	waiting := t.List() == desk.TicketNew || t.List() == desk.TicketOpen
+	waiting := t.List() == desk.TicketNew || t.List() == desk.TicketOpen || t.AsksIfAnswered()
 	if !waiting || t.Parent != 0 || len(w.byNumber) >= maxWaitingTickets {
 		return
 	}

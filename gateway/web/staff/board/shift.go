@@ -78,8 +78,8 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 		if who.Role >= desk.RoleOperator {
 			data.Counts = []shiftCount{
 				b.countMissed(rd, view.Missed),
-				b.countTickets(rd, "Your tickets", "mine", desk.TicketFilter{Waiting: true, Assignee: who.Account}),
-				b.countTickets(rd, "Unassigned tickets", "nobody", desk.TicketFilter{Waiting: true, Unassigned: true}),
+				b.countTickets(rd, "Your tickets", "mine", desk.TicketFilter{Waiting: true, Checks: true, Assignee: who.Account}),
+				b.countTickets(rd, "Unassigned tickets", "nobody", desk.TicketFilter{Waiting: true, Checks: true, Unassigned: true}),
 			}
 		}
 		return nil

@@ -114,9 +114,9 @@ const maxCounted = 100
 // AtLimit reports whether counting stopped at maxCounted.
 func (b badge) AtLimit() bool { return b.Count >= maxCounted }
 
-// countWaitingTickets counts the new and open tickets that the user may read.
+// countWaitingTickets counts the tickets under All open that the user may read.
 func countWaitingTickets(rd desk.Reader) int {
-	return len(rd.TicketPage(desk.TicketFilter{Waiting: true}, desk.PageRequest{Limit: maxCounted}).Rows)
+	return len(rd.TicketPage(desk.TicketFilter{Waiting: true, Checks: true}, desk.PageRequest{Limit: maxCounted}).Rows)
 }
 
 func countMissedChats(rd desk.Reader) int {

@@ -25,14 +25,16 @@ type newTicketData struct {
 	Directory   bool   // a patron directory is available
 
 	// The reply box, as in ticketData.
-	Rich   bool
-	HasCc  bool
-	Also   string
-	Files  bool
-	Chosen []uploadView
+	Rich        bool
+	HasCc       bool
+	Also        string
+	Files       bool
+	Chosen      []uploadView
+	MissingFile bool
 
 	WholeDrafts bool
-	Version     desk.Time // changes when the stored form does; 0 = there is none
+	Version     uint64 // of the stored form that this one is based on; 0 = none
+	Superseded  bool   // another window has changed the stored form
 }
 
 // NewPage handles GET /tickets/new.
@@ -44,11 +46,17 @@ func (p *Pages) showNewTicket(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, x ticketops.NewTicket, formErr error,
 ) error {
 	data := newTicketData{
-		NewTicket: x,
-		Assignee:  form.Field(r, "to"),
-		Colleague: form.Field(r, "colleague"),
-		Also:      form.Field(r, "cc"),
-		Directory: p.Console.CanLookUp(r.Context(), who.Actor),
+		NewTicket:   x,
+		Assignee:    form.Field(r, "to"),
+		Colleague:   form.Field(r, "colleague"),
+		Also:        form.Field(r, "cc"),
+		Directory:   p.Console.CanLookUp(r.Context(), who.Actor),
+		Version:     draftVersion(r),
+		MissingFile: hasMissingFile(r),
+	}
+	if isSuperseded(formErr) {
+		data.Superseded = true
+		formErr = form.Wrong("Not created: you changed, sent or discarded this draft in another window.", "").Err()
 	}
 	storesFiles := p.deps.Files.Ready(r.Context())
 
@@ -94,6 +102,12 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		For:        desk.ForMaker,
 		Question:   form.Field(r, "question"),
 	}
+	if !r.PostForm.Has("separate") {
+		cmd.Draft = draftVersion(r)
+	}
+	if hasMissingFile(r) {
+		return p.showNewTicket(w, r, who, cmd, form.Wrong(missingFileMessage, "").Err())
+	}
 
 	to, err := p.Colleague(r, who, "colleague", "colleague", r.PostFormValue("to"))
 	switch {
@@ -110,8 +124,8 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		return p.showNewTicket(w, r, who, cmd, explainCreate(cmd, err))
 	}
 
-	if draftVersion(r) != 0 {
-		if err := p.ops(r, who).SaveNewTicket(r.Context(), nil, nil); err != nil {
+	if cmd.Draft != 0 {
+		if _, err := p.ops(r, who).SaveNewTicket(r.Context(), ticketops.NewTicketDraft{}); err != nil {
 			return err
 		}
 	}

@@ -3,11 +3,13 @@
 package tickets
 
 import (
+	"cmp"
 	"maps"
 	"net/http"
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -37,10 +39,11 @@ func (d *newTicketData) restore(draft *desk.NewTicketDraft) {
 			*value = f.Value
 		}
 		d.Formatted = d.Formatted || f.Name == "formatted"
+		d.MissingFile = d.MissingFile || f.Name == "missing-file"
 	}
 
 	d.NewTicket.Files = draft.Files
-	d.Version = draft.Expires
+	d.Version = draft.Version()
 	if d.Assignee == unassignedValue {
 		d.For = desk.ForDepartment
 	}
@@ -54,17 +57,22 @@ func (p *Pages) KeepNew(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 
 	var fields []desk.Field
-	for _, name := range append(slices.Sorted(maps.Keys(new(newTicketData).textFields())), "formatted") {
+	for _, name := range append(slices.Sorted(maps.Keys(new(newTicketData).textFields())), "formatted", "missing-file") {
 		if value := form.Text(r.PostFormValue(name)); value != "" {
 			fields = append(fields, desk.Field{Name: name, Value: value})
 		}
 	}
 
-	if err := p.ops(r, who).SaveNewTicket(r.Context(), fields, r.PostForm["file"]); err != nil {
+	draft := ticketops.NewTicketDraft{Fields: fields, Files: r.PostForm["file"], Version: draftVersion(r), Page: pageID(r)}
+	version, err := p.ops(r, who).SaveNewTicket(r.Context(), draft)
+	if isSuperseded(err) {
+		return session.WriteJSON(w, draftResponse{Newer: true})
+	}
+	if err != nil {
 		return err
 	}
 	if r.PostForm.Has("discard") {
 		return p.Done(w, r, "/tickets/new", "Draft discarded.")
 	}
-	return session.WriteJSON(w, draftResponse{Version: uint64(p.Now())})
+	return session.WriteJSON(w, draftResponse{Version: cmp.Or(version, uint64(p.Now()))})
 }

@@ -33,14 +33,16 @@ const fromReply = "reply"
 
 func postedForward(r *http.Request) desk.ForwardDraft {
 	return desk.ForwardDraft{
-		To:        form.Field(r, "to"),
-		Cc:        form.Field(r, "cc"),
-		Subject:   form.Field(r, "subject"),
-		Text:      form.Text(r.PostFormValue("text")),
-		Formatted: isFormatted(r),
-		Files:     r.PostForm["file"],
-		Include:   r.PostForm["include"],
-		Version:   draftVersion(r),
+		To:          form.Field(r, "to"),
+		Cc:          form.Field(r, "cc"),
+		Subject:     form.Field(r, "subject"),
+		Text:        form.Text(r.PostFormValue("text")),
+		Formatted:   isFormatted(r),
+		Files:       r.PostForm["file"],
+		Include:     r.PostForm["include"],
+		Version:     draftVersion(r),
+		Page:        pageID(r),
+		MissingFile: hasMissingFile(r),
 	}
 }
 
@@ -57,7 +59,7 @@ func (p *Pages) KeepForward(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	response := draftResponse{Version: version}
-	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == desk.FieldDraft {
+	if isSuperseded(err) {
 		response, err = desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) draftResponse {
 			stored := readDraft(rd, n).Forward
 			return draftResponse{Newer: true, Version: stored.Version, Text: stored.Text, Files: p.readUploads(rd, stored.Files)}
@@ -76,7 +78,11 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 
 	f := &forwardForm{ForwardDraft: postedForward(r), FromReply: r.PostFormValue("from-reply") != ""}
-	typed := replyForm{Forward: f}
+	typed := replyForm{Forward: f, box: "forward", Typed: f.Text, version: f.Version}
+	if f.MissingFile {
+		typed.Mistake = form.Wrong(missingFileMessage, "")
+		return p.showTicket(w, r, who, n, typed)
+	}
 
 	_, err := p.ops(r, who).Forward(r.Context(), ticketops.Forward{
 		Ticket:    n,
@@ -89,6 +95,9 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 		Draft:     f.Version,
 	})
 
+	if isSuperseded(err) {
+		return p.showTicket(w, r, who, n, typed)
+	}
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
 		f.OfferTransfer = true
 		typed.Mistake = form.Wrong("Not forwarded: "+own.Address+" is one of this desk’s own addresses.", "")
@@ -139,7 +148,11 @@ func (p *Pages) forwardInstead(w http.ResponseWriter, r *http.Request, who *sess
 		return p.showTicket(w, r, who, n, replyForm{Forward: &forwardForm{ForwardDraft: f, FromReply: true}})
 	}
 
-	if err := ops.MoveReplyToForward(r.Context(), n, draftVersion(r), f); err != nil {
+	err = ops.MoveReplyToForward(r.Context(), n, typed.version, f)
+	if isSuperseded(err) {
+		return p.showTicket(w, r, who, n, typed)
+	}
+	if err != nil {
 		return p.finish(w, r, n, "", err)
 	}
 	return session.Redirect(w, r, withParam(returnURL(r, n), forwardParam, fromReply))
@@ -149,7 +162,7 @@ func (p *Pages) forwardInstead(w http.ResponseWriter, r *http.Request, who *sess
 func (t *ticketData) wantsForwardForm(r *http.Request) bool {
 	query := r.URL.Query()
 	onlyDraft := !t.Draft.Forward.Empty() && t.openBox(r) == "none" && !query.Has(writeParam)
-	return t.CanForward && (query.Has(forwardParam) || onlyDraft)
+	return t.CanForward && (query.Has(forwardParam) || onlyDraft || t.box == "forward")
 }
 
 // readForwardForm completes the submitted form, or fills one from the draft or the defaults.
@@ -172,6 +185,7 @@ func (p *Pages) readForwardForm(rd desk.Reader, r *http.Request, t *ticketData) 
 
 	f := t.Forward
 	t.Formatted = f.Formatted
+	t.MissingFile = f.MissingFile
 	t.Chosen = p.readUploads(rd, f.Files)
 	for _, option := range options {
 		option.Selected = slices.Contains(f.Include, option.ID)

@@ -108,7 +108,7 @@ func (p *Pages) readForwards(
 		open := r.URL.Query().Get(sideParam) == fmt.Sprint(forward.Number)
 		if forward.Number == requested {
 			card.Data.replyForm = typed
-			open = open || typed.Error != "" || len(typed.files) > 0 || card.Data.Draft.HasReply()
+			open = open || typed.Error != "" || typed.version != 0 || len(typed.files) > 0 || card.Data.Draft.HasReply()
 		}
 		if open && !forward.Masked() {
 			t.OpenCard = card

@@ -113,7 +113,7 @@ func (l ticketList) Filtered() bool { return l.Department+l.Whose+l.Tag+l.Age !=
 
 // filter converts the list's filters to a store query for account me.
 func (l ticketList) filter(me string, now desk.Time) desk.TicketFilter {
-	f := desk.TicketFilter{Department: l.Department, Tag: l.Tag, Waiting: l.Waits(), Held: true}
+	f := desk.TicketFilter{Department: l.Department, Tag: l.Tag, Waiting: l.Waits(), Held: true, Checks: true}
 	if l.State != "all" {
 		f.State = desk.TicketState(l.State)
 	}

@@ -23,7 +23,9 @@ func (t *ticketData) openBox(r *http.Request) string {
 		return "none"
 	case requested == "reply", requested == "note", requested == "none":
 		return requested
-	case t.Error != "", t.Draft.Text() != "", len(t.Chosen) > 0:
+	case t.box == "note":
+		return "note"
+	case t.Error != "", t.Draft.HasReply(), len(t.Chosen) > 0:
 		return "reply"
 	case t.Draft.HasNote():
 		return "note"
@@ -49,6 +51,7 @@ func (t *ticketData) recipientName(address string) string {
 
 // readReplyBox loads what the reply box of a ticket or forward shows: a rejected reply, or the draft.
 func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
+	t.dropSuperseded()
 	t.Rich = rd.HasRichMessages()
 	t.WholeDrafts = rd.HasWholeDrafts()
 	t.Doubtful = t.doubtfulPatron || rd.DoubtfulPatron(t.Ticket, doubtfulScanLimit)
@@ -65,12 +68,14 @@ func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 		t.restoreRecipients()
 	}
 
-	if t.Error == "" {
+	showsDraft := t.Error == "" || t.superseded
+	if showsDraft {
+		t.MissingFile = t.Draft.Options.MissingFile
 		t.Formatted = t.Draft.Formatted
 		t.After = string(t.Draft.Options.State)
 		t.quote = t.Draft.Options.Quote
 	}
-	if t.Error == "" && t.WholeDrafts { // at earlier feature levels, the URL lists them
+	if showsDraft && t.WholeDrafts { // at earlier feature levels, the URL lists them
 		t.files = t.Draft.Options.Files
 	}
 

@@ -136,6 +136,8 @@ func TestBrowserReplyBoxShowsItsContents(t *testing.T) {
 	s.TypeIn("#text", strings.Repeat("The article is attached.\n", 60))
 	s.Attach(append(files, "empty.txt", "")...)
 	s.WaitFor(`all("#attached [name=file]").length === 7`)
+	s.Run(`$("#value-tags button[name=tag]").click()`)
+	s.WaitFor(`$("#undo") && $("#attached .failed button")`)
 	s.Click("#reply .main")
 	s.WaitFor(`document.activeElement.textContent === "Leave it out"`)
 	s.WaitInView("full", ".recipients, #attached li, #reply .main")
@@ -143,6 +145,8 @@ func TestBrowserReplyBoxShowsItsContents(t *testing.T) {
 
 	s.Press(kb.Enter)
 	s.Click("#reply .main")
+	s.WaitFor(`document.activeElement === $("#undo-what") && $(".entry.staff")`)
+	s.Press(" " + kb.Tab)
 	s.WaitFor(`document.activeElement.textContent === "Undo send" && document.activeElement.accessKey === "z"`)
 	s.Press(kb.Enter)
 	s.WaitFor(`document.activeElement === $("#text") && all("#attached .attached").length === 7 && !$(".entry.staff")`)

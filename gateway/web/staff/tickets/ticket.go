@@ -66,10 +66,11 @@ type ticketData struct {
 	Undeliverable  []string // see desk.Reader.Undeliverable
 	MailStalled    bool     // no mail account can send
 	Quote          *quoteView
-	SMS            *smsView // nil unless the patron is answered by SMS
-	SideAuthor     string   // see desk.Reader.SideMessage
-	Rich           bool     // see desk.Reader.HasRichMessages
-	OpenBox        string   // see openBox
+	SMS            *smsView         // nil unless the patron is answered by SMS
+	SideAuthor     string           // see desk.Reader.SideMessage
+	Rich           bool             // see desk.Reader.HasRichMessages
+	OpenBox        string           // see openBox
+	DefaultStatus  desk.TicketState // see defaultStatus
 	forwardsData
 	replyForm
 }
@@ -88,6 +89,13 @@ type replyForm struct {
 	files              []string // attachment IDs
 	quote              desk.QuoteChoice
 	doubtfulPatron     bool // rejected because the patron is known only from a held email
+	MissingFile        bool // see desk.ReplyOptions
+
+	// See dropSuperseded.
+	box        string // "note", "forward", or "" for a reply
+	version    uint64 // of the draft
+	superseded bool
+	OlderText  string // the submitted text, unless the current draft contains it
 }
 
 // doubtfulScanLimit limits the entries that DoubtfulPatron examines when the page is rendered.
@@ -224,6 +232,7 @@ func (p *Pages) showTicket(
 			t.replyForm = typed
 		}
 		p.readReplyBox(rd, t)
+		t.DefaultStatus = defaultStatus(rd, ticket, who.Account, cmp.Or(t.Typed, t.Draft.Text()), desk.TicketState(t.After))
 		err = p.readForwards(rd, r, who, t, forward, typed)
 		if ticket.BySMS() {
 			p.adaptToSMS(rd, t)

@@ -24,7 +24,7 @@ func TestTicketSaysWhichTeamItWaitsFor(t *testing.T) {
 		for what, got := range map[string]bool{
 			"the list names the team":     strings.Contains(ana.Get("/tickets").Body, "Waiting for "+serviceDesk),
 			"the page says that it waits": strings.Contains(page, "<dt>Waiting for</dt>"),
-			"a reply leaves it open":      !strings.Contains(page, `<option value="pending"`),
+			"a reply leaves it open":      strings.Contains(page, `name="default-state" value="open"`),
 		} {
 			if got != want {
 				t.Errorf("%s: got %v, want %v", what, got, want)

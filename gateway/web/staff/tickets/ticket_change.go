@@ -26,12 +26,14 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 
 	typed := replyForm{
-		Typed:     form.Text(r.PostFormValue("text")),
-		Also:      form.Field(r, "cc"),
-		After:     r.PostFormValue("state"),
-		files:     r.PostForm["file"],
-		Formatted: isFormatted(r),
-		quote:     formQuote(r),
+		Typed:       form.Text(r.PostFormValue("text")),
+		Also:        form.Field(r, "cc"),
+		After:       cmp.Or(r.PostFormValue("state"), r.PostFormValue("default-state")),
+		files:       r.PostForm["file"],
+		Formatted:   isFormatted(r),
+		quote:       formQuote(r),
+		version:     draftVersion(r),
+		MissingFile: hasMissingFile(r),
 	}
 
 	typed.recipients, typed.explicitRecipients = formRecipients(r)
@@ -40,6 +42,10 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showTicket(w, r, who, n, typed)
 	}
 
+	if typed.MissingFile {
+		typed.Mistake = form.Wrong(missingFileMessage, "")
+		return p.showTicket(w, r, who, n, typed)
+	}
 	if startsForward(r, typed) {
 		return p.forwardInstead(w, r, who, n, typed)
 	}
@@ -58,6 +64,9 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 
 	confirmed := r.PostFormValue("sure") != ""
 	_, err := p.ops(r, who).Reply(r.Context(), ticketops.Reply{Message: answer, Files: typed.files, Confirmed: confirmed})
+	if isSuperseded(err) {
+		return p.showTicket(w, r, who, n, typed)
+	}
 	if errors.Is(err, ticketops.ErrDoubtfulPatron) {
 		typed.doubtfulPatron = true
 		typed.Mistake = form.Wrong("Not sent: the sender isn’t verified. If the address is right, tick “Send to this address anyway”.", "")
@@ -82,7 +91,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if err != nil {
 		return p.finish(w, r, n, "", err)
 	}
-	return p.Done(w, r, afterSend(returnURL(r, n)), wording.ReplyQueued(p.replyStalled(r, who, n)))
+	return p.Done(w, r, afterSend(returnURL(r, n)), p.replyConfirmation(r, who, n))
 }
 
 // formRecipients returns the reply form's checked recipients and Cc addresses. explicit is false if
@@ -103,6 +112,9 @@ func (p *Pages) AddNote(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 	note := ticketops.Note{Ticket: n, Text: form.Text(r.PostFormValue("text")), Draft: draftVersion(r)}
 	_, warning, err := p.ops(r, who).Note(r.Context(), note, r.PostForm["file"]...)
+	if isSuperseded(err) {
+		return p.showTicket(w, r, who, n, replyForm{box: "note", Typed: note.Text, version: note.Draft})
+	}
 	return p.finish(w, r, n, strings.TrimSpace("Internal note added. "+warning), err)
 }
 

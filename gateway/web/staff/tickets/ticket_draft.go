@@ -24,6 +24,8 @@ type draftResponse struct {
 	Note    string `json:"note"`
 	Newer   bool   `json:"newer"` // conflict: this is a newer draft from another page or device
 
+	DefaultStatus desk.TicketState `json:"defaultStatus,omitempty"` // see defaultStatus
+
 	// The files of a newer draft.
 	Files     []uploadView `json:"files,omitempty"`
 	NoteFiles []uploadView `json:"noteFiles,omitempty"`
@@ -68,6 +70,8 @@ func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.I
 	d.Ticket = n
 	d.Note = form.Text(r.PostFormValue("note"))
 	d.NoteFiles = r.PostForm["note-file"]
+	d.NoteMissingFile = r.PostForm.Has("note-missing-file")
+	d.Page = pageID(r)
 	d.Version = draftVersion(r)
 	d.Seen = seenSeq(r)
 
@@ -85,6 +89,14 @@ func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.I
 				NoteFiles: p.readUploads(rd, stored.NoteFiles),
 			}
 		})
+	} else if err == nil {
+		err = p.Store.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+			t, err := rd.Ticket(n)
+			if err == nil {
+				response.DefaultStatus = defaultStatus(rd, t, who.Account, d.Text, d.Options.State)
+			}
+			return err
+		})
 	}
 	if err != nil {
 		return err
@@ -98,6 +110,7 @@ func postedReply(r *http.Request) ticketops.Draft {
 	d := ticketops.Draft{Text: form.Text(r.PostFormValue("text")), Also: form.Field(r, "cc"), Formatted: isFormatted(r)}
 	d.To, _ = formRecipients(r)
 	d.Options.Files = r.PostForm["file"]
+	d.Options.MissingFile = hasMissingFile(r)
 	d.Options.State = desk.TicketState(r.PostFormValue("state"))
 
 	defaults := ticketops.SplitAddresses(r.PostFormValue("to-default"))

@@ -201,5 +201,5 @@ func TestBrowserKeepsDrafts(t *testing.T) {
 	other.Run(`$("#reply").requestSubmit()`)
 	other.WaitFor(`document.body.textContent.includes("Your answer is on its way")`)
 	s.Run(`$("#reply").requestSubmit()`)
-	s.WaitFor(`$("#wrong") && $(".to-answer blockquote").textContent.includes("At the desk.") && $("#text").value === "On the phone."`)
+	s.WaitFor(`$("#wrong") && $(".to-answer blockquote").textContent.includes("At the desk.") && $(".older-text").textContent.includes("On the phone.")`)
 }

@@ -24,6 +24,11 @@ type uploadView struct {
 	Bytes string `json:"-"`
 }
 
+const missingFileMessage = "Not sent, because a file is missing."
+
+// hasMissingFile reports whether the submitted box still says that a file could not be attached.
+func hasMissingFile(r *http.Request) bool { return r.PostFormValue("missing-file") != "" }
+
 // AttachURL returns the upload URL, with the files already attached in its query.
 func (t *ticketData) AttachURL() string {
 	q := url.Values{}

@@ -157,8 +157,8 @@ func TestBrowserTicketValues(t *testing.T) {
 	s.Say("he knows the maps")
 	s.CheckLayout("ticket with")
 	s.Click("#value-with [value=ben]")
-	s.WaitFor(`$("#value-with summary").textContent === "Ben Okoro" && document.activeElement === $("#undo") && $(".thread").textContent.includes("he knows the maps")`)
+	s.WaitFor(`$("#value-with summary").textContent === "Ben Okoro" && document.activeElement === $("#undo-what") && $(".thread").textContent.includes("he knows the maps")`)
 	s.CheckLayout("ticket undo")
-	s.Press(kb.Enter)
+	s.Press(kb.Tab + kb.Enter)
 	s.WaitFor(`$("#value-with summary").textContent === "Unassigned" && !$("#undo") && $("#attached").textContent.includes("map.pdf")`)
 }

@@ -54,7 +54,7 @@ func TestReplyCanKeepTicketOpen(t *testing.T) {
 	fields := []string{"text", "I will get back to you.", "state", "open"}
 
 	rejected := ana.Post(stafftest.TicketURL(n)+"/reply", append(fields, "cc", "nonsense")...)
-	if !strings.Contains(rejected.Body, `<option value="open" selected>`) {
+	if rejected.Value("default-state") != "open" {
 		t.Error("a rejected reply lost its status after sending")
 	}
 

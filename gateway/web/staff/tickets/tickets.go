@@ -195,6 +195,10 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			x.Wait = wording.Roughly(p.Now().Sub(t.Since()))
 		}
 
+		if data.List.Waits() && t.AsksIfAnswered() {
+			x.Status = "Closing"
+		}
+
 		x.Channel = readChannel(rd, t.Ticket)
 		x.Danger = danger.FlagsTicket(rd, t.Ticket)
 

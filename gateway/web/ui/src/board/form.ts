@@ -48,6 +48,7 @@ export function fill(form: Form & { warning?: string }, send: (values: Values) =
   if (form.warning) body.append(make("p", "remark warn", form.warning));
   const reads = form.fields.map((f) => {
     const [element, read] = asked({ ...f, values: typed[f.var] ?? f.values });
+    if (f.var === "address" || form.command === "email") element.querySelector("input")?.setAttribute("inputmode", "email");
     element.addEventListener("input", () => {
       typed[f.var] = read();
     });

@@ -3,7 +3,7 @@
 // The form for an e-mail address. The address is sent at once, so that it is kept if the reader does no more, and then shown in
 // large letters to be confirmed or corrected, since a typo means that the answer is lost.
 
-import { $, clearErrorOnInput, looksLikeEmail, setText, showAddress } from "../shared/dom";
+import { $, clearErrorOnInput, looksCutShort, looksLikeEmail, setText, showAddress } from "../shared/dom";
 import { t } from "./texts";
 
 export class ContactForm {
@@ -11,6 +11,7 @@ export class ContactForm {
 
   checking = false; // an address was sent and waits to be confirmed or corrected
   private kept: Promise<unknown> = Promise.resolve(); // one address after the other, so that the last one holds
+  private short = ""; // the incomplete address that the patron was warned about
 
   constructor(
     signal: AbortSignal,
@@ -51,8 +52,10 @@ export class ContactForm {
   private confirmAddress(): void {
     const email = this.field.value.trim();
     const good = looksLikeEmail(email);
-    setText($("contact-note"), good ? "" : t("need.email"));
-    if (!good) {
+    const short = good && looksCutShort(email) && email !== this.short;
+    if (short) this.short = email;
+    setText($("contact-note"), short ? t("email.short") : good ? "" : t("need.email"));
+    if (!good || short) {
       this.field.setAttribute("aria-invalid", "true");
       this.field.focus();
       return;

@@ -84,7 +84,7 @@ export function isEscape(e: KeyboardEvent): boolean {
 
 /** Reports whether an address may have been broken off: "maya@mail" has no dot after its @. */
 export function looksCutShort(email: string): boolean {
-  return !email.slice(email.lastIndexOf("@")).includes(".");
+  return !/@[^.@]+(\.[^.@]+)+$/.test(email);
 }
 
 /** Shows an e-mail address exactly as it was typed. */

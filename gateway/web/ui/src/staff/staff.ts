@@ -4,6 +4,7 @@
 
 import { readPage } from "../shared/page";
 import { setUpTextBoxes } from "../textbox/textbox";
+import { watchAddresses } from "./addresses";
 import { announceResults } from "./announce";
 import { watchDropdowns } from "./dropdown";
 import { watchSections } from "./sections";
@@ -17,6 +18,7 @@ document.querySelectorAll<HTMLInputElement>("input#zone").forEach(addZonePicker)
 document.querySelectorAll<HTMLElement>("[data-sections]").forEach(watchSections);
 announceResults();
 setUpTextBoxes();
+watchAddresses();
 watchDropdowns();
 watchMappings();
 watchSelection();

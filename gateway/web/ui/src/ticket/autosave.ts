@@ -6,15 +6,14 @@ import { kept } from "../board/kept";
 import { setText } from "../shared/dom";
 import { readPage } from "../shared/page";
 import type { TicketFiles, Uploaded } from "./files";
+import { mergeBox } from "./merge";
+import { highlightSend } from "./sendbuttons";
 
-/** The response to a save. If newer is set, nothing was saved, and this is the draft from another window. */
-export interface Stored {
+/** The response to a save. If newer is set, nothing was saved, because another window has changed the draft. */
+interface Stored {
   version: number;
   newer: boolean;
-  text: string;
-  note: string;
-  files?: Uploaded[];
-  noteFiles?: Uploaded[];
+  defaultStatus?: string;
 }
 
 /** A text field with its attachments. */
@@ -29,13 +28,16 @@ export interface DraftSource {
   boxes: Box[];
   /** Returns everything that is to be stored. */
   content(): URLSearchParams;
-  /** Adds another window's draft to the boxes. */
-  join?(stored: Stored): void;
+  /** The URL that renders the boxes with the stored draft. Without it, another window's changes are not merged. */
+  page?: string;
 }
 
 // The first letter is saved soon, because it shows colleagues who is writing.
 const firstDelayMs = 300;
 const nextDelayMs = 2000;
+
+/** A keystroke, even with an input method, rarely changes more characters than this. */
+const maxKeystrokeLength = 8;
 
 /** Browsers finish sending a request of up to 64 KiB after the page is closed. */
 const maxKeepaliveBytes = 60_000;
@@ -48,7 +50,12 @@ const faults: Record<number, string> = {
 };
 
 /** The hidden fields that describe the page, not the message. */
-const pageFields = ["by", "draft", "seen"];
+const pageFields = ["by", "draft", "seen", "default-state"];
+
+/** Lets the desk tell this page's saves from those of other windows. */
+const pageId: string = String(1 + Math.floor(Math.random() * 2 ** 48));
+
+const refresh: Record<string, string> = { "Refdesk-Refresh": "1" };
 
 /** Returns the message in a form. */
 export function formContent(form: HTMLFormElement): URLSearchParams {
@@ -75,6 +82,10 @@ function versionIn(page: Document): string | undefined {
   return page.querySelector<HTMLInputElement>("main input[name=draft]")?.value;
 }
 
+function setVersion(version: string): void {
+  for (const field of document.querySelectorAll<HTMLInputElement>("main input[name=draft]")) field.value = version;
+}
+
 function warn(text: string): void {
   for (const line of document.querySelectorAll<HTMLElement>("#draft-note, #note-note")) setText(line, text);
 }
@@ -85,12 +96,14 @@ function showState(text: string): void {
 
 export class Autosave {
   private saved: string;
+  private base: FormData[]; // the boxes at the version that this page is based on
   private timer = 0;
   private lastSave = 0;
   private queue: Promise<void> = Promise.resolve();
   private pending = 0;
   private fault = "";
-  private joins = 0;
+  private merges = 0;
+  private mergesAtPress = 0;
   private edited = false;
   private holding = false;
   private released = false;
@@ -98,13 +111,18 @@ export class Autosave {
 
   constructor(private readonly source: DraftSource) {
     this.saved = String(source.content());
-    for (const { form } of source.boxes) {
+    this.base = this.snapshot();
+    for (const { form, text } of source.boxes) {
+      this.saveInsertions(text);
       form.autocomplete = "off"; // the stored draft is newer than what the browser remembers
       form.addEventListener("input", (): void => this.schedule());
       form.addEventListener("change", (): void => void this.save());
     }
 
     document.addEventListener("submit", (e: SubmitEvent): void => this.submitted(e));
+    document.addEventListener("pointerdown", (): void => {
+      this.mergesAtPress = this.merges;
+    });
     document.addEventListener("click", (e: MouseEvent): void => this.clicked(e));
     document.addEventListener("visibilitychange", (): void => void (document.hidden && this.save()));
     addEventListener("beforeunload", (e: BeforeUnloadEvent): void => {
@@ -136,6 +154,15 @@ export class Autosave {
     return this.uploading || this.hasUnstoredFiles || (this.changed && this.fault !== "");
   }
 
+  /** Inserting or deleting a saved reply can change the highlighted Send button, so that is saved at once. */
+  private saveInsertions(text: HTMLTextAreaElement): void {
+    let length = text.value.length;
+    text.addEventListener("input", (): void => {
+      if (Math.abs(text.value.length - length) > maxKeystrokeLength) void this.save();
+      length = text.value.length;
+    });
+  }
+
   private schedule(): void {
     this.finished = false;
     if (!this.changed) return;
@@ -160,8 +187,9 @@ export class Autosave {
 
     const body = this.source.content();
     const content = String(body);
-    const page = new FormData(this.source.boxes[0]?.form);
-    for (const name of pageFields) body.set(name, String(page.get(name) ?? ""));
+    const forms = this.snapshot();
+    for (const name of pageFields) body.set(name, String(forms[0]?.get(name) ?? ""));
+    body.set("page", pageId);
 
     this.edited = true;
     this.pending++;
@@ -170,34 +198,53 @@ export class Autosave {
     const request = { method: "POST", body, keepalive, headers: { Accept: "application/json" } };
     const response = await fetch(this.source.path, request).catch((): null => null);
     const stored: Stored | null = response?.ok ? await response.json().catch((): null => null) : null;
+    const current = stored?.newer && this.source.page ? await readPage(this.source.page, undefined, refresh) : null;
     this.pending--;
 
-    const fault = stored ? "" : (faults[response?.status ?? 0] ?? "Your draft could not be saved. It may be too long.");
-    if (fault !== this.fault) warn(fault);
-    this.fault = fault;
-    if (stored) this.accept(stored, content);
+    if (!stored) this.report(faults[response?.status ?? 0] ?? "Your draft could not be saved. It may be too long.");
+    else if (!stored.newer) this.accept(stored, content, forms);
+    else if (current && versionIn(current)) this.merge(current);
+    else this.report("This version is not saved, because you changed the draft in another window.");
   }
 
-  private accept(stored: Stored, content: string): void {
-    for (const field of document.querySelectorAll<HTMLInputElement>("main input[name=draft]")) {
-      field.value = String(stored.version);
-    }
-    this.saved = stored.newer ? "" : content;
+  private report(fault: string): void {
+    if (fault !== this.fault) warn(fault);
+    this.fault = fault;
+  }
 
-    if (stored.newer) this.join(stored);
+  private snapshot(): FormData[] {
+    return this.source.boxes.map((box: Box): FormData => new FormData(box.form));
+  }
+
+  private accept(stored: Stored, content: string, forms: FormData[]): void {
+    this.report("");
+    setVersion(String(stored.version));
+    this.saved = content;
+    this.base = forms;
+    if (stored.defaultStatus) highlightSend(stored.defaultStatus);
+
     if (this.changed) this.schedule();
     else if (stored.version !== 0) showState(this.hasUnstoredFiles ? "Text saved, files not" : "Draft saved");
   }
 
-  private join(stored: Stored): void {
-    if (!stored.text && !stored.note && !stored.files && !stored.noteFiles) {
-      warn("You sent or discarded this draft in another window. This text is a new draft.");
-      return;
+  /** Shows the draft of a freshly rendered page, together with the edits that were not saved here. */
+  private merge(page: Document): void {
+    const version = versionIn(page) ?? "0";
+    this.merges++;
+    this.saved = "";
+
+    for (const [i, box] of this.source.boxes.entries()) {
+      const current = page.querySelector<HTMLFormElement>(`form#${box.form.id}`);
+      if (!current) continue;
+      mergeBox(box, this.base[i] ?? new FormData(), current);
+      this.base[i] = new FormData(current);
     }
 
-    this.joins++;
-    this.source.join?.(stored);
-    warn("You also edited this draft in another window. Both versions are shown, so check the recipients and files.");
+    setVersion(version);
+    this.report("");
+    if (version === "0")
+      warn("You sent or discarded this draft in another window. What you added here is a new draft.");
+    else warn("You also edited this draft in another window. Its changes are shown, so check them before you send.");
   }
 
   private submitted(e: SubmitEvent): void {
@@ -209,6 +256,10 @@ export class Autosave {
   }
 
   private clicked(e: MouseEvent): void {
+    // Pressing Send blurs the text and so saves it, which can bring in changes before the button is released.
+    const mergedMeanwhile = e.detail > 0 && this.merges !== this.mergesAtPress;
+    if (mergedMeanwhile && (e.target as Element).closest(".send-row [type=submit]")) e.preventDefault();
+
     const link = (e.target as Element).closest<HTMLAnchorElement>("a[href]:not([target])");
     const newTab = e.ctrlKey || e.metaKey || e.shiftKey;
     if (link && !newTab && !this.fault) this.hold(e, (): void => link.click());
@@ -233,10 +284,10 @@ export class Autosave {
   }
 
   private async flush(): Promise<boolean> {
-    const joins = this.joins;
+    const merges = this.merges;
     const uploaded = await Promise.all(this.source.boxes.map((box: Box) => box.files?.whenIdle()));
     await this.save();
-    return !uploaded.includes(false) && joins === this.joins && !Object.values(faults).includes(this.fault);
+    return !uploaded.includes(false) && merges === this.merges && !Object.values(faults).includes(this.fault);
   }
 
   /** Reports whether the page is being left before its last save, and tells the next page so. */
@@ -253,7 +304,7 @@ export class Autosave {
 
     for (const delay of [100, 400, 1500, 3000]) {
       await new Promise((resolve) => setTimeout(resolve, delay));
-      const page = await readPage(location.href, undefined, { "Refdesk-Refresh": "1" });
+      const page = await readPage(location.href, undefined, refresh);
       if (!page || this.edited || this.finished || this.uploading) break;
       if (versionIn(page) === versionIn(document)) continue;
 

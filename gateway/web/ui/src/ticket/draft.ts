@@ -3,23 +3,22 @@
 // The draft of a ticket's reply and note boxes.
 
 import { $ } from "../shared/dom";
-import { Autosave, type Box, formContent, joinInto, type Stored } from "./autosave";
+import { Autosave, type Box, formContent, joinInto } from "./autosave";
 import type { Uploaded } from "./files";
 
 /** Autosaves both boxes. reply is null in a ticket that cannot be answered. */
 export function keepDraft(reply: Box | null, note: Box, path: string): void {
+  const own = note.form.dataset["ticket"]; // differs from the page's ticket in a forward
   new Autosave({
     path,
+    page: `/tickets/${$("ticket").dataset["ticket"]}?write=reply&side=${own}`,
     boxes: reply ? [reply, note] : [note],
     content(): URLSearchParams {
       const content = reply ? formContent(reply.form) : new URLSearchParams("only-note=1");
       content.set("note", note.text.value);
       for (const file of formContent(note.form).getAll("file")) content.append("note-file", file);
+      if (formContent(note.form).has("missing-file")) content.set("note-missing-file", "1");
       return content;
-    },
-    join(stored: Stored): void {
-      if (reply) joinInto(reply, stored.text, stored.files);
-      joinInto(note, stored.note, stored.noteFiles);
     },
   });
   if (reply) offerDiscard(reply);
@@ -53,6 +52,7 @@ function offerDiscard(box: Box): void {
     const content = formContent(box.form);
     discarded = { content, files: box.files?.clear() ?? [] };
     box.text.value = "";
+    box.form.querySelector("input[name=state]")?.setAttribute("value", "");
     setRecipients(box.form, content.get("to-default")?.split(" ") ?? [], "");
     finish();
   });
@@ -62,6 +62,7 @@ function offerDiscard(box: Box): void {
     const { content, files } = discarded;
     discarded = null;
     joinInto(box, content.get("text") ?? "", files);
+    if (content.has("missing-file")) box.files?.fail();
     setRecipients(box.form, content.getAll("to"), content.get("cc") ?? "");
     finish();
   });

@@ -15,6 +15,7 @@ export interface Uploaded {
 }
 
 const faults = { large: "is too large. All files together can be up to 10 MB.", empty: "is empty.", failed: "can’t be read." };
+const earlierFault = "Not attached: a file was too large or could not be uploaded.";
 
 function renderedUpload(li: HTMLElement): Uploaded {
   const { file = "", name = "", url = "", size } = li.dataset;
@@ -24,6 +25,7 @@ function renderedUpload(li: HTMLElement): Uploaded {
 export class TicketFiles {
   private busy = 0;
   private waiting = false; // the answer goes out once all files are there
+  private submitter: HTMLElement | null = null; // the button that it then goes out with
   private uploads: Promise<unknown> = Promise.resolve();
   private readonly stored = new Map<Element, Uploaded>();
   private readonly list: HTMLElement;
@@ -32,9 +34,11 @@ export class TicketFiles {
   /** prefix is that of the IDs of the form's file controls. */
   constructor(private readonly form: HTMLFormElement, private readonly text: HTMLTextAreaElement, private readonly path: string, private readonly prefix = "") {
     this.list = $(prefix + "attached");
-    const rendered = [...this.list.querySelectorAll("li")].map(renderedUpload);
+    const rendered = [...this.list.querySelectorAll<HTMLElement>("li[data-file]")].map(renderedUpload);
+    const missing = this.list.querySelector(".failed");
     this.list.replaceChildren();
     this.restore(rendered);
+    if (missing) this.fail();
     watchForFiles({ button: $(prefix + "attach"), input: $<HTMLInputElement>(prefix + "attach-input"), text, over: form, page: true }, (files, pasted) => {
       for (const file of files) {
         this.busy++;
@@ -52,6 +56,7 @@ export class TicketFiles {
       if (this.busy === 0) return;
       e.preventDefault();
       this.waiting = true;
+      this.submitter = e.submitter;
       this.say("Your message will be sent when the uploads finish.");
     });
     this.say(missingPictures(text, this.list));
@@ -74,6 +79,22 @@ export class TicketFiles {
       if ([...this.stored.values()].some((other: Uploaded): boolean => other.file === f.file)) continue;
       this.show(this.list.appendChild(make("li")), f);
     }
+  }
+
+  /** Repeats what another window has added and removed since base. current is the form with its draft. */
+  merge(base: FormData, current: HTMLFormElement): void {
+    const before = base.getAll("file");
+    const theirs = [...current.querySelectorAll<HTMLElement>("li[data-file]")].map(renderedUpload);
+    this.waiting = false;
+    for (const [li, f] of this.stored) {
+      if (!before.includes(f.file) || theirs.some((other: Uploaded): boolean => other.file === f.file)) continue;
+      li.remove();
+      this.sizes.delete(li);
+      this.stored.delete(li);
+    }
+    this.restore(theirs.filter((f: Uploaded): boolean => !before.includes(f.file)));
+
+    if (current.querySelector(".failed") && !base.has("missing-file")) this.fail();
   }
 
   /** Removes all files, and returns those that were uploaded. */
@@ -101,14 +122,16 @@ export class TicketFiles {
   }
 
   /** Shows why a file is missing. The form cannot be sent until the user has dismissed that. */
-  private fail(text: string): void {
+  fail(text: string = earlierFault): void {
     this.waiting = false;
     const li = make("li", "failed");
     const reason = make("span", "", text);
     reason.setAttribute("role", "alert");
     li.append(reason, " ", button("quiet small", "Leave it out", () => this.remove(li, "")));
+    li.append(Object.assign(make("input"), { type: "hidden", name: "missing-file", value: "1" }));
     this.list.append(li);
     this.say("");
+    this.form.dispatchEvent(new Event("change"));
   }
 
   private say(text: string, visible = true): void {
@@ -153,7 +176,7 @@ export class TicketFiles {
     this.busy--;
     if (!this.waiting || this.busy > 0) return;
     this.waiting = false;
-    this.form.requestSubmit();
+    this.form.requestSubmit(this.submitter);
   }
 
   private attached(f: Uploaded, drop: () => void): HTMLElement {

@@ -2,7 +2,7 @@
 
 // The Forward form.
 
-import { Autosave, type Box, formContent, joinInto, type Stored, storesEverything } from "./autosave";
+import { Autosave, type Box, formContent, storesEverything } from "./autosave";
 
 /** Sets up the form's draft, and the preview of what it includes. */
 export function setUpForward(box: Box): void {
@@ -18,6 +18,6 @@ export function setUpForward(box: Box): void {
     path: `${box.form.action}/kept`,
     boxes: [box],
     content: (): URLSearchParams => formContent(box.form),
-    join: (stored: Stored): void => joinInto(box, stored.text, stored.files),
+    page: `/tickets/${box.text.dataset.answers}?forward=new`,
   });
 }

@@ -2,6 +2,7 @@
 
 // The reply box's quote checkbox follows the recipients: adding one who hasn't seen the message unticks it.
 
+import { addressesIn } from "../shared/addresses";
 import { setText } from "../shared/dom";
 
 /** Keeps the checkbox in step with what the desk would send by default. */
@@ -31,5 +32,5 @@ export function followRecipients(form: HTMLFormElement): void {
 function recipients(form: HTMLFormElement): string[] {
   const data = new FormData(form);
   const typed = [...data.getAll("to"), data.get("cc")].join(" ").toLowerCase();
-  return typed.match(/[^\s,;<>]+@[^\s,;<>]+/g) ?? [];
+  return addressesIn(typed);
 }

@@ -12,6 +12,7 @@ import { LiveThread } from "./livethread";
 import { followRecipients } from "./quote";
 import { keepCcVisible, offerAnswers, setUpBox } from "./replybox";
 import { showSegments } from "./segments";
+import { showRecipients } from "./sendbuttons";
 
 const box = document.querySelector<HTMLTextAreaElement>("textarea[data-answers]");
 
@@ -54,6 +55,7 @@ if (message?.form.id === "forward") {
     if ($("ticket").dataset["box"] !== "reply") e.preventDefault();
   });
   keepCcVisible();
+  showRecipients($<HTMLFormElement>("reply"));
   showSegments($<HTMLFormElement>("reply"), box);
 }
 if (box) offerFormatting(box);

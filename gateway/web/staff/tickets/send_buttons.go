@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets
+
+import (
+	"net/http"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
+)
+
+// defaultStatus returns the status of the highlighted Send button for the account me. chosen is the
+// status of a reply that was undone or rejected.
+func defaultStatus(rd desk.Reader, t *desk.Ticket, me, text string, chosen desk.TicketState) desk.TicketState {
+	owesAnswer := len(rd.AwaitedForwards(t)) > 0 || t.StaysOpenAfterReply(me) || rd.ContainsHoldingReply(t, text)
+	if owesAnswer || chosen == desk.TicketOpen {
+		return desk.TicketOpen
+	}
+	return desk.TicketPending
+}
+
+// SendsTo lists the selected recipients, for the label beside the Send buttons.
+func (t *ticketData) SendsTo() string {
+	var to []string
+	for _, c := range t.Correspondents {
+		if c.Ticked {
+			to = append(to, c.Email)
+		}
+	}
+	return strings.Join(append(to, ticketops.SplitAddresses(t.Also)...), ", ")
+}
+
+// replyConfirmation names the ticket's actual status, which can be open whichever button was pressed.
+func (p *Pages) replyConfirmation(r *http.Request, who *session.Identity, n uint64) string {
+	status, _ := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { // it is sent even if this fails
+		if t := session.OrNil(rd.Ticket(n)); t != nil {
+			return wording.StatusAfterReply(rd, t)
+		}
+		return ""
+	})
+	return strings.TrimSpace(wording.ReplyQueued(p.replyStalled(r, who, n)) + " " + status)
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+const holdingText = "We are looking into this."
+
+func saveHoldingReply(l *stafftest.Library) {
+	l.Do("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "looking", Text: holdingText, Holding: true}})
+}
+
+// openAskingTicket creates a ticket of Ana's that asks whether it was answered.
+func openAskingTicket(l *stafftest.Library) uint64 {
+	saveHoldingReply(l)
+	mail, n := l.QueueReply("The lift is broken", holdingText, stafftest.LetterBody)
+	l.ClaimMail(mail)
+	l.Do("", &desk.MailSent{ID: mail, Term: l.Store.Term})
+
+	l.AdvanceClock((desk.DefaultCloseAfter + 1) * 24 * time.Hour)
+	for more := true; more; {
+		more = l.Do("", &desk.Expire{}).Value == desk.ResultMore
+	}
+	return n
+}
+
+func TestBotAsksAndConfirmsWhetherAnswered(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	n := openAskingTicket(l)
+	l.As("ana").Get("/tickets?whose=mine").AssertContains(t, http.StatusOK, "Was this answered?")
+
+	l.Read(func(rd desk.Reader) error {
+		asked := desk.Event{Kind: desk.TicketChanged, Ticket: n, Value: desk.ValueAnswerCheck}
+		if got, _ := console.EventLine(rd, "ana", asked); !strings.Contains(got, "Was this answered? If so: !close 1.") {
+			t.Errorf("the bot tells Ana %q, want the question", got)
+		}
+		return nil
+	})
+
+	for _, step := range [][2]string{
+		{"!tickets", "was this answered?"},
+		{"!reopen", "open again"},
+		{"!email pat@gmail", "looks incomplete"},
+		{"It works again.", "looks incomplete"},
+		{"!send", "counts as answered"},
+		{"!forward estates@uni Any news?", "looks incomplete"},
+	} {
+		if got := tellBot(l, n, step[0]).Written(); !strings.Contains(got, step[1]) {
+			t.Errorf("%s = %q, want it to contain %q", step[0], got, step[1])
+		}
+	}
+}
+
+func TestBrowserAnswerCheck(t *testing.T) {
+	v := stafftest.NewLive(t)
+	openAskingTicket(v.Library)
+	s := openAtLaptopSize(t, v, "/tickets?whose=mine")
+	s.WaitFor(`$("tbody").textContent.includes("Was this answered?") && !$(".overdue")`)
+	s.CheckLayout("check-list")
+	s.Click("tbody a")
+	s.WaitFor(`$("#answer-check")`)
+	s.CheckLayout("check")
+
+	for _, status := range []string{"closed", "open"} {
+		s.Click("#answer-check [value=" + status + "]")
+		s.WaitFor(`!$("#answer-check") && $("#value-state summary").textContent.toLowerCase() === "` + status + `"`)
+		s.Click("#undo")
+		s.WaitFor(`$("#answer-check")`)
+	}
+}
+
+func TestBrowserSendButtons(t *testing.T) {
+	v := stafftest.NewLive(t)
+	saveHoldingReply(v.Library)
+	s := openAtLaptopSize(t, v, stafftest.TicketURL(v.OpenTicket("The lift is broken", "mia@patron.example"))+"?write=reply")
+	undoAfter := func(confirmation string) {
+		t.Helper()
+		s.WaitFor(`document.activeElement === $("#undo-what") && $("#undo-what").textContent.includes("` + confirmation + `")`)
+		s.Click("#undo")
+		s.WaitFor(`document.activeElement === $("#text")`)
+	}
+
+	s.TypeIn("#text", "It works again.")
+	s.Enter(chromedp.ModifierCtrl)
+	undoAfter("counts as answered")
+
+	s.Click(".send-buttons summary")
+	s.WaitInView("send-menu", "#send-to, .send-buttons button[name=state]")
+	s.Click("#reply button[value=closed]")
+	undoAfter("is closed")
+
+	s.TypeIn("#text", "Dear Mia,\n"+holdingText)
+	s.WaitFor(`$("#reply .main").textContent === "Send and keep open"`)
+	s.Enter(chromedp.ModifierCtrl)
+	undoAfter("stays open")
+
+	s.Click(".recipients summary")
+	s.TypeIn("#reply-cc", "Tutor <tutor@gmail>")
+	s.Click("#reply button[value=pending]")
+	s.WaitFor(`$(".address-warning")?.textContent.startsWith("tutor@gmail") && $("#send-to").textContent.includes("tutor@gmail")`)
+	s.CheckLayout("send-buttons")
+
+	// The button still counts if Send has to wait for an upload.
+	s.Run(`$("#attach-input").addEventListener("change", () => $("#reply button[value=pending]").click())`)
+	s.Attach("plan.txt", "Use the ramp.")
+	undoAfter("counts as answered")
+}

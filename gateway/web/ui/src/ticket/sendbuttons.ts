@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// The reply box's Send buttons, and the recipients beside them.
+
+import { addressesIn } from "../shared/addresses";
+
+/** Highlights the button for a status, which makes it the one that Ctrl+Enter presses. */
+export function highlightSend(status: string): void {
+  document.querySelector("[name=default-state]")?.setAttribute("value", status);
+
+  for (const button of document.querySelectorAll<HTMLButtonElement>(".send-buttons > button[name=state]")) {
+    const highlighted = button.value === status;
+    button.className = highlighted ? "main" : "quiet";
+    button.title = highlighted ? "Ctrl+Enter" : "";
+    button.ariaKeyShortcuts = highlighted ? "Control+Enter" : null;
+  }
+}
+
+/** Keeps the label beside the buttons in step with the selected recipients. */
+export function showRecipients(form: HTMLFormElement): void {
+  const label = form.querySelector<HTMLElement>("#send-to bdi");
+  if (!label) return;
+
+  const update = (): void => {
+    const data = new FormData(form);
+    const all = [...data.getAll("to"), ...addressesIn(String(data.get("cc") ?? ""))];
+    label.title = all.join(", ");
+    label.textContent = all.length > 1 ? `${all.length} people: ${label.title}` : label.title || "no one";
+  };
+  form.addEventListener("input", update);
+  update();
+}
