@@ -81,13 +81,18 @@ func (r *eraser) rescueEntries(t *Ticket, entries []*TicketEntry) {
 			continue
 		}
 
-		files := get[attachments](r.state, e.key())
-		for _, owner := range merges.owners(e) {
-			n := r.copyEntry(*e, r.loadTicket(owner.Number))
-			if files != nil {
-				put(r.state, &attachments{Ticket: owner.Number, Entry: n, Files: files.Files})
-				remove(r.state, files)
-			}
+		r.rescueEntry(e, merges.owners(e)...)
+	}
+}
+
+// rescueEntry copies an entry to other tickets, which take over its uploads.
+func (r *eraser) rescueEntry(e *TicketEntry, owners ...*Ticket) {
+	files := get[attachments](r.state, e.key())
+	for _, owner := range owners {
+		n := r.copyEntry(*e, r.loadTicket(owner.Number))
+		if files != nil {
+			put(r.state, &attachments{Ticket: owner.Number, Entry: n, Files: files.Files})
+			remove(r.state, files)
 		}
 	}
 }

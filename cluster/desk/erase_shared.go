@@ -46,17 +46,20 @@ func (r *eraser) withdrawTicket(t *Ticket) {
 
 	r.withdrawFromDrafts(t)
 	for _, forward := range r.copyHolders(t.Number) {
-		if forward.Parent == 0 || forward.Parent == t.Number {
-			continue
+		if forward.Parent != 0 && forward.Parent != t.Number {
+			r.withdrawFromForward(t, forward)
 		}
+	}
+}
 
-		unrecorded := forward.SubjectFrom == 0 && strings.Contains(forward.Subject, t.Subject)
-		if forward.SubjectFrom == t.Number || unrecorded {
-			r.replaceSubject(forward, "Fwd: "+erasedMask)
-		}
-		if slices.Contains(t.Forwards, forward.Number) {
-			r.clearForwardCopy(forward)
-		}
+// withdrawFromForward removes the subject and the messages that a forward has taken from t.
+func (r *eraser) withdrawFromForward(t, forward *Ticket) {
+	unrecorded := forward.SubjectFrom == 0 && strings.Contains(forward.Subject, t.Subject)
+	if forward.SubjectFrom == t.Number || unrecorded {
+		r.replaceSubject(forward, "Fwd: "+erasedMask)
+	}
+	if slices.Contains(t.Forwards, forward.Number) {
+		r.clearForwardCopy(forward)
 	}
 }
 

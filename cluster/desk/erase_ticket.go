@@ -4,9 +4,29 @@ package desk
 
 import "slices"
 
+// ErasureState records whether a ticket was erased. It is empty for an ordinary ticket, and for one that
+// was erased before featureErasureState.
+type ErasureState string
+
+const (
+	ticketErased    ErasureState = "erased"
+	ticketNotErased ErasureState = "not-erased" // although it looks like an earlier erasure
+)
+
 // Erased reports whether the content of a ticket was erased.
 func (t *Ticket) Erased() bool {
+	if t.Erasure != "" {
+		return t.Erasure == ticketErased
+	}
 	return t.Masked() && t.Subject == erasedMask && t.Name == "" && t.Email == ""
+}
+
+// markIfNotErased is called by put. It keeps an anonymised ticket with the subject "[erased]" from
+// passing for an earlier erasure, whose text would never expire.
+func (s *state) markIfNotErased(t *Ticket) {
+	if t.Erasure == "" && t.Erased() && s.has(featureErasureState) && !isErased(s.tx, t.Number) {
+		t.Erasure = ticketNotErased
+	}
 }
 
 // isErased reports whether the chat or ticket with a number was erased.
@@ -36,6 +56,7 @@ func ticketIsEmpty(src Source, t *Ticket) bool {
 // done.
 func (r *eraser) eraseTicket(t *Ticket) bool {
 	if !r.work.Begun {
+		r.keepJointEntries(t)
 		parts := append(erasedWith(r.tx, t, r.work.Person), erasedForwards(r.tx, t)...)
 		if !ticketIsEmpty(r.tx, t) {
 			r.emptyTicket(t)
@@ -112,6 +133,9 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	t.Subject = erasedMask
 	t.Waiting = nil
 	t.LeftAs = TicketClosed
+	if r.has(featureErasureState) {
+		t.Erasure = ticketErased
+	}
 	put(r.state, t)
 	r.updateState(t) // updates the merge target, if any
 

@@ -652,4 +652,15 @@ const (
 
 	// featureCurrentDrafts refuses to send or save a superseded version of a draft.
 	featureCurrentDrafts feature = level9
+
+	// featureJointEntries makes a person's erasure keep the notes and forwards that were written while
+	// their ticket was merged with another patron's.
+	featureJointEntries feature = level9
+
+	// featureErasureState adds Ticket.Erasure.
+	featureErasureState feature = level9
+
+	// featureErasedImports keeps an erased conversation from being imported again. An import records and
+	// counts a conversation with its first lines, and its undo leaves erased ones.
+	featureErasedImports feature = level9
 )

@@ -46,7 +46,8 @@ type ImportedLine struct {
 
 // ImportConversation imports a conversation, or more of its lines. It doesn't ring or send mail,
 // but the search indexes it. Everything that identifies the patron is left out if the department's
-// retention period is over.
+// retention period is over. A conversation that was imported before and then erased is Over (Field
+// "erased").
 type ImportConversation struct {
 	Import string
 	At     uint64 // index of the conversation in the import
@@ -83,6 +84,11 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	if x.After > 0 && s.has(featureEraseAlone) && isErased(s.tx, number) {
 		return Reply{}, nil // it was erased after its first lines were imported
 	}
+	if x.After == 0 && s.has(featureErasedImports) {
+		if erased := erasedImport(s.tx, i.Kind, &x.Conversation); erased != 0 && erased != number {
+			return Reply{}, refuseErased()
+		}
+	}
 
 	e := Event{Kind: ConversationImported, Department: d.ID, Ref: s.meta.Seq + 1, N: uint64(len(x.Said))}
 	var stored bool
@@ -100,11 +106,7 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 
 	s.meta.Seq += e.N // reserve a seq per line; one event announces them all
 	reply := s.emit(e)
-	if x.Last {
-		s.addOrigin(i, number, &x.Conversation)
-		i.Done++
-		put(s, i)
-	}
+	s.recordImported(i, number, &x.Conversation, x.Last)
 	return reply, nil
 }
 

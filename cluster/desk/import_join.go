@@ -3,7 +3,6 @@
 package desk
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 )
@@ -32,9 +31,21 @@ func mayJoinIn(src Source, who Subject, department string) bool {
 	return Can(who, ImportInto, loadOr(src, &Department{ID: department}).importObject())
 }
 
-// addOrigin joins a conversation that has just been imported.
-func (s *state) addOrigin(i *Import, number uint64, c *Conversation) {
-	if len(c.Refs) == 0 {
+// recordImported counts a conversation whose lines have just been stored, and records its origin. After
+// the last lines, it joins it.
+func (s *state) recordImported(i *Import, number uint64, c *Conversation, last bool) {
+	counts := last
+	hasOrigin := last && len(c.Refs) > 0
+	if s.has(featureErasedImports) {
+		counts = get[importOrigin](s, chatKey(number)) == nil
+		hasOrigin = true
+	}
+
+	if counts {
+		i.Done++
+		put(s, i)
+	}
+	if !hasOrigin {
 		return
 	}
 
@@ -44,9 +55,12 @@ func (s *state) addOrigin(i *Import, number uint64, c *Conversation) {
 		Department: c.Department,
 		Opened:     c.Opened,
 		Refs:       c.Refs[:min(len(c.Refs), MaxSourceRefs)],
+		Partial:    !last,
 	}
 	put(s, o)
-	joiner{s, i.startedBy(s.tx)}.rejoin(o)
+	if last {
+		joiner{s, i.startedBy(s.tx)}.rejoin(o)
+	}
 }
 
 // removeOrigin dissolves the joins of a conversation that an undo has just removed. It does so in all
@@ -78,10 +92,8 @@ func (j joiner) rejoin(o *importOrigin) {
 // joinableOrigins returns the conversations that a record with these refs, time and department can
 // join: those of the same library, in departments into which who may import.
 func joinableOrigins(src Source, who Subject, refs []SourceRef, at Time, department string) []*importOrigin {
-	library := func(department string) string { return cmp.Or(libraryOf(src, department), &Library{}).ID }
 	return slices.DeleteFunc(sharingRef[importOrigin](src, refs, at), func(o *importOrigin) bool {
-		foreign := o.Department != department && library(o.Department) != library(department)
-		return foreign || !mayJoinIn(src, who, o.Department)
+		return o.Partial || !o.inLibraryOf(src, department) || !mayJoinIn(src, who, o.Department)
 	})
 }
 
@@ -204,6 +216,6 @@ func (r Reader) JoinedQuestions(department string, q *RecordedQuestion) []*Recor
 // and one of its refs. It sees only the departments into which the actor may import.
 func (r Reader) WasImported(kind ImportKind, c *Conversation) bool {
 	return slices.ContainsFunc(joinableOrigins(r.src, *r.who, c.Refs, c.Opened, c.Department), func(o *importOrigin) bool {
-		return o.Opened == c.Opened && o.Ticket == (kind == ImportedTickets)
+		return o.matches(kind, c)
 	})
 }

@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"slices"
@@ -53,11 +54,22 @@ type importOrigin struct {
 	Department string `departure:"history"` // that it was imported into
 	Opened     Time
 	Refs       []SourceRef
+	Partial    bool `since:"9"` // its last lines are missing, so it is neither joined nor a repeat
 }
 
 func (o *importOrigin) table() Table     { return "import-origin" }
 func (o *importOrigin) key() key         { return chatKey(o.Number) }
 func (o *importOrigin) entries() []Entry { return sourceEntries(o.Refs, o.Opened) }
+
+// matches reports whether o, which shares a ref with c, is the same conversation.
+func (o *importOrigin) matches(kind ImportKind, c *Conversation) bool {
+	return o.Opened == c.Opened && o.Ticket == (kind == ImportedTickets)
+}
+
+func (o *importOrigin) inLibraryOf(src Source, department string) bool {
+	library := func(department string) string { return cmp.Or(libraryOf(src, department), &Library{}).ID }
+	return o.Department == department || library(o.Department) == library(department)
+}
 
 func sourceEntries(refs []SourceRef, at Time) (out []Entry) {
 	for i, ref := range refs {

@@ -34,8 +34,8 @@ func (x *UndoImport) apply(s *state) (Reply, error) {
 }
 
 // ContinueUndo removes one batch of an import's conversations. The reply's Value is "more" if
-// others remain. It skips conversations changed since the import, and departments for which the
-// person who started the undo lacks permission.
+// others remain. It skips conversations changed or erased since the import, and departments for which
+// the person who started the undo lacks permission.
 type ContinueUndo struct{ ID string }
 
 func (x *ContinueUndo) apply(s *state) (Reply, error) {
@@ -46,9 +46,11 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 
 	for n := 0; n < undoConversationBatchSize && i.Passed < i.Count; n++ {
 		number := i.First + i.Passed
-		if i.Kind == ImportedTickets {
+		switch {
+		case s.has(featureErasedImports) && isErased(s.tx, number): // see erasedImport
+		case i.Kind == ImportedTickets:
 			s.removeImportedTicket(i, number)
-		} else {
+		default:
 			s.removeImportedChat(i, number)
 		}
 		i.Passed++

@@ -17,6 +17,7 @@ import (
 //   - After a merge, a ticket can store entries that belong to the other patron: all their mail
 //     below level 4, and at any level delivery reports and the mail of a patron who is also on Cc.
 //     mergeHistory tells those apart.
+//   - A note or forward that was written during a merge belongs to no one patron (jointEntry).
 //   - A chat controls the ticket that was made from it only while that ticket is nothing but the
 //     chat's continuation (chatControls).
 

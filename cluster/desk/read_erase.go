@@ -35,8 +35,9 @@ type ErasurePlan struct {
 type ErasureReview struct {
 	Files       []EntryFile // attached by others to messages that mention or may quote the person
 	NearMatches []NearMatch
-	Tickets     []uint64 // created from the person's chats, but with another email address
-	FAQs        []string // slugs of the FAQs whose question or answer mentions them
+	Tickets     []uint64     // created from the person's chats, but with another email address
+	FAQs        []string     // slugs of the FAQs whose question or answer mentions them
+	Joint       []JointEntry // also set for an erasure by number
 }
 
 // NearMatch is a chat or ticket whose patron's name differs from the person's only in accents.
@@ -76,6 +77,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 	if featureEraseAlone.enabledAt(FeatureLevel(r.src)) {
 		c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
 	}
+	c.reviewJointEntries()
 	return ErasurePlan{c.tally, c.review}, nil
 }
 
@@ -104,6 +106,7 @@ type erasureCounter struct {
 	seen   map[uint64]bool // chats and tickets already counted
 	tally  ErasureTally
 	review ErasureReview
+	joint  []jointEntry // of the tickets that were counted
 }
 
 // add counts a chat or ticket and the records erased with it.
@@ -150,8 +153,13 @@ func (c *erasureCounter) addChat(chat *Chat) {
 }
 
 func (c *erasureCounter) addTicket(t *Ticket) {
+	joint := c.person.jointEntries(c.src, t)
+	c.joint = append(c.joint, joint...)
+
 	for _, n := range append(erasedWith(c.src, t, c.person), erasedForwards(c.src, t)...) {
-		c.add(n)
+		if !slices.ContainsFunc(joint, func(j jointEntry) bool { return j.forward() == n && c.movesTo(j) != 0 }) {
+			c.add(n)
+		}
 	}
 	if ticketIsEmpty(c.src, t) {
 		return
@@ -159,7 +167,11 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 
 	c.tally.Tickets++
 	for e := range each[TicketEntry](c.src, Range{Prefix: string(ticketKey(t.Number))}) {
-		c.addEntry(e)
+		if slices.ContainsFunc(joint, func(j jointEntry) bool { return j.key() == e.key() && c.movesTo(j) != 0 }) {
+			c.addMovedEntry(e)
+		} else {
+			c.addEntry(e)
+		}
 	}
 	for _, m := range scan[MailOut](c.src, Range{Index: byChat, Prefix: string(key("").num(t.Number))}) {
 		c.tally.countMail(m)
@@ -172,6 +184,32 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 func (c *erasureCounter) addEntry(e *TicketEntry) {
 	c.tally.Entries++
 	c.tally.Files += e.originalMailCount() + uint64(len(loadOr(c.src, &attachments{Ticket: e.Ticket, Entry: e.N}).Files))
+}
+
+// addMovedEntry counts a joint entry that leaves a placeholder behind, and keeps its files.
+func (c *erasureCounter) addMovedEntry(e *TicketEntry) {
+	c.tally.Entries++
+	if c.person.leaveEntry(c.src, e, FeatureLevel(c.src)) {
+		c.tally.Mentions++
+	}
+}
+
+// movesTo returns the ticket that takes over a joint entry, or 0 if it stays or is erased.
+func (c *erasureCounter) movesTo(j jointEntry) uint64 {
+	if !c.seen[j.Ticket] {
+		return 0
+	}
+	return c.person.successor(c.src, j)
+}
+
+// reviewJointEntries lists the joint entries that outlast the erasure.
+func (c *erasureCounter) reviewJointEntries() {
+	kept := slices.DeleteFunc(c.joint, func(j jointEntry) bool { return c.seen[j.Ticket] && c.movesTo(j) == 0 })
+	c.review.Joint = describeJoint(kept, func(j jointEntry) JointEntry {
+		entry := j.describe()
+		entry.MovesTo = c.movesTo(j)
+		return entry
+	})
 }
 
 // addPerson counts the person's own chats and tickets, then mentions in other records.

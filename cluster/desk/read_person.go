@@ -48,7 +48,8 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 
 // PersonTicket returns the part of a ticket that belongs to the person with an email address. It
 // does not follow merges. Of another patron's ticket it returns only the number, department, state
-// and opening time, with the person's own entries. It requires the right to erase.
+// and opening time, with the person's own entries. It leaves out their JointEntries, and requires the
+// right to erase.
 func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEntry, error) {
 	if err := r.authorize(EraseRecords, Object{}); err != nil {
 		return nil, nil, err
@@ -61,12 +62,13 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 	person := PersonAt(email)
 	isRequester := person.ownsTicket(r.src, t)
 	merges := person.mergesWithOthers(r.src, t)
+	joint := person.jointEntries(r.src, t)
 
 	var entries []*TicketEntry
 	for _, e := range scan[TicketEntry](r.src, Range{Prefix: string(ticketKey(number))}) {
 		private := isRequester && !merges.covers(e)
 		included := private || person.ownsEntry(e) || (isRequester && !person.concernsOthers(r.src, e))
-		if !included {
+		if !included || slices.ContainsFunc(joint, func(j jointEntry) bool { return j.key() == e.key() }) {
 			continue
 		}
 		if !private && !person.hasAddress(e.Email) {
@@ -81,6 +83,23 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 		t = &Ticket{Number: t.Number, Department: t.Department, State: t.State, Opened: t.Opened}
 	}
 	return t, r.personForwards(withText(r.src, entries), merges), nil
+}
+
+// JointEntries lists the notes and forwards that may be about either the person with an email address
+// or another patron, oldest first. tickets is the result of NumbersByEmail. It requires the right to erase.
+func (r Reader) JointEntries(email string, tickets []uint64) ([]JointEntry, error) {
+	if err := r.authorize(EraseRecords, Object{}); err != nil {
+		return nil, err
+	}
+
+	person := PersonAt(email)
+	var joint []jointEntry
+	for _, number := range tickets {
+		if t := load[Ticket](r.src, ticketKey(number)); t != nil && person.ownsTicket(r.src, t) {
+			joint = append(joint, person.jointEntries(r.src, t)...)
+		}
+	}
+	return describeJoint(joint, jointEntry.describe), nil
 }
 
 // personForwards adds the messages of the person's forwards as notes. In a thread with other patrons

@@ -112,8 +112,12 @@ func (r Reader) askedInChat(w *Wording, chat *Chat) string {
 
 // mayQuote reports whether a chat's questions may be suggested for FAQs.
 func (r Reader) mayQuote(chat *Chat) bool {
-	everUrgent := chat.Unrated || load[UrgentChat](r.src, chatKey(chat.Number)) != nil
-	return !everUrgent && !chat.NoStore && !chat.Erased()
+	return !wasUrgent(r.src, chat) && !chat.NoStore && !chat.Erased()
+}
+
+// wasUrgent reports whether a chat is or ever was urgent.
+func wasUrgent(src Source, chat *Chat) bool {
+	return chat.Unrated || load[UrgentChat](src, chat.key()) != nil
 }
 
 func (l *Line) isPatronText() bool { return l.From == FromPatron && l.Kind == TextLine }

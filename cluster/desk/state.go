@@ -91,6 +91,7 @@ func find[T any, P recordPointer[T]](s *state, r Range) []P {
 func put(s *state, r record) {
 	dropLater(r, s.meta.Level)
 	if t, ok := r.(*Ticket); ok {
+		s.markIfNotErased(t)
 		s.shareTicket(t)
 		s.trackTicket(t.Number)
 	}

@@ -109,6 +109,8 @@ type Ticket struct {
 
 	Parts     []uint64   `since:"4"` // the tickets that were merged into this one, or into one of those
 	ReadMarks []ReadMark `since:"4"` // per-account read positions
+
+	Erasure ErasureState `since:"9"` // see Erased
 }
 
 // Limits of a ticket.

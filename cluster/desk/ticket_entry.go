@@ -119,6 +119,8 @@ type TicketEntry struct {
 
 	Holding bool `since:"9"` // this reply contains a holding reply; see Canned.Holding
 
+	WrittenIn []uint64 `since:"9"` // for a jointEntry that an erasure has moved, the tickets of its thread
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

@@ -40,6 +40,7 @@ func (s *state) linkBoth(t, other *Ticket) {
 const (
 	merged     = "merged"
 	mergedFrom = "merged-from"
+	unmerged   = "unmerged"
 )
 
 // maxParts limits how many tickets can be merged into one.
@@ -216,7 +217,7 @@ func (s *state) unmerge(t, root *Ticket) Reply {
 	put(s, t)
 	put(s, root)
 	s.addSystemEntry(root, "unmerged-from", "", t.Number)
-	reply := s.addSystemEntry(t, "unmerged", "", from)
+	reply := s.addSystemEntry(t, unmerged, "", from)
 	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueUnmerged, Ref: from}))
 }
 

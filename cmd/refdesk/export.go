@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/wording"
@@ -34,6 +35,10 @@ func runExport(ctx context.Context, in *invocation) error {
 
 	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Review the archive before sharing it: it may name other people.\n",
 		summarizeArchive(in, names[0], r), wording.CountPlain(r.Directory, "row"))
+	if len(r.Review) > 0 {
+		fmt.Fprintf(in.stderr, "The following are left out, because they were written after a merge and may be about another patron. "+
+			"Review them, and add what concerns this person:\n- %s\n", strings.Join(r.Review, "\n- "))
+	}
 	return nil
 }
 

@@ -26,19 +26,26 @@ func contentRef(kind desk.ImportKind, c *desk.Conversation, lines []desk.Importe
 	return desk.SourceRef(binary.BigEndian.Uint64(sum[:]))
 }
 
+// withContentRef returns conversation n of a file, with its contentRef as the first of its refs.
+func withContentRef(f *transcript.File, n int) (desk.Conversation, []desk.ImportedLine) {
+	c, lines := f.At(n)
+	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, lines)}, c.Refs...)
+	return c, lines
+}
+
 // repeats counts the conversations of a file that were imported before.
 type repeats struct {
-	same          int // the Worker skips these
+	same, erased  int // the Worker skips these
 	open, pending int // of those, the unfinished ones, and the ones that wait for the patron
 	changed       int // only the ID and start time match
 }
 
 // findRepeats counts a file's repeats. Parsing a large file again is slow, so it does that only if a
-// sample shows an overlap.
+// sample shows an overlap, or may have missed an erased conversation.
 func findRepeats(r desk.Reader, t *transcript.File) repeats {
 	const maxSamples = 50
 
-	if countRepeats(r, t, min(t.Len(), maxSamples)) == (repeats{}) {
+	if !r.MayHaveErasedImports() && countRepeats(r, t, min(t.Len(), maxSamples)) == (repeats{}) {
 		return repeats{}
 	}
 	return countRepeats(r, t, t.Len())
@@ -47,15 +54,20 @@ func findRepeats(r desk.Reader, t *transcript.File) repeats {
 // countRepeats looks up evenly spaced conversations, including the first and the last.
 func countRepeats(r desk.Reader, t *transcript.File, samples int) (n repeats) {
 	for i := range samples {
-		c, lines := t.At(i * (t.Len() - 1) / max(samples-1, 1))
-		if r.FirstImportedWith(&c, contentRef(t.Kind, &c, lines)) == 0 {
+		c, _ := withContentRef(t, i*(t.Len()-1)/max(samples-1, 1))
+		switch {
+		case r.ErasedImport(t.Kind, &c) != 0:
+			n.erased++
+		case r.FirstImportedWith(&c, c.Refs[0]) != 0:
+			n.same++
+		default:
+			c.Refs = c.Refs[1:] // only its IDs
 			if r.WasImported(t.Kind, &c) {
 				n.changed++
 			}
 			continue
 		}
 
-		n.same++
 		if c.Ended == 0 {
 			n.open++
 		}

@@ -26,6 +26,7 @@ type Conversations struct {
 	Departments []transcript.Department // source departments named in the file
 	Targets     []desk.DepartmentView   // departments to which they can be mapped
 	Terms       []RetentionImpact
+	Erased      int // skipped, because they were imported before and then erased
 }
 
 // RetentionImpact counts the conversations that are older than a department's retention period.
@@ -58,7 +59,9 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
 		for n := range min(count, previewRows) {
-			p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
+			if c, _ := withContentRef(t, count-1-n); r.ErasedImport(t.Kind, &c) == 0 {
+				p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
+			}
 		}
 
 		repeated = findRepeats(r, t)
@@ -67,8 +70,13 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	})
 
 	p.Same = repeated.same
+	p.Conversations.Erased = repeated.erased
+	p.Skipped += repeated.erased
 	open -= repeated.open
 	pending := t.Pending - repeated.pending
+	if repeated.erased > 0 {
+		p.Note(0, "skipped %s that an admin erased after an earlier import", wording.CountPlain(repeated.erased, noun))
+	}
 	if repeated.changed > 0 {
 		p.Note(0, "%d of these %s were imported before, with other text or by an earlier release, and importing them again "+
 			"counts them twice; remove their rows, or undo one of the imports", repeated.changed, t.Kind)
@@ -82,6 +90,9 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 			wording.CountPlain(count, noun), day(first), day(last), wording.CountPlain(p.Skipped, "row"))
 		if p.Same > 0 {
 			s += fmt.Sprintf(" Imported before, and not added again: %d.", p.Same)
+		}
+		if repeated.erased > 0 {
+			s += fmt.Sprintf(" Erased before, and not added again: %d.", repeated.erased)
 		}
 		if open > pending {
 			s += fmt.Sprintf(" Still open, and waiting for staff after the import: %d.", open-pending)

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -151,7 +150,7 @@ func (w *Worker) importAll(ctx context.Context, i *desk.Import, f *transcript.Fi
 		}
 
 		badReference := refused.Code == desk.NotFound && refused.Field != desk.FieldImport
-		if refused.Code == desk.Invalid || badReference {
+		if refused.Code == desk.Invalid || badReference || errors.Is(err, errErased) {
 			w.log.DebugContext(ctx, "conversation skipped", "import", i.ID, "number", n, "err", err)
 			refusals.Add(1)
 			return nil
@@ -165,23 +164,38 @@ func (w *Worker) importAll(ctx context.Context, i *desk.Import, f *transcript.Fi
 // maxChunkBytes limits the text in one command. Longer conversations are split across several.
 const maxChunkBytes = desk.MaxCommand * 2 / 3
 
-// importConversation imports conversation n, resuming after any lines that are already stored. It
-// skips one that an earlier import has added.
-func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *transcript.File, n int) error {
-	c, lines := f.At(n)
-	ref := contentRef(f.Kind, &c, lines)
-	first, err := desk.Get(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) uint64 { return r.FirstImportedWith(&c, ref) })
-	if err != nil || (first != 0 && first < i.First) {
-		return err
-	}
+// errErased means that a conversation was imported before and then erased.
+var errErased = &desk.Error{Code: desk.Over, Field: desk.FieldErased}
 
-	c.Refs = slices.Insert(c.Refs, 0, ref)
+// isWanted reports whether conversation n is neither erased nor added by an earlier import. c has its
+// content ref. Asking first keeps erased text out of the Raft log, which stores refused commands too.
+func (w *Worker) isWanted(ctx context.Context, i *desk.Import, n int, c *desk.Conversation) (bool, error) {
+	return desk.Read(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) (bool, error) {
+		switch r.ErasedImport(i.Kind, c) {
+		case 0:
+			first := r.FirstImportedWith(c, c.Refs[0])
+			return first == 0 || first >= i.First, nil
+		case i.First + uint64(n): // this import has already counted it
+			return false, nil
+		}
+		return false, errErased
+	})
+}
+
+// importConversation imports conversation n if it is wanted, resuming after any lines that are already
+// stored.
+func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *transcript.File, n int) error {
+	c, lines := withContentRef(f, n)
 	stored, err := w.countLines(ctx, i, n)
 	if err != nil {
 		return err
 	}
 
 	for stored < len(lines) {
+		if wanted, err := w.isWanted(ctx, i, n, &c); !wanted {
+			return err
+		}
+
 		end := stored
 		size := 0
 		for end < len(lines) && (end == stored || size+len(lines[end].Text) < maxChunkBytes) {

@@ -132,16 +132,27 @@ func keptItems(review desk.ErasureReview) (kept []KeptItem) {
 			Path: fmt.Sprintf("/tickets/%d", number),
 		})
 	}
+	for _, e := range review.Joint {
+		path := entryPath(e.Entry)
+		if e.Forward != 0 {
+			path = fmt.Sprintf("/tickets/%d", e.Forward)
+		}
+		kept = append(kept, KeptItem{Text: "Written after a merge, so it may be about either patron: " + wording.JointEntry(e), Path: path})
+	}
 	for _, f := range review.Files {
 		kept = append(kept, KeptItem{
 			Text: fmt.Sprintf("Sent by someone else: %s, in ticket %d", f.Name, f.Entry.Ticket),
-			Path: fmt.Sprintf("/tickets/%d#e-%[1]d-%d", f.Entry.Ticket, f.Entry.Entry),
+			Path: entryPath(f.Entry),
 		})
 	}
 	for _, slug := range review.FAQs {
 		kept = append(kept, KeptItem{Text: "Mentions them: FAQ " + slug, Path: "/faqs/" + slug})
 	}
 	return kept
+}
+
+func entryPath(e desk.EntryRef) string {
+	return fmt.Sprintf("/tickets/%d#e-%[1]d-%d", e.Ticket, e.Entry)
 }
 
 // DescribeErasedUploads describes n uploaded import files for a confirmation. It returns "" for none.

@@ -9,8 +9,10 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // Exporter writes archives of all data about a patron or a library.
@@ -27,6 +29,7 @@ type Tally struct {
 	Chats, Tickets, Files int
 	Missing               []string // files that no node has
 	Directory             int      // entries in the patron directory
+	Review                []string // names the desk.JointEntry values that were left out
 }
 
 // WritePerson writes an archive of the records that belong to the person with an email address: chats,
@@ -67,6 +70,11 @@ func (x Exporter) WritePerson(ctx context.Context, actor desk.Actor, email strin
 		return t, err
 	}
 
+	t.Review, err = x.writeReview(ctx, actor, z, email, tickets)
+	if err != nil {
+		return t, err
+	}
+
 	known, _, err := x.Patrons.LookUp(ctx, actor, email)
 	if err := desk.IgnoreHidden(err); err != nil {
 		return t, err
@@ -82,6 +90,26 @@ func (x Exporter) WritePerson(ctx context.Context, actor desk.Actor, email strin
 		}
 	}
 	return t, z.Close()
+}
+
+// writeReview names the notes and forwards that are left out because they may be about another patron.
+func (x Exporter) writeReview(
+	ctx context.Context, actor desk.Actor, z *zip.Writer, email string, tickets []uint64,
+) (names []string, err error) {
+	joint, err := desk.Read(ctx, x.Store, actor, func(rd desk.Reader) ([]desk.JointEntry, error) {
+		return rd.JointEntries(email, tickets)
+	})
+	if len(joint) == 0 {
+		return nil, err
+	}
+
+	for _, e := range joint {
+		names = append(names, wording.JointEntry(e))
+	}
+
+	text := "These were written after a merge and may be about another patron, so they are not in this archive.\n" +
+		"Review them before you release it:\n\n- " + strings.Join(names, "\n- ") + "\n"
+	return names, addToZip(z, "review.txt", strings.NewReader(text))
 }
 
 // personChat reads a chat for a person's export. A chat that was found through its ticket may have

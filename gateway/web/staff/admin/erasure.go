@@ -108,7 +108,7 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 	e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	if session.Refusal(err, desk.NotFound) != nil {
 		e.What = manage.Erasure{Ticket: n}
-		e.ErasurePreview, err = m.PreviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
+		e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	}
 
 	switch {

@@ -167,7 +167,7 @@ func newImportReview(r *http.Request, data *importData) *importReview {
 
 	v.Count = plan.New + plan.Changed
 	if c := plan.Conversations; c != nil {
-		v.Count = -plan.Same
+		v.Count = -plan.Same - c.Erased
 		for _, d := range c.Departments {
 			v.Count += len(d.Ended)
 		}

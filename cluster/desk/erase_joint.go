@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"refdesk/cluster/desk/internal/mask"
+)
+
+// Erasing a person keeps the notes and forwards that may be about another patron (see jointEntry). They
+// lose what they repeat of the person, and move to a remaining patron's ticket.
+
+// keepsJointEntries reports whether that applies to an erasure. Erasing by number removes all that the
+// ticket's page shows.
+func (p Person) keepsJointEntries(src Source) bool {
+	return p != Person{} && featureJointEntries.enabledAt(FeatureLevel(src))
+}
+
+// successor returns the ticket that takes over an entry when the person's ticket that stores it is
+// erased, or 0 if the entry is erased too. It prefers a ticket that is still merged.
+func (p Person) successor(src Source, j jointEntry) (number uint64) {
+	holder := loadOr(src, &Ticket{Number: j.Ticket})
+	if !p.keepsJointEntries(src) || wasUrgent(src, loadOr(src, &Chat{Number: holder.Chat})) {
+		return 0 // more staff may read the other ticket than that of an urgent chat
+	}
+
+	for _, t := range j.tickets {
+		switch {
+		case t.Number == j.Ticket, t.Masked(), p.ownsTicket(src, t):
+		case mergeRoot(src, t.Number).number() == mergeRoot(src, j.Ticket).number():
+			return t.Number
+		default:
+			number = cmp.Or(number, t.Number)
+		}
+	}
+	return number
+}
+
+// keepJointEntries takes the joint entries out of t, which is about to be erased, and out of the
+// person's other tickets that are closed with it.
+func (r *eraser) keepJointEntries(t *Ticket) {
+	if !r.work.Person.keepsJointEntries(r.tx) || t.Erased() {
+		return
+	}
+
+	r.shareTicket(t)
+	r.leaveJointEntries(t)
+	for _, part := range mergedInto(r.tx, t) {
+		if r.work.Person.ownsTicket(r.tx, part) {
+			r.leaveJointEntries(r.loadTicket(part.Number))
+		}
+	}
+}
+
+// leaveJointEntries removes the content of t from its joint entries, and moves those that it stores.
+func (r *eraser) leaveJointEntries(t *Ticket) {
+	joint := r.work.Person.jointEntries(r.tx, t)
+	if len(joint) == 0 {
+		return
+	}
+
+	rewrite := r.mentionRemover(t)
+	for _, j := range joint {
+		keeper := j.Ticket
+		if keeper == t.Number {
+			keeper = r.work.Person.successor(r.tx, j)
+		}
+		if keeper == 0 {
+			continue
+		}
+
+		if j.forward() != 0 {
+			r.scrubJointForward(r.loadTicket(j.Ref), t, rewrite)
+		} else {
+			r.scrubJointNote(j.TicketEntry, rewrite)
+		}
+		if keeper != j.Ticket {
+			r.moveJointEntry(j, t, r.loadTicket(keeper))
+		}
+	}
+}
+
+// mentionRemover returns a function that removes the full name and the messages of t's patron from a
+// text. The table searches find their address later, and their name only if the admin gave it.
+func (r *eraser) mentionRemover(t *Ticket) func(string) string {
+	merges := r.work.Person.mergesWithOthers(r.tx, t)
+
+	var messages []string
+	for _, e := range find[TicketEntry](r.state, Range{Prefix: string(t.key())}) {
+		body := messageBody(r.tx, e)
+		if e.Redactable() && e.Kind != EntryNote && body != "" && len(merges.owners(e)) == 0 {
+			messages = append(messages, body)
+		}
+	}
+
+	return func(text string) string {
+		for _, message := range messages {
+			text = mask.ReplaceCopies(text, message, erasedMask)
+			text = mask.ReplaceQuotations(text, message, erasedMask)
+		}
+		if isFullName(t.Name, r.meta.Level) {
+			matcher := mask.Person{Name: t.Name, ExactName: true}
+			text, _ = matcher.Redact(text)
+		}
+		return text
+	}
+}
+
+// isFullName reports whether a name is more than one word, which could be an ordinary one.
+func isFullName(name string, level uint64) bool {
+	length := searchTermLen(name, false, level)
+	unspaced := length > utf8.RuneCountInString(name) // Chinese, Japanese or Korean
+	return length >= minSearchTermLen && (unspaced || len(strings.Fields(name)) > 1)
+}
+
+// scrubJointNote rewrites a note. If it came by email, the original and its subject go too, because
+// they may quote the thread.
+func (r *eraser) scrubJointNote(e *TicketEntry, rewrite func(string) string) {
+	e.Subject = ""
+	e.NewSubject = false
+	changed := r.rewriteJoint(e, rewrite)
+
+	r.discardOriginal(e)
+	if changed {
+		r.removeContainers(e, len(e.Files))
+	}
+	r.contentChanged(r.loadTicket(e.Ticket))
+}
+
+// rewriteJoint rewrites an entry and the names of its uploads, and reports whether its text changed.
+// The caller stores the entry.
+func (r *eraser) rewriteJoint(e *TicketEntry, rewrite func(string) string) bool {
+	for _, id := range loadOr(r.tx, &attachments{Ticket: e.Ticket, Entry: e.N}).Files {
+		if f := get[File](r.state, fileKey(id)); f != nil && r.rewriteWords(f, rewrite) {
+			put(r.state, f)
+		}
+	}
+	return r.rewriteWords(e, rewrite)
+}
+
+// scrubJointForward rewrites a forward, and ends its connection with t.
+func (r *eraser) scrubJointForward(forward, t *Ticket, rewrite func(string) string) {
+	r.withdrawFromForward(t, forward)
+	if subject := rewrite(forward.Subject); subject != forward.Subject {
+		r.replaceSubject(forward, subject)
+	}
+	r.rewriteDrafts(forward, rewrite)
+	r.removeFromThread(forward, func(e *TicketEntry) bool { return r.rewriteJoint(e, rewrite) })
+
+	t.Forwards = slices.DeleteFunc(slices.Clone(t.Forwards), func(n uint64) bool { return n == forward.Number })
+	put(r.state, t)
+}
+
+// moveJointEntry moves a note with its files, or a forward, to another ticket.
+func (r *eraser) moveJointEntry(j jointEntry, from, to *Ticket) {
+	moved := *j.TicketEntry
+	moved.WrittenIn = nil
+	for _, t := range j.tickets {
+		moved.WrittenIn = append(moved.WrittenIn, t.Number)
+	}
+	r.rescueEntry(&moved, to)
+
+	if j.forward() != 0 {
+		r.moveForward(r.loadTicket(j.Ref), from, to)
+	} else {
+		r.eraseEntry(j.TicketEntry)
+	}
+}
+
+// moveForward gives a forward another parent, which waits for the team if the old one did.
+func (r *eraser) moveForward(forward, from, to *Ticket) {
+	for _, e := range find[TicketEntry](r.state, Range{Prefix: string(from.key())}) {
+		if e.IsForwardEvent() && e.Ref == forward.Number {
+			e.What = ""
+			e.Ref = 0
+			put(r.state, e)
+		}
+	}
+
+	forward.Parent = to.Number
+	put(r.state, forward)
+	if !slices.Contains(to.Forwards, forward.Number) {
+		to.Forwards = append(to.Forwards, forward.Number)
+		put(r.state, to)
+	}
+
+	if e := unansweredMessage(r.tx, forward); e != nil && cmp.Or(r.resolveTicket(from.Number), from).State != TicketClosed {
+		r.addReason(ReasonAwaitsTeam, e)
+	}
+	r.updateState(to)
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+func (d *reimportDesk) eraseIda() {
+	d.check(d.store.Admin(&desk.Erase{Person: desk.Person{Email: "ida@a.test"}}))
+	d.check(d.worker().desk.repeat(context.Background(), &desk.ContinueErasure{}))
+}
+
+func (d *reimportDesk) worker() *Worker {
+	return NewWorker(d.store, nil, "n0", slog.New(slog.DiscardHandler))
+}
+
+func (d *reimportDesk) lastImport() (last *desk.Import) {
+	all, err := desk.Get(context.Background(), d.store, d.Actor, desk.Reader.Imports)
+	d.check(err)
+	for _, i := range all {
+		if last == nil || i.First > last.First {
+			last = i
+		}
+	}
+	return last
+}
+
+// assertSkipsErased imports a file whose one row about an atlas was erased.
+func (d *reimportDesk) assertSkipsErased(kind desk.ImportKind, file string, wantAdded uint64) {
+	d.t.Helper()
+	p := d.importFile(kind, file)
+	if got := p.Summary(); !strings.Contains(got, "Erased before, and not added again: 1.") || p.Skipped != 1 {
+		d.t.Errorf("summary = %q, want one erased row skipped", got)
+	}
+	if got := d.lastImport(); got.Done != wantAdded || got.Left != 1 {
+		d.t.Errorf("got %d added and %d skipped, want %d and 1", got.Done, got.Left, wantAdded)
+	}
+	d.check(d.store.Read(func(src desk.Source) error {
+		desk.RecordsContaining(src, "atlas", func(table desk.Table) { d.t.Errorf("the erased text is in table %s", table) })
+		return nil
+	}))
+}
+
+func TestErasedRowIsNotImportedAgain(t *testing.T) {
+	const (
+		heading = "ID,Date,Email,Question\n"
+		row     = "7,2026-09-01 10:01,ida@a.test,An atlas?\n"
+		changed = "7,2026-09-01 10:01,ida@b.test,The old atlas?\n"
+	)
+
+	many := "6,2026-09-01 10:00,tom@a.test,Fees?\n"
+	for n := range 150 {
+		many += fmt.Sprintf("%d,2026-09-02 10:00,tom@a.test,Fees?\n", 100+n)
+	}
+
+	for name, tc := range map[string]struct {
+		level uint64
+		undo  bool
+		rows  string
+		added uint64
+	}{
+		"unchanged":          {level: desk.Level, rows: row},
+		"changed":            {level: desk.Level, rows: changed},
+		"held at level 8":    {level: 8, rows: changed},
+		"after an undo":      {level: desk.Level, rows: changed, undo: true},
+		"outside the sample": {level: desk.Level, rows: changed + many, added: 151},
+		"same ID or time only": {
+			level: desk.Level, added: 2,
+			rows: changed + "7,2026-09-03 10:01,tom@a.test,Fees?\n8,2026-09-01 10:01,tom@a.test,Keys?\n",
+		},
+	} {
+		for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
+			t.Run(name+"/"+string(kind), func(t *testing.T) {
+				d := newReimportDesk(t, tc.level)
+				d.importFile(kind, heading+row)
+				d.eraseIda()
+				if tc.undo {
+					d.check(d.store.Admin(&desk.UndoImport{ID: d.lastImport().ID}))
+					d.check(d.worker().processPending(t.Context()))
+				}
+				d.assertSkipsErased(kind, heading+tc.rows, tc.added)
+			})
+		}
+	}
+}
+
+func TestConversationErasedHalfwayThroughImport(t *testing.T) {
+	line := "10:00:01 - Ida: " + strings.Repeat("atlas ", 600) + "\n"
+	file := "ID,Timestamp,Name,Email,Transcript\n7,2026-09-01 10:00,Ida,ida@a.test,\"" + strings.Repeat(line, 40) + "\"\n"
+	d := newReimportDesk(t, desk.Level)
+	d.check(d.plan(desk.ImportedChats, file).Apply(t.Context(), d.Desk, nil))
+
+	w := d.worker()
+	w.desk.Files = &singleBlob{text: file}
+	do := w.desk.Do
+	chunks := 0
+	w.desk.Do = func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+		if x, ok := c.(*desk.ImportConversation); ok && !x.Last {
+			chunks++
+			defer d.eraseIda()
+		}
+		return do(ctx, c)
+	}
+	d.check(w.processPending(t.Context()))
+
+	if got := d.lastImport(); chunks != 1 || got.Done != 1 || got.Left != 0 {
+		t.Errorf("got %d chunks, %d added and %d skipped, want 1, 1 and 0", chunks, got.Done, got.Left)
+	}
+	d.assertSkipsErased(desk.ImportedChats, file, 0)
+}
