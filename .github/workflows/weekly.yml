@@ -36,6 +36,17 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make test RAPID_SEED=0 RAPID_CHECKS=5000
 
+  new-histories:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: golang:1.26-bookworm
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # Each run continues where the last one ended. A failure prints the command that repeats it.
+      - run: make simulate HISTORIES=20000 SEED=$((GITHUB_RUN_NUMBER * 20000))
+
   vulns:
     runs-on: ubuntu-latest
     timeout-minutes: 20

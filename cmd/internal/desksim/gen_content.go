@@ -164,6 +164,7 @@ func (s *simulation) importGenerators() []generator {
 			}
 		}},
 		{8, byNode, s.importConversation},
+		action(2, s.importAndErase),
 		{1, byNode, func() desk.Command {
 			return &desk.EndImport{
 				ID:     s.importIn(desk.ImportRunning).ID,

@@ -27,7 +27,54 @@ func (s *simulation) erasureGenerators() []generator {
 		{1, byAdmin, s.redactTicket},
 		{1, byStaff, s.redactTicket},
 		action(1, s.saveAttachments),
+		action(1, s.redactWhileComposing),
+		{2, byStaff, s.mergeTickets},
+		{2, byStaff, s.writeInMergedThread},
 	}
+}
+
+// redactWhileComposing redacts a reply after the bridge has rendered its email.
+func (s *simulation) redactWhileComposing() {
+	e := s.outgoingEntry(desk.OutWanted)
+	if s.noTarget {
+		return
+	}
+
+	rendered := s.compose(&e)
+	s.do(cliActor, &desk.RedactTicket{Ticket: e.Ticket, Entry: e.N})
+	s.asNode(rendered)
+}
+
+// importAndErase imports a row whose ID and start time recur, and may erase it between two lines or at
+// the end.
+func (s *simulation) importAndErase() {
+	id := s.newID()
+	kind := oneOf(s, desk.ImportedChats, desk.ImportedTickets)
+	s.do(cliActor, &desk.SetImport{ID: id, Kind: kind, Name: "export.csv", File: s.hash()})
+	s.do(cliActor, &desk.BeginImport{ID: id})
+	s.asNode(&desk.ReserveImport{ID: id, Count: 1})
+
+	at := desktest.Start.Add(-day)
+	row := desk.Conversation{
+		Department: departments[0],
+		Opened:     at,
+		Ended:      at,
+		State:      desk.TicketClosed,
+		Subject:    s.subject(),
+		Email:      s.email(),
+		Refs:       []desk.SourceRef{3},
+	}
+
+	number := lookUp(s, func(i *desk.Import) bool { return i.ID == id }).First
+	for n := range uint64(2) {
+		lines := []desk.ImportedLine{{At: at, From: desk.FromPatron, Text: s.text()}}
+		s.asNode(&desk.ImportConversation{Import: id, After: n, Last: n == 1, Conversation: row, Said: lines})
+		if s.chance(30) {
+			s.do(cliActor, &desk.Erase{Chat: s.storedChat(number).Number, Ticket: s.storedTicket(number).Number})
+			s.finishJob(&desk.ContinueErasure{})
+		}
+	}
+	s.asNode(&desk.EndImport{ID: id})
 }
 
 func (s *simulation) redactTicket() desk.Command {

@@ -76,12 +76,38 @@ func (s *simulation) timeGenerators() []generator {
 	}
 }
 
+func (s *simulation) mergeTickets() desk.Command {
+	into := s.ticket()
+	other := pick(s, func(t *desk.Ticket) bool { return t.Number != into && t.Merged == 0 && t.Parent == 0 })
+	return &desk.MergeTickets{Ticket: other.Number, Into: into}
+}
+
+// writeInMergedThread returns a note, a forward, or a reply to all patrons.
+func (s *simulation) writeInMergedThread() desk.Command {
+	t := pick(s, func(t *desk.Ticket) bool { return len(t.Parts) > 0 })
+	switch {
+	case s.noTarget:
+		return nil
+	case s.chance(30):
+		return &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: t.Number, Text: s.text()}, Files: s.newUpload()}
+	case s.flip():
+		return s.forwardOf(t.Number)
+	}
+
+	reply := &desk.ReplyTicket{Ticket: t.Number, Text: s.text(), State: s.ticketState()}
+	for _, c := range s.reader().Correspondents(&t) {
+		reply.To = append(reply.To, c.Email)
+	}
+	return reply
+}
+
 func (s *simulation) mergeGenerators() []generator {
 	return []generator{
-		{5, byStaff, func() desk.Command {
-			into := s.ticket()
-			other := pick(s, func(t *desk.Ticket) bool { return t.Number != into && t.Merged == 0 && t.Parent == 0 })
-			return &desk.MergeTickets{Ticket: other.Number, Into: into}
+		{5, byStaff, s.mergeTickets},
+		{5, byStaff, s.writeInMergedThread},
+		{1, byAdmin, func() desk.Command {
+			t := pick(s, func(t *desk.Ticket) bool { return len(t.Links) > 0 && t.Email != "" })
+			return &desk.Erase{Person: desk.Person{Email: t.Email}}
 		}},
 		{3, byStaff, func() desk.Command {
 			return &desk.UnmergeTicket{Ticket: pick(s, func(t *desk.Ticket) bool { return t.Merged != 0 }).Number}

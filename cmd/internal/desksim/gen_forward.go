@@ -15,9 +15,11 @@ func (s *simulation) forward() desk.Ticket {
 	return pick(s, func(t *desk.Ticket) bool { return t.Parent != 0 })
 }
 
-func (s *simulation) forwardTicket() desk.Command {
+func (s *simulation) forwardTicket() desk.Command { return s.forwardOf(s.ticket()) }
+
+func (s *simulation) forwardOf(ticket uint64) desk.Command {
 	forward := &desk.ForwardTicket{
-		Ticket:    s.ticket(),
+		Ticket:    ticket,
 		To:        oneOf(s, teams[:1], teams[:1], teams[1:], teams, []string{s.email()}),
 		Subject:   rarely(s, s.subject()),
 		UTCOffset: rarely(s, time.Hour),
@@ -26,6 +28,7 @@ func (s *simulation) forwardTicket() desk.Command {
 		AsDraft:   s.chance(10),
 		Resend:    rarely(s, s.id()),
 	}
+	forward.Draft = maybe(s, s.ownDraft(s.actor(byStaff), forward.Ticket).Forward.Version)
 	if s.chance(10) {
 		forward.Files = s.newUpload()
 	}

@@ -22,10 +22,18 @@ type model struct {
 	spam    map[uint64][]string // by ticket: the departments in which staff marked it as spam
 
 	erasedPeople map[string]bool // by email address
+	owners       *owners
+	originals    []original
 }
 
 func newModel(s *simulation) *model {
-	return &model{s: s, mails: map[uint64]*reply{}, spam: map[uint64][]string{}, erasedPeople: map[string]bool{}}
+	return &model{
+		s:            s,
+		mails:        map[uint64]*reply{},
+		spam:         map[uint64][]string{},
+		erasedPeople: map[string]bool{},
+		owners:       newOwners(s),
+	}
 }
 
 type debtKind string
@@ -51,6 +59,9 @@ type debt struct {
 	// deferred is set if staff chose "Waiting for patron" while a team was silent. The ticket may then
 	// leave their list, but must not close.
 	deferred bool
+
+	// endsSnooze is set for an incoming message, until staff snooze its ticket.
+	endsSnooze bool
 }
 
 // answer is a reply that settles a debt, unless it fails to reach the address.
@@ -88,6 +99,7 @@ func (m *model) addressOf(d *debt) string { return cmp.Or(d.from, m.ticketOf(d).
 
 func (m *model) add(kind debtKind, at desk.EntryRef) *debt {
 	d := &debt{kind: kind, at: at}
+	d.endsSnooze = slices.Contains([]debtKind{ticketQuestion, chatQuestion, heldMail, teamReply}, kind)
 	m.debts = append(m.debts, d)
 	return d
 }
@@ -99,6 +111,8 @@ func (m *model) update(o outcome) {
 	m.receive(o)
 	m.updateReplies(o)
 	m.decide(o)
+	m.updateOriginals(o)
+	m.owners.update(o)
 }
 
 // receive adds the debts for incoming messages.
@@ -186,7 +200,7 @@ func (m *model) decide(o outcome) {
 	case *desk.PostponeTicket:
 		m.settle(func(d *debt) bool { return d.kind == snooze && m.inThread(d, x.Ticket) })
 		if x.Until != 0 {
-			m.add(snooze, entryRef(m.s.thread(x.Ticket).Number, 0))
+			m.snooze(x.Ticket)
 		}
 	case *desk.DismissEntry:
 		m.settle(func(d *debt) bool {
@@ -214,6 +228,16 @@ func (m *model) decide(o outcome) {
 			d.kind = keptOpen
 		}
 	}
+}
+
+// snooze puts off the debts that a thread has now.
+func (m *model) snooze(ticket uint64) {
+	for _, d := range m.debts {
+		if m.inThread(d, ticket) {
+			d.endsSnooze = false
+		}
+	}
+	m.add(snooze, entryRef(m.s.thread(ticket).Number, 0))
 }
 
 func (m *model) isWaiting(d *debt) bool {

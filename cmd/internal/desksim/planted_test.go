@@ -74,6 +74,23 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 		return command
 	},
 
+	// An import forgets the IDs of its rows.
+	staysErasedPromise: func(_ *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.ImportConversation); ok {
+			x.Refs = nil
+		}
+		return command
+	},
+
+	// Merging puts the other patron on Cc.
+	keptApartPromise: func(s *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.MergeTickets); ok {
+			addCc := &desk.SetTicketRequester{Ticket: x.Into, AddCc: []string{s.storedTicket(x.Ticket).Email}}
+			s.execute(s.state, desk.Request{Actor: cliActor, Command: addCc})
+		}
+		return command
+	},
+
 	// Redacting a message deletes only its original email.
 	"Redacted": func(_ *simulation, command desk.Command) desk.Command {
 		if x, ok := command.(*desk.RedactTicket); ok {

@@ -43,6 +43,8 @@ var promises = map[string]func(*simulation) promise{
 	"Undone":             func(s *simulation) promise { return &undone{s: s} },
 	"Expires":            func(s *simulation) promise { return &expires{s: s} },
 	erasedAlonePromise:   func(s *simulation) promise { return &erasedAlone{s: s} },
+	staysErasedPromise:   func(s *simulation) promise { return &staysErased{s: s} },
+	keptApartPromise:     newKeptApart,
 	"Redacted":           func(s *simulation) promise { return &redacted{s: s} },
 	"No stale reference": newNoStaleReference,
 }

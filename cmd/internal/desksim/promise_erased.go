@@ -4,7 +4,6 @@ package desksim
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"reflect"
 	"slices"
@@ -14,8 +13,8 @@ import (
 
 const erasedAlonePromise = "Erased alone"
 
-// erasedAlone checks that the erasure of an email address removes all of that person and nothing of
-// another, and that their export had exactly what was removed.
+// erasedAlone checks that the export and the erasure of an email address cover all of that person and
+// nothing of another. The model decides what is whose.
 type erasedAlone struct {
 	s *simulation
 
@@ -24,7 +23,6 @@ type erasedAlone struct {
 	gone      []string // markers and the address
 	goneFiles []string // hashes
 	kept      []string // markers
-	optional  []string // markers that may go or stay
 }
 
 // markersOf returns the markers in a message and in the names of its files that can be opened.
@@ -41,54 +39,68 @@ func (s *simulation) markersOf(e *desk.TicketEntry) []string {
 }
 
 func (p *erasedAlone) before(request desk.Request) {
-	x, ok := request.Command.(*desk.Erase)
-	if !ok {
-		return
+	if x, ok := request.Command.(*desk.Erase); ok {
+		p.expectErasure(x.Person)
 	}
+}
 
+// expectErasure checks a person's export and preview, and notes what their erasure must do.
+func (p *erasedAlone) expectErasure(person desk.Person) {
 	*p = erasedAlone{s: p.s}
-	email := x.Person.Email
+	email := person.Email
 	if email == "" {
 		return
 	}
 
-	chats, exported := p.export(email)
+	got := p.readReports(email)
 	p.gone = []string{email}
 	for _, line := range matching[desk.Line](p.s, nil) {
-		p.expect(markersIn(line.Text), slices.Contains(chats, line.Chat))
+		own := p.s.model.owners.ownsChat(email, line.Chat)
+		if exported := slices.Contains(got.chats, line.Chat); exported != own {
+			p.s.fail(erasedAlonePromise, "chat %d in the export of %s: got %t, want %t", line.Chat, email, exported, own)
+		}
+		p.expect(markersIn(line.Text), own)
 	}
 	for _, e := range matching[desk.TicketEntry](p.s, nil) {
-		p.expectEntry(e, email, exported[entryRef(e.Ticket, e.N)])
+		p.expectEntry(e, email, got)
+		p.expectFiles(e, email)
 	}
 	p.expectSubjects(email)
 
 	// A reply to merged tickets has a copy for each patron.
-	p.gone = slices.DeleteFunc(p.gone, func(marker string) bool {
-		return slices.Contains(p.kept, marker) || slices.Contains(p.optional, marker)
-	})
-	if x.Person != (desk.Person{Email: email}) {
+	p.gone = slices.DeleteFunc(p.gone, func(marker string) bool { return slices.Contains(p.kept, marker) })
+	if person != (desk.Person{Email: email}) {
 		p.kept = nil // a name or phone number selects more than the export
 	}
 }
 
-// export returns the chats and ticket entries of a person's export.
-func (p *erasedAlone) export(email string) (chats []uint64, entries map[desk.EntryRef]bool) {
+// personReports is what the desk says about a person.
+type personReports struct {
+	chats   []uint64               // exported
+	entries map[desk.EntryRef]bool // exported
+
+	exportReview, erasureReview []desk.JointEntry
+}
+
+func (p *erasedAlone) readReports(email string) personReports {
 	r := p.s.state.Reader(cliActor)
 	chats, tickets, err := r.NumbersByEmail(email)
+	joint, jointErr := r.JointEntries(email, tickets)
+	plan, planErr := r.PlanErasure(&desk.Erase{Person: desk.Person{Email: email}})
 
-	entries = map[desk.EntryRef]bool{}
+	got := personReports{chats, map[desk.EntryRef]bool{}, joint, plan.Review.Joint}
 	for _, number := range tickets {
 		_, found, readErr := r.PersonTicket(email, number)
 		err = errors.Join(err, readErr)
 		for _, e := range found {
-			entries[entryRef(e.Ticket, e.N)] = true
+			got.entries[entryRef(e.Ticket, e.N)] = true
 		}
 	}
 
-	if err != nil {
-		p.s.fail(erasedAlonePromise, "the export fails: %v", err)
+	if err := errors.Join(err, jointErr, planErr); err != nil {
+		p.s.fail(erasedAlonePromise, "the export or preview fails: %v", err)
 	}
-	return chats, entries
+	return got
 }
 
 func (p *erasedAlone) expect(markers []string, gone bool) {
@@ -99,38 +111,32 @@ func (p *erasedAlone) expect(markers []string, gone bool) {
 	}
 }
 
-func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, exported bool) {
+func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, got personReports) {
+	markers := p.s.markersOf(e)
+	if len(markers) == 0 {
+		return
+	}
+
+	want := p.s.model.owners.verdict(email, e)
+	p.expect(markers, want.erased)
+
+	at := entryRef(e.Ticket, e.N)
+	assertIn := func(where string, got, want bool) {
+		if got != want {
+			p.s.fail(erasedAlonePromise, "message %v in the "+where+" of %s: got %t, want %t", at, email, got, want)
+		}
+	}
+
+	assertIn("export", got.entries[at], want.exported)
+	if !want.exported { // their own message may be in a forward that is listed
+		covers := func(j desk.JointEntry) bool { return j.Entry == at || j.Forward == e.Ticket }
+		assertIn("export's review list", slices.ContainsFunc(got.exportReview, covers), want.joint)
+		assertIn("erasure's review list", slices.ContainsFunc(got.erasureReview, covers), want.joint && !want.erased)
+	}
+}
+
+func (p *erasedAlone) expectFiles(e *desk.TicketEntry, email string) {
 	s := p.s
-	t := s.storedTicket(cmp.Or(s.storedTicket(e.Ticket).Parent, e.Ticket))
-	inOwnTicket := cmp.Or(t.Email, s.storedChat(t.Chat).Email) == email
-	wrote := e.Email == email
-
-	switch {
-	case wrote && !exported:
-		s.fail(erasedAlonePromise, "the export of %s lacks their message %d/%d", email, e.Ticket, e.N)
-	case exported && !wrote && !inOwnTicket && (e.From != desk.FromStaff || !e.KnownTo(email)):
-		s.fail(erasedAlonePromise, "the export of %s has another's message %d/%d", email, e.Ticket, e.N)
-	}
-
-	// After a merge, a reply that another patron received too may move to that patron's ticket.
-	toOthers := len(e.Recipients)+len(e.Cc) > 1 || (e.CopyOf.Ticket != 0 && !hasAddress(e.Recipients, email))
-	shared := e.From == desk.FromStaff && len(t.Links) > 0 && toOthers
-
-	// A third party's message goes with the person's ticket. After a merge the export withholds it, because
-	// it may be about the other patron.
-	otherPatrons := matching(s, func(other *desk.Ticket) bool {
-		return other.Parent == 0 && other.Email != email && s.thread(other.Number) == s.thread(t.Number) &&
-			(other.Email == e.Email || hasAddress(e.Recipients, other.Email)) && other.Email != ""
-	})
-	withheld := inOwnTicket && !exported && len(t.Links) > 0 && len(otherPatrons) == 0
-
-	if shared && e.CopyOf.Ticket != 0 {
-		p.optional = append(p.optional, s.markersOf(e)...)
-	}
-	if !withheld && (!exported || !shared) {
-		p.expect(s.markersOf(e), exported)
-	}
-
 	if e.Blob != "" && len(matching(s, func(o *desk.TicketEntry) bool { return o.Blob == e.Blob })) > 1 {
 		return // another entry may keep the same content
 	}
@@ -138,9 +144,9 @@ func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, exported bo
 		p.goneFiles = append(p.goneFiles, e.Blob)
 	}
 	for i := range e.Files {
-		if wrote {
+		if e.Email == email {
 			p.goneFiles = append(p.goneFiles, e.FileSource(i).Hash)
-		} else if !exported && e.KnownTo(email) && len(matching[desk.Library](s, nil)) > 1 {
+		} else if e.KnownTo(email) && !s.model.owners.verdict(email, e).exported && len(matching[desk.Library](s, nil)) > 1 {
 			s.reached[erasedAlonePromise]++ // only the hardest case counts
 		}
 	}
@@ -164,7 +170,10 @@ func (p *erasedAlone) after(o outcome) {
 	}
 }
 
-func (p *erasedAlone) check(phase) {
+func (p *erasedAlone) check(at phase) {
+	if at == queuesDrained { // many histories erase no one
+		p.expectErasure(desk.Person{Email: people[0].email})
+	}
 	if !p.begun {
 		return
 	}
@@ -173,11 +182,7 @@ func (p *erasedAlone) check(phase) {
 	p.begun = false
 	s.saveAttachments()
 	s.assertRemoved(erasedAlonePromise, p.gone)
-	for _, hash := range p.goneFiles {
-		if desk.FileReferenced(s.state, hash) {
-			s.fail(erasedAlonePromise, "the file or original email %.8s is still stored", hash)
-		}
-	}
+	s.assertFilesGone(erasedAlonePromise, append(p.goneFiles, s.model.originalsWith(p.gone)...)...)
 
 	var left []string
 	for _, e := range matching[desk.TicketEntry](s, nil) {
@@ -188,7 +193,7 @@ func (p *erasedAlone) check(phase) {
 	}
 	for _, marker := range p.kept {
 		if !slices.Contains(left, marker) {
-			s.fail(erasedAlonePromise, "%s was erased, but not exported", marker)
+			s.fail(erasedAlonePromise, "%s was erased, but is not theirs alone", marker)
 		}
 	}
 }

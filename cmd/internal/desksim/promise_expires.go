@@ -66,6 +66,11 @@ func (p *expires) check(at phase) {
 			words = append(words, person.name, person.email, person.phone)
 		}
 		p.assertGone(words)
+
+		p.s.saveAttachments()
+		for _, o := range p.s.model.originals {
+			p.s.assertFilesGone("Expires", o.hash)
+		}
 	case textsExpired:
 		p.assertGone([]string{textMarker})
 	}

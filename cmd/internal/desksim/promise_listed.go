@@ -53,7 +53,8 @@ func (p *listed) unseen(debts []*debt) []*debt {
 	debts = slices.DeleteFunc(debts, func(d *debt) bool {
 		t := s.model.threadOf(d)
 		ringing := s.storedChat(d.at.Ticket).State == desk.Waiting
-		return ringing || t.PostponedUntil > s.now || (d.deferred && t.State == desk.TicketPending)
+		snoozed := t.PostponedUntil > s.now && !d.endsSnooze
+		return ringing || snoozed || (d.deferred && t.State == desk.TicketPending)
 	})
 
 	for _, person := range matching(s, func(p *desk.Staff) bool { return !p.Disabled }) {

@@ -4,16 +4,19 @@ package desksim
 
 import "refdesk/cluster/desk"
 
-// redacted checks that no record has a word, message or attachment after an admin has redacted it.
-// Other staff may lack access to a ticket that has a copy.
+// redacted checks that no record or original email has a word, message or attachment after an admin has
+// redacted it. Other staff may lack access to a ticket that has a copy.
 type redacted struct {
 	noHooks
-	s       *simulation
-	markers []string // what the current command removes
+	s         *simulation
+	markers   []string // what the current command removes
+	originals []string // hashes of the emails that it must delete
+	earlier   []string // the markers of all redactions so far
 }
 
 func (p *redacted) before(request desk.Request) {
 	p.markers = nil
+	p.originals = nil
 	x, ok := request.Command.(*desk.RedactTicket)
 	if !ok || request.Actor != cliActor {
 		return
@@ -28,12 +31,36 @@ func (p *redacted) before(request desk.Request) {
 				p.markers = markersIn(f.Name)
 			}
 		}
-	case !x.Original:
+	case x.Original:
+		p.originals = append([]string{e.Blob}, e.Variants...)
+	default:
 		p.markers = p.s.markersOf(e)
+	}
+
+	p.originals = append(p.originals, p.s.model.originalsWith(p.markers)...)
+	p.expectQuotes()
+}
+
+// expectQuotes adds the originals that follow a redacted message, because mail clients quote the thread.
+func (p *redacted) expectQuotes() {
+	quoted := map[uint64]bool{} // by ticket
+	for _, e := range matching[desk.TicketEntry](p.s, nil) {
+		if e.Kind != desk.EntryNote && !e.Withdrawn() && containsAny(markersIn(e.Text), p.markers) {
+			quoted[e.Ticket] = true
+		}
+		if quoted[e.Ticket] && e.Blob != "" {
+			p.originals = append(append(p.originals, e.Blob), e.Variants...)
+		}
 	}
 }
 
-func (p *redacted) after(outcome) {
+func (p *redacted) after(o outcome) {
+	if x, ok := o.Command.(*desk.ComposeMail); ok && containsAny(markersIn(string(x.Body)), p.earlier) {
+		p.s.fail("Redacted", "the email for %d/%d has redacted text", x.Ticket, x.Entry)
+	}
+
+	p.earlier = append(p.earlier, p.markers...)
+	p.s.assertFilesGone("Redacted", p.originals...)
 	if len(p.markers) > 0 {
 		p.s.reached["Redacted"]++
 		p.s.assertRemoved("Redacted", p.markers)

@@ -65,6 +65,7 @@ func (s *simulation) compose(e *desk.TicketEntry) *desk.ComposeMail {
 		Entry:     e.N,
 		MessageID: s.messageID(),
 		Date:      s.now,
+		Seq:       desk.CurrentCursor(s.state).Seq,
 		From:      staffEmail("help"),
 		Body:      []byte("To: " + strings.Join(e.Recipients, ", ") + "\r\n\r\n" + s.content(entryRef(e.Ticket, e.N))),
 	}
