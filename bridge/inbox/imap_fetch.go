@@ -55,12 +55,17 @@ func (b *Mailbox) receiveAll(ctx context.Context, c *imapConn, cur *cursor) erro
 	}
 
 	b.opened = true
-	recovered := func(h *Health) { *h = Health{Reading: true} }
-	if why := b.Health().Why; why != errNoDepartment.Error() && why != diskFullReason { // otherwise every retry would raise a new alert
-		b.setHealth(recovered)
+	why := b.Health().Why
+	mayRecur := b.passFailed || why == errNoDepartment.Error() || why == diskFullReason
+	if !mayRecur { // otherwise every retry would raise a new alert
+		b.reportReading()
 	}
 
 	waiting := cur.advance(present)
+	if len(waiting) == 0 {
+		b.endOutage()
+	}
+
 	handled := cur.Handled.String()
 	for _, uid := range waiting {
 		if b.inbox.cfg.Now().Before(b.retries[uid].next) {
@@ -74,8 +79,10 @@ func (b *Mailbox) receiveAll(ctx context.Context, c *imapConn, cur *cursor) erro
 	if cur.Handled.String() != handled {
 		err = errors.Join(err, b.writeCursor(ctx, cur))
 	}
+
+	b.passFailed = err != nil
 	if err == nil {
-		b.setHealth(recovered)
+		b.reportReading()
 	}
 	return err
 }
@@ -84,7 +91,14 @@ func (b *Mailbox) receiveAll(ctx context.Context, c *imapConn, cur *cursor) erro
 // cluster errors, after which the message stays in place.
 func (b *Mailbox) receiveOne(ctx context.Context, c *imapConn, cur *cursor, uid imap.UID) error {
 	in, err := b.fetch(c, uid)
+	if in != nil {
+		b.endOutage()
+	}
 	if errors.Is(err, errUnreadable) {
+		if !b.blamesMessage(ctx, uid) {
+			b.retries[uid] = retryState{next: b.outage.nextProbe}
+			return nil
+		}
 		if b.retries[uid].n < maxRetries {
 			return b.tryLater(ctx, c, cur, uid, err)
 		}
@@ -216,7 +230,11 @@ func (b *Mailbox) fetchHeader(c *imapConn, uid imap.UID) (*incoming, error) {
 
 // fetch spools one message to disk. It returns nil if the message no longer exists.
 func (b *Mailbox) fetch(c *imapConn, uid imap.UID) (*incoming, error) {
-	in, err := b.fetchAll(c, uid)
+	return withoutPlaceholder(b.fetchAll(c, uid))
+}
+
+// withoutPlaceholder turns Exchange's placeholder into errUnreadable.
+func withoutPlaceholder(in *incoming, err error) (*incoming, error) {
 	if in != nil && in.spool.headContains("\nSubject: "+exchangePlaceholder) {
 		in.spool.close()
 		return nil, errUnreadable
@@ -224,14 +242,20 @@ func (b *Mailbox) fetch(c *imapConn, uid imap.UID) (*incoming, error) {
 	return in, err
 }
 
-// fetchAll spools whatever the server returns for a UID. It avoids BODYSTRUCTURE, which is often
-// malformed and then breaks the connection.
-func (b *Mailbox) fetchAll(c *imapConn, uid imap.UID) (_ *incoming, err error) {
+// fetchAll is like download, but skips a message that keeps ending the connection.
+func (b *Mailbox) fetchAll(c *imapConn, uid imap.UID) (*incoming, error) {
 	if b.quarantined(c, uid) {
 		return nil, errUnreadable
 	}
-	defer func() { b.recordFetch(c, uid, err) }()
 
+	in, err := b.download(c, uid)
+	b.recordFetch(c, uid, err)
+	return in, err
+}
+
+// download spools whatever the server returns for a UID. It avoids BODYSTRUCTURE, which is often
+// malformed and then breaks the connection.
+func (b *Mailbox) download(c *imapConn, uid imap.UID) (*incoming, error) {
 	const what = "fetch message"
 	set := imap.UIDSetNum(uid)
 	about, err := c.fetchInfo(what, set, &imap.FetchOptions{UID: true, RFC822Size: true, InternalDate: true})

@@ -63,6 +63,8 @@ type Mailbox struct {
 
 	disconnects map[messageRef]retryState // fetches that ended the connection
 	justAdded   bool                      // this is the account's first connection attempt
+	passFailed  bool                      // the last receiveAll failed while processing messages
+	outage      fetchOutage
 }
 
 // retryState counts a message's failed attempts and schedules the next one.
@@ -145,6 +147,10 @@ func (b *Mailbox) connectionFailed(err error) {
 			h.Since = time.Now()
 		}
 		t := diagnose(err)
+		if b.outage.active && !t.permanent {
+			t.reason = cmp.Or(t.reason, outageReason)
+		}
+
 		h.Reading = false
 		h.Why = cmp.Or(t.reason, err.Error())
 		h.Lasting = t.permanent

@@ -194,15 +194,16 @@ func TestUnreadableMail(t *testing.T) {
 		"Exchange writes another text": {func(h *hosted, is bool) { h.site.Spoil(hostedAddress, "", is) }, "hasn't been deleted"},
 		"the server says no": {func(h *hosted, is bool) {
 			no := map[bool]*imap.Error{true: {Type: imap.StatusResponseTypeNo, Text: "The message can't be converted."}}
-			h.site.Refuse("FETCH BODY", no[is])
-			h.site.Refuse("FETCH HEADER", no[is])
+			h.site.Refuse("FETCH BODY 2", no[is])
+			h.site.Refuse("FETCH HEADER 2", no[is])
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHosted(t, mailtest.StartExchange)
 			h.cfg.Poll = time.Hour // until something comes
-			_, end := h.startReader()
-			end()
+			h.assertPass(0, 0)
+			h.site.Drop(hostedAddress, "", letter("0", "readable"))
+			h.assertPass(1, 0)
 			h.site.Drop(hostedAddress, "", letter("1", "one"))
 			tc.trouble(h, true)
 			m := NewMailbox(h.cfg, h.inbox)
@@ -229,7 +230,7 @@ func TestUnreadableMail(t *testing.T) {
 				h.desk.Advance(31 * time.Minute)
 			}
 
-			if n := len(h.desk.Tickets()); n != 0 {
+			if n := len(h.desk.Tickets()); n != 1 {
 				t.Fatalf("%d tickets before the last try", n)
 			}
 
@@ -238,11 +239,11 @@ func TestUnreadableMail(t *testing.T) {
 			tc.trouble(h, false)
 			h.desk.Advance(2 * time.Minute)
 			look()
-			if n := len(h.desk.Tickets()); n != 2 {
+			if n := len(h.desk.Tickets()); n != 3 {
 				t.Errorf("%d tickets, want that of the other mail too", n)
 			}
 
-			e := h.desk.Entries(1)[0]
+			e := h.desk.Entries(2)[0]
 			if len(e.Problems) != 1 || e.Problems[0] != "not given out" || !strings.Contains(e.Text, tc.ticket) {
 				t.Errorf("the entry is %+v", e)
 			}

@@ -140,7 +140,9 @@ func (x *imapSession) Authenticate(mechanism string) (sasl.Server, error) {
 }
 
 // Refuse makes an IMAP command, such as SEARCH, fail with answer until it is reset with nil. "FETCH
-// BODY" and "FETCH HEADER" select fetches of the content and of the whole header.
+// BODY" and "FETCH HEADER" select fetches of the content and of the whole header, and
+// "FETCH BODY 7" only those of one UID. A BYE is sent untagged and ends the connection, as Gmail does
+// when it throttles.
 func (s *FakeServer) Refuse(command string, answer *imap.Error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -162,6 +164,10 @@ func (x *imapSession) begin(command string) error {
 		return nil
 	}
 	x.mu.Unlock()
+
+	if response, ok := errors.AsType[*imap.Error](err); ok && response.Type == imap.StatusResponseTypeBye {
+		_ = x.conn.Bye(response.Text)
+	}
 	return err
 }
 
@@ -398,6 +404,9 @@ func (x *imapSession) Fetch(w *imapserver.FetchWriter, set imap.NumSet, o *imap.
 	}
 	defer x.mu.Unlock()
 
+	if refusal := x.refused[command+" "+set.String()]; refusal != nil {
+		return refusal
+	}
 	for seq, m := range x.matching(set) {
 		if err := m.write(w.CreateMessage(seq), o); err != nil {
 			return err
