@@ -284,6 +284,7 @@ func (s *mailAccounts) listenerTrust() mail.AuthTrust {
 // on the provider's defaults.
 func authTrust(f desk.MailFindings, provider string) mail.AuthTrust {
 	switch {
+	case !f.ChecksSenders(provider):
 	case f.AuthServID == desk.NoAuthServID, f.AuthServID == mail.MicrosoftServID:
 		return mail.AuthTrust{Microsoft: true, Hosts: f.Hosts}
 	case f.AuthServID != "":

@@ -58,7 +58,7 @@ func hello(ctx context.Context, cfg Config, raw net.Conn) (*smtp.Client, error) 
 
 	conn, err := cfg.Encrypt(handshakeCtx, raw)
 	if err != nil {
-		return nil, accountError("TLS handshake with the mail server failed: "+err.Error(), true, err)
+		return nil, accountError(handshakeFailure(cfg, err), true, err)
 	}
 
 	name := helloName(cfg.Hello, raw)
@@ -66,17 +66,30 @@ func hello(ctx context.Context, cfg Config, raw net.Conn) (*smtp.Client, error) 
 	if !cfg.WantsStartTLS() {
 		c = smtp.NewClient(conn)
 	} else if c, err = smtp.NewClientStartTLS(helloConn{conn, name}, cfg.TLSConfig()); err != nil {
-		return nil, accountError("TLS handshake with the mail server failed: "+err.Error(), permanentTLSError(err), err)
+		return nil, accountError(handshakeFailure(cfg, err), permanentTLSError(err), err)
 	}
 
 	c.CommandTimeout = commandTimeout
 	c.SubmissionTimeout = dotTimeout
 	if err := c.Hello(name); err != nil {
-		e := accountError("no greeting from the mail server: "+err.Error(), permanentTLSError(err), err)
-		e.broken = !e.Lasting
+		if permanentTLSError(err) { // after STARTTLS, the handshake happens with the first command
+			return nil, accountError(handshakeFailure(cfg, err), true, err)
+		}
+
+		e := accountError("no greeting from the mail server: "+err.Error(), false, err)
+		e.broken = true
 		return nil, e
 	}
 	return c, nil
+}
+
+// handshakeFailure explains a TLS error. It names the server, because an account may have a relay too.
+func handshakeFailure(cfg Config, err error) string {
+	const prefix = "TLS handshake with the mail server failed: "
+	if _, untrusted := errors.AsType[x509.UnknownAuthorityError](err); untrusted {
+		return prefix + "the certificate of " + cfg.Address + " is not trusted; add its CA to the system's trust store and restart refdesk"
+	}
+	return prefix + cfg.Address + ": " + err.Error()
 }
 
 // permanentTLSError reports whether TLS failed because of the certificate or configuration, rather

@@ -104,6 +104,12 @@ func (x *MailFindings) Receives() MailFact {
 // Microsoft 365.
 const NoAuthServID = "-"
 
+// ChecksSenders reports whether the desk trusts the sender authentication of an account at a provider.
+// Microsoft's and Google's is known without a test.
+func (x *MailFindings) ChecksSenders(provider string) bool {
+	return x.AuthServID != "" || provider == ProviderMicrosoft || provider == ProviderGoogle
+}
+
 // MailFact is a test result: yes, no or unknown.
 type MailFact uint8
 

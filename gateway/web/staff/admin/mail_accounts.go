@@ -57,7 +57,8 @@ type mailListData struct {
 	Skipped   []skippedMail
 	Providers []desk.MailProvider
 	Staff     bool // staff may answer tickets by email
-	Checked   bool // a test has found the authserv-id used for sender authentication
+	Checked   bool // the desk trusts an account's sender authentication
+	Relayed   bool // all accounts send through a relay, so no test can change that
 }
 
 // MailAccountsPage handles GET /mail-accounts.
@@ -68,6 +69,7 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 		all := p.deps.Accounts.Accounts(rd)
 		data.Skipped = skippedMailOf(rd, all...)
 		data.Staff = rd.Setting(desk.StaffMailSetting) == desk.SettingOn
+		data.Relayed = len(all) > 0 && !slices.ContainsFunc(all, func(a *desk.MailAccount) bool { return a.Relay == "" })
 		name := session.DepartmentNames(rd.DepartmentNames())
 		general := desk.MailSender(all, func(*desk.MailAccount) bool { return false })
 
@@ -88,7 +90,7 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 			}
 
 			f := p.describeMailStatus(rd, a, &row)
-			data.Checked = data.Checked || f.AuthServID != ""
+			data.Checked = data.Checked || f.ChecksSenders(a.Provider)
 			data.Rows = append(data.Rows, row)
 		}
 
@@ -320,7 +322,7 @@ func (p *Pages) showMailAccount(
 		data.Skipped = skippedMailOf(rd, a)
 		f := p.describeMailStatus(rd, a, &data.Row)
 		if f.At != 0 {
-			data.Facts = mailTestResults(f)
+			data.Facts = mailTestResults(a, f)
 			data.Advice = f.Advice
 			data.Tested = p.MomentFor(rd, "", f.At)
 		}
@@ -332,7 +334,7 @@ func (p *Pages) showMailAccount(
 func (p *Pages) mailRedirect() string { return p.Config.URL + mailAccountsPath + "/signed-in" }
 
 // mailTestResults formats the findings of an account test.
-func mailTestResults(f desk.MailFindings) []mailTestResult {
+func mailTestResults(a *desk.MailAccount, f desk.MailFindings) []mailTestResult {
 	yesOrNo := func(ok bool) string {
 		if ok {
 			return "yes"
@@ -349,13 +351,18 @@ func mailTestResults(f desk.MailFindings) []mailTestResult {
 	out = append(out, mailTestResult{"Receiving", yesOrNo(f.Arrived)},
 		mailTestResult{"Plus addressing", fact(f.Plus)},
 		mailTestResult{"The provider keeps copies of sent mail", fact(f.Copies)})
-	verifier := f.AuthServID
-	switch verifier {
-	case "":
-		verifier = "nobody; forged senders are recognised by other signs"
-	case desk.NoAuthServID:
-		verifier = "the provider"
-	}
+	return append(out, mailTestResult{"Senders are checked by", senderChecker(a, f)})
+}
 
-	return append(out, mailTestResult{"Senders are checked by", verifier})
+// senderChecker says whose sender authentication the desk trusts for an account.
+func senderChecker(a *desk.MailAccount, f desk.MailFindings) string {
+	switch {
+	case f.AuthServID != "" && f.AuthServID != desk.NoAuthServID:
+		return f.AuthServID
+	case f.ChecksSenders(a.Provider):
+		return "the provider"
+	case a.Relay != "":
+		return "unknown, because a test through a relay can’t show it; forged senders are recognised by other signs"
+	}
+	return "nobody; forged senders are recognised by other signs"
 }

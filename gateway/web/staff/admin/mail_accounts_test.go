@@ -257,3 +257,22 @@ func TestBrowserMailAccounts(t *testing.T) {
 	s.WaitFor(`document.querySelector("#password[aria-invalid]")`)
 	s.CheckLayout("mail-account-moved")
 }
+
+func TestSenderCheckOfRelayedAccount(t *testing.T) {
+	for provider, want := range map[string]string{desk.ProviderMicrosoft: "the provider", desk.ProviderGoogle: "the provider", "": "unknown"} {
+		var l *stafftest.Library
+		l = stafftest.NewLibrary(t, withProvider(&stafftest.FakeMailProvider{L: &l}))
+		l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
+		l.DoAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+			ID: "help", Address: "help@library.example", Provider: provider, SignIn: desk.MailPassword,
+			Server: "mail.library.example:587", Relay: "relay.library.example:25",
+		}})
+		l.DoAsAdmin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: "help", Sent: true, Arrived: true}})
+
+		rosa := l.As("rosa")
+		rosa.Get("/mail-accounts/help").AssertContains(t, http.StatusOK, "Senders are checked by "+want)
+		if warns := strings.Contains(rosa.Get("/mail-accounts").Text(), "saved as internal notes"); warns != (provider == "") {
+			t.Errorf("provider %q: got a warning = %t, want %t", provider, warns, !warns)
+		}
+	}
+}
