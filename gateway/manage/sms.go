@@ -5,6 +5,7 @@ package manage
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -182,13 +183,16 @@ func completeGateway(s *desk.SMSSettings) error {
 	return nil
 }
 
-// TestSMSNumber checks a number's gateway, and returns a description of the result.
+// TestSMSNumber checks a number's gateway, and returns a description of the result. Any warning
+// follows on a second line.
 func (m Manager) TestSMSNumber(ctx context.Context, service SMSGateways, number string) (string, error) {
 	n, err := m.SMSNumber(ctx, number)
 	if err != nil {
 		return "", err
 	}
-	if err := service.Check(ctx, number); err != nil {
+
+	var doubt interface{ Warning() string }
+	if err := service.Check(ctx, number); err != nil && !errors.As(err, &doubt) {
 		return "", invalid("gateway", "The test failed: "+err.Error()+".")
 	}
 
@@ -196,7 +200,11 @@ func (m Manager) TestSMSNumber(ctx context.Context, service SMSGateways, number 
 	if n.LastReceived == 0 {
 		result += "No text has arrived yet. "
 	}
-	return result + "To test delivery, text " + n.Settings.Display + " from a phone and answer the ticket.", nil
+	result += "To test delivery, text " + n.Settings.Display + " from a phone and answer the ticket."
+	if doubt != nil {
+		result += "\nWarning: " + doubt.Warning()
+	}
+	return result, nil
 }
 
 // RemoveSMSNumber disconnects a number.

@@ -32,6 +32,14 @@ type gateway interface {
 	Media(ctx context.Context, id string) ([]mail.File, error)
 }
 
+// checkWarning is a result of Check that does not prove the configuration wrong.
+type checkWarning string
+
+func (w checkWarning) Error() string { return string(w) }
+
+// Warning lets other packages recognise the type.
+func (w checkWarning) Warning() string { return string(w) }
+
 // message is a text as a gateway describes it.
 type message struct {
 	ID, From, To, Text string

@@ -62,8 +62,8 @@ func TestTwilioCheck(t *testing.T) {
 	for fields, want := range map[string]string{
 		good:                                    "<nil>",
 		good + `, "sms_method": "GET"`:          "webhook",
-		good + `, "sms_application_sid": "AP1"`: "webhook",
-		`"capabilities": {"sms": true}`:         "webhook",
+		good + `, "sms_application_sid": "AP1"`: "Messaging Service",
+		`"capabilities": {"sms": true}`:         "Messaging Service",
 		`"capabilities": {"sms": false}`:        "can't send",
 	} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

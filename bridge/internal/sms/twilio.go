@@ -79,7 +79,10 @@ func (t twilio) checkNumber(n twilioNumber) error {
 	switch {
 	case !n.Capabilities.SMS:
 		return errors.New("this Twilio number can't send or receive texts")
-	case n.Application != "" || address != t.webhook || n.Method == http.MethodGet:
+	case n.Application != "" || address != t.webhook:
+		return checkWarning("the number's own webhook does not point to the desk. That is fine if its Messaging Service " +
+			"or TwiML app does. One of them must send HTTP POST to " + t.webhook + twilioRetries)
+	case n.Method == http.MethodGet:
 		return errors.New("the number's webhook at Twilio must be HTTP POST to " + t.webhook + twilioRetries)
 	}
 	return nil

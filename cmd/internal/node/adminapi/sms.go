@@ -5,6 +5,7 @@ package adminapi
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -75,14 +76,19 @@ func (s *Server) testSMS(ctx context.Context, a SMSTestArgs) (string, error) {
 		return result, err
 	}
 
+	var warning string
+	if i := strings.IndexByte(result, '\n'); i >= 0 {
+		warning = result[i:]
+	}
+
 	delivered, err := s.Mail.SMS().SendTest(ctx, a.ID, a.To)
 	switch {
 	case err != nil:
 		return "", fmt.Errorf("the test text did not go out: %w", err)
 	case delivered:
-		return "The test text was delivered. To test receiving, answer it.", nil
+		return "The test text was delivered. To test receiving, answer it." + warning, nil
 	}
-	return "The gateway accepted the test text. Check that it arrives, and answer it to test receiving.", nil
+	return "The gateway accepted the test text. Check that it arrives, and answer it to test receiving." + warning, nil
 }
 
 func (s *Server) removeSMS(ctx context.Context, a ByID) (any, error) {
