@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"refdesk/cluster/desk"
 )
 
 // maxContainers limits the attached messages and winmail.dat files that are unpacked per message.
@@ -41,7 +43,7 @@ func (ps *parser) openPart(index int, kind, name string, r io.Reader) {
 		}
 
 		for i, a := range t.files {
-			a.Name = safeName(a.Name)
+			a.Name = desk.SafeFileName(a.Name)
 			if a.Name == "" {
 				a.Name = defaultFileName(i+1, a.Type)
 			}

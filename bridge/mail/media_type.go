@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
+
+	"refdesk/cluster/desk"
 )
 
 // media is a Content-Type or a Content-Disposition: a value and parameters.
@@ -126,31 +127,17 @@ func (m *media) joinContinuations() {
 	}
 }
 
-// fileName returns a part's file name without paths or control characters, at most 120 characters
-// long.
+// fileName returns a part's safe file name, or "". Clients name an attached email after its subject, so
+// it gets the extension that it needs to be opened.
 func fileName(disposition, content media) string {
-	return cmp.Or(safeName(decodeWords(disposition.params["filename"])), safeName(decodeWords(content.params["name"])))
-}
-
-func safeName(s string) string {
-	s = oneLine(s)
-	if i := strings.LastIndexAny(s, `/\`); i >= 0 {
-		s = s[i+1:]
+	name := cmp.Or(
+		desk.SafeFileName(decodeWords(disposition.params["filename"])),
+		desk.SafeFileName(decodeWords(content.params["name"])),
+	)
+	if name != "" && isMail(content.value) && !strings.EqualFold(path.Ext(name), ".eml") {
+		return desk.SafeFileName(name + ".eml")
 	}
-
-	s = strings.Map(func(r rune) rune {
-		if strings.ContainsRune(`<>:"|?*`, r) || !unicode.IsPrint(r) {
-			return '_'
-		}
-		return r
-	}, s)
-
-	s = strings.TrimLeft(strings.TrimSpace(s), ".")
-	ext := path.Ext(s)
-	if len([]rune(s)) > 120 && len([]rune(ext)) < 20 {
-		return clip(strings.TrimSuffix(s, ext), 120-len([]rune(ext))) + ext
-	}
-	return clip(s, 120)
+	return name
 }
 
 // defaultFileName generates a name for an unnamed part.

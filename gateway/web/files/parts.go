@@ -5,6 +5,7 @@ package files
 import (
 	"errors"
 	"io"
+	"mime"
 	"mime/multipart"
 	"net/http"
 	"strings"
@@ -69,8 +70,11 @@ func (p *Parts) ReadUpTo(size int64, read func() error) error {
 
 // PartName returns the sanitized file name of a part.
 func PartName(p *multipart.Part) string {
+	// Part.FileName would cut the name at a slash.
+	_, params, _ := mime.ParseMediaType(p.Header.Get("Content-Disposition"))
+
 	// Browsers send a quotation mark in a name as %22 (HTML, "Multipart form data").
-	name := strings.ReplaceAll(p.FileName(), "%22", `"`)
+	name := strings.ReplaceAll(params["filename"], "%22", `"`)
 	return desk.FileName(strings.ToValidUTF8(name, "_"))
 }
 

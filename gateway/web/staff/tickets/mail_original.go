@@ -9,11 +9,9 @@ import (
 	"io"
 	"mime"
 	"net/http"
-	"path"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
@@ -58,7 +56,7 @@ func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, _ *session.Id
 		return err
 	}
 
-	name := cmp.Or(safeFileName(e.Files[n].Name), fmt.Sprintf("ticket-%d-%d-%d", e.Ticket, e.N, n+1))
+	name := cmp.Or(desk.SafeFileName(e.Files[n].Name), fmt.Sprintf("ticket-%d-%d-%d", e.Ticket, e.N, n+1))
 	setDownloadHeaders(w, name, "application/octet-stream") // the sender's content type is untrusted
 	w.Header().Set("Content-Length", strconv.FormatUint(e.Files[n].Size, 10))
 	p.logStreamError(r, p.writeAttachment(r.Context(), e.FileSource(n), w))
@@ -69,7 +67,7 @@ func (p *Pages) Attachment(w http.ResponseWriter, r *http.Request, _ *session.Id
 func (p *Pages) attachments(e *desk.TicketEntry) (out []attachmentView) {
 	for i, f := range e.Files {
 		a := attachmentView{MailFile: f, Bytes: wording.Size(f.Size)}
-		a.Name = cmp.Or(safeFileName(f.Name), "unnamed")
+		a.Name = cmp.Or(desk.SafeFileName(f.Name), "unnamed")
 		switch {
 		case f.Size == 0 && isTruncated(e):
 			a.Bytes = "unavailable: the email is too large"
@@ -98,18 +96,6 @@ func mailProblems(e *desk.TicketEntry) (out []string) {
 // size 0.
 func isTruncated(e *desk.TicketEntry) bool {
 	return slices.ContainsFunc(e.Problems, func(p string) bool { return strings.HasPrefix(p, "too large") })
-}
-
-// safeFileName strips the path and Unicode format characters from a sender's file name. Bidi
-// overrides could otherwise disguise an executable as an image.
-func safeFileName(name string) string {
-	name = path.Base("/" + strings.ReplaceAll(form.Line(name), "\\", "/"))
-	return strings.TrimLeft(strings.Map(func(c rune) rune {
-		if unicode.Is(unicode.Cf, c) {
-			return -1
-		}
-		return c
-	}, name), "./ ")
 }
 
 // Mailed loads the entry named in the request path and audits the read. It returns NotFound unless

@@ -62,7 +62,7 @@ func (x *entryView) render(spam bool) {
 // placePicture returns the URL of the next unplaced picture with a name, or "". Mail clients often give
 // all pasted pictures the same name.
 func (x *entryView) placePicture(name string, placed []bool) string {
-	name = safeFileName(name)
+	name = desk.SafeFileName(name)
 	for i, a := range x.Attached {
 		if !placed[i] && a.Name == name && x.pictureURL(i) != "" {
 			placed[i] = true

@@ -100,18 +100,6 @@ func FuzzQuery(f *testing.F) {
 	})
 }
 
-// Attachment names lose directories, leading dots, line breaks and bidirectional overrides.
-func TestFileNames(t *testing.T) {
-	for name, want := range map[string]string{
-		"a.pdf": "a.pdf", "../../etc/passwd": "passwd", `C:\x\y.doc`: "y.doc", "": "", "..": "", "/": "", ".bashrc": "bashrc",
-		"a\r\nb.txt": "a b.txt", "\u202ecod.exe": "cod.exe", "photo\u202egpj.exe": "photogpj.exe", "\xff.txt": "\uFFFD.txt",
-	} {
-		if got := safeFileName(name); got != want {
-			t.Errorf("%q: %q, want %q", name, got, want)
-		}
-	}
-}
-
 func TestSplitAddressesDropsDisplayNames(t *testing.T) {
 	for list, want := range map[string]string{
 		`Ida Fenn <i@p.test>; Reed, Tom <t@p.test>`: "i@p.test t@p.test",
