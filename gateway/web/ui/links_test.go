@@ -5,8 +5,10 @@ package ui
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -32,6 +34,29 @@ var linkCases = map[string]string{
 	"<https://w.test/9:8<69::A-4>3.0;2-0>":          "https://w.test/9:8<69::A-4>3.0;2-0",
 	"https://w.test/a<https://w.test/b>x":           "https://w.test/a https://w.test/b",
 	"https://... javascript:alert(1)":               "",
+}
+
+// wwwCases are like linkCases, for the addresses that only messages turn into links.
+var wwwCases = map[string]string{
+	"See www.w.test/hours, or (WWW.w.test).":                                 "https://www.w.test/hours https://WWW.w.test",
+	"www.w.test/login?url=https://x.test/a":                                  "https://www.w.test/login?url=https://x.test/a",
+	"http://www.w.test":                                                      "http://www.w.test",
+	"ana@www.w.test www.ana.b@w.test awww.so.nice www.test ftp://www.w.test": "",
+}
+
+func TestMessagesLinkWWW(t *testing.T) {
+	href := regexp.MustCompile(`href="([^"]*)"`)
+	for text, want := range wwwCases {
+		for _, formatted := range []bool{false, true} {
+			var links []string
+			for _, m := range href.FindAllStringSubmatch(locale.MessageHTML(text, formatted, nil), -1) {
+				links = append(links, m[1])
+			}
+			if got := strings.Join(links, " "); got != want {
+				t.Errorf("%q: got links %q, want %q", text, got, want)
+			}
+		}
+	}
 }
 
 func TestSplitLinks(t *testing.T) {
@@ -64,7 +89,9 @@ func TestScriptFindsTheSameLinks(t *testing.T) {
 	}
 
 	trackInputs(t, "src/shared/links.ts")
-	cases, err := json.Marshal(linkCases)
+	want := maps.Clone(linkCases)
+	maps.Copy(want, wwwCases)
+	cases, err := json.Marshal(want)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +100,7 @@ func TestScriptFindsTheSameLinks(t *testing.T) {
 		const source = require("fs").readFileSync("src/shared/links.ts", "utf8");
 		eval(require("typescript").transpile(source, {module: "commonjs", target: "es2022"}));
 		const found = {};
-		for (const text in %s) found[text] = exports.findLinks(text).join(" ");
+		for (const text in %s) found[text] = exports.findLinks(text).map((m) => exports.linkTarget(m[0])).join(" ");
 		console.log(JSON.stringify(found));`, cases)
 	out, err := testenv.CommandContext(t.Context(), node, "-e", script).Output()
 	if err != nil {
@@ -84,7 +111,7 @@ func TestScriptFindsTheSameLinks(t *testing.T) {
 	if err := json.Unmarshal(out, &got); err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(linkCases, got); diff != "" {
+	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("links differ (-want +got):\n%s", diff)
 	}
 }

@@ -14,7 +14,7 @@ const staffDir = "templates/staff"
 func (p *Pages) staffLayout() (*template.Template, error) {
 	funcs := template.FuncMap{
 		"asset": p.asset, "dict": dict, "invalid": invalid, "icon": icon, "avatar": avatar,
-		"foreignLanguage": foreignLanguage,
+		"foreignLanguage": foreignLanguage, "message": messageHTML,
 	}
 	return template.New("").Funcs(funcs).ParseFS(files, staffDir+"/layout.html", staffDir+"/*.part.html")
 }

@@ -62,7 +62,9 @@ func parse() (*Pages, error) {
 		return nil, err
 	}
 
-	funcs := template.FuncMap{"asset": p.asset, "linked": locale.SplitLinks, "phones": isolatePhones, "icon": icon, "dict": dict}
+	funcs := template.FuncMap{
+		"asset": p.asset, "linked": locale.SplitLinks, "message": messageHTML, "phones": isolatePhones, "icon": icon, "dict": dict,
+	}
 	p.templates, err = template.New("").Funcs(funcs).ParseFS(files, "templates/*.html", staffDir+"/icons.part.html")
 	if err != nil {
 		return nil, fmt.Errorf("parse page templates: %w", err)
@@ -122,4 +124,9 @@ func (p *Pages) loadAssets() error {
 	}
 
 	return nil
+}
+
+// messageHTML renders a chat message with its links.
+func messageHTML(text string) template.HTML {
+	return template.HTML(locale.MessageHTML(text, false, nil)) //nolint:gosec // MessageHTML escapes the text
 }

@@ -29,21 +29,26 @@ const (
 )
 
 // URLPattern is the regular expression for a URL in text. It has no capturing groups.
-const URLPattern = `(?i:https?)://(?:[^` + urlStop + `]|` + urlGroup + `|` + urlSegment + `)*` +
+const URLPattern = `(?i:https?)://` + urlRest
+
+const urlRest = `(?:[^` + urlStop + `]|` + urlGroup + `|` + urlSegment + `)*` +
 	`(?:[^` + urlStop + `'’.,;:!?]|` + urlGroup + `)`
 
 var (
 	urlPattern   = regexp.MustCompile(URLPattern)
+	urlOrWWW     = regexp.MustCompile(`(?i:https?://|\bwww\.[^./@` + urlStop + `]+\.)` + urlRest)
 	openingQuote = regexp.MustCompile(`(?:^|[\s(=:])'`)
 )
 
 // SplitLinks splits plain text into URLs and the text between them. A final apostrophe belongs to
 // the URL unless the text uses single quotes.
-func SplitLinks(text string) (parts []Part) {
+func SplitLinks(text string) (parts []Part) { return splitAt(urlPattern, text) }
+
+func splitAt(pattern *regexp.Regexp, text string) (parts []Part) {
 	quoted := openingQuote.MatchString(text)
 
 	from := 0
-	for _, m := range urlPattern.FindAllStringIndex(text, -1) {
+	for _, m := range pattern.FindAllStringIndex(text, -1) {
 		end := m[1]
 		if !quoted && strings.HasPrefix(text[end:], "'") {
 			end++
@@ -52,6 +57,18 @@ func SplitLinks(text string) (parts []Part) {
 		from = end
 	}
 	return append(parts, Part{Text: text[from:]})
+}
+
+// linkTarget returns the URL for a match of urlOrWWW, given the text before it. It returns "" for a
+// "www." within an email address, a host name or a path.
+func linkTarget(before, match string) string {
+	switch {
+	case originPattern.MatchString(match):
+		return match
+	case !strings.EqualFold(match[:4], "www."), strings.TrimRight(before, `@./\-`) != before:
+		return ""
+	}
+	return "https://" + match
 }
 
 var originPattern = regexp.MustCompile(`(?i)^https?://[^/?#]+`)

@@ -143,11 +143,13 @@ func imageHTML(src, name string) string {
 
 func linkURLs(text string) string {
 	var out strings.Builder
-	for _, part := range SplitLinks(text) {
+	parts := splitAt(urlOrWWW, text)
+	for i, part := range parts {
 		fragment := html.EscapeString(part.Text)
 		if part.Link {
-			if punycode, ok := checkURL(part.Text); ok {
-				fragment = anchor(part.Text, ` dir="ltr"`, fragment)
+			href := linkTarget(parts[i-1].Text, part.Text)
+			if punycode, ok := checkURL(href); ok {
+				fragment = anchor(href, ` dir="ltr"`, fragment)
 				if punycode != "" {
 					fragment += " (" + html.EscapeString(punycode) + ")"
 				}

@@ -17,7 +17,7 @@ export function make<K extends keyof HTMLElementTagNameMap>(tag: K, className = 
   return e;
 }
 
-import { findLinks } from "./links";
+import { findLinks, linkTarget } from "./links";
 
 /** Returns a button that does something when it is pressed. Where the text says too little by itself, label says it all. */
 export function button(className: string, text: string, act: (e: MouseEvent) => void, label = ""): HTMLButtonElement {
@@ -59,7 +59,7 @@ export function withLinks(text: string): (Node | string)[] {
   for (const m of findLinks(text)) {
     parts.push(text.slice(from, m.index));
     const a = make("a", "", m[0]);
-    a.href = m[0];
+    a.href = linkTarget(m[0]);
     a.target = "_blank";
     a.rel = "noopener noreferrer";
     parts.push(a);

@@ -9,6 +9,17 @@ const segment = `<[\\w-]*:[^/@${stop}]*>`;
 /** Returns each URL with its offset. A final apostrophe is included unless the text uses single quotes. */
 export function findLinks(text: string): RegExpExecArray[] {
   const apostrophe = /(?:^|[\s(=:])'/.test(text) ? "" : "'?";
-  const url = `https?://(?:[^${stop}]|${group}|${segment})*(?:[^${stop}'’.,;:!?]|${group})${apostrophe}`;
-  return [...text.matchAll(new RegExp(url, "gi"))];
+  const start = `(?:https?://|\\bwww\\.[^./@${stop}]+\\.)`;
+  const url = `${start}(?:[^${stop}]|${group}|${segment})*(?:[^${stop}'’.,;:!?]|${group})${apostrophe}`;
+  return [...text.matchAll(new RegExp(url, "gi"))].filter((m) => !isPartOfName(text.charAt(m.index - 1), m[0]));
+}
+
+/** Reports whether a match is a "www." within an email address, a host name or a path. */
+function isPartOfName(previous: string, match: string): boolean {
+  return /^www/i.test(match) && (/[@./\\-]/.test(previous) || /^[^/?#]*@/.test(match));
+}
+
+/** Returns the URL for a match of findLinks. */
+export function linkTarget(match: string): string {
+  return /^www/i.test(match) ? `https://${match}` : match;
 }
