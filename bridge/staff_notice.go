@@ -281,6 +281,8 @@ func unseenText(r desk.Reader, n *desk.StaffNotice) (parts []string, err error) 
 		who := cmp.Or(e.Name, e.Email, t.Name, "the patron")
 		if e.By != "" {
 			who = r.PublicName(e.By)
+		} else if e.From == desk.FromStaff {
+			who = cmp.Or(e.Name, e.Email, "Staff")
 		}
 
 		switch {

@@ -214,13 +214,15 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		}
 		return wording.NotSent(e, who) + " " + wording.Capital(noteMarker) + text
 	case e.Kind == desk.EntryNote:
-		return fmt.Sprintf("Note by %s, %s%s", inline(name(e.By), 40), noteMarker, text)
+		return fmt.Sprintf("Note by %s, %s%s", cmp.Or(inline(name(e.By), 40), "staff"), noteMarker, text)
 	case e.Held != desk.NotHeld:
 		return heldMailText(e)
 	case e.From == desk.FromStaff && e.Mail == desk.OutUndone:
 		return fmt.Sprintf("%s (cancelled, not sent): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff && e.Aside:
 		return fmt.Sprintf("%s (by email, not to the patron): %s", inline(name(e.By), 40), text)
+	case e.From == desk.FromStaff && e.By == "" && e.Email == "": // imported without an author
+		return "Staff: " + text
 	case e.From == desk.FromStaff && e.By == "": // from the shared mailbox
 		return fmt.Sprintf("%s (by email): %s", entrySender(e), text)
 	case e.From == desk.FromStaff && len(e.Recipients) == 1 && desk.PersonAt(e.Recipients[0]).Phone != "":

@@ -116,6 +116,7 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 		return out, t.Missing(emailColumn, "no email, phone or library card column was found")
 	}
 
+	t.NoteDiscarded(&out.Report, preferredColumn)
 	for row, ok := t.Next(); ok; row, ok = t.Next() {
 		if out.Skipped == desk.MaxPatrons {
 			return out, out.Nothing(fmt.Sprintf("%d rows can't be read", out.Skipped))

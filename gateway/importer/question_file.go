@@ -121,6 +121,7 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 	f.namesChannel = t.Has("channel")
 	detectQuestionColumns(t)
 	f.Report = t.Report()
+	t.NoteDiscarded(&f.Report, "linked", customColumn)
 	f.values = sheet.NewMapper(&f.Report, given, false)
 	for i, c := range f.Columns {
 		if c.Holds == customColumn {

@@ -64,6 +64,8 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 		return t, fmt.Errorf("the name or text column is missing; the headings are %.300q", rows.Heads)
 	}
 
+	rows.NoteDiscarded(&t.Report)
+
 	texts := map[string]string{}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := t.GiveUp(); err != nil {

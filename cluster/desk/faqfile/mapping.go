@@ -77,6 +77,7 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 	m.trial = false
 
 	*report = rows.Report()
+	rows.NoteDiscarded(report, "state", "public", "draft", "visible from", "visible until", "label", sheet.GroupField)
 	m.report = report
 	m.values = sheet.NewMapper(report, o.Given, o.Review)
 	m.allRows = !check.HasStatus && !rows.Has(sheet.GroupField)

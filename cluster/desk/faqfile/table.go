@@ -222,6 +222,8 @@ func (t *Table) parseRow(row sheet.Row, shortcodes bool) desk.FAQ {
 	digits := strings.NewReplacer(",", "", ".", "", " ", "").Replace(row.Cell("views"))
 	if views, err := strconv.ParseUint(digits, 10, 32); err == nil {
 		faq.Views = views
+	} else if digits != "" {
+		t.Note(row.Line, "«%.60s» is not a number of views and was ignored", row.Cell("views"))
 	}
 
 	return faq

@@ -92,6 +92,7 @@ func (imp *importer) importTable(data []byte) error {
 	}
 
 	imp.out.Report = t.Report()
+	t.NoteDiscarded(&imp.out.Report, "status", "show as", "absent", "notes")
 	if err := t.CheckDateColumns("date", "end date", "days", "from", "to", "times", "first", "last"); err != nil {
 		return err
 	}

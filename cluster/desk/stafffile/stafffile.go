@@ -142,6 +142,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 	}
 
 	t := &Table{Report: rows.Report()}
+	rows.NoteDiscarded(&t.Report, "role", "blocked", "active", "status", "expires", "label", "unit", sheet.GroupField)
 	if !rows.Has("name", "last", "email", "account") {
 		return t, rows.Missing("email", "no name or email column was found")
 	}

@@ -76,6 +76,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	c.Department = cmp.Or(f.opts.Departments[sheet.Key(c.queue)], f.opts.Departments[""])
 	c.PageURL = row.Cell("page")
 	if len(c.PageURL) > 2000 {
+		c.warn("the page's URL is too long and was ignored")
 		c.PageURL = ""
 	}
 
@@ -87,12 +88,15 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	c.Helped, _ = sheet.Bool(row.Cell("helped"))
 	c.Tags = parseTags(row.Text("tags"))
 	c.Score = parseRating(row.Cell("rating"), f.heading("rating"))
+	if cell := row.Cell("rating"); c.Score == 0 && cell != "" && cell != "0" {
+		c.warn("the rating «%.60s» was ignored; write it as a number from 1 to 5", cell)
+	}
 	if !f.rowPerMessage || textColumn(f.table) != "comment" {
 		c.Comment = c.plainText(row.Text("comment"))
 	}
 
-	subject := c.plainText(row.Text("question"))
-	c.readMessages(f, g, row, subject)
+	subject, questions := c.readSubject(f, row)
+	c.readMessages(f, g, row, subject, questions)
 	ended := c.endTime(row, f.opts, g.opened)
 	for _, answer := range c.texts(row, "answer") {
 		if !c.hasAnswer(answer) {
@@ -127,7 +131,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 const maxSubject = 200 // bytes
 
 // readMessages reads the transcript, preceded by the parts of the question that it doesn't repeat.
-func (c *conversation) readMessages(f *File, g rowGroup, row sheet.Row, subject string) {
+func (c *conversation) readMessages(f *File, g rowGroup, row sheet.Row, subject string, questions []string) {
 	var opening []string
 	if f.rowPerMessage {
 		c.rowPerMessage = true
@@ -153,6 +157,9 @@ func (c *conversation) readMessages(f *File, g rowGroup, row sheet.Row, subject 
 			c.warn("the transcript names no speakers and is kept as one text; start each message like «10:02 Mia: »")
 		}
 	}
+
+	questions = slices.DeleteFunc(questions, func(text string) bool { return slices.Contains(opening, text) })
+	opening = append(questions, opening...)
 
 	keptAsSubject := c.ticket && len(subject) <= maxSubject && (len(opening) > 0 || f.rowPerMessage)
 	if subject != "" && !keptAsSubject && !slices.Contains(opening, subject) {

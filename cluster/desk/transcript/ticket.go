@@ -60,6 +60,8 @@ func (c *conversation) readPatron(row sheet.Row) (contact string) {
 	if c.ticket {
 		_, cc := parseAddresses(row.Cell("cc"))
 		c.Cc = append(all, cc...)
+	} else if len(all) > 0 || row.Cell("cc") != "" {
+		c.warn("a chat has only one email address, so the others were ignored")
 	}
 	if len(c.Cc) > desk.MaxCc {
 		c.warn("only the first %d Cc addresses are kept", desk.MaxCc)

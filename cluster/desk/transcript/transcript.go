@@ -59,6 +59,7 @@ type File struct {
 	rowPerMessage bool
 	staff         staffIndex
 	warned        map[string]int // number of warnings by format
+	oneQuestion   bool           // see LegacyAt
 }
 
 // Department summarizes a department named in the file.
@@ -132,6 +133,7 @@ func Read(r io.Reader, o Options) (*File, error) {
 			"if they differ, choose a department in the file's time zone, or add the offset to each time", heading, o.Zone)
 	}
 
+	t.NoteDiscarded(&f.Report, f.mergedFields()...)
 	rows, err := f.groupRows()
 	if err != nil {
 		return nil, err
@@ -143,6 +145,12 @@ func Read(r io.Reader, o Options) (*File, error) {
 		f.Kind = desk.ImportedTickets // as in refdesk's own ticket export
 	}
 	return f, f.scan(rows)
+}
+
+// mergedFields lists the fields for which every column is read.
+func (f *File) mergedFields() []string {
+	fields := []string{"id", "question", "details", "message", "answer", "note", "custom", "linked", "transactions"}
+	return slices.DeleteFunc(fields, func(field string) bool { return f.rowPerMessage && field == textColumn(f.table) })
 }
 
 // zonedHeading matches a time zone other than UTC. Abbreviations are too ambiguous to apply.

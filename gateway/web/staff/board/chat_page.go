@@ -104,11 +104,11 @@ func speaker(l line, h *chatState) string {
 	case l.Note && l.Mine:
 		return "Your note"
 	case l.Note:
-		return "Note by " + l.By
+		return "Note by " + cmp.Or(l.By, "staff")
 	case l.Mine:
 		return "You"
 	case l.From == string(desk.FromStaff):
-		return l.By
+		return cmp.Or(l.By, "Staff") // an import may name no author
 	case l.From == string(desk.FromSystem):
 		return "Desk"
 	}

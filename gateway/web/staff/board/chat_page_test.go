@@ -98,3 +98,14 @@ func TestWhoMayReadAChat(t *testing.T) {
 		t.Errorf("lines = %v, want %d lines", l.Transcript(n), before)
 	}
 }
+
+func TestTranscriptHasLinks(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	n := l.OpenMissedChat("p1", "Mia", "<b>Is</b> it https://w.test/a or www.w.test/b?")
+	body := l.As("ana").Get(session.ChatURL(n)).Body
+	for _, want := range []string{`href="https://w.test/a"`, `href="https://www.w.test/b"`, "&lt;b&gt;Is&lt;/b&gt; it <a"} {
+		if !strings.Contains(body, want) {
+			t.Errorf("the transcript lacks %s", want)
+		}
+	}
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package transcript
+
+import (
+	"regexp"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/sheet"
+)
+
+// subjectHeading matches the headings of the field "question" that stand for a subject line.
+var subjectHeading = regexp.MustCompile(`subject|title|summary|betreff|titel|sujet|objet|titre|asunto|titulo`)
+
+// readSubject returns the subject among the columns of the field "question", and the texts of the others.
+func (c *conversation) readSubject(f *File, row sheet.Row) (subject string, questions []string) {
+	if f.oneQuestion {
+		return c.plainText(row.Text("question")), nil
+	}
+
+	for heading, cell := range row.Texts("question") {
+		switch text := c.plainText(cell); {
+		case subject == "" && subjectHeading.MatchString(sheet.Key(heading)):
+			subject = text
+		case text != "" && !slices.Contains(questions, text):
+			questions = append(questions, text)
+		}
+	}
+
+	if subject == "" && len(questions) > 0 {
+		subject = questions[0]
+	}
+	return subject, slices.DeleteFunc(questions, func(text string) bool { return text == subject })
+}
+
+// LegacyAt is like At, but reads only one of the subject and question columns, as releases up to 0.7.0
+// did. It serves to recognise what they imported. ok is false if the file has no second such column.
+func (f *File) LegacyAt(n int) (c desk.Conversation, lines []desk.ImportedLine, ok bool) {
+	columns := 0
+	for range f.table.At(f.groups[n].rows[0]).Texts("question") {
+		columns++
+	}
+	if columns < 2 {
+		return c, nil, false
+	}
+
+	legacy := *f
+	legacy.oneQuestion = true
+	c, lines = legacy.At(n)
+	return c, lines, true
+}
