@@ -4,6 +4,7 @@ package directory
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -80,6 +81,9 @@ func TestRead(t *testing.T) {
 			if d := cmp.Diff(tc.want, got.People); d != "" {
 				t.Errorf("patrons (-want +got):\n%s", d)
 			}
+			got.Remarks = slices.DeleteFunc(got.Remarks, func(r sheet.Remark) bool {
+				return (tc.rule == "Evergreen" || tc.rule == "FOLIO") && strings.Contains(r.Text, "keeps only one") // they have several IDs
+			})
 			if d := cmp.Diff(tc.unread, got.Unread); d != "" || len(got.Remarks) > 0 {
 				t.Errorf("got remarks %v, want none; unread columns (-want +got):\n%s", got.Remarks, d)
 			}

@@ -33,11 +33,32 @@ func withContentRef(f *transcript.File, n int) (desk.Conversation, []desk.Import
 	return c, lines
 }
 
+// withLegacyRef is like withContentRef, with the ref that releases up to 0.7.0 stored. It returns nil if
+// that is the current one.
+func withLegacyRef(f *transcript.File, n int, current desk.SourceRef) *desk.Conversation {
+	c, lines, ok := f.LegacyAt(n)
+	if !ok {
+		return nil
+	}
+
+	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, lines)}, c.Refs...)
+	if c.Refs[0] == current {
+		return nil
+	}
+	return &c
+}
+
+// wasErased reports whether a conversation was imported and then erased. legacy may be nil.
+func wasErased(r desk.Reader, kind desk.ImportKind, c, legacy *desk.Conversation) bool {
+	return r.ErasedImport(kind, c) != 0 || (legacy != nil && r.ErasedImport(kind, legacy) != 0)
+}
+
 // repeats counts the conversations of a file that were imported before.
 type repeats struct {
 	same, erased  int // the Worker skips these
 	open, pending int // of those, the unfinished ones, and the ones that wait for the patron
 	changed       int // only the ID and start time match
+	partial       int // those of same that match only withLegacyRef
 }
 
 // findRepeats counts a file's repeats. Parsing a large file again is slow, so it does that only if a
@@ -54,12 +75,18 @@ func findRepeats(r desk.Reader, t *transcript.File) repeats {
 // countRepeats looks up evenly spaced conversations, including the first and the last.
 func countRepeats(r desk.Reader, t *transcript.File, samples int) (n repeats) {
 	for i := range samples {
-		c, _ := withContentRef(t, i*(t.Len()-1)/max(samples-1, 1))
+		at := i * (t.Len() - 1) / max(samples-1, 1)
+		c, _ := withContentRef(t, at)
+		legacy := withLegacyRef(t, at, c.Refs[0])
+
 		switch {
-		case r.ErasedImport(t.Kind, &c) != 0:
+		case wasErased(r, t.Kind, &c, legacy):
 			n.erased++
 		case r.FirstImportedWith(&c, c.Refs[0]) != 0:
 			n.same++
+		case legacy != nil && r.FirstImportedWith(legacy, legacy.Refs[0]) != 0:
+			n.same++
+			n.partial++
 		default:
 			c.Refs = c.Refs[1:] // only its IDs
 			if r.WasImported(t.Kind, &c) {

@@ -59,7 +59,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
 		for n := range min(count, previewRows) {
-			if c, _ := withContentRef(t, count-1-n); r.ErasedImport(t.Kind, &c) == 0 {
+			if c, _ := withContentRef(t, count-1-n); !wasErased(r, t.Kind, &c, withLegacyRef(t, count-1-n, c.Refs[0])) {
 				p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
 			}
 		}
@@ -76,6 +76,10 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	pending := t.Pending - repeated.pending
 	if repeated.erased > 0 {
 		p.Note(0, "skipped %s that an admin erased after an earlier import", wording.CountPlain(repeated.erased, noun))
+	}
+	if repeated.partial > 0 {
+		p.Note(0, "%d of these %s were imported before without their subject or question, and are not added again; "+
+			"to get both, undo the earlier import first", repeated.partial, t.Kind)
 	}
 	if repeated.changed > 0 {
 		p.Note(0, "%d of these %s were imported before, with other text or by an earlier release, and importing them again "+

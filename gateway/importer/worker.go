@@ -186,6 +186,12 @@ func (w *Worker) isWanted(ctx context.Context, i *desk.Import, n int, c *desk.Co
 // stored.
 func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *transcript.File, n int) error {
 	c, lines := withContentRef(f, n)
+	if legacy := withLegacyRef(f, n, c.Refs[0]); legacy != nil {
+		if wanted, err := w.isWanted(ctx, i, n, legacy); !wanted {
+			return err
+		}
+	}
+
 	stored, err := w.countLines(ctx, i, n)
 	if err != nil {
 		return err

@@ -242,7 +242,8 @@ func TestReadTable(t *testing.T) {
 		{"nothing", "", "error: the file is empty\n"},
 		{
 			"Deputy", "First Name,Last Name,Email,Start Date,Start Time,End Date,End Time,Location,Area,Published,Open\nAna,L.,a.lima@library.example,2027-01-11,09:00:00,2027-01-11,13:00:00,Main,Chat,Yes,No\n",
-			"ana: mon 2027-01-11 9:00-13:00 (Main)\n",
+			"ana: mon 2027-01-11 9:00-13:00 (Main)\n" +
+				"line 0: «Location» and «Area» differ in 1 of the rows, first on line 2, but the field \"place\" keeps only one; to choose, ignore or remap a column\n",
 		},
 		{
 			"When2Work", "Employee Name,Position,Category,Date,Day,Start Time,End Time,Paid Hours,Description\nAna Lima,Chat,Desk,1/11/2027,Monday,9:00am,1:00pm,4,\n",

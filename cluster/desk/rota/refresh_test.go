@@ -138,6 +138,12 @@ func TestShiftNotifiesStaffOnDutyElsewhere(t *testing.T) {
 		Every: 1,
 		From:  12 * 60,
 		To:    13 * 60,
+	}, desk.Shift{ // the rota has begun, so Ana gets no grace period
+		Staff: "ben",
+		Days:  127,
+		Every: 1,
+		From:  9 * 60,
+		To:    11 * 60,
 	})
 
 	if err := s.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana Lima", PublicName: "Ana", Role: desk.RoleOperator, Departments: []string{"digital", "reference"}}}); err != nil {

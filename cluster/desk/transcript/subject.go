@@ -13,6 +13,9 @@ import (
 // subjectHeading matches the headings of the field "question" that stand for a subject line.
 var subjectHeading = regexp.MustCompile(`subject|title|summary|betreff|titel|sujet|objet|titre|asunto|titulo`)
 
+// ambiguousTitles are headings that, next to a subject, may mean the patron's job title, as in Freshdesk.
+var ambiguousTitles = sheet.NewVocabulary("title titel titre titulo")
+
 // readSubject returns the subject among the columns of the field "question", and the texts of the others.
 func (c *conversation) readSubject(f *File, row sheet.Row) (subject string, questions []string) {
 	if f.oneQuestion {
@@ -23,7 +26,10 @@ func (c *conversation) readSubject(f *File, row sheet.Row) (subject string, ques
 		switch text := c.plainText(cell); {
 		case subject == "" && subjectHeading.MatchString(sheet.Key(heading)):
 			subject = text
-		case text != "" && !slices.Contains(questions, text):
+		case text == "", text == subject, slices.Contains(questions, text):
+		case ambiguousTitles.Has(heading):
+			c.warn("«%.60s» was ignored, because another column has the subject; to keep it, map it to \"details\"", heading)
+		default:
 			questions = append(questions, text)
 		}
 	}

@@ -29,6 +29,7 @@ tickets 26-03-04 16:45:00 reference "Bo" bo@patron.test with  open "Atlas" [] 0
   16:45:00 patron : "Atlas"
 tickets 26-03-05 08:00:00 reference ""  with  for 0s closed "Fees" [] 0
   08:00:00 patron : "Fees"
+line 0: «Closed Date» and «Last Updated» differ in 1 of the rows, first on line 2, but the field "ended" keeps only one; to choose, ignore or remap a column
 line 4: the status «Escalated» is unknown, so its tickets are imported as closed; map it to open if they are not
 `, nil,
 		},
@@ -40,6 +41,7 @@ line 4: the status «Escalated» is unknown, so its tickets are imported as clos
   14:00:00 patron : "\"Emma\" is lost"
 tickets 26-03-03 09:00:00 reference "" bo@patron.test with  open "VPN" [] 0
   09:00:00 patron : "VPN"
+line 0: «Created» and «Started» differ in 2 of the rows, first on line 2, but the field "opened" keeps only one; to choose, ignore or remap a column
 `,
 			[]string{"bo@patron.test", "cy@patron.test"},
 		},
@@ -55,6 +57,8 @@ tickets 26-03-03 09:00:00 reference "" bo@patron.test with  open "VPN" [] 0
   12:00:00 patron : "Thanks."
 tickets 26-03-03 10:00:00 reference "Bo"  with  open "Fees" [] 0
   10:00:00 patron : "How much?"
+line 0: «Resolved at» and «Updated» differ in 1 of the rows, first on line 2, but the field "ended" keeps only one; to choose, ignore or remap a column
+line 0: «Reply messages» and «Replies» differ in 1 of the rows, first on line 2, but the field "transcript" keeps only one; to choose, ignore or remap a column
 `,
 			[]string{"bo@patron.test"},
 		},

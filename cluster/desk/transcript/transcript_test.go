@@ -162,7 +162,9 @@ tickets 26-03-14 11:00:00 reference "bo@patron.test" bo@patron.test with  for 0s
 func TestFreshdesk(t *testing.T) {
 	file := "Ticket ID,Subject,Description,Status,Priority,Agent,Group,Created time,Resolved time,Closed time,Full name,Title,Email\n" +
 		"7,Lost card,My card is gone.,Closed,Low,Ana Ruiz,Maps,2026-03-14 10:00:00,2026-03-14 12:00:00,2026-03-16 12:00:00,Mia Fenn,Student,mia@patron.test\n"
-	want := "tickets 26-03-14 10:00:00 maps \"Mia Fenn\" mia@patron.test with ana for 2h0m0s closed \"Lost card\" [] 0\n  10:00:00 patron : \"My card is gone.\"\nunread [\"Priority\"]\n"
+	want := "tickets 26-03-14 10:00:00 maps \"Mia Fenn\" mia@patron.test with ana for 2h0m0s closed \"Lost card\" [] 0\n  10:00:00 patron : \"My card is gone.\"\n" +
+		"line 0: «Resolved time» and «Closed time» differ in 1 of the rows, first on line 2, but the field \"ended\" keeps only one; to choose, ignore or remap a column\n" +
+		"line 2: «Title» was ignored, because another column has the subject; to keep it, map it to \"details\"\nunread [\"Priority\"]\n"
 	if got := formatResult(Read(strings.NewReader(file), options())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
