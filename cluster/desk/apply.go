@@ -43,6 +43,7 @@ func (s *state) apply() (Reply, error) {
 		s.endLapseOnActivity()
 		s.moveWaits()
 		s.updateQueues()
+		s.settleDraftFiles()
 		s.flushAuditChanges()
 	} else {
 		s.undo()

@@ -38,7 +38,7 @@ func (a *AuditEntry) key() key     { return key("").num(a.N) }
 
 func (a *AuditEntry) entries() []Entry {
 	out := []Entry{{byAccount, string(key("").word(a.By).num(a.N))}}
-	if a.What == AuditRead || a.What == AuditAnswered {
+	if a.What == AuditRead || a.What == AuditAnswered || a.What == AuditRedacted {
 		out = append(out, Entry{byChat, string(key("").num(a.Ref).num(a.N))})
 	}
 	return out
@@ -81,6 +81,7 @@ const (
 	AuditExported = "exported"
 	AuditAnswered = "answered" // a call for help
 	AuditSignIn   = "sign-in"
+	AuditRedacted = "redacted" // text or a file of the chat or ticket in AuditEntry.Ref
 
 	AuditRefused  = "sign-in-refused"  // a wrong password or code for the account
 	AuditSearched = "searched"         // a search of chats and tickets that had results

@@ -85,7 +85,7 @@ func (l *auditLog) mailChanges(hash string) {
 // unaudited lists the commands that write no entry, by the reason.
 var unaudited = map[string][]desk.Command{
 	"the chat itself says who did it, to everybody who can read it": {
-		&desk.OpenChat{}, &desk.PostLine{}, &desk.PostFile{}, &desk.CorrectLine{}, &desk.RedactLine{}, &desk.ClaimChat{}, &desk.ReleaseChat{},
+		&desk.OpenChat{}, &desk.PostLine{}, &desk.PostFile{}, &desk.CorrectLine{}, &desk.ClaimChat{}, &desk.ReleaseChat{},
 		&desk.PartChat{}, &desk.TagChat{}, &desk.UntagChat{}, &desk.TransferChat{}, &desk.AcceptTransfer{}, &desk.DeclineTransfer{}, &desk.CloseChat{},
 		&desk.ForwardTicket{}, &desk.FollowUpChat{}, &desk.EndPromise{},
 		&desk.SetFAQReview{}, &desk.ProposeFAQ{}, &desk.DiscardFAQProposal{},
@@ -98,7 +98,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.DismissEntry{}, &desk.ResendEntry{}, &desk.AssignTicket{}, &desk.SetTicketState{}, &desk.TagTicket{}, &desk.SetTicketSubject{},
 		&desk.SetTicketRequester{}, &desk.LinkTickets{}, &desk.MergeTickets{}, &desk.UnmergeTicket{}, &desk.SplitTicket{}, &desk.PostponeTicket{}, &desk.MarkSpam{},
 		&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.ConfirmMail{}, &desk.SetTicketFields{}, &desk.NoteWithFiles{},
-		&desk.RedactTicket{}, &desk.SaveAttachments{},
+		&desk.SaveAttachments{},
 	},
 	"only its author sees it": {
 		&desk.AddToDraft{}, &desk.KeepForwardDraft{}, &desk.KeepNewTicketDraft{},
@@ -304,6 +304,9 @@ func auditSteps(now desk.Time) []auditStep {
 		{byAdmin, &desk.UndoImport{ID: "3"}, changed("earlier chats")},
 
 		{byPatron, &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Node: "n0"}, ""},
+		{byAdmin, &desk.RedactLine{Chat: 2, Line: 1}, "redacted chat"},
+		{byNode, &desk.AskQuestion{ID: "q", Department: "reference", Question: "PIN 4711", Email: "eve@patron.test"}, ""},
+		{byAdmin, &desk.RedactTicket{Ticket: 3, Word: "4711"}, "redacted ticket"},
 		{byBen, &desk.ClaimChat{Chat: 2}, ""},
 		{byAna, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 2}, "ana read chat"},
 		{desk.StaffActor("lena", ""), &desk.JoinChat{Chat: 2, Watch: true}, "lena read chat"},

@@ -2,7 +2,11 @@
 
 package desk
 
-import "strings"
+import (
+	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
+)
 
 // maxQuoteBytes limits the text that a reply quotes.
 const maxQuoteBytes = 80
@@ -46,7 +50,7 @@ func (s *state) redactQuotations(chat *Chat, quoted *Line) {
 
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number)), After: string(quoted.key())}) {
 		if rest, ok := quoted.cutQuotation(l.Text); ok && l.From == FromStaff {
-			s.redactTicket(chat, l, "")
+			s.redactTicket(chat, l, mask.Phrase{})
 			s.redact(chat, l, "> "+redactedMask+"\n"+rest)
 		}
 	}

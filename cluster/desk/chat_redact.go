@@ -10,8 +10,8 @@ import (
 
 // RedactLine permanently removes a line, or a word wherever it occurs in the chat's lines, file
 // names and free-text fields. Exactly one of Line and Word is set. A removed line takes its file
-// with it. The same text is removed from the chat's ticket. A word that doesn't occur is NotFound
-// (Field "word").
+// with it, and so does a word that is the file's whole name. The same text is removed from the chat's
+// ticket. A word that doesn't occur is NotFound (Field "word").
 type RedactLine struct {
 	Chat uint64
 	Line uint64
@@ -20,6 +20,8 @@ type RedactLine struct {
 	// Retracted means that an XMPP client retracted the line and already hides it. The event then
 	// names that client's session.
 	Retracted bool `since:"5"`
+
+	WholeWords bool `since:"9"` // keep Word where it is a part of a longer word
 }
 
 func (x *RedactLine) apply(s *state) (Reply, error) {
@@ -37,6 +39,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldWord)
 	}
 
+	s.auditRedaction(AuditChat, chat.Number)
 	return x.redactIn(s, chat)
 }
 
@@ -48,19 +51,25 @@ func (x *RedactLine) redactIn(s *state, chat *Chat) (Reply, error) {
 		if l == nil {
 			return Reply{}, refuseField(NotFound, FieldLine)
 		}
-		s.redactTicket(chat, l, "")
+		s.redactTicket(chat, l, mask.Phrase{})
 		s.redactQuotations(chat, l)
-		reply = reply.and(s.redactFAQProposals(chat, l, ""))
+		reply = reply.and(s.redactFAQProposals(chat, l, mask.Phrase{}))
 		reply = reply.and(s.redact(chat, l, redactedMask))
 		s.redactFile(l, "")
 		return reply, nil
 	}
 
-	s.redactTicket(chat, nil, x.Word)
-	s.redactFAQProposals(chat, nil, x.Word)
-	found := false
+	word := mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}
+	s.redactTicket(chat, nil, word)
+	s.redactFAQProposals(chat, nil, word)
+
+	found := s.redactRemarks(chat, word)
+	if found {
+		reply.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
+	}
+
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
-		if text, ok := mask.RedactWord(l.Text, x.Word); ok {
+		if text, ok := s.redactText(l, l.Text, word); ok {
 			reply = reply.and(s.redact(chat, l, text))
 			s.redactFile(l, text)
 			found = true
@@ -68,15 +77,15 @@ func (x *RedactLine) redactIn(s *state, chat *Chat) (Reply, error) {
 	}
 
 	var name, comment bool
-	chat.Name, name = mask.RedactWord(chat.Name, x.Word)
-	chat.Comment, comment = mask.RedactWord(chat.Comment, x.Word)
-	if redactNames(chat.OtherNames, x.Word) || name || comment {
+	chat.Name, name = s.redactText(chat, chat.Name, word)
+	chat.Comment, comment = s.redactText(chat, chat.Comment, word)
+	if s.redactNames(chat, chat.OtherNames, word) || name || comment {
 		put(s, chat)
 		reply = s.emitChat(chat, false, Event{Kind: ContactChanged})
 		found = true
 	}
 
-	if s.redactFields(chat.Department, chat.Fields, x.Word) {
+	if s.redactFields(chat, chat.Department, chat.Fields, word) {
 		put(s, chat)
 		reply = s.emitChat(chat, false, Event{Kind: ChatFieldsChanged, Staff: s.staffActor()})
 		found = true
@@ -93,15 +102,17 @@ func (x *RedactLine) redactIn(s *state, chat *Chat) (Reply, error) {
 func (c *Chat) Redacted() bool { return strings.Contains(c.Name+c.Comment, redactedMask) }
 
 // redactFields removes a word from the free-text values in place, and reports whether it occurred.
-func (s *state) redactFields(department string, values []Field, word string) (found bool) {
+func (s *state) redactFields(in record, department string, values []Field, word mask.Phrase) (found bool) {
 	if !s.has(featureCustomFields) {
 		return false
 	}
 
 	d := get[Department](s, departmentKey(department))
 	for i, v := range values {
-		_, chosen := d.Choice(v)
-		if text, ok := mask.RedactWord(v.Value, word); ok && !chosen {
+		if _, chosen := d.Choice(v); chosen {
+			continue
+		}
+		if text, ok := s.redactText(in, v.Value, word); ok {
 			values[i].Value = text
 			found = true
 		}
@@ -109,7 +120,7 @@ func (s *state) redactFields(department string, values []Field, word string) (fo
 	return found
 }
 
-// redactFile renames the file of a line, or removes it if the name is empty.
+// redactFile renames the file of a line, or removes it if nothing is left of the name.
 func (s *state) redactFile(l *Line, name string) {
 	if l.Kind != FileLine {
 		return
@@ -119,6 +130,11 @@ func (s *state) redactFile(l *Line, name string) {
 	switch {
 	case f == nil, f.Gone():
 	case name == "":
+		s.removeFile(f)
+	case name == redactedMask && s.has(featureExactRedaction):
+		if t := ticketOf(s.tx, l.Chat); t != nil {
+			s.removeCopiedFiles(t.Number, FileSource{Hash: f.Hash})
+		}
 		s.removeFile(f)
 	default:
 		f.Name = name
@@ -145,3 +161,9 @@ func (s *state) redact(chat *Chat, l *Line, text string) Reply {
 
 // Removed reports whether the whole line was removed.
 func (l *Line) Removed() bool { return l.Redacted && l.Text == redactedMask }
+
+// Removable reports whether a line is a message or a file that has not been removed.
+func (r Reader) Removable(l *Line) bool {
+	hasText := !l.Removed() && l.Text != erasedMask
+	return l.From != FromSystem && (hasText || r.lineFile(l) != nil)
+}

@@ -5,6 +5,8 @@ package desk
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // This file removes a person from the tickets and forwards that they share with others, and keeps
@@ -86,7 +88,7 @@ func (r *eraser) withdrawFromDrafts(t *Ticket) {
 func (r *eraser) withdrawChat(chat *Chat, t *Ticket) {
 	if question := get[Line](r.state, lineKey(chat.Number, 1)); question != nil {
 		r.redactDerivedSubjects(&TicketEntry{Ticket: t.Number, Text: question.Body()})
-		r.redactTicket(chat, question, "")
+		r.redactTicket(chat, question, mask.Phrase{})
 	}
 
 	r.removeFromThread(r.loadTicket(t.Number), func(e *TicketEntry) bool {

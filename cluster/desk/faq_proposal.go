@@ -124,7 +124,7 @@ func (r *eraser) scrubFAQProposal(p *FAQProposal) {
 
 // redactFAQProposals removes a word, or a line if it is not nil, from the proposals of a chat and its
 // ticket. An edited copy of a line cannot be recognised, so a proposal that may have one is deleted.
-func (s *state) redactFAQProposals(chat *Chat, line *Line, word string) (reply Reply) {
+func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (reply Reply) {
 	if !s.has(featureFAQWorkflow) {
 		return reply
 	}
@@ -138,8 +138,8 @@ func (s *state) redactFAQProposals(chat *Chat, line *Line, word string) (reply R
 		switch p := get[FAQProposal](s, key("").num(number)); {
 		case p == nil:
 		case line == nil:
-			p.Question, _ = mask.RedactWord(p.Question, word)
-			p.Answer, _ = mask.RedactWord(p.Answer, word)
+			p.Question, _ = s.redactText(p, p.Question, word)
+			p.Answer, _ = s.redactText(p, p.Answer, word)
 			put(s, p)
 		case line.Kind == TextLine && line.At <= p.At:
 			remove(s, p)

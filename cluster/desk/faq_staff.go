@@ -92,6 +92,5 @@ func (s *state) updatePictureAccess(before, after string) {
 // MayViewPicture reports whether an image is public, or is in an FAQ that the reader may read.
 func (r Reader) MayViewPicture(f *File) bool {
 	uses := func(q *FAQ) bool { return slices.Contains(Pictures(q.Answer), f.ID) }
-	public := !f.StaffOnly && !r.IsNoteFile(f)
-	return public || slices.ContainsFunc(r.StaffFAQs(), uses) || slices.ContainsFunc(r.FAQs(), uses)
+	return r.isPublic(f) || slices.ContainsFunc(r.StaffFAQs(), uses) || slices.ContainsFunc(r.FAQs(), uses)
 }

@@ -663,4 +663,11 @@ const (
 	// featureErasedImports keeps an erased conversation from being imported again. An import records and
 	// counts a conversation with its first lines, and its undo leaves erased ones.
 	featureErasedImports feature = level9
+
+	// featureExactRedaction matches a redacted phrase across line breaks and never in placeholders, deletes
+	// a chat file with its whole name, and records redactions in the audit log.
+	featureExactRedaction feature = level9
+
+	// featureDiscardedFiles deletes the files that leave a draft without being sent.
+	featureDiscardedFiles feature = level9
 )

@@ -39,6 +39,10 @@ type File struct {
 	Expires Time // 0 = kept as long as its chat line, email reply or FAQ
 
 	StaffOnly bool `since:"7"` // an image of a staff-only FAQ, which the files host must not serve
+
+	// These apply only while the file is unsent; see ticket_draft_files.go.
+	ForDraft  bool `since:"9"` // it was uploaded for a ticket's draft, or has been in one
+	Discarded bool `since:"9"` // it has left its draft, and is kept only for Restore draft
 }
 
 const fileTable Table = "file"
@@ -56,7 +60,7 @@ func (f *File) entries() []Entry {
 	if f.Hash == "" {
 		return out
 	}
-	if f.unsent() {
+	if f.unsent() && !f.Discarded {
 		out = append(out, Entry{byAccount, string(key("").word(f.Owner))})
 	}
 

@@ -10,6 +10,8 @@ type AddFile struct {
 	Name string
 	Type string
 	Size uint64
+
+	ForDraft bool `since:"9"` // as File.ForDraft
 }
 
 func (x *AddFile) fileHashes() []string { return []string{x.Hash} }
@@ -41,6 +43,7 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 	}
 
 	f.Owner = me
+	f.ForDraft = x.ForDraft
 	f.At = s.now
 	f.Expires = s.now.Add(unsentFileTTL)
 	put(s, f)

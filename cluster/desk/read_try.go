@@ -5,14 +5,19 @@ package desk
 // Try dry-runs a command as the reader's actor at now, and returns the error that Apply would. It
 // changes nothing, so one call does not see the writes of another.
 func (r Reader) Try(c Command, now Time) error {
+	_, err := r.dryRun(c, now).run()
+	return err
+}
+
+// dryRun returns a state whose writes are never committed.
+func (r Reader) dryRun(c Command, now Time) *state {
 	s := &state{
 		tx:  &dryRunTx{Source: r.src, written: map[Table]map[string][]byte{}},
 		env: Envelope{Request: Request{Actor: r.who.Actor, Command: c}, Stamp: now},
 		now: now,
 	}
 	s.meta = loadMeta(s.tx)
-	_, err := s.run()
-	return err
+	return s
 }
 
 // dryRunTx is a transaction that is never committed. Its writes are visible only to its own Get.

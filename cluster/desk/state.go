@@ -28,6 +28,9 @@ type state struct {
 
 	cardMasked bool // see Reply.CardMasked
 
+	preview    *previewBuilder // nil except in Reader.PreviewRedaction
+	movedFiles []string        // see trackDraftFiles
+
 	ticketChanges []ticketChange // see updateQueues
 	queuePolicy   queuePolicy
 }
@@ -115,6 +118,7 @@ func put(s *state, r record) {
 	}
 
 	s.trackLateAddition(previous, r)
+	s.trackDraftFiles(previous, r)
 	s.trackAuditFields(previous, false)
 	s.trackAuditFields(r, true)
 	before := indexEntries(previous)
@@ -139,6 +143,7 @@ func add(s *state, r record) {
 	dropLater(r, s.meta.Level)
 	t := r.table()
 	k := string(r.key())
+	s.trackDraftFiles(nil, r)
 	s.trackAuditFields(r, true)
 	data := encode(nil, r)
 	entries := indexEntries(r)
@@ -165,6 +170,7 @@ func remove(s *state, r record) {
 		return
 	}
 
+	s.trackDraftFiles(previous, nil)
 	s.trackAuditFields(previous, false)
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))

@@ -5,8 +5,6 @@ package desk
 import (
 	"slices"
 	"strings"
-
-	"refdesk/cluster/desk/internal/mask"
 )
 
 // This file collects what a conversation reveals about its patron, so that a masker can find it in
@@ -109,17 +107,6 @@ func (s *state) rememberNames(others *[]string, current string, names ...string)
 func (s *state) renamePatron(chat *Chat, name string) {
 	s.rememberNames(&chat.OtherNames, name, chat.Name)
 	chat.Name = name
-}
-
-// redactNames removes a word from a list of names, and reports whether any had it.
-func redactNames(names []string, word string) (found bool) {
-	for i, name := range names {
-		if redacted, ok := mask.RedactWord(name, word); ok {
-			names[i] = redacted
-			found = true
-		}
-	}
-	return found
 }
 
 // passOnNames gives the names of a conversation that is about to be masked to related tickets that

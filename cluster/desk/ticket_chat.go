@@ -155,11 +155,13 @@ func (s *state) keepsChat(chat *Chat, d *Department) bool {
 // redactTicket applies a chat's redaction (a word, or a whole line) to its ticket. It covers the
 // subject, which defaults to the question's first words, the copy of the question in tickets from
 // earlier levels, and stored copies of sent emails.
-func (s *state) redactTicket(chat *Chat, line *Line, word string) {
-	redact := func(text string) (string, bool) {
+func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
+	inSubject := word
+	inSubject.Shortened = s.has(featureExactRedaction)
+	redact := func(in record, text string, word mask.Phrase) (string, bool) {
 		switch {
 		case line == nil:
-			return mask.RedactWord(text, word)
+			return s.redactText(in, text, word)
 		case line.Line == 1 && text != "" && (text == line.Text || text == firstWords(line.Text)):
 			return redactedMask, true
 		case line.Line == 1 && s.has(featureRedactQuotations) && line.hasExcerpt(text):
@@ -169,7 +171,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 	}
 
 	if p := get[PendingTicket](s, chat.key()); p != nil && s.has(featureRedactMail) {
-		p.Subject, _ = redact(p.Subject)
+		p.Subject, _ = redact(p, p.Subject, inSubject)
 		put(s, p)
 	}
 
@@ -196,17 +198,20 @@ func (s *state) redactTicket(chat *Chat, line *Line, word string) {
 		if t == nil {
 			continue
 		}
-		if subject, ok := redact(t.Subject); ok {
+		if subject, ok := redact(t, t.Subject, inSubject); ok {
 			t.Subject = subject
 			put(s, t)
 		}
-		if line == nil && s.redactFields(t.Department, t.Fields, word) {
+		if line == nil && s.redactFields(t, t.Department, t.Fields, word) {
 			s.redactCarriedFields(t, word)
 			put(s, t)
 		}
 
 		for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(n))}) {
-			if text, ok := redact(e.Text); ok && e.Ref == chat.Number && e.Kind == EntryPublic {
+			if e.Ref != chat.Number || e.Kind != EntryPublic {
+				continue
+			}
+			if text, ok := redact(e, e.Text, word); ok {
 				e.Text = text
 				put(s, e)
 			}

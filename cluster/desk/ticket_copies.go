@@ -164,9 +164,14 @@ func forwardedTexts(src Source, message *TicketEntry) (texts []string) {
 // rewriteDrafts applies rewrite to all drafts in a ticket. They get a new version, so that an open page
 // cannot save the old text again unnoticed.
 func (s *state) rewriteDrafts(t *Ticket, rewrite func(string) string) {
+	s.rewriteDraftsWith(t, func(record) func(string) string { return rewrite })
+}
+
+// rewriteDraftsWith is like rewriteDrafts, with a function of its own for each draft.
+func (s *state) rewriteDraftsWith(t *Ticket, rewriter func(record) func(string) string) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(t.key())}) {
 		form := d.Forward
-		if s.rewriteWords(d, rewrite) {
+		if s.rewriteDraft(d, rewriter(d)) {
 			s.storeDraft(t, d)
 		}
 		if d.Forward.Text != form.Text || d.Forward.Subject != form.Subject {

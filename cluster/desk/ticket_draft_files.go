@@ -2,10 +2,17 @@
 
 package desk
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // The files of a draft are unsent uploads, which do not expire while a draft of their owner lists them.
-// A file that is taken out of a draft thus remains for up to a day, like any other unsent upload.
+// Only their owner can open them. A file that is taken out of its last draft is discarded: it cannot be
+// opened and counts towards no limit, but a page that is still open can put it back.
+
+// discardedFileTTL is how long a discarded file is kept. The ticket page's draft.ts depends on it.
+const discardedFileTTL = time.Hour
 
 // files returns the IDs of all files in a draft.
 func (d *Draft) files() []string { return slices.Concat(d.Options.Files, d.NoteFiles, d.Forward.Files) }
@@ -33,21 +40,22 @@ func (s *state) ownUploads(ids []string) []string {
 
 // expireFile removes a file whose time is up, unless it is in a draft.
 func (s *state) expireFile(f *File) {
-	if s.has(featureWholeDrafts) && s.inDraft(f) {
+	if s.has(featureWholeDrafts) && inDraft(s.tx, f) {
 		s.renewUpload(f)
 	} else {
 		s.removeFile(f)
 	}
 }
 
-func (s *state) inDraft(f *File) bool {
-	drafts := find[Draft](s, Range{Prefix: string(staffKey(f.Owner))})
+func inDraft(src Source, f *File) bool {
+	drafts := scan[Draft](src, Range{Prefix: string(staffKey(f.Owner))})
 	return slices.ContainsFunc(drafts, func(d *Draft) bool { return slices.Contains(d.files(), f.ID) }) ||
-		slices.Contains(loadOr(s.tx, &NewTicketDraft{Account: f.Owner}).Files, f.ID)
+		slices.Contains(loadOr(src, &NewTicketDraft{Account: f.Owner}).Files, f.ID)
 }
 
 // renewUpload treats a file as if it had just been uploaded.
 func (s *state) renewUpload(f *File) {
+	f.Discarded = false
 	f.At = s.now
 	f.Expires = s.now.Add(unsentFileTTL)
 	put(s, f)
@@ -62,7 +70,7 @@ func (s *state) removeDraft(d *Draft) {
 // removeUploads deletes those of the files that are neither sent nor in a draft.
 func (s *state) removeUploads(ids []string) {
 	for _, id := range ids {
-		if f := get[File](s, fileKey(id)); f != nil && f.unsent() && !s.inDraft(f) {
+		if f := get[File](s, fileKey(id)); f != nil && f.unsent() && !inDraft(s.tx, f) {
 			s.removeFile(f)
 		}
 	}
@@ -85,4 +93,49 @@ func (s *state) detachFiles(copies []*TicketEntry) (ids []string) {
 		}
 	}
 	return ids
+}
+
+// draftFilesOf returns the IDs of a record's files, if it is a draft.
+func draftFilesOf(r record) []string {
+	switch d := r.(type) {
+	case *Draft:
+		return d.files()
+	case *NewTicketDraft:
+		return d.Files
+	}
+	return nil
+}
+
+// trackDraftFiles notes the files that a write adds to a draft or takes out of it. Either record may be nil.
+func (s *state) trackDraftFiles(before, after record) {
+	was := draftFilesOf(before)
+	now := draftFilesOf(after)
+	if !slices.Equal(was, now) && s.has(featureDiscardedFiles) {
+		s.movedFiles = slices.Concat(s.movedFiles, was, now)
+	}
+}
+
+// settleDraftFiles updates the tracked files at the end of a command, when it is known whether they were
+// sent or have moved to another draft.
+func (s *state) settleDraftFiles() {
+	_, final := s.env.Command.(*DiscardDraft) // no front end offers to undo it
+	for _, id := range unique(s.movedFiles) {
+		f := get[File](s, fileKey(id))
+		if f == nil || !f.unsent() {
+			continue
+		}
+
+		f.ForDraft = true
+		switch {
+		case inDraft(s.tx, f):
+			s.renewUpload(f)
+		case final:
+			s.removeFile(f)
+		default:
+			f.Discarded = true
+			f.At = s.now
+			f.Expires = s.now.Add(discardedFileTTL)
+			put(s, f)
+		}
+	}
 }

@@ -125,13 +125,18 @@ func (m *masker) learnHost(src Source, forward *Ticket) {
 
 // redactForwards applies a chat's redaction, of a whole line or else of a word, to what the forwards
 // of its ticket have copied. It deletes the stored emails that carried the copy.
-func (s *state) redactForwards(t *Ticket, line *Line, word string) {
-	redact := func(text string) (string, bool) {
+func (s *state) redactForwards(t *Ticket, line *Line, word mask.Phrase) {
+	exact := s.has(featureExactRedaction)
+	shortened := word
+	shortened.Shortened = exact
+	redact := func(in record, text string, word mask.Phrase) (string, bool) {
 		switch {
 		case line == nil:
-			return mask.RedactWord(text, word)
+			return s.redactText(in, text, word)
 		case line.hasExcerpt(strings.TrimPrefix(text, "Fwd: ")), text == "Fwd: "+firstWords(line.Text):
 			return redactedMask, true
+		case exact:
+			return line.redactCopies(text)
 		}
 		return mask.RedactWord(text, line.Body())
 	}
@@ -145,11 +150,15 @@ func (s *state) redactForwards(t *Ticket, line *Line, word string) {
 
 		hashes := copied.blobHashes()
 		files := slices.DeleteFunc(slices.Clone(copied.Copied), func(f CopiedFile) bool {
-			_, found := redact(f.Name)
+			if exact && line != nil {
+				own := fileOf(s.tx, line.Chat, line.Line)
+				return own != nil && own.Hash == f.Hash
+			}
+			_, found := redact(copied, f.Name, word)
 			return found
 		})
-		subject, inSubject := redact(forward.Subject)
-		text, inText := redact(copied.Text)
+		subject, inSubject := redact(forward, forward.Subject, shortened)
+		text, inText := redact(copied, copied.Text, word)
 		if !inSubject && !inText && len(files) == len(copied.Copied) {
 			continue
 		}
@@ -163,4 +172,14 @@ func (s *state) redactForwards(t *Ticket, line *Line, word string) {
 		s.redactMail(forward)
 		s.saveTicket(forward, ValueRedacted, "")
 	}
+}
+
+// redactCopies removes l from a forward's copy of its chat. The same words in other lines stay.
+func (l *Line) redactCopies(text string) (string, bool) {
+	speaker := roleName(l.From) + ": "
+	redacted := mask.ReplaceCopies(text, speaker+l.Body(), speaker+redactedMask)
+	for _, section := range append(l.Answers.split(l.Text), l.Body()) {
+		redacted = mask.ReplaceCopies(redacted, section, redactedMask)
+	}
+	return redacted, redacted != text
 }

@@ -5,6 +5,8 @@ package desk
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
 )
 
 // carryValues copies the tags and fields of t to its merge target, as far as the target's department
@@ -72,13 +74,13 @@ func (s *state) withdrawValues(t *Ticket) {
 }
 
 // redactCarriedFields redacts a word in the tickets to which t's fields were copied.
-func (s *state) redactCarriedFields(t *Ticket, word string) {
+func (s *state) redactCarriedFields(t *Ticket, word mask.Phrase) {
 	for depth := 0; depth < maxParts && len(t.CarriedFields) > 0; depth++ {
 		t = s.loadTicket(t.Merged)
 		if t == nil {
 			return
 		}
-		if s.redactFields(t.Department, t.Fields, word) {
+		if s.redactFields(t, t.Department, t.Fields, word) {
 			put(s, t)
 		}
 	}

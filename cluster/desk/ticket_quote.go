@@ -200,7 +200,7 @@ func (e *TicketEntry) readers() []string {
 func (e *TicketEntry) KnownTo(addr string) bool { return containsAddress(e.readers(), addr) }
 
 // redactQuotes deletes the stored emails that may quote a chat's question, if a redaction changes it.
-func (s *state) redactQuotes(t *Ticket, line *Line, word string) {
+func (s *state) redactQuotes(t *Ticket, line *Line, word mask.Phrase) {
 	question := get[Line](s, lineKey(t.Chat, 1))
 	if !s.has(featureQuoteChoice) || question == nil {
 		return
@@ -208,7 +208,7 @@ func (s *state) redactQuotes(t *Ticket, line *Line, word string) {
 
 	changes := line != nil && line.Line == 1
 	if line == nil {
-		_, changes = mask.RedactWord(question.Text, word)
+		_, changes = s.redactText(question, question.Text, word)
 	}
 	if changes {
 		s.removeSentReplies(t.Number)

@@ -19,6 +19,8 @@ type RedactTicket struct {
 	Entry    uint64 // of Ticket itself, even if that was merged
 	File     uint64 // only this attachment; see EntryFile.N
 	Original bool   // only the original email, which may have text that the entry omits
+
+	WholeWords bool `since:"9"` // keep Word where it is a part of a longer word
 }
 
 // RedactsTickets reports whether the desk's feature level includes RedactTicket.
@@ -55,6 +57,7 @@ func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
 	}
 
 	reply.Ticket = hostOf(s.tx, root).Number
+	s.auditRedaction(AuditTicket, reply.Ticket)
 	reply.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
 	return reply, nil
 }
@@ -67,7 +70,7 @@ func (x *RedactTicket) redactWord(s *state) error {
 	found := false
 	holders := s.copyHolders(x.Ticket)
 	for _, t := range holders {
-		found = s.redactWordIn(t, x.Word) || found
+		found = s.redactWordIn(t, mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}) || found
 	}
 
 	for _, t := range holders {
@@ -75,7 +78,7 @@ func (x *RedactTicket) redactWord(s *state) error {
 		if chat == nil {
 			continue
 		}
-		if _, missing := (&RedactLine{Word: x.Word}).redactIn(s, chat); missing == nil {
+		if _, missing := (&RedactLine{Word: x.Word, WholeWords: x.WholeWords}).redactIn(s, chat); missing == nil {
 			s.removeFromThread(s.loadTicket(t.Number), func(*TicketEntry) bool { return true }) // any email may quote the chat
 			found = true
 		}
@@ -88,32 +91,36 @@ func (x *RedactTicket) redactWord(s *state) error {
 }
 
 // redactWordIn removes a word from one ticket or forward, and reports whether it occurred.
-func (s *state) redactWordIn(t *Ticket, word string) (found bool) {
-	rewrite := func(text string) string {
-		text, whole := mask.RedactWord(text, word)
-		text, truncated := mask.RedactTruncated(text, word)
-		found = found || whole || truncated
-		return text
+func (s *state) redactWordIn(t *Ticket, word mask.Phrase) (found bool) {
+	shortened := word
+	shortened.Shortened = true
+	rewriter := func(in record) func(string) string {
+		return func(text string) string {
+			text, ok := s.redactText(in, text, shortened)
+			found = found || ok
+			return text
+		}
 	}
 
-	t.Subject = rewrite(t.Subject)
-	t.Name = rewrite(t.Name)
+	t.Subject = rewriter(t)(t.Subject)
+	t.Name = rewriter(t)(t.Name)
 	for _, f := range s.uploadsIn(t) {
-		s.rewriteWords(f, rewrite)
+		s.rewriteWords(f, rewriter(f))
 		put(s, f)
 	}
 	inHeaders := found // then any email may have it
 
-	found = redactNames(t.OtherNames, word) || found
-	found = s.redactFields(t.Department, t.Fields, word) || found
+	found = s.redactNames(t, t.OtherNames, word) || found
+	found = s.redactFields(t, t.Department, t.Fields, word) || found
 	put(s, t)
 
-	s.rewriteDrafts(t, rewrite)
-	if p := get[FAQProposal](s, t.key()); p != nil && s.rewriteWords(p, rewrite) {
+	s.rewriteDraftsWith(t, rewriter)
+	if p := get[FAQProposal](s, t.key()); p != nil && s.rewriteWords(p, rewriter(p)) {
 		put(s, p)
 	}
 
 	inThread := s.removeFromThread(t, func(e *TicketEntry) bool {
+		rewrite := rewriter(e)
 		name := e.Name
 		e.Name = rewrite(name)
 		return s.rewriteWords(e, rewrite) || e.Name != name || inHeaders

@@ -190,7 +190,7 @@ func (s *simulation) chatGenerators() []generator {
 			return &desk.RedactLine{Chat: line.Chat, Line: line.Line, Retracted: s.flip()}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.RedactLine{Chat: s.chat(), Word: oneOf(s, "books", s.name())}
+			return &desk.RedactLine{Chat: s.chat(), Word: oneOf(s, "books", s.name()), WholeWords: s.flip()}
 		}},
 		{2, byStaff, func() desk.Command {
 			return &desk.HoldText{Chat: s.chatAs(owner), ID: s.id(), Text: s.text(), Why: "slip"}
@@ -213,6 +213,8 @@ func (s *simulation) chatGenerators() []generator {
 				Name: s.fileName(),
 				Type: "Image/PNG; x=y",
 				Size: 100,
+
+				ForDraft: s.flip(),
 			}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.ShareFile{File: s.upload()} }},

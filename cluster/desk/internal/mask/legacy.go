@@ -116,3 +116,13 @@ func hasCardPrefix(n string) bool {
 func LegacyRedactWord(text, w string) (string, bool) {
 	return redactDelimited(text, w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 }
+
+// LegacyFind returns what RedactWord replaces, which is the rule before featureExactRedaction.
+func (p Phrase) LegacyFind(text string) (found []Match) {
+	for _, s := range (searchTerm{chunks: []string{strings.ToLower(p.Text)}}).find(text) {
+		if len(found) == 0 || s.from >= found[len(found)-1].To {
+			found = append(found, Match{s.from, s.to, splitsWord(text, s.from) || splitsWord(text, s.to)})
+		}
+	}
+	return found
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package mask
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Phrase is a text that staff redact. It matches in any letter case, and however it was spaced, wrapped
+// or quoted. It never matches a part of a placeholder.
+type Phrase struct {
+	Text       string
+	WholeWords bool // skip the matches inside longer words
+	Shortened  bool // the searched text may have been cut off with "…", as subjects are
+}
+
+// Match is an occurrence of a Phrase, as a range of bytes.
+type Match struct {
+	From, To int
+	InWord   bool // it begins or ends inside a longer word
+}
+
+// minBrokenLen is the length in bytes from which a phrase is recognised with a line break in the middle
+// of a word. Shorter ones would match the ends of two lines by chance.
+const minBrokenLen = 8
+
+// Find returns the matches in a text, in order. They do not overlap.
+func (p Phrase) Find(text string) (found []Match) {
+	visible := strings.Join(strings.FieldsFunc(p.Text, isInvisible), "")
+	want := strings.ToLower(strings.Join(strings.Fields(visible), " "))
+	if want == "" {
+		return nil
+	}
+
+	// A phrase has no control characters, so it cannot match these.
+	text = maskPattern.ReplaceAllStringFunc(text, func(m string) string { return strings.Repeat("\x00", len(m)) })
+
+	first := firstRune(want)
+	next := 0
+	for i, r := range text {
+		if i < next || unicode.ToLower(r) != first {
+			continue
+		}
+		if m, ok := p.matchAt(text, i, want); ok && !(m.InWord && p.WholeWords) {
+			found = append(found, m)
+			next = m.To
+		}
+	}
+	return found
+}
+
+// matchAt matches want, which is in lower case and has single spaces, at an offset.
+func (p Phrase) matchAt(text string, from int, want string) (m Match, ok bool) {
+	at := from
+	broken := false
+	for i, r := range want {
+		n, wrapped := matchRune(text[at:], r, firstRune(want[i+utf8.RuneLen(r):]))
+		if n == 0 {
+			ok = len(strings.TrimSpace(want[:i])) >= minTruncatedLen && p.isCutAt(text, at)
+			return Match{from, endOfCut(text, at), splitsWord(text, from)}, ok
+		}
+
+		broken = broken || (wrapped && isWordRune(r) && isWordRune(lastRune(want[:i])))
+		at += n
+	}
+
+	m = Match{from, at, splitsWord(text, from) || splitsWord(text, at)}
+	return m, !broken || (!m.InWord && len(want) >= minBrokenLen)
+}
+
+// matchRune returns how many bytes at the start of text stand for r, or 0, and whether they include a
+// line break. next is the character after r.
+func matchRune(text string, r, next rune) (n int, wrapped bool) {
+	if r == ' ' {
+		gap := layoutPrefix(text, next)
+		if !strings.ContainsFunc(gap, unicode.IsSpace) {
+			return 0, false
+		}
+		return len(gap), strings.Contains(gap, "\n")
+	}
+
+	gap := layoutPrefix(text, r)
+	wrapped = strings.Count(gap, "\n") == 1
+	got, size := utf8.DecodeRuneInString(text[len(gap):])
+	if size == 0 || unicode.ToLower(got) != r || (!wrapped && strings.ContainsFunc(gap, unicode.IsSpace)) {
+		return 0, false
+	}
+	return len(gap) + size, wrapped
+}
+
+// maxLayoutLen limits the bytes between two characters of a match, which keeps a search linear.
+const maxLayoutLen = 256
+
+// layoutPrefix returns the white space, quote markers, bold markup and invisible characters at the start
+// of text, up to the character stop.
+func layoutPrefix(text string, stop rune) string {
+	at := 0
+	newLine := false
+	for {
+		r, size := utf8.DecodeRuneInString(text[at:])
+		switch {
+		case r == stop, at >= maxLayoutLen:
+			return text[:at]
+		case strings.HasPrefix(text[at:], "**"):
+			at += len("**")
+		case unicode.IsSpace(r), isInvisible(r), r == '>' && newLine:
+			newLine = newLine || r == '\n'
+			at += size
+		default:
+			return text[:at]
+		}
+	}
+}
+
+func isInvisible(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(unicode.Cf, r) }
+
+// isCutAt reports whether a text, or the quotation that begins a chat reply, was cut off at an offset.
+func (p Phrase) isCutAt(text string, at int) bool {
+	if text[at:] == "…" {
+		return p.Shortened
+	}
+	return strings.HasPrefix(text[at:], "…\n") && strings.HasPrefix(text, "> ") && !strings.Contains(text[:at], "\n")
+}
+
+// endOfCut returns the end of a match that was cut off. A quotation keeps its " …", by which it is
+// recognised later.
+func endOfCut(text string, at int) int {
+	if text[at:] == "…" {
+		return len(text)
+	}
+	return len(strings.TrimSuffix(text[:at], " "))
+}
+
+var lineBreakPattern = regexp.MustCompile(`\s*\n[\s>]*`)
+
+// RedactMatches replaces the matches that Find returned. One that spans lines gets a placeholder in each,
+// so that line numbers and quote markers stay as they are.
+func RedactMatches(text string, matches []Match) string {
+	var spans []span
+	for _, m := range matches {
+		from := m.From
+		for _, gap := range findSpans(lineBreakPattern, text[m.From:m.To]) {
+			spans = append(spans, span{from, m.From + gap.from})
+			from = m.From + gap.to
+		}
+		spans = append(spans, span{from, m.To})
+	}
+	return replaceSpans(text, spans, Redacted)
+}

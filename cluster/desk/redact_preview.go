@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"refdesk/cluster/desk/internal/mask"
+)
+
+// Limits of a RedactionPreview.
+const (
+	maxPreviewMatches = 25 // of whole words, and again of matches inside words
+	previewContext    = 40 // bytes on each side of a match
+)
+
+// RedactionPreview says what redacting a word from a chat or ticket would remove.
+type RedactionPreview struct {
+	Word    string
+	Whole   int // matches that are whole words
+	InWords int // matches inside longer words
+
+	// Matches has the first matches of both kinds, in texts that the reader may see.
+	Matches []RedactionMatch
+
+	DeletedFiles int // chat files whose whole name matches
+	RenamedFiles int // other files whose name matches; their content stays
+
+	CanKeepWords bool // the desk's feature level has the commands' WholeWords
+}
+
+// Total returns the number of matches.
+func (p *RedactionPreview) Total() int { return p.Whole + p.InWords }
+
+// RedactionMatch is an occurrence of a word, with its context.
+type RedactionMatch struct {
+	Before, Text, After string
+	InWord              bool
+}
+
+// PreviewRedaction dry-runs RedactLine or RedactTicket for a word in the chat or ticket with a number.
+// The error is the command's.
+func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview, error) {
+	var c Command = &RedactTicket{Ticket: number, Word: word}
+	if load[Chat](r.src, chatKey(number)) != nil {
+		c = &RedactLine{Chat: number, Word: word}
+	}
+
+	s := r.dryRun(c, LastStamp(r.src))
+	s.preview = &previewBuilder{reader: r, seen: map[previewedText]bool{}}
+	if _, err := s.run(); err != nil {
+		return nil, err
+	}
+
+	p := s.preview.result
+	p.Word = word
+	p.CanKeepWords = s.has(featureExactRedaction)
+	return &p, nil
+}
+
+// previewBuilder collects the matches of a dry run.
+type previewBuilder struct {
+	reader Reader
+	result RedactionPreview
+	seen   map[previewedText]bool // a dry run's scans miss its writes, so it may redact a text twice
+}
+
+type previewedText struct {
+	table Table
+	key   key
+	text  string
+}
+
+// add records the matches in a text of a record. It does nothing if b is nil.
+func (b *previewBuilder) add(in record, text string, matches []mask.Match) {
+	if b == nil || len(matches) == 0 {
+		return
+	}
+
+	id := previewedText{in.table(), in.key(), text}
+	if b.seen[id] {
+		return
+	}
+	b.seen[id] = true
+	b.countFile(in, text, matches)
+
+	visible := b.maySee(in, text)
+	for _, m := range matches {
+		count := &b.result.Whole
+		if m.InWord {
+			count = &b.result.InWords
+		}
+
+		*count++
+		if visible && *count <= maxPreviewMatches {
+			b.result.Matches = append(b.result.Matches, matchInContext(text, m))
+		}
+	}
+}
+
+// countFile counts the file that has text as its name, if there is one.
+func (b *previewBuilder) countFile(in record, text string, matches []mask.Match) {
+	switch x := in.(type) {
+	case *File:
+		b.result.RenamedFiles++
+	case *TicketEntry:
+		for _, f := range x.Files {
+			if f.Name == text {
+				b.result.RenamedFiles++
+			}
+		}
+	case *Line:
+		switch {
+		case b.reader.lineFile(x) == nil:
+		case mask.RedactMatches(text, matches) == redactedMask:
+			b.result.DeletedFiles++
+		default:
+			b.result.RenamedFiles++
+		}
+	}
+}
+
+// maySee reports whether the reader may see a text. A redaction reaches further, for example into
+// colleagues' drafts.
+func (b *previewBuilder) maySee(in record, text string) bool {
+	r := b.reader
+	readsTicket := func(number uint64) bool {
+		_, err := r.TicketItself(number)
+		return err == nil
+	}
+	readsChat := func(number uint64) bool {
+		_, lines, _ := r.chat(number)
+		return lines
+	}
+
+	switch x := in.(type) {
+	case *Line:
+		if readsChat(x.Chat) {
+			return true
+		}
+		t := ticketOf(r.src, x.Chat)
+		return t != nil && readsTicket(t.Number) && !loadOr(r.src, &Chat{Number: x.Chat}).NoStore
+	case *Chat:
+		return readsChat(x.Number) && (text != x.Comment || r.SeesRating(x))
+	case *Ticket:
+		return readsTicket(x.Number)
+	case *TicketEntry:
+		return readsTicket(x.Ticket) && x.Mail != OutUndone
+	case *Draft:
+		return x.Account == r.who.ID
+	case *HeldText:
+		return x.Account == r.who.ID
+	case *File:
+		return !x.unsent() || x.Owner == r.who.ID
+	}
+	return false
+}
+
+func matchInContext(text string, m mask.Match) RedactionMatch {
+	before := text[:m.From]
+	if start := len(before) - previewContext; start > 0 {
+		for start < len(before) && !utf8.RuneStart(before[start]) {
+			start++
+		}
+		before = "…" + before[start:]
+	}
+
+	after := text[m.To:]
+	if len(after) > previewContext {
+		after = CutBytes(after, previewContext) + "…"
+	}
+
+	oneLine := strings.NewReplacer("\n", " ").Replace
+	return RedactionMatch{oneLine(before), oneLine(text[m.From:m.To]), oneLine(after), m.InWord}
+}

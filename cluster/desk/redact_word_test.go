@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+func TestRedactionSpansDraftLines(t *testing.T) {
+	s := newStoreAtLevel(t, desk.Level)
+	ticket := s.receiveWithFile(0, miaAddress, "", "Hello").Ticket
+	s.do(ana, &desk.AddDraftLine{Ticket: ticket, Text: "Dear Mia,\ntry purple"})
+	s.do(ana, &desk.AddDraftLine{Ticket: ticket, Text: "heron today", ID: "second"})
+
+	s.do(ana, &desk.RedactTicket{Ticket: ticket, Word: "purple heron"})
+	s.assertKept(false, "purple", "heron")
+	s.assertRefused(ana, &desk.RedactTicket{Ticket: ticket, Word: "dact"}, desk.NotFound)
+
+	s.do(ana, &desk.ChangeDraftLine{Ticket: ticket, ID: "second"})
+	s.assertKept(false, "today")
+	s.assertKept(true, "Dear Mia,\ntry [redacted]")
+}
+
+func TestRemovedLineLeavesOtherLinesOfForward(t *testing.T) {
+	s := newStoreAtLevel(t, desk.Level)
+	must(t, s.Connect("ana"))
+	chat := s.claimNewChat(miaAddress)
+	s.postLine(ana, chat, "The book is ok to keep.")
+	line := s.do(ana, &desk.PostLine{Chat: chat, Text: "ok"}).Line
+	s.forwardAll(s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket)
+
+	s.do(ana, &desk.RedactLine{Chat: chat, Line: line})
+	s.assertKept(true, "Library: The book is ok to keep.\nLibrary: [redacted]")
+}
+
+func TestRedactionPreviewCountsPrivateDraftsWithoutShowingThem(t *testing.T) {
+	for _, level := range []uint64{8, desk.Level} {
+		s := newStoreAtLevel(t, level)
+		ticket := s.receiveWithFile(0, miaAddress, "", "Hello").Ticket
+		s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Oz has a dozen"})
+		s.do(byBen, &desk.AddDraftLine{Ticket: ticket, Text: "Oz again"})
+
+		p, err := desk.Read(t.Context(), s, ana, func(r desk.Reader) (*desk.RedactionPreview, error) {
+			return r.PreviewRedaction(ticket, "oz")
+		})
+		must(t, err)
+		if p.Whole != 2 || p.InWords != 1 || len(p.Matches) != 2 || p.CanKeepWords != (level > 8) {
+			t.Errorf("level %d: got %+v, want 2 whole words, 1 inside a word, and only the note's context", level, p)
+		}
+		s.assertKept(true, "Oz has a dozen", "Oz again")
+	}
+}
