@@ -3,11 +3,13 @@
 package console
 
 import (
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/wording"
 )
 
@@ -33,14 +35,32 @@ func (last lastLines) isOwn(l *desk.Line) bool { return last.own != nil && last.
 // isFullyRedacted reports whether redaction has left no text in l.
 func isFullyRedacted(l *desk.Line) bool { return l.Redacted && desk.RemovePersonalData(l.Text) == "" }
 
+func lineOption(whose string, l *desk.Line, now desk.Time, describe func(*desk.Line) string) Option {
+	return Option{whose + ", " + wording.Ago(now, l.At) + describe(l), strconv.FormatUint(l.Line, 10)}
+}
+
+// lineLength describes a line in a bot message, where its text would outlast the redaction.
+func lineLength(l *desk.Line) string {
+	if l.Kind == desk.FileLine {
+		return ": a file"
+	}
+	return ": " + wording.Count(len(strings.Fields(l.Text)), "word")
+}
+
+// lineExcerpt describes a line in a form.
+func lineExcerpt(l *desk.Line) string {
+	if text := desk.RemovePersonalData(l.Text); text != "" { // don't echo the personal data being redacted
+		return ": " + quoted(text, 60)
+	}
+	return ""
+}
+
 // choices returns the candidates as list options, the sender's own first.
-func (last lastLines) choices(chat *desk.Chat, name func(account string) string, now desk.Time) (out []Option) {
+func (last lastLines) choices(
+	chat *desk.Chat, name func(account string) string, now desk.Time, describe func(*desk.Line) string,
+) (out []Option) {
 	add := func(whose string, l *desk.Line) {
-		label := whose + ", " + wording.Ago(now, l.At)
-		if text := desk.RemovePersonalData(l.Text); text != "" { // don't echo the personal data being redacted
-			label += ": " + quoted(text, 60)
-		}
-		out = append(out, Option{label, strconv.FormatUint(l.Line, 10)})
+		out = append(out, lineOption(whose, l, now, describe))
 	}
 
 	if last.own != nil {
@@ -60,13 +80,20 @@ func (last lastLines) choices(chat *desk.Chat, name func(account string) string,
 // redactChat permanently removes a word or a line from a chat. "last" needs no confirmation only if
 // the newest line is the sender's own, because the patron may have just written another.
 func redactChat(cc *commandContext, inv invocation) Answer {
+	if a, asked := cc.askAboutListNumber(inv); asked {
+		return a
+	}
+
 	what := wording.OneLine(inv.args)
 	switch {
+	case inv.picksWord():
 	case len(inv.items) == 1 && what != "":
 		return cc.answerf("Nothing was redacted: please choose a message or type a word, not both.")
 	case len(inv.items) == 1: // chosen in a form or a list
 		n, _ := strconv.ParseUint(inv.items[0], 10, 64)
 		return cc.redactLine(inv, n, "The message")
+	case what == "" && !inv.fromForm:
+		return cc.askWhichLine(inv)
 	case what == "":
 		return cc.answerf("What do you want to redact?").withSteps(
 			cc.formStep("Redact a word", "redact", inv.number(), "WORD"),
@@ -76,9 +103,11 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 		return cc.redactLast(inv)
 	}
 
-	return cc.warnIfEmailed(inv.chat, func() Answer {
-		return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what}, "Nothing was redacted").
-			withText("Redacted everywhere it appeared in chat %d.", inv.chat)
+	return cc.redactWord(inv, what, func(wholeWords bool) Answer {
+		return cc.warnIfEmailed(inv.chat, func() Answer {
+			return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what, WholeWords: wholeWords}, "Nothing was redacted").
+				withText("Redacted everywhere it appeared in chat %d.", inv.chat)
+		})
 	})
 }
 
@@ -119,7 +148,7 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 
 	last := findLastLines(recent, cc.me())
 	l := &numberedList{kind: lineList, target: inv.chat}
-	for _, o := range last.choices(chat, cc.publicName, cc.now) {
+	for _, o := range last.choices(chat, cc.publicName, cc.now, lineLength) {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
 	}
 
@@ -164,6 +193,40 @@ func (cc *commandContext) warnIfProposalDeleted(a Answer, reply desk.Reply) Answ
 	return a
 }
 
+// removableLines returns an option for each of the lines that can be removed, newest first.
+func removableLines(r desk.Reader, chat *desk.Chat, lines []*desk.Line, now desk.Time, describe func(*desk.Line) string) (out []Option) {
+	for _, l := range slices.Backward(lines) {
+		whose := "From " + speaker(chat, l, Names(r))
+		if l.Kind == desk.NoteLine {
+			whose = "Note by " + inline(Names(r)(l.By), 40)
+		}
+		if r.Removable(l) {
+			out = append(out, lineOption(whose, l, now, describe))
+		}
+	}
+	return out
+}
+
+// askWhichLine lists a chat's latest messages and files.
+func (cc *commandContext) askWhichLine(inv invocation) Answer {
+	chat, recent := cc.recentLines(inv.chat, redactEntries)
+	if chat == nil {
+		return cc.notFound(inv)
+	}
+
+	options := get(cc, func(r desk.Reader) []Option { return removableLines(r, chat, recent, cc.now, lineLength) })
+	l := &numberedList{kind: lineList, target: inv.chat}
+	for _, o := range options[:min(len(options), maxRedactChoices)] {
+		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
+	}
+	if len(options) > maxRedactChoices {
+		l.note = "Older messages can be removed on the chat's page."
+	}
+
+	return cc.withList(l, cc.answerf("What do you want to redact? The newest is first. This can't be undone.")).
+		withSteps(cc.formStep("Redact a word", "redact", inv.chat, "WORD"))
+}
+
 const varLine = "line"
 
 func redactFields(s *formView) []Field {
@@ -173,7 +236,12 @@ func redactFields(s *formView) []Field {
 	}
 
 	recent, _ := s.r.Lines(s.chat.Number, s.chat.Lines-min(s.chat.Lines, 200), 0)
-	lines := findLastLines(recent, s.me).choices(s.chat, s.publicName, s.now)
+	lines := findLastLines(recent, s.me).choices(s.chat, s.publicName, s.now, lineExcerpt)
+	for _, o := range removableLines(s.r, s.chat, recent, s.now, lineExcerpt) {
+		if !slices.ContainsFunc(lines, func(listed Option) bool { return listed.Value == o.Value }) {
+			lines = append(lines, o)
+		}
+	}
 	if len(lines) == 0 {
 		return []Field{word}
 	}
@@ -185,6 +253,7 @@ func redactFields(s *formView) []Field {
 
 func readRedact(inv *invocation, v formValues) string {
 	inv.args = v.text(varText)
+	inv.confirmed = redaction.ReadChoice(url.Values(v))
 	inv.items = slices.DeleteFunc(v.chosen(varLine), func(line string) bool { return line == "" })
 	return ""
 }

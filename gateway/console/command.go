@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/wording"
 )
 
@@ -156,6 +157,7 @@ type invocation struct {
 	subject    string // from the forward form
 	assignTo   desk.TicketFor
 	status     desk.TicketState // after the first reply, from the new-ticket form
+	confirmed  redaction.Choice
 }
 
 // number returns the number of the target chat or ticket, or 0.

@@ -113,7 +113,7 @@ var handlingCommands = []command{
 		args:      "WORD|last",
 		label:     "Redact",
 		help:      "permanently removes a word or message from a chat or ticket",
-		longHelp:  "The text is also removed from the patron's window, search results and the archive. This can't be undone. If the last message isn't yours, the bot asks which one you mean. In a ticket, !redact last lists the latest messages and attachments to choose from. Copies in mailboxes remain.",
+		longHelp:  "The text is also removed from the patron's window, search results and the archive. This can't be undone. If the last message isn't yours, the bot asks which one you mean. It also asks about a word of fewer than four characters, a file's name, and matches inside longer words. !redact alone lists the latest messages and files to choose from, as does !redact last in a ticket. Copies in mailboxes remain.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		needsArgs: true,

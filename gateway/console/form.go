@@ -134,7 +134,7 @@ func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[
 
 	cmd := cc.grammar.lookup(name)
 	hadNoEffect := !cc.proposed && cmd != nil && !cmd.readOnly
-	a.Failed = !a.Held && len(a.Choices) == 0 && (a.Refused != nil || hadNoEffect)
+	a.Failed = !a.Held && len(a.Choices) == 0 && a.Preview == nil && (a.Refused != nil || hadNoEffect)
 	return a, err
 }
 

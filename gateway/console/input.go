@@ -30,6 +30,8 @@ type Input struct {
 	Body   string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
 	Reply  bool   // the message had a reply element (XEP-0461)
 	Pasted bool   // part of a multi-line paste, and therefore never run as a command
+	// Previews says that the front end shows Answer.Preview, so a word is never redacted without one.
+	Previews bool
 	// ReplyTo is the message replied to. It is only used if Reply is set.
 	ReplyTo ReplyTarget
 	// Got returns the highest sequence number that the client has acknowledged in a chat, or 0 if
@@ -78,6 +80,10 @@ type Answer struct {
 	Failed  bool        // the submitted form had no effect; Text explains why
 	Field   string      // Var of the invalid form field, if known
 	Reply   desk.Reply  // the desk's reply, zero if no command was made or it was refused
+
+	// Preview has the matches that the sender must confirm by submitting the redact form with the fields
+	// of a redaction.Choice. Text is then empty, or says what was wrong with their last choice.
+	Preview *desk.RedactionPreview
 }
 
 // syntaxAt formats a command as it is typed at place: "!join" in a chat, "!join 42" at the bot.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/redaction"
 )
 
 // listKind identifies the contents of a numbered list.
@@ -23,7 +24,7 @@ const (
 	patronList                    // patron directory results
 	shiftList                     // upcoming shifts
 	answerList                    // suggested answers
-	lineList                      // lines of a chat
+	lineList                      // things to redact
 	ticketList                    // tickets, picked by their own numbers
 	hitList                       // search results
 	heldList                      // a text that was kept out of a draft
@@ -38,6 +39,8 @@ type listEntry struct {
 	value    string // replaces the number in arguments: a tag, an account or "#department"
 	args     string // additional arguments for command
 	openOnly bool   // open the ticket without claiming it, as a bare number does
+
+	confirmed redaction.Choice // what picking it confirms
 }
 
 // numberedList is a list from which staff pick an entry by number.

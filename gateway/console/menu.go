@@ -122,6 +122,7 @@ func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string)
 		items:      items,
 		force:      cmd.isForceVariant(),
 		bareNumber: e.openOnly,
+		confirmed:  e.confirmed,
 	}
 	if e.target != 0 || cmd.scope == scopeDesk {
 		inv.chat = e.target

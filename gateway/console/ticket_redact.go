@@ -13,7 +13,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// Limits on the choices that !redact offers in a ticket.
+// Limits on the choices that !redact offers.
 const (
 	redactEntries    = 200 // entries searched
 	maxRedactChoices = 9
@@ -22,6 +22,10 @@ const (
 // redactTicket permanently removes a word, a message or an attachment from a ticket. "last" always
 // asks, because it could mean a message, one of its files or a line of a draft.
 func redactTicket(cc *commandContext, inv invocation) Answer {
+	if a, asked := cc.askAboutListNumber(inv); asked {
+		return a
+	}
+
 	word := strings.TrimSpace(inv.args)
 	item := strings.Join(inv.items, " ")
 	if item == "" {
@@ -37,7 +41,14 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 		}
 	}
 
-	reply, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item)
+	if item != "" && !inv.picksWord() {
+		return cc.redactInTicket(inv, word, item, false)
+	}
+	return cc.redactWord(inv, word, func(wholeWords bool) Answer { return cc.redactInTicket(inv, word, "", wholeWords) })
+}
+
+func (cc *commandContext) redactInTicket(inv invocation, word, item string, wholeWords bool) Answer {
+	reply, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item, wholeWords)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return cc.answerf("Nothing was redacted. %s", problem)
 	}

@@ -16,3 +16,44 @@ func TicketRedacted(reply desk.Reply) string {
 	}
 	return text
 }
+
+// Matches returns "1 match" or "N matches".
+func Matches(n int) string {
+	if n == 1 {
+		return "1 match"
+	}
+	return fmt.Sprintf("%d matches", n)
+}
+
+// RedactionCounts says how often a word occurs and which files it affects, without quoting any text.
+func RedactionCounts(p *desk.RedactionPreview) string {
+	text := "Found " + Matches(p.Total())
+	if p.InWords > 0 {
+		text += fmt.Sprintf(", %d inside longer words", p.InWords)
+	}
+	text += "."
+
+	if p.DeletedFiles > 0 {
+		text += " This deletes " + Count(p.DeletedFiles, "file") + " of that name."
+	}
+	return text + renamedFiles(p)
+}
+
+// RedactionRemains says what stays after a word was redacted, in sentences with a leading space. p is
+// the preview from before, and may be nil.
+func RedactionRemains(p *desk.RedactionPreview, wholeWords bool) string {
+	switch {
+	case p == nil:
+		return ""
+	case wholeWords && p.InWords > 0:
+		return " Kept " + Matches(p.InWords) + " inside longer words." + renamedFiles(p)
+	}
+	return renamedFiles(p)
+}
+
+func renamedFiles(p *desk.RedactionPreview) string {
+	if p.RenamedFiles == 0 {
+		return ""
+	}
+	return " A file with this text in its name can still be opened, unless you remove the file itself."
+}

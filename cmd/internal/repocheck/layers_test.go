@@ -37,7 +37,7 @@ func layers() []layer {
 			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console",
 			"gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail",
 			"bridge/webhook/target", "search/query", "gateway/internal/triage", "gateway/internal/ticketops",
-			"gateway/internal/stats", "gateway/internal/mention", "gateway/internal/readaudit",
+			"gateway/internal/stats", "gateway/internal/mention", "gateway/internal/readaudit", "gateway/internal/redaction",
 		}},
 		{"replication and storage; code shared by front ends", []string{
 			"cluster", "cluster/membership", "cluster/files", "cluster/consensus", "cluster/raftlog",

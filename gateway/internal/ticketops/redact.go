@@ -46,9 +46,9 @@ func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem)
 }
 
 // Redact permanently removes either a word from a ticket, or the RedactionItem with an ID. Mistakes in
-// the input are a RedactionProblem.
-func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string) (desk.Reply, error) {
-	x := &desk.RedactTicket{Ticket: ticket, Word: strings.TrimSpace(word)}
+// the input are a RedactionProblem. wholeWords is as in desk.RedactTicket.
+func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, wholeWords bool) (desk.Reply, error) {
+	x := &desk.RedactTicket{Ticket: ticket, Word: strings.TrimSpace(word), WholeWords: wholeWords}
 	if (x.Word == "") == (item == "") {
 		return desk.Reply{}, RedactionProblem("Either enter the text to redact, or choose a message or attachment.")
 	}

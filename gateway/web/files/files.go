@@ -4,7 +4,8 @@
 //
 // A file's URL is a capability: it grants read access on any node for as long as the file is
 // retained. Raster images are served inline and everything else as a download, so that no upload
-// can run scripts. The files of internal notes and staff-only FAQs are served only by the staff pages.
+// can run scripts. The files of drafts, internal notes and staff-only FAQs are served only by the staff
+// pages.
 package files
 
 import (

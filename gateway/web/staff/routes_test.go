@@ -152,6 +152,8 @@ var pageRights = []pageRight{
 	{route: "GET /tickets/{ticket}/entries/{entry}/mail", least: operator, does: nothing},
 	{route: "GET /tickets/{ticket}/entries/{entry}/files/{file}", least: operator, does: nothing},
 	{route: "GET /tickets/{ticket}/entries/{entry}/uploads/{id}", least: operator, does: nothing},
+	{route: "GET /drafts/files/{id}", least: operator, does: nothing},
+	{route: "GET /chats/{chat}/remove", least: trainee, does: nothing},
 	{route: "GET /tickets/{ticket}/redact", least: operator, does: nothing},
 	{route: "POST /tickets/{ticket}/redact", least: operator, does: nothing},
 	{route: "GET /search", least: operator, does: nothing},

@@ -66,6 +66,7 @@ func auditFilter(r *http.Request, zone *time.Location) (f desk.AuditFilter, data
 		desk.AuditSearched, "Searches",
 		desk.AuditExported, "Exports",
 		desk.AuditAnswered, "Calls for help",
+		desk.AuditRedacted, "Redactions",
 		"erasure", "Erasures",
 		desk.AuditSignIn, "Sign-ins",
 		desk.AuditRefused, "Failed sign-ins",
@@ -169,6 +170,8 @@ func auditText(a *desk.AuditEntry, zone *time.Location) string {
 		return "created ticket " + formatNonZero(a.Ref)
 	case desk.AuditAnswered:
 		return "answered the call for help in chat " + formatNonZero(a.Ref)
+	case desk.AuditRedacted:
+		return "redacted text or a file in " + a.Of + " " + formatNonZero(a.Ref)
 	case desk.AuditExported:
 		return "downloaded " + auditSubject(a.Of)
 	case desk.AuditChanged:

@@ -78,6 +78,7 @@ type line struct {
 	File     *file     `json:"file,omitempty"` // the line's file, unless it was deleted
 
 	CardMasked bool `json:"card_masked,omitempty"`
+	Removable  bool `json:"removable,omitempty"`
 }
 
 // readLine converts a line for a page, with its file if it has one.
@@ -93,6 +94,7 @@ func (b *Board) readLine(r desk.Reader, l *desk.Line, me string) (x line, err er
 		Redacted: l.Redacted,
 
 		CardMasked: l.CardMasked,
+		Removable:  r.Removable(l),
 	}
 
 	if l.By != "" {

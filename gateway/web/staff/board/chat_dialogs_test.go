@@ -185,17 +185,17 @@ func TestBrowserLineBehindTheDialog(t *testing.T) {
 	}
 }
 
-// Unsend removes the operator's last message, and the list preview skips redacted messages.
-func TestBrowserUnsend(t *testing.T) {
+// Every message has a Remove button, and the list preview skips redacted messages.
+func TestBrowserRemoveMessage(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	v.Do("ana", &desk.PostLine{Chat: chats[0], Kind: desk.TextLine, Text: "One moment."})
-	const shown = `all("#pane-lines .take-back").filter((b) => b.checkVisibility({opacityProperty: true})).length`
+	const shown = `all("#pane-lines .remove-line").filter((b) => b.checkVisibility({opacityProperty: true})).length`
 	s.WaitFor(`$("#pane-lines .mine") && ` + shown + ` === 0`)
 	s.Say("Your card is 21234.")
-	s.WaitFor(`all("#pane-lines .take-back").length === 1 && $("#pane-lines li:last-child .take-back") && ` + shown + ` === 1`)
+	s.WaitFor(`all("#pane-lines .remove-line").length === 3 && $("#pane-lines li:last-child .remove-line") && ` + shown + ` === 1`)
 	s.CheckLayout("take-back")
-	s.Click(".take-back")
+	s.Click("#pane-lines li:last-child .remove-line")
 	s.WaitFor(`$("dialog[open]").textContent.includes("Your card is 21234.")`)
 	s.CheckLayout("take-back-form")
 	s.Click("dialog[open] .main")

@@ -14,6 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -124,7 +125,7 @@ func (b *Board) Type(w http.ResponseWriter, r *http.Request, who *session.Identi
 	if err != nil {
 		return err
 	}
-	return b.showAnswer(w, r, a, n)
+	return b.showAnswer(w, r, who, a, n)
 }
 
 // DropHeld handles POST /chats/{chat}/drop, which discards the user's held message.
@@ -146,14 +147,14 @@ func (b *Board) CommandForm(w http.ResponseWriter, r *http.Request, who *session
 	if err != nil {
 		return err
 	}
-	return b.showCommandForm(w, r, who, n, f, nil)
+	return b.showCommandForm(w, r, who, n, newFormView(r.PathValue("command"), f), nil)
 }
 
 func (b *Board) showCommandForm(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, f console.Form, formErr error,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, f *formView, formErr error,
 ) error {
 	got, _ := strconv.ParseUint(r.FormValue("got"), 10, 53)
-	data := commandFormData{Chat: n, Got: got, Form: newFormView(r.PathValue("command"), f)}
+	data := commandFormData{Chat: n, Got: got, Form: f}
 	return b.Render(w, r, who, "do", session.Page{Title: f.Title, Section: "/board", Data: &data, Err: formErr})
 }
 
@@ -164,7 +165,7 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 
-	values := maps.Clone(r.PostForm)
+	values := confirmUnlessPreviewed(r.PathValue("command"), maps.Clone(r.PostForm))
 	values.Del("key")
 	values.Del("got")
 	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
@@ -182,11 +183,11 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 					x.Values = values[x.Var]
 				}
 			}
-			return b.showCommandForm(w, r, who, n, f, form.Wrong(a.Text, a.Field).Err())
+			return b.showCommandForm(w, r, who, n, newFormView(r.PathValue("command"), f), form.Wrong(a.Text, a.Field).Err())
 		}
 	}
 
-	return b.showAnswer(w, r, a, n)
+	return b.showAnswer(w, r, who, a, n)
 }
 
 // callConsole calls run with console input for a chat. The form field "got" holds the user's read
@@ -199,6 +200,7 @@ func (b *Board) callConsole(
 ) (console.Answer, error) {
 	got, _ := strconv.ParseUint(r.PostFormValue("got"), 10, 53)
 	return b.Ask(r, who, consolePlace(chat), func(ctx context.Context, in console.Input) (console.Answer, error) {
+		in.Previews = r.PostForm.Has(redaction.FieldPreview)
 		in.Got = func(c uint64) uint64 {
 			if c == chat {
 				return got
@@ -211,9 +213,13 @@ func (b *Board) callConsole(
 
 // showAnswer flashes the console's response and redirects to the chat, or to the path in the form
 // field "back". Needs follow-up leads on to Create ticket if the console offers that.
-func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, a console.Answer, chat uint64) error {
+func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.Identity, a console.Answer, chat uint64) error {
 	switch {
+	case a.Preview != nil:
+		return b.showCommandForm(w, r, who, a.Chat, newFormView(redactCommand, previewForm(a)), nil)
 	case a.Text == "":
+	case a.Command == redactCommand && len(a.Choices) > 0: // this page has no buttons for them
+		b.Warn(w, r, a.Written())
 	case a.Refused != nil || a.Held:
 		b.Warn(w, r, a.OnPage())
 	default:

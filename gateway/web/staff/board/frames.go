@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"refdesk/gateway/console"
+	"refdesk/gateway/internal/redaction"
 )
 
 // clientFrame is a frame sent by the page. Type determines which other fields are used.
@@ -78,6 +79,8 @@ type answer struct {
 	Steps   []step `json:"steps,omitempty"`  // suggested next actions
 	Failed  string `json:"failed,omitempty"` // validation error that keeps the form open
 	Field   string `json:"field,omitempty"`  // the form field that Failed refers to
+
+	Confirm *formView `json:"confirm,omitempty"` // the form that completes the command
 }
 
 // step is a follow-up action, shown as a button below an answer.
@@ -99,6 +102,10 @@ func answerOf(a console.Answer) *answer {
 		Line:    a.Reply.Line,
 	}
 
+	if a.Preview != nil {
+		out.Text = "Nothing was redacted yet."
+		out.Confirm = newFormView(redactCommand, previewForm(a))
+	}
 	if a.Failed {
 		out.Failed = a.Text
 		out.Field = a.Field
@@ -140,6 +147,10 @@ type option struct {
 
 // newFormView converts a console form to its wire format.
 func newFormView(command string, f console.Form) *formView {
+	if command == redactCommand {
+		f.Fields = append(f.Fields, hiddenField(redaction.FieldPreview, "1"))
+	}
+
 	out := &formView{Command: command, Title: f.Title, Instructions: f.Instructions, Fields: []field{}}
 	for _, x := range f.Fields {
 		y := field{

@@ -63,7 +63,7 @@ func TestBoardSamples(t *testing.T) {
 		Commands:    []command{{"close", "Close chat"}},
 	}
 
-	l := line{N: 1, Seq: 7, At: 1, From: "staff", By: "Ana", Mine: true, Note: true, ID: "m1", Text: "a.pdf", Redacted: true, CardMasked: true, File: &file{"https://files.desk.example/f/x/a.pdf", "a.pdf", "application/pdf", 1}}
+	l := line{N: 1, Seq: 7, At: 1, From: "staff", By: "Ana", Mine: true, Note: true, ID: "m1", Text: "a.pdf", Redacted: true, CardMasked: true, Removable: true, File: &file{"https://files.desk.example/f/x/a.pdf", "a.pdf", "application/pdf", 1}}
 	assertAllFieldsSet(t, *b, b.summary, *c, *h, l, r, *l.File)
 	form := newFormView("tag", console.Form{Title: "Tag", Instructions: "Tags it.", Fields: []console.Field{
 		{
@@ -121,6 +121,7 @@ func TestBoardSamples(t *testing.T) {
 				Seq:     7,
 				Line:    1,
 				Steps:   []step{{"Add it", "!email ADDRESS", "email"}},
+				Confirm: form,
 			},
 		},
 		{Type: "error", ID: "say-00001", Code: "throttled", Text: "Wait.", RetryAfter: 1},

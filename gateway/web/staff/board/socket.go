@@ -226,6 +226,8 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 		ID:     f.ID,
 		Got:    c.feed.shownUpTo,
 		Typing: c.feed.isPatronTyping,
+
+		Previews: f.Chat != 0,
 	}
 
 	var a console.Answer
@@ -235,7 +237,7 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 		in.Body = f.Text
 		a, err = c.board.Console.Handle(ctx, in)
 	case "run":
-		a, err = c.board.Console.Submit(ctx, in, f.Command, f.Values)
+		a, err = c.board.Console.Submit(ctx, in, f.Command, confirmUnlessPreviewed(f.Command, f.Values))
 	case "duty":
 		cmd := &desk.SetDuty{On: f.On, For: time.Duration(min(f.Seconds, maxDutySeconds)) * time.Second}
 		return c.commit(ctx, key, cmd)

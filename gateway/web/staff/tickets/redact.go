@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -21,6 +22,8 @@ type redactData struct {
 	Ticket uint64
 	Back   uint64 // the ticket whose page shows it
 	Word   string
+
+	Preview redaction.View // of Word, if the user has yet to confirm it
 
 	Entry *desk.TicketEntry // the message that the user came from; may be nil
 	Items []ticketops.RedactionItem
@@ -38,6 +41,7 @@ func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.
 
 	_, err := p.ops(r, who).Get(r.Context(), n, func(rd desk.Reader, t *desk.Ticket) error {
 		data.Back = cmp.Or(t.Parent, t.Number)
+		data.Preview.RedactionPreview = redaction.Preview(rd, n, data.Word)
 		data.Entry = session.OrNil(rd.Entry(n, entry))
 		if data.Entry != nil {
 			data.Items = ticketops.RedactionItems(rd, data.Entry)
@@ -50,11 +54,34 @@ func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Render(w, r, who, "redact", session.Page{Title: "Redact", Section: "/tickets", Data: data, Err: formErr})
 }
 
-// Redact handles POST /tickets/{ticket}/redact.
+// Redact handles POST /tickets/{ticket}/redact. If the form asks for a preview, it shows the matches of
+// a word until the user has confirmed them.
 func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	reply, err := p.ops(r, who).Redact(r.Context(), n, r.PostFormValue("word"), r.PostFormValue("item"))
+	word := r.PostFormValue("word")
+	preview, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) *desk.RedactionPreview {
+		return redaction.Preview(rd, n, word)
+	})
+	if err != nil {
+		return err
+	}
+
+	choice := redaction.ReadChoice(r.PostForm)
+	asks := r.PostForm.Has(redaction.FieldPreview)
+	if asks && preview != nil {
+		switch problem, ok := choice.Check(preview); {
+		case problem != "":
+			return p.showRedact(w, r, who, n, form.Wrong(problem, "").Err())
+		case !ok:
+			return p.showRedact(w, r, who, n, nil)
+		}
+	}
+
+	wholeWords := asks && !choice.InWords
+	reply, err := p.ops(r, who).Redact(r.Context(), n, word, r.PostFormValue("item"), wholeWords)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return p.showRedact(w, r, who, n, form.Wrong(problem.Error(), "word").Err())
 	}
-	return p.finish(w, r, cmp.Or(reply.Ticket, n), wording.TicketRedacted(reply), err)
+
+	done := wording.TicketRedacted(reply) + wording.RedactionRemains(preview, wholeWords)
+	return p.finish(w, r, cmp.Or(reply.Ticket, n), done, err)
 }

@@ -5,6 +5,8 @@ package tickets_test
 import (
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
@@ -37,4 +39,54 @@ func TestBrowserRedactsTheLineThatWasMeant(t *testing.T) {
 	s.CheckLayout("redact-form")
 	s.Click("#dock-form [type=submit]")
 	s.WaitFor(`!$("#pane-lines").textContent.includes("4711") && $("#pane-lines").textContent.includes("Never mind.")`)
+}
+
+func TestBrowserPreviewsRedaction(t *testing.T) {
+	const text = "Ed returned the damaged book on Monday, but the catalogue still lists it as a loan to Ed."
+	v := stafftest.NewLive(t)
+	n := v.OpenChat("p1", "Gita", text)
+	v.Do("ana", &desk.ClaimChat{Chat: n})
+	v.PostAsPatron("p1", n, "l2", "Thanks")
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Click(`#list-mine [data-chat="` + stafftest.Decimal(n) + `"]`)
+	s.WaitFor(`$("#pane-lines").textContent.includes("Thanks")`)
+
+	s.Choose("redact")
+	s.Click("#dock-form input")
+	s.Press("Ed")
+	s.Click("#dock-form [type=submit]")
+	s.WaitFor(`all("#dock-form mark").length === 4`)
+	s.CheckBothWidths("redact-preview")
+	s.Click("#dock-form [type=submit]")
+	s.WaitFor(`$("#pane-lines").textContent.includes("[redacted] returned the damaged") && !$("#dock-form form")`)
+
+	s.Say("!redact logue")
+	s.WaitFor(`all("#dock-form mark").length === 1`)
+	s.Click("#dock-form [type=submit]")
+	s.WaitFor(`$("#dock-form").textContent.includes("All matches are inside")`)
+	s.Click("#dock-form [type=checkbox]")
+	s.Click("#dock-form [type=submit]")
+	s.WaitFor(`$("#pane-lines").textContent.includes("cata[redacted]") && !$("#dock-form form")`)
+
+	s.Run(`$('.remove-line[tabindex="0"]').focus()`)
+	s.Press(kb.ArrowUp)
+	s.WaitFor(`document.activeElement === $(".remove-line")`)
+	s.CheckBothWidths("redact-remove")
+
+	s.Open("/chats/" + stafftest.Decimal(n))
+	s.CheckBothWidths("redact-transcript")
+	s.Click("#transcript .remove-line")
+	s.WaitFor(`$("main .fixed")`)
+	s.Click("main form .main")
+	s.WaitFor(`$("#transcript") && !$("#transcript").textContent.includes("Monday")`)
+
+	s.Open(stafftest.TicketURL(v.OpenTicket(text, "gita@example.org")) + "/redact")
+	s.Click("#word")
+	s.Press("Ed")
+	s.Click("main form .main")
+	s.WaitFor(`$("main mark")`)
+	s.CheckBothWidths("redact-ticket-preview")
+	s.Click("main form .danger")
+	s.WaitFor(`$(".thread")?.textContent.includes("[redacted] returned the damaged")`)
 }

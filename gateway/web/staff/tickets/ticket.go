@@ -188,6 +188,8 @@ type transcriptLine struct {
 	Time session.Moment
 	Look string // CSS class: patron, staff, staff-note or told
 	File *attachmentView
+
+	Removable bool
 }
 
 // attachmentView is an attachment with its formatted size and, if available, its download link.

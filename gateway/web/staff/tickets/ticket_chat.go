@@ -53,8 +53,11 @@ func (p *Pages) addTranscriptAndFiles(rd desk.Reader, x *entryView) error {
 	zone := p.ticketZone(rd, x.Ticket)
 	transcript, err := rd.TicketChatLines(x.Ticket, 0)
 	x.ChatOmitted = max(0, len(transcript)-maxTranscriptLines)
+	readable, _ := rd.Lines(x.Ref, 0, 1) // access to the ticket is not enough for RedactLine
 	for _, l := range transcript[x.ChatOmitted:] {
-		x.Chat = append(x.Chat, p.transcriptLine(rd, x.Who, l, zone))
+		line := p.transcriptLine(rd, x.Who, l, zone)
+		line.Removable = len(readable) > 0 && rd.Removable(l.Line)
+		x.Chat = append(x.Chat, line)
 	}
 	return err
 }

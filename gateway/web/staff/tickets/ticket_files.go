@@ -42,7 +42,7 @@ func (p *Pages) uploadView(f *desk.File) uploadView {
 	return uploadView{
 		File:  f.ID,
 		Name:  f.Name,
-		Link:  p.deps.Files.URL(f),
+		Link:  "/drafts/files/" + f.ID,
 		Size:  f.Size,
 		Bytes: wording.Size(f.Size),
 	}
@@ -76,6 +76,19 @@ func (p *Pages) AttachFile(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Done(w, r, returnURLWithFiles(r, n, files)+"#head-reply", "Attached: "+f.Name+". It will be sent with your reply.")
 }
 
+// DraftFile handles GET /drafts/files/{id}. It serves an unsent attachment to its owner.
+func (p *Pages) DraftFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	f, err := desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) (*desk.File, error) {
+		return rd.DraftFile(r.PathValue("id"))
+	})
+	if err != nil {
+		return err
+	}
+
+	setSandboxHeaders(w, "application/octet-stream")
+	return p.deps.Files.Send(w, r, f)
+}
+
 // receiveUpload stores the request's file until it is sent or expires.
 func (p *Pages) receiveUpload(r *http.Request, who *session.Identity) (*desk.File, error) {
 	up, err := p.deps.Files.Receive(r, who.Account)
@@ -87,6 +100,7 @@ func (p *Pages) receiveUpload(r *http.Request, who *session.Identity) (*desk.Fil
 
 func (p *Pages) keepUpload(r *http.Request, who *session.Identity, up files.Upload) (*desk.File, error) {
 	keep := up.Keep(who.Session)
+	keep.ForDraft = true
 	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, keep); err != nil {
 		return nil, files.UploadProblem(err)
 	}

@@ -116,6 +116,13 @@ function asked(f: Field): [HTMLElement, () => string[]] {
     case "fixed":
       box.append(make("p", "fixed", f.values.join("\n")));
       return [box, () => f.values];
+    case "match": {
+      const [before = "", match = "", after = ""] = f.values;
+      const text = box.appendChild(make("p", "fixed"));
+      text.dir = "auto";
+      text.append(before, make("mark", "", match), after);
+      return [box, () => []];
+    }
     case "list-multi": {
       const picker = new Picker(f, id);
       return [picker.element, () => picker.chosen];

@@ -5,6 +5,7 @@
 import type { Chat, Draft, Told } from "./chat";
 import { KeyedList } from "../shared/keyedlist";
 import { LogEnd } from "../shared/logend";
+import { removeButton, updateTabStop } from "./remove";
 import { clock, span } from "./time";
 import { stepButtons } from "./steps";
 import type { Head, Line, Step } from "./wire";
@@ -56,6 +57,7 @@ export class Lines {
 
   draw(c: Chat, h: Head): void {
     this.list.show(this.folded(this.items(c, h), () => this.draw(c, h)));
+    updateTabStop();
     this.end.settle();
   }
 
@@ -71,11 +73,11 @@ export class Lines {
     for (const t of c.told) if (t.after < first) t.after = Math.max(0, first - 1);
     if (first > 1) items.push(omittedItem(h));
     told(first - 1);
-    const last = h.commands.some((x) => x.name === "redact") && c.lines.findLast((l) => l.mine && !l.note && !l.redacted);
+    const last = c.lines.findLast((l) => l.mine && !l.note && !l.redacted);
     if (c.drafts.length) this.wrote = Date.now();
     for (const l of c.lines) {
       const kind = l.note ? "staff-note" : l.from === "system" ? "told" : l.mine ? "mine" : l.from;
-      items.push({ key: "l" + l.n, kind, folds: kind === "told", line: l, dress: (li, i) => line(li, l, h, i), ...(l === last && { back: () => this.back(l) }) });
+      items.push({ key: "l" + l.n, kind, folds: kind === "told", line: l, dress: (li, i) => line(li, l, h, i), ...(l.removable && { back: () => this.back(l, l === last) }) });
       told(l.n);
     }
     if (h.claimed && h.owner) {
@@ -88,14 +90,14 @@ export class Lines {
       const l = item.line;
       if (!l || l.from === "system") continue;
       item.follows = before !== undefined && sameSender(before, l);
-      item.untimed = before !== undefined && item.follows && clock(l.at) === clock(before.at) && tickOf(l, h) === tickOf(before, h) && !l.redacted && !l.card_masked && !item.back;
+      item.untimed = before !== undefined && item.follows && clock(l.at) === clock(before.at) && tickOf(l, h) === tickOf(before, h) && !l.redacted && !l.card_masked && l !== last;
     }
     return items;
   }
 
-  private back(l: Line): HTMLElement {
-    const b = button("plain take-back", "Unsend", () => this.takeBack(l));
-    b.animate({ opacity: [1, 1] }, Math.max(0, this.wrote + freshMs - Date.now()));
+  private back(l: Line, fresh: boolean): HTMLElement {
+    const b = removeButton(l, () => this.takeBack(l));
+    if (fresh) b.animate({ opacity: [1, 1] }, Math.max(0, this.wrote + freshMs - Date.now()));
     return b;
   }
 
@@ -170,13 +172,13 @@ function line(li: HTMLElement, l: Line, h: Head, { follows = false, untimed = fa
   const meta = make("span", untimed ? "meta unseen" : "meta", clock(l.at) + (l.redacted ? " · Redacted" : ""));
   if (l.card_masked) meta.append(" · Card number removed");
   if (tick) meta.append(" · ", make("span", "tick", tick));
-  if (back) meta.append(back());
   const text = make("p", "text");
   text.dir = "auto";
   text.append(...(l.file ? [fileLink(l.file)] : withLinks(l.text)));
   const by = make("span", follows ? "by unseen" : "by", who);
   if (l.note) by.prepend(icon("lock"));
   li.replaceChildren(by, text, meta);
+  if (back) li.append(back());
 }
 
 function draft(li: HTMLElement, d: Draft, held: boolean): void {

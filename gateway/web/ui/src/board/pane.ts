@@ -14,11 +14,12 @@ import { waiting } from "./focus";
 import { closeDockedForm, fill } from "./form";
 import { EarlierHeld } from "./held";
 import { Lines } from "./lines";
+import { removalForm } from "./remove";
 import { Patron } from "./patron";
 import { TypedEmails } from "./typedemails";
 import { dayAndTime } from "./time";
 import { BoardUploads } from "./uploads";
-import type { Answer, Form, Head, Line, Step, Values } from "./wire";
+import type { Answer, Form, Head, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
 import { insertBlock, setUpTextBox } from "../textbox/textbox";
 
@@ -51,7 +52,7 @@ export class Pane {
   private typed = 0;
   private typingTimer = 0;
   private readonly files: BoardUploads | null;
-  private readonly lines = new Lines((s) => void this.step(s), (l) => void this.takeBack(l));
+  private readonly lines = new Lines((s) => void this.step(s), (l) => void this.run("redact", removalForm(l)));
   private readonly earlierHeld = new EarlierHeld({
     send: (n) => {
       this.home();
@@ -285,13 +286,6 @@ export class Pane {
     if (c === this.chat && answer.steps?.some((step) => step.form === "ticket")) await this.run("ticket");
   }
 
-  /** Removes one of the person's messages, once they have confirmed it. */
-  private takeBack(l: Line): Promise<void> {
-    const field = (name: string, type: string, value: string) => ({ var: name, type, values: [value], label: "", options: [], required: false });
-    const instructions = "This can’t be undone. The patron is told that a message was removed, and may have read it already.";
-    return this.run("redact", { command: "redact", title: "Unsend message", instructions, fields: [field("said", "fixed", l.text), field("line", "hidden", String(l.n))] });
-  }
-
   /** Does what a button below a notice offers. */
   private async step(s: Step): Promise<void> {
     const c = this.chat;
@@ -302,6 +296,10 @@ export class Pane {
   }
 
   private answered(c: Chat, a: Answer, still: () => boolean): void {
+    if (a.confirm && c === this.chat) {
+      this.draw();
+      return void this.run(a.confirm.command, a.confirm);
+    }
     const ran = a.command === "claim" || a.command === "accept";
     const steps = a.steps ?? [];
     if (a.held) c.dropped = "";
@@ -347,7 +345,7 @@ export class Pane {
     }
     // The line is committed, so it is shown at once. Its event will come later.
     if (a.posted && a.line && !c.lines.some((l) => l.n === a.line)) {
-      c.take({ n: a.line, seq: a.seq ?? 0, at: Date.now(), from: "staff", by: "", mine: true, note: false, id, text, redacted: false });
+      c.take({ n: a.line, seq: a.seq ?? 0, at: Date.now(), from: "staff", by: "", mine: true, note: false, id, text, redacted: false, removable: true });
     }
     this.answered(c, a, still);
     return a.posted === true && !a.note;

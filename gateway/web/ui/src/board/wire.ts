@@ -156,6 +156,7 @@ export interface Line {
   id: string;
   text: string;
   redacted: boolean;
+  removable?: boolean;
   card_masked?: boolean;
   file?: FileInfo;
 }
@@ -196,6 +197,7 @@ export interface Answer {
   steps?: Step[];
   failed?: string; // why a form has to stay open
   field?: string; // the field of it that has to change
+  confirm?: Form; // the form that completes the command
 }
 
 export type Values = Record<string, string[]>;

@@ -6,6 +6,9 @@ import { $ } from "../shared/dom";
 import { Autosave, type Box, formContent, joinInto } from "./autosave";
 import type { Uploaded } from "./files";
 
+/** How long discarded files can be restored. It is a little less than the desk's discardedFileTTL. */
+const restoreFilesMs = 55 * 60_000;
+
 /** Autosaves both boxes. reply is null in a ticket that cannot be answered. */
 export function keepDraft(reply: Box | null, note: Box, path: string): void {
   const own = note.form.dataset["ticket"]; // differs from the page's ticket in a forward
@@ -35,7 +38,7 @@ function setRecipients(form: HTMLFormElement, to: string[], cc: string): void {
 
 /** Discard draft resets the text, files and recipients, and Restore draft brings them back. */
 function offerDiscard(box: Box): void {
-  let discarded: { content: URLSearchParams; files: Uploaded[] } | null = null;
+  let discarded: { content: URLSearchParams; files: Uploaded[]; at: number } | null = null;
 
   function update(): void {
     $("throw-away").hidden = box.text.value === "" && !box.form.querySelector(".uploads li");
@@ -50,7 +53,7 @@ function offerDiscard(box: Box): void {
   $("throw-away").addEventListener("click", (e: MouseEvent): void => {
     e.preventDefault(); // without scripts it submits a form
     const content = formContent(box.form);
-    discarded = { content, files: box.files?.clear() ?? [] };
+    discarded = { content, files: box.files?.clear() ?? [], at: Date.now() };
     box.text.value = "";
     box.form.querySelector("input[name=state]")?.setAttribute("value", "");
     setRecipients(box.form, content.get("to-default")?.split(" ") ?? [], "");
@@ -59,9 +62,11 @@ function offerDiscard(box: Box): void {
 
   $("get-back").addEventListener("click", (): void => {
     if (!discarded) return;
-    const { content, files } = discarded;
+    const { content, files, at } = discarded;
+    const expired = Date.now() - at > restoreFilesMs;
     discarded = null;
-    joinInto(box, content.get("text") ?? "", files);
+    joinInto(box, content.get("text") ?? "", expired ? [] : files);
+    if (expired) box.files?.reportDeleted(files);
     if (content.has("missing-file")) box.files?.fail();
     setRecipients(box.form, content.getAll("to"), content.get("cc") ?? "");
     finish();

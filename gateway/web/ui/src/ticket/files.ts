@@ -97,6 +97,11 @@ export class TicketFiles {
     if (current.querySelector(".failed") && !base.has("missing-file")) this.fail();
   }
 
+  /** Lists files that can no longer be restored. */
+  reportDeleted(files: Uploaded[]): void {
+    for (const f of files) this.fail(`Not restored: ${f.name} was discarded too long ago. Attach it again.`);
+  }
+
   /** Removes all files, and returns those that were uploaded. */
   clear(): Uploaded[] {
     const files = [...this.stored.values()];

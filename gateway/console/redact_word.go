@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/wording"
+)
+
+// minUnconfirmedLen is the number of characters from which the bot redacts a whole word without asking.
+const minUnconfirmedLen = 4
+
+// asWord is the item of a list entry whose arguments are a word to redact, whatever they look like.
+const asWord = "word"
+
+func (inv invocation) picksWord() bool { return slices.Equal(inv.items, []string{asWord}) }
+
+// redactWord calls remove once it is clear which matches of a word the sender means, and otherwise asks.
+func (cc *commandContext) redactWord(inv invocation, word string, remove func(wholeWords bool) Answer) Answer {
+	p := get(cc, func(r desk.Reader) *desk.RedactionPreview { return redaction.Preview(r, inv.number(), word) })
+	if p != nil {
+		obvious := utf8.RuneCountInString(word) >= minUnconfirmedLen && p.InWords == 0 && p.DeletedFiles == 0
+		switch problem, ok := inv.confirmed.Check(p); {
+		case ok:
+		case cc.in.Previews && inv.chat != 0:
+			_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditChat, inv.chat) // retried later; reads need no quorum
+			return Answer{Text: problem, Preview: p}
+		case !obvious:
+			return cc.askWhichMatches(inv, p)
+		}
+	}
+
+	wholeWords := !inv.confirmed.InWords
+	a := remove(wholeWords)
+	if cc.proposed {
+		a.Text += wording.RedactionRemains(p, wholeWords)
+	}
+	return a
+}
+
+// askWhichMatches gives only counts, because any text would stay in the client's history.
+func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPreview) Answer {
+	l := &numberedList{kind: lineList, target: inv.number()}
+	offer := func(label string, inWords bool) {
+		choice := redaction.Choice{Matches: p.Total(), InWords: inWords}
+		if _, ok := choice.Check(p); ok {
+			l.entries = append(l.entries, listEntry{label: label, command: inv.cmd.name, value: asWord, args: p.Word, confirmed: choice})
+		}
+	}
+
+	if p.InWords == 0 {
+		offer("Redact "+wording.Matches(p.Whole), false)
+	} else {
+		offer("Redact whole words only: "+wording.Matches(p.Whole), false)
+		offer("Redact inside longer words too: "+wording.Matches(p.Total()), true)
+	}
+
+	const question = "Nothing was redacted from %s yet. %s This can't be undone."
+	return cc.withList(l, cc.answerf(question, inv.chatOrTicket(), wording.RedactionCounts(p)))
+}
+
+// askAboutListNumber asks what "!redact 2" means after a list of things to redact. The entries keep their
+// numbers, so that "!2" still picks the one that the sender had in mind.
+func (cc *commandContext) askAboutListNumber(inv invocation) (a Answer, asked bool) {
+	current := cc.currentList()
+	if current == nil || current.kind != lineList || inv.fromForm || len(inv.items) > 0 {
+		return a, false
+	}
+
+	word := strings.TrimSpace(inv.args)
+	n, isNumber := parseNumber(strings.Trim(word, "!#.)"))
+	l := *current
+	switch {
+	case word == "" && cc.atBot() && l.has(int(inv.number())): // the number was taken for the target
+		n = int(inv.number())
+	case !isNumber || n < 1 || l.target != inv.number() || !l.has(n):
+		return a, false
+	default:
+		label := fmt.Sprintf("None of these: search the text for the number %d", n)
+		if e := (listEntry{label: label, command: inv.cmd.name, value: asWord, args: word}); !slices.Contains(l.entries, e) {
+			l.entries = append(slices.Clone(l.entries), e)
+		}
+	}
+
+	a = cc.withList(&l, cc.answerf("Nothing was redacted. Do you mean number %d of this list?", n))
+	a.Pick = fmt.Sprintf("If so, reply !%d", n)
+	return a, true
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"math"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/web/staff/session"
+)
+
+const redactCommand = "redact"
+
+// matchField is a read-only field whose values are the text before a match, the match, and the text after.
+const matchField console.FieldType = "match"
+
+func hiddenField(name, value string) console.Field {
+	return console.Field{Var: name, Type: console.Hidden, Values: []string{value}}
+}
+
+// confirmUnlessPreviewed makes a redact form that asks for no preview remove every match at once, as
+// scripts expect.
+func confirmUnlessPreviewed(command string, values url.Values) url.Values {
+	if command == redactCommand && values != nil && !values.Has(redaction.FieldPreview) {
+		values.Set(redaction.FieldMatches, strconv.Itoa(math.MaxInt))
+		values.Set(redaction.FieldInWords, "1")
+	}
+	return values
+}
+
+// previewForm returns the form that shows an answer's matches and confirms them.
+func previewForm(a console.Answer) console.Form {
+	p := redaction.View{RedactionPreview: a.Preview}
+	f := console.Form{
+		Title:        "Redact text",
+		Instructions: strings.TrimSpace(a.Text + " " + p.Summary() + " This can’t be undone."),
+		Fields:       []console.Field{hiddenField("text", p.Word), hiddenField(redaction.FieldMatches, strconv.Itoa(p.Total()))},
+	}
+
+	list := func(inWord bool) {
+		for _, m := range p.Matches {
+			if m.InWord == inWord {
+				f.Fields = append(f.Fields, console.Field{Type: matchField, Values: []string{m.Before, m.Text, m.After}})
+			}
+		}
+	}
+
+	list(false)
+	if p.InWords > 0 {
+		f.Fields = append(f.Fields, console.Field{Var: redaction.FieldInWords, Type: console.Boolean, Label: p.InWordsLabel()})
+		list(true)
+	}
+	return f
+}
+
+// RemovePage handles GET /chats/{chat}/remove?line=N, which asks before a message or file is removed.
+func (b *Board) RemovePage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	number, _ := strconv.ParseUint(r.FormValue("line"), 10, 64)
+	lines, err := desk.Read(r.Context(), b.Store, who.Actor, func(rd desk.Reader) ([]*desk.Line, error) {
+		return rd.Lines(n, max(number, 1)-1, 1)
+	})
+	if err != nil {
+		return err
+	}
+	if len(lines) == 0 || lines[0].Line != number {
+		return &desk.Error{Code: desk.NotFound, Field: desk.FieldLine}
+	}
+	b.NoteRead(r.Context(), who, desk.AuditChat, n)
+
+	f := console.Form{Title: "Remove message", Instructions: "This can’t be undone.", Fields: []console.Field{
+		{Type: console.Fixed, Values: []string{lines[0].Text}},
+		hiddenField("line", strconv.FormatUint(number, 10)),
+		hiddenField("back", cmp.Or(r.FormValue("back"), session.ChatURL(n))),
+	}}
+	if lines[0].Kind == desk.FileLine {
+		f.Title = "Remove file"
+	}
+	return b.showCommandForm(w, r, who, n, newFormView(redactCommand, f), nil)
+}
