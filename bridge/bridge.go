@@ -157,6 +157,7 @@ func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*B
 		Log:      cfg.Log,
 		Learnt:   b.accounts.listenerTrust,
 		DNS:      cfg.DNS,
+		Redraft:  b.redraft,
 	}
 
 	b.inbox = inbox.New(b.inboxConfig, store, b.blobs)

@@ -37,7 +37,7 @@ func (t *thread) chooseSubject(r desk.Reader) (subject, error) {
 		s.text = t.ticket.Subject
 	}
 
-	if e := t.answeredEmail(); e != nil && e.N > 1 && e.Subject != "" && t.seenByRecipients(e) {
+	if e := t.answeredEmail(); e != nil && e.N > 1 && e.Subject != "" && !e.MayRepeat && t.seenByRecipients(e) {
 		return subject{text: e.Subject, reply: true, numbered: r.NumbersSubjects() && !strings.Contains(e.Subject, "[#")}, nil
 	}
 

@@ -193,6 +193,9 @@ func (b *Bridge) profileReminderDraft(r desk.Reader, n *desk.StaffNotice) (mail.
 	}, nil
 }
 
+// withheldMessage stands in for a message that may repeat redacted text.
+const withheldMessage = "The message may repeat redacted text, so it is only in the ticket."
+
 // staffText describes the ticket event that a notice is about.
 func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*desk.TicketEntry) (string, error) {
 	about := fmt.Sprintf("ticket %d, “%s”", t.Number, t.Subject)
@@ -240,10 +243,18 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	}
 
 	for _, e := range messages {
+		if e.MayRepeat {
+			parts = append(parts, withheldMessage)
+			continue
+		}
+
 		if e.NewSubject && e.N > 1 {
 			parts = append(parts, "It has a new subject, “"+mail.Topic(e.Subject)+"”.")
 		}
 		parts = append(parts, truncateShare(e.Text, len(messages)))
+		if e.Trimmed != "" {
+			parts = append(parts, "Some text was trimmed. You can read it in the ticket.")
+		}
 		if len(e.Files) > 0 {
 			parts = append(parts, "The attachments are in the ticket.")
 		}
@@ -294,6 +305,8 @@ func unseenText(r desk.Reader, n *desk.StaffNotice) (parts []string, err error) 
 			parts = append(parts, "There is a new note from "+who+". You’ll find it in the ticket.")
 		case e.Held != desk.NotHeld:
 			parts = append(parts, "There is a new email whose sender has to be checked. You’ll find it in the ticket.")
+		case e.MayRepeat:
+			parts = append(parts, "New message from "+who+":", withheldMessage)
 		default:
 			parts = append(parts, "New message from "+who+":", truncateShare(e.Text, len(found)))
 		}

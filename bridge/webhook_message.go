@@ -166,7 +166,9 @@ func (b *Bridge) describeTicket(
 
 	entry, err := r.Entry(e.Ticket, n)
 	if err == nil {
-		m.Data.Text = quotedText(hook, entry.Text, entry.Answers)
+		if !entry.MayRepeat {
+			m.Data.Text = quotedText(hook, entry.Text, entry.Answers)
+		}
 	}
 	return true, desk.IgnoreNotFound(err)
 }

@@ -39,6 +39,10 @@ type Config struct {
 	Dir     string // spool directory; "" = os.TempDir
 	Now     func() time.Time
 	Log     *slog.Logger
+
+	// Redraft returns what the desk's emails for an entry may have said, so that quotes of them are
+	// recognised after a redaction has deleted the stored copies. It may be nil.
+	Redraft func(desk.Reader, *desk.TicketEntry) []mail.Draft
 }
 
 // defaultMaxSize is the default for Config.MaxSize.

@@ -84,6 +84,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 		}
 		x.Tidy()
 		x.Text = strings.Clone(x.Text) // frees the part that Tidy cut off
+		x.Trimmed = strings.Clone(x.Trimmed)
 	}()
 
 	v := mail.Classify(m, own)
@@ -99,7 +100,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	x.ReturnPath = mail.StoredAddress(returnPath(m, from))
 	x.Text = m.Body()
 
-	for _, a := range m.Attachments {
+	for _, a := range m.Files() {
 		f := desk.MailFile{Name: a.Name, Type: a.Type, Size: uint64(max(a.Size, 0)), Flagged: a.Flagged}
 		if a.Cut && e.Cut {
 			f.Size = 0 // a piece of it would pass for the whole
@@ -139,23 +140,25 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 		x.Reports = append(x.Reports, desk.MailReport{Address: r.Address, Status: r.Status, Hard: r.Hard()})
 	}
 
-	t := ib.readThread(ctx, x)
+	answersNotice := slices.ContainsFunc(mail.Tokens(m, own.Keys), func(t mail.Token) bool { return t.Staff != 0 })
+	t := ib.readThread(ctx, x, answersNotice)
 	x.normaliseAddresses(t.addresses)
-	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(m.Subject, earlier) })
+	t.Own = append(t.Own, own.Addresses...)
+	t.Headers = slices.Concat(t.Headers, t.subjects, t.addresses, []string{x.FromName, x.From})
 
-	x.staff = readStaffMail(m, v, w, own, trust)
-	if x.mayNeedAnswer(m, own, len(x.Candidates)+len(t.texts) > 0) {
+	x.staff = readStaffMail(m, v, w, t.Thread, own, trust)
+	if x.mayNeedAnswer(m, own, len(x.Candidates)+len(t.Texts) > 0) {
 		x.Kind = desk.MailHuman
 		x.Silent = true
 	}
 
-	if len(t.texts) > 0 && (x.Kind == desk.MailHuman || x.Kind == desk.MailColleague) {
-		// Trim only quotes that the ticket already contains. A first message is shown in full.
-		reply := m.Reply(mail.TrimOptions{Known: t.texts, Own: append(t.names, own.Addresses...)})
-		if strings.TrimSpace(reply.Text) != "" || reply.Shown == mail.ShownNone {
-			x.Text = reply.Text
-			x.Inline = reply.Shown == mail.ShownInline
-		}
+	switch {
+	case x.staff != nil:
+		x.setContent(x.staff.content, t)
+	case len(t.Texts) > 0 && (x.Kind == desk.MailHuman || x.Kind == desk.MailColleague):
+		x.setContent(m.ReplyContent(t.Thread), t)
+	default: // a first or automatic message is shown with its quotes
+		x.setContent(m.BodyContent(t.Thread), t)
 	}
 
 	x.RemotePictures = m.RemotePictures()
@@ -174,6 +177,23 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	x.Locale = languageOf(m, x.Text)
 	x.BodyHash = bodyHash(x.Text, s)
 	return x
+}
+
+// setContent sets the command's text, as far as the desk's feature level can store it.
+func (x *ingest) setContent(c mail.Content, t thread) {
+	x.Subject = c.Subject
+	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(c.Subject, earlier) })
+	x.Text = c.Text
+	x.Inline = c.Inline
+
+	if t.storesTrimmed {
+		x.Trimmed = c.Trimmed
+		x.MayRepeat = c.MayRepeat
+		x.QuotesRedacted = c.QuotesRedacted
+		x.ThreadSeq = t.seq
+	} else if c.Trimmed != "" {
+		x.Problems = append(x.Problems, desk.ProblemText)
+	}
 }
 
 // trust returns the trust settings extended with the desk's own Authentication-Results (see

@@ -19,20 +19,22 @@ import (
 type staffMail struct {
 	desk.IngestStaffMail
 	reply       mail.StaffReply
+	content     mail.Content
 	files       []int // indexes of the attachments to send to the patron
 	attachments []mail.Attachment
 }
 
 // readStaffMail parses m as a staff reply. It returns nil if m has no staff token or is a delivery
 // report.
-func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, own mail.Own, trust mail.AuthTrust) *staffMail {
+func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread, own mail.Own, trust mail.AuthTrust) *staffMail {
 	tokens := mail.Tokens(m, own.Keys)
 	i := slices.IndexFunc(tokens, func(t mail.Token) bool { return t.Staff != 0 })
 	if i < 0 || !v.Ordinary() {
 		return nil
 	}
 
-	x := &staffMail{reply: m.StaffReply(tokens[i].Ticket, own), attachments: m.Attachments}
+	x := &staffMail{attachments: m.Files()}
+	x.content, x.reply = m.StaffContent(t, tokens[i].Ticket, own)
 	x.Ticket = tokens[i].Ticket
 	x.Number = tokens[i].Staff
 	x.Note = x.reply.Note

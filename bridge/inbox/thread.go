@@ -5,6 +5,7 @@ package inbox
 import (
 	"bytes"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -15,21 +16,28 @@ import (
 // Limits on the history that quotes are compared with.
 const (
 	maxThreads = 3
-	maxHistory = 30 // newest entries, and newest outgoing messages, per ticket
+	maxHistory = 30 // newest outgoing messages per ticket
 )
 
 // thread is the content of a message's candidate tickets, used to recognise quotes.
 type thread struct {
-	texts     []string // recent message bodies
-	subjects  []string
-	names     []string // display names in our outgoing messages
-	addresses []string // of the participants
+	mail.Thread
+	subjects      []string
+	addresses     []string // of the participants
+	redrafted     []string // the texts from Config.Redraft
+	seq           uint64   // the last event when it was read
+	withNotices   bool     // Texts include the notifications to staff
+	storesTrimmed bool     // see desk.Reader.StoresTrimmedText
 }
 
 // readThread loads the candidate tickets. If that fails, the message is treated as the first of its
 // thread.
-func (ib *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
-	err := ib.store.View(ctx, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) error {
+func (ib *Inbox) readThread(ctx context.Context, x *ingest, withNotices bool) thread {
+	t := thread{withNotices: withNotices}
+	err := ib.store.View(ctx, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) (err error) {
+		t.seq = r.Cursor().Seq
+		t.storesTrimmed = r.StoresTrimmedText()
+
 		var tickets []uint64
 		for _, c := range x.Candidates {
 			n := c.Ticket
@@ -39,6 +47,7 @@ func (ib *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
 			tickets = append(tickets, n)
 		}
 
+		var found []*desk.Ticket
 		seen := map[uint64]bool{0: true}
 		for _, n := range append(tickets, r.TicketOfThread(&x.IngestMail)) {
 			if seen[n] || len(seen) > maxThreads {
@@ -46,46 +55,79 @@ func (ib *Inbox) readThread(ctx context.Context, x *ingest) (t thread) {
 			}
 
 			seen[n] = true
-			entries, err := r.Entries(n, 0, 0)
+			ticket, err := r.TicketItself(n)
 			if err != nil {
 				continue // the ticket was deleted
 			}
 
-			for _, e := range entries[max(0, len(entries)-maxHistory):] {
-				t.texts = append(t.texts, e.Text)
-				t.subjects = append(t.subjects, e.Subject)
-			}
-
-			if ticket, err := r.TicketItself(n); err == nil {
-				t.subjects = append(t.subjects, ticket.Subject)
-				t.addresses = slices.Concat(t.addresses, ticket.Recipients(), ticket.Listed)
-			}
-
-			mails, err := r.TicketMails(n)
-			if err != nil {
+			found = append(found, ticket)
+			if err := ib.readTicket(ctx, r, ticket, &t); err != nil {
 				return err
-			}
-
-			for _, o := range mails[max(0, len(mails)-maxHistory):] {
-				if len(o.Body) > 0 {
-					sent := mail.Parse(ctx, bytes.NewReader(o.Body))
-					t.texts = append(t.texts, sent.Text)
-					t.subjects = append(t.subjects, sent.Subject)
-
-					// Split display names such as "Lena (Main Library)".
-					isParen := func(r rune) bool { return r == '(' || r == ')' }
-					for name := range strings.FieldsFuncSeq(sent.FromAddress().Name, isParen) {
-						t.names = append(t.names, strings.TrimSpace(name))
-					}
-				}
 			}
 		}
 
-		return nil
+		t.Removals, err = r.Removals(found...)
+		if t.Removals.Any {
+			t.Removals.Texts = append(t.Removals.Texts, t.redrafted...)
+		}
+		return err
 	})
 	if err != nil {
 		ib.cfg.Log.Debug("thread lookup failed; parsing message without it", "err", err)
 	}
 
 	return t
+}
+
+// readTicket adds a ticket's entries and outgoing emails to t.
+func (ib *Inbox) readTicket(ctx context.Context, r desk.Reader, ticket *desk.Ticket, t *thread) error {
+	entries, errEntries := r.Entries(ticket.Number, 0, 0)
+	mails, errMails := r.TicketMails(ticket.Number)
+	if err := errors.Join(errEntries, errMails); err != nil {
+		return err
+	}
+
+	t.subjects = append(t.subjects, ticket.Subject)
+	t.addresses = slices.Concat(t.addresses, ticket.Recipients(), ticket.Listed)
+	for _, e := range entries {
+		t.Texts = append(t.Texts, e.Text)
+		if e.Trimmed != "" {
+			t.Texts = append(t.Texts, e.FullText())
+		}
+		t.subjects = append(t.subjects, e.Subject)
+		t.Headers = append(t.Headers, e.Name, e.Email)
+		t.Flagged = t.Flagged || e.MayRepeat
+	}
+
+	stored := map[uint64]bool{}
+	for _, o := range mails[max(0, len(mails)-maxHistory):] {
+		if len(o.Body) > 0 && !o.Redacted {
+			sent := mail.Parse(ctx, bytes.NewReader(o.Body))
+			t.addSent(sent.FromAddress(), sent.Subject, sent.Text)
+			stored[o.ID] = true
+		}
+	}
+
+	emailed := slices.DeleteFunc(entries, func(e *desk.TicketEntry) bool {
+		return e.Mail == desk.OutNone && (!t.withNotices || e.From != desk.FromPatron)
+	})
+	for _, e := range emailed[max(0, len(emailed)-maxHistory):] {
+		if !stored[e.MailID] && ib.cfg.Redraft != nil {
+			for _, d := range ib.cfg.Redraft(r, e) {
+				t.addSent(d.From, d.Subject, d.Text)
+				t.redrafted = append(t.redrafted, d.Text)
+			}
+		}
+	}
+	return nil
+}
+
+func (t *thread) addSent(from mail.Address, subject, text string) {
+	t.Texts = append(t.Texts, text)
+	t.subjects = append(t.subjects, subject)
+
+	// Split display names such as "Lena (Main Library)".
+	for name := range strings.FieldsFuncSeq(from.Name, func(r rune) bool { return r == '(' || r == ')' }) {
+		t.Own = append(t.Own, strings.TrimSpace(name))
+	}
 }

@@ -159,7 +159,7 @@ func (m *Message) ForwardedText() string {
 				head += "\n" + l[0] + ": " + l[1]
 			}
 		}
-		all = append(all, strings.TrimSpace(head+"\n\n"+f.Text))
+		all = append(all, strings.TrimSpace(head+"\n\n"+f.displayText()))
 	}
 
 	return strings.Join(all, "\n\n")

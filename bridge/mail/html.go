@@ -25,6 +25,7 @@ type line struct {
 	marked           bool   // explicitly marked as a quote, not just indented
 	intro            bool   // marked as an attribution in the HTML
 	startsQuotedMail bool   // marked as the start of a quoted message in the HTML
+	quoted           bool   // part of a quote or its attribution; see markQuoted
 	ours             bool   // part of our reference footer; see markOurs
 	coloured         bool   // red or green, as is common for inline replies
 }
@@ -64,6 +65,8 @@ type renderer struct {
 	tables     []*table
 	cells      int  // in all tables so far
 	formatted  bool // there is struck-out text or a data table
+
+	references []string // link targets and content pictures, as lower-case plain text would have them
 }
 
 // element is an open element, with the state to undo when it closes.

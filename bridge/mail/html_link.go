@@ -4,8 +4,6 @@ package mail
 
 import (
 	"strings"
-
-	"golang.org/x/net/html"
 )
 
 // maxURLLength is the length of the longest link target that is shown.
@@ -27,6 +25,7 @@ func (r *renderer) link(target string) {
 	if to, ok := strings.CutPrefix(target, "mailto:"); ok {
 		target, _, _ = strings.Cut(to, "?")
 	}
+	r.references = append(r.references, bareLink(target))
 	if target == "" || strings.Contains(bareLink(label), bareLink(target)) {
 		return
 	}
@@ -56,35 +55,4 @@ func bareLink(s string) string {
 	s = strings.ToLower(strings.TrimSpace(s))
 	s = strings.TrimPrefix(strings.TrimPrefix(s, "https://"), "http://")
 	return strings.TrimSuffix(strings.TrimPrefix(s, "www."), "/")
-}
-
-// picture writes a placeholder for an inline image. Message.namePictures fills in the file name.
-func (r *renderer) picture(t html.Token) {
-	if id, ok := strings.CutPrefix(attr(t, "src"), "cid:"); ok && !strings.ContainsAny(id, "[]\r\n") {
-		r.text("[cid:" + id + "]")
-	}
-}
-
-// cidPlaceholder matches inline image placeholders, which Outlook also writes in plain text.
-var cidPlaceholder = pattern(`\[cid:([^\[\]\s]{1,300})\]`)
-
-// namePictures replaces cid placeholders with the images' file names.
-func (m *Message) namePictures(text string) string {
-	const maxNamed = 1000
-
-	count := 0
-	return cidPlaceholder().ReplaceAllStringFunc(text, func(mark string) string {
-		count++
-		if count > maxNamed {
-			return "[picture]"
-		}
-
-		id := mark[len("[cid:") : len(mark)-1]
-		for _, a := range m.Attachments {
-			if strings.EqualFold(a.ContentID, id) {
-				return "[picture: " + a.Name + "]"
-			}
-		}
-		return "[picture]"
-	})
 }

@@ -101,6 +101,8 @@ type Message struct {
 	Forwarded   []*Message // attached messages
 	Problems    []Problem
 
+	replaced string // the plain text parts for which Text has the HTML
+	display  string // see displayText
 	report   string // the machine-readable part of a multipart/report
 	returned Header // header of the original message in a bounce
 	root     media  // top-level Content-Type

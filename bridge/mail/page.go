@@ -238,8 +238,7 @@ func (w *pageWriter) image(t html.Token) {
 	}
 
 	alt := clip(oneLine(attr(t, "alt")), 300)
-	src := strings.TrimSpace(attr(t, "src"))
-	if id, ok := strings.CutPrefix(src, "cid:"); ok {
+	if id := pictureID(t); id != "" {
 		if at := w.picture(id); at != "" {
 			fmt.Fprintf(&w.b, `<img src="%s" alt="%s">`, html.EscapeString(at), html.EscapeString(alt))
 			return

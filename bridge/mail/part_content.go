@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"cmp"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -154,39 +155,43 @@ func (s *sample) Write(p []byte) (int, error) {
 
 // finish joins the sections into Text and HTML.
 func (ps *parser) finish() {
-	var plain, html []string
+	var html, texts, displayed, replaced []string
 	whole := true
 	for _, s := range ps.sections {
 		switch {
 		case len(bytes.TrimSpace(s.plain)) > 0:
-			plain = append(plain, bestAlternative(string(s.plain), string(s.html)))
+			text, display := chooseAlternative(string(s.plain), string(s.html))
+			if text != strings.TrimRight(string(s.plain), "\n") {
+				replaced = append(replaced, string(s.plain))
+			}
+			texts = append(texts, text)
+			displayed = append(displayed, display)
 			whole = whole && s.hasHTML
 		case s.hasHTML:
-			plain = append(plain, htmlText(string(s.html)))
+			text := htmlText(string(s.html))
+			texts = append(texts, text)
+			displayed = append(displayed, text)
 		}
 		if s.hasHTML {
 			html = append(html, string(s.html))
 		}
 	}
 
-	ps.m.Text = ps.m.namePictures(strings.Join(plain, "\n\n"))
-	ps.m.HTML = strings.Join(html, "\n")
-	ps.m.HTMLWhole = whole && len(html) > 0
+	m := ps.m
+	m.replaced = strings.Join(replaced, "\n\n")
+	m.Text = strings.Join(texts, "\n\n")
+	m.HTML = strings.Join(html, "\n")
+	m.HTMLWhole = whole && len(html) > 0
 	ps.addNested()
-	if strings.TrimSpace(ps.m.Text) == "" {
-		ps.m.Text = ps.fallbackText
-	}
-}
+	ps.addDataPictures()
 
-// bestAlternative returns the plain text, unless the HTML has struck-out text or a data table: mail
-// clients drop the strike-through and the columns from their plain alternative.
-func bestAlternative(plain, html string) string {
-	if containsAny(strings.ToLower(html), []string{"<s>", "<s ", "<strike", "<del", "line-through", "<table"}) {
-		if r := render(html); r.formatted {
-			return joinLines(r.lines)
-		}
+	m.Text = m.namePictures(m.Text)
+	if !slices.Equal(displayed, texts) && !slices.Contains(m.Problems, ProblemText) { // the HTML may be cut off
+		m.display = m.namePictures(strings.Join(displayed, "\n\n"))
 	}
-	return strings.TrimRight(plain, "\n")
+	if strings.TrimSpace(m.Text) == "" {
+		m.Text = ps.fallbackText
+	}
 }
 
 // unflow decodes format=flowed (RFC 3676 §4). Quoted lines keep their breaks, because quote

@@ -3,6 +3,7 @@
 package mail
 
 import (
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -31,6 +32,13 @@ var (
 
 	onlyPunctuation = pattern(`^[\s\-_*#~=+—–.ᐧ>]+$`)
 	contact         = pattern(`(?i)https?://|www\.|@|\+?\d[\d ()./-]{6,}\d`)
+
+	// What distinguishes contact details from a request that the author has set off with a rule.
+	phoneOrAddress = pattern(`\S@\S|\d([ ()./-]{0,2}\d){6}`)
+	citation       = pattern(`(?i)\b(doi|isbn|issn|pmid|arxiv)\b|\((1[5-9]|20)\d\d[a-z]?\)|\b(pp|vol)\. ?\d|\bet al\b|\b97[89][\d-]{10}`)
+	numericDate    = pattern(`\b(\d{4}-\d\d-\d\d|\d\d?[./]\d\d?[./]\d{4}|\d{4}-(19|20)\d\d)\b`)
+	fullSentence   = pattern(`(^|\s)\p{Ll}+\s.*[.!]$|\s\p{Ll}+[.!]$|。$`)
+	listWords      = anyOf("mailing", "listinfo", "listserv", "unsubscribe", "this list", "this topic", "this group")
 )
 
 var dropBrackets = strings.NewReplacer("[", "", "]", "")
@@ -107,7 +115,7 @@ func meaningfulPunctuation(t string) bool {
 
 // isSignature reports whether lines form a signature block. "-- " is the standard delimiter (RFC
 // 3676 §4.3), but people also draw rules between paragraphs, so the block must be short and have no
-// question or postscript.
+// question, postscript or request.
 func isSignature(lines []line) bool {
 	mark := strings.TrimRight(lines[0].text, " \t\u00a0")
 	exact := lines[0].text == "-- " || mark == "--"
@@ -116,7 +124,7 @@ func isSignature(lines []line) bool {
 		return false
 	}
 
-	nonEmpty, contacts := 0, 0
+	nonEmpty := 0
 	for _, l := range lines[1:] {
 		t := strings.TrimSpace(l.text)
 		if t == "" {
@@ -137,9 +145,6 @@ func isSignature(lines []line) bool {
 		if nonEmpty > 25 {
 			return false
 		}
-		if contact().MatchString(t) {
-			contacts++
-		}
 		if utf8.RuneCountInString(t) > 100 && !contact().MatchString(t) && lines[0].text != "-- " {
 			return false
 		}
@@ -149,12 +154,32 @@ func isSignature(lines []line) bool {
 	case lines[0].text == "-- ":
 		return true
 	case exact:
-		return nonEmpty <= 12
+		return nonEmpty <= 12 && !slices.ContainsFunc(lines, isRequest)
 	case drawn:
-		return nonEmpty <= 15 && contacts > 0
+		return nonEmpty <= 15 && isContactBlock(lines[1:])
 	}
 
-	return nonEmpty <= 6 && contacts > 0
+	return nonEmpty <= 6 && contact().MatchString(unwrap(lines)) && !slices.ContainsFunc(lines, isRequest)
+}
+
+// isRequest reports whether a line has a citation, or is a sentence in the first person.
+func isRequest(l line) bool {
+	t := strings.TrimSpace(l.plain)
+	return citation().MatchString(t) || (fullSentence().MatchString(t) && firstPerson().MatchString(t) && !phoneSignature(t))
+}
+
+// isContactBlock reports whether lines have a phone number or an email address, and no sentence or
+// citation. A URL proves nothing, because patrons link to what they ask for.
+func isContactBlock(lines []line) bool {
+	found := false
+	for _, l := range lines {
+		t := strings.TrimSpace(link().ReplaceAllString(l.plain, ""))
+		if citation().MatchString(l.plain) || numericDate().MatchString(t) || fullSentence().MatchString(t) || firstPerson().MatchString(t) {
+			return false
+		}
+		found = found || phoneOrAddress().MatchString(t)
+	}
+	return found
 }
 
 // listFooterStart returns the index of a mailing list footer (a rule followed by a few lines with
@@ -168,7 +193,9 @@ func listFooterStart(lines []line) int {
 		}
 
 		if len(t) >= 30 && strings.Trim(t, "_") == "" && lines[i].depth == 0 {
-			if contacts > 0 && nonEmpty > 0 {
+			belowQuote := slices.ContainsFunc(lines[:i], func(l line) bool { return l.depth > 0 })
+			isFooter := listWords(strings.ToLower(unwrap(lines[i:]))) || belowQuote || isContactBlock(lines[i+1:])
+			if contacts > 0 && isFooter && !slices.ContainsFunc(lines[i:], isRequest) {
 				return i
 			}
 			return len(lines)

@@ -33,9 +33,22 @@ type StaffReply struct {
 // StaffReply extracts the reply and removes the notification's own text. With inline replies, the
 // quoted lines of the patron are kept.
 func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
-	text := m.Reply(TrimOptions{Separators: []string{StaffHead, StaffNoReplyHead}}).Text
-	if !trimmable(text) {
-		return StaffReply{Text: text, Mixed: true, Note: noteWord().MatchString(text)}
+	_, reply := m.StaffContent(Thread{}, ticket, own)
+	return reply
+}
+
+// StaffContent returns the StaffReply, and the content that has it as its text.
+func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, StaffReply) {
+	lines, text := replyLines(m.displayText(), m.wholeHTML())
+	separators := []string{StaffHead, StaffNoReplyHead}
+	t.Texts = slices.Concat(t.Texts, staffSentences)
+	c := compare(lines, separators, t)
+	if lines != nil {
+		text = m.replyIn(c.lines, TrimOptions{Separators: separators}).Text
+	}
+	if (lines == nil && text != "") || !trimmable(text) {
+		text = m.namePictures(text)
+		return m.uncheckedContent(t, text), StaffReply{Text: text, Mixed: true, Note: noteWord().MatchString(text)}
 	}
 
 	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
@@ -46,12 +59,12 @@ func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
 		text = ""
 	}
 
-	r := StaffReply{Text: strings.TrimSpace(text), Mixed: mixed(text)}
-	if at := noteWord().FindString(r.Text); at != "" {
-		r.Text = r.Text[len(at):]
-		r.Note = true
-	}
-	return r
+	content := m.content(c, strings.TrimSpace(text))
+	prefix := noteWord().FindString(content.Text)
+	content.Text = content.Text[len(prefix):]
+
+	doubtfulQuote := content.MayRepeat && strings.Contains("\n"+text, "\n>")
+	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: mixed(text) || doubtfulQuote}
 }
 
 // hasStaffOnlyText reports whether text contains part of a staff notification: its fixed sentences,

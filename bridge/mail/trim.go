@@ -41,6 +41,15 @@ type TrimOptions struct {
 
 // Reply returns the message's text without quotes and signatures.
 func (m *Message) Reply(o TrimOptions) Reply {
+	lines, whole := replyLines(m.displayText(), m.wholeHTML())
+	if lines == nil {
+		return Reply{m.namePictures(whole), ShownWhole}
+	}
+	return m.replyIn(lines, o)
+}
+
+// replyIn extracts the reply from the message's lines.
+func (m *Message) replyIn(lines []line, o TrimOptions) Reply {
 	for _, a := range m.From[:min(len(m.From), maxAuthorNames)] {
 		if a.Name != "" {
 			o.From = append(o.From, a.Name)
@@ -48,12 +57,7 @@ func (m *Message) Reply(o TrimOptions) Reply {
 	}
 
 	o.forwards = forwardSubject().MatchString(m.Subject)
-	html := m.HTML
-	if !m.HTMLWhole {
-		html = ""
-	}
-
-	r := Trim(m.Text, html, o)
+	r := trimLines(lines, o)
 	r.Text = m.namePictures(r.Text)
 	if text, ok := m.onlyFiles(r.Text); ok && text == "" {
 		return Reply{Shown: ShownNone}
@@ -83,8 +87,9 @@ func (m *Message) onlyFiles(text string) (string, bool) {
 
 // Body returns the text without an external-sender banner. If the message only carries attachments,
 // it returns at most their placeholders.
-func (m *Message) Body() string {
-	body := m.Text
+func (m *Message) Body() string { return m.bodyOf(m.displayText()) }
+
+func (m *Message) bodyOf(body string) string {
 	start := trimmableStart(body)
 	lines := textLines(start)
 	if from := skipBanner(lines); from > 0 {
@@ -100,8 +105,17 @@ func (m *Message) Body() string {
 
 // Trim extracts the reply from text. It prefers the HTML alternative, if that has quote markup.
 func Trim(text, html string, o TrimOptions) Reply {
+	lines, whole := replyLines(text, html)
+	if lines == nil {
+		return Reply{whole, ShownWhole}
+	}
+	return trimLines(lines, o)
+}
+
+// replyLines returns the lines to trim or, beyond the limits, nil and the whole text.
+func replyLines(text, html string) (_ []line, whole string) {
 	if !trimmable(text) {
-		return Reply{strings.Trim(clean(text), "\n"), ShownWhole}
+		return nil, strings.Trim(clean(text), "\n")
 	}
 
 	if html != "" && len(html) <= maxTrimHTML {
@@ -109,13 +123,13 @@ func Trim(text, html string, o TrimOptions) Reply {
 		structured := slices.ContainsFunc(lines, func(l line) bool { return l.startsQuotedMail || l.depth > 0 || l.intro })
 		if structured || strings.TrimSpace(text) == "" {
 			if all := joinLines(lines); len(lines) > maxTrimLines || !trimmable(all) {
-				return Reply{all, ShownWhole}
+				return nil, all
 			}
-			return trimLines(lines, o)
+			return lines, ""
 		}
 	}
 
-	return trimLines(textLines(text), o)
+	return textLines(text), ""
 }
 
 // altQuotePrefix matches quote prefixes such as "|" and "Ann>". They count only after an

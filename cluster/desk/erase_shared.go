@@ -165,7 +165,7 @@ func (r *eraser) scrubEntry(found *TicketEntry) {
 	}
 
 	e := get[TicketEntry](r.state, found.key()) // scrubbing an earlier entry may have changed it
-	text := e.Text
+	text := e.FullText()
 
 	switch {
 	case r.person.ownsEntry(e):
@@ -175,13 +175,13 @@ func (r *eraser) scrubEntry(found *TicketEntry) {
 		r.erasure.Tally.Mentions++
 	case r.person.leaveEntry(r.tx, e, r.meta.Level):
 		r.discardOriginal(e)
-		if e.Text != text {
+		if e.FullText() != text {
 			r.removeContainers(e, len(e.Files))
 		}
 		r.erasure.Tally.Mentions++
 		r.entryRedacted(t, e)
 
-		if e.Text != text { // later emails may quote it
+		if e.FullText() != text { // later emails may quote it
 			r.removeFromThread(t, func(other *TicketEntry) bool { return other.N == e.N })
 		}
 	}

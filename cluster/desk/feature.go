@@ -670,4 +670,8 @@ const (
 
 	// featureDiscardedFiles deletes the files that leave a draft without being sent.
 	featureDiscardedFiles feature = level9
+
+	// featureTrimmedText stores the text that was trimmed from an email, and discards or flags an email
+	// that quotes removed text.
+	featureTrimmedText feature = level9
 )

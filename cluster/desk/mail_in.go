@@ -119,9 +119,14 @@ type IngestMail struct {
 
 	RemotePictures uint64 `since:"7"` // number of images that the email would load from the web
 	NoQueueNotice  bool   `since:"7"` // it is imported, or stems from the desk's own email
+
+	Trimmed        string `since:"9"` // what Text omits, except quotes of the thread; at most MaxBody bytes
+	MayRepeat      bool   `since:"9"` // it may have text that was redacted or erased from its thread
+	QuotesRedacted bool   `since:"9"` // the original quotes a thread with Removals
+	ThreadSeq      uint64 `since:"9"` // the last event when the thread was read; 0 = it was not
 }
 
-// The bounds of an IngestMail; together they keep it within MaxCommand.
+// The bounds of an IngestMail; together they keep it within CommandLimit.
 const (
 	maxMessageID  = 300
 	maxCandidates = 24
@@ -141,6 +146,7 @@ func (x *IngestMail) Tidy() {
 	text := cleanText(x.Text)
 	x.Text = CutBytes(text, MaxBody)
 	x.Truncated = x.Truncated || len(x.Text) < len(text)
+	x.tidyTrimmed()
 	x.Subject = CutBytes(cleanLine(x.Subject), maxSubject)
 	x.FromName = CutBytes(cleanLine(x.FromName), 200)
 	x.Locale = CutBytes(cleanLine(x.Locale), 35)
@@ -225,6 +231,7 @@ func (x *IngestMail) check() error {
 		checkShort(x.MessageID, "message_id", maxMessageID),
 		checkShort(x.Locale, "locale", 35),
 		checkBody(x.Text, FieldText, true),
+		checkBody(x.Trimmed, FieldText, true),
 		checkShort(x.Blob, "blob", 64),
 		checkShort(x.BodyHash, "body", 64),
 	)
@@ -262,7 +269,10 @@ func (x *IngestMail) receiveOnce(s *state, receive func() Reply) (Reply, error) 
 	in.At = s.now
 
 	s.queuePolicy = x.queuePolicy(s.tx)
+	before := s.meta.Seq
 	reply := receive()
+	s.settleRedactedQuote(x, before)
+
 	in.Ticket = reply.Ticket
 	in.Entry = reply.Entry
 	in.Outcome = reply.Value

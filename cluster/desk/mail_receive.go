@@ -255,6 +255,8 @@ func (x *IngestMail) entry() TicketEntry {
 		Subject:    x.Subject,
 		NewSubject: x.NewSubject,
 		Inline:     x.Inline,
+		Trimmed:    x.Trimmed,
+		MayRepeat:  x.MayRepeat,
 
 		RemotePictures: x.RemotePictures,
 	}

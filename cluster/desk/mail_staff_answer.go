@@ -214,6 +214,8 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	e.Auth = x.Mail.Auth
 	e.Blob = x.Mail.Blob
 	e.BlobSize = x.Mail.BlobSize
+	e.MayRepeat = x.Mail.MayRepeat
+	s.setTrimmed(e, x.Mail.Trimmed)
 	put(s, e)
 
 	if len(files) > 0 {

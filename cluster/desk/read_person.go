@@ -73,6 +73,7 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 		}
 		if !private && !person.hasAddress(e.Email) {
 			e.Blob = "" // a staff member's original email may quote the other patron
+			e.Trimmed = ""
 			e.Saved = nil
 		}
 
@@ -109,6 +110,7 @@ func (r Reader) personForwards(entries []*TicketEntry, merges mergeHistory) []*T
 	for _, e := range all {
 		if len(merges.tickets) > 0 && !slices.Contains(entries, e) {
 			e.Blob = ""
+			e.Trimmed = ""
 			e.Saved = nil
 		}
 	}

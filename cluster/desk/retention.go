@@ -226,6 +226,7 @@ func (s *state) maskTicket(t *Ticket) int {
 		e.Files = nil
 		e.Saved = nil
 		e.Copied = nil
+		e.Trimmed = ""
 		if e.requesterAddresses() != nil {
 			e.Text = ""
 		}

@@ -45,7 +45,7 @@ func (s *state) copyHolders(ticket uint64) (holders []*Ticket) {
 // they quote earlier messages in parts that entries omit. It reports whether there was such an entry.
 func (s *state) removeFromThread(t *Ticket, change func(*TicketEntry) bool) (found bool) {
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(t.key())}) {
-		text := e.Text
+		text := e.FullText()
 		hashes := e.blobHashes()
 		found = change(e) || found
 		if !found {
@@ -53,7 +53,7 @@ func (s *state) removeFromThread(t *Ticket, change func(*TicketEntry) bool) (fou
 		}
 
 		s.discardOriginal(e)
-		if e.Text != text {
+		if e.FullText() != text {
 			s.removeContainers(e, len(e.Files))
 		}
 		if e.What == ForwardCopy {
@@ -134,10 +134,12 @@ func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted 
 		s.rewriteDrafts(t, rewrite)
 		s.removeFromThread(t, func(e *TicketEntry) bool {
 			text := e.Text
+			before := e.FullText()
 			switch {
 			case e.key() == message.key(), e.What == split && e.Ref == message.Ticket:
 				return true
 			case e.At < message.At:
+				return false
 			case e.What == ForwardCopy:
 				for _, section := range sections {
 					e.Text = mask.ReplaceCopies(e.Text, section, replacement)
@@ -148,7 +150,12 @@ func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted 
 			default:
 				e.Text = rewrite(text)
 			}
-			return e.Text != text
+
+			if message.Trimmed != "" {
+				e.Text = mask.ReplaceQuotations(e.Text, message.Trimmed, replacement)
+			}
+			e.Trimmed = mask.ReplaceQuotations(e.Trimmed, body+"\n"+message.Trimmed, replacement)
+			return e.FullText() != before
 		})
 	}
 }

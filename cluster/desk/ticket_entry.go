@@ -121,6 +121,9 @@ type TicketEntry struct {
 
 	WrittenIn []uint64 `since:"9"` // for a jointEntry that an erasure has moved, the tickets of its thread
 
+	Trimmed   string `text:"words" since:"9"` // IngestMail.Trimmed; never quoted, forwarded or indexed
+	MayRepeat bool   `since:"9"`              // IngestMail.MayRepeat
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }
@@ -190,6 +193,7 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 	e.At = cmp.Or(e.At, s.now)
 	e.Text, e.CardMasked = s.maskLiveCards(e.Text)
 	e.Subject, _ = s.maskLiveCards(e.Subject)
+	s.setTrimmed(&e, e.Trimmed)
 	t.Updated = s.now
 
 	event := Event{Kind: EntryAdded, Entry: e.N, Staff: e.By, Value: string(e.Kind), To: string(e.Held)}

@@ -49,6 +49,8 @@ type ForwardItem struct {
 	Text   string
 	File   CopiedFile
 	InChat bool // a message that the transcript has too
+
+	MayRepeat bool // TicketEntry.MayRepeat of its message
 }
 
 // ForwardItems lists what a forward of t can include: for each merged ticket, its patron, its chat,
@@ -104,6 +106,8 @@ func entryItems(src Source, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 		By:     e.By,
 		Text:   messageBody(src, e),
 		InChat: t.Chat != 0 && e.Ref == t.Chat,
+
+		MayRepeat: e.MayRepeat,
 	}
 	if e.From == FromPatron {
 		message.Email = cmp.Or(e.Email, t.Email)

@@ -27,6 +27,7 @@ const (
 	QuoteForged       QuoteCaution = "forged"       // its sender may be forged
 	QuoteLookedUp     QuoteCaution = "looked-up"    // staff supplied the address, which may be a namesake's
 	QuoteUnseen       QuoteCaution = "unseen"       // a recipient neither wrote nor received it
+	QuoteMayRepeat    QuoteCaution = "may-repeat"   // it may repeat redacted text
 )
 
 // Quote is a patron's message that a reply can quote.
@@ -140,6 +141,8 @@ func messageBody(src Source, e *TicketEntry) string {
 // quoteCaution returns the reason not to quote e that holds for all recipients, or "".
 func quoteCaution(src Source, t *Ticket, e *TicketEntry) QuoteCaution {
 	switch {
+	case e.MayRepeat:
+		return QuoteMayRepeat
 	case loadOr(src, &Department{ID: t.Department}).NoQuote:
 		return QuoteDisabled
 	case isConfidential(src, t):

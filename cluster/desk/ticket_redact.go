@@ -30,7 +30,7 @@ func (r Reader) RedactsTickets() bool { return featureTicketRedaction.enabledAt(
 func (e *TicketEntry) Redactable() bool {
 	isMessage := e.N != 0 && e.Kind != EntrySystem && e.Kind != EntryMailOut
 	hasFiles := slices.ContainsFunc(e.Files, func(f MailFile) bool { return f.Size > 0 })
-	return isMessage && (hasFiles || (e.Text != redactedMask && e.Text != erasedMask))
+	return isMessage && (hasFiles || e.Trimmed != "" || (e.Text != redactedMask && e.Text != erasedMask))
 }
 
 // Redacted reports whether text was removed from the ticket's subject or from one of the entries.
@@ -197,6 +197,8 @@ func (s *state) redactMessage(e *TicketEntry) error {
 		}
 
 		c.Text = redactedMask
+		c.Trimmed = ""
+		c.MayRepeat = false
 		c.Answers = AnswerSpan{}
 		c.Truncated = false
 		c.Files = nil
@@ -213,6 +215,7 @@ func (s *state) redactUndoneVersions(message *TicketEntry) {
 		for _, e := range find[TicketEntry](s, Range{Prefix: string(t.key())}) {
 			if message.From == FromStaff && e.Mail == OutUndone && e.By == message.By && e.Seq < message.Seq {
 				e.Text = redactedMask
+				e.Trimmed = ""
 				put(s, e)
 				s.contentChanged(t)
 			}

@@ -89,6 +89,18 @@ var ticketCommands = []command{
 		ticket:    ticketCommand{fields: forwardFields, run: forwardTicket},
 	},
 	{
+		name:     "trimmed",
+		topic:    topicTickets,
+		label:    "Show trimmed text",
+		help:     "shows the text that was trimmed from a ticket's emails",
+		longHelp: "Signatures, disclaimers and banners are trimmed from emails. Use this to check that nothing else was.",
+		readOnly: true,
+		hidden:   true,
+		minRole:  desk.RoleOperator,
+		scope:    scopeChat,
+		ticket:   ticketCommand{run: showTrimmed},
+	},
+	{
 		name:      "mail",
 		topic:     topicTickets,
 		args:      "[TEXT]",

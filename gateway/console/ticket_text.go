@@ -185,6 +185,13 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		text += "\n(the rest is on the staff pages)"
 	}
 
+	if e.Trimmed != "" {
+		text += "\n(to show trimmed text: !trimmed)"
+	}
+	if e.MayRepeat {
+		text += "\n(" + wording.MayRepeatRedacted + ")"
+	}
+
 	for _, word := range e.Problems {
 		if strings.HasPrefix(word, "too large") || word == "not given out" || word == desk.ProblemRecipients || word == desk.ProblemMedia {
 			text += "\n(" + wording.MailProblem(word) + ")"

@@ -9,6 +9,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
+// MayRepeatRedacted labels an entry with desk.TicketEntry.MayRepeat.
+const MayRepeatRedacted = "May repeat redacted text"
+
 // MailProblem explains a code from desk.TicketEntry.Problems, which lists why an email is
 // incomplete.
 func MailProblem(code string) string {

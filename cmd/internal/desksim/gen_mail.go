@@ -71,6 +71,11 @@ func (s *simulation) incoming() *desk.IngestMail {
 
 		RemotePictures: rarely(s, s.upTo(3)),
 		NoQueueNotice:  s.chance(10),
+
+		Trimmed:        rarely(s, s.text()),
+		MayRepeat:      s.chance(5),
+		QuotesRedacted: s.chance(5),
+		ThreadSeq:      rarely(s, s.upTo(100)),
 	}
 }
 

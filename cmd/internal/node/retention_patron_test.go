@@ -207,6 +207,8 @@ func (p *patron) sendEmail() {
 		"",
 		"--part",
 		"",
+		"CAUTION: This email originated from outside of " + p.word("trimmed text") + ".",
+		"",
 		p.question(),
 		"-- ",
 		p.name,

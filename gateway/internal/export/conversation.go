@@ -59,7 +59,8 @@ type Message struct {
 	Cut   bool      `json:"truncated,omitempty"` // the full text is only in the original email
 	Files []string  `json:"files,omitempty"`
 
-	Unsent bool `json:"unsent,omitempty"` // staff unsent this reply
+	Unsent  bool   `json:"unsent,omitempty"`  // staff unsent this reply
+	Trimmed string `json:"trimmed,omitempty"` // what Text omits of an email, except quotes of the thread
 }
 
 // subjectRunes is how much of a chat's first line serves as its subject.
@@ -273,7 +274,8 @@ func entryMessage(e *desk.TicketEntry) Message {
 		Held: string(e.Held),
 		Cut:  e.Truncated,
 
-		Unsent: e.Mail == desk.OutUndone,
+		Unsent:  e.Mail == desk.OutUndone,
+		Trimmed: e.Trimmed,
 	}
 
 	for _, f := range e.Files {

@@ -4,6 +4,7 @@ package ticketops
 
 import (
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -51,6 +52,11 @@ func ForwardOptions(rd desk.Reader, t *desk.Ticket, message desk.EntryRef) []For
 			option.Selected = (inConversation || inMessage) && !inTranscript
 		case desk.ItemFile:
 			option.Selected = inMessage
+		}
+
+		if item.MayRepeat {
+			option.Selected = false
+			option.Label += " (" + strings.ToLower(wording.MayRepeatRedacted) + ")"
 		}
 		options = append(options, option)
 	}

@@ -24,7 +24,8 @@ const minThumbnailBytes = 8 << 10
 // neither links nor pictures.
 func (x *entryView) render(spam bool) {
 	if x.System || x.TicketEntry.Held != desk.NotHeld || (spam && !x.Staff) {
-		x.Content = template.HTML(template.HTMLEscapeString(x.Text)) //nolint:gosec // escaped
+		x.Content = template.HTML(template.HTMLEscapeString(x.Text))           //nolint:gosec // escaped
+		x.TrimmedContent = template.HTML(template.HTMLEscapeString(x.Trimmed)) //nolint:gosec // escaped
 		return
 	}
 
@@ -42,7 +43,8 @@ func (x *entryView) render(spam bool) {
 		}
 		content.WriteString(fragment)
 	}
-	x.Content = template.HTML(content.String()) //nolint:gosec // MessageHTML escapes the text
+	x.Content = template.HTML(content.String())                                 //nolint:gosec // MessageHTML escapes the text
+	x.TrimmedContent = template.HTML(locale.MessageHTML(x.Trimmed, false, nil)) //nolint:gosec // likewise
 
 	var below []attachmentView
 	for i, a := range x.Attached {

@@ -28,6 +28,7 @@ var quoteCautions = map[desk.QuoteCaution]string{
 	desk.QuoteForged:       "Its sender may be forged.",
 	desk.QuoteLookedUp:     "The address may be another person’s.",
 	desk.QuoteUnseen:       "A recipient hasn’t seen it.",
+	desk.QuoteMayRepeat:    "It may repeat redacted text.",
 }
 
 // UnseenText returns the text that the page's script shows when the recipients change.

@@ -149,11 +149,12 @@ type entryView struct {
 
 	Card *forwardCard // shown instead of the entry
 
-	Content template.HTML // the text, with its links and pictures
-	Unread  bool
-	Folded  bool   // collapsed to a single line
-	Bubble  bool   // a text message
-	Summary string // preview shown while collapsed
+	Content        template.HTML // the text, with its links and pictures
+	TrimmedContent template.HTML
+	Unread         bool
+	Folded         bool   // collapsed to a single line
+	Bubble         bool   // a text message
+	Summary        string // preview shown while collapsed
 }
 
 // otherAddressView is an additional address found in an email, with a label for its role.

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package mail
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// Thread is what the desk knows about the conversation that a message continues.
+type Thread struct {
+	Texts    []string // earlier messages, oldest first
+	Own      []string // the desk's names and addresses
+	Headers  []string // the subjects, and the correspondents' names and addresses
+	Removals desk.Removals
+	Flagged  bool // one of Texts may repeat removed text
+}
+
+// Content is the text that a ticket stores of a message. Each of the message's lines is in Text, is in
+// Trimmed, or belongs to a quote of the thread. Quotes have placeholders where the thread has them.
+type Content struct {
+	Subject string
+	Text    string
+	Trimmed string
+	Inline  bool // Text has replies between quoted lines
+
+	QuotesRedacted bool // the message quotes a thread that has removals
+	MayRepeat      bool // removed text may remain in Subject, Text, Trimmed or an attachment
+}
+
+// BodyContent returns the content with Body as its text.
+func (m *Message) BodyContent(t Thread) Content {
+	text := m.displayText()
+	if !trimmable(text) {
+		return m.uncheckedContent(t, m.Body())
+	}
+
+	c := compare(textLines(text), nil, t)
+	if c.masked {
+		text = joinLines(c.lines)
+	}
+	return m.content(c, m.bodyOf(text))
+}
+
+// ReplyContent returns the content with Reply as its text.
+func (m *Message) ReplyContent(t Thread) Content {
+	lines, whole := replyLines(m.displayText(), m.wholeHTML())
+	if lines == nil {
+		return m.uncheckedContent(t, m.namePictures(whole))
+	}
+
+	c := compare(lines, nil, t)
+	reply := m.replyIn(c.lines, TrimOptions{Known: t.Texts, Own: t.Own})
+	if strings.TrimSpace(reply.Text) == "" && reply.Shown != ShownNone {
+		return m.BodyContent(t)
+	}
+
+	content := m.content(c, reply.Text)
+	content.Inline = reply.Shown == ShownInline
+	return content
+}
+
+// uncheckedContent is for a text that is too long to be compared with the thread.
+func (m *Message) uncheckedContent(t Thread, text string) Content {
+	subject, _ := maskSubject(m.Subject, findSubjectGaps(t))
+	return Content{Subject: subject, Text: text, MayRepeat: t.Removals.Any}
+}
+
+// content accounts for the lines that shown lacks. It does not depend on why they were left out, so a
+// mistake in trimming cannot lose them.
+func (m *Message) content(c *comparison, shown string) Content {
+	trimmed, unverified := c.remainder(shown)
+	extra := m.onlyInAlternative(c.words)
+	subject, doubtfulSubject := maskSubject(m.Subject, c.subjectGaps)
+
+	removals := c.thread.Removals
+	quotesPicture := slices.ContainsFunc(c.lines, func(l line) bool { return l.quoted && pictureMark().MatchString(l.text) })
+	doubtfulFiles := len(m.Forwarded) > 0 || (removals.Files && quotesPicture && len(m.Attachments) > 0)
+	doubtful := unverified || doubtfulSubject || doubtfulFiles || extra != "" || c.resemblesRemoved
+
+	return Content{
+		Subject: subject,
+		Text:    shown,
+		Trimmed: m.namePictures(strings.TrimSpace(trimmed + "\n\n" + extra)),
+
+		QuotesRedacted: removals.Any && (c.masked || subject != m.Subject || slices.Contains(c.origins, originThread)),
+		MayRepeat:      removals.Any && doubtful,
+	}
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package mail
+
+import (
+	"slices"
+	"strings"
+)
+
+// Limits on the text that one placeholder stands for.
+const (
+	maxRemovedWords = 10
+	maxRemovedBytes = 200
+)
+
+// maxMaskedBytes bounds the work of masking, which indexes the quote again after each change.
+const maxMaskedBytes = 8 * maxTrimBytes
+
+var (
+	// remark matches signs that a span goes on with a comment: a new sentence, a dash, an arrow or a
+	// bracket before a word, or prose after a number.
+	remark = pattern(`(\S{3}[.;]|[!?])\s+\S|\s[-–—<>=(\[*/←→]+\s*\pL|\d\S*\s(?s:.*\s)?\p{Ll}+([\s,.]|$)|\n\s*\n`)
+	// prose matches a lower-case word other than the first.
+	prose = pattern(`\s\p{Ll}+([\s,.]|$)`)
+)
+
+// maskRemoved puts the thread's placeholders into the quoted lines.
+func (c *comparison) maskRemoved() {
+	gaps := findGaps(c.thread.Removals.Texts)
+	if len(gaps)+len(c.subjectGaps) == 0 {
+		return
+	}
+
+	texts := make([]string, len(c.lines))
+	for i, l := range c.lines {
+		if !l.quoted {
+			continue
+		}
+
+		texts[i] = withoutPrefix(l.text)
+		if label, subject := labelOf(texts[i]); label == labelSubject {
+			masked, _ := maskSubject(subject, c.subjectGaps)
+			texts[i] = strings.TrimSuffix(texts[i], subject) + masked
+		}
+	}
+
+	texts = strings.Split(fillGaps(strings.Join(texts, "\n"), gaps, c.isRemoved), "\n")
+	for i := range c.lines {
+		l := &c.lines[i]
+		if old := withoutPrefix(l.text); l.quoted && texts[i] != old {
+			l.text = strings.TrimSuffix(l.text, old) + strings.TrimSpace(texts[i])
+			l.plain = normaliseSpaces(l.text)
+			c.masked = true
+		}
+		texts[i] = withoutPrefix(l.text)
+	}
+
+	// The author's own text is never changed, but it may be a signature or a pasted copy.
+	fillGaps(strings.Join(texts, "\n"), gaps, func(s *searchText, p span, _ gap) bool {
+		c.resemblesRemoved = c.resemblesRemoved || (p.to-p.from <= maxRemovedBytes && !c.touchesKnownLine(s, p))
+		return false
+	})
+}
+
+// fillGaps replaces the spans of text that fit a gap and are accepted. It keeps the number of lines.
+func fillGaps(text string, gaps []gap, accept func(*searchText, span, gap) bool) string {
+	budget := maxMaskedBytes
+	var views [2]*searchText // without client marks and with them, for text removed from a link target
+
+	for _, g := range gaps {
+		for _, variant := range g.variants() {
+			for i := 0; i < len(views) && budget > 0; i++ {
+				if views[i] == nil || views[i].text != text {
+					views[i] = newSearchText(text, i == 0)
+					budget -= len(text)
+				}
+				text = views[i].fill(variant, accept)
+			}
+		}
+	}
+	return text
+}
+
+func (s *searchText) fill(g gap, accept func(*searchText, span, gap) bool) string {
+	var out strings.Builder
+	done := 0
+	for _, p := range s.find(g) {
+		old := s.text[p.from:p.to]
+		if p.from >= done && !placeholders().MatchString(old) && accept(s, p, g) {
+			out.WriteString(s.text[done:p.from] + g.placeholder + strings.Repeat("\n", strings.Count(old, "\n")))
+			done = p.to
+		}
+	}
+	return out.String() + s.text[done:]
+}
+
+// isRemoved reports whether a span of the quote is the removed text and nothing else. People type
+// their replies at the edge of a line, above all in quotes without ">".
+func (c *comparison) isRemoved(s *searchText, p span, g gap) bool {
+	text := s.text[p.from:p.to]
+	if !isShortPhrase(text) || c.touchesKnownLine(s, p) {
+		return false
+	}
+
+	if !g.atLineEdge() {
+		return true
+	}
+
+	first := strings.Count(s.text[:p.from], "\n")
+	lines := c.lines[first : first+strings.Count(text, "\n")+1]
+	if slices.ContainsFunc(lines, func(l line) bool { return l.depth == 0 }) {
+		return len(lines) == 1 && !prose().MatchString(text)
+	}
+	return len(lines) == 1 || (len(lines) == 2 && lines[1].hasPrefix && s.wrapped(s.lineAt(p.from)))
+}
+
+func isShortPhrase(text string) bool {
+	text = strings.TrimSpace(hasAddress().ReplaceAllString(withoutClientMarks(text), "@"))
+	return len(text) <= maxRemovedBytes && len(strings.Fields(text)) <= maxRemovedWords && !remark().MatchString(text)
+}
+
+// touchesKnownLine reports whether a span begins or ends in a line that the thread has as it is, such
+// as "Dear Ana" where another message has "Dear [redacted]".
+func (c *comparison) touchesKnownLine(s *searchText, p span) bool {
+	return slices.ContainsFunc([]span{s.lineAt(p.from), s.lineAt(p.to)}, func(l span) bool {
+		if l.to-l.from > maxURLLength {
+			return false
+		}
+
+		text := s.text[l.from:l.to]
+		key := lineKey(text)
+		return (c.knownLines[key] || (len(key) >= minDistinctive && c.knows(key))) && !c.hasNewReference(text)
+	})
+}
+
+// maskSubject puts the placeholders of earlier subjects into a subject. doubtful reports whether none
+// of them fitted.
+func maskSubject(subject string, gaps []gap) (masked string, doubtful bool) {
+	topic := Topic(subject)
+	masked = fillGaps(topic, gaps, func(s *searchText, p span, g gap) bool {
+		text := s.text[p.from:p.to]
+		return isShortPhrase(text) && ((g.before != "" && g.after != "") || !prose().MatchString(text))
+	})
+
+	switch {
+	case masked == topic:
+		return subject, len(gaps) > 0 && !placeholders().MatchString(subject)
+	case strings.Contains(subject, topic):
+		return strings.Replace(subject, topic, masked, 1), false
+	}
+	return masked, false
+}

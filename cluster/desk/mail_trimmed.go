@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// ProblemText in [TicketEntry.Problems] means that some text is only in the original email.
+const ProblemText = "text"
+
+// StoresTrimmedText reports whether the desk's feature level includes IngestMail.Trimmed and the fields
+// that follow it.
+func (r Reader) StoresTrimmedText() bool { return featureTrimmedText.enabledAt(FeatureLevel(r.src)) }
+
+// FullText returns Text followed by Trimmed. It must not be quoted, forwarded or indexed.
+func (e *TicketEntry) FullText() string {
+	if e.Trimmed == "" {
+		return e.Text
+	}
+	return e.Text + "\n\n" + e.Trimmed
+}
+
+func (x *IngestMail) tidyTrimmed() {
+	trimmed := cleanText(x.Trimmed)
+	x.Trimmed = CutBytes(trimmed, MaxBody)
+	if len(x.Trimmed) < len(trimmed) && !slices.Contains(x.Problems, ProblemText) {
+		x.Problems = append([]string{ProblemText}, x.Problems...)
+	}
+}
+
+// setTrimmed sets an entry's trimmed text, with card numbers masked.
+func (s *state) setTrimmed(e *TicketEntry, text string) {
+	text, masked := s.maskLiveCards(text)
+	e.Trimmed = text
+	e.CardMasked = e.CardMasked || masked
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+func TestTrimmedTextIsShownUnlessOnHold(t *testing.T) {
+	for auth, want := range map[desk.AuthState]bool{desk.AuthPass: true, desk.AuthFail: false} {
+		s := desktest.NewStore()
+		if err := s.Library(); err != nil {
+			t.Fatal(err)
+		}
+		if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
+			t.Fatal(err)
+		}
+		_, err := s.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.IngestMail{
+			Group: "help", Department: "reference", DedupeKey: "a", Kind: desk.MailHuman, Auth: auth,
+			From: "mia@example.org", Text: "Please order it.", Trimmed: "By Friday",
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for body, place := range map[string]Place{"!trimmed": {Ticket: 1}, "!trimmed 1": {}} {
+			answer, err := New(s, s.Now, Options{}).Handle(t.Context(), Input{Actor: staff("ana"), Place: place, Body: body})
+			if err != nil || strings.Contains(answer.Written(), "By Friday") != want {
+				t.Errorf("%s, %s: got %q, %v, want the text: %t", auth, body, answer.Written(), err, want)
+			}
+		}
+	}
+}
+
+func TestEntryTextMentionsTrimmedAndRepeatedText(t *testing.T) {
+	e := &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Text: "Yes", Trimmed: "Mia", MayRepeat: true}
+	want := "Patron: Yes\n(to show trimmed text: !trimmed)\n(May repeat redacted text)"
+	if got := entryText(e, "ana", nil); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

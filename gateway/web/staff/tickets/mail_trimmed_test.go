@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+func TestBrowserShowsTrimmedText(t *testing.T) {
+	v := stafftest.NewLive(t)
+	n := v.Do("", &desk.IngestMail{
+		Group: "reference", Department: "reference", DedupeKey: "trimmed", Kind: desk.MailHuman, Auth: desk.AuthPass,
+		From: "mara@patron.example", FromName: "Mara Okafor", Subject: "Interlibrary loan", MayRepeat: true,
+		Text: "Please order this one.", Trimmed: "School of <b>History</b>\nhttps://history.example/okafor",
+	}).Ticket
+
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Open(stafftest.TicketURL(n))
+	s.WaitFor(`!$(".trimmed a").checkVisibility() && $(".entry-head").textContent.includes("May repeat redacted text")`)
+	s.Click(".trimmed summary")
+
+	v.Do("ana", &desk.NoteTicket{Ticket: n, Text: "Ordered."})
+	s.WaitFor(`$(".staff-note") && $(".trimmed a").checkVisibility() && $(".trimmed").textContent.includes("<b>")`)
+	s.CheckLayout("ticket-trimmed")
+
+	s.Open(stafftest.TicketURL(n) + "?forward=1-1")
+	s.WaitFor(`$("[value=message-1-1]").checked === false`)
+}
