@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"slices"
 	"time"
 )
 
@@ -35,12 +36,15 @@ type Pair struct{ Cert, Key []byte }
 
 // NewAuthority creates an authority with a new P-256 key.
 func NewAuthority(name string, now time.Time) (*Authority, error) {
+	return newAuthority(template(name, now, authorityYears))
+}
+
+func newAuthority(t *x509.Certificate) (*Authority, error) {
 	key, err := newKey()
 	if err != nil {
 		return nil, err
 	}
 
-	t := template(name, now, authorityYears)
 	t.IsCA = true
 	t.BasicConstraintsValid = true
 	t.MaxPathLenZero = true
@@ -121,8 +125,14 @@ func newPair(sign func(*ecdsa.PublicKey) ([]byte, error)) (Pair, error) {
 	return pair(cert, key)
 }
 
-// signServer issues a server certificate for a public key.
+// signServer issues a server certificate for a public key. It omits hosts outside the CA's name
+// constraints, because one of them would invalidate the whole certificate.
 func (a *Authority) signServer(hosts []string, public *ecdsa.PublicKey, now time.Time) ([]byte, error) {
+	hosts = slices.DeleteFunc(slices.Clone(hosts), a.excludes)
+	if len(hosts) == 0 {
+		return nil, errors.New("the CA is limited to other host names")
+	}
+
 	t := template(hosts[0], now, certificateYears)
 	for _, h := range hosts {
 		if ip := net.ParseIP(h); ip != nil {

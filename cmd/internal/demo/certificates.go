@@ -39,8 +39,16 @@ func (p *plan) authority() (*clusterca.Authority, error) {
 	return a, nil
 }
 
+// newAuthority creates a CA that is valid only for the demo's hosts, since users add it to their system.
 func (p *plan) newAuthority() (*clusterca.Authority, error) {
-	a, err := clusterca.NewAuthority(deskName+" demo", time.Now())
+	c, err := p.effectiveConfig(0)
+	if err != nil {
+		return nil, err
+	}
+
+	hosts := slices.Concat(p.hosts(), clusterca.ServerHosts(c, ""))
+	slices.Sort(hosts)
+	a, err := clusterca.NewConstrainedAuthority(deskName+" demo", slices.Compact(hosts), time.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -138,11 +146,16 @@ func (p *plan) writeDeskKey(m member) error {
 	return save(file, key, 0o600)
 }
 
+// effectiveConfig returns a node's configuration with the overrides of --set.
+func (p *plan) effectiveConfig(i int) (config.Config, error) {
+	c := p.config(i)
+	return config.Parse("--set", c.Encode(), p.options.Set...)
+}
+
 // writeConfig writes a node's configuration with the overrides of --set; a wrong one is reported
 // before anything starts.
 func (p *plan) writeConfig(i int) error {
-	c := p.config(i)
-	c, err := config.Parse("--set", c.Encode(), p.options.Set...)
+	c, err := p.effectiveConfig(i)
 	if err != nil {
 		return err
 	}

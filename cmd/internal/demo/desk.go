@@ -25,6 +25,8 @@ type Desk struct {
 	Nodes      []Member   `json:"nodes"`
 	Admin      Operator   `json:"-"`
 	SampleData bool       `json:"-"`
+
+	ConstrainedCA bool `json:"-"` // CA is valid only for the demo's hosts
 }
 
 // Operator is an account of the demo, with its passwords.
@@ -112,7 +114,7 @@ func (d Desk) xmppTour(known []Operator) string {
 
 	host, port, _ := strings.Cut(d.XMPP, ":")
 	fmt.Fprintf(&b, "     Server %s, port %s, STARTTLS%s.\n", host, port, directTLSNote(d.XMPPS))
-	fmt.Fprintf(&b, "     Trust this certificate authority first: %s\n", d.CA)
+	b.WriteString(d.trustAdvice())
 	fmt.Fprintf(&b, "     With Profanity:  /connect %s server %s port %s tls trust\n", known[0].JID, host, port)
 	fmt.Fprintf(&b, "     Chats ring there too: reply with a chat's number to claim it, then write to the patron.\n")
 	fmt.Fprintf(&b, "     !help lists the commands.\n\n")

@@ -40,6 +40,8 @@ type plan struct {
 	saved   savedState
 	members []member
 	ca      clusterca.Pair
+
+	constrainedCA bool // false in a directory from an earlier release
 }
 
 // member is a node of the plan.
@@ -75,6 +77,7 @@ func prepare(o Options) (*plan, error) {
 		return nil, err
 	}
 
+	p.constrainedCA = authority.Constrained()
 	p.ca, err = authority.Pair()
 	if err != nil {
 		return nil, err
@@ -282,6 +285,8 @@ func (p *plan) desk() Desk {
 		Partners:   p.saved.Partners[:len(partnerPeople(p.options.Libraries))],
 		Admin:      p.saved.Admin,
 		SampleData: len(p.saved.SampleData) > 0,
+
+		ConstrainedCA: p.constrainedCA,
 	}
 
 	for _, m := range p.members {

@@ -131,7 +131,7 @@ func (n *Node) xmppClientSettings() admin.Connect {
 	}
 	if n.cfg.HTTP.DemoPage {
 		c.Host, _, _ = net.SplitHostPort(n.cfg.XMPP.Listen)
-		c.CA = "This demo uses its own CA: trust ca.pem in its directory, or accept the certificate when your XMPP client asks."
+		c.CA = "This demo uses its own CA: trust ca.pem in its directory, as the demo explains when it starts."
 	}
 	return c
 }

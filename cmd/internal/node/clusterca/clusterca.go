@@ -98,11 +98,12 @@ type (
 	Pair      = peer.Pair
 )
 
-// NewAuthority and LoadAuthority are re-exported for setup and the demo, which may not import
+// These functions are re-exported for setup and the demo, which may not import
 // package peer.
 var (
-	NewAuthority  = peer.NewAuthority
-	LoadAuthority = peer.LoadAuthority
+	NewAuthority            = peer.NewAuthority
+	NewConstrainedAuthority = peer.NewConstrainedAuthority
+	LoadAuthority           = peer.LoadAuthority
 )
 
 // ServerHosts returns the host names for a server certificate from the cluster CA: those in the
