@@ -41,6 +41,7 @@ func (s *state) apply() (Reply, error) {
 	if err == nil {
 		reply.CardMasked = s.cardMasked
 		s.endLapseOnActivity()
+		s.recordActivity()
 		s.moveWaits()
 		s.updateQueues()
 		s.settleDraftFiles()

@@ -92,6 +92,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.DismissChat{}, &desk.ReopenChat{}, &desk.UndoChat{}, &desk.SetContact{}, &desk.RequestContact{}, &desk.PromiseWait{}, &desk.AskStillThere{},
 		&desk.MarkUrgent{}, &desk.SettleUrgent{}, &desk.BanNetwork{}, &desk.SendAddressCode{}, &desk.ReachPatron{},
 		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.ReplaceMessage{}, &desk.StartPractice{},
+		&desk.DisplaceHeld{},
 	},
 	"the ticket itself says who did it, to everybody who can read it": {
 		&desk.OpenTicket{}, &desk.AskQuestion{}, &desk.ReplyTicket{}, &desk.AnswerWithFiles{}, &desk.UndoReply{}, &desk.NoteTicket{}, &desk.AdmitEntry{},
@@ -102,7 +103,7 @@ var unaudited = map[string][]desk.Command{
 	},
 	"only its author sees it": {
 		&desk.AddToDraft{}, &desk.KeepForwardDraft{}, &desk.KeepNewTicketDraft{},
-		&desk.AddDraftLine{}, &desk.SendDraft{}, &desk.DiscardDraft{}, &desk.KeepDraft{}, &desk.SetWriting{}, &desk.MarkTicketRead{}, &desk.DismissOverlooked{},
+		&desk.AddDraftLine{}, &desk.SetDraftOmitted{}, &desk.SendDraft{}, &desk.DiscardDraft{}, &desk.KeepDraft{}, &desk.SetWriting{}, &desk.MarkTicketRead{}, &desk.DismissOverlooked{},
 		&desk.AddFile{}, &desk.SetAccountData{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetLineMode{}, &desk.BeginLines{}, &desk.NoteLineRequest{},
 	},
 	"patrons act in their own chat": {
@@ -112,7 +113,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.SendMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.SayInRoom{},
 	},
 	"it is about who is there, and when": {
-		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.SetAbsence{}, &desk.SetShow{}, &desk.SetPresence{},
+		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.NoteActivity{}, &desk.SetAbsence{}, &desk.SetShow{}, &desk.SetPresence{},
 		&desk.EndShift{}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
 	},
 	"people see on their own page where they are signed in": {

@@ -9,8 +9,8 @@ import (
 
 // HeldText is a message that was not delivered, for example because it looked like a mistyped
 // command. Its author can still send it. Each account has at most one current text per chat. The
-// author's next line or held text displaces it. Displaced texts are numbered and can be sent only by
-// number, so that a request to send the current one never sends an abandoned one.
+// author's next line, held text or DisplaceHeld displaces it. Displaced texts are numbered and can be
+// sent only by number, so that a request to send the current one never sends an abandoned one.
 type HeldText struct {
 	Account string `departure:"own"`
 	Chat    uint64
@@ -86,6 +86,27 @@ func (s *state) displaceHeldByLine(l *Line) {
 	}
 	remove(s, held)
 	s.emitTo(l.By, Event{Kind: TextHeld, Chat: l.Chat, Staff: l.By, Value: ValueReplaced})
+}
+
+// TracksUnsentText reports whether the desk's feature level has DisplaceHeld and SetDraftOmitted.
+func (r Reader) TracksUnsentText() bool { return featureUnsentText.enabledAt(FeatureLevel(r.src)) }
+
+// DisplaceHeld numbers the actor's current held text in a chat, because they have moved on from it.
+type DisplaceHeld struct{ Chat uint64 }
+
+func (x *DisplaceHeld) apply(s *state) (Reply, error) {
+	if s.env.Actor.Kind != StaffKind {
+		return Reply{}, refuse(NotAllowed)
+	}
+
+	t := s.heldText(x.Chat, 0)
+	if t == nil {
+		return Reply{}, nil
+	}
+
+	s.displaceHeld(&HeldText{Account: t.Account, Chat: x.Chat})
+	remove(s, t)
+	return s.emitTo(t.Account, Event{Kind: TextHeld, Chat: x.Chat, Staff: t.Account, Value: ValueReplaced}), nil
 }
 
 // HoldText stores the actor's current HeldText for a chat.

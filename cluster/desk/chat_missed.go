@@ -26,6 +26,9 @@ const firstLineRunes = 120
 
 // markMissed marks a waiting chat as missed, and counts how long it waited.
 func (s *state) markMissed(chat *Chat) Reply {
+	waiting := *chat
+	defer s.countIgnored(&waiting)
+
 	s.countWait(chat)
 	outsiders := s.rungBackups(chat)
 	s.endChat(chat, Missed, "")

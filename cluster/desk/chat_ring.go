@@ -139,18 +139,19 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 	}
 
 	staff := s.staffOf(d)
+	stillRung := s.stillRung(chat, staff)
 	step := steps[chat.Step].step
 	chat.Step++
 
 	var unresponsive []string
 	switch step {
 	case stepRepeat:
-		reply = s.ringAccounts(chat, staff.free)
+		reply = s.ringAccounts(chat, slices.Concat(staff.free, stillRung))
 	case stepBackup:
-		reply = s.ringAccounts(chat, slices.Concat(staff.free, s.nextBackups(chat)))
+		reply = s.ringAccounts(chat, slices.Concat(staff.free, stillRung, s.nextBackups(chat)))
 	case stepDeadline:
 		unresponsive = chat.withoutDeclined(chat.Rung)
-		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(staff.onShift, s.busy), s.backups(chat)))
+		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(staff.onShift, s.busy), stillRung, s.backups(chat)))
 		reply = s.raiseAlarm(chat)
 	}
 
@@ -167,9 +168,18 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 }
 
 // remind rings the free staff and backups again after the escalation has ended. Reminders stop in an
-// unattended chat, whose escalation restarts when staff return.
+// unattended chat, whose escalation restarts when staff return, unless it still rings for unresponsive staff.
 func (s *state) remind(chat *Chat, d *Department) Reply {
-	if !s.has(featureRingReminders) || chat.Unattended || chat.Practice() {
+	if !s.has(featureRingReminders) || chat.Practice() {
+		return Reply{}
+	}
+
+	s.countIgnored(chat)
+	*chat = *get[Chat](s, chat.key()) // it may have become unattended
+
+	staff := s.staffOf(d)
+	stillRung := s.stillRung(chat, staff)
+	if chat.Unattended && len(stillRung) == 0 {
 		return Reply{}
 	}
 
@@ -177,7 +187,7 @@ func (s *state) remind(chat *Chat, d *Department) Reply {
 	put(s, chat)
 	s.scheduleEscalation(chat, d)
 
-	to := chat.withoutDeclined(slices.Concat(s.staffOf(d).free, s.backups(chat)))
+	to := chat.withoutDeclined(slices.Concat(staff.free, stillRung, s.backups(chat)))
 	if len(to) == 0 {
 		return Reply{}
 	}
@@ -273,7 +283,7 @@ func (s *state) freeAmong(backups []string) []string {
 		}
 
 		p := get[Staff](s, staffKey(b))
-		if !p.worksAs(RoleTrainee) || loadDuty(s.tx, b).override(s.now) == DutyOff {
+		if !p.worksAs(RoleTrainee) || loadDuty(s.tx, b).effectiveOverride(s.now) == DutyOff {
 			continue
 		}
 		if availabilityOf(s.tx, b, s.timeoutTable(), s.now) == Available && !atChatLimit(s.tx, p) && !s.busy(b) {

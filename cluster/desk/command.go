@@ -128,6 +128,8 @@ func commandList() []commandGroup {
 		{level8, varies, []Command{&AddToDraft{}, &KeepForwardDraft{}, &KeepNewTicketDraft{}}},
 		{level8, varies, []Command{&RedactTicket{}}},
 		{level8, RunNode, []Command{&SaveAttachments{}}},
+
+		{level9, varies, []Command{&NoteActivity{}, &DisplaceHeld{}, &SetDraftOmitted{}}},
 	}
 }
 

@@ -268,10 +268,12 @@ const (
 
 // staffing is a snapshot of the staff who answer a department's chats.
 type staffing struct {
-	available   []string // accounts, sorted: connected, on shift, not away, not !off
-	free        []string // available and below their chat limit
-	onShift     []string // connected, on shift, not !off
-	connected   []string
+	available    []string // accounts, sorted: connected, on shift, not away, not !off
+	free         []string // available and below their chat limit
+	onShift      []string // connected, on shift, not !off
+	connected    []string
+	unresponsive []string // connected, but in none of the lists above
+
 	hasCalendar bool // the department has a calendar
 	open        bool
 	backups     DepartmentState // best state among the partner departments; "" = none
@@ -351,6 +353,10 @@ func (st *staffing) add(src Source, m *Staff, calendar *Calendar, clocks *timeou
 	sessions := sessionsOf(src, m.Account)
 	availability := duty.availability(src, sessions, clocks, now)
 	if availability == Unavailable {
+		return
+	}
+	if duty.Unresponsive != 0 {
+		st.unresponsive = append(st.unresponsive, m.Account)
 		return
 	}
 

@@ -674,4 +674,13 @@ const (
 	// featureTrimmedText stores the text that was trimmed from an email, and discards or flags an email
 	// that quotes removed text.
 	featureTrimmedText feature = level9
+
+	// featureAutoOffline adds AutoOfflineSetting.
+	featureAutoOffline feature = level9
+
+	// featureUnsentText adds DisplaceHeld and SetDraftOmitted.
+	featureUnsentText feature = level9
+
+	// featureXMPPDraftFiles lets XMPP clients remove a draft's files and lines separately.
+	featureXMPPDraftFiles feature = level9
 )

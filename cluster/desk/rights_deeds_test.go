@@ -220,6 +220,7 @@ func ticketOperations(account string) []operation {
 		can("correct their draft", &desk.ChangeDraftLine{Ticket: aTicket, ID: "1", Text: "No."}, drafted),
 		can("send their draft", &desk.SendDraft{Ticket: aTicket}, drafted),
 		can("discard their draft", &desk.DiscardDraft{Ticket: aTicket}, drafted),
+		can("note that a message was kept out of their draft", &desk.SetDraftOmitted{Ticket: aTicket, Count: 1}),
 		can("show colleagues that they are writing", &desk.SetWriting{Ticket: aTicket, On: true}),
 		can("add a note to a ticket", &desk.NoteTicket{Ticket: aTicket, Text: "See the card."}),
 		can("add a note with attachments", &desk.NoteWithFiles{
@@ -496,6 +497,7 @@ func ownOperations(account string) []operation {
 	hold := &desk.HoldText{Chat: olgasChat, ID: "1", Text: "Hello", Why: "slip"}
 	offered := setupCommand{staffOf("olga"), &desk.TransferChat{Chat: olgasChat, To: account}}
 	return []operation{
+		can("show that they are at the desk", &desk.NoteActivity{}),
 		can("go online and offline", &desk.SetDuty{On: true}),
 		can("draft a new ticket", &desk.KeepNewTicketDraft{Fields: []desk.Field{{Name: "text", Value: "May I renew?"}}}),
 		can("set out-of-office dates and a deputy", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add(time.Hour)}}),
@@ -504,6 +506,7 @@ func ownOperations(account string) []operation {
 		can("decline a transfer", &desk.DeclineTransfer{Chat: olgasChat}, offered),
 		can("start a practice chat", &desk.StartPractice{Name: "Robin", Question: "When do you open?"}),
 		can("have their message held for confirmation", hold),
+		can("set a held message aside", &desk.DisplaceHeld{Chat: olgasChat}, setupCommand{me, hold}),
 		can("discard a held message", &desk.DropHeld{Chat: olgasChat}, setupCommand{me, hold}),
 		can("replace a held message", &desk.ReplaceMessage{Chat: olgasChat, ID: "2", Of: "1"}, setupCommand{me, hold}),
 		can("upload a file", upload(account)),

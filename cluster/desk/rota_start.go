@@ -82,7 +82,7 @@ func newRotaGrace(src Source, old *Calendar, clocks *timeoutTable, begins, now T
 		duty := loadDuty(src, p.Account)
 		reach := availabilityOf(src, p.Account, clocks, now)
 		reconnecting := duty.State == DutyGone && !duty.absent(clocks, now) && onDuty(duty.Told)
-		if (reach != Unavailable || reconnecting) && duty.override(now) != DutyOff {
+		if (reach != Unavailable || reconnecting) && duty.effectiveOverride(now) != DutyOff {
 			out.Staff = append(out.Staff, p.Account)
 		}
 	}

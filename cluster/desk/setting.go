@@ -58,6 +58,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 
 	s.putSetting(v.Name, v.Value)
 	s.pushSettingChanged(v.Name)
+	s.autoOfflineChanged(v.Name)
 
 	isMailboxCursor := strings.HasPrefix(v.Name, MailboxSetting) && s.env.Actor.Kind == NodeKind
 	if !s.has(featureAuditDetails) || !isMailboxCursor {

@@ -129,6 +129,16 @@ func patronSettings() []SettingInfo {
 			Unset: "The deadline for claiming a chat is back to the default.",
 		},
 		{
+			Name:  AutoOfflineSetting,
+			Does:  "connected staff go offline after two unclaimed chats, if they did nothing on the desk meanwhile (on for new desks)",
+			Kind:  SwitchKind,
+			Words: true, // as for TrustInternalSetting
+			Page:  "/departments",
+			Label: "Set staff offline when they stop responding",
+			Set:   "Staff who stop responding now go offline.",
+			Unset: "Connected staff now stay online, even if they miss chats.",
+		},
+		{
 			Name:      UrgentContactsSetting,
 			Does:      "the accounts that are called to urgent chats (default: the admins)",
 			Kind:      TextKind,

@@ -12,7 +12,7 @@ type DutyState string
 const (
 	DutyOn       DutyState = "on"
 	DutyAway     DutyState = "away"      // on shift, but presence is away or busy: rung only at the deadline
-	DutyOff      DutyState = "off"       // after !off
+	DutyOff      DutyState = "off"       // after !off, or while unresponsive
 	DutyOffShift DutyState = "off-shift" // connected, but not on shift
 	DutyGone     DutyState = "gone"      // no live session has sent presence, and no device is on standby
 )
@@ -30,6 +30,11 @@ type Duty struct {
 	Standby Availability `since:"7"` // of the sleeping devices, regardless of shifts
 	Timed   bool         `since:"8"` // the override was given with a duration
 	Lapsed  bool         `since:"8"` // devices with push do not count; see lapseStandby
+
+	// See staff_unresponsive.go.
+	ActedAfter   uint64 `since:"9"` // the newest chat or ticket number at their last deliberate action
+	Ignored      uint64 `since:"9"` // the first later chat that rang for them and went unclaimed
+	Unresponsive Time   `since:"9"` // when a second one took them off duty
 }
 
 func (d *Duty) table() Table { return "duty" }
@@ -48,7 +53,7 @@ func (d *Duty) override(now Time) DutyState {
 
 // on reports whether the person works for the department with this calendar at now.
 func (d *Duty) on(calendar *Calendar, now Time) bool {
-	switch d.override(now) {
+	switch d.effectiveOverride(now) {
 	case DutyOn:
 		return true
 	case DutyOff:
@@ -91,6 +96,7 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 	duty.Until = 0
 	duty.Timed = x.For > 0
 	duty.Lapsed = false
+	s.forgetIgnored(duty)
 	if x.On {
 		duty.Word = ""
 		on, _ := onShift(s.tx, p, duty, s.now)
@@ -154,7 +160,7 @@ func dutyAt(src Source, p *Staff, duty *Duty, clocks *timeoutTable, now Time) (D
 	}
 
 	on, change := onShift(src, p, duty, now)
-	return dutyOf(best, duty.override(now), on), earliestAfter(next, change, now)
+	return dutyOf(best, duty.effectiveOverride(now), on), earliestAfter(next, change, now)
 }
 
 func dutyOf(availability Availability, override DutyState, on bool) DutyState {
@@ -186,6 +192,9 @@ func (s *state) updateDuty(account string) DutyState {
 	}
 	if duty.absent(s.timeoutTable(), s.now) {
 		s.endGrace(p)
+	}
+	if duty.Unresponsive != 0 && s.shiftBeganSince(p, duty.Unresponsive) {
+		s.forgetIgnored(duty)
 	}
 
 	wasAsleep := duty.Standby != Unavailable
@@ -274,7 +283,7 @@ func (r Reader) Duty(account string, now Time) (DutyState, Time, error) {
 
 	duty := loadDuty(r.src, account)
 	var until Time
-	if duty.override(now) != "" {
+	if duty.override(now) != "" && duty.Unresponsive == 0 {
 		until = duty.Until
 	}
 
@@ -304,7 +313,7 @@ func (r Reader) StaffStatus(account string, now Time) (StaffStatus, error) {
 	}
 
 	x.On = shiftDepartments(r.src, p, now)
-	x.Duty = dutyOf(x.Reach, loadDuty(r.src, account).override(now), len(x.On) > 0)
+	x.Duty = dutyOf(x.Reach, loadDuty(r.src, account).effectiveOverride(now), len(x.On) > 0)
 	x.Busy = isBusy(r.src, account)
 	if x.Busy {
 		x.Reach = Away

@@ -280,3 +280,11 @@ func (r Reader) StandbyShow() Show {
 	}
 	return NoShow
 }
+
+// OfflineWhenAsleep reports whether the actor has a device with push that would not keep them on duty
+// if it fell asleep at now.
+func (r Reader) OfflineWhenAsleep(now Time) bool {
+	duty := loadDuty(r.src, r.who.ID)
+	duty.Standby = Available
+	return len(registrationsOf(r.src, r.who.ID)) > 0 && duty.standbyAt(r.src, now) == Unavailable
+}

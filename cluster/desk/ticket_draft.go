@@ -34,6 +34,9 @@ type Draft struct {
 
 	NoteMissingFile bool   `since:"9"` // as ReplyOptions.MissingFile
 	Page            uint64 `since:"9"` // the KeepDraft.Page that saved this version, or 0
+
+	Uploads []DraftUpload `since:"9"` // oldest first; see CurrentUploads
+	Omitted uint64        `since:"9"` // messages that the console kept out of the reply, and has yet to ask about
 }
 
 func draftKey(account string, ticket uint64) key { return key("").word(account).num(ticket) }
@@ -83,7 +86,7 @@ func (s *state) draft(t *Ticket, account string) *Draft {
 }
 
 // empty reports whether there is nothing to store.
-func (d *Draft) empty() bool { return d.boxesEmpty() && d.Forward.Empty() }
+func (d *Draft) empty() bool { return d.boxesEmpty() && d.Forward.Empty() && d.Omitted == 0 }
 
 // boxesEmpty reports whether the reply and note boxes are untouched.
 func (d *Draft) boxesEmpty() bool {
@@ -204,9 +207,7 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 			d.To = s.defaultRecipients(t)
 			d.Also = ""
 		}
-		if x.ID != "" {
-			d.IDs = slices.Concat(d.IDs, make([]string, len(d.Lines)-1-len(d.IDs)), []string{x.ID})
-		}
+		d.linkLastLine(x.ID)
 	}
 
 	reply := s.saveDraft(t, d)
@@ -420,6 +421,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 type DiscardDraft struct {
 	Ticket uint64
 	Last   bool
+	File   string `since:"9"` // remove only this file
 }
 
 func (*DiscardDraft) loggedAs() string { return "DraftDrop" }
@@ -437,10 +439,18 @@ func (x *DiscardDraft) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldDraft)
 	}
 
-	if x.Last && len(d.Lines) > 0 {
+	keepsFiles := len(d.Options.Files) > 0 && s.has(featureXMPPDraftFiles)
+	switch {
+	case x.File != "" && !slices.Contains(d.Options.Files, x.File):
+		return Reply{}, refuseField(NotFound, FieldFile)
+	case x.File != "":
+		d.Options.Files = withoutString(d.Options.Files, x.File)
+	case x.Last && (len(d.Lines) > 1 || (len(d.Lines) == 1 && keepsFiles)):
 		d.Lines = d.Lines[:len(d.Lines)-1]
-	}
-	if !x.Last || len(d.Lines) == 0 {
+	case x.Last:
+		d.Lines = nil // first, so that Omitted is kept
+		s.clearReply(d)
+	default:
 		s.clearReply(d)
 	}
 	return s.saveDraft(t, d), nil

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// ReplyOptions are the parts of a draft reply that only the browser can set.
+// ReplyOptions are the parts of a draft reply other than its text.
 type ReplyOptions struct {
 	Files  []string // IDs of the owner's uploads
 	Chosen bool     // Draft.To is the owner's own selection; if it is empty, they have yet to make it
@@ -96,7 +96,12 @@ func isSelectable(parts []*Ticket, address string) bool {
 
 // clearReply empties the reply box.
 func (s *state) clearReply(d *Draft) {
+	if d.HasReply() {
+		d.Omitted = 0
+	}
+
 	d.Lines = nil
+	d.Uploads = nil
 	if s.has(featureWholeDrafts) {
 		d.To = nil
 		d.Also = ""
@@ -122,6 +127,7 @@ func (s *state) startReply(d *Draft) {
 // joinReply appends another draft's reply. If the two have different recipients, the owner must choose
 // again. The text may exceed MaxBody, so that none is lost; it then has to be shortened.
 func (d *Draft) joinReply(other *Draft) {
+	d.Omitted += other.Omitted
 	switch {
 	case !other.HasReply():
 		return
@@ -148,11 +154,12 @@ type AddToDraft struct {
 	Ticket uint64
 	Text   string
 	Files  []string
+	ID     string `since:"9"` // as AddDraftLine.ID
 }
 
 func (x *AddToDraft) apply(s *state) (Reply, error) {
 	t, d, err := s.actorDraft(x.Ticket)
-	if err := firstError(err, checkBody(x.Text, FieldText, len(x.Files) > 0)); err != nil {
+	if err := firstError(err, checkBody(x.Text, FieldText, len(x.Files) > 0), checkShort(x.ID, FieldID, 256)); err != nil {
 		return Reply{}, err
 	}
 
@@ -167,13 +174,19 @@ func (x *AddToDraft) apply(s *state) (Reply, error) {
 	if len(d.Lines) > 0 {
 		text = "\n" + text
 	}
-	if strings.TrimSpace(text) != "" && !d.add(text) {
-		return Reply{}, refuseField(Busy, FieldDraft)
+	if strings.TrimSpace(text) != "" {
+		if !d.add(text) {
+			return Reply{}, refuseField(Busy, FieldDraft)
+		}
+		d.linkLastLine(x.ID)
 	}
 
 	d.Options.Files = joinFiles(s.ownUploads(d.Options.Files), x.Files)
 	if _, err := s.filesToAttach(t, d.Options.Files); err != nil {
 		return Reply{}, err
+	}
+	if x.ID != "" {
+		d.linkUploads(x.ID, x.Files)
 	}
 
 	d.ShownIn = nil

@@ -87,6 +87,7 @@ func (s *simulation) setSetting() desk.Command {
 		{Name: desk.AddressSetting, Value: "https://ask.library.example"},
 		{Name: desk.DeadlineSetting, Value: "10s"},
 		{Name: desk.CampusOnlySetting, Value: desk.SettingOn},
+		{Name: desk.AutoOfflineSetting, Value: desk.SettingOn},
 		{Name: desk.KeySavedSetting, Value: desk.SettingOn},
 		{Name: desk.UrgentContactsSetting, Value: "lena ben"},
 		{Name: desk.GroupSetting, Value: "reference digital"},

@@ -203,6 +203,7 @@ func (s *simulation) chatGenerators() []generator {
 			held := s.heldText()
 			return &desk.DropHeld{Chat: held.Chat, N: held.N}
 		}},
+		{1, byStaff, func() desk.Command { return &desk.DisplaceHeld{Chat: s.heldText().Chat} }},
 		{1, byStaff, func() desk.Command {
 			return &desk.ReplaceMessage{Chat: s.heldText().Chat, ID: maybe(s, s.id()), Of: s.id()}
 		}},

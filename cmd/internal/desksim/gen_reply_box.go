@@ -74,7 +74,9 @@ func (s *simulation) replyBoxGenerators() []generator {
 			forward := s.forwardTicket()
 			s.sendAndMaybeUndo(s.actor(byStaff), forward)
 		}),
-		{1, byStaff, func() desk.Command { return &desk.AddToDraft{Ticket: s.ticket(), Text: s.text(), Files: s.newUpload()} }},
+		{1, byStaff, func() desk.Command {
+			return &desk.AddToDraft{Ticket: s.ticket(), Text: s.text(), Files: s.newUpload(), ID: maybe(s, s.id())}
+		}},
 		{1, byStaff, func() desk.Command {
 			x := &desk.KeepForwardDraft{Ticket: s.ticket(), FromReply: s.flip()}
 			x.Draft = desk.ForwardDraft{To: oneOf(s, teams...), Subject: s.subject(), Text: s.text(), Files: s.newUpload()}

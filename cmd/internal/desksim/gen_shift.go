@@ -125,6 +125,7 @@ func (s *simulation) shiftGenerators() []generator {
 		}},
 		{4, byNode, func() desk.Command { return &desk.CloseSession{ID: s.session(), SignedOff: s.flip()} }},
 		{2, byNode, func() desk.Command { return &desk.LoseSession{ID: s.session()} }},
+		{1, byStaff, func() desk.Command { return &desk.NoteActivity{} }},
 		{4, byStaff, func() desk.Command {
 			return &desk.SetDuty{On: s.chance(65), For: oneOf(s, 0, time.Minute, time.Hour)}
 		}},

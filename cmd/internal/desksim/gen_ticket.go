@@ -163,8 +163,10 @@ func (s *simulation) ticketGenerators() []generator {
 			return &desk.SendDraft{Ticket: ticket, State: maybe(s, s.ticketState()), Quote: s.quoteChoice(ticket)}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.DiscardDraft{Ticket: s.draft().Ticket, Last: s.flip()}
+			draft := s.draft()
+			return &desk.DiscardDraft{Ticket: draft.Ticket, Last: s.flip(), File: maybe(s, cmp.Or(draft.Options.Files...))}
 		}},
+		{1, byStaff, func() desk.Command { return &desk.SetDraftOmitted{Ticket: s.ticket(), Count: s.upTo(2)} }},
 		{1, byStaff, func() desk.Command { return &desk.SetWriting{Ticket: s.ticket(), On: s.flip()} }},
 	}
 }

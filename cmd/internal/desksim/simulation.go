@@ -87,6 +87,7 @@ func (s *simulation) setUp(level uint64) {
 		do(&desk.SetCalendar{Calendar: s.openCalendar(id)})
 	}
 	do(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: "on"}})
+	do(&desk.SetSetting{Setting: desk.Setting{Name: desk.AutoOfflineSetting, Value: desk.SettingOn}})
 	do(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: maybe(s, "1")}})
 	do(s.setSMSNumber())
 

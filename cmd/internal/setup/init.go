@@ -224,7 +224,10 @@ func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, au
 
 // NewDesk returns the initial settings of a new desk. Upgraded desks don't get them.
 func NewDesk() []desk.Setting {
-	return []desk.Setting{{Name: desk.IdleDaysSetting, Value: strconv.Itoa(desk.DefaultIdleDays)}}
+	return []desk.Setting{
+		{Name: desk.IdleDaysSetting, Value: strconv.Itoa(desk.DefaultIdleDays)},
+		{Name: desk.AutoOfflineSetting, Value: desk.SettingOn},
+	}
 }
 
 // addAdmin stores the initial data, creates the first admin and returns their one-time link.
