@@ -157,7 +157,10 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 			l.entries = append(l.entries, staffFAQEntry(p))
 			continue
 		}
-		l.entries = append(l.entries, proposalEntry(p, cc.now))
+
+		e := proposalEntry(p, cc.now)
+		e.text = previewNotice + " To use it, copy it into your reply.\n" + e.text
+		l.entries = append(l.entries, e)
 	}
 	return cc.withList(l, intro)
 }

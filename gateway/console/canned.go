@@ -46,8 +46,8 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("Not sent: the reply %s needs a value for %s. Its text: «%s».",
 			canned.Name, strings.Join(missing, ", "), wording.Cut(text, 1000))
 	case normalizeWord(more) == "show":
-		return cc.answerf("%s: «%s».", canned.Name, text).
-			withSteps(cc.step("Send it", "c", inv.number()).withArgs(canned.Name))
+		return cc.answerf("%s\n%s: «%s».", previewNotice, canned.Name, text).
+			withLeadingSteps(cc.step(inv.publishLabel(), "c", inv.number()).withArgs(canned.Name))
 	case more != "":
 		return cc.answerf("Nothing was sent. The only word allowed after the name is show, which previews the reply.")
 	}
@@ -78,8 +78,8 @@ func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix 
 		e := listEntry{label: canned.Name + " – " + quoted(canned.Text, 80), value: canned.Name, command: "c", args: "show"}
 		if inv.number() == 0 {
 			e.command = ""
-			e.text = fmt.Sprintf("%s: «%s». To send it, put the chat's number first: !c 42 %s.",
-				canned.Name, canned.Text, canned.Name)
+			e.text = fmt.Sprintf("%s To send it, put the chat's number first: !c CHAT %s.\n%s: «%s».",
+				previewNotice, canned.Name, canned.Name, canned.Text)
 		}
 		l.entries = append(l.entries, e)
 	}

@@ -54,6 +54,26 @@ func claimChat(cc *commandContext, inv invocation) Answer {
 	return cc.withCard(answer, inv.chat)
 }
 
+// IsClaim reports whether body, sent to the bot, is a bare number or a claim. Unlike most commands,
+// these are safe to run again when their message is corrected.
+func (c *Console) IsClaim(body string) bool {
+	p := c.grammar.parse(normalizeBody(body), true, false)
+	return p.kind == kindCommand && p.cmd.name == "claim"
+}
+
+// correctClaim runs a corrected claim. The mistyped number may have claimed another patron's chat, so
+// the answer names the sender's previous chat if that is unanswered.
+func (cc *commandContext) correctClaim() Answer {
+	previous := cc.lastClaimed(0)
+	a := cc.answer(cc.parseInput())
+	if previous == nil || previous.Answered || previous.Number == a.Chat || !isOwner(previous, cc.me()) {
+		return a
+	}
+
+	a.Text += fmt.Sprintf(" Chat %d with %s is still yours.", previous.Number, patronInSentence(previous))
+	return a.withSteps(cc.step("Return it to the queue", "release", previous.Number))
+}
+
 // chatAddressHint returns a sentence with the JID of the reply's chat. It returns "" if the sender
 // is already there or doesn't use XMPP.
 func (cc *commandContext) chatAddressHint(reply desk.Reply) string {

@@ -74,15 +74,19 @@ func (cc *commandContext) recordReplacement(o originalMessage) (refused *desk.Er
 // Correct replaces the text of a message that the sender wrote to the patron with in.Body. ids are
 // the candidate IDs of that message (see Input.ID). The new text must pass the same checks as a new
 // message. If the original was never sent, the correction is handled as new input. In a ticket,
-// Correct edits the sender's draft. Errors are as for Handle.
+// Correct edits the sender's draft. At the bot, only a claim can be corrected. Errors are as for Handle.
 func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer, error) {
 	in.Body = normalizeBody(in.Body)
 	cc := c.newContext(ctx, in)
 	if in.Place.Ticket != 0 {
-		return cc.finish(cc.correctDraft(ids))
+		return cc.finishInput(cc.correctDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
 		return cc.finish(cc.rejectEdit(desk.Conflict, fmt.Sprintf("Nothing was corrected: %s.", why), in.Body))
+	}
+
+	if cc.atBot() && c.IsClaim(in.Body) {
+		return cc.finishInput(cc.correctClaim())
 	}
 
 	o := cc.findOriginal(ids)
@@ -98,21 +102,21 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 			p.kind = kindHeld
 			p.holdReason = o.holdReason
 		}
-		return cc.finish(cc.answer(p))
+		return cc.finishInput(cc.answer(p))
 	case !cc.mayChange(o.line):
-		return cc.finish(cc.rejectEdit(desk.NotFound,
+		return cc.finishInput(cc.rejectEdit(desk.NotFound,
 			"Nothing was corrected: you can only edit messages that you sent to the patron.", ""))
 	}
 
 	_ = cc.recordReplacement(o) // as above
 	if why := cc.checkCorrection(o.line, p); why != "" {
-		return cc.finish(cc.rejectCorrection(o.line, why))
+		return cc.finishInput(cc.rejectCorrection(o.line, why))
 	}
 
 	p.text = cc.withQuotation(p.text, o.id)
 
 	x := &desk.CorrectLine{Chat: o.line.Chat, Line: o.line.Line, Text: p.text, Holding: cc.isHolding(o.line.Chat, p.text)}
-	return cc.finish(cc.changeLine(x, "Not corrected"))
+	return cc.finishInput(cc.changeLine(x, "Not corrected"))
 }
 
 // notTextReason returns a clause that explains why p is not plain text for the patron, or "" if it
@@ -168,7 +172,7 @@ func (cc *commandContext) rejectCorrection(l *desk.Line, why string) Answer {
 func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer, error) {
 	cc := c.newContext(ctx, in)
 	if in.Place.Ticket != 0 {
-		return cc.finish(cc.retractDraft(ids))
+		return cc.finishInput(cc.retractDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
 		return cc.finish(cc.rejectEdit(desk.Conflict, "Couldn't unsend: "+why+".", ""))
@@ -177,12 +181,12 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer,
 	switch o := cc.findOriginal(ids); {
 	case cc.mayChange(o.line):
 		x := &desk.RedactLine{Chat: o.line.Chat, Line: o.line.Line, Retracted: true}
-		return cc.finish(cc.changeLine(x, "Couldn't unsend"))
+		return cc.finishInput(cc.changeLine(x, "Couldn't unsend"))
 	case o.held && cc.recordReplacement(o) == nil:
-		return cc.finish(Answer{Chat: cc.in.Place.Chat})
+		return cc.finishInput(Answer{Chat: cc.in.Place.Chat})
 	}
 
-	return cc.finish(cc.rejectEdit(desk.NotFound,
+	return cc.finishInput(cc.rejectEdit(desk.NotFound,
 		"Couldn't unsend: this only works for messages that you sent to the patron.", ""))
 }
 

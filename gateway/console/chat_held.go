@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // maxHeldSteps limits the earlier held texts that an answer mentions.
@@ -48,4 +49,65 @@ func (cc *commandContext) withEarlierHeld(a Answer, chat uint64) Answer {
 		a = a.withSteps(step)
 	}
 	return a
+}
+
+// stillHeldText counts the sender's earlier held texts, or returns "". It does not offer to send them,
+// because most are abandoned remarks.
+func (cc *commandContext) stillHeldText(chat uint64) string {
+	n := len(cc.earlierHeld(chat))
+	if n == 0 {
+		return ""
+	}
+	return " Still held: " + wording.Count(n, "other message") + "."
+}
+
+// unblockingCommands are those that the desk suggests when it refuses a message.
+var unblockingCommands = []string{"claim", "claim!", "join", "reopen"}
+
+// settleHeld ensures that a bare !send only releases a text that the latest answer offered. Unless a
+// offers the sender's current held text in a chat, that text is displaced.
+func (cc *commandContext) settleHeld(a Answer, chat uint64) Answer {
+	if chat == 0 {
+		return a
+	}
+
+	send := cc.step("", "send", chat)
+	if a.Held || slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == send.Command }) {
+		return a
+	}
+
+	held := cc.heldText(chat)
+	if held == nil || get(cc, func(r desk.Reader) bool { return cc.now.Sub(held.At) > r.Clock(desk.ClockHeld) }) {
+		return a
+	}
+
+	unblocked := a.Chat == chat && a.Reply.Seq != 0 && slices.Contains(unblockingCommands, a.Command)
+	if unblocked && held.Why == holdRefused {
+		send.Label = "Send your message " + quoted(cc.displayText(held.Text), 40)
+		send.Form = noForm
+		return a.withSteps(send)
+	}
+
+	cc.displaceHeld(chat)
+	return a
+}
+
+// displaceHeld numbers the sender's current held text in a chat, if the desk's feature level allows.
+func (cc *commandContext) displaceHeld(chat uint64) {
+	if get(cc, desk.Reader.TracksUnsentText) {
+		reply, _ := cc.propose(&desk.DisplaceHeld{Chat: chat}, desk.Key{})
+		cc.waitApplied(reply)
+	}
+}
+
+// browsedSinceHold reports whether the sender has listed possible answers at the bot since their text
+// in a chat was held. A !send there may then be meant for one of those.
+func (cc *commandContext) browsedSinceHold(chat uint64) bool {
+	l := cc.currentList()
+	if l == nil || !cc.atBot() || !slices.Contains([]listKind{faqList, cannedList, answerList, hitList}, l.kind) {
+		return false
+	}
+
+	held := cc.heldText(chat)
+	return held != nil && l.created >= held.At
 }

@@ -201,6 +201,10 @@ func heldFields(s *formView) []Field {
 // sendHeld sends the current held text to the patron, or an earlier one by its number.
 func sendHeld(cc *commandContext, inv invocation) Answer {
 	n, _ := parseHeldNumber(inv.args) // 0 without arguments; parseTarget rejects any others
+	if n == 0 && !inv.fromForm && cc.browsedSinceHold(inv.chat) {
+		cc.displaceHeld(inv.chat)
+	}
+
 	held := cc.findHeld(inv.chat, func(t *desk.HeldText) bool { return t.N == n })
 	text := ""
 	if held != nil {
@@ -220,7 +224,8 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 	case ok && text == "": // a retransmission
 		return answer.withText("Sent.")
 	case ok:
-		return answer.withText("Sent: «%s»", inline(text, 200))
+		cc.waitApplied(answer.Reply)
+		return answer.withText("Sent: «%s»%s", inline(text, 200), cc.stillHeldText(inv.chat))
 	case held == nil && n == 0 && len(cc.earlierHeld(inv.chat)) > 0:
 		return cc.withEarlierHeld(answer.withText("Nothing was sent: your last message is not held."), inv.chat)
 	case held == nil && len(cc.earlierHeld(inv.chat)) > 0:

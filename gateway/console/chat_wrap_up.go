@@ -60,7 +60,7 @@ func listWrapUps(cc *commandContext, _ invocation) Answer {
 
 	return cc.answerf("You have %s to wrap up:\n%s%s",
 		wording.Count(len(chats), "chat"), strings.Join(lines, "\n"), andMore(len(chats))).
-		withSteps(cc.wrapUpSteps(chats[0])...)
+		withLeadingSteps(cc.wrapUpSteps(chats[0])...)
 }
 
 // wrapUpSteps returns the commands that settle a chat to wrap up.

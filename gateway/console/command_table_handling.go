@@ -139,7 +139,7 @@ var handlingCommands = []command{
 		menuRank:  19,
 		run:       undoChat,
 		ticket: ticketCommand{
-			help: "cancels an email before it is sent, or removes the draft's last line",
+			help: "cancels an email before it is sent, or removes the draft's last line or file",
 			run:  undoMail,
 		},
 	},
@@ -242,7 +242,7 @@ var handlingCommands = []command{
 		topic:     topicReplies,
 		label:     "Send held message",
 		help:      "sends a message that was held back",
-		longHelp:  "A message that looks like a mistake, arrived late or couldn't be sent is held for 10 minutes, and only you can send it. !send sends it if it is the last thing you wrote. After another message or note, !send lists the held ones, which you send by number, as in !send held 1. Ticket replies are emailed after 60 s; until then, !undo cancels them. They usually quote the patron's latest message; !send noquote leaves it out.",
+		longHelp:  "A message that looks like a mistake, arrived late or couldn't be sent is held for 10 minutes, and only you can send it. !send sends it if the bot's last answer offered it. After another message or command, !send lists the held ones, which you send by number, as in !send held 1. Ticket replies are emailed after 60 s; until then, !undo cancels them. They usually quote the patron's latest message; !send noquote leaves it out.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		sendsHeld: true,

@@ -203,6 +203,7 @@ var lifecycleCommands = []command{
 		help:      "moves a chat to wrap up to Missed chats, or reopens its ticket",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
+		number:    ownNumber,
 		appliesTo: canFollowUp,
 		menuRank:  28,
 		fields:    ticketTagFields,

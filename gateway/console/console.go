@@ -87,15 +87,19 @@ func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 		return cc.finish(cc.rejectSlotInput(why))
 	}
 
-	list, _ := c.lists.Peek(listKey{cc.me(), cc.in.Place})
-	defer cc.dropHeldList(list)
+	if l, ok := c.lists.Peek(listKey{cc.me(), cc.in.Place}); ok && l.kind == heldList {
+		cc.keptOut = l
+		defer cc.dropHeldList()
+	}
 
 	p := cc.parseInput()
 	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote
 	if in.Pasted && !cc.atBot() && looksLikeCommand {
-		return cc.finish(cc.handlePasted())
+		return cc.finishInput(cc.handlePasted())
 	}
-	return cc.finish(cc.answer(p))
+
+	cc.resolveRetyped(p)
+	return cc.finishInput(cc.answer(p))
 }
 
 // StartsCommand reports whether body starts with "!", but not with the escape "!!".

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/activity"
 )
 
 // maxLiveDelay is the longest delay (XEP-0203) at which a message is still treated as live.
@@ -32,8 +33,9 @@ type commandContext struct {
 	proposed   bool    // the desk has accepted a command
 	failed     attempt // the refused attempt, if err is a refusal
 
-	unsaved *desk.Ticket // the ticket being created, for placeholders; usually nil
-	grammar *grammar     // Console.grammar or Console.sharedGrammar
+	keptOut *numberedList // the heldList with the previous message, if that was kept out of a draft
+	unsaved *desk.Ticket  // the ticket being created, for placeholders; usually nil
+	grammar *grammar      // Console.grammar or Console.sharedGrammar
 }
 
 func (c *Console) newContext(ctx context.Context, in Input) *commandContext {
@@ -62,6 +64,32 @@ func (cc *commandContext) finish(a Answer) (Answer, error) {
 	}
 
 	return a, nil
+}
+
+// finishInput is finish for something that a person has typed or submitted.
+func (cc *commandContext) finishInput(a Answer) (Answer, error) {
+	a, err := cc.finish(a)
+	if err != nil || a.Posted { // the desk has done the rest while posting
+		return a, err
+	}
+
+	a = cc.settleHeld(a, cc.in.Place.Chat)
+	if a.Chat != cc.in.Place.Chat {
+		a = cc.settleHeld(a, a.Chat)
+	}
+
+	cc.noteActivity()
+	if cc.err != nil && asRefusal(cc.err) == nil {
+		return Answer{}, cc.err
+	}
+	return a, nil
+}
+
+// noteActivity tells the desk that the sender is present.
+func (cc *commandContext) noteActivity() {
+	if get(cc, desk.Reader.AwaitsActivity) {
+		activity.Note(cc.ctx, cc.store, cc.in.Actor)
+	}
 }
 
 func (cc *commandContext) me() string  { return cc.in.Actor.ID }

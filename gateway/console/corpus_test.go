@@ -212,6 +212,9 @@ func TestNothingTypedInATicketIsMailedWithoutSend(t *testing.T) {
 
 	in := chatInput("sally", "!send", n+1)
 	in.Place = Place{Ticket: 3}
+	handle(t, c, in) // asks about the lines that were kept out
+
+	in.Key = desk.Key{}
 	if a := handle(t, c, in); s.countMails(3) != 1 {
 		t.Errorf("!send: %+v", a)
 	}

@@ -56,6 +56,7 @@ func (cc *commandContext) refuseMultiline(cmd *command, below string) Answer {
 	case cc.in.Place.Ticket != 0:
 		a := cc.answerf("Nothing was done: %s takes a single line. The text below it was not added to the draft.", word)
 		a.Unsent = wording.Cut(p.text, 500)
+		cc.countOmitted(cc.in.Place.Ticket, 1)
 		return a
 	}
 
@@ -186,6 +187,11 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 		return cc.run(inv)
 	}
 
+	for _, chat := range found {
+		if cmd.sendsHeld && cc.browsedSinceHold(chat.Number) { // now, before the new list hides that
+			cc.displaceHeld(chat.Number)
+		}
+	}
 	return cc.withList(targetList(s, cmd, found, nil), cc.answerf("Which chat?"))
 }
 
@@ -215,6 +221,10 @@ func targetList(s *snapshot, cmd *command, chats []*desk.Chat, tickets []*desk.T
 func (cc *commandContext) run(inv invocation) Answer {
 	if why := cc.checkAllowed(inv); why != "" || cc.err != nil {
 		return Answer{Text: why, Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name}
+	}
+
+	if inv.cmd.readOnly {
+		cc.noteActivity() // first, since the answer may show the sender's duty state
 	}
 
 	run := inv.cmd.run

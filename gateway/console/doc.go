@@ -27,7 +27,9 @@
 // Text reaches the patron in only three ways: as plain text typed in a chat, through !send, or as
 // an FAQ or saved reply selected with !faq or !c. Text that looks like a mistyped command, arrived
 // late or is too long is held: the desk stores it (desk.HoldText) and the sender is asked what to
-// do. Text typed in a ticket goes into the sender's draft, and only !send emails it.
+// do. Text typed in a ticket goes into the sender's draft, and only !send emails it. A bare !send
+// releases only what the latest answer offered (settleHeld), and asks before it sends an incomplete
+// draft (ticket_omitted.go).
 //
 // guard.go has the rule for a line that starts with a command's name but lacks the "!".
 //

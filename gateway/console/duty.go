@@ -40,14 +40,22 @@ func setDuty(on bool) func(*commandContext, invocation) Answer {
 		before, _ := cc.duty()
 		answer := cc.do(inv, x, "Nothing was changed")
 		state := desk.DutyState(answer.Reply.Value)
-		if state != before {
-			return answer // the DutyChanged event notifies all of the sender's clients
+		if state == before { // otherwise the DutyChanged event notifies all of the sender's clients
+			_, until := cc.duty()
+			answer = cc.withDutyText(answer, state, until)
 		}
 
-		_, until := cc.duty()
-		return cc.withDutyText(answer, state, until)
+		if on && x.For == 0 && get(cc, func(r desk.Reader) bool { return r.OfflineWhenAsleep(cc.now) }) {
+			answer.Text = strings.TrimSpace(answer.Text + " A phone keeps you online only until it locks or you leave the app.")
+			return answer.withSteps(cc.step("Stay online while it sleeps", "on", 0).withArgs("2h"))
+		}
+		return answer
 	}
 }
+
+// unresponsiveText explains why an unresponsive account is offline.
+const unresponsiveText = "You have been set offline, because two chats went unclaimed and you did not respond. " +
+	"New chats won't ring until you use the desk again or your next shift begins."
 
 // duty returns the sender's duty state and when it expires.
 func (cc *commandContext) duty() (state desk.DutyState, until desk.Time) {
@@ -97,6 +105,9 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 	case desk.DutyAway:
 		return "Your XMPP client is set to away or busy, so chats ring for you only if nobody else claims them."
 	case desk.DutyOff:
+		if r.Unresponsive(me) {
+			return unresponsiveText + unattendedText(r) + offlineWarning(r, me, now)
+		}
 		return "You are offline" + span + ": no chats ring for you." + unattendedText(r) + offlineWarning(r, me, now)
 	case desk.DutyOffShift:
 		return "You aren't on the rota now: no chats ring for you." + unattendedText(r) + openChatsText(r, me)
@@ -109,8 +120,12 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 }
 
 // OfflineWarning names the open chats of an account that has gone offline, and its departments
-// that are left without staff. It returns "" if there are neither.
+// that are left without staff. It returns "" if there are neither. An unresponsive account is
+// always told why it is offline.
 func OfflineWarning(r desk.Reader, me string, now desk.Time) string {
+	if r.Unresponsive(me) {
+		return dutyText(r, me, desk.DutyOff, 0, now)
+	}
 	return strings.TrimSpace(offlineWarning(r, me, now))
 }
 

@@ -217,13 +217,13 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 
 	desk.TicketOpened: firstText(
 		textIf("Chat $chat is now ticket $ticket: $subject.", eventView.fromOwnChat, not(eventView.alreadyConfirmed)),
-		textWithHintIf("New ticket $about – $queue$channel.", " To open it, reply with its number.",
+		textWithHintIf("New ticket $about – $queue$channel.", " To open it, $tell its number.",
 			not(eventView.byMe), eventView.unassigned, not(eventView.spam)),
 	),
 	desk.TicketAssigned: firstText(
 		textIf("Ticket $about is yours again.", hasN(desk.TicketReturned), eventView.toMe, eventView.ownTicket),
 		textWithHintIf("Ticket $about needs a reply, and $keeper is away. Can you answer it?",
-			" To open it, reply with its number.",
+			" To open it, $tell its number.",
 			hasN(desk.TicketCovered), eventView.isCovering),
 		textIf("Ticket $ticket is assigned to $cover while you are away. It returns to you once it is answered.",
 			hasN(desk.TicketCovered), eventView.keptForMe),
@@ -231,17 +231,17 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("Ticket $about is now yours.", eventView.assignedByOther, eventView.toMe),
 		textIf("Ticket $ticket is now assigned to $to.", eventView.assignedByOther, eventView.inAudience, eventView.toStaff),
 		textIf("Ticket $ticket is no longer assigned to you.", eventView.assignedByOther, eventView.inAudience),
-		textWithHintIf("Ticket $about is now assigned to your department.", " To open it, reply with its number.",
+		textWithHintIf("Ticket $about is now assigned to your department.", " To open it, $tell its number.",
 			eventView.assignedByOther, not(eventView.toStaff), not(hasValue(""))),
 	),
 	desk.TicketChanged: firstText(
 		textWithHintIf("Chat $chat has ended, and the patron is waiting for a reply in ticket $ticket.",
-			" To open it, reply with its number.",
+			" To open it, $tell its number.",
 			hasValue(desk.TicketTookOver), eventView.inheritsChat),
 		textIf("Ticket $about is back on your list. It was snoozed until today.",
 			eventView.ownTicketByOther, hasValue("back")),
 		textWithHintIf("Ticket $about is due to close. Was this answered?",
-			" If so: !close $ticket. To keep it open: !reopen $ticket.",
+			" If so, send the bot: !close $ticket. To keep it open: !reopen $ticket.",
 			hasValue(desk.ValueAnswerCheck), eventView.isResponsible),
 		textIf("Ticket $ticket has been merged into $ref.", eventView.ownTicketByOther, hasValue("merged")),
 		// A state change caused by the patron's email needs no separate message.
@@ -258,9 +258,9 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.EntryAdded: firstText(
 		textIf("An email for ticket $about is on hold. Please check it on the staff pages.",
 			eventView.patronReplied, eventView.onHold),
-		textWithHintIf("New email in forward $ticket of ticket $parent, from $team.", " To open it, reply with $ticket.",
+		textWithHintIf("New email in forward $ticket of ticket $parent, from $team.", " To open it, $tell $ticket.",
 			eventView.patronReplied, eventView.unread, eventView.inForward),
-		textWithHintIf("New $message in ticket $about", " – to open it, reply with its number.",
+		textWithHintIf("New $message in ticket $about", " – to open it, $tell its number.",
 			eventView.patronReplied, eventView.unread),
 	),
 	desk.MailStateChanged: firstText(
@@ -271,6 +271,8 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("The $message in ticket $ticket hasn't been sent yet. The desk will keep trying.",
 			eventView.ownMail, hasValue(string(desk.OutDeferred))),
 	),
+
+	desk.DepartmentUnstaffed: unstaffedText,
 
 	desk.WakeMissed:   standbyLapsedText,
 	desk.DutyChanged:  dutyChangedText,

@@ -123,6 +123,15 @@ func standbyLapsedText(v eventView) string {
 		v.hint(" To go back online: !on, or !on 2h outside a rota shift.")
 }
 
+// unstaffedText tells a lead that chat has closed. It returns "" if staff have come online since.
+func unstaffedText(v eventView) string {
+	available, _, err := v.r.AvailableStaff(v.e.Department, v.e.At)
+	if err != nil || len(available) > 0 || !v.r.Unresponsive(v.e.Staff) {
+		return ""
+	}
+	return v.expand("Chat has closed for $goal: $staff did not respond to two chats and was set offline, and nobody else is online.")
+}
+
 func dutyChangedText(v eventView) string {
 	if !v.byMe() {
 		return ""

@@ -44,6 +44,11 @@ func (v eventView) hint(sentence string) string {
 // variable returns the value of a $variable in an event text.
 func (v eventView) variable(name string) string {
 	switch name {
+	case "tell": // a participant reads the event in the chat or ticket, where a bare number is text
+		if v.inChat() || v.ownTicket() {
+			return "send the bot"
+		}
+		return "reply with"
 	case "staff":
 		return Names(v.r)(v.e.Staff)
 	case "to":

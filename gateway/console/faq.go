@@ -5,6 +5,7 @@ package console
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -138,7 +139,7 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 		return cc.withList(l, cc.answerf("%s", summary))
 	}
 	if inv.number() == 0 {
-		return cc.withList(l, cc.answerf("%s To send the first in chat 42: !faq 42 1.", summary))
+		return cc.withList(l, cc.answerf("%s To send an answer, put the chat's number first: !faq CHAT 1.", summary))
 	}
 
 	send := cc.step("Send the first answer", "faq", inv.number()).withArgs("1")
@@ -186,12 +187,40 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 	case inv.number() == 0 && action == "link":
 		return cc.answerf("%s – %s", inline(q.Question, 200), link)
 	case inv.number() == 0 || action == "show":
-		return cc.answerf("%s\n%s", wording.OneLine(q.Question), wording.Cut(text, 3000))
+		return cc.previewFAQ(inv, slug, wording.OneLine(q.Question)+"\n"+wording.Cut(text, maxAnswerLen))
 	case action == "link":
 		return cc.publish(inv, wording.OneLine(q.Question)+" "+link)
 	}
 
 	return cc.publish(inv, text)
+}
+
+// previewNotice begins every preview of an answer.
+const previewNotice = "Preview, not sent."
+
+// publishLabel returns the label of a step that calls publish.
+func (inv invocation) publishLabel() string {
+	if inv.ticket != 0 {
+		return "Add it to your draft"
+	}
+	return "Send it"
+}
+
+// previewFAQ shows an FAQ's text, and says how to send it.
+func (cc *commandContext) previewFAQ(inv invocation, slug, text string) Answer {
+	position := 0
+	if l := cc.listWithEntry(faqList, 1); l != nil {
+		position = 1 + slices.IndexFunc(l.entries, func(e listEntry) bool { return e.value == slug })
+	}
+
+	send := cc.step(inv.publishLabel(), "faq", inv.number()).withArgs(fmt.Sprint(position))
+	switch {
+	case position == 0:
+		send = cc.exampleStep("Send it, first find it in the patron's conversation", "faq", "WORDS")
+	case inv.number() == 0:
+		send = cc.exampleStep("Send it, put the chat's number first", "faq", fmt.Sprint("CHAT ", position))
+	}
+	return cc.answerf("%s\n%s", previewNotice, text).withLeadingSteps(send)
 }
 
 // faqLink returns the URL of an FAQ's public page, or "" if it has none.

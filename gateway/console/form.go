@@ -130,10 +130,11 @@ func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[
 	in.Body = ""
 	in.Reply = false
 	cc := c.newContext(ctx, in)
-	a, err := cc.finish(cc.submit(name, filled))
+	a := cc.submit(name, filled)
 
 	cmd := cc.grammar.lookup(name)
 	hadNoEffect := !cc.proposed && cmd != nil && !cmd.readOnly
+	a, err := cc.finishInput(a)
 	a.Failed = !a.Held && len(a.Choices) == 0 && a.Preview == nil && (a.Refused != nil || hadNoEffect)
 	return a, err
 }

@@ -13,12 +13,17 @@ import (
 )
 
 // The guard keeps a command that lacks its "!" from reaching the patron. It always holds a line that
-// begins with one of privateWords. It holds another command's name only alone, or before a known
+// begins with one of privateWords or lowerCaseWords, except for beginsAdvice.
+// It holds another command's name only alone, or before a known
 // colleague, department, tag, email address or lone number, or the patron in the third person.
 
 var (
 	// privateWords are the commands whose arguments are free text that the patron must not read.
 	privateWords = strings.Fields("note n urgent ask ban dismiss wrong lookup redact")
+
+	// lowerCaseWords are like privateWords, but begin ordinary sentences when capitalised, as in
+	// "Transfer students …".
+	lowerCaseWords = strings.Fields("transfer close tag ticket")
 
 	// thirdPerson are the words with which staff write about a patron rather than to them.
 	thirdPerson = []string{"she", "he", "she's", "he's", "her", "him", "his", "patron", "the patron", "this patron"}
@@ -29,12 +34,13 @@ func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
 	names := sync.OnceValue(cc.argumentNames)
 	for i, line := range splitLines(text) {
 		typed, rest := cutLeadingWord(line)
+		if cc.beginsAdvice(line, typed, rest) {
+			continue
+		}
+
 		word := strings.ToLower(typed)
 		cmd := cc.grammar.byName[word]
-
-		// The reason for a transfer is private too, and may follow a misspelt name. The capitalised
-		// word is exempt, because of "Transfer students …".
-		private := slices.Contains(privateWords, word) || typed == "transfer"
+		private := slices.Contains(privateWords, word) || slices.Contains(lowerCaseWords, typed)
 		hasArgument := cmd != nil && startsWithArgument(rest, names())
 		if cmd == nil && startsWithAny(rest, thirdPerson) { // "urgnet she …"
 			cmd = cc.grammar.misspeltAs(word)
@@ -49,6 +55,21 @@ func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
 		}
 	}
 	return parsedInput{}, false
+}
+
+// beginsAdvice reports whether a line begins with "N.B." or a phrase such as "Ask at", and does not go
+// on about the patron. word and rest are from cutLeadingWord.
+func (cc *commandContext) beginsAdvice(line, word, rest string) bool {
+	next, more := cutWord(rest)
+	notaBene := strings.EqualFold(word+plainWord(next), "nb") && strings.Contains(strings.ToLower(line), "n.b")
+	referral := word == "Ask" && slices.Contains([]string{"at", "for", "your", "our"}, next)
+	if !notaBene && !referral {
+		return false
+	}
+
+	subject, _ := cutWord(more)
+	name := foldName(strings.TrimSuffix(plainWord(subject), "'s"))
+	return !startsWithAny(more, thirdPerson) && !slices.Contains(cc.patronNameWords(), name)
 }
 
 // cutLeadingWord splits a line after its first run of letters, and drops the punctuation around that.

@@ -81,6 +81,8 @@ type Answer struct {
 	Field   string      // Var of the invalid form field, if known
 	Reply   desk.Reply  // the desk's reply, zero if no command was made or it was refused
 
+	StepsLead bool // Written puts Next after the first line of Text
+
 	// Preview has the matches that the sender must confirm by submitting the redact form with the fields
 	// of a redaction.Choice. Text is then empty, or says what was wrong with their last choice.
 	Preview *desk.RedactionPreview

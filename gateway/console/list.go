@@ -5,7 +5,6 @@ package console
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -50,6 +49,10 @@ type numberedList struct {
 	entries []listEntry
 	created desk.Time
 	note    string // says what was left out of entries, if anything
+
+	// For a heldList:
+	suspect *command // the command that the text resembles, if any
+	asked   bool     // !send has already asked about it
 }
 
 // prompt returns the instructions for picking an entry.
@@ -107,7 +110,7 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 		a.Text += " " + l.note
 	}
 
-	a.Keys = l.keys(cc.atBot())
+	a.Keys = l.keys()
 	a.Pick = l.prompt()
 	if l.kind == ticketList {
 		a.Pick = "To open one, reply with its number, such as " + a.Keys[0]
@@ -115,26 +118,12 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	return a
 }
 
-// keys returns what to type for each entry, or nil if plain positions are unambiguous. At the bot a
-// bare number can claim a chat, so a list of chats or tickets must not show positions as bare
-// numbers.
-func (l *numberedList) keys(atBot bool) []string {
-	if !slices.ContainsFunc(l.entries, func(e listEntry) bool { return e.target != 0 }) {
+// keys returns what to type for each entry of a ticket list, and nil for lists that count from 1.
+func (l *numberedList) keys() []string {
+	if l.kind != ticketList {
 		return nil
 	}
-
-	keys := make([]string, len(l.entries))
-	for i, e := range l.entries {
-		switch {
-		case l.kind != ticketList:
-			keys[i] = fmt.Sprintf("!%d", i+1)
-		case atBot:
-			keys[i] = strconv.FormatUint(e.target, 10)
-		default:
-			keys[i] = fmt.Sprintf("!%d", e.target)
-		}
-	}
-	return keys
+	return mapSlice(l.entries, func(e listEntry) string { return fmt.Sprintf("!%d", e.target) })
 }
 
 // entry returns the entry that "!n" picks. In a ticket list, n is a ticket number, or a position if

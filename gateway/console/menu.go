@@ -56,6 +56,8 @@ func (s *snapshot) menuEntries(cmd *command) []listEntry {
 	switch {
 	case s.role < cmd.minRole, (!bot || cmd.alwaysInMenu) && cmd.scope != scopeDesk && !s.offers(cmd):
 		return nil
+	case cmd.sendsHeld && s.place.Chat != 0: // opening the menu displaces the held text
+		return nil
 	case bot && cmd.botEntries != nil:
 		return cmd.botEntries(s, cmd)
 	case cmd.needsTypedArgs() || cmd.publishes:
@@ -75,6 +77,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 			return cc.answerf("Nothing was done: to pick from a list, reply !%d and nothing else.", p.number)
 		}
 		if cc.in.Place.Ticket != 0 {
+			cc.countOmitted(cc.in.Place.Ticket, 1)
 			return cc.answerf("Nothing was added to the draft: to pick from a list, reply !%d and nothing else.", p.number)
 		}
 
@@ -105,6 +108,9 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		}
 	}
 
+	if l.kind == heldList {
+		cc.countOmitted(l.target, -1)
+	}
 	return cc.runEntry(l, e, items)
 }
 

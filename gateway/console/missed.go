@@ -35,7 +35,7 @@ func listMissed(cc *commandContext, _ invocation) Answer {
 	}
 
 	return cc.answerf("%s:\n%s%s", wording.Count(total, "missed chat"), strings.Join(lines, "\n"), andMore(total)).
-		withSteps(cc.missedSteps(found[0])...)
+		withLeadingSteps(cc.missedSteps(found[0])...)
 }
 
 // missedLine formats an entry of the missed list.

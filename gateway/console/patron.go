@@ -15,6 +15,9 @@ import (
 
 func promiseWait(cc *commandContext, inv invocation) Answer {
 	n, ok := parseMinutes(inv.args)
+	if first, rest := cutWord(inv.args); !ok && first == fmt.Sprint(inv.chat) { // the bot's syntax, typed in the chat
+		n, ok = parseMinutes(rest)
+	}
 	if !ok {
 		return cc.answerf("How many minutes will you be?").
 			withSteps(cc.formStep("Tell the patron", "wait", inv.number(), "MINUTES"))

@@ -22,7 +22,7 @@ func listQueue(cc *commandContext, _ invocation) Answer {
 		return cc.emptyQueueAnswer(s)
 	}
 	return cc.answerf("%s:%s", waitingCountText(len(found)), cc.listWithQuestions(found, s.chatLine)).
-		withSteps(cc.step("Claim the first", "claim", found[0].Number))
+		withLeadingSteps(cc.step("Claim the first", "claim", found[0].Number))
 }
 
 func waitingCountText(n int) string { return wording.Count(n, "chat") + " waiting" }
@@ -113,7 +113,7 @@ func listMine(cc *commandContext, _ invocation) Answer {
 	if len(own) > 0 {
 		head = fmt.Sprintf("You have %s.", wording.Count(len(own), "chat"))
 	}
-	return cc.answerf("%s\n%s", head, strings.Join(append(own, other...), "\n")).withSteps(next...)
+	return cc.answerf("%s\n%s", head, strings.Join(append(own, other...), "\n")).withLeadingSteps(next...)
 }
 
 // listTickets lists the sender's tickets and the unassigned ones, or all, or those of a department.

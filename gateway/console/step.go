@@ -84,6 +84,13 @@ func (a Answer) withSteps(steps ...Step) Answer {
 	return a
 }
 
+// withLeadingSteps is like withSteps, for a text whose first line introduces a list or a long quotation.
+// The steps follow that line, because some XMPP clients fold long messages.
+func (a Answer) withLeadingSteps(steps ...Step) Answer {
+	a.StepsLead = true
+	return a.withSteps(steps...)
+}
+
 // Written renders the answer for XMPP clients, including the unsent text, the numbered choices and
 // the command for each step.
 func (a Answer) Written() string {
@@ -91,37 +98,39 @@ func (a Answer) Written() string {
 		return ""
 	}
 
-	b := strings.Builder{}
-	b.WriteString(a.Text)
+	text := a.Text
 	if a.Unsent != "" {
-		fmt.Fprintf(&b, " Your text: «%s».", a.Unsent)
+		text += fmt.Sprintf(" Your text: «%s».", a.Unsent)
 	}
 
-	if len(a.Choices) > 0 {
-		fmt.Fprintf(&b, " %s:", a.Pick)
-		for i, label := range a.Choices {
-			fmt.Fprintf(&b, "\n%s  %s", a.key(i), label)
-		}
+	steps := strings.Join(mapSlice(a.Next, Step.String), " ")
+	first, rest, multiline := strings.Cut(text, "\n")
+	switch {
+	case len(a.Choices) > 0 && steps == "":
+		text += " " + a.Pick + ":"
+	case len(a.Choices) > 0:
+		text += " " + a.Pick + ". " + steps
+	case steps == "":
+	case !multiline:
+		text += " " + steps
+	case a.StepsLead:
+		text = withFullStop(strings.TrimRight(first, ":.")) + " " + steps + "\n" + rest
+	default:
+		text += "\n" + steps
 	}
 
-	sep := " "
-	if strings.Contains(b.String(), "\n") { // the steps get a line of their own
-		sep = "\n"
+	for i, label := range a.Choices {
+		text += "\n" + a.key(i) + "  " + label
 	}
-
-	for _, s := range a.Next {
-		b.WriteString(sep + s.String())
-		sep = " "
-	}
-	return b.String()
+	return text
 }
 
-// key returns the number shown before choice i.
+// key returns what to type for choice i.
 func (a Answer) key(i int) string {
 	if a.Keys != nil {
 		return a.Keys[i]
 	}
-	return strconv.Itoa(i + 1)
+	return "!" + strconv.Itoa(i+1)
 }
 
 // OnPage renders the answer for the web UI, which shows choices and steps as buttons. It includes

@@ -4,6 +4,7 @@ package console
 
 import (
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -27,24 +28,31 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 	if tooLong := tooLongReason(p.text); tooLong != "" {
 		why = tooLong + "."
 	}
+	if cc.findAttachment(p.text) != nil {
+		why = "please send the file as a separate message."
+	}
 	if why != "" {
 		return cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "").
 			withSteps(cc.showDraftStep())
 	}
 
 	a := cc.changeDraft(id, p.text)
-	cc.keepUpload(p.text)
 	return a.withText("Corrected in your draft (line %d), not sent yet.", line)
 }
 
-// retractDraft removes the line of the sender's draft that has one of these ids.
+// retractDraft removes the line and files that the message with one of these ids added to the draft.
 func (cc *commandContext) retractDraft(ids []string) Answer {
+	removed := cc.retractFiles(ids)
 	id, line := cc.draftLine(ids)
-	if line == 0 {
+	switch {
+	case line == 0 && removed == "":
 		return cc.notInDraft()
+	case line == 0:
+		return cc.answerf("%s", strings.TrimSpace(removed))
 	}
+
 	a := cc.changeDraft(id, "")
-	return a.withText("Line removed. Your draft now has %s.", wording.Count(int(a.Reply.Line), "line"))
+	return a.withText("%sLine removed. Your draft now has %s.", removed, wording.Count(int(a.Reply.Line), "line"))
 }
 
 // draftLine returns the ID and 1-based position of the draft line that ids refer to. line is 0 if

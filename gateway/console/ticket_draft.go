@@ -19,35 +19,36 @@ var draftFields = staticFields(Field{Var: varText, Label: "Text", Type: TextMult
 // addToDraft adds what was typed in a ticket to the sender's draft.
 func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	if tooLong := tooLongReason(text); tooLong != "" {
+		cc.countOmitted(ticket, 1)
 		return cc.answerf("Not added to the draft: %s. Please split it.", tooLong)
 	}
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], ticket: ticket}
 	_, before := cc.draft(ticket)
-	reply, err := cc.ticketOps().AddDraftLine(cc.ctx, "", ticketops.DraftLine{
-		Ticket: ticket,
-		Text:   text,
-		Resend: cc.in.Resend,
-		ID:     cc.lineID(),
-	})
-
+	reply, attached, err := cc.appendToDraft("", ticket, text)
 	answer, ok := cc.outcome(inv, reply, err, "Not added to the draft")
 	answer.Command = ""
-	if ok {
-		cc.keepUpload(text)
-		answer.Ticket = answer.Reply.Ticket
-		answer.Text = fmt.Sprintf("Added to your draft (line %d), not sent yet.", answer.Reply.Line) +
-			cc.draftRecipientsNotice(ticket, before)
-		return answer.withSteps(cc.step("Send it", "send", ticket))
+	if !ok {
+		if answer.Refused != nil && !isKeyConflict(answer.Refused) {
+			cc.countOmitted(ticket, 1)
+		}
+		return answer
 	}
-	return answer
+
+	answer.Ticket = reply.Ticket
+	if attached {
+		return cc.attachedAnswer(answer)
+	}
+
+	answer.Text = fmt.Sprintf("Added to your draft (line %d), not sent yet.", reply.Line) + cc.draftRecipientsNotice(ticket, before)
+	return answer.withSteps(cc.step("Send it", "send", ticket))
 }
 
 // draftRecipientsNotice returns a sentence that lists the draft's recipients, or "" if they are the
 // same as in before.
 func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draft) string {
 	ticket, d := cc.draft(number)
-	if d == nil || (before != nil && len(before.Lines) > 0 && desk.SameAddresses(before.To, d.To)) {
+	if d == nil || (before != nil && desk.SameAddresses(before.To, d.To)) {
 		return ""
 	}
 
@@ -66,10 +67,12 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 		return cc.notFound(inv)
 	case d == nil:
 		return cc.answerf("There is no draft in ticket %d yet. Just start typing there.", ticket.Number)
+	case len(d.Lines) == 0:
+		return cc.attachedAnswer(inv.newAnswer(desk.Reply{}))
 	}
 
 	return cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), 4000)).withSteps(
-		cc.step("Send it", "send", inv.ticket), cc.step("Remove the last line", "undo", inv.ticket))
+		cc.step("Send it", "send", inv.ticket), cc.step(undoLabel(d), "undo", inv.ticket))
 }
 
 // confirmRecipients formats the draft's current recipients, followed by what else was chosen for it in
@@ -82,7 +85,7 @@ func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) 
 
 	var extras []string
 	for _, id := range d.Options.Files {
-		if f := find(cc, func(r desk.Reader) (*desk.File, error) { return r.Upload(id) }); f != nil {
+		if f := cc.upload(id); f != nil {
 			extras = append(extras, "the file "+inline(f.Name, 120))
 		}
 	}
@@ -103,13 +106,13 @@ func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) 
 	return text
 }
 
-// draft reads a ticket and the sender's draft for it, if that has the text of a reply. Either may be nil.
+// draft reads a ticket and the sender's draft for it, if that has a reply. Either may be nil.
 func (cc *commandContext) draft(number uint64) (ticket *desk.Ticket, d *desk.Draft) {
 	ticket, _ = cc.ticket(number)
 	if ticket != nil {
 		d = find(cc, func(r desk.Reader) (*desk.Draft, error) { return r.Draft(number) })
 	}
-	if d != nil && len(d.Lines) == 0 {
+	if d != nil && len(d.Lines)+len(d.Options.Files) == 0 {
 		return ticket, nil
 	}
 	return ticket, d
@@ -126,8 +129,16 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	if ticket == nil {
 		return cc.notFound(inv)
 	}
-	if answer, ok := cc.checkSendOptions(inv, ticket, options); !ok && d != nil {
-		return answer
+	if d != nil {
+		if len(d.Lines) == 0 {
+			return cc.answerf("Not sent: your draft has only files. Please add a message.")
+		}
+		if answer, ok := cc.checkSendOptions(inv, ticket, options); !ok {
+			return answer
+		}
+		if question, asked := cc.askAboutOmitted(inv, d); asked {
+			return question
+		}
 	}
 
 	to := cc.draftRecipients(ticket)
@@ -168,6 +179,9 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		preview = ", " + firstLine(d.Text(), 100)
 		if n := len(splitLines(d.Text())); n > 1 {
 			preview += fmt.Sprintf(" (%s)", wording.Count(n, "line"))
+		}
+		if n := len(d.Options.Files); n > 0 {
+			preview += " with " + wording.Count(n, "file")
 		}
 		preview += ","
 	}
@@ -264,19 +278,15 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	ticket, d := cc.draft(inv.ticket)
 	noun := wording.MessageNoun(ticket)
 	switch {
+	case len(inv.items) > 0: // picked from a list
+		return cc.undoDraft(inv)
 	case held != 0:
-	case !justSent || len(inv.items) > 0:
+	case !justSent:
 		return cc.undoDraft(inv)
 	case d == nil:
 		return cc.answerf("Too late: your %s has already been sent.", noun)
 	default:
-		remove := listEntry{
-			label:   "Remove the draft's last line: " + quoted(d.Lines[len(d.Lines)-1], 60),
-			command: inv.cmd.name,
-			value:   "draft",
-		}
-		l := &numberedList{kind: menuList, target: inv.ticket, entries: []listEntry{remove}}
-		return cc.withList(l, cc.answerf("Too late: your %s has already been sent. Did you mean your new draft?", noun))
+		return cc.withList(cc.removalList(inv, d), cc.answerf("Too late: your %s has already been sent. Did you mean your new draft?", noun))
 	}
 
 	reply, err := cc.ticketOps().Unsend(cc.ctx, inv.ticket, held)
@@ -295,10 +305,14 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 		withSteps(cc.step("See it", "reply", inv.ticket))
 }
 
-// undoDraft removes the draft's last line. The answer echoes it so that nothing is lost, since that
+// undoDraft removes the draft's last line or file. The answer echoes it so that nothing is lost, since that
 // line may be a whole unsent email.
 func (cc *commandContext) undoDraft(inv invocation) Answer {
 	_, d := cc.draft(inv.ticket)
+	if answer, handled := cc.undoFile(inv, d); handled {
+		return answer
+	}
+
 	reply, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
 	answer := cc.outcomeOrFail(inv, reply, err, "Nothing to undo")
 	answer.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
@@ -331,7 +345,7 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	}
 
 	_, before := cc.draft(ticket)
-	_, err := cc.ticketOps().AddDraftLine(cc.ctx, "draft", ticketops.DraftLine{Ticket: ticket, Text: text})
+	_, _, err := cc.appendToDraft("draft", ticket, text)
 	if refused := asRefusal(err); refused != nil {
 		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Draft not saved"})
 	}

@@ -80,6 +80,7 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"))
 	}
 
+	text, files := cc.cutUploads(text)
 	x := ticketops.Forward{
 		Ticket:  ticket.Number,
 		To:      to,
@@ -114,6 +115,11 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 	}
 	answer.Text += fmt.Sprintf(". What you type in ticket %d is still for the patron.", ticket.Number)
 	answer.Text += includedItemsText(options, x.Include)
+	if len(files) > 0 {
+		if _, err := cc.ticketOps().AttachToDraft(cc.ctx, "files", reply.Ticket, "", "", files); asRefusal(err) != nil {
+			answer.Text += " Your files were not attached. " + wording.RefusalSentence(asRefusal(err))
+		}
+	}
 	if x.Text == "" {
 		return answer
 	}

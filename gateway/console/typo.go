@@ -137,33 +137,6 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 	return a.withSteps(next...)
 }
 
-// refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
-// !send would email the draft.
-func (cc *commandContext) refuseTypo(p parsedInput) Answer {
-	release := Step{Label: "Add it anyway", Command: "!1"}
-	if p.holdReason == holdListNumber { // the current list is still needed
-		release.Command = fmt.Sprint("!reply ", p.number)
-	} else {
-		cc.withList(&numberedList{
-			kind:    heldList,
-			target:  cc.in.Place.Ticket,
-			entries: []listEntry{{command: "reply", args: p.text}},
-		}, Answer{})
-	}
-
-	why, next := cc.explainTypo(p, release)
-	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
-}
-
-// dropHeldList forgets a text that refuseTypo kept before the current message, so that a later "!1"
-// cannot add an abandoned remark.
-func (cc *commandContext) dropHeldList(before *numberedList) {
-	key := listKey{cc.me(), cc.in.Place}
-	if l, ok := cc.lists.Peek(key); ok && l == before && l.kind == heldList && cc.err == nil {
-		cc.lists.Remove(key)
-	}
-}
-
 // withBang prefixes a command name with "!", except for ">>".
 func withBang(word string) string {
 	if word == ">>" {

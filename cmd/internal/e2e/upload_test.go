@@ -74,6 +74,42 @@ func TestFilesOfXMPPClients(t *testing.T) {
 	}
 }
 
+func TestXMPPFileInTicketIsErasedWithPatron(t *testing.T) {
+	testenv.Integration(t)
+	t.Parallel()
+	r := start(t, 1)
+	ben := onSlixmpp{xmpptest.StartSlixmpp(t, r.login("ben", 0))}
+	bot := "desk@" + r.ChatDomain
+	ben.Say(bot, "ticket #reference ida@patron.test Your form")
+	number := lastMatch(t, ticketNumber, ben.waitMessage(bot, "You have created ticket"))
+	thread := "t" + number + "@" + r.ChatDomain
+
+	form := filepath.Join(t.TempDir(), "form.txt")
+	if err := os.WriteFile(form, []byte("Name: Ida\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	phone := r.login("ben", 0)
+	phone.Proxy = proxyTo(t, r.HTTPS)
+	xmpptest.SendFile(t, phone, form, thread)
+	ben.waitMessage(thread, "with the file form.txt")
+
+	for _, step := range [][2]string{
+		{"Dear Ida,", "line 1"},
+		{"Note that it needs a signature.", "Not added"},
+		{"!send", "lacks 1 message"},
+		{"!1", "line 2"},
+		{"!reply", "Your draft to"},
+		{"!send", "with 1 file"},
+	} {
+		ben.Say(thread, step[0])
+		ben.waitMessage(thread, step[1])
+	}
+
+	if out := runOnFirstNode(t, r, "erase", "--person", "ida@patron.test", "--yes"); !strings.Contains(out, "1 file") {
+		t.Errorf("got %q, want the file erased", out)
+	}
+}
+
 // proxyTo returns the address of a proxy that takes every connection to one server.
 func proxyTo(t *testing.T, server string) string {
 	t.Helper()

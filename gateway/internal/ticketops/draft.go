@@ -55,6 +55,22 @@ func (o Ops) AddToDraft(ctx context.Context, step string, number uint64, text st
 	return err
 }
 
+// AttachToDraft is like AddToDraft, for the XMPP message with an ID.
+func (o Ops) AttachToDraft(ctx context.Context, step string, number uint64, id, text string, files []string) (desk.Reply, error) {
+	return o.Commit(ctx, step, &desk.AddToDraft{Ticket: number, Text: text, Files: files, ID: id})
+}
+
+// DetachFromDraft takes a file out of the actor's draft reply. The caller must check
+// desk.Reader.RemovesDraftFiles.
+func (o Ops) DetachFromDraft(ctx context.Context, step string, number uint64, file string) (desk.Reply, error) {
+	return o.Commit(ctx, step, &desk.DiscardDraft{Ticket: number, File: file})
+}
+
+// SetOmitted records how many messages were kept out of the actor's draft.
+func (o Ops) SetOmitted(ctx context.Context, step string, number, count uint64) (desk.Reply, error) {
+	return o.Commit(ctx, step, &desk.SetDraftOmitted{Ticket: number, Count: count})
+}
+
 // ConfirmDraft records that the actor's session has shown a draft's options and the recipients to.
 func (o Ops) ConfirmDraft(ctx context.Context, d *desk.Draft, to []string) error {
 	_, err := o.Commit(ctx, "confirm", &desk.MarkTicketRead{Ticket: d.Ticket, Seen: d.Seen, Named: to, Draft: d.Version})

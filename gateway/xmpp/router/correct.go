@@ -44,6 +44,12 @@ func unsupportedChange(el *element.Element) string {
 	return ""
 }
 
+// correctsClaim reports whether el, sent to the bot, is a correction whose new text claims a chat.
+func (c *client) correctsClaim(el *element.Element, kind string) bool {
+	body, _ := xmpp.ReplyBody(el)
+	return kind == xmpp.NSCorrect && c.r.console.IsClaim(body)
+}
+
 // writtenID identifies a message sent to a chat. Users can correct any message, including a failed
 // command that the desk has no record of, so the client tracks them.
 type writtenID struct {

@@ -241,3 +241,17 @@ func TestFallbackBodyIsNotSent(t *testing.T) {
 		ana.receive(c1, "it wasn't sent")
 	}
 }
+
+func TestOnlyClaimsCanBeCorrectedAtTheBot(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana, _ := h.claimedChat()
+	ana.sendPayload(c1, "m0", "<body>!release</body>")
+	ana.sendPayload(bot, "m1", "<body>11</body>")
+
+	const replace = "<replace xmlns='urn:xmpp:message-correct:0' id='m1'/>"
+	ana.sendPayload(bot, "m2", "<body>!off</body>"+replace)
+	ana.receive(bot, "Nothing was changed")
+	ana.sendPayload(bot, "m3", "<body>1</body>"+replace)
+	ana.write(bot, "!mine")
+	ana.receive(bot, "You have 1 chat")
+}

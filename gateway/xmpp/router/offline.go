@@ -82,7 +82,7 @@ func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) 
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
 			m.lineChanged(ctx, e, to)
 		}
-	case desk.WakeMissed:
+	case desk.WakeMissed, desk.DepartmentUnstaffed:
 		m.announce(ctx, e, to)
 	case desk.LinkRestored:
 		m.linkRestored(ctx, e, to)

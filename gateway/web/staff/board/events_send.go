@@ -266,7 +266,7 @@ func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event) error {
 		Seq:    e.Seq,
 		Chat:   e.Chat,
 		Button: noticeButton(e),
-		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e),
+		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e) || e.Kind == desk.DepartmentUnstaffed,
 	}
 
 	err := feed.view(ctx, func(r desk.Reader) error {

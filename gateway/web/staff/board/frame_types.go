@@ -10,6 +10,7 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/activity"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 )
@@ -97,6 +98,9 @@ func (c *client) handleShow(ctx context.Context, f clientFrame) error {
 	if desk.IsNotFound(err) { // the session has ended, so make the page reconnect
 		c.board.presence.forget(c.session)
 		c.conn.Close(websocket.StatusTryAgainLater, "session")
+	}
+	if err == nil && show != desk.NoShow {
+		activity.Note(ctx, c.board.Store, c.actor())
 	}
 	return err
 }

@@ -124,6 +124,9 @@ func readSelf(r desk.Reader, account string, now desk.Time) (selfStatus, error) 
 		Until:   until,
 		Shifts:  console.OwnShifts(r, account, now, 2),
 	}
+	if duty == desk.DutyOff && r.Unresponsive(account) {
+		me.Duty = unresponsive
+	}
 
 	advice, err := console.NoDepartmentWarning(r, account)
 	if advice != "" {
@@ -133,6 +136,9 @@ func readSelf(r desk.Reader, account string, now desk.Time) (selfStatus, error) 
 	}
 	return me, err
 }
+
+// unresponsive is shown as the duty state of a user who is offline because they missed chats.
+const unresponsive = "unresponsive"
 
 // noDepartment is shown as the duty state of staff without a department, for whom no chat rings.
 const noDepartment = "no-department"

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/activity"
 	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
@@ -68,6 +69,12 @@ func (s *Service) Mount(method, path string, minRole desk.Role, body web.BodyLim
 	})
 }
 
+// isUserNavigation reports whether a person opened the page, as opposed to a script or an automatic
+// reload (Fetch Metadata).
+func isUserNavigation(r *http.Request) bool {
+	return r.Method == http.MethodGet && r.Header.Get("Sec-Fetch-User") == "?1"
+}
+
 // guard wraps a handler with security headers, authentication, the role check and error rendering.
 func (s *Service) guard(minRole desk.Role, handle Handler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
@@ -92,6 +99,9 @@ func (s *Service) guard(minRole desk.Role, handle Handler) http.HandlerFunc {
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, strings.TrimSpace(
 				"This connection is not encrypted, so nothing can be sent over it. Please open the page with https. "+advice+" "+line))
 		case minRole == Anybody || (who != nil && who.Role >= minRole):
+			if who != nil && isUserNavigation(r) {
+				activity.Note(r.Context(), s.Store, who.Actor)
+			}
 			if err = form.CheckLength(r); err == nil {
 				err = handle(w, r, who)
 			}

@@ -16,6 +16,7 @@ const words: Record<string, string> = {
   away: "You are away$. Chats ring only if no one else claims them.",
   off: "You are offline$. Chats won’t ring.",
   "off-shift": "You are not on the rota now. Chats won’t ring.",
+  unresponsive: "You are offline after two missed chats.",
   gone: "You are offline. Chats won’t ring.",
   "no-department": "You are not in a department. Chats won’t ring.",
 };
@@ -68,7 +69,7 @@ export class Duty {
     setText($("duty-end"), end);
     $("dock").toggleAttribute("data-has-chats", b.mine.length > 0);
     $("duty-usual").hidden = !end;
-    $("duty-on").hidden = !(duty === "off-shift" || (duty === "off" && show !== "off"));
+    $("duty-on").hidden = !(duty === "off-shift" || duty === "unresponsive" || (duty === "off" && show !== "off"));
   }
 
   /** Shows which of on, away and off holds. */

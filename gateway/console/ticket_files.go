@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"crypto/rand"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
+)
+
+// appendToDraft adds a message to the sender's draft. The uploads that it links become attachments,
+// so that they are deleted with the ticket. step is as for Commit.
+func (cc *commandContext) appendToDraft(step string, ticket uint64, text string) (reply desk.Reply, attached bool, err error) {
+	if caption, files := cc.cutUploads(text); len(files) > 0 {
+		reply, err = cc.ticketOps().AttachToDraft(cc.ctx, step, ticket, cc.lineID(), caption, files)
+		return reply, true, err
+	}
+
+	line := ticketops.DraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend, ID: cc.lineID()}
+	reply, err = cc.ticketOps().AddDraftLine(cc.ctx, step, line)
+	if err == nil {
+		cc.keepUpload(text)
+	}
+	return reply, false, err
+}
+
+// cutUploads splits text into a caption and the IDs of the sender's uploads. Below feature level 8,
+// where drafts have no files, it leaves the links in the text.
+func (cc *commandContext) cutUploads(text string) (caption string, files []string) {
+	for len(files) <= desk.MaxAttachedFiles { // the desk refuses more
+		a := cc.findAttachment(text)
+		if a == nil || !get(cc, desk.Reader.HasWholeDrafts) {
+			break
+		}
+
+		text = a.caption
+		files = append(files, cc.attachable(a.id))
+	}
+	return text, files
+}
+
+// attachable returns id, or the ID of a copy if that upload already belongs to another conversation.
+func (cc *commandContext) attachable(id string) string {
+	f := cc.upload(id)
+	if f == nil || f.Attachable() {
+		return id
+	}
+
+	x := &desk.AddFile{File: rand.Text(), Hash: f.Hash, Name: f.Name, Type: f.Type, Size: f.Size}
+	cc.proposeBestEffort(x) // otherwise attaching it is refused
+	return x.File
+}
+
+// upload reads one of the sender's uploads, or returns nil.
+func (cc *commandContext) upload(id string) *desk.File {
+	return find(cc, func(r desk.Reader) (*desk.File, error) { return r.Upload(id) })
+}
+
+// describeUpload names one of the sender's uploads, as in "the file map.pdf".
+func (cc *commandContext) describeUpload(id string) string {
+	if f := cc.upload(id); f != nil {
+		return "the file " + inline(f.Name, 120)
+	}
+	return "a deleted file"
+}
+
+// attachedAnswer lists the recipients and files of the draft in a.Ticket, so that !send need not.
+func (cc *commandContext) attachedAnswer(a Answer) Answer {
+	cc.waitApplied(a.Reply)
+	ticket, d := cc.draft(a.Ticket)
+	if d == nil {
+		return a.withText("%s", alreadyHandled)
+	}
+
+	a.Text = "Attached to your draft, not sent yet. It goes to " + cc.confirmRecipients(ticket, d) + "." + addressWarnings(ticket)
+	if len(d.Lines) == 0 {
+		a.Text += " Please add a message."
+	} else {
+		a = a.withSteps(cc.step("Send it", "send", a.Ticket))
+	}
+
+	if pending, _ := cc.pendingReply(a.Ticket); pending == 0 && lastAddedFile(d) != "" {
+		return a.withSteps(cc.step(undoLabel(d), "undo", a.Ticket))
+	}
+	return a
+}
+
+// lastAddedFile returns the ID of the file that was added to a draft after its last line, or "".
+func lastAddedFile(d *desk.Draft) string {
+	uploads := d.CurrentUploads()
+	if n := len(uploads); n > 0 && uploads[n-1].Lines >= uint64(len(d.Lines)) {
+		return uploads[n-1].File
+	}
+	return ""
+}
+
+// undoLabel says what !undo does to a draft.
+func undoLabel(d *desk.Draft) string {
+	if lastAddedFile(d) != "" {
+		return "Remove the last file"
+	}
+	return "Remove the last line"
+}
+
+// lastLineItem is the value of the entry for the draft's last line in a removalList.
+const lastLineItem = "draft"
+
+// removalList lists the parts of a draft that !undo can remove.
+func (cc *commandContext) removalList(inv invocation, d *desk.Draft) *numberedList {
+	l := &numberedList{kind: menuList, target: inv.ticket}
+	if n := len(d.Lines); n > 0 {
+		label := "Remove the draft's last line: " + quoted(d.Lines[n-1], 60)
+		l.entries = append(l.entries, listEntry{label: label, command: inv.cmd.name, value: lastLineItem})
+	}
+
+	if get(cc, desk.Reader.RemovesDraftFiles) {
+		for _, id := range d.Options.Files {
+			l.entries = append(l.entries, listEntry{label: "Remove " + cc.describeUpload(id), command: inv.cmd.name, value: id})
+		}
+	}
+	return l
+}
+
+// undoFile handles !undo unless it is meant for the last line of the draft, which may be nil. It asks
+// if the order of text and files is unknown, as in a reply that was unsent.
+func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, handled bool) {
+	switch {
+	case d == nil || slices.Contains(inv.items, lastLineItem) || !get(cc, desk.Reader.RemovesDraftFiles):
+	case len(inv.items) > 0:
+		return cc.detachFile(inv, "", inv.items[0]), true
+	case lastAddedFile(d) != "":
+		return cc.detachFile(inv, "", lastAddedFile(d)), true
+	case len(d.Lines) <= 1 && len(d.CurrentUploads()) < len(d.Options.Files):
+		return cc.withList(cc.removalList(inv, d), cc.answerf("Nothing was removed yet. What do you mean?")), true
+	}
+	return Answer{}, false
+}
+
+// detachFile takes a file out of the sender's draft. step is as for Commit.
+func (cc *commandContext) detachFile(inv invocation, step, id string) Answer {
+	name := cc.describeUpload(id)
+	reply, err := cc.ticketOps().DetachFromDraft(cc.ctx, step, inv.ticket, id)
+	return cc.outcomeOrFail(inv, reply, err, "Not removed").withText("Removed %s from your draft.", name)
+}
+
+// retractFiles detaches the files that the message with one of ids added. It returns a sentence and a
+// space for each.
+func (cc *commandContext) retractFiles(ids []string) (text string) {
+	inv := invocation{cmd: cc.grammar.byName["undo"], ticket: cc.in.Place.Ticket}
+	_, d := cc.draft(inv.ticket)
+	if d == nil {
+		return ""
+	}
+
+	ids, _ = cc.originalIDs(ids)
+	for _, u := range d.CurrentUploads() {
+		if slices.Contains(ids, u.ID) {
+			text += cc.detachFile(inv, "detach "+u.File, u.File).Text + " "
+		}
+	}
+	return text
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// A message that is kept out of a draft may be a private remark, or half of the reply. The desk counts
+// these messages (desk.Draft.Omitted), and !send asks once before it goes ahead without them. Their text
+// is kept only in memory, and only until the next message.
+
+// addAnyway is the step that adds the text in a heldList to the draft.
+var addAnyway = Step{Label: "Add it anyway", Command: "!1"}
+
+// refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
+// !send would email the draft.
+func (cc *commandContext) refuseTypo(p parsedInput) Answer {
+	ticket := cc.in.Place.Ticket
+	release := addAnyway
+	if p.holdReason == holdListNumber { // the current list is still needed
+		release.Command = fmt.Sprint("!reply ", p.number)
+	} else {
+		cc.countOmitted(ticket, 1)
+		cc.withList(&numberedList{
+			kind:    heldList,
+			target:  ticket,
+			entries: []listEntry{{command: "reply", args: p.text}},
+			suspect: cmp.Or(cc.grammar.byName[p.word], cc.grammar.byName[cc.grammar.nearest(p.word)]),
+		}, Answer{})
+	}
+
+	why, next := cc.explainTypo(p, release)
+	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
+}
+
+// dropHeldList forgets a text that refuseTypo kept before the current message, so that a later "!1"
+// cannot add an abandoned remark.
+func (cc *commandContext) dropHeldList() {
+	key := listKey{cc.me(), cc.in.Place}
+	if l, _ := cc.lists.Peek(key); l == cc.keptOut && cc.err == nil {
+		cc.lists.Remove(key)
+	}
+}
+
+// resolveRetyped stops counting the previous message as omitted if p repeats it as a proper command.
+func (cc *commandContext) resolveRetyped(p parsedInput) {
+	l := cc.keptOut
+	if l == nil || p.kind != kindCommand || p.cmd != l.suspect {
+		return
+	}
+
+	_, args := cutWord(strings.TrimLeft(l.entries[0].args, "! "))
+	if strings.EqualFold(wording.OneLine(args), wording.OneLine(p.args)) {
+		cc.countOmitted(l.target, -1)
+		cc.dropHeldList()
+		cc.keptOut = nil
+	}
+}
+
+// countOmitted adds delta to the number of messages that were kept out of the sender's draft.
+func (cc *commandContext) countOmitted(ticket uint64, delta int) {
+	if !get(cc, desk.Reader.TracksUnsentText) {
+		return
+	}
+
+	count := delta
+	if d := find(cc, func(r desk.Reader) (*desk.Draft, error) { return r.Draft(ticket) }); d != nil {
+		count += int(d.Omitted)
+	}
+
+	// A refusal means a retransmission, or that the sender cannot reply in the ticket.
+	proposed := cc.proposed
+	reply, _ := cc.ticketOps().SetOmitted(cc.ctx, fmt.Sprint("omitted", delta), ticket, uint64(max(count, 0)))
+	cc.waitApplied(reply)
+	cc.proposed = proposed
+}
+
+// askAboutOmitted returns a question in place of sending a draft that lacks some of the sender's
+// messages. asked is false if there are none, or the sender has been asked already.
+func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answer, asked bool) {
+	justKeptOut := cc.keptOut != nil && !cc.keptOut.asked // all that is known below feature level 9
+	if d.Omitted == 0 && !justKeptOut {
+		return Answer{}, false
+	}
+
+	if d.Omitted > 0 {
+		// This uses up the stanza's idempotency key, so a retransmission cannot count as the answer.
+		reply, err := cc.ticketOps().SetOmitted(cc.ctx, "", inv.ticket, 0)
+		cc.waitApplied(cc.outcomeOrFail(inv, reply, err, "Not sent").Reply)
+	}
+
+	missing := wording.Count(int(max(d.Omitted, 1)), "message") + " that you typed"
+	add := cc.formStep("Add text", "reply", inv.ticket, "TEXT")
+	if justKeptOut {
+		again := *cc.keptOut
+		again.asked = true
+		cc.withList(&again, Answer{})
+		add = addAnyway
+		add.Label = "Add " + quoted(cc.displayText(again.entries[0].args), 60)
+	}
+
+	send := cc.step("Send the draft as it is", "send", inv.ticket)
+	send.Command += inv.typedArgs()
+	a = cc.answerf("Not sent yet: your draft lacks %s.\nIt reads:\n%s", missing, wording.Cut(d.Text(), 4000))
+	return a.withLeadingSteps(add, send), true
+}
