@@ -34,7 +34,6 @@ func (c xmppClient) Steps(s xmppSettings) []string {
 		"{account}", s.Account,
 		"{domain}", s.Domain,
 		"{bot}", s.Bot,
-		"{port}", strconv.Itoa(s.Port),
 		"{server}", s.server(false),
 		"{direct server}", s.server(true)+directMode,
 		"{at server}", serverArgs,
@@ -62,35 +61,39 @@ func (s xmppSettings) server(tls bool) string {
 	return cmp.Or(s.Host, s.Domain) + ", port " + strconv.Itoa(port)
 }
 
-// xmppClients lists the clients, the easiest for most people first.
+// xmppClients lists the clients, the easiest for most people first. Their steps begin with the defaults to
+// change. The instructions in docs/staff/clients.md are generated from this list.
 func xmppClients() []xmppClient {
 	return []xmppClient{
-		{"gajim", "Gajim", "Windows, Linux, macOS", `Accounts → Add Account → Log In. Address: {address}. Password: the one above.
-If it doesn't find the server: Advanced Settings, then server {server}, type “START TLS”.
-Chats ring in the window of {bot}.`},
-		{"dino", "Dino", "Linux", `Add Account → Sign in. Address: {address}. Password: the one above.
-Dino finds the server through the domain's DNS alone; it has no field for {server}.
-Start a conversation with {bot}.`},
-		{"conversations", "Conversations", "Android", `“I already have an account”. XMPP address: {address}. Password: the one above.
-If it doesn't find the server: Settings → Expert settings → “Extended connection settings”, then {server}.
-Conversations encrypts messages to each new contact by default, and the desk can't read those. Tap the lock and choose “Clear text” for {bot} and for each chat, or turn OMEMO off by default in its settings.
-Let Android keep the app running: it asks you to switch battery optimisation off.`},
-		{"monal", "Monal", "iPhone, iPad, macOS", `Add account. Address: {address}. Password: the one above.
+		{"gajim", "Gajim", "Windows, Linux, macOS", `Gajim goes away after five idle minutes, and then silences its alerts. Under Preferences → Status, turn off “Auto Away” and “Auto Not Available”, before or right after signing in.
+Add an account with the address {address} and your client password, and click “Log In”.
+If it doesn't find the server: “Advanced Settings”, then {server}, type “START TLS”.
+Chats ring in the conversation with {bot}. Gajim shows no pop-up for the conversation that is in front.`},
+		{"dino", "Dino", "Linux", `Dino encrypts by default, and then refuses to write to the desk. Under Preferences → Encryption, turn off “OMEMO by default”, before or right after signing in.
+Add an account with the address {address} and your client password.
+Dino has no field for the server, so {domain} needs SRV records or port 5222. Your system must trust the desk's certificate.
+Chats ring in the conversation with {bot}. If its lock is closed, click it and choose “Unencrypted”.`},
+		{"conversations", "Conversations", "Android", `Conversations encrypts by default, and the desk can't read that. In its settings, set “OMEMO Encryption” to “Off by default”.
+Turn off battery optimisation when it asks, so that it stays connected.
+Choose “I already have an account”, and enter {address} and your client password.
+If it doesn't find the server: turn on the extended connection settings, then enter {server}.`},
+		{"monal", "Monal", "iPhone, iPad, macOS", `Monal encrypts by default, and the desk can't read that. In its settings, turn off “Enable encryption by default for new chats”.
+Add an account with the address {address} and your client password.
 If it doesn't find the server: “Advanced”, then {direct server}.
 In that advanced form, also turn on “Allow MITM-prone PLAIN authentication”, or Monal won't sign in. The connection still uses TLS.
-Monal encrypts messages to each new contact by default, and the desk can't read those. Turn the lock off for {bot} and for each chat. To do this only once per chat slot, send the bot: !mode slots
-On an iPhone or iPad, chats ring only while Monal is in the foreground. Ringing in the background needs your library's own Prosody server with mod_cloud_notify. Otherwise, use the Chats page with push notifications.`},
-		{"pidgin", "Pidgin", "Windows, Linux", `Accounts → Add. Protocol: XMPP. Username: {account}. Domain: {domain}. Password: the one above.
-Tab “Advanced”: “Require encryption”, connect port {port}, connect server {server}.
-Preferences → Status: no auto-away, since Pidgin goes away after five minutes.`},
-		{"psi", "Psi and Psi+", "Windows, Linux, macOS", `Account Setup → Add. XMPP address: {address}. Password: the one above.
+On an iPhone or iPad, chats ring in the background only if your sysadmin has turned on XMPP push.`},
+		{"pidgin", "Pidgin", "Windows, Linux", `Pidgin goes away after five idle minutes. Turn that off under Preferences → Status.
+Accounts → Add. Protocol: XMPP. Username: {account}. Domain: {domain}. Enter your client password.
+Tab “Advanced”: “Require encryption”, connect server {server}.`},
+		{"psi", "Psi and Psi+", "Windows, Linux, macOS", `Account Setup → Add. Enter {address} and your client password.
 Tab “Connection”: “Manually specify server host/port”, {server}, encrypt connection: always.`},
 		{"profanity", "Profanity", "terminal", `/connect {address}{at server} tls force
 Then: /msg {bot} !help
 Profanity keeps /close and /who for itself; the desk's commands begin with an exclamation mark.`},
-		{"converse", "Converse.js", "any browser", `XMPP address: {address}. Password: the one above.
+		{"converse", "Converse.js", "any browser", `Sign in with {address} and your client password.
 A page of your own needs the WebSocket address of the desk; its host-meta names it.`},
-		{"other", "Another client", "anything that speaks XMPP", `Address (JID): {address}.
+		{"other", "Another client", "anything that speaks XMPP", `Turn off automatic away, and end-to-end encryption for new contacts.
+Address (JID): {address}.
 Server: {server}, STARTTLS.
 {or direct}
 Mechanisms: SCRAM-SHA-256, SCRAM-SHA-1, PLAIN.`},
