@@ -91,14 +91,14 @@ func TestXMPPFileInTicketIsErasedWithPatron(t *testing.T) {
 	phone := r.login("ben", 0)
 	phone.Proxy = proxyTo(t, r.HTTPS)
 	xmpptest.SendFile(t, phone, form, thread)
-	ben.waitMessage(thread, "with the file form.txt")
+	ben.Wait("the end of the uploader's session", func(e xmpptest.Event) bool { return e.Type == "unavailable" && strings.Contains(e.JID, "sendxmpp") })
 
 	for _, step := range [][2]string{
 		{"Dear Ida,", "line 1"},
 		{"Note that it needs a signature.", "Not added"},
 		{"!send", "lacks 1 message"},
 		{"!1", "line 2"},
-		{"!reply", "Your draft to"},
+		{"!reply", "with the file form.txt"},
 		{"!send", "with 1 file"},
 	} {
 		ben.Say(thread, step[0])

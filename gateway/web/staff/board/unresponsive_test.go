@@ -33,7 +33,6 @@ func TestBrowserUnattendedPageGoesOffline(t *testing.T) {
 	}
 
 	ignore("p1", "p2")
-	s.Screenshot("unresponsive")
 	s.CheckBothWidths("unresponsive")
 	s.Run(`$("#duty-on").click()`)
 
