@@ -95,6 +95,7 @@ func TestBrowserReplyBoxKeepsChatsApart(t *testing.T) {
 	w := &chatWalk{open: &walkChat{name: "Mia"}, other: &walkChat{name: "Leo"}}
 	w.browser = startBrowser(t, r.Staff)
 	w.signIn(r.operator(t, "ana"))
+	w.wait("the board is live", `$("lists").dataset.live`)
 	w.click(`$("start")`)
 	w.wait("Ana is online", `$("duty").textContent === "You are online."`)
 
