@@ -51,7 +51,9 @@ func TestNewFieldsAreSet(t *testing.T) {
 	t.Parallel()
 
 	use := fieldUse{
-		"FAQ.DraftReason": true, // Apply sets it
+		// Apply sets these.
+		"FAQ.DraftReason":  true,
+		"Namesake.Expires": true,
 
 		// The model cannot predict their effect, so only Log has them.
 		"AskQuestion.ExtraLines": true,

@@ -168,6 +168,15 @@ func (s *simulation) accountGenerators() []generator {
 	}
 }
 
+// maybeInvite sometimes creates an invitation for an account, and returns its hash.
+func (s *simulation) maybeInvite(account string) string {
+	hash := rarely(s, s.newHash())
+	if hash != "" {
+		s.do(cliActor, &desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: account})
+	}
+	return hash
+}
+
 func (s *simulation) identityGenerators() []generator {
 	return []generator{
 		{8, byNode, func() desk.Command {
@@ -189,7 +198,7 @@ func (s *simulation) identityGenerators() []generator {
 				Join:            s.chance(20),
 				EmailVerified:   s.flip(),
 				UnverifiedEmail: rarely(s, staffEmail(s.account)),
-				Invitation:      rarely(s, optional[desk.Link](s, nil).Hash),
+				Invitation:      s.maybeInvite(member.Account),
 			}
 		}},
 		{1, byNode, func() desk.Command {
@@ -224,6 +233,8 @@ func (s *simulation) identityGenerators() []generator {
 					Login:   s.account,
 					Name:    ifUntidy(s, s.name(), "Sam Example"),
 					Email:   ifUntidy(s, s.email(), staffEmail("sam")),
+
+					Unverified: s.flip(),
 				},
 				Gone: s.chance(20),
 			}

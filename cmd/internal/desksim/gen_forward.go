@@ -28,7 +28,6 @@ func (s *simulation) forwardOf(ticket uint64) desk.Command {
 		AsDraft:   s.chance(10),
 		Resend:    rarely(s, s.id()),
 	}
-	forward.Draft = maybe(s, s.ownDraft(s.actor(byStaff), forward.Ticket).Forward.Version)
 	if s.chance(10) {
 		forward.Files = s.newUpload()
 	}
@@ -40,6 +39,15 @@ func (s *simulation) forwardOf(ticket uint64) desk.Command {
 		}
 	}
 	return forward
+}
+
+// sendForwardForm sends a Forward form that was saved as a draft.
+func (s *simulation) sendForwardForm() desk.Command {
+	d := pick(s, func(d *desk.Draft) bool { return d.Forward.Text != "" })
+	s.account = d.Account
+
+	form := d.Forward
+	return &desk.ForwardTicket{Ticket: d.Ticket, To: []string{form.To}, Text: form.Text, Files: form.Files, Draft: form.Version}
 }
 
 func (s *simulation) forwardGenerators() []generator {

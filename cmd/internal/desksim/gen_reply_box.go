@@ -69,6 +69,7 @@ func (s *simulation) replyBoxGenerators() []generator {
 	return []generator{
 		{4, byStaff, func() desk.Command { return s.fillReplyBox() }},
 		action(4, s.reviewAndSendDraft),
+		{1, byStaff, s.sendForwardForm},
 		action(2, func() { s.sendAndMaybeUndo(s.actor(byStaff), s.reply()) }),
 		action(1, func() {
 			forward := s.forwardTicket()
