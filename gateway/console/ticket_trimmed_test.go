@@ -12,11 +12,8 @@ import (
 
 func TestTrimmedTextIsShownUnlessOnHold(t *testing.T) {
 	for auth, want := range map[desk.AuthState]bool{desk.AuthPass: true, desk.AuthFail: false} {
-		s := desktest.NewStore()
+		s := desktest.NewCurrentStore()
 		if err := s.Library(); err != nil {
-			t.Fatal(err)
-		}
-		if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
 			t.Fatal(err)
 		}
 		_, err := s.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.IngestMail{
