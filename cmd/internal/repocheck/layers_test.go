@@ -35,6 +35,7 @@ func layers() []layer {
 		{"pure helpers for the domain and the front ends", []string{
 			"gateway/internal/faqops", "gateway/internal/markdown",
 			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console",
+			"cluster/desk/internal/ruletest",
 			"gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail",
 			"bridge/webhook/target", "search/query", "gateway/internal/triage", "gateway/internal/ticketops",
 			"gateway/internal/stats", "gateway/internal/mention", "gateway/internal/readaudit", "gateway/internal/redaction",
@@ -69,6 +70,7 @@ func testOnly() []string {
 		"cluster/desk/desktest", "cluster/testenv", "cluster/sim", "gateway/signon/signontest",
 		"gateway/web/webtest", "gateway/xmpp/xmpptest", "bridge/mailtest", "cmd/internal/node/nodetest",
 		"gateway/web/internal/openapitest", "gateway/web/staff/internal/stafftest", "cmd/internal/desksim",
+		"cluster/desk/internal/ruletest",
 	}
 }
 

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package ruletest
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"strings"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+// world is a desk with a fake clock, and the names that a table has defined.
+type world struct {
+	state *desktest.Memory
+	now   desk.Time
+	term  uint64
+
+	reply  desk.Reply   // of the last command
+	events []desk.Event // of the last step that was not a query
+
+	commands  map[string]reflect.Type
+	macros    map[string]string
+	variables map[string]string
+	hashes    map[string]string // the #name of each hash
+	lastID    int
+}
+
+var node = desk.NodeActor("n0")
+
+func newWorld(commands []desk.Command) *world {
+	w := &world{
+		state:     desktest.NewMemory(),
+		now:       desktest.Start,
+		commands:  map[string]reflect.Type{},
+		macros:    map[string]string{},
+		variables: map[string]string{},
+		hashes:    map[string]string{},
+	}
+	for _, c := range commands {
+		kind := reflect.TypeOf(c).Elem()
+		w.commands[kind.Name()] = kind
+	}
+
+	must(w.apply(node, &desk.RaiseLevel{Level: desk.Level}))
+	return w
+}
+
+func (w world) clone() *world {
+	w.state = w.state.Clone()
+	w.macros = maps.Clone(w.macros)
+	w.variables = maps.Clone(w.variables)
+	return &w
+}
+
+func parseActor(name string) desk.Actor {
+	switch {
+	case name == "" || name == "node":
+		return node
+	case name == "cli":
+		return desk.Actor{Kind: desk.AdminKind, ID: "test"}
+	case name == "anon":
+		return desk.Actor{}
+	case strings.HasPrefix(name, "key-"):
+		return (&desk.APIKey{Name: name}).Actor()
+	case strings.TrimRight(name, "0123456789") == "p":
+		return desk.PatronActor(name)
+	}
+
+	account, session, _ := strings.Cut(name, "/")
+	return desk.StaffActor(account, session)
+}
+
+// apply applies a command after a round trip through the codec, as the Raft log does.
+func (w *world) apply(actor desk.Actor, c desk.Command) (desk.Reply, error) {
+	env := desk.Envelope{Request: desk.Request{Actor: actor, Command: c}, Stamp: w.now}
+	env = must(desk.DecodeEnvelope(desk.EncodeEnvelope(nil, env)))
+	env.Term = w.term
+
+	reply, events, err := desk.Apply(w.state, env)
+	w.events = append(w.events, events...)
+	return reply, err
+}
+
+// advance moves the clock, and fires each timer at its due time.
+func (w *world) advance(d time.Duration) {
+	end := w.now.Add(d)
+	for due := desk.NextDue(w.state, 1); len(due) > 0 && due[0].At <= end; due = desk.NextDue(w.state, 1) {
+		w.now = max(w.now, due[0].At)
+		must(w.apply(node, &desk.FireTimer{Due: due[0]}))
+	}
+	w.now = end
+}
+
+// finish repeats a command that works in batches until it is done, as the leader does.
+func (w *world) finish(c desk.Command) {
+	for range 1000 {
+		if must(w.apply(node, c)).Value != desk.ResultMore {
+			return
+		}
+	}
+	panic(desk.CommandName(c) + " does not finish")
+}
+
+// compose queues the emails that entries have requested. The body of each is "MIME " and its text.
+func (w *world) compose() {
+	for _, e := range w.state.Reader(node).MailsWanted(0) {
+		must(w.apply(node, &desk.ComposeMail{
+			Ticket:    e.Ticket,
+			Entry:     e.N,
+			MessageID: fmt.Sprintf("<%d.%d@desk>", e.Ticket, e.N),
+			Body:      []byte("MIME " + e.Text),
+		}))
+	}
+}
+
+// deliver composes emails, waits for the end of Undo send, and has a server accept them.
+func (w *world) deliver() {
+	r := w.state.Reader(node)
+	w.compose()
+	w.advance(r.Clock(desk.ClockMailHold))
+
+	for _, m := range r.MailsDue(w.now, 0) {
+		must(w.apply(node, &desk.ClaimMail{ID: m.ID, Term: w.term}))
+		must(w.apply(node, &desk.MailSent{ID: m.ID, Term: w.term}))
+	}
+}
