@@ -683,4 +683,19 @@ const (
 
 	// featureXMPPDraftFiles lets XMPP clients remove a draft's files and lines separately.
 	featureXMPPDraftFiles feature = level9
+
+	// featureBouncePerAddress marks only the addresses that bounced permanently as failed, instead of
+	// all that the same report lists.
+	featureBouncePerAddress feature = level9
+
+	// featureColleagueMailPart files a colleague's answer in its patron's own part of a merged ticket,
+	// even if it also went to an outsider.
+	featureColleagueMailPart feature = level9
+
+	// featureOwnThreadRetention keeps other tickets' threading records for the same Message-ID when
+	// retention masks a ticket.
+	featureOwnThreadRetention feature = level9
+
+	// featureDisableDropsLinks revokes an account's unused links however it is disabled.
+	featureDisableDropsLinks feature = level9
 )

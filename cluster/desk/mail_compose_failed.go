@@ -38,6 +38,6 @@ func (x *FailComposition) apply(s *state) (Reply, error) {
 	put(s, e)
 
 	reply := s.setMailState(m, OutFailed)
-	s.mailUndelivered(m, mailFailed, x.Why, m.To, false)
+	s.mailUndelivered(m, mailFailed, x.Why, m.To, nil)
 	return reply, nil
 }

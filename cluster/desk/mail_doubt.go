@@ -47,7 +47,7 @@ func (s *state) clearResendCount(mail uint64) { remove(s, &mailDoubt{Mail: mail}
 // markDoubtful sets an email to OutDoubtful and reports that in its ticket.
 func (s *state) markDoubtful(m *MailOut) Reply {
 	reply := s.setMailState(m, OutDoubtful)
-	s.mailUndelivered(m, mailDoubtful, m.LastError, m.To, false)
+	s.mailUndelivered(m, mailDoubtful, m.LastError, m.To, nil)
 	return reply
 }
 

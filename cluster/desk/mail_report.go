@@ -60,13 +60,18 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 	var reply Reply
 	switch x.Kind {
 	case MailBounce:
-		var all []string
-		hard := false
+		var all, hard []string
 		for _, r := range x.Reports {
-			if r.Address != "" {
-				all = append(all, r.Address)
-				hard = hard || r.Hard
+			if r.Address == "" {
+				continue
 			}
+			all = append(all, r.Address)
+			if r.Hard {
+				hard = append(hard, r.Address)
+			}
+		}
+		if len(hard) > 0 && !s.has(featureBouncePerAddress) {
+			hard = all
 		}
 
 		if len(all) == 0 {
@@ -178,15 +183,15 @@ func (s *state) lastMailed(c MailCandidate, reports []MailReport) (newest *MailO
 }
 
 // mailUndelivered adds a delivery problem to an email's ticket, and reopens the ticket if the email
-// was a reply (but see missedOnlyCc). After a hard failure it records the address, and a widget that
-// is still open asks for another.
-func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard bool) Reply {
+// was a reply (but see missedOnlyCc). hard lists those addresses in to that are invalid. They are
+// recorded, and a widget that is still open asks for another.
+func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string) Reply {
 	t := s.resolveTicket(m.Ticket)
 	if t == nil || m.Purpose == MailStaff {
 		return Reply{}
 	}
-	if hard {
-		s.noteFailedAddresses(t, to)
+	if hard != nil {
+		s.noteFailedAddresses(t, hard)
 	}
 
 	t.Unread++
@@ -211,7 +216,7 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to []string, hard 
 	})
 
 	chat := get[Chat](s, chatKey(t.Chat))
-	if hard && chat != nil && containsAddress(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < bounceAskWindow {
+	if hard != nil && chat != nil && containsAddress(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < bounceAskWindow {
 		s.askContact(chat)
 		reply.Seq = s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: t.Assignee}).Seq
 	}

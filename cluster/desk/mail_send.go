@@ -134,7 +134,7 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 
 	reply := s.setMailState(m, OutSent)
 	if len(x.Refused) > 0 {
-		s.mailUndelivered(m, mailFailed, x.Why, x.Refused, false)
+		s.mailUndelivered(m, mailFailed, x.Why, x.Refused, nil)
 	}
 	return reply, nil
 }
@@ -206,7 +206,11 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 		return reply, nil // the entry shows it, and staff have nothing to do
 	}
 
-	s.mailUndelivered(m, mailFailed, x.Why, m.To, x.Hard)
+	var hard []string
+	if x.Hard {
+		hard = append([]string{}, m.To...) // not nil, even if an erasure has removed every recipient
+	}
+	s.mailUndelivered(m, mailFailed, x.Why, m.To, hard)
 	return reply, nil
 }
 

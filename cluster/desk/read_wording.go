@@ -161,6 +161,11 @@ func (r Reader) askedInTicket(w *Wording) string {
 		return ""
 	}
 
+	own := loadOr(r.src, &Ticket{Number: e.Ticket})
+	if chat := load[Chat](r.src, chatKey(own.Chat)); chat != nil && !r.mayQuote(chat) {
+		return ""
+	}
+
 	d := load[Department](r.src, departmentKey(t.Department))
 	first := loadOr(r.src, &TicketEntry{Ticket: e.Ticket, N: 1})
 	names := slices.Concat([]string{t.Name, e.Name}, t.OtherNames, d.namesIn(t.Fields), first.Answers.names(r.src, d, first.Text))

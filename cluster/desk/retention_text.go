@@ -48,7 +48,15 @@ func (s *state) forgetThread(e *TicketEntry) (n int) {
 	if !s.has(featureKeyRetention) || e.MessageID == "" {
 		return 0
 	}
-	n = removeAll[mailID](s, Range{Prefix: string(key("").word(e.MessageID))})
+
+	for _, m := range find[mailID](s, Range{Prefix: string(key("").word(e.MessageID))}) {
+		// Another library may have received the same email, and still be answering it.
+		if m.Ticket == e.Ticket || !s.has(featureOwnThreadRetention) {
+			remove(s, m)
+			n++
+		}
+	}
+
 	e.MessageID = ""
 	return n
 }

@@ -198,6 +198,10 @@ func (s *state) disableStaff(p *Staff) Reply {
 	p.Disabled = true
 	put(s, p)
 	s.auditChange("staff " + p.Account)
+	if s.has(featureDisableDropsLinks) {
+		s.dropLinks(p.Account, "")
+	}
+
 	reply := s.emitStaff(StaffDisabled, p)
 	reply = reply.and(s.endSessions(p.Account, ValueDisabled))
 	reply = reply.and(s.unassign(p.Account))
