@@ -32,7 +32,7 @@ func (s *state) redactNames(in record, names []string, p mask.Phrase) (found boo
 }
 
 // rewriteDraft is rewriteWords for a draft. It rewrites the reply as one text, because a phrase may span
-// its lines.
+// its lines. rewrite must keep the line breaks.
 func (s *state) rewriteDraft(d *Draft, rewrite func(string) string) bool {
 	lines := d.Lines
 	if !s.has(featureExactRedaction) || len(lines) < 2 {
@@ -44,12 +44,6 @@ func (s *state) rewriteDraft(d *Draft, rewrite func(string) string) bool {
 	changed := s.rewriteWords(d, rewrite)
 
 	rest := strings.Split(d.Text(), "\n")
-	if len(rest) != strings.Count(before, "\n")+1 {
-		d.Lines = rest
-		d.IDs = nil
-		return changed
-	}
-
 	for i, line := range lines { // an XMPP message may have several lines
 		n := strings.Count(line, "\n") + 1
 		lines[i] = strings.Join(rest[:n], "\n")

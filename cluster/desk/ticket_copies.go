@@ -171,14 +171,14 @@ func forwardedTexts(src Source, message *TicketEntry) (texts []string) {
 // rewriteDrafts applies rewrite to all drafts in a ticket. They get a new version, so that an open page
 // cannot save the old text again unnoticed.
 func (s *state) rewriteDrafts(t *Ticket, rewrite func(string) string) {
-	s.rewriteDraftsWith(t, func(record) func(string) string { return rewrite })
+	s.changeDrafts(t, func(d *Draft) bool { return s.rewriteWords(d, rewrite) })
 }
 
-// rewriteDraftsWith is like rewriteDrafts, with a function of its own for each draft.
-func (s *state) rewriteDraftsWith(t *Ticket, rewriter func(record) func(string) string) {
+// changeDrafts is like rewriteDrafts, with a function that reports whether it has changed a draft.
+func (s *state) changeDrafts(t *Ticket, change func(*Draft) bool) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(t.key())}) {
 		form := d.Forward
-		if s.rewriteDraft(d, rewriter(d)) {
+		if change(d) {
 			s.storeDraft(t, d)
 		}
 		if d.Forward.Text != form.Text || d.Forward.Subject != form.Subject {

@@ -114,7 +114,7 @@ func (s *state) redactWordIn(t *Ticket, word mask.Phrase) (found bool) {
 	found = s.redactFields(t, t.Department, t.Fields, word) || found
 	put(s, t)
 
-	s.rewriteDraftsWith(t, rewriter)
+	s.changeDrafts(t, func(d *Draft) bool { return s.rewriteDraft(d, rewriter(d)) })
 	if p := get[FAQProposal](s, t.key()); p != nil && s.rewriteWords(p, rewriter(p)) {
 		put(s, p)
 	}
