@@ -108,7 +108,10 @@ func (w *replyWalk) send() (shown string) {
 // supersede changes the draft in the other tab, and returns to this one, which is now out of date.
 func (w *replyWalk) supersede() {
 	const saved = `document.querySelector(".draft-state").textContent === "Draft saved"`
-	w.act("type")
+	for _, action := range []string{"attach", "add Cc", "type"} {
+		w.act(action)
+		w.shown()
+	}
 	w.wait("the draft is saved", saved)
 
 	w.browser, w.other = w.other, w.browser
@@ -208,13 +211,14 @@ func TestBrowserReplyBoxSendsWhatItShows(t *testing.T) {
 	w.url = w.try(`location.href`)
 
 	actions := []string{
-		"type", "attach", "attach", "remove file", "add Cc", "add Cc", "remove Cc", "tag", "reload", "leave", "undo", "send",
+		"type", "attach", "attach", "remove file", "remove file", "add Cc", "add Cc", "remove Cc", "tag", "reload", "leave", "undo", "send",
 		"type in older tab", "send in older tab",
 	}
 	w.done = map[string]int{}
-	for w.step = range 100 {
+	for step, pick := range w.random.Perm(5 * len(actions)) {
+		w.step = step
 		w.shown()
-		if action := actions[w.random.IntN(len(actions))]; w.act(action) {
+		if action := actions[pick%len(actions)]; w.act(action) {
 			t.Log(w.step, action)
 			w.done[action]++
 		}
