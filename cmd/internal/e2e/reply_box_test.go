@@ -147,7 +147,8 @@ func (w *replyWalk) act(action string) bool {
 	case "remove Cc":
 		address := w.take("cc")
 		if address == "" {
-			return false
+			w.act("add Cc")
+			address = w.take("cc")
 		}
 		w.do(fmt.Sprintf(`document.querySelector("[name=to][value='%s']")?.click(),
 			$("reply-cc").value = $("reply-cc").value.replace(%[1]q, ""), $("reply-cc").dispatchEvent(new Event("input", {bubbles: true}))`, address))

@@ -88,7 +88,7 @@ func TestBrowserSendButtons(t *testing.T) {
 		t.Helper()
 		s.WaitFor(`document.activeElement === $("#undo-what") && $("#undo-what").textContent.includes("` + confirmation + `")`)
 		s.Click("#undo")
-		s.WaitFor(`document.activeElement === $("#text")`)
+		s.WaitFor(`document.activeElement?.id === "text"`)
 	}
 
 	s.TypeIn("#text", "It works again.")
