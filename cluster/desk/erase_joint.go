@@ -91,9 +91,8 @@ func (r *eraser) mentionRemover(t *Ticket) func(string) string {
 
 	var messages []string
 	for _, e := range find[TicketEntry](r.state, Range{Prefix: string(t.key())}) {
-		body := messageBody(r.tx, e)
-		if e.Redactable() && e.Kind != EntryNote && body != "" && len(merges.owners(e)) == 0 {
-			messages = append(messages, body)
+		if e.Redactable() && e.Kind != EntryNote && len(merges.owners(e)) == 0 {
+			messages = append(messages, withoutString([]string{messageBody(r.tx, e), e.Trimmed}, "")...)
 		}
 	}
 

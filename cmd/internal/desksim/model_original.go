@@ -25,9 +25,9 @@ func (m *model) updateOriginals(o outcome) {
 
 	switch x := o.Command.(type) {
 	case *desk.IngestMail:
-		add(x.Blob, x.Text, x.Files)
+		add(x.Blob, x.Text, x.Trimmed, x.Files)
 	case *desk.IngestStaffMail:
-		add(x.Mail.Blob, x.Mail.Text, x.Mail.Files, x.Files)
+		add(x.Mail.Blob, x.Mail.Text, x.Mail.Trimmed, x.Mail.Files, x.Files)
 	case *desk.AskQuestion:
 		add(x.Blob, x.Files)
 	case *desk.SaveAttachments:

@@ -31,7 +31,7 @@ func (s *simulation) markersOf(e *desk.TicketEntry) []string {
 		return nil
 	}
 
-	markers := markersIn(e.Text)
+	markers := markersIn(e.FullText())
 	for _, f := range s.reader().EntryFiles(e) {
 		markers = append(markers, markersIn(f.Name)...)
 	}
