@@ -36,10 +36,10 @@ type Pair struct{ Cert, Key []byte }
 
 // NewAuthority creates an authority with a new P-256 key.
 func NewAuthority(name string, now time.Time) (*Authority, error) {
-	return newAuthority(template(name, now, authorityYears))
+	return selfSign(template(name, now, authorityYears))
 }
 
-func newAuthority(t *x509.Certificate) (*Authority, error) {
+func selfSign(t *x509.Certificate) (*Authority, error) {
 	key, err := newKey()
 	if err != nil {
 		return nil, err

@@ -33,7 +33,7 @@ func NewConstrainedAuthority(name string, hosts []string, now time.Time) (*Autho
 	if len(t.PermittedDNSDomains) == 0 || len(t.PermittedIPRanges) == 0 {
 		return nil, errors.New("a constrained CA needs a host name and an IP address")
 	}
-	return newAuthority(t)
+	return selfSign(t)
 }
 
 // Constrained reports whether the CA is limited to certain host names and IP addresses.
