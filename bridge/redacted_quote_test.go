@@ -128,7 +128,7 @@ func TestTrimmedTextIsMaskedRedactedAndNeverSent(t *testing.T) {
 	}
 
 	r.desk.Staff("ana", &desk.RedactTicket{Ticket: e.Ticket, Word: "Alder Lane"})
-	if got, want := r.entry(e.Ticket, e.N).Trimmed, "Heron House, [card number], [redacted]"; got != want {
+	if got, want := r.entry(e.Ticket, e.N).Trimmed, "Heron House, [card number], [redacted]\n[redacted]"; got != want {
 		t.Errorf("trimmed text = %q, want %q", got, want)
 	}
 
