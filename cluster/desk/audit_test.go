@@ -193,7 +193,7 @@ func auditSteps(now desk.Time) []auditStep {
 	account, webhook, ana, faq := auditFixtures()
 	changed := func(of string) string { return "changed " + of }
 
-	return []auditStep{
+	return slices.Concat([]auditStep{
 		{byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}}, changed("department maps")},
 		{byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", Retention: 30}}, changed("term of maps")},
 		{byAdmin, &desk.SetLibrary{Library: desk.Library{
@@ -303,21 +303,7 @@ func auditSteps(now desk.Time) []auditStep {
 		{byAdmin, &desk.BeginImport{ID: "3"}, changed("earlier chats")},
 		{byNode, &desk.ReserveImport{ID: "3", Count: 1}, ""},
 		{byAdmin, &desk.UndoImport{ID: "3"}, changed("earlier chats")},
-
-		{byPatron, &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Node: "n0"}, ""},
-		{byAdmin, &desk.RedactLine{Chat: 2, Line: 1}, "redacted chat"},
-		{byNode, &desk.AskQuestion{ID: "q", Department: "reference", Question: "PIN 4711", Email: "eve@patron.test"}, ""},
-		{byAdmin, &desk.RedactTicket{Ticket: 3, Word: "4711"}, "redacted ticket"},
-		{byBen, &desk.ClaimChat{Chat: 2}, ""},
-		{byAna, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 2}, "ana read chat"},
-		{desk.StaffActor("lena", ""), &desk.JoinChat{Chat: 2, Watch: true}, "lena read chat"},
-		{desk.StaffActor("lena", ""), &desk.PartChat{Chat: 2}, ""},
-		{byBen, &desk.MarkUrgent{Chat: 2}, ""},
-		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}, changed("setting " + desk.UrgentContactsSetting)},
-		{desk.StaffActor("lena", ""), &desk.AnswerUrgent{Chat: 2}, "lena answered chat"},
-		{byBen, &desk.BanPatron{Chat: 2}, "ben changed ban"},
-		{byBen, &desk.LiftBan{Chat: 2}, "ben changed ban"},
-		{byAdmin, &desk.Erase{Chat: 2}, "erasure-begun chat"},
+	}, conversationAuditSteps(), []auditStep{
 		{byNode, &desk.ContinueErasure{}, "erasure-done chat"},
 
 		{byAdmin, addCatalogueKey(), changed("API key catalogue")},
@@ -337,6 +323,26 @@ func auditSteps(now desk.Time) []auditStep {
 		{byAdmin, &desk.ReplaceDeskKey{Hash: hash("new"), Older: []byte("older")}, changed("desk key")},
 		{byAdmin, &desk.RemoveNode{Node: "n2"}, changed("node n2")},
 		{byNode, &desk.RecoverDesk{Keep: "n1"}, changed("node n1")},
+	})
+}
+
+// conversationAuditSteps returns the steps in chat 2 and ticket 3.
+func conversationAuditSteps() []auditStep {
+	return []auditStep{
+		{byPatron, &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Node: "n0"}, ""},
+		{byAdmin, &desk.RedactLine{Chat: 2, Line: 1}, "redacted chat"},
+		{byNode, &desk.AskQuestion{ID: "q", Department: "reference", Question: "PIN 4711", Email: "eve@patron.test"}, ""},
+		{byAdmin, &desk.RedactTicket{Ticket: 3, Word: "4711"}, "redacted ticket"},
+		{byBen, &desk.ClaimChat{Chat: 2}, ""},
+		{byAna, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 2}, "ana read chat"},
+		{desk.StaffActor("lena", ""), &desk.JoinChat{Chat: 2, Watch: true}, "lena read chat"},
+		{desk.StaffActor("lena", ""), &desk.PartChat{Chat: 2}, ""},
+		{byBen, &desk.MarkUrgent{Chat: 2}, ""},
+		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}}, "changed setting " + desk.UrgentContactsSetting},
+		{desk.StaffActor("lena", ""), &desk.AnswerUrgent{Chat: 2}, "lena answered chat"},
+		{byBen, &desk.BanPatron{Chat: 2}, "ben changed ban"},
+		{byBen, &desk.LiftBan{Chat: 2}, "ben changed ban"},
+		{byAdmin, &desk.Erase{Chat: 2}, "erasure-begun chat"},
 	}
 }
 
