@@ -271,7 +271,7 @@ func TestSenderCheckOfRelayedAccount(t *testing.T) {
 
 		rosa := l.As("rosa")
 		rosa.Get("/mail-accounts/help").AssertContains(t, http.StatusOK, "Senders are checked by "+want)
-		if warns := strings.Contains(rosa.Get("/mail-accounts").Text(), "saved as internal notes"); warns != (provider == "") {
+		if warns := strings.Contains(rosa.Get("/mail-accounts").Text(), "hasn’t been verified yet"); warns != (provider == "") {
 			t.Errorf("provider %q: got a warning = %t, want %t", provider, warns, !warns)
 		}
 	}

@@ -101,7 +101,7 @@ func TestAHeldMail(t *testing.T) {
 		t.Error("the held email's markup is not escaped")
 	}
 
-	p.AssertContains(t, http.StatusOK, "bill<b>.exe", "may be executable")
+	p.AssertContains(t, http.StatusOK, "bill_b_.exe", "may be executable")
 	var held *desk.TicketEntry
 	for _, e := range l.Entries(n) {
 		if e.Held != desk.NotHeld {
