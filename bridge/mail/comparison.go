@@ -127,6 +127,7 @@ func lineText(l line) string {
 func (c *comparison) findCopies() {
 	previous := -1
 	previousKey := ""
+	mayEcho := false // the previous line follows a copy, whose last words it may repeat as an answer
 	for i, l := range c.lines {
 		text := lineText(l)
 		if text == "" || (onlyPunctuation().MatchString(text) && (l.quoted || !meaningfulPunctuation(text))) {
@@ -145,13 +146,15 @@ func (c *comparison) findCopies() {
 			}
 			continue
 		case previous >= 0 && c.knows(previousKey+key):
-			if c.knownLines[previousKey] {
+			if !mayEcho || c.knownLines[previousKey] {
 				c.origins[previous] = originThread
 			}
 			c.origins[i] = originThread
 		case len(key) >= minDistinctive && c.knows(key), l.depth > 0 && c.knownLines[key]:
 			c.origins[i] = originThread
 		}
+
+		mayEcho = previous >= 0 && c.origins[previous] == originThread
 		previous = i
 		previousKey = key
 	}
