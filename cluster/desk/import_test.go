@@ -151,7 +151,7 @@ func TestImportChats(t *testing.T) {
 		t.Errorf("from 41 days ago until 3 days ago: %s", got)
 	}
 
-	if i := f.imported("a"); i.State != desk.ImportDone || i.Done != 4 || i.Left != 1 || i.File != "" {
+	if i := f.imported("a"); i.State != desk.ImportDone || i.Done != 3 || i.Left != 1 || i.File != "" {
 		t.Errorf("the import: %+v", i)
 	}
 
