@@ -47,6 +47,16 @@ func (r Reader) EarlierHeldTexts(chat uint64, now Time) []*HeldText {
 	})
 }
 
+// ChatsWithHeldText returns the chats in which the actor has a current, unexpired held text.
+func (r Reader) ChatsWithHeldText(now Time) (chats []uint64) {
+	for _, t := range scan[HeldText](r.src, Range{Prefix: string(key("").word(r.who.ID))}) {
+		if t.N == 0 && now.Sub(t.At) <= r.Clock(ClockHeld) {
+			chats = append(chats, t.Chat)
+		}
+	}
+	return chats
+}
+
 // heldText returns the actor's held text number n in a chat, or nil.
 func (s *state) heldText(chat, n uint64) *HeldText {
 	return get[HeldText](s, (&HeldText{Account: s.env.Actor.ID, Chat: chat, N: n}).key())

@@ -5,6 +5,7 @@ package console
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -64,32 +65,53 @@ func (cc *commandContext) stillHeldText(chat uint64) string {
 // unblockingCommands are those that the desk suggests when it refuses a message.
 var unblockingCommands = []string{"claim", "claim!", "join", "reopen"}
 
-// settleHeld ensures that a bare !send only releases a text that the latest answer offered. Unless a
-// offers the sender's current held text in a chat, that text is displaced.
-func (cc *commandContext) settleHeld(a Answer, chat uint64) Answer {
-	if chat == 0 {
-		return a
-	}
+func (cc *commandContext) chatsWithHeldText() []uint64 {
+	return get(cc, func(r desk.Reader) []uint64 { return r.ChatsWithHeldText(cc.now) })
+}
 
-	send := cc.step("", "send", chat)
-	if a.Held || slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == send.Command }) {
-		return a
+// settleHeld ensures that a bare !send only releases a text that the latest answer offered. It displaces
+// the other held texts in the answer's chats. If the answer shows something to send, it does so in all
+// chats, in case the !send is typed in the wrong window.
+func (cc *commandContext) settleHeld(a Answer) Answer {
+	suggests := func(command string) bool {
+		return slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == command })
 	}
+	competes := suggests("!send") || strings.HasPrefix(a.Text, previewNotice)
 
-	held := cc.heldText(chat)
-	if held == nil || get(cc, func(r desk.Reader) bool { return cc.now.Sub(held.At) > r.Clock(desk.ClockHeld) }) {
-		return a
+	for _, chat := range cc.chatsWithHeldText() {
+		held := cc.heldText(chat)
+		unblocked := a.Chat == chat && a.Reply.Seq != 0 && slices.Contains(unblockingCommands, a.Command)
+		switch {
+		case held == nil, a.Held && chat == cc.in.Place.Chat, suggests(cc.syntax("send", chat)):
+		case unblocked && held.Why == holdRefused:
+			a = a.withSteps(cc.offerAgain(held))
+		case competes || chat == a.Chat || chat == cc.in.Place.Chat:
+			cc.displaceHeld(chat)
+		}
 	}
-
-	unblocked := a.Chat == chat && a.Reply.Seq != 0 && slices.Contains(unblockingCommands, a.Command)
-	if unblocked && held.Why == holdRefused {
-		send.Label = "Send your message " + quoted(cc.displayText(held.Text), 40)
-		send.Form = noForm
-		return a.withSteps(send)
-	}
-
-	cc.displaceHeld(chat)
 	return a
+}
+
+// offerAgain returns the step that sends a current held text. The web UI has its own button for that.
+func (cc *commandContext) offerAgain(held *desk.HeldText) Step {
+	send := cc.step("Send your message "+quoted(cc.displayText(held.Text), 40), "send", held.Chat)
+	send.Form = noForm
+	return send
+}
+
+// answerMistypedSend handles a lone "!sned" or the like. Holding it would make the !send that corrects
+// it deliver the typo.
+func (cc *commandContext) answerMistypedSend(p parsedInput) (a Answer, handled bool) {
+	cmd := cc.grammar.suspectedCommand(p)
+	if cmd == nil || !cmd.sendsHeld || len(strings.Fields(strings.TrimLeft(p.text, "! "))) != 1 {
+		return Answer{}, false
+	}
+
+	a = cc.answerf("Nothing was sent. Did you mean !send?")
+	if held := cc.heldText(a.Chat); held != nil && slices.Contains(cc.chatsWithHeldText(), a.Chat) {
+		return a.withSteps(cc.offerAgain(held)), true
+	}
+	return a, StartsCommand(p.text) // the plain word may be meant for the patron
 }
 
 // displaceHeld numbers the sender's current held text in a chat, if the desk's feature level allows.

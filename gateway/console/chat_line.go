@@ -227,7 +227,7 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 		cc.waitApplied(answer.Reply)
 		return answer.withText("Sent: «%s»%s", inline(text, 200), cc.stillHeldText(inv.chat))
 	case held == nil && n == 0 && len(cc.earlierHeld(inv.chat)) > 0:
-		return cc.withEarlierHeld(answer.withText("Nothing was sent: your last message is not held."), inv.chat)
+		return cc.withEarlierHeld(answer.withText("Nothing was sent: no message is waiting for a plain !send."), inv.chat)
 	case held == nil && len(cc.earlierHeld(inv.chat)) > 0:
 		return cc.withEarlierHeld(answer.withText("Nothing was sent: that message is no longer held."), inv.chat)
 	case answer.Refused != nil && answer.Refused.Code != desk.NotFound && text != "":

@@ -73,11 +73,7 @@ func (cc *commandContext) finishInput(a Answer) (Answer, error) {
 		return a, err
 	}
 
-	a = cc.settleHeld(a, cc.in.Place.Chat)
-	if a.Chat != cc.in.Place.Chat {
-		a = cc.settleHeld(a, a.Chat)
-	}
-
+	a = cc.settleHeld(a)
 	cc.noteActivity()
 	if cc.err != nil && asRefusal(cc.err) == nil {
 		return Answer{}, cc.err

@@ -51,6 +51,7 @@ type numberedList struct {
 	note    string // says what was left out of entries, if anything
 
 	// For a heldList:
+	id      string   // of the message
 	suspect *command // the command that the text resembles, if any
 	asked   bool     // !send has already asked about it
 }

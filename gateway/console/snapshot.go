@@ -313,6 +313,9 @@ func (s *snapshot) staffLine(p *desk.Staff) string {
 		desk.Away:        "away",
 		desk.Available:   "online",
 	}[s.status[p.Account].Reach]
+	if s.status[p.Account].Duty == desk.DutyOff {
+		presence = "offline"
+	}
 	if s.status[p.Account].Busy {
 		presence = "busy"
 	}

@@ -13,6 +13,12 @@ import (
 // correctDraft replaces the draft line that has one of ids with the input, which must pass the same
 // checks as a new line.
 func (cc *commandContext) correctDraft(ids []string) Answer {
+	if id := cc.withdrawKeptOut(ids); id != "" { // it counts as a new message
+		_ = cc.recordReplacement(originalMessage{id: id}) // only needed for further corrections
+		cc.in.ID = id
+		return cc.answer(cc.parseInput())
+	}
+
 	id, line := cc.draftLine(ids)
 	if line == 0 {
 		return cc.notInDraft()
@@ -42,6 +48,10 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 
 // retractDraft removes the line and files that the message with one of these ids added to the draft.
 func (cc *commandContext) retractDraft(ids []string) Answer {
+	if cc.withdrawKeptOut(ids) != "" {
+		return cc.answerf("Discarded. It was not part of your draft.")
+	}
+
 	removed := cc.retractFiles(ids)
 	id, line := cc.draftLine(ids)
 	switch {

@@ -71,8 +71,12 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 		return cc.attachedAnswer(inv.newAnswer(desk.Reply{}))
 	}
 
+	undo := cc.step(undoLabel(d), "undo", inv.ticket)
+	if pending, _ := cc.pendingReply(inv.ticket); pending != 0 {
+		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
+	}
 	return cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), 4000)).withSteps(
-		cc.step("Send it", "send", inv.ticket), cc.step(undoLabel(d), "undo", inv.ticket))
+		cc.step("Send it", "send", inv.ticket), undo)
 }
 
 // confirmRecipients formats the draft's current recipients, followed by what else was chosen for it in
@@ -261,7 +265,7 @@ func (cc *commandContext) pendingReply(number uint64) (held uint64, justSent boo
 
 	for _, e := range recent {
 		switch {
-		case e.Purpose != desk.MailAnswer || e.By != cc.me():
+		case e.Purpose != desk.MailAnswer || e.By != cc.me() || e.Mail == desk.OutUndone:
 		case e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued):
 			held = e.N
 		case e.HoldUntil <= cc.now && cc.now.Sub(e.HoldUntil) < lateUndoWindow:

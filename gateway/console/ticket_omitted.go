@@ -3,8 +3,8 @@
 package console
 
 import (
-	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -31,7 +31,8 @@ func (cc *commandContext) refuseTypo(p parsedInput) Answer {
 			kind:    heldList,
 			target:  ticket,
 			entries: []listEntry{{command: "reply", args: p.text}},
-			suspect: cmp.Or(cc.grammar.byName[p.word], cc.grammar.byName[cc.grammar.nearest(p.word)]),
+			suspect: cc.grammar.suspectedCommand(p),
+			id:      cc.in.ID,
 		}, Answer{})
 	}
 
@@ -61,6 +62,21 @@ func (cc *commandContext) resolveRetyped(p parsedInput) {
 		cc.dropHeldList()
 		cc.keptOut = nil
 	}
+}
+
+// withdrawKeptOut forgets the previous message if it was kept out of the draft and has one of ids. It
+// returns that ID, or "".
+func (cc *commandContext) withdrawKeptOut(ids []string) (id string) {
+	l, ok := cc.lists.Peek(listKey{cc.me(), cc.in.Place})
+	if !ok || l.id == "" || !slices.Contains(ids, l.id) {
+		return ""
+	}
+
+	cc.countOmitted(l.target, -1)
+	if cc.err == nil {
+		cc.lists.Remove(listKey{cc.me(), cc.in.Place})
+	}
+	return l.id
 }
 
 // countOmitted adds delta to the number of messages that were kept out of the sender's draft.
@@ -107,6 +123,6 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answ
 
 	send := cc.step("Send the draft as it is", "send", inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.answerf("Not sent yet: your draft lacks %s.\nIt reads:\n%s", missing, wording.Cut(d.Text(), 4000))
+	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), 4000))
 	return a.withLeadingSteps(add, send), true
 }

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -117,6 +118,10 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 
 // holdTypo holds a suspected mistyped command in a chat and explains why.
 func (cc *commandContext) holdTypo(p parsedInput) Answer {
+	if a, handled := cc.answerMistypedSend(p); handled {
+		return a
+	}
+
 	why, next := cc.explainTypo(p, Step{Label: "Send it anyway", Command: "!send"})
 	switch {
 	case p.holdReason == holdQuotedNote:
@@ -216,6 +221,11 @@ func (cc *commandContext) pointToChat(chat *desk.Chat) Answer {
 	return cc.answerf("Nothing was sent: patrons can't see what you write here. Chat %d with %s has its own window.%s",
 		chat.Number, patronInSentence(chat), cc.chatAddressHint(desk.Reply{Chat: chat.Number})).
 		withSteps(cc.step("See the commands", "help", 0))
+}
+
+// suspectedCommand returns the command that a held text resembles, or nil.
+func (g *grammar) suspectedCommand(p parsedInput) *command {
+	return cmp.Or(g.byName[p.word], g.byName[g.nearest(p.word)])
 }
 
 // nearest returns a command name that is one typo away from word, or "".

@@ -138,7 +138,7 @@ func (s *snapshot) staffingLine(v desk.DepartmentView) string {
 	var available, away []string
 	for _, p := range s.staff {
 		isMember := func(id string) bool { return slices.Contains(p.Departments, id) }
-		if d == nil || !slices.ContainsFunc(d.AnsweringDepartments(), isMember) {
+		if d == nil || !slices.ContainsFunc(d.AnsweringDepartments(), isMember) || s.status[p.Account].Duty == desk.DutyOff {
 			continue
 		}
 		switch s.status[p.Account].Reach {

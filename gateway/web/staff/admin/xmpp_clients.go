@@ -69,7 +69,7 @@ func xmppClients() []xmppClient {
 Add an account with the address {address} and your client password, and click “Log In”.
 If it doesn't find the server: “Advanced Settings”, then {server}, type “START TLS”.
 Chats ring in the conversation with {bot}. Gajim shows no pop-up for the conversation that is in front.`},
-		{"dino", "Dino", "Linux", `Dino encrypts by default, and then refuses to write to the desk. Under Preferences → Encryption, turn off “OMEMO by default”, before or right after signing in.
+		{"dino", "Dino", "Linux", `Dino encrypts by default, and then refuses to write to the desk. Under Preferences → Encryption, turn off “OMEMO by default” as soon as you have signed in.
 Add an account with the address {address} and your client password.
 Dino has no field for the server, so {domain} needs SRV records or port 5222. Your system must trust the desk's certificate.
 Chats ring in the conversation with {bot}. If its lock is closed, click it and choose “Unencrypted”.`},

@@ -33,7 +33,7 @@ func TestBrowserUnattendedPageGoesOffline(t *testing.T) {
 	}
 
 	ignore("p1", "p2")
-	s.CheckBothWidths("unresponsive")
+	s.CheckLayout("unresponsive")
 	s.Run(`$("#duty-on").click()`)
 
 	ignore("p3", "p4")
