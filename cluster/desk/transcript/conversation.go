@@ -87,6 +87,11 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	c.FollowUp, _ = sheet.Bool(row.Cell("follow up"))
 	c.Helped, _ = sheet.Bool(row.Cell("helped"))
 	c.Tags = parseTags(row.Text("tags"))
+	if len(c.Tags) > maxTags {
+		c.warn("only the first %d tags are kept", maxTags)
+		c.Tags = c.Tags[:maxTags]
+	}
+
 	c.Score = parseRating(row.Cell("rating"), f.heading("rating"))
 	if cell := row.Cell("rating"); c.Score == 0 && cell != "" && cell != "0" {
 		c.warn("the rating «%.60s» was ignored; write it as a number from 1 to 5", cell)
@@ -128,7 +133,10 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	return c
 }
 
-const maxSubject = 200 // bytes
+const (
+	maxSubject = 200 // bytes
+	maxTags    = 20
+)
 
 // readMessages reads the transcript, preceded by the parts of the question that it doesn't repeat.
 func (c *conversation) readMessages(f *File, g rowGroup, row sheet.Row, subject string, questions []string) {
@@ -228,7 +236,7 @@ func (c *conversation) endTime(row sheet.Row, o Options, opened time.Time) time.
 func parseTags(cell string) (out []string) {
 	for tag := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(",;|\n", r) }) {
 		tag = desk.CutBytes(sheet.Clean(tag), 64)
-		if tag != "" && len(out) < 20 {
+		if tag != "" {
 			out = append(out, tag)
 		}
 	}

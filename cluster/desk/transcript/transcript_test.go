@@ -179,6 +179,7 @@ func TestReadReportsProblems(t *testing.T) {
 		"nothing of use":  {"Timestamp,Transcript\n,x\n2026-01-01,\n", "error: the file has no rows that can be imported"},
 		"a text as such":  {"Timestamp,Transcript\n2026-01-01,They met at the desk.\n", `system : "They met at the desk."`},
 		"names, no times": {"Timestamp,Transcript\n2026-01-01,\"Mia: Hello?\nAna: Hello!\nMia: Bye\"\n", "patron : \"Hello?\"\n  00:00:00 staff ana: \"Hello!\"\n  00:00:00 patron : \"Bye\""},
+		"too many tags":   {"Timestamp,Transcript,Tags\n2026-01-01,Mia: Hello?," + strings.Repeat("maps|", 21), "only the first 20 tags are kept"},
 	} {
 		if got := formatResult(Read(strings.NewReader(tc.file), options())); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: got %s, want it to contain %q", name, got, tc.want)
