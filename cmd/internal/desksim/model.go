@@ -191,7 +191,7 @@ func (m *model) inSpam(ticket uint64) bool { return len(m.spam) > 0 && m.s.threa
 func (m *model) decide(o outcome) {
 	switch x := o.Command.(type) {
 	case *desk.SetTicketState:
-		m.setState(x)
+		m.setState(x, o)
 	case *desk.MarkSpam:
 		if t := m.s.thread(x.Ticket); !x.Not {
 			m.spam[t.Number] = append(m.spam[t.Number], t.Department)
@@ -245,9 +245,20 @@ func (m *model) isWaiting(d *debt) bool {
 	return waiting.Matches(m.threadOf(d))
 }
 
-func (m *model) setState(x *desk.SetTicketState) {
+func (m *model) setState(x *desk.SetTicketState, o outcome) {
 	if x.State == desk.TicketOpen {
-		m.add(keptOpen, entryRef(m.s.thread(x.Ticket).Number, 0))
+		t := m.s.thread(x.Ticket)
+		previous := t.State
+		for before, after := range written[desk.Ticket](o) {
+			if after.Number == t.Number {
+				previous = before.State
+				break
+			}
+		}
+
+		if previous != desk.TicketOpen { // choosing the current status is not a new decision
+			m.add(keptOpen, entryRef(t.Number, 0))
+		}
 		return
 	}
 
