@@ -275,7 +275,9 @@ func (b *Mailbox) download(c *imapConn, uid imap.UID) (*incoming, error) {
 		for msg := cmd.Next(); msg != nil; msg = cmd.Next() {
 			for item := msg.Next(); item != nil; item = msg.Next() {
 				body, ok := item.(imapclient.FetchItemDataBodySection)
-				if ok && err == nil && in.spool == nil && body.Literal != nil {
+				// A failing server may return NIL, or an empty string for a message that is not empty.
+				hasBody := ok && body.Literal != nil && (body.Literal.Size() > 0 || in.Size == 0)
+				if hasBody && err == nil && in.spool == nil {
 					in.spool, err = b.inbox.newSpool("", &watchedReader{body.Literal, c.resetWatchdog})
 				}
 			}

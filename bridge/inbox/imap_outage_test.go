@@ -68,3 +68,16 @@ func TestOutageIsNotBlamedOnMessages(t *testing.T) {
 		}
 	}
 }
+
+func TestEmptyBodiesAreFetchedAgain(t *testing.T) {
+	h := newHosted(t, mailtest.StartGmail)
+	h.assertPass(0, 0)
+	h.site.Drop(hostedAddress, "", questions("waiting", 3)...)
+
+	h.site.BlankBodies(hostedAddress, true)
+	pollOnce(t, NewMailbox(h.cfg, h.inbox))
+
+	h.site.BlankBodies(hostedAddress, false)
+	h.desk.Advance(quarantineTime)
+	h.assertPass(3, 0)
+}

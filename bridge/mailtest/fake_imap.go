@@ -430,6 +430,9 @@ func (m *item) write(w *imapserver.FetchResponseWriter, o *imap.FetchOptions) er
 
 	for _, section := range o.BodySection {
 		text := imapserver.ExtractBodySection(bytes.NewReader(m.content()), section)
+		if m.blank {
+			text = nil
+		}
 		body := w.WriteBodySection(section, int64(len(text)))
 		_, err := body.Write(text)
 		if err = errors.Join(err, body.Close()); err != nil {

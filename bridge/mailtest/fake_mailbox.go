@@ -42,6 +42,7 @@ type item struct {
 type message struct {
 	raw    []byte
 	spoilt bool // see Spoil
+	blank  bool // see BlankBodies
 	date   time.Time
 	flags  []imap.Flag
 }
@@ -187,4 +188,13 @@ func (s *FakeServer) notify(a *account) {
 			x.wake.Set()
 		}
 	}
+}
+
+// BlankBodies sets whether the messages now in the inbox are fetched as empty strings, with their real size.
+func (s *FakeServer) BlankBodies(address string, blank bool) {
+	s.withAccount(address, func(a *account) {
+		for _, x := range a.folder("").items {
+			x.blank = blank
+		}
+	})
 }
