@@ -69,7 +69,7 @@ func (s *state) keepLapsedTicket(p *PendingTicket) {
 	if p != nil && p.Lapsed {
 		p.Waived = true
 		put(s, p)
-		s.startTimer(DueAddress, p.Chat, s.timeout(undoClock(undoDismiss)))
+		s.startTimer(DueAddress, p.Chat, undoTimeout(undoDismiss, s.timeout))
 	}
 }
 

@@ -2,7 +2,10 @@
 
 package desk
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // Actions that UndoChat can undo, for Undo.What.
 const (
@@ -31,18 +34,18 @@ func (s *state) recordUndo(chat *Chat, what string, tags []string) {
 	}
 }
 
-// undoClock returns the timeout for undoing an action. A wrong dismissal is often noticed only at the
+// undoTimeout returns how long an action can be undone. A wrong dismissal is often noticed only at the
 // end of the list.
-func undoClock(what string) Clock {
+func undoTimeout(what string, timeout func(Clock) time.Duration) time.Duration {
 	if what == undoDismiss {
-		return ClockResumable
+		return timeout(ClockResumable)
 	}
-	return ClockUndo
+	return timeout(ClockUndo)
 }
 
 // UndoDeadline returns the time until which the action in Chat.Undo can be undone.
 func (r Reader) UndoDeadline(chat *Chat) Time {
-	return chat.Undo.At.Add(r.Clock(undoClock(chat.Undo.What)))
+	return chat.Undo.At.Add(undoTimeout(chat.Undo.What, r.Clock))
 }
 
 // UndoChat undoes the actor's last tag, release, close or dismissal of a chat, or withdraws what they
@@ -61,7 +64,7 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 
-	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > s.timeout(undoClock(chat.Undo.What)) {
+	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > undoTimeout(chat.Undo.What, s.timeout) {
 		reply, ok := s.undoHeldAnswer(chat)
 		if !ok {
 			return Reply{}, refuseField(NotFound, FieldUndo)
