@@ -644,6 +644,10 @@ const (
 	// featureConfirmLooseStops confirms the opt-outs that Twilio may not recognise.
 	featureConfirmLooseStops feature = level9
 
+	// featureStopConfirmationCap lets confirmations of a STOP use more of the daily cap than other
+	// automatic texts.
+	featureStopConfirmationCap feature = level9
+
 	// featureUndoDismiss lets UndoChat return a dismissed chat to the missed list.
 	featureUndoDismiss feature = level9
 

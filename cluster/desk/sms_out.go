@@ -153,11 +153,16 @@ func (x *ClaimSMS) apply(s *state) (Reply, error) {
 }
 
 // countSMS counts a text against the daily cap, and reports whether it fits. Automatic replies stop
-// at half of the cap, so that a flood cannot block staff.
+// at half of the cap, so that a flood cannot block staff. Confirmations of a STOP stop at 90%.
 func (s *state) countSMS(n *SMSNumber, m *SMSOut) bool {
 	sent := n.SentToday(s.now)
+	limit := n.Settings.DailyCap / 2
+	if m.ConfirmsOptOut && s.has(featureStopConfirmationCap) {
+		limit = n.Settings.DailyCap * 9 / 10
+	}
+
 	automatic := get[TicketEntry](s, m.key()).Purpose == MailAck
-	if n.CapReached(s.now) || (automatic && sent >= n.Settings.DailyCap/2) {
+	if n.CapReached(s.now) || (automatic && sent >= limit) {
 		return false
 	}
 

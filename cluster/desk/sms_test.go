@@ -321,3 +321,17 @@ func FuzzParsePhone(f *testing.F) {
 		}
 	})
 }
+
+func TestStopConfirmationsLeaveRoomForStaff(t *testing.T) {
+	d := newSMSDesk(t)
+	for i, want := range []desk.MailState{desk.OutClaimed, desk.OutClaimed, desk.OutClaimed, desk.OutFailed} {
+		stop := incomingSMS(fmt.Sprint("+44770090020", i), "STOP")
+		stop.Confirmation = "Bye"
+		d.do(stop)
+
+		ref := d.queue()[0].Ref
+		d.assertEqual(fmt.Sprint("confirmation ", i), d.claim(ref), want)
+		d.report(ref, desk.OutSent)
+	}
+	d.assertEqual("staff reply", d.claim(d.reply(d.receive("Open today?"))), desk.OutClaimed)
+}
