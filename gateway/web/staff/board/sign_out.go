@@ -231,8 +231,10 @@ func (b *Board) signOutChoices(
 	}
 
 	byMail := chat.Email != "" && who.Role >= desk.RoleOperator
+	ticket := session.OrNil(rd.TicketOf(chat.Number))
+	answeredByMail := c.Left && ticket != nil && ticket.AnsweredAt != 0 && ticket.WaitingSince == 0
 	chosen := toQueue
-	if byMail && !chat.NoStore && (alone || (c.Left && !chat.Answered)) {
+	if byMail && !answeredByMail && !chat.NoStore && (alone || (c.Left && !chat.Answered)) {
 		chosen = toMail
 	}
 
@@ -261,6 +263,9 @@ func (b *Board) signOutChoices(
 	c.Ways = []form.Choice{form.NewChoice(toQueue, queue, chosen == toQueue)}
 	if byMail {
 		label := "Continue by email: " + chat.Email
+		if ticket != nil { // its address may have been corrected
+			label = fmt.Sprintf("Continue by email: leave ticket %d open", ticket.Number)
+		}
 		if chat.NoStore {
 			label += " (this chat is not kept, but the ticket will be)"
 		}

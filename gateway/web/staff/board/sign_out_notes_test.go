@@ -59,3 +59,19 @@ func TestRefusedEndShiftKeepsNotes(t *testing.T) {
 		t.Errorf("lines = %q, want %q", got, want)
 	}
 }
+
+func TestEndShiftDoesNotPreselectReopeningATicket(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	n := l.OpenChat("p1", "Mia", "Where is it?")
+	l.Do("ana", &desk.ClaimChat{Chat: n})
+	l.Do("ana", &desk.SetContact{Chat: n, Email: "mia@patron.example"})
+	ticket := l.Do("ana", &desk.OpenTicket{Chat: n}).Ticket
+	l.Do("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Upstairs.", State: desk.TicketClosed})
+	l.DoAsPatron("p1", &desk.LeaveChat{Chat: n})
+
+	p := l.As("ana").Get("/sign-out/chats")
+	p.AssertContains(t, http.StatusOK, "leave ticket "+stafftest.Decimal(ticket)+" open")
+	if !strings.Contains(p.Body, `value="queue" selected`) {
+		t.Error("ending the chat is not preselected")
+	}
+}

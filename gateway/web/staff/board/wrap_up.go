@@ -80,7 +80,7 @@ func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {
 		Danger:   danger.FlagsChat(rd, chat),
 		TagOnly:  !rd.HasWrapUp(),
 	}
-	if chat.Detached != 0 && chat.Detached <= ended {
+	if chat.Deserted() || (chat.Detached != 0 && chat.Detached <= ended) {
 		row.Reason = "Patron left"
 	}
 

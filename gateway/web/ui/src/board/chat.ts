@@ -23,6 +23,7 @@ export interface Told {
   text: string;
   bad: boolean;
   steps: Step[]; // what can be done about it
+  pinned: boolean; // it is never folded away with other events
   announced?: boolean;
 }
 
@@ -63,9 +64,9 @@ export class Chat {
     return true;
   }
 
-  say(text: string, bad = false, steps: Step[] = []): void {
+  say(text: string, bad = false, steps: Step[] = [], pinned = false): void {
     for (const t of this.told) t.steps = []; // only the newest has any
-    this.told.push({ after: this.last, text, bad, steps });
+    this.told.push({ after: this.last, text, bad, steps, pinned });
     if (this.told.length > 50) this.told.shift();
   }
 

@@ -66,7 +66,7 @@ export class Lines {
     const told = (after: number) => {
       for (const [i, t] of c.told.entries()) {
         if (t.after !== after) continue;
-        items.push({ key: `t${i}-${t.text}`, kind: "told" + (t.bad ? " bad" : ""), folds: !t.bad && !t.steps.length, dress: (li) => this.sentence(li, t) });
+        items.push({ key: `t${i}-${t.text}`, kind: "told" + (t.bad ? " bad" : ""), folds: !t.bad && !t.pinned && !t.steps.length, dress: (li) => this.sentence(li, t) });
       }
     };
     const first = c.lines[0]?.n ?? 1;

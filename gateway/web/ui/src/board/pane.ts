@@ -304,7 +304,7 @@ export class Pane {
     const steps = a.steps ?? [];
     if (a.held) c.dropped = "";
     if (!a.refused && !a.failed && !steps.length && undoable.includes(a.command ?? "")) steps.push({ label: "Undo", text: "!undo" });
-    if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.held || a.failed), steps);
+    if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.held || a.failed), steps, a.command === "ticket");
     if (ran && !a.refused) this.claimed(a.chat ?? c.number, still);
     this.draw();
   }
