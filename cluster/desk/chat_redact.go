@@ -39,6 +39,7 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldWord)
 	}
 
+	s.markImportRedacted(chat.Number)
 	s.auditRedaction(AuditChat, chat.Number)
 	return x.redactIn(s, chat)
 }
@@ -151,6 +152,7 @@ func (s *state) redact(chat *Chat, l *Line, text string) Reply {
 
 	l.Text = text
 	l.Redacted = true
+	s.markImportRedacted(chat.Number)
 	put(s, l)
 	e := Event{Kind: LineRedacted, Line: l.Line, Staff: s.env.Actor.ID, Ref: l.Seq}
 	if x, ok := s.env.Command.(*RedactLine); ok && x.Retracted {

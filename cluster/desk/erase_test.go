@@ -166,6 +166,8 @@ func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 		}
 
 		switch x := r.(type) {
+		case *desk.Ticket:
+			x.Erasure = "" // it gets a requester again, which no command allows
 		case *desk.Event:
 			if x.Kind != desk.ChatTagged && x.Kind != desk.ChatUntagged {
 				return // its value is a word of the program's

@@ -21,6 +21,9 @@ func (t *Ticket) Erased() bool {
 	return t.Masked() && t.Subject == erasedMask && t.Name == "" && t.Email == ""
 }
 
+// Erased reports whether an entry has lost its text and sender to an erasure.
+func (e *TicketEntry) Erased() bool { return e.Text == erasedMask && e.Email == "" }
+
 // markIfNotErased is called by put. It keeps an anonymised ticket with the subject "[erased]" from
 // passing for an earlier erasure, whose text would never expire.
 func (s *state) markIfNotErased(t *Ticket) {

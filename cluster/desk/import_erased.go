@@ -3,20 +3,20 @@
 package desk
 
 // An erased chat or ticket keeps its importOrigin, so that importing its row again does not bring it
-// back, even if the row has changed.
+// back, even if the row has changed. A redacted one is treated in the same way.
 
 // erasedImport returns the number of an erased conversation of c's library that has c's start time and
 // one of its refs, or 0.
 func erasedImport(src Source, kind ImportKind, c *Conversation) uint64 {
 	for _, o := range sharingRef[importOrigin](src, c.Refs, c.Opened) {
-		if o.matches(kind, c) && o.inLibraryOf(src, c.Department) && isErased(src, o.Number) {
+		if o.matches(kind, c) && o.inLibraryOf(src, c.Department) && (o.Redacted || isErased(src, o.Number)) {
 			return o.Number
 		}
 	}
 	return 0
 }
 
-// ErasedImport returns the number under which a conversation was imported and then erased, or 0. It
+// ErasedImport returns the number under which a conversation was imported and then erased or redacted, or 0. It
 // requires the permission to import into c's department, and covers that department's whole library.
 func (r Reader) ErasedImport(kind ImportKind, c *Conversation) uint64 {
 	if !mayJoinIn(r.src, *r.who, c.Department) {
@@ -25,7 +25,25 @@ func (r Reader) ErasedImport(kind ImportKind, c *Conversation) uint64 {
 	return erasedImport(r.src, kind, c)
 }
 
-// MayHaveErasedImports reports whether the desk has both imported and erased conversations.
+// MayHaveErasedImports reports whether ErasedImport may find anything on this desk.
 func (r Reader) MayHaveErasedImports() bool {
-	return r.require(ImportRecords) && scanFirst[Erasure](r.src, Range{}) != nil && scanFirst[importOrigin](r.src, Range{}) != nil
+	if !r.require(ImportRecords) {
+		return false
+	}
+
+	anyErasure := scanFirst[Erasure](r.src, Range{}) != nil
+	for o := range each[importOrigin](r.src, Range{}) {
+		if anyErasure || o.Redacted {
+			return true
+		}
+	}
+	return false
+}
+
+// markImportRedacted keeps a chat or ticket from being imported again, if it was imported.
+func (s *state) markImportRedacted(number uint64) {
+	if o := get[importOrigin](s, chatKey(number)); o != nil && !o.Partial && s.has(featureExactRedaction) {
+		o.Redacted = true
+		put(s, o)
+	}
 }

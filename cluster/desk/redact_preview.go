@@ -3,6 +3,8 @@
 package desk
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -24,6 +26,8 @@ type RedactionPreview struct {
 	// Matches has the first matches of both kinds, in texts that the reader may see.
 	Matches []RedactionMatch
 
+	OtherTickets []uint64 // merged, unmerged or split tickets with matches; they may be other patrons'
+
 	DeletedFiles int // chat files whose whole name matches
 	RenamedFiles int // other files whose name matches; their content stays
 
@@ -37,6 +41,9 @@ func (p *RedactionPreview) Total() int { return p.Whole + p.InWords }
 type RedactionMatch struct {
 	Before, Text, After string
 	InWord              bool
+	InDetails           bool // in a subject, name or field, and not in a message
+	InDraft             bool
+	OtherTicket         uint64 // one of RedactionPreview.OtherTickets, or 0
 }
 
 // PreviewRedaction dry-runs RedactLine or RedactTicket for a word in the chat or ticket with a number.
@@ -49,6 +56,9 @@ func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview,
 
 	s := r.dryRun(c, LastStamp(r.src))
 	s.preview = &previewBuilder{reader: r, seen: map[previewedText]bool{}}
+	if _, inTicket := c.(*RedactTicket); inTicket {
+		s.preview.ticket = s.preview.ticketOf(&Ticket{Number: number})
+	}
 	if _, err := s.run(); err != nil {
 		return nil, err
 	}
@@ -62,6 +72,7 @@ func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview,
 // previewBuilder collects the matches of a dry run.
 type previewBuilder struct {
 	reader Reader
+	ticket uint64 // 0 for a chat
 	result RedactionPreview
 	seen   map[previewedText]bool // a dry run's scans miss its writes, so it may redact a text twice
 }
@@ -85,6 +96,11 @@ func (b *previewBuilder) add(in record, text string, matches []mask.Match) {
 	b.seen[id] = true
 	b.countFile(in, text, matches)
 
+	place := b.locate(in, text)
+	if n := place.OtherTicket; n != 0 && !slices.Contains(b.result.OtherTickets, n) {
+		b.result.OtherTickets = append(b.result.OtherTickets, n)
+	}
+
 	visible := b.maySee(in, text)
 	for _, m := range matches {
 		count := &b.result.Whole
@@ -94,9 +110,45 @@ func (b *previewBuilder) add(in record, text string, matches []mask.Match) {
 
 		*count++
 		if visible && *count <= maxPreviewMatches {
-			b.result.Matches = append(b.result.Matches, matchInContext(text, m))
+			b.result.Matches = append(b.result.Matches, place.withContext(text, m))
 		}
 	}
+}
+
+// locate returns a match that says only where a text is.
+func (b *previewBuilder) locate(in record, text string) (m RedactionMatch) {
+	switch x := in.(type) {
+	case *Line:
+	case *Draft, *HeldText:
+		m.InDraft = true
+	case *TicketEntry:
+		m.InDetails = text != x.Text && text != x.Trimmed
+	default:
+		m.InDetails = true
+	}
+
+	if n := b.ticketOf(in); b.ticket != 0 && n != b.ticket {
+		m.OtherTicket = n
+	}
+	return m
+}
+
+// ticketOf returns the ticket that a record belongs to, or 0. A forward counts as its parent.
+func (b *previewBuilder) ticketOf(in record) (number uint64) {
+	src := b.reader.src
+	switch x := in.(type) {
+	case *Ticket:
+		number = x.Number
+	case *TicketEntry:
+		number = x.Ticket
+	case *Draft:
+		number = x.Ticket
+	case *Chat:
+		number = cmp.Or(ticketOf(src, x.Number), &Ticket{}).Number
+	case *Line:
+		number = cmp.Or(ticketOf(src, x.Chat), &Ticket{}).Number
+	}
+	return cmp.Or(loadOr(src, &Ticket{Number: number}).Parent, number)
 }
 
 // countFile counts the file that has text as its name, if there is one.
@@ -157,7 +209,7 @@ func (b *previewBuilder) maySee(in record, text string) bool {
 	return false
 }
 
-func matchInContext(text string, m mask.Match) RedactionMatch {
+func (x RedactionMatch) withContext(text string, m mask.Match) RedactionMatch {
 	before := text[:m.From]
 	if start := len(before) - previewContext; start > 0 {
 		for start < len(before) && !utf8.RuneStart(before[start]) {
@@ -172,5 +224,9 @@ func matchInContext(text string, m mask.Match) RedactionMatch {
 	}
 
 	oneLine := strings.NewReplacer("\n", " ").Replace
-	return RedactionMatch{oneLine(before), oneLine(text[m.From:m.To]), oneLine(after), m.InWord}
+	x.Before = oneLine(before)
+	x.Text = oneLine(text[m.From:m.To])
+	x.After = oneLine(after)
+	x.InWord = m.InWord
+	return x
 }

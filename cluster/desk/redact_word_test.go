@@ -52,3 +52,26 @@ func TestRedactionPreviewCountsPrivateDraftsWithoutShowingThem(t *testing.T) {
 		s.assertKept(true, "Oz has a dozen", "Oz again")
 	}
 }
+
+func TestRedactionDiscardsOriginalsAcrossSplit(t *testing.T) {
+	for word, quoting := range map[string]string{"aardvark": "badger", "badger": "coyote"} {
+		s := newStoreAtLevel(t, desk.Level)
+		ticket := s.receiveWithFile(0, miaAddress, "", "aardvark").Ticket
+		second := s.receiveWithFile(ticket, miaAddress, "", "badger")
+		s.receiveWithFile(ticket, miaAddress, "", "coyote")
+		s.do(ana, &desk.SplitTicket{Ticket: ticket, Entry: second.Entry})
+
+		p, err := desk.Read(t.Context(), s, ana, func(r desk.Reader) (*desk.RedactionPreview, error) {
+			return r.PreviewRedaction(ticket, word)
+		})
+		must(t, err)
+		if want := word == "badger"; (len(p.OtherTickets) == 1) != want {
+			t.Errorf("other tickets with %s = %v, want one: %t", word, p.OtherTickets, want)
+		}
+
+		s.do(ana, &desk.RedactTicket{Ticket: ticket, Word: word})
+		s.saveAttachments()
+		s.assertKept(false, markerHash(quoting))
+		s.assertKept(true, quoting, savedHash(quoting))
+	}
+}

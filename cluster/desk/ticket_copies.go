@@ -45,6 +45,10 @@ func (s *state) copyHolders(ticket uint64) (holders []*Ticket) {
 // they quote earlier messages in parts that entries omit. It reports whether there was such an entry.
 func (s *state) removeFromThread(t *Ticket, change func(*TicketEntry) bool) (found bool) {
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(t.key())}) {
+		if found {
+			s.discardSplitOriginals(e)
+		}
+
 		text := e.FullText()
 		hashes := e.blobHashes()
 		found = change(e) || found

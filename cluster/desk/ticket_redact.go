@@ -56,6 +56,12 @@ func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
 		return Reply{}, err
 	}
 
+	for _, e := range s.events {
+		if e.Kind == TicketChanged && e.Value == ValueRedacted {
+			s.markImportRedacted(e.Ticket)
+		}
+	}
+
 	reply.Ticket = hostOf(s.tx, root).Number
 	s.auditRedaction(AuditTicket, reply.Ticket)
 	reply.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
@@ -70,7 +76,9 @@ func (x *RedactTicket) redactWord(s *state) error {
 	found := false
 	holders := s.copyHolders(x.Ticket)
 	for _, t := range holders {
-		found = s.redactWordIn(t, mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}) || found
+		word := mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}
+		s.discardOriginalsAfterSplit(t, holders, word)
+		found = s.redactWordIn(t, word) || found
 	}
 
 	for _, t := range holders {

@@ -223,7 +223,7 @@ func (cc *commandContext) askWhichLine(inv invocation) Answer {
 		l.note = "Older messages can be removed on the chat's page."
 	}
 
-	return cc.withList(l, cc.answerf("What do you want to redact? The newest is first. This can't be undone.")).
+	return cc.withList(l, cc.answerf("What do you want to redact from chat %d? The newest is first. This can't be undone.", inv.chat)).
 		withSteps(cc.formStep("Redact a word", "redact", inv.chat, "WORD"))
 }
 

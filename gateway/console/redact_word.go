@@ -21,17 +21,31 @@ const asWord = "word"
 
 func (inv invocation) picksWord() bool { return slices.Equal(inv.items, []string{asWord}) }
 
+// pointingWords are the words with which staff may refer to a message, as in "!redact that one".
+var pointingWords = strings.Fields(`the this that these those it my his her their one all everything above first last latest
+	previous message messages line note reply email file attachment picture photo password pin please`)
+
+// pointsAtMessage reports whether text may describe what to redact, instead of quoting it.
+func pointsAtMessage(text string) bool {
+	return !slices.ContainsFunc(strings.Fields(strings.ToLower(text)), func(w string) bool { return !slices.Contains(pointingWords, w) })
+}
+
+// needsConfirmation reports whether a word may remove something that the sender does not mean.
+func needsConfirmation(p *desk.RedactionPreview) bool {
+	ambiguous := utf8.RuneCountInString(p.Word) < minUnconfirmedLen || pointsAtMessage(p.Word)
+	return ambiguous || p.InWords > 0 || p.DeletedFiles > 0 || len(p.OtherTickets) > 0
+}
+
 // redactWord calls remove once it is clear which matches of a word the sender means, and otherwise asks.
 func (cc *commandContext) redactWord(inv invocation, word string, remove func(wholeWords bool) Answer) Answer {
 	p := get(cc, func(r desk.Reader) *desk.RedactionPreview { return redaction.Preview(r, inv.number(), word) })
 	if p != nil {
-		obvious := utf8.RuneCountInString(word) >= minUnconfirmedLen && p.InWords == 0 && p.DeletedFiles == 0
 		switch problem, ok := inv.confirmed.Check(p); {
 		case ok:
 		case cc.in.Previews && inv.chat != 0:
 			_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditChat, inv.chat) // retried later; reads need no quorum
 			return Answer{Text: problem, Preview: p}
-		case !obvious:
+		case needsConfirmation(p):
 			return cc.askWhichMatches(inv, p)
 		}
 	}
@@ -59,6 +73,10 @@ func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPrevi
 	} else {
 		offer("Redact whole words only: "+wording.Matches(p.Whole), false)
 		offer("Redact inside longer words too: "+wording.Matches(p.Total()), true)
+	}
+
+	if pointsAtMessage(p.Word) {
+		l.note = "It removes only the words that you typed. To choose a message instead: " + cc.syntax(inv.cmd.name, inv.number()) + " last."
 	}
 
 	const question = "Nothing was redacted from %s yet. %s This can't be undone."

@@ -67,7 +67,8 @@ func (cc *commandContext) askWhatToRedact(inv invocation, items []ticketops.Reda
 	if len(items) > maxRedactChoices {
 		l.note = "Older messages can be redacted on the ticket's page."
 	}
-	return cc.withList(l, cc.answerf("What do you want to redact? This can't be undone. To remove only a word, type it after the command."))
+	return cc.withList(l, cc.answerf(
+		"What do you want to redact from ticket %d? This can't be undone. To remove only a word, type it after the command.", inv.ticket))
 }
 
 // redactionItems lists a ticket's messages and attachments, newest first.

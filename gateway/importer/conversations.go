@@ -75,7 +75,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	open -= repeated.open
 	pending := t.Pending - repeated.pending
 	if repeated.erased > 0 {
-		p.Note(0, "skipped %s that an admin erased after an earlier import", wording.CountPlain(repeated.erased, noun))
+		p.Note(0, "skipped %s that staff erased or redacted after an earlier import", wording.CountPlain(repeated.erased, noun))
 	}
 	if repeated.partial > 0 {
 		p.Note(0, "%d of these %s were imported before without their subject or question, and are not added again; "+
@@ -96,7 +96,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 			s += fmt.Sprintf(" Imported before, and not added again: %d.", p.Same)
 		}
 		if repeated.erased > 0 {
-			s += fmt.Sprintf(" Erased before, and not added again: %d.", repeated.erased)
+			s += fmt.Sprintf(" Erased or redacted before, and not added again: %d.", repeated.erased)
 		}
 		if open > pending {
 			s += fmt.Sprintf(" Still open, and waiting for staff after the import: %d.", open-pending)

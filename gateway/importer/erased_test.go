@@ -36,7 +36,7 @@ func (d *reimportDesk) lastImport() (last *desk.Import) {
 func (d *reimportDesk) assertSkipsErased(kind desk.ImportKind, file string, wantAdded uint64) {
 	d.t.Helper()
 	p := d.importFile(kind, file)
-	if got := p.Summary(); !strings.Contains(got, "Erased before, and not added again: 1.") || p.Skipped != 1 {
+	if got := p.Summary(); !strings.Contains(got, "Erased or redacted before, and not added again: 1.") || p.Skipped != 1 {
 		d.t.Errorf("summary = %q, want one erased row skipped", got)
 	}
 	if got := d.lastImport(); got.Done != wantAdded || got.Left != 1 {
@@ -114,4 +114,17 @@ func TestConversationErasedHalfwayThroughImport(t *testing.T) {
 		t.Errorf("got %d chunks, %d added and %d skipped, want 1, 1 and 0", chunks, got.Done, got.Left)
 	}
 	d.assertSkipsErased(desk.ImportedChats, file, 0)
+}
+
+func TestRedactedRowIsNotImportedAgain(t *testing.T) {
+	const start = "ID,Date,Email,Question\n7,2026-09-01 10:01,ida@a.test,"
+	for kind, redact := range map[desk.ImportKind]func(uint64) desk.Command{
+		desk.ImportedChats:   func(n uint64) desk.Command { return &desk.RedactLine{Chat: n, Word: "atlas"} },
+		desk.ImportedTickets: func(n uint64) desk.Command { return &desk.RedactTicket{Ticket: n, Word: "atlas"} },
+	} {
+		d := newReimportDesk(t, desk.Level)
+		d.importFile(kind, start+"An atlas?\n")
+		d.check(d.store.Admin(redact(d.lastImport().First)))
+		d.assertSkipsErased(kind, start+"The old atlas?\n", 0)
+	}
 }

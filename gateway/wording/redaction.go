@@ -33,6 +33,12 @@ func RedactionCounts(p *desk.RedactionPreview) string {
 	}
 	text += "."
 
+	for _, n := range p.OtherTickets {
+		text += fmt.Sprintf(" This also changes ticket %d.", n)
+	}
+	if len(p.OtherTickets) > 0 {
+		text += " If that is wrong, redact a longer phrase or the whole message."
+	}
 	if p.DeletedFiles > 0 {
 		text += " This deletes " + Count(p.DeletedFiles, "file") + " of that name."
 	}

@@ -71,5 +71,5 @@ func TestErasureAfterMergeAndImport(t *testing.T) {
 	waitForStaffPage(r, lena, "/search?q=bursar", "/tickets/2")
 	runOnFirstNode(t, r, "verify", "--erased", "Quillfeather")
 
-	importTickets("Two atlases", "Erased before, and not added again: 1. 0 imported")
+	importTickets("Two atlases", "Erased or redacted before, and not added again: 1. 0 imported")
 }

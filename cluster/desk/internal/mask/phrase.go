@@ -40,8 +40,8 @@ func (p Phrase) Find(text string) (found []Match) {
 
 	first := firstRune(want)
 	next := 0
-	for i, r := range text {
-		if i < next || unicode.ToLower(r) != first {
+	for i := range text {
+		if i < next || letterLen(text[i:], first) == 0 {
 			continue
 		}
 		if m, ok := p.matchAt(text, i, want); ok && !(m.InWord && p.WholeWords) {
@@ -84,11 +84,30 @@ func matchRune(text string, r, next rune) (n int, wrapped bool) {
 
 	gap := layoutPrefix(text, r)
 	wrapped = strings.Count(gap, "\n") == 1
-	got, size := utf8.DecodeRuneInString(text[len(gap):])
-	if size == 0 || unicode.ToLower(got) != r || (!wrapped && strings.ContainsFunc(gap, unicode.IsSpace)) {
+	size := letterLen(text[len(gap):], r)
+	if size == 0 || (!wrapped && strings.ContainsFunc(gap, unicode.IsSpace)) {
 		return 0, false
 	}
 	return len(gap) + size, wrapped
+}
+
+// letterLen returns the length of r at the start of text, in either case, or 0. An accented letter also
+// matches its base letter with combining accents.
+func letterLen(text string, r rune) int {
+	got, size := utf8.DecodeRuneInString(text)
+	got = unicode.ToLower(got)
+	if got == r {
+		return size
+	}
+	if base, ok := baseLetters[r]; !ok || got != base {
+		return 0
+	}
+
+	rest := strings.TrimLeftFunc(text[size:], unicode.IsMark)
+	if len(rest) == len(text)-size {
+		return 0
+	}
+	return len(text) - len(rest)
 }
 
 // maxLayoutLen limits the bytes between two characters of a match, which keeps a search linear.

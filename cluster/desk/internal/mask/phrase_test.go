@@ -23,6 +23,7 @@ func TestPhrase(t *testing.T) {
 		{"swordfish", "sword\nfish, sword fish", "#\n#, sword fish", "#\n#, sword fish"},
 		{"4711", "room 47\n11 chairs", "", ""},
 		{"王小明", "我是王小\n明的同学", "我是#\n#的同学", "我是#\n#的同学"},
+		{"Café-9", "Café-9 Cafe\u0301-9 Cafe-9", "# # Cafe-9", "# # Cafe-9"},
 		{"a**b", "a**b", "#", "#"},
 		{"swordfish", "It is sword…", "It is #", "It is #"},
 		{"blue heron", "> It is blue …\nThanks", "> It is # …\nThanks", "> It is # …\nThanks"},

@@ -421,6 +421,8 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		view.Who = session.StaffName(rd, e.By)
 	case view.Staff && e.Email == "": // imported without an author
 		view.Who = "Staff"
+	case e.Erased():
+		view.Who = "Erased sender"
 	case e.Email != "" && e.Name != "":
 		view.Who = e.Name
 		view.Sender = e.Email
