@@ -68,11 +68,12 @@ func TestOriginalIsDiscardedOnlyIfNothingIsLost(t *testing.T) {
 		header, body      string
 		original, flagged bool
 	}{
-		"quote":             {"", "QUOTE", false, false},
-		"automatic reply":   {"Auto-Submitted: auto-replied\n", "QUOTE", false, false},
-		"no quote":          {"", "Any news?", true, false},
-		"long text":         {"", long + "QUOTE", true, true},
-		"long trimmed text": {"", "QUOTE\n> " + long, true, true},
+		"quote":                {"", "QUOTE", false, false},
+		"automatic reply":      {"Auto-Submitted: auto-replied\n", "QUOTE", false, false},
+		"announced correction": {"", "Corrected below. QUOTE", true, true},
+		"no quote":             {"", "Any news?", true, false},
+		"long text":            {"", long + "QUOTE", true, true},
+		"long trimmed text":    {"", "QUOTE\n> " + long, true, true},
 	} {
 		r := newRig(t)
 		_, m := r.answerAndRedact()

@@ -73,6 +73,22 @@ func (m *Message) onlyInAlternative(read map[string]bool) string {
 	return trimmedText(extra)
 }
 
+// omittedLinks returns the targets that the rendered HTML and stored both lack, one per line: those of
+// linked pictures, and those with other schemes than the web's.
+func (m *Message) omittedLinks(stored string) string {
+	targets := render(m.HTML).omitted
+	if len(targets) == 0 {
+		return ""
+	}
+
+	stored = fingerprint(stored)
+	targets = slices.DeleteFunc(targets[:min(len(targets), maxReferences)], func(target string) bool {
+		_, rest, _ := strings.Cut(target, ":")
+		return strings.Contains(stored, fingerprint(rest))
+	})
+	return strings.Join(slices.Compact(targets), "\n")
+}
+
 // wordsOf returns the runs of letters and digits in text, in lower case.
 func wordsOf(text string) []string {
 	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })

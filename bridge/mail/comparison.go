@@ -248,6 +248,10 @@ func (c *comparison) remainder(shown string) (trimmed string, unverified bool) {
 	for i, l := range c.lines {
 		from := c.origins[i]
 		text := lineText(l)
+		if from == originThread && c.hasAddedLink(text) {
+			from = originNew
+		}
+
 		isShown := inShown[text] > 0
 		inShown[text]--
 
@@ -269,6 +273,14 @@ func (c *comparison) mayHideRemoved(text string) bool {
 	l, subject := labelOf(text)
 	doubtfulSubject := l == labelSubject && len(c.subjectGaps) > 0 && !placeholders().MatchString(subject)
 	return c.thread.Flagged || doubtfulSubject || c.hasNewReference(text)
+}
+
+// hasAddedLink reports whether the author has put a link on quoted words. A target that contains
+// another URL was rewritten by a link scanner instead.
+func (c *comparison) hasAddedLink(text string) bool {
+	return slices.ContainsFunc(clientMark().FindAllString(text, -1), func(mark string) bool {
+		return strings.Count(mark, "http") == 1 && c.hasNewReference(mark)
+	})
 }
 
 // hasNewReference reports whether text has an email address or a URL that the thread lacks.

@@ -26,7 +26,7 @@ type Content struct {
 	Trimmed string
 	Inline  bool // Text has replies between quoted lines
 
-	QuotesRedacted bool // the message quotes a thread that has removals
+	QuotesRedacted bool // the message quotes a thread that has removals, so its original should go
 	MayRepeat      bool // removed text may remain in Subject, Text, Trimmed or an attachment
 }
 
@@ -73,19 +73,23 @@ func (m *Message) uncheckedContent(t Thread, text string) Content {
 func (m *Message) content(c *comparison, shown string) Content {
 	trimmed, unverified := c.remainder(shown)
 	extra := m.onlyInAlternative(c.words)
+	links := m.omittedLinks(shown + trimmed + extra)
 	subject, doubtfulSubject := maskSubject(m.Subject, c.subjectGaps)
 
 	removals := c.thread.Removals
-	quotesPicture := slices.ContainsFunc(c.lines, func(l line) bool { return l.quoted && pictureMark().MatchString(l.text) })
-	doubtfulFiles := len(m.Forwarded) > 0 || (removals.Files && quotesPicture && len(m.Attachments) > 0)
-	doubtful := unverified || doubtfulSubject || doubtfulFiles || extra != "" || c.resemblesRemoved
+	doubtfulFiles := len(m.Forwarded) > 0 || (removals.Files && len(m.Attachments) > 0)
+	doubtfulText := unverified || c.resemblesRemoved || extra != "" || c.hasNewReference(links)
+	quotesThread := c.masked || subject != m.Subject || slices.Contains(c.origins, originThread)
+
+	// What a placeholder replaced may be the correction, which is then only in the original.
+	corrected := c.masked && slices.ContainsFunc(c.lines, func(l line) bool { return !l.quoted && correction().MatchString(l.plain) })
 
 	return Content{
 		Subject: subject,
 		Text:    shown,
-		Trimmed: m.namePictures(strings.TrimSpace(trimmed + "\n\n" + extra)),
+		Trimmed: m.namePictures(strings.TrimSpace(trimmed + "\n\n" + strings.TrimSpace(extra+"\n"+links))),
 
-		QuotesRedacted: removals.Any && (c.masked || subject != m.Subject || slices.Contains(c.origins, originThread)),
-		MayRepeat:      removals.Any && doubtful,
+		QuotesRedacted: removals.Any && quotesThread && !corrected,
+		MayRepeat:      removals.Any && (doubtfulText || doubtfulSubject || doubtfulFiles || corrected),
 	}
 }

@@ -124,6 +124,7 @@ func TestTrimmedText(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"Yes." + quoteOf(earlier), ""},
 		{"Yes." + outlookBlock + earlier, ""},
+		{"Yes." + quoteOf(earlier+" <https://example.org/7>"), "> Lena <https://example.org/7>"},
 		{"Yes.\n-- \nMara" + quoteOf(earlier), "Mara"},
 		{"Yes.\n------------\nMara Test\n0161 555 0199", "Mara Test\n0161 555 0199"},
 		{"Hello" + outlookBlock + strings.Replace(earlier, "\n", "\nTuesday\n", 1), "Tuesday"},
@@ -203,6 +204,16 @@ func TestEditedQuotesKeepNewText(t *testing.T) {
 	}
 }
 
+func TestAttachmentIsFlaggedAfterOneWasRemoved(t *testing.T) {
+	m := &mail.Message{Text: "Again", Attachments: []mail.Attachment{{Name: "passport.pdf"}}}
+	thread := redactedThread("Hello")
+	for _, thread.Removals.Files = range []bool{false, true} {
+		if got := m.ReplyContent(thread).MayRepeat; got != thread.Removals.Files {
+			t.Errorf("flagged = %t, want %t", got, thread.Removals.Files)
+		}
+	}
+}
+
 func TestSubjectLosesRemovedText(t *testing.T) {
 	thread := redactedThread("Hello")
 	thread.Removals.Subjects = []string{"PIN [redacted]"}
@@ -222,6 +233,7 @@ func TestAlternativesAndPictures(t *testing.T) {
 		{"*See*", `See <img src="cid:new" width=16><img src="https://example.org/a.png">`, "*See*", "", "new"},
 		{"See", `See <img src="cid:new"><img src="cid:old">`, "See [picture: image-2.png][picture: image.png]", "", "new"},
 		{"See", `See <img src="data:image/png;base64,ZGF0YQ==">`, "See [picture: attachment-3.png]", "", "data"},
+		{"See", `See <a href="https://example.org/7"><img src="https://example.org/a.png"></a>`, "See", "https://example.org/7", "new"},
 		{"See\nBy Friday", `See <img src="cid:old">`, "See [picture: image.png]", "By Friday", "new"},
 	} {
 		raw := "Content-Type: multipart/related; boundary=r\n\n--r\nContent-Type: multipart/alternative; boundary=a\n\n--a\n\n" + c.plain +

@@ -67,6 +67,8 @@ type renderer struct {
 	formatted  bool // there is struck-out text or a data table
 
 	references []string // link targets and content pictures, as lower-case plain text would have them
+	omitted    []string // link targets above any quoted message that the lines lack
+	pastCut    bool     // a quoted message has begun
 }
 
 // element is an open element, with the state to undo when it closes.
@@ -333,6 +335,7 @@ func (r *renderer) push(t html.Token, margin bool) {
 
 	switch quoteRoleOf(t) {
 	case roleCut:
+		r.pastCut = true
 		r.cutDue = true
 	case roleQuote:
 		r.flush()

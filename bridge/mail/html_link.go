@@ -9,6 +9,9 @@ import (
 // maxURLLength is the length of the longest link target that is shown.
 const maxURLLength = 2000
 
+// locator matches the link targets that are worth keeping as text.
+var locator = pattern(`(?i)^(https?|s?ftp|file|smb|tel|mailto):`)
+
 // link appends " <target>" after a link's text, unless the text already contains the target.
 func (r *renderer) link(target string) {
 	if target == "" || r.skip > 0 {
@@ -17,6 +20,9 @@ func (r *renderer) link(target string) {
 
 	label := strings.TrimSpace(r.linkText.String())
 	r.linkText.Reset()
+	if (label == "" || linkTarget(target) == "") && r.depth == 0 && !r.pastCut && locator().MatchString(target) {
+		r.omitted = append(r.omitted, clip(oneLine(target), maxURLLength))
+	}
 	if label == "" {
 		return
 	}

@@ -185,6 +185,9 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		text += "\n(the rest is on the staff pages)"
 	}
 
+	if e.RemotePictures > 0 {
+		text += "\n(" + wording.Count(int(e.RemotePictures), "remote picture") + " not loaded)"
+	}
 	if e.Trimmed != "" {
 		text += "\n(to show trimmed text: !trimmed)"
 	}

@@ -34,8 +34,8 @@ func TestTrimmedTextIsShownUnlessOnHold(t *testing.T) {
 }
 
 func TestEntryTextMentionsTrimmedAndRepeatedText(t *testing.T) {
-	e := &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Text: "Yes", Trimmed: "Mia", MayRepeat: true}
-	want := "Patron: Yes\n(to show trimmed text: !trimmed)\n(May repeat redacted text)"
+	e := &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Text: "Yes", Trimmed: "Mia", MayRepeat: true, RemotePictures: 2}
+	want := "Patron: Yes\n(2 remote pictures not loaded)\n(to show trimmed text: !trimmed)\n(May repeat redacted text)"
 	if got := entryText(e, "ana", nil); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
