@@ -52,7 +52,10 @@ func ticketFields(s *formView) []Field {
 	switch {
 	case s.chat != nil:
 		f.Values = []string{s.r.IntakeDepartment(s.chat.Department)}
-		if s.chat.Email != "" {
+		if current := ticketEmailOf(s.r, s.chat); current != "" && !desk.SameAddress(current, s.chat.Email) {
+			// A value would be copied to the chat, whose patron may be a different person.
+			address.Label += " (leave empty for the ticket's: " + inline(current, 254) + ")"
+		} else if s.chat.Email != "" {
 			address.Values = []string{s.chat.Email}
 		} else if typed := triage.TypedEmails(s.r, s.chat); len(typed) == 1 {
 			address.Label += " (mentioned in the chat: check that it is theirs)"
@@ -101,6 +104,21 @@ func ticketFields(s *formView) []Field {
 		fields = append(fields, statusField())
 	}
 	return fields
+}
+
+// ticketEmailOf returns the email address on a chat's own ticket, even after a merge, or "".
+func ticketEmailOf(r desk.Reader, chat *desk.Chat) string {
+	root, err := r.TicketOf(chat.Number)
+	if err != nil {
+		return ""
+	}
+
+	for _, number := range append([]uint64{root.Number}, root.Parts...) {
+		if t, err := r.TicketItself(number); err == nil && t.Chat == chat.Number {
+			return t.Email
+		}
+	}
+	return ""
 }
 
 // statusField asks for a new ticket's status after its first reply. It defaults to open, because
