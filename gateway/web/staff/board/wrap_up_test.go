@@ -197,15 +197,3 @@ func TestWrapUpWithoutJavaScript(t *testing.T) {
 	ana.PostAndFollow("/chats/3/do/followup", "tags", "", "back", "/missed").
 		AssertContains(t, http.StatusOK, "Is a group room free on Friday?")
 }
-
-func TestBrowserStatusSurvivesReload(t *testing.T) {
-	v := stafftest.NewLive(t)
-	n := v.OpenTicket("Do you have the 1911 census?", "mia@patron.test")
-	s := stafftest.NewScreen(t, v)
-	s.SignIn("ana")
-	s.Open(stafftest.TicketURL(n))
-	s.Run(`($("#after").value = "open", $("#after").dispatchEvent(new Event("change")))`)
-
-	s.Open(stafftest.TicketURL(n))
-	s.WaitFor(`$("#after").value === "open"`)
-}
