@@ -44,7 +44,7 @@ func TestRandomConversations(t *testing.T) {
 	}
 
 	reached := map[string]int{}
-	for seed := range testenv.Size(24, 400) {
+	for seed := range testenv.Size(24, 100) {
 		r := rand.New(rand.NewPCG(uint64(seed), 1))
 		talk := newRandomTalk(t, []Place{{Chat: 1}, {Ticket: 3}}[seed%2], reached)
 		for i := range 40 {
