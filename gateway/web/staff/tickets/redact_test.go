@@ -57,7 +57,7 @@ func TestBrowserPreviewsRedaction(t *testing.T) {
 	s.Press("Ed")
 	s.Click("#dock-form [type=submit]")
 	s.WaitFor(`all("#dock-form mark").length === 4`)
-	s.CheckBothWidths("redact-preview")
+	s.CheckLayout("redact-preview")
 	s.Click("#dock-form [type=submit]")
 	s.WaitFor(`$("#pane-lines").textContent.includes("[redacted] returned the damaged") && !$("#dock-form form")`)
 
@@ -72,10 +72,10 @@ func TestBrowserPreviewsRedaction(t *testing.T) {
 	s.Run(`$('.remove-line[tabindex="0"]').focus()`)
 	s.Press(kb.ArrowUp)
 	s.WaitFor(`document.activeElement === $(".remove-line")`)
-	s.CheckBothWidths("redact-remove")
+	s.CheckLayout("redact-remove")
 
 	s.Open("/chats/" + stafftest.Decimal(n))
-	s.CheckBothWidths("redact-transcript")
+	s.CheckLayout("redact-transcript")
 	s.Click("#transcript .remove-line")
 	s.WaitFor(`$("main .fixed")`)
 	s.Click("main form .main")
@@ -86,7 +86,7 @@ func TestBrowserPreviewsRedaction(t *testing.T) {
 	s.Press("Ed")
 	s.Click("main form .main")
 	s.WaitFor(`$("main mark")`)
-	s.CheckBothWidths("redact-ticket-preview")
+	s.CheckLayout("redact-ticket-preview")
 	s.Click("main form .danger")
 	s.WaitFor(`$(".thread")?.textContent.includes("[redacted] returned the damaged")`)
 }
