@@ -212,11 +212,17 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 	return nil
 }
 
+// maxScannedDrafts limits how many drafts the ticket list reads.
+const maxScannedDrafts = 200
+
 // readDrafts returns up to maxListedDrafts of the user's drafts, and whether there are more. It
 // leaves out those in open tickets, which are marked in Mine and All open.
 func readDrafts(rd desk.Reader) (rows []draftRow, more bool) {
+	drafts := rd.Drafts(maxScannedDrafts + 1)
+	more = len(drafts) > maxScannedDrafts
+
 	open := desk.TicketFilter{Waiting: true}
-	drafts := slices.DeleteFunc(rd.Drafts(0), func(d *desk.Draft) bool {
+	drafts = slices.DeleteFunc(drafts, func(d *desk.Draft) bool {
 		t := session.OrNil(rd.Ticket(d.Ticket))
 		return t != nil && t.Parent == 0 && open.Matches(t)
 	})
@@ -235,7 +241,7 @@ func readDrafts(rd desk.Reader) (rows []draftRow, more bool) {
 		rows = append(rows, row)
 	}
 
-	return rows, len(drafts) > maxListedDrafts
+	return rows, more || len(drafts) > maxListedDrafts
 }
 
 // assigneeName returns the name of the assigned staff member or department, or "".
