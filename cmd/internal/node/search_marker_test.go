@@ -65,7 +65,7 @@ func TestSearchFindsWhatPagesShow(t *testing.T) {
 	d.newPatron(retained).sendText("+12025550143")
 
 	check("at first")
-	lead.assertShown(true, "rating comment", "chat field", "page URL", "ticket field", "Cc", "forward subject", "note attachment")
+	lead.assertShown(true, "rating comment", "chat field", "page URL", "ticket field", "Cc", "forward subject", "note attachment", "trimmed text")
 	operator.assertShown(false, "rating comment", "draft")
 	archivist.assertShown(false, "given name")
 
@@ -160,6 +160,10 @@ func (u *searchUser) compareSearchWithPages() (err error) {
 				want = append(want, path)
 				u.shown[m.origin] = true
 			}
+		}
+
+		if m.origin == ": trimmed text" { // it is shown, but must not be indexed
+			want = nil
 		}
 
 		// The quotes prevent spelling correction, which would find the other markers.
