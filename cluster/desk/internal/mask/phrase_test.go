@@ -46,7 +46,7 @@ func FuzzPhrase(f *testing.F) {
 	f.Add("e", "[redacted] here…")
 	f.Fuzz(func(t *testing.T, phrase, text string) {
 		if strings.Contains(phrase, "\x00") {
-			t.Skip()
+			t.Skip("the phrase contains a NUL byte")
 		}
 
 		p := mask.Phrase{Text: phrase}
