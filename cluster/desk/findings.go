@@ -28,6 +28,8 @@ type Findings struct {
 	FAQs    []FAQHit                // likely answers; only on the first page of an unfiltered search
 	Facets  map[string][]FacetCount // by filter name, most frequent first
 	Next    string                  // "" on the last page
+
+	WithoutExclusions string // if the query excludes words, a query that does not
 }
 
 // FindHit is a matching chat or ticket.
@@ -41,6 +43,7 @@ type FindHit struct {
 	Title, Text Excerpt    // from the best-matching part
 	Lines       []FindLine // the best matches, in chronological order
 	Details     []FindLine // matches outside the messages, such as in a custom field or a Cc address
+	Reply       *FindLine  // the staff answer to the patron's question; it may be one of Lines
 }
 
 // FindLine is a line or an entry that matches.
@@ -110,4 +113,5 @@ type Proposal struct {
 	By     string // the author: an account from search, a public name from the console
 	At     Time
 	Fit    float64 // likelihood that it answers the question, 0 to 1
+	Weak   bool    // only among the closest FAQs: list it on request, but do not suggest it unprompted
 }
