@@ -679,6 +679,9 @@ const (
 	// that quotes removed text.
 	featureTrimmedText feature = level9
 
+	// featureHealthState keeps the nodes' settings under HealthPrefix out of the audit log.
+	featureHealthState feature = level9
+
 	// featureAutoOffline adds AutoOfflineSetting.
 	featureAutoOffline feature = level9
 

@@ -60,8 +60,10 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 	s.pushSettingChanged(v.Name)
 	s.autoOfflineChanged(v.Name)
 
-	isMailboxCursor := strings.HasPrefix(v.Name, MailboxSetting) && s.env.Actor.Kind == NodeKind
-	if !s.has(featureAuditDetails) || !isMailboxCursor {
+	isMailboxCursor := strings.HasPrefix(v.Name, MailboxSetting) && s.has(featureAuditDetails)
+	isHealthState := strings.HasPrefix(v.Name, HealthPrefix) && s.has(featureHealthState)
+	isBookkeeping := s.env.Actor.Kind == NodeKind && (isMailboxCursor || isHealthState)
+	if !isBookkeeping {
 		s.auditChange("setting " + v.Name)
 	}
 	return s.emit(Event{Kind: SettingChanged, Value: v.Name}), nil

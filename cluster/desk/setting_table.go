@@ -36,6 +36,7 @@ const (
 	StaffFiguresSetting   = "statistics.per-person"
 	KeySavedSetting       = "backup.key-saved"
 	BackupWatchSetting    = "backup.watch"
+	NoAdminEmailSetting   = "alerts.no-admin-email"
 )
 
 // Names of internal settings: secrets, internal state, and lists with their own commands. Neither
@@ -49,6 +50,7 @@ const (
 	SpecialHoursSetting = "special_hours." // + department: special opening hours
 	FieldsSetting       = "chat_fields."   // + department: patron form, a JSON list of {name, label, choices?, required?}
 	MailboxSetting      = "mail.box."      // + mailbox: its read cursor
+	HealthPrefix        = "health."        // + name: state that the nodes' health checks share
 )
 
 // SettingKind is the type of a setting's value.
@@ -358,6 +360,16 @@ func adminSettings() []SettingInfo {
 			Name: BackupWatchSetting,
 			Does: "your own scheduled job makes the nightly backup, and the desk alerts you if one is missing",
 			Kind: SwitchKind,
+		},
+		{
+			Name:  NoAdminEmailSetting,
+			Does:  "admins are not emailed about lasting problems, even if no alert target receives them",
+			Kind:  SwitchKind,
+			Words: true, // as for StaffFiguresSetting
+			Page:  "/nodes",
+			Label: "Don’t email admins about problems",
+			Set:   "Admins are no longer emailed about problems.",
+			Unset: "Admins are emailed about lasting problems, unless an alert target receives them.",
 		},
 	}
 }
