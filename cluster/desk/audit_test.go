@@ -110,6 +110,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.AttachPatron{}, &desk.DetachPatron{}, &desk.LeaveChat{}, &desk.MarkSeen{}, &desk.PatronIsHere{}, &desk.RateChat{},
 	},
 	"staff talk to each other": {
+		&desk.MoveReadMarker{}, &desk.MoveWebPosition{},
 		&desk.SendMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.SayInRoom{},
 	},
 	"it is about who is there, and when": {

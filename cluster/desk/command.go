@@ -129,6 +129,8 @@ func commandList() []commandGroup {
 		{level8, varies, []Command{&RedactTicket{}}},
 		{level8, RunNode, []Command{&SaveAttachments{}}},
 
+		{level9, varies, []Command{&MoveReadMarker{}}},
+		{level9, RunNode, []Command{&MoveWebPosition{}}},
 		{level9, varies, []Command{&NoteActivity{}, &DisplaceHeld{}, &SetDraftOmitted{}}},
 	}
 }

@@ -50,6 +50,7 @@ const (
 	SessionClosed      EventKind = "session-closed"     // Staff Session Node; Value "closed", "lost", "disabled"
 	ShowChanged        EventKind = "show-changed"       // Staff Session; Value = Show
 	MessageSent        EventKind = "message-sent"       // Staff(from) To Ref = number of the message; Session
+	ReadMarkerMoved    EventKind = "read-marker"        // Staff
 	TextHeld           EventKind = "text-held"          // Staff Chat; Value = reason, or "dropped" when discarded
 	AccountDataChanged EventKind = "account-data"       // Staff; Value = namespace
 	StaffChanged       EventKind = "staff-changed"      // Staff: added, renamed, other role or departments

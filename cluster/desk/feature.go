@@ -682,6 +682,9 @@ const (
 	// featureHealthState keeps the nodes' settings under HealthPrefix out of the audit log.
 	featureHealthState feature = level9
 
+	// featureReadMarkers adds MoveReadMarker and MoveWebPosition. Earlier notifications count as read.
+	featureReadMarkers feature = level9
+
 	// featureAutoOffline adds AutoOfflineSetting.
 	featureAutoOffline feature = level9
 

@@ -93,6 +93,13 @@ var recordTypes = []recordType{
 		holds: "read positions of XMPP clients", until: untilAccount, why: "nothing is shown twice",
 	},
 	{
+		zero: &readMarker{}, indexes: []Index{byExpiry},
+		expire: expireBy(byExpiry, func(_ *state, m *readMarker) Time { return m.At.Add(readMarkerTTL) }),
+		holds:  "how far staff have read their notifications and team chat",
+		until:  "31 days have passed",
+		why:    "unread messages wait for them",
+	},
+	{
 		zero: &HeldText{}, indexes: []Index{byTime},
 		expire: expireBy(byTime, func(s *state, t *HeldText) Time { return t.At.Add(s.timeout(ClockHeld)) }),
 		holds:  "staff messages held for confirmation", until: "10 minutes have passed", why: "they can still be sent",

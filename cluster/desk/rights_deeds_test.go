@@ -519,6 +519,7 @@ func ownOperations(account string) []operation {
 			Item:      "1",
 			Data:      []byte("<x/>"),
 		}),
+		can("mark their notifications as read", &desk.MoveReadMarker{Seq: 1}),
 		can("leave a room", &desk.LeaveRoom{Department: "north"}),
 		can("have what they read or export noted in the audit log", &desk.NoteAccess{What: desk.AuditExported, Of: "figures"}),
 	}
@@ -563,7 +564,7 @@ func notForStaff() []reserved {
 				Resource: "desk",
 			}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.OpenWebSession{},
 			&desk.TouchWebSession{}, &desk.NameBrowser{}, &desk.UseLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
-			&desk.DisableIdle{}, &desk.ReportSignIn{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetPushKey{}, &desk.SetPushBrowser{},
+			&desk.DisableIdle{}, &desk.ReportSignIn{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.MoveWebPosition{}, &desk.SetPushKey{}, &desk.SetPushBrowser{},
 			&desk.SetPushDevice{}, &desk.RemovePushDevice{},
 			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.BeginLines{}, &desk.NoteLineRequest{}, &desk.OpenLibraryLink{},
 			&desk.CloseLibraryLink{}, &desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{}, &desk.DisownChanges{}, &desk.NoteNamesake{},

@@ -138,7 +138,11 @@ func (x *SetAccountData) apply(s *state) (Reply, error) {
 type position struct {
 	Account string `departure:"own"`
 	Seq     uint64
+	WebLead uint64 `since:"9"` // how far staff pages have moved Seq beyond the XMPP clients
 }
+
+// xmpp returns the highest seq that an XMPP client has acknowledged.
+func (p *position) xmpp() uint64 { return p.Seq - p.WebLead }
 
 func (p *position) table() Table { return "position" }
 func (p *position) key() key     { return staffKey(p.Account) }
@@ -150,20 +154,42 @@ type MovePosition struct {
 }
 
 func (x *MovePosition) apply(s *state) (Reply, error) {
-	if !s.movePosition(x.Account, x.Seq) {
+	if !s.movePosition(x.Account, x.Seq, x.Seq) {
 		return Reply{}, refuseField(Invalid, "seq")
 	}
 	return Reply{}, nil
 }
 
-// movePosition moves the position of an account forward. It reports false if there is no such
-// account or event.
-func (s *state) movePosition(account string, seq uint64) bool {
+// MoveWebPosition is MovePosition for a staff page. It leaves Reader.XMPPPosition unchanged, because a
+// page also acknowledges notifications that its user has not read.
+type MoveWebPosition struct {
+	Account string
+	Seq     uint64
+}
+
+func (x *MoveWebPosition) apply(s *state) (Reply, error) {
+	if !s.movePosition(x.Account, x.Seq, 0) {
+		return Reply{}, refuseField(Invalid, "seq")
+	}
+	return Reply{}, nil
+}
+
+// movePosition moves an account's position forward to seq, and that of its XMPP clients to xmppSeq,
+// which must not exceed seq. It reports false if there is no such account or event.
+func (s *state) movePosition(account string, seq, xmppSeq uint64) bool {
 	if seq > s.meta.Seq || get[Staff](s, staffKey(account)) == nil {
 		return false
 	}
-	if p := get[position](s, staffKey(account)); p == nil || p.Seq < seq {
-		put(s, &position{Account: account, Seq: seq})
+
+	old := get[position](s, staffKey(account))
+	if old != nil {
+		seq = max(seq, old.Seq)
+		xmppSeq = max(xmppSeq, old.xmpp())
+	}
+
+	moved := position{Account: account, Seq: seq, WebLead: seq - xmppSeq}
+	if old == nil || *old != moved {
+		put(s, &moved)
 	}
 	return true
 }
@@ -173,7 +199,7 @@ type MovePositions struct{ Positions []MovePosition }
 
 func (x *MovePositions) apply(s *state) (Reply, error) {
 	for _, p := range x.Positions {
-		s.movePosition(p.Account, p.Seq)
+		s.movePosition(p.Account, p.Seq, p.Seq)
 	}
 	return Reply{}, nil
 }

@@ -151,7 +151,7 @@ func (s *state) autoOfflineChanged(name string) {
 func showsAttention(c Command) bool {
 	switch x := c.(type) {
 	case *SetShow, *SetPresence, *RingReceived, *SetAccountData, *JoinRoom, *LeaveRoom, *MarkTicketRead, *NoteAccess,
-		*EndShift, *CloseWebSession:
+		*MoveReadMarker, *EndShift, *CloseWebSession:
 		return false
 	case *SendStanza:
 		return x.Body != ""

@@ -52,6 +52,8 @@ type meta struct {
 	AuditGone uint64 `since:"4"` // number of audit entries removed by retention
 
 	AlwaysMaskedNames bool `since:"8"` // see Reader.AlwaysMaskedNames
+
+	ReadMarkersSince uint64 `since:"9"` // see Reader.ReadMarkersSince
 }
 
 const metaTable Table = "meta"

@@ -48,6 +48,12 @@ func (s *simulation) xmppGenerators() []generator {
 		{1, byNode, func() desk.Command {
 			return &desk.MovePositions{Positions: []desk.MovePosition{{Account: s.account, Seq: s.seq()}}}
 		}},
+		{1, byNode, func() desk.Command { return &desk.MoveWebPosition{Account: s.account, Seq: s.seq()} }},
+		{2, byStaff, func() desk.Command {
+			scope := oneOf(s, desk.ReadScope{}, desk.ReadScope{Room: s.department()},
+				desk.ReadScope{Colleague: s.account}, desk.ReadScope{Chat: s.upTo(3)})
+			return &desk.MoveReadMarker{Seq: s.seq(), Scope: scope}
+		}},
 
 		// MUC
 		{2, byStaff, func() desk.Command {
