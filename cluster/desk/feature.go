@@ -685,6 +685,13 @@ const (
 	// featureReadMarkers adds MoveReadMarker and MoveWebPosition. Earlier notifications count as read.
 	featureReadMarkers feature = level9
 
+	// featureWrongPerson adds RemoveIdentity.WrongPerson, and stops linking a directory entry by username
+	// alone to an account from which another user was unlinked.
+	featureWrongPerson feature = level9
+
+	// featureFormerDirectories extends idle expiry to the accounts of a directory that was removed.
+	featureFormerDirectories feature = level9
+
 	// featureAutoOffline adds AutoOfflineSetting.
 	featureAutoOffline feature = level9
 

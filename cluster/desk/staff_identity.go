@@ -24,7 +24,7 @@ type Identity struct {
 	Refused  bool `since:"8"` // the last sign-in was refused because of its groups
 	IdleFrom Time `since:"8"` // start of the idle period; 0 = DisableIdle has yet to start it
 
-	// ReplacedFrom is the start of the idle period if Issuer is no longer the configured provider.
+	// ReplacedFrom is the start of the idle period if Issuer is no longer configured.
 	ReplacedFrom Time `since:"8"`
 }
 
@@ -297,37 +297,6 @@ func (s *state) auditIdentity(id *Identity, own bool) {
 		by = id.Account
 	}
 	s.audit(AuditEntry{By: by, What: AuditChanged, Of: "sign-in of " + id.Account})
-}
-
-// RemoveIdentity unlinks an identity from its account. For a directory, see unlinkNamesake. While
-// CampusOnlySetting is on, it fails with Conflict for the last admin.
-type RemoveIdentity struct{ Issuer, Subject string }
-
-func (x *RemoveIdentity) apply(s *state) (Reply, error) {
-	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
-	if id == nil {
-		return Reply{}, refuseField(NotFound, FieldIdentity)
-	}
-
-	p := get[Staff](s, staffKey(id.Account))
-	if campusOnly(s.tx) && p.enabled() && isLastAdmin(s.tx, p) {
-		return Reply{}, refuseField(Conflict, FieldCampusAdmin)
-	}
-
-	s.auditIdentity(id, false)
-	if s.has(featureUsernameConflicts) && p != nil && IsDirectory(id.Issuer) {
-		return s.unlinkNamesake(s.namesakeOf(id, p), p), nil
-	}
-
-	if s.has(featureAccountMatching) && p != nil { // or the email address could link them again
-		n := s.namesakeOf(id, p)
-		n.Separated = true
-		put(s, n)
-	}
-
-	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
-	remove(s, id)
-	return reply, nil
 }
 
 // Identities lists the identities of an issuer. It requires ManageStaff.

@@ -221,13 +221,13 @@ func TestIdleExpiryAfterProviderChange(t *testing.T) {
 	p.expireIdleAfter(85)
 	link("ben", university)
 	p.read(func(r desk.Reader) {
-		if got := r.IdleSoon(&desk.DisableIdle{Issuer: university}, p.s.Now()); len(got) != 1 || got[0].Account != "ana" {
-			t.Errorf("staff to warn = %v, want ana", got)
+		if got := r.IdleSoon(&desk.DisableIdle{Issuer: university}, p.s.Now()); len(got) != 2 {
+			t.Errorf("staff to warn = %v, want ana and lena", got)
 		}
 	})
 
 	p.expireIdleAfter(6)
-	p.assertAccounts("91 days after the change", "ana disabled, ben operator, lena operator, ", "ana", "ben", "lena")
+	p.assertAccounts("91 days after the change", "ana disabled, ben operator, lena disabled, ", "ana", "ben", "lena")
 
 	must(t, p.s.Admin(importedStaff("ana", operator)))
 	p.expireIdleAfter(1)

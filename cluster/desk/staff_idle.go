@@ -19,7 +19,7 @@ const (
 // an account's last sign-in is unknown, its idle period starts now. The reply's Value is "more" if
 // accounts remain.
 type DisableIdle struct {
-	Issuer    string // the provider
+	Issuer    string // the provider; "" = none, so that no account expires
 	Directory string // skip users who are listed in this directory; "" = none
 }
 
@@ -27,6 +27,10 @@ type DisableIdle struct {
 const idleBatchSize = 10
 
 func (x *DisableIdle) apply(s *state) (Reply, error) {
+	for _, id := range x.cancelledPeriods(s.tx) {
+		put(s, id)
+	}
+
 	idle, _ := x.find(s.tx, s.now, 10)
 	var reply Reply
 	for _, id := range idle[:min(len(idle), idleBatchSize)] {
@@ -44,16 +48,47 @@ func (x *DisableIdle) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
+// maxIdlePeriod returns the period in IdleDaysSetting, or 0 if the setting is off.
+func maxIdlePeriod(src Source) time.Duration {
+	days, err := strconv.Atoi(settingOf(src, IdleDaysSetting))
+	if err != nil || days < 1 || days > MaxIdleDays {
+		return 0
+	}
+	return time.Duration(days) * 24 * time.Hour
+}
+
+// cancelledPeriods returns the identities whose idle period no longer applies, with its start cleared.
+// No period runs while the directory lists an account, so removing the directory starts a whole one.
+func (x *DisableIdle) cancelledPeriods(src Source) (changed []*Identity) {
+	if !featureFormerDirectories.enabledAt(FeatureLevel(src)) {
+		return nil
+	}
+
+	for _, id := range scan[Identity](src, Range{}) {
+		next := *id
+		listed := x.inDirectory(src, id.Account)
+		if listed || x.Issuer == "" {
+			next.ReplacedFrom = 0
+		}
+		if listed && !IsDirectory(id.Issuer) {
+			next.IdleFrom = 0
+		}
+		if next != *id {
+			changed = append(changed, &next)
+		}
+	}
+	return changed
+}
+
 // find returns the identities that have been idle for at least tenths/10 of the maximum idle
 // period, and that period.
 func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
-	days, err := strconv.Atoi(settingOf(src, IdleDaysSetting))
-	if err != nil || days < 1 || days > MaxIdleDays {
-		return nil, 0 // the setting is off
+	maxIdle = maxIdlePeriod(src)
+	level := FeatureLevel(src)
+	if maxIdle == 0 || (x.Issuer == "" && featureFormerDirectories.enabledAt(level)) {
+		return nil, 0
 	}
 
-	maxIdle = time.Duration(days) * 24 * time.Hour
-	level := FeatureLevel(src)
 	for _, id := range x.identities(src) {
 		exempt := (id.Missing || id.ByHand) && !featureStrictLeavers.enabledAt(level)
 		start := *x.idleStart(id, level)
@@ -69,7 +104,7 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 }
 
 // identities lists the identities that can expire: those at the provider and, for an account that has
-// none there, the most recently used one at a former provider.
+// none there, the most recently used one at a former provider or directory.
 func (x *DisableIdle) identities(src Source) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(x.Issuer))})
 	if !featureStrictLeavers.enabledAt(FeatureLevel(src)) {
@@ -81,10 +116,12 @@ func (x *DisableIdle) identities(src Source) []*Identity {
 		covered[id.Account] = true
 	}
 
+	directories := featureFormerDirectories.enabledAt(FeatureLevel(src))
 	all := scan[Identity](src, Range{})
 	slices.SortStableFunc(all, func(a, b *Identity) int { return cmp.Compare(b.Came, a.Came) })
 	for _, id := range all {
-		if !IsDirectory(id.Issuer) && !covered[id.Account] {
+		former := !IsDirectory(id.Issuer) || (directories && id.Issuer != x.Directory)
+		if former && !covered[id.Account] {
 			covered[id.Account] = true
 			found = append(found, id)
 		}
@@ -116,7 +153,7 @@ func (r Reader) Idle(x *DisableIdle, now Time) bool {
 		return false
 	}
 	found, _ := x.find(r.src, now, 10)
-	return len(found) > 0
+	return (x.Issuer != "" && len(found) > 0) || len(x.cancelledPeriods(r.src)) > 0
 }
 
 // IdleSoon is a staff member whom DisableIdle will disable at At.
@@ -127,7 +164,7 @@ type IdleSoon struct {
 
 // IdleSoon lists the staff who have less than a tenth of the idle period left. Nodes only.
 func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
-	if !r.require(RunNode) {
+	if !r.require(RunNode) || x.Issuer == "" {
 		return nil
 	}
 
@@ -140,4 +177,26 @@ func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
 		}
 	}
 	return out
+}
+
+// OrphanedAccounts lists the enabled staff who are linked only to issuers other than the configured ones,
+// and whom idle expiry does not cover. Nothing disables them when they leave. It requires ManageStaff.
+func (r Reader) OrphanedAccounts(issuers []string) (orphans []*Staff) {
+	if !r.require(ManageStaff) {
+		return nil
+	}
+
+	hasProvider := slices.ContainsFunc(issuers, func(issuer string) bool { return !IsDirectory(issuer) })
+	if hasProvider && maxIdlePeriod(r.src) > 0 && featureFormerDirectories.enabledAt(FeatureLevel(r.src)) {
+		return nil
+	}
+
+	configured := func(i *Identity) bool { return slices.Contains(issuers, i.Issuer) }
+	for _, p := range scan[Staff](r.src, Range{}) {
+		linked := identitiesOf(r.src, p.Account)
+		if p.enabled() && len(linked) > 0 && !slices.ContainsFunc(linked, configured) {
+			orphans = append(orphans, p)
+		}
+	}
+	return orphans
 }

@@ -12,9 +12,9 @@ import (
 // the owner's password (AdmitIdentity.Join), an admin's decision (DecideNamesake), or a directory
 // entry with the username of an unused, non-admin account.
 //
-// A matching username is not enough if the email addresses differ and the account has an invitation
-// or would become an admin, or if an admin has unlinked this entry. Existing links survive a change
-// of the directory's URL.
+// A matching username is not enough if the email addresses differ and the account has an invitation,
+// would become an admin or was claimed by the wrong user before, or if an admin has unlinked this
+// entry. Existing links survive a change of the directory's URL.
 func (x *AdmitIdentity) mayLink(src Source, p *Staff) bool {
 	if x.Join || !IsDirectory(x.Issuer) {
 		return x.Join
@@ -26,7 +26,8 @@ func (x *AdmitIdentity) mayLink(src Source, p *Staff) bool {
 	links := scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(p.Account)), Limit: 1})
 
 	sameAddress := p.Email != "" && strings.EqualFold(p.Email, x.Email)
-	forAnother := !sameAddress && (len(links) > 0 || (p.Email != "" && x.Role >= RoleAdmin))
+	disputed := featureWrongPerson.enabledAt(FeatureLevel(src)) && hasBarredUser(src, p.Account)
+	forAnother := !sameAddress && (disputed || len(links) > 0 || (p.Email != "" && x.Role >= RoleAdmin))
 	byName := !used && !forAnother && p.Role < RoleAdmin && (namesake == nil || !namesake.Separated)
 	return len(joined) > 0 || byName
 }

@@ -207,7 +207,12 @@ func (s *simulation) identityGenerators() []generator {
 		}},
 		{1, byAdmin, func() desk.Command {
 			identity := pickAny[desk.Identity](s)
-			return &desk.RemoveIdentity{Issuer: identity.Issuer, Subject: identity.Subject}
+			return &desk.RemoveIdentity{
+				Issuer:      identity.Issuer,
+				Subject:     identity.Subject,
+				WrongPerson: s.flip(),
+				Former:      s.flip(),
+			}
 		}},
 		{2, byNode, func() desk.Command {
 			return &desk.DisableIdle{Issuer: oidcIssuer, Directory: maybe(s, ldapIssuer)}

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// RemoveIdentity unlinks an identity from its account. For a directory, see unlinkNamesake. While
+// CampusOnlySetting is on, it fails with Conflict for the last admin.
+type RemoveIdentity struct {
+	Issuer, Subject string
+
+	// WrongPerson means that the identity's user is not the account's owner; see evict. It fails with
+	// Conflict for the actor's own account and for the last admin.
+	WrongPerson bool `since:"9"`
+	// Former means that Issuer is no longer configured. A directory's identity is then unlinked like a
+	// provider's, so that the account keeps its email address and device passwords.
+	Former bool `since:"9"`
+}
+
+func (x *RemoveIdentity) apply(s *state) (Reply, error) {
+	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
+	if id == nil {
+		return Reply{}, refuseField(NotFound, FieldIdentity)
+	}
+
+	p := get[Staff](s, staffKey(id.Account))
+	lastAdmin := p.enabled() && isLastAdmin(s.tx, p)
+	switch {
+	case x.WrongPerson && (lastAdmin || s.staffActor() == id.Account):
+		return Reply{}, refuseField(Conflict, FieldAccount)
+	case campusOnly(s.tx) && lastAdmin:
+		return Reply{}, refuseField(Conflict, FieldCampusAdmin)
+	case x.WrongPerson && p != nil:
+		return s.evict(p), nil
+	}
+
+	s.auditIdentity(id, false)
+	if s.has(featureUsernameConflicts) && p != nil && IsDirectory(id.Issuer) && !x.Former {
+		return s.unlinkNamesake(s.namesakeOf(id, p), p), nil
+	}
+
+	if s.has(featureAccountMatching) && p != nil {
+		s.barIdentity(id, p)
+	}
+
+	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
+	remove(s, id)
+	return reply, nil
+}
+
+// barIdentity keeps a username or email address from linking an identity to p again.
+func (s *state) barIdentity(id *Identity, p *Staff) {
+	n := s.namesakeOf(id, p)
+	n.Separated = true
+	if s.has(featureWrongPerson) && IsDirectory(id.Issuer) {
+		n.Joined = 0
+	}
+	put(s, n)
+}
+
+// evict removes every credential, address and identity of an account that the wrong person has used,
+// because any of them may be theirs. The owner needs a new invitation.
+func (s *state) evict(p *Staff) Reply {
+	for _, id := range identitiesOf(s.tx, p.Account) {
+		s.auditIdentity(id, false)
+		s.barIdentity(id, p)
+		remove(s, id)
+	}
+
+	own := Range{Prefix: string(staffKey(p.Account))}
+	removeAll[WebPassword](s, own)
+	removeAll[SecondFactor](s, own)
+	removeAll[StaffMail](s, own)
+	removeAll[ChangeNotice](s, own) // their links could lock the owner out
+
+	for _, l := range find[Link](s, Range{}) {
+		if l.Used == 0 && l.By == p.Account { // a way into a colleague's account
+			remove(s, l)
+		}
+	}
+
+	if get[StaffAddress](s, p.key()) != nil || settingOf(s.tx, StaffDomainSetting) != "" {
+		put(s, &StaffAddress{Account: p.Account, State: AddressRefused})
+	}
+
+	s.dropQueuedNotifications(p.Email)
+	p.Email = ""
+	reply := s.saveStaff(*p, p)
+	s.audit(AuditEntry{
+		By:   s.staffActor(),
+		What: AuditChanged,
+		Of:   "sign-ins of " + p.Account + ": all removed, because the wrong person was linked",
+	})
+	return reply.and(s.accountChanged(p.Account, AccountDisowned, "", ""))
+}
+
+// dropQueuedNotifications removes the staff notifications about tickets that wait to be sent to an
+// email address.
+func (s *state) dropQueuedNotifications(address string) {
+	for _, m := range find[MailOut](s, Range{Index: byTime}) {
+		aboutTickets := m.Purpose == MailStaff || m.isDigest()
+		if aboutTickets && slices.Equal(m.To, []string{address}) {
+			remove(s, m)
+		}
+	}
+}
+
+// hasBarredUser reports whether an admin has marked any campus user as not being the account's owner.
+func hasBarredUser(src Source, account string) bool {
+	conflicts := scan[Namesake](src, Range{Prefix: string(staffKey(account))})
+	return slices.ContainsFunc(conflicts, func(n *Namesake) bool { return n.Separated })
+}
+
+// HasWrongPerson reports whether the feature level has RemoveIdentity.WrongPerson and Former.
+func (r Reader) HasWrongPerson() bool { return featureWrongPerson.enabledAt(FeatureLevel(r.src)) }
+
+// CanSignIn reports whether an account can sign in to the staff pages with a local password, or at one
+// of the issuers. It requires ManageStaff.
+func (r Reader) CanSignIn(account string, issuers []string) bool {
+	if !r.require(ManageStaff) || !load[Staff](r.src, staffKey(account)).enabled() {
+		return false
+	}
+	if w := load[WebPassword](r.src, staffKey(account)); w != nil && w.PHC != lockedPassword && !campusOnly(r.src) {
+		return true
+	}
+
+	return slices.ContainsFunc(identitiesOf(r.src, account), func(i *Identity) bool {
+		return i.admits() && slices.Contains(issuers, i.Issuer)
+	})
+}
