@@ -18,6 +18,11 @@ const auditSettingsPrefix = "settings of "
 func departmentSettingsOf(r record) (department string, facts []auditField) {
 	switch x := r.(type) {
 	case *Department:
+		questionText := "" // not "no", which would change the entries of earlier levels
+		if x.RecordsText {
+			questionText = "stored"
+		}
+
 		return x.ID, slices.Concat(
 			[]auditField{
 				existsField,
@@ -28,6 +33,7 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				hiddenField("reference topics", x.ReferenceTopics...),
 				hiddenField("directional topics", x.DirectionalTopics...),
 				hiddenField("locations", x.Locations...),
+				shownField("text of recorded questions", questionText),
 				hiddenField("notices", x.Notice+"\n", x.ClosedNotice),
 				shownField("seconds to claim a chat", x.Deadline),
 				shownField("response target", x.AnswerWithin),

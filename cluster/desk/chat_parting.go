@@ -111,8 +111,8 @@ func (s *state) handOverChat(chat *Chat, p Handover) (Reply, error) {
 
 // handOverByMail ends a chat and continues it in its ticket.
 func (s *state) handOverByMail(chat *Chat) (Reply, error) {
-	if err := s.authorize(OpenTickets, Object{}); err != nil {
-		return Reply{}, err
+	if !mayOpenTicket(s.tx, s.actor(), chat) {
+		return Reply{}, refuse(NotAllowed)
 	}
 
 	t := ticketOf(s.tx, chat.Number)

@@ -66,6 +66,8 @@ type Department struct {
 	// An outside service that patrons are offered when no one here can chat. Both are set, or neither.
 	PartnerLabel string `since:"8"`
 	PartnerURL   string `since:"8"`
+
+	RecordsText bool `since:"9"` // its recorded questions may have a QuestionText
 }
 
 // PatronName returns the name shown to patrons: PublicName, or Name if that is empty.

@@ -114,6 +114,10 @@ func searches(level uint64) []tableSearch {
 		)
 	}
 
+	if featureQuestionText.enabledAt(level) {
+		all = append(all, redactingSearch[QuestionText](500))
+	}
+
 	return all
 }
 

@@ -692,6 +692,12 @@ const (
 	// featureFormerDirectories extends idle expiry to the accounts of a directory that was removed.
 	featureFormerDirectories feature = level9
 
+	// featureTraineeTickets lets trainees create the ticket of their own chat.
+	featureTraineeTickets feature = level9
+
+	// featureQuestionText adds QuestionText.
+	featureQuestionText feature = level9
+
 	// featureAutoOffline adds AutoOfflineSetting.
 	featureAutoOffline feature = level9
 

@@ -322,6 +322,8 @@ func (c *erasureCounter) addMentions() {
 		countMentions(c, func(b *faqBefore) (uint64, record) { return 0, &FAQ{Also: b.Was.Also} })
 		countMentions(c, func(i *Import) (uint64, record) { return 0, i })
 	}
+
+	countMentions(c, func(t *QuestionText) (uint64, record) { return 0, t })
 }
 
 // countMentions counts the records of a table that mention the person. part returns the number of a

@@ -686,6 +686,15 @@ var recordTypes = []recordType{
 		why:     "statistics; they hold no patron data",
 	},
 	{
+		zero:    &QuestionText{},
+		indexes: []Index{byDepartment},
+		expire:  ifEnabled(featureQuestionText, (*state).expireQuestionTexts),
+		holds:   "the text of recorded questions, if the department stores it",
+		until:   "90 days after the question, or the department's retention period",
+		why:     "staff can look up what was asked",
+		patrons: KeptQuestions,
+	},
+	{
 		zero:    &QuestionImport{},
 		indexes: []Index{byExpiry},
 		expire:  expireBy(byExpiry, func(_ *state, i *QuestionImport) Time { return i.Expires }),

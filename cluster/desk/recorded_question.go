@@ -78,7 +78,7 @@ const (
 )
 
 // RecordedQuestion counts a question that staff answered outside refdesk, such as at a service desk
-// or by phone. It holds no patron data and no free text, and is kept indefinitely.
+// or by phone. It holds no patron data and no free text, and is kept indefinitely. See QuestionText.
 type RecordedQuestion struct {
 	ID           string
 	Department   string `departure:"history"`
@@ -165,6 +165,8 @@ type RecordQuestion struct {
 	Tag        string // one of Department.Topics, or ""
 	Location   string // one of Department.Locations, or ""
 	QuestionDetails
+
+	Text string `since:"9"` // see QuestionText
 }
 
 func (x *RecordQuestion) apply(s *state) (Reply, error) {
@@ -206,6 +208,9 @@ func (x *RecordQuestion) apply(s *state) (Reply, error) {
 	reply := s.emitQuestions(d.ID)
 	q.ID = strconv.FormatUint(reply.Seq, 10)
 	put(s, q)
+	if err := s.setQuestionText(d, q, x.Text); err != nil {
+		return Reply{}, err
+	}
 
 	reply.Value = q.ID
 	return reply, nil
@@ -242,6 +247,9 @@ func recordedQuestion(src Source, who Subject, action Action, id string) (*Recor
 type SetQuestionDetails struct {
 	ID string
 	QuestionDetails
+
+	SetText bool   `since:"9"` // replace the QuestionText
+	Text    string `since:"9"` // "" removes it
 }
 
 func (x *SetQuestionDetails) apply(s *state) (Reply, error) {
@@ -251,6 +259,11 @@ func (x *SetQuestionDetails) apply(s *state) (Reply, error) {
 	}
 	if err := s.setDetails(d, q, x.QuestionDetails); err != nil {
 		return Reply{}, err
+	}
+	if x.SetText {
+		if err := s.setQuestionText(d, q, x.Text); err != nil {
+			return Reply{}, err
+		}
 	}
 
 	put(s, q)
@@ -273,6 +286,7 @@ func (x *DeleteQuestion) apply(s *state) (Reply, error) {
 
 func (s *state) removeQuestion(q *RecordedQuestion) {
 	remove(s, q)
+	s.removeQuestionText(q)
 	s.unjoinQuestion(q)
 	if t := s.loadTicket(q.Ticket); t != nil {
 		t.Question = ""
@@ -294,6 +308,7 @@ func (s *state) linkQuestion(t *Ticket, id string) {
 
 	q.Ticket = t.Number
 	put(s, q)
+	s.removeQuestionText(q) // a copy would escape the ticket's redaction and erasure
 
 	t.Question = q.ID
 	t.Fields = s.choiceValues(t.Department, q.Fields)

@@ -9,43 +9,44 @@ type Action uint8
 
 // The actions.
 const (
-	ReadPublic      Action = iota + 1 // departments, public names
-	ReadOwnChat                       // as its patron
-	WriteOwnChat                      // as its patron
-	ReadChat                          // as staff: lines, notes, contact
-	ClaimWaiting                      // claim a chat
-	HandleChat                        // release, transfer, close: reserved for its owner
-	WriteInChat                       // write to the patron: owner or joined
-	AnnotateChat                      // note, tag, join
-	AnswerOffer                       // accept or decline a transfer
-	ReadMissed                        // the list of missed chats
-	ReadTicket                        // read entries, notes and emails
-	HandleTicket                      // answer, assign, tag, merge
-	OpenTickets                       // create a ticket for a patron, from a chat or manually
-	WriteFAQ                          // create, edit, publish; for leads of Object.Departments (nil = all)
-	WriteRota                         // change the shifts of a department
-	RunDepartment                     // change its hours, tags and texts, and how it answers tickets
-	WriteSites                        // set the websites that may embed the widget; see sharedObject
-	WriteCanned                       // edit a saved reply; without Owner it is shared, within Departments if set
-	MessageStaff                      // write to a colleague
-	UseRoom                           // enter a department's room, read and write there
-	ReadDirectory                     // colleagues and their presence
-	OwnAccount                        // the actor's own sessions, devices and data
-	ManageStaff                       // manage any staff account
-	ManageColleague                   // add, edit or disable staff of the actor's own library
-	ManageDesk                        // departments, settings
-	EraseRecords                      // permanently erase chats, tickets, people
-	LookUpPatrons                     // search a patron directory, which belongs to Departments if set
-	WritePatrons                      // replace a patron directory; Departments as for LookUpPatrons
-	ImportRecords                     // chats and tickets from another system
-	ReadCard                          // read a library's profile; for staff who may answer its chats
-	ImportInto                        // import chats and tickets into a department
-	RunNode                           // internal operations of nodes
-	ReadAll                           // everything: nodes and the administrator
-	AnswerHelp                        // answer the call for help in an urgent chat
-	BanPatrons                        // ban the patron of a chat, or lift that ban
-	RecordQuestions                   // record and list the desk and phone questions of a department
-	ChangeQuestion                    // edit or delete a recorded question: its author, or a lead
+	ReadPublic       Action = iota + 1 // departments, public names
+	ReadOwnChat                        // as its patron
+	WriteOwnChat                       // as its patron
+	ReadChat                           // as staff: lines, notes, contact
+	ClaimWaiting                       // claim a chat
+	HandleChat                         // release, transfer, close: reserved for its owner
+	WriteInChat                        // write to the patron: owner or joined
+	AnnotateChat                       // note, tag, join
+	AnswerOffer                        // accept or decline a transfer
+	ReadMissed                         // the list of missed chats
+	ReadTicket                         // read entries, notes and emails
+	HandleTicket                       // answer, assign, tag, merge
+	OpenTickets                        // create a ticket for a patron, from a chat or manually
+	WriteFAQ                           // create, edit, publish; for leads of Object.Departments (nil = all)
+	WriteRota                          // change the shifts of a department
+	RunDepartment                      // change its hours, tags and texts, and how it answers tickets
+	WriteSites                         // set the websites that may embed the widget; see sharedObject
+	WriteCanned                        // edit a saved reply; without Owner it is shared, within Departments if set
+	MessageStaff                       // write to a colleague
+	UseRoom                            // enter a department's room, read and write there
+	ReadDirectory                      // colleagues and their presence
+	OwnAccount                         // the actor's own sessions, devices and data
+	ManageStaff                        // manage any staff account
+	ManageColleague                    // add, edit or disable staff of the actor's own library
+	ManageDesk                         // departments, settings
+	EraseRecords                       // permanently erase chats, tickets, people
+	LookUpPatrons                      // search a patron directory, which belongs to Departments if set
+	WritePatrons                       // replace a patron directory; Departments as for LookUpPatrons
+	ImportRecords                      // chats and tickets from another system
+	ReadCard                           // read a library's profile; for staff who may answer its chats
+	ImportInto                         // import chats and tickets into a department
+	RunNode                            // internal operations of nodes
+	ReadAll                            // everything: nodes and the administrator
+	AnswerHelp                         // answer the call for help in an urgent chat
+	BanPatrons                         // ban the patron of a chat, or lift that ban
+	RecordQuestions                    // record and list the desk and phone questions of a department
+	ChangeQuestion                     // edit or delete a recorded question: its author, or a lead
+	ReadQuestionText                   // read the text of a recorded question: its author, or an operator
 )
 
 // Object describes the target of an action. Only the fields relevant to the action need to be set.
@@ -121,6 +122,8 @@ func staffCan(who Subject, action Action, o Object) bool {
 		return who.Role >= RoleTrainee && serves
 	case ChangeQuestion:
 		return serves && (who.Role >= RoleLead || (who.Role >= RoleTrainee && owns))
+	case ReadQuestionText:
+		return serves && (who.Role >= RoleOperator || (who.Role >= RoleTrainee && owns))
 	case BanPatrons:
 		return who.Role >= RoleOperator && staffCan(who, AnnotateChat, o)
 	case AnswerHelp:
@@ -170,6 +173,12 @@ func CanRead(who Subject, state ChatState, o Object) bool {
 		return Can(who, ReadOwnChat, o)
 	}
 	return Can(who, ReadChat, o) || (state == Waiting && Can(who, ClaimWaiting, o))
+}
+
+// CanInChat reports whether the actor has the permission for an action on a chat. A command may still
+// be refused because of the chat's state.
+func (r Reader) CanInChat(chat *Chat, action Action) bool {
+	return Can(*r.who, action, r.ObjectOf(chat, load[Department](r.src, departmentKey(chat.Department))))
 }
 
 // subjectOf loads an actor's role and departments.

@@ -114,6 +114,7 @@ func chatOperations(account string) []operation {
 		can("ask whether the patron is still there", &desk.AskStillThere{Chat: mine}, take),
 		can("transfer their chat", &desk.TransferChat{Chat: mine, To: "nina"}, take),
 		can("return their chat to the queue", &desk.ReleaseChat{Chat: mine}, take),
+		can("create a ticket from their chat", &desk.OpenTicket{Chat: mine}, take),
 		can("close their chat", &desk.CloseChat{Chat: mine}, take),
 		can("undo closing their chat", &desk.UndoChat{Chat: mine}, take, setupCommand{me, &desk.CloseChat{Chat: mine}}),
 		can("end their chat and ban its patron", &desk.BanPatron{Chat: mine}, take),

@@ -184,6 +184,7 @@ var permissionSummary = []struct {
 }{
 	{"Claim, answer, transfer and close chats", []string{
 		"claim a waiting chat", "reply in their own chat", "transfer their chat", "close their chat",
+		"create a ticket from their chat",
 	}},
 	{"Record a question", []string{"record a question"}},
 	{"Edit personal saved replies", []string{"change their own saved replies"}},

@@ -18,7 +18,8 @@ const (
 // OpenTicket creates a ticket, manually or from a chat. If the chat has no email address, the
 // patron is asked for one, the reply's Value is "pending", and SetContact creates the ticket later.
 // A chat has at most one ticket: a repeat returns its number (Value "exists") and updates the
-// subject if one is given. Close also closes the chat, like CloseChat.
+// subject if one is given. Close also closes the chat, like CloseChat. For trainees, see
+// ticket_trainee.go.
 type OpenTicket struct {
 	Chat       uint64 // 0 = no chat
 	Department string // "" = the chat's
@@ -69,8 +70,8 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if err := s.authorize(OpenTickets, Object{}); err != nil {
-		return Reply{}, err
+	if !mayOpenTicket(s.tx, s.actor(), get[Chat](s, chatKey(x.Chat))) {
+		return Reply{}, refuse(NotAllowed)
 	}
 
 	if err := firstError(
@@ -259,6 +260,13 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	trainee := !Can(s.actor(), OpenTickets, Object{})
+	if trainee {
+		if x, err = x.leftToDepartment(s); err != nil {
+			return Reply{}, err
+		}
+	}
+
 	x, err = x.scopedToLibrary(s, chat.Department)
 	if err != nil {
 		return Reply{}, err
@@ -277,6 +285,10 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	case t != nil:
 		reply.Value = ResultExists
 		s.promiseMail(chat, x.Answer != "")
+		if trainee {
+			s.reopenForTrainee(chat)
+		}
+
 		s.endMissed(chat, s.staffActor())
 		original := t.Number
 		t = s.resolveTicket(t.Number)

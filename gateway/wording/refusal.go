@@ -112,6 +112,7 @@ var refusals = []refusalTemplate{
 	{desk.NotAllowed, fields{desk.FieldLibrary}, "you can only edit your own library's FAQs; ask an admin to edit shared ones"},
 	{desk.NotAllowed, fields{desk.FieldShared}, "that applies to all libraries on this desk, so please ask an admin"},
 	{desk.NotAllowed, fields{desk.FieldPartner}, "the patron's own library answers its tickets; reply in the chat, or leave it to them"},
+	{desk.NotAllowed, fields{desk.FieldAnswer}, "trainees can't send email; leave the reply to the department"},
 	{desk.NotAllowed, fields{desk.FieldMove}, "only a lead of the ticket's own department can move it, and not while its chat is urgent"},
 	{desk.NotAllowed, fields{desk.FieldCall}, "you can't answer your own call for help"},
 	{desk.NotAllowed, nil, "$role can't do that here"},
@@ -119,6 +120,10 @@ var refusals = []refusalTemplate{
 
 	{desk.Invalid, fields{desk.FieldCommand}, "that is too large to save; please make it smaller"},
 	{desk.Invalid, fields{desk.FieldCampusAdmin}, "an admin must first sign in through single sign-on or LDAP"},
+	{desk.Invalid, fields{desk.FieldQuestionText}, "the question can have up to 2,000 characters, without control characters"},
+	{desk.Invalid, fields{desk.FieldQuestionTextOff}, "this department doesn't store the text of questions; a lead can turn that on"},
+	{desk.Invalid, fields{desk.FieldQuestionTextExpired}, "the question is older than the retention period, so its text can't be stored"},
+	{desk.Invalid, fields{desk.FieldQuestionTextTicket}, "the question has a ticket, so its text belongs there"},
 	{desk.Invalid, fields{desk.FieldAsked}, "the time must be in the past two years"},
 	{desk.Invalid, fields{desk.FieldLocation}, "that is not one of the department's locations"},
 	{desk.Invalid, fields{desk.FieldFreeText}, "free text can't be stored on recorded questions, or after the retention period"},

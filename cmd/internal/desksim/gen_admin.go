@@ -72,6 +72,7 @@ func (s *simulation) setDepartment() desk.Command {
 			EmailOptional:   s.flip(),
 			NoForm:          s.flip(),
 			NoUnverifiedAck: s.flip(),
+			RecordsText:     s.chance(80),
 			FormTitle:       rarely(s, "Ask us"),
 			FormPrompt:      rarely(s, "Your question"),
 

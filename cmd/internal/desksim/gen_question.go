@@ -44,10 +44,16 @@ func (s *simulation) recordedQuestionGenerators() []generator {
 				Tag:             rarely(s, "renewals"),
 				Location:        rarely(s, "Lobby"),
 				QuestionDetails: s.questionDetails(),
+				Text:            maybe(s, s.personalValue(s.name())),
 			}
 		}},
 		{2, byStaff, func() desk.Command {
-			return &desk.SetQuestionDetails{ID: pickAny[desk.RecordedQuestion](s).ID, QuestionDetails: s.questionDetails()}
+			return &desk.SetQuestionDetails{
+				ID:              pickAny[desk.RecordedQuestion](s).ID,
+				QuestionDetails: s.questionDetails(),
+				SetText:         s.flip(),
+				Text:            maybe(s, s.personalValue(s.name())),
+			}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.DeleteQuestion{ID: pickAny[desk.RecordedQuestion](s).ID} }},
 		{2, byLead, func() desk.Command {

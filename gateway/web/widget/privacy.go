@@ -45,6 +45,13 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
+	questionDays, err := desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) int {
+		return questionTextDays(rd, departments)
+	})
+	if err != nil {
+		return err
+	}
+
 	p := ui.PrivacyPage{Frame: frame, Ask: all.askPath(requested)}
 	texts := frame.T
 	days := texts.Count("days", "n", selected.Days)
@@ -58,6 +65,12 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		}
 		if kind == desk.KeptSearches {
 			text = texts.Fill("kept.searches", "days", texts.Count("days", "n", searchDays))
+		}
+		if kind == desk.KeptQuestions {
+			if questionDays == 0 {
+				continue
+			}
+			text = texts.Fill("kept.questions", "days", texts.Count("days", "n", questionDays))
 		}
 
 		p.Kept = append(p.Kept, text)
@@ -95,6 +108,17 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	return s.writePage(w, http.StatusOK, "privacy", p)
+}
+
+// questionTextDays returns the longest period for which a department keeps the text of recorded
+// questions, or 0 if none does. A patron at a service desk cannot tell which department it belongs to.
+func questionTextDays(rd desk.Reader, departments []desk.DepartmentRetention) (days int) {
+	for _, d := range departments {
+		if rd.StoresQuestionText(d.ID) {
+			days = max(days, d.Days)
+		}
+	}
+	return days
 }
 
 // describeNameMasking says what happens to a patron's name in the text of messages.

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+// Trainees have no access to tickets, but must be able to pass on a question that they cannot answer.
+// They can create the ticket of their own chat, which is then left to its department.
+
+// mayOpenTicket reports whether who may create a ticket, from a chat unless that is nil.
+func mayOpenTicket(src Source, who Subject, chat *Chat) bool {
+	if Can(who, OpenTickets, Object{}) {
+		return true
+	}
+	return chat != nil && Can(who, HandleChat, objectOf(chat, nil)) && featureTraineeTickets.enabledAt(FeatureLevel(src))
+}
+
+// CanOpenTicket reports whether the actor may create a chat's ticket or, if chat is nil, a ticket
+// without a chat.
+func (r Reader) CanOpenTicket(chat *Chat) bool {
+	return mayOpenTicket(r.src, *r.who, chat) && (chat == nil || (!chat.Practice() && r.CanInChat(chat, AnnotateChat)))
+}
+
+// HasTraineeTickets reports whether the desk's feature level lets trainees create their chats' tickets.
+func (r Reader) HasTraineeTickets() bool { return featureTraineeTickets.enabledAt(FeatureLevel(r.src)) }
+
+// TicketNumberOf returns the number of the ticket that was created from a chat, or 0. Staff need only
+// have access to the chat.
+func (r Reader) TicketNumberOf(chat *Chat) uint64 {
+	t := ticketOf(r.src, chat.Number)
+	if t == nil || !r.CanInChat(chat, ReadChat) {
+		return 0
+	}
+	return t.Number
+}
+
+// leftToDepartment returns a copy of a trainee's command without the choices that require access to
+// tickets. What an operator has chosen for a pending ticket still applies.
+func (x *OpenTicket) leftToDepartment(s *state) (*OpenTicket, error) {
+	if x.Answer != "" {
+		return nil, refuseField(NotAllowed, FieldAnswer)
+	}
+
+	limited := *x
+	limited.Department = ""
+	limited.For = ""
+	limited.Assignee = ""
+	if ticketOf(s.tx, x.Chat) != nil {
+		limited.Subject = ""
+	}
+	return &limited, nil
+}
+
+// reopenForTrainee makes the patron wait in a chat's existing ticket. A trainee cannot see that the
+// ticket has been answered or closed, and cannot reopen it there.
+func (s *state) reopenForTrainee(chat *Chat) {
+	if t := s.ownTicket(chat); t != nil && t.requesterWait() == nil {
+		s.giveToTicket(chat, t, lastExchange(s.tx, chat), true)
+		s.settleWait(chat)
+	}
+}
