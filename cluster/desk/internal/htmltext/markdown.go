@@ -28,18 +28,27 @@ func Markdown(source, pageURL string) (markdown string, warnings []string) {
 	}
 
 	d := parse(source, pageURL)
-	if d == nil || strings.Count(source, "[") > maxBrackets {
+	if d == nil || strings.Count(source, "[") > maxBrackets || expandsTooMuch(d.root) {
 		return stripTags(source), []string{tooComplex}
 	}
 
 	separateBlocks(d.root)
 	linkify(d.root)
-	out, err := converter.NewConverter(converter.WithPlugins(
+	normalizeSpans(d.root, nil)
+	fitEmphasis(d.root)
+	normalizeSpans(d.root, nil)
+
+	conv := converter.NewConverter(converter.WithPlugins(
 		base.NewBasePlugin(),
 		commonmark.NewCommonmarkPlugin(),
 		strikethrough.NewStrikethroughPlugin(),
 		table.NewTablePlugin(table.WithSpanCellBehavior(table.SpanBehaviorMirror)),
-	)).ConvertNode(d.root)
+	))
+	if touchesAsterisk(d.root) {
+		conv.Register.UnEscaper(escapeAsterisk, converter.PriorityStandard)
+	}
+
+	out, err := conv.ConvertNode(d.root)
 	if err != nil {
 		return stripTags(source), []string{tooComplex}
 	}
