@@ -114,6 +114,10 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 	}
 
 	c := change{name: q.Question, isNew: isNew, access: faqAccess[q.State], pictures: pictures}
+	if reason, refused := itemRefusal(faqops.CheckAnswer(old, q.Answer)); refused {
+		p.skipChange(c, reason)
+		return nil
+	}
 	c.command, c.fallback = faqops.ImportCommands(importID, q, isNew)
 
 	row := Row{ID: q.Slug, Cells: []string{q.Question, wording.FirstWords(q.Answer, previewTextLen), string(q.State)}}

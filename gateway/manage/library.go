@@ -5,12 +5,14 @@ package manage
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/wording"
 )
 
@@ -52,6 +54,11 @@ func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Librar
 	all, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.Libraries)
 	if err != nil {
 		return nil, err
+	}
+
+	sameProfile := slices.ContainsFunc(all, func(x *desk.Library) bool { return x.ID == l.ID && x.Card == l.Card })
+	if e, refused := errors.AsType[*desk.Error](markdown.Check(l.Card)); refused && !sameProfile {
+		return nil, invalid("card", wording.RefusalSentence(e))
 	}
 
 	// Names must be unique, but a library may keep a duplicate name that it already has.

@@ -197,6 +197,7 @@ var refusals = []refusalTemplate{
 	{desk.Invalid, fields{desk.FieldMove}, "that department doesn't belong to another library; within a library, assign the ticket"},
 	{desk.Invalid, fields{desk.FieldBorder}, "another library's department can't answer here all the time; add it as fallback staff instead"},
 	{desk.Invalid, fields{desk.FieldDepartments}, "a library needs at least one department"},
+	{desk.Invalid, fields{"markdown"}, "the formatting is too complex to show; use smaller tables, fewer links and less emphasis, or fewer levels of lists and quotations"},
 	{desk.Invalid, fields{desk.FieldCard}, fmt.Sprintf("the library profile can have at most %d characters", desk.MaxCard)},
 	{desk.Invalid, fields{desk.FieldColor}, "enter the colour as a hex code, such as #7a1f3d"},
 	{desk.Invalid, fields{desk.FieldRingBackup}, "the delay before a chat rings for fallback staff must be between 10 seconds and an hour"},

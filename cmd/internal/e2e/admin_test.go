@@ -111,6 +111,11 @@ func TestAdministration(t *testing.T) {
 	if page := get(t, r.HTTP+"/faq/do-you-lend-umbrellas"); !strings.Contains(page, "ask at the desk") {
 		t.Errorf("the FAQ's page: %.300q", page)
 	}
+	if err := os.WriteFile(table, []byte("Question,Answer\nDeep?,"+strings.Repeat(">", 1500)+"a\nKites?,Yes.\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	says("«Deep?»: the formatting is too complex", "faq", "import", table, "--try")
+	says("1 new, 0 changed", "faq", "import", table)
 	refuses("isn't one of import, export", 2, "faq", "delete")
 	refuses("no such file", 1, "faq", "import", filepath.Join(t.TempDir(), "none.csv"))
 }

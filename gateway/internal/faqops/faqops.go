@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/markdown"
 )
 
 var (
@@ -41,12 +42,28 @@ func (o Ops) Create(ctx context.Context, faq desk.FAQ, proposal uint64) error {
 	if IsReserved(faq.Slug) {
 		return &desk.Error{Code: desk.Exists, Field: desk.FieldSlug}
 	}
+	if err := CheckAnswer(nil, faq.Answer); err != nil {
+		return err
+	}
 	return o.commit(ctx, &desk.SetFAQ{FAQ: faq, New: true, Proposal: proposal})
 }
 
 // Save applies a patch to an FAQ. It fails with Conflict if the FAQ has changed since stored was read.
 func (o Ops) Save(ctx context.Context, stored *desk.FAQ, patch Patch) error {
-	return o.commit(ctx, &desk.SetFAQ{FAQ: patch.Apply(*stored)})
+	faq := patch.Apply(*stored)
+	if err := CheckAnswer(stored, faq.Answer); err != nil {
+		return err
+	}
+	return o.commit(ctx, &desk.SetFAQ{FAQ: faq})
+}
+
+// CheckAnswer refuses an answer that is too complex to render. stored is nil for a new FAQ. An
+// unchanged answer passes, so that staff can still withdraw its FAQ.
+func CheckAnswer(stored *desk.FAQ, answer string) error {
+	if stored != nil && stored.Answer == answer {
+		return nil
+	}
+	return markdown.Check(answer)
 }
 
 // SetState changes the visibility of an FAQ that the user has not opened, as in a bulk action.

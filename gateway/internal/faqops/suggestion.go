@@ -10,6 +10,9 @@ import (
 
 // Propose stores a draft from a chat or ticket for a lead to review.
 func (o Ops) Propose(ctx context.Context, number uint64, question, answer string) error {
+	if err := CheckAnswer(nil, answer); err != nil {
+		return err
+	}
 	return o.commit(ctx, &desk.ProposeFAQ{Number: number, Question: question, Answer: answer})
 }
 

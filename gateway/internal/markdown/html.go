@@ -39,8 +39,9 @@ func newPolicy() *bluemonday.Policy {
 // reader to a third party.
 func HTML(source, files string) string {
 	var buf bytes.Buffer
-	if err := standard.Renderer().Render(&buf, []byte(source), parse(source)); err != nil {
-		return "<p>" + html.EscapeString(source) + "</p>"
+	doc := parse(source)
+	if doc == nil || standard.Renderer().Render(&buf, []byte(source), doc) != nil {
+		return "<p>" + strings.ReplaceAll(html.EscapeString(source), "\n", "<br>\n") + "</p>"
 	}
 
 	// Text cannot contain this prefix, because its < is escaped.

@@ -2,9 +2,10 @@
 
 // Package markdown parses the Markdown of FAQs and library profiles, and renders it as HTML or text.
 //
-// The syntax is CommonMark with tables and strikethrough, and three changes that protect what
-// librarians write: line breaks are kept, a wildcard as in wom*n starts no emphasis, and bare URLs end
-// where they do in chats and tickets.
+// The syntax is CommonMark with tables and strikethrough, and changes that protect what librarians
+// write: line breaks are kept, a wildcard as in wom*n starts no emphasis, bold text may end in
+// punctuation before a word, and bare URLs end where they do in chats and tickets. A source that is too
+// complex (see Check) is shown as plain text.
 package markdown
 
 import (
@@ -36,6 +37,15 @@ func without(all []util.PrioritizedValue, unwanted any) []util.PrioritizedValue 
 }
 
 func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
+	for i, block := range blocks {
+		switch p := block.Value.(parser.BlockParser); p {
+		case parser.NewBlockquoteParser(), parser.NewListParser():
+			blocks[i].Value = depthGuard{p}
+		case parser.NewHTMLBlockParser():
+			blocks[i].Value = breakGuard{p}
+		}
+	}
+
 	inlines = append(without(inlines, parser.NewEmphasisParser()),
 		util.Prioritized(wildcardGuard{parser.NewEmphasisParser()}, 500),
 		util.Prioritized(wildcardGuard{extension.NewStrikethroughParser()}, 499), // before the extension's own
@@ -50,18 +60,33 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 			parser.WithBlockParsers(blocks...),
 			parser.WithInlineParsers(inlines...),
 			parser.WithParagraphTransformers(parser.DefaultParagraphTransformers()...),
-			parser.WithASTTransformers(util.Prioritized(lowerHeadings{}, 500), util.Prioritized(imageLinks{}, 500)),
+			parser.WithParagraphTransformers(util.Prioritized(cellCounter{}, 199)), // before the table extension's
+			parser.WithASTTransformers(
+				util.Prioritized(lowerHeadings{}, 500),
+				util.Prioritized(imageLinks{}, 500),
+				util.Prioritized(lineBreaks{}, 500),
+			),
 		)),
 		goldmark.WithRendererOptions(htmlrenderer.WithHardWraps()),
 		goldmark.WithExtensions(extension.Table, extension.Strikethrough, linkify),
 	)
 }
 
-// parse returns the syntax tree from which every output is rendered.
+// parse returns the syntax tree from which every output is rendered, or nil if source exceeds a limit.
 func parse(source string) ast.Node {
+	if len(source) > maxSource || isSlowToParse(source) {
+		return nil
+	}
+
 	md := literal
 	if faqfile.IsHTML(source) {
 		md = standard
 	}
-	return md.Parser().Parse(text.NewReader([]byte(source)))
+
+	pc := parser.NewContext()
+	doc := md.Parser().Parse(text.NewReader([]byte(source)), parser.WithContext(pc))
+	if !withinLimits(doc, pc) {
+		return nil
+	}
+	return doc
 }

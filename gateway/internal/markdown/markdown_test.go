@@ -18,6 +18,7 @@ import (
 func TestSearchSyntaxSurvives(t *testing.T) {
 	for _, source := range []string{
 		"wom*n OR behavio*r", "An asterisk (*) as in educat*.", `Type "*" after "nurs*"`, "*.pdf or scan*", "5~10 or 15~20",
+		"librar*, educat*", "p*ediatric* AND colo*r*", "Mc*Donald OR Smi*", "2*3*4", "12**, 34**",
 	} {
 		if got := Text(source, ""); got != source {
 			t.Errorf("got %q, want %q", got, source)

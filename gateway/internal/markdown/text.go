@@ -20,11 +20,16 @@ import (
 // label, and is resolved against page, which may be "". Uploaded images are left out. Strikethrough
 // stays marked, because it changes the meaning.
 func Text(source, page string) string {
+	doc := parse(source)
+	if doc == nil {
+		return strings.TrimSpace(source)
+	}
+
 	r := textRenderer{source: []byte(source)}
 	if base, err := url.Parse(page); err == nil && base.IsAbs() {
 		r.base = base
 	}
-	return strings.TrimSpace(r.blocks(parse(source)))
+	return strings.TrimSpace(r.blocks(doc))
 }
 
 type textRenderer struct {
@@ -72,7 +77,7 @@ func (r textRenderer) block(n ast.Node, index int) string {
 	case *extast.TableHeader, *extast.TableRow:
 		var cells []string
 		for cell := n.FirstChild(); cell != nil; cell = cell.NextSibling() {
-			cells = append(cells, r.inlines(cell))
+			cells = append(cells, strings.ReplaceAll(strings.TrimSpace(r.inlines(cell)), "\n", "; "))
 		}
 		return strings.Join(cells, " | ")
 	}

@@ -3,6 +3,7 @@
 package markdown
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -21,20 +22,45 @@ func (g wildcardGuard) Parse(parent ast.Node, block text.Reader, pc parser.Conte
 	before := block.PrecendingCharacter()
 	node := g.InlineParser.Parse(parent, block, pc)
 	delimiter, ok := node.(*parser.Delimiter)
-	if !ok || delimiter.Length > 1 {
+	if !ok {
 		return node
 	}
 
 	rest, _ := block.PeekLine()
 	after, _ := utf8.DecodeRune(rest)
-	if endsWord(before) || after == before || strings.ContainsRune(")].,;:?”’", after) {
+	if delimiter.Length > 1 {
+		allowInnerPunctuation(delimiter, before, after)
+		return node
+	}
+
+	startsWord := delimiter.Char == '*' && unicode.IsLower(before) && italicWord.Match(rest)
+	if !startsWord && (endsWord(before) || after == before || strings.ContainsRune(")].,;:?”’", after)) {
 		delimiter.CanOpen = false
 	}
 	return node
 }
 
+// italicWord matches what follows the first asterisk of e*Books*. Only the capital letter sets it
+// apart from a search for p*ediatric*.
+var italicWord = regexp.MustCompile(`^\p{Lu}[\pL\pN'’-]*(?: \p{Lu}\p{Ll}+)*\*`)
+
+// allowInnerPunctuation lets a double delimiter stand between punctuation and a letter, as in
+// **注意：**请带证件. CommonMark requires a space there, which many scripts do not use.
+func allowInnerPunctuation(d *parser.Delimiter, before, after rune) {
+	atLineEnd := after == utf8.RuneError
+	if d.Char == '_' || atLineEnd || unicode.IsSpace(before) || unicode.IsSpace(after) {
+		return
+	}
+
+	previous := d.PreviousDelimiter
+	followsOpener := previous != nil && previous.CanOpen && previous.Char == d.Char && previous.Length == d.Length
+	d.CanClose = d.CanClose || d.Char == '~' || followsOpener
+	d.CanOpen = d.CanOpen || d.Char == '~' || isUnspaced(before)
+}
+
 // endsWord reports whether r is a digit, or a letter of a script that puts spaces between words.
-func endsWord(r rune) bool {
-	unspaced := unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai)
-	return unicode.IsDigit(r) || (unicode.IsLetter(r) && !unspaced)
+func endsWord(r rune) bool { return unicode.IsDigit(r) || (unicode.IsLetter(r) && !isUnspaced(r)) }
+
+func isUnspaced(r rune) bool {
+	return unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai)
 }

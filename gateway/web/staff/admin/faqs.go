@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
 	"refdesk/gateway/internal/faqops"
+	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -334,6 +335,9 @@ func (p *Pages) faqOps(r *http.Request, who *session.Identity) faqops.Ops {
 func faqFormError(e *desk.Error) form.Mistake {
 	if e.Field == desk.FieldSlug && e.Code == desk.Exists {
 		return form.Wrong("There is an FAQ with that short name already. Please choose another.", "slug")
+	}
+	if e.Field == markdown.Field {
+		return form.Wrong(wording.RefusalSentence(e), "answer")
 	}
 
 	messages := map[string]string{

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package markdown
+
+import (
+	"html"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"refdesk/cluster/desk/faqfile"
+)
+
+func TestFormattingNextToWords(t *testing.T) {
+	for source, want := range map[string]string{
+		"Our e*Books* are free":  "Our e<em>Books</em> are free",
+		"**注意：**请带证件":            "<strong>注意：</strong>请带证件",
+		"请读**《红楼梦》**吧":           "请读<strong>《红楼梦》</strong>吧",
+		"**Note:**Bring ID":      "<strong>Note:</strong>Bring ID",
+		"a|b\n-|-\n9-12<br>1-5|": "<td>9-12<br>\n1-5</td>",
+		"one<BR />\ntwo":         "one<br>\ntwo",
+		"one\n\n<br>\ntwo":       "two",
+
+		faqfile.Markdown("Nature<em>, 12</em>(3)"):       "Nature, <em>12</em>(3)",
+		faqfile.Markdown("<b>Note:</b> <i>Who?</i>, no"): "<strong>Note:</strong> <em>Who?</em>, no",
+		faqfile.Markdown("<i>librar* AND wom*n</i>"):     "<em>librar* AND wom*n</em>",
+		faqfile.Markdown("EUR<s>(9)</s>7"):               "EUR<del>(9)</del>7",
+	} {
+		if got := HTML(source, ""); !strings.Contains(got, want) {
+			t.Errorf("%q: got %q, want it to contain %q", source, got, want)
+		}
+	}
+
+	if got, want := Text("a|b\n-|-\nMon|9-12<br>1-5", ""), "a | b\nMon | 9-12; 1-5"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+var anyTag = regexp.MustCompile(`<[^>]*>`)
+
+func visibleWords(page string) []string {
+	return strings.Fields(html.UnescapeString(anyTag.ReplaceAllString(strings.ReplaceAll(page, "<br>", " "), "")))
+}
+
+func TestImportedHTMLKeepsItsWords(t *testing.T) {
+	pieces := []string{"e", "Books", " ", "12", ", ", ":", "(", ")", "“", "”", "注意", "：", "wom*n", "librar* ", "*.pdf", "a_b", "£", "&nbsp;", "<br>"}
+	tags := []string{"em", "strong", "s", "span", `a href="https://a.example/"`}
+
+	var generate func(t *rapid.T, depth int) string
+	generate = func(t *rapid.T, depth int) (source string) {
+		for range rapid.IntRange(1, 4).Draw(t, "parts") {
+			if depth == 0 || rapid.Bool().Draw(t, "plain") {
+				source += rapid.SampledFrom(pieces).Draw(t, "piece")
+				continue
+			}
+			tag := rapid.SampledFrom(tags).Draw(t, "tag")
+			content := generate(t, depth-1)
+			if tag[0] == 'a' && (strings.Contains(content, "<a") || len(visibleWords(content)) == 0) {
+				continue // a link without a label shows its URL
+			}
+			source += "<" + tag + ">" + content + "</" + strings.Fields(tag)[0] + ">"
+		}
+		return source
+	}
+
+	formatted := 0
+	rapid.Check(t, func(t *rapid.T) {
+		source := "<p>" + generate(t, 2) + "</p>"
+		stored := faqfile.Markdown(source)
+		page := HTML(stored, "")
+		if got, want := visibleWords(page), visibleWords(source); !slices.Equal(got, want) {
+			t.Fatalf("%s is stored as %q and reads %q, want %q", source, stored, got, want)
+		}
+		formatted += strings.Count(page, "<em>")
+	})
+	if formatted == 0 {
+		t.Error("no source kept its italics")
+	}
+}
+
+func TestImportedHTMLDoesNotExpand(t *testing.T) {
+	for _, source := range []string{
+		"<table><tr>" + strings.Repeat("<th>a", 1000) + strings.Repeat("<tr><td>b", 1000) + "</table>",
+		"<table><tr><th>" + strings.Repeat("a", 5000) + strings.Repeat("<tr><td>b", 1000) + "</table>",
+		strings.Repeat("<blockquote>", 200) + strings.Repeat("a<br>", 1000) + "</blockquote>",
+	} {
+		if got := len(faqfile.Markdown(source)); got > len(source) {
+			t.Errorf("%.40s: got %d bytes from %d", source, got, len(source))
+		}
+	}
+}
