@@ -149,6 +149,7 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 	}
 
 	e := TicketEntry{By: by, Ref: chat.Number}
+	e.Holding = s.has(featureAnswerCheck) && lines[len(lines)-1].Holding
 	to := t.Recipients()
 	if s.has(featureExplicitRecipients) { // send only to the chat's patron, not to the ticket's Cc list
 		to = []string{patronReplyAddress(s.tx, chat)}

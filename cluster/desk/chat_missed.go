@@ -154,13 +154,27 @@ func (r Reader) MissedPage(department string, p PageRequest) (out Page[MissedCha
 	return out
 }
 
-// MissedChat returns a chat's row in the list of missed chats.
-func (r Reader) MissedChat(chat *Chat) MissedChat {
-	at := cmp.Or(chat.MissedAt, chat.EndTime(), chat.Detached)
-	if chat.FollowUp == InMissed {
-		at = chat.EndTime()
+// waitEnd returns when the patron of a missed chat stopped waiting. Claiming, closing or releasing the
+// chat after they have gone does not move it.
+func (r Reader) waitEnd(chat *Chat) Time {
+	end := chat.MissedAt
+	if end < chat.Since { // the patron has written again since
+		end = chat.EndTime()
+	}
+	if chat.ClaimedAt == 0 || chat.Detached < chat.Since || len(chat.Attached) > 0 {
+		return cmp.Or(end, chat.ClaimedAt)
 	}
 
+	gone := chat.Detached
+	if !chat.Left() {
+		gone = gone.Add(r.Clock(ClockGone))
+	}
+	return min(gone, cmp.Or(end, gone))
+}
+
+// MissedChat returns a chat's row in the list of missed chats.
+func (r Reader) MissedChat(chat *Chat) MissedChat {
+	at := r.waitEnd(chat)
 	m := MissedChat{
 		Number:     chat.Number,
 		Department: chat.Department,

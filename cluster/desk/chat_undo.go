@@ -24,7 +24,7 @@ type Undo struct {
 	At   Time
 	Tags []string `text:"item,4"` // the tags that it added
 
-	Wait DismissedWait `since:"9"`
+	Wait settledWait `since:"9"` // for a dismissal
 }
 
 // recordUndo records what the actor did, so that UndoChat can undo it. The caller stores the chat.

@@ -144,6 +144,15 @@ func withChatRestrictions(src Source, o Object, chat *Chat) Object {
 // urgent returns the UrgentChat of a chat; nil if it isn't urgent.
 func (s *state) urgent(chat uint64) *UrgentChat { return get[UrgentChat](s, chatKey(chat)) }
 
+// lockedOut reports whether an account could not read a ticket even as its assignee, because the ticket's
+// chat is urgent.
+func (s *state) lockedOut(account string, t *Ticket) bool {
+	if account == "" || t.Chat == 0 || !s.has(featureUrgentAssignees) || s.urgent(t.Chat) == nil {
+		return false
+	}
+	return !s.mayAnswer(&Staff{Account: account}, t)
+}
+
 // MarkUrgent marks a chat as urgent and calls for help. Doing it again changes the reason and calls
 // again.
 type MarkUrgent struct {
@@ -181,6 +190,9 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	e.Audience.Staff = slices.Concat(contacts, u.Answered)
 	reply := s.emitChat(chat, false, e) // before the restriction applies, so the department hears of it
 	s.involve(u, append(chat.parties(), u.By)...)
+	if t := ticketOf(s.tx, chat.Number); t != nil && s.lockedOut(t.Assignee, t) {
+		s.assign(s.loadTicket(t.Number), "", "")
+	}
 	if s.has(featureUrgentStaysOpen) {
 		s.keepOpen(chat)
 	}

@@ -56,6 +56,10 @@ func (s *state) countWait(chat *Chat) {
 		return
 	}
 
+	if chat.MissedAt != 0 && s.has(featureMissedWaitStays) { // it was counted then
+		return
+	}
+
 	if s.has(featureStatistics) {
 		s.uncountWait(chat)
 	}

@@ -65,7 +65,7 @@ func (s *state) hasLeft(account, department string) bool {
 // assigneeDeparted reports whether a ticket's assignee could not be given it today.
 func (s *state) assigneeDeparted(t *Ticket) bool {
 	if s.has(featureDepartures) {
-		return s.checkAssignee(t.Assignee, t.Department) != nil
+		return s.checkAssignee(t.Assignee, t.Department) != nil || s.lockedOut(t.Assignee, t)
 	}
 	return t.Assignee != "" && !get[Staff](s, staffKey(t.Assignee)).worksAs(RoleOperator)
 }

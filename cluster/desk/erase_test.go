@@ -182,7 +182,7 @@ func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 		}
 
 		switch name {
-		case ".Email", ".Cc", ".Listed", ".Failed":
+		case ".Email", ".Cc", ".Listed", ".Failed", ".Recipients":
 			*text = xyzzy.Email
 		default:
 			add(text, " of "+xyzzy.Name)

@@ -638,6 +638,22 @@ const (
 	// featureUndoReach makes UndoReply reverse all of a ReachPatron.
 	featureUndoReach feature = level9
 
+	// featureHeldRedirects lets staff undo the emails that correcting a chat's address sends, and records
+	// that the old address got them.
+	featureHeldRedirects feature = level9
+
+	// featureRefusedRequester fails a reply that the server accepted only for its Cc recipients.
+	featureRefusedRequester feature = level9
+
+	// featureComplaintPerAddress marks only the recipient who complained as failed.
+	featureComplaintPerAddress feature = level9
+
+	// featureUrgentAssignees assigns an urgent chat's ticket only to staff who can read it.
+	featureUrgentAssignees feature = level9
+
+	// featureMissedWaitStays keeps a missed chat's wait as it was when staff claim and release it.
+	featureMissedWaitStays feature = level9
+
 	// featureAnyAnswerLabel lets masking read the answers whose label is not followed by a colon.
 	featureAnyAnswerLabel feature = level9
 

@@ -103,7 +103,7 @@ func (r Reader) HomeDepartments() []DepartmentView {
 // Trainees and partners are excluded.
 func (s *state) mayKeepTicket(account string, t *Ticket) bool {
 	p := get[Staff](s, staffKey(account))
-	return p.worksAs(RoleOperator) && !isPartner(s.tx, p, t.Department)
+	return p.worksAs(RoleOperator) && !isPartner(s.tx, p, t.Department) && !s.lockedOut(account, t)
 }
 
 // backupDepartment resolves a "#id" backup to its department, with AnsweredBy and Backups cleared.

@@ -82,7 +82,7 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 		}
 		reply = s.mailUndelivered(m, bounced, reportText(x), all, hard)
 	case MailComplaint:
-		s.noteFailedAddresses(t, m.To)
+		s.noteFailedAddresses(t, s.complainants(m, x.Reports))
 		reply = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
 	default:
 		reply = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
@@ -90,6 +90,26 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 
 	reply.Value = ResultReport
 	return reply
+}
+
+// complainants returns the recipients who reported an email as spam. Providers often redact the address
+// (RFC 6590), which leaves it unknown unless there was only one.
+func (s *state) complainants(m *MailOut, reports []MailReport) []string {
+	if !s.has(featureComplaintPerAddress) {
+		return m.To
+	}
+
+	to := m.To
+	if e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry)); e != nil && e.MailID == m.ID {
+		to = e.Recipients // after a partial delivery, m.To has only the rest
+	}
+	if len(to) == 1 {
+		return to
+	}
+
+	return slices.DeleteFunc(slices.Clone(to), func(address string) bool {
+		return !slices.ContainsFunc(reports, func(r MailReport) bool { return sameAddress(r.Address, address) })
+	})
 }
 
 // receiveUnmatchedReport files a report as ordinary email. It may be about a queue notification, so it

@@ -132,7 +132,14 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 		s.clearFailedAddresses(m, x.Refused)
 	}
 
-	reply := s.setMailState(m, OutSent)
+	outcome := OutSent
+	missedPatron := m.Purpose == MailAnswer && len(x.Refused) > 0 && !s.missedOnlyCc(m, x.Refused)
+	if missedPatron && s.has(featureRefusedRequester) {
+		outcome = OutFailed
+		m.LastError = x.Why
+	}
+
+	reply := s.setMailState(m, outcome)
 	if len(x.Refused) > 0 {
 		s.mailUndelivered(m, mailFailed, x.Why, x.Refused, nil)
 	}

@@ -37,8 +37,6 @@ type ReachPatron struct {
 	Text  string `since:"4"` // email body; "" = ReachText
 
 	Subject string `since:"6"` // "" = Text, which must then be one short line
-
-	Standard bool `since:"9"` // staff did not edit Text, so UndoReply keeps no draft of it
 }
 
 // SendsFullFollowUps reports whether the desk's feature level includes ReachPatron.Subject.
@@ -114,11 +112,8 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 		return Reply{}, err
 	}
 
-	undo.Reach = s.beginReach(chat, x.Standard)
-	s.endMissed(chat, me)
-	s.settleWait(chat)
+	undo.Reach = s.settleUndoably(chat, s.has(featureUndoReach), func() { s.endMissed(chat, me) })
 	if s.has(featureUndoReach) {
-		undo.Reach.SettledAfter = chat.Settled
 		s.finishSend(undo, mail)
 	}
 

@@ -21,15 +21,13 @@ func TestUndoLookUpEmail(t *testing.T) {
 
 	for name, tc := range map[string]struct {
 		before, between func(*testStore)
-		edited          bool
 		want            desk.ChatState
 	}{
-		"missed":                   {nothing, nothing, false, desk.Missed},
-		"edited text":              {nothing, nothing, true, desk.Missed},
-		"claimed":                  {claim, nothing, false, desk.Claimed},
-		"closed before":            {func(s *testStore) { answerUnseen(s); closeChat(s) }, nothing, false, desk.Missed},
-		"closed in between":        {answerUnseen, closeChat, false, desk.Missed},
-		"address given in between": {nothing, giveAddress, false, desk.Ticketed},
+		"missed":                   {nothing, nothing, desk.Missed},
+		"claimed":                  {claim, nothing, desk.Claimed},
+		"closed before":            {func(s *testStore) { answerUnseen(s); closeChat(s) }, nothing, desk.Missed},
+		"closed in between":        {answerUnseen, closeChat, desk.Missed},
+		"address given in between": {nothing, giveAddress, desk.Ticketed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
@@ -39,7 +37,7 @@ func TestUndoLookUpEmail(t *testing.T) {
 			s.do(patron, &desk.DetachPatron{Chat: 1, Node: "n0"})
 			tc.before(s)
 
-			reach := &desk.ReachPatron{Chat: 1, Name: "Mia", Email: "namesake@patron.test", Standard: !tc.edited}
+			reach := &desk.ReachPatron{Chat: 1, Name: "Mia", Email: "namesake@patron.test"}
 			sent := s.do(ana, reach)
 			tc.between(s)
 			s.do(ana, &desk.UndoReply{Ticket: sent.Ticket, Entry: sent.Entry})
@@ -52,8 +50,8 @@ func TestUndoLookUpEmail(t *testing.T) {
 				if chat.List() != tc.want || ticket.State != desk.TicketClosed {
 					t.Errorf("got chat %s and ticket %s, want %s and closed", chat.List(), ticket.State, tc.want)
 				}
-				if d, _ := r.Draft(sent.Ticket); (d != nil && d.HasReply()) != tc.edited {
-					t.Errorf("got draft %+v, want one = %t", d, tc.edited)
+				if d, _ := r.Draft(sent.Ticket); d != nil {
+					t.Errorf("got draft %+v, want none", d)
 				}
 			})
 

@@ -19,6 +19,7 @@ type ReplyTicket struct {
 	Quote  QuoteChoice `since:"7"`
 
 	Formatted bool `since:"7"` // as TicketEntry.Formatted
+	Holding   bool `since:"9"` // as ReplyOptions.Holding
 }
 
 func (x *ReplyTicket) apply(s *state) (Reply, error) {
@@ -94,7 +95,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 
 	answer := TicketEntry{By: me, Text: x.Text, Quote: x.Quote, HoldUntil: s.now.Add(s.timeout(ClockMailHold))}
 	answer.Formatted = x.Formatted
-	answer.Holding = s.has(featureAnswerCheck) && containsHoldingReply(s.tx, t, me, x.Text)
+	answer.Holding = s.has(featureAnswerCheck) && (x.Holding || containsHoldingReply(s.tx, t, me, x.Text))
 	answer.closes = x.State == TicketClosed && t.Parent == 0
 	reply, err := s.sendAnswer(t, answer, to)
 	if err != nil {
@@ -145,8 +146,8 @@ func (x *ReplyTicket) withState(s *state) *ReplyTicket {
 
 // UndoReply withdraws an answer while its mail is held. It returns to its author's draft, and the
 // ticket gets back the values that it had before (see ticket_undo.go). The reply's Value may be
-// UndoneForward, UndoneJoined, UndonePartly or UndoneReach. Its Chat is a missed chat that needs
-// follow-up again.
+// UndoneForward, UndoneJoined, UndonePartly, UndoneReach or UndoneRedirect. Its Chat is a missed chat
+// that needs follow-up again.
 type UndoReply struct{ Ticket, Entry uint64 }
 
 func (x *UndoReply) apply(s *state) (Reply, error) {

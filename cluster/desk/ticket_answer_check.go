@@ -55,7 +55,7 @@ func (s *state) mayOweAnswer(t *Ticket) bool {
 			continue
 		}
 
-		// Replies from a chat, a mail client or an earlier release have no flag.
+		// Replies from a chat, a mail client or an earlier release may lack the flag.
 		if e.Holding || containsHoldingReply(s.tx, t, e.By, e.Text) {
 			return true
 		}

@@ -41,6 +41,10 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	if s.lockedOut(x.To, t) {
+		return Reply{}, refuseField(NotAllowed, FieldUrgentAssignee)
+	}
+
 	if x.Move {
 		if err := s.moveTicket(t, x.Department); err != nil {
 			return Reply{}, err

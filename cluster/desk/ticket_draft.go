@@ -406,6 +406,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 		State:     cmp.Or(x.State, d.Options.State),
 		Quote:     cmp.Or(x.Quote, d.Options.Quote),
 		Formatted: d.Formatted,
+		Holding:   d.Options.Holding,
 	}}
 	if d.Options.Chosen {
 		send.Answer.To = d.To

@@ -16,6 +16,7 @@ type ReplyOptions struct {
 	State  TicketState // "" = TicketPending
 
 	MissingFile bool `since:"9"` // a file could not be attached, and the owner has not chosen to leave it out
+	Holding     bool `since:"9"` // the owner inserted a holding reply, however they have edited it since
 }
 
 // maxShownIn limits Draft.ShownIn.
@@ -138,7 +139,7 @@ func (d *Draft) joinReply(other *Draft) {
 	case !SameAddresses(d.To, other.To):
 		d.To = nil
 		d.Also = ""
-		d.Options = ReplyOptions{Files: d.Options.Files, MissingFile: d.Options.MissingFile, Chosen: true}
+		d.Options = ReplyOptions{Files: d.Options.Files, MissingFile: d.Options.MissingFile, Holding: d.Options.Holding, Chosen: true}
 	}
 
 	d.dropIDs()
@@ -146,6 +147,7 @@ func (d *Draft) joinReply(other *Draft) {
 	d.Formatted = d.Formatted || other.Formatted
 	d.Options.Files = joinFiles(d.Options.Files, other.Options.Files)
 	d.Options.MissingFile = d.Options.MissingFile || other.Options.MissingFile
+	d.Options.Holding = d.Options.Holding || other.Options.Holding
 	d.ShownIn = nil
 }
 

@@ -14,7 +14,7 @@ func (r Reader) ContainsHoldingReply(t *Ticket, text string) bool {
 	return r.who.Kind == StaffKind && containsHoldingReply(r.src, t, r.who.ID, text)
 }
 
-// containsHoldingReply recognises saved replies by their text, which is all that every channel passes on.
+// containsHoldingReply recognises saved replies by their text, for channels that cannot report an insertion.
 func containsHoldingReply(src Source, t *Ticket, account, text string) bool {
 	owners := []string{"", account, cannedOwner(src, account, "")}
 	if l := libraryOf(src, t.Department); l != nil {

@@ -50,6 +50,8 @@ type OpenTicket struct {
 	Files []string `since:"7"` // as AnswerWithFiles.Files
 
 	Draft uint64 `since:"9"` // NewTicketDraft.Version of the form being sent, which must be current; 0 = none
+
+	Holding bool `since:"9"` // as ReplyOptions.Holding
 }
 
 // FieldAnswer is the Error.Field for an invalid or missing OpenTicket.Answer.
@@ -95,6 +97,10 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldArchived)
 	}
 	if x.Chat != 0 {
+		chat, allowed := s.visibleChat(x.Chat, AnnotateChat)
+		if allowed && s.lockedOut(x.Assignee, &Ticket{Chat: x.Chat, Department: cmp.Or(x.Department, chat.Department)}) {
+			return Reply{}, refuseField(NotAllowed, FieldUrgentAssignee)
+		}
 		return x.fromChat(s)
 	}
 	if x.Department == "" {
@@ -172,7 +178,7 @@ func (s *state) checkAssignee(account, department string) error {
 
 // assignIfAllowed assigns a new ticket, unless the account has lost access since it was chosen.
 func (s *state) assignIfAllowed(t *Ticket, account string) {
-	if s.checkAssignee(account, t.Department) == nil {
+	if s.checkAssignee(account, t.Department) == nil && !s.lockedOut(account, t) {
 		s.assignByStaff(t, account, "")
 	}
 }
@@ -182,7 +188,7 @@ func (s *state) assignIfAllowed(t *Ticket, account string) {
 func (x *OpenTicket) assignAndAnswer(s *state, t *Ticket, origin string) error {
 	if x.Assignee != "" {
 		s.assignIfAllowed(t, x.Assignee)
-	} else if by := s.staffActor(); x.For == ForMaker && by != "" {
+	} else if by := s.staffActor(); x.For == ForMaker && by != "" && !s.lockedOut(by, t) {
 		s.assign(t, by, "")
 	}
 
@@ -225,6 +231,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64) error {
 	}
 
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Answer, State: cmp.Or(x.State, TicketPending), Formatted: x.Formatted}
+	answer.Holding = x.Holding
 	reply, err := answer.send(s, to)
 	s.finishSend(undo, reply)
 	if err == nil && len(files) > 0 {

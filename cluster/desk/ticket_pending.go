@@ -2,10 +2,7 @@
 
 package desk
 
-import (
-	"cmp"
-	"fmt"
-)
+import "cmp"
 
 // PendingTicket is a ticket that will be opened when the patron of a chat gives an address.
 type PendingTicket struct {
@@ -118,10 +115,6 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 	return Reply{Seq: s.meta.Seq, Ticket: t.number()}
 }
 
-// correctionsPerDay limits how often address corrections in one chat cause emails to be resent,
-// since anyone can type any address.
-const correctionsPerDay = 3
-
 // correctAddress passes a chat's new address on to its ticket, if that is allowed. It returns the
 // ticket concerned.
 func (s *state) correctAddress(own *Ticket, chat *Chat, previous string) *Ticket {
@@ -134,35 +127,13 @@ func (s *state) correctAddress(own *Ticket, chat *Chat, previous string) *Ticket
 	return t
 }
 
-// redirectTicket gives a ticket the address of a chat, and resends what went to the old address.
-func (s *state) redirectTicket(t *Ticket, chat *Chat) {
-	s.setRequester(t, t.Name, chat.Email)
-	if !s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
-		return
-	}
-
-	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
-		if e.Mail == OutNone || e.Mail == OutUndone || e.Aside {
-			continue
-		}
-		if e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, formAcksPerDay, formAcksPerDay) {
-			continue
-		}
-
-		if m := s.mailOut(e.MailID); m != nil && (m.State == OutQueued || m.State == OutDeferred) {
-			s.removeMail(m)
-		}
-		s.rewriteMail(t, e)
-	}
-}
-
 // addressOverdue stops asking for an address. A chat that is over goes to the missed list.
 func (s *state) addressOverdue(chat *Chat) Reply {
 	p := get[PendingTicket](s, key("").num(chat.Number))
 	if p == nil {
 		return Reply{}
 	}
-	if s.has(featureUndoDismiss) && p.Lapsed && p.Waived { // see keepLapsedTicket
+	if s.has(featureUndoDismiss) && p.Lapsed && p.Waived { // see settleUndoably
 		remove(s, p)
 		return Reply{}
 	}

@@ -37,9 +37,9 @@ func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
 	}
 }
 
-// requesterAddresses returns the old and new address if e records a change of address.
+// requesterAddresses returns the addresses in e if it is about a change of address.
 func (e *TicketEntry) requesterAddresses() []string {
-	if e.What != RequesterChanged && e.What != RequesterCorrected {
+	if e.What != RequesterChanged && e.What != RequesterCorrected && e.What != SentToOldAddress {
 		return nil
 	}
 	return strings.Split(e.Text, addressArrow)

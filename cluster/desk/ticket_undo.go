@@ -10,10 +10,11 @@ import (
 
 // Values of Reply.Value for UndoReply.
 const (
-	UndoneForward = "forward" // the forward was removed; the reply's Ticket is its host, which has the form
-	UndoneJoined  = "joined"  // the author had started another draft, which now has both
-	UndonePartly  = "partly"  // the ticket has changed since, and those changes were kept
-	UndoneReach   = "reach"   // it was the standard email of ReachPatron, so there is no draft
+	UndoneForward  = "forward"  // the forward was removed; the reply's Ticket is its host, which has the form
+	UndoneJoined   = "joined"   // the author had started another draft, which now has both
+	UndonePartly   = "partly"   // the ticket has changed since, and those changes were kept
+	UndoneReach    = "reach"    // it was the email of ReachPatron; a draft would be addressed to the wrong person
+	UndoneRedirect = "redirect" // only the copy for a corrected address was cancelled
 )
 
 // sendUndo holds what UndoReply needs besides the entry. The text, files and subject are not repeated
@@ -30,7 +31,8 @@ type sendUndo struct {
 	// The host, the tickets merged into it and, for a message in an existing forward, that forward.
 	Tickets []sendEffect
 
-	Reach reachUndo `since:"9"` // if ReachPatron sent it
+	Reach   settledWait `since:"9"` // if ReachPatron sent it
+	Earlier earlierMail `since:"9"` // if it is being sent again to a corrected address
 }
 
 // sendEffect is what sending a reply did to one ticket.
@@ -82,6 +84,10 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 	copies := s.answerCopies(e)
 	u := loadOr(s.tx, &sendUndo{Ticket: copies[0].Ticket, Entry: copies[0].N})
 	remove(s, u)
+	if u.Earlier.Mail != OutNone {
+		return s.undoRedirect(t, e, u.Earlier)
+	}
+
 	for _, c := range copies {
 		s.withdraw(c)
 		s.emitMailState(t, c)
@@ -92,7 +98,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 		reply.Value = UndonePartly
 	}
 
-	if author := cmp.Or(e.By, s.staffActor()); author != "" && !u.Reach.Standard {
+	if author := cmp.Or(e.By, s.staffActor()); author != "" && u.Reach.Chat == 0 {
 		d := s.draft(t, author)
 		if d.HasReply() {
 			reply.Value = UndoneJoined
@@ -105,8 +111,6 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 
 	if u.Reach.Chat != 0 {
 		reply.Chat = s.undoReach(u, copies[0])
-	}
-	if u.Reach.Standard {
 		reply.Value = UndoneReach
 	}
 	if !u.Form.Empty() && s.forwardIsUnused(t) {
@@ -122,7 +126,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 func (s *state) draftFrom(t *Ticket, u *sendUndo, copies []*TicketEntry) *Draft {
 	e := withText(s.tx, copies)[0]
 	d := &Draft{Lines: []string{e.Text}, Formatted: e.Formatted}
-	d.Options = ReplyOptions{Files: s.detachFiles(copies), Quote: e.Quote, State: u.State}
+	d.Options = ReplyOptions{Files: s.detachFiles(copies), Quote: e.Quote, State: u.State, Holding: e.Holding}
 
 	for _, c := range copies {
 		d.To = append(d.To, c.Recipients...)

@@ -210,7 +210,7 @@ func (s *state) setTicketOwner(t *Ticket, v ownerValues) {
 	t.KeptFor = v.KeptFor
 	t.HandedOverBy = v.HandedOverBy
 	t.With = v.With
-	if t.Assignee != v.Assignee && s.checkAssignee(v.Assignee, t.Department) == nil {
+	if t.Assignee != v.Assignee && s.checkAssignee(v.Assignee, t.Department) == nil && !s.lockedOut(v.Assignee, t) {
 		t.Assignee = v.Assignee
 		s.emitTicket(t, Event{Kind: TicketAssigned, Staff: s.staffActor(), To: v.Assignee})
 	}

@@ -73,6 +73,9 @@ func (r Reader) Waiter(chat *Chat) Waiter { return waiterOf(r.src, chat) }
 // restartWait restarts the wait when a chat changes owner. Unanswered and urgent chats keep their
 // wait, and so their queue position. The caller stores the chat.
 func (s *state) restartWait(chat *Chat) {
+	if chat.Unreachable() && s.has(featureMissedWaitStays) { // no reply has reached them
+		return
+	}
 	if s.has(featureSingleWait) && !lastExchange(s.tx, chat).unanswered(chat) && s.urgent(chat.Number) == nil {
 		chat.Since = s.now
 	}

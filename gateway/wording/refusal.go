@@ -108,6 +108,7 @@ var refusals = []refusalTemplate{
 	{desk.NotAllowed, fields{desk.FieldWaiting}, "chat $chat is not waiting"},
 	{desk.NotAllowed, fields{desk.FieldClosed}, "chat $chat is not closed"},
 	{desk.NotAllowed, fields{desk.FieldPractice}, "chat $chat is only for practice, so nobody else is called"},
+	{desk.NotAllowed, fields{desk.FieldUrgentAssignee}, "its chat is urgent, so only safeguarding contacts and admins can read the ticket"},
 	{desk.NotAllowed, fields{desk.FieldUrgent}, "only safeguarding contacts and admins can resolve it"},
 	{desk.NotAllowed, fields{desk.FieldLibrary}, "you can only edit your own library's FAQs; ask an admin to edit shared ones"},
 	{desk.NotAllowed, fields{desk.FieldShared}, "that applies to all libraries on this desk, so please ask an admin"},

@@ -159,8 +159,6 @@ func (s *simulation) chatGenerators() []generator {
 				Email:   s.email(),
 				Subject: maybe(s, s.subject()),
 				Text:    oneOf(s, "", s.subject(), s.text()),
-
-				Standard: maybe(s, true),
 			}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.StartPractice{Name: "Pat", Question: "Can I renew?"} }},

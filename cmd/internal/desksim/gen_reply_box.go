@@ -23,6 +23,7 @@ func (s *simulation) fillReplyBox() *desk.KeepDraft {
 	x.Version = s.ownDraft(s.actor(byStaff), x.Ticket).Version
 	x.Options = desk.ReplyOptions{Chosen: true, Cc: maybe(s, s.emails()), Quote: s.quoteChoice(x.Ticket), State: s.ticketState()}
 	x.Options.MissingFile = s.chance(10)
+	x.Options.Holding = s.chance(10)
 	x.NoteMissingFile = s.chance(10)
 	x.Page = s.upTo(2)
 	x.Also = strings.Join(x.Options.Cc, ", ")

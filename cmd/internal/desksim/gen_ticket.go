@@ -54,6 +54,7 @@ func (s *simulation) reply() *desk.ReplyTicket {
 		Draft:     rarely(s, s.upTo(2)),
 		Quote:     s.quoteChoice(ticket.Number),
 		Formatted: s.chance(20),
+		Holding:   s.chance(10),
 	}
 }
 
@@ -95,6 +96,7 @@ func (s *simulation) ticketGenerators() []generator {
 				For:        oneOf(s, "", desk.ForMaker, desk.ForDepartment),
 				State:      maybe(s, s.ticketState()),
 				Formatted:  s.chance(20),
+				Holding:    s.chance(10),
 			}
 			if open.Answer != "" && s.chance(30) {
 				open.Cc = s.emails()

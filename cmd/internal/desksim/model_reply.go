@@ -114,7 +114,9 @@ func (m *model) updateDelivery(o outcome) {
 
 	switch x := o.Command.(type) {
 	case *desk.UndoReply:
-		m.undo(m.replyAt(entryRef(x.Ticket, x.Entry)).first)
+		if o.reply.Value != desk.UndoneRedirect { // there, the earlier email stands
+			m.undo(m.replyAt(entryRef(x.Ticket, x.Entry)).first)
+		}
 	case *desk.ResendEntry:
 		r := m.replyAt(entryRef(x.Ticket, x.Entry))
 		r.undone = false

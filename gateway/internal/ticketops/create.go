@@ -5,7 +5,6 @@ package ticketops
 import (
 	"cmp"
 	"context"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/triage"
@@ -44,7 +43,7 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 
 	assignee := x.Assignee
 	reply, err := o.Commit(ctx, "", &x)
-	if e := refusal(err); e != nil && assignee != "" && (e.Field == desk.FieldTo || e.Field == desk.FieldStranger) {
+	if e := refusal(err); e != nil && assignee != "" && (e.Field == desk.FieldTo || e.Field == desk.FieldStranger || e.Field == desk.FieldUrgentAssignee) {
 		own := x
 		own.Assignee = ""
 		reply, err = o.Commit(ctx, "own", &own)
@@ -81,13 +80,11 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
 		return desk.Reply{}, err
 	}
 
-	var undoable bool
 	standard, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (triage.FollowUp, error) {
 		chat, err := rd.Chat(x.Chat)
 		if err != nil {
 			return triage.FollowUp{}, err
 		}
-		undoable = rd.UndoesFollowUps()
 		return triage.NewFollowUp(rd, chat), nil
 	})
 	if err != nil {
@@ -96,6 +93,5 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
 
 	x.Subject = cmp.Or(x.Subject, standard.Subject)
 	x.Text = cmp.Or(x.Text, standard.Text)
-	x.Standard = undoable && strings.TrimSpace(x.Text) == strings.TrimSpace(standard.Text)
 	return o.Commit(ctx, "", (*desk.ReachPatron)(&x))
 }

@@ -514,6 +514,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		desk.SMSOptedOut:        "The patron opted out of texts.",
 		desk.SMSOptedIn:         "The patron opted in again.",
 		desk.RequesterChanged:   "The patron’s email address was changed.",
+		desk.SentToOldAddress:   "A reply had already been emailed to the old address.",
 		desk.RequesterCorrected: "The patron’s email address was changed in the chat.",
 		desk.RequesterRenamed:   "The patron’s name was changed.",
 		desk.RequesterKept: fmt.Sprintf("Another email address was given in chat %d. "+

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "fmt"
+
+// SentToOldAddress is the TicketEntry.What that records that a reply had left before the requester's
+// address was corrected. Text is the old address.
+const SentToOldAddress = "sent-to-old-address"
+
+// earlierMail holds the values of a reply from before it was redirected.
+type earlierMail struct {
+	Recipients []string `text:"address"`
+	Mail       MailState
+	MailID     uint64
+}
+
+// correctionsPerDay limits how often address corrections in one chat cause emails to be resent,
+// since anyone can type any address.
+const correctionsPerDay = 3
+
+// redirectTicket gives a ticket the address of a chat, and resends what went to the old address.
+func (s *state) redirectTicket(t *Ticket, chat *Chat) {
+	old := t.Email
+	s.setRequester(t, t.Name, chat.Email)
+	if s.has(featureHeldRedirects) {
+		s.recordOldAddress(t, old)
+	}
+	if !s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
+		return
+	}
+
+	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
+		if e.Mail == OutNone || e.Mail == OutUndone || e.Aside {
+			continue
+		}
+		if e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, formAcksPerDay, formAcksPerDay) {
+			continue
+		}
+
+		if e.Purpose == MailAnswer && s.staffActor() != "" && s.has(featureHeldRedirects) {
+			s.holdRedirected(e)
+		}
+		if m := s.mailOut(e.MailID); m != nil && (m.State == OutQueued || m.State == OutDeferred) {
+			s.removeMail(m)
+		}
+		s.rewriteMail(t, e)
+	}
+}
+
+// hasLeftQueue reports whether an entry's email can no longer be replaced.
+func (s *state) hasLeftQueue(e *TicketEntry) bool {
+	m := s.mailOut(e.MailID)
+	return e.Mail != OutWanted && (m == nil || (m.State != OutQueued && m.State != OutDeferred))
+}
+
+// recordOldAddress adds a thread entry if a reply may have reached an address that is being replaced.
+func (s *state) recordOldAddress(t *Ticket, address string) {
+	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
+		sent := e.Purpose == MailAnswer && e.Mail != OutUndone && e.Mail != OutFailed && s.hasLeftQueue(e)
+		if sent && containsAddress(e.Recipients, address) {
+			s.addSystemEntry(t, SentToOldAddress, address, 0)
+			return
+		}
+	}
+}
+
+// holdRedirected starts a new undo period for a reply that is about to be redirected. The caller stores it.
+func (s *state) holdRedirected(e *TicketEntry) {
+	u := &sendUndo{Ticket: e.Ticket, Entry: e.N}
+	if s.hasLeftQueue(e) {
+		u.Earlier = earlierMail{Recipients: e.Recipients, Mail: e.Mail, MailID: e.MailID}
+	} else {
+		u = loadOr(s.tx, u)
+	}
+
+	e.HoldUntil = s.now.Add(s.timeout(ClockMailHold))
+	u.Expires = e.HoldUntil
+	put(s, u)
+}
+
+// undoRedirect cancels a reply's email to a corrected address. The entry shows its earlier email again,
+// and the ticket reopens because the patron has no answer. t must be the merge root.
+func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Reply {
+	if m := s.mailOut(e.MailID); m != nil {
+		s.removeMail(m)
+	}
+
+	e.Recipients = earlier.Recipients
+	e.Mail = earlier.Mail
+	e.MailID = earlier.MailID
+	e.HoldUntil = 0
+	if m := s.mailOut(e.MailID); m != nil {
+		e.MessageID = m.MessageID
+		if m.isFinal() { // it may have been delivered or bounced since
+			e.Mail = m.State
+		}
+	}
+
+	put(s, e)
+	s.emitMailState(t, e)
+	s.replyFailed(t, e, nil)
+	s.updateState(t)
+	return Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: e.N, Value: UndoneRedirect}
+}
