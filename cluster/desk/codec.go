@@ -53,8 +53,8 @@ func encodeFirst(dst []byte, v any) []byte {
 	return shapeOf(x.Type()).append(append(dst, firstLayout), x, firstLayout)
 }
 
-// decode decodes data into what v points to. Trailing or missing bytes and layouts above Level are
-// errors.
+// decode decodes data into the zero value that v points to. Trailing or missing bytes and layouts
+// above Level are errors.
 func decode(data []byte, v any) error {
 	if len(data) == 0 {
 		return errEncoding
@@ -98,6 +98,9 @@ type shape struct {
 	elem   *shape  // of a slice or an array
 	fields []field // of a struct
 	newest uint8   // highest since tag within the type, or 0; Level for the Command interface
+
+	hasSlices bool // it is or contains a slice
+	zeroByte  bool // the single byte 0 decodes to its zero value
 }
 
 type field struct {
@@ -127,11 +130,14 @@ func newShape(t reflect.Type) *shape {
 	s := &shape{kind: t.Kind()}
 	switch s.kind {
 	case reflect.Bool, reflect.String, reflect.Int64, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64:
+		s.zeroByte = true
 	case reflect.Interface:
 		s.newest = Level
 	case reflect.Slice, reflect.Array:
 		s.elem = shapeOf(t.Elem())
 		s.newest = s.elem.newest
+		s.hasSlices = s.kind == reflect.Slice || s.elem.hasSlices
+		s.zeroByte = s.kind == reflect.Slice && s.elem.kind != reflect.Uint8
 	case reflect.Struct:
 		for i := range t.NumField() {
 			f := t.Field(i)
@@ -151,6 +157,7 @@ func newShape(t reflect.Type) *shape {
 			inner := shapeOf(f.Type)
 			s.fields = append(s.fields, field{inner, i, uint8(since), parseTextField(f.Tag.Get("text"))})
 			s.newest = max(s.newest, uint8(since), inner.newest)
+			s.hasSlices = s.hasSlices || inner.hasSlices
 		}
 	default:
 		panic(fmt.Sprintf("desk: %s has no encoding", t))
@@ -175,7 +182,12 @@ func (s *shape) layout(v reflect.Value) uint8 {
 			lowest = max(lowest, s.elem.layout(v.Index(i)))
 		}
 	case reflect.Struct:
-		for _, f := range s.fields {
+		for i := range s.fields {
+			f := &s.fields[i]
+			if max(f.since, f.newest) <= lowest {
+				continue
+			}
+
 			x := v.Field(f.index)
 			if f.since > lowest && !x.IsZero() {
 				lowest = f.since
@@ -321,7 +333,11 @@ func (s *shape) read(r *reader, v reflect.Value) {
 		}
 	case reflect.Struct:
 		for i := range s.fields {
-			if f := &s.fields[i]; f.since <= r.layout && r.err == nil {
+			switch f := &s.fields[i]; {
+			case f.since > r.layout || r.err != nil:
+			case f.zeroByte && len(r.buf) > 0 && r.buf[0] == 0: // most fields are empty
+				r.buf = r.buf[1:]
+			default:
 				f.read(r, v.Field(f.index))
 			}
 		}

@@ -115,7 +115,7 @@ func put(s *state, r record) {
 	}
 
 	previous := newRecordLike(r)
-	if !decodeRecord(s.tx, old, previous) {
+	if !decodeCached(s.tx, old, previous) {
 		return
 	}
 
