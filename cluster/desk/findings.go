@@ -16,6 +16,8 @@ type FindOptions struct {
 	ByDate bool   // sort newest first instead of by relevance
 	Limit  int    // page size
 	Facets bool   // count departments, tags, staff and states
+
+	Questions int // maximum length of Findings.Questions; 0 = recorded questions are not searched
 }
 
 // Findings is one page of search results.
@@ -30,6 +32,15 @@ type Findings struct {
 	Next    string                  // "" on the last page
 
 	WithoutExclusions string // if the query excludes words, a query that does not
+
+	Questions     []QuestionHit // newest first
+	QuestionTotal int           // including those beyond FindOptions.Questions
+}
+
+// QuestionHit is a recorded question whose text matches.
+type QuestionHit struct {
+	Question *RecordedQuestion
+	Text     Excerpt
 }
 
 // FindHit is a matching chat or ticket.
