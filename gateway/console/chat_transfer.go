@@ -18,14 +18,16 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 	switch {
 	case m.dept != nil:
 		x.Department = m.dept.ID
-		return cc.do(inv, x, "Not transferred").
+		answer := cc.do(inv, x, "Not transferred").
 			withText("Chat %d was transferred to the %s queue.", inv.chat, s.departmentName(x.Department))
+return cc.withMentions(answer, x.Why)
 	case m.staff != nil && m.staff.Account == cc.me():
 		return cc.answerf("You can't transfer chat %d to yourself.", inv.chat)
 	case m.staff != nil:
 		x.To = m.staff.Account
-		return cc.do(inv, x, "Not transferred").
+		answer := cc.do(inv, x, "Not transferred").
 			withText("Chat %d is offered to %s, and stays yours until they accept.", inv.chat, s.publicName(x.To))
+return cc.withMentions(answer, x.Why)
 	case len(m.candidates) > 0:
 		return cc.askForRecipient(s, "transfer", inv.chat, m)
 	}

@@ -18,8 +18,9 @@ func markUrgent(cc *commandContext, inv invocation) Answer {
 	answer := cc.do(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.args)}, "Nobody was called")
 	cc.waitApplied(answer.Reply)
 	c := find(cc, func(r desk.Reader) (desk.HelpCall, error) { return r.HelpCall(inv.chat) })
-	return answer.withText("%s stay with the patron. If there is danger now, call the emergency services.",
+	answer = answer.withText("%s stay with the patron. If there is danger now, call the emergency services.",
 		callStartedText(c, cc.snapshot().nameOrYou))
+return cc.withMentions(answer, inv.args)
 }
 
 // callStartedText describes whom a new call for help is addressed to. It ends mid-sentence, for

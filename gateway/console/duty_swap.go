@@ -113,10 +113,18 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 	}
 
 	m := matchRecipient(inv.args, s.staff, nil)
+	if len(m.candidates) > 0 {
+		return cc.ambiguousColleague(m)
+	}
 	if m.staff == nil || m.staff.Account == s.me {
 		return cc.answerf("No colleague is called %s.", echoInput(inv.args)).withSteps(list)
 	}
 	return cc.listShifts(s, m.staff.Account)
+}
+
+func (cc *commandContext) ambiguousColleague(m recipient) Answer {
+	return cc.answerf("Several colleagues are called %s. Please use the account name, such as %s.",
+		echoInput(m.word), m.candidates[0].staff.Account)
 }
 
 // listShifts lists the sender's next shifts, those of a colleague if one is named, and open requests
@@ -201,8 +209,7 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 	} else {
 		m := matchRecipient(target, s.staff, nil)
 		if len(m.candidates) > 0 {
-			return cc.answerf("Several colleagues are called %s. Please use the account name, such as %s.",
-				echoInput(m.word), m.candidates[0].staff.Account)
+			return cc.ambiguousColleague(m)
 		}
 		if m.staff == nil || m.staff.Account == s.me {
 			return cc.answerf("No colleague is called %s.", echoInput(target))

@@ -19,3 +19,12 @@ func (c *Console) NotifyMentions(ctx context.Context, author desk.Actor, saved d
 // MentionedIn returns the chat or ticket that a message from NotifyMentions refers to. Both are 0
 // for any other message.
 func MentionedIn(m *desk.Message) (chat, ticket uint64) { return mention.Target(m) }
+
+// withMentions notifies the colleagues who are named in the reason for a command, unless it failed,
+// and adds any warning to its answer.
+func (cc *commandContext) withMentions(a Answer, reason string) Answer {
+	if cc.err != nil || a.Reply.Seq == 0 {
+		return a
+	}
+	return a.withWarning(cc.NotifyMentions(cc.ctx, cc.in.Actor, desk.Reply{Seq: a.Reply.Seq, Chat: a.Chat}, reason))
+}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/colleague"
 	"refdesk/gateway/wording"
 )
 
@@ -49,16 +50,22 @@ func matchRecipient(text string, staff []*desk.Staff, depts []desk.DepartmentVie
 		words[0] = words[0][1:]
 	}
 
-	for _, exact := range []bool{true, false} {
+	for _, least := range []colleague.Quality{colleague.Unaccented, colleague.Prefix} {
 		for n := min(len(words), maxNameWords); n > 0; n-- {
 			name := foldName(strings.TrimRight(strings.Join(words[:n], " "), ",:"))
 			if name == "" {
 				continue
 			}
 
-			matches := recipientsNamed(name, exact, staff, depts)
+			matches := recipientsNamed(name, least, staff, depts)
+			if len(matches) > 1 && n+1 == len(words) { // as in "ana l", if there are two Anas
+				if one := recipientsNamed(foldName(name+" "+words[n]), colleague.Prefix, staff, depts); len(one) == 1 {
+					return one[0]
+				}
+			}
+
 			for i := range matches {
-				matches[i].exact = exact
+				matches[i].exact = least.Whole()
 				matches[i].rest = strings.Join(words[n:], " ")
 			}
 
@@ -77,9 +84,10 @@ func matchRecipient(text string, staff []*desk.Staff, depts []desk.DepartmentVie
 	return t
 }
 
-// recipientsNamed returns the recipients whose case-folded name equals name or, unless exact is
-// set, starts with it. An exact account name or department ID takes precedence over display names.
-func recipientsNamed(name string, exact bool, staff []*desk.Staff, depts []desk.DepartmentView) []recipient {
+// recipientsNamed returns the recipients who match a case-folded name with at least the given quality.
+// An exact account name or department ID takes precedence over display names.
+func recipientsNamed(name string, least colleague.Quality, staff []*desk.Staff, depts []desk.DepartmentView) []recipient {
+	exact := least.Whole()
 	matches := func(names []string) bool {
 		return slices.ContainsFunc(names, func(n string) bool {
 			return n == name || (!exact && strings.HasPrefix(n, name))
@@ -87,14 +95,8 @@ func recipientsNamed(name string, exact bool, staff []*desk.Staff, depts []desk.
 	}
 
 	var people, departments []recipient
-	for _, p := range staff {
-		if exact && p.Account == name {
-			people = []recipient{{staff: p}}
-			break
-		}
-		if matches(namesOf(p)) {
-			people = append(people, recipient{staff: p})
-		}
+	if found, quality := colleague.Match(name, staff); quality >= least {
+		people = mapSlice(found, func(p *desk.Staff) recipient { return recipient{staff: p} })
 	}
 
 	for i := range depts {
@@ -109,11 +111,6 @@ func recipientsNamed(name string, exact bool, staff []*desk.Staff, depts []desk.
 	}
 
 	return append(people, departments...)
-}
-
-// namesOf returns a staff member's account, public name and full name, case-folded.
-func namesOf(p *desk.Staff) []string {
-	return []string{p.Account, foldName(p.PublicName), foldName(p.Name)}
 }
 
 // matchDepartment parses "DEPARTMENT [more]", with or without a # before the name.

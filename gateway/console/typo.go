@@ -42,8 +42,8 @@ func (cc *commandContext) startsWithMention(text string) bool {
 		return false
 	}
 
-	colleagues, ambiguous := mention.Find(first, get(cc, desk.Reader.StaffList))
-	return len(colleagues)+len(ambiguous) > 0
+	_, colleagues := mention.Leading(first[1:], get(cc, desk.Reader.StaffList))
+	return len(colleagues) > 0
 }
 
 // patronNameWords returns the nameWords of the current chat's patron, or nil outside a chat.

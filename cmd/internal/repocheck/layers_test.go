@@ -33,7 +33,7 @@ func layers() []layer {
 			"cluster/desk/internal/richtext", "docs",
 		}},
 		{"pure helpers for the domain and the front ends", []string{
-			"gateway/internal/faqops", "gateway/internal/markdown",
+			"gateway/internal/faqops", "gateway/internal/colleague", "gateway/internal/markdown",
 			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console",
 			"cluster/desk/internal/ruletest",
 			"gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package mention notifies the colleagues who are named as @name in an internal note.
+// Package mention notifies the colleagues who are named as @name in an internal note, or in the
+// reason for an action such as a transfer.
 package mention
 
 import (
@@ -12,17 +13,24 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/colleague"
 	"refdesk/gateway/wording"
 )
 
 // maxMentions limits how many colleagues one note notifies.
 const maxMentions = 10
 
+// maxNames limits how many names of one note are looked up.
+const maxNames = 50
+
 // mentionID is the format of a mention's message ID: the chat, the ticket and a unique suffix.
 const mentionID = "mention-%d-%d-%s"
 
 // mentionRE matches @name, but not inside an email address or URL.
 var mentionRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
+
+// nameRE matches up to four words that may be a name, as in "Ana Lima" or "D'Arcy".
+var nameRE = regexp.MustCompile(`^[\pL\pM\pN._-]+(?:[ '’][\pL\pM\pN._-]+){0,3}`)
 
 // Notify sends a direct message to each colleague who is named as @name in a note and may
 // read it. saved is the reply to the command that stored the note. Repeating the call sends nothing
@@ -60,44 +68,57 @@ func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk
 	return strings.Join(warnings, " ")
 }
 
-// Find returns the staff that a note mentions, and a warning for each ambiguous name. Other
-// words after an @, such as social media handles, are ignored.
+// Find returns the staff that a note mentions, and a warning for each unknown or ambiguous name.
 func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []string) {
 	seen := map[string]bool{}
-	for _, match := range mentionRE.FindAllStringSubmatch(note, -1) {
-		name := strings.ToLower(strings.TrimRight(match[1], ".-"))
-		if seen[name] {
+	var unknown []string
+	for i, match := range mentionRE.FindAllStringSubmatchIndex(note, maxNames+1) {
+		if i == maxNames {
+			warnings = append(warnings, fmt.Sprintf("Only the first %d names were looked up.", maxNames))
+			break
+		}
+
+		name, named := Leading(note[match[2]:], staff)
+		if seen[strings.ToLower(name)] {
 			continue
 		}
-		seen[name] = true
+		seen[strings.ToLower(name)] = true
 
-		switch named := mentionCandidates(name, staff); {
+		switch {
+		case len(named) == 0:
+			unknown = append(unknown, "@"+wording.Cut(name, 40))
 		case len(named) > 1:
 			warnings = append(warnings, fmt.Sprintf(
 				"@%s matches several colleagues, so none was notified. Use a username, such as @%s.",
 				name, named[0].Account))
-		case len(named) == 1 && !slices.Contains(found, named[0]):
+		case !slices.Contains(found, named[0]):
 			found = append(found, named[0])
 		}
 	}
 
+	if len(unknown) > 0 {
+		warnings = append(warnings, "No colleague is called "+wording.Either(unknown)+". To notify one, use their first name or username.")
+	}
 	return found, warnings
 }
 
-// mentionCandidates returns the account with this username, or else all with this first or public
-// name.
-func mentionCandidates(name string, staff []*desk.Staff) (found []*desk.Staff) {
-	for _, p := range staff {
-		first, _, _ := strings.Cut(p.Name, " ")
-		switch {
-		case p.Disabled:
-		case p.Account == name:
-			return []*desk.Staff{p}
-		case strings.EqualFold(first, name), strings.EqualFold(p.PublicName, name):
-			found = append(found, p)
+// Leading returns the longest name at the start of text, which follows an @, and the staff whom it
+// may mean. Only whole names count, because the author is not told who was notified. If there is no
+// match, name is the first word.
+func Leading(text string, staff []*desk.Staff) (name string, named []*desk.Staff) {
+	name = nameRE.FindString(text)
+	for {
+		name = strings.TrimRight(name, ".-")
+		if found, quality := colleague.Match(name, staff); quality.Whole() {
+			return name, found
 		}
+
+		end := strings.LastIndexAny(name, " '’")
+		if end < 0 {
+			return name, nil
+		}
+		name = name[:end]
 	}
-	return found
 }
 
 func send(ctx context.Context, store desk.Store, author desk.Actor, to string, saved desk.Reply) error {
@@ -108,7 +129,7 @@ func send(ctx context.Context, store desk.Store, author desk.Actor, to string, s
 			_, err = r.Entry(saved.Ticket, saved.Entry)
 		} else {
 			place = fmt.Sprint("chat ", saved.Chat)
-			_, err = r.Line(saved.Chat, saved.Line)
+			_, err = r.Line(saved.Chat, max(saved.Line, 1)) // a reason has no Line, and all lines have the same readers
 		}
 		return err
 	})

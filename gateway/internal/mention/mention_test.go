@@ -9,6 +9,16 @@ import (
 	"refdesk/cluster/desk"
 )
 
+func FuzzFind(f *testing.F) {
+	f.Add("@Zoë King's @a. -.’ @\xff")
+	staff := []*desk.Staff{{Account: "zk", Name: "Zoë King"}}
+	f.Fuzz(func(t *testing.T, note string) {
+		if found, _ := Find(note, staff); len(found) > min(1, strings.Count(note, "@")) {
+			t.Errorf("%q mentions %d colleagues", note, len(found))
+		}
+	})
+}
+
 func TestFind(t *testing.T) {
 	staff := []*desk.Staff{
 		{Account: "b.ito", Name: "Ben Ito"},
@@ -25,7 +35,11 @@ func TestFind(t *testing.T) {
 	}{
 		{"@Ben, ask @b.ito.", "ben b.ito", 0},
 		{"(@ZOË)\n@zk", "zk", 0},
-		{"ida@ben https://example.org/@ben @benjamin @cy @", "", 0},
+		{"ida@ben https://example.org/@ben @benjamin @cy @", "", 1},
+{"ida@ben https://example.org/@ben", "", 0},
+{"@zoe's shift", "zk", 0},
+{"@Ana Ruiz and @ben ito.", "ar b.ito", 0},
+{"@zo", "", 1},
 		{"@ana @Ana", "", 1},
 	} {
 		found, warnings := Find(tc.note, staff)

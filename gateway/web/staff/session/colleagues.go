@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/colleague"
 	"refdesk/gateway/web/staff/form"
 )
 
@@ -75,22 +76,13 @@ func (s *Service) Colleague(
 	})
 }
 
-// findColleague looks up staff by exact account name, then by name prefix.
+// findColleague returns the one account that a typed name matches.
 func findColleague(rd desk.Reader, typed, errField string) (account string, err error) {
-	if member, err := rd.StaffMember(strings.ToLower(typed)); err == nil {
+	if member, err := rd.StaffMember(strings.ToLower(typed)); err == nil { // saves reading all staff
 		return member.Account, nil
 	}
 
-	var found []*desk.Staff
-	for p := (desk.PageRequest{Limit: 4}); len(found) < 4; {
-		part := rd.StaffPage(desk.StaffFilter{Words: typed}, p)
-		found = append(found, slices.DeleteFunc(part.Rows, func(x *desk.Staff) bool { return x.Disabled })...)
-		p.From = part.After
-		if p.From == "" {
-			break
-		}
-	}
-
+	found, _ := colleague.Match(typed, rd.StaffList())
 	switch len(found) {
 	case 0:
 		return "", form.Wrong(fmt.Sprintf("No colleague is called “%s”.", typed), errField).Err()

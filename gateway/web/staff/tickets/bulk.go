@@ -3,10 +3,12 @@
 package tickets
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/ticketops"
@@ -33,12 +35,12 @@ func parseSelection(values []string) (out []uint64) {
 }
 
 // submitOne commits the command for one chat of a bulk action.
-func (p *Pages) submitOne(r *http.Request, who *session.Identity, n uint64, c desk.Command) (refused bool, err error) {
-	_, err = p.Do(r.Context(), who.Actor, stepKey(r, who, strconv.FormatUint(n, 10)), c)
+func (p *Pages) submitOne(r *http.Request, who *session.Identity, n uint64, c desk.Command) (reply desk.Reply, refused bool, err error) {
+	reply, err = p.Do(r.Context(), who.Actor, stepKey(r, who, strconv.FormatUint(n, 10)), c)
 	if session.Refusal(err, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Over, desk.Busy, desk.NewerLine) != nil {
-		return true, nil
+		return reply, true, nil
 	}
-	return false, err
+	return reply, false, err
 }
 
 // finishBulk redirects with a flash message that summarizes a bulk action. why explains the refused
@@ -68,8 +70,9 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	var dismissed []uint64
+	var warning string
 	for _, n := range numbers {
-		rejected, err := p.submitOne(r, who, n, &desk.DismissChat{Chat: n, Why: why})
+		reply, rejected, err := p.submitOne(r, who, n, &desk.DismissChat{Chat: n, Why: why})
 		if session.Refusal(err, desk.Invalid) != nil {
 			return p.NotDone(w, r, "/missed", "Nothing was changed: the reason is longer than 500 characters.")
 		}
@@ -78,11 +81,17 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 		}
 		if !rejected {
 			dismissed = append(dismissed, n)
+			warning = cmp.Or(p.Console.NotifyMentions(r.Context(), who.Actor, reply, why), warning)
 		}
 	}
 
+	action := "dismissed, with your reason saved as a note"
+	if warning != "" {
+		action += " (" + strings.TrimSuffix(warning, ".") + ")"
+	}
+
 	return p.finishBulk(w, r, p.afterDismissal(r, dismissed...), len(dismissed), len(numbers)-len(dismissed), "chat",
-		"dismissed, with your reason saved as a note", conflictReason)
+		action, conflictReason)
 }
 
 // unassignedValue is the form value for "no assignee". An empty value means that nothing was

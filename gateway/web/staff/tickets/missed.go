@@ -129,7 +129,7 @@ func (p *Pages) DismissMissed(w http.ResponseWriter, r *http.Request, who *sessi
 	if a.Refused != nil || a.Reply.Seq == 0 {
 		return p.NotDone(w, r, "/missed", a.OnPage())
 	}
-	return p.Done(w, r, p.afterDismissal(r, n), fmt.Sprintf("Chat %d is dismissed.", n))
+	return p.Done(w, r, p.afterDismissal(r, n), a.OnPage())
 }
 
 // afterDismissal returns the URL of the missed list, with Undo for the chats if that is available.
@@ -159,7 +159,7 @@ func (p *Pages) RestoreMissed(w http.ResponseWriter, r *http.Request, who *sessi
 			continue
 		}
 
-		refused, err := p.submitOne(r, who, n, &desk.UndoChat{Chat: n})
+		_, refused, err := p.submitOne(r, who, n, &desk.UndoChat{Chat: n})
 		if err != nil {
 			return err
 		}
