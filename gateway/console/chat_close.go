@@ -17,8 +17,17 @@ func dismissChat(cc *commandContext, inv invocation) Answer {
 	if why == "" {
 		return cc.answerf("Not dismissed: please give a reason.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "REASON"))
 	}
-	return cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
+
+	answer := cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
 		withText("Chat %d is dismissed. Your reason was saved as a note.", inv.chat)
+	return cc.withMentions(answer, why)
+}
+
+func banPatron(cc *commandContext, inv invocation) Answer {
+	why := wording.OneLine(inv.args)
+	answer := cc.do(inv, &desk.BanPatron{Chat: inv.chat, Why: why}, "Not banned").
+		withText("Chat %d is closed, and the patron is banned for 24 hours.", inv.chat)
+	return cc.withMentions(answer, why).withSteps(cc.step("Lift the ban", "unban", inv.chat))
 }
 
 // closeChat tags and closes a chat. The desk refuses if the patron has written a message that the

@@ -98,7 +98,7 @@ func followUpChat(cc *commandContext, inv invocation, target *taggable) Answer {
 	}
 
 	answer.Text = fmt.Sprintf("Chat %d is listed under Missed chats until it is followed up.", inv.chat)
-	if chat, _ := cc.chat(inv.chat); chat != nil && chat.Email != "" && cc.sender().Role >= desk.RoleOperator {
+	if chat, _ := cc.chat(inv.chat); chat != nil && chat.Email != "" && cc.canOpenTicket(chat) {
 		create := cc.step("Create a ticket", "ticket", inv.chat)
 		create.Form = "ticket"
 		return answer.withSteps(create)

@@ -2,10 +2,7 @@
 
 package console
 
-import (
-	"refdesk/cluster/desk"
-	"refdesk/gateway/wording"
-)
+import "refdesk/cluster/desk"
 
 // handlingCommands escalate, moderate, correct and annotate a conversation.
 var handlingCommands = []command{
@@ -17,6 +14,7 @@ var handlingCommands = []command{
 		help:         "asks the colleagues who are online",
 		longHelp:     "They get a direct message from you. In a chat, the question is also saved as a note.",
 		minRole:      desk.RoleTrainee,
+needs: mayAnnotate,
 		scope:        scopeEither,
 		needsArgs:    true,
 		numberInText: true,
@@ -34,6 +32,7 @@ var handlingCommands = []command{
 			"After the chat ends, only the contacts, admins and staff who responded can read it. " +
 			"Contacts can send the bot !urgent to list these chats, and !settle 42 to resolve one.",
 		minRole:      desk.RoleTrainee,
+needs: mayInvolveOthers,
 		scope:        scopeEither,
 		appliesTo:    isActiveParticipant,
 		menuRank:     61,
@@ -79,6 +78,7 @@ var handlingCommands = []command{
 		longHelp: "Use this for abusive patrons. The ban applies at this library to their browser and, unless many people share it, their IP address. " +
 			"They see chat as closed, but can still send a question by email. REASON is saved as a note. To lift the ban: !unban.",
 		minRole:   desk.RoleOperator,
+needs: mayInvolveOthers,
 		scope:     scopeChat,
 		number:    strictNumber,
 		appliesTo: isOwner,
@@ -86,11 +86,7 @@ var handlingCommands = []command{
 		freeText:  true,
 		fields:    staticFields(Field{Var: varWhy, Label: "Reason (saved as a note)", Type: TextSingle}),
 		readForm:  readReason,
-		run: withNextStep("Lift the ban", "unban",
-			simpleRun("Not banned", "Chat $number is closed, and the patron is banned for 24 hours.",
-				func(inv invocation) desk.Command {
-					return &desk.BanPatron{Chat: inv.chat, Why: wording.OneLine(inv.args)}
-				})),
+run: banPatron,
 	},
 	{
 		name:      "unban",
@@ -115,9 +111,10 @@ var handlingCommands = []command{
 		help:      "permanently removes a word or message from a chat or ticket",
 		longHelp:  "The text is also removed from the patron's window, search results and the archive. This can't be undone. If the last message isn't yours, the bot asks which one you mean. It also asks about a word of fewer than four characters, a file's name, and matches inside longer words. !redact alone lists the latest messages and files to choose from, as does !redact last in a ticket. Copies in mailboxes remain.",
 		minRole:   desk.RoleTrainee,
+needs: mayAnnotate,
 		scope:     scopeChat,
 		needsArgs: true,
-		appliesTo: isParticipant,
+		appliesTo: anyChat,
 		fields:    redactFields,
 		readForm:  readRedact,
 		run:       redactChat,
@@ -149,6 +146,7 @@ var handlingCommands = []command{
 		label:     "Reopen",
 		help:      "reopens a chat that ended recently, or a closed ticket",
 		minRole:   desk.RoleTrainee,
+needs: mayAnnotate,
 		scope:     scopeChat,
 		number:    anyNumber,
 		appliesTo: func(chat *desk.Chat, _ string) bool { return chat.State == desk.Closed },
@@ -171,11 +169,12 @@ var handlingCommands = []command{
 		help:         "adds a note that only staff can see",
 		longHelp:     "A note can span several lines. In a chat, >>TEXT is a shortcut.",
 		minRole:      desk.RoleTrainee,
+needs: mayAnnotate,
 		scope:        scopeChat,
 		freeText:     true,
 		multiline:    true,
 		allowDelayed: true,
-		appliesTo:    isParticipant,
+		appliesTo: anyChat,
 		menuRank:     9,
 		fields: staticFields(Field{
 			Var:      varText,
@@ -195,8 +194,9 @@ var handlingCommands = []command{
 		intro:     "Choose the tags that describe the question.",
 		longHelp:  "Use names (!tag renew, print) or the numbers from !tags (!tag 1 3). You can also tag closed chats. Tagging a chat that you have to wrap up marks it as answered.",
 		minRole:   desk.RoleTrainee,
+needs: mayAnnotate,
 		scope:     scopeChat,
-		appliesTo: isParticipant,
+		appliesTo: anyChat,
 		menuRank:  7,
 		readForm:  readTags,
 		run:       withTaggable(addTags),
@@ -214,8 +214,9 @@ var handlingCommands = []command{
 		label:     "Remove tag",
 		help:      "removes a tag",
 		minRole:   desk.RoleTrainee,
+needs: mayAnnotate,
 		scope:     scopeChat,
-		appliesTo: func(chat *desk.Chat, me string) bool { return isParticipant(chat, me) && len(chat.Tags) > 0 },
+		appliesTo: func(chat *desk.Chat, _ string) bool { return len(chat.Tags) > 0 },
 		menuRank:  21,
 		fields:    untagFields,
 		readForm:  readOne(varTag, "choose the tag to remove"),

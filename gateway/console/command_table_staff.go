@@ -21,7 +21,7 @@ var staffCommands = []command{
 		args:      "desk|phone TOPIC",
 		label:     "Record a question",
 		help:      "counts a desk or phone question",
-		longHelp:  "For example, !record phone printing read=2 time=10. You can add location=NAME, at=14:30 and consultation=yes, or start with #DEPARTMENT. !record undo removes your last one.",
+		longHelp:  "For example, !record phone printing read=2 time=10. You can add location=NAME, at=14:30 and consultation=yes, or start with #DEPARTMENT. If the department stores what was asked, end with text= and the question, without names. !record undo removes your last one.",
 		minRole:   desk.RoleTrainee,
 		needsArgs: true,
 		fields:    recordFields,

@@ -53,6 +53,8 @@ func (cc *commandContext) finish(a Answer) (Answer, error) {
 		cc.err = nil
 		a = cc.explainRefusal(refused, cc.failed)
 	}
+
+	a.Next = cc.permittedSteps(a.Next)
 	if cc.err != nil {
 		return Answer{}, cc.err
 	}

@@ -30,6 +30,9 @@ func (cc *commandContext) runOrAsk(inv invocation) Answer {
 		return cc.answerf("Nothing was done: %s", why)
 	}
 	if inv.number() == 0 && inv.cmd.scope == scopeChat {
+		if p := cc.sender(); p != nil && p.Role < inv.cmd.minRole {
+			return cc.run(inv) // which explains that
+		}
 		return cc.askForTarget(inv)
 	}
 	return cc.run(inv)
@@ -171,12 +174,11 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 		return cc.withList(targetList(s, cmd, nil, found), cc.answerf("Which ticket?"))
 	}
 
-	fits := cmd.appliesToChat
+	found := s.chatsFor(cmd)
 	if cmd.implied != nil {
-		fits = cmd.implied
+		found = s.filterChats(cmd.implied)
 	}
 
-	found := s.filterChats(fits)
 	switch {
 	case len(found) == 0 && cmd.onNoTarget != nil:
 		return cmd.onNoTarget(cc, s)
@@ -287,59 +289,3 @@ func parseNumbers(text string) (out []int, ok bool) {
 	return out, true
 }
 
-// ticketsFor lists the sender's tickets that a command applies to.
-func (s *snapshot) ticketsFor(cmd *command) (out []*desk.Ticket) {
-	for _, ticket := range s.tickets {
-		if cmd.appliesToTicket(ticket, s.me) {
-			out = append(out, ticket)
-		}
-	}
-	return out
-}
-
-// offers reports whether menus list cmd. They omit commands for custom fields that don't exist.
-func (s *snapshot) offers(cmd *command) bool { return s.allows(cmd) && s.hasFieldsFor(cmd) }
-
-// allows reports whether cmd is available to the sender in the current chat or ticket, or at the
-// bot.
-func (s *snapshot) allows(cmd *command) bool {
-	switch {
-	case cmd.hidden || s.role < cmd.minRole:
-		return false
-	case s.place.isBot():
-		hasChat := cmd.appliesTo != nil && len(s.filterChats(cmd.appliesToChat)) > 0
-		return cmd.scope != scopeChat || hasChat || len(s.ticketsFor(cmd)) > 0
-	case cmd.scope == scopeDesk:
-		return false
-	case s.place.Ticket != 0:
-		return s.ticket != nil && cmd.appliesToTicket(s.ticket, s.me)
-	case cmd.sendsHeld && s.held == nil:
-		return false
-	}
-	return s.chat != nil && cmd.appliesToChat(s.chat, s.me)
-}
-
-// hasFieldsFor reports whether a possible target's department has the custom fields that cmd needs.
-func (s *snapshot) hasFieldsFor(cmd *command) bool {
-	onTicket := func(d *desk.Department) bool { return cmd.ticket.offeredIn == nil || cmd.ticket.offeredIn(d) }
-	switch {
-	case cmd.offeredIn == nil:
-		return true
-	case s.place.Ticket != 0:
-		return onTicket(s.dept)
-	case s.place.Chat != 0:
-		return cmd.offeredIn(s.dept)
-	}
-
-	for _, chat := range s.filterChats(cmd.appliesToChat) {
-		if cmd.offeredIn(s.depts[chat.Department]) {
-			return true
-		}
-	}
-	for _, ticket := range s.ticketsFor(cmd) {
-		if onTicket(s.depts[ticket.Department]) {
-			return true
-		}
-	}
-	return false
-}

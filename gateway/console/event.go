@@ -217,6 +217,8 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 
 	desk.TicketOpened: firstText(
 		textIf("Chat $chat is now ticket $ticket: $subject.", eventView.fromOwnChat, not(eventView.alreadyConfirmed)),
+		textIf("Chat $chat is now ticket $ticket. Your colleagues will answer it.",
+			eventView.leftToColleagues, not(eventView.alreadyConfirmed)),
 		textWithHintIf("New ticket $about – $queue$channel.", " To open it, $tell its number.",
 			not(eventView.byMe), eventView.unassigned, not(eventView.spam)),
 	),

@@ -184,6 +184,9 @@ func (v eventView) isContact() bool {
 	return slices.Contains(v.r.ContactsFor(v.e.Department), v.me) || slices.Contains(c.Answered, v.me)
 }
 
+// leftToColleagues reports whether the viewer has asked for a chat's ticket, but cannot read it.
+func (v eventView) leftToColleagues() bool { return v.ticket == nil && v.chat != nil && v.byMe() }
+
 // isOperator reports whether the viewer's role is operator or higher.
 func (v eventView) isOperator() bool {
 	p, err := v.r.StaffMember(v.me)

@@ -72,8 +72,8 @@ func (c *Console) Form(ctx context.Context, actor desk.Actor, place Place, name 
 		s.formTickets = []*desk.Ticket{s.ticket}
 	case place.Chat != 0:
 		s.formChats = []*desk.Chat{s.chat}
-	case cmd.scope == scopeChat:
-		s.formChats = s.filterChats(cmd.appliesToChat)
+	case s.needsTarget(cmd):
+		s.formChats = s.chatsFor(cmd)
 		s.formTickets = s.ticketsFor(cmd)
 		f.Fields = append(f.Fields, s.targetField(cmd))
 	}
@@ -106,7 +106,7 @@ func (s *formView) targetField(cmd *command) Field {
 	switch {
 	case cmd.run == nil:
 		f.Label = "Ticket"
-	case cmd.ticket.run != nil:
+	case cmd.ticket.run != nil && s.canInOwnDepartment(desk.ReadTicket):
 		f.Label = "Chat or ticket"
 	}
 
@@ -148,7 +148,7 @@ func (cc *commandContext) submit(name string, v formValues) Answer {
 	inv := invocation{cmd: cmd, fromForm: true}
 	switch {
 	case cmd.scope == scopeDesk:
-	case cmd.scope == scopeChat && cc.atBot():
+	case cc.atBot() && cc.snapshot().needsTarget(cmd):
 		n, ok := parseNumber(strings.TrimSpace(v.first(varChat)))
 		if !ok {
 			return cc.answerf("Nothing was done: no chat was chosen.")

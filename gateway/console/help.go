@@ -38,18 +38,18 @@ var (
 func showHelp(cc *commandContext, inv invocation) Answer {
 	first, more := cutWord(inv.args)
 	word := strings.TrimLeft(normalizeWord(first), "!")
-	role := cc.snapshot().role
+	listed := cc.snapshot().inHelp
 	cmd := cc.grammar.byName[word]
 
 	switch {
 	case inv.args == "":
-		return cc.answerf("%s", cc.grammar.overview(role, cc.in.Place))
+		return cc.answerf("%s", cc.grammar.overview(listed, cc.in.Place))
 	case more != "":
 		return cc.answerf("Please ask for one thing at a time: %s close.", cc.syntax("help", 0))
 	case word == "all":
-		return cc.answerf("%s", cc.explainAll(role))
+		return cc.answerf("%s", cc.explainAll(listed))
 	case slices.Contains(topics, topic(word)):
-		return cc.answerf("%s", cc.explainTopic(role, topic(word)))
+		return cc.answerf("%s", cc.explainTopic(listed, topic(word)))
 	case cmd != nil:
 		return cc.answerf("%s", cmd.detailedHelp(cc.atBot()))
 	}
@@ -59,10 +59,12 @@ func showHelp(cc *commandContext, inv invocation) Answer {
 }
 
 // overview returns the short introduction that !help shows without arguments.
-func (g *grammar) overview(role desk.Role, at Place) string {
+func (g *grammar) overview(listed func(*command) bool, at Place) string {
 	begin := "What you type here goes to the patron. Commands start with !, for example:"
 	basics := chatBasics
 	switch {
+	case at.isBot() && !listed(g.lookup("claim")):
+		return "Your role can't answer chats. An admin can change it on the Staff page."
 	case at.isBot():
 		begin = "To claim a chat, reply with its number, such as 42. Other commands:"
 		basics = botBasics
@@ -74,7 +76,7 @@ func (g *grammar) overview(role desk.Role, at Place) string {
 	names := mapSlice(topics, func(t topic) string { return string(t) })
 	lines := []string{begin}
 	for _, name := range basics {
-		if cmd := g.lookup(name); role >= cmd.minRole {
+		if cmd := g.lookup(name); listed(cmd) {
 			lines = append(lines, cmd.shortUsage(at)+" – "+cmd.helpAt(at))
 		}
 	}
@@ -85,19 +87,19 @@ func (g *grammar) overview(role desk.Role, at Place) string {
 }
 
 // explainAll lists all commands, grouped by topic.
-func (cc *commandContext) explainAll(role desk.Role) string {
+func (cc *commandContext) explainAll(listed func(*command) bool) string {
 	var groups []string
 	for _, t := range topics {
-		if cc.grammar.list(role, cc.in.Place, t.includes) != "" {
-			groups = append(groups, cc.explainTopic(role, t))
+		if cc.grammar.list(listed, cc.in.Place, t.includes) != "" {
+			groups = append(groups, cc.explainTopic(listed, t))
 		}
 	}
 	return strings.Join(groups, "\n\n")
 }
 
 // explainTopic lists the commands of a topic.
-func (cc *commandContext) explainTopic(role desk.Role, t topic) string {
-	text := wording.Capital(string(t)) + ":" + cc.grammar.list(role, cc.in.Place, t.includes)
+func (cc *commandContext) explainTopic(listed func(*command) bool, t topic) string {
+	text := wording.Capital(string(t)) + ":" + cc.grammar.list(listed, cc.in.Place, t.includes)
 	switch {
 	case t == topicColleagues && cc.in.Rooms != nil:
 		if rooms := cc.in.Rooms(); len(rooms) > 0 {
@@ -115,12 +117,11 @@ func (cc *commandContext) explainTopic(role desk.Role, t topic) string {
 	return text
 }
 
-// list returns one help line for each command that want selects and that is usable with the given
-// role and place.
-func (g *grammar) list(role desk.Role, at Place, want func(*command) bool) string {
+// list returns one help line for each command that listed and want select, and that is usable at a place.
+func (g *grammar) list(listed func(*command) bool, at Place, want func(*command) bool) string {
 	var b strings.Builder
 	for i := range g.table {
-		if cmd := &g.table[i]; !cmd.hidden && role >= cmd.minRole && cmd.usableAt(at) && want(cmd) {
+		if cmd := &g.table[i]; listed(cmd) && cmd.usableAt(at) && want(cmd) {
 			fmt.Fprintf(&b, "\n%s – %s", cmd.usage(at.isBot()), cmd.helpAt(at))
 		}
 	}
@@ -186,6 +187,9 @@ func (cmd *command) detailedHelp(bot bool) string {
 
 	if len(cmd.aliases) > 0 {
 		s += fmt.Sprintf(" Alias: !%s.", strings.Join(cmd.aliases, ", !"))
+	}
+	if cmd.othersChats {
+		s += " Trainees can use it only in a chat that is offered to them, or whose call for help they have answered."
 	}
 	if cmd.minRole > desk.RoleTrainee {
 		s += fmt.Sprintf(" For %ss and above.", cmd.minRole)

@@ -24,7 +24,14 @@ var recordChannels = []string{string(desk.ChannelDesk), string(desk.ChannelPhone
 // detailName matches the start of a NAME=VALUE argument. The value extends to the next one.
 var detailName = regexp.MustCompile(`(?:^| )([\w.-]+) ?=`)
 
-// recordQuestion runs "!record [#DEPARTMENT] CHANNEL [TOPIC] [NAME=VALUE]..." and "!record undo".
+// textArgument matches the start of the final argument, whose value may contain anything.
+var textArgument = regexp.MustCompile(`(?i)(?:^| )text ?=`)
+
+// varQuestionText is the form field for the text of a recorded question.
+const varQuestionText = "question"
+
+// recordQuestion runs "!record [#DEPARTMENT] CHANNEL [TOPIC] [NAME=VALUE]... [text=QUESTION]" and
+// "!record undo".
 func recordQuestion(cc *commandContext, inv invocation) Answer {
 	var upgraded bool
 	var departments []*desk.Department
@@ -54,6 +61,17 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 	if problem != "" {
 		return cc.answerf("Not recorded: %s.", problem)
 	}
+
+	x.Text = inv.question
+	isCustomField := !d.RecordsText && staffField(d, "text") != nil
+	if parts := textArgument.Split(wording.OneLine(inv.args), 2); len(parts) == 2 && !inv.fromForm && !isCustomField {
+		_, inv.fields = splitDetails(parts[0])
+		x.Text = strings.TrimSpace(parts[1])
+	}
+	if x.Text != "" && !d.RecordsText { // before level 9, the desk would drop it silently
+		return cc.explainRefusal(&desk.Error{Code: desk.Invalid, Field: desk.FieldQuestionTextOff}, inv.attempt("Not recorded"))
+	}
+
 	if !inv.fromForm && last != nil && slices.Contains(d.Locations, last.Location) {
 		x.Location = last.Location
 	}
@@ -66,8 +84,13 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 	}
 
 	q := &desk.RecordedQuestion{At: cmp.Or(x.At, cc.now), Channel: x.Channel, Tag: x.Tag, Location: x.Location}
+	summary := wording.RecordedQuestion(q, now)
+	if x.Text != "" {
+		summary += ", with its text"
+	}
+
 	return cc.do(inv, x, "Not recorded").
-		withText("Recorded for %s: %s.", departmentName(d, d.ID), wording.RecordedQuestion(q, now)).
+		withText("Recorded for %s: %s.", departmentName(d, d.ID), summary).
 		withSteps(cc.step("Undo it", "record", 0).withArgs("undo"))
 }
 
@@ -201,11 +224,17 @@ func recordFields(s *formView) []Field {
 			out = append(out, Field{Var: varField + f.Name, Label: f.Title(), Type: ListSingle, Options: fieldOptions(f)})
 		}
 	}
-	return append(out, Field{Var: varField + "time", Label: "Time spent in minutes", Type: TextSingle})
+
+	out = append(out, Field{Var: varField + "time", Label: "Time spent in minutes", Type: TextSingle})
+	if d.RecordsText {
+		out = append(out, Field{Var: varQuestionText, Label: "Question (leave out names and contact details)", Type: TextSingle})
+	}
+	return out
 }
 
 func readRecord(inv *invocation, v formValues) string {
 	inv.args = v.line(varName) + " " + v.line(varText)
 	inv.fields = v.customFields()
+	inv.question = v.line(varQuestionText)
 	return ""
 }

@@ -92,6 +92,9 @@ func referenceRow(cmd *command) string {
 	}
 
 	role := max(cmd.minRole, desk.RoleViewer).String()
+	if cmd.othersChats {
+		role = "operator; trainee after a transfer offer or a call for help"
+	}
 	if cmd.minRole < desk.RoleOperator && slices.Contains(targets, "ticket") {
 		role += "; operator in tickets"
 	}

@@ -91,7 +91,10 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		}
 
 		if err.Field != desk.FieldKey && a.ticket == 0 {
-			return a.ownedReason(r, who, now.Sub(err.At)), a.thenSend("Join it", "join")
+			if chat, hidden := r.Chat(a.chat); hidden == nil && r.CanInChat(chat, desk.AnnotateChat) {
+				next = a.thenSend("Join it", "join")
+			}
+			return a.ownedReason(r, who, now.Sub(err.At)), next
 		}
 	case desk.Over:
 		if err.Field != desk.FieldEntry {

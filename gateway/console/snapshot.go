@@ -27,6 +27,9 @@ type snapshot struct {
 	depts     map[string]*desk.Department
 	deptViews []desk.DepartmentView
 
+	permissions map[uint64]permission // by chat number, for chat and chats
+	traineeTickets bool // see desk.Reader.HasTraineeTickets
+
 	tenantScopes map[string]desk.Border // by department ID, for the sender's chats and the current ticket
 
 	chats        []*desk.Chat         // waiting, claimed and missed ones
@@ -94,6 +97,7 @@ func (s *snapshot) read(r desk.Reader) (err error) {
 	s.waitingSince = map[uint64]desk.Time{}
 	s.danger = map[uint64]bool{}
 	for _, chat := range s.chats {
+		s.permissions[chat.Number] = permissionsIn(r, chat)
 		s.waitingSince[chat.Number] = r.Waiter(chat).Since
 		if chat.State == desk.Waiting || isActiveParticipant(chat, s.me) || isOffered(chat, s.me) || mustWrapUp(chat, s.me) {
 			s.danger[chat.Number] = danger.FlagsChat(r, chat)
@@ -143,6 +147,9 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 
 	s.role = p.Role
 	s.ownDepts = p.Departments
+	s.permissions = map[uint64]permission{}
+	s.traineeTickets = r.HasTraineeTickets()
+
 	switch {
 	case s.place.Ticket != 0:
 		s.ticket, err = r.Ticket(s.place.Ticket)
@@ -157,6 +164,7 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 	case s.ticket != nil:
 		s.dept, err = r.Department(s.ticket.Department)
 	case s.chat != nil:
+		s.permissions[s.chat.Number] = permissionsIn(r, s.chat)
 		s.dept, err = r.Department(s.chat.Department)
 	}
 	return desk.IgnoreHidden(err)

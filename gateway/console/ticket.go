@@ -71,6 +71,10 @@ func ticketFields(s *formView) []Field {
 		f.Values = []string{s.r.IntakeDepartment(s.ownDepts[0])}
 	}
 
+	if !s.r.CanOpenTicket(nil) { // a trainee's ticket is left to the chat's department
+		subject.Required = false
+		return []Field{address, subject}
+	}
 	if !canReply {
 		return []Field{f, address, subject}
 	}
@@ -184,9 +188,20 @@ func readTicketForm(inv *invocation, v formValues) string {
 // createTicket opens a ticket, optionally from a chat. Every answer includes the chat number, so
 // that the ticket isn't confused with another chat's.
 func createTicket(cc *commandContext, inv invocation) Answer {
+	trainee := !cc.canOpenTicket(nil)
+	if trainee && inv.chat == 0 {
+		return cc.askForTarget(inv)
+	}
+
 	x, why := cc.parseTicketArgs(inv)
 	if why != "" {
 		return cc.answerf("No ticket was created: %s", why)
+	}
+
+	notMoved := ""
+	if chat, _ := cc.chat(inv.chat); trainee && chat != nil && x.Department != "" && x.Department != chat.Department {
+		notMoved = "Trainees can't choose another department, but a colleague can move it."
+		x.Department = ""
 	}
 
 	x.Answer = inv.answer
@@ -236,7 +251,9 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		answer = answer.withSteps(cc.typedEmailSteps(inv.chat)...)
 	case answer.Reply.Value == desk.ResultExists:
 		subject := ""
-		if x.Subject != "" {
+		if trainee {
+			hint = " Your colleagues will answer it."
+		} else if x.Subject != "" {
 			subject = fmt.Sprintf(" Its subject is now «%s».", x.Subject)
 		}
 		answer.Text = fmt.Sprintf("Chat %d is ticket %d.%s%s", inv.chat, number, subject, hint)
@@ -254,10 +271,15 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	}
 
 	answer.Text += incompleteAddressNotice(x.Email)
-	if forColleague {
+	if forColleague && !trainee {
 		answer.Text += " " + cc.newAssigneeNotice(created, colleague)
 	}
-	return answer
+	return answer.withWarning(notMoved)
+}
+
+// canOpenTicket is desk.Reader.CanOpenTicket for the sender.
+func (cc *commandContext) canOpenTicket(chat *desk.Chat) bool {
+	return get(cc, func(r desk.Reader) bool { return r.CanOpenTicket(chat) })
 }
 
 // hiddenTicketOwner names who answers a new ticket that the sender cannot read.
@@ -293,9 +315,9 @@ func emailProblem(input string) string {
 }
 
 // ticketAddressHint returns a sentence with the ticket's JID. It returns "" if the sender is
-// already there or doesn't use XMPP.
+// already there, has no access to tickets or doesn't use XMPP.
 func (cc *commandContext) ticketAddressHint(ticket uint64) string {
-	if ticket == cc.in.Place.Ticket || cc.opts.TicketAddress == nil {
+	if ticket == cc.in.Place.Ticket || cc.opts.TicketAddress == nil || !cc.canOpenTicket(nil) {
 		return ""
 	}
 	return fmt.Sprintf(" Open %s to answer it.", jidLink(cc.opts.TicketAddress(ticket)))

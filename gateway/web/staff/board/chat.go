@@ -43,6 +43,7 @@ type chatState struct {
 	Shown      uint64        `json:"shown"`     // highest seq displayed to the patron
 	OfferTo    string        `json:"offer_to"`  // public name of the target of a pending transfer
 	Ticket     uint64        `json:"ticket"`    // 0 if none
+	TeamTicket uint64 `json:"team_ticket,omitempty"` // instead of Ticket, if the user cannot open it
 	Pending    bool          `json:"pending"`   // a ticket is waiting for the patron's email address
 	Urgent     string        `json:"urgent"`    // who called the safeguarding contacts and why; "" if not urgent
 	Held       string        `json:"held"`      // the user's held message, if any
@@ -211,6 +212,8 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 	if t := session.OrNil(r.TicketOf(chat.Number)); t != nil {
 		s.Ticket = t.Number
 		s.Verified = s.Verified || (t.Verified && desk.SameAddress(t.Email, chat.Email))
+	} else {
+		s.TeamTicket = r.TicketNumberOf(chat)
 	}
 	if u := session.OrNil(r.Urgent(chat.Number)); u != nil {
 		s.Urgent = console.UrgentWords(r, u)

@@ -433,6 +433,8 @@ export class Pane {
       const a = make("a", "", "ticket " + h.ticket);
       a.href = "/tickets/" + h.ticket;
       add(a);
+    } else if (h.team_ticket) {
+      add(`ticket ${h.team_ticket}, with colleagues`);
     } else if (h.pending) {
       add("ticket needs an email address");
     }

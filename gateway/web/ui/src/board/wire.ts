@@ -134,6 +134,7 @@ export interface Head {
   shown: number;
   offer_to: string;
   ticket: number;
+  team_ticket?: number; // instead of ticket, if the user cannot open it
   pending: boolean;
   typed_emails?: string[]; // addresses in the patron's messages
   urgent: string;

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// This file decides which commands the menus, forms, help and suggested steps offer. The desk has the
+// last word on a command that is typed regardless.
+
+func anyChat(*desk.Chat, string) bool { return true }
+
+// permission is a set of things that the desk lets the sender do in one chat.
+type permission uint8
+
+const (
+	mayAnnotate permission = 1 << iota
+	mayClaim
+	mayOpenTicket
+	mayInvolveOthers // as in a transfer, which a practice chat refuses
+)
+
+func permissionsIn(r desk.Reader, chat *desk.Chat) (granted permission) {
+	if chat.Erased() {
+		return 0
+	}
+
+	if r.CanInChat(chat, desk.AnnotateChat) {
+		granted |= mayAnnotate
+	}
+	if r.CanInChat(chat, desk.ClaimWaiting) {
+		granted |= mayClaim
+	}
+	if r.CanOpenTicket(chat) {
+		granted |= mayOpenTicket
+	}
+	if !chat.Practice() {
+		granted |= mayInvolveOthers
+	}
+	return granted
+}
+
+// chatsFor lists the chats in which the sender can use cmd now.
+func (s *snapshot) chatsFor(cmd *command) []*desk.Chat {
+	return s.filterChats(func(chat *desk.Chat, _ string) bool { return s.worksIn(cmd, chat) })
+}
+
+func (s *snapshot) worksIn(cmd *command, chat *desk.Chat) bool {
+	return s.role >= cmd.minRole && cmd.appliesToChat(chat, s.me) && s.permissions[chat.Number]&cmd.needs == cmd.needs
+}
+
+// canInOwnDepartment reports whether the sender's role allows an action on a colleague's work.
+func (s *snapshot) canInOwnDepartment(action desk.Action) bool {
+	own := []string{"own"}
+	who := desk.Subject{Actor: desk.StaffActor(s.me, ""), Role: s.role, Departments: own}
+	return desk.Can(who, action, desk.Object{Departments: own})
+}
+
+// inHelp reports whether help lists cmd. Unlike a menu, it includes commands that will apply later.
+func (s *snapshot) inHelp(cmd *command) bool {
+	switch {
+	case cmd.hidden || s.role < cmd.minRole:
+		return false
+	case cmd.othersChats: // a trainee has access to one only after a transfer offer or a call for help
+		return s.canInOwnDepartment(desk.AnnotateChat) || s.allows(cmd)
+	case cmd.name == "ticket":
+		return s.canInOwnDepartment(desk.OpenTickets) || s.traineeTickets
+	}
+	return true
+}
+
+// permittedSteps removes the suggested steps that the sender's role does not allow.
+func (cc *commandContext) permittedSteps(steps []Step) []Step {
+	if len(steps) == 0 {
+		return steps
+	}
+
+	sender := find(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) })
+	return slices.DeleteFunc(steps, func(step Step) bool {
+		word, _ := cutWord(step.Command)
+		cmd := cc.grammar.lookup(strings.TrimPrefix(word, "!"))
+		return sender != nil && cmd != nil && sender.Role < cmd.minRole
+	})
+}
+
+// needsTarget reports whether the sender has to choose a chat or ticket for cmd at the bot.
+func (s *snapshot) needsTarget(cmd *command) bool {
+	return cmd.scope == scopeChat || (cmd.name == "ticket" && !s.canInOwnDepartment(desk.OpenTickets))
+}
+
+// ticketsFor lists the sender's tickets that a command applies to.
+func (s *snapshot) ticketsFor(cmd *command) (out []*desk.Ticket) {
+	for _, ticket := range s.tickets {
+		if cmd.appliesToTicket(ticket, s.me) {
+			out = append(out, ticket)
+		}
+	}
+	return out
+}
+
+// offers reports whether menus list cmd. They omit commands for custom fields that don't exist.
+func (s *snapshot) offers(cmd *command) bool { return s.allows(cmd) && s.hasFieldsFor(cmd) }
+
+// allows reports whether cmd is available to the sender in the current chat or ticket, or at the
+// bot.
+func (s *snapshot) allows(cmd *command) bool {
+	switch {
+	case cmd.hidden || s.role < cmd.minRole:
+		return false
+	case s.place.isBot():
+		works := func(chat *desk.Chat) bool { return cmd.appliesTo != nil && s.worksIn(cmd, chat) }
+		return !s.needsTarget(cmd) || slices.ContainsFunc(s.chats, works) || len(s.ticketsFor(cmd)) > 0
+	case cmd.scope == scopeDesk:
+		return false
+	case s.place.Ticket != 0:
+		return s.ticket != nil && cmd.appliesToTicket(s.ticket, s.me)
+	case cmd.sendsHeld && s.held == nil:
+		return false
+	}
+	return s.chat != nil && s.worksIn(cmd, s.chat)
+}
+
+// hasFieldsFor reports whether a possible target's department has the custom fields that cmd needs.
+func (s *snapshot) hasFieldsFor(cmd *command) bool {
+	onTicket := func(d *desk.Department) bool { return cmd.ticket.offeredIn == nil || cmd.ticket.offeredIn(d) }
+	switch {
+	case cmd.offeredIn == nil:
+		return true
+	case s.place.Ticket != 0:
+		return onTicket(s.dept)
+	case s.place.Chat != 0:
+		return cmd.offeredIn(s.dept)
+	}
+
+	for _, chat := range s.chatsFor(cmd) {
+		if cmd.offeredIn(s.depts[chat.Department]) {
+			return true
+		}
+	}
+	for _, ticket := range s.ticketsFor(cmd) {
+		if onTicket(s.depts[ticket.Department]) {
+			return true
+		}
+	}
+	return false
+}
