@@ -42,6 +42,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 	in.commasFlag(&d.ReferenceTopics, "reference-topics", "comma-separated `TAGS` that the annual summary counts as reference transactions")
 	in.commasFlag(&d.DirectionalTopics, "directional-topics", "comma-separated `TAGS` that the annual summary counts as directional")
 	in.commasFlag(&d.Locations, "locations", "comma-separated `LOCATIONS` at which staff record questions")
+	f.BoolVar(&d.RecordsText, "record-text", false, "store the text of recorded questions until the retention period ends")
 	in.commasFlag(&d.AnsweredBy, "answered-by", "comma-separated `DEPARTMENTS` whose staff also answer this department's chats")
 	in.commasFlag(&d.Backups, "fallback-staff",
 		"fallback staff to ring for unclaimed chats: comma-separated `ACCOUNTS`, or #ID for a department")

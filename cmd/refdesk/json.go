@@ -49,6 +49,7 @@ func departmentJSON(d adminapi.DepartmentResult) object {
 		"email_optional":    d.EmailOptional,
 		"no_form":           d.NoForm,
 		"no_unverified_ack": d.NoUnverifiedAck,
+		"record_text":       d.RecordsText,
 		"outage_notice":     d.OutageNotice,
 		"partner_label":     d.PartnerLabel,
 		"partner_url":       d.PartnerURL,

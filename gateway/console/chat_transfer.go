@@ -20,14 +20,14 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 		x.Department = m.dept.ID
 		answer := cc.do(inv, x, "Not transferred").
 			withText("Chat %d was transferred to the %s queue.", inv.chat, s.departmentName(x.Department))
-return cc.withMentions(answer, x.Why)
+		return cc.withMentions(answer, x.Why)
 	case m.staff != nil && m.staff.Account == cc.me():
 		return cc.answerf("You can't transfer chat %d to yourself.", inv.chat)
 	case m.staff != nil:
 		x.To = m.staff.Account
 		answer := cc.do(inv, x, "Not transferred").
 			withText("Chat %d is offered to %s, and stays yours until they accept.", inv.chat, s.publicName(x.To))
-return cc.withMentions(answer, x.Why)
+		return cc.withMentions(answer, x.Why)
 	case len(m.candidates) > 0:
 		return cc.askForRecipient(s, "transfer", inv.chat, m)
 	}

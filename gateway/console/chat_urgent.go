@@ -20,7 +20,7 @@ func markUrgent(cc *commandContext, inv invocation) Answer {
 	c := find(cc, func(r desk.Reader) (desk.HelpCall, error) { return r.HelpCall(inv.chat) })
 	answer = answer.withText("%s stay with the patron. If there is danger now, call the emergency services.",
 		callStartedText(c, cc.snapshot().nameOrYou))
-return cc.withMentions(answer, inv.args)
+	return cc.withMentions(answer, inv.args)
 }
 
 // callStartedText describes whom a new call for help is addressed to. It ends mid-sentence, for

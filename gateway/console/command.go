@@ -54,8 +54,8 @@ type command struct {
 	readOnly     bool // changes nothing, so it runs even if delayed
 	allowDelayed bool // runs even if delayed, because only staff see the result
 
-	needs permission // in a chat, beyond what minRole and appliesTo imply
-	othersChats bool // it is only of use in colleagues' chats
+	needs       permission // in a chat, beyond what minRole and appliesTo imply
+	othersChats bool       // it is only of use in colleagues' chats
 
 	// Argument syntax.
 	needsArgs    bool // it does nothing without arguments
@@ -158,7 +158,7 @@ type invocation struct {
 	answer     string // first reply to the patron, from the new-ticket form
 	email      string // patron's email address, from the new-ticket form
 	subject    string // from the forward form
-	question string // from the form that records a question
+	question   string // from the form that records a question
 	assignTo   desk.TicketFor
 	status     desk.TicketState // after the first reply, from the new-ticket form
 	confirmed  redaction.Choice

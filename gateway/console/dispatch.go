@@ -288,4 +288,3 @@ func parseNumbers(text string) (out []int, ok bool) {
 	}
 	return out, true
 }
-

@@ -22,7 +22,7 @@ func libraryCommands() []command {
 			help:      "sends a correction to the partner who answered your patron",
 			longHelp:  "They get a direct message from you, and it is saved as a note in the chat.",
 			minRole:   desk.RoleOperator,
-needs: mayAnnotate,
+			needs:     mayAnnotate,
 			scope:     scopeChat,
 			needsArgs: true,
 			appliesTo: func(chat *desk.Chat, me string) bool {

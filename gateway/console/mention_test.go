@@ -3,13 +3,13 @@
 package console
 
 import (
-"context"
-"fmt"
-"slices"
-"strings"
-"testing"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
 
-"refdesk/cluster/desk"
+	"refdesk/cluster/desk"
 )
 
 func TestMentionsInReasons(t *testing.T) {

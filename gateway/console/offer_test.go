@@ -133,4 +133,3 @@ func TestTraineeAnswers(t *testing.T) {
 		}
 	}
 }
-

@@ -3,10 +3,10 @@
 package console
 
 import (
-"strings"
-"testing"
+	"strings"
+	"testing"
 
-"refdesk/cluster/desk"
+	"refdesk/cluster/desk"
 )
 
 func TestRecordText(t *testing.T) {

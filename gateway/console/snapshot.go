@@ -27,8 +27,8 @@ type snapshot struct {
 	depts     map[string]*desk.Department
 	deptViews []desk.DepartmentView
 
-	permissions map[uint64]permission // by chat number, for chat and chats
-	traineeTickets bool // see desk.Reader.HasTraineeTickets
+	permissions    map[uint64]permission // by chat number, for chat and chats
+	traineeTickets bool                  // see desk.Reader.HasTraineeTickets
 
 	tenantScopes map[string]desk.Border // by department ID, for the sender's chats and the current ticket
 

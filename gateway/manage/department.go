@@ -179,6 +179,14 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, invalid("form", "The form and acknowledgements can be turned off once the desk has been upgraded to feature level 8.")
 	}
 
+	hasQuestionText, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasQuestionText)
+	if err != nil {
+		return nil, err
+	}
+	if d.RecordsText && !hasQuestionText {
+		return nil, invalid("record_text", "The text of recorded questions can be stored once the desk has been upgraded to feature level 9.")
+	}
+
 	normalizePartnerService(&d)
 	d.OutageNotice = strings.TrimSpace(d.OutageNotice)
 	if err := m.Store.View(ctx, m.Actor, func(r desk.Reader) error { return checkPartnerAndOutageLevel(r, &d) }); err != nil {

@@ -19,7 +19,7 @@ type Quality uint8
 // The qualities, from worst to best. All of them ignore case.
 const (
 	None       Quality = iota
-	Words // the starts of any words of a name, such as the surname
+	Words              // the starts of any words of a name, such as the surname
 	Prefix             // the start of the username or of a name
 	Unaccented         // like Name or Username, if accents are ignored
 	Name               // the full, first or public name

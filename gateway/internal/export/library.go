@@ -59,7 +59,7 @@ func (x Exporter) WriteLibrary(ctx context.Context, actor desk.Actor, id string,
 	}
 	own := func(department string) bool { return slices.Contains(l.Departments, department) }
 	allTime := desk.FiguresFilter{To: math.MaxInt64, Zone: time.UTC}
-	if err := x.WriteQuestions(ctx, actor, allTime, own, questions); err != nil {
+	if err := x.WriteQuestions(ctx, actor, allTime, own, false, questions); err != nil {
 		return t, err
 	}
 

@@ -17,9 +17,9 @@ import (
 const questionExportBatch = 1000
 
 // WriteQuestions writes the recorded questions of the included departments as CSV. It leaves out
-// who recorded them, because per-person statistics are opt-in.
+// who recorded them, because per-person statistics are opt-in. withText adds a column for their text.
 func (x Exporter) WriteQuestions(
-	ctx context.Context, actor desk.Actor, f desk.FiguresFilter, include func(department string) bool, w io.Writer,
+	ctx context.Context, actor desk.Actor, f desk.FiguresFilter, include func(department string) bool, withText bool, w io.Writer,
 ) error {
 	departments, err := desk.Get(ctx, x.Store, actor, desk.Reader.QuestionDepartments)
 	if err != nil {
@@ -27,18 +27,22 @@ func (x Exporter) WriteQuestions(
 	}
 	departments = slices.DeleteFunc(departments, func(d *desk.Department) bool { return !include(d.ID) })
 
-	out := csv.NewWriter(w)
-	err = out.WriteAll([][]string{{
+	header := []string{
 		"\ufeffID", "Time", "Department", "Channel", "Topic", "Location", "Time spent", "Consultation", "Fields", "Ticket",
-	}})
-	if err != nil {
+	}
+	if withText {
+		header = append(header, "Question")
+	}
+
+	out := csv.NewWriter(w)
+	if err := out.WriteAll([][]string{header}); err != nil {
 		return err
 	}
 
 	for _, d := range departments {
 		for rest := f; rest.From < rest.To; {
 			rows, err := desk.Get(ctx, x.Store, actor, func(rd desk.Reader) (rows [][]string) {
-				rows, rest.From = questionRows(rd, d, rest)
+				rows, rest.From = questionRows(rd, d, rest, withText)
 				return rows
 			})
 			if err != nil {
@@ -53,7 +57,7 @@ func (x Exporter) WriteQuestions(
 }
 
 // questionRows returns one batch of rows, and the time at which the next batch starts.
-func questionRows(rd desk.Reader, d *desk.Department, f desk.FiguresFilter) (rows [][]string, next desk.Time) {
+func questionRows(rd desk.Reader, d *desk.Department, f desk.FiguresFilter, withText bool) (rows [][]string, next desk.Time) {
 	var previous desk.Time
 	for q := range rd.RecordedQuestions(d.ID, f.From, f.To) {
 		if len(rows) >= questionExportBatch && q.At != previous {
@@ -62,7 +66,11 @@ func questionRows(rd desk.Reader, d *desk.Department, f desk.FiguresFilter) (row
 
 		previous = q.At
 		if f.Tag == "" || q.Tag == f.Tag {
-			rows = append(rows, questionRow(d, q, f.Zone))
+			row := questionRow(d, q, f.Zone)
+			if withText {
+				row = append(row, sheet.EscapeFormulas(rd.QuestionText(q.ID)))
+			}
+			rows = append(rows, row)
 		}
 	}
 	return rows, f.To

@@ -36,10 +36,10 @@ func TestFind(t *testing.T) {
 		{"@Ben, ask @b.ito.", "ben b.ito", 0},
 		{"(@ZOË)\n@zk", "zk", 0},
 		{"ida@ben https://example.org/@ben @benjamin @cy @", "", 1},
-{"ida@ben https://example.org/@ben", "", 0},
-{"@zoe's shift", "zk", 0},
-{"@Ana Ruiz and @ben ito.", "ar b.ito", 0},
-{"@zo", "", 1},
+		{"ida@ben https://example.org/@ben", "", 0},
+		{"@zoe's shift", "zk", 0},
+		{"@Ana Ruiz and @ben ito.", "ar b.ito", 0},
+		{"@zo", "", 1},
 		{"@ana @Ana", "", 1},
 	} {
 		found, warnings := Find(tc.note, staff)

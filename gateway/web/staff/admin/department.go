@@ -45,6 +45,7 @@ type departmentData struct {
 
 	HasFormSwitches bool // see desk.Reader.HasFormSwitches
 	HasOutageNotice bool // see desk.Reader.HasOutageNotices
+	HasQuestionText bool // see desk.Reader.HasQuestionText
 	HasPartner      bool // see desk.Reader.HasPartnerServices
 }
 
@@ -87,6 +88,7 @@ func (p *Pages) showDepartment(
 
 		data.HasFormSwitches = rd.HasFormSwitches()
 		data.HasOutageNotice = rd.HasOutageNotices()
+		data.HasQuestionText = rd.HasQuestionText()
 		data.HasPartner = rd.HasPartnerServices()
 		data.HasQueues = rd.HasTicketQueues()
 		data.CanAutoClose = rd.ClosesAnsweredTickets()
@@ -157,6 +159,9 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	if r.PostForm.Has(desk.FieldPartnerURL) {
 		dept.PartnerLabel = r.PostFormValue(desk.FieldPartnerLabel)
 		dept.PartnerURL = r.PostFormValue(desk.FieldPartnerURL)
+	}
+	if r.PostForm.Has("record_text_shown") {
+		dept.RecordsText = r.PostFormValue("record_text") != ""
 	}
 	if r.PostForm.Has("locations") {
 		dept.Locations = form.Lines(r.PostFormValue("locations"))

@@ -97,19 +97,26 @@ func (p *Pages) LibraryFile(w http.ResponseWriter, r *http.Request, who *session
 	return nil
 }
 
-// QuestionsFile handles GET /record/export.csv: the recorded questions of a period.
+// QuestionsFile handles GET /record/export.csv: the recorded questions of a period, with their text
+// if text=1.
 func (p *Pages) QuestionsFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	query, filter, err := p.parseRecordsQuery(r, who.Actor)
 	if err != nil {
 		return err
 	}
 
-	p.NoteExport(r.Context(), who, "questions")
+	withText := r.URL.Query().Get("text") == "1"
+	what := "questions"
+	if withText {
+		what = "questions with text"
+	}
+
+	p.NoteExport(r.Context(), who, what)
 	setDownloadHeaders(w, "questions-"+query.From+"-"+query.To+".csv", csvType)
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Hour)) // unsupported by test recorders
 
 	include := func(department string) bool { return filter.Department == "" || department == filter.Department }
-	if err := (export.Exporter{Store: p.Store}).WriteQuestions(r.Context(), who.Actor, filter, include, w); err != nil {
+	if err := (export.Exporter{Store: p.Store}).WriteQuestions(r.Context(), who.Actor, filter, include, withText, w); err != nil {
 		p.abortExport(r, who, "questions", err)
 	}
 	return nil

@@ -32,21 +32,21 @@ type chatState struct {
 	PageURL    string        `json:"page_url"` // "" unless it is safe to link to
 	PageTitle  string        `json:"page_title"`
 	Opened     desk.Time     `json:"opened"`
-	Claimed    desk.Time     `json:"claimed"`   // when it was last claimed, 0 = never
-	Waits      desk.Time     `json:"waits"`     // when the patron began waiting for an answer; 0 if not waiting
-	Promised   desk.Time     `json:"promised"`  // promised response time; 0 if none
-	Ended      desk.Time     `json:"ended"`     // 0 while the chat is open
-	Gone       bool          `json:"gone"`      // the patron is disconnected
-	Left       string        `json:"left_text"` // notice for staff if the patron has left or is offline
-	MailAt     desk.Time     `json:"mail_at"`   // when the pending answer is emailed, ending undo; 0 if none
-	Received   uint64        `json:"received"`  // highest seq delivered to the patron
-	Shown      uint64        `json:"shown"`     // highest seq displayed to the patron
-	OfferTo    string        `json:"offer_to"`  // public name of the target of a pending transfer
-	Ticket     uint64        `json:"ticket"`    // 0 if none
-	TeamTicket uint64 `json:"team_ticket,omitempty"` // instead of Ticket, if the user cannot open it
-	Pending    bool          `json:"pending"`   // a ticket is waiting for the patron's email address
-	Urgent     string        `json:"urgent"`    // who called the safeguarding contacts and why; "" if not urgent
-	Held       string        `json:"held"`      // the user's held message, if any
+	Claimed    desk.Time     `json:"claimed"`               // when it was last claimed, 0 = never
+	Waits      desk.Time     `json:"waits"`                 // when the patron began waiting for an answer; 0 if not waiting
+	Promised   desk.Time     `json:"promised"`              // promised response time; 0 if none
+	Ended      desk.Time     `json:"ended"`                 // 0 while the chat is open
+	Gone       bool          `json:"gone"`                  // the patron is disconnected
+	Left       string        `json:"left_text"`             // notice for staff if the patron has left or is offline
+	MailAt     desk.Time     `json:"mail_at"`               // when the pending answer is emailed, ending undo; 0 if none
+	Received   uint64        `json:"received"`              // highest seq delivered to the patron
+	Shown      uint64        `json:"shown"`                 // highest seq displayed to the patron
+	OfferTo    string        `json:"offer_to"`              // public name of the target of a pending transfer
+	Ticket     uint64        `json:"ticket"`                // 0 if none
+	TeamTicket uint64        `json:"team_ticket,omitempty"` // instead of Ticket, if the user cannot open it
+	Pending    bool          `json:"pending"`               // a ticket is waiting for the patron's email address
+	Urgent     string        `json:"urgent"`                // who called the safeguarding contacts and why; "" if not urgent
+	Held       string        `json:"held"`                  // the user's held message, if any
 	Earlier    []earlierHeld `json:"earlier_held,omitempty"`
 	NotKept    string        `json:"not_kept,omitempty"` // see wording.NotKept
 	Lines      uint64        `json:"lines"`

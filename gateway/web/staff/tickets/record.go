@@ -76,7 +76,7 @@ func (p *Pages) notRecorded(w http.ResponseWriter, r *http.Request, page string,
 }
 
 // SetRecordDetails handles POST /record/{question}. With do=ticket, it goes on to the Create ticket
-// form, which is the only use of the note.
+// form, and the note is stored only in the ticket.
 func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	q, err := session.Read(p.Service, r, who, desk.Reader.RecordedQuestion, r.PathValue("question"))
 	if err != nil {
@@ -94,18 +94,39 @@ func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *se
 		Spent:        desk.TimeSpent(spent),
 		Consultation: r.PostFormValue("consultation") != "",
 	}
-	if _, err := p.Submit(r, who, &desk.SetQuestionDetails{ID: q.ID, QuestionDetails: details}); err != nil {
-		return p.notRecorded(w, r, recordURL(q.Department, at, q.ID), err)
+
+	view, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) questionTextView {
+		return readQuestionText(rd, q, p.Config.Now())
+	})
+	if err != nil {
+		return err
 	}
 
 	note := form.Field(r, "note")
-	if r.PostFormValue("do") == "ticket" && who.Operator() {
+	forTicket := r.PostFormValue("do") == "ticket" && who.Operator()
+
+	// An untouched box must not restore text that has since been changed or erased.
+	edited := r.PostForm.Has("note") && note != view.Text && form.Fingerprint(note) != r.PostFormValue("seen")
+	cmd := &desk.SetQuestionDetails{ID: q.ID, QuestionDetails: details}
+	if edited && !forTicket && (view.StoresText || note == "") {
+		cmd.SetText = true
+		cmd.Text = note
+	}
+
+	reply, err := p.Submit(r, who, cmd)
+	if err != nil {
+		return p.notRecorded(w, r, recordURL(q.Department, at, q.ID), err)
+	}
+	if forTicket {
 		return p.showNewTicket(w, r, who, ticketops.NewTicket{Department: q.Department, Text: note, Question: q.ID}, nil)
 	}
 
 	message := "Details saved."
-	if note != "" {
-		message += " The note was not saved, because notes are only used to create a ticket."
+	if edited && !cmd.SetText {
+		message += " The note was not saved: " + view.whyNot + "."
+	}
+	if reply.CardMasked {
+		message += " A number that looked like a payment card was removed."
 	}
 	return p.Done(w, r, recordURL(q.Department, at, ""), message)
 }

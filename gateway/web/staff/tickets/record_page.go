@@ -3,6 +3,7 @@
 package tickets
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -25,6 +26,7 @@ type recordData struct {
 	Unavailable string // why the user can't record questions
 	Department  *desk.Department
 	Departments []*desk.Department
+	HasText     bool   // see desk.Reader.StoresQuestionText
 	Location    string // that of the user's last question
 
 	Zone *time.Location
@@ -67,13 +69,35 @@ type topicTile struct {
 
 type receiptView struct {
 	*desk.RecordedQuestion
+	questionTextView
 	Summary string
 	Inputs  []fieldView
+}
+
+// questionTextView is the state of a recorded question's text box.
+type questionTextView struct {
+	Text       string
+	Seen       string // fingerprint of Text
+	StoresText bool   // a new text can be saved
+	whyNot     string
+}
+
+func readQuestionText(rd desk.Reader, q *desk.RecordedQuestion, now time.Time) questionTextView {
+	view := questionTextView{Text: rd.QuestionText(q.ID), StoresText: true}
+	view.Seen = form.Fingerprint(view.Text)
+
+	d := cmp.Or(session.OrNil(rd.Department(q.Department)), &desk.Department{})
+	if refusal := session.Refusal(d.CheckQuestionText(q, desk.At(now)), desk.Invalid); refusal != nil {
+		view.StoresText = false
+		view.whyNot = wording.Refusal(refusal, nil)
+	}
+	return view
 }
 
 type recentQuestion struct {
 	channelStyle
 	Topic, Detail, Time string
+	Text                string
 	URL                 string // "" if the user may not change it
 }
 
@@ -100,6 +124,7 @@ func (data *recordData) read(rd desk.Reader, query url.Values, now time.Time) {
 	selected := slices.IndexFunc(data.Departments, func(d *desk.Department) bool { return d.ID == query.Get("department") })
 	d := data.Departments[max(selected, 0)]
 	data.Department = d
+	data.HasText = rd.StoresQuestionText(d.ID)
 	if last := rd.LastRecordedQuestion(); last != nil {
 		data.Location = last.Location
 	}
@@ -116,6 +141,7 @@ func (data *recordData) read(rd desk.Reader, query url.Values, now time.Time) {
 
 	if q, err := rd.RecordedQuestion(query.Get("id")); err == nil && q.Department == d.ID {
 		data.Receipt = newReceipt(d, q, now)
+		data.Receipt.questionTextView = readQuestionText(rd, q, now)
 	}
 
 	midnight := time.Date(shown.Year(), shown.Month(), shown.Day(), 0, 0, 0, 0, data.Zone)
@@ -175,6 +201,7 @@ func (data *recordData) recentQuestion(rd desk.Reader, q *desk.RecordedQuestion)
 	row := recentQuestion{
 		channelStyle: styleOf(q.Channel),
 		Topic:        wording.Topic(q.Tag),
+		Text:         rd.QuestionText(q.ID),
 		Detail:       q.Channel.Label(),
 		Time:         q.At.Std().In(data.Zone).Format("15:04"),
 	}

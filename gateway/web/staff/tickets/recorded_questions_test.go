@@ -86,6 +86,36 @@ func TestRecordNoteOnlyPrefillsTicket(t *testing.T) {
 	}
 }
 
+func TestRecordText(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID: "reference", Name: "Reference", Tags: []string{"printing"}, RecordsText: true,
+	}})
+
+	assertShown := func(account, path, text string, want bool) {
+		t.Helper()
+		if got := strings.Contains(l.As(account).Get(path).Body, text); got != want {
+			t.Errorf("%s, %s: shows %q = %t, want %t", account, path, text, got, want)
+		}
+	}
+
+	ana := l.As("ana")
+	receipt := recordAtDesk(t, ana)
+	ana.PostAndFollow(receipt, "note", "=Tithe maps 4111111111111111").AssertContains(t, http.StatusOK, "payment card was removed")
+	assertShown("ben", "/record", "Tithe", true)
+	assertShown("tia", "/record", "Tithe", false)
+	assertShown("lena", "/record/export.csv", "Tithe", false)
+	assertShown("lena", "/record/export.csv?text=1", "'=Tithe maps [card number]", true)
+
+	olderTab := ana.Get(strings.Replace(receipt, "/record/", "/record?id=", 1))
+	ana.Post(receipt, "note", "")
+	ana.Post(receipt, "note", olderTab.Value("note"), "seen", olderTab.Value("seen"))
+	assertShown("ana", "/record", "Tithe", false)
+
+	ana.Post(receipt, "note", "Tithe maps", "do", "ticket").AssertContains(t, http.StatusOK, "Tithe maps")
+	assertShown("ana", "/record", "Tithe", false)
+}
+
 func TestRecordedQuestionsStayInTheirDepartment(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	id := l.Do("dora", &desk.RecordQuestion{Department: "digital", Channel: desk.ChannelDesk, Tag: "technology"}).Value
