@@ -87,6 +87,18 @@ func TestDSNRecipients(t *testing.T) {
 	}
 }
 
+func TestComplaintRecipient(t *testing.T) {
+	report := "From: abuse@reader.example\nContent-Type: multipart/report; report-type=feedback-report; boundary=b\n\n" +
+		"--b\n\nspam\n--b\nContent-Type: message/feedback-report\n\nFeedback-Type: abuse\nOriginal-Rcpt-To: <ann@reader.example>\n--b--\n"
+	ses, _ := parseSESReport(`{"notificationType":"Complaint","complaint":{"complainedRecipients":[{"emailAddress":"ann@reader.example"}]}}`)
+
+	for _, v := range []Verdict{Classify(parse(t, report), testOwn(t)), ses} {
+		if v.Kind != desk.MailComplaint || len(v.Recipients) != 1 || v.Recipients[0].Address != "ann@reader.example" {
+			t.Errorf("got %+v, want a complaint by ann@reader.example", v)
+		}
+	}
+}
+
 func TestAutomaticSubjects(t *testing.T) {
 	for _, s := range []string{
 		"Out of Office: Re: your book", "Automatic reply: your book", "Auto: Re: your book", "Autoreply", "Abwesenheitsnotiz: Ihr Buch", "Automatische Antwort: Buch", "Réponse automatique : livre",

@@ -46,6 +46,9 @@ func parseReport(m *Message, own Own) (Verdict, bool) {
 		v.Kind = desk.MailOpened
 	case kind == "feedback-report", strings.Contains(lower, "feedback-type:"):
 		v.Kind = desk.MailComplaint
+		if to := parseHeader([]byte(strings.TrimSpace(m.report))).Raw("Original-Rcpt-To"); to != "" {
+			v.Recipients = []Recipient{{Address: stripType(to)}}
+		}
 	case strings.Contains("\n"+lower, "\ndisposition:"):
 		v.Kind = desk.MailOpened
 	default:
@@ -153,6 +156,9 @@ func parseSESReport(text string) (Verdict, bool) {
 			BounceType        string
 			BouncedRecipients []struct{ EmailAddress, Action, Status, DiagnosticCode string }
 		}
+		Complaint struct {
+			ComplainedRecipients []struct{ EmailAddress string }
+		}
 	}
 
 	if err := json.NewDecoder(strings.NewReader(text[start:])).Decode(&n); err != nil {
@@ -162,7 +168,11 @@ func parseSESReport(text string) (Verdict, bool) {
 	switch strings.ToLower(n.NotificationType + n.EventType) {
 	case "bounce":
 	case "complaint":
-		return Verdict{Kind: desk.MailComplaint}, true
+		v := Verdict{Kind: desk.MailComplaint}
+		if all := n.Complaint.ComplainedRecipients; len(all) == 1 { // of several, any one may have complained
+			v.Recipients = []Recipient{{Address: all[0].EmailAddress}}
+		}
+		return v, true
 	case "delivery":
 		return Verdict{Kind: desk.MailDelivered}, true
 	default:
