@@ -140,6 +140,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	in := newInvocation(c, rest, stdout, stderr)
 	var err error
 	if c.run != nil {
+		in.warnOfIncompleteAddresses()
 		err = c.run(ctx, in)
 	} else {
 		err = missingSubcommand(c, rest)

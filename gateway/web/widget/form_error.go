@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/ui"
@@ -46,6 +47,12 @@ func (s *Service) writeFormError(
 			in.Error = p.T.Fill("form.shorten", "name", in.Label)
 		}
 		marked = marked || in.Error != ""
+	}
+
+	ownForm := !query.Has(hostedParam) || query.Has(warnedParam)
+	if address := cleanLine(q.Email); ownForm && desk.ValidEmail(address) && !completeEmail(address) {
+		p.Email.Error = p.T["email.short"]
+		p.Action += "&" + warnedParam + "=1"
 	}
 
 	switch {

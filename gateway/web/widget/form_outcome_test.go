@@ -3,6 +3,7 @@
 package widget
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -94,4 +95,21 @@ func TestHostedFormRejectsIncompleteAddress(t *testing.T) {
 		assertFormPage(t, h.postHosted(fields, textPart("email", address)), 422, `<a href="#email"`)
 	}
 	assertFormPage(t, h.postHosted(fields, textPart("email", " mia@mail.example ")), 200, "help-sent")
+}
+
+func TestOwnFormWarnsOfIncompleteAddress(t *testing.T) {
+	h := newQueueDesk(t)
+	body := textPart("question", "Maps?") + textPart("field.problem", "Paywall") + textPart("email", "mia@gmail") + formEnd
+	send := func(query, destination string) httpResult {
+		return h.call(post, "/form/reference"+query, "", body, func(r *http.Request) {
+			r.Header.Set("Content-Type", formType)
+			r.Header.Set("Sec-Fetch-Dest", destination)
+		})
+	}
+
+	assertFormPage(t, send("", "document"), 422, "Is this address complete?", "Maps?", "warned=1")
+	assertFormPage(t, send("?hosted=1&warned=1", "document"), 200, "help-sent")
+	for _, script := range []string{"", "empty", "iframe"} {
+		assertFormPage(t, send("", script), 200)
+	}
 }

@@ -16,6 +16,10 @@ import (
 // hostedParam in the query marks a post from the hosted form, as opposed to a library's own.
 const hostedParam = "hosted"
 
+// warnedParam in the query accepts an email address that looks incomplete. A library's own form only
+// warns about one, because it may be on an intranet.
+const warnedParam = "warned"
+
 var errFormOff error = web.NewProblem(http.StatusNotFound, web.CodeNotFound, "This department has turned off its form.")
 
 // questionPath returns where patrons leave a question: the form or, if that is off, the chat page.

@@ -31,7 +31,7 @@ type questionRequest struct {
 	// Only forms set these.
 	subject, referrer string
 	emailOptional     bool
-	hosted            bool // sent from one of the desk's own forms, where the patron can correct a typo
+	hosted            bool // the patron sees the response, and can correct a typo
 }
 
 // Limits of a question, in code points.

@@ -97,7 +97,7 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 
 	form := posted.values
 	q := questionOf(v, form)
-	q.hosted = hosted
+	q.hosted = (hosted || showsResponse(r)) && !r.URL.Query().Has(warnedParam)
 	q.Locale = cmp.Or(q.Locale, s.server.Locale(r))
 
 	var reply desk.Reply
@@ -126,6 +126,10 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	p.Number = max(reply.Ticket, 1)
 	return s.writeAsk(w, http.StatusOK, p)
 }
+
+// showsResponse reports whether a person will see the response as a page. Scripts and hidden frames
+// would lose a question that is sent back.
+func showsResponse(r *http.Request) bool { return r.Header.Get("Sec-Fetch-Dest") == "document" }
 
 // askWithFiles commits the question of a form, with its files.
 func (s *Service) askWithFiles(r *http.Request, q *questionRequest, posted *postedForm) (desk.Reply, error) {
