@@ -35,6 +35,15 @@ func (c *Console) Answers(
 	return all, cc.err
 }
 
+// HoldingReplies tells, by name, which saved replies for a chat or ticket are holding replies.
+func (c *Console) HoldingReplies(ctx context.Context, actor desk.Actor, number uint64) map[string]bool {
+	holding := map[string]bool{}
+	for _, canned := range c.newContext(ctx, Input{Actor: actor}).cannedFor(number) {
+		holding[canned.Name] = canned.Holding
+	}
+	return holding
+}
+
 // invocationFor returns an invocation that targets the chat or ticket with the given number.
 func (cc *commandContext) invocationFor(number uint64) invocation {
 	if chat, _ := cc.chat(number); chat == nil {

@@ -70,13 +70,13 @@ func (cc *commandContext) chatsWithHeldText() []uint64 {
 }
 
 // settleHeld ensures that a bare !send only releases a text that the latest answer offered. It displaces
-// the other held texts in the answer's chats. If the answer shows something to send, it does so in all
-// chats, in case the !send is typed in the wrong window.
+// the other held texts in the answer's chats. It does so in all chats if the sender has moved on to
+// the bot, or if the answer shows something to send, in case the !send is typed in the wrong window.
 func (cc *commandContext) settleHeld(a Answer) Answer {
 	suggests := func(command string) bool {
 		return slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == command })
 	}
-	competes := suggests("!send") || strings.HasPrefix(a.Text, previewNotice)
+	competes := suggests("!send") || strings.HasPrefix(a.Text, previewNotice) || (cc.atBot() && a.Command != "send")
 
 	for _, chat := range cc.chatsWithHeldText() {
 		held := cc.heldText(chat)

@@ -106,7 +106,9 @@ func Intro(
 	chat *desk.Chat, dept *desk.Department, lines []*desk.Line, name func(account string) string, now desk.Time,
 ) string {
 	head := chatHeading(chat, dept)
-	if chat.Answered || chat.ClaimedAt < chat.Since {
+	if chat.MissedAt != 0 {
+		head += " – missed " + wording.Duration(now.Sub(chat.MissedAt)) + " ago"
+	} else if chat.Answered || chat.ClaimedAt < chat.Since {
 		head += " – open for " + wording.Duration(now.Sub(chat.Opened))
 	} else {
 		head += " – waited " + wording.Duration(chat.ClaimedAt.Sub(chat.Since))

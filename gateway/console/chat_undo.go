@@ -9,6 +9,18 @@ import (
 // undoChat undoes the sender's last tag, release, close or dismissal, or cancels an email reply that
 // is still waiting to be sent.
 func undoChat(cc *commandContext, inv invocation) Answer {
+	var undo desk.Undo // the sender's, while it lasts
+	chat, _ := cc.chat(inv.chat)
+	if chat != nil && chat.Undo.By == cc.me() && get(cc, func(r desk.Reader) bool { return r.UndoDeadline(chat) >= cc.now }) {
+		undo = chat.Undo
+	}
+
+	held := cc.heldEmails(inv.chat)
+	onlyEmails := undo.What == "" && len(held) > 0
+	if onlyEmails || (isUndoSend(inv) && (len(held) > 0 || undo.What != desk.ResultAnswer)) {
+		return cc.undoSendInChat(inv, held)
+	}
+
 	answer := cc.do(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
 	switch answer.Reply.Value {
 	case desk.ResultRelease:

@@ -93,7 +93,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	}
 
 	_, namesHeld := parseHeldNumber(inv.args)
-	if inv.args == "" || cmd.args != "" || (cmd.sendsHeld && (namesHeld || cc.hasSendOptions(inv.number(), inv.args))) {
+	if inv.args == "" || cmd.args != "" || isUndoSend(*inv) || (cmd.sendsHeld && (namesHeld || cc.hasSendOptions(inv.number(), inv.args))) {
 		return ""
 	}
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {

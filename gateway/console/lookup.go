@@ -220,6 +220,16 @@ func (cc *commandContext) followUp(chat *desk.Chat) triage.FollowUp {
 	return get(cc, func(r desk.Reader) triage.FollowUp { return triage.NewFollowUp(r, chat) })
 }
 
+// editedFollowUp quotes a cancelled look-up email so that it can be used again, unless it is the standard one.
+func (cc *commandContext) editedFollowUp(undone desk.Reply) string {
+	chat, _ := cc.chat(undone.Chat)
+	e := find(cc, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(undone.Ticket, undone.Entry) })
+	if chat == nil || e == nil || strings.TrimSpace(e.Text) == strings.TrimSpace(cc.followUp(chat).Text) {
+		return ""
+	}
+	return " You wrote: «" + e.Text + "»"
+}
+
 // writeToPatron emails lookup result n to ask whether a missed chat was theirs. A non-empty text
 // replaces the default body.
 func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answer {

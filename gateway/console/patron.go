@@ -62,6 +62,7 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 
 func (cc *commandContext) setContact(inv invocation, name, address string) Answer {
 	const failure = "Nothing was changed"
+	before := cc.ticketEntriesOf(inv.chat)
 	var answer Answer
 	if inv.ticket != 0 {
 		reply, err := cc.ticketOps().SetRequester(cc.ctx, ticketops.Requester{Ticket: inv.ticket, Name: name, Email: address})
@@ -77,6 +78,8 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 	answer.Text = "The email address is now " + address + " (not verified)." + incompleteAddressNotice(address)
 	if ticket := answer.Reply.Ticket; ticket != 0 && inv.chat != 0 {
 		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
+		cc.waitApplied(answer.Reply)
+		answer = cc.withRedirectNotice(answer, inv.chat, address, before)
 	}
 	return answer
 }

@@ -274,6 +274,10 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	if forColleague && !trainee {
 		answer.Text += " " + cc.newAssigneeNotice(created, colleague)
 	}
+	if inv.answer != "" {
+		cc.waitApplied(answer.Reply)
+		answer = cc.withUndoSend(answer, inv.chat)
+	}
 	return answer.withWarning(notMoved)
 }
 

@@ -260,7 +260,7 @@ func (cc *commandContext) pendingReply(number uint64) (held uint64, justSent boo
 	}
 
 	recent := read(cc, func(r desk.Reader) ([]*desk.TicketEntry, error) {
-		return r.Entries(number, ticket.Entries-min(ticket.Entries, 50), 0)
+		return r.Entries(number, ticket.Entries-min(ticket.Entries, maxRecentEntries), 0)
 	})
 
 	for _, e := range recent {
@@ -285,6 +285,8 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	case len(inv.items) > 0: // picked from a list
 		return cc.undoDraft(inv)
 	case held != 0:
+	case !justSent && isUndoSend(inv):
+		return cc.answerf(noEmailToUndo)
 	case !justSent:
 		return cc.undoDraft(inv)
 	case d == nil:
@@ -298,9 +300,10 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	if reply.Value == desk.UndoneForward {
 		return answer.withText("Your forward was not sent. It is a draft again on the staff page of ticket %d.", reply.Ticket)
 	}
-	if reply.Value == desk.UndoneReach {
+	if reply.Value == desk.UndoneReach || reply.Value == desk.UndoneRedirect {
 		answer = answer.withText("Your email was not sent.%s", wording.UndoneDetail(reply))
 		if reply.Chat != 0 {
+			answer.Text += cc.editedFollowUp(reply)
 			answer = answer.withSteps(cc.step("Look up the patron", "lookup", reply.Chat))
 		}
 		return answer

@@ -13,6 +13,8 @@ func UndoneDetail(undone desk.Reply) (detail string) {
 	switch undone.Value {
 	case desk.UndoneJoined:
 		detail = " It was joined with your newer draft, so check the recipients and files."
+	case desk.UndoneRedirect:
+		detail = " The new address did not get the reply, so the ticket is open again."
 	case desk.UndonePartly:
 		detail = " The ticket has changed in the meantime, and those changes were kept."
 	}

@@ -69,5 +69,10 @@ func (o Ops) checkPatron(ctx context.Context, number uint64) error {
 
 // Unsend withdraws a reply during its undo period. It returns to its author's draft.
 func (o Ops) Unsend(ctx context.Context, number, entry uint64) (desk.Reply, error) {
-	return o.Commit(ctx, "", &desk.UndoReply{Ticket: number, Entry: entry})
+	return o.UnsendStep(ctx, "", number, entry)
+}
+
+// UnsendStep is like Unsend, for one of several replies. step is as for Commit.
+func (o Ops) UnsendStep(ctx context.Context, step string, number, entry uint64) (desk.Reply, error) {
+	return o.Commit(ctx, step, &desk.UndoReply{Ticket: number, Entry: entry})
 }

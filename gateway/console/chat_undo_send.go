@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"fmt"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+const noEmailToUndo = "Nothing was cancelled: no email of yours is waiting to be sent. It may already have left."
+
+// maxRecentEntries is how many of a ticket's entries are searched for emails that can be cancelled.
+const maxRecentEntries = 50
+
+// isUndoSend reports whether the command is "!undo send", which never undoes anything but an email.
+func isUndoSend(inv invocation) bool {
+	return inv.cmd.name == "undo" && normalizeWord(inv.args) == "send"
+}
+
+// ticketEntriesOf returns the newest entries of a chat's ticket, if the sender may read them.
+func (cc *commandContext) ticketEntriesOf(chat uint64) []*desk.TicketEntry {
+	if chat == 0 {
+		return nil
+	}
+
+	return find(cc, func(r desk.Reader) ([]*desk.TicketEntry, error) {
+		t, err := r.TicketOf(chat)
+		if err != nil {
+			return nil, err
+		}
+		return r.Thread(t, desk.PageRequest{Limit: maxRecentEntries}).Rows, nil
+	})
+}
+
+// heldEmails returns the replies in a chat's ticket that can still be cancelled: the sender's own, and
+// those that an address correction sends again.
+func (cc *commandContext) heldEmails(chat uint64) (held []*desk.TicketEntry) {
+	entries := cc.ticketEntriesOf(chat)
+	for _, e := range entries {
+		redirected := slices.ContainsFunc(entries, func(o *desk.TicketEntry) bool {
+			return o.What == desk.RequesterCorrected && o.Seq > e.Seq
+		})
+		waits := e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued)
+		if e.Purpose == desk.MailAnswer && waits && e.CopyOf.Ticket == 0 && (e.By == cc.me() || redirected) {
+			held = append(held, e)
+		}
+	}
+	return held
+}
+
+// withUndoSend offers to cancel the held emails of a chat's ticket, if there are any.
+func (cc *commandContext) withUndoSend(a Answer, chat uint64) Answer {
+	if len(cc.heldEmails(chat)) == 0 {
+		return a
+	}
+	return a.withSteps(cc.step("Undo send", "undo", chat).withArgs("send"))
+}
+
+// withRedirectNotice says what correcting a chat's address did to its ticket's replies. before are the
+// ticket's entries until then.
+func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address string, before []*desk.TicketEntry) Answer {
+	var corrected bool
+	var redirected, left int
+	for _, e := range cc.ticketEntriesOf(chat) {
+		isNew := !slices.ContainsFunc(before, func(o *desk.TicketEntry) bool { return o.Seq == e.Seq })
+		switch {
+		case isNew && e.What == desk.RequesterCorrected:
+			corrected = true
+		case isNew && e.What == desk.RequesterKept:
+			a.Text += " The ticket keeps its own address, which you can change there."
+		case isNew && e.What == desk.SentToOldAddress:
+			a.Text += " A reply had already been emailed to " + e.Text + "."
+		case e.Purpose != desk.MailAnswer || e.Mail == desk.OutUndone || e.Aside || len(e.Recipients) == 0:
+		case desk.SameAddress(e.Recipients[0], address):
+			redirected++
+		default:
+			left++
+		}
+	}
+
+	switch {
+	case !corrected:
+		return a
+	case left > 0:
+		a.Text += " Earlier replies will not go to the new address, because it was changed too often today."
+	case redirected > 0:
+		a.Text += fmt.Sprintf(" %s will now go to %s.", wording.Count(redirected, "earlier email"), address)
+	}
+	return cc.withUndoSend(a, chat)
+}
+
+// undoSendInChat cancels the emails that heldEmails returned.
+func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntry) Answer {
+	answer := cc.answerf(noEmailToUndo)
+	var drafted, detail string
+	for _, e := range held {
+		reply, err := cc.ticketOps().UnsendStep(cc.ctx, fmt.Sprint("undo-", e.Seq), e.Ticket, e.N)
+		if refused, ok := cc.outcome(inv, reply, err, "Couldn't unsend"); !ok {
+			return refused
+		}
+
+		if reply.Value != desk.UndoneRedirect {
+			drafted = fmt.Sprintf(" The reply is a draft in ticket %d.", reply.Ticket)
+		}
+		if reply.Value != desk.UndonePartly {
+			detail = wording.UndoneDetail(reply)
+		}
+		answer.Reply = reply
+		answer.Text = "Sending cancelled." + drafted + detail
+	}
+	return answer
+}
