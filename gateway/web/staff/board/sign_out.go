@@ -155,6 +155,11 @@ func (b *Board) showSignOutChats(w http.ResponseWriter, r *http.Request, who *se
 			if err != nil {
 				return err
 			}
+
+			if i := slices.IndexFunc(data.WrapUp.Rows, func(row wrapUpRow) bool { return row.Number == c.Number }); i >= 0 {
+				data.WrapUp.Rows[i].HandOver = &c
+				continue
+			}
 			data.Chats = append(data.Chats, c)
 			data.Alone = data.Alone && alone
 		}

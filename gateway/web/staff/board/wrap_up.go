@@ -32,6 +32,8 @@ type wrapUpRow struct {
 	Suggested   string   // one of Choices that the question mentions
 	TagRequired bool
 	TagOnly     bool // the desk's feature level has no decisions yet
+
+	HandOver *signOutChat // on the End shift page, if the chat is still open
 }
 
 // readWrapUps reads an account's chats to wrap up, with patrons in danger first.

@@ -80,6 +80,9 @@ func TestBrowserWrapUp(t *testing.T) {
 	s.CheckLayout("wrap-up-end-shift")
 	s.Click("[name=stay]")
 	s.WaitFor(`$("#news b")?.textContent === "1" && $("#wrap-up").hidden`)
+	s.WaitFor(`$(".flash").textContent.includes("Your shift has ended")`)
+	s.Click("#start")
+	s.WaitFor(`!$(".flash")`)
 }
 
 func TestBrowserWrapUpInOpenedChat(t *testing.T) {
@@ -142,12 +145,15 @@ func TestBrowserWrapUpAsSoonAsPatronLeaves(t *testing.T) {
 
 	s.Open("/sign-out/chats")
 	s.WaitFor(`all("#wrap-up li").length === 2`)
+	s.WaitFor(`!$("#end-shift .card") && new FormData($("#end-shift")).has("chat-2")`)
 	s.CheckLayout("wrap-up-left-end-shift")
+	s.TypeIn("#wrap-up-2 textarea", "Ask the archive.")
 	s.Click("#wrap-up-2 [value=followup]")
 	s.WaitFor(`!$("#hand-over-2") && $("#told").textContent.includes("continues in ticket 4")`)
 	s.Click("#wrap-up-3 [data-tag=renewals]")
 	s.Click("#wrap-up-3 [value=close]")
 	s.WaitFor(`!$("#hand-over-3")`)
+	v.As("ana").Get("/chats/2").AssertContains(t, http.StatusOK, "Ask the archive.")
 
 	v.Read(func(r desk.Reader) error {
 		if missed := r.MissedPage("", desk.PageRequest{Limit: 5}).Rows; len(missed) != 1 || missed[0].Number != 1 {

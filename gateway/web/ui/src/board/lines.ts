@@ -141,7 +141,7 @@ function omittedItem(h: Head): Item {
 /** The divider where the assignee took the chat. It gives the wait only for the first reply. */
 function claimedItem(h: Head, lines: Line[]): Item {
   const answeredBefore = lines.some((l) => l.from === "staff" && l.at < h.claimed);
-  const wait = answeredBefore ? "" : ` after ${span(h.claimed - h.opened)}`;
+  const wait = answeredBefore || h.gone ? "" : ` after ${span(h.claimed - h.opened)}`;
   const text = `${h.mine ? "You" : h.owner} claimed this chat${wait}`;
   return { key: text, kind: "told claimed", dress: (li) => li.firstChild ?? li.append(make("p", "text", text)) };
 }

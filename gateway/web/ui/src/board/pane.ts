@@ -39,10 +39,10 @@ function goesTo(h: Head, text: string): string {
   return `${active ? "This isn’t your chat" : "This chat has ended"}, so the patron won’t see what you write.`;
 }
 
-/** Wait times are shown below the question until the user first replies or gives one. */
+/** Wait times are shown below the question until the user first replies or gives one, if the patron is there to read it. */
 function offersWait(c: Chat, h: Head): boolean {
   const replied = c.lines.some((l) => l.mine && !l.note);
-  return h.waits > 0 && !h.promised && !h.urgent && !replied && h.commands.some((command) => command.name === "wait");
+  return h.waits > 0 && !h.gone && !h.promised && !h.urgent && !replied && h.commands.some((command) => command.name === "wait");
 }
 
 export class Pane {

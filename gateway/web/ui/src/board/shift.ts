@@ -24,8 +24,10 @@ export class ShiftSummary {
   private shown = "";
   private fetchedAt = Date.now();
   private fetching = false;
+  private duty = "";
 
   constructor(private readonly audible: () => boolean) {
+    document.getElementById("start")?.addEventListener("click", clearConfirmation);
     this.showChecks();
     setInterval(() => {
       this.showChecks();
@@ -34,6 +36,10 @@ export class ShiftSummary {
   }
 
   take(b: Board): void {
+    const cameBack = this.duty === "off" && b.me.duty !== "off";
+    if (cameBack) clearConfirmation();
+    this.duty = b.me.duty;
+
     setText($("shift-status"), headings[b.me.duty] ?? "You are offline");
     const gone: number[] = b.mine.filter((row) => row.gone).map((row) => row.chat);
     const wanted = JSON.stringify([b.urgent, b.missed, b.tickets, b.me.shifts, b.total?.to_tag, b.to_tag, gone]);
@@ -63,6 +69,11 @@ export class ShiftSummary {
     for (const part of page.querySelectorAll("[data-refresh]")) replacePart(part);
     updateWrapUps([...page.querySelectorAll("#wrap-up-rows > li")]);
   }
+}
+
+/** Removes the confirmation with which the page was loaded, such as "Your shift has ended". */
+function clearConfirmation(): void {
+  document.querySelector("p.flash[role=status]")?.remove();
 }
 
 function showCheck(element: HTMLElement, name: string, on: boolean): void {

@@ -30,6 +30,8 @@ async function decide(dock: Dock, form: HTMLFormElement, command: string): Promi
   const chat = Number(form.dataset.chat);
   const tags = new FormData(form).getAll("tags").map(String).filter(Boolean);
 
+  if (!(await saveNote(dock, form, chat))) return;
+
   let answer = await dock.submit(chat, command, { tags });
   if (command === "close" && answer.refused === "invalid") {
     // The department requires closing fields, which only the full form has.
@@ -45,12 +47,22 @@ async function decide(dock: Dock, form: HTMLFormElement, command: string): Promi
   const steps = command === "close" ? [{ label: "Undo", text: `!undo ${chat}` }] : [];
   dock.notices.add(answer.text ?? "", { steps });
   removeRow(form);
-  document.getElementById(`hand-over-${chat}`)?.remove(); // End shift also lists a chat that was still open
 
   if (answer.steps?.some((step) => step.form === "ticket")) {
     const created = await dock.fillIn(chat, "ticket");
     if (created?.text) dock.notices.add(created.text);
   }
+}
+
+/** Saves the hand-over note that End shift offers, because deciding removes its field. It returns false if that fails. */
+async function saveNote(dock: Dock, form: HTMLFormElement, chat: number): Promise<boolean> {
+  const note = form.querySelector("textarea");
+  if (!note?.value.trim()) return true;
+
+  const answer = await dock.submit(chat, "note", { text: [note.value] });
+  if (answer.refused || answer.failed) dock.notices.add(answer.failed ?? answer.text ?? "The note was not saved.");
+  else note.value = "";
+  return note.value === "";
 }
 
 /** Removes a decided chat, unless a refresh already has, and moves the focus to the next one. */
