@@ -23,6 +23,8 @@ type suggestion struct {
 	From  string            `json:"from"` // who answered, and when: "Ana, March 2026"
 	At    string            `json:"at"`   // RFC 3339
 	URL   string            `json:"url"`
+
+	Holding bool `json:"holding,omitempty"` // see desk.Canned.Holding
 }
 
 // maxTitle limits the length of a suggestion's title.
@@ -42,10 +44,10 @@ func (p *Pages) Answers(w http.ResponseWriter, r *http.Request, who *session.Ide
 	if err != nil {
 		return err
 	}
-	return p.writeSuggestions(w, r, found)
+	return p.writeSuggestions(w, r, found, p.Console.HoldingReplies(r.Context(), who.Actor, chat))
 }
 
-func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found []desk.Proposal) error {
+func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found []desk.Proposal, holding map[string]bool) error {
 	zone, err := p.ReadZone(r.Context(), "")
 	if err != nil {
 		return err
@@ -54,6 +56,7 @@ func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found [
 	answers := make([]suggestion, len(found))
 	for i, x := range found {
 		answers[i] = p.newSuggestion(x, zone)
+		answers[i].Holding = x.Kind == desk.ProposedReply && holding[x.Title]
 	}
 	return session.WriteJSON(w, map[string][]suggestion{"answers": answers})
 }

@@ -99,6 +99,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		Cc:         ticketops.SplitAddresses(form.Field(r, "cc")),
 		Files:      r.PostForm["file"],
 		Formatted:  isFormatted(r),
+		Holding:    hasHoldingReply(r),
 		For:        desk.ForMaker,
 		Question:   form.Field(r, "question"),
 	}

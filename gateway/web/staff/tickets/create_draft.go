@@ -39,6 +39,7 @@ func (d *newTicketData) restore(draft *desk.NewTicketDraft) {
 			*value = f.Value
 		}
 		d.Formatted = d.Formatted || f.Name == "formatted"
+		d.Holding = d.Holding || f.Name == "holding"
 		d.MissingFile = d.MissingFile || f.Name == "missing-file"
 	}
 
@@ -57,7 +58,7 @@ func (p *Pages) KeepNew(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 
 	var fields []desk.Field
-	for _, name := range append(slices.Sorted(maps.Keys(new(newTicketData).textFields())), "formatted", "missing-file") {
+	for _, name := range append(slices.Sorted(maps.Keys(new(newTicketData).textFields())), "formatted", "holding", "missing-file") {
 		if value := form.Text(r.PostFormValue(name)); value != "" {
 			fields = append(fields, desk.Field{Name: name, Value: value})
 		}

@@ -41,7 +41,7 @@ func (p *Pages) AnswersForNew(w http.ResponseWriter, r *http.Request, who *sessi
 	if err != nil {
 		return err
 	}
-	return p.writeSuggestions(w, r, found)
+	return p.writeSuggestions(w, r, found, p.Console.HoldingReplies(r.Context(), who.Actor, 0))
 }
 
 // LookUpForNew handles POST /tickets/new/lookup, which searches the patron directory for "q".

@@ -182,6 +182,21 @@ type lookUpData struct {
 	Found   []desk.Patron
 	Total   int
 	Email   triage.FollowUp
+	Undone  uint64 // the ticket of a cancelled email whose text Email holds; 0 = none
+}
+
+// restore takes the subject and text from a ticket's cancelled email, if it was written for this chat.
+func (d *lookUpData) restore(rd desk.Reader, ticket uint64) {
+	t := session.OrNil(rd.TicketItself(ticket))
+	origin := session.OrNil(rd.Entry(ticket, 1))
+	email := session.OrNil(rd.Entry(ticket, 2))
+	if t == nil || origin == nil || email == nil || origin.Ref != d.Chat || email.Mail != desk.OutUndone {
+		return
+	}
+
+	d.Undone = ticket
+	d.Email.Subject = t.Subject
+	d.Email.Text = email.Text
 }
 
 // LookUpPage handles GET /missed/{chat}/lookup. It searches the patron directory for ?q=, or by
@@ -199,6 +214,9 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 
 		data.Name = chat.Name
 		data.Email = triage.NewFollowUp(rd, chat)
+		if ticket, ok := form.Number(r.URL.Query().Get("undone"), 1<<53); ok && ticket != 0 {
+			data.restore(rd, ticket)
+		}
 		if l := session.OrNil(rd.Line(n, 1)); l != nil {
 			data.First = wording.FirstWords(l.Text, 200)
 		}
@@ -247,5 +265,5 @@ func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 	message := fmt.Sprintf("%s will be asked by email whether they tried to chat. Their reply will appear in this ticket.", cmd.Name)
-	return p.Done(w, r, ticketURL(reply.Ticket), message)
+	return p.Done(w, r, afterSend(ticketURL(reply.Ticket)), message)
 }

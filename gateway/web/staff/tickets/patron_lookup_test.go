@@ -39,7 +39,7 @@ func TestMissedPatronIsLookedUp(t *testing.T) {
 	ana.Get(fmt.Sprintf("/missed/%d/lookup", other)).AssertContains(t, http.StatusOK, "Look up")
 
 	reach := fmt.Sprintf("/missed/%d/reach", n)
-	ana.PostAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-1").
+	ana.PostAndFollow(reach, "name", "Mia Lindqvist", "email", "mia@example.org", "key", "reach-1", "text", "Was it you at six?").
 		AssertContains(t, http.StatusOK, "Mia Lindqvist will be asked by email whether they tried to chat", "Did you try to chat with us?", fmt.Sprintf("Chat %d was missed", n))
 	if s := l.Chat(n).State; s != desk.Ticketed {
 		t.Errorf("state = %s, want %s", s, desk.Ticketed)
@@ -48,7 +48,11 @@ func TestMissedPatronIsLookedUp(t *testing.T) {
 	ana.Get(page).AssertContains(t, http.StatusConflict, "already ended")
 	l.As("tia").Get(page).AssertContains(t, http.StatusForbidden)
 
-	ana.PostAndFollow(fmt.Sprintf("/tickets/%d/entries/2/undo", other+1)).AssertContains(t, http.StatusOK, "needs follow-up again", "2 people match")
+	ana.PostAndFollow(fmt.Sprintf("/tickets/%d/entries/2/undo", other+1)).AssertContains(t, http.StatusOK, "needs follow-up again", "2 people match", "Was it you at six?")
+	ana.Get(fmt.Sprintf("%s?q=evil&undone=%d", page, other+1)).AssertContains(t, http.StatusOK, "Was it you at six?")
+	if p := ana.Get(fmt.Sprintf("/missed/%d/lookup?q=mia&undone=%d", other, other+1)); strings.Contains(p.Body, "at six") {
+		t.Error("another chat's look-up offers the text")
+	}
 	ana.Get("/missed").AssertContains(t, http.StatusOK, "Look up Mia")
 }
 

@@ -71,6 +71,7 @@ func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 	showsDraft := t.Error == "" || t.superseded
 	if showsDraft {
 		t.MissingFile = t.Draft.Options.MissingFile
+		t.Holding = t.Draft.Options.Holding || rd.ContainsHoldingReply(t.Ticket, t.Draft.Text()) // inserted in an XMPP client
 		t.Formatted = t.Draft.Formatted
 		t.After = string(t.Draft.Options.State)
 		t.quote = t.Draft.Options.Quote

@@ -12,15 +12,18 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// defaultStatus returns the status of the highlighted Send button for the account me. chosen is the
+// defaultStatus returns the status of the highlighted Send button for the account me. chosen.State is the
 // status of a reply that was undone or rejected.
-func defaultStatus(rd desk.Reader, t *desk.Ticket, me, text string, chosen desk.TicketState) desk.TicketState {
+func defaultStatus(rd desk.Reader, t *desk.Ticket, me, text string, chosen desk.ReplyOptions) desk.TicketState {
 	owesAnswer := len(rd.AwaitedForwards(t)) > 0 || t.StaysOpenAfterReply(me) || rd.ContainsHoldingReply(t, text)
-	if owesAnswer || chosen == desk.TicketOpen {
+	if owesAnswer || chosen.Holding || chosen.State == desk.TicketOpen {
 		return desk.TicketOpen
 	}
 	return desk.TicketPending
 }
+
+// hasHoldingReply reports whether a holding reply was inserted into the submitted box.
+func hasHoldingReply(r *http.Request) bool { return r.PostFormValue("holding") != "" }
 
 // SendsTo lists the selected recipients, for the label beside the Send buttons.
 func (t *ticketData) SendsTo() string {

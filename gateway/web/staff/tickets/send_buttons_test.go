@@ -116,3 +116,25 @@ func TestBrowserSendButtons(t *testing.T) {
 	s.Attach("plan.txt", "Use the ramp.")
 	undoAfter("counts as answered")
 }
+
+func TestBrowserRewrittenHoldingReply(t *testing.T) {
+	v := stafftest.NewLive(t)
+	saveHoldingReply(v.Library)
+	n := v.OpenTicket("The lift is broken", "mia@patron.example")
+	page := stafftest.TicketURL(n) + "?write=reply"
+	s := openAtLaptopSize(t, v, page)
+
+	s.Click("#pick-reply")
+	s.Click(`#at-hand-list .choice[title="` + holdingText + `"]`)
+	s.Run(`$("#text").select(), document.execCommand("insertText", false, "Estates will come by.")`)
+	s.WaitFor(`$("#reply .main").textContent === "Send and keep open"`)
+
+	s.Click("#reply button[value=pending]")
+	s.WaitFor(`$("#undo-what")`)
+	s.Click("#undo")
+	s.WaitFor(`$("#text")?.value === "Estates will come by." && $("#reply .main").textContent === "Send and keep open"`)
+
+	s.Click("#throw-away")
+	s.TypeIn("#text", "It works again.")
+	s.WaitFor(`$("#reply .main").textContent === "Send as answered"`)
+}

@@ -89,6 +89,7 @@ type replyForm struct {
 	files              []string // attachment IDs
 	quote              desk.QuoteChoice
 	doubtfulPatron     bool // rejected because the patron is known only from a held email
+	Holding            bool // see desk.ReplyOptions
 	MissingFile        bool // see desk.ReplyOptions
 
 	// See dropSuperseded.
@@ -235,7 +236,7 @@ func (p *Pages) showTicket(
 			t.replyForm = typed
 		}
 		p.readReplyBox(rd, t)
-		t.DefaultStatus = defaultStatus(rd, ticket, who.Account, cmp.Or(t.Typed, t.Draft.Text()), desk.TicketState(t.After))
+		t.DefaultStatus = defaultStatus(rd, ticket, who.Account, cmp.Or(t.Typed, t.Draft.Text()), desk.ReplyOptions{State: desk.TicketState(t.After), Holding: t.Holding})
 		err = p.readForwards(rd, r, who, t, forward, typed)
 		if ticket.BySMS() {
 			p.adaptToSMS(rd, t)
@@ -525,6 +526,10 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 // finish redirects to the ticket and flashes text, or the reason why the change was rejected.
 func (p *Pages) finish(w http.ResponseWriter, r *http.Request, n uint64, text string, err error) error {
 	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.NotFound, desk.Conflict, desk.Over, desk.Busy, desk.NewerLine)
+	if denied := session.Refusal(err, desk.NotAllowed); denied != nil && denied.Field == desk.FieldUrgentAssignee {
+		e = denied
+	}
+
 	switch {
 	case err == nil:
 		return p.Done(w, r, returnURL(r, n), text)

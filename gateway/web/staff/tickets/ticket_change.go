@@ -33,6 +33,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		Formatted:   isFormatted(r),
 		quote:       formQuote(r),
 		version:     draftVersion(r),
+		Holding:     hasHoldingReply(r),
 		MissingFile: hasMissingFile(r),
 	}
 
@@ -60,6 +61,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		Seen:      seenSeq(r),
 		Draft:     draftVersion(r),
 		Formatted: typed.Formatted,
+		Holding:   typed.Holding,
 	}
 
 	confirmed := r.PostFormValue("sure") != ""

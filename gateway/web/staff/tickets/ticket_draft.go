@@ -93,7 +93,7 @@ func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.I
 		err = p.Store.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 			t, err := rd.Ticket(n)
 			if err == nil {
-				response.DefaultStatus = defaultStatus(rd, t, who.Account, d.Text, d.Options.State)
+				response.DefaultStatus = defaultStatus(rd, t, who.Account, d.Text, d.Options)
 			}
 			return err
 		})
@@ -111,6 +111,7 @@ func postedReply(r *http.Request) ticketops.Draft {
 	d.To, _ = formRecipients(r)
 	d.Options.Files = r.PostForm["file"]
 	d.Options.MissingFile = hasMissingFile(r)
+	d.Options.Holding = hasHoldingReply(r) && d.Text != ""
 	d.Options.State = desk.TicketState(r.PostFormValue("state"))
 
 	defaults := ticketops.SplitAddresses(r.PostFormValue("to-default"))

@@ -54,10 +54,10 @@ func (p *Pages) undoSend(w http.ResponseWriter, r *http.Request, who *session.Id
 		case undone.Value == desk.UndoneForward && !d.Forward.Empty():
 			page = withParam(page, forwardParam, "new")
 			text = "Sending cancelled. Your forward is a draft again."
-		case undone.Value == desk.UndoneReach:
+		case undone.Value == desk.UndoneReach, undone.Value == desk.UndoneRedirect:
 			text = "Sending cancelled." + wording.UndoneDetail(undone)
 			if undone.Chat != 0 {
-				page = fmt.Sprintf("/missed/%d/lookup", undone.Chat)
+				page = fmt.Sprintf("/missed/%d/lookup?undone=%d", undone.Chat, ref.Ticket)
 			}
 		case !rd.HasWholeDrafts():
 			text = "Sending cancelled. Your reply is a draft again, without any files."

@@ -10,6 +10,7 @@ export interface Proposal {
   from: string;
   at: string;
   url: string;
+  holding?: boolean; // a saved reply that only asks the patron to wait
 }
 
 const kinds: Record<Proposal["kind"], string> = { faq: "FAQ", "staff-faq": "Staff only", answer: "Earlier answer", reply: "Saved reply", help: "" };

@@ -5,6 +5,7 @@
 import { $ } from "../shared/dom";
 import { Autosave, type Box, formContent, joinInto } from "./autosave";
 import type { Uploaded } from "./files";
+import { markHolding } from "./replybox";
 
 /** How long discarded files can be restored. It is a little less than the desk's discardedFileTTL. */
 const restoreFilesMs = 55 * 60_000;
@@ -55,6 +56,7 @@ function offerDiscard(box: Box): void {
     const content = formContent(box.form);
     discarded = { content, files: box.files?.clear() ?? [], at: Date.now() };
     box.text.value = "";
+    markHolding(box.form, false);
     box.form.querySelector("input[name=state]")?.setAttribute("value", "");
     setRecipients(box.form, content.get("to-default")?.split(" ") ?? [], "");
     finish();
@@ -66,6 +68,7 @@ function offerDiscard(box: Box): void {
     const expired = Date.now() - at > restoreFilesMs;
     discarded = null;
     joinInto(box, content.get("text") ?? "", expired ? [] : files);
+    if (content.get("holding")) markHolding(box.form, true);
     if (expired) box.files?.reportDeleted(files);
     if (content.has("missing-file")) box.files?.fail();
     setRecipients(box.form, content.getAll("to"), content.get("cc") ?? "");

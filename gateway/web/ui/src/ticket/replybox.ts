@@ -19,7 +19,16 @@ export function setUpBox(text: HTMLTextAreaElement, uploadPath: string, prefix =
   text.addEventListener("keydown", (e: KeyboardEvent): void => {
     if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) form.requestSubmit();
   });
+  text.addEventListener("input", (): void => {
+    if (text.value.trim() === "") markHolding(form, false);
+  });
   return { form, text, files };
+}
+
+/** Records whether a holding reply was inserted. That lasts through any editing, until the box is emptied. */
+export function markHolding(form: HTMLFormElement | null, holding: boolean): void {
+  const field = form?.querySelector<HTMLInputElement>("[name=holding]");
+  if (field) field.value = holding ? "1" : "";
 }
 
 /** Tells the picker's style how much room there is above the box. */
@@ -59,6 +68,7 @@ export function offerAnswers(field: HTMLTextAreaElement): AnswerSearch {
 
     const insert = (): void => {
       show(false);
+      if (p.holding) markHolding(field.form, true);
       insertBlock(field, p.text);
     };
     if (p.kind === "answer") return earlierAnswerItem(p, insert);
