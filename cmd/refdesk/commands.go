@@ -47,8 +47,8 @@ func groups() []group {
 			{"staff device", "ACCOUNT", "create or revoke a device password for an XMPP client", "eli --name phone", withDir(staffDevice)},
 			{"staff address", "[ACCOUNT]", "show or set a staff member's JID on your own XMPP server", "eli --usual", withDir(staffAddress)},
 			{"staff conflicts", "", "list LDAP and single sign-on users who conflict with an existing account", "", withDir(staffNamesakes)},
-			{"staff link", "ACCOUNT...", "resolve a conflict by linking the user to the account", "eli", withDir(staffDecide(true))},
-			{"staff unlink", "ACCOUNT...", "resolve a conflict by marking the user as a different person", "eli", withDir(staffDecide(false))},
+			{"staff link", "ACCOUNT...", "resolve a conflict by linking the user to the account", "eli", withDir(staffLink)},
+			{"staff unlink", "ACCOUNT...", "resolve a conflict by marking the user as a different person, or unlink a linked user", "eli", withDir(staffUnlink)},
 
 			{name: "push", summary: "check push notifications for XMPP clients"},
 			{"push test", "[ACCOUNT]", "connect to the push services, or notify a staff member's devices", "eli", withDir(pushTest)},

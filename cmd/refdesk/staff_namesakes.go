@@ -32,7 +32,7 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 		return nil
 	}
 
-	w := in.table("ACCOUNT\tSTATE\tNAME IN THE DIRECTORY\tE-MAIL\tID")
+	w := in.table("ACCOUNT\tSTATE\tNAME IN THE DIRECTORY\tUSERNAME\tE-MAIL\tID")
 	for _, n := range all {
 		state := "blocked"
 		if n.Separated {
@@ -45,34 +45,62 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 		if n.Unverified && email != "" {
 			email += " (not verified)"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", n.Account, state, cmp.Or(n.Name, n.Login), email, n.Subject)
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\n", n.Account, state, cmp.Or(n.Name, n.Login), n.Login, email, n.Subject)
 	}
 
 	fmt.Fprintln(w, "\nSame person:      refdesk staff link ACCOUNT\nDifferent person: refdesk staff unlink ACCOUNT")
 	return w.Flush()
 }
 
-// staffDecide returns the command that resolves username conflicts, by linking the user if
-// same is true and by rejecting them otherwise.
-func staffDecide(same bool) runFunc {
-	return func(ctx context.Context, in *invocation) error {
-		id := in.flags.String("id", "", "the user's `ID` in refdesk staff conflicts, if several users conflict with the account")
-		accounts, err := in.arguments(math.MaxInt, unexpectedArg)
+// staffLink resolves username conflicts by linking the user.
+func staffLink(ctx context.Context, in *invocation) error {
+	id := in.flags.String("id", "", "the user's `ID` in refdesk staff conflicts, if several users conflict with the account")
+	return forEachAccount(in, func(account string) (outcome string, err error) {
+		err = in.call(ctx, "staff decide", adminapi.NamesakeArgs{Account: account, Subject: *id, Same: true}, &outcome)
+		return outcome, err
+	})
+}
+
+// staffUnlink resolves username conflicts by rejecting the user or, if a flag says who the linked user
+// is, unlinks them.
+func staffUnlink(ctx context.Context, in *invocation) error {
+	id := in.flags.String("id", "", "the user's `ID`, if several users conflict with the account or are linked to it")
+	wrong := in.flags.Bool("wrong-person", false, "the linked user is not the account's owner: remove all credentials, campus accounts and the email address")
+	same := in.flags.Bool("same-person", false, "the linked user is the account's owner: unlink only that campus account")
+
+	return forEachAccount(in, func(account string) (outcome string, err error) {
+		switch {
+		case *wrong && *same:
+			err = usagef("specify either --wrong-person or --same-person")
+		case *wrong || *same:
+			err = in.call(ctx, "staff unlink", adminapi.UnlinkArgs{Account: account, ID: *id, WrongPerson: *wrong}, &outcome)
+		default:
+			err = in.call(ctx, "staff decide", adminapi.NamesakeArgs{Account: account, Subject: *id}, &outcome)
+		}
+
+		if *wrong {
+			outcome += "\nTo send a new invitation: refdesk staff invite " + account + " --email ADDRESS"
+		}
+		return outcome, err
+	})
+}
+
+// forEachAccount parses the command line, and prints the outcome of do for each account until one fails.
+func forEachAccount(in *invocation, do func(account string) (outcome string, err error)) error {
+	accounts, err := in.arguments(math.MaxInt, unexpectedArg)
+	if err != nil {
+		return err
+	}
+	if len(accounts) == 0 {
+		return usagef("specify an account; refdesk staff conflicts lists them")
+	}
+
+	for _, account := range accounts {
+		outcome, err := do(account)
 		if err != nil {
 			return err
 		}
-		if len(accounts) == 0 {
-			return usagef("specify an account; refdesk staff conflicts lists them")
-		}
-
-		for _, account := range accounts {
-			var outcome string
-			args := adminapi.NamesakeArgs{Account: account, Subject: *id, Same: same}
-			if err := in.call(ctx, "staff decide", args, &outcome); err != nil {
-				return err
-			}
-			fmt.Fprintln(in.stdout, outcome)
-		}
-		return nil
+		fmt.Fprintln(in.stdout, outcome)
 	}
+	return nil
 }

@@ -96,6 +96,10 @@ func printStatus(in *invocation, s health.Status) error {
 	for _, x := range s.UnlistedPush {
 		fmt.Fprintln(in.stdout, x.Summary)
 	}
+	if len(s.Orphaned) > 0 {
+		fmt.Fprintf(in.stdout, "These accounts are linked only to a directory or provider that was removed, so they stay enabled "+
+			"when their owners leave: %s. Disable or unlink each one.\n", strings.Join(s.Orphaned, ", "))
+	}
 	if s.Mail != nil {
 		fmt.Fprintln(in.stdout, s.Mail.Summary)
 	}

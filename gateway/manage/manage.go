@@ -31,6 +31,9 @@ type Manager struct {
 	Mailer     Mailer                                    // nil if the desk can't send email
 	MailStatus func(context.Context) (MailStatus, error) // nil assumes that delivery works
 	Issuers    []string                                  // the configured OIDC provider and LDAP directory
+
+	// GroupRoles and GroupDepartments report whether groups.roles and groups.departments are configured.
+	GroupRoles, GroupDepartments bool
 }
 
 // Do commits a command and waits until this node has applied it. A timeout is reported as NoQuorum.

@@ -96,7 +96,7 @@ func (m Manager) ChangeStaff(ctx context.Context, account string, edit func(*Per
 }
 
 // ChangeStaffWithEffects is like ChangeStaff, and also describes the tickets, shifts and routes that
-// the change affects. The description may be empty.
+// the change affects, and whether campus groups will undo it. The description may be empty.
 func (m Manager) ChangeStaffWithEffects(ctx context.Context, account string, edit func(*Person)) (*desk.Staff, string, error) {
 	before, err := m.Staff(ctx, account)
 	if err != nil {
@@ -117,7 +117,12 @@ func (m Manager) ChangeStaffWithEffects(ctx context.Context, account string, edi
 	if err != nil {
 		return nil, "", err
 	}
-	return &p, effects, m.commit(ctx, &desk.SetStaff{Staff: p}, staffMessages)
+
+	warning, err := m.groupsWarningFor(ctx, before, &p)
+	if err != nil {
+		return nil, "", err
+	}
+	return &p, strings.TrimSpace(warning + " " + effects), m.commit(ctx, &desk.SetStaff{Staff: p}, staffMessages)
 }
 
 // DisableEffects describes what disabling an account would affect. The description may be empty.

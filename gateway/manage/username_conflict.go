@@ -33,6 +33,15 @@ func (m Manager) DecideNamesake(ctx context.Context, account, subject string, sa
 		return "", invalid("account", "To link your own account, enter both passwords on the Staff page.")
 	}
 
+	if !same && n.Joined != 0 {
+		err := m.Store.View(ctx, m.Actor, func(r desk.Reader) error {
+			return m.checkUnlink(r, p, &desk.RemoveIdentity{Issuer: n.Issuer, Subject: n.Subject})
+		})
+		if err != nil {
+			return "", err
+		}
+	}
+
 	user := "single sign-on account " + n.Login
 	if desk.IsDirectory(n.Issuer) {
 		user = "directory account " + n.Login

@@ -191,3 +191,19 @@ func FuzzClaims(f *testing.F) {
 		}
 	})
 }
+
+// Okta's ID token has every claim except email_verified.
+func TestEmailVerifiedOnlyInUserInfo(t *testing.T) {
+	token := map[string]any{"preferred_username": "maya", "name": "Maya", "email": "maya@u.example", "groups": []string{"desk"}}
+	for address, want := range map[string]bool{"maya@u.example": true, "other@u.example": false} {
+		p := completeSignIn(t, NewOIDC(OIDCConfig{
+			Issuer:       signontest.ProviderWithClaims(t, callback, token, map[string]any{"email": address, "email_verified": true}),
+			ClientID:     signontest.Client,
+			ClientSecret: func() (string, error) { return signontest.Secret, nil },
+			Redirect:     callback,
+		}))
+		if p.EmailVerified != want {
+			t.Errorf("UserInfo verifies %s: EmailVerified = %t, want %t", address, p.EmailVerified, want)
+		}
+	}
+}

@@ -42,12 +42,11 @@ func (i *Idle) Run(ctx context.Context) error {
 
 // RunOnce warns the people whose accounts will soon be disabled, and disables those that are due.
 func (i *Idle) RunOnce(ctx context.Context, now desk.Time) error {
-	provider := i.Provider()
-	if provider == nil {
-		return nil
+	x := &desk.DisableIdle{Directory: i.Directory()}
+	if provider := i.Provider(); provider != nil {
+		x.Issuer = provider.Issuer()
 	}
 
-	x := &desk.DisableIdle{Issuer: provider.Issuer(), Directory: i.Directory()}
 	var due bool
 	var soon []desk.IdleSoon
 	err := i.Store.View(ctx, desk.NodeActor(i.Node), func(r desk.Reader) error {

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -64,18 +63,18 @@ func (o *OIDC) Issuer() string { return o.cfg.Issuer }
 // Attempt holds the secrets of one sign-in. The browser stores it until the callback.
 type Attempt struct{ State, Nonce, Verifier string }
 
-// Begin starts a sign-in and returns the authorization URL. If selectAccount is set, the provider
-// prompts for an account even if it has a session, which matters on shared computers.
-func (o *OIDC) Begin(ctx context.Context, selectAccount bool) (authURL string, a Attempt, err error) {
-	provider, c, err := o.discover(ctx)
+// Begin starts a sign-in and returns the authorization URL. If prompt is set, the provider
+// asks for credentials even if it has a session, which matters on shared computers.
+func (o *OIDC) Begin(ctx context.Context, prompt bool) (authURL string, a Attempt, err error) {
+	_, c, err := o.discover(ctx)
 	if err != nil {
 		return "", a, err
 	}
 
 	a = Attempt{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier()}
 	options := []oauth2.AuthCodeOption{oidc.Nonce(a.Nonce), oauth2.S256ChallengeOption(a.Verifier)}
-	if selectAccount {
-		options = append(options, oauth2.SetAuthURLParam("prompt", selectAccountPrompt(o.cfg.Issuer, provider)))
+	if prompt {
+		options = append(options, oauth2.SetAuthURLParam("prompt", loginPrompt(o.cfg.Issuer)))
 	}
 	if o.cfg.Domain != "" {
 		options = append(options, oauth2.SetAuthURLParam("hd", o.cfg.Domain))
@@ -110,22 +109,13 @@ func authFreshness(id *oidc.IDToken, claims map[string]any) Asked {
 	return AskedNow
 }
 
-// chooserHosts are the providers that support prompt=select_account without advertising it.
-var chooserHosts = []string{"login.microsoftonline.com", "accounts.google.com"}
+const googleIssuer = "https://accounts.google.com"
 
-// selectAccountPrompt returns the prompt parameter that lets the user switch accounts. A provider
-// may ignore select_account and sign the previous user in again, so the default is login.
-func selectAccountPrompt(issuer string, provider *oidc.Provider) string {
-	const selectAccount = "select_account"
-	if u, err := url.Parse(issuer); err == nil && slices.Contains(chooserHosts, u.Host) {
-		return selectAccount
-	}
-
-	var metadata struct {
-		Prompts []string `json:"prompt_values_supported"`
-	}
-	if provider.Claims(&metadata) == nil && slices.Contains(metadata.Prompts, selectAccount) {
-		return selectAccount
+// loginPrompt returns the prompt parameter that keeps a browser's next user out of the previous user's
+// account. An account chooser asks for no credentials, but Google offers nothing else.
+func loginPrompt(issuer string) string {
+	if issuer == googleIssuer {
+		return "select_account"
 	}
 	return "login"
 }
@@ -166,7 +156,8 @@ func (o *OIDC) Finish(ctx context.Context, a Attempt, code string) (Person, erro
 
 	// Many providers return these claims only from the UserInfo endpoint.
 	var userInfoErr error
-	if claims[o.cfg.Account] == nil || claims["name"] == nil || claims["email"] == nil || lookupClaim(claims, o.cfg.Groups) == nil {
+	missing := func(name string) bool { return claims[name] == nil }
+	if slices.ContainsFunc([]string{o.cfg.Account, "name", "email", "email_verified"}, missing) || lookupClaim(claims, o.cfg.Groups) == nil {
 		var more map[string]any
 		more, userInfoErr = userInfo(ctx, provider, c.TokenSource(ctx, token), id.Subject)
 		if userInfoErr != nil {

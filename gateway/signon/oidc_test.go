@@ -56,13 +56,13 @@ func TestOnlyVerifiedEmailLinks(t *testing.T) {
 	}
 }
 
-func TestSelectAccountPrompt(t *testing.T) {
+func TestLoginPrompt(t *testing.T) {
 	for issuer, want := range map[string]string{
-		"https://login.microsoftonline.com/tenant/v2.0": "select_account",
+		"https://login.microsoftonline.com/tenant/v2.0": "login",
 		"https://accounts.google.com":                   "select_account",
 		"https://login.university.example/realms/staff": "login",
 	} {
-		if got := selectAccountPrompt(issuer, &oidc.Provider{}); got != want {
+		if got := loginPrompt(issuer); got != want {
 			t.Errorf("prompt for %s = %s, want %s", issuer, got, want)
 		}
 	}

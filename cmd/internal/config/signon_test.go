@@ -34,6 +34,9 @@ func TestSignInExamples(t *testing.T) {
 		if strings.Contains(string(x[1]), "[groups]") && len(c.Groups.Names()) == 0 && c.Groups.Others == "" {
 			t.Errorf("nobody gets in with\n%s", x[1])
 		}
+		if len(c.Groups.Roles) > 0 && !strings.Contains(string(x[1]), `"lead `) {
+			t.Errorf("imported leads would be demoted by\n%s", x[1])
+		}
 		if f := c.LDAP.Filter; strings.ContainsAny(f, " \n") {
 			t.Errorf("the filter has blanks: %q", f)
 		}

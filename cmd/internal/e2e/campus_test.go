@@ -23,6 +23,8 @@ var campusUsers = []signontest.CampusUser{
 	{Username: "olu", Email: "olu@u.example", Group: "library-desk"},
 	{Username: "pia", Email: "pia@u.example", Group: "library-desk"},
 	{Username: "ivan", Email: "ivan@u.example", Group: "library-it"},
+	{Username: "kw77", Email: "kurt@u.example", Group: "library-desk"},
+	{Username: "kb12", Email: "kate@u.example", Group: "library-desk"},
 	{Username: "stu", Email: "stu@u.example", Group: "students"},
 }
 
@@ -78,6 +80,7 @@ roles = ["operator /library-desk", "lead /library-leads", "admin /library-it"]
 	setGroup("maya", "library-leads")
 	d.newPC().signIn("maya").assertAccount("maya", "lead")
 
+	d.assertWrongPersonIsLockedOut()
 	d.assertLeaversAreRefused(admin, setGroup)
 	d.assertSignOutOnSharedPC()
 	d.assertCampusOnly(admin)
@@ -110,12 +113,27 @@ func (d campusDesk) assertImportedStaffSignIn(admin *campusPC) {
 	admin.get("/people").assertContains("can’t sign in, because the account bea belongs to Bea Ruiz")
 	d.assertStatusContains("already taken: bea")
 	d.assertRun("staff conflicts", 0, "bea@u.example (not verified)")
+	d.assertRun("staff conflicts", 0, " br12 ")
 	d.assertRun("staff link bea", 0, "br12 is now linked to the account bea")
 	d.newPC().signIn("br12").assertAccount("bea", "operator")
 
 	if got := strings.Count(d.assertRun("staff list --json", 0, ""), `"account":`); got != 8 {
 		d.t.Errorf("got %d accounts, want 8", got)
 	}
+}
+
+func (d campusDesk) assertWrongPersonIsLockedOut() {
+	const button = "Continue with your university account"
+	d.assertRun("staff add kate --email kate@u.example", 0, "device password")
+	kurt := d.newPC().get(d.invite("kate")).click(button).authenticate("kw77").assertAccount("kate", "operator")
+
+	d.assertRun("staff unlink kate", 1, "kw77 is still linked")
+	d.assertRun("staff unlink rosa --wrong-person", 1, "last admin")
+	d.assertRun("staff unlink kate --wrong-person", 0, "refdesk staff invite kate --email")
+	kurt.assertSignedOut()
+	d.newPC().signIn("kw77").assertAccount("kw77", "operator")
+
+	d.newPC().get(d.invite("kate")).click(button).authenticate("kb12").assertAccount("kate", "operator")
 }
 
 func (d campusDesk) assertLeaversAreRefused(admin *campusPC, setGroup func(username, group string)) {
@@ -135,11 +153,11 @@ func (d campusDesk) assertLeaversAreRefused(admin *campusPC, setGroup func(usern
 
 func (d campusDesk) assertSignOutOnSharedPC() {
 	pc := d.newPC().signIn("maya")
-	pc.post("/sign-out", nil).assertSignedOut()
+	pc.post("/sign-out", nil).assertContains("university account may still be signed in").assertSignedOut()
 	pc.signIn("sl4471").assertAccount("sam", "operator")
 
 	// Signing out also makes the provider prompt if the desk's session has already ended.
-	d.assertRun("staff set sam --role trainee", 0, "")
+	d.assertRun("staff set sam --role trainee", 0, "overwrite changes at the next campus sign-in")
 	pc.post("/sign-out", nil).signIn("maya").assertAccount("maya", "lead")
 }
 

@@ -129,7 +129,7 @@ var adminCommands = map[string][]string{
 		"patrons clear", "import", "import undo", "join token", "leave", "authority set", "key change", "department add", "department set", "setting set",
 		"department archive", "department unarchive", "department delete",
 		"canned set", "mail add", "mail set", "mail remove", "mail signed in", "mail pasted", "mail confirm", "staff add", "staff set", "staff invite", "staff disable",
-		"staff device", "staff address", "staff decide", "staff password", "library set", "library adopt", "library remove",
+		"staff device", "staff address", "staff decide", "staff unlink", "staff password", "library set", "library adopt", "library remove",
 		"sms set", "sms remove", "webhook add", "webhook remove", "mail skipped", "clock confirm", "api-key add", "api-key revoke",
 	},
 	"it has nothing to do with patrons' data": {

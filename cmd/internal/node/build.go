@@ -204,6 +204,7 @@ func (n *Node) buildAdmin() {
 	n.peers = &peers.Service{Store: n.store, CA: n.ca, DeskKey: n.keys.Current, Config: n.cfg, Sites: n.sites}
 	n.admin = &adminapi.Server{
 		Issuers:     n.sso.Issuers,
+		Groups:      n.sso.Rules,
 		Store:       n.store,
 		Config:      n.cfg,
 		BuiltinXMPP: n.xmpp != nil,

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/replica"
+	"refdesk/gateway/signon"
 )
 
 // The retention test is in an external package, because it needs setup, which imports this one.
@@ -26,4 +27,9 @@ func (n *Node) ReplicatedStore() *replica.Store { return n.store }
 func (n *Node) PurgeNow(ctx context.Context) error {
 	_, err := n.store.Files.ForgetUnreferenced(0) // a restart drops scheduled removals
 	return errors.Join(err, n.store.Files.WaitRemoved(ctx), n.purgeIndex(ctx), n.store.Consensus.Purge(ctx))
+}
+
+// SyncDirectory runs one LDAP sync.
+func (n *Node) SyncDirectory(ctx context.Context) error {
+	return (&signon.Sync{Gate: n.sso.Gate()}).RunOnce(ctx)
 }

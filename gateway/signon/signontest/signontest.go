@@ -87,6 +87,16 @@ func ProviderWithToken(t testing.TB, callback string, token func(subject string)
 	})
 }
 
+// ProviderWithClaims is like Provider, but adds one set of claims to ID tokens and another to UserInfo
+// responses.
+func ProviderWithClaims(t testing.TB, callback string, token, userInfo map[string]any) (issuer string) {
+	t.Helper()
+	return start(t, callback, claimStorage{
+		userInfo: func(string) (map[string]any, error) { return userInfo, nil },
+		token:    func(string) map[string]any { return token },
+	})
+}
+
 func start(t testing.TB, callback string, store claimStorage) (issuer string) {
 	t.Helper()
 	before := slog.Default()

@@ -32,6 +32,7 @@ import (
 	"refdesk/gateway/directory"
 	"refdesk/gateway/manage"
 	"refdesk/gateway/push"
+	"refdesk/gateway/signon"
 	"refdesk/gateway/web"
 	"refdesk/gateway/xmpp/component"
 )
@@ -54,6 +55,7 @@ type Server struct {
 	CA          *clusterca.Keeper
 	Peers       *peers.Service
 	Issuers     func() []string // see manage.Manager.Issuers
+	Groups      func() signon.Rules
 	Reload      func(context.Context) (Reloaded, error)
 	ReloadModel func() error // see search.Model.Reload
 
@@ -154,6 +156,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"staff invite":    handle(s.invite),
 		"staff list":      view(s, s.listStaff),
 		"staff namesakes": handle(s.listNamesakes),
+		"staff unlink":    handle(s.unlink),
 		"staff decide":    handle(s.decideNamesake),
 		"staff disable":   handle(s.disableStaff),
 		"staff device":    handle(s.device),
@@ -235,6 +238,9 @@ func (s *Server) manager() manage.Manager {
 		URL:        s.Web.StaffURL(deskurl.Staff(s.Config)),
 		Mailer:     mailadapter.Mailer{Bridge: s.Mail},
 		MailStatus: mailadapter.Mailer{Bridge: s.Mail}.Status,
+
+		GroupRoles:       len(s.Groups().Roles) > 0,
+		GroupDepartments: len(s.Groups().Departments) > 0,
 	}
 }
 

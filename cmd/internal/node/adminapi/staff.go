@@ -5,6 +5,7 @@ package adminapi
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -233,7 +234,38 @@ func (s *Server) listNamesakes(ctx context.Context, _ struct{}) ([]*desk.Namesak
 }
 
 func (s *Server) decideNamesake(ctx context.Context, a NamesakeArgs) (string, error) {
-	return s.manager().DecideNamesake(ctx, a.Account, a.Subject, a.Same)
+	outcome, err := s.manager().DecideNamesake(ctx, a.Account, a.Subject, a.Same)
+	if a.Same {
+		return outcome, err
+	}
+
+	hint := s.stillLinkedHint(ctx, a.Account)
+	if refusal, ok := errors.AsType[*manage.ValidationError](err); ok && refusal.Code == desk.NotFound {
+		refusal.Text += hint
+	}
+	return outcome + hint, err
+}
+
+// stillLinkedHint is for an admin who may have meant an account's linked user instead of a conflict. It
+// returns "" if there is none, or if the account cannot be read.
+func (s *Server) stillLinkedHint(ctx context.Context, input string) string {
+	p, err := s.manager().Staff(ctx, input)
+	if err != nil {
+		return ""
+	}
+
+	linked, err := desk.Get(ctx, s.Store, s.Store.Actor(), func(r desk.Reader) []*desk.Identity { return r.IdentitiesOf(p.Account) })
+	if err != nil || len(linked) == 0 {
+		return ""
+	}
+	return " The campus account " + cmp.Or(linked[0].Login, p.Account) + " is still linked. To unlink it, add --wrong-person or --same-person."
+}
+
+// UnlinkArgs are the arguments of "staff unlink".
+type UnlinkArgs = manage.Unlink
+
+func (s *Server) unlink(ctx context.Context, a UnlinkArgs) (string, error) {
+	return s.manager().Unlink(ctx, a)
 }
 
 func (s *Server) previewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {

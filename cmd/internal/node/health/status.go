@@ -83,6 +83,8 @@ type Status struct {
 	Unclosed []UnclosedTickets `json:"unclosed_tickets,omitempty"`
 	// UnlistedPush lists the devices whose push service is not allowed.
 	UnlistedPush []UnlistedPush `json:"unlisted_push,omitempty"`
+	// Orphaned lists the accounts that are linked only to a removed provider or directory, and never expire.
+	Orphaned []string `json:"orphaned_accounts,omitempty"`
 	// Nodes is this node's view of all members, ordered by ID.
 	Nodes []NodeStatus `json:"nodes"`
 	Full  bool         `json:"full,omitempty"`  // free space is below cluster.reserve, so writes are rejected

@@ -73,6 +73,8 @@ func (p *Pages) Manager(actor desk.Actor) manage.Manager {
 	m.URL = p.URL()
 	m.Mailer = p.deps.Mailer
 	m.Issuers = p.issuers()
+	m.GroupRoles = len(p.Rules().Roles) > 0
+	m.GroupDepartments = len(p.Rules().Departments) > 0
 	m.MailStatus = p.deps.MailStatus
 	return m
 }

@@ -23,6 +23,8 @@ type colleaguesData struct {
 	Departments []form.Choice
 	Edit        string // account being edited; "" when adding one
 	MayDisable  bool   // the user may disable that account
+
+	GroupsWarning string // see manage.Manager.GroupsWarning
 }
 
 // colleaguesOf returns a library's staff, sorted by account.
@@ -46,6 +48,12 @@ func (p *Pages) showColleagues(
 ) error {
 	data.ID = l.ID
 	data.Edit = r.PathValue("account")
+	warning, err := p.Manager(who.Actor).GroupsWarning(r.Context(), data.Edit)
+	if err != nil {
+		return err
+	}
+
+	data.GroupsWarning = warning
 	page := session.Page{Title: "Staff of " + l.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "colleagues", page, func(rd desk.Reader) error {
 		data.People = colleaguesOf(rd, l)

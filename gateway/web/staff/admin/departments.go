@@ -123,7 +123,11 @@ func (p *Pages) JoinDefault(w http.ResponseWriter, r *http.Request, who *session
 		return p.NotDone(w, r, "/departments", "Please choose the default department first.")
 	}
 
-	added, err := p.formManager(r, who).PlaceStaff(r.Context(), to.ID)
+	m := p.formManager(r, who)
+	added, err := m.PlaceStaff(r.Context(), to.ID)
 	message := wording.Count(added, "person") + either(added == 1, " was", " were") + " added to " + to.Name + "."
+	if m.GroupRoles && m.GroupDepartments {
+		message += " For staff who use campus sign-in, their groups will overwrite this."
+	}
 	return p.finish(w, r, "/people", message, err)
 }

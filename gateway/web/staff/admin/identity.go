@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -16,51 +17,63 @@ import (
 type linkedIdentityRow struct {
 	*desk.Identity
 	Kind      string // display name for the type of identity
-	Directory bool
+	Directory bool   // it is in the configured directory
 }
 
 // readIdentities loads a staff member's linked identities and username conflicts.
 func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personData) {
 	known := rd.IdentitiesOf(member.Account)
 	data.Returns = member.Disabled && slices.ContainsFunc(known, func(i *desk.Identity) bool { return i.Missing })
-	for _, i := range known {
+	for _, i := range p.Manager(p.Node()).LinkedIdentities(rd, member.Account) {
+		row := linkedIdentityRow{Identity: i, Kind: "former campus account", Directory: i.Issuer == p.Directory()}
 		if provider := p.Provider(); provider != nil && i.Issuer == provider.Issuer() {
-			data.Joined = append(data.Joined, linkedIdentityRow{i, provider.Name(), false})
-		} else if i.Issuer == p.Directory() {
-			data.Joined = append(data.Joined, linkedIdentityRow{i, session.DirectoryAccount, true})
+			row.Kind = provider.Name()
+		} else if row.Directory {
+			row.Kind = session.DirectoryAccount
 		}
+		data.Joined = append(data.Joined, row)
 	}
 
 	data.Namesakes = p.usernameConflicts(rd, member.Account)
+	unlinked := slices.ContainsFunc(rd.Namesakes(member.Account), func(n *desk.Namesake) bool { return n.Separated })
+	data.NeedsInvitation = unlinked && len(known) == 0 && data.State == "" && !rd.CanSignIn(member.Account, nil)
+
 	// A linked LDAP identity that is in conflict is shown only as a conflict.
 	if slices.ContainsFunc(data.Namesakes, func(n usernameConflictRow) bool { return n.Joined != 0 }) {
 		data.Joined = slices.DeleteFunc(data.Joined, func(j linkedIdentityRow) bool { return j.Directory })
 	}
 }
 
-// SeparateIdentity handles POST /people/{account}/separate. It unlinks the OIDC identity or, if
-// "directory" is set, the LDAP identity.
+// SeparateIdentity handles POST /people/{account}/separate. It unlinks the identity named by "issuer" and
+// "id". Without them, it unlinks the OIDC identity or, if "directory" is set, the LDAP identity.
+// person=wrong states that its user is not the account's owner.
 func (p *Pages) SeparateIdentity(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
 ) error {
-	find := p.IdentityAtProvider
-	if r.PostFormValue("directory") != "" {
-		find = p.IdentityInDirectory
+	x := manage.Unlink{
+		Account:     member.Account,
+		Issuer:      r.PostFormValue("issuer"),
+		ID:          r.PostFormValue("id"),
+		WrongPerson: r.PostFormValue("person") == "wrong",
 	}
 
-	identity, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) *desk.Identity {
-		return find(rd, member.Account)
-	})
+	page := "/people/" + member.Account
+	directory := r.PostFormValue("directory") != ""
+	switch provider := p.Provider(); {
+	case x.ID != "":
+	case directory && p.Directory() != "":
+		x.Issuer = p.Directory()
+	case !directory && provider != nil:
+		x.Issuer = provider.Issuer()
+	default:
+		return p.NotDone(w, r, page, "These accounts were already unlinked.")
+	}
+
+	outcome, err := p.formManager(r, who).Unlink(r.Context(), x)
 	if err != nil {
-		return err
+		return p.NothingChanged(w, r, page, err)
 	}
-	if identity == nil {
-		return p.NotDone(w, r, "/people/"+member.Account, "These accounts were already unlinked.")
-	}
-
-	cmd := &desk.RemoveIdentity{Issuer: identity.Issuer, Subject: identity.Subject}
-	return p.Perform(w, r, who, cmd, "/people/"+member.Account,
-		"That account no longer signs "+member.Name+" in. If they have no password for this desk, send them a password reset link.")
+	return p.Done(w, r, page, outcome)
 }
 
 // usernameConflictRow is an LDAP or single sign-on user who may own a local account.
@@ -68,6 +81,7 @@ type usernameConflictRow struct {
 	*desk.Namesake
 	Owner     string // the name of the account's owner
 	Directory bool
+	Evicts    bool // the user has had access, and can be unlinked as the wrong person
 }
 
 // maxUsernameConflicts limits the conflicts shown on the People page.
@@ -81,7 +95,7 @@ func (p *Pages) usernameConflicts(rd desk.Reader, account string) (rows []userna
 	name := rd.StaffNames()
 	for _, n := range all {
 		if n.AppliesTo(p.issuers()) {
-			rows = append(rows, usernameConflictRow{n, name(n.Account), desk.IsDirectory(n.Issuer)})
+			rows = append(rows, usernameConflictRow{n, name(n.Account), desk.IsDirectory(n.Issuer), n.Joined != 0 && rd.HasWrongPerson()})
 		}
 	}
 	return rows

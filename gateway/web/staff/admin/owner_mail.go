@@ -135,6 +135,7 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
 			"You haven't signed in to the help desk at " + library + " with your " + provider.Name() + " for a long time. On " + day +
 			" your account will be disabled, in XMPP clients too.\n\n" +
 			"To keep it, sign in once before then:\n\n" + p.URL() + "/sign-in\n\n" +
+			"If you have never used your " + provider.Name() + " there, an admin may have to link it first.\n\n" +
 			"If you don't work there any more, you can ignore this email.\n",
 	})
 }

@@ -36,6 +36,8 @@ type peopleData struct {
 	Default        string // name of the default department
 	Library        externalXMPPSection
 	Campus         desk.CampusSignIn
+	Orphaned       []*desk.Staff // see desk.Reader.OrphanedAccounts
+	GroupsWarning  string        // see manage.Manager.GroupsWarning
 
 	Namesakes     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
 	MoreNamesakes int
@@ -81,6 +83,11 @@ func (p *Pages) showPeople(
 		ExternalSignIn: len(p.issuers()) > 0,
 	}
 
+	data.GroupsWarning, err = p.Manager(who.Actor).GroupsWarning(r.Context(), "")
+	if err != nil {
+		return err
+	}
+
 	data.Invite = formErr == nil || r.PostFormValue("invite") != ""
 	page := session.Page{Title: "Staff", Section: "/people", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "people", page, func(rd desk.Reader) error {
@@ -95,6 +102,7 @@ func (p *Pages) showPeople(
 			data.Campus = rd.CampusSignIn(p.issuers())
 		}
 
+		data.Orphaned = rd.OrphanedAccounts(p.issuers())
 		p.readUnresolvedConflicts(rd, &data)
 		if f.Departments == nil && formErr == nil {
 			f.Departments = []string{defaultOrFirstDepartment(views)}

@@ -33,6 +33,9 @@ type personData struct {
 	Joined      []linkedIdentityRow
 	Namesakes   []usernameConflictRow
 	Returns     bool // disabled only until OIDC or LDAP grants access again
+
+	NeedsInvitation bool   // unlinking has left the owner without a way to sign in
+	GroupsWarning   string // see manage.Manager.GroupsWarning
 }
 
 // PersonPage handles GET /people/{account}.
@@ -49,6 +52,11 @@ func (p *Pages) showPerson(
 	}
 
 	mailStatus, err := p.mailStatus(r.Context())
+	if err != nil {
+		return err
+	}
+
+	data.GroupsWarning, err = p.Manager(who.Actor).GroupsWarning(r.Context(), member.Account)
 	if err != nil {
 		return err
 	}
@@ -79,7 +87,8 @@ func (p *Pages) Person(r *http.Request, who *session.Identity) (*desk.Staff, err
 	return session.Read(p.Service, r, who, desk.Reader.StaffMember, r.PathValue("account"))
 }
 
-// SetPerson handles POST /people/{account}. Saving also re-enables a disabled account.
+// SetPerson handles POST /people/{account}. Saving also re-enables a disabled account. With "invite",
+// it then invites the owner.
 func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
 	f := parsePersonForm(r)
 	// Discard the stale input, so that submitting again cannot restore an old role.
@@ -92,12 +101,15 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}
+	if r.PostFormValue("invite") != "" {
+		return p.sendInvitation(w, r, who, member.Account)
+	}
 
-	text := strings.TrimSpace(changed.Name + " was updated. " + effects)
+	text := changed.Name + " was updated."
 	if member.Disabled {
 		text = changed.Name + " can sign in again, and their device passwords work again."
 	}
-	return p.Done(w, r, "/people/"+member.Account, text)
+	return p.Done(w, r, "/people/"+member.Account, strings.TrimSpace(text+" "+effects))
 }
 
 // DisablePerson handles POST /people/{account}/disable.

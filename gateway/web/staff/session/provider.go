@@ -24,7 +24,7 @@ const (
 	providerCookieMaxAge = 600
 )
 
-// selectAccountCookie makes the next OIDC sign-in show the account chooser. It is set after a
+// selectAccountCookie makes the next OIDC sign-in ask for credentials. It is set after a
 // sign-out or a denied sign-in, because the previous user may still be signed in at the provider.
 const (
 	selectAccountCookie = "refdesk-choose"
@@ -36,7 +36,7 @@ type oidcState struct {
 	signon.Attempt
 	Next   string
 	Join   string // local account to link; "" for a sign-in
-	Choose bool   // the account chooser was requested
+	Choose bool   // the provider was asked to prompt
 
 	Invitation string // token of the invitation that the user is accepting
 
@@ -206,7 +206,7 @@ func accessDeniedText(e *desk.Error, provider string, person signon.Person) stri
 	case e.Code == desk.NotAllowed:
 		return "Your account at this desk is disabled. Please ask an admin."
 	case e.Code == desk.Exists:
-		return "There is an account with your name or email address here already. If it is yours, open your invitation or ask an admin to link the two. If you can sign in to it, you can also link them under Your account."
+		return "There is an account with your name or email address here already. If it is yours, ask an admin to link the two, or to send you an invitation. If you can sign in to it, you can also link them under Your account."
 	}
 	return "The desk can’t create an account from what your " + provider + " says. Please ask an admin."
 }
@@ -224,7 +224,7 @@ func (s *Service) providerFailed(
 }
 
 // denyAccess is like showOIDCError, for a valid identity that has no access. It may belong to the
-// computer's previous user, so the next attempt shows the account chooser.
+// computer's previous user, so the next attempt asks for credentials.
 func (s *Service) denyAccess(w http.ResponseWriter, r *http.Request, state oidcState, text string) error {
 	s.setCookie(w, r, selectAccountCookie, "1", selectAccountMaxAge)
 	return s.showOIDCError(w, r, state, text)

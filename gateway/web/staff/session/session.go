@@ -231,8 +231,9 @@ func (s *Service) EndSession(
 // forgetSession deletes the session cookie, and makes the provider prompt at the next sign-in.
 func (s *Service) forgetSession(w http.ResponseWriter, r *http.Request, text string) error {
 	s.setCookie(w, r, sessionCookie, "", -1)
-	if s.Provider() != nil {
+	if provider := s.Provider(); provider != nil {
 		s.setCookie(w, r, selectAccountCookie, "1", selectAccountMaxAge)
+		text += " Your " + provider.Name() + " may still be signed in. On a shared computer, sign out of it too."
 	}
 	return s.Done(w, r, "/sign-in", text)
 }

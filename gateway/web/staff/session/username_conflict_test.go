@@ -144,7 +144,7 @@ func TestUsernameConflicts(t *testing.T) {
 // your own link needs both passwords.
 func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	store := desktest.NewStoreAt(4)
-	c := newCampus(t, store, signon.Rules{}, "ida", "ben")
+	c := newCampus(t, store, signon.Rules{}, "ida", "ben", "ana")
 	phc, errHash := stafftest.Hashed()
 	people, errPeople := c.Gate.Directory().People(t.Context())
 
@@ -174,7 +174,10 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	ida.Post(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", "password of ida").AssertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	ida.PostAndFollow(session.JoinDirectoryPath, "login", "ida", "theirs", "password of ida", "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Accounts linked.")
 	ida.PostAndFollow("/people/ben/namesake", "id", subjectOf(l, "ben")).AssertContains(t, http.StatusOK, "no longer linked to the account ben")
+	ida.PostAndFollow("/people/ana/separate", "id", subjectOf(l, "ana"), "person", "wrong").AssertContains(t, http.StatusOK, "Save and invite")
 	c.compare(t)
+	assertSignsInAs(l, "ana@u.example", "password of ana", "")
+	assertSignsInAs(l, "ana", stafftest.Password, "")
 	assertSignsInAs(l, "ben@u.example", "password of ben", "")
 	assertSignsInAs(l, "ben", stafftest.Password, "ben")
 	if p := ida.Get("/people"); strings.Contains(p.Text(), "Directory user") {

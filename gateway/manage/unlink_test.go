@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package manage_test
+
+import (
+	"cmp"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/manage"
+)
+
+const (
+	providerURL  = "https://login.u.example"
+	directoryURL = "ldaps://ldap.u.example"
+)
+
+func linkTo(issuer, account string) desk.Command {
+	return &desk.AdmitIdentity{Issuer: issuer, Subject: account, Account: account, Role: desk.RoleAdmin, Join: true}
+}
+
+func givePassword(account string) desk.Command {
+	return &desk.SetWebPassword{Account: account, PHC: "$argon2id$v=19$x"}
+}
+
+// newCampusManager returns the CLI's Manager on a desk where ana and the only admin, ida, use single sign-on.
+func newCampusManager(t *testing.T, level uint64, setup ...desk.Command) manage.Manager {
+	t.Helper()
+	store := desktest.NewStoreAt(level)
+	if err := store.Library(); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range append([]desk.Command{linkTo(providerURL, "ida"), linkTo(providerURL, "ana")}, setup...) {
+		if err := store.Admin(c); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	return manage.Manager{
+		Store:   store,
+		Actor:   desk.Actor{Kind: desk.AdminKind, ID: "root"},
+		Node:    desk.NodeActor("n0"),
+		Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "command"},
+		Within:  time.Minute,
+		Issuers: []string{providerURL, directoryURL},
+	}
+}
+
+func TestUnlinkRefusals(t *testing.T) {
+	type commands = []desk.Command
+	same := func(account string) manage.Unlink { return manage.Unlink{Account: account} }
+	wrong := func(account string) manage.Unlink { return manage.Unlink{Account: account, WrongPerson: true} }
+	secondAdmin := commands{linkTo(providerURL, "joe")}
+	conflict := commands{&desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Subject: "2", Issuer: providerURL}}}
+
+	for name, c := range map[string]struct {
+		level uint64
+		setup commands
+		actor string
+		x     manage.Unlink
+		want  string // "" = success
+	}{
+		"last admin":                {x: same("ida"), want: "last admin"},
+		"last admin with password":  {setup: commands{givePassword("ida")}, x: same("ida")},
+		"last admin, wrong person":  {setup: commands{givePassword("ida")}, x: wrong("ida"), want: "last admin"},
+		"other admin can't sign in": {setup: commands{linkTo("https://old.example", "joe")}, x: wrong("ida"), want: "last admin"},
+		"one of two admins":         {setup: secondAdmin, x: wrong("ida")},
+		"own account":               {setup: secondAdmin, actor: "ida", x: same("ida"), want: "lock you out"},
+		"own account, wrong person": {setup: secondAdmin, actor: "ida", x: wrong("ida"), want: "lock you out"},
+		"lead":                      {actor: "lena", x: wrong("ana"), want: "not-allowed"},
+		"not linked":                {x: wrong("ben"), want: "No such campus account"},
+		"stale form":                {x: manage.Unlink{Account: "ana", ID: "earlier", WrongPerson: true}, want: "No such campus account"},
+		"pending conflict":          {setup: conflict, x: wrong("ana"), want: "also has a username conflict"},
+		"two identities":            {setup: commands{linkTo(directoryURL, "ana")}, x: same("ana"), want: "Specify one"},
+		"level 8":                   {level: 8, x: same("ana")},
+		"level 8, wrong person":     {level: 8, x: wrong("ana"), want: "all nodes are upgraded"},
+	} {
+		m := newCampusManager(t, cmp.Or(c.level, desk.Level), c.setup...)
+		if c.actor != "" {
+			m.Actor = desk.StaffActor(c.actor, "")
+		}
+
+		_, err := m.Unlink(t.Context(), c.x)
+		if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
+			t.Errorf("%s: got %v, want %q", name, err, c.want)
+		}
+	}
+}
+
+func TestEditWarnsAboutGroups(t *testing.T) {
+	role := func(p *manage.Person) { p.Role = "admin" }
+	departments := func(p *manage.Person) { p.Departments = nil }
+
+	for name, c := range map[string]struct {
+		account            string
+		edit               func(*manage.Person)
+		roles, departments bool
+		want               string
+	}{
+		"role":                {"ana", role, true, false, "next campus sign-in"},
+		"not linked yet":      {"ben", role, true, false, "first campus sign-in"},
+		"local password only": {"lena", role, true, false, ""},
+		"no groups":           {"ana", role, false, false, ""},
+		"own departments":     {"ana", departments, true, false, ""},
+		"group departments":   {"ana", departments, true, true, "role and departments"},
+		"chat limit":          {"ana", func(p *manage.Person) { p.Limit = "2" }, true, true, ""},
+	} {
+		m := newCampusManager(t, desk.Level, givePassword("lena"))
+		m.GroupRoles = c.roles
+		m.GroupDepartments = c.departments
+
+		_, got, err := m.ChangeStaffWithEffects(t.Context(), c.account, c.edit)
+		if err != nil || strings.Contains(got, "Campus groups") != (c.want != "") || !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %q, %v, want %q", name, got, err, c.want)
+		}
+	}
+}
