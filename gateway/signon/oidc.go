@@ -31,6 +31,9 @@ type OIDCConfig struct {
 	Groups       string                 // the claim that lists groups, such as "groups" or "realm_access.roles"
 	Domain       string                 // if set, only this Google Workspace domain may sign in
 	Redirect     string                 // redirect URI
+
+	// Report receives the outcomes of Finish. It may be nil.
+	Report func(context.Context, Outcome)
 }
 
 // providerTimeout limits each request to a provider.
@@ -131,9 +134,10 @@ func (o *OIDC) Finish(ctx context.Context, a Attempt, code string) (Person, erro
 	}
 
 	ctx = oidc.ClientContext(ctx, o.client)
-	token, err := c.Exchange(ctx, code, oauth2.VerifierOption(a.Verifier))
-	if err != nil {
-		return Person{}, fmt.Errorf("exchange authorization code with %s: %w", o.cfg.Issuer, err)
+	token, failed := o.exchange(ctx, *c, code, a.Verifier)
+	if failed != nil {
+		o.judgeExchange(ctx, *c, failed)
+		return Person{}, fmt.Errorf("exchange authorization code with %s: %w", o.cfg.Issuer, failed)
 	}
 
 	raw, ok := token.Extra("id_token").(string)
@@ -143,8 +147,11 @@ func (o *OIDC) Finish(ctx context.Context, a Attempt, code string) (Person, erro
 
 	id, err := provider.Verifier(&oidc.Config{ClientID: o.cfg.ClientID}).Verify(ctx, raw)
 	if err != nil {
+		o.judgeIDToken(ctx, err)
 		return Person{}, fmt.Errorf("verify ID token from %s: %w", o.cfg.Issuer, err)
 	}
+
+	o.report(ctx, Outcome{})
 	if id.Nonce != a.Nonce {
 		return Person{}, errors.New("the ID token belongs to another sign-in")
 	}
