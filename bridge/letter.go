@@ -20,12 +20,15 @@ import (
 // Send sends a letter immediately, from any node. It stores nothing, because the letter may contain
 // a secret such as a one-time link. It returns nil once the server has accepted the letter. Without
 // a server it returns ErrCaptured, and the caller must display the letter instead.
-func (b *Bridge) Send(ctx context.Context, l desk.Letter) error {
+func (b *Bridge) Send(ctx context.Context, l desk.Letter) error { return b.sendFrom(ctx, "", l) }
+
+// sendFrom implements Send. An empty from stands for the default department's address.
+func (b *Bridge) sendFrom(ctx context.Context, from string, l desk.Letter) error {
 	if b.Captured() {
 		return ErrCaptured
 	}
 
-	m, err := b.composeLetter(ctx, l)
+	m, err := b.composeLetterFrom(ctx, from, l)
 	if err != nil {
 		return err
 	}
@@ -68,9 +71,13 @@ func (b *Bridge) Queue(ctx context.Context, l desk.Letter) error {
 
 // composeLetter composes a letter from the default department.
 func (b *Bridge) composeLetter(ctx context.Context, l desk.Letter) (*desk.QueueNotice, error) {
-	var from, library string
+	return b.composeLetterFrom(ctx, "", l)
+}
+
+func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Letter) (*desk.QueueNotice, error) {
+	var library string
 	err := b.view(ctx, func(r desk.Reader) error {
-		from = b.fromAddress(r, b.defaultDepartment(r))
+		from = cmp.Or(from, b.fromAddress(r, b.defaultDepartment(r)))
 		library = cmp.Or(b.local.Load().FromName, r.Setting(desk.NameSetting))
 		return nil
 	})

@@ -183,8 +183,7 @@ func (w *webhooks) sendDirect(ctx context.Context, a webhook.Alarm) {
 	defer sent.Wait()
 
 	for _, hook := range w.list(ctx) {
-		subscribed := hook.Department == "" && slices.Contains(hook.Types, desk.WebhookAlarm)
-		if hook.Configured || isGone(hook.Status) || !subscribed {
+		if hook.Configured || isGone(hook.Status) || !receivesProblems(hook) {
 			continue
 		}
 		sent.Go(func() {
