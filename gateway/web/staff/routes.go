@@ -345,6 +345,7 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/audit", admin, a.AuditPage},
 		{get, "/audit.csv", admin, a.AuditFile},
 		{get, "/nodes", admin, a.NodesPage},
+		{get, session.ProblemsPath, admin, a.ListProblems},
 		{post, "/settings/{name}", admin, form(a.SetSetting)},
 		{get, "/setup", admin, a.SetupPage},
 		{get, "/widget", lead, a.WidgetPage},

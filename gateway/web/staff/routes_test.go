@@ -279,6 +279,7 @@ var pageRights = []pageRight{
 	{route: "GET /settings", least: lead, does: nothing},
 	{route: "GET /audit", least: admins, does: nothing},
 	{route: "GET /audit.csv", least: admins, does: nothing},
+	{route: "GET /nodes/problems", least: admins, does: nothing},
 	{route: "GET /nodes", least: admins, does: nothing},
 	{route: "POST /settings/{name}", least: admins, does: nothing},
 	{route: "GET /setup", least: admins, does: nothing},

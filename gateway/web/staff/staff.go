@@ -41,6 +41,9 @@ type Deps struct {
 	// gives both the same numbered lists.
 	Console *console.Console
 
+	// Problems returns the desk's health problems without blocking. It is optional.
+	Problems func() []string
+
 	// Without these, the staff API cannot search or accept files.
 	APISearch api.Searcher
 	APIFiles  api.FileKeeper
@@ -64,6 +67,7 @@ func New(cfg session.Config, deps Deps) (*Pages, error) {
 	s.Provider = deps.Provider
 	s.Directory = deps.Directory
 	s.Rules = deps.Rules
+	s.Problems = deps.Problems
 	if s.Provider == nil {
 		s.Provider = func() *signon.OIDC { return nil }
 	}

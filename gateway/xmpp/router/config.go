@@ -29,6 +29,9 @@ type Config struct {
 	Files   Files           // nil disables uploads
 	Push    Push            // nil disables push notifications
 	Console console.Options // New sets the address functions and Files
+
+	// AdminNotice returns a message for admins who come online, or "". It may be nil.
+	AdminNotice func() string
 }
 
 // Events delivers the events of the desk; gateway.Dispatcher implements it.

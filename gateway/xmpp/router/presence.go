@@ -90,6 +90,10 @@ func (c *client) setPresence(ctx context.Context, p presence) {
 		c.m.post(func(work context.Context) { c.m.remindOfSlots(work, c, "") })
 	}
 
+	if initial || becameReachable {
+		c.sendAdminNotice(ctx)
+	}
+
 	if wait > 0 && !initial {
 		c.commitPresenceIn(wait)
 		return

@@ -32,6 +32,7 @@ type ClusterStatus struct {
 	Address      string // the cluster's shared address, if any
 	Reach        string // result of the reachability check for Address
 	Nodes        []NodeRow
+	Alerts       AlertRoute
 }
 
 // Problem is a health issue that needs an admin's attention.

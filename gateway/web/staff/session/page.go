@@ -64,6 +64,7 @@ type layoutData struct {
 	Flash      *flash
 	Key        string // idempotency key for the page's forms
 	Dock       *Dock
+	Banner     *problemBanner
 	// Moment formats a time in the default time zone, and MomentFor in a department's.
 	Moment    func(desk.Time) (Moment, error)
 	MomentFor func(department string, t desk.Time) (Moment, error)
@@ -109,6 +110,7 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 			v.Dock = s.Dock(r.Context())
 		}
 
+		v.Banner = s.bannerFor(who, name)
 		v.Nav = s.nav(r.Context(), who, p.Section)
 		v.InSettings = who.Role >= desk.RoleLead && inSettings(p.Section)
 	}

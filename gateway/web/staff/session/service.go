@@ -53,6 +53,8 @@ type Service struct {
 	Rules    func() signon.Rules
 	// Directory returns the issuer of LDAP identities, or "" if LDAP is not configured.
 	Directory func() string
+	// Problems returns the desk's health problems without blocking. It may be nil.
+	Problems func() []string
 
 	csrf *http.CrossOriginProtection
 }

@@ -144,7 +144,7 @@ func (s *Service) authenticate(r *http.Request) (*Identity, error) {
 		return nil, err
 	}
 
-	if session.Expires.Sub(s.Now()) < sessionTTL/2 {
+	if session.Expires.Sub(s.Now()) < sessionTTL/2 && r.URL.Path != ProblemsPath {
 		// Renewal is best-effort. Without a quorum the session stays valid, and a later request
 		// retries.
 		if _, err := s.Do(r.Context(), s.Node(), desk.Key{}, &desk.TouchWebSession{Hash: hash}); err != nil {
