@@ -52,7 +52,8 @@ func (n *Node) build() (err error) {
 		return err
 	}
 
-	n.sso, err = sso.New(n.store, n.currentConfig, deskurl.Staff(n.cfg), n.log)
+	fingerprintKey := keyring.Derive(n.keys.Oldest(), "refdesk OIDC credentials")
+	n.sso, err = sso.New(n.store, n.currentConfig, deskurl.Staff(n.cfg), fingerprintKey, n.log)
 	if err != nil {
 		return err
 	}
@@ -124,6 +125,7 @@ func (n *Node) buildChat() error {
 			IsOwnAddress: n.mail.IsOwnAddress,
 			RetryAudit:   n.auditCounts.Retry,
 		},
+		AdminNotice: func() string { return n.monitor.Notice() }, // the monitor is built later
 	}, n.store, n.events, n.hub.StaffTypes)
 	if err != nil {
 		return err
@@ -188,6 +190,9 @@ func (n *Node) buildMonitor(metrics *prometheus.Registry) {
 		SearchErr:     n.search.Follower.Err,
 		ModelErr:      n.search.Model.Err,
 		Notify:        n.opts.Serving,
+		TellAdmins:    n.router.TellAdmins,
+		Demo:          n.isDemo(),
+		Timing:        health.DefaultTiming(),
 		Log:           n.log,
 	}
 

@@ -15,6 +15,7 @@ import (
 	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/mailadapter"
@@ -83,3 +84,6 @@ func (n *Node) IndexAttachmentsInProcess() {
 	}
 	n.search.Follower.ReadFiles(&mailadapter.Originals{Blobs: n.store.Files}, text)
 }
+
+// SetHealthTiming must be called before Run.
+func (n *Node) SetHealthTiming(timing health.Timing) { n.monitor.Timing = timing }

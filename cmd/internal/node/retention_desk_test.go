@@ -50,7 +50,8 @@ type agingDesk struct {
 	markers  []marker
 	covered  map[string]bool // record fields that have held a marker
 
-	indexesFiles bool // from the next start
+	indexesFiles bool           // from the next start
+	healthTiming *health.Timing // from the next start
 }
 
 func newAgingDesk(t *testing.T, settings ...string) *agingDesk {
@@ -131,6 +132,9 @@ func (d *agingDesk) start() {
 	log := slog.New(slog.NewTextHandler(d.t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 	n, err := node.OpenAhead(d.cfg, d.ahead, log)
 	d.must(err)
+	if d.healthTiming != nil {
+		n.SetHealthTiming(*d.healthTiming)
+	}
 	if d.indexesFiles {
 		n.IndexAttachmentsInProcess()
 	}

@@ -223,6 +223,8 @@ func (n *Node) runServices(ctx context.Context, stop context.CancelCauseFunc, fr
 	background.run("configuration", n.reloadLoop)
 	background.run("signals", n.reloadOnSignal)
 	background.run("problems", n.monitor.RunAlerts)
+	background.run("problem emails", n.monitor.RunAdminEmails)
+	background.run("OIDC probe", n.monitor.RunOIDCProbe)
 	background.run("self-issued certificate", n.renewer.RunSelfIssued)
 	background.run("ACME orders", n.renewer.RunACME)
 	background.run("nightly backup", n.backups.Run)

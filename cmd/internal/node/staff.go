@@ -71,6 +71,7 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 		Directory: n.sso.LDAPIssuer,
 		Rules:     n.sso.Rules,
 		Console:   n.router.Console(),
+		Problems:  n.monitor.Current,
 		APISearch: n.search,
 		APIFiles:  mailadapter.Mailer{Bridge: n.mail},
 		Board:     board.Deps{Events: n.events, Hints: n.hub, Files: n.files},

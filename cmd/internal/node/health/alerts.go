@@ -112,11 +112,12 @@ func (w alertTracker) observe(now time.Time, list []problem) (alerts []problem) 
 	return alerts
 }
 
-// RunAlerts sends an alert for each new problem and shows the first problem to the service manager.
+// RunAlerts sends an alert for each new problem, tells the connected admins, and shows the first
+// problem to the service manager.
 // Every node tracks the problems, so that a new leader doesn't repeat alerts.
 func (m *Monitor) RunAlerts(ctx context.Context) error {
 	w := alertTracker{}
-	for lifetime.Every(ctx, alertInterval) {
+	for lifetime.Every(ctx, m.Timing.Interval) {
 		s, _ := m.Status(ctx) // errors are reported in s.Error
 		if ctx.Err() != nil {
 			break
@@ -128,6 +129,10 @@ func (m *Monitor) RunAlerts(ctx context.Context) error {
 		}
 
 		m.Notify(first)
+		if notice := m.history.record(time.Now(), m.Timing, s.details, s.sendsEmail()); notice != "" {
+			m.TellAdmins(notice)
+		}
+
 		for _, p := range w.observe(time.Now(), s.details) {
 			if p.local || (s.Quorum && s.Leader == s.ID) {
 				m.Log.Warn("the desk needs attention", "problem", p.text)

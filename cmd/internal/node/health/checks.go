@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"refdesk/bridge"
@@ -114,7 +115,9 @@ func (m *Monitor) backupProblems(ctx context.Context, members []membership.Membe
 	if b == nil || b.Problem == "" {
 		return nil
 	}
-	return []problem{{topic: admin.TopicBackup, text: bridge.BackupTrouble(b.Problem)}}
+
+	stored, _ := desk.Read(ctx, m.Store, m.Store.Actor(), desk.Reader.BackupStatus)
+	return []problem{{topic: admin.TopicBackup, hasEvent: stored.Problem != "", text: bridge.BackupTrouble(b.Problem)}}
 }
 
 // reloadProblems reports a failed reload until one succeeds.
@@ -131,8 +134,9 @@ func (m *Monitor) webhookProblems(ctx context.Context, now time.Time) (out []pro
 	}
 	for _, w := range all {
 		out = append(out, nonEmpty(problem{
-			title: "The webhook " + w.ID + " is failing",
-			text:  m.Mail.WebhookTrouble(w, now),
+			title:       "The webhook " + w.ID + " is failing",
+			text:        m.Mail.WebhookTrouble(w, now),
+			failedAlert: slices.Equal(w.Types, []desk.WebhookType{desk.WebhookAlarm}),
 		})...)
 	}
 	return out

@@ -24,7 +24,7 @@ func jobProblems(node string, jobs []lifetime.JobStatus) (out []problem) {
 		if !job.LastSuccess.IsZero() {
 			text += " It last succeeded on " + job.LastSuccess.Format("2 Jan at 15:04 MST") + "."
 		}
-		out = append(out, problem{local: true, title: title, text: text})
+		out = append(out, problem{local: true, title: title, text: text, failedAlert: job.Name == adminEmailJob.Name})
 	}
 	return out
 }

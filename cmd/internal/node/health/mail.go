@@ -75,7 +75,7 @@ func (m *Monitor) alertMailProblems() []problem {
 	}
 
 	const title = "Alerts cannot be emailed"
-	return []problem{{topic: admin.TopicMail, title: title, text: title +
+	return []problem{{topic: admin.TopicMail, failedAlert: true, title: title, text: title +
 		", because no mail account can send. Add one with refdesk mail add, or remove the email addresses from alarm.targets."}}
 }
 
@@ -105,7 +105,7 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 
 	for _, a := range accounts {
 		if a.Problem != "" {
-			out = append(out, problem{topic: admin.TopicMail, text: bridge.MailTrouble(a.name, a.MailAccountStatus)})
+			out = append(out, problem{topic: admin.TopicMail, hasEvent: true, text: bridge.MailTrouble(a.name, a.MailAccountStatus)})
 		}
 	}
 	return out

@@ -25,6 +25,10 @@ type problem struct {
 	// or by the peer that has the problem.
 	title string
 	local bool // this node raises the alert; otherwise the leader does
+
+	peer        string // the node that reported it, unless that is this one
+	hasEvent    bool   // an event tells the connected admins
+	failedAlert bool   // it concerns the delivery of alerts, so it is not emailed to admins
 }
 
 // problems runs all checks.
@@ -51,7 +55,7 @@ func (m *Monitor) problems(ctx context.Context, s cluster.Status, members []memb
 		m.alertMailProblems(),
 		m.backupProblems(ctx, members, deskNow),
 		m.oidcProblems(ctx, deskNow),
-		m.ldapProblems(ctx),
+		m.signInProblems(ctx, members),
 		m.accountProblems(ctx),
 		m.webhookProblems(ctx, deskNow),
 		m.smsProblems(ctx, deskNow),
@@ -88,14 +92,22 @@ func (m *Monitor) localProblems(now time.Time) []problem {
 }
 
 // LocalReport returns this node's local problems, one per line, for sending to its peers.
-func (m *Monitor) LocalReport() string { return strings.Join(texts(m.localProblems(time.Now())), "\n") }
+func (m *Monitor) LocalReport() string {
+	lines := texts(m.localProblems(time.Now()))
+	if signIn := m.signInReport.Load(); signIn != nil {
+		lines = slices.Concat(*signIn, lines)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func peerPrefix(node string) string { return node + " says: " }
 
 // peerProblems returns the problems that other nodes report, omitting those in known.
 func peerProblems(self string, members []membership.Member, known []problem) (out []problem) {
 	for _, m := range members {
 		for text := range strings.SplitSeq(m.Problem, "\n") {
 			if m.Up && m.ID != self && text != "" && !slices.Contains(texts(known), text) {
-				out = append(out, problem{text: m.ID + " says: " + text})
+				out = append(out, problem{peer: m.ID, text: peerPrefix(m.ID) + text})
 			}
 		}
 	}

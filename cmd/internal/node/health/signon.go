@@ -5,9 +5,12 @@ package health
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
+	"refdesk/cluster/membership"
 	"refdesk/gateway/wording"
 )
 
@@ -27,6 +30,40 @@ func (m *Monitor) oidcProblems(ctx context.Context, now time.Time) (out []proble
 		m.Log.Debug("failed to check single sign-on health", "err", err)
 	}
 
+	return out
+}
+
+// checksPerProbe makes the OIDC provider's probe less frequent than the other checks.
+const checksPerProbe = 3
+
+// RunOIDCProbe checks the OIDC provider in the background, so that Status does not wait for it.
+func (m *Monitor) RunOIDCProbe(ctx context.Context) error {
+	for ctx.Err() == nil {
+		m.SSO.ProbeOIDC(ctx)
+		lifetime.Every(ctx, checksPerProbe*m.Timing.Interval)
+	}
+	return nil
+}
+
+// signInProblems reports that campus sign-in fails on this node, and saves the result for
+// LocalReport. Usually all nodes are affected, so a follower alerts only if the leader is not.
+func (m *Monitor) signInProblems(ctx context.Context, members []membership.Member) []problem {
+	out := m.ldapProblems(ctx)
+	if reason := m.SSO.OIDCProblem(ctx); reason != "" {
+		const title = "Single sign-on is failing"
+		out = append(out, problem{title: title, text: title + ": " + reason})
+	}
+
+	for i, p := range out {
+		out[i].text = wording.OneLine(p.text)
+		out[i].local = slices.ContainsFunc(members, func(x membership.Member) bool {
+			return x.Leads && !strings.Contains(x.Problem, symptom(p.text))
+		})
+	}
+
+	if ctx.Err() == nil {
+		m.signInReport.Store(new(texts(out)))
+	}
 	return out
 }
 

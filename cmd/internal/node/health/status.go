@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/netip"
+	"sync/atomic"
 	"time"
 
 	"refdesk/bridge"
@@ -51,9 +52,14 @@ type Monitor struct {
 	ModelErr      func() error               // why the search model cannot be loaded, or nil
 	PushProblem   func(now time.Time) string // describes failing push notifications, if any
 	Notify        func(status string)        // sets the service manager's status line
+	TellAdmins    func(text string)          // messages the admins' XMPP clients on this node
+	Demo          bool
+	Timing        Timing
 	Log           *slog.Logger
 
-	quorum quorumTracker
+	quorum       quorumTracker
+	history      history
+	signInReport atomic.Pointer[[]string] // the last result of signInProblems
 }
 
 // Status is the result of "status".
@@ -92,6 +98,7 @@ type Status struct {
 	Error string       `json:"error,omitempty"`
 
 	details []problem // the details behind Problems
+	firstUp string    // the live voter with the lowest ID
 }
 
 // NodeStatus is the status of a node as another one sees it.
@@ -149,6 +156,7 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 		r.Nodes = append(r.Nodes, x)
 	}
 
+	r.firstUp = firstUp(members)
 	r.Address = m.Prober.Status()
 	r.Waiting, _ = m.LastReload()
 
@@ -226,6 +234,10 @@ func (v ClusterView) Nodes(ctx context.Context) (admin.ClusterStatus, error) {
 			Silent: time.Duration(x.Silent) * time.Millisecond, Lag: x.Lag, Level: x.Level, DiskFree: x.DiskFree,
 			Version: x.Version, Hold: x.Hold, SearchModel: x.SearchModel,
 		})
+	}
+
+	if err == nil {
+		out.Alerts, err = v.Monitor.alertRoute(ctx)
 	}
 	return out, err
 }

@@ -31,10 +31,13 @@ type Service struct {
 	provider atomic.Pointer[signon.OIDC]
 	ldap     atomic.Pointer[signon.LDAP]
 	syncNow  lifetime.Flag // triggers an LDAP sync
+
+	fingerprintKey []byte                 // the same on all nodes
+	probeFailure   atomic.Pointer[string] // result of the last ProbeOIDC
 }
 
 // New returns a Service for the current configuration. It contacts no server.
-func New(store *replica.Store, current func() config.Config, staffURL string, log *slog.Logger) (*Service, error) {
+func New(store *replica.Store, current func() config.Config, staffURL string, fingerprintKey []byte, log *slog.Logger) (*Service, error) {
 	cfg := current()
 	ldap, err := NewLDAP(cfg.LDAP, cfg.Groups)
 	if err != nil {
@@ -42,6 +45,7 @@ func New(store *replica.Store, current func() config.Config, staffURL string, lo
 	}
 
 	s := &Service{store: store, currentConfig: current, baseURL: staffURL, log: log, syncNow: lifetime.NewFlag()}
+	s.fingerprintKey = fingerprintKey
 	s.ldap.Store(ldap)
 	s.provider.Store(s.newProvider(cfg.OIDC))
 	return s, nil
@@ -74,6 +78,7 @@ func (s *Service) newProvider(o config.OIDC) *signon.OIDC {
 		Groups:       o.Groups,
 		Domain:       o.Domain,
 		Redirect:     s.baseURL + session.CallbackPath,
+		Report:       s.recordOutcome,
 	})
 }
 

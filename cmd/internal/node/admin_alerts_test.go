@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/emersion/go-imap/v2/imapserver"
+	"github.com/emersion/go-imap/v2/imapserver/imapmemserver"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/disk"
+	"refdesk/cmd/internal/node/nodetest"
+	"refdesk/gateway/signon/signontest"
+)
+
+// fault is a failure that a test can cause and repair.
+type fault struct {
+	cause  func() // nil if it is present from the next start
+	repair func()
+}
+
+func smtpFault(d *monitoredDesk) fault {
+	return fault{
+		cause: func() {
+			d.relayDown.Store(true)
+			d.do(d.node.ReplicatedStore().Actor(), &desk.AskQuestion{ID: "q", Department: department, Question: "Where?", Email: "ada@patron.test"})
+		},
+		repair: func() { d.relayDown.Store(false) },
+	}
+}
+
+func imapFault(d *monitoredDesk) fault {
+	user := imapmemserver.NewUser("desk", "new")
+	d.must(user.Create("INBOX", nil))
+	mailboxes := imapmemserver.New()
+	mailboxes.AddUser(user)
+	server := imapserver.New(&imapserver.Options{
+		InsecureAuth: true,
+		NewSession: func(*imapserver.Conn) (imapserver.Session, *imapserver.GreetingData, error) {
+			return mailboxes.NewSession(), nil, nil
+		},
+	})
+
+	d.cfg.Mail.IMAP = serveUntilCleanup(d.t, server.Serve, server.Close)
+	d.cfg.Mail.IMAPUser = "desk"
+	setPassword := d.secretFile(&d.cfg.Mail.IMAPPasswordFile, "old")
+	return fault{repair: func() { setPassword("new") }}
+}
+
+func backupFault(d *monitoredDesk) fault {
+	d.cfg.Backup.Dir = filepath.Join(d.t.TempDir(), "share")
+	nodetest.WriteFile(d.t, d.cfg.Backup.Dir, nil)
+	return fault{repair: func() { d.must(os.Remove(d.cfg.Backup.Dir)) }}
+}
+
+// diskFault sets the reserve to a multiple of the free space.
+func diskFault(d *monitoredDesk, factor float64) fault {
+	free, err := disk.Free(d.cfg.Desk.Dir)
+	d.must(err)
+
+	usual := d.cfg.Cluster.Reserve
+	d.cfg.Cluster.Reserve = int(float64(free>>20) * factor)
+	return fault{repair: func() {
+		d.cfg.Cluster.Reserve = usual
+		d.restart()
+	}}
+}
+
+func lowDiskFault(d *monitoredDesk) fault { return diskFault(d, 0.5) }
+
+func oidcSecretFault(d *monitoredDesk) fault {
+	d.cfg.OIDC.Issuer = signontest.Provider(d.t, "")
+	d.cfg.OIDC.ClientID = signontest.Client
+	setSecret := d.secretFile(&d.cfg.OIDC.SecretFile, "expired")
+	return fault{
+		cause:  func() { d.signInWithProvider(signontest.Secret) },
+		repair: func() { setSecret(signontest.Secret) },
+	}
+}
+
+func oidcOutageFault(d *monitoredDesk) fault {
+	var down atomic.Bool
+	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if down.Load() {
+			w.WriteHeader(http.StatusBadGateway)
+			return
+		}
+		fmt.Fprintf(w, `{"issuer": "http://%[1]s", "jwks_uri": "http://%[1]s/keys"}`, r.Host)
+	}))
+	d.t.Cleanup(provider.Close)
+
+	d.cfg.OIDC.Issuer = provider.URL
+	d.cfg.OIDC.ClientID = signontest.Client
+	return fault{cause: func() { down.Store(true) }, repair: func() { down.Store(false) }}
+}
+
+func ldapFault(d *monitoredDesk) fault {
+	directory := signontest.StartDirectory(d.t)
+	directory.Person("maya", "Maya")
+	d.cfg.LDAP.URL = directory.URL
+	d.cfg.LDAP.CA = directory.CA
+	d.cfg.LDAP.Base = signontest.Suffix
+	d.cfg.LDAP.User = signontest.Admin
+	d.cfg.Groups.Others = "operator"
+	setPassword := d.secretFile(&d.cfg.LDAP.PasswordFile, signontest.AdminPassword)
+	return fault{cause: func() { setPassword("old") }, repair: func() { setPassword(signontest.AdminPassword) }}
+}
+
+func TestLastingFailuresReachAdmins(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		name      string
+		setUp     func(*monitoredDesk) fault
+		want      string
+		mailWorks bool
+	}{
+		{"SMTP", smtpFault, "has stopped", false},
+		{"IMAP", imapFault, "has stopped", true},
+		{"backups", backupFault, "wrong with the nightly backup", true},
+		{"disk", lowDiskFault, "is filling up", true},
+		{"OIDC secret", oidcSecretFault, "may have expired", true},
+		{"OIDC outage", oidcOutageFault, "502 Bad Gateway", true},
+		{"LDAP", ldapFault, "bind credentials", true},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			t.Parallel()
+			d := newMonitoredDesk(t)
+			fault := tc.setUp(d)
+			d.restart()
+
+			admin := d.connectXMPP("admin")
+			lead := d.connectXMPP("lena")
+			if fault.cause != nil {
+				admin.Roundtrip("online")
+				d.waitForBanner(tc.want, false)
+				fault.cause()
+				readUntil(admin, tc.want)
+			}
+			admin.Conn.Close()
+
+			d.waitForBanner(tc.want, true)
+			readUntil(d.connectXMPP("admin"), tc.want)
+			d.assertHiddenFromLead(lead, tc.want)
+
+			if !tc.mailWorks {
+				d.waitForBanner("Admins are not being emailed", true)
+				fault.repair()
+				d.waitForBanner(tc.want, false)
+				d.waitForBanner("Admins are not being emailed", false)
+				return
+			}
+
+			d.waitForEmails(tc.want, 1)
+			d.waitForChecks()
+			d.restart()
+			d.waitForBanner(tc.want, true)
+			d.waitForChecks()
+			d.assertEmailCount(1)
+
+			fault.repair()
+			d.waitForBanner(tc.want, false)
+			d.waitForEmails(recoverySubject, 1)
+			d.waitForChecks()
+			d.assertEmailCount(2)
+		})
+	}
+}
+
+func TestProblemDigestIsDaily(t *testing.T) {
+	t.Parallel()
+	d := newMonitoredDesk(t)
+	lowDiskFault(d)
+	d.restart()
+	d.waitForEmails(digestSubject, 1)
+	d.waitForChecks()
+
+	// Another node would have only the replicated state.
+	d.must(os.Remove(filepath.Join(d.cfg.Desk.Dir, "problem-emails.json")))
+	d.advance(23 * time.Hour)
+	d.waitForChecks()
+	d.assertEmailCount(1)
+
+	d.advance(time.Hour)
+	d.waitForEmails(digestSubject, 2)
+	if strings.Contains(d.staffPage("/audit", nil), desk.HealthPrefix) {
+		t.Error("the audit log lists the health state, want it omitted")
+	}
+}
+
+func TestFullDiskIsEmailedOnce(t *testing.T) {
+	t.Parallel()
+	d := newMonitoredDesk(t)
+	fault := diskFault(d, 2)
+	for range 2 {
+		d.restart()
+		d.waitForEmails("reject changes", 1)
+		d.waitForChecks()
+	}
+	d.assertEmailCount(1)
+
+	fault.repair()
+	d.waitForEmails(recoverySubject, 1)
+}
+
+func TestWhenProblemsAreEmailed(t *testing.T) {
+	t.Parallel()
+	hook := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	t.Cleanup(hook.Close)
+	target := func(line string) func(*monitoredDesk) {
+		return func(d *monitoredDesk) { d.cfg.Alarm.Targets = []string{line} }
+	}
+	turnOff := func(d *monitoredDesk) {
+		d.staffPage("/settings/"+desk.NoAdminEmailSetting, url.Values{"value": {"on"}})
+	}
+	removeAddress := func(d *monitoredDesk) { d.as("admin", &desk.DisableStaff{Account: "it"}) }
+
+	for _, tc := range []struct {
+		name      string
+		setUp     func(*monitoredDesk)
+		emails    int
+		checklist string
+	}{
+		{"setting", turnOff, 0, "are off"},
+		{"trial copy", func(d *monitoredDesk) { d.cfg.Desk.Trial = true }, 0, "are off"},
+		{"no address", removeAddress, 0, "until an admin has an email address"},
+		{"webhook", target("webhook " + hook.URL), 0, "your alert targets"},
+		{"email target", target("mail ops@campus.test"), 0, "your alert targets"},
+		{"department target", target("#reference webhook " + hook.URL), 1, adminAddress},
+		{"own mailbox as target", target("mail help@desk.test"), 1, adminAddress},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			t.Parallel()
+			d := newMonitoredDesk(t)
+			tc.setUp(d)
+			lowDiskFault(d)
+			d.restart()
+
+			d.waitForBanner("is filling up", true)
+			d.waitForEmails(digestSubject, tc.emails)
+			d.waitForChecks()
+			d.assertEmailCount(tc.emails)
+
+			if page := d.staffPage("/setup", nil); !strings.Contains(page, tc.checklist) || !strings.Contains(page, "outside monitoring") {
+				t.Errorf("the checklist lacks %q or the advice on monitoring:\n%s", tc.checklist, page)
+			}
+		})
+	}
+}
+
+func TestSuccessfulSignInClearsRejectedSecret(t *testing.T) {
+	d := newMonitoredDesk(t)
+	fault := oidcSecretFault(d)
+	d.restart()
+	fault.cause()
+	d.waitForBanner("may have expired", true)
+
+	d.signInWithProvider("expired")
+	d.waitForBanner("may have expired", false)
+}

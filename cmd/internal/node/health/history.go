@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+	"sync"
+	"time"
+	"unicode"
+)
+
+// Timing sets how quickly problems are reported.
+type Timing struct {
+	Interval time.Duration // between two checks
+	Lasting  time.Duration // how long a problem must be present, in total, before it is emailed
+	Recovery time.Duration // how long it must be absent to count as resolved
+}
+
+// DefaultTiming returns the timing of a real desk.
+func DefaultTiming() Timing {
+	return Timing{Interval: alertInterval, Lasting: 5 * time.Minute, Recovery: 10 * time.Minute}
+}
+
+// key identifies a problem while its details change.
+func (p problem) key() string {
+	return p.peer + "/" + cmp.Or(p.title, symptom(strings.TrimPrefix(p.text, peerPrefix(p.peer))))
+}
+
+// symptom returns the first clause of a problem's text, without numbers.
+func symptom(text string) string {
+	text, _, _ = strings.Cut(text, ": ")
+	text, _, _ = strings.Cut(text, ". ")
+	return strings.Join(strings.FieldsFunc(text, unicode.IsDigit), "")
+}
+
+// episode is a problem from its first sighting until it is resolved. It may come and go meanwhile.
+type episode struct {
+	lastSeen  time.Time
+	present   time.Duration // in total, between consecutive sightings
+	announced bool
+	noEmail   bool
+}
+
+// assessment is the result of a periodic check.
+type assessment struct {
+	current   []string // all problems
+	digest    []string // the current problems that are worth an email
+	recovered bool     // there has been nothing to email about for Timing.Recovery
+	sender    bool     // this node emails the admins
+}
+
+// history follows the problems over time. Every node keeps one, so that a new leader knows how long
+// they have lasted. It is safe for concurrent use.
+type history struct {
+	mu        sync.Mutex
+	started   time.Time
+	checked   time.Time
+	episodes  map[string]*episode
+	wasSender bool
+	troubled  bool // admins may have been told of a problem, but not of the recovery
+	latest    assessment
+}
+
+// record adds the result of a check, and returns what to tell the connected admins, if anything.
+func (h *history) record(now time.Time, timing Timing, list []problem, sender bool) (notice string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	if h.episodes == nil {
+		h.episodes = map[string]*episode{}
+		h.started = now
+	}
+
+	// A new sender waits for one check, by which time it has its predecessor's emailState.
+	h.latest = assessment{current: texts(list), sender: sender && h.wasSender}
+	h.wasSender = sender
+
+	var news []string
+	for _, p := range list {
+		e := h.episodes[p.key()]
+		if e == nil {
+			e = &episode{noEmail: p.failedAlert}
+			h.episodes[p.key()] = e
+		} else if e.lastSeen.Equal(h.checked) {
+			e.present += now.Sub(h.checked)
+		}
+		e.lastSeen = now
+
+		if e.present > 0 && !e.announced {
+			e.announced = true
+			h.troubled = true
+			if !p.hasEvent {
+				news = append(news, p.text)
+			}
+		}
+		if e.present >= timing.Lasting && !e.noEmail {
+			h.latest.digest = append(h.latest.digest, p.text)
+		}
+	}
+	h.checked = now
+
+	maps.DeleteFunc(h.episodes, func(_ string, e *episode) bool { return now.Sub(e.lastSeen) >= timing.Recovery })
+	h.latest.recovered = now.Sub(h.started) >= timing.Recovery // a restart is not a recovery
+	for _, e := range h.episodes {
+		if e.announced && !e.noEmail {
+			h.latest.recovered = false
+		}
+	}
+
+	if h.troubled && len(h.episodes) == 0 {
+		h.troubled = false
+		return "The desk's problems are resolved."
+	}
+	return noticeText(news)
+}
+
+func (h *history) assessment() assessment {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.latest
+}
+
+func noticeText(list []string) string {
+	if len(list) == 0 {
+		return ""
+	}
+	return "The desk needs attention:\n- " + strings.Join(list, "\n- ")
+}
+
+// Current returns the problems as of the last periodic check. Unlike Status, it never blocks. The
+// caller must not modify the result.
+func (m *Monitor) Current() []string { return m.history.assessment().current }
+
+// Notice returns Current as a message for an admin, or "" if there are no problems.
+func (m *Monitor) Notice() string { return noticeText(m.Current()) }
