@@ -223,6 +223,8 @@ func (s *subscription) matches(e *desk.Event) bool {
 	case desk.SessionOpened, desk.SessionClosed, desk.ShowChanged,
 		desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged:
 		return true // presence and roster changes go to all staff
+	case desk.RoomMessagePosted:
+		return true // it has no audience; subscribers check who may use the room
 	}
 	return !s.loaded || slices.Contains(e.Audience.Staff, s.account) ||
 		slices.ContainsFunc(e.Audience.Departments, func(id string) bool { return slices.Contains(s.departments, id) })

@@ -11,12 +11,10 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/notice"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
-
-// encryptedPlaceholder is shown instead of an encrypted message outside XMPP clients.
-const encryptedPlaceholder = "This message is encrypted and can only be read in your XMPP client."
 
 // storesStanzas reports whether the feature level allows storing complete stanzas. A true result is
 // cached, since it never changes back.
@@ -116,7 +114,7 @@ func newSendStanza(el *element.Element, to jid.JID, id, body string, encrypted b
 	}
 
 	if encrypted {
-		cmd.Body = encryptedPlaceholder
+		cmd.Body = notice.EncryptedPlaceholder
 		cmd.XML = el.String()
 	} else {
 		cmd.XML = xmpp.WithoutBody(el).String()

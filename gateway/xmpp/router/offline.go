@@ -5,9 +5,11 @@ package router
 import (
 	"context"
 	"errors"
+"cmp"
+"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/console"
+	"refdesk/gateway/internal/notice"
 )
 
 // handleInitialPresence sends a newly available client its contacts' presence, its offline messages
@@ -32,10 +34,13 @@ func (m *member) handleInitialPresence(ctx context.Context, c *client) {
 	}
 }
 
-// deliverMissed sends a client the unacknowledged events as offline messages (XEP-0160): chat
-// messages, notices of lost chats, and direct messages.
+// deliverMissed sends a client its offline messages (XEP-0160): the unacknowledged messages in its
+// chats and tickets, and the notifications and direct messages that are waiting. They go in order,
+// because acknowledging one acknowledges all earlier ones.
 func (m *member) deliverMissed(ctx context.Context, c *client) {
+	var notices []desk.Event
 	from, ok := get(ctx, m, func(r desk.Reader) desk.Cursor {
+		notices = notice.Open(r, m.account).Undelivered(m.r.acked.get(m.account), m.r.now())
 		at := r.Cursor()
 		at.Seq = min(at.Seq, m.position(r))
 		return at
@@ -44,36 +49,75 @@ func (m *member) deliverMissed(ctx context.Context, c *client) {
 		return
 	}
 
+	events, err := m.eventsSince(ctx, from)
+	pruned := errors.Is(err, &desk.Error{Code: desk.TooOld})
+	if err != nil && !pruned {
+		return
+	}
+
+	isNotice := map[uint64]bool{}
+	for _, e := range notices {
+		isNotice[e.Seq] = true
+	}
+	events = append(slices.DeleteFunc(events, func(e desk.Event) bool { return isNotice[e.Seq] }), notices...)
+	slices.SortFunc(events, func(a, b desk.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+
 	to := recipients{clients: []*client{c}, delayed: true, archiveSynced: c.snapshot().archiveSynced}
-	for b, err := range m.r.store.Follow(ctx, m.actor, desk.TopicAccount(m.account), from) {
-		if errors.Is(err, &desk.Error{Code: desk.TooOld}) {
-			m.introduceAll(ctx, to)
+	for _, e := range events {
+		switch {
+		case e.Seq > m.seq: // it will be delivered live
+		case to.archiveSynced && m.isArchived(e), m.quotedByIntroduction(e, events):
+		case pruned && e.Kind == desk.EntryAdded && e.To == "": // the ticket's introduction quotes it
+		case isNotice[e.Seq]:
+			m.deliverNotice(ctx, e, to)
+		default:
+			m.deliverConversation(ctx, e, to)
 		}
-		if err != nil {
-			return
-		}
+	}
 
-		for _, e := range b.Events {
-			if e.Seq <= m.seq && !m.quotedByIntroduction(e, b.Events) {
-				m.handleMissed(ctx, e, to)
-			}
-		}
-
-		if b.Cursor.Seq >= m.seq {
-			return
-		}
+	if pruned {
+		m.introduceAll(ctx, to, notices)
 	}
 }
 
-// handleMissed delivers an event that occurred while the account was offline, if it is still
-// relevant.
-func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) {
-	if to.archiveSynced && m.isArchived(e) {
-		return
+// eventsSince returns the account's events after a cursor, at least up to the last one handled.
+func (m *member) eventsSince(ctx context.Context, from desk.Cursor) (events []desk.Event, err error) {
+	for b, err := range m.r.store.Follow(ctx, m.actor, desk.TopicAccount(m.account), from) {
+		if err != nil {
+			return nil, err
+		}
+
+		events = append(events, b.Events...)
+		if b.Cursor.Seq >= m.seq {
+			break
+		}
 	}
-	switch e.Kind {
-	case desk.MessageSent:
+	return events, nil
+}
+
+// deliverNotice delivers a notification or direct message that has waited for the account.
+func (m *member) deliverNotice(ctx context.Context, e desk.Event, to recipients) {
+	switch {
+	case e.Kind == desk.MessageSent:
 		m.deliverDirectMessage(ctx, e, to)
+	case e.Kind == desk.EntryAdded && e.To == "": // not on hold
+		m.deliverEntry(ctx, e, to)
+	case m.receivesTicket(e):
+		m.introduceTicket(ctx, e, to)
+	default:
+		m.announce(ctx, e, to)
+	}
+}
+
+// receivesTicket reports whether e gives the account a ticket that it did not take itself.
+func (m *member) receivesTicket(e desk.Event) bool {
+	return e.Kind == desk.TicketAssigned && e.To == m.account && e.Staff != m.account
+}
+
+// deliverConversation delivers a missed event that belongs in the window of a chat or ticket, if the
+// account still takes part in it.
+func (m *member) deliverConversation(ctx context.Context, e desk.Event, to recipients) {
+	switch e.Kind {
 	case desk.LinePosted:
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
 			m.deliverLine(ctx, e, to)
@@ -82,41 +126,20 @@ func (m *member) handleMissed(ctx context.Context, e desk.Event, to recipients) 
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
 			m.lineChanged(ctx, e, to)
 		}
-	case desk.WakeMissed, desk.DepartmentUnstaffed:
-		m.announce(ctx, e, to)
 	case desk.LinkRestored:
 		m.linkRestored(ctx, e, to)
 	case desk.EntryAdded:
-		m.deliverEntry(ctx, e, to)
-	case desk.TicketAssigned:
-		if e.To == m.account && e.Staff != m.account && m.ownsTicket(ctx, e.Ticket) {
-			m.introduceTicket(ctx, e, to)
+		marked, _ := get(ctx, m, func(r desk.Reader) bool { return notice.Open(r, m.account).Marked(e) })
+		if !marked || e.Staff != "" { // the bell does not report colleagues' entries
+			m.deliverEntry(ctx, e, to)
 		}
-	case desk.TransferOffered:
-		m.deliverOffer(ctx, e, to)
 	case desk.ChatReopened:
 		if e.Staff == m.account && m.takesPart(ctx, e.Chat) {
 			m.chatReopened(ctx, e, to)
 		}
-	case desk.UrgencyChanged:
-		if e.Value == desk.HelpAnswered && e.To == m.account {
-			m.announce(ctx, e, to)
-		}
 	case desk.ChatClaimed:
 		if e.Staff == m.account && m.takesPart(ctx, e.Chat) {
 			m.introduceChat(ctx, e, to)
-		}
-		if takesOver(e, m.account) && !m.takesPart(ctx, e.Chat) {
-			m.announce(ctx, e, to)
-		}
-	case desk.ChatReleased:
-		if console.LostOffline(m.account, e) && !m.takesPart(ctx, e.Chat) {
-			m.announce(ctx, e, to)
-		}
-	case desk.ChatClosed:
-		chat, ok := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(e.Chat) })
-		if ok && chat.ClosedAt == e.At {
-			m.announce(ctx, e, to)
 		}
 	}
 }
@@ -128,8 +151,9 @@ func (m *member) takesPart(ctx context.Context, number uint64) bool {
 }
 
 // introduceAll introduces the account's chats and unread tickets from their records. It is the
-// fallback for when the missed events have been pruned.
-func (m *member) introduceAll(ctx context.Context, to recipients) {
+// fallback for when the missed events have been pruned. It skips the tickets that one of the delivered
+// notices has introduced.
+func (m *member) introduceAll(ctx context.Context, to recipients, notices []desk.Event) {
 	var chats []*desk.Chat
 	var at desk.Cursor
 	tickets, _ := read(ctx, m, func(r desk.Reader) (_ []*desk.Ticket, err error) {
@@ -139,7 +163,8 @@ func (m *member) introduceAll(ctx context.Context, to recipients) {
 	})
 
 	for _, ticket := range tickets {
-		if ticket.UnreadFor(m.account) > 0 && ticket.Assignee == m.account {
+		introduced := slices.ContainsFunc(notices, func(e desk.Event) bool { return e.Ticket == ticket.Number && m.receivesTicket(e) })
+		if !introduced && ticket.UnreadFor(m.account) > 0 && ticket.Assignee == m.account {
 			m.introduceTicket(ctx, desk.Event{
 				Kind:   desk.TicketAssigned,
 				Ticket: ticket.Number,

@@ -88,12 +88,3 @@ func (q request) answerPush(ctx context.Context, change func() error) {
 		q.result(q.iq, nil)
 	}
 }
-
-// deliverOffer announces a transfer that was offered while the account's devices slept, if the offer
-// is still open.
-func (m *member) deliverOffer(ctx context.Context, e desk.Event, to recipients) {
-	chat, ok := read(ctx, m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(e.Chat) })
-	if ok && chat.Offer.To == m.account && chat.Offer.At == e.At {
-		m.announce(ctx, e, to)
-	}
-}

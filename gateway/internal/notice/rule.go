@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package notice
+
+import (
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+)
+
+// Waits reports whether an event is a notification that waits for the account me while they are away.
+// That is every event that names them, except the commentary on a running chat and what the desk
+// repeats by itself. It does not read the store. Direct messages outlast their events, and are
+// listed from their own records.
+func Waits(me string, e desk.Event) bool {
+	if !slices.Contains(e.Audience.Staff, me) || !console.MayTell(me, e) {
+		return false
+	}
+
+	switch e.Kind {
+	case desk.DutyChanged, desk.MissedListSent:
+		return false
+	case desk.MailStateChanged:
+		return e.Value == string(desk.OutFailed) || e.Value == string(desk.OutDoubtful)
+	case desk.TransferOffered, desk.ChatClaimed:
+		return e.To == me
+	case desk.TransferDeclined, desk.TransferLapsed:
+		return e.Staff == me
+	case desk.ChatReleased:
+		return e.To == me || console.LostOffline(me, e)
+	case desk.UrgencyChanged:
+		return e.To == me && e.Value == desk.HelpAnswered
+	case desk.ChatClosed, desk.WrapUpChanged, desk.EntryAdded:
+		return e.Staff != me
+	case desk.TicketLapsed, desk.ChatRated:
+		return true
+	}
+	return e.Chat == 0 || e.Ticket != 0
+}
+
+// Matters reports whether a notification that has waited is still true at now, and the account may
+// still read it.
+func (in *Inbox) Matters(e desk.Event, now desk.Time) bool {
+	current := true
+	switch {
+	case e.Ticket != 0:
+		current = in.trueOfTicket(e)
+	case e.Chat != 0:
+		current = in.trueOfChat(e)
+	case e.Kind == desk.ShiftOffered:
+		current = desk.Time(e.Ref) > now
+	}
+	if !current {
+		return false
+	}
+
+	_, hasText := console.EventOnPage(in.r, in.me, e)
+	return hasText
+}
+
+func (in *Inbox) trueOfChat(e desk.Event) bool {
+	lost := e.Kind == desk.ChatClaimed || console.LostOffline(in.me, e)
+	chat, err := in.r.Chat(e.Chat)
+	if err != nil {
+		return lost // its text has only the chat's number
+	}
+
+	if lost {
+		owns := chat.Owner == in.me && (chat.State == desk.Claimed || chat.State == desk.Closed)
+		return !owns && !slices.Contains(chat.Joined, in.me) && !slices.Contains(chat.Watching, in.me)
+	}
+
+	switch e.Kind {
+	case desk.TransferOffered:
+		return chat.Offer.To == in.me && chat.Offer.At == e.At
+	case desk.TransferDeclined, desk.TransferLapsed:
+		return chat.State == desk.Claimed && chat.Owner == in.me
+	case desk.ChatReleased:
+		return chat.State == desk.Waiting
+	case desk.ChatClosed:
+		return chat.ClosedAt == e.At
+	case desk.WrapUpChanged:
+		return string(chat.FollowUp) == e.Value
+	}
+	return true
+}
+
+func (in *Inbox) trueOfTicket(e desk.Event) bool {
+	ticket, err := in.r.Ticket(e.Ticket)
+	if err != nil {
+		return false
+	}
+
+	switch e.Kind {
+	case desk.TicketAssigned:
+		return ticket.Assignee == e.To || (e.To != in.me && ticket.Assignee != in.me)
+	case desk.MailStateChanged:
+		entry, err := in.r.Entry(e.Ticket, e.Entry)
+		return err == nil && (string(entry.Mail) == e.Value || in.r.NotDelivered(ticket))
+	case desk.EntryAdded:
+		entry, err := in.r.Entry(e.Ticket, e.Entry)
+		return err == nil && string(entry.Held) == e.To
+	case desk.TicketChanged:
+		switch e.Value {
+		case "state":
+			return string(ticket.State) == e.To
+		case desk.ValueAnswerCheck:
+			return ticket.AsksIfAnswered()
+		case "back", desk.TicketTookOver:
+			return ticket.State != desk.TicketClosed
+		}
+	}
+	return true
+}
+
+// subject identifies the notifications that supersede each other.
+type subject struct {
+	kind                     desk.EventKind
+	chat, ticket, entry, ref uint64
+	department, value        string
+	staff, to                string
+}
+
+// subjectOf returns a notification's subject, and how many of the newest ones with that subject matter.
+func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
+	s = subject{kind: e.Kind, chat: e.Chat, ticket: e.Ticket, department: e.Department, value: e.Value}
+	switch e.Kind {
+	case desk.TicketAssigned:
+		s = subject{kind: e.Kind, ticket: e.Ticket}
+	case desk.ShiftOffered, desk.ShiftAnswered:
+		s.ref = e.Ref
+		s.staff = e.Staff
+		s.to = e.To
+	case desk.MailStateChanged:
+		s.entry = e.Entry
+	case desk.EntryAdded:
+		if ticket, err := in.r.Ticket(e.Ticket); err == nil && e.To == "" {
+			return s, ticket.UnreadFor(in.me)
+		}
+		s.entry = e.Entry // on hold
+	}
+	return s, 1
+}
