@@ -12,6 +12,7 @@ import (
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
 	"refdesk/gateway/web/staff/internal/manual"
+	"refdesk/gateway/web/staff/internal/team"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/staff/tickets"
 )
@@ -92,6 +93,10 @@ func (p *Pages) accountRoutes() []Route {
 		// The manual
 		{get, "/help", viewer, manual.Handler(s)},
 		{get, "/help/{file...}", viewer, manual.Handler(s)},
+
+		// Team chat
+		{get, team.Path, viewer, team.New(s).Show},
+		{post, team.Path, viewer, form(team.New(s).Send)},
 
 		// The user's own account
 		{get, "/welcome", viewer, a.WelcomePage},

@@ -234,6 +234,8 @@ var pageRights = []pageRight{
 	{route: "POST /libraries/{id}/people", least: lead, does: nothing},
 	{route: "GET /calendar/{account}/{token}/shifts.ics", least: anybody, does: nothing},
 	{route: "POST /calendar", least: trainee, does: nothing},
+	{route: "GET /team", least: viewer, does: nothing},
+	{route: "POST /team", least: viewer, does: nothing},
 	{route: "GET /rota", least: viewer, does: nothing},
 	{route: "GET /rota/{id}", least: viewer, does: nothing},
 	{route: "POST /rota/{id}", least: lead, does: nothing},

@@ -28,6 +28,7 @@ var frameRights = []frameRight{
 	{frame: "duty", with: stafftest.Object{"on": true}, does: nothing},
 	{frame: "form", with: stafftest.Object{"command": "claim"}, does: nothing},
 	{frame: "got", with: stafftest.Object{"seq": 1 << 40}, does: nothing},
+	{frame: "mark", with: stafftest.Object{"seq": 1}, does: nothing},
 	{frame: "moved", with: stafftest.Object{"seq": 1}, does: nothing},
 	{frame: "open", with: stafftest.Object{}, does: reads},
 	{frame: "ping", with: stafftest.Object{}, does: nothing},

@@ -3,10 +3,10 @@
 package router
 
 import (
+	"cmp"
 	"context"
 	"errors"
-"cmp"
-"slices"
+	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/notice"

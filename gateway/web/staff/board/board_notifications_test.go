@@ -22,7 +22,7 @@ func TestBrowserUnreadMessageOutlastsNotifications(t *testing.T) {
 	}
 
 	const kept = `["#told-colleagues", "#latest"].every((id) => $(id).textContent.includes("Where is the key?"))`
-	s.WaitFor(`$("#told-desk a[href='` + stafftest.TicketURL(last) + `']") && all("#told-desk li").length === 30 && ` + kept)
+	s.WaitFor(`$("#told-desk a[href='` + stafftest.TicketURL(last) + `']") && all("#told-desk li").length >= 32 && ` + kept)
 	s.Open("/faqs")
 	s.WaitFor(kept)
 }

@@ -130,9 +130,9 @@ func (feed *eventFeed) publicName(ctx context.Context, account string) (string, 
 	return get(ctx, feed, func(r desk.Reader) string { return console.Names(r)(account) })
 }
 
-// run sends the desk's cursor, the board, the events that the page missed, and then new ones as
-// they happen.
-func (feed *eventFeed) run(ctx context.Context, after desk.Cursor) {
+// run sends the desk's cursor, the board, the events that the page missed, the bell, and then new
+// events as they happen.
+func (feed *eventFeed) run(ctx context.Context, after desk.Cursor, recall []uint64) {
 	at, unsubscribe, err := feed.client.board.deps.Events.Subscribe(ctx, feed.client.who.Account, feed)
 	if err != nil {
 		if ctx.Err() == nil {
@@ -163,6 +163,9 @@ func (feed *eventFeed) run(ctx context.Context, after desk.Cursor) {
 		if feed.handle(ctx, e, true) != nil {
 			return
 		}
+	}
+	if feed.sendBell(ctx, recall) != nil {
+		return
 	}
 
 	if seen := feed.client.ticketsSeen; seen != 0 {

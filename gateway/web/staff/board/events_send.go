@@ -6,12 +6,10 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/internal/notice"
 )
 
 // handle translates an event into frames. replayed is true for events that the page missed while
@@ -52,7 +50,17 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	case desk.WritingChanged:
 		return feed.sendWriting(ctx, e, replayed)
 	case desk.MessageSent:
-		return feed.sendMessage(ctx, e)
+		if err := feed.sendMessage(ctx, e); err != nil || replayed {
+			return err
+		}
+		return feed.sendTeamCount(ctx, "")
+	case desk.RoomMessagePosted:
+		return feed.sendTeamCount(ctx, e.Department)
+	case desk.ReadMarkerMoved:
+		if replayed || !feed.inAudience(e) { // the bell follows the replay
+			return nil
+		}
+		return feed.sendBell(ctx, nil)
 	case desk.ShowChanged:
 		if err := feed.sendShow(ctx, e); err != nil || e.Session != feed.client.session.id {
 			return err
@@ -74,7 +82,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	if e.Kind == desk.DutyChanged && e.Staff == feed.client.who.Account {
 		return feed.sendOfflineWarning(ctx, e)
 	}
-	return feed.sendEventText(ctx, e)
+	return feed.sendEventText(ctx, e, replayed)
 }
 
 // updateOnline records whether the user is online, and reports whether they have gone offline since
@@ -225,71 +233,34 @@ func (feed *eventFeed) swapShow(show desk.Show) (before desk.Show) {
 
 // sendMessage delivers a direct message from a colleague.
 func (feed *eventFeed) sendMessage(ctx context.Context, e desk.Event) error {
-	if e.To != feed.client.who.Account || e.Staff == feed.client.who.Account {
+	me := feed.client.who.Account
+	if e.To != me || e.Staff == me {
 		return nil
 	}
-
-	frame := serverFrame{Type: "message", Seq: e.Seq}
-	err := feed.view(ctx, func(r desk.Reader) error {
-		m, err := r.Message(e.Ref)
-		if err != nil {
-			return err
-		}
-
-		stanza, err := r.Stanza(e.Ref)
-		if err == nil && (stanza == nil || stanza.Session == "") { // skip messages addressed to one XMPP client
-			frame.By = console.Names(r)(m.From)
-			frame.From = m.From
-			frame.Text = m.Body
-			frame.Chat = m.AskedAbout()
-
-			chat, ticket := console.MentionedIn(m)
-			frame.Link, frame.Label = noticeLink(desk.Event{Chat: chat, Ticket: ticket}, nil)
-		}
-		return err
-	})
-	if err != nil || frame.Text == "" {
-		return desk.IgnoreHidden(err)
-	}
-
-	return feed.client.conn.Write(ctx, frame)
+	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool { return !notice.ForOneClient(r, e.Ref) })
 }
 
 // sendEventText sends a notification for the event, if the console has one for this user.
-func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event) error {
-	if !console.MayTell(feed.client.who.Account, e) || e.Kind == desk.DutyChanged { // the dock shows the duty state
+func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event, replayed bool) error {
+	me := feed.client.who.Account
+	if !console.MayTell(me, e) || e.Kind == desk.DutyChanged { // the dock shows the duty state
 		return nil
 	}
 
-	frame := serverFrame{
-		Type:   "told",
-		Seq:    e.Seq,
-		Chat:   e.Chat,
-		Button: noticeButton(e),
-		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e) || e.Kind == desk.DepartmentUnstaffed,
-	}
+	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool {
+		return !replayed || !notice.Waits(me, e) || notice.Open(r, me).Matters(e, feed.client.board.Now())
+	})
+}
 
-	err := feed.view(ctx, func(r desk.Reader) error {
-		if text, ok := console.EventOnPage(r, feed.client.who.Account, e); ok {
-			chat := session.OrNil(r.Chat(e.Chat))
-			if e.Kind == desk.TransferOffered && (chat == nil || chat.Offer.To != e.To) {
-				return nil // replayed after the offer ended
-			}
-
-			frame.Text = text
-			frame.Danger = strings.HasPrefix(text, danger.Prefix)
-			frame.Alert = frame.Alert || console.RingsFor(r, feed.client.who.Account, e)
-			frame.While = noticeWhile(e, chat)
-			frame.Link, frame.Label = noticeLink(e, chat)
-			if t := session.OrNil(r.Ticket(e.Ticket)); t != nil && t.Parent != 0 {
-				frame.Label = "Open the forward"
-			}
+func (feed *eventFeed) sendNoticeIf(ctx context.Context, e desk.Event, wanted func(desk.Reader) bool) error {
+	frame, err := get(ctx, feed, func(r desk.Reader) serverFrame {
+		if !wanted(r) {
+			return serverFrame{}
 		}
-		return nil
+		return noticeFrame(r, feed.client.who.Account, e)
 	})
 	if err != nil || frame.Text == "" {
 		return desk.IgnoreHidden(err)
 	}
-
 	return feed.client.conn.Write(ctx, frame)
 }

@@ -38,6 +38,7 @@ var frameTypes = map[string]frameType{
 	"duty":    {true, (*client).handleRequest},
 	"decline": {true, (*client).handleRequest},
 	"drop":    {true, (*client).handleRequest},
+	"mark":    {true, (*client).handleRequest},
 	"tell":    {true, (*client).handleRequest},
 }
 

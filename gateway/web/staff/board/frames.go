@@ -5,6 +5,7 @@ package board
 import (
 	"slices"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
 	"refdesk/gateway/internal/redaction"
 )
@@ -17,15 +18,17 @@ type clientFrame struct {
 	Changes bool                `json:"changes"` // hello: the page accepts board diffs
 	Answers bool                `json:"answers"` // hello: the page's script sends a frame at least once a minute
 	Tickets uint64              `json:"tickets"` // hello: seq at which the page read its tickets; 0 if it shows none
+	Bell    bool                `json:"bell"`    // hello: the page accepts "bell" and "team" frames
+	Recall  []uint64            `json:"recall"`  // hello: seqs of the notifications in the tab's bell that do not wait
 	Epoch   uint64              `json:"epoch"`   // hello
 	After   uint64              `json:"after"`   // hello: last seq received; open: last line number received
 	Show    string              `json:"show"`    // online, away or off; in hello, the page's last known value
 	Chat    uint64              `json:"chat"`    // 0 if not specific to a chat
-	To      string              `json:"to"`      // tell: a colleague's account
+	To      string              `json:"to"`      // tell, mark: a colleague's account
 	Text    string              `json:"text"`    // say, tell; used: the name of a canned reply
 	Command string              `json:"command"` // run, form
 	Values  map[string][]string `json:"values"`  // run
-	Seq     uint64              `json:"seq"`     // got: last seq displayed in Chat; moved: last seq received
+	Seq     uint64              `json:"seq"`     // got: last seq displayed in Chat; moved: last seq received; mark: last seq read
 	Held    uint64              `json:"held"`    // drop: the number of an earlier held message
 	On      bool                `json:"on"`      // typing, duty
 	Seconds uint64              `json:"seconds"` // duty: for how long; 0 = the default
@@ -46,12 +49,17 @@ type serverFrame struct {
 	Lines      []line        `json:"lines,omitempty"`
 	Line       *line         `json:"line,omitempty"`
 	Text       string        `json:"text,omitempty"`
-	Link       string        `json:"link,omitempty"`   // told: the path of a page that shows more
-	Label      string        `json:"label,omitempty"`  // told: the text of the link
-	Button     *command      `json:"button,omitempty"` // told: a command for the chat
-	Alert      bool          `json:"alert,omitempty"`  // told: alert the user, whichever chat is open
-	Danger     bool          `json:"danger,omitempty"` // the notification is about a patron who may be in danger
-	While      string        `json:"while,omitempty"`  // told: valid only while the patron waits in this chat state
+	Link       string        `json:"link,omitempty"`    // told: the path of a page that shows more
+	Label      string        `json:"label,omitempty"`   // told: the text of the link
+	Button     *command      `json:"button,omitempty"`  // told: a command for the chat
+	Alert      bool          `json:"alert,omitempty"`   // told: alert the user, whichever chat is open
+	Danger     bool          `json:"danger,omitempty"`  // the notification is about a patron who may be in danger
+	While      string        `json:"while,omitempty"`   // told: valid only while the patron waits in this chat state
+	At         desk.Time     `json:"at,omitempty"`      // told, message
+	Waits      bool          `json:"waits,omitempty"`   // told, message: "bell" frames list it, and read markers cover it
+	Unread     bool          `json:"unread,omitempty"`  // in Notices
+	Notices    []serverFrame `json:"notices,omitempty"` // bell: "told" and "message" frames
+	Count      int           `json:"count,omitempty"`   // team: unread messages
 	By         string        `json:"by,omitempty"`
 	Ticket     uint64        `json:"ticket,omitempty"`  // writing, ticket
 	Seconds    uint64        `json:"seconds,omitempty"` // writing: TTL of the indicator; 0 if typing stopped

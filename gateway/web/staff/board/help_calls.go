@@ -40,7 +40,7 @@ func (feed *eventFeed) sendHelpCall(ctx context.Context, e desk.Event, replayed 
 		}
 	}
 
-	return feed.sendEventText(ctx, e)
+	return feed.sendEventText(ctx, e, replayed)
 }
 
 // sendOpenHelpCalls rings for every unanswered call for help.

@@ -4,10 +4,69 @@ package board
 
 import (
 	"strconv"
+	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/danger"
+	"refdesk/gateway/internal/notice"
 	"refdesk/gateway/web/staff/session"
 )
+
+// noticeFrame renders an event or a direct message for the account me. The frame has no text if there
+// is nothing to show.
+func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
+	if e.Kind == desk.MessageSent {
+		return messageFrame(r, e)
+	}
+
+	text, ok := console.EventOnPage(r, me, e)
+	if !ok {
+		return serverFrame{}
+	}
+
+	chat := session.OrNil(r.Chat(e.Chat))
+	frame := serverFrame{
+		Type:   "told",
+		Seq:    e.Seq,
+		At:     e.At,
+		Chat:   e.Chat,
+		Text:   text,
+		Button: noticeButton(e),
+		Alert:  isPromiseEvent(e) || isHelperLeftEvent(e) || e.Kind == desk.DepartmentUnstaffed || console.RingsFor(r, me, e),
+		Danger: strings.HasPrefix(text, danger.Prefix),
+		While:  noticeWhile(e, chat),
+		Waits:  notice.Waits(me, e),
+	}
+
+	frame.Link, frame.Label = noticeLink(e, chat)
+	if t := session.OrNil(r.Ticket(e.Ticket)); t != nil && t.Parent != 0 {
+		frame.Label = "Open the forward"
+	}
+	return frame
+}
+
+func messageFrame(r desk.Reader, e desk.Event) serverFrame {
+	m, err := r.Message(e.Ref)
+	if err != nil {
+		return serverFrame{}
+	}
+
+	frame := serverFrame{
+		Type:  "message",
+		Seq:   e.Seq,
+		At:    e.At,
+		By:    console.Names(r)(m.From),
+		From:  m.From,
+		Text:  m.Body,
+		Chat:  m.AskedAbout(),
+		Waits: true,
+	}
+
+	chat, ticket := console.MentionedIn(m)
+	frame.Link, frame.Label = noticeLink(desk.Event{Chat: chat, Ticket: ticket}, nil)
+	return frame
+}
 
 // noticeButton returns the button for an event's notification, or nil if it has none.
 func noticeButton(e desk.Event) *command {

@@ -33,6 +33,7 @@ type pageSession struct {
 	id      string // desk session ID
 	actor   desk.Actor
 
+	notices noticeCache
 	opening sync.Mutex // held while the session is being opened
 
 	mu             sync.Mutex

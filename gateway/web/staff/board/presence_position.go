@@ -4,6 +4,7 @@ package board
 
 import (
 	"context"
+	"errors"
 
 	"refdesk/cluster/desk"
 )
@@ -36,7 +37,7 @@ func (p *pageSession) hasUncommittedAck() bool {
 }
 
 // commitPosition stores the acknowledged position, so that the user's other clients do not receive
-// the same events again.
+// the same chat messages again. Notifications wait until they are read; see markNoticesRead.
 func (s *presence) commitPosition(ctx context.Context, p *pageSession) {
 	p.mu.Lock()
 	seq := p.ackedSeq
@@ -46,8 +47,12 @@ func (s *presence) commitPosition(ctx context.Context, p *pageSession) {
 		return
 	}
 
-	cmd := &desk.MovePosition{Account: p.account, Seq: seq}
-	_, err := s.store.Do(ctx, desk.Request{Actor: desk.NodeActor(s.node), Command: cmd})
+	request := desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.MoveWebPosition{Account: p.account, Seq: seq}}
+	_, err := s.store.Do(ctx, request)
+	if errors.Is(err, desk.ErrUpgradeRequired) {
+		request.Command = &desk.MovePosition{Account: p.account, Seq: seq}
+		_, err = s.store.Do(ctx, request)
+	}
 	if desk.Undecided(err) {
 		return
 	}

@@ -57,6 +57,7 @@ type client struct {
 	session      *pageSession
 	feed         *eventFeed
 	acceptsDiffs bool   // the page can apply board diffs
+	hasBell      bool   // clientFrame.Bell
 	ticketsSeen  uint64 // clientFrame.Tickets
 }
 
@@ -135,6 +136,7 @@ func (c *client) serve(ctx context.Context) {
 	}()
 
 	c.acceptsDiffs = hello.Changes
+	c.hasBell = hello.Bell
 	c.ticketsSeen = hello.Tickets
 	ctx, cancel := context.WithCancel(ctx)
 	c.feed = newEventFeed(c)
@@ -145,7 +147,7 @@ func (c *client) serve(ctx context.Context) {
 
 	sender.Go(func() {
 		defer cancel()
-		c.feed.run(ctx, desk.Cursor{Epoch: hello.Epoch, Seq: hello.After})
+		c.feed.run(ctx, desk.Cursor{Epoch: hello.Epoch, Seq: hello.After}, hello.Recall)
 	})
 
 	onFrame := func(ctx context.Context, f clientFrame) error {
@@ -245,6 +247,8 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 		return c.commit(ctx, key, &desk.DeclineRing{Chat: f.Chat})
 	case "drop":
 		return c.commit(ctx, key, &desk.DropHeld{Chat: f.Chat, N: f.Held})
+	case "mark":
+		return c.markNoticesRead(ctx, f)
 	case "tell":
 		return c.commit(ctx, key, &desk.SendMessage{To: f.To, ID: f.ID, Body: form.Text(f.Text)})
 	}

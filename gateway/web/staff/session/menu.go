@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/notice"
 )
 
 type navLink struct {
@@ -47,6 +48,7 @@ func sections() []section {
 		{questions, "/outbox", "Outbox", "mail", desk.RoleOperator},
 		{knowledge, "/faqs", "FAQs", "faq", desk.RoleViewer},
 		{knowledge, "/replies", "Saved replies", "bolt", desk.RoleTrainee},
+		{team, "/team", "Team chat", "team", desk.RoleViewer},
 		{team, "/rota", "Rota", "cal", desk.RoleViewer},
 		{team, "/figures", "Statistics", "stats", desk.RoleViewer},
 		{team, SettingsPath, "Settings", "settings", desk.RoleLead},
@@ -102,6 +104,9 @@ func (s *Service) badgeFor(ctx context.Context, who *Identity, path string) badg
 		return badge{CountID: "unread-tickets", Count: s.badgeCount(ctx, who, countWaitingTickets)}
 	case "/urgent":
 		return badge{CountID: "urgent-chats", CountClass: "count bad", Count: s.badgeCount(ctx, who, countUrgentChats)}
+	case "/team":
+		unread := func(rd desk.Reader) int { return notice.Open(rd, who.Account).UnreadInTeamChat() }
+		return badge{CountID: "team-unread", CountClass: "count", Count: s.badgeCount(ctx, who, unread)}
 	case "/outbox":
 		return badge{Count: s.badgeCount(ctx, who, probeOutbox)}
 	}

@@ -28,6 +28,7 @@ var templates = map[string][]string{
 	"staff/tickets#out-of-office":   {"away"},
 	"staff/mail#delivery-states":    {"outbox", "mail"},
 	"staff/recording-questions":     {"record"},
+	"staff/team-chat":               {"team"},
 	"staff/clients":                 {"device"},
 
 	"staff/signing-in":                           {"devices", "confirm"},

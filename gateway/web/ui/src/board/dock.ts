@@ -16,15 +16,18 @@ import { keepFocus, waiting } from "./focus";
 import { fill, formHasText } from "./form";
 import { kept } from "./kept";
 import { mayAsk } from "./notification";
-import { type Notice, Notices } from "./notices";
+import { noticeOf, Notices, type SavedNotices } from "./notices";
 import { Pane } from "./pane";
+import { unsaved } from "./patron";
 import { Tabs } from "./tabs";
 import { drawTurns } from "./turn";
 import { listUnsent, warnBeforeClosing } from "./unsent";
-import type { Answer, Board, Down, Line, Row, Show, Values } from "./wire";
+import type { Answer, Board, Down, Line, NoticeFrame, Row, Show, Values } from "./wire";
 import { Writers } from "./writers";
 import { $, isEscape, make, setText } from "../shared/dom";
 import { keepRinging } from "../shared/push";
+import { reportUnsent } from "../staff/signout";
+import { showTeamCount } from "../staff/teamstate";
 
 /** Where a page shows the chats. */
 export interface Overview {
@@ -44,7 +47,7 @@ interface State {
   newest?: [chat: number, seq: number][]; // a page of an earlier release doesn't say
   texts: [chat: number, text: string][];
   unsent: [chat: number, id: string, text: string][];
-  notices: Notice[];
+  bell?: SavedNotices;
 }
 
 /** What a chat's row adds to its ring. The dock may have room for the beginning of the text only. */
@@ -76,13 +79,12 @@ export class Dock {
 
   constructor(private readonly onBoard: boolean) {
     const account = $("dock").dataset["account"] ?? "";
-    kept.begin(account);
     const id = kept.read("page") || newId();
     kept.write("page", id);
     this.link = new BoardConnection(id, { frame: (f) => this.take(f), up: () => this.online(true), down: () => this.online(false), signedOut: () => this.signedOut(), held: (on) => this.hold(on) });
     this.pane = new Pane(this.link, () => this.back(), (chat, still) => this.arrive(chat, still));
     this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat));
-    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => (s.form ? this.run(s.form) : this.say(s.text)));
+    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => (s.form ? this.run(s.form) : this.say(s.text)), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }));
     this.tabs = new Tabs(account, (chat) => this.read(chat));
     void keepRinging(account).then((ended) => ended && this.notices.add(ended));
     this.listen();
@@ -243,7 +245,7 @@ export class Dock {
       let a = chat ? await this.link.say(newId(), chat, "!note " + text) : null;
       if (!a || a.refused) a = await this.link.ask({ type: "tell", to, text });
       sent = !a.refused;
-      this.notices.add(a.refused ? `Not sent to ${name}: “${text}” ${a.text ?? ""}` : `You to ${name}: ${text}`, { name, own: sent });
+      this.notices.add(a.refused ? `Not sent to ${name}: “${text}” ${a.text ?? ""}` : `You to ${name}: ${text}`, { name, own: sent, unsent: !sent });
       return a;
     });
     return sent;
@@ -282,7 +284,7 @@ export class Dock {
         this.link.tell({ type: "shut", chat: n });
         this.chats.delete(n);
         const unsent = [c.text.trim(), c.ticketDraft].filter(Boolean).join(" · ");
-        if (unsent) this.notices.add(`Not sent in chat ${n}: “${unsent}”`);
+        if (unsent) this.notices.add(`Not sent in chat ${n}: “${unsent}”`, { unsent: true });
       }
     }
   }
@@ -366,7 +368,11 @@ export class Dock {
         if (this.alerts.has(f.chat) && f.by) announce(`${f.by} claimed chat ${f.chat}.`);
         return this.alerts.stop(f.chat);
       case "message":
-        return this.message(f);
+        return this.notify(f);
+      case "bell":
+        return this.notices.fill(f.notices ?? []);
+      case "team":
+        return showTeamCount(f.count ?? 0);
       case "told":
         return this.told(f);
       case "typing":
@@ -405,7 +411,8 @@ export class Dock {
   }
 
   /** Says something about a chat: in it, if it is open on this page. An alert is heard, and stands in the dock if another chat is open. */
-  private told({ chat = 0, text, button, link, label = "Open", alert, danger = false, while: state }: Down & { type: "told" }): void {
+  private told(f: Down & { type: "told" }): void {
+    const { chat = 0, text, button, alert, danger = false, while: state } = f;
     if (state === "offline") {
       this.notices.add(text);
       return this.notices.open();
@@ -414,18 +421,17 @@ export class Dock {
     const c = state === "offered" ? undefined : this.chats.get(chat); // an offer must not outlive its answer in the log
     const pressing = alert || danger;
     if (pressing) this.alerts.due(chat, text);
-    if (!c || (pressing && chat !== this.pane.number)) this.notices.add(text, { danger, ...(link && { link: { path: link, label } }), ...(state && { while: [chat, state] }) });
+    const inView = chat === this.pane.number && !document.hidden;
+    if (!c || (pressing && chat !== this.pane.number) || (f.waits && !inView)) this.notify(f);
+    else if (f.waits) void this.link.ask({ type: "mark", seq: f.seq, chat });
     if (!c) return;
     c.say(text, false, button ? [{ label: button.label, text: "", form: button.name }] : []);
     if (c.number === this.pane.number) this.pane.draw();
   }
 
-  /** Shows what a colleague wrote, with a way to answer. */
-  private message(f: Down & { type: "message" }): void {
-    const from = f.from ?? "";
-    const name = f.by ?? from;
-    const link = f.link ? { link: { path: f.link, label: f.label ?? "Open" } } : {};
-    this.notices.add(`${name}: ${f.text ?? ""}`, { from, name, ...link, ...(f.chat ? { chat: f.chat } : {}) });
+  private notify(f: NoticeFrame): void {
+    const n = noticeOf(f);
+    this.notices.add(n.text, n);
   }
 
   private taken(b: Board): void {
@@ -547,6 +553,7 @@ export class Dock {
     // What was typed goes along to the next page; files and forms can't.
     addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => c.files.length || c.ticketDraft)) && e.preventDefault());
     warnBeforeClosing(() => this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
+    reportUnsent(() => this.unsentPlaces());
     addEventListener("pagehide", () => {
       this.save();
       keepAwake(false); // reconnecting acquires the lock again
@@ -561,6 +568,15 @@ export class Dock {
     return [...this.texts, ...written.map((c): [number, string] => [c.number, c.text])];
   }
 
+  /** Names the places with text that signing out would discard. */
+  private unsentPlaces(): string[] {
+    const typed = this.unsentTexts().filter(([, text]) => text.trim()).map(([n]) => n);
+    const unconfirmed = [...this.chats.values()].filter((c) => c.drafts.length).map((c) => c.number);
+    const details = Object.keys(unsaved()).filter((n) => this.row(Number(n)));
+    const chats = [...typed, ...unconfirmed, ...details].map((n) => `chat ${n}`).sort();
+    return this.notices.list.some((n) => n.unsent) ? [...chats, "Notifications"] : chats;
+  }
+
   private save(): void {
     const all = [...this.chats.values()];
     const state: State = {
@@ -570,7 +586,7 @@ export class Dock {
       newest: [...this.newest],
       texts: this.unsentTexts(),
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): [number, string, string] => [c.number, d.id, d.text])),
-      notices: this.notices.list,
+      bell: this.notices.save(),
     };
     kept.write("state", JSON.stringify(state));
   }
@@ -584,7 +600,8 @@ export class Dock {
     for (const [chat, n] of state.unread) this.unread.set(chat, n);
     for (const [chat, seq] of state.newest ?? []) this.newest.set(chat, seq);
     for (const [chat, text] of state.texts) this.texts.set(chat, text);
-    this.notices.restore(state.notices);
+    if (state.bell) this.notices.restore(state.bell);
+    this.link.recall = state.bell?.recall.map(([seq]) => seq) ?? [];
     // What was on its way is sent again with its id: the desk takes it once.
     for (const [chat, id, text] of state.unsent) void this.pane.deliver(this.chat(chat), id, text);
     this.mark();

@@ -21,15 +21,37 @@ function write(to: () => Storage, name: string, value: string): void {
   }
 }
 
+/** Returns a value that changes whenever a user signs out in this browser. */
+const lastSignOut = (): string => read(() => localStorage, browser + "signed-out");
+const signOutAtLoad = lastSignOut();
+
+/** Reports whether a user has signed out, in any tab, since this page loaded. */
+export const signedOutSinceLoad = (): boolean => lastSignOut() !== signOutAtLoad;
+
+function clearTab(): void {
+  try {
+    for (const name of Object.keys(sessionStorage)) if (name.startsWith(tab)) sessionStorage.removeItem(name);
+  } catch {
+    // As above.
+  }
+  write(() => sessionStorage, tab + "signed-out", lastSignOut());
+}
+
 export const kept = {
   /** Forgets what somebody else has left in this tab. */
   begin(account: string): void {
     if (read(() => sessionStorage, tab + "account") === account) return;
-    for (const name of ["page", "show", "chat", "state", "cards", "expanded"]) write(() => sessionStorage, tab + name, "");
+    clearTab();
     write(() => sessionStorage, tab + "account", account);
   },
+  /** Forgets what the tab stored before the last sign-out. */
+  dropIfSignedOut(): void {
+    if (read(() => sessionStorage, tab + "signed-out") !== lastSignOut()) clearTab();
+  },
   read: (name: string): string => read(() => sessionStorage, tab + name),
-  write: (name: string, value: string): void => write(() => sessionStorage, tab + name, value),
+  write(name: string, value: string): void {
+    if (!signedOutSinceLoad()) write(() => sessionStorage, tab + name, value);
+  },
 };
 
 /** Choices for all tabs of this browser. */

@@ -2,12 +2,13 @@
 
 // Notifications: system events and colleagues' messages that belong to no open chat. The bell lists
 // them all, and the top bar shows one that is unread. Messages from people take priority.
+// The server supplies the list and stores what was read. The tab stores no text but the user's own unsent.
 
 import { $, button, make, setText } from "../shared/dom";
 import { announce } from "./announcer";
 import { stepButtons } from "./steps";
-import { clock } from "./time";
-import type { Row, Step } from "./wire";
+import { dayAndTime } from "./time";
+import type { NoticeFrame, Row, Step } from "./wire";
 
 /** Applies to system notifications and to read messages separately. Unread messages are always kept. */
 const limit = 30;
@@ -30,6 +31,26 @@ export interface Notice {
   danger?: boolean; // about a patron who may be in danger
   own?: boolean; // the copy of a message that the user sent
   unread?: boolean;
+  seq?: number; // of its event, if it has one
+  waits?: boolean; // the server lists it on every page, and stores whether it was read
+  earlier?: boolean; // routine, and from before this page: counted, but not shown in the top bar
+  unsent?: boolean; // it quotes text that the user could not send
+}
+
+/** What a page hands to the next one of its tab. */
+export interface SavedNotices {
+  recall: [seq: number, unread: boolean][];
+  unsent: Notice[];
+}
+
+/** Converts a frame from the server. */
+export function noticeOf(f: NoticeFrame): Notice {
+  const common = { at: f.at ?? Date.now(), seq: f.seq, waits: f.waits ?? false, ...(f.link && { link: { path: f.link, label: f.label ?? "Open" } }) };
+  if (f.type === "told") return { ...common, text: f.text, danger: f.danger ?? false, ...(f.while && { while: [f.chat ?? 0, f.while] }) };
+
+  const from = f.from ?? "";
+  const name = f.by ?? from;
+  return { ...common, text: `${name}: ${f.text ?? ""}`, from, name, ...(f.chat ? { chat: f.chat } : {}) };
 }
 
 /** Unread messages from colleagues, and warnings of danger, are never dropped. */
@@ -38,16 +59,16 @@ function isUnreadMessage(n: Notice): boolean {
 }
 
 export class Notices {
-  private readonly items = new Map<Notice, HTMLElement>(); // oldest first
+  private readonly items = new Map<Notice, HTMLElement>();
   private latest: Notice | undefined;
   private readonly box = $("notices");
+  private recall = new Map<number, boolean>(); // whether each is unread, until the server has rendered them
+  private filled = false; // the server has sent its list
+  private readUpTo = 0;
 
-  constructor(private readonly answer: (n: Notice) => Promise<boolean>, private readonly take: (s: Step) => Promise<void>) {
-    this.box.addEventListener("toggle", (e) => {
-      if ((e as ToggleEvent).newState !== "open") return;
-      for (const n of this.list) n.unread = false;
-      this.mark();
-    });
+  constructor(private readonly answer: (n: Notice) => Promise<boolean>, private readonly take: (s: Step) => Promise<void>, private readonly markRead: (seq: number, colleague?: string) => void) {
+    this.box.addEventListener("toggle", () => this.readIfShown());
+    document.addEventListener("visibilitychange", () => this.readIfShown());
     $("latest-reply").addEventListener("click", () => void this.replyToLatest());
   }
 
@@ -57,24 +78,71 @@ export class Notices {
     if (!message?.from || !(await this.answer(message))) return;
 
     message.unread = false;
+    const seq = message.seq ?? 0;
+    const coversUnread = this.list.some((n) => n.unread && n.from === message.from && (n.seq ?? 0) < seq);
+    if (!coversUnread) this.markRead(seq, message.from);
     this.mark();
     if (document.activeElement === document.body) $("dock").focus();
   }
 
+  /** Marks everything as read if the user can see the list, and updates the count. */
+  private readIfShown(): void {
+    if (this.box.matches(":popover-open") && !document.hidden) {
+      for (const n of this.list) n.unread = false;
+
+      const newest = Math.max(0, ...this.list.map((n) => (n.waits && n.seq) || 0));
+      if (this.filled && newest > this.readUpTo) {
+        this.readUpTo = newest;
+        this.markRead(newest);
+      }
+    }
+    this.mark();
+  }
+
+  /** Takes the server's list. Items that stay keep their elements, and with them the focus. */
+  fill(frames: NoticeFrame[]): void {
+    const listed = new Map(frames.map((f) => [f.seq, f]));
+    for (const n of this.list) {
+      const f = listed.get(n.seq ?? 0);
+      if (f && noticeOf(f).text === n.text) {
+        if (n.waits && !f.unread) n.unread = false;
+        listed.delete(f.seq);
+      } else if (f || n.waits) this.remove(n);
+    }
+
+    for (const f of listed.values()) {
+      const n = noticeOf(f);
+      this.append({ ...n, unread: Boolean(f.unread || this.recall.get(f.seq)), earlier: !n.from && !n.danger });
+    }
+
+    this.recall.clear();
+    this.filled = true;
+    this.readIfShown();
+  }
+
+  save(): SavedNotices {
+    const passing = this.list.filter((n) => n.seq && !n.waits).map((n): [number, boolean] => [n.seq ?? 0, isUnreadMessage(n)]);
+    return { recall: [...this.recall, ...passing], unsent: this.list.filter((n) => n.unsent) };
+  }
+
   /** What another page of the tab had. */
-  restore(all: Notice[]): void {
-    for (const n of all) this.append({ ...n, unread: isUnreadMessage(n) });
+  restore(saved: SavedNotices): void {
+    this.recall = new Map(saved.recall);
+    for (const n of saved.unsent) this.append({ ...n, unread: false });
     this.mark();
   }
 
   get list(): Notice[] {
-    return [...this.items.keys()];
+    return [...this.items.keys()].sort((a, b) => a.at - b.at);
   }
 
   add(text: string, more: Omit<Notice, "at" | "text"> = {}): void {
-    const n = { at: Date.now(), text, unread: !this.box.matches(":popover-open"), ...more };
-    this.append(n);
-    this.mark();
+    // The browser's clock may be behind the server's.
+    const n = { at: Math.max(Date.now(), this.list.at(-1)?.at ?? 0), text, unread: true, ...more };
+    const listed = this.list.find((other) => n.seq && other.seq === n.seq);
+    if (listed) listed.earlier = false;
+    else this.append(n);
+    this.readIfShown();
     if (n.while?.[1] !== "offered") announce(text); // an offer is announced when it rings
   }
 
@@ -91,7 +159,8 @@ export class Notices {
       } else {
         const stillWaiting = r?.state === state && r.waits + r.promised > 0;
         if (stillWaiting || !n.unread) continue;
-        n.unread = false;
+        if (n.waits) n.earlier = true;
+        else n.unread = false;
       }
       this.mark();
     }
@@ -117,7 +186,7 @@ export class Notices {
     const li = make("li");
     const said = make(n.danger ? "strong" : "span", "", n.text);
     said.dir = "auto";
-    li.append(make("time", "muted", clock(n.at) + " "), said);
+    li.append(make("time", "muted", dayAndTime(n.at).replace("Today, ", "") + " "), said);
     if (n.link) li.append(" ", this.link(n.link));
     if (n.from) {
       // The form closes the list.
@@ -126,10 +195,12 @@ export class Notices {
       li.append(" ", answer);
     }
     if (n.steps?.length) li.append(stepButtons(n.steps, (s) => void this.take(s)));
-    $(n.name ? "told-colleagues" : "told-desk").prepend(li);
+    const newer = this.list.find((other) => !other.name === !n.name && other.at > n.at);
+    if (newer) this.items.get(newer)?.after(li);
+    else $(n.name ? "told-colleagues" : "told-desk").prepend(li);
     this.items.set(n, li);
 
-    const sameKind = this.list.filter((other) => !other.name === !n.name && !isUnreadMessage(other));
+    const sameKind = this.list.filter((other) => !other.name === !n.name && !isUnreadMessage(other) && !(other.waits && other.unread) && !other.unsent);
     for (const old of sameKind.slice(0, -limit)) this.remove(old);
   }
 
@@ -146,8 +217,9 @@ export class Notices {
     // Routine notifications, which link to a ticket or a list, don't displace a colleague's message.
     // Nor does the copy of one's own reply.
     const isPressing = (n: Notice) => !!n.from || (!n.link && !n.own) || !!n.link?.path.startsWith("/chats/");
-    const newest = unread.some(isUnreadMessage) ? unread.findLast(isPressing) : unread.at(-1);
-    const last = unread.findLast((n) => n.danger) ?? newest;
+    const news = unread.filter((n) => !n.earlier);
+    const newest = news.some(isUnreadMessage) ? news.findLast(isPressing) : news.at(-1);
+    const last = news.findLast((n) => n.danger) ?? newest;
     if (last === this.latest) return;
     this.latest = last;
     $("latest-reply").hidden = !last?.from;

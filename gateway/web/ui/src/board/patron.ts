@@ -39,7 +39,7 @@ type Field = (typeof fields)[number];
 type Typed = Partial<Record<Field, string>>;
 
 /** Returns what was typed into the form and not saved, by chat. */
-function unsaved(): Record<number, Typed | undefined> {
+export function unsaved(): Record<number, Typed | undefined> {
   return JSON.parse(kept.read("cards") || "{}") as Record<number, Typed>;
 }
 

@@ -210,11 +210,12 @@ export type Wish =
   | { type: "duty"; id: string; on: boolean; seconds: number }
   | { type: "decline"; id: string; chat: number }
   | { type: "drop"; id: string; chat: number; held?: number }
+  | { type: "mark"; id: string; seq: number; chat?: number; to?: string } // notifications were read
   | { type: "tell"; id: string; to: string; text: string };
 
 export type Up =
   | Wish
-  | { type: "hello"; page: string; epoch: number; after: number; show: Show; changes: true; answers: true; tickets?: number }
+  | { type: "hello"; page: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; recall: number[]; tickets?: number }
   | { type: "show"; show: Show }
   | { type: "open"; chat: number; after: number }
   | { type: "shut"; chat: number }
@@ -241,9 +242,11 @@ export type Down =
   | { type: "read"; chat: number; seq: number } // on another page of the person's
   | { type: "ring"; seq: number; chat: number; text: string; urgent?: boolean }
   | { type: "answered"; seq: number; chat: number; by?: string }
-  | { type: "message"; seq: number; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
-  | { type: "told"; seq: number; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
+  | { type: "message"; seq: number; at?: number; waits?: boolean; unread?: boolean; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
+  | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
   | { type: "typing"; chat: number; on?: boolean }
+  | { type: "bell"; notices?: NoticeFrame[] }
+  | { type: "team"; count?: number }
   | { type: "hidden"; chat: number; on?: boolean }
   | { type: "form"; id?: string; chat?: number; form: Form }
   | { type: "writing"; ticket: number; by: string; seconds?: number } // a colleague, in a ticket
@@ -254,3 +257,6 @@ export type Down =
 
 /** A colleague who is writing in a ticket; without seconds they have stopped. */
 export type Writing = Down & { type: "writing" };
+
+/** A notification, or a colleague's message. */
+export type NoticeFrame = Extract<Down, { type: "told" | "message" }>;

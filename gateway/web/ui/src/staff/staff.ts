@@ -11,10 +11,12 @@ import { watchSections } from "./sections";
 import { watchMappings } from "./mapping";
 import { watchProblems } from "./problems";
 import { watchSelection } from "./selection";
+import { watchSignOut } from "./signout";
 import { watchSuggestions } from "./suggestions";
 import { watchUnsavedForms } from "./unsaved";
 import { addZonePicker } from "./zonepicker";
 
+watchSignOut();
 document.querySelectorAll<HTMLInputElement>("input#zone").forEach(addZonePicker);
 document.querySelectorAll<HTMLElement>("[data-sections]").forEach(watchSections);
 announceResults();

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Signing out warns about unsent text in any tab, and then removes it from all of them. A session that
+// merely expires leaves it for the same account.
+
+import { chosen, kept, signedOutSinceLoad } from "../board/kept";
+import { newId } from "../shared/api";
+import { teamDrafts } from "./teamstate";
+
+const collectEvent = "refdesk:unsent";
+const signOutWithinMs = 60_000;
+
+/** What a tab tells the others. It contains no text. */
+interface TabStatus {
+  tab: string;
+  unsent: boolean;
+  asks: boolean; // the others answer with their status
+}
+
+/** Registers a function that names where this tab has unsent text, such as "chat 12". */
+export function reportUnsent(places: () => string[]): void {
+  document.addEventListener(collectEvent, (e: Event): void => {
+    (e as CustomEvent<string[]>).detail.push(...places());
+  });
+}
+
+function unsentPlaces(): string[] {
+  const places = Object.keys(teamDrafts()).length > 0 ? ["Team chat"] : [];
+  document.dispatchEvent(new CustomEvent(collectEvent, { detail: places }));
+  return [...new Set(places)];
+}
+
+/** Also asks the page's forms, which object to unloading while they have unsaved input. */
+function hasUnsent(): boolean {
+  return unsentPlaces().length > 0 || !dispatchEvent(new Event("beforeunload", { cancelable: true }));
+}
+
+/** Returns the set of other tabs with unsent text, and keeps it up to date. */
+function watchOtherTabs(): Set<string> {
+  const tab = newId();
+  const others = new Set<string>();
+  const channel = new BroadcastChannel(collectEvent);
+  const tell = (unsent: boolean, asks = false): void => channel.postMessage({ tab, unsent, asks } satisfies TabStatus);
+
+  channel.addEventListener("message", ({ data }: MessageEvent<TabStatus>): void => {
+    if (data.unsent) others.add(data.tab);
+    else others.delete(data.tab);
+    if (data.asks) tell(hasUnsent());
+  });
+
+  const ask = (): void => tell(unsentPlaces().length > 0, true);
+  addEventListener("pageshow", ask);
+  addEventListener("focus", ask);
+  addEventListener("blur", (): void => tell(hasUnsent()));
+  addEventListener("pagehide", (): void => tell(false));
+  for (const form of document.querySelectorAll('form[action^="/sign-out"]')) {
+    form.addEventListener("pointerenter", ask);
+    form.addEventListener("focusin", ask);
+  }
+  return others;
+}
+
+function confirmSignOut(e: SubmitEvent, otherTabs: Set<string>): void {
+  const signsOut = e.target instanceof Element && e.target.matches('[action="/sign-out"], [action="/sign-out/chats"]');
+  if (!signsOut || e.submitter?.getAttribute("name") === "stay") return;
+
+  const places = new Intl.ListFormat("en-GB").format([...unsentPlaces(), ...(otherTabs.size ? ["another tab"] : [])]);
+  const settled = places === "" || places === kept.read("discarding"); // Sign out may lead to End shift
+  if (!settled && !confirm(`You have unsent text in ${places}. Sign out and discard it?`)) {
+    e.preventDefault();
+    e.stopImmediatePropagation();
+    return;
+  }
+
+  kept.write("discarding", places);
+  kept.write("signing-out", String(Date.now()));
+}
+
+/** Must run before other scripts read the tab's storage or listen for beforeunload. */
+export function watchSignOut(): void {
+  const account = document.getElementById("nav")?.dataset.account;
+
+  // Nothing is removed until a page without an account shows that signing out has succeeded.
+  const requested = Date.now() - Number(kept.read("signing-out")) < signOutWithinMs;
+  if (requested && !account) chosen.write("signed-out", newId());
+  kept.dropIfSignedOut();
+
+  const leaveIfSignedOut = (): void => {
+    if (!signedOutSinceLoad()) return;
+    kept.dropIfSignedOut();
+    if (!account) return;
+    document.body.style.display = "none";
+    location.replace("/sign-in");
+  };
+  addEventListener("storage", leaveIfSignedOut);
+  addEventListener("pageshow", leaveIfSignedOut);
+  if (!account) return;
+
+  kept.begin(account);
+  kept.write("signing-out", "");
+  if (location.pathname !== "/sign-out/chats") kept.write("discarding", "");
+
+  const otherTabs = watchOtherTabs();
+  addEventListener("submit", (e: SubmitEvent): void => confirmSignOut(e, otherTabs), { capture: true });
+  addEventListener("beforeunload", (e: Event): void => {
+    if (signedOutSinceLoad()) e.stopImmediatePropagation();
+  });
+}

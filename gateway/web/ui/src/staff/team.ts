@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// The Team chat page: shows new messages as they arrive, and keeps unsent text in the tab.
+
+import { sendKey } from "../board/enter";
+import { kept } from "../board/kept";
+import { warnBeforeClosing } from "../board/unsent";
+import { newId } from "../shared/api";
+import { $, setText } from "../shared/dom";
+import { appendAnnouncement } from "../shared/liveregion";
+import { readPage } from "../shared/page";
+import { teamChanged, teamDrafts } from "./teamstate";
+
+const pollMs = 10_000;
+const nearEndPx = 80;
+
+const log = document.getElementById("team-log");
+let refreshing = false;
+let stale = false;
+
+/** Refetches the page. That marks the conversation as read, so it waits until the tab is visible. */
+async function refresh(url: string): Promise<void> {
+  if (refreshing) return;
+
+  refreshing = true;
+  while (stale && !document.hidden) {
+    stale = false;
+    const page = await readPage(url, undefined, { "Refdesk-Refresh": "1" });
+    if (!page?.getElementById("team-links")) {
+      stale = true;
+      break;
+    }
+    showCounts(page);
+    if (log) appendMessages(log, page);
+  }
+  refreshing = false;
+}
+
+function showCounts(page: Document): void {
+  setText($("team-unread"), page.getElementById("team-unread")?.textContent ?? "");
+
+  const links = page.getElementById("team-links");
+  if (!links || links.isEqualNode($("team-links"))) return;
+
+  const focused = $("team-links").querySelector<HTMLAnchorElement>("a:focus")?.href;
+  $("team-links").replaceWith(links);
+  for (const link of links.querySelectorAll("a")) {
+    if (link.href === focused) link.focus();
+  }
+}
+
+function appendMessages(scroller: HTMLElement, page: Document): void {
+  const atEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < nearEndPx;
+  for (const item of page.querySelectorAll("[data-message]")) {
+    if (document.getElementById(item.id)) continue;
+
+    document.getElementById("team-empty")?.remove();
+    $("team-messages").append(item);
+    if (!item.matches(".mine")) appendAnnouncement($("team-heard"), item.textContent ?? "");
+  }
+  if (atEnd) scroller.scrollTop = scroller.scrollHeight;
+}
+
+function follow(url: string): void {
+  document.addEventListener(teamChanged, (): void => {
+    stale = true;
+    void refresh(url);
+  });
+  document.addEventListener("visibilitychange", (): void => void refresh(url));
+  setInterval((): void => {
+    stale ||= !document.getElementById("dock"); // viewers have no socket
+    void refresh(url);
+  }, pollMs);
+}
+
+function setUpForm(form: HTMLFormElement): void {
+  const box = $<HTMLTextAreaElement>("team-text");
+  const conversation = form.getAttribute("action") ?? "";
+  const keep = (text: string): void =>
+    kept.write("team", JSON.stringify({ ...teamDrafts(), [conversation]: text.trim() ? text : undefined }));
+
+  if (location.hash === "#sent") {
+    keep("");
+    history.replaceState(null, "", conversation);
+    box.focus();
+  }
+  box.value ||= teamDrafts()[conversation] ?? "";
+
+  box.addEventListener("input", (): void => {
+    keep(box.value);
+    (form.elements.namedItem("key") as HTMLInputElement).value = newId(); // other text is another request
+  });
+  box.addEventListener("keydown", (e: KeyboardEvent): void => {
+    if (!sendKey(e)) return;
+    e.preventDefault();
+    if (box.value.trim()) form.requestSubmit();
+  });
+  warnBeforeClosing((): boolean => box.value.trim() !== "");
+}
+
+const composer = document.querySelector<HTMLFormElement>("#team-form");
+if (composer) setUpForm(composer);
+
+const liveURL = log ? log.dataset.url : location.pathname; // earlier pages do not change
+if (liveURL) follow(liveURL);
+if (log) log.scrollTop = document.getElementById("team-new")?.offsetTop ?? log.scrollHeight;
