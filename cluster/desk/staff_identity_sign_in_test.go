@@ -310,6 +310,7 @@ func TestIdleAccounts(t *testing.T) {
 	}
 
 	must(t, p.s.Admin(&desk.AdmitIdentity{Issuer: x.Directory, Subject: "dora", Account: "dora", Join: true})) // the directory has her
+	look(true)                                                                                                 // her idle period is cancelled
 	days(400)
 	look(false)
 	p.assertAccounts("off", "maya operator, ", "maya")
