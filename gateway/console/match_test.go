@@ -85,7 +85,7 @@ func TestMatchRecipient(t *testing.T) {
 		}
 	}
 
-	for text, want := range map[string]int{"be": 2, "#di": 2, "di": 3, "Disputes": 2, "@Disputes": 0, "#disputes": 0} {
+	for text, want := range map[string]int{"be": 2, "#di": 2, "d": 3, "di": 0, "Disputes": 2, "@Disputes": 0, "#disputes": 0} {
 		all := append(slices.Clone(staff), &desk.Staff{Account: "dis", Name: "Di Putes", PublicName: "Disputes"})
 		if m := matchRecipient(text, all, depts); len(m.candidates) != want || (want == 0 && m.staff == nil && m.dept == nil) {
 			t.Errorf("matchRecipient(%q) = %+v, want %d candidates (0: a unique match)", text, m, want)

@@ -73,7 +73,7 @@ func TestOfferedCommandsArePermitted(t *testing.T) {
 }
 
 func TestPermittedCommandsAreOffered(t *testing.T) {
-	typed := []string{"note Well done", "tag renew", "name Ida", "email eva@example.org", "ticket", "join", "watch", "reopen", "ban"}
+	typed := []string{"note Well done", "tag renew", "name Ada", "email eva@example.org", "ticket", "join", "watch", "reopen", "ban"}
 	for role := desk.RoleViewer; role <= desk.RoleAdmin; role++ {
 		s, c := newRoleDesk(t, role)
 		for chat := uint64(1); chat <= 6; chat++ {

@@ -11,7 +11,7 @@ import (
 
 func TestRecordText(t *testing.T) {
 	s, c := newClaimedDesk(t)
-	in := Input{Actor: staff("sally"), Body: "!record phone time=10 Text= Is E=mc2 at=risk? 4111111111111111"}
+	in := Input{Actor: staff("sally"), Body: "!record #reference phone time=10 Text= Is E=mc2 at=risk? 4111111111111111"}
 	if got := handle(t, c, in).Text; !strings.HasPrefix(got, "Not recorded: this department doesn't store") {
 		t.Errorf("got %q, want a refusal while the setting is off", got)
 	}

@@ -235,7 +235,7 @@ func (b *Board) signOutChoices(
 		queue = "End chat and leave any follow-up to colleagues"
 	}
 
-	byMail := chat.Email != "" && who.Role >= desk.RoleOperator
+	byMail := chat.Email != "" && rd.CanOpenTicket(chat)
 	ticket := session.OrNil(rd.TicketOf(chat.Number))
 	answeredByMail := c.Left && ticket != nil && ticket.AnsweredAt != 0 && ticket.WaitingSince == 0
 	chosen := toQueue
