@@ -53,13 +53,69 @@ func (a *Answers) Propose(
 		}
 	}
 
-	for _, q := range questions {
-		found, err := a.find(ctx, actor, number, q)
-		if err != nil || len(found) > 0 {
-			return found, err
+	return firstAnswered(questions, func(q string) ([]desk.Proposal, error) { return a.find(ctx, actor, number, q) })
+}
+
+// ProposeFAQs is like Propose for the patron's question, but only searches the FAQs.
+func (a *Answers) ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.Proposal, error) {
+	questions, err := a.patronQuestions(ctx, actor, number)
+	if err != nil {
+		return nil, err
+	}
+
+	libraries, err := desk.Get(ctx, a.finder.store, actor, func(r desk.Reader) []string { return r.FAQLibraries(number) })
+	if err != nil {
+		return nil, err
+	}
+
+	return firstAnswered(questions, func(q string) ([]desk.Proposal, error) {
+		staffOnly, err := desk.Get(ctx, a.finder.store, actor, func(r desk.Reader) []desk.Proposal {
+			return a.finder.proposeStaffFAQs(r, number, q)
+		})
+		return bestProposals(append(a.faqs.propose(q, libraries), staffOnly...)), err
+	})
+}
+
+// firstAnswered returns the proposals for the first question that has any besides weak ones. The weak
+// ones are those of the first question that has any at all.
+func firstAnswered(questions []string, propose func(string) ([]desk.Proposal, error)) (closest []desk.Proposal, _ error) {
+	isWeak := func(p desk.Proposal) bool { return p.Weak }
+	same := func(a, b string) bool { return strings.TrimSpace(a) == strings.TrimSpace(b) }
+	for _, q := range slices.CompactFunc(questions, same) {
+		found, err := propose(q)
+		if err != nil {
+			return nil, err
+		}
+
+		strong := slices.DeleteFunc(slices.Clone(found), isWeak)
+		if len(closest) == 0 {
+			closest = found
+		} else {
+			closest = slices.Concat(strong, slices.DeleteFunc(closest, func(p desk.Proposal) bool {
+				return slices.ContainsFunc(strong, func(s desk.Proposal) bool { return s.Slug == p.Slug })
+			}))
+		}
+		if len(strong) > 0 {
+			break
 		}
 	}
-	return nil, nil
+	return closest, nil
+}
+
+// bestProposals sorts proposals and keeps maxProposals, plus any of the closest FAQs that rank lower.
+func bestProposals(all []desk.Proposal) (out []desk.Proposal) {
+	slices.SortStableFunc(all, func(a, b desk.Proposal) int { return cmp.Compare(b.Fit, a.Fit) })
+	faqs := 0
+	for i, p := range all {
+		isFAQ := p.Kind == desk.ProposedFAQ
+		if isFAQ {
+			faqs++
+		}
+		if i < maxProposals || (isFAQ && faqs <= faq.Closest) {
+			out = append(out, p)
+		}
+	}
+	return out
 }
 
 func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
@@ -98,8 +154,7 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 		return err
 	})
 
-	slices.SortStableFunc(out, func(a, b desk.Proposal) int { return cmp.Compare(b.Fit, a.Fit) })
-	return out[:min(len(out), maxProposals)], err
+	return bestProposals(out), err
 }
 
 // sourceDepartments returns the departments whose past answers may be suggested for a chat or
@@ -118,19 +173,21 @@ func sourceDepartments(r desk.Reader, actor desk.Actor, number uint64) ([]string
 	return depts, desk.IgnoreHidden(err)
 }
 
-// propose returns the FAQs that match a question, among the shared ones and those of the given
-// libraries.
+// propose returns the closest FAQs and any others that match a question, among the shared ones and
+// those of the given libraries.
 func (f *FAQs) propose(question string, libraries []string) (out []desk.Proposal) {
 	set := f.current.Load()
-	for _, m := range f.search(set.index, question, faq.Options{Libraries: libraries}).Matches {
-		if m.Confidence >= confidenceThreshold(faq.Possible, len(out)) {
-			e := set.entries[m.ID]
+	for i, h := range f.Closest(question, FAQOptions{Limit: maxPerSource, Libraries: libraries}).Hits {
+		e, known := set.entries[h.Slug] // the FAQs may have been replaced since
+		weak := h.Score < confidenceThreshold(faq.Possible, i)
+		if known && (!weak || i < faq.Closest) {
 			out = append(out, desk.Proposal{
 				Kind:  desk.ProposedFAQ,
 				Title: e.Question,
 				Text:  e.Answer,
 				Slug:  e.ID,
-				Fit:   m.Confidence,
+				Fit:   h.Score,
+				Weak:  weak,
 			})
 		}
 	}
@@ -186,6 +243,7 @@ type message struct {
 	id         string // document ID
 	fromPatron bool
 	by         string // account
+	sender     string // of an email
 	at         desk.Time
 	text       string
 }
@@ -211,7 +269,7 @@ func readMessages(r desk.Reader, number uint64) (out []message, info conversatio
 	lines, err := r.Lines(number, chat.Lines-min(chat.Lines, maxLinesRead), 0)
 	for _, l := range lines {
 		if l.Kind == desk.TextLine && l.From != desk.FromSystem {
-			out = append(out, message{lineID(l.Seq), l.From == desk.FromPatron, l.By, l.At, l.Body()})
+			out = append(out, message{id: lineID(l.Seq), fromPatron: l.From == desk.FromPatron, by: l.By, at: l.At, text: l.Body()})
 		}
 	}
 	return out, info, err
@@ -231,13 +289,22 @@ func readTicketMessages(r desk.Reader, number uint64, notFound error) (out []mes
 	info = conversationInfo{names: []string{t.Name}, ticket: true, private: t.Erased()}
 	entries, err := r.Entries(t.Number, t.Entries-min(t.Entries, maxLinesRead), 0)
 	for _, e := range entries {
-		if e.Held == desk.NotHeld && (e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn) {
+		if isDialogue(e) {
 			info.names = append(info.names, e.Name)
-			out = append(out, message{entryID(e.Seq), e.From == desk.FromPatron, e.By, e.At, e.Body()})
+			out = append(out, entryMessage(e))
 		}
 	}
 
 	return out, info, err
+}
+
+// isDialogue reports whether e is a message from or to the patron.
+func isDialogue(e *desk.TicketEntry) bool {
+	return e.Held == desk.NotHeld && !e.Withdrawn() && (e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn)
+}
+
+func entryMessage(e *desk.TicketEntry) message {
+	return message{id: entryID(e.Seq), fromPatron: e.From == desk.FromPatron, by: e.By, sender: e.Name, at: e.At, text: e.Body()}
 }
 
 // hasContent reports whether text contains more than greetings, thanks and fillers such as "one

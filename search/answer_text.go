@@ -28,7 +28,9 @@ func (b *answerBuilder) answers(
 ) (out []desk.Proposal, err error) {
 	known := make([]map[string]bool, 0, len(existing))
 	for _, p := range existing {
-		known = append(known, contentStems(b.langs, p.Text))
+		if !p.Weak {
+			known = append(known, contentStems(b.langs, p.Text))
+		}
 	}
 
 	for _, q := range questions {

@@ -57,7 +57,7 @@ func TestBooleanSearch(t *testing.T) {
 }
 
 func TestFullNameKeepsOperators(t *testing.T) {
-	names := nameDirectory{{query.Staff, "ana", []string{"Ana Lima"}}}
+	names := nameDirectory{{key: query.Staff, id: "ana", names: []string{"Ana Lima"}}}
 	if got, want := names.parse("staff:ana LIMA ILL NOT fee").String(), "ILL -fee staff:ana"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

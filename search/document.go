@@ -283,6 +283,7 @@ func (a *docAnalysis) addTerms(f *field, texts []string, script analysis.Script)
 			for _, n := range indexedNumbers(v) {
 				f.addVariant(n.Term)
 			}
+			addressTerms(v, func(_, _ int, term string) { f.addVariant(term) })
 		}
 	}
 	return words

@@ -46,6 +46,7 @@ func excerpt(a analyzer, queryTerms map[string]bool, text string, size int) desk
 	for _, n := range indexedNumbers(head) {
 		add(n.Start, n.End, n.Term)
 	}
+	addressTerms(head, add)
 
 	slices.SortFunc(found, func(a, b highlight) int {
 		return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.End, b.End))

@@ -133,6 +133,28 @@ type FAQOptions struct {
 // hits too, which are the closest matches. Suggest hits unprompted only if Good is set.
 func (f *FAQs) Answer(text string, o FAQOptions) Answer { return f.answer(text, o, nil) }
 
+// Closest is Answer for a list that staff have opened. It returns at least the faq.Closest best hits,
+// however weak, but none for a greeting or nonsense.
+func (f *FAQs) Closest(text string, o FAQOptions) Answer {
+	o.Fill = true
+	found := f.Answer(text, o)
+	if found.Confidence >= faq.Possible || (found.Relevant() && hasContent(f.languages, desk.CutBytes(text, faq.MaxText))) {
+		return found
+	}
+	return Answer{}
+}
+
+// chanceScore is the confidence that even random letters can reach, because every text is closer in
+// meaning to some FAQs than to others.
+const chanceScore = 0.1
+
+// Relevant reports whether any hit shares a word with the query, or is closer than by chance.
+func (a Answer) Relevant() bool {
+	return slices.ContainsFunc(a.Hits, func(h desk.FAQHit) bool {
+		return h.Score >= chanceScore || len(h.Question.Marks) > 0 || len(h.Answer.Marks) > 0
+	})
+}
+
 // answer implements Answer. If encode is not nil, it replaces the encoder for waiting users.
 func (f *FAQs) answer(text string, o FAQOptions, encode faq.Encoder) Answer {
 	if utf8.RuneCountInString(strings.TrimSpace(text)) < 2 {

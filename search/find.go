@@ -73,13 +73,19 @@ func (f *Finder) Find(
 		return page, err
 	}
 
-	var q query.Query
-	q, page.Remarks = directory.parse(text).Mended()
-	q.Filters = directory.resolve(q.Filters)
-	for i, group := range q.AnyOf {
-		q.AnyOf[i].Filters = directory.resolve(group.Filters)
+	listsChats := slices.Equal(opts.Kinds, []Kind{Chat})
+	if !listsChats {
+		opts.shownKinds = opts.Kinds
+		opts.Kinds = nil
 	}
 
+	var q query.Query
+	q, page.Remarks, err = f.interpret(ctx, directory, text)
+	if err != nil {
+		return page, err
+	}
+
+	page.WithoutExclusions = withoutExclusions(q, text)
 	page.Remarks = append(page.Remarks, ratingRemarks(q, opts)...)
 	if f.follower.Building() {
 		page.Remarks = append(page.Remarks, "The search index is being built, so results may be incomplete.")
@@ -108,7 +114,7 @@ func (f *Finder) Find(
 		page.Remarks = append(page.Remarks, fmt.Sprintf("Related words count too: “%s”.", strings.Join(res.Related, "”, “")))
 	}
 
-	page.Remarks = append(page.Remarks, limitRemarks(text, res)...)
+	page.Remarks = slices.Concat(page.Remarks, namePartRemarks(res), limitRemarks(text, res))
 	page.Total = res.Total
 	page.Relaxed = res.Relaxed
 	page.Partial = res.Partial
@@ -118,6 +124,9 @@ func (f *Finder) Find(
 	err = f.store.View(ctx, actor, func(r desk.Reader) error {
 		for _, h := range res.Hits {
 			found, err := resolveHit(r, h)
+			if err == nil && !listsChats {
+				err = f.addReply(r, &found, h, namesOnlyPatron(q))
+			}
 			if desk.IgnoreHidden(err) != nil {
 				return err
 			}
@@ -132,13 +141,17 @@ func (f *Finder) Find(
 }
 
 // search runs q with its date expressions turned into filters, and updates q and page.Remarks to
-// match. If only the literal query has exact matches, it returns those instead.
+// match. If only the literal query has exact matches, it returns those instead. So it does with the
+// partial matches of a sentence, where "yesterday" is the patron's word.
 func (f *Finder) search(ctx context.Context, q *query.Query, page *desk.Findings, opts Options) (Result, error) {
 	timed, remarks := q.Timed(opts.Now.In(opts.Zone))
 	res, err := f.index.Search(ctx, timed, opts)
 	if err == nil && len(remarks) > 0 && !res.Exact {
-		opts.Mode = All
-		if literal, err := f.index.Search(ctx, *q, opts); err != nil || literal.Exact {
+		isSentence := len(timed.Clauses) > sentenceWords
+		if !isSentence {
+			opts.Mode = All
+		}
+		if literal, err := f.index.Search(ctx, *q, opts); err != nil || literal.Exact || isSentence {
 			return literal, err
 		}
 	}
@@ -180,7 +193,10 @@ func (f *Finder) addLines(ctx context.Context, hits []Hit, q query.Query, opts O
 // maxFAQs limits the FAQs shown above the chat and ticket results.
 const maxFAQs = 3
 
-// likelyAnswers returns the closest FAQs if one probably answers q. It returns nil if q has filters,
+// minFAQMatch is the confidence from which an FAQ is shown there.
+const minFAQMatch = 0.3
+
+// likelyAnswers returns the FAQs that may well answer q. It returns nil if q has filters,
 // which apply only to chats and tickets.
 func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Query, libraries []string) ([]desk.FAQHit, error) {
 	if len(q.Filters) > 0 {
@@ -194,21 +210,17 @@ func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Qu
 
 	var words []string
 	for _, c := range clauses {
-		if !c.Not {
+		if !c.Not && !strings.Contains(c.Text, "@") {
 			words = append(words, c.Text)
 		}
 	}
 
 	text := strings.Join(words, " ")
-	found := f.follower.faqs.Answer(text, FAQOptions{Limit: maxFAQs, Fill: true, Libraries: libraries})
+	found := f.follower.faqs.Answer(text, FAQOptions{Limit: maxFAQs, Libraries: libraries})
 	staffOnly, err := f.StaffFAQs(ctx, actor, 0, text)
 
-	isWeak := func(h desk.FAQHit) bool { return !h.Likely }
-	hits := slices.DeleteFunc(slices.Concat(found.Hits, staffOnly), isWeak)
-	if i := slices.IndexFunc(found.Hits, isWeak); found.Good && i >= 0 {
-		hits = append(hits, found.Hits[i:]...)
-	}
-	return hits, err
+	isWeak := func(h desk.FAQHit) bool { return !h.Likely && h.Score < minFAQMatch }
+	return slices.DeleteFunc(slices.Concat(found.Hits, staffOnly), isWeak), err
 }
 
 // searchableDepartments returns the departments that the actor may search: nil means all, and an

@@ -108,6 +108,9 @@ func (a analyzer) variants(t analysis.Token, text string, add func(start, end in
 	if term, end := symbolTerm(t, text); term != "" {
 		add(t.Start, end, term)
 	}
+	if term := digitsTerm(t.Word); term != "" {
+		add(t.Start, t.End, term)
+	}
 
 	switch {
 	case t.Script == analysis.CJK:

@@ -10,7 +10,6 @@ import (
 
 	"github.com/RoaringBitmap/roaring/v2"
 
-	"refdesk/search/analysis"
 	"refdesk/search/query"
 )
 
@@ -93,6 +92,12 @@ func (s *searcher) computeSets(matchAny bool) (nonEmpty bool) {
 		scoped := s.opts.Kinds != nil || s.opts.Depts != nil || s.opts.hidesComments()
 		m.narrowed = !matchAny || constrained || scoped
 
+		for i, c := range p.concepts {
+			if c.required {
+				m.set.And(m.concepts[i])
+				m.narrowed = true
+			}
+		}
 		for _, ph := range p.phrases {
 			if !ph.negated {
 				m.set.And(docsWithAll(ph.words, m.index))
@@ -115,16 +120,22 @@ func (s *searcher) computeSets(matchAny bool) (nonEmpty bool) {
 	return slices.ContainsFunc(s.sets, func(m *matches) bool { return !m.set.IsEmpty() })
 }
 
-// applyScope restricts m to the requested kinds and to the documents that the user may see.
-func (s *searcher) applyScope(m *matches) {
-	var kinds []string
-	for _, k := range s.opts.Kinds {
-		kinds = append(kinds, string(k))
+// keepKinds restricts m to some kinds of documents; nil means all.
+func (m *matches) keepKinds(kinds []Kind) {
+	var values []string
+	for _, k := range kinds {
+		values = append(values, string(k))
 	}
 
-	if kinds != nil {
-		m.set.And(m.docsWithValue("kind", kinds...))
+	if values != nil {
+		m.set = roaring.And(m.set, m.docsWithValue("kind", values...))
+		m.narrowed = true
 	}
+}
+
+// applyScope restricts m to the requested kinds and to the documents that the user may see.
+func (s *searcher) applyScope(m *matches) {
+	m.keepKinds(s.opts.Kinds)
 	if s.opts.Depts != nil && !m.set.IsEmpty() {
 		m.set.And(roaring.FastOr(
 			m.docsWithValue("dept", s.opts.Depts...),
@@ -168,7 +179,7 @@ func (s *searcher) evalFilter(m *matches, f query.Filter) *roaring.Bitmap {
 	case query.Rating:
 		return s.withVisibleRating(m.segmentReader, m.docsWithValue("rating", ratings(f)...))
 	case query.Patron:
-		return m.docsWithValue("patron", strings.Join(analysis.Words(f.Value), " "), phoneDigits(f.Value))
+		return s.patronDocs(m.segmentReader, f)
 	case query.Has:
 		if f.Value == "rating" {
 			return s.evalFilter(m, query.Filter{Key: query.Rating, Op: ">=", Value: "1"})

@@ -3,6 +3,7 @@
 package search
 
 import (
+	"context"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,16 +20,57 @@ type nameEntry struct {
 	key   query.Key
 	id    string
 	names []string
+
+	imported bool // a colleague without an account, whose name serves as the ID
 }
 
 func readNames(r desk.Reader) (out nameDirectory) {
 	for _, d := range r.DepartmentNames() {
-		out = append(out, nameEntry{query.Dept, d.ID, []string{d.Name}})
+		out = append(out, nameEntry{key: query.Dept, id: d.ID, names: []string{d.Name}})
 	}
 	for _, p := range r.StaffList() {
-		out = append(out, nameEntry{query.Staff, p.Account, []string{p.Name, p.PublicName}})
+		out = append(out, nameEntry{key: query.Staff, id: p.Account, names: []string{p.Name, p.PublicName}})
 	}
 	return out
+}
+
+// withImportedStaff adds the colleagues whom only imported conversations name.
+func (d nameDirectory) withImportedStaff(snap *snapshot) nameDirectory {
+	known := map[string]bool{}
+	for _, n := range d {
+		known[keyTerm(string(n.key), n.id)] = true
+	}
+
+	prefix := keyTerm("staff", "")
+	for _, sg := range snap.segments {
+		for term := range sg.terms(keyField, prefix) {
+			if !known[term] {
+				known[term] = true
+				name := term[len(prefix):]
+				d = append(d, nameEntry{key: query.Staff, id: name, names: []string{name}, imported: true})
+			}
+		}
+	}
+	return d
+}
+
+// interpret parses what a user or a program has typed, and resolves the names in it. The remarks say
+// how it was understood.
+func (f *Finder) interpret(ctx context.Context, d nameDirectory, text string) (q query.Query, remarks []string, err error) {
+	if strings.Contains(text, ":") {
+		if err := f.index.view(ctx, func(snap *snapshot) { d = d.withImportedStaff(snap) }); err != nil {
+			return q, nil, err
+		}
+	}
+
+	q, remarks = d.parse(text).Mended()
+	q.Filters = d.resolve(q.Filters)
+	for i, group := range q.AnyOf {
+		q.AnyOf[i].Filters = d.resolve(group.Filters)
+	}
+
+	q, more := withoutDisplayName(q)
+	return q, slices.Concat(remarks, more, exclusionRemarks(q)), nil
 }
 
 // parse is like query.Parse, but accepts an unquoted full name after staff: or dept:, and an
@@ -40,7 +82,7 @@ func (d nameDirectory) parse(text string) query.Query {
 			// Keep the case of the rest, which distinguishes operators and acronyms.
 			name := regexp.QuoteMeta(strings.ToValidUTF8(n.names[0], ""))
 			pattern := regexp.MustCompile(`(?i)` + string(n.key) + ":" + name + `([ )]|$)`)
-			text = pattern.ReplaceAllString(text, string(n.key)+":"+n.id+"${1}")
+			text = pattern.ReplaceAllString(text, strings.ReplaceAll(query.Filter{Key: n.key, Value: n.id}.String(), "$", "$$")+"${1}")
 		}
 	}
 	return query.Parse(quotePhoneFilters(text))
@@ -49,9 +91,10 @@ func (d nameDirectory) parse(text string) query.Query {
 // resolve adds an ID filter for every staff member or department whose name matches a filter's
 // value. A value that is already an ID is not expanded.
 func (d nameDirectory) resolve(filters []query.Filter) []query.Filter {
-	out := slices.Clone(filters) // keep the originals: imported chats name staff without accounts
+	out := slices.Clone(filters)
 	for _, f := range filters {
-		if slices.ContainsFunc(d, func(n nameEntry) bool { return n.key == f.Key && strings.EqualFold(n.id, f.Value) }) {
+		isID := func(n nameEntry) bool { return n.key == f.Key && !n.imported && strings.EqualFold(n.id, f.Value) }
+		if slices.ContainsFunc(d, isID) {
 			continue
 		}
 

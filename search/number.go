@@ -5,6 +5,7 @@ package search
 import (
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/RoaringBitmap/roaring/v2"
 
@@ -22,6 +23,22 @@ func numberTerm(text string) (term string, ok bool) {
 		}
 	}
 	return "", false
+}
+
+// minIdentifierDigits excludes words such as "mp3" and "21st".
+const minIdentifierDigits = 4
+
+// digitsTerm returns the term that finds an identifier such as S20418876 by its digits, or "" for any
+// other word.
+func digitsTerm(word string) string {
+	digits := strings.TrimFunc(word, unicode.IsLetter)
+	if len(digits) < minIdentifierDigits || digits == word || strings.Trim(digits, "0123456789") != "" {
+		return ""
+	}
+	if term, ok := numberTerm(digits); ok {
+		return term
+	}
+	return digits
 }
 
 // joinNumbers merges consecutive clauses that form one number, such as 030 123 456 78.

@@ -31,10 +31,9 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		return page, err
 	}
 
-	q, remarks := directory.parse(x.Text).Mended()
-	q.Filters = directory.resolve(q.Filters)
-	for i, group := range q.AnyOf {
-		q.AnyOf[i].Filters = directory.resolve(group.Filters)
+	q, remarks, err := f.interpret(ctx, directory, x.Text)
+	if err != nil {
+		return page, err
 	}
 
 	opts := Options{
@@ -69,7 +68,7 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		page.Hits = append(page.Hits, desk.FindHit{Number: h.Chat})
 	}
 
-	page.Remarks = append(remarks, limitRemarks(x.Text, res)...)
+	page.Remarks = slices.Concat(remarks, namePartRemarks(res), limitRemarks(x.Text, res))
 	page.Next = res.Next
 	page.Partial = res.Partial || building
 	return page, nil

@@ -25,7 +25,7 @@ type Options struct {
 	After   string // Result.Next of the previous page
 	Order   Order
 	Mode    Mode
-	Related bool     // if there are few matches, also search for similar words
+	Related bool     // if there are few matches, also search for similar words and parts of names
 	Group   bool     // return one hit per chat or ticket, with its best lines
 	Kinds   []Kind   // nil means all
 	Depts   []string // departments that the user may see; nil means all
@@ -36,6 +36,10 @@ type Options struct {
 	Timeout time.Duration // default 2 s; on expiry the result is Partial
 
 	period *desk.OpenedFilter // if set, only conversations opened within its From and To
+
+	// shownKinds is like Kinds, but applies after the fallbacks to related words and partial matches, so
+	// that the results are a subset of those without it.
+	shownKinds []Kind
 
 	memberOf     []string // also include the tickets that a partner has asked these departments to answer
 	ratedIn      []string // departments whose ratings the user may see; nil means all
@@ -81,6 +85,7 @@ type Result struct {
 	TooLong   bool                         // the last words of the query were ignored
 	Corrected map[string]string            // misspelt word → correction
 	Related   []string                     // similar words that produced a match
+	NameParts []string                     // words and patron: values that matched only as part of a name or address
 	Exact     bool                         // a document has all the words, without using Related
 	Facets    map[string][]desk.FacetCount // counts per requested key, most frequent first
 	Next      string                       // cursor of the next page; "" on the last page

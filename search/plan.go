@@ -31,15 +31,17 @@ type plan struct {
 type concept struct {
 	word      string
 	spellings []string // word with and without an elided article
-	count     float64  // occurrences in the query
+	count     float64  // occurrences in the query, which trimRelaxed may scale
 	stop      bool
 	terms     []*term
 	forms     []*term      // inflections and compounds; scored only where no earlier term matches
 	synonyms  [][]*concept // each synonym has one concept per word
 
 	needsSymbol bool // word is a symbolTerm, such as "c++"
+	required    bool // even a partial match must have it
 
 	related []*concept // similar words whose terms were added to terms
+	names   []*term    // the terms that were added for patrons' names that contain the word
 
 	guesses []analysis.Guess // spelling corrections, if the word is not indexed
 }
@@ -82,6 +84,8 @@ type planner struct {
 	expansions  int  // remaining budget of prefix expansions
 	compounds   int  // remaining budget of German compounds
 	allCaps     bool // the query is typed in capitals, so they do not indicate acronyms
+	clauses     int  // in the query
+	strict      bool // only the start of a name is completed, and only if it is not a word itself
 
 	truncated []string // see Result.Truncated
 }
@@ -204,7 +208,7 @@ func (p *planner) concepts(text string) (out []*concept) {
 
 // plan resolves q against a snapshot. It returns the planner so that the caller can extend the
 // plan.
-func (x *Index) plan(snap *snapshot, q query.Query) *planner {
+func (x *Index) plan(snap *snapshot, q query.Query, strict bool) *planner {
 	p := &planner{
 		snap:        snap,
 		index:       x,
@@ -215,6 +219,8 @@ func (x *Index) plan(snap *snapshot, q query.Query) *planner {
 		expansions:  maxTotalExpansions,
 		compounds:   maxTotalCompounds,
 		allCaps:     isAllCaps(q.Clauses),
+		clauses:     len(q.Clauses),
+		strict:      strict,
 	}
 
 	p.addClauses(q.Clauses)
@@ -275,8 +281,11 @@ func (p *planner) addHighlights(all []*concept) {
 	}
 }
 
-// addWord adds the concepts of a query word and returns its tokens, or nil for a number.
+// addWord adds the concepts of a query word and returns its tokens, or nil for a number or address.
 func (p *planner) addWord(text string) (queryTokens []analysis.Token) {
+	if p.addAddress(text) {
+		return nil
+	}
 	if n, ok := numberTerm(text); ok {
 		p.plan.concepts = append(p.plan.concepts, &concept{word: text, count: 1, terms: p.lookup(n, analysis.Latin, 1)})
 		return nil
@@ -293,7 +302,7 @@ func (p *planner) addWord(text string) (queryTokens []analysis.Token) {
 
 		c := p.concept(tokens, text)
 		if !c.indexed() && !c.stop {
-			p.correct(c, tokens[0])
+			p.guess(c, tokens[0], text)
 		}
 		if c.stop && !p.allCaps && isAcronym(text[tokens[0].Start:tokens[0].End]) {
 			p.keepAcronym(c)

@@ -4,6 +4,7 @@ package search
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/RoaringBitmap/roaring/v2"
 
@@ -17,21 +18,53 @@ const relatedThreshold = 5
 // relatedWeight is the weight of a similar word relative to the original.
 const relatedWeight = 0.5
 
-// addRelated expands each concept with similar words, such as "noise" for "loud".
-func (p *planner) addRelated() {
+// If a query has exact matches, a word's similar words may together occur in this many times as many
+// documents as the word itself. Commoner ones are broader terms, which would bury those matches.
+const maxRelatedRatio = 4
+
+// addRelated expands each concept with similar words, such as "noise" for "loud". hasExact says whether
+// the query has matches without them.
+func (p *planner) addRelated(hasExact bool) {
 	for _, c := range p.plan.concepts {
 		if c.stop {
 			continue
 		}
+
+		budget := maxRelatedRatio * p.snap.frequency(c)
 		for _, neighbour := range meaning.Related(c.word) {
-			if stem := p.index.langs[0].Stem(neighbour.Word); !c.hasTerm(stem) {
-				terms := p.lookup(stem, analysis.Latin, relatedWeight*neighbour.Like)
-				c.terms = append(c.terms, terms...)
-				c.related = append(c.related, &concept{word: neighbour.Word, terms: terms})
+			stem := p.index.langs[0].Stem(neighbour.Word)
+			if c.hasTerm(stem) || isFragment(neighbour.Word, c.word) || isFragment(stem, c.word) {
+				continue
 			}
+
+			related := &concept{word: neighbour.Word, terms: p.lookup(stem, analysis.Latin, relatedWeight*neighbour.Like)}
+			if hasExact {
+				docs := p.snap.frequency(related)
+				if docs > budget {
+					continue
+				}
+				budget -= docs
+			}
+			c.terms = append(c.terms, related.terms...)
+			c.related = append(c.related, related)
 		}
 	}
 	p.addHighlights(p.plan.concepts)
+}
+
+// isFragment reports whether word is a compound of part, as "chatgpt" is of "chat". Their vectors are
+// close because of the spelling. A short ending, as in "printer", makes no compound.
+func isFragment(part, word string) bool {
+	const maxEnding = 2
+	return len(word) > len(part)+maxEnding && strings.Contains(word, part)
+}
+
+// frequency returns the number of documents that contain c.
+func (sn *snapshot) frequency(c *concept) (docs uint64) {
+	for i := range sn.segments {
+		docs += c.docs(i).GetCardinality()
+	}
+	return docs
 }
 
 // exactBonus exceeds any BM25 score.

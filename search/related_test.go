@@ -35,7 +35,7 @@ func TestRelatedWordsExpandSparseResults(t *testing.T) {
 
 	ask(3, "I sat on the second floor all afternoon with my sister and her friend, and there was some noise from the building site")
 	check("ana", "noise", []uint64{3, 1}, "Related words count too: “loud”.")
-	check("ana", "noise -loud", []uint64{3})
+	check("ana", "noise -loud", []uint64{3}, "Conversations that contain “loud” are excluded.")
 
 	for n := 4; n < 3+relatedThreshold; n++ {
 		ask(n, "noise")

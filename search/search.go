@@ -11,8 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/RoaringBitmap/roaring/v2"
-
 	"refdesk/search/query"
 )
 
@@ -45,6 +43,8 @@ type searcher struct {
 	sets            []*matches
 	exact           []*matches // matches before expansion with similar words, if there were any
 	phrasesVerified bool       // verifyAll has run
+
+	patronParts map[query.Filter][][]string // for each word of a widened filter, the words that it matches
 }
 
 // run executes q. If the search is aborted, it returns only the parts of the result that are
@@ -54,8 +54,9 @@ func (s *searcher) run(q query.Query) (res Result) {
 		s.snap.ignoreDetails()
 	}
 
-	p := s.index.plan(s.snap, q)
+	p := s.index.plan(s.snap, q, !s.opts.Related)
 	s.plan = p.plan
+	s.widenPatronFilters(p)
 	res.Truncated = slices.Compact(slices.Sorted(slices.Values(p.truncated)))
 	res.TooLong = len(s.plan.concepts) > maxConcepts
 	s.plan.concepts = s.plan.concepts[:min(len(s.plan.concepts), maxConcepts)]
@@ -66,16 +67,26 @@ func (s *searcher) run(q query.Query) (res Result) {
 	relaxed := s.match()
 	total := s.countMatches()
 	exact := total > 0 && !relaxed
+
+	var keywords []keyword
+	if relaxed {
+		keywords = s.keywords(q.String())
+	}
 	if s.opts.Related && !s.plan.hasPhrases() && (total < relatedThreshold || relaxed) {
 		if exact {
 			s.exact = s.sets
 		}
-		p.addRelated()
+		p.addRelated(exact)
 		relaxed = s.match()
+
+		// Similar words for all of a sentence are no better evidence than its rarest words themselves.
+		if !relaxed && len(keywords) >= sentenceWords {
+			relaxed = s.computeSets(true)
+		}
 	}
 
 	if relaxed {
-		s.trimRelaxed()
+		s.trimRelaxed(keywords)
 	}
 	if len(s.opts.Facets) > 0 && s.plan.hasPhrases() {
 		s.verifyAll()
@@ -84,8 +95,13 @@ func (s *searcher) run(q query.Query) (res Result) {
 		return Result{Exact: exact}
 	}
 
+	res.Exact = exact && slices.ContainsFunc(s.sets, func(m *matches) bool { return !m.set.IsEmpty() })
+	for _, m := range s.sets {
+		m.keepKinds(s.opts.shownKinds)
+	}
+
 	res.Total = s.countMatches()
-	res.Exact = exact && res.Total > 0
+	res.NameParts = s.nameParts()
 	res.Relaxed = relaxed && res.Total > 0
 	res.Corrected = s.corrections()
 	res.Related = s.relatedWords()
@@ -95,29 +111,6 @@ func (s *searcher) run(q query.Query) (res Result) {
 		res.Hits, res.Next = s.page(all)
 	}
 	return res
-}
-
-// maxRelaxedHits limits the results when no document has all the words.
-const maxRelaxedHits = 20
-
-// trimRelaxed keeps the top maxRelaxedHits matches that have at least half of the concepts and half
-// of the best score.
-func (s *searcher) trimRelaxed() {
-	all := slices.DeleteFunc(s.scoreAll(), func(f scoredDoc) bool { return 2*int(f.matched) < len(s.plan.concepts) })
-	slices.SortFunc(all, func(a, b scoredDoc) int {
-		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(b.time, a.time))
-	})
-
-	for _, m := range s.sets {
-		m.set = roaring.New()
-		m.narrowed = true
-	}
-
-	for _, f := range all[:min(len(all), maxRelaxedHits)] {
-		if 2*f.score >= all[0].score {
-			s.sets[f.segment].set.Add(f.doc)
-		}
-	}
 }
 
 // collect lists the matches, scoring them only if the order requires it.

@@ -166,8 +166,8 @@ func TestRelaxed(t *testing.T) {
 	if r := d.search("web fee", Options{Facets: []string{"kind"}}); !r.Relaxed || r.Total == 0 || r.Total != uint64(len(r.Hits)) {
 		t.Errorf("any word: relaxed %v, %d documents, %d hits", r.Relaxed, r.Total, len(r.Hits))
 	}
-	if r := d.search("web scanner toner", Options{Facets: []string{"kind"}}); r.Relaxed || r.Total != 0 || r.Facets["kind"] != nil {
-		t.Errorf("fewer than half of the words: %+v", r)
+	if r := d.search("web scanner toner", Options{Facets: []string{"kind"}}); !r.Relaxed || ids(r) != "002" {
+		t.Errorf("got %+v, want a partial match for the one rare word", r)
 	}
 
 	if r := d.search("renew fee", Options{Mode: All}); r.Relaxed || r.Total != 0 {

@@ -84,8 +84,8 @@ func keywordQuery(l *analysis.Language, text string) (q query.Query) {
 // rankPatronMessages ranks the patron messages in closed chats and tickets that match any word of q
 // or a related word.
 func (x *Index) rankPatronMessages(snap *snapshot, q query.Query, depts []string) *resultHeap {
-	p := x.plan(snap, q)
-	p.addRelated()
+	p := x.plan(snap, q, true)
+	p.addRelated(false)
 	p.plan.filters = []query.Filter{{Key: "role", Value: "patron"}, {Key: query.Is, Value: "closed"}}
 	s := &searcher{index: x, snap: snap, plan: p.plan, opts: Options{Mode: Any, Depts: depts}}
 	if len(p.plan.concepts) > 0 {

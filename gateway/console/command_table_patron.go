@@ -29,10 +29,10 @@ var patronCommands = []command{
 	{
 		name:         "faq",
 		topic:        topicReplies,
-		args:         "WORDS|N|N show|N link",
+		args:         "[WORDS|N|N show|N link]",
 		label:        "Send an FAQ",
 		help:         "searches the FAQs and sends an answer",
-		longHelp:     "!faq renew lists the matches. Then !faq 2 sends the second answer, !faq 2 show previews it, and !faq 2 link sends its URL.",
+		longHelp:     "!faq lists the FAQs for the patron's question, and !faq renew those for your own words. Then !faq 2 sends the second answer, !faq 2 show previews it, and !faq 2 link sends its URL.",
 		minRole:      desk.RoleTrainee,
 		botMenuRank:  10,
 		alwaysInMenu: true,

@@ -77,6 +77,15 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 
 	words := strings.Fields(inv.args)
 	onlyAction := len(words) == 0 || (len(words) == 1 && isFAQAction(words[0]))
+
+	// At the bot, "faq 2" is about chat 2 only if it cannot refer to the current list.
+	picksEntry := cc.atBot() && inv.number() <= maxFAQs && cc.listWithEntry(faqList, 1) != nil
+	if len(words) == 0 && !picksEntry {
+		if hits := cc.questionFAQs(inv.number()); len(hits) > 0 {
+			return cc.listFAQs(inv, hits, fmt.Sprintf("These FAQs come closest to the patron's question in #%d.", inv.number()))
+		}
+	}
+
 	if cc.atBot() && inv.number() != 0 && onlyAction {
 		// In "faq 2 show", the number is a list entry and not a chat.
 		words = append([]string{fmt.Sprint(inv.number())}, words...)
@@ -117,6 +126,18 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 		return cc.answerf("No FAQ matches «%s».", wording.Cut(wording.OneLine(inv.args), 100))
 	}
 
+	summary := "I found " + wording.Count(min(len(hits), maxFAQs), "FAQ") + "."
+	if !hits[0].Likely {
+		summary = "No FAQ clearly answers that. Here is what comes closest."
+		if building {
+			summary = "The search index is being built. Here is what comes closest so far."
+		}
+	}
+	return cc.listFAQs(inv, hits, summary)
+}
+
+// listFAQs makes hits, which must not be empty, the current list.
+func (cc *commandContext) listFAQs(inv invocation, hits []desk.FAQHit, summary string) Answer {
 	l := &numberedList{kind: faqList, target: inv.number()}
 	for _, h := range hits[:min(len(hits), maxFAQs)] {
 		l.entries = append(l.entries, listEntry{
@@ -125,14 +146,6 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 			command: "faq",
 			args:    "show",
 		})
-	}
-
-	summary := "I found " + wording.Count(len(l.entries), "FAQ") + "."
-	if !hits[0].Likely {
-		summary = "No FAQ clearly answers that. Here is what comes closest."
-		if building {
-			summary = "The search index is being built. Here is what comes closest so far."
-		}
 	}
 
 	if hits[0].StaffOnly {

@@ -91,6 +91,17 @@ func ReadPast(r desk.Reader, chat *desk.Chat) (p PatronHistory, err error) {
 	return p, nil
 }
 
+// PatronSearch returns the query for all conversations with a chat's email address, or "" if it should
+// not be offered to a user with that role. An unverified address gets one only after the chat has ended,
+// when its patron can no longer be told what another person has asked.
+func PatronSearch(chat *desk.Chat, verified bool, role desk.Role) string {
+	open := chat.State == desk.Waiting || chat.State == desk.Claimed
+	if chat.Email == "" || role < desk.RoleOperator || (open && !verified) {
+		return ""
+	}
+	return "patron:" + chat.Email
+}
+
 // contactText formats the patron's email address and earlier conversations.
 func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []Step) {
 	if chat.Email == "" {
@@ -99,7 +110,18 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []S
 
 	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPast(r, chat) })
 	out := []string{emailLine(chat.Email, p.Verified)}
-	if p.Before {
+
+	search := ""
+	if me := find(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) }); me != nil {
+		search = PatronSearch(chat, p.Verified, me.Role)
+	}
+
+	switch {
+	case search != "" && p.Before:
+		return out, []Step{cc.step("Search for this unverified address", "find", 0).withArgs(search)}
+	case search != "" && len(p.List) == maxPast:
+		next = []Step{cc.step("See all their conversations", "find", 0).withArgs(search)}
+	case p.Before:
 		out[0] += " Someone with this address has contacted you before. Verify it to see their previous questions."
 		return out, []Step{cc.step("Send them a code", "verify", chat.Number)}
 	}
@@ -111,7 +133,7 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []S
 		}
 		out = append(out, fmt.Sprintf("Asked %s, %s: %s", wording.Ago(cc.now, e.At), what, inline(e.Subject, 80)))
 	}
-	return out, nil
+	return out, next
 }
 
 func verifyAddress(cc *commandContext, inv invocation) Answer {

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,14 +37,23 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	var found desk.Findings
 	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, query, desk.FindOptions{Limit: maxHits})
-	if len(found.FAQs) == 0 && !hasFilter(query) {
-		// Find returns only confident matches. There is no FAQ tab here to show the others.
+	if len(found.FAQs)+len(found.Hits) == 0 && !hasFilter(query) {
+		// Find returns only confident matches. The closest FAQs are better than nothing.
 		hits := cc.findFAQs(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket, args: query})
 		found.FAQs = hits[:min(len(hits), maxFoundFAQs)]
 	}
 
 	if found.Partial {
 		found.Remarks = append(found.Remarks, "The search timed out, so the results may be incomplete.")
+	}
+
+	if found.Relaxed {
+		found.Remarks = append(found.Remarks, "Nothing matches all of your words, so these are partial matches.")
+	}
+
+	var next []Step
+	if found.WithoutExclusions != "" {
+		next = append(next, cc.step("Search without the exclusion", "find", 0).withArgs(found.WithoutExclusions))
 	}
 
 	remarks := wording.Cut(strings.Join(append(found.Remarks, ""), " "), 1000)
@@ -54,7 +64,12 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	var counts []string
 	for _, h := range found.Hits {
-		l.entries = append(l.entries, hitEntry(h, cc.now))
+		e := hitEntry(h, cc.now)
+		if reply := h.Reply; reply != nil && wording.OneLine(reply.Text.Text) != excerpt(h) {
+			author := cmp.Or(cc.publicName(reply.By), reply.By, "Staff")
+			e.label += fmt.Sprintf(" – %s replied: %s", inline(author, 40), quoted(reply.Text.Text, 200))
+		}
+		l.entries = append(l.entries, e)
 	}
 
 	if len(found.Hits) > 0 {
@@ -74,9 +89,9 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		counts = append(counts, wording.Count(len(found.FAQs), "FAQ"))
 	}
 	if len(counts) == 0 {
-		return cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100))
+		return cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100)).withSteps(next...)
 	}
-	return cc.withList(l, cc.answerf("%sI found %s.", remarks, strings.Join(counts, " and ")))
+	return cc.withList(l, cc.answerf("%sI found %s.", remarks, strings.Join(counts, " and "))).withSteps(next...)
 }
 
 // pickedHit returns the search result that a bare number at the bot selects, by position or else by

@@ -53,6 +53,12 @@ const (
 	searchEvery = 100 * time.Millisecond // rate limit per network: refill interval
 )
 
+// Patrons who are writing a question see the maxSuggested best titles if the first has minSuggestedScore.
+const (
+	maxSuggested      = 3
+	minSuggestedScore = 0.3
+)
+
 // publishedFAQs returns the FAQs that the patrons of a library may read. Callers must not change them,
 // since they are shared.
 func (s *Service) publishedFAQs(ctx context.Context, library string) (out []*desk.FAQ, err error) {
@@ -102,6 +108,11 @@ func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limi
 	}
 
 	out.Good = good && len(published) > 0 && !published[0].Weak
+	plausible := len(published) > 0 && published[0].Score >= minSuggestedScore && !out.Danger
+	if out.Good || plausible {
+		out.Suggested = published[:min(len(published), maxSuggested)]
+	}
+
 	if out.Good {
 		for _, hit := range published {
 			if hit.Weak {
@@ -129,6 +140,8 @@ type faqResponse struct {
 	Indexing bool     `json:"indexing,omitempty"` // an answer may be missing because the index is being built
 	Danger   bool     `json:"danger,omitempty"`   // the query suggests a crisis
 	Helpline string   `json:"helpline,omitempty"` // crisis helpline, set with Danger
+
+	Suggested []FAQHit `json:"suggested,omitempty"` // the titles to show unprompted
 }
 
 // searchFAQs handles GET /faqs.

@@ -151,6 +151,12 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 		return
 	}
 
+	if e.Kind == desk.ChatClaimed {
+		if hint := m.r.console.FAQHint(ctx, desk.StaffActor(m.account, ""), e.Chat); hint != "" {
+			text += "\n" + hint
+		}
+	}
+
 	m.refreshChat(ctx, e.Chat) // the roster push must precede the first message
 	to.slot = slot
 	m.deliver(to, e, m.chatAddress(ctx, e.Chat, e.Seq), eventID(e.Seq), console.Mark+text)

@@ -19,12 +19,9 @@ var (
 	_ widget.IndexState = PatronFAQs{}
 )
 
-// findFAQs returns the closest matches, so that a confident but wrong hit can't hide the right one.
+// trimFAQs keeps the closest matches, so that a confident but wrong hit can't hide the right one.
 // If the first is likely, it adds all further hits that have at least minConfidence.
-func findFAQs(faqs *search.FAQs, text string, o search.FAQOptions, minConfidence float64) search.Answer {
-	o.Fill = true
-	found := faqs.Answer(text, o)
-
+func trimFAQs(found search.Answer, minConfidence float64) search.Answer {
 	n := min(len(found.Hits), faq.Closest)
 	further := slices.DeleteFunc(found.Hits[n:], func(h desk.FAQHit) bool { return !found.Good || h.Score < minConfidence })
 	found.Hits = append(found.Hits[:n], further...)
@@ -36,7 +33,7 @@ type AdminFAQs struct{ FAQs *search.FAQs }
 
 // Closest implements admin.ClosestFAQs.
 func (f AdminFAQs) Closest(question string, libraries []string) (slugs []string) {
-	for _, h := range f.FAQs.Answer(question, search.FAQOptions{Limit: faq.Closest, Fill: true, Libraries: libraries}).Hits {
+	for _, h := range f.FAQs.Closest(question, search.FAQOptions{Limit: faq.Closest, Libraries: libraries}).Hits {
 		slugs = append(slugs, h.Slug)
 	}
 	return slugs
@@ -79,13 +76,14 @@ func (f PatronFAQs) Building() bool { return f.Service.Building() }
 func (f PatronFAQs) Answer(
 	ctx context.Context, text, lang, library string, limit int,
 ) (hits []widget.FAQHit, good bool, err error) {
-	answers := findFAQs(f.Service.FAQs, text, search.FAQOptions{
+	answers := trimFAQs(f.Service.FAQs.Answer(text, search.FAQOptions{
+		Fill:      true,
 		Limit:     limit,
 		Typing:    true,
 		Language:  lang,
 		Libraries: []string{library},
-	}, faq.Likely)
-	if !slices.ContainsFunc(answers.Hits, isRelevant) {
+	}), faq.Likely)
+	if !answers.Relevant() {
 		return nil, false, nil
 	}
 
@@ -101,13 +99,4 @@ func (f PatronFAQs) Answer(
 	}
 
 	return hits, answers.Good, nil
-}
-
-// chanceScore is the confidence that even random letters can reach, because every text is closer in
-// meaning to some FAQs than to others.
-const chanceScore = 0.1
-
-// isRelevant reports whether a hit shares a word with the query, or is closer than by chance.
-func isRelevant(h desk.FAQHit) bool {
-	return h.Score >= chanceScore || len(h.Question.Marks) > 0 || len(h.Answer.Marks) > 0
 }

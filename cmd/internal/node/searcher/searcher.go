@@ -65,7 +65,7 @@ func (s *Service) Close() error {
 // Search implements console.FAQs. Staff also see low-confidence matches.
 func (s *Service) Search(_ context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error) {
 	o := search.FAQOptions{Limit: limit, Language: lang, Libraries: libraries}
-	return findFAQs(s.FAQs, text, o, faq.Possible).Hits, nil
+	return trimFAQs(s.FAQs.Closest(text, o), faq.Possible).Hits, nil
 }
 
 // Building reports whether the index is being built, so that searches may miss results.

@@ -42,7 +42,7 @@ func TestReviewSuggestions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	answered, mined := addSuggestions(l)
 	v := l.As("lena")
-	v.Get(path).AssertContains(t, http.StatusOK, "1 of 3", "Past chats · asked 9 times", "Unanswered search · once · no close FAQ")
+	v.Get(path).AssertContains(t, http.StatusOK, "1 of 3", "Past chats · asked 9 times", "Unanswered search · once")
 	v.Get(path+"?source=chats&q=many").AssertContains(t, http.StatusOK, "1 of 1", "10 of 10 phrasings")
 
 	v.Get("/faqs").AssertContains(t, http.StatusOK, "Suggestions 3", "1 suggestion")

@@ -189,16 +189,11 @@ func (p *Pages) newSuggestionRow(rd desk.Reader, s desk.Suggestion) suggestionRo
 	switch suggestionSource(s) {
 	case sourceAnswered:
 		row.Detail = "Answered with an FAQ · " + p.MomentFor(rd, "", s.At).Text
-		return row
 	case sourceSearches:
 		row.Icon = "search"
 		row.Detail = "Unanswered search · " + howOften(s.Count)
 	default:
 		row.Detail = "Past chats · asked " + howOften(s.Count)
-	}
-
-	if slugs, _ := p.deps.FAQSearch.Likely(s.Text, []string{s.Library}, 1); len(slugs) == 0 {
-		row.Detail += " · no close FAQ"
 	}
 	return row
 }

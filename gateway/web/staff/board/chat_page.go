@@ -36,6 +36,9 @@ type chatData struct {
 	Score   uint64 // the patron's rating; 0 if there is none that the user may see
 	Comment string
 
+	History console.PatronHistory
+	Search  string // see console.PatronSearch
+
 	undoable bool // the last action can still be undone
 }
 
@@ -66,6 +69,12 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 				c.Score = chat.Score
 				c.Comment = chat.Comment
 			}
+
+			c.History, err = console.ReadPast(rd, chat)
+			if desk.IgnoreHidden(err) != nil {
+				return err
+			}
+			c.Search = console.PatronSearch(chat, c.History.Verified, who.Role)
 		}
 
 		lines, err := b.readLines(rd, n, 0, limit, who.Account)

@@ -25,6 +25,7 @@ type suggestion struct {
 	URL   string            `json:"url"`
 
 	Holding bool `json:"holding,omitempty"` // see desk.Canned.Holding
+	Weak  bool              `json:"weak,omitempty"` // see desk.Proposal
 }
 
 // maxTitle limits the length of a suggestion's title.
@@ -62,7 +63,7 @@ func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found [
 }
 
 func (p *Pages) newSuggestion(x desk.Proposal, zone *time.Location) suggestion {
-	a := suggestion{Kind: x.Kind, Title: wording.FirstWords(x.Title, maxTitle), Text: x.Text}
+	a := suggestion{Kind: x.Kind, Title: wording.FirstWords(x.Title, maxTitle), Text: x.Text, Weak: x.Weak}
 	if x.At != 0 {
 		at := x.At.Std().In(zone)
 		a.At = at.Format(time.RFC3339)

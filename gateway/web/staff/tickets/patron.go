@@ -21,11 +21,12 @@ type patronView struct {
 	Email     string       `json:"email"`
 	Verified  bool         `json:"verified"`
 	Card      string       `json:"card"`
-	CardField string       `json:"card_field"` // closing field that stores Card; "" to use a note
-	Past      []pastView   `json:"past"`       // newest first; empty unless Verified
-	Before    bool         `json:"before"`     // the unverified address has earlier conversations
-	Directory bool         `json:"directory"`  // a patron directory is available
-	People    []personView `json:"people"`     // directory search results
+	CardField string       `json:"card_field"`       // closing field that stores Card; "" to use a note
+	Past      []pastView   `json:"past"`             // newest first; empty unless Verified
+	Before    bool         `json:"before"`           // the unverified address has earlier conversations
+	Search    string       `json:"search,omitempty"` // see console.PatronSearch
+	Directory bool         `json:"directory"`        // a patron directory is available
+	People    []personView `json:"people"`           // directory search results
 	Total     int          `json:"total"`
 	Problem   string       `json:"trouble"` // why the lookup failed
 
@@ -110,6 +111,7 @@ func (p *Pages) readPatron(rd desk.Reader, who *session.Identity, number uint64,
 	past, err := console.ReadPast(rd, chat)
 	view.Verified = past.Verified
 	view.Before = past.Before
+	view.Search = console.PatronSearch(chat, past.Verified, who.Role)
 	for _, e := range past.List {
 		view.Past = append(view.Past, p.pastView(e, p.Zone(rd, chat.Department)))
 	}

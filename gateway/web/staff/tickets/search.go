@@ -63,6 +63,8 @@ type searchData struct {
 	Range     string    // "1–50 of 548 chats"
 	Next      string
 	First     string // "" on the first page
+
+	Inclusive searchChoice // the search without its exclusions, if it has any
 }
 
 // HasChats reports whether any result can be previewed.
@@ -145,6 +147,11 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		return err
 	}
 
+	if query := data.Found.WithoutExclusions; query != "" {
+		typed := strings.TrimSpace(strings.TrimPrefix(query, params.with("q", "").query()))
+		data.Inclusive = params.choice(typed, "q", typed)
+	}
+
 	last := skipped + uint64(len(data.Found.Hits))
 	if last > skipped {
 		data.Range = fmt.Sprintf("%d–%d of %s", skipped+1, last, wording.Count(int(data.Found.Total), noun))
@@ -216,6 +223,9 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 			return err
 		}
 		faqs = len(found.FAQs)
+		if s.First == "" {
+			s.Found.FAQs = found.FAQs
+		}
 	}
 
 	add("FAQs", scopeFAQs, faqs)

@@ -30,6 +30,9 @@ type hitView struct {
 	Owner   string
 	Channel string // of a ticket
 
+	Email    string // tells namesakes apart
+	Verified bool
+
 	// The remaining fields are only set for chats.
 	Question string
 	Summary  string
@@ -86,6 +89,8 @@ func (v *hitView) readTicket(rd desk.Reader) {
 	}
 
 	v.Name = cmp.Or(t.Name, t.Address())
+	v.Email = t.Email
+	v.Verified = t.Verified
 	v.Owner = t.Assignee
 	v.Status = statusLabels[t.List()]
 	v.Channel = readChannel(rd, t).Name
@@ -105,6 +110,8 @@ func (v *hitView) readChat(rd desk.Reader) {
 
 	v.Status, v.Colour = transcriptStatus(chat)
 	v.Summary = transcriptSummary(chat)
+	v.Email = chat.Email
+	v.Verified = chat.Verified
 	v.Owner = chat.Owner
 	v.Tags = chat.Tags
 	if question := rd.Question(chat); question != nil {
@@ -117,11 +124,17 @@ func (v *hitView) readChat(rd desk.Reader) {
 	}
 }
 
-// addExcerpts fills in Lines with the matching messages and details.
+// addExcerpts fills in Lines with the matching messages, the reply and the matching details.
 func (v *hitView) addExcerpts(staff func(string) string) {
 	found := v.FindHit.Lines
 	if len(found) == 0 {
 		found = []desk.FindLine{{Text: v.Text}}
+	}
+
+	isReply := func(l desk.FindLine) bool { return l.Role == v.Reply.Role && l.Text.Text == v.Reply.Text.Text }
+	if v.Reply != nil && !slices.ContainsFunc(found, isReply) {
+		found = append(slices.Clone(found), *v.Reply)
+		slices.SortStableFunc(found, func(a, b desk.FindLine) int { return cmp.Compare(a.At, b.At) })
 	}
 
 	for _, l := range slices.Concat(found, v.Details) {

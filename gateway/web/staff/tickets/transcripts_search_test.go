@@ -66,7 +66,7 @@ func TestSearchPage(t *testing.T) {
 		t.Errorf("a subject that equals the text is shown %d times, want once", n)
 	}
 
-	for _, want := range []string{`href="/chats/42"`, `href="/tickets/57"`, `href="/faqs/renew"`, "In your account.", "after=cursor-2", "tag=opening&#43;hours", "sort=date"} {
+	for _, want := range []string{`href="/chats/42"`, `href="/tickets/57"`, `href="/faqs/renew"`, "How do I renew?", "after=cursor-2", "tag=opening&#43;hours", "sort=date"} {
 		if !strings.Contains(p.Body, want) && !strings.Contains(p.Body, strings.ReplaceAll(want, "&#43;", "+")) {
 			t.Errorf("the page does not contain %s", want)
 		}

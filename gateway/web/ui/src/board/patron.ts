@@ -28,6 +28,7 @@ interface Known {
   card_field: string;
   past: { ticket: number; chat: number; subject: string; state: string; when: string; typed: boolean }[];
   before: boolean;
+  search?: string;
   people: Person[];
   directory: boolean; // there is one to look people up in
   total: number;
@@ -89,7 +90,7 @@ export class Patron {
     }
     if (!c?.head) return;
     if (!this.box.hidden) this.home.show(c.head.card);
-    const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.verified} ${c.head.ticket} ${this.changeable}`;
+    const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.verified} ${c.head.ticket} ${c.head.state} ${this.changeable}`;
     if (now === this.seen || this.box.hidden) return;
     this.seen = now;
     void this.read("");
@@ -125,7 +126,7 @@ export class Patron {
     for (const f of fields) this[f].readOnly = true;
     for (const history of this.histories) history.load("");
     for (const id of ["patron-state", "patron-said", "patron-people", "patron-past"]) $(id).replaceChildren();
-    for (const id of ["patron-save", "patron-find", "patron-verify", "patron-past-head"]) $(id).hidden = true;
+    for (const id of ["patron-save", "patron-find", "patron-verify", "patron-past-head", "patron-search"]) $(id).hidden = true;
     this.home.show("");
   }
 
@@ -214,7 +215,7 @@ export class Patron {
     $("patron-save").hidden = !mine || Object.keys(typed).length === 0;
     this.edit(!$("patron-form").hidden || Object.keys(typed).length > 0);
     const state = !known.email ? "" : known.verified ? "Verified." : "Not verified.";
-    setText($("patron-state"), state + (known.before ? " This email address has earlier questions. Verify it to see them." : ""));
+    setText($("patron-state"), state + (known.before && !known.search ? " This email address has earlier questions. Verify it to see them." : ""));
     $("patron-verify").hidden = known.verified || !this.chat?.head?.commands.some((x) => x.name === "verify");
     $("patron-past").replaceChildren(
       ...known.past.map((p) => {
@@ -232,6 +233,10 @@ export class Patron {
       }),
     );
     $("patron-past-head").hidden = known.past.length === 0;
+    const search = $<HTMLAnchorElement>("patron-search");
+    search.hidden = !known.search;
+    search.href = `/search?${new URLSearchParams({ q: known.search ?? "", sort: "date" })}`;
+    setText(search, `All conversations with this address${known.verified ? "" : " (not verified)"}`);
   }
 
   private person(p: Person): HTMLLIElement {

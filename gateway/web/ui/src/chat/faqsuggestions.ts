@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// FAQs that may answer the question being typed. The search starts when the writer pauses, and only good answers are shown.
+// FAQs that may answer the question being typed. The search starts when the writer pauses, and only a good first answer has more than its title.
 // Whoever writes that they are in danger is shown the helpline as well.
 
 import { call } from "../shared/api";
@@ -12,7 +12,7 @@ import type { FAQHit, FAQs } from "./wire";
 
 const pauseMs = 350;
 const minChars = 2;
-const maxSuggestions = 2;
+const maxSuggestions = 3;
 
 export interface SuggestionOptions {
   title?: string; // heading of the list; by default the number of answers
@@ -67,7 +67,7 @@ export class FAQSuggestions {
       const got = await call<FAQs>(base, "GET", "/faqs?" + query.toString(), { ms: 4000 });
       if (this.query !== text) return; // the text has changed meanwhile
       if (got.ok) {
-        this.show(got.body.good ? got.body.answers : [], got.body.danger);
+        this.show(got.body.suggested ?? got.body.answers, got.body.danger, got.body.good);
         return;
       }
       if (got.status !== 0 && got.status < 500) break;
@@ -75,11 +75,11 @@ export class FAQSuggestions {
     this.show([]); // the form works as well without suggestions
   }
 
-  private show(hits: FAQHit[], danger = false): void {
+  private show(hits: FAQHit[], danger = false, good = false): void {
     helpline.because(this.box.id, danger);
     const said = hits.length ? (this.options.title ?? t("find.found", { n: hits.length })) : "";
     if (this.summary.textContent !== said) this.summary.textContent = said;
-    this.list.replaceChildren(...hits.map((h) => this.item(h)));
+    this.list.replaceChildren(...hits.map((h, i) => this.item(h, good && i === 0)));
     this.list.hidden = this.fold.hidden = !hits.length;
     this.fold.textContent = said;
     if (!hits.length) this.unfold(false);
@@ -91,7 +91,7 @@ export class FAQSuggestions {
     this.fold.setAttribute("aria-expanded", String(on));
   }
 
-  private item(hit: FAQHit): HTMLLIElement {
+  private item(hit: FAQHit, expanded: boolean): HTMLLIElement {
     const item = make("li");
     const link = make("a", "", hit.question);
     link.href = `/faq/${encodeURIComponent(hit.slug)}?lang=${encodeURIComponent(setup.locale)}&department=${encodeURIComponent(setup.department)}`;
@@ -108,7 +108,7 @@ export class FAQSuggestions {
       language.lang = link.lang;
       item.append(" ", language);
     }
-    item.append(words);
+    if (expanded) item.append(words);
     const helped = this.options.helped;
     if (helped) {
       const row = make("div", "row");
@@ -125,7 +125,9 @@ export class FAQSuggestions {
       };
       add(t("help.yes"), true);
       add(t("help.no"), false);
-      item.append(make("span", "hint", t("help.ask")), row);
+      const ask = (): void => item.append(make("span", "hint", t("help.ask")), row);
+      if (expanded) ask();
+      else link.addEventListener("click", ask, { once: true });
     }
     return item;
   }

@@ -71,6 +71,7 @@ export interface FAQHit {
 export interface FAQs {
   answers: FAQHit[];
   good: boolean;
+  suggested?: FAQHit[];
   danger?: boolean;
   helpline?: string;
 }

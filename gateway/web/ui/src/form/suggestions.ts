@@ -9,7 +9,7 @@ import { icon } from "./icon";
 const pauseMs = 350;
 const maxQuery = 1000; // characters, which keeps the URL short enough in any script
 
-/** Shows up to two FAQs for the message or, if none answers it, for the subject. */
+/** Shows up to three FAQs for the message or, if none answers it, for the subject. */
 export function suggestFAQs(subject: HTMLInputElement, message: HTMLTextAreaElement): void {
   let timer = 0;
   let shown = "";
@@ -20,7 +20,8 @@ export function suggestFAQs(subject: HTMLInputElement, message: HTMLTextAreaElem
     if (started !== timer) return; // the text has changed meanwhile
 
     $("danger").hidden = !results.some((r) => r?.danger);
-    const hits = results.find((r) => r?.good)?.answers ?? [];
+    const best = results.find((r) => r?.good) ?? results.find((r) => r?.suggested);
+    const hits = best?.suggested ?? best?.answers ?? [];
     const slugs = hits.map((hit) => hit.slug).join(" ");
     if (slugs === shown) return; // keep an expanded answer open
 
@@ -42,7 +43,7 @@ async function search(text: string): Promise<FAQs | undefined> {
   const q = text.trim().slice(0, maxQuery);
   if (!q) return undefined;
 
-  const query = new URLSearchParams({ q, lang: setup.locale, department: setup.department, limit: "2" });
+  const query = new URLSearchParams({ q, lang: setup.locale, department: setup.department, limit: "3" });
   const response = await call<FAQs>("", "GET", `/faqs?${query}`, { ms: 10000 });
   return response.ok ? response.body : undefined;
 }

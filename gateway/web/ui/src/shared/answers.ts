@@ -11,6 +11,7 @@ export interface Proposal {
   at: string;
   url: string;
   holding?: boolean; // a saved reply that only asks the patron to wait
+  weak?: boolean; // listed, but never suggested in the reply box
 }
 
 const kinds: Record<Proposal["kind"], string> = { faq: "FAQ", "staff-faq": "Staff only", answer: "Earlier answer", reply: "Saved reply", help: "" };

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"context"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// faqProposer is optionally implemented by Answers.
+type faqProposer interface {
+	// ProposeFAQs returns the closest FAQs to the patron's question in a chat or ticket, best first.
+	ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.Proposal, error)
+}
+
+// questionFAQs returns the closest FAQs to the patron's question, or nil if the sender cannot read it.
+func (cc *commandContext) questionFAQs(number uint64) (hits []desk.FAQHit) {
+	proposer, ok := cc.opts.Answers.(faqProposer)
+	if !ok || number == 0 || cc.err != nil {
+		return nil
+	}
+
+	found, err := proposer.ProposeFAQs(cc.ctx, cc.in.Actor, number)
+	cc.err = desk.IgnoreHidden(err)
+	for _, p := range found {
+		hits = append(hits, desk.FAQHit{
+			Slug:      p.Slug,
+			Question:  desk.Excerpt{Text: p.Title},
+			Likely:    !p.Weak,
+			StaffOnly: p.Kind == desk.ProposedStaffFAQ,
+		})
+	}
+	return hits
+}
+
+// FAQHint names the published FAQs that may answer a chat's question, for its introduction in XMPP.
+// It returns "" if none is likely, the patron may be in danger, or the search fails. The titles have
+// no numbers, so "!1" still refers to the list that the actor last asked for.
+func (c *Console) FAQHint(ctx context.Context, actor desk.Actor, chat uint64) string {
+	cc := c.newContext(ctx, Input{Actor: actor})
+	var titles []string
+	likely := false
+	for _, h := range cc.questionFAQs(chat) {
+		if !h.StaffOnly && len(titles) < maxFoundFAQs {
+			titles = append(titles, quoted(h.Question.Text, 100))
+			likely = likely || h.Likely
+		}
+	}
+
+	if !likely || cc.inDanger(invocation{chat: chat}) {
+		return ""
+	}
+	return "FAQs that may help: " + strings.Join(titles, ", ") + ". To read or send one: !faq"
+}
