@@ -39,3 +39,15 @@ func TestFAQSearchWhileIndexing(t *testing.T) {
 		t.Errorf("got %s, want only the notice that the search is being updated", page)
 	}
 }
+
+func TestSuggestedFAQs(t *testing.T) {
+	for score, want := range map[float64]int{0.29: 0, 0.3: 1} {
+		h := newTestDesk(t, options{faqs: &index{hits: []FAQHit{{Slug: "secret", Score: 0.4}, {Slug: "maps", Score: score}}}})
+		h.publish(sampleFAQs()...)
+
+		got := h.find("q=globes")
+		if len(got.Suggested) != want || got.Good || len(got.Answers) > 0 || len(got.Closest) != 1 {
+			t.Errorf("score %v: got %+v, want %d suggested, one closest and no answers", score, got, want)
+		}
+	}
+}

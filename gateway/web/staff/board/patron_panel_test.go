@@ -54,6 +54,17 @@ func TestPatronBesideTheChat(t *testing.T) {
 		t.Errorf("lookup result = %+v, want two patrons, the first with card 0042", x)
 	}
 
+	if got := ana.Get("/chats/3").Text(); strings.Contains(got, "with this address") {
+		t.Errorf("an open, unverified chat shows %q, want no link to a history", got)
+	}
+	l.Do("ana", &desk.PostLine{Chat: before, Kind: desk.TextLine, Text: "Until five."})
+	l.Do("ana", &desk.CloseChat{Chat: before, Tags: []string{"renewals"}})
+	ended := ana.Get("/chats/3")
+	ended.AssertContains(t, http.StatusOK, "All conversations with this address", "The address is not verified")
+	if strings.Contains(ended.Body, "Lost my card") {
+		t.Error("an unverified transcript lists the address's history")
+	}
+
 	// Answered mails verify the address of both tickets.
 	k := l.Do("ana", &desk.OpenTicket{Chat: n}).Ticket
 	for i, ticket := range []uint64{old, k} {
@@ -75,5 +86,6 @@ func TestPatronBesideTheChat(t *testing.T) {
 	if x := read(""); !x.Verified || x.Before || len(x.Past) != 2 || x.Past[1].Ticket != old || x.Past[0].Chat != before || !x.Past[0].Typed || x.Past[0].Subject != "Is the café open?" {
 		t.Errorf("panel of a verified patron = %+v, want the earlier chat and ticket", x)
 	}
+	ana.Get("/chats/2").AssertContains(t, http.StatusOK, "History", "Lost my card", "Is the café open?")
 	l.As("tia").Get("/chats/2/patron").AssertContains(t, http.StatusNotFound)
 }

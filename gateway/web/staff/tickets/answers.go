@@ -25,7 +25,7 @@ type suggestion struct {
 	URL   string            `json:"url"`
 
 	Holding bool `json:"holding,omitempty"` // see desk.Canned.Holding
-	Weak  bool              `json:"weak,omitempty"` // see desk.Proposal
+	Weak    bool `json:"weak,omitempty"`    // see desk.Proposal
 }
 
 // maxTitle limits the length of a suggestion's title.
