@@ -97,6 +97,10 @@ func (f *Finder) Find(
 		}
 	}
 
+	if err := f.addQuestions(ctx, actor, q, &page, opts.withDefaults()); err != nil {
+		return page, err
+	}
+
 	res, err := f.search(ctx, &q, &page, opts.withDefaults())
 	if err == nil {
 		err = f.addLines(ctx, res.Hits, q, opts)

@@ -35,6 +35,8 @@ type Options struct {
 	Zone    *time.Location
 	Timeout time.Duration // default 2 s; on expiry the result is Partial
 
+	Questions int // for Finder.Find; see desk.FindOptions
+
 	period *desk.OpenedFilter // if set, only conversations opened within its From and To
 
 	// shownKinds is like Kinds, but applies after the fallbacks to related words and partial matches, so

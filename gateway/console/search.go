@@ -18,6 +18,9 @@ const maxHits = 8
 // maxFoundFAQs limits the FAQs that find shows.
 const maxFoundFAQs = 3
 
+// maxFoundQuestions limits the recorded questions that find shows.
+const maxFoundQuestions = 5
+
 // hasFilter reports whether a search has a filter such as tag:renewals, which no FAQ can match.
 func hasFilter(query string) bool {
 	return slices.ContainsFunc(strings.Fields(query), func(word string) bool {
@@ -36,8 +39,8 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	}
 
 	var found desk.Findings
-	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, query, desk.FindOptions{Limit: maxHits})
-	if len(found.FAQs)+len(found.Hits) == 0 && !hasFilter(query) {
+	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, query, desk.FindOptions{Limit: maxHits, Questions: maxFoundQuestions})
+	if len(found.FAQs)+len(found.Hits)+len(found.Questions) == 0 && !hasFilter(query) {
 		// Find returns only confident matches. The closest FAQs are better than nothing.
 		hits := cc.findFAQs(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket, args: query})
 		found.FAQs = hits[:min(len(hits), maxFoundFAQs)]
@@ -58,7 +61,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	remarks := wording.Cut(strings.Join(append(found.Remarks, ""), " "), 1000)
 	l := &numberedList{kind: hitList}
-	if found.Next != "" {
+	if found.Next != "" || found.QuestionTotal > len(found.Questions) {
 		l.note = "There are more results. Add words, or see the Transcripts page."
 	}
 
@@ -76,6 +79,13 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		counts = append(counts, wording.Count(len(found.Hits), "conversation"))
 	}
 
+	for _, h := range found.Questions {
+		l.entries = append(l.entries, questionEntry(h, cc.now))
+	}
+	if len(found.Questions) > 0 {
+		counts = append(counts, wording.Count(len(found.Questions), "recorded question"))
+	}
+
 	for _, q := range found.FAQs {
 		l.entries = append(l.entries, listEntry{
 			label:   "FAQ: " + faqLabel(q),
@@ -91,7 +101,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	if len(counts) == 0 {
 		return cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100)).withSteps(next...)
 	}
-	return cc.withList(l, cc.answerf("%sI found %s.", remarks, strings.Join(counts, " and "))).withSteps(next...)
+	return cc.withList(l, cc.answerf("%sI found %s.", remarks, wording.List(counts))).withSteps(next...)
 }
 
 // pickedHit returns the search result that a bare number at the bot selects, by position or else by
@@ -149,6 +159,13 @@ func hitEntry(h desk.FindHit, now desk.Time) listEntry {
 	}
 
 	return e
+}
+
+// questionEntry returns the list entry of a recorded question. Picking it shows the whole text.
+func questionEntry(h desk.QuestionHit, now desk.Time) listEntry {
+	q := h.Question
+	heading := fmt.Sprintf("Asked %s, %s – %s: ", wording.ByChannel(q.Channel), q.Department, wording.Ago(now, q.At))
+	return listEntry{label: heading + quoted(h.Text.Text, 160), text: heading + quoted(h.Text.Text, desk.MaxQuestionText)}
 }
 
 // excerpt returns the first non-empty snippet of a search result, or else its title.

@@ -33,7 +33,7 @@ func (s *Service) FindIn(
 	ctx context.Context, actor desk.Actor, scope tickets.Scope, query string, o desk.FindOptions,
 ) (desk.Findings, error) {
 	found, err := s.find(ctx, actor, scope, query, o)
-	if len(found.Hits) > 0 {
+	if len(found.Hits)+len(found.Questions) > 0 {
 		s.counts.Add(desk.AuditSearched, actor.ID)
 	}
 	return found, err
@@ -50,7 +50,7 @@ func (s *Service) Count(
 func (s *Service) find(
 	ctx context.Context, actor desk.Actor, scope tickets.Scope, query string, o desk.FindOptions,
 ) (desk.Findings, error) {
-	opts := search.Options{After: o.After, Limit: o.Limit, Kinds: scopeKinds[scope]}
+	opts := search.Options{After: o.After, Limit: o.Limit, Kinds: scopeKinds[scope], Questions: o.Questions}
 	if o.ByDate {
 		opts.Order = search.ByDate
 	}

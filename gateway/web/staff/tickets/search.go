@@ -34,7 +34,8 @@ const (
 	ScopeTickets     Scope = "tickets"
 	ScopeTranscripts Scope = "transcripts" // whole chats, dated by their start; an empty query matches all
 
-	scopeFAQs Scope = "faqs" // shows only the FAQs of an unrestricted search
+	scopeFAQs      Scope = "faqs"      // shows only the FAQs of an unrestricted search
+	scopeQuestions Scope = "questions" // likewise, its recorded questions
 )
 
 // ScopedFinder is an optional extension of Deps.Finder. Without it, search results have no tabs.
@@ -53,6 +54,7 @@ type searchData struct {
 	Found     desk.Findings
 	FAQs      []faqView
 	Hits      []hitView
+	Questions []questionHitView
 	Period    searchFilter
 	Filters   []searchFilter
 	Sort      searchFilter
@@ -134,6 +136,14 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		data.First = params.url()
 	}
 
+	switch {
+	case params.scope() == scopeQuestions:
+		skipped, _ = strconv.ParseUint(request.Get("skipped"), 10, 20)
+		opts.Questions = int(skipped) + hitsPerPage
+	case params["q"] != "":
+		opts.Questions = questionsOnAllTab
+	}
+
 	finder, scoped := p.deps.Finder.(ScopedFinder)
 	switch {
 	case !scoped:
@@ -152,6 +162,7 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		data.Inclusive = params.choice(typed, "q", typed)
 	}
 
+	data.selectQuestions(int(skipped))
 	last := skipped + uint64(len(data.Found.Hits))
 	if last > skipped {
 		data.Range = fmt.Sprintf("%d–%d of %s", skipped+1, last, wording.Count(int(data.Found.Total), noun))
@@ -229,6 +240,9 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 	}
 
 	add("FAQs", scopeFAQs, faqs)
+	if s.Found.QuestionTotal > 0 || s.Params.scope() == scopeQuestions {
+		add("Recorded questions", scopeQuestions, s.Found.QuestionTotal)
+	}
 	return nil
 }
 
@@ -245,6 +259,10 @@ func (p *Pages) readResults(ctx context.Context, actor desk.Actor, data *searchD
 		staff := rd.StaffNames()
 		for _, h := range data.Found.Hits {
 			data.Hits = append(data.Hits, p.readHit(rd, h, departments, staff))
+		}
+
+		for _, h := range data.Found.Questions {
+			data.Questions = append(data.Questions, p.readQuestionHit(rd, h, departments, staff))
 		}
 
 		facets := data.Found.Facets

@@ -36,7 +36,7 @@ func parseSearch(values url.Values) (params searchParams, problem string) {
 	if statusClauses[params["status"]] == "" {
 		delete(params, "status")
 	}
-	if params["q"] == "" || !slices.Contains([]Scope{ScopeChats, ScopeTickets, scopeFAQs}, Scope(params["in"])) {
+	if params["q"] == "" || !slices.Contains([]Scope{ScopeChats, ScopeTickets, scopeFAQs, scopeQuestions}, Scope(params["in"])) {
 		delete(params, "in")
 	}
 

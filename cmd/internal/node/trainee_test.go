@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node_test
+
+import (
+	"fmt"
+	"net/url"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
+)
+
+func TestTraineesUnresolvedChatReachesTheTeam(t *testing.T) {
+	testenv.Integration(t)
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	trainee := d.newSearchUser("tia", desk.RoleTrainee, department)
+	operator := d.newSearchUser("otto", desk.RoleOperator, department)
+	d.connect("tia")
+
+	promise := func(open func(*patron)) (p *patron, path string) {
+		p = d.newPatron(retained)
+		open(p)
+		path = fmt.Sprint("/chats/", p.chat)
+		trainee.page(path+"/do/claim", url.Values{})
+		trainee.page(path+"/say", url.Values{"text": {"I will raise a ticket."}})
+		return p, path
+	}
+
+	assertListed := func(how string, p *patron) {
+		t.Helper()
+		ticket, err := desk.Read(t.Context(), d.node.ReplicatedStore(), desk.StaffActor("otto", ""),
+			func(r desk.Reader) (*desk.Ticket, error) { return r.TicketOf(p.chat) })
+		if err != nil || ticket.Assignee != "" || ticket.WaitingSince == 0 {
+			t.Fatalf("%s: got %+v, %v, want an unassigned ticket that waits for a reply", how, ticket, err)
+		}
+
+		d.assertShows(operator.page("/tickets", nil), fmt.Sprintf(`href="/tickets/%d`, ticket.Number))
+		d.assertShows(trainee.page(fmt.Sprint("/chats/", p.chat), nil), fmt.Sprintf("#%d, with colleagues", ticket.Number))
+	}
+
+	p, path := promise((*patron).openChat)
+	d.assertShows(trainee.page(path, nil), path+"/do/ticket")
+	trainee.page(path+"/do/ticket", url.Values{"text": {"Tithe maps"}})
+	d.as("tia", &desk.CloseChat{Chat: p.chat, Tags: []string{"maps"}, Force: true})
+	assertListed("Create ticket", p)
+
+	p, path = promise((*patron).openChatWithoutEmail)
+	trainee.page(path+"/say", url.Values{"text": {"!ticket"}})
+	d.as("tia", &desk.CloseChat{Chat: p.chat, Tags: []string{"maps"}, Force: true})
+	p.inChat("contact", map[string]any{"email": "late@patron.test"})
+	assertListed("the address arrives later", p)
+
+	p, _ = promise((*patron).openChat)
+	d.assertShows(trainee.page("/sign-out/chats", nil), "Continue by email")
+	trainee.page("/sign-out/chats", url.Values{fmt.Sprint("chat-", p.chat): {"mail"}, "stay": {"1"}})
+	assertListed("End shift", p)
+}
