@@ -224,13 +224,13 @@ func (a *Answers) patronQuestions(ctx context.Context, actor desk.Actor, number 
 	for _, msg := range slices.Backward(messages) {
 		if msg.fromPatron {
 			last = msg.text + "\n" + last
-		} else if hasContent(a.faqs.languages, last) {
+		} else if a.faqs.HasSubject(last) {
 			break
 		}
 	}
 
 	first := slices.IndexFunc(messages, func(msg message) bool {
-		return msg.fromPatron && hasContent(a.faqs.languages, msg.text)
+		return msg.fromPatron && a.faqs.HasSubject(msg.text)
 	})
 	if first >= 0 {
 		out = []string{last, messages[first].text}

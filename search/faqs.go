@@ -138,7 +138,7 @@ func (f *FAQs) Answer(text string, o FAQOptions) Answer { return f.answer(text, 
 func (f *FAQs) Closest(text string, o FAQOptions) Answer {
 	o.Fill = true
 	found := f.Answer(text, o)
-	if found.Confidence >= faq.Possible || (found.Relevant() && hasContent(f.languages, desk.CutBytes(text, faq.MaxText))) {
+	if found.Good || (found.Relevant() && f.HasSubject(text)) {
 		return found
 	}
 	return Answer{}

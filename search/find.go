@@ -220,7 +220,7 @@ func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Qu
 	}
 
 	text := strings.Join(words, " ")
-	found := f.follower.faqs.Answer(text, FAQOptions{Limit: maxFAQs, Libraries: libraries})
+	found := f.follower.faqs.Closest(text, FAQOptions{Limit: maxFAQs, Libraries: libraries})
 	staffOnly, err := f.StaffFAQs(ctx, actor, 0, text)
 
 	isWeak := func(h desk.FAQHit) bool { return !h.Likely && h.Score < minFAQMatch }

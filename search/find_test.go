@@ -43,7 +43,7 @@ func TestFindPatronByPart(t *testing.T) {
 		{Name: "Kwamena", Question: "Is there a locker?"},
 	} {
 		open.ID = fmt.Sprint(i)
-		td.converse(&open)
+		td.converse(&open, "ana: Ask upstairs.")
 	}
 
 	for _, tc := range []struct{ text, staff, api string }{
@@ -229,6 +229,20 @@ func TestProposeListsClosestFAQs(t *testing.T) {
 		}
 		if err != nil || !slices.Equal(weak, wantWeak) {
 			t.Errorf("%s: got %+v, %v; want Weak = %v", question, found, err, wantWeak)
+		}
+	}
+}
+
+func TestHasSubject(t *testing.T) {
+	faqs := NewFAQs(nil)
+	for want, texts := range map[bool][]string{
+		false: {"Good evening!", "Hello, is anyone there?", "hola, buenos días", "Bonjour", "Guten Tag", "Добрий день", "你好", "ok"},
+		true:  {"Good evening, are you open?", "evening hours", "hi wifi", "ILL", "你好，图书馆几点开门", "Bonjour, je cherche un livre"},
+	} {
+		for _, text := range texts {
+			if got := faqs.HasSubject(text); got != want {
+				t.Errorf("HasSubject(%q) = %t, want %t", text, got, want)
+			}
 		}
 	}
 }

@@ -43,7 +43,7 @@ func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart b
 	messages, err := readDialogue(r, found)
 	at := slices.IndexFunc(messages, func(m message) bool {
 		if fromStart {
-			return m.fromPatron && hasContent(f.index.langs, desk.CutBytes(m.text, maxReplyBytes))
+			return m.fromPatron && f.follower.faqs.HasSubject(m.text)
 		}
 		return m.id == question.ID
 	})

@@ -33,7 +33,8 @@ func (p *planner) addRelated(hasExact bool) {
 		budget := maxRelatedRatio * p.snap.frequency(c)
 		for _, neighbour := range meaning.Related(c.word) {
 			stem := p.index.langs[0].Stem(neighbour.Word)
-			if c.hasTerm(stem) || isFragment(neighbour.Word, c.word) || isFragment(stem, c.word) {
+			ambiguous := len(neighbour.Word) <= 2 // "ai" is also in "j'ai"
+			if ambiguous || c.hasTerm(stem) || isFragment(neighbour.Word, c.word) || isFragment(stem, c.word) {
 				continue
 			}
 

@@ -166,7 +166,7 @@ func TestRelaxed(t *testing.T) {
 	if r := d.search("web fee", Options{Facets: []string{"kind"}}); !r.Relaxed || r.Total == 0 || r.Total != uint64(len(r.Hits)) {
 		t.Errorf("any word: relaxed %v, %d documents, %d hits", r.Relaxed, r.Total, len(r.Hits))
 	}
-	if r := d.search("web scanner toner", Options{Facets: []string{"kind"}}); !r.Relaxed || ids(r) != "002" {
+	if r := d.search("web scanner toner", Options{Facets: []string{"kind"}}); !r.Relaxed || ids(r) != "002 005" {
 		t.Errorf("got %+v, want a partial match for the one rare word", r)
 	}
 

@@ -18,13 +18,14 @@ import (
 
 // FAQHit is an FAQ found by a search.
 type FAQHit struct {
-	Slug     string  `json:"slug"`
-	Question string  `json:"question"`
-	Snippet  string  `json:"snippet"`            // plain text from the answer
-	Score    float64 `json:"score"`              // comparable only within one search
-	Lang     string  `json:"lang,omitempty"`     // BCP 47, if it is known
-	Language string  `json:"language,omitempty"` // language name, if different from the reader's
-	Weak     bool    `json:"-"`                  // close, but not a likely answer
+	Slug      string  `json:"slug"`
+	Question  string  `json:"question"`
+	Snippet   string  `json:"snippet"`            // plain text from the answer
+	Score     float64 `json:"score"`              // comparable only within one search
+	Lang      string  `json:"lang,omitempty"`     // BCP 47, if it is known
+	Language  string  `json:"language,omitempty"` // language name, if different from the reader's
+	Weak      bool    `json:"-"`                  // close, but not a likely answer
+	SmallTalk bool    `json:"-"`                  // the query has no subject, so only a likely answer is suggested
 }
 
 // FAQs is the search over published FAQs.
@@ -108,7 +109,7 @@ func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limi
 	}
 
 	out.Good = good && len(published) > 0 && !published[0].Weak
-	plausible := len(published) > 0 && published[0].Score >= minSuggestedScore && !out.Danger
+	plausible := len(published) > 0 && published[0].Score >= minSuggestedScore && !published[0].SmallTalk && !out.Danger
 	if out.Good || plausible {
 		out.Suggested = published[:min(len(published), maxSuggested)]
 	}

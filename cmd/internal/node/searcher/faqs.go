@@ -87,14 +87,16 @@ func (f PatronFAQs) Answer(
 		return nil, false, nil
 	}
 
+	smallTalk := !f.Service.FAQs.HasSubject(text)
 	for _, h := range answers.Hits {
 		hits = append(hits, widget.FAQHit{
-			Slug:     h.Slug,
-			Question: h.Question.Text,
-			Snippet:  h.Answer.Text,
-			Score:    h.Score,
-			Lang:     h.Language,
-			Weak:     !h.Likely,
+			Slug:      h.Slug,
+			Question:  h.Question.Text,
+			Snippet:   h.Answer.Text,
+			Score:     h.Score,
+			Lang:      h.Language,
+			Weak:      !h.Likely,
+			SmallTalk: smallTalk,
 		})
 	}
 
