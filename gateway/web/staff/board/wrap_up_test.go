@@ -145,7 +145,7 @@ func TestBrowserWrapUpAsSoonAsPatronLeaves(t *testing.T) {
 
 	s.Open("/sign-out/chats")
 	s.WaitFor(`all("#wrap-up li").length === 2`)
-	s.WaitFor(`!$("#end-shift .card") && new FormData($("#end-shift")).has("chat-2")`)
+	s.WaitFor(`!$("#hand-over-form .card") && new FormData($("#hand-over-form")).has("chat-2")`)
 	s.CheckLayout("wrap-up-left-end-shift")
 	s.TypeIn("#wrap-up-2 textarea", "Ask the archive.")
 	s.Click("#wrap-up-2 [value=followup]")

@@ -17,6 +17,6 @@ func TestUrgentTicketExplainsRefusedAssignee(t *testing.T) {
 	n := l.Do("ana", &desk.OpenTicket{Chat: chat, Email: "kim@patron.example"}).Ticket
 	l.Do("ana", &desk.MarkUrgent{Chat: chat})
 
-	l.As("ada").PostAndFollow(stafftest.TicketURL(n)+"/assign", "to", "ana").
+	l.As("rosa").PostAndFollow(stafftest.TicketURL(n)+"/assign", "to", "ana").
 		AssertContains(t, http.StatusOK, "Nothing was changed", "only safeguarding contacts and admins can read the ticket")
 }
