@@ -55,6 +55,7 @@ func (d awayDesk) changeChats() []wantedNotice {
 
 	closed := claim()
 	d.staffPage(fmt.Sprintf("/chats/%d/say", closed), url.Values{"key": {d.newID()}, "text": {"!note @ana please check"}})
+	d.as("admin", &desk.JoinChat{Chat: closed})
 	d.as("admin", &desk.CloseChat{Chat: closed, Tags: []string{"loans"}})
 
 	accepted := claim()

@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/webtest"
 )
 
 const referenceRoom = "/team?room=reference"
@@ -82,6 +83,7 @@ func TestBrowserTeamChatIsLive(t *testing.T) {
 	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
 	s.WaitFor(`$("#team-unread").textContent === "1"`)
 
+	s.Inject(webtest.Axe(t))
 	s.Open(referenceRoom)
 	s.Click("#team-text")
 	s.Press("Thanks")
