@@ -11,6 +11,7 @@ import (
 // batch collects the records that events have touched, and the resulting index changes.
 type batch struct {
 	lines     map[uint64][]uint64 // new lines, by chat
+	entries   map[uint64][]uint64 // new entries, by ticket; none if only its state has changed
 	chats     map[uint64]bool     // reindexed with all their lines
 	tickets   map[uint64]bool     // reindexed with all their entries
 	ticketsOf map[uint64]bool     // chats whose tickets must be reindexed, because they show the lines
@@ -19,15 +20,25 @@ type batch struct {
 	uploads   bool                // a file that staff attached may have been redacted
 	faqs      bool                // an FAQ or the synonyms were changed
 
-	docs    []Doc
-	deleted []string
+	appendTo *Index // nil disables appendEntries
+
+	docs     []Doc // of whole conversations; many may be unchanged
+	appended []Doc // of new messages alone
+	deleted  []string
 
 	// fileText returns a document's extracted file text, given its ID and body. It may be nil.
 	fileText func(r desk.Reader, id, body string) (text string, known bool, err error)
 }
 
 func newBatch(events []desk.Event) *batch {
-	b := &batch{lines: map[uint64][]uint64{}, chats: map[uint64]bool{}, tickets: map[uint64]bool{}, ticketsOf: map[uint64]bool{}}
+	b := &batch{
+		lines:     map[uint64][]uint64{},
+		entries:   map[uint64][]uint64{},
+		chats:     map[uint64]bool{},
+		tickets:   map[uint64]bool{},
+		ticketsOf: map[uint64]bool{},
+	}
+
 	for _, e := range events {
 		b.faqs = b.faqs || changesFAQs(e)
 		switch e.Kind {
@@ -40,11 +51,12 @@ func newBatch(events []desk.Event) *batch {
 			desk.ChatFieldsChanged, desk.ChatReleased, desk.StaffJoined, desk.StaffLeft:
 			b.chats[e.Chat] = true
 			b.ticketsOf[e.Chat] = true
-		case desk.EntryAdded, desk.TicketOpened, desk.TicketChanged, desk.TicketAssigned:
+		case desk.EntryAdded:
+			b.entries[e.Ticket] = append(b.entries[e.Ticket], e.Entry)
+		case desk.TicketOpened, desk.TicketAssigned:
 			b.tickets[e.Ticket] = true
-			if e.Value == desk.ValueTags {
-				b.chatsOf = append(b.chatsOf, e.Ticket)
-			}
+		case desk.TicketChanged:
+			b.ticketChanged(e)
 		case desk.MailStateChanged:
 			if e.Value == string(desk.OutUndone) && e.Ticket != 0 {
 				b.tickets[e.Ticket] = true
@@ -65,6 +77,20 @@ func newBatch(events []desk.Event) *batch {
 	return b
 }
 
+func (b *batch) ticketChanged(e desk.Event) {
+	switch e.Value {
+	case desk.ValueState, desk.ValueSeen: // most messages cause these, and they seldom change a document
+		if b.entries[e.Ticket] == nil {
+			b.entries[e.Ticket] = []uint64{}
+		}
+	case desk.ValueTags:
+		b.tickets[e.Ticket] = true
+		b.chatsOf = append(b.chatsOf, e.Ticket)
+	default:
+		b.tickets[e.Ticket] = true
+	}
+}
+
 // remove removes a conversation whose text has expired or whose import was undone.
 func (b *batch) remove(e desk.Event) {
 	ids := []string{chatID(e.Chat), commentID(e.Chat)}
@@ -81,7 +107,7 @@ func (b *batch) remove(e desk.Event) {
 	}
 }
 
-// load fills b.docs and b.deleted from the store, skipping records that no longer exist.
+// load fills b.docs, b.appended and b.deleted from the store, skipping records that no longer exist.
 func (b *batch) load(r desk.Reader) error {
 	for _, number := range b.chatsOf {
 		if t, err := r.Ticket(number); err == nil && t.Chat != 0 {
@@ -104,7 +130,22 @@ func (b *batch) load(r desk.Reader) error {
 		}
 	}
 
-	for number := range b.threads(r) {
+	threads := b.threads(r)
+	for number, refs := range b.newEntries(r) {
+		if threads[number] {
+			continue
+		}
+
+		appended, err := b.appendEntries(r, number, refs)
+		if desk.IgnoreHidden(err) != nil {
+			return err
+		}
+		if !appended {
+			threads[number] = true
+		}
+	}
+
+	for number := range threads {
 		if err := b.addTicket(r, number); desk.IgnoreHidden(err) != nil {
 			return err
 		}
@@ -112,7 +153,21 @@ func (b *batch) load(r desk.Reader) error {
 	return nil
 }
 
-// threads returns the numbers of the tickets whose pages have changed.
+// newEntries returns b.entries by thread.
+func (b *batch) newEntries(r desk.Reader) map[uint64][]desk.EntryRef {
+	byThread := map[uint64][]desk.EntryRef{}
+	for ticket, entries := range b.entries {
+		root := threadOf(r, ticket)
+		refs := byThread[root]
+		for _, n := range entries {
+			refs = append(refs, desk.EntryRef{Ticket: ticket, Entry: n})
+		}
+		byThread[root] = refs
+	}
+	return byThread
+}
+
+// threads returns the numbers of the tickets whose pages have changed, apart from b.entries.
 func (b *batch) threads(r desk.Reader) map[uint64]bool {
 	roots := map[uint64]bool{}
 	for number := range b.tickets {
@@ -210,11 +265,15 @@ func anyRedacted(chat *desk.Chat, lines []*desk.Line) bool {
 	return chat.Redacted() || slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Redacted })
 }
 
-// addLines adds a document for each line of a chat numbered first to last, inclusive.
+// addLines adds a document for each line of a chat numbered first to last, inclusive. The
+// document of the whole chat gets them when it ends.
 func (b *batch) addLines(r desk.Reader, number, first, last uint64) error {
 	chat, err := r.Chat(number)
 	if err != nil || chat.NoStore || chat.Erased() {
 		return err
+	}
+	if chat.EndTime() != 0 {
+		return b.addChat(r, number)
 	}
 	if urgent, err := isUrgent(r, number); urgent || err != nil {
 		return err
@@ -226,7 +285,7 @@ func (b *batch) addLines(r desk.Reader, number, first, last uint64) error {
 	}
 
 	for _, l := range lines {
-		b.docs = append(b.docs, lineDoc(chat, l))
+		b.appended = append(b.appended, lineDoc(chat, l))
 	}
 	return err
 }
@@ -257,7 +316,7 @@ func (b *batch) addTicket(r desk.Reader, number uint64) error {
 }
 
 // addEntries adds a document for each entry of a thread, and then whole, with the text of their files.
-func (b *batch) addEntries(r desk.Reader, t *thread, whole Doc) (err error) {
+func (b *batch) addEntries(r desk.Reader, t *thread, whole Doc) error {
 	attached := make([][]fileRef, len(t.entries))
 	shown := slices.Concat(whole.Patron, detailTexts(whole.details))
 	for i, e := range t.entries {
@@ -273,23 +332,42 @@ func (b *batch) addEntries(r desk.Reader, t *thread, whole Doc) (err error) {
 			continue
 		}
 
-		d := t.entryDoc(e)
-		d.hint = whole.hint
-		if len(e.Files)+len(attached[i]) > 0 {
-			d.Has = append(d.Has, "file")
-			whole.Has = d.Has
-		}
-		if slices.ContainsFunc(attached[i], func(f fileRef) bool { return f.upload }) {
-			d.keys = append(d.keys, uploadTerm(e, attached[i]))
-		}
-
-		files[i], err = b.addAttachments(r, attached[i], &d, redacted)
+		d, text, err := b.entryWithFiles(r, t, e, attached[i], redacted)
 		if err != nil {
 			return err
 		}
+		if slices.Contains(d.Has, "file") {
+			whole.Has = d.Has
+		}
+
+		d.hint = whole.hint
+		files[i] = text
 		b.docs = append(b.docs, d)
 	}
 
-	b.docs = append(b.docs, withFiles(whole, files))
+	whole = withFiles(whole, files)
+	if len(t.entries) >= longThreadEntries || len(whole.Text) >= longThreadBytes {
+		header, err := t.header(r)
+		if err != nil {
+			return err
+		}
+		whole.header = storedHeader(header, redacted)
+	}
+
+	b.docs = append(b.docs, whole)
 	return nil
+}
+
+// entryWithFiles returns the document of an entry, and the part of its text that is from files.
+func (b *batch) entryWithFiles(r desk.Reader, t *thread, e *desk.TicketEntry, files []fileRef, namesOnly bool) (Doc, string, error) {
+	d := t.entryDoc(e)
+	if len(e.Files)+len(files) > 0 {
+		d.Has = append(d.Has, "file")
+	}
+	if slices.ContainsFunc(files, func(f fileRef) bool { return f.upload }) {
+		d.keys = append(d.keys, uploadTerm(e, files))
+	}
+
+	text, err := b.addAttachments(r, files, &d, namesOnly)
+	return d, text, err
 }

@@ -139,3 +139,41 @@ func (x *Index) Rebuild(ctx context.Context, seq uint64, fill func(put func([]Do
 	x.removeOldGenerations()
 	return err
 }
+
+// reset replaces the index with an empty generation at seq, which serves searches and accepts changes
+// immediately. Open discards that generation unless complete was called.
+func (x *Index) reset(seq uint64) error {
+	x.writeMu.Lock()
+	defer x.writeMu.Unlock()
+
+	old := x.generation()
+	if old.closed.Load() {
+		return ErrClosed
+	}
+
+	next, err := x.newGeneration(old.number + 1)
+	if err != nil {
+		return err
+	}
+
+	next.applied.Store(seq)
+	x.current.Store(next)
+	_ = old.close() // its files are deleted anyway
+	x.removeOldGenerations()
+	return nil
+}
+
+// complete persists the generation that reset created, and marks it as complete.
+func (x *Index) complete(ctx context.Context) error {
+	x.writeMu.Lock()
+	defer x.writeMu.Unlock()
+
+	g := x.generation()
+	if g.closed.Load() {
+		return ErrClosed
+	}
+	if err := g.flush(ctx); err != nil {
+		return err
+	}
+	return g.markComplete()
+}

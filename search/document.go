@@ -49,6 +49,9 @@ type Doc struct {
 	author  author
 	details []detail // only for a whole chat or ticket
 	keys    []string // further terms of keyField, which no filter of a query can name
+
+	checksum string // see changedDocs
+	header   string // only for a long thread as a whole; see thread.header
 }
 
 // fieldNames lists the scored fields. fieldWeights holds their boosts.
@@ -105,6 +108,12 @@ func (x *Index) convert(d Doc) *document.Document {
 	doc.AddField(newField(keyField, uncounted, func(f *field) { f.setTerms(filterTerms(d)) }))
 	doc.AddField(newField(colField, index.IndexField, func(f *field) { a.addNumbers(f, d) }))
 	doc.AddField(document.NewTextFieldWithIndexingOptions(storedField, nil, pack(d, a.codes()), index.StoreField))
+	if d.checksum != "" {
+		doc.AddField(document.NewTextFieldWithIndexingOptions(checksumField, nil, []byte(d.checksum), index.StoreField))
+	}
+	if d.header != "" {
+		doc.AddField(document.NewTextFieldWithIndexingOptions(headerField, nil, []byte(d.header), index.StoreField))
+	}
 	return doc
 }
 

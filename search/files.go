@@ -90,18 +90,23 @@ func (f *Follower) extractLoop(ctx context.Context) {
 	}
 }
 
-// extractFiles extracts the files of one document and reindexes its chat or ticket.
+// extractFiles extracts the files of one document and indexes their text.
 func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
 	b := newBatch(nil)
-	list := lineFile
-	dirty := b.chats
+	b.appendTo = f.index
+	listFiles := func(r desk.Reader) ([]fileRef, error) { return lineFile(r, doc) }
 	if strings.HasPrefix(doc.id, "e") {
-		list = attachments
-		dirty = b.tickets
+		e, err := desk.Get(ctx, f.store, f.node, doc.entry)
+		if e == nil {
+			return err // an event will delete the document
+		}
+
+		b.entries[e.Ticket] = []uint64{e.N}
+		listFiles = func(r desk.Reader) ([]fileRef, error) { return attachments(r, e.Ticket, e.N) }
+	} else {
+		b.chats[doc.number] = true
 	}
 
-	dirty[doc.number] = true
-	listFiles := func(r desk.Reader) ([]fileRef, error) { return list(r, doc) }
 	files, err := desk.Read(ctx, f.store, f.node, listFiles)
 	if desk.IgnoreHidden(err) != nil {
 		return err
@@ -135,7 +140,7 @@ func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
 		}
 		return text.String(), true, err
 	}
-	defer f.notifyWaiters()
+	defer f.updated.Tell()
 	return f.applyBatch(ctx, b, 0)
 }
 
@@ -168,19 +173,32 @@ func lineFile(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
 	return nil, nil
 }
 
-// attachments returns the files of a ticket's entry.
-func attachments(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
+// entry returns the ticket entry of a document, or nil if it no longer exists.
+func (doc pendingDoc) entry(r desk.Reader) *desk.TicketEntry {
 	t, err := r.Ticket(doc.number)
+	if err != nil {
+		return nil
+	}
+
+	matches := func(e *desk.TicketEntry) bool { return entryID(e.Seq) == doc.id }
+	entries := r.Thread(t, desk.PageRequest{Limit: longThreadEntries}).Rows // it is usually among the newest
+	if !slices.ContainsFunc(entries, matches) {
+		entries = r.WholeThread(t)
+	}
+
+	if i := slices.IndexFunc(entries, matches); i >= 0 {
+		return entries[i]
+	}
+	return nil
+}
+
+// attachments returns the files of a ticket's entry.
+func attachments(r desk.Reader, ticket, n uint64) ([]fileRef, error) {
+	e, err := r.Entry(ticket, n)
 	if err != nil {
 		return nil, err
 	}
-
-	for _, e := range r.WholeThread(t) {
-		if entryID(e.Seq) == doc.id {
-			return entryFiles(r, e), nil
-		}
-	}
-	return nil, nil
+	return entryFiles(r, e), nil
 }
 
 // entryFiles returns the stored files of an entry: those of its email, then those that staff attached.

@@ -32,18 +32,30 @@ func NewFinder(f *Follower) *Finder {
 	return &Finder{index: f.index, store: f.store, follower: f, catchUpTimeout: defaultCatchUpTimeout, staffCache: &staffFAQCache{}}
 }
 
-// defaultCatchUpTimeout bounds how long a search waits for pending events to be indexed.
-const defaultCatchUpTimeout = 300 * time.Millisecond
+// How long a search waits for pending events to be indexed.
+const (
+	defaultCatchUpTimeout = 3 * time.Second
+	backlogCatchUpTimeout = 300 * time.Millisecond // if the follower is far behind or failing
+)
+
+// catchUp waits for the follower, and reports whether all events so far are indexed.
+func (f *Finder) catchUp(ctx context.Context) bool {
+	timeout := f.catchUpTimeout
+	if f.follower.stalled() {
+		timeout = backlogCatchUpTimeout
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	f.follower.catchUpEvents(ctx)
+	return ctx.Err() == nil
+}
 
 // Find searches the chats and tickets that actor may read, and the FAQs.
 func (f *Finder) Find(
 	ctx context.Context, actor desk.Actor, text string, opts Options,
 ) (page desk.Findings, err error) {
-	if opts.After == "" {
-		waitCtx, cancel := context.WithTimeout(ctx, f.catchUpTimeout)
-		f.follower.CatchUp(waitCtx)
-		cancel()
-	}
+	current := opts.After != "" || f.catchUp(ctx)
 
 	var directory nameDirectory
 	var libraries []string
@@ -87,8 +99,10 @@ func (f *Finder) Find(
 
 	page.WithoutExclusions = withoutExclusions(q, text)
 	page.Remarks = append(page.Remarks, ratingRemarks(q, opts)...)
-	if f.follower.Building() {
-		page.Remarks = append(page.Remarks, "The search index is being built, so results may be incomplete.")
+	if progress := f.follower.Progress(); progress != "" {
+		page.Remarks = append(page.Remarks, progress)
+	} else if !current {
+		page.Remarks = append(page.Remarks, "The latest changes are not indexed yet, so results may be incomplete.")
 	}
 	if opts.After == "" {
 		page.FAQs, err = f.likelyAnswers(ctx, actor, q, libraries)

@@ -31,10 +31,12 @@ type Follower struct {
 	log       *slog.Logger
 	ready     chan struct{} // closed when the index first catches up
 	readyOnce sync.Once
-	flushNow  lifetime.Flag         // set by CatchUp to skip the batching delay
-	updated   *lifetime.Changes     // signalled after each index update
-	behind    atomic.Bool           // a rebuild or a backlog is in progress
-	failure   atomic.Pointer[error] // why the last update failed; nil if it succeeded
+	flushNow  lifetime.Flag             // set by CatchUp to skip the batching delay
+	updated   *lifetime.Changes         // signalled after each index update
+	behind    atomic.Bool               // a backlog is in progress, or a fill is starting
+	fill      atomic.Pointer[fillState] // nil unless the index is being filled
+	hasFAQs   atomic.Bool               // the FAQs were loaded
+	failure   atomic.Pointer[error]     // why the last update failed; nil if it succeeded
 
 	files        Files // nil disables indexing of file contents
 	extract      Extractor
@@ -62,7 +64,15 @@ func (f *Follower) Ready() <-chan struct{} { return f.ready }
 
 // Building reports whether the index is being built or is working through a backlog, so that
 // searches may miss results.
-func (f *Follower) Building() bool { return !lifetime.Closed(f.ready) || f.behind.Load() }
+func (f *Follower) Building() bool {
+	return !lifetime.Closed(f.ready) || f.behind.Load() || f.fill.Load() != nil
+}
+
+// stalled reports whether new events have to wait for a backlog or a retry.
+func (f *Follower) stalled() bool { return f.behind.Load() || f.failure.Load() != nil }
+
+// LoadingFAQs reports whether FAQ search has yet to get its FAQs. It does not depend on the index.
+func (f *Follower) LoadingFAQs() bool { return !f.hasFAQs.Load() }
 
 // Err returns the reason why the index cannot be updated or written to disk, or nil. Both are
 // retried, and the error clears once they succeed. Err does not wait for the index.
@@ -75,10 +85,20 @@ func (f *Follower) Err() error {
 
 // CatchUp blocks until all events so far are indexed, or ctx is done.
 func (f *Follower) CatchUp(ctx context.Context) {
+	f.waitFor(ctx, func(fill *fillState) bool { return fill == nil })
+}
+
+// catchUpEvents is like CatchUp, but waits only for the first batch of a fill.
+func (f *Follower) catchUpEvents(ctx context.Context) {
+	f.waitFor(ctx, func(fill *fillState) bool { return fill == nil || len(fill.remaining) < fill.total })
+}
+
+// waitFor blocks until the events so far are applied and filled returns true, or ctx is done.
+func (f *Follower) waitFor(ctx context.Context, filled func(*fillState) bool) {
 	at, err := f.cursor(ctx)
 	for err == nil {
 		moved := f.updated.Next()
-		if f.index.Applied() >= at.Seq {
+		if f.index.Applied() >= at.Seq && filled(f.fill.Load()) {
 			return
 		}
 		f.flushNow.Set()
@@ -96,7 +116,7 @@ func (f *Follower) Forget(ctx context.Context) error {
 		return err
 	}
 
-	f.CatchUp(ctx)
+	f.catchUpEvents(ctx)
 	if f.index.Applied() < at.Seq {
 		return errors.Join(errors.New("failed to purge erased data from the search index"), ctx.Err())
 	}
@@ -164,12 +184,13 @@ func (f *Follower) reloadFAQs(ctx context.Context) error {
 	f.index.synonyms.Store(s)
 	f.faqs.synonyms.Store(s)
 	f.faqs.Set(entries)
+	f.hasFAQs.Store(true)
 	return nil
 }
 
-// resumeCursor returns the cursor to resume from, first rebuilding the index if necessary.
+// resumeCursor returns the cursor to resume from, first starting a fill if necessary.
 func (f *Follower) resumeCursor(ctx context.Context, tooOld bool) (desk.Cursor, error) {
-	// Load the FAQs first: patrons need them, and a rebuild can take minutes.
+	// Load the FAQs first: patrons need them, and starting a fill can take seconds.
 	if err := f.reloadFAQs(ctx); err != nil {
 		return desk.Cursor{}, err
 	}
@@ -181,17 +202,20 @@ func (f *Follower) resumeCursor(ctx context.Context, tooOld bool) (desk.Cursor, 
 
 	data, err := os.ReadFile(filepath.Join(f.index.cfg.Dir, epochFile))
 	sameEpoch := err == nil && strings.TrimSpace(string(data)) == strconv.FormatUint(at.Epoch, 10)
+	if fill := f.fill.Load(); fill != nil { // an error has interrupted it
+		sameEpoch = fill.epoch == at.Epoch
+	}
 	if sameEpoch && !tooOld && f.index.Applied() > 0 && f.index.Applied() <= at.Seq {
 		return desk.Cursor{Epoch: at.Epoch, Seq: f.index.Applied()}, nil
 	}
 
 	f.behind.Store(true)
-	at, err = f.rebuild(ctx)
+	at, err = f.startFill(ctx)
 	if err != nil {
 		return at, err
 	}
 
-	// No event is replayed for an FAQ that changed between the first load and the rebuild.
+	// No event is replayed for an FAQ that changed between the first load and the fill.
 	return at, f.reloadFAQs(ctx)
 }
 
@@ -199,84 +223,106 @@ func (f *Follower) cursor(ctx context.Context) (desk.Cursor, error) {
 	return desk.Get(ctx, f.store, f.node, desk.Reader.Cursor)
 }
 
-// Index updates are batched. Each one costs several fsyncs, about as many as the Raft log needs for
-// all messages in the same period, and creates a segment to merge later. The follower therefore
-// waits for targetBatchEvents or maxBatchDelay, unless a search calls CatchUp. Larger batches would
-// delay messages, so they are used only for a backlog.
-const (
-	minBatchDelay     = 400 * time.Millisecond
-	maxBatchDelay     = 10 * time.Second
-	targetBatchEvents = 200
-	maxBatchEvents    = 2048 // per update, when working through a backlog
-)
-
-// follow indexes the events after from, until an error occurs or ctx is done.
+// follow indexes the events after from, until an error occurs or ctx is done. During a fill, it
+// alternates between events and the fill's batches.
 func (f *Follower) follow(ctx context.Context, from desk.Cursor) error {
-	var waiting []desk.Event
-	imported := 0 // lines added by the pending import events
-	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), from) {
+	q := &eventQueue{cursor: from}
+	replaying := true // a crash or an error may have left these events in only some shards
+	var nextRefresh time.Time
+
+	for flush := true; ctx.Err() == nil; {
+		more, err := f.readEvents(ctx, q)
 		if err != nil {
 			return err
 		}
-
-		waiting = append(waiting, b.Events...)
-		imported += importedLines(b.Events)
-		newest, err := f.cursor(ctx)
-		if err != nil {
-			return err
-		}
-
-		more := b.Cursor.Seq < newest.Seq
-		if more && len(waiting)+imported < maxBatchEvents {
-			continue // more events are available without waiting
-		}
-
 		if more {
 			f.behind.Store(true)
 		}
-		if err := f.indexEvents(ctx, desk.Batch{Cursor: b.Cursor, Events: waiting}); err != nil {
+
+		due := q.take(time.Now(), flush || more || replaying)
+		if err := f.indexEvents(ctx, due, q.checkpoint(), replaying); err != nil {
 			return err
 		}
 
-		waiting = nil
-		imported = 0
-		f.behind.Store(more)
-		f.failure.Store(nil)
-		f.notifyWaiters()
-		if !more {
-			f.waitForBatch(ctx, b.Cursor)
+		replaying = replaying && more
+		if more {
+			f.updated.Tell()
+			continue
 		}
+
+		if !time.Now().Before(nextRefresh) {
+			if err := f.refreshThreads(ctx); err != nil {
+				return err
+			}
+			nextRefresh = time.Now().Add(refreshInterval)
+		}
+
+		f.publishState()
+		if err := f.continueFill(ctx); err != nil {
+			return err
+		}
+
+		f.failure.Store(nil)
+		f.publishState()
+		flush = f.pause(ctx, q, nextRefresh)
 	}
 
 	return ctx.Err()
 }
 
-// waitForBatch blocks until the next index update is due. at is the cursor of the last update.
-func (f *Follower) waitForBatch(ctx context.Context, at desk.Cursor) {
-	ticker := time.NewTicker(minBatchDelay)
-	defer ticker.Stop()
+// readEvents adds the available events to q. If more is true, it stopped at maxBatchEvents.
+func (f *Follower) readEvents(ctx context.Context, q *eventQueue) (more bool, err error) {
+	newest, err := f.cursor(ctx)
+	if err != nil {
+		return false, err
+	}
 
-	for range maxBatchDelay / minBatchDelay {
-		select {
-		case <-ticker.C:
-		case <-f.flushNow:
-			return
-		case <-ctx.Done():
-			return
+	size := 0
+	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), q.cursor) { // the first batch never blocks
+		if err != nil {
+			return false, err
 		}
-		if f.batchDue(ctx, at) {
-			return
+
+		q.add(b, time.Now())
+		size += len(b.Events) + importedLines(b.Events)
+		more = b.Cursor.Seq < newest.Seq
+		if !more || size >= maxBatchEvents {
+			break
 		}
 	}
+	return more, nil
 }
 
-// batchDue reports whether the events after at should be indexed now, because there are enough of
-// them or they affect FAQ search.
-func (f *Follower) batchDue(ctx context.Context, at desk.Cursor) bool {
-	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), at) { // the first batch never blocks
-		return err != nil || len(b.Events) >= targetBatchEvents || slices.ContainsFunc(b.Events, changesFAQs)
+// pause waits until there may be work, and reports whether CatchUp was called. On an idle desk, it
+// waits for an event or the deadline.
+func (f *Follower) pause(ctx context.Context, q *eventQueue, deadline time.Time) (flush bool) {
+	select {
+	case <-f.flushNow:
+		return true
+	default:
 	}
-	return true
+	if f.fill.Load() != nil {
+		return false
+	}
+
+	select {
+	case <-f.flushNow:
+		return true
+	case <-time.After(minBatchDelay):
+	case <-ctx.Done():
+	}
+	if !q.empty() {
+		return false
+	}
+
+	ctx, cancel := context.WithDeadline(ctx, deadline)
+	defer cancel()
+	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), q.cursor) {
+		if err != nil || len(b.Events) > 0 { // readEvents gets the same
+			break
+		}
+	}
+	return false
 }
 
 // changesFAQs reports whether an event affects FAQ search results.
@@ -295,19 +341,29 @@ func importedLines(events []desk.Event) (n int) {
 	return n
 }
 
-// notifyWaiters wakes callers of CatchUp and closes the Ready channel.
-func (f *Follower) notifyWaiters() {
+// publishState updates Building and Ready once there is no backlog, and wakes callers of CatchUp.
+func (f *Follower) publishState() {
+	f.behind.Store(false)
+	if f.fill.Load() == nil {
+		f.readyOnce.Do(func() { close(f.ready) })
+	}
 	f.updated.Tell()
-	f.readyOnce.Do(func() { close(f.ready) })
 }
 
-// indexEvents indexes a batch of events.
-func (f *Follower) indexEvents(ctx context.Context, events desk.Batch) error {
+// indexEvents indexes events, and records checkpoint as applied.
+func (f *Follower) indexEvents(ctx context.Context, events []desk.Event, checkpoint uint64, replaying bool) error {
+	if len(events) == 0 && checkpoint <= f.index.Applied() {
+		return nil
+	}
+
 	f.indexMu.Lock()
 	defer f.indexMu.Unlock()
 
-	b := newBatch(events.Events)
+	b := newBatch(events)
 	b.fileText = f.indexedFileText(ctx)
+	if !replaying {
+		b.appendTo = f.index
+	}
 	if b.faqs {
 		if err := f.reloadFAQs(ctx); err != nil {
 			return err
@@ -320,11 +376,7 @@ func (f *Follower) indexEvents(ctx context.Context, events desk.Batch) error {
 		}
 	}
 
-	err := f.applyBatch(ctx, b, events.Cursor.Seq)
-	if slices.ContainsFunc(b.docs, func(d Doc) bool { return d.Unread }) {
-		f.filesPending.Set()
-	}
-	return err
+	return f.applyBatch(ctx, b, checkpoint)
 }
 
 // applyBatch loads the documents of b and writes them to the index.
@@ -332,5 +384,20 @@ func (f *Follower) applyBatch(ctx context.Context, b *batch, seq uint64) error {
 	if err := f.store.View(ctx, f.node, b.load); err != nil {
 		return fmt.Errorf("read for the search index: %w", err)
 	}
-	return f.index.Change(ctx, b.docs, b.deleted, seq)
+	return f.write(ctx, b, seq)
+}
+
+// write applies a loaded batch to the index, without the documents that have not changed.
+func (f *Follower) write(ctx context.Context, b *batch, seq uint64) error {
+	docs, err := f.index.changedDocs(b.docs, b.deleted)
+	if err != nil {
+		return err
+	}
+
+	docs = append(b.appended, docs...)
+	err = f.index.Change(ctx, docs, b.deleted, seq)
+	if slices.ContainsFunc(docs, func(d Doc) bool { return d.Unread }) {
+		f.filesPending.Set()
+	}
+	return err
 }

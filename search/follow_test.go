@@ -23,7 +23,7 @@ import (
 // testDesk is an in-memory desk with a Follower and an index.
 type testDesk struct {
 	*desktest.Store
-	t      *testing.T
+	t      testing.TB
 	index  *Index
 	faqs   *FAQs
 	finder *Finder
@@ -34,7 +34,7 @@ type testDesk struct {
 	follower *Follower
 }
 
-func newTestDesk(t *testing.T) *testDesk {
+func newTestDesk(t testing.TB) *testDesk {
 	t.Helper()
 	f := &testDesk{Store: desktest.NewCurrentStore(), t: t, dir: t.TempDir(), files: &fakeFiles{files: map[string]string{}}}
 	if err := f.Library(); err != nil {
@@ -104,7 +104,11 @@ func (td *testDesk) waitIndexed() {
 		td.t.Fatal(err)
 	}
 
-	td.follower.CatchUp(ctx)
+	if _, stepped := td.follower.store.(*steppedStore); stepped {
+		td.follower.catchUpEvents(ctx)
+	} else {
+		td.follower.CatchUp(ctx)
+	}
 	if td.index.Applied() < at.Seq {
 		td.t.Fatalf("the index is at %d of %d", td.index.Applied(), at.Seq)
 	}
@@ -387,39 +391,12 @@ func TestFollowerIndexesWithoutCatchUp(t *testing.T) {
 	t.Parallel()
 	f := newTestDesk(t)
 	f.chat()
+	f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
 	at, err := f.follower.cursor(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	testenv.Eventually(t, "the index has the chat", func() bool { return f.index.Applied() >= at.Seq })
-}
-
-// A patron's question doesn't wait for the index, so a changed FAQ must not be held back with the chats.
-func TestFAQChangesSkipBatching(t *testing.T) {
-	t.Parallel()
-	f := newTestDesk(t)
-	due := func(change func()) bool {
-		at, err := f.follower.cursor(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
-		change()
-		return f.follower.batchDue(t.Context(), at)
-	}
-	if due(f.chat) {
-		t.Error("a chat is due at once")
-	}
-
-	if !due(func() {
-		f.do(admin, &desk.SetFAQ{FAQ: desk.FAQ{
-			Slug:     "borrow",
-			Question: "How many books can I borrow?",
-			Answer:   "Twenty.",
-			State:    desk.FAQPublished,
-		}})
-	}) {
-		t.Error("an FAQ has to wait")
-	}
 }
 
 func TestStaffSynonymsApply(t *testing.T) {

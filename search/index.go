@@ -42,7 +42,7 @@ type Index struct {
 	scratchPool sync.Pool // holds *scratch
 }
 
-// generation is a complete set of shards. Rebuild creates the next one alongside it.
+// generation is a set of shards. Rebuild creates the next one alongside it.
 type generation struct {
 	number  int
 	dir     string
@@ -239,7 +239,7 @@ func (g *generation) flush(ctx context.Context) (err error) {
 
 func (x *Index) generation() *generation { return x.current.Load() }
 
-// Applied returns the sequence number of the last indexed event.
+// Applied returns the sequence number up to which all events are indexed.
 func (x *Index) Applied() uint64 { return x.generation().applied.Load() }
 
 // allShards returns the shards by name. The caller must not modify the map.

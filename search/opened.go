@@ -22,9 +22,7 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		return page, &desk.Error{Code: desk.Invalid, Field: desk.FieldCursor}
 	}
 
-	waitCtx, cancel := context.WithTimeout(ctx, f.catchUpTimeout)
-	f.follower.CatchUp(waitCtx)
-	cancel()
+	f.catchUp(ctx)
 
 	directory, err := desk.Get(ctx, f.store, f.follower.node, readNames)
 	if err != nil {
@@ -55,7 +53,7 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		opts.period = &x.OpenedFilter
 	}
 
-	building := f.follower.Building()
+	progress := f.follower.Progress()
 	res, err := f.index.Search(ctx, q, opts)
 	if err != nil {
 		return page, err
@@ -70,7 +68,10 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 
 	page.Remarks = slices.Concat(remarks, namePartRemarks(res), limitRemarks(x.Text, res))
 	page.Next = res.Next
-	page.Partial = res.Partial || building
+	page.Partial = res.Partial || progress != ""
+	if progress != "" {
+		page.Remarks = append(page.Remarks, progress)
+	}
 	return page, nil
 }
 

@@ -26,8 +26,8 @@ type thread struct {
 	obsolete []string // IDs of the documents that must not be in the index
 }
 
-// readThread reads a thread, without the parts that are erased or belong to an urgent chat.
-func readThread(r desk.Reader, root *desk.Ticket) (*thread, error) {
+// readThreadTickets is like readThread, without the entries.
+func readThreadTickets(r desk.Reader, root *desk.Ticket) (*thread, error) {
 	t := &thread{root: root}
 	for _, part := range r.ThreadTickets(root) {
 		urgent, err := isUrgent(r, part.Chat)
@@ -47,6 +47,16 @@ func readThread(r desk.Reader, root *desk.Ticket) (*thread, error) {
 	}
 
 	t.forwards = slices.DeleteFunc(r.Forwards(root), func(f *desk.Ticket) bool { return f.Erased() || !hasTicket(t.parts, f.Parent) })
+	return t, nil
+}
+
+// readThread reads a thread, without the parts that are erased or belong to an urgent chat.
+func readThread(r desk.Reader, root *desk.Ticket) (*thread, error) {
+	t, err := readThreadTickets(r, root)
+	if err != nil {
+		return nil, err
+	}
+
 	for _, e := range r.WholeThread(root) {
 		if !e.Withdrawn() && (hasTicket(t.parts, e.Ticket) || hasTicket(t.forwards, e.Ticket)) {
 			t.entries = append(t.entries, e)

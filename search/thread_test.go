@@ -76,9 +76,9 @@ func TestFiltersFollowMergedTicket(t *testing.T) {
 	td.assertFound("dora", nil, "is:open", "dept:reference")
 	td.assertFound("ben", nil, merged...)
 
-	if _, err := td.follower.rebuild(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	td.stop()
+	td.dir = t.TempDir()
+	td.start()
 	td.assertFound("dora", []uint64{root}, append(merged, `"globe"`)...)
 }
 

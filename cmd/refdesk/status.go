@@ -106,6 +106,9 @@ func printStatus(in *invocation, s health.Status) error {
 	if s.Backup != nil {
 		fmt.Fprintln(in.stdout, s.Backup.Summary)
 	}
+	if s.Indexing != "" {
+		fmt.Fprintln(in.stdout, s.Indexing)
+	}
 	fmt.Fprintln(in.stdout, s.SearchModelSummary())
 
 	fmt.Fprintf(in.stdout, "Asked: %s. Leader: %s. Term %d, feature level %d, event %d of epoch %d, refdesk %s.\n\n",

@@ -140,11 +140,11 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 	if len(all) == 0 {
-		return cc.answerf("No matching answers found.").
+		return cc.answerf("%sNo matching answers found.", cc.indexProgress()).
 			withSteps(cc.formStep("Try other words", "answers", inv.number(), "WORDS"))
 	}
 
-	intro := cc.answerf("These may help.")
+	intro := cc.answerf("%sThese may help.", cc.indexProgress())
 	if help := all[0]; help.Kind == desk.ProposedHelp {
 		all = all[1:]
 		if len(all) > 0 {
@@ -172,6 +172,16 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 		l.entries = append(l.entries, e)
 	}
 	return cc.withList(l, intro)
+}
+
+// indexProgress returns a sentence and a space while earlier answers may be missing, and otherwise "".
+func (cc *commandContext) indexProgress() string {
+	if index, ok := cc.opts.Find.(interface{ Progress() string }); ok {
+		if progress := index.Progress(); progress != "" {
+			return progress + " "
+		}
+	}
+	return ""
 }
 
 // proposalEntry formats a suggested answer as a list entry. An earlier answer may hold details of

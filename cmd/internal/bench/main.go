@@ -32,6 +32,7 @@ func main() {
 type options struct {
 	quick    bool
 	syncs    bool
+	rounds   int
 	only     string
 	parts    string
 	binary   string
@@ -42,6 +43,7 @@ type options struct {
 func parseFlags() (o options) {
 	flag.BoolVar(&o.quick, "quick", false, "run one short round as a smoke test")
 	flag.BoolVar(&o.syncs, "syncs", false, "only count the fsync calls of three nodes, with strace")
+	flag.IntVar(&o.rounds, "rounds", 0, "run at most `N` rounds (default: as many as start within ten minutes)")
 	flag.StringVar(&o.only, "only", "", "comma-separated `NAMES` of the servers to measure (default all)")
 	flag.StringVar(&o.parts, "parts", "messages,logins,kill", "what to measure, out of "+allParts)
 	flag.StringVar(&o.binary, "refdesk", "", "the `BINARY` to measure (default: build the working tree)")
@@ -57,6 +59,10 @@ func run() (err error) {
 	if o.quick {
 		sc = quick()
 	}
+	if o.rounds > 0 {
+		sc.maxRounds = o.rounds
+	}
+
 	selected, err := parseParts(o.parts)
 	if err != nil {
 		return err

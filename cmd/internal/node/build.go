@@ -188,6 +188,7 @@ func (n *Node) buildMonitor(metrics *prometheus.Registry) {
 		SSO:           n.sso,
 		PushProblem:   n.pushProblem,
 		SearchErr:     n.search.Follower.Err,
+		IndexProgress: n.search.Progress,
 		ModelErr:      n.search.Model.Err,
 		Notify:        n.opts.Serving,
 		TellAdmins:    n.router.TellAdmins,

@@ -228,7 +228,7 @@ func (n *Node) purgeIndex(ctx context.Context) error {
 	}
 }
 
-// purgeTimeout limits one purgeIndex call, which may have to wait for a rebuild.
+// purgeTimeout limits one purgeIndex call, which may have to wait for a backlog.
 const purgeTimeout = 5 * time.Minute
 
 // CatchUp runs only the replication layer until the node has caught up with the cluster it joined.

@@ -49,6 +49,7 @@ type Monitor struct {
 	Link          *xmpplink.Link
 	SSO           *sso.Service
 	SearchErr     func() error               // why the search index cannot be written, or nil
+	IndexProgress func() string              // see Status.Indexing
 	ModelErr      func() error               // why the search model cannot be loaded, or nil
 	PushProblem   func(now time.Time) string // describes failing push notifications, if any
 	Notify        func(status string)        // sets the service manager's status line
@@ -91,6 +92,8 @@ type Status struct {
 	UnlistedPush []UnlistedPush `json:"unlisted_push,omitempty"`
 	// Orphaned lists the accounts that are linked only to a removed provider or directory, and never expire.
 	Orphaned []string `json:"orphaned_accounts,omitempty"`
+	// Indexing describes the progress of this node's search index while it is being built.
+	Indexing string `json:"indexing,omitempty"`
 	// Nodes is this node's view of all members, ordered by ID.
 	Nodes []NodeStatus `json:"nodes"`
 	Full  bool         `json:"full,omitempty"`  // free space is below cluster.reserve, so writes are rejected
@@ -125,6 +128,7 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 	r := Status{
 		ID: s.ID, Ready: s.Ready, Leader: s.Leader, Term: s.Term, Seq: s.Seq, Epoch: s.Epoch, Level: s.Level,
 		Digest: hex.EncodeToString(s.Digest), Version: buildinfo.Version, Full: s.Full, Nodes: []NodeStatus{},
+		Indexing: m.IndexProgress(),
 	}
 
 	members, errMembers := m.Store.Members.List(ctx)

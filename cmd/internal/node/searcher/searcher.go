@@ -68,5 +68,8 @@ func (s *Service) Search(_ context.Context, text, lang string, libraries []strin
 	return trimFAQs(s.FAQs.Closest(text, o), faq.Possible).Hits, nil
 }
 
-// Building reports whether the index is being built, so that searches may miss results.
-func (s *Service) Building() bool { return s.Follower.Building() }
+// Building reports whether FAQ searches may miss results. They do not wait for the transcripts.
+func (s *Service) Building() bool { return s.Follower.LoadingFAQs() }
+
+// Progress returns a notice while searches may miss chats and tickets, and otherwise "".
+func (s *Service) Progress() string { return s.Follower.Progress() }

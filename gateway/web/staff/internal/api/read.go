@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -149,7 +150,8 @@ func (k collection[T]) search(c *call, q desk.OpenedSearch, out *page) error {
 		return err
 	}
 	if found.Partial {
-		return web.Unavailable(5*time.Second, "The search timed out, or the index is being built. Try again.")
+		reasons := append([]string{"The search timed out, or the index is being built. Try again."}, found.Remarks...)
+		return web.Unavailable(5*time.Second, strings.Join(reasons, " "))
 	}
 
 	out.Next = found.Next
