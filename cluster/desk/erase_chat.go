@@ -114,7 +114,9 @@ func (r *eraser) emptyChat(chat *Chat) {
 
 // endErased ends a chat that is still open or on the list of missed chats.
 func (r *eraser) endErased(chat *Chat) {
-	if chat.State == Closed {
+	// Otherwise moveWait would record in the ticket that staff had dismissed the chat.
+	waitsInTicket := chat.FollowUp == InTicket && r.has(featureExactErasure)
+	if chat.State == Closed || waitsInTicket {
 		chat.FollowUp = ""
 	}
 	switch owner := chat.Owner; chat.State {

@@ -46,7 +46,15 @@ func (r *eraser) removeWording(w *Wording) {
 
 // scrubDraftFAQ removes the person from a draft, which may have begun as a patron's question.
 func (r *eraser) scrubDraftFAQ(faq *FAQ) {
-	if faq.State == FAQDraft && r.person.redactFAQ(faq, r.meta.Level) {
+	if faq.State != FAQDraft {
+		return
+	}
+
+	inSlug := r.person.inFAQSlug(faq, r.meta.Level)
+	if inSlug {
+		r.renameDraft(faq)
+	}
+	if r.person.redactFAQ(faq, r.meta.Level) || inSlug {
 		r.saveRedactedFAQ(faq)
 	}
 }

@@ -7,16 +7,16 @@ import "slices"
 // tableSearch describes how an erasure searches a table, page by page.
 type tableSearch struct {
 	table    Table
-	pageSize int  // records per page
-	always   bool // visit every record, not only those that mention the person
-	markup   bool // the records hold XML, so the search terms are XML-escaped
+	pageSize int                 // records per page
+	always   bool                // visit every record, not only those that mention the person
+	spell    func(Person) Person // writes the search terms as the records have them; nil = unchanged
 	visit    func(r *eraser, data []byte)
 }
 
 // person returns p with its search terms escaped for the table.
 func (x *tableSearch) person(p Person) Person {
-	if x.markup {
-		return p.xmlEscaped()
+	if x.spell != nil {
+		return x.spell(p)
 	}
 	return p
 }
@@ -42,7 +42,7 @@ func redactingSearch[T any, P recordPointer[T]](page int) tableSearch {
 
 // xmlEscaped returns a copy of the search that matches XML-escaped terms, for names such as O'Brien.
 func (x tableSearch) xmlEscaped() tableSearch {
-	x.markup = true
+	x.spell = Person.xmlEscaped
 	return x
 }
 
@@ -62,7 +62,7 @@ func searches(level uint64) []tableSearch {
 		redactingSearch[AccountData](100),
 		searchEach(500, true, (*eraser).scrubHeldText),
 		searchEach(100, true, (*eraser).scrubDraft),
-		searchEach(1000, false, func(r *eraser, m *mailID) { remove(r.state, m) }),
+		searchEach(1000, false, (*eraser).scrubMailID),
 		searchEach(1000, false, func(r *eraser, f *sender) { remove(r.state, f) }),
 		searchEach(1000, false, func(r *eraser, m *FAQMiss) { remove(r.state, m) }),
 	}
@@ -110,12 +110,16 @@ func searches(level uint64) []tableSearch {
 	if featureEraseAlone.enabledAt(level) {
 		all = append(all,
 			searchEach(200, true, (*eraser).scrubWording),
-			searchEach(100, false, (*eraser).scrubDraftFAQ),
+			searchEach(100, featureExactErasure.enabledAt(level), (*eraser).scrubDraftFAQ),
 		)
 	}
 
 	if featureQuestionText.enabledAt(level) {
 		all = append(all, redactingSearch[QuestionText](500))
+	}
+
+	if featureExactErasure.enabledAt(level) {
+		all = append(all, slugSearches()...)
 	}
 
 	return all

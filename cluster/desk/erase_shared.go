@@ -23,6 +23,22 @@ func (p Person) sparesChatTicket(src Source, t *Ticket) bool {
 	return isAnothers && featureEraseAlone.enabledAt(FeatureLevel(src))
 }
 
+// sparesTicketChat reports whether the chat of an erased ticket stays, because it may be another person's.
+func (p Person) sparesTicketChat(src Source, t *Ticket) bool {
+	return p != Person{} && featureExactErasure.enabledAt(FeatureLevel(src)) && p.inheritedChat(src, t)
+}
+
+// detachChat unlinks a ticket that is being erased from a chat that stays. That chat may go on, and then
+// needs a ticket of its own.
+func (r *eraser) detachChat(t *Ticket) {
+	removeAll[entryLines](r.state, Range{Prefix: string(chatKey(t.Chat).num(t.Number))})
+	if chat := get[Chat](r.state, chatKey(t.Chat)); chat.FollowUp == InTicket { // its wait ends with the ticket
+		r.endErased(chat)
+		r.settleWait(chat)
+	}
+	t.Chat = 0
+}
+
 // erasedForwards lists the forwards that are erased together with t.
 func erasedForwards(src Source, t *Ticket) (numbers []uint64) {
 	if !featureEraseAlone.enabledAt(FeatureLevel(src)) {
@@ -46,6 +62,7 @@ func (r *eraser) withdrawTicket(t *Ticket) {
 		r.removeCopiesOf(moved, erasedMask, false)
 	}
 
+	r.withdrawFromSplits(t)
 	r.withdrawFromDrafts(t)
 	for _, forward := range r.copyHolders(t.Number) {
 		if forward.Parent != 0 && forward.Parent != t.Number {
@@ -183,6 +200,7 @@ func (r *eraser) scrubEntry(found *TicketEntry) {
 
 		if e.FullText() != text { // later emails may quote it
 			r.removeFromThread(t, func(other *TicketEntry) bool { return other.N == e.N })
+			r.discardOriginalsAfterSplit(t, e)
 		}
 	}
 }

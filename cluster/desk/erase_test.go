@@ -135,7 +135,7 @@ var notTexts = strings.Fields(`
 
 	session due duty shiftoffer calendar rota rotastay node join authority deskkey certificate certificatelock identity staffaddress
 	sign-in-report change-notice namesake queue-digest.To.Team
-	device second-factor web-session web-password web-browser pushkey pushbrowser pushdevice push-refusal link ban resend key audit audit-count erasure erasing sweep attachment occupant backup
+	device second-factor web-session web-password web-browser pushkey pushbrowser pushdevice push-refusal link ban resend key audit audit-count erasure erasing erased-mail sweep attachment occupant backup
 
 	recorded-question.Fields.Name ticket.Fields.Name ticket.CarriedFields ticket.Question
 	api-key webhook webhook-message webhook-status alert-targets widget widget_logo

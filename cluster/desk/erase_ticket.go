@@ -117,11 +117,18 @@ func (r *eraser) emptyTicket(t *Ticket) {
 		r.withdrawTicket(t)
 	}
 
+	if r.work.Person.sparesTicketChat(r.tx, t) {
+		r.detachChat(t)
+	}
+
 	r.erasure.addStaff(t.Assignee, t.By)
 	for _, a := range t.participants() {
 		r.forgetSender(a)
 	}
 	r.forgetSpammer(t) // the blocked address may be a Reply-To, which is not a participant
+	for _, m := range scan[mailID](r.tx, Range{Index: byChat, Prefix: string(t.key())}) {
+		r.recordErasedMail(m.MessageID)
+	}
 	r.forgetMailIDs(t)
 
 	r.withdrawValues(t)
@@ -162,6 +169,7 @@ func (r *eraser) eraseEntry(e *TicketEntry) {
 	r.releaseMail(e)
 	r.dropSMS(e)
 	if e.MessageID != "" {
+		r.recordErasedMail(e.MessageID)
 		for _, m := range find[mailID](r.state, Range{Prefix: string(key("").word(e.MessageID))}) {
 			if m.Ticket == e.Ticket {
 				remove(r.state, m)

@@ -677,6 +677,10 @@ const (
 	// their ticket was merged with another patron's.
 	featureJointEntries feature = level9
 
+	// featureExactErasure makes an erasure keep longer names and the chat of a ticket's former patron. It
+	// follows quotes across a split, renames draft FAQs, records erasedMail, and adds no ticket entries.
+	featureExactErasure feature = level9
+
 	// featureErasureState adds Ticket.Erasure.
 	featureErasureState feature = level9
 

@@ -31,17 +31,20 @@ func (r Reader) Removals(tickets ...*Ticket) (out Removals, err error) {
 	if err := r.authorize(RunNode, Object{}); err != nil {
 		return out, err
 	}
+	return removalsFrom(r.src, tickets...), nil
+}
 
+func removalsFrom(src Source, tickets ...*Ticket) (out Removals) {
 	for _, t := range tickets {
-		for _, related := range relatedTickets(r.src, t) {
-			out.add(related, withText(r.src, scan[TicketEntry](r.src, Range{Prefix: string(related.key())})))
+		for _, related := range relatedTickets(src, t) {
+			out.add(related, withText(src, scan[TicketEntry](src, Range{Prefix: string(related.key())})))
 		}
 	}
 
 	out.Texts = slices.DeleteFunc(out.Texts, lacksPlaceholder)
 	out.Subjects = slices.DeleteFunc(out.Subjects, lacksPlaceholder)
 	out.Any = out.Any || len(out.Texts)+len(out.Subjects) > 0
-	return out, nil
+	return out
 }
 
 func (x *Removals) add(t *Ticket, entries []*TicketEntry) {
@@ -78,8 +81,15 @@ func (s *state) settleRedactedQuote(x *IngestMail, before uint64) {
 		storedWhole := !x.Truncated && len(x.Problems) == 0
 		quoteRemains := x.QuotesRedacted && (!storedWhole || slices.ContainsFunc(x.Files, MailFile.isContainer))
 		redactedMeanwhile := x.ThreadSeq != 0 && redactedSince(s.tx, e.Ticket, x.ThreadSeq)
-		if quoteRemains || redactedMeanwhile {
+		if quoteRemains || redactedMeanwhile || x.mayRestoreErased(s.tx, e) {
 			e.MayRepeat = true
+			put(s, e)
+		}
+
+		if x.QuoteMasked {
+			e.QuoteMasked = true
+			e.OnlyInOriginal = !x.QuotesRedacted && !e.MayRepeat
+			e.MayRepeat = e.MayRepeat || e.OnlyInOriginal
 			put(s, e)
 		}
 

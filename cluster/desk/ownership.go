@@ -11,6 +11,8 @@ import (
 // through a chat all use it.
 //
 //   - A chat or ticket belongs to its requester (Person.owns). Merging never changes that.
+//   - A chat also belongs to the requester of its ticket, unless they replaced another one
+//     (Person.inheritedChat).
 //   - A forward belongs to the patron of its parent, not to its recipients.
 //   - In another patron's ticket, a person owns the messages that they wrote and the answers that
 //     were sent only to them (Person.ownsEntry).
@@ -44,6 +46,30 @@ func (p Person) ownsTicket(src Source, t *Ticket) bool {
 
 	chat := load[Chat](src, chatKey(t.Chat))
 	return chat != nil && p.owns(chat.Name, chat.Email)
+}
+
+// replacedRequester reports whether t, which is the person's, had another address until staff changed it.
+// The desk cannot tell a corrected address from another patron.
+func (p Person) replacedRequester(src Source, t *Ticket) bool {
+	for e := range each[TicketEntry](src, Range{Prefix: string(t.key())}) {
+		if e.What == RequesterChanged && e.requesterAddresses()[0] != noAddress {
+			return !p.hasAddress(e.requesterAddresses()[0])
+		}
+	}
+	return false
+}
+
+// inheritedChat reports whether t, which is the person's, was created from a chat that may be another's.
+func (p Person) inheritedChat(src Source, t *Ticket) bool {
+	chat := load[Chat](src, chatKey(t.Chat))
+	if chat == nil || chat.Erased() || p.owns(chat.Name, chat.Email) {
+		return false
+	}
+
+	changedInChat := slices.ContainsFunc(scan[TicketEntry](src, Range{Prefix: string(t.key())}), func(e *TicketEntry) bool {
+		return e.What == RequesterKept
+	})
+	return p.replacedRequester(src, t) || (chat.Email != "" && !changedInChat)
 }
 
 // ownsEntry reports whether an entry is the person's, whichever ticket stores it.

@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 )
@@ -36,11 +37,13 @@ type ErasureReview struct {
 	Files       []EntryFile // attached by others to messages that mention or may quote the person
 	NearMatches []NearMatch
 	Tickets     []uint64     // created from the person's chats, but with another email address
+	Chats       []uint64     // the origins of the person's tickets, from before a change of requester
 	FAQs        []string     // slugs of the FAQs whose question or answer mentions them
 	Joint       []JointEntry // also set for an erasure by number
 }
 
-// NearMatch is a chat or ticket whose patron's name differs from the person's only in accents.
+// NearMatch is a chat or ticket whose patron's name differs from the person's only in accents, or
+// which has their name as a part of a longer one.
 type NearMatch struct {
 	Kind   ErasureKind
 	Number uint64
@@ -176,7 +179,9 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 	for _, m := range scan[MailOut](c.src, Range{Index: byChat, Prefix: string(key("").num(t.Number))}) {
 		c.tally.countMail(m)
 	}
-	if t.Chat != 0 {
+	if c.person.sparesTicketChat(c.src, t) {
+		c.review.Chats = append(c.review.Chats, t.Chat)
+	} else if t.Chat != 0 {
 		c.add(t.Chat)
 	}
 }
@@ -254,7 +259,11 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 		}
 
 		text := e.Text
-		mentioned := mayMention(encode(nil, e)) && c.person.leaveEntry(c.src, e, level)
+		mentioned := false
+		if mayMention(encode(nil, e)) {
+			mentioned = c.person.leaveEntry(c.src, e, level)
+			c.reviewLongerName(e.Ticket, e)
+		}
 		if mentioned {
 			c.tally.Mentions++
 		}
@@ -279,7 +288,7 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 func (c *erasureCounter) addFAQs(level uint64) {
 	for faq := range each[FAQ](c.src, Range{}) {
 		switch {
-		case !c.person.redactFAQ(faq, level):
+		case !c.person.inFAQSlug(faq, level) && !c.person.redactFAQ(faq, level):
 		case faq.State == FAQDraft && featureEraseAlone.enabledAt(level):
 			c.tally.Mentions++
 		default:
@@ -339,8 +348,31 @@ func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (o
 		}
 
 		nearMatch := slices.ContainsFunc(namesOn(c.src, x), c.person.matcher(level).NearlyNamed)
+		nearMatch = c.reviewLongerName(of, x) || nearMatch
 		if !nearMatch || c.person.redactMentions(c.src, x, level) {
 			c.tally.Mentions++
 		}
 	}
+}
+
+// reviewLongerName reports whether a record has the person's name as a part of a longer one, which stays.
+// If so, it lists the record's chat or ticket, unless number is 0.
+func (c *erasureCounter) reviewLongerName(number uint64, x record) bool {
+	level := FeatureLevel(c.src)
+	match := NearMatch{Kind: EraseTicket, Number: number}
+	Person{}.redactWith(x, level, []textKind{textWords, textName, textItem}, func(text *string) bool {
+		match.Name = cmp.Or(match.Name, c.person.matcher(level).LongerName(*text))
+		return false
+	})
+	if match.Name == "" {
+		return false
+	}
+
+	if load[Chat](c.src, chatKey(number)) != nil {
+		match.Kind = EraseChat
+	}
+	if number != 0 && !slices.Contains(c.review.NearMatches, match) {
+		c.review.NearMatches = append(c.review.NearMatches, match)
+	}
+	return true
 }

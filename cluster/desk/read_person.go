@@ -25,7 +25,7 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 	}
 	for _, t := range scan[Ticket](r.src, withAddress) {
 		tickets = append(tickets, t.Number)
-		if t.Chat != 0 {
+		if t.Chat != 0 && !person.inheritedChat(r.src, t) {
 			chats = append(chats, t.Chat)
 		}
 	}
@@ -80,10 +80,55 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 		entries = append(entries, e)
 	}
 
+	if isRequester && person.inheritedChat(r.src, t) {
+		entries = person.withoutChat(r.src, t, entries)
+	}
 	if !isRequester {
 		t = &Ticket{Number: t.Number, Department: t.Department, State: t.State, Opened: t.Opened}
 	}
 	return t, r.personForwards(withText(r.src, entries), merges), nil
+}
+
+// withoutChat removes what t and its entries have taken from another patron's chat.
+func (p Person) withoutChat(src Source, t *Ticket, entries []*TicketEntry) []*TicketEntry {
+	t.Subject = "" // by default, the chat's question
+	t.OtherNames = nil
+	if t.Name == loadOr(src, &Chat{Number: t.Chat}).Name {
+		t.Name = ""
+	}
+
+	for _, e := range entries {
+		if e.requesterAddresses() != nil {
+			e.Text = ""
+		}
+	}
+	return slices.DeleteFunc(entries, func(e *TicketEntry) bool { return e.Kind == EntryPublic && e.Ref == t.Chat && !p.ownsEntry(e) })
+}
+
+// InheritedTicket is a person's ticket that began under another email address.
+type InheritedTicket struct {
+	Number uint64
+	Chat   uint64 // its chat, if that does not count as the person's
+}
+
+// InheritedTickets lists the tickets whose earlier messages may be another patron's. tickets is the
+// result of NumbersByEmail. It requires the right to erase.
+func (r Reader) InheritedTickets(email string, tickets []uint64) (out []InheritedTicket, err error) {
+	if err := r.authorize(EraseRecords, Object{}); err != nil {
+		return nil, err
+	}
+
+	person := PersonAt(email)
+	for _, number := range tickets {
+		switch t := load[Ticket](r.src, ticketKey(number)); {
+		case t == nil || !person.ownsTicket(r.src, t):
+		case person.inheritedChat(r.src, t):
+			out = append(out, InheritedTicket{number, t.Chat})
+		case person.replacedRequester(r.src, t):
+			out = append(out, InheritedTicket{Number: number})
+		}
+	}
+	return out, nil
 }
 
 // JointEntries lists the notes and forwards that may be about either the person with an email address

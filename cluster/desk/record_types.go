@@ -575,6 +575,12 @@ var recordTypes = []recordType{
 		holds: "hashes of the desk's keys", until: untilDesk, why: "nodes can choose the right decryption key",
 	},
 	{
+		zero: &erasedMail{}, indexes: []Index{byExpiry},
+		expire: expireBy(byExpiry, func(_ *state, m *erasedMail) Time { return m.Expires }),
+		holds:  "short hashes of the Message-IDs of erased emails", until: "a year has passed",
+		why: "replies that may quote them are flagged",
+	},
+	{
 		zero: &faqBefore{}, indexes: []Index{byExpiry},
 		expire: expireBy(byExpiry, func(_ *state, b *faqBefore) Time { return b.Expires }),
 		holds:  "FAQs as they were before an import", until: untilDay, why: "it can be undone",

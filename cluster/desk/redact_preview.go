@@ -27,11 +27,13 @@ type RedactionPreview struct {
 	Matches []RedactionMatch
 
 	OtherTickets []uint64 // merged, unmerged or split tickets with matches; they may be other patrons'
+	OtherWhole   int      // the part of Whole that is in OtherTickets
+	OtherInWords int      // likewise of InWords
 
 	DeletedFiles int // chat files whose whole name matches
 	RenamedFiles int // other files whose name matches; their content stays
 
-	CanKeepWords bool // the desk's feature level has the commands' WholeWords
+	CanKeepWords bool // the desk's feature level has the commands' WholeWords and ThisTicket
 }
 
 // Total returns the number of matches.
@@ -104,8 +106,13 @@ func (b *previewBuilder) add(in record, text string, matches []mask.Match) {
 	visible := b.maySee(in, text)
 	for _, m := range matches {
 		count := &b.result.Whole
+		elsewhere := &b.result.OtherWhole
 		if m.InWord {
 			count = &b.result.InWords
+			elsewhere = &b.result.OtherInWords
+		}
+		if place.OtherTicket != 0 {
+			*elsewhere++
 		}
 
 		*count++
@@ -148,7 +155,7 @@ func (b *previewBuilder) ticketOf(in record) (number uint64) {
 	case *Line:
 		number = cmp.Or(ticketOf(src, x.Chat), &Ticket{}).Number
 	}
-	return cmp.Or(loadOr(src, &Ticket{Number: number}).Parent, number)
+	return parentOrSelf(src, number)
 }
 
 // countFile counts the file that has text as its name, if there is one.

@@ -195,7 +195,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
 	slices.Sort(tickets)
 	for _, n := range slices.Compact(tickets) {
 		t := get[Ticket](s, ticketKey(n))
-		if t == nil {
+		if t == nil || s.redactionSkips(n) {
 			continue
 		}
 		if subject, ok := redact(t, t.Subject, inSubject); ok {

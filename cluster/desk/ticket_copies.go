@@ -29,15 +29,21 @@ func relatedTickets(src Source, t *Ticket) []*Ticket {
 }
 
 // copyHolders returns the tickets and forwards that may repeat a ticket's content, including itself.
-// Staff reach only those that they may change.
 func (s *state) copyHolders(ticket uint64) (holders []*Ticket) {
 	related := relatedTickets(s.tx, hostOf(s.tx, s.loadTicket(ticket)))
 	for _, t := range append(related, forwardsOf(s.tx, related...)...) {
-		if _, err := s.ticketOrErased(t.Number); err == nil || s.env.Actor.Kind == NodeKind {
+		if s.removalReaches(t.Number) {
 			holders = append(holders, s.loadTicket(t.Number))
 		}
 	}
 	return holders
+}
+
+// removalReaches reports whether the command may remove content from a ticket. Staff reach only those that
+// they may change.
+func (s *state) removalReaches(ticket uint64) bool {
+	_, err := s.ticketOrErased(ticket)
+	return (err == nil || s.env.Actor.Kind == NodeKind) && !s.redactionSkips(ticket)
 }
 
 // removeFromThread calls change for each entry of t. change reports whether the entry had the content

@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -21,6 +22,7 @@ type RedactTicket struct {
 	Original bool   // only the original email, which may have text that the entry omits
 
 	WholeWords bool `since:"9"` // keep Word where it is a part of a longer word
+	ThisTicket bool `since:"9"` // keep Word in the tickets that were merged with Ticket or split from it
 }
 
 // RedactsTickets reports whether the desk's feature level includes RedactTicket.
@@ -48,7 +50,7 @@ func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
 	case (x.Entry == 0) == (x.Word == ""):
 		err = refuseField(Invalid, FieldEntry)
 	case x.Word != "":
-		err = x.redactWord(s)
+		reply, err = x.redactWord(s)
 	default:
 		reply, err = x.redactEntry(s)
 	}
@@ -68,16 +70,20 @@ func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
 	return reply, nil
 }
 
-func (x *RedactTicket) redactWord(s *state) error {
+func (x *RedactTicket) redactWord(s *state) (Reply, error) {
 	if !isPlainText(x.Word, 200) || strings.TrimSpace(x.Word) == "" {
-		return refuseField(Invalid, FieldWord)
+		return Reply{}, refuseField(Invalid, FieldWord)
 	}
 
-	found := false
+	word := mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}
 	holders := s.copyHolders(x.Ticket)
+	repeats := s.repeatsOf(word, holders)
+
+	found := false
 	for _, t := range holders {
-		word := mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}
-		s.discardOriginalsAfterSplit(t, holders, word)
+		if first := get[TicketEntry](s, entryKey(t.Number, 1)); first != nil && len(word.Find(first.FullText())) > 0 {
+			s.discardOriginalsAfterSplit(t, first)
+		}
 		found = s.redactWordIn(t, word) || found
 	}
 
@@ -93,9 +99,20 @@ func (x *RedactTicket) redactWord(s *state) error {
 	}
 
 	if !found {
-		return refuseField(NotFound, FieldWord)
+		return Reply{}, refuseField(NotFound, FieldWord)
 	}
-	return nil
+	return s.clearRepeats(repeats), nil
+}
+
+// redactionSkips reports whether the command is a redaction that is limited to another ticket. A forward
+// counts as its parent.
+func (s *state) redactionSkips(number uint64) bool {
+	x, ok := s.env.Command.(*RedactTicket)
+	return ok && x.ThisTicket && x.Word != "" && parentOrSelf(s.tx, number) != parentOrSelf(s.tx, x.Ticket)
+}
+
+func parentOrSelf(src Source, ticket uint64) uint64 {
+	return cmp.Or(loadOr(src, &Ticket{Number: ticket}).Parent, ticket)
 }
 
 // redactWordIn removes a word from one ticket or forward, and reports whether it occurred.
@@ -207,6 +224,7 @@ func (s *state) redactMessage(e *TicketEntry) error {
 		c.Text = redactedMask
 		c.Trimmed = ""
 		c.MayRepeat = false
+		c.QuoteMasked = false
 		c.Answers = AnswerSpan{}
 		c.Truncated = false
 		c.Files = nil

@@ -16,7 +16,10 @@ const (
 	RequesterKept      = "requester-kept"      // the chat in Ref has a new address, which was not applied
 )
 
-const addressArrow = " → "
+const (
+	addressArrow = " → "
+	noAddress    = "–"
+)
 
 // recordRequester adds a thread entry if the requester of t differs from the given former one.
 func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
@@ -31,7 +34,7 @@ func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
 		if _, inChat := s.env.Command.(*SetContact); inChat {
 			what = RequesterCorrected
 		}
-		s.addSystemEntry(t, what, cmp.Or(oldEmail, "–")+addressArrow+t.Email, 0)
+		s.addSystemEntry(t, what, cmp.Or(oldEmail, noAddress)+addressArrow+t.Email, 0)
 	case oldName != t.Name:
 		s.addSystemEntry(t, RequesterRenamed, "", 0)
 	}

@@ -80,7 +80,7 @@ func (s *simulation) importAndErase() {
 func (s *simulation) redactTicket() desk.Command {
 	e := pick(s, (*desk.TicketEntry).Redactable)
 	if words := markersIn(e.Text); len(words) > 0 && s.flip() {
-		return &desk.RedactTicket{Ticket: e.Ticket, Word: oneOf(s, words...), WholeWords: s.flip()}
+		return &desk.RedactTicket{Ticket: e.Ticket, Word: oneOf(s, words...), WholeWords: s.flip(), ThisTicket: s.chance(10)}
 	}
 	return &desk.RedactTicket{Ticket: e.Ticket, Entry: e.N, File: maybe[uint64](s, 1), Original: s.chance(10)}
 }

@@ -75,6 +75,7 @@ func (s *simulation) incoming() *desk.IngestMail {
 		Trimmed:        rarely(s, s.text()),
 		MayRepeat:      s.chance(5),
 		QuotesRedacted: s.chance(5),
+		QuoteMasked:    s.chance(5),
 		ThreadSeq:      rarely(s, s.upTo(100)),
 	}
 }

@@ -5,6 +5,7 @@ package desksim
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 )
@@ -95,7 +96,23 @@ func (m *owners) patronOf(ticket uint64) string {
 }
 
 func (m *owners) ownsChat(email string, chat uint64) bool {
-	return m.s.storedChat(chat).Email == email || m.s.ticketOfChat(chat).Email == email
+	given := m.s.storedChat(chat).Email
+	t := m.s.ticketOfChat(chat)
+	if given == email || t.Email != email {
+		return given == email
+	}
+
+	// The ticket leads to its chat only if its thread shows that it began as this person's.
+	var former []string
+	changedInChat := false
+	for _, e := range matching(m.s, func(e *desk.TicketEntry) bool { return e.Ticket == t.Number }) {
+		changedInChat = changedInChat || e.What == desk.RequesterKept
+		if old, _, _ := strings.Cut(e.Text, " → "); e.What == desk.RequesterChanged && old != "–" {
+			former = append(former, old)
+		}
+	}
+	began := (len(former) == 0 || former[0] == email) && (given == "" || changedInChat)
+	return began || m.s.storedChat(chat).Erased()
 }
 
 // verdict is what a person's export and erasure must do with a message.

@@ -158,7 +158,8 @@ func (p *erasedAlone) expectSubjects(email string) {
 	tickets := matching(p.s, func(t *desk.Ticket) bool { return t.Parent == 0 })
 	for _, t := range tickets {
 		wasSplit := slices.ContainsFunc(tickets, func(other *desk.Ticket) bool { return other.SplitFrom != 0 && other.Subject == t.Subject })
-		if t.Email == email && !wasSplit {
+		fromOthersChat := t.Chat != 0 && !p.s.model.owners.ownsChat(email, t.Chat)
+		if t.Email == email && !wasSplit && !fromOthersChat {
 			p.expect(markersIn(t.Subject), true)
 		}
 	}

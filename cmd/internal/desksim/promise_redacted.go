@@ -18,7 +18,7 @@ func (p *redacted) before(request desk.Request) {
 	p.markers = nil
 	p.originals = nil
 	x, ok := request.Command.(*desk.RedactTicket)
-	if !ok || request.Actor != cliActor {
+	if !ok || request.Actor != cliActor || x.ThisTicket {
 		return
 	}
 

@@ -16,6 +16,7 @@ type Person struct {
 	Email, Name, Card string
 	Phones            []string // the spellings of one number
 	ExactName         bool     // accents must match
+	WholeName         bool     // keep the name where it is a part of a compound one; see LongerName
 }
 
 // These match neighbouring text that makes an email address part of a longer one.
@@ -29,9 +30,17 @@ func (p Person) Redact(text string) (string, bool) {
 	found := slices.DeleteFunc(findTerms(text, p.emailTerms()), func(s span) bool {
 		return localPartBefore.MatchString(s.before(text)) || domainAfter.MatchString(s.after(text))
 	})
-	found = append(found, findTerms(text, append(p.numberTerms(), nameTerms(p.Name)...))...)
-	found = append(found, p.findFoldedName(text)...)
+	found = append(found, findTerms(text, p.numberTerms())...)
+	for _, s := range p.findName(text) {
+		if !p.WholeName || compoundName(text, s) == s {
+			found = append(found, s)
+		}
+	}
 	return replaceSpans(text, found, Redacted), len(found) > 0
+}
+
+func (p Person) findName(text string) []span {
+	return append(findTerms(text, nameTerms(p.Name)), p.findFoldedName(text)...)
 }
 
 func (p Person) findFoldedName(text string) []span {

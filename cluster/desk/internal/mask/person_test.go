@@ -50,3 +50,11 @@ func TestQuotationsAreFoundAfterRewrapping(t *testing.T) {
 		return ReplaceQuotations(text, "> Which PIN?\nIt is 4711,\nI think.", Redacted)
 	}, Redacted, ">> Which PIN?\n> «It is»\n> «4711, I think.»\n>\nI think.\n> hin")
 }
+
+func TestNameDoesNotMatchWithinACompound(t *testing.T) {
+	assertMasks(t, func(text string) string {
+		text, _ = Person{Name: "Ann Lee", WholeName: true}.Redact(text)
+		return text
+	}, Redacted, "Mary-Ann Lee-Smith, mary-ann lee, ANN LÉE‑SMITH, D’Ann Lee, but «Ann Lee»'s, '«Ann Lee»', d'«Ann Lee», "+
+		"-«Ann Lee» - Smith, «Ann Lee»—Smith, scan-«Ann Lee»-2.pdf")
+}

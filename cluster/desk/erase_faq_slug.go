@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"refdesk/cluster/desk/internal/mask"
+)
+
+// An FAQ's slug is derived from its first question, and outlasts edits of it.
+
+// slugged returns the search terms as a slug has them.
+func (p Person) slugged() Person {
+	return Person{Email: mask.Slug(p.Email), Name: mask.Slug(p.Name), Card: mask.Slug(p.Card), Phone: p.Phone}
+}
+
+func (p Person) inSlug(slug string) bool {
+	return slices.ContainsFunc(p.Words(), func(term string) bool {
+		return len(mask.Slug(term)) >= minSearchTermLen && mask.SlugHas(slug, term)
+	})
+}
+
+// inFAQSlug reports whether an FAQ's slug may identify the person.
+func (p Person) inFAQSlug(faq *FAQ, level uint64) bool {
+	if !featureExactErasure.enabledAt(level) {
+		return false
+	}
+
+	rest := faq.Question
+	if !p.redactFrom(&rest, level) {
+		return p.inSlug(faq.Slug) && p.matcher(level).LongerName(rest) == ""
+	}
+
+	// The slug may have the mention in a truncated or transliterated form.
+	removed := func(word string) bool { return mask.SlugHas(faq.Question, word) && !mask.SlugHas(rest, word) }
+	transliterated := strings.ContainsFunc(p.Name, func(r rune) bool { return r > unicode.MaxASCII })
+	return p.inSlug(faq.Slug) || transliterated || slices.ContainsFunc(strings.Split(faq.Slug, "-"), removed)
+}
+
+// renameDraft gives a draft a neutral slug. The caller stores it.
+func (r *eraser) renameDraft(faq *FAQ) {
+	old := faq.Slug
+	for n := 1; get[FAQ](r.state, faq.key()) != nil; n++ {
+		faq.Slug = "draft-" + strconv.Itoa(n)
+	}
+	remove(r.state, &FAQ{Slug: old})
+
+	for _, w := range find[Wording](r.state, Range{}) {
+		if w.Slug != old && w.To != old {
+			continue
+		}
+
+		remove(r.state, w)
+		if w.Slug == old {
+			w.Slug = faq.Slug
+		}
+		if w.To == old {
+			w.To = faq.Slug
+		}
+		put(r.state, w)
+	}
+}
+
+// slugSearches returns the searches that remove the person from the short-lived records of FAQ changes.
+func slugSearches() []tableSearch {
+	all := []tableSearch{
+		searchEach(1000, false, func(r *eraser, e *Event) {
+			if e.Kind == FAQChanged && r.isErasedSlug(e.Value) {
+				e.Value = ""
+				put(r.state, e)
+			}
+		}),
+		searchEach(1000, false, func(r *eraser, k *keyRecord) {
+			if r.isErasedSlug(k.Reply.Value) {
+				k.Reply.Value = ""
+				put(r.state, k)
+			}
+		}),
+		searchEach(100, false, func(r *eraser, b *faqBefore) {
+			if r.isErasedSlug(b.Slug) {
+				remove(r.state, b)
+			}
+		}),
+	}
+
+	for i := range all {
+		all[i].spell = Person.slugged
+	}
+	return all
+}
+
+// isErasedSlug reports whether a slug names the person and no FAQ has it any more.
+func (r *eraser) isErasedSlug(slug string) bool {
+	return validName(slug) && r.work.Person.inSlug(slug) && get[FAQ](r.state, faqKey(slug)) == nil
+}

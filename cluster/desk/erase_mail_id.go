@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+	"strings"
+	"time"
+)
+
+// erasedMailTTL is how long replies to an erased email are recognised.
+const erasedMailTTL = 365 * 24 * time.Hour
+
+// erasedMail recognises the Message-ID of an erased email, because replies to it quote erased text. It
+// has nothing of the email's content, and does not lead to its ticket.
+type erasedMail struct {
+	Digest  string
+	Expires Time
+}
+
+func (m *erasedMail) table() Table     { return "erased-mail" }
+func (m *erasedMail) key() key         { return key("").word(m.Digest) }
+func (m *erasedMail) entries() []Entry { return expiry(m.Expires) }
+
+// messageIDDigest hides a Message-ID, which may have its sender's name or domain.
+func messageIDDigest(id string) string {
+	sum := sha256.Sum256([]byte(id))
+	return hex.EncodeToString(sum[:6])
+}
+
+func (r *eraser) recordErasedMail(messageID string) {
+	if r.has(featureExactErasure) {
+		put(r.state, &erasedMail{Digest: messageIDDigest(messageID), Expires: r.now.Add(erasedMailTTL)})
+	}
+}
+
+// scrubMailID deletes a threading record that mentions the person.
+func (r *eraser) scrubMailID(m *mailID) {
+	r.recordErasedMail(m.MessageID)
+	remove(r.state, m)
+}
+
+// repliesToErased reports whether an email refers to an erased email or ticket.
+func (x *IngestMail) repliesToErased(src Source) bool {
+	return slices.ContainsFunc(x.Candidates, func(c MailCandidate) bool {
+		if c.Kind == ByForeignID {
+			return load[erasedMail](src, key("").word(messageIDDigest(c.MessageID))) != nil
+		}
+		return c.Kind == ByOwnID && isErased(src, c.Ticket)
+	})
+}
+
+// mayRestoreErased reports whether e, the entry of a new email, may bring erased text into a ticket that
+// has no placeholders to compare it with. A ticket's first message is stored with its subject and quotes.
+func (x *IngestMail) mayRestoreErased(src Source, e *TicketEntry) bool {
+	hasQuote := e.Inline || e.Trimmed != "" || strings.Contains("\n"+e.Text, "\n>")
+	return (e.N == 1 || (hasQuote && !x.QuotesRedacted)) && x.repliesToErased(src)
+}
