@@ -55,7 +55,7 @@ func TestQuotesOfOurEmailsAfterRedaction(t *testing.T) {
 			}
 
 			e := r.receiveFromMara(header, body)
-			if e.Text != "Any news?" || strings.Contains(e.Trimmed, "48213") || e.MayRepeat || e.Blob != "" {
+			if e.Text != "Any news?" || strings.Contains(e.Trimmed, "48213") || e.MayRepeat || e.Blob != "" || !e.QuoteMasked {
 				t.Errorf("%s: got %q, trimmed %q, flagged %t, original %q, want only the new text", client.Name, e.Text, e.Trimmed, e.MayRepeat, e.Blob)
 			}
 		}
@@ -80,6 +80,27 @@ func TestOriginalIsDiscardedOnlyIfNothingIsLost(t *testing.T) {
 		e := r.receiveFromMara(c.header+"In-Reply-To: "+m.MessageID+"\n", strings.Replace(c.body, "QUOTE", replyQuoting(m), 1))
 		if (e.Blob != "") != c.original || e.MayRepeat != c.flagged || strings.Contains(e.FullText(), "48213") {
 			t.Errorf("%s: got %.400q, original %q, flagged %t, want %t and %t", name, e.FullText(), e.Blob, e.MayRepeat, c.original, c.flagged)
+		}
+	}
+}
+
+func TestWordTypedInPlaceOfSecretIsNotLostSilently(t *testing.T) {
+	r := newRig(t)
+	_, m := r.answerAndRedact()
+	quote := strings.NewReplacer("48213", "77777", "Any news?", "").Replace(replyQuoting(m))
+	for name, c := range map[string]struct {
+		body string
+		kept bool
+	}{
+		"no sign of editing": {"Thanks" + quote, false},
+		"no other text":      {quote, true},
+		"only a signature":   {"Sent from my iPhone" + quote, true},
+		"pointer":            {"See below." + quote, true},
+		"another edit":       {"Thanks" + strings.Replace(quote, "look into it.", "look into it. Please do!", 1), true},
+	} {
+		e := r.receiveFromMara("In-Reply-To: "+m.MessageID+"\n", c.body)
+		if !e.QuoteMasked || (e.Blob != "") != c.kept || e.MayRepeat != c.kept {
+			t.Errorf("%s: got %+v, want the replacement recorded, and the original and flag = %t", name, e, c.kept)
 		}
 	}
 }

@@ -190,6 +190,7 @@ func (x *ingest) setContent(c mail.Content, t thread) {
 		x.Trimmed = c.Trimmed
 		x.MayRepeat = c.MayRepeat
 		x.QuotesRedacted = c.QuotesRedacted
+		x.QuoteMasked = c.QuoteMasked
 		x.ThreadSeq = t.seq
 	} else if c.Trimmed != "" {
 		x.Problems = append(x.Problems, desk.ProblemText)

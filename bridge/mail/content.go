@@ -26,6 +26,7 @@ type Content struct {
 	Trimmed string
 	Inline  bool // Text has replies between quoted lines
 
+	QuoteMasked    bool // placeholders have replaced text; without QuotesRedacted, it may have been the author's
 	QuotesRedacted bool // the message quotes a thread that has removals, so its original should go
 	MayRepeat      bool // removed text may remain in Subject, Text, Trimmed or an attachment
 }
@@ -65,7 +66,7 @@ func (m *Message) ReplyContent(t Thread) Content {
 // uncheckedContent is for a text that is too long to be compared with the thread.
 func (m *Message) uncheckedContent(t Thread, text string) Content {
 	subject, _ := maskSubject(m.Subject, findSubjectGaps(t))
-	return Content{Subject: subject, Text: text, MayRepeat: t.Removals.Any}
+	return Content{Subject: subject, Text: text, QuoteMasked: subject != m.Subject, MayRepeat: t.Removals.Any}
 }
 
 // content accounts for the lines that shown lacks. It does not depend on why they were left out, so a
@@ -79,17 +80,19 @@ func (m *Message) content(c *comparison, shown string) Content {
 	removals := c.thread.Removals
 	doubtfulFiles := len(m.Forwarded) > 0 || (removals.Files && len(m.Attachments) > 0)
 	doubtfulText := unverified || c.resemblesRemoved || extra != "" || c.hasNewReference(links)
-	quotesThread := c.masked || subject != m.Subject || slices.Contains(c.origins, originThread)
+	masked := c.masked || subject != m.Subject
+	quotesThread := masked || slices.Contains(c.origins, originThread)
 
-	// What a placeholder replaced may be the correction, which is then only in the original.
-	corrected := c.masked && slices.ContainsFunc(c.lines, func(l line) bool { return !l.quoted && correction().MatchString(l.plain) })
+	// What a placeholder replaced may be a correction, which is then only in the original.
+	corrected := masked && c.mayHaveEditedQuote()
 
 	return Content{
 		Subject: subject,
 		Text:    shown,
 		Trimmed: m.namePictures(strings.TrimSpace(trimmed + "\n\n" + strings.TrimSpace(extra+"\n"+links))),
 
+		QuoteMasked:    masked,
 		QuotesRedacted: removals.Any && quotesThread && !corrected,
-		MayRepeat:      removals.Any && (doubtfulText || doubtfulSubject || doubtfulFiles || corrected),
+		MayRepeat:      removals.Any && (doubtfulText || doubtfulSubject || doubtfulFiles),
 	}
 }

@@ -64,6 +64,24 @@ func (c *comparison) maskRemoved() {
 	})
 }
 
+// mayHaveEditedQuote reports whether there are signs that the author typed into the quote: it has lines
+// that the thread lacks, their own text points to it, or they wrote nothing else.
+func (c *comparison) mayHaveEditedQuote() bool {
+	var own []line
+	for i, l := range c.lines {
+		switch {
+		case c.origins[i] != originNew:
+		case l.quoted:
+			return true
+		default:
+			own = append(own, l)
+		}
+	}
+
+	text := unwrap(own)
+	return contentEnd(own, 0, len(own)) == 0 || correction().MatchString(text) || inlineHints().MatchString(text)
+}
+
 // fillGaps replaces the spans of text that fit a gap and are accepted. It keeps the number of lines.
 func fillGaps(text string, gaps []gap, accept func(*searchText, span, gap) bool) string {
 	budget := maxMaskedBytes

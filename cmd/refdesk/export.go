@@ -36,8 +36,8 @@ func runExport(ctx context.Context, in *invocation) error {
 	fmt.Fprintf(in.stdout, "%s, and %s of the patron directory. Review the archive before sharing it: it may name other people.\n",
 		summarizeArchive(in, names[0], r), wording.CountPlain(r.Directory, "row"))
 	if len(r.Review) > 0 {
-		fmt.Fprintf(in.stderr, "The following are left out, because they were written after a merge and may be about another patron. "+
-			"Review them, and add what concerns this person:\n- %s\n", strings.Join(r.Review, "\n- "))
+		fmt.Fprintf(in.stderr, "The following may be about another patron. "+
+			"Review them, and release only what concerns this person:\n- %s\n", strings.Join(r.Review, "\n- "))
 	}
 	return nil
 }

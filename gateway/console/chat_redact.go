@@ -103,9 +103,9 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 		return cc.redactLast(inv)
 	}
 
-	return cc.redactWord(inv, what, func(wholeWords bool) Answer {
+	return cc.redactWord(inv, what, func(word string) Answer {
 		return cc.warnIfEmailed(inv.chat, func() Answer {
-			return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: what, WholeWords: wholeWords}, "Nothing was redacted").
+			return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: word, WholeWords: !inv.confirmed.InWords}, "Nothing was redacted").
 				withText("Redacted everywhere it appeared in chat %d.", inv.chat)
 		})
 	})

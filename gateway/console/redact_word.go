@@ -37,23 +37,27 @@ func needsConfirmation(p *desk.RedactionPreview) bool {
 }
 
 // redactWord calls remove once it is clear which matches of a word the sender means, and otherwise asks.
-func (cc *commandContext) redactWord(inv invocation, word string, remove func(wholeWords bool) Answer) Answer {
-	p := get(cc, func(r desk.Reader) *desk.RedactionPreview { return redaction.Preview(r, inv.number(), word) })
+func (cc *commandContext) redactWord(inv invocation, typed string, remove func(word string) Answer) Answer {
+	preview := func(word string) *desk.RedactionPreview {
+		return get(cc, func(r desk.Reader) *desk.RedactionPreview { return redaction.Preview(r, inv.number(), word) })
+	}
+
+	word := redaction.Unquote(typed)
+	p := preview(word)
 	if p != nil {
 		switch problem, ok := inv.confirmed.Check(p); {
 		case ok:
 		case cc.in.Previews && inv.chat != 0:
 			_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditChat, inv.chat) // retried later; reads need no quorum
 			return Answer{Text: problem, Preview: p}
-		case needsConfirmation(p):
+		case needsConfirmation(p), word != typed && preview(typed) != nil: // the quotation marks may be meant
 			return cc.askWhichMatches(inv, p)
 		}
 	}
 
-	wholeWords := !inv.confirmed.InWords
-	a := remove(wholeWords)
+	a := remove(word)
 	if cc.proposed {
-		a.Text += wording.RedactionRemains(p, wholeWords)
+		a.Text += inv.confirmed.Remains(p)
 	}
 	return a
 }
@@ -61,18 +65,27 @@ func (cc *commandContext) redactWord(inv invocation, word string, remove func(wh
 // askWhichMatches gives only counts, because any text would stay in the client's history.
 func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPreview) Answer {
 	l := &numberedList{kind: lineList, target: inv.number()}
-	offer := func(label string, inWords bool) {
-		choice := redaction.Choice{Matches: p.Total(), InWords: inWords}
+	add := func(label string, choice redaction.Choice) {
 		if _, ok := choice.Check(p); ok {
 			l.entries = append(l.entries, listEntry{label: label, command: inv.cmd.name, value: asWord, args: p.Word, confirmed: choice})
 		}
 	}
+	offer := func(label string, inWords bool) {
+		choice := redaction.Choice{Matches: p.Total(), InWords: inWords}
+		add(label+wording.Matches(choice.Removes(p)), choice)
+
+		limited := choice
+		limited.ThisTicket = true
+		if n := limited.Removes(p); n < choice.Removes(p) {
+			add(fmt.Sprintf("%s%s, only in ticket %d", label, wording.Matches(n), inv.ticket), limited)
+		}
+	}
 
 	if p.InWords == 0 {
-		offer("Redact "+wording.Matches(p.Whole), false)
+		offer("Redact ", false)
 	} else {
-		offer("Redact whole words only: "+wording.Matches(p.Whole), false)
-		offer("Redact inside longer words too: "+wording.Matches(p.Total()), true)
+		offer("Redact whole words only: ", false)
+		offer("Redact inside longer words too: ", true)
 	}
 
 	if pointsAtMessage(p.Word) {

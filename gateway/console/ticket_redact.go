@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/wording"
 )
@@ -35,20 +36,20 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 		}
 
 		// Redacting a file's name as a word would leave its content.
-		named := slices.DeleteFunc(items, func(x ticketops.RedactionItem) bool { return !strings.EqualFold(x.File, word) })
+		named := slices.DeleteFunc(items, func(x ticketops.RedactionItem) bool { return !strings.EqualFold(x.File, redaction.Unquote(word)) })
 		if len(named) > 0 {
 			return cc.askWhatToRedact(inv, named)
 		}
 	}
 
 	if item != "" && !inv.picksWord() {
-		return cc.redactInTicket(inv, word, item, false)
+		return cc.redactInTicket(inv, word, item)
 	}
-	return cc.redactWord(inv, word, func(wholeWords bool) Answer { return cc.redactInTicket(inv, word, "", wholeWords) })
+	return cc.redactWord(inv, word, func(word string) Answer { return cc.redactInTicket(inv, word, "") })
 }
 
-func (cc *commandContext) redactInTicket(inv invocation, word, item string, wholeWords bool) Answer {
-	reply, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item, wholeWords)
+func (cc *commandContext) redactInTicket(inv invocation, word, item string) Answer {
+	reply, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item, inv.confirmed)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return cc.answerf("Nothing was redacted. %s", problem)
 	}

@@ -191,6 +191,9 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	if e.Trimmed != "" {
 		text += "\n(to show trimmed text: !trimmed)"
 	}
+	if e.QuoteMasked {
+		text += "\n(" + wording.QuoteMasked(e) + ")"
+	}
 	if e.MayRepeat {
 		text += "\n(" + wording.MayRepeatRedacted + ")"
 	}

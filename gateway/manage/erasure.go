@@ -132,6 +132,12 @@ func keptItems(review desk.ErasureReview) (kept []KeptItem) {
 			Path: fmt.Sprintf("/tickets/%d", number),
 		})
 	}
+	for _, number := range review.Chats {
+		kept = append(kept, KeptItem{
+			Text: fmt.Sprintf("Their ticket was created from it, but for another email address: chat %d", number),
+			Path: fmt.Sprintf("/chats/%d", number),
+		})
+	}
 	for _, e := range review.Joint {
 		path := entryPath(e.Entry)
 		if e.Forward != 0 {

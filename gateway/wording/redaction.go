@@ -14,7 +14,19 @@ func TicketRedacted(reply desk.Reply) string {
 	if reply.Value == desk.ResultProposalDeleted {
 		text += " The FAQ proposed from this ticket was deleted, because it may quote the message."
 	}
+	if reply.Value == desk.ResultRepeatCleared {
+		text += " Messages that repeated it are no longer marked, so check that nothing else has come back in them."
+	}
 	return text
+}
+
+// QuoteMasked explains desk.TicketEntry.QuoteMasked.
+func QuoteMasked(e *desk.TicketEntry) string {
+	const text = "Quoted words were removed again, as earlier in this conversation. If the sender typed something new in their place, "
+	if e.Blob != "" {
+		return text + "it is only in the original email."
+	}
+	return text + "ask them to repeat it."
 }
 
 // Matches returns "1 match" or "N matches".
@@ -34,15 +46,23 @@ func RedactionCounts(p *desk.RedactionPreview) string {
 	text += "."
 
 	for _, n := range p.OtherTickets {
-		text += fmt.Sprintf(" This also changes ticket %d.", n)
+		text += fmt.Sprintf(" That includes ticket %d.", n)
 	}
-	if len(p.OtherTickets) > 0 {
-		text += " If that is wrong, redact a longer phrase or the whole message."
+	if len(p.OtherTickets) > 0 && !p.CanKeepWords {
+		text += " To keep it there, redact a longer phrase or the whole message."
 	}
 	if p.DeletedFiles > 0 {
 		text += " This deletes " + Count(p.DeletedFiles, "file") + " of that name."
 	}
 	return text + renamedFiles(p)
+}
+
+// RedactionKeptElsewhere is like RedactionRemains, for a redaction that was limited to one ticket.
+func RedactionKeptElsewhere(p *desk.RedactionPreview) (text string) {
+	for _, n := range p.OtherTickets {
+		text += fmt.Sprintf(" Ticket %d still has it.", n)
+	}
+	return text
 }
 
 // RedactionRemains says what stays after a word was redacted, in sentences with a leading space. p is

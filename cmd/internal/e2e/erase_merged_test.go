@@ -72,4 +72,7 @@ func TestErasureAfterMergeAndImport(t *testing.T) {
 	runOnFirstNode(t, r, "verify", "--erased", "Quillfeather")
 
 	importTickets("Two atlases", "Erased or redacted before, and not added again: 1. 0 imported")
+
+	post("/tickets/2/requester", "email", "cy@patron.test")
+	run("began under another email address: ticket 2", "export", "--person", "cy@patron.test", filepath.Join(t.TempDir(), "cy.zip"))
 }

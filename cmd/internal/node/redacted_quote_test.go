@@ -115,6 +115,9 @@ func TestQuotesDoNotRestoreRemovedText(t *testing.T) {
 		if got := strings.Contains(page, "May repeat redacted text"); got != c.flagged {
 			t.Errorf("%s: flag on the page = %t, want %t", c.name, got, c.flagged)
 		}
+		if got := strings.Contains(page, "Quoted words were removed again"); got == c.flagged {
+			t.Errorf("%s: notice of the replacement on the page = %t, want %t", c.name, got, !c.flagged)
+		}
 		for _, e := range replies {
 			if next := d.lastAnswer(e.Ticket).Text; strings.Contains(next, "\n>") == c.flagged {
 				t.Errorf("%s: next email = %q, want a quote only without the flag", c.name, next)
@@ -131,4 +134,27 @@ func TestQuotesDoNotRestoreRemovedText(t *testing.T) {
 
 	d.assertGone(retained)
 	d.assertConsistent()
+}
+
+func TestReplyToErasedEmailIsFlagged(t *testing.T) {
+	testenv.Long(t)
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	p := d.newPatron(openWork)
+	p.sendWithFiles("", "I am locked out of my account.")
+
+	entries := recordsOf[desk.TicketEntry](d)
+	first := entries[slices.IndexFunc(entries, func(e *desk.TicketEntry) bool { return e.Email == p.email })]
+	d.as("admin", &desk.Erase{Person: desk.Person{Email: p.email}})
+	testenv.Eventually(t, "the erasure is done", func() bool { return recordsOf[desk.Erasure](d)[0].Done != 0 })
+
+	e := d.replyQuoting(&mail.Message{
+		From:      []mail.Address{{Addr: p.email}},
+		To:        []mail.Address{{Addr: d.newPatron(openWork).email}},
+		MessageID: first.MessageID,
+		Text:      first.Text,
+	})
+	if e.Ticket == p.ticket || !e.MayRepeat {
+		t.Errorf("got %+v, want it flagged in a new ticket", e)
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"archive/zip"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -29,7 +30,7 @@ type Tally struct {
 	Chats, Tickets, Files int
 	Missing               []string // files that no node has
 	Directory             int      // entries in the patron directory
-	Review                []string // names the desk.JointEntry values that were left out
+	Review                []string // names the records that may be another patron's
 }
 
 // WritePerson writes an archive of the records that belong to the person with an email address: chats,
@@ -92,23 +93,30 @@ func (x Exporter) WritePerson(ctx context.Context, actor desk.Actor, email strin
 	return t, z.Close()
 }
 
-// writeReview names the notes and forwards that are left out because they may be about another patron.
+// writeReview names the records that may be another patron's, and says whether the archive has them.
 func (x Exporter) writeReview(
 	ctx context.Context, actor desk.Actor, z *zip.Writer, email string, tickets []uint64,
 ) (names []string, err error) {
-	joint, err := desk.Read(ctx, x.Store, actor, func(rd desk.Reader) ([]desk.JointEntry, error) {
-		return rd.JointEntries(email, tickets)
+	names, err = desk.Read(ctx, x.Store, actor, func(rd desk.Reader) (names []string, err error) {
+		joint, jointErr := rd.JointEntries(email, tickets)
+		for _, e := range joint {
+			names = append(names, "Left out, because it was written after a merge: "+wording.JointEntry(e))
+		}
+
+		inherited, err := rd.InheritedTickets(email, tickets)
+		for _, t := range inherited {
+			names = append(names, fmt.Sprintf("Included, although it began under another email address: ticket %d", t.Number))
+			if t.Chat != 0 {
+				names = append(names, fmt.Sprintf("Left out for that reason: the ticket's subject, and chat %d", t.Chat))
+			}
+		}
+		return names, errors.Join(jointErr, err)
 	})
-	if len(joint) == 0 {
+	if err != nil || len(names) == 0 {
 		return nil, err
 	}
 
-	for _, e := range joint {
-		names = append(names, wording.JointEntry(e))
-	}
-
-	text := "These were written after a merge and may be about another patron, so they are not in this archive.\n" +
-		"Review them before you release it:\n\n- " + strings.Join(names, "\n- ") + "\n"
+	text := "These may be about another patron. Review them before you release this archive:\n\n- " + strings.Join(names, "\n- ") + "\n"
 	return names, addToZip(z, "review.txt", strings.NewReader(text))
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/redaction"
 )
 
 // RedactionProblem says why nothing was redacted, in a sentence for staff.
@@ -46,9 +47,9 @@ func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem)
 }
 
 // Redact permanently removes either a word from a ticket, or the RedactionItem with an ID. Mistakes in
-// the input are a RedactionProblem. wholeWords is as in desk.RedactTicket.
-func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, wholeWords bool) (desk.Reply, error) {
-	x := &desk.RedactTicket{Ticket: ticket, Word: strings.TrimSpace(word), WholeWords: wholeWords}
+// the input are a RedactionProblem. choice selects the matches of a word.
+func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choice redaction.Choice) (desk.Reply, error) {
+	x := &desk.RedactTicket{Ticket: ticket, Word: strings.TrimSpace(word), WholeWords: !choice.InWords, ThisTicket: choice.ThisTicket}
 	if (x.Word == "") == (item == "") {
 		return desk.Reply{}, RedactionProblem("Either enter the text to redact, or choose a message or attachment.")
 	}

@@ -14,6 +14,7 @@ import (
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // minThumbnailBytes filters out the icons and logos in email signatures.
@@ -101,3 +102,6 @@ func (p *Pages) Preview(w http.ResponseWriter, r *http.Request, _ *session.Ident
 	_, err := io.WriteString(w, locale.MessageHTML(text, true, nil))
 	return err
 }
+
+// QuoteMaskedHint tells staff that parts of the email's quote were replaced.
+func (x entryView) QuoteMaskedHint() string { return wording.QuoteMasked(x.TicketEntry) }

@@ -24,6 +24,7 @@ type redactData struct {
 	Word   string
 
 	Preview redaction.View // of Word, if the user has yet to confirm it
+	Choice  redaction.Choice
 
 	Entry *desk.TicketEntry // the message that the user came from; may be nil
 	Items []ticketops.RedactionItem
@@ -36,7 +37,8 @@ func (p *Pages) RedactPage(w http.ResponseWriter, r *http.Request, who *session.
 }
 
 func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, formErr error) error {
-	data := &redactData{Ticket: n, Word: r.PostFormValue("word")}
+	data := &redactData{Ticket: n, Word: wordToRedact(r)}
+	data.Choice = redaction.ReadChoice(r.PostForm)
 	entry, _ := strconv.ParseUint(r.FormValue("entry"), 10, 64)
 
 	_, err := p.ops(r, who).Get(r.Context(), n, func(rd desk.Reader, t *desk.Ticket) error {
@@ -57,7 +59,7 @@ func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.
 // Redact handles POST /tickets/{ticket}/redact. If the form asks for a preview, it shows the matches of
 // a word until the user has confirmed them.
 func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	word := r.PostFormValue("word")
+	word := wordToRedact(r)
 	preview, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) *desk.RedactionPreview {
 		return redaction.Preview(rd, n, word)
 	})
@@ -76,12 +78,21 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 		}
 	}
 
-	wholeWords := asks && !choice.InWords
-	reply, err := p.ops(r, who).Redact(r.Context(), n, word, r.PostFormValue("item"), wholeWords)
+	choice.InWords = choice.InWords || !asks
+	reply, err := p.ops(r, who).Redact(r.Context(), n, word, r.PostFormValue("item"), choice)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return p.showRedact(w, r, who, n, form.Wrong(problem.Error(), "word").Err())
 	}
 
-	done := wording.TicketRedacted(reply) + wording.RedactionRemains(preview, wholeWords)
+	done := wording.TicketRedacted(reply) + choice.Remains(preview)
 	return p.finish(w, r, cmp.Or(reply.Ticket, n), done, err)
+}
+
+// wordToRedact returns the submitted word. Without a preview, it is taken literally.
+func wordToRedact(r *http.Request) string {
+	word := r.PostFormValue("word")
+	if r.PostForm.Has(redaction.FieldPreview) {
+		return redaction.Unquote(word)
+	}
+	return word
 }

@@ -90,3 +90,21 @@ func TestBrowserPreviewsRedaction(t *testing.T) {
 	s.Click("main form .danger")
 	s.WaitFor(`$(".thread")?.textContent.includes("[redacted] returned the damaged")`)
 }
+
+func TestBrowserLimitsRedactionToOneTicket(t *testing.T) {
+	v := stafftest.NewLive(t)
+	n := v.OpenTicket("My PIN is 8841", "gita@example.org")
+	v.Do("ana", &desk.MergeTickets{Ticket: v.OpenTicket("Is room 8841 free?", "bo@example.org"), Into: n})
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+
+	s.Open(stafftest.TicketURL(n) + "/redact")
+	s.Click("#word")
+	s.Press(`"8841"`)
+	s.Click("main form .main")
+	s.WaitFor(`$("main mark")`)
+	s.Click("[name=this-ticket]")
+	s.CheckLayout("redact-this-ticket")
+	s.Click("main form .danger")
+	s.WaitFor(`["PIN is [redacted]", "room 8841", "still has it"].every((text) => document.body.textContent.includes(text))`)
+}
