@@ -5,6 +5,7 @@ package node_test
 import (
 	"crypto/tls"
 	"io"
+	"mime/quotedprintable"
 	"net"
 	"net/http"
 	"net/url"
@@ -49,10 +50,7 @@ type monitoredDesk struct {
 func newMonitoredDesk(t *testing.T) *monitoredDesk {
 	d := &monitoredDesk{}
 	relay := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) {
-		if d.relayDown.Load() {
-			return nil, &smtp.SMTPError{Code: 421, Message: "service not available"}
-		}
-		return &alertRelaySession{desk: d}, nil
+		return &alertRelaySession{desk: d}, d.relayError()
 	}))
 
 	d.agingDesk = newAgingDesk(t, "mail.server="+serveUntilCleanup(t, relay.Serve, relay.Close), "xmpp.listen="+testenv.FreeAddr(t))
@@ -89,11 +87,20 @@ func serveUntilCleanup(t *testing.T, serve func(net.Listener) error, stop func()
 	return listener.Addr().String()
 }
 
+func (d *monitoredDesk) relayError() error {
+	if d.relayDown.Load() {
+		return &smtp.SMTPError{Code: 421, Message: "service not available"}
+	}
+	return nil
+}
+
 type alertRelaySession struct {
 	relaySession
 	desk *monitoredDesk
 	to   string
 }
+
+func (s *alertRelaySession) Mail(string, *smtp.MailOptions) error { return s.desk.relayError() }
 
 func (s *alertRelaySession) Rcpt(to string, _ *smtp.RcptOptions) error {
 	s.to = to
@@ -101,8 +108,8 @@ func (s *alertRelaySession) Rcpt(to string, _ *smtp.RcptOptions) error {
 }
 
 func (s *alertRelaySession) Data(r io.Reader) error {
-	raw, err := io.ReadAll(r)
-	text := strings.ReplaceAll(string(raw), "=\r\n", "")
+	raw, err := io.ReadAll(quotedprintable.NewReader(r))
+	text := string(raw)
 	if !strings.Contains(text, "Subject: The help desk at") {
 		return err
 	}

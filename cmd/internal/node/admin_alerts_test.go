@@ -33,7 +33,9 @@ func smtpFault(d *monitoredDesk) fault {
 	return fault{
 		cause: func() {
 			d.relayDown.Store(true)
-			d.do(d.node.ReplicatedStore().Actor(), &desk.AskQuestion{ID: "q", Department: department, Question: "Where?", Email: "ada@patron.test"})
+			d.do(d.node.ReplicatedStore().Actor(), &desk.QueueNotice{
+				From: "help@desk.test", To: "ada@patron.test", MessageID: "<1@desk.test>", Body: []byte("Subject: Hi\r\n\r\nHi\r\n"),
+			})
 		},
 		repair: func() { d.relayDown.Store(false) },
 	}
