@@ -236,8 +236,8 @@ func TestProposeListsClosestFAQs(t *testing.T) {
 func TestHasSubject(t *testing.T) {
 	faqs := NewFAQs(nil)
 	for want, texts := range map[bool][]string{
-		false: {"Good evening!", "Hello, is anyone there?", "hola, buenos días", "Bonjour", "Guten Tag", "Добрий день", "你好", "ok"},
-		true:  {"Good evening, are you open?", "evening hours", "hi wifi", "ILL", "你好，图书馆几点开门", "Bonjour, je cherche un livre"},
+		false: {"Good evening!", "Hello, is anyone there?", "hola, buenos días", "Bonjour", "Guten Tag", "Добрий день", "你好", "ok", "That's fine"},
+		true:  {"Good evening, are you open?", "evening hours", "hi wifi", "IT help", "Hi, I have a fine", "你好，图书馆几点开门", "Bonjour, je cherche un livre"},
 	} {
 		for _, text := range texts {
 			if got := faqs.HasSubject(text); got != want {
