@@ -66,7 +66,8 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
 	}
 
 	switch chat, _ := cc.chat(inv.chat); {
-	case chat == nil:
+	case chat == nil: // trainees cannot read missed chats
+		answer.Text += " The patron hasn't had an answer, so it is listed for your colleagues to follow up."
 	case get(cc, func(r desk.Reader) bool { return hasPendingTicket(r, inv.chat) }):
 		answer.Text += " " + pendingTicketWarning
 		if chat.List() == desk.Missed {

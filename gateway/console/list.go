@@ -37,6 +37,7 @@ type listEntry struct {
 	text     string // the answer to "!N" if command is empty
 	value    string // replaces the number in arguments: a tag, an account or "#department"
 	args     string // additional arguments for command
+	question string // ID of a recorded question whose current text is the answer to "!N"
 	openOnly bool   // open the ticket without claiming it, as a bare number does
 
 	confirmed redaction.Choice // what picking it confirms

@@ -6,6 +6,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
 // menuSize is the number of entries that a bare "!" lists, apart from those that are always there.
@@ -116,6 +119,10 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 
 // runEntry runs an entry of a list. items are the values of the picked numbers.
 func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string) Answer {
+	if e.question != "" {
+		text := get(cc, func(r desk.Reader) string { return r.QuestionText(e.question) })
+		return cc.answerf("%s", cmp.Or(wording.OneLine(text), "That question's text has been deleted."))
+	}
 	if e.command == "" {
 		return cc.answerf("%s", e.text)
 	}

@@ -165,7 +165,7 @@ func hitEntry(h desk.FindHit, now desk.Time) listEntry {
 func questionEntry(h desk.QuestionHit, now desk.Time) listEntry {
 	q := h.Question
 	heading := fmt.Sprintf("Asked %s, %s – %s: ", wording.ByChannel(q.Channel), q.Department, wording.Ago(now, q.At))
-	return listEntry{label: heading + quoted(h.Text.Text, 160), text: heading + quoted(h.Text.Text, desk.MaxQuestionText)}
+	return listEntry{label: heading + quoted(h.Text.Text, 160), question: q.ID}
 }
 
 // excerpt returns the first non-empty snippet of a search result, or else its title.

@@ -37,18 +37,18 @@ func TestTraineesUnresolvedChatReachesTheTeam(t *testing.T) {
 		}
 
 		d.assertShows(operator.page("/tickets", nil), fmt.Sprintf(`href="/tickets/%d`, ticket.Number))
-		d.assertShows(trainee.page(fmt.Sprint("/chats/", p.chat), nil), fmt.Sprintf("#%d, with colleagues", ticket.Number))
 	}
 
 	p, path := promise((*patron).openChat)
 	d.assertShows(trainee.page(path, nil), path+"/do/ticket")
 	trainee.page(path+"/do/ticket", url.Values{"text": {"Tithe maps"}})
-	d.as("tia", &desk.CloseChat{Chat: p.chat, Tags: []string{"maps"}, Force: true})
+	trainee.page(path+"/say", url.Values{"text": {"!close! maps"}})
 	assertListed("Create ticket", p)
+	d.assertShows(trainee.page(path, nil), ", with colleagues", "I will raise a ticket.")
 
 	p, path = promise((*patron).openChatWithoutEmail)
 	trainee.page(path+"/say", url.Values{"text": {"!ticket"}})
-	d.as("tia", &desk.CloseChat{Chat: p.chat, Tags: []string{"maps"}, Force: true})
+	trainee.page(path+"/say", url.Values{"text": {"!close! maps"}})
 	p.inChat("contact", map[string]any{"email": "late@patron.test"})
 	assertListed("the address arrives later", p)
 

@@ -236,6 +236,10 @@ func (b *Board) showAnswer(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	to := session.ChatURL(cmp.Or(a.Chat, chat))
+	if _, err := session.Read(b.Service, r, who, desk.Reader.Chat, cmp.Or(a.Chat, chat)); err != nil && a.Reply.Seq != 0 {
+		to = "/chats" // the command has passed the chat on to others
+	}
+
 	offersTicket := slices.ContainsFunc(a.Next, func(s console.Step) bool { return s.Form == "ticket" })
 	if offersTicket && r.PathValue("command") == "followup" {
 		to += "/do/ticket?" + url.Values{"got": r.PostForm["got"]}.Encode()

@@ -82,9 +82,6 @@ func TestWhoMayReadAChat(t *testing.T) {
 	for account, want := range map[string]int{"ana": 200, "lena": 200, "rosa": 200, "ben": 200, "tia": 404, "dora": 404} {
 		for _, path := range []string{"", "/do/note"} {
 			p := l.As(account).Get(session.ChatURL(n) + path)
-			if path != "" && account != "ben" {
-				want = max(want, 404) // a note is for those who have a part
-			}
 			if p.Status != want || (want == 404 && strings.Contains(p.Body, "secret")) {
 				t.Errorf("%s%s: status = %d, want %d and no leaked text", account, path, p.Status, want)
 			}
