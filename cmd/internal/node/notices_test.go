@@ -45,8 +45,9 @@ func (d awayDesk) sendEachKind() []wantedNotice {
 
 func (d awayDesk) changeChats() []wantedNotice {
 	d.connect("ben")
+	var p *patron
 	claim := func() uint64 {
-		p := d.newPatron(openWork)
+		p = d.newPatron(openWork)
 		p.openChat()
 		d.as("ana", &desk.ClaimChat{Chat: p.chat})
 		d.as("ana", &desk.PostLine{Chat: p.chat, ID: d.newID(), Kind: desk.TextLine, Text: "It is on the second floor."})
@@ -55,8 +56,9 @@ func (d awayDesk) changeChats() []wantedNotice {
 
 	closed := claim()
 	d.staffPage(fmt.Sprintf("/chats/%d/say", closed), url.Values{"key": {d.newID()}, "text": {"!note @ana please check"}})
-	d.as("admin", &desk.JoinChat{Chat: closed})
-	d.as("admin", &desk.CloseChat{Chat: closed, Tags: []string{"loans"}})
+	p.leave()
+	d.advance(time.Hour)
+	d.connect("ben")
 
 	accepted := claim()
 	d.as("ana", &desk.TransferChat{Chat: accepted, To: "ben"})
@@ -68,7 +70,7 @@ func (d awayDesk) changeChats() []wantedNotice {
 
 	return []wantedNotice{
 		{bell: "I mentioned you in a note"},
-		{bell: fmt.Sprint("has closed chat ", closed)},
+		{bell: fmt.Sprintf("Chat %d ended", closed)},
 		{bell: fmt.Sprint("has accepted chat ", accepted)},
 		{bell: fmt.Sprint("has declined chat ", declined)},
 	}

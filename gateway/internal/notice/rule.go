@@ -33,7 +33,7 @@ func Waits(me string, e desk.Event) bool {
 		return e.To == me && e.Value == desk.HelpAnswered
 	case desk.ChatClosed, desk.WrapUpChanged, desk.EntryAdded:
 		return e.Staff != me
-	case desk.TicketLapsed, desk.ChatRated:
+	case desk.TicketLapsed:
 		return true
 	}
 	return e.Chat == 0 || e.Ticket != 0
