@@ -4,6 +4,8 @@
 
 import type { Head, Line, Step, Values } from "./wire";
 
+const undoSendMs = 60_000;
+
 /** A message that is being sent: a text, or a file with its progress bar. */
 export interface Draft {
   id: string;
@@ -28,6 +30,7 @@ export interface Told {
 }
 
 export class Chat {
+  private undoSendUntil = 0;
   head: Head | null = null;
   lines: Line[] = [];
   told: Told[] = [];
@@ -65,13 +68,26 @@ export class Chat {
   }
 
   say(text: string, bad = false, steps: Step[] = [], pinned = false): void {
-    for (const t of this.told) t.steps = []; // only the newest has any
+    // Only the newest has steps, but tagging and closing must not take Undo send away.
+    const keepsUndoSend = Date.now() < this.undoSendUntil && !steps.some(isUndoSend);
+    for (const t of this.told) t.steps = keepsUndoSend ? t.steps.filter(isUndoSend) : [];
+    if (steps.some(isUndoSend)) this.undoSendUntil = Date.now() + undoSendMs;
+
     this.told.push({ after: this.last, text, bad, steps, pinned });
     if (this.told.length > 50) this.told.shift();
+  }
+
+  /** Removes the button of a step that has been taken. */
+  dropStep(step: Step): void {
+    for (const t of this.told) t.steps = t.steps.filter((s: Step): boolean => s !== step);
   }
 
   reset(): void {
     this.lines = [];
     this.told = [];
   }
+}
+
+function isUndoSend(step: Step): boolean {
+  return step.text === "!undo send";
 }

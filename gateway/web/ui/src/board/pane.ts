@@ -89,7 +89,7 @@ export class Pane {
     $("held-edit").addEventListener("click", () => this.edit());
     $("held-drop").addEventListener("click", () => this.drop());
     this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
-    this.patron = new Patron(link);
+    this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false));
     document.addEventListener("visibilitychange", () => this.tellGot());
     const changed = (c: Chat) => {
       if (c === this.chat) this.draw();
@@ -291,6 +291,7 @@ export class Pane {
     const c = this.chat;
     if (!c) return;
     if (s.form) return this.run(s.form);
+    c.dropStep(s);
     const still = waiting();
     this.answered(c, await this.link.say(newId(), c.number, s.text), still);
   }
@@ -304,7 +305,7 @@ export class Pane {
     const steps = a.steps ?? [];
     if (a.held) c.dropped = "";
     if (!a.refused && !a.failed && !steps.length && undoable.includes(a.command ?? "")) steps.push({ label: "Undo", text: "!undo" });
-    if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.held || a.failed), steps, a.command === "ticket");
+    if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.held || a.failed), steps, a.command === "ticket" || a.command === "email");
     if (ran && !a.refused) this.claimed(a.chat ?? c.number, still);
     this.draw();
   }

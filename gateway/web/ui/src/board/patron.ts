@@ -8,7 +8,7 @@ import type { Chat } from "./chat";
 import type { BoardConnection } from "./connection";
 import { kept } from "./kept";
 import { LibraryCard } from "./librarycard";
-import type { Values } from "./wire";
+import type { Answer, Values } from "./wire";
 import { $, button, isEscape, make, setText } from "../shared/dom";
 import { UndoHistory } from "../textbox/undo";
 
@@ -58,7 +58,10 @@ export class Patron {
   private readonly home = new LibraryCard();
   private readonly wide = matchMedia("(width >= 75rem)");
 
-  constructor(private readonly link: BoardConnection) {
+  constructor(
+    private readonly link: BoardConnection,
+    private readonly report: (c: Chat, a: Answer) => void, // shows an answer among the chat's lines
+  ) {
     const place = () => this.place();
     this.wide.addEventListener("change", place);
     place();
@@ -284,6 +287,10 @@ export class Patron {
     for (const [command, values] of changes) {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
       if (a.refused) return this.say(c, a.text ?? "That could not be saved.");
+      if (command === "email" && c.head?.ticket) {
+        this.report(c, a); // it says where the ticket's replies went
+        if (c === this.chat && !this.beside && a.steps?.length) this.toggle(false);
+      }
     }
     Object.assign(known, { name: name || known.name, email: email || known.email, card });
     const since = Object.entries(this.typedIn(c)).filter(([f, value]) => value !== saving[f as Field]);
