@@ -55,7 +55,7 @@ func TestQuotesOfOurEmailsAfterRedaction(t *testing.T) {
 			}
 
 			e := r.receiveFromMara(header, body)
-			if e.Text != "Any news?" || strings.Contains(e.Trimmed, "48213") || e.MayRepeat || e.Blob != "" || !e.QuoteMasked {
+			if e.Text != "Any news?" || strings.Contains(e.Trimmed, "48213") || e.MayRepeat || e.Blob != "" || e.QuoteMasked != strings.Contains(m.Text, "48213") {
 				t.Errorf("%s: got %q, trimmed %q, flagged %t, original %q, want only the new text", client.Name, e.Text, e.Trimmed, e.MayRepeat, e.Blob)
 			}
 		}

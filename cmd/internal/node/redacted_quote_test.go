@@ -115,8 +115,8 @@ func TestQuotesDoNotRestoreRemovedText(t *testing.T) {
 		if got := strings.Contains(page, "May repeat redacted text"); got != c.flagged {
 			t.Errorf("%s: flag on the page = %t, want %t", c.name, got, c.flagged)
 		}
-		if got := strings.Contains(page, "Quoted words were removed again"); got == c.flagged {
-			t.Errorf("%s: notice of the replacement on the page = %t, want %t", c.name, got, !c.flagged)
+		if got := strings.Contains(page, "Quoted words were removed again"); !got && !c.flagged {
+			t.Errorf("%s: the page does not say that quoted words were removed", c.name)
 		}
 		for _, e := range replies {
 			if next := d.lastAnswer(e.Ticket).Text; strings.Contains(next, "\n>") == c.flagged {

@@ -13,7 +13,7 @@ func TestBrowserShowsTrimmedText(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.Do("", &desk.IngestMail{
 		Group: "reference", Department: "reference", DedupeKey: "trimmed", Kind: desk.MailHuman, Auth: desk.AuthPass,
-		From: "mara@patron.example", FromName: "Mara Okafor", Subject: "Interlibrary loan", MayRepeat: true, QuoteMasked: true,
+		From: "mara@patron.example", FromName: "Mara Okafor", Subject: "Interlibrary loan", MayRepeat: true,
 		Text: "Please order this one.", Trimmed: "School of <b>History</b>\nhttps://history.example/okafor",
 	}).Ticket
 
