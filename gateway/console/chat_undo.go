@@ -16,8 +16,13 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	}
 
 	held := cc.heldEmails(inv.chat)
-	onlyEmails := undo.What == "" && len(held) > 0
-	if onlyEmails || (isUndoSend(inv) && (len(held) > 0 || undo.What != desk.ResultAnswer)) {
+	linesWait := cc.linesAwaitEmail(inv.chat)
+	switch {
+	case linesWait && (undo.What == "" || undo.What == desk.ResultAnswer): // UndoChat withdraws them
+	case linesWait && isUndoSend(inv) && len(held) == 0:
+		return cc.answerf("Not cancelled yet: first undo what you did in this chat since, then try again.").
+			withSteps(cc.step("Undo that", "undo", inv.chat), cc.undoSendStep(inv.chat))
+	case isUndoSend(inv), undo.What == "" && len(held) > 0:
 		return cc.undoSendInChat(inv, held)
 	}
 

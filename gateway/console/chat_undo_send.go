@@ -56,7 +56,19 @@ func (cc *commandContext) withUndoSend(a Answer, chat uint64) Answer {
 	if len(cc.heldEmails(chat)) == 0 {
 		return a
 	}
-	return a.withSteps(cc.step("Undo send", "undo", chat).withArgs("send"))
+	return a.withSteps(cc.undoSendStep(chat))
+}
+
+func (cc *commandContext) undoSendStep(chat uint64) Step {
+	return cc.step("Undo send", "undo", chat).withArgs("send")
+}
+
+// linesAwaitEmail reports whether chat messages are about to be emailed to a patron who has left.
+func (cc *commandContext) linesAwaitEmail(chat uint64) bool {
+	return get(cc, func(r desk.Reader) bool {
+		_, _, until, _ := r.RepliesByMail(chat)
+		return until != 0
+	})
 }
 
 // withRedirectNotice says what correcting a chat's address did to its ticket's replies. before are the

@@ -63,6 +63,7 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 func (cc *commandContext) setContact(inv invocation, name, address string) Answer {
 	const failure = "Nothing was changed"
 	before := cc.ticketEntriesOf(inv.chat)
+	linesWaited := cc.linesAwaitEmail(inv.chat)
 	var answer Answer
 	if inv.ticket != 0 {
 		reply, err := cc.ticketOps().SetRequester(cc.ctx, ticketops.Requester{Ticket: inv.ticket, Name: name, Email: address})
@@ -80,6 +81,9 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
 		cc.waitApplied(answer.Reply)
 		answer = cc.withRedirectNotice(answer, inv.chat, address, before)
+	}
+	if linesWaited && len(answer.Next) == 0 {
+		answer = answer.withSteps(cc.undoSendStep(inv.chat))
 	}
 	return answer
 }
