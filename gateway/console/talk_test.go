@@ -111,6 +111,9 @@ func (f fakeFinder) Find(_ context.Context, _ desk.Actor, query string, _ desk.F
 	switch {
 	case strings.Contains(query, "nothing"):
 		return desk.Findings{}, nil
+	case query == "renew":
+		faqs := []desk.FAQHit{faqHit("renew", "How do I renew a book?"), faqHit("fees", "What are late fees?")}
+		return desk.Findings{Hits: f.hits, FAQs: faqs}, nil
 	case query == "renwe":
 		return desk.Findings{
 			Hits:    f.hits[:1],
