@@ -46,9 +46,9 @@ func openShard(dir string, queue *index.AnalysisQueue) (*shard, error) {
 		"unsafe_batch": true,
 		// Fail instead of blocking if another process has the directory open.
 		"bolt_timeout": "2s",
-		// Every segment adds a dictionary lookup to each search. Half of scorch's default makes
-		// searches 25% faster and indexing 10% slower.
-		"scorchMergePlanOptions": map[string]any{"MaxSegmentsPerTier": 5},
+		// Scorch's default floor counts a segment as at least 2,000 documents, so small updates keep
+		// rewriting the large segments. Tiers are small because every segment slows down searches.
+		"scorchMergePlanOptions": map[string]any{"FloorSegmentSize": 1, "MaxSegmentsPerTier": 3, "SegmentsPerMergeTask": 5},
 	}
 
 	ix, err := scorch.NewScorch(scorch.Name, config, queue)

@@ -7,8 +7,12 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
+
+	"github.com/blevesearch/bleve/v2/index/scorch"
 
 	"refdesk/cluster/desk"
 )
@@ -81,6 +85,17 @@ func TestAppendedFileOfRedactedThreadIsNotIndexed(t *testing.T) {
 	}, "globe")
 }
 
+// waitMerged waits until all events are indexed and scorch's merger is idle, which it does not signal.
+func (td *testDesk) waitMerged() {
+	td.waitIndexed()
+	for _, sh := range td.index.generation().allShards() {
+		stats := sh.ix.Stats().(*scorch.Stats)
+		for atomic.LoadUint64(&stats.LastMergedEpoch) < atomic.LoadUint64(&stats.CurRootEpoch) {
+			time.Sleep(2 * time.Millisecond)
+		}
+	}
+}
+
 // measureCost returns the process's CPU time in milliseconds, and its allocations, while f runs.
 func measureCost(f func()) (ms, allocs float64) {
 	read := func() (float64, float64) {
@@ -99,8 +114,10 @@ func measureCost(f func()) (ms, allocs float64) {
 }
 
 // BenchmarkLongTicket compares the cost of storing and indexing a blocked spammer's 500th post with
-// that of the 50th, as means of the 20 posts around each. Every post is indexed before the next.
+// that of the 50th, as means of the posts around each. Every post is indexed and merged before the next.
 func BenchmarkLongTicket(b *testing.B) {
+	const window = 2 * (50 - longThreadEntries)
+
 	for _, words := range []int{30, 400} {
 		b.Run(fmt.Sprint(words, "-words"), func(b *testing.B) {
 			var ms50, ms500, allocs50, allocs500 float64
@@ -118,29 +135,20 @@ func BenchmarkLongTicket(b *testing.B) {
 						if got := td.do(patron, ask).Ticket; got != 1 {
 							b.Fatalf("the post went to ticket %d, want 1", got)
 						}
+						td.waitMerged()
 					}
-					td.waitIndexed()
 				}
 				measure := func(ms, allocs *float64) {
-					cpu, n := measureCost(func() {
-						for range 20 {
-							post(1)
-						}
-					})
-					*ms += cpu / 20
-					*allocs += n / 20
+					cpu, n := measureCost(func() { post(window) })
+					*ms += cpu / window
+					*allocs += n / window
 				}
 
 				post(1)
 				td.do(ana, &desk.MarkSpam{Ticket: 1})
-				post(39)
+				post(longThreadEntries)
 				measure(&ms50, &allocs50)
-				post(430)
-				td.stop() // so that merging those posts is not measured
-				td.start()
-				if err := td.follower.Forget(b.Context()); err != nil {
-					b.Fatal(err)
-				}
+				post(450 - window)
 				measure(&ms500, &allocs500)
 			}
 
