@@ -18,6 +18,7 @@ import (
 func TestSearchIndexFillsAfterStart(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
+	d.connect("ana")
 	d.do(desk.PatronActor("p1"), &desk.OpenChat{ID: "1", Department: department, Question: "An atlas of Patagonia", Node: d.node.ReplicatedStore().NodeID})
 	d.assertText(d.staffPage("/search?q=atlas", nil), "Patagonia")
 	for range 40 {
