@@ -334,6 +334,7 @@ func (cc *commandContext) parseTicketArgs(inv invocation) (x *ticketops.NewTicke
 	rest := wording.OneLine(inv.args)
 	switch m := matchDepartment(rest, cc.snapshot().deptViews); {
 	case rest == "":
+	case inv.fromForm && !cc.canOpenTicket(nil): // a trainee's form has no department
 	case m.dept != nil && (strings.HasPrefix(rest, "#") || (m.exact && (inv.chat == 0 || emptyOrEmail(m.rest)))):
 		x.Department = m.dept.ID
 		rest = m.rest

@@ -21,7 +21,7 @@ func TestQuestionTextIsSearchableUntilItExpires(t *testing.T) {
 	outsider := d.newSearchUser("lena", desk.RoleLead, department)
 
 	privacy, _ := d.send(d.newRequest("/privacy", "", nil))
-	d.assertShows(privacy, "a note of the question for up to 90 days")
+	d.assertShows(privacy, "keep them for up to 90 days")
 
 	operator.page("/record", url.Values{"department": {"maps"}, "question": {"phone:research"}})
 	operator.page("/record/"+recordsOf[desk.RecordedQuestion](d)[0].ID, url.Values{"note": {"Tithes of <Quenby>"}})

@@ -239,7 +239,7 @@ export class Patron {
     const search = $<HTMLAnchorElement>("patron-search");
     search.hidden = !known.search;
     search.href = `/search?${new URLSearchParams({ q: known.search ?? "", sort: "date" })}`;
-    setText(search, `All conversations with this address${known.verified ? "" : " (not verified)"}`);
+    search.textContent = `All conversations with this address${known.verified ? "" : " (not verified)"}`;
   }
 
   private person(p: Person): HTMLLIElement {
