@@ -46,7 +46,7 @@ func TestBrowserStartButtonStaysVisible(t *testing.T) {
 		// The patron has moved on to the email field by the time the suggestions arrive above it.
 		b.run(`$("#email").focus()`)
 		b.write("#question", "Can I renew my books?")
-		b.until(`d.querySelectorAll("#suggested li").length === 2`)
+		b.until(`d.querySelectorAll("#suggested li").length === 3`)
 		b.untilUncovered("#start-button", "#email")
 
 		b.run(`$("#pre").scrollTop = 0`)
