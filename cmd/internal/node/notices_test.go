@@ -18,6 +18,7 @@ import (
 	"github.com/coder/websocket/wsjson"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/xmpp"
@@ -28,7 +29,7 @@ import (
 type awayDesk struct{ *agingDesk }
 
 func newAwayDesk(t *testing.T) awayDesk {
-	d := awayDesk{newAgingDesk(t, "xmpp.listen="+testenv.FreeAddr(t))}
+	d := awayDesk{newAgingDesk(t, "xmpp.listen="+testenv.FreeAddr(t), "clocks.mail_hold=1s")}
 	d.setUpLibrary()
 	d.admin("staff password", adminapi.PasswordArgs{Account: "ana", Password: adminPassword})
 	d.admin("staff device", adminapi.DeviceArgs{Account: "ana", Password: adminPassword})
@@ -114,23 +115,17 @@ func (d awayDesk) changeTickets() []wantedNotice {
 
 func (d awayDesk) swapShifts() []wantedNotice {
 	day := desk.DayOf(d.now().Add(48 * time.Hour).Std())
-	rota := &desk.SetRota{Department: department}
+	cmd := &desk.SetRota{Department: department}
 	for i, account := range []string{"ana", "ana", "ben", "ben"} {
 		from := uint16(480 + 120*i)
-		rota.Shifts = append(rota.Shifts, desk.Shift{Staff: account, Every: 1, First: day, Last: day, From: from, To: from + 60})
+		cmd.Shifts = append(cmd.Shifts, desk.Shift{Staff: account, Every: 1, First: day, Last: day, From: from, To: from + 60})
 	}
-	d.as("admin", rota)
-
-	var planned []desk.ShiftInterval
-	testenv.Eventually(d.t, "the calendar has the shifts", func() bool {
-		planned = slices.DeleteFunc(recordsOf[desk.Calendar](d.agingDesk)[0].Shifts, func(s desk.ShiftInterval) bool {
-			return s.Staff == "" || s.From <= d.now()
-		})
-		return len(planned) == len(rota.Shifts)
-	})
+	store := d.node.ReplicatedStore()
+	d.must(rota.Refresh(d.t.Context(), store, store.Actor(), department, d.as("admin", cmd).Seq, d.now().Std()))
+	planned := slices.DeleteFunc(recordsOf[desk.Calendar](d.agingDesk)[0].Shifts, func(s desk.ShiftInterval) bool { return s.Staff == "" })
 
 	offer := func(i int, to string) desk.DatedShift {
-		shift := desk.DatedShift{Staff: planned[i].Staff, Day: day, From: rota.Shifts[i].From, Interval: planned[i].Interval}
+		shift := desk.DatedShift{Staff: planned[i].Staff, Day: day, From: cmd.Shifts[i].From, Interval: planned[i].Interval}
 		d.as(shift.Staff, &desk.OfferShift{Offer: desk.ShiftOffer{Department: department, Give: shift, To: to}})
 		return shift
 	}
@@ -288,4 +283,29 @@ func TestNoticesWaitForSignedOutColleague(t *testing.T) {
 		d.assertInXMPP(notices, 1)
 		d.assertInBell(notices, true, 0)
 	})
+}
+
+func TestTeamChatSharesRoomsWithXMPP(t *testing.T) {
+	d := newAwayDesk(t)
+	page := "/team?room=" + department
+	d.staffPage(page, url.Values{"key": {d.newID()}, "text": {"The <printer> is down."}})
+
+	c := xmpptest.Dial(t, d.cfg.XMPP.Listen, d.cfg.Desk.Domain)
+	defer c.Conn.Close()
+	await := func(body string) {
+		for got := ""; got != body; {
+			got = xmpp.Body(c.Skip(xmpp.NSClient, "message"))
+		}
+	}
+
+	room := department + "@rooms." + d.cfg.Desk.Domain
+	c.Login(&tls.Config{InsecureSkipVerify: true}, "ana", adminPassword, "pc")
+	c.Send("<presence/><presence to='" + room + "/ana'><x xmlns='http://jabber.org/protocol/muc'/></presence>")
+	await("The <printer> is down.")
+
+	c.Send("<message type='groupchat' to='" + room + "'><body>It works again.</body></message>")
+	await("It works again.")
+	if got := d.staffPage(page, nil); !strings.Contains(got, "It works again.") {
+		t.Errorf("the page lacks the XMPP client's message:\n%s", got)
+	}
 }
