@@ -46,9 +46,8 @@ func (d awayDesk) sendEachKind() []wantedNotice {
 
 func (d awayDesk) changeChats() []wantedNotice {
 	d.connect("ben")
-	var p *patron
 	claim := func() uint64 {
-		p = d.newPatron(openWork)
+		p := d.newPatron(openWork)
 		p.openChat()
 		d.as("ana", &desk.ClaimChat{Chat: p.chat})
 		d.as("ana", &desk.PostLine{Chat: p.chat, ID: d.newID(), Kind: desk.TextLine, Text: "It is on the second floor."})
@@ -57,7 +56,7 @@ func (d awayDesk) changeChats() []wantedNotice {
 
 	closed := claim()
 	d.staffPage(fmt.Sprintf("/chats/%d/say", closed), url.Values{"key": {d.newID()}, "text": {"!note @ana please check"}})
-	p.leave()
+	d.as("ana", &desk.AskStillThere{Chat: closed})
 	d.advance(time.Hour)
 	d.connect("ben")
 

@@ -28,9 +28,9 @@ const signOutAtLoad = lastSignOut();
 /** Reports whether a user has signed out, in any tab, since this page loaded. */
 export const signedOutSinceLoad = (): boolean => lastSignOut() !== signOutAtLoad;
 
-function clearTab(): void {
+function clearTab(...except: string[]): void {
   try {
-    for (const name of Object.keys(sessionStorage)) if (name.startsWith(tab)) sessionStorage.removeItem(name);
+    for (const name of Object.keys(sessionStorage)) if (name.startsWith(tab) && !except.includes(name.slice(tab.length))) sessionStorage.removeItem(name);
   } catch {
     // As above.
   }
@@ -44,9 +44,9 @@ export const kept = {
     clearTab();
     write(() => sessionStorage, tab + "account", account);
   },
-  /** Forgets what the tab stored before the last sign-out. */
+  /** Forgets what the tab stored before the last sign-out, except the user's availability. */
   dropIfSignedOut(): void {
-    if (read(() => sessionStorage, tab + "signed-out") !== lastSignOut()) clearTab();
+    if (read(() => sessionStorage, tab + "signed-out") !== lastSignOut()) clearTab("account", "show");
   },
   read: (name: string): string => read(() => sessionStorage, tab + name),
   write(name: string, value: string): void {
