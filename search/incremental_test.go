@@ -67,6 +67,35 @@ func (td *testDesk) diffFromRebuilt() string {
 	return cmp.Diff(rebuilt.dumpIndex(), td.dumpIndex())
 }
 
+// assertEntriesCurrent checks that a thread's entries have their filter terms, even before a refresh.
+func (td *testDesk) assertEntriesCurrent(ticket uint64) {
+	td.t.Helper()
+	td.waitIndexed()
+	want := &batch{}
+	if err := td.View(td.t.Context(), td.follower.node, func(r desk.Reader) error { return want.addTicket(r, ticket) }); err != nil {
+		td.t.Fatal(err)
+	}
+
+	var missing []string
+	err := td.index.view(td.t.Context(), func(snap *snapshot) {
+		oldestAndNewest := slices.Concat(want.docs[:min(1, len(want.docs))], want.docs[max(0, len(want.docs)-4):])
+		for _, d := range oldestAndNewest {
+			d.Unread = false
+			for _, term := range filterTerms(d) {
+				hasTerm := func(s *segmentReader) bool {
+					return s.docsWithID(d.ID).Intersects(bitmapOf(s.postings(keyField, term)))
+				}
+				if d.Kind == Entry && !slices.ContainsFunc(snap.segments, hasTerm) {
+					missing = append(missing, d.ID+" "+term)
+				}
+			}
+		}
+	})
+	if err != nil || len(missing) > 0 {
+		td.t.Fatalf("missing terms: got %q, %v; want none", missing, err)
+	}
+}
+
 // appendedDocs counts the entries that were appended since the last refresh.
 func (td *testDesk) appendedDocs() (n int) {
 	td.waitIndexed()
@@ -218,6 +247,7 @@ func TestIncrementalIndexEqualsRebuilt(t *testing.T) {
 
 			if d.rand.IntN(2) == 0 {
 				accepted["appended entry"] += d.appendedDocs()
+				d.assertEntriesCurrent(d.tickets[0])
 			}
 			if step%30 == 0 {
 				if diff := d.diffFromRebuilt(); diff != "" {
