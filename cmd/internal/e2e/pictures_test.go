@@ -55,6 +55,7 @@ func TestPictures(t *testing.T) {
 	page.typeInto("email", "noor.rahman@mail.example")
 	page.ask("How do I get at the newspaper database from home?")
 	staff.wait("the board rings", `document.querySelector("[accesskey=t]")`)
+	staff.picture(dir, "ring")
 	staff.click(`document.querySelector("[accesskey=t]")`)
 	page.waitPhase("talking")
 	staff.sayOnBoard("Hello Noor, this is Ana. Are you a student or a member of the public?")
@@ -71,6 +72,24 @@ func TestPictures(t *testing.T) {
 	staff.wait("their page is read", `$("pane-lines").textContent.includes("I’m in")`)
 	staff.picture(dir, "board")
 	page.picture(dir, "chat")
+
+	captureFirstShift(r, staff, dir)
+}
+
+// captureFirstShift takes the remaining screenshots of "Your first shift". staff has a chat open.
+func captureFirstShift(r *runningDemo, staff *browser, dir string) {
+	staff.t.Helper()
+	staff.Click("#answers-open")
+	staff.wait("replies are listed", `$("answers-list").children.length > 1`)
+	staff.picture(dir, "saved-replies")
+	staff.Click("#answers-shut")
+
+	staff.Click(`#pane-do > [data-command=close]`)
+	staff.wait("the closing form is open", `$("dock-form").open`)
+	staff.picture(dir, "close-chat")
+
+	staff.capturePage(dir, "missed", r.Staff+"/missed", "Dismiss")
+	staff.capturePage(dir, "end-shift", r.Staff+"/sign-out/chats", "Hand over and sign out")
 }
 
 // captureLeadPages takes the screenshots of the pages that leads use.
