@@ -91,7 +91,7 @@ func (td *testDesk) waitMerged() {
 	for _, sh := range td.index.generation().allShards() {
 		stats := sh.ix.Stats().(*scorch.Stats)
 		for atomic.LoadUint64(&stats.LastMergedEpoch) < atomic.LoadUint64(&stats.CurRootEpoch) {
-			time.Sleep(2 * time.Millisecond)
+			time.Sleep(2 * time.Millisecond) // polling faster would add to the measured CPU time
 		}
 	}
 }
