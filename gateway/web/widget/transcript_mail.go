@@ -75,7 +75,7 @@ func (s *Service) transcriptMail(ctx context.Context, number uint64, email strin
 	}
 	if chat.NoStore || chat.Masked {
 		return desk.Letter{}, web.NewProblem(http.StatusConflict, web.CodeConflict,
-			"This chat is not stored, so it has no transcript.")
+			"This chat is not kept, so it has no transcript.")
 	}
 
 	locale := s.server.Pages().Locale(chat.Locale)

@@ -47,7 +47,7 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		switch err := rd.CheckFAQSource(number); {
 		case session.Refusal(err, desk.Over) != nil:
-			data.Unavailable = "FAQs can’t be proposed from urgent, unstored, anonymised or practice conversations."
+			data.Unavailable = "FAQs can’t be proposed from urgent, anonymised or practice conversations, or from chats that are not kept."
 			return nil
 		case err != nil:
 			return err

@@ -14,7 +14,9 @@ func TestManualPages(t *testing.T) {
 	v := stafftest.NewLibrary(t).As("vera")
 	for path, want := range map[string]string{
 		"/rota/reference":                     `href="/help/admin/leads#topic-rota"`,
-		"/help":                               `href="/help/staff/chats"`,
+		"/help":                               `href="/help/staff/first-shift"`,
+		"/help/staff/tickets":                 `href="/help/staff/first-shift"`,
+		"/help/staff/first-shift":             `src="/help/images/ring.png"`,
 		"/help/":                              `href="/help/staff/chats"`,
 		"/help/admin/leads":                   `<h2 id="topic-rota">`,
 		"/help/images/rota.png":               "\x89PNG",

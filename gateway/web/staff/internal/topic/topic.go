@@ -14,8 +14,8 @@ const AnchorPrefix = "topic-"
 
 // templates lists the templates that each topic explains. A topic is a path in docs, without ".md".
 var templates = map[string][]string{
-	"staff/concepts": {"welcome"},
-	"staff/chats":    {"board", "chat", "chats", "do"},
+	"staff/first-shift": {"welcome"},
+	"staff/chats":       {"board", "chat", "chats", "do"},
 	"staff/chats#browse-and-search-transcripts":            {"search"},
 	"staff/chats#end-your-shift":                           {"sign_out"},
 	"staff/chats#follow-up-missed-chats":                   {"missed", "lookup"},
