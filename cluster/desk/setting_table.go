@@ -100,7 +100,9 @@ const maxSettingLen = 1000 // bytes
 
 // Settings returns the user-facing settings. `refdesk settings`, the forms on the staff pages and
 // the table in the manual are generated from it.
-func Settings() []SettingInfo { return append(patronSettings(), adminSettings()...) }
+func Settings() []SettingInfo {
+	return slices.Concat(patronSettings(), adminSettings(), alertSettings())
+}
 
 // patronSettings returns the settings for patron pages and the routing of chats.
 func patronSettings() []SettingInfo {
@@ -356,6 +358,12 @@ func adminSettings() []SettingInfo {
 			Set:   "New messages keep numbers that look like payment cards.",
 			Unset: "Payment card numbers are removed from new messages.",
 		},
+	}
+}
+
+// alertSettings returns the settings for reporting problems.
+func alertSettings() []SettingInfo {
+	return []SettingInfo{
 		{
 			Name: BackupWatchSetting,
 			Does: "your own scheduled job makes the nightly backup, and the desk alerts you if one is missing",
