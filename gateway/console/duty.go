@@ -103,7 +103,7 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 	case desk.DutyOn:
 		return "You are online" + span + ": chats ring for you."
 	case desk.DutyAway:
-		return "Your XMPP client is set to away or busy, so chats ring for you only if nobody else claims them."
+		return "Your status is away or busy, so chats ring for you only if nobody else claims them."
 	case desk.DutyOff:
 		if r.Unresponsive(me) {
 			return unresponsiveText + unattendedText(r) + offlineWarning(r, me, now)
