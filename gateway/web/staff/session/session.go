@@ -144,7 +144,8 @@ func (s *Service) authenticate(r *http.Request) (*Identity, error) {
 		return nil, err
 	}
 
-	if session.Expires.Sub(s.Now()) < sessionTTL/2 && r.URL.Path != ProblemsPath {
+	background := IsRefresh(r) || r.URL.Path == ProblemsPath // an unattended page sends these too
+	if session.Expires.Sub(s.Now()) < sessionTTL/2 && !background {
 		// Renewal is best-effort. Without a quorum the session stays valid, and a later request
 		// retries.
 		if _, err := s.Do(r.Context(), s.Node(), desk.Key{}, &desk.TouchWebSession{Hash: hash}); err != nil {
