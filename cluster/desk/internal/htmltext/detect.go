@@ -85,6 +85,22 @@ func IsHTML(text string) bool {
 	return strings.Contains(text, "<") && findTags(codeSpan.ReplaceAllString(text, "")) != nil
 }
 
+var (
+	breakTag = regexp.MustCompile(`(?i)<br\s*/?>`)
+
+	// delimiterRow matches the line below the header of a Markdown table.
+	delimiterRow = regexp.MustCompile(`(?m)^[ >]*(?:\| *:?-+|:?-+:? *\|)[-:| ]*\r?$`)
+
+	// markdownSyntax matches a link, bold text or a subheading.
+	markdownSyntax = regexp.MustCompile(`(?m)\]\((?:\w+:|/)|(?:^|\s)\*\*\pL[^\n]*\S\*\*|^##+ `)
+)
+
+// isMarkdownWithBreaks reports whether text is clearly Markdown, and has no HTML but <br>.
+func isMarkdownWithBreaks(text string) bool {
+	isMarkdown := delimiterRow.MatchString(text) || markdownSyntax.MatchString(text)
+	return isMarkdown && !IsHTML(breakTag.ReplaceAllString(text, " "))
+}
+
 // escapedBlock matches text that starts with an escaped block element and ends with an escaped tag.
 var escapedBlock = regexp.MustCompile(`(?s)^&(?:lt|#60);(?:p|div|h\d|ul|ol|table)[ &].*&(?:gt|#62);$`)
 

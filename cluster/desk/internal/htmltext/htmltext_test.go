@@ -56,6 +56,11 @@ func TestMarkdown(t *testing.T) {
 			source: `<table><tr><th>A<th>B<tr><td rowspan=2>x<td><ul><li>1<li>2</ul><tr><td>y<br>z</table>`,
 			want:   "| A | B    |\n|---|------|\n| x | 1; 2 |\n| x | y z  |",
 		},
+		{source: "| a | b |\n|:-|-:|\n| 1<br>2 | 3 |", want: "| a | b |\n|:-|-:|\n| 1<br>2 | 3 |"},
+		{source: "**Hours**<BR/>9-5\n\n- Maps", want: "**Hours**<BR/>9-5\n\n- Maps"},
+		{source: "a|b\n-|-\n<p>c</p>", want: "a|b -|-\n\nc", warning: "Markdown table"},
+		{source: "one\ntwo<br>three", want: "one two  \nthree"},
+		{source: `Wow!<a href="https://a.example">Q&amp;A</a>`, want: "Wow&#33;[Q&A](https://a.example)"},
 		{source: strings.Repeat("<div>", 600) + "deep</div>", want: "deep", warning: tooComplex},
 	} {
 		got, warnings := Markdown(tc.source, tc.page)
@@ -70,6 +75,7 @@ func TestMarkdown(t *testing.T) {
 func TestVisibleWordsSurvive(t *testing.T) {
 	leaves := []string{
 		"$", "<$ $>", "&lt;$&gt;", "$<br>$", "$|$", "[$]", "<code>$</code>", "<pre>$\n$</pre>",
+		"<code>$|$</code>", `<kbd>$\|$</kbd>`, `<a href="https://a.example/?a|b" title="c|d">$</a>`, `<img src="//a.example" alt="$|$">`,
 		`<a href="/x">$</a>`, `<a href="https://a.example">$</a>`, `<img src="x.png" alt="$">`,
 		`<iframe src="https://v.example" title="$"></iframe>`, "<textarea>$</textarea>", "<select><option>$</option></select>",
 	}

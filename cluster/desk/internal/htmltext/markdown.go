@@ -23,13 +23,17 @@ const maxBrackets = 300
 // against pageURL, which may be empty.
 func Markdown(source, pageURL string) (markdown string, warnings []string) {
 	source = unwrap(source)
-	if !IsHTML(source) {
+	if !IsHTML(source) || isMarkdownWithBreaks(source) {
 		return source, nil
 	}
 
 	d := parse(source, pageURL)
 	if d == nil || strings.Count(source, "[") > maxBrackets || expandsTooMuch(d.root) {
 		return stripTags(source), []string{tooComplex}
+	}
+
+	if delimiterRow.MatchString(source) && !strings.Contains(source, "<pre") {
+		d.warn("a Markdown table was imported as text, because the answer also has HTML other than <br>")
 	}
 
 	separateBlocks(d.root)
@@ -44,6 +48,7 @@ func Markdown(source, pageURL string) (markdown string, warnings []string) {
 		strikethrough.NewStrikethroughPlugin(),
 		table.NewTablePlugin(table.WithSpanCellBehavior(table.SpanBehaviorMirror)),
 	))
+	registerEscapes(conv)
 	if touchesAsterisk(d.root) {
 		conv.Register.UnEscaper(escapeAsterisk, converter.PriorityStandard)
 	}
