@@ -122,7 +122,7 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 			return out, out.Nothing(fmt.Sprintf("%d rows can't be read", out.Skipped))
 		}
 		if !row.Whole {
-			out.Skip(row.Line, "its quotation marks don't match")
+			out.Skip(row.Line, "%s", row.Defect())
 			continue
 		}
 		if len(out.People) == desk.MaxPatrons {

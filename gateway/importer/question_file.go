@@ -183,7 +183,7 @@ func (f *questionFile) scan(t *sheet.Table) (rows []sheet.Place, err error) {
 		case len(rows)+f.Skipped == desk.MaxImported:
 			return nil, fmt.Errorf("there are more than %d rows; export one year at a time", desk.MaxImported)
 		case !row.Whole:
-			f.Skip(row.Line, "its quotation marks don't match")
+			f.Skip(row.Line, "%s", row.Defect())
 			continue
 		default:
 			rows = append(rows, row.Place)

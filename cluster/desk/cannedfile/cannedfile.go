@@ -122,7 +122,7 @@ func (t *Table) parseReply(row sheet.Row) (desk.Canned, error) {
 
 	switch length := utf8.RuneCountInString(canned.Text); {
 	case !row.Whole:
-		return canned, errors.New("its quotation marks don't match")
+		return canned, errors.New(row.Defect())
 	case canned.Name == "" && canned.Text == "":
 		return canned, errors.New("it has neither a name nor a text")
 	case canned.Name == "":

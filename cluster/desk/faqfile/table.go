@@ -152,7 +152,7 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 			return t, err
 		}
 		if !row.Whole {
-			t.Skip(row.Line, "its quotation marks don't match")
+			t.Skip(row.Line, "%s", row.Defect())
 			continue
 		}
 

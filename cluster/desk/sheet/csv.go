@@ -15,6 +15,7 @@ type csvReader struct {
 	maxLines  int // per row
 	line      int // where the last row started, from 1
 	next      int // number of the first line of text
+	tooLong bool // the last row reached maxLines
 }
 
 // readRow reads the next row. wellFormed is false if its quotes are unbalanced, and ok is false at
@@ -25,6 +26,7 @@ func (r *csvReader) readRow() (cells []string, wellFormed, ok bool) {
 	}
 
 	r.line = r.next
+	r.tooLong = false
 	rest, lines := r.text, 0
 	for {
 		var cell string
@@ -74,6 +76,7 @@ func (r *csvReader) readCell(text string, lines *int) (cell, rest string, end, c
 		if start[at-1] == '\n' {
 			*lines++
 			if *lines >= r.maxLines {
+				r.tooLong = true
 				return "", "", false, false
 			}
 			continue

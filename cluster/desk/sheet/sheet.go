@@ -229,6 +229,17 @@ type Row struct {
 	Place Place
 	cells []string
 	table *Table
+
+	tooLong bool
+}
+
+// Defect explains why a row from Table.Next is not Whole.
+func (r Row) Defect() string {
+	const unbalanced = "its quotation marks don't match"
+	if r.tooLong {
+		return fmt.Sprintf("it has more than %d lines, or %s", r.table.rows.maxLines, unbalanced)
+	}
+	return unbalanced
 }
 
 // Place locates a row for Table.At. It shares the table's memory.
@@ -262,6 +273,8 @@ func (t *Table) Next() (r Row, ok bool) {
 				cells: cells,
 				table: t,
 				Place: Place{text[:len(text)-len(t.rows.text)], t.rows.line},
+
+				tooLong: t.rows.tooLong,
 			}, true
 		}
 	}

@@ -243,3 +243,16 @@ func TestALargeFileIsInMemoryOnce(t *testing.T) {
 	runtime.KeepAlive(file)
 	runtime.KeepAlive(heads)
 }
+
+func TestDefectNamesTheLineLimit(t *testing.T) {
+	table, err := Read(strings.NewReader("name,note\na,\"1\n\n\n\"x\n"), Kind{Names: Names{"name": "name"}, Bytes: 100, Lines: 3})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, want := range []string{"it has more than 3 lines", "its quotation marks"} {
+		if row, _ := table.Next(); row.Whole || !strings.HasPrefix(row.Defect(), want) {
+			t.Errorf("line %d: got %q, want %q", row.Line, row.Defect(), want)
+		}
+	}
+}

@@ -165,7 +165,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 
 		switch key := identity(p); {
 		case !row.Whole:
-			t.Skip(row.Line, "its quotation marks don't match")
+			t.Skip(row.Line, "%s", row.Defect())
 		case err != nil:
 			t.Skip(row.Line, "%s", err)
 		case added[key] != nil: // a duplicate row

@@ -181,7 +181,7 @@ func (f *File) groupRows() (out []rowGroup, err error) {
 	for row, ok := f.table.Next(); ok; row, ok = f.table.Next() {
 		switch id := row.Cell("id"); {
 		case !row.Whole:
-			f.Skip(row.Line, "its quotation marks don't match")
+			f.Skip(row.Line, "%s", row.Defect())
 		case f.rowPerMessage && known[id] > 0 && id != "":
 			g := &out[known[id]-1]
 			g.rows = append(g.rows, row.Place)
