@@ -24,6 +24,15 @@ func TestFormattingNextToWords(t *testing.T) {
 		"one<BR />\ntwo":         "one<br>\ntwo",
 		"one\n\n<br>\ntwo":       "two",
 
+		"**comput* AND ethics**": "<strong>comput* AND ethics</strong>",
+		"**educat* OR *ology**": "<strong>educat* OR *ology</strong>",
+		"**wom*n:**Try it": "<strong>wom*n:</strong>Try it",
+		"*a **nurs* b** c*": "<em>a <strong>nurs* b</strong> c</em>",
+		"***a**b*c**d**": "<em><strong>a</strong>b</em>c<strong>d</strong>",
+		"***Emma* is lost**": "<strong><em>Emma</em> is lost</strong>",
+		"**nurs* in *Emma***": "<strong>nurs* in <em>Emma</em></strong>",
+		"***Emma* or *Kim***": "<strong><em>Emma</em> or <em>Kim</em></strong>",
+
 		faqfile.Markdown("Nature<em>, 12</em>(3)"):       "Nature, <em>12</em>(3)",
 		faqfile.Markdown("<b>Note:</b> <i>Who?</i>, no"): "<strong>Note:</strong> <em>Who?</em>, no",
 		faqfile.Markdown("<i>librar* AND wom*n</i>"):     "<em>librar* AND wom*n</em>",
@@ -47,6 +56,7 @@ func visibleWords(page string) []string {
 
 func TestImportedHTMLKeepsItsWords(t *testing.T) {
 	pieces := []string{"e", "Books", " ", "12", ", ", ":", "(", ")", "“", "”", "注意", "：", "wom*n", "librar* ", "*.pdf", "a_b", "£", "&nbsp;", "<br>"}
+	pieces = append(pieces, "!", "|", "&amp;amp;", "&amp;#42;", " <code>a|b&amp;lt;</code> c")
 	tags := []string{"em", "strong", "s", "span", `a href="https://a.example/"`}
 
 	var generate func(t *rapid.T, depth int) string
@@ -69,6 +79,9 @@ func TestImportedHTMLKeepsItsWords(t *testing.T) {
 	formatted := 0
 	rapid.Check(t, func(t *rapid.T) {
 		source := "<p>" + generate(t, 2) + "</p>"
+		if !strings.Contains(source, "<br>") && rapid.Bool().Draw(t, "in a table") {
+			source = "<table><tr><th>A <th>B <tr><td>" + source + " <td>last</table>"
+		}
 		stored := faqfile.Markdown(source)
 		page := HTML(stored, "")
 		if got, want := visibleWords(page), visibleWords(source); !slices.Equal(got, want) {
@@ -79,6 +92,24 @@ func TestImportedHTMLKeepsItsWords(t *testing.T) {
 	if formatted == 0 {
 		t.Error("no source kept its italics")
 	}
+}
+
+func TestImportedLinksKeepTheirQueries(t *testing.T) {
+	piece := rapid.SampledFrom([]string{"url=https://b.example/s?q=a", "/X", "+", "*", "&copy=1", ",", ";", "%2F", "%20", "~", "_", "$", "=", "@"})
+	place := rapid.SampledFrom([]string{"<p>@</p>", "<ul><li><b>See @</b></ul>", "<table><tr><td>@<td>b</table>", "Wow!@"})
+
+	rapid.Check(t, func(t *rapid.T) {
+		target := "https://a.example/search~S1?" + strings.Join(rapid.SliceOfN(piece, 1, 6).Draw(t, "query"), "")
+		link := `<a href="` + html.EscapeString(target) + `">it</a>`
+		stored := faqfile.Markdown(strings.Replace(place.Draw(t, "place"), "@", link, 1))
+
+		if got := html.UnescapeString(HTML(stored, "")); !strings.Contains(got, `href="`+target+`"`) {
+			t.Fatalf("got %s, want a link to %s", got, target)
+		}
+		if got := Text(stored, ""); !strings.Contains(got, target) || strings.Contains(got, "&#") {
+			t.Fatalf("got %q, want plain text with %s", got, target)
+		}
+	})
 }
 
 func TestImportedHTMLDoesNotExpand(t *testing.T) {

@@ -26,6 +26,26 @@ func TestSearchSyntaxSurvives(t *testing.T) {
 	}
 }
 
+func TestWildcardsSurviveFormatting(t *testing.T) {
+	term := rapid.SampledFrom([]string{"comput*", "wom*n", "p*ediatric*", "AND", "(nurs*)", `"child*"`, "a *.pdf", "5~10", "*Emma* b"})
+	mark := rapid.SampledFrom([]string{"**", "***", "__", "_", "~~", ""})
+
+	rapid.Check(t, func(t *rapid.T) {
+		var sources, texts []string
+		for range rapid.IntRange(1, 3).Draw(t, "spans") {
+			search := "try " + strings.Join(rapid.SliceOfN(term, 1, 4).Draw(t, "terms"), " ")
+			delimiter := mark.Draw(t, "mark")
+			sources = append(sources, delimiter+search+delimiter)
+			texts = append(texts, strings.ReplaceAll(search, "*Emma*", "Emma"))
+		}
+
+		source := strings.Join(sources, " or ")
+		if got, want := visibleWords(HTML(source, "")), strings.Fields(strings.Join(texts, " or ")); !slices.Equal(got, want) {
+			t.Fatalf("%s reads %q, want %q", source, got, want)
+		}
+	})
+}
+
 func TestBareURLs(t *testing.T) {
 	const base = "https://cat.test/"
 	for _, tc := range []struct{ source, path, text string }{
