@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 
 	segment "github.com/blevesearch/scorch_segment_api/v2"
 
@@ -39,6 +40,9 @@ type concept struct {
 
 	needsSymbol bool // word is a symbolTerm, such as "c++"
 	required    bool // even a partial match must have it
+	lowercase bool // a plain word typed without capitals, so probably no name or acronym
+
+	attachedTo *concept // for a short number within a longer word, the part before it
 
 	related []*concept // similar words whose terms were added to terms
 	names   []*term    // the terms that were added for patrons' names that contain the word
@@ -229,6 +233,9 @@ func (x *Index) plan(snap *snapshot, q query.Query, strict bool) *planner {
 	}
 
 	p.dropStopWords()
+	if !strict {
+		p.correctInContext()
+	}
 	p.addHighlights(p.plan.concepts)
 	return p
 }
@@ -291,6 +298,7 @@ func (p *planner) addWord(text string) (queryTokens []analysis.Token) {
 		return nil
 	}
 
+	var previous *concept
 	for _, tokens := range p.tokens(text) {
 		queryTokens = append(queryTokens, tokens[0])
 		symbol, _ := symbolTerm(tokens[0], text)
@@ -307,6 +315,12 @@ func (p *planner) addWord(text string) (queryTokens []analysis.Token) {
 		if c.stop && !p.allCaps && isAcronym(text[tokens[0].Start:tokens[0].End]) {
 			p.keepAcronym(c)
 		}
+
+		c.lowercase = tokens[0].Script == analysis.Latin && !strings.ContainsFunc(text, unicode.IsUpper)
+		if len(c.word) < minIdentifierDigits && strings.Trim(c.word, "0123456789") == "" {
+			c.attachedTo = previous
+		}
+		previous = c
 
 		p.byTerm[key] = c
 		p.plan.concepts = append(p.plan.concepts, c)

@@ -14,7 +14,7 @@ import (
 
 // Limits on the results when no document has all the words.
 const (
-	maxRelaxedHits  = 20 // conversations, or documents if results are not grouped
+	maxRelaxedHits  = 20 // chats, and as many tickets; documents if results are not grouped
 	maxReservedHits = 10 // of those, for the rarest words
 	hitsPerRareWord = 2
 )
@@ -68,13 +68,15 @@ func (k keyword) isRareIn(f scoredDoc) bool {
 }
 
 // trimRelaxed ranks the partial matches by the weights of their words, and keeps the best. A match
-// needs a rare word or half of all words, and half of the best score. The best matches of the rarest
-// words are kept whatever their score, so that a frequent question cannot crowd them out.
+// needs a rare word or half of all words. The best matches of the rarest words are kept whatever their
+// score, so that a frequent question cannot crowd them out. Chats and tickets have separate limits,
+// because a word in a subject outscores any message.
 func (s *searcher) trimRelaxed(keywords []keyword) {
 	for _, k := range keywords {
 		k.concept.count *= k.weight
 	}
 
+	s.dropStrayNumbers()
 	all := slices.DeleteFunc(s.scoreAll(), func(f scoredDoc) bool {
 		hasHalf := 2*int(f.matched) >= len(s.plan.concepts)
 		return !hasHalf && !slices.ContainsFunc(keywords, func(k keyword) bool { return k.isRareIn(f) })
@@ -83,7 +85,23 @@ func (s *searcher) trimRelaxed(keywords []keyword) {
 		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(b.time, a.time))
 	})
 
+	var tickets []*roaring.Bitmap // by segment
+	for _, m := range s.sets {
+		tickets = append(tickets, m.docsWithValue("kind", string(Ticket), string(Entry)))
+	}
+
 	kept := map[hitKey]bool{}
+	counts := map[bool]int{} // by whether the hits are tickets
+	keep := func(f scoredDoc) bool {
+		key := s.hitKey(f)
+		isTicket := tickets[f.segment].Contains(f.doc)
+		if !kept[key] && counts[isTicket] < maxRelaxedHits {
+			kept[key] = true
+			counts[isTicket]++
+		}
+		return kept[key]
+	}
+
 	for _, k := range keywords {
 		best := map[hitKey]bool{}
 		for _, f := range all {
@@ -92,7 +110,7 @@ func (s *searcher) trimRelaxed(keywords []keyword) {
 			}
 			if k.isRareIn(f) {
 				best[s.hitKey(f)] = true
-				kept[s.hitKey(f)] = true
+				keep(f)
 			}
 		}
 	}
@@ -103,11 +121,25 @@ func (s *searcher) trimRelaxed(keywords []keyword) {
 	}
 
 	for _, f := range all {
-		key := s.hitKey(f)
-		if kept[key] || (len(kept) < maxRelaxedHits && 2*f.score >= all[0].score) {
-			kept[key] = true
+		if keep(f) {
 			s.sets[f.segment].set.Add(f.doc)
 		}
+	}
+}
+
+// dropStrayNumbers removes the matches that have only a number out of a longer word, such as the 73 of
+// QA76.73.
+func (s *searcher) dropStrayNumbers() {
+	for _, m := range s.sets {
+		meaningful := slices.Clone(m.concepts)
+		for i, c := range s.plan.concepts {
+			if c.attachedTo != nil {
+				meaningful[i] = roaring.And(m.concepts[i], c.attachedTo.docs(m.index))
+			}
+		}
+
+		m.set = roaring.And(m.set, union(meaningful))
+		m.narrowed = true
 	}
 }
 

@@ -61,6 +61,11 @@ func (p *planner) correct(c *concept, t analysis.Token) {
 		c.guesses = closest(t.Term)
 	}
 
+	p.addGuesses(c)
+}
+
+// addGuesses adds the terms of c's spelling corrections.
+func (p *planner) addGuesses(c *concept) {
 	for _, g := range c.guesses {
 		for _, form := range slices.Concat(p.tokens(g.Word)...) {
 			if !c.hasTerm(form.Term) {
