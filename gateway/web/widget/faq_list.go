@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"unicode"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/ui"
@@ -78,15 +79,7 @@ func (s *Service) fillSearch(r *http.Request, p *ui.FAQsPage, library string) er
 	p.Danger = found.Danger
 	p.Closest = !found.Good
 	p.Indexing = found.Indexing
-	for _, h := range slices.Concat(found.Answers, found.Closest) {
-		p.Found = append(p.Found, ui.FAQLink{
-			Slug:     h.Slug,
-			Question: h.Question,
-			Snippet:  h.Snippet,
-			Lang:     h.Lang,
-			Language: h.Language,
-		})
-	}
+	p.Found = hitLinks(slices.Concat(found.Answers, found.Closest))
 
 	p.Help.Query = p.Query
 	ask := &p.Help.Ask
@@ -98,6 +91,39 @@ func (s *Service) fillSearch(r *http.Request, p *ui.FAQsPage, library string) er
 		ask.Chat.URL = contactURL(p.Frame, chatPath(ask.Department))
 	}
 	return nil
+}
+
+// suggestForSlug adds the FAQs that match the words of a dead link, and puts those in the search box.
+// The patron did not type them, so they never count as a failed search.
+func (s *Service) suggestForSlug(r *http.Request, p *ui.FAQsPage, library string) {
+	slug := strings.TrimSuffix(r.PathValue("slug"), ".html")
+	if !strings.ContainsFunc(slug, unicode.IsLetter) {
+		return
+	}
+
+	words := strings.FieldsFunc(slug, func(c rune) bool { return !unicode.In(c, unicode.L, unicode.M, unicode.N) })
+	p.Help.Query = wording.CutAtBlank(strings.Join(words, " "), maxQuery)
+	if s.allowSearch(r) != nil {
+		return
+	}
+
+	// If the search fails, the page still explains the dead link.
+	if found, err := s.findFAQs(r.Context(), p.Help.Query, p.Locale, library, maxSuggested); err == nil {
+		p.Found = hitLinks(found.Suggested)
+	}
+}
+
+func hitLinks(hits []FAQHit) (links []ui.FAQLink) {
+	for _, h := range hits {
+		links = append(links, ui.FAQLink{
+			Slug:     h.Slug,
+			Question: h.Question,
+			Snippet:  h.Snippet,
+			Lang:     h.Lang,
+			Language: h.Language,
+		})
+	}
+	return links
 }
 
 // fillListing adds the FAQs or topics that query selects. It reorders list.

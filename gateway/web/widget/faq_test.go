@@ -298,6 +298,22 @@ func TestFAQPages(t *testing.T) {
 	}
 }
 
+func TestDeadFAQLinkSuggestsAnswers(t *testing.T) {
+	h := newTestDesk(t, options{})
+	h.publish(sampleFAQs()...)
+
+	for path, want := range map[string]string{
+		"/faq/how-many-books-can-i-borow": `href="/faq/borrow"`,
+		"/faq/old_maps.html?lang=es": `href="/faq/maps?lang=es"`,
+		"/faq/a-draft": `value="a draft"`,
+	} {
+		a := h.call("GET", path, "", nil)
+		if page := string(a.body); a.status != 404 || !strings.Contains(page, want) || strings.Contains(page, "/faq/secret") {
+			t.Errorf("GET %s = %d, %s; want 404 with %s and no draft", path, a.status, page, want)
+		}
+	}
+}
+
 // FAQ views and failed searches are counted, except searches that contain personal data.
 func TestFAQStatistics(t *testing.T) {
 	h := newTestDesk(t, options{})

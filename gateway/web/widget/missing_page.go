@@ -55,6 +55,8 @@ func (s *Service) missingPage(w http.ResponseWriter, r *http.Request, problem *w
 		p.Advice = texts["advice.link"]
 		p.Help.NoWidget = true
 		w.Header().Set("Referrer-Policy", "no-referrer")
+	case r.Method == http.MethodGet && r.PathValue("slug") != "":
+		s.suggestForSlug(r, &p, v.library())
 	}
 
 	if r.Method == http.MethodPost && r.PathValue("department") != "" {
