@@ -40,7 +40,7 @@ type concept struct {
 
 	needsSymbol bool // word is a symbolTerm, such as "c++"
 	required    bool // even a partial match must have it
-	lowercase bool // a plain word typed without capitals, so probably no name or acronym
+	lowercase   bool // a plain word typed without capitals, so probably no name or acronym
 
 	attachedTo *concept // for a short number within a longer word, the part before it
 

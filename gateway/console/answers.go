@@ -174,12 +174,18 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 	return cc.withList(l, intro)
 }
 
-// indexProgress returns a sentence and a space while earlier answers may be missing, and otherwise "".
+// IndexProgress returns a sentence while the search index is filling, and otherwise "".
+func (c *Console) IndexProgress() string {
+	if index, ok := c.opts.Find.(interface{ Progress() string }); ok {
+		return index.Progress()
+	}
+	return ""
+}
+
+// indexProgress returns IndexProgress as a prefix for another sentence.
 func (cc *commandContext) indexProgress() string {
-	if index, ok := cc.opts.Find.(interface{ Progress() string }); ok {
-		if progress := index.Progress(); progress != "" {
-			return progress + " "
-		}
+	if progress := cc.IndexProgress(); progress != "" {
+		return progress + " "
 	}
 	return ""
 }

@@ -12,10 +12,10 @@ const maxColumns = 500
 type csvReader struct {
 	text      string
 	separator byte
-	maxLines  int // per row
-	line      int // where the last row started, from 1
-	next      int // number of the first line of text
-	tooLong bool // the last row reached maxLines
+	maxLines  int  // per row
+	line      int  // where the last row started, from 1
+	next      int  // number of the first line of text
+	tooLong   bool // the last row reached maxLines
 }
 
 // readRow reads the next row. wellFormed is false if its quotes are unbalanced, and ok is false at

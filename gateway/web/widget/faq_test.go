@@ -304,8 +304,8 @@ func TestDeadFAQLinkSuggestsAnswers(t *testing.T) {
 
 	for path, want := range map[string]string{
 		"/faq/how-many-books-can-i-borow": `href="/faq/borrow"`,
-		"/faq/old_maps.html?lang=es": `href="/faq/maps?lang=es"`,
-		"/faq/a-draft": `value="a draft"`,
+		"/faq/old_maps.html?lang=es":      `href="/faq/maps?lang=es"`,
+		"/faq/a-draft":                    `value="a draft"`,
 	} {
 		a := h.call("GET", path, "", nil)
 		if page := string(a.body); a.status != 404 || !strings.Contains(page, want) || strings.Contains(page, "/faq/secret") {

@@ -28,6 +28,12 @@ type suggestion struct {
 	Weak    bool `json:"weak,omitempty"`    // see desk.Proposal
 }
 
+// suggestionList is the response to a search for answers.
+type suggestionList struct {
+	Answers  []suggestion `json:"answers"`
+	Progress string       `json:"progress,omitempty"` // see console.Console.IndexProgress
+}
+
 // maxTitle limits the length of a suggestion's title.
 const maxTitle = 160
 
@@ -59,7 +65,7 @@ func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found [
 		answers[i] = p.newSuggestion(x, zone)
 		answers[i].Holding = x.Kind == desk.ProposedReply && holding[x.Title]
 	}
-	return session.WriteJSON(w, map[string][]suggestion{"answers": answers})
+	return session.WriteJSON(w, suggestionList{Answers: answers, Progress: p.Console.IndexProgress()})
 }
 
 func (p *Pages) newSuggestion(x desk.Proposal, zone *time.Location) suggestion {

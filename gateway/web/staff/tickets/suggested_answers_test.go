@@ -63,3 +63,19 @@ func TestSuggestedAnswers(t *testing.T) {
 	}
 	l.As("vera").Get("/answers?chat=7").AssertContains(t, http.StatusForbidden)
 }
+
+type fillingIndex struct{ desk.Finder }
+
+func (fillingIndex) Progress() string { return "40% done." }
+
+func TestSuggestedAnswersShowIndexProgress(t *testing.T) {
+	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {
+		opts := console.Options{Answers: &proposals{}, Find: fillingIndex{}}
+		d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, opts)
+	})
+
+	ana := l.As("ana")
+	for _, q := range []string{"renew", "none"} {
+		ana.Get("/answers?chat=7&q="+q).AssertContains(t, http.StatusOK, `"progress":"40% done."`)
+	}
+}
