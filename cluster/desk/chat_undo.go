@@ -100,6 +100,7 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		}
 
 		chat.Owner = u.By
+		s.restoreWaitAfterClose(chat)
 		reply = s.reopenChat(chat)
 		reply = reply.and(s.untag(chat, u.Tags))
 	case undoWrapUp:

@@ -667,6 +667,10 @@ const (
 	// featureUndoDismiss lets UndoChat return a dismissed chat to the missed list.
 	featureUndoDismiss feature = level9
 
+	// featureUndoCloseKeepsWait makes a chat await a reply again when closing it is undone, even if its
+	// ticket awaits one too.
+	featureUndoCloseKeepsWait feature = level9
+
 	// featureAnswerCheck asks staff before it closes a ticket with a forward or a holding reply.
 	featureAnswerCheck feature = level9
 

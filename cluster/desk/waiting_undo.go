@@ -81,3 +81,19 @@ func (s *state) resumeChatWait(chat *Chat, before settledWait) {
 		s.markWaitMoved(chat)
 	}
 }
+
+// restoreWaitAfterClose keeps takeFromTicket from settling the unanswered lines of a chat that was closed by
+// mistake. Its ticket goes on waiting for the earlier question. The caller stores the chat.
+func (s *state) restoreWaitAfterClose(chat *Chat) {
+	if !s.has(featureUndoCloseKeepsWait) || chat.FollowUp != InTicket {
+		return
+	}
+
+	t := s.ownTicket(chat)
+	if t == nil || !t.promised() {
+		return
+	}
+	if w := t.requesterWait(); w != nil && !w.InChat {
+		chat.FollowUp = ""
+	}
+}
