@@ -132,6 +132,12 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 	if first {
 		t = s.newTicketFrom(chat, "", "", by)
 		t.Acked = true // the reply doubles as the acknowledgement
+		if chat.State == Claimed && chat.MissedAt == 0 && s.has(featureClaimedNotMissed) {
+			t.Missed = false
+		}
+		if !s.mayKeepTicket(by, t) && s.has(featureUnownedReplyWaits) {
+			undecided = true // the author cannot set its status, so the department decides
+		}
 		s.endMissed(chat, by)
 	} else if t = s.resolveTicket(t.Number); t == nil {
 		return Reply{}

@@ -82,6 +82,7 @@ func (p Person) matcher(level uint64) mask.Person {
 		Card:      p.Card,
 		Phones:    PhoneSpellings(p.Phone),
 		ExactName: !featureEraseAlone.enabledAt(level),
+		Inverted:  featureExactErasure.enabledAt(level),
 		WholeName: featureExactErasure.enabledAt(level),
 	}
 }

@@ -719,6 +719,15 @@ const (
 	// featureTraineeTickets lets trainees create the ticket of their own chat.
 	featureTraineeTickets feature = level9
 
+	// featureRepeatCorrectsAddress passes the address in a repeated OpenTicket on to the chat's ticket.
+	featureRepeatCorrectsAddress feature = level9
+
+	// featureUnownedReplyWaits keeps the ticket of an emailed chat reply open if its author cannot have it.
+	featureUnownedReplyWaits feature = level9
+
+	// featureClaimedNotMissed leaves Ticket.Missed unset for the emailed reply of a chat claimed in time.
+	featureClaimedNotMissed feature = level9
+
 	// featureQuestionText adds QuestionText.
 	featureQuestionText feature = level9
 

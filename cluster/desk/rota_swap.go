@@ -224,16 +224,24 @@ func (c *Calendar) overlaps(account string, span Interval) bool {
 	return n > 1
 }
 
-// ShiftOffers lists the offers to and by the actor, next shift first.
+// ShiftOffers lists the offers to and by the actor, next shift first. It omits those that would give a
+// shift to a colleague who no longer works for the department.
 func (r Reader) ShiftOffers(now Time) []*ShiftOffer {
 	if r.who.Kind != StaffKind {
 		return nil
 	}
 
 	prefix := key("").word(r.who.ID)
-	return scan[ShiftOffer](r.src, Range{
+	offers := scan[ShiftOffer](r.src, Range{
 		Index:  byAccount,
 		Prefix: string(prefix),
 		After:  string(prefix.num(uint64(now))),
+	})
+
+	return slices.DeleteFunc(offers, func(o *ShiftOffer) bool {
+		left := func(account string) bool {
+			return !load[Staff](r.src, staffKey(account)).worksIn(o.Department, RoleTrainee)
+		}
+		return left(o.To) || (o.Want.Staff != "" && left(o.Give.Staff))
 	})
 }

@@ -28,10 +28,8 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if x.To != "" {
-		if p := get[Staff](s, staffKey(x.To)); p == nil || p.Disabled || p.Role < RoleOperator {
-			return Reply{}, refuseField(NotFound, FieldTo)
-		}
+	if err := s.checkAssigneeRole(x.To); err != nil {
+		return Reply{}, err
 	}
 
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {

@@ -18,7 +18,8 @@ const (
 // OpenTicket creates a ticket, manually or from a chat. If the chat has no email address, the
 // patron is asked for one, the reply's Value is "pending", and SetContact creates the ticket later.
 // A chat has at most one ticket: a repeat returns its number (Value "exists") and updates the
-// subject if one is given. Close also closes the chat, like CloseChat. For trainees, see
+// subject if one is given, and the address as SetContact does.
+// Close also closes the chat, like CloseChat. For trainees, see
 // ticket_trainee.go.
 type OpenTicket struct {
 	Chat       uint64 // 0 = no chat
@@ -170,10 +171,22 @@ func (x *OpenTicket) scopedToLibrary(s *state, origin string) (*OpenTicket, erro
 
 // checkAssignee returns an error unless account is "" or can be assigned a department's tickets.
 func (s *state) checkAssignee(account, department string) error {
-	if account != "" && !get[Staff](s, staffKey(account)).worksAs(RoleOperator) {
-		return refuseField(NotFound, FieldTo)
+	if err := s.checkAssigneeRole(account); err != nil {
+		return err
 	}
 	return s.checkTransferTarget(department, account, "")
+}
+
+// checkAssigneeRole returns an error unless account is "" or can be assigned tickets. Error.Staff is
+// set if only their role prevents it.
+func (s *state) checkAssigneeRole(account string) error {
+	switch p := get[Staff](s, staffKey(account)); {
+	case account == "" || p.worksAs(RoleOperator):
+		return nil
+	case p.enabled() && s.has(featureTraineeTickets):
+		return &Error{Code: NotFound, Field: FieldTo, Staff: account}
+	}
+	return refuseField(NotFound, FieldTo)
 }
 
 // assignIfAllowed assigns a new ticket, unless the account has lost access since it was chosen.
@@ -285,12 +298,17 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	}
 
 	x.inheritPending(s) // x is a copy by now
+	previous := chat.Email
 	x.updateContact(s, chat)
 	t := ticketOf(s.tx, chat.Number)
 	reply := Reply{Chat: chat.Number}
 	switch {
 	case t != nil:
 		reply.Value = ResultExists
+		if x.Email != "" && s.has(featureRepeatCorrectsAddress) {
+			s.correctAddress(t, chat, previous)
+		}
+
 		s.promiseMail(chat, x.Answer != "")
 		if trainee {
 			s.reopenForTrainee(chat)

@@ -32,6 +32,13 @@ func (r Reader) TicketNumberOf(chat *Chat) uint64 {
 	return t.Number
 }
 
+// TicketHasOtherAddress reports whether a chat has a ticket whose requester's address differs from the
+// chat's. Staff need only have access to the chat.
+func (r Reader) TicketHasOtherAddress(chat *Chat) bool {
+	t := ticketOf(r.src, chat.Number)
+	return t != nil && r.CanInChat(chat, ReadChat) && !sameAddress(t.Email, chat.Email)
+}
+
 // leftToDepartment returns a copy of a trainee's command without the choices that require access to
 // tickets. What an operator has chosen for a pending ticket still applies.
 func (x *OpenTicket) leftToDepartment(s *state) (*OpenTicket, error) {

@@ -179,6 +179,7 @@ var refusals = []refusalTemplate{
 	{desk.NotFound, fields{desk.FieldCall}, "nobody is calling you for help in chat $chat"},
 	{desk.NotFound, fields{desk.FieldJoined}, "you have not joined chat $chat"},
 	{desk.NotFound, fields{desk.FieldTag}, "$number does not have that tag"},
+	{desk.NotFound, fields{desk.FieldTo}, "$staff can't have tickets; choose an operator, lead or admin"},
 	{desk.NotFound, fields{desk.FieldTo}, "no colleague of that name can take chat $chat"},
 	{desk.NotFound, fields{desk.FieldTo}, "that colleague doesn't work for this department"},
 	{desk.NotFound, fields{desk.FieldShift}, "that shift isn't on the rota any more"},

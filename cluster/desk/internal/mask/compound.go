@@ -17,6 +17,10 @@ var (
 // compoundName extends a name by the joined words that are capitalised as it is: to "Mary-Ann Lee-Smith",
 // but not to "Ann Lee-passport.pdf".
 func compoundName(text string, name span) span {
+	if list, ok := adjacentNames(text, name); ok {
+		return list
+	}
+
 	capitalised := unicode.IsUpper(firstRune(name.of(text)))
 	isNamePart := func(word string) bool {
 		return isWordRune(firstRune(word)) && (!capitalised || unicode.IsUpper(firstRune(word)))

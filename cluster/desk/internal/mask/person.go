@@ -17,6 +17,7 @@ type Person struct {
 	Phones            []string // the spellings of one number
 	ExactName         bool     // accents must match
 	WholeName         bool     // keep the name where it is a part of a compound one; see LongerName
+	Inverted          bool     // also find "Byron, Ada" for "Ada Byron", and the reverse
 }
 
 // These match neighbouring text that makes an email address part of a longer one.
@@ -40,7 +41,7 @@ func (p Person) Redact(text string) (string, bool) {
 }
 
 func (p Person) findName(text string) []span {
-	return append(findTerms(text, nameTerms(p.Name)), p.findFoldedName(text)...)
+	return append(findTerms(text, p.termsInEachOrder(p.Name)), p.findFoldedName(text)...)
 }
 
 func (p Person) findFoldedName(text string) []span {
@@ -55,13 +56,13 @@ func (p Person) findFoldedName(text string) []span {
 
 // NearlyNamed reports whether a name matches the person's only if accents are ignored.
 func (p Person) NearlyNamed(name string) bool {
-	return len(p.findFoldedName(name)) > 0 && len(findTerms(name, nameTerms(p.Name))) == 0
+	return len(p.findFoldedName(name)) > 0 && len(findTerms(name, p.termsInEachOrder(p.Name))) == 0
 }
 
 // Filter returns a function that reports whether an encoded record may mention the person. It ignores
 // word boundaries, because a length prefix can look like a letter.
 func (p Person) Filter() func(data []byte) bool {
-	exact := slices.Concat(p.emailTerms(), p.numberTerms(), nameTerms(p.Name))
+	exact := slices.Concat(p.emailTerms(), p.numberTerms(), p.termsInEachOrder(p.Name))
 	folded := p.foldedTerms()
 	return func(data []byte) bool {
 		text := string(data)
@@ -120,7 +121,7 @@ func (p Person) foldedTerms() (terms []searchTerm) {
 	}
 
 	for _, spelling := range spellings(p.Name) {
-		terms = append(terms, nameTerms(foldPhrase(spelling))...)
+		terms = append(terms, p.termsInEachOrder(foldPhrase(spelling))...)
 	}
 	return terms
 }
