@@ -60,6 +60,56 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 	return ""
 }
 
+// addressesColleague reports whether text begins with a mention, or addresses a connected colleague by
+// first name. It ignores a name that may be the patron's, because it is theirs, they have written it, or
+// they were addressed by it before. wrongPatronWarning takes precedence.
+func (cc *commandContext) addressesColleague(text string) bool {
+	if cc.startsWithMention(text) {
+		return true
+	}
+
+	name := openingName(text)
+	if name == "" || cc.in.Place.Chat == 0 || slices.Contains(cc.patronNameWords(), name) {
+		return false
+	}
+
+	connected := get(cc, func(r desk.Reader) bool {
+		return slices.ContainsFunc(r.StaffList(), func(p *desk.Staff) bool {
+			if p.Account == cc.me() || slices.Index(nameWords(p.Name), name) != 0 {
+				return false
+			}
+			status, err := r.StaffStatus(p.Account, cc.now)
+			return err == nil && status.Reach != desk.Unavailable
+		})
+	})
+	if !connected || cc.wrongPatronWarning(text) != "" {
+		return false
+	}
+
+	_, lines := cc.recentLines(cc.in.Place.Chat, 200)
+	return !slices.ContainsFunc(lines, func(l *desk.Line) bool {
+		if l.From == desk.FromPatron {
+			return slices.Contains(nameWords(l.Text), name)
+		}
+		return l.Kind != desk.NoteLine && openingName(l.Text) == name
+	})
+}
+
+// openingName returns the case-folded word with which text addresses its reader, as in "Ben, …" or
+// "Hi Ben …", or "".
+func openingName(text string) string {
+	words := nameWords(text)
+	if len(words) > 0 && slices.Contains(greetings, words[0]) {
+		words = words[1:]
+	}
+
+	// In "Hi, Ben will help you" the name is the subject.
+	if len(words) == 0 || !addressesByName(text, words[0]) || strings.Contains(foldName(text), ", "+words[0]+" ") {
+		return ""
+	}
+	return words[0]
+}
+
 // nameWords returns the case-folded words of a name, without initials and honorifics.
 func nameWords(name string) (out []string) {
 	for _, w := range strings.Fields(foldName(wording.OneLine(name))) {

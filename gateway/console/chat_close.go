@@ -19,7 +19,7 @@ func dismissChat(cc *commandContext, inv invocation) Answer {
 	}
 
 	answer := cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
-		withText("Chat %d is dismissed. Your reason was saved as a note.", inv.chat)
+		withText("Chat %d is dismissed.", inv.chat)
 	return cc.withMentions(answer, why)
 }
 

@@ -123,5 +123,12 @@ func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntr
 		answer.Reply = reply
 		answer.Text = "Sending cancelled." + drafted + detail
 	}
+
+	if drafted != "" {
+		cc.waitApplied(answer.Reply)
+		if cc.opts.TicketAddress == nil && cc.earlierTicket(inv.chat).undone != nil { // XMPP users edit it in the ticket
+			answer = answer.withSteps(cc.formStep("Edit reply or address", "ticket", inv.chat, "EMAIL"))
+		}
+	}
 	return answer
 }

@@ -21,7 +21,7 @@ var ticketCommands = []command{
 		number:       strictNumber,
 		appliesTo:    anyChat,
 		menuRank:     15,
-		fields:       ticketFields,
+		fields:       resumeTicketForm,
 		readForm:     readTicketForm,
 		run:          createTicket,
 		ticket: ticketCommand{

@@ -219,6 +219,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	// Pass on an invalid address from the form, so that it is refused instead of becoming the subject.
 	x.Email = cmp.Or(x.Email, inv.email)
 
+	earlier := cc.earlierTicket(inv.chat)
 	created, err := cc.ticketOps().Create(cc.ctx, *x)
 	answer, ok := cc.outcome(inv, created.Reply, err, "No ticket was created")
 	if !ok {
@@ -250,13 +251,13 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		}
 		answer = answer.withSteps(cc.typedEmailSteps(inv.chat)...)
 	case answer.Reply.Value == desk.ResultExists:
-		subject := ""
+		changes := ""
 		if trainee {
 			hint = " Your colleagues will answer it."
-		} else if x.Subject != "" {
-			subject = fmt.Sprintf(" Its subject is now «%s».", x.Subject)
+		} else {
+			changes = cc.finishRepeat(x, earlier)
 		}
-		answer.Text = fmt.Sprintf("Chat %d is ticket %d.%s%s", inv.chat, number, subject, hint)
+		answer.Text = fmt.Sprintf("Chat %d is ticket %d.%s%s", inv.chat, number, changes, hint)
 	default:
 		whose := ""
 		ticket, d := cc.ticket(number)
@@ -273,6 +274,9 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	answer.Text += incompleteAddressNotice(x.Email)
 	if forColleague && !trainee {
 		answer.Text += " " + cc.newAssigneeNotice(created, colleague)
+		if created.Assigned {
+			answer = answer.withWarning(cc.absenceNotice(colleague))
+		}
 	}
 	if inv.answer != "" {
 		cc.waitApplied(answer.Reply)
@@ -307,6 +311,11 @@ func (cc *commandContext) newAssigneeNotice(created ticketops.Created, account s
 		return "It will be assigned to " + name + "."
 	}
 	return "It is assigned to " + name + "."
+}
+
+// absenceNotice is ticketops.Ops.AbsenceNotice for the sender.
+func (cc *commandContext) absenceNotice(account string) string {
+	return cc.ticketOps().AbsenceNotice(cc.ctx, account, cc.now)
 }
 
 // emailProblem returns the validation message for a missing or invalid email address in the
@@ -479,5 +488,5 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 
 	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, ticketops.Assign(x))
 	answer := cc.outcomeOrFail(inv, result.Reply, err, "Not assigned")
-	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).withWarning(result.Warning)
+	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).withWarning(cc.absenceNotice(x.To)).withWarning(result.Warning)
 }

@@ -29,7 +29,7 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 	}
 
 	isDraft := cc.in.Place.Ticket != 0 // it reaches nobody without !send
-	if !isDraft && cc.startsWithMention(p.text) {
+	if !isDraft && cc.addressesColleague(p.text) {
 		return parsedInput{kind: kindHeld, text: p.text, holdReason: holdMissingBang, word: "note", weak: true}
 	}
 	return p
@@ -124,6 +124,9 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 
 	why, next := cc.explainTypo(p, Step{Label: "Send it anyway", Command: "!send"})
 	switch {
+	case p.holdReason == holdMissingBang && cc.addressesColleague(p.text):
+		why = "is this for a colleague?"
+		next = append(next, cc.formStep("Ask colleagues", "ask", 0, "QUESTION"), cc.formStep("Write a note", "note", 0, "TEXT"))
 	case p.holdReason == holdQuotedNote:
 		why += " Please write your answer without it."
 	case p.holdReason == holdSlash && cc.grammar.byName[p.word] != nil:

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/console"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/session"
@@ -31,6 +32,7 @@ type chatState struct {
 	Page       string        `json:"page"`
 	PageURL    string        `json:"page_url"` // "" unless it is safe to link to
 	PageTitle  string        `json:"page_title"`
+	Zone       string        `json:"zone,omitempty"` // the department's time zone, unless it is the default one
 	Opened     desk.Time     `json:"opened"`
 	Claimed    desk.Time     `json:"claimed"`               // when it was last claimed, 0 = never
 	Waits      desk.Time     `json:"waits"`                 // when the patron began waiting for an answer; 0 if not waiting
@@ -199,6 +201,10 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 	_, _, mailAt, err := r.RepliesByMail(chat.Number)
 	s.Left = console.LeftOnPage(r, chat)
 	s.MailAt = mailAt
+	if zone := rota.ZoneFor(r, chat.Department).String(); zone != rota.DefaultZone(r).String() {
+		s.Zone = zone
+	}
+
 	s.Waits = r.Waiter(chat).Since
 	s.Card = profilePath(r, chat.Number)
 	s.Pending = session.OrNil(r.PendingTicket(chat.Number)) != nil

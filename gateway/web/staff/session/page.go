@@ -72,6 +72,12 @@ type layoutData struct {
 	Setting func(name string) (settingForm, error)
 }
 
+// DefaultZone returns the name of the default time zone, or "" if it cannot be read.
+func (v layoutData) DefaultZone() string {
+	moment, _ := v.Moment(1) // error pages must render without the store
+	return moment.Zone
+}
+
 // HelpURL returns the URL of the page's topic in the manual.
 func (v layoutData) HelpURL() string { return topic.URL(v.Template) }
 

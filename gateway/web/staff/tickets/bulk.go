@@ -61,6 +61,14 @@ func (p *Pages) finishBulk(
 	return p.NotDone(w, r, to, fmt.Sprintf("%s; %d skipped: %s.", text, refused, why))
 }
 
+// withRemark appends a sentence, which may be empty, to the action of finishBulk.
+func withRemark(action, sentence string) string {
+	if sentence == "" {
+		return action
+	}
+	return action + ". " + strings.TrimSuffix(sentence, ".")
+}
+
 // DismissMany handles POST /missed/dismiss, which dismisses the selected chats with a reason.
 func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	numbers := parseSelection(r.PostForm["chat"])
@@ -85,11 +93,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 		}
 	}
 
-	action := "dismissed, with your reason saved as a note"
-	if warning != "" {
-		action += " (" + strings.TrimSuffix(warning, ".") + ")"
-	}
-
+	action := withRemark("dismissed, with your reason saved as a note", warning)
 	return p.finishBulk(w, r, p.afterDismissal(r, dismissed...), len(dismissed), len(numbers)-len(dismissed), "chat",
 		action, conflictReason)
 }
@@ -121,7 +125,22 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 		to = ""
 	}
 
-	return p.editMany(w, r, who, ticketops.Assign(ticketops.Assignment{To: to}), "the ticket or assignee is no longer available")
+	action := "unassigned"
+	if to != "" {
+		name, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { return session.StaffName(rd, to) })
+		if err != nil {
+			return err
+		}
+		action = withRemark("assigned to "+name, p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now()))
+	}
+
+	result, err := p.ops(r, who).ApplyAll(r.Context(), parseSelection(r.PostForm["ticket"]), ticketops.Assign(ticketops.Assignment{To: to}))
+	if err != nil {
+		return err
+	}
+
+	return p.finishBulk(w, r, withUndo(listURL(r), result.Change), result.Done, len(result.Refused), "ticket", action,
+		"the ticket or assignee is no longer available")
 }
 
 // MoveMany handles POST /tickets/move, which transfers the selected tickets to a department.

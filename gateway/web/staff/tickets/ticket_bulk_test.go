@@ -77,7 +77,7 @@ func TestBulkAssignAndTag(t *testing.T) {
 	v.Get("/tickets").AssertContains(t, http.StatusOK, "Assign to…", "Add tag", "Ben", "printing")
 	change := func(what string, want []string, says string, form ...string) {
 		t.Helper()
-		list := v.PostAndFollow("/tickets/"+what, append(form, "key", "many-key-"+what, "back", "/tickets?state=new", "ticket", stafftest.Decimal(a), "ticket", stafftest.Decimal(b))...)
+		list := v.PostAndFollow("/tickets/"+what, append(form, "key", "many-key-"+what+stafftest.Decimal(uint64(len(says))), "back", "/tickets?state=new", "ticket", stafftest.Decimal(a), "ticket", stafftest.Decimal(b))...)
 		list.AssertContains(t, http.StatusOK, says)
 		if got := now(); !slices.Equal(got, want) {
 			t.Errorf("%s: %q, want %q", what, got, want)
@@ -86,13 +86,14 @@ func TestBulkAssignAndTag(t *testing.T) {
 			return
 		}
 
-		v.PostAndFollow("/tickets/restore", "key", "back-key-"+what, "undo", list.Value("undo")).AssertContains(t, http.StatusOK, "restored")
+		v.PostAndFollow("/tickets/restore", "key", "back-key-"+what+stafftest.Decimal(uint64(len(says))), "undo", list.Value("undo")).AssertContains(t, http.StatusOK, "restored")
 		if got := now(); !slices.Equal(got, []string{"lena ", " printing"}) {
 			t.Errorf("assignees and tags after undoing %s = %q, want the original ones", what, got)
 		}
 	}
 
-	change("assign", []string{"ben ", "ben printing"}, "2 tickets assigned.", "to", "ben")
+	change("assign", []string{"ben ", "ben printing"}, "2 tickets assigned to Ben. Ben is offline.", "to", "ben")
+	change("assign", []string{" ", " printing"}, "1 ticket unassigned.", "to", "-")
 	change("assign", []string{"lena ", " printing"}, "choose an assignee", "to", "")
 	change("tag", []string{"lena printing", " printing"}, "1 ticket tagged.", "tag", "printing")
 	change("tag", []string{"lena ", " printing"}, "their department doesn’t have this tag", "tag", "no such tag")

@@ -145,7 +145,7 @@ func (p *Pages) Assign(w http.ResponseWriter, r *http.Request, who *session.Iden
 		if err != nil {
 			return err
 		}
-		text = "Ticket assigned to " + name + "."
+		text = strings.TrimSpace("Ticket assigned to " + name + ". " + p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now()))
 	}
 
 	return p.edit(w, r, who, n, ticketops.Assign(assignment), text)

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"fmt"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
+)
+
+// resumeTicketForm fills a chat's Create ticket form with what was submitted before, so that correcting
+// one field does not reset the others.
+func resumeTicketForm(s *formView) []Field {
+	fields := ticketFields(s)
+	if s.chat == nil {
+		return fields
+	}
+
+	values := map[string]string{}
+	if t, err := s.r.TicketOf(s.chat.Number); err == nil {
+		values[varTo] = t.Department
+		values[varText] = t.Subject
+	} else if p, err := s.r.PendingTicket(s.chat.Number); err == nil {
+		values[varTo] = p.Department
+		values[varText] = p.Subject
+		values[varAssignTo] = string(p.For)
+		if p.Assignee != "" {
+			values[varAssignTo] = "@" + p.Assignee
+		}
+	}
+	if d := undoneReply(s.r, s.chat.Number); d != nil {
+		values[varAnswer] = d.Text()
+		values[varStatus] = string(d.Options.State)
+	}
+
+	for i, f := range fields {
+		value := values[f.Var]
+		offered := f.Type != ListSingle || slices.ContainsFunc(f.Options, func(o Option) bool { return o.Value == value })
+		if value != "" && offered {
+			fields[i].Values = []string{value}
+		}
+	}
+	return fields
+}
+
+// undoneReply returns the draft that Undo send left in a chat's ticket. It returns nil if the draft was
+// edited since, may be for another person, or has more than the Create ticket form can send.
+func undoneReply(r desk.Reader, chat uint64) *desk.Draft {
+	t, err := r.TicketOf(chat)
+	if err != nil || t.Chat != chat || len(t.Parts) > 0 {
+		return nil
+	}
+
+	d, err := r.Draft(t.Number)
+	if err != nil || len(d.Lines) == 0 || d.Formatted || len(d.Options.Files) > 0 || d.Options.MissingFile {
+		return nil
+	}
+	if !desk.SameAddresses(r.DraftGoesTo(t, d), []string{t.Email}) {
+		return nil
+	}
+
+	for _, e := range r.Thread(t, desk.PageRequest{Limit: maxRecentEntries}).Rows {
+		if e.Mail == desk.OutUndone && e.By == d.Account && e.Text == d.Text() {
+			return d
+		}
+	}
+	return nil
+}
+
+// earlierTicket is what a repeated Create ticket finds. Either field may be nil.
+type earlierTicket struct {
+	ticket *desk.Ticket
+	undone *desk.Draft
+}
+
+func (cc *commandContext) earlierTicket(chat uint64) earlierTicket {
+	if chat == 0 {
+		return earlierTicket{}
+	}
+
+	return earlierTicket{
+		ticket: find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketOf(chat) }),
+		undone: get(cc, func(r desk.Reader) *desk.Draft { return undoneReply(r, chat) }),
+	}
+}
+
+// finishRepeat discards the draft that the form's reply replaces. It returns sentences about what
+// repeating Create ticket did to the ticket.
+func (cc *commandContext) finishRepeat(x *ticketops.NewTicket, earlier earlierTicket) (notice string) {
+	t := earlier.ticket
+	if x.Subject != "" && (t == nil || x.Subject != t.Subject) {
+		notice = fmt.Sprintf(" Its subject is now «%s».", x.Subject)
+	}
+	if t != nil && x.Department != "" && x.Department != t.Department {
+		notice += fmt.Sprintf(" It stays in %s: you can move it in the ticket.", cc.snapshot().departmentName(t.Department))
+	}
+
+	if x.Answer != "" && earlier.undone != nil {
+		if _, err := cc.ticketOps().DiscardDraft(cc.ctx, earlier.undone.Ticket); err != nil {
+			notice += " Your cancelled reply may still be a draft there."
+		}
+	}
+	return notice
+}
