@@ -97,6 +97,7 @@ var unaudited = map[string][]desk.Command{
 	"the ticket itself says who did it, to everybody who can read it": {
 		&desk.OpenTicket{}, &desk.AskQuestion{}, &desk.ReplyTicket{}, &desk.AnswerWithFiles{}, &desk.UndoReply{}, &desk.NoteTicket{}, &desk.AdmitEntry{},
 		&desk.DismissEntry{}, &desk.ResendEntry{}, &desk.AssignTicket{}, &desk.SetTicketState{}, &desk.TagTicket{}, &desk.SetTicketSubject{},
+		&desk.MarkEntryChecked{},
 		&desk.SetTicketRequester{}, &desk.LinkTickets{}, &desk.MergeTickets{}, &desk.UnmergeTicket{}, &desk.SplitTicket{}, &desk.PostponeTicket{}, &desk.MarkSpam{},
 		&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.ConfirmMail{}, &desk.SetTicketFields{}, &desk.NoteWithFiles{},
 		&desk.SaveAttachments{},

@@ -130,6 +130,7 @@ func commandList() []commandGroup {
 		{level8, RunNode, []Command{&SaveAttachments{}}},
 
 		{level9, varies, []Command{&MoveReadMarker{}}},
+		{level9, varies, []Command{&MarkEntryChecked{}}},
 		{level9, RunNode, []Command{&MoveWebPosition{}}},
 		{level9, varies, []Command{&NoteActivity{}, &DisplaceHeld{}, &SetDraftOmitted{}}},
 	}

@@ -42,6 +42,7 @@ func (*ContinueErasure) apply(s *state) (Reply, error) {
 	for more && r.budget > 0 && s.tx.Err() == nil {
 		more = r.next()
 	}
+	s.markRedactedImports()
 
 	if more {
 		put(s, r.work)

@@ -3,18 +3,22 @@
 package desk
 
 // An erased chat or ticket keeps its importOrigin, so that importing its row again does not bring it
-// back, even if the row has changed. A redacted one is treated in the same way.
+// back, even if the row has changed. So does one that lost text to a redaction or to another
+// person's erasure.
 
 // erasedImport returns the number of an erased conversation of c's library that has c's start time and
 // one of its refs, or 0.
 func erasedImport(src Source, kind ImportKind, c *Conversation) uint64 {
 	for _, o := range sharingRef[importOrigin](src, c.Refs, c.Opened) {
-		if o.matches(kind, c) && o.inLibraryOf(src, c.Department) && (o.Redacted || isErased(src, o.Number)) {
+		if o.matches(kind, c) && o.inLibraryOf(src, c.Department) && (o.isRedacted() || isErased(src, o.Number)) {
 			return o.Number
 		}
 	}
 	return 0
 }
+
+// isRedacted is false for a partial conversation, because an import must still be able to finish it.
+func (o *importOrigin) isRedacted() bool { return o.Redacted && !o.Partial }
 
 // ErasedImport returns the number under which a conversation was imported and then erased or redacted, or 0. It
 // requires the permission to import into c's department, and covers that department's whole library.
@@ -42,8 +46,21 @@ func (r Reader) MayHaveErasedImports() bool {
 
 // markImportRedacted keeps a chat or ticket from being imported again, if it was imported.
 func (s *state) markImportRedacted(number uint64) {
-	if o := get[importOrigin](s, chatKey(number)); o != nil && !o.Partial && s.has(featureExactRedaction) {
+	if o := get[importOrigin](s, chatKey(number)); o != nil && s.has(featureExactRedaction) {
 		o.Redacted = true
 		put(s, o)
+	}
+}
+
+// markRedactedImports marks every chat and ticket from which the running redaction or erasure has
+// removed text.
+func (s *state) markRedactedImports() {
+	for _, e := range s.events {
+		switch {
+		case e.Kind == TicketChanged && e.Value == ValueRedacted:
+			s.markImportRedacted(e.Ticket)
+		case e.Kind == LineRedacted, e.Kind == ContactChanged:
+			s.markImportRedacted(e.Chat)
+		}
 	}
 }

@@ -56,6 +56,7 @@ func (s *state) recordImported(i *Import, number uint64, c *Conversation, last b
 		Opened:     c.Opened,
 		Refs:       c.Refs[:min(len(c.Refs), MaxSourceRefs)],
 		Partial:    !last,
+		Redacted:   loadOr(s.tx, &importOrigin{Number: number}).Redacted,
 	}
 	put(s, o)
 	if last {

@@ -55,7 +55,7 @@ type importOrigin struct {
 	Opened     Time
 	Refs       []SourceRef
 	Partial    bool `since:"9"` // its last lines are missing, so it is neither joined nor a repeat
-	Redacted   bool `since:"9"` // staff have redacted text that its row still has
+	Redacted   bool `since:"9"` // redaction or erasure has removed text that its row still has
 }
 
 func (o *importOrigin) table() Table     { return "import-origin" }

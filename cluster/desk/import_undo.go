@@ -34,8 +34,8 @@ func (x *UndoImport) apply(s *state) (Reply, error) {
 }
 
 // ContinueUndo removes one batch of an import's conversations. The reply's Value is "more" if
-// others remain. It skips conversations changed or erased since the import, and departments for which
-// the person who started the undo lacks permission.
+// others remain. It skips conversations changed, redacted or erased since the import, and departments
+// for which the person who started the undo lacks permission.
 type ContinueUndo struct{ ID string }
 
 func (x *ContinueUndo) apply(s *state) (Reply, error) {
@@ -48,6 +48,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 		number := i.First + i.Passed
 		switch {
 		case s.has(featureErasedImports) && isErased(s.tx, number): // see erasedImport
+		case loadOr(s.tx, &importOrigin{Number: number}).isRedacted():
 		case i.Kind == ImportedTickets:
 			s.removeImportedTicket(i, number)
 		default:

@@ -88,8 +88,7 @@ func (s *state) settleRedactedQuote(x *IngestMail, before uint64) {
 
 		if x.QuoteMasked {
 			e.QuoteMasked = true
-			e.OnlyInOriginal = !x.QuotesRedacted && !e.MayRepeat
-			e.MayRepeat = e.MayRepeat || e.OnlyInOriginal
+			e.MayRepeat = e.MayRepeat || !x.QuotesRedacted // its original is kept
 			put(s, e)
 		}
 

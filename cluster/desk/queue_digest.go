@@ -125,7 +125,7 @@ type DigestTicket struct {
 	Number     uint64
 	Department string
 	Reason     QueueReason
-	Subject    string // "" for a team address, and for the ticket of an urgent chat
+	Subject    string // "" for a team address, for the ticket of an urgent chat, and if SubjectMayRepeat
 }
 
 func (d *queueDigest) content(src Source) DueDigest {
@@ -137,7 +137,7 @@ func (d *queueDigest) content(src Source) DueDigest {
 		}
 
 		listed := DigestTicket{Number: t.Number, Department: t.Queue(), Reason: item.Reason}
-		if d.To.Team == "" && !ticketObject(src, t).Urgent {
+		if d.To.Team == "" && !ticketObject(src, t).Urgent && !subjectMayRepeat(src, t) {
 			listed.Subject = t.Subject
 		}
 		due.Tickets = append(due.Tickets, listed)

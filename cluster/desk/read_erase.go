@@ -30,6 +30,9 @@ func (r Reader) Erasure(id uint64) (*Erasure, error) {
 type ErasurePlan struct {
 	Tally  ErasureTally
 	Review ErasureReview
+
+	// Inherited lists the tickets that are erased although they began under another email address.
+	Inherited []uint64
 }
 
 // ErasureReview lists what the erasure of a person keeps, although it may concern them.
@@ -81,7 +84,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
 	}
 	c.reviewJointEntries()
-	return ErasurePlan{c.tally, c.review}, nil
+	return ErasurePlan{c.tally, c.review, c.inherited}, nil
 }
 
 // CountErasedUploads returns how many files an erasure would discard that were uploaded for an
@@ -110,6 +113,8 @@ type erasureCounter struct {
 	tally  ErasureTally
 	review ErasureReview
 	joint  []jointEntry // of the tickets that were counted
+
+	inherited []uint64
 }
 
 // add counts a chat or ticket and the records erased with it.
@@ -166,6 +171,10 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 	}
 	if ticketIsEmpty(c.src, t) {
 		return
+	}
+
+	if c.person.replacedRequester(c.src, t) || c.person.sparesTicketChat(c.src, t) {
+		c.inherited = append(c.inherited, t.Number)
 	}
 
 	c.tally.Tickets++

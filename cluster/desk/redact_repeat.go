@@ -2,51 +2,39 @@
 
 package desk
 
-import (
-	"slices"
-
-	"refdesk/cluster/desk/internal/mask"
-)
-
-// repeatsOf returns the entries of the tickets whose MayRepeat flag is settled by redacting a word. Call
-// it before the word is removed.
-//
-// The desk has no copy of what was removed. A word counts as having come back if it first occurs in a
-// flagged message. A word cannot account for a whole message or a file that was removed.
-func (s *state) repeatsOf(word mask.Phrase, tickets []*Ticket) (repeats []EntryRef) {
-	for _, t := range tickets {
-		entries := withText(s.tx, scan[TicketEntry](s.tx, Range{Prefix: string(t.key())}))
-		entries = slices.DeleteFunc(entries, func(e *TicketEntry) bool { return len(word.Find(e.Subject+"\n\n"+e.FullText())) == 0 })
-		if len(entries) == 0 || !entries[0].MayRepeat {
-			continue
-		}
-
-		removed := removalsFrom(s.tx, t)
-		wholeMessage := slices.Contains(removed.Texts, redactedMask) || slices.Contains(removed.Texts, erasedMask)
-		if !removed.Any || wholeMessage {
-			continue
-		}
-
-		for _, e := range entries {
-			doubtfulFiles := removed.Files && len(entryFiles(s.tx, e)) > 0
-			if e.MayRepeat && !doubtfulFiles {
-				repeats = append(repeats, EntryRef{e.Ticket, e.N})
-			}
-		}
-	}
-	return repeats
+// MarkEntryChecked clears TicketEntry.MayRepeat. Nothing else does: the desk has no copy of what was
+// removed, so only staff can tell that a message is free of it.
+type MarkEntryChecked struct {
+	Ticket uint64
+	Entry  uint64 // of Ticket itself, even if that was merged
 }
 
-// clearRepeats clears the MayRepeat flag of entries.
-func (s *state) clearRepeats(repeats []EntryRef) (reply Reply) {
-	for _, at := range repeats {
-		e := get[TicketEntry](s, entryKey(at.Ticket, at.Entry))
+func (x *MarkEntryChecked) apply(s *state) (Reply, error) {
+	root, err := s.ticketOrErased(x.Ticket)
+	if err != nil {
+		return Reply{}, err
+	}
+	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
+	if e == nil {
+		return Reply{}, refuseField(NotFound, FieldEntry)
+	}
+
+	reply := Reply{Ticket: hostOf(s.tx, root).Number}
+	if e.MayRepeat {
 		e.MayRepeat = false
 		put(s, e)
-		reply.Value = ResultRepeatCleared
+		reply.Seq = s.emitTicket(s.loadTicket(e.Ticket), Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueChecked}).Seq
 	}
-	return reply
+	return reply, nil
 }
 
-// ResultRepeatCleared is the Value of a reply if redacting a word also cleared TicketEntry.MayRepeat.
-const ResultRepeatCleared = "repeat-cleared"
+// SubjectMayRepeat reports whether t began with a message that is flagged with MayRepeat. Its subject
+// was taken from that message, so emails and webhooks must omit it.
+func (r Reader) SubjectMayRepeat(t *Ticket) bool {
+	_, err := r.TicketItself(t.Number)
+	return err == nil && subjectMayRepeat(r.src, t)
+}
+
+func subjectMayRepeat(src Source, t *Ticket) bool {
+	return loadOr(src, &TicketEntry{Ticket: t.Number, N: 1}).MayRepeat
+}

@@ -227,6 +227,7 @@ func ticketOperations(account string) []operation {
 		can("add a note with attachments", &desk.NoteWithFiles{
 			Note: desk.NoteTicket{Ticket: aTicket, Text: "See the scan."}, Files: []string{upload(account).File},
 		}, setupCommand{me, upload(account)}),
+		can("mark a message as checked for redacted text", &desk.MarkEntryChecked{Ticket: aTicket, Entry: 1}),
 		can("redact text or an attachment in a ticket", &desk.RedactTicket{Ticket: aTicket, Entry: 1}),
 		can("forward a ticket to a team outside the desk", &desk.ForwardTicket{
 			Ticket: aTicket, To: []string{"it@uni.example"}, Text: "Can you check?",

@@ -124,8 +124,7 @@ type TicketEntry struct {
 	Trimmed   string `text:"words" since:"9"` // IngestMail.Trimmed; never quoted, forwarded or indexed
 	MayRepeat bool   `since:"9"`              // IngestMail.MayRepeat
 
-	QuoteMasked    bool `since:"9"` // IngestMail.QuoteMasked
-	OnlyInOriginal bool `since:"9"` // MayRepeat is set only because the original email was kept
+	QuoteMasked bool `since:"9"` // IngestMail.QuoteMasked
 
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket

@@ -67,8 +67,6 @@ func (s *state) discardOriginal(e *TicketEntry) {
 		e.OriginalGone = true
 	}
 
-	e.MayRepeat = e.MayRepeat && !e.OnlyInOriginal
-	e.OnlyInOriginal = false
 	e.Blob = ""
 	e.BlobSize = 0
 	e.Variants = nil

@@ -58,12 +58,7 @@ func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
 		return Reply{}, err
 	}
 
-	for _, e := range s.events {
-		if e.Kind == TicketChanged && e.Value == ValueRedacted {
-			s.markImportRedacted(e.Ticket)
-		}
-	}
-
+	s.markRedactedImports()
 	reply.Ticket = hostOf(s.tx, root).Number
 	s.auditRedaction(AuditTicket, reply.Ticket)
 	reply.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
@@ -77,7 +72,6 @@ func (x *RedactTicket) redactWord(s *state) (Reply, error) {
 
 	word := mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}
 	holders := s.copyHolders(x.Ticket)
-	repeats := s.repeatsOf(word, holders)
 
 	found := false
 	for _, t := range holders {
@@ -101,7 +95,7 @@ func (x *RedactTicket) redactWord(s *state) (Reply, error) {
 	if !found {
 		return Reply{}, refuseField(NotFound, FieldWord)
 	}
-	return s.clearRepeats(repeats), nil
+	return Reply{}, nil
 }
 
 // redactionSkips reports whether the command is a redaction that is limited to another ticket. A forward
@@ -223,7 +217,6 @@ func (s *state) redactMessage(e *TicketEntry) error {
 
 		c.Text = redactedMask
 		c.Trimmed = ""
-		c.MayRepeat = false
 		c.QuoteMasked = false
 		c.Answers = AnswerSpan{}
 		c.Truncated = false

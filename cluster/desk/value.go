@@ -27,6 +27,7 @@ const (
 const (
 	// TicketChanged: what changed.
 	ValueAdmitted  = "admitted"
+	ValueChecked   = "checked"
 	ValueDismissed = "dismissed"
 	ValueLinked    = "linked"
 	ValueMerged    = "merged"

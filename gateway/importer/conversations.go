@@ -78,12 +78,12 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		p.Note(0, "skipped %s that staff erased or redacted after an earlier import", wording.CountPlain(repeated.erased, noun))
 	}
 	if repeated.partial > 0 {
-		p.Note(0, "%d of these %s were imported before without their subject or question, and are not added again; "+
-			"to get both, undo the earlier import first", repeated.partial, t.Kind)
+		p.Note(0, "%d of these %s %s imported before without the subject or question, and will not be added again; "+
+			"to get both, undo the earlier import first", repeated.partial, t.Kind, wasOrWere(repeated.partial))
 	}
 	if repeated.changed > 0 {
-		p.Note(0, "%d of these %s were imported before, with other text or by an earlier release, and importing them again "+
-			"counts them twice; remove their rows, or undo one of the imports", repeated.changed, t.Kind)
+		p.Note(0, "%d of these %s %s imported before, with other text or by an earlier release, and importing such rows again "+
+			"counts them twice; remove them, or undo one of the imports", repeated.changed, t.Kind, wasOrWere(repeated.changed))
 	}
 
 	first, _ := t.At(0)
@@ -121,6 +121,13 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		return d.Begin(ctx, &f.Import)
 	}
 	return p, err
+}
+
+func wasOrWere(n int) string {
+	if n == 1 {
+		return "was"
+	}
+	return "were"
 }
 
 // Keep saves an import's file reference and settings. They expire after a day unless the import is

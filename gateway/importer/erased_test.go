@@ -128,3 +128,24 @@ func TestRedactedRowIsNotImportedAgain(t *testing.T) {
 		d.assertSkipsErased(kind, start+"The old atlas?\n", 0)
 	}
 }
+
+func TestRowWithErasedMentionIsNotImportedAgain(t *testing.T) {
+	const start = "ID,Date,Email,Name,Question\n7,2026-09-01 10:01,cy@a.test,"
+	for _, row := range []string{"Cy,A room for Bea Atlas", "Cy and Bea Atlas,A room", "Cy," + strings.Repeat("room ", 40) + "Bea Atlas"} {
+		for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
+			for _, undo := range []bool{false, true} {
+				t.Run(fmt.Sprintf("%.10s/%s/undo=%t", row, kind, undo), func(t *testing.T) {
+					d := newReimportDesk(t, desk.Level)
+					d.importFile(kind, start+row+"\n")
+					d.check(d.store.Admin(&desk.Erase{Person: desk.Person{Email: "bea@a.test", Name: "Bea Atlas"}}))
+					d.check(d.worker().desk.repeat(t.Context(), &desk.ContinueErasure{}))
+					if undo {
+						d.check(d.store.Admin(&desk.UndoImport{ID: d.lastImport().ID}))
+						d.check(d.worker().processPending(t.Context()))
+					}
+					d.assertSkipsErased(kind, start+row+" today\n8,2026-09-02 10:00,tom@a.test,Tom,Fees?\n", 1)
+				})
+			}
+		}
+	}
+}

@@ -38,7 +38,7 @@ func TestRowsImportedWithOneColumnAreNotDoubled(t *testing.T) {
 		d := newReimportDesk(t, desk.Level)
 		d.importFile(desk.ImportedTickets, earlier)
 		p := d.importFile(desk.ImportedTickets, file+"8,2026-09-02 10:00,Open,Globe,Where?\n")
-		if got := len(d.contents().Tickets); got != 2 || p.Same != 1 || !hasRemark(p, "without their subject or question") {
+		if got := len(d.contents().Tickets); got != 2 || p.Same != 1 || !hasRemark(p, "without the subject or question") {
 			t.Errorf("%q: got %d tickets, %d repeats and %v, want 2, 1 and a warning", file, got, p.Same, p.Remarks)
 		}
 	}

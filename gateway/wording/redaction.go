@@ -4,6 +4,7 @@ package wording
 
 import (
 	"fmt"
+	"slices"
 
 	"refdesk/cluster/desk"
 )
@@ -14,11 +15,11 @@ func TicketRedacted(reply desk.Reply) string {
 	if reply.Value == desk.ResultProposalDeleted {
 		text += " The FAQ proposed from this ticket was deleted, because it may quote the message."
 	}
-	if reply.Value == desk.ResultRepeatCleared {
-		text += " Messages that repeated it are no longer marked, so check that nothing else has come back in them."
-	}
 	return text
 }
+
+// MarkedChecked confirms a desk.MarkEntryChecked.
+const MarkedChecked = "Marked as checked. Replies and forwards can now quote the message."
 
 // QuoteMasked explains desk.TicketEntry.QuoteMasked.
 func QuoteMasked(e *desk.TicketEntry) string {
@@ -45,6 +46,9 @@ func RedactionCounts(p *desk.RedactionPreview) string {
 	}
 	text += "."
 
+	if slices.ContainsFunc(p.Matches, func(m desk.RedactionMatch) bool { return m.InDetails }) {
+		text += " Subjects, names and other details count too."
+	}
 	for _, n := range p.OtherTickets {
 		text += fmt.Sprintf(" That includes ticket %d.", n)
 	}

@@ -26,6 +26,10 @@ func (s *simulation) erasureGenerators() []generator {
 		}},
 		{1, byAdmin, s.redactTicket},
 		{1, byStaff, s.redactTicket},
+		{1, byStaff, func() desk.Command {
+			e := pick(s, func(e *desk.TicketEntry) bool { return e.MayRepeat })
+			return &desk.MarkEntryChecked{Ticket: e.Ticket, Entry: e.N}
+		}},
 		action(1, s.saveAttachments),
 		action(1, s.redactWhileComposing),
 		{2, byStaff, s.mergeTickets},

@@ -121,7 +121,7 @@ func LegacyRedactWord(text, w string) (string, bool) {
 func (p Phrase) LegacyFind(text string) (found []Match) {
 	for _, s := range (searchTerm{chunks: []string{strings.ToLower(p.Text)}}).find(text) {
 		if len(found) == 0 || s.from >= found[len(found)-1].To {
-			found = append(found, Match{s.from, s.to, splitsWord(text, s.from) || splitsWord(text, s.to)})
+			found = append(found, newMatch(text, s.from, s.to))
 		}
 	}
 	return found

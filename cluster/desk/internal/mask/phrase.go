@@ -20,7 +20,7 @@ type Phrase struct {
 // Match is an occurrence of a Phrase, as a range of bytes.
 type Match struct {
 	From, To int
-	InWord   bool // it begins or ends inside a longer word
+	InWord   bool // it begins or ends inside a longer word or number
 }
 
 // minBrokenLen is the length in bytes from which a phrase is recognised with a line break in the middle
@@ -60,15 +60,34 @@ func (p Phrase) matchAt(text string, from int, want string) (m Match, ok bool) {
 		n, wrapped := matchRune(text[at:], r, firstRune(want[i+utf8.RuneLen(r):]))
 		if n == 0 {
 			ok = len(strings.TrimSpace(want[:i])) >= minTruncatedLen && p.isCutAt(text, at)
-			return Match{from, endOfCut(text, at), splitsWord(text, from)}, ok
+			return Match{from, endOfCut(text, at), splitsWord(text, from) || splitsNumber(text, from)}, ok
 		}
 
 		broken = broken || (wrapped && isWordRune(r) && isWordRune(lastRune(want[:i])))
 		at += n
 	}
 
-	m = Match{from, at, splitsWord(text, from) || splitsWord(text, at)}
-	return m, !broken || (!m.InWord && len(want) >= minBrokenLen)
+	inWord := splitsWord(text, from) || splitsWord(text, at)
+	return newMatch(text, from, at), !broken || (!inWord && len(want) >= minBrokenLen)
+}
+
+func newMatch(text string, from, to int) Match {
+	splits := func(at int) bool { return splitsWord(text, at) || splitsNumber(text, at) }
+	return Match{from, to, splits(from) || splits(to)}
+}
+
+// numberJoiners join digits into one number, as in 4821.5, 1,200, 10:30, 3/2026 and 555-0143.
+const numberJoiners = ".,:/-‐‑–'’٫٬．\u2009\u202f"
+
+// splitsNumber reports whether an offset is next to a joiner that has a digit on both sides.
+func splitsNumber(text string, at int) bool {
+	joins := func(i int) bool {
+		r, size := utf8.DecodeRuneInString(text[i:])
+		return strings.ContainsRune(numberJoiners, r) && unicode.IsDigit(lastRune(text[:i])) && unicode.IsDigit(firstRune(text[i+size:]))
+	}
+
+	_, size := utf8.DecodeLastRuneInString(text[:at])
+	return joins(at) || joins(at-size)
 }
 
 // matchRune returns how many bytes at the start of text stand for r, or 0, and whether they include a
