@@ -40,7 +40,7 @@ func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []ma
 	link := b.pageURL(fmt.Sprintf("/tickets/%d", t.Number))
 	for _, notice := range notices {
 		if text, err := staffText(r, &notice, t, entries); err == nil {
-			drafts = append(drafts, mail.Draft{Subject: t.Subject, Text: text + "\n\n" + recipients + "\n\n" + link})
+			drafts = append(drafts, mail.Draft{Subject: noticeSubject(r, t), Text: text + "\n\n" + recipients + "\n\n" + link})
 		}
 	}
 	return drafts

@@ -31,13 +31,15 @@ func (t *thread) chooseSubject(r desk.Reader) (subject, error) {
 	switch {
 	case t.mustOmitPatronText() && (t.ticket.Chat != 0 || !r.StaffWroteSubject(t.ticket)):
 		return s, nil // a chat's subject starts as the patron's words, even if staff edit it
+	case r.SubjectMayRepeat(t.ticket):
+		return s, nil
 	case t.startedByEmail():
 		s = subject{text: cmp.Or(t.before[0].Subject, t.ticket.Subject), reply: true, numbered: r.NumbersSubjects()}
 	case r.StaffWroteSubject(t.ticket), t.ticket.Verified && !r.Confidential(t.ticket):
 		s.text = t.ticket.Subject
 	}
 
-	if e := t.answeredEmail(); e != nil && e.N > 1 && e.Subject != "" && !e.MayRepeat && t.seenByRecipients(e) {
+	if e := t.answeredEmail(); e != nil && e.N > 1 && e.Subject != "" && !t.subjectIsFlagged(e) && t.seenByRecipients(e) {
 		return subject{text: e.Subject, reply: true, numbered: r.NumbersSubjects() && !strings.Contains(e.Subject, "[#")}, nil
 	}
 
@@ -65,6 +67,12 @@ func (t *thread) answeredEmail() *desk.TicketEntry {
 		}
 	}
 	return nil
+}
+
+// subjectIsFlagged reports whether e may repeat redacted text, or took its subject from an email that may.
+func (t *thread) subjectIsFlagged(e *desk.TicketEntry) bool {
+	first := slices.IndexFunc(t.before, func(earlier *desk.TicketEntry) bool { return mail.SameTopic(e.Subject, earlier.Subject) })
+	return e.MayRepeat || (first >= 0 && t.before[first].MayRepeat)
 }
 
 func (t *thread) seenByRecipients(e *desk.TicketEntry) bool {

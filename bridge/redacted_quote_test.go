@@ -169,3 +169,37 @@ func TestTrimmedTextIsMaskedRedactedAndNeverSent(t *testing.T) {
 		t.Errorf("redacted message = %q, want only the placeholder", got)
 	}
 }
+
+func TestFlaggedSubjectIsNotSentUntilChecked(t *testing.T) {
+	for _, next := range []string{"nothing", "split", "another email", "message redacted"} {
+		r := newRig(t)
+		_, m := r.answerAndRedact()
+		receive := func(body string) *desk.TicketEntry {
+			raw := "From: mara@patron.test\nSubject: About 48213\nMessage-ID: <" + rand.Text() + "@patron.test>\nIn-Reply-To: " + m.MessageID
+			reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(raw+"\n\n"+body))
+			if err != nil {
+				t.Fatal(err)
+			}
+			return r.entry(reply.Ticket, reply.Entry)
+		}
+
+		e := receive("See this.\n\n> PIN: 48213")
+		switch next {
+		case "split":
+			e = r.entry(r.desk.Staff("ana", &desk.SplitTicket{Ticket: e.Ticket, Entry: e.N}).Ticket, 1)
+		case "another email":
+			receive("Any news?")
+		case "message redacted":
+			r.desk.Staff("ana", &desk.RedactTicket{Ticket: e.Ticket, Entry: e.N})
+		}
+
+		for _, checked := range []bool{false, true} {
+			n := r.answer(e.Ticket, "Thank you.")
+			r.b.composePending(t.Context())
+			if sent, _ := r.parsed(e.Ticket, n); strings.Contains(sent.Subject, "48213") != (checked && next != "split") {
+				t.Errorf("%s, checked = %t: got subject %q", next, checked, sent.Subject) // a running thread keeps its subject
+			}
+			r.desk.Staff("ana", &desk.MarkEntryChecked{Ticket: e.Ticket, Entry: e.N})
+		}
+	}
+}

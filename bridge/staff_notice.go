@@ -108,7 +108,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	d = mail.Draft{
 		From:      mail.Address{Name: library, Addr: from},
 		To:        []mail.Address{{Name: p.Name, Addr: p.Email}},
-		Subject:   warning + t.Subject,
+		Subject:   warning + noticeSubject(r, t),
 		Tag:       t.Number,
 		MessageID: fmt.Sprintf("<%d.%s@%s>", t.Number, noticeID, b.cfg.Domain),
 		Ticket:    t.Number,
@@ -196,9 +196,17 @@ func (b *Bridge) profileReminderDraft(r desk.Reader, n *desk.StaffNotice) (mail.
 // withheldMessage stands in for a message that may repeat redacted text.
 const withheldMessage = "The message may repeat redacted text, so it is only in the ticket."
 
+// noticeSubject returns a ticket's subject as notifications to staff show it.
+func noticeSubject(r desk.Reader, t *desk.Ticket) string {
+	if r.SubjectMayRepeat(t) {
+		return "Subject withheld"
+	}
+	return t.Subject
+}
+
 // staffText describes the ticket event that a notice is about.
 func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*desk.TicketEntry) (string, error) {
-	about := fmt.Sprintf("ticket %d, “%s”", t.Number, t.Subject)
+	about := fmt.Sprintf("ticket %d, “%s”", t.Number, noticeSubject(r, t))
 	if t.Parent != 0 {
 		about = fmt.Sprintf("a forward of ticket %d, “%s”", t.Parent, t.Subject)
 	}

@@ -159,7 +159,9 @@ func (b *Bridge) describeTicket(
 		return true, err
 	}
 
-	m.Data.Subject = t.Subject
+	if !r.SubjectMayRepeat(t) {
+		m.Data.Subject = t.Subject
+	}
 	if n == 0 {
 		return true, nil
 	}

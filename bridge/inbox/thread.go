@@ -97,6 +97,9 @@ func (ib *Inbox) readTicket(ctx context.Context, r desk.Reader, ticket *desk.Tic
 		t.subjects = append(t.subjects, e.Subject)
 		t.Headers = append(t.Headers, e.Name, e.Email)
 		t.Flagged = t.Flagged || e.MayRepeat
+		if !e.MayRepeat {
+			t.Subjects = append(t.Subjects, e.Subject)
+		}
 	}
 
 	stored := map[uint64]bool{}

@@ -33,6 +33,7 @@ type comparison struct {
 	knownLines  map[string]bool    // by lineKey
 	headerWords map[string]bool
 	subjectGaps []gap
+	removed     []string // the fingerprints of what placeholders replaced in the quote
 
 	masked           bool // a placeholder has replaced quoted text
 	resemblesRemoved bool // text that was kept has the context of a placeholder

@@ -14,6 +14,7 @@ type Thread struct {
 	Texts    []string // earlier messages, oldest first
 	Own      []string // the desk's names and addresses
 	Headers  []string // the subjects, and the correspondents' names and addresses
+	Subjects []string // of the emails that are not flagged
 	Removals desk.Removals
 	Flagged  bool // one of Texts may repeat removed text
 }
@@ -65,7 +66,8 @@ func (m *Message) ReplyContent(t Thread) Content {
 
 // uncheckedContent is for a text that is too long to be compared with the thread.
 func (m *Message) uncheckedContent(t Thread, text string) Content {
-	subject, _ := maskSubject(m.Subject, findSubjectGaps(t))
+	c := &comparison{thread: t, subjectGaps: findSubjectGaps(t)}
+	subject := c.checkSubject(m.Subject).text
 	return Content{Subject: subject, Text: text, QuoteMasked: subject != m.Subject, MayRepeat: t.Removals.Any}
 }
 
@@ -75,24 +77,24 @@ func (m *Message) content(c *comparison, shown string) Content {
 	trimmed, unverified := c.remainder(shown)
 	extra := m.onlyInAlternative(c.words)
 	links := m.omittedLinks(shown + trimmed + extra)
-	subject, doubtfulSubject := maskSubject(m.Subject, c.subjectGaps)
+	subject := c.checkSubject(m.Subject)
 
 	removals := c.thread.Removals
 	doubtfulFiles := len(m.Forwarded) > 0 || (removals.Files && len(m.Attachments) > 0)
 	doubtfulText := unverified || c.resemblesRemoved || extra != "" || c.hasNewReference(links)
-	masked := c.masked || subject != m.Subject
+	masked := c.masked || subject.text != m.Subject
 	quotesThread := masked || slices.Contains(c.origins, originThread)
 
 	// What a placeholder replaced may be a correction, which is then only in the original.
-	corrected := masked && c.mayHaveEditedQuote()
+	corrected := subject.unconfirmed || (masked && c.mayHaveEditedQuote())
 
 	return Content{
-		Subject: subject,
+		Subject: subject.text,
 		Text:    shown,
 		Trimmed: m.namePictures(strings.TrimSpace(trimmed + "\n\n" + strings.TrimSpace(extra+"\n"+links))),
 
 		QuoteMasked:    masked,
 		QuotesRedacted: removals.Any && quotesThread && !corrected,
-		MayRepeat:      removals.Any && (doubtfulText || doubtfulSubject || doubtfulFiles),
+		MayRepeat:      removals.Any && (doubtfulText || subject.doubtful || doubtfulFiles),
 	}
 }

@@ -215,12 +215,39 @@ func TestAttachmentIsFlaggedAfterOneWasRemoved(t *testing.T) {
 }
 
 func TestSubjectLosesRemovedText(t *testing.T) {
-	thread := redactedThread("Hello")
-	thread.Removals.Subjects = []string{"PIN [redacted]"}
-	for subject, want := range map[string]string{"Re: PIN 48213 [#4]": "Re: PIN [redacted] [#4]", "PIN works again": "PIN works again"} {
-		got := (&mail.Message{Subject: subject, Text: "Thanks"}).ReplyContent(thread)
-		if got.Subject != want || got.MayRepeat != (subject == want) {
-			t.Errorf("%q: got %+v, want %q, flagged if unchanged", subject, got, want)
+	const known = "I am locked out.\nMy PIN is [redacted] and it used to work."
+	thread := redactedThread(known)
+	thread.Removals.Subjects = []string{"PIN [redacted] refused", "Card [redacted] of [redacted] lost"}
+	thread.Subjects = []string{"PIN 2 refused"}
+
+	for _, c := range []struct {
+		subject, quoted, want string // want is "" if the subject stays
+		flagged, discarded    bool
+	}{
+		{"Re: PIN 4821 refused [#4]", "4821", "Re: PIN [redacted] refused [#4]", false, true},
+		{"PIN Blue Heron refused", "Blue Heron", "PIN [redacted] refused", false, true},
+		{"Re: PIN 4821 refused", "", "Re: PIN [redacted] refused", false, false},
+		{"Re: PIN 7777 refused", "4821", "Re: PIN [redacted] refused", false, false},
+		{"PIN 7777 refused", "", "", true, false},
+		{"PIN works now but renewal refused", "", "", true, false},
+		{"Re: PIN reset refused", "", "", true, false},
+		{"Re: PIN reset also refused", "4821", "", true, true},
+		{"Re: PIN 4821 refused again", "4821", "", true, true},
+		{"Re: Card 4821 of Mara lost", "", "", true, false},
+		{"Re: Card [redacted] of Mara lost", "", "", true, false},
+		{"Re: PIN [redacted] refused", "", "", false, false},
+		{"[External] Re: PIN 2 refused", "", "", false, false},
+		{"Re:", "", "", false, false},
+	} {
+		m := &mail.Message{Subject: c.subject, Text: "Any news?"}
+		if c.quoted != "" {
+			m.Text += quoteOf(strings.Replace(known, "[redacted]", c.quoted, 1))
+		}
+		if c.want == "" {
+			c.want = c.subject
+		}
+		if got := m.ReplyContent(thread); got.Subject != c.want || got.MayRepeat != c.flagged || got.QuotesRedacted != c.discarded {
+			t.Errorf("got %+v, want %+v", got, c)
 		}
 	}
 }

@@ -41,12 +41,21 @@ func (c *comparison) maskRemoved() {
 
 		texts[i] = withoutPrefix(l.text)
 		if label, subject := labelOf(texts[i]); label == labelSubject {
-			masked, _ := maskSubject(subject, c.subjectGaps)
+			masked, spans := c.maskSubject(subject, fitsQuotedSubject)
+			c.noteRemoved(spans...)
 			texts[i] = strings.TrimSuffix(texts[i], subject) + masked
 		}
 	}
 
-	texts = strings.Split(fillGaps(strings.Join(texts, "\n"), gaps, c.isRemoved), "\n")
+	filled := fillGaps(strings.Join(texts, "\n"), gaps, func(s *searchText, p span, g gap) bool {
+		removed := c.isRemoved(s, p, g)
+		if removed {
+			c.noteRemoved(s.text[p.from:p.to])
+		}
+		return removed
+	})
+
+	texts = strings.Split(filled, "\n")
 	for i := range c.lines {
 		l := &c.lines[i]
 		if old := withoutPrefix(l.text); l.quoted && texts[i] != old {
@@ -151,22 +160,4 @@ func (c *comparison) touchesKnownLine(s *searchText, p span) bool {
 		key := lineKey(text)
 		return (c.knownLines[key] || (len(key) >= minDistinctive && c.knows(key))) && !c.hasNewReference(text)
 	})
-}
-
-// maskSubject puts the placeholders of earlier subjects into a subject. doubtful reports whether none
-// of them fitted.
-func maskSubject(subject string, gaps []gap) (masked string, doubtful bool) {
-	topic := Topic(subject)
-	masked = fillGaps(topic, gaps, func(s *searchText, p span, g gap) bool {
-		text := s.text[p.from:p.to]
-		return isShortPhrase(text) && ((g.before != "" && g.after != "") || !prose().MatchString(text))
-	})
-
-	switch {
-	case masked == topic:
-		return subject, len(gaps) > 0 && !placeholders().MatchString(subject)
-	case strings.Contains(subject, topic):
-		return strings.Replace(subject, topic, masked, 1), false
-	}
-	return masked, false
 }
