@@ -47,6 +47,9 @@ func runErase(ctx context.Context, in *invocation) error {
 		fmt.Fprintf(in.stderr, "The following are kept. Review them, and redact or erase any that concern this person:\n- %s\n",
 			strings.Join(found.Kept, "\n- "))
 	}
+	if found.Warning != "" {
+		fmt.Fprintln(in.stderr, found.Warning)
+	}
 	if found.Nothing() {
 		return errors.New("there is nothing to erase: no data matches, or it has already been erased")
 	}

@@ -102,6 +102,17 @@ var ticketCommands = []command{
 		ticket:   ticketCommand{run: showTrimmed},
 	},
 	{
+		name:     "checked",
+		topic:    topicTickets,
+		label:    "Mark as checked",
+		help:     "clears a message's \"May repeat redacted text\" mark",
+		longHelp: "First redact anything that has come back. The bot asks which message you mean.",
+		hidden:   true,
+		minRole:  desk.RoleOperator,
+		scope:    scopeChat,
+		ticket:   ticketCommand{run: markChecked},
+	},
+	{
 		name:      "mail",
 		topic:     topicTickets,
 		args:      "[TEXT]",

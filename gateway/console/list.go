@@ -27,6 +27,7 @@ const (
 	ticketList                    // tickets, picked by their own numbers
 	hitList                       // search results
 	heldList                      // a text that was kept out of a draft
+	flaggedList                   // messages that may repeat redacted text
 )
 
 // listEntry is one item of a numbered list.

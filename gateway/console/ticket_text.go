@@ -195,7 +195,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		text += "\n(" + wording.QuoteMasked(e) + ")"
 	}
 	if e.MayRepeat {
-		text += "\n(" + wording.MayRepeatRedacted + ")"
+		text += "\n(" + wording.MayRepeatRedacted + ". Redact what has come back, then: !checked)"
 	}
 
 	for _, word := range e.Problems {
@@ -251,6 +251,8 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	}
 	if e.NewSubject && e.N > 1 {
 		who += fmt.Sprintf(", under the new subject «%s»", inline(Unmarked(e.Subject), 100))
+	} else if e.MayRepeat && e.Subject != "" {
+		who += fmt.Sprintf(", under the subject «%s»", inline(Unmarked(e.Subject), 100))
 	}
 	if e.Inline {
 		who += ", replying inline"

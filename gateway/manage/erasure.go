@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -77,6 +78,8 @@ type ErasurePreview struct {
 	Tally   desk.ErasureTally
 	InLog   bool // see CountErasure
 	Uploads int  // see desk.Reader.CountErasedUploads
+
+	Warning string // names the tickets that would be erased although they may be another patron's
 }
 
 // Empty reports whether there is nothing to erase.
@@ -115,8 +118,22 @@ func (m Manager) ReviewErasure(
 	}
 
 	p.Tally = plan.Tally
+	p.Warning = inheritedWarning(plan.Inherited)
 	p.Uploads, err = read(ctx, m, desk.Reader.CountErasedUploads, x)
 	return p, keptItems(plan.Review), err
+}
+
+func inheritedWarning(tickets []uint64) string {
+	if len(tickets) == 0 {
+		return ""
+	}
+
+	var names []string
+	for _, n := range tickets {
+		names = append(names, fmt.Sprintf("ticket %d", n))
+	}
+	return "This also erases what began under another email address, and may be another patron's. Review it first: " +
+		strings.Join(names, ", ") + "."
 }
 
 func keptItems(review desk.ErasureReview) (kept []KeptItem) {

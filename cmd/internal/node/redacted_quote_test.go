@@ -157,4 +157,21 @@ func TestReplyToErasedEmailIsFlagged(t *testing.T) {
 	if e.Ticket == p.ticket || !e.MayRepeat {
 		t.Errorf("got %+v, want it flagged in a new ticket", e)
 	}
+
+	page := fmt.Sprint("/tickets/", e.Ticket)
+	action := fmt.Sprintf("%s/entries/%d/checked", page, e.N)
+	d.staffPage(page+"/redact", url.Values{"word": {"locked out"}})
+	if !strings.Contains(d.staffPage(page, nil), action) {
+		t.Error("after a redaction, the page does not offer to mark the message as checked")
+	}
+	d.staffPage(action, url.Values{})
+	if strings.Contains(d.staffPage(page, nil), "May repeat redacted text") {
+		t.Error("the checked message is still flagged")
+	}
+
+	d.as("admin", &desk.SetTicketRequester{Ticket: e.Ticket, Email: "other@uni.test"})
+	want := fmt.Sprintf("Review it first: ticket %d.", e.Ticket)
+	if got := d.staffPage("/erase", url.Values{"email": {"other@uni.test"}}); !strings.Contains(got, want) {
+		t.Errorf("the erasure preview lacks %q", want)
+	}
 }

@@ -52,3 +52,8 @@ func (o Ops) Resend(ctx context.Context, e desk.EntryRef, to []string) (desk.Rep
 func (o Ops) Split(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
 	return o.Commit(ctx, "", &desk.SplitTicket{Ticket: e.Ticket, Entry: e.Entry})
 }
+
+// MarkChecked clears a message's "May repeat redacted text" flag.
+func (o Ops) MarkChecked(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+	return o.Commit(ctx, "", &desk.MarkEntryChecked{Ticket: e.Ticket, Entry: e.Entry})
+}

@@ -36,9 +36,9 @@ func (o Ops) Forward(ctx context.Context, x Forward) (desk.Reply, error) {
 }
 
 // ForwardSubject returns the default subject. That of a confidential ticket is withheld, because it
-// usually is the beginning of the question.
+// usually is the beginning of the question. So is one that may repeat redacted text.
 func ForwardSubject(rd desk.Reader, t *desk.Ticket) string {
-	if rd.Confidential(t) {
+	if rd.Confidential(t) || rd.SubjectMayRepeat(t) {
 		return fmt.Sprintf("Ticket %d", t.Number)
 	}
 	return desk.ForwardSubject(t)

@@ -54,6 +54,8 @@ type ErasePreview struct {
 	Uploads string `json:"uploads,omitempty"`
 	// Kept describes what would stay although it may concern the person.
 	Kept []string `json:"kept,omitempty"`
+	// Warning names what would be erased although it may be another patron's.
+	Warning string `json:"warning,omitempty"`
 }
 
 // Nothing reports whether there is nothing to erase.
@@ -103,6 +105,7 @@ func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Repo
 	p, kept, err := s.manager().ReviewErasure(ctx, a.erasure(), s.Store.LogHolds)
 
 	preview := ErasePreview{EraseTally: EraseTally(p.Tally), InLog: p.InLog, Uploads: manage.DescribeErasedUploads(p.Uploads)}
+	preview.Warning = p.Warning
 	for _, item := range kept {
 		preview.Kept = append(preview.Kept, item.Text)
 	}

@@ -39,6 +39,7 @@ type confirmEraseData struct {
 	InLog   bool
 	Uploads string
 	Kept    []manage.KeptItem
+	Warning string
 	Server  string // domain of the library's own XMPP server, if any
 }
 
@@ -138,6 +139,7 @@ func (p *Pages) showConfirmErase(
 		Records: e.Tally.Records(),
 		InLog:   e.InLog,
 		Kept:    e.Kept,
+		Warning: e.Warning,
 		Uploads: manage.DescribeErasedUploads(e.Uploads),
 		Server:  p.deps.Connect.Library,
 	}

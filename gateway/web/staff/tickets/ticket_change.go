@@ -241,7 +241,7 @@ func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.I
 }
 
 // ChangeEntry handles POST /tickets/{ticket}/entries/{entry}/{what}, which admits, dismisses,
-// unsends, confirms, resends, copies or splits off an entry. {ticket} is the entry's original ticket, even
+// unsends, confirms, checks, resends, copies or splits off an entry. {ticket} is the entry's original ticket, even
 // after a merge.
 func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	e, err := form.PathNumber(r, "entry")
@@ -266,6 +266,9 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 	case "arrived":
 		_, err = ops.ConfirmDelivery(r.Context(), entry)
 		text = "Marked as delivered."
+	case "checked":
+		_, err = ops.MarkChecked(r.Context(), entry)
+		text = wording.MarkedChecked
 	case "resend":
 		_, err = ops.Resend(r.Context(), entry, r.PostForm["to"])
 		text = "Resending the email."
