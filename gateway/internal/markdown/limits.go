@@ -3,7 +3,6 @@
 package markdown
 
 import (
-	"bytes"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -86,12 +85,8 @@ func (cellCounter) Transform(paragraph *ast.Paragraph, reader text.Reader, pc pa
 	cells := 0
 	for i := 1; i < lines.Len(); i++ {
 		segment := lines.At(i)
-		line := bytes.Trim(segment.Value(reader.Source()), "| \t\r\n")
-		isDelimiterRow := !bytes.ContainsFunc(line, func(r rune) bool { return r > ' ' && r != '|' && r != '-' && r != ':' })
-		if isDelimiterRow && len(line) > 0 {
-			columns := bytes.Count(line, []byte("|")) + 1
-			cells = max(cells, columns*(lines.Len()-i))
-		}
+		columns := delimiterColumns(segment.Value(reader.Source()))
+		cells = max(cells, columns*(lines.Len()-i))
 	}
 
 	earlier, _ := pc.Get(cellsKey).(int)

@@ -60,7 +60,10 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 			parser.WithBlockParsers(blocks...),
 			parser.WithInlineParsers(inlines...),
 			parser.WithParagraphTransformers(parser.DefaultParagraphTransformers()...),
-			parser.WithParagraphTransformers(util.Prioritized(cellCounter{}, 199)), // before the table extension's
+			parser.WithParagraphTransformers(
+				util.Prioritized(cellCounter{}, 198),
+				util.Prioritized(surplusCellGuard{extension.NewTableParagraphTransformer()}, 199), // before the extension's own
+			),
 			parser.WithASTTransformers(
 				util.Prioritized(lowerHeadings{}, 500),
 				util.Prioritized(imageLinks{}, 500),
