@@ -713,6 +713,13 @@ const (
 	// alone to an account from which another user was unlinked.
 	featureWrongPerson feature = level9
 
+	// featureLinksFollowCreator revokes a link once its creator could no longer create it.
+	featureLinksFollowCreator feature = level9
+
+	// featureResetRevokesLinks revokes an account's calendar link, and the links that it created for
+	// colleagues, whenever its device passwords are revoked together.
+	featureResetRevokesLinks feature = level9
+
 	// featureFormerDirectories extends idle expiry to the accounts of a directory that was removed.
 	featureFormerDirectories feature = level9
 

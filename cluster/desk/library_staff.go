@@ -8,10 +8,11 @@ import "slices"
 // account. Admins always may. A library's leads may add and edit staff who work only in the lead's
 // departments, so they cannot grant more access than they have.
 func (s *state) authorizeStaff(p, old *Staff) error {
-	o := s.colleagueObject(p.Departments)
+	me := get[Staff](s, staffKey(s.staffActor()))
+	o := s.colleagueObject(me, p.Departments)
 	o.Role = p.Role
 	if old != nil {
-		before := s.colleagueObject(old.Departments)
+		before := s.colleagueObject(me, old.Departments)
 		// Password resets go to the email address, so changing it could take over the account.
 		redirectsReset := old.Email != p.Email && s.hasUsedAccount(p.Account)
 		o.Role = max(o.Role, old.Role)
@@ -23,10 +24,9 @@ func (s *state) authorizeStaff(p, old *Staff) error {
 }
 
 // colleagueObject returns the ManageColleague authorization object for a staff member in the given
-// departments.
-func (s *state) colleagueObject(departments []string) Object {
+// departments. me is the acting staff member, or nil.
+func (s *state) colleagueObject(me *Staff, departments []string) Object {
 	o := Object{Elsewhere: len(departments) == 0}
-	me := get[Staff](s, staffKey(s.staffActor()))
 	for _, l := range find[Library](s, Range{}) {
 		if me != nil && l.Employs(me) {
 			o.Departments = append(o.Departments, l.Departments...)

@@ -147,6 +147,10 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 		s.dropLinks(p.Account, "")
 	}
 
+	if old != nil && (newRole || p.Disabled || !slices.Equal(old.Departments, p.Departments)) {
+		s.recheckLinks(p.Account)
+	}
+
 	if s.has(featureOrphanedTickets) && !p.worksAs(RoleOperator) {
 		reply = reply.and(s.unassign(p.Account))
 	}
@@ -201,6 +205,7 @@ func (s *state) disableStaff(p *Staff) Reply {
 	if s.has(featureDisableDropsLinks) {
 		s.dropLinks(p.Account, "")
 	}
+	s.recheckLinks(p.Account)
 
 	reply := s.emitStaff(StaffDisabled, p)
 	reply = reply.and(s.endSessions(p.Account, ValueDisabled))

@@ -54,7 +54,10 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 
 		reply = reply.and(s.endSessions(account, ValueDisabled))
 		s.operatorLeaves(account)
-		if kind == AccountDisowned && s.has(featureDisownLaterAddresses) {
+		if s.has(featureResetRevokesLinks) {
+			s.dropLinksCreatedBy(account)
+		}
+		if s.has(featureResetRevokesLinks) || (kind == AccountDisowned && s.has(featureDisownLaterAddresses)) {
 			removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
 		}
 	case SecondStepOn, SecondStepNew, SecondStepOff:

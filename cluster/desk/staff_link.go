@@ -118,7 +118,7 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	}
 
 	switch p := get[Staff](s, staffKey(l.Account)); {
-	case !p.enabled():
+	case !p.enabled() || s.exceedsCreator(l):
 		return Reply{}, refuseField(NotFound, "link")
 	case l.Used != 0:
 		return Reply{}, &Error{Code: Over, Field: "link", At: l.Used}

@@ -15,23 +15,26 @@ type RemoveIdentity struct {
 	// Former means that Issuer is no longer configured. A directory's identity is then unlinked like a
 	// provider's, so that the account keeps its email address and device passwords.
 	Former bool `since:"9"`
+	// Account replaces Issuer and Subject if WrongPerson is set. It need not have an identity.
+	Account string `since:"9"`
 }
 
 func (x *RemoveIdentity) apply(s *state) (Reply, error) {
+	if x.WrongPerson && x.Account != "" {
+		return s.evict(x.Account)
+	}
+
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {
 		return Reply{}, refuseField(NotFound, FieldIdentity)
 	}
 
 	p := get[Staff](s, staffKey(id.Account))
-	lastAdmin := p.enabled() && isLastAdmin(s.tx, p)
 	switch {
-	case x.WrongPerson && (lastAdmin || s.staffActor() == id.Account):
-		return Reply{}, refuseField(Conflict, FieldAccount)
-	case campusOnly(s.tx) && lastAdmin:
+	case x.WrongPerson:
+		return s.evict(id.Account)
+	case campusOnly(s.tx) && p.enabled() && isLastAdmin(s.tx, p):
 		return Reply{}, refuseField(Conflict, FieldCampusAdmin)
-	case x.WrongPerson && p != nil:
-		return s.evict(p), nil
 	}
 
 	s.auditIdentity(id, false)
@@ -60,7 +63,15 @@ func (s *state) barIdentity(id *Identity, p *Staff) {
 
 // evict removes every credential, address and identity of an account that the wrong person has used,
 // because any of them may be theirs. The owner needs a new invitation.
-func (s *state) evict(p *Staff) Reply {
+func (s *state) evict(account string) (Reply, error) {
+	p := get[Staff](s, staffKey(account))
+	switch {
+	case p == nil:
+		return Reply{}, refuseField(NotFound, FieldAccount)
+	case s.staffActor() == account || (p.enabled() && isLastAdmin(s.tx, p)):
+		return Reply{}, refuseField(Conflict, FieldAccount)
+	}
+
 	for _, id := range identitiesOf(s.tx, p.Account) {
 		s.auditIdentity(id, false)
 		s.barIdentity(id, p)
@@ -73,12 +84,6 @@ func (s *state) evict(p *Staff) Reply {
 	removeAll[StaffMail](s, own)
 	removeAll[ChangeNotice](s, own) // their links could lock the owner out
 
-	for _, l := range find[Link](s, Range{}) {
-		if l.Used == 0 && l.By == p.Account { // a way into a colleague's account
-			remove(s, l)
-		}
-	}
-
 	if get[StaffAddress](s, p.key()) != nil || settingOf(s.tx, StaffDomainSetting) != "" {
 		put(s, &StaffAddress{Account: p.Account, State: AddressRefused})
 	}
@@ -89,9 +94,9 @@ func (s *state) evict(p *Staff) Reply {
 	s.audit(AuditEntry{
 		By:   s.staffActor(),
 		What: AuditChanged,
-		Of:   "sign-ins of " + p.Account + ": all removed, because the wrong person was linked",
+		Of:   "sign-ins of " + p.Account + ": all removed, because the wrong person had access",
 	})
-	return reply.and(s.accountChanged(p.Account, AccountDisowned, "", ""))
+	return reply.and(s.accountChanged(p.Account, AccountDisowned, "", "")), nil
 }
 
 // dropQueuedNotifications removes the staff notifications about tickets that wait to be sent to an

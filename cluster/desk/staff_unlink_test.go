@@ -62,7 +62,7 @@ func TestCredentialsAfterAccessEnds(t *testing.T) {
 	run := func(c desk.Command) func(*accountDesk, string) {
 		return func(o *accountDesk, _ string) { o.must(o.s.Admin(c)) }
 	}
-	const blocked = "device password factor oidc ldap email reply-address jid colleague-link notice"
+	const blocked = "device password factor oidc ldap email reply-address jid notice"
 
 	for name, c := range map[string]struct {
 		end  func(o *accountDesk, notice string)
@@ -70,13 +70,18 @@ func TestCredentialsAfterAccessEnds(t *testing.T) {
 	}{
 		"wrong OIDC user": {run(&desk.RemoveIdentity{Issuer: anaProvider, Subject: "1", WrongPerson: true}), ""},
 		"wrong LDAP user": {run(&desk.RemoveIdentity{Issuer: anaDirectory, Subject: "1", WrongPerson: true}), ""},
+		"wrong person":    {run(&desk.RemoveIdentity{Account: "ana", WrongPerson: true}), ""},
+		"password reset": {
+			func(o *accountDesk, _ string) { o.must(o.byLink(desk.LinkReset)) },
+			"password factor oidc ldap email reply-address jid notice",
+		},
 		"same OIDC user": {
 			run(&desk.RemoveIdentity{Issuer: anaProvider, Subject: "1"}),
 			"device link stream password factor ldap email reply-address jid colleague-link notice",
 		},
 		"same LDAP user": {
 			run(&desk.RemoveIdentity{Issuer: anaDirectory, Subject: "1"}),
-			"password factor oidc reply-address jid colleague-link",
+			"password factor oidc reply-address jid",
 		},
 		"same user of a former directory": {
 			run(&desk.RemoveIdentity{Issuer: anaDirectory, Subject: "1", Former: true}),
@@ -84,7 +89,7 @@ func TestCredentialsAfterAccessEnds(t *testing.T) {
 		},
 		"disowned": {
 			func(o *accountDesk, notice string) { o.must(o.node(&desk.DisownChanges{Hash: notice})) },
-			"factor email reply-address jid colleague-link",
+			"factor email reply-address jid",
 		},
 		"disabled":           {run(&desk.DisableStaff{Account: "ana"}), blocked},
 		"left the directory": {run(&desk.DisableIdentity{Issuer: anaDirectory, Subject: "1"}), blocked},

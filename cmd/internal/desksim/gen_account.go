@@ -211,6 +211,7 @@ func (s *simulation) identityGenerators() []generator {
 				Issuer:      identity.Issuer,
 				Subject:     identity.Subject,
 				WrongPerson: s.flip(),
+				Account:     rarely(s, pickAny[desk.Staff](s).Account),
 				Former:      s.flip(),
 			}
 		}},
