@@ -146,7 +146,7 @@ var notTexts = strings.Fields(`
 
 	draft.ShownIn draft.NoteFiles draft.Options.Files draft.Forward.Files draft.Forward.Include
 	new-ticket-draft.Fields.Name new-ticket-draft.Files send-undo.Form.Files send-undo.Form.Include
-	chat.Offer.To chat.Fields.Name chat.Undo.What message.From message.To room.Secret room-message.From
+	chat.Offer.To chat.Fields.Name chat.Undo.What message.From message.To room.Secret room-message.From read-marker
 	event.To event.Audience.Departments import.Columns.Value import.Departments.Value account-data.Namespace account-data.Item
 	entry.Problems entry.What entry.Recipients mail-in mail-out.From mail-out.To mail-out.QueueID mail-id.Group
 `)

@@ -74,6 +74,15 @@ func (cc *commandContext) linesAwaitEmail(chat uint64) bool {
 // withRedirectNotice says what correcting a chat's address did to its ticket's replies. before are the
 // ticket's entries until then.
 func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address string, before []*desk.TicketEntry) Answer {
+	if c, _ := cc.chat(chat); c != nil && get(cc, func(r desk.Reader) bool { return r.TicketHasOtherAddress(c) }) {
+		if len(before) == 0 { // the sender cannot read the ticket
+			a.Text += " The ticket keeps its own address: ask a colleague to change it there."
+		} else {
+			a.Text += " The ticket keeps its own address, which you can change there."
+		}
+		return a
+	}
+
 	var corrected bool
 	var redirected, left int
 	for _, e := range cc.ticketEntriesOf(chat) {
@@ -81,8 +90,6 @@ func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address stri
 		switch {
 		case isNew && e.What == desk.RequesterCorrected:
 			corrected = true
-		case isNew && e.What == desk.RequesterKept:
-			a.Text += " The ticket keeps its own address, which you can change there."
 		case isNew && e.What == desk.SentToOldAddress:
 			a.Text += " A reply had already been emailed to " + e.Text + "."
 		case e.Purpose != desk.MailAnswer || e.Mail == desk.OutUndone || e.Aside || len(e.Recipients) == 0:

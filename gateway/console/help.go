@@ -47,11 +47,11 @@ func showHelp(cc *commandContext, inv invocation) Answer {
 	case more != "":
 		return cc.answerf("Please ask for one thing at a time: %s close.", cc.syntax("help", 0))
 	case word == "all":
-		return cc.answerf("%s", cc.explainAll(listed))
+		return cc.answerf("%s", cc.explainAll())
 	case slices.Contains(topics, topic(word)):
-		return cc.answerf("%s", cc.explainTopic(listed, topic(word)))
+		return cc.answerf("%s", cc.explainTopic(topic(word)))
 	case cmd != nil:
-		return cc.answerf("%s", cmd.detailedHelp(cc.atBot()))
+		return cc.answerf("%s", cc.snapshot().asOffered(cmd).detailedHelp(cc.atBot()))
 	}
 
 	return cc.answerf("%s", wording.Capital(cc.unknownCommandText(word))).
@@ -87,19 +87,19 @@ func (g *grammar) overview(listed func(*command) bool, at Place) string {
 }
 
 // explainAll lists all commands, grouped by topic.
-func (cc *commandContext) explainAll(listed func(*command) bool) string {
+func (cc *commandContext) explainAll() string {
 	var groups []string
 	for _, t := range topics {
-		if cc.grammar.list(listed, cc.in.Place, t.includes) != "" {
-			groups = append(groups, cc.explainTopic(listed, t))
+		if cc.grammar.list(cc.snapshot(), cc.in.Place, t.includes) != "" {
+			groups = append(groups, cc.explainTopic(t))
 		}
 	}
 	return strings.Join(groups, "\n\n")
 }
 
 // explainTopic lists the commands of a topic.
-func (cc *commandContext) explainTopic(listed func(*command) bool, t topic) string {
-	text := wording.Capital(string(t)) + ":" + cc.grammar.list(listed, cc.in.Place, t.includes)
+func (cc *commandContext) explainTopic(t topic) string {
+	text := wording.Capital(string(t)) + ":" + cc.grammar.list(cc.snapshot(), cc.in.Place, t.includes)
 	switch {
 	case t == topicColleagues && cc.in.Rooms != nil:
 		if rooms := cc.in.Rooms(); len(rooms) > 0 {
@@ -117,11 +117,11 @@ func (cc *commandContext) explainTopic(listed func(*command) bool, t topic) stri
 	return text
 }
 
-// list returns one help line for each command that listed and want select, and that is usable at a place.
-func (g *grammar) list(listed func(*command) bool, at Place, want func(*command) bool) string {
+// list returns one help line for each command that s.inHelp and want select, and that is usable at a place.
+func (g *grammar) list(s *snapshot, at Place, want func(*command) bool) string {
 	var b strings.Builder
 	for i := range g.table {
-		if cmd := &g.table[i]; listed(cmd) && cmd.usableAt(at) && want(cmd) {
+		if cmd := s.asOffered(&g.table[i]); s.inHelp(cmd) && cmd.usableAt(at) && want(cmd) {
 			fmt.Fprintf(&b, "\n%s – %s", cmd.usage(at.isBot()), cmd.helpAt(at))
 		}
 	}

@@ -73,6 +73,19 @@ func (s *snapshot) inHelp(cmd *command) bool {
 	return true
 }
 
+// asOffered returns cmd as help describes it to the sender.
+func (s *snapshot) asOffered(cmd *command) *command {
+	if cmd.name != "ticket" || s.canInOwnDepartment(desk.OpenTickets) {
+		return cmd
+	}
+
+	limited := *cmd
+	limited.args = "[EMAIL] [SUBJECT]"
+	limited.longHelp = "For example, !ticket renewing from abroad. The patron is asked for an email address if they " +
+		"haven't given one. Your colleagues in the chat's department answer the ticket."
+	return &limited
+}
+
 // permittedSteps removes the suggested steps that the sender's role does not allow.
 func (cc *commandContext) permittedSteps(steps []Step) []Step {
 	if len(steps) == 0 {

@@ -133,3 +133,28 @@ func TestTraineeAnswers(t *testing.T) {
 		}
 	}
 }
+
+func TestTraineeRepeatsTicket(t *testing.T) {
+	s, c := newRoleDesk(t, desk.RoleTrainee)
+	assertAnswer := func(account string, at Place, body, want string) {
+		t.Helper()
+		if got := handle(t, c, Input{Actor: staff(account), Place: at, Body: body}).Written(); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", body, got, want)
+		}
+	}
+
+	chat := Place{Chat: 4}
+	assertAnswer("kim", chat, "!help all", "!ticket [EMAIL]")
+	assertAnswer("kim", chat, "!help ticket", "!ticket [EMAIL]")
+	assertAnswer("kim", chat, "!ticket a@example.org Maps", "is now ticket 7")
+	assertAnswer("kim", chat, "!ticket b@example.org Atlases", "can't change its subject")
+	assertAnswer("sally", Place{Ticket: 7}, "!who", "b@example.org")
+	assertAnswer("sally", Place{Ticket: 7}, "!assign kim", "can't have tickets")
+
+	s.mustDo(staff("sally"), &desk.ReplyTicket{Ticket: 7, Text: "Upstairs."})
+	assertAnswer("sally", chat, "!ticket c@example.org", "1 earlier email will now go to c@example.org")
+
+	assertAnswer("sally", Place{Ticket: 7}, "!email d@example.org", "is now d@example.org")
+	assertAnswer("kim", chat, "!ticket e@example.org", "keeps its own address: ask a colleague")
+	assertAnswer("kim", chat, "!email f@example.org", "keeps its own address: ask a colleague")
+}

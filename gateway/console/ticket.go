@@ -72,6 +72,10 @@ func ticketFields(s *formView) []Field {
 	}
 
 	if !s.r.CanOpenTicket(nil) { // a trainee's ticket is left to the chat's department
+		if s.chat != nil && s.r.TicketNumberOf(s.chat) != 0 {
+			address.Label += fmt.Sprintf(" (this chat is already ticket %d)", s.r.TicketNumberOf(s.chat))
+			return []Field{address}
+		}
 		subject.Required = false
 		return []Field{address, subject}
 	}
@@ -220,6 +224,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	x.Email = cmp.Or(x.Email, inv.email)
 
 	earlier := cc.earlierTicket(inv.chat)
+	before := cc.ticketEntriesOf(inv.chat)
 	created, err := cc.ticketOps().Create(cc.ctx, *x)
 	answer, ok := cc.outcome(inv, created.Reply, err, "No ticket was created")
 	if !ok {
@@ -254,10 +259,18 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		changes := ""
 		if trainee {
 			hint = " Your colleagues will answer it."
+			if x.Subject != "" {
+				changes = " Trainees can't change its subject; add a note instead."
+			}
 		} else {
 			changes = cc.finishRepeat(x, earlier)
 		}
+
 		answer.Text = fmt.Sprintf("Chat %d is ticket %d.%s%s", inv.chat, number, changes, hint)
+		if x.Email != "" {
+			cc.waitApplied(answer.Reply)
+			answer = cc.withRedirectNotice(answer, inv.chat, x.Email, before)
+		}
 	default:
 		whose := ""
 		ticket, d := cc.ticket(number)
@@ -278,7 +291,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 			answer = answer.withWarning(cc.absenceNotice(colleague))
 		}
 	}
-	if inv.answer != "" {
+	if inv.answer != "" && len(answer.Next) == 0 {
 		cc.waitApplied(answer.Reply)
 		answer = cc.withUndoSend(answer, inv.chat)
 	}

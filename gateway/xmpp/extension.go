@@ -73,6 +73,19 @@ func Retracts(id string) []*element.Element {
 	}
 }
 
+// ChangedMessage returns the ID of the message that el corrects (XEP-0308) or retracts (XEP-0424).
+// kind is that extension's namespace, or "" for an ordinary message. A retraction's fallback body
+// must never be posted to the chat.
+func ChangedMessage(el *element.Element) (id, kind string) {
+	if id, ok := RetractedID(el); ok { // checked first: a retraction may also be a correction
+		return id, NSRetract
+	}
+	if replace := el.Child(NSCorrect, "replace"); replace != nil && !IsOnlyFallback(el) {
+		return replace.Attr("id"), NSCorrect
+	}
+	return "", ""
+}
+
 // RetractedID returns the ID of the message that a retraction (XEP-0424) refers to. Before version
 // 0.4, the ID was on an enclosing <apply-to/> (XEP-0422); Siskin still sends that form.
 func RetractedID(message *element.Element) (id string, ok bool) {

@@ -105,6 +105,7 @@ func (d awayDesk) changeTickets() []wantedNotice {
 	})
 
 	return []wantedNotice{
+		{bell: fmt.Sprint("has assigned you ticket ", assigned)},
 		{fmt.Sprint("has assigned you ticket ", assigned), "Do you lend telescopes?"},
 		{bell: fmt.Sprintf("Ticket %d is now assigned to", taken)},
 		{fmt.Sprint("New email in ticket ", answered), "It is due on Friday."},
@@ -272,6 +273,13 @@ func TestNoticesWaitForSignedOutColleague(t *testing.T) {
 		d.assertInBell(notices, true, 0)
 	})
 
+	t.Run("a shift offer ends with the membership", func(t *testing.T) {
+		d := newAwayDesk(t)
+		d.swapShifts()
+		d.as("admin", &desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleOperator}})
+		d.assertInBell([]wantedNotice{{bell: "14:00"}}, true, 0)
+	})
+
 	t.Run("after the events have expired", func(t *testing.T) {
 		d := newAwayDesk(t)
 		d.visitInXMPP()
@@ -291,9 +299,11 @@ func TestTeamChatSharesRoomsWithXMPP(t *testing.T) {
 
 	c := xmpptest.Dial(t, d.cfg.XMPP.Listen, d.cfg.Desk.Domain)
 	defer c.Conn.Close()
-	await := func(body string) {
-		for got := ""; got != body; {
-			got = xmpp.Body(c.Skip(xmpp.NSClient, "message"))
+	await := func(body string) (stanzaID string) {
+		for {
+			if el := c.Skip(xmpp.NSClient, "message"); xmpp.Body(el) == body {
+				return el.Child(xmpp.NSStanzaID, "stanza-id").Attr("id")
+			}
 		}
 	}
 
@@ -306,5 +316,16 @@ func TestTeamChatSharesRoomsWithXMPP(t *testing.T) {
 	await("It works again.")
 	if got := d.staffPage(page, nil); !strings.Contains(got, "It works again.") {
 		t.Errorf("the page lacks the XMPP client's message:\n%s", got)
+	}
+
+	c.Send("<message type='groupchat' id='m2' to='" + room + "'><body>@admin wrong window</body></message>")
+	id := await("@admin wrong window")
+	c.Send("<message type='groupchat' to='" + room + "'><body>fallback</body><retract xmlns='" + xmpp.NSRetract + "' id='" + id + "'/></message>")
+	await("fallback")
+	if got := d.staffPage(page, nil); strings.Contains(got, "wrong window") || !strings.Contains(got, "Retracted a message") {
+		t.Errorf("the page did not apply the retraction:\n%s", got)
+	}
+	if got := d.staffPage("/team?with=ana", nil); !strings.Contains(got, "I mentioned you") {
+		t.Errorf("the mention did not arrive:\n%s", got)
 	}
 }

@@ -39,13 +39,13 @@ func layers() []layer {
 			"gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail",
 			"bridge/webhook/target", "search/query", "gateway/internal/triage", "gateway/internal/ticketops",
 			"gateway/internal/stats", "gateway/internal/mention", "gateway/internal/readaudit", "gateway/internal/redaction",
-			"gateway/internal/activity", "gateway/internal/notice",
+			"gateway/internal/activity",
 		}},
 		{"replication and storage; code shared by front ends", []string{
 			"cluster", "cluster/membership", "cluster/files", "cluster/consensus", "cluster/raftlog",
 			"cluster/snapshot", "cluster/store", "cluster/peer", "cluster/blob", "cluster/backup",
 			"cluster/seal", "cluster/sim", "gateway/xmpp", "search/analysis", "search/faq", "search/meaning",
-			"search/extract", "search/internal/minilm", "bridge/mailserver",
+			"search/extract", "search/internal/minilm", "bridge/mailserver", "gateway/internal/notice",
 		}},
 		{"the front ends", []string{
 			"gateway", "gateway/limit", "gateway/account", "gateway/directory", "gateway/importer",

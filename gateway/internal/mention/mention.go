@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package mention notifies the colleagues who are named as @name in an internal note, or in the
+// Package mention notifies the colleagues who are named as @name in an internal note, a room, or the
 // reason for an action such as a transfer.
 package mention
 
@@ -43,12 +43,41 @@ func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk
 	}
 
 	_ = store.WaitApplied(ctx, saved.Seq) // if this fails, so do the reads below
+	return notifyEach(ctx, store, author, note, "note", func(to string) error {
+		return sendForNote(ctx, store, author, to, saved)
+	})
+}
+
+// NotifyInRoom is like Notify for a message in a department's room. id identifies it among the author's.
+func NotifyInRoom(ctx context.Context, store desk.Store, author desk.Actor, department, id, text string) string {
+	if !mentionRE.MatchString(text) {
+		return ""
+	}
+
+	return notifyEach(ctx, store, author, text, "room", func(to string) error {
+		rooms, err := desk.Get(ctx, store, desk.StaffActor(to, ""), desk.Reader.Rooms)
+		if err != nil {
+			return err
+		}
+
+		i := slices.IndexFunc(rooms, func(d desk.DepartmentView) bool { return d.ID == department })
+		if i < 0 {
+			return &desk.Error{Code: desk.NotAllowed}
+		}
+
+		body := "I mentioned you in the " + wording.OneLine(rooms[i].Name) + " room."
+		return send(ctx, store, author, to, fmt.Sprintf(mentionID, 0, 0, suffix(department+" "+id, to)), body)
+	})
+}
+
+// notifyEach calls notify for each colleague whom a note or room message mentions, and returns the warnings.
+func notifyEach(ctx context.Context, store desk.Store, author desk.Actor, text, noun string, notify func(to string) error) string {
 	staff, err := desk.Get(ctx, store, author, desk.Reader.StaffList)
 	if err != nil {
 		return "Your colleagues could not be notified."
 	}
 
-	colleagues, warnings := Find(note, staff)
+	colleagues, warnings := Find(text, staff)
 	colleagues = slices.DeleteFunc(colleagues, func(p *desk.Staff) bool { return p.Account == author.ID })
 	if len(colleagues) > maxMentions {
 		colleagues = colleagues[:maxMentions]
@@ -56,12 +85,12 @@ func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk
 	}
 
 	for _, p := range colleagues {
-		err := send(ctx, store, author, p.Account, saved)
+		err := notify(p.Account)
 		switch {
 		case desk.IgnoreHidden(err) != nil:
 			warnings = append(warnings, wording.OneLine(p.PublicName)+" could not be notified.")
 		case err != nil:
-			warnings = append(warnings, wording.OneLine(p.PublicName)+" can’t read this note and was not notified.")
+			warnings = append(warnings, wording.OneLine(p.PublicName)+" can’t read this "+noun+" and was not notified.")
 		}
 	}
 
@@ -121,7 +150,7 @@ func Leading(text string, staff []*desk.Staff) (name string, named []*desk.Staff
 	}
 }
 
-func send(ctx context.Context, store desk.Store, author desk.Actor, to string, saved desk.Reply) error {
+func sendForNote(ctx context.Context, store desk.Store, author desk.Actor, to string, saved desk.Reply) error {
 	var place string
 	err := store.View(ctx, desk.StaffActor(to, ""), func(r desk.Reader) (err error) {
 		if saved.Entry != 0 {
@@ -137,12 +166,20 @@ func send(ctx context.Context, store desk.Store, author desk.Actor, to string, s
 		return err
 	}
 
-	unique := fmt.Sprintf("%.12x", sha256.Sum256(fmt.Append(nil, saved.Seq, " ", to)))
-	id := fmt.Sprintf(mentionID, saved.Chat, saved.Ticket, unique)
-	_, err = store.Do(ctx, desk.Request{
+	id := fmt.Sprintf(mentionID, saved.Chat, saved.Ticket, suffix(fmt.Sprint(saved.Seq), to))
+	return send(ctx, store, author, to, id, "I mentioned you in a note on "+place+".")
+}
+
+// suffix returns the unique part of a mentionID.
+func suffix(source, to string) string {
+	return fmt.Sprintf("%.12x", sha256.Sum256([]byte(source+" "+to)))
+}
+
+func send(ctx context.Context, store desk.Store, author desk.Actor, to, id, body string) error {
+	_, err := store.Do(ctx, desk.Request{
 		Actor:   author,
 		Key:     desk.Key{Kind: desk.KeySession, Principal: author.ID, ID: id},
-		Command: &desk.SendMessage{To: to, ID: id, Body: "I mentioned you in a note on " + place + "."},
+		Command: &desk.SendMessage{To: to, ID: id, Body: body},
 	})
 	return err
 }

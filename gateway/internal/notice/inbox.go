@@ -86,13 +86,14 @@ func (in *Inbox) Recent(events []desk.Event, now desk.Time, maxRead int) []desk.
 	found := in.current(events, now, maxRead)
 
 	read := 0
+	edits := DirectEdits(in.r, "", 0)
 	for m := range in.r.Messages("", math.MaxUint64) {
 		if read == maxRead && m.Seq <= in.readUpTo(desk.ReadScope{}) {
 			break
 		}
 
 		switch e := eventOf(m); {
-		case !in.isIncoming(m):
+		case !in.isIncoming(m), edits[m.Seq].Hidden():
 		case in.Unread(e):
 			found = append(found, e)
 		case read < maxRead:
@@ -150,9 +151,11 @@ func (in *Inbox) current(events []desk.Event, now desk.Time, maxRead int) (found
 // isIncoming reports whether a message is from a colleague and has text.
 func (in *Inbox) isIncoming(m *desk.Message) bool { return m.From != in.me && m.Body != "" }
 
-// needsXMPP reports whether a read marker may have passed a message without its content being shown.
+// needsXMPP reports whether a read marker may have passed a message without its content being shown,
+// or the client may still display what it retracts.
 func (in *Inbox) needsXMPP(m *desk.Message) bool {
-	return !in.isIncoming(m) || m.Body == EncryptedPlaceholder || ForOneClient(in.r, m.Number)
+	_, kind := storedDirect(in.r, m).edit()
+	return kind == Retraction || !in.isIncoming(m) || m.Body == EncryptedPlaceholder || ForOneClient(in.r, m.Number)
 }
 
 // ForOneClient reports whether a message was addressed to a particular XMPP client.

@@ -4,6 +4,7 @@ package notice
 
 import (
 	"math"
+	"slices"
 
 	"refdesk/cluster/desk"
 )
@@ -24,37 +25,35 @@ func (in *Inbox) ReadUpTo(scope desk.ReadScope) uint64 {
 }
 
 // UnreadInRoom counts the unread messages from colleagues in a room, up to MaxCounted.
-func (in *Inbox) UnreadInRoom(department string) (n int) {
+func (in *Inbox) UnreadInRoom(department string) int {
 	read := in.ReadUpTo(desk.ReadScope{Room: department})
-	before := uint64(math.MaxUint64)
-
-	for limit := 1; ; limit = MaxCounted { // most rooms have nothing new
-		page, _ := in.r.RoomMessages(department, before, limit)
-		for _, m := range page {
-			if m.Seq <= read || n == MaxCounted {
-				return n
-			}
-			if m.From != in.me && m.Body != "" {
-				n++
-			}
-			before = m.Seq
+	var unread []storedMessage
+	for m := range RoomMessages(in.r, department, math.MaxUint64) {
+		if m.Seq <= read || len(unread) == MaxCounted {
+			break
 		}
-
-		if len(page) < limit {
-			return n
+		if m.From != in.me && m.Body != "" {
+			unread = append(unread, storedInRoom(m))
 		}
 	}
+	if len(unread) == MaxCounted {
+		return MaxCounted
+	}
+
+	edits := findEdits(unread)
+	return len(slices.DeleteFunc(unread, func(m storedMessage) bool { return edits[m.seq].Hidden() }))
 }
 
 // UnreadByColleague counts the unread direct messages by sender.
 func (in *Inbox) UnreadByColleague() map[string]int {
 	counts := map[string]int{}
 	read := in.ReadUpTo(desk.ReadScope{})
+	edits := DirectEdits(in.r, "", read)
 	for m := range in.r.Messages("", math.MaxUint64) {
 		if m.Seq <= read {
 			break
 		}
-		if in.isIncoming(m) && in.Unread(eventOf(m)) {
+		if in.isIncoming(m) && !edits[m.Seq].Hidden() && in.Unread(eventOf(m)) {
 			counts[m.From]++
 		}
 	}

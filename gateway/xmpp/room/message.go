@@ -5,11 +5,13 @@ package room
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 
 	"mellium.im/xmpp/jid"
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -82,9 +84,31 @@ func (s *Service) postMessage(ctx context.Context, c Client, m Message) *xmpp.St
 
 	stored := xmpp.WithoutBody(m.El).Set("from", "").Set("to", "")
 	stripRoomElements(stored)
-	return s.commit(ctx, c, m.El, &desk.SayInRoom{
+	refused, ok := c.Commit(ctx, m.El, &desk.SayInRoom{
 		Department: m.To.Localpart(), ID: xmpp.StoredID(m.El), Body: m.Body, Resend: m.Resend, XML: stored.String(),
-	}, "messages are limited to 60 KB")
+	})
+	switch {
+	case !ok:
+	case refused != nil:
+		return refusalError(refused, "messages are limited to 60 KB")
+	default:
+		s.notifyMentioned(ctx, c, m)
+	}
+	return nil
+}
+
+// notifyMentioned notifies the colleagues whom a message names. Its corrections do not notify them again.
+func (s *Service) notifyMentioned(ctx context.Context, c Client, m Message) {
+	original, kind := xmpp.ChangedMessage(m.El)
+	if kind == xmpp.NSRetract {
+		return
+	}
+
+	text, _ := xmpp.ReplyBody(m.El) // without its quotation
+	id := c.Actor.Session + " " + cmp.Or(original, xmpp.StoredID(m.El), rand.Text())
+	if warning := mention.NotifyInRoom(ctx, s.cfg.Store, c.Actor, m.To.Localpart(), id, text); warning != "" {
+		c.send(xmpp.Message(groupchat, m.To.Bare().String(), c.JID(), "", warning))
+	}
 }
 
 // commit proposes a message's command. tooLargeText describes the error if the message is too long.
@@ -93,7 +117,10 @@ func (s *Service) commit(ctx context.Context, c Client, el *element.Element, x d
 	if !ok || refused == nil {
 		return nil
 	}
+	return refusalError(refused, tooLargeText)
+}
 
+func refusalError(refused *desk.Error, tooLargeText string) *xmpp.StanzaError {
 	e := toStanzaError(refused)
 	if refused.Code == desk.Invalid {
 		e.Text = tooLargeText

@@ -15,24 +15,11 @@ import (
 	"refdesk/gateway/xmpp/element"
 )
 
-// changedMessage returns the ID of the message that el corrects (XEP-0308) or retracts (XEP-0424).
-// kind is that extension's namespace, or "" for an ordinary message. A retraction's fallback body
-// must never be posted to the chat.
-func changedMessage(el *element.Element) (id, kind string) {
-	if id, ok := xmpp.RetractedID(el); ok { // checked first: a retraction may also be a correction
-		return id, xmpp.NSRetract
-	}
-	if replace := el.Child(xmpp.NSCorrect, "replace"); replace != nil && !xmpp.IsOnlyFallback(el) {
-		return replace.Attr("id"), xmpp.NSCorrect
-	}
-	return "", ""
-}
-
 // unsupportedChange returns the reason for rejecting a reaction (XEP-0444), a body that is only
 // fallback text, or a correction or retraction outside a chat or ticket. It returns "" for other
 // messages.
 func unsupportedChange(el *element.Element) string {
-	if _, kind := changedMessage(el); kind != "" {
+	if _, kind := xmpp.ChangedMessage(el); kind != "" {
 		return "only messages sent to a patron can be corrected or retracted"
 	}
 	if el.Child(xmpp.NSReactions, "reactions") != nil {

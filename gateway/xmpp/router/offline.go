@@ -103,6 +103,8 @@ func (m *member) deliverNotice(ctx context.Context, e desk.Event, to recipients)
 	case e.Kind == desk.EntryAdded && e.To == "": // not on hold
 		m.deliverEntry(ctx, e, to)
 	case m.receivesTicket(e):
+		m.refreshTicket(ctx, e.Ticket) // the roster push must precede the first message
+		m.announce(ctx, e, to)
 		m.introduceTicket(ctx, e, to)
 	default:
 		m.announce(ctx, e, to)

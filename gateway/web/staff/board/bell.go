@@ -55,6 +55,7 @@ func (c *noticeCache) reset() {
 // sendBell sends the notifications and messages that have waited for the user, with the recalled ones,
 // and then the Team chat count.
 func (feed *eventFeed) sendBell(ctx context.Context, recall []uint64) error {
+	feed.bellStale = false
 	if !feed.client.hasBell {
 		return nil
 	}

@@ -56,6 +56,7 @@ type eventFeed struct {
 
 	// Only run uses the following fields.
 	dirty      bool
+	bellStale  bool // an event may have outdated something in the bell
 	dirtyChats map[uint64]bool
 	sentAt     time.Time       // when the board was last sent
 	board      *board          // last board sent; nil before the first
@@ -238,6 +239,9 @@ func (feed *eventFeed) stream(ctx context.Context) {
 			}
 		}
 
+		if feed.bellStale && feed.sendBell(ctx, nil) != nil {
+			return
+		}
 		if feed.sendReadMarkers(ctx) != nil || feed.sendTicketChanges(ctx) != nil {
 			return
 		}

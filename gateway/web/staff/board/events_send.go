@@ -50,10 +50,12 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	case desk.WritingChanged:
 		return feed.sendWriting(ctx, e, replayed)
 	case desk.MessageSent:
-		if err := feed.sendMessage(ctx, e); err != nil || replayed {
+		if err := feed.sendMessage(ctx, e, replayed); err != nil || replayed {
 			return err
 		}
 		return feed.sendTeamCount(ctx, "")
+	case desk.TicketAssigned, desk.ShiftAnswered:
+		feed.bellStale = feed.bellStale || feed.inAudience(e)
 	case desk.RoomMessagePosted:
 		return feed.sendTeamCount(ctx, e.Department)
 	case desk.ReadMarkerMoved:
@@ -232,12 +234,22 @@ func (feed *eventFeed) swapShow(show desk.Show) (before desk.Show) {
 }
 
 // sendMessage delivers a direct message from a colleague.
-func (feed *eventFeed) sendMessage(ctx context.Context, e desk.Event) error {
+func (feed *eventFeed) sendMessage(ctx context.Context, e desk.Event, replayed bool) error {
 	me := feed.client.who.Account
 	if e.To != me || e.Staff == me {
 		return nil
 	}
-	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool { return !notice.ForOneClient(r, e.Ref) })
+	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool {
+		edit := notice.DirectEdits(r, e.Staff, e.Seq-1)[e.Seq]
+		feed.bellStale = feed.bellStale || edit != notice.Unedited
+		return !edit.Hidden() && !notice.ForOneClient(r, e.Ref) && (!replayed || feed.isNews(r, e))
+	})
+}
+
+// isNews reports whether a replayed notification should be announced. The bell lists those that were
+// read elsewhere.
+func (feed *eventFeed) isNews(r desk.Reader, e desk.Event) bool {
+	return !feed.client.hasBell || notice.Open(r, feed.client.who.Account).Unread(e)
 }
 
 // sendEventText sends a notification for the event, if the console has one for this user.
@@ -248,7 +260,7 @@ func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event, replayed
 	}
 
 	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool {
-		return !replayed || !notice.Waits(me, e) || notice.Open(r, me).Matters(e, feed.client.board.Now())
+		return !replayed || !notice.Waits(me, e) || (feed.isNews(r, e) && notice.Open(r, me).Matters(e, feed.client.board.Now()))
 	})
 }
 

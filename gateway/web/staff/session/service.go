@@ -34,6 +34,8 @@ type Config struct {
 	Trial bool           // label the pages as those of a trial copy
 	Zone  *time.Location // overrides the departments' time zones for display; usually nil
 
+	XMPPDomain string // of staff JIDs; Team chat needs it to apply retractions in rooms
+
 	CommitWithin time.Duration    // commit timeout; 0 means 5 s
 	Now          func() time.Time // nil means time.Now
 }

@@ -110,13 +110,22 @@ func (s searchParams) periodFilter(today time.Time) searchFilter {
 	return f
 }
 
-// exportURL returns the link to the chat export, with the filters that it supports. Without a start
+// exportURL returns the link to the tab's export, with the filters that it supports. Without a start
 // date, it asks for the longest period that the export allows.
 func (s searchParams) exportURL() string {
-	return "/chats.csv?" + url.Values{
+	query := url.Values{
 		"from":       {cmp.Or(s["from"], "1970-01-01")},
 		"to":         {s["to"]},
 		"department": {s["dept"]},
-		"tag":        {s["tag"]},
-	}.Encode()
+	}
+	if s.scope() == scopeQuestions {
+		query.Set("text", "1")
+		return "/record/export.csv?" + query.Encode()
+	}
+
+	query.Set("tag", s["tag"])
+	return "/chats.csv?" + query.Encode()
 }
+
+// ExportsQuestions reports whether Export links to the recorded questions.
+func (s searchData) ExportsQuestions() bool { return s.Params.scope() == scopeQuestions }

@@ -37,6 +37,10 @@ func TestTranscriptList(t *testing.T) {
 			t.Errorf("%s is offered the export: got %t, want %t", account, got, want)
 		}
 	}
+	questions := l.As("lena").Get("/search?q=maps&in=questions").Body
+	if !strings.Contains(questions, "/record/export.csv?") || strings.Contains(questions, "/chats.csv") {
+		t.Error("the Recorded questions tab does not export the questions")
+	}
 	if got := l.As("dora").Get("/search").Text(); strings.Contains(got, "the maps") {
 		t.Errorf("another department got %q, want no question", got)
 	}

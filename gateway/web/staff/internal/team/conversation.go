@@ -29,7 +29,8 @@ type conversation struct {
 	Disabled   bool      // the colleague's account
 	Messages   []message // oldest first
 	EarlierURL string
-	Latest     bool // the page ends with the newest message
+	Latest     bool     // the page ends with the newest message
+	Superseded []uint64 // seqs that an open page must remove
 
 	lastUnread uint64 // seq; 0 if all are read
 }
@@ -41,12 +42,15 @@ type message struct {
 	Text        string
 	Link        session.PageLink // the chat or ticket of a mention or question
 	FirstUnread bool
+	Edited      bool
+	Retracted   bool
 }
 
 // readConversation reads the page that ends before a seq.
-func readConversation(rd desk.Reader, me string, scope desk.ReadScope, before uint64) (*conversation, error) {
+func (p Page) readConversation(rd desk.Reader, me string, scope desk.ReadScope, before uint64) (*conversation, error) {
 	c := &conversation{URL: urlOf(scope), Room: scope.Room, Latest: before == newest}
 
+	var edits map[uint64]notice.Edit
 	var messages iter.Seq[message]
 	if scope.Room != "" {
 		room, err := rd.Room(scope.Room)
@@ -55,6 +59,7 @@ func readConversation(rd desk.Reader, me string, scope desk.ReadScope, before ui
 		}
 		c.Name = session.DepartmentNames(rd.DepartmentNames())(scope.Room)
 		c.Subject = room.Subject
+		edits = notice.RoomEdits(rd, room, p.Config.XMPPDomain)
 		messages = roomMessages(rd, scope.Room, before)
 	} else {
 		colleague, err := rd.StaffMember(scope.Colleague)
@@ -63,13 +68,22 @@ func readConversation(rd desk.Reader, me string, scope desk.ReadScope, before ui
 		}
 		c.Name = colleague.Name
 		c.Disabled = colleague.Disabled
+		edits = notice.DirectEdits(rd, scope.Colleague, 0)
 		messages = directMessages(rd, scope.Colleague, before)
+	}
+
+	for seq, edit := range edits {
+		if edit == notice.Superseded {
+			c.Superseded = append(c.Superseded, seq)
+		}
 	}
 
 	read := notice.Open(rd, me).ReadUpTo(scope)
 	firstUnread := -1
 	for m := range messages {
-		if m.Text == "" { // such as a reaction from an XMPP client
+		m.Edited = edits[m.Seq] == notice.Correction
+		m.Retracted = edits[m.Seq] == notice.Retraction || (m.Edited && m.Text == "")
+		if edits[m.Seq] == notice.Superseded || (m.Text == "" && !m.Retracted) { // a reaction has no text
 			continue
 		}
 
@@ -97,17 +111,9 @@ func readConversation(rd desk.Reader, me string, scope desk.ReadScope, before ui
 // roomMessages yields a room's messages before a seq, newest first.
 func roomMessages(rd desk.Reader, department string, before uint64) iter.Seq[message] {
 	return func(yield func(message) bool) {
-		for {
-			page, _ := rd.RoomMessages(department, before, pageSize+1)
-			if len(page) == 0 {
+		for m := range notice.RoomMessages(rd, department, before) {
+			if !yield(message{Seq: m.Seq, At: m.At, From: m.From, Text: m.Body}) {
 				return
-			}
-
-			for _, m := range page {
-				if !yield(message{Seq: m.Seq, At: m.At, From: m.From, Text: m.Body}) {
-					return
-				}
-				before = m.Seq
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -66,7 +67,7 @@ func (p Page) show(w http.ResponseWriter, r *http.Request, who *session.Identity
 			scope.Room = defaultRoom(rd, who)
 		}
 		if scope != (desk.ReadScope{}) {
-			data.Open, err = readConversation(rd, who.Account, scope, before)
+			data.Open, err = p.readConversation(rd, who.Account, scope, before)
 		}
 		return err
 	})
@@ -113,6 +114,12 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 	}
 	if err != nil {
 		return err
+	}
+
+	if scope.Room != "" {
+		if warning := mention.NotifyInRoom(r.Context(), p.Store, who.Actor, scope.Room, id, text); warning != "" {
+			p.Warn(w, r, "Sent. "+warning)
+		}
 	}
 	return session.Redirect(w, r, urlOf(scope)+"#sent")
 }
