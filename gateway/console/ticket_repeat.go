@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -32,7 +33,7 @@ func resumeTicketForm(s *formView) []Field {
 	}
 	if d := undoneReply(s.r, s.chat.Number); d != nil {
 		values[varAnswer] = d.Text()
-		values[varStatus] = string(d.Options.State)
+		values[varStatus] = string(cmp.Or(d.Options.State, desk.TicketPending))
 	}
 
 	for i, f := range fields {
