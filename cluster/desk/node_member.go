@@ -161,7 +161,7 @@ func (x *SetAuthority) apply(s *state) (Reply, error) {
 
 // recoverySeqGap is how many event sequence numbers a recovery skips, because the lost majority may
 // have used them.
-const recoverySeqGap = 1_000_000
+const recoverySeqGap = RestoreGap
 
 // RecoverDesk completes a forced recovery to a single node, and permanently removes the others.
 // Data that only they had is lost, so event subscribers start over in a new epoch.

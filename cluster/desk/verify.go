@@ -112,16 +112,26 @@ func (p *VerifyReport) checkLines(src Source, m *meta) {
 // checkEvents checks the stored events.
 func (p *VerifyReport) checkEvents(src Source, m *meta) {
 	var last uint64
-	gaps := m.Epoch - 1 // one for each restore
+	gaps := m.Epoch - 1 // one for each restore or recovery
+
+	// A recovery that removes no node has no event, so gaps can be adjacent or come last.
+	onlyGapsUntil := func(seq uint64) bool {
+		n := (seq - last) / RestoreGap
+		if n > gaps || seq != last+n*RestoreGap {
+			return false
+		}
+		gaps -= n
+		return true
+	}
+
 	owner := map[uint64]string{}
 	for e := range each[Event](src, Range{}) {
 		p.Events++
-		switch {
-		case last == 0 || e.Seq == last+1:
-		case e.Kind == ConversationImported && e.Seq == last+1+e.N: // its lines have seqs of their own
-		case e.Seq == last+RestoreGap+1 && gaps > 0:
-			gaps--
-		default:
+		previous := e.Seq - 1
+		if e.Kind == ConversationImported { // its lines have seqs of their own
+			previous -= e.N
+		}
+		if last != 0 && !onlyGapsUntil(previous) {
 			p.addProblem("event %d follows %d", e.Seq, last)
 		}
 
@@ -133,7 +143,7 @@ func (p *VerifyReport) checkEvents(src Source, m *meta) {
 		p.checkOwner(owner, e)
 	}
 
-	if last != m.Seq {
+	if p.Events > 0 && !onlyGapsUntil(m.Seq) { // all events of an idle desk expire
 		p.addProblem("the events end with %d, not with %d", last, m.Seq)
 	}
 

@@ -321,3 +321,30 @@ func TestRedactionCoversUndoneVersions(t *testing.T) {
 		t.Error(s.report())
 	}
 }
+
+func (s script) assertVerifies() *desk.VerifyReport {
+	s.t.Helper()
+	report, err := desk.Verify(s.state)
+	if err != nil || len(report.Problems) > 0 {
+		s.t.Errorf("Verify = %v, %v; want no problems", report.Problems, err)
+	}
+	return report
+}
+
+func TestVerifyAcceptsRecoveriesWithoutEvents(t *testing.T) {
+	s := newScript(t, desk.Level)
+	recovery := &desk.RecoverDesk{Keep: "n0"}
+	for _, command := range []desk.Command{recovery, recovery, s.plainMail(ada, 0)} {
+		s.must(nodeActor, command)
+		s.assertVerifies()
+	}
+}
+
+func TestVerifyAcceptsIdleDesk(t *testing.T) {
+	s := newScript(t, desk.Level)
+	s.pass(8 * day)
+	s.pass(8 * day)
+	if report := s.assertVerifies(); report.Events != 0 {
+		t.Errorf("got %d events, want all to have expired", report.Events)
+	}
+}
