@@ -19,9 +19,10 @@ import (
 )
 
 // propertyLogs returns the logs that the properties of Apply are tested with, one for each feature.
+// The seeds in failure messages are relative to -seed.
 var propertyLogs = sync.OnceValue(func() (logs [][]Entry) {
 	for seed := range new(simulation).features() {
-		logs = append(logs, Log(uint64(seed), desk.Level, 200))
+		logs = append(logs, Log(*firstSeed+uint64(seed), desk.Level, 200))
 	}
 	return logs
 })

@@ -48,7 +48,8 @@ func (p *erasedAlone) before(request desk.Request) {
 func (p *erasedAlone) expectErasure(person desk.Person) {
 	*p = erasedAlone{s: p.s}
 	email := person.Email
-	if email == "" {
+	isStaff := lookUp(p.s, func(member *desk.Staff) bool { return member.Email == email && !member.Disabled }).Account != ""
+	if email == "" || isStaff { // the desk refuses to erase active staff
 		return
 	}
 
