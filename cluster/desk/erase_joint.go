@@ -190,5 +190,12 @@ func (r *eraser) moveForward(forward, from, to *Ticket) {
 	if e := unansweredMessage(r.tx, forward); e != nil && cmp.Or(r.resolveTicket(from.Number), from).State != TicketClosed {
 		r.addReason(ReasonAwaitsTeam, e)
 	}
+
+	// Another thread was snoozed or assigned without regard to this forward.
+	held := scanFirst[heldMail](r.tx, Range{Prefix: string(forward.key())}) != nil
+	needsStaff := held || forward.isOpenFor(ReasonTeamReplied) || forward.isOpenFor(ReasonUndelivered)
+	if root := r.resolveTicket(to.Number); needsStaff && root != nil && root != r.resolveTicket(from.Number) {
+		r.returnToStaff(root)
+	}
 	r.updateState(to)
 }

@@ -685,6 +685,15 @@ const (
 	// follows quotes across a split, renames draft FAQs, records erasedMail, and adds no ticket entries.
 	featureExactErasure feature = level9
 
+	// featureRemainingCopies keeps the copies of a reply to merged tickets connected when one is erased.
+	featureRemainingCopies feature = level9
+
+	// featureRedactRefusedReplies redacts a reply together with the note that its refused email became.
+	featureRedactRefusedReplies feature = level9
+
+	// featureUndoKeepsWaits keeps UndoReply from ending a wait that was running before it.
+	featureUndoKeepsWaits feature = level9
+
 	// featureErasureState adds Ticket.Erasure.
 	featureErasureState feature = level9
 

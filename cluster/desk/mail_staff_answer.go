@@ -242,12 +242,17 @@ func (s *state) dropRefusedDraft(t *Ticket, account string) {
 	}
 
 	for _, e := range newestEntries(s.tx, t) {
-		if (e.What == string(NotSentNewer) || e.What == string(NotSentRecipients)) && e.By == account && e.Text == d.Text() {
+		if e.becameDraftOf(account) && e.Text == d.Text() {
 			d.Lines = nil
 			s.storeDraft(t, d)
 			return
 		}
 	}
+}
+
+// becameDraftOf reports whether e is an account's refused email reply, whose text was added to their draft.
+func (e *TicketEntry) becameDraftOf(account string) bool {
+	return (e.What == string(NotSentNewer) || e.What == string(NotSentRecipients)) && e.By == account
 }
 
 // notifiedState returns what the author knew from the notification that they reply to: the last seq and the

@@ -112,6 +112,10 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 
 // answerCopies returns an answer and its copies to other patrons, given any of them.
 func (s *state) answerCopies(e *TicketEntry) []*TicketEntry {
+	if s.has(featureRemainingCopies) {
+		return remainingCopies(s.tx, e)
+	}
+
 	if first := get[TicketEntry](s, entryKey(e.CopyOf.Ticket, e.CopyOf.Entry)); first != nil {
 		e = first
 	}

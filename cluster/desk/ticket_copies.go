@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 
 	"refdesk/cluster/desk/internal/mask"
@@ -247,4 +248,33 @@ func entryFiles(src Source, e *TicketEntry) (files []EntryFile) {
 		}
 	}
 	return files
+}
+
+// remainingCopies returns e and the other copies of the same reply that were not erased, oldest first.
+// It searches for them, because an erasure may have moved one or cleared the first one's Copies.
+func remainingCopies(src Source, e *TicketEntry) []*TicketEntry {
+	all := []*TicketEntry{e}
+	first := e.firstCopy()
+	if first == (EntryRef{}) {
+		return all
+	}
+
+	for _, t := range relatedTickets(src, loadOr(src, &Ticket{Number: e.Ticket})) {
+		for _, other := range scan[TicketEntry](src, Range{Prefix: string(t.key())}) {
+			if other.firstCopy() == first && other.key() != e.key() {
+				all = append(all, other)
+			}
+		}
+	}
+
+	slices.SortFunc(all, func(a, b *TicketEntry) int { return cmp.Compare(a.Seq, b.Seq) })
+	return all
+}
+
+// firstCopy identifies a reply that was sent in several copies. It is zero for other entries.
+func (e *TicketEntry) firstCopy() EntryRef {
+	if len(e.Copies) > 0 {
+		return EntryRef{e.Ticket, e.N}
+	}
+	return e.CopyOf
 }

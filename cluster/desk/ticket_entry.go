@@ -133,10 +133,10 @@ type TicketEntry struct {
 // EntryRef names an entry of a ticket.
 type EntryRef struct{ Ticket, Entry uint64 }
 
-// Repeats reports whether e is a copy of a reply in shown. After an unmerge the original is no
-// longer shown, so it returns false.
+// Repeats reports whether e is a copy of a reply in shown. It returns false once the original has
+// been unmerged or erased.
 func (e *TicketEntry) Repeats(shown []*TicketEntry) bool {
-	isOriginal := func(o *TicketEntry) bool { return e.CopyOf == EntryRef{o.Ticket, o.N} }
+	isOriginal := func(o *TicketEntry) bool { return e.CopyOf == EntryRef{o.Ticket, o.N} && !o.Erased() }
 	return e.CopyOf.Ticket != 0 && slices.ContainsFunc(shown, isOriginal)
 }
 

@@ -203,6 +203,7 @@ func (s *state) redactMessage(e *TicketEntry) error {
 	s.redactDerivedSubjects(e)
 	s.removeCopiesOf(e, redactedMask, true)
 	s.redactUndoneVersions(e)
+	s.redactRefusedVersions(e)
 
 	for _, l := range linesOfEntry(s.tx, e) {
 		if _, err := (&RedactLine{Line: l.Line}).redactIn(s, get[Chat](s, chatKey(l.Chat))); err != nil {
@@ -239,6 +240,27 @@ func (s *state) redactUndoneVersions(message *TicketEntry) {
 				s.contentChanged(t)
 			}
 		}
+	}
+}
+
+// redactRefusedVersions empties the notes whose text their author went on to send as a part of message.
+func (s *state) redactRefusedVersions(message *TicketEntry) {
+	if !s.has(featureRedactRefusedReplies) {
+		return
+	}
+
+	asLines := func(text string) string { return "\n" + strings.TrimSpace(text) + "\n" }
+	for _, t := range s.copyHolders(message.Ticket) {
+		s.removeFromThread(t, func(e *TicketEntry) bool {
+			earlier := e.becameDraftOf(message.By) && e.Seq < message.Seq
+			if !earlier || !strings.Contains(asLines(message.Text), asLines(e.Text)) {
+				return false
+			}
+
+			e.Text = redactedMask
+			e.Trimmed = ""
+			return true
+		})
 	}
 }
 

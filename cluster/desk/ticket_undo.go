@@ -156,6 +156,11 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 		current[i] = valuesOf(s.loadTicket(effect.Number))
 		untouched = untouched && current[i].equal(effect.After)
 	}
+
+	var stillWaiting []string
+	if s.has(featureUndoKeepsWaits) {
+		stillWaiting = s.waitingAddresses(host)
+	}
 	for _, c := range copies {
 		s.resumeWaits(c, nil)
 	}
@@ -173,7 +178,7 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 		}
 		s.setTicketValues(part, values)
 	}
-	s.passOnToLaterReplies(u, later, regrouped)
+	s.passOnToLaterReplies(u, later, stillWaiting, regrouped)
 
 	for _, c := range copies {
 		root := s.hostTicket(c.Ticket)
@@ -228,13 +233,15 @@ func (s *state) laterMessages(host *Ticket, seq uint64) (later []*TicketEntry) {
 
 // passOnToLaterReplies makes the replies after a withdrawn one take its place. They end the waits that
 // it had ended, and undoing them as well restores the values from before it. After a merge or split they
-// end no waits, because they may have been written about another question.
-func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry, regrouped bool) {
+// end no waits, because they may have been written about another question. The addresses in stillWaiting
+// were waiting despite these replies, and keep waiting.
+func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry, stillWaiting []string, regrouped bool) {
 	for _, e := range later {
 		t := s.loadTicket(e.Ticket)
 		answers := !regrouped && e.Mail != OutFailed && e.Mail != OutDoubtful
 		if to := e.answerRecipients(); len(to) > 0 && answers && t.Parent == 0 && !s.resolveTicket(t.Number).StaysOpenAfterReply(e.By) {
-			s.endWaits(t, e, func(addr string) bool { return containsAddress(to, addr) && !containsAddress(t.Failed, addr) })
+			unanswered := slices.Concat(t.Failed, stillWaiting)
+			s.endWaits(t, e, func(addr string) bool { return containsAddress(to, addr) && !containsAddress(unanswered, addr) })
 			put(s, e)
 		}
 

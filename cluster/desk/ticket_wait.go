@@ -279,6 +279,16 @@ func (s *state) hasWaits(t *Ticket) bool {
 	return slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return len(part.Waiting) > 0 })
 }
 
+// waitingAddresses returns the waiting participants of t and the tickets merged into it.
+func (s *state) waitingAddresses(t *Ticket) (addresses []string) {
+	for _, part := range s.withMerged(t) {
+		for _, w := range part.Waiting {
+			addresses = append(addresses, cmp.Or(w.Email, part.Address()))
+		}
+	}
+	return addresses
+}
+
 // hasHeldMail reports whether t, or a ticket merged into it, has an email that awaits moderation.
 func (s *state) hasHeldMail(t *Ticket) bool {
 	return slices.ContainsFunc(s.withForwards(t), func(part *Ticket) bool {
