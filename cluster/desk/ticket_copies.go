@@ -134,6 +134,7 @@ func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted 
 
 	body := messageBody(s.tx, message)
 	sections := forwardedTexts(s.tx, message)
+	wasSplit := s.has(featureExactErasure) && message.N == 1 && s.loadTicket(message.Ticket).SplitFrom != 0
 	rewrite := func(text string) string {
 		if pasted {
 			text = mask.ReplaceCopies(text, body, replacement)
@@ -151,6 +152,8 @@ func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted 
 				return true
 			case e.At < message.At:
 				return false
+			case e.What == ForwardCopy && wasSplit && t.Masked() && e.Seq < message.Seq:
+				e.Text = replacement // it was anonymised without the message, and may no longer match it
 			case e.What == ForwardCopy:
 				for _, section := range sections {
 					e.Text = mask.ReplaceCopies(e.Text, section, replacement)
