@@ -29,6 +29,13 @@ func (m *model) updateChats(o outcome) {
 		}
 	}
 
+	// Erasing a ticket ends its chat's questions, even if the chat stays because it began under another address.
+	for before, t := range written[desk.Ticket](o) {
+		if before.Chat != 0 && t.Erased() {
+			settle(before.Chat)
+		}
+	}
+
 	switch x := o.Command.(type) {
 	case *desk.DismissChat:
 		settle(x.Chat)
