@@ -20,6 +20,9 @@ func dismissChat(cc *commandContext, inv invocation) Answer {
 
 	answer := cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
 		withText("Chat %d is dismissed.", inv.chat)
+	if !inv.fromForm && get(cc, desk.Reader.HasUndoDismiss) {
+		answer = answer.withSteps(cc.step("Bring it back", "undo", inv.chat))
+	}
 	return cc.withMentions(answer, why)
 }
 

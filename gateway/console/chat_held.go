@@ -133,3 +133,18 @@ func (cc *commandContext) browsedSinceHold(chat uint64) bool {
 	held := cc.heldText(chat)
 	return held != nil && l.created >= held.At
 }
+
+// dropRetypedHeld discards a held text once its author has run it as the command p, with the answer a.
+func (cc *commandContext) dropRetypedHeld(p parsedInput, a Answer) {
+	if p.kind != kindCommand || p.args == "" || a.Chat == 0 || a.Reply.Seq == 0 || a.Held {
+		return
+	}
+
+	held := cc.findHeld(a.Chat, func(t *desk.HeldText) bool {
+		return sameArguments(t.Text, p) && cc.grammar.suspectedCommand(cc.disambiguate(cc.grammar.parse(t.Text, false, false))) == p.cmd
+	})
+	if held != nil {
+		reply, _ := cc.propose(&desk.DropHeld{Chat: a.Chat, N: held.N}, desk.Key{})
+		cc.waitApplied(reply)
+	}
+}

@@ -4,6 +4,7 @@ package console
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -225,9 +226,12 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 		return answer.withText("Sent.")
 	case ok:
 		cc.waitApplied(answer.Reply)
-		return answer.withText("Sent: «%s»%s", inline(text, 200), cc.stillHeldText(inv.chat))
+		return answer.withText("%s%s", sentText(inline(text, 200)), cc.stillHeldText(inv.chat))
 	case held == nil && n == 0 && len(cc.earlierHeld(inv.chat)) > 0:
 		return cc.withEarlierHeld(answer.withText("Nothing was sent: no message is waiting for a plain !send."), inv.chat)
+	case held == nil && slices.Contains(cc.chatsWithHeldText(), inv.chat):
+		cc.displaceHeld(inv.chat)
+		return cc.withEarlierHeld(answer.withText("Nothing was sent: no held message had that number."), inv.chat)
 	case held == nil && len(cc.earlierHeld(inv.chat)) > 0:
 		return cc.withEarlierHeld(answer.withText("Nothing was sent: that message is no longer held."), inv.chat)
 	case answer.Refused != nil && answer.Refused.Code != desk.NotFound && text != "":
@@ -269,4 +273,12 @@ func (cc *commandContext) sendHeldCommand(chat, n uint64, held *desk.HeldText) (
 	})
 
 	return x, sent
+}
+
+// sentText confirms a message. A space follows a final URL, or clients would link the quotation mark too.
+func sentText(text string) string {
+	if lastWord := text[strings.LastIndexAny(text, " \n")+1:]; strings.Contains(lastWord, "://") {
+		text += " "
+	}
+	return "Sent: «" + text + "»"
 }

@@ -3,12 +3,15 @@
 package console
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/wording"
 )
@@ -39,12 +42,49 @@ func lineOption(whose string, l *desk.Line, now desk.Time, describe func(*desk.L
 	return Option{whose + ", " + wording.Ago(now, l.At) + describe(l), strconv.FormatUint(l.Line, 10)}
 }
 
-// lineLength describes a line in a bot message, where its text would outlast the redaction.
-func lineLength(l *desk.Line) string {
-	if l.Kind == desk.FileLine {
-		return ": a file"
+// timeAndPosition tells similar messages apart. newer is the number of messages after this one.
+func timeAndPosition(at desk.Time, zone *time.Location, newer int) string {
+	position := "the newest"
+	if newer > 0 {
+		position = strconv.Itoa(newer) + " before the newest"
 	}
-	return ": " + wording.Count(len(strings.Fields(l.Text)), "word")
+	return " (" + at.Std().In(zone).Format("15:04") + ", " + position + ")"
+}
+
+// lineLocator returns a function that describes one of a chat's recent lines in a bot message, where its
+// text would outlast the redaction.
+func (cc *commandContext) lineLocator(recent []*desk.Line) func(*desk.Line) string {
+	zone := cmp.Or(get(cc, func(r desk.Reader) *time.Location { return rota.StaffZone(r, cc.me()) }), time.UTC)
+	return func(l *desk.Line) string {
+		newer := 0
+		for _, other := range recent {
+			if other.Line > l.Line && other.From != desk.FromSystem {
+				newer++
+			}
+		}
+
+		size := wording.Count(len(strings.Fields(l.Text)), "word")
+		if l.Kind == desk.FileLine {
+			size = "a file"
+		}
+		return timeAndPosition(l.At, zone, newer) + ": " + size
+	}
+}
+
+// lineChoices describes the recent lines that can be removed, newest first, without their text.
+func (cc *commandContext) lineChoices(chat *desk.Chat, recent []*desk.Line) []Option {
+	describe := cc.lineLocator(recent)
+	return get(cc, func(r desk.Reader) []Option { return removableLines(r, chat, recent, cc.now, describe) })
+}
+
+// removedText returns a space and a sentence that names the option with a value, or "".
+func removedText(options []Option, value string) string {
+	for _, o := range options {
+		if o.Value == value {
+			return " Removed: " + o.Label + "."
+		}
+	}
+	return ""
 }
 
 // lineExcerpt describes a line in a form.
@@ -148,7 +188,7 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 
 	last := findLastLines(recent, cc.me())
 	l := &numberedList{kind: lineList, target: inv.chat}
-	for _, o := range last.choices(chat, cc.publicName, cc.now, lineLength) {
+	for _, o := range last.choices(chat, cc.publicName, cc.now, cc.lineLocator(recent)) {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
 	}
 
@@ -168,9 +208,14 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 }
 
 func (cc *commandContext) redactLine(inv invocation, line uint64, which string) Answer {
+	removed := ""
+	if cc.opts.Address != nil { // a page shows the change itself
+		removed = removedText(cc.lineChoices(cc.recentLines(inv.chat, redactEntries)), strconv.FormatUint(line, 10))
+	}
+
 	return cc.warnIfEmailed(inv.chat, func() Answer {
 		a := cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was redacted").
-			withText("%s was redacted from chat %d.", which, inv.chat)
+			withText("%s was redacted from chat %d.%s", which, inv.chat, removed)
 		return cc.warnIfProposalDeleted(a, a.Reply)
 	})
 }
@@ -214,7 +259,7 @@ func (cc *commandContext) askWhichLine(inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 
-	options := get(cc, func(r desk.Reader) []Option { return removableLines(r, chat, recent, cc.now, lineLength) })
+	options := cc.lineChoices(chat, recent)
 	l := &numberedList{kind: lineList, target: inv.chat}
 	for _, o := range options[:min(len(options), maxRedactChoices)] {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})

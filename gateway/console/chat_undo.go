@@ -15,6 +15,12 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 		undo = chat.Undo
 	}
 
+	if undo.What == "" || isUndoSend(inv) {
+		if ticket := cc.pendingOutreach(inv.chat); ticket != 0 {
+			return undoMail(cc, invocation{cmd: inv.cmd, ticket: ticket, args: "send"})
+		}
+	}
+
 	held := cc.heldEmails(inv.chat)
 	linesWait := cc.linesAwaitEmail(inv.chat)
 	switch {
@@ -26,7 +32,14 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 		return cc.undoSendInChat(inv, held)
 	}
 
-	answer := cc.do(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
+	answer, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
+	if !ok {
+		if _, recent := cc.recentLines(inv.chat, redactEntries); !inv.fromForm && findLastLines(recent, cc.me()).own != nil {
+			return answer.withSteps(cc.step("Choose a message or file to remove", "redact", inv.chat))
+		}
+		return answer
+	}
+
 	switch answer.Reply.Value {
 	case desk.ResultRelease:
 		return answer.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(answer.Reply))

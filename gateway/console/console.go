@@ -98,8 +98,14 @@ func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 		return cc.finishInput(cc.handlePasted())
 	}
 
+	if a, handled := cc.answerYesOrNo(); handled {
+		return cc.finishInput(a)
+	}
+
 	cc.resolveRetyped(p)
-	return cc.finishInput(cc.answer(p))
+	a := cc.answer(p)
+	cc.dropRetypedHeld(p, a)
+	return cc.finishInput(a)
 }
 
 // StartsCommand reports whether body starts with "!", but not with the escape "!!".

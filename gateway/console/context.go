@@ -33,6 +33,9 @@ type commandContext struct {
 	proposed   bool    // the desk has accepted a command
 	failed     attempt // the refused attempt, if err is a refusal
 
+	listInUse   bool   // the answer shows the current list, or refers to it
+	staleChoice string // the question that replaces the command's answer; see listToActOn
+
 	keptOut *numberedList // the heldList with the previous message, if that was kept out of a draft
 	unsaved *desk.Ticket  // the ticket being created, for placeholders; usually nil
 	grammar *grammar      // Console.grammar or Console.sharedGrammar
@@ -71,8 +74,13 @@ func (cc *commandContext) finish(a Answer) (Answer, error) {
 // finishInput is finish for something that a person has typed or submitted.
 func (cc *commandContext) finishInput(a Answer) (Answer, error) {
 	a, err := cc.finish(a)
-	if err != nil || a.Posted { // the desk has done the rest while posting
+	if err != nil {
 		return a, err
+	}
+
+	cc.settleList()
+	if a.Posted { // the desk has done the rest while posting
+		return a, nil
 	}
 
 	a = cc.settleHeld(a)

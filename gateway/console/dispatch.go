@@ -96,6 +96,9 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	if inv.args == "" || cmd.args != "" || isUndoSend(*inv) || (cmd.sendsHeld && (namesHeld || cc.hasSendOptions(inv.number(), inv.args))) {
 		return ""
 	}
+	if isNumber && cmd.sendsHeld && len(cc.earlierHeld(inv.chat)) > 0 {
+		return "an earlier message needs the word “held”, as in " + cc.syntax(cmd.name, inv.chat) + " held NUMBER."
+	}
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {
 		return fmt.Sprintf("here, %s only applies to chat %d. For the other one, send the bot: !%s %s.",
 			cc.syntax(cmd.name, 0), here, cmd.name, inv.args)
@@ -179,11 +182,16 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 		found = s.filterChats(cmd.implied)
 	}
 
+	ended := ""
+	if cmd.name == "undo" { // the snapshot has no closed chats
+		ended = " For a ticket, or a closed or dismissed chat, put its number after the command."
+	}
+
 	switch {
 	case len(found) == 0 && cmd.onNoTarget != nil:
 		return cmd.onNoTarget(cc, s)
 	case len(found) == 0:
-		return cc.answerf("There is no chat to use !%s on right now.", cmd.name)
+		return cc.answerf("There is no chat to use !%s on right now.%s", cmd.name, ended)
 	case len(found) == 1 && cmd.implied != nil:
 		inv.chat = found[0].Number
 		return cc.run(inv)
@@ -194,7 +202,7 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 			cc.displaceHeld(chat.Number)
 		}
 	}
-	return cc.withList(targetList(s, cmd, found, nil), cc.answerf("Which chat?"))
+	return cc.withList(targetList(s, cmd, found, nil), cc.answerf("Which chat?%s", ended))
 }
 
 // targetList builds the numbered list of candidate chats and tickets for cmd.
@@ -235,6 +243,10 @@ func (cc *commandContext) run(inv invocation) Answer {
 	}
 
 	answer := run(cc, inv)
+	if cc.staleChoice != "" {
+		answer = cc.answerf("%s", cc.staleChoice)
+	}
+
 	answer.Command = inv.cmd.name
 	if inv.number() != 0 {
 		answer.Chat = inv.chat

@@ -45,6 +45,9 @@ func setDuty(on bool) func(*commandContext, invocation) Answer {
 			answer = cc.withDutyText(answer, state, until)
 		}
 
+		if !on && !inv.fromForm {
+			answer.Text = strings.TrimSpace(answer.Text + cc.unsentDraftsText())
+		}
 		if on && x.For == 0 && get(cc, func(r desk.Reader) bool { return r.OfflineWhenAsleep(cc.now) }) {
 			answer.Text = strings.TrimSpace(answer.Text + " A phone keeps you online only until it locks or you leave the app.")
 			return answer.withSteps(cc.step("Stay online while it sleeps", "on", 0).withArgs("2h"))
@@ -265,6 +268,7 @@ func handOver(cc *commandContext, inv invocation) Answer {
 	if n := len(s.tickets); n > 0 {
 		left += fmt.Sprintf(" You keep your %s.", wording.Count(n, "ticket"))
 	}
+	left += cc.unsentDraftsText()
 	if len(offered) == 0 {
 		return cc.answerf("You have no chats to hand over.%s", left)
 	}

@@ -221,8 +221,14 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 	if want.department != nil {
 		what = fmt.Sprintf("to swap your shift %s for %s", give, want)
 	}
-	return cc.changeRota(s, x,
-		fmt.Sprintf("You have asked %s %s. Nothing changes until they agree.", s.publicName(x.Offer.To), what))
+
+	text := fmt.Sprintf("You have asked %s %s. Nothing changes until they agree.", s.publicName(x.Offer.To), what)
+	for _, o := range get(cc, func(r desk.Reader) []*desk.ShiftOffer { return r.ShiftOffers(s.now) }) {
+		if o.Department+"/"+rota.ShiftKey(o.Give) == give.key() && o.To != x.Offer.To {
+			text += " Your request to " + s.publicName(o.To) + " is withdrawn."
+		}
+	}
+	return cc.changeRota(s, x, text)
 }
 
 // answerSwap accepts or declines a shift offer by number. The number is optional if there is only

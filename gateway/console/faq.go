@@ -103,10 +103,17 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 	}
 
 	if n, isNumber := parseNumber(normalizeWord(words[0])); isNumber && (len(words) == 1 || isFAQAction(action)) {
-		if l := cc.listWithEntry(faqList, n); l != nil {
+		if l := cc.listToActOn(faqList, n, action == "show" || inv.chat == 0); l != nil {
 			return cc.useFAQ(inv, l.entries[n-1].value, action)
 		}
-		return cc.answerf("Nothing was sent: there is no FAQ %d in the latest list.", n).withSteps(search)
+
+		missing := fmt.Sprintf("Nothing was sent: there is no FAQ %d in the latest list.", n)
+		if cc.listWithEntry(faqList, 1) == nil { // the sender may be counting the titles in FAQHint
+			if hits := cc.questionFAQs(inv.number()); len(hits) > 0 {
+				return cc.listFAQs(inv, hits, missing+" These come closest to the patron's question.")
+			}
+		}
+		return cc.answerf("%s", missing).withSteps(search)
 	}
 	return cc.searchFAQs(inv)
 }

@@ -51,6 +51,7 @@ type numberedList struct {
 	entries []listEntry
 	created desk.Time
 	note    string // says what was left out of entries, if anything
+	stale   bool   // the sender has moved on; see settleList
 
 	// For a heldList:
 	id      string   // of the message
@@ -102,6 +103,8 @@ func (cc *commandContext) listWithEntry(kind listKind, n int) *numberedList {
 func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	if cc.err == nil {
 		l.created = cc.clock()
+		l.stale = false
+		cc.listInUse = true
 		cc.lists.Add(listKey{cc.me(), cc.in.Place}, l)
 	}
 

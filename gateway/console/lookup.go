@@ -209,7 +209,7 @@ func (cc *commandContext) listedAddress(inv invocation, text string) string {
 	}
 
 	if n, ok := parseNumber(text); ok {
-		if l := cc.listWithEntry(patronList, n); l != nil && l.target == inv.number() && l.entries[n-1].command != "" {
+		if l := cc.listToActOn(patronList, n, false); l != nil && l.target == inv.number() && l.entries[n-1].command != "" {
 			return l.entries[n-1].value
 		}
 	}
@@ -233,7 +233,7 @@ func (cc *commandContext) editedFollowUp(undone desk.Reply) string {
 // writeToPatron emails lookup result n to ask whether a missed chat was theirs. A non-empty text
 // replaces the default body.
 func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answer {
-	l := cc.listWithEntry(patronList, n)
+	l := cc.listToActOn(patronList, n, false)
 	switch {
 	case l == nil || (inv.number() != 0 && inv.number() != l.target):
 		return cc.answerf("Nothing was sent: the last list has no patron %d.", n).
@@ -267,4 +267,19 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 	}
 
 	return answer
+}
+
+// pendingOutreach returns the ticket of the sender's look-up email about a chat while that can be
+// cancelled, or 0.
+func (cc *commandContext) pendingOutreach(chat uint64) uint64 {
+	for _, t := range cc.snapshot().tickets {
+		first := find(cc, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(t.Number, 1) })
+		if first == nil || first.What != "reached" || first.Ref != chat {
+			continue
+		}
+		if held, _ := cc.pendingReply(t.Number); held != 0 {
+			return t.Number
+		}
+	}
+	return 0
 }

@@ -74,6 +74,9 @@ func (s *snapshot) menuEntries(cmd *command) []listEntry {
 // pick handles "!N" by running entry N of the current list. It never sends text to the patron; that
 // requires typing the command.
 func (cc *commandContext) pick(p parsedInput) Answer {
+	l := cc.currentList()
+	cc.listInUse = l != nil && !l.stale // a mistyped choice can be corrected
+
 	picked, ok := parseNumbers(p.args)
 	if !ok || afterFirstLine(cc.in.Body) != "" {
 		if cc.atBot() {
@@ -88,9 +91,12 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, "Send it anyway")
 	}
 
-	l := cc.currentList()
 	showMenu := Step{Label: "See what you can do now", Command: "!"}
-	if l == nil {
+	if l == nil && len(cc.earlierHeld(cc.in.Place.Chat)) > 0 {
+		return cc.answerf("There is no list to pick from.").
+			withSteps(cc.exampleStep("Send a held message", "send", "held NUMBER"))
+	}
+	if l == nil || (l.has(p.number) && !cc.canPick(l, p.number)) {
 		return cc.answerf("That list has expired.").withSteps(showMenu)
 	}
 
@@ -109,6 +115,12 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		if e.value != "" {
 			items = append(items, e.value)
 		}
+	}
+
+	if l.kind == menuList {
+		cc.listInUse = !l.stale && e.command == ""
+	} else {
+		cc.listInUse = cc.isHarmless(l, e) // a preview says how to send the entry by its number
 	}
 
 	if l.kind == heldList {

@@ -57,11 +57,19 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 			withSteps(cc.typedEmailSteps(inv.chat)...).
 			withSteps(cc.formStep("Add it", "email", inv.number(), "EMAIL"))
 	}
+	if cc.staleChoice != "" {
+		return Answer{}
+	}
 	return cc.setContact(inv, "", address)
 }
 
 func (cc *commandContext) setContact(inv invocation, name, address string) Answer {
 	const failure = "Nothing was changed"
+	ticket, _ := cc.ticket(inv.ticket)
+	if ticket != nil && ticket.Parent != 0 {
+		return cc.refuseForwardContact(ticket, address)
+	}
+
 	before := cc.ticketEntriesOf(inv.chat)
 	linesWaited := cc.linesAwaitEmail(inv.chat)
 	var answer Answer
@@ -77,6 +85,9 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 	}
 
 	answer.Text = "The email address is now " + address + " (not verified)." + incompleteAddressNotice(address)
+	if ticket != nil && ticket.Email != "" && !desk.SameAddress(ticket.Email, address) {
+		answer.Text += " Replies to the patron now go there, instead of to " + inline(ticket.Email, 254) + "."
+	}
 	if ticket := answer.Reply.Ticket; ticket != 0 && inv.chat != 0 {
 		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
 		cc.waitApplied(answer.Reply)

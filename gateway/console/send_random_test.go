@@ -134,6 +134,8 @@ func (talk *randomTalk) say(body string) {
 		if !emailed {
 			next = talk.offered
 		}
+	case body == "!send":
+		next = talk.offered
 	case next != "":
 		talk.missing++
 	}

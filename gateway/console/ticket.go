@@ -424,8 +424,9 @@ func claimTicket(cc *commandContext, inv invocation) Answer {
 }
 
 func releaseTicket(cc *commandContext, inv invocation) Answer {
+	_, draft := cc.draft(inv.ticket)
 	answer := cc.editTicket(inv, ticketops.Assign(ticketops.Assignment{}), "Not released")
-	return answer.withText("Ticket %d is now unassigned.", inv.ticket)
+	return answer.withText("Ticket %d is now unassigned.", inv.ticket).withDraftLeft(draft)
 }
 
 // showTicket opens a ticket's conversation and marks it as read.
@@ -496,10 +497,21 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 	case len(m.candidates) > 0:
 		return cc.askForRecipient(s, "assign", inv.ticket, m)
 	default:
+		if n, isNumber := parseNumber(strings.Trim(m.word, "#,")); isNumber {
+			if other, _ := cc.ticket(uint64(n)); other != nil {
+				return cc.answerf("Not assigned: please assign one ticket at a time.")
+			}
+		}
 		return cc.answerf("Not assigned: no colleague or department is called %s.", echoInput(m.word))
+	}
+
+	var left *desk.Draft
+	if x.To != cc.me() {
+		_, left = cc.draft(inv.ticket)
 	}
 
 	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, ticketops.Assign(x))
 	answer := cc.outcomeOrFail(inv, result.Reply, err, "Not assigned")
-	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).withWarning(cc.absenceNotice(x.To)).withWarning(result.Warning)
+	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).
+		withWarning(cc.absenceNotice(x.To)).withWarning(result.Warning).withDraftLeft(left)
 }

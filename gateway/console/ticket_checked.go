@@ -35,8 +35,8 @@ func markChecked(cc *commandContext, inv invocation) Answer {
 	}
 
 	l := &numberedList{kind: flaggedList, target: inv.ticket}
-	for _, o := range redactionOptions(items, cc.publicName, cc.now) {
-		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
+	for _, x := range items[:min(len(items), maxRedactChoices)] {
+		l.entries = append(l.entries, listEntry{label: redactionLabel(x, cc.publicName, cc.now), command: inv.cmd.name, value: x.ID})
 	}
 	if len(items) > 1 {
 		l.note = fmt.Sprintf("Showing %d of %d, newest first.", len(l.entries), len(items))

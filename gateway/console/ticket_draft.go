@@ -133,6 +133,9 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	if ticket == nil {
 		return cc.notFound(inv)
 	}
+	if cc.keptOut != nil && (d == nil || len(d.Lines) == 0) {
+		return cc.answerf("Not sent: your draft has no text yet.").withSteps(cc.offerKeptOut())
+	}
 	if d != nil {
 		if len(d.Lines) == 0 {
 			return cc.answerf("Not sent: your draft has only files. Please add a message.")
@@ -359,4 +362,30 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 
 	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before)
 	return answer.withSteps(cc.step("Send it", "send", ticket))
+}
+
+// unsentDraftsText returns a space and a sentence that names the tickets with the sender's drafts, or "".
+func (cc *commandContext) unsentDraftsText() string {
+	var numbers []string
+	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
+		if ticket, _ := cc.ticket(d.Ticket); ticket != nil && ticket.State != desk.TicketClosed {
+			numbers = append(numbers, fmt.Sprint(ticket.Number))
+		}
+	}
+
+	switch len(numbers) {
+	case 0:
+		return ""
+	case 1:
+		return " You have an unsent draft in ticket " + numbers[0] + "."
+	}
+	return " You have unsent drafts in tickets " + wording.List(numbers) + "."
+}
+
+// withDraftLeft warns the sender about their draft, if any, in a ticket that they have given away.
+func (a Answer) withDraftLeft(d *desk.Draft) Answer {
+	if d == nil {
+		return a
+	}
+	return a.withWarning("Your draft there has not been sent, and does not go with the ticket.")
 }

@@ -75,6 +75,9 @@ func (cc *commandContext) attachedAnswer(a Answer) Answer {
 	}
 
 	a.Text = "Attached to your draft, not sent yet. It goes to " + cc.confirmRecipients(ticket, d) + "." + addressWarnings(ticket)
+	if cc.opts.TicketAddress != nil {
+		a.Text += " A file's link only works once you send the reply, so your client may show a wrong size or no preview."
+	}
 	if len(d.Lines) == 0 {
 		a.Text += " Please add a message."
 	} else {

@@ -216,3 +216,19 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 	}
 	return Answer{}, true
 }
+
+// refuseForwardContact explains how to correct a forward's recipient. The desk's own refusal refers to the
+// patron's ticket, where the same command would redirect the patron's replies.
+func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address string) Answer {
+	a := cc.answerf("Nothing was changed: this command is for the patron's details, and %d is a forward. "+
+		"If its recipient is wrong, send nothing here, and forward ticket %d again.", forward.Number, forward.Parent)
+	a.Refused = &desk.Error{Code: desk.Conflict, Field: desk.FieldForward}
+	if pending, _ := cc.pendingReply(forward.Number); pending != 0 {
+		a = a.withSteps(cc.step("Unsend your email first", "undo", forward.Number))
+	}
+	if !isEmailAddress(address) {
+		address = "EMAIL"
+	}
+
+	return a.withSteps(cc.formStep("Start a new one", "forward", forward.Parent, address+" TEXT"))
+}

@@ -44,7 +44,7 @@ func (cc *commandContext) refuseTypo(p parsedInput) Answer {
 // cannot add an abandoned remark.
 func (cc *commandContext) dropHeldList() {
 	key := listKey{cc.me(), cc.in.Place}
-	if l, _ := cc.lists.Peek(key); l == cc.keptOut && cc.err == nil {
+	if l, ok := cc.lists.Peek(key); ok && l.kind == heldList && (l == cc.keptOut || l.stale) && cc.err == nil {
 		cc.lists.Remove(key)
 	}
 }
@@ -56,8 +56,7 @@ func (cc *commandContext) resolveRetyped(p parsedInput) {
 		return
 	}
 
-	_, args := cutWord(strings.TrimLeft(l.entries[0].args, "! "))
-	if strings.EqualFold(wording.OneLine(args), wording.OneLine(p.args)) {
+	if sameArguments(l.entries[0].args, p) {
 		cc.countOmitted(l.target, -1)
 		cc.dropHeldList()
 		cc.keptOut = nil
@@ -114,15 +113,30 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answ
 	missing := wording.Count(int(max(d.Omitted, 1)), "message") + " that you typed"
 	add := cc.formStep("Add text", "reply", inv.ticket, "TEXT")
 	if justKeptOut {
-		again := *cc.keptOut
-		again.asked = true
-		cc.withList(&again, Answer{})
-		add = addAnyway
-		add.Label = "Add " + quoted(cc.displayText(again.entries[0].args), 60)
+		add = cc.offerKeptOut()
+	} else {
+		missing += ". Look for “not added to the draft” above"
 	}
 
 	send := cc.step("Send the draft as it is", "send", inv.ticket)
 	send.Command += inv.typedArgs()
 	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), 4000))
 	return a.withLeadingSteps(add, send), true
+}
+
+// offerKeptOut keeps the previous message for one more input, and returns the step that adds it.
+func (cc *commandContext) offerKeptOut() Step {
+	again := *cc.keptOut
+	again.asked = true
+	cc.withList(&again, Answer{})
+
+	add := addAnyway
+	add.Label = "Add " + quoted(cc.displayText(again.entries[0].args), 60)
+	return add
+}
+
+// sameArguments reports whether a mistyped command has the arguments of p.
+func sameArguments(mistyped string, p parsedInput) bool {
+	_, args := cutWord(strings.TrimLeft(mistyped, "! "))
+	return strings.EqualFold(wording.OneLine(args), wording.OneLine(p.args))
 }

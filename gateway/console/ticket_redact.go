@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/wording"
@@ -29,23 +30,36 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 
 	word := strings.TrimSpace(inv.args)
 	item := strings.Join(inv.items, " ")
+	if id, inDraft := strings.CutPrefix(item, draftFilePrefix); inDraft && word == "" {
+		if !get(cc, desk.Reader.RemovesDraftFiles) {
+			return cc.answerf("The file is still attached. Please remove it from your draft on the ticket's page.")
+		}
+		return cc.detachFile(inv, "", id)
+	}
+
+	items := get(cc, func(r desk.Reader) []redactionChoice { return redactionChoices(r, cc.me(), inv.ticket, cc.now) })
 	if item == "" {
-		items := get(cc, func(r desk.Reader) []ticketops.RedactionItem { return redactionItems(r, inv.ticket) })
 		if word == "" || strings.EqualFold(word, "last") {
 			return cc.askWhatToRedact(inv, items)
 		}
 
 		// Redacting a file's name as a word would leave its content.
-		named := slices.DeleteFunc(items, func(x ticketops.RedactionItem) bool { return !strings.EqualFold(x.File, redaction.Unquote(word)) })
+		named := slices.DeleteFunc(slices.Clone(items), func(c redactionChoice) bool { return !strings.EqualFold(c.file, redaction.Unquote(word)) })
 		if len(named) > 0 {
 			return cc.askWhatToRedact(inv, named)
 		}
 	}
 
 	if item != "" && !inv.picksWord() {
-		return cc.redactInTicket(inv, word, item)
+		a := cc.redactInTicket(inv, word, item)
+		if a.Reply.Seq != 0 {
+			a.Text += removedText(redactionOptions(items), item)
+		}
+		return a
 	}
-	return cc.redactWord(inv, word, func(word string) Answer { return cc.redactInTicket(inv, word, "") })
+
+	a := cc.redactWord(inv, word, func(word string) Answer { return cc.redactInTicket(inv, word, "") })
+	return cc.offerRenamedFiles(inv, a, items)
 }
 
 func (cc *commandContext) redactInTicket(inv invocation, word, item string) Answer {
@@ -56,15 +70,12 @@ func (cc *commandContext) redactInTicket(inv invocation, word, item string) Answ
 	return cc.outcomeOrFail(inv, reply, err, "Nothing was redacted").withText("%s", wording.TicketRedacted(reply))
 }
 
-func (cc *commandContext) askWhatToRedact(inv invocation, items []ticketops.RedactionItem) Answer {
+func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoice) Answer {
 	if len(items) == 0 {
 		return cc.answerf("Nothing was redacted: there are no messages left.")
 	}
 
-	l := &numberedList{kind: lineList, target: inv.ticket}
-	for _, o := range redactionOptions(items, cc.publicName, cc.now) {
-		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
-	}
+	l := redactionList(inv, items)
 	if len(items) > maxRedactChoices {
 		l.note = "Older messages can be redacted on the ticket's page."
 	}
@@ -72,38 +83,98 @@ func (cc *commandContext) askWhatToRedact(inv invocation, items []ticketops.Reda
 		"What do you want to redact from ticket %d? This can't be undone. To remove only a word, type it after the command.", inv.ticket))
 }
 
-// redactionItems lists a ticket's messages and attachments, newest first.
-func redactionItems(r desk.Reader, ticket uint64) (items []ticketops.RedactionItem) {
+// draftFilePrefix precedes the upload's ID in the value of a redactionChoice for a draft's file.
+const draftFilePrefix = "draft:"
+
+// redactionChoice is a message or file that !redact offers in a ticket.
+type redactionChoice struct {
+	Option
+	file string // its name, if it is a file
+}
+
+// draftFileChoices lists the files of the reader's draft, newest first.
+func draftFileChoices(r desk.Reader, ticket uint64) (out []redactionChoice) {
+	d, err := r.Draft(ticket)
+	if err != nil {
+		return nil
+	}
+
+	for _, id := range slices.Backward(d.Options.Files) {
+		if f, err := r.Upload(id); err == nil {
+			out = append(out, redactionChoice{Option{"Attachment " + quoted(f.Name, 60) + " in your draft", draftFilePrefix + id}, f.Name})
+		}
+	}
+	return out
+}
+
+// redactionChoices lists the files of me's draft, then the ticket's messages and attachments, newest
+// first. It quotes no text, which would copy the secret into the client's history.
+func redactionChoices(r desk.Reader, me string, ticket uint64, now desk.Time) []redactionChoice {
 	t, err := r.Ticket(ticket)
 	if err != nil {
 		return nil
 	}
 
+	out := draftFileChoices(r, ticket)
+	zone := rota.StaffZone(r, me)
+	newer := 0
 	for _, e := range r.Thread(t, desk.PageRequest{Limit: redactEntries}).Rows {
-		items = append(items, ticketops.RedactionItems(r, e)...)
-	}
-	return slices.DeleteFunc(items, func(x ticketops.RedactionItem) bool { return x.Original })
-}
-
-// redactionOptions labels the first items. It quotes no text, which would copy the secret into the
-// client's history.
-func redactionOptions(items []ticketops.RedactionItem, name func(account string) string, now desk.Time) (out []Option) {
-	for _, x := range items[:min(len(items), maxRedactChoices)] {
-		what := "Message"
-		switch {
-		case x.File != "":
-			what = "Attachment " + quoted(x.File, 60)
-		case x.Entry.Kind == desk.EntryNote:
-			what = "Note"
+		for _, x := range ticketops.RedactionItems(r, e) {
+			if !x.Original {
+				label := redactionLabel(x, Names(r), now) + timeAndPosition(e.At, zone, newer)
+				out = append(out, redactionChoice{Option{label, x.ID}, x.File})
+			}
 		}
-
-		author := cmp.Or(x.Entry.Name, x.Entry.Email, "the patron")
-		if x.Entry.From == desk.FromStaff && x.Entry.By != "" {
-			author = name(x.Entry.By)
+		if e.Kind != desk.EntrySystem && e.Kind != desk.EntryMailOut {
+			newer++
 		}
-		out = append(out, Option{what + " from " + inline(author, 40) + ", " + wording.Ago(now, x.Entry.At), x.ID})
 	}
 	return out
+}
+
+func redactionLabel(x ticketops.RedactionItem, name func(account string) string, now desk.Time) string {
+	what := "Message"
+	switch {
+	case x.File != "":
+		what = "Attachment " + quoted(x.File, 60)
+	case x.Entry.Kind == desk.EntryNote:
+		what = "Note"
+	}
+
+	author := cmp.Or(x.Entry.Name, x.Entry.Email, "the patron")
+	if x.Entry.From == desk.FromStaff && x.Entry.By != "" {
+		author = name(x.Entry.By)
+	}
+	return what + " from " + inline(author, 40) + ", " + wording.Ago(now, x.Entry.At)
+}
+
+// redactionOptions returns the options of the first choices.
+func redactionOptions(choices []redactionChoice) []Option {
+	return mapSlice(choices[:min(len(choices), maxRedactChoices)], func(c redactionChoice) Option { return c.Option })
+}
+
+func redactionList(inv invocation, choices []redactionChoice) *numberedList {
+	l := &numberedList{kind: lineList, target: inv.ticket}
+	for _, o := range redactionOptions(choices) {
+		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
+	}
+	return l
+}
+
+// offerRenamedFiles offers to remove the draft's files that a redaction has only renamed. before are the
+// choices until then.
+func (cc *commandContext) offerRenamedFiles(inv invocation, a Answer, before []redactionChoice) Answer {
+	if a.Reply.Seq == 0 {
+		return a
+	}
+
+	cc.waitApplied(a.Reply)
+	files := get(cc, func(r desk.Reader) []redactionChoice { return draftFileChoices(r, inv.ticket) })
+	renamed := slices.DeleteFunc(files, func(c redactionChoice) bool { return slices.Contains(before, c) })
+	if len(renamed) == 0 {
+		return a
+	}
+	return cc.withList(redactionList(inv, renamed), a.withWarning("It is still attached to your draft, and would be emailed. Remove it?"))
 }
 
 func redactTicketFields(s *formView) []Field {
@@ -111,7 +182,7 @@ func redactTicketFields(s *formView) []Field {
 		return []Field{textField("Word to redact", true)}
 	}
 
-	options := redactionOptions(redactionItems(s.r, s.ticket.Number), s.publicName, s.now)
+	options := redactionOptions(redactionChoices(s.r, s.me, s.ticket.Number, s.now))
 	return []Field{
 		{Var: varLine, Label: "Message or attachment to redact", Type: ListSingle, Options: options},
 		textField("Or a word, wherever it appears in the ticket", false),

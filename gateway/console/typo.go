@@ -68,7 +68,8 @@ func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 
 	p.kind = kindHeld
 	switch l := cc.currentList(); {
-	case l != nil && l.kind != heldList && l.has(p.number):
+	case l != nil && l.kind != heldList && cc.canPick(l, p.number):
+		cc.listInUse = !l.stale
 		p.holdReason = holdListNumber
 	case claimable && number != cc.in.Place.number():
 		p.holdReason = holdChatNumber

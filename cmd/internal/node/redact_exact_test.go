@@ -164,6 +164,9 @@ func (p *patron) redactInChat(secret func() string) {
 
 	bot := p.botAt(console.Place{Chat: p.chat})
 	bot("!redact last", "2  The latest message")
+	bot("!status", "You")
+	bot("!2", "That list has expired")
+	bot("!redact last", "2  The latest message")
 	bot("!redact 2", "Do you mean number 2")
 	bot("!2", "was redacted")
 	bot("!redact "+strings.Join(wrapped, " "), "Redacted everywhere")

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -153,7 +154,8 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 
 	if e.Kind == desk.ChatClaimed {
 		if hint := m.r.console.FAQHint(ctx, desk.StaffActor(m.account, ""), e.Chat); hint != "" {
-			text += "\n" + hint
+			// Clients preview the last line, which should be the patron's.
+			text = strings.Replace(text, "\n", "\n"+hint+"\n", 1)
 		}
 	}
 

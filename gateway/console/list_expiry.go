@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A list becomes stale with the next input in its conversation that is not about it. From then on its
+// numbers cannot send, remove or give away anything, because the sender may have another list in mind.
+
+// lastingCommands change something, but are easy to reverse and send none of the sender's text.
+var lastingCommands = []string{"claim", "accept", "respond", "tag", "untag"}
+
+// isHarmless reports whether "!N" may pick e even if l is stale.
+func (cc *commandContext) isHarmless(l *numberedList, e listEntry) bool {
+	previews := (e.command == "faq" || e.command == "c") && e.args == "show"
+	return e.command == "" || previews || l.kind == tagList ||
+		slices.Contains(lastingCommands, e.command) || cc.grammar.byName[e.command].readOnly
+}
+
+// canPick reports whether "!n" picks an entry of l that has not expired.
+func (cc *commandContext) canPick(l *numberedList, n int) bool {
+	e, ok := l.entry(n)
+	return ok && (!l.stale || cc.isHarmless(l, e))
+}
+
+// settleList records whether the input has left the conversation's list stale.
+func (cc *commandContext) settleList() {
+	key := listKey{cc.me(), cc.in.Place}
+	if l, ok := cc.lists.Peek(key); ok && l.stale == cc.listInUse {
+		settled := *l // other sessions may be reading l
+		settled.stale = !cc.listInUse
+		cc.lists.Add(key, &settled)
+	}
+}
+
+// listToActOn is listWithEntry for a command that acts on entry n, as in "!faq 2", unless it only previews
+// it. If the list is stale, it returns nil, and run asks the sender to confirm the entry.
+func (cc *commandContext) listToActOn(kind listKind, n int, previews bool) *numberedList {
+	l := cc.listWithEntry(kind, 1)
+	if l == nil || n > len(l.entries) {
+		cc.listInUse = l != nil && !l.stale // a mistyped choice can be corrected
+		return nil
+	}
+
+	cc.listInUse = true
+	if l.stale && !previews {
+		cc.staleChoice = fmt.Sprintf("Nothing was done yet: you have typed something else since that list. "+
+			"If you mean this one, repeat the command.\n%d: %s", n, l.entries[n-1].label)
+		return nil
+	}
+	return l
+}
+
+// answerYesOrNo keeps a "yes" or "no" to the bot's question about a redaction from reaching the patron.
+func (cc *commandContext) answerYesOrNo() (a Answer, handled bool) {
+	word := strings.ToLower(strings.Trim(cc.in.Body, "!. \n"))
+	if word != "yes" && word != "no" && word != "cancel" {
+		return a, false
+	}
+	if l := cc.currentList(); l == nil || l.kind != lineList || l.stale {
+		return a, false
+	}
+
+	text := "Nothing was redacted, and that question is cancelled."
+	if word == "yes" {
+		text = "Nothing was redacted yet: please reply with a number, such as !1."
+		cc.listInUse = true
+	}
+
+	switch {
+	case cc.atBot() || StartsCommand(cc.in.Body):
+		return cc.answerf("%s", text), true
+	case cc.in.Place.Ticket != 0:
+		return cc.answerf("%s Your answer was not added to the draft.", text), true
+	}
+	return cc.withUnsent(cc.hold(cc.in.Body, holdUnknownCommand, text+" Your answer was not sent."), cc.in.Body, "Send it to the patron"), true
+}
