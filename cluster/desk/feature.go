@@ -694,6 +694,9 @@ const (
 	// featureUndoKeepsWaits keeps UndoReply from ending a wait that was running before it.
 	featureUndoKeepsWaits feature = level9
 
+	// featureDistinctCc adds an address only once to the Cc of a ticket without a requester's address.
+	featureDistinctCc feature = level9
+
 	// featureErasureState adds Ticket.Erasure.
 	featureErasureState feature = level9
 

@@ -327,7 +327,12 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 	}
 
 	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), func(a string) bool { return containsAddress(x.RemoveCc, a) })
-	t.addCc(x.AddCc)
+	for _, address := range x.AddCc {
+		if !s.has(featureDistinctCc) || !containsAddress(t.Cc, address) {
+			t.addCc([]string{address})
+		}
+	}
+
 	dropped := func(a string) bool { return !sameAddress(a, t.Email) && !containsAddress(t.Cc, a) }
 	if s.has(featureCcLimitNotice) && slices.ContainsFunc(x.AddCc, dropped) {
 		return Reply{}, refuseField(Busy, FieldCc)
