@@ -48,6 +48,7 @@ interface State {
   texts: [chat: number, text: string][];
   unsent: [chat: number, id: string, text: string][];
   bell?: SavedNotices;
+  notices: []; // a page of 0.7.0 fails to start without it
 }
 
 /** What a chat's row adds to its ring. The dock may have room for the beginning of the text only. */
@@ -587,6 +588,7 @@ export class Dock {
       texts: this.unsentTexts(),
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): [number, string, string] => [c.number, d.id, d.text])),
       bell: this.notices.save(),
+      notices: [],
     };
     kept.write("state", JSON.stringify(state));
   }
