@@ -2,6 +2,7 @@
 
 // The state of an open chat on the board. Nothing here touches the document.
 
+import { ticketText } from "./ticketform";
 import type { Head, Line, Step, Values } from "./wire";
 
 const undoSendMs = 60_000;
@@ -51,7 +52,7 @@ export class Chat {
 
   /** What was entered in the Create ticket form and not submitted. */
   get ticketDraft(): string {
-    return Object.values(this.filled.get("ticket") ?? {}).flat().filter(Boolean).join(" · ");
+    return ticketText(this.filled.get("ticket"));
   }
 
   /** Adds or replaces a line; true if it is new. */

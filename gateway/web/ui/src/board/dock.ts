@@ -21,6 +21,7 @@ import { Pane } from "./pane";
 import { unsaved } from "./patron";
 import { Tabs } from "./tabs";
 import { drawTurns } from "./turn";
+import { ticketText } from "./ticketform";
 import { listUnsent, warnBeforeClosing } from "./unsent";
 import type { Answer, Board, Down, Line, NoticeFrame, Row, Show, Values } from "./wire";
 import { Writers } from "./writers";
@@ -46,6 +47,7 @@ interface State {
   unread: [chat: number, lines: number][];
   newest?: [chat: number, seq: number][]; // a page of an earlier release doesn't say
   texts: [chat: number, text: string][];
+  tickets?: [chat: number, typed: Values][];
   unsent: [chat: number, id: string, text: string][];
   bell?: SavedNotices;
   notices: []; // a page of 0.7.0 fails to start without it
@@ -73,6 +75,7 @@ export class Dock {
   private held = false; // the desk can't confirm anything now
   private out = false; // nobody is signed in any more
   private readonly texts = new Map<number, string>(); // what another page of the tab had in its field, by chat
+  private readonly tickets = new Map<number, Values>(); // likewise for the Create ticket form
   private readonly offers = new Set<string>(); // that have been shown
 
   private readonly gesture = new BackGesture(() => this.onBoard && this.pane.number && this.back());
@@ -258,6 +261,8 @@ export class Dock {
     this.chats.set(n, (c = new Chat(n)));
     c.text = this.texts.get(n) ?? "";
     this.texts.delete(n);
+    c.filled.set("ticket", this.tickets.get(n) ?? {});
+    this.tickets.delete(n);
     return c;
   }
 
@@ -460,7 +465,7 @@ export class Dock {
     }
     for (const n of [...this.unread.keys()]) if (!this.row(n)) this.read(n);
     this.shutOld();
-    listUnsent(this.unsentTexts().filter(([n]) => this.row(n)));
+    listUnsent([...this.unsentTexts().filter(([n]) => this.row(n)), ...this.ticketTexts()]);
     if (first) {
       const own = b.mine.find((r) => location.pathname === "/chats/" + r.chat)?.chat; // its page doesn't show what is new
       const n = own ?? Number(kept.read("chat"));
@@ -551,9 +556,9 @@ export class Dock {
       this.read(this.pane.number);
       this.tabs.read(this.pane.number);
     });
-    // What was typed goes along to the next page; files and forms can't.
-    addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => c.files.length || c.ticketDraft)) && e.preventDefault());
-    warnBeforeClosing(() => this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
+    // What was typed goes along to the next page; files and modal forms can't.
+    addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => c.files.length)) && e.preventDefault());
+    warnBeforeClosing(() => this.ticketTexts().length > 0 || this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
     reportUnsent(() => this.unsentPlaces());
     addEventListener("pagehide", () => {
       this.save();
@@ -569,9 +574,20 @@ export class Dock {
     return [...this.texts, ...written.map((c): [number, string] => [c.number, c.text])];
   }
 
+  /** Returns the input of each chat's unfinished Create ticket form. */
+  private ticketForms(): [number, Values][] {
+    const open = [...this.chats.values()].map((c: Chat): [number, Values] => [c.number, c.filled.get("ticket") ?? {}]);
+    return [...this.tickets, ...open].filter(([, typed]): boolean => Object.keys(typed).length > 0);
+  }
+
+  private ticketTexts(): State["texts"] {
+    const written = this.ticketForms().filter(([, typed]): boolean => ticketText(typed) !== "");
+    return written.map(([n, typed]): [number, string] => [n, `Create ticket: ${ticketText(typed)}`]);
+  }
+
   /** Names the places with text that signing out would discard. */
   private unsentPlaces(): string[] {
-    const typed = this.unsentTexts().filter(([, text]) => text.trim()).map(([n]) => n);
+    const typed = [...this.unsentTexts(), ...this.ticketTexts()].filter(([, text]) => text.trim()).map(([n]) => n);
     const unconfirmed = [...this.chats.values()].filter((c) => c.drafts.length).map((c) => c.number);
     const details = Object.keys(unsaved()).filter((n) => this.row(Number(n)));
     const chats = [...typed, ...unconfirmed, ...details].map((n) => `chat ${n}`).sort();
@@ -586,6 +602,7 @@ export class Dock {
       unread: [...this.unread],
       newest: [...this.newest],
       texts: this.unsentTexts(),
+      tickets: this.ticketForms(),
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): [number, string, string] => [c.number, d.id, d.text])),
       bell: this.notices.save(),
       notices: [],
@@ -602,6 +619,7 @@ export class Dock {
     for (const [chat, n] of state.unread) this.unread.set(chat, n);
     for (const [chat, seq] of state.newest ?? []) this.newest.set(chat, seq);
     for (const [chat, text] of state.texts) this.texts.set(chat, text);
+    for (const [chat, typed] of state.tickets ?? []) this.tickets.set(chat, typed);
     if (state.bell) this.notices.restore(state.bell);
     this.link.recall = state.bell?.recall.map(([seq]) => seq) ?? [];
     // What was on its way is sent again with its id: the desk takes it once.

@@ -22,8 +22,9 @@ export function closeDockedForm(): void {
   $("pane").querySelector("dialog")?.close();
 }
 
-/** Reports whether the user has written in a text box of the open form. */
+/** Reports whether the user has written in a text box of the open modal form. A docked form keeps its text. */
 export function formHasText(): boolean {
+  if ($("pane").contains($("dock-form"))) return false;
   return [...$("dock-form").querySelectorAll("textarea")].some((box) => box.value.trim() !== "" && box.value !== box.defaultValue);
 }
 
@@ -61,6 +62,14 @@ export function fill(form: Form & { warning?: string }, send: (values: Values) =
   const yes = make("button", "main", submitLabels[form.command] ?? form.title);
   yes.type = "submit";
   row.append(no, yes);
+  if (docked && Object.keys(typed).length > 0) {
+    const discard = (): void => {
+      if (!confirm("Discard what you have written?")) return;
+      for (const name of Object.keys(typed)) delete typed[name];
+      dialog.close();
+    };
+    no.after(button("quiet discard", "Discard", discard));
+  }
   body.append(wrong, row);
   body.addEventListener("keydown", (e) => {
     if (docked && isEscape(e)) {

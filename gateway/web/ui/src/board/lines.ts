@@ -165,11 +165,11 @@ function line(li: HTMLElement, l: Line, h: Head, { follows = false, untimed = fa
   const note = l.mine ? "Internal note" : `Internal note by ${l.by}`;
   const who = l.note ? note : l.mine ? "You" : l.from === "patron" ? h.who || "Guest" : l.by || "Desk";
   const tick = tickOf(l, h);
-  const key = [who, l.text, tick, l.redacted, l.file?.url, follows, untimed, !back].join("\x00");
+  const key = [who, l.text, tick, l.redacted, l.file?.url, follows, untimed, !back, h.zone].join("\x00");
   if (li.dataset["key"] === key) return;
   li.dataset["key"] = key;
   li.classList.toggle("follows", follows);
-  const meta = make("span", untimed ? "meta unseen" : "meta", clock(l.at) + (l.redacted ? " · Redacted" : ""));
+  const meta = make("span", untimed ? "meta unseen" : "meta", clock(l.at, h.zone) + (l.redacted ? " · Redacted" : ""));
   if (l.card_masked) meta.append(" · Card number removed");
   if (tick) meta.append(" · ", make("span", "tick", tick));
   const text = make("p", "text");

@@ -17,6 +17,7 @@ import { Lines } from "./lines";
 import { removalForm } from "./remove";
 import { Patron } from "./patron";
 import { TypedEmails } from "./typedemails";
+import { syncAddress } from "./ticketform";
 import { dayAndTime } from "./time";
 import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Step, Values } from "./wire";
@@ -26,6 +27,7 @@ import { insertBlock, setUpTextBox } from "../textbox/textbox";
 const typingMs = 4000;
 const hintMs = 60_000; // fallback; the server ends the typing indicator after clocks.typing
 const undoable = ["tag", "close", "release"]; // the desk can take them back for a minute
+const takesHeldText: string[] = ["note", "ask"];
 
 /** How a note begins (gateway/console). */
 const note = /^\s*(>>[^>\n].*$|[!！](note|n)\s)/i;
@@ -83,6 +85,7 @@ export class Pane {
       void this.send();
     });
     this.box.addEventListener("input", () => this.wrote());
+    $("dock-form").addEventListener("input", (): void => this.syncTicketForm());
     $("pane-answered").addEventListener("click", () => void this.wrapUp("close"));
     $("pane-follow-up").addEventListener("click", () => void this.wrapUp("followup"));
     $("held-send").addEventListener("click", () => void this.run("send"));
@@ -174,6 +177,7 @@ export class Pane {
     this.patron.show(c);
     if (!h) return this.blank();
     this.facts(h);
+    this.syncTicketForm();
     this.actions.show(h.commands);
     $("quick-wait").hidden = !offersWait(c, h);
     this.lines.draw(c, h);
@@ -223,21 +227,25 @@ export class Pane {
     this.draw();
   }
 
-  /** Runs a command, after its form if it has one: the desk's, unless another is given. */
-  async run(command: string, own?: Form): Promise<void> {
+  /** Runs a command, after its form if it has one: the desk's, unless another is given. held is a held message to use as its text. */
+  async run(command: string, own?: Form, held: string = ""): Promise<void> {
     const c = this.chat;
     if (!c) return;
     this.home(); // what is typed next is for the patron
     const still = waiting();
     const send = async (values: Values) => {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
-      if (a.failed && !own) c.filled.set(command, Object.assign(typed, values));
+      const rejected = Boolean(a.failed || a.refused);
+      if (docked && rejected) return a;
+
+      if (a.failed && !own && !held) c.filled.set(command, Object.assign(typed, values));
       else c.filled.delete(command);
+      if (held && !rejected && c === this.chat && c.head?.held === held) this.drop();
       return a;
     };
     // Switching chats closes a docked form, so its input is kept with the chat.
     const docked = command === "ticket";
-    const typed = c.filled.get(command) ?? {};
+    const typed: Values = held ? { text: [command === "note" ? held : held.replace(/\s+/g, " ")] } : (c.filled.get(command) ?? {});
     if (docked) c.filled.set(command, typed);
 
     const leaves = ["close", "transfer", "release"].includes(command);
@@ -247,13 +255,23 @@ export class Pane {
     const form = own ?? (await this.link.form(c.number, command));
     let answer: Answer | null = null;
     if (typeof form === "string") c.say(form, true);
-    else if (docked) answer = c === this.chat ? await fill(form, send, typed, true) : null;
+    else if (docked) answer = c === this.chat ? await this.fillTicket(form, send, typed) : null;
     else if (own) answer = await fill(own, send);
     else if (warning) answer = await fill({ ...form, warning }, send, typed);
     else answer = await (form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden") ? fill(form, send, typed) : send({}));
     this.covered--;
     if (answer) this.answered(c, answer, still);
     else this.draw();
+  }
+
+  private fillTicket(form: Form, send: (values: Values) => Promise<Answer>, typed: Values): Promise<Answer | null> {
+    const answer = fill(form, send, typed, true);
+    this.syncTicketForm();
+    return answer;
+  }
+
+  private syncTicketForm(): void {
+    if (this.chat?.head) syncAddress(this.chat.head.email, this.chat.filled.get("ticket"));
   }
 
   /** Runs a command with the given values, without showing its form. */
@@ -290,7 +308,7 @@ export class Pane {
   private async step(s: Step): Promise<void> {
     const c = this.chat;
     if (!c) return;
-    if (s.form) return this.run(s.form);
+    if (s.form) return this.run(s.form, undefined, takesHeldText.includes(s.form) ? c.head?.held : "");
     c.dropStep(s);
     const still = waiting();
     this.answered(c, await this.link.say(newId(), c.number, s.text), still);
@@ -443,7 +461,7 @@ export class Pane {
     $("pane-tags").replaceChildren(...h.tags.map((t) => make("li", "tag", t)));
     $("pane-fields").replaceChildren(...(h.fields ?? []).flatMap((f) => [make("dt", "", f.label), make("dd", "", f.value)]));
     $("pane-fields").hidden = !h.fields;
-    setText($("pane-started"), dayAndTime(h.opened));
+    setText($("pane-started"), dayAndTime(h.opened, h.zone));
 
     const page = h.page_title || h.page || h.page_url;
     $("pane-page").replaceChildren(h.page_url ? external(h.page_url, page) : page || make("span", "muted", "Unknown"));

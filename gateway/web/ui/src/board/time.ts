@@ -9,15 +9,37 @@ export function span(ms: number): string {
   return Math.floor(s / 86400) + " days";
 }
 
+const styles = {
+  time: { hour: "2-digit", minute: "2-digit", hourCycle: "h23" },
+  day: { day: "numeric", month: "short" },
+  date: { dateStyle: "short" },
+} satisfies Record<string, Intl.DateTimeFormatOptions>;
+
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** Formats a time in a time zone. The default is the library's, as on pages that the server renders. */
+function format(ms: number, style: keyof typeof styles, zone?: string): string {
+  const timeZone = zone ?? document.getElementById("dock")?.dataset.zone ?? "";
+  const key = `${style} ${timeZone}`;
+  let formatter = formats.get(key);
+  if (!formatter) {
+    try {
+      formatter = new Intl.DateTimeFormat("en-GB", { ...styles[style], timeZone });
+    } catch {
+      formatter = new Intl.DateTimeFormat("en-GB", styles[style]); // the browser doesn't know the zone
+    }
+    formats.set(key, formatter);
+  }
+  return formatter.format(ms);
+}
+
 /** The time of day: 17:30. */
-export function clock(ms: number): string {
-  return new Date(ms).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+export function clock(ms: number, zone?: string): string {
+  return format(ms, "time", zone);
 }
 
 /** Formats a time as "Today, 14:02" or "3 Mar, 14:02". */
-export function dayAndTime(ms: number): string {
-  const date = new Date(ms);
-  const today = date.toDateString() === new Date().toDateString();
-  const day = today ? "Today" : date.toLocaleDateString("en-GB", { day: "numeric", month: "short" });
-  return `${day}, ${clock(ms)}`;
+export function dayAndTime(ms: number, zone?: string): string {
+  const today = format(ms, "date", zone) === format(Date.now(), "date", zone);
+  return `${today ? "Today" : format(ms, "day", zone)}, ${clock(ms, zone)}`;
 }

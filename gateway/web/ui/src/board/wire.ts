@@ -122,6 +122,7 @@ export interface Head {
   page: string;
   page_url: string;
   page_title: string;
+  zone?: string; // the department's time zone, unless it is the default one
   opened: number;
   claimed: number;
   waits: number;

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+const (
+	formAddress = "dialog[open] [inputmode=email]"
+	formReply   = "dialog[open] textarea"
+	formSubmit  = "dialog[open] .main"
+)
+
+func replaceAddress(s *stafftest.Screen, address string) {
+	s.Click(formAddress)
+	s.Run(`document.activeElement.select()`)
+	s.Press(address)
+}
+
+func clickStep(s *stafftest.Screen, label string) {
+	button := `all(".told-do").find(b => b.textContent === "` + label + `")`
+	s.WaitFor(button)
+	s.Run(button + ".click()")
+}
+
+func TestBrowserTicketFormOutlastsPage(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, leo, open := twoChats(t, v)
+	open(mia)
+	s.Choose("ticket")
+	s.Click(formReply)
+	s.Press("In the basement.")
+	replaceAddress(s, "mia at home")
+	s.Click(formSubmit)
+	s.WaitFor(`!$("dialog[open] .error").hidden`)
+
+	s.Run(`location.assign("/sign-out/chats")`)
+	s.WaitFor(`$("#unsent-list")?.textContent.includes("Create ticket: In the basement.")`)
+	s.Click(`#hand-over-form .buttons a`)
+	open(leo)
+	s.Choose("ticket")
+	s.WaitFor(`$("` + formReply + `")?.value === ""`)
+	open(mia)
+	s.Choose("ticket")
+	s.WaitFor(`$("` + formReply + `")?.value === "In the basement." && $("#replaced-address")`)
+	s.CheckLayout("ticket-form-resumed")
+
+	s.Run(`window.confirm = () => true`)
+	s.Click("dialog[open] .discard")
+	s.Choose("ticket")
+	s.WaitFor(`$("` + formReply + `")?.value === "" && !$("#replaced-address")`)
+}
+
+func TestBrowserTicketFormCorrections(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, _, open := twoChats(t, v)
+	open(mia)
+	s.Choose("ticket")
+	s.Click(formReply)
+	s.Press("Upstairs.")
+
+	v.Do("ana", &desk.SetContact{Chat: mia, Email: "wrong@example.org"})
+	s.WaitFor(`$("` + formAddress + `").value === "wrong@example.org"`)
+	s.Click(formSubmit)
+	clickStep(s, "Undo send")
+	clickStep(s, "Edit reply or address")
+	s.WaitFor(`$("` + formReply + `")?.value === "Upstairs."`)
+	replaceAddress(s, "right@example.org")
+	s.Click(formSubmit)
+	s.WaitFor(`!$("dialog[open]") && $("#patron-email").value === "right@example.org"`)
+
+	s.Open("/sign-out/chats")
+	s.WaitFor(`$("#unsent").hidden`)
+}
+
+func TestBrowserUndoCloseAwaitsReply(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, _, _ := twoChats(t, v)
+	v.Do("ana", &desk.OpenTicket{Chat: mia})
+	v.PostAsPatron("p1", mia, "l2", "And the atlases?")
+	v.Do("ana", &desk.CloseChat{Chat: mia, Tags: []string{"renewals"}, Force: true})
+	s.WaitFor(`!$('#list-mine [data-chat="1"]')`)
+	v.Do("ana", &desk.UndoChat{Chat: mia})
+	s.WaitFor(`$('#list-mine [data-chat="1"]')?.outerHTML.includes("awaiting reply")`)
+}
+
+func TestBrowserHeldMentionBecomesNote(t *testing.T) {
+	s, mia, _, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
+	open(mia)
+	s.Click("#pane-text")
+	s.Say("@ben can you help?")
+	s.WaitFor(`!$("#held").hidden`)
+	clickStep(s, "Write a note")
+	s.Click(formSubmit)
+	s.WaitFor(`$("#held").hidden && /Internal note.*can you help/.test($("#pane-lines").textContent)`)
+}
+
+func TestBrowserChatUsesLibraryTime(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, _, open := twoChats(t, v)
+	s.WaitFor(`$("#dock").dataset.zone`)
+	s.Run(`$("#dock").dataset.zone = "Etc/GMT+8"`)
+	open(mia)
+
+	want := v.Chat(mia).Opened.Std().UTC().Add(-8 * time.Hour).Format("15:04")
+	s.WaitFor(`["#pane-started", "#pane-lines"].every(id => $(id).textContent.includes("` + want + `"))`)
+}
