@@ -92,7 +92,7 @@ func TestBulkAssignAndTag(t *testing.T) {
 		}
 	}
 
-	change("assign", []string{"ben ", "ben printing"}, "2 tickets assigned to Ben. Ben is offline.", "to", "ben")
+	change("assign", []string{"ben ", "ben printing"}, "2 tickets assigned to Ben Okoro. Ben Okoro is offline.", "to", "ben")
 	change("assign", []string{" ", " printing"}, "1 ticket unassigned.", "to", "-")
 	change("assign", []string{"lena ", " printing"}, "choose an assignee", "to", "")
 	change("tag", []string{"lena printing", " printing"}, "1 ticket tagged.", "tag", "printing")
