@@ -31,7 +31,8 @@ func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
 	switch {
 	case !strings.EqualFold(oldEmail, t.Email):
 		what := RequesterChanged
-		if _, inChat := s.env.Command.(*SetContact); inChat {
+		switch s.env.Command.(type) {
+		case *SetContact, *OpenTicket:
 			what = RequesterCorrected
 		}
 		s.addSystemEntry(t, what, cmp.Or(oldEmail, noAddress)+addressArrow+t.Email, 0)
