@@ -72,3 +72,26 @@ func TestRoomMentionNotifiesOnlyItsReaders(t *testing.T) {
 	l.As("ben").Get("/team?with=ana").AssertContains(t, http.StatusOK, "I mentioned you in the Reference")
 	assertTeamCount(t, l.As("dora"), "")
 }
+
+func TestBrowserWithdrawnTextLeavesOpenPage(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	s.Open("/team?with=ben")
+	v.Do("ben", &desk.SendStanza{To: "ana", ID: "a", Body: "Oops", XML: stanzaWith("")})
+	s.WaitFor(`$("#team-log").textContent.includes("Oops") && $("#notices").textContent.includes("Oops")`)
+	v.Do("ben", &desk.SendStanza{To: "ana", ID: "b", XML: retracts("a")})
+	s.WaitFor(`!all("#team-log, #notices, #latest").some((el) => el.textContent.includes("Oops"))`)
+
+	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
+	s.Open(referenceRoom)
+	own := v.OpenTicket("Renew?", "bea@patron.example")
+	v.Do("lena", &desk.AssignTicket{Ticket: own, To: "ana"})
+	s.WaitFor(`$("#notices").textContent.includes("assigned you")`)
+	v.IngestPatronMail("m1", "Telescopes?")
+	s.WaitFor(`$("#notices").textContent.includes("New ticket 2")`)
+
+	v.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleOperator}})
+	s.WaitFor(`!$("#team-forbidden").hidden && !$("[data-message]") && !$("#notices").textContent.includes("New ticket")`)
+	v.Do("lena", &desk.AssignTicket{Ticket: own, To: "lena"})
+	s.WaitFor(`!$("#notices").textContent.includes("assigned you")`)
+}

@@ -44,8 +44,8 @@ export class BoardConnection {
   readonly page: string;
   epoch = 0;
   after = 0;
-  /** The notifications of the tab's previous page that the server should render again. */
-  recall: number[] = [];
+  /** The notifications that the server should render again, with the user's current permissions. */
+  recall: () => number[] = () => [];
   /** How the person is. All their pages have the same: the server's word counts, this is what the page remembers. */
   show: Show = "off";
   private board: Board | null = null;
@@ -126,7 +126,7 @@ export class BoardConnection {
         pongMs,
         hello: () => {
           said = this.show;
-          return { type: "hello", page: this.page, epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, recall: this.recall, tickets: ticketsSeen(this.board !== null) } satisfies Up;
+          return { type: "hello", page: this.page, epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, recall: this.recall(), tickets: ticketsSeen(this.board !== null) } satisfies Up;
         },
         quietMs: () => (Date.now() - socket.pinged >= answerMs ? 0 : quietMs),
         frame: (sent) => {
@@ -177,9 +177,6 @@ export class BoardConnection {
         break;
       case "ticket":
         return announceTicket(frame.ticket ?? 0);
-      case "bell":
-        this.recall = [];
-        break;
       case "pong":
         return;
       case "form":

@@ -89,6 +89,7 @@ export class Dock {
     this.pane = new Pane(this.link, () => this.back(), (chat, still) => this.arrive(chat, still));
     this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat));
     this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => (s.form ? this.run(s.form) : this.say(s.text)), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }));
+    this.link.recall = (): number[] => this.notices.startRecall();
     this.tabs = new Tabs(account, (chat) => this.read(chat));
     void keepRinging(account).then((ended) => ended && this.notices.add(ended));
     this.listen();
@@ -621,7 +622,6 @@ export class Dock {
     for (const [chat, text] of state.texts) this.texts.set(chat, text);
     for (const [chat, typed] of state.tickets ?? []) this.tickets.set(chat, typed);
     if (state.bell) this.notices.restore(state.bell);
-    this.link.recall = state.bell?.recall.map(([seq]) => seq) ?? [];
     // What was on its way is sent again with its id: the desk takes it once.
     for (const [chat, id, text] of state.unsent) void this.pane.deliver(this.chat(chat), id, text);
     this.mark();

@@ -107,7 +107,7 @@ export class Notices {
       if (f && noticeOf(f).text === n.text) {
         if (n.waits && !f.unread) n.unread = false;
         listed.delete(f.seq);
-      } else if (f || n.waits) this.remove(n);
+      } else if (f || n.waits || this.recall.has(n.seq ?? 0)) this.remove(n);
     }
 
     for (const f of listed.values()) {
@@ -118,6 +118,12 @@ export class Notices {
     this.recall.clear();
     this.filled = true;
     this.readIfShown();
+  }
+
+  /** Lists the notifications for the server to render again. The next fill removes those that it omits. */
+  startRecall(): number[] {
+    this.recall = new Map(this.save().recall);
+    return [...this.recall.keys()];
   }
 
   save(): SavedNotices {

@@ -453,7 +453,7 @@ export class Pane {
       a.href = "/tickets/" + h.ticket;
       add(a);
     } else if (h.team_ticket) {
-      add(`ticket ${h.team_ticket}, with colleagues`);
+      add(`ticket ${h.team_ticket}`);
     } else if (h.pending) {
       add("ticket needs an email address");
     }

@@ -27,13 +27,24 @@ async function refresh(url: string): Promise<void> {
     stale = false;
     const page = await readPage(url, undefined, { "Refdesk-Refresh": "1" });
     if (!page?.getElementById("team-links")) {
+      await hideIfForbidden(url);
       stale = true;
       break;
     }
     showCounts(page);
-    if (log) appendMessages(log, page);
+    if (log) updateMessages(log, page);
   }
   refreshing = false;
+}
+
+/** Removes the messages of a room that the user may no longer read. Their unsent text stays. */
+async function hideIfForbidden(url: string): Promise<void> {
+  const response = await fetch(url, { headers: { "Refdesk-Refresh": "1" } }).catch((): null => null);
+  if (!log || (response?.status !== 403 && response?.status !== 404)) return;
+
+  $("team-messages").replaceChildren();
+  $("team-links").querySelector("li:has([aria-current])")?.remove();
+  $("team-forbidden").hidden = false;
 }
 
 function showCounts(page: Document): void {
@@ -49,7 +60,13 @@ function showCounts(page: Document): void {
   }
 }
 
-function appendMessages(scroller: HTMLElement, page: Document): void {
+function updateMessages(scroller: HTMLElement, page: Document): void {
+  $("team-forbidden").hidden = true;
+  for (const seq of page.getElementById("team-log")?.dataset.superseded?.split(" ") ?? []) {
+    document.getElementById(`message-${seq}`)?.remove();
+  }
+  if (!scroller.dataset.url) return; // earlier pages get no new messages
+
   const atEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < nearEndPx;
   for (const item of page.querySelectorAll("[data-message]")) {
     if (document.getElementById(item.id)) continue;
@@ -101,6 +118,5 @@ function setUpForm(form: HTMLFormElement): void {
 const composer = document.querySelector<HTMLFormElement>("#team-form");
 if (composer) setUpForm(composer);
 
-const liveURL = log ? log.dataset.url : location.pathname; // earlier pages do not change
-if (liveURL) follow(liveURL);
+follow(log?.dataset.url ?? location.pathname + location.search);
 if (log) log.scrollTop = document.getElementById("team-new")?.offsetTop ?? log.scrollHeight;
