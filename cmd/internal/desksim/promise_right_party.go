@@ -17,7 +17,10 @@ type rightParty struct {
 	audience map[string][]string // by marker: the addresses that may get it
 	notes    map[string]bool     // markers
 	included map[uint64]string   // by forward: what staff chose to include
-	pending  grant               // what the current command allows, if it is accepted
+
+	// What the current command allows, if it is accepted.
+	pending    grant
+	correction grant
 }
 
 // grant is a decision to send some content to some addresses.
@@ -34,6 +37,7 @@ func newRightParty(s *simulation) promise {
 func (p *rightParty) before(request desk.Request) {
 	s := p.s
 	p.pending = grant{}
+	p.correction = grant{}
 
 	switch x := request.Command.(type) {
 	case *desk.ReplyTicket:
@@ -49,6 +53,7 @@ func (p *rightParty) before(request desk.Request) {
 		to := x.Email
 		if x.Chat != 0 {
 			to = cmp.Or(to, s.ticketOfChat(x.Chat).Email, s.storedChat(x.Chat).Email)
+			p.correction = p.correctionGrant(x.Chat, x.Email)
 		}
 		p.pending = grant{x.Answer + p.fileNames(x.Files), append([]string{to}, x.Cc...)}
 	case *desk.ForwardTicket:
@@ -68,7 +73,7 @@ func (p *rightParty) before(request desk.Request) {
 	case *desk.CorrectLine: // the line's email may not have been composed yet
 		p.pending = grant{x.Text, p.chatGrant(x.Chat).to}
 	case *desk.SetContact:
-		p.pending = p.correctionGrant(x)
+		p.correction = p.correctionGrant(x.Chat, x.Email)
 	}
 }
 
@@ -90,9 +95,9 @@ func (p *rightParty) chatGrant(chat uint64) grant {
 }
 
 // correctionGrant lets a chat's corrected address get the replies to its patron.
-func (p *rightParty) correctionGrant(x *desk.SetContact) grant {
-	g := grant{to: []string{x.Email}}
-	own := p.s.ticketOfChat(x.Chat)
+func (p *rightParty) correctionGrant(chat uint64, email string) grant {
+	g := grant{to: []string{email}}
+	own := p.s.ticketOfChat(chat)
 	for _, r := range p.s.model.replies {
 		if r.at.Ticket == own.Number && !p.s.storedEntry(r.at).Aside {
 			g.content += " " + p.s.content(r.at)
@@ -119,8 +124,10 @@ func (p *rightParty) forwardItems(x *desk.ForwardTicket) (content string) {
 
 func (p *rightParty) after(o outcome) {
 	s := p.s
-	for _, marker := range markersIn(p.pending.content) {
-		p.audience[marker] = append(p.audience[marker], p.pending.to...)
+	for _, g := range []grant{p.pending, p.correction} {
+		for _, marker := range markersIn(g.content) {
+			p.audience[marker] = append(p.audience[marker], g.to...)
+		}
 	}
 	for _, marker := range markersIn(p.noteIn(o)) {
 		p.notes[marker] = true
