@@ -61,6 +61,7 @@ type Message struct {
 
 	Unsent  bool   `json:"unsent,omitempty"`  // staff unsent this reply
 	Trimmed string `json:"trimmed,omitempty"` // what Text omits of an email, except quotes of the thread
+	Subject string `json:"subject,omitempty"` // of a patron's email, if it is new to the ticket
 }
 
 // subjectRunes is how much of a chat's first line serves as its subject.
@@ -276,6 +277,9 @@ func entryMessage(e *desk.TicketEntry) Message {
 
 		Unsent:  e.Mail == desk.OutUndone,
 		Trimmed: e.Trimmed,
+	}
+	if e.NewSubject && e.N > 1 && e.From == desk.FromPatron {
+		m.Subject = e.Subject
 	}
 
 	for _, f := range e.Files {

@@ -43,3 +43,12 @@ func TestCSVMarksUnsentReplies(t *testing.T) {
 		t.Errorf("got %q, want suffix %q", got, want)
 	}
 }
+
+func TestNewSubjectIsExported(t *testing.T) {
+	for isNew, want := range map[bool]string{true: "Renewal", false: ""} {
+		e := &desk.TicketEntry{N: 2, From: desk.FromPatron, Subject: "Renewal", NewSubject: isNew}
+		if got := entryMessage(e).Subject; got != want {
+			t.Errorf("new = %t: got %q, want %q", isNew, got, want)
+		}
+	}
+}
