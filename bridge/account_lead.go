@@ -111,7 +111,7 @@ func (w *accountWorker) status(last desk.ReportMailAccount, now time.Time) desk.
 		all = append(all, accountProblem{w.tokenErr.Why, w.tokenErr.Final, w.since})
 	}
 
-	all = append(all, w.sendProblem, w.refused)
+	all = append(all, w.sendProblem)
 	w.mu.Unlock()
 	if w.mailbox != nil {
 		h := w.mailbox.Health()
@@ -123,6 +123,7 @@ func (w *accountWorker) status(last desk.ReportMailAccount, now time.Time) desk.
 		all = append(all, accountProblem{reason: unconfirmed, permanent: true})
 	}
 
+	all = append(all, w.refused) // last, so that it does not hide a certain failure
 	x := firstReportable(w.ID, all)
 	failing := slices.ContainsFunc(all, func(t accountProblem) bool { return t.reason != "" })
 	unsure := failing || (!works && time.Now().Before(w.graceUntil))

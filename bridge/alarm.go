@@ -128,16 +128,16 @@ func MailTrouble(name string, s desk.MailAccountStatus) string {
 	if s.Lasting {
 		advice = "Emails stay queued. Once the problem is fixed, click Test on the Mail accounts page."
 	}
-	if strings.HasPrefix(s.Problem, refusalProblem) { // a self-test would pass
+	if IsRefusalProblem(s) { // a self-test would pass
 		advice = "Emails stay queued and are retried. Show this reply to your mail administrator, " +
 			"and check the fix with refdesk mail test " + s.Account + " --to ADDRESS."
 	}
-	return "Email for " + name + " has stopped: " + s.Problem + ". " + advice
+	return "Email for " + name + " has stopped: " + strings.TrimRight(s.Problem, ".") + ". " + advice
 }
 
 // BackupTrouble describes a failure of the nightly backup.
 func BackupTrouble(why string) string {
-	return "Something is wrong with the nightly backup: " + why + "."
+	return "Something is wrong with the nightly backup: " + strings.TrimRight(why, ".") + "."
 }
 
 // mailAccountAlarm builds the alert for a failing account or, if days > 0, an expiring client

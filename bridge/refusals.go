@@ -3,6 +3,7 @@
 package bridge
 
 import (
+	"crypto/sha256"
 	"maps"
 	"regexp"
 	"slices"
@@ -17,6 +18,10 @@ import (
 // refusalProblem starts the description of an account that is at fault (see desk.RefusalRunLength). A
 // new leader recognises it in the stored status.
 const refusalProblem = "outgoing messages keep being refused"
+
+// IsRefusalProblem reports whether an account's problem was inferred from refused messages, whose
+// recipients and text may have come from a visitor.
+func IsRefusalProblem(s desk.MailAccountStatus) bool { return strings.HasPrefix(s.Problem, refusalProblem) }
 
 // refusal is a queued message that the server has not accepted.
 type refusal struct {
@@ -43,12 +48,26 @@ type refusalTracker struct {
 	mu     sync.Mutex
 	byMail map[uint64]*refusal
 	count  uint64 // refusals so far
+
+	// reached holds hashes of the recipients that a server has accepted lately.
+	reached map[[sha256.Size]byte]bool
 }
+
+// maxReached is the size at which refusalTracker.reached starts afresh.
+const maxReached = 10_000
+
+func recipientHash(address string) [sha256.Size]byte { return sha256.Sum256([]byte(strings.ToLower(address))) }
 
 // refused records a failed attempt to send a message, and starts or extends a run.
 func (t *refusalTracker) refused(id uint64, attempt refusal) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
+	// A visitor can enter any address, so believe a server that blames one that has never worked.
+	if attempt.explained && !t.reached[recipientHash(attempt.recipient)] {
+		delete(t.byMail, id)
+		return
+	}
 
 	if t.byMail == nil {
 		t.byMail = map[uint64]*refusal{}
@@ -85,6 +104,11 @@ func (t *refusalTracker) refused(id uint64, attempt refusal) {
 func (t *refusalTracker) accepted(account, from, to string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
+	if t.reached == nil || len(t.reached) >= maxReached {
+		t.reached = map[[sha256.Size]byte]bool{}
+	}
+	t.reached[recipientHash(to)] = true
 
 	external := !mail.SameOrganisation(domainOf(from), domainOf(to))
 	recovered := false

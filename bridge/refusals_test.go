@@ -16,6 +16,7 @@ import (
 
 func TestRefusalsAreJudgedByOutcome(t *testing.T) {
 	// "-" is an unexplained refusal, "?" a deferral that blames the recipient, and "+" a success.
+	const reached = "+a@x.test +b@y.test +C@z.test "
 	const run = "-a@x.test -b@y.test -c@z.test"
 	for _, tc := range []struct {
 		outcomes string
@@ -30,8 +31,11 @@ func TestRefusalsAreJudgedByOutcome(t *testing.T) {
 		{run + " +d@y.test", time.Hour, false},
 		{"-a@x.test", desk.MaxRefusalAge, true},
 		{"?a@x.test", desk.MaxRefusalAge, false},
-		{"?a@x.test ?b@y.test ?c@z.test", 0, true},
-		{"?a@x.test ?b@y.test ?c@z.test +d@w.test", 0, false},
+		{"?a@x.test ?b@y.test ?c@z.test", time.Hour, false},
+		{"+d@x.test ?a@x.test ?b@x.test ?c@x.test", time.Hour, false},
+		{"-a@x.test ?b@y.test ?c@z.test", 0, false},
+		{reached + "?a@x.test ?b@y.test ?c@z.test", 0, true},
+		{reached + "?a@x.test ?b@y.test ?c@z.test +d@w.test", 0, false},
 	} {
 		var tracker refusalTracker
 		start := time.Now()
@@ -134,5 +138,18 @@ func TestPostfixDeniesRelaying(t *testing.T) {
 			r.waitForState(tickets[0], reply.Entry, desk.OutSent)
 			testenv.Eventually(t, "the problem is over", func() bool { return r.storedProblem() == "" })
 		})
+	}
+}
+
+// A new leader restores all queued mail as unexplained.
+func TestRefusalIsForgottenOnceExplained(t *testing.T) {
+	var tracker refusalTracker
+	now := time.Now()
+	for _, explained := range []bool{false, true} {
+		tracker.refused(1, refusal{account: "help", recipient: "a@typo.test", since: now, explained: explained})
+	}
+
+	if got := tracker.ids(); len(got) > 0 {
+		t.Errorf("tracked messages = %v, want none", got)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"refdesk/bridge/outbox"
@@ -17,9 +16,10 @@ import (
 const maxRefusedBackoff = 5 * time.Minute
 
 // trackRefusal records that m could not be sent to a recipient. A deferral that blames the recipient
-// counts only once, so that the retries of a few mistyped addresses do not add up to a run.
+// counts only once, so that the retries of a few full mailboxes do not add up to a run.
 func (s *sender) trackRefusal(m *desk.MailOut, to, why string, unexplained bool) {
-	if !unexplained && m.Tries > 0 {
+	tracked := s.b.accounts.refusals.get(m.ID).account != ""
+	if !unexplained && m.Tries > 0 && !tracked {
 		return
 	}
 
@@ -89,8 +89,7 @@ func (s *sender) restoreRefusals(ctx context.Context) {
 	reported := func(r desk.Reader) []*desk.MailOut {
 		queued := s.b.rerouted(r, r.MailsDue(math.MaxInt64, desk.MaxCountedMails))
 		return slices.DeleteFunc(queued, func(m *desk.MailOut) bool {
-			problem := r.MailAccountStatus(s.account(m).ID).Problem
-			return m.Tries == 0 || len(m.To) == 0 || !strings.HasPrefix(problem, refusalProblem)
+			return m.Tries == 0 || len(m.To) == 0 || !IsRefusalProblem(r.MailAccountStatus(s.account(m).ID))
 		})
 	}
 

@@ -63,11 +63,15 @@ func causeOf(e *smtp.SMTPError) failureCause {
 		return b
 	}
 
-	text := strings.ToLower(e.Message)
-	if slices.ContainsFunc(senderWords, func(w string) bool { return strings.Contains(text, w) }) {
+	if namesSender(e) {
 		return causeSender
 	}
 	return causeMessage
+}
+
+func namesSender(e *smtp.SMTPError) bool {
+	text := strings.ToLower(e.Message)
+	return slices.ContainsFunc(senderWords, func(w string) bool { return strings.Contains(text, w) })
 }
 
 // aboutRecipient reports whether the enhanced status code points to the recipient.
@@ -77,11 +81,15 @@ func aboutRecipient(e *smtp.SMTPError) bool {
 
 // noSuchUser matches the ways of saying so without an enhanced status code.
 var noSuchUser = regexp.MustCompile(`(?i)(no such|unknown|invalid|unroute?able) (local )?(user|recipient|mailbox|address)|` +
-	`(user|recipient|mailbox|address|account) (is )?(unknown|not found|unavailable|does not exist)`)
+	`(user|recipient|mailbox|address|account) (is )?(unknown|not found|unavailable|does not exist)|` +
+`recipient.*domain (not found|does not exist)`)
 
 // blamesMailbox reports whether a reply to RCPT says that the address does not exist, or that its
 // mailbox is disabled or full (RFC 3463 §3.2, §3.3).
 func blamesMailbox(e *smtp.SMTPError) bool {
+	if _, aboutAccount := accountCodes[[2]int{e.EnhancedCode[1], e.EnhancedCode[2]}]; aboutAccount || namesSender(e) {
+		return false
+	}
 	return (aboutRecipient(e) && e.EnhancedCode[2] != 0) || noSuchUser.MatchString(e.Message)
 }
 

@@ -15,7 +15,7 @@ import (
 func mailProblemText(v eventView) string {
 	name := "the desk"
 	if a, err := v.r.MailAccount(v.e.Value); err == nil {
-		name = a.Address
+		name = a.Name()
 	} else if v.e.Value != desk.ConfiguredMail || !desk.IsNotFound(err) {
 		return "" // deleted, or hidden from the viewer
 	}
@@ -29,7 +29,7 @@ func mailProblemText(v eventView) string {
 	if status.Problem == "" {
 		return "" // already resolved
 	}
-	return "Email for " + name + " has stopped: " + status.Problem +
+	return "Email for " + name + " has stopped: " + strings.TrimRight(status.Problem, ".") +
 		". No email is lost: it stays queued until the account works again. See the Mail accounts page for how to fix it."
 }
 
@@ -39,7 +39,7 @@ func backupProblemText(v eventView) string {
 	if err != nil || b.Problem == "" {
 		return "" // already resolved
 	}
-	return "The desk's nightly backup has a problem: " + b.Problem + ". See the Nodes page for details."
+	return "The desk's nightly backup has a problem: " + strings.TrimRight(b.Problem, ".") + ". See the Nodes page for details."
 }
 
 // LeftText explains that the patron has left or is offline, and how a reply will reach them. It
