@@ -151,7 +151,9 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 			admin.Conn.Close()
 
 			d.waitForBanner(tc.want, true)
-			readUntil(d.connectXMPP("admin"), tc.want)
+			if got := readUntil(d.connectXMPP("admin"), tc.want); !strings.Contains(got, "The desk needs attention") {
+				t.Errorf("on connecting: got %q, want the problem only in the list", got)
+			}
 			d.assertHiddenFromLead(lead, tc.want)
 
 			if !tc.mailWorks {
@@ -268,4 +270,23 @@ func TestSuccessfulSignInClearsRejectedSecret(t *testing.T) {
 
 	d.signInWithProvider("expired")
 	d.waitForBanner("may have expired", false)
+}
+
+func TestUsernameConflictLeavesDigestForFailure(t *testing.T) {
+	t.Parallel()
+	d := newMonitoredDesk(t)
+	outage := oidcOutageFault(d)
+	d.restart()
+
+	d.do(d.node.ReplicatedStore().Actor(), &desk.NoteNamesake{Namesake: desk.Namesake{Account: "lena", Subject: "2", Issuer: d.cfg.OIDC.Issuer}})
+	d.waitForBanner("1 problem: A campus user", true)
+	d.waitForChecks()
+	d.assertEmailCount(0)
+
+	outage.cause()
+	d.waitForEmails("502 Bad Gateway", 1)
+	d.waitForEmails("already taken", 1)
+
+	outage.repair()
+	d.waitForEmails("Still open", 1)
 }

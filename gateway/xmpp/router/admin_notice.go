@@ -4,6 +4,7 @@ package router
 
 import (
 	"context"
+	"strings"
 
 	"refdesk/cluster/desk"
 )
@@ -28,6 +29,26 @@ func (c *client) sendAdminNotice(ctx context.Context) {
 	if text := c.r.cfg.AdminNotice(); text != "" {
 		c.tellIfAdmin(ctx, text)
 	}
+}
+
+// inAdminNotice reports whether e is about a problem that sendAdminNotice is going to list.
+func (m *member) inAdminNotice(ctx context.Context, e desk.Event) bool {
+	mailStopped := e.Kind == desk.MailAccountProblem && e.N == 0
+	if m.r.cfg.AdminNotice == nil || (!mailStopped && e.Kind != desk.BackupProblem) {
+		return false
+	}
+
+	cause, _ := read(ctx, m, func(r desk.Reader) (string, error) {
+		if p, err := r.StaffMember(m.account); err != nil || p.Role != desk.RoleAdmin {
+			return "", err
+		}
+		if mailStopped {
+			return r.MailAccountStatus(e.Value).Problem, nil
+		}
+		status, err := r.BackupStatus()
+		return status.Problem, err
+	})
+	return cause != "" && strings.Contains(m.r.cfg.AdminNotice(), strings.TrimRight(cause, "."))
 }
 
 func (c *client) tellIfAdmin(ctx context.Context, text string) {

@@ -68,6 +68,7 @@ func (m *member) deliverMissed(ctx context.Context, c *client) {
 		case e.Seq > m.seq: // it will be delivered live
 		case to.archiveSynced && m.isArchived(e), m.quotedByIntroduction(e, events):
 		case pruned && e.Kind == desk.EntryAdded && e.To == "": // the ticket's introduction quotes it
+		case m.inAdminNotice(ctx, e):
 		case isNotice[e.Seq]:
 			m.deliverNotice(ctx, e, to)
 		default:

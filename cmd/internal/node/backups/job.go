@@ -127,9 +127,9 @@ func checkSpace(dir, dataDir string, size, reserve uint64) error {
 	if err != nil {
 		return err
 	}
-	if uint64(free) < size+size/8+reserve {
-		return fmt.Errorf("%s has %s left, which is not enough for another backup of %s; free up space",
-			dir, wording.Space(uint64(free)), wording.Size(size))
+	if needed := size+size/8+reserve; uint64(free) < needed {
+		return fmt.Errorf("%s has %s left, which is not enough for another backup of %s plus the disk reserve; free up space (at least %s)",
+			dir, wording.Size(uint64(free)), wording.Size(size), wording.Size(needed-uint64(free)))
 	}
 	return nil
 }

@@ -43,7 +43,7 @@ func (s emailState) next(a assessment, now desk.Time) (emailState, bool) {
 
 	switch {
 	case !a.sender:
-	case len(a.digest) > 0 && dayPassed:
+	case a.lasting && dayPassed:
 		s.Digest = now
 		s.Open = true
 		return s, true
@@ -121,7 +121,7 @@ func (m *adminMailer) runOnce(ctx context.Context) error {
 	case next.Open && (route.HasTarget || !canEmail):
 		return nil
 	case canEmail: // otherwise the recovery goes unannounced
-		if err := m.send(ctx, route.Addresses, a.digest); err != nil {
+		if err := m.send(ctx, route.Addresses, a.digest, !next.Open); err != nil {
 			return err
 		}
 	}
@@ -149,9 +149,9 @@ func (m *adminMailer) syncState(ctx context.Context) error {
 	return nil
 }
 
-// send emails a digest or, if that is empty, the recovery message. After a failure it pauses, so
+// send emails a digest or the recovery message. After a failure it pauses, so
 // that a wrong password does not lock the mail account.
-func (m *adminMailer) send(ctx context.Context, addresses, digest []string) error {
+func (m *adminMailer) send(ctx context.Context, addresses, digest []string, recovered bool) error {
 	if m.sendErr != nil && time.Now().Before(m.retryAt) {
 		return m.sendErr
 	}
@@ -163,11 +163,13 @@ func (m *adminMailer) send(ctx context.Context, addresses, digest []string) erro
 
 	name := "The help desk at " + cmp.Or(library, "your library")
 	subject := name + " has recovered"
-	text := "The problems in the last email are resolved. Problems are emailed at most once a day, so a new one may not be emailed until tomorrow."
-	if len(digest) > 0 {
+	text := "The failures that prompted the last email are resolved. Problems are emailed at most once a day, so a new one may not be emailed until tomorrow."
+	if !recovered {
 		subject = name + " needs attention"
 		text = subject + ":\n\n- " + strings.Join(digest, "\n\n- ") +
-			"\n\nYou will get one email a day while there are problems, and one when all are resolved."
+			"\n\nYou will get one email a day while something is failing, and one when the desk has recovered."
+	} else if len(digest) > 0 {
+		text += "\n\nStill open:\n\n- " + strings.Join(digest, "\n\n- ")
 	}
 
 	m.sendErr = m.Mail.EmailAdmins(ctx, addresses, subject, text)

@@ -48,7 +48,7 @@ func (m *Monitor) CheckQuorum(ctx context.Context) {
 
 	now := time.Now()
 	quorum, summary := describeQuorum(s, members, now)
-	if !quorum {
+	if !quorum || s.Full { // a full disk also fails commands with NoQuorum
 		m.Store.Jobs().QuorumLost()
 	}
 

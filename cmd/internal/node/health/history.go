@@ -4,6 +4,7 @@ package health
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"strings"
 	"sync"
@@ -23,9 +24,11 @@ func DefaultTiming() Timing {
 	return Timing{Interval: alertInterval, Lasting: 5 * time.Minute, Recovery: 10 * time.Minute}
 }
 
-// key identifies a problem while its details change.
+// key identifies a problem while its details change. A user-caused problem does not continue a
+// failure that has the same symptom.
 func (p problem) key() string {
-	return p.peer + "/" + cmp.Or(p.title, symptom(strings.TrimPrefix(p.text, peerPrefix(p.peer))))
+	name := cmp.Or(p.title, symptom(strings.TrimPrefix(p.text, peerPrefix(p.peer))))
+	return fmt.Sprintf("%s/%t/%s", p.peer, p.userCaused, name)
 }
 
 // symptom returns the first clause of a problem's text, without numbers.
@@ -40,13 +43,15 @@ type episode struct {
 	lastSeen  time.Time
 	present   time.Duration // in total, between consecutive sightings
 	announced bool
-	noEmail   bool
+	noEmail   bool // it neither starts a digest nor delays the recovery message
 }
 
 // assessment is the result of a periodic check.
 type assessment struct {
 	current   []string // all problems
-	digest    []string // the current problems that are worth an email
+	announced []string // those that the connected admins have been told of
+	digest    []string // those that an email lists
+	lasting bool // one of them warrants a digest
 	recovered bool     // there has been nothing to email about for Timing.Recovery
 	sender    bool     // this node emails the admins
 }
@@ -81,7 +86,7 @@ func (h *history) record(now time.Time, timing Timing, list []problem, sender bo
 	for _, p := range list {
 		e := h.episodes[p.key()]
 		if e == nil {
-			e = &episode{noEmail: p.failedAlert}
+			e = &episode{noEmail: p.failedAlert || p.userCaused}
 			h.episodes[p.key()] = e
 		} else if e.lastSeen.Equal(h.checked) {
 			e.present += now.Sub(h.checked)
@@ -95,7 +100,14 @@ func (h *history) record(now time.Time, timing Timing, list []problem, sender bo
 				news = append(news, p.text)
 			}
 		}
+		if e.announced || p.hasEvent {
+			h.latest.announced = append(h.latest.announced, p.text)
+		}
+
 		if e.present >= timing.Lasting && !e.noEmail {
+			h.latest.lasting = true
+		}
+		if !p.failedAlert {
 			h.latest.digest = append(h.latest.digest, p.text)
 		}
 	}
@@ -133,5 +145,6 @@ func noticeText(list []string) string {
 // caller must not modify the result.
 func (m *Monitor) Current() []string { return m.history.assessment().current }
 
-// Notice returns Current as a message for an admin, or "" if there are no problems.
-func (m *Monitor) Notice() string { return noticeText(m.Current()) }
+// Notice returns a message for an admin who connects, or "" if there are no problems. It omits those
+// that the next check will announce.
+func (m *Monitor) Notice() string { return noticeText(m.history.assessment().announced) }

@@ -18,7 +18,8 @@ func TestProblemHistory(t *testing.T) {
 	repeat := strings.Repeat
 
 	// Each letter is a minute: x has a problem, p a peer's problem with changing details, a only a
-	// failed alert, and f a problem while this node is a follower. R restarts the node.
+	// failed alert, and f a problem while this node is a follower. R restarts the node. u has a
+	// user-caused problem with the same title as x.
 	for _, tc := range []struct {
 		name, minutes, emails string
 		notices               int
@@ -32,6 +33,9 @@ func TestProblemHistory(t *testing.T) {
 		{"restart", "xxxxxxR..xxxxxxxxxxxx", "digest@5", 2},
 		{"peer", "pppppp", "digest@5", 1},
 		{"new leader", "ffffffffx", "digest@8", 1},
+		{"user-caused", repeat("u", 60), "", 1},
+		{"user-caused after a brief failure", "xxxx" + repeat("u", 60), "", 2},
+		{"failure amid user-caused", repeat("u", 10) + "xxxxxx" + repeat("u", 20), "digest@15 recovery@25", 2},
 		{"failed alert", repeat("a", 60), "", 1},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -50,6 +54,8 @@ func TestProblemHistory(t *testing.T) {
 					list = peerProblems("n1", []membership.Member{{ID: "n2", Up: true, Problem: "A job fails: " + repeat("e", minute)}}, nil)
 				case 'a':
 					list = []problem{{text: "Alerts fail", failedAlert: true}}
+				case 'u':
+list = []problem{{title: "Disk", text: "Refused", userCaused: true}}
 				case 'R':
 					h = &history{}
 				}
@@ -70,5 +76,23 @@ func TestProblemHistory(t *testing.T) {
 				t.Errorf("got emails %q and %d notices, want %q and %d", got, notices, tc.emails, tc.notices)
 			}
 		})
+	}
+}
+
+func TestDigestListsAllCurrentProblems(t *testing.T) {
+	var h history
+	timing := DefaultTiming()
+	now := nodetest.Noon()
+	h.record(now, timing, []problem{{text: "sso"}}, true)
+	h.record(now.Add(timing.Lasting), timing, []problem{
+		{text: "sso"}, {text: "backup"}, {text: "conflict", userCaused: true}, {text: "alert", failedAlert: true},
+	}, true)
+
+	a := h.assessment()
+	if got, want := strings.Join(a.digest, " "), "sso backup conflict"; got != want || !a.lasting {
+		t.Errorf("digest = %q, lasting = %t, want %q and true", got, a.lasting, want)
+	}
+	if got := strings.Join(a.announced, " "); got != "sso" {
+		t.Errorf("told on connecting: %q, want only what the next check will not announce", got)
 	}
 }

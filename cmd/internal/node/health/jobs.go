@@ -21,10 +21,11 @@ func jobProblems(node string, jobs []lifetime.JobStatus) (out []problem) {
 		title := fmt.Sprintf("The background job %q is failing on %s", job.Name, node)
 		cause := strings.TrimSuffix(wording.OneLine(job.Err.Error()), ".")
 		text := fmt.Sprintf("%s: %s. %s", title, cause, job.Impact)
-		if !job.LastSuccess.IsZero() {
+		emailsAdmins := job.Name == adminEmailJob.Name // it also succeeds when there is nothing to send
+		if !job.LastSuccess.IsZero() && !emailsAdmins {
 			text += " It last succeeded on " + job.LastSuccess.Format("2 Jan at 15:04 MST") + "."
 		}
-		out = append(out, problem{local: true, title: title, text: text, failedAlert: job.Name == adminEmailJob.Name})
+		out = append(out, problem{local: true, title: title, text: text, failedAlert: emailsAdmins})
 	}
 	return out
 }

@@ -105,7 +105,12 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 
 	for _, a := range accounts {
 		if a.Problem != "" {
-			out = append(out, problem{topic: admin.TopicMail, hasEvent: true, text: bridge.MailTrouble(a.name, a.MailAccountStatus)})
+			out = append(out, problem{
+topic: admin.TopicMail,
+hasEvent: true,
+userCaused: bridge.IsRefusalProblem(a.MailAccountStatus),
+text: bridge.MailTrouble(a.name, a.MailAccountStatus),
+})
 		}
 	}
 	return out
@@ -122,7 +127,7 @@ func (m *Monitor) incomingMailProblems(ctx context.Context, now time.Time) []pro
 
 		if r.AutomaticMailLimited(desk.At(now)) {
 			const title = "The hourly limit on automatic emails was reached"
-			out = append(out, problem{topic: admin.TopicMail, title: title, text: title +
+			out = append(out, problem{topic: admin.TopicMail, userCaused: true, title: title, text: title +
 				". New questions still become tickets and staff replies are sent, but some patrons get no acknowledgement. " +
 				"Check the newest tickets for spam."})
 		}
@@ -146,5 +151,5 @@ func skippedMailProblem(a *desk.MailAccount, state desk.MailboxState) problem {
 	default:
 		text += fmt.Sprintf(" To clear this warning, run refdesk mail dismiss %s.", a.ID)
 	}
-	return problem{topic: admin.TopicMail, title: title, text: text}
+	return problem{topic: admin.TopicMail, userCaused: state.Importable() == 0, title: title, text: text}
 }

@@ -23,7 +23,8 @@ func (m *Monitor) oidcProblems(ctx context.Context, now time.Time) (out []proble
 
 	err := m.Store.View(ctx, m.Store.Actor(), func(r desk.Reader) error {
 		message := provider.GroupsProblem(r, m.SSO.Rules(), desk.At(now))
-		out = nonEmpty(problem{title: "Single sign-on needs attention", text: message})
+		misconfigured := !provider.SendsGroups() || groupsRefuseMany(r, provider.Issuer(), desk.At(now))
+		out = nonEmpty(problem{title: "Single sign-on needs attention", text: message, userCaused: !misconfigured})
 		return nil
 	})
 	if err != nil {
@@ -31,6 +32,12 @@ func (m *Monitor) oidcProblems(ctx context.Context, now time.Time) (out []proble
 	}
 
 	return out
+}
+
+// groupsRefuseMany reports whether more staff are being refused than a leaver or two would explain.
+func groupsRefuseMany(r desk.Reader, issuer string, now desk.Time) bool {
+	kind, disabled := r.GroupsProblem(issuer, now)
+	return kind != desk.GroupsOK && len(disabled)+len(r.RefusedAccounts(issuer, now)) >= desk.RefusalRunLength
 }
 
 // checksPerProbe makes the OIDC provider's probe less frequent than the other checks.
@@ -118,6 +125,7 @@ func conflictProblems(all []*desk.Namesake) (out []problem) {
 	if len(waiting) > 0 {
 		out = append(out, problem{
 			title: "A username conflict blocks sign-in",
+userCaused: true,
 			text:  "A campus user can't sign in because their username or email address is already taken: " + wording.List(slices.Compact(waiting)) + "." + decide,
 		})
 	}

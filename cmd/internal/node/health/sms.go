@@ -17,7 +17,7 @@ func (m *Monitor) smsProblems(ctx context.Context, now time.Time) []problem {
 		for _, n := range r.SMSNumbers() {
 			if why := wording.SMSFailure(r, n, desk.At(now)); why != "" {
 				title := "The SMS number " + n.Settings.Number + " can't send"
-				out = append(out, problem{title: title, text: title + ". " + why})
+				out = append(out, problem{title: title, text: title + ". " + why, userCaused: n.Problem == ""})
 			}
 		}
 		return out

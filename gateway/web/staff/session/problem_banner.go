@@ -4,6 +4,7 @@ package session
 
 import (
 	"net/http"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -23,7 +24,27 @@ func (s *Service) currentProblems() problemBanner {
 	if s.Problems != nil {
 		list = append(list, s.Problems()...)
 	}
-	return problemBanner{Heading: "The desk needs attention: " + wording.CountPlain(len(list), "problem"), Problems: list}
+	return problemBanner{Heading: bannerHeading(list), Problems: list}
+}
+
+// maxHeadingProblem is how many bytes of a problem the closed banner shows.
+const maxHeadingProblem = 110
+
+// bannerHeading counts the problems and quotes the first. Quorum and disk problems are listed first.
+func bannerHeading(problems []string) string {
+	if len(problems) == 0 {
+		return ""
+	}
+
+	first := problems[0]
+	if len(first) > maxHeadingProblem {
+		first = desk.CutBytes(first, maxHeadingProblem)
+		if space := strings.LastIndexByte(first, ' '); space > 0 {
+			first = first[:space]
+		}
+		first += " …"
+	}
+	return wording.CountPlain(len(problems), "problem") + ": " + first
 }
 
 // bannerFor returns the banner for a page, or nil if the user may not see it or the page lists the
