@@ -21,7 +21,9 @@ const refusalProblem = "outgoing messages keep being refused"
 
 // IsRefusalProblem reports whether an account's problem was inferred from refused messages, whose
 // recipients and text may have come from a visitor.
-func IsRefusalProblem(s desk.MailAccountStatus) bool { return strings.HasPrefix(s.Problem, refusalProblem) }
+func IsRefusalProblem(s desk.MailAccountStatus) bool {
+	return strings.HasPrefix(s.Problem, refusalProblem)
+}
 
 // refusal is a queued message that the server has not accepted.
 type refusal struct {
@@ -56,7 +58,9 @@ type refusalTracker struct {
 // maxReached is the size at which refusalTracker.reached starts afresh.
 const maxReached = 10_000
 
-func recipientHash(address string) [sha256.Size]byte { return sha256.Sum256([]byte(strings.ToLower(address))) }
+func recipientHash(address string) [sha256.Size]byte {
+	return sha256.Sum256([]byte(strings.ToLower(address)))
+}
 
 // refused records a failed attempt to send a message, and starts or extends a run.
 func (t *refusalTracker) refused(id uint64, attempt refusal) {

@@ -82,7 +82,7 @@ func aboutRecipient(e *smtp.SMTPError) bool {
 // noSuchUser matches the ways of saying so without an enhanced status code.
 var noSuchUser = regexp.MustCompile(`(?i)(no such|unknown|invalid|unroute?able) (local )?(user|recipient|mailbox|address)|` +
 	`(user|recipient|mailbox|address|account) (is )?(unknown|not found|unavailable|does not exist)|` +
-`recipient.*domain (not found|does not exist)`)
+	`recipient.*domain (not found|does not exist)`)
 
 // blamesMailbox reports whether a reply to RCPT says that the address does not exist, or that its
 // mailbox is disabled or full (RFC 3463 §3.2, §3.3).

@@ -185,6 +185,9 @@ func staffInvite(ctx context.Context, in *invocation) error {
 		fmt.Fprintf(in.stderr, "%s is now %s's email address, and will also receive password reset links.\n",
 			a.Email, a.Account)
 	}
+	if r.Warning != "" {
+		fmt.Fprintln(in.stderr, r.Warning)
+	}
 
 	if *asJSON {
 		if r.OnItsWay() {

@@ -65,7 +65,7 @@ func staffLink(ctx context.Context, in *invocation) error {
 // is, unlinks them.
 func staffUnlink(ctx context.Context, in *invocation) error {
 	id := in.flags.String("id", "", "the user's `ID`, if several users conflict with the account or are linked to it")
-	wrong := in.flags.Bool("wrong-person", false, "the linked user is not the account's owner: remove all credentials, campus accounts and the email address")
+	wrong := in.flags.Bool("wrong-person", false, "someone other than its owner has used the account: remove all credentials, campus accounts and the email address")
 	same := in.flags.Bool("same-person", false, "the linked user is the account's owner: unlink only that campus account")
 
 	return forEachAccount(in, func(account string) (outcome string, err error) {
@@ -79,6 +79,7 @@ func staffUnlink(ctx context.Context, in *invocation) error {
 		}
 
 		if *wrong {
+			outcome += "\nTo correct the name first: refdesk staff set " + account + " --name NAME --public-name NAME"
 			outcome += "\nTo send a new invitation: refdesk staff invite " + account + " --email ADDRESS"
 		}
 		return outcome, err

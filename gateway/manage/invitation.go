@@ -22,6 +22,7 @@ type Invitation struct {
 	Sent    string // the recipient, if the email was queued
 	Unsent  string `json:",omitempty"`        // the intended recipient, if the desk can't send email
 	Problem string `json:"Trouble,omitempty"` // why the queued email is not being delivered
+	Warning string `json:",omitempty"`        // about a change of address that came with the invitation
 }
 
 // OnItsWay reports whether the email was queued and no delivery problem is known.

@@ -122,6 +122,13 @@ func (m Manager) ChangeStaffWithEffects(ctx context.Context, account string, edi
 	if err != nil {
 		return nil, "", err
 	}
+
+	addressWarning, err := m.wrongAddressWarning(ctx, before, &p)
+	if err != nil {
+		return nil, "", err
+	}
+
+	warning = strings.TrimSpace(addressWarning + " " + warning)
 	return &p, strings.TrimSpace(warning + " " + effects), m.commit(ctx, &desk.SetStaff{Staff: p}, staffMessages)
 }
 

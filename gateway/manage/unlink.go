@@ -17,7 +17,7 @@ type Unlink struct {
 	Account string
 	// Issuer and ID choose among several campus accounts. ID is a subject or an issuer. "" matches any.
 	Issuer, ID  string
-	WrongPerson bool // the campus account's user is not the staff account's owner
+	WrongPerson bool // the account's user is not its owner; no campus account need be linked
 }
 
 // Unlink unlinks an LDAP or single sign-on identity, and returns a description of the outcome. It
@@ -30,17 +30,11 @@ func (m Manager) Unlink(ctx context.Context, x Unlink) (outcome string, err erro
 
 	var cmd *desk.RemoveIdentity
 	err = m.Store.View(ctx, m.Actor, func(r desk.Reader) error {
-		id, err := m.findIdentity(r, p.Account, x)
+		cmd, err = m.unlinkCommand(r, p.Account, x)
 		if err != nil {
 			return err
 		}
 
-		cmd = &desk.RemoveIdentity{
-			Issuer:      id.Issuer,
-			Subject:     id.Subject,
-			WrongPerson: x.WrongPerson,
-			Former:      !slices.Contains(m.Issuers, id.Issuer),
-		}
 		outcome = describeUnlink(r, p, cmd)
 		return m.checkUnlink(r, p, cmd)
 	})
@@ -49,6 +43,45 @@ func (m Manager) Unlink(ctx context.Context, x Unlink) (outcome string, err erro
 	}
 
 	return outcome, m.commit(ctx, cmd, errorMessages{"identity": "These accounts were already unlinked."})
+}
+
+// unlinkCommand returns the command that carries out x.
+func (m Manager) unlinkCommand(r desk.Reader, account string, x Unlink) (*desk.RemoveIdentity, error) {
+	if x.WrongPerson && x.Issuer == "" && x.ID == "" && len(r.IdentitiesOf(account)) == 0 {
+		// The admin may mean the user in the conflict, who never had access.
+		if slices.ContainsFunc(r.Namesakes(account), (*desk.Namesake).Waits) {
+			return nil, invalid("account", account+" has a username conflict with a campus user who never had access. Resolve it first.")
+		}
+		return &desk.RemoveIdentity{Account: account, WrongPerson: true}, nil
+	}
+
+	id, err := m.findIdentity(r, account, x)
+	if err != nil {
+		return nil, err
+	}
+	return &desk.RemoveIdentity{
+		Issuer:      id.Issuer,
+		Subject:     id.Subject,
+		WrongPerson: x.WrongPerson,
+		Former:      !slices.Contains(m.Issuers, id.Issuer),
+	}, nil
+}
+
+// wrongAddressWarning is for an admin who corrects an email address after an invitation was accepted,
+// and may think that this locks its recipient out. It returns "" for other edits.
+func (m Manager) wrongAddressWarning(ctx context.Context, before, after *desk.Staff) (string, error) {
+	if before.Email == "" || strings.EqualFold(before.Email, after.Email) || m.isSelf(before) {
+		return "", nil
+	}
+
+	accepted := func(l *desk.Link) bool { return l.Kind == desk.LinkInvite && l.Used != 0 }
+	return desk.Get(ctx, m.Store, m.Node, func(r desk.Reader) string {
+		if !slices.ContainsFunc(r.Links(before.Account), accepted) || !r.CanSignIn(before.Account, m.Issuers) {
+			return ""
+		}
+		return "An invitation was already accepted. If that was the wrong person, they still have access: remove them on the " +
+			"account’s page, or with refdesk staff unlink " + before.Account + " --wrong-person."
+	})
 }
 
 // LinkedIdentities lists an account's identities, except those under an earlier URL of the configured
@@ -69,9 +102,6 @@ func (m Manager) findIdentity(r desk.Reader, account string, x Unlink) (*desk.Id
 	})
 	if len(found) == 0 {
 		text := "No such campus account is linked to " + account + ". It may already have been unlinked."
-		if x.WrongPerson {
-			text += " If it was unlinked as the same person by mistake, link it again, then unlink it as the wrong person."
-		}
 		return nil, &ValidationError{Code: desk.NotFound, Field: desk.FieldIdentity, Text: text}
 	}
 
@@ -129,7 +159,7 @@ func describeUnlink(r desk.Reader, p *desk.Staff, cmd *desk.RemoveIdentity) stri
 	}
 
 	text := "The account " + p.Account + " is signed out everywhere. Its passwords, two-factor authentication, links, " +
-		"email address and campus accounts were removed. Check its name, role (" + p.Role.String() + ") and departments, " +
+		"email address and campus accounts were removed. Check its name (" + p.Name + "), role (" + p.Role.String() + ") and departments, " +
 		"which may be the wrong person’s, then invite its owner."
 	if r.StaffAddress(p.Account, r.Setting(desk.StaffDomainSetting)).State == desk.AddressConnected {
 		text += " Their JID has to be connected again."

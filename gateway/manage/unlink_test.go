@@ -71,7 +71,10 @@ func TestUnlinkRefusals(t *testing.T) {
 		"own account":               {setup: secondAdmin, actor: "ida", x: same("ida"), want: "lock you out"},
 		"own account, wrong person": {setup: secondAdmin, actor: "ida", x: wrong("ida"), want: "lock you out"},
 		"lead":                      {actor: "lena", x: wrong("ana"), want: "not-allowed"},
-		"not linked":                {x: wrong("ben"), want: "No such campus account"},
+		"not linked":                {x: same("ben"), want: "No such campus account"},
+		"password only":             {setup: commands{givePassword("ben")}, x: wrong("ben")},
+		"password only, lead":       {actor: "lena", x: wrong("ben"), want: "not-allowed"},
+		"password only, level 8":    {level: 8, x: wrong("ben"), want: "all nodes are upgraded"},
 		"stale form":                {x: manage.Unlink{Account: "ana", ID: "earlier", WrongPerson: true}, want: "No such campus account"},
 		"pending conflict":          {setup: conflict, x: wrong("ana"), want: "also has a username conflict"},
 		"two identities":            {setup: commands{linkTo(directoryURL, "ana")}, x: same("ana"), want: "Specify one"},
@@ -115,6 +118,26 @@ func TestEditWarnsAboutGroups(t *testing.T) {
 		_, got, err := m.ChangeStaffWithEffects(t.Context(), c.account, c.edit)
 		if err != nil || strings.Contains(got, "Campus groups") != (c.want != "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, %v, want %q", name, got, err, c.want)
+		}
+	}
+}
+
+func TestNewAddressWarnsOfAcceptedInvitation(t *testing.T) {
+	hash := strings.Repeat("a", 64)
+	invited := []desk.Command{
+		&desk.SetStaff{Staff: desk.Staff{Account: "lee", Name: "Lee", PublicName: "Lee", Role: desk.RoleViewer, Email: "wrong@u.example"}},
+		&desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "lee"},
+	}
+
+	for name, accept := range map[string][]desk.Command{
+		"not accepted": nil,
+		"password":     {&desk.UseLink{Hash: hash, Kind: desk.LinkInvite, Password: "$argon2id$v=19$x"}},
+		"campus":       {&desk.AdmitIdentity{Issuer: providerURL, Subject: "9", Account: "lee", Invitation: hash}},
+	} {
+		m := newCampusManager(t, desk.Level, append(invited, accept...)...)
+		_, got, err := m.ChangeStaffWithEffects(t.Context(), "lee", func(p *manage.Person) { p.Email = "lee@u.example" })
+		if want := accept != nil; err != nil || strings.Contains(got, "--wrong-person") != want {
+			t.Errorf("%s: got %q, %v, want a warning = %t", name, got, err, want)
 		}
 	}
 }

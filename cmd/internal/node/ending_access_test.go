@@ -52,6 +52,16 @@ func TestEndingAccess(t *testing.T) {
 		{"wrong-cli", func(h *accountHolder) {
 			h.admin("staff unlink", adminapi.UnlinkArgs{Account: h.account, WrongPerson: true})
 		}, "", ""},
+		{"local-page", func(h *accountHolder) {
+			h.keepOnlyLocalCredentials()
+			h.assertText(h.staffPage("/people/"+h.account, nil), "Remove the wrong person")
+			unlinkOnPage(url.Values{"person": {"wrong"}})(h)
+			h.assertText(h.staffPage("/people/"+h.account, nil), "Save and invite")
+		}, "", ""},
+		{"local-cli", func(h *accountHolder) {
+			h.keepOnlyLocalCredentials()
+			h.admin("staff unlink", adminapi.UnlinkArgs{Account: h.account, WrongPerson: true})
+		}, "", ""},
 		{"same-oidc", unlinkOnPage(url.Values{"person": {"same"}}), withoutOIDC, ""},
 		{"no-answer", unlinkOnPage(url.Values{}), withoutOIDC, ""},
 		{"same-ldap", func(h *accountHolder) {
@@ -60,6 +70,10 @@ func TestEndingAccess(t *testing.T) {
 		{"disabled", func(h *accountHolder) {
 			h.staffPage("/people/"+h.account+"/disable", url.Values{})
 		}, "", "password ldap oidc device calendar"},
+		{"reset", func(h *accountHolder) {
+			const password = "nine otters under the bridge"
+			h.read(h.newBrowser().PostForm(h.staffURL(h.link), url.Values{"password": {password}, "again": {password}}))
+		}, "ldap oidc", ""},
 		{"left-directory", func(h *accountHolder) {
 			h.must(directory.Conn.Del(ldap.NewDelRequest("uid="+h.account+","+signontest.Suffix, nil)))
 			h.must(h.node.SyncDirectory(t.Context()))
@@ -159,6 +173,17 @@ func newAccountHolder(d *agingDesk, account string, n int) *accountHolder {
 	_, page := h.read(h.browser.PostForm(h.staffURL("/calendar"), nil))
 	h.calendar = regexp.MustCompile(`/calendar/\S+?/shifts\.ics`).FindString(page)
 	return h
+}
+
+func (h *accountHolder) keepOnlyLocalCredentials() {
+	store := h.node.ReplicatedStore()
+	linked, err := desk.Get(h.t.Context(), store, store.Actor(), func(r desk.Reader) []*desk.Identity { return r.IdentitiesOf(h.account) })
+	h.must(err)
+	for _, id := range linked {
+		h.as("admin", &desk.RemoveIdentity{Issuer: id.Issuer, Subject: id.Subject, Former: true})
+	}
+
+	h.browser = h.signInWith(holderPassword)
 }
 
 func (h *accountHolder) staffURL(path string) string {

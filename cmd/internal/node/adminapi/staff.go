@@ -193,9 +193,10 @@ type InviteResult = manage.Invitation
 func (s *Server) invite(ctx context.Context, a InviteArgs) (InviteResult, error) {
 	m := s.manager()
 	kind := desk.LinkInvite
+	var warning string
 	p, err := m.Staff(ctx, a.Account)
 	if err == nil && a.Email != "" && a.Email != p.Email {
-		_, err = m.ChangeStaff(ctx, p.Account, func(p *manage.Person) { p.Email = a.Email })
+		_, warning, err = m.ChangeStaffWithEffects(ctx, p.Account, func(p *manage.Person) { p.Email = a.Email })
 	}
 	if err != nil {
 		return InviteResult{}, err
@@ -204,7 +205,9 @@ func (s *Server) invite(ctx context.Context, a InviteArgs) (InviteResult, error)
 		kind = desk.LinkReset
 	}
 
-	return m.Invite(ctx, p.Account, kind, !a.Show)
+	inv, err := m.Invite(ctx, p.Account, kind, !a.Show)
+	inv.Warning = warning
+	return inv, err
 }
 
 // device creates a device password, or revokes one.

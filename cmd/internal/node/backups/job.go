@@ -127,7 +127,7 @@ func checkSpace(dir, dataDir string, size, reserve uint64) error {
 	if err != nil {
 		return err
 	}
-	if needed := size+size/8+reserve; uint64(free) < needed {
+	if needed := size + size/8 + reserve; uint64(free) < needed {
 		return fmt.Errorf("%s has %s left, which is not enough for another backup of %s plus the disk reserve; free up space (at least %s)",
 			dir, wording.Size(uint64(free)), wording.Size(size), wording.Size(needed-uint64(free)))
 	}

@@ -51,7 +51,7 @@ type assessment struct {
 	current   []string // all problems
 	announced []string // those that the connected admins have been told of
 	digest    []string // those that an email lists
-	lasting bool // one of them warrants a digest
+	lasting   bool     // one of them warrants a digest
 	recovered bool     // there has been nothing to email about for Timing.Recovery
 	sender    bool     // this node emails the admins
 }

@@ -55,7 +55,7 @@ func TestProblemHistory(t *testing.T) {
 				case 'a':
 					list = []problem{{text: "Alerts fail", failedAlert: true}}
 				case 'u':
-list = []problem{{title: "Disk", text: "Refused", userCaused: true}}
+					list = []problem{{title: "Disk", text: "Refused", userCaused: true}}
 				case 'R':
 					h = &history{}
 				}

@@ -106,11 +106,11 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 	for _, a := range accounts {
 		if a.Problem != "" {
 			out = append(out, problem{
-topic: admin.TopicMail,
-hasEvent: true,
-userCaused: bridge.IsRefusalProblem(a.MailAccountStatus),
-text: bridge.MailTrouble(a.name, a.MailAccountStatus),
-})
+				topic:      admin.TopicMail,
+				hasEvent:   true,
+				userCaused: bridge.IsRefusalProblem(a.MailAccountStatus),
+				text:       bridge.MailTrouble(a.name, a.MailAccountStatus),
+			})
 		}
 	}
 	return out

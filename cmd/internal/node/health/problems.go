@@ -29,7 +29,7 @@ type problem struct {
 	peer        string // the node that reported it, unless that is this one
 	hasEvent    bool   // an event tells the connected admins
 	failedAlert bool   // it concerns the delivery of alerts, so it is not emailed to admins
-	userCaused bool // a visitor or campus user can cause it, so it must not use up the daily digest
+	userCaused  bool   // a visitor or campus user can cause it, so it must not use up the daily digest
 }
 
 // problems runs all checks.

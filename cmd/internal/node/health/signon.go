@@ -124,9 +124,9 @@ func conflictProblems(all []*desk.Namesake) (out []problem) {
 	}
 	if len(waiting) > 0 {
 		out = append(out, problem{
-			title: "A username conflict blocks sign-in",
-userCaused: true,
-			text:  "A campus user can't sign in because their username or email address is already taken: " + wording.List(slices.Compact(waiting)) + "." + decide,
+			title:      "A username conflict blocks sign-in",
+			userCaused: true,
+			text:       "A campus user can't sign in because their username or email address is already taken: " + wording.List(slices.Compact(waiting)) + "." + decide,
 		})
 	}
 	return out

@@ -36,7 +36,8 @@ func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personD
 
 	data.Namesakes = p.usernameConflicts(rd, member.Account)
 	unlinked := slices.ContainsFunc(rd.Namesakes(member.Account), func(n *desk.Namesake) bool { return n.Separated })
-	data.NeedsInvitation = unlinked && len(known) == 0 && data.State == "" && !rd.CanSignIn(member.Account, nil)
+	emptied := member.Email == "" && len(rd.Devices(member.Account)) == 0
+	data.NeedsInvitation = (unlinked || emptied) && len(known) == 0 && data.State == "" && !rd.CanSignIn(member.Account, nil)
 
 	// A linked LDAP identity that is in conflict is shown only as a conflict.
 	if slices.ContainsFunc(data.Namesakes, func(n usernameConflictRow) bool { return n.Joined != 0 }) {
@@ -46,7 +47,7 @@ func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personD
 
 // SeparateIdentity handles POST /people/{account}/separate. It unlinks the identity named by "issuer" and
 // "id". Without them, it unlinks the OIDC identity or, if "directory" is set, the LDAP identity.
-// person=wrong states that its user is not the account's owner.
+// person=wrong states that its user is not the account's owner, and needs no identity.
 func (p *Pages) SeparateIdentity(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
 ) error {
@@ -60,7 +61,7 @@ func (p *Pages) SeparateIdentity(
 	page := "/people/" + member.Account
 	directory := r.PostFormValue("directory") != ""
 	switch provider := p.Provider(); {
-	case x.ID != "":
+	case x.ID != "", x.WrongPerson && !directory:
 	case directory && p.Directory() != "":
 		x.Issuer = p.Directory()
 	case !directory && provider != nil:

@@ -34,7 +34,7 @@ type personData struct {
 	Namesakes   []usernameConflictRow
 	Returns     bool // disabled only until OIDC or LDAP grants access again
 
-	NeedsInvitation bool   // unlinking has left the owner without a way to sign in
+	NeedsInvitation bool   // the owner has no way to sign in
 	GroupsWarning   string // see manage.Manager.GroupsWarning
 }
 

@@ -226,3 +226,19 @@ func TestKeepingSomebodyOut(t *testing.T) {
 		t.Error("Keep disabled is still offered after it was used")
 	}
 }
+
+func TestLinkingNamesLostDepartments(t *testing.T) {
+	u := newUniversity(t, signon.Rules{
+		Roles:       map[string]desk.Role{"it": desk.RoleAdmin, "desk": desk.RoleOperator},
+		Departments: map[string]string{"desk": "reference"},
+	})
+	ana := u.As("ana")
+
+	for group, want := range map[string]bool{"it": true, "desk": false} {
+		u.claims = map[string]any{"preferred_username": "ana", "groups": []string{group}}
+		page := u.authenticate(ana, ana.Get(session.JoinPath)).Text()
+		if strings.Contains(page, "removes you from Reference") != want {
+			t.Errorf("group %s: got %q, want a warning = %t", group, page, want)
+		}
+	}
+}

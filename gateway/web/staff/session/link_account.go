@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"slices"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -35,6 +37,7 @@ type linkAccountData struct {
 	Offer    string // sealed
 	Theirs   *desk.AdmitIdentity
 	Role     string // role mapped from the identity's groups, if it differs
+	Leaves   string // the user's departments that those groups do not grant
 }
 
 // StartJoin handles GET /devices/provider, which redirects to the OIDC provider to choose the
@@ -75,6 +78,13 @@ func (s *Service) showLinkAccount(
 		data.Role = x.Role.String()
 	}
 
+	data.Leaves, err = desk.Read(r.Context(), s.Store, s.Node(), func(rd desk.Reader) (string, error) {
+		return departmentsLost(rd, who.Account, offer.Command)
+	})
+	if err != nil {
+		return err
+	}
+
 	return s.Render(w, r, who, "join", Page{
 		Title:   "Link accounts",
 		Section: "/devices",
@@ -82,6 +92,22 @@ func (s *Service) showLinkAccount(
 		Data:    &data,
 		Err:     formErr,
 	})
+}
+
+// departmentsLost names the departments from which linking x would remove an account.
+func departmentsLost(r desk.Reader, owner string, x *desk.AdmitIdentity) (string, error) {
+	p, err := r.StaffMember(owner)
+	if err != nil || !x.Managed || x.OwnDepartments || x.Role == 0 {
+		return "", err
+	}
+
+	var names []string
+	for _, id := range p.Departments {
+		if d, err := r.Department(id); err == nil && !slices.Contains(x.Departments, id) {
+			names = append(names, d.Name)
+		}
+	}
+	return strings.Join(names, ", "), nil
 }
 
 // Join handles POST /devices/provider/now, which links the confirmed identity. It requires the
