@@ -110,3 +110,16 @@ func TestBrowserChatUsesLibraryTime(t *testing.T) {
 	want := v.Chat(mia).Opened.Std().UTC().Add(-8 * time.Hour).Format("15:04")
 	s.WaitFor(`["#pane-started", "#pane-lines"].every(id => $(id).textContent.includes("` + want + `"))`)
 }
+
+func TestBrowserTicketFormOfEndedChat(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, _, open := twoChats(t, v)
+	open(mia)
+	s.Choose("ticket")
+	s.Click(formReply)
+	s.Press("In the basement.")
+	v.Do("ana", &desk.CloseChat{Chat: mia, Tags: []string{"renewals"}, Force: true})
+
+	s.Run(`location.assign("/tickets")`)
+	s.WaitFor(`location.pathname === "/tickets" && $("#told")?.textContent.includes("In the basement.")`)
+}

@@ -286,6 +286,10 @@ export class Dock {
 
   /** Chats that are no longer on any list need not be followed. */
   private shutOld(): void {
+    for (const n of this.tickets.keys()) {
+      if (this.board && !this.row(n)) this.chat(n); // its form cannot be reopened, so the text becomes a notice below
+    }
+
     for (const [n, c] of this.chats) {
       if (n !== this.pane.number && this.board && !this.row(n)) {
         this.link.tell({ type: "shut", chat: n });
