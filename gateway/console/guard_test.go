@@ -113,7 +113,7 @@ func TestTicketHitShowsSubjectOnce(t *testing.T) {
 
 func TestBareSendDoesNotDeliverAbandonedRemark(t *testing.T) {
 	const remark = "note this user has been warned"
-	for _, next := range []string{"Let me check.", "!" + remark} {
+	for _, next := range []string{"Let me check.", "!note something else"} {
 		s, c := newClaimedDesk(t)
 		handle(t, c, chatInput("sally", remark, 1))
 		handle(t, c, chatInput("sally", next, 2))
