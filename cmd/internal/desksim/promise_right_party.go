@@ -50,6 +50,10 @@ func (p *rightParty) before(request desk.Request) {
 			p.pending.to = append(p.pending.to, s.storedTicket(x.Ticket).Phone) // a text has no choice of recipient
 		}
 	case *desk.OpenTicket:
+		if x.Chat != 0 && x.Email != "" {
+			p.correction = p.correctionGrant(x.Chat, x.Email)
+		}
+
 		to := x.Email
 		if x.Chat != 0 {
 			to = cmp.Or(to, s.ticketOfChat(x.Chat).Email, s.storedChat(x.Chat).Email)

@@ -57,10 +57,19 @@ func (p *sent) after(o outcome) {
 		p.receiveKeyword(x)
 	case *desk.ResendEntry:
 		p.repeats[entryRef(x.Ticket, x.Entry)]++
-	case *desk.SetContact: // a corrected address gets the earlier replies
-		for _, e := range written[desk.TicketEntry](o) {
-			p.repeats[entryRef(e.Ticket, e.N)]++
+	case *desk.SetContact:
+		p.allowRedirect(o)
+	case *desk.OpenTicket:
+		if x.Email != "" && o.reply.Value == desk.ResultExists {
+			p.allowRedirect(o)
 		}
+	}
+}
+
+// allowRedirect lets a corrected address get the earlier replies.
+func (p *sent) allowRedirect(o outcome) {
+	for _, e := range written[desk.TicketEntry](o) {
+		p.repeats[entryRef(e.Ticket, e.N)]++
 	}
 }
 
