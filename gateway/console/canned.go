@@ -35,7 +35,7 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 		return cc.listCanned(all, inv, name)
 	}
 
-	canned, answer := cc.findCanned(all, inv, name, more != "" || inv.chat == 0)
+	canned, answer := cc.findCanned(all, inv, name)
 	if canned == nil {
 		return answer
 	}
@@ -93,10 +93,10 @@ func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix 
 
 // findCanned finds a saved reply by name, name prefix, or number in the latest list. If there is no
 // single match, it returns nil and the answer to give.
-func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name string, previews bool) (*desk.Canned, Answer) {
+func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name string) (*desk.Canned, Answer) {
 	list := cc.step("List them", "c", inv.number())
 	if n, ok := parseNumber(name); ok {
-		l := cc.listToActOn(cannedList, n, previews)
+		l := cc.listToActOn(cannedList, n)
 		if l == nil || l.target != inv.number() {
 			return nil, cc.answerf("Nothing was sent: the last list has no saved reply %d.", n).withSteps(list)
 		}
@@ -177,5 +177,5 @@ func (cc *commandContext) publish(inv invocation, text string) Answer {
 		return cc.answerf("Not sent: %s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
 	}
 	x := cc.textLine(inv.chat, text)
-	return cc.do(inv, x, "Not sent").withText("%s", sentText(text))
+	return cc.do(inv, x, "Not sent").withText("Sent: «%s»", text)
 }

@@ -33,8 +33,7 @@ type commandContext struct {
 	proposed   bool    // the desk has accepted a command
 	failed     attempt // the refused attempt, if err is a refusal
 
-	listInUse   bool   // the answer shows the current list, or refers to it
-	staleChoice string // the question that replaces the command's answer; see listToActOn
+	listInUse bool // the answer shows the current list, or refers to it
 
 	keptOut *numberedList // the heldList with the previous message, if that was kept out of a draft
 	unsaved *desk.Ticket  // the ticket being created, for placeholders; usually nil

@@ -243,9 +243,6 @@ func (cc *commandContext) run(inv invocation) Answer {
 	}
 
 	answer := run(cc, inv)
-	if cc.staleChoice != "" {
-		answer = cc.answerf("%s", cc.staleChoice)
-	}
 
 	answer.Command = inv.cmd.name
 	if inv.number() != 0 {

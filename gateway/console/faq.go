@@ -103,7 +103,7 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 	}
 
 	if n, isNumber := parseNumber(normalizeWord(words[0])); isNumber && (len(words) == 1 || isFAQAction(action)) {
-		if l := cc.listToActOn(faqList, n, action == "show" || inv.chat == 0); l != nil {
+		if l := cc.listToActOn(faqList, n); l != nil {
 			return cc.useFAQ(inv, l.entries[n-1].value, action)
 		}
 

@@ -3,13 +3,12 @@
 package console
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
 
-// A list becomes stale with the next input in its conversation that is not about it. From then on its
-// numbers cannot send, remove or give away anything, because the sender may have another list in mind.
+// A list becomes stale with the next input in its conversation that is not about it. From then on a bare
+// "!N" cannot send, remove or give away anything, because the sender may have another list in mind.
 
 // lastingCommands change something, but are easy to reverse and send none of the sender's text.
 var lastingCommands = []string{"claim", "accept", "respond", "tag", "untag"}
@@ -37,22 +36,13 @@ func (cc *commandContext) settleList() {
 	}
 }
 
-// listToActOn is listWithEntry for a command that acts on entry n, as in "!faq 2", unless it only previews
-// it. If the list is stale, it returns nil, and run asks the sender to confirm the entry.
-func (cc *commandContext) listToActOn(kind listKind, n int, previews bool) *numberedList {
-	l := cc.listWithEntry(kind, 1)
-	if l == nil || n > len(l.entries) {
-		cc.listInUse = l != nil && !l.stale // a mistyped choice can be corrected
-		return nil
+// listToActOn is listWithEntry for a command such as "!faq 2". The command names the kind of list, so it
+// may use a stale one.
+func (cc *commandContext) listToActOn(kind listKind, n int) *numberedList {
+	if l := cc.listWithEntry(kind, 1); l != nil && !l.stale {
+		cc.listInUse = true
 	}
-
-	cc.listInUse = true
-	if l.stale && !previews {
-		cc.staleChoice = fmt.Sprintf("Nothing was done yet: you have typed something else since that list. "+
-			"If you mean this one, repeat the command.\n%d: %s", n, l.entries[n-1].label)
-		return nil
-	}
-	return l
+	return cc.listWithEntry(kind, n)
 }
 
 // answerYesOrNo keeps a "yes" or "no" to the bot's question about a redaction from reaching the patron.

@@ -21,7 +21,6 @@ func assertLastAnswer(t *testing.T, script, want string) {
 
 func TestHarmfulChoicesExpire(t *testing.T) {
 	const expired = "That list has expired"
-	const repeat = "repeat the command"
 	for _, c := range []struct{ at, list, pick, done, stale string }{
 		{"sally@1", "!redact last", "!1", "was redacted from", expired},
 		{"sally@1", "!redact", "!1", "was redacted from", expired},
@@ -30,9 +29,9 @@ func TestHarmfulChoicesExpire(t *testing.T) {
 		{"sally@t2", "!note x; sally@t2: !redact", "!1", "Redacted from", expired},
 		{"sally@t2", "Hi; sally@t2: !send; wait 61s; sally@t2: PS; sally@t2: !undo", "!1", "Last line removed", expired},
 		{"sally@1", "!transfer", "!1", "is offered to", expired},
-		{"sally@1", "!transfer", "!transfer 1", "is offered to", repeat},
-		{"sally@1", "!faq renew", "!faq 1", "Mia gets", repeat},
-		{"sally@1", "!c", "!c 1", "Mia gets", repeat},
+		{"sally@1", "!transfer", "!transfer 1", "is offered to", "is offered to"},
+		{"sally@1", "!faq renew", "!faq 1", "Mia gets", "Mia gets"},
+		{"sally@1", "!c", "!c 1", "Mia gets", "Mia gets"},
 		{"sally@1", "!faq renew", "!1", previewNotice, previewNotice},
 	} {
 		list := c.at + ": " + c.list + "; " + c.at
@@ -41,9 +40,6 @@ func TestHarmfulChoicesExpire(t *testing.T) {
 		assertLastAnswer(t, list+": !99"+pick, c.done)
 		for _, between := range []string{": Hello", ": !who", ": !faq zzzqq", " fills status", " (retracts x): -", ": !who; " + c.at + ": !99"} {
 			assertLastAnswer(t, list+between+pick, c.stale)
-		}
-		if c.stale == repeat {
-			assertLastAnswer(t, list+": Hello"+pick+pick, c.done)
 		}
 	}
 }
@@ -82,7 +78,6 @@ func TestRecoveryFromMistakes(t *testing.T) {
 		{"sally@t2: Hello; sally: handover ben", "unsent draft in ticket 2"},
 		{"sally@1: Hello; sally@1: !undo", "to remove: !redact"},
 		{missed + "sally: dismiss 3 spam", "!undo 3"},
-		{missed + "sally: lookup 3 okafor; sally: who; sally: lookup 3 1 write", "repeat the command"},
 		{missed + "sally: lookup 3 okafor; sally: lookup 3 1 write; sally: undo 3", "Your email was not sent"},
 		{forward + "sally: assign 2 3 ben", "one ticket at a time"},
 	} {

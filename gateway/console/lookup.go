@@ -209,7 +209,7 @@ func (cc *commandContext) listedAddress(inv invocation, text string) string {
 	}
 
 	if n, ok := parseNumber(text); ok {
-		if l := cc.listToActOn(patronList, n, false); l != nil && l.target == inv.number() && l.entries[n-1].command != "" {
+		if l := cc.listToActOn(patronList, n); l != nil && l.target == inv.number() && l.entries[n-1].command != "" {
 			return l.entries[n-1].value
 		}
 	}
@@ -233,7 +233,7 @@ func (cc *commandContext) editedFollowUp(undone desk.Reply) string {
 // writeToPatron emails lookup result n to ask whether a missed chat was theirs. A non-empty text
 // replaces the default body.
 func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answer {
-	l := cc.listToActOn(patronList, n, false)
+	l := cc.listToActOn(patronList, n)
 	switch {
 	case l == nil || (inv.number() != 0 && inv.number() != l.target):
 		return cc.answerf("Nothing was sent: the last list has no patron %d.", n).

@@ -57,9 +57,6 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 			withSteps(cc.typedEmailSteps(inv.chat)...).
 			withSteps(cc.formStep("Add it", "email", inv.number(), "EMAIL"))
 	}
-	if cc.staleChoice != "" {
-		return Answer{}
-	}
 	return cc.setContact(inv, "", address)
 }
 

@@ -137,15 +137,12 @@ func (cc *commandContext) resolveRecipient(s *snapshot, inv invocation) recipien
 		value = inv.items[0]
 	} else if first, more := cutWord(inv.args); isNumber(first) {
 		n, _ := parseNumber(normalizeWord(first))
-		if l := cc.listToActOn(recipientList, n, false); l != nil && l.target == inv.number() {
+		if l := cc.listToActOn(recipientList, n); l != nil && l.target == inv.number() {
 			value = l.entries[n-1].value
 			why = more
 		}
 	}
 
-	if cc.staleChoice != "" {
-		return recipient{}
-	}
 	if value == "" {
 		return matchRecipient(inv.args, s.staff, s.deptViews)
 	}
