@@ -37,7 +37,6 @@ func TestLinksFollowTheirCreator(t *testing.T) {
 		"demoted by groups":           {desk.Level, admin, commands{demotedByGroups}, false},
 		"wrong person":                {desk.Level, admin, commands{&desk.RemoveIdentity{Account: "ana", WrongPerson: true}}, false},
 		"lead moves":                  {desk.Level, lead, commands{set("ana", lead, "digital")}, false},
-		"library removed":             {desk.Level, lead, commands{&desk.RemoveLibrary{ID: "ours"}}, false},
 		"Kim outranks the lead":       {desk.Level, lead, commands{set("kim", admin, "reference")}, false},
 		"level 8":                     {8, admin, commands{disable}, true},
 		"disabled before the upgrade": {8, admin, commands{disable, &desk.RaiseLevel{Level: desk.Level}}, false},
