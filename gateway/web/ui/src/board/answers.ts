@@ -54,7 +54,7 @@ export class Answers {
     this.asked = asked;
     if (!open || !line) return;
     void findAnswers(c.number).then((all) => {
-      const found = all?.filter((p) => p.kind !== "answer" && !p.weak);
+      const found = all?.answers.filter((p) => p.kind !== "answer" && !p.weak);
       if (found && asked === this.asked) this.hand.replaceChildren(...found.slice(0, found[0]?.kind === "help" ? 2 : 1).map((p) => this.chip(p)));
     });
   }

@@ -14,6 +14,12 @@ export interface Proposal {
   weak?: boolean; // listed, but never suggested in the reply box
 }
 
+/** The result of a search for answers. */
+export interface Proposals {
+  answers: Proposal[];
+  progress?: string; // a sentence, while the search index is filling
+}
+
 const kinds: Record<Proposal["kind"], string> = { faq: "FAQ", "staff-faq": "Staff only", answer: "Earlier answer", reply: "Saved reply", help: "" };
 const pauseMs = 250;
 
@@ -24,10 +30,10 @@ export function source(p: Proposal): string {
 
 /** Asks the desk what answers a chat or ticket, with q only what fits these words. With replies, all saved replies come, too. The result is
  * null if the desk doesn't answer. */
-export async function findAnswers(about: number, q = "", replies = false): Promise<Proposal[] | null> {
+export async function findAnswers(about: number, q = "", replies = false): Promise<Proposals | null> {
   try {
     const got = await fetch(`/answers?${new URLSearchParams({ chat: String(about), q, replies: replies ? "1" : "" })}`, { headers: { Accept: "application/json" } });
-    return got.ok ? ((await got.json()) as { answers: Proposal[] }).answers : null;
+    return got.ok ? ((await got.json()) as Proposals) : null;
   } catch {
     return null;
   }
@@ -38,7 +44,7 @@ export class AnswerSearch {
   /** Selects the answers to list while the query is empty. */
   suggests: (p: Proposal) => boolean = () => true;
   /** Fetches the answers for a query. */
-  load: (q: string) => Promise<Proposal[] | null> = (q) => findAnswers(this.about(), q, true);
+  load: (q: string) => Promise<Proposals | null> = (q) => findAnswers(this.about(), q, true);
   private turn = 0;
   private pause = 0;
 
@@ -68,11 +74,12 @@ export class AnswerSearch {
     const q = this.query.value.trim();
     const found = await this.load(q);
     if (turn !== this.turn) return;
-    const help = found?.find((p) => p.kind === "help");
-    const items = (found ?? []).filter((p) => p !== help && (q !== "" || this.suggests(p))).map(this.item);
+    const help = found?.answers.find((p) => p.kind === "help");
+    const items = (found?.answers ?? []).filter((p) => p !== help && (q !== "" || this.suggests(p))).map(this.item);
     this.list.replaceChildren(...items);
     const none = q ? "Nothing matches. Try other words." : "Nothing matches the question. Type to search.";
     const count = items.length === 1 ? "1 answer" : `${items.length} answers`;
-    setText(this.note, !found ? "The answers can’t be looked up at the moment." : (help?.text ?? (items.length ? count : none)));
+    const summary: string = [items.length ? count : none, found?.progress].filter(Boolean).join(items.length ? ". " : " ");
+    setText(this.note, !found ? "The answers can’t be looked up at the moment." : (help?.text ?? summary));
   }
 }

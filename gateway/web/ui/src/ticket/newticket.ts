@@ -2,7 +2,7 @@
 
 // The Create ticket page: its reply box and the patron directory look-up.
 
-import type { Proposal } from "../shared/answers";
+import type { Proposals } from "../shared/answers";
 import { $, button, composing, make, setText } from "../shared/dom";
 import { setUpTextBox } from "../textbox/textbox";
 import { Autosave, formContent, storesEverything } from "./autosave";
@@ -35,15 +35,8 @@ async function search<T>(path: string, q: string, fieldIds: string[] = []): Prom
   }
 }
 
-async function loadAnswers(q: string): Promise<Proposal[] | null> {
-  const found = await search<{ answers: Proposal[] }>("/tickets/new/answers", q, [
-    "text",
-    "subject",
-    "name",
-    "email",
-    "department",
-  ]);
-  return found?.answers ?? null;
+function loadAnswers(q: string): Promise<Proposals | null> {
+  return search<Proposals>("/tickets/new/answers", q, ["text", "subject", "name", "email", "department"]);
 }
 
 function describe(found: Matches | null): string {
