@@ -691,7 +691,8 @@ const (
 	// featureRedactRefusedReplies redacts a reply together with the note that its refused email became.
 	featureRedactRefusedReplies feature = level9
 
-	// featureUndoKeepsWaits keeps UndoReply from ending a wait that was running before it.
+	// featureUndoKeepsWaits keeps UndoReply from ending a wait that was running before it, and from
+	// taking a colleague's email to the desk alone for an answer.
 	featureUndoKeepsWaits feature = level9
 
 	// featureDistinctCc adds an address only once to the Cc of a ticket without a requester's address.

@@ -221,6 +221,10 @@ func (s *state) laterMessages(host *Ticket, seq uint64) (later []*TicketEntry) {
 	for _, part := range s.withForwards(host) {
 		for _, e := range newestEntries(s.tx, part) {
 			counts := e.affectsReply("", true) || e.Purpose == MailAnswer || e.What == noAnswer
+			toDeskOnly := e.Kind == EntryMailIn && e.From == FromStaff && e.Held == NotHeld && len(e.Cc) == 0
+			if toDeskOnly && part.Parent == 0 && s.has(featureUndoKeepsWaits) {
+				continue // like a note, it answers no one
+			}
 			if counts && e.Seq > seq && e.Kind != EntryNote && e.Mail != OutUndone {
 				later = append(later, e)
 			}
