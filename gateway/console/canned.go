@@ -177,5 +177,5 @@ func (cc *commandContext) publish(inv invocation, text string) Answer {
 		return cc.answerf("Not sent: %s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
 	}
 	x := cc.textLine(inv.chat, text)
-	return cc.do(inv, x, "Not sent").withText("Sent: «%s»", text)
+	return cc.do(inv, x, "Not sent").withText("%s", sentText(text))
 }
