@@ -167,7 +167,7 @@ func (m *adminMailer) send(ctx context.Context, addresses, digest []string, reco
 	if !recovered {
 		subject = name + " needs attention"
 		text = subject + ":\n\n- " + strings.Join(digest, "\n\n- ") +
-			"\n\nYou will get one email a day while something is failing, and one when the desk has recovered."
+			"\n\nYou will get one email a day while something is failing, and one when that is resolved."
 	} else if len(digest) > 0 {
 		text += "\n\nStill open:\n\n- " + strings.Join(digest, "\n\n- ")
 	}
