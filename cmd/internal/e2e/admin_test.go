@@ -114,8 +114,10 @@ func TestAdministration(t *testing.T) {
 	if err := os.WriteFile(table, []byte("Question,Answer\nDeep?,"+strings.Repeat(">", 1500)+"a\nKites?,Yes.\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	says("«Deep?»: the formatting is too complex", "faq", "import", table, "--try")
-	says("1 new, 0 changed", "faq", "import", table)
+	_, summary, report := refdesk(t, "faq", "import", table, "--dir", data)
+	if !strings.Contains(summary, "1 new, 0 changed") || !strings.Contains(report, "«Deep?»: the formatting is too complex") {
+		t.Errorf("got %q and %q, want one row imported and one reported", summary, report)
+	}
 	refuses("isn't one of import, export", 2, "faq", "delete")
 	refuses("no such file", 1, "faq", "import", filepath.Join(t.TempDir(), "none.csv"))
 }
