@@ -192,8 +192,15 @@ func (r Reader) OrphanedAccounts(issuers []string) (orphans []*Staff) {
 	}
 
 	configured := func(i *Identity) bool { return slices.Contains(issuers, i.Issuer) }
-	for _, p := range scan[Staff](r.src, Range{}) {
-		linked := identitiesOf(r.src, p.Account)
+	var accounts []string
+	for _, id := range slices.DeleteFunc(scan[Identity](r.src, Range{}), configured) {
+		accounts = append(accounts, id.Account)
+	}
+	slices.Sort(accounts)
+
+	for _, account := range slices.Compact(accounts) {
+		p := load[Staff](r.src, staffKey(account))
+		linked := identitiesOf(r.src, account)
 		if p.enabled() && len(linked) > 0 && !slices.ContainsFunc(linked, configured) {
 			orphans = append(orphans, p)
 		}
