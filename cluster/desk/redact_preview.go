@@ -33,7 +33,15 @@ type RedactionPreview struct {
 	DeletedFiles int // chat files whose whole name matches
 	RenamedFiles int // other files whose name matches; their content stays
 
+	SoleOriginals []SoleOriginal // those that would be deleted
+
 	CanKeepWords bool // the desk's feature level has the commands' WholeWords and ThisTicket
+}
+
+// SoleOriginal is an original email that may have text or files which are stored nowhere else.
+type SoleOriginal struct {
+	Ticket, Entry uint64
+	At            Time
 }
 
 // Total returns the number of matches.
@@ -71,6 +79,16 @@ func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview,
 	return &p, nil
 }
 
+// SoleOriginalsDeletedBy dry-runs a redaction. The result is empty if it would be refused.
+func (r Reader) SoleOriginalsDeletedBy(redaction Command) []SoleOriginal {
+	s := r.dryRun(redaction, LastStamp(r.src))
+	s.preview = &previewBuilder{reader: r, seen: map[previewedText]bool{}}
+	if _, err := s.run(); err != nil {
+		return nil
+	}
+	return s.preview.result.SoleOriginals
+}
+
 // previewBuilder collects the matches of a dry run.
 type previewBuilder struct {
 	reader Reader
@@ -97,6 +115,9 @@ func (b *previewBuilder) add(in record, text string, matches []mask.Match) {
 	}
 	b.seen[id] = true
 	b.countFile(in, text, matches)
+	if b.repeatsSubject(in, text) {
+		return
+	}
 
 	place := b.locate(in, text)
 	if n := place.OtherTicket; n != 0 && !slices.Contains(b.result.OtherTickets, n) {
@@ -119,6 +140,27 @@ func (b *previewBuilder) add(in record, text string, matches []mask.Match) {
 		if visible && *count <= maxPreviewMatches {
 			b.result.Matches = append(b.result.Matches, place.withContext(text, m))
 		}
+	}
+}
+
+// repeatsSubject reports whether text is an email's subject that was already counted as its ticket's.
+func (b *previewBuilder) repeatsSubject(in record, text string) bool {
+	e, ok := in.(*TicketEntry)
+	if !ok || text != e.Subject || text == e.Text || text == e.Trimmed {
+		return false
+	}
+
+	t := &Ticket{Number: e.Ticket}
+	return b.seen[previewedText{t.table(), t.key(), text}]
+}
+
+// addOriginal records that an entry loses its original email. It does nothing if b is nil.
+func (b *previewBuilder) addOriginal(e *TicketEntry) {
+	if b == nil || !e.hasSoleOriginal() {
+		return
+	}
+	if o := (SoleOriginal{e.Ticket, e.N, e.At}); !slices.Contains(b.result.SoleOriginals, o) {
+		b.result.SoleOriginals = append(b.result.SoleOriginals, o)
 	}
 }
 

@@ -53,8 +53,16 @@ type discardedMail struct{ Hash string }
 func (m *discardedMail) table() Table { return "discarded-mail" }
 func (m *discardedMail) key() key     { return key("").word(m.Hash) }
 
+// hasSoleOriginal reports whether an entry's original email may have content that the entry lacks.
+func (e *TicketEntry) hasSoleOriginal() bool {
+	incomplete := slices.ContainsFunc(e.Problems, func(p string) bool { return p != ProblemWrongSide })
+	return e.Blob != "" && (incomplete || e.Truncated || e.QuoteMasked || e.RemotePictures > 0)
+}
+
 // discardOriginal stores an entry without its original email, if it has one. It keeps the attachments.
 func (s *state) discardOriginal(e *TicketEntry) {
+	s.preview.addOriginal(e)
+
 	hashes := e.blobHashes()
 	if e.Blob != "" {
 		e.Saved = make([]FileSource, len(e.Files))

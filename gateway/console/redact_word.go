@@ -33,7 +33,7 @@ func pointsAtMessage(text string) bool {
 // needsConfirmation reports whether a word may remove something that the sender does not mean.
 func needsConfirmation(p *desk.RedactionPreview) bool {
 	ambiguous := utf8.RuneCountInString(p.Word) < minUnconfirmedLen || pointsAtMessage(p.Word)
-	return ambiguous || p.InWords > 0 || p.DeletedFiles > 0 || len(p.OtherTickets) > 0
+	return ambiguous || p.InWords > 0 || p.DeletedFiles > 0 || len(p.OtherTickets) > 0 || len(p.SoleOriginals) > 0
 }
 
 // redactWord calls remove once it is clear which matches of a word the sender means, and otherwise asks.

@@ -5,6 +5,7 @@ package wording
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 )
@@ -58,7 +59,22 @@ func RedactionCounts(p *desk.RedactionPreview) string {
 	if p.DeletedFiles > 0 {
 		text += " This deletes " + Count(p.DeletedFiles, "file") + " of that name."
 	}
-	return text + renamedFiles(p)
+	return text + renamedFiles(p) + SoleOriginals(p.SoleOriginals)
+}
+
+// SoleOriginals warns that a redaction deletes these emails, in sentences with a leading space. It omits
+// the senders, whose names may be what is being redacted.
+func SoleOriginals(originals []desk.SoleOriginal) string {
+	if len(originals) == 0 {
+		return ""
+	}
+
+	var names []string
+	for _, o := range originals {
+		names = append(names, fmt.Sprintf("%s in ticket %d", o.At.Std().Format("2 Jan 2006 15:04 MST"), o.Ticket))
+	}
+	return fmt.Sprintf(" This deletes %s that may have text, pictures or files stored nowhere else (received %s). Save what you need first.",
+		Count(len(originals), "original email"), strings.Join(names, "; "))
 }
 
 // RedactionKeptElsewhere is like RedactionRemains, for a redaction that was limited to one ticket.
