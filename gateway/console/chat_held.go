@@ -11,9 +11,6 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// maxHeldSteps limits the earlier held texts that an answer mentions.
-const maxHeldSteps = 3
-
 // parseHeldNumber parses the arguments of "!send held N".
 func parseHeldNumber(args string) (n uint64, ok bool) {
 	word, rest := cutWord(args)
@@ -35,11 +32,10 @@ func (cc *commandContext) findHeld(chat uint64, match func(*desk.HeldText) bool)
 	return nil
 }
 
-// withEarlierHeld adds steps that send the newest of the sender's earlier held texts. The web UI
+// withEarlierHeld adds a step to send each of the sender's earlier held texts. The web UI
 // omits them, because it lists those texts itself.
 func (cc *commandContext) withEarlierHeld(a Answer, chat uint64) Answer {
-	earlier := cc.earlierHeld(chat)
-	for _, t := range earlier[max(0, len(earlier)-maxHeldSteps):] {
+	for _, t := range cc.earlierHeld(chat) {
 		if _, sent := cc.sendHeldCommand(chat, t.N, t); sent {
 			continue
 		}

@@ -48,6 +48,10 @@ type command struct {
 	// legacyName is the name in earlier releases. It is still accepted, but help omits it.
 	legacyName string
 
+	// everydayWord marks a command without arguments whose name is also an ordinary reply. The guard
+	// holds that word only alone, and where the command could run.
+	everydayWord bool
+
 	minRole      desk.Role
 	scope        scope
 	number       numberArg

@@ -100,6 +100,8 @@ var ticketCommands = []command{
 		minRole:  desk.RoleOperator,
 		scope:    scopeChat,
 		ticket:   ticketCommand{run: showTrimmed},
+
+		everydayWord: true,
 	},
 	{
 		name:     "checked",
@@ -111,6 +113,8 @@ var ticketCommands = []command{
 		minRole:  desk.RoleOperator,
 		scope:    scopeChat,
 		ticket:   ticketCommand{run: markChecked},
+
+		everydayWord: true,
 	},
 	{
 		name:      "mail",

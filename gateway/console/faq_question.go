@@ -28,6 +28,7 @@ func (cc *commandContext) questionFAQs(number uint64) (hits []desk.FAQHit) {
 		hits = append(hits, desk.FAQHit{
 			Slug:      p.Slug,
 			Question:  desk.Excerpt{Text: p.Title},
+			Score:     p.Fit,
 			Likely:    !p.Weak,
 			StaffOnly: p.Kind == desk.ProposedStaffFAQ,
 		})
@@ -35,21 +36,22 @@ func (cc *commandContext) questionFAQs(number uint64) (hits []desk.FAQHit) {
 	return hits
 }
 
+// minHintScore is the confidence from which an FAQ is named without being asked for.
+const minHintScore = 0.3
+
 // FAQHint names the published FAQs that may answer a chat's question, for its introduction in XMPP.
 // It returns "" if none is likely, the patron may be in danger, or the search fails. The titles have
 // no numbers, so "!1" still refers to the list that the actor last asked for.
 func (c *Console) FAQHint(ctx context.Context, actor desk.Actor, chat uint64) string {
 	cc := c.newContext(ctx, Input{Actor: actor})
 	var titles []string
-	likely := false
 	for _, h := range cc.questionFAQs(chat) {
-		if !h.StaffOnly && len(titles) < maxFoundFAQs {
+		if h.Score >= minHintScore && !h.StaffOnly && len(titles) < maxFoundFAQs {
 			titles = append(titles, quoted(h.Question.Text, 100))
-			likely = likely || h.Likely
 		}
 	}
 
-	if !likely || cc.inDanger(invocation{chat: chat}) {
+	if len(titles) == 0 || cc.inDanger(invocation{chat: chat}) {
 		return ""
 	}
 	return "FAQs that may help: " + strings.Join(titles, ", ") + ". To read or send one: !faq"

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -13,7 +14,7 @@ import (
 )
 
 // The guard keeps a command that lacks its "!" from reaching the patron. It always holds a line that
-// begins with one of privateWords or lowerCaseWords, except for beginsAdvice.
+// begins with one of privateWords or lowerCaseWords, unless the message is stockAdvice.
 // It holds another command's name only alone, or before a known
 // colleague, department, tag, email address or lone number, or the patron in the third person.
 
@@ -31,14 +32,22 @@ var (
 
 // guard holds text if one of its lines looks like a command without its "!".
 func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
+	if stockAdvice.MatchString(strings.TrimSpace(text)) {
+		return parsedInput{}, false
+	}
+
 	names := sync.OnceValue(cc.argumentNames)
 	for i, line := range splitLines(text) {
+		if cmd := cc.loneEverydayCommand(line); cmd != nil {
+			return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: cmd.name, weak: true}, true
+		}
+
 		typed, rest := cutLeadingWord(line)
-		if cc.beginsAdvice(line, typed, rest) {
+		word := strings.ToLower(typed)
+		if cc.grammar.isEverydayWord(word) {
 			continue
 		}
 
-		word := strings.ToLower(typed)
 		cmd := cc.grammar.byName[word]
 		private := slices.Contains(privateWords, word) || slices.Contains(lowerCaseWords, typed)
 		hasArgument := cmd != nil && startsWithArgument(rest, names())
@@ -57,19 +66,40 @@ func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
 	return parsedInput{}, false
 }
 
-// beginsAdvice reports whether a line begins with "N.B." or a phrase such as "Ask at", and does not go
-// on about the patron. word and rest are from cutLeadingWord.
-func (cc *commandContext) beginsAdvice(line, word, rest string) bool {
-	next, more := cutWord(rest)
-	notaBene := strings.EqualFold(word+plainWord(next), "nb") && strings.Contains(strings.ToLower(line), "n.b")
-	referral := word == "Ask" && slices.Contains([]string{"at", "for", "your", "our"}, next)
-	if !notaBene && !referral {
-		return false
+// Parts of stockAdvice.
+const (
+	advicePlace = `at (reception|(the|our|any) ((front|main|help|information|enquiry|reference|circulation|service) )?desk)`
+	adviceThing = `(it|one|help|(a|the) (key|form|receipt|guest pass))`
+	adviceWho   = `(your (tutor|teacher|lecturer|professor|instructor)|our (archivist|(subject )?librarian))`
+	adviceDay   = `(today|tonight|tomorrow|on (mon|tues|wednes|thurs|fri|satur|sun)days?)`
+	adviceTime  = `(\d\d?([:.]\d\d)?|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|noon|midnight)( ?[ap]m)?`
+	adviceHours = `(we( are|['’]re)?|the library( is)?) (opens?|close[sd]?)( (at|from|until) ` + adviceTime + `| ` + adviceDay + `)+`
+)
+
+// stockAdvice matches the referrals and opening times that are clearly for the patron, although they
+// begin like !ask or !n. It must match the whole message and allow no free text, because any opening,
+// even one with "your", can go on as a remark to a colleague.
+var stockAdvice = regexp.MustCompile(
+	`^(Ask (?i:(for ` + adviceThing + ` )?` + advicePlace + `|` + adviceWho + `)|(?i:n\.b\.?[:,]? ` + adviceHours + `))[.!]?$`)
+
+func (g *grammar) isEverydayWord(word string) bool {
+	cmd := g.byName[word]
+	return cmd != nil && cmd.everydayWord
+}
+
+// loneEverydayCommand returns the command whose everydayWord is all of line, if the sender could run
+// it here, and otherwise nil.
+func (cc *commandContext) loneEverydayCommand(line string) *command {
+	word := plainWord(strings.TrimLeft(strings.TrimFunc(line, isInvisible), bangTypos))
+	if !cc.grammar.isEverydayWord(word) || cc.atBot() {
+		return nil
 	}
 
-	subject, _ := cutWord(more)
-	name := foldName(strings.TrimSuffix(plainWord(subject), "'s"))
-	return !startsWithAny(more, thirdPerson) && !slices.Contains(cc.patronNameWords(), name)
+	inv := invocation{cmd: cc.grammar.byName[word], chat: cc.in.Place.number()}
+	if sender := cc.sender(); sender == nil || sender.Role < inv.cmd.minRole || cc.resolveNumber(&inv) != "" {
+		return nil
+	}
+	return inv.cmd
 }
 
 // cutLeadingWord splits a line after its first run of letters, and drops the punctuation around that.

@@ -153,3 +153,42 @@ func TestReleaseInTicketOnlyAddsToDraft(t *testing.T) {
 		t.Errorf("got %q and %d emails, want the unsent draft %q", a.Text, s.countMails(3), want)
 	}
 }
+
+func TestAdviceWithAnythingElseIsHeld(t *testing.T) {
+	s, c := newClaimedDesk(t)
+	n := 0
+	for _, opening := range []string{
+		"N.B.", "n.b.", "N.B. for Ben:", "N.B. We close at five.", "Ask for ID,", "Ask our IT people if",
+		"Ask your tutor", "Ask at the front desk.",
+	} {
+		for _, remark := range []string{"she was abusive", "this guy was banned", "owes 40 in fines", "you can't trust this one", "🙄"} {
+			for _, body := range []string{opening + " " + remark, opening + "\n" + remark, remark + "\n" + opening} {
+				n++
+				if a := handle(t, c, chatInput("sally", body, n)); !a.Held {
+					t.Errorf("%q: got posted %v, want it held", body, a.Posted)
+				}
+				s.expireHeld("sally")
+			}
+		}
+	}
+}
+
+func TestEverydayWordIsHeldOnlyWhereItsCommandWorks(t *testing.T) {
+	const withTicket = "sally@1: !ticket mia@example.org Maps; "
+	for _, word := range []string{"Checked", "trimmed"} {
+		for _, body := range []string{word, word + ".", "-" + word} {
+			newScriptRunner(t).assertTalk(openChatAndTicket+"sally@1: "+body, "Mia gets: "+body)
+			newScriptRunner(t).assertTalk(openChatAndTicket+withTicket+"sally@1: "+body, "Not sent")
+			newScriptRunner(t).assertTalk(openChatAndTicket+"sally@t2: "+body, "Not added to the draft")
+		}
+		for _, body := range []string{word + " 2", word + " Reference too", "-" + word + " the list"} {
+			newScriptRunner(t).assertTalk(openChatAndTicket+"sally@1: "+body, "Mia gets: "+body)
+			newScriptRunner(t).assertTalk(openChatAndTicket+withTicket+"sally@1: "+body, "Mia gets: "+body)
+		}
+
+		_, c := newClaimedDesk(t)
+		if why, err := c.CheckRoomText(t.Context(), staff("sally"), word+" 2"); why != "" || err != nil {
+			t.Errorf("%s 2 in a room: got %q, %v, want it posted", word, why, err)
+		}
+	}
+}

@@ -209,7 +209,7 @@ func (g *grammar) parsePlain(body, trimmed string, reply bool) parsedInput {
 	bare := strings.ReplaceAll(word, "!", "")
 	name := strings.TrimLeft(bare, bangTypos)
 	if wrongKey := name != bare; wrongKey { // "1note", ".close"
-		if name, _, _ = strings.Cut(name, ":"); g.known(name) {
+		if name, _, _ = strings.Cut(name, ":"); g.known(name) && !g.isEverydayWord(name) {
 			return parsedInput{kind: kindHeld, text: body, holdReason: holdMissingBang, word: name}
 		}
 	}

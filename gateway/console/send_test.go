@@ -29,3 +29,8 @@ func TestUndoAfterSend(t *testing.T) {
 		newScriptRunner(t).assertTalk(openChatAndTicket+"sally@t2: Hello; sally@t2: !send; "+script, want)
 	}
 }
+
+func TestSendListsEveryHeldText(t *testing.T) {
+	const script = "sally@1: note a; sally@1: note b; sally@1: note c; sally@1: note d; sally@1: !who; sally@1: !send"
+	newScriptRunner(t).assertTalk(openChatAndTicket+script, "!send held 1", "!send held 2", "!send held 3", "!send held 4")
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"context"
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+type proposedFAQs struct {
+	Answers
+	found []desk.Proposal
+}
+
+func (p proposedFAQs) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.Proposal, error) {
+	return p.found, nil
+}
+
+func TestFAQHintOmitsUnlikelyTitles(t *testing.T) {
+	s, _ := newClaimedDesk(t)
+	for want, found := range map[string][]desk.Proposal{
+		"": {{Title: "Software", Fit: 0.25}, {Title: "Scans", Fit: 0.05, Weak: true}},
+		`FAQs that may help: "Renewals", "Loans". To read or send one: !faq`: {
+			{Title: "Renewals", Fit: 0.9}, {Title: "Loans", Fit: 0.6}, {Title: "Scans", Fit: 0.05, Weak: true},
+		},
+	} {
+		c := New(s, s.Now, Options{Answers: proposedFAQs{found: found}})
+		if got := c.FAQHint(t.Context(), staff("sally"), 1); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
