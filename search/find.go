@@ -214,8 +214,8 @@ const maxFAQs = 3
 // minFAQMatch is the confidence from which an FAQ is shown there.
 const minFAQMatch = 0.3
 
-// likelyAnswers returns the FAQs that may well answer q. It returns nil if q has filters,
-// which apply only to chats and tickets.
+// likelyAnswers returns the FAQs that may well answer q, and related ones. It returns nil if q has
+// filters, which apply only to chats and tickets.
 func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Query, libraries []string) ([]desk.FAQHit, error) {
 	if len(q.Filters) > 0 {
 		return nil, nil
@@ -236,9 +236,34 @@ func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Qu
 	text := strings.Join(words, " ")
 	found := f.follower.faqs.Closest(text, FAQOptions{Limit: maxFAQs, Libraries: libraries})
 	staffOnly, err := f.StaffFAQs(ctx, actor, 0, text)
+	if err != nil {
+		return nil, err
+	}
 
-	isWeak := func(h desk.FAQHit) bool { return !h.Likely && h.Score < minFAQMatch }
-	return slices.DeleteFunc(slices.Concat(found.Hits, staffOnly), isWeak), err
+	return desk.Get(ctx, f.store, actor, func(r desk.Reader) []desk.FAQHit {
+		return slices.DeleteFunc(slices.Concat(found.Hits, staffOnly), func(h desk.FAQHit) bool {
+			related := found.Good && !h.StaffOnly && isRelatedFAQ(r, h, found.Hits[0])
+			return !h.Likely && h.Score < minFAQMatch && !related
+		})
+	})
+}
+
+// isRelatedFAQ reports whether a weak hit is on the same subject as best, a likely answer. Its score
+// does not tell, because that estimates whether it is the answer.
+func isRelatedFAQ(r desk.Reader, hit, best desk.FAQHit) bool {
+	if hit.Score >= chanceScore || len(hit.Question.Marks) > 0 {
+		return true
+	}
+
+	topics := func(slug string) []string {
+		q, err := r.FAQ(slug)
+		if err != nil { // deleted since it was indexed
+			return nil
+		}
+		return q.Topics
+	}
+	wanted := topics(best.Slug)
+	return slices.ContainsFunc(topics(hit.Slug), func(topic string) bool { return slices.Contains(wanted, topic) })
 }
 
 // searchableDepartments returns the departments that the actor may search: nil means all, and an

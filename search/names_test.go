@@ -3,6 +3,7 @@
 package search
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -64,6 +65,36 @@ func TestFAQsAreFoundBesideChats(t *testing.T) {
 		}
 		if err != nil || !slices.Equal(got, strings.Fields(want)) {
 			t.Errorf("%s: got %v, %v, want %q", text, got, err, want)
+		}
+	}
+}
+
+func TestFindKeepsRelatedFAQs(t *testing.T) {
+	f := newTestDesk(t)
+	for i, e := range demoFAQs(t) {
+		q := desk.FAQ{Slug: fmt.Sprint("q", i), Question: e.Question, Also: e.Also, Answer: e.Answer, State: desk.FAQPublished}
+		if strings.Contains(q.Question, "fine") || strings.Contains(q.Question, "late?") {
+			q.Topics = []string{"fines"}
+		}
+		f.do(admin, &desk.SetFAQ{FAQ: q})
+	}
+	f.waitIndexed()
+
+	for _, tc := range []struct {
+		text, title string
+		listed      bool
+	}{
+		{"fines", "fine is wrong", true},
+		{"late fee", "pay a fine", true},
+		{"late fee", "fine is wrong", true},
+		{"overdue", "a fine", true},
+		{"password", "Wi-Fi", false},
+		{"scan", "library card", false},
+	} {
+		page, err := f.finder.Find(t.Context(), ana, tc.text, Options{})
+		got := slices.ContainsFunc(page.FAQs, func(h desk.FAQHit) bool { return strings.Contains(h.Question.Text, tc.title) })
+		if err != nil || got != tc.listed {
+			t.Errorf("%s: got %v, %v, want %q listed: %t", tc.text, page.FAQs, err, tc.title, tc.listed)
 		}
 	}
 }
