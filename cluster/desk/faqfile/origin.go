@@ -150,12 +150,15 @@ func (l *Links) find(u *url.URL) *desk.FAQ {
 var linkPattern = regexp.MustCompile(`(!?\[(?:\\.|!\[[^\]]*\]\([^)]*\)|[^\[\]\\])*\]\()` + destination + `((?:\s+"[^"\n]*")?\))` +
 	`|(?m:^)( {0,3}\[[^\]\n]+\]: *)(\S+)` +
 	`|<(https?://[^\s<>]+)>` +
-	`|(` + richtext.URLPattern + `)`)
+	`|(` + richtext.URLPattern + `)|` + escapedMark)
+
+// escapedMark is matched only to be skipped, so that the link in \![a](b) is not read as an image.
+const escapedMark = `\\[\\!]`
 
 const destination = `<?((?:\\.|[^\s()<>]|\([^\s()<>]*\))+)>?`
 
 var (
-	picturePattern = regexp.MustCompile(`(!\[(?:\\.|[^\[\]\\])*\]\()` + destination + `(?:\s+"[^"\n]*")?\)`)
+	picturePattern = regexp.MustCompile(`(!\[(?:\\.|[^\[\]\\])*\]\()` + destination + `(?:\s+"[^"\n]*")?\)|` + escapedMark)
 	markupPattern  = regexp.MustCompile("[\\\\\\[\\]*_`<]")
 	entityPattern  = regexp.MustCompile(`&#?\w+;`)
 )
@@ -177,7 +180,7 @@ func (l *Links) Rewrite(faq *desk.FAQ) (answer string, remaining []string) {
 		bare := strings.TrimRight(m[7], "*.") // without the end of an emphasis
 		link := unescapeURL(m[2] + m[5] + m[6] + bare)
 		u, err := base.Parse(link)
-		if err != nil || match[0] == '!' || strings.HasPrefix(link, "#") {
+		if err != nil || link == "" || match[0] == '!' || strings.HasPrefix(link, "#") {
 			return match
 		}
 

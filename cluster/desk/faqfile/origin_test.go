@@ -28,6 +28,7 @@ var rewrites = map[string]string{
 	"[![a](picture:x)](https://old.example/faq/12)":            "[![a](picture:x)](/faq/fees)",
 	"See https://old.example/help/maps?utm_source=x.":          "See [Maps?](/faq/maps).",
 	"<https://any.example/faq/345678>":                         "[Kiln?](/faq/kiln)",
+	`Wow\![a](https://old.example/faq/12)`:                     `Wow\![a](/faq/fees)`,
 	"[1]: https://old.example/faq/12":                          "[1]: /faq/fees",
 	"https://old.example/faq/13":                               "[/faq/13](/faq/13)",
 	"https://old.example/faq/123 https://other.example/faq/12": "",
@@ -44,6 +45,17 @@ func TestRewriteLinks(t *testing.T) {
 
 		if got, remaining := sampleLinks().Rewrite(&desk.FAQ{Answer: answer}); got != want || len(remaining) != wantRemaining {
 			t.Errorf("%s: got %q and %q, want %q and %d old links", answer, got, remaining, want, wantRemaining)
+		}
+	}
+}
+
+func TestLinkAfterExclamationMarkIsNoPicture(t *testing.T) {
+	for answer, want := range map[string]string{
+		`Wow\![a](https://a.example)`: `Wow\![a](https://a.example)`,
+		`C:\\![a](https://a.example)`: `C:\\![a](picture:x)`,
+	} {
+		if got := ReplaceRemotePictures(answer, func(string) string { return "x" }); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -36,6 +36,7 @@ func TestFormattingNextToWords(t *testing.T) {
 		faqfile.Markdown("Nature<em>, 12</em>(3)"):       "Nature, <em>12</em>(3)",
 		faqfile.Markdown("<b>Note:</b> <i>Who?</i>, no"): "<strong>Note:</strong> <em>Who?</em>, no",
 		faqfile.Markdown("<i>librar* AND wom*n</i>"):     "<em>librar* AND wom*n</em>",
+		faqfile.Markdown("これは<em>重要</em>です"):             "これは<em>重要</em>です",
 		faqfile.Markdown("EUR<s>(9)</s>7"):               "EUR<del>(9)</del>7",
 	} {
 		if got := HTML(source, ""); !strings.Contains(got, want) {

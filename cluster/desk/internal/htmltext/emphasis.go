@@ -12,10 +12,10 @@ import (
 
 // fitEmphasis adjusts the bold and italic spans that Markdown cannot express, whose asterisks would
 // show. Punctuation at an edge moves out of the span. If that is not enough, the span loses its
-// formatting.
-func fitEmphasis(parent *html.Node) {
+// formatting, with a warning.
+func (d *document) fitEmphasis(parent *html.Node) {
 	for n := range parent.ChildNodes() {
-		fitEmphasis(n)
+		d.fitEmphasis(n)
 		if !isEmphasis(n) {
 			continue
 		}
@@ -32,6 +32,9 @@ func fitEmphasis(parent *html.Node) {
 		}
 
 		if !canOpen(n) || !canClose(n) || textOf(n) == "" {
+			if text := textOf(n); strings.ContainsFunc(text, isWordRune) {
+				d.warn("%.40q is no longer bold or italic, because it touches the text next to it", text)
+			}
 			rename(n, "span")
 		}
 	}
@@ -67,7 +70,14 @@ func canOpen(span *html.Node) bool {
 			return false
 		}
 	}
-	return isWordRune(first) && (!isItalic(span) || !isWordRune(before))
+	return isWordRune(first) && (!isItalic(span) || !isWordRune(before) || followsUnspacedText(span))
+}
+
+// followsUnspacedText reports whether a span comes directly after a script without spaces between
+// words, in which the renderer reads no asterisk as a wildcard.
+func followsUnspacedText(span *html.Node) bool {
+	return !isEmphasis(span.PrevSibling) &&
+		unicode.In(backward.neighbour(span), unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai)
 }
 
 // canClose reports whether the delimiter after a span is sure to close it.

@@ -20,7 +20,6 @@ const literalMark = string(marker.MarkerEscaping)
 func registerEscapes(conv *converter.Converter) {
 	conv.Register.Renderer(renderBody, converter.PriorityEarly)
 	conv.Register.Renderer(renderCell, converter.PriorityEarly)
-	conv.Register.PostRenderer(escapeImageMarks, converter.PriorityEarly)
 	conv.Register.TextTransformer(func(_ converter.Context, text string) string {
 		return escapeReferences(text)
 	}, converter.PriorityEarly)
@@ -39,11 +38,6 @@ func renderCell(ctx converter.Context, w converter.Writer, n *html.Node) convert
 	ctx.RenderChildNodes(ctx, &content, n)
 	_, _ = markPipes.WriteString(w, content.String()) // w is a buffer
 	return converter.RenderSuccess
-}
-
-// escapeImageMarks keeps an exclamation mark from turning the link after it into an image.
-func escapeImageMarks(_ converter.Context, markdown []byte) []byte {
-	return bytes.ReplaceAll(markdown, []byte(literalMark+"!["), []byte("&#33;["))
 }
 
 // escapeReferences escapes the ampersands that Markdown would read as character references.

@@ -60,7 +60,12 @@ func TestMarkdown(t *testing.T) {
 		{source: "**Hours**<BR/>9-5\n\n- Maps", want: "**Hours**<BR/>9-5\n\n- Maps"},
 		{source: "a|b\n-|-\n<p>c</p>", want: "a|b -|-\n\nc", warning: "Markdown table"},
 		{source: "one\ntwo<br>three", want: "one two  \nthree"},
-		{source: `Wow!<a href="https://a.example">Q&amp;A</a>`, want: "Wow&#33;[Q&A](https://a.example)"},
+		{source: `Wow!<a href="https://a.example">Q&amp;A</a>`, want: `Wow\![Q&A](https://a.example)`},
+		{source: "<p>请在<em>Nature</em>上查找</p>", want: "请在*Nature*上查找"},
+		{source: "これは<em>重要</em>です", want: "これは*重要*です"},
+		{source: "ที่<em>Nature</em>", want: "ที่*Nature*"},
+		{source: "コピー<em>Nature</em>", want: "コピーNature", warning: "italic"},
+		{source: "un<em>real</em>", want: "unreal", warning: "italic"},
 		{source: strings.Repeat("<div>", 600) + "deep</div>", want: "deep", warning: tooComplex},
 	} {
 		got, warnings := Markdown(tc.source, tc.page)

@@ -39,7 +39,7 @@ func Markdown(source, pageURL string) (markdown string, warnings []string) {
 	separateBlocks(d.root)
 	linkify(d.root)
 	normalizeSpans(d.root, nil)
-	fitEmphasis(d.root)
+	d.fitEmphasis(d.root)
 	normalizeSpans(d.root, nil)
 
 	conv := converter.NewConverter(converter.WithPlugins(
