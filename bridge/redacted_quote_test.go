@@ -203,3 +203,40 @@ func TestFlaggedSubjectIsNotSentUntilChecked(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatOutsideAQuoteIsKeptAndFlagged(t *testing.T) {
+	testenv.Long(t)
+	for _, c := range []struct{ before, passage, after, secret string }{
+		{"Please hold Emma.\n\n", "-- \nTed Sigg\nMobile 07700 900789\nHistory Department", "", "07700 900789"},
+		{"Please hold Emma.\n\n", "-- \nOli Quinn\nHome: 12 Larkspur Lane", "", "12 Larkspur Lane"},
+		{"Please hold Emma.\n\n", "Oli Quinn\nHeron House", "", "Heron House"},
+		{"Please hold Emma.\nAl\n", "Tel 900789", "", "900789"},
+		{"", "The code on my card is Stoat73m I believe.", "", "Stoat73m"},
+		{"I am locked out. ", "My password is quillwort.", " Can you help?", "quillwort"},
+	} {
+		for _, quotes := range []bool{false, true} {
+			r := newRig(t)
+			ticket := r.receiveFromMara("", c.before+c.passage+c.after).Ticket
+			n := r.answer(ticket, "We will look into it.")
+			r.b.composePending(t.Context())
+			m, _ := r.parsed(ticket, n)
+			r.desk.Staff("ana", &desk.RedactTicket{Ticket: ticket, Word: c.secret})
+
+			header := "In-Reply-To: " + m.MessageID + "\n"
+			quote := ""
+			if quotes {
+				quote = strings.TrimPrefix(replyQuoting(m), "Any news?")
+			}
+			if e := r.receiveFromMara(header, "Dear Ana,\nIs it in by 5?\nOli"+quote); e.MayRepeat {
+				t.Errorf("%q, quote %t: %q is flagged", c.passage, quotes, e.FullText())
+			}
+
+			for _, start := range []string{"Resending:\n\n", "Once more.\n\n"} { // the thread then has the line
+				e := r.receiveFromMara(header, start+c.passage+"\n"+quote)
+				if !e.MayRepeat || !strings.Contains(e.FullText(), c.secret) {
+					t.Errorf("quote %t: got %q, flagged %t, want it kept and flagged", quotes, e.FullText(), e.MayRepeat)
+				}
+			}
+		}
+	}
+}

@@ -71,6 +71,7 @@ func (c *comparison) maskRemoved() {
 		c.resemblesRemoved = c.resemblesRemoved || (p.to-p.from <= maxRemovedBytes && !c.touchesKnownLine(s, p))
 		return false
 	})
+	c.resemblesRemoved = c.resemblesRemoved || c.ownTextRepeats(gaps)
 }
 
 // mayHaveEditedQuote reports whether there are signs that the author typed into the quote: it has lines

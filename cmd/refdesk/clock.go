@@ -22,7 +22,7 @@ func clockConfirm(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	shown := "The system clock shows " + message.Time(r.System) + r.System.Local().Format(" MST.")
+	shown := "The system clock shows " + message.Time(r.System) + "."
 	effect := "Data that has expired by this date will be deleted permanently."
 	if r.Ahead() {
 		effect = "The desk's time will be set back from " + message.Time(r.Desk) + ", along with all timestamps in the future."

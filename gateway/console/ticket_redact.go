@@ -75,7 +75,7 @@ func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoic
 		return cc.answerf("Nothing was redacted: there are no messages left.")
 	}
 
-	l := redactionList(inv, items)
+	l := redactionList(inv, get(cc, func(r desk.Reader) []redactionChoice { return withWarnings(r, items) }))
 	if len(items) > maxRedactChoices {
 		l.note = "Older messages can be redacted on the ticket's page."
 	}
@@ -148,6 +148,16 @@ func redactionLabel(x ticketops.RedactionItem, name func(account string) string,
 	return what + " from " + inline(author, 40) + ", " + wording.Ago(now, x.Entry.At)
 }
 
+// withWarnings returns the first choices, labelled with what else they would delete.
+func withWarnings(r desk.Reader, choices []redactionChoice) []redactionChoice {
+	return mapSlice(choices[:min(len(choices), maxRedactChoices)], func(c redactionChoice) redactionChoice {
+		if warning := ticketops.RedactionWarning(r, c.Value); warning != "" {
+			c.Label += "." + warning
+		}
+		return c
+	})
+}
+
 // redactionOptions returns the options of the first choices.
 func redactionOptions(choices []redactionChoice) []Option {
 	return mapSlice(choices[:min(len(choices), maxRedactChoices)], func(c redactionChoice) Option { return c.Option })
@@ -182,7 +192,7 @@ func redactTicketFields(s *formView) []Field {
 		return []Field{textField("Word to redact", true)}
 	}
 
-	options := redactionOptions(redactionChoices(s.r, s.me, s.ticket.Number, s.now))
+	options := redactionOptions(withWarnings(s.r, redactionChoices(s.r, s.me, s.ticket.Number, s.now)))
 	return []Field{
 		{Var: varLine, Label: "Message or attachment to redact", Type: ListSingle, Options: options},
 		textField("Or a word, wherever it appears in the ticket", false),

@@ -41,7 +41,7 @@ func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []Applied
 		}
 	default:
 		for _, i := range r.Imports() {
-			if i.Count > 0 && (i.State == desk.ImportRunning || (i.State == desk.ImportDone && i.Until > now)) {
+			if i.Count > 0 && (i.State == desk.ImportRunning || (i.State == desk.ImportDone && i.Done > 0 && i.Until > now)) {
 				out = append(out, AppliedImport{ID: i.ID, What: i.Name, By: i.By, At: i.At})
 			}
 		}

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/wording"
 )
 
 // RedactionProblem says why nothing was redacted, in a sentence for staff.
@@ -44,6 +45,16 @@ func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem)
 		items = append(items, RedactionItem{ID: id(0, true), Entry: e, Original: true})
 	}
 	return items
+}
+
+// RedactionWarning names what else would be lost with the RedactionItem with an ID, in sentences with a
+// leading space.
+func RedactionWarning(rd desk.Reader, item string) string {
+	x := &desk.RedactTicket{}
+	if _, err := fmt.Sscanf(item, redactionID, &x.Ticket, &x.Entry, &x.File, &x.Original); err != nil {
+		return ""
+	}
+	return wording.SoleOriginals(rd.SoleOriginalsDeletedBy(x))
 }
 
 // Redact permanently removes either a word from a ticket, or the RedactionItem with an ID. Mistakes in

@@ -143,7 +143,7 @@ func (p *Pages) importRow(rd desk.Reader, i *desk.Import) importRow {
 		row.Passed = i.Passed
 	case desk.ImportDone:
 		row.Says = fmt.Sprintf("was imported: %s, %s skipped.", count(i.Done), wording.CountPlain(int(i.Left), "row"))
-		if i.Until > p.Now() {
+		if i.Done > 0 && i.Until > p.Now() {
 			row.Undo = "Undo"
 			row.Sure = "Undo this import? Records that staff have worked on since will be kept."
 		}

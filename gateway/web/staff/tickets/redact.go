@@ -28,6 +28,8 @@ type redactData struct {
 
 	Entry *desk.TicketEntry // the message that the user came from; may be nil
 	Items []ticketops.RedactionItem
+
+	Warnings map[string]string // by RedactionItem.ID
 }
 
 // RedactPage handles GET /tickets/{ticket}/redact. With ?entry=N, it also offers that message and its
@@ -37,7 +39,7 @@ func (p *Pages) RedactPage(w http.ResponseWriter, r *http.Request, who *session.
 }
 
 func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, formErr error) error {
-	data := &redactData{Ticket: n, Word: wordToRedact(r)}
+	data := &redactData{Ticket: n, Word: wordToRedact(r), Warnings: map[string]string{}}
 	data.Choice = redaction.ReadChoice(r.PostForm)
 	entry, _ := strconv.ParseUint(r.FormValue("entry"), 10, 64)
 
@@ -47,6 +49,9 @@ func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.
 		data.Entry = session.OrNil(rd.Entry(n, entry))
 		if data.Entry != nil {
 			data.Items = ticketops.RedactionItems(rd, data.Entry)
+		}
+		for _, item := range data.Items {
+			data.Warnings[item.ID] = ticketops.RedactionWarning(rd, item.ID)
 		}
 		return nil
 	})
