@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"testing"
 
@@ -42,6 +43,15 @@ func (d *reimportDesk) assertSkipsErased(kind desk.ImportKind, file string, want
 	if got := d.lastImport(); got.Done != wantAdded || got.Left != 1 {
 		d.t.Errorf("got %d added and %d skipped, want %d and 1", got.Done, got.Left, wantAdded)
 	}
+
+	last := d.lastImport()
+	d.check(d.view(context.Background(), func(r desk.Reader) error {
+		listed := slices.ContainsFunc(Undoable(r, kind, last.At), func(x AppliedImport) bool { return x.ID == last.ID })
+		if want := wantAdded > 0; p.Undo != want || listed != want {
+			d.t.Errorf("undo offered = %t, listed = %t, want %t", p.Undo, listed, want)
+		}
+		return nil
+	}))
 	d.check(d.store.Read(func(src desk.Source) error {
 		desk.RecordsContaining(src, "atlas", func(table desk.Table) { d.t.Errorf("the erased text is in table %s", table) })
 		return nil

@@ -3,6 +3,7 @@
 package tickets_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -107,4 +108,22 @@ func TestBrowserLimitsRedactionToOneTicket(t *testing.T) {
 	s.CheckLayout("redact-this-ticket")
 	s.Click("main form .danger")
 	s.WaitFor(`["PIN is [redacted]", "room 8841", "still has it"].every((text) => document.body.textContent.includes(text))`)
+}
+
+func TestBrowserNamesSoleOriginals(t *testing.T) {
+	v := stafftest.NewLive(t)
+	n := v.Do("", &desk.IngestMail{
+		Group: "reference", Department: "reference", DedupeKey: "long", Kind: desk.MailHuman, Auth: desk.AuthPass,
+		From: "mara@patron.example", Subject: "PIN 8841", Text: "It is 8841", Truncated: true, Blob: strings.Repeat("a", 64),
+	}).Ticket
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+
+	s.Open(stafftest.TicketURL(n) + "/redact?entry=1")
+	s.WaitFor(`$("main fieldset").textContent.includes("stored nowhere else")`)
+	s.CheckLayout("redact-sole-original")
+	s.Click("#word")
+	s.Press("8841")
+	s.Click("main form .main")
+	s.WaitFor(`all("main mark").length === 2 && $("main form").textContent.includes("stored nowhere else")`)
 }

@@ -431,6 +431,10 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		view.Who = cmp.Or(e.Email, t.Name, "Patron")
 	}
 
+	if view.System && view.What == "" && e.Erased() {
+		view.What = "The ticket was changed."
+	}
+
 	switch e.Held {
 	case desk.HeldUnverified:
 		view.Held = "Sender not verified: this email may be forged. No reply was sent. Accept it if you trust the sender, or reject it."
