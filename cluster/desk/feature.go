@@ -664,6 +664,9 @@ const (
 	// automatic texts.
 	featureStopConfirmationCap feature = level9
 
+	// featureUnlinkLookUp adds MarkWrongPerson, and asks staff before a ticket of ReachPatron closes automatically.
+	featureUnlinkLookUp feature = level9
+
 	// featureUndoDismiss lets UndoChat return a dismissed chat to the missed list.
 	featureUndoDismiss feature = level9
 

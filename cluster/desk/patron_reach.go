@@ -116,6 +116,11 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 	if s.has(featureUndoReach) {
 		s.finishSend(undo, mail)
 	}
+	if s.has(featureUnlinkLookUp) {
+		link := get[TicketEntry](s, entryKey(t.Number, 1))
+		link.Reach = undo.Reach
+		put(s, link)
+	}
 
 	name := x.Name
 	if s.has(featureLateRetention) {

@@ -18,18 +18,23 @@ func (s *state) undoReach(u *sendUndo, e *TicketEntry) uint64 {
 		s.updateState(t)
 	}
 
-	chat := get[Chat](s, chatKey(u.Reach.Chat))
+	return s.returnReachedChat(u.Reach, fmt.Sprintf("The email in ticket %d was cancelled before sending.", e.Ticket))
+}
+
+// returnReachedChat adds a note to a chat and resumes the wait that ReachPatron settled, unless the chat
+// has been dealt with since. It returns the chat's number if it needs follow-up again, and otherwise 0.
+func (s *state) returnReachedChat(wait settledWait, note string) uint64 {
+	chat := get[Chat](s, chatKey(wait.Chat))
 	if chat == nil || chat.Masked || chat.Erased() {
 		return 0
 	}
 
-	note := fmt.Sprintf("The email in ticket %d was cancelled before sending.", e.Ticket)
 	s.addLine(chat, Line{From: FromStaff, By: s.staffActor(), Kind: NoteLine, Text: note})
 
 	tookOver := chat.State == Ticketed && s.ownTicket(chat) != nil
-	decidedSince := chat.Settled != u.Reach.SettledAfter || chat.State == Dismissed || tookOver
+	decidedSince := chat.Settled != wait.SettledAfter || chat.State == Dismissed || tookOver
 	if !decidedSince {
-		s.resumeChatWait(chat, u.Reach)
+		s.resumeChatWait(chat, wait)
 	}
 	put(s, chat)
 

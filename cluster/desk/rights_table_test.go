@@ -374,7 +374,7 @@ var objectless = map[string][]string{
 	"it checks the rights that the list of commands names":    {"state.run"},
 	"anybody may refer a question to any department":          {"KeepNewTicketDraft.apply"},
 	"it asks for the role first, and then names the object": {
-		"state.authorizeFAQs", "ReachPatron.apply", "SetImport.apply", "BeginImport.apply", "UndoImport.apply",
+		"state.authorizeFAQs", "MarkWrongPerson.apply", "ReachPatron.apply", "SetImport.apply", "BeginImport.apply", "UndoImport.apply",
 	},
 }
 

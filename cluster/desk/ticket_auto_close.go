@@ -99,7 +99,7 @@ func (s *state) autoClose(due dueTicket) {
 	if s.reopenUnresolved(t) {
 		return
 	}
-	if !due.asked && s.mayOweAnswer(t) {
+	if !due.asked && (s.mayOweAnswer(t) || len(lookUpLinks(s.tx, t)) > 0) {
 		s.startAnswerCheck(t, due.since)
 		return
 	}

@@ -126,6 +126,8 @@ type TicketEntry struct {
 
 	QuoteMasked bool `since:"9"` // IngestMail.QuoteMasked
 
+	Reach settledWait `since:"9"` // in the first entry of ReachPatron; see MarkWrongPerson
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

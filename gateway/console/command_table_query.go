@@ -100,7 +100,7 @@ var queryCommands = []command{
 		args:     "[NAME|N write]",
 		label:    "Look up a patron",
 		help:     "searches the patron directory",
-		longHelp: "!lookup quill lists the matches; without a name, it uses the one the patron gave. In a chat, !1 then adds the first match's email address. If a missed chat has only a name, you can email a match to ask whether it was them: !lookup 42 quill, then !lookup 42 1 write. Any text after write replaces the standard email.",
+		longHelp: "!lookup quill lists the matches; without a name, it uses the one the patron gave. In a chat, !1 then adds the first match's email address. If a missed chat has only a name, you can email a match to ask whether it was them: !lookup 42 quill, then !lookup 42 1 write. Any text after write replaces the standard email. If it went to a namesake, !lookup 43 wrong person returns the chat of ticket 43 to Missed chats.",
 		minRole:  desk.RoleOperator,
 		scope:    scopeEither,
 		fields:   staticFields(textField("Name, email address or library ID", false)),

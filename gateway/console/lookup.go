@@ -33,6 +33,8 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 
 	n, isNumber := parseNumber(first)
 	switch {
+	case first == "wrong" && len(words) >= 2 && normalizeWord(words[1]) == "person":
+		return cc.markWrongPerson(inv, strings.Join(words[2:], " "))
 	case cc.opts.Directory == nil:
 		return cc.answerf("This desk has no patron directory.")
 	case isNumber && len(words) >= 2 && normalizeWord(words[1]) == "write":
@@ -282,4 +284,40 @@ func (cc *commandContext) pendingOutreach(chat uint64) uint64 {
 		}
 	}
 	return 0
+}
+
+// markWrongPerson unlinks a look-up ticket from its chat. which is the chat's number, and is only
+// needed if several such tickets were merged.
+func (cc *commandContext) markWrongPerson(inv invocation, which string) Answer {
+	chats := cc.lookedUpChats(inv.ticket)
+	if n, ok := parseNumber(which); ok {
+		chats = slices.DeleteFunc(chats, func(chat uint64) bool { return chat != uint64(n) })
+	}
+
+	switch {
+	case len(chats) == 0:
+		return cc.answerf("Nothing was changed: this needs the ticket of a look-up email that is still linked to its chat.")
+	case len(chats) > 1:
+		return cc.answerf("Which chat wasn't theirs?").withSteps(cc.wrongPersonSteps(inv.ticket)...)
+	}
+
+	reply, message, err := cc.ticketOps().MarkWrongPerson(cc.ctx, inv.ticket, chats[0])
+	answer := cc.outcomeOrFail(inv, reply, err, "Nothing was changed").withText("%s", message)
+	if reply.Chat != 0 {
+		return answer.withSteps(cc.step("See the missed chats", "missed", 0))
+	}
+	return answer
+}
+
+func (cc *commandContext) lookedUpChats(ticket uint64) []uint64 {
+	return get(cc, func(r desk.Reader) []uint64 { return r.LookedUpChats(ticket) })
+}
+
+// wrongPersonSteps offers markWrongPerson if the ticket came from a look-up.
+func (cc *commandContext) wrongPersonSteps(ticket uint64) (steps []Step) {
+	for _, chat := range cc.lookedUpChats(ticket) {
+		label := fmt.Sprintf("Return chat %d to Missed chats if it wasn't theirs", chat)
+		steps = append(steps, cc.step(label, "lookup", ticket).withArgs(fmt.Sprint("wrong person ", chat)))
+	}
+	return steps
 }

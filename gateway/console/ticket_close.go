@@ -44,10 +44,11 @@ func (cc *commandContext) setTicketState(
 		again := cc.step("Continue without replying", inv.cmd.name, inv.ticket)
 		again.Command += inv.typedArgs()
 		return cc.answerf("%s yet, because nobody has answered this:\n%s", failure, strings.Join(unread, "\n")).
-			withSteps(again)
+			withSteps(again).withSteps(cc.wrongPersonSteps(inv.ticket)...)
 	}
 
-	return cc.editTicket(inv, ticketops.SetStatus(state, true, seen.Seq), failure).withText(format, args...)
+	return cc.editTicket(inv, ticketops.SetStatus(state, true, seen.Seq), failure).withText(format, args...).
+		withSteps(cc.wrongPersonSteps(inv.ticket)...)
 }
 
 // unreadQuestions returns a ticket's unanswered patron messages, unless the sender has already read

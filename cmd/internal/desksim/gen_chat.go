@@ -161,6 +161,10 @@ func (s *simulation) chatGenerators() []generator {
 				Text:    oneOf(s, "", s.subject(), s.text()),
 			}
 		}},
+		{1, byStaff, func() desk.Command {
+			link := pick(s, func(e *desk.TicketEntry) bool { return e.What == "reached" && e.Ref != 0 })
+			return &desk.MarkWrongPerson{Ticket: link.Ticket, Chat: link.Ref}
+		}},
 		{1, byStaff, func() desk.Command { return &desk.StartPractice{Name: "Pat", Question: "Can I renew?"} }},
 
 		// Messages

@@ -43,6 +43,10 @@ func (m *model) updateChats(o outcome) {
 		if o.reply.Value == desk.ResultDismiss && !m.inSpam(m.s.ticketOfChat(x.Chat).Number) {
 			m.add(chatQuestion, entryRef(x.Chat, 1))
 		}
+	case *desk.MarkWrongPerson:
+		if o.reply.Chat != 0 && !m.inSpam(m.s.ticketOfChat(x.Chat).Number) {
+			m.add(chatQuestion, entryRef(x.Chat, 1))
+		}
 	case *desk.BanPatron:
 		settle(x.Chat)
 	case *desk.ReachPatron:

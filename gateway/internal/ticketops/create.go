@@ -5,6 +5,7 @@ package ticketops
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/triage"
@@ -94,4 +95,14 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
 	x.Subject = cmp.Or(x.Subject, standard.Subject)
 	x.Text = cmp.Or(x.Text, standard.Text)
 	return o.Commit(ctx, "", (*desk.ReachPatron)(&x))
+}
+
+// MarkWrongPerson unlinks a ticket of ReachPatron from its chat, and describes the outcome for staff.
+func (o Ops) MarkWrongPerson(ctx context.Context, ticket, chat uint64) (desk.Reply, string, error) {
+	reply, err := o.Commit(ctx, "", &desk.MarkWrongPerson{Ticket: ticket, Chat: chat})
+	outcome := "It needs follow-up again."
+	if reply.Chat == 0 {
+		outcome = "It was not returned to Missed chats, because it has been continued, dealt with or removed since."
+	}
+	return reply, fmt.Sprintf("Chat %d is no longer linked to this person. %s", chat, outcome), err
 }

@@ -207,6 +207,7 @@ func (p *Pages) questionRoutes() []Route {
 		{post, "/tickets/{ticket}/subject", operator, ticket(t.SetSubject)},
 		{post, "/tickets/{ticket}/requester", operator, form(ticket(t.SetRequester))},
 		{post, "/tickets/{ticket}/merge", operator, ticket(t.Merge)},
+		{post, "/tickets/{ticket}/wrong-person", operator, ticket(t.WrongPerson)},
 		{post, "/tickets/{ticket}/unmerge", operator, ticket(t.Unmerge)},
 		{post, "/tickets/{ticket}/postpone", operator, ticket(t.Postpone)},
 		{post, "/tickets/{ticket}/spam", operator, ticket(t.MarkSpam)},

@@ -141,6 +141,7 @@ var pageRights = []pageRight{
 	{route: "POST /tickets/{ticket}/subject", least: operator, does: changes},
 	{route: "POST /tickets/{ticket}/requester", least: operator, does: changes},
 	{route: "POST /tickets/{ticket}/merge", least: operator, does: changes},
+	{route: "POST /tickets/{ticket}/wrong-person", least: operator, does: nothing},
 	{route: "POST /tickets/{ticket}/unmerge", least: operator, does: nothing},
 	{route: "POST /tickets/{ticket}/postpone", least: operator, does: changes},
 	{route: "POST /tickets/{ticket}/spam", least: operator, does: changes},

@@ -85,6 +85,8 @@ type row struct {
 	Late       bool      `json:"late"`     // offered because By missed the promised time
 	Danger     bool      `json:"danger"`   // its patron has written that they are in danger, or it is Urgent
 	Urgent     bool      `json:"urgent"`   // staff have called for help
+
+	OwnerGone bool `json:"owner_gone,omitempty"` // the patron has been told that the owner is disconnected
 }
 
 // colleague is a member of staff with their duty state.
@@ -307,6 +309,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	}
 
 	base.Owner = name(chat.Owner)
+	base.OwnerGone = chat.Told
 	if e.first != nil && e.first.Removed() {
 		e.first = lastPatronLine(r, chat)
 	}

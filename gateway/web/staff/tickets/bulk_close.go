@@ -5,6 +5,7 @@ package tickets
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"refdesk/cluster/desk"
@@ -25,7 +26,7 @@ type closeConfirmation struct {
 	Seen    string // event seq of the list in which they were selected
 }
 
-// CloseMany handles POST /tickets/close. It skips tickets with a held email. Unless "no-answer" is
+// CloseMany handles POST /tickets/close. It skips tickets with a held email or a look-up. Unless "no-answer" is
 // set, it also skips unanswered ones, and the list then offers to close them without a reply.
 func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	noAnswer := r.PostFormValue("no-answer") != ""
@@ -34,8 +35,17 @@ func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.I
 		why = "an email is on hold, or a new message has arrived"
 	}
 
+	selected := parseSelection(r.PostForm["ticket"])
+	closable, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) []uint64 {
+		return slices.DeleteFunc(slices.Clone(selected), func(n uint64) bool { return len(rd.LookedUpChats(n)) > 0 })
+	})
+	if err != nil {
+		return err
+	}
+	lookUps := len(selected) - len(closable)
+
 	edit := ticketops.SetStatus(desk.TicketClosed, noAnswer, seenSeq(r))
-	result, err := p.ops(r, who).ApplyAll(r.Context(), parseSelection(r.PostForm["ticket"]), edit)
+	result, err := p.ops(r, who).ApplyAll(r.Context(), closable, edit)
 	if err != nil {
 		return err
 	}
@@ -49,8 +59,15 @@ func (p *Pages) CloseMany(w http.ResponseWriter, r *http.Request, who *session.I
 		}
 	}
 
+	const checkPerson = "a patron was looked up by name, so open their ticket to close it or choose Wrong person"
+	if len(result.Refused) == 0 {
+		why = checkPerson
+	} else if lookUps > 0 {
+		why += ", or " + checkPerson
+	}
+
 	to.RawQuery = q.Encode()
-	return p.finishBulk(w, r, to.String(), result.Done, len(result.Refused), "ticket", "closed", why)
+	return p.finishBulk(w, r, to.String(), result.Done, len(result.Refused)+lookUps, "ticket", "closed", why)
 }
 
 // readCloseConfirmation loads the tickets that CloseMany has put in the list's URL.

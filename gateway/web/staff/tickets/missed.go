@@ -267,3 +267,22 @@ func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session
 	message := fmt.Sprintf("%s will be asked by email whether they tried to chat. Their reply will appear in this ticket.", cmd.Name)
 	return p.Done(w, r, afterSend(ticketURL(reply.Ticket)), message)
 }
+
+// WrongPerson handles POST /tickets/{ticket}/wrong-person, for a look-up email that went to a namesake.
+func (p *Pages) WrongPerson(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	chat, _ := form.Number(r.PostFormValue("chat"), 1<<53)
+	_, message, err := p.ops(r, who).MarkWrongPerson(r.Context(), n, chat)
+	if e := session.Refusal(err, desk.NotFound); e != nil && e.Field == desk.FieldChat {
+		return p.NotDone(w, r, ticketURL(n), "Nothing was changed: this ticket is no longer linked to that chat.")
+	}
+	return p.finish(w, r, n, message, err)
+}
+
+// reachedText explains where a look-up ticket came from. chat is 0 after Wrong person.
+func reachedText(chat uint64) string {
+	if chat == 0 {
+		return "This patron was looked up by name for a missed chat."
+	}
+	return fmt.Sprintf("Chat %d was missed, and this patron has the same name. "+
+		"It may be a different person, so don’t mention what the chat was about until they do.", chat)
+}

@@ -61,3 +61,17 @@ func TestNobodyIsLookedUpWithoutADirectory(t *testing.T) {
 	n := l.OpenMissedChat("p1", "Mia", "Hello?")
 	l.As("ana").Get(fmt.Sprintf("/missed/%d/lookup", n)).AssertContains(t, http.StatusOK, "no patron directory yet")
 }
+
+func TestBrowserWrongPerson(t *testing.T) {
+	v := stafftest.NewLive(t)
+	n := v.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
+	ticket := v.Do("ana", &desk.ReachPatron{Chat: n, Name: "Mia", Email: "mia@example.org"}).Ticket
+	v.As("ana").PostAndFollow("/tickets/close", "ticket", fmt.Sprint(ticket)).AssertContains(t, http.StatusOK, "choose Wrong person")
+
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Open(fmt.Sprint("/tickets/", ticket))
+	s.CheckLayout("wrong-person")
+	s.Click("[action$=wrong-person] button")
+	s.WaitFor(`!$("[action$=wrong-person]") && !$("#messages [href^='/chats/']") && $("#missed-chats").textContent === "1"`)
+}

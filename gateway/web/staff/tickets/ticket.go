@@ -64,6 +64,7 @@ type ticketData struct {
 	WholeDrafts    bool     // see desk.Reader.HasWholeDrafts
 	DefaultTo      string   // the recipients that are ticked without a draft, separated by spaces
 	Undeliverable  []string // see desk.Reader.Undeliverable
+	LookedUp       []uint64 // see desk.Reader.LookedUpChats
 	MailStalled    bool     // no mail account can send
 	Quote          *quoteView
 	SMS            *smsView         // nil unless the patron is answered by SMS
@@ -231,6 +232,7 @@ func (p *Pages) showTicket(
 			return err
 		}
 
+		t.LookedUp = rd.LookedUpChats(ticket.Number)
 		t.Files = uploads
 		if forward == 0 {
 			t.replyForm = typed
@@ -506,7 +508,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		"split-from":       "This message was split from another ticket.",
 		"back":             "Snooze ended.",
 		"merged-from":      fmt.Sprintf("Ticket %d was merged into this one.", e.Ref),
-		"reached":          fmt.Sprintf("Chat %d was missed, and this patron has the same name. It may be a different person, so don’t mention what the chat was about until they do.", e.Ref),
+		"reached":          reachedText(e.Ref),
 		"bounced":          "An email could not be delivered.",
 		"delayed":          "An email is delayed.",
 		"mail-failed":      "An email could not be sent.",
@@ -514,6 +516,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		"mail-arrived":     "The email was marked as delivered.",
 		"sent-again":       "An email was resent because its delivery was unconfirmed.",
 
+		desk.WrongPerson:        "Marked as the wrong person. The chat was someone else’s.",
 		desk.AutoClosed:         "Closed automatically, because the patron did not write again.",
 		desk.ForwardUndone:      "A forward was cancelled before sending.",
 		desk.SMSOptedOut:        "The patron opted out of texts.",
