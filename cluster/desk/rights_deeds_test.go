@@ -157,6 +157,8 @@ func chatOperations(account string) []operation {
 			Name:  "Ida",
 			Email: "ida@patron.example",
 		}),
+		can("mark a looked-up patron as the wrong person", &desk.MarkWrongPerson{Ticket: otherTicket + 1, Chat: missedChat},
+			setupCommand{staffOf("olga"), &desk.ReachPatron{Chat: missedChat, Name: "Ida", Email: "ida@patron.example"}}),
 		can("dismiss a missed chat", &desk.DismissChat{Chat: missedChat, Why: "A test."}),
 	}
 }

@@ -101,6 +101,9 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 	if ticket.AsksIfAnswered() {
 		out = append(out, answerCheckHint)
 	}
+	if len(entries) > 1 && entries[0].Reach.Chat != 0 && entries[1].Mail != desk.OutUndone {
+		out = append(out, "This patron was matched to a missed chat by name. If it wasn't them: !lookup wrong person.")
+	}
 	if len(ticket.Forwards) > 0 {
 		out = append(out, forwardsLine(ticket.Forwards))
 	}

@@ -117,6 +117,10 @@ func (m *model) updateDelivery(o outcome) {
 		if o.reply.Value != desk.UndoneRedirect { // there, the earlier email stands
 			m.undo(m.replyAt(entryRef(x.Ticket, x.Entry)).first)
 		}
+	case *desk.MarkWrongPerson:
+		if email := entryRef(x.Ticket, 2); m.s.storedEntry(email).Mail == desk.OutUndone {
+			m.undo(m.replyAt(email).first)
+		}
 	case *desk.ResendEntry:
 		r := m.replyAt(entryRef(x.Ticket, x.Entry))
 		r.undone = false
