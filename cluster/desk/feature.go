@@ -751,6 +751,9 @@ const (
 	// featureClaimedNotMissed leaves Ticket.Missed unset for the emailed reply of a chat claimed in time.
 	featureClaimedNotMissed feature = level9
 
+	// featureSingleAnswer saves only a colleague's first answer to a question as a note, and tells them.
+	featureSingleAnswer feature = level9
+
 	// featureQuestionText adds QuestionText.
 	featureQuestionText feature = level9
 

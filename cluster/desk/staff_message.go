@@ -61,15 +61,8 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
 		return reply, nil
 	}
 
-	s.meta.Message++
-	m := &Message{Number: s.meta.Message, At: s.now, From: s.env.Actor.ID, To: x.To, ID: x.ID, Body: x.Body}
-	reply := s.emit(Event{
-		Kind: MessageSent, Staff: m.From, To: m.To, Ref: m.Number, Session: s.env.Actor.Session,
-		Audience: Audience{Staff: unique([]string{m.From, m.To})},
-	})
-
-	m.Seq = reply.Seq
-	put(s, m)
+	m := &Message{From: s.env.Actor.ID, To: x.To, ID: x.ID, Body: x.Body}
+	reply := s.addStaffMessage(m, s.env.Actor.Session)
 	if stanza != nil {
 		stanza.Number = m.Number
 		put(s, stanza)
@@ -78,6 +71,21 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
 	s.recordResend(x.Resend, reply)
 	s.addAnswerAsNote(m)
 	return reply, nil
+}
+
+// addStaffMessage numbers, stores and announces a message. session is the client that wrote it, if any.
+func (s *state) addStaffMessage(m *Message, session string) Reply {
+	s.meta.Message++
+	m.Number = s.meta.Message
+	m.At = s.now
+	reply := s.emit(Event{
+		Kind: MessageSent, Staff: m.From, To: m.To, Ref: m.Number, Session: session,
+		Audience: Audience{Staff: unique([]string{m.From, m.To})},
+	})
+
+	m.Seq = reply.Seq
+	put(s, m)
+	return reply
 }
 
 // AccountData is something that an XMPP client stores on its server: roster, private XML, vCard,

@@ -12,7 +12,10 @@ import (
 // questionIDPrefix begins the id of a question about a chat.
 const questionIDPrefix = "about-"
 
-// answerWindow is how long after a question about a chat a colleague's messages count as answers.
+// MentionIDPrefix begins the ID of the automatic message that tells a colleague about a mention.
+const MentionIDPrefix = "mention-"
+
+// answerWindow is how long after a question about a chat a colleague's message counts as an answer.
 // Later messages stay private.
 const answerWindow = 30 * time.Minute
 
@@ -34,13 +37,14 @@ func (m *Message) AskedAbout() uint64 {
 }
 
 // addAnswerAsNote copies a colleague's answer to a question about a chat into that chat, as a note.
-// Every message to the asker counts, until the asker writes again or answerWindow has passed.
+// Only the first message to the asker counts, unless the asker has written again or answerWindow has
+// passed. Its author is told in the same conversation, which every client shows.
 func (s *state) addAnswerAsNote(m *Message) {
 	if !s.has(featureTransferNotes) || m.AskedAbout() != 0 || checkText(m.Body, "body") != nil {
 		return
 	}
 
-	q := s.lastMessage(m.To, m.From)
+	q := s.answeredBy(m)
 	if q == nil || q.AskedAbout() == 0 || s.now.Sub(q.At) > answerWindow {
 		return
 	}
@@ -57,17 +61,40 @@ func (s *state) addAnswerAsNote(m *Message) {
 
 	s.addLine(chat, Line{From: FromStaff, By: m.From, Kind: NoteLine, Text: m.Body})
 	put(s, chat)
+
+	if s.has(featureSingleAnswer) {
+		body := fmt.Sprintf("Automatic reply: your message was saved as a note in chat %d. Further messages stay private.", chat.Number)
+		s.addStaffMessage(&Message{From: m.To, To: m.From, ID: fmt.Sprint("noted-", m.Number), Body: body}, "")
+	}
 }
 
-// lastMessage returns the last message from one member of staff to another, if it is among the
-// newest between them; otherwise nil.
-func (s *state) lastMessage(from, to string) *Message {
+// answeredBy returns the last message from m's recipient to its author, if it is among the newest
+// between them and m is the first text written since; otherwise nil.
+func (s *state) answeredBy(m *Message) *Message {
+	single := s.has(featureSingleAnswer)
+	if single && !m.isWritten() {
+		return nil
+	}
+
 	const newest = 20
-	recent := Range{Index: byPair, Prefix: string(key("").word(from).word(to)), Limit: newest, Desc: true}
-	for _, m := range find[Message](s, recent) {
-		if m.From == from {
-			return m
+	recent := Range{Index: byPair, Prefix: string(key("").word(m.To).word(m.From)), Limit: newest, Desc: true}
+	for _, earlier := range find[Message](s, recent) {
+		switch {
+		case earlier.From == m.To:
+			return earlier
+		case single && earlier.Number != m.Number && earlier.isWritten():
+			return nil
 		}
 	}
 	return nil
+}
+
+// isWritten reports whether the sender wrote text, unlike in a reaction or the notice of a mention.
+func (m *Message) isWritten() bool {
+	return m.Body != "" && !strings.HasPrefix(m.ID, MentionIDPrefix)
+}
+
+// NotesSingleAnswer reports whether only the first answer to a question about a chat becomes a note.
+func (r Reader) NotesSingleAnswer() bool {
+	return featureSingleAnswer.enabledAt(FeatureLevel(r.src))
 }

@@ -134,7 +134,11 @@ func (cc *commandContext) composeQuestion(inv invocation, question string) (text
 	var departments []string
 	if chat, d := cc.chat(inv.chat); chat != nil && d != nil {
 		departments = d.AnsweringDepartments()
-		text = fmt.Sprintf("About %s: %s (Your answer becomes a note in that chat.)", chatHeading(chat, d), question)
+		noted := "Everything you write to me in the next half hour may become"
+		if get(cc, desk.Reader.NotesSingleAnswer) {
+			noted = "Your next message to me becomes"
+		}
+		text = fmt.Sprintf("About %s: %s (%s a note in that chat.)", chatHeading(chat, d), question, noted)
 	}
 	if ticket, d := cc.ticket(inv.ticket); ticket != nil && d != nil {
 		departments = d.AnsweringDepartments()

@@ -24,7 +24,7 @@ const maxMentions = 10
 const maxNames = 50
 
 // mentionID is the format of a mention's message ID: the chat, the ticket and a unique suffix.
-const mentionID = "mention-%d-%d-%s"
+const mentionID = desk.MentionIDPrefix + "%d-%d-%s"
 
 // mentionRE matches @name, but not inside an email address or URL.
 var mentionRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
