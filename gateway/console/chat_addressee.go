@@ -4,6 +4,7 @@ package console
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -20,6 +21,12 @@ var greetings = []string{
 
 // honorifics are ignored when matching names.
 var honorifics = []string{"dr", "prof", "mr", "mrs", "ms", "mx", "herr", "frau"}
+
+// requestRE matches the start of a question or request that has its own subject, so that a name before
+// it is a form of address even without a comma: "can you take this", but not "can help you".
+var requestRE = regexp.MustCompile(`^(?:(?:please|pls)\b` +
+	`|(?:can|could|will|would|shall|should|may|do|did|are|were|have)(?:n?['’]t)? (?:you|u|i|we)\b` +
+	`|(?:(?:is|are|was|does|did|can|should) (?:this|that|it|there|he|she|they)|what|where|when|why|how|any)\b[^.!]*\?)`)
 
 // wrongPatronWarning detects text typed into the wrong window. It returns a question for the sender
 // if text addresses, by name, the patron of another chat that the sender owns or that rings for
@@ -103,8 +110,12 @@ func openingName(text string) string {
 		words = words[1:]
 	}
 
+	if len(words) == 0 || !addressesByName(text, words[0]) {
+		return ""
+	}
+
 	// In "Hi, Ben will help you" the name is the subject.
-	if len(words) == 0 || !addressesByName(text, words[0]) || strings.Contains(foldName(text), ", "+words[0]+" ") {
+	if _, rest, found := strings.Cut(foldName(text), ", "+words[0]+" "); found && !requestRE.MatchString(rest) {
 		return ""
 	}
 	return words[0]
@@ -122,7 +133,7 @@ func nameWords(name string) (out []string) {
 }
 
 // addressesByName reports whether text uses name as a form of address: near the start, after a
-// greeting or set off by punctuation, or at the very end after a comma.
+// greeting, before a request or set off by punctuation, or at the very end after a comma.
 func addressesByName(text, name string) bool {
 	words := slices.DeleteFunc(strings.Fields(foldName(text)), func(w string) bool {
 		return slices.Contains(honorifics, strings.Trim(w, "."))
@@ -137,7 +148,7 @@ func addressesByName(text, name string) bool {
 		comma := i > 0 && strings.HasSuffix(words[i-1], ",")
 		switch {
 		case i == 0:
-			return setOff
+			return setOff || requestRE.MatchString(strings.Join(words[1:], " "))
 		case i <= 3 && slices.Contains(greetings, strings.TrimFunc(words[i-1], notLetter)):
 			return true
 		case last && (comma || i <= 2), i <= 2 && comma && setOff:

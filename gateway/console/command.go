@@ -97,6 +97,7 @@ type command struct {
 // ticketCommand defines a command's behaviour on tickets. run is nil for chat-only commands.
 type ticketCommand struct {
 	help      string // overrides command.help
+	noForward bool   // not offered in a forward, where the desk refuses it
 	appliesTo func(ticket *desk.Ticket, me string) bool
 	offeredIn func(d *desk.Department) bool
 	fields    func(s *formView) []Field // overrides command.fields
@@ -112,6 +113,9 @@ func (cmd *command) appliesToChat(chat *desk.Chat, me string) bool {
 }
 
 func (cmd *command) appliesToTicket(ticket *desk.Ticket, me string) bool {
+	if cmd.ticket.noForward && ticket.Parent != 0 {
+		return false
+	}
 	return cmd.ticket.run != nil && (cmd.ticket.appliesTo == nil || cmd.ticket.appliesTo(ticket, me))
 }
 

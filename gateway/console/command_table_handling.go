@@ -157,6 +157,7 @@ var handlingCommands = []command{
 		ticket: ticketCommand{
 			help:      "reopens a closed ticket",
 			appliesTo: func(ticket *desk.Ticket, _ string) bool { return ticket.State == desk.TicketClosed },
+			noForward: true,
 			run:       reopenTicket,
 		},
 	},
@@ -202,9 +203,10 @@ var handlingCommands = []command{
 		run:       withTaggable(addTags),
 		fields:    func(s *formView) []Field { return []Field{s.tagField(true)} },
 		ticket: ticketCommand{
-			help:   "tags a ticket; the first letters of a tag are enough",
-			fields: ticketTagFields,
-			run:    withTaggable(addTags),
+			help:      "tags a ticket; the first letters of a tag are enough",
+			fields:    ticketTagFields,
+			noForward: true,
+			run:       withTaggable(addTags),
 		},
 	},
 	{

@@ -24,7 +24,7 @@ var lifecycleCommands = []command{
 		botMenuRank: 2,
 		botEntries:  claimMenuEntries,
 		run:         claimChat,
-		ticket:      ticketCommand{help: "assigns a ticket to you", appliesTo: isUnassigned, run: claimTicket},
+		ticket:      ticketCommand{help: "assigns a ticket to you", appliesTo: isUnassigned, noForward: true, run: claimTicket},
 	},
 	{
 		name:       "claim!",
@@ -76,9 +76,10 @@ var lifecycleCommands = []command{
 		readForm:  readRecipient("choose a recipient"),
 		run:       transferChat,
 		ticket: ticketCommand{
-			help:   "assigns a ticket to a colleague or department",
-			fields: assignFields,
-			run:    assignTicket,
+			help:      "assigns a ticket to a colleague or department",
+			fields:    assignFields,
+			noForward: true,
+			run:       assignTicket,
 		},
 	},
 	{
@@ -176,6 +177,7 @@ var lifecycleCommands = []command{
 			help:      "closes a ticket, and adds any tags you name",
 			appliesTo: isOpen,
 			fields:    ticketTagFields,
+			noForward: true,
 			run:       withTaggable(closeTicket),
 		},
 	},

@@ -42,7 +42,7 @@ var ticketCommands = []command{
 		needsArgs: true,
 		menuRank:  12,
 		readForm:  readRecipient("choose an assignee"),
-		ticket:    ticketCommand{fields: assignFields, run: assignTicket},
+		ticket:    ticketCommand{fields: assignFields, noForward: true, run: assignTicket},
 	},
 	{
 		name:       "snooze",
@@ -57,7 +57,7 @@ var ticketCommands = []command{
 		scope:      scopeChat,
 		needsArgs:  true,
 		menuRank:   27,
-		ticket:     ticketCommand{fields: staticFields(textField("Snooze until (day or date)", true)), run: snoozeTicket},
+		ticket:     ticketCommand{fields: staticFields(textField("Snooze until (day or date)", true)), noForward: true, run: snoozeTicket},
 	},
 	{
 		name:      "reply",
@@ -87,7 +87,7 @@ var ticketCommands = []command{
 		multiline: true,
 		menuRank:  31,
 		readForm:  readForwardForm,
-		ticket:    ticketCommand{fields: forwardFields, run: forwardTicket},
+		ticket:    ticketCommand{fields: forwardFields, noForward: true, run: forwardTicket},
 	},
 	{
 		name:     "trimmed",

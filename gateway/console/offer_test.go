@@ -158,3 +158,13 @@ func TestTraineeRepeatsTicket(t *testing.T) {
 	assertAnswer("kim", chat, "!ticket e@example.org", "keeps its own address: ask a colleague")
 	assertAnswer("kim", chat, "!email f@example.org", "keeps its own address: ask a colleague")
 }
+
+func TestTypoSuggestsPermittedCommands(t *testing.T) {
+	for role, want := range map[desk.Role]bool{desk.RoleTrainee: false, desk.RoleOperator: true} {
+		_, c := newRoleDesk(t, role)
+		a := handle(t, c, Input{Actor: staff("kim"), Body: "!tickts"})
+		if got := strings.Contains(a.Text, "!tickets"); got != want {
+			t.Errorf("%s got %q, want a suggestion: %t", role, a.Text, want)
+		}
+	}
+}

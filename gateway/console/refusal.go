@@ -91,7 +91,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		}
 
 		if err.Field != desk.FieldKey && a.ticket == 0 {
-			if chat, hidden := r.Chat(a.chat); hidden == nil && r.CanInChat(chat, desk.AnnotateChat) {
+			if chat, hidden := r.Chat(a.chat); hidden == nil && err.Staff != a.me && r.CanInChat(chat, desk.AnnotateChat) {
 				next = a.thenSend("Join it", "join")
 			}
 			return a.ownedReason(r, who, now.Sub(err.At)), next

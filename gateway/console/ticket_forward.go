@@ -129,7 +129,7 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 func forwardOptionLabel(option ticketops.ForwardOption) string {
 	label := inline(option.Label, 80)
 	if option.Kind == desk.ItemMessage {
-		label += ": " + firstLine(option.Text, 40)
+		label += ": " + firstLine(wording.OneLine(option.Text), 40)
 	}
 	return label
 }

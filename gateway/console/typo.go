@@ -169,10 +169,19 @@ func (cc *commandContext) unknownCommandText(word string) string {
 		return fmt.Sprintf("!%s isn't available yet.", word)
 	}
 	s := fmt.Sprintf("there is no command !%s.", wording.Cut(wording.OneLine(word), 30))
-	if near := cc.grammar.nearest(word); near != "" {
+	if near := cc.nearestPermitted(word); near != "" {
 		s += fmt.Sprintf(" Did you mean !%s?", near)
 	}
 	return s
+}
+
+// nearestPermitted returns the command that word is a typo of, or "" if the sender's role can't use it.
+func (cc *commandContext) nearestPermitted(word string) string {
+	near := cc.grammar.nearest(word)
+	if near == "" || len(cc.permittedSteps([]Step{{Command: near}})) == 0 {
+		return ""
+	}
+	return near
 }
 
 // notUnderstood answers a message to the bot that isn't a command. Such text never reaches a
@@ -189,7 +198,7 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 			withSteps(cc.step("See the commands", "help", 0))
 	}
 
-	near := cc.grammar.nearest(p.word)
+	near := cc.nearestPermitted(p.word)
 	if own != nil {
 		a := cc.pointToChat(own)
 		if near != "" {

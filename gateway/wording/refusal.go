@@ -146,7 +146,7 @@ var refusals = []refusalTemplate{
 	{desk.NeedsTag, nil, "the chat needs a tag first"},
 	{desk.Offline, fields{desk.FieldTo}, "$staff is not online"},
 	{desk.Offline, fields{desk.FieldTo}, "that colleague is not online"},
-	{desk.Offline, fields{desk.FieldTicketsOnly}, "that department takes only tickets, so create a ticket for it instead"},
+	{desk.Offline, fields{desk.FieldTicketsOnly}, "that department takes only tickets, so an operator has to create a ticket for it"},
 	{desk.Offline, nil, "nobody is on duty there right now"},
 
 	{desk.Busy, fields{desk.FieldTo}, "$staff is busy with a patron and can't take another chat"},
