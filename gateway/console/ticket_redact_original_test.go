@@ -24,6 +24,7 @@ func TestBotNamesSoleOriginalsBeforeRedacting(t *testing.T) {
 		}
 
 		x.Group, x.Department, x.DedupeKey, x.Kind = "help", "reference", "a", desk.MailHuman
+		x.Auth = desk.AuthPass
 		x.From, x.Subject, x.Text, x.Blob = "mia@example.org", "PIN 4821", "It is 4821", strings.Repeat("a", 64)
 		if _, err := s.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &x}); err != nil {
 			t.Fatal(err)

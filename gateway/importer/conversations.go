@@ -117,7 +117,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	}
 
 	p.apply = func(ctx context.Context) error {
-		p.Undo = p.New+p.Changed > 0
+		p.Undo = true
 		return d.Begin(ctx, &f.Import)
 	}
 	return p, err

@@ -47,8 +47,8 @@ func (d *reimportDesk) assertSkipsErased(kind desk.ImportKind, file string, want
 	last := d.lastImport()
 	d.check(d.view(context.Background(), func(r desk.Reader) error {
 		listed := slices.ContainsFunc(Undoable(r, kind, last.At), func(x AppliedImport) bool { return x.ID == last.ID })
-		if want := wantAdded > 0; p.Undo != want || listed != want {
-			d.t.Errorf("undo offered = %t, listed = %t, want %t", p.Undo, listed, want)
+		if want := wantAdded > 0; listed != want {
+			d.t.Errorf("undoable = %t, want %t", listed, want)
 		}
 		return nil
 	}))

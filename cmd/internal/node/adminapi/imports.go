@@ -86,7 +86,9 @@ func (a ImportArgs) file(data []byte) *importer.File {
 
 // importResult summarises a plan, short enough for the admin socket.
 func importResult(p *importer.Plan) ImportResult {
-	r := ImportResult{Report: p.Report, Summary: p.Summary(), Access: p.Access(), Changes: p.New + p.Changed, Undo: p.Undo}
+	r := ImportResult{Report: p.Report, Summary: p.Summary(), Access: p.Access(), Changes: p.New + p.Changed}
+	r.Undo = p.Undo && r.Changes > 0
+
 	shown := 0
 	size := 0
 	for _, remark := range r.Remarks {

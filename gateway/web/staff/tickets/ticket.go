@@ -434,7 +434,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	}
 
 	if view.System && view.What == "" && e.Erased() {
-		view.What = "The ticket was changed."
+		view.What = "An entry was erased."
 	}
 
 	switch e.Held {
