@@ -48,6 +48,12 @@ known() {
 	desk=$(dirname "$config")
 }
 
+# start enables and starts a unit. Failed starts of the other program must not count towards systemd's start limit.
+start() {
+	systemctl reset-failed "$1" 2>/dev/null || true # fails if the unit is not loaded
+	run systemctl enable --now "$1" || true         # answers says why it fails
+}
+
 # answers waits until the node answers a program, and prints its status. It doesn't wait for a service that keeps failing.
 answers() {
 	for _ in $(seq 60); do
@@ -107,7 +113,7 @@ there() {
 		run systemctl daemon-reload
 	fi
 	[ -e "$home/refdesk.toml" ] || fail "there is no desk to move"
-	run systemctl enable --now refdesk || true # answers says why it fails
+	start refdesk
 	answers "$prefix/bin/refdesk" || fail "the node doesn't start. To roll back, run $me back"
 }
 
@@ -130,7 +136,7 @@ back() {
 	run systemctl disable --now refdesk
 	[ ! -e "$program.before" ] || run mv -T "$program.before" "$program"
 	[ ! "$desk" -ef "$home" ] || run chown -R "$user:" "$home"
-	run systemctl enable --now "$unit" || true
+	start "$unit"
 	answers "$program" && return
 	echo "The old program can't run the desk, so it is moved again:"
 	there
