@@ -75,3 +75,14 @@ func TestBrowserWrongPerson(t *testing.T) {
 	s.Click("[action$=wrong-person] button")
 	s.WaitFor(`!$("[action$=wrong-person]") && !$("#messages [href^='/chats/']") && $("#missed-chats").textContent === "1"`)
 }
+
+func TestBrowserMisspeltAddressHint(t *testing.T) {
+	s := stafftest.NewScreen(t, stafftest.NewLive(t))
+	s.SignIn("ana")
+	s.Open("/tickets/new")
+	s.WaitFor(`((field) => {
+		field.value = "kay@gmial.com";
+		field.form.dispatchEvent(new SubmitEvent("submit", {cancelable: true}));
+		return $(".address-warning")?.textContent.includes("looks misspelt");
+	})($("main [name=email]"))`)
+}

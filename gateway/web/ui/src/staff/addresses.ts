@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Stops a form once if an email address in it looks incomplete. Such an address can be valid on an intranet.
+// Stops a form once if an email address in it looks incomplete or misspelt. It may still be valid.
 
 import { addressesIn } from "../shared/addresses";
 import { looksCutShort, make } from "../shared/dom";
@@ -9,11 +9,17 @@ const addressFields = "input:is([type=email], [inputmode=email]):not([data-any-a
 
 const warned: WeakMap<HTMLInputElement, string> = new WeakMap();
 
-function warn(field: HTMLInputElement, addresses: string): void {
+const commonTypos = /@(gmial|gamil|gmai|gmal|gnail|hotmial|hotmal|outlok|yaho)\.com$|\.(con|cmo)$/i;
+
+function looksWrong(address: string): boolean {
+  return looksCutShort(address) || commonTypos.test(address);
+}
+
+function warn(field: HTMLInputElement, addresses: string, problem: string): void {
   const warning = make(
     "p",
     "error address-warning",
-    `${addresses} looks incomplete. Correct it, or try again to use it as it is.`,
+    `${addresses} looks ${problem}. Correct it, or try again to use it as it is.`,
   );
   warning.role = "alert";
   (field.closest(".recipients, .header-fields") ?? field).after(warning);
@@ -37,12 +43,13 @@ function check(e: SubmitEvent): void {
   for (const warning of form.querySelectorAll(".address-warning")) warning.remove();
 
   for (const field of form.querySelectorAll<HTMLInputElement>(addressFields)) {
-    const incomplete = addressesIn(field.value).filter(looksCutShort).join(", ");
-    if (!incomplete || warned.get(field) === incomplete || field.offsetParent === null) continue;
+    const doubtful = addressesIn(field.value).filter(looksWrong);
+    const list = doubtful.join(", ");
+    if (!list || warned.get(field) === list || field.offsetParent === null) continue;
 
     e.preventDefault();
     e.stopImmediatePropagation();
-    warn(field, incomplete);
+    warn(field, list, doubtful.every(looksCutShort) ? "incomplete" : "misspelt");
   }
 }
 
