@@ -667,6 +667,9 @@ const (
 	// featureUnlinkLookUp adds MarkWrongPerson, and asks staff before a ticket of ReachPatron closes automatically.
 	featureUnlinkLookUp feature = level9
 
+	// featureEmailEndsLateOffer withdraws an Offer.Late when the owner creates a ticket with a reply.
+	featureEmailEndsLateOffer feature = level9
+
 	// featureUndoDismiss lets UndoChat return a dismissed chat to the missed list.
 	featureUndoDismiss feature = level9
 

@@ -102,7 +102,17 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 		if allowed && s.lockedOut(x.Assignee, &Ticket{Chat: x.Chat, Department: cmp.Or(x.Department, chat.Department)}) {
 			return Reply{}, refuseField(NotAllowed, FieldUrgentAssignee)
 		}
-		return x.fromChat(s)
+
+		reply, err := x.fromChat(s)
+		answered := err == nil && reply.Ticket != 0 && x.Answer != "" && !x.Holding
+		if answered && s.has(featureEmailEndsLateOffer) {
+			if chat = get[Chat](s, chatKey(x.Chat)); chat.Offer.Late && chat.Owner == s.staffActor() {
+				s.withdrawLateOffer(chat)
+				put(s, chat)
+				reply.Seq = s.meta.Seq
+			}
+		}
+		return reply, err
 	}
 	if x.Department == "" {
 		return Reply{}, refuseField(Invalid, FieldDepartment)
