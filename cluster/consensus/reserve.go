@@ -96,7 +96,7 @@ func (r *diskReserve) lastOffer() time.Time { return time.Unix(0, r.offered.Load
 // retry because a leadership transfer is in progress. These commands are exempt:
 //   - node status, sign-in and staff sessions, without which staff could not even read
 //   - deletions, which free space
-//   - disabling an account, which is urgent
+//   - ending access, which is urgent
 func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 	if !n.reserve.full.Load() {
 		return false, false
@@ -109,7 +109,9 @@ func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 		*desk.Erase, *desk.ContinueErasure, *desk.ConfirmErasure, *desk.ForgetFiles,
 		*desk.AdmitIdentity, *desk.NoteNamesake, *desk.MakeLink, *desk.UseLink,
 		*desk.SetSecondFactor, *desk.UseSecondFactor,
-		*desk.DisableStaff, *desk.DisableIdentity, *desk.DisableIdle:
+		*desk.DisableStaff, *desk.DisableIdentity, *desk.DisableIdle,
+		*desk.RemoveIdentity, *desk.DecideNamesake, *desk.DisownChanges, *desk.SetWebPassword,
+		*desk.RevokeDevice, *desk.RevokeAPIKey, *desk.SetStaffAddress, *desk.RemoveWebhook:
 		return false, false
 	case *desk.SetSetting:
 		if c.Setting.Name == desk.CampusOnlySetting {

@@ -670,6 +670,9 @@ const (
 	// featureEmailEndsLateOffer withdraws an Offer.Late when the owner creates a ticket with a reply.
 	featureEmailEndsLateOffer feature = level9
 
+	// featureDisownAnyLink adds Identity.Linked, and bars the identities that DisownChanges unlinks.
+	featureDisownAnyLink feature = level9
+
 	// featureUndoDismiss lets UndoChat return a dismissed chat to the missed list.
 	featureUndoDismiss feature = level9
 

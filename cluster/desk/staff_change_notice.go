@@ -138,7 +138,11 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 
 	for _, id := range identitiesOf(s.tx, p.Account) {
 		linksIssuer := func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }
-		if slices.ContainsFunc(recent, linksIssuer) {
+		linkedRecently := id.Linked != 0 && s.now.Sub(id.Linked) < DisownLife // unused accounts get no notice
+		if linkedRecently || slices.ContainsFunc(recent, linksIssuer) {
+			if s.has(featureDisownAnyLink) {
+				s.barIdentity(id, p)
+			}
 			remove(s, id)
 			s.auditIdentity(id, true)
 		}

@@ -26,6 +26,16 @@ type Identity struct {
 
 	// ReplacedFrom is the start of the idle period if Issuer is no longer configured.
 	ReplacedFrom Time `since:"8"`
+
+	// Linked is when it was linked to an existing account; 0 = unknown, or it created the account.
+	Linked Time `since:"9"`
+}
+
+// markLinked records that id is being linked to an existing account.
+func (s *state) markLinked(id *Identity) {
+	if s.has(featureDisownAnyLink) {
+		id.Linked = s.now
+	}
 }
 
 func identityKey(issuer, subject string) key { return key("").word(issuer).word(subject) }
@@ -128,6 +138,9 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		moved := directoryIdentities(s.tx, id.Account, id.Subject)
 		if len(moved) == 0 || !IsDirectory(id.Issuer) { // don't notify if only the directory's URL changed
 			s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
+			s.markLinked(id)
+		} else {
+			id.Linked = moved[0].Linked
 		}
 	}
 

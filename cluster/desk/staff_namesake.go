@@ -159,6 +159,7 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 			s.dropLinks(n.Account, "") // the invitation may have gone to another person
 		}
 		s.accountChanged(n.Account, IdentityJoined, n.Issuer, "")
+		s.markLinked(id)
 		s.dropSettledConflicts(id)
 		put(s, id)
 	}

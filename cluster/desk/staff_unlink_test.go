@@ -123,6 +123,60 @@ func TestCredentialsAfterAccessEnds(t *testing.T) {
 	}
 }
 
+func TestDisownUnlinksFirstIdentity(t *testing.T) {
+	oidc := desk.AdmitIdentity{Issuer: anaProvider, Subject: "1", Account: "ana", Email: anaMail, EmailVerified: true, Role: operator}
+	ldap := desk.AdmitIdentity{Issuer: anaDirectory, Subject: "1", Account: "ana", Role: operator}
+	admit := func(o *accountDesk, x desk.AdmitIdentity) { o.must(o.node(&x)) }
+
+	for name, c := range map[string]struct {
+		user desk.AdmitIdentity
+		link func(*accountDesk, desk.AdmitIdentity)
+	}{
+		"email":    {oidc, admit},
+		"username": {ldap, admit},
+		"invitation": {oidc, func(o *accountDesk, x desk.AdmitIdentity) {
+			x.Invitation = o.hash()
+			o.must(o.s.Admin(&desk.MakeLink{Hash: x.Invitation, Kind: desk.LinkInvite, Account: "ana"}))
+			admit(o, x)
+		}},
+		"admin": {oidc, func(o *accountDesk, x desk.AdmitIdentity) {
+			o.must(o.node(&desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Issuer: x.Issuer, Subject: x.Subject}}))
+			o.must(o.s.Admin(&desk.DecideNamesake{Account: "ana", Subject: x.Subject, Same: true}))
+		}},
+	} {
+		for _, age := range []time.Duration{time.Hour, desk.DisownLife} {
+			t.Run(name+"/"+age.String(), func(t *testing.T) {
+				o := newAccountDesk(t, desk.Level)
+				user := c.user
+				c.link(o, user)
+				o.must(o.s.Advance(age))
+				if desk.IsDirectory(user.Issuer) {
+					user.Issuer = "ldap://moved"
+					admit(o, user)
+				}
+
+				o.must(o.s.Admin(o.device("phone")))
+				o.must(o.node(&desk.DisownChanges{Hash: o.mails()[0].Hash}))
+				if age == desk.DisownLife {
+					admit(o, user) // older links are kept
+					return
+				}
+
+				conflict := &desk.Error{Code: desk.Exists}
+				if err := o.node(&user); !errors.Is(err, conflict) {
+					t.Errorf("next sign-in: got %v, want a conflict", err)
+				}
+
+				o.must(o.s.Admin(&desk.RemoveIdentity{Account: "ana", WrongPerson: true}))
+				o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = anaMail })))
+				if err := o.node(&user); !errors.Is(err, conflict) {
+					t.Errorf("sign-in once the account is unused again: got %v, want a conflict", err)
+				}
+			})
+		}
+	}
+}
+
 func TestWrongPersonSparesActorAndLastAdmin(t *testing.T) {
 	o := newAccountDesk(t, desk.Level)
 	o.addEveryCredential()

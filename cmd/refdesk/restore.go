@@ -60,8 +60,10 @@ func runRestore(ctx context.Context, in *invocation) error {
 	return nil
 }
 
-// printRestoreWarnings names the files that a backup does not contain.
+// printRestoreWarnings says what a backup does not contain.
 func printRestoreWarnings(in *invocation, r setup.Restored) {
+	fmt.Fprintln(in.stdout, "\nAccess that you ended after the backup works again. Disable or unlink those staff again, and revoke those passwords and API keys.")
+
 	if len(r.Missing) > 0 {
 		fmt.Fprintln(in.stdout, "\nThese files are missing. Before you start the desk, copy them here or correct their paths:")
 	}

@@ -129,7 +129,7 @@ func TestUsernameConflicts(t *testing.T) {
 		t.Errorf("a username conflict is still listed: %s", p.Text())
 	}
 	rosa.Get("/people/zoe").AssertContains(t, http.StatusOK, "Their directory account")
-	rosa.PostAndFollow("/people/zoe/separate", "directory", "1").AssertContains(t, http.StatusOK, "an admin marked them as a different person")
+	rosa.PostAndFollow("/people/zoe/separate", "directory", "1").AssertContains(t, http.StatusOK, "they were unlinked or marked as a different person")
 	c.compare(t)
 	assertSignsInAs(l, "zoe", "password of zoe", "")
 
