@@ -80,7 +80,7 @@ func TestReserveOnOneNode(t *testing.T) {
 	for _, command := range []desk.Command{
 		&desk.AdmitIdentity{}, &desk.UseSecondFactor{}, &desk.UseLink{}, &desk.DisableIdentity{},
 		&desk.RemoveIdentity{}, &desk.DecideNamesake{}, &desk.DisownChanges{}, &desk.SetWebPassword{},
-		&desk.RevokeDevice{}, &desk.RevokeAPIKey{}, &desk.SetStaffAddress{}, &desk.RemoveWebhook{},
+		&desk.RevokeDevice{}, &desk.RevokeAPIKey{}, &desk.SetStaffAddress{}, &desk.RemoveWebhook{}, &desk.SetStaff{},
 		&desk.SetSetting{Setting: desk.Setting{Name: desk.CampusOnlySetting}},
 	} {
 		_, err := c.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: command})

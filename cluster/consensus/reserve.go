@@ -113,6 +113,10 @@ func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 		*desk.RemoveIdentity, *desk.DecideNamesake, *desk.DisownChanges, *desk.SetWebPassword,
 		*desk.RevokeDevice, *desk.RevokeAPIKey, *desk.SetStaffAddress, *desk.RemoveWebhook:
 		return false, false
+	case *desk.SetStaff:
+		if !c.New { // an edit can disable, demote or enable
+			return false, false
+		}
 	case *desk.SetSetting:
 		if c.Setting.Name == desk.CampusOnlySetting {
 			return false, false

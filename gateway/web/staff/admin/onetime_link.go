@@ -3,7 +3,9 @@
 package admin
 
 import (
+	"cmp"
 	"net/http"
+	"slices"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -20,6 +22,7 @@ type linkData struct {
 	Account, Name string
 	Expires       session.Moment
 	Devices       string // names of the devices that a new password would revoke
+	Linked        string // campus usernames that can still sign in after a reset
 	Insecure      *session.Insecure
 	Provider      string // name of the OIDC provider, if it can accept the invitation
 	Token         string
@@ -61,6 +64,16 @@ func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, data *linkData,
 	return p.Render(w, r, nil, "link", session.Page{Title: title, Data: data, Err: formErr})
 }
 
+// linkedUsernames returns an account's usernames at the configured issuers.
+func (p *Pages) linkedUsernames(rd desk.Reader, owner string) (names []string) {
+	for _, id := range rd.IdentitiesOf(owner) {
+		if slices.Contains(p.issuers(), id.Issuer) {
+			names = append(names, cmp.Or(id.Login, id.Subject))
+		}
+	}
+	return slices.Compact(names)
+}
+
 // readLink validates the one-time link in the request path. The error explains why a link is
 // unusable.
 func (p *Pages) readLink(r *http.Request) (*linkData, error) {
@@ -72,6 +85,7 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 	var l *desk.Link
 	var member *desk.Staff
 	var devices []*desk.Device
+	var linked []string
 	var zone *time.Location
 	var linksIdentity, campusOnly bool
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
@@ -82,6 +96,7 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 			linksIdentity = rd.LinksIdentity(l)
 			campusOnly = rd.CampusOnly()
 			devices = rd.DevicesEndedBy(l)
+			linked = p.linkedUsernames(rd, l.Account)
 			member, err = rd.StaffMember(l.Account)
 		}
 		return err
@@ -112,6 +127,7 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 		Name:        member.Name,
 		Expires:     p.MomentIn(zone, l.Expires),
 		Devices:     wording.List(names),
+		Linked:      wording.List(linked),
 		Token:       r.PathValue("token"),
 		CampusOnly:  campusOnly,
 		landingPage: "/welcome",
