@@ -263,16 +263,21 @@ func staffDisable(ctx context.Context, in *invocation, account string) error {
 	return nil
 }
 
-// warnIfNoAdmin warns if the desk has no enabled admin left. That is allowed because the CLI can
+// warnIfNoAdmin warns if the desk has no admin who can sign in. That is allowed because the CLI can
 // undo it.
 func warnIfNoAdmin(ctx context.Context, in *invocation) {
 	var all []adminapi.StaffResult
-	err := in.call(ctx, "staff list", nil, &all)
-	hasAdmin := slices.ContainsFunc(all, func(p adminapi.StaffResult) bool {
-		return p.Role == desk.RoleAdmin.String() && p.State != "disabled"
+	if err := in.call(ctx, "staff list", nil, &all); err != nil {
+		return
+	}
+
+	admins := slices.DeleteFunc(all, func(p adminapi.StaffResult) bool {
+		return p.Role != desk.RoleAdmin.String() || p.State == "disabled"
 	})
-	if err == nil && !hasAdmin {
+	if len(admins) == 0 {
 		fmt.Fprintln(in.stderr, "The desk has no admin, so it can't be managed in the browser. To add one: refdesk staff set ACCOUNT --enable --role admin")
+	} else if !slices.ContainsFunc(admins, func(p adminapi.StaffResult) bool { return !p.CannotSignIn }) {
+		fmt.Fprintf(in.stderr, "No admin can sign in to the staff pages. To invite one: refdesk staff invite %s --show\n", admins[0].Account)
 	}
 }
 

@@ -126,6 +126,8 @@ func (o *OIDC) report(ctx context.Context, outcome Outcome) {
 
 func (o *OIDC) describeOutage(err error) string {
 	cause, _, _ := strings.Cut(err.Error(), "\n") // an error page may follow
+	cause, _, _ = strings.Cut(cause, ": {")       // or a JSON body
+	cause, _, _ = strings.Cut(cause, ": <")
 	cause = strings.TrimRight(cause, ": \r")
 	return fmt.Sprintf("%s is unavailable (%.300s). Check oidc.issuer, and that this server can reach it.", o.cfg.Issuer, cause)
 }

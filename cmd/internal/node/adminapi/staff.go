@@ -37,6 +37,7 @@ type StaffResult struct {
 	Devices             []string
 	Address             string `json:",omitempty"` // linked JID on the external XMPP server
 	Waits               bool   `json:",omitempty"` // a request to link a JID is pending
+	CannotSignIn        bool   `json:",omitempty"` // to the staff pages
 	Effects             string `json:",omitempty"` // what "staff set" or "staff disable" affected
 }
 
@@ -100,9 +101,11 @@ func (s *Server) addStaff(ctx context.Context, a StaffArgs) (d DeviceResult, err
 
 func (s *Server) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 	out := []StaffResult{}
+	issuers := s.Issuers()
 	now := desk.At(s.Store.Now())
 	for _, p := range r.StaffList() {
 		row := StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}
+		row.CannotSignIn = !r.CanSignIn(p.Account, issuers)
 		reach := r.Availability(p.Account, now)
 		row.State = [...]string{desk.Unavailable: "offline", desk.Away: "away", desk.Available: "available"}[reach]
 		if p.Disabled {
