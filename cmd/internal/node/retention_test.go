@@ -46,7 +46,8 @@ func TestRetentionLeavesNoMarker(t *testing.T) {
 	runStage(func(s scenario) func(*patron) { return s.assertState })
 	d.assertGone(notKept)
 
-	d.advance(87 * day) // the last day on which nothing is masked
+	d.advance(30 * day) // staff are asked about the look-up ticket, which closes a period later
+	d.advance(57 * day) // the last day on which nothing is masked
 	statistics := d.statistics()
 	if prefix := retained.prefix(); !strings.Contains(d.exports(), prefix) || len(d.verify(prefix)) == 0 {
 		t.Fatal("the searches find no marker before retention")
