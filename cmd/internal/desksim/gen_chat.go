@@ -261,7 +261,7 @@ func (s *simulation) handoverGenerators() []generator {
 		{2, byStaff, func() desk.Command {
 			return &desk.JoinChat{Chat: s.chat(desk.Claimed), Watch: s.flip()}
 		}},
-		{1, byStaff, func() desk.Command { return &desk.PartChat{Chat: s.chatAs(participant)} }},
+		{3, byStaff, func() desk.Command { return &desk.PartChat{Chat: s.chatAs(participant)} }},
 		{8, byStaff, func() desk.Command {
 			return &desk.TransferChat{Chat: s.chatAs(owner), To: s.anyAccount(), Why: maybe(s, s.subject())}
 		}},
