@@ -143,7 +143,9 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 		reply = reply.and(s.endSessions(p.Account, ValueDisabled))
 	}
 
-	if s.has(featureSingleAccountLink) && old != nil && p.Disabled {
+	// An account that was disabled at an earlier level may still have its links.
+	wasDisabled := old != nil && old.Disabled && s.has(featureDisableDropsLinks)
+	if s.has(featureSingleAccountLink) && old != nil && (p.Disabled || wasDisabled) {
 		s.dropLinks(p.Account, "")
 	}
 

@@ -82,6 +82,7 @@ func (s *state) evict(account string) (Reply, error) {
 	removeAll[WebPassword](s, own)
 	removeAll[SecondFactor](s, own)
 	removeAll[StaffMail](s, own)
+	removeAll[staffSignature](s, own)
 	removeAll[ChangeNotice](s, own) // their links could lock the owner out
 
 	if get[StaffAddress](s, p.key()) != nil || settingOf(s.tx, StaffDomainSetting) != "" {

@@ -252,3 +252,30 @@ func TestIdleExpiryAfterDirectoryIsRemoved(t *testing.T) {
 		})
 	}
 }
+
+func TestEnablingRevokesLinksFromBeforeUpgrade(t *testing.T) {
+	o := newAccountDesk(t, 8)
+	hash := o.hash()
+	o.must(o.s.Admin(&desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
+	o.must(o.s.Admin(&desk.DisableStaff{Account: "ana"}))
+	o.must(o.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Disabled = false })))
+
+	err := o.node(&desk.UseLink{Hash: hash, Kind: desk.LinkInvite})
+	if e, ok := errors.AsType[*desk.Error](err); !ok || e.Code != desk.NotFound {
+		t.Errorf("using the invitation: got %v, want not-found", err)
+	}
+}
+
+func TestWrongPersonLosesSignature(t *testing.T) {
+	o := newAccountDesk(t, desk.Level)
+	o.must(o.do(desk.StaffActor("ana", ""), &desk.SetProfile{Account: "ana", Signature: "Write to x@u.example"}))
+	o.must(o.s.Admin(&desk.RemoveIdentity{Account: "ana", WrongPerson: true}))
+
+	o.read(func(r desk.Reader) error {
+		if got := r.Signature("ana"); got != "" {
+			t.Errorf("signature = %q, want none", got)
+		}
+		return nil
+	})
+}
