@@ -269,7 +269,7 @@ func TestEnablingRevokesLinksFromBeforeUpgrade(t *testing.T) {
 
 func TestWrongPersonLosesSignature(t *testing.T) {
 	o := newAccountDesk(t, desk.Level)
-	o.must(o.do(desk.StaffActor("ana", ""), &desk.SetProfile{Account: "ana", Signature: "Write to x@u.example"}))
+	o.must(o.do(desk.StaffActor("ana", ""), &desk.SetProfile{Account: "ana", PublicName: "Ana", Signature: "Write to x@u.example"}))
 	o.must(o.s.Admin(&desk.RemoveIdentity{Account: "ana", WrongPerson: true}))
 
 	o.read(func(r desk.Reader) error {
