@@ -67,7 +67,7 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 	return ""
 }
 
-// addressesColleague reports whether text begins with a mention, or addresses a connected colleague by
+// addressesColleague reports whether text begins with a mention, or, in a chat, addresses a connected colleague by
 // first name. It ignores a name that may be the patron's, because it is theirs, they have written it, or
 // they were addressed by it before. wrongPatronWarning takes precedence.
 func (cc *commandContext) addressesColleague(text string) bool {

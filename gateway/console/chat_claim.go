@@ -42,6 +42,10 @@ func claimChat(cc *commandContext, inv invocation) Answer {
 		if inv.bareNumber && answer.Refused != nil && answer.Refused.Code == desk.Over { // perhaps a search result
 			return answer.withSteps(cc.step("Read its transcript", HistoryCommand, inv.chat))
 		}
+		if chat, _ := cc.chat(inv.chat); chat != nil && isOffered(chat, cc.me()) {
+			answer.Next = nil
+			return answer.withSteps(cc.step("Accept the transfer", "accept", inv.chat))
+		}
 		return answer
 	}
 

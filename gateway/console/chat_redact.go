@@ -195,6 +195,9 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 	switch {
 	case last.newest == nil:
 		return cc.answerf("Nothing was redacted: there are no messages yet.")
+	case last.newest == last.own && cc.heldSince(inv, last.own.At):
+		return cc.withList(l, cc.answerf(
+			"Nothing was redacted: what you typed last was held, so the patron hasn't seen it. Did you mean this one? This can't be undone."))
 	case last.newest == last.own:
 		return cc.redactLine(inv, last.own.Line, "Your last message")
 	case last.newest.By == cc.me() || len(l.entries) == 0:
@@ -205,6 +208,13 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 	}
 
 	return cc.withList(l, cc.answerf("Nothing was redacted: the latest message isn't yours. Which one do you mean? This can't be undone."))
+}
+
+// heldSince reports whether a text of the sender's was held after a time, other than a mistyped attempt at inv.
+func (cc *commandContext) heldSince(inv invocation, at desk.Time) bool {
+	return cc.findHeld(inv.chat, func(t *desk.HeldText) bool {
+		return t.At > at && cc.grammar.suspectedCommand(cc.disambiguate(cc.grammar.parse(t.Text, false, false))) != inv.cmd
+	}) != nil
 }
 
 func (cc *commandContext) redactLine(inv invocation, line uint64, which string) Answer {

@@ -99,6 +99,9 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	if isNumber && cmd.sendsHeld && len(cc.earlierHeld(inv.chat)) > 0 {
 		return "an earlier message needs the word “held”, as in " + cc.syntax(cmd.name, inv.chat) + " held NUMBER."
 	}
+	if isNumber && cmd.sendsHeld && cc.in.Place.Ticket != 0 && uint64(n) != here {
+		return fmt.Sprintf("here, !send only applies to this conversation. For another one, send the bot: !send %s.", inline(inv.args, 40))
+	}
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {
 		return fmt.Sprintf("here, %s only applies to chat %d. For the other one, send the bot: !%s %s.",
 			cc.syntax(cmd.name, 0), here, cmd.name, inv.args)

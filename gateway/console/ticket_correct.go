@@ -21,6 +21,10 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 
 	id, line := cc.draftLine(ids)
 	if line == 0 {
+		if p := cc.parseInput(); p.kind == kindCommand && p.cmd.name == "forward" {
+			return cc.rejectEdit(desk.NotFound, "Nothing was changed: editing the command doesn't change a forward. "+
+				"If its recipient is wrong, send nothing there, and type !forward again as a new message.", "")
+		}
 		return cc.notInDraft()
 	}
 

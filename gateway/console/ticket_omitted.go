@@ -37,6 +37,10 @@ func (cc *commandContext) refuseTypo(p parsedInput) Answer {
 	}
 
 	why, next := cc.explainTypo(p, release)
+	if p.holdReason == holdMissingBang && cc.addressesColleague(p.text) {
+		why = "is this for a colleague?"
+		next = append(next, cc.formStep("Write a note", "note", 0, "TEXT"))
+	}
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
 }
 

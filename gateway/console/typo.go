@@ -28,8 +28,7 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 		return held
 	}
 
-	isDraft := cc.in.Place.Ticket != 0 // it reaches nobody without !send
-	if !isDraft && cc.addressesColleague(p.text) {
+	if cc.addressesColleague(p.text) {
 		return parsedInput{kind: kindHeld, text: p.text, holdReason: holdMissingBang, word: "note", weak: true}
 	}
 	return p
@@ -46,8 +45,11 @@ func (cc *commandContext) startsWithMention(text string) bool {
 	return len(colleagues) > 0
 }
 
-// patronNameWords returns the nameWords of the current chat's patron, or nil outside a chat.
+// patronNameWords returns the nameWords of the current chat's or ticket's patron, or nil elsewhere.
 func (cc *commandContext) patronNameWords() []string {
+	if ticket, _ := cc.ticket(cc.in.Place.Ticket); ticket != nil {
+		return nameWords(ticket.Name)
+	}
 	if cc.in.Place.Chat == 0 {
 		return nil
 	}
