@@ -41,7 +41,13 @@ func (x *RedactLine) apply(s *state) (Reply, error) {
 
 	s.markImportRedacted(chat.Number)
 	s.auditRedaction(AuditChat, chat.Number)
-	return x.redactIn(s, chat)
+
+	body := loadOr(s.tx, &Line{Chat: chat.Number, Line: x.Line}).Body()
+	reply, err := x.redactIn(s, chat)
+	if t := ticketOf(s.tx, chat.Number); err == nil && t != nil && x.Line != 0 {
+		s.flagRepeats(t.Number, body)
+	}
+	return reply, err
 }
 
 // redactIn runs a valid and authorized command.

@@ -87,13 +87,9 @@ func (r *eraser) leaveJointEntries(t *Ticket) {
 // mentionRemover returns a function that removes the full name and the messages of t's patron from a
 // text. The table searches find their address later, and their name only if the admin gave it.
 func (r *eraser) mentionRemover(t *Ticket) func(string) string {
-	merges := r.work.Person.mergesWithOthers(r.tx, t)
-
 	var messages []string
-	for _, e := range find[TicketEntry](r.state, Range{Prefix: string(t.key())}) {
-		if e.Redactable() && e.Kind != EntryNote && len(merges.owners(e)) == 0 {
-			messages = append(messages, withoutString([]string{messageBody(r.tx, e), e.Trimmed}, "")...)
-		}
+	for _, e := range r.ownMessages(t) {
+		messages = append(messages, withoutString([]string{messageBody(r.tx, e), e.Trimmed}, "")...)
 	}
 
 	return func(text string) string {
@@ -107,6 +103,17 @@ func (r *eraser) mentionRemover(t *Ticket) func(string) string {
 		}
 		return text
 	}
+}
+
+// ownMessages returns the messages in t, except notes and those that belong to another patron.
+func (r *eraser) ownMessages(t *Ticket) (messages []*TicketEntry) {
+	merges := r.work.Person.mergesWithOthers(r.tx, t)
+	for _, e := range find[TicketEntry](r.state, Range{Prefix: string(t.key())}) {
+		if e.Redactable() && e.Kind != EntryNote && len(merges.owners(e)) == 0 {
+			messages = append(messages, e)
+		}
+	}
+	return messages
 }
 
 // isFullName reports whether a name is more than one word, which could be an ordinary one.

@@ -69,6 +69,7 @@ func (r *eraser) withdrawTicket(t *Ticket) {
 			r.withdrawFromForward(t, forward)
 		}
 	}
+	r.flagRepeatsOf(t)
 }
 
 // withdrawFromForward removes the subject and the messages that a forward has taken from t.
@@ -213,7 +214,9 @@ func (r *eraser) eraseOwnEntry(e *TicketEntry) {
 	r.erasure.Tally.Entries++
 	r.erasure.Tally.Files += e.originalMailCount()
 	r.redactDerivedSubjects(e)
+	body := messageBody(r.tx, e)
 	r.removeCopiesOf(e, erasedMask, false)
 	r.eraseEntry(get[TicketEntry](r.state, e.key()))
+	r.flagRepeats(e.Ticket, body)
 	r.updateState(r.loadTicket(e.Ticket)) // a held email no longer keeps the ticket open
 }

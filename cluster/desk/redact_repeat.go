@@ -2,6 +2,59 @@
 
 package desk
 
+import "refdesk/cluster/desk/internal/mask"
+
+// The values of Reply.Value for a RedactTicket that leaves messages with MayRepeat.
+const (
+	ResultFlagged                = "flagged"
+	ResultFlaggedProposalDeleted = "flagged-proposal-deleted" // ResultProposalDeleted applies too
+)
+
+// flagRepeats sets MayRepeat on the entries that still share words with messages removed from a ticket, and
+// reports whether there are any. Their text stays, because an inexact quote may be mixed with new text.
+func (s *state) flagRepeats(ticket uint64, messages ...string) (found bool) {
+	if !s.has(featureTrimmedText) {
+		return false
+	}
+
+	runs := mask.NewRuns(messages...)
+	for _, t := range s.copyHolders(ticket) {
+		changed := false
+		for _, e := range find[TicketEntry](s, Range{Prefix: string(t.key())}) {
+			if !e.Redactable() || e.Mail == OutUndone || !runs.FoundIn(e.FullText()) {
+				continue
+			}
+
+			found = true
+			if !e.MayRepeat {
+				e.MayRepeat = true
+				put(s, e)
+				changed = true
+			}
+		}
+		if changed {
+			s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueRedacted})
+		}
+	}
+	return found
+}
+
+// flagRepeatsOf calls flagRepeats for the messages that are about to be erased with t. That flags entries
+// of t too, some of which move to another patron's ticket.
+func (r *eraser) flagRepeatsOf(t *Ticket) {
+	if !r.has(featureTrimmedText) || len(relatedTickets(r.tx, t)) == 1 {
+		return
+	}
+
+	var messages []string
+	for _, e := range r.ownMessages(t) {
+		if sentToOthers := e.firstCopy() != (EntryRef{}); !sentToOthers {
+			messages = append(messages, messageBody(r.tx, e))
+		}
+	}
+	r.flagRepeats(t.Number, messages...)
+}
+
 // MarkEntryChecked clears TicketEntry.MayRepeat. Nothing else does: the desk has no copy of what was
 // removed, so only staff can tell that a message is free of it.
 type MarkEntryChecked struct {

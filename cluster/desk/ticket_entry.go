@@ -122,7 +122,7 @@ type TicketEntry struct {
 	WrittenIn []uint64 `since:"9"` // for a jointEntry that an erasure has moved, the tickets of its thread
 
 	Trimmed   string `text:"words" since:"9"` // IngestMail.Trimmed; never quoted, forwarded or indexed
-	MayRepeat bool   `since:"9"`              // IngestMail.MayRepeat
+	MayRepeat bool   `since:"9"`              // see IngestMail.MayRepeat and flagRepeats
 
 	QuoteMasked bool `since:"9"` // IngestMail.QuoteMasked
 

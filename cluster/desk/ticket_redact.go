@@ -168,7 +168,15 @@ func (x *RedactTicket) redactEntry(s *state) (reply Reply, err error) {
 		s.discardOriginal(e)
 	default:
 		reply = s.dropProposalsAfter(e)
+		body := messageBody(s.tx, e)
 		err = s.redactMessage(e)
+
+		flagged := err == nil && s.flagRepeats(e.Ticket, body)
+		if flagged && reply.Value == ResultProposalDeleted {
+			reply.Value = ResultFlaggedProposalDeleted
+		} else if flagged {
+			reply.Value = ResultFlagged
+		}
 	}
 
 	for _, c := range s.answerCopies(e) {

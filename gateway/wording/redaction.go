@@ -13,7 +13,12 @@ import (
 // TicketRedacted confirms a desk.RedactTicket, and says what it could not reach.
 func TicketRedacted(reply desk.Reply) string {
 	text := fmt.Sprintf("Redacted from ticket %d. Copies in mailboxes and on phones remain.", reply.Ticket)
-	if reply.Value == desk.ResultProposalDeleted {
+	both := reply.Value == desk.ResultFlaggedProposalDeleted
+	if both || reply.Value == desk.ResultFlagged {
+		text += fmt.Sprintf(" Other messages still have some of its words. Check those marked %q here, in forwards and in linked tickets.",
+			MayRepeatRedacted)
+	}
+	if both || reply.Value == desk.ResultProposalDeleted {
 		text += " The FAQ proposed from this ticket was deleted, because it may quote the message."
 	}
 	return text
@@ -24,7 +29,12 @@ const MarkedChecked = "Marked as checked. Replies and forwards can now quote the
 
 // QuoteMasked explains desk.TicketEntry.QuoteMasked.
 func QuoteMasked(e *desk.TicketEntry) string {
-	const text = "Quoted words were removed again, as earlier in this conversation. If the sender typed something new in their place, "
+	text := "Quoted words were removed again, as earlier in this conversation."
+	if e.MayRepeat {
+		text = "Some quoted words were replaced, but the redacted text may still be here."
+	}
+
+	text += " If the sender typed something new in their place, "
 	if e.Blob != "" {
 		return text + "it is only in the original email."
 	}

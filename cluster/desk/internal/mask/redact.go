@@ -73,7 +73,6 @@ func ReplaceQuotations(text, message, replacement string) string {
 		return text
 	}
 
-	isQuoted := func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), ">") }
 	padded := func(s string) string { return " " + strings.Join(strings.Fields(s), " ") + " " }
 	own := padded(strings.Join(slices.DeleteFunc(strings.Split(message, "\n"), isQuoted), " "))
 
