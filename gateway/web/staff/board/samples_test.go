@@ -59,6 +59,7 @@ func TestBoardSamples(t *testing.T) {
 		Joined: []string{"Ben"}, Tags: []string{"printing"}, Page: "/", PageURL: "https://library.example/", PageTitle: "Start", Opened: 1,
 		Claimed: 1, Waits: 1, Promised: 1, Ended: 1, Gone: true, Left: "Mia has left the chat.", MailAt: 1, Received: 1, Shown: 1, OfferTo: "Ben", Ticket: 57, TeamTicket: 57, Pending: true, NotKept: "The patron asked not to keep this chat.", Card: "/libraries/north/card", Urgent: "Ben called for help", Held: "!colse", Lines: 1, foreign: true,
 		TypedEmails: []string{"mia@uni.example"},
+		Zone:        "Europe/Dublin",
 		Earlier:     []earlierHeld{{N: 1, Text: "!clsoe"}},
 		Commands:    []command{{"close", "Close chat"}},
 	}
@@ -173,6 +174,7 @@ func sampleRow() row {
 		Department: "Reference",
 		State:      "waiting",
 		Owner:      "Ana",
+		OwnerGone:  true,
 		Since:      1,
 		Text:       "Hello?",
 		Page:       "/",
