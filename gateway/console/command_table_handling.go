@@ -128,7 +128,7 @@ var handlingCommands = []command{
 		name:      "undo",
 		topic:     topicChats,
 		label:     "Undo",
-		help:      "undoes your last tag, release or close within a minute; !undo send cancels an email before it is sent",
+		help:      "undoes your last tag, release or close within a minute, or a dismissal within half an hour; !undo send cancels an email before it is sent",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,

@@ -144,8 +144,16 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 	hasEmail := missed && chat.Email != ""
 	l := &numberedList{kind: patronList, target: inv.number()}
 
+	var ruledOut ticketops.RuledOut
+	if chat != nil {
+		ruledOut = get(cc, func(r desk.Reader) ticketops.RuledOut { return ticketops.ReadRuledOut(r, chat.Number) })
+	}
+
 	for _, p := range found {
 		e := listEntry{label: patronRecordLine(p), value: p.Email, args: wording.OneLine(p.FullName())}
+		if ruledOut.Has(p.Email) {
+			e.label += " – already tried: wrong person"
+		}
 		e.text = e.label
 		switch {
 		case p.Email == "":

@@ -28,6 +28,10 @@ func TestBrowserEndShiftListsDraftsAndTakesNotes(t *testing.T) {
 	s.TypeIn("[name=note-chat-"+stafftest.Decimal(mia)+"]", "2 maps are ordered")
 	s.TypeIn("[name^=note-ticket]", "Ask the archive")
 	s.TypeIn("[name^=ticket]", "to:lena")
+	s.WaitFor(`all("#unsent-list button").length === 3`)
+	s.Click("[data-field^=ticket] button")
+	s.Click("[data-field^=ticket] button")
+	s.WaitFor(`$("[name^=note-ticket]").value === "Ask the archive\n\nUnsent draft: Dear Kim"`)
 	s.CheckLayout("end-shift-drafts")
 	s.Click("[name=stay]")
 	s.WaitFor(`location.pathname === "/board"`)
@@ -37,7 +41,7 @@ func TestBrowserEndShiftListsDraftsAndTakesNotes(t *testing.T) {
 			t.Errorf("chat %d = %q, want the note: %v", chat, got, want)
 		}
 	}
-	v.As("lena").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, "Ask the archive")
+	v.As("lena").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, "Ask the archive", "Unsent draft: Dear Kim")
 	v.As("ana").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, "Dear Kim")
 }
 

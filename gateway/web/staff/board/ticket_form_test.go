@@ -123,3 +123,12 @@ func TestBrowserTicketFormOfEndedChat(t *testing.T) {
 	s.Run(`location.assign("/tickets")`)
 	s.WaitFor(`location.pathname === "/tickets" && $("#told")?.textContent.includes("In the basement.")`)
 }
+
+func TestBrowserTicketFormWarnsOfTypo(t *testing.T) {
+	s, mia, _, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
+	open(mia)
+	s.Choose("ticket")
+	replaceAddress(s, "mia@gmial.com")
+	s.Click(formSubmit)
+	s.WaitFor(`$("dialog[open] .address-warning")?.textContent.includes("looks misspelt")`)
+}

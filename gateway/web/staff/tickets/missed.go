@@ -181,6 +181,7 @@ type lookUpData struct {
 	Problem string // why the lookup failed
 	Found   []desk.Patron
 	Total   int
+	Tried   ticketops.RuledOut
 	Email   triage.FollowUp
 	Undone  uint64 // the ticket of a cancelled email whose text Email holds; 0 = none
 }
@@ -213,6 +214,7 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 		}
 
 		data.Name = chat.Name
+		data.Tried = ticketops.ReadRuledOut(rd, n)
 		data.Email = triage.NewFollowUp(rd, chat)
 		if ticket, ok := form.Number(r.URL.Query().Get("undone"), 1<<53); ok && ticket != 0 {
 			data.restore(rd, ticket)

@@ -86,3 +86,22 @@ func TestBrowserMisspeltAddressHint(t *testing.T) {
 		return $(".address-warning")?.textContent.includes("looks misspelt");
 	})($("main [name=email]"))`)
 }
+
+func TestLookUpMarksWrongPerson(t *testing.T) {
+	l := stafftest.NewLibrary(t, stafftest.WithDirectory)
+	n := l.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
+	other := l.OpenMissedChat("p2", "Mia", "Hello?")
+	reach := func(chat uint64) uint64 {
+		return l.Do("ana", &desk.ReachPatron{Chat: chat, Name: "Mia", Email: "mia@example.org"}).Ticket
+	}
+	l.Do("ana", &desk.UndoReply{Ticket: reach(other), Entry: 2})
+	l.Do("ana", &desk.MarkWrongPerson{Ticket: reach(n), Chat: n})
+
+	for chat, want := range map[uint64]int{n: 1, other: 0} {
+		p := l.As("ana").Get(fmt.Sprintf("/missed/%d/lookup", chat))
+		p.AssertContains(t, http.StatusOK, "2 people match")
+		if got := strings.Count(p.Body, "Already tried"); got != want {
+			t.Errorf("chat %d: got %d marks, want %d", chat, got, want)
+		}
+	}
+}

@@ -106,6 +106,7 @@ func TestBrowserSendButtons(t *testing.T) {
 	undoAfter("stays open")
 
 	s.Click(".recipients summary")
+	s.WaitFor(`document.activeElement.id === "reply-cc"`)
 	s.TypeIn("#reply-cc", "Tutor <tutor@gmail>")
 	s.Click("#reply button[value=pending]")
 	s.WaitFor(`$(".address-warning")?.textContent.startsWith("tutor@gmail") && $("#send-to").textContent.includes("tutor@gmail")`)

@@ -66,3 +66,20 @@ func TestMergeOffersPatronsOtherTickets(t *testing.T) {
 		}
 	}
 }
+
+func TestBrowserBulkKeepsSelection(t *testing.T) {
+	v := stafftest.NewLive(t)
+	v.OpenTicket("Parking", "jo@example.org")
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Open("/tickets")
+	s.Click("[type=checkbox][name=ticket]")
+
+	for action, field := range map[string]string{"assign": "to", "tag": "tag", "postpone": "until"} {
+		s.Click("[formaction$=" + action + "]")
+		s.WaitFor(`document.activeElement.name === "` + field + `" && $("[name=ticket]:checked")`)
+	}
+
+	s.Click("[formaction$=spam]")
+	s.WaitFor(`$(".flash")?.textContent.includes("1 ticket")`)
+}

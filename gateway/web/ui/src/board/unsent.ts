@@ -2,10 +2,32 @@
 
 // The text in a chat's reply box exists only in its browser tab, so the user is told before it is left behind.
 
-import { $, make } from "../shared/dom";
+import { $, button, make } from "../shared/dom";
 
 const previewLength = 80;
 const unloadWithinMs = 5000;
+
+/** Adds a button that copies a listed draft into its hand-over note, if the page has one. */
+function offerAsNote(item: HTMLElement): void {
+  const note = document.querySelector<HTMLTextAreaElement>(`textarea[name="note-${item.dataset.field}"]`);
+  const draft = item.dataset.unsent?.trim();
+  if (!note || !draft || item.querySelector("button")) return;
+
+  const problem = make("span");
+  problem.role = "status";
+  const addition = `Unsent draft: ${draft}`;
+  const add = (): void => {
+    const text = note.value.includes(addition) ? note.value : `${note.value}\n\n${addition}`.trim();
+    const tooLong = text.length > note.maxLength;
+    problem.textContent = tooLong ? "Not added: the note would be too long." : "";
+    if (tooLong) return;
+
+    note.value = text;
+    note.dispatchEvent(new Event("input", { bubbles: true }));
+    note.focus();
+  };
+  item.append(" ", button("quiet small", "Add to note", add), " ", problem);
+}
 
 /** Adds the chats' unsent texts to the End shift page's list of drafts. */
 export function listUnsent(texts: [chat: number, text: string][]): void {
@@ -22,8 +44,11 @@ export function listUnsent(texts: [chat: number, text: string][]): void {
     const item = make("li");
     item.toggleAttribute("data-local");
     item.append(link, " ", make("bdi", "", text.length > previewLength ? `${text.slice(0, previewLength)}…` : text));
+    item.dataset.field = `chat-${chat}`;
+    item.dataset.unsent = text;
     list.append(item);
   }
+  for (const item of list.querySelectorAll("li")) offerAsNote(item);
   $("unsent").hidden = list.children.length === 0;
 }
 

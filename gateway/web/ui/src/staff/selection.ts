@@ -27,6 +27,25 @@ function update(changed: EventTarget | null): void {
   }
 }
 
+type Field = HTMLInputElement | HTMLSelectElement;
+
+/** Stops a bulk action whose data-needs fields are all empty, because the server's refusal would clear the selection. */
+function requireValue(e: MouseEvent): void {
+  const needs = e.target instanceof HTMLButtonElement && e.target.dataset.needs;
+  const fields = needs ? [...document.querySelectorAll<Field>(needs)] : [];
+  const first = fields[0];
+  if (!first || fields.some((field: Field): boolean => field.value.trim() !== "")) return;
+
+  e.preventDefault();
+  first.value = "";
+  first.required = true;
+  first.reportValidity();
+
+  // The form's other buttons don't need this field.
+  const release = (): void => first.removeAttribute("required");
+  addEventListener("click", release, { capture: true, once: true });
+}
+
 /** Sets up Select all, ranges with Shift, and the arrow keys. */
 export function watchSelection(): void {
   let last: HTMLInputElement | undefined;
@@ -50,6 +69,7 @@ export function watchSelection(): void {
     boxes[boxes.indexOf(e.target) + (e.key === "ArrowDown" ? 1 : -1)]?.focus();
   });
 
+  document.addEventListener("click", requireValue);
   document.addEventListener("change", (e: Event): void => update(e.target));
   document.addEventListener("reset", (): void => void setTimeout(() => update(null)));
   update(null);

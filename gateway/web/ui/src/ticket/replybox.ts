@@ -112,4 +112,12 @@ export function keepCcVisible(): void {
   details?.addEventListener("toggle", () => {
     details.open ||= field?.value !== "";
   });
+
+  // Not on toggle, which also fires when a draft is restored.
+  details?.querySelector("summary")?.addEventListener("click", (e: MouseEvent): void => {
+    if (details.open) return;
+    e.preventDefault();
+    details.open = true;
+    field?.focus();
+  });
 }
