@@ -71,7 +71,8 @@ func TestErasureAfterMergeAndImport(t *testing.T) {
 	waitForStaffPage(r, lena, "/search?q=bursar", "/tickets/2")
 	runOnFirstNode(t, r, "verify", "--erased", "Quillfeather")
 
-	importTickets("Two atlases", "Erased or redacted before, and not added again: 1. 0 imported")
+	// Ada's ticket was erased, and her name was redacted from Bo's.
+	importTickets("Two atlases", "Erased or redacted before, and not added again: 2. 0 imported")
 
 	post("/tickets/2/requester", "email", "cy@patron.test")
 	run("began under another email address: ticket 2", "export", "--person", "cy@patron.test", filepath.Join(t.TempDir(), "cy.zip"))
