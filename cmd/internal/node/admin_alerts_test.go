@@ -90,6 +90,9 @@ func oidcSecretFault(d *monitoredDesk) fault {
 	}
 }
 
+// oidcOutageAdvice is in the problem's text whichever of a probe's two requests fails first.
+const oidcOutageAdvice = "Check oidc.issuer"
+
 func oidcOutageFault(d *monitoredDesk) fault {
 	var down atomic.Bool
 	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -131,7 +134,7 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 		{"backups", backupFault, "wrong with the nightly backup", true},
 		{"disk", lowDiskFault, "is filling up", true},
 		{"OIDC secret", oidcSecretFault, "may have expired", true},
-		{"OIDC outage", oidcOutageFault, "502 Bad Gateway", true},
+		{"OIDC outage", oidcOutageFault, oidcOutageAdvice, true},
 		{"LDAP", ldapFault, "bind credentials", true},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -146,9 +149,8 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 				admin.Roundtrip("online")
 				d.waitForBanner(tc.want, false)
 				fault.cause()
-				readUntil(admin, tc.want)
 			}
-			admin.Conn.Close()
+			readUntil(admin, tc.want)
 
 			d.waitForBanner(tc.want, true)
 			if got := readUntil(d.connectXMPP("admin"), tc.want); !strings.Contains(got, "The desk needs attention") {
@@ -177,6 +179,20 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 			d.waitForChecks()
 			d.assertEmailCount(2)
 		})
+	}
+}
+
+func TestAdminWhoConnectsBeforeNextCheckIsTold(t *testing.T) {
+	t.Parallel()
+	const want = "wrong with the nightly backup"
+	d := newMonitoredDesk(t)
+	d.healthTiming.Interval = 24 * time.Hour
+	backupFault(d)
+	d.restart()
+
+	readUntil(d.connectXMPP("admin"), want) // this client consumes the event
+	if got := readUntil(d.connectXMPP("admin"), "The desk needs attention"); strings.Count(got, want) != 1 {
+		t.Errorf("on connecting again: got %q, want the problem once", got)
 	}
 }
 
@@ -284,7 +300,7 @@ func TestUsernameConflictLeavesDigestForFailure(t *testing.T) {
 	d.assertEmailCount(0)
 
 	outage.cause()
-	d.waitForEmails("502 Bad Gateway", 1)
+	d.waitForEmails(oidcOutageAdvice, 1)
 	d.waitForEmails("already taken", 1)
 
 	outage.repair()

@@ -3,6 +3,8 @@
 package node
 
 import (
+	"context"
+
 	"github.com/prometheus/client_golang/prometheus"
 
 	"refdesk/cluster/desk"
@@ -125,7 +127,7 @@ func (n *Node) buildChat() error {
 			IsOwnAddress: n.mail.IsOwnAddress,
 			RetryAudit:   n.auditCounts.Retry,
 		},
-		AdminNotice: func() string { return n.monitor.Notice() }, // the monitor is built later
+		AdminNotice: func(ctx context.Context) string { return n.monitor.Notice(ctx) }, // the monitor is built later
 	}, n.store, n.events, n.hub.StaffTypes)
 	if err != nil {
 		return err

@@ -26,7 +26,7 @@ func (c *client) sendAdminNotice(ctx context.Context) {
 	if c.r.cfg.AdminNotice == nil || !c.snapshot().acceptsMessages() {
 		return
 	}
-	if text := c.r.cfg.AdminNotice(); text != "" {
+	if text := c.r.cfg.AdminNotice(ctx); text != "" {
 		c.tellIfAdmin(ctx, text)
 	}
 }
@@ -48,7 +48,7 @@ func (m *member) inAdminNotice(ctx context.Context, e desk.Event) bool {
 		status, err := r.BackupStatus()
 		return status.Problem, err
 	})
-	return cause != "" && strings.Contains(m.r.cfg.AdminNotice(), strings.TrimRight(cause, "."))
+	return cause != "" && strings.Contains(m.r.cfg.AdminNotice(ctx), strings.TrimRight(cause, "."))
 }
 
 func (c *client) tellIfAdmin(ctx context.Context, text string) {

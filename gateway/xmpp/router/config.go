@@ -31,7 +31,7 @@ type Config struct {
 	Console console.Options // New sets the address functions and Files
 
 	// AdminNotice returns a message for admins who come online, or "". It may be nil.
-	AdminNotice func() string
+	AdminNotice func(context.Context) string
 }
 
 // Events delivers the events of the desk; gateway.Dispatcher implements it.

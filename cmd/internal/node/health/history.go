@@ -4,8 +4,10 @@ package health
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -49,7 +51,7 @@ type episode struct {
 // assessment is the result of a periodic check.
 type assessment struct {
 	current   []string // all problems
-	announced []string // those that the connected admins have been told of
+	announced []string // those that a check has announced to the connected admins
 	digest    []string // those that an email lists
 	lasting   bool     // one of them warrants a digest
 	recovered bool     // there has been nothing to email about for Timing.Recovery
@@ -100,7 +102,7 @@ func (h *history) record(now time.Time, timing Timing, list []problem, sender bo
 				news = append(news, p.text)
 			}
 		}
-		if e.announced || p.hasEvent {
+		if e.announced && !p.hasEvent {
 			h.latest.announced = append(h.latest.announced, p.text)
 		}
 
@@ -146,5 +148,16 @@ func noticeText(list []string) string {
 func (m *Monitor) Current() []string { return m.history.assessment().current }
 
 // Notice returns a message for an admin who connects, or "" if there are no problems. It omits those
-// that the next check will announce.
-func (m *Monitor) Notice() string { return noticeText(m.history.assessment().announced) }
+// that the next check will announce. Problems that have an event are read from the store, because
+// the event may have been sent since the last check, and no check announces them.
+func (m *Monitor) Notice(ctx context.Context) string {
+	members, _ := m.Store.Members.List(ctx) // the periodic check reports an unreadable store
+	list := slices.Clone(m.history.assessment().announced)
+
+	for _, p := range slices.Concat(m.mailProblems(ctx), m.backupProblems(ctx, members, m.Store.Now())) {
+		if p.hasEvent && !slices.Contains(list, p.text) {
+			list = append(list, p.text)
+		}
+	}
+	return noticeText(list)
+}
