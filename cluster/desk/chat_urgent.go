@@ -120,6 +120,7 @@ func withChatRestrictions(src Source, o Object, chat *Chat) Object {
 
 	u := load[UrgentChat](src, chatKey(chat.Number))
 	if u == nil {
+		o.PassedOnBy = passedOnBy(src, chat)
 		return o
 	}
 

@@ -65,6 +65,7 @@ type Object struct {
 	Called      bool     // the call for help went to all staff
 	Role        Role     // role of the staff member being managed
 	Elsewhere   bool     // only admins may manage them, e.g. because they also work in other departments
+	PassedOnBy  string   // account that asked for the ticket of a chat that has ended without an owner
 }
 
 // Subject is an actor together with their stored role and departments.
@@ -117,7 +118,8 @@ func staffCan(who Subject, action Action, o Object) bool {
 	case ReadChat, AnnotateChat:
 		return participates ||
 			slices.Contains(slices.Concat(o.Contacts, o.Answered, o.Involved), who.ID) ||
-			(who.Role >= RoleOperator && serves)
+			(who.Role >= RoleOperator && serves) ||
+			(who.Role >= RoleTrainee && serves && o.PassedOnBy == who.ID)
 	case RecordQuestions:
 		return who.Role >= RoleTrainee && serves
 	case ChangeQuestion:

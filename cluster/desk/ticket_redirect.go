@@ -103,3 +103,44 @@ func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Rep
 	s.updateState(t)
 	return Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: e.N, Value: UndoneRedirect}
 }
+
+// Redirection is what correcting a chat's address did to its ticket's replies.
+type Redirection struct {
+	Entries    uint64 // the ticket's number of entries
+	Corrected  bool
+	SentToOld  bool   // a reply had left for the old address
+	OldAddress string // set with SentToOld, if the actor may read the ticket
+	Redirected int    // replies that go to the ticket's current address
+	Left       int    // replies that do not
+}
+
+// Redirection describes the corrections since a chat's ticket had the given number of entries. Staff
+// need only have access to the chat.
+func (r Reader) Redirection(number, entries uint64) (out Redirection) {
+	chat := load[Chat](r.src, chatKey(number))
+	if chat == nil || r.TicketNumberOf(chat) == 0 {
+		return out
+	}
+
+	t := ticketOf(r.src, number)
+	out.Entries = t.Entries
+	for e := range each[TicketEntry](r.src, Range{Prefix: string(ticketKey(t.Number))}) {
+		switch {
+		case e.N > entries && e.What == RequesterCorrected:
+			out.Corrected = true
+		case e.N > entries && e.What == SentToOldAddress:
+			out.SentToOld = true
+			out.OldAddress = e.Text
+		case e.Purpose != MailAnswer || e.Mail == OutUndone || e.Aside || len(e.Recipients) == 0:
+		case sameAddress(e.Recipients[0], t.Email):
+			out.Redirected++
+		default:
+			out.Left++
+		}
+	}
+
+	if _, err := r.TicketOf(number); err != nil {
+		out.OldAddress = ""
+	}
+	return out
+}

@@ -2,6 +2,8 @@
 
 package desk
 
+import "cmp"
+
 // Trainees have no access to tickets, but must be able to pass on a question that they cannot answer.
 // They can create the ticket of their own chat, which is then left to its department.
 
@@ -10,7 +12,27 @@ func mayOpenTicket(src Source, who Subject, chat *Chat) bool {
 	if Can(who, OpenTickets, Object{}) {
 		return true
 	}
-	return chat != nil && Can(who, HandleChat, objectOf(chat, nil)) && featureTraineeTickets.enabledAt(FeatureLevel(src))
+	if chat == nil || !featureTraineeTickets.enabledAt(FeatureLevel(src)) {
+		return false
+	}
+	return Can(who, HandleChat, Object{Owner: cmp.Or(chat.Owner, passedOnBy(src, chat))})
+}
+
+// passedOnBy returns the account that asked for a chat's ticket, if the chat has lost its owner by
+// ending as missed. A trainee keeps access to such a chat, to add or correct the patron's address.
+func passedOnBy(src Source, chat *Chat) string {
+	lostOwner := chat.Owner == "" && chat.ClaimedAt != 0 && chat.State != Waiting
+	if !lostOwner || !featureTraineeTickets.enabledAt(FeatureLevel(src)) {
+		return ""
+	}
+
+	if p := load[PendingTicket](src, chatKey(chat.Number)); p != nil {
+		return p.By
+	}
+	if t := ticketOf(src, chat.Number); t != nil {
+		return t.By
+	}
+	return ""
 }
 
 // CanOpenTicket reports whether the actor may create a chat's ticket or, if chat is nil, a ticket

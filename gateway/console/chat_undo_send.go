@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -71,11 +72,16 @@ func (cc *commandContext) linesAwaitEmail(chat uint64) bool {
 	})
 }
 
-// withRedirectNotice says what correcting a chat's address did to its ticket's replies. before are the
-// ticket's entries until then.
-func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address string, before []*desk.TicketEntry) Answer {
+// redirection is desk.Reader.Redirection for the sender.
+func (cc *commandContext) redirection(chat, entries uint64) desk.Redirection {
+	return get(cc, func(r desk.Reader) desk.Redirection { return r.Redirection(chat, entries) })
+}
+
+// withRedirectNotice says what correcting a chat's address did to its ticket's replies. before is the
+// ticket's number of entries until then.
+func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address string, before uint64) Answer {
 	if c, _ := cc.chat(chat); c != nil && get(cc, func(r desk.Reader) bool { return r.TicketHasOtherAddress(c) }) {
-		if len(before) == 0 { // the sender cannot read the ticket
+		if len(cc.ticketEntriesOf(chat)) == 0 { // the sender cannot read the ticket
 			a.Text += " The ticket keeps its own address: ask a colleague to change it there."
 		} else {
 			a.Text += " The ticket keeps its own address, which you can change there."
@@ -83,30 +89,19 @@ func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address stri
 		return a
 	}
 
-	var corrected bool
-	var redirected, left int
-	for _, e := range cc.ticketEntriesOf(chat) {
-		isNew := !slices.ContainsFunc(before, func(o *desk.TicketEntry) bool { return o.Seq == e.Seq })
-		switch {
-		case isNew && e.What == desk.RequesterCorrected:
-			corrected = true
-		case isNew && e.What == desk.SentToOldAddress:
-			a.Text += " A reply had already been emailed to " + e.Text + "."
-		case e.Purpose != desk.MailAnswer || e.Mail == desk.OutUndone || e.Aside || len(e.Recipients) == 0:
-		case desk.SameAddress(e.Recipients[0], address):
-			redirected++
-		default:
-			left++
-		}
+	now := cc.redirection(chat, before)
+	if !now.Corrected {
+		return a
+	}
+	if now.SentToOld {
+		a.Text += " A reply had already been emailed to " + cmp.Or(now.OldAddress, "the old address") + "."
 	}
 
 	switch {
-	case !corrected:
-		return a
-	case left > 0:
+	case now.Left > 0:
 		a.Text += " Earlier replies will not go to the new address, because it was changed too often today."
-	case redirected > 0:
-		a.Text += fmt.Sprintf(" %s will now go to %s.", wording.Count(redirected, "earlier email"), address)
+	case now.Redirected > 0:
+		a.Text += fmt.Sprintf(" %s will now go to %s.", wording.Count(now.Redirected, "earlier email"), address)
 	}
 	return cc.withUndoSend(a, chat)
 }

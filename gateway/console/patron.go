@@ -67,7 +67,7 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 		return cc.refuseForwardContact(ticket, address)
 	}
 
-	before := cc.ticketEntriesOf(inv.chat)
+	before := cc.redirection(inv.chat, 0).Entries
 	linesWaited := cc.linesAwaitEmail(inv.chat)
 	var answer Answer
 	if inv.ticket != 0 {

@@ -224,7 +224,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	x.Email = cmp.Or(x.Email, inv.email)
 
 	earlier := cc.earlierTicket(inv.chat)
-	before := cc.ticketEntriesOf(inv.chat)
+	before := cc.redirection(inv.chat, 0).Entries
 	created, err := cc.ticketOps().Create(cc.ctx, *x)
 	answer, ok := cc.outcome(inv, created.Reply, err, "No ticket was created")
 	if !ok {

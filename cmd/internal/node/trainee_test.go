@@ -52,6 +52,15 @@ func TestTraineesUnresolvedChatReachesTheTeam(t *testing.T) {
 	p.inChat("contact", map[string]any{"email": "late@patron.test"})
 	assertListed("the address arrives later", p)
 
+	p = d.newPatron(retained)
+	p.openChatWithoutEmail()
+	path = fmt.Sprint("/chats/", p.chat)
+	trainee.page(path+"/do/claim", url.Values{})
+	for _, command := range []string{"!ticket", "!close! maps", "!email typed@patron.test"} {
+		trainee.page(path+"/say", url.Values{"text": {command}})
+	}
+	assertListed("the trainee adds the address to an unanswered chat", p)
+
 	p, _ = promise((*patron).openChat)
 	d.assertShows(trainee.page("/sign-out/chats", nil), "Continue by email")
 	trainee.page("/sign-out/chats", url.Values{fmt.Sprint("chat-", p.chat): {"mail"}, "stay": {"1"}})
