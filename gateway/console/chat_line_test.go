@@ -121,7 +121,7 @@ func TestUnknownOutcomeIsError(t *testing.T) {
 
 	s, c := newClaimedDesk(t)
 	s.Refuse(&desk.Error{Code: desk.NoQuorum, Field: "version"}) // this is decided: some node is too old
-	if a, err := c.Handle(context.Background(), chatInput("sally", "!mode lines", 1)); err != nil || !strings.Contains(a.Text, "requires all nodes to be upgraded") {
+	if a, err := c.Handle(context.Background(), chatInput("sally", "!mode lines", 1)); err != nil || !strings.Contains(a.Text, "none is on hold") {
 		t.Errorf("got %+v, %v, want a hint to upgrade all nodes", a, err)
 	}
 

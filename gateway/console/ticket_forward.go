@@ -206,7 +206,7 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 	side := get(cc, func(r desk.Reader) *desk.TicketEntry { return r.SideMessage(ticket) })
 	switch {
 	case options.noQuote && !get(cc, desk.Reader.ChoosesQuotes):
-		return cc.answerf("Not sent: the quote can be left out once all nodes are upgraded."), false
+		return cc.answerf("Not sent: the quote can be left out " + wording.AfterUpgrade + "."), false
 	case options.toPatron && ticket.Parent != 0:
 		return cc.answerf("Not sent: this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false
 	case side != nil && !options.toPatron:

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/wording"
 )
 
 // questionRefs returns the refs of a row's chat, ticket and own ID. linked is true if it names a chat
@@ -49,7 +50,7 @@ func (f *questionFile) planJoins(r desk.Reader, fresh []desk.RecordedQuestion) [
 			"is imported; to count them on their own, ignore those columns", waiting)
 	default:
 		f.Skipped += waiting
-		f.Note(0, "rows with a chat or ticket number are left out (%d), because joining them needs feature level 7; "+
+		f.Note(0, "rows with a chat or ticket number are left out (%d), because they can only be joined " + wording.AfterUpgrade + "; "+
 			"to include them, ignore those columns", waiting)
 		return slices.DeleteFunc(fresh, func(q desk.RecordedQuestion) bool { return q.Linked })
 	}

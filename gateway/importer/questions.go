@@ -87,7 +87,7 @@ func planQuestions(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 // chooseDepartment selects the department that the import names, or else the default one.
 func (q *Questions) chooseDepartment(r desk.Reader, i *desk.Import) (*desk.Department, error) {
 	if !r.HasCustomFields() {
-		return nil, &FileError{errors.New("questions can be imported once the desk has been upgraded to feature level 6")}
+		return nil, &FileError{errors.New("questions can be imported " + wording.AfterUpgrade)}
 	}
 
 	wanted := ""

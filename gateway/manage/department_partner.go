@@ -21,7 +21,7 @@ func normalizePartnerService(d *desk.Department) {
 
 // checkPartnerAndOutageLevel rejects a partner service or outage notice that the desk cannot store yet.
 func checkPartnerAndOutageLevel(r desk.Reader, d *desk.Department) error {
-	const later = " available once the desk has been upgraded to feature level 8."
+	const later = " available " + wording.AfterUpgrade + "."
 	switch {
 	case (d.PartnerLabel != "" || d.PartnerURL != "") && !r.HasPartnerServices():
 		return invalid(desk.FieldPartnerURL, "Partner services are"+later)

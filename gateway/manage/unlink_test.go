@@ -74,12 +74,12 @@ func TestUnlinkRefusals(t *testing.T) {
 		"not linked":                {x: same("ben"), want: "No such campus account"},
 		"password only":             {setup: commands{givePassword("ben")}, x: wrong("ben")},
 		"password only, lead":       {actor: "lena", x: wrong("ben"), want: "not-allowed"},
-		"password only, level 8":    {level: 8, x: wrong("ben"), want: "all nodes are upgraded"},
+		"password only, level 8":    {level: 8, x: wrong("ben"), want: "none is on hold"},
 		"stale form":                {x: manage.Unlink{Account: "ana", ID: "earlier", WrongPerson: true}, want: "No such campus account"},
 		"pending conflict":          {setup: conflict, x: wrong("ana"), want: "also has a username conflict"},
 		"two identities":            {setup: commands{linkTo(directoryURL, "ana")}, x: same("ana"), want: "Specify one"},
 		"level 8":                   {level: 8, x: same("ana")},
-		"level 8, wrong person":     {level: 8, x: wrong("ana"), want: "all nodes are upgraded"},
+		"level 8, wrong person":     {level: 8, x: wrong("ana"), want: "none is on hold"},
 	} {
 		m := newCampusManager(t, cmp.Or(c.level, desk.Level), c.setup...)
 		if c.actor != "" {

@@ -222,7 +222,7 @@ var refusals = []refusalTemplate{
 	{desk.Invalid, nil, "the request is not valid"},
 
 	{desk.NoQuorum, fields{desk.FieldDisk}, "the leader node's disk is nearly full (cluster.reserve); free up space on it"},
-	{desk.NoQuorum, fields{desk.FieldVersion}, "this requires all nodes to be upgraded"},
+	{desk.NoQuorum, fields{desk.FieldVersion}, "this works " + AfterUpgrade},
 	{desk.NoQuorum, nil, noQuorumText},
 	{desk.Stopping, nil, noQuorumText},
 	{desk.TooOld, nil, noQuorumText},

@@ -44,7 +44,7 @@ func (c Choice) Check(p *desk.RedactionPreview) (problem string, ok bool) {
 	case p.Total() > c.Matches:
 		return "There are new matches. Please check them first.", false
 	case c.ThisTicket && !p.CanKeepWords:
-		return "Until the desk is upgraded to feature level 9, matches in other tickets must be included.", false
+		return "Matches in other tickets must be included. They can be kept " + wording.AfterUpgrade + ".", false
 	case c.ThisTicket && c.Removes(p) == 0:
 		return "None of the chosen matches is in this ticket.", false
 	case c.InWords || p.InWords == 0:
@@ -52,7 +52,7 @@ func (c Choice) Check(p *desk.RedactionPreview) (problem string, ok bool) {
 	case p.Whole == 0:
 		return "All matches are inside longer words. Include them to redact them.", false
 	case !p.CanKeepWords:
-		return "Until the desk is upgraded to feature level 9, matches inside longer words must be included.", false
+		return "Matches inside longer words must be included. They can be kept " + wording.AfterUpgrade + ".", false
 	}
 	return "", true
 }

@@ -79,7 +79,7 @@ func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choic
 	case errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}):
 		err = RedactionProblem("That attachment has already been removed.")
 	case errors.Is(err, desk.ErrUpgradeRequired):
-		err = RedactionProblem("Tickets can be redacted once the desk has been upgraded to feature level 8.")
+		err = RedactionProblem("Tickets can be redacted " + wording.AfterUpgrade + ".")
 	}
 	return reply, err
 }

@@ -24,6 +24,7 @@ import (
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/wording"
 )
 
 // Config configures a Service.
@@ -314,7 +315,7 @@ func toStanzaError(err error) *xmpp.StanzaError {
 	case !ok:
 		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
 	case refused.Code == desk.NotFound && refused.Field == desk.FieldRoom:
-		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "rooms require all nodes to be upgraded"}
+		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "rooms are available " + wording.AfterUpgrade}
 	case refused.Code == desk.NotFound:
 		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "there is no such room; each department has one"}
 	case refused.Code == desk.NotAllowed:

@@ -14,6 +14,7 @@ import (
 	"refdesk/gateway/internal/notice"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/wording"
 )
 
 // storesStanzas reports whether the feature level allows storing complete stanzas. A true result is
@@ -55,7 +56,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	case c.r.storesStanzas(ctx):
 		cmd = newSendStanza(el, to, id, body, encrypted)
 	case encrypted:
-		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") require all nodes to be upgraded")
+		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") work " + wording.AfterUpgrade)
 		return
 	default:
 		body = withOOBURL(el, body)

@@ -13,6 +13,7 @@ import (
 	"refdesk/gateway/console"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/wording"
 )
 
 // unsupportedChange returns the reason for rejecting a reaction (XEP-0444), a body that is only
@@ -60,7 +61,7 @@ func (c *client) wrote(chat uint64, id string) bool {
 // changeLine corrects or retracts a line that the client has sent to a patron, or added to a draft.
 func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	if !c.r.storesStanzas(ctx) {
-		const why = "correcting messages requires all nodes to be upgraded"
+		const why = "correcting messages works " + wording.AfterUpgrade
 		c.fail(el, stanza.FeatureNotImplemented, why)
 		c.sendNotice(from, "The message was not changed: "+why+".")
 		return

@@ -52,7 +52,7 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 		case err != nil:
 			return err
 		case !rd.HasFAQWorkflow():
-			data.Unavailable = "FAQs can be proposed once the desk’s upgrade is complete."
+			data.Unavailable = "FAQs can be proposed " + wording.AfterUpgrade + "."
 			return nil
 		}
 

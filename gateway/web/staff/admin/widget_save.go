@@ -20,6 +20,7 @@ import (
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // WidgetBody limits the Widget form. It is well above the limit of a logo, so that a form with an
@@ -54,7 +55,7 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 
 	_, err = p.Submit(r, who, cmd)
 	if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}) {
-		err = form.Wrong("Until the upgrade of all nodes is complete, the logo can be up to 60 KB.", "logo").Err()
+		err = form.Wrong("The logo can be up to 60 KB. Larger ones work " + wording.AfterUpgrade + ".", "logo").Err()
 	}
 	if err != nil {
 		return p.showWidget(w, r, who, widgetData{}, err)
