@@ -61,7 +61,7 @@ func (c *imapConn) withTimeout(f func() error) error {
 
 	err := f()
 	if err != nil && c.timedOut.Load() {
-		err = errors.Join(errTimeout, err)
+		return errTimeout // err is only the result of closing the connection
 	}
 	return err
 }

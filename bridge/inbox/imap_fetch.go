@@ -122,10 +122,10 @@ func (b *Mailbox) receiveOne(ctx context.Context, c *imapConn, cur *cursor, uid 
 		delete(b.retries, uid)
 		return b.fail(ctx, c, cur, uid)
 	case err == nil && in.Cut:
-		return b.archive(c, cur, uid, folderTooLarge)
+		return b.archive(ctx, c, cur, uid, folderTooLarge)
 	case err == nil:
 		delete(b.retries, uid)
-		return b.archive(c, cur, uid, folderDone)
+		return b.archive(ctx, c, cur, uid, folderDone)
 	case smallerMayFit(err, in.spool.size):
 		b.waitForSpace(uid, err)
 		return nil
@@ -168,7 +168,7 @@ func (b *Mailbox) fail(ctx context.Context, c *imapConn, cur *cursor, uid imap.U
 	if err := b.updateState(ctx, func(s *desk.MailboxState) { s.Failed++ }); err != nil {
 		return err
 	}
-	return b.archive(c, cur, uid, folderFailed)
+	return b.archive(ctx, c, cur, uid, folderFailed)
 }
 
 // deskUnavailable reports whether err is caused by the desk's state rather than by the message.

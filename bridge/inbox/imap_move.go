@@ -3,12 +3,16 @@
 package inbox
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/emersion/go-imap/v2"
+
+	"refdesk/cluster/lifetime"
 )
 
 // Folders for processed messages.
@@ -19,20 +23,28 @@ const (
 	parentFolder   = "Refdesk"
 )
 
+func (b *Mailbox) moveJob() lifetime.Job {
+	return lifetime.Job{
+		Name: "mail filing for " + cmp.Or(b.cfg.AccountAddress, b.cfg.User),
+		Impact: "Emails still become tickets, but stay in the inbox. Check the folder's permissions and the mailbox's quota. " +
+			"This clears when the next email is moved.",
+	}
+}
+
 // archive moves a processed message to one of our folders, or records it in the cursor if it cannot
 // be moved. It must never lose a message: without MOVE the copy is verified before deleting, and
 // without UIDPLUS nothing is deleted. (go-imap's Client.Move fallback deletes even if COPY failed.)
-func (b *Mailbox) archive(c *imapConn, cur *cursor, uid imap.UID, folder string) error {
+func (b *Mailbox) archive(ctx context.Context, c *imapConn, cur *cursor, uid imap.UID, folder string) error {
 	set := imap.UIDSetNum(uid)
 	err := c.withTimeout(func() error { return c.move(set, folder) })
 	switch {
 	case err == nil:
+		b.moveJob().Report(ctx, b.inbox.cfg.Log, nil)
 		return c.do("subscribe to folder", func() error { return c.subscribe(c.prefix+parentFolder, c.ownFolder(folder)) })
 	case (!errors.Is(err, errNoMove) && !isServerError(err)) || diagnose(err).reason != "":
 		return fmt.Errorf("move message: %w", err) // a connection or account error
-	case isServerError(err) && !b.moveFailed:
-		b.moveFailed = true
-		b.inbox.cfg.Log.Warn("failed to move messages; leaving them in place", "uid", uid, "folder", folder, "err", err)
+	case isServerError(err): // not retried, because each half-finished move could leave another copy
+		b.moveJob().Report(ctx, b.inbox.cfg.Log, fmt.Errorf("move an email to %s: %w", c.ownFolder(folder), err))
 	}
 
 	cur.Handled.AddNum(uid)

@@ -59,7 +59,6 @@ type Mailbox struct {
 	retries    map[imap.UID]retryState // messages that failed to be ingested
 	secretTime time.Time               // timestamp of the credentials in use
 	opened     bool                    // the mailbox was read at least once
-	moveFailed bool                    // a move has failed on this connection
 
 	disconnects map[messageRef]retryState // fetches that ended the connection
 	justAdded   bool                      // this is the account's first connection attempt
@@ -199,7 +198,6 @@ func (b *Mailbox) serve(ctx context.Context) error {
 	}
 	defer c.close()
 
-	b.moveFailed = false
 	cur, err := b.openFolder(ctx, c)
 	if err != nil {
 		return err

@@ -66,7 +66,7 @@ func (b *Mailbox) importUnknown(ctx context.Context, c *imapConn, m *cursor, sta
 
 		if folder == folderFailed {
 			left.Add(desk.At(x.received))
-		} else if err := b.archive(c, m, x.uid, folder); err != nil {
+		} else if err := b.archive(ctx, c, m, x.uid, folder); err != nil {
 			return left, err
 		}
 	}

@@ -107,7 +107,7 @@ func (b *Mailbox) findUnknown(ctx context.Context, c *imapConn, m *cursor, all [
 			return nil, err
 		}
 		if known {
-			if err := b.archive(c, m, x.uid, folderDone); err != nil {
+			if err := b.archive(ctx, c, m, x.uid, folderDone); err != nil {
 				return nil, err
 			}
 		} else if !predates(x.received, date, m.Since) {

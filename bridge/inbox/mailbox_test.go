@@ -289,7 +289,7 @@ func TestSilentServer(t *testing.T) {
 
 	r := newRig(t)
 	m := NewMailbox(IMAPConfig{Server: mailserver.Server{Address: l.Addr().String(), TLS: "none"}, Watchdog: 100 * time.Millisecond}, r.inbox)
-	if err := m.serve(t.Context()); !errors.Is(err, errTimeout) {
+	if err := m.serve(t.Context()); !errors.Is(err, errTimeout) || err.Error() != errTimeout.Error() {
 		t.Errorf("got %v, want the watchdog", err)
 	}
 }

@@ -3,6 +3,7 @@
 package inbox
 
 import (
+	"sync"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
+	"refdesk/cluster/lifetime"
 )
 
 const hostedAddress = "desk@desk.test"
@@ -292,4 +294,27 @@ func TestMailThatCantBeMoved(t *testing.T) {
 	if n := len(h.site.Mails(hostedAddress, "")); n != 3 {
 		t.Errorf("%d mails are left", n)
 	}
+}
+
+func TestRefusedMovesAreAFailingJob(t *testing.T) {
+	h := newHosted(t, mailtest.StartExchange)
+	h.site.Refuse("MOVE", &imap.Error{Type: imap.StatusResponseTypeNo, Text: "Permission denied."})
+
+	var jobs lifetime.Jobs
+	var wg sync.WaitGroup
+	m := NewMailbox(h.cfg, h.inbox)
+	wg.Go(func() { m.Run(lifetime.WithJobs(t.Context(), &jobs)) })
+	t.Cleanup(wg.Wait)
+	testenv.Eventually(t, "the mailbox is open", func() bool { return m.Health().Reading })
+
+	failing := func() bool {
+		all := jobs.Status(time.Now())
+		return len(all) == 1 && all[0].Failing && strings.Contains(all[0].Err.Error(), "Refdesk/Done")
+	}
+	h.site.Drop(hostedAddress, "", questions("stuck", 3)...)
+	testenv.Eventually(t, "the job fails", failing)
+
+	h.site.Refuse("MOVE", nil)
+	h.site.Drop(hostedAddress, "", letter("next", "next"))
+	testenv.Eventually(t, "the job recovers", func() bool { return !failing() })
 }
