@@ -10,6 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"refdesk/cmd/internal/node/backups"
+	"refdesk/cmd/internal/node/health"
 )
 
 // Where no desk runs, status says why the last start has failed, and what is wrong with the files.
@@ -41,4 +44,14 @@ func TestStatusWithoutADesk(t *testing.T) {
 	}
 
 	says(1, "log.level: must be debug", "status", "--dir", dir, "--json")
+}
+
+func TestStatusMentionsMissingBackups(t *testing.T) {
+	for want, s := range map[bool]health.Status{true: {}, false: {Backup: &backups.Status{}}} {
+		var out bytes.Buffer
+		err := errors.Join(printStatus(&invocation{stdout: &out}, s), problemsError(s))
+		if got := strings.Contains(out.String(), "no nightly backup"); err != nil || got != want {
+			t.Errorf("got %q, %v, want the notice = %t and no error", out.String(), err, want)
+		}
+	}
 }
