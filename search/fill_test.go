@@ -3,6 +3,8 @@
 package search
 
 import (
+	"slices"
+	"time"
 	"context"
 	"fmt"
 	"log/slog"
@@ -138,5 +140,20 @@ func TestIndexServesWhileItFills(t *testing.T) {
 	}
 	if complete, err := td.index.generations(); err != nil || len(complete) != 1 {
 		t.Errorf("complete generations after the fill: got %v, %v; want one", complete, err)
+	}
+}
+
+func TestSearchesReportLaggingIndex(t *testing.T) {
+	td := newTestDesk(t)
+	td.follower.CatchUp(t.Context())
+
+	search := desk.OpenedSearch{Text: "atlas"}
+	search.To = math.MaxInt64
+	for timeout, want := range map[time.Duration]bool{0: true, time.Minute: false} {
+		td.finder.catchUpTimeout = timeout
+		page, err := td.finder.FindOpened(t.Context(), search)
+		if err != nil || slices.Contains(page.Remarks, laggingRemark) != want {
+			t.Errorf("timeout %v: got %+v, %v, want the remark = %t", timeout, page, err, want)
+		}
 	}
 }

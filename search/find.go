@@ -38,6 +38,8 @@ const (
 	backlogCatchUpTimeout = 300 * time.Millisecond // if the follower is far behind or failing
 )
 
+const laggingRemark = "The latest changes are not indexed yet, so results may be incomplete."
+
 // catchUp waits for the follower, and reports whether all events so far are indexed.
 func (f *Finder) catchUp(ctx context.Context) bool {
 	timeout := f.catchUpTimeout
@@ -102,7 +104,7 @@ func (f *Finder) Find(
 	if progress := f.follower.Progress(); progress != "" {
 		page.Remarks = append(page.Remarks, progress)
 	} else if !current {
-		page.Remarks = append(page.Remarks, "The latest changes are not indexed yet, so results may be incomplete.")
+		page.Remarks = append(page.Remarks, laggingRemark)
 	}
 	if opts.After == "" {
 		page.FAQs, err = f.likelyAnswers(ctx, actor, q, libraries)

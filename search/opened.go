@@ -22,7 +22,7 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		return page, &desk.Error{Code: desk.Invalid, Field: desk.FieldCursor}
 	}
 
-	f.catchUp(ctx)
+	current := f.catchUp(ctx)
 
 	directory, err := desk.Get(ctx, f.store, f.follower.node, readNames)
 	if err != nil {
@@ -71,6 +71,8 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 	page.Partial = res.Partial || progress != ""
 	if progress != "" {
 		page.Remarks = append(page.Remarks, progress)
+	} else if !current {
+		page.Remarks = append(page.Remarks, laggingRemark)
 	}
 	return page, nil
 }
