@@ -95,6 +95,7 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 
 	deps.Admin.FiguresFetched = func() { n.auditCounts.Add(desk.AuditFetched, "") }
 	deps.Tickets.MailStalled = n.mail.Stalled
+	deps.Tickets.MailFailing = n.monitor.MailFailing
 	deps.Admin.PictureClient = n.pictureClient()
 	deps.Tickets.MailHTML = mailadapter.HTMLPart
 	if n.isDemo() && n.mail.Captured() {

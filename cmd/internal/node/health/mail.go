@@ -116,6 +116,11 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 	return out
 }
 
+// MailFailing reports whether a mail account in use has a problem that no visitor can have caused.
+func (m *Monitor) MailFailing(ctx context.Context) bool {
+	return slices.ContainsFunc(m.mailProblems(ctx), func(p problem) bool { return p.topic == admin.TopicMail && !p.userCaused })
+}
+
 // incomingMailProblems reports skipped emails, and questions that get no acknowledgement.
 func (m *Monitor) incomingMailProblems(ctx context.Context, now time.Time) []problem {
 	problems, err := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) (out []problem) {

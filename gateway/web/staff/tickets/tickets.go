@@ -31,6 +31,9 @@ type Deps struct {
 
 	MailStalled func() bool // reports that no mail account can send
 
+	// MailFailing reports that a mail account in use can't send or receive.
+	MailFailing func(context.Context) bool
+
 	// MailHTML returns the sanitised HTML part of a raw email, or "". picture maps the name of an inline
 	// image to its URL.
 	MailHTML func(ctx context.Context, raw []byte, picture func(name string) string) template.HTML
@@ -106,6 +109,7 @@ type ticketsData struct {
 	Self       string // URL of this page
 	Seen       uint64 // event seq at which the page was read
 	Overlooked []*desk.Ticket
+	MailFails bool // never set for admins, whose pages list all problems
 	Several    bool // the desk has more than one department
 	Open       bool // at least one row can be closed
 
@@ -135,6 +139,7 @@ func (p *Pages) ListPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 	data := ticketsData{reader: who.Account, List: parseList(r.URL.Query())}
 	data.Self = "/tickets?" + data.List.query().Encode()
+	data.MailFails = who.Role < desk.RoleAdmin && p.deps.MailFailing != nil && p.deps.MailFailing(r.Context())
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		return p.readTickets(rd, r, backlog, &data)
 	})
