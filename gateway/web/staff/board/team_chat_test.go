@@ -94,3 +94,27 @@ func TestBrowserTeamChatIsLive(t *testing.T) {
 	s.WaitFor(`$("#team-log .mine .text")?.textContent === "Thanks" && document.activeElement === $("#team-text") && !$("#team-text").value`)
 	s.CheckBothWidths("team-chat")
 }
+
+func TestBrowserViewerIsToldOfEndedSession(t *testing.T) {
+	v := stafftest.NewLive(t)
+	s := stafftest.NewScreen(t, v)
+	signIn := `fetch("/sign-in", {method: "POST", body: new URLSearchParams({username: "vera", password: "` + stafftest.Password + `"})})`
+	s.Open("/sign-in")
+	s.Run(signIn + `.then(() => location.assign("/team"))`)
+	s.WaitFor(`$("#team-signed-out")?.hidden`)
+
+	var sessions []*desk.WebSession
+	v.Read(func(r desk.Reader) error {
+		sessions = r.WebSessions("vera")
+		return nil
+	})
+	v.Do("vera", &desk.CloseWebSession{Hash: sessions[0].Hash})
+
+	const poll = `document.dispatchEvent(new Event("refdesk:team")) && `
+	s.WaitFor(poll + `!$("#team-signed-out").hidden`)
+	s.CheckLayout("team-signed-out")
+
+	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
+	s.Run(signIn)
+	s.WaitFor(poll + `$("#team-signed-out").hidden && $("[data-message]")`)
+}

@@ -15,6 +15,7 @@ const pollMs = 10_000;
 const nearEndPx = 80;
 
 const log = document.getElementById("team-log");
+const hasSocket = document.getElementById("dock") !== null; // viewers have none
 let refreshing = false;
 let stale = false;
 
@@ -27,19 +28,21 @@ async function refresh(url: string): Promise<void> {
     stale = false;
     const page = await readPage(url, undefined, { "Refdesk-Refresh": "1" });
     if (!page?.getElementById("team-links")) {
-      await hideIfForbidden(url);
+      await explainFailure(url);
       stale = true;
       break;
     }
+    $("team-signed-out").hidden = true;
     showCounts(page);
     if (log) updateMessages(log, page);
   }
   refreshing = false;
 }
 
-/** Removes the messages of a room that the user may no longer read. Their unsent text stays. */
-async function hideIfForbidden(url: string): Promise<void> {
+/** Reports an ended session, or removes the messages of a room that the user may no longer read. Unsent text stays. */
+async function explainFailure(url: string): Promise<void> {
   const response = await fetch(url, { headers: { "Refdesk-Refresh": "1" } }).catch((): null => null);
+  if (response?.status === 401 && !hasSocket) $("team-signed-out").hidden = false;
   if (!log || (response?.status !== 403 && response?.status !== 404)) return;
 
   $("team-messages").replaceChildren();
@@ -85,7 +88,7 @@ function follow(url: string): void {
   });
   document.addEventListener("visibilitychange", (): void => void refresh(url));
   setInterval((): void => {
-    stale ||= !document.getElementById("dock"); // viewers have no socket
+    stale ||= !hasSocket;
     void refresh(url);
   }, pollMs);
 }
