@@ -11,10 +11,10 @@ import (
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
-func TestBrowserCorrectAddressAndUndoSend(t *testing.T) {
-	v := stafftest.NewLive(t)
+// emailReplyToTypo gives owner chat 1, whose ticket's reply has gone to a wrong address.
+func emailReplyToTypo(v *stafftest.Library, owner string) uint64 {
 	n := v.OpenChat("p1", "Mia", "Where are the maps?")
-	v.Do("ana", &desk.ClaimChat{Chat: n})
+	v.Do(owner, &desk.ClaimChat{Chat: n})
 	ticket := v.Do("ana", &desk.OpenTicket{Chat: n, Email: "typo@patron.example", Answer: "Upstairs."}).Ticket
 	mail := v.Do("", &desk.ComposeMail{
 		Ticket: ticket, Entry: 2, MessageID: "<a@library.example>", Date: v.Store.Now(), From: "help@library.example", Body: []byte("Upstairs."),
@@ -22,6 +22,21 @@ func TestBrowserCorrectAddressAndUndoSend(t *testing.T) {
 	v.AdvanceClock(time.Minute)
 	v.Do("", &desk.ClaimMail{ID: mail})
 	v.Do("", &desk.MailSent{ID: mail})
+	return ticket
+}
+
+func TestTraineeIsToldOfResentReply(t *testing.T) {
+	for _, command := range []string{"!email", "!ticket"} {
+		l := stafftest.NewLibrary(t)
+		emailReplyToTypo(l, "tia")
+		l.As("tia").PostAndFollow("/chats/1/say", "text", command+" mia@patron.example").
+			AssertContains(t, http.StatusOK, "already been emailed to the old address", "will now go to mia@patron.example")
+	}
+}
+
+func TestBrowserCorrectAddressAndUndoSend(t *testing.T) {
+	v := stafftest.NewLive(t)
+	ticket := emailReplyToTypo(v.Library, "ana")
 
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
