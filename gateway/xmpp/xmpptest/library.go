@@ -103,6 +103,7 @@ hosts: ["%[4]s"]
 certfiles: ["%[1]s/server.pem"]
 loglevel: info
 s2s_access: none
+negotiation_timeout: 300 # on a busy machine, the first sign-in can take over the default 30 s
 listen:
   - {port: %[2]s, ip: "127.0.0.1", module: ejabberd_c2s, starttls: true}
 %[3]s
