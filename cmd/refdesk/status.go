@@ -106,7 +106,7 @@ func printStatus(in *invocation, s health.Status) error {
 	if s.Backup != nil {
 		fmt.Fprintln(in.stdout, s.Backup.Summary)
 	} else if s.Error == "" {
-		fmt.Fprintln(in.stdout, "This desk has no nightly backup. To make one every night, set backup.dir in refdesk.toml.")
+		fmt.Fprintln(in.stdout, "This node knows of no nightly backup. Check that backup.dir is set in refdesk.toml.")
 	}
 	if s.Indexing != "" {
 		fmt.Fprintln(in.stdout, s.Indexing)
