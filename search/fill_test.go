@@ -3,15 +3,15 @@
 package search
 
 import (
-	"slices"
-	"time"
 	"context"
 	"fmt"
 	"log/slog"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 )

@@ -3,10 +3,10 @@
 package inbox
 
 import (
-	"sync"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -16,8 +16,8 @@ import (
 	"refdesk/bridge/mailserver"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
 	"refdesk/cluster/lifetime"
+	"refdesk/cluster/testenv"
 )
 
 const hostedAddress = "desk@desk.test"

@@ -67,7 +67,7 @@ func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		p.Pictures = slices.Compact(p.Pictures)
 		if !r.HasFAQWorkflow() && (f.CopyPictures || p.Redirects > 0) {
 			p.Redirects = 0
-			p.Note(0, "redirects and copies of pictures work " + wording.AfterUpgrade + "; import the file again then")
+			p.Note(0, "redirects and copies of pictures work "+wording.AfterUpgrade+"; import the file again then")
 		}
 		return nil
 	})

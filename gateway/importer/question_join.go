@@ -50,7 +50,7 @@ func (f *questionFile) planJoins(r desk.Reader, fresh []desk.RecordedQuestion) [
 			"is imported; to count them on their own, ignore those columns", waiting)
 	default:
 		f.Skipped += waiting
-		f.Note(0, "rows with a chat or ticket number are left out (%d), because they can only be joined " + wording.AfterUpgrade + "; "+
+		f.Note(0, "rows with a chat or ticket number are left out (%d), because they can only be joined "+wording.AfterUpgrade+"; "+
 			"to include them, ignore those columns", waiting)
 		return slices.DeleteFunc(fresh, func(q desk.RecordedQuestion) bool { return q.Linked })
 	}

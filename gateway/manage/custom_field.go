@@ -66,7 +66,7 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 	for _, command := range commands {
 		err := m.commit(ctx, command, fieldMessages)
 		if errors.Is(err, desk.ErrUpgradeRequired) {
-			return nil, invalid("fields", "Custom fields are available " + wording.AfterUpgrade + ".")
+			return nil, invalid("fields", "Custom fields are available "+wording.AfterUpgrade+".")
 		}
 		if err != nil {
 			return nil, err
@@ -87,7 +87,7 @@ func (m Manager) checkNameChoice(ctx context.Context, choice *desk.NameChoice) e
 
 	supported, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasNameFields)
 	if err == nil && !supported {
-		return invalid("holds_name", "Fields can be marked as names " + wording.AfterUpgrade + ".")
+		return invalid("holds_name", "Fields can be marked as names "+wording.AfterUpgrade+".")
 	}
 	return err
 }

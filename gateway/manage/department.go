@@ -143,7 +143,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, err
 	}
 	if len(d.ReferenceTopics)+len(d.DirectionalTopics) > 0 && !classifies {
-		return nil, invalid("topics", "Topics can be classified " + wording.AfterUpgrade + ".")
+		return nil, invalid("topics", "Topics can be classified "+wording.AfterUpgrade+".")
 	}
 
 	upgraded, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasCustomFields)
@@ -151,7 +151,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, err
 	}
 	if len(d.Locations) > 0 && !upgraded {
-		return nil, invalid("locations", "Locations are available " + wording.AfterUpgrade + ".")
+		return nil, invalid("locations", "Locations are available "+wording.AfterUpgrade+".")
 	}
 
 	canClose, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.ClosesAnsweredTickets)
@@ -159,7 +159,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, err
 	}
 	if d.HasClosePolicy() && !canClose {
-		return nil, invalid(desk.FieldCloseAfter, "Automatic closing is available " + wording.AfterUpgrade + ".")
+		return nil, invalid(desk.FieldCloseAfter, "Automatic closing is available "+wording.AfterUpgrade+".")
 	}
 
 	d.TeamEmail = strings.TrimSpace(d.TeamEmail)
@@ -176,7 +176,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, err
 	}
 	if (d.NoForm || d.NoUnverifiedAck) && !hasSwitches {
-		return nil, invalid("form", "The form and acknowledgements can be turned off " + wording.AfterUpgrade + ".")
+		return nil, invalid("form", "The form and acknowledgements can be turned off "+wording.AfterUpgrade+".")
 	}
 
 	hasQuestionText, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasQuestionText)
@@ -184,7 +184,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, err
 	}
 	if d.RecordsText && !hasQuestionText {
-		return nil, invalid("record_text", "The text of recorded questions can be stored " + wording.AfterUpgrade + ".")
+		return nil, invalid("record_text", "The text of recorded questions can be stored "+wording.AfterUpgrade+".")
 	}
 
 	normalizePartnerService(&d)
@@ -225,7 +225,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 	stored, err := read(ctx, m, desk.Reader.Department, d.ID)
 	if err == nil && stored.PublicName == "" { // below feature level 5 the desk drops it
 		err = invalid("public_name",
-			"The name for patrons can be set " + wording.AfterUpgrade + ". Everything else was saved.")
+			"The name for patrons can be set "+wording.AfterUpgrade+". Everything else was saved.")
 	}
 	return &d, err
 }
@@ -305,7 +305,7 @@ func (m Manager) SetRota(ctx context.Context, seen *desk.Rota, shifts []desk.Shi
 		return &ValidationError{desk.Conflict, "rota", RotaChanged}
 	case errors.Is(err, desk.ErrUpgradeRequired):
 		return invalid("rota",
-			"Rotas are available " + wording.AfterUpgrade + ". See the Nodes page.")
+			"Rotas are available "+wording.AfterUpgrade+". See the Nodes page.")
 	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldDays}):
 		return invalid("first",
 			"Check the dates: a shift that repeats every few weeks needs a first day, and the last day can't be before it.")

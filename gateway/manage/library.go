@@ -116,7 +116,7 @@ func (m Manager) library(ctx context.Context, input string) (*desk.Library, erro
 func (m Manager) holdings(ctx context.Context, id string) (desk.Holdings, error) {
 	h, err := read(ctx, m, desk.Reader.Holdings, id)
 	if hasCode(err, desk.Conflict) {
-		err = invalid("library", "This is available " + wording.AfterUpgrade + ".")
+		err = invalid("library", "This is available "+wording.AfterUpgrade+".")
 	}
 	return h, err
 }

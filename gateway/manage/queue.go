@@ -35,7 +35,7 @@ func (m Manager) SetQueueSubscriptions(ctx context.Context, account string, depa
 func (m Manager) requireTicketQueues(ctx context.Context, field string) error {
 	upgraded, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasTicketQueues)
 	if err == nil && !upgraded {
-		return invalid(field, "Ticket queues and form settings are available " + wording.AfterUpgrade + ".")
+		return invalid(field, "Ticket queues and form settings are available "+wording.AfterUpgrade+".")
 	}
 	return err
 }

@@ -103,7 +103,7 @@ func (m Manager) smsNumberToChange(ctx context.Context, x SMSChange) (*desk.SMSN
 	case err != nil:
 		return nil, err
 	case !ready:
-		return nil, invalid(desk.FieldSMSNumber, "SMS is available " + wording.AfterUpgrade + ".")
+		return nil, invalid(desk.FieldSMSNumber, "SMS is available "+wording.AfterUpgrade+".")
 	case !ok || (number[0] != '+' && len(number) > maxShortCode):
 		return nil, invalid(desk.FieldSMSNumber, smsMessages["invalid sms_number"])
 	case strings.TrimSpace(x.Department) == "":

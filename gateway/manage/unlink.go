@@ -126,7 +126,7 @@ func (m Manager) findIdentity(r desk.Reader, account string, x Unlink) (*desk.Id
 // out the actor or the last admin.
 func (m Manager) checkUnlink(r desk.Reader, p *desk.Staff, cmd *desk.RemoveIdentity) error {
 	if !r.HasWrongPerson() && (cmd.WrongPerson || (cmd.Former && desk.IsDirectory(cmd.Issuer))) {
-		return invalid("account", "This works " + wording.AfterUpgrade + ". To end this person’s access now, disable the account.")
+		return invalid("account", "This works "+wording.AfterUpgrade+". To end this person’s access now, disable the account.")
 	}
 
 	lastAdmin := p.Role == desk.RoleAdmin && !p.Disabled && !slices.ContainsFunc(r.StaffList(), func(other *desk.Staff) bool {

@@ -21,10 +21,10 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway"
+	"refdesk/gateway/wording"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/element"
-	"refdesk/gateway/wording"
 )
 
 // Config configures a Service.

@@ -12,9 +12,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/wording"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
-	"refdesk/gateway/wording"
 )
 
 // storesStanzas reports whether the feature level allows storing complete stanzas. A true result is
@@ -56,7 +56,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	case c.r.storesStanzas(ctx):
 		cmd = newSendStanza(el, to, id, body, encrypted)
 	case encrypted:
-		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") work " + wording.AfterUpgrade)
+		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") work "+wording.AfterUpgrade)
 		return
 	default:
 		body = withOOBURL(el, body)

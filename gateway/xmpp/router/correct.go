@@ -11,9 +11,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/wording"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
-	"refdesk/gateway/wording"
 )
 
 // unsupportedChange returns the reason for rejecting a reaction (XEP-0444), a body that is only

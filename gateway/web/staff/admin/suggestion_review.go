@@ -19,7 +19,7 @@ import (
 func (p *Pages) ReviewSuggestion(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	err := p.settleSuggestion(r, who)
 	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return p.showSuggestions(w, r, who, "This works " + wording.AfterUpgrade + ". Until then, please do it on the FAQ’s own page.")
+		return p.showSuggestions(w, r, who, "This works "+wording.AfterUpgrade+". Until then, please do it on the FAQ’s own page.")
 	}
 
 	next := suggestionURL(r, r.PostFormValue("next"))

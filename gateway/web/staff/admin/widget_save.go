@@ -55,7 +55,7 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 
 	_, err = p.Submit(r, who, cmd)
 	if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}) {
-		err = form.Wrong("The logo can be up to 60 KB. Larger ones work " + wording.AfterUpgrade + ".", "logo").Err()
+		err = form.Wrong("The logo can be up to 60 KB. Larger ones work "+wording.AfterUpgrade+".", "logo").Err()
 	}
 	if err != nil {
 		return p.showWidget(w, r, who, widgetData{}, err)

@@ -109,7 +109,7 @@ type ticketsData struct {
 	Self       string // URL of this page
 	Seen       uint64 // event seq at which the page was read
 	Overlooked []*desk.Ticket
-	MailFails bool // never set for admins, whose pages list all problems
+	MailFails  bool // never set for admins, whose pages list all problems
 	Several    bool // the desk has more than one department
 	Open       bool // at least one row can be closed
 
