@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/audience"
 	"refdesk/gateway/wording"
 )
 
@@ -67,16 +68,31 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 	return ""
 }
 
-// addressesColleague reports whether text begins with a mention, or, in a chat, addresses a connected colleague by
+// passageForColleagues is audience.ForColleagues for the sender's text in a chat or ticket.
+func (cc *commandContext) passageForColleagues(number uint64, text string) string {
+	return audience.ForColleagues(text, func() audience.Conversation {
+		return get(cc, func(r desk.Reader) audience.Conversation { return audience.Read(r, cc.me(), number) })
+	})
+}
+
+// heldForColleague treats text as a note that lacks its command. passage may be "".
+func heldForColleague(text, passage string) parsedInput {
+	question := "is this for a colleague?"
+	if !strings.HasPrefix(text, passage) {
+		question = audience.Question(passage)
+	}
+	return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: "note", weak: true, colleagueQuestion: question}
+}
+
+// addressesColleague reports whether text in a chat addresses a connected colleague by
 // first name. It ignores a name that may be the patron's, because it is theirs, they have written it, or
 // they were addressed by it before. wrongPatronWarning takes precedence.
 func (cc *commandContext) addressesColleague(text string) bool {
-	if cc.startsWithMention(text) {
-		return true
-	}
-
 	name := openingName(text)
-	if name == "" || cc.in.Place.Chat == 0 || slices.Contains(cc.patronNameWords(), name) {
+	if name == "" || cc.in.Place.Chat == 0 {
+		return false
+	}
+	if chat, _ := cc.chat(cc.in.Place.Chat); chat != nil && slices.Contains(nameWords(chat.Name), name) {
 		return false
 	}
 

@@ -154,22 +154,23 @@ func withNextStep(label, command string, run runFunc) runFunc {
 // invocation is a command with its arguments, typed or submitted in a form. It targets a chat, a
 // ticket, or neither.
 type invocation struct {
-	cmd        *command
-	chat       uint64       // target chat, or 0
-	ticket     uint64       // target ticket, or 0; never set together with chat
-	args       string       // arguments as typed, without the target's number
-	items      []string     // values chosen in a form or list; if nil, args is parsed instead
-	fields     []desk.Field // closing fields that were filled in
-	force      bool         // override warnings
-	fromForm   bool
-	bareNumber bool   // only a number was typed
-	answer     string // first reply to the patron, from the new-ticket form
-	email      string // patron's email address, from the new-ticket form
-	subject    string // from the forward form
-	question   string // from the form that records a question
-	assignTo   desk.TicketFor
-	status     desk.TicketState // after the first reply, from the new-ticket form
-	confirmed  redaction.Choice
+	cmd         *command
+	chat        uint64       // target chat, or 0
+	ticket      uint64       // target ticket, or 0; never set together with chat
+	args        string       // arguments as typed, without the target's number
+	items       []string     // values chosen in a form or list; if nil, args is parsed instead
+	fields      []desk.Field // closing fields that were filled in
+	force       bool         // override warnings
+	fromForm    bool
+	bareNumber  bool   // only a number was typed
+	answer      string // first reply to the patron, from the new-ticket form
+	checkAnswer bool   // ask first if answer seems meant for colleagues
+	email       string // patron's email address, from the new-ticket form
+	subject     string // from the forward form
+	question    string // from the form that records a question
+	assignTo    desk.TicketFor
+	status      desk.TicketState // after the first reply, from the new-ticket form
+	confirmed   redaction.Choice
 }
 
 // number returns the number of the target chat or ticket, or 0.

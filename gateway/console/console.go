@@ -93,7 +93,7 @@ func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 	}
 
 	p := cc.parseInput()
-	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote
+	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote && p.colleagueQuestion == ""
 	if in.Pasted && !cc.atBot() && looksLikeCommand {
 		return cc.finishInput(cc.handlePasted())
 	}
@@ -122,6 +122,10 @@ const pasteWindow = 3 * time.Second
 // draft instead, which is safe because a draft needs an explicit !send.
 func (cc *commandContext) handlePasted() Answer {
 	if ticket := cc.in.Place.Ticket; ticket != 0 {
+		if question, asked := cc.askIfForColleague(ticket, cc.in.Body); asked {
+			return question
+		}
+
 		a := cc.addToDraft(ticket, cc.in.Body)
 		if a.Refused == nil && cc.err == nil {
 			a.Text += " It was part of a longer message, so it wasn't treated as a command."
@@ -169,7 +173,7 @@ func (cc *commandContext) answer(p parsedInput) Answer {
 	case cc.atBot():
 		return cc.notUnderstood(p)
 	case inTicket && p.kind == kindHeld && !isQuoteOnly(p):
-		return cc.refuseTypo(p)
+		return cc.refuseTypo(cc.in.Place.Ticket, p)
 	case inTicket:
 		return cc.addToDraft(cc.in.Place.Ticket, p.text)
 	case p.kind == kindHeld:

@@ -145,7 +145,7 @@ func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string)
 		chat:       l.target,
 		args:       e.args,
 		items:      items,
-		force:      cmd.isForceVariant(),
+		force:      cmd.isForceVariant() || l.kind == heldList,
 		bareNumber: e.openOnly,
 		confirmed:  e.confirmed,
 	}

@@ -54,6 +54,8 @@ type parsedInput struct {
 	holdReason string   // set for kindHeld
 	word       string   // the actual or suspected command name
 	weak       bool     // held only as a precaution: the text may merely mention a command
+
+	colleagueQuestion string // what to ask the sender, if the text is held as meant for colleagues
 }
 
 // grammar indexes a command table by name, node and alias.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/audience"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/wording"
@@ -24,6 +25,8 @@ const (
 	varAnswer   = "answer"
 	varStatus   = "status"
 )
+
+const sendAnywayLabel = "Send the reply even if it seems meant for a colleague"
 
 // assignByDepartment is the form value that assigns a ticket to the sender only if it stays
 // in the chat's department.
@@ -111,7 +114,7 @@ func ticketFields(s *formView) []Field {
 	if s.r.SetsNewTicketState() {
 		fields = append(fields, statusField())
 	}
-	return fields
+	return append(fields, Field{Var: audience.Field, Label: sendAnywayLabel, Type: Boolean, Values: []string{"0"}})
 }
 
 // ticketEmailOf returns the email address on a chat's own ticket, even after a merge, or "".
@@ -184,6 +187,7 @@ func readTicketForm(inv *invocation, v formValues) string {
 
 	inv.args = strings.Join(append(out, v.line(varText)), " ")
 	inv.answer = strings.TrimSpace(v.text(varAnswer))
+	inv.checkAnswer = v.first(audience.Field) != "" && !v.checked(audience.Field)
 	inv.status = desk.TicketState(v.first(varStatus))
 	inv.assignTo = desk.TicketFor(v.first(varAssignTo))
 	return ""
@@ -200,6 +204,13 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	x, why := cc.parseTicketArgs(inv)
 	if why != "" {
 		return cc.answerf("No ticket was created: %s", why)
+	}
+
+	if passage := cc.passageForColleagues(inv.chat, inv.answer); inv.checkAnswer && passage != "" {
+		question := cc.answerf("No ticket was created yet: %s Edit the reply, or tick the last box to send it anyway.", audience.Question(passage))
+		question.Unsent = inv.answer
+		question.Field = audience.Field
+		return question
 	}
 
 	notMoved := ""

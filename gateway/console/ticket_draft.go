@@ -58,6 +58,11 @@ func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draf
 // draftReply appends text to the sender's draft or, without text, shows the draft.
 func draftReply(cc *commandContext, inv invocation) Answer {
 	if text := strings.TrimRightFunc(inv.args, isInvisible); text != "" {
+		if !inv.force {
+			if question, asked := cc.askIfForColleague(inv.ticket, text); asked {
+				return question
+			}
+		}
 		return cc.addToDraft(inv.ticket, text)
 	}
 
@@ -132,6 +137,9 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	ticket, d := cc.draft(inv.ticket)
 	if ticket == nil {
 		return cc.notFound(inv)
+	}
+	if cc.keptOut != nil && cc.in.Place.Ticket == 0 && cc.keptOut.target != inv.ticket {
+		cc.keptOut = nil // it belongs to another ticket
 	}
 	if cc.keptOut != nil && (d == nil || len(d.Lines) == 0) {
 		return cc.answerf("Not sent: your draft has no text yet.").withSteps(cc.offerKeptOut())
@@ -352,6 +360,12 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 		return answer
 	case answer.Refused != nil || ticket == 0:
 		return answer
+	}
+
+	cc.waitApplied(answer.Reply)
+	if question, asked := cc.askIfForColleague(ticket, text); asked {
+		answer.Text += " " + question.Text
+		return answer.withSteps(question.Next...)
 	}
 
 	_, before := cc.draft(ticket)

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,8 +21,7 @@ var addAnyway = Step{Label: "Add it anyway", Command: "!1"}
 
 // refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
 // !send would email the draft.
-func (cc *commandContext) refuseTypo(p parsedInput) Answer {
-	ticket := cc.in.Place.Ticket
+func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 	release := addAnyway
 	if p.holdReason == holdListNumber { // the current list is still needed
 		release.Command = fmt.Sprint("!reply ", p.number)
@@ -37,11 +37,21 @@ func (cc *commandContext) refuseTypo(p parsedInput) Answer {
 	}
 
 	why, next := cc.explainTypo(p, release)
-	if p.holdReason == holdMissingBang && cc.addressesColleague(p.text) {
-		why = "is this for a colleague?"
-		next = append(next, cc.formStep("Write a note", "note", 0, "TEXT"))
+	if p.colleagueQuestion != "" {
+		why = p.colleagueQuestion
+		next = []Step{release, cc.formStep("Write a note", "note", cmp.Or(cc.in.Place.number(), ticket), "TEXT")}
 	}
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
+}
+
+// askIfForColleague keeps text out of a draft if it seems meant for colleagues. It is for text that
+// disambiguate has not checked, such as a command's argument.
+func (cc *commandContext) askIfForColleague(ticket uint64, text string) (a Answer, asked bool) {
+	passage := cc.passageForColleagues(ticket, text)
+	if passage == "" {
+		return Answer{}, false
+	}
+	return cc.refuseTypo(ticket, heldForColleague(text, passage)), true
 }
 
 // dropHeldList forgets a text that refuseTypo kept before the current message, so that a later "!1"
@@ -139,8 +149,9 @@ func (cc *commandContext) offerKeptOut() Step {
 	return add
 }
 
-// sameArguments reports whether a mistyped command has the arguments of p.
+// sameArguments reports whether a mistyped command has the arguments of p, or consists of them.
 func sameArguments(mistyped string, p parsedInput) bool {
 	_, args := cutWord(strings.TrimLeft(mistyped, "! "))
-	return strings.EqualFold(wording.OneLine(args), wording.OneLine(p.args))
+	want := wording.OneLine(p.args)
+	return strings.EqualFold(wording.OneLine(args), want) || strings.EqualFold(wording.OneLine(mistyped), want)
 }

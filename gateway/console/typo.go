@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/wording"
 )
 
@@ -20,45 +19,24 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 		p = cc.resolveAmbiguous(p)
 	}
 
-	escaped := strings.HasPrefix(p.text, "!")
-	if p.kind != kindText || escaped {
+	if p.kind != kindText && !isQuoteOnly(p) {
 		return p
 	}
-	if held, ok := cc.guard(p.text); ok {
-		return held
+
+	escaped := strings.HasPrefix(p.text, "!")
+	if p.kind == kindText && !escaped {
+		if held, ok := cc.guard(p.text); ok {
+			return held
+		}
+		if cc.addressesColleague(p.text) {
+			return heldForColleague(p.text, "")
+		}
 	}
 
-	if cc.addressesColleague(p.text) {
-		return parsedInput{kind: kindHeld, text: p.text, holdReason: holdMissingBang, word: "note", weak: true}
+	if passage := cc.passageForColleagues(cc.in.Place.number(), p.text); passage != "" {
+		return heldForColleague(p.text, passage)
 	}
 	return p
-}
-
-// startsWithMention reports whether text begins with @ and a colleague's name, as a note would.
-func (cc *commandContext) startsWithMention(text string) bool {
-	first, _ := cutWord(strings.TrimLeftFunc(text, isInvisible))
-	if !strings.HasPrefix(first, "@") || slices.Contains(cc.patronNameWords(), foldName(plainWord(first))) {
-		return false
-	}
-
-	_, colleagues := mention.Leading(first[1:], get(cc, desk.Reader.StaffList))
-	return len(colleagues) > 0
-}
-
-// patronNameWords returns the nameWords of the current chat's or ticket's patron, or nil elsewhere.
-func (cc *commandContext) patronNameWords() []string {
-	if ticket, _ := cc.ticket(cc.in.Place.Ticket); ticket != nil {
-		return nameWords(ticket.Name)
-	}
-	if cc.in.Place.Chat == 0 {
-		return nil
-	}
-
-	chat, _ := cc.chat(cc.in.Place.Chat)
-	if chat == nil {
-		return nil
-	}
-	return nameWords(chat.Name)
 }
 
 // resolveAmbiguous turns kindAmbiguous into kindHeld or kindText.
@@ -127,8 +105,8 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 
 	why, next := cc.explainTypo(p, Step{Label: "Send it anyway", Command: "!send"})
 	switch {
-	case p.holdReason == holdMissingBang && cc.addressesColleague(p.text):
-		why = "is this for a colleague?"
+	case p.colleagueQuestion != "":
+		why = p.colleagueQuestion
 		next = append(next, cc.formStep("Ask colleagues", "ask", 0, "QUESTION"), cc.formStep("Write a note", "note", 0, "TEXT"))
 	case p.holdReason == holdQuotedNote:
 		why += " Please write your answer without it."

@@ -131,6 +131,19 @@ func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []str
 	return found, warnings
 }
 
+// Index returns the offset of the first @name that matches a staff member whom accept approves, or -1.
+// It skips handles of the form @name@host, and like Find looks up at most maxNames names.
+func Index(text string, staff []*desk.Staff, accept func(name string, p *desk.Staff) bool) int {
+	for _, match := range mentionRE.FindAllStringSubmatchIndex(text, maxNames) {
+		name, named := Leading(text[match[2]:], staff)
+		isHandle := strings.HasPrefix(text[match[3]:], "@")
+		if !isHandle && slices.ContainsFunc(named, func(p *desk.Staff) bool { return accept(name, p) }) {
+			return match[2] - len("@")
+		}
+	}
+	return -1
+}
+
 // Leading returns the longest name at the start of text, which follows an @, and the staff whom it
 // may mean. Only whole names count, because the author is not told who was notified. If there is no
 // match, name is the first word.

@@ -132,3 +132,20 @@ func TestBrowserTicketFormWarnsOfTypo(t *testing.T) {
 	s.Click(formSubmit)
 	s.WaitFor(`$("dialog[open] .address-warning")?.textContent.includes("looks misspelt")`)
 }
+
+func TestBrowserTicketFormAsksAboutMention(t *testing.T) {
+	const anyway = "dialog[open] [type=checkbox]"
+	s, mia, _, open := twoChats(t, stafftest.NewLive(t, lastingSessions))
+	open(mia)
+	s.Choose("ticket")
+	s.Click(formReply)
+	s.Press("Upstairs, right @ben?")
+	replaceAddress(s, "mia@example.org")
+	s.WaitFor(`!$("` + anyway + `").checkVisibility()`)
+
+	s.Click(formSubmit)
+	s.WaitFor(`$("dialog[open] .error")?.textContent.includes("for a colleague?") && $("` + anyway + `").checkVisibility()`)
+	s.Click(anyway)
+	s.Click(formSubmit)
+	clickStep(s, "Undo send")
+}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/audience"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -31,6 +32,7 @@ type newTicketData struct {
 	Files       bool
 	Chosen      []uploadView
 	MissingFile bool
+	Audience    audienceCheck
 
 	WholeDrafts bool
 	Version     uint64 // of the stored form that this one is based on; 0 = none
@@ -45,7 +47,13 @@ func (p *Pages) NewPage(w http.ResponseWriter, r *http.Request, who *session.Ide
 func (p *Pages) showNewTicket(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, x ticketops.NewTicket, formErr error,
 ) error {
+	check, err := p.checkAudience(r, who, 0, x.Answer)
+	if err != nil {
+		return err
+	}
+
 	data := newTicketData{
+		Audience:    check,
 		NewTicket:   x,
 		Assignee:    form.Field(r, "to"),
 		Colleague:   form.Field(r, "colleague"),
@@ -118,6 +126,14 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		cmd.For = desk.ForDepartment
 	case to != who.Account:
 		cmd.Assignee = to
+	}
+
+	check, err := p.checkAudience(r, who, 0, cmd.Answer)
+	if check.mustAsk() {
+		err = form.Wrong("Not created yet: "+audience.Question(check.Passage), "answer").Err()
+	}
+	if err != nil {
+		return p.showNewTicket(w, r, who, cmd, err)
 	}
 
 	reply, err := p.ops(r, who).Create(r.Context(), cmd)

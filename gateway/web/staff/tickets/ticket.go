@@ -81,6 +81,7 @@ type replyForm struct {
 	form.Mistake
 	Forward            *forwardForm // shown instead of the reply box
 	Typed              string
+	Audience           audienceCheck
 	Formatted          bool
 	After              string   // the status after sending
 	Also               string   // additional Cc addresses

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/audience"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -51,6 +52,17 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.forwardInstead(w, r, who, n, typed)
 	}
 
+	var err error
+	typed.Audience, err = p.checkAudience(r, who, n, typed.Typed)
+	if err != nil {
+		return err
+	}
+	if typed.Audience.mustAsk() {
+		typed.seen = seenSeq(r)
+		typed.Mistake = form.Wrong("Not sent yet: "+audience.Question(typed.Audience.Passage), "")
+		return p.showTicket(w, r, who, n, typed)
+	}
+
 	answer := ticketops.Message{
 		Ticket:    n,
 		Text:      typed.Typed,
@@ -65,7 +77,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 
 	confirmed := r.PostFormValue("sure") != ""
-	_, err := p.ops(r, who).Reply(r.Context(), ticketops.Reply{Message: answer, Files: typed.files, Confirmed: confirmed})
+	_, err = p.ops(r, who).Reply(r.Context(), ticketops.Reply{Message: answer, Files: typed.files, Confirmed: confirmed})
 	if isSuperseded(err) {
 		return p.showTicket(w, r, who, n, typed)
 	}

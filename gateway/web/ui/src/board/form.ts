@@ -50,6 +50,7 @@ export function fill(form: Form & { warning?: string }, send: (values: Values) =
   const reads = form.fields.map((f) => {
     const [element, read] = asked({ ...f, values: typed[f.var] ?? f.values });
     if (f.var === "address" || form.command === "email") element.querySelector("input")?.setAttribute("inputmode", "email");
+    if (f.var === "anyway") element.hidden = read()[0] !== "1"; // until the desk asks
     element.addEventListener("input", () => {
       typed[f.var] = read();
     });
@@ -98,8 +99,10 @@ export function fill(form: Form & { warning?: string }, send: (values: Values) =
       if (!a.failed && !a.refused || a.held) return dialog.close();
       wrong.hidden = false;
       wrong.textContent = a.failed ?? a.text ?? "";
+      const invalid: HTMLElement | undefined = reads.find(([name]) => name === a.field)?.[2];
+      if (invalid) invalid.hidden = false;
       row.scrollIntoView({ block: "nearest" });
-      reads.find(([name]) => name === a.field)?.[2].querySelector("input")?.focus();
+      invalid?.querySelector("input")?.focus();
     });
     const closed = () => {
       if (dialog.open && body.isConnected) return; // the event comes late, and is about the form before this one

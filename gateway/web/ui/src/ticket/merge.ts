@@ -93,7 +93,8 @@ export function mergeBox(box: Box, base: FormData, current: HTMLFormElement): vo
   const caret = Math.max(0, box.text.value.length - afterCaret);
   box.text.setSelectionRange(caret, caret);
 
-  const fields = "input[name]:not([name=key], [name=by], [name=seen], [name=sure], :disabled, .uploads *)";
+  const fields =
+    "input[name]:not([name=key], [name=by], [name=seen], [name=sure], [name=anyway], :disabled, .uploads *)";
   for (const field of box.form.querySelectorAll<HTMLInputElement>(fields)) mergeInput(field, base, theirs);
   addRecipients(box.form, current);
 

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets
+
+import (
+	"cmp"
+	"net/http"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/audience"
+	"refdesk/gateway/web/staff/session"
+)
+
+// audienceCheck is the state of a reply's "Send it anyway" checkbox.
+type audienceCheck struct {
+	Passage   string // seems meant for colleagues; if "", there is no checkbox
+	Confirmed bool
+}
+
+func (c audienceCheck) mustAsk() bool { return c.Passage != "" && !c.Confirmed }
+
+// checkAudience looks for text for colleagues in a posted reply. ticket is 0 for a new one.
+func (p *Pages) checkAudience(r *http.Request, who *session.Identity, ticket uint64, text string) (audienceCheck, error) {
+	choice := r.PostFormValue(audience.Field)
+	if choice == "" {
+		return audienceCheck{}, nil
+	}
+
+	return desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) audienceCheck {
+		passage := audience.ForColleagues(text, func() audience.Conversation {
+			c := audience.Read(rd, who.Account, ticket)
+			c.Patron = cmp.Or(c.Patron, r.PostFormValue("name"))
+			return c
+		})
+		return audienceCheck{Passage: passage, Confirmed: choice == "1"}
+	})
+}
