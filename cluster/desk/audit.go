@@ -88,6 +88,9 @@ const (
 	AuditFetched  = "exported-figures" // statistics fetched through their secret URL
 )
 
+// AuditChecked is the Of of an AuditRedacted entry for MarkEntryChecked.
+const AuditChecked = "checked"
+
 // Sign-in methods, for AuditEntry.Of.
 const (
 	ByPassword  = "password"

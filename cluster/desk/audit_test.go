@@ -98,7 +98,6 @@ var unaudited = map[string][]desk.Command{
 	"the ticket itself says who did it, to everybody who can read it": {
 		&desk.OpenTicket{}, &desk.AskQuestion{}, &desk.ReplyTicket{}, &desk.AnswerWithFiles{}, &desk.UndoReply{}, &desk.NoteTicket{}, &desk.AdmitEntry{},
 		&desk.DismissEntry{}, &desk.ResendEntry{}, &desk.AssignTicket{}, &desk.SetTicketState{}, &desk.TagTicket{}, &desk.SetTicketSubject{},
-		&desk.MarkEntryChecked{},
 		&desk.SetTicketRequester{}, &desk.LinkTickets{}, &desk.MergeTickets{}, &desk.UnmergeTicket{}, &desk.SplitTicket{}, &desk.PostponeTicket{}, &desk.MarkSpam{},
 		&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.ConfirmMail{}, &desk.SetTicketFields{}, &desk.NoteWithFiles{},
 		&desk.SaveAttachments{},
@@ -336,6 +335,9 @@ func conversationAuditSteps() []auditStep {
 		{byAdmin, &desk.RedactLine{Chat: 2, Line: 1}, "redacted chat"},
 		{byNode, &desk.AskQuestion{ID: "q", Department: "reference", Question: "PIN 4711", Email: "eve@patron.test"}, ""},
 		{byAdmin, &desk.RedactTicket{Ticket: 3, Word: "4711"}, "redacted ticket"},
+		{byAna, &desk.NoteTicket{Ticket: 3, Text: "Reset her pin."}, ""},
+		{byAdmin, &desk.RedactTicket{Ticket: 3, Entry: 1}, "redacted ticket"},
+		{byAna, &desk.MarkEntryChecked{Ticket: 3, Entry: 3}, "ana redacted checked"},
 		{byBen, &desk.ClaimChat{Chat: 2}, ""},
 		{byAna, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 2}, "ana read chat"},
 		{desk.StaffActor("lena", ""), &desk.JoinChat{Chat: 2, Watch: true}, "lena read chat"},

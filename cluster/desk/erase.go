@@ -43,6 +43,9 @@ type Erasure struct {
 	Tally  ErasureTally
 	Staff  []string     `departure:"history"` // accounts whose clients had received erased lines
 	Nodes  []ErasedNode // the cluster's members at Done
+
+	// Flagged lists the tickets that kept inexact quotes of what was erased. Until Done, it has candidates.
+	Flagged []uint64 `since:"9"`
 }
 
 // ErasedNode tracks whether a node has purged the erased records from its disk.

@@ -65,6 +65,7 @@ func Erasing(src Source) bool { return scanFirst[erasing](src, Range{}) != nil }
 // finishErasure marks an erasure as done in the records. The nodes still have to clear their disks.
 func (s *state) finishErasure(e *Erasure) {
 	e.Done = s.now
+	e.Flagged = flaggedHosts(s.tx, e.Flagged)
 	e.Nodes = nil
 	for _, id := range nodeIDs(s.tx) {
 		e.Nodes = append(e.Nodes, ErasedNode{ID: id})

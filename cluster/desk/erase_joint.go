@@ -92,13 +92,19 @@ func (r *eraser) mentionRemover(t *Ticket) func(string) string {
 		messages = append(messages, withoutString([]string{messageBody(r.tx, e), e.Trimmed}, "")...)
 	}
 
+	matcher := mask.Person{Name: t.Name, ExactName: true, WholeName: true, Others: r.work.Person.Except}
+	for _, other := range relatedTickets(r.tx, t) {
+		if !r.work.Person.ownsTicket(r.tx, other) {
+			matcher.Others += "\n" + other.Name
+		}
+	}
+
 	return func(text string) string {
 		for _, message := range messages {
 			text = mask.ReplaceCopies(text, message, erasedMask)
 			text = mask.ReplaceQuotations(text, message, erasedMask)
 		}
 		if isFullName(t.Name, r.meta.Level) {
-			matcher := mask.Person{Name: t.Name, ExactName: true}
 			text, _ = matcher.Redact(text)
 		}
 		return text

@@ -17,6 +17,9 @@ type Person struct {
 	Name  string // as they gave it
 	Card  string // library card number
 	Phone string `since:"7"` // as ParsePhone returns it
+
+	// Except has other people's names that contain Name, one per line. They are kept; see Reader.LongerNames.
+	Except string `since:"9"`
 }
 
 // minSearchTermLen is the minimum length of a name or card number. Shorter ones would match too much.
@@ -68,6 +71,7 @@ func (p Person) xmlEscaped() (out Person) {
 			*w.to = escaped
 		}
 	}
+	out.Except = xmlEscaper.Replace(p.Except)
 	return out
 }
 
@@ -80,6 +84,7 @@ func (p Person) matcher(level uint64) mask.Person {
 		Email:     p.Email,
 		Name:      p.Name,
 		Card:      p.Card,
+		Others:    p.Except,
 		Phones:    PhoneSpellings(p.Phone),
 		ExactName: !featureEraseAlone.enabledAt(level),
 		Inverted:  featureExactErasure.enabledAt(level),

@@ -217,6 +217,6 @@ func (r *eraser) eraseOwnEntry(e *TicketEntry) {
 	body := messageBody(r.tx, e)
 	r.removeCopiesOf(e, erasedMask, false)
 	r.eraseEntry(get[TicketEntry](r.state, e.key()))
-	r.flagRepeats(e.Ticket, body)
+	r.flagErasedRepeats(e.Ticket, body)
 	r.updateState(r.loadTicket(e.Ticket)) // a held email no longer keeps the ticket open
 }

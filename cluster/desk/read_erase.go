@@ -33,6 +33,9 @@ type ErasurePlan struct {
 
 	// Inherited lists the tickets that are erased although they began under another email address.
 	Inherited []uint64
+
+	// SoleOriginals lists those of other people that may be deleted, because they may quote what is erased.
+	SoleOriginals []SoleOriginal
 }
 
 // ErasureReview lists what the erasure of a person keeps, although it may concern them.
@@ -46,7 +49,7 @@ type ErasureReview struct {
 }
 
 // NearMatch is a chat or ticket whose patron's name differs from the person's only in accents, or
-// which has their name as a part of a longer one.
+// which has their name or card number as a part of a longer one.
 type NearMatch struct {
 	Kind   ErasureKind
 	Number uint64
@@ -73,7 +76,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		return ErasurePlan{}, err
 	}
 
-	c := &erasureCounter{src: r.src, person: x.Person, seen: map[uint64]bool{}}
+	c := &erasureCounter{src: r.src, person: x.Person, seen: map[uint64]bool{}, changed: map[uint64]uint64{}}
 	if number != 0 {
 		c.add(number)
 	} else {
@@ -84,7 +87,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
 	}
 	c.reviewJointEntries()
-	return ErasurePlan{c.tally, c.review, c.inherited}, nil
+	return ErasurePlan{c.tally, c.review, c.inherited, c.soleOriginals()}, nil
 }
 
 // CountErasedUploads returns how many files an erasure would discard that were uploaded for an
@@ -115,6 +118,7 @@ type erasureCounter struct {
 	joint  []jointEntry // of the tickets that were counted
 
 	inherited []uint64
+	changed   map[uint64]uint64 // by ticket, the first entry that loses something; 0 = any may
 }
 
 // add counts a chat or ticket and the records erased with it.
@@ -154,6 +158,7 @@ func (c *erasureCounter) addChat(chat *Chat) {
 	for _, t := range scan[Ticket](c.src, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
 		if c.person.sparesChatTicket(c.src, t) {
 			c.review.Tickets = append(c.review.Tickets, t.Number)
+			c.changed[t.Number] = 0
 		} else {
 			c.add(t.Number)
 		}
@@ -178,6 +183,7 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 	}
 
 	c.tally.Tickets++
+	c.changed[t.Number] = 0
 	for e := range each[TicketEntry](c.src, Range{Prefix: string(ticketKey(t.Number))}) {
 		if slices.ContainsFunc(joint, func(j jointEntry) bool { return j.key() == e.key() && c.movesTo(j) != 0 }) {
 			c.addMovedEntry(e)
@@ -263,6 +269,7 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 		}
 		if c.person.ownsEntry(e) {
 			c.addEntry(e)
+			c.noteChange(e)
 			quotedIn = e.Ticket
 			continue
 		}
@@ -274,6 +281,7 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 			c.reviewLongerName(e.Ticket, e)
 		}
 		if mentioned {
+			c.noteChange(e)
 			c.tally.Mentions++
 		}
 		if e.Text != text || (mentioned && e.What == ForwardCopy) {

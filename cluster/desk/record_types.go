@@ -181,7 +181,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:    &TicketEntry{},
-		indexes: []Index{byTime, byHash, byReference},
+		indexes: []Index{byTime, byHash, byReference, byFlagged},
 		holds:   "ticket messages; after that, with email addresses and long numbers removed",
 		until:   untilRetentionEnds + "; the rest after ten years, or the configured period",
 		why:     "staff can look up how something was answered",

@@ -2,7 +2,11 @@
 
 package desk
 
-import "refdesk/cluster/desk/internal/mask"
+import (
+	"slices"
+
+	"refdesk/cluster/desk/internal/mask"
+)
 
 // The values of Reply.Value for a RedactTicket that leaves messages with MayRepeat.
 const (
@@ -52,7 +56,52 @@ func (r *eraser) flagRepeatsOf(t *Ticket) {
 			messages = append(messages, messageBody(r.tx, e))
 		}
 	}
-	r.flagRepeats(t.Number, messages...)
+	r.flagErasedRepeats(t.Number, messages...)
+}
+
+// flagErasedRepeats calls flagRepeats, and records the tickets in which the flagged entries may end up.
+func (r *eraser) flagErasedRepeats(ticket uint64, messages ...string) {
+	if !r.flagRepeats(ticket, messages...) {
+		return
+	}
+	for _, t := range r.copyHolders(ticket) {
+		if !slices.Contains(r.erasure.Flagged, t.Number) {
+			r.erasure.Flagged = append(r.erasure.Flagged, t.Number)
+		}
+	}
+}
+
+// flaggedHosts returns the tickets whose pages show the flagged entries of some tickets and forwards.
+func flaggedHosts(src Source, numbers []uint64) (hosts []uint64) {
+	for _, n := range numbers {
+		if host := hostOf(src, mergeRoot(src, n)); host != nil && firstFlagged(src, host) != nil {
+			hosts = append(hosts, host.Number)
+		}
+	}
+	slices.Sort(hosts)
+	return slices.Compact(hosts)
+}
+
+// byFlagged is an index of the entries with MayRepeat that staff can see, by ticket.
+const byFlagged Index = "flagged"
+
+// firstFlagged returns a flagged entry of a merge root, its merged tickets or their forwards, or nil.
+func firstFlagged(src Source, t *Ticket) *TicketEntry {
+	parts := withMerged(src, t)
+	for _, part := range append(parts, forwardsOf(src, parts...)...) {
+		if e := scanFirst[TicketEntry](src, Range{Index: byFlagged, Prefix: string(part.key())}); e != nil {
+			return e
+		}
+	}
+	return nil
+}
+
+// FirstFlagged returns a message on t's page that may repeat redacted text, or nil if there is none.
+func (r Reader) FirstFlagged(t *Ticket) *TicketEntry {
+	if e := firstFlagged(r.src, t); e != nil && r.canReadTicket(t) {
+		return e
+	}
+	return nil
 }
 
 // MarkEntryChecked clears TicketEntry.MayRepeat. Nothing else does: the desk has no copy of what was
@@ -72,10 +121,17 @@ func (x *MarkEntryChecked) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldEntry)
 	}
 
-	reply := Reply{Ticket: hostOf(s.tx, root).Number}
+	host := hostOf(s.tx, root)
+	reply := Reply{Ticket: host.Number}
 	if e.MayRepeat {
 		e.MayRepeat = false
 		put(s, e)
+		s.audit(AuditEntry{By: s.staffActor(), What: AuditRedacted, Of: AuditChecked, Ref: host.Number})
+
+		unchecked := func(r OpenReason) bool { return r.Kind == ReasonUnchecked }
+		if firstFlagged(s.tx, host) == nil && len(s.endReasons(host.Number, unchecked)) > 0 {
+			s.updateState(host)
+		}
 		reply.Seq = s.emitTicket(s.loadTicket(e.Ticket), Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueChecked}).Seq
 	}
 	return reply, nil

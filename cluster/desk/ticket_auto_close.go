@@ -152,14 +152,17 @@ func pendingTickets(department string) Range {
 	return Range{Index: byTurn, Prefix: string(prefix), Limit: batchRecords}
 }
 
-// reopenUnresolved returns a ticket to staff if a forward has no answer or a reply never arrived, and
-// reports whether it did. Only a person closes such a ticket.
+// reopenUnresolved returns a ticket to staff if a forward has no answer, a reply never arrived or a
+// message may repeat redacted text, and reports whether it did. Only a person closes such a ticket.
 func (s *state) reopenUnresolved(t *Ticket) bool {
 	if !s.has(featureOpenReasons) {
 		return false
 	}
 
 	s.awaitSilentTeams(t)
+	if e := firstFlagged(s.tx, t); e != nil {
+		s.addReason(ReasonUnchecked, e)
+	}
 
 	replies := s.replies(t)
 	for _, e := range replies {

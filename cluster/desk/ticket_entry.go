@@ -162,6 +162,10 @@ func (e *TicketEntry) entries() []Entry {
 		out = append(out, Entry{byTime, string(key("").num(uint64(e.At)))})
 	}
 
+	if e.MayRepeat && e.Mail != OutUndone {
+		out = append(out, Entry{byFlagged, string(e.key())})
+	}
+
 	for _, h := range e.blobHashes() {
 		out = append(out, hashEntry(h))
 	}

@@ -24,6 +24,7 @@ const (
 	ReasonUndelivered OpenReasonKind = "undelivered"  // until the reply is resent, confirmed or replaced
 	ReasonAwaitsTeam  OpenReasonKind = "awaits-team"  // until the forward is answered
 	ReasonTeamReplied OpenReasonKind = "team-replied" // until staff reply to the patron
+	ReasonUnchecked   OpenReasonKind = "unchecked"    // until no message has MayRepeat
 )
 
 func (r OpenReason) causedBy(e *TicketEntry) bool { return r.Cause == EntryRef{e.Ticket, e.N} }

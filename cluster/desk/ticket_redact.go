@@ -20,6 +20,7 @@ type RedactTicket struct {
 	Entry    uint64 // of Ticket itself, even if that was merged
 	File     uint64 // only this attachment; see EntryFile.N
 	Original bool   // only the original email, which may have text that the entry omits
+	Trimmed  bool   `since:"9"` // only the trimmed text, and the original email that has it
 
 	WholeWords bool `since:"9"` // keep Word where it is a part of a longer word
 	ThisTicket bool `since:"9"` // keep Word in the tickets that were merged with Ticket or split from it
@@ -164,6 +165,13 @@ func (x *RedactTicket) redactEntry(s *state) (reply Reply, err error) {
 			return Reply{}, refuseField(NotFound, FieldFile)
 		}
 		s.redactAttachment(e, files[i])
+	case x.Trimmed:
+		if !e.HasTrimmedText() {
+			return Reply{}, refuseField(NotFound, FieldEntry)
+		}
+		if s.redactTrimmed(e) {
+			reply.Value = ResultFlagged
+		}
 	case x.Original:
 		s.discardOriginal(e)
 	default:
@@ -183,6 +191,30 @@ func (x *RedactTicket) redactEntry(s *state) (reply Reply, err error) {
 		s.contentChanged(s.loadTicket(c.Ticket))
 	}
 	return reply, err
+}
+
+// HasTrimmedText reports whether an entry has trimmed text that was not redacted as a whole.
+func (e *TicketEntry) HasTrimmedText() bool { return e.Trimmed != "" && e.Trimmed != redactedMask }
+
+// redactTrimmed removes a message's trimmed text and its exact quotations, and reports whether messages
+// with some of its words remain.
+func (s *state) redactTrimmed(message *TicketEntry) (flagged bool) {
+	rewrite := func(text string) string { return mask.ReplaceQuotations(text, message.Trimmed, redactedMask) }
+
+	for _, t := range s.copyHolders(message.Ticket) {
+		s.rewriteDrafts(t, rewrite)
+		s.removeFromThread(t, func(e *TicketEntry) bool {
+			if e.key() == message.key() {
+				e.Trimmed = redactedMask
+				return true
+			}
+			return e.At >= message.At && s.rewriteWords(e, rewrite)
+		})
+	}
+	s.discardOriginalsAfterSplit(s.loadTicket(message.Ticket), message)
+
+	// Trimmed text is often itself a quote, which flagRepeats would skip.
+	return s.flagRepeats(message.Ticket, strings.ReplaceAll(message.Trimmed, ">", " "))
 }
 
 // redactAttachment removes a file of an entry, and the copies that staff have attached elsewhere.

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/wording"
 )
 
 // runErase permanently erases a chat, a ticket or a person's data, after showing a count and asking
@@ -144,6 +145,13 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 	}
 	if _, away := r.Waiting(); len(away) > 0 {
 		fmt.Fprintf(w, "Waiting for %s: the data will be erased there before the node serves again.\n", strings.Join(away, ", "))
+	}
+
+	if len(r.Flagged) > 0 {
+		fmt.Fprintf(w, "\nOther people's messages may still quote it, and were kept. Check those marked %q in:\n", wording.MayRepeatRedacted)
+	}
+	for _, n := range r.Flagged {
+		fmt.Fprintf(w, "- ticket %d\n", n)
 	}
 
 	fmt.Fprintf(w, "\nThe desk can't erase the following; please handle them yourself:\n"+

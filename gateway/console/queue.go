@@ -157,8 +157,13 @@ func listTickets(cc *commandContext, inv invocation) Answer {
 	}
 
 	for _, ticket := range found {
+		label := strings.TrimPrefix(s.ticketLine(ticket), fmt.Sprintf("%d ", ticket.Number))
+		if get(cc, func(r desk.Reader) bool { return r.FirstFlagged(ticket) != nil }) {
+			label += " – " + strings.ToLower(wording.MayRepeatRedacted)
+		}
+
 		l.entries = append(l.entries, listEntry{
-			label:    strings.TrimPrefix(s.ticketLine(ticket), fmt.Sprintf("%d ", ticket.Number)),
+			label:    label,
 			command:  "claim",
 			target:   ticket.Number,
 			openOnly: true,

@@ -18,7 +18,7 @@ func TestBotMarksMessageAsChecked(t *testing.T) {
 		}
 		_, err := s.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.IngestMail{
 			Group: "help", Department: "reference", DedupeKey: "a", Kind: desk.MailHuman, Auth: desk.AuthPass,
-			From: "mia@example.org", Subject: "PIN", Text: "Sorry, 4821", MayRepeat: true,
+			From: "mia@example.org", Subject: "PIN", Text: "Sorry, 4821", Trimmed: "Ward 7", MayRepeat: true,
 		}})
 		if err != nil {
 			t.Fatal(err)
@@ -27,6 +27,10 @@ func TestBotMarksMessageAsChecked(t *testing.T) {
 		c := New(s, s.Now, Options{})
 		for _, step := range []struct{ body, want string }{
 			{strings.Replace(command, "checked", "redact", 1) + " sorry", "Redacted from ticket 1."},
+			{"!tickets all", "may repeat redacted text"},
+			{strings.Replace(command, "checked", "who", 1), "may repeat redacted text"},
+			{strings.Replace(command, "checked", "redact", 1) + " last", "Trimmed text from mia"},
+			{"!2", "Redacted from ticket 1."},
 			{command, "Message from mia@example.org"},
 			{"!2", "no number 2"},
 			{"!1", "Marked as checked."},

@@ -118,18 +118,22 @@ func redactionChoices(r desk.Reader, me string, ticket uint64, now desk.Time) []
 	out := draftFileChoices(r, ticket)
 	zone := rota.StaffZone(r, me)
 	newer := 0
+	var trimmed []redactionChoice // listed last, because most emails have some
 	for _, e := range r.Thread(t, desk.PageRequest{Limit: redactEntries}).Rows {
 		for _, x := range ticketops.RedactionItems(r, e) {
-			if !x.Original {
-				label := redactionLabel(x, Names(r), now) + timeAndPosition(e.At, zone, newer)
-				out = append(out, redactionChoice{Option{label, x.ID}, x.File})
+			label := redactionLabel(x, Names(r), now) + timeAndPosition(e.At, zone, newer)
+			choice := redactionChoice{Option{label, x.ID}, x.File}
+			if x.Trimmed {
+				trimmed = append(trimmed, choice)
+			} else if !x.Original {
+				out = append(out, choice)
 			}
 		}
 		if e.Kind != desk.EntrySystem && e.Kind != desk.EntryMailOut {
 			newer++
 		}
 	}
-	return out
+	return append(out, trimmed...)
 }
 
 func redactionLabel(x ticketops.RedactionItem, name func(account string) string, now desk.Time) string {
@@ -137,6 +141,8 @@ func redactionLabel(x ticketops.RedactionItem, name func(account string) string,
 	switch {
 	case x.File != "":
 		what = "Attachment " + quoted(x.File, 60)
+	case x.Trimmed:
+		what = "Trimmed text"
 	case x.Entry.Kind == desk.EntryNote:
 		what = "Note"
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/wording"
 )
 
@@ -100,6 +101,12 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 	out := []string{s.ticketLine(ticket), contact, opened + ", last updated " + wording.Ago(s.now, ticket.Updated) + "."}
 	if teams := get(cc, func(r desk.Reader) string { return wording.AwaitedTeams(r, ticket) }); teams != "" {
 		out = append(out, "Waiting for "+teams+".")
+	}
+	for _, other := range get(cc, func(r desk.Reader) []*desk.Ticket { return ticketops.Linked(r, ticket) }) {
+		out = append(out, fmt.Sprintf("Linked to ticket %d.", other.Number))
+	}
+	if get(cc, func(r desk.Reader) bool { return r.FirstFlagged(ticket) != nil }) {
+		out = append(out, "A message may repeat redacted text. Redact what has come back, then: !checked")
 	}
 	if len(ticket.Tags) > 0 {
 		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")

@@ -51,6 +51,21 @@ func (e Erasure) command() (*desk.Erase, error) {
 	return &desk.Erase{Chat: e.Chat, Ticket: e.Ticket, Person: p}, nil
 }
 
+// Validate checks that e selects either a number or a person. It reads no records.
+func (e Erasure) Validate() error {
+	_, err := e.command()
+	return err
+}
+
+// erasureCommand returns the command for e, with the other people's names that it must keep.
+func (m Manager) erasureCommand(ctx context.Context, e Erasure) (*desk.Erase, error) {
+	x, err := e.command()
+	if err == nil && x.Person.Name != "" {
+		x.Person.Except, err = read(ctx, m, desk.Reader.LongerNames, x.Person)
+	}
+	return x, err
+}
+
 func explainErasure(err error) error {
 	if e, ok := errors.AsType[*desk.Error](err); ok && e.Code == desk.Conflict && e.Field == desk.FieldStaff {
 		return &ValidationError{
@@ -79,7 +94,7 @@ type ErasurePreview struct {
 	InLog   bool // see CountErasure
 	Uploads int  // see desk.Reader.CountErasedUploads
 
-	Warning string // names the tickets that would be erased although they may be another patron's
+	Warning string // names the tickets and original emails that would be erased although they may be another patron's
 }
 
 // Empty reports whether there is nothing to erase.
@@ -104,7 +119,7 @@ type KeptItem struct {
 func (m Manager) ReviewErasure(
 	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
 ) (p ErasurePreview, kept []KeptItem, err error) {
-	x, err := e.command()
+	x, err := m.erasureCommand(ctx, e)
 	if err != nil {
 		return p, nil, err
 	}
@@ -118,7 +133,7 @@ func (m Manager) ReviewErasure(
 	}
 
 	p.Tally = plan.Tally
-	p.Warning = inheritedWarning(plan.Inherited)
+	p.Warning = strings.TrimSpace(inheritedWarning(plan.Inherited) + wording.SoleOriginalsAtRisk(plan.SoleOriginals))
 	p.Uploads, err = read(ctx, m, desk.Reader.CountErasedUploads, x)
 	return p, keptItems(plan.Review), err
 }
@@ -138,8 +153,12 @@ func inheritedWarning(tickets []uint64) string {
 
 func keptItems(review desk.ErasureReview) (kept []KeptItem) {
 	for _, m := range review.NearMatches {
+		what := "name"
+		if strings.ContainsAny(m.Name, "0123456789") {
+			what = "number"
+		}
 		kept = append(kept, KeptItem{
-			Text: fmt.Sprintf("Similar name: %s, in %s %d", m.Name, m.Kind, m.Number),
+			Text: fmt.Sprintf("Similar %s: %s, in %s %d", what, m.Name, m.Kind, m.Number),
 			Path: fmt.Sprintf("/%ss/%d", m.Kind, m.Number),
 		})
 	}
@@ -188,7 +207,7 @@ func DescribeErasedUploads(n int) string {
 
 // Erase starts an erasure and returns its number.
 func (m Manager) Erase(ctx context.Context, e Erasure) (uint64, error) {
-	x, err := e.command()
+	x, err := m.erasureCommand(ctx, e)
 	if err != nil {
 		return 0, err
 	}

@@ -74,7 +74,14 @@ func RedactionCounts(p *desk.RedactionPreview) string {
 
 // SoleOriginals warns that a redaction deletes these emails, in sentences with a leading space. It omits
 // the senders, whose names may be what is being redacted.
-func SoleOriginals(originals []desk.SoleOriginal) string {
+func SoleOriginals(originals []desk.SoleOriginal) string { return soleOriginals("deletes", originals) }
+
+// SoleOriginalsAtRisk is like SoleOriginals, for desk.ErasurePlan.
+func SoleOriginalsAtRisk(originals []desk.SoleOriginal) string {
+	return soleOriginals("may also delete", originals)
+}
+
+func soleOriginals(verb string, originals []desk.SoleOriginal) string {
 	if len(originals) == 0 {
 		return ""
 	}
@@ -83,8 +90,8 @@ func SoleOriginals(originals []desk.SoleOriginal) string {
 	for _, o := range originals {
 		names = append(names, fmt.Sprintf("%s in ticket %d", o.At.Std().Format("2 Jan 2006 15:04 MST"), o.Ticket))
 	}
-	return fmt.Sprintf(" This deletes %s that may have text, pictures or files stored nowhere else (received %s). Save what you need first.",
-		Count(len(originals), "original email"), strings.Join(names, "; "))
+	return fmt.Sprintf(" This %s %s that may have text, pictures or files stored nowhere else (received %s). Save what you need first.",
+		verb, Count(len(originals), "original email"), strings.Join(names, "; "))
 }
 
 // RedactionKeptElsewhere is like RedactionRemains, for a redaction that was limited to one ticket.

@@ -77,3 +77,30 @@ func TestErasureAfterMergeAndImport(t *testing.T) {
 	post("/tickets/2/requester", "email", "cy@patron.test")
 	run("began under another email address: ticket 2", "export", "--person", "cy@patron.test", filepath.Join(t.TempDir(), "cy.zip"))
 }
+
+func TestErasureNamesWhatItKeeps(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	r := start(t, 1)
+	lena := newWebClient(t)
+	lena.signIn(r.Nodes[0], r.operator(t, "lena"))
+
+	file := filepath.Join(t.TempDir(), "tickets.csv")
+	rows := "Ticket ID,Created,Subject,Status,Name,Email,Description\n" +
+		"11,2024-03-14 09:00,Records,open,Ann Lee,ann@patron.test,I need divorce records from Blackfen\n" +
+		"12,2024-03-15 09:00,Maps,open,Mary Ann Lee,mary@patron.test,Mary Ann Lee wants 4821.5 for Ann Lee (4821)\n"
+	if err := os.WriteFile(file, []byte(rows), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	runOnFirstNode(t, r, "chats", "import", file)
+	lena.send(nodeURL(r.Nodes[0], "staff.localhost", "/tickets/2/merge"), "", nil, "into", "1")
+	lena.send(nodeURL(r.Nodes[0], "staff.localhost", "/tickets/1/note"), "", nil, "text", "Divorce records from Blackfen are upstairs")
+
+	_, out, errs := refdesk(t, "erase", "--person", "ann@patron.test", "--name", "Ann Lee", "--card", "4821", "--yes", "--dir", r.data(0))
+	for _, want := range []string{"Similar name: Mary Ann Lee, in ticket 2", "Similar number: 4821.5", "in:\n- ticket 2\n"} {
+		if !strings.Contains(errs+out, want) {
+			t.Errorf("got %s, want %q", errs+out, want)
+		}
+	}
+	waitForStaffPage(r, lena, "/tickets/2", "Mary Ann Lee wants 4821.5 for [redacted] ([redacted])")
+}

@@ -175,3 +175,22 @@ func TestReplyToErasedEmailIsFlagged(t *testing.T) {
 		t.Errorf("the erasure preview lacks %q", want)
 	}
 }
+
+func TestLateReplyIsLinkedOnBothPages(t *testing.T) {
+	testenv.Long(t)
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	p := d.newPatron(openWork)
+	p.sendWithFiles("", "Can I renew?")
+	d.as("admin", &desk.ReplyTicket{Ticket: p.ticket, Text: "Yes.", State: desk.TicketClosed})
+	d.advance(time.Hour)
+	d.waitForDelivery()
+	answer := d.lastAnswer(p.ticket)
+
+	d.advance(33 * 24 * time.Hour)
+	late := d.replyQuoting(answer).Ticket
+	for from, to := range map[uint64]uint64{p.ticket: late, late: p.ticket} {
+		_, linked, _ := strings.Cut(d.staffPage(fmt.Sprint("/tickets/", from), nil), "Linked tickets")
+		d.assertShows(linked, fmt.Sprintf(`href="/tickets/%d"`, to))
+	}
+}

@@ -18,18 +18,30 @@ type RedactionProblem string
 
 func (p RedactionProblem) Error() string { return string(p) }
 
-// RedactionItem is a message, attachment or original email that can be redacted.
+// RedactionItem is a message, attachment, trimmed text or original email that can be redacted.
 type RedactionItem struct {
 	ID       string
 	Entry    *desk.TicketEntry
 	File     string // its name, if the item is an attachment
 	Original bool
+	Trimmed  bool
 }
 
 // redactionID is the format of RedactionItem.ID: ticket, entry, file, and whether it is the original.
 const redactionID = "%d-%d-%d-%t"
 
-// RedactionItems lists what can be redacted of an entry: all of it, each attachment, and the original.
+// trimmedPrefix turns the ID of an original into that of its trimmed text.
+const trimmedPrefix = "trimmed-"
+
+// selectItem makes x remove the RedactionItem with an ID.
+func selectItem(x *desk.RedactTicket, id string) error {
+	id, x.Trimmed = strings.CutPrefix(id, trimmedPrefix)
+	_, err := fmt.Sscanf(id, redactionID, &x.Ticket, &x.Entry, &x.File, &x.Original)
+	return err
+}
+
+// RedactionItems lists what can be redacted of an entry: all of it, each attachment, the trimmed text
+// and the original.
 func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem) {
 	id := func(file uint64, original bool) string {
 		return fmt.Sprintf(redactionID, e.Ticket, e.N, file, original)
@@ -41,6 +53,9 @@ func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem)
 	for _, f := range rd.EntryFiles(e) {
 		items = append(items, RedactionItem{ID: id(f.N, false), Entry: e, File: f.Name})
 	}
+	if e.HasTrimmedText() {
+		items = append(items, RedactionItem{ID: trimmedPrefix + id(0, true), Entry: e, Trimmed: true})
+	}
 	if e.Blob != "" && e.Kind != desk.EntrySystem {
 		items = append(items, RedactionItem{ID: id(0, true), Entry: e, Original: true})
 	}
@@ -51,7 +66,7 @@ func RedactionItems(rd desk.Reader, e *desk.TicketEntry) (items []RedactionItem)
 // leading space.
 func RedactionWarning(rd desk.Reader, item string) string {
 	x := &desk.RedactTicket{}
-	if _, err := fmt.Sscanf(item, redactionID, &x.Ticket, &x.Entry, &x.File, &x.Original); err != nil {
+	if err := selectItem(x, item); err != nil {
 		return ""
 	}
 	return wording.SoleOriginals(rd.SoleOriginalsDeletedBy(x))
@@ -65,7 +80,7 @@ func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choic
 		return desk.Reply{}, RedactionProblem("Either enter the text to redact, or choose a message or attachment.")
 	}
 	if item != "" {
-		if _, err := fmt.Sscanf(item, redactionID, &x.Ticket, &x.Entry, &x.File, &x.Original); err != nil {
+		if err := selectItem(x, item); err != nil {
 			return desk.Reply{}, RedactionProblem("Choose a message or attachment from the list.")
 		}
 	}
@@ -78,6 +93,8 @@ func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choic
 		err = RedactionProblem("That text is too long. Enter a few words, or redact the whole message.")
 	case errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}):
 		err = RedactionProblem("That attachment has already been removed.")
+	case x.Trimmed && errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldEntry}):
+		err = RedactionProblem("That trimmed text has already been removed.")
 	case errors.Is(err, desk.ErrUpgradeRequired):
 		err = RedactionProblem("Tickets can be redacted " + wording.AfterUpgrade + ".")
 	}

@@ -4,6 +4,7 @@ package mask
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -35,12 +36,73 @@ func compoundName(text string, name span) span {
 	return name
 }
 
-// LongerName returns the first compound name in a text that Redact keeps, or "".
-func (p Person) LongerName(text string) string {
-	for _, s := range p.findName(text) {
-		if longer := compoundName(text, s); p.WholeName && longer != s {
-			return strings.Join(strings.Fields(longer.of(text)), " ")
+// These match digits that are joined to a number, as in a price, a date or a shelf mark.
+var (
+	joinedDigitsBefore = regexp.MustCompile(`(\d+[-‐‑.,:/])+$`)
+	joinedDigitsAfter  = regexp.MustCompile(`^([-‐‑.,:/]\d+)+`)
+)
+
+// unmistakableCardLen is the length from which a card number is no part of another number by chance.
+const unmistakableCardLen = 8
+
+// compoundNumber extends a short card number by the digits that are joined to it: 4821 to 4821.5.
+func compoundNumber(text string, card span) span {
+	if len(strings.Join(runWords(card.of(text)), "")) >= unmistakableCardLen {
+		return card
+	}
+
+	before := joinedDigitsBefore.FindString(card.before(text))
+	after := joinedDigitsAfter.FindString(card.after(text))
+	return span{card.from - len(before), card.to + len(after)}
+}
+
+// findNameAndCard returns the matches to remove, and the longer names and numbers around the others.
+func (p Person) findNameAndCard(text string) (whole, longer []span) {
+	add := func(match, extended span) {
+		if p.WholeName && extended != match {
+			longer = append(longer, extended)
+		} else {
+			whole = append(whole, match)
 		}
 	}
+
+	for _, s := range findTerms(text, Person{Card: p.Card}.numberTerms()) {
+		add(s, compoundNumber(text, s))
+	}
+
+	names := p.findName(text)
+	if len(names) == 0 {
+		return whole, longer
+	}
+
+	var others []span
+	for name := range strings.Lines(p.Others) {
+		others = append(others, Person{Name: name, Inverted: p.Inverted}.findName(text)...)
+	}
+	for _, s := range names {
+		extended := compoundName(text, s)
+		if i := slices.IndexFunc(others, func(o span) bool { return o != s && o.from <= s.from && s.to <= o.to }); i >= 0 {
+			extended = others[i]
+		}
+		add(s, extended)
+	}
+	return whole, longer
+}
+
+// LongerName returns a longer name or number in a text that Redact keeps, or "".
+func (p Person) LongerName(text string) string {
+	if _, longer := p.findNameAndCard(text); len(longer) > 0 {
+		return strings.Join(strings.Fields(longer[0].of(text)), " ")
+	}
 	return ""
+}
+
+// IsPartOf reports whether another name, in any order, has the person's name and further words.
+func (p Person) IsPartOf(name string) bool {
+	if len(runWords(name)) <= len(runWords(p.Name)) {
+		return false
+	}
+	return slices.ContainsFunc(p.termsInEachOrder(name), func(t searchTerm) bool {
+		return len(p.findName(strings.Join(t.chunks, " "))) > 0
+	})
 }

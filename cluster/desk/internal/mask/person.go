@@ -16,7 +16,8 @@ type Person struct {
 	Email, Name, Card string
 	Phones            []string // the spellings of one number
 	ExactName         bool     // accents must match
-	WholeName         bool     // keep the name where it is a part of a compound one; see LongerName
+	WholeName         bool     // keep the name or card number where it is a part of a longer one; see LongerName
+	Others            string   // other people's names that WholeName keeps, one per line
 	Inverted          bool     // also find "Byron, Ada" for "Ada Byron", and the reverse
 }
 
@@ -31,12 +32,8 @@ func (p Person) Redact(text string) (string, bool) {
 	found := slices.DeleteFunc(findTerms(text, p.emailTerms()), func(s span) bool {
 		return localPartBefore.MatchString(s.before(text)) || domainAfter.MatchString(s.after(text))
 	})
-	found = append(found, findTerms(text, p.numberTerms())...)
-	for _, s := range p.findName(text) {
-		if !p.WholeName || compoundName(text, s) == s {
-			found = append(found, s)
-		}
-	}
+	whole, _ := p.findNameAndCard(text)
+	found = slices.Concat(found, findTerms(text, Person{Phones: p.Phones}.numberTerms()), whole)
 	return replaceSpans(text, found, Redacted), len(found) > 0
 }
 

@@ -58,3 +58,20 @@ func TestNameDoesNotMatchWithinACompound(t *testing.T) {
 	}, Redacted, "Mary-Ann Lee-Smith, mary-ann lee, ANN LÉE‑SMITH, D’Ann Lee, but «Ann Lee»'s, '«Ann Lee»', d'«Ann Lee», "+
 		"-«Ann Lee» - Smith, «Ann Lee»—Smith, scan-«Ann Lee»-2.pdf")
 }
+
+func TestOtherNamesAndLongerNumbersStay(t *testing.T) {
+	for marked, p := range map[string]Person{
+		"Mary Ann Lee, MARY\nANN LÉE. Dear «Ann Lee», Rosemary «Ann Lee»":         {Name: "Ann Lee", Others: "Ann Lee\nLee, Mary Ann"},
+		"Lee, Ann Marie; «Lee, Ann»":                                              {Name: "Ann Lee", Others: "Ann Marie Lee"},
+		"王小明和«王小»":                                                                {Name: "王小", Others: "王小明"},
+		"4821.5, 973.4821, 4821,50, 555-4821, but «4821». 5, «48-21», «4821».pdf": {Card: "4821"},
+		"17,«21234000012345»,2027":                                                {Card: "21234000012345"},
+	} {
+		p.WholeName = true
+		p.Inverted = true
+		assertMasks(t, func(text string) string {
+			text, _ = p.Redact(text)
+			return text
+		}, Redacted, marked)
+	}
+}

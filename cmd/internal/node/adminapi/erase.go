@@ -83,6 +83,8 @@ type ErasureResult struct {
 	Server string       `json:"server,omitempty"` // external XMPP server that may have archived some
 	Nodes  []ErasedNode `json:"nodes"`
 	More   bool         `json:"more,omitempty"` // set on the last row of a list that omits older erasures
+
+	Flagged []uint64 `json:"flagged,omitempty"` // tickets that kept inexact quotes
 }
 
 // Waiting lists the nodes that have not confirmed.
@@ -112,14 +114,18 @@ func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Repo
 	return preview, err
 }
 
-// startErasure commits an erasure and starts a job that waits for the nodes to confirm it.
-func (s *Server) startErasure(ctx context.Context, a EraseArgs) (jobs.State, error) {
-	id, err := s.manager().Erase(ctx, a.erasure())
-	if err != nil {
+// startErasure starts a job that commits an erasure and waits for the nodes to confirm it.
+func (s *Server) startErasure(_ context.Context, a EraseArgs) (jobs.State, error) {
+	if err := a.erasure().Validate(); err != nil {
 		return jobs.State{}, err
 	}
 
 	return s.jobs.Start(func(ctx context.Context, report jobs.Reporter) (any, func(), error) {
+		id, err := s.manager().Erase(ctx, a.erasure()) // for a name, this can outlast a request's timeout
+		if err != nil {
+			return nil, nil, err
+		}
+
 		for {
 			r, err := s.erasure(ctx, id)
 			if desk.IgnoreNotFound(err) != nil { // a follower may not have applied it yet
@@ -186,6 +192,9 @@ func erasureResult(e *desk.Erasure, nodes []*desk.Node) ErasureResult {
 		Nodes:      []ErasedNode{},
 	}
 
+	if e.Done != 0 {
+		r.Flagged = e.Flagged
+	}
 	for _, s := range e.Progress(nodes) {
 		r.Nodes = append(r.Nodes, ErasedNode{ID: s.ID, Done: s.Done.OrNil(), AwaySince: s.Away.OrNil()})
 	}

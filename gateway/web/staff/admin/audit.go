@@ -171,6 +171,9 @@ func auditText(a *desk.AuditEntry, zone *time.Location) string {
 	case desk.AuditAnswered:
 		return "answered the call for help in chat " + formatNonZero(a.Ref)
 	case desk.AuditRedacted:
+		if a.Of == desk.AuditChecked {
+			return "marked a message as checked for redacted text in ticket " + formatNonZero(a.Ref)
+		}
 		return "redacted text or a file in " + a.Of + " " + formatNonZero(a.Ref)
 	case desk.AuditExported:
 		return "downloaded " + auditSubject(a.Of)

@@ -27,6 +27,10 @@ func TestBrowserShowsTrimmedText(t *testing.T) {
 	s.WaitFor(`$(".staff-note") && $(".trimmed a").checkVisibility() && $(".trimmed").textContent.includes("<b>")`)
 	s.CheckLayout("ticket-trimmed")
 
+	s.Open(stafftest.TicketURL(n) + "/redact?entry=1")
+	s.Click("main form summary")
+	s.CheckLayout("redact-trimmed")
+
 	s.Open(stafftest.TicketURL(n) + "?forward=1-1")
 	s.WaitFor(`$("[value=message-1-1]").checked === false`)
 }

@@ -9,6 +9,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/console"
+	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -120,7 +121,12 @@ func (t *ticketData) shows(number uint64) bool {
 func (p *Pages) readSummary(rd desk.Reader, t *ticketData) (err error) {
 	t.StatusLabel = statusLabels[t.Ticket.List()]
 	t.Awaited = wording.AwaitedTeams(rd, t.Ticket)
+	t.Flagged = rd.FirstFlagged(t.Ticket)
 	t.Channel = readChannel(rd, t.Ticket)
+
+	for _, o := range ticketops.Linked(rd, t.Ticket) {
+		t.Linked = append(t.Linked, otherTicket{Ticket: o, Status: statusLabels[o.List()]})
+	}
 
 	due, err := triage.ReplyDue(rd, t.Ticket)
 	if err != nil {

@@ -41,6 +41,8 @@ type ticketData struct {
 	Apart          bool          // some are from merged tickets and get separate emails
 	Offers         bool          // one may be an alternative address of the patron
 	AlsoOpen       []otherTicket // other open tickets from the same address
+	Linked         []otherTicket
+	Flagged        *desk.TicketEntry // see desk.Reader.FirstFlagged
 	MergeOffers    []otherTicket
 	OffList        offListView
 	Unanswered     bool        // a patron is waiting for an answer

@@ -88,6 +88,7 @@ type ticketRow struct {
 	Held     int    // number of held emails awaiting review
 	Bounced  bool   // a reply was not delivered
 	Awaited  string // see wording.AwaitedTeams
+	Flagged  bool   // see desk.Reader.FirstFlagged
 	Answered bool   // marked as spam, although staff have replied to the address before
 }
 
@@ -193,6 +194,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Bounced:  rd.NotDelivered(t.Ticket),
 			Awaited:  wording.Cut(wording.AwaitedTeams(rd, t.Ticket), maxAwaitedLength),
+			Flagged:  rd.FirstFlagged(t.Ticket) != nil,
 			Status:   statusLabels[t.List()],
 			Preview:  readPreview(rd, t.Ticket),
 		}

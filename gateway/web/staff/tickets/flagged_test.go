@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+func TestFlaggedTicketIsListedUntilChecked(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	v := l.As("rosa")
+	l.Do("", &desk.IngestMail{
+		Group: "reference", Department: "reference", DedupeKey: "a", Kind: desk.MailHuman, Auth: desk.AuthPass,
+		From: "mara@patron.example", Subject: "Loan", Text: "Ask Ann Lee", Trimmed: "Ward 7", MayRepeat: true,
+		Blob: desktest.FileHash("raw"), BlobSize: 3, Truncated: true,
+	})
+
+	v.Get("/tickets").AssertContains(t, http.StatusOK, "May repeat redacted text")
+	v.Post("/erase", "name", "Ann Lee").AssertContains(t, http.StatusOK, "may also delete 1 original email")
+	v.Get("/tickets/1/redact?entry=1").AssertContains(t, http.StatusOK, "Ward 7", "Only the trimmed text")
+
+	page := v.PostAndFollow("/tickets/1/redact", "item", "trimmed-1-1-0-true")
+	page.AssertContains(t, http.StatusOK, "Ask Ann Lee", "Check it, then mark it as checked")
+	if strings.Contains(page.Body, "Ward 7") {
+		t.Error("the trimmed text is still shown")
+	}
+
+	v.PostAndFollow("/tickets/1/entries/1/checked")
+	v.Get("/audit").AssertContains(t, http.StatusOK, "marked a message as checked for redacted text in ticket 1")
+	if strings.Contains(v.Get("/tickets").Body, "May repeat") {
+		t.Error("the checked ticket is still flagged")
+	}
+}
