@@ -124,6 +124,9 @@ type Chat struct {
 	// Owed means that the patron is owed an answer whatever was written before, because the chat was
 	// handed over, a wait was promised, or it needs follow-up. The next reply clears it.
 	Owed bool `since:"7"`
+
+	// ReleasedBy is the owner from whom the chat returned to the queue, until it is claimed again.
+	ReleasedBy string `since:"9" departure:"history"`
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.
@@ -172,6 +175,9 @@ func (c *Chat) entries() []Entry {
 	}
 	if at, over := c.ended(); over && c.Masked && c.Lines > 0 && !c.Erased() {
 		out = append(out, Entry{byTexts, string(key("").num(uint64(at)).num(c.Number))})
+	}
+	if c.Undo.What == undoDismiss {
+		out = append(out, Entry{byTime, string(key("").num(uint64(c.Undo.At)).num(c.Number))})
 	}
 	if c.Email != "" {
 		out = append(out, Entry{byEmail, string(key("").word(lower(c.Email)).num(c.Number))})

@@ -73,6 +73,7 @@ func (s *state) setOwner(chat *Chat, account, value string) Reply {
 
 	chat.State = Claimed
 	chat.Owner = account
+	chat.ReleasedBy = ""
 	chat.ClaimedAt = s.now
 	chat.Offer = Offer{}
 	chat.LostAt = 0

@@ -30,3 +30,26 @@ func (s *state) askContact(chat *Chat) {
 	chat.ContactUntil = s.now.Add(s.timeout(ClockAddress))
 	put(s, chat)
 }
+
+// TicketAddress is the email address that a chat shares with the ticket promised to its patron.
+type TicketAddress struct {
+	Email       string
+	Elsewhere   bool // another chat or ticket has it too
+	Correctable bool // SetContact would change the ticket's address
+}
+
+// TicketAddressOf returns the zero value if there is no such address. Only nodes may read it.
+func (r Reader) TicketAddressOf(number uint64) TicketAddress {
+	chat := load[Chat](r.src, chatKey(number))
+	t := ticketOf(r.src, number)
+	if r.who.Kind != NodeKind || chat == nil || t == nil || !t.promised() || !SameAddress(t.Email, chat.Email) {
+		return TicketAddress{}
+	}
+
+	withAddress := Range{Index: byEmail, Prefix: string(key("").word(lower(t.Email))), Limit: 2}
+	return TicketAddress{
+		Email:       t.Email,
+		Elsewhere:   len(scan[Chat](r.src, withAddress)) > 1 || len(scan[Ticket](r.src, withAddress)) > 1,
+		Correctable: chatControls(r.src, t, chat.Email),
+	}
+}

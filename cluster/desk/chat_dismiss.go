@@ -40,14 +40,36 @@ const ResultDismiss = "dismiss"
 // HasUndoDismiss reports whether the desk's feature level lets UndoChat reverse DismissChat.
 func (r Reader) HasUndoDismiss() bool { return featureUndoDismiss.enabledAt(FeatureLevel(r.src)) }
 
+// staysDismissed reports whether a dismissed chat has not been continued, masked or banned since.
+func (c *Chat) staysDismissed() bool {
+	settled := (c.State == Dismissed || c.State == Closed) && c.FollowUp == "" && c.PatronSeq <= c.Settled
+	return settled && !c.Masked && c.Ending != EndedBanned
+}
+
+// Restorable reports whether UndoChat returns the chat to the missed list, until Reader.UndoDeadline.
+func (c *Chat) Restorable() bool { return c.Undo.What == undoDismiss && c.staysDismissed() }
+
+// DismissedChats lists up to limit chats that can still be restored, latest dismissal first. An empty
+// department means all.
+func (r Reader) DismissedChats(department string, limit int, now Time) (out []*Chat) {
+	for chat := range each[Chat](r.src, Range{Index: byTime, Desc: true}) {
+		if len(out) == limit || r.UndoDeadline(chat) < now {
+			break
+		}
+		if chat.Restorable() && r.readable(chat) && (department == "" || chat.Department == department) {
+			out = append(out, chat)
+		}
+	}
+	return out
+}
+
 // restoreMissed returns a dismissed chat to its place on the missed list.
 func (s *state) restoreMissed(chat *Chat, wait settledWait) (Reply, error) {
 	if err := s.authorize(AnnotateChat, s.chatObject(chat)); err != nil {
 		return Reply{}, err
 	}
 
-	settled := (chat.State == Dismissed || chat.State == Closed) && chat.FollowUp == "" && chat.PatronSeq <= chat.Settled
-	if !settled || chat.Masked || chat.Ending == EndedBanned {
+	if !chat.staysDismissed() {
 		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 

@@ -50,6 +50,7 @@ func (s *state) releaseFromOwner(chat *Chat) {
 	s.stopSilenceTimer(chat)
 	s.passPromise(chat, "")
 	s.enqueue(chat)
+	chat.ReleasedBy = chat.Owner
 	chat.Owner = ""
 	chat.Offer = Offer{}
 	chat.LostAt = 0

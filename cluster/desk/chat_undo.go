@@ -34,11 +34,11 @@ func (s *state) recordUndo(chat *Chat, what string, tags []string) {
 	}
 }
 
-// undoTimeout returns how long an action can be undone. A wrong dismissal is often noticed only at the
-// end of the list.
+// undoTimeout returns how long an action can be undone. A wrong dismissal is often noticed only by the
+// next shift.
 func undoTimeout(what string, timeout func(Clock) time.Duration) time.Duration {
 	if what == undoDismiss {
-		return timeout(ClockResumable)
+		return 24 * time.Hour
 	}
 	return timeout(ClockUndo)
 }
@@ -51,7 +51,7 @@ func (r Reader) UndoDeadline(chat *Chat) Time {
 // UndoChat undoes the actor's last tag, release, close or dismissal of a chat, or withdraws what they
 // wrote to a patron who has left as long as the mail is held. The reply's Value says which: "tag",
 // "release", "close", "wrap-up", "dismiss" or "answer". A release can't be undone once a colleague
-// has claimed the chat.
+// has claimed the chat. Colleagues can undo a dismissal too.
 type UndoChat struct{ Chat uint64 }
 
 func (x *UndoChat) apply(s *state) (Reply, error) {
@@ -64,7 +64,12 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 
-	if chat.Undo.By != s.env.Actor.ID || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > undoTimeout(chat.Undo.What, s.timeout) {
+	mayUndo := chat.Undo.By == s.env.Actor.ID
+	if chat.Restorable() && !mayUndo {
+		_, mayUndo = s.visibleChat(chat.Number, AnnotateChat)
+	}
+
+	if !mayUndo || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > undoTimeout(chat.Undo.What, s.timeout) {
 		reply, ok := s.undoHeldAnswer(chat)
 		if !ok {
 			return Reply{}, refuseField(NotFound, FieldUndo)

@@ -144,7 +144,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:    &Chat{},
-		indexes: []Index{byToken, byState, byOwner, byGuest, byNode, byToTag, byEnd, byEmail, byTexts, byOpened},
+		indexes: []Index{byToken, byState, byOwner, byGuest, byNode, byToTag, byEnd, byEmail, byTexts, byOpened, byTime},
 		expire:  (*state).expireConversations,
 		holds:   "names, addresses and free-text fields of a chat; after that, only its times, tags, options and rating",
 		until:   untilRetentionEnds,

@@ -495,3 +495,18 @@ func (r Reader) Writers(t *Ticket, now Time) (out []Writer) {
 	}
 	return out
 }
+
+// DraftAuthors lists the colleagues who have an unsent reply or note in a ticket.
+func (r Reader) DraftAuthors(ticket uint64) (accounts []string) {
+	t, err := r.Ticket(ticket)
+	if err != nil || r.who.Kind != StaffKind {
+		return nil
+	}
+
+	for _, d := range scan[Draft](r.src, Range{Index: byChat, Prefix: string(t.key())}) {
+		if d.HasContent() && d.Account != r.who.ID {
+			accounts = append(accounts, d.Account)
+		}
+	}
+	return accounts
+}
