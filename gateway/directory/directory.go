@@ -134,6 +134,21 @@ func (d *Directory) LookUp(ctx context.Context, actor desk.Actor, text string) (
 	return found[:min(len(found), maxResults)], total, nil
 }
 
+// HasEmail reports whether any library's directory lists an email address.
+func (d *Directory) HasEmail(ctx context.Context, address string) (bool, error) {
+	lists, err := d.Lists(ctx, d.node)
+	for _, list := range lists {
+		x, err := d.open(ctx, list)
+		if err != nil {
+			return false, err
+		}
+		if found, _ := x.search(address); len(found) > 0 && desk.SameAddress(found[0].Email, address) {
+			return true, nil
+		}
+	}
+	return false, desk.IgnoreNotFound(err)
+}
+
 // open returns the index of a file. The first caller loads it while the others wait.
 func (d *Directory) open(ctx context.Context, list *desk.PatronList) (*index, error) {
 	d.dropStale(ctx) // free memory before loading another index

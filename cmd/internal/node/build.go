@@ -78,6 +78,7 @@ func (n *Node) buildChat() error {
 	ids := keyring.Derive(n.keys.Oldest(), "refdesk ids in XMPP archives")
 	n.files = n.newFiles()
 
+	n.directory = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
 	n.widget = widget.New(widget.Config{
 		Node:     n.cfg.Cluster.ID,
 		Demo:     n.cfg.HTTP.DemoPage,
@@ -87,6 +88,7 @@ func (n *Node) buildChat() error {
 		Files:    n.files,
 		FAQs:     searcher.PatronFAQs{Service: n.search},
 		Forms:    forms,
+Patrons: n.directory,
 		Now:      n.store.Now,
 		Links:    links,
 		OldLinks: n.sealer.OldLinkKeys,
@@ -101,7 +103,6 @@ func (n *Node) buildChat() error {
 	}
 
 	n.events = gateway.New(n.cfg.Cluster.ID, n.store, n.log)
-	n.directory = directory.New(n.cfg.Cluster.ID, n.store, n.store.Files)
 	n.xmppPush = n.newXMPPPush()
 	n.router, err = router.New(router.Config{
 		Domain:  n.cfg.Desk.Domain,

@@ -217,6 +217,9 @@ type chatStatus struct {
 	NoRating   bool       `json:"no_rating,omitempty"` // the chat has ended, but don't ask for a rating
 	Seq        uint64     `json:"seq"`
 	Epoch      uint64     `json:"epoch"`
+
+TicketEmail string `json:"ticket_email,omitempty"` // see ticketAddress
+CheckEmail bool `json:"check_email,omitempty"` // staff seem to have mistyped TicketEmail
 }
 
 // getChat handles GET /chats/{chat}.
@@ -231,6 +234,9 @@ func (s *Service) getChat(w http.ResponseWriter, r *http.Request, p patron) erro
 	}
 
 	v.Ticket, err = s.ticketOf(r.Context(), p.chat)
+	if err == nil && v.Ticket != 0 {
+		v.TicketEmail, v.CheckEmail, err = s.ticketAddress(r.Context(), p.chat)
+	}
 	if err != nil {
 		return err
 	}

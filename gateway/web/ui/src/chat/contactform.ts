@@ -3,7 +3,8 @@
 // The form for an e-mail address. The address is sent at once, so that it is kept if the reader does no more, and then shown in
 // large letters to be confirmed or corrected, since a typo means that the answer is lost.
 
-import { $, clearErrorOnInput, looksCutShort, looksLikeEmail, setText, showAddress } from "../shared/dom";
+import { $, clearErrorOnInput, looksLikeEmail, setText, showAddress } from "../shared/dom";
+import { addressQuestion } from "./addressquestion";
 import { t } from "./texts";
 
 export class ContactForm {
@@ -35,6 +36,14 @@ export class ContactForm {
     this.showStep(true);
   }
 
+  /** Asks for a correction of an address. */
+  edit(email: string): void {
+    this.reset();
+    this.field.value = email;
+    this.onChange();
+    this.field.focus();
+  }
+
   show(wanted: boolean): void {
     $("contact").hidden = !wanted;
   }
@@ -52,9 +61,9 @@ export class ContactForm {
   private confirmAddress(): void {
     const email = this.field.value.trim();
     const good = looksLikeEmail(email);
-    const short = good && looksCutShort(email) && email !== this.short;
+    const short = good && email !== this.short && addressQuestion(email);
     if (short) this.short = email;
-    setText($("contact-note"), short ? t("email.short") : good ? "" : t("need.email"));
+    setText($("contact-note"), short ? t(short) : good ? "" : t("need.email"));
     if (!good || short) {
       this.field.setAttribute("aria-invalid", "true");
       this.field.focus();

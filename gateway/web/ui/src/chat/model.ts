@@ -46,6 +46,8 @@ export class ChatModel {
   stillThereUntil = "";
   clockSkew: number | undefined; // how far the desk's clock is ahead of this one, in milliseconds, once the status has said it
   ticket = 0;
+  ticketEmail = ""; // where the reply goes, perhaps abbreviated
+  checkEmail = false; // staff seem to have mistyped it
   contactWanted = false;
   messages: Message[] = [];
 

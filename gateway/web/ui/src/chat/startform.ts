@@ -5,7 +5,8 @@
 
 import { banMarks } from "./banmarks";
 import { call, newId, newToken, retryable } from "../shared/api";
-import { $, codePoints, holdsFocus, looksCutShort, looksLikeEmail, maxText, setText, showAddress, withLinks } from "../shared/dom";
+import { $, codePoints, holdsFocus, looksLikeEmail, maxText, setText, showAddress, withLinks } from "../shared/dom";
+import { addressQuestion } from "./addressquestion";
 import { focusInFrame } from "./framefocus";
 import { FAQSuggestions } from "./faqsuggestions";
 import { helpline } from "./helpline";
@@ -214,9 +215,10 @@ export class StartForm {
     if (codePoints(text) > maxText) return this.showError(t("too.long", { n: codePoints(text), max: maxText }), question);
     if (mail && !to) return this.showError(t("need.address"), email);
     if (to && !looksLikeEmail(to)) return this.showError(t("need.email"), email);
-    if (to && looksCutShort(to) && to !== this.short) {
+    const doubt = to ? addressQuestion(to) : "";
+    if (doubt && to !== this.short) {
       this.short = to;
-      return this.showError(t("email.short"), email);
+      return this.showError(t(doubt), email);
     }
     const fields = this.fieldValues();
     if (fields instanceof HTMLElement) return this.showError(fieldError(fields as HTMLInputElement), fields);

@@ -3,7 +3,8 @@
 // The form to have a link to the transcript mailed when the chat is over.
 
 import type { Outcome } from "../shared/api";
-import { $, clearErrorOnInput, looksCutShort, looksLikeEmail, setText, showAddress } from "../shared/dom";
+import { $, clearErrorOnInput, looksLikeEmail, setText, showAddress } from "../shared/dom";
+import { addressQuestion } from "./addressquestion";
 import { type Key, t } from "./texts";
 
 export class TranscriptForm {
@@ -52,9 +53,10 @@ export class TranscriptForm {
     const email = this.field.value.trim();
     if (button.ariaDisabled) return;
     if (!looksLikeEmail(email)) return this.showError("need.email");
-    if (looksCutShort(email) && email !== this.short) {
+    const doubt = addressQuestion(email);
+    if (doubt && email !== this.short) {
       this.short = email;
-      return this.showError("email.short");
+      return this.showError(doubt);
     }
     button.ariaDisabled = "true"; // with the property disabled it would lose the focus
     const got = await this.submit(email);

@@ -29,6 +29,7 @@ import { Uploads } from "./uploads";
 import type { Event, FAQHit } from "./wire";
 
 const statusMs = 15000;
+const addressMs = 5000;
 const formMs = 700; // for which the start form stays where only screen readers find it
 const hintMs = 60_000; // fallback; the server ends the typing indicator after clocks.typing
 const typingAnnounceMs = 30_000; // minimum interval between announcements of it
@@ -67,6 +68,8 @@ export class ChatView {
   private typingTimer = 0;
   private typingAnnouncedAt = 0;
   private renderTimer = 0;
+  private correcting = false; // the patron is changing the ticket's address
+  private addressTimer = 0;
   private statusTimer = 0;
   private lastSeq = 0; // seq of the last event
   private step: Key | "" = ""; // what the page suggests to do
@@ -107,6 +110,7 @@ export class ChatView {
       (email) => this.giveAddress(email),
       () => this.render(),
     );
+    $("after-change").addEventListener("click", (): void => this.correctAddress(), { signal });
     this.ratingForm = new RatingForm(signal, async (score, comment) => {
       if (!(await this.leaving)) await (this.leaving = this.connection.leave()); // the desk takes no rating of a chat that goes on
       const got = await this.connection.postAnywhere("rating", comment ? { score, comment } : { score });
@@ -258,6 +262,7 @@ export class ChatView {
     this.render();
     this.attention.arrived(answers);
     this.reportSeen();
+    if (list.some((e): boolean => e.kind === "ticket" || e.kind === "reopened")) void this.refreshAddress();
     if (list.some((e) => e.kind === "claimed" || (e.kind === "message" && (this.model.phase === "waiting" || (e.from === "staff" && this.model.promisedUntil !== ""))))) void this.refreshStatus();
   }
 
@@ -313,6 +318,29 @@ export class ChatView {
   private showBanner(): void {
     const trouble = this.held ? t("held") : this.connected ? "" : t("offline") + " " + t("offline.back");
     setText($("banner"), this.course.left ? "" : trouble);
+  }
+
+  /** Reads the ticket's address, repeatedly while the chat can continue: a correction has no event. */
+  private async refreshAddress(): Promise<void> {
+    const m = this.model;
+    if (!m.ticket || this.course.left || this.course.lost || this.abort.signal.aborted) return;
+
+    const s = await this.connection.status();
+    if (this.abort.signal.aborted) return;
+    if (s) {
+      m.ticketEmail = s.ticket_email ?? "";
+      m.checkEmail = s.check_email ?? false;
+      this.render();
+    }
+
+    clearTimeout(this.addressTimer);
+    const continues = m.phase === "closed" ? m.msUntil(m.writableUntil) > 0 : m.phase !== "ticketed" && m.phase !== "missed";
+    if (continues) this.addressTimer = window.setTimeout((): void => void this.refreshAddress(), addressMs);
+  }
+
+  private correctAddress(): void {
+    this.correcting = true;
+    this.contactForm.edit(this.model.ticketEmail);
   }
 
   /** Reads the status of the chat: after connecting, and again and again while it waits. */
@@ -449,8 +477,11 @@ export class ChatView {
     const said = unanswered && !c.given ? { ...c, given: this.saved.opening.email ?? "" } : c;
     const step = nextStep(m, said, until > 0);
     setText($("after-text"), step ? t(step, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
-    showAddress($("after-address"), step === "ticket" || step === "contact.at" || step === "mailed" ? said.given : "");
-    const wanted = wantsAddress(m, said, this.contactForm.checking);
+    const wanted = (this.correcting && step === "ticket") || wantsAddress(m, said, this.contactForm.checking);
+    const ticketEmail = step === "ticket" && !wanted ? m.ticketEmail : "";
+    const newAddress = ticketEmail !== "" && ticketEmail !== $("after-address").textContent;
+    showAddress($("after-address"), ticketEmail || (step === "ticket" || step === "contact.at" || step === "mailed" ? said.given : ""));
+    $("after-change").hidden = !ticketEmail || !m.checkEmail;
     this.contactForm.show(wanted);
     if (!over || c.lost || wanted) this.transcriptForm.clear(); // one field for an address at a time
     helpline.because("unanswered", !m.answered && (wanted || said.given !== ""));
@@ -465,7 +496,7 @@ export class ChatView {
       back: c.canReturn && !c.given,
     });
     $("after").classList.toggle("empty", !step && !wanted && !over);
-    if (step && step !== this.step) this.list.toEnd(); // where it stands
+    if ((step && step !== this.step) || newAddress) this.list.toEnd(); // where it stands
     this.step = step;
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
     helpline.because("danger", m.danger);
@@ -499,9 +530,11 @@ export class ChatView {
   /** Sends the address that the reader has confirmed. If the chat is still waiting it ends, and the answer comes by mail. */
   private async giveAddress(email: string): Promise<boolean> {
     const body = { email };
-    const instead = !this.course.left && this.model.phase === "waiting" && !this.model.contactWanted;
+    const instead = !this.correcting && !this.course.left && this.model.phase === "waiting" && !this.model.contactWanted;
     if (!(await this.connection.post("contact", body)).ok) return false;
     this.model.contactWanted = false;
+    this.model.ticketEmail = "";
+    this.correcting = false;
     if (instead) {
       this.course.leftUnanswered = true;
       await this.endChat();

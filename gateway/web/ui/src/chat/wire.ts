@@ -93,6 +93,8 @@ export interface ChatStatus {
   wait_seconds?: number;
   danger?: boolean;
   ticket?: number;
+  ticket_email?: string;
+  check_email?: boolean;
   contact_until?: string;
   promised_until?: string;
   opened: string;

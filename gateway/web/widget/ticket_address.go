@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/triage"
+)
+
+// Patrons is the patron directory.
+type Patrons interface {
+	HasEmail(ctx context.Context, address string) (bool, error)
+}
+
+// maxAddressLookback is how many of a chat's last lines are searched for the patron's address.
+const maxAddressLookback = 100
+
+// ticketAddress returns what a patron may see of the address that their ticket is answered at, and
+// whether to offer a correction. Anyone can chat under any name, so an address that the patron did not
+// give is omitted if the desk knows it, and otherwise abbreviated unless it is a typo of theirs.
+func (s *Service) ticketAddress(ctx context.Context, number uint64) (shown string, mistyped bool, err error) {
+	var address desk.TicketAddress
+	var given []string
+	err = s.store.View(ctx, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (err error) {
+		address = rd.TicketAddressOf(number)
+		given, err = givenAddresses(rd, number)
+		return err
+	})
+
+	email := strings.ToLower(address.Email)
+	switch {
+	case err != nil || email == "":
+		return "", false, err
+	case slices.Contains(given, email):
+		return address.Email, false, nil
+	case address.Elsewhere || s.mayBeInDirectory(ctx, email):
+		return "", false, nil
+	case slices.ContainsFunc(given, func(own string) bool { return isTypoOf(own, email) }):
+		return address.Email, address.Correctable, nil
+	}
+
+	_, domain, _ := strings.Cut(email, "@")
+	return string([]rune(email)[0]) + "•••@" + domain, false, nil
+}
+
+// mayBeInDirectory is also true if the directory cannot be read, which its own job reports.
+func (s *Service) mayBeInDirectory(ctx context.Context, email string) bool {
+	if s.cfg.Patrons == nil {
+		return false
+	}
+	listed, err := s.cfg.Patrons.HasEmail(ctx, email)
+	return listed || err != nil
+}
+
+// givenAddresses returns the addresses that a patron has entered, verified or mentioned, in lower case.
+func givenAddresses(rd desk.Reader, number uint64) (given []string, err error) {
+	chat, err := rd.Chat(number)
+	if err != nil {
+		return nil, err
+	}
+	if chat.EmailFromPatron || chat.Verified {
+		return []string{strings.ToLower(chat.Email)}, nil
+	}
+
+	lines, err := rd.Lines(number, chat.Lines-min(chat.Lines, maxAddressLookback), 0)
+	for _, l := range lines {
+		if l.From == desk.FromPatron {
+			given = append(given, triage.EmailsIn(strings.ToLower(l.Text))...)
+		}
+	}
+	return given, err
+}
+
+// isTypoOf reports whether copied differs from own in one place, where at most three bytes replace at
+// most four, as in a missing ".com".
+func isTypoOf(own, copied string) bool {
+	for own != "" && copied != "" && own[0] == copied[0] {
+		own = own[1:]
+		copied = copied[1:]
+	}
+	for own != "" && copied != "" && own[len(own)-1] == copied[len(copied)-1] {
+		own = own[:len(own)-1]
+		copied = copied[:len(copied)-1]
+	}
+	return len(own) <= 4 && len(copied) <= 3
+}
