@@ -6,12 +6,17 @@ import (
 	"refdesk/cluster/desk"
 )
 
+// mayUndo reports whether a chat's last action is the account's own, or a dismissal.
+func mayUndo(chat *desk.Chat, me string) bool {
+	return me != "" && (chat.Undo.By == me || chat.Restorable())
+}
+
 // undoChat undoes the sender's last tag, release, close or dismissal, or cancels an email reply that
 // is still waiting to be sent.
 func undoChat(cc *commandContext, inv invocation) Answer {
-	var undo desk.Undo // the sender's, while it lasts
+	var undo desk.Undo // what the sender can undo, while it lasts
 	chat, _ := cc.chat(inv.chat)
-	if chat != nil && chat.Undo.By == cc.me() && get(cc, func(r desk.Reader) bool { return r.UndoDeadline(chat) >= cc.now }) {
+	if chat != nil && mayUndo(chat, cc.me()) && get(cc, func(r desk.Reader) bool { return r.UndoDeadline(chat) >= cc.now }) {
 		undo = chat.Undo
 	}
 

@@ -128,11 +128,11 @@ var handlingCommands = []command{
 		name:      "undo",
 		topic:     topicChats,
 		label:     "Undo",
-		help:      "undoes your last tag, release or close within a minute, or a dismissal within half an hour; !undo send cancels an email before it is sent",
+		help:      "undoes your last tag, release or close within a minute, or a dismissal within a day; !undo send cancels an email before it is sent",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,
-		appliesTo: func(chat *desk.Chat, me string) bool { return chat.Undo.By == me && me != "" },
+		appliesTo: mayUndo,
 		menuRank:  19,
 		run:       undoChat,
 		ticket: ticketCommand{

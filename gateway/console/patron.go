@@ -81,7 +81,7 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 		return answer.withText("The name is now %s.", name)
 	}
 
-	answer.Text = "The email address is now " + address + " (not verified)." + incompleteAddressNotice(address)
+	answer.Text = "The email address is now " + address + " (not verified)." + addressTypoNotice(address)
 	if ticket != nil && ticket.Email != "" && !desk.SameAddress(ticket.Email, address) {
 		answer.Text += " Replies to the patron now go there, instead of to " + inline(ticket.Email, 254) + "."
 	}

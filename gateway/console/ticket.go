@@ -29,7 +29,7 @@ const (
 const sendAnywayLabel = "Send the reply even if it seems meant for a colleague"
 
 // assignByDepartment is the form value that assigns a ticket to the sender only if it stays
-// in the chat's department.
+// in the chat's department. An existing ticket keeps its assignee.
 const assignByDepartment = "auto"
 
 // ticketFields builds the new-ticket form, prefilled from the current chat if there is one.
@@ -274,7 +274,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 				changes = " Trainees can't change its subject; add a note instead."
 			}
 		} else {
-			changes = cc.finishRepeat(x, earlier)
+			changes = cc.finishRepeat(x, earlier) + cc.reassignRepeat(earlier.ticket, inv.assignTo)
 		}
 
 		answer.Text = fmt.Sprintf("Chat %d is ticket %d.%s%s", inv.chat, number, changes, hint)
@@ -295,7 +295,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		}
 	}
 
-	answer.Text += incompleteAddressNotice(x.Email)
+	answer.Text += addressTypoNotice(x.Email)
 	if forColleague && !trainee {
 		answer.Text += " " + cc.newAssigneeNotice(created, colleague)
 		if created.Assigned {

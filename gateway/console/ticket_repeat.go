@@ -23,6 +23,7 @@ func resumeTicketForm(s *formView) []Field {
 	if t, err := s.r.TicketOf(s.chat.Number); err == nil {
 		values[varTo] = t.Department
 		values[varText] = t.Subject
+		keepAssignee(s, fields, t)
 	} else if p, err := s.r.PendingTicket(s.chat.Number); err == nil {
 		values[varTo] = p.Department
 		values[varText] = p.Subject
@@ -44,6 +45,40 @@ func resumeTicketForm(s *formView) []Field {
 		}
 	}
 	return fields
+}
+
+// keepAssignee replaces the form's default assignee with a choice that leaves an existing ticket as it is.
+func keepAssignee(s *formView, fields []Field, t *desk.Ticket) {
+	i := slices.IndexFunc(fields, func(f Field) bool { return f.Var == varAssignTo })
+	if i < 0 {
+		return
+	}
+
+	keep := Option{Label: "No change (" + cmp.Or(Names(s.r)(t.Assignee), "unassigned") + ")", Value: assignByDepartment}
+	others := slices.DeleteFunc(fields[i].Options, func(o Option) bool { return o.Value == keep.Value })
+	fields[i].Options = append([]Option{keep}, others...)
+	fields[i].Values = []string{keep.Value}
+}
+
+// reassignRepeat applies the choice Me or Unassigned to an existing ticket, which OpenTicket does not.
+// It returns a sentence if that was a change.
+func (cc *commandContext) reassignRepeat(t *desk.Ticket, choice desk.TicketFor) string {
+	to, chosen := map[desk.TicketFor]string{desk.ForMaker: cc.me(), desk.ForDepartment: ""}[choice]
+	if t == nil || !chosen {
+		return ""
+	}
+	if current, _ := cc.ticket(t.Number); current == nil || current.Assignee == to {
+		return ""
+	}
+
+	_, err := cc.ticketOps().Reassign(cc.ctx, t.Number, to)
+	switch {
+	case err != nil:
+		return " Its assignee could not be changed: try again in the ticket."
+	case to == "":
+		return " It is now unassigned."
+	}
+	return " It is now assigned to you."
 }
 
 // undoneReply returns the draft that Undo send left in a chat's ticket. It returns nil if the draft was

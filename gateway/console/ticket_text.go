@@ -49,12 +49,13 @@ func addressWarnings(ticket *desk.Ticket) (text string) {
 	return text
 }
 
-// incompleteAddressNotice returns a sentence if a typed address looks incomplete, and otherwise "".
-func incompleteAddressNotice(address string) string {
-	if !wording.IncompleteAddress(address) {
+// addressTypoNotice returns a sentence if a typed address looks wrong, and otherwise "".
+func addressTypoNotice(address string) string {
+	typo := wording.AddressTypo(address)
+	if typo == "" {
 		return ""
 	}
-	return " Please check " + inline(address, 254) + ": this address looks incomplete."
+	return " Please check " + inline(address, 254) + ": " + typo + "."
 }
 
 func ticketPatronName(ticket *desk.Ticket) string {

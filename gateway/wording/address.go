@@ -3,6 +3,7 @@
 package wording
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,6 +17,20 @@ func IncompleteAddress(addr string) bool {
 	return isEmail && (len(labels) == 1 || slices.Contains(labels, ""))
 }
 
+// commonTypos matches misspelt domains. The browser has the same pattern in shared/addresses.ts.
+var commonTypos = regexp.MustCompile(`(?i)@(gmial|gamil|gmai|gmal|gnail|hotmial|hotmal|outlok|yaho)\.com$|\.(con|cmo)$`)
+
+// AddressTypo says that an email address looks incomplete or misspelt, or returns "".
+func AddressTypo(addr string) string {
+	switch {
+	case IncompleteAddress(addr):
+		return "this address looks incomplete"
+	case commonTypos.MatchString(addr):
+		return "this address looks misspelt"
+	}
+	return ""
+}
+
 // AddressWarning explains why a reply to an email address may not reach the patron, or returns "".
 func AddressWarning(addr string, kind desk.AddressKind) string {
 	switch {
@@ -25,10 +40,8 @@ func AddressWarning(addr string, kind desk.AddressKind) string {
 		return "a web form, probably unmonitored"
 	case kind == desk.AddressGroup:
 		return "a group: all its members get the reply"
-	case IncompleteAddress(addr):
-		return "this address looks incomplete"
 	}
-	return ""
+	return AddressTypo(addr)
 }
 
 // AddressOffer explains why an email address is suggested as the patron's own. It returns "" for

@@ -88,7 +88,7 @@ func (n *Node) buildChat() error {
 		Files:    n.files,
 		FAQs:     searcher.PatronFAQs{Service: n.search},
 		Forms:    forms,
-Patrons: n.directory,
+		Patrons:  n.directory,
 		Now:      n.store.Now,
 		Links:    links,
 		OldLinks: n.sealer.OldLinkKeys,

@@ -62,13 +62,18 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 	}
 
 	// OpenTicket has ignored the assignee.
-	_, err = o.Commit(ctx, "assign", &desk.AssignTicket{Ticket: reply.Ticket, To: assignee})
+	_, err = o.Reassign(ctx, reply.Ticket, assignee)
 	created.Assigned = err == nil
 	created.AssignError = refusal(err)
 	if created.AssignError != nil {
 		return created, nil
 	}
 	return created, err
+}
+
+// Reassign sets the assignee of the ticket that Create returned, under an idempotency key of its own.
+func (o Ops) Reassign(ctx context.Context, ticket uint64, account string) (desk.Reply, error) {
+	return o.Commit(ctx, "assign", &desk.AssignTicket{Ticket: ticket, To: account})
 }
 
 // Outreach is an email that asks a person from the patron directory whether they started a missed chat.

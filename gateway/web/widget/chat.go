@@ -218,8 +218,8 @@ type chatStatus struct {
 	Seq        uint64     `json:"seq"`
 	Epoch      uint64     `json:"epoch"`
 
-TicketEmail string `json:"ticket_email,omitempty"` // see ticketAddress
-CheckEmail bool `json:"check_email,omitempty"` // staff seem to have mistyped TicketEmail
+	TicketEmail string `json:"ticket_email,omitempty"` // see ticketAddress
+	CheckEmail  bool   `json:"check_email,omitempty"`  // staff seem to have mistyped TicketEmail
 }
 
 // getChat handles GET /chats/{chat}.

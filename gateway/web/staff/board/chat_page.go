@@ -39,7 +39,8 @@ type chatData struct {
 	History console.PatronHistory
 	Search  string // see console.PatronSearch
 
-	undoable bool // the last action can still be undone
+	Restorable bool // the chat was dismissed, and can return to Missed chats
+	undoable   bool // the last action can still be undone
 }
 
 // chatLine is a line as the page shows it.
@@ -65,6 +66,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		if chat := session.OrNil(rd.Chat(n)); chat != nil {
 			c.Department = chat.Department
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
+			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator
 			if rd.SeesRating(chat) {
 				c.Score = chat.Score
 				c.Comment = chat.Comment

@@ -86,7 +86,8 @@ type row struct {
 	Danger     bool      `json:"danger"`   // its patron has written that they are in danger, or it is Urgent
 	Urgent     bool      `json:"urgent"`   // staff have called for help
 
-	OwnerGone bool `json:"owner_gone,omitempty"` // the patron has been told that the owner is disconnected
+	From      string `json:"from,omitempty"`       // who had a waiting chat before
+	OwnerGone bool   `json:"owner_gone,omitempty"` // the patron has been told that the owner is disconnected
 }
 
 // colleague is a member of staff with their duty state.
@@ -330,6 +331,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 		base.Since = base.Waits
 		base.Lines = chat.Lines
 		base.By = name(chat.Promise.By)
+		base.From = name(chat.ReleasedBy)
 		if len(chat.Rung) > 0 && !base.Gone {
 			ringing := base
 			ringing.Rings = max(chat.Rings, 1)

@@ -34,14 +34,14 @@ func TestBrowserEndShiftListsDraftsAndTakesNotes(t *testing.T) {
 	s.WaitFor(`$("[name^=note-ticket]").value === "Ask the archive\n\nUnsent draft: Dear Kim"`)
 	s.CheckLayout("end-shift-drafts")
 	s.Click("[name=stay]")
-	s.WaitFor(`location.pathname === "/board"`)
+	s.WaitFor(`location.pathname === "/board" && $("#list-waiting")?.textContent.includes("from Ana")`)
 
 	for chat, want := range map[uint64]bool{mia: true, leo: false} {
 		if got := v.Transcript(chat); slices.Contains(got, "note: 2 maps are ordered") != want {
 			t.Errorf("chat %d = %q, want the note: %v", chat, got, want)
 		}
 	}
-	v.As("lena").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, "Ask the archive", "Unsent draft: Dear Kim")
+	v.As("lena").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, "has an unsent draft", "Ask the archive", "Unsent draft: Dear Kim")
 	v.As("ana").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, "Dear Kim")
 }
 

@@ -3,6 +3,7 @@
 package board_test
 
 import (
+	"net/http"
 	"testing"
 	"time"
 
@@ -129,8 +130,24 @@ func TestBrowserTicketFormWarnsOfTypo(t *testing.T) {
 	open(mia)
 	s.Choose("ticket")
 	replaceAddress(s, "mia@gmial.com")
+	s.Click(formReply)
+	s.WaitFor(`$("dialog[open] .address-warning")?.textContent.includes("Please check it")`)
 	s.Click(formSubmit)
-	s.WaitFor(`$("dialog[open] .address-warning")?.textContent.includes("looks misspelt")`)
+	s.WaitFor(`$("dialog[open] .address-warning")?.textContent.includes("looks misspelt. Correct it")`)
+}
+
+func TestRepeatedTicketFormSetsAssignee(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	n := l.OpenChat("p1", "Mia", "Where is it?")
+	l.Do("ana", &desk.ClaimChat{Chat: n})
+	l.Do("ana", &desk.OpenTicket{Chat: n, Email: "mia@example.org", Assignee: "lena"})
+
+	ana := l.As("ana")
+	form := "/chats/" + stafftest.Decimal(n) + "/do/ticket"
+	for _, c := range [][2]string{{"auto", "Lena"}, {"maker", "Ana"}, {"department", "unassigned"}, {"auto", "unassigned"}} {
+		ana.Post(form, "key", ana.Get(form).Value("key"), "whose", c[0], "status", "open")
+		ana.Get(form).AssertContains(t, http.StatusOK, "No change ("+c[1])
+	}
 }
 
 func TestBrowserTicketFormAsksAboutMention(t *testing.T) {

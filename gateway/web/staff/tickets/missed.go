@@ -53,6 +53,7 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 	department := r.URL.Query().Get("department")
 	data := struct {
 		Rows        []missedRow
+		Dismissed   dismissedList
 		Departments []desk.DepartmentView
 		Department  string
 		Paging      session.Paging
@@ -72,6 +73,7 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 
 	return p.Show(w, r, who, "missed", page, func(rd desk.Reader) error {
 		data.Undoable = rd.HasUndoDismiss()
+		data.Dismissed = p.readDismissed(rd, department)
 		data.Departments = rd.DepartmentNames()
 		found := backlog.MissedPage(rd, department, session.RequestedPage(r))
 		data.Paging = session.NewPaging(r, "/missed", found, "Earlier", "Later")
@@ -146,7 +148,7 @@ func (p *Pages) afterDismissal(r *http.Request, chats ...uint64) string {
 	return withParam("/missed", "undo", strings.Join(numbers, " "))
 }
 
-// RestoreMissed handles POST /missed/restore, which undoes the user's dismissal of some chats.
+// RestoreMissed handles POST /missed/restore, which undoes the dismissal of some chats.
 func (p *Pages) RestoreMissed(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	numbers := parseSelection(strings.Fields(r.PostFormValue("chats")))
 	restored := 0
@@ -155,7 +157,7 @@ func (p *Pages) RestoreMissed(w http.ResponseWriter, r *http.Request, who *sessi
 		if err != nil {
 			return err
 		}
-		if chat == nil || chat.Undo.What != desk.ResultDismiss { // UndoChat would undo something else
+		if chat == nil || !chat.Restorable() { // UndoChat would undo something else
 			continue
 		}
 

@@ -47,10 +47,11 @@ func TestUndoDismissRestoresChats(t *testing.T) {
 		want := []*desk.Chat{l.Chat(missed), l.Chat(promised)}
 		ana := l.As("ana")
 		chats := ana.PostAndFollow("/missed/dismiss", "why", "tests", "chat", fmt.Sprint(missed), "chat", fmt.Sprint(promised)).Value("chats")
-		l.As("lena").PostAndFollow("/missed/restore", "chats", chats).AssertContains(t, http.StatusOK, "Nothing was changed", "No missed chats")
+		l.As("lena").Get("/missed").AssertContains(t, http.StatusOK, "Recently dismissed (2)", "Maps?", "No missed chats")
+		l.As("lena").Get(session.ChatURL(missed)).AssertContains(t, http.StatusOK, "Restore to Missed chats")
 
 		l.AdvanceClock(2 * time.Minute)
-		ana.PostAndFollow("/missed/restore", "chats", chats).AssertContains(t, http.StatusOK, "2 chats restored", "ticket pending")
+		l.As("lena").PostAndFollow("/missed/restore", "chats", chats).AssertContains(t, http.StatusOK, "2 chats restored", "ticket pending")
 		got := []*desk.Chat{l.Chat(missed), l.Chat(promised)}
 		if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(desk.Chat{}, "Lines", "Undo")); diff != "" {
 			t.Errorf("restored chats (-want +got):\n%s", diff)
@@ -59,7 +60,7 @@ func TestUndoDismissRestoresChats(t *testing.T) {
 	}
 
 	l.Do("ana", &desk.DismissChat{Chat: promised, Why: "test"})
-	l.AdvanceClock(time.Hour)
+	l.AdvanceClock(25 * time.Hour)
 	l.Read(func(rd desk.Reader) error {
 		if p := session.OrNil(rd.PendingTicket(promised)); p != nil {
 			t.Errorf("pending ticket after the undo period = %+v, want none", p)
@@ -71,7 +72,7 @@ func TestUndoDismissRestoresChats(t *testing.T) {
 func TestUndoDismissIsRefusedAfterChanges(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	for name, change := range map[string]func(uint64){
-		"late":   func(uint64) { l.AdvanceClock(31 * time.Minute) },
+		"late":   func(uint64) { l.AdvanceClock(25 * time.Hour) },
 		"tagged": func(n uint64) { l.Do("ana", &desk.TagChat{Chat: n, Tags: []string{"renewals"}}) },
 		"ticket": func(n uint64) { l.Do("lena", &desk.OpenTicket{Chat: n, Email: "nora@patron.example"}) },
 	} {

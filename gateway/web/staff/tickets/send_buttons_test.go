@@ -51,6 +51,7 @@ func TestBotAsksAndConfirmsWhetherAnswered(t *testing.T) {
 	for _, step := range [][2]string{
 		{"!tickets", "was this answered?"},
 		{"!reopen", "open again"},
+		{"!email pat@gmial.com", "looks misspelt"},
 		{"!email pat@gmail", "looks incomplete"},
 		{"It works again.", "looks incomplete"},
 		{"!send", "counts as answered"},

@@ -66,6 +66,7 @@ type ticketData struct {
 	WholeDrafts    bool     // see desk.Reader.HasWholeDrafts
 	DefaultTo      string   // the recipients that are ticked without a draft, separated by spaces
 	Undeliverable  []string // see desk.Reader.Undeliverable
+	LeftDrafts     []string // see leftDrafts
 	LookedUp       []uint64 // see desk.Reader.LookedUpChats
 	MailStalled    bool     // no mail account can send
 	Quote          *quoteView
@@ -236,6 +237,7 @@ func (p *Pages) showTicket(
 		}
 
 		t.LookedUp = rd.LookedUpChats(ticket.Number)
+		t.LeftDrafts = leftDrafts(rd, t.Ticket)
 		t.Files = uploads
 		if forward == 0 {
 			t.replyForm = typed

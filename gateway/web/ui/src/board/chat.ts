@@ -35,6 +35,7 @@ export class Chat {
   head: Head | null = null;
   lines: Line[] = [];
   told: Told[] = [];
+  lostFiles: string[] = []; // names of files that were still unsent when an earlier page was left
   drafts: Draft[] = [];
   text = ""; // what was typed and not sent
   dropped = ""; // the held text that was changed or dropped, until the desk holds it no longer

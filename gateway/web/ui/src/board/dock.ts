@@ -23,6 +23,7 @@ import { Tabs } from "./tabs";
 import { drawTurns } from "./turn";
 import { ticketText } from "./ticketform";
 import { listUnsent, warnBeforeClosing } from "./unsent";
+import { unsentFiles } from "./uploads";
 import type { Answer, Board, Down, Line, NoticeFrame, Row, Show, Values } from "./wire";
 import { Writers } from "./writers";
 import { $, isEscape, make, setText } from "../shared/dom";
@@ -47,6 +48,7 @@ interface State {
   unread: [chat: number, lines: number][];
   newest?: [chat: number, seq: number][]; // a page of an earlier release doesn't say
   texts: [chat: number, text: string][];
+  lostFiles?: [chat: number, names: string[]][];
   tickets?: [chat: number, typed: Values][];
   unsent: [chat: number, id: string, text: string][];
   bell?: SavedNotices;
@@ -76,6 +78,7 @@ export class Dock {
   private out = false; // nobody is signed in any more
   private readonly texts = new Map<number, string>(); // what another page of the tab had in its field, by chat
   private readonly tickets = new Map<number, Values>(); // likewise for the Create ticket form
+  private readonly lostFiles = new Map<number, string[]>(); // and for Chat.lostFiles
   private readonly offers = new Set<string>(); // that have been shown
 
   private readonly gesture = new BackGesture(() => this.onBoard && this.pane.number && this.back());
@@ -264,6 +267,8 @@ export class Dock {
     this.texts.delete(n);
     c.filled.set("ticket", this.tickets.get(n) ?? {});
     this.tickets.delete(n);
+    c.lostFiles = this.lostFiles.get(n) ?? [];
+    this.lostFiles.delete(n);
     return c;
   }
 
@@ -562,7 +567,7 @@ export class Dock {
       this.tabs.read(this.pane.number);
     });
     // What was typed goes along to the next page; files and modal forms can't.
-    addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => c.files.length)) && e.preventDefault());
+    addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => unsentFiles(c).length)) && e.preventDefault());
     warnBeforeClosing(() => this.ticketTexts().length > 0 || this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
     reportUnsent(() => this.unsentPlaces());
     addEventListener("pagehide", () => {
@@ -608,6 +613,7 @@ export class Dock {
       newest: [...this.newest],
       texts: this.unsentTexts(),
       tickets: this.ticketForms(),
+      lostFiles: [...this.lostFiles, ...all.map((c: Chat): [number, string[]] => [c.number, [...new Set([...c.lostFiles, ...unsentFiles(c)])]])].filter(([, names]): boolean => names.length > 0),
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): [number, string, string] => [c.number, d.id, d.text])),
       bell: this.notices.save(),
       notices: [],
@@ -625,6 +631,7 @@ export class Dock {
     for (const [chat, seq] of state.newest ?? []) this.newest.set(chat, seq);
     for (const [chat, text] of state.texts) this.texts.set(chat, text);
     for (const [chat, typed] of state.tickets ?? []) this.tickets.set(chat, typed);
+    for (const [chat, names] of state.lostFiles ?? []) this.lostFiles.set(chat, names);
     if (state.bell) this.notices.restore(state.bell);
     // What was on its way is sent again with its id: the desk takes it once.
     for (const [chat, id, text] of state.unsent) void this.pane.deliver(this.chat(chat), id, text);

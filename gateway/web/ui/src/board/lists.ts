@@ -73,7 +73,7 @@ export class Lists {
     const n = this.unread.get(row.chat) ?? 0;
     const rings = row.rings > 0 || list === "offered";
     const by = row.by && (row.late ? "has waited too long for " : list === "offered" ? "from " : "promised by ") + row.by;
-    const where = [list === "waiting" && this.departments && row.department, list === "others" && "with " + row.owner + (row.owner_gone ? " (disconnected)" : ""), by, row.gone && list !== "to_tag" && "offline"];
+    const where = [list === "waiting" && this.departments && row.department, list === "others" && "with " + row.owner + (row.owner_gone ? " (disconnected)" : ""), row.from && "from " + row.from, by, row.gone && list !== "to_tag" && "offline"];
     const news = [n && `${n} new`, rings && "ringing", row.state === "claimed" && row.waits && "awaiting reply"].filter(Boolean);
     if (part("name").textContent !== (row.who || "Guest")) part("avatar").replaceWith(avatar(row.who));
     setText(part("no"), String(row.chat));

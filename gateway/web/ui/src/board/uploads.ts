@@ -12,10 +12,20 @@ import type { Answer } from "./wire";
 
 const faults = { large: "is too large. Files can be up to 10 MB.", empty: "is empty.", failed: "can’t be read." };
 
+/** Returns the names of the files that leaving the page would discard, including uploads in progress. */
+export function unsentFiles(c: Chat): string[] {
+  return [...c.files.map((f: ChosenFile): string => f.file.name), ...c.drafts.flatMap((d): string[] => (d.file ? [d.text] : []))];
+}
+
 export class BoardUploads {
   readonly button = $<HTMLButtonElement>("pane-attach");
   private readonly text = $<HTMLTextAreaElement>("pane-text");
-  private readonly list = new KeyedList<ChosenFile>($("pane-files"), (f) => f.id, (f) => this.preview(f), () => undefined);
+  private readonly list = new KeyedList<ChosenFile | string>(
+    $("pane-files"),
+    (f) => (typeof f === "string" ? `lost ${f}` : f.id),
+    (f) => (typeof f === "string" ? this.lostNotice(f) : this.preview(f)),
+    () => undefined,
+  );
   private queue: Promise<void> = Promise.resolve(); // they are sent one after the other
 
   constructor(
@@ -28,7 +38,7 @@ export class BoardUploads {
 
   /** Shows the files that a chat's next message takes along. */
   show(c: Chat): void {
-    this.list.show(c.files);
+    this.list.show([...c.lostFiles, ...c.files]);
   }
 
   private async add(files: File[]): Promise<void> {
@@ -39,6 +49,7 @@ export class BoardUploads {
       return this.changed(c);
     }
     for (const file of files) {
+      c.lostFiles = c.lostFiles.filter((name: string): boolean => name !== file.name);
       const wrong = await fileProblem(file);
       if (wrong) c.say(`Not attached: ${file.name} ${faults[wrong]}`, true);
       else c.files.push({ id: newId(), file });
@@ -47,6 +58,20 @@ export class BoardUploads {
     if (c !== this.chat() || !c.files.length) return;
     announce(`${c.files.map((f) => f.file.name).join(", ")}: press Send, or remove it.`);
     this.text.focus();
+  }
+
+  private lostNotice(name: string): HTMLElement {
+    const dismiss = (): void => {
+      const c = this.chat();
+      if (!c) return;
+      c.lostFiles = c.lostFiles.filter((other: string): boolean => other !== name);
+      this.changed(c);
+      this.text.focus();
+    };
+
+    const li = make("li");
+    li.append(make("span", "error", `${name} is no longer attached. Attach it again to send it.`), button("quiet small", "OK", dismiss));
+    return li;
   }
 
   private preview(f: ChosenFile): HTMLElement {

@@ -23,6 +23,7 @@ export interface Row {
   why: string;
   waits: number; // since when the patron has waited for an answer; 0 = it is their turn
   promised: number; // by when staff have promised to be with the patron; 0 = they haven't
+  from?: string; // who had a waiting chat before
   owner_gone?: boolean;
   late: boolean; // it is offered because such a promise wasn't kept
   danger: boolean; // its patron has written that they are in danger, or it is urgent

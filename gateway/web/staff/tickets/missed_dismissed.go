@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets
+
+import (
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
+)
+
+// maxDismissed limits the Recently dismissed list.
+const maxDismissed = 50
+
+// dismissedList holds the chats that can be restored to Missed chats.
+type dismissedList struct {
+	Rows []dismissedRow
+	More bool // earlier ones are omitted
+}
+
+type dismissedRow struct {
+	Number          uint64
+	Name, First, By string
+	When            session.Moment
+}
+
+func (p *Pages) readDismissed(rd desk.Reader, department string) dismissedList {
+	chats := rd.DismissedChats(department, maxDismissed+1, p.Now())
+	list := dismissedList{More: len(chats) > maxDismissed}
+
+	for _, chat := range chats[:min(len(chats), maxDismissed)] {
+		row := dismissedRow{
+			Number: chat.Number,
+			Name:   chat.Name,
+			By:     console.Names(rd)(chat.Undo.By),
+			When:   p.MomentFor(rd, chat.Department, chat.Undo.At),
+		}
+		if l := session.OrNil(rd.Line(chat.Number, 1)); l != nil {
+			row.First = wording.FirstWords(l.Text, 200)
+		}
+		list.Rows = append(list.Rows, row)
+	}
+	return list
+}
