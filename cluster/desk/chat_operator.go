@@ -55,6 +55,11 @@ func (s *state) operatorLeaves(account string) (reply Reply) {
 	}
 
 	for _, chat := range s.ownedBy(account) {
+		if chat.LostAt == 0 && s.has(featureRequeueOfflineClaims) { // no session has ended since the claim
+			chat.LostAt = s.now
+			put(s, chat)
+		}
+
 		s.stopTimers(chat.Number, DueGrace)
 		s.startTimer(DueRering, chat.Number, min(offlineGrace, s.timeout(ClockRering)))
 		reply = reply.and(s.announceOperatorLost(chat))

@@ -786,4 +786,11 @@ const (
 
 	// featureDisableDropsLinks revokes an account's unused links however it is disabled.
 	featureDisableDropsLinks feature = level9
+
+	// featureChatReplyKeepsSnooze keeps a ticket snoozed when a repeated OpenTicket answers its patron.
+	featureChatReplyKeepsSnooze feature = level9
+
+	// featureRequeueOfflineClaims requeues a chat that was claimed without a live session when its owner
+	// is signed out.
+	featureRequeueOfflineClaims feature = level9
 )

@@ -223,12 +223,13 @@ func (x *OpenTicket) assignAndAnswer(s *state, t *Ticket, origin string) error {
 		t.Acked = true // the reply doubles as the acknowledgement
 		put(s, t)
 	}
-	return x.answer(s, t, t.Number)
+	return x.answer(s, t, t.Number, snoozeValues{})
 }
 
 // answer sends x.Answer to x.Email or else to the requester of the ticket original, whose merge
 // root is t, and to x.Cc. Other Cc addresses are left out, because the author was not shown them.
-func (x *OpenTicket) answer(s *state, t *Ticket, original uint64) error {
+// snooze is what t had before the chat's wait moved to it. It resumes if the reply ends that wait.
+func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeValues) error {
 	if x.Answer == "" {
 		return nil
 	}
@@ -256,11 +257,21 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64) error {
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Answer, State: cmp.Or(x.State, TicketPending), Formatted: x.Formatted}
 	answer.Holding = x.Holding
 	reply, err := answer.send(s, to)
+	if err != nil {
+		return err
+	}
+
+	woken := snooze.Until != 0 && t.PostponedUntil == 0 && x.State != TicketClosed
+	if woken && s.has(featureChatReplyKeepsSnooze) && s.loadTicket(original).requesterWait() == nil {
+		s.setSnooze(t, snooze)
+		put(s, t)
+	}
+
 	s.finishSend(undo, reply)
-	if err == nil && len(files) > 0 {
+	if len(files) > 0 {
 		s.attachUploads(reply, files)
 	}
-	return err
+	return nil
 }
 
 // TakesFullFirstReply reports whether the desk's feature level includes OpenTicket.Cc and Files.
@@ -319,6 +330,11 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 			s.correctAddress(t, chat, previous)
 		}
 
+		var snooze snoozeValues
+		if root := s.resolveTicket(t.Number); root != nil {
+			snooze = valuesOf(root).Snooze
+		}
+
 		s.promiseMail(chat, x.Answer != "")
 		if trainee {
 			s.reopenForTrainee(chat)
@@ -343,7 +359,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 			t.Subject = s.maskNewSubject(x.Subject)
 			s.saveTicket(t, ValueSubject, "")
 		}
-		if err := x.answer(s, t, original); err != nil {
+		if err := x.answer(s, t, original, snooze); err != nil {
 			return Reply{}, err
 		}
 	case chat.Email == "" && x.Answer != "":

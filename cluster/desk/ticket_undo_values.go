@@ -104,6 +104,9 @@ func (v *ticketValues) revertHandling(effect sendEffect, later []*TicketEntry) {
 	if undisturbed || closedByReply || before.Status.LeftAs == TicketOpen {
 		revert(&v.Status, before.Status, after.Status)
 	}
+	if before.Snooze.Until == 0 && after.Snooze.Until != 0 { // see OpenTicket.answer
+		revert(&v.Snooze, before.Snooze, after.Snooze)
+	}
 	if undisturbed {
 		v.Snooze = before.Snooze
 		v.Spam = before.Spam
