@@ -790,6 +790,9 @@ const (
 	// featureChatReplyKeepsSnooze keeps a ticket snoozed when a repeated OpenTicket answers its patron.
 	featureChatReplyKeepsSnooze feature = level9
 
+	// featureUndoWakesTicket opens a ticket if UndoReply cannot restore the snooze that the reply ended.
+	featureUndoWakesTicket feature = level9
+
 	// featureRequeueOfflineClaims requeues a chat that was claimed without a live session when its owner
 	// is signed out.
 	featureRequeueOfflineClaims feature = level9

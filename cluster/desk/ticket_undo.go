@@ -174,7 +174,7 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 		values := current[i]
 		values.revertAddresses(effect, later)
 		if !regrouped {
-			values.revertHandling(effect, later)
+			s.revertHandling(&values, effect, later)
 		}
 		s.setTicketValues(part, values)
 	}
@@ -259,7 +259,7 @@ func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry, sti
 			for _, effect := range undone.Tickets {
 				if next := &u.Tickets[i]; next.Number == effect.Number {
 					next.Before.revertAddresses(effect, between)
-					next.Before.revertHandling(effect, between)
+					s.revertHandling(&next.Before, effect, between)
 					next.After.revertAddresses(effect, later)
 				}
 			}

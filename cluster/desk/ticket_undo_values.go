@@ -79,7 +79,7 @@ func revert[T comparable](value *T, before, after T) {
 }
 
 // revertHandling undoes a reply's effect on a ticket's assignee and list. later are the messages since.
-func (v *ticketValues) revertHandling(effect sendEffect, later []*TicketEntry) {
+func (s *state) revertHandling(v *ticketValues, effect sendEffect, later []*TicketEntry) {
 	before, after := effect.Before, effect.After
 	staffWrote := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff })
 	answered := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff && e.Ticket == effect.Number })
@@ -101,9 +101,14 @@ func (v *ticketValues) revertHandling(effect sendEffect, later []*TicketEntry) {
 
 	// A ticket with news is never put back out of sight.
 	closedByReply := after.Status.LeftAs == TicketClosed && before.Status.LeftAs != TicketClosed
-	if undisturbed || closedByReply || before.Status.LeftAs == TicketOpen {
+	losesSnooze := !undisturbed && before.Snooze.Until != 0 && after.Snooze.Until == 0 && v.Snooze.Until == 0 && !v.Spam
+	switch {
+	case losesSnooze && v.Status == after.Status && s.has(featureUndoWakesTicket):
+		v.Status.LeftAs = TicketOpen
+	case undisturbed || closedByReply || before.Status.LeftAs == TicketOpen:
 		revert(&v.Status, before.Status, after.Status)
 	}
+
 	if before.Snooze.Until == 0 && after.Snooze.Until != 0 { // see OpenTicket.answer
 		revert(&v.Snooze, before.Snooze, after.Snooze)
 	}

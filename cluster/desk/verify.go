@@ -175,7 +175,7 @@ func (p *VerifyReport) checkOwner(owner map[uint64]string, e *Event) {
 		owner[e.Chat] = e.Staff
 	case ChatReopened:
 		owner[e.Chat] = e.Staff
-	case ChatReleased, ChatTransferred, ChatMissed, ChatClosed:
+	case ChatReleased, ChatTransferred, ChatMissed, ChatClosed, ChatDismissed:
 		owner[e.Chat] = ""
 	}
 }
