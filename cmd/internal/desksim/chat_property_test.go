@@ -44,7 +44,7 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 						t.Fatalf("seed %d: %s claims the chat of %s in %s", seed, e.Staff, owner, entry)
 					}
 					owners[e.Chat] = e.Staff
-				case desk.ChatReleased, desk.ChatTransferred, desk.ChatMissed, desk.ChatClosed:
+				case desk.ChatReleased, desk.ChatTransferred, desk.ChatMissed, desk.ChatClosed, desk.ChatDismissed:
 					delete(owners, e.Chat)
 				case desk.ChatReopened:
 					owners[e.Chat] = e.Staff

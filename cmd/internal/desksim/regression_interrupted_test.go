@@ -79,6 +79,17 @@ var interruptions = map[string]func(s script){
 		s.undo(second)
 		s.must(ana, &desk.ResendEntry{Ticket: n, Entry: first.N})
 	},
+	"snooze the ticket of a dismissed chat, then answer from the chat": func(s script) {
+		patron := desk.PatronActor(s.id())
+		chat := s.must(patron, &desk.OpenChat{ID: s.id(), Department: "reference", Question: s.text(), Email: ada.email, Node: "n1"}).Chat
+		s.must(patron, &desk.LeaveChat{Chat: chat})
+		s.must(ana, &desk.DismissChat{Chat: chat, Why: "duplicate"})
+		n := s.ticketOfChat(chat).Number
+		until := s.now.Add(day)
+		s.must(desk.StaffActor("ben", ""), &desk.PostponeTicket{Ticket: n, Until: until})
+		s.must(ana, &desk.OpenTicket{Chat: chat, Answer: s.text()})
+		s.expect("snooze", s.thread(n).PostponedUntil, until)
+	},
 	"erase a chat that is partly imported": func(s script) {
 		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedChats, Name: "export.csv", File: s.newHash()})
 		s.must(cliActor, &desk.BeginImport{ID: "one"})
@@ -108,6 +119,20 @@ var interruptions = map[string]func(s script){
 		s.undo(toZoe)
 		s.undo(toAda)
 		s.erase(ada)
+	},
+	"answer an imported ticket at once, then undo the import": func(s script) {
+		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedTickets, Name: "export.csv", File: s.newHash()})
+		opened := s.now.Add(-day)
+		s.do(cliActor, &desk.BeginImport{ID: "one"})
+		s.asNode(&desk.ReserveImport{ID: "one", Count: 1})
+		s.asNode(&desk.ImportConversation{
+			Import:       "one",
+			Last:         true,
+			Conversation: desk.Conversation{Department: "reference", Opened: opened, State: desk.TicketOpen, Email: ada.email},
+			Said:         []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}},
+		})
+		s.answer(1, desk.TicketClosed)
+		s.must(cliActor, &desk.UndoImport{ID: "one"})
 	},
 	"answer a ticket, then undo its running import": func(s script) {
 		lena := desk.StaffActor("lena", "")

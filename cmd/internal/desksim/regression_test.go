@@ -348,3 +348,17 @@ func TestVerifyAcceptsIdleDesk(t *testing.T) {
 		t.Errorf("got %d events, want all to have expired", report.Events)
 	}
 }
+
+func TestVerifyAcceptsSignOutDuringPractice(t *testing.T) {
+	s := newScript(t, desk.Level)
+	chat := s.must(ana, &desk.StartPractice{Name: "Pat", Question: "Can I renew?"}).Chat
+	s.must(ana, &desk.ClaimChat{Chat: chat})
+
+	cookie := s.newHash()
+	s.must(nodeActor, &desk.OpenWebSession{Hash: cookie, Account: "ana"})
+	s.must(ana, &desk.CloseWebSession{Hash: cookie, Chats: []desk.Handover{{Chat: chat}}})
+	if got := s.storedChat(chat).State; got != desk.Dismissed {
+		t.Fatalf("got state %s, want %s", got, desk.Dismissed)
+	}
+	s.assertVerifies()
+}
