@@ -26,6 +26,9 @@ const maxNames = 50
 // mentionID is the format of a mention's message ID: the chat, the ticket and a unique suffix.
 const mentionID = desk.MentionIDPrefix + "%d-%d-%s"
 
+// roomSeparator precedes the department that follows the mentionID of a mention in a room.
+const roomSeparator = "-room-"
+
 // mentionRE matches @name, but not inside an email address or URL.
 var mentionRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
 
@@ -66,7 +69,8 @@ func NotifyInRoom(ctx context.Context, store desk.Store, author desk.Actor, depa
 		}
 
 		body := "I mentioned you in the " + wording.OneLine(rooms[i].Name) + " room."
-		return send(ctx, store, author, to, fmt.Sprintf(mentionID, 0, 0, suffix(department+" "+id, to)), body)
+		messageID := fmt.Sprintf(mentionID, 0, 0, suffix(department+" "+id, to)) + roomSeparator + department
+		return send(ctx, store, author, to, messageID, body)
 	})
 }
 
@@ -189,9 +193,10 @@ func suffix(source, to string) string {
 }
 
 func send(ctx context.Context, store desk.Store, author desk.Actor, to, id, body string) error {
+	key, _, _ := strings.Cut(id, roomSeparator) // keys must be short
 	_, err := store.Do(ctx, desk.Request{
 		Actor:   author,
-		Key:     desk.Key{Kind: desk.KeySession, Principal: author.ID, ID: id},
+		Key:     desk.Key{Kind: desk.KeySession, Principal: author.ID, ID: key},
 		Command: &desk.SendMessage{To: to, ID: id, Body: body},
 	})
 	return err
@@ -204,4 +209,14 @@ func Target(m *desk.Message) (chat, ticket uint64) {
 		return 0, 0
 	}
 	return chat, ticket
+}
+
+// Room returns the department whose room a message from NotifyInRoom refers to, or "".
+func Room(m *desk.Message) string {
+	if !strings.HasPrefix(m.ID, desk.MentionIDPrefix) {
+		return ""
+	}
+
+	_, department, _ := strings.Cut(m.ID, roomSeparator)
+	return department
 }

@@ -193,8 +193,12 @@ func TestSASLGarbage(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			c := r.in(t).at("encrypted")
 			c.Send(tt.send)
-			if f := c.Expect(xmpp.NSSASL, "failure"); f.Child(xmpp.NSSASL, tt.want) == nil {
+			f := c.Expect(xmpp.NSSASL, "failure")
+			if f.Child(xmpp.NSSASL, tt.want) == nil {
 				t.Fatalf("got %s, want %s", f, tt.want)
+			}
+			if hint := f.ChildText(xmpp.NSSASL, "text"); strings.Contains(hint, "client password") != (tt.want == "not-authorized") {
+				t.Errorf("got the hint %q with %s, want one only with not-authorized", hint, tt.want)
 			}
 			if el := c.Plain("ana", password); !el.Is(xmpp.NSSASL, "success") { // on the same stream
 				t.Fatalf("then: %s", el)

@@ -86,9 +86,17 @@ func (st *xmlStream) saslError(err error) error {
 	return st.saslFailed(f.Condition)
 }
 
+// passwordHint accompanies every <not-authorized/>, so it reveals nothing about the account.
+const passwordHint = "Authentication failed. Use a client password from Your account on the staff pages, not your web password."
+
 func (st *xmlStream) saslFailed(c account.Condition) error {
 	st.failedLogins++
-	if err := st.send(element.New(xmpp.NSSASL, "failure").Add(element.New(xmpp.NSSASL, string(c)))); err != nil {
+
+	failure := element.New(xmpp.NSSASL, "failure").Add(element.New(xmpp.NSSASL, string(c)))
+	if c == account.NotAuthorized {
+		failure.Add(element.Text(xmpp.NSSASL, "text", passwordHint))
+	}
+	if err := st.send(failure); err != nil {
 		return err
 	}
 	if st.failedLogins >= maxFailedLogins {

@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/notice"
 	"refdesk/gateway/wording"
+	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -217,7 +218,12 @@ func (r *Router) messageElement(x *desk.Message, stored *desk.Stanza, id string)
 		}
 		r.log.Warn("stored message is damaged", "number", x.Number, "err", err)
 	}
-	return r.message(r.domains.Account(x.From), r.domains.Account(x.To), cmp.Or(x.ID, id), x.Body)
+
+	body := x.Body
+	if room := mention.Room(x); room != "" {
+		body += " To join it: xmpp:" + r.domains.RoomAddress(room) + "?join"
+	}
+	return r.message(r.domains.Account(x.From), r.domains.Account(x.To), cmp.Or(x.ID, id), body)
 }
 
 // isLive reports whether one of the account's sessions is connected.

@@ -289,3 +289,13 @@ func TestRoomResponses(t *testing.T) {
 		t.Errorf("invited by %s", el)
 	}
 }
+
+func TestRoomMentionHasJoinLink(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana := h.online("ana", 0)
+	ben := h.online("ben", 0)
+
+	ana.enter("Ana", "")
+	ana.sendToRoom("m1", "<body>@ben can you cover?</body>")
+	ben.receive("ana@"+domain, "room. To join it: xmpp:"+reference+"?join")
+}
