@@ -74,7 +74,8 @@ func (cc *commandContext) recordReplacement(o originalMessage) (refused *desk.Er
 // Correct replaces the text of a message that the sender wrote to the patron with in.Body. ids are
 // the candidate IDs of that message (see Input.ID). The new text must pass the same checks as a new
 // message. If the original was never sent, the correction is handled as new input. In a ticket,
-// Correct edits the sender's draft. At the bot, only a claim can be corrected. Errors are as for Handle.
+// Correct edits the sender's draft. At the bot, only a claim or !reply can be corrected. Errors are
+// as for Handle.
 func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer, error) {
 	in.Body = normalizeBody(in.Body)
 	cc := c.newContext(ctx, in)
@@ -91,6 +92,10 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 
 	o := cc.findOriginal(ids)
 	p := cc.parseInput()
+	if a, handled := cc.correctDraftCommand(p, o, ids); handled {
+		return cc.finishInput(a)
+	}
+
 	switch {
 	case o.line == nil && o.typedHere:
 		// Only a message known to come from this chat is safe to retry: in a chat slot, any other may
@@ -98,6 +103,7 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 		// the new text still applies.
 		_ = cc.recordReplacement(o)
 		cc.in.ID = o.id
+		cc.rerun = !o.held
 		if p.kind == kindText && replyReasons[o.holdReason] != "" { // a correction may omit <reply/>
 			p.kind = kindHeld
 			p.holdReason = o.holdReason

@@ -21,8 +21,8 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	}
 
 	if undo.What == "" || isUndoSend(inv) {
-		if ticket := cc.pendingOutreach(inv.chat); ticket != 0 {
-			return undoMail(cc, invocation{cmd: inv.cmd, ticket: ticket, args: "send"})
+		if e := cc.pendingOutreach(inv.chat); e != nil {
+			return cc.unsend(invocation{cmd: inv.cmd, ticket: e.Ticket, args: "send"}, e, "email")
 		}
 	}
 

@@ -21,7 +21,8 @@ func isUndoSend(inv invocation) bool {
 	return inv.cmd.name == "undo" && normalizeWord(inv.args) == "send"
 }
 
-// ticketEntriesOf returns the newest entries of a chat's ticket, if the sender may read them.
+// ticketEntriesOf returns the newest entries of a chat's ticket, if the sender may read them. After a
+// merge, it omits the other tickets' entries, except emails to the chat's patron.
 func (cc *commandContext) ticketEntriesOf(chat uint64) []*desk.TicketEntry {
 	if chat == 0 {
 		return nil
@@ -32,7 +33,12 @@ func (cc *commandContext) ticketEntriesOf(chat uint64) []*desk.TicketEntry {
 		if err != nil {
 			return nil, err
 		}
-		return r.Thread(t, desk.PageRequest{Limit: maxRecentEntries}).Rows, nil
+
+		own := cmp.Or(ownTicketOf(r, chat), t)
+		isPatron := func(address string) bool { return desk.SameAddress(address, own.Email) }
+		return slices.DeleteFunc(r.Thread(t, desk.PageRequest{Limit: maxRecentEntries}).Rows, func(e *desk.TicketEntry) bool {
+			return e.Ticket != own.Number && !slices.ContainsFunc(e.Recipients, isPatron)
+		}), nil
 	})
 }
 
@@ -42,14 +48,24 @@ func (cc *commandContext) heldEmails(chat uint64) (held []*desk.TicketEntry) {
 	entries := cc.ticketEntriesOf(chat)
 	for _, e := range entries {
 		redirected := slices.ContainsFunc(entries, func(o *desk.TicketEntry) bool {
-			return o.What == desk.RequesterCorrected && o.Seq > e.Seq
+			return o.What == desk.RequesterCorrected && o.Ticket == e.Ticket && o.Seq > e.Seq
 		})
-		waits := e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued)
-		if e.Purpose == desk.MailAnswer && waits && e.CopyOf.Ticket == 0 && (e.By == cc.me() || redirected) {
+		listed := slices.ContainsFunc(held, func(o *desk.TicketEntry) bool { return firstCopy(o) == firstCopy(e) })
+		if cc.canUnsend(e) && !listed && (e.By == cc.me() || redirected) {
 			held = append(held, e)
 		}
 	}
 	return held
+}
+
+// canUnsend reports whether e is a reply that is still waiting to be sent.
+func (cc *commandContext) canUnsend(e *desk.TicketEntry) bool {
+	return e.Purpose == desk.MailAnswer && e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued)
+}
+
+// firstCopy identifies a reply that may have a copy in each of several merged tickets.
+func firstCopy(e *desk.TicketEntry) desk.EntryRef {
+	return cmp.Or(e.CopyOf, desk.EntryRef{Ticket: e.Ticket, Entry: e.N})
 }
 
 // withUndoSend offers to cancel the held emails of a chat's ticket, if there are any.
@@ -109,7 +125,7 @@ func (cc *commandContext) withRedirectNotice(a Answer, chat uint64, address stri
 // undoSendInChat cancels the emails that heldEmails returned.
 func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntry) Answer {
 	answer := cc.answerf(noEmailToUndo)
-	var drafted, detail string
+	var shared, drafted, detail string
 	for _, e := range held {
 		reply, err := cc.ticketOps().UnsendStep(cc.ctx, fmt.Sprint("undo-", e.Seq), e.Ticket, e.N)
 		if refused, ok := cc.outcome(inv, reply, err, "Couldn't unsend"); !ok {
@@ -118,12 +134,15 @@ func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntr
 
 		if reply.Value != desk.UndoneRedirect {
 			drafted = fmt.Sprintf(" The reply is a draft in ticket %d.", reply.Ticket)
+			if e.CopyOf.Ticket != 0 || len(e.Copies) > 0 {
+				shared = " The merged ticket's other recipients won't get it either."
+			}
 		}
 		if reply.Value != desk.UndonePartly {
 			detail = wording.UndoneDetail(reply)
 		}
 		answer.Reply = reply
-		answer.Text = "Sending cancelled." + drafted + detail
+		answer.Text = "Sending cancelled." + shared + drafted + detail
 	}
 
 	if drafted != "" {

@@ -79,7 +79,7 @@ var ticketCommands = []command{
 		args:      "EMAIL [TEXT]",
 		label:     "Forward ticket",
 		help:      "starts a side conversation with a team outside the desk",
-		longHelp:  "For example, !forward it@example.org Could you check this account? The forward gets its own number and conversation, which the patron never sees. It includes the patron's latest message and its files; the form lets you choose others. Nothing is sent until you type !send there.",
+		longHelp:  "For example, !forward it@example.org Could you check this account? The forward gets its own number and conversation, which the patron never sees. It includes the conversation with the patron and the files of their latest message; the form lets you choose others. Nothing is sent until you type !send there.",
 		intro:     "The patron does not see a forward. It is saved as a draft and is not sent yet.",
 		minRole:   desk.RoleOperator,
 		scope:     scopeChat,

@@ -48,6 +48,7 @@ type Console struct {
 	grammar       *grammar
 	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
 	lists         *lru.Cache[listKey, *numberedList]
+	undoOffers    *lru.Cache[string, undoOffer] // by account
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
 }
@@ -55,12 +56,14 @@ type Console struct {
 // New creates a console on a store. now is the clock for ages and times in texts.
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
+	undoOffers, _ := lru.New[string, undoOffer](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
 		clock:         now,
 		opts:          opts,
 		lists:         lists,
+		undoOffers:    undoOffers,
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),
@@ -156,12 +159,12 @@ func (cc *commandContext) answer(p parsedInput) Answer {
 	case kindPick:
 		return cc.pick(p)
 	case kindNote:
-		return writeNote(cc, invocation{
+		return cc.warnOfOtherNumber(invocation{
 			cmd:    cc.grammar.byName["note"],
 			chat:   cc.in.Place.Chat,
 			ticket: cc.in.Place.Ticket,
 			args:   p.args,
-		})
+		}, writeNote)
 	case kindCommand:
 		if l, hit, ok := cc.pickedHit(p); ok {
 			return cc.runEntry(l, hit, strings.Fields(hit.value))

@@ -33,6 +33,7 @@ type commandContext struct {
 	proposed   bool    // the desk has accepted a command
 	failed     attempt // the refused attempt, if err is a refusal
 
+	rerun     bool // the input corrects a message that may have run as a command
 	listInUse bool // the answer shows the current list, or refers to it
 
 	keptOut *numberedList // the heldList with the previous message, if that was kept out of a draft
@@ -78,6 +79,7 @@ func (cc *commandContext) finishInput(a Answer) (Answer, error) {
 	}
 
 	cc.settleList()
+	cc.rememberUndo(a)
 	if a.Posted { // the desk has done the rest while posting
 		return a, nil
 	}

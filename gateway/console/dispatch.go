@@ -21,7 +21,7 @@ func (cc *commandContext) dispatch(p parsedInput) Answer {
 	if why := cc.parseTarget(&inv); why != "" {
 		return cc.answerf("Nothing was done: %s", why)
 	}
-	return cc.runOrAsk(inv)
+	return cc.warnOfOtherNumber(inv, (*commandContext).runOrAsk)
 }
 
 // runOrAsk runs a command, or asks for its target if it needs one and has none.
@@ -33,7 +33,7 @@ func (cc *commandContext) runOrAsk(inv invocation) Answer {
 		if p := cc.sender(); p != nil && p.Role < inv.cmd.minRole {
 			return cc.run(inv) // which explains that
 		}
-		return cc.askForTarget(inv)
+		return cc.withLastUndo(inv, cc.askForTarget(inv))
 	}
 	return cc.run(inv)
 }
@@ -105,6 +105,9 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {
 		return fmt.Sprintf("here, %s only applies to chat %d. For the other one, send the bot: !%s %s.",
 			cc.syntax(cmd.name, 0), here, cmd.name, inv.args)
+	}
+	if other := cc.otherConversation(*inv); other.number() != 0 && !cmd.sendsHeld {
+		return fmt.Sprintf("to use !%s in %s, send the command to the bot.", cmd.name, other.chatOrTicket())
 	}
 	return fmt.Sprintf("please type %s with nothing after it.", cc.syntax(cmd.name, inv.chat))
 }

@@ -102,6 +102,8 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 		return cc.answerOffer(s, word, more)
 	case word == "yes" || word == "no":
 		return cc.answerSwap(s, word, more)
+	case word == "cancel" || word == "withdraw":
+		return cc.withdrawSwap(s, more)
 	case isNumber:
 		l := cc.listWithEntry(shiftList, n)
 		if l == nil {
@@ -249,6 +251,30 @@ func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
 	}
 
 	return cc.replyToOffer(s, offers[n-1], word)
+}
+
+// withdrawSwap withdraws the sender's only request. If there are several, or which is not empty, it asks.
+func (cc *commandContext) withdrawSwap(s *snapshot, which string) Answer {
+	offers := get(cc, func(r desk.Reader) []*desk.ShiftOffer {
+		return slices.DeleteFunc(r.ShiftOffers(s.now), func(o *desk.ShiftOffer) bool { return o.Give.Staff != s.me })
+	})
+	switch {
+	case len(offers) == 0:
+		return cc.answerf("Nothing has changed: no request of yours is waiting for an answer.")
+	case len(offers) == 1 && which == "":
+		return cc.replyToOffer(s, offers[0], "withdraw")
+	}
+
+	l := &numberedList{kind: menuList}
+	for _, o := range offers {
+		shift := departmentShift{o.Give, s.depts[o.Department]}
+		l.entries = append(l.entries, listEntry{
+			label:   fmt.Sprintf("%s – you asked %s", shift, s.publicName(o.To)),
+			command: "swap",
+			args:    "withdraw " + shift.key(),
+		})
+	}
+	return cc.withList(l, cc.answerf("Which request do you want to withdraw?"))
 }
 
 // answerOffer accepts, declines or withdraws the offer with a shift key submitted in a form.

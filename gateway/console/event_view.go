@@ -97,7 +97,7 @@ func (v eventView) variable(name string) string {
 			return ", by SMS"
 		}
 	case "recipients":
-		return formatRecipients(v.r.AnswerGoesTo(v.ticket))
+		return formatMergedRecipients(v.r.AnswerGoesTo(v.ticket), v.r.Correspondents(v.ticket))
 	case "queue": // the ticket's department
 		d, _ := v.r.Department(v.ticket.Department)
 		return inline(departmentName(d, v.ticket.Department), 40)

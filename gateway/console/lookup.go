@@ -231,10 +231,9 @@ func (cc *commandContext) followUp(chat *desk.Chat) triage.FollowUp {
 }
 
 // editedFollowUp quotes a cancelled look-up email so that it can be used again, unless it is the standard one.
-func (cc *commandContext) editedFollowUp(undone desk.Reply) string {
+func (cc *commandContext) editedFollowUp(undone desk.Reply, e *desk.TicketEntry) string {
 	chat, _ := cc.chat(undone.Chat)
-	e := find(cc, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(undone.Ticket, undone.Entry) })
-	if chat == nil || e == nil || strings.TrimSpace(e.Text) == strings.TrimSpace(cc.followUp(chat).Text) {
+	if chat == nil || strings.TrimSpace(e.Text) == strings.TrimSpace(cc.followUp(chat).Text) {
 		return ""
 	}
 	return " You wrote: «" + e.Text + "»"
@@ -279,19 +278,24 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 	return answer
 }
 
-// pendingOutreach returns the ticket of the sender's look-up email about a chat while that can be
-// cancelled, or 0.
-func (cc *commandContext) pendingOutreach(chat uint64) uint64 {
+// pendingOutreach returns the sender's look-up email about a chat while that can be cancelled, or nil.
+func (cc *commandContext) pendingOutreach(chat uint64) *desk.TicketEntry {
 	for _, t := range cc.snapshot().tickets {
-		first := find(cc, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(t.Number, 1) })
-		if first == nil || first.What != "reached" || first.Ref != chat {
-			continue
-		}
-		if held, _ := cc.pendingReply(t.Number); held != 0 {
-			return t.Number
+		for _, number := range append([]uint64{t.Number}, t.Parts...) {
+			first := find(cc, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(number, 1) })
+			if first == nil || first.What != "reached" || first.Ref != chat {
+				continue
+			}
+
+			entries := find(cc, func(r desk.Reader) ([]*desk.TicketEntry, error) { return r.Entries(number, 1, maxRecentEntries) })
+			for _, e := range slices.Backward(entries) {
+				if e.By == cc.me() && cc.canUnsend(e) {
+					return e
+				}
+			}
 		}
 	}
-	return 0
+	return nil
 }
 
 // markWrongPerson unlinks a look-up ticket from its chat. which is the chat's number, and is only

@@ -95,12 +95,11 @@ func listMine(cc *commandContext, _ invocation) Answer {
 		next = append(next, cc.wrapUpSteps(chat)...)
 	}
 
-	if n := len(s.tickets); n > 0 {
-		other = append(other, wording.Count(n, "ticket"))
+	if len(s.tickets) > 0 {
 		next = append(next, cc.step("See your tickets", "tickets", 0))
 	}
 
-	if len(own)+len(other) == 0 {
+	if len(own)+len(other)+len(s.tickets) == 0 {
 		found := s.filterChats(isWaiting)
 		if len(found) == 0 {
 			return cc.answerf("You have no chats.")
@@ -113,7 +112,10 @@ func listMine(cc *commandContext, _ invocation) Answer {
 	if len(own) > 0 {
 		head = fmt.Sprintf("You have %s.", wording.Count(len(own), "chat"))
 	}
-	return cc.answerf("%s\n%s", head, strings.Join(append(own, other...), "\n")).withLeadingSteps(next...)
+	if n := len(s.tickets); n > 0 {
+		head += fmt.Sprintf(" You are assigned %s.", wording.Count(n, "ticket"))
+	}
+	return cc.answerf("%s", strings.Join(slices.Concat([]string{head}, own, other), "\n")).withLeadingSteps(next...)
 }
 
 // listTickets lists the sender's tickets and the unassigned ones, or all, or those of a department.

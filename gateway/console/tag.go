@@ -129,10 +129,19 @@ func addTags(cc *commandContext, inv invocation, target *taggable) Answer {
 	if answer.Reply.Value == desk.ResultWrapUp {
 		return cc.answeredAnswer(answer, found.tags)
 	}
+
+	already := ""
 	if answer.Reply.Seq == 0 {
-		return answer.withText("%s is already tagged %s.", wording.Capital(inv.chatOrTicket()), formatTags(found.tags))
+		already = " already"
 	}
-	return answer.withText("%s is tagged %s.", wording.Capital(inv.chatOrTicket()), formatTags(found.tags))
+	answer = answer.withText("%s is%s tagged %s.", wording.Capital(inv.chatOrTicket()), already, formatTags(found.tags))
+
+	kept := slices.DeleteFunc(slices.Clone(target.applied), func(tag string) bool { return slices.Contains(found.tags, tag) })
+	if cc.rerun && len(kept) > 0 {
+		answer.Text += " Editing a command doesn't undo it, so it is also still tagged " + formatTags(kept) + "."
+		return answer.withSteps(cc.step("Remove a tag", "untag", inv.number()))
+	}
+	return answer
 }
 
 func removeTag(cc *commandContext, inv invocation, target *taggable) Answer {

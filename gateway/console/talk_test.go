@@ -32,7 +32,7 @@ import (
 //	desk level 2   urgent contacts lena   wait 20s   ben connects   ben disconnects   ben goes away   no quorum   quorum
 //	the call in 1 reaches lena          in her client; "reaches lena by mail" or "reaches the matrix" by other ways
 //	sally@1 offers   sally@1 form close   sally@1 fills close tags=a,b force=1
-//	sally@1 intro    sally roster 1
+//	sally@1 intro    sally roster 1   sally merges 4 into 3
 //	sally uploads form.pdf              then {sally/form.pdf} stands for its address
 //	mail 3 from ADDRESS: text           a patron's mail to ticket 3; "held mail" from somebody new; "mail of 3 goes|fails"
 //
@@ -254,6 +254,7 @@ var (
 	patronLine = regexp.MustCompile(`^([A-Z][a-z]*) (asks|says|leaves her address in|leaves|goes|has|is back|is here in|rates)(?: ([^:]*?))?(?: with (\d))?(?:: (.*))?$`)
 	pageLine   = regexp.MustCompile(`^([A-Z][a-z]*) is on (\S+)$`)
 	mailLine   = regexp.MustCompile(`^(mail|held mail) (\d+) from (\S+): (.*)$`)
+	mergeLine  = regexp.MustCompile(`^([a-z]+) merges (\d+) into (\d+)$`)
 	wentLine   = regexp.MustCompile(`^mail of (\d+) (goes|fails)$`)
 	staffLine  = regexp.MustCompile(`^([a-z]+) (connects|disconnects|goes away)$`)
 	callLine   = regexp.MustCompile(`^the call in (\d+) reaches (?:the ([a-z]+)|([a-z]+)( by mail)?)$`)
@@ -289,6 +290,8 @@ func (sr *scriptRunner) runLine(line string) {
 		} else {
 			sr.s.mustDo(desk.NodeActor("n0"), &desk.ReportHelp{Chat: chat, Recipient: reach})
 		}
+	} else if m := mergeLine.FindStringSubmatch(line); m != nil {
+		sr.s.mustDo(staff(m[1]), &desk.MergeTickets{Ticket: parsePlace(m[2]).Chat, Into: parsePlace(m[3]).Chat})
 	} else if line == "no quorum" {
 		sr.s.Refuse(&desk.Error{Code: desk.NoQuorum})
 	} else if line == "quorum" {
@@ -589,7 +592,7 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 		}
 
 		to := r.AnswerGoesTo(ticket)
-		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat}, Names(r)), "\n", "\n  | "))
+		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat, r.Correspondents(ticket)}, Names(r)), "\n", "\n  | "))
 		return err
 	})
 }

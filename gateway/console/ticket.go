@@ -119,17 +119,25 @@ func ticketFields(s *formView) []Field {
 
 // ticketEmailOf returns the email address on a chat's own ticket, even after a merge, or "".
 func ticketEmailOf(r desk.Reader, chat *desk.Chat) string {
-	root, err := r.TicketOf(chat.Number)
+	if t := ownTicketOf(r, chat.Number); t != nil {
+		return t.Email
+	}
+	return ""
+}
+
+// ownTicketOf is like desk.Reader.TicketOf, but does not follow merges. It returns nil on error.
+func ownTicketOf(r desk.Reader, chat uint64) *desk.Ticket {
+	root, err := r.TicketOf(chat)
 	if err != nil {
-		return ""
+		return nil
 	}
 
 	for _, number := range append([]uint64{root.Number}, root.Parts...) {
-		if t, err := r.TicketItself(number); err == nil && t.Chat == chat.Number {
-			return t.Email
+		if t, err := r.TicketItself(number); err == nil && t.Chat == chat {
+			return t
 		}
 	}
-	return ""
+	return nil
 }
 
 // statusField asks for a new ticket's status after its first reply. It defaults to open, because

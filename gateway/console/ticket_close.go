@@ -13,6 +13,10 @@ import (
 
 // closeTicket tags and closes a ticket.
 func closeTicket(cc *commandContext, inv invocation, target *taggable) Answer {
+	if ticket, d := cc.draft(inv.ticket); ticket != nil && ticket.Parent != 0 {
+		return cc.refuseClosingForward(ticket, d)
+	}
+
 	found, answer := cc.parseTagArgs(inv, target)
 	if found == nil {
 		return answer

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -19,17 +20,81 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 		return cc.answer(cc.parseInput())
 	}
 
-	id, line := cc.draftLine(ids)
-	if line == 0 {
-		if p := cc.parseInput(); p.kind == kindCommand && p.cmd.name == "forward" {
-			return cc.rejectEdit(desk.NotFound, "Nothing was changed: editing the command doesn't change a forward. "+
-				"If its recipient is wrong, send nothing there, and type !forward again as a new message.", "")
-		}
-		return cc.notInDraft()
+	ticket := cc.in.Place.Ticket
+	p := cc.parseInput()
+	if writesDraft(p) {
+		p = draftText(p.args)
 	}
 
+	switch id, line := cc.draftLine(ticket, ids); {
+	case line != 0:
+		return cc.correctDraftLine(ticket, id, line, p)
+	case p.kind != kindCommand:
+		return cc.notInDraft(ticket)
+	case p.cmd.name == "forward":
+		return cc.rejectEdit(desk.NotFound, "Nothing was changed: editing the command doesn't change a forward. "+
+			"If its recipient is wrong, send nothing there, and type !forward again as a new message.", "")
+	}
+
+	a := cc.rejectEdit(desk.NotFound, "Nothing was changed: here, an edit neither runs a command nor undoes the original. "+
+		"Please send it as a new message.", "")
+	if held, _ := cc.pendingReply(ticket); held != nil {
+		return a.withSteps(cc.step("Unsend the email that is about to go", "undo", ticket))
+	}
+	return a
+}
+
+// writesDraft reports whether p is a command that adds its argument to a draft.
+func writesDraft(p parsedInput) bool {
+	return p.kind == kindCommand && (p.cmd.name == "reply" || p.cmd.name == "mail")
+}
+
+// draftText returns the argument of such a command as input.
+func draftText(args string) parsedInput {
+	if text := strings.TrimRightFunc(args, isInvisible); text != "" {
+		return parsedInput{kind: kindText, text: text}
+	}
+	return parsedInput{kind: kindEmpty}
+}
+
+// WritesDraft reports whether body, sent to the bot, is a command that adds text to a draft. Correct
+// accepts these.
+func (c *Console) WritesDraft(body string) bool {
+	return writesDraft(c.grammar.parse(normalizeBody(body), true, false))
+}
+
+// correctDraftCommand handles a corrected !reply or !mail in a chat or at the bot. Running it again would
+// leave both texts in the draft.
+func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, ids []string) (a Answer, handled bool) {
+	if !writesDraft(p) || o.held || o.line != nil {
+		return a, false
+	}
+
+	inv := invocation{cmd: cc.grammar.byName["reply"], chat: p.chat, args: p.args}
+	if cc.parseTarget(&inv) != "" || cc.resolveNumber(&inv) != "" || inv.ticket == 0 {
+		return a, false
+	}
+
+	if id, line := cc.draftLine(inv.ticket, ids); line != 0 {
+		return cc.correctDraftLine(inv.ticket, id, line, draftText(inv.args)), true
+	}
+	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
+		if _, line := cc.draftLine(d.Ticket, ids); line != 0 {
+			why := fmt.Sprintf("Nothing was changed: an edit can't move text. It is still in your draft in ticket %d.", d.Ticket)
+			return cc.rejectEdit(desk.Conflict, why, "").withSteps(cc.step("See it", "reply", d.Ticket)), true
+		}
+	}
+
+	sameChat := o.typedHere || cc.in.Line == 0 // a slot may have had another patron
+	if held, _ := cc.pendingReply(inv.ticket); cc.atBot() || (held != nil && sameChat) {
+		return cc.notInDraft(inv.ticket), true
+	}
+	return a, false
+}
+
+// correctDraftLine replaces a line that draftLine has found with p.
+func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p parsedInput) Answer {
 	_ = cc.recordReplacement(originalMessage{id: id}) // only needed for further corrections
-	p := cc.parseInput()
 	if isQuoteOnly(p) {
 		p.kind = kindText
 	}
@@ -43,10 +108,10 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 	}
 	if why != "" {
 		return cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "").
-			withSteps(cc.showDraftStep())
+			withSteps(cc.step("See it", "reply", ticket))
 	}
 
-	a := cc.changeDraft(id, p.text)
+	a := cc.changeDraft(ticket, id, p.text)
 	return a.withText("Corrected in your draft (line %d), not sent yet.", line)
 }
 
@@ -56,24 +121,25 @@ func (cc *commandContext) retractDraft(ids []string) Answer {
 		return cc.answerf("Discarded. It was not part of your draft.")
 	}
 
+	ticket := cc.in.Place.Ticket
 	removed := cc.retractFiles(ids)
-	id, line := cc.draftLine(ids)
+	id, line := cc.draftLine(ticket, ids)
 	switch {
 	case line == 0 && removed == "":
-		return cc.notInDraft()
+		return cc.notInDraft(ticket)
 	case line == 0:
 		return cc.answerf("%s", strings.TrimSpace(removed))
 	}
 
-	a := cc.changeDraft(id, "")
+	a := cc.changeDraft(ticket, id, "")
 	return a.withText("%sLine removed. Your draft now has %s.", removed, wording.Count(int(a.Reply.Line), "line"))
 }
 
 // draftLine returns the ID and 1-based position of the draft line that ids refer to. line is 0 if
 // there is none.
-func (cc *commandContext) draftLine(ids []string) (id string, line int) {
+func (cc *commandContext) draftLine(ticket uint64, ids []string) (id string, line int) {
 	ids, _ = cc.originalIDs(ids)
-	_, d := cc.draft(cc.in.Place.Ticket)
+	_, d := cc.draft(ticket)
 	i := slices.IndexFunc(ids, func(id string) bool { return d != nil && d.LineOf(id) >= 0 })
 	if i < 0 {
 		return "", 0
@@ -81,8 +147,7 @@ func (cc *commandContext) draftLine(ids []string) (id string, line int) {
 	return ids[i], d.LineOf(ids[i]) + 1
 }
 
-func (cc *commandContext) changeDraft(id, text string) Answer {
-	ticket := cc.in.Place.Ticket
+func (cc *commandContext) changeDraft(ticket uint64, id, text string) Answer {
 	reply, err := cc.ticketOps().ChangeDraftLine(cc.ctx, ticket, id, text)
 	if refused := asRefusal(err); refused != nil {
 		cc.err = refused
@@ -93,21 +158,18 @@ func (cc *commandContext) changeDraft(id, text string) Answer {
 
 // notInDraft answers a correction or retraction of a message that isn't in the draft, because it
 // was already sent, was edited in the web UI, or was never part of it.
-func (cc *commandContext) notInDraft() Answer {
-	ticket := cc.in.Place.Ticket
+func (cc *commandContext) notInDraft(ticket uint64) Answer {
 	a := cc.rejectEdit(desk.NotFound, "Nothing was changed: that message isn't part of a draft.", "")
 	held, _ := cc.pendingReply(ticket)
 	switch _, d := cc.draft(ticket); {
-	case held != 0:
+	case held != nil:
 		a.Text += " Your email is about to be sent with the old text."
 		return a.withSteps(cc.step("Unsend it", "undo", ticket))
 	case d != nil && len(d.Lines) > 0:
 		a.Text += " Your draft may still have the old text."
-		return a.withSteps(cc.showDraftStep(), cc.step("Remove its last line", "undo", ticket))
+		return a.withSteps(cc.step("See it", "reply", ticket), cc.step("Remove its last line", "undo", ticket))
 	}
 
 	a.Text += " An email that has been sent can't be recalled."
 	return a
 }
-
-func (cc *commandContext) showDraftStep() Step { return cc.step("See it", "reply", cc.in.Place.Ticket) }

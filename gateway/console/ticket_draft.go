@@ -52,7 +52,7 @@ func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draf
 		return ""
 	}
 
-	return " It goes to " + formatRecipients(cc.draftRecipients(ticket)) + "." + addressWarnings(ticket)
+	return " It goes to " + cc.recipientsText(ticket, cc.draftRecipients(ticket)) + "." + addressWarnings(ticket)
 }
 
 // draftReply appends text to the sender's draft or, without text, shows the draft.
@@ -77,7 +77,7 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 	}
 
 	undo := cc.step(undoLabel(d), "undo", inv.ticket)
-	if pending, _ := cc.pendingReply(inv.ticket); pending != 0 {
+	if pending, _ := cc.pendingReply(inv.ticket); pending != nil {
 		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
 	}
 	return cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), 4000)).withSteps(
@@ -105,7 +105,7 @@ func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) 
 		extras = append(extras, "the status Closed")
 	}
 
-	text := formatRecipients(to)
+	text := cc.recipientsText(ticket, to)
 	if len(extras) > 0 {
 		text += ", with " + wording.List(extras)
 	}
@@ -201,7 +201,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		preview += ","
 	}
 
-	answer = answer.withText("Your %s to %s%s%s", wording.MessageNoun(ticket), formatRecipients(to), preview, status)
+	answer = answer.withText("Your %s to %s%s%s", wording.MessageNoun(ticket), cc.recipientsText(ticket, to), preview, status)
 	return cc.withStatusAfterReply(answer, inv.ticket)
 }
 
@@ -248,6 +248,11 @@ func (cc *commandContext) draftRecipients(ticket *desk.Ticket) []string {
 	})
 }
 
+// recipientsText is formatMergedRecipients for a reply in ticket.
+func (cc *commandContext) recipientsText(ticket *desk.Ticket, to []string) string {
+	return get(cc, func(r desk.Reader) string { return formatMergedRecipients(to, r.Correspondents(ticket)) })
+}
+
 // firstLine returns the first line of a text, in quotes.
 func firstLine(text string, n int) string {
 	for _, l := range splitLines(text) {
@@ -262,23 +267,23 @@ func firstLine(text string, n int) string {
 // lateUndoWindow is how long after an email is sent !undo is still assumed to refer to it.
 const lateUndoWindow = time.Minute
 
-// pendingReply returns the entry number of the sender's newest reply that can still be unsent, or
-// 0. justSent reports whether a reply was sent within lateUndoWindow.
-func (cc *commandContext) pendingReply(number uint64) (held uint64, justSent bool) {
+// pendingReply returns the sender's newest reply that can still be unsent, in a ticket or those merged
+// into it, or nil. justSent reports whether a reply was sent within lateUndoWindow.
+func (cc *commandContext) pendingReply(number uint64) (held *desk.TicketEntry, justSent bool) {
 	ticket, _ := cc.ticket(number)
 	if ticket == nil {
-		return 0, false
+		return nil, false
 	}
 
-	recent := read(cc, func(r desk.Reader) ([]*desk.TicketEntry, error) {
-		return r.Entries(number, ticket.Entries-min(ticket.Entries, maxRecentEntries), 0)
+	recent := get(cc, func(r desk.Reader) []*desk.TicketEntry {
+		return r.Thread(ticket, desk.PageRequest{Limit: maxRecentEntries}).Rows
 	})
 
 	for _, e := range recent {
 		switch {
 		case e.Purpose != desk.MailAnswer || e.By != cc.me() || e.Mail == desk.OutUndone:
-		case e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued):
-			held = e.N
+		case cc.canUnsend(e) && (held == nil || e.Seq > held.Seq):
+			held = e
 		case e.HoldUntil <= cc.now && cc.now.Sub(e.HoldUntil) < lateUndoWindow:
 			justSent = true
 		}
@@ -295,7 +300,7 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	switch {
 	case len(inv.items) > 0: // picked from a list
 		return cc.undoDraft(inv)
-	case held != 0:
+	case held != nil:
 	case !justSent && isUndoSend(inv):
 		return cc.answerf(noEmailToUndo)
 	case !justSent:
@@ -306,7 +311,12 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 		return cc.withList(cc.removalList(inv, d), cc.answerf("Too late: your %s has already been sent. Did you mean your new draft?", noun))
 	}
 
-	reply, err := cc.ticketOps().Unsend(cc.ctx, inv.ticket, held)
+	return cc.unsend(inv, held, noun)
+}
+
+// unsend cancels a pending reply, which the answer calls noun.
+func (cc *commandContext) unsend(inv invocation, held *desk.TicketEntry, noun string) Answer {
+	reply, err := cc.ticketOps().Unsend(cc.ctx, held.Ticket, held.N)
 	answer := cc.outcomeOrFail(inv, reply, err, "Couldn't unsend")
 	if reply.Value == desk.UndoneForward {
 		return answer.withText("Your forward was not sent. It is a draft again on the staff page of ticket %d.", reply.Ticket)
@@ -314,7 +324,7 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	if reply.Value == desk.UndoneReach || reply.Value == desk.UndoneRedirect {
 		answer = answer.withText("Your email was not sent.%s", wording.UndoneDetail(reply))
 		if reply.Chat != 0 {
-			answer.Text += cc.editedFollowUp(reply)
+			answer.Text += cc.editedFollowUp(reply, held)
 			answer = answer.withSteps(cc.step("Look up the patron", "lookup", reply.Chat))
 		}
 		return answer

@@ -84,7 +84,7 @@ func (cc *commandContext) attachedAnswer(a Answer) Answer {
 		a = a.withSteps(cc.step("Send it", "send", a.Ticket))
 	}
 
-	if pending, _ := cc.pendingReply(a.Ticket); pending == 0 && lastAddedFile(d) != "" {
+	if pending, _ := cc.pendingReply(a.Ticket); pending == nil && lastAddedFile(d) != "" {
 		return a.withSteps(cc.step(undoLabel(d), "undo", a.Ticket))
 	}
 	return a

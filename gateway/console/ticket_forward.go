@@ -212,7 +212,7 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 	case side != nil && !options.toPatron:
 		confirm := cc.step("Send it to the patron", "send", inv.ticket).withArgs(strings.TrimSpace("patron " + inv.args))
 		return cc.answerf("Not sent yet: the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
-			inline(side.Email, 254), formatRecipients(cc.draftRecipients(ticket))).withSteps(confirm), false
+			inline(side.Email, 254), cc.recipientsText(ticket, cc.draftRecipients(ticket))).withSteps(confirm), false
 	}
 	return Answer{}, true
 }
@@ -223,7 +223,7 @@ func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address str
 	a := cc.answerf("Nothing was changed: this command is for the patron's details, and %d is a forward. "+
 		"If its recipient is wrong, send nothing here, and forward ticket %d again.", forward.Number, forward.Parent)
 	a.Refused = &desk.Error{Code: desk.Conflict, Field: desk.FieldForward}
-	if pending, _ := cc.pendingReply(forward.Number); pending != 0 {
+	if pending, _ := cc.pendingReply(forward.Number); pending != nil {
 		a = a.withSteps(cc.step("Unsend your email first", "undo", forward.Number))
 	}
 	if !isEmailAddress(address) {
@@ -231,4 +231,21 @@ func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address str
 	}
 
 	return a.withSteps(cc.formStep("Start a new one", "forward", forward.Parent, address+" TEXT"))
+}
+
+// refuseClosingForward explains how to abandon a forward. The desk's own refusal would send the user to
+// close the patron's ticket.
+func (cc *commandContext) refuseClosingForward(forward *desk.Ticket, d *desk.Draft) Answer {
+	a := cc.answerf("Not closed: this is a forward, which ends with the patron's ticket %d. You can leave it as it is.", forward.Parent)
+	a.Refused = &desk.Error{Code: desk.Conflict, Field: desk.FieldForward}
+
+	switch pending, _ := cc.pendingReply(forward.Number); {
+	case pending != nil:
+		a.Text += " Your email is about to be sent."
+		return a.withSteps(cc.step("Unsend it", "undo", forward.Number))
+	case d != nil:
+		a.Text += " Your draft has not been sent."
+		return a.withSteps(cc.step("Discard it, one line or file at a time", "undo", forward.Number))
+	}
+	return a
 }

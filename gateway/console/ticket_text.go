@@ -12,6 +12,28 @@ import (
 	"refdesk/gateway/wording"
 )
 
+// formatMergedRecipients is like formatRecipients, but shows that each merged ticket gets its own email.
+// people are the thread's correspondents. Any other address is a new Cc recipient of the first email.
+func formatMergedRecipients(to []string, people []desk.Correspondent) string {
+	var tickets []uint64
+	for _, p := range people {
+		chosen := slices.ContainsFunc(to, func(address string) bool { return desk.SameAddress(address, p.Email) })
+		if chosen && !slices.Contains(tickets, p.Ticket) {
+			tickets = append(tickets, p.Ticket)
+		}
+	}
+
+	emails := make([][]string, max(1, len(tickets)))
+	for _, address := range to {
+		n := 0
+		if i := slices.IndexFunc(people, func(p desk.Correspondent) bool { return desk.SameAddress(address, p.Email) }); i >= 0 {
+			n = slices.Index(tickets, people[i].Ticket)
+		}
+		emails[n] = append(emails[n], address)
+	}
+	return strings.Join(mapSlice(emails, formatRecipients), ", and separately to ")
+}
+
 // formatRecipients formats a reply's To and Cc addresses, with a warning after each doubtful one.
 func formatRecipients(all []string) string {
 	if len(all) == 0 {
@@ -80,6 +102,8 @@ type TicketView struct {
 	To      []string            // recipients of the next reply
 	Entries []*desk.TicketEntry // the most recent entries
 	Chat    []*desk.Line        // transcript of the originating chat, shown instead of the question
+
+	People []desk.Correspondent // shows which of To get separate emails; may be nil
 }
 
 // IntroducesTicket reports whether the account me gets a TicketIntro for e.
@@ -95,7 +119,7 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 	chat := v.Chat
 	out := []string{fmt.Sprintf("%s – %s – %s",
 		v.title(), inline(departmentName(v.In, ticket.Department), 40), ticket.State)}
-	out = append(out, "Replies go to "+formatRecipients(v.To)+"."+addressWarnings(ticket))
+	out = append(out, "Replies go to "+formatMergedRecipients(v.To, v.People)+"."+addressWarnings(ticket))
 	if ticket.Parent != 0 {
 		out = append(out, "The patron does not see this conversation. Subject: "+inline(ticket.Subject, 200))
 	}

@@ -155,9 +155,14 @@ func (cc *commandContext) unknownCommandText(word string) string {
 	return s
 }
 
-// nearestPermitted returns the command that word is a typo of, or "" if the sender's role can't use it.
+// synonyms maps words that staff try as commands to the commands to suggest.
+var synonyms = map[string]string{
+	"away": "off", "busy": "off", "offline": "off", "online": "on", "discard": "undo", "unsend": "undo",
+}
+
+// nearestPermitted returns the command that word may mean, or "" if the sender's role can't use it.
 func (cc *commandContext) nearestPermitted(word string) string {
-	near := cc.grammar.nearest(word)
+	near := cmp.Or(synonyms[word], cc.grammar.nearest(word))
 	if near == "" || len(cc.permittedSteps([]Step{{Command: near}})) == 0 {
 		return ""
 	}
@@ -180,7 +185,7 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 
 	near := cc.nearestPermitted(p.word)
 	if own != nil {
-		a := cc.pointToChat(own)
+		a := cc.pointToChat(cmp.Or(cc.addressedChat(), own))
 		if near != "" {
 			a.Text = fmt.Sprintf("Did you mean !%s? %s", near, a.Text)
 		}
@@ -207,6 +212,16 @@ func (cc *commandContext) lastClaimed(number uint64) (last *desk.Chat) {
 		}
 	}
 	return last
+}
+
+// addressedChat returns the sender's open chat whose patron the input addresses by name, or nil.
+func (cc *commandContext) addressedChat() *desk.Chat {
+	for _, chat := range get(cc, func(r desk.Reader) []*desk.Chat { return r.Chats(desk.ChatFilter{Owner: cc.me()}) }) {
+		if slices.ContainsFunc(nameWords(chat.Name), func(name string) bool { return addressesByName(cc.in.Body, name) }) {
+			return chat
+		}
+	}
+	return nil
 }
 
 // pointToChat answers text that was sent to the bot but probably meant for the patron of chat.

@@ -90,7 +90,7 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 		if ticket.Verified {
 			how = "verified"
 		}
-		contact = fmt.Sprintf("Replies go to %s; the address is %s.", formatRecipients(cc.draftRecipients(ticket)), how)
+		contact = fmt.Sprintf("Replies go to %s; the address is %s.", cc.recipientsText(ticket, cc.draftRecipients(ticket)), how)
 	}
 
 	opened := "Opened " + wording.Ago(s.now, ticket.Opened)

@@ -11,9 +11,9 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/internal/notice"
 	"refdesk/gateway/wording"
-	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )

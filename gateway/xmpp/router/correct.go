@@ -32,10 +32,10 @@ func unsupportedChange(el *element.Element) string {
 	return ""
 }
 
-// correctsClaim reports whether el, sent to the bot, is a correction whose new text claims a chat.
-func (c *client) correctsClaim(el *element.Element, kind string) bool {
+// correctsAtBot reports whether el, sent to the bot, is a correction that claims a chat or edits a draft.
+func (c *client) correctsAtBot(el *element.Element, kind string) bool {
 	body, _ := xmpp.ReplyBody(el)
-	return kind == xmpp.NSCorrect && c.r.console.IsClaim(body)
+	return kind == xmpp.NSCorrect && (c.r.console.IsClaim(body) || c.r.console.WritesDraft(body))
 }
 
 // writtenID identifies a message sent to a chat. Users can correct any message, including a failed

@@ -242,7 +242,7 @@ func TestFallbackBodyIsNotSent(t *testing.T) {
 	}
 }
 
-func TestOnlyClaimsCanBeCorrectedAtTheBot(t *testing.T) {
+func TestCorrectionsAtTheBot(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, _ := h.claimedChat()
 	ana.sendPayload(c1, "m0", "<body>!release</body>")
@@ -254,4 +254,11 @@ func TestOnlyClaimsCanBeCorrectedAtTheBot(t *testing.T) {
 	ana.sendPayload(bot, "m3", "<body>1</body>"+replace)
 	ana.write(bot, "!mine")
 	ana.receive(bot, "You have 1 chat")
+
+	ana.write(bot, "!ticket #reference mia@example.org Loans")
+	ana.receive(bot, "created ticket 2")
+	ana.sendPayload(bot, "r1", "<body>!reply 2 Due on 3 March.</body>")
+	ana.receive(bot, "Added to your draft")
+	ana.sendPayload(bot, "r2", "<body>!reply 2 Due on 9 March.</body><replace xmlns='urn:xmpp:message-correct:0' id='r1'/>")
+	ana.receive(bot, "Corrected in your draft")
 }

@@ -50,7 +50,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		return
 	}
 
-	if id, kind := xmpp.ChangedMessage(el); kind != "" && (at.Chat+at.Line+at.Ticket != 0 || c.correctsClaim(el, kind)) {
+	if id, kind := xmpp.ChangedMessage(el); kind != "" && (at.Chat+at.Line+at.Ticket != 0 || c.correctsAtBot(el, kind)) {
 		c.changeLine(ctx, el, at, from, id, kind, num)
 		return
 	}

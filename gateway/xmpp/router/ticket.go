@@ -125,6 +125,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 			Ticket:  ticket,
 			In:      d,
 			To:      to,
+			People:  r.Correspondents(ticket),
 			Entries: newest.Rows,
 			Chat:    m.r.transcriptLines(transcript),
 		}, console.Names(r)), nil
