@@ -59,6 +59,9 @@ func imapFault(d *monitoredDesk) fault {
 	return fault{repair: func() { setPassword("new") }}
 }
 
+// backupAdvice is in both the list of problems and the message for the failure's event.
+const backupAdvice = "make the service user its owner"
+
 func backupFault(d *monitoredDesk) fault {
 	d.cfg.Backup.Dir = filepath.Join(d.t.TempDir(), "share")
 	nodetest.WriteFile(d.t, d.cfg.Backup.Dir, nil)
@@ -131,7 +134,7 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 	}{
 		{"SMTP", smtpFault, "has stopped", false},
 		{"IMAP", imapFault, "has stopped", true},
-		{"backups", backupFault, "wrong with the nightly backup", true},
+		{"backups", backupFault, backupAdvice, true},
 		{"disk", lowDiskFault, "is filling up", true},
 		{"OIDC secret", oidcSecretFault, "may have expired", true},
 		{"OIDC outage", oidcOutageFault, oidcOutageAdvice, true},
@@ -184,14 +187,13 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 
 func TestAdminWhoConnectsBeforeNextCheckIsTold(t *testing.T) {
 	t.Parallel()
-	const want = "wrong with the nightly backup"
 	d := newMonitoredDesk(t)
 	d.healthTiming.Interval = 24 * time.Hour
 	backupFault(d)
 	d.restart()
 
-	readUntil(d.connectXMPP("admin"), want) // this client consumes the event
-	if got := readUntil(d.connectXMPP("admin"), "The desk needs attention"); strings.Count(got, want) != 1 {
+	readUntil(d.connectXMPP("admin"), backupAdvice) // this client consumes the event
+	if got := readUntil(d.connectXMPP("admin"), "The desk needs attention"); strings.Count(got, backupAdvice) != 1 {
 		t.Errorf("on connecting again: got %q, want the problem once", got)
 	}
 }
