@@ -39,7 +39,7 @@ func layers() []layer {
 			"gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail",
 			"bridge/webhook/target", "search/query", "gateway/internal/triage", "gateway/internal/ticketops",
 			"gateway/internal/stats", "gateway/internal/mention", "gateway/internal/readaudit", "gateway/internal/redaction",
-			"gateway/internal/activity",
+			"gateway/internal/activity", "gateway/internal/audience",
 		}},
 		{"replication and storage; code shared by front ends", []string{
 			"cluster", "cluster/membership", "cluster/files", "cluster/consensus", "cluster/raftlog",
