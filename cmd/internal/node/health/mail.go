@@ -116,9 +116,11 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 	return out
 }
 
-// MailFailing reports whether a mail account in use has a problem that no visitor can have caused.
-func (m *Monitor) MailFailing(ctx context.Context) bool {
-	return slices.ContainsFunc(m.mailProblems(ctx), func(p problem) bool { return p.topic == admin.TopicMail && !p.userCaused })
+// MailFailing reports whether the last check found a mail account that doesn't work. It never blocks.
+func (m *Monitor) MailFailing() bool { return m.mailFailing.Load() }
+
+func (p problem) isMailAccountFailure() bool {
+	return p.topic == admin.TopicMail && p.hasEvent && !p.userCaused
 }
 
 // incomingMailProblems reports skipped emails, and questions that get no acknowledgement.

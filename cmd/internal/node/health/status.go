@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/netip"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -61,6 +62,8 @@ type Monitor struct {
 	quorum       quorumTracker
 	history      history
 	signInReport atomic.Pointer[[]string] // the last result of signInProblems
+
+	mailFailing atomic.Bool // as of the last Status
 }
 
 // Status is the result of "status".
@@ -181,6 +184,7 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 
 	r.details = m.problems(ctx, s, members, now)
 	r.Problems = texts(r.details)
+	m.mailFailing.Store(slices.ContainsFunc(r.details, problem.isMailAccountFailure))
 	if c, err := desk.Get(ctx, m.Store, m.Store.Actor(), desk.Reader.KeyChange); err == nil && c != nil {
 		r.Summary += fmt.Sprintf(" Key rotation is in progress: %d of %d nodes use the new key.",
 			len(c.Using), len(c.Nodes))

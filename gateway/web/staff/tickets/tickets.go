@@ -30,9 +30,7 @@ type Deps struct {
 	Signer    Signer         // unused; kept for compatibility
 
 	MailStalled func() bool // reports that no mail account can send
-
-	// MailFailing reports that a mail account in use can't send or receive.
-	MailFailing func(context.Context) bool
+	MailFailing func() bool // reports that a mail account in use can't send or receive
 
 	// MailHTML returns the sanitised HTML part of a raw email, or "". picture maps the name of an inline
 	// image to its URL.
@@ -140,7 +138,7 @@ func (p *Pages) ListPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 	data := ticketsData{reader: who.Account, List: parseList(r.URL.Query())}
 	data.Self = "/tickets?" + data.List.query().Encode()
-	data.MailFails = who.Role < desk.RoleAdmin && p.deps.MailFailing != nil && p.deps.MailFailing(r.Context())
+	data.MailFails = who.Role < desk.RoleAdmin && p.deps.MailFailing != nil && p.deps.MailFailing()
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		return p.readTickets(rd, r, backlog, &data)
 	})
