@@ -46,10 +46,10 @@ func TestWrongPersonKeepsNamesakesApart(t *testing.T) {
 	waitForStaffPage(r, lena, "/missed/1/lookup", "Already tried")
 	assertExportOmits(t, r, "mia1@patron.test", "bankruptcy")
 
-	r.ask("Mia Moss", "mia1@patron.test", "When do you open?")
-	waitForStaffPage(r, lena, "/chats/3", "History")
-	waitForStaffPage(r, lena, "/search?q=mia1@patron.test", "/tickets/2")
-	for _, path := range []string{"/tickets/2", "/chats/3", "/search?q=mia1@patron.test"} {
+	// The namesake's next ticket shows their history.
+	lena.send(url("/tickets/new"), "", nil, "department", "reference", "subject", "Hours", "email", "mia1@patron.test")
+	waitForStaffPage(r, lena, "/tickets/3", "Did you try to chat with us?")
+	for _, path := range []string{"/tickets/2", "/tickets/3"} {
 		_, page := lena.do(http.NewRequest(http.MethodGet, url(path), nil))
 		if strings.Contains(string(page), "bankruptcy") || strings.Contains(string(page), "/chats/1") {
 			t.Errorf("%s shows the chat of a namesake: %s", path, page)

@@ -175,6 +175,7 @@ func sampleRow() row {
 		State:      "waiting",
 		Owner:      "Ana",
 		OwnerGone:  true,
+		From:       "Ben",
 		Since:      1,
 		Text:       "Hello?",
 		Page:       "/",
