@@ -14,16 +14,14 @@ import (
 // correctDraft replaces the draft line that has one of ids with the input, which must pass the same
 // checks as a new line.
 func (cc *commandContext) correctDraft(ids []string) Answer {
-	if id := cc.withdrawKeptOut(ids); id != "" { // it counts as a new message
-		_ = cc.recordReplacement(originalMessage{id: id}) // only needed for further corrections
-		cc.in.ID = id
-		return cc.answer(cc.parseInput())
+	if a, handled := cc.correctKeptOut(ids); handled {
+		return a
 	}
 
 	ticket := cc.in.Place.Ticket
 	p := cc.parseInput()
 	if writesDraft(p) {
-		p = draftText(p.args)
+		p = cc.draftText(ticket, p.args)
 	}
 
 	switch id, line := cc.draftLine(ticket, ids); {
@@ -44,17 +42,33 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 	return a
 }
 
+// correctKeptOut handles the input as a new message if the original was kept out of a draft.
+func (cc *commandContext) correctKeptOut(ids []string) (a Answer, handled bool) {
+	id := cc.withdrawKeptOut(ids)
+	if id == "" {
+		return a, false
+	}
+
+	_ = cc.recordReplacement(originalMessage{id: id}) // only needed for further corrections
+	cc.in.ID = id
+	return cc.answer(cc.parseInput()), true
+}
+
 // writesDraft reports whether p is a command that adds its argument to a draft.
 func writesDraft(p parsedInput) bool {
 	return p.kind == kindCommand && (p.cmd.name == "reply" || p.cmd.name == "mail")
 }
 
-// draftText returns the argument of such a command as input.
-func draftText(args string) parsedInput {
-	if text := strings.TrimRightFunc(args, isInvisible); text != "" {
-		return parsedInput{kind: kindText, text: text}
+// draftText classifies the argument of such a command.
+func (cc *commandContext) draftText(ticket uint64, args string) parsedInput {
+	text := strings.TrimRightFunc(args, isInvisible)
+	if text == "" {
+		return parsedInput{kind: kindEmpty}
 	}
-	return parsedInput{kind: kindEmpty}
+	if passage := cc.passageForColleagues(ticket, text); passage != "" {
+		return heldForColleague(text, passage)
+	}
+	return parsedInput{kind: kindText, text: text}
 }
 
 // WritesDraft reports whether body, sent to the bot, is a command that adds text to a draft. Correct
@@ -69,6 +83,9 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 	if !writesDraft(p) || o.held || o.line != nil {
 		return a, false
 	}
+	if a, handled := cc.correctKeptOut(ids); handled {
+		return a, true
+	}
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], chat: p.chat, args: p.args}
 	if cc.parseTarget(&inv) != "" || cc.resolveNumber(&inv) != "" || inv.ticket == 0 {
@@ -76,7 +93,7 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 	}
 
 	if id, line := cc.draftLine(inv.ticket, ids); line != 0 {
-		return cc.correctDraftLine(inv.ticket, id, line, draftText(inv.args)), true
+		return cc.correctDraftLine(inv.ticket, id, line, cc.draftText(inv.ticket, inv.args)), true
 	}
 	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
 		if _, line := cc.draftLine(d.Ticket, ids); line != 0 {
