@@ -64,7 +64,7 @@ func TestHealthChecksAreCentralised(t *testing.T) {
 		t.Fatalf("only %d functions list problems: the test looks in the wrong place", len(finders))
 	}
 
-	allowedCallers := map[string]string{"problems": "Status", "localProblems": "LocalReport"}
+	allowedCallers := map[string]string{"problems": "Status", "localProblems": "LocalReport", "eventProblems": "Notice"}
 	for name := range finders {
 		if len(callers[name]) == 0 {
 			t.Errorf("%s is never called; call it from Monitor.problems or Monitor.localProblems", name)

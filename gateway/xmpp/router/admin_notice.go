@@ -14,8 +14,11 @@ import (
 func (r *Router) TellAdmins(text string) {
 	for _, m := range r.allMembers() {
 		m.post(func(ctx context.Context) {
+			if !m.isAdmin(ctx) {
+				return
+			}
 			for _, c := range m.reachable() {
-				c.tellIfAdmin(ctx, text)
+				c.tellProblems(text)
 			}
 		})
 	}
@@ -23,25 +26,22 @@ func (r *Router) TellAdmins(text string) {
 
 // sendAdminNotice sends Config.AdminNotice to a client that has come online.
 func (c *client) sendAdminNotice(ctx context.Context) {
-	if c.r.cfg.AdminNotice == nil || !c.snapshot().acceptsMessages() {
+	if c.r.cfg.AdminNotice == nil || !c.snapshot().acceptsMessages() || !c.m.isAdmin(ctx) {
 		return
 	}
 	if text := c.r.cfg.AdminNotice(ctx); text != "" {
-		c.tellIfAdmin(ctx, text)
+		c.tellProblems(text)
 	}
 }
 
 // inAdminNotice reports whether e is about a problem that sendAdminNotice is going to list.
 func (m *member) inAdminNotice(ctx context.Context, e desk.Event) bool {
 	mailStopped := e.Kind == desk.MailAccountProblem && e.N == 0
-	if m.r.cfg.AdminNotice == nil || (!mailStopped && e.Kind != desk.BackupProblem) {
+	if m.r.cfg.AdminNotice == nil || (!mailStopped && e.Kind != desk.BackupProblem) || !m.isAdmin(ctx) {
 		return false
 	}
 
 	cause, _ := read(ctx, m, func(r desk.Reader) (string, error) {
-		if p, err := r.StaffMember(m.account); err != nil || p.Role != desk.RoleAdmin {
-			return "", err
-		}
 		if mailStopped {
 			return r.MailAccountStatus(e.Value).Problem, nil
 		}
@@ -51,9 +51,11 @@ func (m *member) inAdminNotice(ctx context.Context, e desk.Event) bool {
 	return cause != "" && strings.Contains(m.r.cfg.AdminNotice(ctx), strings.TrimRight(cause, "."))
 }
 
-func (c *client) tellIfAdmin(ctx context.Context, text string) {
-	p, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(c.m.account) })
-	if ok && p.Role == desk.RoleAdmin && !p.Disabled {
-		c.send(ephemeral(c.r.notice(c.r.domains.Bot(), c.s.Bare(), text)))
-	}
+func (m *member) isAdmin(ctx context.Context) bool {
+	p, ok := read(ctx, m, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(m.account) })
+	return ok && p.Role == desk.RoleAdmin && !p.Disabled
+}
+
+func (c *client) tellProblems(text string) {
+	c.send(ephemeral(c.r.notice(c.r.domains.Bot(), c.s.Bare(), text)))
 }

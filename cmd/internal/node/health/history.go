@@ -154,7 +154,7 @@ func (m *Monitor) Notice(ctx context.Context) string {
 	members, _ := m.Store.Members.List(ctx) // the periodic check reports an unreadable store
 	list := slices.Clone(m.history.assessment().announced)
 
-	for _, p := range slices.Concat(m.mailProblems(ctx), m.backupProblems(ctx, members, m.Store.Now())) {
+	for _, p := range m.eventProblems(ctx, members, m.Store.Now()) {
 		if p.hasEvent && !slices.Contains(list, p.text) {
 			list = append(list, p.text)
 		}

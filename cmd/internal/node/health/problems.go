@@ -51,10 +51,9 @@ func (m *Monitor) problems(ctx context.Context, s cluster.Status, members []memb
 		m.sharedURLProblems(),
 		m.referenceProblems(ctx),
 		m.queueProblems(ctx),
-		m.mailProblems(ctx),
 		m.mailQueueProblems(ctx),
 		m.alertMailProblems(),
-		m.backupProblems(ctx, members, deskNow),
+		m.eventProblems(ctx, members, deskNow),
 		m.oidcProblems(ctx, deskNow),
 		m.signInProblems(ctx, members),
 		m.accountProblems(ctx),
@@ -70,6 +69,11 @@ func (m *Monitor) problems(ctx context.Context, s cluster.Status, members []memb
 		}
 	}
 	return append(all, peerProblems(s.ID, members, all)...)
+}
+
+// eventProblems runs the checks whose problems may have an event. It only reads the local store.
+func (m *Monitor) eventProblems(ctx context.Context, members []membership.Member, now time.Time) []problem {
+	return slices.Concat(m.mailProblems(ctx), m.backupProblems(ctx, members, now))
 }
 
 // localProblems runs the checks that only this node can make. It never blocks.
