@@ -37,3 +37,17 @@ func TestFlaggedTicketIsListedUntilChecked(t *testing.T) {
 		t.Error("the checked ticket is still flagged")
 	}
 }
+
+func TestErasurePageNamesFlaggedTickets(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.Do("", &desk.AskQuestion{ID: "a", Department: "reference", Question: "I need the Blackfen divorce records", Email: "bea@x.test"})
+	l.Do("", &desk.AskQuestion{ID: "b", Department: "reference", Question: "Maps?", Email: "cy@x.test"})
+	l.Do("ana", &desk.MergeTickets{Ticket: 1, Into: 2})
+	l.Do("ana", &desk.NoteTicket{Ticket: 2, Text: "The Blackfen divorce records are upstairs"})
+	l.Do("rosa", &desk.Erase{Person: desk.Person{Email: "bea@x.test"}})
+	l.Do("", &desk.ContinueErasure{})
+
+	v := l.As("rosa")
+	v.Get("/erase/1").AssertContains(t, http.StatusOK, "may still quote it", "ticket 2")
+	v.Get("/tickets/2").AssertContains(t, http.StatusOK, "Check it, then mark it as checked")
+}
