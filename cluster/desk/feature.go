@@ -793,6 +793,9 @@ const (
 	// featureUndoWakesTicket opens a ticket if UndoReply cannot restore the snooze that the reply ended.
 	featureUndoWakesTicket feature = level9
 
+	// featureForwardedPlaceholders keeps the status and snooze of a forwarded ticket when its chat resumes.
+	featureForwardedPlaceholders feature = level9
+
 	// featureRequeueOfflineClaims requeues a chat that was claimed without a live session when its owner
 	// is signed out.
 	featureRequeueOfflineClaims feature = level9

@@ -58,6 +58,10 @@ func (p Person) jointEntries(src Source, t *Ticket) (joint []jointEntry) {
 			merges[e.Ticket] = e.Ref
 		case e.What == unmerged:
 			delete(merges, e.Ticket)
+		case e.What == mergedFrom: // the other ticket's entries may have expired
+			merges[e.Ref] = e.Ticket
+		case e.What == unmergedFrom:
+			delete(merges, e.Ref)
 		case isNoteOrForward(src, e) && !p.ownsEntry(e):
 			thread := merges.threadOf(e, related)
 			if slices.Contains(thread, t) && slices.ContainsFunc(thread, isAnothers) {

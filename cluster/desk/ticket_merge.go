@@ -41,6 +41,7 @@ const (
 	merged     = "merged"
 	mergedFrom = "merged-from"
 	unmerged   = "unmerged"
+	unmergedFrom = "unmerged-from"
 )
 
 // maxParts limits how many tickets can be merged into one.
@@ -216,7 +217,7 @@ func (s *state) unmerge(t, root *Ticket) Reply {
 	root.Parts = parts
 	put(s, t)
 	put(s, root)
-	s.addSystemEntry(root, "unmerged-from", "", t.Number)
+	s.addSystemEntry(root, unmergedFrom, "", t.Number)
 	reply := s.addSystemEntry(t, unmerged, "", from)
 	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueUnmerged, Ref: from}))
 }

@@ -208,7 +208,7 @@ func (s *state) regroupedSince(host *Ticket, u *sendUndo) bool {
 		if e.What == split { // it has taken the place of an older entry
 			return loadOr(s.tx, &TicketEntry{Ticket: e.Ref, N: 1}).Seq > u.Seq
 		}
-		return e.Seq > u.Seq && slices.Contains([]string{merged, mergedFrom, "unmerged-from"}, e.What)
+		return e.Seq > u.Seq && slices.Contains([]string{merged, mergedFrom, unmergedFrom}, e.What)
 	}
 	return slices.ContainsFunc(s.withMerged(host), func(part *Ticket) bool {
 		return slices.ContainsFunc(newestEntries(s.tx, part), regroups)

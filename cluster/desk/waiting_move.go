@@ -273,7 +273,8 @@ func (s *state) takeFromTicket(chat *Chat) {
 		root.markAnswered()
 
 		// Any other ticket may be snoozed or open for a reason unrelated to this chat.
-		onlyPlaceholder := !root.promised() && len(root.Parts) == 0
+		forwarded := len(root.Forwards) > 0 && s.has(featureForwardedPlaceholders)
+		onlyPlaceholder := !root.promised() && len(root.Parts) == 0 && !forwarded
 		if onlyPlaceholder || !s.has(featureOpenReasons) {
 			s.endPostponement(root)
 			if !root.promised() {
