@@ -38,9 +38,9 @@ func (s *state) linkBoth(t, other *Ticket) {
 
 // Values of TicketEntry.What that record a merge. Ref is the other ticket.
 const (
-	merged     = "merged"
-	mergedFrom = "merged-from"
-	unmerged   = "unmerged"
+	merged       = "merged"
+	mergedFrom   = "merged-from"
+	unmerged     = "unmerged"
 	unmergedFrom = "unmerged-from"
 )
 

@@ -178,14 +178,16 @@ func (s *simulation) retentionGenerators() []generator {
 		{1, byAdmin, func() desk.Command { return &desk.Erase{Chat: s.chat()} }},
 		{1, byAdmin, func() desk.Command { return &desk.Erase{Ticket: s.ticket()} }},
 		{2, byAdmin, func() desk.Command {
-			return &desk.Erase{
-				Person: desk.Person{
-					Email: oneOf(s, "", s.email(), s.email()),
-					Name:  maybe(s, s.name()),
-					Card:  rarely(s, "21234000567890"),
-					Phone: rarely(s, s.person.phone),
-				},
+			person := desk.Person{
+				Email: oneOf(s, "", s.email(), s.email()),
+				Name:  maybe(s, s.name()),
+				Card:  rarely(s, "21234000567890"),
+				Phone: rarely(s, s.person.phone),
 			}
+			if person.Name != "" && person.Card != "" {
+				person.Except = "Mary " + person.Name
+			}
+			return &desk.Erase{Person: person}
 		}},
 		{40, byNode, func() desk.Command {
 			pick(s, func(e *desk.Erasure) bool { return e.Done == 0 })

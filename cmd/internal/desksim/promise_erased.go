@@ -54,7 +54,9 @@ func (p *erasedAlone) expectErasure(person desk.Person) {
 	}
 
 	got := p.readReports(email)
-	p.gone = []string{email}
+	if lookUp(p.s, func(member *desk.Staff) bool { return member.Email == email }).Account == "" {
+		p.gone = []string{email} // a disabled account keeps its address
+	}
 	for _, line := range matching[desk.Line](p.s, nil) {
 		own := p.s.model.owners.ownsChat(email, line.Chat)
 		if exported := slices.Contains(got.chats, line.Chat); exported != own {

@@ -32,6 +32,8 @@ func newSent(s *simulation) promise {
 }
 
 func (p *sent) after(o outcome) {
+	p.forgetExpired(o)
+
 	switch x := o.Command.(type) {
 	case *desk.MailSent:
 		if r := p.s.model.mails[x.ID]; r != nil && r.at.Ticket != 0 {
@@ -63,6 +65,26 @@ func (p *sent) after(o outcome) {
 		if x.Email != "" && o.reply.Value == desk.ResultExists {
 			p.allowRedirect(o)
 		}
+	}
+}
+
+// forgetExpired drops the finished replies of a ticket whose text has expired, because new entries reuse
+// their numbers.
+func (p *sent) forgetExpired(o outcome) {
+	for _, c := range o.changes {
+		e, ok := c.before.(*desk.TicketEntry)
+		if !ok || c.after != nil || !p.s.storedTicket(e.Ticket).Masked() {
+			continue
+		}
+
+		at := entryRef(e.Ticket, e.N)
+		finished := func(r *reply) bool {
+			return r.at == at && (p.left[at] > 0 || len(r.missed) > 0 || r.undone || r.direct)
+		}
+		p.s.model.replies = slices.DeleteFunc(p.s.model.replies, finished)
+		delete(p.left, at)
+		delete(p.repeats, at)
+		delete(p.partly, at)
 	}
 }
 

@@ -90,6 +90,32 @@ var interruptions = map[string]func(s script){
 		s.must(ana, &desk.OpenTicket{Chat: chat, Answer: s.text()})
 		s.expect("snooze", s.thread(n).PostponedUntil, until)
 	},
+	"write in a spam ticket whose text has expired": func(s script) {
+		n := s.ask(ada)
+		reply := s.answer(n, desk.TicketPending)
+		s.must(ana, &desk.MarkSpam{Ticket: n})
+		s.pass(100 * day)
+		for range reply.N {
+			s.must(ana, &desk.NoteTicket{Ticket: n, Text: s.text()})
+		}
+	},
+	"erase the address of a disabled account": func(s script) {
+		ben := person{name: ada.name, email: staffEmail("ben")}
+		s.must(cliActor, &desk.DisableStaff{Account: "ben"})
+		s.ask(ben)
+		s.erase(ben)
+	},
+	"export a joint note after the other ticket's text has expired": func(s script) {
+		n, spam := s.ask(ada), s.ask(zoe)
+		s.deliverAll()
+		s.must(ana, &desk.MergeTickets{Ticket: spam, Into: n})
+		s.must(ana, &desk.NoteTicket{Ticket: n, Text: s.text()})
+		s.must(ana, &desk.UnmergeTicket{Ticket: spam})
+		s.must(ana, &desk.NoteTicket{Ticket: n, Text: s.text()})
+		s.must(ana, &desk.MarkSpam{Ticket: spam})
+		s.pass(100 * day)
+		s.erase(ada)
+	},
 	"erase a chat that is partly imported": func(s script) {
 		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedChats, Name: "export.csv", File: s.newHash()})
 		s.must(cliActor, &desk.BeginImport{ID: "one"})
