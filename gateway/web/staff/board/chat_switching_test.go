@@ -104,3 +104,17 @@ func TestBrowserCardStaysWithItsChat(t *testing.T) {
 	s.Click("#patron-save")
 	s.WaitFor(`$("#patron-said").textContent === "Saved." && sessionStorage.getItem("refdesk:board:cards") === "{}"`)
 }
+
+func TestBrowserReplyBoxNamesPatronWhileTyping(t *testing.T) {
+	const label = `getComputedStyle($("#pane-form"), "::before").content`
+	s, mia, leo, open := twoChats(t, stafftest.NewLive(t))
+	open(mia)
+	s.Press("Upstairs")
+	s.WaitFor(label + `.includes("Reply to Mia")`)
+
+	open(leo)
+	s.Press("!note")
+	s.WaitFor(label + ` === "none"`)
+	open(mia)
+	s.WaitFor(label + `.includes("Reply to Mia")`)
+}

@@ -211,6 +211,7 @@ export class Pane {
     this.typedEmails.show([]);
     this.earlierHeld.draw();
     this.box.placeholder = "";
+    $("pane-form").dataset["label"] = "";
     this.actions.show([]);
   }
 
@@ -414,6 +415,8 @@ export class Pane {
   /** Fits the field to its text: its height, and what it says about it. */
   private fit(): void {
     if (this.chat?.head) setText($("pane-hint"), goesTo(this.chat.head, this.box.value));
+    const isReply: boolean = /^\s*[^\s!！]/.test(this.box.value) && $("pane-hint").textContent === "";
+    $("pane-form").dataset["label"] = isReply ? this.box.placeholder : "";
     if (this.box.offsetParent === null) return; // a hidden field has no height
     this.box.style.blockSize = "auto";
     this.box.style.blockSize = Math.min(this.box.scrollHeight, 220) + "px";
