@@ -46,10 +46,11 @@ func TestWrongPersonKeepsNamesakesApart(t *testing.T) {
 	waitForStaffPage(r, lena, "/missed/1/lookup", "Already tried")
 	assertExportOmits(t, r, "mia1@patron.test", "bankruptcy")
 
-	// The namesake's next ticket shows their history.
+	// Once a later ticket is found, the index has caught up.
+	const history = "/search?q=patron:mia1@patron.test"
 	lena.send(url("/tickets/new"), "", nil, "department", "reference", "subject", "Hours", "email", "mia1@patron.test")
-	waitForStaffPage(r, lena, "/tickets/3", "Did you try to chat with us?")
-	for _, path := range []string{"/tickets/2", "/tickets/3"} {
+	waitForStaffPage(r, lena, history, "/tickets/3")
+	for _, path := range []string{"/tickets/2", "/tickets/3", history} {
 		_, page := lena.do(http.NewRequest(http.MethodGet, url(path), nil))
 		if strings.Contains(string(page), "bankruptcy") || strings.Contains(string(page), "/chats/1") {
 			t.Errorf("%s shows the chat of a namesake: %s", path, page)
