@@ -182,6 +182,10 @@ func (r *eraser) eraseEntry(e *TicketEntry) {
 	switch e.Mail {
 	case OutWanted, OutQueued, OutDeferred:
 		e.Mail = OutUndone
+	case OutUnsure: // its email is deleted too, so no sender would settle it
+		if r.has(featureExactErasure) {
+			e.Mail = OutUndone
+		}
 	}
 
 	*e = TicketEntry{
