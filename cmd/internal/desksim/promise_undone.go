@@ -53,7 +53,7 @@ func (p *undone) checkTickets(send, undo outcome) {
 			case checked[after.Number]:
 			case before.Number != 0:
 				want := withoutHistory(*before)
-				if owner := p.s.storedStaff(want.Assignee); now.Assignee == "" && (owner.Disabled || owner.Role < desk.RoleOperator) {
+				if now.Assignee == "" && p.assigneeLeft(before) {
 					want.Assignee = "" // a closed ticket does not return to someone who has left
 				}
 				p.compare(withoutHistory(*now), want)
@@ -63,6 +63,17 @@ func (p *undone) checkTickets(send, undo outcome) {
 			checked[after.Number] = true
 		}
 	}
+}
+
+// assigneeLeft reports whether a ticket's assignee no longer answers tickets in its library.
+func (p *undone) assigneeLeft(t *desk.Ticket) bool {
+	libraryOf := func(department string) string {
+		return lookUp(p.s, func(l *desk.Library) bool { return slices.Contains(l.Departments, department) }).ID
+	}
+
+	owner := p.s.storedStaff(t.Assignee)
+	inLibrary := slices.ContainsFunc(owner.Departments, func(id string) bool { return libraryOf(id) == libraryOf(t.Department) })
+	return owner.Disabled || owner.Role < desk.RoleOperator || (owner.Role < desk.RoleAdmin && !inLibrary)
 }
 
 // withoutHistory clears the fields that record what has happened, and sorts the lists without an order.
@@ -79,6 +90,7 @@ func withoutHistory(t desk.Ticket) desk.Ticket {
 	isRequester := func(address string) bool { return address == t.Email }
 	t.Listed = slices.DeleteFunc(slices.Clone(t.Listed), isRequester)
 	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), isRequester)
+	t.Cc = slices.Compact(t.Cc) // level 8 could add an address twice
 
 	// These are derived from the entries on first use.
 	t.Channel = ""

@@ -116,6 +116,28 @@ var interruptions = map[string]func(s script){
 		s.pass(100 * day)
 		s.erase(ada)
 	},
+	"erase a team whose email may have arrived": func(s script) {
+		e := s.storedEntry(entryRef(s.askTeam(s.ask(ada)), 2))
+		id := s.must(nodeActor, s.compose(e)).Mail
+		s.wait(2 * time.Minute)
+		s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term})
+		s.must(nodeActor, &desk.MailDot{ID: id, Term: s.term})
+		s.must(nodeActor, &desk.MailUnsure{ID: id, Term: s.term, Why: "connection lost"})
+		s.erase(person{email: teams[0]})
+	},
+	"undo a forward after the assignee has left the library": func(s script) {
+		s.must(cliActor, &desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{"reference"}}})
+		s.must(cliActor, &desk.SetLibrary{Library: desk.Library{ID: "south", Name: "South", Departments: []string{"digital"}}})
+		n := s.ask(ada)
+		s.answer(n, desk.TicketClosed)
+		moved := *s.storedStaff("ana")
+		moved.Departments = []string{"digital"}
+		s.must(cliActor, &desk.SetStaff{Staff: moved})
+
+		root := desk.StaffActor("root", "")
+		sent := s.must(root, &desk.ForwardTicket{Ticket: n, To: teams[:1], Text: s.text()})
+		s.must(root, &desk.UndoReply{Ticket: sent.Ticket, Entry: sent.Entry})
+	},
 	"erase a chat that is partly imported": func(s script) {
 		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedChats, Name: "export.csv", File: s.newHash()})
 		s.must(cliActor, &desk.BeginImport{ID: "one"})
@@ -195,6 +217,17 @@ func TestUpgradeFailsTextsOfRemovedNumber(t *testing.T) {
 	fixedAtLevel8["remove the SMS number, then resend"](s)
 	s.must(nodeActor, &desk.RaiseLevel{Level: desk.Level})
 	s.finish()
+	if s.failure != nil {
+		t.Error(s.report())
+	}
+}
+
+func TestUndoAfterUpgradeWithRepeatedCc(t *testing.T) {
+	s := newScript(t, 8)
+	n := s.must(ana, &desk.OpenTicket{Department: "reference", Text: s.text()}).Ticket
+	s.must(ana, &desk.SetTicketRequester{Ticket: n, Email: ada.email, AddCc: []string{zoe.email, zoe.email}})
+	s.must(nodeActor, &desk.RaiseLevel{Level: desk.Level})
+	s.undo(s.queueReply(n))
 	if s.failure != nil {
 		t.Error(s.report())
 	}
