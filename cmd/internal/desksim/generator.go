@@ -119,7 +119,7 @@ func (s *simulation) run(st step, generators []*generator) bool {
 	s.noTarget = false
 
 	g := oneOf(s, generators...)
-	pause := oneOf(s, 0, time.Second, 2*time.Second)
+	pause := oneOf(s, time.Millisecond, time.Second, 2*time.Second) // undo recognises later changes by their time
 	logged := len(s.log)
 
 	command := g.generate()

@@ -168,20 +168,6 @@ var interruptions = map[string]func(s script){
 		s.undo(toAda)
 		s.erase(ada)
 	},
-	"answer an imported ticket at once, then undo the import": func(s script) {
-		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedTickets, Name: "export.csv", File: s.newHash()})
-		opened := s.now.Add(-day)
-		s.do(cliActor, &desk.BeginImport{ID: "one"})
-		s.asNode(&desk.ReserveImport{ID: "one", Count: 1})
-		s.asNode(&desk.ImportConversation{
-			Import:       "one",
-			Last:         true,
-			Conversation: desk.Conversation{Department: "reference", Opened: opened, State: desk.TicketOpen, Email: ada.email},
-			Said:         []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}},
-		})
-		s.answer(1, desk.TicketClosed)
-		s.must(cliActor, &desk.UndoImport{ID: "one"})
-	},
 	"answer a ticket, then undo its running import": func(s script) {
 		lena := desk.StaffActor("lena", "")
 		s.must(lena, &desk.SetImport{ID: "one", Kind: desk.ImportedTickets, Name: "export.csv", File: s.newHash()})

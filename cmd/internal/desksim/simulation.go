@@ -155,11 +155,6 @@ func (s *simulation) apply(request desk.Request) (desk.Reply, *desk.Error) {
 		s.reached[typeName(request.Command)]++
 		s.observe(outcome{Request: request, reply: entry.Reply, changes: changes})
 	}
-
-	// Reading an import's file takes time. UndoImport relies on that to recognise later changes.
-	if _, ok := request.Command.(*desk.BeginImport); ok {
-		s.now = s.now.Add(time.Millisecond)
-	}
 	return entry.Reply, entry.Refusal
 }
 
