@@ -127,6 +127,9 @@ type Chat struct {
 
 	// ReleasedBy is the owner from whom the chat returned to the queue, until it is claimed again.
 	ReleasedBy string `since:"9" departure:"history"`
+
+	// HadStaffEmail is set for good once staff enter an address that the patron has not given.
+	HadStaffEmail bool `since:"9"`
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.

@@ -35,7 +35,7 @@ func (s *state) askContact(chat *Chat) {
 type TicketAddress struct {
 	Email       string
 	Elsewhere   bool // another chat or ticket has it too
-	Correctable bool // SetContact would change the ticket's address
+	Correctable bool // it can be changed through the chat, though staff may have to approve
 }
 
 // TicketAddressOf returns the zero value if there is no such address. Only nodes may read it.

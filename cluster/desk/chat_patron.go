@@ -196,8 +196,14 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	previous := chat.Email
 	s.renamePatron(chat, cmp.Or(x.Name, chat.Name))
 	if x.Email != "" {
+		byPatron := s.env.Actor.Kind == PatronKind
+		if byPatron {
+			s.keepStaffAddress(chat, x.Email)
+		}
+
 		chat.setEmail(x.Email)
-		chat.EmailFromPatron = chat.EmailFromPatron || s.env.Actor.Kind == PatronKind
+		chat.EmailFromPatron = chat.EmailFromPatron || byPatron
+		s.noteStaffAddress(chat)
 		chat.ContactUntil = 0
 	}
 

@@ -751,6 +751,9 @@ const (
 	// featureRepeatCorrectsAddress passes the address in a repeated OpenTicket on to the chat's ticket.
 	featureRepeatCorrectsAddress feature = level9
 
+	// featureStaffAddresses keeps a patron from replacing an address that staff entered, and opens the ticket.
+	featureStaffAddresses feature = level9
+
 	// featureUnownedReplyWaits keeps the ticket of an emailed chat reply open if its author cannot have it.
 	featureUnownedReplyWaits feature = level9
 

@@ -175,6 +175,7 @@ func (p Person) concernsOthers(src Source, e *TicketEntry) bool {
 // Anyone can type any address into a chat. So the chat loses control once the ticket may contain
 // text meant for the address's real owner: after a merge, after staff changed the requester, or
 // after mail from that address. A hard bounce lifts the last two, as the page then asks for another.
+// mayRedirect restricts patrons further.
 func chatControls(src Source, t *Ticket, previous string) bool {
 	switch {
 	case t.Masked(), loadMergeHistory(src, t).firstEntry != 0:

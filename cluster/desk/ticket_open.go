@@ -408,6 +408,7 @@ func (x *OpenTicket) updateContact(s *state, chat *Chat) {
 	s.renamePatron(chat, cmp.Or(x.Name, chat.Name))
 	if x.Email != "" {
 		chat.setEmail(x.Email)
+		s.noteStaffAddress(chat)
 	}
 
 	put(s, chat)

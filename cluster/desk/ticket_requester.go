@@ -54,9 +54,10 @@ func (e *TicketEntry) requesterAddresses() []string {
 func (s *state) applyChatAddress(t *Ticket, chat *Chat, previous string) {
 	switch {
 	case t.Masked(), sameAddress(t.Email, chat.Email):
-	case chatControls(s.tx, t, previous):
+	case s.mayRedirect(t, chat, previous):
 		s.redirectTicket(t, chat)
 	case !sameAddress(previous, chat.Email):
 		s.addSystemEntry(t, RequesterKept, "", chat.Number)
+		s.openForNewAddress(t)
 	}
 }

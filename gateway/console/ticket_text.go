@@ -242,6 +242,8 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	switch {
 	case e.What == desk.SMSOptedOut:
 		return "The patron has opted out of texts."
+	case e.What == desk.RequesterKept:
+		return wording.AddressKept(e.Ref)
 	case e.What == desk.ForwardCopy:
 		return forwardCopyText(e, text)
 	case e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut || e.CopyOf.Ticket != 0:

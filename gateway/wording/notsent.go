@@ -2,7 +2,11 @@
 
 package wording
 
-import "refdesk/cluster/desk"
+import (
+	"fmt"
+
+	"refdesk/cluster/desk"
+)
 
 // CopiedToPatron marks an email for which desk.Reader.CopiedToPatron holds.
 const CopiedToPatron = "The sender also sent this email to the patron, with anything that it quotes."
@@ -36,4 +40,10 @@ func NotSent(e *desk.TicketEntry, who string) string {
 	}
 
 	return why + rest
+}
+
+// AddressKept describes a desk.RequesterKept entry.
+func AddressKept(chat uint64) string {
+	return fmt.Sprintf("Another email address was given in chat %d. Answers do not go there, because it may belong to a different person. "+
+		"Check it in the chat before you change the address.", chat)
 }

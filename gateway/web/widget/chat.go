@@ -220,6 +220,8 @@ type chatStatus struct {
 
 	TicketEmail string `json:"ticket_email,omitempty"` // see ticketAddress
 	CheckEmail  bool   `json:"check_email,omitempty"`  // staff seem to have mistyped TicketEmail
+
+	PendingEmail string `json:"pending_email,omitempty"` // see pendingAddress
 }
 
 // getChat handles GET /chats/{chat}.
@@ -236,6 +238,9 @@ func (s *Service) getChat(w http.ResponseWriter, r *http.Request, p patron) erro
 	v.Ticket, err = s.ticketOf(r.Context(), p.chat)
 	if err == nil && v.Ticket != 0 {
 		v.TicketEmail, v.CheckEmail, err = s.ticketAddress(r.Context(), p.chat)
+	}
+	if err == nil {
+		v.PendingEmail, err = s.pendingAddress(r.Context(), p.chat)
 	}
 	if err != nil {
 		return err

@@ -153,7 +153,9 @@ func (s *Service) redeemHandover(w http.ResponseWriter, r *http.Request) error {
 
 		o := &out.Opening
 		o.Department = chat.Department
-		o.Email = chat.Email
+		if chat.EmailFromPatron || chat.Verified { // staff may have entered another person's
+			o.Email = chat.Email
+		}
 		o.Locale = chat.Locale
 		o.KeepTranscript = new(!chat.NoStore)
 		out.Read = max(chat.Shown, h.Read)

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
 )
 
@@ -77,6 +78,18 @@ func TestHandoverWorksOnce(t *testing.T) {
 	all.Wait()
 	if got.Load() != 1 {
 		t.Errorf("the code has worked %d times", got.Load())
+	}
+}
+
+func TestHandoverOmitsAddressFromStaff(t *testing.T) {
+	h := newHandoverDesk(t)
+	chat, token, _ := h.open("I am Ada")
+	h.as("ana", &desk.SetContact{Chat: h.lastChat(desk.Waiting), Email: "ada@example.org"})
+
+	var got handoverResponse
+	h.call("POST", "/handover", "", obj{"code": h.code(chat, token), "from": librarySite}).decode(t, &got)
+	if got.Chat != chat || got.Opening.Email != "" {
+		t.Errorf("handover = %+v, want chat %s without an address", got, chat)
 	}
 }
 

@@ -47,6 +47,17 @@ func (s *Service) ticketAddress(ctx context.Context, number uint64) (shown strin
 	return string([]rune(email)[0]) + "•••@" + domain, false, nil
 }
 
+// pendingAddress returns the address that a patron gave if staff have not approved it for the ticket.
+func (s *Service) pendingAddress(ctx context.Context, number uint64) (string, error) {
+	return desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (string, error) {
+		chat, err := rd.Chat(number)
+		if err != nil || !rd.AddressAwaitsStaff(number) {
+			return "", err
+		}
+		return chat.Email, nil
+	})
+}
+
 // mayBeInDirectory is also true if the directory cannot be read, which its own job reports.
 func (s *Service) mayBeInDirectory(ctx context.Context, email string) bool {
 	if s.cfg.Patrons == nil {

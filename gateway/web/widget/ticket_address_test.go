@@ -52,6 +52,12 @@ func TestBrowserPatronCorrectsTicketAddress(t *testing.T) {
 
 	b.run(`$("#after-change").click(), $("#contact").requestSubmit()`)
 	b.until(`$("#contact-note").textContent.includes("spelt correctly")`)
-	b.run(`$("#contact-email").value = "mia@gmail.com", $("#contact").requestSubmit(), $("#contact-yes").click()`)
+	b.run(`$("#contact-email").value = "mia@gmail.com", $("#contact").requestSubmit()`)
+	b.until(`$("#contact-check-text").textContent.includes("approve")`)
+	b.run(`$("#contact-yes").click()`)
+	b.until(`$("#after-text").textContent.includes("approve") && $("#after-address").textContent === "mia@gmail.com"`)
+
+	h.as("ana", &desk.SetContact{Chat: n, Email: "mia@gmail.com"})
+	b.until(`$("#after-text").textContent.includes("reply by email")`)
 	b.until(`$("#after-address").textContent === "mia@gmail.com" && $("#after-change").hidden && $("#contact").hidden`)
 }

@@ -530,8 +530,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		desk.SentToOldAddress:   "A reply had already been emailed to the old address.",
 		desk.RequesterCorrected: "The patron’s email address was changed in the chat.",
 		desk.RequesterRenamed:   "The patron’s name was changed.",
-		desk.RequesterKept: fmt.Sprintf("Another email address was given in chat %d. "+
-			"Answers do not go there, because it may belong to a different person.", e.Ref),
+		desk.RequesterKept:      wording.AddressKept(e.Ref),
 	}[e.What], wording.ForwardNews(e), wording.FirstWords(strings.ReplaceAll(e.What, "-", " "), 80))
 }
 

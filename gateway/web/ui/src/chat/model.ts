@@ -48,6 +48,7 @@ export class ChatModel {
   ticket = 0;
   ticketEmail = ""; // where the reply goes, perhaps abbreviated
   checkEmail = false; // staff seem to have mistyped it
+  pendingEmail = ""; // the patron gave it, and staff have not approved it
   contactWanted = false;
   messages: Message[] = [];
 

@@ -106,7 +106,7 @@ export class ChatView {
     this.contactForm = new ContactForm(
       signal,
       saved.opening.email ?? "",
-      (email) => this.connection.post("contact", { email }),
+      (email) => this.connection.post("contact", { email }).then((): Promise<void> => this.readAddress()),
       (email) => this.giveAddress(email),
       () => this.render(),
     );
@@ -325,17 +325,22 @@ export class ChatView {
     const m = this.model;
     if (!m.ticket || this.course.left || this.course.lost || this.abort.signal.aborted) return;
 
-    const s = await this.connection.status();
+    await this.readAddress();
     if (this.abort.signal.aborted) return;
-    if (s) {
-      m.ticketEmail = s.ticket_email ?? "";
-      m.checkEmail = s.check_email ?? false;
-      this.render();
-    }
 
     clearTimeout(this.addressTimer);
     const continues = m.phase === "closed" ? m.msUntil(m.writableUntil) > 0 : m.phase !== "ticketed" && m.phase !== "missed";
     if (continues) this.addressTimer = window.setTimeout((): void => void this.refreshAddress(), addressMs);
+  }
+
+  private async readAddress(): Promise<void> {
+    const s = await this.connection.status();
+    if (!s || this.abort.signal.aborted) return;
+
+    this.model.ticketEmail = s.ticket_email ?? "";
+    this.model.checkEmail = s.check_email ?? false;
+    this.model.pendingEmail = s.pending_email ?? "";
+    this.render();
   }
 
   private correctAddress(): void {
@@ -476,11 +481,15 @@ export class ChatView {
     const unanswered = (c.left ? c.leftUnanswered : phase === "missed") && !m.answered && !m.contactWanted;
     const said = unanswered && !c.given ? { ...c, given: this.saved.opening.email ?? "" } : c;
     const step = nextStep(m, said, until > 0);
-    setText($("after-text"), step ? t(step, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
     const wanted = (this.correcting && step === "ticket") || wantsAddress(m, said, this.contactForm.checking);
+    const promisesEmail = step === "ticket" || step === "contact.at" || step === "mailed";
+    const pending = promisesEmail && !wanted ? m.pendingEmail : "";
+    const sentence = pending ? "contact.pending" : step;
+    setText($("after-text"), sentence ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
+    setText($("contact-check-text"), t(m.pendingEmail ? "contact.pending" : "contact.check"));
     const ticketEmail = step === "ticket" && !wanted ? m.ticketEmail : "";
     const newAddress = ticketEmail !== "" && ticketEmail !== $("after-address").textContent;
-    showAddress($("after-address"), ticketEmail || (step === "ticket" || step === "contact.at" || step === "mailed" ? said.given : ""));
+    showAddress($("after-address"), pending || ticketEmail || (promisesEmail ? said.given : ""));
     $("after-change").hidden = !ticketEmail || !m.checkEmail;
     this.contactForm.show(wanted);
     if (!over || c.lost || wanted) this.transcriptForm.clear(); // one field for an address at a time
@@ -542,6 +551,7 @@ export class ChatView {
       await this.connection.post("contact", body);
     }
     if (this.course.left) this.model.ticket = (await this.connection.status())?.ticket ?? 0;
+    await this.readAddress();
     return true;
   }
 

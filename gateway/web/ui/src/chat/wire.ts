@@ -95,6 +95,7 @@ export interface ChatStatus {
   ticket?: number;
   ticket_email?: string;
   check_email?: boolean;
+  pending_email?: string;
   contact_until?: string;
   promised_until?: string;
   opened: string;
