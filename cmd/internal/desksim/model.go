@@ -21,7 +21,8 @@ type model struct {
 	mails   map[uint64]*reply   // by MailOut.ID
 	spam    map[uint64][]string // by ticket: the departments in which staff marked it as spam
 
-	erasedPeople map[string]bool // by email address
+	chatAnswers  map[desk.EntryRef]bool // the chat lines that were answers when they were sent
+	erasedPeople map[string]bool        // by email address
 	owners       *owners
 	originals    []original
 }
@@ -31,6 +32,7 @@ func newModel(s *simulation) *model {
 		s:            s,
 		mails:        map[uint64]*reply{},
 		spam:         map[uint64][]string{},
+		chatAnswers:  map[desk.EntryRef]bool{},
 		erasedPeople: map[string]bool{},
 		owners:       newOwners(s),
 	}

@@ -17,6 +17,7 @@ func (m *model) updateChats(o outcome) {
 		case line.From == desk.FromPatron && !m.inSpam(m.s.ticketOfChat(line.Chat).Number):
 			m.add(chatQuestion, entryRef(line.Chat, line.Line))
 		case line.From == desk.FromStaff && line.Kind == desk.TextLine && !line.Holding:
+			m.chatAnswers[entryRef(line.Chat, line.Line)] = true
 			settle(line.Chat)
 		}
 	}
@@ -74,6 +75,7 @@ func (m *model) updateChats(o outcome) {
 
 func (m *model) staffWroteIn(chat uint64) bool {
 	return len(matching(m.s, func(l *desk.Line) bool {
-		return l.Chat == chat && l.From == desk.FromStaff && l.Kind != desk.NoteLine && !l.Holding
+		removedAnswer := l.Redacted && m.chatAnswers[entryRef(l.Chat, l.Line)] // its corrections no longer matter
+		return l.Chat == chat && l.From == desk.FromStaff && l.Kind != desk.NoteLine && (!l.Holding || removedAnswer)
 	})) > 0
 }

@@ -138,6 +138,16 @@ var interruptions = map[string]func(s script){
 		sent := s.must(root, &desk.ForwardTicket{Ticket: n, To: teams[:1], Text: s.text()})
 		s.must(root, &desk.UndoReply{Ticket: sent.Ticket, Entry: sent.Entry})
 	},
+	"correct an answer to a holding reply, retract it, then close": func(s script) {
+		patron := desk.PatronActor(s.id())
+		chat := s.must(patron, &desk.OpenChat{ID: s.id(), Department: "reference", Question: s.text(), Node: "n0"}).Chat
+		s.must(ana, &desk.ClaimChat{Chat: chat})
+		line := s.must(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: s.text()}).Line
+		s.must(ana, &desk.CorrectLine{Chat: chat, Line: line, Text: s.text(), Holding: true})
+		s.must(ana, &desk.RedactLine{Chat: chat, Line: line, Retracted: true})
+		s.must(patron, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: s.text()})
+		s.must(ana, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
+	},
 	"erase a chat that is partly imported": func(s script) {
 		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedChats, Name: "export.csv", File: s.newHash()})
 		s.must(cliActor, &desk.BeginImport{ID: "one"})
