@@ -48,7 +48,8 @@ type Console struct {
 	grammar       *grammar
 	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
 	lists         *lru.Cache[listKey, *numberedList]
-	undoOffers    *lru.Cache[string, undoOffer] // by account
+	undoOffers    *lru.Cache[string, undoOffer]      // by account
+	askedLines    *lru.Cache[draftLineKey, desk.Key] // the key is that of the !send that asked, if any
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
 }
@@ -57,6 +58,7 @@ type Console struct {
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
 	undoOffers, _ := lru.New[string, undoOffer](maxLists)
+	askedLines, _ := lru.New[draftLineKey, desk.Key](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
@@ -64,6 +66,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		opts:          opts,
 		lists:         lists,
 		undoOffers:    undoOffers,
+		askedLines:    askedLines,
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),

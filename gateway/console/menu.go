@@ -125,6 +125,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 
 	if l.kind == heldList {
 		cc.countOmitted(l.target, -1)
+		cc.confirmAudience(l.target, e.args)
 	}
 	return cc.runEntry(l, e, items)
 }

@@ -154,6 +154,9 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		if question, asked := cc.askAboutOmitted(inv, d); asked {
 			return question
 		}
+		if question, asked := cc.askAboutAudience(inv, d); asked {
+			return question
+		}
 	}
 
 	to := cc.draftRecipients(ticket)

@@ -77,5 +77,7 @@ func passage(text string) string {
 	return wording.Cut(wording.OneLine(line), maxPassage)
 }
 
-// Question returns the clause that asks the author about a passage.
-func Question(passage string) string { return "is “" + passage + "” for a colleague?" }
+// Question returns the clause that asks the author about one or more passages.
+func Question(passages ...string) string {
+	return "is “" + strings.Join(passages, "” or “") + "” for a colleague?"
+}
