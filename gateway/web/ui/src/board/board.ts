@@ -68,7 +68,7 @@ const onBoard = document.getElementById("lists") !== null;
 const dock = new Dock(onBoard);
 watchWindow($("dock"));
 dock.start(onBoard ? boardPage() : new Chips(dock.unread, (chat) => dock.toggle(chat)));
-guardClicks((text) => dock.notices.remark(text));
+guardClicks();
 watchTranscriptPreview();
 watchTicketList();
 watchWrapUp(dock);

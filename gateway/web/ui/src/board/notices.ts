@@ -172,16 +172,6 @@ export class Notices {
     }
   }
 
-  /** Says something in the dock for a moment, and doesn't keep it. */
-  remark(text: string): void {
-    const said = (this.latest = { at: Date.now(), text });
-    setText($("latest"), text);
-    $("latest").title = text;
-    $("latest-reply").hidden = true;
-    announce(text);
-    setTimeout(() => this.latest === said && this.mark(), 3000);
-  }
-
   /** Opens the list: somebody has asked for what it says. */
   open(): void {
     if (!this.box.matches(":popover-open")) this.box.showPopover();
