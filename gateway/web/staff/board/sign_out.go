@@ -73,6 +73,8 @@ func (b *Board) SignOut(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 
+	b.stopWriting(r.Context(), who)
+
 	stays, err := b.staysConnected(r.Context(), who)
 	switch {
 	case err != nil:
@@ -316,6 +318,8 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	if refusedNote.Error != "" {
 		return b.showSignOutChats(w, r, who, refusedNote.Err())
 	}
+
+	b.stopWriting(r.Context(), who)
 
 	cmd := &desk.CloseWebSession{Hash: who.Session, Leaves: true}
 	for _, chat := range chats {

@@ -4,7 +4,9 @@ package board
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/session"
@@ -18,18 +20,14 @@ const draftPreviewRunes = 80
 type unsentDraft struct {
 	Name, URL string
 	Text      string // the preview
-	Full      string
+	Full      string // what Add to note inserts
+	Files     []*desk.File
 	Field     string // the hand-over form's field for its chat or ticket
 }
 
 // unsentDrafts lists the user's ticket drafts, and the held messages in their chats. The page's
 // script adds the text in the chats' reply boxes, which only the browser has.
 func (b *Board) unsentDrafts(rd desk.Reader, who *session.Identity, chats []*desk.Chat) (drafts []unsentDraft) {
-	add := func(name, url, field, text string) {
-		preview := wording.FirstWords(text, draftPreviewRunes)
-		drafts = append(drafts, unsentDraft{Name: name, URL: url, Text: preview, Full: text, Field: field})
-	}
-
 	for _, chat := range chats {
 		head := session.OrNil(readChat(rd, chat.Number, who, b.Now()))
 		if head == nil {
@@ -38,21 +36,85 @@ func (b *Board) unsentDrafts(rd desk.Reader, who *session.Identity, chats []*des
 
 		for _, held := range append(head.Earlier, earlierHeld{Text: head.Held}) {
 			if held.Text != "" {
-				add(fmt.Sprintf("Chat %d", chat.Number), session.ChatURL(chat.Number), signOutField(chat.Number), held.Text)
+				drafts = append(drafts, unsentDraft{
+					Name:  fmt.Sprintf("Chat %d", chat.Number),
+					URL:   session.ChatURL(chat.Number),
+					Text:  wording.FirstWords(held.Text, draftPreviewRunes),
+					Full:  "Unsent draft: " + held.Text,
+					Field: signOutField(chat.Number),
+				})
 			}
 		}
 	}
 
 	for _, d := range rd.Drafts(0) {
-		url := fmt.Sprintf("/tickets/%d", d.Ticket)
-		if session.OrNil(rd.Ticket(d.Ticket)) == nil { // it has moved, and only the list shows its draft
-			url = "/tickets"
-		}
-		add(fmt.Sprintf("Ticket %d", d.Ticket), url, ticketField(d.Ticket), cmp.Or(d.Text(), d.Note, d.Forward.Text))
+		drafts = append(drafts, ticketDrafts(rd, d)...)
 	}
 
 	if rd.NewTicketDraft() != nil {
-		add("New ticket", "/tickets/new", "", "")
+		drafts = append(drafts, unsentDraft{Name: "New ticket", URL: "/tickets/new"})
 	}
 	return drafts
+}
+
+// ticketDrafts lists a draft's reply, note and forward separately, because they have different readers.
+func ticketDrafts(rd desk.Reader, d *desk.Draft) (drafts []unsentDraft) {
+	url := fmt.Sprintf("/tickets/%d", d.Ticket)
+	if session.OrNil(rd.Ticket(d.Ticket)) == nil { // it has moved, and only the list shows its draft
+		url = "/tickets"
+	}
+
+	add := func(suffix, text, recipients string, files []string) {
+		text = cmp.Or(strings.TrimSpace(text), "(no text)")
+		drafts = append(drafts, unsentDraft{
+			Name:  fmt.Sprintf("Ticket %d%s", d.Ticket, suffix),
+			URL:   url,
+			Text:  wording.FirstWords(text, draftPreviewRunes),
+			Full:  "Unsent draft" + suffix + ": " + text + recipients,
+			Files: existingUploads(rd, files),
+			Field: ticketField(d.Ticket),
+		})
+	}
+
+	if d.HasReply() {
+		recipients := recipientLine("Cc", d.Also)
+		if d.Options.Chosen {
+			recipients = recipientLine("To", strings.Join(d.To, ", ")) + recipients
+		}
+		add("", d.Text(), recipients, d.Options.Files)
+	}
+	if d.HasNote() {
+		add(" (internal note)", d.Note, "", d.NoteFiles)
+	}
+	if f := d.Forward; !f.Empty() {
+		add(" (forward)", f.Text, recipientLine("To", f.To)+recipientLine("Cc", f.Cc), f.Files)
+	}
+	return drafts
+}
+
+func recipientLine(header, addresses string) string {
+	if addresses == "" {
+		return ""
+	}
+	return "\n" + header + ": " + addresses
+}
+
+func existingUploads(rd desk.Reader, ids []string) (files []*desk.File) {
+	for _, id := range ids {
+		if f := session.OrNil(rd.Upload(id)); f != nil {
+			files = append(files, f)
+		}
+	}
+	return files
+}
+
+// stopWriting clears the user's typing indicators in tickets. They also expire, so a failure does not
+// prevent signing out.
+func (b *Board) stopWriting(ctx context.Context, who *session.Identity) {
+	drafts, _ := desk.Get(ctx, b.Store, who.Actor, func(rd desk.Reader) []*desk.Draft { return rd.Drafts(0) })
+	for _, d := range drafts {
+		if d.Writing > b.Now() {
+			_, _ = b.Do(ctx, who.Actor, desk.Key{}, &desk.SetWriting{Ticket: d.Ticket})
+		}
+	}
 }

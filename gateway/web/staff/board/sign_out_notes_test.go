@@ -3,6 +3,7 @@
 package board_test
 
 import (
+	"encoding/json"
 	"net/http"
 	"slices"
 	"strings"
@@ -32,12 +33,16 @@ func TestBrowserEndShiftListsDraftsAndTakesNotes(t *testing.T) {
 	s.Click("[data-field^=ticket] button")
 	s.Click("[data-field^=ticket] button")
 	s.WaitFor(`$("[name^=note-ticket]").value === "Ask the archive\n\nUnsent draft: Dear Kim"`)
+	s.Click("[data-local] button")
 	s.CheckLayout("end-shift-drafts")
 	s.Click("[name=stay]")
 	s.WaitFor(`location.pathname === "/board" && $("#list-waiting")?.textContent.includes("from Ana")`)
 
+	s.Run(`window.confirm = () => false, $('form[action="/sign-out"]').requestSubmit()`)
+	s.WaitFor(`location.pathname === "/sign-in"`)
+
 	for chat, want := range map[uint64]bool{mia: true, leo: false} {
-		if got := v.Transcript(chat); slices.Contains(got, "note: 2 maps are ordered") != want {
+		if got := v.Transcript(chat); slices.Contains(got, "note: 2 maps are ordered\n\nUnsent draft: Half typed") != want {
 			t.Errorf("chat %d = %q, want the note: %v", chat, got, want)
 		}
 	}
@@ -78,4 +83,87 @@ func TestEndShiftDoesNotPreselectReopeningATicket(t *testing.T) {
 	if !strings.Contains(p.Body, `value="queue" selected`) {
 		t.Error("ending the chat is not preselected")
 	}
+}
+
+// draftWithFiles gives Ana a ticket with a draft reply (map.pdf) and a draft note without text (plan.pdf).
+func draftWithFiles(t *testing.T, l *stafftest.Library) (ticket uint64, files []string) {
+	t.Helper()
+	ticket = l.OpenTicket("Do you have it?", "kim@patron.example")
+	l.Do("ana", &desk.AssignTicket{Ticket: ticket, To: "ana"})
+	ana := l.As("ana")
+	url := stafftest.TicketURL(ticket)
+
+	for _, name := range []string{"map", "plan"} {
+		var upload struct{ ID string }
+		if err := json.Unmarshal([]byte(ana.Upload(url+"/files", "file-key-"+name, name+".pdf", "%PDF-1.7").Body), &upload); err != nil {
+			t.Fatal(err)
+		}
+		files = append(files, upload.ID)
+	}
+
+	ana.Post(url+"/kept", "text", "Dear Kim", "cc", "tutor@patron.example", "file", files[0], "note-file", files[1])
+	return ticket, files
+}
+
+func TestBrowserEndShiftHandsOverWholeDrafts(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, _, open := twoChats(t, v)
+	ticket, _ := draftWithFiles(t, v.Library)
+	open(mia)
+	s.Press("Half typed")
+	s.Click("#end-shift")
+	s.WaitFor(`all("#unsent-list button").length === 3`)
+
+	s.Run(`window.confirm = (text) => ((window.asked = text), false), $("#hand-over-form").requestSubmit()`)
+	s.WaitFor(`window.asked`)
+
+	// The menu's Sign out does not save the notes, so it still asks.
+	s.Run(`window.asked = "", all("#unsent-list button").forEach((b) => b.click()), $('form[action="/sign-out"]').requestSubmit()`)
+	s.WaitFor(`window.asked`)
+
+	s.Run(`$("#hand-over-form").requestSubmit()`)
+	s.WaitFor(`location.pathname === "/sign-in"`)
+	v.As("lena").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK,
+		"Unsent draft: Dear Kim", "tutor@patron.example", "map.pdf", "Unsent draft (internal note)", "plan.pdf")
+}
+
+func TestEndShiftAttachesOnlyTickedFiles(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	ticket, files := draftWithFiles(t, l)
+	ana := l.As("ana")
+	note := "note-ticket-" + stafftest.Decimal(ticket)
+
+	p := ana.Post("/sign-out/chats", note, "", "files-"+note, files[0], "files-"+note, "gone")
+	p.AssertContains(t, http.StatusUnprocessableEntity, "no longer available", "Your shift has not ended")
+	if !strings.Contains(p.Body, files[0]+`" checked`) {
+		t.Error("the refused form lost its ticked file")
+	}
+
+	ana.Post("/sign-out/chats", note, "", "files-"+note, files[0])
+	p = l.As("lena").Get(stafftest.TicketURL(ticket))
+	p.AssertContains(t, http.StatusOK, "map.pdf")
+	for _, unwanted := range []string{"plan.pdf", "is writing"} {
+		if strings.Contains(p.Body, unwanted) {
+			t.Errorf("the colleague sees %q", unwanted)
+		}
+	}
+
+	// Ana has kept the ticket, and can still send the file.
+	l.Do("ana", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Dear Kim"}, Files: files[:1]})
+}
+
+func TestBrowserIgnoredClaimIsExplained(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, _, open := twoChats(t, v)
+	open(mia)
+
+	// The event predates the button, however slow the machine is.
+	s.Run(`void (window.early = new MouseEvent("click", {bubbles: true, cancelable: true, detail: 1}))`)
+	v.OpenChat("p3", "Tom", "Are you open?")
+	s.WaitFor(`$("#list-waiting li .take")`)
+	s.Run(`$("#list-waiting li .take").dispatchEvent(window.early), window.warned = $(".ignored-click")?.checkVisibility()`)
+	s.WaitFor(`window.warned`)
+
+	s.Click("#list-waiting li .take")
+	s.WaitFor(`$("#pane-title").textContent.includes("Tom") && !$(".ignored-click")`)
 }

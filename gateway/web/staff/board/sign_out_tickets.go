@@ -31,7 +31,8 @@ type signOutTicket struct {
 	*desk.Ticket
 	Waits      session.Moment // when the patron began waiting for an answer
 	Where      string
-	Note       string // the hand-over note of a rejected form
+	Note       string        // the hand-over note of a rejected form
+	Files      []form.Choice // the draft's files, which can be attached to the note
 	Colleagues []form.Choice
 	ToAll      bool // toDepartment is selected
 }
@@ -53,6 +54,7 @@ func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Ide
 		chosen := r.PostFormValue(ticketField(t.Number))
 		x := signOutTicket{Ticket: t, Waits: b.MomentFor(rd, t.Department, t.Since()), Where: t.Department, ToAll: chosen == toDepartment}
 		x.Note = r.PostFormValue(notePrefix + x.FormField())
+		x.Files = noteFileChoices(r, rd, t.Number)
 		if d := session.OrNil(rd.Department(t.Department)); d != nil {
 			x.Where = d.Name
 		}

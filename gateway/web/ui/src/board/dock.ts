@@ -22,7 +22,7 @@ import { unsaved } from "./patron";
 import { Tabs } from "./tabs";
 import { drawTurns } from "./turn";
 import { ticketText } from "./ticketform";
-import { listUnsent, warnBeforeClosing } from "./unsent";
+import { isInNote, listUnsent, trackNotes, warnBeforeClosing } from "./unsent";
 import { unsentFiles } from "./uploads";
 import type { Answer, Board, Down, Line, NoticeFrame, Row, Show, Values } from "./wire";
 import { Writers } from "./writers";
@@ -475,7 +475,7 @@ export class Dock {
     }
     for (const n of [...this.unread.keys()]) if (!this.row(n)) this.read(n);
     this.shutOld();
-    listUnsent([...this.unsentTexts().filter(([n]) => this.row(n)), ...this.ticketTexts()]);
+    listUnsent([...this.unsentTexts().filter(([n]) => this.row(n)), ...this.ticketTexts()], this.unsentFileNames().filter(([n]) => this.row(n)));
     if (first) {
       const own = b.mine.find((r) => location.pathname === "/chats/" + r.chat)?.chat; // its page doesn't show what is new
       const n = own ?? Number(kept.read("chat"));
@@ -568,8 +568,9 @@ export class Dock {
     });
     // What was typed goes along to the next page; files and modal forms can't.
     addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => unsentFiles(c).length)) && e.preventDefault());
-    warnBeforeClosing(() => this.ticketTexts().length > 0 || this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
-    reportUnsent(() => this.unsentPlaces());
+    warnBeforeClosing(() => this.ticketTexts().some((text) => !isInNote(text, null)) || this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
+    reportUnsent((submitted: EventTarget | null): string[] => this.unsentPlaces(submitted));
+    trackNotes((): State["texts"] => this.typedTexts());
     addEventListener("pagehide", () => {
       this.save();
       keepAwake(false); // reconnecting acquires the lock again
@@ -595,9 +596,19 @@ export class Dock {
     return written.map(([n, typed]): [number, string] => [n, `Create ticket: ${ticketText(typed)}`]);
   }
 
+  private typedTexts(): State["texts"] {
+    return [...this.unsentTexts(), ...this.ticketTexts()].filter(([, text]) => text.trim());
+  }
+
+  /** Returns the files that were chosen in each chat, on this page or an earlier one, and not sent. */
+  private unsentFileNames(): [number, string[]][] {
+    const open = [...this.chats.values()].map((c: Chat): [number, string[]] => [c.number, [...new Set([...c.lostFiles, ...unsentFiles(c)])]]);
+    return [...this.lostFiles, ...open].filter(([, names]): boolean => names.length > 0);
+  }
+
   /** Names the places with text that signing out would discard. */
-  private unsentPlaces(): string[] {
-    const typed = [...this.unsentTexts(), ...this.ticketTexts()].filter(([, text]) => text.trim()).map(([n]) => n);
+  private unsentPlaces(submitted: EventTarget | null): string[] {
+    const typed = this.typedTexts().filter((text) => !isInNote(text, submitted)).map(([n]) => n);
     const unconfirmed = [...this.chats.values()].filter((c) => c.drafts.length).map((c) => c.number);
     const details = Object.keys(unsaved()).filter((n) => this.row(Number(n)));
     const chats = [...typed, ...unconfirmed, ...details].map((n) => `chat ${n}`).sort();
@@ -613,7 +624,7 @@ export class Dock {
       newest: [...this.newest],
       texts: this.unsentTexts(),
       tickets: this.ticketForms(),
-      lostFiles: [...this.lostFiles, ...all.map((c: Chat): [number, string[]] => [c.number, [...new Set([...c.lostFiles, ...unsentFiles(c)])]])].filter(([, names]): boolean => names.length > 0),
+      lostFiles: this.unsentFileNames(),
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): [number, string, string] => [c.number, d.id, d.text])),
       bell: this.notices.save(),
       notices: [],

@@ -17,16 +17,22 @@ interface TabStatus {
   asks: boolean; // the others answer with their status
 }
 
+interface UnsentQuery {
+  places: string[];
+  submitted: EventTarget | null; // the form that signs out, which may save some of the text
+}
+
 /** Registers a function that names where this tab has unsent text, such as "chat 12". */
-export function reportUnsent(places: () => string[]): void {
+export function reportUnsent(places: (submitted: EventTarget | null) => string[]): void {
   document.addEventListener(collectEvent, (e: Event): void => {
-    (e as CustomEvent<string[]>).detail.push(...places());
+    const query = (e as CustomEvent<UnsentQuery>).detail;
+    query.places.push(...places(query.submitted));
   });
 }
 
-function unsentPlaces(): string[] {
+function unsentPlaces(submitted: EventTarget | null = null): string[] {
   const places = Object.keys(teamDrafts()).length > 0 ? ["Team chat"] : [];
-  document.dispatchEvent(new CustomEvent(collectEvent, { detail: places }));
+  document.dispatchEvent(new CustomEvent<UnsentQuery>(collectEvent, { detail: { places, submitted } }));
   return [...new Set(places)];
 }
 
@@ -64,15 +70,19 @@ function confirmSignOut(e: SubmitEvent, otherTabs: Set<string>): void {
   const signsOut = e.target instanceof Element && e.target.matches('[action="/sign-out"], [action="/sign-out/chats"]');
   if (!signsOut || e.submitter?.getAttribute("name") === "stay") return;
 
-  const places = new Intl.ListFormat("en-GB").format([...unsentPlaces(), ...(otherTabs.size ? ["another tab"] : [])]);
-  const settled = places === "" || places === kept.read("discarding"); // Sign out may lead to End shift
-  if (!settled && !confirm(`You have unsent text in ${places}. Sign out and discard it?`)) {
+  const places = [...unsentPlaces(e.target), ...(otherTabs.size ? ["another tab"] : [])];
+  const confirmed = kept.read("discarding").split("\n"); // Sign out may lead to End shift
+  const settled = places.every((place: string): boolean => confirmed.includes(place));
+  if (
+    !settled &&
+    !confirm(`You have unsent text in ${new Intl.ListFormat("en-GB").format(places)}. Sign out and discard it?`)
+  ) {
     e.preventDefault();
     e.stopImmediatePropagation();
     return;
   }
 
-  kept.write("discarding", places);
+  kept.write("discarding", places.join("\n"));
   kept.write("signing-out", String(Date.now()));
 }
 
