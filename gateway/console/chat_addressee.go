@@ -84,7 +84,7 @@ func heldForColleague(text, passage string) parsedInput {
 	return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: "note", weak: true, colleagueQuestion: question}
 }
 
-// addressesColleague reports whether text in a chat addresses a connected colleague by
+// addressesColleague reports whether text in a chat addresses a colleague by
 // first name. It ignores a name that may be the patron's, because it is theirs, they have written it, or
 // they were addressed by it before. wrongPatronWarning takes precedence.
 func (cc *commandContext) addressesColleague(text string) bool {
@@ -96,16 +96,12 @@ func (cc *commandContext) addressesColleague(text string) bool {
 		return false
 	}
 
-	connected := get(cc, func(r desk.Reader) bool {
+	isColleague := get(cc, func(r desk.Reader) bool {
 		return slices.ContainsFunc(r.StaffList(), func(p *desk.Staff) bool {
-			if p.Account == cc.me() || slices.Index(nameWords(p.Name), name) != 0 {
-				return false
-			}
-			status, err := r.StaffStatus(p.Account, cc.now)
-			return err == nil && status.Reach != desk.Unavailable
+			return p.Account != cc.me() && !p.Disabled && slices.Index(nameWords(p.Name), name) == 0
 		})
 	})
-	if !connected || cc.wrongPatronWarning(text) != "" {
+	if !isColleague || cc.wrongPatronWarning(text) != "" {
 		return false
 	}
 

@@ -124,12 +124,27 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 		why = "please send the file as a separate message."
 	}
 	if why != "" {
-		return cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "").
-			withSteps(cc.step("See it", "reply", ticket))
+		a := cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "")
+		if why == p.colleagueQuestion {
+			a.Text += " To use the new text anyway, " + cc.howToReplace(ticket, line)
+		}
+		return a.withSteps(cc.step("See it", "reply", ticket))
 	}
 
 	a := cc.changeDraft(ticket, id, p.text)
 	return a.withText("Corrected in your draft (line %d), not sent yet.", line)
+}
+
+// howToReplace returns a clause that says how to replace a draft's line without a correction. It names
+// !undo only if that would remove this line.
+func (cc *commandContext) howToReplace(ticket uint64, line int) string {
+	_, d := cc.draft(ticket)
+	pending, _ := cc.pendingReply(ticket)
+	undoRemovesIt := d != nil && line == len(d.Lines) && len(d.Options.Files) == 0 && pending == nil
+	if undoRemovesIt && cc.in.Place.Chat == 0 {
+		return "remove the old with " + cc.syntax("undo", ticket) + ", then send the new as a separate message."
+	}
+	return "edit the draft on the staff pages."
 }
 
 // retractDraft removes the line and files that the message with one of these ids added to the draft.
@@ -183,7 +198,8 @@ func (cc *commandContext) notInDraft(ticket uint64) Answer {
 		a.Text += " Your email is about to be sent with the old text."
 		return a.withSteps(cc.step("Unsend it", "undo", ticket))
 	case d != nil && len(d.Lines) > 0:
-		a.Text += " Your draft may still have the old text."
+		a.Text = "Nothing was changed: an edit can't reach text that was sent, unsent or saved in the browser. " +
+			"If your draft has the old text, remove it and type it again, or edit it on the staff pages."
 		return a.withSteps(cc.step("See it", "reply", ticket), cc.step("Remove its last line", "undo", ticket))
 	}
 

@@ -5,6 +5,7 @@
 package audience
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -22,6 +23,10 @@ const Field = "anyway"
 
 // maxPassage limits the length of the passage that is shown to the author.
 const maxPassage = 80
+
+// addresseeRE matches an @word that starts a line, but not a time ("@10"), a handle with a host, or a
+// BibTeX entry ("@book{").
+var addresseeRE = regexp.MustCompile(`^[\s\pZ]*@(\pL[\pL\pM\pN_'’-]*)(?:[,:;!?…–—]|\.*(?:[\s\pZ]|$))`)
 
 // Conversation describes where a reply is written.
 type Conversation struct {
@@ -43,8 +48,9 @@ func Read(r desk.Reader, author string, number uint64) Conversation {
 	return c
 }
 
-// ForColleagues returns the start of a passage that mentions a colleague as @name or asks the team
-// for help, or "". It calls read at most once, and not at all for most replies.
+// ForColleagues returns the start of a passage that mentions a colleague as @name, starts a line with
+// an @word that is not the patron, or asks the team for help. It returns "" if there is none. It calls
+// read at most once, and not at all for most replies.
 func ForColleagues(text string, read func() Conversation) string {
 	read = sync.OnceValue(read)
 	if strings.Contains(text, "@") {
@@ -55,7 +61,9 @@ func ForColleagues(text string, read func() Conversation) string {
 	}
 
 	for line := range strings.Lines(text) {
-		if asksTeam(line) && !read().Forward {
+		addressee := addresseeRE.FindStringSubmatch(line)
+		addressesOther := addressee != nil && !read().meansPatron(addressee[1])
+		if (addressesOther || asksTeam(line)) && !read().Forward {
 			return passage(line)
 		}
 	}
@@ -64,8 +72,13 @@ func ForColleagues(text string, read func() Conversation) string {
 
 // meansColleague reports whether a name that matches p is neither the author's nor the patron's.
 func (c Conversation) meansColleague(name string, p *desk.Staff) bool {
+	return p.Account != c.Author && !c.meansPatron(name)
+}
+
+// meansPatron reports whether every word of name is part of the patron's.
+func (c Conversation) meansPatron(name string) bool {
 	patron := nameWords(c.Patron)
-	return p.Account != c.Author && slices.ContainsFunc(nameWords(name), func(w string) bool { return !slices.Contains(patron, w) })
+	return !slices.ContainsFunc(nameWords(name), func(w string) bool { return !slices.Contains(patron, w) })
 }
 
 func nameWords(name string) []string {
