@@ -799,6 +799,9 @@ const (
 	// featureForwardedPlaceholders keeps the status and snooze of a forwarded ticket when its chat resumes.
 	featureForwardedPlaceholders feature = level9
 
+	// featureUndoKeepsPendingTickets makes ContinueUndo keep an imported chat whose ticket awaits an address.
+	featureUndoKeepsPendingTickets feature = level9
+
 	// featureRequeueOfflineClaims requeues a chat that was claimed without a live session when its owner
 	// is signed out.
 	featureRequeueOfflineClaims feature = level9

@@ -80,7 +80,7 @@ func (s *state) mayUndoIn(i *Import, department string) bool {
 	return d == nil || s.mayImportInto(i, d)
 }
 
-// removeImportedChat removes an imported chat, unless it has new lines, has a ticket or is urgent.
+// removeImportedChat removes an imported chat, unless it has new lines, has or awaits a ticket, or is urgent.
 func (s *state) removeImportedChat(i *Import, number uint64) {
 	chat := get[Chat](s, chatKey(number))
 	if chat == nil || !s.mayUndoIn(i, chat.Department) {
@@ -90,6 +90,9 @@ func (s *state) removeImportedChat(i *Import, number uint64) {
 	lines := find[Line](s, Range{Prefix: string(chatKey(number))})
 	t := ticketOf(s.tx, number)
 	if t != nil || s.urgent(number) != nil || len(lines) == 0 || lines[len(lines)-1].At > i.At {
+		return
+	}
+	if s.has(featureUndoKeepsPendingTickets) && get[PendingTicket](s, chatKey(number)) != nil {
 		return
 	}
 

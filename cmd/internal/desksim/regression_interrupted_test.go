@@ -148,6 +148,17 @@ var interruptions = map[string]func(s script){
 		s.must(patron, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: s.text()})
 		s.must(ana, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
 	},
+	"request a ticket for an imported chat, then undo the import": func(s script) {
+		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedChats, Name: "export.csv", File: s.newHash()})
+		s.must(cliActor, &desk.BeginImport{ID: "one"})
+		s.must(nodeActor, &desk.ReserveImport{ID: "one", Count: 1})
+		opened := s.now.Add(-day)
+		chat := desk.Conversation{Department: "reference", Opened: opened, Ended: opened, Staff: "ana"}
+		lines := []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}}
+		s.must(nodeActor, &desk.ImportConversation{Import: "one", Last: true, Conversation: chat, Said: lines})
+		s.must(ana, &desk.OpenTicket{Chat: 1, Subject: s.subject()})
+		s.must(cliActor, &desk.UndoImport{ID: "one"})
+	},
 	"erase a chat that is partly imported": func(s script) {
 		s.must(cliActor, &desk.SetImport{ID: "one", Kind: desk.ImportedChats, Name: "export.csv", File: s.newHash()})
 		s.must(cliActor, &desk.BeginImport{ID: "one"})
