@@ -72,6 +72,9 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	if enables(featureAlwaysMaskedNames) {
 		s.meta.AlwaysMaskedNames = s.meta.Number == 0
 	}
+	if enables(featureLinksFollowCreator) {
+		s.recheckAllLinks()
+	}
 	if enables(featureReadMarkers) {
 		s.meta.ReadMarkersSince = s.meta.Seq
 	}

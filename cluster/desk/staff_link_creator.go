@@ -43,6 +43,15 @@ func (s *state) recheckLinks(account string) {
 	}
 }
 
+// recheckAllLinks does what recheckLinks would have done for the changes made at earlier feature levels.
+func (s *state) recheckAllLinks() {
+	for _, l := range find[Link](s, Range{}) {
+		if s.exceedsCreator(l) {
+			remove(s, l)
+		}
+	}
+}
+
 // dropLinksCreatedBy removes the unused links that an account created.
 func (s *state) dropLinksCreatedBy(account string) {
 	for _, l := range find[Link](s, Range{}) {

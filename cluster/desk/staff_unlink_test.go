@@ -279,3 +279,34 @@ func TestWrongPersonLosesSignature(t *testing.T) {
 		return nil
 	})
 }
+
+func TestUpgradeRevokesLinksOfFormerAdmins(t *testing.T) {
+	admin := desk.Staff{Account: "max", Name: "Max", PublicName: "Max", Role: desk.RoleAdmin}
+	demoted := admin
+	demoted.Role = desk.RoleOperator
+
+	for _, tc := range []struct {
+		name    string
+		change  desk.Command
+		revoked bool
+	}{
+		{"disabled", &desk.DisableStaff{Account: "max"}, true},
+		{"demoted", &desk.SetStaff{Staff: demoted}, true},
+		{"unchanged", &desk.SetStaff{Staff: admin}, false},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			o := newAccountDesk(t, 8)
+			hash := o.hash()
+			o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: admin}))
+			o.must(o.do(desk.StaffActor("max", ""), &desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
+			o.must(o.s.Admin(tc.change))
+			o.must(o.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+			o.must(o.s.Admin(&desk.SetStaff{Staff: admin}))
+
+			err := o.node(&desk.UseLink{Hash: hash, Kind: desk.LinkInvite})
+			if got := errors.Is(err, &desk.Error{Code: desk.NotFound}); got != tc.revoked {
+				t.Errorf("invitation revoked = %t (%v), want %t", got, err, tc.revoked)
+			}
+		})
+	}
+}
