@@ -46,6 +46,8 @@ type Erasure struct {
 
 	// Flagged lists the tickets that kept inexact quotes of what was erased. Until Done, it has candidates.
 	Flagged []uint64 `since:"9"`
+
+	Kept ErasureKept `since:"9"`
 }
 
 // ErasedNode tracks whether a node has purged the erased records from its disk.
@@ -107,6 +109,10 @@ type Erase struct {
 	Chat   uint64
 	Ticket uint64
 	Person Person
+
+	// Kept has the chats and tickets to review afterwards; see Reader.KeptNumbers. It is a string of
+	// numbers and spaces, so that Erase is comparable.
+	Kept string `since:"9"`
 }
 
 // kind checks that exactly one thing is to be erased and returns its kind.
@@ -166,7 +172,7 @@ func (x *Erase) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	e := &Erasure{ID: 1, Kind: kind, Number: number, By: s.staffActor(), At: s.now}
+	e := &Erasure{ID: 1, Kind: kind, Number: number, By: s.staffActor(), At: s.now, Kept: x.kept(s.tx)}
 	if last := scanFirst[Erasure](s.tx, Range{Desc: true}); last != nil {
 		e.ID = last.ID + 1
 	}

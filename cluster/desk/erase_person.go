@@ -126,19 +126,27 @@ func (p Person) redactFromEnd(text *string) (found bool) {
 	return found
 }
 
-// redactMentions removes the person from a record, and reports whether it mentioned them. Where the
-// patron's or sender's name differs from theirs only in accents, that spelling is kept.
+// redactMentions removes the person from a record, and reports whether it mentioned them.
 func (p Person) redactMentions(src Source, x record, level uint64) bool {
-	matcher := p.matcher(level)
-	if p.Name == "" || matcher.ExactName || !slices.ContainsFunc(namesOn(src, x), matcher.NearlyNamed) {
+	if !featureEraseAlone.enabledAt(level) {
 		return p.redact(x, level)
 	}
 
-	matcher.ExactName = true
+	matcher := p.matcherFor(src, x, level)
 	return p.redactWith(x, level, nil, func(text *string) (found bool) {
 		*text, found = matcher.Redact(*text)
 		return found
 	})
+}
+
+// matcherFor returns the matcher for a record. Where the patron's or sender's name differs from the
+// person's only in accents, it keeps that spelling.
+func (p Person) matcherFor(src Source, x record, level uint64) mask.Person {
+	matcher := p.matcher(level)
+	if p.Name != "" && slices.ContainsFunc(namesOn(src, x), matcher.NearlyNamed) {
+		matcher.ExactName = true
+	}
+	return matcher
 }
 
 // namesOn returns the names of a record's sender and of its conversation's patron, if it has them.

@@ -3,7 +3,6 @@
 package desk
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 )
@@ -36,6 +35,8 @@ type ErasurePlan struct {
 
 	// SoleOriginals lists those of other people that may be deleted, because they may quote what is erased.
 	SoleOriginals []SoleOriginal
+
+	Mentions ErasureMentions
 }
 
 // ErasureReview lists what the erasure of a person keeps, although it may concern them.
@@ -49,7 +50,7 @@ type ErasureReview struct {
 }
 
 // NearMatch is a chat or ticket whose patron's name differs from the person's only in accents, or
-// which has their name or card number as a part of a longer one.
+// which has a doubtful match of their name or card number.
 type NearMatch struct {
 	Kind   ErasureKind
 	Number uint64
@@ -76,7 +77,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		return ErasurePlan{}, err
 	}
 
-	c := &erasureCounter{src: r.src, person: x.Person, seen: map[uint64]bool{}, changed: map[uint64]uint64{}}
+	c := &erasureCounter{reader: r, src: r.src, person: x.Person, seen: map[uint64]bool{}, changed: map[uint64]uint64{}}
 	if number != 0 {
 		c.add(number)
 	} else {
@@ -87,7 +88,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
 	}
 	c.reviewJointEntries()
-	return ErasurePlan{c.tally, c.review, c.inherited, c.soleOriginals()}, nil
+	return ErasurePlan{c.tally, c.review, c.inherited, c.soleOriginals(), c.mentions}, nil
 }
 
 // CountErasedUploads returns how many files an erasure would discard that were uploaded for an
@@ -110,6 +111,7 @@ func (r Reader) CountErasedUploads(x *Erase) (n int, err error) {
 
 // erasureCounter counts what an eraser would remove, by the same rules.
 type erasureCounter struct {
+	reader Reader
 	src    Source
 	person Person
 	seen   map[uint64]bool // chats and tickets already counted
@@ -117,6 +119,7 @@ type erasureCounter struct {
 	review ErasureReview
 	joint  []jointEntry // of the tickets that were counted
 
+	mentions  ErasureMentions
 	inherited []uint64
 	changed   map[uint64]uint64 // by ticket, the first entry that loses something; 0 = any may
 }
@@ -261,6 +264,7 @@ func (c *erasureCounter) addPerson() {
 // files that are kept there.
 func (c *erasureCounter) addSharedEntries(level uint64) {
 	mayMention := c.person.recordFilter(level)
+	mayResemble := c.person.matcher(level).NearFilter()
 	var quotedIn uint64 // the ticket whose later emails may quote the person
 
 	for e := range each[TicketEntry](c.src, Range{}) {
@@ -276,9 +280,9 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 
 		text := e.Text
 		mentioned := false
-		if mayMention(encode(nil, e)) {
+		if data := encode(nil, e); mayMention(data) || mayResemble(data) {
+			c.reviewRecord(e.Ticket, e)
 			mentioned = c.person.leaveEntry(c.src, e, level)
-			c.reviewLongerName(e.Ticket, e)
 		}
 		if mentioned {
 			c.noteChange(e)
@@ -358,38 +362,23 @@ func (c *erasureCounter) addMentions() {
 func countMentions[T any, P recordPointer[T]](c *erasureCounter, part func(P) (of uint64, x record)) {
 	level := FeatureLevel(c.src)
 	mentions := c.person.recordFilter(level)
+	mayResemble := c.person.matcher(level).NearFilter()
 	for r := range each[T, P](c.src, Range{}) {
 		of, x := part(r)
-		if c.seen[of] || !mentions(encode(nil, x)) {
+		if c.seen[of] {
+			continue
+		}
+		if data := encode(nil, x); !mentions(data) {
+			if of != 0 && mayResemble(data) {
+				c.reviewRecord(of, x)
+			}
 			continue
 		}
 
 		nearMatch := slices.ContainsFunc(namesOn(c.src, x), c.person.matcher(level).NearlyNamed)
-		nearMatch = c.reviewLongerName(of, x) || nearMatch
+		nearMatch = c.reviewRecord(of, x) || nearMatch
 		if !nearMatch || c.person.redactMentions(c.src, x, level) {
 			c.tally.Mentions++
 		}
 	}
-}
-
-// reviewLongerName reports whether a record has the person's name as a part of a longer one, which stays.
-// If so, it lists the record's chat or ticket, unless number is 0.
-func (c *erasureCounter) reviewLongerName(number uint64, x record) bool {
-	level := FeatureLevel(c.src)
-	match := NearMatch{Kind: EraseTicket, Number: number}
-	Person{}.redactWith(x, level, []textKind{textWords, textName, textItem}, func(text *string) bool {
-		match.Name = cmp.Or(match.Name, c.person.matcher(level).LongerName(*text))
-		return false
-	})
-	if match.Name == "" {
-		return false
-	}
-
-	if load[Chat](c.src, chatKey(number)) != nil {
-		match.Kind = EraseChat
-	}
-	if number != 0 && !slices.Contains(c.review.NearMatches, match) {
-		c.review.NearMatches = append(c.review.NearMatches, match)
-	}
-	return true
 }

@@ -124,7 +124,7 @@ func (b *previewBuilder) add(in record, text string, matches []mask.Match) {
 		b.result.OtherTickets = append(b.result.OtherTickets, n)
 	}
 
-	visible := b.maySee(in, text)
+	visible := b.reader.maySeeText(in, text)
 	for _, m := range matches {
 		count := &b.result.Whole
 		elsewhere := &b.result.OtherWhole
@@ -222,10 +222,9 @@ func (b *previewBuilder) countFile(in record, text string, matches []mask.Match)
 	}
 }
 
-// maySee reports whether the reader may see a text. A redaction reaches further, for example into
+// maySeeText reports whether the reader may see a text. A redaction reaches further, for example into
 // colleagues' drafts.
-func (b *previewBuilder) maySee(in record, text string) bool {
-	r := b.reader
+func (r Reader) maySeeText(in record, text string) bool {
 	readsTicket := func(number uint64) bool {
 		_, err := r.TicketItself(number)
 		return err == nil

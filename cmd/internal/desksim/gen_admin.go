@@ -187,7 +187,7 @@ func (s *simulation) retentionGenerators() []generator {
 			if person.Name != "" && person.Card != "" {
 				person.Except = "Mary " + person.Name
 			}
-			return &desk.Erase{Person: person}
+			return &desk.Erase{Person: person, Kept: maybe(s, "1 2 3 none")}
 		}},
 		{40, byNode, func() desk.Command {
 			pick(s, func(e *desk.Erasure) bool { return e.Done == 0 })

@@ -45,9 +45,22 @@ var (
 // unmistakableCardLen is the length from which a card number is no part of another number by chance.
 const unmistakableCardLen = 8
 
+func isShortCard(card string) bool {
+	return len(strings.Join(runWords(card), "")) < unmistakableCardLen
+}
+
+var paragraphBreak = regexp.MustCompile(`\n[\s\p{Zs}]*\n`)
+
+// isSplitCard reports whether a match of a short card number may be two numbers, as in "pages 730-419".
+// Hyphens are expected where the card number itself has separators.
+func (p Person) isSplitCard(match string) bool {
+	regrouped := strings.ContainsFunc(match, unicode.IsPunct) && !slices.Equal(runWords(match), runWords(p.Card))
+	return isShortCard(match) && (regrouped || paragraphBreak.MatchString(match))
+}
+
 // compoundNumber extends a short card number by the digits that are joined to it: 4821 to 4821.5.
 func compoundNumber(text string, card span) span {
-	if len(strings.Join(runWords(card.of(text)), "")) >= unmistakableCardLen {
+	if !isShortCard(card.of(text)) {
 		return card
 	}
 
@@ -56,10 +69,10 @@ func compoundNumber(text string, card span) span {
 	return span{card.from - len(before), card.to + len(after)}
 }
 
-// findNameAndCard returns the matches to remove, and the longer names and numbers around the others.
+// findNameAndCard returns the matches to remove, and the doubtful ones with any longer name or number around them.
 func (p Person) findNameAndCard(text string) (whole, longer []span) {
-	add := func(match, extended span) {
-		if p.WholeName && extended != match {
+	add := func(match, extended span, doubtful bool) {
+		if p.WholeName && (doubtful || extended != match) {
 			longer = append(longer, extended)
 		} else {
 			whole = append(whole, match)
@@ -67,7 +80,7 @@ func (p Person) findNameAndCard(text string) (whole, longer []span) {
 	}
 
 	for _, s := range findTerms(text, Person{Card: p.Card}.numberTerms()) {
-		add(s, compoundNumber(text, s))
+		add(s, compoundNumber(text, s), p.isSplitCard(s.of(text)))
 	}
 
 	names := p.findName(text)
@@ -84,12 +97,12 @@ func (p Person) findNameAndCard(text string) (whole, longer []span) {
 		if i := slices.IndexFunc(others, func(o span) bool { return o != s && o.from <= s.from && s.to <= o.to }); i >= 0 {
 			extended = others[i]
 		}
-		add(s, extended)
+		add(s, extended, paragraphBreak.MatchString(s.of(text)) || p.mayBeTwoClauses(text, s))
 	}
 	return whole, longer
 }
 
-// LongerName returns a longer name or number in a text that Redact keeps, or "".
+// LongerName returns a longer or doubtful name or number in a text that Redact keeps, or "".
 func (p Person) LongerName(text string) string {
 	if _, longer := p.findNameAndCard(text); len(longer) > 0 {
 		return strings.Join(strings.Fields(longer[0].of(text)), " ")

@@ -45,3 +45,23 @@ func adjacentNames(text string, name span) (list span, ok bool) {
 	after := capitalisedAfter.FindString(name.after(text))
 	return span{name.from - len(before), name.to + len(after)}, before != "" && after != ""
 }
+
+// upperCaseBefore matches a word in capitals before a name.
+var upperCaseBefore = regexp.MustCompile(`\p{Lu}{2}\s+$`)
+
+// mayBeTwoClauses reports whether capitals fail to mark an inverted match as a name, as in "if it takes
+// too long, mark it". A name that was given with a comma matches in any case.
+func (p Person) mayBeTwoClauses(text string, name span) bool {
+	surname, given, inverted := strings.Cut(name.of(text), ",")
+	if !inverted || strings.Contains(p.Name, ",") {
+		return false
+	}
+
+	allCapitals := given == strings.ToUpper(given) && upperCaseBefore.MatchString(name.before(text))
+	return isLowerCase(surname) || isLowerCase(given) || allCapitals
+}
+
+// isLowerCase reports whether a text has lower-case letters and no capitals.
+func isLowerCase(text string) bool {
+	return text == strings.ToLower(text) && text != strings.ToUpper(text)
+}

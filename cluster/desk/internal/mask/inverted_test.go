@@ -7,7 +7,7 @@ import "testing"
 func TestRedactInvertedName(t *testing.T) {
 	for _, tc := range []struct{ name, text, want string }{
 		{"Nora Quill", "Patron QUILL, Nora asked", "Patron [redacted] asked"},
-		{"Nora Quill", "quill,nora", "[redacted]"},
+		{"Nora Quill", "Quill,Nora", "[redacted]"},
 		{"Quill, Nora", "Nora Quill asked", "[redacted] asked"},
 		{"José García Ruiz", "GARCIA RUIZ, Jose", "[redacted]"},
 		{"Mary Ann Lee", "Lee, Mary Ann", "[redacted]"},

@@ -16,7 +16,7 @@ type Person struct {
 	Email, Name, Card string
 	Phones            []string // the spellings of one number
 	ExactName         bool     // accents must match
-	WholeName         bool     // keep the name or card number where it is a part of a longer one; see LongerName
+	WholeName         bool     // keep doubtful matches, and remove unmistakable near forms; see Similar
 	Others            string   // other people's names that WholeName keeps, one per line
 	Inverted          bool     // also find "Byron, Ada" for "Ada Byron", and the reverse
 }
@@ -29,12 +29,32 @@ var (
 
 // Redact replaces the person's mentions in a text, and reports whether there were any.
 func (p Person) Redact(text string) (string, bool) {
+	found := p.findMentions(text)
+	return replaceSpans(text, found, Redacted), len(found) > 0
+}
+
+// Find returns what Redact replaces, in order.
+func (p Person) Find(text string) (found []Match) {
+	spans := p.findMentions(text)
+	slices.SortFunc(spans, func(a, b span) int { return a.from - b.from })
+
+	for _, s := range spans {
+		if last := len(found) - 1; last >= 0 && s.from < found[last].To {
+			found[last].To = max(found[last].To, s.to)
+		} else {
+			found = append(found, Match{From: s.from, To: s.to})
+		}
+	}
+	return found
+}
+
+func (p Person) findMentions(text string) []span {
 	found := slices.DeleteFunc(findTerms(text, p.emailTerms()), func(s span) bool {
 		return localPartBefore.MatchString(s.before(text)) || domainAfter.MatchString(s.after(text))
 	})
 	whole, _ := p.findNameAndCard(text)
-	found = slices.Concat(found, findTerms(text, Person{Phones: p.Phones}.numberTerms()), whole)
-	return replaceSpans(text, found, Redacted), len(found) > 0
+	near, _ := p.findNearForms(text)
+	return slices.Concat(found, findTerms(text, Person{Phones: p.Phones}.numberTerms()), whole, near)
 }
 
 func (p Person) findName(text string) []span {
@@ -63,7 +83,8 @@ func (p Person) Filter() func(data []byte) bool {
 	folded := p.foldedTerms()
 	return func(data []byte) bool {
 		text := string(data)
-		return containsTerm(text, exact) || (len(folded) > 0 && containsTerm(foldPhrase(text), folded))
+		return containsTerm(text, exact) || (len(folded) > 0 && containsTerm(foldPhrase(text), folded)) ||
+			(p.WholeName && p.mayHaveSureForm(text))
 	}
 }
 
@@ -72,6 +93,7 @@ type searchTerm struct {
 	chunks    []string        // in lower case
 	separator func(rune) bool // matches what may stand between two chunks
 	spaced    bool            // a separator is required between words
+	initial   bool            // a middle initial may precede the last chunk
 }
 
 // newTerms returns a list with one term, or an empty list if there are no chunks.
@@ -79,7 +101,7 @@ func newTerms(chunks []string, separator func(rune) bool, spaced bool) []searchT
 	if len(chunks) == 0 {
 		return nil
 	}
-	return []searchTerm{{chunks, separator, spaced}}
+	return []searchTerm{{chunks: chunks, separator: separator, spaced: spaced}}
 }
 
 func (p Person) emailTerms() []searchTerm {
@@ -133,6 +155,9 @@ func (t searchTerm) matchLen(text string) int {
 				return 0
 			}
 			rest = trimmed
+			if t.initial && i == len(t.chunks)-1 {
+				rest = strings.TrimLeftFunc(rest[len(middleInitial.FindString(rest)):], t.separator)
+			}
 		}
 
 		for _, want := range chunk {

@@ -64,7 +64,7 @@ func TestOtherNamesAndLongerNumbersStay(t *testing.T) {
 		"Mary Ann Lee, MARY\nANN LÉE. Dear «Ann Lee», Rosemary «Ann Lee»":         {Name: "Ann Lee", Others: "Ann Lee\nLee, Mary Ann"},
 		"Lee, Ann Marie; «Lee, Ann»":                                              {Name: "Ann Lee", Others: "Ann Marie Lee"},
 		"王小明和«王小»":                                                                {Name: "王小", Others: "王小明"},
-		"4821.5, 973.4821, 4821,50, 555-4821, but «4821». 5, «48-21», «4821».pdf": {Card: "4821"},
+		"4821.5, 973.4821, 4821,50, 555-4821, but «4821». 5, «48 21», «4821».pdf": {Card: "4821"},
 		"17,«21234000012345»,2027":                                                {Card: "21234000012345"},
 	} {
 		p.WholeName = true
