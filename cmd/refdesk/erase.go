@@ -23,7 +23,7 @@ func runErase(ctx context.Context, in *invocation) error {
 	in.flags.StringVar(&a.Email, "person", "", "erase all data about the person with this email `ADDRESS` or phone number")
 	in.flags.StringVar(&a.Name, "name", "",
 		"the person's full `NAME`, to find mentions, and chats and tickets without an email address")
-	in.flags.StringVar(&a.Card, "card", "", "the person's library card `NUMBER`, to redact wherever it appears")
+	in.flags.StringVar(&a.Card, "card", "", "the person's library card `NUMBER`, to find mentions")
 	yes := in.flags.Bool("yes", false, "don't ask for confirmation")
 	list := in.flags.Bool("list", false, "list past erasures")
 	asJSON := in.flags.Bool("json", false, "print JSON")
@@ -56,6 +56,15 @@ func runErase(ctx context.Context, in *invocation) error {
 	}
 
 	if !*yes {
+		// The matches identify the person, so they stay out of a script's log.
+		if len(found.Matches) > 0 {
+			fmt.Fprintf(in.stderr, "The marked text will be removed from other people's conversations:\n- %s\n",
+				strings.Join(found.Matches, "\n- "))
+		}
+		if found.Unshown != "" {
+			fmt.Fprintln(in.stderr, found.Unshown)
+		}
+
 		what := formatTally(found.EraseTally)
 		if found.InLog {
 			what = "log entries left by rejected requests or earlier versions of a record"

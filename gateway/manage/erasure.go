@@ -95,10 +95,24 @@ type ErasurePreview struct {
 	Uploads int  // see desk.Reader.CountErasedUploads
 
 	Warning string // names the tickets and original emails that would be erased although they may be another patron's
+
+	Mentions *desk.ErasureMentions // nil if there are none
 }
 
 // Empty reports whether there is nothing to erase.
 func (p ErasurePreview) Empty() bool { return p.Tally.Records() == 0 && !p.InLog && p.Uploads == 0 }
+
+// UnshownMentions describes the matches that Mentions only counts. It returns "" if there are none.
+func (p ErasurePreview) UnshownMentions() (text string) {
+	m := cmp.Or(p.Mentions, &desk.ErasureMentions{})
+	if m.More > 0 {
+		text = fmt.Sprintf("Only the first %d of %d matches are shown. ", len(m.Shown), len(m.Shown)+m.More)
+	}
+	if m.Hidden > 0 {
+		text += fmt.Sprintf("Matches in drafts, staff messages and other records that can't be shown: %d.", m.Hidden)
+	}
+	return strings.TrimSpace(text)
+}
 
 // PreviewErasure is like CountErasure, but also counts the uploaded import files, which may be the
 // only place that has the person's data.
@@ -132,6 +146,9 @@ func (m Manager) ReviewErasure(
 		return p, nil, explainErasure(err)
 	}
 
+	if len(plan.Mentions.Shown)+plan.Mentions.Hidden > 0 {
+		p.Mentions = &plan.Mentions
+	}
 	p.Tally = plan.Tally
 	p.Warning = strings.TrimSpace(inheritedWarning(plan.Inherited) + wording.SoleOriginalsAtRisk(plan.SoleOriginals))
 	p.Uploads, err = read(ctx, m, desk.Reader.CountErasedUploads, x)
@@ -210,6 +227,10 @@ func (m Manager) Erase(ctx context.Context, e Erasure) (uint64, error) {
 	x, err := m.erasureCommand(ctx, e)
 	if err != nil {
 		return 0, err
+	}
+
+	if x.Kept, err = read(ctx, m, desk.Reader.KeptNumbers, x); err != nil {
+		return 0, explainErasure(err)
 	}
 
 	// Don't use the form's idempotency key: its record would retain a hash of the email address.

@@ -96,6 +96,11 @@ func TestErasureNamesWhatItKeeps(t *testing.T) {
 	lena.send(nodeURL(r.Nodes[0], "staff.localhost", "/tickets/2/merge"), "", nil, "into", "1")
 	lena.send(nodeURL(r.Nodes[0], "staff.localhost", "/tickets/1/note"), "", nil, "text", "Divorce records from Blackfen are upstairs")
 
+	_, _, preview := refdesk(t, "erase", "--name", "Ann Lee", "--dir", r.data(0))
+	if want := "ticket 2: Mary Ann Lee wants 4821.5 for «Ann Lee» (4821)"; !strings.Contains(preview, want) {
+		t.Errorf("got %s, want %q", preview, want)
+	}
+
 	_, out, errs := refdesk(t, "erase", "--person", "ann@patron.test", "--name", "Ann Lee", "--card", "4821", "--yes", "--dir", r.data(0))
 	for _, want := range []string{"Similar name: Mary Ann Lee, in ticket 2", "Similar number: 4821.5", "in:\n- ticket 2\n"} {
 		if !strings.Contains(errs+out, want) {
@@ -103,4 +108,9 @@ func TestErasureNamesWhatItKeeps(t *testing.T) {
 		}
 	}
 	waitForStaffPage(r, lena, "/tickets/2", "Mary Ann Lee wants 4821.5 for [redacted] ([redacted])")
+
+	_, out, _ = refdesk(t, "erase", "--list", "--json", "--dir", r.data(0))
+	if want := `"review":{"tickets":[2]}`; !strings.Contains(strings.Join(strings.Fields(out), ""), want) {
+		t.Errorf("got %s, want %s", out, want)
+	}
 }

@@ -13,6 +13,7 @@ import (
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/gateway/manage"
+	"refdesk/gateway/wording"
 )
 
 // EraseArgs select what to erase: a chat, a ticket or a person.
@@ -56,6 +57,10 @@ type ErasePreview struct {
 	Kept []string `json:"kept,omitempty"`
 	// Warning names what would be erased although it may be another patron's.
 	Warning string `json:"warning,omitempty"`
+	// Matches has the mentions in other people's conversations, in context.
+	Matches []string `json:"matches,omitempty"`
+	// Unshown describes the mentions that Matches omits.
+	Unshown string `json:"unshown,omitempty"`
 }
 
 // Nothing reports whether there is nothing to erase.
@@ -84,7 +89,15 @@ type ErasureResult struct {
 	Nodes  []ErasedNode `json:"nodes"`
 	More   bool         `json:"more,omitempty"` // set on the last row of a list that omits older erasures
 
-	Flagged []uint64 `json:"flagged,omitempty"` // tickets that kept inexact quotes
+	Flagged []uint64      `json:"flagged,omitempty"` // tickets that kept inexact quotes
+	Review  ErasureReview `json:"review,omitzero"`
+}
+
+// ErasureReview lists the conversations in which the preview found something to review.
+type ErasureReview struct {
+	Chats   []uint64 `json:"chats,omitempty"`
+	Tickets []uint64 `json:"tickets,omitempty"`
+	More    bool     `json:"more,omitempty"` // the lists are incomplete
 }
 
 // Waiting lists the nodes that have not confirmed.
@@ -110,6 +123,14 @@ func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Repo
 	preview.Warning = p.Warning
 	for _, item := range kept {
 		preview.Kept = append(preview.Kept, item.Text)
+	}
+
+	preview.Unshown = p.UnshownMentions()
+	if p.Mentions != nil {
+		for _, m := range p.Mentions.Shown {
+			line := fmt.Sprintf("%s %d: %s«%s»%s", m.Kind, m.Number, m.Before, m.Text, m.After)
+			preview.Matches = append(preview.Matches, wording.OneLine(line))
+		}
 	}
 	return preview, err
 }
@@ -190,6 +211,7 @@ func erasureResult(e *desk.Erasure, nodes []*desk.Node) ErasureResult {
 		EraseTally: EraseTally(e.Tally),
 		Staff:      append([]string{}, e.Staff...),
 		Nodes:      []ErasedNode{},
+		Review:     ErasureReview(e.Kept),
 	}
 
 	if e.Done != 0 {

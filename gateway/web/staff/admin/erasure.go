@@ -41,6 +41,9 @@ type confirmEraseData struct {
 	Kept    []manage.KeptItem
 	Warning string
 	Server  string // domain of the library's own XMPP server, if any
+
+	Mentions *desk.ErasureMentions
+	Unshown  string
 }
 
 // eraseRequest is a parsed erasure form with the number of matching records.
@@ -134,14 +137,16 @@ func (p *Pages) showConfirmErase(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, e eraseRequest, formErr error,
 ) error {
 	data := confirmEraseData{
-		Form:    e.Form,
-		Counts:  formatTally(e.Tally),
-		Records: e.Tally.Records(),
-		InLog:   e.InLog,
-		Kept:    e.Kept,
-		Warning: e.Warning,
-		Uploads: manage.DescribeErasedUploads(e.Uploads),
-		Server:  p.deps.Connect.Library,
+		Form:     e.Form,
+		Counts:   formatTally(e.Tally),
+		Records:  e.Tally.Records(),
+		InLog:    e.InLog,
+		Kept:     e.Kept,
+		Warning:  e.Warning,
+		Mentions: e.Mentions,
+		Unshown:  e.UnshownMentions(),
+		Uploads:  manage.DescribeErasedUploads(e.Uploads),
+		Server:   p.deps.Connect.Library,
 	}
 
 	switch {

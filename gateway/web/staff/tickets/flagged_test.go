@@ -22,6 +22,9 @@ func TestFlaggedTicketIsListedUntilChecked(t *testing.T) {
 	})
 
 	v.Get("/tickets").AssertContains(t, http.StatusOK, "May repeat redacted text")
+	if strings.Contains(v.Get("/tickets").Body, "Ask Ann Lee") {
+		t.Error("the list previews the flagged message")
+	}
 	v.Post("/erase", "name", "Ann Lee").AssertContains(t, http.StatusOK, "may also delete 1 original email")
 	v.Get("/tickets/1/redact?entry=1").AssertContains(t, http.StatusOK, "Ward 7", "Only the trimmed text")
 
@@ -50,4 +53,18 @@ func TestErasurePageNamesFlaggedTickets(t *testing.T) {
 	v := l.As("rosa")
 	v.Get("/erase/1").AssertContains(t, http.StatusOK, "may still quote it", "ticket 2")
 	v.Get("/tickets/2").AssertContains(t, http.StatusOK, "Check it, then mark it as checked")
+}
+
+func TestErasurePreviewShowsMentions(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.Do("", &desk.AskQuestion{ID: "a", Department: "reference", Question: "Maps?", Email: "bea@x.test"})
+	l.Do("ana", &desk.NoteTicket{Ticket: 1, Text: strings.Repeat("Can you mark long overdue books? ", 52)})
+	l.Do("ana", &desk.NoteTicket{Ticket: 1, Text: "Mark J. Long or Mark.Long"})
+
+	v := l.As("rosa")
+	v.Post("/erase", "name", "Mark Long").AssertContains(t, http.StatusOK,
+		"overdue books?", "first 50 of 52", "Similar name: Mark J. Long", "Similar name: Mark.Long")
+
+	l.Do("rosa", &desk.Erase{Person: desk.Person{Name: "Mark Long"}, Kept: "1" + strings.Repeat(" 99", 200)})
+	v.Get("/erase/1").AssertContains(t, http.StatusOK, "Ticket 1", "Only the oldest")
 }

@@ -51,7 +51,7 @@ func readChannel(rd desk.Reader, t *desk.Ticket) channel {
 const previewEntries = 6
 
 // readPreview returns the start of the last message between the patron and staff. It returns "" if
-// that would only repeat the subject.
+// that would only repeat the subject, or may repeat redacted text.
 func readPreview(rd desk.Reader, t *desk.Ticket) string {
 	for _, e := range rd.Thread(t, desk.PageRequest{Limit: previewEntries}).Rows {
 		isMessage := e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn
@@ -61,7 +61,7 @@ func readPreview(rd desk.Reader, t *desk.Ticket) string {
 
 		text := wording.FirstWords(locale.MessageText(e.Body(), e.Formatted), previewRunes)
 		switch {
-		case text == "" || text == t.Subject:
+		case text == "" || text == t.Subject || e.MayRepeat:
 			return ""
 		case e.From == desk.FromStaff:
 			return cmp.Or(session.PublicName(rd, e.By), "Staff") + ": " + text
