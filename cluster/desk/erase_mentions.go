@@ -329,10 +329,14 @@ func (r *eraser) scrubDraft(d *Draft) {
 	}
 
 	// A merge can leave a reply to the person in another patron's ticket.
-	toOthers := slices.ContainsFunc(d.To, func(address string) bool {
+	audience := d.To
+	if len(audience) == 0 {
+		audience = d.WrittenFor
+	}
+	toOthers := slices.ContainsFunc(audience, func(address string) bool {
 		return address != redactedMask && !r.work.Person.hasAddress(address)
 	})
-	onlyToPerson := r.has(featureEraseAlone) && len(d.To) > 0 && !toOthers
+	onlyToPerson := r.has(featureEraseAlone) && len(audience) > 0 && !toOthers
 	if onlyToPerson {
 		r.clearReply(d)
 		r.storeDraft(loadOr(r.tx, &Ticket{Number: d.Ticket}), d)

@@ -769,6 +769,9 @@ const (
 	// featureAutoOffline adds AutoOfflineSetting.
 	featureAutoOffline feature = level9
 
+	// featureDraftAudience keeps a draft reply with the patron for whom it was written.
+	featureDraftAudience feature = level9
+
 	// featureUnsentText adds DisplaceHeld and SetDraftOmitted.
 	featureUnsentText feature = level9
 

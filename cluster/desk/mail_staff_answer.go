@@ -191,7 +191,10 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	}
 
 	if why != "" {
-		if d := s.draft(t, p.Account); d.addFor(x.Mail.Text, named) {
+		d := s.draft(t, p.Account)
+		mixed := s.mixedAudience(t, d, &Draft{Lines: []string{x.Mail.Text}, To: named})
+		if d.addFor(x.Mail.Text, named) {
+			d.unaddress(mixed)
 			d.Seen = seen
 			s.storeDraft(t, d)
 		}

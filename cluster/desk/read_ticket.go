@@ -319,10 +319,13 @@ func (r Reader) Draft(ticket uint64) (*Draft, error) {
 	}
 
 	d, err := readOne[Draft](r, draftKey(r.who.ID, t.Number), FieldDraft)
-	if err == nil && d.empty() {
+	if err != nil {
+		return nil, err
+	}
+	if d.empty() {
 		return nil, refuseField(NotFound, FieldDraft)
 	}
-	return d, err
+	return withAudience(r.src, t, d), nil
 }
 
 // Drafts lists the actor's drafts by the numbers of their tickets, at most limit (0 = all).

@@ -343,6 +343,9 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 
 // setRequester changes the requester's name and address. A new address is unverified.
 func (s *state) setRequester(t *Ticket, name, email string) Reply {
+	if t.Email != "" && !sameAddress(t.Email, email) {
+		s.recordAudience(t)
+	}
 	if !sameAddress(t.Email, email) {
 		t.Verified = false
 		t.Cc = withoutAddress(t.Cc, email)

@@ -37,6 +37,10 @@ type Draft struct {
 
 	Uploads []DraftUpload `since:"9"` // oldest first; see CurrentUploads
 	Omitted uint64        `since:"9"` // messages that the console kept out of the reply, and has yet to ask about
+
+	// WrittenFor names the reply's original recipients if it could not keep them. Front ends show it with
+	// the text before they send.
+	WrittenFor []string `text:"name" since:"9"`
 }
 
 func draftKey(account string, ticket uint64) key { return key("").word(account).num(ticket) }
@@ -105,6 +109,10 @@ func (s *state) saveDraft(t *Ticket, d *Draft) Reply {
 
 // storeDraft stores a changed draft, or removes an empty one, and notifies its owner's clients.
 func (s *state) storeDraft(t *Ticket, d *Draft) Reply {
+	if !d.HasReply() {
+		d.WrittenFor = nil
+	}
+
 	reply := s.emitDraftChanged(t, d)
 	if d.empty() {
 		remove(s, d)
@@ -170,7 +178,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 	if t.Masked() && s.has(featureWebDrafts) { // a stale page could restore removed personal data
 		return nil, nil, refuseField(Over, FieldTicket)
 	}
-	return t, s.draft(t, s.env.Actor.ID), nil
+	return t, withAudience(s.tx, t, s.draft(t, s.env.Actor.ID)), nil
 }
 
 // AddDraftLine appends a line to the actor's draft. The reply's Line is the new line count. It
@@ -351,10 +359,19 @@ func (s *state) dropSent(t *Ticket, version uint64, drop func(*Draft)) {
 // the given version, its options were shown too.
 func (s *state) confirmDraft(t *Ticket, to []string, version uint64) {
 	d := get[Draft](s, draftKey(s.staffActor(), t.Number))
+	if d == nil {
+		return
+	}
+
+	d = withAudience(s.tx, t, d)
+	current := version != 0 && version == d.Version
+	undecided := needsRecipients(s.tx, t, d)
 	switch {
-	case d == nil || len(to) == 0:
-	case version != 0 && version == d.Version && SameAddresses(to, d.recipients(s.withMerged(t))):
-		d.To = to
+	case undecided != (len(to) == 0): // only a draft that needs recipients is shown without any
+	case current && (undecided || SameAddresses(to, d.recipients(s.withMerged(t)))):
+		if !undecided {
+			d.To = to
+		}
 		d.Options.Files = s.ownUploads(d.Options.Files)
 		d.ShownIn = firstN(append([]string{s.env.Actor.Session}, d.ShownIn...), maxShownIn)
 		put(s, d)
@@ -372,6 +389,7 @@ type SendDraft struct {
 	Ticket uint64
 	State  TicketState // as ReplyTicket.State
 	Quote  QuoteChoice `since:"7"`
+	To     string      `since:"9"` // space-separated addresses; set if and only if Reader.NeedsRecipients
 }
 
 func (*SendDraft) loggedAs() string { return "DraftSend" }
@@ -386,6 +404,15 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 	}
 	if err := s.checkSeen(t, d.Seen); err != nil {
 		return Reply{}, err
+	}
+
+	chosen := strings.Fields(x.To)
+	if needsRecipients(s.tx, t, d) != (len(chosen) > 0) {
+		return Reply{}, refuseField(Conflict, FieldRecipients)
+	}
+	if len(chosen) > 0 {
+		d.To = chosen
+		d.Options.Cc = nil
 	}
 
 	emailed := t.Email != "" || (!t.BySMS() && hasOtherRecipients(s.tx, t))

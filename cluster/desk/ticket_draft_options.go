@@ -71,8 +71,13 @@ func (d *Draft) NeedsReview(session string) bool {
 }
 
 // DraftGoesTo returns the addresses to which SendDraft sends a draft: those that its owner chose,
-// unless they have left the ticket, or else the defaults.
-func (r Reader) DraftGoesTo(t *Ticket, d *Draft) []string { return d.recipients(withMerged(r.src, t)) }
+// unless they have left the ticket, or else the defaults. There are none if NeedsRecipients.
+func (r Reader) DraftGoesTo(t *Ticket, d *Draft) []string {
+	if r.NeedsRecipients(t, d) {
+		return nil
+	}
+	return d.recipients(withMerged(r.src, t))
+}
 
 func (d *Draft) recipients(parts []*Ticket) []string {
 	chosen := slices.DeleteFunc(slices.Clone(d.To), func(a string) bool {
@@ -103,6 +108,7 @@ func (s *state) clearReply(d *Draft) {
 
 	d.Lines = nil
 	d.Uploads = nil
+	d.WrittenFor = nil
 	if s.has(featureWholeDrafts) {
 		d.To = nil
 		d.Also = ""

@@ -82,6 +82,8 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 		into.addCc(t.Cc)
 	}
 
+	s.recordAudience(t)
+	s.recordAudience(into)
 	s.carryValues(t, into)
 	into.Unread += t.Unread
 	into.Parts = append(append(into.Parts, t.Number), t.Parts...)
@@ -149,7 +151,7 @@ func (s *state) moveDrafts(t, into *Ticket) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(ticketKey(t.Number))}) {
 		to := s.draft(into, d.Account)
 		if s.has(featureWholeDrafts) {
-			to.joinReply(d)
+			s.joinReplies(into, to, d)
 		} else if d.Text() != "" && !to.addFor(d.Text(), d.To) {
 			continue
 		}
@@ -184,7 +186,11 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 	if t.Erased() && s.has(featureOwnership) {
 		return Reply{}, refuseErased()
 	}
-	return s.unmerge(t, root), nil
+
+	s.recordAudience(root)
+	reply := s.unmerge(t, root)
+	s.returnDrafts(t, root)
+	return reply, nil
 }
 
 // unmerge separates t from root, the end of its chain of merges.

@@ -105,7 +105,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 		} else {
 			d.Seen = copies[0].Seq
 		}
-		d.joinReply(s.draftFrom(t, u, copies))
+		s.joinReplies(t, d, s.draftFrom(t, u, copies))
 		reply.Line = s.saveDraft(t, d).Line
 	}
 

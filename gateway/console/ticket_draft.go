@@ -74,13 +74,15 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("There is no draft in ticket %d yet. Just start typing there.", ticket.Number)
 	case len(d.Lines) == 0:
 		return cc.attachedAnswer(inv.newAnswer(desk.Reply{}))
+	case cc.needsRecipients(ticket, d):
+		return cc.askForRecipients(inv, ticket, d)
 	}
 
 	undo := cc.step(undoLabel(d), "undo", inv.ticket)
 	if pending, _ := cc.pendingReply(inv.ticket); pending != nil {
 		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
 	}
-	return cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), 4000)).withSteps(
+	return cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes)).withSteps(
 		cc.step("Send it", "send", inv.ticket), undo)
 }
 
@@ -88,10 +90,14 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 // the browser, and records that the sender has seen them.
 func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) string {
 	to := cc.draftRecipients(ticket)
-	if !desk.SameAddresses(d.To, to) || d.NeedsReview(cc.in.Actor.Session) {
+	if len(to) > 0 && (!desk.SameAddresses(d.To, to) || d.NeedsReview(cc.in.Actor.Session)) {
 		_ = cc.ticketOps().ConfirmDraft(cc.ctx, d, to) // after a refusal, !send asks again
 	}
+	return cc.recipientsText(ticket, to) + cc.draftOptionsText(d)
+}
 
+// draftOptionsText returns a clause, with a leading comma, about a draft's files and options, or "".
+func (cc *commandContext) draftOptionsText(d *desk.Draft) (text string) {
 	var extras []string
 	for _, id := range d.Options.Files {
 		if f := cc.upload(id); f != nil {
@@ -105,7 +111,6 @@ func (cc *commandContext) confirmRecipients(ticket *desk.Ticket, d *desk.Draft) 
 		extras = append(extras, "the status Closed")
 	}
 
-	text := cc.recipientsText(ticket, to)
 	if len(extras) > 0 {
 		text += ", with " + wording.List(extras)
 	}
@@ -148,6 +153,9 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		if len(d.Lines) == 0 {
 			return cc.answerf("Not sent: your draft has only files. Please add a message.")
 		}
+		if answer, ok := cc.checkChosenRecipients(inv, ticket, d, options.to); !ok {
+			return answer
+		}
 		if answer, ok := cc.checkSendOptions(inv, ticket, options); !ok {
 			return answer
 		}
@@ -160,7 +168,11 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	}
 
 	to := cc.draftRecipients(ticket)
-	reply, err := cc.ticketOps().SendDraft(cc.ctx, inv.ticket, options.noQuote)
+	if len(options.to) > 0 {
+		to = options.to
+	}
+
+	reply, err := cc.ticketOps().SendDraft(cc.ctx, inv.ticket, options.noQuote, options.to)
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
 		return cc.answerf("Not sent: %s is one of this desk's own addresses. Please remove it on the staff pages.", inline(own.Address, 254))
 	}
@@ -253,6 +265,9 @@ func (cc *commandContext) draftRecipients(ticket *desk.Ticket) []string {
 
 // recipientsText is formatMergedRecipients for a reply in ticket.
 func (cc *commandContext) recipientsText(ticket *desk.Ticket, to []string) string {
+	if _, d := cc.draft(ticket.Number); len(to) == 0 && cc.needsRecipients(ticket, d) {
+		return "no one until you choose"
+	}
 	return get(cc, func(r desk.Reader) string { return formatMergedRecipients(to, r.Correspondents(ticket)) })
 }
 

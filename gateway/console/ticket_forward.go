@@ -177,7 +177,8 @@ func forwardsLine(forwards []uint64) string {
 // sendOptions are the words that !send accepts in a ticket.
 type sendOptions struct {
 	noQuote  bool
-	toPatron bool // confirms the recipient; see desk.Reader.SideMessage
+	toPatron bool     // confirms the recipient; see desk.Reader.SideMessage
+	to       []string // see desk.SendDraft.To
 }
 
 func parseSendOptions(args string) (options sendOptions, ok bool) {
@@ -188,7 +189,10 @@ func parseSendOptions(args string) (options sendOptions, ok bool) {
 		case "patron":
 			options.toPatron = true
 		default:
-			return options, false
+			if !desk.ValidEmail(word) {
+				return options, false
+			}
+			options.to = append(options.to, word)
 		}
 	}
 	return options, true
@@ -209,7 +213,7 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 		return cc.answerf("Not sent: the quote can be left out " + wording.AfterUpgrade + "."), false
 	case options.toPatron && ticket.Parent != 0:
 		return cc.answerf("Not sent: this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false
-	case side != nil && !options.toPatron:
+	case side != nil && !options.toPatron && len(options.to) == 0:
 		confirm := cc.step("Send it to the patron", "send", inv.ticket).withArgs(strings.TrimSpace("patron " + inv.args))
 		return cc.answerf("Not sent yet: the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
 			inline(side.Email, 254), cc.recipientsText(ticket, cc.draftRecipients(ticket))).withSteps(confirm), false

@@ -134,7 +134,7 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answ
 
 	send := cc.step("Send the draft as it is", "send", inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), 4000))
+	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), maxShownDraftRunes))
 	return a.withLeadingSteps(add, send), true
 }
 

@@ -62,8 +62,16 @@ func (s *simulation) reviewAndSendDraft() {
 	}
 
 	actor := s.actor(byStaff)
+	if own := s.ownDraft(actor, d.Ticket); own.HasReply() {
+		d = *own
+	}
+
+	send := &desk.SendDraft{Ticket: d.Ticket}
+	if t := s.thread(d.Ticket); s.reader().NeedsRecipients(t, &d) {
+		send.To = t.Email
+	}
 	s.do(actor, &desk.MarkTicketRead{Ticket: d.Ticket, Named: s.reader().DraftGoesTo(s.thread(d.Ticket), &d), Draft: d.Version})
-	s.sendAndMaybeUndo(actor, &desk.SendDraft{Ticket: d.Ticket})
+	s.sendAndMaybeUndo(actor, send)
 }
 
 func (s *simulation) replyBoxGenerators() []generator {

@@ -40,6 +40,7 @@ var promises = map[string]func(*simulation) promise{
 	"Answerable":         func(s *simulation) promise { return &answerable{s: s} },
 	"Sent":               newSent,
 	"Right party":        newRightParty,
+	"DraftAudience":      func(s *simulation) promise { return &draftAudience{s: s} },
 	"Undone":             func(s *simulation) promise { return &undone{s: s} },
 	"Expires":            func(s *simulation) promise { return &expires{s: s} },
 	erasedAlonePromise:   func(s *simulation) promise { return &erasedAlone{s: s} },

@@ -54,7 +54,11 @@ func (p *rightParty) before(request desk.Request) {
 		p.pending = p.replyGrant(&x.Answer, x.Files)
 	case *desk.SendDraft:
 		if draft, err := s.state.Reader(request.Actor).Draft(x.Ticket); err == nil {
-			p.pending = p.replyGrant(&desk.ReplyTicket{Ticket: x.Ticket, Text: draft.Text(), To: draft.To}, draft.Options.Files)
+			to := draft.To
+			if x.To != "" {
+				to = []string{x.To}
+			}
+			p.pending = p.replyGrant(&desk.ReplyTicket{Ticket: x.Ticket, Text: draft.Text(), To: to}, draft.Options.Files)
 			p.pending.to = append(p.pending.to, s.storedTicket(x.Ticket).Phone) // a text has no choice of recipient
 		}
 	case *desk.OpenTicket:

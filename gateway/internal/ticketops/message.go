@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strings"
 
 	"refdesk/cluster/desk"
 )
@@ -43,8 +44,8 @@ func (o Ops) Reply(ctx context.Context, x Reply) (desk.Reply, error) {
 	return o.Commit(ctx, "", &answer)
 }
 
-// SendDraft is like Reply, for the actor's stored draft.
-func (o Ops) SendDraft(ctx context.Context, number uint64, omitQuote bool) (desk.Reply, error) {
+// SendDraft is like Reply, for the actor's stored draft. to is as desk.SendDraft.To.
+func (o Ops) SendDraft(ctx context.Context, number uint64, omitQuote bool, to []string) (desk.Reply, error) {
 	d, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (*desk.Draft, error) { return rd.Draft(number) })
 	if err == nil {
 		err = o.checkAddresses(ctx, d.Options.Cc...)
@@ -52,7 +53,7 @@ func (o Ops) SendDraft(ctx context.Context, number uint64, omitQuote bool) (desk
 	if err := cmp.Or(desk.IgnoreHidden(err), o.checkPatron(ctx, number)); err != nil {
 		return desk.Reply{}, err
 	}
-	return o.Commit(ctx, "", &desk.SendDraft{Ticket: number, Quote: desk.QuoteChoice{Omit: omitQuote}})
+	return o.Commit(ctx, "", &desk.SendDraft{Ticket: number, Quote: desk.QuoteChoice{Omit: omitQuote}, To: strings.Join(to, " ")})
 }
 
 // checkPatron returns ErrDoubtfulPatron if it applies. It leaves access checks to the command.

@@ -38,6 +38,16 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		MissingFile: hasMissingFile(r),
 	}
 
+	missed, err := p.missedWrittenFor(r, who, n)
+	if err != nil {
+		return err
+	}
+	if missed {
+		typed.explicitRecipients = true // with none ticked
+		typed.Mistake = form.Wrong("Not sent yet: check who this draft is for.", "")
+		return p.showTicket(w, r, who, n, typed)
+	}
+
 	typed.recipients, typed.explicitRecipients = formRecipients(r)
 	if typed.explicitRecipients && len(typed.recipients) == 0 {
 		typed.Mistake = form.Wrong("Not sent: select at least one recipient.", "")
@@ -52,7 +62,6 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.forwardInstead(w, r, who, n, typed)
 	}
 
-	var err error
 	typed.Audience, err = p.checkAudience(r, who, n, typed.Typed)
 	if err != nil {
 		return err

@@ -85,6 +85,13 @@ function addRecipients(form: HTMLFormElement, current: HTMLFormElement): void {
   }
 }
 
+/** Reports whether a ticked recipient has left the ticket since the form was rendered. */
+function recipientHasLeft(form: HTMLFormElement, current: HTMLFormElement): boolean {
+  return [...form.querySelectorAll<HTMLInputElement>(".pick > [name=to]:checked")].some(
+    (field: HTMLInputElement): boolean => !current.querySelector(`[name=to][value="${CSS.escape(field.value)}"]`),
+  );
+}
+
 /** Updates a box from current, its freshly rendered form. base is what the box last saved. */
 export function mergeBox(box: Box, base: FormData, current: HTMLFormElement): void {
   const theirs = new FormData(current);
@@ -94,9 +101,12 @@ export function mergeBox(box: Box, base: FormData, current: HTMLFormElement): vo
   box.text.setSelectionRange(caret, caret);
 
   const fields =
-    "input[name]:not([name=key], [name=by], [name=seen], [name=sure], [name=anyway], :disabled, .uploads *)";
-  for (const field of box.form.querySelectorAll<HTMLInputElement>(fields)) mergeInput(field, base, theirs);
-  addRecipients(box.form, current);
+    "input[name]:not([name=key], [name=by], [name=seen], [name=sure], [name=anyway], [name=written-for], :disabled, .uploads *)";
+  const keepsRecipients = recipientHasLeft(box.form, current); // what was typed here is not for whoever remains
+  for (const field of box.form.querySelectorAll<HTMLInputElement>(fields)) {
+    if (field.name !== "to" || !keepsRecipients) mergeInput(field, base, theirs);
+  }
+  if (!keepsRecipients) addRecipients(box.form, current);
 
   if (current.closest("[data-whole-drafts]")) box.files?.merge(base, current);
   box.text.dispatchEvent(new Event("input", { bubbles: true }));

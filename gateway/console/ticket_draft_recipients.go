@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// maxShownDraftRunes limits the text of a draft in an answer.
+const maxShownDraftRunes = 4000
+
+func (cc *commandContext) needsRecipients(ticket *desk.Ticket, d *desk.Draft) bool {
+	return d != nil && get(cc, func(r desk.Reader) bool { return r.NeedsRecipients(ticket, d) })
+}
+
+// checkChosenRecipients returns the reason why a draft cannot be sent with the addresses typed after !send,
+// or without any, if there is one.
+func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (answer Answer, ok bool) {
+	needed := cc.needsRecipients(ticket, d)
+	switch {
+	case !needed && len(to) > 0:
+		return cc.answerf("Not sent: your draft already has recipients. To change them, use the staff pages.").
+			withSteps(cc.step("See it", "reply", inv.ticket)), false
+	case needed && (len(to) == 0 || d.NeedsReview(cc.in.Actor.Session)):
+		return cc.askForRecipients(inv, ticket, d), false
+	}
+
+	people := get(cc, func(r desk.Reader) []desk.Correspondent { return r.Correspondents(ticket) })
+	for _, address := range to {
+		if !slices.ContainsFunc(people, func(c desk.Correspondent) bool { return desk.SameAddress(c.Email, address) }) {
+			return cc.answerf("Not sent: %s is not on this ticket.", inline(address, 254)), false
+		}
+	}
+	return Answer{}, true
+}
+
+// askForRecipients shows a draft that has no recipients, and offers each of the ticket's patrons.
+func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft) Answer {
+	why := "Your draft has no recipients."
+	if len(d.WrittenFor) > 0 {
+		why = wording.DraftWrittenFor(d)
+	}
+	if utf8.RuneCountInString(d.Text()) > maxShownDraftRunes {
+		return cc.answerf("Not sent yet. %s It is too long to show here, so please check and send it on the staff pages.", why)
+	}
+
+	_ = cc.ticketOps().ConfirmDraft(cc.ctx, d, nil) // after a refusal, !send asks again
+	options, _ := parseSendOptions(inv.args)
+
+	var steps []Step
+	for _, n := range append([]uint64{ticket.Number}, ticket.Parts...) {
+		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(n) })
+		if part == nil || len(part.Ticked()) == 0 {
+			continue
+		}
+
+		args := strings.Join(part.Ticked(), " ")
+		if options.noQuote {
+			args += " noquote"
+		}
+		step := cc.step("Send all of it to "+formatRecipients(part.Ticked()), "send", inv.ticket).withArgs(args)
+		if !slices.ContainsFunc(steps, func(s Step) bool { return s.Label == step.Label }) {
+			steps = append(steps, step)
+		}
+	}
+
+	return cc.answerf("Not sent yet. %s Choose who gets it, or edit it on the staff pages. Here it is%s:\n%s",
+		why, cc.draftOptionsText(d), d.Text()).withSteps(steps...)
+}
