@@ -65,8 +65,13 @@ func (p *undone) checkTickets(send, undo outcome) {
 	}
 }
 
-// assigneeLeft reports whether a ticket's assignee no longer answers tickets in its library.
+// assigneeLeft reports whether a ticket's assignee no longer answers tickets in its library, or cannot
+// read the ticket of an urgent chat.
 func (p *undone) assigneeLeft(t *desk.Ticket) bool {
+	if _, err := p.s.state.Reader(desk.StaffActor(t.Assignee, "")).Ticket(t.Number); err != nil && p.s.storedChat(t.Chat).Unrated {
+		return true
+	}
+
 	libraryOf := func(department string) string {
 		return lookUp(p.s, func(l *desk.Library) bool { return slices.Contains(l.Departments, department) }).ID
 	}
