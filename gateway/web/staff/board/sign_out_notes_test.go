@@ -94,11 +94,11 @@ func draftWithFiles(t *testing.T, l *stafftest.Library) (ticket uint64, files []
 	url := stafftest.TicketURL(ticket)
 
 	for _, name := range []string{"map", "plan"} {
-		var upload struct{ ID string }
-		if err := json.Unmarshal([]byte(ana.Upload(url+"/files", "file-key-"+name, name+".pdf", "%PDF-1.7").Body), &upload); err != nil {
+		var upload struct{ File string }
+		if err := json.Unmarshal([]byte(ana.Upload("/tickets/new/files", "file-key-"+name, name+".pdf", "%PDF-1.7").Body), &upload); err != nil {
 			t.Fatal(err)
 		}
-		files = append(files, upload.ID)
+		files = append(files, upload.File)
 	}
 
 	ana.Post(url+"/kept", "text", "Dear Kim", "cc", "tutor@patron.example", "file", files[0], "note-file", files[1])
