@@ -55,7 +55,7 @@ var paragraphBreak = regexp.MustCompile(`\n[\s\p{Zs}]*\n`)
 // Hyphens are expected where the card number itself has separators.
 func (p Person) isSplitCard(match string) bool {
 	regrouped := strings.ContainsFunc(match, unicode.IsPunct) && !slices.Equal(runWords(match), runWords(p.Card))
-	return isShortCard(match) && (regrouped || paragraphBreak.MatchString(match))
+	return isShortCard(match) && !strings.ContainsFunc(match, unicode.IsLetter) && (regrouped || paragraphBreak.MatchString(match))
 }
 
 // compoundNumber extends a short card number by the digits that are joined to it: 4821 to 4821.5.

@@ -116,7 +116,7 @@ func (p Person) Similar(text string) (out []string) {
 
 	covered := p.findMentions(text)
 	for _, s := range append(kept, near...) {
-		if !slices.ContainsFunc(covered, func(c span) bool { return c.from <= s.from && s.to <= c.to }) {
+		if !slices.ContainsFunc(covered, func(c span) bool { return c.from < s.to && s.from < c.to }) {
 			covered = append(covered, s)
 			out = append(out, strings.Join(strings.Fields(paragraphBreak.ReplaceAllString(s.of(text), " ¶ ")), " "))
 		}
