@@ -176,9 +176,15 @@ func (o *recipientSim) xmppClient(n uint64) func() {
 		}
 
 		if _, ok := o.try(lena, &desk.SendDraft{Ticket: n}); !ok && len(o.defaults(n)) > 0 { // a group is chosen on the page
-			o.named[text] = o.defaults(n)
-			o.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text]})
-			o.do(lena, &desk.SendDraft{Ticket: n})
+			o.view(lena, func(r desk.Reader) { o.named[text] = r.DraftGoesTo(must1(r.Ticket(n)), d) })
+			o.try(lena, &desk.MarkTicketRead{Ticket: n, Named: o.named[text], Draft: d.Version})
+
+			send := &desk.SendDraft{Ticket: n}
+			if len(d.WrittenFor) > 0 {
+				o.named[text] = o.defaults(n)
+				send.To = strings.Join(o.named[text], " ")
+			}
+			o.do(lena, send)
 		}
 	}
 }

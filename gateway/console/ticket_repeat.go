@@ -93,12 +93,16 @@ func undoneReply(r desk.Reader, chat uint64) *desk.Draft {
 	if err != nil || len(d.Lines) == 0 || d.Formatted || len(d.Options.Files) > 0 || d.Options.MissingFile {
 		return nil
 	}
-	if !desk.SameAddresses(r.DraftGoesTo(t, d), []string{t.Email}) {
-		return nil
-	}
 
-	for _, e := range r.Thread(t, desk.PageRequest{Limit: maxRecentEntries}).Rows {
-		if e.Mail == desk.OutUndone && e.By == d.Account && e.Text == d.Text() {
+	// An address that was corrected in the chat is still the same patron's.
+	recent := r.Thread(t, desk.PageRequest{Limit: maxRecentEntries}).Rows
+	replaced := slices.ContainsFunc(recent, func(e *desk.TicketEntry) bool { return e.What == desk.RequesterChanged })
+	corrected := !replaced && len(d.WrittenFor) == 1 && len(d.To) == 0
+	toRequester := desk.SameAddresses(r.DraftGoesTo(t, d), []string{t.Email})
+
+	for _, e := range recent {
+		forPatron := toRequester || (corrected && !e.Aside && desk.SameAddresses(e.Recipients, d.WrittenFor))
+		if forPatron && e.Mail == desk.OutUndone && e.By == d.Account && e.Text == d.Text() {
 			return d
 		}
 	}
