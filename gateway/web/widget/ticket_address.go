@@ -86,9 +86,12 @@ func givenAddresses(rd desk.Reader, number uint64) (given []string, err error) {
 	return given, err
 }
 
-// isTypoOf reports whether copied differs from own in one place, where at most three bytes replace at
-// most four, as in a missing ".com".
+// isTypoOf reports whether copied differs from own in one place. Before the @, that is one byte or two
+// swapped ones, so that a guess reveals little. After it, it can be as much as a missing ".com".
 func isTypoOf(own, copied string) bool {
+	localPart, _, _ := strings.Cut(own, "@")
+	inDomain := strings.HasPrefix(copied, localPart+"@")
+
 	for own != "" && copied != "" && own[0] == copied[0] {
 		own = own[1:]
 		copied = copied[1:]
@@ -97,5 +100,10 @@ func isTypoOf(own, copied string) bool {
 		own = own[:len(own)-1]
 		copied = copied[:len(copied)-1]
 	}
-	return len(own) <= 4 && len(copied) <= 3
+
+	if inDomain {
+		return len(own) <= 4 && len(copied) <= 3
+	}
+	swapped := len(own) == 2 && copied == own[1:]+own[:1]
+	return swapped || (len(own) <= 1 && len(copied) <= 1)
 }

@@ -23,6 +23,9 @@ func TestStatusShowsOnlyThePatronsOwnAddress(t *testing.T) {
 		{"I am mia@gmail.com", "mia@gmial.com", "mia@gmial.com", true},
 		{"I am mia@gmail.com", "mia@gmail", "mia@gmail", true},
 		{"I am mia@gmail.com", "mia.okafor@gmail.com", "m•••@gmail.com", false},
+		{"I am noor@uni.example", "noro@uni.example", "noro@uni.example", true},
+		{"I am tomas@uni.example", "thomas@uni.example", "thomas@uni.example", true},
+		{"I am xyz@uni.example", "ada@uni.example", "a•••@uni.example", false},
 		{"I am Leo", "leo@example.org", "l•••@example.org", false},
 		{"I am kim@example.org", "kim2@example.org", "", false},
 	} {
