@@ -27,6 +27,7 @@ func (p *draftAudience) after(o outcome) {
 				continue
 			}
 
+			p.s.reached["DraftAudience"]++
 			to := rd.DraftGoesTo(p.s.storedTicket(t.Number), d)
 			for _, n := range append([]uint64{t.Number}, t.Parts...) {
 				isRequester := func(address string) bool { return desk.SameAddress(address, p.s.storedTicket(n).Email) }
