@@ -114,7 +114,7 @@ func (b *Board) stopWriting(ctx context.Context, who *session.Identity) {
 	drafts, _ := desk.Get(ctx, b.Store, who.Actor, func(rd desk.Reader) []*desk.Draft { return rd.Drafts(0) })
 	for _, d := range drafts {
 		if d.Writing > b.Now() {
-			_, _ = b.Do(ctx, who.Actor, desk.Key{}, &desk.SetWriting{Ticket: d.Ticket})
+			_ = b.Console.Tickets().SetWriting(ctx, who.Actor, d.Ticket, false)
 		}
 	}
 }
