@@ -22,13 +22,14 @@ func withAudience(src Source, t *Ticket, stored *Draft) *Draft {
 	parts := withMerged(src, t)
 	added := slices.DeleteFunc(d.recipients(parts), func(a string) bool { return containsAddress(d.To, a) })
 	hasLeft := func(a string) bool { return !isSelectable(parts, a) && !containsAddress(d.Options.Cc, a) }
+	isLeftOut := func(part *Ticket) bool { return part.Address() != "" && !containsAddress(d.To, part.Address()) }
 	switch {
 	case len(d.WrittenFor) > 0:
 		d.Options.Chosen = true
+	case slices.ContainsFunc(d.To, hasLeft) && slices.ContainsFunc(parts, isLeftOut):
+		d.unaddress(d.To)
 	case len(d.To) == 0 || !includesRequester(added, parts):
 		return stored
-	case slices.ContainsFunc(d.To, hasLeft):
-		d.unaddress(d.To)
 	default:
 		d.Options.Chosen = true
 	}
