@@ -91,7 +91,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.SetFAQReview{}, &desk.ProposeFAQ{}, &desk.DiscardFAQProposal{},
 		&desk.DismissChat{}, &desk.ReopenChat{}, &desk.UndoChat{}, &desk.SetContact{}, &desk.RequestContact{}, &desk.PromiseWait{}, &desk.AskStillThere{},
 		&desk.MarkUrgent{}, &desk.SettleUrgent{}, &desk.BanNetwork{}, &desk.SendAddressCode{}, &desk.ReachPatron{},
-		&desk.MarkWrongPerson{},
+		&desk.MarkWrongPerson{}, &desk.AbandonForward{},
 		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.ReplaceMessage{}, &desk.StartPractice{},
 		&desk.DisplaceHeld{},
 	},

@@ -131,7 +131,7 @@ func commandList() []commandGroup {
 
 		{level9, varies, []Command{&MoveReadMarker{}}},
 		{level9, varies, []Command{&MarkEntryChecked{}}},
-		{level9, varies, []Command{&MarkWrongPerson{}}},
+		{level9, varies, []Command{&MarkWrongPerson{}, &AbandonForward{}}},
 		{level9, RunNode, []Command{&MoveWebPosition{}}},
 		{level9, varies, []Command{&NoteActivity{}, &DisplaceHeld{}, &SetDraftOmitted{}}},
 	}

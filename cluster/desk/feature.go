@@ -772,6 +772,9 @@ const (
 	// featureDraftAudience keeps a draft reply with the patron for whom it was written.
 	featureDraftAudience feature = level9
 
+	// featureMisaddressedMail adds AbandonForward and AddToDraft.Formatted.
+	featureMisaddressedMail feature = level9
+
 	// featureUnsentText adds DisplaceHeld and SetDraftOmitted.
 	featureUnsentText feature = level9
 

@@ -234,6 +234,8 @@ func ticketOperations(account string) []operation {
 		can("forward a ticket to a team outside the desk", &desk.ForwardTicket{
 			Ticket: aTicket, To: []string{"it@uni.example"}, Text: "Can you check?",
 		}),
+		can("stop waiting for a forward", &desk.AbandonForward{Ticket: otherTicket + 1},
+			setupCommand{staffOf("olga"), &desk.ForwardTicket{Ticket: aTicket, To: []string{"it@uni.example"}, Text: "Can you check?"}}),
 		can("assign or transfer a ticket", &desk.AssignTicket{Ticket: aTicket, To: "olga"}),
 		can("move a ticket to a partner library permanently", &desk.AssignTicket{
 			Ticket:     aTicket,

@@ -163,6 +163,8 @@ type AddToDraft struct {
 	Text   string
 	Files  []string
 	ID     string `since:"9"` // as AddDraftLine.ID
+
+	Formatted bool `since:"9"` // Text has markup, so the draft becomes formatted
 }
 
 func (x *AddToDraft) apply(s *state) (Reply, error) {
@@ -187,6 +189,7 @@ func (x *AddToDraft) apply(s *state) (Reply, error) {
 			return Reply{}, refuseField(Busy, FieldDraft)
 		}
 		d.linkLastLine(x.ID)
+		d.Formatted = d.Formatted || x.Formatted
 	}
 
 	d.Options.Files = joinFiles(s.ownUploads(d.Options.Files), x.Files)

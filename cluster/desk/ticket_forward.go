@@ -173,6 +173,38 @@ func (x *ForwardTicket) write(s *state, forward *Ticket) (Reply, error) {
 	return Reply{Seq: s.meta.Seq, Ticket: forward.Number}, nil
 }
 
+// ForwardAbandoned is the What of the entry with which a forward records AbandonForward.
+const ForwardAbandoned = "forward-abandoned"
+
+// AbandonForward stops waiting for the answer to one forward, until staff write in it again. A late
+// answer still reopens the ticket. It does nothing if no answer is outstanding.
+type AbandonForward struct {
+	Ticket uint64 // the forward
+}
+
+func (x *AbandonForward) apply(s *state) (Reply, error) {
+	forward, err := s.conversation(x.Ticket)
+	if err != nil {
+		return Reply{}, err
+	}
+	if forward.Parent == 0 {
+		return Reply{}, refuseField(NotFound, FieldTicket)
+	}
+	if !forward.isOpenFor(ReasonAwaitsTeam) && unansweredMessage(s.tx, forward) == nil {
+		return Reply{Ticket: forward.Number}, nil
+	}
+
+	s.endReasons(forward.Number, func(r OpenReason) bool {
+		return r.Cause.Ticket == forward.Number && (r.Kind == ReasonAwaitsTeam || r.Kind == ReasonUndelivered)
+	})
+	return s.addSystemEntry(s.loadTicket(forward.Number), ForwardAbandoned, "", 0), nil
+}
+
+// HandlesMisaddressedMail reports whether the feature level has AbandonForward and AddToDraft.Formatted.
+func (r Reader) HandlesMisaddressedMail() bool {
+	return featureMisaddressedMail.enabledAt(FeatureLevel(r.src))
+}
+
 // IsForwardEvent reports whether an entry of a parent refers to the forward in Ref.
 func (e *TicketEntry) IsForwardEvent() bool {
 	return slices.Contains([]string{ForwardStarted, ForwardWritten, ForwardReplied, ForwardFailed}, e.What)

@@ -22,7 +22,7 @@ type OpenReasonKind string
 // The kinds of reason.
 const (
 	ReasonUndelivered OpenReasonKind = "undelivered"  // until the reply is resent, confirmed or replaced
-	ReasonAwaitsTeam  OpenReasonKind = "awaits-team"  // until the forward is answered
+	ReasonAwaitsTeam  OpenReasonKind = "awaits-team"  // until the forward is answered or abandoned
 	ReasonTeamReplied OpenReasonKind = "team-replied" // until staff reply to the patron
 	ReasonUnchecked   OpenReasonKind = "unchecked"    // until no message has MayRepeat
 )
@@ -146,13 +146,14 @@ func (s *state) awaitSilentTeams(t *Ticket) (found bool) {
 	return found
 }
 
-// unansweredMessage returns the last message of a forward if staff wrote it, and otherwise nil.
+// unansweredMessage returns the last message of a forward if staff wrote it and still want an answer,
+// and otherwise nil.
 func unansweredMessage(src Source, forward *Ticket) *TicketEntry {
 	for e := range each[TicketEntry](src, Range{Prefix: string(forward.key()), Desc: true}) {
 		switch what := forwardEventFor(e); {
 		case what == ForwardWritten && e.Mail != OutUndone:
 			return e
-		case what == ForwardReplied && e.Held == NotHeld:
+		case what == ForwardReplied && e.Held == NotHeld, e.What == ForwardAbandoned:
 			return nil
 		}
 	}

@@ -53,6 +53,7 @@ func (s *simulation) sendForwardForm() desk.Command {
 func (s *simulation) forwardGenerators() []generator {
 	return []generator{
 		{4, byStaff, s.forwardTicket},
+		{1, byStaff, func() desk.Command { return &desk.AbandonForward{Ticket: s.forward().Number} }},
 		{3, byNode, func() desk.Command { return s.participantMail(s.forward()) }},
 		{1, byStaff, func() desk.Command {
 			return &desk.ReplyTicket{Ticket: s.forward().Number, Text: s.text(), State: desk.TicketPending}

@@ -85,7 +85,7 @@ func (s *simulation) replyBoxGenerators() []generator {
 			s.sendAndMaybeUndo(s.actor(byStaff), forward)
 		}),
 		{1, byStaff, func() desk.Command {
-			return &desk.AddToDraft{Ticket: s.ticket(), Text: s.text(), Files: s.newUpload(), ID: maybe(s, s.id())}
+			return &desk.AddToDraft{Ticket: s.ticket(), Text: s.text(), Files: s.newUpload(), ID: maybe(s, s.id()), Formatted: s.chance(10)}
 		}},
 		{1, byStaff, func() desk.Command {
 			x := &desk.KeepForwardDraft{Ticket: s.ticket(), FromReply: s.flip()}

@@ -204,6 +204,8 @@ func (m *model) decide(o outcome) {
 		if x.Until != 0 {
 			m.snooze(x.Ticket)
 		}
+	case *desk.AbandonForward:
+		m.settle(func(d *debt) bool { return d.kind == silentTeam && d.at.Ticket == x.Ticket })
 	case *desk.DismissEntry:
 		m.settle(func(d *debt) bool {
 			return d.kind == keptOpen && m.inThread(d, x.Ticket) && m.s.storedEntry(entryRef(d.at.Ticket, 1)).Held != desk.NotHeld
