@@ -55,6 +55,17 @@ func (o Ops) AddToDraft(ctx context.Context, step string, number uint64, text st
 	return err
 }
 
+// CopyToDraft appends the text of a reply, and uploads, to the actor's draft in the same ticket.
+func (o Ops) CopyToDraft(ctx context.Context, e *desk.TicketEntry, files []string) error {
+	keepsFormat, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.HandlesMisaddressedMail)
+	if err != nil {
+		return err
+	}
+
+	_, err = o.Commit(ctx, "", &desk.AddToDraft{Ticket: e.Ticket, Text: e.Text, Files: files, Formatted: e.Formatted && keepsFormat})
+	return err
+}
+
 // AttachToDraft is like AddToDraft, for the XMPP message with an ID.
 func (o Ops) AttachToDraft(ctx context.Context, step string, number uint64, id, text string, files []string) (desk.Reply, error) {
 	return o.Commit(ctx, step, &desk.AddToDraft{Ticket: number, Text: text, Files: files, ID: id})

@@ -35,6 +35,11 @@ func (o Ops) Forward(ctx context.Context, x Forward) (desk.Reply, error) {
 	return o.Commit(ctx, "", (*desk.ForwardTicket)(&x))
 }
 
+// AbandonForward stops waiting for the answer to a forward.
+func (o Ops) AbandonForward(ctx context.Context, forward uint64) (desk.Reply, error) {
+	return o.Commit(ctx, "", &desk.AbandonForward{Ticket: forward})
+}
+
 // ForwardSubject returns the default subject. That of a confidential ticket is withheld, because it
 // usually is the beginning of the question. So is one that may repeat redacted text.
 func ForwardSubject(rd desk.Reader, t *desk.Ticket) string {

@@ -75,6 +75,33 @@ func SelectedItems(options []ForwardOption) (ids []string) {
 	return ids
 }
 
+// IncludedItems returns the IDs of the host's items that a forward included. A forward stores only their
+// content, so an item that has changed since is left out.
+func IncludedItems(rd desk.Reader, host, forward *desk.Ticket) (ids []string) {
+	copied, err := rd.Entry(forward.Number, 1)
+	if err != nil {
+		return nil // its text has expired
+	}
+
+	sections := "\n" + copied.Text + "\n\n"
+	for _, item := range rd.ForwardItems(host) {
+		var included bool
+		switch item.Kind {
+		case desk.ItemFile:
+			included = slices.Contains(copied.Copied, item.File)
+		case desk.ItemPatron:
+			included = strings.Contains(sections, "\nPatron: "+item.Text+"\n\n")
+		default:
+			included = strings.Contains(sections, "\n"+item.Text+"\n\n")
+		}
+
+		if included && item.At <= forward.Opened && !item.MayRepeat {
+			ids = append(ids, item.ID)
+		}
+	}
+	return ids
+}
+
 // maxPreselectedBytes leaves room for headings within the limit of a forward's text.
 const maxPreselectedBytes = desk.MaxBody * 3 / 2
 

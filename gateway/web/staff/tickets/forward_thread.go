@@ -40,6 +40,9 @@ type forwardCard struct {
 	Time   session.Moment // of Status
 	New    bool           // it has a reply that the user has not seen
 
+	FirstMessage uint64 // the entry that can be forwarded to another address, or 0
+	CanStop      bool   // it offers Stop waiting
+
 	unread uint64
 }
 
@@ -98,11 +101,14 @@ func (p *Pages) readForwards(
 	t.page = *page
 	t.CanForward = rd.CanForward(t.Ticket)
 
+	awaited := rd.AwaitedForwards(t.Ticket)
 	for _, forward := range rd.Forwards(t.Ticket) {
 		card, err := p.readCard(rd, t, forward, who.Account)
 		if err != nil {
 			return err
 		}
+		isThis := func(f *desk.Ticket) bool { return f.Number == forward.Number }
+		card.CanStop = rd.HandlesMisaddressedMail() && slices.ContainsFunc(awaited, isThis)
 		t.Cards = append(t.Cards, card)
 
 		open := r.URL.Query().Get(sideParam) == fmt.Sprint(forward.Number)
@@ -146,6 +152,10 @@ func (p *Pages) readCard(rd desk.Reader, host *ticketData, forward *desk.Ticket,
 		entries = entries[1:]
 	}
 
+	if i := slices.IndexFunc(entries, func(e *desk.TicketEntry) bool { return canForwardAgain(rd, forward, e) }); i >= 0 {
+		card.FirstMessage = entries[i].N
+	}
+
 	slices.Reverse(entries)
 	if err := p.readEntries(rd, t, entries); err != nil {
 		return nil, err
@@ -160,6 +170,10 @@ func (c *forwardCard) summarize() {
 	answered := false
 	for i := range slices.Backward(c.Data.Entries) {
 		e := &c.Data.Entries[i]
+		if c.Status == "" && e.TicketEntry.What == desk.ForwardAbandoned {
+			c.Status = "Not waiting"
+			c.Time = e.Time
+		}
 		if e.System || e.Auto || e.LeftOut {
 			continue
 		}

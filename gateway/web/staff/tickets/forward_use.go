@@ -77,8 +77,6 @@ func (p *Pages) copyAttachment(r *http.Request, who *session.Identity, e *desk.T
 	if err != nil {
 		return nil, err
 	}
-	if key := r.PostFormValue("key"); key != "" { // a resubmitted form gets the same file
-		up.ID = fmt.Sprintf("%s-%d", key, i)
-	}
+	up.ID = copyID(r, i)
 	return p.keepUpload(r, who, up)
 }

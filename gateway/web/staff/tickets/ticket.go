@@ -153,6 +153,8 @@ type entryView struct {
 	Pictures []attachmentView // attachments displayed inline
 	Missing  []string         // see mailProblems
 
+	AddressChange *addressChange // set if the reply went to the patron's old address, and has no Resend
+
 	Card *forwardCard // shown instead of the entry
 
 	Content        template.HTML // the text, with its links and pictures
@@ -488,6 +490,9 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		view.Look = "wait"
 		view.Resend = false
 	}
+	if !view.Resend {
+		view.AddressChange = addressChangeSince(rd, e)
+	}
 
 	return view
 }
@@ -523,6 +528,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 
 		desk.WrongPerson:        "Marked as the wrong person. The chat was someone else’s.",
 		desk.AutoClosed:         "Closed automatically, because the patron did not write again.",
+		desk.ForwardAbandoned:   "Stopped waiting for an answer.",
 		desk.ForwardUndone:      "A forward was cancelled before sending.",
 		desk.SMSOptedOut:        "The patron opted out of texts.",
 		desk.SMSOptedIn:         "The patron opted in again.",

@@ -262,8 +262,8 @@ func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.I
 }
 
 // ChangeEntry handles POST /tickets/{ticket}/entries/{entry}/{what}, which admits, dismisses,
-// unsends, confirms, checks, resends, copies or splits off an entry. {ticket} is the entry's original ticket, even
-// after a merge.
+// unsends, confirms, checks, resends, copies or splits off an entry, or abandons its forward. {ticket} is
+// the entry's original ticket, even after a merge.
 func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	e, err := form.PathNumber(r, "entry")
 	if err != nil {
@@ -284,6 +284,12 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 		return p.undoSend(w, r, who, entry)
 	case "use":
 		return p.useInReply(w, r, who, entry)
+	case "reuse":
+		return p.reuseReply(w, r, who, entry)
+	case "forward-again":
+		return p.forwardAgain(w, r, who, entry)
+	case "stop-waiting":
+		return p.stopWaiting(w, r, who, n)
 	case "arrived":
 		_, err = ops.ConfirmDelivery(r.Context(), entry)
 		text = "Marked as delivered."
