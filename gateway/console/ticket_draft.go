@@ -45,10 +45,10 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 }
 
 // draftRecipientsNotice returns a sentence that lists the draft's recipients, or "" if they are the
-// same as in before.
+// same as in before and include all patrons of a merged ticket.
 func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draft) string {
 	ticket, d := cc.draft(number)
-	if d == nil || (before != nil && desk.SameAddresses(before.To, d.To)) {
+	if d == nil || (before != nil && desk.SameAddresses(before.To, d.To) && !cc.omitsMergedPatron(ticket)) {
 		return ""
 	}
 
@@ -187,8 +187,8 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	case e != nil && e.Code == desk.NewerLine:
 		return cc.showNewer(inv, answer)
 	case e != nil && e.Code == desk.Conflict && e.Field == desk.FieldRecipients && d != nil:
-		answer.Text = fmt.Sprintf("Not sent yet: please check the recipients. Your draft goes to %s.",
-			cc.confirmRecipients(ticket, d))
+		answer.Text = fmt.Sprintf("Not sent yet: please check the recipients. Your draft goes to %s. Here it is:\n%s",
+			cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
 		answer.Next = nil
 		return answer.withSteps(cc.step("Send it to them", "send", inv.ticket))
 	default:

@@ -18,6 +18,19 @@ func (cc *commandContext) needsRecipients(ticket *desk.Ticket, d *desk.Draft) bo
 	return d != nil && get(cc, func(r desk.Reader) bool { return r.NeedsRecipients(ticket, d) })
 }
 
+// omitsMergedPatron reports whether ticket is merged, and has a patron who will not get the sender's draft.
+func (cc *commandContext) omitsMergedPatron(ticket *desk.Ticket) bool {
+	if len(ticket.Parts) == 0 || ticket.BySMS() {
+		return false
+	}
+
+	to := cc.draftRecipients(ticket)
+	return slices.ContainsFunc(append([]uint64{ticket.Number}, ticket.Parts...), func(n uint64) bool {
+		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(n) })
+		return part != nil && !slices.ContainsFunc(to, func(a string) bool { return desk.SameAddress(a, part.Email) })
+	})
+}
+
 // checkChosenRecipients returns the reason why a draft cannot be sent with the addresses typed after !send,
 // or without any, if there is one.
 func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (answer Answer, ok bool) {
