@@ -101,6 +101,9 @@ func (r *eraser) rescueEntry(e *TicketEntry, owners ...*Ticket) {
 func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 	withText(r.tx, []*TicketEntry{&e})
 
+	undelivered := func(o OpenReason) bool { return o.Kind == ReasonUndelivered && o.causedBy(&e) }
+	needsStaff := e.Mail == OutUnsure || slices.ContainsFunc(r.loadTicket(e.Ticket).OpenFor, undelivered)
+
 	to.Entries++
 	e.Ticket = to.Number
 	e.N = to.Entries
@@ -116,6 +119,12 @@ func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 	}
 	if e.Mail == OutQueued || e.Mail == OutDeferred {
 		e.Mail = OutWanted
+	}
+	if needsStaff && r.has(featureExactErasure) {
+		if e.Mail == OutUnsure { // no sender can settle it without its email
+			e.Mail = OutDoubtful
+		}
+		r.replyFailed(r.resolveTicket(to.Number), &e, nil)
 	}
 
 	put(r.state, &e)

@@ -65,17 +65,24 @@ func (x *ConfirmMail) apply(s *state) (Reply, error) {
 	}
 
 	m := s.mailOut(e.MailID)
-	if e.Mail != OutDoubtful || m == nil {
+	copiedByErasure := s.has(featureExactErasure) && e.MailID == 0 && len(e.Recipients) > 0
+	if e.Mail != OutDoubtful || (m == nil && !copiedByErasure) {
 		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 
-	m.SentAt = s.now
-	s.setMailState(m, OutSent)
+	if copiedByErasure {
+		e.Mail = OutSent
+		put(s, e)
+		s.emitMailState(t, e)
+	} else {
+		m.SentAt = s.now
+		s.setMailState(m, OutSent)
+	}
 	if s.has(featureTicketWaits) && e.Purpose == MailAnswer {
 		s.restoreAnswer(e)
 	}
 
-	reply := s.addSystemEntry(t, "mail-arrived", "", m.ID)
+	reply := s.addSystemEntry(t, "mail-arrived", "", e.MailID)
 	reply.Entry = e.N
 	return reply, nil
 }

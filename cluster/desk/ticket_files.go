@@ -123,7 +123,7 @@ func (s *state) attached(t *Ticket, file string) bool {
 }
 
 // removeAttached permanently deletes an entry's attachments and returns their number. Files shared
-// with copies of the reply are kept until the last copy is removed.
+// with copies of the reply, or with another ticket, are kept until the last of those is removed.
 func (s *state) removeAttached(e *TicketEntry) uint64 {
 	a := get[attachments](s, e.key())
 	if a == nil {
@@ -139,7 +139,7 @@ func (s *state) removeAttached(e *TicketEntry) uint64 {
 
 	var n uint64
 	for _, id := range a.Files {
-		if f := get[File](s, fileKey(id)); f != nil && !f.Gone() {
+		if f := get[File](s, fileKey(id)); f != nil && !f.Gone() && !s.attachedOutside(e.Ticket, f) {
 			s.removeFile(f)
 			n++
 		}
@@ -147,6 +147,17 @@ func (s *state) removeAttached(e *TicketEntry) uint64 {
 
 	remove(s, a)
 	return n
+}
+
+// attachedOutside reports whether an entry of another ticket has a file. This finds the copies made by
+// an erasure, which answerCopies does not know.
+func (s *state) attachedOutside(ticket uint64, f *File) bool {
+	if !s.has(featureExactErasure) {
+		return false
+	}
+
+	holders := find[attachments](s, Range{Index: byFile, Prefix: string(f.key())})
+	return slices.ContainsFunc(holders, func(a *attachments) bool { return a.Ticket != ticket })
 }
 
 // Attached lists the files that were sent with an entry of a ticket, in the order in which they
