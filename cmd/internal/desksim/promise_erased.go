@@ -23,6 +23,7 @@ type erasedAlone struct {
 	gone      []string // markers and the address
 	goneFiles []string // hashes
 	kept      []string // markers
+	drafted   []string // markers of joint notes whose text also became a draft
 }
 
 // markersOf returns the markers in a message and in the names of its files that can be opened.
@@ -69,6 +70,14 @@ func (p *erasedAlone) expectErasure(person desk.Person) {
 		p.expectFiles(e, email)
 	}
 	p.expectSubjects(email)
+
+	// A joint note may lose what it repeats of a reply to the person.
+	for _, marker := range p.drafted {
+		if !slices.Contains(p.gone, marker) {
+			p.kept = append(p.kept, marker)
+		}
+	}
+	p.gone = slices.DeleteFunc(p.gone, func(marker string) bool { return slices.Contains(p.drafted, marker) })
 
 	// A reply to merged tickets has a copy for each patron.
 	p.gone = slices.DeleteFunc(p.gone, func(marker string) bool { return slices.Contains(p.kept, marker) })
@@ -121,7 +130,12 @@ func (p *erasedAlone) expectEntry(e *desk.TicketEntry, email string, got personR
 	}
 
 	want := p.s.model.owners.verdict(email, e)
-	p.expect(markers, want.erased)
+	becameDraft := e.What == string(desk.NotSentNewer) || e.What == string(desk.NotSentRecipients)
+	if want.joint && !want.erased && becameDraft {
+		p.drafted = append(p.drafted, markers...)
+	} else {
+		p.expect(markers, want.erased)
+	}
 
 	at := entryRef(e.Ticket, e.N)
 	assertIn := func(where string, got, want bool) {

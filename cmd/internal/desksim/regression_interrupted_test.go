@@ -116,6 +116,18 @@ var interruptions = map[string]func(s script){
 		s.pass(100 * day)
 		s.erase(ada)
 	},
+	"send the draft from a joint note, then erase its recipient": func(s script) {
+		s.must(cliActor, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}})
+		s.must(ana, &desk.SetStaffMail{Account: "ana", On: true})
+		n, into := s.ask(ada, people[2].email), s.ask(zoe)
+		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
+		mail := s.plainMail(person{email: staffEmail("ana")}, 0)
+		number := lookUp(s.simulation, func(m *desk.StaffMail) bool { return m.Account == "ana" }).Number
+		note := s.must(nodeActor, &desk.IngestStaffMail{Mail: *mail, Ticket: n, Number: number, Proven: true})
+		s.expect("result", note.Value, desk.ResultNote)
+		s.must(ana, &desk.ReplyTicket{Ticket: into, Text: mail.Text, To: []string{ada.email}})
+		s.erase(ada)
+	},
 	"erase a team whose email may have arrived": func(s script) {
 		e := s.storedEntry(entryRef(s.askTeam(s.ask(ada)), 2))
 		id := s.must(nodeActor, s.compose(e)).Mail
@@ -237,5 +249,53 @@ func TestUndoAfterUpgradeWithRepeatedCc(t *testing.T) {
 	s.undo(s.queueReply(n))
 	if s.failure != nil {
 		t.Error(s.report())
+	}
+}
+
+// An erasure deletes the email of a reply that it copies to another patron's ticket, so staff must settle it.
+func TestErasureLeavesUnconfirmedReplyToStaff(t *testing.T) {
+	for _, state := range []desk.MailState{desk.OutUnsure, desk.OutDoubtful} {
+		for _, action := range []string{"confirm", "resend"} {
+			t.Run(string(state)+"/"+action, func(t *testing.T) {
+				s := newScript(t, desk.Level)
+				kept, erased := s.ask(zoe), s.ask(ada, zoe.email)
+				s.must(ana, &desk.MergeTickets{Ticket: kept, Into: erased})
+				e := s.queueReply(erased)
+				id := s.must(nodeActor, s.compose(e)).Mail
+				s.wait(2 * time.Minute)
+				s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term})
+				s.must(nodeActor, &desk.MailDot{ID: id, Term: s.term})
+				s.must(nodeActor, &desk.MailUnsure{ID: id, Term: s.term, Why: "connection lost"})
+				if state == desk.OutDoubtful {
+					s.wait(3 * day)
+					s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term, Again: true})
+				}
+				s.expect("delivery", s.storedMail(id).State, state)
+
+				s.erase(ada)
+				copied := entryRef(kept, s.storedTicket(kept).Entries)
+				s.expect("delivery of the copy", s.storedEntry(copied).Mail, desk.OutDoubtful)
+				s.expect("status", s.thread(kept).State, desk.TicketOpen)
+				s.expect("open reasons", len(s.thread(kept).OpenFor), 1)
+				_, refusal := s.do(ana, &desk.ConfirmMail{Ticket: erased, Entry: e.N})
+				s.expect("confirming the erased reply is refused", refusal != nil, true)
+				if s.failure != nil {
+					t.Fatal(s.report())
+				}
+
+				if action == "confirm" {
+					s.must(ana, &desk.ConfirmMail{Ticket: kept, Entry: copied.Entry})
+				} else {
+					s.must(ana, &desk.ResendEntry{Ticket: kept, Entry: copied.Entry})
+				}
+				s.deliverAll()
+				s.expect("final delivery", s.storedEntry(copied).Mail, desk.OutSent)
+				s.expect("final open reasons", len(s.thread(kept).OpenFor), 0)
+				s.finish()
+				if s.failure != nil {
+					t.Error(s.report())
+				}
+			})
+		}
 	}
 }
