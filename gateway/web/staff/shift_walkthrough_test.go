@@ -160,7 +160,7 @@ func workShift(h *stafftest.User) {
 	h.WaitFor(`$("#patron-said").textContent === "Saved."`)
 	h.Task("ticket with an answer", func() {
 		runCommand(h, "ticket", "k")
-		h.WaitFor(`[...$("dialog[open]").querySelectorAll("input")].map((e) => e.value).join() === "jo@patron.example,Have you a map of 1921?"`) // the desk knows it
+		h.WaitFor(`[...$("dialog[open]").querySelectorAll("input:not([type=checkbox])")].map((e) => e.value).join() === "jo@patron.example,Have you a map of 1921?"`) // the desk knows it
 		h.Write("dialog[open] textarea", "We have found it: it is in the map room.")
 		h.Activate("dialog[open] .main")
 		h.WaitFor(`$("#pane-facts a[href^='/tickets/']")`)
