@@ -307,12 +307,14 @@ func (s *state) redactRefusedVersions(message *TicketEntry) {
 // redactDerivedSubjects redacts a subject that was taken from the beginning of a message.
 func (s *state) redactDerivedSubjects(message *TicketEntry) {
 	subject := firstWords(messageBody(s.tx, message))
-	if s.loadTicket(message.Ticket).Subject != subject {
+	current := s.loadTicket(message.Ticket).Subject == subject
+	if !current && (subject == "" || !s.has(featureExactErasure)) {
 		return
 	}
 
 	for _, t := range s.copyHolders(message.Ticket) {
-		if strings.TrimPrefix(t.Subject, "Fwd: ") == subject {
+		derived := current || t.SubjectFrom == message.Ticket // a forward keeps it when the ticket is renamed
+		if derived && strings.TrimPrefix(t.Subject, "Fwd: ") == subject {
 			s.replaceSubject(t, redactedMask)
 		}
 
