@@ -33,23 +33,24 @@ func atLevels8AndCurrent(t *testing.T, test func(t *testing.T, l *stafftest.Libr
 
 func TestReplyToOldAddressCanBeReused(t *testing.T) {
 	atLevels8AndCurrent(t, func(t *testing.T, l *stafftest.Library, files []string, current bool) {
-		const warning = `id="misaddressed"`
+		const warning = "An earlier reply"
 		answer := desk.ReplyTicket{Ticket: 1, Text: "**Upstairs.**", Formatted: true, State: desk.TicketPending}
 		reuse := "/tickets/1/entries/" + stafftest.Decimal(l.Do("ana", &desk.AnswerWithFiles{Answer: answer, Files: files}).Entry) + "/reuse"
 
-		ben := l.As("ben")
-		ben.Post(reuse).AssertContains(t, http.StatusNotFound)
-		ben.PostAndFollow("/tickets/1/requester", "email", "uma@patron.example").AssertContains(t, http.StatusOK, warning, reuse)
-		ben.PostAndFollow(reuse).AssertContains(t, http.StatusOK, "The reply to mara@patron.example is in your draft", warning)
+		ana := l.As("ana")
+		ana.Post(reuse).AssertContains(t, http.StatusNotFound)
+		ana.PostAndFollow("/tickets/1/requester", "email", "uma@patron.example").AssertContains(t, http.StatusOK, warning, "Use in reply")
+		ana.PostAndFollow(reuse).AssertContains(t, http.StatusOK, "The reply to mara@patron.example is in your draft", warning)
 		if got := attachedTo(l, 1); len(got) != 1 {
 			t.Fatalf("before Send: got files %q, want only the first reply's", got)
 		}
 
-		l.Do("ben", &desk.SendDraft{Ticket: 1, State: desk.TicketPending})
+		tellBot(l, 1, "!send") // lists the recipient and the file
+		tellBot(l, 1, "!send")
 		if e := l.NewestEntry(1); e.Text != answer.Text || e.Formatted != current || e.Recipients[0] != "uma@patron.example" || len(attachedTo(l, 1)) != 2 {
 			t.Errorf("got %+v with %q, want the same reply and file", e, attachedTo(l, 1))
 		}
-		if strings.Contains(ben.Get("/tickets/1").Body, warning) {
+		if strings.Contains(ana.Get("/tickets/1").Body, warning) {
 			t.Error("the warning remains after a reply to the new address")
 		}
 	})
@@ -63,10 +64,14 @@ func TestForwardToAnotherAddress(t *testing.T) {
 		l.Do("ana", &desk.ForwardTicket{Ticket: 1, To: []string{serviceDesk}, Subject: "Maps", Text: "Have we?", Files: files, Include: included})
 
 		ben := l.As("ben")
-		ben.Get("/tickets/1").AssertContains(t, http.StatusOK, again)
+		ben.Get("/tickets/1").AssertContains(t, http.StatusOK, "Forward to another address")
 		ben.Post("/tickets/1/entries/1/forward-again").AssertContains(t, http.StatusNotFound)
 		page := ben.PostAndFollow(again)
-		page.AssertContains(t, http.StatusOK, `name="to" value=""`, `value="Maps"`, "Have we?</textarea>")
+		for _, want := range []string{`name="to" value="" inputmode`, `value="Maps"`, "Have we?</textarea>"} {
+			if !strings.Contains(page.Body, want) {
+				t.Errorf("the form lacks %s", want)
+			}
+		}
 		if file := page.Value("file"); file == "" || file == files[0] {
 			t.Errorf("got file %q, want a copy", file)
 		}
