@@ -8,6 +8,7 @@ import (
 	"html/template"
 	"io"
 	"iter"
+	"maps"
 	"net/url"
 	"strings"
 	"time"
@@ -86,6 +87,13 @@ type DepartmentLink struct {
 	Department, Name string
 
 	TicketsOnly bool // it links to the form
+}
+
+// ScriptTexts returns the texts for the chat's script. It omits those of the privacy page, which are long.
+func (p ChatPage) ScriptTexts() Texts {
+	texts := maps.Clone(p.T)
+	maps.DeleteFunc(texts, func(key, _ string) bool { return strings.HasPrefix(key, "kept.") })
+	return texts
 }
 
 // DemoPage ("demo") is the website of the demo's fictional library.
