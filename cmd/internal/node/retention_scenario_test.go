@@ -167,6 +167,13 @@ func ticketScenarios() []scenario {
 			p.as("admin", &desk.AssignTicket{Ticket: p.ticket, To: "ben", Why: p.text("assignment reason")})
 			p.closeTicket()
 		}},
+		{name: "draft for a former address", ticket: desk.TicketClosed, run: func(p *patron) {
+			p.sendEmail()
+			p.as("ben", &desk.AddDraftLine{Ticket: p.ticket, Text: p.word("draft")})
+			p.as("admin", &desk.SetTicketRequester{Ticket: p.ticket, Name: p.name, Email: p.address("corrected address")})
+			p.recordCoverage()
+			p.closeTicket()
+		}},
 		{name: "ticket from the staff API", erasable: true, ticket: desk.TicketClosed, run: func(p *patron) {
 			p.askByStaffAPI()
 			p.closeTicket()
