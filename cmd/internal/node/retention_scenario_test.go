@@ -171,6 +171,7 @@ func ticketScenarios() []scenario {
 			p.sendEmail()
 			p.as("ben", &desk.AddDraftLine{Ticket: p.ticket, Text: p.word("draft")})
 			p.as("admin", &desk.SetTicketRequester{Ticket: p.ticket, Name: p.name, Email: p.address("corrected address")})
+			p.as("ben", &desk.AddDraftLine{Ticket: p.ticket, Text: p.word("continued draft")})
 			p.recordCoverage()
 			p.closeTicket()
 		}},
