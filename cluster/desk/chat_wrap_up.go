@@ -54,14 +54,20 @@ func (s *state) startWrapUp(chat *Chat) {
 	}
 }
 
-// hasWaitingTicket reports whether a chat has a ticket on which staff have to act.
+// hasWaitingTicket reports whether a chat has a ticket on which staff have to act. A held email does not
+// count, because staff can dismiss it without looking at the chat.
 func (s *state) hasWaitingTicket(chat *Chat) bool {
 	own := s.ownTicket(chat)
 	if own == nil {
 		return false
 	}
 	root := s.resolveTicket(own.Number)
-	return root != nil && root.WaitingSince != 0
+	if root == nil || root.WaitingSince == 0 {
+		return false
+	}
+
+	onlyHeldMail := !s.hasWaits(root) && root.LeftAs != TicketOpen && len(openReasons(s.tx, s.withMerged(root))) == 0
+	return !onlyHeldMail || !s.has(featureWrapUpDespiteHeldMail)
 }
 
 // leaveWrapUp takes a chat off its owner's list. The caller stores the chat.

@@ -799,6 +799,9 @@ const (
 	// featureChatReplyKeepsSnooze keeps a ticket snoozed when a repeated OpenTicket answers its patron.
 	featureChatReplyKeepsSnooze feature = level9
 
+	// featureWrapUpDespiteHeldMail keeps a chat's question listed if only a held email keeps its ticket open.
+	featureWrapUpDespiteHeldMail feature = level9
+
 	// featureUndoWakesTicket opens a ticket if UndoReply cannot restore the snooze that the reply ended.
 	featureUndoWakesTicket feature = level9
 
