@@ -91,6 +91,17 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 		return command
 	},
 
+	// Merging addresses drafts to the other ticket's patron.
+	"DraftAudience": func(s *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.MergeTickets); ok {
+			for _, d := range matching(s, func(d *desk.Draft) bool { return d.Ticket == x.Ticket }) {
+				save := &desk.KeepDraft{Ticket: d.Ticket, Text: d.Text(), Version: d.Version, To: []string{s.storedTicket(x.Into).Email}}
+				s.execute(s.state, desk.Request{Actor: desk.StaffActor(d.Account, ""), Command: save})
+			}
+		}
+		return command
+	},
+
 	// Redacting a message deletes only its original email.
 	"Redacted": func(_ *simulation, command desk.Command) desk.Command {
 		if x, ok := command.(*desk.RedactTicket); ok {
