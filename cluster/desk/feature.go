@@ -633,7 +633,7 @@ const (
 	featureFAQWithdrawals feature = level8
 )
 
-// Level 9 is not released yet, so new features go here.
+// Features of level 9.
 const (
 	// featureUndoReach makes UndoReply reverse all of a ReachPatron.
 	featureUndoReach feature = level9
@@ -814,4 +814,18 @@ const (
 	// featureRequeueOfflineClaims requeues a chat that was claimed without a live session when its owner
 	// is signed out.
 	featureRequeueOfflineClaims feature = level9
+)
+
+// Level 10 is not released yet, so new features go here.
+const (
+	// featureGuardedAddresses lets only staff who may read an answered ticket change its patron's
+	// address. A correction cancels unsent copies, and only whole addresses count as given by a patron.
+	featureGuardedAddresses feature = level10
+
+	// featureReturnedNotices makes no ticket of a report about one of the desk's notices, and revokes an
+	// invitation or reset link that comes back in incoming mail.
+	featureReturnedNotices feature = level10
+
+	// featureRecoveredPanics makes Apply roll back and refuse a command that panics.
+	featureRecoveredPanics feature = level10
 )

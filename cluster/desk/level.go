@@ -6,18 +6,19 @@ package desk
 // an existing command takes effect only once the desk has reached its level, so that all nodes
 // apply a log entry identically. Level 1 is the first version that could be upgraded; feature.go
 // lists what each later level changed.
-const Level = level9
+const Level = level10
 
 // The feature levels. Features can be added to a level until it is released.
 const (
-	level2 = 2
-	level3 = 3
-	level4 = 4
-	level5 = 5
-	level6 = 6
-	level7 = 7
-	level8 = 8
-	level9 = 9
+	level2  = 2
+	level3  = 3
+	level4  = 4
+	level5  = 5
+	level6  = 6
+	level7  = 7
+	level8  = 8
+	level9  = 9
+	level10 = 10
 )
 
 // RaiseLevel raises the desk's feature level once every node supports the new one, and migrates the

@@ -27,8 +27,9 @@ const (
 	FifthRelease   = "57f5b2a3cd77f213a8af8215470e99640f96dc89" // 0.5.0
 	SixthRelease   = "cbf531f78712ce6dfd8bdb0f93f4a67751aeb416" // 0.6.0
 	SeventhRelease = "aace285784d93e1a5a7b823a6336451f384ca818" // 0.7.0
+	EighthRelease  = "acd6c308082ba08f88655c914fbca0f8de47999e" // 0.8.0
 
-	LastRelease = SeventhRelease
+	LastRelease = EighthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -47,6 +48,7 @@ func Releases() []Release {
 		{FifthRelease, 6},
 		{SixthRelease, 7},
 		{SeventhRelease, 8},
+		{EighthRelease, 9},
 	}
 }
 
