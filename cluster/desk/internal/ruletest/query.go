@@ -32,6 +32,10 @@ func (w *world) query(actor desk.Actor, words []string) (result reflect.Value, e
 		if !method.IsValid() {
 			panic("unknown query " + words[0])
 		}
+		for _, selector := range selectors {
+			checkResults(method.Type(), split(selector, '.'))
+		}
+
 		result, err = w.call(method, args)
 		return err
 	})
