@@ -10,13 +10,22 @@ import "fmt"
 // its idempotency key. Any other error means that the state is corrupt or that the command is from
 // a newer version; the node must stop.
 //
+// From level 10, a command that panics is rolled back and refused with Internal, which is not
+// recorded; see PanicReporter. A panic in tx or during a rollback is not recovered.
+//
 // The events are already stored; they are returned for callers that count them.
 func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
 	s := &state{tx: tx, env: env, now: env.Stamp, meta: loadMeta(tx)}
 
 	var reply Reply
 	var err error
-	stopOnFailure(tx, func() { reply, err = s.apply() })
+	stopOnFailure(tx, func() {
+		if s.has(featureRecoveredPanics) {
+			reply, err = s.applyOrRecover()
+		} else {
+			reply, err = s.apply()
+		}
+	})
 	if failure := tx.Err(); failure != nil {
 		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), failure)
 	}
@@ -54,6 +63,10 @@ func (s *state) apply() (Reply, error) {
 	reply.At = s.now
 	dropLater(&reply, s.meta.Level)
 	s.recordReply(reply, err)
+	if hook := testHookApplied.Load(); hook != nil {
+		(*hook)(s.tx, s.env.Command)
+	}
+
 	s.finish()
 	return reply, err
 }

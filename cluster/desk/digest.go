@@ -10,10 +10,10 @@ func Digest(src Source) []byte {
 	return loadMeta(src).Sum.bytes()
 }
 
-// ErrDiverged means that this node's records differ from the leader's. The node must stop.
-var ErrDiverged = errors.New("desk: this node's records differ from the leader's")
+// ErrDiverged means that this node's records differ from the other nodes'. The node must stop.
+var ErrDiverged = errors.New("desk: this node's records differ from the other nodes'")
 
-// CheckDigest compares the records of all nodes. It carries the leader's digest at the previous
+// CheckDigest compares the records of all nodes. It carries the majority's digest at the previous
 // check. Each node has noted its own at that check, so log entries between proposing and applying
 // this command don't matter.
 type CheckDigest struct {

@@ -27,7 +27,46 @@
 // During an upgrade, nodes of two versions apply the same log. A change in what Apply does with an
 // existing command must therefore wait for a higher feature level ([Level]), which the desk reaches
 // once every node supports it. The same is true of a new field: it is tagged with its level and empty
-// below it.
+// below it. Fixing a panic is such a change too, because older nodes refuse the command ([Internal]).
+//
+// # Hooks
+//
+// Some rules run for every command, so its apply method does not show them. They are listed in order.
+//
+// put runs these before it writes a record. The last two also run in add and remove:
+//
+//	dropLater            clears the fields of later feature levels; also in add
+//	markIfNotErased      keeps a ticket's subject from passing for an erasure
+//	shareTicket          updates loadTicket's cache
+//	trackTicket          notes a ticket's stored version, for updateQueues
+//	trackLateAddition    notes text that is added to a masked chat or ticket, for retention
+//	trackDraftFiles      notes files that enter or leave a draft, for settleDraftFiles
+//	trackAuditFields     notes changed fields, for flushAuditChanges
+//
+// emit runs these after it stores an event:
+//
+//	notifyWebhooks       queues webhook messages
+//	expectWake           gives the sleeping devices that it rings a deadline for connecting
+//
+// state.apply runs these before the command:
+//
+//	dropLater            clears the command's fields of later feature levels
+//	recordedReply        answers a repeated idempotency key
+//	sessionOver          refuses a stanza of a session that has ended
+//	linkLost             refuses a stanza from a lost component link
+//	runUnlessPaused      skips Expire and DisableIdle after a clock jump
+//	run                  checks the permission in commandList
+//
+// It calls undo after a refusal, and otherwise these:
+//
+//	endLapseOnActivity   ends the actor's standby lapse
+//	recordActivity       marks the actor as responsive
+//	moveWaits            updates who is waiting in the chats that changed
+//	updateQueues         handles tickets that entered or left a queue, or have news
+//	settleDraftFiles     keeps or releases the files of changed drafts
+//	flushAuditChanges    writes the audit entries for changed fields
+//
+// In both cases, recordReply then stores the result and finish stores the counters.
 //
 // # Files
 //

@@ -27,6 +27,10 @@ const (
 	Stopping Code = "stopping"  // this node is shutting down; try another one
 )
 
+// Internal refuses a command that panicked and was rolled back. It is not recorded with the
+// idempotency key, so the command can succeed once the records or the program have changed.
+const Internal Code = "internal"
+
 // Error is a refusal of a command or query. Fields that don't apply are zero.
 type Error struct {
 	Code  Code

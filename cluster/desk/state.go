@@ -13,6 +13,7 @@ import (
 // command is rejected.
 type state struct {
 	tx     Tx
+	guard  guardedTx // see applyOrRecover
 	env    Envelope
 	now    Time
 	meta   *meta
@@ -123,21 +124,18 @@ func put(s *state, r record) {
 	s.trackDraftFiles(previous, r)
 	s.trackAuditFields(previous, false)
 	s.trackAuditFields(r, true)
-	before := indexEntries(previous)
-	after := indexEntries(r)
+	s.overwrite(t, k, slices.Clone(old), data, indexEntries(previous), indexEntries(r))
+}
+
+// overwrite replaces a record's encoding and index rows, without put's hooks. It retains old.
+func (s *state) overwrite(t Table, k string, old, data []byte, before, after []Entry) {
 	drop := withoutEntries(before, after)
 	fresh := withoutEntries(after, before)
 
-	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, drop, fresh)
-
-	s.undoLog = append(s.undoLog, func() {
-		s.meta.Sum.subtract(rowHash(t, k, data))
-		s.meta.Sum.add(rowHash(t, k, old))
-		s.tx.Put(t, k, old, fresh, drop)
-	})
+	s.undoLog = append(s.undoLog, func() { s.tx.Put(t, k, old, fresh, drop) })
 }
 
 // add is like put for a key that is known to be new, and skips the lookup.
@@ -152,10 +150,7 @@ func add(s *state, r record) {
 
 	s.meta.Sum.add(rowHash(t, k, data))
 	s.tx.Put(t, k, data, nil, entries)
-	s.undoLog = append(s.undoLog, func() {
-		s.meta.Sum.subtract(rowHash(t, k, data))
-		s.tx.Delete(t, k, entries)
-	})
+	s.undoLog = append(s.undoLog, func() { s.tx.Delete(t, k, entries) })
 }
 
 // remove deletes a record if it exists.
@@ -177,10 +172,7 @@ func remove(s *state, r record) {
 	old = slices.Clone(old)
 	s.meta.Sum.subtract(rowHash(t, k, old))
 	s.tx.Delete(t, k, indexEntries(previous))
-	s.undoLog = append(s.undoLog, func() {
-		s.meta.Sum.add(rowHash(t, k, old))
-		s.tx.Put(t, k, old, nil, indexEntries(previous))
-	})
+	s.undoLog = append(s.undoLog, func() { s.tx.Put(t, k, old, nil, indexEntries(previous)) })
 }
 
 // newRecordLike returns an empty record of the same type as r. Using reflection here keeps put and
@@ -214,14 +206,15 @@ func removeAll[T any, P recordPointer[T]](s *state, r Range) int {
 
 // undo reverts everything that the command has written, newest first, including events and numbers.
 func (s *state) undo() {
+	s.guard.unfinished++
 	for _, rewind := range slices.Backward(s.undoLog) {
 		rewind()
 	}
+
 	s.undoLog = nil
 	s.events = nil
-	m := loadMeta(s.tx)
-	m.Sum = s.meta.Sum
-	s.meta = m
+	s.meta = loadMeta(s.tx) // only finish stores it
+	s.guard.unfinished--
 }
 
 // emit appends an event to the history and returns a reply with its sequence number. Commands

@@ -56,7 +56,7 @@ func (s *state) rewind(status *TimeStatus, from Time) {
 func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 	type change struct {
 		record     record
-		oldHash    setHash
+		old        []byte
 		oldEntries []Entry
 	}
 	var changes []change
@@ -79,17 +79,13 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 
 		// A record whose key is a time, such as an hourly count, stays in its period.
 		if changed && string(r.key()) == k {
-			changes = append(changes, change{r, rowHash(table, k, data), entries})
+			changes = append(changes, change{r, slices.Clone(data), entries})
 		}
 	}
 
 	for _, c := range changes {
 		k := string(c.record.key())
-		data := encode(nil, c.record)
-		entries := indexEntries(c.record)
-		s.meta.Sum.subtract(c.oldHash)
-		s.meta.Sum.add(rowHash(table, k, data))
-		s.tx.Put(table, k, data, withoutEntries(c.oldEntries, entries), withoutEntries(entries, c.oldEntries))
+		s.overwrite(table, k, c.old, encode(nil, c.record), c.oldEntries, indexEntries(c.record))
 
 		switch r := c.record.(type) {
 		case *Chat:

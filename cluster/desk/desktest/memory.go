@@ -63,6 +63,10 @@ func (m *Memory) Fail(err error) { m.err = cmp.Or(m.err, err) }
 // Err returns the first error.
 func (m *Memory) Err() error { return m.err }
 
+// ReportPanic implements desk.PanicReporter. It panics again, so that no test or simulation can
+// mistake a bug for an ordinary refusal.
+func (m *Memory) ReportPanic(summary, stack string) { panic(summary + "\n" + stack) }
+
 // Reader returns a Reader for actor that, unlike one from Store.View, stays valid indefinitely.
 func (m *Memory) Reader(actor desk.Actor) (reader desk.Reader) {
 	_ = desk.View(m, actor, func(r desk.Reader) error {

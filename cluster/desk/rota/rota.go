@@ -10,7 +10,7 @@ import (
 	"math"
 	"slices"
 	"time"
-	_ "time/tzdata" // do not depend on the host's tz database
+	_ "time/tzdata" // a fallback, often outdated: Go prefers the host's zone files
 
 	"refdesk/cluster/desk"
 )
