@@ -191,6 +191,9 @@ func (d *testDesk) waitReady() {
 func (d *testDesk) kill(id string) {
 	if c := d.nodes[id]; c != nil {
 		delete(d.nodes, id)
+		if testHookApplied.Load() == nil {
+			testenv.AssertNoPanic(d.t, c.Jobs())
+		}
 		if err := c.Close(); err != nil {
 			d.t.Errorf("close %s: %v", id, err)
 		}

@@ -108,6 +108,9 @@ func (n *Node) startClock(l *Leadership, last desk.Time) error {
 		return nil // keepTime first waits for the other nodes' clocks
 	}
 	_, err := n.correctClock(l, now.Sub(last))
+	if HasCode(err, desk.Internal) {
+		return nil // a wrong clock is better than no leader, and keepTime tries again
+	}
 	return err
 }
 

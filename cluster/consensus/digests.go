@@ -28,6 +28,12 @@ const (
 	digestPollInterval = 200 * time.Millisecond
 )
 
+// Timing of majorityDigest.
+const (
+	majorityTimeout      = 5 * time.Second
+	majorityPollInterval = 20 * time.Millisecond
+)
+
 // NodeDigest is the digest of one node's records. Only digests of the same log entry can be compared.
 type NodeDigest struct {
 	ID      string
@@ -39,7 +45,7 @@ type NodeDigest struct {
 const digestReportSize = 8 + 8 + 32
 
 // reportDigest handles a digest request by broadcasting this node's digest at the last check. Only
-// the leader proposes checks, because a node whose digest differs from the proposer's stops.
+// the leader proposes checks, because a node whose digest differs from the check's stops.
 func (n *Node) reportDigest(wanted []byte) {
 	d, err := n.ownDigest(n.ctx)
 	if err != nil || len(wanted) != 8 {
@@ -64,8 +70,10 @@ func (n *Node) ownDigest(ctx context.Context) (NodeDigest, error) {
 	return d, err
 }
 
-// digestReports collects the nodes' answers during a comparison.
+// digestReports collects the nodes' answers.
 type digestReports struct {
+	last sync.Map // each node's last NodeDigest, even outside a comparison
+
 	mu     sync.Mutex
 	byNode map[string][]NodeDigest // by node; nil = no comparison in progress
 }
@@ -84,6 +92,8 @@ func (r *digestReports) receive(from string, data []byte) {
 }
 
 func (r *digestReports) add(x NodeDigest) {
+	r.last.Store(x.ID, x)
+
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.byNode == nil || len(r.byNode[x.ID]) > 1000 {
@@ -175,16 +185,18 @@ func (n *Node) CompareDigests(ctx context.Context) ([]NodeDigest, error) {
 // CatchUp waits until this node has applied everything that any node has acknowledged so far.
 // Without a majority it returns early: nothing can be acknowledged then.
 func (n *Node) CatchUp(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	if first, err := n.ownDigest(ctx); err == nil {
+		// The next check may have been proposed before this call, so wait for the one after it.
+		n.awaitCheck(ctx, first.Check+2, 2*time.Second)
+	}
+}
+
+// awaitCheck asks the leader for digest checks until this node has applied the one numbered want.
+func (n *Node) awaitCheck(ctx context.Context, want uint64, timeout time.Duration) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
-	first, err := n.ownDigest(ctx)
-	if err != nil {
-		return
-	}
-
-	// The next check may have been proposed before this call, so wait for the one after it.
-	for want := first.Check + 2; ; {
+	for {
 		d, err := n.ownDigest(ctx)
 		if err != nil || d.Check >= want {
 			return
@@ -195,6 +207,43 @@ func (n *Node) CatchUp(ctx context.Context) {
 			return
 		}
 	}
+}
+
+// majorityDigest returns the digest that a majority of the voters recorded at the last check, so that
+// a diverged leader stops itself instead of its followers. Without a majority it returns own.
+func (n *Node) majorityDigest(ctx context.Context, check uint64, own []byte) []byte {
+	ctx, cancel := context.WithTimeout(ctx, majorityTimeout)
+	defer cancel()
+
+	n.digests.last.Store(n.cfg.ID, NodeDigest{Check: check, Digest: own})
+	for {
+		if digest := n.digests.majority(n.Voters(), check); digest != nil {
+			return digest
+		}
+
+		err := n.Hint(wire.Hint{Kind: digestRequestHint, Data: binary.BigEndian.AppendUint64(nil, check)})
+		if err != nil || !lifetime.Sleep(ctx, majorityPollInterval) {
+			return own
+		}
+	}
+}
+
+// majority returns the digest that more than half of the voters have reported for a check, or nil.
+func (r *digestReports) majority(voters []string, check uint64) []byte {
+	votes := map[string]int{}
+	for _, id := range voters {
+		value, _ := r.last.Load(id)
+		report, ok := value.(NodeDigest)
+		if !ok || report.Check != check {
+			continue
+		}
+
+		votes[string(report.Digest)]++
+		if votes[string(report.Digest)] > len(voters)/2 {
+			return report.Digest
+		}
+	}
+	return nil
 }
 
 // latest returns each node's last report, or an empty one if it has not responded.

@@ -4,6 +4,7 @@ package consensus
 
 import (
 	"context"
+	"maps"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -14,6 +15,7 @@ import (
 const (
 	timerBatchSize   = 64                     // timers read per query
 	timerDebounce    = 200 * time.Millisecond // delay between an event and rereading the timers
+	timerPanicDelay  = time.Minute            // before a timer that panicked is fired again
 	entriesPerCheck  = 1000                   // log entries between two digest checks
 	expireInterval   = time.Hour
 	firstExpireDelay = time.Minute          // after the election
@@ -53,8 +55,10 @@ func (n *Node) fireTimers(l *Leadership) {
 	wake, stop := n.topics.subscribe(desk.TopicAll())
 	defer stop()
 
+	panicked := map[desk.Due]time.Time{}
 	for {
-		sleep, err := n.fireDue(l)
+		maps.DeleteFunc(panicked, func(_ desk.Due, at time.Time) bool { return time.Since(at) >= timerPanicDelay })
+		sleep, err := n.fireDue(l, panicked)
 		if l.ctx.Err() != nil {
 			return
 		}
@@ -74,8 +78,8 @@ func (n *Node) fireTimers(l *Leadership) {
 }
 
 // fireDue proposes FireTimer for timers that are due. It returns how long until the next one, but
-// at most a minute.
-func (n *Node) fireDue(l *Leadership) (time.Duration, error) {
+// at most a minute. It skips the timers in panicked, and adds those that panic.
+func (n *Node) fireDue(l *Leadership, panicked map[desk.Due]time.Time) (time.Duration, error) {
 	sleep := time.Minute
 	listDue := func(limit int) ([]desk.Due, error) {
 		timers, err := Get(l.ctx, n, func(src desk.Source) []desk.Due { return desk.NextDue(src, limit) })
@@ -92,7 +96,14 @@ func (n *Node) fireDue(l *Leadership) (time.Duration, error) {
 	}
 
 	err := lifetime.ProcessBatch(l.ctx, timerBatchSize, listDue, func(d desk.Due) error {
+		if _, skip := panicked[d]; skip {
+			return lifetime.ItemError("timer", d.Kind, &desk.Error{Code: desk.Internal})
+		}
+
 		_, err := n.Do(l.ctx, desk.Request{Actor: n.Self(), Command: &desk.FireTimer{Due: d}})
+		if HasCode(err, desk.Internal) {
+			panicked[d] = time.Now()
+		}
 		return lifetime.ItemError("timer", d.Kind, err)
 	})
 	return sleep, err
@@ -119,9 +130,15 @@ func (n *Node) checkDigests(l *Leadership) {
 		}
 
 		last = n.entries.Load()
-		if check, err := Get(l.ctx, n, desk.NextDigestCheck); err == nil {
-			n.DoOwn(l.ctx, check)
+		check, err := Get(l.ctx, n, desk.NextDigestCheck)
+		if err != nil {
+			continue
 		}
+
+		if check.Mark > 0 {
+			check.Digest = n.majorityDigest(l.ctx, check.Mark, check.Digest)
+		}
+		n.DoOwn(l.ctx, check)
 	}
 }
 

@@ -82,6 +82,7 @@ type Node struct {
 	purging       sync.Mutex // held by a purge
 	digests       digestReports
 	checkNow      lifetime.Flag // a digest check was requested
+	panics        *panicTracker
 
 	installs atomic.Uint64 // snapshots installed since startup
 	entries  atomic.Uint64 // commands applied since the start
@@ -106,6 +107,7 @@ func New(cfg Config, life *lifetime.Lifetime, records *store.Store, log *raftlog
 		topics:        newTopicHub(),
 		staleTails:    make(chan uint64, 1),
 		checkNow:      lifetime.NewFlag(),
+		panics:        newPanicTracker(life.Context(), cfg.Log),
 	}
 
 	n.cached = newCachedLog(log, &n.notifier)
@@ -180,6 +182,7 @@ func (n *Node) Run() {
 	n.life.Go(n.leadWhenElected)
 	n.life.Go(func() { n.wal.Watch(n.ctx) })
 	n.life.Go(n.watchReserve)
+	n.life.Go(n.watchPanics)
 }
 
 // transportTimeout is the timeout of a Raft RPC.

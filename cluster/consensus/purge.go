@@ -36,8 +36,9 @@ func (n *Node) Purge(ctx context.Context) error {
 
 	// Every entry under the old key must go, or the key would be kept and could decrypt the others.
 	until := max(n.wal.NewKey(), n.raft.LastIndex())
-	// Raft only takes a snapshot if there is a new entry.
-	if _, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}}); err != nil {
+	// Raft only takes a snapshot if there is a new entry. One that panics will do.
+	_, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}})
+	if err != nil && !HasCode(err, desk.Internal) {
 		return fmt.Errorf("purge the log: %w", err)
 	}
 

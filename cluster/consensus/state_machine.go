@@ -11,7 +11,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/snapshot"
-	"refdesk/cluster/store"
 	"refdesk/cluster/wire"
 )
 
@@ -67,6 +66,7 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 	}
 	defer tx.Rollback()
 
+	reporting := &reportingTx{tx, m.n.panics}
 	var events []desk.Event
 	for i, l := range logs {
 		if l.Index <= done {
@@ -77,7 +77,7 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 		case raft.LogConfiguration:
 			tx.SetConfig(l.Index, l.Data)
 		case raft.LogCommand:
-			r, more, err := applyOne(tx, l)
+			r, more, err := applyOne(reporting, l)
 			if err == nil {
 				err = m.n.checkLevelRaise(more)
 			}
@@ -97,7 +97,7 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 
 // applyOne applies a log entry. An error is fatal to the node. An empty entry is a new leader's
 // barrier.
-func applyOne(tx *store.Tx, l *raft.Log) (result, []desk.Event, error) {
+func applyOne(tx desk.Tx, l *raft.Log) (result, []desk.Event, error) {
 	if len(l.Data) == 0 {
 		return result{term: l.Term}, nil, nil
 	}
@@ -137,6 +137,12 @@ func (m *stateMachine) publish(events []desk.Event, entries int) {
 // Snapshot prepares a marker: the database itself is the snapshot. Entries from here on are
 // encrypted with another key, so that the previous keys can be destroyed when the log is truncated.
 func (m *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
+	// Raft counts the entries that ApplyBatch discarded as applied, and would skip them at the next
+	// start if a snapshot covered them.
+	if m.n.life.HasFailed() {
+		return nil, Stopping()
+	}
+
 	m.n.wal.NewKey()
 	return m.n.snaps.Take(), nil
 }

@@ -250,22 +250,27 @@ func (m *Members) announceUp() {
 	}
 }
 
-// proposeUp proposes NodeUp until it is accepted, and waits until it is applied here. It returns
-// false if the node is stopping.
+// proposeUp proposes NodeUp until it is accepted or panics, and waits until it is applied here. It
+// returns false if the node is stopping.
 func (m *Members) proposeUp(incarnation string) bool {
 	for m.ctx.Err() == nil && !m.life.HasFailed() {
 		sessions, chats := m.cfg.Live()
 		ctx, cancel := context.WithTimeout(m.ctx, consensus.DoTimeout)
-		reply, ok := m.node.DoOwn(ctx, &desk.NodeUp{
+		reply, err := m.node.Do(ctx, desk.Request{Actor: m.node.Self(), Command: &desk.NodeUp{
 			Node: m.cfg.ID, Incarnation: incarnation, Sessions: sessions, Chats: chats,
 			Address: m.cfg.Address, URL: m.cfg.URL, Level: m.cfg.Level,
-		})
-		if ok {
-			ok = m.node.WaitApplied(ctx, reply.Seq) == nil
+		}})
+		switch {
+		case err == nil:
+			err = m.node.WaitApplied(ctx, reply.Seq)
+		case consensus.HasCode(err, desk.Internal): // stale sessions are better than a node that never serves
+			err = m.node.Sync(ctx)
+		case !desk.Undecided(err):
+			m.log.Warn("internal command rejected", "command", "NodeUp", "err", err)
 		}
 
 		cancel()
-		if ok {
+		if err == nil {
 			return true
 		}
 		if !lifetime.Sleep(m.ctx, retryPause) {

@@ -234,6 +234,7 @@ func (w *world) down(i int) {
 	done := x.done
 	x.mu.Unlock()
 	if c != nil {
+		testenv.AssertNoPanic(w.t, c.Jobs())
 		_ = c.Close() // on a bad disk it complains
 	}
 	if done != nil {

@@ -24,6 +24,16 @@ func WaitJobSucceeds(t testing.TB, jobs *lifetime.Jobs, name string) {
 	waitJob(t, jobs, name, func(err error) bool { return err == nil })
 }
 
+// AssertNoPanic fails the test if a running node has recovered from a panic in desk.Apply.
+func AssertNoPanic(t testing.TB, jobs *lifetime.Jobs) {
+	t.Helper()
+	for _, job := range jobs.Status(time.Now()) {
+		if job.Name == "apply" && job.Err != nil {
+			t.Error(job.Err)
+		}
+	}
+}
+
 func waitJob(t testing.TB, jobs *lifetime.Jobs, name string, match func(error) bool) {
 	t.Helper()
 	err := Poll(func() error {

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+	_ "unsafe" // for go:linkname
+
+	"refdesk/cluster/consensus"
+	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
+)
+
+//go:linkname testHookApplied refdesk/cluster/desk.testHookApplied
+var testHookApplied atomic.Pointer[func(desk.Tx, desk.Command)]
+
+// plantPanic makes matching commands panic after their writes. Call it before starting the desk,
+// in a test that is not parallel.
+func plantPanic(t *testing.T, matches func(desk.Tx, desk.Command) bool) {
+	testHookApplied.Store(new(func(tx desk.Tx, c desk.Command) {
+		if matches(tx, c) {
+			panic("a patron's words")
+		}
+	}))
+	t.Cleanup(func() { testHookApplied.Store(nil) })
+}
+
+func isBadSetting(c desk.Command) bool {
+	x, ok := c.(*desk.SetSetting)
+	return ok && x.Setting.Name == "bad"
+}
+
+func TestFailedNodeSkipsNoEntries(t *testing.T) {
+	t.Parallel()
+	d := startDesk(t, 3, nil)
+	leader := d.leader()
+	victim := d.other(leader)
+	d.waitConverged()
+
+	// Without Run, nothing shuts Raft down after the failure.
+	c := d.nodes[victim]
+	c.life.Fail(errors.New("disk error"))
+	for i := range 3 {
+		d.do(leader, setting(fmt.Sprint("write", i), "x"))
+	}
+
+	last := d.status(leader).Applied
+	raft := c.Consensus.Raft()
+	d.waitUntil("the entries are discarded", func() bool { return raft.AppliedIndex() >= last && raft.Stats()["fsm_pending"] == "0" })
+	if err := raft.Snapshot().Error(); err == nil {
+		t.Fatal("the failed node took a snapshot, want an error")
+	}
+
+	d.kill(victim)
+	d.open(victim)
+	d.waitReady()
+	d.waitConverged()
+}
+
+func TestPanicOnEveryNodeRefusesCommand(t *testing.T) {
+	var fixed atomic.Bool
+	plantPanic(t, func(_ desk.Tx, c desk.Command) bool { return isBadSetting(c) && !fixed.Load() })
+
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+
+	d := startDesk(t, 3, func(c *Config) { c.Log = slog.New(slog.NewTextHandler(log, nil)) })
+	late := d.other(d.leader())
+	d.kill(late)
+	follower := d.other(d.leader())
+
+	ctx, cancel := context.WithTimeout(t.Context(), stepTimeout)
+	defer cancel()
+	for range 2 {
+		if _, err := d.nodes[follower].Do(ctx, setting("bad", "x")); !consensus.HasCode(err, desk.Internal) {
+			t.Fatalf("got %v, want Internal", err)
+		}
+	}
+
+	d.open(late)
+	d.waitReady()
+	d.waitConverged()
+	for _, c := range d.nodes {
+		testenv.WaitJobFails(t, c.Jobs(), "apply", "SetSetting panicked")
+	}
+
+	logged, _ := os.ReadFile(log.Name())
+	if text := string(logged); strings.Count(text, "stack=") != 3 || strings.Contains(text, "patron's words") {
+		t.Errorf("want one stack per node and no patron text, got:\n%s", text)
+	}
+
+	fixed.Store(true)
+	d.do(follower, setting("bad", "x")) // with the same key
+	d.waitConverged()
+	if got := d.countSettingChanges(late)["bad"]; got != 1 {
+		t.Errorf("the command was applied %d times, want 1", got)
+	}
+}
+
+func TestPanicOnOneNodeStopsOnlyThatNode(t *testing.T) {
+	plantPanic(t, func(tx desk.Tx, c desk.Command) bool {
+		_, isVictim := tx.Get("meta", "victim")
+		return isVictim && isBadSetting(c)
+	})
+
+	for _, role := range []string{"follower", "leader"} {
+		t.Run(role, func(t *testing.T) {
+			d := startDesk(t, 3, nil)
+			victim := d.leader()
+			if role == "follower" {
+				victim = d.other(victim)
+			}
+			d.waitConverged()
+
+			c := d.nodes[victim]
+			tx, err := c.store.Begin()
+			if err != nil {
+				t.Fatal(err)
+			}
+			tx.Put("meta", "victim", []byte{1}, nil, nil) // outside the digest
+			if err := tx.Commit(); err != nil {
+				t.Fatal(err)
+			}
+
+			ctx, cancel := context.WithTimeout(t.Context(), stepTimeout)
+			defer cancel()
+			_, _ = c.Do(ctx, setting("bad", "x")) // the result is the leader's
+			delete(d.nodes, victim)
+			if err := c.Run(ctx); !errors.Is(err, desk.ErrDiverged) {
+				t.Fatalf("Run = %v, want ErrDiverged", err)
+			}
+
+			if reply := d.do(d.leader(), setting("bad", "x")); !reply.Again {
+				t.Errorf("retry = %+v, want the result that the other nodes recorded", reply)
+			}
+			d.waitConverged()
+		})
+	}
+}
+
+func TestNodeServesDespitePanicsAtStartup(t *testing.T) {
+	var restarted atomic.Bool
+	plantPanic(t, func(_ desk.Tx, c desk.Command) bool {
+		switch c.(type) {
+		case *desk.NodeUp, *desk.JumpTime, *desk.Expire:
+			return restarted.Load()
+		}
+		return false
+	})
+
+	d := startDesk(t, 1, nil)
+	d.kill("n0")
+	restarted.Store(true)
+	d.tune = func(c *Config) { c.Now = func() time.Time { return time.Now().Add(time.Hour) } }
+
+	c := d.open("n0")
+	d.waitReady()
+	d.do("n0", setting("good", "x"))
+	if err := c.Consensus.Purge(t.Context()); err != nil {
+		t.Errorf("Purge = %v, want nil", err)
+	}
+}
