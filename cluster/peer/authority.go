@@ -19,9 +19,10 @@ import (
 
 // Certificate validity periods.
 const (
-	authorityYears   = 10
-	certificateYears = 5
-	clockSlack       = 24 * time.Hour // NotBefore is backdated by this much
+	authorityYears = 10
+	nodeYears      = 5
+	serverYears    = 2              // Apple's systems reject more than 825 days
+	clockSlack     = 24 * time.Hour // NotBefore is backdated by this much
 )
 
 // Authority is the certificate authority of one desk: it issues certificates to nodes and, in a
@@ -96,7 +97,7 @@ func (a *Authority) signNode(id string, public *ecdsa.PublicKey, now time.Time) 
 	if id == "" || len(id) > 64 {
 		return nil, fmt.Errorf("invalid node ID %.70q: must be 1 to 64 bytes", id)
 	}
-	t := template("node "+id, now, certificateYears)
+	t := template("node "+id, now, nodeYears)
 	t.URIs = []*url.URL{{Scheme: "refdesk", Host: "node", Path: "/" + id}}
 	t.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth}
 	return a.sign(t, public)
@@ -133,7 +134,7 @@ func (a *Authority) signServer(hosts []string, public *ecdsa.PublicKey, now time
 		return nil, errors.New("the CA is limited to other host names")
 	}
 
-	t := template(hosts[0], now, certificateYears)
+	t := template(hosts[0], now, serverYears)
 	for _, h := range hosts {
 		if ip := net.ParseIP(h); ip != nil {
 			t.IPAddresses = append(t.IPAddresses, ip)
