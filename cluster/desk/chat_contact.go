@@ -53,3 +53,27 @@ func (r Reader) TicketAddressOf(number uint64) TicketAddress {
 		Correctable: chatControls(r.src, t, chat.Email),
 	}
 }
+
+// ReplyAddress is where replies to a chat's patron are emailed.
+type ReplyAddress struct {
+	Email    string // "" = none, or it was set on a ticket that the actor may not read
+	Ticket   uint64 // the chat's ticket, if its address differs from the chat's
+	Proposed bool   // the chat's address is a proposal for Ticket
+}
+
+// ReplyAddress returns the address of a chat's ticket, or else the chat's own. Only staff with access
+// to the chat, and nodes, are told of a difference.
+func (r Reader) ReplyAddress(chat *Chat) ReplyAddress {
+	t := ticketOf(r.src, chat.Number)
+	differs := t != nil && t.Email != "" && !chat.Masked && !sameAddress(t.Email, chat.Email)
+	if !differs || (r.who.Kind != StaffKind && r.who.Kind != NodeKind) || !r.CanInChat(chat, ReadChat) {
+		return ReplyAddress{Email: chat.Email}
+	}
+
+	address := ReplyAddress{Ticket: t.Number, Proposed: proposedAddress(r.src, t) != ""}
+	cameFromChat := lastEntryAbout(r.src, t, RequesterChanged) == 0
+	if _, err := r.TicketOf(chat.Number); err == nil || cameFromChat {
+		address.Email = t.Email
+	}
+	return address
+}

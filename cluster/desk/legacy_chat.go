@@ -2,6 +2,12 @@
 
 package desk
 
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
 // Rules for chats at earlier feature levels.
 
 // legacyContinueByMail moves the patron's unanswered message into the chat's ticket, for a reply by
@@ -55,4 +61,17 @@ func (s *state) legacyChatActive(x *OpenLibraryLink, newest, answer *Line, resto
 func (s *state) updateToTag(chat *Chat) {
 	d := get[Department](s, departmentKey(chat.Department))
 	chat.ToTag = !s.has(featureWrapUp) && chat.State == Closed && len(chat.Tags) == 0 && d != nil && !d.Untagged
+}
+
+// legacyPatronWroteAddress reports whether one of the patron's lines has the chat's address as a whole
+// word. With featureGuardedAddresses, givenAddresses decides instead.
+func legacyPatronWroteAddress(src Source, chat *Chat) bool {
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`,;:<>()"`, r) }
+	isAddress := func(word string) bool { return sameAddress(strings.TrimRight(word, ".!?"), chat.Email) }
+	for l := range each[Line](src, Range{Prefix: string(chat.key())}) {
+		if l.From == FromPatron && slices.ContainsFunc(strings.FieldsFunc(l.Text, isSeparator), isAddress) {
+			return true
+		}
+	}
+	return false
 }

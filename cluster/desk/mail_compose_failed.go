@@ -25,19 +25,24 @@ func (x *FailComposition) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Over, FieldEntry)
 	}
 
-	m := s.queueMail(MailOut{
-		Ticket:    x.Ticket,
-		Entry:     x.Entry,
-		Purpose:   e.Purpose,
-		From:      x.From,
-		To:        e.Recipients,
-		Date:      s.now,
-		LastError: x.Why,
-	})
-	e.MailID = m.ID
-	put(s, e)
-
+	m := s.queueEnvelope(e, x.From, x.Why)
 	reply := s.setMailState(m, OutFailed)
 	s.mailUndelivered(m, mailFailed, x.Why, m.To, nil)
 	return reply, nil
+}
+
+// queueEnvelope gives an entry an email without content, which the caller must then fail.
+func (s *state) queueEnvelope(e *TicketEntry, from, why string) *MailOut {
+	m := s.queueMail(MailOut{
+		Ticket:    e.Ticket,
+		Entry:     e.N,
+		Purpose:   e.Purpose,
+		From:      from,
+		To:        e.Recipients,
+		Date:      s.now,
+		LastError: why,
+	})
+	e.MailID = m.ID
+	put(s, e)
+	return m
 }

@@ -159,12 +159,14 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued) {
+
+	m := s.mailOut(e.MailID)
+	cancelled := m != nil && m.wasCancelled() && s.has(featureGuardedAddresses)
+	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued && !cancelled) {
 		return Reply{}, refuseField(Over, FieldEntry)
 	}
 
-	m := s.mailOut(e.MailID)
-	if s.now >= e.HoldUntil || (m != nil && m.State != OutQueued) {
+	if s.now >= e.HoldUntil || (m != nil && m.State != OutQueued && !cancelled) {
 		return Reply{}, &Error{Code: Over, Field: FieldEntry, At: e.HoldUntil}
 	}
 

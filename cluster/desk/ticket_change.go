@@ -304,12 +304,18 @@ func (s *state) maskNewSubject(subject string) string {
 const FieldOwnAddress = "own_address"
 
 // SetTicketRequester corrects a ticket's requester and Cc list. An empty Name or Email is left
-// unchanged. Use ResendEntry to resend emails that failed.
+// unchanged. Unsent replies to the old address fail, and the reply's Value is then ResultMailCancelled.
+// Use ResendEntry to resend emails that failed.
 type SetTicketRequester struct {
 	Ticket      uint64
 	Name, Email string
 	AddCc       []string
 	RemoveCc    []string
+
+	// Accept applies an AddressProposal, and ignores the name and the Cc list. It fails with Conflict
+	// (Field "proposal") unless Ticket, Email and Resend still match the proposal.
+	Accept bool     `since:"10"`
+	Resend []uint64 `since:"10"` // entry numbers of AddressProposal.Replies
 }
 
 func (x *SetTicketRequester) apply(s *state) (Reply, error) {
@@ -326,6 +332,10 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	if x.Accept {
+		return x.acceptProposal(s, t)
+	}
+
 	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), func(a string) bool { return containsAddress(x.RemoveCc, a) })
 	for _, address := range x.AddCc {
 		if !s.has(featureDistinctCc) || !containsAddress(t.Cc, address) {
@@ -338,7 +348,9 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Busy, FieldCc)
 	}
 
-	return s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email)), nil
+	old := t.Email
+	reply := s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email))
+	return reply.and(s.cancelMailTo(t, old)), nil
 }
 
 // setRequester changes the requester's name and address. A new address is unverified.
@@ -349,6 +361,9 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 	if !sameAddress(t.Email, email) {
 		t.Verified = false
 		t.Cc = withoutAddress(t.Cc, email)
+		if s.has(featureGuardedAddresses) { // otherwise resendTo would keep the old address
+			t.Listed = withoutAddress(t.Listed, t.Email)
+		}
 	}
 	if s.has(featureAddressCorrection) {
 		s.correctMerged(t, t.Email, email)

@@ -164,22 +164,6 @@ func isConfidential(src Source, t *Ticket) bool {
 	return chat != nil && (chat.NoStore || load[UrgentChat](src, chat.key()) != nil)
 }
 
-// patronGaveAddress reports whether the patron of a ticket's chat entered, mentioned or confirmed
-// the ticket's address.
-func patronGaveAddress(src Source, t *Ticket) bool {
-	chat := loadOr(src, &Chat{Number: t.Chat})
-	if sameAddress(chat.Email, t.Email) && (chat.Verified || chat.EmailFromPatron) {
-		return true
-	}
-
-	for l := range each[Line](src, Range{Prefix: string(chat.key())}) {
-		if l.From == FromPatron && t.Email != "" && strings.Contains(lower(l.Text), lower(t.Email)) {
-			return true
-		}
-	}
-	return false
-}
-
 // readers lists the addresses that wrote or received a message. For an incoming one, the author is
 // first.
 func (e *TicketEntry) readers() []string {

@@ -26,15 +26,24 @@ func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 	if s.has(featureHeldRedirects) {
 		s.recordOldAddress(t, old)
 	}
-	if !s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
-		return
+	if s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
+		s.resendToRequester(t)
 	}
+	s.cancelMailTo(t, old)
+}
 
+// followsRequester reports whether a redirect sends the entry's email again.
+func (e *TicketEntry) followsRequester() bool {
+	return e.Mail != OutNone && e.Mail != OutUndone && !e.Aside
+}
+
+// resendToRequester sends a ticket's emails again after its address was corrected.
+func (s *state) resendToRequester(t *Ticket) {
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
-		if e.Mail == OutNone || e.Mail == OutUndone || e.Aside {
+		if !e.followsRequester() {
 			continue
 		}
-		if e.Purpose == MailAck && !s.allowAutomaticMail(chat.Email, formAcksPerDay, formAcksPerDay) {
+		if e.Purpose == MailAck && !s.allowAutomaticMail(t.Email, formAcksPerDay, formAcksPerDay) {
 			continue
 		}
 
@@ -58,6 +67,9 @@ func (s *state) hasLeftQueue(e *TicketEntry) bool {
 func (s *state) recordOldAddress(t *Ticket, address string) {
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
 		sent := e.Purpose == MailAnswer && e.Mail != OutUndone && e.Mail != OutFailed && s.hasLeftQueue(e)
+		if m := s.mailOut(e.MailID); m != nil && m.Purpose == MailAnswer && m.isUnsent() && s.has(featureGuardedAddresses) {
+			sent = !containsAddress(m.To, address) // an earlier attempt reached it
+		}
 		if sent && containsAddress(e.Recipients, address) {
 			s.addSystemEntry(t, SentToOldAddress, address, 0)
 			return
@@ -92,7 +104,8 @@ func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Rep
 	e.HoldUntil = 0
 	if m := s.mailOut(e.MailID); m != nil {
 		e.MessageID = m.MessageID
-		if m.isFinal() { // it may have been delivered or bounced since
+		doubtful := m.State == OutDoubtful && s.has(featureGuardedAddresses)
+		if m.isFinal() || doubtful { // it may have been delivered or bounced since
 			e.Mail = m.State
 		}
 	}

@@ -31,9 +31,13 @@ func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
 	switch {
 	case !strings.EqualFold(oldEmail, t.Email):
 		what := RequesterChanged
-		switch s.env.Command.(type) {
+		switch x := s.env.Command.(type) {
 		case *SetContact, *OpenTicket:
 			what = RequesterCorrected
+		case *SetTicketRequester:
+			if x.Accept && len(x.Resend) > 0 { // the replies follow, so it is the same patron
+				what = RequesterCorrected
+			}
 		}
 		s.addSystemEntry(t, what, cmp.Or(oldEmail, noAddress)+addressArrow+t.Email, 0)
 	case oldName != t.Name:
@@ -58,6 +62,6 @@ func (s *state) applyChatAddress(t *Ticket, chat *Chat, previous string) {
 		s.redirectTicket(t, chat)
 	case !sameAddress(previous, chat.Email):
 		s.addSystemEntry(t, RequesterKept, "", chat.Number)
-		s.openForNewAddress(t)
+		s.openForProposal(t)
 	}
 }

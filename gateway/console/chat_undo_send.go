@@ -58,9 +58,10 @@ func (cc *commandContext) heldEmails(chat uint64) (held []*desk.TicketEntry) {
 	return held
 }
 
-// canUnsend reports whether e is a reply that is still waiting to be sent.
+// canUnsend reports whether e is a reply that is still held, even if a change of address has failed it.
 func (cc *commandContext) canUnsend(e *desk.TicketEntry) bool {
-	return e.Purpose == desk.MailAnswer && e.HoldUntil > cc.now && (e.Mail == desk.OutWanted || e.Mail == desk.OutQueued)
+	unsent := e.Mail == desk.OutWanted || e.Mail == desk.OutQueued || e.Mail == desk.OutFailed
+	return e.Purpose == desk.MailAnswer && e.HoldUntil > cc.now && unsent
 }
 
 // firstCopy identifies a reply that may have a copy in each of several merged tickets.

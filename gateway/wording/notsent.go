@@ -47,3 +47,6 @@ func AddressKept(chat uint64) string {
 	return fmt.Sprintf("Another email address was given in chat %d. Answers do not go there, because it may belong to a different person. "+
 		"Check it in the chat before you change the address.", chat)
 }
+
+// MailCancelled describes desk.ResultMailCancelled.
+const MailCancelled = "A reply to the old address was cancelled. Resend it on the ticket’s page if it is for this patron."

@@ -37,3 +37,9 @@ func (o Ops) SetRequester(ctx context.Context, x Requester) (desk.Reply, error) 
 	}
 	return o.Commit(ctx, "", (*desk.SetTicketRequester)(&x))
 }
+
+// AcceptAddress applies a desk.AddressProposal, given its ticket, and the address and the entry numbers
+// of the replies that the user was shown. Those replies are held again, so Unsend can cancel them.
+func (o Ops) AcceptAddress(ctx context.Context, ticket uint64, email string, replies []uint64) (desk.Reply, error) {
+	return o.SetRequester(ctx, Requester{Ticket: ticket, Email: email, Accept: true, Resend: replies})
+}

@@ -3,11 +3,7 @@
 package triage
 
 import (
-	"regexp"
 	"slices"
-	"strings"
-
-	"golang.org/x/text/width"
 
 	"refdesk/cluster/desk"
 )
@@ -16,26 +12,6 @@ const (
 	maxOfferedEmails = 3
 	maxEmailLookback = 50 // lines
 )
-
-// emailRE matches an email address in group 1, or a URL, whose parts must not be taken for one. It
-// accepts only Latin letters, because Chinese text has no spaces around an address.
-var emailRE = regexp.MustCompile(`(?i)https?://\S+|` +
-	`([\p{Latin}\d_][\p{Latin}\d_'+%=&-]*(?:\.[\p{Latin}\d_'+%=&-]+)*@(?:[\p{Latin}\d-]+\.)+\p{Latin}[\p{Latin}\d-]*\p{Latin})`)
-
-// EmailsIn returns the email addresses in a message.
-func EmailsIn(text string) (addresses []string) {
-	if !strings.ContainsAny(text, "@＠") {
-		return nil
-	}
-
-	text = strings.ReplaceAll(width.Fold.String(text), "’", "'")
-	for _, match := range emailRE.FindAllStringSubmatch(text, -1) {
-		if desk.ValidEmail(match[1]) {
-			addresses = append(addresses, match[1])
-		}
-	}
-	return addresses
-}
 
 // TypedEmails returns the addresses that a patron has typed in a chat, newest message first. They
 // may belong to someone else, so callers must only offer them to staff. If the chat has an address,
@@ -51,7 +27,7 @@ func TypedEmails(r desk.Reader, chat *desk.Chat) (typed []string) {
 			continue
 		}
 
-		found := EmailsIn(l.Text)
+		found := desk.EmailsIn(l.Text)
 		if containsAddress(found, chat.Email) {
 			return typed
 		}

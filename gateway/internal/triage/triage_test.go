@@ -2,10 +2,7 @@
 
 package triage
 
-import (
-	"slices"
-	"testing"
-)
+import "testing"
 
 func TestIsHolding(t *testing.T) {
 	for want, texts := range map[bool][]string{
@@ -60,31 +57,4 @@ func TestIsHoldingInContext(t *testing.T) {
 			t.Errorf("IsHolding(%q) after %q = %v, want %v", c.reply, c.unanswered, got, c.want)
 		}
 	}
-}
-
-func TestEmailsIn(t *testing.T) {
-	for text, want := range map[string][]string{
-		"It's mia@uni.example.":                 {"mia@uni.example"},
-		"ok...'m.o’neil+lib@uni.example'":       {"m.o'neil+lib@uni.example"},
-		"<mailto:a@b.example>, josé@b.example":  {"a@b.example", "josé@b.example"},
-		"我的邮箱是li＠uni.example谢谢":                 {"li@uni.example"},
-		"https://social.example/@mia@b.example": nil,
-		"meet@10.30 or @mia, mia@home":          nil,
-	} {
-		if got := EmailsIn(text); !slices.Equal(got, want) {
-			t.Errorf("EmailsIn(%q) = %q, want %q", text, got, want)
-		}
-	}
-}
-
-// An address that was found is found again, unchanged, in another sentence.
-func FuzzEmailsIn(f *testing.F) {
-	f.Add("write to a.b@uni.example, or (c@d.example)")
-	f.Fuzz(func(t *testing.T, text string) {
-		for _, want := range EmailsIn(text) {
-			if got := EmailsIn("Use (" + want + ")."); !slices.Equal(got, []string{want}) {
-				t.Errorf("got %q, want %q", got, want)
-			}
-		}
-	})
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/triage"
 )
 
 // Patrons is the patron directory.
@@ -16,19 +15,18 @@ type Patrons interface {
 	HasEmail(ctx context.Context, address string) (bool, error)
 }
 
-// maxAddressLookback is how many of a chat's last lines are searched for the patron's address.
-const maxAddressLookback = 100
-
 // ticketAddress returns what a patron may see of the address that their ticket is answered at, and
 // whether to offer a correction. Anyone can chat under any name, so an address that the patron did not
 // give is omitted if the desk knows it, and otherwise abbreviated unless it is a typo of theirs.
 func (s *Service) ticketAddress(ctx context.Context, number uint64) (shown string, mistyped bool, err error) {
 	var address desk.TicketAddress
 	var given []string
-	err = s.store.View(ctx, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (err error) {
+	err = s.store.View(ctx, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) error {
 		address = rd.TicketAddressOf(number)
-		given, err = givenAddresses(rd, number)
-		return err
+		if address.Email != "" {
+			given = rd.GivenAddresses(number)
+		}
+		return nil
 	})
 
 	email := strings.ToLower(address.Email)
@@ -65,25 +63,6 @@ func (s *Service) mayBeInDirectory(ctx context.Context, email string) bool {
 	}
 	listed, err := s.cfg.Patrons.HasEmail(ctx, email)
 	return listed || err != nil
-}
-
-// givenAddresses returns the addresses that a patron has entered, verified or mentioned, in lower case.
-func givenAddresses(rd desk.Reader, number uint64) (given []string, err error) {
-	chat, err := rd.Chat(number)
-	if err != nil {
-		return nil, err
-	}
-	if chat.EmailFromPatron || chat.Verified {
-		return []string{strings.ToLower(chat.Email)}, nil
-	}
-
-	lines, err := rd.Lines(number, chat.Lines-min(chat.Lines, maxAddressLookback), 0)
-	for _, l := range lines {
-		if l.From == desk.FromPatron {
-			given = append(given, triage.EmailsIn(strings.ToLower(l.Text))...)
-		}
-	}
-	return given, err
 }
 
 // isTypoOf reports whether copied differs from own in one place. Before the @, that is one byte or two

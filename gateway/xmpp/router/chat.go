@@ -10,7 +10,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/triage"
 )
 
 // historyLines is how many lines of a chat its introduction quotes.
@@ -95,7 +94,7 @@ func (m *member) lineOf(r desk.Reader, e desk.Event) (renderedLine, error) {
 	}
 
 	out.warning = console.LineWarning(r, l)
-	if l.From == desk.FromPatron && len(triage.EmailsIn(l.Text)) > 0 {
+	if l.From == desk.FromPatron && len(desk.EmailsIn(l.Text)) > 0 {
 		out.emailOffer = console.EmailOffer(r, chat)
 	}
 	if l.Kind == desk.FileLine {

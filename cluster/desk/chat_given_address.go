@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"regexp"
+	"strings"
+)
+
+// emailRE matches an email address in group 1, or a URL, whose parts must not be taken for one. It
+// accepts only Latin letters, because Chinese text has no spaces around an address.
+var emailRE = regexp.MustCompile(`(?i)https?://\S+|` +
+	`([\p{Latin}\d_][\p{Latin}\d_'+%=&-]*(?:\.[\p{Latin}\d_'+%=&-]+)*@(?:[\p{Latin}\d-]+\.)+\p{Latin}[\p{Latin}\d-]*\p{Latin})`)
+
+// EmailsIn returns the email addresses in a message. Apply depends on it, so a change to what it
+// matches needs a feature level.
+func EmailsIn(text string) (addresses []string) {
+	if !strings.ContainsAny(text, "@＠") {
+		return nil
+	}
+
+	text = strings.Map(foldAddressRune, text)
+	for _, match := range emailRE.FindAllStringSubmatch(text, -1) {
+		if ValidEmail(match[1]) {
+			addresses = append(addresses, match[1])
+		}
+	}
+	return addresses
+}
+
+// foldAddressRune maps full-width forms and the curly apostrophe to ASCII.
+func foldAddressRune(r rune) rune {
+	switch {
+	case r >= '！' && r <= '～':
+		return r - '！' + '!'
+	case r == '\u3000':
+		return ' '
+	case r == '’':
+		return '\''
+	}
+	return r
+}
+
+// givenAddresses returns the addresses that a chat's patron has entered, verified or mentioned, in
+// lower case.
+func givenAddresses(src Source, chat *Chat) (given []string) {
+	if chat.EmailFromPatron || chat.Verified {
+		given = append(given, lower(chat.Email))
+	}
+
+	for l := range each[Line](src, Range{Prefix: string(chat.key())}) {
+		if l.From == FromPatron {
+			given = append(given, EmailsIn(lower(l.Text))...)
+		}
+	}
+	return given
+}
+
+// patronGaveAddress reports whether the patron of a ticket's chat gave the ticket's address.
+func patronGaveAddress(src Source, t *Ticket) bool {
+	return containsAddress(givenAddresses(src, loadOr(src, &Chat{Number: t.Chat})), t.Email)
+}
+
+// GivenAddresses returns the addresses that a chat's patron has entered, verified or mentioned, in
+// lower case. Any other address may be another person's. Only nodes may read them.
+func (r Reader) GivenAddresses(number uint64) []string {
+	if r.who.Kind != NodeKind {
+		return nil
+	}
+	return givenAddresses(r.src, loadOr(r.src, &Chat{Number: number}))
+}

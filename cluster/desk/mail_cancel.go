@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+// ResultMailCancelled is the Reply.Value of SetTicketRequester if it stopped a reply to the old address.
+const ResultMailCancelled = "mail-cancelled"
+
+// addressChangedReason is the MailOut.LastError of a cancelled email. It is stored, so it must not change.
+const addressChangedReason = "cancelled because the patron's address was changed"
+
+// isUnsent reports whether the email has certainly not reached its remaining recipients yet. A claimed
+// one can still be stopped, because the sender commits MailDot before it completes the transaction.
+func (m *MailOut) isUnsent() bool {
+	return m.State == OutQueued || m.State == OutDeferred || m.State == OutClaimed
+}
+
+// wasCancelled reports whether cancelMail stopped the email in time.
+func (m *MailOut) wasCancelled() bool {
+	return m.State == OutFailed && m.LastError == addressChangedReason
+}
+
+// cancelMailTo stops the emails to t's former address, also in the patron's tickets that were merged into t.
+func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
+	if !s.has(featureGuardedAddresses) || sameAddress(t.Email, old) {
+		return reply
+	}
+
+	for _, part := range s.withMerged(t) {
+		if !sameAddress(part.Email, t.Email) {
+			continue
+		}
+
+		for _, e := range find[TicketEntry](s, Range{Prefix: string(part.key())}) {
+			if e.Mail == OutWanted && containsAddress(e.Recipients, old) {
+				s.queueEnvelope(e, "", addressChangedReason)
+			}
+		}
+
+		for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(part.key())}) {
+			forPatron := m.Purpose == MailAnswer || m.Purpose == MailAck
+			if forPatron && containsAddress(m.To, old) && !m.isFinal() && m.State != OutDoubtful {
+				reply = reply.and(s.cancelMail(m))
+			}
+		}
+	}
+	return reply
+}
+
+// cancelMail ends the delivery of an email. It fails, or becomes doubtful if the server may have it.
+func (s *state) cancelMail(m *MailOut) Reply {
+	outcome := OutDoubtful
+	what := mailDoubtful
+	if m.isUnsent() {
+		outcome = OutFailed
+		what = mailFailed
+	}
+	m.LastError = addressChangedReason
+
+	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
+	if e == nil || e.MailID != m.ID { // a new email replaces it, so there is nothing to report
+		m.State = outcome
+		s.putMail(m)
+		s.clearResendCount(m.ID)
+		return Reply{}
+	}
+
+	s.setMailState(m, outcome)
+	if m.Purpose != MailAnswer {
+		return Reply{Seq: s.meta.Seq}
+	}
+
+	s.mailUndelivered(m, what, m.LastError, m.To, nil)
+	return Reply{Seq: s.meta.Seq, Value: ResultMailCancelled}
+}
