@@ -58,6 +58,7 @@ func (s *simulation) features() []feature {
 		{40, s.mergeGenerators()},
 		{40, s.forwardGenerators()},
 		{40, s.replyBoxGenerators()},
+		{20, s.addressGenerators()},
 		{30, s.mailGenerators()},
 		{25, s.smsGenerators()},
 		{30, s.departureGenerators()},

@@ -149,6 +149,13 @@ func (m *model) updateDelivery(o outcome) {
 		}
 	}
 
+	for _, e := range written[desk.TicketEntry](o) {
+		if isCorrection(o.Command) && (e.Mail == desk.OutFailed || e.Mail == desk.OutDoubtful) {
+			r := m.replyAt(entryRef(e.Ticket, e.N))
+			r.missed = slices.Clone(r.to)
+		}
+	}
+
 	for _, text := range written[desk.SMSOut](o) {
 		if text.State == desk.OutFailed || text.State == desk.OutDoubtful {
 			r := m.replyAt(entryRef(text.Ref.Ticket, text.Ref.Entry))

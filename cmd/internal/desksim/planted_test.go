@@ -44,6 +44,15 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 		return command
 	},
 
+	// An address that is given in a chat always replaces its ticket's.
+	guardedAddressPromise: func(s *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.SetContact); ok {
+			t := s.ticketOfChat(x.Chat)
+			s.execute(s.state, desk.Request{Actor: cliActor, Command: &desk.SetTicketRequester{Ticket: t.Number, Email: x.Email}})
+		}
+		return command
+	},
+
 	// Undo forgets the ticket's earlier values.
 	"Undone": func(s *simulation, command desk.Command) desk.Command {
 		if _, ok := command.(*desk.UndoReply); ok {

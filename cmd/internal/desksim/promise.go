@@ -36,18 +36,19 @@ const (
 
 // promises lists the promises by name. Each needs a planted bug in TestPlantedBugs.
 var promises = map[string]func(*simulation) promise{
-	"Listed":             newListed,
-	"Answerable":         func(s *simulation) promise { return &answerable{s: s} },
-	"Sent":               newSent,
-	"Right party":        newRightParty,
-	"DraftAudience":      func(s *simulation) promise { return &draftAudience{s: s} },
-	"Undone":             func(s *simulation) promise { return &undone{s: s} },
-	"Expires":            func(s *simulation) promise { return &expires{s: s} },
-	erasedAlonePromise:   func(s *simulation) promise { return &erasedAlone{s: s} },
-	staysErasedPromise:   func(s *simulation) promise { return &staysErased{s: s} },
-	keptApartPromise:     newKeptApart,
-	"Redacted":           func(s *simulation) promise { return &redacted{s: s} },
-	"No stale reference": newNoStaleReference,
+	"Listed":              newListed,
+	"Answerable":          func(s *simulation) promise { return &answerable{s: s} },
+	"Sent":                newSent,
+	"Right party":         newRightParty,
+	"DraftAudience":       func(s *simulation) promise { return &draftAudience{s: s} },
+	"Undone":              func(s *simulation) promise { return &undone{s: s} },
+	"Expires":             func(s *simulation) promise { return &expires{s: s} },
+	erasedAlonePromise:    func(s *simulation) promise { return &erasedAlone{s: s} },
+	staysErasedPromise:    func(s *simulation) promise { return &staysErased{s: s} },
+	guardedAddressPromise: func(s *simulation) promise { return &guardedAddress{s: s} },
+	keptApartPromise:      newKeptApart,
+	"Redacted":            func(s *simulation) promise { return &redacted{s: s} },
+	"No stale reference":  newNoStaleReference,
 }
 
 // noHooks is embedded by promises that do not need every method.

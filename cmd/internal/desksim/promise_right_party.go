@@ -89,8 +89,13 @@ func (p *rightParty) before(request desk.Request) {
 	case *desk.CorrectLine: // the line's email may not have been composed yet
 		p.pending = grant{x.Text, p.chatGrant(x.Chat).to}
 	case *desk.SetContact:
-		if request.Actor.Kind != desk.PatronKind || !p.staffAddress[x.Chat] {
+		if request.Actor.Kind != desk.PatronKind || (s.level() < 10 && !p.staffAddress[x.Chat]) {
 			p.correction = p.correctionGrant(x.Chat, x.Email)
+		}
+	case *desk.SetTicketRequester:
+		p.correction.to = []string{x.Email}
+		for _, n := range x.Resend {
+			p.correction.content += " " + s.content(entryRef(x.Ticket, n))
 		}
 	}
 }

@@ -59,6 +59,10 @@ func (p *sent) after(o outcome) {
 		p.receiveKeyword(x)
 	case *desk.ResendEntry:
 		p.repeats[entryRef(x.Ticket, x.Entry)]++
+	case *desk.SetTicketRequester:
+		for _, n := range x.Resend {
+			p.repeats[entryRef(x.Ticket, n)]++
+		}
 	case *desk.SetContact:
 		p.allowRedirect(o)
 	case *desk.OpenTicket:
