@@ -6,7 +6,7 @@ package docs
 import "embed"
 
 // Files holds the manual's pages, pictures and example files. README.md is the index. File names
-// may change between releases.
+// may change between releases. The pages for developers are left out.
 //
-//go:embed *.md openapi.json staff admin operations reference development images examples monitoring proxy
+//go:embed *.md openapi.json staff admin operations reference images examples monitoring proxy
 var Files embed.FS

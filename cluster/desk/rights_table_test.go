@@ -296,7 +296,7 @@ func assertPermissionsPage(t *testing.T, page, want string) {
 }
 
 // TestRightsTable attempts every operation as each kind of staff, and compares the results with the
-// manual's full and summary tables.
+// golden file and the manual's summary.
 func TestRightsTable(t *testing.T) {
 	shared := tryAll(t, "north")
 	single := tryAll(t, "")
@@ -332,7 +332,7 @@ func TestRightsTable(t *testing.T) {
 		fmt.Fprintf(&out, "- %s\n", group.words)
 	}
 
-	assertPermissionsPage(t, "docs/reference/permissions.md", out.String())
+	assertPermissionsPage(t, "cluster/desk/testdata/permissions.md", out.String())
 	assertPermissionsPage(t, "docs/admin/permissions.md", summaryTable(t, headings, cells))
 }
 

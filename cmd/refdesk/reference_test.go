@@ -52,27 +52,17 @@ func markdown(text string) string {
 
 func TestCLIReference(t *testing.T) {
 	var b strings.Builder
-	b.WriteString("`refdesk help COMMAND` prints the same information. The exit status is 0 on success, 1 on failure\n" +
-		"and 2 for a usage error. For scripts, see [Automation](../operations/automation.md).\n\n" +
-		"Commands that work on an existing node also take these flags:\n\n")
-	writeFlagTable(&b, []option{{"--dir", "DIR", dirUsage}, {"-c", "FILE", configUsage}})
+	b.WriteString("`refdesk help COMMAND` and `man refdesk` give each command's flags and an example. The exit status is 0 on success,\n" +
+		"1 on failure and 2 for a usage error. For scripts, see [Automation](../operations/automation.md).\n\n")
 
 	for _, g := range groups() {
 		fmt.Fprintf(&b, "## %s\n\n", g.title)
 		for _, c := range g.commands {
-			if c.run == nil {
-				continue
+			if c.run != nil {
+				fmt.Fprintf(&b, "- `%s`: %s\n", strings.TrimSpace(c.name+" "+c.usage), markdown(c.summary))
 			}
-
-			fmt.Fprintf(&b, "### refdesk %s\n\n%s\n\n", c.name, markdown(c.description()))
-			fmt.Fprintf(&b, "    refdesk %s\n\n", c.synopsis())
-			if c.example != "" {
-				fmt.Fprintf(&b, "Example: `%s`\n\n", c.exampleLine())
-			}
-
-			common := func(o option) bool { return o.usage == unquoted(dirUsage) || o.usage == unquoted(configUsage) }
-			writeFlagTable(&b, slices.DeleteFunc(c.options(), common))
 		}
+		b.WriteString("\n")
 	}
 
 	b.WriteString("## Former names\n\nThese names from earlier releases still work.\n\n| Former | Current |\n| --- | --- |\n")
@@ -85,20 +75,6 @@ func TestCLIReference(t *testing.T) {
 		}
 	}
 	assertGenerated(t, "cli.md", "CLI reference", b.String())
-}
-
-func unquoted(usage string) string { return strings.ReplaceAll(usage, "`", "") }
-
-func writeFlagTable(b *strings.Builder, options []option) {
-	if len(options) == 0 {
-		return
-	}
-
-	b.WriteString("| Flag | Description |\n| --- | --- |\n")
-	for _, o := range options {
-		fmt.Fprintf(b, "| `%s` | %s |\n", strings.TrimSpace(o.name+" "+o.value), markdown(o.usage))
-	}
-	b.WriteString("\n")
 }
 
 // The lines of the sample configuration. The table of peers is commented out there.

@@ -70,9 +70,6 @@ func commandReference(t *testing.T) string {
 
 func referenceRow(cmd *command) string {
 	description := wording.Capital(cmd.help) + "."
-	if cmd.longHelp != "" {
-		description += "<br>" + strings.TrimSuffix(cmd.longHelp, ".") + "."
-	}
 	if cmd.ticket.help != "" {
 		description += "<br>In a ticket: " + cmd.ticket.help + "."
 	}

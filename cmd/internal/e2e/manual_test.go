@@ -29,7 +29,7 @@ const manualFile = "docs/operations/installation.md"
 
 // manualPages are the pages whose commands TestOperationsManual runs, in the order in which somebody comes to need them.
 var manualPages = []string{
-	manualFile, "docs/operations/configuration.md", "docs/operations/clustering.md", "docs/operations/upgrade.md", "docs/operations/troubleshooting.md", "docs/admin/migration.md", "docs/admin/leads.md", "docs/operations/alerts.md",
+	manualFile, "docs/operations/configuration.md", "docs/operations/clustering.md", "docs/operations/upgrade.md", "docs/operations/troubleshooting.md", "docs/admin/migration.md", "docs/admin/leads.md", "docs/operations/monitoring.md",
 	"docs/admin/privacy.md", backupPage, signInPage,
 }
 

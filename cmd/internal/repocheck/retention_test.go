@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,11 +18,23 @@ const (
 	retentionEnd   = "<!-- end of retention -->"
 )
 
+// otherPersonalData lists the tables that hold personal data but have no sentence on the patrons'
+// privacy page.
+var otherPersonalData = []desk.Table{
+	"account-data", "audit", "change-notice", "duty", "erased-mail", "faq-proposal", "faq-wording", "held",
+	"identity", "import", "message", "namesake", "patron-list", "presence", "pushbrowser", "pushdevice",
+	"recorded-question", "room-message", "rota", "session", "sign-in-report", "signature", "sms-opt-out",
+	"staff", "staffaddress", "stanza", "web-browser",
+}
+
 // TestRetentionTable checks that the table in docs/reference/records.md is up to date.
 func TestRetentionTable(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("| record | holds | until | why |\n| --- | --- | --- | --- |\n")
 	for _, x := range desk.RetentionRules() {
+		if x.Patrons == "" && !slices.Contains(otherPersonalData, x.Table) {
+			continue
+		}
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", x.Table, x.Holds, x.Until, x.Why)
 	}
 	assertGenerated(t, filepath.Join(root(t), "docs/reference/records.md"), retentionStart, retentionEnd, b.String())

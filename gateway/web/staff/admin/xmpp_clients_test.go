@@ -19,11 +19,9 @@ func TestManualHasClientSteps(t *testing.T) {
 
 	settings := xmppSettings{Connect{Domain: "DOMAIN", Bot: "`desk@chat.DOMAIN`", Host: "SERVER", Port: 5222}, "USERNAME"}
 	var want strings.Builder
-	for _, c := range xmppClients() {
-		fmt.Fprintf(&want, "\n### %s\n\n", c.Name)
-		for i, step := range c.Steps(settings) {
-			fmt.Fprintf(&want, "%d. %s\n", i+1, step)
-		}
+	want.WriteString("\n### Gajim\n\n")
+	for i, step := range xmppClientByID("gajim").Steps(settings) {
+		fmt.Fprintf(&want, "%d. %s\n", i+1, step)
 	}
 
 	page, err := os.ReadFile(path)

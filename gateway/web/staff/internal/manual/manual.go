@@ -6,6 +6,7 @@ package manual
 import (
 	"io/fs"
 	"net/http"
+	"net/url"
 	"path"
 	"strings"
 	"sync"
@@ -44,6 +45,12 @@ func Handler(s *session.Service) session.Handler {
 		}
 
 		file := r.PathValue("file")
+		if target := movedTo(urlOf(file)); target != "" {
+			moved := url.URL{Path: target, RawQuery: r.URL.RawQuery}
+			http.Redirect(w, r, moved.String(), http.StatusFound)
+			return nil
+		}
+
 		p, ok := pages[urlOf(file)]
 		if !ok {
 			return serveFile(w, file)

@@ -166,10 +166,10 @@ func resolveLink(file string, n *html.Node) {
 	if target != "" {
 		file = path.Join(path.Dir(file), target)
 	}
-	if source, outside := strings.CutPrefix(file, "../"); outside {
+	if sourceOnly(file) {
 		n.Data = "span"
 		n.DataAtom = atom.Span
-		n.Attr = []html.Attribute{{Key: "title", Val: source + " in the source code"}}
+		n.Attr = []html.Attribute{{Key: "title", Val: path.Join("docs", file) + " in the source code"}}
 		return
 	}
 

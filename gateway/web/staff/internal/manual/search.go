@@ -26,7 +26,7 @@ const (
 )
 
 // folderBoosts ranks the guides for librarians above the rest.
-var folderBoosts = map[string]float64{"staff": 1.6, "admin": 1.4, "development": 0.5}
+var folderBoosts = map[string]float64{"staff": 1.6, "admin": 1.4}
 
 var stopWords = strings.Fields("a an and are can do does for how i in is it my of or s t the to what where why")
 
