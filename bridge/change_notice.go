@@ -5,10 +5,6 @@ package bridge
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
-	"crypto/sha256"
-	"encoding/base64"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"strings"
@@ -33,15 +29,11 @@ func (b *Bridge) writeChangeNotices(ctx context.Context) {
 }
 
 func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) error {
-	raw := make([]byte, 32)
-	rand.Read(raw) // never fails
-	token := base64.RawURLEncoding.EncodeToString(raw)
-	hash := sha256.Sum256([]byte(token))
-
+	token, hash := newLinkToken()
 	x := &desk.QueueChangeNotice{
 		Account: n.Account,
 		Changes: uint64(len(n.Changes)),
-		Hash:    hex.EncodeToString(hash[:]),
+		Hash:    hash,
 		Mail:    desk.QueueNotice{To: n.To},
 	}
 

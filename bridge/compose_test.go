@@ -40,7 +40,7 @@ func TestAcknowledgementOfAQuestion(t *testing.T) {
 
 	want := map[string]string{
 		"From": `"Main Library" <help@desk.test>`, "Reply-To": "help+t1.MAC@desk.test", "To": "alice@patron.test",
-		"Subject": "Your question to Main Library [#1]", "Auto-Submitted": "auto-generated", "X-Auto-Response-Suppress": "All",
+		"Subject": "Your question to Main Library [#1]", "Auto-Submitted": "auto-generated", "X-Auto-Response-Suppress": "OOF, AutoReply",
 		"X-Refdesk-Ticket": "1", "X-Refdesk-Hop": "1",
 	}
 

@@ -116,6 +116,7 @@ func (s *sender) runOnce(ctx context.Context) {
 	s.b.composePending(ctx)
 	s.b.writeStaffNotices(ctx)
 	s.b.writeChangeNotices(ctx)
+	s.b.replaceLinks(ctx)
 	s.reportOverdue(ctx)
 	s.b.writeDigests(ctx)
 	s.resumeClaimed(ctx)

@@ -39,6 +39,7 @@ func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) erro
 		x.Seen = r.Cursor().Seq
 		x.Named = named
 		d.Date = x.Date.Std()
+		d.SuppressReports = !r.HandlesReturnedNotices()
 		x.To = d.To[0].Addr
 		x.From = d.From.Addr
 		x.MessageID = d.MessageID

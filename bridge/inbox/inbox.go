@@ -114,6 +114,9 @@ func (ib *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk
 	if reply, ok := ib.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
 		return reply, nil
 	}
+	if err := ib.revokeLinks(ctx, x); err != nil {
+		return desk.Reply{}, err
+	}
 	if err := ib.storeOriginal(ctx, x, s); err != nil {
 		return desk.Reply{}, err
 	}
@@ -159,7 +162,10 @@ func (ib *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, er
 	if e.Department == "" {
 		e.Department = departments.forMessage(m, ib.cfg.Domain)
 	}
-	return ib.newIngest(ctx, e, m, s, own), nil
+
+	x := ib.newIngest(ctx, e, m, s, own)
+	x.links, err = ib.findLinks(ctx, m, s)
+	return x, err
 }
 
 // storeOriginal puts the original on a majority of the nodes.

@@ -26,6 +26,7 @@ const (
 type ingest struct {
 	desk.IngestMail
 	staff *staffMail // set if the message carries a staff reply token
+	links []string   // hashes of the invitation and reset links whose tokens it contains
 }
 
 // command returns the command to propose.
@@ -136,6 +137,9 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 		}
 	}
 
+	if v.Kind.IsReport() {
+		x.ReportedID = m.ReportedID()
+	}
 	for _, r := range v.Recipients {
 		x.Reports = append(x.Reports, desk.MailReport{Address: r.Address, Status: r.Status, Hard: r.Hard()})
 	}

@@ -59,9 +59,14 @@ func textBounce(m *Message, own Own) (Verdict, bool) {
 		return Verdict{}, false
 	}
 
+	// Out-of-office replies also go to the envelope sender (RFC 3834 §4), which may be a VERP address.
 	lower := normalise(text)
+	showsFailure := m.returned != nil || quotesHeader(text) || containsAny(lower, failWords) || replyCode().MatchString(text)
+	outOfOffice := !byDaemon && declaresAutoReply(m.Header) && !showsFailure
+
 	switch {
-	case v.Out != 0, m.Header.Has("X-Failed-Recipients"), containsAny(lower, mtaWords):
+	case v.Out != 0 && !outOfOffice, m.Header.Has("X-Failed-Recipients"), containsAny(lower, mtaWords):
+	case byDaemon && (null || !fromRoleAddress(m)) && returnedNoticeID(m) != "":
 	case byDaemon && containsAny(lower, failWords) &&
 		(null || !fromRoleAddress(m) || failSubject().MatchString(m.Subject) || replyCode().MatchString(text) || quotesHeader(text)):
 	case null && failSubject().MatchString(m.Subject) && containsAny(lower, failWords):

@@ -61,6 +61,7 @@ func TestClassify(t *testing.T) {
 		{"Exim's words about a delay", daemon + "Subject: Warning: message delayed 24 hours\n\nThis message was created automatically by mail delivery software.\nA message that you sent has not yet been delivered to one or more of its recipients.\nNo action is required on your part.\n", desk.MailDelayed},
 		{"German words", daemon + "Subject: Fehler\n\nIhre Nachricht konnte nicht zugestellt werden.\n", desk.MailBounce},
 		{"a header of Exim's", daemon + "X-Failed-Recipients: ann@reader.example\nSubject: x\n\n...\n", desk.MailBounce},
+		{"out of office, to our token", "From: ann@reader.example\nReturn-Path: <>\nAuto-Submitted: auto-replied\nTo: " + own.Keys.BounceAddress(9, "library.example") + "\n\nBack on Monday.\n", desk.MailAuto},
 		{"a null sender, and our token", "From: x@mx.example\nReturn-Path: <>\nDelivered-To: " + own.Keys.BounceAddress(9, "library.example") + "\nSubject: x\n\nsorry\n", desk.MailBounce},
 		{"a notification of Amazon's", "From: no-reply@sns.example\nSubject: AWS\n\n{\"notificationType\":\"Bounce\",\"bounce\":{\"bouncedRecipients\":[{\"emailAddress\":\"ann@reader.example\",\"status\":\"5.1.1\"}]}}\n", desk.MailBounce},
 		{"away, with a null sender", "From: Ann <ann@reader.example>\nReturn-Path: <>\nSubject: On holiday\n\nBack on Monday. Mails that were not delivered yet wait.\n", desk.MailAuto},

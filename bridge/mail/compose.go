@@ -34,12 +34,18 @@ type Draft struct {
 	Text string
 	HTML string // trusted HTML alternative; may be empty
 
+	// LiteralLines is the number of lines at the start of Text in which ">" does not mark a quote.
+	LiteralLines int
+
 	Files []File
 
 	Purpose  Purpose
 	Ticket   uint64 // X-Refdesk-Ticket; 0: none
 	Hop      int    // X-Refdesk-Hop, for loop detection
 	Instance string // X-Refdesk-Instance, to recognise our own messages
+
+	// SuppressReports asks Exchange to send no bounces either (MS-OXCMAIL).
+	SuppressReports bool
 }
 
 // File is an attachment of an outgoing mail.
@@ -127,13 +133,13 @@ func (w *composer) file(f File) {
 func (w *composer) text(d Draft) {
 	const flowed = "text/plain; charset=utf-8; format=flowed"
 	if d.HTML == "" {
-		w.textPart(flowed, flow(d.Text))
+		w.textPart(flowed, flow(d.Text, d.LiteralLines))
 		return
 	}
 
 	w.field("Content-Type", `multipart/alternative; boundary="`+d.Boundary+`"`)
 	w.b.WriteString("\r\n--" + d.Boundary + "\r\n")
-	w.textPart(flowed, flow(d.Text))
+	w.textPart(flowed, flow(d.Text, d.LiteralLines))
 	w.b.WriteString("\r\n--" + d.Boundary + "\r\n")
 	w.textPart("text/html; charset=utf-8", d.HTML)
 	w.b.WriteString("\r\n--" + d.Boundary + "--\r\n")
@@ -205,19 +211,23 @@ func (w *composer) head(d Draft) {
 	}
 
 	switch d.Purpose {
-	case Answer:
-		w.field("X-Auto-Response-Suppress", "OOF, AutoReply")
 	case Acknowledge:
 		w.field("Auto-Submitted", "auto-replied")
-		w.field("X-Auto-Response-Suppress", "All")
 		w.field("Precedence", "bulk") // for responders older than RFC 3834
 	case Notification:
 		w.field("Auto-Submitted", "auto-generated")
+	}
+
+	if d.SuppressReports {
 		w.field("X-Auto-Response-Suppress", "All")
+	} else {
+		w.field("X-Auto-Response-Suppress", "OOF, AutoReply")
 	}
 
 	if d.Ticket != 0 {
 		w.field("X-Refdesk-Ticket", strconv.FormatUint(d.Ticket, 10))
+	} else if d.Purpose == Notification {
+		w.field(noticeField, d.MessageID)
 	}
 
 	w.field("X-Refdesk-Hop", strconv.Itoa(max(0, d.Hop)))

@@ -91,8 +91,8 @@ func TestComposePurposes(t *testing.T) {
 		has     map[string]string
 	}{
 		{"an answer is a person's", Answer, map[string]string{"Auto-Submitted": "", "Precedence": "", "List-Unsubscribe": ""}},
-		{"an acknowledgement answers by itself", Acknowledge, map[string]string{"Auto-Submitted": "auto-replied", "Precedence": "bulk", "X-Auto-Response-Suppress": "All", "List-Unsubscribe": ""}},
-		{"a notification is made by itself", Notification, map[string]string{"Auto-Submitted": "auto-generated", "Precedence": "", "X-Auto-Response-Suppress": "All", "List-Unsubscribe": ""}},
+		{"an acknowledgement answers by itself", Acknowledge, map[string]string{"Auto-Submitted": "auto-replied", "Precedence": "bulk", "X-Auto-Response-Suppress": "OOF, AutoReply", "List-Unsubscribe": ""}},
+		{"a notification is made by itself", Notification, map[string]string{"Auto-Submitted": "auto-generated", "Precedence": "", "X-Auto-Response-Suppress": "OOF, AutoReply", "List-Unsubscribe": ""}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			d := testDraft()
@@ -203,7 +203,7 @@ func checkParts(t *rapid.T, m *netmail.Message, d Draft) {
 	}
 
 	r := multipart.NewReader(m.Body, params["boundary"])
-	for _, want := range []string{flow(d.Text), d.HTML} {
+	for _, want := range []string{flow(d.Text, 0), d.HTML} {
 		p, err := r.NextRawPart()
 		if err != nil {
 			t.Fatal(err)
@@ -232,7 +232,7 @@ func TestFlowedRoundTrip(t *testing.T) {
 			para = "x" + para
 		}
 
-		got := strings.TrimRight(unflow(flow(para+"\n\nend"), false), "\n")
+		got := strings.TrimRight(unflow(flow(para+"\n\nend", 0), false), "\n")
 		if got != para+"\n\nend" {
 			t.Fatalf("got %q, want %q", got, para)
 		}

@@ -9,14 +9,16 @@ import (
 )
 
 // flow encodes text as format=flowed (RFC 3676 §4), with soft breaks at 72 characters so that
-// phones can reflow it. Quoted lines and lines without spaces are not wrapped.
-func flow(s string) string {
+// phones can reflow it. Quoted lines and lines without spaces are not wrapped. The first literalLines
+// lines are never quotes.
+func flow(s string, literalLines int) string {
 	var b strings.Builder
-	for l := range strings.SplitSeq(strings.TrimRight(clean(s), "\n"), "\n") {
+	for i, l := range strings.Split(strings.TrimRight(clean(s), "\n"), "\n") {
 		if l != "-- " {
 			l = strings.TrimRight(l, " \t")
 		}
-		if strings.HasPrefix(l, ">") || strings.HasPrefix(l, "--") {
+		quoted := i >= literalLines && strings.HasPrefix(l, ">")
+		if quoted || strings.HasPrefix(l, "--") {
 			b.WriteString(l + "\n")
 			continue
 		}

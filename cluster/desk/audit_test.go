@@ -137,6 +137,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.MailFailed{}, &desk.MailUnsure{}, &desk.ReportMailAccount{}, &desk.SetMailFindings{}, &desk.SetMailObservations{},
 	},
 	"an entry tells when it was begun": {
+		&desk.RevokeLink{}, &desk.ReplaceLink{},
 		&desk.ConfirmErasure{}, &desk.ReserveImport{}, &desk.ImportConversation{}, &desk.EndImport{}, &desk.ContinueUndo{}, &desk.ConfirmDeskKey{},
 		&desk.ShareFile{}, &desk.SetImport{}, &desk.ResealSecret{},
 	},

@@ -134,6 +134,8 @@ func commandList() []commandGroup {
 		{level9, varies, []Command{&MarkWrongPerson{}, &AbandonForward{}}},
 		{level9, RunNode, []Command{&MoveWebPosition{}}},
 		{level9, varies, []Command{&NoteActivity{}, &DisplaceHeld{}, &SetDraftOmitted{}}},
+
+		{level10, RunNode, []Command{&RevokeLink{}, &ReplaceLink{}}},
 	}
 }
 

@@ -26,6 +26,8 @@ func (k MailKind) IsReport() bool {
 	return k == MailBounce || k == MailDelayed || k == MailDelivered || k == MailOpened || k == MailComplaint
 }
 
+func (k MailKind) byPerson() bool { return k == MailHuman || k == MailColleague }
+
 // AuthState is the result of authenticating the sender of an email.
 type AuthState string
 
@@ -125,6 +127,8 @@ type IngestMail struct {
 	QuotesRedacted bool   `since:"9"` // the original quotes a thread with Removals
 	QuoteMasked    bool   `since:"9"` // placeholders have replaced parts of its quote or subject
 	ThreadSeq      uint64 `since:"9"` // the last event when the thread was read; 0 = it was not
+
+	ReportedID string `since:"10"` // for a report: the Message-ID of the email that it is about
 }
 
 // The bounds of an IngestMail; together they keep it within CommandLimit.
@@ -163,6 +167,9 @@ func (x *IngestMail) Tidy() {
 	x.Others = tidyOthers(x.Others)
 	if !isPlainText(x.MessageID, maxMessageID) {
 		x.MessageID = ""
+	}
+	if !isPlainText(x.ReportedID, maxMessageID) {
+		x.ReportedID = ""
 	}
 
 	x.BodyHash = CutBytes(cleanLine(x.BodyHash), 64)
@@ -230,6 +237,7 @@ func (x *IngestMail) check() error {
 		checkEmail(x.ReturnPath),
 		checkShort(x.Subject, FieldSubject, maxSubject),
 		checkShort(x.MessageID, "message_id", maxMessageID),
+		checkShort(x.ReportedID, "message_id", maxMessageID),
 		checkShort(x.Locale, "locale", 35),
 		checkBody(x.Text, FieldText, true),
 		checkBody(x.Trimmed, FieldText, true),
@@ -269,6 +277,7 @@ func (x *IngestMail) receiveOnce(s *state, receive func() Reply) (Reply, error) 
 	in.UID = x.UID
 	in.At = s.now
 
+	s.revokeAnsweredLinks(x)
 	s.queuePolicy = x.queuePolicy(s.tx)
 	before := s.meta.Seq
 	reply := receive()

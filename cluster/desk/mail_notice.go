@@ -68,6 +68,20 @@ func (x *QueueNotice) apply(s *state) (Reply, error) {
 	return m.reply().and(s.emit(Event{Kind: MailQueued, Ref: m.ID})), nil
 }
 
+// HandlesReturnedNotices reports whether the desk's feature level keeps bounced notices out of tickets.
+func (r Reader) HandlesReturnedNotices() bool {
+	return featureReturnedNotices.enabledAt(FeatureLevel(r.src))
+}
+
+// notificationByID returns the notice or staff notification with a Message-ID, or nil.
+func notificationByID(src Source, messageID string) *MailOut {
+	m := scanFirst[MailOut](src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
+	if m == nil || (m.Purpose != MailNotice && m.Purpose != MailStaff) {
+		return nil
+	}
+	return m
+}
+
 // lettersOf lists the transcript links and verification codes that were mailed for a chat.
 func lettersOf(src Source, chat uint64) []*MailOut {
 	return scan[MailOut](src, Range{Index: byChat, Prefix: string(chatKey(chat))})

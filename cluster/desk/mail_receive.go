@@ -247,7 +247,7 @@ func (x *IngestMail) entry() TicketEntry {
 		Blob:       x.Blob,
 		BlobSize:   x.BlobSize,
 		Files:      x.Files,
-		Auto:       x.Kind != MailHuman && x.Kind != MailColleague,
+		Auto:       !x.Kind.byPerson(),
 		Auth:       x.Auth,
 		Problems:   x.Problems,
 		MessageID:  x.MessageID,

@@ -38,9 +38,12 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 	if m == nil {
 		return s.receiveUnmatchedReport(x)
 	}
-	if m.isDigest() {
+
+	// A report may return the notice with its secret link, so it must not become a ticket.
+	if m.isDigest() || (m.Purpose == MailNotice && s.has(featureReturnedNotices)) {
 		if x.Kind == MailBounce {
 			s.setMailState(m, OutFailed)
+			s.revokeLink(s.linkIn(m), x.Kind)
 		}
 		return Reply{Value: ResultReport}
 	}
@@ -152,6 +155,12 @@ func (s *state) reportedMail(x *IngestMail) *MailOut {
 		}
 	}
 
+	if s.has(featureReturnedNotices) && x.ReportedID != "" {
+		if m := notificationByID(s.tx, x.ReportedID); m != nil {
+			return m
+		}
+	}
+
 	for _, c := range x.Candidates {
 		if !c.Kind.strong() || !s.has(featureTicketOnlyReports) {
 			continue
@@ -206,6 +215,10 @@ func (s *state) lastMailed(c MailCandidate, reports []MailReport) (newest *MailO
 // was a reply (but see missedOnlyCc). hard lists those addresses in to that are invalid. They are
 // recorded, and a widget that is still open asks for another.
 func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string) Reply {
+	if what == mailFailed {
+		s.markLinkRejected(m)
+	}
+
 	t := s.resolveTicket(m.Ticket)
 	if t == nil || m.Purpose == MailStaff {
 		return Reply{}

@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// operation is an operation listed in docs/reference/permissions.md.
+// operation is an operation listed in testdata/permissions.md.
 type operation struct {
 	words     string
 	do        desk.Command
@@ -33,7 +33,7 @@ var later setupCommand
 // timers is a step in which the timers fire that are due.
 var timers = setupCommand{node, &desk.FireTimer{}}
 
-// operationGroup is a table of docs/reference/permissions.md.
+// operationGroup is a table of testdata/permissions.md.
 type operationGroup struct {
 	title      string
 	department bool // its deeds end at the border of the department, not only at that of the library
@@ -574,6 +574,7 @@ func notForStaff() []reserved {
 			&desk.SetPushDevice{}, &desk.RemovePushDevice{},
 			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.BeginLines{}, &desk.NoteLineRequest{}, &desk.OpenLibraryLink{},
 			&desk.CloseLibraryLink{}, &desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{}, &desk.DisownChanges{}, &desk.NoteNamesake{},
+			&desk.RevokeLink{}, &desk.ReplaceLink{},
 		}},
 		{"Only the desk receives and sends email and texts, and calls webhooks.", []desk.Command{
 			&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.QueueNotice{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDot{},

@@ -28,6 +28,11 @@ type Link struct {
 	Made    Time
 	Expires Time
 	Used    Time // 0 = not yet
+
+	Bounced     bool `since:"10"` // its email could not be delivered
+	Revoked     bool `since:"10"` // it came back in incoming mail, which other staff can read
+	ReplaceDue  bool `since:"10"` // it awaits ReplaceLink
+	Replacement bool `since:"10"` // ReplaceLink created it
 }
 
 // maxLinkTTL is how long a link can be valid.
@@ -113,7 +118,7 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	}
 
 	l := get[Link](s, linkKey(x.Hash))
-	if l == nil || l.Kind != x.Kind {
+	if l == nil || l.Kind != x.Kind || l.Revoked {
 		return Reply{}, refuseField(NotFound, "link")
 	}
 

@@ -89,6 +89,8 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 	return inv, nil
 }
 
+const noReplyWarning = "\nPlease don't reply to this email. Other staff can read replies, so a reply cancels the link.\n"
+
 // linkEmail composes the invitation or password reset email.
 func linkEmail(kind desk.LinkKind, p *desk.Staff, library, link string, ttl time.Duration) desk.Letter {
 	n := desk.Letter{Name: p.Name, To: p.Email}
@@ -99,7 +101,7 @@ func linkEmail(kind desk.LinkKind, p *desk.Staff, library, link string, ttl time
 			" at " + library + ".\n\n" +
 			"Choose it on this page. The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" +
 			link + "\n\n" +
-			"If it wasn't you, you can ignore this email: your password stays the same.\n"
+			"If it wasn't you, you can ignore this email: your password stays the same.\n" + noReplyWarning
 		return n
 	}
 
@@ -109,6 +111,6 @@ func linkEmail(kind desk.LinkKind, p *desk.Staff, library, link string, ttl time
 		"Set up your sign-in on this page. Then you can start right away, in your browser or in your own XMPP client. " +
 		"The link works once, and is valid for " + wording.InWords(ttl) + ":\n\n" + link + "\n\n" +
 		"Your username is " + p.Account +
-		". This email contains no password, and we will never ask you for one by email.\n"
+		". This email contains no password, and we will never ask you for one by email.\n" + noReplyWarning
 	return n
 }

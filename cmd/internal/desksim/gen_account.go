@@ -86,6 +86,17 @@ func (s *simulation) accountGenerators() []generator {
 			link := pickAny[desk.Link](s)
 			return &desk.UseLink{Hash: link.Hash, Kind: link.Kind, Password: maybe(s, passwordHash)}
 		}},
+		{2, byNode, func() desk.Command {
+			return &desk.RevokeLink{
+				Hash:  pickAny[desk.Link](s).Hash,
+				Cause: oneOf(s, desk.MailHuman, desk.MailHuman, desk.MailAuto, desk.MailBounce),
+			}
+		}},
+		{3, byNode, func() desk.Command {
+			link := pick(s, func(l *desk.Link) bool { return l.ReplaceDue })
+			owner := pick(s, func(p *desk.Staff) bool { return p.Account == link.Account })
+			return &desk.ReplaceLink{Revoked: link.Hash, Hash: s.newHash(), Mail: *s.notice(owner.Email)}
+		}},
 		{2, byStaff, func() desk.Command {
 			return &desk.SetSecondFactor{
 				Account:  s.account,

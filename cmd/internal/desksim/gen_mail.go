@@ -77,6 +77,8 @@ func (s *simulation) incoming() *desk.IngestMail {
 		QuotesRedacted: s.chance(5),
 		QuoteMasked:    s.chance(5),
 		ThreadSeq:      rarely(s, s.upTo(100)),
+
+		ReportedID: rarely(s, s.id()),
 	}
 }
 
@@ -117,6 +119,12 @@ func (s *simulation) deliveryReport() desk.Command {
 	}}
 	if !s.untidy {
 		mail.Candidates = []desk.MailCandidate{{Kind: desk.ByReport, Mail: sent.ID}}
+	}
+	if sent.Purpose == desk.MailNotice || s.flip() {
+		mail.ReportedID = sent.MessageID
+	}
+	if sent.Purpose == desk.MailNotice {
+		mail.Candidates[0].Mail = maybe(s, sent.ID)
 	}
 	for _, address := range oneOf(s, sent.To, sent.To, ifUntidy(s, s.emails(), nil)) {
 		mail.Reports = append(mail.Reports, desk.MailReport{

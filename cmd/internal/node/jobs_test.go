@@ -41,6 +41,7 @@ func TestJobsReportToTheNode(t *testing.T) {
 			"timers", "calendars", "erasure", "purge", "membership", "file sync", "file inventory", "file deletion",
 			"deletion of original emails",
 			"mail composition", "ticket notifications", "account notifications", "alert targets", "imports", "practice chats",
+			"replacement links",
 			"inactive accounts", "FAQ suggestions", "resealing", "key rotation", "configuration sync", "certificate renewal", "ACME renewal",
 		} {
 			testenv.WaitJobSucceeds(t, n.store.Jobs(), name)

@@ -109,6 +109,9 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 		return nil, err
 	case member.Disabled || (l.Kind != desk.LinkInvite && l.Kind != desk.LinkReset && l.Kind != desk.LinkBoard):
 		return nil, session.NotFound("This link doesn't work.")
+	case l.Revoked:
+		return nil, session.NotFound("This link was revoked, because it came back to the help desk in an email. " +
+			"If you were sent a newer one, use that. Otherwise ask an admin for a new link.")
 	case l.Used != 0:
 		return nil, session.NotFound("This link was used " + p.MomentIn(zone, l.Used).Text + ". If that was you, sign in as usual; if not, ask an admin for a new link at once.")
 	case p.Now() >= l.Expires:

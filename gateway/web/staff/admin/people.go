@@ -15,7 +15,7 @@ import (
 type personRow struct {
 	*desk.Staff
 	Departments []string // names
-	State       string   // "", "disabled", "invited", "invitation expired"
+	State       string   // see accountState
 }
 
 // peopleData is the template data for the staff list and its creation form.
@@ -131,18 +131,23 @@ func (p *Pages) showPeople(
 	})
 }
 
-// accountState returns "disabled", "invited", "invitation expired", or "" for an active account.
+// accountState returns "disabled", the state of an unused invitation, or "" for an active account.
 func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) string {
 	if member.Disabled {
 		return "disabled"
 	}
 
 	for _, l := range rd.Links(member.Account) {
-		if l.Kind == desk.LinkInvite && l.Used == 0 {
-			if p.Now() < l.Expires {
-				return "invited"
-			}
+		switch {
+		case l.Kind != desk.LinkInvite || l.Used != 0:
+		case l.Bounced:
+			return "invitation bounced"
+		case l.Revoked:
+			return "invitation revoked"
+		case p.Now() >= l.Expires:
 			return "invitation expired"
+		default:
+			return "invited"
 		}
 	}
 

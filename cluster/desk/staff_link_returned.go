@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+	"strings"
+)
+
+// LinkTokenLength is the length of a one-time link's token: 32 bytes in base64url.
+const LinkTokenLength = 43
+
+// outstanding reports whether l is an invitation or reset link that is neither used nor expired. It may
+// be revoked.
+func (l *Link) outstanding(now Time) bool {
+	return l != nil && (l.Kind == LinkInvite || l.Kind == LinkReset) && l.Used == 0 && now < l.Expires
+}
+
+// OutstandingLinks lists the invitation and reset links that are neither used nor expired, including
+// revoked ones. It lists none below the feature level of RevokeLink. Nodes only.
+func (r Reader) OutstandingLinks(now Time) []*Link {
+	if !r.HandlesReturnedNotices() {
+		return nil
+	}
+	return slices.DeleteFunc(scanAuthorized[Link](r, RunNode, Range{}), func(l *Link) bool { return !l.outstanding(now) })
+}
+
+// RevokeLink revokes an invitation or reset link whose token is in an incoming email. It ignores other
+// links, and those that are used or expired.
+type RevokeLink struct {
+	Hash  string
+	Cause MailKind // of that email
+}
+
+func (x *RevokeLink) apply(s *state) (Reply, error) {
+	if !isHexHash(x.Hash) {
+		return Reply{}, refuseField(Invalid, FieldHash)
+	}
+
+	s.revokeLink(get[Link](s, linkKey(x.Hash)), x.Cause)
+	return Reply{}, nil
+}
+
+// revokeLink revokes l, which may be nil, because of an incoming email. A replacement is never replaced,
+// or an autoresponder that passes for a person would cause a mail loop.
+func (s *state) revokeLink(l *Link, cause MailKind) {
+	if !l.outstanding(s.now) {
+		return
+	}
+
+	l.Revoked = true
+	l.Bounced = l.Bounced || cause == MailBounce
+	owner := get[Staff](s, staffKey(l.Account))
+	if cause.byPerson() && !l.Replacement && owner.enabled() && owner.Email != "" {
+		l.ReplaceDue = true
+	}
+	put(s, l)
+}
+
+// revokeAnsweredLinks revokes the links in the notices that a person has replied to. The token need not
+// be recognisable in the reply, because mail filters rewrite URLs to redirects of their own.
+func (s *state) revokeAnsweredLinks(x *IngestMail) {
+	if !s.has(featureReturnedNotices) || !x.Kind.byPerson() {
+		return
+	}
+
+	for _, id := range x.references() {
+		s.revokeLink(s.linkIn(notificationByID(s.tx, id)), x.Kind)
+	}
+}
+
+// markLinkRejected records that the mail server refused the email with a link. The link stays valid:
+// nothing came back, and an admin may have passed it on in another way.
+func (s *state) markLinkRejected(m *MailOut) {
+	if l := s.linkIn(m); l.outstanding(s.now) {
+		l.Bounced = true
+		put(s, l)
+	}
+}
+
+// linkIn returns the one-time link in a notice, or nil. It reads the stored message, so that it also
+// finds links that were sent before featureReturnedNotices.
+func (s *state) linkIn(m *MailOut) *Link {
+	if !s.has(featureReturnedNotices) || m == nil || m.Purpose != MailNotice {
+		return nil
+	}
+
+	text := strings.ReplaceAll(string(m.Body), "=\r\n", "") // soft line breaks (RFC 2045 §6.7)
+	for _, rest := range strings.Split(text, "/link/")[1:] {
+		sum := sha256.Sum256([]byte(CutBytes(rest, LinkTokenLength)))
+		if l := get[Link](s, linkKey(hex.EncodeToString(sum[:]))); l != nil {
+			return l
+		}
+	}
+	return nil
+}
+
+// ReplaceLink replaces a revoked link by one with the same creator and expiry, and queues its email to
+// the account's address. It fails with Over if no replacement is due.
+type ReplaceLink struct {
+	Revoked string // the old link's hash
+	Hash    string
+	Mail    QueueNotice
+}
+
+func (x *ReplaceLink) apply(s *state) (Reply, error) {
+	if !isHexHash(x.Revoked) || !isHexHash(x.Hash) {
+		return Reply{}, refuseField(Invalid, FieldHash)
+	}
+
+	old := get[Link](s, linkKey(x.Revoked))
+	if !old.outstanding(s.now) || !old.ReplaceDue {
+		return Reply{}, refuseField(Over, "link")
+	}
+
+	switch owner := get[Staff](s, staffKey(old.Account)); {
+	case !owner.enabled() || owner.Email != x.Mail.To:
+		return Reply{}, refuseField(Conflict, FieldTo)
+	case get[Link](s, linkKey(x.Hash)) != nil:
+		return Reply{}, refuseField(Exists, FieldHash)
+	}
+
+	remove(s, old)
+	put(s, &Link{
+		Hash:        x.Hash,
+		Kind:        old.Kind,
+		Account:     old.Account,
+		By:          old.By,
+		Made:        s.now,
+		Expires:     old.Expires,
+		Replacement: true,
+	})
+	return x.Mail.apply(s)
+}
