@@ -268,7 +268,7 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	}
 	values := []string{"number", strconv.FormatUint(t.entry.Ticket, 10), "library", t.library}
 	text := t.entry.Text
-	below := "" // signature, footer and quote, which are never formatted
+	below := "" // signature and footer, which are never formatted
 	quote := ""
 
 	if t.entry.Purpose == desk.MailAck {
@@ -289,13 +289,17 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	if t.needsFooter() {
 		below += "\n\n" + lang.Mail.Fill("answer.foot", values...) + "\n" + b.keys.RefTag(t.entry.Ticket)
 	}
-	if quote != "" { // last, because clients treat text below a quote as new
-		below += "\n\n" + quote
-	}
 
 	d.Files = t.files
 	d.Text = locale.MessageText(text, t.entry.Formatted) + below
-	d.HTML = htmlDocument(lang, asHTML(text, t.entry.Formatted, d.EmbedPicture)+asHTML(below, false, nil))
+	d.LiteralLines = strings.Count(d.Text, "\n") + 1
+	body := asHTML(text, t.entry.Formatted, d.EmbedPicture) + asHTML(below, false, nil)
+	if quote != "" { // last, because clients treat text below a quote as new
+		d.Text += "\n\n" + quote
+		body += quoteHTML(quote)
+	}
+
+	d.HTML = htmlDocument(lang, body)
 	return d
 }
 

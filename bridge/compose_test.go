@@ -118,6 +118,34 @@ func TestAnswerInTheThread(t *testing.T) {
 	}
 }
 
+func TestReplyIsEmailedAsTyped(t *testing.T) {
+	const text = "Scans cost:\n<20 pages: free\n>20 pages: 5 euros\n\nBring:\n your card\n    - or a passport\n\tthe form"
+	for _, formatted := range []bool{false, true} {
+		r := newRig(t)
+		ticket := r.desk.Ask("Alice", "alice@patron.test", "What do scans cost?")
+		entry := r.desk.Staff("ana", &desk.ReplyTicket{Ticket: ticket, Text: text, Formatted: formatted}).Entry
+		r.b.composePending(t.Context())
+		m, raw := r.parsed(ticket, entry)
+
+		reply, quote, _ := strings.Cut(m.HTML, "<blockquote")
+		for _, want := range []string{"&gt;20 pages", "&nbsp;your card", "&nbsp;&nbsp;&nbsp; - or a passport", "&nbsp; the form"} {
+			if !strings.Contains(reply, want) {
+				t.Errorf("formatted = %t: HTML above the quote is %q, want it to contain %q", formatted, reply, want)
+			}
+		}
+		if !strings.Contains(quote, ">What do scans cost?") {
+			t.Errorf("formatted = %t: quote is %q, want the question", formatted, quote)
+		}
+
+		// In format=flowed, a leading space keeps a line from being a quote.
+		for _, want := range []string{"\r\n >20 pages", "\r\n> What do scans cost?"} {
+			if !strings.Contains(string(raw), want) {
+				t.Errorf("formatted = %t: the text part lacks %q:\n%s", formatted, want, raw)
+			}
+		}
+	}
+}
+
 func TestSubjectStaysTheSame(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew a book?")

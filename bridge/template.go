@@ -4,6 +4,7 @@ package bridge
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -33,37 +34,35 @@ func htmlDocument(lang *locale.Language, body string) string {
 // for the arguments.
 func asHTML(text string, formatted bool, picture func(name string) string) string {
 	if formatted || text == "" {
-		return locale.MessageHTML(text, formatted, picture)
+		return keepSpaces(locale.MessageHTML(text, formatted, picture))
 	}
 
 	var b strings.Builder
-	for para := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
-		inQuote := false
-		b.WriteString(`<p dir="auto">`)
-		for i, line := range strings.Split(para, "\n") {
-			q, isQuote := strings.CutPrefix(line, ">")
-			switch {
-			case isQuote && !inQuote:
-				b.WriteString(`</p><blockquote type="cite"><p dir="auto">`)
-			case !isQuote && inQuote:
-				b.WriteString(`</p></blockquote><p dir="auto">`)
-			case i > 0:
-				b.WriteString("<br>\n")
-			}
-
-			inQuote = isQuote
-			if isQuote {
-				line = strings.TrimPrefix(q, " ")
-			}
-			b.WriteString(locale.MessageHTML(line, false, picture))
-		}
-
-		b.WriteString("</p>")
-		if inQuote {
-			b.WriteString("</blockquote>")
-		}
-		b.WriteString("\n")
+	for para := range strings.SplitSeq(strings.Trim(text, "\n"), "\n\n") {
+		lines := strings.ReplaceAll(locale.MessageHTML(para, false, picture), "\n", "<br>\n")
+		b.WriteString(`<p dir="auto">` + lines + "</p>\n")
 	}
+	return keepSpaces(b.String())
+}
 
-	return b.String()
+// quoteHTML renders an attribution line and the quoted lines below it.
+func quoteHTML(quote string) string {
+	attribution, text, _ := strings.Cut(quote, "\n> ")
+	text = strings.ReplaceAll(text, "\n> ", "\n")
+	return asHTML(attribution, false, nil) + `<blockquote type="cite">` + asHTML(text, false, nil) + "</blockquote>\n"
+}
+
+var (
+	leadingSpace   = regexp.MustCompile(`(<p dir="auto">|<br>\n?) `)
+	repeatedSpaces = regexp.MustCompile(`  +`)
+)
+
+// keepSpaces stops HTML from collapsing indentation and runs of spaces. It uses no-break spaces, because
+// not every email client supports the white-space property.
+func keepSpaces(html string) string {
+	html = strings.ReplaceAll(html, "\t", "    ")
+	html = leadingSpace.ReplaceAllString(html, "$1&nbsp;")
+	return repeatedSpaces.ReplaceAllStringFunc(html, func(run string) string {
+		return strings.Repeat("&nbsp;", len(run)-1) + " "
+	})
 }
