@@ -122,8 +122,9 @@ func (ib *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk
 	}
 
 	reply, err := ib.propose(ctx, x.command())
-	if errors.Is(err, &desk.Error{Code: desk.Invalid}) {
-		// Invalid content must not block the mailbox. Retry with only the stored original.
+	if errors.Is(err, &desk.Error{Code: desk.Invalid}) || errors.Is(err, &desk.Error{Code: desk.Internal}) {
+		// Content that is invalid or causes a panic must not block the mailbox. Retry with only the
+		// stored original.
 		ib.cfg.Log.Warn("message rejected by the desk; original kept", "err", err)
 		reply, err = ib.propose(ctx, x.stripped())
 	}
