@@ -67,6 +67,9 @@ func (im builtImage) oneNode(t *testing.T) {
 	m.waitsFor("The last backup is from") // a night that was missed is made up for
 	m.assertChatWorks()
 	m.runLine("is unchanged", "docker compose exec desk refdesk reload")
+	if _, err := os.Stat(filepath.Join(m.root, "usr/share/zoneinfo/America/Vancouver")); err != nil {
+		t.Errorf("got %v, want time zone data in the image", err)
+	}
 
 	key, err := os.ReadFile(m.volume("data", "data/desk.key"))
 	backups, _ := filepath.Glob(m.volume("backups", "nightly-*"))

@@ -22,7 +22,7 @@ func newDebian(t *testing.T, packages ...string) (root string) {
 		t.Skip("it takes root and mmdebstrap to make a new Debian")
 	}
 	root = filepath.Join(t.TempDir(), "debian")
-	words := []string{"--quiet", "--variant=minbase", "--mode=root"}
+	words := []string{"--quiet", "--variant=minbase", "--mode=root", "--include=tzdata"} // the tests install offline
 	for _, p := range packages {
 		words = append(words, "--include="+p)
 	}

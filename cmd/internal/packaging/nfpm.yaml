@@ -13,6 +13,8 @@ description: |
   Patrons chat from a button on the library's web pages; staff answer from a page in the
   browser or from any XMPP client. Questions that outlast a chat become tickets, which are
   e-mail threads. Several nodes replicate everything, so that any one of them may fail.
+depends:
+  - tzdata
 recommends:
   - ca-certificates
 contents:
