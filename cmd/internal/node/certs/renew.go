@@ -204,7 +204,8 @@ func (r *Renewer) renewSelfIssued(ctx context.Context, now time.Time) error {
 	}
 
 	old, message := r.Certs.fromFiles(now)
-	if message == "" {
+	expiresSoon := old.Leaf.NotAfter.Sub(now) < 2*renewalMargin(old.Leaf) // before admins are warned
+	if message == "" && !expiresSoon {
 		return nil
 	}
 
@@ -216,7 +217,14 @@ func (r *Renewer) renewSelfIssued(ctx context.Context, now time.Time) error {
 		return err
 	}
 
-	cert, err := a.Renew(old.Leaf, clusterca.ServerHosts(r.Config, ""), now)
+	// A joined node or a demo may have names that the configuration lacks.
+	hosts := slices.Concat(clusterca.ServerHosts(r.Config, ""), old.Leaf.DNSNames)
+	for _, ip := range old.Leaf.IPAddresses {
+		hosts = append(hosts, ip.String())
+	}
+	slices.Sort(hosts)
+
+	cert, err := a.Renew(old.Leaf, slices.Compact(hosts), now)
 	if cert == nil || err != nil {
 		return err
 	}
