@@ -3,6 +3,7 @@
 package session_test
 
 import (
+	"log/slog"
 	"net/http"
 	"strings"
 	"testing"
@@ -139,8 +140,13 @@ func TestSharedComputer(t *testing.T) {
 		t.Errorf("after the provider rejected the prompt: got %d to %s, want 303 without a prompt", p.Status, p.Location())
 	}
 
+	var log strings.Builder
+	u.Service.Log = slog.New(slog.NewTextHandler(&log, nil))
 	_, state, _ = strings.Cut(v.Get("/sign-in/provider").Location(), "&state=")
 	v.Get(session.CallbackPath+"?error=temporarily_unavailable&state="+state).AssertContains(t, http.StatusUnprocessableEntity, "Please try again")
+	if !strings.Contains(log.String(), "err=temporarily_unavailable") {
+		t.Errorf("got log %q, want the provider's error code", log.String())
+	}
 	asks(true)
 
 	u.authenticate(v, v.Get("/sign-in/provider"))

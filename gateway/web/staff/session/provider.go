@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
 
 	"refdesk/cluster/desk"
@@ -100,6 +101,8 @@ func (s *Service) FinishProviderSignIn(w http.ResponseWriter, r *http.Request, w
 		state.Choose = false
 		return s.redirectToProvider(w, r, state)
 	case q.Get("code") == "":
+		// The error code of RFC 6749 §4.1.2.1. Its description is left out, since it may name the user.
+		s.Log.WarnContext(r.Context(), "the OIDC provider refused a sign-in", "err", fmt.Sprintf("%.64s", q.Get("error")))
 		message := "You didn’t sign in with your " + provider.Name() + ". Please try again."
 		return s.showOIDCError(w, r, state, message)
 	}
