@@ -23,11 +23,14 @@ type firstSteps struct {
 	file        string // path of the configuration
 	link        string // one-time link for setting the admin's password
 	admin       string
+	hasEmail    bool             // the admin has an email address
 	address     netip.Addr       // this machine's IP address, if known
 	proxyIP     string           // IP address of the reverse proxy, if it is remote
 	lookups     []deskurl.Lookup // DNS results for the three hosts; nil if not queried
 	examplesDir string           // directory of sample proxy configurations, if installed
 }
+
+const emailStep = "Add your email address on the Staff page. Without it, the desk can't email you when a backup or anything else fails."
 
 // print writes the instructions. Scripts parse the form that is printed without --access.
 func (s firstSteps) print(w io.Writer) {
@@ -36,6 +39,9 @@ func (s firstSteps) print(w io.Writer) {
 		fmt.Fprintf(w, "Start it with\n\n  %s\n\n", startCommand(s.file))
 		fmt.Fprintf(w, "then open this one-time link to set the password for %s and see the setup checklist:\n\n  %s\n",
 			s.admin, s.link)
+		if !s.hasEmail {
+			fmt.Fprintf(w, "\n%s\n", emailStep)
+		}
 		if u, err := url.Parse(s.link); err == nil {
 			fmt.Fprintf(w, "\nYou can return to the checklist at\n\n  %s\n", u.Scheme+"://"+u.Host+"/setup")
 		}
@@ -51,6 +57,10 @@ func (s firstSteps) print(w io.Writer) {
 	}
 
 	steps = append(steps, "Start the desk:\n\n"+indent(startCommand(s.file)), s.signInStep())
+	if !s.hasEmail {
+		steps = append(steps, emailStep)
+	}
+
 	for i, step := range steps {
 		fmt.Fprintf(w, "%d. %s\n\n", i+1, strings.ReplaceAll(strings.ReplaceAll(step, "\n", "\n   "), "\n   \n", "\n\n"))
 	}

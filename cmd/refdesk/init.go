@@ -94,6 +94,7 @@ func runInit(ctx context.Context, in *invocation) error {
 	}
 
 	steps.access = o.Access
+	steps.hasEmail = o.Email != ""
 	steps.file = file
 	steps.link = link
 	steps.address = machineAddress()

@@ -173,11 +173,13 @@ func TestFirstSteps(t *testing.T) {
 		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.Addr{} }, []string{"A      ADDRESS\n", "Replace ADDRESS"}},
 		{func(s *firstSteps) { s.access = setup.Proxy }, []string{
 			`2. Set up the reverse proxy`, `sed 's/desk\.example/desk.example/g' /usr/share/doc/refdesk/docs/proxy/nginx.conf >/etc/nginx/conf.d/refdesk.conf`,
-			"3. Start the desk", "4. Open this one-time link",
+			"3. Start the desk", "4. Open this one-time link", "5. Add your email address",
 		}},
 		{func(s *firstSteps) { s.access, s.proxyIP = setup.Proxy, "2001:db8::7" }, []string{
 			"AAAA   2001:db8::7\n", "2. Set up the reverse proxy on 2001:db8::7", "Allow only 2001:db8::7", "3. Start",
 		}},
+		{func(s *firstSteps) { s.access, s.hasEmail = setup.Proxy, true }, []string{"/link/x\n\nYou can return"}},
+		{func(*firstSteps) {}, []string{"/link/x\n\nAdd your email address", "/setup\n"}},
 		{func(s *firstSteps) { s.access, s.link = setup.Local, "http://staff.localhost:8080/link/x" }, []string{"1. Start", "2. Open", "ssh -L 8080:127.0.0.1:8080"}},
 	} {
 		s := s

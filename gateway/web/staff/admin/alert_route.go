@@ -15,16 +15,18 @@ type AlertRoute struct {
 // Summary explains the route, or why there is none.
 func (a AlertRoute) Summary() string { return a.task().Text }
 
+// task returns the checklist's step. It is optional only if the emails are off.
 func (a AlertRoute) task() setupTask {
-	t := setupTask{Name: "Alerts and monitoring", Later: true, Path: "/help/operations/alerts", Page: "Alerts"}
+	t := setupTask{Name: "Alerts and monitoring", Path: "/help/operations/monitoring", Page: "Alerts"}
 	switch {
 	case a.HasTarget:
 		t.Done = true
 		t.Text = "Problems are sent to your alert targets."
 	case a.EmailOff:
+		t.Later = true
 		t.Text = "Emails about problems are off, and no alert target receives them."
 	case len(a.Addresses) == 0:
-		t.Text = "Problems can’t be emailed until an admin has an email address that is not one of the desk’s own."
+		t.Text = "Problems can’t be emailed until an admin has an email address that is not one of the desk’s own. Add yours on the Staff page."
 		t.Path = "/people"
 		t.Page = "Staff"
 	case !a.CanSend:

@@ -62,10 +62,12 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 		data.Chat = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + defaultOrFirstDepartment(departments)
 		data.Needed = p.requiredTasks(rd, len(people), mail, status)
 		data.Later = p.optionalTasks(rd, status)
-		if signIn := p.signInTask(rd); signIn.Later {
-			data.Later = slices.Insert(data.Later, 0, signIn)
-		} else {
-			data.Needed = append(data.Needed, signIn)
+		for _, t := range []setupTask{status.Alerts.task(), p.signInTask(rd)} {
+			if t.Later {
+				data.Later = slices.Insert(data.Later, 0, t)
+			} else {
+				data.Needed = append(data.Needed, t)
+			}
 		}
 
 		for i := range data.Needed {
@@ -206,7 +208,6 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Done:  faqs > 0,
 			Text:  either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
 		},
-		status.Alerts.task(),
 		{
 			Name: "Failover", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
 			Text: either(voters >= 3, wording.CountPlain(voters, "node")+" vote.",

@@ -21,18 +21,18 @@ func TestSetupPage(t *testing.T) {
 		d.Admin.Cluster = stafftest.ThreeNodes{}
 		d.Tickets.Replier = nil
 	})
-	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "6 of 8 steps left", "No department has opening hours yet.")
+	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "7 of 9 steps left", "until an admin has an email address", "No department has opening hours yet.")
 
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC", Hours: rota.Always()}})
 	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK,
-		"5 of 8 steps left", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No email has been sent recently", "Add the library’s website",
+		"6 of 9 steps left", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No email has been sent recently", "Add the library’s website",
 		"You are not in a department", "See whether its machine is on")
 
 	mail, _ := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
 	deliverMail(l, mail)
 	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "but none has arrived recently")
 	l.IngestForgedMail("1")
-	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "4 of 8 steps left", "Email is being sent and received.")
+	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "5 of 9 steps left", "Email is being sent and received.")
 }
 
 // The certificate instructions need only a reload if the desk already serves HTTPS.
