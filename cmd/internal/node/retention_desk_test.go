@@ -148,6 +148,9 @@ func (d *agingDesk) start() {
 
 	d.node = n
 	d.stop = func() {
+		if testHookApplied.Load() == nil {
+			testenv.AssertNoPanic(d.t, n.ReplicatedStore().Jobs())
+		}
 		cancel()
 		if err := <-ended; err != nil && !errors.Is(err, context.Canceled) {
 			d.t.Error(err)
