@@ -26,6 +26,7 @@ type website struct {
 	url      string
 	pages    map[string]string // by path; DESK stands for the desk's address
 	policy   string            // its Content-Security-Policy
+	reported string            // its Content-Security-Policy-Report-Only
 	embedder string            // its Cross-Origin-Embedder-Policy
 }
 
@@ -60,6 +61,9 @@ func newWebsite(t *testing.T, apart bool) *website {
 
 		w.Header().Set("Content-Type", "text/html")
 		w.Header().Set("Cross-Origin-Embedder-Policy", cmp.Or(site.embedder, "unsafe-none"))
+		if site.reported != "" {
+			w.Header().Set("Content-Security-Policy-Report-Only", site.reported)
+		}
 		if site.policy != "" {
 			w.Header().Set("Content-Security-Policy", strings.ReplaceAll(site.policy, "DESK", address))
 		}
@@ -346,6 +350,20 @@ func TestBrowserPolicies(t *testing.T) {
 	b.until(`button`)
 	b.run(`document.addEventListener("click", (e) => e.target.href && (e.preventDefault(), document.title = e.target.href)), button.click()`)
 	b.until(`document.title.startsWith("` + site.urls[0] + `/chat?lang=")`)
+}
+
+func TestBrowserReportOnlyPolicyKeepsChat(t *testing.T) {
+	t.Parallel()
+	site := newWebsite(t, true)
+	site.reported = "default-src 'self'"
+	site.pages["/"] = embedPage("widget.js", "")
+	b := newBrowser(t)
+	b.Inject(`addEventListener("securitypolicyviolation", (e) => window.reported ||= e.effectiveDirective === "frame-src")`)
+
+	b.Navigate(site.url)
+	b.until(`button && (button.click(), true)`)
+	b.until(`window.reported && frame?.checkVisibility()`)
+	b.inChat(`!$("#start").hidden`)
 }
 
 // countingListener counts the bytes that a server sends.

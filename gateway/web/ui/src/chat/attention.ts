@@ -39,6 +39,7 @@ export class Attention {
       },
       { signal },
     );
+    if (navigator.userActivation?.hasBeenActive) this.chime.unlock(); // by the click on Start chat
     for (const touch of ["pointerup", "keydown"]) document.addEventListener(touch, () => this.chime.unlock(), { signal });
     signal.addEventListener("abort", () => {
       clearTimeout(this.timer);

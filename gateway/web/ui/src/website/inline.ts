@@ -7,6 +7,7 @@ import type { button } from "../../../../../cluster/desk/locale/en.json";
 import type { HostMessage } from "../chat/hostpage";
 import { make } from "../shared/dom";
 import { type Embed, embedOnce } from "./container";
+import { watchCover } from "./cover";
 import { choose, type Languages } from "./language";
 import { arrival, handOver } from "./links";
 import { remember, wasInvited } from "./memory";
@@ -27,6 +28,7 @@ class InlineChat {
   private readonly frame = make("iframe");
   private readonly fallback = make("a");
   private readonly badge = makeTitleBadge();
+  private readonly isUncovered = watchCover(this.frame, () => this.sendState());
   private readonly origin: string;
   private readonly department: string;
   private ready = false;
@@ -98,7 +100,7 @@ class InlineChat {
     if (!this.ready) return;
 
     const [ofScript, ofPage] = rawOption(this.element.refdesk?.script ?? this.script, "fields");
-    this.send(this.visible ? "shown" : "hidden", {
+    this.send(this.isUncovered() && this.visible ? "shown" : "hidden", {
       url: location.href,
       title: this.badge.title(),
       fields: [ofScript, JSON.stringify(ofPage)],

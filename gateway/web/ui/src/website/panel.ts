@@ -4,6 +4,7 @@
 
 import type { button as texts } from "../../../../../cluster/desk/locale/en.json";
 import type { HostMessage } from "../chat/hostpage";
+import { watchCover } from "./cover";
 import { makeDialog } from "./dialog";
 import type { Languages } from "./language";
 import { arrival, type Handover, handOver } from "./links";
@@ -67,8 +68,8 @@ export function attach(me: Button, pressed: boolean): void {
     count.hidden = open || unread === 0;
     const messages = (unread === 1 ? say.one : say.many).replace("{n}", String(unread));
     const unseen = [unread && messages, notice].filter(Boolean);
-    const missed = open || !unseen.length ? "" : [closed, ...unseen].join(", ");
-    button.setAttribute("aria-label", missed || label.textContent);
+    const missed = !unseen.length ? "" : [closed, ...unseen].join(", ");
+    button.setAttribute("aria-label", (!open && missed) || label.textContent);
     button.setAttribute("aria-expanded", String(open));
     if (region.textContent !== missed) region.textContent = missed;
     showNotice(open ? "" : notice);
@@ -84,6 +85,8 @@ export function attach(me: Button, pressed: boolean): void {
     if (type === "page" && told === before) return;
     frame.contentWindow?.postMessage({ refdesk: 1, type, ...looksAt, ...more, focus: root.activeElement === frame }, origin);
   };
+  const tellVisibility = (): void => tell(isUncovered() ? "shown" : "hidden");
+  const isUncovered = watchCover(frame, tellVisibility);
   const keep = () => running && remember(memory, { department, open }, true, sites);
 
   /** The frame may hold a page of the browser's own, which says that nothing answers or that it is blocked. So the greeting says nothing. */
@@ -164,7 +167,7 @@ export function attach(me: Button, pressed: boolean): void {
   };
   const arrange = () => {
     dialog.show(open, ready);
-    tell(open ? "shown" : "hidden");
+    tellVisibility();
   };
   const show = (on: boolean, focus: boolean) => {
     open = on;
@@ -173,7 +176,7 @@ export function attach(me: Button, pressed: boolean): void {
     dialog.show(on, ready);
     keep();
     if (focus) (!on ? button : note.isConnected ? link : frame).focus();
-    tell(on ? "shown" : "hidden");
+    tellVisibility();
     name();
     clearTimeout(blank);
     if (!on) return;
@@ -235,7 +238,7 @@ export function attach(me: Button, pressed: boolean): void {
     if (e.key === "Escape" && open && document.activeElement === me.host) show(false, true);
   });
   document.addEventListener("securitypolicyviolation", (e) => {
-    if (!e.blockedURI.startsWith(origin)) return;
+    if (e.disposition === "report" || !e.blockedURI.startsWith(origin)) return;
     if (e.effectiveDirective === "connect-src") blind = true;
     if (e.effectiveDirective === "frame-src") refused(`the page's Content-Security-Policy lacks "frame-src ${origin}".`);
   });

@@ -151,7 +151,7 @@ function start(script: Script): void {
     addEventListener("resize", later);
 
     let barred = false; // the site's Content-Security-Policy allows this script alone
-    document.addEventListener("securitypolicyviolation", (e) => (barred ||= e.blockedURI.startsWith(origin + "/panel")));
+    document.addEventListener("securitypolicyviolation", (e) => (barred ||= e.disposition !== "report" && e.blockedURI.startsWith(origin + "/panel")));
     let waking = false;
     let pressed = false;
     let tries = 0;
