@@ -20,7 +20,7 @@ export interface UploadHandlers {
   unsent(files: UnsentFile[]): void;
 }
 
-const refusals: Partial<Record<string, Key>> = { "too-large": "file.large", throttled: "file.throttled", "chat-closed": "file.closed" };
+const refusals: Partial<Record<string, Key>> = { "too-large": "form.files.large", throttled: "file.throttled", "chat-closed": "file.closed" };
 
 export class Uploads {
   private queue: Promise<void> = Promise.resolve();

@@ -5,7 +5,7 @@
 
 import { t } from "../chat/texts";
 import { $, setText } from "../shared/dom";
-import { readPage } from "../shared/page";
+import { requestPage } from "../shared/page";
 import { reveal } from "./reveal";
 
 /** Shows the error of a field or radio group, or clears it if the text is empty. */
@@ -14,12 +14,18 @@ export function setError(field: Element, text: string): void {
   setText($(`${field.id}-error`), text);
 }
 
-/** Shows the server's error summary, or a general error if its response had none. */
-function showErrors(received: HTMLElement | null | undefined): void {
+/** Explains a failure without an error summary, such as a reverse proxy's response. */
+function failureText(status: number, data: FormData): string {
+  const names = [...data.values()].flatMap((value) => (value instanceof File && value.name ? value.name : []));
+  return status === 413 && names.length > 0 ? t("form.files.large", { name: names.join(", ") }) : t("ask.failed");
+}
+
+/** Shows the server's error summary, or the fallback if its response had none. */
+function showErrors(received: HTMLElement | null | undefined, fallback: string): void {
   // A new element is announced even if the previous summary still has the focus.
   $("outcome").replaceWith(received ?? $("outcome").cloneNode(true));
   if (!received) {
-    setText($("error-title"), t("ask.failed"));
+    setText($("error-title"), fallback);
     $("error-list").replaceChildren();
   }
 
@@ -40,7 +46,8 @@ export async function send(form: HTMLFormElement): Promise<void> {
 
   button.setAttribute("aria-disabled", "true"); // a disabled button would lose the focus
   setText(button, t("ask.sending"));
-  const page = await readPage(form.action, new FormData(form), {}, true);
+  const data = new FormData(form);
+  const { status, page } = await requestPage(form.action, data);
   button.removeAttribute("aria-disabled");
   setText(button, t("ask.send"));
 
@@ -54,7 +61,7 @@ export async function send(form: HTMLFormElement): Promise<void> {
     form.hidden = true;
     form.reset(); // or the browser would restore the question for a shared computer's next user
   } else {
-    showErrors(outcome);
+    showErrors(outcome, failureText(status, data));
   }
   reveal($("outcome"));
 }

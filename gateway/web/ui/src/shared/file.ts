@@ -131,10 +131,14 @@ function outcome<T>(x: XMLHttpRequest): Outcome<T> {
   try {
     const body: unknown = JSON.parse(x.responseText);
     if (x.status >= 200 && x.status < 300) return { ok: true, status: x.status, body: body as T };
-    if (x.status) return { ok: false, status: x.status, problem: body as { code: string }, retry: Number(x.getResponseHeader("Retry-After")) || 1 };
+
+    const problem = body as { code: string };
+    const proxyLimit = x.status === 413 && problem.code !== "too-large";
+    if (x.status && !proxyLimit) return { ok: false, status: x.status, problem, retry: Number(x.getResponseHeader("Retry-After")) || 1 };
   } catch {
     // There was no answer, or one by a proxy in between.
   }
+  if (x.status === 413) return { ok: false, status: 413, problem: { code: "too-large", detail: "The file is too large for the server." }, retry: 1 };
   return { ok: false, status: 0, problem: { code: "unreachable" }, retry: 1 };
 }
 
