@@ -90,13 +90,20 @@ func (p Page) show(w http.ResponseWriter, r *http.Request, who *session.Identity
 	})
 }
 
-// Send handles POST /team. The fragment of its redirect tells the page's script to discard the draft.
+// receipt confirms a message to the page's script.
+type receipt struct {
+	Seq     uint64 `json:"seq"`
+	Warning string `json:"warning,omitempty"` // about mentions that notified no one
+}
+
+// Send handles POST /team. It redirects to the conversation, unless the form has receipt=json.
 func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	scope := requestedScope(r)
 	if scope == (desk.ReadScope{}) {
 		return web.BadRequest("Choose a room or a colleague.")
 	}
 
+	wantsReceipt := r.PostFormValue("receipt") == "json"
 	text := form.Text(r.PostFormValue("text"))
 	if strings.TrimSpace(text) == "" {
 		return p.show(w, r, who, form.Wrong("Enter a message.", "text").Err())
@@ -108,18 +115,24 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 		cmd = &desk.SayInRoom{Department: scope.Room, ID: id, Body: text}
 	}
 
-	_, err := p.Submit(r, who, cmd)
-	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) {
+	reply, err := p.Submit(r, who, cmd)
+	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) && !wantsReceipt {
 		return p.show(w, r, who, form.Wrong("Not sent. "+wording.RefusalSentence(refused), "text").Err())
 	}
 	if err != nil {
 		return err
 	}
 
+	var warning string
 	if scope.Room != "" {
-		if warning := mention.NotifyInRoom(r.Context(), p.Store, who.Actor, scope.Room, id, text); warning != "" {
-			p.Warn(w, r, "Sent. "+warning)
-		}
+		warning = mention.NotifyInRoom(r.Context(), p.Store, who.Actor, scope.Room, id, text)
+	}
+	if wantsReceipt {
+		return session.WriteJSON(w, receipt{Seq: reply.Seq, Warning: warning})
+	}
+
+	if warning != "" {
+		p.Warn(w, r, "Sent. "+warning)
 	}
 	return session.Redirect(w, r, urlOf(scope)+"#sent")
 }

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The Team chat page: shows new messages as they arrive, and keeps unsent text in the tab.
+// The Team chat page: shows new messages as they arrive.
 
-import { sendKey } from "../board/enter";
-import { kept } from "../board/kept";
-import { warnBeforeClosing } from "../board/unsent";
-import { newId } from "../shared/api";
 import { $, setText } from "../shared/dom";
 import { appendAnnouncement } from "../shared/liveregion";
-import { readPage } from "../shared/page";
-import { teamChanged, teamDrafts } from "./teamstate";
+import { requestPage } from "../shared/page";
+import { TeamComposer } from "./teamcomposer";
+import { teamChanged } from "./teamstate";
 
 const pollMs = 10_000;
 const nearEndPx = 80;
@@ -26,9 +23,9 @@ async function refresh(url: string): Promise<void> {
   refreshing = true;
   while (stale && !document.hidden) {
     stale = false;
-    const page = await readPage(url, undefined, { "Refdesk-Refresh": "1" });
+    const { status, page } = await requestPage(url, undefined, { "Refdesk-Refresh": "1" });
     if (!page?.getElementById("team-links")) {
-      await explainFailure(url);
+      explainFailure(status);
       stale = true;
       break;
     }
@@ -40,10 +37,9 @@ async function refresh(url: string): Promise<void> {
 }
 
 /** Reports an ended session, or removes the messages of a room that the user may no longer read. Unsent text stays. */
-async function explainFailure(url: string): Promise<void> {
-  const response = await fetch(url, { headers: { "Refdesk-Refresh": "1" } }).catch((): null => null);
-  if (response?.status === 401 && !hasSocket) $("team-signed-out").hidden = false;
-  if (!log || (response?.status !== 403 && response?.status !== 404)) return;
+function explainFailure(status: number): void {
+  if (status === 401 && !hasSocket) $("team-signed-out").hidden = false;
+  if (!log || (status !== 403 && status !== 404)) return;
 
   $("team-messages").replaceChildren();
   $("team-links").querySelector("li:has([aria-current])")?.remove();
@@ -75,6 +71,7 @@ function updateMessages(scroller: HTMLElement, page: Document): void {
     if (document.getElementById(item.id)) continue;
 
     document.getElementById("team-empty")?.remove();
+    document.getElementById(`sent-${item.id}`)?.remove();
     $("team-messages").append(item);
     if (!item.matches(".mine")) appendAnnouncement($("team-heard"), item.textContent ?? "");
   }
@@ -93,33 +90,8 @@ function follow(url: string): void {
   }, pollMs);
 }
 
-function setUpForm(form: HTMLFormElement): void {
-  const box = $<HTMLTextAreaElement>("team-text");
-  const conversation = form.getAttribute("action") ?? "";
-  const keep = (text: string): void =>
-    kept.write("team", JSON.stringify({ ...teamDrafts(), [conversation]: text.trim() ? text : undefined }));
-
-  if (location.hash === "#sent") {
-    keep("");
-    history.replaceState(null, "", conversation);
-    box.focus();
-  }
-  box.value ||= teamDrafts()[conversation] ?? "";
-
-  box.addEventListener("input", (): void => {
-    keep(box.value);
-    (form.elements.namedItem("key") as HTMLInputElement).value = newId(); // other text is another request
-  });
-  box.addEventListener("keydown", (e: KeyboardEvent): void => {
-    if (!sendKey(e)) return;
-    e.preventDefault();
-    if (box.value.trim()) form.requestSubmit();
-  });
-  warnBeforeClosing((): boolean => box.value.trim() !== "");
-}
-
 const composer = document.querySelector<HTMLFormElement>("#team-form");
-if (composer) setUpForm(composer);
+if (composer) new TeamComposer(composer);
 
 follow(log?.dataset.url ?? location.pathname + location.search);
 if (log) log.scrollTop = document.getElementById("team-new")?.offsetTop ?? log.scrollHeight;
