@@ -51,6 +51,9 @@ func TestBrowserStartButtonStaysVisible(t *testing.T) {
 
 		b.run(`$("#pre").scrollTop = 0`)
 		b.untilUncovered("#start-button")
+		if size[1] > 480 {
+			b.untilUncovered("#keep-not", `#start a[href^="/privacy"]`)
+		}
 		b.run(`$("#name").focus()`)
 		b.untilUncovered("#start-button", "#name")
 

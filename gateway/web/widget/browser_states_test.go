@@ -422,7 +422,7 @@ func TestBrowserKeyboard(t *testing.T) {
 	b.press(kb.Enter)
 	b.until(`frame && $("#question") && d.activeElement === $("#question")`)
 	b.press("Where are the maps?")
-	b.press(kb.Tab + kb.Tab + kb.Tab + kb.Tab)
+	b.press(kb.Tab + kb.Tab + kb.Tab + kb.Tab + kb.Tab)
 	b.until(`d.activeElement === $("#start-button")`)
 	b.press(kb.Enter)
 	b.until(`$("#app").dataset.phase === "waiting" && d.activeElement === $("#text")`)

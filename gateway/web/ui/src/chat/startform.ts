@@ -56,7 +56,7 @@ export class StartForm {
       if ((e.target as Element).hasAttribute("aria-invalid")) this.showError("");
     });
     const resizes = new ResizeObserver(revealFocusedField);
-    for (const id of ["pre", "suggested", "start-actions"]) resizes.observe($(id));
+    for (const id of ["pre", "suggested", "start-footer", "start-actions"]) resizes.observe($(id));
     $("other-way").addEventListener("click", () => {
       this.prefersMail = !this.prefersMail;
       this.showError("");
@@ -356,11 +356,12 @@ function describeBy(field: Element, id: string, on: boolean): void {
 function revealFocusedField(): void {
   const margin = 4; // for the focus ring
   const panel = $("pre");
-  const covered = $("start-actions").offsetHeight + margin;
+  const pinned = $("start-footer").offsetHeight ? $("start-footer") : $("start-actions");
+  const covered = pinned.offsetHeight + margin;
   panel.style.scrollPaddingBlockEnd = `${covered}px`; // applies when the focus moves
 
   const field = document.activeElement;
-  if (!field?.matches("#pre :is(input, textarea, select)")) return;
+  if (!field?.matches("#pre :is(input, textarea, select)") || pinned.contains(field)) return;
 
   const view = panel.getBoundingClientRect();
   const box = field.getBoundingClientRect();
