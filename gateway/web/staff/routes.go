@@ -66,6 +66,7 @@ func (p *Pages) publicRoutes() []publicRoute {
 		{Route{get, "/link/provider/{token}", anybody, a.AcceptAtProvider}, web.SmallBody, web.PageRate()},
 		{Route{get, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
 		{Route{post, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
+		{Route{get, "/faq", anybody, a.RedirectToHelpCentre}, web.SmallBody, web.PageRate()},
 		{Route{get, "/figures/{token}/{file}", anybody, a.FiguresFeed}, web.SmallBody, web.LowRate()},
 		{Route{get, "/calendar/{account}/{token}/shifts.ics", anybody, a.Feed}, web.SmallBody, web.PageRate()},
 	}

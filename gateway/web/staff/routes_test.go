@@ -182,6 +182,7 @@ var pageRights = []pageRight{
 	{route: "GET /faqs/export/redirects.csv", least: lead, does: nothing},
 	{route: "GET /faqs/pictures/f/{id}", least: viewer, does: nothing},
 	{route: "POST /faqs/{slug}/reviewed", least: viewer, does: nothing},
+	{route: "GET /faq", least: anybody, does: nothing},
 	{route: "GET /faq/{slug}", least: viewer, does: nothing},
 	{route: "GET /faq-proposals/{chat}", least: trainee, does: nothing}, // it masks the name
 	{route: "POST /faq-proposals/{chat}", least: trainee, does: nothing},

@@ -161,6 +161,11 @@ func (p *Pages) newFAQTabs(rd desk.Reader, who *session.Identity, all []*desk.FA
 	return tabs
 }
 
+// RedirectToHelpCentre handles GET /faq, which is a page of the patron host.
+func (p *Pages) RedirectToHelpCentre(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+	return session.Redirect(w, r, p.patronURL(r.URL.RequestURI()))
+}
+
 func (p *Pages) patronURL(path string) string {
 	return strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + path
 }

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import "testing"
+
+func TestStaffHostRedirectsToHelpCentre(t *testing.T) {
+	const want = "https://chat.desk.example/faq?q=maps"
+	if got := onSite(t).As("ana").Get("/faq?q=maps").Location(); got != want {
+		t.Errorf("Location = %q, want %q", got, want)
+	}
+}
