@@ -60,3 +60,17 @@ func TestBrowserTeamChatKeepsTextWhileSending(t *testing.T) {
 	s.Open(referenceRoom)
 	s.WaitFor(`all("[data-message]").length === 3 && $("#team-text").value === ""`)
 }
+
+func TestBrowserTeamChatStaysUnreadWithoutFocus(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	s.Open(referenceRoom)
+
+	s.Run(`document.hasFocus = () => false`)
+	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
+	s.WaitFor(`$("[data-message]")`)
+	assertTeamCount(t, v.As("ana"), "1")
+
+	s.Run(`document.hasFocus = () => true, dispatchEvent(new Event("focus"))`)
+	s.WaitFor(`$("#team-unread").textContent === ""`)
+}

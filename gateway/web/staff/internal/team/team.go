@@ -75,7 +75,8 @@ func (p Page) show(w http.ResponseWriter, r *http.Request, who *session.Identity
 		return err
 	}
 
-	if data.Open != nil && data.Open.lastUnread != 0 {
+	unseen := r.Header.Get("Refdesk-Refresh") == "unseen" // the window lacks the focus
+	if data.Open != nil && data.Open.lastUnread != 0 && !unseen {
 		// Best-effort: without a quorum the page is still shown, and its messages stay unread.
 		cmd := &desk.MoveReadMarker{Seq: data.Open.lastUnread, Scope: scope}
 		if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, cmd); err != nil {

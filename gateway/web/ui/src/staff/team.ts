@@ -2,6 +2,7 @@
 
 // The Team chat page: shows new messages as they arrive.
 
+import { hasAttention, onAttention } from "../board/attention";
 import { $, setText } from "../shared/dom";
 import { appendAnnouncement } from "../shared/liveregion";
 import { requestPage } from "../shared/page";
@@ -16,14 +17,15 @@ const hasSocket = document.getElementById("dock") !== null; // viewers have none
 let refreshing = false;
 let stale = false;
 
-/** Refetches the page. That marks the conversation as read, so it waits until the tab is visible. */
+/** Refetches the page. That marks the conversation as read only if the user is looking at it. */
 async function refresh(url: string): Promise<void> {
   if (refreshing) return;
 
   refreshing = true;
   while (stale && !document.hidden) {
     stale = false;
-    const { status, page } = await requestPage(url, undefined, { "Refdesk-Refresh": "1" });
+    const mode = hasAttention() ? "1" : "unseen";
+    const { status, page } = await requestPage(url, undefined, { "Refdesk-Refresh": mode });
     if (!page?.getElementById("team-links")) {
       explainFailure(status);
       stale = true;
@@ -79,10 +81,12 @@ function updateMessages(scroller: HTMLElement, page: Document): void {
 }
 
 function follow(url: string): void {
-  document.addEventListener(teamChanged, (): void => {
+  const update = (): void => {
     stale = true;
     void refresh(url);
-  });
+  };
+  document.addEventListener(teamChanged, update);
+  onAttention(update);
   document.addEventListener("visibilitychange", (): void => void refresh(url));
   setInterval((): void => {
     stale ||= !hasSocket;
