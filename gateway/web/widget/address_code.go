@@ -46,7 +46,7 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 		Chat:  number,
 		Email: chat.Email,
 		Hash:  desk.CodeHash(chat, code),
-		Text:  language.Pages.Fill("code.sent", "email", chat.Email),
+		Text:  language.Pages.Fill("code.sent"), // without the address, which may come from the directory
 	}})
 }
 

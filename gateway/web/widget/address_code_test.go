@@ -43,7 +43,7 @@ func TestAddressCode(t *testing.T) {
 	if mail.To != "mia@example.org" || code == "" || strings.Contains(mail.Text, "¿Dónde?") {
 		t.Errorf("the mail: %+v", mail)
 	}
-	if got := h.describeEvents(chat, token); !strings.Contains(got[len(got)-1], "Hemos enviado un código a mia@example.org.") {
+	if got := h.describeEvents(chat, token); !strings.Contains(got[len(got)-1], "Hemos enviado un código por correo electrónico.") {
 		t.Errorf("the patron reads %q", got)
 	}
 
