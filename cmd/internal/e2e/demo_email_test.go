@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -28,7 +29,6 @@ func TestBrowserDemoEmailWalkthrough(t *testing.T) {
 	staff.Do(chromedp.Navigate(r.Staff + "/outbox"))
 	click("#email-library summary")
 	click("#email-library .main")
-	click("#ticket-list tbody a")
 	staff.wait("the picture is in place", find(".letter img")+"?.naturalWidth === 400")
 	staff.wait("the URL is a link", find(".letter a[href^='https://catalogue']"))
 
@@ -55,4 +55,8 @@ func TestBrowserDemoEmailWalkthrough(t *testing.T) {
 	staff.typeInto("text", "Thank you!")
 	click("main form .main")
 	staff.wait("the answer is threaded", find(".entry.staff ~ .entry.patron")+`?.textContent.includes("Thank you!")`)
+
+	if _, got, _ := refdesk(t, "status", "--json", "--dir", r.Dir); strings.Contains(got, "not delivered") && !strings.Contains(got, " 0 not delivered") {
+		t.Errorf("status = %s, want captured email to count as delivered", got)
+	}
 }

@@ -35,6 +35,9 @@ func (m *Monitor) StatusWithMailQueue(ctx context.Context) (Status, error) {
 
 	since := desk.At(m.Store.Now().AddDate(0, 0, -mailFailureDays))
 	q, err := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) MailQueueStatus {
+		if m.Demo && m.Mail.Captured() { // the Outbox page is where the demo delivers
+			return MailQueueStatus{Queued: r.Workload().Mails}
+		}
 		return MailQueueStatus{Queued: r.Workload().Mails, Failed: r.MailFailures(since)}
 	})
 	if err != nil {

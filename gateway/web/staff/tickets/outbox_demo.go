@@ -25,7 +25,8 @@ var sampleEmail = DemoEmail{
 		"[picture: " + DemoPicture + "]\nCould you find it for me by Friday?",
 }
 
-// EmailLibrary handles POST /outbox/incoming, in the demo only.
+// EmailLibrary handles POST /outbox/incoming, in the demo only. It opens the new ticket, which the
+// list would show below the sample data.
 func (p *Pages) EmailLibrary(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if p.deps.EmailLibrary == nil {
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
@@ -54,5 +55,13 @@ func (p *Pages) EmailLibrary(w http.ResponseWriter, r *http.Request, who *sessio
 	if err := p.deps.EmailLibrary(r.Context(), email); err != nil {
 		return reject("Not sent: "+err.Error(), "")
 	}
-	return p.Done(w, r, "/tickets", "The library has received “"+email.Subject+"” by email.")
+
+	next := "/tickets"
+	newest, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []*desk.Ticket {
+		return rd.Tickets(desk.TicketFilter{Email: email.Address, Limit: 1})
+	})
+	if err == nil && len(newest) > 0 && newest[0].Subject == email.Subject {
+		next = ticketURL(newest[0].Number)
+	}
+	return p.Done(w, r, next, "The library has received “"+email.Subject+"” by email.")
 }
