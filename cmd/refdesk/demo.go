@@ -3,10 +3,17 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
 	"time"
 
+	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo"
 )
 
@@ -38,11 +45,74 @@ func runDemo(ctx context.Context, in *invocation) error {
 	}
 
 	o.Log = in.stderr
-	return demo.Run(ctx, o, func(d demo.Desk) error {
+	err := demo.Run(ctx, o, func(d demo.Desk) error {
 		if *asJSON {
 			return in.printJSON(d)
 		}
 		_, err := fmt.Fprint(in.stdout, d.Welcome())
 		return err
 	})
+	if conflict, ok := errors.AsType[*demo.ConflictError](err); ok {
+		return fmt.Errorf("%w; start the demo with: %s", err, demoCommand(replaceFlags(in.allArgs, conflict.Flags)))
+	}
+	return err
+}
+
+// replaceFlags appends flags to args, and drops the arguments that they supersede.
+func replaceFlags(args []string, flags []demo.Flag) (out []string) {
+	for i := 0; i < len(args); i++ {
+		name, value, inline := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
+		if !inline && i+1 < len(args) {
+			value = args[i+1]
+		}
+
+		supersedes := func(f demo.Flag) bool {
+			return name == f.Name || (name == "set" && strings.HasPrefix(value, f.Key+"="))
+		}
+		if !strings.HasPrefix(args[i], "-") || !slices.ContainsFunc(flags, supersedes) {
+			out = append(out, args[i])
+		} else if !inline {
+			i++
+		}
+	}
+
+	for _, f := range flags {
+		out = append(out, "--"+f.Name, f.Value)
+	}
+	return out
+}
+
+// makeRun is the command to which `make run` appends ARGS.
+const makeRun = "bin/refdesk demo --sample-data --set clocks.mail_hold=10s "
+
+var plainShellWord = regexp.MustCompile(`^[\w./:=@,+-]+$`)
+
+// demoCommand returns the shell command that starts the demo with args, through make if this one was.
+func demoCommand(args []string) string {
+	words := append([]string{os.Args[0], "demo"}, args...)
+	for i, word := range words {
+		if !plainShellWord.MatchString(word) {
+			words[i] = shellQuote(word)
+		}
+	}
+
+	command := strings.Join(words, " ")
+	if rest, ok := strings.CutPrefix(command, makeRun); ok && os.Getenv("MAKELEVEL") != "" && !strings.Contains(rest, "'") {
+		return `make run ARGS="` + rest + `"`
+	}
+	return command
+}
+
+// callDemo looks for a running node of a demo after the selected node was found stopped. If --dir
+// names the demo, that node answers "status". Otherwise the error only suggests it, because a command
+// such as "leave" must not reach another node.
+func (in *invocation) callDemo(ctx context.Context, notRunning error, cmd string, args, result any) error {
+	node := demo.RunningNode(ctx, cmp.Or(in.dirFlag, demo.Defaults().Dir))
+	switch {
+	case node == "":
+		return notRunning
+	case in.dirFlag != "" && in.verb == "status":
+		return ctl.Call(ctx, node, cmd, args, result)
+	}
+	return fmt.Errorf("%w, such as the demo's: --dir %s", notRunning, node)
 }

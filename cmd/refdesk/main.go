@@ -35,6 +35,7 @@ type invocation struct {
 	allArgs    []string      // all arguments after the command's name
 	args       []string      // arguments not parsed yet
 	dir        string        // data directory of the node that the command talks to; see withDir
+	dirFlag    string        // --dir as it was given
 	configFile string        // its configuration file; "" if there is none
 	stdin      *bufio.Reader // shared by all calls of readLine, because it reads ahead
 	stdout     io.Writer
@@ -62,7 +63,11 @@ func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocati
 
 // call sends a command to the node on this machine; see ctl.Call.
 func (in *invocation) call(ctx context.Context, cmd string, args, result any) error {
-	return ctl.Call(ctx, in.dir, cmd, args, result)
+	err := ctl.Call(ctx, in.dir, cmd, args, result)
+	if errors.Is(err, ctl.ErrNotRunning) {
+		return in.callDemo(ctx, err, cmd, args, result)
+	}
+	return err
 }
 
 // do sends a command that has no result and prints message on success.

@@ -26,6 +26,7 @@ func (in *invocation) nodeFlags() {
 	}
 
 	in.flags.Func("dir", dirUsage, func(dir string) error {
+		in.dirFlag = dir
 		in.dir = setup.DataIn(dir)
 		if in.dir == dir && setup.HasDesk(dir) { // desk.dir points elsewhere
 			in.dir = dataDirOf(setup.ConfigIn(dir))

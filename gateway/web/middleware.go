@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net/http"
 	"runtime/debug"
+	"strings"
 	"time"
 
 	"refdesk/cluster/lifetime"
@@ -60,7 +61,8 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) error {
 	setDeadlines(w, r)
 	mux := s.muxes[s.kindOf(r.Host)]
 	if mux == nil {
-		return NewProblem(http.StatusMisdirectedRequest, CodeHost, "This desk does not serve that host name.")
+		detail := strings.TrimSpace("This desk does not serve that host name. " + s.cfg.WrongHostAdvice)
+		return NewProblem(http.StatusMisdirectedRequest, CodeHost, detail)
 	}
 	mux.routes.ServeHTTP(w, r)
 	return nil

@@ -49,6 +49,8 @@ type Config struct {
 	StaffHosts  []string
 	FilesHosts  []string
 
+	WrongHostAdvice string // optional; added to the error for any other host name
+
 	Sites []string // origins whose pages may embed the chat: "https://library.example"
 	Nodes []string // patron base URLs of all nodes, including this one: "https://n1.desk.example"
 	ID    string   // this node's ID, reported in NodeHeader

@@ -57,6 +57,14 @@ func Call(ctx context.Context, dir, cmd string, args, result any) error {
 	return exchange(ctx, c, cmd, append(req, '\n'), result)
 }
 
+// IsRunning reports whether a node responds in dir. The empty command is refused at once, even
+// without a quorum.
+func IsRunning(ctx context.Context, dir string) bool {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	return Code(Call(ctx, dir, "", nil, nil)) != ""
+}
+
 func exchange(ctx context.Context, c net.Conn, cmd string, req []byte, result any) error {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout+handlerTimeout+writeTimeout)
 	defer cancel()

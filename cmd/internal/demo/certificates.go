@@ -149,7 +149,7 @@ func (p *plan) writeDeskKey(m member) error {
 // effectiveConfig returns a node's configuration with the overrides of --set.
 func (p *plan) effectiveConfig(i int) (config.Config, error) {
 	c := p.config(i)
-	return config.Parse("--set", c.Encode(), p.options.Set...)
+	return config.Parse("", c.Encode(), p.options.Set...)
 }
 
 // writeConfig writes a node's configuration with the overrides of --set; a wrong one is reported

@@ -104,11 +104,6 @@ func (p *plan) load() error {
 	if err != nil {
 		return fmt.Errorf("read the demo's passwords: %w; start with another --dir", err)
 	}
-
-	if p.saved.Domain != p.options.Domain || p.saved.Nodes != p.options.Nodes {
-		return fmt.Errorf("%s contains a demo of %d nodes for %s; use the same options, or choose another --dir",
-			p.dir, p.saved.Nodes, p.saved.Domain)
-	}
 	return nil
 }
 
@@ -164,43 +159,26 @@ func (p *plan) saveState() error {
 	return nil
 }
 
-// assignAddresses gives each node its directory and addresses: node I adds 10·I to each port.
+func nodeID(i int) string { return "n" + strconv.Itoa(i) }
+
+// assignAddresses gives each node its directory and addresses.
 func (p *plan) assignAddresses() error {
-	o := p.options
-	for i := range o.Nodes {
-		m := member{id: "n" + strconv.Itoa(i), pid: os.Getpid()}
-		m.dir = p.path(m.id)
-		m.file = filepath.Join(m.dir, "refdesk.toml")
-		for _, a := range []struct {
-			flag, base string
-			to         *string
-		}{
-			{"http", o.HTTP, &m.http},
-			{"https", o.HTTPS, &m.https},
-			{"xmpp", o.XMPP, &m.xmpp},
-			{"xmpps", o.XMPPS, &m.xmpps},
-			{"smtp", o.SMTP, &m.smtp},
-		} {
-			disabled := (a.to == &m.xmpp || a.to == &m.xmpps) && (o.XMPP == "" || a.base == "")
-			if disabled {
-				continue
-			}
-
-			host, port, err := net.SplitHostPort(a.base)
+	for i := range p.options.Nodes {
+		byFlag := map[string]string{}
+		for _, l := range p.options.listeners() {
+			addrs, err := l.nodeAddresses(p.options.Nodes)
 			if err != nil {
-				return fmt.Errorf("--%s %q: want HOST:PORT", a.flag, a.base)
+				return err
 			}
-
-			n, err := strconv.ParseUint(port, 10, 16)
-			if err != nil || n == 0 || n+uint64(10*i) > 65535 {
-				return fmt.Errorf("--%s %q: want a port from 1 to %d", a.flag, a.base, 65535-10*(o.Nodes-1))
-			}
-			*a.to = net.JoinHostPort(host, strconv.FormatUint(n+uint64(10*i), 10))
+			byFlag[l.flag] = addrs[i]
 		}
 
-		p.members = append(p.members, m)
+		dir := p.path(nodeID(i))
+		p.members = append(p.members, member{
+			id: nodeID(i), dir: dir, file: filepath.Join(dir, "refdesk.toml"), pid: os.Getpid(),
+			http: byFlag["http"], https: byFlag["https"], xmpp: byFlag["xmpp"], xmpps: byFlag["xmpps"], smtp: byFlag["smtp"],
+		})
 	}
-
 	return nil
 }
 

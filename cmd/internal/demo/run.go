@@ -76,6 +76,11 @@ func Run(ctx context.Context, o Options, ready func(Desk) error) error {
 		return fmt.Errorf("--libraries %d: the demo has up to %d libraries", o.Libraries, maxLibraries)
 	}
 
+	o.adoptListenOverrides()
+	if err := preflight(ctx, o); err != nil {
+		return err
+	}
+
 	p, err := prepare(o)
 	if err != nil {
 		return err

@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -215,7 +216,7 @@ func (r *runningDemo) launch() {
 }
 
 func (r *runningDemo) nodes() int {
-	n, _ := strconv.Atoi(r.flags[4])
+	n, _ := strconv.Atoi(r.flags[slices.Index(r.flags, "--nodes")+1])
 	return n
 }
 

@@ -49,6 +49,10 @@ func (n *Node) webConfig(registry *prometheus.Registry) web.Config {
 		c.AnswerChallenge = n.certs.HandleHTTPChallenge
 	}
 
+	if n.isDemo() && h.Listen != "" {
+		c.WrongHostAdvice = "To use the demo from another computer, run “" + deskurl.SSHTunnel(h.Listen) + "” there and open " + h.PublicURL + "."
+	}
+
 	c.PortProxies = listeners.PortProxies()
 	c.MetricsOn = n.listeners.Metrics
 	c.ID = n.cfg.Cluster.ID

@@ -82,3 +82,13 @@ func Main(cfg config.Config, others []string) string {
 	}
 	return cfg.HTTP.PublicURL
 }
+
+// SSHTunnel returns the command that forwards the ports of listen addresses to the user's computer.
+func SSHTunnel(addrs ...string) string {
+	command := "ssh"
+	for _, addr := range addrs {
+		_, port, _ := net.SplitHostPort(addr)
+		command += " -L " + port + ":localhost:" + port
+	}
+	return command + " USER@SERVER"
+}
