@@ -70,12 +70,18 @@ func TestAPIManualExamples(t *testing.T) {
 	}
 	listener := strconv.Itoa(testenv.Ports(t, 1))
 	own := strings.NewReplacer("localhost:8080", "localhost:"+at.Port(), "/figures/SECRET", figuresAddress(t, r), "9000", listener)
-	script := "set -e\n" + answerLine.ReplaceAllStringFunc(strings.Join(apiExamples(t, "sh"), "\n"), func(line string) string {
+	runExamples(t, home, own.Replace(strings.Join(apiExamples(t, "sh"), "\n")))
+}
+
+// runExamples runs shell examples in home, and checks the output that their comments promise.
+func runExamples(t *testing.T, home, examples string) {
+	t.Helper()
+	script := "set -e\n" + answerLine.ReplaceAllStringFunc(examples, func(line string) string {
 		return fmt.Sprintf("printf '\\n%%s\\n' '%s%s'", said, strings.TrimPrefix(line, "#   "))
 	})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*patience)
 	defer cancel()
-	cmd := testenv.CommandContext(ctx, "bash", "-c", own.Replace(script))
+	cmd := testenv.CommandContext(ctx, "bash", "-c", script)
 	cmd.Dir, cmd.Env = home, append(os.Environ(), "PATH="+filepath.Join(home, "bin")+":"+os.Getenv("PATH"), "CURL_HOME="+home)
 	printed, err := os.Create(filepath.Join(home, "printed"))
 	if err != nil {
@@ -87,7 +93,7 @@ func TestAPIManualExamples(t *testing.T) {
 	err = cmd.Wait()
 	out, errRead := os.ReadFile(printed.Name())
 	if err := errors.Join(err, errRead); err != nil {
-		t.Fatalf("running the API examples: %v\n%s", err, out)
+		t.Fatalf("running the examples: %v\n%s", err, out)
 	}
 	before := ""
 	for line := range strings.Lines(string(out)) {
