@@ -11,6 +11,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/colleague"
@@ -29,8 +31,20 @@ const mentionID = desk.MentionIDPrefix + "%d-%d-%s"
 // roomSeparator precedes the department that follows the mentionID of a mention in a room.
 const roomSeparator = "-room-"
 
-// mentionRE matches @name, but not inside an email address or URL.
-var mentionRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
+// tokenRE matches an @name, capturing the name. It also matches URLs and email addresses, to skip the @
+// inside them. Their local part must end in Latin script, because other scripts need no space before a mention.
+var tokenRE = regexp.MustCompile(`[@＠]([\pL\pN][\pL\pM\pN._-]*)` +
+	`|(?:://|\.\pL{2,}/)[\pL\pM\pN_./@+%~:?=&#-]*` +
+	`|[\p{Latin}\pN][_+-]*@`)
+
+// domainRE matches the start of a domain name.
+var domainRE = regexp.MustCompile(`^[^.]+\.[\pL\pN]`)
+
+// latinNameRE matches the name in text such as "ben看一下" or "ben_".
+var latinNameRE = regexp.MustCompile(`^[\p{Latin}\pM\pN._-]*[\p{Latin}\pM\pN]`)
+
+// separateRE matches an @name that is not attached to the text before it.
+var separateRE = regexp.MustCompile(`(?:^|[^\pL\pN_/@+-])@([\pL\pN][\pL\pM\pN._-]*)`)
 
 // nameRE matches up to four words that may be a name, as in "Ana Lima" or "D'Arcy".
 var nameRE = regexp.MustCompile(`^[\pL\pM\pN._-]+(?:[ '’][\pL\pM\pN._-]+){0,3}`)
@@ -41,7 +55,7 @@ var nameRE = regexp.MustCompile(`^[\pL\pM\pN._-]+(?:[ '’][\pL\pM\pN._-]+){0,3}
 //
 // The message does not quote the note, because a copy would survive redaction and erasure.
 func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk.Reply, note string) string {
-	if !mentionRE.MatchString(note) {
+	if !strings.ContainsAny(note, "@＠") {
 		return ""
 	}
 
@@ -53,7 +67,7 @@ func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk
 
 // NotifyInRoom is like Notify for a message in a department's room. id identifies it among the author's.
 func NotifyInRoom(ctx context.Context, store desk.Store, author desk.Actor, department, id, text string) string {
-	if !mentionRE.MatchString(text) {
+	if !strings.ContainsAny(text, "@＠") {
 		return ""
 	}
 
@@ -105,14 +119,21 @@ func notifyEach(ctx context.Context, store desk.Store, author desk.Actor, text, 
 func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []string) {
 	seen := map[string]bool{}
 	var unknown []string
-	for i, match := range mentionRE.FindAllStringSubmatchIndex(note, maxNames+1) {
+	matches := slices.DeleteFunc(tokenRE.FindAllStringSubmatchIndex(note, -1), func(m []int) bool { return m[2] < 0 })
+	for i, match := range matches {
 		if i == maxNames {
 			warnings = append(warnings, fmt.Sprintf("Only the first %d names were looked up.", maxNames))
 			break
 		}
 
 		name, named := Leading(note[match[2]:], staff)
-		if seen[strings.ToLower(name)] {
+		if latin := latinNameRE.FindString(name); len(named) == 0 && latin != "" {
+			name, named = Leading(latin, staff)
+		}
+
+		before, _ := utf8.DecodeLastRuneInString(note[:match[0]])
+		isAddress := len(named) == 0 && unicode.In(before, unicode.L, unicode.N) && domainRE.MatchString(name)
+		if isAddress || seen[strings.ToLower(name)] {
 			continue
 		}
 		seen[strings.ToLower(name)] = true
@@ -137,8 +158,9 @@ func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []str
 
 // Index returns the offset of the first @name that matches a staff member whom accept approves, or -1.
 // It skips handles of the form @name@host, and like Find looks up at most maxNames names.
+// It recognises fewer forms than Find, and must not learn more: a match holds a reply to a patron.
 func Index(text string, staff []*desk.Staff, accept func(name string, p *desk.Staff) bool) int {
-	for _, match := range mentionRE.FindAllStringSubmatchIndex(text, maxNames) {
+	for _, match := range separateRE.FindAllStringSubmatchIndex(text, maxNames) {
 		name, named := Leading(text[match[2]:], staff)
 		isHandle := strings.HasPrefix(text[match[3]:], "@")
 		if !isHandle && slices.ContainsFunc(named, func(p *desk.Staff) bool { return accept(name, p) }) {

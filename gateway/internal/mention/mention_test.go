@@ -13,7 +13,7 @@ func FuzzFind(f *testing.F) {
 	f.Add("@Zoë King's @a. -.’ @\xff")
 	staff := []*desk.Staff{{Account: "zk", Name: "Zoë King"}}
 	f.Fuzz(func(t *testing.T, note string) {
-		if found, _ := Find(note, staff); len(found) > min(1, strings.Count(note, "@")) {
+		if found, _ := Find(note, staff); len(found) > min(1, strings.Count(note, "@")+strings.Count(note, "＠")) {
 			t.Errorf("%q mentions %d colleagues", note, len(found))
 		}
 	})
@@ -40,6 +40,13 @@ func TestFind(t *testing.T) {
 		{"@zoe's shift", "zk", 0},
 		{"@Ana Ruiz and @ben ito.", "ar b.ito", 0},
 		{"@zo", "", 1},
+		{"@zk/@ben can one of you cover?", "zk ben", 0},
+		{"@b.ito/@ben+@zk-@al@ar", "b.ito ben zk al ar", 0},
+		{"cc/@ben -@zk _@al_", "ben zk al", 0},
+		{"请@ben看一下，＠zkさん", "ben zk", 0},
+		{"请@王芳看一下", "", 1},
+		{"@ben/@nobody", "ben", 1},
+		{"example.org/@ben http://wiki/a/@ben ida+@ben.example 用户@ben.example 用户@例子.公司", "", 0},
 		{"@ana @Ana", "", 1},
 	} {
 		found, warnings := Find(tc.note, staff)
