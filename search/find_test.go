@@ -95,6 +95,47 @@ func TestFindPatronByPart(t *testing.T) {
 	}
 }
 
+func TestPatronFilterPrefersWholeName(t *testing.T) {
+	td := newTestDesk(t)
+	td.converse(&desk.OpenChat{ID: "a", Name: "Ann Lee", Question: "Where is the atlas?"}, "ana: Upstairs.")
+	td.converse(&desk.OpenChat{ID: "b", Name: "Lee Ann Smith", Question: "Where is the globe?"}, "ana: Upstairs.")
+
+	for text, want := range map[string]string{
+		`patron:"Ann Lee"`:                  "1",
+		`patron:"Ann Lee" globe`:            "",
+		`-patron:"Ann Lee" upstairs`:        "2",
+		`patron:"Ann Lee" OR patron:Okafor`: "1",
+		`patron:"Lee, Ann"`:                 "1 2",
+		`patron:"Ann Lee*"`:                 "1 2",
+		`patron:Lee`:                        "1 2",
+	} {
+		if got := sortedNumbers(td.page(text)); got != want {
+			t.Errorf("%s: found %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestWholeNameDependsOnlyOnVisiblePatrons(t *testing.T) {
+	x := open(t)
+	x.add(Doc{ID: "ann", Kind: Line, Dept: "law", Text: "atlas", Patron: []string{"Ann Lee"}})
+	x.add(Doc{ID: "smith", Kind: Entry, Dept: "maps", Text: "atlas", Patron: []string{"Lee Ann Smith"}})
+
+	for _, tc := range []struct {
+		opts Options
+		want string
+	}{
+		{Options{}, "ann"},
+		{Options{Depts: []string{"maps"}}, "smith"},
+		{Options{Depts: []string{"maps"}, otherDepts: []string{"law"}}, ""},
+		{Options{Kinds: []Kind{Entry}}, ""},
+		{Options{Kinds: []Kind{Entry}, visibleKinds: []Kind{Entry}}, "smith"},
+	} {
+		if got := x.find(`patron:"Ann Lee"`, tc.opts); got != tc.want {
+			t.Errorf("with %+v: found %q, want %q", tc.opts, got, tc.want)
+		}
+	}
+}
+
 func TestStaffFilterFindsImportedColleagues(t *testing.T) {
 	x := open(t)
 	for i, name := range []string{"Greta Lindström", "greta (earlier)", "Margreta Holm"} {

@@ -45,9 +45,13 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		Zone:  x.Zone,
 
 		messagesOnly: true,
+		otherDepts:   x.OtherDepartments,
 	}
 	if x.Tickets {
 		opts.Kinds = []Kind{Ticket, Entry}
+	}
+	if !x.ReadsBothKinds {
+		opts.visibleKinds = opts.Kinds
 	}
 	if x.From > 0 || x.To < math.MaxInt64 {
 		opts.period = &x.OpenedFilter

@@ -43,6 +43,9 @@ type Options struct {
 	// that the results are a subset of those without it.
 	shownKinds []Kind
 
+	visibleKinds []Kind   // what the user may see, whatever Kinds asks for; nil means all
+	otherDepts   []string // what the user may see besides Depts
+
 	memberOf     []string // also include the tickets that a partner has asked these departments to answer
 	ratedIn      []string // departments whose ratings the user may see; nil means all
 	messagesOnly bool     // ignore details and rating comments, as the staff API does

@@ -84,16 +84,17 @@ func (p *planner) addNames(c *concept, names []string) {
 	}
 }
 
-// widenPatronFilters lets a patron: filter match parts of words if it ends with a star, or if the user
-// can see no patron who matches it as typed. The rest of the query plays no part: that Ann never asked
-// about printing is no reason to show Anna.
-func (s *searcher) widenPatronFilters(p *planner) {
+// resolvePatronFilters gives each patron: filter the narrowest reading that matches a patron whom the user
+// can see: a whole name, separate words, or parts of words. A final star always means parts. The rest of the
+// query plays no part: that Ann never asked about printing is no reason to show Anna.
+func (s *searcher) resolvePatronFilters(p *planner) {
 	filters := slices.Clone(s.plan.filters)
 	for _, d := range s.plan.anyOf {
 		filters = append(filters, d.filters...)
 	}
 
 	s.patronParts = map[query.Filter][][]string{}
+	s.wholeNames = map[query.Filter]bool{}
 	for _, f := range filters {
 		words := analysis.Words(f.Value)
 		isPhone := len(words) > 1 && phoneDigits(f.Value) != ""
@@ -102,12 +103,26 @@ func (s *searcher) widenPatronFilters(p *planner) {
 		}
 
 		star := strings.HasSuffix(f.Value, "*")
+		if !star && len(words) > 1 && s.seesWholeName(f) {
+			s.wholeNames[f] = true
+			continue
+		}
 		if star || (s.opts.Related && !f.Not && !s.seesPatron(f)) {
 			for _, word := range words {
 				s.patronParts[f] = append(s.patronParts[f], p.patronWords(word, !star))
 			}
 		}
 	}
+}
+
+// seesWholeName reports whether f is the whole name of a patron in any conversation that the user may see.
+func (s *searcher) seesWholeName(f query.Filter) bool {
+	everywhere := *s
+	everywhere.wholeNames = map[query.Filter]bool{f: true}
+	everywhere.patronParts = nil
+	everywhere.opts.Kinds = s.opts.visibleKinds
+	everywhere.opts.Depts = append(slices.Clone(s.opts.Depts), s.opts.otherDepts...)
+	return everywhere.seesPatron(f)
 }
 
 func (s *searcher) seesPatron(f query.Filter) bool {
@@ -119,7 +134,7 @@ func (s *searcher) seesPatron(f query.Filter) bool {
 }
 
 // patronDocs evaluates a patron: filter. An email address or a phone number must match as a whole. The
-// words of a name may come in any order.
+// words of a name may come in any order, unless it is in wholeNames.
 func (s *searcher) patronDocs(sg *segmentReader, f query.Filter) *roaring.Bitmap {
 	words := analysis.Words(f.Value)
 	phone := phoneDigits(f.Value)
@@ -130,7 +145,7 @@ func (s *searcher) patronDocs(sg *segmentReader, f query.Filter) *roaring.Bitmap
 	for _, alternatives := range s.patronParts[f] {
 		each = append(each, sg.docsWithValue("patron", alternatives...))
 	}
-	if each == nil && !isAddress && phone == "" {
+	if each == nil && !isAddress && phone == "" && !s.wholeNames[f] {
 		for _, word := range words {
 			each = append(each, sg.docsWithValue("patron", word))
 		}

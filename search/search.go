@@ -45,6 +45,7 @@ type searcher struct {
 	phrasesVerified bool       // verifyAll has run
 
 	patronParts map[query.Filter][][]string // for each word of a widened filter, the words that it matches
+	wholeNames  map[query.Filter]bool       // the patron: filters that are a visible patron's whole name
 }
 
 // run executes q. If the search is aborted, it returns only the parts of the result that are
@@ -56,7 +57,7 @@ func (s *searcher) run(q query.Query) (res Result) {
 
 	p := s.index.plan(s.snap, q, !s.opts.Related)
 	s.plan = p.plan
-	s.widenPatronFilters(p)
+	s.resolvePatronFilters(p)
 	res.Truncated = slices.Compact(slices.Sorted(slices.Values(p.truncated)))
 	res.TooLong = len(s.plan.concepts) > maxConcepts
 	s.plan.concepts = s.plan.concepts[:min(len(s.plan.concepts), maxConcepts)]

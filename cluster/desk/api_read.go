@@ -71,6 +71,10 @@ type OpenedSearch struct {
 	Zone    *time.Location // for dates in Text
 	Cursor  string
 	Limit   int
+
+	// A patron: filter prefers a whole name among all patrons whom the caller may see, even outside the page.
+	OtherDepartments []string // readable, but not searched
+	ReadsBothKinds   bool     // chats and tickets
 }
 
 // FieldCursor is the Error.Field for a malformed cursor.

@@ -46,8 +46,12 @@ func (c *call) parseQuery(scope string) (q desk.OpenedSearch, err error) {
 	err = c.view(func(rd desk.Reader) error {
 		q.Zone = rota.ZoneFor(rd, only)
 		for _, d := range rd.DepartmentNames() {
-			if c.key.Allows(scope, d.ID) && (only == "" || only == d.ID) {
+			switch {
+			case !c.key.Allows(scope, d.ID):
+			case only == "" || only == d.ID:
 				q.Departments = append(q.Departments, d.ID)
+			default:
+				q.OtherDepartments = append(q.OtherDepartments, d.ID)
 			}
 		}
 		return nil
@@ -56,6 +60,7 @@ func (c *call) parseQuery(scope string) (q desk.OpenedSearch, err error) {
 		return q, err
 	}
 
+	q.ReadsBothKinds = c.key.Has(desk.ScopeReadChats) && c.key.Has(desk.ScopeReadTickets)
 	q.Text = values.Get("q")
 	q.Cursor = values.Get("cursor")
 	q.Limit, err = strconv.Atoi(cmp.Or(values.Get("limit"), strconv.Itoa(defaultLimit)))
