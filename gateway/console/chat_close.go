@@ -41,6 +41,7 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
 		return answer
 	}
 
+	before, _ := cc.chat(inv.chat)
 	answer, ok := cc.try(inv, &desk.CloseChat{
 		Chat:   inv.chat,
 		Tags:   found.tags,
@@ -86,6 +87,10 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
 		answer.Text += " The patron's last message still needs a reply in the ticket."
 	}
 
+	if before != nil && before.Offer.To != "" {
+		answer.Text += fmt.Sprintf(" This cancelled the transfer to %s.", inline(cc.publicName(before.Offer.To), 40))
+		answer = answer.withSteps(cc.step("Reopen the chat", "undo", inv.chat))
+	}
 	return answer.withSteps(cc.typedEmailSteps(inv.chat)...)
 }
 
