@@ -75,62 +75,13 @@ func (cc *commandContext) passageForColleagues(number uint64, text string) strin
 	})
 }
 
-// heldForColleague treats text as a note that lacks its command. passage may be "".
+// heldForColleague treats text as a note that lacks its command.
 func heldForColleague(text, passage string) parsedInput {
 	question := "is this for a colleague?"
 	if !strings.HasPrefix(text, passage) {
 		question = audience.Question(passage)
 	}
 	return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: "note", weak: true, colleagueQuestion: question}
-}
-
-// addressesColleague reports whether text in a chat addresses a colleague by
-// first name. It ignores a name that may be the patron's, because it is theirs, they have written it, or
-// they were addressed by it before. wrongPatronWarning takes precedence.
-func (cc *commandContext) addressesColleague(text string) bool {
-	name := openingName(text)
-	if name == "" || cc.in.Place.Chat == 0 {
-		return false
-	}
-	if chat, _ := cc.chat(cc.in.Place.Chat); chat != nil && slices.Contains(nameWords(chat.Name), name) {
-		return false
-	}
-
-	isColleague := get(cc, func(r desk.Reader) bool {
-		return slices.ContainsFunc(r.StaffList(), func(p *desk.Staff) bool {
-			return p.Account != cc.me() && !p.Disabled && slices.Index(nameWords(p.Name), name) == 0
-		})
-	})
-	if !isColleague || cc.wrongPatronWarning(text) != "" {
-		return false
-	}
-
-	_, lines := cc.recentLines(cc.in.Place.Chat, 200)
-	return !slices.ContainsFunc(lines, func(l *desk.Line) bool {
-		if l.From == desk.FromPatron {
-			return slices.Contains(nameWords(l.Text), name)
-		}
-		return l.Kind != desk.NoteLine && openingName(l.Text) == name
-	})
-}
-
-// openingName returns the case-folded word with which text addresses its reader, as in "Ben, …" or
-// "Hi Ben …", or "".
-func openingName(text string) string {
-	words := nameWords(text)
-	if len(words) > 0 && slices.Contains(greetings, words[0]) {
-		words = words[1:]
-	}
-
-	if len(words) == 0 || !addressesByName(text, words[0]) {
-		return ""
-	}
-
-	// In "Hi, Ben will help you" the name is the subject.
-	if _, rest, found := strings.Cut(foldName(text), ", "+words[0]+" "); found && !requestRE.MatchString(rest) {
-		return ""
-	}
-	return words[0]
 }
 
 // nameWords returns the case-folded words of a name, without initials and honorifics.

@@ -24,7 +24,3 @@ func TestAddressesByName(t *testing.T) {
 		}
 	}
 }
-
-func TestTextForAbsentColleagueIsHeld(t *testing.T) {
-	newScriptRunner(t).assertTalk(openChatAndTicket+"ben disconnects; wait 2m; sally@1: Ben, what is the fee?", "is this for a colleague?")
-}

@@ -48,17 +48,18 @@ type Console struct {
 	grammar       *grammar
 	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
 	lists         *lru.Cache[listKey, *numberedList]
-	undoOffers    *lru.Cache[string, undoOffer]      // by account
-	askedLines    *lru.Cache[draftLineKey, desk.Key] // the key is that of the !send that asked, if any
+	undoOffers    *lru.Cache[string, undoOffer] // by account
+	sendOffers    *lru.Cache[sendOfferKey, sendOffer]
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
+	onPages       bool // see ForPages
 }
 
 // New creates a console on a store. now is the clock for ages and times in texts.
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
 	undoOffers, _ := lru.New[string, undoOffer](maxLists)
-	askedLines, _ := lru.New[draftLineKey, desk.Key](maxLists)
+	sendOffers, _ := lru.New[sendOfferKey, sendOffer](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
@@ -66,7 +67,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		opts:          opts,
 		lists:         lists,
 		undoOffers:    undoOffers,
-		askedLines:    askedLines,
+		sendOffers:    sendOffers,
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),
@@ -74,9 +75,11 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	}
 }
 
-// ForPages returns a console for the web UI. It shares c's state, but its answers omit JIDs.
+// ForPages returns a console for the web UI. It shares c's state, but its answers omit JIDs, and it
+// sends more of the sentences that begin with a command's name.
 func (c *Console) ForPages() *Console {
 	pages := *c
+	pages.onPages = true
 	pages.opts.Address = nil
 	pages.opts.LineAddress = nil
 	pages.opts.TicketAddress = nil
@@ -128,8 +131,8 @@ const pasteWindow = 3 * time.Second
 // draft instead, which is safe because a draft needs an explicit !send.
 func (cc *commandContext) handlePasted() Answer {
 	if ticket := cc.in.Place.Ticket; ticket != 0 {
-		if question, asked := cc.askIfForColleague(ticket, cc.in.Body); asked {
-			return question
+		if passage := cc.passageForColleagues(ticket, cc.in.Body); passage != "" {
+			return cc.refuseTypo(ticket, heldForColleague(cc.in.Body, passage))
 		}
 
 		a := cc.addToDraft(ticket, cc.in.Body)

@@ -17,6 +17,9 @@ import (
 // begins with one of privateWords or lowerCaseWords, unless the message is stockAdvice.
 // It holds another command's name only alone, or before a known
 // colleague, department, tag, email address or lone number, or the patron in the third person.
+// guard_sentence.go has an exception for the web UI.
+//
+// Never widen the guard: scripts rely on the delivery of every text that a release has delivered.
 
 var (
 	// privateWords are the commands whose arguments are free text that the patron must not read.
@@ -24,7 +27,7 @@ var (
 
 	// lowerCaseWords are like privateWords, but begin ordinary sentences when capitalised, as in
 	// "Transfer students …".
-	lowerCaseWords = strings.Fields("transfer close tag ticket")
+	lowerCaseWords = strings.Fields("transfer tag")
 
 	// thirdPerson are the words with which staff write about a patron rather than to them.
 	thirdPerson = []string{"she", "he", "she's", "he's", "her", "him", "his", "patron", "the patron", "this patron"}
@@ -59,6 +62,9 @@ func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
 		if private || hasArgument || (cmd != nil && rest == "") {
 			if cmd != nil {
 				word = cmd.name
+			}
+			if cc.isSentenceOnPage(line, word, hasArgument) {
+				continue
 			}
 			return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: word, weak: i > 0 || !hasArgument}, true
 		}
@@ -126,16 +132,17 @@ func (cc *commandContext) argumentNames() (names []string) {
 		names = slices.Concat(g.applied, g.allowed)
 	}
 
-	cc.view(func(r desk.Reader) error {
-		for _, p := range r.StaffList() {
-			firstName, _ := cutWord(p.Name)
-			names = append(names, p.Account, p.PublicName, firstName)
-		}
-		for _, d := range r.Departments(cc.now) {
-			names = append(names, d.ID, d.Name)
-		}
-		return nil
-	})
+	for _, d := range get(cc, func(r desk.Reader) []desk.DepartmentView { return r.Departments(cc.now) }) {
+		names = append(names, d.ID, d.Name)
+	}
+	return append(names, cc.colleagueNames()...)
+}
+
+func (cc *commandContext) colleagueNames() (names []string) {
+	for _, p := range get(cc, desk.Reader.StaffList) {
+		firstName, _ := cutWord(p.Name)
+		names = append(names, p.Account, p.PublicName, firstName)
+	}
 	return names
 }
 

@@ -192,3 +192,34 @@ func TestEverydayWordIsHeldOnlyWhereItsCommandWorks(t *testing.T) {
 		}
 	}
 }
+
+func TestPagesSendSentencesThatBeginLikeCommands(t *testing.T) {
+	s, c := newClaimedDesk(t)
+	n := 0
+	isHeld := func(c *Console, body string) bool {
+		n++
+		defer s.expireHeld("sally")
+		return handle(t, c, chatInput("sally", body, n)).Held
+	}
+
+	for _, body := range []string{
+		"Note that the desk closes at five", "Note that 5:30 is too late, Mia.", "Yes.\nAsk them for a guest pass.", "Ask away!",
+		"Wrong floor, sorry", "Email help@example.org for a form", "Find printers on each floor", "Note that it is here: https://example.org",
+	} {
+		if onPage, inXMPP := isHeld(c.ForPages(), body), isHeld(c, body); onPage || !inXMPP {
+			t.Errorf("%q: held on a page = %t and in XMPP = %t, want false and true", body, onPage, inXMPP)
+		}
+	}
+
+	for _, body := range []string{
+		"note that we close at five", "NOTE owes us money", "Note", "Close.", "Note: owes us money", "Note to self: a regular",
+		"Note she owes fines", "Note that she's rude", "Note that this user has been warned", "Note that Mia’s card is blocked",
+		"Ask ben about it", "Ask if Ben knows", "Ask if @ben knows", "Transfer to digital abusive caller", "Urgent requests go to the desk.",
+		"Close renewals", "Redact hunter2", "Email mia@example.org", "1 Note owes us money",
+		"Note that we close.\nnote owes money", "Note that we close !note rude", "Note that we close, Noor",
+	} {
+		if !isHeld(c.ForPages(), body) {
+			t.Errorf("%q was sent from a page, want it held", body)
+		}
+	}
+}

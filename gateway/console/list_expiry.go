@@ -3,6 +3,7 @@
 package console
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -26,12 +27,25 @@ func (cc *commandContext) canPick(l *numberedList, n int) bool {
 	return ok && (!l.stale || cc.isHarmless(l, e))
 }
 
+// formerlyKeptOut roughly matches the texts that release 0.8.0 added to a draft only after a "!1". Scripts
+// still send that answer, which must not claim or tag something from an earlier list.
+var formerlyKeptOut = regexp.MustCompile(`[@?]|(?m)^(close|ticket)\b`)
+
 // settleList records whether the input has left the conversation's list stale.
 func (cc *commandContext) settleList() {
 	key := listKey{cc.me(), cc.in.Place}
-	if l, ok := cc.lists.Peek(key); ok && l.stale == cc.listInUse {
-		settled := *l // other sessions may be reading l
-		settled.stale = !cc.listInUse
+	l, ok := cc.lists.Peek(key)
+	if !ok {
+		return
+	}
+
+	first, _ := l.entry(1)
+	changesDesk := l.kind == tagList || slices.Contains(lastingCommands, first.command)
+
+	settled := *l // other sessions may be reading l
+	settled.stale = !cc.listInUse
+	settled.awaitsLeftover = changesDesk && formerlyKeptOut.MatchString(cc.drafted)
+	if settled.stale != l.stale || settled.awaitsLeftover != l.awaitsLeftover {
 		cc.lists.Add(key, &settled)
 	}
 }

@@ -24,7 +24,7 @@ func TestHarmfulChoicesExpire(t *testing.T) {
 	for _, c := range []struct{ at, list, pick, done, stale string }{
 		{"sally@1", "!redact last", "!1", "was redacted from", expired},
 		{"sally@1", "!redact", "!1", "was redacted from", expired},
-		{"sally@1", "!redact Hi", "!1", "Redacted everywhere", expired},
+		{"sally@1", "Hi there; sally@1: !redact Hi", "!1", "Redacted everywhere", expired},
 		{"sally", "!redact 1", "!1", "was redacted from", expired},
 		{"sally@t2", "!note x; sally@t2: !redact", "!1", "Redacted from", expired},
 		{"sally@t2", "Hi; sally@t2: !send; wait 61s; sally@t2: PS; sally@t2: !undo", "!1", "Last line removed", expired},

@@ -100,6 +100,11 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		return cc.answerf("That list has expired.").withSteps(showMenu)
 	}
 
+	if p.number == 1 && len(picked) == 0 && l.awaitsLeftover {
+		return cc.answerf("Nothing was done: your text is already in the draft.").
+			withSteps(Step{Label: "Pick from the earlier list", Command: "!1"})
+	}
+
 	picked = append([]int{p.number}, picked...)
 	if len(picked) > 1 && l.kind != tagList {
 		return cc.answerf("Nothing was done: please give one number at a time.")
@@ -125,7 +130,6 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 
 	if l.kind == heldList {
 		cc.countOmitted(l.target, -1)
-		cc.confirmAudience(l.target, e.args)
 	}
 	return cc.runEntry(l, e, items)
 }
@@ -146,7 +150,7 @@ func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string)
 		chat:       l.target,
 		args:       e.args,
 		items:      items,
-		force:      cmd.isForceVariant() || l.kind == heldList,
+		force:      cmd.isForceVariant(),
 		bareNumber: e.openOnly,
 		confirmed:  e.confirmed,
 	}

@@ -13,7 +13,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// minUnconfirmedLen is the number of characters from which the bot redacts a whole word without asking.
+// minUnconfirmedLen is the number of characters from which the bot redacts several whole-word matches
+// without asking.
 const minUnconfirmedLen = 4
 
 // asWord is the item of a list entry whose arguments are a word to redact, whatever they look like.
@@ -31,9 +32,21 @@ func pointsAtMessage(text string) bool {
 }
 
 // needsConfirmation reports whether a word may remove something that the sender does not mean.
-func needsConfirmation(p *desk.RedactionPreview) bool {
-	ambiguous := utf8.RuneCountInString(p.Word) < minUnconfirmedLen || pointsAtMessage(p.Word)
+func (cc *commandContext) needsConfirmation(inv invocation, p *desk.RedactionPreview) bool {
+	short := utf8.RuneCountInString(p.Word) < minUnconfirmedLen
+	ambiguous := pointsAtMessage(p.Word) || (short && (p.Whole != 1 || cc.competesWithList(inv, p)))
 	return ambiguous || p.InWords > 0 || p.DeletedFiles > 0 || len(p.OtherTickets) > 0 || len(p.SoleOriginals) > 0
+}
+
+// competesWithList reports whether a list is open, or offerRenamedFiles may open one. A short word may then
+// be an entry's number, and a "!1" from a script that expects a question would pick an entry.
+func (cc *commandContext) competesWithList(inv invocation, p *desk.RedactionPreview) bool {
+	if l := cc.currentList(); l != nil && cc.canPick(l, 1) {
+		return true
+	}
+
+	_, d := cc.draft(inv.ticket)
+	return p.RenamedFiles > 0 && d != nil && len(d.Options.Files) > 0
 }
 
 // redactWord calls remove once it is clear which matches of a word the sender means, and otherwise asks.
@@ -50,7 +63,7 @@ func (cc *commandContext) redactWord(inv invocation, typed string, remove func(w
 		case cc.in.Previews && inv.chat != 0:
 			_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditChat, inv.chat) // retried later; reads need no quorum
 			return Answer{Text: problem, Preview: p}
-		case needsConfirmation(p), word != typed && preview(typed) != nil: // the quotation marks may be meant
+		case cc.needsConfirmation(inv, p), word != typed && preview(typed) != nil: // the quotation marks may be meant
 			return cc.askWhichMatches(inv, p)
 		}
 	}

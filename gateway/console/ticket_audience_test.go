@@ -8,25 +8,19 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestSendChecksBrowserDraft(t *testing.T) {
-	for _, level := range []uint64{8, desk.Level} {
-		w := newScriptRunnerAt(t, level)
-		w.assertTalk(openChatAndTicket + "sally@t2: !reply")
-		var version uint64
-		save := func(text string) {
-			version = w.s.mustDo(staff("sally"), &desk.KeepDraft{Ticket: 2, Text: text, Version: version}).Seq
-		}
-
-		save("Hello\n@ben a scam?\nCan someone check?")
-		for range 2 { // a retransmission is not an answer
-			w.assertTalk("sally@t2 (key k): !send", "Not sent yet: is “@ben a scam?” or “Can someone check?” for a colleague?")
-		}
-
-		save("Hello\n@ben a scam?\nRude, @ben")
-		w.assertTalk("sally: !send 2", "Not sent yet: is “@ben” for a colleague?", "anyway: !send 2")
-		w.assertTalk("sally@t2: !send", "will be sent")
-		w.assertTalk("sally@t2: !undo; sally@t2: !send", "will be sent")
+func TestExplicitRepliesAreNotChecked(t *testing.T) {
+	for _, script := range []string{
+		"sally@t2: !reply Follow @ben; sally@t2: !send",
+		"sally@t2 (id a): !reply Hi; sally@t2 (corrects a): !reply Follow @ben; sally@t2: !send",
+		"sally@1: !email mia@example.org; sally@1: !mail Follow @ben; sally: !send 3",
+	} {
+		newScriptRunner(t).assertTalk(openChatAndTicket+script, "«Follow @ben», will be sent")
 	}
+
+	w := newScriptRunner(t)
+	w.assertTalk(openChatAndTicket + "sally@t2: !reply")
+	w.s.mustDo(staff("sally"), &desk.KeepDraft{Ticket: 2, Text: "Follow @ben"})
+	w.assertTalk("sally@t2: !send", "will be sent")
 }
 
 func TestWaysToReplaceDraftText(t *testing.T) {

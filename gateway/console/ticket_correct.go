@@ -21,7 +21,7 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 	ticket := cc.in.Place.Ticket
 	p := cc.parseInput()
 	if writesDraft(p) {
-		p = cc.draftText(ticket, p.args)
+		p = draftText(p.args)
 	}
 
 	switch id, line := cc.draftLine(ticket, ids); {
@@ -60,13 +60,10 @@ func writesDraft(p parsedInput) bool {
 }
 
 // draftText classifies the argument of such a command.
-func (cc *commandContext) draftText(ticket uint64, args string) parsedInput {
+func draftText(args string) parsedInput {
 	text := strings.TrimRightFunc(args, isInvisible)
 	if text == "" {
 		return parsedInput{kind: kindEmpty}
-	}
-	if passage := cc.passageForColleagues(ticket, text); passage != "" {
-		return heldForColleague(text, passage)
 	}
 	return parsedInput{kind: kindText, text: text}
 }
@@ -83,9 +80,6 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 	if !writesDraft(p) || o.held || o.line != nil {
 		return a, false
 	}
-	if a, handled := cc.correctKeptOut(ids); handled {
-		return a, true
-	}
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], chat: p.chat, args: p.args}
 	if cc.parseTarget(&inv) != "" || cc.resolveNumber(&inv) != "" || inv.ticket == 0 {
@@ -93,7 +87,7 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 	}
 
 	if id, line := cc.draftLine(inv.ticket, ids); line != 0 {
-		return cc.correctDraftLine(inv.ticket, id, line, cc.draftText(inv.ticket, inv.args)), true
+		return cc.correctDraftLine(inv.ticket, id, line, draftText(inv.args)), true
 	}
 	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
 		if _, line := cc.draftLine(d.Ticket, ids); line != 0 {
@@ -141,7 +135,7 @@ func (cc *commandContext) howToReplace(ticket uint64, line int) string {
 	_, d := cc.draft(ticket)
 	pending, _ := cc.pendingReply(ticket)
 	undoRemovesIt := d != nil && line == len(d.Lines) && len(d.Options.Files) == 0 && pending == nil
-	if undoRemovesIt && cc.in.Place.Chat == 0 {
+	if undoRemovesIt {
 		return "remove the old with " + cc.syntax("undo", ticket) + ", then send the new as a separate message."
 	}
 	return "edit the draft on the staff pages."

@@ -35,6 +35,7 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 		return answer
 	}
 
+	cc.drafted = text
 	answer.Ticket = reply.Ticket
 	if attached {
 		return cc.attachedAnswer(answer)
@@ -58,11 +59,6 @@ func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draf
 // draftReply appends text to the sender's draft or, without text, shows the draft.
 func draftReply(cc *commandContext, inv invocation) Answer {
 	if text := strings.TrimRightFunc(inv.args, isInvisible); text != "" {
-		if !inv.force {
-			if question, asked := cc.askIfForColleague(inv.ticket, text); asked {
-				return question
-			}
-		}
 		return cc.addToDraft(inv.ticket, text)
 	}
 
@@ -143,15 +139,15 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	if ticket == nil {
 		return cc.notFound(inv)
 	}
-	if cc.keptOut != nil && cc.in.Place.Ticket == 0 && cc.keptOut.target != inv.ticket {
-		cc.keptOut = nil // it belongs to another ticket
-	}
 	if cc.keptOut != nil && (d == nil || len(d.Lines) == 0) {
 		return cc.answerf("Not sent: your draft has no text yet.").withSteps(cc.offerKeptOut())
 	}
 	if d != nil {
 		if len(d.Lines) == 0 {
 			return cc.answerf("Not sent: your draft has only files. Please add a message.")
+		}
+		if len(options.to) == 0 {
+			options.to = cc.offeredRecipient(ticket, d)
 		}
 		if answer, ok := cc.checkChosenRecipients(inv, ticket, d, options.to); !ok {
 			return answer
@@ -160,9 +156,6 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 			return answer
 		}
 		if question, asked := cc.askAboutOmitted(inv, d); asked {
-			return question
-		}
-		if question, asked := cc.askAboutAudience(inv, d); asked {
 			return question
 		}
 	}
@@ -391,17 +384,13 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	}
 
 	cc.waitApplied(answer.Reply)
-	if question, asked := cc.askIfForColleague(ticket, text); asked {
-		answer.Text += " " + question.Text
-		return answer.withSteps(question.Next...)
-	}
-
 	_, before := cc.draft(ticket)
 	_, _, err := cc.appendToDraft("draft", ticket, text)
 	if refused := asRefusal(err); refused != nil {
 		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Draft not saved"})
 	}
 
+	cc.drafted = text
 	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before)
 	return answer.withSteps(cc.step("Send it", "send", ticket))
 }

@@ -65,23 +65,64 @@ func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, 
 	_ = cc.ticketOps().ConfirmDraft(cc.ctx, d, nil) // after a refusal, !send asks again
 	options, _ := parseSendOptions(inv.args)
 
-	var steps []Step
-	for _, n := range append([]uint64{ticket.Number}, ticket.Parts...) {
-		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(n) })
-		if part == nil || len(part.Ticked()) == 0 {
-			continue
-		}
+	choices := cc.recipientChoices(ticket)
+	cc.sendOffers.Add(sendOfferKey{cc.me(), cc.in.Actor.Session, ticket.Number}, sendOffer{d.Version, slices.Concat(choices...), cc.in.Key})
 
-		args := strings.Join(part.Ticked(), " ")
+	steps := mapSlice(choices, func(to []string) Step {
+		args := strings.Join(to, " ")
 		if options.noQuote {
 			args += " noquote"
 		}
-		step := cc.step("Send all of it to "+formatRecipients(part.Ticked()), "send", inv.ticket).withArgs(args)
-		if !slices.ContainsFunc(steps, func(s Step) bool { return s.Label == step.Label }) {
-			steps = append(steps, step)
-		}
-	}
+		return cc.step("Send all of it to "+formatRecipients(to), "send", inv.ticket).withArgs(args)
+	})
 
 	return cc.answerf("Not sent yet. %s Choose who gets it, or edit it on the staff pages. Here it is%s:\n%s",
 		why, cc.draftOptionsText(d), d.Text()).withSteps(steps...)
+}
+
+// recipientChoices returns the distinct default recipients of a ticket and of each one merged into it.
+func (cc *commandContext) recipientChoices(ticket *desk.Ticket) (choices [][]string) {
+	for _, n := range append([]uint64{ticket.Number}, ticket.Parts...) {
+		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(n) })
+		if part == nil {
+			continue
+		}
+
+		to := part.Ticked()
+		listed := slices.ContainsFunc(choices, func(c []string) bool { return desk.SameAddresses(c, to) })
+		if len(to) > 0 && !listed {
+			choices = append(choices, to)
+		}
+	}
+	return choices
+}
+
+type sendOfferKey struct {
+	account, session string
+	ticket           uint64
+}
+
+// sendOffer is what askForRecipients last showed. It is kept only in memory, so the sender is asked
+// again after a restart or on another node.
+type sendOffer struct {
+	version uint64 // of the draft
+	to      []string
+	askedBy desk.Key // a retransmission of that input is not an answer
+}
+
+// offeredRecipient returns the address that a bare !send chooses for a draft without recipients: the only
+// one that was offered, if neither it nor the draft has changed since. Otherwise, and for a draft that was
+// written for several people, it returns nil.
+func (cc *commandContext) offeredRecipient(ticket *desk.Ticket, d *desk.Draft) []string {
+	offer, _ := cc.sendOffers.Get(sendOfferKey{cc.me(), cc.in.Actor.Session, ticket.Number})
+	if len(offer.to) != 1 || len(d.WrittenFor) > 1 || !cc.needsRecipients(ticket, d) {
+		return nil
+	}
+
+	retransmitted := cc.in.Key != (desk.Key{}) && cc.in.Key == offer.askedBy
+	unchanged := d.Version == offer.version && desk.SameAddresses(offer.to, slices.Concat(cc.recipientChoices(ticket)...))
+	if retransmitted || !unchanged {
+		return nil
+	}
+	return offer.to
 }

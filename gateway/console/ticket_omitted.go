@@ -3,7 +3,6 @@
 package console
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -39,19 +38,9 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 	why, next := cc.explainTypo(p, release)
 	if p.colleagueQuestion != "" {
 		why = p.colleagueQuestion
-		next = []Step{release, cc.formStep("Write a note", "note", cmp.Or(cc.in.Place.number(), ticket), "TEXT")}
+		next = []Step{release, cc.formStep("Write a note", "note", ticket, "TEXT")}
 	}
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
-}
-
-// askIfForColleague keeps text out of a draft if it seems meant for colleagues. It is for text that
-// disambiguate has not checked, such as a command's argument.
-func (cc *commandContext) askIfForColleague(ticket uint64, text string) (a Answer, asked bool) {
-	passage := cc.passageForColleagues(ticket, text)
-	if passage == "" {
-		return Answer{}, false
-	}
-	return cc.refuseTypo(ticket, heldForColleague(text, passage)), true
 }
 
 // dropHeldList forgets a text that refuseTypo kept before the current message, so that a later "!1"

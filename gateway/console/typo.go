@@ -28,9 +28,6 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 		if held, ok := cc.guard(p.text); ok {
 			return held
 		}
-		if cc.addressesColleague(p.text) {
-			return heldForColleague(p.text, "")
-		}
 	}
 
 	if passage := cc.passageForColleagues(cc.in.Place.number(), p.text); passage != "" {

@@ -5,10 +5,8 @@
 package audience
 
 import (
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 
 	"refdesk/cluster/desk"
@@ -24,16 +22,11 @@ const Field = "anyway"
 // maxPassage limits the length of the passage that is shown to the author.
 const maxPassage = 80
 
-// addresseeRE matches an @word that starts a line, but not a time ("@10"), a handle with a host, or a
-// BibTeX entry ("@book{").
-var addresseeRE = regexp.MustCompile(`^[\s\pZ]*@(\pL[\pL\pM\pN_'’-]*)(?:[,:;!?…–—]|\.*(?:[\s\pZ]|$))`)
-
 // Conversation describes where a reply is written.
 type Conversation struct {
-	Author  string // account
-	Patron  string // name, if known
-	Forward bool   // the recipient is not a patron, and may well be a team
-	Staff   []*desk.Staff
+	Author string // account
+	Patron string // name, if known
+	Staff  []*desk.Staff
 }
 
 // Read returns the Conversation of a chat or ticket. For any other number it has no patron.
@@ -43,29 +36,20 @@ func Read(r desk.Reader, author string, number uint64) Conversation {
 		c.Patron = chat.Name
 	} else if ticket, err := r.Ticket(number); err == nil {
 		c.Patron = ticket.Name
-		c.Forward = ticket.Parent != 0
 	}
 	return c
 }
 
-// ForColleagues returns the start of a passage that mentions a colleague as @name, starts a line with
-// an @word that is not the patron, or asks the team for help. It returns "" if there is none. It calls
-// read at most once, and not at all for most replies.
+// ForColleagues returns the start of a passage that mentions a colleague as @name, or "" if there is
+// none. It calls read only if text contains an @.
 func ForColleagues(text string, read func() Conversation) string {
-	read = sync.OnceValue(read)
-	if strings.Contains(text, "@") {
-		c := read()
-		if i := mention.Index(text, c.Staff, c.meansColleague); i >= 0 {
-			return passage(text[i:])
-		}
+	if !strings.Contains(text, "@") {
+		return ""
 	}
 
-	for line := range strings.Lines(text) {
-		addressee := addresseeRE.FindStringSubmatch(line)
-		addressesOther := addressee != nil && !read().meansPatron(addressee[1])
-		if (addressesOther || asksTeam(line)) && !read().Forward {
-			return passage(line)
-		}
+	c := read()
+	if i := mention.Index(text, c.Staff, c.meansColleague); i >= 0 {
+		return passage(text[i:])
 	}
 	return ""
 }
@@ -90,7 +74,5 @@ func passage(text string) string {
 	return wording.Cut(wording.OneLine(line), maxPassage)
 }
 
-// Question returns the clause that asks the author about one or more passages.
-func Question(passages ...string) string {
-	return "is “" + strings.Join(passages, "” or “") + "” for a colleague?"
-}
+// Question returns the clause that asks the author about a passage.
+func Question(passage string) string { return "is “" + passage + "” for a colleague?" }
