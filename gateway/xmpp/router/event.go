@@ -108,6 +108,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 	}
 
 	if e.Chat != 0 && e.Kind != desk.LinePosted && e.Kind != desk.LineSeen { // messages don't affect the roster
+		m.trackOffer(ctx, e)
 		m.refreshChat(ctx, e.Chat)
 	}
 	if e.Ticket != 0 {

@@ -45,6 +45,7 @@ type member struct {
 	tickets         map[uint64]bool      // tickets that the account has opened but that aren't assigned to it
 	slots           *desk.FixedLines     // cached; nil if the account never used slots
 	slotsLoaded     bool                 // the slots cache is valid
+	offers          map[uint64]bool      // chats that colleagues have offered to the account
 	busySlots       map[uint64]bool      // slots that hold an open chat
 	recentRings     []desk.Time          // times of the rings within ringWindow
 	lastRingSummary desk.Time            // when the last ring summary was sent
@@ -68,6 +69,7 @@ func (r *Router) acquireMember(ctx context.Context, account string) (*member, er
 			chats:     map[uint64]bool{},
 			closed:    map[uint64]desk.Time{},
 			tickets:   map[uint64]bool{},
+			offers:    map[uint64]bool{},
 			busySlots: map[uint64]bool{},
 			lost:      map[uint64]desk.Event{},
 		}
