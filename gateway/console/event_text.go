@@ -74,7 +74,7 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName, emailHint string) str
 	case chat.Left():
 		return fmt.Sprintf("%s has left %s. Your reply will be emailed to %s.", who, chatName, inline(to, 254))
 	case to == "":
-		return offline + " They will read your answer then. If you know their email address, add it" + emailHint
+		return offline + " An answer reaches them only if they do. If you know their email address, add it" + emailHint
 	}
 
 	return fmt.Sprintf("%s Until then, your reply will be emailed to %s.", offline, inline(to, 254))
