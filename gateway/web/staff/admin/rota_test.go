@@ -225,15 +225,14 @@ func TestBrowserBoardTellsOfShifts(t *testing.T) {
 	put(0, desk.Shift{Staff: "ana", Place: "Booking desk", Days: 127, Every: 1, From: 540, To: 1020})
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
-	s.WaitFor(`$("#shifts").textContent.startsWith("Your shifts: 09:00–17:00 Reference (Booking desk), Tue 09:00–17:00")`)
-	s.WaitFor(`$("#shift-hours").textContent.startsWith("Current shift: 09:00–17:00")`)
+	s.WaitFor(`$("#shift-hours").textContent.startsWith("Current shift: 09:00–17:00") && $("main").innerText.split("09:00–17:00").length === 2`)
 	s.Screenshot("shifts")
 
 	put(1, desk.Shift{Staff: "ana", Days: 127, Every: 1, From: 1200, To: 1260})
 	s.WaitFor(`$("#shift-hours").textContent.startsWith("Next shift: 20:00–21:00")`)
 
 	put(2)
-	s.WaitFor(`$("#shifts").textContent === ""`)
+	s.WaitFor(`$("#shift-hours").textContent === ""`)
 }
 
 // The rota shows a holiday as closed instead of listing its recurring shifts.

@@ -85,6 +85,11 @@ func (feed *eventFeed) sendBell(ctx context.Context, recall []uint64) error {
 		return feed.closeOnReadError(ctx, err)
 	}
 
+	clear(feed.askedAbout)
+	for i := range bell.Notices {
+		feed.trackQuestion(ctx, &bell.Notices[i])
+	}
+
 	if err := feed.client.conn.Write(ctx, bell); err != nil {
 		return err
 	}

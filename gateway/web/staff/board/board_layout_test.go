@@ -262,12 +262,18 @@ func TestBrowserDangerComesFirst(t *testing.T) {
 	s.CheckLayout("danger-elsewhere")
 }
 
-// Claiming a missed chat opens it in the live pane and hides the page's fallback composer.
+// Reply in chat opens the Chats page. The chat's own page has the live pane instead of its fallback composer.
 func TestBrowserOwnChatsPageIsLive(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenMissedChat("p1", "Vera", "Is it open?")
 	s, _ := startShift(t, v, "Mia")
 	s.Open("/missed")
 	s.Click(`.missed [action$="/claim"] button`)
+	s.WaitFor(`location.pathname === "/board" && $("#pane-name").textContent === "Vera" && document.activeElement === $("#pane-text")`)
+	s.WaitFor(`!$(".flash") && $("#pane-wrap-up").hidden && $("#pane-hint").textContent.includes("only if they")`)
+	s.Say("Yes, until five.")
+	s.WaitFor(`!$("#pane-wrap-up").hidden`)
+
+	s.Open("/chats/1")
 	s.WaitFor(`$("#pane-title").textContent === "1 Vera" && $("#pane-text").offsetWidth && !$("#text").offsetWidth`)
 }

@@ -99,7 +99,7 @@ func TestBrowserTakingLeavesTheOpenChat(t *testing.T) {
 	sam := v.OpenChat("p2", "Sam", "Can I talk to somebody?")
 	s.WaitFor(`$("#list-waiting .rings")`)
 	s.Say("Sam, I am glad you wrote.")
-	s.WaitFor(`!$("#held").hidden && $("#pane-lines .told.bad").textContent.includes("Sam in chat ` + stafftest.Decimal(sam) + `")`)
+	s.WaitFor(`!$("#held").hidden && $("#held-reason").textContent.includes("Sam in chat ` + stafftest.Decimal(sam) + `")`)
 	if got := v.Transcript(chats[0]); len(got) != 1 {
 		t.Errorf("Mia's transcript = %q, want only her question", got)
 	}

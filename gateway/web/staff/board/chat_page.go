@@ -164,6 +164,10 @@ func (b *Board) CommandForm(w http.ResponseWriter, r *http.Request, who *session
 func (b *Board) showCommandForm(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, f *formView, formErr error,
 ) error {
+	if err := b.addCloseWarnings(r.Context(), who, n, f); err != nil {
+		return err
+	}
+
 	got, _ := strconv.ParseUint(r.FormValue("got"), 10, 53)
 	data := commandFormData{Chat: n, Got: got, Form: f}
 	return b.Render(w, r, who, "do", session.Page{Title: f.Title, Section: "/board", Data: &data, Err: formErr})
@@ -194,7 +198,7 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 					x.Values = values[x.Var]
 				}
 			}
-			return b.showCommandForm(w, r, who, n, newFormView(r.PathValue("command"), f), form.Wrong(a.Text, a.Field).Err())
+			return b.showCommandForm(w, r, who, n, newFormView(r.PathValue("command"), f), form.Wrong(a.Text, failedField(a)).Err())
 		}
 	}
 

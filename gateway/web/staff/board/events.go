@@ -64,6 +64,7 @@ type eventFeed struct {
 	me         selfStatus      // cached status of the user
 	meExpires  desk.Time       // 0 forces a reload
 	ringing    map[uint64]bool // chats currently ringing on the page
+	askedAbout map[uint64]bool // chats with a colleague's question in the bell
 	online     bool            // see updateOnline
 }
 
@@ -78,6 +79,7 @@ func newEventFeed(c *client) *eventFeed {
 		shownSeqs:  map[uint64]uint64{},
 		readSeqs:   map[uint64]uint64{},
 		dirtyChats: map[uint64]bool{},
+		askedAbout: map[uint64]bool{},
 		ringing:    map[uint64]bool{},
 	}
 }

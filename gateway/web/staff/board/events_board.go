@@ -16,6 +16,15 @@ func (feed *eventFeed) invalidateSelf() {
 	feed.wake.Set()
 }
 
+// invalidateOpenChats makes the next refresh send the state of all open chats.
+func (feed *eventFeed) invalidateOpenChats() {
+	feed.mu.Lock()
+	defer feed.mu.Unlock()
+	for chat := range feed.open {
+		feed.dirtyChats[chat] = true
+	}
+}
+
 // refresh sends the board, and the state of open chats that have changed.
 func (feed *eventFeed) refresh(ctx context.Context) error {
 	if feed.dirty {
@@ -53,6 +62,8 @@ func (feed *eventFeed) sendBoard(ctx context.Context) error {
 				feed.ringing[x.Chat] = true
 			}
 		}
+	} else if err := feed.sendWithdrawnOffers(ctx, previous.Offered, b.Offered); err != nil {
+		return err
 	}
 
 	if previous == nil || !feed.client.acceptsDiffs {

@@ -42,6 +42,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	case desk.ChatRang:
 		return feed.sendRing(ctx, e, replayed)
 	case desk.ChatClaimed, desk.ChatMissed, desk.ChatClosed:
+		feed.bellStale = feed.bellStale || feed.askedAbout[e.Chat]
 		if err := errors.Join(feed.sendAnswered(ctx, e, replayed), feed.sendWithheld(ctx, e)); err != nil {
 			return err
 		}
@@ -56,6 +57,10 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 		return feed.sendTeamCount(ctx, "")
 	case desk.TicketAssigned, desk.ShiftAnswered:
 		feed.bellStale = feed.bellStale || feed.inAudience(e)
+	case desk.TicketChanged:
+		if e.Value == desk.ValueRequester { // a chat shows its ticket's address
+			feed.invalidateOpenChats()
+		}
 	case desk.RoomMessagePosted:
 		return feed.sendTeamCount(ctx, e.Department)
 	case desk.ReadMarkerMoved:
@@ -274,5 +279,7 @@ func (feed *eventFeed) sendNoticeIf(ctx context.Context, e desk.Event, wanted fu
 	if err != nil || frame.Text == "" {
 		return desk.IgnoreHidden(err)
 	}
+
+	feed.trackQuestion(ctx, &frame)
 	return feed.client.conn.Write(ctx, frame)
 }

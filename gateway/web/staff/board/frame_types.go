@@ -111,7 +111,12 @@ func (c *client) handleForm(ctx context.Context, f clientFrame) error {
 	if err != nil {
 		return err
 	}
-	return c.conn.Write(ctx, serverFrame{Type: "form", ID: f.ID, Chat: f.Chat, Form: newFormView(f.Command, form)})
+
+	view := newFormView(f.Command, form)
+	if err := c.board.addCloseWarnings(ctx, c.who, f.Chat, view); err != nil {
+		return err
+	}
+	return c.conn.Write(ctx, serverFrame{Type: "form", ID: f.ID, Chat: f.Chat, Form: view})
 }
 
 // handleRequest executes a frame that expects an answer.

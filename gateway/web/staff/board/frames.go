@@ -71,6 +71,9 @@ type serverFrame struct {
 	Answer     *answer       `json:"answer,omitempty"`
 	Code       string        `json:"code,omitempty"`
 	RetryAfter int           `json:"retry_after,omitempty"`
+
+	BellOnly bool `json:"bell_only,omitempty"` // told, message: not for the top bar
+	InPane   bool `json:"in_pane,omitempty"`   // told: an open chat shows the same fact
 }
 
 // answer is the response to a request frame. It is sent after the command has committed.
@@ -116,7 +119,7 @@ func answerOf(a console.Answer) *answer {
 	}
 	if a.Failed {
 		out.Failed = a.Text
-		out.Field = a.Field
+		out.Field = failedField(a)
 	}
 	if a.Refused != nil {
 		out.Refused = string(a.Refused.Code)
@@ -134,6 +137,9 @@ type formView struct {
 	Title        string  `json:"title"`
 	Instructions string  `json:"instructions,omitempty"`
 	Fields       []field `json:"fields"`
+
+	Warnings []string `json:"warnings,omitempty"`
+	KeepOpen bool     `json:"keep_open,omitempty"` // cancelling is the default
 }
 
 // field is one field of a form, in the terms of XEP-0004 §3.3.

@@ -37,6 +37,9 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		Danger: strings.HasPrefix(text, danger.Prefix),
 		While:  noticeWhile(e, chat),
 		Waits:  notice.Waits(me, e),
+
+		BellOnly: e.Kind == desk.MissedListSent || e.Kind == desk.TransferOffered, // already in the menu, or ringing
+		InPane:   chat != nil && paneShows(r, me, e, chat),
 	}
 
 	frame.Link, frame.Label = noticeLink(e, chat)
@@ -44,6 +47,16 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		frame.Label = "Open the forward"
 	}
 	return frame
+}
+
+// paneShows reports whether a chat's pane states an event's fact without its notification: in the log,
+// or in the reply box.
+func paneShows(r desk.Reader, me string, e desk.Event, chat *desk.Chat) bool {
+	if e.Kind == desk.PatronGone {
+		isUrgent := session.OrNil(r.Urgent(e.Chat)) != nil // then the notification says more
+		return chat.Owner == me && !isUrgent && console.LeftOnPage(r, chat) != ""
+	}
+	return e.Kind == desk.ChatClaimed || e.Kind == desk.WaitPromised
 }
 
 func messageFrame(r desk.Reader, e desk.Event) serverFrame {

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -23,7 +24,7 @@ const maxCountedTickets = 99
 // shiftData is what the Chats page shows while no chat is open.
 type shiftData struct {
 	Heading string // while the user is offline
-	Shift   string // the current or next shift
+	Shift   string // the current or next shift, or how to join a department
 	Urgent  int
 	Counts  []shiftCount
 	WrapUp  wrapUpList
@@ -66,8 +67,16 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 		next, description := console.NextShift(rd, who.Account, view.Now)
 		data.Heading = shiftHeading(next, view.Now)
 		data.Shift = labelShift(next, description, view.Now)
+		if view.Me.Duty == noDepartment {
+			_, howToJoin, _ := strings.Cut(view.Me.Shifts, ". ")
+			data.Heading = "You are not in a department"
+			data.Shift = "Chats won’t ring. " + howToJoin
+		}
+
 		data.WrapUp = b.readWrapUps(rd, who.Account)
-		data.OnDuty = b.readOnDuty(rd, who.Departments)
+		data.OnDuty = slices.DeleteFunc(b.readOnDuty(rd, who.Departments), func(row dutyRow) bool {
+			return row.Staff == who.Account && next.Contains(row.From) && row.To <= next.To // shown as data.Shift
+		})
 
 		for _, id := range who.Departments {
 			if d := session.OrNil(rd.Department(id)); d != nil && !d.Archived && (d.Notice != "" || d.OutageNotice != "") {

@@ -66,9 +66,16 @@ func wrapsUpEarly(rd desk.Reader, chat *desk.Chat) bool {
 func (b *Board) offersWrapUp(ctx context.Context, actor desk.Actor, number uint64) bool {
 	offers, _ := desk.Get(ctx, b.Store, actor, func(rd desk.Reader) bool {
 		chat, err := rd.Chat(number)
-		return err == nil && (chat.NeedsWrapUp() || wrapsUpEarly(rd, chat))
+		return err == nil && (chat.NeedsWrapUp() || (wrapsUpEarly(rd, chat) && hasReply(rd, chat)))
 	})
 	return offers
+}
+
+// hasReply reports whether staff have written to the patron. Replies from before a chat last ended do
+// not count.
+func hasReply(rd desk.Reader, chat *desk.Chat) bool {
+	reply := lastLine(rd, chat, func(l *desk.Line) bool { return l.From == desk.FromStaff && isMessage(l) })
+	return reply != nil && reply.At >= max(chat.MissedAt, chat.ClosedAt)
 }
 
 func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {

@@ -56,7 +56,7 @@ func TestBrowserWrapUp(t *testing.T) {
 	}})
 	s.WaitFor(`all("#wrap-up li").length === 3 && $("#wrap-up-1").textContent.includes("Patron left")`)
 	s.Open("/board")
-	s.WaitFor(`$("#start-here").innerText.includes("starts in 5 minutes") && all("#shift-rota li").length === 2`)
+	s.WaitFor(`$("#start-here").innerText.includes("starts in 5 minutes") && all("#shift-rota li").length === 1`)
 	s.CheckLayout("wrap-up")
 
 	s.Click("#wrap-up-1 [data-tag=renewals]")

@@ -38,7 +38,7 @@ func (p *Pages) newMissedRow(rd desk.Reader, m triage.Missed, department string)
 		return row
 	}
 
-	row.Email = m.Chat.Email
+	row.Email = rd.ReplyAddress(m.Chat).Email
 	row.NotKept = wording.NotKept(m.Chat, session.OrNil(rd.Department(m.Department)))
 	row.Typed = triage.TypedEmails(rd, m.Chat)
 	row.Pending = session.OrNil(rd.PendingTicket(m.Number)) != nil
@@ -95,6 +95,9 @@ func (p *Pages) ClaimMissed(w http.ResponseWriter, r *http.Request, who *session
 	}
 	if a.Refused != nil {
 		return p.NotDone(w, r, "/missed", a.OnPage())
+	}
+	if r.PostFormValue("open") == "board" { // without JavaScript, the form sends another value first
+		return session.Redirect(w, r, fmt.Sprint("/board#chat-", n))
 	}
 	return p.Done(w, r, session.ChatURL(n), a.OnPage())
 }

@@ -4,6 +4,7 @@
 // dock, unless its row of the board is in sight. A call for help has a line of its own above the dock.
 
 import { announce } from "./announcer";
+import { hasAttention } from "./attention";
 import { notification } from "./notification";
 import { settings, Sound } from "./sound";
 import { soundsHere } from "./tabs";
@@ -121,9 +122,8 @@ export class Alerts {
     return this.rings.has(chat);
   }
 
-  /** Tells of a new line in a chat that is not looked at. */
-  line(unread: number, chat: number, who: string, text: string): void {
-    this.seen(unread);
+  /** Tells of a new line in a chat that is not looked at, or with chat 0 of a colleague's message. */
+  line(chat: number, who: string, text: string): void {
     if (this.audible && soundsHere("line", 1000)) this.tones.line();
     this.notify(`New message from ${who}`, text, chat);
   }
@@ -146,8 +146,8 @@ export class Alerts {
   }
 
   private notify(title: string, body: string, chat: number): void {
-    if (!document.hidden || !settings.notes || !("Notification" in window) || Notification.permission !== "granted") return;
-    const n = notification(title, body, "refdesk-" + chat);
+    if (hasAttention() || !settings.notes || !("Notification" in window) || Notification.permission !== "granted") return;
+    const n = notification(title, body, "refdesk-" + (chat || title));
     if (!n) return;
     n.onclick = () => {
       window.focus();

@@ -53,9 +53,9 @@ function boardPage(): Overview {
       shift.take(b);
       const waiting = b.total?.waiting ?? b.waiting.length;
       setText($("dock-waiting"), waiting ? `${waiting} waiting` : "");
-      setText($("shifts"), b.me.shifts);
       $("handover").hidden = !b.mine.some((r) => r.owner === b.me.name);
     },
+    disconnected: (): void => shift.disconnected(),
     marked: (chat) => {
       lists.select(chat);
       if (!chat) beside.classList.remove("whole");

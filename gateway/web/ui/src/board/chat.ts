@@ -3,7 +3,7 @@
 // The state of an open chat on the board. Nothing here touches the document.
 
 import { ticketText } from "./ticketform";
-import type { Head, Line, Step, Values } from "./wire";
+import type { Answer, Head, Line, Step, Values } from "./wire";
 
 const undoSendMs = 60_000;
 
@@ -27,6 +27,8 @@ export interface Told {
   bad: boolean;
   steps: Step[]; // what can be done about it
   pinned: boolean; // it is never folded away with other events
+  claimed: number; // Head.claimed at the time
+  answer: Answer; // empty unless it is the result of a command
   announced?: boolean;
 }
 
@@ -39,6 +41,8 @@ export class Chat {
   drafts: Draft[] = [];
   text = ""; // what was typed and not sent
   dropped = ""; // the held text that was changed or dropped, until the desk holds it no longer
+  heldReason: Answer | null = null; // why the held text was not sent, if it was written on this page
+  readonly heldReasons = new Map<string, string>(); // by text, for when a newer message has displaced it
   filled = new Map<string, Values>(); // what was typed into forms that were refused, by command
   files: ChosenFile[] = [];
   typing = false;
@@ -56,6 +60,22 @@ export class Chat {
     return ticketText(this.filled.get("ticket"));
   }
 
+  /** Takes a new state, and removes what it makes untrue. */
+  setHead(h: Head): void {
+    const before = this.head;
+    this.head = h;
+    if (!before) return;
+
+    if (before.held && !h.held) this.heldReason = null;
+    const offerEnded = before.offer_to !== "" && h.offer_to === "";
+    if (offerEnded || before.claimed < h.claimed) this.forgetResult("transfer");
+  }
+
+  /** Removes the earlier results of a command from the log. */
+  forgetResult(command: string): void {
+    this.told = this.told.filter((t: Told): boolean => t.answer.command !== command);
+  }
+
   /** Adds or replaces a line; true if it is new. */
   take(l: Line): boolean {
     if (l.mine && l.id) this.drafts = this.drafts.filter((d) => d.id !== l.id);
@@ -66,16 +86,20 @@ export class Chat {
       return false;
     }
     this.lines.splice(i, 0, l);
+    for (const t of this.told) {
+      if (t.answer.seq && t.answer.seq >= l.seq) t.after = Math.max(t.after, l.n); // a result can arrive before its line
+    }
     return true;
   }
 
-  say(text: string, bad = false, steps: Step[] = [], pinned = false): void {
+  say(text: string, bad = false, steps: Step[] = [], answer: Answer = {}): void {
     // Only the newest has steps, but tagging and closing must not take Undo send away.
     const keepsUndoSend = Date.now() < this.undoSendUntil && !steps.some(isUndoSend);
     for (const t of this.told) t.steps = keepsUndoSend ? t.steps.filter(isUndoSend) : [];
     if (steps.some(isUndoSend)) this.undoSendUntil = Date.now() + undoSendMs;
 
-    this.told.push({ after: this.last, text, bad, steps, pinned });
+    const pinned = answer.command === "ticket" || answer.command === "email";
+    this.told.push({ after: this.last, text, bad, steps, pinned, answer, claimed: this.head?.claimed ?? 0 });
     if (this.told.length > 50) this.told.shift();
   }
 

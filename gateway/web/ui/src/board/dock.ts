@@ -6,6 +6,7 @@
 import { newId } from "../shared/api";
 import { Alerts, type Ringing } from "./alerts";
 import { announce } from "./announcer";
+import { hasAttention, onAttention } from "./attention";
 import { keepAwake } from "./awake";
 import { BackGesture } from "./back";
 import { Chat } from "./chat";
@@ -35,6 +36,8 @@ import { showTeamCount } from "../staff/teamstate";
 export interface Overview {
   /** Shows a new state of the lists. */
   taken(b: Board): void;
+  /** Removes what is only true while the page is connected. */
+  disconnected?(): void;
   /** Marks the open chat, 0 = none, and what is unread. */
   marked(chat: number): void;
   /** Takes the focus after a chat has been left. */
@@ -68,7 +71,7 @@ export class Dock {
   private readonly pane: Pane;
   readonly alerts: Alerts;
   readonly notices: Notices;
-  private readonly duty = new Duty((on, seconds) => this.setDuty(on, seconds), (show) => this.setShow(show));
+  private readonly duty = new Duty((on, seconds) => this.setDuty(on, seconds), (show) => this.setShow(show), (): number => Date.now() + this.skew);
   private readonly tabs: Tabs;
   private readonly writers = new Writers();
   private board: Board | null = null;
@@ -91,7 +94,7 @@ export class Dock {
     this.link = new BoardConnection(id, { frame: (f) => this.take(f), up: () => this.online(true), down: () => this.online(false), signedOut: () => this.signedOut(), held: (on) => this.hold(on) });
     this.pane = new Pane(this.link, () => this.back(), (chat, still) => this.arrive(chat, still));
     this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat));
-    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => (s.form ? this.run(s.form) : this.say(s.text)), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }));
+    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => (s.form ? this.run(s.form) : this.say(s.text)), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread());
     this.link.recall = (): number[] => this.notices.startRecall();
     this.tabs = new Tabs(account, (chat) => this.read(chat));
     void keepRinging(account).then((ended) => ended && this.notices.add(ended));
@@ -224,6 +227,12 @@ export class Dock {
     return null;
   }
 
+  /** Reports whether a chat's Close form warns of something unfinished. */
+  async warnsOnClose(chat: number): Promise<boolean> {
+    const form = await this.link.form(chat, "close");
+    return typeof form !== "string" && form.warnings !== undefined;
+  }
+
   /** Plays the ring once, or explains why it cannot be heard. */
   async testRing(): Promise<void> {
     await this.soundOn();
@@ -325,13 +334,29 @@ export class Dock {
     this.mark();
   }
 
+  /** Reports whether the user can see a chat's new lines. */
+  private inView(chat: number): boolean {
+    return chat === this.pane.number && hasAttention() && !$("dock-form").matches(":modal");
+  }
+
+  private readOpenChat(): void {
+    const n = this.pane.number;
+    if (!n || !this.inView(n)) return;
+    this.read(n);
+    this.tabs.read(n);
+  }
+
   private mark(): void {
+    this.countUnread();
+    this.page?.marked(this.pane.number);
+  }
+
+  private countUnread(): void {
     let sum = 0;
     for (const n of this.unread.values()) sum += n;
     $("pane-others").hidden = sum === 0;
     $("pane-others").firstElementChild!.textContent = String(sum);
-    this.alerts.seen(sum);
-    this.page?.marked(this.pane.number);
+    this.alerts.seen(sum + this.notices.unreadMessages);
   }
 
   private take(f: Down): void {
@@ -355,7 +380,10 @@ export class Dock {
         const fresh = f.type === "chat" ? (f.lines ?? []).filter((l) => c.take(l)) : [];
         // A chat that is merely restored after a page load stays silent.
         if (c.head || f.chat === this.expected) this.announceUnanswered(f.chat, fresh);
-        c.head = f.head;
+        for (const l of fresh) {
+          if (c.head && l.n > c.head.lines) this.alertIfUnseen(f.chat, l); // it was written while the page was disconnected
+        }
+        c.setHead(f.head);
         if (f.chat === this.pane.number) {
           this.pane.draw();
           if (f.chat === this.expected && document.activeElement === $("pane-title")) this.pane.focus();
@@ -384,7 +412,7 @@ export class Dock {
         if (this.alerts.has(f.chat) && f.by) announce(`${f.by} claimed chat ${f.chat}.`);
         return this.alerts.stop(f.chat);
       case "message":
-        return this.notify(f);
+        return this.message(f);
       case "bell":
         return this.notices.fill(f.notices ?? []);
       case "team":
@@ -397,6 +425,8 @@ export class Dock {
         return;
       case "writing":
         return this.writers.take(f);
+      case "withdrawn":
+        return this.notices.add(f.text, { while: [f.chat, "withdrawn"] });
       case "error":
         this.notices.add(f.text);
     }
@@ -417,13 +447,26 @@ export class Dock {
     const fresh = c ? c.take(l) : true;
     if (c && l.from === "patron") c.typing = false;
     if (fresh && !l.mine) this.announceLine(chat, l);
-    if (fresh && !l.mine && l.from !== "system" && (chat !== this.pane.number || document.hidden)) {
-      this.unread.set(chat, (this.unread.get(chat) ?? 0) + 1);
-      this.newest.set(chat, l.seq);
-      this.mark();
-      this.alerts.line([...this.unread.values()].reduce((a, b) => a + b, 0), chat, this.sender(chat, l), l.file?.name ?? l.text);
-    }
+    if (fresh) this.alertIfUnseen(chat, l);
     if (chat === this.pane.number) this.pane.draw();
+  }
+
+  private alertIfUnseen(chat: number, l: Line): void {
+    if (l.mine || l.from === "system" || this.inView(chat)) return;
+
+    this.unread.set(chat, (this.unread.get(chat) ?? 0) + 1);
+    this.newest.set(chat, l.seq);
+    this.mark();
+    this.alerts.line(chat, this.sender(chat, l), l.file?.name ?? l.text);
+  }
+
+  /** Lists a colleague's message, and alerts the user unless they are reading that conversation in Team chat. */
+  private message(f: Down & { type: "message" }): void {
+    this.notify(f);
+
+    const conversation = new URL(document.getElementById("team-log")?.dataset["url"] ?? "/", location.href);
+    const reading = hasAttention() && conversation.searchParams.get("with") === f.from;
+    if (!reading) this.alerts.line(0, f.by ?? "a colleague", f.text ?? "");
   }
 
   /** Says something about a chat: in it, if it is open on this page. An alert is heard, and stands in the dock if another chat is open. */
@@ -437,10 +480,11 @@ export class Dock {
     const c = state === "offered" ? undefined : this.chats.get(chat); // an offer must not outlive its answer in the log
     const pressing = alert || danger;
     if (pressing) this.alerts.due(chat, text);
-    const inView = chat === this.pane.number && !document.hidden;
-    if (!c || (pressing && chat !== this.pane.number) || (f.waits && !inView)) this.notify(f);
+    if (!c || (pressing && chat !== this.pane.number) || (f.waits && !this.inView(chat))) this.notify(f);
     else if (f.waits) void this.link.ask({ type: "mark", seq: f.seq, chat });
     if (!c) return;
+    if (f.in_pane) return announce(chat === this.pane.number ? text : "");
+
     c.say(text, false, button ? [{ label: button.label, text: "", form: button.name }] : []);
     if (c.number === this.pane.number) this.pane.draw();
   }
@@ -476,7 +520,11 @@ export class Dock {
     for (const n of [...this.unread.keys()]) if (!this.row(n)) this.read(n);
     this.shutOld();
     listUnsent([...this.unsentTexts().filter(([n]) => this.row(n)), ...this.ticketTexts()], this.unsentFileNames().filter(([n]) => this.row(n)));
-    if (first) {
+    const linked = first && this.onBoard ? Number(location.hash.match(/^#chat-(\d+)$/)?.[1]) : 0;
+    if (linked) {
+      history.replaceState(history.state, "", location.pathname);
+      this.open(linked);
+    } else if (first) {
       const own = b.mine.find((r) => location.pathname === "/chats/" + r.chat)?.chat; // its page doesn't show what is new
       const n = own ?? Number(kept.read("chat"));
       const covered = !own && !this.onBoard && !startsExpanded();
@@ -488,6 +536,10 @@ export class Dock {
 
   private online(up: boolean): void {
     this.out &&= !up;
+    if (!up) {
+      this.duty.clear();
+      this.page?.disconnected?.();
+    }
     this.sayLink();
   }
 
@@ -561,11 +613,8 @@ export class Dock {
       if ($("notices").matches(":popover-open")) $("notices").hidePopover();
       this.open(n);
     });
-    document.addEventListener("visibilitychange", () => {
-      if (document.hidden || this.pane.number === 0) return;
-      this.read(this.pane.number);
-      this.tabs.read(this.pane.number);
-    });
+    onAttention((): void => this.readOpenChat());
+    $("dock-form").addEventListener("close", (): void => this.readOpenChat());
     // What was typed goes along to the next page; files and modal forms can't.
     addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => unsentFiles(c).length)) && e.preventDefault());
     warnBeforeClosing(() => this.ticketTexts().some((text) => !isInNote(text, null)) || this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));

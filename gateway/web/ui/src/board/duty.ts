@@ -3,11 +3,10 @@
 // Whether chats ring for somebody: the switch in the dock, a sentence if they don't, and a small window for going on or off duty for a set time.
 
 import { announce } from "./announcer";
-import { clock } from "./time";
+import { clock, minutesUntil } from "./time";
 import type { Board, Show } from "./wire";
 import { $, button, setText } from "../shared/dom";
 
-const minute = 60_000;
 const spans: [name: string, minutes: number][] = [["30 min", 30], ["1 h", 60], ["2 h", 120], ["4 h", 240]];
 
 /** How one stands; "until 17:30" takes the place of the $. */
@@ -21,15 +20,6 @@ const words: Record<string, string> = {
   "no-department": "You are not in a department. Chats won’t ring.",
 };
 
-/** The milliseconds until a time such as "17:30" comes next. */
-function until(time: string, now: number): number {
-  const at = new Date(now);
-  const [hours, minutes] = time.split(":").map(Number) as [number, number];
-  at.setHours(hours, minutes, 0, 0);
-  if (at.getTime() <= now) at.setDate(at.getDate() + 1);
-  return at.getTime() - now;
-}
-
 export class Duty {
   private readonly switches = [...$("dock-show").querySelectorAll("input")];
   private readonly choices = [...$("duty-choices").querySelectorAll("button")]; // replace the switch on phones
@@ -37,7 +27,7 @@ export class Duty {
   private readonly at = $<HTMLInputElement>("duty-at");
 
   /** set: on or off, for so many seconds; 0 = as usual. */
-  constructor(private readonly set: (on: boolean, seconds: number) => void, setShow: (show: Show) => void) {
+  constructor(private readonly set: (on: boolean, seconds: number) => void, setShow: (show: Show) => void, now: () => number) {
     for (const input of this.switches) input.addEventListener("change", () => setShow(input.value as Show));
     for (const choice of this.choices) {
       choice.addEventListener("click", () => {
@@ -51,7 +41,7 @@ export class Duty {
       $(on ? "duty-on-for" : "duty-off-for").append(...spans.map(([text, minutes]) => button("quiet small", text, () => this.choose(on, minutes * 60), `${name} for ${text}`)));
       $(on ? "duty-on-until" : "duty-off-until").addEventListener("click", () => {
         if (!this.at.value) return this.at.focus();
-        this.choose(on, Math.ceil(until(this.at.value, Date.now()) / minute) * 60);
+        this.choose(on, minutesUntil(this.at.value, now()) * 60);
       });
     }
     $("duty-usual").addEventListener("click", () => this.choose(true, 0));
@@ -66,10 +56,16 @@ export class Duty {
 
     setText($("duty"), status);
     $("duty").toggleAttribute("data-usual", duty === "on"); // the switch says it
+    $("duty").dataset["state"] = duty;
     setText($("duty-end"), end);
     $("dock").toggleAttribute("data-has-chats", b.mine.length > 0);
     $("duty-usual").hidden = !end;
     $("duty-on").hidden = !(duty === "off-shift" || duty === "unresponsive" || (duty === "off" && show !== "off"));
+  }
+
+  /** Removes the status until the desk confirms it again. */
+  clear(): void {
+    setText($("duty"), "");
   }
 
   /** Shows which of on, away and off holds. */

@@ -33,7 +33,7 @@ export function formHasText(): boolean {
  * was sent. typed holds earlier input, and is updated as the user types. A docked form opens
  * inside the chat pane and is not modal, so the conversation can be scrolled and copied from.
  */
-export function fill(form: Form & { warning?: string }, send: (values: Values) => Promise<Answer>, typed: Values = {}, docked = false): Promise<Answer | null> {
+export function fill(form: Form, send: (values: Values) => Promise<Answer>, typed: Values = {}, docked = false): Promise<Answer | null> {
   const dialog = $<HTMLDialogElement>("dock-form");
   dialog.close();
   dialog.querySelector("form")?.remove();
@@ -46,11 +46,13 @@ export function fill(form: Form & { warning?: string }, send: (values: Values) =
   title.id = "form-title";
   body.append(title);
   if (form.instructions && !selfExplanatory.includes(form.command)) body.append(make("p", "hint", form.instructions));
-  if (form.warning) body.append(make("p", "remark warn", form.warning));
+  const warnings = (form.warnings ?? []).map((text: string, i: number): HTMLElement => Object.assign(make("p", "remark warn", text), { id: `form-warning-${i}` }));
+  dialog.setAttribute("aria-describedby", warnings.map((p: HTMLElement): string => p.id).join(" "));
+  body.append(...warnings);
   const reads = form.fields.map((f) => {
     const [element, read] = asked({ ...f, values: typed[f.var] ?? f.values });
     if (f.var === "address" || form.command === "email") element.querySelector("input")?.setAttribute("inputmode", "email");
-    if (f.var === "anyway") element.hidden = read()[0] !== "1"; // until the desk asks
+    if (f.var === "anyway" || f.var === "force") element.hidden = read()[0] !== "1"; // until the desk asks
     element.addEventListener("input", () => {
       typed[f.var] = read();
     });
@@ -59,10 +61,14 @@ export function fill(form: Form & { warning?: string }, send: (values: Values) =
   });
   const wrong = Object.assign(make("p", "error"), { role: "alert", hidden: true });
   const row = make("div", "row");
-  const no = button("quiet", "Cancel", () => dialog.close());
-  const yes = make("button", "main", submitLabels[form.command] ?? form.title);
+  const no = button(form.keep_open ? "main" : "quiet", form.keep_open ? "Keep chat open" : "Cancel", () => dialog.close());
+  const yes = make("button", form.keep_open ? "quiet" : "main", submitLabels[form.command] ?? form.title);
   yes.type = "submit";
   row.append(no, yes);
+  if (form.keep_open) {
+    no.type = "submit"; // Enter in a field clicks the first submit button
+    no.addEventListener("click", (e: MouseEvent): void => e.preventDefault());
+  }
   if (docked && Object.keys(typed).length > 0) {
     const discard = (): void => {
       if (!confirm("Discard what you have written?")) return;
@@ -114,6 +120,7 @@ export function fill(form: Form & { warning?: string }, send: (values: Values) =
     dialog.addEventListener("close", closed);
     if (docked) dialog.show();
     else dialog.showModal();
+    if (form.keep_open) no.focus({ preventScroll: true });
   });
 }
 

@@ -16,21 +16,21 @@ export class EarlierHeld {
 
   constructor(private readonly on: Handlers) {}
 
-  draw(messages: Head["earlier_held"] = []): void {
+  draw(messages: Head["earlier_held"] = [], reasons?: ReadonlyMap<string, string>): void {
     const state = JSON.stringify(messages);
     if (state === this.shown) return; // redrawing would lose the focus
     this.shown = state;
 
     const list = $("held-earlier");
     list.hidden = messages.length === 0;
-    list.replaceChildren(...messages.map((m) => this.row(m.n, m.text)));
+    list.replaceChildren(...messages.map((m) => this.row(m.n, m.text, reasons?.get(m.text))));
   }
 
-  private row(n: number, text: string): HTMLElement {
+  private row(n: number, text: string, reason = "Not sent yet:"): HTMLElement {
     const body = make("span", "", text);
     body.dir = "auto";
     const message = make("p");
-    message.append(make("strong", "", "Not sent yet:"), " ", body);
+    message.append(make("strong", "", reason), " ", body);
 
     const edit = () => {
       this.on.edit(text);

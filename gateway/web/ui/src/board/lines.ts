@@ -18,6 +18,7 @@ interface Item {
   kind: string; // class names
   dress: (li: HTMLElement, item: Item) => void;
   folds?: boolean; // a notice
+  beforeClaim?: boolean; // a notice from before the assignee took the chat
   line?: Line;
   follows?: boolean; // the line before is by the same person
   untimed?: boolean; // the previous message shows the same time and status
@@ -66,7 +67,7 @@ export class Lines {
     const told = (after: number) => {
       for (const [i, t] of c.told.entries()) {
         if (t.after !== after) continue;
-        items.push({ key: `t${i}-${t.text}`, kind: "told" + (t.bad ? " bad" : ""), folds: !t.bad && !t.pinned && !t.steps.length, dress: (li) => this.sentence(li, t) });
+        items.push({ key: `t${i}-${t.text}`, kind: "told" + (t.bad ? " bad" : ""), folds: !t.bad && !t.pinned && !t.steps.length, beforeClaim: t.claimed < h.claimed, dress: (li) => this.sentence(li, t) });
       }
     };
     const first = c.lines[0]?.n ?? 1;
@@ -82,7 +83,7 @@ export class Lines {
     }
     if (h.claimed && h.owner) {
       const next = items.findIndex(({ line }) => line && line.at >= h.claimed && line.n > 1);
-      items.splice(next < 0 ? items.findLastIndex((i) => i.line) + 1 : next, 0, claimedItem(h, c.lines));
+      items.splice(next < 0 ? items.findLastIndex((i) => i.line || i.beforeClaim) + 1 : next, 0, claimedItem(h, c.lines));
     }
     for (const d of c.drafts) items.push({ key: "d" + d.id, kind: "mine draft", dress: (li) => draft(li, d, this.held) });
     for (const [i, item] of items.entries()) {

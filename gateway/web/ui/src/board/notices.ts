@@ -6,6 +6,7 @@
 
 import { $, button, make, setText } from "../shared/dom";
 import { announce } from "./announcer";
+import { hasAttention, onAttention } from "./attention";
 import { stepButtons } from "./steps";
 import { dayAndTime } from "./time";
 import type { NoticeFrame, Row, Step } from "./wire";
@@ -27,13 +28,14 @@ export interface Notice {
   chat?: number; // what the colleague's question is about
   link?: Link;
   steps?: Step[]; // what can be done next
-  while?: [chat: number, state: string]; // it is news only while that chat has this state, and its patron waits; or "offered"
+  while?: [chat: number, state: string]; // it is news only while that chat has this state, and its patron waits; or "offered" or "withdrawn"
   danger?: boolean; // about a patron who may be in danger
   own?: boolean; // the copy of a message that the user sent
   unread?: boolean;
   seq?: number; // of its event, if it has one
   waits?: boolean; // the server lists it on every page, and stores whether it was read
   earlier?: boolean; // routine, and from before this page: counted, but not shown in the top bar
+  bellOnly?: boolean; // the page shows it elsewhere, or its chat has ended
   unsent?: boolean; // it quotes text that the user could not send
 }
 
@@ -45,7 +47,7 @@ export interface SavedNotices {
 
 /** Converts a frame from the server. */
 export function noticeOf(f: NoticeFrame): Notice {
-  const common = { at: f.at ?? Date.now(), seq: f.seq, waits: f.waits ?? false, ...(f.link && { link: { path: f.link, label: f.label ?? "Open" } }) };
+  const common = { at: f.at ?? Date.now(), seq: f.seq, waits: f.waits ?? false, bellOnly: f.bell_only ?? false, ...(f.link && { link: { path: f.link, label: f.label ?? "Open" } }) };
   if (f.type === "told") return { ...common, text: f.text, danger: f.danger ?? false, ...(f.while && { while: [f.chat ?? 0, f.while] }) };
 
   const from = f.from ?? "";
@@ -66,9 +68,9 @@ export class Notices {
   private filled = false; // the server has sent its list
   private readUpTo = 0;
 
-  constructor(private readonly answer: (n: Notice) => Promise<boolean>, private readonly take: (s: Step) => Promise<void>, private readonly markRead: (seq: number, colleague?: string) => void) {
+  constructor(private readonly answer: (n: Notice) => Promise<boolean>, private readonly take: (s: Step) => Promise<void>, private readonly markRead: (seq: number, colleague?: string) => void, private readonly changed: () => void) {
     this.box.addEventListener("toggle", () => this.readIfShown());
-    document.addEventListener("visibilitychange", () => this.readIfShown());
+    onAttention((): void => this.readIfShown());
     $("latest-reply").addEventListener("click", () => void this.replyToLatest());
   }
 
@@ -87,7 +89,7 @@ export class Notices {
 
   /** Marks everything as read if the user can see the list, and updates the count. */
   private readIfShown(): void {
-    if (this.box.matches(":popover-open") && !document.hidden) {
+    if (this.box.matches(":popover-open") && hasAttention()) {
       for (const n of this.list) n.unread = false;
 
       const newest = Math.max(0, ...this.list.map((n) => (n.waits && n.seq) || 0));
@@ -106,6 +108,7 @@ export class Notices {
       const f = listed.get(n.seq ?? 0);
       if (f && noticeOf(f).text === n.text) {
         if (n.waits && !f.unread) n.unread = false;
+        n.bellOnly = f.bell_only ?? false;
         listed.delete(f.seq);
       } else if (f || n.waits || this.recall.has(n.seq ?? 0)) this.remove(n);
     }
@@ -142,6 +145,11 @@ export class Notices {
     return [...this.items.keys()].sort((a, b) => a.at - b.at);
   }
 
+  /** The number of colleagues' messages that still need the user's attention. */
+  get unreadMessages(): number {
+    return this.list.filter((n: Notice): boolean => Boolean(n.unread && n.from && !n.bellOnly)).length;
+  }
+
   add(text: string, more: Omit<Notice, "at" | "text"> = {}): void {
     // The browser's clock may be behind the server's.
     const n = { at: Math.max(Date.now(), this.list.at(-1)?.at ?? 0), text, unread: true, ...more };
@@ -159,8 +167,9 @@ export class Notices {
 
       const [chat, state] = n.while;
       const r = row(chat);
-      if (state === "offered") {
-        if (offered.some((offer) => offer.chat === chat)) continue;
+      if (state === "offered" || state === "withdrawn") {
+        const current = offered.some((offer) => offer.chat === chat) ? "offered" : "withdrawn";
+        if (state === current) continue;
         this.remove(n);
       } else {
         const stillWaiting = r?.state === state && r.waits + r.promised > 0;
@@ -209,11 +218,12 @@ export class Notices {
     const unread = this.list.filter((n) => n.unread);
     $("told-none").hidden = this.items.size > 0;
     setText($("notices-new"), unread.length ? String(unread.length) : "");
+    this.changed();
 
     // Routine notifications, which link to a ticket or a list, don't displace a colleague's message.
     // Nor does the copy of one's own reply.
     const isPressing = (n: Notice) => !!n.from || (!n.link && !n.own) || !!n.link?.path.startsWith("/chats/");
-    const news = unread.filter((n) => !n.earlier);
+    const news = unread.filter((n) => !n.earlier && !n.bellOnly);
     const newest = news.some(isUnreadMessage) ? news.findLast(isPressing) : news.at(-1);
     const last = news.findLast((n) => n.danger) ?? newest;
     if (last === this.latest) return;

@@ -7,6 +7,7 @@ import { newId } from "../shared/api";
 import { Actions } from "./actions";
 import { announce } from "./announcer";
 import { Answers } from "./answers";
+import { hasAttention, onAttention } from "./attention";
 import type { Chat } from "./chat";
 import type { BoardConnection } from "./connection";
 import { sendKey } from "./enter";
@@ -16,6 +17,7 @@ import { EarlierHeld } from "./held";
 import { Lines } from "./lines";
 import { removalForm } from "./remove";
 import { Patron } from "./patron";
+import { stepButtons } from "./steps";
 import { TypedEmails } from "./typedemails";
 import { syncAddress } from "./ticketform";
 import { dayAndTime } from "./time";
@@ -47,7 +49,14 @@ function offersWait(c: Chat, h: Head): boolean {
   return h.waits > 0 && !h.gone && !h.promised && !h.urgent && !replied && h.commands.some((command) => command.name === "wait");
 }
 
+/** Reports whether a command's result would only repeat a line of the chat's log. */
+function repeatsLog(c: Chat, a: Answer): boolean {
+  const doneHere = Boolean(a.seq) && a.chat === c.number && c.lines.length > 0;
+  return doneHere && ["wait", "claim", "accept"].includes(a.command ?? "");
+}
+
 export class Pane {
+  private heldSteps: Step[] | undefined; // as drawn
   private chat: Chat | null = null;
   private readonly typedEmails = new TypedEmails((address) => void this.submit("email", { text: [address] }));
   private covered = 0; // commands that are under way: a line that comes meanwhile may be behind their dialog, and counts as unread
@@ -93,7 +102,7 @@ export class Pane {
     $("held-drop").addEventListener("click", () => this.drop());
     this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
     this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false));
-    document.addEventListener("visibilitychange", () => this.tellGot());
+    onAttention((): void => this.tellGot());
     const changed = (c: Chat) => {
       if (c === this.chat) this.draw();
     };
@@ -189,11 +198,9 @@ export class Pane {
     const away = c.tabHidden && h.writable ? "is in another tab or app" : "";
     const activity = c.typing ? "is typing…" : away;
     setText($("pane-typing"), activity && `${h.who || "The patron"} ${activity}`);
-    if (h.held !== c.dropped) c.dropped = "";
-    $("held").hidden = h.held === c.dropped;
-    setText($("held-text"), h.held);
+    this.drawHeld(c, h);
     this.typedEmails.show(h.typed_emails ?? []);
-    this.earlierHeld.draw(h.earlier_held);
+    this.earlierHeld.draw(h.earlier_held, c.heldReasons);
     $("pane-form").hidden = !(h.writable || h.state === "claimed" || h.state === "waiting" || h.mine);
     this.box.placeholder = h.writable ? `Reply to ${h.who || "the patron"}` : "Internal note or command";
     this.box.ariaLabel = this.box.placeholder;
@@ -201,6 +208,17 @@ export class Pane {
     this.files?.show(c);
     this.fit();
     this.tellGot();
+  }
+
+  private drawHeld(c: Chat, h: Head): void {
+    if (h.held !== c.dropped) c.dropped = "";
+    $("held").hidden = h.held === c.dropped;
+    setText($("held-reason"), c.heldReason?.text ?? "Not sent yet:");
+    setText($("held-text"), h.held);
+
+    if (this.heldSteps === c.heldReason?.steps) return; // redrawing would lose the focus
+    this.heldSteps = c.heldReason?.steps;
+    $("held-steps").replaceChildren(...stepButtons(this.heldSteps ?? [], (s: Step): void => void this.step(s)).children);
   }
 
   /** Removes what stands there of the chat before, while the desk hasn't said anything of this one. */
@@ -258,7 +276,7 @@ export class Pane {
     if (typeof form === "string") c.say(form, true);
     else if (docked) answer = c === this.chat ? await this.fillTicket(form, send, typed) : null;
     else if (own) answer = await fill(own, send);
-    else if (warning) answer = await fill({ ...form, warning }, send, typed);
+    else if (warning) answer = await fill({ ...form, warnings: [...(form.warnings ?? []), warning] }, send, typed);
     else answer = await (form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden") ? fill(form, send, typed) : send({}));
     this.covered--;
     if (answer) this.answered(c, answer, still);
@@ -290,7 +308,8 @@ export class Pane {
     const c = this.chat;
     const bar = $("pane-wrap-up");
     if (!c || bar.ariaBusy) return;
-    if (command === "close" && c.ticketDraft) return this.run(command);
+    const unfinished = c.ticketDraft || c.head?.offer_to || c.head?.held || c.head?.earlier_held;
+    if (command === "close" && unfinished) return this.run(command);
 
     this.home();
     const still = waiting();
@@ -324,7 +343,10 @@ export class Pane {
     const steps = a.steps ?? [];
     if (a.held) c.dropped = "";
     if (!a.refused && !a.failed && !steps.length && undoable.includes(a.command ?? "")) steps.push({ label: "Undo", text: "!undo" });
-    if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.held || a.failed), steps, a.command === "ticket" || a.command === "email");
+    if (a.seq && (a.command === "close" || a.command === "transfer")) c.forgetResult(a.command);
+    c.heldReason = a.held ? a : null;
+    if (a.held || repeatsLog(c, a)) announce(a.text ?? "");
+    else if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.failed), steps, a);
     if (ran && !a.refused) this.claimed(a.chat ?? c.number, still);
     this.draw();
   }
@@ -356,6 +378,7 @@ export class Pane {
     this.draw();
     const a = await this.link.say(id, c.number, text);
     c.drafts = c.drafts.filter((d) => d.id !== id);
+    if (a.held && !a.refused && a.text) c.heldReasons.set(text, a.text);
     const gone = a.refused !== undefined && a.command === undefined && !a.posted;
     if (gone && this.chat === c && this.box.value === "") {
       this.history.load(text, c); // give back the text that was not sent
@@ -389,7 +412,6 @@ export class Pane {
     const c = this.chat;
     if (!c?.head) return;
     c.dropped = c.head.held;
-    if (c.told.at(-1)?.bad) c.told.pop(); // it says why the text was held
     void this.link.ask({ type: "drop", chat: c.number });
     this.home();
     this.draw();
@@ -426,7 +448,7 @@ export class Pane {
   private tellGot(): void {
     const c = this.chat;
     const seq = c?.lines.at(-1)?.seq ?? 0;
-    if (!c || document.hidden || this.covered || seq <= c.got) return;
+    if (!c || !hasAttention() || this.covered || seq <= c.got) return;
     c.got = seq;
     this.link.tell({ type: "got", chat: c.number, seq });
   }
@@ -449,7 +471,8 @@ export class Pane {
     if (h.state !== "claimed") add(h.state);
     else if (!h.mine) add("assigned to " + h.owner);
     if (h.offer_to) add("offered to " + h.offer_to);
-    if (h.gone && (h.state === "waiting" || h.state === "claimed")) add("patron offline");
+    const hintSaysGone = h.writable && h.left_text !== "";
+    if (h.gone && !hintSaysGone && (h.state === "waiting" || h.state === "claimed")) add("patron offline");
     if (h.joined.length) add("also here: " + h.joined.join(", "));
     if (h.ticket) {
       const a = make("a", "", "ticket " + h.ticket);

@@ -47,6 +47,10 @@ export class ShiftSummary {
     this.wanted = wanted;
   }
 
+  disconnected(): void {
+    setText($("shift-status"), "Connecting…");
+  }
+
   private showChecks(): void {
     const permitted = "Notification" in window && Notification.permission === "granted";
     showCheck($("check-sound"), "Sound", this.audible() && settings.ring !== "off");

@@ -38,6 +38,18 @@ export function clock(ms: number, zone?: string): string {
   return format(ms, "time", zone);
 }
 
+/** Returns the minutes until the library's clock next shows a time such as "17:30", or skips it for daylight saving. */
+export function minutesUntil(time: string, now: number): number {
+  const longestDay = 25 * 60;
+  let before = clock(now);
+  for (let minutes = 1; minutes < longestDay; minutes++) {
+    const shown = clock(now + minutes * 60_000);
+    if (shown === time || (before < time && time < shown)) return minutes;
+    before = shown;
+  }
+  return longestDay;
+}
+
 /** Formats a time as "Today, 14:02" or "3 Mar, 14:02". */
 export function dayAndTime(ms: number, zone?: string): string {
   const today = format(ms, "date", zone) === format(Date.now(), "date", zone);

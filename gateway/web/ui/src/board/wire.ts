@@ -113,6 +113,7 @@ export interface Head {
   who: string;
   email: string;
   verified: boolean;
+  address_notice?: string; // set if replies do not go to the address that was given in the chat
   department: string;
   state: string;
   owner: string;
@@ -178,6 +179,8 @@ export interface Form {
   command: string;
   title: string;
   instructions?: string;
+  warnings?: string[];
+  keep_open?: boolean; // cancelling is the default
   fields: Field[];
 }
 
@@ -240,13 +243,14 @@ export type Down =
   | { type: "chat"; chat: number; seq: number; head: Head; lines?: Line[] }
   | { type: "head"; chat: number; head: Head }
   | { type: "gone"; chat: number; text: string }
+  | { type: "withdrawn"; chat: number; text: string } // a transfer that was offered to the user
   | { type: "line"; seq: number; chat: number; line: Line }
   | { type: "seen"; chat: number; seq?: number; shown?: boolean }
   | { type: "read"; chat: number; seq: number } // on another page of the person's
   | { type: "ring"; seq: number; chat: number; text: string; urgent?: boolean }
   | { type: "answered"; seq: number; chat: number; by?: string }
-  | { type: "message"; seq: number; at?: number; waits?: boolean; unread?: boolean; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
-  | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
+  | { type: "message"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
+  | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; in_pane?: boolean; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
   | { type: "typing"; chat: number; on?: boolean }
   | { type: "bell"; notices?: NoticeFrame[] }
   | { type: "team"; count?: number }

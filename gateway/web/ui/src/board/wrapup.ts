@@ -32,9 +32,10 @@ async function decide(dock: Dock, form: HTMLFormElement, command: string): Promi
 
   if (!(await saveNote(dock, form, chat))) return;
 
-  let answer = await dock.submit(chat, command, { tags });
-  if (command === "close" && answer.refused === "invalid") {
-    // The department requires closing fields, which only the full form has.
+  const warns = command === "close" && (await dock.warnsOnClose(chat));
+  let answer = warns ? null : await dock.submit(chat, command, { tags });
+  if (!answer || (command === "close" && answer.refused === "invalid")) {
+    // Only the full form has the warnings, and the closing fields that a department may require.
     const completed = await dock.fillIn(chat, command, { tags });
     if (!completed) return;
     answer = completed;

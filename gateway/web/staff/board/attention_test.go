@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+// leaveWindow puts another window in front of the page, which stays visible, and resets the record of alerts.
+func leaveWindow(s *stafftest.Screen) {
+	s.T.Helper()
+	s.Run(`document.hasFocus = () => false, document.documentElement.dataset.rang = 0, window.notes = [],
+		window.Notification = Object.assign(function (title) { notes.push(title); this.close = () => {} }, {permission: "granted"})`)
+}
+
+func returnToWindow(s *stafftest.Screen) {
+	s.T.Helper()
+	s.Run(`document.hasFocus = () => true, dispatchEvent(new Event("focus"))`)
+}
+
+func TestBrowserAlertsInUnfocusedWindow(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	v.PostAsPatron("mine0", chats[0], "l2", "It is a map.")
+	s.WaitFor(`$("#pane-lines").textContent.includes("It is a map.") && !document.title.startsWith("(") && !(` + soundPlayed + `)`)
+
+	leaveWindow(s)
+	v.PostAsPatron("mine0", chats[0], "l3", "From 1921.")
+	s.WaitFor(soundPlayed + ` && document.title.startsWith("(1)") && notes.join() === "New message from Mia"`)
+
+	s.Say("!close renewals")
+	s.WaitFor(`$("#pane-lines .told.bad")?.textContent.includes("Not closed")`) // the message is still unread
+
+	returnToWindow(s)
+	s.WaitFor(`!document.title.startsWith("(")`)
+}
+
+func TestBrowserAlertsForColleagues(t *testing.T) {
+	for name, send := range map[string][]string{
+		"direct message":  {"/team?with=ana", "Tea?"},
+		"mention in room": {"/team?room=reference", "@ana tea?"},
+		"mention in note": {"/chats/1/say", "!note @ana which floor?"},
+		"question":        {"/chats/1/say", "!ask Which floor?"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := stafftest.NewLive(t, lastingSessions)
+			v.Do("ben", &desk.ClaimChat{Chat: v.OpenChat("p1", "Mia", "Hello?")})
+			s, _ := startShift(t, v)
+			s.Click("[popovertarget=notices]")
+			leaveWindow(s)
+
+			ben := v.As("ben")
+			ben.Post("/team?room=reference", "text", "The printer works again.")
+			s.WaitFor(`$("#team-unread").textContent === "1" && !notes.length && !(` + soundPlayed + `)`)
+
+			ben.Post(send[0], "text", send[1])
+			s.WaitFor(soundPlayed + ` && document.title.startsWith("(1)") && notes.join() === "New message from Ben"`)
+
+			returnToWindow(s)
+			s.WaitFor(`!document.title.startsWith("(")`)
+		})
+	}
+}
