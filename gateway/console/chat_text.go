@@ -138,10 +138,14 @@ func Intro(
 
 // emailLine formats a patron's email address and its verification status.
 func emailLine(address string, verified bool) string {
+	return "Email: " + addressWithStatus(address, verified) + "."
+}
+
+func addressWithStatus(address string, verified bool) string {
 	if verified {
-		return fmt.Sprintf("Email: %s (verified).", inline(address, 254))
+		return inline(address, 254) + " (verified)"
 	}
-	return fmt.Sprintf("Email: %s (not verified).", inline(address, 254))
+	return inline(address, 254) + " (not verified)"
 }
 
 // recentTranscript formats the newest lines that fit in introBytes, oldest first, and returns how

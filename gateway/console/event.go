@@ -163,6 +163,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.ContactChanged: firstText(
 		textIf("$Patron in chat $chat has verified their email address, $email.",
 			eventView.inChat, eventView.hasEmail, hasValue(desk.AddressVerified)),
+		textIf("The patron in chat $chat is $caller. $addresses", eventView.byOther, eventView.hasTwoAddresses),
 		textIf("The patron in chat $chat is $caller, $email (not verified).", eventView.byOther, eventView.hasEmail),
 		textIf("The patron in chat $chat is $caller.", eventView.byOther),
 	),

@@ -109,6 +109,8 @@ func (v eventView) variable(name string) string {
 		return patronName(v.chat)
 	case "email":
 		return inline(v.chat.Email, 254)
+	case "addresses":
+		return AddressNotice(v.r, v.chat)
 	case "goal": // destination department of a transfer
 		d, _ := v.r.Department(cmp.Or(v.e.Value, v.e.Department))
 		return departmentName(d, v.e.Department)
@@ -216,6 +218,9 @@ func (v eventView) undecided() bool { return isUndecided(v.chat, v.me) }
 func (v eventView) mustTag() bool   { return v.chat.Owner == v.me && v.chat.ToTag }
 func (v eventView) hasEmail() bool  { return v.chat.Email != "" }
 func (v eventView) byWatcher() bool { return slices.Contains(v.chat.Watching, v.e.Staff) }
+
+// hasTwoAddresses reports whether the chat's email address differs from its ticket's.
+func (v eventView) hasTwoAddresses() bool { return v.r.ReplyAddress(v.chat).Ticket != 0 }
 
 // alreadyConfirmed reports whether the viewer created the ticket with a command whose answer has
 // already announced it.

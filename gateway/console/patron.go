@@ -85,6 +85,9 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 	if ticket != nil && ticket.Email != "" && !desk.SameAddress(ticket.Email, address) {
 		answer.Text += " Replies to the patron now go there, instead of to " + inline(ticket.Email, 254) + "."
 	}
+	if answer.Reply.Value == desk.ResultMailCancelled {
+		answer.Text += " " + wording.MailCancelled
+	}
 	if ticket := answer.Reply.Ticket; ticket != 0 && inv.chat != 0 {
 		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))
 		cc.waitApplied(answer.Reply)

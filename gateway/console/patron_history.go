@@ -104,12 +104,13 @@ func PatronSearch(chat *desk.Chat, verified bool, role desk.Role) string {
 
 // contactText formats the patron's email address and earlier conversations.
 func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []Step) {
+	notice := cc.addressNotice(chat)
 	if chat.Email == "" {
-		return []string{"No email address."}, nil
+		return []string{cmp.Or(notice, "No email address.")}, nil
 	}
 
 	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPast(r, chat) })
-	out := []string{emailLine(chat.Email, p.Verified)}
+	out := []string{cmp.Or(notice, emailLine(chat.Email, p.Verified))}
 
 	search := ""
 	if me := find(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) }); me != nil {

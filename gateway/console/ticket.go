@@ -55,9 +55,16 @@ func ticketFields(s *formView) []Field {
 	switch {
 	case s.chat != nil:
 		f.Values = []string{s.r.IntakeDepartment(s.chat.Department)}
-		if current := ticketEmailOf(s.r, s.chat); current != "" && !desk.SameAddress(current, s.chat.Email) {
+		if to := s.r.ReplyAddress(s.chat); to.Ticket != 0 {
 			// A value would be copied to the chat, whose patron may be a different person.
-			address.Label += " (leave empty for the ticket's: " + inline(current, 254) + ")"
+			hint := "leave empty for the ticket's"
+			if to.Email != "" {
+				hint += ": " + inline(to.Email, 254)
+			}
+			if to.Proposed {
+				hint += "; " + inline(s.chat.Email, 254) + " awaits approval"
+			}
+			address.Label += " (" + hint + ")"
 		} else if s.chat.Email != "" {
 			address.Values = []string{s.chat.Email}
 		} else if typed := triage.TypedEmails(s.r, s.chat); len(typed) == 1 {
@@ -115,14 +122,6 @@ func ticketFields(s *formView) []Field {
 		fields = append(fields, statusField())
 	}
 	return append(fields, Field{Var: audience.Field, Label: sendAnywayLabel, Type: Boolean, Values: []string{"0"}})
-}
-
-// ticketEmailOf returns the email address on a chat's own ticket, even after a merge, or "".
-func ticketEmailOf(r desk.Reader, chat *desk.Chat) string {
-	if t := ownTicketOf(r, chat.Number); t != nil {
-		return t.Email
-	}
-	return ""
 }
 
 // ownTicketOf is like desk.Reader.TicketOf, but does not follow merges. It returns nil on error.

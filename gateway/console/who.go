@@ -69,7 +69,9 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 			fmt.Sprintf("The patron left the chat page %s ago.", wording.Duration(s.now.Sub(chat.Detached))))
 	}
 
-	return cc.answerf("%s", strings.Join(out, "\n")).withSteps(next...)
+	resent, accept := cc.offerProposal(chat)
+	out = append(out, resent...)
+	return cc.answerf("%s", strings.Join(out, "\n")).withSteps(append(accept, next...)...)
 }
 
 // describeTicket shows a ticket's patron, status and assignee.
@@ -91,6 +93,10 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 			how = "verified"
 		}
 		contact = fmt.Sprintf("Replies go to %s; the address is %s.", cc.recipientsText(ticket, cc.draftRecipients(ticket)), how)
+	}
+
+	for _, p := range get(cc, func(r desk.Reader) []desk.AddressProposal { return r.AddressProposals(ticket) }) {
+		contact += fmt.Sprintf(" A change to %s was proposed in chat %d.", inline(p.Email, 254), p.Chat)
 	}
 
 	opened := "Opened " + wording.Ago(s.now, ticket.Opened)

@@ -293,7 +293,8 @@ func (d *agingDesk) waitForDelivery() {
 	d.t.Helper()
 	d.must(testenv.Poll(func() error {
 		for _, e := range recordsOf[desk.TicketEntry](d) {
-			if e.Mail != desk.OutNone && e.Mail != desk.OutSent && e.Mail != desk.OutFailed {
+			interrupted := e.Purpose == desk.MailAck && e.Mail == desk.OutDoubtful // by a change of address
+			if e.Mail != desk.OutNone && e.Mail != desk.OutSent && e.Mail != desk.OutFailed && !interrupted {
 				return fmt.Errorf("the email of ticket %d, entry %d is %s", e.Ticket, e.N, e.Mail)
 			}
 		}

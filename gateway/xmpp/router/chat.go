@@ -191,6 +191,9 @@ func (m *member) introduction(r desk.Reader, e desk.Event, now desk.Time) (*desk
 	lines = slices.DeleteFunc(lines, func(l *desk.Line) bool { return l.Seq > e.Seq })
 	lines = lines[len(lines)-min(len(lines), historyLines):]
 	text := console.Intro(chat, d, m.r.withFiles(r, lines), console.Names(r), now)
+	if notice := console.AddressNotice(r, chat); notice != "" {
+		text += "\n" + notice
+	}
 
 	// Name the slot, unless the chat is returning to the slot that it had before.
 	if u := r.FixedLines().UseOf(chat.Number, e.Seq); u != nil && (u.Seq == e.Seq || e.Kind == "") {

@@ -25,12 +25,12 @@ func emailReplyToTypo(v *stafftest.Library, owner string) uint64 {
 	return ticket
 }
 
-func TestTraineeIsToldOfResentReply(t *testing.T) {
+func TestTraineeIsToldThatTicketKeepsAddress(t *testing.T) {
 	for _, command := range []string{"!email", "!ticket"} {
 		l := stafftest.NewLibrary(t)
 		emailReplyToTypo(l, "tia")
 		l.As("tia").PostAndFollow("/chats/1/say", "text", command+" mia@patron.example").
-			AssertContains(t, http.StatusOK, "already been emailed to the old address", "will now go to mia@patron.example")
+			AssertContains(t, http.StatusOK, "ask a colleague", "replies go to typo@patron.example")
 	}
 }
 

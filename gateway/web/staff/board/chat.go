@@ -19,7 +19,7 @@ import (
 type chatState struct {
 	Chat       uint64        `json:"chat"`
 	Who        string        `json:"who"`
-	Email      string        `json:"email"`
+	Email      string        `json:"email"`    // where replies go
 	Verified   bool          `json:"verified"` // Email is known to belong to the patron
 	Department string        `json:"department"`
 	State      string        `json:"state"`
@@ -55,7 +55,8 @@ type chatState struct {
 	Card       string        `json:"card"` // path of the library profile; "" if none
 	Commands   []command     `json:"commands"`
 
-	TypedEmails []string `json:"typed_emails,omitempty"` // addresses in the patron's messages, to offer
+	AddressNotice string   `json:"address_notice,omitempty"` // see console.AddressNotice
+	TypedEmails   []string `json:"typed_emails,omitempty"`   // addresses in the patron's messages, to offer
 
 	foreign bool // a colleague's chat that the user has not joined, so reading it is audited
 }
@@ -145,7 +146,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 	state := &chatState{
 		Chat:       chat.Number,
 		Who:        chat.Name,
-		Email:      chat.Email,
+		Email:      r.ReplyAddress(chat).Email,
 		Department: chat.Department,
 		State:      string(chat.State),
 		Mine:       chat.Owner == who.Account,
@@ -214,7 +215,8 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 		s.NotKept = wording.NotKept(chat, d)
 	}
 
-	s.Verified = chat.Verified
+	s.AddressNotice = console.AddressNotice(r, chat)
+	s.Verified = chat.Verified && s.AddressNotice == ""
 	if t := session.OrNil(r.TicketOf(chat.Number)); t != nil {
 		s.Ticket = t.Number
 		s.Verified = s.Verified || (t.Verified && desk.SameAddress(t.Email, chat.Email))

@@ -54,6 +54,8 @@ func TestBoardSamples(t *testing.T) {
 
 	c := diffBoards(was, b)
 	h := &chatState{
+		AddressNotice: "Replies in ticket 43 go to mia@example.org.",
+
 		Chat: 42, Who: "Mia", Email: "mia@example.org", Verified: true, Department: "Reference", State: "claimed", Owner: "Ana", Mine: true, Writable: true,
 		Fields: []fieldValue{{Label: "READ scale", Value: "3"}},
 		Joined: []string{"Ben"}, Tags: []string{"printing"}, Page: "/", PageURL: "https://library.example/", PageTitle: "Start", Opened: 1,

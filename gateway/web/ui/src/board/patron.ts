@@ -54,6 +54,7 @@ export class Patron {
   private readonly name = $<HTMLInputElement>("patron-name");
   private readonly email = $<HTMLInputElement>("patron-email");
   private readonly card = $<HTMLInputElement>("patron-card");
+  private readonly addressNotice = make("p", "patron-address remark warn");
   private readonly histories = fields.map((f) => new UndoHistory(this[f]));
   private readonly home = new LibraryCard();
   private readonly wide = matchMedia("(width >= 75rem)");
@@ -87,13 +88,14 @@ export class Patron {
   show(c: Chat | null): void {
     const other = c !== this.chat;
     this.chat = c;
+    setText(this.addressNotice, c?.head?.address_notice ?? "");
     if (other) {
       this.clear();
       return this.toggle(this.beside && c !== null);
     }
     if (!c?.head) return;
     if (!this.box.hidden) this.home.show(c.head.card);
-    const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.verified} ${c.head.ticket} ${c.head.state} ${this.changeable}`;
+    const now = `${c.number} ${c.head.who} ${c.head.email} ${c.head.address_notice} ${c.head.verified} ${c.head.ticket} ${c.head.state} ${this.changeable}`;
     if (now === this.seen || this.box.hidden) return;
     this.seen = now;
     void this.read("");
@@ -170,7 +172,7 @@ export class Patron {
   private place(): void {
     if (this.beside) document.getElementById("board-side")?.prepend(this.box);
     else $("pane").append(this.box);
-    $(this.beside ? "patron-state" : "held").before($("typed-emails")); // stays in view if the details are closed
+    $(this.beside ? "patron-state" : "held").before(this.addressNotice, $("typed-emails")); // stays in view if the details are closed
     this.button.hidden = this.beside;
     this.toggle(this.beside && this.chat !== null);
   }
@@ -201,6 +203,7 @@ export class Patron {
       return this.say(c, "The server isn’t responding. Please try again.");
     }
     if (!this.known) this.say(c, Object.keys(this.typedIn(c)).length ? "Not saved yet." : "");
+    if (c.head?.address_notice) known.email = c.head.email || known.email;
     this.known = known;
     if (!q) return this.fill(known, this.typedIn(c));
     const some = known.total > known.people.length ? `${known.total} people match; here are ${known.people.length}. Type more of the name to narrow it down.` : "";
@@ -217,7 +220,7 @@ export class Patron {
     }
     $("patron-save").hidden = !mine || Object.keys(typed).length === 0;
     this.edit(!$("patron-form").hidden || Object.keys(typed).length > 0);
-    const state = !known.email ? "" : known.verified ? "Verified." : "Not verified.";
+    const state = !known.email || this.chat?.head?.address_notice ? "" : known.verified ? "Verified." : "Not verified.";
     setText($("patron-state"), state + (known.before && !known.search ? " This email address has earlier questions. Verify it to see them." : ""));
     $("patron-verify").hidden = known.verified || !this.chat?.head?.commands.some((x) => x.name === "verify");
     $("patron-past").replaceChildren(
@@ -287,7 +290,7 @@ export class Patron {
     for (const [command, values] of changes) {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
       if (a.refused) return this.say(c, a.text ?? "That could not be saved.");
-      if (command === "email" && c.head?.ticket) {
+      if (command === "email" && (c.head?.ticket || c.head?.team_ticket)) {
         this.report(c, a); // it says where the ticket's replies went
         if (c === this.chat && !this.beside && a.steps?.length) this.toggle(false);
       }
@@ -297,5 +300,6 @@ export class Patron {
     if (c === this.chat) this.edit(since.length > 0);
     this.keep(c, Object.fromEntries(since));
     this.say(c, changes.length ? "Saved." : "Nothing has changed.");
+    if (c === this.chat && c.head?.address_notice) void this.read(""); // the ticket may have kept its address
   }
 }

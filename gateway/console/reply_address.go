@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"cmp"
+	"fmt"
+
+	"refdesk/cluster/desk"
+)
+
+// AddressNotice says where replies to a chat's patron go, and which address was given in the chat. It
+// returns "" if they are the same.
+func AddressNotice(r desk.Reader, chat *desk.Chat) string {
+	to := r.ReplyAddress(chat)
+	if to.Ticket == 0 {
+		return ""
+	}
+
+	notice := fmt.Sprintf("Replies in ticket %d go to %s.", to.Ticket, cmp.Or(inline(to.Email, 254), "another address"))
+	given := addressWithStatus(chat.Email, chat.Verified)
+	switch {
+	case to.Proposed:
+		notice += " A change to " + given + " awaits approval there."
+	case chat.Email != "":
+		notice += " This chat has " + given + "."
+	}
+	return notice
+}
+
+// addressNotice is AddressNotice for the sender.
+func (cc *commandContext) addressNotice(chat *desk.Chat) string {
+	return get(cc, func(r desk.Reader) string { return AddressNotice(r, chat) })
+}
+
+// offerProposal lists the replies that accepting a chat's proposed address resends, and returns the step
+// that accepts it. A proposal that resends nothing is left to the ticket.
+func (cc *commandContext) offerProposal(chat *desk.Chat) (lines []string, next []Step) {
+	proposals := find(cc, func(r desk.Reader) ([]desk.AddressProposal, error) {
+		t, err := r.TicketOf(chat.Number)
+		if err != nil || !r.CanInChat(chat, desk.AnnotateChat) {
+			return nil, err
+		}
+		return r.AddressProposals(t), nil
+	})
+
+	for _, p := range proposals {
+		if p.Chat != chat.Number || len(p.Replies) == 0 {
+			continue
+		}
+
+		lines = append(lines, "The new address may be another person's. Accepting it sends them:")
+		for _, e := range p.Replies {
+			lines = append(lines, "«"+inline(e.Text, 80)+"»")
+		}
+		next = append(next, cc.step("Accept it", "email", chat.Number).withArgs(p.Email))
+	}
+	return lines, next
+}
