@@ -162,6 +162,10 @@ func (s *simulation) chatGenerators() []generator {
 			}
 		}},
 		{1, byStaff, func() desk.Command {
+			if chat := optional(s, func(c *desk.Chat) bool { return c.State == desk.Missed && c.Email == "" }); chat.Number != 0 {
+				s.do(s.actor(byStaff), &desk.ReachPatron{Chat: chat.Number, Name: s.name(), Email: s.email()})
+			}
+
 			link := pick(s, func(e *desk.TicketEntry) bool { return e.What == "reached" && e.Ref != 0 })
 			return &desk.MarkWrongPerson{Ticket: link.Ticket, Chat: link.Ref}
 		}},
