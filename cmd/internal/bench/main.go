@@ -43,7 +43,7 @@ type options struct {
 func parseFlags() (o options) {
 	flag.BoolVar(&o.quick, "quick", false, "run one short round as a smoke test")
 	flag.BoolVar(&o.syncs, "syncs", false, "only count the fsync calls of three nodes, with strace")
-	flag.IntVar(&o.rounds, "rounds", 0, "run at most `N` rounds (default: as many as start within ten minutes)")
+	flag.IntVar(&o.rounds, "rounds", 0, "run at most `N` rounds (default: three, and more if they start within ten minutes)")
 	flag.StringVar(&o.only, "only", "", "comma-separated `NAMES` of the servers to measure (default all)")
 	flag.StringVar(&o.parts, "parts", "messages,logins,kill", "what to measure, out of "+allParts)
 	flag.StringVar(&o.binary, "refdesk", "", "the `BINARY` to measure (default: build the working tree)")

@@ -12,7 +12,7 @@ import (
 
 // scale holds the durations and sizes of a run.
 type scale struct {
-	budget     time.Duration // no round starts after this
+	budget     time.Duration // once minRounds are done, no round starts after this
 	maxRounds  int
 	lowPhase   time.Duration // length of the phase at lowRate
 	highPhase  time.Duration // length of the phase at highRate
@@ -31,6 +31,9 @@ type scale struct {
 	shiftStaff   int // XMPP sessions, and the same number of staff pages
 	shift        time.Duration
 }
+
+// minRounds is the fewest rounds whose median ignores one disturbed round.
+const minRounds = 3
 
 // full returns the default scale. A repeat round takes about two minutes.
 func full() scale {
@@ -70,11 +73,14 @@ func (f results) addPhase(prefix string, l phaseResult) {
 
 func ms(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
 
+// meanRSS returns the resident memory per process, in MiB.
+func meanRSS(s server) float64 { return float64(resident(s.pids())) / float64(len(s.pids())) / 1024 }
+
 // measureRound runs the selected parts out of messages, logins and kill. A failure in one does not
 // skip the others.
 func measureRound(ctx context.Context, s server, sc scale, placements []string, selected parts, f results) error {
 	waitIdle(s, sc)
-	f["rss"] = float64(resident(s.pids())) / float64(len(s.pids())) / 1024
+	f["rss"] = meanRSS(s)
 
 	m := newMeter()
 	var errs []error
@@ -109,17 +115,30 @@ func measureMessages(s server, m *meter, senders []*sender, sc scale, prefix str
 	}
 
 	f.addPhase(prefix+"calm", calm)
+	before, err := allocations(s)
+	if err != nil {
+		return err
+	}
+
 	flood, err := m.flood(senders, sc.floodPhase, s.pids())
 	if err != nil {
 		return err
 	}
 
 	f.addPhase(prefix+"flood", flood)
+	f[prefix+"flood rss"] = meanRSS(s)
+
+	waitIdle(s, sc) // let followers and search indexes catch up
+	after, err := allocations(s)
+	if err != nil {
+		return err
+	}
+
+	f[prefix+"flood allocations"] = (after - before) / float64(flood.received)
 	if flood.rate < highRate*1.1 {
 		return nil // the server cannot sustain highRate
 	}
 
-	waitIdle(s, sc) // let followers and search indexes catch up
 	busy, err := m.steady(senders, highRate, sc.highPhase, s.pids())
 	if err != nil {
 		return err

@@ -47,8 +47,8 @@ type runner struct {
 	errs     []error
 }
 
-// run measures everything once, then repeats the message phases on the durable servers until the
-// time budget is spent or ctx is done.
+// run measures everything once, then repeats the message phases on the durable servers until
+// minRounds are done and the time budget is spent, or ctx is done.
 func (r *runner) run(ctx context.Context) {
 	sc := r.table.sc
 	var servers []server
@@ -65,7 +65,11 @@ func (r *runner) run(ctx context.Context) {
 	}
 
 	servers = slices.DeleteFunc(servers, func(s server) bool { return !s.durable() })
-	for round := 2; r.parts["messages"] && round <= sc.maxRounds && time.Since(r.table.began) < sc.budget; round++ {
+	for round := 2; r.parts["messages"] && round <= sc.maxRounds; round++ {
+		if round > minRounds && time.Since(r.table.began) >= sc.budget {
+			break
+		}
+
 		slices.Reverse(servers) // so that no server always follows the same one
 		for _, s := range servers {
 			r.measure(ctx, s, fmt.Sprint("round ", round), roundTimeout, func(ctx context.Context, f results) error {

@@ -25,7 +25,7 @@ func (s *brokenServer) start(context.Context) error {
 	return errors.New("port in use")
 }
 
-func TestRoundsContinueAfterFailuresUntilBudgetIsSpent(t *testing.T) {
+func TestRoundsContinueAfterFailuresAndOverBudgetUntilTheThird(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		servers := []server{
 			&brokenServer{xmppPeer{title: "unprepared", syncs: true}, errors.New("no driver")},
@@ -38,7 +38,7 @@ func TestRoundsContinueAfterFailuresUntilBudgetIsSpent(t *testing.T) {
 
 		r.run(t.Context())
 
-		want := []string{"unprepared, setup", "a, round 1", "b, round 1", "volatile, round 1", "b, round 2", "a, round 2"}
+		want := []string{"unprepared, setup", "a, round 1", "b, round 1", "volatile, round 1", "b, round 2", "a, round 2", "a, round 3", "b, round 3"}
 		if got := r.table.failed; !slices.Equal(got, want) {
 			t.Errorf("got steps %q, want %q", got, want)
 		}

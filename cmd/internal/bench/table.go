@@ -54,6 +54,22 @@ func (t *table) median(s server, result string) float64 {
 	return (v[(len(v)-1)/2] + v[len(v)/2]) / 2
 }
 
+// summary formats the median of a result, followed by its range if the rounds differ.
+func (t *table) summary(s server, result string, digits int) string {
+	median := number(t.median(s, result), digits)
+	samples := t.samples[sampleKey{s.name(), result}]
+	if len(samples) == 0 {
+		return median
+	}
+
+	low := number(slices.Min(samples), digits)
+	high := number(slices.Max(samples), digits)
+	if low == high {
+		return median
+	}
+	return fmt.Sprintf("%s (%s–%s)", median, low, high)
+}
+
 // throughputKey names the result by which servers are compared.
 func throughputKey(s server) string { return s.placements()[0] + " flood rate" }
 
@@ -64,12 +80,19 @@ type column struct {
 	results []string
 }
 
-// messageColumns are measured for each placement of the clients.
-var messageColumns = []column{
+// saturationColumns are measured for each placement of the clients.
+var saturationColumns = []column{
 	{"Messages/s", 0, []string{"flood rate"}},
+	{"CPU per message (ms)", 2, []string{"flood cpu"}},
+	{"Allocations per message", 0, []string{"flood allocations"}},
+	{"RSS per process (MiB)", 0, []string{"flood rss"}},
+}
+
+// steadyColumns are measured for each placement too, at fixed rates.
+var steadyColumns = []column{
 	{fmt.Sprintf("p50 / p99 at %d/s (ms)", lowRate), 1, []string{"calm p50", "calm p99"}},
 	{fmt.Sprintf("p50 / p99 at %d/s (ms)", highRate), 1, []string{"busy p50", "busy p99"}},
-	{fmt.Sprintf("CPU per message at %d/s / saturated (ms)", lowRate), 2, []string{"calm cpu", "flood cpu"}},
+	{fmt.Sprintf("CPU per message at %d/s (ms)", lowRate), 2, []string{"calm cpu"}},
 }
 
 // serverColumns are measured once for each server.
@@ -93,7 +116,7 @@ type row struct {
 func (t *table) cell(r row, c column) string {
 	var numbers []string
 	for _, name := range c.results {
-		numbers = append(numbers, number(t.median(r.server, r.prefix+name), c.digits))
+		numbers = append(numbers, t.summary(r.server, r.prefix+name, c.digits))
 	}
 	return join(" / ", numbers...)
 }
@@ -123,7 +146,8 @@ func (t *table) print(w io.Writer) {
 			messageRows = append(messageRows, row{strings.TrimSuffix(s.name()+", "+placement, ", "), s, placement + " "})
 		}
 	}
-	t.printGrid(w, messageRows, messageColumns)
+	t.printGrid(w, messageRows, saturationColumns)
+	t.printGrid(w, messageRows, steadyColumns)
 	t.printGrid(w, serverRows, serverColumns)
 	t.printRatios(w)
 

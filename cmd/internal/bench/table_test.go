@@ -36,6 +36,7 @@ func TestRatiosUseBestDurablePeer(t *testing.T) {
 	var got strings.Builder
 	report.print(&got)
 	assertContains(t, got.String(), "(ejabberd SQLite)", "- one node: 10.0\n", "- three nodes: 4.5\n", "Rounds: 3.")
+	assertContains(t, padding.ReplaceAllString(got.String(), " "), "| 2,000 (100–2,100) |", "| 150 |")
 }
 
 // fakeServer starts no process.
