@@ -210,8 +210,10 @@ func (f *field) AnalyzedTokenFrequencies() index.TokenFrequencies { return f.fre
 // setTerms indexes terms without frequencies.
 func (f *field) setTerms(terms []string) {
 	f.length = len(terms)
-	for _, t := range terms {
-		f.freqs[t] = &index.TokenFreq{Term: []byte(t)}
+	slab := make([]index.TokenFreq, len(terms)) // avoids one allocation per term
+	for i, t := range terms {
+		slab[i].Term = []byte(t)
+		f.freqs[t] = &slab[i]
 	}
 }
 

@@ -51,7 +51,7 @@ func (c *eventCache) add(events []desk.Event) {
 	c.last = events[len(events)-1].Seq
 	if over := len(c.events) - minCachedEvents; over > minCachedEvents {
 		c.from = c.events[over-1].Seq
-		c.events = slices.Clone(c.events[over:])
+		c.events = slices.Delete(c.events, 0, over)
 	}
 }
 

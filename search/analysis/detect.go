@@ -30,8 +30,9 @@ const (
 // without evidence. certain is false if the evidence is weak, as in most very short messages.
 func LanguagesOf(languages []*Language, text string) (found []*Language, certain bool) {
 	text = desk.CutBytes(text, maxDetectBytes)
-	var words []clue
-	for _, t := range plain.Tokens(text) {
+	tokens := plain.Tokens(text)
+	words := make([]clue, 0, len(tokens))
+	for _, t := range tokens {
 		if t.Script == Latin {
 			words = append(words, newClue(text[t.Start:t.End]))
 		}
