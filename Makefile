@@ -70,7 +70,7 @@ FAULTS   ?= all:2
 CLIENTS  ?= all
 KEYCLOAK ?= 26.4.0
 DAY      ?=
-PACKAGES ?= $(LONGEST) ./...
+PACKAGES ?= ./...
 ARGS     ?=
 BENCH    ?=
 PREFIX   ?= /usr/local
@@ -100,8 +100,11 @@ TEST_TIMEOUT ?= 2h
 # Property tests use a fixed seed, so that a commit passes or fails in the same way everywhere. The weekly workflow tries new ones.
 export RAPID_SEED ?= 1
 
-# These start first, because they take longest. The fourth slot stays free, so that results appear from the start.
-LONGEST := ./cmd/internal/e2e ./cluster ./gateway/web/staff/board
+# In the whole suite, these start first because they take longest. make test keeps the plain order, in which go test prints its results.
+LONGEST := $(if $(filter ./...,$(PACKAGES)),./cmd/internal/e2e ./cmd/internal/node ./cluster ./gateway/web/staff/board)
+
+# The in-package tests of the largest packages have this build tag, because Go compiles a package again for them.
+ALL_TESTS := -tags integration
 
 # go vet is left to `make lint`.
 GOTESTSUM := $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg
@@ -167,12 +170,12 @@ package-test: package
 
 test: go
 	@echo "Compiling and running the tests that need only Go. make test-integration runs those that are skipped here."
-	@$(GOTESTSUM) --hide-summary=skipped -- -short $(TESTFLAGS) $(PACKAGES)
+	@$(GO) test -short $(TESTFLAGS) $(PACKAGES)
 
 quick: test
 
 test-integration: go clients
-	@$(GOTESTSUM) -- $(TESTFLAGS) $(PACKAGES)
+	@$(GOTESTSUM) -- $(ALL_TESTS) $(TESTFLAGS) $(LONGEST) $(PACKAGES)
 
 # The overlay is in GOFLAGS for the programs that tests build. Everything is compiled anew with it, once: the day is read when they run.
 other-day: go clients
@@ -180,16 +183,16 @@ other-day: go clients
 	@set -e; now=$$(date +%s); then=$(if $(DAY),$$(date -d "$(DAY)" +%s),$$((now + 86400 + $$(od -An -N4 -tu4 /dev/urandom) % 31536000))); \
 	echo "make other-day DAY=\"$$(date -d @$$then '+%F %T %z' 2>/dev/null || date -r $$then '+%F %T %z')\""; \
 	REFDESK_TEST_CLOCK=$$((then - now)) GOFLAGS="$$($(GO) env GOFLAGS) '-overlay=$(abspath bin/shifted-clock/overlay.json)'" \
-		$(GOTESTSUM) -- $(TESTFLAGS) $(PACKAGES)
+		$(GOTESTSUM) -- $(ALL_TESTS) $(TESTFLAGS) $(LONGEST) $(PACKAGES)
 
 # Browser tests are left to make test-integration: the socket tests reach the same server code in a fraction of the time.
 test-race: go clients
 	@command -v gcc >/dev/null || { echo "make test-race needs a C compiler for the race detector: apt-get install gcc libc6-dev" >&2; exit 1; }
-	@$(GOTESTSUM) --raw-command -- env CGO_ENABLED=1 $(GO) test -json -race -skip '^Test(Browser|Firefox)' $(TESTFLAGS) $(RACE)
+	@$(GOTESTSUM) --raw-command -- env CGO_ENABLED=1 $(GO) test -json -race -skip '^Test(Browser|Firefox)' $(ALL_TESTS) $(TESTFLAGS) $(RACE)
 
 lint: go
-	$(GO) vet ./...
-	$(TOOL) staticcheck ./...
+	$(GO) vet $(ALL_TESTS) ./...
+	$(TOOL) staticcheck $(ALL_TESTS) ./...
 	@wrong=$$($(TOOL) gofumpt -l $(SOURCES)) || exit 1; \
 	if [ -n "$$wrong" ]; then echo "not formatted by gofumpt:" >&2; echo "$$wrong" >&2; exit 1; fi
 	.ci/biome
@@ -216,8 +219,8 @@ simulate: go
 # Every fuzz target, for FUZZTIME each. The corpora in testdata run with the ordinary tests.
 fuzz: go
 	@set -e; for p in $$($(GO) list ./...); do \
-		for f in $$($(GO) test -list '^Fuzz' $$p | grep '^Fuzz' || true); do \
-			echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 5x $$p; \
+		for f in $$($(GO) test $(ALL_TESTS) -list '^Fuzz' $$p | grep '^Fuzz' || true); do \
+			echo "$$p $$f"; $(GO) test $(ALL_TESTS) -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 5x $$p; \
 		done; \
 	done
 
@@ -270,7 +273,7 @@ bench-years: go
 
 # The benchmarks of single packages.
 microbench: go
-	$(GO) test -run '^$$' -bench . -benchmem ./...
+	$(GO) test $(ALL_TESTS) -run '^$$' -bench . -benchmem ./...
 
 # The table is committed, so that building needs neither Python nor the models. search/DESIGN.md says how it is made.
 table:

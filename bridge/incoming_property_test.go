@@ -150,6 +150,7 @@ func (h *incomingHistory) assertIngestedOnce() {
 
 // Every email that arrives after an account was added is ingested once or reported as skipped.
 func TestIncomingMailIsIngestedOnceOrReported(t *testing.T) {
+	testenv.Long(t)
 	seeds := uint64(24)
 	if testing.Short() {
 		seeds = 6

@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 const oneYear = 365 * 24 * time.Hour
@@ -133,6 +134,7 @@ func TestClockBehindHistoryNeedsConfirmation(t *testing.T) {
 }
 
 func TestRunningClusterFollowsItsClocks(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := startClockDesk(t, 3)
 	for _, ahead := range []time.Duration{8 * time.Hour, 0} {

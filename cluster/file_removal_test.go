@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/blob"
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // testChat is a claimed chat on a desk.
@@ -183,6 +184,7 @@ func TestUnreferencedFilesAreDeleted(t *testing.T) {
 // A node was away, or died between the commit and the removal, or gets a copy of the records: at
 // its start it has what its records say.
 func TestFilesAfterAStart(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	k := startChat(t, 3)
 	gone := k.put("n0", 1, 1000)

@@ -83,6 +83,7 @@ func (d *testDesk) member(at, id string) membership.Member {
 }
 
 func TestADeskGrowsAndShrinksWithoutStopping(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := startGrowable(t, 3, func(c *Config) {
 		trouble := "look after " + c.ID
@@ -178,6 +179,7 @@ func TestLeaveSucceedsIfRemovalOvertakesReply(t *testing.T) {
 }
 
 func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := startGrowable(t, 4, nil)
 	d.grow("n1", "n2")
@@ -219,6 +221,7 @@ func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 
 // A machine that was admitted and never came is no member for ever. One that is only late is.
 func TestUnfinishedJoinExpires(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	var over atomic.Bool
 	lapse := func() time.Duration {

@@ -14,6 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // A node that was silent is given up with its sessions; a node that reads that it was given up says
@@ -215,6 +216,7 @@ func TestATermKnowsItsStart(t *testing.T) {
 
 // Stamps never go back, whatever the wall clock of the next leader says.
 func TestStampsNeverGoBack(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	offset := map[string]time.Duration{"n0": time.Hour, "n1": -time.Hour, "n2": 0}
 	d := startDesk(t, 3, func(c *Config) {

@@ -15,6 +15,7 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 // disks are what nodes find free on their disks.
@@ -118,6 +119,7 @@ func TestReserveOnOneNode(t *testing.T) {
 // A full node that leads hands over, and the desk goes on without a refusal. A full follower
 // changes nothing.
 func TestReserveHandsOver(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	x := newDisks("n0", "n1", "n2")
 	d := startDesk(t, 3, x.tune)

@@ -121,6 +121,7 @@ func (d *testDesk) hasSetting(id, name string) bool {
 // A backup that is made while the desk is written to holds a state that the desk had; restored it
 // is a new desk that has everything, goes on, and outlives its starts.
 func TestBackupWhileWritingIsRestored(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := startDesk(t, 3, nil)
 	leader := d.leader()
@@ -283,6 +284,7 @@ func stop(t *testing.T, b *backup.Backup, dir, step string) {
 
 // The first start of a restored desk may be interrupted too.
 func TestInterruptedFirstStart(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := startDesk(t, 1, nil)
 	d.do("n0", setting("kept", "x"))

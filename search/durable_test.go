@@ -335,6 +335,7 @@ func TestEraseWaitsForReaders(t *testing.T) {
 }
 
 func TestRebuildUnderLoad(t *testing.T) {
+	testenv.Long(t)
 	d := open(t)
 	d.addLines("fee old")
 	ctx, cancel := context.WithCancel(context.Background())

@@ -16,6 +16,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/testenv"
 )
 
 // dumpIndex returns the stored values and the terms of every document, by ID. It omits the documents
@@ -218,6 +219,7 @@ func (d *randomDesk) changeTicket(id, text, email string) {
 var indexSeeds = flag.Uint64("seeds", 4, "how many seeds TestIncrementalIndexEqualsRebuilt runs")
 
 func TestIncrementalIndexEqualsRebuilt(t *testing.T) {
+	testenv.Long(t)
 	accepted := map[string]int{}
 	for seed := range *indexSeeds {
 		d := &randomDesk{testDesk: newTestDesk(t), rand: rand.New(rand.NewPCG(seed, 0)), accepted: accepted}

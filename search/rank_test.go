@@ -13,6 +13,7 @@ import (
 	index "github.com/blevesearch/bleve_index_api"
 	"github.com/google/go-cmp/cmp"
 
+	"refdesk/cluster/testenv"
 	"refdesk/search/analysis"
 	"refdesk/search/query"
 )
@@ -220,6 +221,7 @@ func TestSynonyms(t *testing.T) {
 }
 
 func TestQueryCostIsBounded(t *testing.T) {
+	testenv.Long(t)
 	d := open(t)
 	docs := syntheticLines(3000, 5)
 	d.add(docs...)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build integration
+
 package desk
 
 // PutNewChat stores a chat without running commands, which lets a benchmark fill a store quickly.

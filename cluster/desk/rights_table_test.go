@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+//go:build integration
+
 package desk_test
 
 import (
@@ -97,31 +99,6 @@ func newRightsDesk(t *testing.T, library string) *rightsDesk {
 	out := &rightsDesk{t: t, now: s.Now()}
 	must(t, s.Read(func(src desk.Source) error { out.state = src.(*desktest.Memory); return nil }))
 	return out
-}
-
-func employee(account string, role desk.Role, departments ...string) desk.Staff {
-	return desk.Staff{
-		Account:     account,
-		Name:        account,
-		PublicName:  account,
-		Role:        role,
-		Departments: departments,
-		Email:       account + "@library.example",
-	}
-}
-
-func northLibrary() desk.Library {
-	return desk.Library{ID: "north", Name: "North Library", Departments: []string{"north", "maps"}, Card: "No fees."}
-}
-
-func feesFAQ(library string) desk.FAQ {
-	return desk.FAQ{
-		Slug:     "fees",
-		Question: "What does it cost?",
-		Answer:   "Nothing.",
-		State:    desk.FAQPublished,
-		Library:  library,
-	}
 }
 
 // attempt attempts an operation on a copy of the desk, even if a setup command fails.

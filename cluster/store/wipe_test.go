@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
 )
 
 const erasedWord = "zorvexa "
@@ -59,6 +60,7 @@ func fileHasErasedWord(t *testing.T, s *Store) bool {
 }
 
 func TestWipeRemovesCopiesLeftByRebalancing(t *testing.T) {
+	testenv.Long(t)
 	s := open(t, t.TempDir())
 	leftovers := 0
 	for seed := range uint64(20) {

@@ -54,6 +54,7 @@ func sentence(stderr string) string {
 }
 
 func TestCLIErrorsAreOneSentence(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -111,6 +112,7 @@ func TestCLIErrorsAreOneSentence(t *testing.T) {
 }
 
 func TestEveryCommandHasHelp(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, args := range [][]string{{"-h"}, {"demo", "-h"}, {"serve", "-h"}, {"check", "-h"}, {"staff", "-h"}, {"dept", "-h"}, {"faq", "-h"}, {"rota", "-h"}, {"patrons", "-h"}, {"backup", "-h"}, {"restore", "-h"}, {"verify", "-h"}, {"version", "-h"}} {
 		if code, stdout, stderr := refdesk(t, args...); code != 0 || stdout == "" || stderr != "" {

@@ -58,6 +58,7 @@ func TestCardMaskingInChat(t *testing.T) {
 }
 
 func TestCardMaskingInEmail(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 	message := "From: kim@patron.test\r\nTo: help@localhost\r\nSubject: Fine\r\nMessage-ID: <1@patron.test>\r\n\r\n" +

@@ -201,6 +201,7 @@ func TestWebhooksGiveTheResultsOfRelease(t *testing.T) {
 }
 
 func TestStrictImport(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 	file := filepath.Join(t.TempDir(), "rota.csv")

@@ -12,6 +12,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/testenv"
 )
 
 var (
@@ -22,6 +24,7 @@ var (
 // Transcript emails are deduplicated across nodes and limited to three per address per day. Their
 // links work on every node.
 func TestTranscriptsByMail(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 3)
 	phone := newWriter(t, r.desk, "ana", "1", 0)

@@ -19,6 +19,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/disk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/node/nodetest"
 	"refdesk/gateway/signon/signontest"
 )
@@ -125,6 +126,7 @@ func ldapFault(d *monitoredDesk) fault {
 }
 
 func TestLastingFailuresReachAdmins(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, tc := range []struct {
 		name      string
@@ -186,6 +188,7 @@ func TestLastingFailuresReachAdmins(t *testing.T) {
 }
 
 func TestAdminWhoConnectsBeforeNextCheckIsTold(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	d.healthTiming.Interval = 24 * time.Hour
@@ -199,6 +202,7 @@ func TestAdminWhoConnectsBeforeNextCheckIsTold(t *testing.T) {
 }
 
 func TestProblemDigestIsDaily(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	lowDiskFault(d)
@@ -220,6 +224,7 @@ func TestProblemDigestIsDaily(t *testing.T) {
 }
 
 func TestFullDiskIsEmailedOnce(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	fault := diskFault(d, 2)
@@ -235,6 +240,7 @@ func TestFullDiskIsEmailedOnce(t *testing.T) {
 }
 
 func TestWhenProblemsAreEmailed(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	hook := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(hook.Close)
@@ -280,6 +286,7 @@ func TestWhenProblemsAreEmailed(t *testing.T) {
 }
 
 func TestSuccessfulSignInClearsRejectedSecret(t *testing.T) {
+	testenv.Long(t)
 	d := newMonitoredDesk(t)
 	fault := oidcSecretFault(d)
 	d.restart()
@@ -291,6 +298,7 @@ func TestSuccessfulSignInClearsRejectedSecret(t *testing.T) {
 }
 
 func TestUsernameConflictLeavesDigestForFailure(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := newMonitoredDesk(t)
 	outage := oidcOutageFault(d)

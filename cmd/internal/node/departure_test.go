@@ -15,6 +15,7 @@ import (
 )
 
 func TestLastMemberOfDepartmentLeaves(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	d := newAgingDesk(t)
 	d.setUpLibrary()

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/disk"
+	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/health"
@@ -22,6 +23,7 @@ import (
 
 // The alarm about a disk says the same as the status.
 func TestDiskAlarm(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	heard := make(chan string, 10)
 	srv := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {

@@ -15,6 +15,7 @@ import (
 )
 
 func TestFormSpamIsBlockedAndDeleted(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	seller := d.newPatron(notKept)
@@ -46,6 +47,7 @@ func TestFormSpamIsBlockedAndDeleted(t *testing.T) {
 }
 
 func TestSubscriberIsEmailedAboutAssignment(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.newPatron(notKept).askByForm()

@@ -97,6 +97,7 @@ func (d *agingDesk) tinyPNG() []byte {
 }
 
 func TestFAQMigrationKeepsLinks(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 
@@ -217,6 +218,7 @@ func TestStaffOnlyFAQReachesNoPatron(t *testing.T) {
 }
 
 func TestFAQReviewReminderIsSentOnce(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.admin("staff add", adminapi.StaffArgs{Account: "olga", Email: "olga@library.test", NoDevice: true})

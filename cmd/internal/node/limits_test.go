@@ -131,6 +131,7 @@ func numbered(n int) (texts []string) {
 func halves(size int) []string { return []string{letters(size / 2), strings.Repeat("y", size-size/2)} }
 
 func TestPatronSizeLimits(t *testing.T) {
+	testenv.Long(t)
 	d := newAgingDesk(t, "http.campus_networks=127.0.0.0/8") // for the rate limits
 	d.setUpLibrary()
 	d.connect("ana")

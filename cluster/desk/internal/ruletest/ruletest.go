@@ -12,21 +12,19 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"refdesk/cluster/desk"
 )
 
 const dir = "testdata/rules"
 
 // Run runs the tables that match a pattern, each on the desk that testdata/rules/fixture.txt sets
-// up. The tables can use the types of the given commands.
-func Run(t *testing.T, pattern string, commands []desk.Command) {
+// up.
+func Run(t *testing.T, pattern string) {
 	paths, _ := filepath.Glob(filepath.Join(dir, pattern+".txt"))
 	if len(paths) == 0 {
 		t.Fatalf("no rule tables match %s", pattern)
 	}
 
-	fixture := table{world: newWorld(commands)}
+	fixture := table{world: newWorld()}
 	fixture.runFile(t, filepath.Join(dir, "fixture.txt"))
 
 	for _, path := range paths {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestSelectorsAreCheckedOnEmptyResults(t *testing.T) {
-	tb := table{world: newWorld(nil)}
+	tb := table{world: newWorld()}
 	for query, valid := range map[string]bool{
 		"StaffList .Name .Departments.len": true,
 		"StaffList .0.Name":                true,

@@ -43,12 +43,29 @@ func (w *world) run(text string) (outcome string, refused bool) {
 }
 
 func (w *world) command(name string, args []string) desk.Command {
-	if w.commands[name] == nil {
+	c := newCommand(name)
+	w.setFields(reflect.ValueOf(c).Elem(), args)
+	return c
+}
+
+// newCommand returns an empty command, given the name of its Go type.
+func newCommand(name string) desk.Command {
+	renamed := []desk.Command{
+		&desk.AddDraftLine{}, &desk.AskStillThere{}, &desk.DisableIdentity{}, &desk.DiscardDraft{}, &desk.FireTimer{},
+		&desk.MarkTicketRead{}, &desk.RequestContact{}, &desk.SendDraft{}, &desk.SetMailObservations{},
+	}
+	for _, c := range renamed {
+		if reflect.TypeOf(c).Elem().Name() == name {
+			return c
+		}
+	}
+
+	// The others have the same name in the log. DecodeCommand finds the type even if the fields are missing.
+	c, _ := desk.DecodeCommand(append([]byte{desk.Level, byte(len(name))}, name...))
+	if c == nil {
 		panic("unknown command " + name)
 	}
-	c := reflect.New(w.commands[name])
-	w.setFields(c.Elem(), args)
-	return c.Interface().(desk.Command)
+	return reflect.New(reflect.TypeOf(c).Elem()).Interface().(desk.Command)
 }
 
 // runBuiltin runs a step that is not a command.

@@ -5,7 +5,6 @@ package ruletest
 import (
 	"fmt"
 	"maps"
-	"reflect"
 	"strings"
 	"time"
 
@@ -22,7 +21,6 @@ type world struct {
 	reply  desk.Reply   // of the last command
 	events []desk.Event // of the last step that was not a query
 
-	commands  map[string]reflect.Type
 	macros    map[string]string
 	variables map[string]string
 	hashes    map[string]string // the #name of each hash
@@ -31,18 +29,13 @@ type world struct {
 
 var node = desk.NodeActor("n0")
 
-func newWorld(commands []desk.Command) *world {
+func newWorld() *world {
 	w := &world{
 		state:     desktest.NewMemory(),
 		now:       desktest.Start,
-		commands:  map[string]reflect.Type{},
 		macros:    map[string]string{},
 		variables: map[string]string{},
 		hashes:    map[string]string{},
-	}
-	for _, c := range commands {
-		kind := reflect.TypeOf(c).Elem()
-		w.commands[kind.Name()] = kind
 	}
 
 	must(w.apply(node, &desk.RaiseLevel{Level: desk.Level}))

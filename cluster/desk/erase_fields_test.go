@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build integration
+
+package desk_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+// fillWithMentions adds a mention of xyzzy to every text field. Either all chats and tickets become that
+// person's, or only those that already were.
+func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
+	own := rapid.Bool().Draw(t, "own")
+	err := desk.Texts(m, 2, 3, now, func(r any, field string, text *string) {
+		table, _, _ := strings.Cut(field, ".")
+		name := field[strings.LastIndex(field, "."):]
+		if slices.Contains(notTexts, table) || slices.Contains(notTexts, name) || slices.Contains(notTexts, field) {
+			return
+		}
+		if !own && slices.Contains([]string{"chat.Name", "chat.Email", "ticket.Name", "ticket.Email", "entry.Email"}, field) {
+			return
+		}
+
+		switch x := r.(type) {
+		case *desk.Ticket:
+			x.Erasure = "" // it gets a requester again, which no command allows
+		case *desk.Event:
+			if x.Kind != desk.ChatTagged && x.Kind != desk.ChatUntagged {
+				return // its value is a word of the program's
+			}
+		case *desk.MailOut:
+			switch x.State {
+			case "": // it was made up
+				x.State = desk.OutSent
+			case desk.OutClaimed, desk.OutDot, desk.OutUnsure:
+				return // it is leaving at this moment, and may have to once more
+			}
+		}
+
+		switch name {
+		case ".Email", ".Cc", ".Listed", ".Failed", ".Recipients":
+			*text = xyzzy.Email
+		default:
+			add(text, " of "+xyzzy.Name)
+		}
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Whatever happened on the desk, and whatever happens while a person is being erased: afterwards no
+// record has them, the records still prove themselves, and what there was to count is there.
+func TestErasureLeavesNoMentions(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		m := library(t)
+		var log []desk.Envelope
+		for _, env := range envelopes(t) {
+			env.Request = withMentions(env.Request)
+			log = append(log, env)
+		}
+
+		apply(t, m, log)
+		now := log[len(log)-1].Stamp
+		fillWithMentions(t, m, now)
+		do := func(who desk.Actor, c desk.Command) desk.Reply {
+			reply, err := step(t, m, desk.Envelope{Request: desk.Request{Actor: who, Command: c}, Stamp: now})
+			if err != nil {
+				t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
+			}
+			return reply
+		}
+
+		do(desk.Actor{Kind: desk.AdminKind, ID: "test"}, &desk.Erase{Person: xyzzy})
+		for do(desk.NodeActor("n0"), &desk.ContinueErasure{}).Value == "more" {
+			env := desk.Envelope{Request: desktest.DrawRequest(t), Stamp: now} // others go on
+			if env.Actor.ID != "p1" {
+				apply(t, m, []desk.Envelope{env})
+			}
+		}
+
+		desk.RecordsContaining(m, "xyzzy", func(where desk.Table) { t.Errorf("it stands in %s", where) })
+		digest(t, m)
+		p, err := desk.Verify(m)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for _, o := range p.Problems {
+			t.Errorf("Verify found a problem after the erasure: %s", o)
+		}
+	})
+}
