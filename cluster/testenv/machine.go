@@ -39,7 +39,7 @@ func Integration(t testing.TB) {
 	}
 }
 
-// Long marks a test that needs only Go, but takes seconds of CPU time. Like Integration, it leaves
+// Long marks a test that needs only Go, but takes several seconds. Like Integration, it leaves
 // the test to `make test-integration`.
 func Long(t testing.TB) {
 	t.Helper()
