@@ -10,7 +10,8 @@ import (
 
 var (
 	// sentenceStartRE matches a capitalised word, or "N.B.", and the start of another word.
-	sentenceStartRE = regexp.MustCompile(`^[\s(]*(?:\p{Lu}\p{Ll}+|N\.B)[,.!]?\s+\S`)
+	// A dash makes the first word a label, as a colon does.
+	sentenceStartRE = regexp.MustCompile(`^[\s(]*(?:\p{Lu}\p{Ll}+|N\.B)[,.!]?\s+[^\s\p{Pd}]`)
 
 	// labelRE matches a colon after one of the first three words, as in "Note to self: …".
 	labelRE = regexp.MustCompile(`^\s*(?:\S+\s+){0,2}\S*:(?:\s|\pL|$)`)

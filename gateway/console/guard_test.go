@@ -217,6 +217,7 @@ func TestPagesSendSentencesThatBeginLikeCommands(t *testing.T) {
 		"Ask ben about it", "Ask if Ben knows", "Ask if @ben knows", "Transfer to digital abusive caller", "Urgent requests go to the desk.",
 		"Close renewals", "Redact hunter2", "Email mia@example.org", "1 Note owes us money",
 		"Note that we close.\nnote owes money", "Note that we close !note rude", "Note that we close, Noor",
+		"Note - owes us money", "Note – owes us money",
 	} {
 		if !isHeld(c.ForPages(), body) {
 			t.Errorf("%q was sent from a page, want it held", body)
