@@ -385,8 +385,11 @@ func TestWeek(t *testing.T) {
 
 	// Two ask the same, and get one answer, each by themselves.
 	ruth, pablo := of("Ruth Adeyemi"), of("Pablo Ortiz")
-	w.press(w.page("/tickets/"+pablo), "/tickets/"+pablo+"/merge", url.Values{"into": {ruth}})
-	w.answers(ruth, "Hello, on the 24th we are open from 9 to 12.")
+	merge := "/tickets/" + pablo + "/merge"
+	preview := w.press(w.page("/tickets/"+pablo), merge, url.Values{"into": {ruth}})
+	w.says(preview, "different patrons", "ruth@patron.test")
+	w.press(preview, merge, url.Values{"into": {ruth}, "preview": nil})
+	w.answers(ruth, "Hello, on the 24th we are open from 9 to 12.", "ruth@patron.test", "pablo.ortiz@patron.test")
 	for _, a := range []string{"ruth@patron.test", "pablo.ortiz@patron.test"} {
 		m := w.newestAnswer(a, "open from 9 to 12")
 		if raw := fmt.Sprint(m.To, m.Cc, m.Text); strings.Contains(raw, "ruth") && strings.Contains(raw, "pablo") {

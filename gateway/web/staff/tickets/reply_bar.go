@@ -60,11 +60,11 @@ func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 	if side := rd.SideMessage(t.Ticket); side != nil { // the reply could be meant for either
 		t.SideAuthor = side.Email
 		t.DefaultTo = ""
-		for i := range t.Correspondents {
-			t.Correspondents[i].Ticked = false
-		}
+		t.untickAll()
 	}
-	if t.SideAuthor == "" || t.explicitRecipients || t.Draft.Options.Chosen {
+
+	posted := t.explicitRecipients
+	if t.SideAuthor == "" || posted || t.Draft.Options.Chosen {
 		t.restoreRecipients()
 	}
 
@@ -83,5 +83,6 @@ func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 	t.Chosen = p.readUploads(rd, t.files)
 	t.NoteFiles = p.readUploads(rd, t.Draft.NoteFiles)
 	t.Quote = readQuote(rd, t)
+	t.requirePatronChoice(rd, posted)
 	p.readNewEntries(rd, t)
 }

@@ -27,13 +27,7 @@ func hasHoldingReply(r *http.Request) bool { return r.PostFormValue("holding") !
 
 // SendsTo lists the selected recipients, for the label beside the Send buttons.
 func (t *ticketData) SendsTo() string {
-	var to []string
-	for _, c := range t.Correspondents {
-		if c.Ticked {
-			to = append(to, c.Email)
-		}
-	}
-	return strings.Join(append(to, ticketops.SplitAddresses(t.Also)...), ", ")
+	return strings.Join(append(t.ticked(), ticketops.SplitAddresses(t.Also)...), ", ")
 }
 
 // replyConfirmation names the ticket's actual status, which can be open whichever button was pressed.

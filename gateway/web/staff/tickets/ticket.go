@@ -39,11 +39,13 @@ type ticketData struct {
 	Recipients     []string
 	Correspondents []correspondentView
 	Apart          bool          // some are from merged tickets and get separate emails
+	MustChoose     bool          // see requirePatronChoice
 	Offers         bool          // one may be an alternative address of the patron
 	AlsoOpen       []otherTicket // other open tickets from the same address
 	Linked         []otherTicket
 	Flagged        *desk.TicketEntry // see desk.Reader.FirstFlagged
 	MergeOffers    []otherTicket
+	MergePreview   *mergePreview
 	OffList        offListView
 	Unanswered     bool        // a patron is waiting for an answer
 	Seen           uint64      // event seq at which the page was read
@@ -75,6 +77,7 @@ type ticketData struct {
 	Rich           bool             // see desk.Reader.HasRichMessages
 	OpenBox        string           // see openBox
 	DefaultStatus  desk.TicketState // see defaultStatus
+	parts          []*desk.Ticket   // see withParts
 	forwardsData
 	replyForm
 }
@@ -236,6 +239,10 @@ func (p *Pages) showTicket(
 		t.List, err = p.readLinks(rd, r, backlog, who.Account, t.Ticket)
 		if err != nil {
 			return err
+		}
+
+		if into, _ := form.Number(r.URL.Query().Get(mergeParam), 1<<53); into != 0 {
+			t.MergePreview = readMergePreview(rd, n, into)
 		}
 
 		t.LookedUp = rd.LookedUpChats(ticket.Number)
@@ -437,7 +444,8 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		view.Who = e.Name
 		view.Sender = e.Email
 	default:
-		view.Who = cmp.Or(e.Email, t.Name, "Patron")
+		own := cmp.Or(session.OrNil(rd.TicketItself(e.Ticket)), t.Ticket) // a merged ticket has its own patron
+		view.Who = cmp.Or(e.Email, own.Name, "Patron")
 	}
 
 	if view.System && view.What == "" && e.Erased() {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -224,31 +223,6 @@ func (p *Pages) SetRequester(w http.ResponseWriter, r *http.Request, who *sessio
 		RemoveCc: r.PostForm["uncc"],
 	})
 	return p.finish(w, r, n, "Patron details updated.", err)
-}
-
-// Merge handles POST /tickets/{ticket}/merge, which merges the ticket into another.
-func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	into, err := strconv.ParseUint(strings.TrimPrefix(strings.TrimSpace(r.PostFormValue("into")), "#"), 10, 53)
-	if err != nil || into == 0 {
-		return p.NotDone(w, r, returnURL(r, n), "Not merged: enter the other ticket’s number.")
-	}
-
-	result, err := p.ops(r, who).Merge(r.Context(), n, into)
-	switch {
-	case errors.Is(err, ticketops.ErrNoTarget):
-		message := fmt.Sprintf("Not merged: there is no ticket %d that you can access.", into)
-		return p.NotDone(w, r, returnURL(r, n), message)
-	case errors.Is(err, ticketops.ErrSpamTarget):
-		message := fmt.Sprintf("Not merged: ticket %d is spam. Is the number right?", into)
-		return p.NotDone(w, r, returnURL(r, n), message)
-	case err != nil || result.Ticket == nil:
-		return p.finish(w, r, n, "Tickets merged.", err)
-	}
-
-	other := result.Ticket
-	message := fmt.Sprintf("Ticket %d was merged into this one, “%s”, from %s.",
-		n, wording.FirstWords(other.Subject, 80), cmp.Or(other.Name, other.Address(), "a guest"))
-	return p.Done(w, r, withUndo(returnURL(r, other.Number), result.Change), message)
 }
 
 // DropDraft handles POST /tickets/{ticket}/draft, which discards the user's draft.

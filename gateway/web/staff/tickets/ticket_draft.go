@@ -116,6 +116,10 @@ func postedReply(r *http.Request) ticketops.Draft {
 
 	defaults := ticketops.SplitAddresses(r.PostFormValue("to-default"))
 	d.Options.Chosen = r.PostForm.Has("to-default") && !desk.SameAddresses(d.To, defaults)
+	if hasReply := d.Text != "" || len(d.Options.Files) > 0; hasReply && mustChoose(r) {
+		d.Options.Chosen = true // otherwise the desk would fill in its defaults
+	}
+
 	if quote := formQuote(r); !quote.Omit || r.PostFormValue("quote-default") == "on" {
 		d.Options.Quote = quote
 	}

@@ -4,13 +4,11 @@ package tickets
 
 import (
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
 
@@ -20,6 +18,7 @@ type correspondentView struct {
 	Why     string // why they are listed; "" for the requester
 	Warning string // set if email to this address may not reach the patron
 	Waits   bool   // waiting for an answer; set only if there are several correspondents
+	InAll   bool   // the All button ticks them: a patron, or one of their Cc recipients
 }
 
 // readPeople loads the possible recipients, the staff who are typing, and the requester's other
@@ -39,6 +38,7 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 		})
 	}
 
+	t.parts = withParts(rd, t.Ticket)
 	all := rd.Correspondents(t.Ticket)
 	for _, c := range all {
 		x := correspondentView{Correspondent: c, Warning: wording.AddressWarning(c.Email, c.Kind)}
@@ -53,6 +53,7 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 			x.Why = "Cc"
 		}
 
+		x.InAll = slices.ContainsFunc(t.parts, func(part *desk.Ticket) bool { return hasAddress(part.Ticked(), c.Email) })
 		x.Waits = c.Since != 0 && len(all) > 1
 		t.Correspondents = append(t.Correspondents, x)
 	}
@@ -65,24 +66,6 @@ type otherTicket struct {
 	Ticked bool // preselected for closing together with this ticket
 	Split  bool // staff have made them separate tickets
 	New    bool // has entries that the user has not read
-}
-
-// maxMergeOffers limits the tickets offered for merging. Others can be entered by number.
-const maxMergeOffers = 8
-
-// readMergeOffers returns the patron's newest other tickets.
-func readMergeOffers(rd desk.Reader, t *desk.Ticket) (offers []otherTicket) {
-	found := rd.MergeCandidates(t)
-	for _, o := range found[:min(len(found), maxMergeOffers)] {
-		offers = append(offers, otherTicket{Ticket: o, Status: statusLabels[o.List()]})
-	}
-	return offers
-}
-
-// Unmerge handles POST /tickets/{ticket}/unmerge, which reverses a merge.
-func (p *Pages) Unmerge(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	_, err := p.ops(r, who).Unmerge(r.Context(), n)
-	return p.finish(w, r, n, "Ticket unmerged.", err)
 }
 
 // restoreRecipients restores the recipient selection of a rejected reply or a draft.
@@ -109,6 +92,22 @@ func (t *ticketData) restoreRecipients() {
 			return strings.EqualFold(a, c.Email)
 		})
 	}), ", ")
+}
+
+// ticked returns the addresses whose checkboxes are selected.
+func (t *ticketData) ticked() (to []string) {
+	for _, c := range t.Correspondents {
+		if c.Ticked {
+			to = append(to, c.Email)
+		}
+	}
+	return to
+}
+
+func (t *ticketData) untickAll() {
+	for i := range t.Correspondents {
+		t.Correspondents[i].Ticked = false
+	}
 }
 
 func hasAddress(list []string, addr string) bool {

@@ -30,3 +30,10 @@ export function showRecipients(form: HTMLFormElement): void {
   form.addEventListener("input", update);
   update();
 }
+
+/** Makes the All button tick the patrons of all merged tickets, with their Cc recipients. */
+export function offerAllPatrons(form: HTMLFormElement): void {
+  form.querySelector("#all-patrons")?.addEventListener("click", (): void => {
+    for (const box of form.querySelectorAll<HTMLInputElement>("[data-in-all] > input:not(:checked)")) box.click();
+  });
+}

@@ -12,7 +12,7 @@ import { LiveThread } from "./livethread";
 import { followRecipients } from "./quote";
 import { keepCcVisible, offerAnswers, setUpBox } from "./replybox";
 import { showSegments } from "./segments";
-import { showRecipients } from "./sendbuttons";
+import { offerAllPatrons, showRecipients } from "./sendbuttons";
 
 const box = document.querySelector<HTMLTextAreaElement>("textarea[data-answers]");
 
@@ -56,6 +56,7 @@ if (message?.form.id === "forward") {
   });
   keepCcVisible();
   showRecipients($<HTMLFormElement>("reply"));
+  offerAllPatrons($<HTMLFormElement>("reply"));
   showSegments($<HTMLFormElement>("reply"), box);
 }
 if (box) offerFormatting(box);
