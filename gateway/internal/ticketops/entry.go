@@ -7,6 +7,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/mention"
+	"refdesk/gateway/wording"
 )
 
 // Note is an internal note.
@@ -56,4 +57,18 @@ func (o Ops) Split(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
 // MarkChecked clears a message's "May repeat redacted text" flag.
 func (o Ops) MarkChecked(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
 	return o.Commit(ctx, "", &desk.MarkEntryChecked{Ticket: e.Ticket, Entry: e.Entry})
+}
+
+// DeleteOriginal permanently removes a message's original email. Its text and attachments stay.
+func (o Ops) DeleteOriginal(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+	return o.Commit(ctx, "original", originalDeletion(e))
+}
+
+// DeleteOriginalWarning is RedactionWarning for DeleteOriginal.
+func DeleteOriginalWarning(rd desk.Reader, e desk.EntryRef) string {
+	return wording.SoleOriginals(rd.SoleOriginalsDeletedBy(originalDeletion(e)))
+}
+
+func originalDeletion(e desk.EntryRef) desk.Command {
+	return &desk.RedactTicket{Ticket: e.Ticket, Entry: e.Entry, Original: true}
 }

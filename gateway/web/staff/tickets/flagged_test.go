@@ -68,3 +68,28 @@ func TestErasurePreviewShowsMentions(t *testing.T) {
 	l.Do("rosa", &desk.Erase{Person: desk.Person{Name: "Mark Long"}, Kept: "1" + strings.Repeat(" 99", 200)})
 	v.Get("/erase/1").AssertContains(t, http.StatusOK, "Ticket 1", "Only the oldest")
 }
+
+func TestMarkCheckedOffersToDeleteOriginal(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	ana := l.As("ana")
+	for _, ticked := range []string{"", "1"} {
+		n := l.Do("", &desk.IngestMail{
+			Group: "reference", Department: "reference", DedupeKey: "a" + ticked, Kind: desk.MailHuman, Auth: desk.AuthPass,
+			From: "mara@patron.example", Subject: "Loan" + ticked, Text: "Thanks", MayRepeat: true,
+			Blob: desktest.FileHash("raw" + ticked), BlobSize: 3, Truncated: true,
+		}).Ticket
+
+		page := ana.Get(stafftest.TicketURL(n))
+		page.AssertContains(t, http.StatusOK, "Save what you need first")
+		if !strings.Contains(page.Body, `name="delete-original" value="1">`) {
+			t.Error("the page has no unticked checkbox for the original")
+		}
+
+		path := stafftest.TicketURL(n) + "/entries/1/checked"
+		l.As("vera").Post(path, "delete-original", "1").AssertContains(t, http.StatusForbidden)
+		ana.Post(path, "key", "checked-key"+ticked, "delete-original", ticked)
+		if e := l.Entries(n)[0]; e.MayRepeat || e.Text != "Thanks" || (e.Blob == "") != (ticked != "") {
+			t.Errorf("with delete-original=%q: flagged = %t, text = %q, original = %q", ticked, e.MayRepeat, e.Text, e.Blob)
+		}
+	}
+}

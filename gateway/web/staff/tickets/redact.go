@@ -101,3 +101,19 @@ func wordToRedact(r *http.Request) string {
 	}
 	return word
 }
+
+// markChecked clears a message's flag. If the form asks to delete the original email, that comes first,
+// so that a failure leaves the message flagged.
+func (p *Pages) markChecked(w http.ResponseWriter, r *http.Request, who *session.Identity, entry desk.EntryRef) error {
+	ops := p.ops(r, who)
+	text := wording.MarkedChecked
+	if r.PostFormValue("delete-original") != "" {
+		if _, err := ops.DeleteOriginal(r.Context(), entry); err != nil {
+			return p.finish(w, r, entry.Ticket, "", err)
+		}
+		text += " Its original email was deleted."
+	}
+
+	_, err := ops.MarkChecked(r.Context(), entry)
+	return p.finish(w, r, entry.Ticket, text, err)
+}

@@ -156,6 +156,8 @@ type entryView struct {
 	Pictures []attachmentView // attachments displayed inline
 	Missing  []string         // see mailProblems
 
+	OriginalWarning string // what deleting the original of a flagged message would lose
+
 	AddressChange *addressChange // set if the reply went to the patron's old address, and has no Resend
 
 	Card *forwardCard // shown instead of the entry
@@ -347,6 +349,10 @@ func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.Ticke
 
 		x.CanSplit = rd.CanSplit(t.Ticket, e)
 		x.CanRedact = rd.RedactsTickets() && e.Redactable()
+		if e.MayRepeat && e.Blob != "" {
+			x.OriginalWarning = ticketops.DeleteOriginalWarning(rd, desk.EntryRef{Ticket: e.Ticket, Entry: e.N})
+		}
+
 		x.render(t.Spam)
 		x.Repeated = e.Repeats(entries)
 		t.Entries = append(t.Entries, x)

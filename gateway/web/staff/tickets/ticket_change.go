@@ -268,8 +268,7 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 		_, err = ops.ConfirmDelivery(r.Context(), entry)
 		text = "Marked as delivered."
 	case "checked":
-		_, err = ops.MarkChecked(r.Context(), entry)
-		text = wording.MarkedChecked
+		return p.markChecked(w, r, who, entry)
 	case "resend":
 		_, err = ops.Resend(r.Context(), entry, r.PostForm["to"])
 		text = "Resending the email."
