@@ -45,3 +45,20 @@ func TestReplyFormExplainsMissingQuote(t *testing.T) {
 		}
 	}
 }
+
+func TestDeferredCcNamesThePatronsCopy(t *testing.T) {
+	for deferred, want := range map[string]string{
+		"tutor@x.test": "Sent to the patron. Delayed for tutor@x.test, retrying",
+		"mia@x.test":   "tutor@x.test Delayed for mia@x.test, retrying",
+		"":             "tutor@x.test Delayed, retrying",
+	} {
+		l := stafftest.NewLibrary(t)
+		n := l.OpenTicket("May I renew?", "mia@x.test")
+		reply := l.Do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes.", Cc: []string{"tutor@x.test"}})
+		id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: reply.Entry, MessageID: "<1@x.test>", Body: []byte(stafftest.LetterBody)}).Mail
+		l.ClaimMail(id)
+		l.Do("", &desk.MailDeferred{ID: id, Term: l.Store.Term, To: strings.Fields(deferred)})
+
+		l.As("ana").Get(stafftest.TicketURL(n)).AssertContains(t, http.StatusOK, want)
+	}
+}

@@ -3,6 +3,7 @@
 package tickets_test
 
 import (
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -33,4 +34,19 @@ func TestBrowserShowsTrimmedText(t *testing.T) {
 
 	s.Open(stafftest.TicketURL(n) + "?forward=1-1")
 	s.WaitFor(`$("[value=message-1-1]").checked === false`)
+}
+
+func TestOneTrimmedLineNeedsNoControl(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	for trimmed, want := range map[string]bool{"Sent from my iPhone": false, "Mara\nHistory": true, strings.Repeat("Confidential.", 20): true} {
+		n := l.Do("", &desk.IngestMail{
+			Group: "reference", Department: "reference", DedupeKey: trimmed[:4], Kind: desk.MailHuman, Auth: desk.AuthPass,
+			From: "mara@patron.example", Subject: trimmed[:4], Text: "Yes, please.", Trimmed: trimmed,
+		}).Ticket
+
+		body := l.As("ana").Get(stafftest.TicketURL(n)).Body
+		if got := strings.Contains(body, "Show trimmed text"); got != want || !strings.Contains(body, trimmed[5:]) {
+			t.Errorf("%q is behind a control: %t, want %t, and the text on the page", trimmed, got, want)
+		}
+	}
 }

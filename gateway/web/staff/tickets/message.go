@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
@@ -105,3 +106,12 @@ func (p *Pages) Preview(w http.ResponseWriter, r *http.Request, _ *session.Ident
 
 // QuoteMaskedHint tells staff that parts of the email's quote were replaced.
 func (x entryView) QuoteMaskedHint() string { return wording.QuoteMasked(x.TicketEntry) }
+
+// maxTrimmedLineRunes tells a line from an unwrapped paragraph, such as a legal footer.
+const maxTrimmedLineRunes = 120
+
+// TrimmedIsOneLine reports whether the trimmed text is too short to be worth collapsing.
+func (x entryView) TrimmedIsOneLine() bool {
+	line := strings.TrimSpace(x.Trimmed)
+	return line != "" && !strings.Contains(line, "\n") && utf8.RuneCountInString(line) <= maxTrimmedLineRunes
+}

@@ -416,7 +416,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		TicketEntry: e,
 		Time:        p.MomentFor(rd, t.Department, e.WrittenAt()),
 		Look:        mailColour(delivery),
-		Mail:        p.deliveryText(delivery),
+		Mail:        cmp.Or(wording.PartialDelivery(rd, e), p.deliveryText(delivery)),
 		Staff:       e.From == desk.FromStaff,
 		Note:        e.Kind == desk.EntryNote,
 		System:      e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
