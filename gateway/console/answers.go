@@ -32,7 +32,21 @@ func (c *Console) Answers(
 	if withReplies && question == "" && cc.err == nil {
 		all = dedupeReplies(append(all, cc.proposeReplies(cc.invocationFor(number), "")...))
 	}
-	return all, cc.err
+	return earlierAnswersLast(all), cc.err
+}
+
+// earlierAnswersLast moves answers to other patrons to the end. They are ranked by how well their
+// question matches, which says little about the answer.
+func earlierAnswersLast(all []desk.Proposal) []desk.Proposal {
+	var prepared, earlier []desk.Proposal
+	for _, p := range all {
+		if p.Kind == desk.ProposedAnswer {
+			earlier = append(earlier, p)
+		} else {
+			prepared = append(prepared, p)
+		}
+	}
+	return append(prepared, earlier...)
 }
 
 // HoldingReplies tells, by name, which saved replies for a chat or ticket are holding replies.
@@ -134,7 +148,7 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("Which question? Add a chat's number or a few words, such as: !answers renew online.")
 	}
 
-	all := cc.answers(inv.number(), question)
+	all := earlierAnswersLast(cc.answers(inv.number(), question))
 	if asRefusal(cc.err) != nil {
 		cc.err = nil
 		return cc.notFound(inv)

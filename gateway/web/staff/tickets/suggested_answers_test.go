@@ -49,8 +49,8 @@ func TestSuggestedAnswers(t *testing.T) {
 	got := ana.Get("/answers?chat=7&q=%20renew%3F")
 	want := `{"answers":[` +
 		`{"kind":"faq","title":"How do I renew a book?","text":"Sign in to My account.","from":"","at":"","url":"/faqs/renew"},` +
-		`{"kind":"answer","title":"Can I renew an atlas?","text":"It renews \u003cby\u003e itself.","from":"Ben, March 2026","at":"2026-03-09T10:00:00Z","url":"/chats/7"},` +
-		`{"kind":"reply","title":"hello","text":"Hello, this is Ana.","from":"","at":"","url":"/replies"}]}` + "\n"
+		`{"kind":"reply","title":"hello","text":"Hello, this is Ana.","from":"","at":"","url":"/replies"},` +
+		`{"kind":"answer","title":"Can I renew an atlas?","text":"It renews \u003cby\u003e itself.","from":"Ben, March 2026","at":"2026-03-09T10:00:00Z","url":"/chats/7"}]}` + "\n"
 	if got.Status != http.StatusOK || got.Body != want || p.asked[0] != "ana7renew?" {
 		t.Errorf("asked %q, got %d %s, want %s", p.asked, got.Status, got.Body, want)
 	}
