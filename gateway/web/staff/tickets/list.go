@@ -108,6 +108,9 @@ func (l ticketList) Snoozed() bool { return l.State == string(desk.ListPostponed
 // Spam reports whether this is the spam list.
 func (l ticketList) Spam() bool { return l.State == string(desk.ListSpam) }
 
+// MixesStatuses reports whether the rows need a Status column. Otherwise the view's name says it.
+func (l ticketList) MixesStatuses() bool { return l.Waits() || l.State == "all" }
+
 // Filtered reports whether any filter other than the state is set.
 func (l ticketList) Filtered() bool { return l.Department+l.Whose+l.Tag+l.Age != "" }
 

@@ -3,7 +3,6 @@
 package tickets
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -14,7 +13,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/wording"
 )
 
 // mergeParam is the query parameter with the target of a merge that the ticket page asks to confirm.
@@ -77,10 +75,7 @@ func (p *Pages) Merge(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.finish(w, r, n, "Tickets merged.", err)
 	}
 
-	other := result.Ticket
-	message := fmt.Sprintf("Ticket %d was merged into this one, “%s”, from %s.",
-		n, wording.FirstWords(other.Subject, 80), cmp.Or(other.Name, other.Address(), "a guest"))
-	return p.Done(w, r, withUndo(returnURL(r, other.Number), result.Change), message)
+	return p.Done(w, r, withUndo(returnURL(r, result.Ticket.Number), result.Change), "Tickets merged.")
 }
 
 // maxMergeOffers limits the tickets offered for merging. Others can be entered by number.

@@ -214,3 +214,17 @@ func TestBrowserPasteKeepsLinksAndNumbers(t *testing.T) {
 	s.Run(`$("#formatted").checked = true`)
 	paste(`<a href="https://a.example/E_(n)">Emma</a>`, "[Emma](https://a.example/E_%28n%29)")
 }
+
+func TestBrowserReplyNamesItsRecipientsOnce(t *testing.T) {
+	v := stafftest.NewLive(t)
+	n := v.OpenTicket("May I renew?", "mia@x.test")
+	s := openAtLaptopSize(t, v, stafftest.TicketURL(n))
+	const warnsOnce = `$("main").innerText.match(/Not verified/g).length === 1`
+	s.WaitFor(warnsOnce)
+	s.Click("#open-reply")
+	s.WaitFor(warnsOnce + ` && $(".column").innerText.match(/mia@x/g).length === 1`)
+
+	s.Click(".recipients summary")
+	s.TypeIn("#reply-cc", "first.supervisor@history.uni.example, second.supervisor@history.uni.example")
+	s.WaitFor(`$("#send-to").innerText.includes("second.supervisor") && $("#send-to").scrollWidth <= $("#send-to").clientWidth`)
+}

@@ -98,7 +98,8 @@ func TestBrowserChoosesAmongMergedPatrons(t *testing.T) {
 
 	s := openAtLaptopSize(t, v, "/tickets/2")
 	s.Click("#value-more summary")
-	s.TypeIn("#into", "1")
+	s.Click("#into")
+	s.Press("1")
 	s.Enter()
 	s.WaitFor(`$("#confirm-merge")`)
 	s.CheckLayout("confirm-merge")

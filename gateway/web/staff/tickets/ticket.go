@@ -327,6 +327,9 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 // readEntries fills in the thread from entries, which are sorted newest first.
 func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.TicketEntry) error {
 	for _, e := range slices.Backward(entries) {
+		if e.What == "merged" && e.Ref == t.Number { // t's own entry records this merge too
+			continue
+		}
 		if e.Withdrawn() {
 			if !e.Repeats(entries) {
 				t.Entries = append(t.Entries, p.undoneView(rd, t, e))

@@ -31,7 +31,7 @@ func TestManualTicket(t *testing.T) {
 	}
 
 	at := stafftest.TicketURL(n)
-	ana.PostAndFollow(at+"/requester", "email", "mia@example.org", "cc", "tutor@example.org, parent@example.org").AssertContains(t, http.StatusOK, "To mia@example.org", "To the ticked recipients")
+	ana.PostAndFollow(at+"/requester", "email", "mia@example.org", "cc", "tutor@example.org, parent@example.org").AssertContains(t, http.StatusOK, "To mia@example.org")
 	ana.PostAndFollow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1").AssertContains(t, http.StatusOK,
 		"Yes, until four.", "Sending…", "Undo send", "To mia@example.org , tutor@example.org , parent@example.org", "Status Waiting for patron", "Assigned to Ana")
 	ana.PostAndFollow(at+"/reply", "text", "Yes, until four.", "key", "reply-key-1")

@@ -85,7 +85,7 @@ func TestMergeNamesTargetTicket(t *testing.T) {
 	ana := l.As("ana")
 	ana.PostAndFollow(stafftest.TicketURL(n)+"/merge", "key", "merge-key-1", "into", stafftest.Decimal(spam)).AssertContains(t, http.StatusOK, "Not merged: ticket 3 is spam.")
 	p := ana.PostAndFollow(stafftest.TicketURL(n)+"/merge", "key", "merge-key-2", "into", stafftest.Decimal(other))
-	p.AssertContains(t, http.StatusOK, "Ticket 1 was merged into this one, “Room 3”, from")
+	p.AssertContains(t, http.StatusOK, "Tickets merged.", "Room 3")
 	postUndo(ana, p, "undo-key-1").AssertContains(t, http.StatusOK, "Change undone.")
 	if got := l.ReadTicket(n); got.Number != n || got.Merged != 0 {
 		t.Errorf("ticket %d was merged into %d, want no merge", n, got.Number)

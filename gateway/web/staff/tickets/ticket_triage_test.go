@@ -20,7 +20,7 @@ func TestCloseAllTicketsOfPatron(t *testing.T) {
 	b := l.OpenTicket("And room 4?", "mia@example.org")
 	ana := l.As("ana")
 	p := ana.Get(stafftest.TicketURL(a))
-	p.AssertContains(t, http.StatusOK, "Also open from mia@example.org", "And room 4?", "Close this and selected without reply")
+	p.AssertContains(t, http.StatusOK, "Also open from this address", "And room 4?", "Close this and selected without reply")
 	list := ana.PostAndFollow("/tickets/close", "key", "never-mind-01", "seen", p.Value("seen"), "no-answer", "1", "ticket", stafftest.Decimal(a), "ticket", stafftest.Decimal(b))
 	list.AssertContains(t, http.StatusOK, "2 tickets closed.")
 	if got := l.TicketStates(a, b); !slices.Equal(got, []desk.TicketState{desk.TicketClosed, desk.TicketClosed}) {

@@ -24,8 +24,8 @@ export function showRecipients(form: HTMLFormElement): void {
   const update = (): void => {
     const data = new FormData(form);
     const all = [...data.getAll("to"), ...addressesIn(String(data.get("cc") ?? ""))];
-    label.title = all.join(", ");
-    label.textContent = all.length > 1 ? `${all.length} people: ${label.title}` : label.title || "no one";
+    const list = all.join(", ");
+    label.textContent = all.length > 1 ? `${all.length} people: ${list}` : list || "no one";
   };
   form.addEventListener("input", update);
   update();
