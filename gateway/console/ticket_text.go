@@ -200,7 +200,7 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 
 	switch r.Delivery(e) {
 	case desk.OutDeferred:
-		text += "\n(queued, not sent yet)"
+		text += "\n(" + cmp.Or(wording.PartialDelivery(r, e), "queued, not sent yet") + ")"
 	case desk.OutFailed, desk.OutCaptured:
 		text += "\n(not delivered)"
 	}
