@@ -35,7 +35,9 @@ func TestReplyToOldAddressCanBeReused(t *testing.T) {
 	atLevels8AndCurrent(t, func(t *testing.T, l *stafftest.Library, files []string, current bool) {
 		const warning = "An earlier reply"
 		answer := desk.ReplyTicket{Ticket: 1, Text: "**Upstairs.**", Formatted: true, State: desk.TicketPending}
-		reuse := "/tickets/1/entries/" + stafftest.Decimal(l.Do("ana", &desk.AnswerWithFiles{Answer: answer, Files: files}).Entry) + "/reuse"
+		entry := l.Do("ana", &desk.AnswerWithFiles{Answer: answer, Files: files}).Entry
+		deliverReply(l, 1, entry)
+		reuse := "/tickets/1/entries/" + stafftest.Decimal(entry) + "/reuse"
 
 		ana := l.As("ana")
 		ana.Post(reuse).AssertContains(t, http.StatusNotFound)

@@ -44,6 +44,7 @@ type ticketData struct {
 	AlsoOpen       []otherTicket // other open tickets from the same address
 	Linked         []otherTicket
 	Flagged        *desk.TicketEntry // see desk.Reader.FirstFlagged
+	Proposals      []proposalView
 	MergeOffers    []otherTicket
 	MergePreview   *mergePreview
 	OffList        offListView
@@ -274,7 +275,7 @@ func (p *Pages) showTicket(
 		Section: "/tickets",
 		Scripts: []string{"ticket.js"},
 		Data:    t,
-		Undo:    cmp.Or(undoForm(r, t.Seen, "values", ticketops.Fingerprint(t.Ticket)), t.undoSendForm(r, who.Account)),
+		Undo:    cmp.Or(undoForm(r, t.Seen, "values", ticketops.Fingerprint(t.Ticket)), t.undoSendForm(r, who.Account), undoResendForm(r, n)),
 	})
 }
 
@@ -310,6 +311,9 @@ func (p *Pages) readTicket(rd desk.Reader, r *http.Request, ticket *desk.Ticket,
 	p.readOffList(rd, t)
 	p.readDelivery(rd, t)
 	if err := p.readSummary(rd, t); err != nil {
+		return nil, err
+	}
+	if err := p.readProposals(rd, t); err != nil {
 		return nil, err
 	}
 
@@ -553,7 +557,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		desk.SentToOldAddress:   "A reply had already been emailed to the old address.",
 		desk.RequesterCorrected: "The patron’s email address was changed in the chat.",
 		desk.RequesterRenamed:   "The patron’s name was changed.",
-		desk.RequesterKept:      wording.AddressKept(e.Ref),
+		desk.RequesterKept:      fmt.Sprintf("Another email address was given in chat %d.", e.Ref),
 	}[e.What], wording.ForwardNews(e), wording.FirstWords(strings.ReplaceAll(e.What, "-", " "), 80))
 }
 

@@ -213,16 +213,21 @@ func (p *Pages) SetSubject(w http.ResponseWriter, r *http.Request, who *session.
 	return p.finish(w, r, n, "Subject updated.", err)
 }
 
-// SetRequester handles POST /tickets/{ticket}/requester, which edits the patron and the Cc list.
+// SetRequester handles POST /tickets/{ticket}/requester, which edits the patron and the Cc list, or
+// accepts a proposed address.
 func (p *Pages) SetRequester(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	_, err := p.ops(r, who).SetRequester(r.Context(), ticketops.Requester{
+	if r.PostForm.Has("accept") {
+		return p.acceptAddress(w, r, who, n)
+	}
+
+	reply, err := p.ops(r, who).SetRequester(r.Context(), ticketops.Requester{
 		Ticket:   n,
 		Name:     form.Field(r, "name"),
 		Email:    form.Field(r, "email"),
 		AddCc:    ticketops.SplitAddresses(r.PostFormValue("cc")),
 		RemoveCc: r.PostForm["uncc"],
 	})
-	return p.finish(w, r, n, "Patron details updated.", err)
+	return p.finish(w, r, n, withCancelledMail("Patron details updated.", reply), err)
 }
 
 // DropDraft handles POST /tickets/{ticket}/draft, which discards the user's draft.

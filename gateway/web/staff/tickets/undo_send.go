@@ -35,11 +35,19 @@ func (t *ticketData) undoSendForm(r *http.Request, me string) *session.Undo {
 	if latest == nil || !r.URL.Query().Has(sentParam) {
 		return nil
 	}
-	return &session.Undo{Path: fmt.Sprintf("/tickets/%d/entries/%d/undo", latest.Ticket, latest.N), Label: "Undo send"}
+	return undoEntryForm(latest.Ticket, latest.N)
+}
+
+func undoEntryForm(ticket, entry uint64) *session.Undo {
+	return &session.Undo{Path: fmt.Sprintf("/tickets/%d/entries/%d/undo", ticket, entry), Label: "Undo send"}
 }
 
 // undoSend withdraws a message, and opens the box that it has returned to.
 func (p *Pages) undoSend(w http.ResponseWriter, r *http.Request, who *session.Identity, ref desk.EntryRef) error {
+	if r.PostForm.Has(resentParam) {
+		return p.undoResend(w, r, who, ref.Ticket)
+	}
+
 	undone, err := p.ops(r, who).Unsend(r.Context(), ref.Ticket, ref.Entry)
 	if err != nil {
 		return p.finish(w, r, ref.Ticket, "", err)
