@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -15,6 +16,7 @@ func TestBrowserShowsTrimmedText(t *testing.T) {
 	n := v.Do("", &desk.IngestMail{
 		Group: "reference", Department: "reference", DedupeKey: "trimmed", Kind: desk.MailHuman, Auth: desk.AuthPass,
 		From: "mara@patron.example", FromName: "Mara Okafor", Subject: "Interlibrary loan", MayRepeat: true,
+		Blob: desktest.FileHash("raw"), BlobSize: 3, Truncated: true,
 		Text: "Please order this one.", Trimmed: "School of <b>History</b>\nhttps://history.example/okafor",
 	}).Ticket
 
