@@ -27,7 +27,7 @@ func markersIn(text string) string {
 }
 
 // shownReply is a script for the recipients, text and files that are visible in the reply box.
-const shownReply = `[...document.querySelectorAll("#text, #reply-cc, #attached .attached a, #reply .pick:has(:checked) .addr")]
+const shownReply = `[...document.querySelectorAll("#text, #attached .attached a, #send-to")]
 	.filter((e) => e.checkVisibility() && e.getBoundingClientRect().bottom <= innerHeight)
 	.map((e) => e.value ?? e.textContent).join(" ")`
 
