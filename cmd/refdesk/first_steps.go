@@ -24,6 +24,7 @@ type firstSteps struct {
 	link        string // one-time link for setting the admin's password
 	admin       string
 	hasEmail    bool             // the admin has an email address
+	usesACME    bool             // the certificate is ordered after startup
 	address     netip.Addr       // this machine's IP address, if known
 	proxyIP     string           // IP address of the reverse proxy, if it is remote
 	lookups     []deskurl.Lookup // DNS results for the three hosts; nil if not queried
@@ -153,8 +154,11 @@ func (s firstSteps) signInStep() string {
 		s.admin, indent(s.link))
 	switch s.access {
 	case setup.Direct:
-		out += "\n\nThe certificate is issued about a minute after startup. If the page doesn't open or " +
-			"the browser shows a warning, run refdesk status to see why."
+		out += "\n\n"
+		if s.usesACME {
+			out += "The certificate is issued about a minute after startup. "
+		}
+		out += "If the page doesn't open or the browser shows a warning, run refdesk status to see why."
 	case setup.Local:
 		if u, err := url.Parse(s.link); err == nil {
 			out += fmt.Sprintf("\n\nIf your browser is on another computer, run this there first, with this machine's name:\n\n  ssh -L %s:127.0.0.1:%[1]s MACHINE",

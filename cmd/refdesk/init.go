@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/deskurl"
 	"refdesk/cmd/internal/setup"
 )
@@ -99,6 +100,9 @@ func runInit(ctx context.Context, in *invocation) error {
 	steps.link = link
 	steps.address = machineAddress()
 	steps.examplesDir = proxyExamplesDir()
+	if c, err := config.Load(file); err == nil {
+		steps.usesACME = c.TLS.ACME.Email != ""
+	}
 	if u, err := url.Parse(o.URL); err == nil {
 		steps.host = u.Hostname()
 	}

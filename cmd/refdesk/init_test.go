@@ -148,6 +148,20 @@ func TestInitAccess(t *testing.T) {
 	}
 }
 
+func TestInitPromisesCertificateOnlyWithACME(t *testing.T) {
+	for flags, want := range map[string]bool{"": true, "--set tls.acme.email=": false} {
+		args := []string{"init", t.TempDir(), "--access", "direct", "--url", "https://desk.library.org", "--email", "it@library.org"}
+		var out, errs bytes.Buffer
+		if code := run(t.Context(), append(args, strings.Fields(flags)...), &out, &errs); code != 0 {
+			t.Fatalf("flags %q: exit %d, %s", flags, code, errs.String())
+		}
+
+		if got := strings.Contains(out.String(), "The certificate is issued"); got != want {
+			t.Errorf("flags %q: promises a certificate = %v, want %v", flags, got, want)
+		}
+	}
+}
+
 // Each way to the desk has its steps, in an order that leads to a page that opens.
 func TestFirstSteps(t *testing.T) {
 	s := firstSteps{
