@@ -272,7 +272,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("Delivery of your $message in ticket $about could not be confirmed. Check it on the staff pages.",
 			eventView.ownMail, hasValue(string(desk.OutDoubtful))),
 		textIf("The $message in ticket $ticket hasn't been sent yet. The desk will keep trying.",
-			eventView.ownMail, hasValue(string(desk.OutDeferred))),
+			eventView.ownMail, hasValue(string(desk.OutDeferred)), not(eventView.mailRetried)),
 	),
 
 	desk.DepartmentUnstaffed: unstaffedText,

@@ -252,6 +252,12 @@ func (v eventView) fromOwnChat() bool      { return v.ticket != nil && v.e.Chat 
 func (v eventView) ownMail() bool          { return v.ownTicket() || (v.ticket != nil && v.byMe()) }
 func (v eventView) onHold() bool           { return v.e.To != "" }
 
+// mailRetried reports whether the event's email has had more than one delivery attempt.
+func (v eventView) mailRetried() bool {
+	m, err := v.r.MailOut(v.e.Ref)
+	return err == nil && m.Ticket == v.e.Ticket && m.Tries > 1
+}
+
 // unread reports whether the ticket has unanswered email that the viewer hasn't read.
 func (v eventView) unread() bool { return !v.onHold() && v.ticket.UnreadFor(v.me) != 0 }
 

@@ -87,6 +87,8 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 	}
 	if answer.Reply.Value == desk.ResultMailCancelled {
 		answer.Text += " " + wording.MailCancelled
+	} else if ticket != nil && cc.hasFailedReply(ticket) {
+		answer.Text += " An earlier reply was not delivered. You can resend it on the ticket’s page."
 	}
 	if ticket := answer.Reply.Ticket; ticket != 0 && inv.chat != 0 {
 		answer.Text += fmt.Sprintf(" Chat %d is ticket %d.%s", inv.chat, ticket, cc.ticketAddressHint(ticket))

@@ -5,6 +5,7 @@ package console
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"refdesk/cluster/desk"
 )
@@ -31,6 +32,28 @@ func AddressNotice(r desk.Reader, chat *desk.Chat) string {
 // addressNotice is AddressNotice for the sender.
 func (cc *commandContext) addressNotice(chat *desk.Chat) string {
 	return get(cc, func(r desk.Reader) string { return AddressNotice(r, chat) })
+}
+
+// formatAddressProposals returns a sentence for each proposal, with a leading space.
+func formatAddressProposals(proposals []desk.AddressProposal) (text string) {
+	for _, p := range proposals {
+		text += fmt.Sprintf(" A change to %s was proposed in chat %d.", inline(p.Email, 254), p.Chat)
+	}
+	return text
+}
+
+// proposalNotice names the addresses that are proposed for a ticket.
+func (cc *commandContext) proposalNotice(ticket *desk.Ticket) string {
+	return get(cc, func(r desk.Reader) string { return formatAddressProposals(r.AddressProposals(ticket)) })
+}
+
+// hasFailedReply reports whether one of a ticket's recent replies was not delivered.
+func (cc *commandContext) hasFailedReply(ticket *desk.Ticket) bool {
+	return get(cc, func(r desk.Reader) bool {
+		return slices.ContainsFunc(r.Thread(ticket, desk.PageRequest{}).Rows, func(e *desk.TicketEntry) bool {
+			return e.Purpose == desk.MailAnswer && e.Mail == desk.OutFailed
+		})
+	})
 }
 
 // offerProposal lists the replies that accepting a chat's proposed address resends, and returns the step

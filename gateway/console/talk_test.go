@@ -255,7 +255,7 @@ var (
 	pageLine   = regexp.MustCompile(`^([A-Z][a-z]*) is on (\S+)$`)
 	mailLine   = regexp.MustCompile(`^(mail|held mail) (\d+) from (\S+): (.*)$`)
 	mergeLine  = regexp.MustCompile(`^([a-z]+) merges (\d+) into (\d+)$`)
-	wentLine   = regexp.MustCompile(`^mail of (\d+) (goes|fails)$`)
+	wentLine   = regexp.MustCompile(`^mail of (\d+) (goes|fails|is deferred twice)$`)
 	staffLine  = regexp.MustCompile(`^([a-z]+) (connects|disconnects|goes away)$`)
 	callLine   = regexp.MustCompile(`^the call in (\d+) reaches (?:the ([a-z]+)|([a-z]+)( by mail)?)$`)
 )
@@ -380,6 +380,15 @@ func (sr *scriptRunner) deliverMail(ticket uint64, how string) {
 			From:      "bounce@library.example",
 			Body:      []byte("Message-ID: " + id + "\r\n\r\nx\r\n"),
 		}).Mail
+
+		if how == "is deferred twice" {
+			for range 2 {
+				sr.s.mustDo(node, &desk.ClaimMail{ID: m})
+				sr.s.mustDo(node, &desk.MailDeferred{ID: m, At: sr.s.Now(), Why: "greylisted"})
+				sr.printEvents()
+			}
+			continue
+		}
 
 		sr.s.mustDo(node, &desk.ClaimMail{ID: m})
 		if how == "fails" {
@@ -592,7 +601,7 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 		}
 
 		to := r.AnswerGoesTo(ticket)
-		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat, r.Correspondents(ticket)}, Names(r)), "\n", "\n  | "))
+		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat, r.Correspondents(ticket), r.AddressProposals(ticket)}, Names(r)), "\n", "\n  | "))
 		return err
 	})
 }

@@ -53,7 +53,8 @@ func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draf
 		return ""
 	}
 
-	return " It goes to " + cc.recipientsText(ticket, cc.draftRecipients(ticket)) + "." + addressWarnings(ticket)
+	to := cc.recipientsText(ticket, cc.draftRecipients(ticket))
+	return " It goes to " + to + "." + addressWarnings(ticket) + cc.proposalNotice(ticket)
 }
 
 // draftReply appends text to the sender's draft or, without text, shows the draft.

@@ -104,6 +104,8 @@ type TicketView struct {
 	Chat    []*desk.Line        // transcript of the originating chat, shown instead of the question
 
 	People []desk.Correspondent // shows which of To get separate emails; may be nil
+
+	Proposals []desk.AddressProposal
 }
 
 // IntroducesTicket reports whether the account me gets a TicketIntro for e.
@@ -119,7 +121,8 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 	chat := v.Chat
 	out := []string{fmt.Sprintf("%s – %s – %s",
 		v.title(), inline(departmentName(v.In, ticket.Department), 40), ticket.State)}
-	out = append(out, "Replies go to "+formatMergedRecipients(v.To, v.People)+"."+addressWarnings(ticket))
+	out = append(out, "Replies go to "+formatMergedRecipients(v.To, v.People)+"."+
+		addressWarnings(ticket)+formatAddressProposals(v.Proposals))
 	if ticket.Parent != 0 {
 		out = append(out, "The patron does not see this conversation. Subject: "+inline(ticket.Subject, 200))
 	}
@@ -144,7 +147,12 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 		if !e.Repeats(entries) {
 			e.CopyOf = desk.EntryRef{}
 		}
-		return indented(entryText(&e, "", name))
+
+		text := entryText(&e, "", name)
+		if text != "" && e.Mail == desk.OutFailed {
+			text += "\n(not delivered)"
+		}
+		return indented(text)
 	})
 	if omitted > 0 {
 		out = append(out, "… earlier messages are on the staff pages")

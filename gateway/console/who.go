@@ -95,9 +95,7 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 		contact = fmt.Sprintf("Replies go to %s; the address is %s.", cc.recipientsText(ticket, cc.draftRecipients(ticket)), how)
 	}
 
-	for _, p := range get(cc, func(r desk.Reader) []desk.AddressProposal { return r.AddressProposals(ticket) }) {
-		contact += fmt.Sprintf(" A change to %s was proposed in chat %d.", inline(p.Email, 254), p.Chat)
-	}
+	contact += cc.proposalNotice(ticket)
 
 	opened := "Opened " + wording.Ago(s.now, ticket.Opened)
 	if ticket.Chat != 0 {

@@ -128,6 +128,8 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 			People:  r.Correspondents(ticket),
 			Entries: newest.Rows,
 			Chat:    m.r.transcriptLines(transcript),
+
+			Proposals: r.AddressProposals(ticket),
 		}, console.Names(r)), nil
 	})
 	if text == "" {
