@@ -23,6 +23,7 @@ func TestBrowserPaneShowsReplyAddressAndProposal(t *testing.T) {
 	v.DoAsPatron("p1", &desk.SetContact{Chat: n, Email: "guest@example.net"})
 	s.WaitFor(`$(".patron-address").textContent.includes("go to ada.lovelace@example.org. A change to guest@example.net")`)
 	s.WaitFor(`$("#patron-state").hidden && $("#patron-email-value").textContent === "ada.lovelace@example.org"`)
+	s.WaitFor(`$("#patron-verify").textContent === "Verify guest@example.net"`)
 	s.CheckLayout("proposed-address")
 
 	v.Do("ana", &desk.SetTicketRequester{Ticket: ticket, Email: "guest@example.net"})

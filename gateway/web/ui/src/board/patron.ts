@@ -203,6 +203,8 @@ export class Patron {
       return this.say(c, "The server isn’t responding. Please try again.");
     }
     if (!this.known) this.say(c, Object.keys(this.typedIn(c)).length ? "Not saved yet." : "");
+    // The code goes to the chat's own address, even while the ticket's is shown.
+    $("patron-verify").textContent = `Verify ${(c.head?.address_notice && known.email) || "email"}`;
     if (c.head?.address_notice) known.email = c.head.email || known.email;
     this.known = known;
     if (!q) return this.fill(known, this.typedIn(c));
