@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -64,6 +65,30 @@ func TestAcceptAppliesOnlyWhatWasShown(t *testing.T) {
 	deliverReply(l, n, replies[0])
 	ana.PostAndFollow(path, "email", "ada@x.test").AssertContains(t, http.StatusOK, "A reply to the old address was cancelled")
 	ana.PostAndFollow(page+"/entries/1/undo", "resent", both).AssertContains(t, http.StatusOK, "could no longer be cancelled")
+}
+
+func TestAddressNoticesAreTrue(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	_, n, replies := proposeAddress(l)
+	ana := l.As("ana")
+	assertShown := func(text string, want bool) {
+		t.Helper()
+		if got := strings.Contains(ana.Get(stafftest.TicketURL(n)).Text(), text); got != want {
+			t.Errorf("page shows %q = %v, want %v", text, got, want)
+		}
+	}
+
+	l.Do("ana", &desk.SetTicketRequester{Ticket: n, Email: "eve@x.test", Accept: true, Resend: replies})
+	assertShown("changed in the chat", false)
+
+	id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: replies[0], MessageID: "<again@x.test>", Body: []byte(stafftest.LetterBody)}).Mail
+	l.ClaimMail(id)
+	l.Do("", &desk.MailFailed{ID: id, Term: l.Store.Term, Why: "no such user", Hard: true})
+	assertShown("If the address is wrong", true)
+
+	l.Do("ana", &desk.SetTicketRequester{Ticket: n, Email: "eva@x.test"})
+	assertShown("If the address is wrong", false)
+	assertShown("Click Resend", true)
 }
 
 func TestBrowserAcceptsProposedAddress(t *testing.T) {

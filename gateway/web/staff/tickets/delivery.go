@@ -19,6 +19,16 @@ func (p *Pages) readDelivery(rd desk.Reader, t *ticketData) {
 	t.MailStalled = p.mailStalled()
 }
 
+// UsesAddress reports whether an address is still on the ticket or one that was merged into it.
+func (t *ticketData) UsesAddress(address string) bool {
+	for _, part := range t.parts {
+		if part.HasParticipant(address) {
+			return true
+		}
+	}
+	return false
+}
+
 // deliveryText describes the state of an entry's message.
 func (p *Pages) deliveryText(state desk.MailState) string {
 	switch state {

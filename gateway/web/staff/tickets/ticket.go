@@ -555,7 +555,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 		desk.SMSOptedIn:         "The patron opted in again.",
 		desk.RequesterChanged:   "The patron’s email address was changed.",
 		desk.SentToOldAddress:   "A reply had already been emailed to the old address.",
-		desk.RequesterCorrected: "The patron’s email address was changed in the chat.",
+		desk.RequesterCorrected: "The patron’s email address was changed to one given in the chat.",
 		desk.RequesterRenamed:   "The patron’s name was changed.",
 		desk.RequesterKept:      fmt.Sprintf("Another email address was given in chat %d.", e.Ref),
 	}[e.What], wording.ForwardNews(e), wording.FirstWords(strings.ReplaceAll(e.What, "-", " "), 80))
