@@ -64,3 +64,25 @@ func TestBrowserAlertsForColleagues(t *testing.T) {
 		})
 	}
 }
+
+func TestBrowserOtherTabAlertsOnlyForUnseenMessages(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	board, chats := startShift(t, v, "Mia", "Jo")
+	team := &stafftest.Screen{Browser: board.Tab(), T: t, Live: v}
+	team.Open("/team?with=ben")
+	team.WaitFor(`$("#duty").textContent`)
+	board.Run(`Object.defineProperty(document, "hidden", {value: false}), true`)
+
+	leaveWindow(team)
+	returnToWindow(board)
+	v.PostAsPatron("mine0", chats[0], "l2", "It is a map.")
+	v.PostAsPatron("mine1", chats[1], "l2", "Hello?")
+	team.WaitFor(`notes.join() === "New message from Jo"`)
+	board.WaitFor(`document.title.startsWith("(1)")`)
+
+	leaveWindow(board)
+	returnToWindow(team)
+	v.As("ben").Post("/team?with=ana", "text", "Tea?")
+	v.PostAsPatron("mine0", chats[0], "l3", "From 1921.")
+	board.WaitFor(`notes.join() === "New message from Mia"`)
+}

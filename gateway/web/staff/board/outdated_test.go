@@ -86,3 +86,30 @@ func TestBrowserEndShiftButtonStaysInView(t *testing.T) {
 	s.Open("/sign-out/chats")
 	s.WaitInView("end-shift", "#hand-over-form .main")
 }
+
+func TestBrowserWaitReminderLeavesLog(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v, "Mia")
+	const reminded = `$("#pane-lines").textContent.includes("expects your answer")`
+	s.Say("!wait 1 1")
+	s.WaitFor(`$("#quick-wait").hidden`)
+
+	for _, response := range []string{"!wait 1 1", "They are upstairs."} {
+		v.AdvanceClock(45 * time.Second)
+		s.WaitFor(reminded)
+		s.Say(response)
+		s.WaitFor(`!` + reminded)
+	}
+}
+
+func TestBrowserCloseDialogEndsWhenTransferIsAccepted(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	v.OpenBoard(v.Session("ben"), stafftest.Object{"show": "online"}).WaitFor("board")
+	s, chats := startShift(t, v, "Mia")
+	v.Do("ana", &desk.TransferChat{Chat: chats[0], To: "ben"})
+	s.Choose("close")
+	s.WaitFor(`$("dialog[open]")?.textContent.includes("Ben has not accepted")`)
+
+	v.Do("ben", &desk.AcceptTransfer{Chat: chats[0]})
+	s.WaitFor(`!$("dialog[open]") && $("#pane-lines").textContent.includes("Ben claimed this chat")`)
+}

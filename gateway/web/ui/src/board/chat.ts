@@ -86,6 +86,7 @@ export class Chat {
       return false;
     }
     this.lines.splice(i, 0, l);
+    if (l.from === "staff" && !l.note) this.forgetResult("wait");
     for (const t of this.told) {
       if (t.answer.seq && t.answer.seq >= l.seq) t.after = Math.max(t.after, l.n); // a result can arrive before its line
     }

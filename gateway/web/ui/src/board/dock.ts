@@ -452,12 +452,13 @@ export class Dock {
   }
 
   private alertIfUnseen(chat: number, l: Line): void {
-    if (l.mine || l.from === "system" || this.inView(chat)) return;
+    if (l.mine || l.from === "system") return;
+    if (this.inView(chat)) return this.tabs.saw(l.seq);
 
     this.unread.set(chat, (this.unread.get(chat) ?? 0) + 1);
     this.newest.set(chat, l.seq);
     this.mark();
-    this.alerts.line(chat, this.sender(chat, l), l.file?.name ?? l.text);
+    this.tabs.unlessSeen(l.seq, (): void => this.alerts.line(chat, this.sender(chat, l), l.file?.name ?? l.text));
   }
 
   /** Lists a colleague's message, and alerts the user unless they are reading that conversation in Team chat. */
@@ -466,7 +467,8 @@ export class Dock {
 
     const conversation = new URL(document.getElementById("team-log")?.dataset["url"] ?? "/", location.href);
     const reading = hasAttention() && conversation.searchParams.get("with") === f.from;
-    if (!reading) this.alerts.line(0, f.by ?? "a colleague", f.text ?? "");
+    if (reading) this.tabs.saw(f.seq);
+    else this.tabs.unlessSeen(f.seq, (): void => this.alerts.line(0, f.by ?? "a colleague", f.text ?? ""));
   }
 
   /** Says something about a chat: in it, if it is open on this page. An alert is heard, and stands in the dock if another chat is open. */
@@ -485,7 +487,9 @@ export class Dock {
     if (!c) return;
     if (f.in_pane) return announce(chat === this.pane.number ? text : "");
 
-    c.say(text, false, button ? [{ label: button.label, text: "", form: button.name }] : []);
+    const isReminder = button?.name === "wait"; // a late result of the wait command
+    if (isReminder) c.forgetResult("wait");
+    c.say(text, false, button ? [{ label: button.label, text: "", form: button.name }] : [], isReminder ? { command: "wait" } : {});
     if (c.number === this.pane.number) this.pane.draw();
   }
 

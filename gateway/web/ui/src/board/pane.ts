@@ -60,6 +60,7 @@ export class Pane {
   private chat: Chat | null = null;
   private readonly typedEmails = new TypedEmails((address) => void this.submit("email", { text: [address] }));
   private covered = 0; // commands that are under way: a line that comes meanwhile may be behind their dialog, and counts as unread
+  private closingOwn = false; // the Close dialog was opened for the user's own chat
   private typed = 0;
   private typingTimer = 0;
   private readonly files: BoardUploads | null;
@@ -185,6 +186,7 @@ export class Pane {
     this.answers.show(c);
     this.patron.show(c);
     if (!h) return this.blank();
+    if (this.closingOwn && !h.mine) $<HTMLDialogElement>("dock-form").close();
     this.facts(h);
     this.syncTicketForm();
     this.actions.show(h.commands);
@@ -271,6 +273,7 @@ export class Pane {
     const warning = leaves && c.ticketDraft ? "You started a ticket for this chat, but haven’t created it." : "";
 
     this.covered++;
+    this.closingOwn = command === "close" && Boolean(c.head?.mine);
     const form = own ?? (await this.link.form(c.number, command));
     let answer: Answer | null = null;
     if (typeof form === "string") c.say(form, true);
@@ -278,6 +281,7 @@ export class Pane {
     else if (own) answer = await fill(own, send);
     else if (warning) answer = await fill({ ...form, warnings: [...(form.warnings ?? []), warning] }, send, typed);
     else answer = await (form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden") ? fill(form, send, typed) : send({}));
+    this.closingOwn = false;
     this.covered--;
     if (answer) this.answered(c, answer, still);
     else this.draw();
@@ -343,7 +347,7 @@ export class Pane {
     const steps = a.steps ?? [];
     if (a.held) c.dropped = "";
     if (!a.refused && !a.failed && !steps.length && undoable.includes(a.command ?? "")) steps.push({ label: "Undo", text: "!undo" });
-    if (a.seq && (a.command === "close" || a.command === "transfer")) c.forgetResult(a.command);
+    if (a.seq && (a.command === "close" || a.command === "transfer" || a.command === "wait")) c.forgetResult(a.command);
     c.heldReason = a.held ? a : null;
     if (a.held || repeatsLog(c, a)) announce(a.text ?? "");
     else if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.failed), steps, a);
