@@ -3,6 +3,7 @@
 package desksim
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 	"testing"
@@ -12,9 +13,25 @@ import (
 	"refdesk/cluster/testenv"
 )
 
+// lateNoteLog returns a log that adds a note to a purged chat after its text retention period.
+func lateNoteLog(t *testing.T) []Entry {
+	s := newScript(t, desk.Level)
+	chat := s.must(ana, &desk.StartPractice{Question: s.text()}).Chat
+	s.must(ana, &desk.ClaimChat{Chat: chat})
+	s.must(ana, &desk.CloseChat{Chat: chat})
+	s.pass(day)
+	s.pass((desk.DefaultTextYears + 1) * 365 * day)
+
+	note := s.must(desk.StaffActor("root", ""), &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: s.text()})
+	if note.Line != 1 {
+		t.Fatalf("got line %d for the late note, want 1", note.Line)
+	}
+	return s.log
+}
+
 func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 	seen := map[desk.EventKind]int{}
-	for seed, log := range propertyLogs() {
+	for seed, log := range append(slices.Clone(propertyLogs()), lateNoteLog(t)) {
 		state := desktest.NewMemory()
 		lines := map[uint64]uint64{}
 		owners := map[uint64]string{}
@@ -37,7 +54,7 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 						t.Fatalf("seed %d: line %d follows %d in %s", seed, e.Line, previous, entry)
 					}
 					lines[e.Chat] = e.Line
-				case desk.ConversationGone:
+				case desk.ConversationGone, desk.ConversationImported: // imported lines have no events
 					delete(lines, e.Chat)
 				case desk.ChatClaimed:
 					if owner := owners[e.Chat]; owner != "" && owner != e.To {
@@ -49,6 +66,15 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 				case desk.ChatReopened:
 					owners[e.Chat] = e.Staff
 				}
+			}
+
+			// Text retention restarts a chat's numbering. A purged chat has no lines left to remove, so no
+			// event announces that.
+			if _, expires := entry.Envelope.Command.(*desk.Expire); expires {
+				maps.DeleteFunc(lines, func(number, _ uint64) bool {
+					chat, err := state.Reader(nodeActor).Chat(number)
+					return err == nil && chat.NoStore && chat.Masked && chat.Lines == 0
+				})
 			}
 		}
 	}
