@@ -25,11 +25,7 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 		return reply
 	}
 
-	for _, part := range s.withMerged(t) {
-		if !sameAddress(part.Email, t.Email) {
-			continue
-		}
-
+	for _, part := range s.withOwnMerged(t) {
 		for _, e := range find[TicketEntry](s, Range{Prefix: string(part.key())}) {
 			if e.Mail == OutWanted && containsAddress(e.Recipients, old) {
 				s.queueEnvelope(e, "", addressChangedReason)
@@ -44,6 +40,18 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 		}
 	}
 	return reply
+}
+
+// withOwnMerged returns t and the same patron's tickets that were merged into it. Like correctMerged, it
+// follows Links, because t has no Parts once it is merged itself.
+func (s *state) withOwnMerged(t *Ticket) []*Ticket {
+	all := []*Ticket{t}
+	for _, n := range t.Links {
+		if part := s.loadTicket(n); part != nil && part.Merged == t.Number && sameAddress(part.Email, t.Email) {
+			all = append(all, s.withOwnMerged(part)...)
+		}
+	}
+	return all
 }
 
 // cancelMail ends the delivery of an email. It fails, or becomes doubtful if the server may have it.

@@ -15,8 +15,7 @@ type timeShift struct {
 	by    time.Duration // negative
 }
 
-// rewind sets desk time back from from to s.now. It cannot be undone, so the command must not be
-// refused afterwards.
+// rewind sets desk time back from from to s.now.
 func (s *state) rewind(status *TimeStatus, from Time) {
 	shift := timeShift{first: s.now + 1, by: s.now.Sub(from)}
 	undone := status.jumpOver(s.now)
