@@ -33,7 +33,8 @@ type authorInfo struct {
 }
 
 // authorOf determines a message's author. Forms and lists send from their own address and name the
-// author in Reply-To or the body. Any other possible reply addresses are only offered to staff.
+// author in Reply-To or the body. Any other possible reply addresses are only offered to staff,
+// because patrons also forward strangers' emails to ask whether they are genuine.
 func (ib *Inbox) authorOf(m *mail.Message, v mail.Verdict, candidates []desk.MailCandidate, own mail.Own) authorInfo {
 	from := m.FromAddress()
 	w := authorInfo{Address: from}

@@ -140,7 +140,7 @@ func (p Person) redactMentions(src Source, x record, level uint64) bool {
 }
 
 // matcherFor returns the matcher for a record. Where the patron's or sender's name differs from the
-// person's only in accents, it keeps that spelling.
+// person's only in accents, it keeps that spelling: Hùng and Hưng are different people.
 func (p Person) matcherFor(src Source, x record, level uint64) mask.Person {
 	matcher := p.matcher(level)
 	if p.Name != "" && slices.ContainsFunc(namesOn(src, x), matcher.NearlyNamed) {

@@ -25,8 +25,9 @@ func ReachText(locale string) string {
 }
 
 // ReachPatron emails a person whom the directory lists under the name in a missed chat, to ask
-// whether the chat was theirs. It creates a ticket that contains Text and nothing from the chat:
-// neither the patron's chat page nor the email mentions the other. The chat leaves the missed list.
+// whether the chat was theirs. It creates a ticket that contains Text and nothing from the chat,
+// because two people can share a name. Neither the patron's chat page nor the email mentions the
+// other. The chat leaves the missed list.
 //
 // It fails with NotAllowed "missed" if the chat was not missed, Exists "email" if the patron gave
 // an address (use OpenTicket), and Busy "email" after three such emails to the address in a day.
