@@ -41,9 +41,19 @@ func (w *Worker) Wake() {
 }
 
 func (w *Worker) run() {
+	growStack(0)
 	for w.takePending() {
 		w.work()
 	}
+}
+
+// growStack enlarges a new goroutine's stack to the 16 KiB that reading from the store needs. That is
+// cheap while the stack is empty. Otherwise the runtime copies it several times during every run.
+//
+//go:noinline
+func growStack(i int) byte {
+	var frame [8 << 10]byte
+	return frame[i] // the variable index keeps the compiler from removing the array
 }
 
 // takePending consumes the pending request. If it returns false, the goroutine must exit.
