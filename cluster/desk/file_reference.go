@@ -57,16 +57,32 @@ func FileReferenced(src Source, hash string) bool {
 func ReferencedFiles(src Source, after string, n int) []string {
 	var out []string
 	for _, t := range fileTables() {
-		r := Range{Index: byHash, Limit: n}
-		if after != "" {
-			r.After = hashEntry(after).Value
-		}
-		for value := range src.Scan(t, r) {
-			out = append(out, strings.TrimSuffix(value, "\x00"))
-		}
+		out = append(out, referencedFilesIn(src, t, after, n)...)
 	}
 
 	return firstN(unique(out), n)
+}
+
+// referencedFilesIn returns at least n distinct hashes from one table, or all that remain. Records can
+// share a file, so that may take several scans.
+func referencedFilesIn(src Source, t Table, after string, n int) (hashes []string) {
+	r := Range{Index: byHash, Limit: n}
+	if after != "" {
+		r.After = hashEntry(after).Value
+	}
+
+	for {
+		before := len(hashes)
+		for value := range src.Scan(t, r) {
+			if value != r.After {
+				hashes = append(hashes, strings.TrimSuffix(value, "\x00"))
+				r.After = value
+			}
+		}
+		if len(hashes) >= n || len(hashes) == before {
+			return hashes
+		}
+	}
 }
 
 // EachFile calls f with the hash of every file that a record refers to, until f returns an error. A
