@@ -132,7 +132,7 @@ dev: go
 build test lint apidiff: export GOGC ?= 400
 
 build: go
-	@[ -e bin/refdesk ] || echo "The first build takes about four minutes on two cores. It lists each package that it compiles."
+	@[ -e bin/refdesk ] || echo "The first build takes two to six minutes on two cores. It lists each package that it compiles."
 	$(RELEASE) $(if $(wildcard bin/refdesk),,-v) -o bin/refdesk ./cmd/refdesk
 
 PACKAGING := cmd/internal/packaging
