@@ -816,7 +816,7 @@ const (
 	featureRequeueOfflineClaims feature = level9
 )
 
-// Level 10 is not released yet, so new features go here.
+// Features of level 10.
 const (
 	// featureGuardedAddresses lets only staff who may read an answered ticket change its patron's
 	// address. A correction cancels unsent copies, and only whole addresses count as given by a patron.

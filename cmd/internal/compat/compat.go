@@ -30,8 +30,9 @@ const (
 	SixthRelease   = "cbf531f78712ce6dfd8bdb0f93f4a67751aeb416" // 0.6.0
 	SeventhRelease = "aace285784d93e1a5a7b823a6336451f384ca818" // 0.7.0
 	EighthRelease  = "acd6c308082ba08f88655c914fbca0f8de47999e" // 0.8.0
+	NinthRelease   = "a916477432a265fbb5609e346a780e42a911ac81" // 0.9.0
 
-	LastRelease = EighthRelease
+	LastRelease = NinthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -51,6 +52,7 @@ func Releases() []Release {
 		{SixthRelease, 7},
 		{SeventhRelease, 8},
 		{EighthRelease, 9},
+		{NinthRelease, 10},
 	}
 }
 
