@@ -829,3 +829,13 @@ const (
 	// featureRecoveredPanics makes Apply roll back and refuse a command that panics.
 	featureRecoveredPanics feature = level10
 )
+
+// Level 11 is not released yet, so new features go here.
+const (
+	// featureProposalStopsReplies fails a ticket's unsent replies to the patron when its first address
+	// proposal arrives, if accepting the proposal would resend them.
+	featureProposalStopsReplies feature = level11
+
+	// featureRemovedCcStopsReplies cancels the unsent copies of replies to an address that is removed from Cc.
+	featureRemovedCcStopsReplies feature = level11
+)
