@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package webtest drives a headless Chromium or Firefox in tests, emulates user preferences and
+// Package webtest drives Chromium, Firefox or WebKit in tests, emulates user preferences and
 // runs axe-core. If a required tool is missing, the test is skipped, or fails if CI=true.
 package webtest
 
@@ -65,6 +65,7 @@ func launch(path, dir string) (ctx context.Context, end func()) {
 		chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("disable-quic", true),
 		chromedp.Flag("autoplay-policy", "document-user-activation-required"), // as in desktop Chromium
+		chromedp.Flag("hide-scrollbars", false),                               // they take up room, as on Windows
 		chromedp.Flag("no-pings", true),
 		chromedp.Flag("disable-site-isolation-trials", true), // so that tests reach the frames of other sites
 		chromedp.WSURLReadTimeout(testenv.Patience))...)

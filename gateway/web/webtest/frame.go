@@ -19,22 +19,27 @@ import (
 // runs in an isolated world, so it sees the DOM but not the frame's script globals.
 func (b *Browser) UntilInFrame(expr string) error {
 	return testenv.Poll(func() error {
-		var world page.CreateIsolatedWorldResult
-		err := b.run(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
-			got, err := cdp.Call(ctx, target, page.GetFrameTree, cdp.Empty{})
-			if err != nil || len(got.FrameTree.ChildFrames) == 0 {
-				return errors.Join(err, errors.New("there is no frame"))
-			}
-			params := page.CreateIsolatedWorldParams{FrameID: got.FrameTree.ChildFrames[0].Frame.ID, WorldName: "test"}
-			world, err = cdp.Call(ctx, target, page.CreateIsolatedWorld, params)
-			return err
-		}))
+		inFrame, err := b.firstFrame()
 		if err != nil {
 			return err
 		}
-
-		return b.waitTrue(expr, func(p *runtime.EvaluateParams) { p.ContextID = world.ExecutionContextID })
+		return b.waitTrue(expr, inFrame)
 	})
+}
+
+// firstFrame returns the option that evaluates a script in an isolated world of the first frame.
+func (b *Browser) firstFrame() (chromedp.EvaluateOption, error) {
+	var world page.CreateIsolatedWorldResult
+	err := b.run(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		got, err := cdp.Call(ctx, target, page.GetFrameTree, cdp.Empty{})
+		if err != nil || len(got.FrameTree.ChildFrames) == 0 {
+			return errors.Join(err, errors.New("there is no frame"))
+		}
+		params := page.CreateIsolatedWorldParams{FrameID: got.FrameTree.ChildFrames[0].Frame.ID, WorldName: "test"}
+		world, err = cdp.Call(ctx, target, page.CreateIsolatedWorld, params)
+		return err
+	}))
+	return func(p *runtime.EvaluateParams) { p.ContextID = world.ExecutionContextID }, err
 }
 
 // Console starts recording console warnings and errors, and returns a function that lists them.

@@ -39,13 +39,26 @@ func (b *Browser) Steady(state string) {
 }
 
 // report evaluates script and reports each string it returns as a test error.
-func (b *Browser) report(state, script string) {
+func (b *Browser) report(state, script string, options ...chromedp.EvaluateOption) {
 	b.t.Helper()
-	found, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[]string](script, chromedp.EvalAwaitPromise))
+	options = append(options, chromedp.EvalAwaitPromise)
+	found, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[]string](script, options...))
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	for _, f := range found {
 		b.t.Errorf("layout fault in %s: %s", state, f)
+	}
+}
+
+// report evaluates script and reports each string it returns as a test error.
+func (b *WebKit) report(state, script string) {
+	b.t.Helper()
+	var found []string
+	if err := b.evaluate(script, &found); err != nil {
+		b.t.Fatal(err)
+	}
+	for _, f := range found {
+		b.t.Errorf("layout fault in %s, in WebKit: %s", state, f)
 	}
 }

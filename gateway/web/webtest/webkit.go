@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"testing"
 	"time"
@@ -25,7 +26,7 @@ type WebKit struct {
 	url string // base URL of commands
 }
 
-// StartWebKit opens a window of 1280 × 650 pixels on a private display, until the test ends.
+// StartWebKit opens a window of the laptop size on a private display, until the test ends.
 func StartWebKit(t testing.TB) *WebKit {
 	t.Helper()
 	testenv.Integration(t)
@@ -40,7 +41,7 @@ func StartWebKit(t testing.TB) *WebKit {
 	driver := testenv.Command("WebKitWebDriver", "--host=127.0.0.1", "--port="+port)
 	driver.Env = []string{
 		"PATH=" + os.Getenv("PATH"),
-		"HOME=" + t.TempDir(),
+		"HOME=" + webKitHome(t),
 		"DISPLAY=" + startDisplay(t),
 		"LANG=C.UTF-8",
 
@@ -64,8 +65,42 @@ func StartWebKit(t testing.TB) *WebKit {
 	}
 
 	b.url += "/" + session.SessionID
-	b.mustCall("/window/rect", object{"width": 1280, "height": 650}, nil)
+	b.Resize(LaptopWidth, LaptopHeight)
 	return b
+}
+
+// webKitHome returns a home directory whose GTK theme lets the toolbar shrink to PhoneWidth.
+func webKitHome(t testing.TB) string {
+	t.Helper()
+	home := t.TempDir()
+	dir := filepath.Join(home, ".config", "gtk-3.0")
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "gtk.css"), []byte("button { padding-left: 0; padding-right: 0; }"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return home
+}
+
+// Resize sets the size of the viewport, and waits until the page has followed. The window cannot be
+// much narrower than PhoneWidth.
+func (b *WebKit) Resize(width, height int) {
+	b.t.Helper()
+	err := testenv.Poll(func() error {
+		var got struct{ Width, Height, Toolbar int }
+		err := b.evaluate(`new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() =>
+			done({width: innerWidth, height: innerHeight, toolbar: outerHeight - innerHeight}))))`, &got)
+		if err != nil || got.Width == width && got.Height == height {
+			return err
+		}
+
+		err = b.call("/window/rect", object{"width": width, "height": height + max(got.Toolbar, 0)}, nil)
+		return errors.Join(err, fmt.Errorf("got %+v", got))
+	})
+	if err != nil {
+		b.t.Fatalf("WebKit: resize to %d × %d: %v", width, height, err)
+	}
 }
 
 // startDisplay starts an X server on a free display, and returns its name once it is ready.
@@ -77,7 +112,7 @@ func startDisplay(t testing.TB) string {
 	}
 	t.Cleanup(func() { _ = reader.Close() })
 
-	server := testenv.Command("Xvfb", "-displayfd", "3", "-screen", "0", "1280x650x24", "-nolisten", "tcp", "-noreset")
+	server := testenv.Command("Xvfb", "-displayfd", "3", "-screen", "0", "1600x1000x24", "-nolisten", "tcp", "-noreset")
 	server.ExtraFiles = []*os.File{writer}
 	t.Cleanup(func() { _ = server.Wait() })
 	testenv.StartGroup(t, server)
@@ -141,10 +176,10 @@ func (b *WebKit) Navigate(url string) {
 	b.mustCall("/url", object{"url": url}, nil)
 }
 
-// webDriverKeys has WebDriver's codes for Tab and Enter.
-var webDriverKeys = map[rune]rune{'\t': '\ue004', '\r': '\ue006'}
+// webDriverKeys has WebDriver's codes for Tab, Enter and Escape.
+var webDriverKeys = map[rune]rune{'\t': '\ue004', '\r': '\ue006', '\x1b': '\ue00c'}
 
-// Type presses keys, wherever the focus is. "\t" is Tab, and "\r" is Enter.
+// Type presses keys, wherever the focus is. "\t" is Tab, "\r" is Enter, and "\x1b" is Escape.
 func (b *WebKit) Type(keys string) {
 	b.t.Helper()
 	var actions []object
@@ -165,15 +200,23 @@ func (b *WebKit) Until(expr string) error {
 // UntilInFrame is like Until, but evaluates expr in the iframe that the expression frame returns.
 func (b *WebKit) UntilInFrame(frame, expr string) error {
 	return testenv.Poll(func() error {
-		var element object
-		if err := b.evaluate(frame, &element); err != nil {
-			return err
-		}
-		if err := b.call("/frame", object{"id": element}, nil); err != nil {
+		if err := b.enterFrame(frame); err != nil {
 			return err
 		}
 		return errors.Join(b.checkTrue(expr), b.call("/frame", object{"id": nil}, nil))
 	})
+}
+
+// enterFrame directs later commands to the iframe that the expression frame returns.
+func (b *WebKit) enterFrame(frame string) error {
+	var element object
+	if err := b.evaluate(frame, &element); err != nil {
+		return err
+	}
+	if element == nil {
+		return errors.New("there is no frame")
+	}
+	return b.call("/frame", object{"id": element}, nil)
 }
 
 func (b *WebKit) checkTrue(expr string) error {
