@@ -39,6 +39,24 @@ func isBadSetting(c desk.Command) bool {
 	return ok && x.Setting.Name == "bad"
 }
 
+func isBadSettingOnVictim(tx desk.Tx, c desk.Command) bool {
+	_, isVictim := tx.Get("meta", "victim")
+	return isVictim && isBadSetting(c)
+}
+
+func markVictim(t *testing.T, c *Cluster) {
+	t.Helper()
+	tx, err := c.store.Begin()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	tx.Put("meta", "victim", []byte{1}, nil, nil) // outside the digest
+	if err := tx.Commit(); err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestFailedNodeSkipsNoEntries(t *testing.T) {
 	t.Parallel()
 	d := startDesk(t, 3, nil)
@@ -110,10 +128,7 @@ func TestPanicOnEveryNodeRefusesCommand(t *testing.T) {
 }
 
 func TestPanicOnOneNodeStopsOnlyThatNode(t *testing.T) {
-	plantPanic(t, func(tx desk.Tx, c desk.Command) bool {
-		_, isVictim := tx.Get("meta", "victim")
-		return isVictim && isBadSetting(c)
-	})
+	plantPanic(t, isBadSettingOnVictim)
 
 	for _, role := range []string{"follower", "leader"} {
 		t.Run(role, func(t *testing.T) {
@@ -125,14 +140,7 @@ func TestPanicOnOneNodeStopsOnlyThatNode(t *testing.T) {
 			d.waitConverged()
 
 			c := d.nodes[victim]
-			tx, err := c.store.Begin()
-			if err != nil {
-				t.Fatal(err)
-			}
-			tx.Put("meta", "victim", []byte{1}, nil, nil) // outside the digest
-			if err := tx.Commit(); err != nil {
-				t.Fatal(err)
-			}
+			markVictim(t, c)
 
 			ctx, cancel := context.WithTimeout(t.Context(), stepTimeout)
 			defer cancel()
@@ -148,6 +156,40 @@ func TestPanicOnOneNodeStopsOnlyThatNode(t *testing.T) {
 			d.waitConverged()
 		})
 	}
+}
+
+// With one node down, no digest has a majority, so the leader's stops the follower.
+func TestRecoverRefusesDivergedNode(t *testing.T) {
+	plantPanic(t, isBadSettingOnVictim)
+	d := startDesk(t, 3, nil)
+	d.kill(d.other(d.leader()))
+	d.waitConverged()
+
+	leader := d.leader()
+	diverged := d.other(leader)
+	follower := d.nodes[diverged]
+	markVictim(t, d.nodes[leader])
+	_, _ = d.nodes[leader].Do(timeoutContext(t), setting("bad", "x"))
+	delete(d.nodes, diverged)
+	if err := follower.Run(timeoutContext(t)); !errors.Is(err, desk.ErrDiverged) {
+		t.Fatalf("Run = %v, want ErrDiverged", err)
+	}
+	d.kill(leader)
+
+	dir := filepath.Join(d.dir, diverged)
+	for _, force := range []bool{false, true, false} {
+		r, err := consensus.Recover(dir, diverged, nil, force)
+		if !errors.Is(err, desk.ErrDiverged) || len(r.Lost) != 2 {
+			t.Errorf("force = %t: got %+v, %v, want ErrDiverged and unchanged members", force, r, err)
+		}
+	}
+
+	if _, err := consensus.Recover(filepath.Join(d.dir, leader), leader, nil, true); err != nil {
+		t.Fatal(err)
+	}
+	d.open(leader)
+	d.waitReady()
+	d.do(leader, setting("good", "x"))
 }
 
 func TestNodeServesDespitePanicsAtStartup(t *testing.T) {

@@ -22,9 +22,8 @@ func (n *Node) checkConsistency(newest *snapshot.Marker) error {
 	}
 
 	applied := n.store.Applied()
-	if newest != nil && newest.Copy == "" && applied.Index < newest.Applied {
-		return fmt.Errorf("the database in %s is missing or out of date: it ends at entry %d, but previously reached %d; %s",
-			n.cfg.Dir, applied.Index, newest.Applied, raftlog.Rejoin)
+	if err := checkDatabaseAge(n.cfg.Dir, applied.Index, newest); err != nil {
+		return fmt.Errorf("%w; %s", err, raftlog.ReplaceAdvice)
 	}
 
 	if newest != nil && last < newest.Index {
@@ -50,10 +49,19 @@ func (n *Node) checkConsistency(newest *snapshot.Marker) error {
 	}
 	if last < applied.Index || term < applied.Term {
 		return fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d of term %d, and the database has entry %d of term %d; %s",
-			n.cfg.Dir, last, term, applied.Index, applied.Term, raftlog.Rejoin)
+			n.cfg.Dir, last, term, applied.Index, applied.Term, raftlog.ReplaceAdvice)
 	}
 
 	return n.wal.Check(min(applied.Index, newest.End()))
+}
+
+// checkDatabaseAge fails if the database is older than the snapshot marker that was taken of it.
+func checkDatabaseAge(dir string, applied uint64, newest *snapshot.Marker) error {
+	if newest != nil && newest.Copy == "" && applied < newest.Applied {
+		return fmt.Errorf("the database in %s is missing or out of date: it ends at entry %d, but previously reached %d",
+			dir, applied, newest.Applied)
+	}
+	return nil
 }
 
 // repairMarker writes a new snapshot marker if there is a gap between the current one and the log,
@@ -67,7 +75,7 @@ func (n *Node) repairMarker(newest *snapshot.Marker, applied store.Applied) erro
 		return nil
 	}
 	if applied.Index+1 < first || applied.ConfigIndex == 0 {
-		return fmt.Errorf("the log in %s begins at entry %d, and the database ends at %d; %s", n.cfg.Dir, first, applied.Index, raftlog.Rejoin)
+		return fmt.Errorf("the log in %s begins at entry %d, and the database ends at %d; %s", n.cfg.Dir, first, applied.Index, raftlog.ReplaceAdvice)
 	}
 
 	return n.snaps.Keep(&snapshot.Marker{

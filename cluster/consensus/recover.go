@@ -39,8 +39,9 @@ type Recovery struct {
 }
 
 // Recover turns a stopped node into a single-node cluster after a permanent loss of quorum. Entries
-// that only the other nodes had are lost. Without force, it only reports what it would do. key is
-// desk.key, and older holds the previous keys.
+// that only the other nodes had are lost. Without force, it only reports what it would do. Either
+// way, it refuses a node that cannot apply its own log. key is desk.key, and older holds the
+// previous keys.
 func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recovery, err error) {
 	if _, err := os.Stat(filepath.Join(dir, "log")); err != nil {
 		return r, fmt.Errorf("there is no desk in %s: %w", dir, err)
@@ -87,6 +88,11 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 	}
 
 	slices.Sort(r.Lost)
+	if err := checkRecoverable(dir, w, s, snapshots.Newest()); err != nil {
+		return r, fmt.Errorf("%s can't be recovered, because it would not start: %w. Nothing was changed. "+
+			"Keep every node's data, and recover another node or restore a backup", id, err)
+	}
+
 	switch {
 	case !found:
 		return r, fmt.Errorf("the desk in %s has the nodes %v, but not %q; set cluster.id to this node's original ID", dir, r.Lost, id)
@@ -97,6 +103,38 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 	}
 
 	return r, recoverLog(dir, id, w, last, term)
+}
+
+// checkRecoverable applies the rest of the log in a transaction that it rolls back. A recovered node
+// commits all of those entries, including the digest check that stopped it if it has diverged.
+func checkRecoverable(dir string, w *raftlog.Log, s *store.Store, newest *snapshot.Marker) error {
+	applied := s.Applied().Index
+	if err := checkDatabaseAge(dir, applied, newest); err != nil {
+		return err
+	}
+
+	last, err := w.LastIndex()
+	if err != nil {
+		return err
+	}
+
+	tx, err := s.Begin()
+	if err != nil {
+		return err
+	}
+	defer tx.Rollback()
+
+	for i := applied + 1; i <= last; i++ {
+		var l raft.Log
+		err := w.GetLog(i, &l)
+		if err == nil && l.Type == raft.LogCommand {
+			_, _, err = applyOne(tx, &l)
+		}
+		if err != nil {
+			return fmt.Errorf("log entry %d: %w", i, err)
+		}
+	}
+	return nil
 }
 
 // readRaftState returns the last log index, the current term and the latest configuration.

@@ -3,6 +3,7 @@
 package consensus
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/raftlog"
 	"refdesk/cluster/snapshot"
 	"refdesk/cluster/wire"
 )
@@ -42,6 +44,9 @@ func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 
 	results := make([]result, len(logs))
 	events, err := m.apply(logs, done, results)
+	if errors.Is(err, desk.ErrDiverged) {
+		err = fmt.Errorf("%w; %s", err, raftlog.ReplaceAdvice)
+	}
 	if err != nil {
 		m.n.life.Fail(err)
 		return out

@@ -246,7 +246,7 @@ func (m *Members) Removed(by string) {
 	case b.leaving || m.leaveRequested.Load():
 		m.life.End(ErrLeft)
 	case time.Since(m.node.Raft().LastContact()) > silenceTimeout:
-		m.life.Fail(fmt.Errorf("this node, %s, was removed from the cluster (according to node %s); empty its directory and rejoin with a new ID", m.cfg.ID, by))
+		m.life.Fail(fmt.Errorf("this node, %s, was removed from the cluster (according to node %s); move its data aside and rejoin with a new ID", m.cfg.ID, by))
 	}
 }
 

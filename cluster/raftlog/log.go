@@ -83,7 +83,7 @@ func Open(o Options, fail func(error)) (*Log, error) {
 	}
 
 	if lastAtClose := keys.LastAtClose(); last < lastAtClose {
-		err = fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d, and it had %d when it was closed; %s", dir, last, lastAtClose, Rejoin)
+		err = fmt.Errorf("the log in %s is missing or truncated: it ends at entry %d, and it had %d when it was closed; %s", dir, last, lastAtClose, ReplaceAdvice)
 	} else {
 		err = keys.MarkInUse()
 	}
@@ -231,7 +231,7 @@ func (w *Log) Close(clean bool) error {
 func (w *Log) GetLog(index uint64, l *raft.Log) error {
 	err := w.Read(index, l)
 	if err != nil && !errors.Is(err, raft.ErrLogNotFound) && !errors.Is(err, wal.ErrClosed) {
-		w.fail(fmt.Errorf("the log in %s is damaged: entry %d: %w; %s", w.dir, index, err, Rejoin))
+		w.fail(fmt.Errorf("the log in %s is damaged: entry %d: %w; %s", w.dir, index, err, ReplaceAdvice))
 	}
 	return err
 }
@@ -273,8 +273,8 @@ func (h *hangDetector) hung(now, since time.Duration) bool {
 	return since != 0 && now-max(since, h.resumedAt) > writeTimeout
 }
 
-// Rejoin is the advice appended to errors about unrecoverable node data.
-const Rejoin = "empty the directory and rejoin the cluster with a new ID, or restore a backup"
+// ReplaceAdvice is the advice appended to errors about unrecoverable node data.
+const ReplaceAdvice = "keep this data, and replace the node or restore a backup; see docs/operations/troubleshooting.md"
 
 // Drop removes all entries up to last.
 func (w *Log) Drop(last uint64) error {
@@ -308,7 +308,7 @@ func (w *Log) Check(after uint64) error {
 			_, _, _, err = wire.Split(l.Data)
 		}
 		if err != nil {
-			return fmt.Errorf("the log in %s is damaged: entry %d: %w; %s", w.dir, i, err, Rejoin)
+			return fmt.Errorf("the log in %s is damaged: entry %d: %w; %s", w.dir, i, err, ReplaceAdvice)
 		}
 	}
 

@@ -34,12 +34,14 @@ func runRecover(_ context.Context, in *invocation) error {
 		r.ID, r.ID, r.Last)
 	fmt.Fprintf(in.stdout, "If a majority of the nodes can still be started, start those instead to avoid data loss.\n"+
 		"If any of %s keeps running or restarts with its old data, there would be two desks (split "+
-		"brain): remove their directories first.\n", lost)
+		"brain): disable them and move their data aside first.\n"+
+		"Keep that data until the recovered desk has a verified backup; see docs/operations/troubleshooting.md.\n", lost)
 	if !*force {
 		return errors.New("nothing was changed; add --force to proceed")
 	}
 
-	fmt.Fprintf(in.stdout, "\nDone. Start it with %s, then add nodes with refdesk token and refdesk join, using new node IDs.\n",
+	fmt.Fprintf(in.stdout, "\nDone. Start it with %s, and make and verify a backup.\n"+
+		"Then add nodes with refdesk token and refdesk join, using new node IDs.\n",
 		startCommand(in.configFile))
 	return nil
 }
