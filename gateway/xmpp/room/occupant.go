@@ -78,6 +78,7 @@ func (s *Service) readNicks(r desk.Reader) map[string]string {
 func (s *Service) nick(r desk.Reader, account string) string {
 	if s.nicks == nil {
 		s.nicks = s.readNicks(r)
+		s.nicksSeq = r.Cursor().Seq
 	}
 	return cmp.Or(s.nicks[account], account)
 }

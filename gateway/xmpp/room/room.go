@@ -70,8 +70,9 @@ type Service struct {
 	joining map[joinKey]*localClient // clients whose JoinRoom is in progress
 
 	// Only jobs use the following fields.
-	rooms map[string]*room  // rooms with local clients, by department
-	nicks map[string]string // by account; nil: not read yet
+	rooms    map[string]*room  // rooms with local clients, by department
+	nicks    map[string]string // by account; nil: not read yet
+	nicksSeq uint64            // the last event that nicks reflects
 }
 
 var _ gateway.Subscriber = (*Service)(nil)
@@ -218,7 +219,9 @@ func (s *Service) handle(ctx context.Context, e desk.Event) {
 			s.sendSubject(ctx, r, false, r.clients()...)
 		}
 	case desk.StaffChanged, desk.StaffDisabled:
-		s.nicks = nil
+		if e.Seq > s.nicksSeq { // during an import, one reading covers many events
+			s.nicks = nil
+		}
 		for _, r := range s.rooms {
 			s.evictNonMember(ctx, r, e.Staff)
 			s.refresh(ctx, r)

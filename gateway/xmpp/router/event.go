@@ -96,7 +96,9 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		m.closeStream(e)
 		m.reportLateLoss(ctx, e)
 		m.colleaguePresence(ctx, e)
-	case desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged, desk.LibraryChanged:
+	case desk.StaffChanged, desk.StaffDisabled:
+		m.refreshColleague(ctx, e.Staff)
+	case desk.DepartmentChanged, desk.LibraryChanged:
 		m.refreshPermanent(ctx)
 	case desk.AccountDataChanged:
 		local := slices.ContainsFunc(m.allClients(), func(c *client) bool { return c.s.ID() == e.Session })

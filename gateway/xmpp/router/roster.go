@@ -26,19 +26,29 @@ func (m *member) permanentContacts(r desk.Reader) []contact {
 		}
 	}
 
+	out = append(out, m.colleagueContacts(r, r.StaffList()...)...)
+	return applyOwnItems(out, r.AccountItems(xmpp.NSRoster)...)
+}
+
+// colleagueContacts returns the contacts of those staff members who belong in the roster.
+func (m *member) colleagueContacts(r desk.Reader, staff ...*desk.Staff) (out []contact) {
 	libraries := r.Libraries()
-	for _, p := range r.StaffList() {
-		if p.Account != m.account && !p.Disabled {
+	for _, p := range staff {
+		if p != nil && p.Account != m.account && !p.Disabled {
 			out = append(out, contact{
-				jid:          d.Account(p.Account),
+				jid:          m.r.domains.Account(p.Account),
 				name:         p.Name,
 				subscription: "both",
 				groups:       staffGroups(p, libraries),
 			})
 		}
 	}
+	return out
+}
 
-	for _, x := range r.AccountItems(xmpp.NSRoster) {
+// applyOwnItems applies the user's names and groups to the contacts in out, and adds the other items.
+func applyOwnItems(out []contact, items ...*desk.AccountData) []contact {
+	for _, x := range items {
 		k, ok := decodeContact(x)
 		if !ok {
 			continue
@@ -248,6 +258,28 @@ func (m *member) refreshPermanent(ctx context.Context) {
 		if !m.r.domains.IsConversation(jid) && !listed[jid] {
 			m.pushRemoval(jid)
 		}
+	}
+}
+
+// refreshColleague updates one staff member's contact. Its cost does not depend on the number of
+// staff, because an import changes hundreds while chat messages wait in the same queue.
+func (m *member) refreshColleague(ctx context.Context, account string) {
+	jid := m.r.domains.Account(account)
+	found, ok := read(ctx, m, func(r desk.Reader) ([]contact, error) {
+		p, err := optional(r.StaffMember(account))
+		out := m.colleagueContacts(r, p)
+		if data := r.AccountData(xmpp.NSRoster, jid); len(data) > 0 {
+			out = applyOwnItems(out, &desk.AccountData{Item: jid, Data: data})
+		}
+		return out, err
+	})
+
+	switch {
+	case !ok:
+	case len(found) > 0:
+		m.pushIfChanged(found[0])
+	case m.roster.get(jid) != 0:
+		m.pushRemoval(jid)
 	}
 }
 
