@@ -55,7 +55,11 @@ func runRestore(ctx context.Context, in *invocation) error {
 		return nil
 	}
 
-	fmt.Fprintf(in.stdout, "\nNever run the old desk at the same time. Add other nodes with refdesk join as usual.\n")
+	if r.Address != "" {
+		fmt.Fprintf(in.stdout, "\nNew nodes will look for this one at %s. If that is the old server, change cluster.address and cluster.listen.\n", r.Address)
+	}
+
+	fmt.Fprintln(in.stdout, "\nNever run the old desk at the same time. Once this one runs, follow \"After a restore\" in docs/operations/backup.md.")
 	fmt.Fprintln(in.stdout, "This copy will use the real mailboxes. If you are only testing the backup, don't start it: restore again with --trial.")
 	return nil
 }

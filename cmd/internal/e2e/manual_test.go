@@ -225,7 +225,7 @@ func (x *machine) systemctl(command string) {
 	switch verb {
 	case "start", "restart", "enable":
 		x.serve(x.m.unit)
-	case "stop":
+	case "stop", "disable":
 		x.stop()
 	case "reload":
 		x.assertOutput("", x.m.reload, "$MAINPID", strconv.Itoa(x.service.Process.Pid))
@@ -409,7 +409,8 @@ func (m *manual) upgrade(machines ...*machine) {
 	m.t.Helper()
 	first := machines[0]
 	first.assertOutput("", m.next("touch"))
-	m.next("apt install")
+	m.next("apt update")
+	m.next("apt install ./refdesk_NEW.deb tzdata")
 	restart := m.next("systemctl restart")
 	m.next(statusCommand)
 	for _, x := range machines {
@@ -527,6 +528,7 @@ func (m *manual) restore(old *machine, join [3]string, lose func()) *machine {
 	new.writes("docs/operations/clustering.md", "[cluster]", `    listen = ":7400"`) // the backup is older than the other nodes
 	new.assertOutput("is sound", m.nextOn(backupPage, "refdesk check"))
 	new.systemctl(m.nextOn(backupPage, "systemctl enable"))
+	new.assertOutput("This desk has a single node", m.nextOn(backupPage, statusCommand))
 	n5 := m.machine("n5")
 	n5.grow(new, join)
 	n5.assertOutput("Bea Ruiz", "refdesk staff list")
@@ -534,9 +536,14 @@ func (m *manual) restore(old *machine, join [3]string, lose func()) *machine {
 	n5.die()
 	new.systemctl(m.next("systemctl stop"))
 	new.ends(1, "n5 would be removed permanently", m.next("refdesk recover"))
+	n5.systemctl(m.next("systemctl disable"))
+	n5.assertOutput("", m.next("mv"))
+	n5.assertOutput("desk.db", "rmdir /var/lib/refdesk && ls /var/lib/refdesk.old-*/data")
 	new.assertOutput("Done.", m.next("refdesk recover"))
 	new.systemctl(m.next("systemctl start"))
 	new.until(regexp.MustCompile(`This desk has a single node`))
+	backUpAndVerify := m.next("refdesk backup") + " && " + m.next("refdesk verify")
+	new.assertOutput("no objections", backUpAndVerify, "/var/backups", m.dir+"/backups", "$(date +%F)", "today")
 	new.assertOutput("The desk has a new key", m.next("refdesk rekey"))
 	new.assertOutput("is sound", "refdesk check")
 

@@ -40,6 +40,7 @@ type Restored struct {
 	Trial      bool
 	SelfSigned bool          // browsers get a new certificate from the desk's own CA
 	Missing    []config.File // files that it names, but that are not on this machine
+	Address    string        // the host:port that join tokens will name, if any
 }
 
 // ConfigFor returns the configuration path for a data directory: next to it if it is named "data",
@@ -153,6 +154,7 @@ func (o RestoreOptions) configure(r *Restored, dir string, a *clusterca.Authorit
 	}
 
 	r.Trial = c.Desk.Trial
+	r.Address = c.Cluster.PeerAddress()
 	r.Missing = missingFiles(configDir, c)
 	return save(o.File, written, 0o600)
 }
