@@ -90,6 +90,7 @@ func staffAdd(ctx context.Context, in *invocation) error {
 	case d.Password != "": // scripts parse the password from this message; keep its wording
 		fmt.Fprintf(in.stdout, "%s is added. Log in with any XMPP client as %s, device password %s (shown once).\n",
 			a.Account, d.JID, d.Password)
+		warnIfLocalOnly(in, d, a.Account)
 		if d.Address != "" && !d.Unconnected {
 			fmt.Fprintf(in.stdout, "To use the account %s on the library's XMPP server instead, accept the contact request from %s there.\n",
 				d.Address, d.Bot)
@@ -304,5 +305,14 @@ func staffDevice(ctx context.Context, in *invocation) error {
 	}
 
 	fmt.Fprintf(in.stdout, "Device %q: log in as %s, password %s (shown once).\n", d.Device, d.JID, d.Password)
+	warnIfLocalOnly(in, d, a.Account)
 	return nil
+}
+
+// warnIfLocalOnly warns that a new device password is of no use on another machine yet.
+func warnIfLocalOnly(in *invocation, d adminapi.DeviceResult, account string) {
+	if d.LocalOnly {
+		fmt.Fprintf(in.stderr, "XMPP clients on other machines can't connect to this node until you set xmpp.listen; "+
+			"see docs/operations/configuration.md.\nFor a link to sign in with a browser, run refdesk staff invite %s.\n", account)
+	}
 }

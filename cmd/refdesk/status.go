@@ -103,11 +103,17 @@ func printStatus(in *invocation, s health.Status) error {
 	if s.Mail != nil {
 		fmt.Fprintln(in.stdout, s.Mail.Summary)
 	}
-	if s.Backup != nil {
+
+	switch {
+	case s.Backup != nil:
 		fmt.Fprintln(in.stdout, s.Backup.Summary)
-	} else if s.Error == "" {
-		fmt.Fprintln(in.stdout, "This node knows of no nightly backup. Check that backup.dir is set in refdesk.toml.")
+	case s.Error != "":
+	case s.BackupConfigured:
+		fmt.Fprintln(in.stdout, "Nightly backups are configured. The first has not started yet.")
+	default:
+		fmt.Fprintln(in.stdout, "This node knows of no nightly backup. Once backup.dir is set in refdesk.toml, run refdesk reload.")
 	}
+
 	if s.Indexing != "" {
 		fmt.Fprintln(in.stdout, s.Indexing)
 	}

@@ -206,6 +206,9 @@ func isLocalOnly(addr string) bool {
 	return err != nil || egress.IsLoopback(host)
 }
 
+// LocalOnly reports whether the XMPP ports are all disabled or on loopback.
+func (x XMPP) LocalOnly() bool { return isLocalOnly(x.Listen) && isLocalOnly(x.TLSListen) }
+
 // IsHost reports whether s is a lowercase host name or an IP address.
 func IsHost(s string) bool {
 	if ip, err := netip.ParseAddr(s); err == nil {

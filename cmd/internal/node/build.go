@@ -143,7 +143,7 @@ func (n *Node) buildMaintenance() {
 	n.ca = &clusterca.Keeper{Store: n.store, DeskKey: n.keys.Current}
 	n.rotator = rekey.New(n.store, n.cfg.Desk, n.keys, n.sealer, n.log)
 	n.publisher = &deskurl.Publisher{Store: n.store, Web: n.web, Config: n.cfg, Log: n.log}
-	n.prober = deskurl.NewProber(n.store, n.web, n.cfg)
+	n.prober = deskurl.NewProber(n.store, n.web, n.certs, n.cfg)
 
 	n.syncer = &configsync.Syncer{
 		Store:         n.store,

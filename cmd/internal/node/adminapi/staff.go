@@ -56,6 +56,7 @@ type DeviceResult struct {
 	Address               string `json:",omitempty"` // JID on the external XMPP server, if any
 	Bot                   string `json:",omitempty"` // JID whose subscription request the user must accept
 	Unconnected           bool   `json:",omitempty"` // Address is not linked to the account yet
+	LocalOnly             bool   `json:",omitempty"` // other machines cannot reach this node's XMPP ports
 }
 
 // NewPassword returns a random password that is easy to type.
@@ -225,7 +226,12 @@ func (s *Server) device(ctx context.Context, a DeviceArgs) (DeviceResult, error)
 	}
 
 	d, err := m.AddDevice(ctx, p.Account, manage.Device{Name: a.Name, Password: a.Password})
-	return DeviceResult{JID: p.Account + "@" + s.Config.Desk.Domain, Device: d.Name, Password: d.Password}, err
+	return DeviceResult{
+		JID:       p.Account + "@" + s.Config.Desk.Domain,
+		Device:    d.Name,
+		Password:  d.Password,
+		LocalOnly: s.Config.XMPP.LocalOnly(),
+	}, err
 }
 
 // NamesakeArgs are the arguments of "staff decide".

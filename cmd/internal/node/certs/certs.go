@@ -60,6 +60,10 @@ func (m *Manager) State() State {
 	return *m.state.Load()
 }
 
+// ServesOwnCA reports whether the certificate in use is from the cluster CA, and ACME is not going to
+// replace it.
+func (m *Manager) ServesOwnCA() bool { return m.State().SelfIssued && m.acme.client() == nil }
+
 // Load reads the configured certificate files. It returns nil if none are configured.
 func Load(cfg config.Config, log *slog.Logger) (*Manager, error) {
 	if cfg.TLS.Cert == "" {
@@ -138,7 +142,7 @@ func (m *Manager) load(files config.TLS, now time.Time) error {
 		m.fileStats = stats
 		m.filePair = &pair
 		m.chainAdvice = missingChain(m.cfg, &pair)
-		m.selfIssued = issuedByClusterCA(m.cfg, pair.Leaf)
+		m.selfIssued = IssuedByClusterCA(m.cfg, pair.Leaf)
 	}
 
 	m.choose(now)

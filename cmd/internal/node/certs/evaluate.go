@@ -67,7 +67,7 @@ func uncoveredNames(leaf *x509.Certificate, names []string) []string {
 // the issuer is a system root, the cluster CA, or a root in the certificate's directory.
 func missingChain(cfg config.Config, pair *tls.Certificate) string {
 	leaf := pair.Leaf
-	if len(pair.Certificate) > 1 || selfSigned(leaf) || issuedByClusterCA(cfg, leaf) {
+	if len(pair.Certificate) > 1 || selfSigned(leaf) || IssuedByClusterCA(cfg, leaf) {
 		return ""
 	}
 
@@ -92,8 +92,8 @@ func missingChain(cfg config.Config, pair *tls.Certificate) string {
 	return fmt.Sprintf("Append the contents of %s to the file.", file)
 }
 
-// issuedByClusterCA reports whether the desk's own CA signed the certificate.
-func issuedByClusterCA(cfg config.Config, leaf *x509.Certificate) bool {
+// IssuedByClusterCA reports whether the desk's own CA signed the certificate.
+func IssuedByClusterCA(cfg config.Config, leaf *x509.Certificate) bool {
 	own := readCertificates(cfg.Cluster.CA)
 	if ca, _, err := datadir.ReadCA(cfg); err == nil {
 		own = append(own, parseCertificates(ca)...)

@@ -18,6 +18,7 @@ import (
 	"refdesk/cluster/lifetime"
 	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/node/certs"
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/gateway/web"
 	"refdesk/gateway/wording"
@@ -42,6 +43,7 @@ type Status struct {
 type Prober struct {
 	store *replica.Store
 	web   *web.Server
+	certs *certs.Manager
 	cfg   config.Config
 	dial  func(ctx context.Context, network, address string) (net.Conn, error)
 	dns   Resolver
@@ -52,8 +54,8 @@ type Prober struct {
 }
 
 // NewProber returns a Prober that uses the system's resolver and network.
-func NewProber(store *replica.Store, server *web.Server, cfg config.Config) *Prober {
-	return &Prober{store: store, web: server, cfg: cfg, dial: dialWithLocalhost, dns: net.DefaultResolver}
+func NewProber(store *replica.Store, server *web.Server, manager *certs.Manager, cfg config.Config) *Prober {
+	return &Prober{store: store, web: server, certs: manager, cfg: cfg, dial: dialWithLocalhost, dns: net.DefaultResolver}
 }
 
 // ProbeResult is the outcome of one probe. Each string is an error message, or empty.
@@ -117,6 +119,10 @@ func (p *Prober) Run(ctx context.Context) error {
 
 		own := strings.TrimSuffix(p.cfg.HTTP.PublicURL, "/")
 		x := p.probe(ctx, p.store.NodeID, own, address, members)
+		if x.FailoverProblem == "" && p.certs.ServesOwnCA() {
+			x.FailoverProblem = p.probeCertificates(ctx, p.store.NodeID, own, address, members)
+		}
+
 		hosts := externalHosts(p.web.PatronURL(own), p.web.StaffURL(Staff(p.cfg)), p.web.FilesURL(Files(p.cfg)))
 		x.DNSProblem = describeUnresolved(Resolve(ctx, p.dns, hosts...))
 		if ctx.Err() != nil {
@@ -193,24 +199,11 @@ var errForeignServer = errors.New("no node of this desk")
 
 // discover returns the nodes that respond at a URL. It opens a new connection per request, and
 // stops when all nodes or one in stopAt have responded, or the attempts run out.
-//
-// TLS verification is off because the request carries no secrets and only the node ID is read from
-// the response. Package certs checks the certificate.
 func (p *Prober) discover(
 	ctx context.Context, address string, nodes []string, stopAt ...string,
 ) (found []string, err error) {
-	client := http.Client{
-		Timeout:       ProbeTimeout,
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport: &http.Transport{
-			DialContext:       p.dial,
-			DisableKeepAlives: true,
-			TLSClientConfig:   &tls.Config{InsecureSkipVerify: true},
-		},
-	}
-
 	for failed, tries := 0, 4*len(nodes); tries > 0 && failed < 2 && len(found) < len(nodes) && ctx.Err() == nil; tries-- {
-		id, errAsk := fetchNodeID(ctx, &client, address)
+		id, _, errAsk := p.fetchNodeID(ctx, address)
 		switch {
 		case errAsk == nil && !slices.Contains(nodes, id):
 			errAsk = errForeignServer
@@ -231,18 +224,32 @@ func (p *Prober) discover(
 	return found, err
 }
 
-// fetchNodeID sends one request and returns the ID of the node that responded.
-func fetchNodeID(ctx context.Context, client *http.Client, address string) (id string, err error) {
+// fetchNodeID sends one request. It returns the ID of the node that responded and, for HTTPS, the
+// state of the connection.
+//
+// TLS verification is off because the request carries no secrets and only the node ID is read from
+// the response. Package certs checks the certificate.
+func (p *Prober) fetchNodeID(ctx context.Context, address string) (id string, conn *tls.ConnectionState, err error) {
+	client := http.Client{
+		Timeout:       ProbeTimeout,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		Transport: &http.Transport{
+			DialContext:       p.dial,
+			DisableKeepAlives: true,
+			TLSClientConfig:   &tls.Config{InsecureSkipVerify: true},
+		},
+	}
+
 	req, err := http.NewRequestWithContext(ctx, http.MethodHead, address+"/healthz", nil)
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
 
 	res, err := client.Do(req)
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
-	return res.Header.Get(web.NodeHeader), res.Body.Close()
+	return res.Header.Get(web.NodeHeader), res.TLS, res.Body.Close()
 }
 
 // dialWithLocalhost is like net.Dialer.DialContext, but maps *.localhost to loopback as browsers do

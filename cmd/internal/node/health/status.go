@@ -85,6 +85,8 @@ type Status struct {
 	Waiting []string `json:"waiting,omitempty"`
 	// Backup is nil unless nightly backups are expected.
 	Backup *backups.Status `json:"backup,omitempty"`
+	// BackupConfigured means that this node has backup.dir, even if the first backup has not begun.
+	BackupConfigured bool `json:"backup_configured,omitempty"`
 	// Address is nil unless the desk has a shared URL.
 	Address *deskurl.Status `json:"address,omitempty"`
 	// Mail is nil unless outgoing email is queued or has failed recently.
@@ -177,6 +179,7 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 		r.Summary += " New features are disabled " + reason + "."
 	}
 
+	r.BackupConfigured = m.CurrentConfig().Backup.Dir != ""
 	r.Backup, err = m.Backups.Status(ctx, members, m.Store.Now())
 	if err != nil {
 		r.Error = err.Error()
