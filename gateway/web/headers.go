@@ -63,7 +63,7 @@ func (s *Server) setSecurityHeaders(h http.Header, r *http.Request) {
 // everywhere.
 func (s *Server) policy(kind hostKind, host string) string {
 	env := s.env.Load()
-	page := "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:" +
+	page := "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:" +
 		env.imageSources + s.imageSources(host) + "; font-src 'self'; " +
 		"base-uri 'none'; form-action 'self'; require-trusted-types-for 'script'; "
 

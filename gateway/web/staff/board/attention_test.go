@@ -3,6 +3,7 @@
 package board_test
 
 import (
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -36,6 +37,48 @@ func TestBrowserAlertsInUnfocusedWindow(t *testing.T) {
 
 	returnToWindow(s)
 	s.WaitFor(`!document.title.startsWith("(")`)
+}
+
+// scrollUp scrolls a log to its start, and waits until the page has noticed.
+func scrollUp(s *stafftest.Screen, log string) {
+	s.T.Helper()
+	s.Run(`window.scrolled = false, $("` + log + `").onscroll = (e) => window.scrolled = e.target.scrollTop === 0`)
+	s.WaitFor(`($("` + log + `").scrollTop = 0, window.scrolled)`)
+}
+
+func TestBrowserMessageOutOfSightIsUnread(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	v.PostAsPatron("mine0", chats[0], "long", strings.Repeat("Shelf\n", 60))
+	s.WaitFor(`$("#pane-lines").textContent.includes("Shelf")`)
+
+	const unread = `document.title.startsWith("(1)") && !$("#pane-newer").hidden && $("#pane-log").scrollTop === 0`
+	const read = `!document.title.startsWith("(") && $("#pane-newer").hidden && $("#pane-log").scrollTop > 0`
+	scrollUp(s, "#pane-log")
+	v.PostAsPatron("mine0", chats[0], "l2", "It is a map.")
+	s.WaitFor(unread + ` && $("#pane-others").hidden && ` + soundPlayed)
+	s.Click("#pane-newer")
+	s.WaitFor(read + ` && document.activeElement === $("#pane-text")`)
+
+	scrollUp(s, "#pane-log")
+	v.PostAsPatron("mine0", chats[0], "l3", "From 1921.")
+	s.WaitFor(unread)
+	s.Say("!close renewals")
+	s.WaitFor(`$("#pane-lines .told.bad")?.textContent.includes("Not closed") && ` + read)
+}
+
+func TestBrowserTeamMessageOutOfSightIsUnread(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	v.Do("ana", &desk.SayInRoom{Department: "reference", Body: strings.Repeat("Shelf\n", 60)})
+	s.Open(referenceRoom)
+	s.WaitFor(`$("#duty").textContent && $("#team-log").scrollTop > 0`)
+
+	scrollUp(s, "#team-log")
+	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "Tea?"})
+	s.WaitFor(`$("#team-log").textContent.includes("Tea?") && $("#team-unread").textContent === "1" && !$("#team-newer").hidden`)
+	s.Click("#team-newer")
+	s.WaitFor(`$("#team-unread").textContent === "" && $("#team-newer").hidden && $("#team-log").scrollTop > 0`)
 }
 
 func TestBrowserAlertsForColleagues(t *testing.T) {

@@ -7,6 +7,7 @@ import { newId } from "../shared/api";
 import { Alerts, type Ringing } from "./alerts";
 import { announce } from "./announcer";
 import { hasAttention, onAttention } from "./attention";
+import { endReached, scrolledUp } from "../shared/logend";
 import { keepAwake } from "./awake";
 import { BackGesture } from "./back";
 import { Chat } from "./chat";
@@ -336,7 +337,7 @@ export class Dock {
 
   /** Reports whether the user can see a chat's new lines. */
   private inView(chat: number): boolean {
-    return chat === this.pane.number && hasAttention() && !$("dock-form").matches(":modal");
+    return chat === this.pane.number && hasAttention() && !scrolledUp($("pane-log")) && !$("dock-form").matches(":modal");
   }
 
   private readOpenChat(): void {
@@ -354,8 +355,9 @@ export class Dock {
   private countUnread(): void {
     let sum = 0;
     for (const n of this.unread.values()) sum += n;
-    $("pane-others").hidden = sum === 0;
-    $("pane-others").firstElementChild!.textContent = String(sum);
+    const others: number = sum - (this.unread.get(this.pane.number) ?? 0);
+    $("pane-others").hidden = others === 0;
+    $("pane-others").firstElementChild!.textContent = String(others);
     this.alerts.seen(sum + this.notices.unreadMessages);
   }
 
@@ -466,7 +468,7 @@ export class Dock {
     this.notify(f);
 
     const conversation = new URL(document.getElementById("team-log")?.dataset["url"] ?? "/", location.href);
-    const reading = hasAttention() && conversation.searchParams.get("with") === f.from;
+    const reading = hasAttention() && conversation.searchParams.get("with") === f.from && !scrolledUp($("team-log"));
     if (reading) this.tabs.saw(f.seq);
     else this.tabs.unlessSeen(f.seq, (): void => this.alerts.line(0, f.by ?? "a colleague", f.text ?? ""));
   }
@@ -618,6 +620,7 @@ export class Dock {
       this.open(n);
     });
     onAttention((): void => this.readOpenChat());
+    $("pane-log").addEventListener(endReached, (): void => this.readOpenChat());
     $("dock-form").addEventListener("close", (): void => this.readOpenChat());
     // What was typed goes along to the next page; files and modal forms can't.
     addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => unsentFiles(c).length)) && e.preventDefault());

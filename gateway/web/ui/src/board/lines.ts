@@ -33,7 +33,7 @@ export class Lines {
   held = false;
   private readonly unfolded = new Set<string>();
   private wrote = 0;
-  private readonly end = new LogEnd($("pane-log"));
+  private readonly end = new LogEnd($("pane-log"), $("pane-newer"));
   private readonly list = new KeyedList<Item>($("pane-lines"), (i) => i.key, (i) => make("li", i.kind), (li, i) => i.dress(li, i));
 
   constructor(private readonly take: (s: Step) => void, private readonly takeBack: (l: Line) => void) {}
@@ -59,7 +59,7 @@ export class Lines {
   draw(c: Chat, h: Head): void {
     this.list.show(this.folded(this.items(c, h), () => this.draw(c, h)));
     updateTabStop();
-    this.end.settle();
+    this.end.settle(c.lines.findLast((l: Line): boolean => !l.mine && l.from !== "system")?.n ?? 0);
   }
 
   private items(c: Chat, h: Head): Item[] {
@@ -175,7 +175,7 @@ function line(li: HTMLElement, l: Line, h: Head, { follows = false, untimed = fa
   if (tick) meta.append(" · ", make("span", "tick", tick));
   const text = make("p", "text");
   text.dir = "auto";
-  text.append(...(l.file ? [fileLink(l.file)] : withLinks(l.text)));
+  text.append(...(l.file ? [fileLink(l.file, l.mine ? (l.id ?? "") : "")] : withLinks(l.text)));
   const by = make("span", follows ? "by unseen" : "by", who);
   if (l.note) by.prepend(icon("lock"));
   li.replaceChildren(by, text, meta);

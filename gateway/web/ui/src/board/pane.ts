@@ -24,6 +24,7 @@ import { dayAndTime } from "./time";
 import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
+import { endReached, scrolledUp } from "../shared/logend";
 import { insertBlock, setUpTextBox } from "../textbox/textbox";
 
 const typingMs = 4000;
@@ -104,6 +105,7 @@ export class Pane {
     this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
     this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false));
     onAttention((): void => this.tellGot());
+    $("pane-log").addEventListener(endReached, (): void => this.tellGot());
     const changed = (c: Chat) => {
       if (c === this.chat) this.draw();
     };
@@ -128,6 +130,7 @@ export class Pane {
     }
     $("pane").hidden = false;
     this.empty(false);
+    this.lines.follow();
     this.draw();
   }
 
@@ -352,6 +355,7 @@ export class Pane {
     if (a.held || repeatsLog(c, a)) announce(a.text ?? "");
     else if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.failed), steps, a);
     if (ran && !a.refused) this.claimed(a.chat ?? c.number, still);
+    if (a.refused && c === this.chat) this.lines.follow(); // the reason is at the end
     this.draw();
   }
 
@@ -360,7 +364,8 @@ export class Pane {
     const text = this.box.value.replace(/\s+$/, "");
     if (!c) return;
     this.box.focus(); // on a phone the keyboard stays
-    const chosen = /^\s*[!！]/.test(text) ? [] : [...c.files];
+    const isCommand: boolean = /^\s*[!！]/.test(text);
+    const chosen = isCommand ? [] : [...c.files];
     if (!text.trim()) return this.files?.send(c, chosen);
     if (this.files && c.head?.writable && /^\s*[!！]upload\s*$/i.test(text)) {
       this.history.load("", c);
@@ -371,8 +376,9 @@ export class Pane {
     this.history.load("", c);
     this.fit();
     this.types(false);
-    this.lines.follow();
+    if (!isCommand) this.lines.follow(); // that marks messages as read, and !close must still find them unread
     const posted = await this.deliver(c, newId(), text, waiting());
+    if (isCommand && c === this.chat) this.lines.follow();
     if (posted && chosen.length) this.files?.send(c, chosen);
   }
 
@@ -452,7 +458,7 @@ export class Pane {
   private tellGot(): void {
     const c = this.chat;
     const seq = c?.lines.at(-1)?.seq ?? 0;
-    if (!c || !hasAttention() || this.covered || seq <= c.got) return;
+    if (!c || !hasAttention() || scrolledUp($("pane-log")) || this.covered || seq <= c.got) return;
     c.got = seq;
     this.link.tell({ type: "got", chat: c.number, seq });
   }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Tells the patron of answers that they don't see, because the panel is hidden or they look at another tab: by their number in the title
-// and on the button, and by a sound. What an answer says stays in the chat, since others may see the screen.
+// Tells the patron of answers that they don't see, because the panel is hidden, they have scrolled up or they look at another tab: by their
+// number in the title and on the button, and by a sound. What an answer says stays in the chat, since others may see the screen.
 
 import { $ } from "../shared/dom";
+import { scrolledUp } from "../shared/logend";
 import { Chime } from "./chime";
 import { showTitleBadge } from "./heading";
 import type { HostPage } from "./hostpage";
@@ -52,6 +53,11 @@ export class Attention {
     return this.host.visible && document.visibilityState === "visible";
   }
 
+  /** Whether the patron sees new messages as they arrive. */
+  get following(): boolean {
+    return this.visible && !scrolledUp($("scroll"));
+  }
+
   /** Whether something is newer than what the patron has read. */
   isNews(seq: number): boolean {
     return seq > this.readUpTo;
@@ -61,7 +67,7 @@ export class Attention {
   arrived(seqs: number[]): void {
     const fresh = seqs.filter((seq) => seq > this.readUpTo);
     if (!fresh.length) return;
-    if (this.visible) return this.look(Math.max(...fresh));
+    if (this.following) return this.look(Math.max(...fresh));
     this.unread.push(...fresh);
     this.alert();
   }
@@ -74,7 +80,7 @@ export class Attention {
     const changed = text !== this.notice.text;
     if (changed) this.notice = { text, seq: text ? seq : 0 };
 
-    if (text && this.visible) this.look(seq);
+    if (text && this.following) this.look(seq);
     else if (changed && this.isNews(this.notice.seq)) this.alert();
     else if (changed) this.show();
   }
@@ -125,10 +131,13 @@ export class Attention {
     const last = Math.max(this.notice.seq, ...this.unread);
     if (!this.isNews(last) || this.storage.chat?.silent) return;
     const play = () => this.chime.play();
-    if (!navigator.locks) return void play();
-    await navigator.locks.request(`refdesk:sound:${this.chat}:${last}`, { ifAvailable: true }, async (lock) => {
-      if (!lock || this.signal.aborted || !play()) return;
-      await new Promise((resolve) => setTimeout(resolve, 10 * elsewhereMs));
-    });
+    try {
+      await navigator.locks.request(`refdesk:sound:${this.chat}:${last}`, { ifAvailable: true }, async (lock) => {
+        if (!lock || this.signal.aborted || !play()) return;
+        await new Promise((resolve) => setTimeout(resolve, 10 * elsewhereMs));
+      });
+    } catch {
+      play(); // Web Locks are missing without HTTPS, and refused where storage is blocked
+    }
   }
 }

@@ -10,6 +10,7 @@ import { setup } from "./texts";
 export type HostMessage =
   | { type: "listening" } // asks for a hello, which would otherwise wait for the last picture to load
   | { type: "ready"; sites?: string[] } // the library's own, to which a chat can go along
+  | { type: "here" } // answers a repeated hello
   | { type: "close" }
   | { type: "unread"; n: number; notice?: string } // notice: an unseen change of state
   | { type: "started" }
@@ -51,6 +52,8 @@ export class HostPage {
         this.origin = m.origin;
         this.send({ type: "ready", sites: setup.websites ?? [] });
         this.onHello();
+      } else if (said.type === "hello") {
+        this.send({ type: "here" });
       } else if (said.type === "shown" || said.type === "hidden") {
         this.visible = said.type === "shown";
         this.onVisibility(this.visible, said.focus !== false); // buttons of earlier releases don't say it

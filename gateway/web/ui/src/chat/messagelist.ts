@@ -13,7 +13,7 @@ import { clock, date, setup, t } from "./texts";
 
 export class MessageList {
   private readonly abort = new AbortController();
-  private readonly end = new LogEnd($("scroll"), this.abort.signal);
+  private readonly end = new LogEnd($("scroll"), $("newer"), this.abort.signal);
   private messages: Message[] = [];
   private readonly list = new KeyedList<Message>(
     $("lines"),
@@ -36,7 +36,7 @@ export class MessageList {
   show(messages: Message[]): void {
     this.messages = messages;
     this.list.show(messages);
-    this.end.settle();
+    this.end.settle(messages.filter((m: Message): boolean => m.from === "staff").length);
   }
 
   /** Shows the progress of an upload, from 0 to 1. */
@@ -53,6 +53,7 @@ export class MessageList {
   remove(): void {
     this.abort.abort();
     this.list.clear();
+    this.end.follow();
   }
 
   private make(message: Message): HTMLLIElement {
@@ -108,7 +109,7 @@ export class MessageList {
   }
 
   private fileElement(id: string, f: FileInfo): HTMLElement {
-    if (f.url) return fileLink(f, setup.locale, t("file.place"));
+    if (f.url) return fileLink(f, id, setup.locale, t("file.place"));
     return uploadProgress(f, { sending: t("file.begun", { name: f.name }), cancel: t("file.cancel", { name: f.name }) }, () => this.cancel(id));
   }
 

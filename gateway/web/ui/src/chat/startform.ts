@@ -56,7 +56,7 @@ export class StartForm {
       if ((e.target as Element).hasAttribute("aria-invalid")) this.showError("");
     });
     const resizes = new ResizeObserver(revealFocusedField);
-    for (const id of ["pre", "suggested", "start-footer", "start-actions"]) resizes.observe($(id));
+    for (const id of ["pre", "start-footer", "start-actions"]) resizes.observe($(id));
     $("other-way").addEventListener("click", () => {
       this.prefersMail = !this.prefersMail;
       this.showError("");

@@ -5,6 +5,7 @@
 import { banMarks } from "./banmarks";
 import { newId } from "../shared/api";
 import { $, holdsFocus, setText, showAddress } from "../shared/dom";
+import { endReached } from "../shared/logend";
 import { focusInFrame } from "./framefocus";
 import { Actions } from "./actions";
 import { Announcer } from "./announcer";
@@ -144,6 +145,7 @@ export class ChatView {
     this.composer.fill(this.saved.draft ?? "");
     $("end").addEventListener("click", () => ((this.course.confirmingEnd = true), this.render("end-yes")), { signal });
     document.addEventListener("visibilitychange", () => this.visibilityChanged(), { signal });
+    $("scroll").addEventListener(endReached, (): void => this.caughtUp(), { signal });
     this.render();
     if (focus) this.focus();
     this.hideStartForm(signal);
@@ -214,6 +216,11 @@ export class ChatView {
     this.reportSeen();
   }
 
+  private caughtUp(): void {
+    if (this.attention.following) this.attention.look();
+    this.reportSeen();
+  }
+
   /** Notes that in another tab the patron has seen the answers up to this seq. */
   readElsewhere(seq: number): void {
     this.attention.read(seq);
@@ -273,7 +280,7 @@ export class ChatView {
   /** Tells the desk up to which message the page has received and shown the chat, if that has changed. */
   private reportSeen(): void {
     const last = this.model.messages.filter((l) => l.from === "staff").pop()?.seq ?? 0;
-    const { visible } = this.attention;
+    const visible = this.attention.following;
     if (!last || !this.connected || (last <= this.reported.seq && (this.reported.visible || !visible))) return;
     this.reported = { seq: last, visible };
     void this.connection.sendHint({ type: "seen", seq: last, visible });

@@ -19,6 +19,9 @@ const quietMs = 20000; // an upload without progress for this long is sent to th
 const rounds = 5;
 const pictures = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 
+/** The object URLs of the pictures that this page has uploaded, by upload ID. Their previews need no download. */
+const uploadedPictures = new Map<string, string>();
+
 export function isPicture(type: string): boolean {
   return pictures.includes(type);
 }
@@ -37,7 +40,7 @@ function mayTellPlace(type: string): boolean {
 }
 
 /** Returns a link to a file that opens in a new tab, with a small preview if it is a picture. The words for a place mark what may tell one. */
-export function fileLink(f: FileInfo, locale?: string, place = "may show where it was taken"): HTMLElement {
+export function fileLink(f: FileInfo, uploadId: string, locale?: string, place = "may show where it was taken"): HTMLElement {
   const a = make("a", "file");
   a.href = f.url;
   a.target = "_blank";
@@ -47,8 +50,11 @@ export function fileLink(f: FileInfo, locale?: string, place = "may show where i
     img.alt = ""; // the name stands beside it
     img.loading = "lazy";
     img.referrerPolicy = "no-referrer";
-    img.addEventListener("error", () => img.remove());
-    img.src = f.url;
+    img.addEventListener("error", (): void => {
+      if (img.src.startsWith("blob:")) img.src = f.url; // the local file has been moved or changed
+      else img.remove();
+    });
+    img.src = uploadedPictures.get(uploadId) ?? f.url;
     a.append(img);
   }
   a.append(make("bdi", "", f.name), " ", make("small", "", formatSize(f.size, locale)));
@@ -88,6 +94,8 @@ export async function uploadFile<T>(
   progress: (part: number) => void,
   signal: AbortSignal,
 ): Promise<Outcome<T>> {
+  if (isPicture(file.type)) uploadedPictures.set(id, URL.createObjectURL(file));
+
   for (let round = 1; ; round++) {
     let got: Outcome<T> | undefined;
     for (const url of urls) {

@@ -5,17 +5,19 @@
 import { hasAttention, onAttention } from "../board/attention";
 import { $, setText } from "../shared/dom";
 import { appendAnnouncement } from "../shared/liveregion";
+import { endReached, LogEnd, scrolledUp } from "../shared/logend";
 import { requestPage } from "../shared/page";
 import { TeamComposer } from "./teamcomposer";
 import { teamChanged } from "./teamstate";
 
 const pollMs = 10_000;
-const nearEndPx = 80;
 
 const log = document.getElementById("team-log");
+const end: LogEnd | null = log && new LogEnd(log, $("team-newer"));
 const hasSocket = document.getElementById("dock") !== null; // viewers have none
 let refreshing = false;
 let stale = false;
+let received = 0; // messages from others since the page loaded
 
 /** Refetches the page. That marks the conversation as read only if the user is looking at it. */
 async function refresh(url: string): Promise<void> {
@@ -24,7 +26,7 @@ async function refresh(url: string): Promise<void> {
   refreshing = true;
   while (stale && !document.hidden) {
     stale = false;
-    const mode = hasAttention() ? "1" : "unseen";
+    const mode = hasAttention() && !(log && scrolledUp(log)) ? "1" : "unseen";
     const { status, page } = await requestPage(url, undefined, { "Refdesk-Refresh": mode });
     if (!page?.getElementById("team-links")) {
       explainFailure(status);
@@ -68,16 +70,18 @@ function updateMessages(scroller: HTMLElement, page: Document): void {
   }
   if (!scroller.dataset.url) return; // earlier pages get no new messages
 
-  const atEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < nearEndPx;
   for (const item of page.querySelectorAll("[data-message]")) {
     if (document.getElementById(item.id)) continue;
 
     document.getElementById("team-empty")?.remove();
     document.getElementById(`sent-${item.id}`)?.remove();
     $("team-messages").append(item);
-    if (!item.matches(".mine")) appendAnnouncement($("team-heard"), item.textContent ?? "");
+    if (item.matches(".mine")) continue;
+
+    received++;
+    appendAnnouncement($("team-heard"), item.textContent ?? "");
   }
-  if (atEnd) scroller.scrollTop = scroller.scrollHeight;
+  end?.settle(received);
 }
 
 function follow(url: string): void {
@@ -87,6 +91,7 @@ function follow(url: string): void {
   };
   document.addEventListener(teamChanged, update);
   onAttention(update);
+  log?.addEventListener(endReached, update);
   document.addEventListener("visibilitychange", (): void => void refresh(url));
   setInterval((): void => {
     stale ||= !hasSocket;
@@ -95,7 +100,10 @@ function follow(url: string): void {
 }
 
 const composer = document.querySelector<HTMLFormElement>("#team-form");
-if (composer) new TeamComposer(composer);
+if (composer) new TeamComposer(composer, (): void => end?.follow());
 
 follow(log?.dataset.url ?? location.pathname + location.search);
-if (log) log.scrollTop = document.getElementById("team-new")?.offsetTop ?? log.scrollHeight;
+
+const firstUnread = document.getElementById("team-new");
+if (firstUnread) end?.startAt(firstUnread);
+else end?.follow();

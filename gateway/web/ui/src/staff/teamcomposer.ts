@@ -44,7 +44,10 @@ export class TeamComposer {
   private readonly queue: Outgoing[] = [];
   private readonly url: string;
 
-  constructor(private readonly form: HTMLFormElement) {
+  constructor(
+    private readonly form: HTMLFormElement,
+    private readonly scrollToEnd: () => void,
+  ) {
     this.url = form.getAttribute("action") ?? "";
     this.box.value ||= teamDrafts()[this.url] ?? "";
 
@@ -85,7 +88,7 @@ export class TeamComposer {
     const state = make("span", "meta", "Sending…");
     item.append(Object.assign(make("span", "text", text), { dir: "auto" }), state);
     $("team-outgoing").append(item);
-    item.scrollIntoView({ block: "nearest" });
+    this.scrollToEnd();
 
     this.queue.push({ key: newId(), text, item, state });
     this.keep();
@@ -136,7 +139,6 @@ export class TeamComposer {
     const error = make("p", "error", text);
     error.role = "alert";
     this.form.before(error);
-    $("team-log").scrollTop += error.offsetHeight; // the log has shrunk by this much
     return error;
   }
 }

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The box for the chat. It stands above the button. Where there is too little room for that it fills the window, as a modal dialog: the
-// page behind neither scrolls nor takes the focus, and a phone's "back" closes it.
+// The box for the chat. It stands above the button until the chat page, which has its own close button, has loaded, and then takes the
+// button's place. Where there is too little room it fills the window, as a modal dialog: the page behind neither scrolls nor takes the
+// focus, and a phone's "back" closes it.
 
 import type { Launcher } from "./launcher";
 import { addStyles } from "./styles";
 
 const css = `
-dialog{position:fixed;inset:auto;inset-inline-end:16px;inset-block-end:calc(var(--up) + 4em);box-sizing:border-box;inline-size:min(392px,100vw - 32px);
- block-size:min(640px,100vh - var(--up) - 5em);max-inline-size:none;max-block-size:none;margin:0;padding:0;border:0;border-radius:16px;overflow:hidden;
+dialog{--lift:4em;position:fixed;inset:auto;inset-inline-end:16px;inset-block-end:calc(var(--up) + var(--lift));box-sizing:border-box;inline-size:min(392px,100vw - 32px);
+ block-size:calc(min(640px,100vh - var(--up) - 12px) - var(--lift));max-inline-size:none;max-block-size:none;margin:0;padding:0;border:0;border-radius:16px;overflow:hidden;
  background:#fbfaf7;color:#1c2326;font-weight:400;box-shadow:0 12px 48px #0000004d}
+.docked:not(.silent) dialog{--lift:0px}
+.docked:not(.silent) .edge{visibility:hidden}
 .start dialog{inset-inline:16px auto}
 dialog.full{inset:var(--top) 0 auto;inline-size:100%;block-size:var(--high);border-radius:0}
 dialog::backdrop{background:#fbfaf7}
@@ -26,7 +29,7 @@ const leastHeight = 400;
 
 export interface ChatDialog {
   element: HTMLDialogElement;
-  /** Shows the dialog, which may fill the window only if fill is true, or hides it. */
+  /** Shows the dialog, which may fill the window or replace the button only if fill is true, or hides it. */
   show: (on: boolean, fill: boolean) => void;
   /** Reports whether there is too little room above the button. */
   isTight: () => boolean;
@@ -55,6 +58,8 @@ export function makeDialog({ root, layer, button }: Launcher): ChatDialog {
   const show = (on: boolean, fill: boolean) => {
     const was = element.classList.contains("full");
     const full = on && fill && isTight();
+    if (on && fill && root.activeElement === button) element.querySelector("iframe")?.focus();
+    layer.classList.toggle("docked", on && fill);
     if (element.open === on && was === full) return;
     const inside = element.contains(root.activeElement);
     if (element.open) element.close();

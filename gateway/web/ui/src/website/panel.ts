@@ -59,6 +59,7 @@ export function attach(me: Button, pressed: boolean): void {
   let sites: string[] = [];
   let code = ""; // for the next link to one of them
   let blank = 0;
+  let silence = 0; // timer that brings the button back if an error page has replaced the chat
 
   const page = () => `${origin}/chat${department && "/" + encodeURIComponent(department)}?lang=${me.wish}`;
   const name = () => {
@@ -187,6 +188,8 @@ export function attach(me: Button, pressed: boolean): void {
     }, blankMs);
   };
   const hear = (said: HostMessage) => {
+    clearTimeout(silence);
+    me.layer.classList.remove("silent");
     switch (said.type) {
       case "listening":
         return greet();
@@ -231,6 +234,8 @@ export function attach(me: Button, pressed: boolean): void {
   frame.addEventListener("load", () => {
     greet(); // chat pages of earlier releases don't ask for it
     reloadAfter(answerMs);
+    clearTimeout(silence);
+    silence = window.setTimeout((): void => me.layer.classList.add("silent"), answerMs);
   });
   button.addEventListener("click", () => show(!open, true));
   box.addEventListener("cancel", () => show(false, true));
