@@ -144,7 +144,7 @@ func (s *Server) Pages() *ui.Pages { return s.pages }
 func (s *Server) Nodes() []string { return s.env.Load().cfg.Nodes }
 
 // SetNodes replaces the node URLs and the shared URLs. Pages that are already open keep the old
-// ones.
+// ones until they start a chat.
 func (s *Server) SetNodes(nodes []string, shared Shared) error {
 	s.envMu.Lock()
 	defer s.envMu.Unlock()

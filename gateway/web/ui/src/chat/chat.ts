@@ -49,6 +49,19 @@ async function start(opening: OpenRequest): Promise<string> {
 function goOn(saved: SavedChat): void {
   resume(saved, true);
   tabs.share(saved);
+  reloadForNewNodes(saved, true);
+}
+
+/**
+ * Reloads the page if the desk has gained nodes since it loaded, because its Content-Security-Policy
+ * would block a failover to them. It does not if the chat would be lost for lack of storage.
+ */
+function reloadForNewNodes(saved: SavedChat, refocus: boolean): void {
+  const grown = nodes(saved.nodes).length > nodes([]).length;
+  if (!grown || !storage.works || storage.outdated) return;
+
+  storage.update({ refocus });
+  location.reload();
 }
 
 function resume(saved: SavedChat, focus: boolean): void {
@@ -68,6 +81,7 @@ function adopt(saved: SavedChat): void {
   const draft = startForm.question;
   view?.close();
   resume({ ...saved, draft }, focus);
+  reloadForNewNodes(saved, focus);
 }
 
 /** Removes a chat that the patron is done with in another tab or on another site. */
@@ -155,7 +169,7 @@ const previous = storage.load();
 if (previous?.chat && returnTo(previous.opening.locale)) {
   // The page in that language takes this one's place.
 } else if (previous?.chat) {
-  resume(previous, false);
+  resume({ ...previous, refocus: false }, previous.refocus === true);
 } else if (previous) {
   // The page was reloaded before the desk had answered. Repeating the same request finds the same chat.
   startForm.open();

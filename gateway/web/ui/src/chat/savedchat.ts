@@ -28,6 +28,7 @@ export interface SavedChat {
   draft?: string; // what stands in the message field
   read?: number; // seq of the last answer that the patron has seen
   silent?: boolean; // the patron has turned the sound off
+  refocus?: boolean; // the page is reloading itself, and the message field had the focus
   over?: boolean;
   at?: number; // when a page last looked after it, in milliseconds since 1970
 }
