@@ -43,7 +43,7 @@ func TestBrowserStartButtonStaysVisible(t *testing.T) {
 		t.Logf("viewport %d×%d", size[0], size[1])
 		b.Do(chromedp.EmulateViewport(size[0], size[1]))
 
-		// The patron has moved on to the email field by the time the suggestions arrive above it.
+		// The patron has moved on to the email field by the time the suggestions arrive.
 		b.run(`$("#email").focus()`)
 		b.write("#question", "Can I renew my books?")
 		b.until(`d.querySelectorAll("#suggested li").length === 3`)

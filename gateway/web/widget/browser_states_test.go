@@ -42,13 +42,22 @@ func walk(t *testing.T, b *browser, at func(state string)) {
 	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "We do, in the reading room on the second floor."})
 	b.until(`d.querySelectorAll(".line.staff").length === 1`)
 	at("demo-talking")
-	b.Do(chromedp.Navigate(h.urls[0] + "/chat/digital"))
+	b.Do(chromedp.Navigate(h.urls[0] + "/faq/nowhere"))
+	b.run(`sessionStorage.clear()`)
+	at("notice")
+
+	chat := chatDriver{b, func(department string) { b.Navigate(h.urls[0] + "/chat/" + department) }}
+	walkWidget(h, chat, at)
+	walkPages(h, b, at)
+	walkTrouble(h, chat, at)
+}
+
+// walkWidget goes through the states of the chat page while the desk works.
+func walkWidget(h *testDesk, b chatDriver, at func(state string)) {
+	b.open("digital")
 	b.until(`$("#availability").textContent !== ""`)
 	at("closed")
-	b.run(`sessionStorage.clear()`)
-	b.Do(chromedp.Navigate(h.urls[0] + "/faq/nowhere"))
-	at("notice")
-	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.open("reference")
 	b.until(`$("#start") && !$("#start").hidden`)
 	at("start")
 	b.run(`$("#start").requestSubmit()`)
@@ -61,15 +70,13 @@ func walk(t *testing.T, b *browser, at func(state string)) {
 	walkChat(h, b, at)
 	walkFiles(h, b, at)
 	walkMail(h, b, at)
-	walkPages(h, b, at)
-	walkTrouble(h, b, at)
 }
 
 // walkMail goes through the ways in which a question is answered by mail.
-func walkMail(h *testDesk, b *browser, at func(state string)) {
+func walkMail(h *testDesk, b chatDriver, at func(state string)) {
 	h.publish(sampleFAQs()...)
 	h.fields("digital", twoFields)
-	b.Do(chromedp.Navigate(h.urls[0] + "/chat/digital"))
+	b.open("digital")
 	b.until(`!$("#start").hidden`)
 	b.write("#question", "how many books")
 	b.until(`d.querySelectorAll("#suggested li").length === 2`)
@@ -84,7 +91,7 @@ func walkMail(h *testDesk, b *browser, at func(state string)) {
 	b.until(`!$("#asked").hidden && $("#start").hidden`)
 	at("asked")
 
-	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))
+	b.open("reference")
 	b.until(`$("#start") && !$("#start").hidden`)
 	b.write("#question", "where are the old maps")
 	b.until(`d.querySelectorAll("#suggested li").length === 1`)
@@ -215,7 +222,7 @@ func walkPages(h *testDesk, b *browser, at func(state string)) {
 const hostileText = `"></p><script>document.title="broken"</script><img src=x onerror='document.title="broken"'>[x](javascript:alert(1))`
 
 // walkChat goes through a chat that is answered.
-func walkChat(h *testDesk, b *browser, at func(state string)) {
+func walkChat(h *testDesk, b chatDriver, at func(state string)) {
 	b.ask("Hello! I am looking for a map of Willowmere from before 1900. Is there one that I can look at?")
 	n := h.lastChat(desk.Waiting)
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 1`)
@@ -235,6 +242,13 @@ func walkChat(h *testDesk, b *browser, at func(state string)) {
 	h.hints.Publish(Typing{Chat: n, On: true})
 	b.until(`!$("#typing").hidden`)
 	at("talking")
+	h.postManyReplies(n)
+	b.until(`$("#log").textContent.includes("Shelf 20")`)
+	at("long-conversation")
+	b.scrollUp()
+	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Shall I fetch one?"})
+	b.until(`$("#log").textContent.includes("Shall I fetch one?")`)
+	at("new-message")
 	b.run(`$("#text").value = "x".repeat(4001), $("#text").dispatchEvent(new Event("input"))`)
 	b.until(`!$("#compose-error").hidden`)
 	at("too-long")
@@ -278,7 +292,7 @@ func walkChat(h *testDesk, b *browser, at func(state string)) {
 
 // walkTrouble goes through what may go wrong, with texts and names as long as they may be. The
 // server dies at its end.
-func walkTrouble(h *testDesk, b *browser, at func(state string)) {
+func walkTrouble(h *testDesk, b chatDriver, at func(state string)) {
 	b.ask("Is anybody there?")
 	h.missNewestChat()
 	b.until(`$("#app").dataset.phase === "missed"`)
@@ -307,7 +321,7 @@ func walkTrouble(h *testDesk, b *browser, at func(state string)) {
 	}
 
 	h.services[0].departmentCache.list = nil
-	b.Do(chromedp.Reload())
+	b.open("reference")
 	b.ask("How long may a line be?")
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
@@ -329,7 +343,7 @@ func TestShots(t *testing.T) {
 	}
 
 	for _, scheme := range []string{"light", "dark"} {
-		for width, height := range map[int64]int64{360: 740, 1280: 860} {
+		for width, height := range map[int64]int64{360: 740, webtest.LaptopWidth: webtest.LaptopHeight} {
 			b := newBrowser(t)
 			b.Do(chromedp.EmulateViewport(width, height))
 			b.Prefers("prefers-color-scheme", scheme)
@@ -360,7 +374,7 @@ func TestBrowserAccessible(t *testing.T) {
 			t.Parallel()
 			b := newBrowser(t)
 			b.Inject(axe)
-			b.Do(chromedp.EmulateViewport(width, 640))
+			b.Do(chromedp.EmulateViewport(width, webtest.LaptopHeight))
 			accessible := b.Accessible
 			if width > 320 {
 				accessible = b.AccessibleWide
@@ -369,6 +383,7 @@ func TestBrowserAccessible(t *testing.T) {
 			walk(t, b, func(state string) {
 				b.until(`!$("#log") || $("#log").scrollHeight - $("#log").scrollTop - $("#log").clientHeight < 60`)
 				accessible(state)
+				b.Reachable(state)
 				if b.isTrue(`d.querySelector(".line") && !$('[role="log"] > ul > li.line')`) {
 					t.Errorf("%s: the lines are not a list inside the log", state)
 				}

@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
+	"refdesk/gateway/web"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -58,21 +59,35 @@ func (b *browser) press(keys string) {
 	b.Do(chromedp.KeyEvent(keys))
 }
 
+// scripter evaluates expressions in the chat's document.
+type scripter interface {
+	until(expr string)
+	run(expr string)
+}
+
+// chatDriver acts as the patron, in any browser and wherever the chat is embedded.
+type chatDriver struct {
+	scripter
+	open func(department string) // loads a page with the department's chat
+}
+
+func (b *browser) say(text string)          { chatDriver{scripter: b}.say(text) }
+func (b *browser) write(field, text string) { chatDriver{scripter: b}.write(field, text) }
+func (b *browser) ask(question string)      { chatDriver{scripter: b}.ask(question) }
+func (b *browser) pick(pairs ...string)     { chatDriver{scripter: b}.pick(pairs...) }
+
 // say types a line and sends it.
-func (b *browser) say(text string) {
-	b.t.Helper()
+func (b chatDriver) say(text string) {
 	b.run(`$("#text").value = ` + strconv.Quote(text) + `, $("#compose").requestSubmit()`)
 }
 
 // write puts a text into a field as one that is typed.
-func (b *browser) write(field, text string) {
-	b.t.Helper()
+func (b chatDriver) write(field, text string) {
 	b.run(`$(` + strconv.Quote(field) + `).value = ` + strconv.Quote(text) + `, $(` + strconv.Quote(field) + `).dispatchEvent(new Event("input"))`)
 }
 
 // ask fills in the question and starts.
-func (b *browser) ask(question string) {
-	b.t.Helper()
+func (b chatDriver) ask(question string) {
 	// In one step, because the button loads a frame again that is slow to answer.
 	b.until(`$("#start") && !$("#start").hidden && ($("#question").value = ` + strconv.Quote(question) + `, $("#start").requestSubmit(), true)`)
 	b.until(`$("#app").dataset.phase === "waiting" && $("#pre").hidden`)
@@ -236,6 +251,28 @@ func TestBrowserNodeDies(t *testing.T) {
 	if err != nil || strings.Join(got, ",") != "line 0,line 1,line 2,line 3,line 4,line 5,line 6,line 7,line 8" {
 		t.Errorf("the desk has %v (%v)", got, err)
 	}
+}
+
+// A page's Content-Security-Policy lists only the nodes that the desk had when it loaded.
+func TestBrowserFailsOverToNodeAddedLater(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{nodes: 2, demo: true, frame: func(c *web.Config) { c.Nodes = c.Nodes[:1] }})
+	b := newBrowser(t)
+	b.Navigate(h.urls[0] + "/")
+	b.until(`button && (button.click(), true)`)
+	b.until(`d.activeElement === $("#question")`)
+
+	for _, service := range h.services {
+		if err := service.server.SetNodes(h.urls, web.Shared{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	b.ask("Hello")
+	b.until(`$("#setup").textContent.includes("` + h.urls[1] + `") && $('[data-tick="sent"]') && d.activeElement === $("#text")`)
+
+	h.kill(0)
+	b.press("Still there?\r")
+	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
 }
 
 // Without WebSocket, the chat falls back to polling.

@@ -17,8 +17,7 @@ import (
 )
 
 // pick chooses files as the button's dialog does.
-func (b *browser) pick(pairs ...string) {
-	b.t.Helper()
+func (b chatDriver) pick(pairs ...string) {
 	b.run(`$("#file").files = ` + webtest.Files(pairs...) + `.files, $("#file").dispatchEvent(new Event("change"))`)
 }
 
@@ -61,7 +60,7 @@ func (x blockingBlobs) Open(ctx context.Context, hash string) (io.ReadSeekCloser
 }
 
 // walkFiles goes through sending and getting files.
-func walkFiles(h *testDesk, b *browser, at func(state string)) {
+func walkFiles(h *testDesk, b chatDriver, at func(state string)) {
 	picture := string(webtest.Picture(480))
 	b.ask("What is this mountain on my postcard?")
 	n := h.lastChat(desk.Waiting)
@@ -129,6 +128,20 @@ func TestBrowserFiles(t *testing.T) {
 	})
 	if want := "one.txt,two.txt,pasted.png,dropped.txt,after.txt"; err != nil || strings.Join(got, ",") != want {
 		t.Errorf("the desk has %v (%v)", got, err)
+	}
+}
+
+func TestBrowserSentPictureIsNotDownloaded(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.ask("What is this?")
+
+	b.pick("photo.png", string(webtest.Picture(480)))
+	b.until(`$(".file img").naturalWidth === 480 && $("a.file").hostname === "files.localhost"`)
+	if b.isTrue(`performance.getEntriesByName($("a.file").href).length`) {
+		t.Error("the page downloaded the picture that it had just sent")
 	}
 }
 

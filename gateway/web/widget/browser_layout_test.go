@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"fmt"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/webtest"
+)
+
+// layoutBrowser is Chromium or WebKit.
+type layoutBrowser interface {
+	embedBrowser
+	press(keys string)
+	Reachable(state string)
+	ReachableInFrame(state string)
+}
+
+func (b webKit) ReachableInFrame(state string) {
+	b.t.Helper()
+	b.WebKit.ReachableInFrame(in+`frame})()`, state)
+}
+
+// frameScripter evaluates expressions in the widget's frame on another site.
+type frameScripter struct {
+	browser layoutBrowser
+	step    int
+}
+
+func (f *frameScripter) until(expr string) { f.browser.inChat(`((d) => (` + expr + `))(document)`) }
+
+// run numbers its steps, because until may evaluate an expression more than once.
+func (f *frameScripter) run(expr string) {
+	f.step++
+	f.until(fmt.Sprintf(`d.body.dataset.step === "%d" || (%s, d.body.dataset.step = %[1]d)`, f.step, expr))
+}
+
+// widgetOnAnotherSite starts a desk, and a website with a widget for each department.
+func widgetOnAnotherSite(t *testing.T, b layoutBrowser) (*testDesk, chatDriver) {
+	t.Helper()
+	site := newWebsite(t, true)
+	for _, department := range []string{"reference", "digital"} {
+		site.pages["/"+department] = plainPage + `<script>` + keepSlowFrame + `
+			addEventListener("message", (m) => window[m.data.type] = true)</script>
+			<script src="` + site.crossSiteDesk() + `/widget.js" data-department="` + department + `"></script>`
+	}
+
+	open := func(department string) {
+		b.Navigate(site.url + "/" + department)
+		b.until(`button && (window.pressed ||= (button.click(), true))`)
+		b.until(`window.ended`) // the frame has loaded, and has no chat yet
+		b.inChat(focusOn("#question"))
+
+		// WebKit lets the frame move the focus only after real input.
+		b.press("x")
+		b.inChat(`$("#question").value === "x"`)
+		b.inChat(`$("#question").value = "", true`)
+	}
+	return site.testDesk, chatDriver{&frameScripter{browser: b}, open}
+}
+
+// inSight returns an expression that is true if the elements show from top to bottom, uncovered.
+func inSight(selector string) string {
+	return fmt.Sprintf(`%q.split(",").map($).every((e) => e.checkVisibility() && [...e.getClientRects()].every((r) =>
+		[r.top + 2, r.bottom - 2].every((y) => e.contains(d.elementFromPoint(r.x + r.width / 2, y)))))`, selector)
+}
+
+func TestBrowserWidgetLayout(t *testing.T) {
+	t.Parallel()
+	checkWidgetLayout(t, func(t *testing.T) layoutBrowser { return newBrowser(t) })
+}
+
+func TestWebKitWidgetLayout(t *testing.T) {
+	t.Parallel()
+	checkWidgetLayout(t, func(t *testing.T) layoutBrowser { return webKit{webtest.StartWebKit(t), t} })
+}
+
+func checkWidgetLayout(t *testing.T, start func(*testing.T) layoutBrowser) {
+	for device, size := range map[string][2]int{
+		"laptop": {webtest.LaptopWidth, webtest.LaptopHeight},
+		"phone":  {webtest.PhoneWidth, webtest.PhoneHeight},
+	} {
+		for name, check := range map[string]func(*testing.T, layoutBrowser){"states": checkStates, "form": checkStartForm} {
+			t.Run(device+"-"+name, func(t *testing.T) {
+				b := start(t)
+				b.Resize(size[0], size[1])
+				check(t, b)
+			})
+		}
+	}
+}
+
+// checkStates asserts in every state that nothing scrolls by accident and the buttons are in reach.
+func checkStates(t *testing.T, b layoutBrowser) {
+	h, chat := widgetOnAnotherSite(t, b)
+	at := func(state string) {
+		b.Reachable(state)
+		b.ReachableInFrame(state)
+		chat.until(inSight("h1, #close"))
+	}
+
+	walkWidget(h, chat, at)
+	walkTrouble(h, chat, at)
+}
+
+// checkStartForm asserts that the default form needs no scrolling, and that suggestions move no field.
+func checkStartForm(t *testing.T, b layoutBrowser) {
+	h, chat := widgetOnAnotherSite(t, b)
+	for _, where := range []string{"online", "abroad", "twice"} {
+		h.publish(desk.FAQ{
+			Slug:     where,
+			Question: "Can I renew my books " + where + " if they are already overdue?",
+			Answer:   "Yes. Open My loans in the catalogue and click Renew, unless another reader has reserved the book.",
+		})
+	}
+
+	const form = "h1, #close, #availability, #question, #name, #email, #start-privacy, #start-button"
+	const positions = `JSON.stringify("` + form + `".split(",").map((s) => $(s).getBoundingClientRect()))`
+	for _, department := range []string{"digital", "reference"} { // closed and open
+		chat.open(department)
+		chat.until(inSight(form))
+		chat.run(`d.body.dataset.positions = ` + positions)
+
+		b.press("renew books")
+		chat.until(`$("#question").value === "renew books" && d.querySelectorAll("#suggested li").length === 3`)
+		chat.until(inSight(form + ", #suggested a"))
+		chat.until(`d.body.dataset.positions === ` + positions)
+		b.ReachableInFrame("suggestions")
+
+		chat.write("#question", "") // or the browser would ask whether to leave
+		chat.run(`$("#close").click()`)
+		b.until(`!frame.checkVisibility() && host.shadowRoot.activeElement === button`)
+	}
+}
+
+// The panel takes the launcher's place only while the chat page, with its close button, is there.
+func TestBrowserPanelReplacesLauncher(t *testing.T) {
+	t.Parallel()
+	site := newWebsite(t, false)
+	site.pages["/"] = embedPage("widget.js", `data-side="left" data-offset="90"`)
+	site.pages["/broken"] = "Bad Gateway"
+	b := newBrowser(t)
+	b.Navigate(site.url)
+	b.until(`button && (button.click(), true)`)
+	b.until(`!$("#close").hidden && !button.checkVisibility({visibilityProperty: true})`)
+	b.until(`frame.getBoundingClientRect().left === 16 && innerHeight - frame.getBoundingClientRect().bottom === 90`)
+
+	b.run(`d.location.replace("/broken")`)
+	b.until(`button.checkVisibility({visibilityProperty: true}) && frame.getBoundingClientRect().bottom < button.getBoundingClientRect().top`)
+}
