@@ -59,7 +59,7 @@ func candidates() []candidate {
 	return []candidate{
 		{charmap.Windows1252, 0.3, "éèáíóñüöäåøæçàúôßâ", "ãêëïîìòùðþýœšž", latin{}},
 		{charmap.Windows1250, 0, "áéíóčćšžřěýłśńżąęőöúüűăşţ", "ůťľňźäôâîđďçë", latin{}},
-		{charmap.Windows1254, -0.2, "ışğçöü", "âîû", latin{}},
+		{charmap.Windows1254, -0.2, "ıişğçöü", "âîû", latin{}}, // i is the lower case of İ
 		{charmap.Windows1257, -0.3, "āēīšžņķļūčė", "ģąęõäöüųį", latin{}},
 		{charmap.Windows1251, 0, "оеаинтсрвлі", "кмдпуягыьзбйчхжїєў", nonLatin{}},
 		{charmap.KOI8R, 0, "оеаинтсрвл", "кмдпуягыьзбйчхж", nonLatin{}},
@@ -117,6 +117,29 @@ func Guess(sample []byte) (best, runnerUp encoding.Encoding) {
 		runnerUp = nil
 	}
 	return best, runnerUp
+}
+
+// GuessMac is Guess for text that probably comes from a Mac. It prefers Mac Roman, which Guess leaves
+// out because Windows punctuation passes for its letters: We’re would become Weíre.
+func GuessMac(sample []byte) (best, runnerUp encoding.Encoding) {
+	const plausible, convincing = 0.25, 0.5
+
+	sample = sample[:min(len(sample), maxSampleBytes)]
+	western := candidates()[0]
+	western.prior = 0
+	scoreAs := func(page *charmap.Charmap) float64 {
+		decoded, _ := page.NewDecoder().Bytes(sample) // a Charmap decodes any byte
+		return western.score(string(decoded))
+	}
+
+	switch {
+	case scoreAs(charmap.Macintosh) < plausible:
+		best, _ = Guess(sample)
+		return best, charmap.Macintosh
+	case scoreAs(charmap.Windows1252) >= convincing:
+		return charmap.Macintosh, charmap.Windows1252
+	}
+	return charmap.Macintosh, nil
 }
 
 // score returns the mean plausibility of the non-ASCII characters in decoded text. It is about 1 if

@@ -39,7 +39,7 @@ func (enc candidate) scoreChar(c char) (score, bytes float64) {
 		return -3, bytes
 	case isDouble:
 		return double.score(c, strings.ContainsRune(enc.common, c.r)), bytes
-	case !isLetter(c.r):
+	case !isLetter(c.r), !isLetter(c.before) && !isLetter(c.after): // a lone Ł is no more likely than £
 		return scoreSymbol(c), bytes
 	}
 
@@ -56,7 +56,7 @@ func (enc candidate) scoreChar(c char) (score, bytes float64) {
 	return enc.script.adjust(c, score), bytes
 }
 
-// scoreSymbol scores a non-letter. Symbols and punctuation are rare inside words.
+// scoreSymbol scores a non-letter or a lone letter. Symbols and punctuation are rare inside words.
 func scoreSymbol(c char) float64 {
 	beside := isLetter(c.before) || isLetter(c.after)
 	switch {
@@ -127,6 +127,8 @@ func (latin) adjust(c char, score float64) float64 {
 		return 1
 	case strings.ContainsRune("ãõû", r):
 		return 0.2
+	case r == 'ý' && !isLetter(c.before): // no Czech word starts with it, and its capital is İ in Turkish
+		return min(score, 0.5)
 	case r == 'ă' && after:
 		return 0
 	case r == 'ñ' && !after, r == 'ń' && after: // Muñoz, Wiśniewski

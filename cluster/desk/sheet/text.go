@@ -58,8 +58,13 @@ func decode(data []byte) (text string, info encodingInfo, err error) {
 		return normalizeNewlines(data), info, nil
 	}
 
+	guess := codepage.Guess
+	if hasMacNewlines(data) {
+		guess = codepage.GuessMac
+	}
+
 	sample := legacySample(data)
-	guessed, runnerUp := codepage.Guess(sample)
+	guessed, runnerUp := guess(sample)
 	info = encodingInfo{fmt.Sprint(guessed), firstDifferingWord(sample, guessed, runnerUp)}
 	page, ok := guessed.(*charmap.Charmap)
 	if !ok {
@@ -74,8 +79,14 @@ func decode(data []byte) (text string, info encodingInfo, err error) {
 	return normalizeNewlines(b.Bytes()), info, nil
 }
 
+// hasMacNewlines reports whether the first line ends in a bare CR, as in Excel's "CSV (Macintosh)".
+func hasMacNewlines(data []byte) bool {
+	beforeLF, _, _ := bytes.Cut(data, []byte("\n"))
+	return bytes.ContainsRune(bytes.TrimRight(beforeLF, "\r"), '\r')
+}
+
 // firstDifferingWord returns the first word that the two encodings decode differently, as decoded
-// by first.
+// by first. A lone character, such as £, counts only if it may be an initial.
 func firstDifferingWord(text []byte, first, second encoding.Encoding) string {
 	if second == nil {
 		return ""
@@ -90,13 +101,22 @@ func firstDifferingWord(text []byte, first, second encoding.Encoding) string {
 
 		known := splitWords(string(other))
 		for _, w := range splitWords(string(one)) {
-			if !slices.Contains(known, w) {
+			lone := utf8.RuneCountInString(w) == 1 && !mayBeInitial(w, one)
+			if !lone && !slices.Contains(known, w) {
 				return w
 			}
 		}
 	}
 
 	return ""
+}
+
+// mayBeInitial reports whether a character is followed by a full stop and, unlike in "10¢.", does not
+// end a number.
+func mayBeInitial(character string, line []byte) bool {
+	before, _, found := bytes.Cut(line, []byte(character+"."))
+	last, _ := utf8.DecodeLastRune(before)
+	return found && !unicode.IsDigit(last)
 }
 
 // splitWords splits a line at ASCII characters other than letters.
