@@ -223,6 +223,8 @@ func fieldList(names sheet.Names) string { return strings.Join(slices.Sorted(map
 func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	switch {
 	case strings.Contains(err.Error(), "--dates"):
+	case r.MustChoose != "":
+		return fmt.Errorf("%w: add --map %q or --map %q", err, r.MustChoose+"="+r.MayHold(r.MustChoose), r.MustChoose+"=")
 	case r.Unmapped() > 0:
 		return fmt.Errorf("%w; %s", err, valueHint)
 	case len(r.Columns) > 0:

@@ -70,7 +70,8 @@ func IsFullName(name string) bool {
 }
 
 // PersonName combines the fields "last", "first" and "name". Next to a first name, "name" may hold
-// the full name or only the last name, as in "Name, Vorname".
+// the full name or only the last name, as in "Name, Vorname". Next to a last name, it may hold only
+// the first.
 func (r Row) PersonName() (last, first string) {
 	last = r.Cell("last")
 	first = r.Cell("first")
@@ -79,7 +80,9 @@ func (r Row) PersonName() (last, first string) {
 	switch {
 	case name == "", last != "" && first != "":
 		return last, first
-	case last != "" && !strings.Contains(name, last):
+	case last != "" && !r.table.Has("first") && !containsName(name, last):
+		return last, name
+	case last != "" && r.table.Has("first") && !strings.Contains(name, last):
 		return last, ""
 	case first != "" && !strings.Contains(name, " "):
 		return name, first
@@ -91,4 +94,15 @@ func (r Row) PersonName() (last, first string) {
 
 func (r Row) hasLastNameAsName() bool {
 	return !r.table.Has("last") && r.table.HasHeading("name", "nom", "naam")
+}
+
+// containsName compares whole words, so that Martina does not contain Martin. It compares characters in
+// scripts without case, which may not separate names.
+func containsName(full, part string) bool {
+	if strings.ToLower(part) == strings.ToUpper(part) {
+		return strings.Contains(full, part)
+	}
+
+	spaced := func(name string) string { return " " + strings.Join(Words(name), " ") + " " }
+	return strings.Contains(spaced(full), spaced(part))
 }

@@ -22,6 +22,9 @@ type Report struct {
 	Values    []*ValueColumn // see Mapper
 	Undecided []ColumnQuestion
 	Examples  map[string]string `json:"-"` // a few values, by heading
+
+	// MustChoose is the heading of an Undecided column that stops the import until it is mapped or ignored.
+	MustChoose string
 }
 
 // Column maps a heading to the field that it holds, or to "" if it is unrecognised.

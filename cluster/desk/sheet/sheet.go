@@ -103,10 +103,18 @@ func Read(r io.Reader, k Kind) (*Table, error) {
 // ReadAll reads r, and fails if it is larger than k.Bytes.
 func (k Kind) ReadAll(r io.Reader) ([]byte, error) {
 	data, err := readUpTo(r, k.Bytes+1)
-	if err == nil && int64(len(data)) > k.Bytes {
-		err = fmt.Errorf("the file is larger than %s; %s", formatSize(k.Bytes), k.Large)
+	if err == nil {
+		err = k.CheckSize(int64(len(data)))
 	}
 	return data, err
+}
+
+// CheckSize fails if size is more than k.Bytes.
+func (k Kind) CheckSize(size int64) error {
+	if size > k.Bytes {
+		return fmt.Errorf("the file is larger than %s; %s", formatSize(k.Bytes), k.Large)
+	}
+	return nil
 }
 
 // readUpTo reads at most limit bytes. It allocates only once if r has a Len method, and takes the

@@ -60,6 +60,7 @@ type message struct {
 	at     time.Time
 	exact  bool   // the file gives its own time, to the second
 	author string // "" means the patron
+	email  string // from the message's own row
 	from   desk.From
 	note   bool
 	text   string

@@ -73,7 +73,7 @@ func (c *conversation) parseMessageRows(f *File, g rowGroup) (out []message) {
 
 		author, note := cutNoteSuffix(cmp.Or(row.Cell("author"), row.Cell("author id")))
 		note = note || isInternal(row)
-		msg := message{at: last, author: author, note: note, text: text}
+		msg := message{at: last, author: author, email: row.Cell("email"), note: note, text: text}
 		msg.exact = hasSeconds(rota.Timestamp(row, "sent"))
 		if !note {
 			msg.from = sideNamed(row.Cell("author role"))
@@ -97,6 +97,9 @@ func (c *conversation) inferParticipants(msg message, l *desk.ImportedLine) {
 	switch {
 	case l.From == desk.FromPatron && c.Name == "" && c.rowPerMessage:
 		c.Name = desk.CutBytes(msg.author, 200)
+		if desk.ValidEmail(msg.email) { // the first row may have a staff member's
+			c.Email = msg.email
+		}
 		if c.Email == "" && emailPattern.MatchString(msg.author) {
 			c.Email = msg.author
 		}

@@ -56,3 +56,22 @@ func (f *File) LegacyAt(n int) (c desk.Conversation, lines []desk.ImportedLine, 
 	c, lines = legacy.At(n)
 	return c, lines, true
 }
+
+// unreadMessages returns the headings of the unrecognised columns of sentences, if the table has no
+// other text from patrons than subjects. They may also be staff notes, so the user must choose.
+func unreadMessages(t *sheet.Table) (headings []string) {
+	if t.Has("details", "message") {
+		return nil
+	}
+
+	_, columns := t.Sample()
+	for _, c := range columns {
+		switch {
+		case c.Holds == "transcript" && !c.Mostly(isCode), c.Holds == "question" && !subjectHeading.MatchString(sheet.Key(c.Heading)):
+			return nil
+		case c.Holds == "" && c.IsProse():
+			headings = append(headings, c.Heading)
+		}
+	}
+	return headings
+}

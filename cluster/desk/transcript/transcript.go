@@ -103,23 +103,33 @@ func Read(r io.Reader, o Options) (*File, error) {
 	detectAnswers(t, o.Fields)
 
 	detectColumns(t, o.Now)
+	staff := newStaffIndex(o.Staff)
+	byHeadings := hasRowPerMessage(t)
+	byContent, advice := detectMessageRows(t, staff)
 	f := &File{
 		Kind:          o.Kind,
 		Report:        t.Report(),
 		opts:          o,
 		table:         t,
 		authorCounts:  map[string]int{},
-		rowPerMessage: hasRowPerMessage(t),
-		staff:         newStaffIndex(o.Staff),
+		rowPerMessage: byHeadings || byContent,
+		staff:         staff,
 		warned:        map[string]int{},
 	}
 	if f.Kind == "" {
-		f.Kind = f.detectKind()
+		f.Kind = f.detectKind(byHeadings)
+	}
+	if advice != "" {
+		f.Note(0, "%s", advice)
 	}
 
-	switch {
+	switch unread := unreadMessages(t); {
 	case !t.Has("opened", "sent"):
 		return f, t.Missing("opened", "no start date column was found")
+	case !f.rowPerMessage && len(unread) > 0:
+		f.Undecided = append(f.Undecided, sheet.ColumnQuestion{Field: "message", Headings: unread})
+		f.MustChoose = unread[0]
+		return f, fmt.Errorf("the column «%.60s» may hold the patrons' messages; map it to \"message\", or choose to ignore it", unread[0])
 	case !f.rowPerMessage && !t.Has("transcript", "question", "details", "message"):
 		return f, fmt.Errorf("no transcript, question or message column was found; the headings are %.300q", t.Heads)
 	}
@@ -158,13 +168,15 @@ var zonedHeading = regexp.MustCompile(`\b(?:[ECMP][SD]?T|CES?T|MES?Z|[BI]ST|AE[S
 	`(?:UTC|GMT) ?[+-]|(?:America|Europe|Asia|Africa|Australia)/`)
 
 // detectKind infers chats or tickets from the columns. Wait times indicate chats. Details, answers,
-// or a status without a referring page indicate tickets.
-func (f *File) detectKind() desk.ImportKind {
+// or a status without a referring page indicate tickets, and so do a help desk's comments with authors.
+func (f *File) detectKind(hasAuthors bool) desk.ImportKind {
 	t := f.table
 	if t.Has("wait", "duration") {
 		return desk.ImportedChats
 	}
-	if f.rowPerMessage && !strings.Contains(sheet.Key(f.heading("id")), "chat") {
+
+	id := sheet.Key(f.heading("id"))
+	if (hasAuthors && !strings.Contains(id, "chat")) || (f.rowPerMessage && strings.Contains(id, "ticket")) {
 		return desk.ImportedTickets
 	}
 	if t.Has("details", "answer") || (t.Has("question") && t.Has("message")) || (t.Has("state") && !t.Has("page")) {

@@ -36,6 +36,9 @@ type columnChoice struct {
 	Undecided         bool   // ignored by default, not by the user
 }
 
+// noChoice is the value of the placeholder for a column that has no default.
+const noChoice = "?"
+
 // valueCard maps the values of one column.
 type valueCard struct {
 	*sheet.ValueColumn
@@ -54,7 +57,7 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field)
 	m := &mappingForm{Unmapped: report.Unmapped()}
 	options := append([]string{"", "Ignore"}, fields...)
 	given := sheet.GivenFrom(choices)
-	if report.NeedsColumnReview(given) {
+	if report.MustChoose == "" && report.NeedsColumnReview(given) {
 		m.Unrecognised = report.UnmappedColumns(given)
 	}
 
@@ -62,6 +65,10 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field)
 		column := columnChoice{Heading: c.Heading, Examples: report.Examples[c.Heading], Choices: form.Choices(c.Holds, options...)}
 		_, chosen := given[sheet.Key(c.Heading)]
 		column.Undecided = c.Holds == "" && !chosen
+		if c.Heading == report.MustChoose { // so that Ignore is a choice
+			column.Undecided = false
+			column.Choices = form.Choices(noChoice, append([]string{noChoice, "Choose…"}, options...)...)
+		}
 
 		if i := slices.Index(fields, report.MayHold(c.Heading)); i >= 0 {
 			column.Maybe = fields[i+1]
@@ -121,7 +128,7 @@ func readMapping(r *http.Request) []desk.Field {
 	}
 
 	choices := slices.DeleteFunc(fieldPairs(r, "heading", "holds"), func(c desk.Field) bool {
-		return c.Value == "" && undecided[c.Name]
+		return c.Value == noChoice || (c.Value == "" && undecided[c.Name])
 	})
 	for _, key := range slices.Sorted(maps.Keys(r.PostForm)) {
 		if option := cmp.Or(r.PostForm[key]...); sheet.IsValueKey(key) && option != "" {

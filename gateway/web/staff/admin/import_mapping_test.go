@@ -99,3 +99,15 @@ func TestPreviewAsksAboutColumnsAndShowsOverwrites(t *testing.T) {
 	at := lena.Upload("/import/faqs", "", "f.csv", "Question,Answer,Shelf\nKites?,Yes.,East\n").Location()
 	lena.Get(at).AssertContains(t, http.StatusOK, "this unrecognised column?", "Overwrites the answer «No.»", "stays published")
 }
+
+func TestImportAsksAboutColumnOfSentences(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	at := lena.Upload("/import/chats", "", "t.csv", "Date,Subject,Enquiry\n2020-03-16,Atlas,Do you hold the tithe map?\n").Location()
+	if got := lena.Get(at).Body; !strings.Contains(got, `value="?" selected`) || strings.Contains(got, `name="undecided"`) {
+		t.Fatalf("got %s, want no default for the column Enquiry", got)
+	}
+
+	lena.PostAndFollow(at, "heading", "Enquiry", "holds", "?").AssertContains(t, http.StatusUnprocessableEntity, "«Enquiry» may hold")
+	lena.PostAndFollow(at, "heading", "Enquiry", "holds", "").AssertContains(t, http.StatusOK, "Patron: Atlas")
+	lena.PostAndFollow(at, "heading", "Enquiry", "holds", "message").AssertContains(t, http.StatusOK, "Patron: Do you hold")
+}
