@@ -39,7 +39,7 @@ type Shift struct {
 const (
 	MaxShifts         = 1000
 	MaxExcept         = 366      // exceptions of a shift
-	maxRotaSize       = 40 << 10 // bytes
+	MaxRotaSize       = 40 << 10 // bytes
 	maxShiftInterval  = 366
 	maxShiftEndMinute = 2 * 1440
 )
@@ -83,6 +83,9 @@ type Rota struct {
 func (r *Rota) table() Table { return "rota" }
 func (r *Rota) key() key     { return departmentKey(r.Department) }
 
+// Fits reports whether the rota is within MaxShifts and MaxRotaSize.
+func (r *Rota) Fits() bool { return len(r.Shifts) <= MaxShifts && len(encode(nil, r)) <= MaxRotaSize }
+
 // SetRota replaces a department's shifts. Leads can do this for their own departments, admins for
 // all. Version must match the stored rota's, or it fails with Conflict (Field "edition"). The
 // caller must then replace the calendar with SetCalendar; package rota does both.
@@ -111,7 +114,7 @@ func (x *SetRota) apply(s *state) (Reply, error) {
 	}
 
 	r := &Rota{Department: d.ID, Version: old.Version + 1, By: s.staffActor(), At: s.now, Shifts: x.Shifts}
-	if len(encode(nil, r)) > maxRotaSize {
+	if !r.Fits() {
 		return Reply{}, refuseField(Busy, FieldShifts)
 	}
 

@@ -172,7 +172,7 @@ func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 		}
 	}
 
-	if len(r.Shifts) > MaxShifts || len(encode(nil, r)) > maxRotaSize {
+	if !r.Fits() {
 		return nil, refuseField(Busy, FieldShifts)
 	}
 	return r, nil

@@ -81,9 +81,8 @@ func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Ti
 		err = imp.importTable(data)
 	}
 
-	if err == nil && len(imp.out.Shifts) > desk.MaxShifts {
-		err = fmt.Errorf("the file has %d shifts, but the limit is %d per department: export fewer weeks, or use repeating shifts",
-			len(imp.out.Shifts), desk.MaxShifts)
+	if err == nil {
+		err = imp.fit(d.ID, staff)
 	}
 
 	slices.SortStableFunc(imp.out.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })

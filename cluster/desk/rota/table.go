@@ -114,9 +114,15 @@ func (imp *importer) importTable(data []byte) error {
 
 	for _, either := range [][]string{{"who", "given name", "email"}, {"days", "date"}, {"from", "times"}, {"to", "times"}} {
 		datesInTimestamps := either[0] == "days" && len(dates) > 0
-		if !t.Has(either...) && !datesInTimestamps {
-			return fmt.Errorf("the column «%s» is missing; the columns are: %s", either[0], canonicalColumns)
+		if t.Has(either...) || datesInTimestamps {
+			continue
 		}
+		if imp.isGrid(imp.out.Unread) {
+			imp.out.Report = sheet.Report{} // no mapping can help
+			return errors.New("the file is a grid, but needs one row per shift, such as «Ana, Monday, 9:00, 13:00» " +
+				"under the headings who, days, from, to")
+		}
+		return fmt.Errorf("the column «%s» is missing; the columns are: %s", either[0], canonicalColumns)
 	}
 
 	if imp.order == Unsure {
@@ -138,6 +144,20 @@ func (imp *importer) importTable(data []byte) error {
 		}
 	}
 	return nil
+}
+
+// isGrid reports whether several headings are days, times or staff members, which belong in the rows.
+func (imp *importer) isGrid(headings []string) bool {
+	values := 0
+	for _, heading := range headings {
+		first, _, _ := strings.Cut(heading, " ")
+		_, dayErr := ParseWeekdays(first)
+		isPerson := func(o sheet.Option) bool { return strings.HasPrefix(o.Label, heading+" ") }
+		if dayErr == nil || hasDigit(heading[:1]) || slices.ContainsFunc(imp.people.Options, isPerson) {
+			values++
+		}
+	}
+	return values > 1
 }
 
 func startsHaveDates(t *sheet.Table) bool {
