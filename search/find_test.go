@@ -248,6 +248,21 @@ func TestHitShowsReply(t *testing.T) {
 	}
 }
 
+func TestHitShowsRepliesTogether(t *testing.T) {
+	td := newTestDesk(t)
+	td.converse(&desk.OpenChat{ID: "1", Question: "Is the herbarium open?"},
+		"ana: "+strings.Repeat("Welcome to the university library's research chat! ", 9), "ana: Which day?", "ana: One moment.",
+		"Friday evening", "ana: Let me check.", "ana: The herbarium? Until 9pm.", "Where is the microfilm?", "ana: In the cellar.")
+
+	replies := td.page("herbarium").Hits[0].Replies
+	if len(replies) != maxReplies || !replies[0].Text.More {
+		t.Fatalf("got %+v, want %d replies, the first one shortened", replies, maxReplies)
+	}
+	if last := replies[maxReplies-1]; !strings.HasSuffix(last.Text.Text, "9pm.") || last.By != "ana" || len(last.Text.Marks) != 1 {
+		t.Errorf("got %+v, want Ana's answer with a highlight", last)
+	}
+}
+
 func TestProposeListsClosestFAQs(t *testing.T) {
 	td := newTestDesk(t)
 	for i, q := range []string{"How do I print?", "Is there wifi?", "Where can I park?", "Are dogs allowed?"} {

@@ -12,7 +12,9 @@ import (
 )
 
 const (
-	replySize        = 300     // characters of a reply that a hit shows
+	replySize        = 300 // characters of a reply that a hit shows
+	sharedReplySize  = 160 // the same for each of several replies
+	maxReplies       = 4
 	maxReplyBytes    = 2 << 10 // of a message that are examined
 	maxReplyDistance = 12      // messages after a question that may answer it
 	maxEntriesRead   = 100     // latest entries of a ticket
@@ -25,7 +27,7 @@ func namesOnlyPatron(q query.Query) bool {
 	return len(q.Clauses)+len(q.AnyOf) == 0 && slices.ContainsFunc(q.Filters, isPatron)
 }
 
-// addReply sets found.Reply to the answer to the patron's best-matching message. If no particular
+// addReply sets found.Replies to the answers to the patron's best-matching message. If no particular
 // message matched, or fromStart is set, it shows the opening question and its answer.
 func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart bool) error {
 	var question *Hit
@@ -55,12 +57,25 @@ func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart b
 		found.Lines = []desk.FindLine{messages[at].findLine(desk.FromPatron, excerptSize)}
 		found.Text = found.Lines[0].Text
 	}
-	if reply := bestReply(f.index.langs, messages[at+1:]); reply != nil {
-		line := reply.findLine(desk.FromStaff, replySize)
+
+	replies := nextReplies(f.index.langs, messages[at+1:])
+	size := replySize
+	if len(replies) > 1 {
+		size = sharedReplySize
+	}
+
+	most := -1
+	for _, reply := range replies {
+		line := reply.findLine(desk.FromStaff, size)
 		if i := slices.IndexFunc(h.Lines, func(l Hit) bool { return l.ID == reply.id }); i >= 0 && !fromStart {
 			line = found.Lines[i] // it has highlights
 		}
-		found.Reply = &line
+
+		found.Replies = append(found.Replies, line)
+		if reply.substance > most {
+			most = reply.substance
+			found.Reply = &line
+		}
 	}
 	return nil
 }
@@ -96,11 +111,17 @@ func readDialogue(r desk.Reader, h *desk.FindHit) (out []message, err error) {
 	return out, nil
 }
 
-// bestReply returns the staff message with the most substance before the patron changes the subject,
-// or nil if staff have not written.
-func bestReply(langs []*analysis.Language, following []message) (best *message) {
+// staffReply is a staff message with its substance.
+type staffReply struct {
+	message
+	substance int
+}
+
+// nextReplies returns the staff's messages until the patron changes the subject. Answering a question
+// from staff does not change it. Beyond maxReplies, messages without substance go first, then the latest.
+func nextReplies(langs []*analysis.Language, following []message) (replies []staffReply) {
 	most := 0
-	askedBack := false
+	askedBack := false // since the patron's previous turn
 	for i, m := range following[:min(len(following), maxReplyDistance)] {
 		text := desk.CutBytes(m.text, maxReplyBytes)
 		asks := strings.ContainsAny(text, "?？؟")
@@ -112,13 +133,18 @@ func bestReply(langs []*analysis.Language, following []message) (best *message) 
 			continue
 		}
 
-		askedBack = asks
-		if n := substance(langs, text); best == nil || n > most {
-			best = &following[i]
-			most = n
+		askedBack = asks || (askedBack && !following[i-1].fromPatron)
+		reply := staffReply{m, substance(langs, text)}
+		replies = append(replies, reply)
+		most = max(most, reply.substance)
+	}
+
+	for i := len(replies) - 1; i >= 0 && len(replies) > maxReplies; i-- {
+		if replies[i].substance == 0 {
+			replies = slices.Delete(replies, i, i+1)
 		}
 	}
-	return best
+	return replies[:min(len(replies), maxReplies)]
 }
 
 // substance is 0 for a text with only greetings, questions and holding phrases. Otherwise it grows with

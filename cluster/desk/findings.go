@@ -54,7 +54,8 @@ type FindHit struct {
 	Title, Text Excerpt    // from the best-matching part
 	Lines       []FindLine // the best matches, in chronological order
 	Details     []FindLine // matches outside the messages, such as in a custom field or a Cc address
-	Reply       *FindLine  // the staff answer to the patron's question; it may be one of Lines
+	Replies     []FindLine // the staff's messages after the patron's question; some may be in Lines too
+	Reply       *FindLine  // the most informative of Replies, for callers that show only one
 }
 
 // FindLine is a line or an entry that matches.

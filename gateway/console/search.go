@@ -68,10 +68,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	var counts []string
 	for _, h := range found.Hits {
 		e := hitEntry(h, cc.now)
-		if reply := h.Reply; reply != nil && wording.OneLine(reply.Text.Text) != excerpt(h) {
-			author := cmp.Or(cc.publicName(reply.By), reply.By, "Staff")
-			e.label += fmt.Sprintf(" – %s replied: %s", inline(author, 40), quoted(reply.Text.Text, 200))
-		}
+		e.label += cc.hitReplies(h)
 		l.entries = append(l.entries, e)
 	}
 
@@ -102,6 +99,28 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100)).withSteps(next...)
 	}
 	return cc.withList(l, cc.answerf("%sI found %s.", remarks, wording.List(counts))).withSteps(next...)
+}
+
+// hitReplies quotes the staff's replies in a search result, naming each author once per turn.
+func (cc *commandContext) hitReplies(h desk.FindHit) string {
+	var out strings.Builder
+	previous := ""
+	for _, reply := range h.Replies {
+		text := reply.Text.Text
+		if wording.OneLine(text) == excerpt(h) {
+			continue
+		}
+		if reply.Text.More {
+			text += "…"
+		}
+
+		if author := cmp.Or(cc.publicName(reply.By), reply.By, "Staff"); author != previous {
+			fmt.Fprintf(&out, " – %s replied:", inline(author, 40))
+			previous = author
+		}
+		out.WriteString(" " + quoted(text, 200))
+	}
+	return out.String()
 }
 
 // pickedHit returns the search result that a bare number at the bot selects, by position or else by

@@ -37,7 +37,7 @@ type Token struct {
 
 // Written returns the token as it appears in text, lowercased but with its accents.
 func (t Token) Written(text string) string {
-	raw := text[t.Start:t.End]
+	raw := unescape(text[t.Start:t.End])
 	if len(raw) != len(t.Word) && len(raw) <= maxTerm && !strings.ContainsFunc(raw, IsApostrophe) {
 		return strings.ToLower(raw)
 	}
@@ -51,7 +51,7 @@ const maxTerm = 64
 func (l *Language) Tokens(text string) []Token {
 	tk := tokenizer{lang: l, text: text, out: make([]Token, 0, len(text)/5+1)}
 	for i := 0; i < len(text); {
-		r, n := utf8.DecodeRuneInString(text[i:])
+		r, n := nextRune(text, i)
 		tk.feed(r, i, n)
 		i += n
 	}
@@ -131,10 +131,10 @@ func (tk *tokenizer) flush() {
 	}
 
 	tk.inWord = false
-	raw := tk.text[tk.start:tk.end]
+	raw := unescape(tk.text[tk.start:tk.end])
 	switch tk.script {
 	case CJK:
-		tk.addBigrams(raw)
+		tk.addBigrams(tk.text[tk.start:tk.end])
 	case Arabic:
 		tk.add(Arabic, arabicTerm(raw), raw, false)
 	default:
@@ -163,14 +163,16 @@ func (tk *tokenizer) addBigrams(raw string) {
 	base := tk.start
 	prev, prevAt := "", 0
 	pairs := 0
-	for i, r := range raw {
+	for i := 0; i < len(raw); {
+		r, n := nextRune(raw, i)
 		s := strings.Map(simplify, norm.NFKC.String(string(r)))
 		if prev != "" {
-			tk.start, tk.end = base+prevAt, base+i+utf8.RuneLen(r)
+			tk.start, tk.end = base+prevAt, base+i+n
 			tk.add(CJK, prev+s, prev+s, false)
 			pairs++
 		}
 		prev, prevAt = s, i
+		i += n
 	}
 
 	if pairs == 0 && prev != "" {
@@ -220,7 +222,7 @@ func Clip(s string) string { return desk.CutBytes(strings.ToValidUTF8(s, "\ufffd
 
 // MarkScripts sets seen[s] for each script s that occurs in text.
 func MarkScripts(text string, seen *[Scripts]bool) {
-	for _, r := range text {
+	for _, r := range unescape(text) {
 		if r < utf8.RuneSelf && seen[Latin] {
 			continue
 		}

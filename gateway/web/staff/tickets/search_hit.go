@@ -124,16 +124,18 @@ func (v *hitView) readChat(rd desk.Reader) {
 	}
 }
 
-// addExcerpts fills in Lines with the matching messages, the reply and the matching details.
+// addExcerpts fills in Lines with the matching messages, the replies and the matching details.
 func (v *hitView) addExcerpts(staff func(string) string) {
 	found := v.FindHit.Lines
 	if len(found) == 0 {
 		found = []desk.FindLine{{Text: v.Text}}
 	}
 
-	isReply := func(l desk.FindLine) bool { return l.Role == v.Reply.Role && l.Text.Text == v.Reply.Text.Text }
-	if v.Reply != nil && !slices.ContainsFunc(found, isReply) {
-		found = append(slices.Clone(found), *v.Reply)
+	isReply := func(l desk.FindLine) bool {
+		return slices.ContainsFunc(v.Replies, func(r desk.FindLine) bool { return l.Role == r.Role && l.Text.Text == r.Text.Text })
+	}
+	if len(v.Replies) > 0 {
+		found = append(slices.DeleteFunc(slices.Clone(found), isReply), v.Replies...)
 		slices.SortStableFunc(found, func(a, b desk.FindLine) int { return cmp.Compare(a.At, b.At) })
 	}
 
