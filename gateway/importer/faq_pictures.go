@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -70,6 +71,19 @@ func extractPictures(answer string) (string, []picture) {
 	})
 
 	return answer, found
+}
+
+// noteMissingPictures warns if an FAQ refers to an image that neither the file nor the desk has.
+func (p *Plan) noteMissingPictures(r desk.Reader, q *desk.FAQ, embedded []picture) {
+	for _, id := range desk.Pictures(q.Answer) {
+		if slices.ContainsFunc(embedded, func(x picture) bool { return x.id == id }) {
+			continue
+		}
+		if f, err := r.File(id); err != nil || f.Gone() {
+			p.Note(0, "a picture in «%.80s» is not on this desk; add it again, or import a file from refdesk faq export", q.Question)
+			return
+		}
+	}
 }
 
 func contentID(content []byte) string {

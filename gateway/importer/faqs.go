@@ -103,6 +103,7 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 
 	var pictures []picture
 	q.Answer, pictures = extractPictures(q.Answer)
+	p.noteMissingPictures(r, &q, pictures)
 	remote := reuseCopies(&q)
 	p.Pictures = append(p.Pictures, remote...)
 

@@ -15,9 +15,17 @@ import (
 )
 
 // ExportFAQs handles GET /faqs/export/faqs.csv: the user's FAQs with their images, as the import reads
-// them.
+// them. With ?spreadsheet=1 it has the BOM that Excel needs, and only refers to the images, which would
+// overflow a cell.
 func (p *Pages) ExportFAQs(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.downloadFAQs(w, r, who, "faqs.csv", func(rd desk.Reader, out io.Writer, faqs []desk.FAQ) (err error) {
+		if r.URL.Query().Get("spreadsheet") == "1" {
+			if _, err := io.WriteString(out, "\ufeff"); err != nil {
+				return err
+			}
+			return faqfile.WriteTable(out, faqs)
+		}
+
 		for i := range faqs {
 			faqs[i].Answer, err = importer.EmbedPictures(faqs[i].Answer, export.PictureReader(r.Context(), rd, p.deps.Files))
 			if err != nil {
