@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -80,7 +81,7 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	data, err := readUpTo(f.name, adminapi.MaxImportSize(c.kind)+1)
+	data, err := c.readFile(f.name)
 	if err != nil {
 		return err
 	}
@@ -129,6 +130,27 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 
 	fmt.Fprintln(in.stdout)
 	return nil
+}
+
+// readFile reads the file to import. It refuses an oversized one by its size or, for a pipe, at the limit.
+func (c importCommand) readFile(name string) (data []byte, err error) {
+	var size int64
+	if info, err := os.Stat(name); err == nil && name != "-" {
+		size = info.Size()
+	}
+
+	if limit := adminapi.MaxImportSize(c.kind); size <= limit {
+		data, err = readUpTo(name, limit+1)
+		if err != nil {
+			return nil, err
+		}
+		size = int64(len(data))
+	}
+
+	if err := adminapi.CheckImportSize(c.kind, size); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return data, nil
 }
 
 // undo undoes the last import.

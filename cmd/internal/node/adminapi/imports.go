@@ -57,6 +57,15 @@ func ImportNames(kind desk.ImportKind) sheet.Names { return importer.KindOf(kind
 // MaxImportSize returns the file size limit in bytes for a kind of import.
 func MaxImportSize(kind desk.ImportKind) int64 { return importer.KindOf(kind).MaxFile }
 
+// CheckImportSize fails if a file of this size is too large for a kind of import.
+func CheckImportSize(kind desk.ImportKind, size int64) error {
+	advice := "split it, and import the parts separately"
+	if kind == desk.ImportedPatrons { // each import replaces the directory
+		advice = "remove unneeded columns"
+	}
+	return sheet.Kind{Bytes: MaxImportSize(kind), Large: advice}.CheckSize(size)
+}
+
 // file returns the data as a file to import.
 func (a ImportArgs) file(data []byte) *importer.File {
 	f := &importer.File{
