@@ -10,7 +10,7 @@ import { announce } from "./announcer";
 import type { Chat, ChosenFile } from "./chat";
 import type { Answer } from "./wire";
 
-const faults = { large: "is too large. Files can be up to 10 MB.", empty: "is empty.", failed: "can’t be read." };
+const faults = { large: "is too large. Files can be up to 10 MB. Send a link instead, or a screenshot if it’s a photo.", empty: "is empty.", failed: "can’t be read." };
 
 /** Returns the names of the files that leaving the page would discard, including uploads in progress. */
 export function unsentFiles(c: Chat): string[] {

@@ -14,7 +14,7 @@ export interface Uploaded {
   size: number;
 }
 
-const faults = { large: "is too large. All files together can be up to 10 MB.", empty: "is empty.", failed: "can’t be read." };
+const faults = { large: "is too large. All files together can be up to 10 MB. Send a link instead, or a screenshot if it’s a photo.", empty: "is empty.", failed: "can’t be read." };
 const earlierFault = "Not attached: a file was too large or could not be uploaded.";
 
 function renderedUpload(li: HTMLElement): Uploaded {
