@@ -34,13 +34,13 @@ func newPolicy() *bluemonday.Policy {
 	return p
 }
 
-// HTML converts untrusted Markdown to sanitised HTML, without its raw HTML. Uploaded images are loaded
+// HTML converts untrusted Markdown to sanitised HTML, without its own tags. Uploaded images are loaded
 // from the host at the URL files. External images become links, since loading them would reveal the
 // reader to a third party.
 func HTML(source, files string) string {
 	var buf bytes.Buffer
-	doc := parse(source)
-	if doc == nil || standard.Renderer().Render(&buf, []byte(source), doc) != nil {
+	doc, parsed := parse(source)
+	if doc == nil || standard.Renderer().Render(&buf, parsed, doc) != nil {
 		return "<p>" + strings.ReplaceAll(html.EscapeString(source), "\n", "<br>\n") + "</p>"
 	}
 

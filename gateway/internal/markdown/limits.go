@@ -8,6 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
 
 	"refdesk/cluster/desk"
 )
@@ -27,7 +28,7 @@ const Field = "markdown"
 // Check returns a *desk.Error if source is too complex to render. HTML and Text show such a source as
 // plain text. A source that is too long to store passes, so that the desk can name that cause.
 func Check(source string) error {
-	if len(source) <= maxSource && parse(source) == nil {
+	if doc, _ := parse(source); doc == nil && len(source) <= maxSource {
 		return &desk.Error{Code: desk.Invalid, Field: Field}
 	}
 	return nil
@@ -71,6 +72,16 @@ func (g depthGuard) Open(parent ast.Node, reader text.Reader, pc parser.Context)
 		return nil, parser.NoChildren
 	}
 	return g.BlockParser.Open(parent, reader, pc)
+}
+
+func withDepthGuards(blocks []util.PrioritizedValue) []util.PrioritizedValue {
+	for i, block := range blocks {
+		switch p := block.Value.(parser.BlockParser); p {
+		case parser.NewBlockquoteParser(), parser.NewListParser():
+			blocks[i].Value = depthGuard{p}
+		}
+	}
+	return blocks
 }
 
 var cellsKey = parser.NewContextKey()

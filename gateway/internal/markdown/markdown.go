@@ -38,11 +38,8 @@ func without(all []util.PrioritizedValue, unwanted any) []util.PrioritizedValue 
 
 func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 	for i, block := range blocks {
-		switch p := block.Value.(parser.BlockParser); p {
-		case parser.NewBlockquoteParser(), parser.NewListParser():
-			blocks[i].Value = depthGuard{p}
-		case parser.NewHTMLBlockParser():
-			blocks[i].Value = breakGuard{p}
+		if p := parser.NewHTMLBlockParser(); block.Value == p {
+			blocks[i].Value = commentBlocks{p}
 		}
 	}
 
@@ -57,7 +54,7 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 
 	return goldmark.New(
 		goldmark.WithParser(parser.NewParser(
-			parser.WithBlockParsers(blocks...),
+			parser.WithBlockParsers(withDepthGuards(blocks)...),
 			parser.WithInlineParsers(inlines...),
 			parser.WithParagraphTransformers(parser.DefaultParagraphTransformers()...),
 			parser.WithParagraphTransformers(
@@ -68,6 +65,8 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 				util.Prioritized(lowerHeadings{}, 500),
 				util.Prioritized(imageLinks{}, 500),
 				util.Prioritized(lineBreaks{}, 500),
+				util.Prioritized(bracketedWords{}, 499), // before lineBreaks
+				util.Prioritized(missingSchemes{}, 501), // after imageLinks
 			),
 		)),
 		goldmark.WithRendererOptions(htmlrenderer.WithHardWraps()),
@@ -76,20 +75,23 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 }
 
 // parse returns the syntax tree from which every output is rendered, or nil if source exceeds a limit.
-func parse(source string) ast.Node {
+// Its segments refer to parsed.
+func parse(source string) (doc ast.Node, parsed []byte) {
 	if len(source) > maxSource || isSlowToParse(source) {
-		return nil
+		return nil, nil
 	}
 
 	md := literal
+	parsed = []byte(source)
 	if faqfile.IsHTML(source) {
 		md = standard
+		parsed = blankHiddenHTML(parsed)
 	}
 
 	pc := parser.NewContext()
-	doc := md.Parser().Parse(text.NewReader([]byte(source)), parser.WithContext(pc))
+	doc = md.Parser().Parse(text.NewReader(parsed), parser.WithContext(pc))
 	if !withinLimits(doc, pc) {
-		return nil
+		return nil, nil
 	}
-	return doc
+	return doc, parsed
 }

@@ -20,12 +20,12 @@ import (
 // label, and is resolved against page, which may be "". Uploaded images are left out. Strikethrough
 // stays marked, because it changes the meaning.
 func Text(source, page string) string {
-	doc := parse(source)
+	doc, parsed := parse(source)
 	if doc == nil {
 		return strings.TrimSpace(source)
 	}
 
-	r := textRenderer{source: []byte(source)}
+	r := textRenderer{source: parsed}
 	if base, err := url.Parse(page); err == nil && base.IsAbs() {
 		r.base = base
 	}

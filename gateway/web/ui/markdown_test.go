@@ -33,8 +33,8 @@ func TestMarkdown(t *testing.T) {
 		{"a picture that the desk keeps", "![A *map*](picture:abcdefghijklmnopqrstuv)", `<p><img src="https://files.desk.example/f/abcdefghijklmnopqrstuv" alt="A map"></p>`},
 		{"a picture that isn't one", "![a](picture:../x)", `<p><img alt="a"></p>`},
 		{"a file of the desk by another way", "![a](/f/abcdefghijklmnopqrstuv)", `<p><a href="/f/abcdefghijklmnopqrstuv" rel="noreferrer">a</a></p>`},
-		{"attributes", `<p onclick="x" style="y" id="setup">a</p>`, ""},
-		{"a form", "<form action=https://b.example><input name=q></form>", ""},
+		{"attributes", `<p onclick="x" style="y" id="setup">a</p>`, "<p>a</p>"},
+		{"a form", "<form action=https://b.example><input name=q></form>", "<p></p>"},
 		{"nothing", "", ""},
 	} {
 		if got := strings.TrimSpace(string(p.Markdown(c.source, "https://files.desk.example"))); got != c.want {

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package markdown_test
+
+import (
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"refdesk/gateway/internal/markdown"
+)
+
+func TestTagsTakeNoVisibleText(t *testing.T) {
+	for source, want := range map[string]string{
+		"Watch:\n\n<iframe src=\"https://v.test/1\"></iframe>\nThen **ask**.": "Watch:\n\nThen ask.",
+
+		"<hr>\n1. One\n2. Two":                      "1. One\n2. Two",
+		"<p>One</p>\n<p>Two</p>":                    "One\nTwo",
+		"<ul>\n  <li>One</li> <li>Two</li>\n</ul>":  "One\nTwo",
+		"One<br><br>Two":                            "One\n\nTwo",
+		"> <center>One</center>\n> Two":             "> One\n> Two",
+		"As <username>@a.test<br>or <card number>":  "As <username>@a.test\nor <card number>",
+		"<surname>\nthen <b>go</b>":                 "<surname>\nthen go",
+		"<script src=a.js>secret()</script> One":    "One",
+		"<!-- secret\n\nsecret --> One":             "One",
+		"One<br>\n\n<!-- secret\n\nsecret":          "One",
+		"<div hidden><div>a</div>secret</div>\nOne": "One",
+		"<p style='DISPLAY: none'>secret</p>One":    "One",
+		"<img src=a.gif style='display:none'>\nOne": "One",
+		"1. One\n<!-- secret -->\n1. Two":           "1. One\n1. Two",
+		"<b>Paste</b>\n\n    <script>go()</script>": "Paste\n\n<script>go()</script>",
+	} {
+		if got := markdown.Text(source, ""); got != want {
+			t.Errorf("%q: got %q, want %q", source, got, want)
+		}
+		if got := markdown.HTML(source, ""); strings.Contains(got, "secret") || strings.Contains(got, "<p><br>") {
+			t.Errorf("%q: got %q, want no hidden text or empty first line", source, got)
+		}
+	}
+}
+
+func TestLinksWithoutScheme(t *testing.T) {
+	for target, scheme := range map[string]string{
+		"www.college.test": "https://", "lib.college.test/loans?to=a@b.test": "https://", "lib.college.ac.uk": "https://",
+		"jstor.org": "https://", "loans@college.test": "mailto:", "loans@college.test?subject=Loan": "mailto:",
+		"renewals": "", "/faq/a.org": "", "./a.org": "", "../form/maps": "", "#top": "", "?q=a@b.org": "", "guide.pdf": "",
+		"web-2.0": "", "north.parking": "", "north.help": "", "mailto:a@b.test": "", "tel:555.0100": "",
+	} {
+		want := `href="` + scheme + target + `"`
+		if got := markdown.HTML("[it]("+target+")", ""); !strings.Contains(got, want) {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestWordsSurviveAnyTags(t *testing.T) {
+	piece := rapid.SampledFrom([]string{
+		"word", " ", "\n", "\n\n", "\n- ", "\n> ", "<p>", "</p>", "<br>", "<hr>", "<div class=a>", "</div>", "<name>",
+		"<!-- a -->", "<iframe src=a></iframe>", "<script>a</script>", "<pre>", "</pre>", "<img src=a>",
+	})
+
+	rapid.Check(t, func(t *rapid.T) {
+		source := strings.Join(rapid.SliceOfN(piece, 1, 15).Draw(t, "pieces"), "")
+		for _, word := range []string{"word", "name"} {
+			if got := markdown.HTML(source, ""); strings.Count(got, word) != strings.Count(source, word) {
+				t.Fatalf("%q reads %q, want every %q", source, got, word)
+			}
+		}
+	})
+}
