@@ -2,13 +2,13 @@
 
 // The text box in which staff write chat messages, ticket replies, notes, saved replies and FAQs.
 
-import { pastedText } from "./paste";
+import { pastedText, type Syntax } from "./paste";
 import { UndoHistory } from "./undo";
 
-/** Sets up pasting and undo. isMarkdown tells whether a pasted link becomes markup. */
-export function setUpTextBox(field: HTMLTextAreaElement, isMarkdown = (): boolean => false): UndoHistory {
+/** Sets up pasting and undo. syntax tells what pasted HTML is converted to. */
+export function setUpTextBox(field: HTMLTextAreaElement, syntax = (): Syntax => "plain"): UndoHistory {
   field.addEventListener("paste", (e: ClipboardEvent): void => {
-    const text = e.clipboardData && !e.defaultPrevented ? pastedText(e.clipboardData, isMarkdown()) : null;
+    const text = e.clipboardData && !e.defaultPrevented ? pastedText(e.clipboardData, syntax()) : null;
     if (text === null) return;
 
     e.preventDefault();
@@ -20,7 +20,7 @@ export function setUpTextBox(field: HTMLTextAreaElement, isMarkdown = (): boolea
 /** Sets up the fields that have a data-text-box attribute. */
 export function setUpTextBoxes(): void {
   for (const field of document.querySelectorAll<HTMLTextAreaElement>("[data-text-box]")) {
-    setUpTextBox(field, (): boolean => field.dataset.textBox === "markdown");
+    setUpTextBox(field, (): Syntax => (field.dataset.textBox === "markdown" ? "markdown" : "plain"));
   }
 }
 

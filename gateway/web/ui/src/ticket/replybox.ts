@@ -6,6 +6,7 @@ import { AnswerSearch, type Proposal, source } from "../shared/answers";
 import { $, button, composing, isEscape, make } from "../shared/dom";
 import { staffFAQItem } from "../shared/stafffaq";
 import { earlierAnswerItem } from "../staff/earlieranswer";
+import type { Syntax } from "../textbox/paste";
 import { insertBlock, setUpTextBox } from "../textbox/textbox";
 import type { Box } from "./autosave";
 import { TicketFiles } from "./files";
@@ -15,7 +16,7 @@ export function setUpBox(text: HTMLTextAreaElement, uploadPath: string, prefix =
   const form = text.form as HTMLFormElement;
   const files = document.getElementById(`${prefix}attach`) ? new TicketFiles(form, text, uploadPath, prefix) : null;
 
-  setUpTextBox(text, (): boolean => form.querySelector("#formatted:checked") !== null);
+  setUpTextBox(text, (): Syntax => (form.querySelector("#formatted:checked") ? "formatted" : "plain"));
   text.addEventListener("keydown", (e: KeyboardEvent): void => {
     if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) form.requestSubmit();
   });

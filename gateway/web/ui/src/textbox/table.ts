@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Pasted tables, for fields that take Markdown.
+
+import { isHidden } from "./appearance";
+
+/** Reports whether an element is a table of data, as opposed to one that lays out a page. */
+export function isDataTable(element: Element): element is HTMLTableElement {
+  if (!(element instanceof HTMLTableElement) || element.querySelector("table, li")) return false;
+  return element.rows.length > 1 && element.querySelector(":is(td, th):nth-child(2)") !== null;
+}
+
+function isShown(row: HTMLTableRowElement | undefined): boolean {
+  return row !== undefined && !isHidden(row) && !isHidden(row.parentElement ?? row);
+}
+
+/** Returns a table's lines. Markdown cannot merge cells, so their text is repeated. */
+export function tableLines(table: HTMLTableElement, textOf: (cell: Element) => string): string[] {
+  const grid: string[][] = [...table.rows].map((): string[] => []);
+  for (const [y, row] of [...table.rows].entries()) {
+    let x: number = 0;
+    for (const cell of row.cells) {
+      if (isHidden(cell) || !isShown(row)) continue;
+      while (grid[y]?.[x] !== undefined) x++;
+
+      const text: string = textOf(cell).replaceAll("|", "\\|").replace(/\n+/g, "<br>");
+      for (const cells of grid.slice(y, y + (cell.rowSpan || grid.length))) {
+        for (let i: number = 0; i < cell.colSpan; i++) cells[x + i] = text;
+      }
+    }
+  }
+
+  const rows: string[][] = grid.filter((_: string[], y: number): boolean => isShown(table.rows[y]));
+  const width: number = Math.max(0, ...rows.map((cells: string[]): number => cells.length));
+  const rule: string[] = Array<string>(width).fill("---");
+  rows.splice(1, 0, rule);
+  return rows.map(
+    (cells: string[]): string => `| ${rule.map((_: string, x: number): string => cells[x] ?? "").join(" | ")} |`,
+  );
+}
