@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -25,15 +24,14 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	var d desk.Department
 	f := in.flags
-	overnight := false
+	var hoursWarnings []string
 	f.StringVar(&d.Name, "name", "", "department name")
 	f.StringVar(&d.PublicName, "public-name", "", "name shown to patrons, if different")
 	f.StringVar(&d.TimeZone, "time-zone", "", zoneUsage)
 
 	f.Func("hours", "opening `HOURS`, such as \"mon-fri 9:00-17:00, sat 10:00-13:00\", always or never; 9:00-5:00 runs past midnight",
 		func(s string) (err error) {
-			d.Hours, err = rota.ParseHours(s)
-			overnight = slices.ContainsFunc(d.Hours, func(o desk.Opening) bool { return o.From == 0 && o.To < 12*60 })
+			d.Hours, hoursWarnings, err = rota.ParseHoursWithWarnings(s)
 			return err
 		})
 
@@ -122,8 +120,8 @@ func deptSet(ctx context.Context, in *invocation) error {
 	if wasUntagged && !d.Untagged {
 		fmt.Fprintln(in.stderr, "Staff must now tag a chat to close it. To make tags optional, use --require-tag=false.")
 	}
-	if overnight {
-		fmt.Fprintln(in.stderr, "These hours run past midnight. If you meant the afternoon, use 9-17 or 9-5pm.")
+	for _, warning := range hoursWarnings {
+		fmt.Fprintln(in.stderr, warning)
 	}
 	if wasDefault && !d.Default {
 		fmt.Fprintln(in.stderr, "Set --default on another department: it is needed for patrons who don't choose one and for staff added without one.")

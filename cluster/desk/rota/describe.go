@@ -101,14 +101,10 @@ func Clock(minutes uint16) string {
 	return fmt.Sprintf("%d:%02d", minutes/60, minutes%60)
 }
 
-// ParseTimes parses a shift's start and end times into minutes since midnight. An end before the
-// start falls on the next day.
+// ParseTimes is ParseShiftTimes without the warning.
 func ParseTimes(from, to string) (start, end uint16, err error) {
-	x, y, err := parseSpan(strings.TrimSpace(from) + "-" + strings.TrimSpace(to))
-	if y < x {
-		y += 1440
-	}
-	return uint16(x), uint16(y), err
+	times, err := ParseShiftTimes(from, to)
+	return times.From, times.To, err
 }
 
 func isoDate(d desk.Day) string { return DateOf(d).Format(time.DateOnly) }

@@ -35,11 +35,17 @@ func dayAliases() [7]string {
 // ParseHours parses weekly opening hours, such as "mon-thu 8:00-22:00, fri 8:00-20:00, sat,sun
 // 10:00-18:00", "always" or "never". An end time before the start time falls on the next day.
 func ParseHours(text string) ([]desk.Opening, error) {
+	hours, _, err := ParseHoursWithWarnings(text)
+	return hours, err
+}
+
+// ParseHoursWithWarnings is like ParseHours, and also returns the warnings of ParseOpeningTimes.
+func ParseHoursWithWarnings(text string) (_ []desk.Opening, warnings []string, _ error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "always":
-		return Always(), nil
+		return Always(), nil, nil
 	case "never", "":
-		return nil, nil
+		return nil, nil, nil
 	}
 
 	var out []desk.Opening
@@ -49,7 +55,7 @@ func ParseHours(text string) ([]desk.Opening, error) {
 		if word[0] < '0' || word[0] > '9' {
 			named, err := parseDays(word)
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 			if !needHours {
 				days = nil
@@ -60,49 +66,57 @@ func ParseHours(text string) ([]desk.Opening, error) {
 			continue
 		}
 
-		from, to, err := parseSpan(word)
+		from, to, _ := strings.Cut(word, "-")
+		times, err := ParseOpeningTimes(from, to)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		if len(days) == 0 {
-			return nil, fmt.Errorf("%q comes before any day; use the format mon-fri 9:00-17:00", word)
+			return nil, nil, fmt.Errorf("%q comes before any day; use the format mon-fri 9:00-17:00", word)
+		}
+
+		if times.Warning != "" && !slices.Contains(warnings, times.Warning) {
+			warnings = append(warnings, times.Warning)
 		}
 
 		needHours = false
 		for _, d := range days {
-			out = append(out, splitAtMidnight(d, from, to)...)
+			out = append(out, splitAtMidnight(d, int(times.From), int(times.To))...)
 		}
 	}
 
 	if needHours || len(out) == 0 {
-		return nil, fmt.Errorf("%q has days without hours; use the format mon-fri 9:00-17:00", text)
+		return nil, nil, fmt.Errorf("%q has days without hours; use the format mon-fri 9:00-17:00", text)
 	}
 
 	slices.SortFunc(out, func(a, b desk.Opening) int {
 		return (int(a.Weekday)*1440 + int(a.From)) - (int(b.Weekday)*1440 + int(b.From))
 	})
-	return slices.Compact(out), nil
+	return slices.Compact(out), warnings, nil
 }
 
 // dash matches any Unicode dash with its surrounding spaces.
 var dash = regexp.MustCompile(`[\s\p{Zs}]*[\p{Pd}−][\s\p{Zs}]*`)
 
+// spacedMeridiem matches the end of "9:00 am".
+var spacedMeridiem = regexp.MustCompile(`(\d)[\s\p{Zs}]+([ap]\.?m\b)`)
+
 // scheduleTokens splits text into lowercase days, times and ranges, normalizing dashes to "-".
 func scheduleTokens(text string) iter.Seq[string] {
 	text = dash.ReplaceAllString(strings.ToLower(text), "-")
+	text = spacedMeridiem.ReplaceAllString(strings.ReplaceAll(text, " to ", "-"), "$1$2")
 	return strings.FieldsFuncSeq(text, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' })
 }
 
 // splitAtMidnight returns a time range as one Opening, or as two if it crosses midnight.
 func splitAtMidnight(day, from, to int) []desk.Opening {
-	if from < to {
+	if to <= 1440 {
 		return []desk.Opening{{Weekday: uint8(day), From: uint16(from), To: uint16(to)}}
 	}
-	out := []desk.Opening{{Weekday: uint8(day), From: uint16(from), To: 1440}}
-	if to > 0 {
-		out = append(out, desk.Opening{Weekday: uint8((day + 1) % 7), From: 0, To: uint16(to)})
+	return []desk.Opening{
+		{Weekday: uint8(day), From: uint16(from), To: 1440},
+		{Weekday: uint8((day + 1) % 7), From: 0, To: uint16(to - 1440)},
 	}
-	return out
 }
 
 // parseDays parses "mon", "monday" or "mon-fri".
@@ -145,7 +159,7 @@ func parseSpan(word string) (from, to int, err error) {
 	from, fromOK := parseMinute(a)
 	to, toOK := parseMinute(b)
 	if !ok || !fromOK || !toOK || from == 1440 || from == to {
-		return 0, 0, fmt.Errorf("%q is not a time range; use the format 9:00-17:30", word)
+		return 0, 0, fmt.Errorf("%q is not a time range; use the format 9:00-17:30", strings.TrimSuffix(word, "-"))
 	}
 	return from, to, nil
 }

@@ -24,7 +24,7 @@ type clockTime struct {
 
 func parseClockTime(text string) clockTime {
 	minute, valid := parseMinute(text)
-	_, offset := cutAMPM(strings.ToLower(strings.ReplaceAll(text, " ", "")))
+	_, offset := cutAMPM(strings.ToLower(strings.Join(strings.Fields(text), "")))
 	return clockTime{minute: minute, valid: valid, meridiem: offset >= 0, padded: strings.HasPrefix(text, "0")}
 }
 

@@ -48,8 +48,8 @@ func TestAdministration(t *testing.T) {
 
 	says("mon-fri 9:00-17:00, Europe/Dublin", "dept", "add", "maps", "--name", "Map Room", "--time-zone", "Europe/Dublin", "--hours", "mon-fri 9-17", "--tags", "copies, scans", "--answered-by", "reference")
 	refuses("short name already", 1, "dept", "add", "maps")
-	for hours, warns := range map[string]bool{"mon 9-5": true, "mon 9-5pm": false, "always": false} {
-		if code, _, errs := refdesk(t, "dept", "set", "maps", "--hours", hours, "--dir", data); code != 0 || strings.Contains(errs, "past midnight") != warns {
+	for hours, warns := range map[string]bool{"mon 9-5": true, "sun 1-5": true, "sun 1-5pm": false, "sat 22-2": false, "mon 9-5pm": false, "always": false} {
+		if code, _, errs := refdesk(t, "dept", "set", "maps", "--hours", hours, "--dir", data); code != 0 || strings.Contains(errs, "If you meant") != warns {
 			t.Errorf("--hours %q: exit %d, %q", hours, code, errs)
 		}
 	}

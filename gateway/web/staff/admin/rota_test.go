@@ -54,7 +54,7 @@ func TestRotaOnThePage(t *testing.T) {
 		"nobody":            {"on=2 from=9 to=10", "choose a staff member"},
 		"no day":            {"staff=ben from=9 to=10", "tick the days"},
 		"days and a date":   {"staff=ben on=2 date=2026-09-08 from=9 to=10", "either weekdays or one date"},
-		"no hours":          {"staff=ben on=2 from=9 to=noon", "Enter times like"},
+		"no hours":          {"staff=ben on=2 from=9 to=lunch", "Enter times like"},
 		"an odd date":       {"staff=ben on=2 from=9 to=10 first=tomorrow", "Enter dates like"},
 		"which other weeks": {"staff=ben on=2 from=9 to=10 every=2", "A shift that repeats every few weeks needs a first day"},
 		"a stranger":        {"staff=nobody on=2 from=9 to=10", "choose a staff member"},
