@@ -40,6 +40,18 @@ var (
 // PlaceholderSpans returns the start and end offsets of the placeholders in a saved reply.
 func PlaceholderSpans(text string) [][]int { return placeholderRE.FindAllStringIndex(text, -1) }
 
+var wordsInBraces = regexp.MustCompile(`\{ *\pL[^{}\n]{0,60}\}`)
+
+// PlaceholderWarning returns a warning if a saved reply has words in braces, such as {first name},
+// that are neither filled in nor keep the reply from being sent. Otherwise it returns "".
+func PlaceholderWarning(text string) string {
+	found := wordsInBraces.FindString(placeholderOrTeXRE.ReplaceAllString(text, ""))
+	if found == "" {
+		return ""
+	}
+	return found + " is not a placeholder, so it will be sent as written. A placeholder is one word of a to z, such as {name}."
+}
+
 // expandPlaceholders replaces each placeholder with its value or else its fallback. A placeholder
 // with neither is left unchanged.
 func expandPlaceholders(text string, known map[string]string) string {

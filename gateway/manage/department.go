@@ -36,7 +36,7 @@ var departmentMessages = errorMessages{
 	"locations":     "A department can have up to 50 locations, of at most 100 characters each.",
 	"hours":         "The closing time must be after the opening time.",
 	"special":       "There are too many special days. Remove those in the past.",
-	"retention":     "Enter the number of days to keep names and email addresses, up to ten years.",
+	"retention":     "Enter the number of days to keep names and email addresses, up to ten years. For two years, enter 730.",
 	"close_after":   BadCloseAfter,
 	"notice":        tooLongNotice,
 	"closed_notice": tooLongNotice,

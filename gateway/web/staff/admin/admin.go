@@ -89,11 +89,16 @@ func (p *Pages) formManager(r *http.Request, who *session.Identity) manage.Manag
 // isStaleForm reports whether the records have changed since the form was rendered, so that saving
 // would overwrite another edit. A resubmission of an already applied form is not stale.
 func (p *Pages) isStaleForm(r *http.Request, who *session.Identity, fingerprint string) bool {
+	seen := r.PostFormValue("seen")
+	return seen != "" && seen != fingerprint && !p.isResubmitted(r, who)
+}
+
+// isResubmitted reports whether the form's idempotency key has been used already.
+func (p *Pages) isResubmitted(r *http.Request, who *session.Identity) bool {
 	resubmitted, _ := desk.Get(r.Context(), p, p.Node(), func(rd desk.Reader) bool {
 		return rd.Applied(who.Key(r.PostFormValue("key")))
 	})
-	seen := r.PostFormValue("seen")
-	return seen != "" && seen != fingerprint && !resubmitted
+	return resubmitted
 }
 
 // finish redirects to page and flashes message, or the validation error if err is one.

@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"net/http"
@@ -68,7 +69,16 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 	if err != nil {
 		return p.showCanned(w, r, who, typed, err)
 	}
-	return p.Done(w, r, newCannedData(r).Link(typed.Name), "“"+typed.Name+"” is saved.")
+	return p.doneWithWarnings(w, r, newCannedData(r).Link(typed.Name), "“"+typed.Name+"” is saved.", typed.placeholderWarning())
+}
+
+// placeholderWarning returns the first console.PlaceholderWarning for any of the reply's texts.
+func (s *savedReply) placeholderWarning() string {
+	warning := console.PlaceholderWarning(s.Text)
+	for _, t := range s.Translations {
+		warning = cmp.Or(warning, console.PlaceholderWarning(t.Text))
+	}
+	return warning
 }
 
 // conflictsWith reports whether creating s would overwrite or be hidden by another reply of the same

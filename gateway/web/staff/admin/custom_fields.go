@@ -120,7 +120,7 @@ func (p *Pages) ChangeField(w http.ResponseWriter, r *http.Request, who *session
 	if _, err := p.formManager(r, who).ChangeField(r.Context(), change); err != nil {
 		return p.showFields(w, r, who, d, typed, err)
 	}
-	return p.Done(w, r, page, message)
+	return p.doneWithWarnings(w, r, page, message, oneLineListWarning("option", nil, form.Lines(typed.Added)))
 }
 
 // activeFieldFingerprint returns a field's fingerprint, or "" if it has been removed.

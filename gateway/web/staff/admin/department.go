@@ -47,6 +47,9 @@ type departmentData struct {
 	HasOutageNotice bool // see desk.Reader.HasOutageNotices
 	HasQuestionText bool // see desk.Reader.HasQuestionText
 	HasPartner      bool // see desk.Reader.HasPartnerServices
+
+	StoredRetention uint64   // days; the page asks before shortening it
+	warnings        []string // see doneWithWarnings
 }
 
 const invalidResponseTarget = "The response target must be a whole number of hours, up to 1,000."
@@ -98,6 +101,10 @@ func (p *Pages) showDepartment(
 			}
 		}
 
+		if stored, err := rd.Department(dept.ID); err == nil {
+			data.StoredRetention = cmp.Or(stored.Retention, desk.DefaultRetentionDays)
+		}
+
 		data.Seen = departmentFingerprint(rd, dept.ID)
 		if formErr == nil {
 			data.Special = rd.SpecialHours(dept.ID)
@@ -137,10 +144,14 @@ func (p *Pages) SetDepartment(
 		ResponseTarget: formatNonZero(dept.AnswerWithin),
 		CloseDays:      formatCloseAfter(dept),
 	}
+	stored := *dept
 	if err := p.changeDepartment(r, who, &data); err != nil {
 		return p.showDepartment(w, r, who, data, err)
 	}
-	return p.Done(w, r, "/departments/"+dept.ID, dept.Name+" was saved.")
+
+	data.warnings = append(data.warnings,
+		oneLineListWarning("tag", stored.Tags, dept.Tags), oneLineListWarning("location", stored.Locations, dept.Locations))
+	return p.doneWithWarnings(w, r, "/departments/"+dept.ID, dept.Name+" was saved.", data.warnings...)
 }
 
 // changeDepartment applies the form to a department.
@@ -168,7 +179,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	}
 
 	parseQueueSettings(r, dept)
-	data.Days, dept.Hours, formErr = parseOpeningHours(r)
+	formErr = parseOpeningHours(r, data)
 	formErr = cmp.Or(formErr, parseTicketPolicy(r, data))
 	if who.Admin() {
 		formErr = cmp.Or(formErr, p.parseAdminFields(r, who, data), parseCloseAfter(r, data))

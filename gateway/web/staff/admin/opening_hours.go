@@ -5,6 +5,7 @@ package admin
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -31,6 +32,11 @@ type timeSpan struct{ From, To string }
 
 const spansPerDay = 2
 
+var nightTime = regexp.MustCompile(`^[1-6]:\d\d$`)
+
+// padNightTime turns a form's "5:00" into "05:00", which cannot be taken for the afternoon.
+func padNightTime(clock string) string { return nightTime.ReplaceAllString(clock, "0$0") }
+
 // weekdays returns the days in the order of the table, Monday first.
 func weekdays() []time.Weekday {
 	return []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
@@ -43,7 +49,7 @@ func openingDays(open []desk.Opening) []openingDay {
 		var spans []timeSpan
 		for _, o := range open {
 			if int(o.Weekday) == int(wd) {
-				spans = append(spans, timeSpan{rota.Clock(o.From), rota.Clock(o.To)})
+				spans = append(spans, timeSpan{padNightTime(rota.Clock(o.From)), padNightTime(rota.Clock(o.To))})
 			}
 		}
 		out = append(out, newOpeningDay(wd, spans))
@@ -63,8 +69,9 @@ func newOpeningDay(wd time.Weekday, spans []timeSpan) openingDay {
 // maxSpans limits the spans of a day in a form.
 const maxSpans = 12
 
-// parseOpeningHours parses the opening hours form. rows holds the input for redisplay.
-func parseOpeningHours(r *http.Request) (rows []openingDay, open []desk.Opening, formErr error) {
+// parseOpeningHours reads the weekly hours into data, and keeps the input for redisplay.
+func parseOpeningHours(r *http.Request, data *departmentData) (formErr error) {
+	var open []desk.Opening
 	for _, wd := range weekdays() {
 		from := r.PostForm[fmt.Sprintf("from%d", wd)]
 		to := r.PostForm[fmt.Sprintf("to%d", wd)]
@@ -76,21 +83,28 @@ func parseOpeningHours(r *http.Request) (rows []openingDay, open []desk.Opening,
 		for i := range min(len(from), len(to), maxSpans) {
 			h := timeSpan{form.Line(from[i]), form.Line(to[i])}
 			spans = append(spans, h)
-			if h == (timeSpan{}) {
+			if h == (timeSpan{}) || strings.EqualFold(h.From+h.To, "closed") {
 				continue
 			}
 
-			a, b, err := rota.ParseTimes(h.From, h.To)
-			if err != nil || b > 24*60 { // spans must not cross midnight
-				formErr = form.Wrong(wd.String()+": enter hours such as 9:00 to 17:30, with 24:00 for midnight. Put hours after midnight on the next day.", "hours").Err()
+			times, err := rota.ParseOpeningTimes(h.From, h.To)
+			if err != nil || times.To > 24*60 { // spans must not cross midnight
+				formErr = form.Wrong(wd.String()+": enter hours such as 9:00 to 17:30 or 9am to 5:30pm, with 24:00 for midnight. Put hours after midnight on the next day.", "hours").Err()
 				continue
 			}
-			open = append(open, desk.Opening{Weekday: uint8(wd), From: a, To: b})
+
+			opening := desk.Opening{Weekday: uint8(wd), From: times.From, To: times.To}
+			open = append(open, opening)
+			if !slices.Contains(data.Hours, opening) && !slices.Contains(data.warnings, times.Warning) {
+				data.warnings = append(data.warnings, times.Warning)
+			}
 		}
 
-		rows = append(rows, newOpeningDay(wd, spans))
+		data.Days = append(data.Days, newOpeningDay(wd, spans))
 	}
-	return rows, open, formErr
+
+	data.Hours = open
+	return formErr
 }
 
 // HasHours reports whether the department's form has hours on any day.

@@ -4,6 +4,7 @@ package admin
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -97,7 +98,7 @@ func (p *Pages) RotaPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		data.View = formView
 	} else if day, err := rota.ParseDate(q.Get("date")); err == nil {
 		data.NewOn = rota.DateOf(day)
-		data.Form = shiftForm{Date: isoDate(day), From: q.Get("from"), To: q.Get("to"), filled: true}
+		data.Form = shiftForm{Date: isoDate(day), From: padNightTime(q.Get("from")), To: padNightTime(q.Get("to")), filled: true}
 	}
 	return p.showRota(w, r, who, data, nil)
 }
@@ -247,19 +248,24 @@ func (p *Pages) SetRota(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.showRota(w, r, who, rotaData{View: formView, Form: typed}, err)
 	}
 
+	if shift, saved := typed.savedIn(r, schedule); saved && p.isResubmitted(r, who) {
+		return p.doneWithWarnings(w, r, rotaPath(r, schedule.Department), shiftSavedMessage(&shift), typed.warning)
+	}
+
 	var shifts []desk.Shift
 	message := ""
 	if err == nil {
 		shifts, message, err = typed.apply(r, schedule)
 	}
 	if err == nil {
-		err = p.formManager(r, who).SetRota(r.Context(), schedule, shifts)
+		// A second click cancels this request, which must still update the calendar.
+		err = p.formManager(r, who).SetRota(context.WithoutCancel(r.Context()), schedule, shifts)
 	}
 	if err != nil {
 		return p.showRota(w, r, who, rotaData{View: formView, Form: typed}, err)
 	}
 
-	return p.Done(w, r, rotaPath(r, schedule.Department), message)
+	return p.doneWithWarnings(w, r, rotaPath(r, schedule.Department), message, typed.warning)
 }
 
 // rotaPath returns the URL of a department's rota, preserving the submitted week.

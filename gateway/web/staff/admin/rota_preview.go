@@ -77,6 +77,9 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 		if err == nil {
 			shifts, _, err = data.Form.apply(r, schedule)
 		}
+		if data.Form.warning != "" {
+			out.Warnings = []string{data.Form.warning}
+		}
 	}
 
 	if err == nil {
@@ -134,9 +137,29 @@ func (f *shiftForm) apply(r *http.Request, schedule *desk.Rota) (shifts []desk.S
 	if f.Index == "" {
 		shifts = append(shifts, shift)
 	} else {
+		if old := shifts[index]; old.From == shift.From && old.To == shift.To {
+			f.warning = ""
+		}
 		shifts[index] = shift
 	}
-	return shifts, "Shift saved: " + describeShift(&shift) + ".", err
+	return shifts, shiftSavedMessage(&shift), err
+}
+
+func shiftSavedMessage(shift *desk.Shift) string { return "Shift saved: " + describeShift(shift) + "." }
+
+// savedIn returns the form's shift, and whether a rota that has changed once since the form was
+// rendered contains it.
+func (f *shiftForm) savedIn(r *http.Request, schedule *desk.Rota) (shift desk.Shift, saved bool) {
+	if r.PostFormValue("do") != "" || r.PostFormValue("edition") != fmt.Sprint(schedule.Version-1) {
+		return shift, false
+	}
+
+	shift, err := f.shift()
+	if err != nil {
+		return shift, false
+	}
+	missing, _ := rota.Changes(schedule.Shifts, []desk.Shift{shift})
+	return shift, len(missing) == 0
 }
 
 // readRotaFile parses an upload as a department's shifts. An unusable file yields a validation

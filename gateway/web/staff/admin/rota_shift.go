@@ -33,7 +33,8 @@ type shiftForm struct {
 	Last     string
 	Except   string
 
-	filled bool // the values come from the request, not from a stored shift
+	filled  bool   // the values come from the request, not from a stored shift
+	warning string // about the times; set by shift
 }
 
 // readShift parses the fields of a shift, and looks up a colleague whose name was typed.
@@ -91,13 +92,19 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 		return shift, form.Wrong("Please choose either weekdays or one date, not both.", "date").Err()
 	}
 
-	if _, _, err := rota.ParseTimes(f.From, f.To); err != nil {
+	times, err := rota.ParseShiftTimes(f.From, f.To)
+	if err != nil {
 		return shift, form.Wrong("Enter times like 9:00 to 17:30. A shift that ends earlier than it begins goes on into the next day.", "from").Err()
+	}
+	f.warning = times.Warning
+
+	every, ok := form.Number(f.Every, 52)
+	if !ok {
+		return shift, form.Wrong("Enter the repeat interval as a number of weeks, up to 52.", "every").Err()
 	}
 
 	shift, err = rota.ParseShift(f.Date+strings.Join(days, " "), f.From, f.To, f.First, f.Last, f.Except)
-	every, ok := form.Number(f.Every, 52)
-	if err != nil || !ok {
+	if err != nil {
 		return shift, form.Wrong("Enter dates like 2026-12-24. The last day can't be before the first. A shift on one date has neither.", "first").Err()
 	}
 
@@ -158,8 +165,8 @@ func shiftFormOf(shift *desk.Shift, index string) shiftForm {
 		Index: index,
 		Staff: shift.Staff,
 		Place: shift.Place,
-		From:  rota.Clock(shift.From),
-		To:    rota.Clock(shift.To),
+		From:  padNightTime(rota.Clock(shift.From)),
+		To:    padNightTime(rota.Clock(shift.To)),
 	}
 
 	if shift.First == shift.Last && shift.First != 0 {

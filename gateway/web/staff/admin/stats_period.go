@@ -130,6 +130,9 @@ func (s *statsQuery) parsePeriod(from, to string) {
 	if first.After(s.today) {
 		s.Notice = "This period is in the future."
 	}
+	if s.requested.First.Year() < 1000 {
+		s.Notice = fmt.Sprintf("Enter the year with four digits, such as %d.", s.today.Year())
+	}
 
 	s.setPeriod(stats.Period{First: first, Last: last})
 }

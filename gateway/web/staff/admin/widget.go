@@ -136,6 +136,14 @@ func (p *Pages) showWidget(
 	}
 
 	data.Codes = newEmbedCodes(data.URL, data.Widget)
+	if formErr != nil {
+		for _, name := range []string{"text", "email", "phone", "invite_text"} {
+			if values.Has(name) { // keep what was typed, even if it was refused
+				setWidgetOption(&data.Widget, name, form.Line(values.Get(name)))
+			}
+		}
+	}
+
 	page := session.Page{Title: "Widget", Section: "/widget", Data: &data, Err: formErr}
 	if len(data.Departments) > 0 {
 		page.Scripts = []string{"widgetsetup.js"}

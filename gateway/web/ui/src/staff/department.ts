@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The department page: copying opening hours.
+// The department page: copying opening hours, and confirming a shorter retention period.
 
 import { $ } from "../shared/dom";
 
@@ -28,4 +28,19 @@ function copyMonday(): void {
   form.dispatchEvent(new Event("input"));
 }
 
+/** Makes the Save button ask for confirmation while the retention period is shorter than the stored one. */
+function guardRetention(): void {
+  const field: HTMLInputElement = $<HTMLInputElement>("retention");
+  const stored: number = Number(field.dataset.stored);
+  const days: number = Number(Number(field.value) === 0 ? field.placeholder : field.value);
+  const question: string =
+    `Shorten the retention period from ${stored} to ${days} ${days === 1 ? "day" : "days"}? ` +
+    "Patrons’ names and email addresses in older chats and tickets will be masked. This can’t be undone.";
+
+  const save: Element | null = form.querySelector('[type="submit"]');
+  if (days < stored) save?.setAttribute("data-sure", question);
+  else save?.removeAttribute("data-sure");
+}
+
+form.addEventListener("click", guardRetention); // Enter in a field clicks Save too
 document.getElementById("copy-hours")?.addEventListener("click", copyMonday);

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+// assertWarning checks that a page has the given warning, or none if it is "".
+func assertWarning(t *testing.T, p stafftest.Page, want string) {
+	t.Helper()
+	_, got, _ := strings.Cut(p.Body, `class="flash bad"`)
+	got, _, _ = strings.Cut(got, "</p>")
+	if !strings.Contains(got, want) || (want == "" && got != "") {
+		t.Errorf("warning = %q, want %q", got, want)
+	}
+}
+
+func TestOpeningHoursOnTwelveHourClock(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	for _, tt := range []struct{ from, to, want, warning string }{
+		{"1", "5pm", "13:00-17:00", ""},
+		{"1:00", "5:00", "01:00-05:00", "If you meant 1pm-5pm"},
+		{"1:00", "5:00", "01:00-05:00", ""}, // unchanged
+		{"02:00", "05:00", "02:00-05:00", ""},
+		{"0:00", "2:00", "0:00-02:00", ""},
+		{"1:30", "17:00", "01:30-17:00", "If you meant 1:30pm-5pm"},
+		{"8:00", "9:00", "8:00-9:00", "If you meant 8am-9pm"},
+		{"8", "10pm", "8:00-22:00", "If you meant 8pm-10pm"},
+		{"9", "5pm", "9:00-17:00", ""},
+		{"noon", "midnight", "12:00-24:00", ""},
+		{"Closed", "", "-", ""},
+	} {
+		p := lena.PostAndFollow("/departments/reference", "name", "Reference", "from0", tt.from, "to0", tt.to)
+		assertWarning(t, p, tt.warning)
+		if got := p.Value("from0") + "-" + p.Value("to0"); got != tt.want {
+			t.Errorf("%s to %s = %s, want %s", tt.from, tt.to, got, tt.want)
+		}
+	}
+
+	lena.Post("/departments/reference", "name", "Reference", "from0", "9:00", "to0", "5:00").
+		AssertContains(t, http.StatusUnprocessableEntity, "9am to 5:30pm")
+}
+
+func TestShiftsOnTwelveHourClock(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	for _, tt := range []struct{ index, from, to, want, warning string }{
+		{"", "9:00", "5:00", "9:00–5:00", "If you meant 9am-5pm"},
+		{"0", "9:00", "5:00", "9:00–5:00", ""}, // unchanged
+		{"", "1pm", "5", "13:00–5:00", "If you meant 1pm-5pm"},
+		{"", "22:00", "6:00", "22:00–6:00", ""},
+		{"", "18:00", "8:00", "18:00–8:00", ""},
+		{"", "8:00", "9:00", "8:00–9:00", ""},
+		{"", "7", "9pm", "19:00–21:00", ""},
+	} {
+		edition := lena.Get("/rota/reference?view=form").Value("edition")
+		p := lena.PostAndFollow("/rota/reference",
+			"edition", edition, "index", tt.index, "staff", "ana", "on", "1", "from", tt.from, "to", tt.to)
+		assertWarning(t, p, tt.warning)
+		p.AssertContains(t, http.StatusOK, "Shift saved: Mon "+tt.want)
+	}
+}
+
+func TestShiftSubmittedTwice(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	page := lena.Get("/rota/reference?view=form")
+	post := func(to string) stafftest.Page {
+		return lena.Post("/rota/reference",
+			"key", page.Value("key"), "edition", page.Value("edition"), "staff", "ana", "on", "1", "from", "9:00", "to", to)
+	}
+
+	post("13:00").AssertContains(t, http.StatusSeeOther)
+	post("13:00").AssertContains(t, http.StatusSeeOther)
+	post("14:00").AssertContains(t, http.StatusConflict, "The rota has changed")
+	if got := lena.Get("/rota/reference?edit=1").Value("to"); got != "" {
+		t.Errorf("got a second shift until %s, want none", got)
+	}
+}
+
+func TestFormsWarnOfLikelyMistakes(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	const dept = "/departments/reference"
+	for _, tt := range []struct{ path, fields, warning string }{
+		{dept + "/fields", "label=Status=options=Student, Faculty, Staff", "is one option"},
+		{dept + "/fields", "label=School=options=Arts, Media\nLaw", ""},
+		{dept, "name=Reference=locations=Desk; Phone", "is one location"},
+		{dept, "name=Reference=locations=Desk; Phone", ""}, // unchanged
+		{"/replies", "name=a=text=Hi {first name}", "{first name} is not a placeholder"},
+		{"/replies", "name=b=text=Hi=text.fr=Salut {prénom}", "{prénom} is not a placeholder"},
+		{"/replies", `name=c=text=Hi {name|dear reader}, use \emph{et al} by {date}`, ""},
+	} {
+		assertWarning(t, lena.PostAndFollow(tt.path, strings.Split(tt.fields, "=")...), tt.warning)
+	}
+
+	lena.Get("/figures?from=0026-01-01&to=0026-02-01").AssertContains(t, http.StatusOK, "four digits")
+}
+
+func TestRefusedWidgetKeepsInput(t *testing.T) {
+	rosa := stafftest.NewLibrary(t).As("rosa")
+	for field, typed := range map[string]string{"phone": "ask at the desk", "email": "ask", "text": strings.Repeat("a", 41)} {
+		p := rosa.Post("/widget", "department", "reference", field, typed)
+		if got := p.Value(field); got != typed {
+			t.Errorf("%s = %q, want %q", field, got, typed)
+		}
+		p.AssertContains(t, http.StatusUnprocessableEntity)
+	}
+}
+
+func TestBrowserTypedHoursAndRetention(t *testing.T) {
+	s := stafftest.NewScreen(t, stafftest.NewLive(t))
+	s.SignIn("rosa")
+	s.Open("/departments/reference#section-hours")
+	retype := func(field, keys string) {
+		s.Click(field)
+		s.Run(`document.activeElement.select()`)
+		s.Press(keys)
+	}
+
+	retype("[name=from1]", "8:00 AM")
+	retype("[name=to1]", "9:00 PM")
+	s.Click(`[href="#section-privacy"]`)
+	s.Run(`window.confirm = (text) => (window.asked = text, false)`)
+	retype("#retention", "2")
+	s.Enter()
+	s.WaitFor(`window.asked?.includes("from 90 to 2 days")`)
+
+	retype("#retention", "730")
+	s.Enter()
+	s.WaitFor(`$(".flash") && $("#retention")?.value === "730" && $("[name=to1]").value === "21:00"`)
+}
+
+func TestBrowserPastedFAQKeepsStructure(t *testing.T) {
+	s := stafftest.NewScreen(t, stafftest.NewLive(t))
+	s.SignIn("lena")
+	s.Open("/faqs/new")
+
+	for html, want := range map[string]string{
+		`<ol><li>A<ol><li>B<li>C</ol><li>\\d\e</ol>`:      "1. A\n   1. B\n   2. C\n2. " + `\\\\d\\e`,
+		`<ol start=10><li>A</li><ul><li>B</ul><li>C</ol>`: "10. A\n    - B\n11. C",
+		`<ol><li>A<ul><li>B</ul>C<li>D</ol>`:              "1. A\n   - B\n\n   C\n2. D",
+		`<ol reversed><li>A<li>B</ol>`:                    "2\\. A\n1\\. B",
+
+		`<table><tr><th>A<th>B<tr><td><td>C|D<br>E</table>F`:                         "| A | B |\n| --- | --- |\n|  | C\\|D<br>E |\n\nF",
+		`<table><tr><td rowspan=2>A<td>B<tr hidden><td>x<tr><td colspan=2>C</table>`: "| A | B |\n| --- | --- |\n| C | C |",
+	} {
+		s.Run(fmt.Sprintf(`window.data = new DataTransfer(), data.setData("text/html", %q), $("#answer").value = "",
+			$("#answer").dispatchEvent(new ClipboardEvent("paste", {clipboardData: data, cancelable: true}))`, html))
+		if got := s.Text(`$("#answer").value`); got != want {
+			t.Errorf("%s: got %q, want %q", html, got, want)
+		}
+	}
+}
+
+func TestBrowserDoubleClickSubmitsOnce(t *testing.T) {
+	s := stafftest.NewScreen(t, stafftest.NewLive(t))
+	s.SignIn("lena")
+	s.Open("/departments/reference")
+
+	// Outside a dialog, this method submits without leaving the page.
+	s.Run(`$("#department-form").method = "dialog"`)
+	got := s.Text(`[1, 2, 1].map((detail) =>
+		$("#department-form .main").dispatchEvent(new MouseEvent("click", {detail, bubbles: true, cancelable: true})))`)
+	if want := "true,false,true"; got != want {
+		t.Errorf("accepted clicks = %s, want %s", got, want)
+	}
+}
