@@ -70,11 +70,7 @@ func exchangeBad(text string) *imap.Error {
 func exchangeSubmit(s *FakeServer, a *account, from string, raw []byte) ([]byte, *smtp.SMTPError) {
 	for _, address := range []string{addressOf(field(raw, "From")), from} {
 		if s.account(address) != a && !slices.Contains(a.sendAs, address) {
-			return nil, &smtp.SMTPError{
-				Code:         554,
-				EnhancedCode: smtp.EnhancedCode{5, 2, 252},
-				Message:      "SendAsDenied; " + a.address + " not allowed to send as " + address,
-			}
+			return nil, SendAsDenied(a.address, address)
 		}
 	}
 

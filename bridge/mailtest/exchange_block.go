@@ -2,7 +2,26 @@
 
 package mailtest
 
-import "github.com/emersion/go-smtp"
+import (
+	"strings"
+
+	"github.com/emersion/go-smtp"
+)
+
+// withDiagnostics appends the trace with which Exchange's mailbox store ends a refusal. It makes the
+// line several times as long as RFC 5321 §4.5.3.1.5 allows.
+func withDiagnostics(text string) string {
+	return text + "; " + strings.Repeat("0.12345:0A000000, ", 130) + "[Hostname=A.EURPRD01.PROD.OUTLOOK.COM]"
+}
+
+// SendAsDenied returns Exchange's reply to a user who may not send as an address.
+func SendAsDenied(user, address string) *smtp.SMTPError {
+	return &smtp.SMTPError{
+		Code:         554,
+		EnhancedCode: smtp.EnhancedCode{5, 2, 252},
+		Message:      withDiagnostics("SendAsDenied; " + user + " not allowed to send as " + address),
+	}
+}
 
 // ExchangeBlocks returns, by name, the replies with which Exchange Online rejects every message of
 // a mailbox. Microsoft documents them under learn.microsoft.com/exchange, in
@@ -16,9 +35,9 @@ func ExchangeBlocks() map[string]*smtp.SMTPError {
 	}
 
 	blocks := map[string]*smtp.SMTPError{
-		"daily limit":   reply(554, 0, exception+"SubmissionQuotaExceededException"),
-		"outbound spam": reply(554, 0, exception+"OutboundSpamException"),
-		"mailbox full":  reply(554, 2, "mailbox full; "+exception+"QuotaExceededException.MapiExceptionShutoffQuotaExceeded"),
+		"daily limit":   reply(554, 0, withDiagnostics(exception+"SubmissionQuotaExceededException")),
+		"outbound spam": reply(554, 0, withDiagnostics(exception+"OutboundSpamException")),
+		"mailbox full":  reply(554, 2, withDiagnostics("mailbox full; "+exception+"QuotaExceededException.MapiExceptionShutoffQuotaExceeded")),
 	}
 	causes := []string{"mailbox full", "send as denied", "invalid license", "too many recipients", "invalid recipients"}
 	for i, cause := range causes {

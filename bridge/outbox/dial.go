@@ -8,7 +8,6 @@ import (
 	"crypto/x509"
 	"errors"
 	"net"
-	"strings"
 
 	"github.com/emersion/go-smtp"
 
@@ -62,13 +61,14 @@ func hello(ctx context.Context, cfg Config, raw net.Conn) (*smtp.Client, error) 
 	}
 
 	name := helloName(cfg.Hello, raw)
-	var c *smtp.Client
+	var replies *replyConn
 	if !cfg.WantsStartTLS() {
-		c = smtp.NewClient(conn)
-	} else if c, err = smtp.NewClientStartTLS(helloConn{conn, name}, cfg.TLSConfig()); err != nil {
+		replies = newReplyConn(conn)
+	} else if replies, err = startTLS(conn, name, cfg.TLSConfig()); err != nil {
 		return nil, accountError(handshakeFailure(cfg, err), permanentTLSError(err), err)
 	}
 
+	c := smtp.NewClient(replies)
 	c.CommandTimeout = commandTimeout
 	c.SubmissionTimeout = dotTimeout
 	if err := c.Hello(name); err != nil {
@@ -99,7 +99,7 @@ func permanentTLSError(err error) bool {
 	var unknown x509.UnknownAuthorityError
 	var record tls.RecordHeaderError
 	return errors.As(err, &cert) || errors.As(err, &unknown) || errors.As(err, &record) ||
-		strings.Contains(err.Error(), "doesn't support STARTTLS")
+		errors.Is(err, errNoStartTLS)
 }
 
 // signIn performs SMTP AUTH and classifies any failure.
@@ -110,7 +110,7 @@ func signIn(ctx context.Context, c *smtp.Client, cfg Config) error {
 		return permanent && smtpDisabled(err, cfg.User) == ""
 	}
 
-	_, encrypted := c.TLSConnectionState()
+	encrypted := cfg.TLS != mailserver.NoTLS // in the other modes, hello fails without TLS
 	err := cfg.SignIn(ctx, encrypted, c.SupportsAuth, c.Auth, refused)
 	var notTried *mailserver.NotTriedError
 	switch {

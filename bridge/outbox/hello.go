@@ -3,10 +3,15 @@
 package outbox
 
 import (
-	"io"
+	"crypto/tls"
+	"errors"
 	"net"
 	"net/netip"
+	"net/textproto"
 	"strings"
+	"time"
+
+	"github.com/emersion/go-smtp"
 )
 
 // helloName returns the argument of EHLO: name if it is fully qualified, and otherwise the address
@@ -28,21 +33,35 @@ func helloName(name string, conn net.Conn) string {
 	return "[" + ip.String() + "]"
 }
 
-// helloConn replaces the name in the EHLO that precedes STARTTLS. go-smtp always sends "localhost"
-// there, which strict servers reject.
-type helloConn struct {
-	net.Conn
-	name string
-}
+// errNoStartTLS means that the server does not offer STARTTLS.
+var errNoStartTLS = errors.New("smtp: server doesn't support STARTTLS")
 
-// Write implements net.Conn. Each command is one write, and no TLS record can equal it.
-func (c helloConn) Write(p []byte) (int, error) {
-	if string(p) != "EHLO localhost\r\n" {
-		return c.Conn.Write(p)
+// startTLS reads the greeting and negotiates TLS (RFC 3207). The handshake happens with the next command.
+// go-smtp's own STARTTLS leaves no place for a replyConn above TLS, and always says "EHLO localhost".
+func startTLS(conn net.Conn, name string, config *tls.Config) (*replyConn, error) {
+	plain := newReplyConn(conn)
+	c := smtp.NewClient(plain)
+	c.CommandTimeout = commandTimeout
+	if err := c.Hello(name); err != nil {
+		return nil, err
+	}
+	if ok, _ := c.Extension("STARTTLS"); !ok {
+		return nil, errNoStartTLS
 	}
 
-	if _, err := io.WriteString(c.Conn, "EHLO "+c.name+"\r\n"); err != nil {
-		return 0, err
+	if err := conn.SetDeadline(time.Now().Add(commandTimeout)); err != nil {
+		return nil, err
 	}
-	return len(p), nil
+	text := textproto.NewConn(plain)
+	if err := text.PrintfLine("STARTTLS"); err != nil {
+		return nil, err
+	}
+	if _, _, err := text.ReadResponse(220); err != nil {
+		return nil, err
+	}
+
+	// Buffered plaintext is left behind in plain and text (RFC 3207 §4.2).
+	secure := newReplyConn(tls.Client(conn, config))
+	secure.unread = []byte("220 ready\r\n") // a new client expects a greeting, which servers do not repeat
+	return secure, nil
 }

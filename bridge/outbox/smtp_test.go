@@ -5,6 +5,7 @@ package outbox
 import (
 	"bufio"
 	"context"
+	"crypto/tls"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -33,6 +34,8 @@ type server struct {
 	judge   func(from, line string) (string, bool) // an answer that depends on the sender
 	once    string                                 // a command whose answer is the usual one after the first time
 	from    string
+	tlsMode string // "" = none
+	cert    testenv.Certificate
 
 	mu    sync.Mutex
 	heard []string // commands
@@ -71,6 +74,9 @@ func (s *server) serve(c net.Conn) {
 	defer func() { _ = c.Close() }()
 	s.mu.Lock()
 	s.conns++
+	if s.tlsMode == mailserver.TLS {
+		c = tls.Server(c, s.cert.Server)
+	}
 	s.mu.Unlock()
 	r := bufio.NewReader(c)
 	greeted := false
@@ -109,6 +115,10 @@ func (s *server) serve(c net.Conn) {
 		fmt.Fprint(c, answer)
 		if line == "DATA" && strings.HasPrefix(answer, "354") && !s.data(c, r) {
 			return
+		}
+		if line == "STARTTLS" && strings.HasPrefix(answer, "220") {
+			c = tls.Server(c, s.cert.Server)
+			r.Reset(c)
 		}
 		if line == "QUIT" {
 			return
