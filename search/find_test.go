@@ -99,15 +99,18 @@ func TestPatronFilterPrefersWholeName(t *testing.T) {
 	td := newTestDesk(t)
 	td.converse(&desk.OpenChat{ID: "a", Name: "Ann Lee", Question: "Where is the atlas?"}, "ana: Upstairs.")
 	td.converse(&desk.OpenChat{ID: "b", Name: "Lee Ann Smith", Question: "Where is the globe?"}, "ana: Upstairs.")
+	td.converse(&desk.OpenChat{ID: "c", Name: "Lee, Ann", Email: "lee@ann.test", Question: "Where is the map?"}, "ana: Upstairs.")
 
 	for text, want := range map[string]string{
-		`patron:"Ann Lee"`:                  "1",
+		`patron:"Ann Lee"`:                  "1 3",
 		`patron:"Ann Lee" globe`:            "",
 		`-patron:"Ann Lee" upstairs`:        "2",
-		`patron:"Ann Lee" OR patron:Okafor`: "1",
-		`patron:"Lee, Ann"`:                 "1 2",
-		`patron:"Ann Lee*"`:                 "1 2",
-		`patron:Lee`:                        "1 2",
+		`patron:"Ann Lee" OR patron:Okafor`: "1 3",
+		`patron:"Lee, Ann"`:                 "1 3",
+		`patron:"Smith, Lee Ann"`:           "2",
+		`patron:"Ann Lee*"`:                 "1 2 3",
+		`patron:Lee`:                        "1 2 3",
+		`-patron:ann@test.lee upstairs`:     "1 2 3",
 	} {
 		if got := sortedNumbers(td.page(text)); got != want {
 			t.Errorf("%s: found %q, want %q", text, got, want)

@@ -141,11 +141,15 @@ func (s *searcher) patronDocs(sg *segmentReader, f query.Filter) *roaring.Bitmap
 	local, domain, _ := strings.Cut(f.Value, "@")
 	isAddress := local != "" && domain != ""
 
+	if s.wholeNames[f] && !isAddress {
+		return sg.docsWithValue("patron", nameOrders(words)...)
+	}
+
 	var each []*roaring.Bitmap
 	for _, alternatives := range s.patronParts[f] {
 		each = append(each, sg.docsWithValue("patron", alternatives...))
 	}
-	if each == nil && !isAddress && phone == "" && !s.wholeNames[f] {
+	if each == nil && !isAddress && phone == "" {
 		for _, word := range words {
 			each = append(each, sg.docsWithValue("patron", word))
 		}
@@ -155,6 +159,14 @@ func (s *searcher) patronDocs(sg *segmentReader, f query.Filter) *roaring.Bitmap
 		return sg.docsWithValue("patron", strings.Join(words, " "), phone)
 	}
 	return roaring.FastAnd(each...)
+}
+
+// nameOrders returns the rotations of a whole name, because a surname of any length may come first or last.
+func nameOrders(words []string) (names []string) {
+	for i := range words {
+		names = append(names, strings.Join(slices.Concat(words[i:], words[:i]), " "))
+	}
+	return names
 }
 
 // nameParts returns what was matched as a part of a name or address without the user asking for it.
