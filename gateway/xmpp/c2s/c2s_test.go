@@ -166,6 +166,11 @@ type testServer struct {
 
 func start(t testing.TB, h *fakeHandler, change func(*Config)) *testServer {
 	t.Helper()
+	return startWithDirectory(t, h, change, nil)
+}
+
+func startWithDirectory(t testing.TB, h *fakeHandler, change func(*Config), directory account.Directory) *testServer {
+	t.Helper()
 	cert := testenv.NewCertificate(t, domain)
 	server := cert.Server
 	client := cert.Client(domain)
@@ -174,7 +179,8 @@ func start(t testing.TB, h *fakeHandler, change func(*Config)) *testServer {
 		change(&cfg)
 	}
 
-	auth, err := account.New(account.Config{Domain: domain, Secret: []byte("0123456789abcdef")}, newDevices(t, "ana", "ben"))
+	accounts := account.Config{Domain: domain, Secret: []byte("0123456789abcdef"), Directory: directory, PlainOnly: directory != nil}
+	auth, err := account.New(accounts, newDevices(t, "ana", "ben"))
 	if err != nil {
 		t.Fatal(err)
 	}
