@@ -54,3 +54,29 @@ func (ib *Inbox) revokeLinks(ctx context.Context, x *ingest) error {
 	}
 	return nil
 }
+
+// bareDelayWarning returns a command without any content if x warns that one of the desk's notices is
+// delayed, and returns its link. Otherwise it returns nil. The notice may still arrive, and its link can
+// stay valid as long as nothing of the warning is stored.
+func (ib *Inbox) bareDelayWarning(ctx context.Context, x *ingest) *desk.IngestMail {
+	if x.Kind != desk.MailDelayed || len(x.links) == 0 {
+		return nil
+	}
+
+	notice, err := desk.Read(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) (*desk.MailOut, error) {
+		for _, c := range x.Candidates {
+			if c.Kind == desk.ByReport && c.Mail != 0 {
+				return r.MailOut(c.Mail)
+			}
+		}
+		return r.Notice(x.ReportedID)
+	})
+	if err != nil || notice.Purpose != desk.MailNotice {
+		return nil
+	}
+
+	warning := x.stripped()
+	warning.Kind = desk.MailDelayed
+	warning.Candidates = []desk.MailCandidate{{Kind: desk.ByReport, Mail: notice.ID}}
+	return warning
+}

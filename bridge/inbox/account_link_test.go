@@ -3,7 +3,9 @@
 package inbox_test
 
 import (
+	"context"
 	"encoding/base64"
+	"io"
 	"regexp"
 	"strings"
 	"testing"
@@ -32,7 +34,8 @@ func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *de
 		t.Fatal(err)
 	}
 
-	ib := inbox.New(inbox.Config{Node: "n0", Domain: "desk.test", Dir: t.TempDir(), Now: d.Now}, d, &desktest.Blobs{})
+	blobs := &countingBlobs{}
+	ib := inbox.New(inbox.Config{Node: "n0", Domain: "desk.test", Dir: t.TempDir(), Now: d.Now}, d, blobs)
 	reply, err := ib.Receive(t.Context(), inbox.Envelope{Mailbox: "smtp"}, strings.NewReader(strings.ReplaceAll(message, "\n", "\r\n")))
 	if err != nil {
 		t.Fatal(err)
@@ -42,7 +45,20 @@ func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *de
 		l = r.Links("ana")[0]
 		return nil
 	})
+	if !l.Revoked && blobs.puts > 0 && strings.Contains(message, token) {
+		t.Error("got a stored original with a valid link")
+	}
 	return reply.Value, l
+}
+
+type countingBlobs struct {
+	desktest.Blobs
+	puts int
+}
+
+func (b *countingBlobs) Put(ctx context.Context, r io.Reader, limit int64) (string, int64, error) {
+	b.puts++
+	return b.Blobs.Put(ctx, r, limit)
 }
 
 func base64Part(mediaType, content string) string {
@@ -105,6 +121,25 @@ func TestBounceIsMatchedToNotice(t *testing.T) {
 		outcome, l := receiveAfterInvitation(t, "From: MAILER-DAEMON@staff.test\nReturn-Path: <>\n"+tc.rest)
 		if matched := tc.want == desk.ResultReport; outcome != tc.want || l.Revoked != matched {
 			t.Errorf("%s: got outcome %q and revoked = %t, want %q and %t", name, outcome, l.Revoked, tc.want, matched)
+		}
+	}
+}
+
+func TestDelayWarningKeepsLinkOfItsNotice(t *testing.T) {
+	for _, tc := range []struct {
+		action, status, id, outcome string
+		revoked                     bool
+	}{
+		{"delayed", "4.4.1", "invitation", desk.ResultReport, false},
+		{"delayed", "4.4.1", "other", desk.ResultNew, true},
+		{"failed", "5.1.1", "invitation", desk.ResultReport, true},
+	} {
+		report := "Content-Type: message/delivery-status\n\nReporting-MTA: dns; staff.test\n\n" +
+			"Final-Recipient: rfc822; ana@staff.test\nAction: " + tc.action + "\nStatus: " + tc.status + "\n\n--b\n" +
+			"Content-Type: message/rfc822\n\nMessage-ID: <" + tc.id + "@desk.test>\n\n" + link
+		outcome, l := receiveAfterInvitation(t, "From: MAILER-DAEMON@staff.test\n"+afterText("report; report-type=delivery-status", report))
+		if outcome != tc.outcome || l.Revoked != tc.revoked {
+			t.Errorf("got outcome %q and revoked = %t, want %+v", outcome, l.Revoked, tc)
 		}
 	}
 }

@@ -114,6 +114,9 @@ func (ib *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk
 	if reply, ok := ib.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
 		return reply, nil
 	}
+	if warning := ib.bareDelayWarning(ctx, x); warning != nil {
+		return ib.propose(ctx, warning)
+	}
 	if err := ib.revokeLinks(ctx, x); err != nil {
 		return desk.Reply{}, err
 	}
