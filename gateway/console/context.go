@@ -36,7 +36,6 @@ type commandContext struct {
 	rerun     bool // the input corrects a message that may have run as a command
 	listInUse bool // the answer shows the current list, or refers to it
 
-	drafted string        // the text that the input added to a draft
 	keptOut *numberedList // the heldList with the previous message, if that was kept out of a draft
 	unsaved *desk.Ticket  // the ticket being created, for placeholders; usually nil
 	grammar *grammar      // Console.grammar or Console.sharedGrammar

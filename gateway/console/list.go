@@ -53,8 +53,6 @@ type numberedList struct {
 	note    string // says what was left out of entries, if anything
 	stale   bool   // the sender has moved on; see settleList
 
-	awaitsLeftover bool // the next "!1" may not be meant for this list; see formerlyKeptOut
-
 	// For a heldList:
 	id      string   // of the message
 	suspect *command // the command that the text resembles, if any

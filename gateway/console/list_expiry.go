@@ -3,7 +3,6 @@
 package console
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -27,10 +26,6 @@ func (cc *commandContext) canPick(l *numberedList, n int) bool {
 	return ok && (!l.stale || cc.isHarmless(l, e))
 }
 
-// formerlyKeptOut roughly matches the texts that release 0.8.0 added to a draft only after a "!1". Scripts
-// still send that answer, which must not claim or tag something from an earlier list.
-var formerlyKeptOut = regexp.MustCompile(`[@?]|(?m)^(close|ticket)\b`)
-
 // settleList records whether the input has left the conversation's list stale.
 func (cc *commandContext) settleList() {
 	key := listKey{cc.me(), cc.in.Place}
@@ -39,13 +34,9 @@ func (cc *commandContext) settleList() {
 		return
 	}
 
-	first, _ := l.entry(1)
-	changesDesk := l.kind == tagList || slices.Contains(lastingCommands, first.command)
-
 	settled := *l // other sessions may be reading l
 	settled.stale = !cc.listInUse
-	settled.awaitsLeftover = changesDesk && formerlyKeptOut.MatchString(cc.drafted)
-	if settled.stale != l.stale || settled.awaitsLeftover != l.awaitsLeftover {
+	if settled.stale != l.stale {
 		cc.lists.Add(key, &settled)
 	}
 }

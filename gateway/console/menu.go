@@ -100,11 +100,6 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		return cc.answerf("That list has expired.").withSteps(showMenu)
 	}
 
-	if p.number == 1 && len(picked) == 0 && l.awaitsLeftover {
-		return cc.answerf("Nothing was done: your text is already in the draft.").
-			withSteps(Step{Label: "Pick from the earlier list", Command: "!1"})
-	}
-
 	picked = append([]int{p.number}, picked...)
 	if len(picked) > 1 && l.kind != tagList {
 		return cc.answerf("Nothing was done: please give one number at a time.")

@@ -51,7 +51,7 @@ func TestRedactShortWord(t *testing.T) {
 	})
 }
 
-func TestLeftoverAnswersDoNothing(t *testing.T) {
+func TestLeftoverAnswersSendAndRemoveNothing(t *testing.T) {
 	const expired = "That list has expired"
 	assertLastAnswers(t, "", map[string]string{
 		"Mia says 1: It is 737; sally@1: !redact 737; sally@1: !1":     expired,
@@ -59,14 +59,12 @@ func TestLeftoverAnswersDoNothing(t *testing.T) {
 		"sally@t2: note she owes; sally@t2: !reply @Lib; sally@t2: !1": expired,
 		"sally@t2: !redact; sally@t2: !reply @Lib; sally@t2: !1":       expired,
 
-		"sally@t2: !tag; sally@t2: !reply @Lib; sally@t2: !1":                         "Nothing was done",
-		"sally: !tickets; sally: !reply 2 Who can help me?; sally: !1":                "Nothing was done",
 		"sally@1: note she owes; sally@1: Ben, our archivist, knows.; sally@1: !send": "Nothing was sent",
-
-		// These are no leftovers.
-		"sally@t2: !tag; sally@t2: !reply Hello; sally@t2: !1":              "agged",
-		"sally@t2: !tag; sally@t2: !reply @Lib; sally@t2: !1; sally@t2: !1": "agged",
 	})
+}
+
+func TestTagListOutlastsReply(t *testing.T) {
+	assertLastAnswer(t, "sally@t2: !tags; sally@t2: !reply We open at nine. Does that help?; sally@t2: !1", "agged")
 }
 
 func TestCloseReportsCancelledTransfer(t *testing.T) {

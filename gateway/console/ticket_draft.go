@@ -35,7 +35,6 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 		return answer
 	}
 
-	cc.drafted = text
 	answer.Ticket = reply.Ticket
 	if attached {
 		return cc.attachedAnswer(answer)
@@ -391,7 +390,6 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Draft not saved"})
 	}
 
-	cc.drafted = text
 	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before)
 	return answer.withSteps(cc.step("Send it", "send", ticket))
 }
