@@ -225,14 +225,15 @@ func (b *Bridge) withoutOwn(ctx context.Context, all []string) (to []string, own
 	return to, own
 }
 
-// checkClaim verifies, before DATA, that this term still holds the claim on the message.
-func (s *sender) checkClaim(ctx context.Context, id uint64) error {
+// checkClaim verifies, before DATA, that this term still holds the claim on the message, and that no
+// recipient was removed between reading and claiming it.
+func (s *sender) checkClaim(ctx context.Context, sending *desk.MailOut) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	return s.b.view(ctx, func(r desk.Reader) error {
-		m, err := r.MailOut(id)
-		if err == nil && (m.ClaimTerm != s.term || m.State != desk.OutClaimed) {
+		m, err := r.MailOut(sending.ID)
+		if err == nil && (m.ClaimTerm != s.term || m.State != desk.OutClaimed || !desk.SameAddresses(m.To, sending.To)) {
 			err = &desk.Error{Code: desk.Conflict, Field: desk.FieldTerm}
 		}
 		return err

@@ -142,7 +142,7 @@ func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 
 	s.background(m.ID, func() func(context.Context) {
 		result, err := conn.Send(ctx, out, outbox.Hooks{
-			BeforeData: func(ctx context.Context) error { return s.checkClaim(ctx, m.ID) },
+			BeforeData: func(ctx context.Context) error { return s.checkClaim(ctx, m) },
 			BeforeDot: func(ctx context.Context) error {
 				_, err := s.b.propose(ctx, &desk.MailDot{ID: m.ID, Term: s.term})
 				return err
@@ -222,7 +222,7 @@ func (s *sender) handleResult(
 	case s.stopping || ctx.Err() != nil: // the term ended; the next leader resumes the message
 	case errors.As(err, &failed):
 		s.report(ctx, m.ID, s.failureReport(a, m, failed, secretTime))
-	case errors.Is(err, &desk.Error{Code: desk.Conflict}):
+	case errors.Is(err, &desk.Error{Code: desk.Conflict}), desk.IsNotFound(err):
 		s.b.cfg.Log.Info("lost the claim on a message while sending it", "mail", m.ID)
 	default:
 		// A hook could not reach the Raft log. The final dot was not sent, and this term keeps the

@@ -261,6 +261,9 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 			parts = append(parts, "It has a new subject, “"+mail.Topic(e.Subject)+"”.")
 		}
 		parts = append(parts, truncateShare(e.Text, len(messages)))
+		if e.ArrivedLate() {
+			parts = append(parts, "It was sent on "+e.Date.Std().In(rota.ZoneFor(r, t.Department)).Format("2 January 2006")+".")
+		}
 		if e.Trimmed != "" {
 			parts = append(parts, "Some text was trimmed. You can read it in the ticket.")
 		}

@@ -100,6 +100,9 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	x.MessageID = m.MessageID
 	x.ReturnPath = mail.StoredAddress(returnPath(m, from))
 	x.Text = m.Body()
+	if m.Date.Year() > 1970 && m.Date.Before(ib.cfg.Now()) { // otherwise the sender's clock is wrong
+		x.Date = desk.At(m.Date)
+	}
 
 	for _, a := range m.Files() {
 		f := desk.MailFile{Name: a.Name, Type: a.Type, Size: uint64(max(a.Size, 0)), Flagged: a.Flagged}

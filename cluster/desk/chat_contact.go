@@ -59,6 +59,8 @@ type ReplyAddress struct {
 	Email    string // "" = none, or it was set on a ticket that the actor may not read
 	Ticket   uint64 // the chat's ticket, if its address differs from the chat's
 	Proposed bool   // the chat's address is a proposal for Ticket
+
+	SetOnTicket bool // the address did not come from the chat
 }
 
 // ReplyAddress returns the address of a chat's ticket, or else the chat's own. Only staff with access
@@ -71,8 +73,8 @@ func (r Reader) ReplyAddress(chat *Chat) ReplyAddress {
 	}
 
 	address := ReplyAddress{Ticket: t.Number, Proposed: proposedAddress(r.src, t) != ""}
-	cameFromChat := lastEntryAbout(r.src, t, RequesterChanged) == 0
-	if _, err := r.TicketOf(chat.Number); err == nil || cameFromChat {
+	address.SetOnTicket = lastEntryAbout(r.src, t, RequesterChanged) != 0
+	if _, err := r.TicketOf(chat.Number); err == nil || !address.SetOnTicket {
 		address.Email = t.Email
 	}
 	return address

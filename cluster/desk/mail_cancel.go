@@ -2,11 +2,17 @@
 
 package desk
 
+import "slices"
+
 // ResultMailCancelled is the Reply.Value of SetTicketRequester if it stopped a reply to the old address.
 const ResultMailCancelled = "mail-cancelled"
 
-// addressChangedReason is the MailOut.LastError of a cancelled email. It is stored, so it must not change.
-const addressChangedReason = "cancelled because the patron's address was changed"
+// Values of MailOut.LastError for a cancelled email. They are stored, so they must not change.
+const (
+	addressChangedReason  = "cancelled because the patron's address was changed"
+	addressProposedReason = "cancelled because another address was given in the chat"
+	ccRemovedReason       = "cancelled because a recipient was removed from Cc"
+)
 
 // isUnsent reports whether the email has certainly not reached its remaining recipients yet. A claimed
 // one can still be stopped, because the sender commits MailDot before it completes the transaction.
@@ -16,7 +22,30 @@ func (m *MailOut) isUnsent() bool {
 
 // wasCancelled reports whether cancelMail stopped the email in time.
 func (m *MailOut) wasCancelled() bool {
-	return m.State == OutFailed && m.LastError == addressChangedReason
+	reasons := []string{addressChangedReason, addressProposedReason, ccRemovedReason}
+	return m.State == OutFailed && slices.Contains(reasons, m.LastError)
+}
+
+// unsentRecipients returns the addresses whose copy of an entry's email can still be stopped.
+func (s *state) unsentRecipients(e *TicketEntry) []string {
+	if e.Mail == OutWanted {
+		return e.Recipients
+	}
+	if m := s.mailOut(e.MailID); m != nil && m.isUnsent() {
+		return m.To
+	}
+	return nil
+}
+
+// failUnsentReply cancels a reply that has unsentRecipients, and reports that it missed address.
+func (s *state) failUnsentReply(e *TicketEntry, address, why string) {
+	if e.Mail == OutWanted {
+		s.queueEnvelope(e, "", why)
+	}
+
+	m := s.mailOut(e.MailID)
+	m.To = []string{address}
+	s.cancelMail(m, why)
 }
 
 // cancelMailTo stops the emails to t's former address, also in the patron's tickets that were merged into t.
@@ -35,7 +64,7 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 		for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(part.key())}) {
 			forPatron := m.Purpose == MailAnswer || m.Purpose == MailAck
 			if forPatron && containsAddress(m.To, old) && !m.isFinal() && m.State != OutDoubtful {
-				reply = reply.and(s.cancelMail(m))
+				reply = reply.and(s.cancelMail(m, addressChangedReason))
 			}
 		}
 	}
@@ -55,14 +84,14 @@ func (s *state) withOwnMerged(t *Ticket) []*Ticket {
 }
 
 // cancelMail ends the delivery of an email. It fails, or becomes doubtful if the server may have it.
-func (s *state) cancelMail(m *MailOut) Reply {
+func (s *state) cancelMail(m *MailOut, why string) Reply {
 	outcome := OutDoubtful
 	what := mailDoubtful
 	if m.isUnsent() {
 		outcome = OutFailed
 		what = mailFailed
 	}
-	m.LastError = addressChangedReason
+	m.LastError = why
 
 	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 	if e == nil || e.MailID != m.ID { // a new email replaces it, so there is nothing to report

@@ -129,6 +129,8 @@ type IngestMail struct {
 	ThreadSeq      uint64 `since:"9"` // the last event when the thread was read; 0 = it was not
 
 	ReportedID string `since:"10"` // for a report: the Message-ID of the email that it is about
+
+	Date Time `since:"11"` // from the Date header; 0 = unknown
 }
 
 // The bounds of an IngestMail; together they keep it within CommandLimit.

@@ -109,8 +109,8 @@ type ComposeMail struct {
 	Body      []byte // the message, if it fits MaxMail
 	Blob      string // otherwise its hash, once a majority of the nodes has it
 
-	// Seq is the cursor at which the ticket was read; 0 = unknown. If the ticket has been redacted
-	// since, the command is refused with Conflict, and the email must be rendered again.
+	// Seq is the cursor at which the ticket was read; 0 = unknown. If the ticket has been redacted or
+	// readdressed since, the command is refused with Conflict, and the email must be rendered again.
 	Seq uint64 `since:"8"`
 }
 
@@ -140,6 +140,10 @@ func (x *ComposeMail) apply(s *state) (Reply, error) {
 	}
 
 	if x.Seq != 0 && redactedSince(s.tx, x.Ticket, x.Seq) {
+		return Reply{}, refuseField(Conflict, FieldEntry)
+	}
+
+	if x.Seq != 0 && s.has(featureRemovedCcStopsReplies) && changedSince(s.tx, x.Ticket, x.Seq, ValueRequester) {
 		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 

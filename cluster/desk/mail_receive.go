@@ -260,6 +260,7 @@ func (x *IngestMail) entry() TicketEntry {
 		Inline:     x.Inline,
 		Trimmed:    x.Trimmed,
 		MayRepeat:  x.MayRepeat,
+		Date:       x.Date,
 
 		RemotePictures: x.RemotePictures,
 	}

@@ -44,9 +44,14 @@ func (s *state) putMail(m *MailOut) {
 
 // redactedSince reports whether a ticket has lost text since the event with a sequence number.
 func redactedSince(src Source, ticket, seq uint64) bool {
+	return changedSince(src, ticket, seq, ValueRedacted)
+}
+
+// changedSince reports whether a ticket has a TicketChanged event with a value after a sequence number.
+func changedSince(src Source, ticket, seq uint64, value string) bool {
 	prefix := ticketKey(ticket)
 	for e := range each[Event](src, Range{Index: byChat, Prefix: string(prefix), After: string(prefix.num(seq))}) {
-		if e.Seq > seq && e.Kind == TicketChanged && e.Value == ValueRedacted {
+		if e.Seq > seq && e.Kind == TicketChanged && e.Value == value {
 			return true
 		}
 	}

@@ -373,8 +373,9 @@ func TestChatCannotRedirectAnotherPatronsAnswers(t *testing.T) {
 					t.Errorf("ticket %d reaches the impostor", n)
 				}
 			}
-			if _, entries := d.ticket(c.ticket); entries[len(entries)-1].What != desk.RequesterKept {
-				t.Errorf("last entry = %q, want %q", entries[len(entries)-1].What, desk.RequesterKept)
+			isProposal := func(e *desk.TicketEntry) bool { return e.What == desk.RequesterKept }
+			if _, entries := d.ticket(c.ticket); !slices.ContainsFunc(entries, isProposal) {
+				t.Errorf("got no %q entry, want one", desk.RequesterKept)
 			}
 		})
 	}

@@ -160,6 +160,10 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	if e.IsCcCopy() && s.has(featureProposalStopsReplies) { // the original may have been resent
+		e = s.answerCopies(e)[0]
+	}
+
 	m := s.mailOut(e.MailID)
 	cancelled := m != nil && m.wasCancelled() && s.has(featureGuardedAddresses)
 	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued && !cancelled) {

@@ -305,7 +305,7 @@ const FieldOwnAddress = "own_address"
 
 // SetTicketRequester corrects a ticket's requester and Cc list. An empty Name or Email is left
 // unchanged. Unsent replies to the old address fail, and the reply's Value is then ResultMailCancelled.
-// Use ResendEntry to resend emails that failed.
+// Use ResendEntry to resend emails that failed. Unsent copies to a removed Cc address are cancelled.
 type SetTicketRequester struct {
 	Ticket      uint64
 	Name, Email string
@@ -336,6 +336,7 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 		return x.acceptProposal(s, t)
 	}
 
+	formerCc := t.Cc
 	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), func(a string) bool { return containsAddress(x.RemoveCc, a) })
 	for _, address := range x.AddCc {
 		if !s.has(featureDistinctCc) || !containsAddress(t.Cc, address) {
@@ -350,7 +351,13 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 
 	old := t.Email
 	reply := s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email))
-	return reply.and(s.cancelMailTo(t, old)), nil
+	ccCancelled := s.cancelRemovedCc(t, formerCc)
+	reply = reply.and(s.cancelMailTo(t, old))
+	if ccCancelled {
+		reply.Seq = s.meta.Seq
+		reply.Value = cmp.Or(reply.Value, ResultCcCancelled)
+	}
+	return reply, nil
 }
 
 // setRequester changes the requester's name and address. A new address is unverified.

@@ -128,9 +128,15 @@ type TicketEntry struct {
 
 	Reach settledWait `since:"9"` // in the first entry of ReachPatron; see MarkWrongPerson
 
+	Date Time `since:"11"` // IngestMail.Date; see ArrivedLate
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }
+
+// ArrivedLate reports whether e is an email that was sent more than a day before the desk read it. Its
+// sender chose that date, so it is only ever displayed.
+func (e *TicketEntry) ArrivedLate() bool { return e.Date != 0 && e.At.Sub(e.Date).Hours() > 24 }
 
 // EntryRef names an entry of a ticket.
 type EntryRef struct{ Ticket, Entry uint64 }

@@ -165,7 +165,7 @@ func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
 }
 
 // resendTo returns the original recipients of one of t's own entries, with the requester's address
-// replaced if it has since been corrected.
+// replaced if it has since been corrected. It omits removed Cc addresses, unless there are no others.
 func (t *Ticket) resendTo(e *TicketEntry, level uint64) (out []string) {
 	to := e.Recipients
 	corrected := !e.Aside && (len(to) == 0 || !t.HasParticipant(to[0]))
@@ -173,8 +173,9 @@ func (t *Ticket) resendTo(e *TicketEntry, level uint64) (out []string) {
 		to = append([]string{t.Email}, to[min(1, len(to)):]...)
 	}
 
+	omitsRemoved := featureRemovedCcStopsReplies.enabledAt(level) && slices.ContainsFunc(to, t.HasParticipant)
 	for _, a := range to {
-		if !containsAddress(out, a) {
+		if !containsAddress(out, a) && (!omitsRemoved || t.HasParticipant(a)) {
 			out = append(out, a)
 		}
 	}

@@ -61,7 +61,11 @@ func (s *state) applyChatAddress(t *Ticket, chat *Chat, previous string) {
 	case s.mayRedirect(t, chat, previous):
 		s.redirectTicket(t, chat)
 	case !sameAddress(previous, chat.Email):
+		first := lastEntryAbout(s.tx, t, RequesterKept) == 0
 		s.addSystemEntry(t, RequesterKept, "", chat.Number)
+		if first {
+			s.stopRepliesForProposal(t)
+		}
 		s.openForProposal(t)
 	}
 }

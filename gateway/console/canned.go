@@ -135,7 +135,7 @@ func (cc *commandContext) placeholderValues(inv invocation) map[string]string {
 	chat, d := cc.chat(inv.chat)
 	if chat != nil {
 		v["name"] = wording.OneLine(chat.Name)
-		v["email"] = chat.Email
+		v["email"] = cc.addressToTell(chat)
 		v["page"] = wording.OneLine(chat.PageTitle)
 		for _, f := range chat.Fields {
 			v[f.Name] = wording.OneLine(d.FieldValue(chat.Fields, f.Name))

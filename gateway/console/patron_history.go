@@ -104,13 +104,16 @@ func PatronSearch(chat *desk.Chat, verified bool, role desk.Role) string {
 
 // contactText formats the patron's email address and earlier conversations.
 func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []Step) {
-	notice := cc.addressNotice(chat)
+	var notices []string
+	if notice := cc.addressNotice(chat); notice != "" {
+		notices = append(notices, notice)
+	}
 	if chat.Email == "" {
-		return []string{cmp.Or(notice, "No email address.")}, nil
+		return append([]string{"No email address."}, notices...), nil
 	}
 
 	p := read(cc, func(r desk.Reader) (PatronHistory, error) { return ReadPast(r, chat) })
-	out := []string{cmp.Or(notice, emailLine(chat.Email, p.Verified))}
+	out := append([]string{emailLine(chat.Email, p.Verified)}, notices...)
 
 	search := ""
 	if me := find(cc, func(r desk.Reader) (*desk.Staff, error) { return r.StaffMember(cc.me()) }); me != nil {

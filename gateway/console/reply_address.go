@@ -34,6 +34,16 @@ func (cc *commandContext) addressNotice(chat *desk.Chat) string {
 	return get(cc, func(r desk.Reader) string { return AddressNotice(r, chat) })
 }
 
+// addressToTell returns the address that replies go to, for a message to a chat's patron. It returns ""
+// for one that was set on the ticket, since the guest may not be its owner.
+func (cc *commandContext) addressToTell(chat *desk.Chat) string {
+	to := get(cc, func(r desk.Reader) desk.ReplyAddress { return r.ReplyAddress(chat) })
+	if to.SetOnTicket {
+		return ""
+	}
+	return to.Email
+}
+
 // formatAddressProposals returns a sentence for each proposal, with a leading space.
 func formatAddressProposals(proposals []desk.AddressProposal) (text string) {
 	for _, p := range proposals {

@@ -221,6 +221,9 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		text += "\n(the rest is on the staff pages)"
 	}
 
+	if e.ArrivedLate() {
+		text += "\n(sent " + wording.Count(int(e.At.Sub(e.Date).Hours()/24), "day") + " before it arrived)"
+	}
 	if e.RemotePictures > 0 {
 		text += "\n(" + wording.Count(int(e.RemotePictures), "remote picture") + " not loaded)"
 	}

@@ -13,6 +13,8 @@ func (s *simulation) addressGenerators() []generator {
 		{1, byStaff, func() desk.Command { return &desk.OpenTicket{Chat: s.ticketedChat(), Email: s.email()} }},
 		{1, byStaff, func() desk.Command { return &desk.SetTicketRequester{Ticket: s.ticket(), Email: s.email()} }},
 		{3, byStaff, s.acceptProposal},
+		{3, byStaff, s.replyWithCc},
+		{2, byStaff, s.removeCc},
 	}
 }
 
@@ -52,4 +54,18 @@ func (s *simulation) acceptProposal() desk.Command {
 		accept.Resend = append(accept.Resend, e.N)
 	}
 	return accept
+}
+
+// replyWithCc answers a chat's ticket, so that later corrections meet emails with several recipients.
+func (s *simulation) replyWithCc() desk.Command {
+	t := pick(s, func(t *desk.Ticket) bool { return t.Chat != 0 })
+	return &desk.ReplyTicket{Ticket: t.Number, Text: s.text(), State: desk.TicketPending, Cc: append(s.emails(), s.email())}
+}
+
+func (s *simulation) removeCc() desk.Command {
+	t := pick(s, func(t *desk.Ticket) bool { return len(t.Cc) > 0 })
+	if len(t.Cc) == 0 {
+		return nil
+	}
+	return &desk.SetTicketRequester{Ticket: t.Number, RemoveCc: []string{oneOf(s, t.Cc...)}}
 }

@@ -79,6 +79,7 @@ func (s *simulation) incoming() *desk.IngestMail {
 		ThreadSeq:      rarely(s, s.upTo(100)),
 
 		ReportedID: rarely(s, s.id()),
+		Date:       desk.Time(rarely(s, s.upTo(100))),
 	}
 }
 

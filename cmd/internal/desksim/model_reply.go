@@ -58,6 +58,9 @@ func (m *model) updateReplies(o outcome) {
 			m.addMessage(entryRef(e.Ticket, e.N))
 		}
 
+		if isCorrection(o.Command) && len(e.Recipients) < len(before.Recipients) { // removed, or moved to a copy
+			m.replyAt(entryRef(e.Ticket, e.N)).to = e.Recipients
+		}
 		if before.N != 0 && before.Mail != e.Mail && (e.Mail == desk.OutWanted || before.Mail == desk.OutDoubtful && e.Mail == desk.OutSent) {
 			m.replyAt(entryRef(e.Ticket, e.N)).missed = nil // it is resent or confirmed
 		}

@@ -56,7 +56,53 @@ func (p *guardedAddress) after(o outcome) {
 		if isCorrection(o.Command) && !desk.SameAddress(before.Email, t.Email) {
 			p.checkOutbox(t.Number, before.Email)
 		}
+		if _, edits := o.Command.(*desk.SetTicketRequester); edits && p.s.level() >= 11 {
+			for _, removed := range slices.DeleteFunc(slices.Clone(before.Cc), t.HasParticipant) {
+				p.checkNoReplyTo(t.Number, removed)
+			}
+		}
 	}
+
+	for before, e := range written[desk.TicketEntry](o) {
+		if before.N == 0 && e.What == desk.RequesterKept && p.s.level() >= 11 {
+			p.checkFirstProposal(p.s.storedTicket(e.Ticket), e.N)
+		}
+	}
+}
+
+// checkFirstProposal fails if entry n is t's first proposal, and has not stopped what accepting it resends.
+func (p *guardedAddress) checkFirstProposal(t *desk.Ticket, n uint64) {
+	isProposal := func(e *desk.TicketEntry) bool { return e.Ticket == t.Number && e.What == desk.RequesterKept }
+	if len(matching(p.s, isProposal)) > 1 {
+		return
+	}
+
+	for _, proposal := range p.s.reader().AddressProposals(t) {
+		for _, e := range proposal.Replies {
+			if e.N < n && p.willGoTo(e, t.Email) {
+				p.s.fail(guardedAddressPromise, "entry %d of ticket %d will go to %s despite a proposal", e.N, t.Number, t.Email)
+			}
+		}
+	}
+}
+
+// checkNoReplyTo fails if one of a ticket's replies will go to an address.
+func (p *guardedAddress) checkNoReplyTo(ticket uint64, address string) {
+	for _, e := range matching(p.s, func(e *desk.TicketEntry) bool { return e.Ticket == ticket && e.Purpose == desk.MailAnswer }) {
+		if p.willGoTo(e, address) {
+			p.s.fail(guardedAddressPromise, "entry %d of ticket %d will go to the removed address %s", e.N, ticket, address)
+		}
+	}
+}
+
+// willGoTo reports whether an entry's email has yet to leave for an address.
+func (p *guardedAddress) willGoTo(e *desk.TicketEntry, address string) bool {
+	if e.Mail == desk.OutWanted {
+		return hasAddress(e.Recipients, address)
+	}
+
+	m := p.s.storedMail(e.MailID)
+	return hasAddress(m.To, address) && slices.Contains([]desk.MailState{desk.OutQueued, desk.OutDeferred, desk.OutClaimed}, m.State)
 }
 
 // isCorrection reports whether a command can declare a patron's address wrong.

@@ -60,6 +60,11 @@ func (p *sent) after(o outcome) {
 	case *desk.ResendEntry:
 		p.repeats[entryRef(x.Ticket, x.Entry)]++
 	case *desk.SetTicketRequester:
+		for before, e := range written[desk.TicketEntry](o) { // it may have been retried only for a removed Cc address
+			if at := entryRef(e.Ticket, e.N); p.partly[at] && before.Mail != desk.OutSent && e.Mail == desk.OutSent {
+				p.leave(at)
+			}
+		}
 		for _, n := range x.Resend {
 			p.repeats[entryRef(x.Ticket, n)]++
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -23,21 +24,6 @@ func TestOnlyTicketStaffRedirectAReply(t *testing.T) {
 	holdMail := func(period string) {
 		d.as("admin", &desk.SetSetting{Setting: desk.Setting{Name: "clock.mail_hold", Value: period}})
 	}
-	awaitReplies := func(want ...string) {
-		t.Helper()
-		d.must(testenv.Poll(func() error {
-			var got []string
-			for _, m := range recordsOf[desk.MailOut](d) {
-				if m.Purpose == desk.MailAnswer {
-					got = append(got, fmt.Sprint(m.To[0], " ", m.State))
-				}
-			}
-			if !slices.Equal(got, want) {
-				return fmt.Errorf("outbox = %q, want %q", got, want)
-			}
-			return nil
-		}))
-	}
 
 	p := d.newPatron(retained)
 	p.openChat()
@@ -50,7 +36,7 @@ func TestOnlyTicketStaffRedirectAReply(t *testing.T) {
 	holdMail("1ms")
 	p.inChat("contact", map[string]any{"email": "ada@patron.test"})
 	d.as("otto", &desk.ReplyTicket{Ticket: p.ticket, Text: "Your PIN is 4711."})
-	awaitReplies("ada@patron.test sent")
+	d.awaitReplies("ada@patron.test sent")
 
 	p.inChat("contact", map[string]any{"email": "guest@patron.test"})
 	trainee.page(chat+"/say", url.Values{"text": {"!email typed@patron.test"}})
@@ -60,10 +46,27 @@ func TestOnlyTicketStaffRedirectAReply(t *testing.T) {
 	}
 
 	operator.page(chat+"/say", url.Values{"text": {"!email new@patron.test"}})
-	awaitReplies("ada@patron.test sent", "new@patron.test sent")
+	d.awaitReplies("ada@patron.test sent", "new@patron.test sent")
 
 	holdMail("1h")
 	d.as("otto", &desk.ReplyTicket{Ticket: p.ticket, Text: "You owe nothing."})
 	operator.page(fmt.Sprintf("/tickets/%d/requester", p.ticket), url.Values{"email": {"ada@patron.test"}})
-	awaitReplies("ada@patron.test sent", "new@patron.test sent", "new@patron.test failed")
+	d.awaitReplies("ada@patron.test sent", "new@patron.test sent", "new@patron.test failed")
+}
+
+// awaitReplies waits until the replies in the outbox have these recipients and states.
+func (d *agingDesk) awaitReplies(want ...string) {
+	d.t.Helper()
+	d.must(testenv.Poll(func() error {
+		var got []string
+		for _, m := range recordsOf[desk.MailOut](d) {
+			if m.Purpose == desk.MailAnswer {
+				got = append(got, fmt.Sprint(strings.Join(m.To, " "), " ", m.State))
+			}
+		}
+		if !slices.Equal(got, want) {
+			return fmt.Errorf("outbox = %q, want %q", got, want)
+		}
+		return nil
+	}))
 }

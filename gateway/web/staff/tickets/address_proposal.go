@@ -69,8 +69,11 @@ func (p *Pages) acceptAddress(w http.ResponseWriter, r *http.Request, who *sessi
 
 // withCancelledMail extends the confirmation of an address change, if that cancelled an unsent reply.
 func withCancelledMail(text string, reply desk.Reply) string {
-	if reply.Value == desk.ResultMailCancelled {
+	switch reply.Value {
+	case desk.ResultMailCancelled:
 		return text + " " + wording.MailCancelled
+	case desk.ResultCcCancelled:
+		return text + " Unsent copies to the removed Cc recipients were cancelled."
 	}
 	return text
 }

@@ -125,8 +125,9 @@ type entryView struct {
 	Who     string
 	Sender  string // email address, if Who is a display name
 	Time    session.Moment
-	Held    string // why the email was held
-	LeftOut bool   // staff dismissed the held email
+	Dated   session.Moment // the date of an incoming email
+	Held    string         // why the email was held
+	LeftOut bool           // staff dismissed the held email
 
 	ChatOmitted int    // number of lines before those in Chat
 	Mail        string // delivery status text
@@ -335,7 +336,7 @@ func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.Ticke
 			continue
 		}
 		if e.Withdrawn() {
-			if !e.Repeats(entries) {
+			if !e.Repeats(entries) && !e.IsCcCopy() {
 				t.Entries = append(t.Entries, p.undoneView(rd, t, e))
 			}
 			continue
@@ -422,6 +423,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	view := entryView{
 		TicketEntry: e,
 		Time:        p.MomentFor(rd, t.Department, e.WrittenAt()),
+		Dated:       p.MomentFor(rd, t.Department, e.Date),
 		Look:        mailColour(delivery),
 		Mail:        cmp.Or(wording.PartialDelivery(rd, e), p.deliveryText(delivery)),
 		Staff:       e.From == desk.FromStaff,

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+func TestEmailPlaceholderIsTheAddressInUse(t *testing.T) {
+	sr := newScriptRunner(t)
+	sr.addFixtures()
+	sr.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "where", Text: "We write to {email|you}."}})
+
+	sr.assertTalk("Mia asks reference: Loans?; sally: 1; Mia leaves her address in 1: ada@uni.example; " +
+		"sally@1 fills ticket text=Loans answer=Atlases; Mia leaves her address in 1: guest@uni.example")
+	sr.assertTalk("sally@1: !c where", "We write to ada@uni.example.")
+	sr.assertTalk("sally: !email 2 private@uni.example; sally@1: !c where", "We write to you.")
+}
+
+func TestLateEmailSaysItsAge(t *testing.T) {
+	e := &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Text: "Tomorrow?", Date: 1}
+	e.At = e.Date.Add(9 * 24 * time.Hour)
+	if got, want := entryText(e, "", nil), "(sent 9 days before it arrived)"; !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q in it", got, want)
+	}
+}
