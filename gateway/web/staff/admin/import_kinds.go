@@ -134,7 +134,7 @@ func ImportKinds() []ImportKind {
 			columns: []string{
 				"date", "Date", "time", "Time", "channel", "Channel", "topic", "Topic", "location", "Location",
 				"spent", "Time spent", "read", "READ score", "consultation", "Consultation", "staff", "Recorded by",
-				"custom", "Custom field with this label", "fields", "All custom fields", "id", "Number",
+				"custom", "Custom field with this label", "fields", "All custom fields", "id", "Number or ID",
 				"linked", "Chat or ticket number", "count", "Count of questions",
 			},
 		},
@@ -176,7 +176,7 @@ func ImportKinds() []ImportKind {
 				"comment", "Rating comment",
 				"note", "Internal note",
 				"page", "Web page",
-				"id", "Number",
+				"id", "Number or ID",
 				"kind", "Chat or ticket",
 				"message", "Message",
 				"author", "Author",

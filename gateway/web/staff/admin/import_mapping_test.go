@@ -107,7 +107,8 @@ func TestImportAsksAboutColumnOfSentences(t *testing.T) {
 		t.Fatalf("got %s, want no default for the column Enquiry", got)
 	}
 
-	lena.PostAndFollow(at, "heading", "Enquiry", "holds", "?").AssertContains(t, http.StatusUnprocessableEntity, "«Enquiry» may hold")
-	lena.PostAndFollow(at, "heading", "Enquiry", "holds", "").AssertContains(t, http.StatusOK, "Patron: Atlas")
-	lena.PostAndFollow(at, "heading", "Enquiry", "holds", "message").AssertContains(t, http.StatusOK, "Patron: Do you hold")
+	fields := []string{"kind", "tickets", "heading", "Enquiry", "holds"}
+	lena.PostAndFollow(at, append(fields, "?")...).AssertContains(t, http.StatusUnprocessableEntity, "«Enquiry» may hold")
+	lena.PostAndFollow(at, append(fields, "")...).AssertContains(t, http.StatusOK, "Patron: Atlas")
+	lena.PostAndFollow(at, append(fields, "message")...).AssertContains(t, http.StatusOK, "Patron: Do you hold")
 }
