@@ -340,3 +340,14 @@ func TestBadForms(t *testing.T) {
 		})
 	}
 }
+
+func TestSignInWithEmailAddressSuggestsUsername(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	for name, want := range map[string]bool{"ana@library.example": true, "nobody@library.example": true, "ana": false} {
+		p := l.Visit().Post("/sign-in", "username", name, "password", "something else entirely")
+		if got := strings.Contains(p.Text(), "instead of your email address"); got != want {
+			t.Errorf("%s: suggests the username: got %t, want %t", name, got, want)
+		}
+		l.Service.Accounts = stafftest.NewAccountService(t, l) // resets the throttle
+	}
+}

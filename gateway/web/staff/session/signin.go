@@ -109,10 +109,15 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 
 	name, method, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
 	if err != nil {
-		wrong := form.Wrong("That username or password isn't right. Try again, or reset your password below.", "password")
+		advice := "Try again, or reset your password below."
 		if campusOnly, _ := s.CampusOnly(r.Context()); campusOnly { // showSignIn reports a read error
-			wrong = form.Wrong("That username or password isn't right. This desk accepts only campus sign-in.", "password")
+			advice = "This desk accepts only campus sign-in."
 		}
+		if strings.Contains(data.Username, "@") {
+			advice += " You may need your username instead of your email address."
+		}
+
+		wrong := form.Wrong("That username or password isn't right. "+advice, "password")
 		return s.showSignIn(w, r, data, s.authError(w, r, err, wrong))
 	}
 	if err := s.closePreviousSession(r, who); err != nil {
