@@ -6,7 +6,10 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/webtest"
 )
 
 func TestBrowserAccountTabs(t *testing.T) {
@@ -45,4 +48,25 @@ func TestBrowserSubpageFrame(t *testing.T) {
 
 	s.Resize(390, 800)
 	s.WaitFor(title + ` === "Staff" && $("h1").offsetWidth > 1`)
+}
+
+func TestBrowserFrameOnLaptop(t *testing.T) {
+	v := stafftest.NewLive(t, func(c *session.Config, _ *staff.Deps) { c.Demo = true })
+	for _, account := range []string{"lena", "rosa"} {
+		s := stafftest.NewScreen(t, v)
+		s.Resize(webtest.LaptopWidth, webtest.LaptopHeight)
+		s.SignIn(account)
+		if got := s.Text(`all("#nav a").filter((e) => !` + stafftest.InWindow + `(e)).map((e) => e.textContent)`); got != "" {
+			t.Errorf("%s's menu hides %s", account, got)
+		}
+
+		const edge = `$("#dock .bar").getBoundingClientRect().right - parseFloat(getComputedStyle($("#dock .bar")).paddingRight)`
+		want := s.Text(edge)
+		for _, path := range []string{"/settings", "/bans", "/help/staff/chats"} {
+			s.Open(path)
+			if got := s.Text(edge); got != want {
+				t.Errorf("%s: the top bar's buttons end at %s px, want %s as on Chats", path, got, want)
+			}
+		}
+	}
 }

@@ -14,6 +14,7 @@ import (
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/webtest"
 )
 
 func TestTranscriptList(t *testing.T) {
@@ -65,4 +66,28 @@ func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
 	s.WaitFor(`$("mark[aria-current]").textContent === "map"`)
 
 	v.As("rosa").Get("/audit?what=read").AssertContains(t, http.StatusOK, "ana read chat 1")
+}
+
+func TestBrowserTranscriptFiltersOnPhone(t *testing.T) {
+	finder := &stafftest.FakeFinder{Found: desk.Findings{Total: 1, Hits: []desk.FindHit{{Number: 1}}}}
+	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = finder })
+	v.OpenChat("p1", "Ida", "Where are the maps?")
+
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("rosa")
+	s.Open("/search")
+	s.CheckLayout("transcripts")
+	s.MenusReachable("transcripts")
+
+	s.Resize(webtest.PhoneWidth, webtest.PhoneHeight)
+	if !s.EvalBool(`$("main > .bar").offsetHeight < 70`) {
+		t.Fatalf("the toolbar is %s px high, want one row", s.Text(`$("main > .bar").offsetHeight`))
+	}
+	s.Click(".search-more summary")
+	s.WaitInView("filters", "main > .bar summary")
+	s.MenusReachable("transcript filters")
+
+	// A filter that is in force stays in sight.
+	s.Open("/search?from=2020-01-01")
+	s.WaitInView("filtered", "main > .bar .applied")
 }

@@ -88,6 +88,10 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
       e.stopPropagation();
       if (confirm("Discard what you have written?")) dialog.close();
     }
+    if (isEscape(e) && !e.defaultPrevented && e.target instanceof HTMLInputElement && e.target.type === "search" && !e.target.value) {
+      e.stopPropagation();
+      return dialog.close(); // WebKit's search fields swallow Escape even when empty
+    }
     if (form.command !== "tell" || !(e.target instanceof HTMLTextAreaElement) || !sendKey(e)) return; // a message is sent as in a chat
     e.preventDefault();
     body.requestSubmit();

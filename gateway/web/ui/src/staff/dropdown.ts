@@ -4,6 +4,7 @@
 // the window, and close as menus do.
 
 import { isEscape } from "../shared/dom";
+import { fitDropdown } from "./dropdownfit";
 
 const open = () => [...document.querySelectorAll<HTMLDetailsElement>(".dropdown[open]")];
 
@@ -13,19 +14,9 @@ function leave(menu: HTMLDetailsElement): void {
   menu.querySelector("summary")?.focus();
 }
 
-/** Keeps the open menu within the window. */
-function fit(): void {
-  const box = document.querySelector<HTMLElement>(".dropdown[open] > .dropdown-box");
-  if (!box) return;
-  box.style.translate = "";
-  const { top, right } = box.getBoundingClientRect();
-  box.style.maxBlockSize = Math.max(160, innerHeight - top - 24) + "px";
-  box.style.translate = Math.min(0, document.documentElement.clientWidth - 8 - right) + "px";
-}
-
 // All of these listen before anybody else does: Escape closes a menu and nothing more, and what a choice opens finds the focus in its place.
 export function watchDropdowns(): void {
-  for (const kind of ["toggle", "resize"]) addEventListener(kind, fit, true);
+  for (const kind of ["toggle", "resize"]) addEventListener(kind, fitDropdown, true);
   for (const kind of ["click", "focusin"]) {
     document.addEventListener(kind, ({ target }) => {
       for (const menu of open()) {

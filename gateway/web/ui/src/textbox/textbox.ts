@@ -2,10 +2,11 @@
 
 // The text box in which staff write chat messages, ticket replies, notes, saved replies and FAQs.
 
+import { trackContentHeight } from "./grow";
 import { pastedText, type Syntax } from "./paste";
 import { UndoHistory } from "./undo";
 
-/** Sets up pasting and undo. syntax tells what pasted HTML is converted to. */
+/** Sets up pasting, growing and undo. syntax tells what pasted HTML is converted to. */
 export function setUpTextBox(field: HTMLTextAreaElement, syntax = (): Syntax => "plain"): UndoHistory {
   field.addEventListener("paste", (e: ClipboardEvent): void => {
     const text = e.clipboardData && !e.defaultPrevented ? pastedText(e.clipboardData, syntax()) : null;
@@ -14,6 +15,7 @@ export function setUpTextBox(field: HTMLTextAreaElement, syntax = (): Syntax => 
     e.preventDefault();
     replaceRange(field, text);
   });
+  trackContentHeight(field);
   return new UndoHistory(field);
 }
 
