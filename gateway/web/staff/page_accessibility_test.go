@@ -183,8 +183,8 @@ func addImports(l *stafftest.Library) {
 	l.As("rosa").Upload("/import/chats", "", "chats.csv", stafftest.LibAnswersChats)
 }
 
-// TestLooks checks staff pages for axe violations, overflow, layout shifts and small targets. It uses
-// a narrow viewport, and a wide one too in a thorough run. REFDESK_SHOTS=DIR saves screenshots.
+// TestLooks checks staff pages for axe violations, overflow, layout shifts and small targets. Only a
+// thorough run repeats axe in the wider viewports. REFDESK_SHOTS=DIR saves screenshots.
 func TestLooks(t *testing.T) {
 	axe := webtest.Axe(t)
 	l, invitation := furnished(t)
@@ -239,11 +239,11 @@ func checkPage(b *stafftest.Browser, path, name string) {
 	}
 
 	for width, accessible := range map[int64]func(string, ...func(string)){320: b.Accessible, 390: b.AccessibleWide, 1280: b.AccessibleWide} {
-		if width > 320 && !webtest.Thorough() {
+		if width == webtest.PhoneWidth && !webtest.Thorough() {
 			continue
 		}
 
-		b.Do(chromedp.EmulateViewport(width, 800))
+		b.Do(chromedp.EmulateViewport(width, webtest.LaptopHeight))
 		if path == "menu" {
 			if width > 320 {
 				continue // it stands beside the page
@@ -251,8 +251,14 @@ func checkPage(b *stafftest.Browser, path, name string) {
 			b.Do(chromedp.Focus("#menu"), chromedp.KeyEvent("\r"), chromedp.WaitVisible("#nav"))
 		}
 
-		b.Tidy(fmt.Sprintf("%s, %d wide", name, width))
-		accessible(fmt.Sprintf("%s, %d wide", name, width), func(scheme string) { b.Screenshot(fmt.Sprintf("%s_%s_%d", name, scheme, width)) })
+		state := fmt.Sprintf("%s, %d wide", name, width)
+		b.Tidy(state)
+		if width == 320 || webtest.Thorough() {
+			accessible(state, func(scheme string) { b.Screenshot(fmt.Sprintf("%s_%s_%d", name, scheme, width)) })
+		}
+
+		b.Reachable(state)
+		b.MenusReachable(state)
 		for _, e := range b.EvalStrings(tooSmall) {
 			b.T.Errorf("%s, %d wide: too small: %s", name, width, e)
 		}

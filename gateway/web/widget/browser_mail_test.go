@@ -43,6 +43,7 @@ func TestBrowserWithoutScripts(t *testing.T) {
 	at := func(state string) {
 		b.disableScripts(false) // the page has been read without them
 		b.Do(chromedp.Evaluate[chromedp.Void](axe + ";1"))
+		b.Reachable(state)
 		b.Accessible(state, func(scheme string) {
 			dir := os.Getenv("REFDESK_SHOTS")
 			if dir == "" {

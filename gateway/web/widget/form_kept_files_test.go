@@ -88,6 +88,7 @@ func TestBrowserHostedFormKeepsFiles(t *testing.T) {
 	b.run(`window.oldPage = true, $("#form").submit()`) // loads a new page, as a library's own form does
 	b.until(`!window.oldPage && $("#file")?.files.length === 2`)
 	b.Accessible("hosted form with kept files")
+	b.Reachable("hosted form with kept files")
 	b.run(`(() => {
 		$(".help-file button").click();
 		$("#question").value = "Help";

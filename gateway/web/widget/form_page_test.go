@@ -187,6 +187,10 @@ func TestBrowserHostedForm(t *testing.T) {
 	})()`)
 	b.until(`$("#file-error").textContent.includes("big.txt")`)
 	b.Accessible("hosted form")
+	b.Resize(webtest.PhoneWidth, webtest.PhoneHeight)
+	b.Reachable("hosted form on a phone")
+	b.Resize(webtest.LaptopWidth, webtest.LaptopHeight)
+	b.Reachable("hosted form")
 
 	b.Click(`#form [type=submit]`)
 	b.until(`$(".help-sent") !== null`)

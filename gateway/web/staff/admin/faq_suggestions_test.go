@@ -109,9 +109,10 @@ func TestBrowserSuggestionsByKeyboard(t *testing.T) {
 	}
 
 	for _, width := range []int64{390, 1280} {
-		s.Do(chromedp.EmulateViewport(width, 800))
+		s.Do(chromedp.EmulateViewport(width, webtest.LaptopHeight))
 		s.Open("/faq-suggestions?at=")
 		waitForPosition("1 of 3")
+		s.Reachable("suggestions")
 		s.Accessible("suggestions", func(scheme string) {
 			s.Name = fmt.Sprint(scheme, "-", width)
 			s.Screenshot("suggestions")

@@ -235,7 +235,7 @@ func TestBrowserStatistics(t *testing.T) {
 	s.Inject(axe)
 	s.SignIn("lena")
 	for _, width := range []int64{1280, 360} {
-		s.Do(chromedp.EmulateViewport(width, 2000))
+		s.Do(chromedp.EmulateViewport(width, webtest.LaptopHeight))
 		for name, path := range map[string]string{"figures": "/figures?from=2026-09-21&to=2026-10-04", "annual": "/figures/annual"} {
 			s.Open(path)
 			s.WaitFor(`$(".stats-number")`)
@@ -251,6 +251,8 @@ func TestBrowserStatistics(t *testing.T) {
 			if name == "figures" && !s.EvalBool(labelsUnderBars) {
 				t.Errorf("at %d px, an axis label is not under its bar", width)
 			}
+			s.Reachable(name)
+			s.MenusReachable(name)
 		}
 	}
 

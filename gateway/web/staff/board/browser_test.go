@@ -390,7 +390,7 @@ func TestBrowserAccessible(t *testing.T) {
 			s := stafftest.NewScreen(t, v)
 			s.Inject(axe)
 			s.Inject(stafftest.CannedAnswers)
-			s.Do(chromedp.EmulateViewport(width, 800))
+			s.Do(chromedp.EmulateViewport(width, webtest.LaptopHeight))
 			s.SignIn("ana")
 
 			look := func(state string) {

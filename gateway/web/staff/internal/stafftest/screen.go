@@ -194,26 +194,36 @@ func (s *Screen) Screenshot(state string) {
 	}
 }
 
-// CheckLayout checks the page's layout. A thorough run covers phone and laptop sizes in every
-// colour scheme, with optional screenshots.
+// CheckLayout checks the page's layout, at the laptop's height if the window has its width. A
+// thorough run covers phone and laptop sizes in every colour scheme, with optional screenshots.
 func (s *Screen) CheckLayout(state string) {
 	s.T.Helper()
-	if !webtest.Thorough() {
-		s.Tidy(state)
-		return
-	}
-
 	size := s.Text(`innerWidth + " " + innerHeight`)
 	var width, height int64
 	if _, err := fmt.Sscan(size, &width, &height); err != nil {
 		s.T.Fatal(err)
 	}
 
-	for _, width := range []int64{390, 1280} {
-		s.Resize(width, 800)
-		s.Check(state, width)
+	if webtest.Thorough() {
+		s.checkPhoneAndLaptop(state, webtest.PhoneWidth)
+		s.Resize(width, height)
+		return
 	}
-	s.Resize(width, height)
+
+	if width == webtest.LaptopWidth {
+		s.Resize(width, webtest.LaptopHeight)
+		defer s.Resize(width, height)
+	}
+	s.Tidy(state)
+	s.Reachable(state)
+}
+
+func (s *Screen) checkPhoneAndLaptop(state string, phoneWidth int64) {
+	s.T.Helper()
+	s.Resize(phoneWidth, webtest.PhoneHeight)
+	s.Check(state, phoneWidth)
+	s.Resize(webtest.LaptopWidth, webtest.LaptopHeight)
+	s.Check(state, webtest.LaptopWidth)
 }
 
 // Resize changes the window, and waits until the page has followed.
@@ -228,6 +238,7 @@ func (s *Screen) Check(state string, width int64) {
 	s.T.Helper()
 	named := fmt.Sprintf("%s, %d wide", state, width)
 	s.Tidy(named)
+	s.Reachable(named)
 	s.Accessible(named, func(scheme string) {
 		s.Name = fmt.Sprintf("%s-%d", scheme, width)
 		s.Screenshot(state)
@@ -261,10 +272,7 @@ const WarnsOnLeave = `!dispatchEvent(new Event("beforeunload", {cancelable: true
 // CheckBothWidths checks the page in a narrow and a wide window.
 func (s *Screen) CheckBothWidths(state string) {
 	s.T.Helper()
-	for _, width := range []int64{360, 1280} {
-		s.Resize(width, 800)
-		s.Check(state, width)
-	}
+	s.checkPhoneAndLaptop(state, 360)
 }
 
 // Attach selects files for upload, given as pairs of name and content.
