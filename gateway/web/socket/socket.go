@@ -11,6 +11,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
 	"strings"
@@ -25,6 +26,9 @@ const (
 	writeTimeout = 10 * time.Second // to write one frame
 	closeTimeout = time.Second      // for the other side to answer a close frame
 )
+
+// ErrDisconnected wraps the error of a failed read or write. Browsers may leave without a close frame.
+var ErrDisconnected = errors.New("socket: client disconnected")
 
 // Protocol describes the frames of a socket. F is a frame from the client.
 type Protocol[F any] struct {
@@ -112,7 +116,9 @@ func (c *Conn[F]) Listen(
 		if err != nil {
 			return
 		}
-		if err := handle(ctx, f); err != nil && sendError(ctx, c.protocol.ID(f), err) != nil {
+
+		err = handle(ctx, f)
+		if errors.Is(err, ErrDisconnected) || (err != nil && sendError(ctx, c.protocol.ID(f), err) != nil) {
 			return
 		}
 	}
@@ -123,7 +129,7 @@ func (c *Conn[F]) read() (F, error) {
 	kind, data, err := c.ws.Read(context.Background())
 	if err != nil {
 		var none F
-		return none, err
+		return none, fmt.Errorf("%w: %w", ErrDisconnected, err)
 	}
 	return c.protocol.Decode(kind, data)
 }
@@ -135,7 +141,10 @@ func (c *Conn[F]) Write(ctx context.Context, frame any) error {
 		return err
 	}
 	defer time.AfterFunc(writeTimeout, c.Drop).Stop()
-	return c.ws.Write(context.Background(), websocket.MessageText, data)
+	if err := c.ws.Write(context.Background(), websocket.MessageText, data); err != nil {
+		return fmt.Errorf("%w: %w", ErrDisconnected, err)
+	}
+	return nil
 }
 
 // Close sends a close frame with a reason, and waits up to a second for the other side.

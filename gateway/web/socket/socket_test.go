@@ -109,3 +109,15 @@ func TestSilentClient(t *testing.T) {
 		})
 	}
 }
+
+func TestDisconnectIsNotReportedAsError(t *testing.T) {
+	t.Parallel()
+	c, client := accepted(t, frame("ping"))
+	_ = client.Close()
+
+	respond := func(ctx context.Context, _ string) error { return c.Write(ctx, "pong") }
+	c.Listen(t.Context(), respond, func(_ context.Context, _ string, err error) error {
+		t.Errorf("sendError got %v, want no call", err)
+		return err
+	})
+}

@@ -112,7 +112,7 @@ func (c *client) serve(ctx context.Context) {
 	}
 
 	if err != nil {
-		if ctx.Err() == nil && websocket.CloseStatus(err) == -1 { // no error frame if the page has closed the socket
+		if ctx.Err() == nil && !errors.Is(err, socket.ErrDisconnected) {
 			_ = c.sendError(ctx, "", err)
 			c.conn.Close(websocket.StatusPolicyViolation, session.AsProblem(err).Code)
 		}
